@@ -38,6 +38,6 @@ func (l *children) put(parent char, list []char) {
 
 // add is put for a parent that has no list.
 func (l *children) add(parent char, list []char) {
-	l.at.Add(hashOfChar(parent), uint32(len(l.parents)), func(i uint32) uint64 { return hashOfChar(l.parents[i]) })
+	l.at.Add(hashOfChar(parent), func(i uint32) uint64 { return hashOfChar(l.parents[i]) })
 	l.parents, l.lists = append(l.parents, parent), append(l.lists, list)
 }

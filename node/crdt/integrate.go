@@ -7,19 +7,19 @@ import (
 )
 
 // insert integrates an insertion, and then those that waited for its characters.
-func (t *Text) insert(p pending) {
+func (t *Text) insert(p insertion) {
 	if !t.join(p) || t.waits.idle() {
 		return
 	}
-	var come []pending
-	for queue := []pending{p}; len(queue) > 0 && !t.waits.idle(); queue = queue[1:] {
-		o := t.op(queue[0].op).op
-		e := &o.Mutations[queue[0].mutation].Edits[queue[0].edit]
-		for k := range e.N {
-			come = t.waits.come(come[:0], &o.ID, e.Offset+k)
-			for _, w := range come {
-				if t.join(w) {
-					queue = append(queue, w)
+	var come, next []insertion
+	for joined := []insertion{p}; len(joined) > 0; joined, next = next, joined[:0] {
+		for _, x := range joined {
+			for k := range x.says.N {
+				come = t.waits.come(come[:0], x.id, x.says.Offset+k)
+				for _, w := range come {
+					if t.join(w) {
+						next = append(next, w)
+					}
 				}
 			}
 		}
@@ -27,9 +27,8 @@ func (t *Text) insert(p pending) {
 }
 
 // join integrates one insertion if its anchors are here, else lets it wait.
-func (t *Text) join(p pending) bool {
-	o := t.op(p.op)
-	e := &o.op.Mutations[p.mutation].Edits[p.edit]
+func (t *Text) join(p insertion) bool {
+	o, e := t.op(p.op), p.says
 	if e.N == 0 {
 		return false
 	}
@@ -56,12 +55,12 @@ func (t *Text) join(p pending) bool {
 		at, _ := slices.BinarySearchFunc(*o.more, q.offset, func(p piece, offset uint32) int { return int(p.offset) - int(offset) })
 		*o.more = slices.Insert(*o.more, at, q)
 	}
-	t.spans = append(t.spans, span{base, p.op, p.mutation, p.edit})
+	t.spans = push(t.spans, span{base, p.op, p.mutation, p.edit})
 	t.integrate(run{start: base, n: e.N, left: left, right: right})
 	if o.void {
 		t.markChars(base, e.N, func(r *run) { r.flags |= isVoid })
 	}
-	for _, d := range t.late[o.op.ID] {
+	for _, d := range t.late[*p.id] {
 		if from, to := max(d.offset, e.Offset), min(d.offset+d.n, e.Offset+e.N); from < to && !t.op(d.op).void {
 			t.markChars(base+char(from-e.Offset), to-from, func(r *run) { r.deletions++ })
 		}

@@ -75,13 +75,13 @@ func (l *loader) operations() {
 		}
 		x := chain{author: new(op.Key), device: op.Key(b[32:]), incarnation: c.uint()}
 		*x.author = op.Key(b)
-		h, n := x.hash(), uint32(len(t.chains))
+		h := x.hash()
 		if _, twice := t.chainAt.Find(h, func(i uint32) bool { return t.chains[i].compare(&x) == 0 }); twice {
 			c.fail("one stands there twice")
 			return
 		}
 		t.chains = append(t.chains, x)
-		t.chainAt.Add(h, n, func(i uint32) uint64 { return t.chains[i].hash() })
+		t.chainAt.Add(h, func(i uint32) uint64 { return t.chains[i].hash() })
 	}
 	links, seqs, sizes, voids := l.repeats(colLinks), l.repeats(colSeqs), l.repeats(colSizes), l.repeats(colVoids)
 	odd := oddOperations{column: &l.columns[colPieces]}
@@ -235,7 +235,7 @@ func (l *loader) waits() {
 			return
 		}
 		e := &o.Mutations[p.mutation].Edits[p.edit]
-		if !e.Insert || e.N == 0 || t.mark(o.ID, e.Offset, e.N, func(*run) {}) > 0 || t.join(p) {
+		if !e.Insert || e.N == 0 || t.mark(o.ID, e.Offset, e.N, func(*run) {}) > 0 || t.join(insertion{p, &o.ID, e}) {
 			c.fail("edit %d of operation %v does not wait", p.edit, o.ID)
 			return
 		}

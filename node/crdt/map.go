@@ -60,7 +60,7 @@ func (m *Map) Apply(w Write) {
 	}
 	m.last[x.Key] = n
 	m.puts = append(m.puts, p)
-	m.at.Add(p.hash(), n, func(i uint32) uint64 { return m.puts[i].hash() })
+	m.at.Add(p.hash(), func(i uint32) uint64 { return m.puts[i].hash() })
 }
 
 // Void takes a put or a removal back.

@@ -154,7 +154,7 @@ func (o *order) add(x run) uint32 {
 		o.runs, o.where = append(o.runs, run{}), append(o.where, 0)
 	}
 	r := uint32(len(o.runs))
-	o.runs = append(o.runs, x)
+	o.runs = push(o.runs, x)
 	for range int(x.start) + int(x.n) - len(o.where) {
 		o.where = append(o.where, r)
 	}

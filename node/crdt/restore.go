@@ -268,7 +268,7 @@ func (t *Text) sound(next []uint32) bool {
 	}
 	expected := next[0]
 	var path []step
-	push := func(siblings []char) {
+	descend := func(siblings []char) {
 		for i := len(siblings) - 1; i >= 0; i-- {
 			path = append(path, step{siblings[i], false})
 		}
@@ -285,7 +285,7 @@ func (t *Text) sound(next []uint32) bool {
 				return false
 			}
 		}
-		push(siblings)
+		descend(siblings)
 		return true
 	}
 	if !right(0) {
@@ -302,7 +302,7 @@ func (t *Text) sound(next []uint32) bool {
 				}
 			}
 			path = append(path, step{s.c, true})
-			push(siblings)
+			descend(siblings)
 			continue
 		}
 		x := &t.runs[expected]

@@ -7,11 +7,12 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// Table finds small numbers by the hash of what they stand for, in 5 to 16 bytes each where a map from 32-byte ids takes
-// 82: the ids stay where they are. Equality is the caller's.
+// Table finds the numbers 0, 1, 2, … by the hash of what they stand for, in 5 to 16 bytes each where a map from 32-byte ids takes
+// 82: the ids stay where they are. Equality is the caller's, and is hardly ever asked in vain: the bits of a slot that its number
+// leaves free hold bits of the hash, as the control bytes of a Swiss table do.
 type Table struct {
-	slots []uint32 // number + 1; a power of two of them, at most 3/4 full, probed linearly
-	n     int
+	slots []uint32 // a power of two of them, at most 3/4 full, probed linearly; below that power the number + 1, above it the tag
+	n     uint32
 }
 
 // Hash is the hash of an id that is itself a hash.
@@ -24,56 +25,49 @@ func (t *Table) Find(hash uint64, equal func(uint32) bool) (uint32, bool) {
 	}
 	mask := uint64(len(t.slots) - 1)
 	for at := hash & mask; t.slots[at] != 0; at = (at + 1) & mask {
-		if equal(t.slots[at] - 1) {
-			return t.slots[at] - 1, true
+		if s := t.slots[at] ^ uint32(hash&^mask); uint64(s) <= mask && equal(s-1) {
+			return s - 1, true
 		}
 	}
 	return 0, false
 }
 
-// Add enters a number that Find does not find. HashOf gives the hashes of all numbers entered.
-func (t *Table) Add(hash uint64, number uint32, hashOf func(uint32) uint64) {
-	if 4*(t.n+1) > 3*len(t.slots) {
-		old := t.slots
-		t.slots = make([]uint32, max(4, 2*len(old)))
-		for _, s := range old {
-			if s != 0 {
-				t.put(hashOf(s-1), s)
-			}
+// Add enters the next number, for something that Find does not find. HashOf gives the hashes of those before it.
+func (t *Table) Add(hash uint64, hashOf func(uint32) uint64) {
+	if n := t.n; 4*(int(n)+1) > 3*len(t.slots) {
+		*t = Table{slots: make([]uint32, max(4, 2*len(t.slots)))}
+		for i := range n { // in the order in which they lie in memory
+			t.put(hashOf(i))
 		}
 	}
-	t.put(hash, number+1)
-	t.n++
+	t.put(hash)
 }
 
-func (t *Table) put(hash uint64, slot uint32) {
+func (t *Table) put(hash uint64) {
 	mask := uint64(len(t.slots) - 1)
 	at := hash & mask
 	for t.slots[at] != 0 {
 		at = (at + 1) & mask
 	}
-	t.slots[at] = slot
+	t.n++
+	t.slots[at] = uint32(hash&^mask) | t.n
 }
 
 // indexOf enters ids by their places; false if two are equal, or if they are no hashes, so that a search would be long.
 func indexOf(ids []op.ID) (t Table, ok bool) {
-	if len(ids) == 0 {
-		return t, true
-	}
-	t = tableFor(len(ids))
-	t.n = len(ids)
-	tags := make([]byte, len(t.slots)) // a byte of each id: most others need not be looked at
-	mask, most := uint64(len(t.slots)-1), 64+16*len(ids)
+	slots := tableFor(len(ids)).slots
+	mask, most := uint32(len(slots)-1), 64+16*len(ids)
 	for i := range ids {
-		at, tag := Hash(&ids[i])&mask, ids[i][16]
-		for ; t.slots[at] != 0; at = (at + 1) & mask {
-			if most--; most < 0 || tags[at] == tag && ids[t.slots[at]-1] == ids[i] {
+		hash := uint32(Hash(&ids[i]))
+		at, tag := hash&mask, hash&^mask
+		for ; slots[at] != 0; at = (at + 1) & mask {
+			if most--; most < 0 || slots[at]&^mask == tag && ids[slots[at]&mask-1] == ids[i] {
 				return t, false
 			}
 		}
-		t.slots[at], tags[at] = uint32(i)+1, tag
+		slots[at] = tag | uint32(i+1)
 	}
-	return t, true
+	return Table{slots, uint32(len(ids))}, true
 }
 
 // tableFor is one with room for so many numbers.

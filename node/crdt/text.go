@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"encoding/binary"
 	"slices"
+	"sort"
 	"strings"
 	"unicode/utf8"
 
@@ -116,7 +117,7 @@ func (t *Text) Apply(w Write) {
 	t.home = m
 	for k := range m.Edits {
 		if e := &m.Edits[k]; e.Insert {
-			t.insert(pending{i, w.Index, uint16(k)})
+			t.insert(insertion{pending{i, w.Index, uint16(k)}, &w.Op.ID, e})
 		} else if !w.Void {
 			t.delete(i, e)
 		}
@@ -283,9 +284,9 @@ func (t *Text) intern(w Write) uint32 {
 		_, seq := t.link(c.last - 1)
 		c.forked = c.forked || seq >= w.Op.Seq
 	}
-	t.ops = append(t.ops, textOp{op: w.Op, chain: n, before: c.last, void: w.Void})
+	t.ops = push(t.ops, textOp{op: w.Op, chain: n, before: c.last, void: w.Void})
 	c.last = i + 1
-	t.index.Add(Hash(&w.Op.ID), i, func(i uint32) uint64 { return Hash(t.id(i)) })
+	t.index.Add(Hash(&w.Op.ID), func(i uint32) uint64 { return Hash(t.id(i)) })
 	return i
 }
 
@@ -305,7 +306,7 @@ func (t *Text) chainOf(w Write) uint32 {
 	if !ok {
 		i = uint32(len(t.chains))
 		t.chains = append(t.chains, chain{author: w.Author, device: w.Op.Device, incarnation: w.Op.Incarnation})
-		t.chainAt.Add(h, i, func(i uint32) uint64 { return t.chains[i].hash() })
+		t.chainAt.Add(h, func(i uint32) uint64 { return t.chains[i].hash() })
 	}
 	t.chain = i
 	return i
@@ -350,11 +351,10 @@ func (t *Text) charOf(a *op.Anchor) char {
 
 // spanOf is the span of a char that came since the text was loaded.
 func (t *Text) spanOf(c char) *span {
-	k, ok := slices.BinarySearchFunc(t.spans, c, func(s span, c char) int { return cmp.Compare(s.base, c) })
-	if !ok {
-		k--
+	if last := &t.spans[len(t.spans)-1]; last.base <= c { // where somebody types on
+		return last
 	}
-	return &t.spans[k]
+	return &t.spans[sort.Search(len(t.spans), func(k int) bool { return t.spans[k].base > c })-1]
 }
 
 func (t *Text) edit(s *span) *op.TextEdit { return &t.op(s.op).op.Mutations[s.mutation].Edits[s.edit] }

@@ -124,7 +124,7 @@ func (t *Tree) element(id *op.Element) uint32 {
 	}
 	e := uint32(len(t.ids))
 	t.ids, t.places = append(t.ids, id), append(t.places, 0)
-	t.at.Add(hashOf(id), e, func(e uint32) uint64 { return hashOf(t.ids[e]) })
+	t.at.Add(hashOf(id), func(e uint32) uint64 { return hashOf(t.ids[e]) })
 	return e
 }
 

@@ -74,6 +74,14 @@ func (m mark) compare(o mark) int {
 	return cmp.Compare(m.index, o.index)
 }
 
+// push is append that doubles a full slice. Append grows a long one by a quarter, and so copies each item five times over.
+func push[T any](s []T, x T) []T {
+	if len(s) == cap(s) {
+		s = append(make([]T, 0, 2*len(s)), s...)
+	}
+	return append(s, x)
+}
+
 // Major types of CBOR that AppendHead takes.
 const (
 	MajorUint  = 0

@@ -62,7 +62,7 @@ func (g *Graph) Apply(o *op.Operation, author op.Key, void bool) {
 		return
 	}
 	at := uint32(len(g.ops))
-	g.opsAt.Add(crdt.Hash(&o.ID), at, func(i uint32) uint64 { return crdt.Hash(&g.ops[i].ID) })
+	g.opsAt.Add(crdt.Hash(&o.ID), func(i uint32) uint64 { return crdt.Hash(&g.ops[i].ID) })
 	g.ops = append(g.ops, o)
 	if void {
 		g.void[o] = true
@@ -170,7 +170,7 @@ func (g *Graph) element(id *op.Element) uint32 {
 func (g *Graph) add(id *op.Element, x element) uint32 {
 	e := uint32(len(g.elements))
 	g.elements = append(g.elements, x)
-	g.at.Add(hash(id), e, func(e uint32) uint64 { return hash(g.id(e)) })
+	g.at.Add(hash(id), func(e uint32) uint64 { return hash(g.id(e)) })
 	return e
 }
 

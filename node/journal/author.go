@@ -195,7 +195,7 @@ func (j *Journal) rehearse(l *Log, o *op.Operation) string {
 		return step.RefuseBody
 	}
 	e := l.reserve()
-	e.Op, e.Author, e.rights = o, &l.own.identity, o.IsRights()
+	e.Op, e.Author = o, &l.own.identity
 	follows := append([]op.ID{o.Prev}, o.Deps...)
 	for _, u := range j.Pending(l) {
 		follows = append(append(follows, u.Prev), u.Deps...)
@@ -206,7 +206,6 @@ func (j *Journal) rehearse(l *Log, o *op.Operation) string {
 			l.trial = append(l.trial, i)
 		}
 	}
-	e.Past = l.pasts.of(l.trial, l.Entries)
 	return j.judge.Judge(l, e)
 }
 

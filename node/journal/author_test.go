@@ -141,10 +141,10 @@ func TestAnotherPerson(t *testing.T) {
 }
 
 // pastJudge notes the rights operations that each operation is judged by, time after time.
-type pastJudge map[op.ID][]PastID
+type pastJudge map[op.ID][][]op.ID
 
-func (j pastJudge) Judge(_ *Log, e *Entry) string {
-	j[e.Op.ID] = append(j[e.Op.ID], e.Past)
+func (j pastJudge) Judge(l *Log, e *Entry) string {
+	j[e.Op.ID] = append(j[e.Op.ID], pastOf(l, e))
 	return ""
 }
 
@@ -173,8 +173,8 @@ func TestRehearsal(t *testing.T) {
 	h.idle()
 	for i, id := range own {
 		e, ok := h.l.Get(id)
-		if !ok || len(judge[id]) != 2 || judge[id][0] != e.Past || judge[id][1] != e.Past {
-			t.Errorf("operation %d was judged by the rights operations of %v, and has %v", i, judge[id], e.Past)
+		if !ok || len(judge[id]) != 2 || !slices.Equal(judge[id][0], pastOf(h.l, e)) || !slices.Equal(judge[id][1], pastOf(h.l, e)) {
+			t.Errorf("operation %d was judged by the rights operations of %v, and has %v", i, judge[id], pastOf(h.l, e))
 		}
 	}
 }

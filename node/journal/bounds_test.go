@@ -385,19 +385,3 @@ func TestSincePart(t *testing.T) {
 		}
 	}
 }
-
-// TestRefusedPasts: a refused operation leaves no set of rights operations behind, whichever it says it has seen.
-func TestRefusedPasts(t *testing.T) {
-	store := op.NewStore(1 << 20)
-	h := newHost(t, store, 100)
-	one, other := newWriter(store, 1).next(op.RightsRevoke, h.l.Entries[0].Op), newWriter(store, 2).next(op.RightsRevoke, h.l.Entries[0].Op)
-	h.receive(1, one)
-	h.receive(1, other)
-	sets, names := len(h.l.pasts.sets), len(h.l.pasts.named)
-	if n, _ := h.receive(1, newWriter(store, 3).next("forbidden", one, other)); n != 0 || len(h.l.pasts.sets) != sets || len(h.l.pasts.named) != names {
-		t.Errorf("%d sets and %d names are left of %d", len(h.l.pasts.sets), len(h.l.pasts.named), sets)
-	}
-	if h.receive(1, newWriter(store, 4).next(op.SendMessage, one, other)); len(h.l.pasts.sets) != sets+1 {
-		t.Errorf("%d sets, want one more than %d", len(h.l.pasts.sets), sets)
-	}
-}

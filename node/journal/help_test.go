@@ -216,9 +216,12 @@ func sameLogs(a, b *Log) string {
 	return ""
 }
 
+// pastOf are the rights operations in the past of an entry, which need not be admitted.
 func pastOf(l *Log, e *Entry) (ids []op.ID) {
-	for x := range l.Rights(e.Past) {
-		ids = append(ids, x.Op.ID)
+	for _, x := range l.Entries {
+		if x.Op.IsRights() && slices.ContainsFunc(l.Causes(e), func(c uint32) bool { return c == x.Index || l.Before(x.Index, c) }) {
+			ids = append(ids, x.Op.ID)
+		}
 	}
 	slices.SortFunc(ids, op.ID.Compare)
 	return ids

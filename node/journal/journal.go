@@ -184,9 +184,8 @@ func (j *Journal) try(l *Log, o *op.Operation, peer step.Addr, out *step.Effects
 		j.wait(l, o, peer, out)
 		return "", false
 	}
-	e, pasts := l.reserve(), len(l.pasts.sets)
+	e := l.reserve()
 	if reason := j.judgement(l, o, e); reason != "" {
-		l.pasts.forget(pasts)
 		return reason, true
 	}
 	out.Cost += op.CostAdmit
@@ -207,7 +206,7 @@ func (j *Journal) wait(l *Log, o *op.Operation, peer step.Addr, out *step.Effect
 
 // judgement fills the entry in and gives the reason against it. It looks at the operation and its causal past alone.
 func (j *Journal) judgement(l *Log, o *op.Operation, e *Entry) string {
-	e.Op, e.rights, e.Author = o, o.IsRights(), &o.Identity
+	e.Op, e.Author = o, &o.Identity
 	if len(l.trial) == 0 {
 		if o.ID != l.Genesis {
 			return step.RefuseSpace // whatever is not the genesis descends from it
@@ -228,7 +227,6 @@ func (j *Journal) judgement(l *Log, o *op.Operation, e *Entry) string {
 	if o.Clock != clock+1 {
 		return step.RefuseClock
 	}
-	e.Past = l.pasts.of(l.trial, l.Entries)
 	if reason := j.judge.Judge(l, e); reason != "" {
 		return reason
 	}

@@ -17,11 +17,9 @@ type Entry struct {
 	Op     *op.Operation
 	Author *op.Key // the identity that the chain's first operation names, within that
 	Index  uint32  // place in the order of admission at this node, from 0; causes come before. Never leaves the node
-	Past   PastID  // which rights operations are in the causal past
 	Chain  uint32  // number of the chain at this node
 	Forked bool    // at or after the place where the chain forked; set when the fork is found
 
-	rights bool   // the kind changes roles
 	child  bool   // named as a cause: no head
 	saved  saved  // whether it is on the disk
 	record uint32 // its number on the disk; 0 is none yet, and 1 none yet, to be odd
@@ -42,7 +40,6 @@ type Log struct {
 	chains  []chain
 	chainOf map[chainKey]uint32
 	sorted  []uint32 // chains by device and incarnation
-	pasts   pasts
 	forks   []uint32 // chains that forked, in the order found
 	refused refusals
 	own     own
@@ -62,7 +59,7 @@ type Log struct {
 }
 
 func newLog(genesis *op.Operation) *Log {
-	return &Log{ID: genesis.Space, Genesis: genesis.ID, genesis: genesis, chainOf: map[chainKey]uint32{}, pasts: newPasts(), stale: true,
+	return &Log{ID: genesis.Space, Genesis: genesis.ID, genesis: genesis, chainOf: map[chainKey]uint32{}, stale: true,
 		refused: newRefusals(), buffer: newBuffer(), places: map[op.ID]uint32{}}
 }
 
@@ -254,9 +251,6 @@ func (l *Log) admit(e *Entry) {
 	l.Entries = append(l.Entries, e)
 	l.index.add(e.Op.ID, e.Index, l.Entries)
 	l.seen.set(e.Op.Serial)
-	if e.rights {
-		l.pasts.landmark(e)
-	}
 	for _, c := range l.trial {
 		if p := l.Entries[c]; !p.child {
 			p.child = true

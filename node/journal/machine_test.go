@@ -325,7 +325,7 @@ func TestMachine(t *testing.T) {
 	})
 }
 
-// checkAncestry compares Before, In and Past with plain walks.
+// checkAncestry compares Before and In with plain walks.
 func checkAncestry(t *rapid.T, l *Log) {
 	past := make([]map[uint32]bool, l.Count())
 	for i, e := range l.Entries {
@@ -335,20 +335,6 @@ func checkAncestry(t *rapid.T, l *Log) {
 			for p := range past[c] {
 				past[i][p] = true
 			}
-		}
-		rights := 0
-		for x := range l.Rights(e.Past) {
-			if rights++; !past[i][x.Index] {
-				t.Fatal("a rights operation that is not in the past")
-			}
-		}
-		for p := range past[i] {
-			if l.Entries[p].Op.IsRights() {
-				rights--
-			}
-		}
-		if rights != 0 {
-			t.Fatal("rights operations are missing from the past")
 		}
 	}
 	for range 20 {

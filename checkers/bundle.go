@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -108,16 +109,20 @@ func (c *convergence) exported(r *request, body []byte, at time.Duration) {
 	}
 }
 
-// counted judges how many operations a host says it holds.
+// counted judges how many operations a host says it holds, and keeps how many of them it calls stable.
 func (c *convergence) counted(r *request, body []byte, at time.Duration) {
 	var answer struct {
 		Operations int `cbor:"operations"`
+		Stable     int `cbor:"stable"`
 	}
 	held := c.bundles.held[holder{r.host, r.space}]
-	if held == nil || c.bundles.unsure[r.host] || c.cbor.Unmarshal(body, &answer) == nil && answer.Operations == held.count() {
+	if held == nil || c.bundles.unsure[r.host] {
 		return
 	}
-	c.fail(at, r.event, "host %d says for request %d that it holds %d operations, and holds %d", r.host, r.id, answer.Operations, held.count())
+	if c.cbor.Unmarshal(body, &answer) != nil || answer.Operations != held.count() {
+		c.fail(at, r.event, "host %d says for request %d that it holds %d operations, and holds %d", r.host, r.id, answer.Operations, held.count())
+	}
+	c.stables = append(c.stables, stability{r, slices.Clone(*held), answer.Stable, at})
 }
 
 // imported judges that a host holds what it was given to read in.

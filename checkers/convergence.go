@@ -35,6 +35,7 @@ type convergence struct {
 	typing     typing
 	readouts   readouts
 	bundles    bundles
+	stables    []stability
 	inquiries  []inquiry
 	inquirers  int                 // answers that could have been kept
 	thinned    int                 // how often every other one was dropped
@@ -297,6 +298,7 @@ func (c *convergence) Verdict(end sim.End) sim.Verdict {
 	c.named()
 	c.removals()
 	c.readOut()
+	stable := c.stabilized()
 	c.inquired()
 	c.unreacted()
 	c.typed()
@@ -315,6 +317,7 @@ func (c *convergence) Verdict(end sim.End) sim.Verdict {
 	c.metric("removals compared with what their hosts knew", float64(c.taken), "")
 	c.metric("properties shown as their hosts had them", float64(c.readouts.judged), "")
 	c.metric("files of spaces compared", float64(c.bundles.judged), "")
+	c.metric("counts of stable operations proven", float64(stable), "")
 	c.metric("queries answered as their hosts had it", float64(c.answered), "")
 	c.metric("edits that stand where they were typed", float64(c.typing.placed), "")
 	c.metric("states compared", float64(c.compared), "")

@@ -97,6 +97,16 @@ func (r *Rights) Roles(l *journal.Log) map[op.Key]Role {
 	return roles
 }
 
+// Writers are the identities that may write, in no order that may leave the node.
+func (r *Rights) Writers(l *journal.Log) (people []op.Key) {
+	for k, role := range r.all(l) {
+		if role >= Member {
+			people = append(people, k)
+		}
+	}
+	return people
+}
+
 // all gives the identities that have a role, in the order in which this node met them.
 func (r *Rights) all(l *journal.Log) iter.Seq2[op.Key, Role] {
 	b := r.book(l)

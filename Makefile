@@ -79,7 +79,7 @@ bench: build ## our rows of every benchmark beside the peers'
 	cd sim/bench && go test -count=1 -run 'TestPeers$$' -v . -args -hosts 1000,10000 -rows $(CURDIR)/results/runs/bench-peers.json
 	$(SIM) bench engine --peers results/runs/bench-peers.json --json results/runs/bench-engine.json
 	scripts/peers.sh
-	$(SIM) bench crdt --json results/runs/bench-crdt.json --peers third_party/crdt-peers $(foreach f,$(wildcard $(DATA)/seph-blog1.json.gz $(DATA)/friendsforever.json.gz),--trace $f) $(foreach f,$(wildcard $(DATA)/conformance.json.gz),--conformance $f)
+	$(SIM) bench crdt --node --json results/runs/bench-crdt.json --peers third_party/crdt-peers $(foreach f,$(wildcard $(DATA)/seph-blog1.json.gz $(DATA)/friendsforever.json.gz),--trace $f) $(foreach f,$(wildcard $(DATA)/conformance.json.gz),--conformance $f)
 	$(SIM) bench gossip --json results/runs/bench-gossip.json
 	$(SIM) bench gpu --json results/runs/bench-gpu.json
 

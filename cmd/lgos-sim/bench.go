@@ -85,6 +85,7 @@ func newBench() *cobra.Command {
 	})
 	types.Flags().StringSliceVar(&crdt.Traces, "trace", nil, "time the recorded text in `FILE`, gzip or plain")
 	types.Flags().StringSliceVar(&crdt.Conformance, "conformance", nil, "check that the recorded texts in `FILE` end as they did")
+	types.Flags().BoolVar(&crdt.Node, "node", false, "also time whole nodes, which sign and verify, and weigh 1,000 replicas")
 	types.Flags().StringVar(&crdt.Peers, "peers", "", "time Yjs, Loro and Automerge too, which scripts/peers.sh puts into `FOLDER`")
 	cmd.AddCommand(engine, gossip, types, gpu)
 	return cmd

@@ -24,12 +24,13 @@ type CRDTOptions struct {
 	Traces      []string     // recorded texts to time
 	Conformance []string     // recorded texts of which only the end is checked
 	Size        int          // keys of the map, and the tenth of them moves of the tree; 0 is a million
+	Node        bool         // also the traces on whole nodes, and the memory of Size/1000 replicas of Size/100 messages
 	Peers       string       // folder with the peers' packages; empty leaves them out
 	Progress    func(string) // called after each part
 	Stop        func() string
 }
 
-// CRDTRow is one measure. Times are of the CRDT alone, with nothing encoded, hashed or signed.
+// CRDTRow is one measure. Times are of the CRDT alone, with nothing encoded, hashed or signed, unless What says otherwise.
 type CRDTRow struct {
 	What  string             `json:"what"`
 	Of    string             `json:"of"`
@@ -54,16 +55,19 @@ const (
 
 // CRDT times the value types beside those of other libraries.
 func CRDT(o CRDTOptions) (t CRDTTable, err error) {
-	say := func(what string) error {
-		if o.Progress != nil {
-			o.Progress(what)
-		}
+	poll := func() error {
 		if o.Stop != nil {
 			if why := o.Stop(); why != "" {
 				return errors.New(why)
 			}
 		}
 		return nil
+	}
+	say := func(what string) error {
+		if o.Progress != nil {
+			o.Progress(what)
+		}
+		return poll()
 	}
 	if o.Peers != "" {
 		if _, err := os.Stat(filepath.Join(o.Peers, "crdt.mjs")); err != nil {
@@ -97,6 +101,12 @@ func CRDT(o CRDTOptions) (t CRDTTable, err error) {
 			}
 			t.Checked++
 			t.Rows = append(t.Rows, rows...)
+			if o.Node {
+				if rows, err = h.onNodes(poll); err != nil {
+					return t, err
+				}
+				t.Rows = append(t.Rows, rows...)
+			}
 			if err := say(h.name); err != nil {
 				return t, err
 			}
@@ -108,6 +118,13 @@ func CRDT(o CRDTOptions) (t CRDTTable, err error) {
 		if err := say(t.Rows[len(t.Rows)-1].Of); err != nil {
 			return t, err
 		}
+	}
+	if o.Node {
+		rows, err := replicas(size/1000, size/100, poll)
+		if err != nil {
+			return t, err
+		}
+		t.Rows = append(t.Rows, rows...)
 	}
 	if o.Peers != "" {
 		return t, t.join(o)
@@ -125,6 +142,15 @@ func best(rounds, n int, f func()) float64 {
 		least = min(least, time.Since(began))
 	}
 	return float64(least.Nanoseconds()) / float64(n)
+}
+
+// heap is how many bytes are in use.
+func heap() float64 {
+	var m runtime.MemStats
+	runtime.GC()
+	runtime.GC() // what pools held goes with the second
+	runtime.ReadMemStats(&m)
+	return float64(m.HeapAlloc)
 }
 
 func apply(all []crdt.Write) *crdt.Text {
@@ -245,19 +271,13 @@ func keys(n int) []CRDTRow {
 		o.Mutations = []op.Mutation{{Code: op.MapPut, Key: fmt.Sprintf("key %d", i), Value: []byte{0}}}
 		all[i] = crdt.Write{Op: o}
 	}
-	heap := func() uint64 {
-		var m runtime.MemStats
-		runtime.GC()
-		runtime.ReadMemStats(&m)
-		return m.HeapAlloc
-	}
 	before, m := heap(), new(crdt.Map)
 	began := time.Now()
 	for _, w := range all {
 		m.Apply(w)
 	}
 	took := time.Since(began)
-	bytes := float64(heap()-before) / float64(n)
+	bytes := (heap() - before) / float64(n)
 	runtime.KeepAlive(m)
 	runtime.KeepAlive(all)
 	return []CRDTRow{
@@ -292,7 +312,7 @@ func (t *CRDTTable) join(o CRDTOptions) error {
 	}
 	for _, p := range theirs {
 		for i := range t.Rows {
-			if r := &t.Rows[i]; r.What == p.What && r.Of == p.Of && r.Count == p.Count {
+			if r := &t.Rows[i]; strings.TrimSuffix(r.What, byNode) == p.What && r.Of == p.Of && r.Count == p.Count {
 				if r.Peers == nil {
 					r.Peers = map[string]float64{}
 				}

@@ -44,6 +44,29 @@ func TestCRDT(t *testing.T) {
 	}
 }
 
+// TestWholeNodes: traces end with their text on whole nodes too, also where one transaction is more than an operation holds.
+func TestWholeNodes(t *testing.T) {
+	long := `{"txns": [{"patches": [[0, 0, "a` + strings.Repeat("ж", 40_000) + `z"]]}, {"patches": []}, {"patches": [[1, 39999, "b"]]}], "endContent": "abжz"}`
+	table, err := CRDT(CRDTOptions{Traces: []string{traceFile(t, alone), traceFile(t, pair), traceFile(t, long)}, Size: 10_000, Node: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if text := table.String(); strings.Count(text, byNode) != 6 || strings.Count(text, "memory of one in") != 2 {
+		t.Error(text)
+	}
+	if _, err := CRDT(CRDTOptions{Traces: []string{traceFile(t, spans)}, Node: true}); err == nil || !strings.Contains(err.Error(), "leave out --node") {
+		t.Errorf("an agent who writes beside himself: %v", err)
+	}
+}
+
+// TestReplicaMemory holds a replica to the bytes an operation that were reached.
+func TestReplicaMemory(t *testing.T) {
+	rows, err := replicas(4, 10_000, func() error { return nil })
+	if err != nil || rows[0].Ours < 8 || rows[0].Ours > 180 {
+		t.Errorf("%+v, %v", rows, err)
+	}
+}
+
 // TestTracesAtFault: what is wrong with a file is told by its name and the field.
 func TestTracesAtFault(t *testing.T) {
 	for text, want := range map[string]string{

@@ -27,6 +27,7 @@ type history struct {
 	EndContent string `json:"endContent"`
 
 	name  string
+	lines bool               // each agent's transactions follow each other
 	past  []func(i int) bool // of each transaction, whether it knew an earlier one; nil where it knew all
 	chain []op.Header        // device, incarnation and seq of each
 }
@@ -90,13 +91,13 @@ func readHistories(file string) ([]*history, error) {
 	return all, nil
 }
 
-// order finds out what each transaction knew.
+// order finds out what each transaction knew. From then on parents are transactions, also where they were characters.
 func (h *history) order() error {
 	const most = 4096 // transactions whose pasts are kept one by one
 	ends, agents := map[int]int{}, map[string]int{}
 	counts := make([][]int, len(h.Txns)) // by transaction and agent, itself included
 	written := []int{}
-	lines := true // each agent's transactions follow each other
+	lines := true
 	h.past, h.chain = make([]func(int) bool, len(h.Txns)), make([]op.Header, len(h.Txns))
 	for i := range h.Txns {
 		x := &h.Txns[i]
@@ -112,9 +113,10 @@ func (h *history) order() error {
 			written = append(written, 0)
 		}
 		counts[i] = make([]int, len(agents))
-		for _, p := range x.Parents {
+		for k, p := range x.Parents {
 			if x.Span != nil {
 				p = ends[p]
+				x.Parents[k] = p
 			}
 			if p < 0 || p >= i {
 				return fmt.Errorf("txns[%d].parents: %d is not an earlier transaction", i, p)
@@ -132,7 +134,7 @@ func (h *history) order() error {
 			ends[x.Span[1]-1] = i
 		}
 	}
-	if lines {
+	if h.lines = lines; lines {
 		for i := range h.Txns {
 			known := 0
 			for _, n := range counts[i] {
@@ -154,9 +156,6 @@ func (h *history) order() error {
 	for i := range h.Txns {
 		knew[i] = map[int]bool{}
 		for _, p := range h.Txns[i].Parents {
-			if h.Txns[i].Span != nil {
-				p = ends[p]
-			}
 			knew[i][p] = true
 			for q := range knew[p] {
 				knew[i][q] = true

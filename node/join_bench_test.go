@@ -2,18 +2,14 @@ package node
 
 import (
 	"fmt"
-	"maps"
-	"runtime"
-	"slices"
 	"testing"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
-	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// messages is how many there are in the space of the benchmarks.
+// messages is how many there are in the space of the benchmark.
 const messages = 10_000
 
 // talk has ann write messages into a new space.
@@ -67,46 +63,4 @@ func BenchmarkJoin(b *testing.B) {
 		b.ReportMetric(float64(signed)/messages, "signedB/op")
 		bob.crash()
 	}
-}
-
-// BenchmarkReplica tells what one more replica of a space of 10,000 messages takes in memory beside others in the process, which
-// share the store of opened operations: bytes an operation.
-func BenchmarkReplica(b *testing.B) {
-	g, ann := talk(b)
-	file := answered(b, ann, step.Shown, "export_space", nil)["bundle"].([]byte)
-	for _, replicas := range []int{100, 1000} {
-		b.Run(fmt.Sprint(replicas), func(b *testing.B) {
-			for range b.N {
-				g.peers = g.peers[:1]
-				before := heap()
-				for i := range replicas {
-					p := g.add(fmt.Sprint(i), 2)
-					p.boot()
-					answered(b, p, step.Shown, "import_space", map[string]any{"bundle": file})
-					p.rest()
-					p.out, g.said = step.Effects{}, nil
-				}
-				b.ReportMetric(float64(heap()-before)/float64(replicas)/messages, "B/operation")
-			}
-		})
-	}
-}
-
-// rest fires all timers once, and has a disk complete what that commits and keep none of it.
-func (p *peer) rest() {
-	for _, id := range slices.Sorted(maps.Keys(p.timers)) {
-		p.step(&step.Timer{ID: id})
-	}
-	for ; len(p.commits) > 0; p.commits = p.commits[1:] {
-		p.step(&step.Committed{ID: p.commits[0].ID, Strict: p.commits[0].Strict})
-	}
-	p.commits = nil
-}
-
-// heap is how many bytes are in use.
-func heap() uint64 {
-	runtime.GC()
-	var m runtime.MemStats
-	runtime.ReadMemStats(&m)
-	return m.HeapAlloc
 }

@@ -90,6 +90,8 @@ func formOf(do string) (f form, known bool) {
 		return form{needs: fields{"element": id, "prop": some, "item": id}}, true
 	case "view_text", "view_blocks", "view_set", "watch_text", "view_values", "view_map", "view_tree", "view_list":
 		return form{needs: fields{"element": id}, may: fields{"prop": words(0, maxOperation)}}, true
+	case "view_cursors":
+		return form{needs: fields{"element": id}, may: fields{"prop": words(0, maxOperation), "positions": listOf(number(0, math.MaxUint32)), "cursors": listOf(bytesOf(len(cursor{})))}}, true
 	case "edit_text":
 		return form{needs: fields{"element": id, "patches": patches}, may: fields{"prop": words(0, maxOperation), "version": keys(0, math.MaxInt)}}, true
 	case "grant":
@@ -162,6 +164,22 @@ func bytesOf(n int) sort {
 		var b []byte
 		if cbor.Unmarshal(raw, &b) != nil || len(b) != n {
 			return fmt.Sprintf("is not %d bytes", n)
+		}
+		return ""
+	}
+}
+
+// listOf is the sort of a list whose items are all of one.
+func listOf(is sort) sort {
+	return func(raw cbor.RawMessage) string {
+		var items []cbor.RawMessage
+		if cbor.Unmarshal(raw, &items) != nil {
+			return "are no list"
+		}
+		for _, item := range items {
+			if why := is(item); why != "" {
+				return "have one that " + why
+			}
 		}
 		return ""
 	}

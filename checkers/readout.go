@@ -35,11 +35,16 @@ type readout struct {
 	shown time.Duration
 }
 
-// mostReadouts of each kind of request, of so many edits each, are folded in a run.
-const (
-	mostReadouts = 40
-	mostEdits    = 64
-)
+// mostEdits is how many edits a property may have to be folded for one answer.
+const mostEdits = 64
+
+// mostReadouts is how many answers to a kind of request are folded in a run.
+func mostReadouts(do string) int {
+	if do == "view_cursors" {
+		return 400 // the first ones have not moved yet
+	}
+	return 40
+}
 
 // takes notes an operation that a host takes in.
 func (r *readouts) takes(h sim.HostID, o *operation) {
@@ -84,7 +89,7 @@ func (c *convergence) readsOut(q *request, body []byte, by *operation, at time.D
 	r := &c.readouts
 	var w wish
 	held := r.held[q.host]
-	if held == nil || r.kept[q.do] >= mostReadouts || c.cbor.Unmarshal(q.body, &w) != nil || len(w.Element) != len(element{}) {
+	if held == nil || r.kept[q.do] >= mostReadouts(q.do) || c.cbor.Unmarshal(q.body, &w) != nil || len(w.Element) != len(element{}) {
 		return
 	}
 	for _, o := range r.fresh {
@@ -168,6 +173,9 @@ func (c *convergence) valueOf(x *readout, kind string, edits []*operation) cbor.
 }
 
 func (c *convergence) misshown(x *readout) string {
+	if x.do == "view_cursors" {
+		return c.strayed(x)
+	}
 	kind, field, none := viewed(x.do)
 	var shown map[string]cbor.RawMessage
 	if c.wide.Unmarshal(x.body, &shown) != nil {
@@ -265,5 +273,5 @@ func toSpecs(ops []*operation) []spec.Op {
 // shows tells whether a kind of request shows one property.
 func shows(do string) bool {
 	kind, _, _ := viewed(do)
-	return kind != ""
+	return kind != "" || do == "view_cursors"
 }

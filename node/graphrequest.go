@@ -48,7 +48,7 @@ type patch struct {
 func handlesGraph(do string) bool {
 	switch do {
 	case "graph_create", "graph_delete", "graph_set", "graph_add", "graph_remove", "graph_count", "graph_meta", "graph_relate",
-		"graph_move", "find", "query", "list_channels", "view_text", "view_blocks", "view_set":
+		"graph_move", "find", "query", "list_channels", "view_text", "view_blocks", "view_cursors", "view_set":
 		return true
 	}
 	return handlesStructure(do)
@@ -113,6 +113,9 @@ func graphRequest(g *graph.Graph, pending []*op.Operation, do string, body []byt
 			blocks = append(blocks, []any{b.At, b.Depth, b.Kind, b.Text, ranges(b.Marks)})
 		}
 		return d, map[string]any{"blocks": blocks}, nil
+	case "view_cursors":
+		view, err := cursorRequest(g, e, f.Prop, body)
+		return d, view, err
 	case "view_set":
 		return d, map[string]any{"values": g.Set(e, f.Prop)}, nil
 	case "graph_delete":

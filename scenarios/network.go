@@ -86,6 +86,17 @@ func badLinks() Scenario {
 	return s
 }
 
+// shuffled holds most packets back for much longer than lies between two keystrokes, so that operations come before their causes.
+// Its spaces are so small that all who may write do, and operations become stable; their guests never do.
+func shuffled() Scenario {
+	s := base("shuffled", "Eight small circles type a text each while nine packets in ten are held back for up to 2 s: texts, cursors and what all have seen agree (VM-4, VM-5, APP-EDITOR).")
+	s.Nodes, s.Spaces = 48, homes(8)
+	s.Groups = []Group{{Name: "owners", Count: 8, Role: "owner"}, {Name: "people", Role: "member"}, {Name: "readers", Count: 8, Role: "guest"}}
+	s.Work = []Work{{&workload.Typing{Groups: []string{"owners", "people"}, Edits: 640, Presence: true}}}
+	s.Faults = []Fault{{&fault.ReorderSpec{Who: fault.Who{Share: 1}, When: between(3*time.Second, 28*time.Second), Reorder: 0.9, Hold: 2 * time.Second}}}
+	return s
+}
+
 // slowGossip leaves nearly everything to the comparing of heads: a new operation is pushed to one neighbour alone, and most
 // hosts learn of it in one of the periods that follow. People write for long enough that most operations are due by the
 // spread time alone, not by the settle time after the first boot, so that a node which compares heads too rarely is late.

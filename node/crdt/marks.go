@@ -72,15 +72,7 @@ func (t *Text) bound(a *op.Anchor, none uint32) (uint32, bool) {
 	if a.Nil {
 		return none, true
 	}
-	c := t.charOf(&op.Anchor{Op: a.Op, Offset: a.Offset / 2})
-	if c == 0 {
-		return 0, false
-	}
-	n := t.before(c)
-	if a.Offset%2 == 1 && t.runs[t.where[c]].hidden() == 0 {
-		n++
-	}
-	return n, true
+	return t.beside(&op.Anchor{Op: a.Op, Offset: a.Offset / 2}, a.Offset%2 == 1)
 }
 
 // Mark gives the bounds of a mark on n visible characters from a position on. One that grows takes in what is written right

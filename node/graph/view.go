@@ -206,6 +206,25 @@ func (g *Graph) Mark(e op.Element, prop string, from, n int, grows bool) ([]op.T
 	return []op.TextEdit{bounds}, err
 }
 
+// Cursor is the place behind so many characters of a text, or behind all if it has fewer.
+func (g *Graph) Cursor(e op.Element, prop string, position uint32) crdt.Cursor {
+	return g.text(e, prop).Cursor(position)
+}
+
+// Position is how many characters of a text stand before a cursor; false while the character that it names is not here, or nothing
+// that was written there takes effect.
+func (g *Graph) Position(e op.Element, prop string, c crdt.Cursor) (uint32, bool) {
+	return g.text(e, prop).Position(c)
+}
+
+// text is an empty one where nothing was written.
+func (g *Graph) text(e op.Element, prop string) *crdt.Text {
+	if v := g.value(e, prop, op.Text); v != nil {
+		return v.(*crdt.Text)
+	}
+	return new(crdt.Text)
+}
+
 // Past tells what a named version holds: the operations that its heads name, and all their causes.
 type Past interface {
 	In(o *op.Operation, version []op.ID) bool
@@ -226,10 +245,7 @@ func (g *Graph) TextEdit(e op.Element, prop string, version []op.ID, past Past, 
 	if !g.Live(e) {
 		return nil, ErrAbsent
 	}
-	t := new(crdt.Text)
-	if v := g.value(e, prop, op.Text); v != nil {
-		t = v.(*crdt.Text)
-	}
+	t := g.text(e, prop)
 	if version == nil {
 		return t.Edit(nil, patches)
 	}

@@ -23,6 +23,8 @@ type Typing struct {
 	Authors int      `yaml:"authors,omitempty"` // at most so many of them write; 0 is all
 	Edits   int      `yaml:"edits"`
 	Blocks  bool     `yaml:"blocks,omitempty"` // they also split the text into blocks, join these, and make them headings and items
+
+	Presence bool `yaml:"presence,omitempty"` // they also follow places in the text by cursors, and look how much all have seen
 }
 
 func (*Typing) Kind() string { return "typing" }
@@ -39,6 +41,9 @@ func (t *Typing) Claims() []string {
 	claims := []string{PiecesTakenOut, PiecesMarked}
 	if t.Blocks {
 		claims = append(claims, BlocksSplit, BlocksMerged)
+	}
+	if t.Presence {
+		claims = append(claims, CursorsMoved)
 	}
 	return claims
 }
@@ -93,6 +98,9 @@ func (t *Typing) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 		if t.Blocks {
 			fields = append(fields, sim.Arg{Name: "blocks", Value: "true"})
 		}
+		if t.Presence {
+			fields = append(fields, sim.Arg{Name: "presence", Value: "true"})
+		}
 		scripts = append(scripts, script(s, "typing", spaces[i], fields...))
 	}
 	return scripts, nil
@@ -110,6 +118,8 @@ type typist struct {
 	last    string // that she wrote
 	written int
 	marked  int // where the last piece that she marked ended
+
+	presence *presence // nil if her editor has none
 }
 
 // pageType is the type of the element whose body people write together.
@@ -121,6 +131,9 @@ func newTypist(a args) (sim.Person, error) {
 		return nil, err
 	}
 	t := &typist{user: u, marks: a.text("marks") == "true", blocks: a.text("blocks") == "true"}
+	if a.text("presence") == "true" {
+		t.presence = new(presence)
+	}
 	t.opens, err = a.number("opens")
 	return t, err
 }
@@ -146,6 +159,12 @@ func (t *typist) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 	case r.Status != step.Shown || cbor.Unmarshal(r.Body, &v) != nil:
 	case do == "view_text":
 		t.write(h, v.Text)
+		if t.presence != nil {
+			t.ask(h, "view_cursors", t.presence.request(h, t.page, utf8.RuneCountInString(v.Text)))
+			t.ask(h, "view_storage", nil)
+		}
+	case do == "view_cursors" || do == "view_storage":
+		t.presence.see(h, r.Body)
 	case do == "find" && len(v.Elements) > 0:
 		t.page = slices.MinFunc(v.Elements, slices.Compare)
 		for ; t.waiting > 0; t.waiting-- {

@@ -37,6 +37,8 @@ const (
 	PiecesMarked   = "pieces of a text marked"
 	BlocksSplit    = "blocks split"
 	BlocksMerged   = "blocks merged"
+	CursorsMoved   = "cursors that edits moved"
+	SeenByAll      = "answers that all writers have seen something"
 	ThingsTakenOut = "things taken out of a tree"
 	CellsCleared   = "entries taken out of a map"
 	StepsMoved     = "items moved in a list"

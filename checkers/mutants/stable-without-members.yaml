@@ -1,0 +1,9 @@
+about: Operations count as stable which members have not seen.
+file: node/rights/rights.go
+find: |-
+  if role >= Member {
+replace: |-
+  if role > Member {
+scenario: shuffled
+caught_by: convergence
+silent: [policy, compute, delivery, durability]

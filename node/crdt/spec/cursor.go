@@ -1,0 +1,22 @@
+package spec
+
+import "encoding/binary"
+
+// Cursors says what the cursors of a text mean after some operations. A cursor is the operation and the offset (4 bytes, big endian)
+// of the character behind which it stands, or zero at the start. At has the cursor behind 0, 1, 2, … visible characters; positions
+// has how many of these stand before each cursor, also before those of hidden characters.
+func Cursors(ops []Op, element [33]byte, prop string) (at [][36]byte, positions map[[36]byte]int, err error) {
+	writes, err := writesTo(ops, element, prop, editText)
+	if err != nil {
+		return nil, nil, err
+	}
+	at, positions = [][36]byte{{}}, map[[36]byte]int{{}: 0}
+	foldCharacters(writes).each(func(c *char) {
+		cursor := [36]byte(binary.BigEndian.AppendUint32(c.op.ID[:], uint32(c.offset)))
+		if !c.deleted && !c.op.Void {
+			at = append(at, cursor)
+		}
+		positions[cursor] = len(at) - 1
+	})
+	return at, positions, nil
+}

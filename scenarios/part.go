@@ -92,20 +92,20 @@ func (s Scenario) LeastDurable() float64 { return s.durable() }
 // failer is a checker that can tell before its verdict that it has failed.
 type failer interface{ Failed() bool }
 
-// enough ends the run once the checker that the settings name has failed.
+// enough ends the run once the checker that the settings name has failed, or another one has and the time for that is over.
 func (b *build) enough() {
-	i := slices.IndexFunc(b.config.Checkers, func(c sim.Checker) bool { return c.Name() == b.settings.Enough })
-	if i < 0 {
+	most, stop, began := b.settings.Limits.MaxWallFailed, b.config.Stop, time.Now()
+	if b.settings.Enough == "" && most == 0 {
 		return
 	}
-	f, ok := b.config.Checkers[i].(failer)
-	if !ok {
-		return
-	}
-	stop := b.config.Stop
 	b.config.Stop = func() string {
-		if f.Failed() {
-			return b.settings.Enough + " has failed"
+		for _, c := range b.config.Checkers {
+			if f, ok := c.(failer); !ok || !f.Failed() {
+				continue
+			}
+			if c.Name() == b.settings.Enough || most > 0 && time.Since(began) > most && !slices.Contains(b.scenario.Expect, "fail "+c.Name()) {
+				return c.Name() + " has failed"
+			}
 		}
 		return stop()
 	}

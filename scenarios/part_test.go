@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -89,14 +90,22 @@ func TestEnough(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	set.Enough = "policy"
-	short, err := Run(calmDay(), set)
-	if err != nil {
-		t.Fatal(err)
-	}
 	a, _ := whole.Record.Verdict("policy")
-	b, _ := short.Record.Verdict("policy")
-	if a.Outcome != results.Fail || b.Outcome != results.Fail || b.At != a.At || 2*short.Record.Events >= whole.Record.Events || short.Record.Outcome != results.Fail {
-		t.Errorf("%s at %v in %d events, and %s at %v in %d", a.Outcome, a.At, whole.Record.Events, b.Outcome, b.At, short.Record.Events)
+	for _, c := range []struct {
+		enough string
+		wall   time.Duration
+		expect []string
+		ends   bool
+	}{{"policy", 0, nil, true}, {"", time.Nanosecond, nil, true}, {"delivery", time.Hour, nil, false}, {"", time.Nanosecond, []string{"fail policy"}, false}} {
+		s := calmDay()
+		set.Enough, set.Limits.MaxWallFailed, s.Expect = c.enough, c.wall, c.expect
+		short, err := Run(s, set)
+		if err != nil {
+			t.Fatal(err)
+		}
+		b, _ := short.Record.Verdict("policy")
+		if a.Outcome != results.Fail || b.Outcome != results.Fail || b.At != a.At || 2*short.Record.Events < whole.Record.Events != c.ends || short.Record.Outcome != results.Fail {
+			t.Errorf("%+v: %s at %v in %d events, and %s at %v in %d", c, a.Outcome, a.At, whole.Record.Events, b.Outcome, b.At, short.Record.Events)
+		}
 	}
 }

@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"encoding/base64"
 	"fmt"
 
@@ -20,6 +21,7 @@ type PlanFile struct {
 	Data     map[string]string
 	Plan     sim.Plan
 	Jobs     []sim.JobResult
+	Bound    uint64 // events after which its run ends, for it has failed by then and may never rest; 0 is none
 }
 
 // planYAML is its form on disk.
@@ -29,6 +31,7 @@ type planYAML struct {
 	Luck     uint64            `yaml:"luck,omitempty"`
 	Nodes    int               `yaml:"nodes"`
 	Hosts    netsim.HostSet    `yaml:"hosts,omitempty"` // those that take part; all where none is named
+	Bound    uint64            `yaml:"max-events,omitempty"`
 	Device   string            `yaml:"device"`
 	Set      map[string]string `yaml:"set,omitempty"`
 	Data     map[string]string `yaml:"data,omitempty"` // file to SHA-256, in hexadecimal
@@ -55,7 +58,7 @@ func (p *PlanFile) Bytes() ([]byte, error) {
 	}
 	y := planYAML{
 		Version: planVersion, Seed: p.Settings.Seed, Luck: p.Settings.Luck, Nodes: p.Settings.Nodes, Hosts: p.Settings.Hosts, Device: p.Settings.Device, Set: p.Settings.Set,
-		Data: p.Data, Scenario: p.Scenario, Plan: string(text),
+		Bound: p.Bound, Data: p.Data, Scenario: p.Scenario, Plan: string(text),
 	}
 	for _, j := range p.Jobs {
 		y.Jobs = append(y.Jobs, jobYAML{j.Device, j.Kernel, fmt.Sprintf("%x", j.Input), base64.StdEncoding.EncodeToString(j.Out), j.Work, j.Err})
@@ -81,7 +84,7 @@ func ReadPlan(file string, b []byte) (*PlanFile, error) {
 	if err := y.Scenario.check(); err != nil {
 		return fail("scenario: %w", err)
 	}
-	p := &PlanFile{Scenario: y.Scenario, Data: y.Data, Settings: Settings{Seed: y.Seed, Luck: y.Luck, Nodes: y.Nodes, Hosts: y.Hosts, Device: y.Device, Set: y.Set}}
+	p := &PlanFile{Scenario: y.Scenario, Data: y.Data, Bound: y.Bound, Settings: Settings{Seed: y.Seed, Luck: y.Luck, Nodes: y.Nodes, Hosts: y.Hosts, Device: y.Device, Set: y.Set}}
 	if err := p.Plan.UnmarshalText([]byte(y.Plan)); err != nil {
 		return fail("plan: %w", err)
 	}
@@ -110,6 +113,9 @@ func (p *PlanFile) Run(set Settings) (*Outcome, error) {
 	set.Seed, set.Luck, set.Nodes, set.Hosts, set.Set = p.Settings.Seed, p.Settings.Luck, p.Settings.Nodes, p.Settings.Hosts, p.Settings.Set
 	if set.Device == "" {
 		set.Device = "cpu"
+	}
+	if p.Bound > 0 {
+		set.Limits.MaxEvents = min(p.Bound, cmp.Or(set.Limits.MaxEvents, p.Bound))
 	}
 	return run(p.Scenario, set, p)
 }

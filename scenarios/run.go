@@ -32,8 +32,9 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	set.Stop = limits(set, m.started)
 	var plan *sim.Plan
 	var jobs []sim.JobResult
+	var bound uint64
 	if p != nil {
-		plan, jobs = &p.Plan, p.Jobs
+		plan, jobs, bound = &p.Plan, p.Jobs, p.Bound
 	}
 	b, err := prepare(s, set, plan, jobs)
 	if err != nil {
@@ -68,7 +69,7 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	}
 	res := w.Run()
 	b.countMerges(res.Ledger)
-	file := PlanFile{Scenario: b.scenario, Settings: set, Data: b.data.hashes, Plan: b.config.Plan, Jobs: res.Jobs}
+	file := PlanFile{Scenario: b.scenario, Settings: set, Data: b.data.hashes, Plan: b.config.Plan, Jobs: res.Jobs, Bound: bound}
 	file.Settings.Nodes = len(b.config.Seats)
 	text, err := file.Bytes()
 	if err != nil {

@@ -43,6 +43,9 @@ type Limits struct {
 	MaxWall   time.Duration
 	MaxEvents uint64
 	MaxMem    int64 // bytes of Go heap
+
+	// MaxWallFailed is MaxWall for a run in which a checker has failed unexpectedly. A bug can make nodes breed work for ever.
+	MaxWallFailed time.Duration
 }
 
 // ParseHosts reads lists of hosts as plans write them, 3 or 2-4, of a run with so many nodes. Errors name the flag.

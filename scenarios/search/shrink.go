@@ -117,15 +117,11 @@ func Shrink(p *scenarios.PlanFile, o Shrinking) (*Shrunk, error) {
 	}
 	s := &shrinker{o: o, runs: map[[32]byte]*try{}, needed: map[[32]byte]bool{}}
 	s.fails = s.holds
-	r, err := s.whole(o.Context, p, "")
+	err := s.reproduce(p)
 	if err != nil {
 		return nil, err
 	}
-	if err := s.choose(r); err != nil {
-		return nil, err
-	}
-	s.bound = max(4*r.Events, 1<<20)
-	s.out.Tries, s.out.Kind, s.out.Before = 1, s.kind.String(), sizeOf(p)
+	s.out.Kind, s.out.Before = s.kind.String(), sizeOf(p)
 	if !s.adopt("see that it fails again", p) {
 		if o.Context.Err() != nil {
 			return nil, fmt.Errorf("%w: interrupted", ErrNotFailing)
@@ -141,6 +137,33 @@ func Shrink(p *scenarios.PlanFile, o Shrinking) (*Shrunk, error) {
 	s.out.Plan = s.excused()
 	s.out.Took = time.Since(started).Round(time.Millisecond).Seconds()
 	return &s.out, nil
+}
+
+// firstBound is after how many events a run that was cut is looked at first: several times what a few hosts need to their end.
+const firstBound = 1 << 15
+
+// reproduce finds the failure that must stay, and how many events a try may take. A run that was cut may never rest, and have failed
+// long before: it is given twice as many events each time, and tries get no more than showed the failure.
+func (s *shrinker) reproduce(p *scenarios.PlanFile) error {
+	var cutAt uint64
+	if was := s.o.Was; was != nil && was.Cut != "" {
+		cutAt = was.Events
+	}
+	s.out.Tries = 1 // the shorter runs together are less than one more
+	for s.bound = min(firstBound, cutAt); ; s.bound = min(2*s.bound, cutAt) {
+		r, err := s.whole(s.o.Context, p, "")
+		if err != nil {
+			return err
+		}
+		err = s.choose(r)
+		if r.Bound == 0 { // it came to an end by itself
+			s.bound = max(4*r.Events, 1<<20)
+			return err
+		}
+		if err == nil || s.bound == cutAt {
+			return err
+		}
+	}
 }
 
 // choose finds the failure that must stay.
@@ -333,6 +356,9 @@ func (s *Shrunk) Comment(of string) string {
 		b.WriteString(lines.String())
 	}
 	say(fmt.Sprintf("Shrunk from %s: %s.", of, strings.TrimRight(s.Kind, ".")))
+	if s.Plan.Bound > 0 {
+		say("Its run did not come to rest within max-events. Take that line out once the bug is mended.")
+	}
 	switch {
 	case s.Lucks == 0:
 		say("It was not run under other luck of the network.")

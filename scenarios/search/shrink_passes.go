@@ -233,7 +233,7 @@ func sooner(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 func (s *shrinker) excused() *scenarios.PlanFile {
 	q := *s.cur
 	q.Scenario.About = "Shrunk to what makes it fail: " + s.kind.String()
-	q.Scenario.Waive = nil
+	q.Scenario.Waive, q.Bound = nil, s.out.Record.Bound
 	if !strings.Contains(s.kind.Reason, least) {
 		q.Scenario.Durable = noShare
 	}

@@ -2,9 +2,11 @@ package search
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"pgregory.net/rapid"
 
@@ -188,6 +190,72 @@ func TestShrinkPlanted(t *testing.T) {
 	}
 	if texts[0] != texts[1] {
 		t.Errorf("1 and 4 jobs leave different plans:\n%s\n%s", texts[0], texts[1])
+	}
+}
+
+// restless is a node with a bug by which it knows of no rights, and has something to do every microsecond.
+type restless struct{ sim.Process }
+
+func (r restless) Step(now step.Now, in step.Input, out *step.Effects) {
+	const again step.TimerID = 1<<64 - 1
+	if t, ok := in.(*step.Timer); !ok || t.ID != again {
+		r.Process.Step(now, in, out)
+		if _, boots := in.(*step.Boot); !boots {
+			return
+		}
+	}
+	out.SetTimer(again, time.Microsecond)
+}
+
+func (r restless) Inspect(query string) []byte {
+	if strings.HasPrefix(query, step.InspectRights) {
+		return nil
+	}
+	return r.Process.Inspect(query)
+}
+
+// TestShrinkRunaway: of a run that failed and had to be cut no try is as long, and the plan that is left ends by itself: it fails with
+// the bug, and passes without.
+func TestShrinkRunaway(t *testing.T) {
+	const cut = 300_000
+	p, _ := planted(t, "calm-day", nil)
+	bug := scenarios.Settings{Limits: scenarios.Limits{MaxEvents: cut}, Seat: func(h sim.HostID, s sim.Seat) sim.Seat {
+		if inner := s.New; h == 5 {
+			s.New = func(life uint32) sim.Process { return restless{inner(life)} }
+		}
+		return s
+	}}
+	was, err := p.Run(bug)
+	if err != nil || was.Record.Bound != cut {
+		t.Fatalf("it is not cut: %v", err)
+	}
+	s, err := Shrink(p, Shrinking{Base: bug, Was: &was.Record, Run: func(_ context.Context, p *scenarios.PlanFile, set scenarios.Settings) (*results.Record, error) {
+		if n := set.Limits.MaxEvents; n == 0 || n >= cut {
+			return nil, fmt.Errorf("a try is bounded by %d events", n)
+		}
+		o, err := p.Run(set)
+		if err != nil {
+			return nil, err
+		}
+		return &o.Record, nil
+	}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	text, err := s.Bytes("runaway")
+	if err != nil || s.After.Hosts > 3 {
+		t.Fatal(s.After, err)
+	}
+	least, err := scenarios.ReadPlan("shrunk", text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for want, set := range map[results.Outcome]scenarios.Settings{results.Fail: bug, results.Pass: {}} {
+		if o, err := least.Run(set); err != nil {
+			t.Error(err)
+		} else if r := &o.Record; r.Outcome != want || r.Events > firstBound {
+			t.Errorf("%s after %d events, want %s: %s", r.Outcome, r.Events, want, r.Why)
+		}
 	}
 }
 

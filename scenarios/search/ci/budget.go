@@ -61,6 +61,9 @@ func (b *budget) run() time.Duration {
 	return max(b.searchLeft()/oneRun, anyRun)
 }
 
+// failedRun is how long a run may take in which a checker has failed; 0 is no bound.
+func (b *budget) failedRun() time.Duration { return min(b.whole, anyRun/3) }
+
 // find begins one, and gives how long it may take; 0 is no bound, less than that no time at all. The clock of the search
 // stands still until done is called.
 func (b *budget) find() (share time.Duration, done func()) {

@@ -220,7 +220,7 @@ func (r *runner) one(run *Trial, do func(scenarios.Settings) (*scenarios.Outcome
 		return ""
 	}
 	var beat atomic.Int64 // of its own clock: it says that it is alive
-	set := scenarios.Settings{Device: "cpu", Limits: scenarios.Limits{MaxEvents: search.SweepEvents}, Stop: func() string {
+	set := scenarios.Settings{Device: "cpu", Limits: scenarios.Limits{MaxEvents: search.SweepEvents, MaxWallFailed: r.time.failedRun()}, Stop: func() string {
 		beat.Add(1)
 		return cut()
 	}}

@@ -46,7 +46,7 @@ func (r *runner) sweep() error {
 	var wrong error
 	o := search.SweepOptions{
 		Swarm: search.Swarm{Seed: r.report.Seed, Nodes: r.Nodes}, Fresh: freshShare, Runs: r.Runs, Jobs: r.Jobs, Out: dir, Repeat: r.Repeat,
-		Limits: scenarios.Limits{MaxEvents: search.SweepEvents, MaxWall: r.time.run()}, Say: r.Say,
+		Limits: scenarios.Limits{MaxEvents: search.SweepEvents, MaxWall: r.time.run(), MaxWallFailed: r.time.failedRun()}, Say: r.Say,
 		Found: func(s search.SweepRun) {
 			if err := r.sweepFound(s); err != nil && wrong == nil {
 				wrong = err

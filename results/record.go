@@ -222,6 +222,9 @@ type Cost struct {
 // Name is SCENARIO@SEED, which the command takes as a run.
 func (r *Record) Name() string { return fmt.Sprintf("%s@%d", r.Scenario, r.Seed) }
 
+// Repeatable tells whether the run ends at the same event again: it does not where the clock, memory or a user cut it.
+func (r *Record) Repeatable() bool { return r.Cut == "" || r.Bound != 0 }
+
 // Command is the line that makes the run again from nothing but the scenario's name.
 func (r *Record) Command() string {
 	var b strings.Builder

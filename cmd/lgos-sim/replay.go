@@ -108,7 +108,7 @@ func compare(p *printer, t *target, o *scenarios.Outcome) error {
 			p.row("differs ", fmt.Sprintf("%s: recorded with %s, replayed with %s", d[0], d[1], d[2]))
 		}
 	}
-	if was.Cut != "" && was.Bound == 0 {
+	if !was.Repeatable() {
 		return comparePrefix(p, was, is)
 	}
 	if was.Digest != is.Digest {

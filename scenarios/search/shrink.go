@@ -146,10 +146,10 @@ const firstBound = 1 << 15
 // long before: it is given twice as many events each time, and tries get no more than showed the failure.
 func (s *shrinker) reproduce(p *scenarios.PlanFile) error {
 	var cutAt uint64
-	if was := s.o.Was; was != nil && was.Cut != "" {
+	if was := s.o.Was; was != nil && was.Cut != "" && was.Broke == "" {
 		cutAt = was.Events
 	}
-	s.out.Tries = 1 // the shorter runs together are less than one more
+	s.out.Tries = 1
 	for s.bound = min(firstBound, cutAt); ; s.bound = min(2*s.bound, cutAt) {
 		r, err := s.whole(s.o.Context, p, "")
 		if err != nil {
@@ -160,7 +160,7 @@ func (s *shrinker) reproduce(p *scenarios.PlanFile) error {
 			s.bound = max(4*r.Events, 1<<20)
 			return err
 		}
-		if err == nil || s.bound == cutAt {
+		if s.bound == cutAt || err == nil && (s.o.Checker != "" || s.kind == Failures(s.o.Was)[0]) {
 			return err
 		}
 	}
@@ -357,7 +357,7 @@ func (s *Shrunk) Comment(of string) string {
 	}
 	say(fmt.Sprintf("Shrunk from %s: %s.", of, strings.TrimRight(s.Kind, ".")))
 	if s.Plan.Bound > 0 {
-		say("Its run did not come to rest within max-events. Take that line out once the bug is mended.")
+		say("It has failed when max-events cuts it. Take that line out once the bug is mended.")
 	}
 	switch {
 	case s.Lucks == 0:

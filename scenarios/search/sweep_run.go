@@ -83,6 +83,7 @@ func (w *SweepOptions) RunOne(ctx context.Context, n int, r Recipe) (run *SweepR
 		if err != nil {
 			return ""
 		}
+		bare = o.Record.Repeatable()
 		return o.Record.Digest
 	}
 	digest := ""
@@ -118,6 +119,9 @@ func (w *SweepOptions) RunOne(ctx context.Context, n int, r Recipe) (run *SweepR
 		run.Checker, run.Why = g.Name, g.Why
 	}
 	run.Record, run.Plan = rec, o.Plan
+	if !rec.Repeatable() {
+		bare, repeat = false, false
+	}
 	if bare && !first {
 		digest = alone()
 	}

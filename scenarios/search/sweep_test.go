@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -236,5 +237,16 @@ func TestRecipes(t *testing.T) {
 		if _, err := ParseRecipe(bad); err == nil {
 			t.Errorf("%q is a recipe", bad)
 		}
+	}
+}
+
+// TestSweepCutByTheClock: where the clock ends a run it ends elsewhere the next time, which says nothing against determinism.
+func TestSweepCutByTheClock(t *testing.T) {
+	sum, err := Sweep(t.Context(), SweepOptions{
+		Swarm: Swarm{Seed: 1, Nodes: 400}, Runs: 3, Jobs: 1, Out: t.TempDir(), Limits: scenarios.Limits{MaxWall: 300 * time.Millisecond}, Repeat: 1,
+		Again: func(context.Context, Recipe) (string, error) { return "another digest", nil },
+	})
+	if err != nil || sum.Runs != 3 || sum.Tally[results.Fail] > 0 {
+		t.Errorf("%v, %v", sum.Tally, err)
 	}
 }

@@ -56,6 +56,8 @@ type Log struct {
 	visited bitset
 	stack   []uint32
 	cut     closure
+
+	ancestry ancestry
 }
 
 func newLog(genesis *op.Operation) *Log {

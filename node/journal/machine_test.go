@@ -340,7 +340,7 @@ func checkAncestry(t *rapid.T, l *Log) {
 	for range 20 {
 		a, b, c := l.Entries[rapid.IntRange(0, l.Count()-1).Draw(t, "a")], l.Entries[rapid.IntRange(0, l.Count()-1).Draw(t, "b")],
 			l.Entries[rapid.IntRange(0, l.Count()-1).Draw(t, "c")]
-		if l.Before(a.Index, b.Index) != past[b.Index][a.Index] {
+		if l.Before(a.Index, b.Index) != past[b.Index][a.Index] || l.Before(c.Index, b.Index) != past[b.Index][c.Index] {
 			t.Fatal("Before")
 		}
 		in := a == b || a == c || past[b.Index][a.Index] || past[c.Index][a.Index]

@@ -6,32 +6,28 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// Before tells whether entry a is in the causal past of entry b. It walks back from b, as far as indices and clocks allow.
+// ancestry is the causal past of one entry, as far back as it was asked for.
+type ancestry struct {
+	of, downTo uint32
+	set        bitset // whole from downTo on
+}
+
+// Before tells whether entry a is in the causal past of entry b. All questions about one b in a row cost one pass over the entries
+// between it and the least a: a revoke asks about each chain of whom it names.
 func (l *Log) Before(a, b uint32) bool {
-	if a >= b { // causes are admitted first
-		return false
+	p := &l.ancestry
+	if p.of != b {
+		p.of, p.downTo = b, b
+		clear(p.set)
 	}
-	ea := l.Entries[a]
-	clear(l.visited)
-	stack := append(l.stack[:0], b)
-	found := false
-walk:
-	for len(stack) > 0 {
-		e := l.Entries[stack[len(stack)-1]]
-		stack = stack[:len(stack)-1]
-		for _, c := range l.Causes(e) {
-			if c == a {
-				found = true
-				break walk
-			}
-			if c > a && l.Entries[c].Op.Clock > ea.Op.Clock && !l.visited.has(c) {
-				l.visited.set(c)
-				stack = append(stack, c)
+	for ; p.downTo > a; p.downTo-- { // causes are admitted first
+		if p.downTo == b || p.set.has(p.downTo) {
+			for _, c := range l.Causes(l.Entries[p.downTo]) {
+				p.set.set(c)
 			}
 		}
 	}
-	l.stack = stack[:0]
-	return found
+	return p.set.has(a)
 }
 
 // closure is a version's causal past and the version itself.

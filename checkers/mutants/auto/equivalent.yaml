@@ -8,14 +8,6 @@
   find: x.flags |= onLeft
   replace: x.flags = onLeft
   why: A run that is about to be integrated has no flags yet.
-- file: node/journal/past.go
-  find: |-
-    found = true
-    				break walk
-  replace: |-
-    found = true
-    				continue walk
-  why: Once found it stays found; the walk only takes longer to end.
 - file: node/compute/worker.go
   find: if l := t.in.limit; l != 0 && l < uint64(room) {
   replace: if l := t.in.limit; l != 0 && l <= uint64(room) {
@@ -308,10 +300,6 @@
     			}
     			if maxBytes -= len(e.Op.Bytes); maxBytes < 0 && len(out) > 0 {
   why: Nothing more is taken; it only looks on.
-- file: node/journal/past.go
-  find: if a >= b { // causes are admitted first
-  replace: if a > b { // causes are admitted first
-  why: Nothing is in its own past, as the walk finds too.
 - file: node/journal/past.go
   find: touched++
   replace: touched--

@@ -1,16 +1,17 @@
 package workload
 
 import (
+	"slices"
+
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// presence is the places in a text that a typist's editor keeps, the newest last. They outlast her tab.
+// presence is the places in a text that a typist's editor keeps: the first one, and the newest. They outlast her tab.
 type presence struct {
 	cursors [][]byte
-	asked   int // position of the next one
-	placed  int // of the newest, when it was made
+	first   *int // where the first one was last seen
 }
 
 // keptCursors is how many places she follows.
@@ -18,9 +19,7 @@ const keptCursors = 8
 
 // request asks where her cursors are, and for one more: anywhere in a text of this length, or just beyond it.
 func (p *presence) request(h *sim.Hands, page []byte, length int) map[string]any {
-	at := h.Rand().IntN(length + 2)
-	p.asked = min(at, length)
-	return map[string]any{"element": page, "prop": "body", "cursors": p.cursors, "positions": []int{at}}
+	return map[string]any{"element": page, "prop": "body", "cursors": p.cursors, "positions": []int{h.Rand().IntN(length + 2)}}
 }
 
 // see takes the answer to that, or to view_storage.
@@ -36,10 +35,13 @@ func (p *presence) see(h *sim.Hands, body []byte) {
 	if v.Stable > 0 {
 		h.Count(SeenByAll, 1)
 	}
-	if n := len(v.Positions); n > 0 && v.Positions[n-1] != nil && *v.Positions[n-1] != p.placed {
-		h.Count(CursorsMoved, 1)
+	if len(v.Positions) > 0 && v.Positions[0] != nil {
+		if p.first != nil && *p.first != *v.Positions[0] {
+			h.Count(CursorsMoved, 1)
+		}
+		p.first = v.Positions[0]
 	}
-	for _, c := range v.Cursors {
-		p.cursors, p.placed = append(p.cursors[max(0, len(p.cursors)+1-keptCursors):], c), p.asked
+	if p.cursors = append(p.cursors, v.Cursors...); len(p.cursors) > keptCursors {
+		p.cursors = slices.Delete(p.cursors, 1, 2)
 	}
 }

@@ -43,7 +43,7 @@ func (t *Typing) Claims() []string {
 		claims = append(claims, BlocksSplit, BlocksMerged)
 	}
 	if t.Presence {
-		claims = append(claims, CursorsMoved)
+		claims = append(claims, CursorsMoved, SeenByAll)
 	}
 	return claims
 }

@@ -81,7 +81,7 @@ func (w *waiting) come(list []insertion, id *op.ID, offset uint32) []insertion {
 		w.gone++
 	}
 	if w.gone == len(w.waiters) {
-		*w = waiting{waiters: w.waiters[:0]}
+		*w = waiting{}
 	}
 	return list
 }

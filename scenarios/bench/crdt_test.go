@@ -51,7 +51,7 @@ func TestWholeNodes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if text := table.String(); strings.Count(text, byNode) != 6 || strings.Count(text, "memory of one in") != 2 {
+	if text := table.String(); strings.Count(text, byNode) != 6 || strings.Count(text, "memory of one more") != 2 {
 		t.Error(text)
 	}
 	if _, err := CRDT(CRDTOptions{Traces: []string{traceFile(t, spans)}, Node: true}); err == nil || !strings.Contains(err.Error(), "leave out --node") {

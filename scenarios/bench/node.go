@@ -100,7 +100,7 @@ func portions(patches []patch) (all [][][]any) {
 }
 
 // replicas is the memory that each node takes for each message of a chat which they all hold, with one store of opened operations as
-// in a world: of a tenth of the nodes, and of all. Their disks are not counted.
+// in a world: of a tenth of the nodes, and of all. It is the marginal figure: neither the store nor their disks are counted.
 func replicas(nodes, messages int, poll func() error) (rows []CRDTRow, err error) {
 	c, store := newCircle(1), newStore()
 	author := c.open(0, store)
@@ -124,7 +124,7 @@ func replicas(nodes, messages int, poll func() error) (rows []CRDTRow, err error
 			return nil, fmt.Errorf("a replica holds %d of %d operations, %d of them unsaved", a.Operations, 1+len(frames), a.Unsaved)
 		}
 		if kept = append(kept, t.node); n == nodes/10 || n == nodes {
-			rows = append(rows, CRDTRow{What: fmt.Sprintf("memory of one in %d nodes", n), Of: "messages", Count: messages, Unit: "B", Ours: (heap() - before) / float64(n*messages)})
+			rows = append(rows, CRDTRow{What: fmt.Sprintf("memory of one more node, of %d", n), Of: "messages", Count: messages, Unit: "B", Ours: (heap() - before) / float64(n*messages)})
 		}
 	}
 	runtime.KeepAlive(kept)

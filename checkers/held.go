@@ -109,7 +109,7 @@ func (s *sense) stands(r *request, e element, kind string) (why string, stands b
 		return "", false
 	}
 	for _, o := range s.ended[e] {
-		if x.from == (element{}) && s.before(o, r) {
+		if !x.relation && s.before(o, r) { // a relation may just have been moved
 			return fmt.Sprintf("%.6x was deleted before, by operation %s", e, o), false
 		}
 	}

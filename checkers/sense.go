@@ -35,6 +35,7 @@ type sense struct {
 type making struct {
 	by       *operation
 	kind     string
+	relation bool
 	from, to element // of a relation, but for its elements within the operation
 }
 
@@ -126,7 +127,7 @@ func (s *sense) take(o *operation) {
 		}
 		switch e := elementIn(m[1]); code {
 		case createNode, createRelation:
-			x := &making{by: o}
+			x := &making{by: o, relation: code == createRelation}
 			if s.cbor.Unmarshal(m[1], &x.kind) == nil && code == createRelation && len(m) == 4 {
 				x.from, x.to, s.relations[x.kind] = elementIn(m[2]), elementIn(m[3]), true
 				from := side{x.from, x.kind}

@@ -132,14 +132,16 @@ func (c *convergence) saw(r *request, o *operation) (roots []*operation, sure bo
 	return roots, sure
 }
 
-// doubtful are those whose operations may be void somewhere: who lost rights, and who has them from such a one.
+// doubtful are those whose operations may be void somewhere: who lost rights, and who has them from such a one or by a
+// chain that forked.
 func (s *space) doubtful() map[key]bool {
 	list := map[key]bool{}
 	for before := -1; before != len(list); {
 		before = len(list)
 		for _, r := range s.rules {
+			forks := slices.ContainsFunc(s.forked, func(f *forked) bool { return f.chain == r.op.chain })
 			for _, who := range r.named {
-				if r.revoke || list[r.op.author] || r.roles[who] < member && !r.genesis {
+				if r.revoke || forks || list[r.op.author] || r.roles[who] < member && !r.genesis {
 					list[who] = true
 				}
 			}

@@ -207,7 +207,7 @@ func moved(g *graph.Graph, d op.Draft, f *graphFields) (op.Draft, any, error) {
 		return d, nil, errors.New("graph_move: type is missing")
 	}
 	relations := g.Outgoing(from, f.Type)
-	if len(relations) == 0 || !g.Live(to) {
+	if len(relations) == 0 || !g.Live(to) || !g.Live(from) {
 		return d, nil, graph.ErrAbsent
 	}
 	d.Add(op.Mutation{Code: op.Move, Element: relations[0], From: from, To: to})

@@ -5,10 +5,10 @@ import "slices"
 // All lists every scenario. A new one is a value in a file of its family, and a word here.
 func All() []Scenario {
 	return []Scenario{
-		calmDay(), partitionHeal(), halved(), severed(), offline(), oldInvitations(), households(), halves(), pairs(), movedOn(), manyCircles(), longHistory(), silence(), oneWayCut(), badLinks(), shuffled(), slowGossip(), editingSprint(), documents(), editingStorm(),
+		calmDay(), partitionHeal(), halved(), fourReceipts(), severed(), offline(), oldInvitations(), households(), halves(), pairs(), movedOn(), manyCircles(), longHistory(), silence(), oneWayCut(), badLinks(), shuffled(), slowGossip(), editingSprint(), documents(), editingStorm(),
 		crashStorm(), lendersLeave(), dismissed(), powerLoss(), blackout(), tornWrite(), lostDisk(), backups(), readBack(), fullDisk(), badDisk(), wornDisk(), clockJump(), clockAnarchy(), tabs(), longOffline(),
-		equivocators(), lateTwins(), forgers(), trespassers(), misfits(), withholders(), hoarders(), squatters(), lyingWorkers(), secondRound(), meddlers(), devices(), colludingWorkers(),
-		mixedKernels(), crowd(), rolesChange(), revoked(), purge(), overreach(), clumsy(), sharedDevices(), comebacks(), coAuthors(), treeWars(), seekers(), demoted(), chatDay(), lendingDay(), fewLenders(), lateHome(), slowLenders(), lentTwice(), manySpaces(), twoWriters(), allAtOnce(), canary(),
+		equivocators(), lateTwins(), turncoats(), forgers(), trespassers(), misfits(), withholders(), hoarders(), squatters(), lyingWorkers(), secondRound(), meddlers(), devices(), colludingWorkers(),
+		mixedKernels(), crowd(), rolesChange(), revoked(), purge(), overreach(), clumsy(), sharedDevices(), comebacks(), coAuthors(), treeWars(), seekers(), demoted(), chatDay(), refiled(), lendingDay(), fewLenders(), lateHome(), slowLenders(), lentTwice(), manySpaces(), twoWriters(), allAtOnce(), canary(),
 	}
 }
 

@@ -29,6 +29,7 @@ func (s *Scenario) bounds() error {
 		span("duration", s.Duration, 1, maxDuration), span("sample", s.Sample, 1, maxDuration), s.samples(s.Duration),
 		span("network.latency", s.Network.Latency, 0, maxDelay), span("disk.strict", s.Disk.Strict, 0, maxDelay),
 		count("node.fanout", s.Node.Fanout, 0, 64), count("node.gone", s.Node.Gone, 0, 64), count("node.left", s.Node.Left, 0, 64),
+		count("node.receipts", s.Node.Receipts, 0, dials), // a node may have no more neighbours
 	)
 	if err == nil && s.Node.Gossip != 0 {
 		err = span("node.gossip", s.Node.Gossip, time.Millisecond, maxDelay)

@@ -58,6 +58,7 @@ var greed = []struct {
 	{"latency", "network.latency: 999999h0m0s is not in 0s..1h0m0s", nil, func(s *Scenario) { s.Network = Network{Kind: "fixed", Latency: 999999 * time.Hour} }},
 	{"disk", "disk.strict: 999999h0m0s is not in 0s..1h0m0s", nil, func(s *Scenario) { s.Disk.Strict = 999999 * time.Hour }},
 	{"fanout", "node.fanout: 1000000000 is not in 0..64", nil, func(s *Scenario) { s.Node.Fanout = 1e9 }},
+	{"receipts", "node.receipts: 5 is not in 0..4", nil, func(s *Scenario) { s.Node.Receipts = 5 }},
 	{"gone", "node.gone: 1000000000 is not in 0..64", nil, func(s *Scenario) { s.Node.Gone = 1e9 }},
 }
 

@@ -21,7 +21,6 @@ import (
 
 // Figures of every run that scenarios do not change.
 const (
-	Receipts  = 2                // w: an operation with receipts from so many other hosts is durable
 	compared  = 2                // neighbours with which a node compares heads in a period
 	contacts  = 16               // peers of each space that a node is told of
 	dials     = 4                // of them that it dials first
@@ -199,7 +198,7 @@ func (b *build) seat(seed sim.Seed) (seats []sim.Seat) {
 		m := &b.cast.members[i]
 		cfg := node.Config{
 			Store: shared, Kernel: kernel.Release(m.group.kernel()),
-			Fanout: b.scenario.Node.fanout(), Period: b.scenario.Node.period(), Heads: compared, Receipts: Receipts, Jobs: jobs, Index: m.group.Index,
+			Fanout: b.scenario.Node.fanout(), Period: b.scenario.Node.period(), Heads: compared, Receipts: b.scenario.Node.Quorum(), Jobs: jobs, Index: m.group.Index,
 		}
 		for _, k := range m.spaces {
 			sp := &b.cast.spaces[k]

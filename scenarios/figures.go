@@ -26,7 +26,7 @@ func (b *build) figures(t *checkers.Truth, net *netsim.Network) {
 	}
 	t.Node = checkers.NodeFigures{
 		GossipPeriod: s.Node.period(),
-		GossipTurns:  turns(s.Node.fanout(), len(b.cast.members)),
+		GossipTurns:  turns(s.Node.fanout(), s.Node.Quorum(), len(b.cast.members)),
 		Compared:     compared,
 		Dials:        dials,
 		Degree:       24,
@@ -83,9 +83,9 @@ func diameter(n int) int { return bits.Len(uint(n)) + 2 }
 // opens some comparisons in a period, as many are opened to it, and either side learns, so that those who know become
 // 1+2·compared times as many until most know, and a round later all but nobody does not (Karp et al. 2000; that round is
 // the one which Spread adds). It begins with its author and those who gave the receipts.
-func turns(fanout, n int) int {
+func turns(fanout, receipts, n int) int {
 	rounds := 0
-	for know := Receipts + 1; know < n && fanout < defaultFanout; know *= 1 + 2*compared {
+	for know := receipts + 1; know < n && fanout < defaultFanout; know *= 1 + 2*compared {
 		rounds++
 	}
 	return max(2, rounds)

@@ -37,6 +37,24 @@ func lateTwins() Scenario {
 	return s
 }
 
+// turncoats take back what they did, the last thing first: each twin makes a little more of their chain void, after others have built
+// on it. Writes, moves and grants lose their effect one by one, and results while their task is open.
+func turncoats() Scenario {
+	s := base("turncoats", "Admins and lenders fork their chains further and further back: edits, grants and results turn void one by one (SEC-2, SEC-3, I14, I19).")
+	s.Nodes, s.Duration, s.Sample, s.Waive = 24, 20*time.Second, 2*time.Second, nil
+	admins := lying("admins", "admin", 0, &byzantine.Equivocator{Every: 1, Late: 10 * time.Second, Backwards: true})
+	liars := lying("liars", "member", 0, &byzantine.Equivocator{Every: 3})
+	admins.Count, liars.Count = 3, 2
+	s.Groups = append(s.Groups, Group{Name: "guests", Count: 3, Role: "guest"}, Group{Name: "lenders", Count: 4, Role: "member", Device: "laptop"}, admins, liars)
+	s.Work = []Work{
+		{&workload.Graph{Groups: []string{"people", "guests"}, Operations: 120}},
+		{&workload.Graph{Groups: []string{"admins"}, Operations: 90, Until: 10 * time.Second}},
+		{&workload.Roles{By: []string{"admins"}, Of: []string{"guests"}, Changes: 16}},
+		{&workload.Compute{Lenders: []string{"lenders", "liars"}, Givers: []string{"people"}, Tasks: 20}},
+	}
+	return s
+}
+
 // forgers alter what they pass on, and sign in the names of others.
 func forgers() Scenario {
 	s := base("forgers", "Peers pass on altered copies, and sign in the names of others: nobody takes them, and no good copy is shut out (SEC-2, I12).")

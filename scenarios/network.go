@@ -40,6 +40,15 @@ func halved() Scenario {
 	return s
 }
 
+// fourReceipts leaves authors with some of their receipts, in any order, while they ask for the others again and again.
+func fourReceipts() Scenario {
+	s := halved()
+	s.Name, s.About = "four-receipts", "An operation needs four receipts, and a partition leaves many authors fewer neighbours: nobody counts twice (REP-3, I3)."
+	s.Nodes, s.Node.Receipts = 24, 4
+	s.Work = []Work{{&workload.Chat{Groups: []string{"owners", "people"}, Authors: 20, Operations: 120}}}
+	return s
+}
+
 // oldInvitations name many who are not there any more.
 func oldInvitations() Scenario {
 	s := base("old-invitations", "The first contacts in everybody's invitation are gone for good, or all of one of two: people find the others behind them (VM-6, VM-9).")

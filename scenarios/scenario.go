@@ -52,6 +52,8 @@ type Node struct {
 	Gossip time.Duration `yaml:"gossip,omitempty"` // compares heads so often
 	Gone   int           `yaml:"gone,omitempty"`   // contacts that stand first in every invitation, or in another to the same space, and are gone for good
 	Left   int           `yaml:"left,omitempty"`   // contacts that stand there too, have left the space and share another
+
+	Receipts int `yaml:"receipts,omitempty"` // of other hosts that make an operation durable; 0 is 2
 }
 
 // Disk is what the scenario says of every host's disk; zero fields are the world's own.

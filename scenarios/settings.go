@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -216,6 +217,9 @@ const (
 	defaultFanout = 4
 	defaultPeriod = time.Second
 )
+
+// Quorum is w: an operation with receipts from so many other hosts is durable.
+func (n Node) Quorum() int { return cmp.Or(n.Receipts, 2) }
 
 func (n Node) fanout() int {
 	if n.Fanout > 0 {

@@ -254,6 +254,15 @@ func chatDay() Scenario {
 	return s
 }
 
+// refiled changes what is in a channel by relations alone, in channels so quiet that no other change makes up for one that a view
+// missed.
+func refiled() Scenario {
+	s := base("refiled", "People move messages between quiet channels that others watch, and take them out (APP-CHAT, NODE-3, I8).")
+	s.Nodes, s.Duration = 12, 90*time.Second
+	s.Work = []Work{{&workload.Chat{Groups: []string{"owners", "people"}, Authors: 8, Operations: 240, Channels: 3, Watch: true, Refile: 0.2}}}
+	return s
+}
+
 // twoWriters types a recorded text again. Its writers sit 130 to 400 ms apart, also by way of a third host: at 25 ms one would
 // hear the other before writing in a third of the merges, and at a second the text would take a quarter of an hour. So it
 // takes three to eight minutes.

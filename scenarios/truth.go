@@ -13,7 +13,7 @@ import (
 
 // tell writes down what the checkers must know.
 func (b *build) tell(net *netsim.Network, seats []sim.Seat) *checkers.Truth {
-	t := &checkers.Truth{Receipts: Receipts, MinDurable: b.scenario.durable()}
+	t := &checkers.Truth{Receipts: b.scenario.Node.Quorum(), MinDurable: b.scenario.durable()}
 	for i := range b.cast.members {
 		m := &b.cast.members[i]
 		v := m.group.kernel() // kernel n speaks up to protocol n and knows schemas up to n, whatever the node says of it

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -82,7 +81,7 @@ func (w *teller) overdue() {
 	if len(have) > 0 {
 		text = fmt.Sprintf("has the receipt%s of %s when it should be durable", plural(len(have)), listed(have))
 	}
-	text += fmt.Sprintf(", which takes %d", scenarios.Receipts)
+	text += fmt.Sprintf(", which takes %d", w.quorum())
 	if l.due > 0 {
 		text += fmt.Sprintf(": %v after it was accepted", l.due)
 	}
@@ -198,8 +197,8 @@ func (w *teller) fault(author sim.HostID, list []wishFor, waves []*mark, have []
 		return lacks(signed.at, signed.step, "it never calls it saved, and asks nobody for a receipt", 1)
 	case len(waves) == 0:
 		return lacks(saved.at, saved.step, "asks nobody for a receipt, ever; "+w.links(author, saved.at), 2)
-	case len(have) >= scenarios.Receipts:
-		i := slices.IndexFunc(list, func(f wishFor) bool { return f.host == have[scenarios.Receipts-1] })
+	case len(have) >= w.quorum():
+		i := slices.IndexFunc(list, func(f wishFor) bool { return f.host == have[w.quorum()-1] })
 		text := fmt.Sprintf("has the receipts of %s, and never calls it durable", listed(have))
 		if l.durable > 0 {
 			text = fmt.Sprintf("has the receipts of %s, and calls it durable only at %s", listed(have), clock(l.durable))
@@ -374,3 +373,6 @@ func plural(n int) string {
 	}
 	return "s"
 }
+
+// quorum is how many receipts make an operation durable.
+func (w *teller) quorum() int { return w.x.plan.Scenario.Node.Quorum() }

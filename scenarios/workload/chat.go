@@ -24,6 +24,7 @@ type Chat struct {
 	Watch      bool     `yaml:"watch,omitempty"`    // who looks at a channel goes on watching it, at once or from her next deed on
 	Rename     float64  `yaml:"rename,omitempty"`   // so large a share of the deeds gives a channel another name, or deletes a thread
 	Twice      float64  `yaml:"twice,omitempty"`    // so large a share gives a reaction by a double click, or takes such a one back
+	Refile     float64  `yaml:"refile,omitempty"`   // so large a share moves a message to another channel, or takes it out of its own
 	Ahead      bool     `yaml:"ahead,omitempty"`    // people react also where their host's kernel does not know reactions
 	Moderate   bool     `yaml:"moderate,omitempty"` // people write nothing: they edit and delete what others wrote, as admins may
 }
@@ -98,7 +99,7 @@ func (c *Chat) shares() (list []sim.Arg) {
 	for _, f := range []struct {
 		name  string
 		share float64
-	}{{"rename", c.Rename}, {"twice", c.Twice}} {
+	}{{"rename", c.Rename}, {"twice", c.Twice}, {"refile", c.Refile}} {
 		if f.share != 0 {
 			list = append(list, sim.Arg{Name: f.name, Value: strconv.FormatFloat(f.share, 'g', -1, 64)})
 		}
@@ -116,6 +117,7 @@ type chatter struct {
 	moderates bool
 	rename    float64
 	twice     float64
+	refile    float64
 	opened    bool
 	channels  [][]byte
 	threads   []thread
@@ -153,8 +155,12 @@ func newChatter(a args) (sim.Person, error) {
 	if err != nil {
 		return nil, err
 	}
+	refile, err := a.share("refile")
+	if err != nil {
+		return nil, err
+	}
 	twice, err := a.share("twice")
-	return &chatter{user: u, opens: opens, reacts: a.text("reacts") == "true", watch: a.text("watch") == "yes", moderates: a.text("moderates") == "yes", rename: rename, twice: twice}, err
+	return &chatter{user: u, opens: opens, reacts: a.text("reacts") == "true", watch: a.text("watch") == "yes", moderates: a.text("moderates") == "yes", rename: rename, twice: twice, refile: refile}, err
 }
 
 func (c *chatter) Wake(_ step.Now, h *sim.Hands) {
@@ -273,6 +279,10 @@ func (c *chatter) act(h *sim.Hands) {
 		c.doubleClick(h)
 		return
 	}
+	if c.refile > 0 && len(c.seen) > 0 && r.Float64() < c.refile {
+		c.move(h, c.seen[r.IntN(len(c.seen))], channel)
+		return
+	}
 	switch d := r.IntN(100); {
 	case d < 4:
 		c.ask(h, "create_thread", map[string]any{"channel": channel, "title": fmt.Sprintf("thread %d of host %d", d, h.Host())})
@@ -314,6 +324,16 @@ func (c *chatter) act(h *sim.Hands) {
 			m["mentions"] = [][]byte{c.writers[r.IntN(len(c.writers))], c.writers[r.IntN(len(c.writers))]}
 		}
 		c.ask(h, "send_message", m)
+	}
+}
+
+// move turns the relation that holds a message in its channel to another, or deletes it. The message itself is not touched.
+func (c *chatter) move(h *sim.Hands, message, channel []byte) {
+	const inChannel = 2 // which mutation of a message's operation makes that relation
+	if h.Rand().IntN(2) == 0 {
+		c.ask(h, "graph_move", map[string]any{"type": "in_channel", "from": message, "to": channel})
+	} else if n := len(message); n > 0 {
+		c.ask(h, "graph_delete", map[string]any{"element": append(message[:n-1:n-1], inChannel)})
 	}
 }
 

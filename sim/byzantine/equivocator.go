@@ -19,6 +19,8 @@ import (
 type Equivocator struct {
 	Every int           `yaml:"every,omitempty"` // every so many operations have a twin; 0 is 2
 	Late  time.Duration `yaml:"late,omitempty"`  // for so long it keeps a twin to itself; 0 shows it at once
+
+	Backwards bool `yaml:"backwards,omitempty"` // of the twins that it keeps it shows the newest first, so that a fork moves back
 }
 
 func (*Equivocator) Kind() string { return "equivocator" }
@@ -30,14 +32,15 @@ func (s *Equivocator) Seat(inner func(uint32) *node.Node, env Env) func(uint32) 
 	if every <= 0 {
 		every = 2
 	}
-	return seat(inner, env, func() strategy { return &equivocator{every: every, late: s.Late} })
+	return seat(inner, env, func() strategy { return &equivocator{every: every, late: s.Late, backwards: s.Backwards} })
 }
 
 type equivocator struct {
 	every, count int
 	late         time.Duration
+	backwards    bool
 	kept         int             // twins that were kept to itself in this life
-	twins        []*op.Operation // to be shown, the oldest first
+	twins        []*op.Operation // to be shown, in this order
 }
 
 // input keeps the liar's own timers from the node.
@@ -58,7 +61,11 @@ func (s *equivocator) effect(l *liar, e step.Effect, out *step.Effects) bool {
 	}
 	for _, log := range l.node.Insides().Journal.Logs() {
 		if e, ok := log.Get(n.Op); ok {
-			s.twins = append(s.twins, e.Op)
+			at := len(s.twins)
+			if s.backwards {
+				at = 0
+			}
+			s.twins = slices.Insert(s.twins, at, e.Op)
 			if s.late > 0 {
 				out.SetTimer(timerBand+step.TimerID(s.kept), s.late)
 				s.kept++

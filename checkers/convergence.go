@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"math"
+	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -178,6 +179,9 @@ func (c *convergence) origin(o *operation) string {
 		return "" // made by the node for a task, not for a request
 	}
 	r := c.book.asked[asking{o.host, o.request}]
+	if r == nil && o.kind == "compute.offer" {
+		r = c.lastWord(o) // which a host may say again
+	}
 	if r == nil {
 		return fmt.Sprintf("host %d was not asked for it (request %d)", o.host, o.request)
 	}
@@ -186,6 +190,16 @@ func (c *convergence) origin(o *operation) string {
 		return fmt.Sprintf("request %d (%s) asked for something else: %s", r.id, r.do, why)
 	}
 	return ""
+}
+
+// lastWord is what the user had last said about consent in its space when her host signed an offer; nil if nothing.
+func (c *convergence) lastWord(o *operation) *request {
+	for _, r := range slices.Backward(c.order) {
+		if r.do == "consent" && r.host == o.host && r.space == o.space.id && r.at < o.at {
+			return r
+		}
+	}
+	return nil
 }
 
 // frontiers compares heads with those that follow from the set.

@@ -5,11 +5,10 @@ find: |2-
   			c.Refuse(l, out)
   		}
   		o := op.Offer{Consent: *r.On, MaxWork: r.Max, Profile: c.cfg.Profile}
-  		_, err := c.cfg.Author.Author(l.ID, op.Draft{Kind: op.ComputeOffer, Args: o.Args()}, request)
-  		return err
+  		return c.say(c.place(l), o.Args(), request)
 replace: |2-
   		o := op.Offer{Consent: *r.On, MaxWork: r.Max, Profile: c.cfg.Profile}
-  		if _, err := c.cfg.Author.Author(l.ID, op.Draft{Kind: op.ComputeOffer, Args: o.Args()}, request); err != nil {
+  		if err := c.say(c.place(l), o.Args(), request); err != nil {
   			return err
   		}
   		if c.place(l).withdrawn = false; !*r.On {

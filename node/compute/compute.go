@@ -125,8 +125,7 @@ func (c *Compute) Request(l *journal.Log, do string, body []byte, request uint64
 			c.Refuse(l, out)
 		}
 		o := op.Offer{Consent: *r.On, MaxWork: r.Max, Profile: c.cfg.Profile}
-		_, err := c.cfg.Author.Author(l.ID, op.Draft{Kind: op.ComputeOffer, Args: o.Args()}, request)
-		return err
+		return c.say(c.place(l), o.Args(), request)
 	case "submit_task":
 		var r taskRequest
 		if err := decode(body, &r); err != nil {
@@ -155,6 +154,9 @@ func (c *Compute) Applied(l *journal.Log, e *journal.Entry, out *step.Effects) {
 			p.offers.add(l, e, a.Consent)
 			if o.Device == c.device {
 				p.offered = true
+				if o.ID == p.saying {
+					p.word = o
+				}
 				c.consent(p, out)
 			}
 		}
@@ -227,6 +229,9 @@ func (c *Compute) Flush(now step.Now, out *step.Effects) {
 		}
 	}
 	c.open = slices.DeleteFunc(c.open, func(t *task) bool { return t.closed })
+	for _, p := range c.order {
+		c.restate(p, now.Mono)
+	}
 	c.arm(now, out)
 	c.tell(out)
 	c.work(out)
@@ -252,7 +257,7 @@ func (c *Compute) arm(now step.Now, out *step.Effects) {
 			next = t.deadline
 		}
 	}
-	if len(c.shelf) > 0 && next == 0 {
+	if next == 0 && (len(c.shelf) > 0 || slices.ContainsFunc(c.order, c.overtaken)) {
 		next = now.Mono + c.cfg.Patience
 	}
 	if next == 0 || c.timerSet && c.timer <= next {

@@ -23,6 +23,7 @@ type host struct {
 	name             string
 	identity, device ed25519.PrivateKey
 	away             bool // its person has not signed in
+	full             bool // its disk refuses all
 	disk             map[string][]byte
 	life             uint32
 	now              step.Now
@@ -111,6 +112,10 @@ func (h *host) settle() {
 		for _, e := range list {
 			switch e := e.(type) {
 			case *step.Commit:
+				if h.full {
+					h.journal.Committed(&step.Committed{ID: e.ID, Strict: e.Strict, Err: step.DiskFailed}, &h.out)
+					continue
+				}
 				for _, r := range e.Put {
 					h.disk[r.Key] = r.Value
 				}
@@ -285,8 +290,14 @@ func TestStories(t *testing.T) {
 				}
 			case "crash":
 				for _, h := range hosts() {
-					h.away = d.HasArg("away")
+					if h.away = d.HasArg("away"); d.HasArg("lost") {
+						clear(h.disk)
+					}
 					h.boot()
+				}
+			case "disk":
+				for _, h := range hosts() {
+					h.full = d.HasArg("full")
 				}
 			case "sign-in":
 				for _, h := range hosts() {

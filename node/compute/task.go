@@ -30,6 +30,9 @@ type place struct {
 	consent   bool            // the user allows tasks of this space, now
 	withdrawn bool            // her last word was no, whether it is in the log yet or not
 	limit     uint64          // the most jobs at once that she allows; 0 leaves it to the host
+	saying    op.ID           // the offer that this life signed last
+	word      *op.Operation   // the user's last one of this life, once it is in the log
+	again     time.Duration   // before which it is not restated
 }
 
 // task is one compute.task.

@@ -1,6 +1,9 @@
 package compute
 
 import (
+	"bytes"
+	"time"
+
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -55,6 +58,35 @@ func (c *Compute) consent(p *place, out *step.Effects) {
 	p.consent, p.limit = a.Consent && !p.withdrawn, a.MaxWork
 	c.dirty = true
 	c.tell(out)
+}
+
+// say signs the user's word as an offer.
+func (c *Compute) say(p *place, args []byte, request uint64) (err error) {
+	p.word = nil
+	p.saying, err = c.cfg.Author.Author(p.log.ID, op.Draft{Kind: op.ComputeOffer, Args: args}, request)
+	return err
+}
+
+// overtaken tells whether another word of a former life has come to count as later than hers. It was not in the log when she spoke:
+// the disk had lost it, or what it follows.
+func (c *Compute) overtaken(p *place) bool {
+	if p.word == nil {
+		return false
+	}
+	at, ok := p.offers.last(p.log, c.device, c.effective(p))
+	last := p.log.Entries[at].Op
+	return ok && later(last, p.word) && !bytes.Equal(last.Args, p.word.Args)
+}
+
+// restate says a word that was overtaken once more, and again when patience ends as long as the disk refuses it. Who has lost the
+// right to write gives it up.
+func (c *Compute) restate(p *place, now time.Duration) {
+	if word := p.word; now >= p.again && c.overtaken(p) {
+		c.serial++
+		if c.say(p, word.Args, top|c.serial) == nil {
+			p.word, p.again = word, now+c.cfg.Patience
+		}
+	}
 }
 
 // Refuse has nothing of a space run any more until the user allows it. She need not wait for a disk to take consent back; what runs

@@ -125,6 +125,19 @@ func TestFind(t *testing.T) {
 	}
 }
 
+// TestShortestFind: of runs that fail alike the shortest is the one that is told.
+func TestShortestFind(t *testing.T) {
+	kinds := []search.Kind{{Checker: "policy", Reason: "it is wrong"}}
+	var runs []Trial
+	for _, events := range []uint64{900, 30, 500} {
+		runs = append(runs, Trial{Name: fmt.Sprint(events), Outcome: results.Fail, Kinds: kinds, Record: &results.Record{Events: events}})
+	}
+	r := &runner{time: newBudget(0), seen: map[search.Kind]*Find{}}
+	if err := r.deal(runs, "a scenario"); err != nil || len(r.report.Finds) != 1 || r.report.Finds[0].Run != "30" || r.report.Finds[0].Times != 3 {
+		t.Errorf("%+v, %v", r.report.Finds, err)
+	}
+}
+
 // TestRounds: what a scenario shows at other seeds alone is found, shrunk and told like what it shows at once; the rounds of
 // one commit are the same.
 func TestRounds(t *testing.T) {

@@ -56,13 +56,17 @@ type Find struct {
 	parted *results.Verdict // of changed behaviour: where the builds part
 }
 
-// deal looks at runs that are done, in their order.
+// deal looks at runs that are done, the shortest first: of those that fail alike it is shrunk soonest.
 func (r *runner) deal(runs []Trial, phase string) error {
+	var failed []*Trial
 	for i := range runs {
-		run := &runs[i]
-		if run.Outcome == results.Pass || len(run.Kinds) == 0 {
-			continue
+		if runs[i].Outcome != results.Pass && len(runs[i].Kinds) > 0 {
+			failed = append(failed, &runs[i])
 		}
+	}
+	events := func(t *Trial) uint64 { return cmp.Or(t.Record, &results.Record{}).Events }
+	slices.SortStableFunc(failed, func(a, b *Trial) int { return cmp.Compare(events(a), events(b)) })
+	for _, run := range failed {
 		f, err := r.consider(run.Kinds, &Find{Outcome: run.Outcome, Phase: phase, Run: run.Name, File: run.File, Why: run.Why, Line: run.Line, Runs: r.began}, run.Scenario, run.Seed, run.plan, run.Record)
 		if err != nil {
 			return err

@@ -140,6 +140,16 @@ func treeWars() Scenario {
 	return s
 }
 
+// knots has so few things moved by people so far apart that many moves would close a cycle, are passed over, and are taken back for
+// others that come later still.
+func knots() Scenario {
+	s := base("knots", "People half a second apart put a few things under each other at once: no move closes a cycle, and all pass over the same ones (VM-3, VM-4, I7).")
+	s.Nodes, s.Sample = 8, time.Second
+	s.Network = Network{Kind: "fixed", Latency: 500 * time.Millisecond, Jitter: 0.4}
+	s.Work = []Work{{&workload.Outline{Groups: []string{"owners", "people"}, Authors: 8, Operations: 400, Moves: true}}}
+	return s
+}
+
 // seekers look for what others write, some at hosts that keep a full-text index, some at hosts that read all texts for each query:
 // also while what they would find is deleted, comes late or loses its effect.
 func seekers() Scenario {

@@ -93,13 +93,21 @@ func (t *Tree) settle() {
 
 // under tells whether an element is another, or somewhere under it.
 func (t *Tree) under(e, other uint32) bool {
-	for e != other {
+	for depth := 0; e != other; depth++ {
+		t.acyclic(depth)
 		if e == nowhere {
 			return false
 		}
 		e = t.parent(e)
 	}
 	return true
+}
+
+// acyclic asserts of a way up that it is no longer than the tree is large: on a cycle it would never end.
+func (t *Tree) acyclic(steps int) {
+	if steps > len(t.ids) {
+		panic("crdt: a tree has a cycle")
+	}
 }
 
 // Under tells whether an element is somewhere under another.
@@ -151,6 +159,7 @@ func (t *Tree) Branches() []Branch {
 		known[0] = yes
 		up := uint32(e)
 		for path = path[:0]; up != nowhere && known[up] == 0; up = t.parent(up) {
+			t.acyclic(len(path))
 			path = append(path, up)
 		}
 		is := byte(no)

@@ -20,6 +20,7 @@ type Outline struct {
 	Authors    int      `yaml:"authors,omitempty"` // at most so many of them; 0 is all
 	Operations int      `yaml:"operations"`
 	Alone      bool     `yaml:"alone,omitempty"` // each has an outline of her own
+	Moves      bool     `yaml:"moves,omitempty"` // they do nothing but move a few things in the tree
 }
 
 func (*Outline) Kind() string { return "outline" }
@@ -30,7 +31,7 @@ func (o *Outline) Deeds() (int, error) {
 
 // Claims implements Claimer. Few deeds may, by chance, take nothing away.
 func (o *Outline) Claims() []string {
-	if o.Operations >= 150 {
+	if o.Operations >= 150 && !o.Moves {
 		return []string{ThingsTakenOut, CellsCleared, StepsMoved, SecondThoughts}
 	}
 	return nil
@@ -57,6 +58,9 @@ func (o *Outline) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 			if o.Alone {
 				x.Args = append(x.Args, sim.Arg{Name: "of", Value: fmt.Sprintf(" of host %d", s.Host)})
 			}
+			if o.Moves {
+				x.Args = append(x.Args, sim.Arg{Name: "moves", Value: "yes"})
+			}
 			scripts = append(scripts, x)
 		}
 	}
@@ -67,6 +71,7 @@ func (o *Outline) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 type arranger struct {
 	user
 	kind    string // the type of all that is in it
+	moves   bool
 	waiting int
 	steps   map[uint64][]byte // requests for the steps of an element, of which something is to be done to one
 }
@@ -76,7 +81,7 @@ const things = 9
 
 func newArranger(a args) (sim.Person, error) {
 	u, err := newUser(a)
-	return &arranger{user: u, kind: "thing" + a.text("of"), steps: map[uint64][]byte{}}, err
+	return &arranger{user: u, kind: "thing" + a.text("of"), moves: a.text("moves") == "yes", steps: map[uint64][]byte{}}, err
 }
 
 func (p *arranger) Wake(_ step.Now, h *sim.Hands) {
@@ -129,7 +134,7 @@ func (p *arranger) step(h *sim.Hands, root []byte, items [][]byte) {
 
 func (p *arranger) act(h *sim.Hands, known [][]byte) {
 	r := h.Rand()
-	if len(known) < 2 || len(known) < things && r.IntN(3) == 0 {
+	if len(known) < 2 || p.moves && len(known) < 4 || !p.moves && len(known) < things && r.IntN(3) == 0 {
 		p.ask(h, "graph_create", map[string]any{"type": p.kind})
 		return
 	}
@@ -141,12 +146,12 @@ func (p *arranger) act(h *sim.Hands, known [][]byte) {
 	key := vocabulary()[r.IntN(6)]
 	m := map[string]any{"element": root, "prop": "outline"}
 	switch d := r.IntN(100); {
-	case d < 24:
+	case d < 24 && !p.moves:
 		m["prop"] = "steps"
 		if id, issued := p.ask(h, "view_list", m); issued {
 			p.steps[id] = root
 		}
-	case d < 50:
+	case d < 50 || p.moves:
 		m["child"], m["parent"], m["value"] = child, parents[r.IntN(len(parents))], r.IntN(1<<16)
 		if r.IntN(3) == 0 { // whatever is not in the tree yet begins there
 			m["parent"] = root

@@ -53,6 +53,7 @@ func (d *diligence) patience(t *operation, own *set, drawn map[key]bool) string 
 func (d *diligence) asksOn(t *operation, extensions []*operation) string {
 	ta, _ := args[taskArgs](d.cbor, t)
 	asked := ta.Workers
+	saving := max(0, d.leisure.came[errand{t.host, t.id}]-t.at) // patience begins once the disk has the task, behind all else
 	for _, x := range extensions {
 		a, _ := args[extendArgs](d.cbor, x)
 		all := uint64(len(d.lottery(d.space, nil, d.space.pastOf(x), t, math.MaxInt)))
@@ -60,14 +61,14 @@ func (d *diligence) asksOn(t *operation, extensions []*operation) string {
 			return fmt.Sprintf("its requester asked %d workers after %d, of %d who offer: it is to be %d", a.Workers, asked, all, want)
 		}
 		asked = max(asked, a.Workers)
-		if over := (x.at - t.at) % d.truth.Node.Patience; x.honest && d.boots[t.host] < t.at && over > overtime && !d.truth.Disturbed(t.at, x.at) {
+		if over := (x.at - t.at) % d.truth.Node.Patience; x.honest && d.boots[t.host] < t.at && over > saving+overtime && !d.truth.Disturbed(t.at, x.at) {
 			return fmt.Sprintf("more workers were asked for %v after it, and patience ends every %v", x.at-t.at, d.truth.Node.Patience)
 		}
 	}
 	return ""
 }
 
-// overtime is what a host may take to end its patience: a commit, and its turn at the CPU.
+// overtime is what a host may take to end its patience: its turn at the CPU.
 const overtime = 200 * time.Millisecond
 
 // rounds is how often a requester's patience ends until all are asked: he asks twice as many, one more at least, each time, so

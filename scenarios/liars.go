@@ -50,6 +50,7 @@ func turncoats() Scenario {
 		{&workload.Graph{Groups: []string{"people", "guests"}, Operations: 120}},
 		{&workload.Graph{Groups: []string{"admins"}, Operations: 90, Until: 10 * time.Second}},
 		{&workload.Roles{By: []string{"admins"}, Of: []string{"guests"}, Changes: 16}},
+		{&workload.Graph{Groups: []string{"liars"}, Operations: 6}}, // so that one forks even if the lottery never draws them
 		{&workload.Compute{Lenders: []string{"lenders", "liars"}, Givers: []string{"people"}, Tasks: 20}},
 	}
 	return s

@@ -182,17 +182,23 @@ func (d *diligence) tasks(members bitset) {
 func (d *diligence) deaf() {
 	for _, h := range slices.Sorted(maps.Keys(d.sets)) {
 		r := d.last[consenting{h, d.space.id}]
-		if r == nil || r.first != step.Accepted && !strings.HasPrefix(r.why, step.RefuseRights) || r.gone || r.replied+redrawn > d.end.At || len(d.truth.host(h).Spaces) > 1 {
+		if r == nil || r.first != step.Accepted && !strings.HasPrefix(r.why, step.RefuseRights) || r.gone && !d.lasts(r) || r.replied+redrawn > d.end.At || len(d.truth.host(h).Spaces) > 1 {
 			continue
 		}
 		said, known := d.told[h]
 		if !r.on && said {
 			d.fail(r.replied, r.event, "host %d was told by its user at %v that it may not compute for others, and says that it may", h, r.replied)
 		}
-		if r.on && r.first == step.Accepted && known && !said && !d.doubts && d.settled(h, 0) && d.may(d.truth.host(h).Identity) {
+		if r.on && r.first == step.Accepted && (known || r.gone) && !said && !d.doubts && d.settled(h, 0) && d.may(d.truth.host(h).Identity) {
 			d.fail(r.replied, r.event, "host %d was told by its user at %v that it may compute for others, and says that it may not", h, r.replied)
 		}
 	}
+}
+
+// lasts tells whether a yes must outlive the tab in which it was said (NODE-2). A host in doubt may refuse: one that had no time to
+// strike an earlier no from its disk, or whose disk may have refused or lost a commit.
+func (d *diligence) lasts(r *request) bool {
+	return r.on && d.kept(r, r.went-(r.replied-r.at)) && !d.truth.suffers(r.host, 0, d.end.At, "full-disk", "power-loss")
 }
 
 // watch keeps what only the events tell.

@@ -32,6 +32,18 @@ func lendersLeave() Scenario {
 	return s
 }
 
+// lendersReturn has sound disks, so that no host has a reason to doubt its user's last word.
+func lendersReturn() Scenario {
+	s := base("lenders-return", "Lenders take their consent back, half of them give it again, and their tabs crash: a yes outlives the tab as a no does (TASK-2, NODE-2).")
+	s.Nodes, s.Waive = 24, nil
+	s.Groups = append(s.Groups, Group{Name: "lenders", Share: 0.5, Role: "member", Device: "laptop"})
+	s.Work = []Work{{&workload.Compute{Lenders: []string{"lenders"}, Givers: []string{"people"}, Tasks: 20, Withdraw: 1, Once: true}}}
+	s.Faults = []Fault{
+		{&fault.TabCrashSpec{Who: fault.Who{Groups: []string{"lenders"}}, When: between(26*time.Second, 29*time.Second), Restart: restart(300*time.Millisecond, time.Second)}},
+	}
+	return s
+}
+
 // dismissed are lenders who may not write any more when they take their consent back.
 func dismissed() Scenario {
 	s := base("dismissed", "Lenders lose their rights, and then take their consent back while disks are full and tabs crash: for that they need none (TASK-2, SEC-1).")

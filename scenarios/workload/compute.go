@@ -27,6 +27,7 @@ type Compute struct {
 	Spoilt   float64       `yaml:"spoilt,omitempty"`   // share of the tasks whose input is cut short, so that no worker has a result
 	Withdraw float64       `yaml:"withdraw,omitempty"` // share of the consents that are taken back in the second half; some of them give it again
 	Late     time.Duration `yaml:"late,omitempty"`     // so long after their tabs opened anew lenders sign in
+	Once     bool          `yaml:"once,omitempty"`     // lenders do not repeat a yes in a new tab
 }
 
 func (*Compute) Kind() string { return "compute" }
@@ -95,6 +96,9 @@ func (c *Compute) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 			if c.Late > 0 {
 				x.Args = append(x.Args, sim.Arg{Name: "late", Value: c.Late.String()})
 			}
+			if c.Once {
+				x.Args = append(x.Args, sim.Arg{Name: "once", Value: "yes"})
+			}
 			scripts = append(scripts, x)
 		}
 	}
@@ -134,7 +138,7 @@ type computer struct {
 	input           []byte
 	quorum, workers int
 	most            int // jobs at once; 0 leaves that to the host
-	on              bool
+	on, once        bool
 }
 
 func newComputer(a args) (sim.Person, error) {
@@ -142,7 +146,7 @@ func newComputer(a args) (sim.Person, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &computer{user: u, kernel: a.text("kernel")}
+	c := &computer{user: u, kernel: a.text("kernel"), once: a.text("once") == "yes"}
 	if c.kernel == "" {
 		if a.text("most") != "" { // a plan of an older build says nothing
 			c.most, err = a.number("most")
@@ -162,7 +166,7 @@ func newComputer(a args) (sim.Person, error) {
 func (c *computer) Wake(_ step.Now, h *sim.Hands) {
 	life := c.life
 	due := c.wake(h)
-	if c.kernel == "" && c.on && life != c.life && life != 0 {
+	if c.kernel == "" && c.on && !c.once && life != c.life && life != 0 {
 		c.ask(h, "consent", map[string]any{"on": true, "max": c.most})
 	}
 	for ; due > 0; due-- {

@@ -144,7 +144,7 @@ func (n *Node) boot(in *step.Boot) {
 			panic(err) // an invitation that is no founding operation is a mistake of whoever configured the node
 		}
 		if err == nil {
-			n.graphs[log] = graph.New(n.cfg.Kernel.Known)
+			n.graphs[log] = graph.Over(log, n.cfg.Kernel.Known)
 			if n.cfg.Index {
 				n.graphs[log].IndexWords()
 			}

@@ -1,13 +1,7 @@
 about: What changed while nobody watched is never told to who watches later.
 file: node/graph/graph.go
-find: |2-
-  	if x := &g.elements[e]; len(g.watches) > 0 && !x.has(changed) {
-  		x.flags |= changed
-replace: |2-
-  	if x := &g.elements[e]; !x.has(changed) {
-  		if x.flags |= changed; len(g.watches) == 0 { // nobody to tell
-  			return
-  		}
+find: "if len(g.watches) > 0 && g.untold.add(e) {"
+replace: "if g.untold.add(e) && len(g.watches) > 0 {"
 scenario: chat-day
 nodes: 24
 caught_by: convergence

@@ -1,7 +1,7 @@
 about: Relations of an element are kept in the order of creation, though they are looked up by type.
 file: node/graph/index.go
-find: cmp.Or(cmp.Compare(g.elements[a].kind, g.elements[b].kind), g.compareAge(a, b))
-replace: cmp.Or(g.compareAge(a, b), cmp.Compare(g.elements[a].kind, g.elements[b].kind))
+find: "cmp.Or(strings.Compare(m.Type, n.Type), cmp.Compare(x.Clock, y.Clock))"
+replace: "cmp.Or(cmp.Compare(x.Clock, y.Clock), m.Element.Compare(n.Element), strings.Compare(m.Type, n.Type))"
 scenario: crowd
 nodes: 24
 seeds: 12

@@ -1,13 +1,7 @@
 about: The full-text index reads an element once, and not again when its texts change.
 file: node/graph/words.go
-find: |2-
-  		g.elements[e].flags &^= unread
-  		was, is
-replace: |2-
-  		if g.elements[e].flags &^= unread; g.live(e) && len(l.of[e]) > 0 {
-  			continue
-  		}
-  		was, is
+find: "\t\tl.due.remove(e)\n\t\twas, is"
+replace: "\t\tif l.due.remove(e); g.live(e) && len(l.of[e]) > 0 {\n\t\t\tcontinue\n\t\t}\n\t\twas, is"
 scenario: seekers
 caught_by: convergence
 silent: [policy, delivery, durability]

@@ -2,7 +2,7 @@ about: Of a second invitation to a space the contacts are left out.
 file: node/node.go
 find: |2-
   		if err == nil {
-  			n.graphs[log] = graph.New(n.cfg.Kernel.Known)
+  			n.graphs[log] = graph.Over(log, n.cfg.Kernel.Known)
   			if n.cfg.Index {
   				n.graphs[log].IndexWords()
   			}
@@ -11,7 +11,7 @@ replace: |2-
   		if err != nil {
   			continue // it is held already
   		}
-  		n.graphs[log] = graph.New(n.cfg.Kernel.Known)
+  		n.graphs[log] = graph.Over(log, n.cfg.Kernel.Known)
   		if n.cfg.Index {
   			n.graphs[log].IndexWords()
   		}

@@ -101,14 +101,14 @@ func BenchmarkState(b *testing.B) {
 	g.State()
 	b.Run("one changed", func(b *testing.B) {
 		for b.Loop() {
-			g.touch(uint32(len(g.elements) / 2))
+			g.touch(g.sorted[len(g.sorted)/2].element)
 			g.State()
 		}
 	})
 	b.Run("all changed", func(b *testing.B) {
 		for b.Loop() {
-			for e := range g.elements {
-				g.touch(uint32(e))
+			for e := range g.elements() {
+				g.touch(e)
 			}
 			g.State()
 		}

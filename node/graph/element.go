@@ -7,28 +7,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// element is one node or relation, or what was said of it before it was made. There are as many of them as operations, at every
-// node, and most are touched by nobody after the operation that makes them: a plain one is told by its mutations alone, and is no more
-// than a place in it. Any other has a body.
-type element struct {
-	at    uint32 // of a plain one the place in Graph.ops of what made it, else its place in Graph.bodies
-	kind  symbol
-	index uint8 // of the creating mutation
-	flags flags
-}
-
-type flags uint8
-
-const (
-	plain   flags = 1 << iota
-	listed        // it stands in the index by type
-	stale         // its part of the state is out of date
-	changed       // who watches it must hear
-	unread        // it changed since the full-text index read it
-)
-
-func (x *element) has(f flags) bool { return x.flags&f != 0 }
-
 // body is what an element has come to.
 type body struct {
 	id      *op.Element    // inside an operation
@@ -39,6 +17,7 @@ type body struct {
 	deletes uint32 // effective ones
 	from    uint32 // where the index has its ends, plus one
 	to      uint32
+	listed  symbol // the type under which the index has it, plus one
 }
 
 // property is one value of an element: of a property by one type, or one entry of its metadata.
@@ -50,9 +29,6 @@ type property struct {
 
 const metadata = 255
 
-// maxPlain is how many mutations an operation may have that tells its elements: for each of them all are read.
-const maxPlain = 16
-
 // plainly tells whether an operation, which is about to be applied, tells all of the elements that it makes: nothing was said of
 // one before, and the operation neither moves or deletes one of them, nor moves anything to one, nor writes to it what takes the place
 // of other writes or needs to know its author.
@@ -63,7 +39,7 @@ func (g *Graph) plainly(o *op.Operation) bool {
 	for i := range o.Mutations {
 		switch m := &o.Mutations[i]; m.Code {
 		case op.CreateNode, op.CreateRelation:
-			if _, known := g.find(&m.Element); known {
+			if _, known := g.findBodied(&m.Element); known {
 				return false
 			}
 		case op.Move:
@@ -87,40 +63,67 @@ func (g *Graph) plainly(o *op.Operation) bool {
 // makes tells whether an operation makes an element.
 func makes(o *op.Operation, e *op.Element) bool { return [32]byte(e[:32]) == o.ID }
 
+// body is nil of a plain element.
+func (g *Graph) body(e uint32) *body {
+	switch {
+	case e >= bodied:
+		return g.bodies[e-bodied]
+	case g.amended.has(e / maxPlain):
+		return g.opened[e]
+	}
+	return nil
+}
+
+// origin is the operation and the mutation that made an element which is visible, or began plain.
+func (g *Graph) origin(e uint32) (*op.Operation, *op.Mutation) {
+	if e >= bodied {
+		x := g.bodies[e-bodied]
+		return x.create, &x.create.Mutations[x.id.Index()]
+	}
+	o := g.log.Op(e / maxPlain)
+	return o, &o.Mutations[e%maxPlain]
+}
+
 // id is the name of an element.
 func (g *Graph) id(e uint32) *op.Element {
-	if x := &g.elements[e]; x.has(plain) {
-		return &g.ops[x.at].Mutations[x.index].Element
+	if e >= bodied {
+		return g.bodies[e-bodied].id
 	}
-	return g.bodies[g.elements[e].at].id
+	return &g.log.Op(e / maxPlain).Mutations[e%maxPlain].Element
+}
+
+// kindOf is the type of a visible element.
+func (g *Graph) kindOf(e uint32) string {
+	_, m := g.origin(e)
+	return m.Type
 }
 
 // made is the operation that made a visible element; nil of another.
 func (g *Graph) made(e uint32) *op.Operation {
-	if x := &g.elements[e]; x.has(plain) {
-		return g.ops[x.at]
+	if x := g.body(e); x != nil {
+		return x.create
 	}
-	return g.bodies[g.elements[e].at].create
+	return g.log.Op(e / maxPlain)
 }
 
 // live tells whether an element is visible and not deleted.
-func (g *Graph) live(e uint32) bool {
-	if g.elements[e].has(plain) {
-		return true
-	}
-	x := g.bodies[g.elements[e].at]
-	return x.create != nil && x.deletes == 0
-}
+func (g *Graph) live(e uint32) bool { return g.body(e).live() }
+
+func (x *body) live() bool { return x == nil || x.create != nil && x.deletes == 0 }
 
 // endpoints are from and to of a visible relation; nil of a node.
 func (g *Graph) endpoints(e uint32) (from, to *op.Element) {
-	x := &g.elements[e]
-	m := &g.made(e).Mutations[x.index]
+	_, made := g.origin(e)
+	return g.body(e).endpoints(made)
+}
+
+func (x *body) endpoints(made *op.Mutation) (from, to *op.Element) {
+	m := made
 	if m.Code != op.CreateRelation {
 		return nil, nil
 	}
-	if !x.has(plain) && g.bodies[x.at].ends != nil {
-		m = g.bodies[x.at].ends.Last()
+	if x != nil && x.ends != nil {
+		m = x.ends.Last()
 	}
 	return &m.From, &m.To
 }
@@ -128,27 +131,24 @@ func (g *Graph) endpoints(e uint32) (from, to *op.Element) {
 // open gives an element a body, to be written to. The ends of a relation get theirs first: what is plain tells of plain relations
 // alone.
 func (g *Graph) open(e uint32) *body {
-	x := &g.elements[e]
-	if !x.has(plain) {
-		return g.bodies[x.at]
+	if b := g.body(e); b != nil {
+		return b
 	}
-	b := &body{id: g.id(e), create: g.ops[x.at], props: g.props(e), links: g.links(e)}
+	o, m := g.origin(e)
+	b := &body{id: &m.Element, create: o, props: g.props(e), links: g.links(e), listed: g.symbol(m.Type) + 1}
 	if from, to := g.ends(e); from != 0 {
 		g.open(from - 1)
 		g.open(to - 1)
 		b.from, b.to = from, to
 	}
-	x.flags &^= plain
-	x.at = uint32(len(g.bodies))
-	g.bodies = append(g.bodies, b)
+	g.amended.add(e / maxPlain)
+	g.opened[e] = b
 	return b
 }
 
-// ends are the places of a relation's ends in the index, plus one; 0 where it has none there.
+// ends are the numbers of a relation's ends in the index, plus one; 0 where it has none there.
 func (g *Graph) ends(e uint32) (from, to uint32) {
-	x := &g.elements[e]
-	if !x.has(plain) {
-		b := g.bodies[x.at]
+	if b := g.body(e); b != nil {
 		return b.from, b.to
 	}
 	if a, b := g.endpoints(e); a != nil {
@@ -159,13 +159,12 @@ func (g *Graph) ends(e uint32) (from, to uint32) {
 
 // props are the properties of an element, to be read alone.
 func (g *Graph) props(e uint32) (all []property) {
-	x := &g.elements[e]
-	if !x.has(plain) {
-		return g.bodies[x.at].props
+	if b := g.body(e); b != nil {
+		return b.props
 	}
-	o := g.ops[x.at]
+	o, made := g.origin(e)
 	for i := range o.Mutations {
-		if m := &o.Mutations[i]; m.Code > op.CreateRelation && m.Element == o.Mutations[x.index].Element {
+		if m := &o.Mutations[i]; m.Code > op.CreateRelation && m.Element == made.Element {
 			g.property(&all, m).Apply(crdt.Write{Op: o, Index: m.Index})
 		}
 	}

@@ -16,23 +16,30 @@ type Graph struct {
 	known  func(*op.Operation) bool
 	types  []crdt.Type            // in canonical order of their names
 	kinds  [op.TextMark + 1]uint8 // the place in types of what a mutation of each code writes
-	ops    []*op.Operation        // applied ones that have mutations
-	opsAt  crdt.Table
-	void   map[*op.Operation]bool
 	people map[op.Key]*op.Key
 
-	elements []element
-	bodies   []*body // of those that are not plain
-	at       crdt.Table
-	symbols  map[string]symbol
-	names    []string   // by symbol: of properties and of types
-	byType   [][]uint32 // by symbol: live elements, in order of creation
+	log     Log
+	applied numbers // operations, of those that have mutations
+	void    numbers
+	telling numbers // operations whose elements began plain
+	amended numbers // those of them of which an element was opened
 
-	state   []byte   // as last asked for, behind the byte that answers begin with
-	parts   []part   // by element: where it stands there
-	sorted  []uint32 // elements that state was made from, the first ones, ascending by id
-	stale   bool     // some element has changed since
+	opened  map[uint32]*body // of elements that began plain
+	bodies  []*body          // of the others
+	at      crdt.Table       // of bodies
+	symbols map[string]symbol
+	names   []string   // by symbol: of properties and of types
+	byType  [][]uint32 // by symbol: live elements, in order of creation
+
+	visible  int     // elements
+	state    []byte  // as last asked for, behind the byte that answers begin with
+	sorted   []part  // of state, ascending by id; nil until somebody asks, and so long fresh and outdated are empty
+	fresh    []part  // elements that are not among the sorted ones
+	outdated numbers // elements whose part is
+	stale    bool    // some element has changed since
+
 	changed []uint32 // elements changed since the last Drain
+	untold  numbers  // the same, as a set
 	watches []*Watch
 	words   *lexicon // nil unless it keeps a full-text index
 }
@@ -40,8 +47,11 @@ type Graph struct {
 type symbol uint32
 
 // New makes an empty graph. Known tells which operations this kernel projects; it must not change its mind.
-func New(known func(o *op.Operation) bool) *Graph {
-	g := &Graph{known: known, types: crdt.Types(), symbols: map[string]symbol{}, people: map[op.Key]*op.Key{}, void: map[*op.Operation]bool{}}
+func New(known func(o *op.Operation) bool) *Graph { return Over(new(ownLog), known) }
+
+// Over is New for operations that a log holds before they are applied.
+func Over(log Log, known func(o *op.Operation) bool) *Graph {
+	g := &Graph{log: log, known: known, types: crdt.Types(), symbols: map[string]symbol{}, people: map[op.Key]*op.Key{}, opened: map[uint32]*body{}}
 	slices.SortFunc(g.types, func(a, b crdt.Type) int { return compareNames(a.Name, b.Name) })
 	for i, t := range g.types {
 		for _, c := range t.Codes {
@@ -58,16 +68,17 @@ func compareNames(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), 
 // Apply takes an admitted operation; one that was applied before, or that this kernel does not know, changes nothing. Of a
 // void operation only the characters matter: they stay as hidden anchors.
 func (g *Graph) Apply(o *op.Operation, author op.Key, void bool) {
-	if len(o.Mutations) == 0 || !o.Known || !g.known(o) || g.Has(o.ID) {
+	if len(o.Mutations) == 0 || !o.Known || !g.known(o) {
 		return
 	}
-	at := uint32(len(g.ops))
-	g.opsAt.Add(crdt.Hash(&o.ID), func(i uint32) uint64 { return crdt.Hash(&g.ops[i].ID) })
-	g.ops = append(g.ops, o)
-	if void {
-		g.void[o] = true
+	n := g.number(o)
+	if !g.applied.add(n) {
+		return
 	}
-	plainly := !void && g.plainly(o)
+	if void {
+		g.void.add(n)
+	}
+	plainly := !void && n < maxTold && g.plainly(o)
 	for i := range o.Mutations {
 		m := &o.Mutations[i]
 		switch {
@@ -75,17 +86,22 @@ func (g *Graph) Apply(o *op.Operation, author op.Key, void bool) {
 		case !plainly || !makes(o, &m.Element):
 			g.apply(o, m, author, void)
 		case m.Code <= op.CreateRelation:
-			e := g.add(&m.Element, element{at: at, kind: g.symbol(m.Type), index: m.Index, flags: plain})
+			e := n*maxPlain + uint32(i)
+			g.telling.add(n)
+			g.visible++
+			g.added(e)
 			g.touch(e)
-			g.file(e)
+			g.list(e)
+			from, to := g.ends(e)
+			g.link(e, from, to)
 		}
 	}
 }
 
 // Has tells whether an operation was applied, void or not.
 func (g *Graph) Has(id op.ID) bool {
-	_, ok := g.opsAt.Find(crdt.Hash(&id), func(i uint32) bool { return g.ops[i].ID == id })
-	return ok
+	n, ok := g.log.Number(id)
+	return ok && g.applied.has(n)
 }
 
 // anchors tells whether others may name places that a mutation of this code made, also where it has no effect.
@@ -98,7 +114,8 @@ func (g *Graph) apply(o *op.Operation, m *op.Mutation, author op.Key, void bool)
 	w := crdt.Write{Op: o, Index: m.Index, Void: void}
 	switch m.Code {
 	case op.CreateNode, op.CreateRelation:
-		x.create, g.elements[e].index, g.elements[e].kind = o, m.Index, g.symbol(m.Type)
+		x.create = o
+		g.visible++
 		if x.ends != nil {
 			x.ends.Apply(w)
 		}
@@ -110,7 +127,7 @@ func (g *Graph) apply(o *op.Operation, m *op.Mutation, author op.Key, void bool)
 		if x.ends == nil {
 			x.ends = new(crdt.Register)
 			if x.create != nil {
-				x.ends.Apply(crdt.Write{Op: x.create, Index: g.elements[e].index})
+				x.ends.Apply(crdt.Write{Op: x.create, Index: x.id.Index()})
 			}
 		}
 		x.ends.Apply(w)
@@ -128,14 +145,11 @@ func (g *Graph) apply(o *op.Operation, m *op.Mutation, author op.Key, void bool)
 
 // SetVoid says that an applied operation takes no effect from now on. It never takes effect again.
 func (g *Graph) SetVoid(o *op.Operation) {
-	i, ok := g.opsAt.Find(crdt.Hash(&o.ID), func(i uint32) bool { return g.ops[i].ID == o.ID })
-	if !ok {
+	n, ok := g.log.Number(o.ID)
+	if !ok || !g.applied.has(n) || !g.void.add(n) {
 		return
 	}
-	if o = g.ops[i]; g.void[o] {
-		return
-	}
-	g.void[o] = true
+	o = g.log.Op(n)
 	for i := range o.Mutations {
 		m := &o.Mutations[i]
 		e := g.element(&m.Element)
@@ -145,6 +159,7 @@ func (g *Graph) SetVoid(o *op.Operation) {
 		switch m.Code {
 		case op.CreateNode, op.CreateRelation:
 			x.create = nil
+			g.visible--
 			g.file(e)
 		case op.Delete:
 			x.deletes--
@@ -157,28 +172,6 @@ func (g *Graph) SetVoid(o *op.Operation) {
 		}
 	}
 }
-
-// element is the place of an element, which is made empty if nothing was said of it yet.
-func (g *Graph) element(id *op.Element) uint32 {
-	if e, ok := g.find(id); ok {
-		return e
-	}
-	g.bodies = append(g.bodies, &body{id: id})
-	return g.add(id, element{at: uint32(len(g.bodies) - 1)})
-}
-
-func (g *Graph) add(id *op.Element, x element) uint32 {
-	e := uint32(len(g.elements))
-	g.elements = append(g.elements, x)
-	g.at.Add(hash(id), func(e uint32) uint64 { return hash(g.id(e)) })
-	return e
-}
-
-func (g *Graph) find(id *op.Element) (uint32, bool) {
-	return g.at.Find(hash(id), func(e uint32) bool { return *g.id(e) == *id })
-}
-
-func hash(id *op.Element) uint64 { return crdt.Hash((*[32]byte)(id[:32])) + uint64(id[32]) }
 
 // symbol is the number of a name.
 func (g *Graph) symbol(name string) symbol {
@@ -194,18 +187,19 @@ func (g *Graph) symbol(name string) symbol {
 
 // touch remembers that an element's part of the state is out of date.
 func (g *Graph) touch(e uint32) {
-	g.elements[e].flags |= stale
+	if g.sorted != nil {
+		g.outdated.add(e)
+	}
 	g.stale = true
 	g.change(e)
 	if g.words != nil {
-		g.words.changed(g, e)
+		g.words.changed(e)
 	}
 }
 
 // change remembers that who watches an element must hear, if anybody watches.
 func (g *Graph) change(e uint32) {
-	if x := &g.elements[e]; len(g.watches) > 0 && !x.has(changed) {
-		x.flags |= changed
+	if len(g.watches) > 0 && g.untold.add(e) {
 		g.changed = append(g.changed, e)
 	}
 }

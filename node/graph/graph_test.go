@@ -17,6 +17,7 @@ import (
 
 // author writes operations as a journal would, without signatures: one chain, caused by all that its replica holds.
 type author struct {
+	met      []op.Element // of its graph, in the order in which they came
 	identity op.Key
 	device   op.Key
 	seq      uint64
@@ -49,6 +50,13 @@ func (a *author) receive(s signed, void bool) {
 	a.clock = max(a.clock, s.op.Clock)
 	a.held[s.op.ID] = true
 	a.graph.Apply(s.op, s.author, void)
+	for _, m := range s.op.Mutations {
+		for _, id := range []op.Element{m.Element, m.From, m.To} {
+			if _, ok := a.graph.find(&id); ok && !slices.Contains(a.met, id) {
+				a.met = append(a.met, id)
+			}
+		}
+	}
 }
 
 // resolve does what opening the signed bytes does to references to the operation itself.
@@ -98,15 +106,14 @@ func (s signed) spec(void bool) spec.Op {
 func (a *author) random(draw func(n int) int, foreign []signed) signed {
 	var mutations []op.Mutation
 	element := func() op.Element {
-		g := a.graph
 		if i := draw(len(mutations) + 4); i < len(mutations) && mutations[i].Code <= op.CreateRelation {
 			return op.Own(uint8(i))
 		}
-		if n := len(g.elements); n > 0 && draw(12) != 0 {
+		if n := len(a.met); n > 0 && draw(12) != 0 {
 			if draw(3) > 0 { // most meet at two of them
 				n = min(n, 2)
 			}
-			return *g.id(uint32(draw(n)))
+			return a.met[draw(n)]
 		}
 		if len(foreign) > 0 {
 			return op.ElementOf(foreign[draw(len(foreign))].op.ID, uint8(draw(2)))
@@ -117,7 +124,7 @@ func (a *author) random(draw func(n int) int, foreign []signed) signed {
 	for range 1 + draw(5) {
 		var m op.Mutation
 		switch c := draw(12); {
-		case c == 0 || len(a.graph.elements) == 0:
+		case c == 0 || len(a.met) == 0:
 			m = op.Mutation{Code: op.CreateNode, Type: []string{"doc", "note"}[draw(2)]}
 		case c == 1:
 			m = op.Mutation{Code: op.CreateRelation, Type: "in", From: element(), To: element()}

@@ -3,6 +3,8 @@ package graph
 import (
 	"cmp"
 	"slices"
+	"sort"
+	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -13,15 +15,14 @@ type links struct{ in, out []uint32 }
 
 // links of an element are told by the operation that made it as long as it is plain: it has no others.
 func (g *Graph) links(e uint32) (l links) {
-	x := &g.elements[e]
-	if !x.has(plain) {
-		return g.bodies[x.at].links
+	if b := g.body(e); b != nil {
+		return b.links
 	}
-	o := g.ops[x.at]
-	id := &o.Mutations[x.index].Element
+	o, made := g.origin(e)
+	id := &made.Element
 	for i := range o.Mutations {
 		if m := &o.Mutations[i]; m.Code == op.CreateRelation && (m.From == *id || m.To == *id) {
-			r, _ := g.find(&m.Element)
+			r := e - e%maxPlain + uint32(i)
 			if m.From == *id {
 				l.out = g.insert(l.out, r)
 			}
@@ -57,17 +58,17 @@ func (l links) outgoing() []uint32 { return l.out }
 
 func (g *Graph) linked(id op.Element, relation string, side func(links) []uint32) []op.Element {
 	e, ok := g.find(&id)
-	if !ok {
-		return nil
-	}
-	s, ok := g.symbols[relation]
-	if !ok {
+	if _, known := g.symbols[relation]; !ok || !known {
 		return nil
 	}
 	all := side(g.links(e))
-	from, _ := slices.BinarySearchFunc(all, s, func(r uint32, s symbol) int { return cmp.Compare(g.elements[r].kind, s) })
-	to, _ := slices.BinarySearchFunc(all, s+1, func(r uint32, s symbol) int { return cmp.Compare(g.elements[r].kind, s) })
-	return g.ids(all[from:to])
+	from := sort.Search(len(all), func(i int) bool { return g.kindOf(all[i]) >= relation })
+	return g.ids(g.leading(all[from:], relation))
+}
+
+// leading are the relations of a type at the front of some links, which have none of a lesser type.
+func (g *Graph) leading(all []uint32, relation string) []uint32 {
+	return all[:sort.Search(len(all), func(i int) bool { return g.kindOf(all[i]) != relation })]
 }
 
 func (g *Graph) ids(elements []uint32) []op.Element {
@@ -103,16 +104,11 @@ func (g *Graph) appendLinks(b []byte, side func(links) []uint32) []byte {
 		relations []uint32 // of one type
 	}
 	var groups []group
-	for _, e := range g.sorted {
-		first := len(groups)
-		for rest := side(g.links(e)); len(rest) > 0; {
-			n := 1
-			for n < len(rest) && g.elements[rest[n]].kind == g.elements[rest[0]].kind {
-				n++
-			}
-			groups, rest = append(groups, group{g.id(e), rest[:n]}), rest[n:]
+	for _, p := range g.sorted {
+		for rest := side(g.links(p.element)); len(rest) > 0; {
+			n := 1 + len(g.leading(rest[1:], g.kindOf(rest[0])))
+			groups, rest = append(groups, group{g.id(p.element), rest[:n]}), rest[n:]
 		}
-		slices.SortFunc(groups[first:], func(x, y group) int { return cmp.Compare(g.kindOf(x.relations[0]), g.kindOf(y.relations[0])) })
 	}
 	b = crdt.AppendHead(b, crdt.MajorArray, uint64(len(groups)))
 	for _, x := range groups {
@@ -122,8 +118,6 @@ func (g *Graph) appendLinks(b []byte, side func(links) []uint32) []byte {
 	return b
 }
 
-func (g *Graph) kindOf(e uint32) string { return g.names[g.elements[e].kind] }
-
 func (g *Graph) appendList(b []byte, list []uint32) []byte {
 	b = crdt.AppendHead(b, crdt.MajorArray, uint64(len(list)))
 	for _, e := range list {
@@ -132,22 +126,22 @@ func (g *Graph) appendList(b []byte, list []uint32) []byte {
 	return b
 }
 
-// file puts an element where the indexes should have it now: nowhere unless it is live.
+// list enters an element in the index by type, and gives that.
+func (g *Graph) list(e uint32) symbol {
+	kind := g.symbol(g.kindOf(e))
+	g.byType[kind] = g.insert(g.byType[kind], e)
+	return kind
+}
+
+// file puts an element that has a body where the indexes should have it now: nowhere unless it is live.
 func (g *Graph) file(e uint32) {
-	x, live := &g.elements[e], g.live(e)
-	if x.has(listed) && !live {
-		g.byType[x.kind] = g.remove(g.byType[x.kind], e)
-		x.flags &^= listed
-	} else if live && !x.has(listed) {
-		g.byType[x.kind] = g.insert(g.byType[x.kind], e)
-		x.flags |= listed
+	b, live := g.body(e), g.live(e)
+	if b.listed != 0 && !live {
+		g.byType[b.listed-1] = g.remove(g.byType[b.listed-1], e)
+		b.listed = 0
+	} else if live && b.listed == 0 {
+		b.listed = g.list(e) + 1
 	}
-	if x.has(plain) {
-		from, to := g.ends(e)
-		g.link(e, from, to)
-		return
-	}
-	b := g.bodies[x.at]
 	var from, to uint32
 	if live {
 		if a, b := g.endpoints(e); a != nil {
@@ -180,8 +174,7 @@ func (g *Graph) link(e, from, to uint32) {
 
 // told tells whether a relation and what it leads from or to are plain and made by one operation, which tells of both.
 func (g *Graph) told(relation, end uint32) bool {
-	r, x := &g.elements[relation], &g.elements[end]
-	return r.has(plain) && x.has(plain) && r.at == x.at
+	return relation/maxPlain == end/maxPlain && g.body(relation) == nil && g.body(end) == nil
 }
 
 func (g *Graph) unlink(e, from, to uint32) {
@@ -209,13 +202,19 @@ func (g *Graph) remove(list []uint32, e uint32) []uint32 {
 	return slices.Delete(list, at, at+1)
 }
 
-// compare orders live elements by type, then by creation: (clock, operation id, mutation index). Symbols are numbers of
-// this node's own: they group, and lists of one type alone leave the package.
+// compare orders live elements by type, then by creation: (clock, operation id, mutation index).
 func (g *Graph) compare(a, b uint32) int {
-	return cmp.Or(cmp.Compare(g.elements[a].kind, g.elements[b].kind), g.compareAge(a, b))
+	x, m := g.origin(a)
+	y, n := g.origin(b)
+	if c := cmp.Or(strings.Compare(m.Type, n.Type), cmp.Compare(x.Clock, y.Clock)); c != 0 {
+		return c
+	}
+	return m.Element.Compare(n.Element)
 }
 
 // compareAge orders visible elements by creation.
 func (g *Graph) compareAge(a, b uint32) int {
-	return cmp.Or(cmp.Compare(g.made(a).Clock, g.made(b).Clock), g.id(a).Compare(*g.id(b)))
+	x, m := g.origin(a)
+	y, n := g.origin(b)
+	return cmp.Or(cmp.Compare(x.Clock, y.Clock), m.Element.Compare(n.Element))
 }

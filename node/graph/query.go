@@ -150,9 +150,9 @@ func (g *Graph) begin(p *pick) (found []uint32) {
 		}
 		return found
 	}
-	for e := range g.elements {
-		if g.live(uint32(e)) {
-			found = append(found, uint32(e))
+	for e := range g.elements() {
+		if g.live(e) {
+			found = append(found, e)
 		}
 	}
 	return found
@@ -207,7 +207,7 @@ func (g *Graph) beside(e uint32, s *hop) (ends []uint32) {
 }
 
 func (g *Graph) fits(e uint32, p *pick) bool {
-	if !bytes.HasPrefix(g.id(e)[:], p.id) || p.kind != "" && g.kindOf(e) != p.kind {
+	if _, m := g.origin(e); !bytes.HasPrefix(m.Element[:], p.id) || p.kind != "" && m.Type != p.kind {
 		return false
 	}
 	for i := range p.where {

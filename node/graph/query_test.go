@@ -41,7 +41,7 @@ func TestQueries(t *testing.T) {
 	made(op.Mutation{Code: op.Register, Element: one, Prop: "big", Value: crdt.AppendHead(nil, crdt.MajorUint, 1<<53+1)})
 	indexed := New(all)
 	indexed.IndexWords()
-	for _, o := range a.graph.ops {
+	for _, o := range a.graph.log.(*ownLog).ops {
 		indexed.Apply(o, a.identity, false)
 	}
 	for q, want := range map[string]any{

@@ -1,6 +1,7 @@
 package graph
 
 import (
+	"bytes"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
@@ -19,34 +20,28 @@ func (g *Graph) Inspect() []byte {
 		return g.state
 	}
 	g.sort()
-	n := 0
-	for _, e := range g.sorted {
-		if g.made(e) != nil {
-			n++
-		}
-	}
 	old := g.state
 	b := append(make([]byte, 0, len(old)+len(old)/8+64), step.InspectLayout)
-	b = crdt.AppendHead(b, crdt.MajorArray, uint64(n))
+	b = crdt.AppendHead(b, crdt.MajorArray, uint64(g.visible))
 	for i := 0; i < len(g.sorted); i++ {
-		e := g.sorted[i]
-		if x := &g.elements[e]; x.has(stale) {
-			x.flags &^= stale
+		p := &g.sorted[i]
+		if e := p.element; g.outdated.has(e) {
+			g.outdated.remove(e)
 			from := len(b)
 			if g.made(e) != nil {
 				b = g.appendElement(b, e)
 			}
-			g.parts[e] = part{uint32(from), uint32(len(b) - from)}
+			*p = part{e, uint32(from), uint32(len(b) - from)}
 			continue
 		}
-		if g.parts[e].length == 0 {
+		if p.length == 0 {
 			continue
 		}
 		// Neighbours that did not change are copied together.
-		from, end := g.parts[e].offset, g.parts[e].offset
+		from, end := p.offset, p.offset
 		shift := uint32(len(b)) - from
-		for ; i < len(g.sorted) && !g.elements[g.sorted[i]].has(stale); i++ {
-			p := &g.parts[g.sorted[i]]
+		for ; i < len(g.sorted) && !g.outdated.has(g.sorted[i].element); i++ {
+			p := &g.sorted[i]
 			end += p.length
 			p.offset += shift
 		}
@@ -58,21 +53,27 @@ func (g *Graph) Inspect() []byte {
 }
 
 // part is where an element stands in the state as last asked for.
-type part struct{ offset, length uint32 }
+type part struct{ element, offset, length uint32 }
+
+// added remembers a new element for the next sort.
+func (g *Graph) added(e uint32) {
+	if g.sorted != nil {
+		g.fresh = append(g.fresh, part{element: e})
+	}
+}
 
 // sort takes the elements made since into the sorted ones.
 func (g *Graph) sort() {
-	i := len(g.sorted)
-	k := len(g.elements) - i
-	if k == 0 {
-		return
+	if g.sorted == nil {
+		g.sorted = []part{}
+		for e := range g.elements() {
+			g.added(e)
+			g.outdated.add(e)
+		}
 	}
-	g.parts = append(g.parts, make([]part, k)...)
-	byID := func(a, b uint32) int { return g.id(a).Compare(*g.id(b)) }
-	fresh := make([]uint32, k)
-	for n := range fresh {
-		fresh[n] = uint32(i + n)
-	}
+	fresh := g.fresh
+	i, k := len(g.sorted), len(fresh)
+	byID := func(a, b part) int { return bytes.Compare(g.id(a.element)[:], g.id(b.element)[:]) }
 	slices.SortFunc(fresh, byID)
 	merged := slices.Grow(g.sorted, k)
 	for merged = merged[:i+k]; k > 0; {
@@ -84,20 +85,22 @@ func (g *Graph) sort() {
 			merged[i+k] = fresh[k]
 		}
 	}
-	g.sorted = merged
+	g.sorted, g.fresh = merged, nil
 }
 
 func (g *Graph) appendElement(b []byte, e uint32) []byte {
 	const no, yes, emptyMap = 0xf4, 0xf5, 0xa0
-	from, to := g.endpoints(e)
-	b = appendID(crdt.AppendHead(b, crdt.MajorArray, 7), g.id(e))
-	b = appendText(b, g.kindOf(e))
+	x := g.body(e)
+	o, made := g.origin(e)
+	from, to := x.endpoints(made)
+	b = appendID(crdt.AppendHead(b, crdt.MajorArray, 7), &made.Element)
+	b = appendText(b, made.Type)
 	b = appendID(appendID(b, from), to)
-	if !g.live(e) {
+	if !x.live() {
 		return append(b, yes, emptyMap, emptyMap)
 	}
 	b = append(b, no)
-	if m, few := g.only(e); few && m == nil {
+	if m, few := x.only(o, made); few && m == nil {
 		return append(b, emptyMap, emptyMap)
 	} else if few && m.Code == op.Register { // as of most messages
 		b = crdt.AppendHead(appendText(crdt.AppendHead(b, crdt.MajorMap, 1), m.Prop), crdt.MajorMap, 1)
@@ -145,14 +148,13 @@ func (g *Graph) appendElement(b []byte, e uint32) []byte {
 }
 
 // only is the one mutation that writes to a plain element, or nil where none does; few is false of any other element.
-func (g *Graph) only(e uint32) (m *op.Mutation, few bool) {
-	x := &g.elements[e]
-	if !x.has(plain) {
+func (x *body) only(o *op.Operation, made *op.Mutation) (m *op.Mutation, few bool) {
+	if x != nil {
 		return nil, false
 	}
-	all := g.ops[x.at].Mutations
-	for i := int(x.index) + 1; i < len(all); i++ {
-		if all[i].Code > op.CreateRelation && all[i].Element == all[x.index].Element {
+	all := o.Mutations
+	for i := int(made.Index) + 1; i < len(all); i++ {
+		if all[i].Code > op.CreateRelation && all[i].Element == made.Element {
 			if m != nil {
 				return nil, false
 			}

@@ -42,7 +42,7 @@ func (g *Graph) Drain() []op.Element {
 	}
 	all := g.ids(g.changed)
 	for i, e := range g.changed {
-		g.elements[e].flags &^= changed
+		g.untold.remove(e)
 		for _, w := range g.watches {
 			if g.wanted(w, e) {
 				w.changed = append(w.changed, all[i])

@@ -19,8 +19,9 @@ import (
 // query is asked, so that whoever types does not wait for it.
 type lexicon struct {
 	words  map[string]*word
-	of     [][]mention // by element: its words, ascending, those in several properties by property
+	of     map[uint32][]mention // by element: its words, ascending, those in several properties by property
 	unread []uint32
+	due    numbers // the same, as a set
 }
 
 type word struct {
@@ -38,28 +39,27 @@ type mention struct {
 // IndexWords has the graph keep a full-text index from now on. Answers are the same without, but then every text is read for every
 // query that asks for words.
 func (g *Graph) IndexWords() {
-	g.words = &lexicon{words: map[string]*word{}}
-	for e := range g.elements {
-		g.elements[e].flags &^= unread
-		g.words.changed(g, uint32(e))
+	g.words = &lexicon{words: map[string]*word{}, of: map[uint32][]mention{}}
+	for e := range g.elements() {
+		g.words.changed(e)
 	}
 }
 
 // changed remembers an element that is to be read again.
-func (l *lexicon) changed(g *Graph, e uint32) {
-	if x := &g.elements[e]; !x.has(unread) {
-		x.flags |= unread
+func (l *lexicon) changed(e uint32) {
+	if l.due.add(e) {
 		l.unread = append(l.unread, e)
 	}
 }
 
 // refresh reads again what changed. Only words that an element gained or lost are touched.
 func (l *lexicon) refresh(g *Graph) {
-	l.of = append(l.of, make([][]mention, len(g.elements)-len(l.of))...)
 	for _, e := range l.unread {
-		g.elements[e].flags &^= unread
+		l.due.remove(e)
 		was, is := l.of[e], l.read(g, e)
-		l.of[e] = is
+		if len(was)+len(is) > 0 {
+			l.of[e] = is
+		}
 		for _, m := range is {
 			if at, has := slices.BinarySearch(m.elements, e); !has {
 				m.elements = slices.Insert(m.elements, at, e)

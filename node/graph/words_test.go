@@ -72,8 +72,8 @@ func TestWordsEqualRebuilt(t *testing.T) {
 		var ops []signed
 		void := map[op.ID]bool{}
 		for range 2 + draw(30) {
-			if n := len(kept.elements); n > 0 && draw(2) == 0 {
-				e := *kept.id(uint32(draw(min(n, 3))))
+			if n := len(a.met); n > 0 && draw(2) == 0 {
+				e := a.met[draw(min(n, 3))]
 				m := op.Mutation{Code: []op.Code{op.Register, op.SetAdd, op.Metadata}[draw(3)], Element: e, Prop: prop(draw), Value: appendText(nil, phrase())}
 				if draw(3) == 0 {
 					m = op.Mutation{Code: op.Text, Element: e, Prop: prop(draw), Edits: []op.TextEdit{{Insert: true, Left: op.Anchor{Nil: true}, Right: op.Anchor{Nil: true}, Text: phrase() + " "}}}
@@ -142,8 +142,9 @@ func BenchmarkWords(b *testing.B) {
 			if len(g.Ask(q).Elements) != 1 {
 				b.Fatal("the message is not found")
 			}
+			messages := g.byType[g.symbols["message"]]
 			for b.Loop() {
-				g.touch(uint32(len(g.elements) / 2))
+				g.touch(messages[len(messages)/2])
 				g.Ask(q)
 			}
 		})

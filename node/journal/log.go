@@ -71,6 +71,12 @@ func (l *Log) Count() int { return len(l.Entries) }
 // Entry is the entry of an index below Count.
 func (l *Log) Entry(i uint32) *Entry { return l.Entries[i] }
 
+// Op is the operation of an index below Count.
+func (l *Log) Op(i uint32) *op.Operation { return l.Entries[i].Op }
+
+// Number is the index of an admitted operation.
+func (l *Log) Number(id op.ID) (uint32, bool) { return l.index.find(id, l.Entries) }
+
 // Causes are the indices of the prev of an entry, if there is one, then of its deps. They are not to be changed.
 func (l *Log) Causes(e *Entry) []uint32 {
 	if int(e.Index) == len(l.Entries) {
@@ -251,7 +257,7 @@ func (l *Log) admit(e *Entry) {
 	e.causes = uint32(len(l.causes))
 	l.causes = append(l.causes, l.trial...)
 	l.Entries = append(l.Entries, e)
-	l.index.add(e.Op.ID, e.Index, l.Entries)
+	l.index.add(e.Op.ID, l.Entries)
 	l.seen.set(e.Op.Serial)
 	for _, c := range l.trial {
 		if p := l.Entries[c]; !p.child {

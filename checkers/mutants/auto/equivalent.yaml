@@ -1,6 +1,6 @@
 # Edits that operators make and no judge can see, for the program does with them what it did without. Each is held to the source:
 # one that no longer fits is an error. `lgos-sim mutants --auto … --explained` leaves them out of the score.
-- file: node/graph/graph.go
+- file: node/graph/number.go
   find: func hash(id *op.Element) uint64 { return crdt.Hash((*[32]byte)(id[:32])) + uint64(id[32]) }
   replace: func hash(id *op.Element) uint64 { return crdt.Hash((*[32]byte)(id[:32])) - uint64(id[32]) }
   why: Any function of the id that spreads as well will do for the hash table, whose order nobody sees.
@@ -176,9 +176,9 @@
   find: uint64('J') << 56
   replace: uint64('J') >> 56
   why: Any top byte that no other commit has tells the journal's apart, and none has 0.
-- file: node/journal/index.go
-  find: if 4*(x.n+1) > 3*len(x.slots) {
-  replace: if 4*(x.n+1) >= 3*len(x.slots) {
+- file: node/crdt/table.go
+  find: 4*(int(n)+1) > 3*len(t.slots) {
+  replace: 4*(int(n)+1) >= 3*len(t.slots) {
   why: The table grows by one operation earlier.
 - file: node/journal/log.go
   find: if len(l.ids) == 1+32*len(l.Entries) {

@@ -3,10 +3,10 @@ file: node/rights/effect.go
 find: |2-
   			s.strike(i)
   		}
-  		if k := s.slots[i].rule; k != 0 && s.rules[k-1].deed == revokes {
+  		if k := o.rule; k != 0 && s.rules[k-1].deed == revokes {
 replace: |2-
   			s.strike(i)
-  		} else if k := s.slots[i].rule; k != 0 && s.rules[k-1].deed == revokes {
+  		} else if k := o.rule; k != 0 && s.rules[k-1].deed == revokes {
 scenario: purge
 nodes: 24
 caught_by: policy

@@ -54,6 +54,9 @@ func (l *Log) Forks() []Fork {
 	return out
 }
 
+// Line is the indices of the entries that were admitted first at each seq of a chain, from 1. It only grows, and is not to be changed.
+func (l *Log) Line(chain uint32) []uint32 { return l.chains[chain].bySeq }
+
 // Branches are the indices of a chain's entries from a seq on, in the order of admission.
 func (l *Log) Branches(chain uint32, seq uint64) []uint32 {
 	c := &l.chains[chain]

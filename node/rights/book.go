@@ -12,17 +12,11 @@ type book struct {
 	*space
 	log     *journal.Log
 	numbers map[op.Key]uint32
-	keys    []op.Key // by number
-	chains  map[chainKey]uint32
-	chain   chainKey        // entered last
+	keys    []op.Key        // by number
+	authors []uint32        // by chain of the journal: of its first operation
 	members []op.Membership // of the genesis, ascending; most of them never do a thing, and get no number
 	scratch statement
 	judged  *op.Operation // that scratch is of; nil if of none that was read whole
-}
-
-type chainKey struct {
-	device      op.Key
-	incarnation uint64
 }
 
 func (r *Rights) book(l *journal.Log) *book {
@@ -31,7 +25,8 @@ func (r *Rights) book(l *journal.Log) *book {
 	}
 	b, ok := r.books[l]
 	if !ok {
-		b = &book{space: newSpace(), log: l, numbers: map[op.Key]uint32{}, chains: map[chainKey]uint32{}}
+		b = &book{log: l, numbers: map[op.Key]uint32{}}
+		b.space = newSpace(b)
 		r.books[l] = b
 	}
 	r.last = b
@@ -40,10 +35,10 @@ func (r *Rights) book(l *journal.Log) *book {
 
 // try begins a judgement.
 func (b *book) try() {
-	b.trial = trial{on: true, sets: len(b.sets.all), people: len(b.keys), chains: len(b.chains)}
+	b.trial = trial{on: true, sets: len(b.sets.all), people: len(b.keys)}
 }
 
-// forget drops what a judgement brought by which nothing was admitted: people whom nobody knows, sets, and a chain.
+// forget drops what a judgement brought by which nothing was admitted: people whom nobody knows, and sets.
 func (b *book) forget() {
 	t := b.trial
 	b.trial, b.judged = trial{}, nil
@@ -56,14 +51,11 @@ func (b *book) forget() {
 		b.people = b.people[:t.people]
 	}
 	b.sets.forget(t.sets)
-	if len(b.chains) > t.chains {
-		delete(b.chains, b.chain)
-	}
 }
 
 // catchUp learns what the journal admitted since: it may admit several operations before anyone asks for their effect.
 func (b *book) catchUp() {
-	fresh := b.log.Entries[len(b.slots):]
+	fresh := b.log.Entries[b.learned:]
 	if b.judged != nil && (len(fresh) == 0 || fresh[0].Op != b.judged) {
 		b.forget() // the journal had something else against it
 	}
@@ -77,6 +69,9 @@ func (b *book) catchUp() {
 		}
 		s.causes = b.log.Causes(e) // by now the journal may judge another
 		b.learn(s)
+		if int(e.Chain) == len(b.authors) {
+			b.authors = append(b.authors, s.author)
+		}
 		b.judged = nil
 	}
 }
@@ -85,25 +80,28 @@ func (b *book) catchUp() {
 func (b *book) state(e *journal.Entry) *statement {
 	s := &b.scratch
 	b.judged = nil
-	*s = statement{seq: e.Op.Seq, causes: b.log.Causes(e)}
-	if s.seq > 1 {
+	*s = statement{causes: b.log.Causes(e)}
+	if e.Op.Seq > 1 {
 		for _, c := range s.causes {
 			if b.log.Entries[c].Op.ID == e.Op.Prev {
-				s.author, s.chain = b.slots[c].author, b.slots[c].chain
+				s.author, _, _ = b.signed(c)
 				return s
 			}
 		}
 	}
 	s.author = b.number(*e.Author)
-	key := chainKey{e.Op.Device, e.Op.Incarnation}
-	n, ok := b.chains[key]
-	if !ok {
-		n = uint32(len(b.chains))
-		b.chains[key], b.chain = n, key
-	}
-	s.chain = n
 	return s
 }
+
+func (b *book) signed(i uint32) (author, chain, seq uint32) {
+	e := b.log.Entries[i]
+	if author = b.authors[e.Chain]; e.Forked { // a branch may begin with another identity
+		author = b.numbers[*e.Author]
+	}
+	return author, e.Chain, uint32(e.Op.Seq)
+}
+
+func (b *book) line(chain uint32) []uint32 { return b.log.Line(chain) }
 
 // read fills in what the kind and its arguments say.
 func (b *book) read(s *statement, kind string, args []byte) (ok bool) {

@@ -7,9 +7,10 @@ import (
 
 // effect is the second verdict: which admitted operations take no effect, over all that is admitted. It only grows.
 type effect struct {
-	done     int    // slots taken into account
+	done     int    // operations taken into account
 	all      uint32 // handle of the rules taken into account
 	void     bitset // grants that are void
+	struck   bitset // operations that are void
 	chains   []chain
 	pending  []uint32 // identities whose operations must be looked at again
 	voided   []uint32 // found void by the running call
@@ -19,7 +20,7 @@ type effect struct {
 
 // chain holds the operations of one (device, incarnation). Below fork it is one line, each the next one's past.
 type chain struct {
-	line  []uint32 // by seq-1: the first that came
+	line  []uint32 // by seq-1: the first that came; the ledger's, as far as taken into account
 	extra []uint32 // other operations of a seq that the line has already
 	fork  uint32   // the least seq with two operations; 0 while there is none
 }
@@ -37,14 +38,15 @@ func (s *space) settle(n uint32, before before) []uint32 {
 	for f.done <= int(n) {
 		i := uint32(f.done)
 		f.done++
-		s.place(i)
-		if k := s.slots[i].rule; k != 0 {
+		o := s.slot(i)
+		s.place(i, &o)
+		if k := o.rule; k != 0 {
 			f.all, f.roles = s.sets.add(f.all, k-1), nil
 		}
-		if s.lost(i) {
+		if s.lost(i, &o) {
 			s.strike(i)
 		}
-		if k := s.slots[i].rule; k != 0 && s.rules[k-1].deed == revokes {
+		if k := o.rule; k != 0 && s.rules[k-1].deed == revokes {
 			for _, x := range s.rules[k-1].named {
 				s.revoked(x, i, before)
 			}
@@ -56,15 +58,15 @@ func (s *space) settle(n uint32, before before) []uint32 {
 }
 
 // place puts an operation in its chain. If that forks the chain, all of it from the fork on is void.
-func (s *space) place(i uint32) {
-	f, o := &s.effect, &s.slots[i]
+func (s *space) place(i uint32, o *slot) {
+	f := &s.effect
 	f.chains = grow(f.chains, o.chain)
 	c, p := &f.chains[o.chain], s.person(o.author)
 	if o.seq == 1 && !slices.Contains(p.chains, o.chain) {
 		p.chains = append(p.chains, o.chain)
 	}
 	if o.seq > uint32(len(c.line)) {
-		c.line = append(c.line, i) // a cause is admitted first, so seq is the next one
+		c.line = s.ledger.line(o.chain)[:o.seq] // a cause is admitted first, so seq is the next one
 		return
 	}
 	c.extra = append(c.extra, i)
@@ -81,8 +83,8 @@ func (s *space) place(i uint32) {
 }
 
 // lost tells whether a newly admitted operation is void from the start.
-func (s *space) lost(i uint32) bool {
-	f, o := &s.effect, &s.slots[i]
+func (s *space) lost(i uint32, o *slot) bool {
+	f := &s.effect
 	p := s.person(o.author)
 	if c := &f.chains[o.chain]; c.fork != 0 && o.seq >= c.fork {
 		return true
@@ -122,7 +124,10 @@ func (s *space) ripple() {
 			c := &f.chains[n]
 			for _, list := range [2][]uint32{c.line, c.extra} {
 				for _, i := range list {
-					if o := &s.slots[i]; !o.void && o.author == x && s.disowned(o) {
+					if f.struck.has(i) {
+						continue
+					}
+					if o := s.slot(i); o.author == x && s.disowned(&o) {
 						s.strike(i)
 					}
 				}
@@ -133,8 +138,8 @@ func (s *space) ripple() {
 
 // strike makes an operation void. The genesis stays, and a revoke always takes effect.
 func (s *space) strike(i uint32) {
-	f, o := &s.effect, &s.slots[i]
-	if o.void {
+	f, o := &s.effect, s.runs.of(i)
+	if f.struck.has(i) {
 		return
 	}
 	if o.rule != 0 {
@@ -153,7 +158,7 @@ func (s *space) strike(i uint32) {
 			}
 		}
 	}
-	o.void = true
+	f.struck.set(i)
 	f.voided = append(f.voided, i)
 }
 

@@ -34,7 +34,7 @@ func TestRefusedLeaveNothing(t *testing.T) {
 	}
 	b := cat.rights.book(cat.log)
 	count := func() [5]int {
-		return [5]int{len(b.keys), len(b.numbers), len(b.people), len(b.chains), len(b.sets.all) + len(b.sets.index)}
+		return [5]int{len(b.keys), len(b.numbers), len(b.people), len(b.authors), len(b.sets.all) + len(b.sets.index)}
 	}
 	before := count()
 	for _, d := range []op.Draft{g.draft("write", nil, ""), g.draft("grant", []string{"fay", "gus"}, "member")} {

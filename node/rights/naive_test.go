@@ -10,11 +10,11 @@ import (
 
 // naive evaluates the rule word by word over sets of operations. It shares no code with the space.
 type naive struct {
-	ops  []statement
+	ops  []chained
 	past []map[uint32]bool // proper causal past
 }
 
-func (n *naive) add(o statement) {
+func (n *naive) add(o chained) {
 	past := map[uint32]bool{}
 	for _, c := range o.causes {
 		past[c] = true
@@ -71,7 +71,7 @@ func (n *naive) voidGrant(g uint32, set map[uint32]bool, forked bool) bool {
 	return !n.enough(o, role)
 }
 
-func (n *naive) enough(o statement, role Role) bool {
+func (n *naive) enough(o chained, role Role) bool {
 	switch o.deed {
 	case writes:
 		return role >= Member
@@ -97,7 +97,7 @@ func (n *naive) forked(i uint32, set map[uint32]bool) bool {
 	return false
 }
 
-func (n *naive) admissible(o statement) bool {
+func (n *naive) admissible(o chained) bool {
 	past := map[uint32]bool{}
 	for _, c := range o.causes {
 		past[c] = true
@@ -144,16 +144,39 @@ func (n *naive) void(set map[uint32]bool) []uint32 {
 	return v
 }
 
+// chained is a statement with its place in a chain.
+type chained struct {
+	statement
+	chain uint32
+	seq   uint64
+}
+
+// listed is a ledger of operations as they came.
+type listed []chained
+
+func (l listed) signed(i uint32) (author, chain, seq uint32) {
+	return l[i].author, l[i].chain, uint32(l[i].seq)
+}
+
+func (l listed) line(chain uint32) (line []uint32) {
+	for i, o := range l {
+		if o.chain == chain && int(o.seq) > len(line) {
+			line = append(line, uint32(i))
+		}
+	}
+	return line
+}
+
 const people = 6
 
 // history draws a random space: identities with two chains each, some of which fork.
 func history(t *rapid.T) *naive {
 	n := &naive{}
-	n.add(statement{deed: founds, author: 0, chain: 0, seq: 1, named: []uint32{0, 1, 2, 3}, roles: []Role{Owner, Admin, Admin, Member}})
-	judge := newSpace()
-	judge.learn(&n.ops[0])
+	n.add(chained{chain: 0, seq: 1, statement: statement{deed: founds, author: 0, named: []uint32{0, 1, 2, 3}, roles: []Role{Owner, Admin, Admin, Member}}})
+	judge := newSpace(nil) // admission asks no ledger
+	judge.learn(&n.ops[0].statement)
 	for range rapid.IntRange(10, 45).Draw(t, "operations") {
-		var o statement
+		var o chained
 		o.chain = uint32(rapid.SampledFrom([]int{0, 1, 2, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11}).Draw(t, "chain"))
 		o.author = o.chain / 2
 		o.seq = 1
@@ -188,12 +211,12 @@ func history(t *rapid.T) *naive {
 			o.roles = slices.Repeat([]Role{role}, len(o.named))
 		}
 		want := n.admissible(o)
-		if got := judge.allowed(&o); got != want {
+		if got := judge.allowed(&o.statement); got != want {
 			t.Fatalf("operation %d %+v: allowed %v, by the rule %v", len(n.ops), o, got, want)
 		}
 		if want {
 			n.add(o)
-			judge.learn(&o)
+			judge.learn(&o.statement)
 		}
 	}
 	return n
@@ -205,7 +228,8 @@ func TestVerdictsEqualTheRule(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		n := history(t)
 		for range 2 {
-			s := newSpace()
+			var came listed
+			s := newSpace(&came)
 			place := make([]uint32, len(n.ops)) // of the rule's number in this order
 			var order []uint32
 			set := map[uint32]bool{}
@@ -224,10 +248,11 @@ func TestVerdictsEqualTheRule(t *testing.T) {
 				for _, c := range n.ops[i].causes {
 					o.causes = append(o.causes, place[c])
 				}
-				if i != 0 && !s.allowed(&o) {
+				if i != 0 && !s.allowed(&o.statement) {
 					t.Fatalf("operation %d is refused in another order", i)
 				}
-				s.learn(&o)
+				came = append(came, o)
+				s.learn(&o.statement)
 				place[i] = uint32(len(order))
 				order, set[i] = append(order, i), true
 				if lag && len(order)%3 != 0 && len(order) != len(n.ops) {

@@ -63,17 +63,13 @@ func (r *Rights) Admitted(l *journal.Log, e *journal.Entry) (voided []uint32) {
 }
 
 // IsVoid tells whether an entry takes no effect by all that was taken into account.
-func (r *Rights) IsVoid(l *journal.Log, index uint32) bool { return r.book(l).slots[index].void }
+func (r *Rights) IsVoid(l *journal.Log, index uint32) bool { return r.book(l).effect.struck.has(index) }
 
 // Void gives the ids of the admitted operations that take no effect, ascending.
 func (r *Rights) Void(l *journal.Log) []op.ID {
 	b := r.book(l)
 	var ids []op.ID
-	for i := range b.slots {
-		if b.slots[i].void {
-			ids = append(ids, l.Entries[i].Op.ID)
-		}
-	}
+	b.effect.struck.each(func(i uint32) { ids = append(ids, l.Op(i).ID) })
 	slices.SortFunc(ids, op.ID.Compare)
 	return ids
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// bitset is a set of rights operations of one space, by their number. It has no trailing zero word.
+// bitset is a set of rights operations, or of any, of one space, by their number. It has no trailing zero word.
 type bitset []uint64
 
 func (s bitset) has(i uint32) bool { return int(i/64) < len(s) && s[i/64]>>(i%64)&1 == 1 }
@@ -68,11 +68,11 @@ func (t *sets) intern(s bitset) uint32 {
 
 func (t *sets) add(h, i uint32) uint32 { return t.intern(t.all[h].with(i)) }
 
-// join is the union of the sets that slots have. Where many differ, none of those in between is kept.
-func (t *sets) join(slots []slot, at []uint32) uint32 {
+// join is the union of the sets that some operations have. Where many differ, none of those in between is kept.
+func (t *sets) join(r runs, at []uint32) uint32 {
 	one, alike := uint32(0), true
 	for _, c := range at {
-		h := slots[c].set
+		h := r.of(c).set
 		alike = alike && (h == 0 || one == 0 || h == one)
 		one = max(one, h)
 	}
@@ -81,7 +81,7 @@ func (t *sets) join(slots []slot, at []uint32) uint32 {
 	}
 	t.union = t.union[:0]
 	for _, c := range at {
-		for i, w := range t.all[slots[c].set] {
+		for i, w := range t.all[r.of(c).set] {
 			if i == len(t.union) {
 				t.union = append(t.union, 0)
 			}

@@ -2,25 +2,13 @@ package rights
 
 import "slices"
 
-// statement is one operation as rights sees it, over numbers that one node gives to identities, chains and operations.
+// statement is one operation as rights sees it, over numbers that one node gives to identities and operations.
 type statement struct {
 	deed   deed
 	author uint32   // identity
-	chain  uint32   // (device, incarnation)
-	seq    uint64   // in the chain, from 1
 	causes []uint32 // operations: prev and deps
 	named  []uint32 // identities that are granted or revoked
 	roles  []Role   // for each of named; of a grant and a genesis
-}
-
-// slot is what is kept for each operation.
-type slot struct {
-	seq    uint32 // they come one by one, so that it fits
-	set    uint32 // handle of the rights operations in its past, itself included
-	author uint32
-	chain  uint32
-	rule   uint32 // 1 + its number among the rights operations, 0 for the others
-	void   bool
 }
 
 // rule is a rights operation.
@@ -59,7 +47,9 @@ func (o *statement) highest() Role {
 type space struct {
 	sets     sets
 	known    uint32 // handle of all rules
-	slots    []slot
+	ledger   ledger
+	learned  uint32 // operations
+	runs     runs
 	rules    []rule
 	people   []person // by identity
 	admitted map[uint64]Role
@@ -71,26 +61,26 @@ type space struct {
 // trial is the judgement under way. Whoever is refused must leave nothing behind, or a stranger could fill the memory: of sets and
 // identities that are new in it nothing is remembered.
 type trial struct {
-	on                   bool
-	sets, people, chains int    // known before
-	void                 bitset // as voidWithin found, of the set
-	set                  uint32 // 0 if it was not asked for yet
+	on           bool
+	sets, people int    // known before
+	void         bitset // as voidWithin found, of the set
+	set          uint32 // 0 if it was not asked for yet
 }
 
-func newSpace() *space {
-	return &space{sets: newSets(), admitted: map[uint64]Role{}, voids: map[uint32]bitset{}, effect: newEffect()}
+func newSpace(l ledger) *space {
+	return &space{ledger: l, sets: newSets(), admitted: map[uint64]Role{}, voids: map[uint32]bitset{}, effect: newEffect()}
 }
 
 // past is the handle of the rights operations in the past of something with these causes.
-func (s *space) past(causes []uint32) uint32 { return s.sets.join(s.slots, causes) }
+func (s *space) past(causes []uint32) uint32 { return s.sets.join(s.runs, causes) }
 
 // learn takes in the next admitted operation.
 func (s *space) learn(o *statement) {
 	h := s.past(o.causes)
-	n := slot{seq: uint32(o.seq), set: h, author: o.author, chain: o.chain}
+	n := run{from: s.learned, set: h}
 	if o.deed != writes {
 		i := uint32(len(s.rules))
-		r := rule{statement: *o, at: uint32(len(s.slots)), past: h}
+		r := rule{statement: *o, at: s.learned, past: h}
 		r.causes = nil // they are the journal's
 		s.rules = append(s.rules, r)
 		n.rule, n.set, s.known = i+1, s.sets.add(h, i), s.sets.add(s.known, i)
@@ -106,7 +96,8 @@ func (s *space) learn(o *statement) {
 			}
 		}
 	}
-	s.slots = append(s.slots, n)
+	s.runs.add(n)
+	s.learned++
 }
 
 // allowed judges an operation by the rights operations in its past alone: the grants that hold within that set.

@@ -62,7 +62,7 @@ func TestWholeNodes(t *testing.T) {
 // TestReplicaMemory holds a replica to the bytes an operation that were reached.
 func TestReplicaMemory(t *testing.T) {
 	rows, err := replicas(4, 10_000, func() error { return nil })
-	if err != nil || rows[0].Ours < 8 || rows[0].Ours > 120 {
+	if err != nil || rows[0].Ours < 8 || rows[0].Ours > 85 {
 		t.Errorf("%+v, %v", rows, err)
 	}
 }

@@ -249,12 +249,12 @@
   replace: if c.valid == nil || len(c.valid) != maxCertificates {
   why: A certificate that is forgotten is verified again, and says the same.
 - file: node/rights/book.go
-  find: if s.seq > 1 {
-  replace: if s.seq >= 1 {
+  find: if e.Op.Seq > 1 {
+  replace: if e.Op.Seq >= 1 {
   why: The first of a chain has no cause that is before it there; the chain of a later one is also found by its key.
 - file: node/rights/book.go
-  find: if s.seq > 1 {
-  replace: if s.seq <= 1 {
+  find: if e.Op.Seq > 1 {
+  replace: if e.Op.Seq <= 1 {
   why: The first of a chain has no cause that is before it there; the chain of a later one is also found by its key.
 - file: node/journal/author.go
   find: for i := at; ok && int(i) < len(l.Entries); i++ {

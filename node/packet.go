@@ -160,7 +160,7 @@ func (n *Node) applied(e *journal.Entry, out *step.Effects) {
 		}
 	}
 	if n.cfg.Kernel.Known(e.Op) {
-		g.Apply(e.Op, *e.Author, void)
+		g.Apply(e.Op, *log.Author(e), void)
 	} else if out != nil {
 		note := out.Note(step.NoteUnknown)
 		note.Op, note.Text = e.Op.ID, e.Op.Kind

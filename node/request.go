@@ -154,7 +154,7 @@ func (a authors) AuthorOf(o *op.Operation) op.Key {
 	if !ok {
 		return op.Key{}
 	}
-	return *e.Author
+	return *a.log.Author(e)
 }
 
 // rightsRequest drafts the gift or the removal of a role.

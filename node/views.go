@@ -67,7 +67,7 @@ func (n *Node) watchText(in *step.Request, log *journal.Log) error {
 		for ; next < log.Count(); next++ {
 			x := log.Entry(uint32(next))
 			if slices.ContainsFunc(x.Op.Mutations, func(m op.Mutation) bool { return m.Code == op.Text && m.Element == e && m.Prop == f.Prop }) {
-				ops = append(ops, map[string]any{"id": x.Op.ID[:], "author": x.Author[:]})
+				ops = append(ops, map[string]any{"id": x.Op.ID[:], "author": log.Author(x)[:]})
 			}
 		}
 		return map[string]any{"ops": ops}, len(ops) > 0

@@ -1,10 +1,10 @@
 about: A quorum counts devices, of which one person has several after losing a disk.
 file: node/compute/task.go
 find: |-
-  if !ok || heard[*e.Author] {
+  if !ok || heard[*t.in.log.Author(e)] {
   			continue
   		}
-  		heard[*e.Author] = true
+  		heard[*t.in.log.Author(e)] = true
 replace: |-
   if !ok || heard[e.Op.Device] {
   			continue

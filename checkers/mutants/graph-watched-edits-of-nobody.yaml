@@ -1,7 +1,7 @@
 about: Who watches a text is told who wrote the first operation of each chain, and that nobody wrote the others.
 file: node/views.go
 find: |-
-  "author": x.Author[:]})
+  "author": log.Author(x)[:]})
 replace: |-
   "author": x.Op.Identity[:]})
 scenario: demoted

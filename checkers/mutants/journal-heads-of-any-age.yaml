@@ -1,7 +1,7 @@
 about: Operations that were merged stay heads for ever.
 file: node/journal/log.go
-find: p.child = true
-replace: p.child = len(l.trial) == 1
+find: "l.named.set(c)"
+replace: "if len(l.trial) == 1 {\n\t\t\t\tl.named.set(c)\n\t\t\t}"
 scenario: calm-day
 nodes: 20
 caught_by: convergence

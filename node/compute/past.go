@@ -19,7 +19,7 @@ func (p *past) of(l *journal.Log, at, floor uint32) {
 	for len(p.stack) > 0 {
 		e := l.Entries[p.stack[len(p.stack)-1]]
 		p.stack = p.stack[:len(p.stack)-1]
-		for _, c := range l.Causes(e) {
+		for c := range l.Causes(e) {
 			if c >= floor && !p.has(c) {
 				p.set[c/64] |= 1 << (c % 64)
 				p.stack = append(p.stack, c)

@@ -89,10 +89,10 @@ func (t *task) verdict(void func(entry uint32) bool) (output []byte, ids []op.ID
 	var voices []voice
 	for _, e := range results {
 		r, ok := op.ResultOf(e.Op.Args)
-		if !ok || heard[*e.Author] {
+		if !ok || heard[*t.in.log.Author(e)] {
 			continue
 		}
-		heard[*e.Author] = true
+		heard[*t.in.log.Author(e)] = true
 		i := slices.IndexFunc(voices, func(v voice) bool { return bytes.Equal(v.output, r.Output) })
 		if i < 0 {
 			i = len(voices)

@@ -135,12 +135,12 @@ func (l *Log) choose(heads, named []op.ID) []op.ID {
 		tops = append(tops, i)
 	}
 	slices.Sort(tops)
-	var chosen []uint32
+	var chosen, causes []uint32
 	for _, id := range named {
 		at, ok := l.index.find(id, l.Entries)
 		clear(l.visited)
 		for i := at; ok && int(i) < len(l.Entries); i++ {
-			if i != at && !slices.ContainsFunc(l.Causes(l.Entries[i]), l.visited.has) {
+			if causes = l.AppendCauses(causes[:0], l.Entries[i]); i != at && !slices.ContainsFunc(causes, l.visited.has) {
 				continue
 			}
 			l.visited.set(i)
@@ -195,7 +195,7 @@ func (j *Journal) rehearse(l *Log, o *op.Operation) string {
 		return step.RefuseBody
 	}
 	e := l.reserve()
-	e.Op, e.Author = o, &l.own.identity
+	e.Op, l.author = o, &l.own.identity
 	follows := append([]op.ID{o.Prev}, o.Deps...)
 	for _, u := range j.Pending(l) {
 		follows = append(append(follows, u.Prev), u.Deps...)

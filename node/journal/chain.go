@@ -22,10 +22,11 @@ func (k chainKey) compare(o chainKey) int {
 
 // chain is what one device wrote in one life, in one space.
 type chain struct {
-	key   chainKey
-	bySeq []uint32 // the entry admitted first at each seq, from 1; without a gap, since prev comes first
-	extra []uint32 // entries admitted later at a seq that was taken, in order
-	fork  uint64   // the least seq with two operations; 0 if there is none
+	key    chainKey
+	author *op.Key  // within the first operation that came
+	bySeq  []uint32 // the entry admitted first at each seq, from 1; without a gap, since prev comes first
+	extra  []uint32 // entries admitted later at a seq that was taken, in order
+	fork   uint64   // the least seq with two operations; 0 if there is none
 }
 
 // sure is the greatest seq up to which each names one operation.
@@ -93,6 +94,9 @@ func (l *Log) link(e *Entry) (twin *Entry) {
 		}
 	}
 	e.Forked = c.fork > 0 && seq >= c.fork && e.Op.ID != l.Genesis
+	if e.Forked && *l.author != *c.author {
+		l.others[e.Index] = l.author
+	}
 	return twin
 }
 
@@ -105,7 +109,7 @@ func (l *Log) chainNumber(o *op.Operation, prev *Entry) uint32 {
 	i, ok := l.chainOf[key]
 	if !ok {
 		i = uint32(len(l.chains))
-		l.chains = append(l.chains, chain{key: key})
+		l.chains = append(l.chains, chain{key: key, author: &o.Identity})
 		l.chainOf[key] = i
 	}
 	return i

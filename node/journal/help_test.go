@@ -209,7 +209,7 @@ func sameLogs(a, b *Log) string {
 	}
 	for _, e := range a.Entries {
 		f, ok := b.Get(e.Op.ID)
-		if !ok || e.Forked != f.Forked || *e.Author != *f.Author || !slices.Equal(pastOf(a, e), pastOf(b, f)) {
+		if !ok || e.Forked != f.Forked || *a.Author(e) != *b.Author(f) || !slices.Equal(pastOf(a, e), pastOf(b, f)) {
 			return "entry " + e.Op.ID.String()
 		}
 	}
@@ -219,7 +219,7 @@ func sameLogs(a, b *Log) string {
 // pastOf are the rights operations in the past of an entry, which need not be admitted.
 func pastOf(l *Log, e *Entry) (ids []op.ID) {
 	for _, x := range l.Entries {
-		if x.Op.IsRights() && slices.ContainsFunc(l.Causes(e), func(c uint32) bool { return c == x.Index || l.Before(x.Index, c) }) {
+		if x.Op.IsRights() && slices.ContainsFunc(l.AppendCauses(nil, e), func(c uint32) bool { return c == x.Index || l.Before(x.Index, c) }) {
 			ids = append(ids, x.Op.ID)
 		}
 	}

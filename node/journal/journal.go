@@ -14,7 +14,7 @@ import (
 )
 
 // Judge says whether an author may do what an entry does, by the entry's causal past alone: "" or a step.Refuse… reason.
-// All of the entry is filled in, but it is not admitted.
+// The entry is not admitted, but Log.Author and Log.AppendCauses tell of it.
 type Judge interface {
 	Judge(l *Log, e *Entry) string
 }
@@ -206,7 +206,7 @@ func (j *Journal) wait(l *Log, o *op.Operation, peer step.Addr, out *step.Effect
 
 // judgement fills the entry in and gives the reason against it. It looks at the operation and its causal past alone.
 func (j *Journal) judgement(l *Log, o *op.Operation, e *Entry) string {
-	e.Op, e.Author = o, &o.Identity
+	e.Op, l.author = o, &o.Identity
 	if len(l.trial) == 0 {
 		if o.ID != l.Genesis {
 			return step.RefuseSpace // whatever is not the genesis descends from it
@@ -218,7 +218,7 @@ func (j *Journal) judgement(l *Log, o *op.Operation, e *Entry) string {
 		if prev.Op.Device != o.Device || prev.Op.Incarnation != o.Incarnation || prev.Op.Seq != o.Seq-1 {
 			return step.RefuseChain
 		}
-		e.Author = prev.Author
+		l.author = l.Author(prev)
 	}
 	var clock uint64
 	for _, c := range l.trial {

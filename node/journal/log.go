@@ -12,18 +12,16 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// Entry is one admitted operation at this node.
+// Entry is one admitted operation at this node. Its fields fill 24 bytes: one more costs every replica 8 an operation.
 type Entry struct {
 	Op     *op.Operation
-	Author *op.Key // the identity that the chain's first operation names, within that
-	Index  uint32  // place in the order of admission at this node, from 0; causes come before. Never leaves the node
-	Chain  uint32  // number of the chain at this node
-	Forked bool    // at or after the place where the chain forked; set when the fork is found
+	Index  uint32 // place in the order of admission at this node, from 0; causes come before. Never leaves the node
+	Chain  uint32 // number of the chain at this node
+	Forked bool   // at or after the place where the chain forked; set when the fork is found
 
-	child  bool   // named as a cause: no head
 	saved  saved  // whether it is on the disk
+	causes uint16 // where its causes begin in their block
 	record uint32 // its number on the disk; 0 is none yet, and 1 none yet, to be odd
-	causes uint32 // where its causes begin among the log's
 }
 
 // Log holds the admitted operations of one space.
@@ -32,9 +30,11 @@ type Log struct {
 	Genesis op.ID
 	Entries []*Entry // in the order of admission; not to be changed
 
-	slab    []Entry  // where the next entries come from
-	causes  []uint32 // of all entries, one after the other
-	trial   []uint32 // causes of the next entry, which is being judged
+	slab    []Entry // where the next entries come from
+	causes  causes
+	trial   []uint32           // causes of the next entry, which is being judged
+	author  *op.Key            // of that entry
+	others  map[uint32]*op.Key // authors of entries that are not their chain's, which forked at its first operation
 	index   index
 	seen    bitset // serials of operations that are known to be admitted
 	chains  []chain
@@ -47,6 +47,7 @@ type Log struct {
 	genesis *op.Operation
 	places  map[op.ID]uint32 // operations whose record is on the disk, and which are not admitted yet
 
+	named   bitset   // entries that are named as a cause: no heads
 	tops    []uint32 // candidates for heads
 	headN   int      // how many heads there are
 	heads   []op.ID  // ascending; valid unless stale
@@ -62,7 +63,7 @@ type Log struct {
 
 func newLog(genesis *op.Operation) *Log {
 	return &Log{ID: genesis.Space, Genesis: genesis.ID, genesis: genesis, chainOf: map[chainKey]uint32{}, stale: true,
-		refused: newRefusals(), buffer: newBuffer(), places: map[op.ID]uint32{}}
+		refused: newRefusals(), buffer: newBuffer(), places: map[op.ID]uint32{}, others: map[uint32]*op.Key{}}
 }
 
 // Count is how many operations are admitted.
@@ -77,16 +78,15 @@ func (l *Log) Op(i uint32) *op.Operation { return l.Entries[i].Op }
 // Number is the index of an admitted operation.
 func (l *Log) Number(id op.ID) (uint32, bool) { return l.index.find(id, l.Entries) }
 
-// Causes are the indices of the prev of an entry, if there is one, then of its deps. They are not to be changed.
-func (l *Log) Causes(e *Entry) []uint32 {
-	if int(e.Index) == len(l.Entries) {
-		return l.trial
+// Author is the identity that an entry's chain began with, by way of its prevs. The entry may be the one that is being judged.
+func (l *Log) Author(e *Entry) *op.Key {
+	switch {
+	case int(e.Index) == len(l.Entries):
+		return l.author
+	case e.Forked && l.others[e.Index] != nil:
+		return l.others[e.Index]
 	}
-	n := len(e.Op.Deps)
-	if e.Op.Seq > 1 {
-		n++
-	}
-	return l.causes[e.causes:][:n]
+	return l.chains[e.Chain].author
 }
 
 // Get finds an entry by its operation's id.
@@ -144,7 +144,7 @@ func (l *Log) settle() {
 }
 
 func (l *Log) pruneTops() {
-	l.tops = slices.DeleteFunc(l.tops, func(i uint32) bool { return l.Entries[i].child })
+	l.tops = slices.DeleteFunc(l.tops, l.named.has)
 }
 
 // Inspect is the answer to step.InspectOps: the ids of all admitted operations. Those admitted since it was last asked for are merged in; where none were, the
@@ -244,7 +244,7 @@ func (l *Log) Since(tips []wire.ChainTip, branches uint32, max, maxBytes int) []
 // reserve gives the next entry, which is not admitted yet.
 func (l *Log) reserve() *Entry {
 	if len(l.slab) == 0 {
-		l.slab = make([]Entry, min(127, max(8, len(l.Entries)/4))) // and a word of the allocator's fill 8 KiB
+		l.slab = make([]Entry, min(127, max(8, len(l.Entries)/4))) // and a word of the allocator's fill 3 KiB
 	}
 	e := &l.slab[0]
 	*e = Entry{Index: uint32(len(l.Entries))}
@@ -254,14 +254,13 @@ func (l *Log) reserve() *Entry {
 // admit makes the reserved entry permanent.
 func (l *Log) admit(e *Entry) {
 	l.slab = l.slab[1:]
-	e.causes = uint32(len(l.causes))
-	l.causes = append(l.causes, l.trial...)
+	l.causes.add(e, l.trial)
 	l.Entries = append(l.Entries, e)
 	l.index.add(e.Op.ID, l.Entries)
 	l.seen.set(e.Op.Serial)
 	for _, c := range l.trial {
-		if p := l.Entries[c]; !p.child {
-			p.child = true
+		if !l.named.has(c) {
+			l.named.set(c)
 			l.headN--
 		}
 	}

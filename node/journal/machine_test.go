@@ -106,12 +106,12 @@ func (m *machine) check(t *rapid.T) {
 			if m.refused[e.Op.ID] {
 				t.Fatalf("admitted against the rules: %v", e.Op.ID)
 			}
-			for _, c := range l.Causes(e) {
+			for c := range l.Causes(e) {
 				if c >= e.Index || l.Entries[c].Op.Clock >= e.Op.Clock {
 					t.Fatal("a cause is not before its effect")
 				}
 			}
-			if len(l.Causes(e)) != len(e.Op.Deps)+min(1, int(e.Op.Seq)-1) {
+			if len(l.AppendCauses(nil, e)) != len(e.Op.Deps)+min(1, int(e.Op.Seq)-1) {
 				t.Fatal("causes are missing")
 			}
 		}
@@ -136,7 +136,7 @@ func (m *machine) check(t *rapid.T) {
 func checkHeads(t *rapid.T, l *Log) {
 	children := map[op.ID]bool{}
 	for _, e := range l.Entries {
-		for _, c := range l.Causes(e) {
+		for c := range l.Causes(e) {
 			children[l.Entries[c].Op.ID] = true
 		}
 	}
@@ -330,7 +330,7 @@ func checkAncestry(t *rapid.T, l *Log) {
 	past := make([]map[uint32]bool, l.Count())
 	for i, e := range l.Entries {
 		past[i] = map[uint32]bool{}
-		for _, c := range l.Causes(e) {
+		for c := range l.Causes(e) {
 			past[i][c] = true
 			for p := range past[c] {
 				past[i][p] = true

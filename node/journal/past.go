@@ -22,7 +22,7 @@ func (l *Log) Before(a, b uint32) bool {
 	}
 	for ; p.downTo > a; p.downTo-- { // causes are admitted first
 		if p.downTo == b || p.set.has(p.downTo) {
-			for _, c := range l.Causes(l.Entries[p.downTo]) {
+			for c := range l.Causes(l.Entries[p.downTo]) {
 				p.set.set(c)
 			}
 		}
@@ -97,7 +97,7 @@ func (l *Log) walk(tops, old []uint32) (touched int) {
 	for len(stack) > 0 {
 		e := l.Entries[stack[len(stack)-1]]
 		stack = stack[:len(stack)-1]
-		for _, c := range l.Causes(e) {
+		for c := range l.Causes(e) {
 			visit(c)
 		}
 	}

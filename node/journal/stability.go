@@ -24,8 +24,8 @@ func (l *Log) Stable(people []op.Key) int {
 		}
 		clear(seen)
 		for _, e := range slices.Backward(l.Entries) {
-			by := seen[e.Index] | bit[*e.Author]
-			for _, c := range l.Causes(e) {
+			by := seen[e.Index] | bit[*l.Author(e)]
+			for c := range l.Causes(e) {
 				seen[c] |= by
 			}
 			if by != all && !unstable.has(e.Index) {

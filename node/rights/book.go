@@ -67,7 +67,6 @@ func (b *book) catchUp() {
 				panic("rights: an operation was admitted that breaks the rules of its kind")
 			}
 		}
-		s.causes = b.log.Causes(e) // by now the journal may judge another
 		b.learn(s)
 		if int(e.Chain) == len(b.authors) {
 			b.authors = append(b.authors, s.author)
@@ -80,7 +79,7 @@ func (b *book) catchUp() {
 func (b *book) state(e *journal.Entry) *statement {
 	s := &b.scratch
 	b.judged = nil
-	*s = statement{causes: b.log.Causes(e)}
+	*s = statement{causes: b.log.AppendCauses(s.causes[:0], e)}
 	if e.Op.Seq > 1 {
 		for _, c := range s.causes {
 			if b.log.Entries[c].Op.ID == e.Op.Prev {
@@ -89,14 +88,14 @@ func (b *book) state(e *journal.Entry) *statement {
 			}
 		}
 	}
-	s.author = b.number(*e.Author)
+	s.author = b.number(*b.log.Author(e))
 	return s
 }
 
 func (b *book) signed(i uint32) (author, chain, seq uint32) {
 	e := b.log.Entries[i]
 	if author = b.authors[e.Chain]; e.Forked { // a branch may begin with another identity
-		author = b.numbers[*e.Author]
+		author = b.numbers[*b.log.Author(e)]
 	}
 	return author, e.Chain, uint32(e.Op.Seq)
 }

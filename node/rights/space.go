@@ -81,7 +81,7 @@ func (s *space) learn(o *statement) {
 	if o.deed != writes {
 		i := uint32(len(s.rules))
 		r := rule{statement: *o, at: s.learned, past: h}
-		r.causes = nil // they are the journal's
+		r.causes = nil // the next statement takes their room
 		s.rules = append(s.rules, r)
 		n.rule, n.set, s.known = i+1, s.sets.add(h, i), s.sets.add(s.known, i)
 		for j, x := range o.named {

@@ -3,8 +3,11 @@ package bench
 import (
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
 const (
@@ -62,9 +65,39 @@ func TestWholeNodes(t *testing.T) {
 // TestReplicaMemory holds a replica to the bytes an operation that were reached.
 func TestReplicaMemory(t *testing.T) {
 	rows, err := replicas(4, 10_000, func() error { return nil })
-	if err != nil || rows[0].Ours < 8 || rows[0].Ours > 85 {
+	if err != nil || rows[0].Ours < 8 || rows[0].Ours > 64 {
 		t.Errorf("%+v, %v", rows, err)
 	}
+}
+
+// TestReplicaMemoryOfMany: twenty people write at once, round after round, so that each message has twenty causes.
+func TestReplicaMemoryOfMany(t *testing.T) {
+	const people, rounds = 20, 250
+	c, store := newCircle(people), newStore()
+	var tabs []*tab
+	for i := range people {
+		tabs = append(tabs, c.open(i, store))
+	}
+	channel := op.ElementOf(tabs[0].ask("create_channel", map[string]any{"name": "hall"}).Op, 0)
+	frames, heard := tabs[0].pushes(), 0
+	for range rounds {
+		news := frames[heard:]
+		heard = len(frames)
+		for _, author := range tabs {
+			author.hear(news)
+			author.ask("send_message", map[string]any{"channel": channel, "text": "hello"})
+			frames = append(frames, author.pushes()...)
+		}
+	}
+	before, reader := heap(), c.open(0, store)
+	reader.hear(frames)
+	reader.rest()
+	held, node := reader.ask("view_storage", map[string]any{}).Operations, reader.node
+	each := (heap() - before) / (people * rounds)
+	if t.Logf("%.1f B a message", each); held != 2+people*rounds || each < 8 || each > 95 {
+		t.Errorf("%d operations of %.1f B", held, each)
+	}
+	runtime.KeepAlive([]any{tabs, frames, node})
 }
 
 // TestTracesAtFault: what is wrong with a file is told by its name and the field.

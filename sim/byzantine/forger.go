@@ -99,7 +99,7 @@ func (s *forger) forge(l *liar, b []byte) (kind string, forged []byte) {
 		return "bad signature", op.Sign(h, d.Body(), device)
 	}
 	h.Device, h.Incarnation, h.Seq, h.Prev, h.Deps = op.KeyOf(device), uint64(s.count), 1, op.ID{}, []op.ID{o.ID}
-	h.Identity = *e.Author
+	h.Identity = *log.Author(e)
 	if turn == 2 {
 		h.Certificate = op.Certify(ed25519.NewKeyFromSeed(l.env.Identity[:]), h.Device)
 		return "stolen identity", op.Sign(h, d.Body(), device)

@@ -122,22 +122,38 @@ func (w *World) LoseDisk(h HostID) {
 	w.Count("bytes lost", bytes)
 }
 
-// DamageDisk flips a bit in a share of the records that a host's disk holds, each drawn by itself. The host learns of it when it
-// reads them: at its next boot.
-func (w *World) DamageDisk(h HostID, share float64) {
-	r := w.Rand(fmt.Sprintf("damage/%d", h))
+// Damage is what becomes of a record on a bad disk, in the words of the ledger.
+type Damage string
+
+const (
+	Flipped  Damage = "damaged"  // one bit is wrong
+	Torn     Damage = "torn"     // its end is missing
+	Vanished Damage = "vanished" // with its key
+)
+
+// DamageDisk damages a share of the records that a host's disk holds, each drawn by itself; none that is empty. The host learns
+// of it when it reads them: at its next boot.
+func (w *World) DamageDisk(h HostID, share float64, how Damage) {
+	r, s := w.Rand(fmt.Sprintf("damage/%d", h)), &w.hosts[h].more().disk.store
 	n := int64(0)
-	for _, b := range w.hosts[h].more().disk.store.blocks {
-		for i := range b {
-			if luck, at := r.Float64(), r.Uint64(); luck < share && len(b[i].Value) > 0 {
-				at %= 8 * uint64(len(b[i].Value))
-				b[i].Value = slices.Clone(b[i].Value) // others have these bytes too
-				b[i].Value[at/8] ^= 1 << (at % 8)
-				n++
-			}
+	for _, x := range slices.Concat(s.blocks...) {
+		luck, at := r.Float64(), r.Uint64()
+		if luck >= share || len(x.Value) == 0 {
+			continue
+		}
+		n++
+		switch at %= 8 * uint64(len(x.Value)); how {
+		case Flipped:
+			value := slices.Clone(x.Value) // others have these bytes too
+			value[at/8] ^= 1 << (at % 8)
+			s.put(x.Key, value)
+		case Torn:
+			s.put(x.Key, slices.Clip(x.Value[:at/8]))
+		case Vanished:
+			s.delete(x.Key)
 		}
 	}
-	w.Count("records damaged", n)
+	w.Count("records "+string(how), n)
 }
 
 // FailDisk makes a host's commits fail until its next boot.

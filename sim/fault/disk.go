@@ -20,7 +20,9 @@ func disks() []family {
 	return []family{
 		{kindLostDisk, func() Spec { return new(LostDiskSpec) }, func(a *args) thing { return &wiper{hosts: a.hosts("hosts")} }},
 		{kindFullDisk, func() Spec { return new(FullDiskSpec) }, func(a *args) thing { return &filler{a.hosts("hosts"), a.room()} }},
-		{kindBadDisk, func() Spec { return new(BadDiskSpec) }, func(a *args) thing { return &spoiled{hosts: a.hosts("hosts"), records: a.share("records")} }},
+		{kindBadDisk, func() Spec { return new(BadDiskSpec) }, func(a *args) thing {
+			return &spoiled{hosts: a.hosts("hosts"), records: a.share("records"), are: a.damage()}
+		}},
 	}
 }
 
@@ -139,6 +141,7 @@ type BadDiskSpec struct {
 	When    `yaml:",inline"`
 	Times   int     `yaml:"times,omitempty"` // 0 is 1
 	Records float64 `yaml:"records"`         // the share that is damaged
+	Are     string  `yaml:"are,omitempty"`   // torn or vanished; if neither, each has a wrong bit
 	Restart Restart `yaml:"restart"`
 }
 
@@ -148,25 +151,54 @@ func (s *BadDiskSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error) {
 	if !(s.Records > 0 && s.Records <= 1) {
 		return nil, fmt.Errorf("records: %v is not above 0 and up to 1", s.Records)
 	}
+	are := sim.Flipped
+	if s.Are != "" {
+		var err error
+		if are, err = parseDamage(s.Are); err != nil {
+			return nil, fmt.Errorf("are: %w", err)
+		}
+	}
 	return drawEach(env, r, s.Who, s.When, s.Times, s.Restart.longest(), s.Restart.check, func(h netsim.HostSet) (thing, time.Duration) {
-		return &spoiled{hosts: h, records: s.Records}, s.Restart.draw(r)
+		return &spoiled{hosts: h, records: s.Records, are: are}, s.Restart.draw(r)
 	})
 }
 
 type spoiled struct {
 	hosts   netsim.HostSet
 	records float64
+	are     sim.Damage
 	down
+}
+
+func parseDamage(s string) (sim.Damage, error) {
+	if d := sim.Damage(s); d == sim.Torn || d == sim.Vanished {
+		return d, nil
+	}
+	return "", fmt.Errorf("%q is neither %s nor %s; leave it out for wrong bits", clip(s), sim.Torn, sim.Vanished)
+}
+
+func damageArg(d sim.Damage) sim.Arg { return sim.Arg{Name: "are", Value: string(d)} }
+
+// damage reads what becomes of records; wrong bits where it is not said.
+func (a *args) damage() sim.Damage {
+	if a.next == len(a.list) {
+		return sim.Flipped
+	}
+	return read(a, "are", parseDamage, damageArg)
 }
 
 func (f *spoiled) Name() string { return kindBadDisk }
 func (f *spoiled) args() []sim.Arg {
-	return []sim.Arg{hostsArg("hosts", f.hosts), numberArg("records", f.records)}
+	list := []sim.Arg{hostsArg("hosts", f.hosts), numberArg("records", f.records)}
+	if f.are != sim.Flipped {
+		list = append(list, damageArg(f.are))
+	}
+	return list
 }
 
 func (f *spoiled) Begin(w *sim.World) {
 	for h := range f.hosts.All() {
 		f.crash(w, h, sim.PowerLoss)
-		w.DamageDisk(h, f.records)
+		w.DamageDisk(h, f.records, f.are)
 	}
 }

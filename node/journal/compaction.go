@@ -2,6 +2,7 @@ package journal
 
 import (
 	"cmp"
+	"crypto/sha256"
 	"iter"
 	"maps"
 	"slices"
@@ -137,6 +138,7 @@ func (j *Journal) compact(s *shelf, put []step.Record, gone []string, out *step.
 			loose = loose[len(list):]
 			b := j.Pack(list, out)
 			d.packs[record/2] = len(b)
+			j.caches.vouch(sha256.Sum256(b), len(list), false)
 			key := stale(l, record)
 			put = append(put, step.Record{Key: key, Value: b})
 		}

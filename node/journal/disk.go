@@ -15,7 +15,7 @@ import (
 // and one more where somebody rests on this disk: it is the user's own, or its author was given a receipt. Places are counted over all
 // spaces, and never used twice, so that two spaces with equal digits do not meet.
 //
-// A full disk has even records give way to what the user says. They come again by gossip, and are written when there is room.
+// A full disk has caches (cache.go), then even records give way to what the user says. These come again by gossip, and are written when there is room.
 //
 // Transactions complete in the order issued and go to one log, so that a strict one makes all before it safe as well: what a
 // node acknowledged is never on the disk without its causes.
@@ -26,6 +26,7 @@ import (
 // A damaged record is moved to "bad/" and its key, of which a few are kept, and its operation comes again by gossip.
 const (
 	recordPrefix = "op/"
+	keyBytes     = len(recordPrefix) + 8 + 1 + 10
 	badPrefix    = "bad/"
 	markRecord   = "durable"
 	maxBad       = 64
@@ -68,6 +69,7 @@ type commit struct {
 	entries []late
 	own     *pending
 	evicts  bool // others' records give way to it
+	sheds   bool // it deletes all caches
 	moved   []moved
 	packs   map[uint32]int // that there were before, if it compacts
 	given   int            // how many keys of packs that gave way had been named by then
@@ -182,7 +184,7 @@ func (d *disk) place() uint32 {
 }
 
 func recordKey(space op.SpaceID, number uint32) string {
-	var key [len(recordPrefix) + 8 + 1 + 10]byte
+	var key [keyBytes]byte
 	copy(key[:], recordPrefix)
 	hex.Encode(key[3:], space[:4])
 	key[11] = '/'
@@ -226,6 +228,7 @@ func (j *Journal) Committed(in *step.Committed, out *step.Effects) (own []Saved,
 		if in.Strict && in.Err == 0 {
 			strict = d.safe()
 		}
+		j.shed(in.Err, out)
 		return nil, nil, strict
 	}
 	c := d.flying[at]
@@ -244,6 +247,7 @@ func (j *Journal) Committed(in *step.Committed, out *step.Effects) (own []Saved,
 				d.restore(&d.flying[at+i])
 			}
 		}
+		j.shed(in.Err, out)
 		if in.Err == step.QuotaExceeded && !c.evicts && j.insist(c, at, out) {
 			return nil, nil, nil
 		}
@@ -251,6 +255,10 @@ func (j *Journal) Committed(in *step.Committed, out *step.Effects) (own []Saved,
 	}
 	if len(d.todo) == 0 || len(c.entries) > 0 && c.id > commitTag|d.refused { // one that was on its way then tells nothing
 		d.refused = 0
+	}
+	if c.sheds {
+		clear(j.caches.sizes)
+		out.Note(step.NoteCache).Text = step.CacheShed
 	}
 	if n := c.given - d.settled; n > 0 {
 		d.given, d.settled = d.given[n:], c.given

@@ -7,7 +7,8 @@ import (
 )
 
 // insist tries once more what a full disk refused of the user's own, and what was issued behind it and fails too: without others'
-// operations and, if it was alone already, in place of some on which nobody rests. It tells whether there is any hope.
+// operations and, if it was alone already and no cache is left, in place of some on which nobody rests. It tells whether
+// there is any hope.
 func (j *Journal) insist(c commit, at int, out *step.Effects) bool {
 	behind := j.disk.flying[at:]
 	var own []*pending
@@ -15,14 +16,14 @@ func (j *Journal) insist(c commit, at int, out *step.Effects) bool {
 	for _, c := range append([]commit{c}, behind...) {
 		if p := c.own; p != nil && !p.failed {
 			own = append(own, p)
-			need += len(recordKey(p.log.ID, 0)) + len(p.op.Bytes)
+			need += keyBytes + len(p.op.Bytes)
 		}
 	}
 	if len(own) == 0 {
 		return false
 	}
 	var gone []string
-	evicts := len(c.entries) == 0
+	evicts := len(c.entries) == 0 && len(j.caches.sizes) == 0
 	if evicts {
 		var hope bool
 		if gone, hope = j.evict(need, out); !hope {

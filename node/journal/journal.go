@@ -41,6 +41,7 @@ type Journal struct {
 	seed   [32]byte // from Boot.Entropy
 	drawn  uint64   // incarnations drawn from it
 	disk   disk
+	caches caches
 
 	admitted []*Entry
 	queue    []*op.Operation

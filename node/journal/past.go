@@ -1,6 +1,7 @@
 package journal
 
 import (
+	"iter"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -46,6 +47,21 @@ func (l *Log) In(o *op.Operation, version []op.ID) bool {
 	}
 	i, ok := l.index.find(o.ID, l.Entries)
 	return ok && l.cut.set.has(i)
+}
+
+// Past gives the entries in the causal closure of a version, causes first; none unless the log holds it.
+func (l *Log) Past(version []op.ID) iter.Seq[*Entry] {
+	return func(yield func(*Entry) bool) {
+		if !l.Holds(version) {
+			return
+		}
+		l.cutTo(version)
+		for i := range uint32(l.Count()) {
+			if l.cut.set.has(i) && !yield(l.Entry(i)) {
+				return
+			}
+		}
+	}
 }
 
 // Holds tells whether all operations of a version are admitted.

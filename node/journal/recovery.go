@@ -2,6 +2,7 @@ package journal
 
 import (
 	"cmp"
+	"crypto/sha256"
 	"encoding/binary"
 	"encoding/hex"
 	"fmt"
@@ -55,6 +56,8 @@ func (j *Journal) Early() []*op.Operation { return j.disk.early }
 func (j *Journal) recover(records []step.Record, out *step.Effects) {
 	d, device := &j.disk, op.KeyOf(j.signer.Device())
 	d.packs = map[uint32]int{}
+	j.caches.find(records)
+	verified := j.verifiedBefore(out)
 	s := shelf{at: map[op.ID]int{}}
 	var bad, put []step.Record
 	var gone []string
@@ -82,7 +85,7 @@ func (j *Journal) recover(records []step.Record, out *step.Effects) {
 		}
 		var ops []*op.Operation
 		if ok {
-			ops, ok = j.read(r.Value, rest[:8], out)
+			ops, ok = j.read(r.Value, rest[:8], verified, out)
 		}
 		if !ok {
 			bad = append(bad, r)
@@ -137,15 +140,26 @@ func (j *Journal) recover(records []step.Record, out *step.Effects) {
 }
 
 // read opens the operations of a record, of a space with these first digits. It is not ok if any is damaged.
-func (j *Journal) read(value []byte, space string, out *step.Effects) (ops []*op.Operation, ok bool) {
+func (j *Journal) read(value []byte, space string, verified map[checksum]bool, out *step.Effects) (ops []*op.Operation, ok bool) {
+	var sum checksum
+	if op.IsPack(value) {
+		sum = sha256.Sum256(value)
+	}
+	open, cost := j.store.Open, op.CostRecover+op.CostVerify
+	if verified[sum] {
+		open, cost = j.store.Reopen, op.CostRecover
+	}
 	loose, damaged := op.Loose([][]byte{value})
 	for _, b := range loose {
-		out.Cost += op.CostRecover + op.OpenCost(len(b), false)
-		if o, err := j.store.Open(b); err == nil && hex.EncodeToString(o.Space[:4]) == space {
+		out.Cost += cost + op.HashCost(len(b))
+		if o, err := open(b); err == nil && hex.EncodeToString(o.Space[:4]) == space {
 			ops = append(ops, o)
 		}
 	}
-	return ops, damaged == 0 && len(ops) == len(loose)
+	if ok = damaged == 0 && len(ops) == len(loose); ok && op.IsPack(value) {
+		j.caches.vouch(sum, len(ops), verified[sum])
+	}
+	return ops, ok
 }
 
 // twice is a mark and its complement, so that a damaged one is seen: no signature guards it.

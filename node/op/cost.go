@@ -16,9 +16,12 @@ const (
 
 // OpenCost is what it costs to open bytes of this length that were never seen before.
 func OpenCost(n int, first bool) time.Duration {
-	d := CostVerify + CostHashKB*time.Duration(1+n/1024)
+	d := CostVerify + HashCost(n)
 	if first {
 		d += CostVerify // the identity's certificate
 	}
 	return d
 }
+
+// HashCost is what it costs to decode and hash so many bytes.
+func HashCost(n int) time.Duration { return CostHashKB * time.Duration(1+n/1024) }

@@ -17,7 +17,8 @@ const (
 
 func malformed(detail string) *Refusal { return &Refusal{step.RefuseMalformed, detail} }
 
-// decode opens bytes and verifies them. It keeps b. What the signer, if any, has just signed is known to verify.
+// decode opens bytes and verifies them. It keeps b. What the signer, if any, has just signed is known to verify; without
+// known certificates nothing is verified.
 func decode(b []byte, signer *Key, known *certificates) (*Operation, *Refusal) {
 	if len(b) > MaxBytes {
 		return nil, malformed("too long")
@@ -44,6 +45,10 @@ func decode(b []byte, signer *Key, known *certificates) (*Operation, *Refusal) {
 	if why := o.decodeBody(body); why != "" {
 		return nil, malformed("body: " + why)
 	}
+	o.Fault = o.bodyFault()
+	if known == nil {
+		return o, nil
+	}
 	made := signer != nil && *signer == o.Device
 	if !made && !ed25519.Verify(o.Device[:], append([]byte(signPrefix), header...), sig) {
 		return nil, &Refusal{step.RefuseSignature, "the device's signature does not verify"}
@@ -51,7 +56,6 @@ func decode(b []byte, signer *Key, known *certificates) (*Operation, *Refusal) {
 	if o.Seq == 1 && !known.verify(&o.Header) {
 		return nil, &Refusal{step.RefuseSignature, "the identity's certificate does not verify"}
 	}
-	o.Fault = o.bodyFault()
 	return o, nil
 }
 

@@ -2,6 +2,7 @@ package op
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/ed25519"
 	"encoding/binary"
 	"hash/maphash"
@@ -81,6 +82,22 @@ func (s *Store) Beside(maxBytes int) *Store {
 // Open gives the operation that the bytes are, or a *Refusal: malformed or signature. It may keep a copy of b.
 func (s *Store) Open(b []byte) (*Operation, error) { return s.open(b, nil) }
 
+// Reopen is Open of bytes of which the caller knows that they verify. The store does not take its word: it keeps nothing of them.
+func (s *Store) Reopen(b []byte) (*Operation, error) {
+	h := maphash.Bytes(s.seed, b)
+	if e := cmp.Or(s.over, s).peek(h, b); e != nil && e.op != nil {
+		return e.op, nil
+	}
+	o, refusal := decode(bytes.Clone(b), nil, nil)
+	if refusal != nil {
+		return nil, refusal
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	o.Serial = s.serial()
+	return o, nil
+}
+
 // Sign signs and opens an operation. It gives what Open gives for the bytes of the function Sign, but does not verify a
 // signature that it has just made.
 func (s *Store) Sign(h Header, body []byte, device ed25519.PrivateKey) (*Operation, error) {
@@ -149,7 +166,7 @@ func (s *Store) serial() uint32 {
 	return s.serials - 1
 }
 
-// peek finds bytes for a store beside this one, and leaves all as it is.
+// peek finds bytes, and leaves all as it is.
 func (s *Store) peek(h uint64, b []byte) *opened {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -45,6 +45,8 @@ const (
 	NoteLie
 	// NoteEvicted: the disk is full, and the record of operation Op gives way to what this node's user says.
 	NoteEvicted
+	// NoteCache: something became of a cache on the disk. Text: a Cache… word.
+	NoteCache
 
 	noteKinds
 )
@@ -53,7 +55,7 @@ const (
 const NoteKinds = int(noteKinds)
 
 var noteNames = [...]string{"none", "authored", "saved", "applied", "refused", "dropped", "blamed", "receipt", "durable", "buffered",
-	"forgotten", "recovered", "synced", "taken", "result", "settled", "consent", "version", "unknown", "lie", "evicted"}
+	"forgotten", "recovered", "synced", "taken", "result", "settled", "consent", "version", "unknown", "lie", "evicted", "cache"}
 
 func (k NoteKind) String() string {
 	if int(k) < len(noteNames) {
@@ -72,4 +74,14 @@ const (
 	RefuseRights    = "rights"    // the author had no right to it in the operation's causal past
 	RefuseCause     = "cause"     // a cause of it was refused
 	RefuseBody      = "body"      // the body breaks the rules of its kind
+)
+
+// Words of NoteCache.
+const (
+	CacheVerified = "verified" // signatures that a former life verified are not verified again
+	CacheState    = "state"    // long texts and the full-text index of a space are loaded, and not made again
+	CacheModel    = "model"    // a model is loaded, and not fetched again
+	CacheDamaged  = "damaged"  // one does not fit its checksum
+	CacheStale    = "stale"    // one is of operations that are not here, or of another kernel
+	CacheShed     = "shed"     // all gave way on a full disk
 )

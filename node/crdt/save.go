@@ -37,8 +37,6 @@ import (
 //
 // It is the layout of others (Yjs, Automerge) in that each column holds numbers of one kind. That characters are put between
 // neighbours, unless two write at once, is what saves the origins.
-//
-// No node keeps such a state yet: at each boot it makes its graph of the whole journal again, since the rights need all of it.
 func (t *Text) Save() (state []byte, ops []op.ID) {
 	s := saver{t: t, number: make([]char, t.chars()+1), chars: make([]char, 1, t.chars()+1), extra: map[op.ID]uint64{}}
 	s.put(colHead, uint64(t.writes))

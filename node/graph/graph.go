@@ -42,6 +42,8 @@ type Graph struct {
 	untold  numbers  // the same, as a set
 	watches []*Watch
 	words   *lexicon // nil unless it keeps a full-text index
+
+	loaded map[crdt.Value]bool // while a snapshot is loaded: values that have its operations already
 }
 
 type symbol uint32
@@ -68,7 +70,7 @@ func compareNames(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), 
 // Apply takes an admitted operation; one that was applied before, or that this kernel does not know, changes nothing. Of a
 // void operation only the characters matter: they stay as hidden anchors.
 func (g *Graph) Apply(o *op.Operation, author op.Key, void bool) {
-	if len(o.Mutations) == 0 || !o.Known || !g.known(o) {
+	if !g.projects(o) {
 		return
 	}
 	n := g.number(o)
@@ -97,6 +99,8 @@ func (g *Graph) Apply(o *op.Operation, author op.Key, void bool) {
 		}
 	}
 }
+
+func (g *Graph) projects(o *op.Operation) bool { return len(o.Mutations) > 0 && o.Known && g.known(o) }
 
 // Has tells whether an operation was applied, void or not.
 func (g *Graph) Has(id op.ID) bool {
@@ -139,7 +143,9 @@ func (g *Graph) apply(o *op.Operation, m *op.Mutation, author op.Key, void bool)
 		w.Author = g.people[author]
 		fallthrough
 	default:
-		g.property(&x.props, m).Apply(w)
+		if v := g.property(&x.props, m); g.loaded == nil || !g.loaded[v] {
+			v.Apply(w)
+		}
 	}
 }
 

@@ -254,6 +254,8 @@ func TestConformance(t *testing.T) {
 				}
 			case 3:
 				g.Drain()
+			case 4:
+				g = reloaded(t, g, ops)
 			}
 		}
 		for _, s := range late {

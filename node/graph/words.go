@@ -19,7 +19,7 @@ import (
 // query is asked, so that whoever types does not wait for it.
 type lexicon struct {
 	words  map[string]*word
-	of     map[uint32][]mention // by element: its words, ascending, those in several properties by property
+	of     map[uint32][]mention // by element: its words, ascending, once for each property
 	unread []uint32
 	due    numbers // the same, as a set
 }

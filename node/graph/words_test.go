@@ -84,6 +84,10 @@ func TestWordsEqualRebuilt(t *testing.T) {
 				ops = append(ops, a.random(draw, ops))
 			}
 			if draw(5) == 0 {
+				kept = reloaded(t, kept, ops)
+				a.graph, a.met = kept, slices.DeleteFunc(a.met, func(e op.Element) bool { _, ok := kept.find(&e); return !ok })
+			}
+			if draw(5) == 0 {
 				s := ops[draw(len(ops))]
 				void[s.op.ID] = true
 				kept.SetVoid(s.op)

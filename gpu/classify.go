@@ -120,7 +120,8 @@ func classify() Kernel {
 		Name: Classify,
 		About: "sorts chat messages into question, task, problem, thanks, greeting, news by a linear model in whole numbers (ONNX MatMulInteger); " +
 			"in: u32 count, then for each u32 length and text; out: for each u32 label (the first of the greatest scores), i32 score[6]",
-		Unit: "multiply-adds",
+		Unit:  "multiply-adds",
+		Model: chatModel,
 		Work: func(input []byte) (uint64, error) {
 			m, err := DecodeMessages(input)
 			if err != nil {

@@ -19,6 +19,7 @@ type Kernel struct {
 	About  string // one line: what it computes, and its input and output layout
 	Unit   string // what one unit of work is
 	Floats bool   // whether floating point is involved, so that a device may round differently and must not run it then
+	Model  []byte // the ONNX file that it computes by; nil for most
 
 	// Work checks an input and counts its work, a function of the input alone. Its error names what is wrong with it.
 	Work func(input []byte) (uint64, error)

@@ -14,10 +14,12 @@ import (
 // viewStorage tells a person how safe her space is here, and what of it was lost: how many operations the node has, how many of
 // those are not on its disk yet, and how many are her own and not durable; how many it knows of and does not have; and how many
 // records, of all spaces, it found damaged when the tab opened. Stable are those that all who may write are proven to have seen.
+// Bytes, cached and full are its journal.Usage.
 func (n *Node) viewStorage(in *step.Request, log *journal.Log) {
+	used := n.journal.Usage(log)
 	n.show(in.ID, map[string]any{
 		"operations": log.Count(), "unsaved": n.journal.Unsaved(log), "undurable": n.replica.Undurable(log.ID), "missing": log.Lacking(), "damaged": n.journal.Damaged(),
-		"stable": log.Stable(n.rights.Writers(log)),
+		"stable": log.Stable(n.rights.Writers(log)), "bytes": used.Journal, "cached": used.Caches, "full": used.Full,
 	})
 }
 

@@ -35,6 +35,8 @@ type Config struct {
 	Jobs     int           // of others that the host computes at once at most; 0 is 1
 	Profile  string        // of the device, as its offers to compute tell it
 	Index    bool          // keep a full-text index of each space, which takes memory; without, queries by words read all texts
+
+	Models map[string][32]byte // SHA-256 of the model of each compute kernel that needs one
 }
 
 // Space is an invitation: the founding operation of a space, and peers that hold it.
@@ -54,6 +56,7 @@ const (
 	relinkWait = 250 * time.Millisecond // after a link was lost another is dialled
 	repairWait = 250 * time.Millisecond // missing causes are asked for this long after they were missed
 	viewDelay  = 16 * time.Millisecond  // watched views are shown at most this often: a frame of the screen
+	cacheDelay = 2 * time.Second        // caches are written this long after they fell due: who opens a tab does not wait for it
 	patience   = 6 * time.Second        // a task without a quorum is given to more workers after this
 )
 
@@ -65,6 +68,7 @@ const (
 	repairCauses
 	askReceipts
 	showViews
+	keepCaches
 )
 
 // Node is one peer.
@@ -81,6 +85,7 @@ type Node struct {
 	journal   *journal.Journal
 	rights    *rights.Rights
 	graphs    map[*journal.Log]*graph.Graph
+	cached    map[*journal.Log]int // how many operations the last snapshot of a graph was of
 	overlay   *overlay.Overlay
 	gossip    *gossip.Gossip
 	replica   *replica.Replica
@@ -132,9 +137,9 @@ func (n *Node) boot(in *step.Boot) {
 	isNew := n.keys.boot(in)
 	n.scheduler = kernel.NewScheduler(in.Entropy)
 	n.rights = rights.New()
-	n.graphs, n.chat = map[*journal.Log]*graph.Graph{}, chat.New()
+	n.graphs, n.cached, n.chat = map[*journal.Log]*graph.Graph{}, map[*journal.Log]int{}, chat.New()
 	n.journal = journal.New(journal.Config{Store: n.cfg.Store}, n.rights, &n.keys)
-	n.compute = compute.New(compute.Config{Author: author{n}, Verdicts: n.rights, Profile: n.cfg.Profile, Jobs: n.cfg.Jobs, Patience: patience, Tries: 3})
+	n.compute = compute.New(compute.Config{Author: author{n}, Verdicts: n.rights, Cache: n.journal, Models: n.cfg.Models, Profile: n.cfg.Profile, Jobs: n.cfg.Jobs, Patience: patience, Tries: 3})
 	n.compute.Boot(op.KeyOf(n.keys.device))
 
 	var contacts []overlay.Contact
@@ -142,12 +147,6 @@ func (n *Node) boot(in *step.Boot) {
 		log, err := n.journal.Found(s.Genesis)
 		if err != nil && !errors.Is(err, journal.ErrTwice) { // two people may invite to one space
 			panic(err) // an invitation that is no founding operation is a mistake of whoever configured the node
-		}
-		if err == nil {
-			n.graphs[log] = graph.Over(log, n.cfg.Kernel.Known)
-			if n.cfg.Index {
-				n.graphs[log].IndexWords()
-			}
 		}
 		for _, c := range s.Contacts {
 			contacts = append(contacts, overlay.Contact{Peer: c, Spaces: []op.SpaceID{log.ID}})
@@ -164,12 +163,17 @@ func (n *Node) boot(in *step.Boot) {
 	if isNew {
 		n.keepKey(true)
 	}
-	for _, e := range n.journal.Boot(in, n.out) {
+	found := n.journal.Boot(in, n.out)
+	for _, l := range n.journal.Logs() {
+		n.graphs[l] = n.cachedGraph(l)
+	}
+	for _, e := range found {
 		n.applied(e, nil)
 	}
 	for _, o := range n.journal.Early() {
 		n.compute.Said(o)
 	}
+	n.planCaches()
 	n.remember(in.Disk)
 	n.recovered(n.journal.Undurable(n.out))
 	n.scheduler.Every(compareHeads, n.cfg.Period, n.out)
@@ -228,5 +232,7 @@ func (n *Node) timer(in *step.Timer) {
 		n.journal.Durable(n.replica.Oldest())
 	case showViews:
 		n.showViews()
+	case keepCaches:
+		n.keepCaches()
 	}
 }

@@ -151,13 +151,8 @@ func (n *Node) applied(e *journal.Entry, out *step.Effects) {
 	g := n.graphs[log]
 	void := false
 	for _, i := range n.rights.Admitted(log, e) {
-		if i == e.Index {
-			void = true
-			continue
-		}
-		if o := log.Entry(i).Op; g.Has(o.ID) {
-			g.SetVoid(o)
-		}
+		void = void || i == e.Index
+		g.SetVoid(log.Entry(i).Op) // also of this one, which a snapshot may have brought
 	}
 	if n.cfg.Kernel.Known(e.Op) {
 		g.Apply(e.Op, *log.Author(e), void)

@@ -20,8 +20,9 @@ type view struct {
 // maxViews is how many subscriptions one node answers, those to the chat apart: each looks at every new operation.
 const maxViews = 256
 
-// changed asks for the watched views to be shown, soon: a burst of operations is one new picture.
+// changed asks for the watched views to be shown and for caches to be kept, soon: a burst of operations is one new picture.
 func (n *Node) changed() {
+	n.planCaches()
 	if len(n.views) > 0 || n.watched {
 		n.scheduler.Soon(showViews, viewDelay, n.out)
 	}

@@ -100,7 +100,7 @@ func appendEffect(b []byte, e step.Effect) []byte {
 	case *step.Read:
 		return appendString(binary.AppendUvarint(append(b, codeRead), x.ID), x.Prefix)
 	case *step.Run:
-		return appendBytes(appendString(binary.AppendUvarint(append(b, codeRun), x.ID), x.Kernel), x.Input)
+		return appendBytes(appendBytes(appendString(binary.AppendUvarint(append(b, codeRun), x.ID), x.Kernel), x.Input), x.Model)
 	case *step.Reply:
 		return appendBytes(append(binary.AppendUvarint(append(b, codeReply), x.Request), byte(x.Status)), x.Body)
 	case *step.Note:

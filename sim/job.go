@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -29,7 +30,7 @@ func (w *World) runJob(id HostID, h *host, r *step.Run) {
 		w.jobDone(id, h, w.now, errand{id: r.ID, text: "this host has no runner"})
 		return
 	}
-	input := hashBytes(r.Input).sum()
+	input := hashBytes(append(slices.Clip(r.Input), r.Model...)).sum()
 	key := jobKey(name, r.Kernel, input)
 	j := w.jobs[key]
 	if j == nil {

@@ -33,10 +33,12 @@ type Verdicts interface {
 type Config struct {
 	Author   Author
 	Verdicts Verdicts
-	Profile  string        // of the device, as its offers tell it
-	Jobs     int           // at once; at least 1
-	Patience time.Duration // until a requester asks more workers
-	Tries    int           // how often it waits on when there is nobody left to ask
+	Cache    Cache
+	Models   map[string][32]byte // SHA-256 of the model of each kernel that needs one
+	Profile  string              // of the device, as its offers tell it
+	Jobs     int                 // at once; at least 1
+	Patience time.Duration       // until a requester asks more workers
+	Tries    int                 // how often it waits on when there is nobody left to ask
 }
 
 // Compute is this layer of one node.
@@ -48,10 +50,11 @@ type Compute struct {
 	queue    []*task  // to be run
 	shelf    []*task  // with a result that could not be signed
 	jobs     map[uint64]*task
-	flying   map[uint64]*task // by request: operations that are being committed
-	answered map[op.ID]bool   // tasks of which the log may not have this device's result yet
-	asked    map[op.ID]uint64 // by task: the request of a person, until the operation is here
-	open     []*task          // of this node, not settled
+	flying   map[uint64]*task  // by request: operations that are being committed
+	answered map[op.ID]bool    // tasks of which the log may not have this device's result yet
+	asked    map[op.ID]uint64  // by task: the request of a person, until the operation is here
+	open     []*task           // of this node, not settled
+	models   map[string][]byte // by kernel
 	past     past
 	serial   uint64
 	dirty    bool
@@ -73,7 +76,7 @@ func New(cfg Config) *Compute {
 	if cfg.Patience <= 0 {
 		cfg.Patience = 5 * time.Second
 	}
-	return &Compute{cfg: cfg, places: map[*journal.Log]*place{}, jobs: map[uint64]*task{}, flying: map[uint64]*task{}, answered: map[op.ID]bool{}, asked: map[op.ID]uint64{}}
+	return &Compute{cfg: cfg, places: map[*journal.Log]*place{}, jobs: map[uint64]*task{}, flying: map[uint64]*task{}, answered: map[op.ID]bool{}, asked: map[op.ID]uint64{}, models: map[string][]byte{}}
 }
 
 // Boot tells the device key of this host. It comes before any Applied.

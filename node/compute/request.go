@@ -6,6 +6,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 // consentRequest and taskRequest are the bodies of what a person may ask.
@@ -39,7 +40,7 @@ func decode(body []byte, into any) error {
 func (r *taskRequest) task() (op.Task, error) {
 	t := op.Task{Kernel: r.Kernel, Input: r.Input, Quorum: r.Quorum, Workers: r.Workers}
 	switch {
-	case t.Kernel == "" || len(t.Kernel) > MaxKernel:
+	case t.Kernel == "" || t.Kernel == step.Fetch || len(t.Kernel) > MaxKernel:
 		return t, errors.New("a task needs the name of a kernel")
 	case len(t.Input) > MaxInput:
 		return t, errors.New("the input is over 32 KiB")

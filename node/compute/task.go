@@ -7,6 +7,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 // Limits of a task. A task beyond them is run by nobody.
@@ -18,7 +19,7 @@ const (
 )
 
 func sound(t *op.Task) bool {
-	return t.Kernel != "" && len(t.Kernel) <= MaxKernel && len(t.Input) <= MaxInput && t.Quorum >= 1 && t.Quorum <= t.Workers && t.Workers <= MaxWorkers
+	return t.Kernel != "" && t.Kernel != step.Fetch && len(t.Kernel) <= MaxKernel && len(t.Input) <= MaxInput && t.Quorum >= 1 && t.Quorum <= t.Workers && t.Workers <= MaxWorkers
 }
 
 // place is the space of a task as this node sees it.
@@ -44,6 +45,7 @@ type task struct {
 	flight uint64 // the request of an operation about it that is being committed
 	work   state  // of a worker
 	output []byte // of a worker, once it is computed
+	lacks  string // of a worker: the kernel whose model its job fetches
 	idle   int    // how often patience ended with nothing left to do
 
 	mine     bool   // the rest is for the requester

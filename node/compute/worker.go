@@ -136,7 +136,7 @@ func (c *Compute) work(out *step.Effects) {
 		t.work = running
 		c.jobs[top|c.serial] = t
 		out.Note(step.NoteTaken).Op = t.id
-		out.Run(top|c.serial, a.Kernel, a.Input)
+		c.start(top|c.serial, t, &a, out)
 	}
 	clear(c.queue[len(keep):])
 	c.queue = keep
@@ -150,6 +150,10 @@ func (c *Compute) JobDone(in *step.JobDone, out *step.Effects) {
 	}
 	delete(c.jobs, in.ID)
 	c.dirty = true // there is room for another
+	if t.lacks != "" {
+		c.fetched(t, in.Out, out)
+		return
+	}
 	if !t.in.consent {
 		t.work = waiting
 		c.queue = append(c.queue, t)

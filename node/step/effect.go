@@ -47,7 +47,11 @@ type Run struct {
 	ID     uint64
 	Kernel string
 	Input  []byte
+	Model  []byte // the file of the kernel's model, if it has one
 }
+
+// Fetch stands for the kernel in a job that brings a file from static hosting (VER-2). Its input is SHA-256 of the file.
+const Fetch = "fetch"
 
 // Status is the first word of a reply.
 type Status uint8
@@ -154,11 +158,12 @@ func (e *Effects) Read(id uint64, prefix string) {
 	e.List = append(e.List, r)
 }
 
-// Run asks for a job.
-func (e *Effects) Run(id uint64, kernel string, input []byte) {
+// Run asks for a job, to which the caller may give a model before its step returns.
+func (e *Effects) Run(id uint64, kernel string, input []byte) *Run {
 	r := e.runs.take()
-	*r = Run{id, kernel, input}
+	*r = Run{ID: id, Kernel: kernel, Input: input}
 	e.List = append(e.List, r)
+	return r
 }
 
 // Reply answers a request.

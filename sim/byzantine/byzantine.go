@@ -88,7 +88,7 @@ func pass(e step.Effect, out *step.Effects) {
 	case *step.Read:
 		out.Read(e.ID, e.Prefix)
 	case *step.Run:
-		out.Run(e.ID, e.Kernel, e.Input)
+		out.Run(e.ID, e.Kernel, e.Input).Model = e.Model
 	case *step.Reply:
 		out.Reply(e.Request, e.Status, e.Body)
 	case *step.Note:

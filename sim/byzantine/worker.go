@@ -43,7 +43,7 @@ func (w *worker) input(l *liar, in step.Input) step.Input {
 	if !ok {
 		return in
 	}
-	if done.Err != "" {
+	if _, task := w.inputs[done.ID]; !task || done.Err != "" {
 		delete(w.inputs, done.ID)
 		return in
 	}
@@ -84,7 +84,7 @@ func wrong(out, input, salt []byte) []byte {
 }
 
 func (w *worker) effect(_ *liar, e step.Effect, _ *step.Effects) bool {
-	if r, ok := e.(*step.Run); ok {
+	if r, ok := e.(*step.Run); ok && r.Kernel != step.Fetch {
 		w.inputs[r.ID] = r.Input
 	}
 	return false

@@ -3,6 +3,7 @@
 package runner
 
 import (
+	"bytes"
 	"fmt"
 	"sync"
 
@@ -53,12 +54,19 @@ func New(d device.Device) *Runner {
 // Do computes a job. Errors are about the input, and equal on every device; work is zero then. The output is shared and
 // must not be changed.
 func (r *Runner) Do(job *step.Run) (out []byte, work uint64, exact bool, err error) {
+	if job.Kernel == step.Fetch {
+		out, err = fetch(job.Input)
+		return out, fetchWork * uint64(len(out)), true, err
+	}
 	k, ok := gpu.Find(job.Kernel)
 	if !ok {
 		r.count(func(s *Stats) { s.Asked++; s.Refused++ })
 		return nil, 0, true, &gpu.InputError{Kernel: job.Kernel, What: "there is no such kernel"}
 	}
 	work, err = k.Work(job.Input)
+	if err == nil && !bytes.Equal(job.Model, k.Model) { // the device has loaded it once for all hosts
+		err = &gpu.InputError{Kernel: job.Kernel, What: "the job does not bring its model"}
+	}
 	if err != nil {
 		r.count(func(s *Stats) { s.Asked++; s.Refused++ })
 		return nil, 0, true, err

@@ -33,7 +33,7 @@ func jobs(t *testing.T, n int) []*step.Run {
 	var list []*step.Run
 	for len(list) < n {
 		for _, k := range gpu.All() {
-			list = append(list, &step.Run{Kernel: k.Name, Input: k.Random(draw, 50)})
+			list = append(list, &step.Run{Kernel: k.Name, Input: k.Random(draw, 50), Model: k.Model})
 		}
 	}
 	return list
@@ -57,7 +57,7 @@ func TestEqualJobsAreDoneOnce(t *testing.T) {
 	for range 4 {
 		wait.Go(func() {
 			for _, job := range list {
-				check(t, r, &step.Run{ID: 9, Kernel: job.Kernel, Input: bytes.Clone(job.Input)})
+				check(t, r, &step.Run{ID: 9, Kernel: job.Kernel, Model: job.Model, Input: bytes.Clone(job.Input)})
 			}
 		})
 	}
@@ -109,5 +109,22 @@ func TestMemoryIsBounded(t *testing.T) {
 	}
 	if r.Stats().Forgotten == 0 {
 		t.Error("nothing was forgotten")
+	}
+}
+
+// TestHosting: a model is fetched by its hash, and no job is done without it (TASK-4).
+func TestHosting(t *testing.T) {
+	r, sum := New(device.NewCPU()), Models()[gpu.Classify]
+	if file, work, _, err := r.Do(&step.Run{Kernel: step.Fetch, Input: sum[:]}); err != nil || work == 0 || !bytes.Equal(file, gpu.ChatModel()) {
+		t.Errorf("%d bytes, work %d: %v", len(file), work, err)
+	}
+	if _, _, _, err := r.Do(&step.Run{Kernel: step.Fetch, Input: sum[1:]}); err == nil {
+		t.Error("a file of another hash is hosted")
+	}
+	for _, job := range jobs(t, 1) {
+		job.Model = gpu.ChatModel()[1:]
+		if _, _, _, err := r.Do(job); err == nil {
+			t.Errorf("%s runs with another model", job.Kernel)
+		}
 	}
 }

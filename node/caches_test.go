@@ -1,0 +1,135 @@
+package node
+
+import (
+	"bytes"
+	"fmt"
+	"maps"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// regular has written so many operations, half of them messages and half into one text, and has opened her tab once since.
+func regular(t testing.TB, operations int) *peer {
+	g := newStage(t, "ann:owner", "bob:member")
+	g.add("bob", 2).boot()
+	ann := g.add("ann", 2, "bob")
+	ann.cfg.Index = true
+	ann.boot()
+	ann.signIn("ann")
+	ann.ask(2, "create_channel", map[string]any{"name": "hall"})
+	g.settle()
+	for i := range operations / 2 {
+		ann.ask(uint64(10+2*i), "send_message", map[string]any{"channel": g.element("op1"), "text": fmt.Sprint("who takes the notes of the meeting on Thursday, in room ", i%100)})
+		ann.ask(uint64(11+2*i), "edit_text", map[string]any{"element": g.element("op1"), "prop": "body", "patches": [][]any{{5 * (i * i % (i + 1)), 0, "word "}}})
+		g.tick(100 * time.Millisecond)
+	}
+	g.tick(5 * time.Second)
+	ann.ask(3, "graph_create", map[string]any{"type": "note"}) // with which the disk learns what is durable
+	g.settle()
+	ann.reopen()
+	g.tick(5 * time.Second)
+	return ann
+}
+
+// reopen opens the tab again, as a process of its own, and gives what it says of its caches.
+func (p *peer) reopen() string {
+	p.crash()
+	p.cfg.Store, p.g.said = op.NewStore(1<<30), nil
+	p.boot()
+	var words []string
+	for _, e := range p.out.List {
+		if n, ok := e.(*step.Note); ok && n.Kind == step.NoteCache {
+			words = append(words, n.Text)
+		}
+	}
+	return strings.Join(words, " ")
+}
+
+// bytesUnder is what the records under a prefix take.
+func (p *peer) bytesUnder(prefix string) (n uint64) {
+	for k, v := range p.disk {
+		if strings.HasPrefix(k, prefix) {
+			n += uint64(len(k) + len(v))
+		}
+	}
+	return n
+}
+
+// TestCaches: whatever became of its caches, a tab opens with the same state; with whole ones at a fraction of the cost (NODE-4, NODE-5).
+func TestCaches(t *testing.T) {
+	ann := regular(t, 600)
+	state := func() []byte { return ann.node.Inspect(step.InspectState + " " + ann.g.space.String()) }
+	disk, want := ann.disk, state()
+	if got := answered(t, ann, step.Shown, "view_storage", nil); got["bytes"] != ann.bytesUnder("op/") || got["cached"] != ann.bytesUnder("cache/") || got["full"] != false {
+		t.Errorf("%v; the disk has %d and %d", got, ann.bytesUnder("op/"), ann.bytesUnder("cache/"))
+	}
+	cost := map[string]time.Duration{}
+	for _, c := range []struct {
+		name, says string
+		harm       func([]byte) []byte
+	}{
+		{"whole", "verified state", bytes.Clone},
+		{"flipped", "damaged damaged", func(b []byte) []byte { return flipped(b, len(b)/2) }},
+		{"torn", "damaged damaged", func(b []byte) []byte { return b[:7] }},
+		{"misplaced", "verified damaged", func([]byte) []byte { return disk["cache/verified"] }},
+	} {
+		ann.disk = maps.Clone(disk)
+		for k, v := range disk {
+			if strings.HasPrefix(k, "cache/") {
+				ann.disk[k] = c.harm(v)
+			}
+		}
+		if says := ann.reopen(); says != c.says || !bytes.Equal(state(), want) {
+			t.Errorf("%s: it says %q for %q, or has another state", c.name, says, c.says)
+		}
+		cost[c.name] = ann.out.Cost
+	}
+	if 5*cost["whole"] > cost["torn"] {
+		t.Errorf("virtual CPU of a boot: %v", cost)
+	}
+
+	ann.disk = maps.Clone(disk)
+	for k, v := range disk {
+		if strings.HasPrefix(k, "op/") && op.IsPack(v) {
+			ann.disk[k] = flipped(v, len(v)-1)
+		}
+	}
+	if says := ann.reopen(); says != "verified stale" || ann.node.journal.Damaged() != 3 {
+		t.Errorf("with three damaged packs it says %q, and finds %d", says, ann.node.journal.Damaged())
+	}
+}
+
+// TestCachesGiveWay: on a full disk they go for what the user says, and do not come back in that life.
+func TestCachesGiveWay(t *testing.T) {
+	ann := regular(t, 600)
+	ann.signIn("ann")
+	ann.ask(4, "graph_create", map[string]any{"type": "note"})
+	ann.disked(step.QuotaExceeded)
+	for i := range leastGrowth {
+		ann.ask(uint64(10+i), "graph_create", map[string]any{"type": "note"})
+	}
+	ann.g.tick(5 * time.Second)
+	got := answered(t, ann, step.Shown, "view_storage", nil)
+	if !strings.Contains(strings.Join(ann.g.said, "\n"), "request 4 durable") || ann.bytesUnder("cache/") > 0 || got["cached"] != uint64(0) || got["full"] != true {
+		t.Errorf("%v, and %d bytes of caches", got, ann.bytesUnder("cache/"))
+	}
+}
+
+// BenchmarkReopen is the time until a tab of 10,000 operations has opened and answered a search, by the caches that it finds.
+func BenchmarkReopen(b *testing.B) {
+	ann := regular(b, messages)
+	for _, c := range []struct{ name, gone string }{{"all", "nothing"}, {"verified", "cache/state/"}, {"none", "cache/"}} {
+		maps.DeleteFunc(ann.disk, func(k string, _ []byte) bool { return strings.HasPrefix(k, c.gone) })
+		b.Run(c.name, func(b *testing.B) {
+			for b.Loop() {
+				ann.reopen()
+				answered(b, ann, step.Shown, "query", map[string]any{"query": `Message[text@"room 7"] | count`})
+			}
+			b.ReportMetric(float64(ann.bytesUnder("cache/")), "cacheB")
+		})
+	}
+}

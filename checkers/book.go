@@ -33,6 +33,7 @@ type book struct {
 	full      map[sim.HostID]sim.Key       // when it last did for want of room
 	signedIn  map[sim.HostID]key           // whose identity the host has
 	device    map[sim.HostID]key           // with which it signed what is on its disk
+	lives     map[sim.HostID]uint32
 	strangers []stranger
 
 	last mark
@@ -53,7 +54,7 @@ func newBook(t *Truth) *book {
 	b := &book{
 		truth: t, cbor: decoding(maxDepth+4, 1<<17), wide: decoding(64, math.MaxInt32), byID: map[key]*space{}, ops: map[key]*operation{}, people: map[key]bool{},
 		owner: map[key]key{}, asked: map[asking]*request{}, lost: map[sim.HostID]time.Duration{}, wrote: map[sim.HostID]bool{}, refused: map[sim.HostID]sim.Key{}, full: map[sim.HostID]sim.Key{}, signedIn: map[sim.HostID]key{}, device: map[sim.HostID]key{},
-		sets: [2]map[uint64][]*set{{}, {}},
+		lives: map[sim.HostID]uint32{}, sets: [2]map[uint64][]*set{{}, {}},
 	}
 	for i, s := range t.Spaces {
 		sp := newSpace(s.ID, i)
@@ -123,6 +124,7 @@ func (b *book) observe(e *sim.Event) {
 		}
 	case sim.OnBoot:
 		b.down(e.Host, e.Key.At)
+		b.lives[e.Host] = e.Life
 		delete(b.signedIn, e.Host)
 		if in := e.Input.(*step.Boot); len(in.Disk) == 0 && b.wrote[e.Host] {
 			b.lost[e.Host] = e.Key.At
@@ -139,7 +141,12 @@ func (b *book) authored(e *sim.Event, n *step.Note, honest bool) {
 	if o == nil || !honest || o.honest {
 		return
 	}
-	o.honest, o.host, o.at, o.request, o.signer = true, e.Host, e.Key.At, uint64(n.N), b.signedIn[e.Host]
+	o.honest, o.host, o.life, o.at, o.request, o.signer = true, e.Host, e.Life, e.Key.At, uint64(n.N), b.signedIn[e.Host]
+	for _, id := range append([][]byte{o.head.Prev}, o.head.Deps...) {
+		if cause := b.ops[array(id)]; cause != nil && cause.kind != "space.create" {
+			o.direct = append(o.direct, cause)
+		}
+	}
 	if was, ever := b.device[e.Host]; ever && was != o.chain.device && !b.truth.damaged(e.Host, 0, e.Key.At) {
 		b.strangers = append(b.strangers, stranger{o, was})
 	}

@@ -37,6 +37,14 @@ func (b *bundles) takes(h sim.HostID, o *operation) {
 	b.held[k].add(o.number)
 }
 
+// count is how many operations of a space a host was seen to take in.
+func (b *bundles) count(h sim.HostID, space key) int {
+	if held := b.held[holder{h, space}]; held != nil {
+		return held.count()
+	}
+	return 0
+}
+
 // boots forgets what a host held: it takes in anew what its disk has.
 func (b *bundles) boots(t *Truth, h sim.HostID) {
 	delete(b.unsure, h)

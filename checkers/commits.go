@@ -36,6 +36,7 @@ type transaction struct {
 // next strict commit makes it safe like any other.
 func (d *durability) booted(h sim.HostID, in *step.Boot) {
 	k := &commits{}
+	d.debtors[h].caches.keys = cacheKeys(in.Disk)
 	var found map[*promise]bool
 	for i := range in.Disk {
 		for p := range d.records(&in.Disk[i]) {
@@ -64,6 +65,7 @@ func (d *durability) recovered(e *sim.Event, n *step.Note) {
 
 // commit notes which tracked operations a transaction writes. What it packs was written before.
 func (d *durability) commit(e *sim.Event, c *step.Commit) {
+	d.debtors[e.Host].caches.commit(c)
 	if soft := &d.debtors[e.Host].soft; c.Strict && len(*soft) > 0 {
 		d.unsecured(e)
 		*soft = (*soft)[:0]
@@ -114,6 +116,7 @@ func (d *durability) denied(e *sim.Event, out *step.Reply) {
 	if r == nil || out.Status != step.Denied || !r.refused || d.full[e.Host] != e.Key {
 		return
 	}
+	d.hoards(e, "denies a request")
 	damaged, found := d.truth.damaged(e.Host, 0, e.Key.At), d.debtors[e.Host].found
 	for _, p := range d.order {
 		_, wished := p.asked[e.Host]
@@ -130,6 +133,7 @@ func (d *durability) evicted(e *sim.Event, p *promise) {
 		return
 	}
 	d.gaveWay++
+	d.hoards(e, "gives up an operation")
 	rests := func(r receipt) bool { return r.host == e.Host && !d.lacks(r.host, r.at) }
 	if rests(receipt{host: p.op.host, at: p.op.at}) || slices.ContainsFunc(p.receipts, rests) || slices.ContainsFunc(p.holders, rests) {
 		d.fail(e.Key.At, e.ID(), "host %d gave up the record of operation %s on its full disk, and somebody rests on that", e.Host, p.op)
@@ -172,6 +176,7 @@ func (d *durability) record(value []byte) *promise {
 // committed ends a transaction. A strict one makes safe what was relaxed before it, since commits complete in order.
 func (d *durability) committed(e *sim.Event, in *step.Committed) {
 	h := e.Host
+	d.debtors[h].caches.committed(in)
 	if debtor := &d.debtors[h]; debtor.ripe > 0 {
 		d.unpaid(debtor, e)
 	}

@@ -22,6 +22,7 @@ import (
 type compute struct {
 	tally
 	*book
+	modelled map[sim.HostID][]key // hashes of the files that a host has
 	consents map[consenting]consent
 	most     map[consenting]uint64 // jobs at once that the user allows; the greatest that she ever did
 	running  map[sim.HostID]int    // jobs of others in this life
@@ -70,7 +71,7 @@ func newCompute(b *book) *compute {
 	return &compute{
 		tally: tally{name: "compute"}, book: b, consents: map[consenting]consent{}, most: map[consenting]uint64{}, running: map[sim.HostID]int{}, told: map[sim.HostID]bool{},
 		last: map[consenting]*request{}, boots: map[sim.HostID]time.Duration{}, broken: map[sim.HostID]bool{}, shown: map[asking]bool{}, hopeless: map[asking]time.Duration{}, tried: map[effort]bool{}, came: map[key]time.Duration{}, memo: map[key]reference{}, prompted: map[sim.HostID]*prompting{},
-		leisure: newLeisure(),
+		leisure: newLeisure(), modelled: map[sim.HostID][]key{},
 	}
 }
 
@@ -78,7 +79,7 @@ func newCompute(b *book) *compute {
 func (c *compute) Name() string { return c.name }
 
 // Wants implements sim.Checker.
-func (c *compute) Wants() sim.Kinds { return c.book.wants() | sim.OnJobDone }
+func (c *compute) Wants() sim.Kinds { return c.book.wants() | sim.OnRun | sim.OnJobDone }
 
 // Observe implements sim.Checker.
 func (c *compute) Observe(e *sim.Event) {
@@ -88,6 +89,7 @@ func (c *compute) Observe(e *sim.Event) {
 	}
 	c.watch(e)
 	c.prompts(e)
+	c.models(e)
 	switch e.Kind {
 	case sim.OnRequest:
 		c.word(e.Host, e.Input.(*step.Request), e.Life)
@@ -129,7 +131,8 @@ func (c *compute) note(e *sim.Event, n *step.Note) {
 		}
 		c.running[e.Host]++
 		c.leisure.works(e.Host, e.Key.At)
-		c.leisure.begun[errand{e.Host, n.Op}] = true
+		c.leisure.taken = errand{e.Host, n.Op}
+		c.leisure.begun[c.leisure.taken] = true
 		if why := c.crowded(e.Host, n.Op); why != "" {
 			c.fail(e.Key.At, e.ID(), "host %d ran task %s beside others: %s", e.Host, short(n.Op), why)
 		}

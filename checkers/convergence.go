@@ -17,7 +17,7 @@ const foldBudget = 5000
 
 // convergence judges that state is a function of the operations, and that honest hosts come to hold the same ones: equal
 // sets answer byte-identical state, void and heads, state is the specs' fold, nothing acknowledged is missing, nothing is
-// invented (VM-5, VER-4; I1, I2, I12, I26).
+// invented (VM-5, VER-4; I1, I2, I5, I6, I8, I12, I26).
 type convergence struct {
 	tally
 	*book
@@ -33,6 +33,7 @@ type convergence struct {
 	kept       int                          // bytes of operations compared at hosts that do not know their kind
 	asked      int                          // honest requests behind operations
 	taken      int                          // values taken out of sets
+	causality  causality
 	typing     typing
 	readouts   readouts
 	bundles    bundles
@@ -48,15 +49,18 @@ type convergence struct {
 	redraws    redraws
 	read       map[reading]int // how long the texts were that people were shown, in characters
 	indexes    int             // compared
-	watched    int             // pictures compared that were watched to the end
+	watched    int             // pictures compared that were watched
+	moments    int             // samples at which both were, with what had changed since the sample before
+	sampled    time.Duration   // the last one
 	whole, gap sim.Series
 }
 
 func newConvergence(b *book) *convergence {
 	return &convergence{
 		tally: tally{name: "convergence"}, book: b, boots: map[sim.HostID]time.Duration{}, applied: map[sim.HostID]time.Duration{}, seen: map[sight]int{}, said: map[talk][]*request{}, redraws: redraws{views: map[sim.HostID][]*request{}, due: map[sim.HostID][]unpainted{}}, read: map[reading]int{}, readouts: readouts{held: map[sim.HostID]*bitset{}, edits: map[property][]*operation{}, kept: map[string]int{}}, bundles: bundles{held: map[holder]*bitset{}, unsure: map[sim.HostID]bool{}}, judged: map[key]bool{}, reported: map[key]bool{},
-		whole: sim.Series{Name: "replicas that hold every known operation", Unit: "%"},
-		gap:   sim.Series{Name: "operations missing per replica", Unit: ""},
+		causality: causality{latest: map[holder]*operation{}},
+		whole:     sim.Series{Name: "replicas that hold every known operation", Unit: "%"},
+		gap:       sim.Series{Name: "operations missing per replica", Unit: ""},
 	}
 }
 
@@ -73,18 +77,20 @@ func (c *convergence) Observe(e *sim.Event) {
 	case sim.OnCrash:
 		c.paints(e.Host, nil, e.Key.At)
 	case sim.OnBoot:
-		if _, again := c.boots[e.Host]; again {
-			c.readouts.held[e.Host] = nil
-		}
+		delete(c.readouts.held, e.Host)
 		c.boots[e.Host] = e.Key.At
 		c.bundles.boots(c.truth, e.Host)
 	case sim.OnNote:
 		switch n := e.Effect.(*step.Note); n.Kind {
 		case step.NoteApplied:
+			o := c.ops[n.Op]
 			c.applied[e.Host] = e.Key.At
-			c.awaits(e.Host, c.ops[n.Op], e.Key.At)
-			c.readouts.takes(e.Host, c.ops[n.Op])
-			c.bundles.takes(e.Host, c.ops[n.Op])
+			c.awaits(e.Host, o, e.Key.At)
+			c.readouts.takes(e.Host, o)
+			c.bundles.takes(e.Host, o)
+			c.admits(e, o)
+		case step.NoteSaved:
+			c.saves(e, c.ops[n.Op])
 		case step.NoteAuthored:
 			if o := c.ops[n.Op]; o != nil {
 				if q := c.book.asked[asking{o.host, o.request}]; q != nil && (q.do == "mark_text" || q.do == "list_insert" || q.do == "list_move") {
@@ -94,9 +100,7 @@ func (c *convergence) Observe(e *sim.Event) {
 				if wall := time.Duration(o.head.Wall) * time.Millisecond; o.honest && (e.Now.Wall-wall).Abs() > time.Second { // it tells the time of the whole step
 					c.fail(e.Key.At, e.ID(), "operation %s (%s) says that it was written at %v, when the clock of host %d said %v", o, o.kind, wall, o.host, e.Now.Wall)
 				}
-				if held := c.bundles.held[holder{o.host, array(o.head.Space)}]; o.honest && held != nil {
-					o.knew = held.count()
-				}
+				o.knew = c.bundles.count(o.host, array(o.head.Space))
 			}
 		}
 	case sim.OnReply:
@@ -106,7 +110,9 @@ func (c *convergence) Observe(e *sim.Event) {
 
 // Sample implements sim.Checker.
 func (c *convergence) Sample(at time.Duration, v sim.View) {
-	c.compare(c.look(at, v, false), v, foldBudget)
+	s := c.look(at, v, false)
+	c.compare(s, v, foldBudget)
+	c.someViews(s, v)
 }
 
 // compare judges every answer of a snapshot.
@@ -171,7 +177,7 @@ func (c *convergence) origin(o *operation) string {
 	if !o.honest {
 		return "no honest host signed it for its identity"
 	}
-	if schemaOf(o.kind) > c.truth.host(o.host).Schema {
+	if schemaOf(o.kind) > c.truth.host(o.host).schemaIn(o.life) {
 		return fmt.Sprintf("host %d signed it, whose kernel does not know %s", o.host, o.kind)
 	}
 	switch o.kind {
@@ -337,13 +343,18 @@ func (c *convergence) Verdict(end sim.End) sim.Verdict {
 	c.metric("states compared", float64(c.compared), "")
 	c.metric("indexes compared", float64(c.indexes), "")
 	c.metric("watched pictures compared", float64(c.watched), "")
+	c.metric("moments at which changed views were compared", float64(c.moments), "")
+	c.metric("operations taken in after their causes", float64(c.causality.admitted), "")
+	c.metric("own operations later than all before", float64(c.causality.later), "")
+	c.metric("own operations unaware of an earlier one", float64(c.causality.excused), "")
 	c.metric("sets folded", float64(c.sets), "")
 	c.metric("operations folded", float64(c.folded), "")
 	c.metric("operations seen", float64(ops), "")
 	c.metric("operations of honest requests", float64(c.asked), "")
 	c.metric("unknown operations compared", float64(c.kept), "")
 	c.series = append(c.series, c.whole, c.gap)
-	return c.verdict(end, counts(c.checked, "replicas looked at", c.compared, "states compared", c.sets, "sets folded by the specs", ops, "operations", c.kept, "of them kept unknown"))
+	return c.verdict(end, counts(c.checked, "replicas looked at", c.compared, "states compared", c.sets, "sets folded by the specs", ops, "operations", c.kept, "of them kept unknown",
+		c.indexes+c.watched, "views rebuilt", c.moments, "moments at which watched ones had changed"))
 }
 
 // named judges causality in what operations say, causes before effects.

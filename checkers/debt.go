@@ -20,6 +20,7 @@ type debt struct {
 
 // debtor is what one host owes in its life.
 type debtor struct {
+	caches caches
 	debts  []debt
 	ripe   int               // those that are due
 	found  map[*promise]bool // on its disk at boot: when it is admitted again is not seen here

@@ -3,6 +3,7 @@ package checkers
 import (
 	"encoding/binary"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -27,24 +28,25 @@ type durability struct {
 	unissued int
 	honest   map[key]int // hosts, by space
 
-	near        []neighbours  // by host
-	debtors     []debtor      // by host
-	enough      [][]receipted // by host: of its last step
-	owed, given int           // receipts that honest hosts wished for of each other, and those that were given
-	kept        int           // operations that had all the time to become durable
-	asking      int           // neighbours who could be asked for a receipt, by operation
-	written     int           // replicas that must be on their hosts' disks at the end
-	rewritten   int           // operations that a disk refused before it took them
-	gaveWay     int           // records on full disks that gave way to what a user said
-	packs       int           // written, of what is old
-	secured     int           // those for which a host had to write strictly what it had written
+	near        []neighbours   // by host
+	debtors     []debtor       // by host
+	enough      [][]receipted  // by host: of its last step
+	owed, given int            // receipts that honest hosts wished for of each other, and those that were given
+	kept        int            // operations that had all the time to become durable
+	asking      int            // neighbours who could be asked for a receipt, by operation
+	written     int            // replicas that must be on their hosts' disks at the end
+	rewritten   int            // operations that a disk refused before it took them
+	gaveWay     int            // records on full disks that gave way to what a user said
+	packs       int            // written, of what is old
+	cached      map[string]int // what became of caches, by the word of the note
+	secured     int            // those for which a host had to write strictly what it had written
 }
 
 func newDurability(b *book) *durability {
 	d := &durability{
 		tally: tally{name: "durability"}, book: b, tracks: map[key]*promise{}, tails: map[uint64]*promise{},
 		disks: map[sim.HostID]*commits{}, downs: map[sim.HostID]time.Duration{}, boots: map[sim.HostID]time.Duration{},
-		honest: map[key]int{}, near: make([]neighbours, len(b.truth.Hosts)+1), debtors: make([]debtor, len(b.truth.Hosts)+1),
+		honest: map[key]int{}, cached: map[string]int{}, near: make([]neighbours, len(b.truth.Hosts)+1), debtors: make([]debtor, len(b.truth.Hosts)+1),
 		enough: make([][]receipted, len(b.truth.Hosts)+1), applied: make([]time.Duration, len(b.truth.Hosts)+1),
 	}
 	for i := range b.truth.Hosts {
@@ -169,6 +171,8 @@ func (d *durability) note(e *sim.Event, n *step.Note) {
 		d.near[e.Host].greets(sim.HostOf(n.Peer), e.Key.At)
 	case step.NoteEvicted:
 		d.evicted(e, d.tracks[n.Op])
+	case step.NoteCache:
+		d.cached[n.Text]++
 	case step.NoteForgotten:
 		if p := d.tracks[n.Op]; p != nil {
 			d.excused(e.Host, func(x *debt) bool { return x.promise == p })
@@ -222,6 +226,9 @@ func (d *durability) Verdict(end sim.End) sim.Verdict {
 	d.metric("operations written again", float64(d.rewritten), "")
 	d.metric("records that gave way on full disks", float64(d.gaveWay), "")
 	d.metric("packs written to disks", float64(d.packs), "")
+	for _, word := range slices.Sorted(maps.Keys(d.cached)) {
+		d.metric("caches: "+word, float64(d.cached[word]), "")
+	}
 	d.metric("replicas that are to be on disks", float64(d.written), "")
 	d.metric("receipts given to them", float64(d.given), "")
 	d.percentiles("time to durable", times, issued)

@@ -30,7 +30,7 @@ func (s *sense) vain(r *request, w *wish) (why string, free bool) {
 		}
 		return "", true
 	}
-	if s.truth.host(r.host).Schema < schemaFor(r.do) {
+	if s.truth.host(r.host).schemaIn(r.life) < schemaFor(r.do) {
 		return "its kernel does not know how", false
 	}
 	if r.do == "import_space" {

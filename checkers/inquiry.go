@@ -65,7 +65,7 @@ func (c *convergence) inquired() {
 		if last == nil || last.space != s || !slices.Equal(last.members, k.members) {
 			k.ruling, last = s.whole(k.members), k
 		}
-		st := last.stateOf(c.truth.host(x.host).Schema, last.voids())
+		st := last.stateOf(c.truth.host(x.host).schemaIn(x.life), last.voids())
 		if st.scenery == nil {
 			if err := last.fold(st); err != nil {
 				continue // which is told elsewhere

@@ -18,6 +18,7 @@ type leisure struct {
 	came     map[errand]time.Duration     // when a host took a task in
 	over     map[errand]time.Duration     // when it took in that its requester accepted a result
 	begun    map[errand]bool
+	taken    errand              // last, and its job follows
 	wavering map[consenting]bool // its user forbade it once
 }
 

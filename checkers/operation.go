@@ -76,10 +76,12 @@ type operation struct {
 	heldAt  time.Duration // of the first snapshot that showed it
 	honest  bool          // signed by an honest host, as its note says
 	host    sim.HostID
+	life    uint32
 	at      time.Duration // when that was
 	request uint64
-	signer  key // who was signed in there
-	knew    int // operations of its space that the host held then
+	signer  key          // who was signed in there
+	direct  []*operation // those of its causes that were known when it was signed, but for the genesis, which every host is given
+	knew    int          // operations of its space that the host held then
 }
 
 // chain names the operations of one life of one device.

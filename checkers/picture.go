@@ -179,6 +179,9 @@ func (c *convergence) shown(e *sim.Event, out *step.Reply) {
 	if r != nil && r.picture != nil && r.latest == 0 {
 		c.paints(e.Host, r, e.Key.At)
 	}
+	if r != nil && (r.watched || r.watches()) {
+		r.knew = c.bundles.count(r.host, r.space)
+	}
 	switch {
 	case r == nil:
 	case out.Status == step.Accepted:

@@ -13,7 +13,7 @@ import (
 )
 
 // readouts holds what people are shown of one property to what their host had taken in until then (NODE-3): a view is a pure
-// function of the graph that a node knows. Of a host that was down, or took in what no honest host wrote, it is not certain
+// function of the graph that a node knows. Of a host that took in what no honest host wrote, it is not certain
 // what that is.
 type readouts struct {
 	held   map[sim.HostID]*bitset // operations, by number; nil for a host of which it is not certain
@@ -147,7 +147,7 @@ func (c *convergence) readOut() {
 // valueOf is a value of the property after some operations, by the specs; nil where there is none.
 func (c *convergence) valueOf(x *readout, kind string, edits []*operation) cbor.RawMessage {
 	ops := toSpecs(edits)
-	schema := c.truth.host(x.host).Schema
+	schema := c.truth.host(x.host).schemaIn(x.life)
 	state, err := spec.State(ops, func(kind string) bool { n := schemaOf(kind); return n != 0 && n <= schema })
 	if err != nil {
 		return nil

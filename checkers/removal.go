@@ -141,7 +141,7 @@ func (c *convergence) halfTaken(o *operation, m marking, named []element, added 
 	}
 	knew := func(x *operation) bool { return c.naming.outside(o.causes, []*operation{x}) == nil }
 	for _, a := range added {
-		if slices.Contains(named, a.id) || !projects(a.by, c.truth.host(o.host).Schema) || !knew(a.by) {
+		if slices.Contains(named, a.id) || !projects(a.by, c.truth.host(o.host).schemaIn(o.life)) || !knew(a.by) {
 			continue
 		}
 		gone := false

@@ -35,6 +35,7 @@ type request struct {
 	picture  []byte   // which it was shown last
 	text     property // of a watch_text
 	pictures [][]byte // of it, in order
+	knew     int      // operations of the space that the host held at its last picture
 	first    step.Status
 	why      string // of a first reply that denies
 	heard    uint8  // a bit for each step.Status that it was answered with

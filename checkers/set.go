@@ -91,7 +91,7 @@ func (b *book) look(at time.Duration, v sim.View, final bool) *snapshot {
 		for _, id := range t.Spaces {
 			if s := b.byID[id]; s != nil {
 				ids, ok := answer(v, h, step.InspectOps, s.id)
-				k := holding{host: h, space: s, schema: t.Schema}
+				k := holding{host: h, space: s, schema: t.schemaIn(b.lives[h])}
 				if ok && len(ids)%32 == 0 {
 					k.set = b.intern(v, h, s, ids)
 				}

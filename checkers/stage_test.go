@@ -231,7 +231,11 @@ func (s *stage) note(h sim.HostID, n step.Note) { s.event(h, sim.OnNote, nil, &n
 
 func (s *stage) boot(h sim.HostID) {
 	s.event(h, sim.OnBoot, &step.Boot{Disk: s.peers[h-1].disk}, nil)
-	for _, id := range sortedKeys(s.peers[h-1].ids) {
+	ids := sortedKeys(s.peers[h-1].ids)
+	slices.SortStableFunc(ids, func(a, b key) int {
+		return int(s.oracle.open(s.bytes[a]).head.Clock - s.oracle.open(s.bytes[b]).head.Clock)
+	})
+	for _, id := range ids {
 		s.note(h, step.Note{Kind: step.NoteApplied, Op: id})
 	}
 	s.note(h, step.Note{Kind: step.NoteRecovered, N: int64(len(s.peers[h-1].disk))})

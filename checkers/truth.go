@@ -43,6 +43,15 @@ type Host struct {
 	Spaces   [][32]byte
 	Protocol uint8 // the highest that its kernel speaks
 	Schema   uint8 // the highest whose kinds its kernel knows
+	Then     uint8 // the same from its second life on; 0 if that changes nothing
+}
+
+// schemaIn is the highest schema that the host knows in a life.
+func (h *Host) schemaIn(life uint32) uint8 {
+	if life > 1 && h.Then != 0 {
+		return h.Then
+	}
+	return h.Schema
 }
 
 // Space is one space of the run with its founding operation, which every one of its hosts was given.

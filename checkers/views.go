@@ -49,46 +49,82 @@ type side struct {
 	kind    string
 }
 
-// views judges what hosts show at the end by the state that their operations mean (NODE-3, I26): by what live elements are
-// found, and the pictures of channels and texts that people watch. Nodes keep both up change by change; here they are made anew.
+// sampledViews is of how many replicas the views are rebuilt at one sample.
+const sampledViews = 2
+
+// views judges what all hosts show at the end.
 func (c *convergence) views(s *snapshot, last sim.End) {
-	watched := map[sim.HostID][]*request{}
-	for _, r := range c.order {
-		if (r.picture != nil && !r.gone || r.watches()) && c.applied[r.host]+redrawn <= last.At {
-			watched[r.host] = append(watched[r.host], r)
+	watched := c.subscriptions()
+	for _, k := range s.hold {
+		var due []*request
+		if c.applied[k.host]+redrawn <= last.At {
+			due = watched[holder{k.host, k.space.id}]
 		}
+		c.rebuilt(s.at, k, due, last.View)
 	}
-	for i := range s.hold {
-		k := &s.hold[i]
-		if k.set == nil || len(k.set.bad) > 0 {
-			continue
-		}
-		void, ok := answer(last.View, k.host, step.InspectVoid, k.space.id)
-		st := k.set.stateOf(k.schema, void)
-		if !ok || st.want == nil {
-			continue // which is told elsewhere
-		}
-		if st.scenery == nil {
-			st.scenery = c.scenery(k.set, st.want)
-		}
-		index, _ := answer(last.View, k.host, step.InspectIndex, k.space.id)
-		if c.indexes++; !bytes.Equal(index, st.scenery.index) {
-			c.fail(s.at, "", "host %d finds elements of space %s otherwise than its state has them: %s", k.host, short(k.space.id), differ(st.scenery.index, index))
-		}
-		for _, r := range watched[k.host] {
-			if r.space != k.space.id {
+}
+
+// someViews judges what a few hosts show at a sample, in turn, of those that took something in since the last one. First come those
+// whose people have a picture that was drawn of all that the host holds.
+func (c *convergence) someViews(s *snapshot, v sim.View) {
+	watched, left, before := c.subscriptions(), sampledViews, c.watched
+	for _, watching := range []bool{true, false} {
+		for i := 0; i < len(s.hold) && left > 0; i++ {
+			k := s.hold[(i+c.turn)%len(s.hold)]
+			if k.set == nil || c.applied[k.host] <= c.sampled {
 				continue
 			}
-			c.watched++
-			if r.do == "watch_text" {
-				if why := c.unwatched(r, c.edits(k.set)[r.text]); why != "" {
-					c.fail(s.at, r.event, "host %d shows the edits of text %q of %.6x otherwise than it has them for request %d: %s", k.host, r.text.prop, r.text.element, r.id, why)
-				}
-			} else if why := c.stale(r.picture, st.scenery.shot(shot{r.channel, r.latest}), st.scenery.guile); why != "" {
-				c.fail(s.at, r.event, "host %d shows an old picture of channel %.6x for request %d: %s", k.host, r.channel, r.id, why)
+			due := slices.DeleteFunc(slices.Clone(watched[holder{k.host, k.space.id}]), func(r *request) bool { return r.knew != k.set.size() })
+			if len(due) > 0 == watching && c.rebuilt(s.at, k, due, v) {
+				left--
 			}
 		}
 	}
+	if c.sampled = s.at; c.watched > before {
+		c.moments++
+	}
+}
+
+// subscriptions are the channels and texts that people watch now.
+func (c *convergence) subscriptions() map[holder][]*request {
+	watched := map[holder][]*request{}
+	for _, r := range c.order {
+		if k := (holder{r.host, r.space}); r.picture != nil && !r.gone || r.watches() {
+			watched[k] = append(watched[k], r)
+		}
+	}
+	return watched
+}
+
+// rebuilt judges what a host shows by the state that its operations mean (NODE-3, I8, I26): by what live elements are found, and the
+// pictures of some subscriptions. Nodes keep both up change by change; here they are made anew. It tells whether that state was known.
+func (c *convergence) rebuilt(at time.Duration, k holding, watched []*request, v sim.View) bool {
+	if k.set == nil || len(k.set.bad) > 0 {
+		return false
+	}
+	void, ok := answer(v, k.host, step.InspectVoid, k.space.id)
+	st := k.set.stateOf(k.schema, void)
+	if !ok || st.want == nil {
+		return false // it was not folded, or that is told elsewhere
+	}
+	if st.scenery == nil {
+		st.scenery = c.scenery(k.set, st.want)
+	}
+	index, _ := answer(v, k.host, step.InspectIndex, k.space.id)
+	if c.indexes++; !bytes.Equal(index, st.scenery.index) {
+		c.fail(at, "", "host %d finds elements of space %s otherwise than its state has them: %s", k.host, short(k.space.id), differ(st.scenery.index, index))
+	}
+	for _, r := range watched {
+		c.watched++
+		if r.do == "watch_text" {
+			if why := c.unwatched(r, c.edits(k.set)[r.text]); why != "" {
+				c.fail(at, r.event, "host %d shows the edits of text %q of %.6x otherwise than it has them for request %d: %s", k.host, r.text.prop, r.text.element, r.id, why)
+			}
+		} else if why := c.stale(r.picture, st.scenery.shot(shot{r.channel, r.latest}), st.scenery.guile); why != "" {
+			c.fail(at, r.event, "host %d shows an old picture of channel %.6x for request %d: %s", k.host, r.channel, r.id, why)
+		}
+	}
+	return true
 }
 
 // scenery reads a canonical state.

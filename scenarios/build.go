@@ -17,6 +17,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
+	"github.com/lifegraph-os/lgos-sim/sim/runner"
 )
 
 // Figures of every run that scenarios do not change.
@@ -193,11 +194,12 @@ func (b *build) seat(seed sim.Seed) (seats []sim.Seat) {
 	shared := op.NewStore(storeSize)
 	liars := shared.Beside(storeSize)
 	r := seed.Stream("contacts")
+	models := runner.Models()
 	private := b.settings.Set["store"] == "private"
 	for i := range b.cast.members {
 		m := &b.cast.members[i]
 		cfg := node.Config{
-			Store: shared, Kernel: kernel.Release(m.group.kernel()),
+			Store: shared, Models: models,
 			Fanout: b.scenario.Node.fanout(), Period: b.scenario.Node.period(), Heads: compared, Receipts: b.scenario.Node.Quorum(), Jobs: jobs, Index: m.group.Index,
 		}
 		for _, k := range m.spaces {
@@ -231,8 +233,9 @@ func (b *build) seat(seed sim.Seed) (seats []sim.Seat) {
 		case m.group.Liar != nil:
 			cfg.Store = liars // what they forge must not fill the honest table
 		}
-		inner := func(uint32) *node.Node {
+		inner := func(life uint32) *node.Node {
 			c := cfg
+			c.Kernel = kernel.Release(m.group.kernelIn(life))
 			if c.Store == nil {
 				c.Store = op.NewStore(storeSize)
 			}

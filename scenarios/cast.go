@@ -273,6 +273,14 @@ func (g *Group) kernel() uint8 {
 	return g.Kernel
 }
 
+// kernelIn is the kernel of a life, counted from 1.
+func (g *Group) kernelIn(life uint32) uint8 {
+	if life > 1 && g.Then != 0 {
+		return g.Then
+	}
+	return g.kernel()
+}
+
 func (g *Group) liar() string {
 	if g.Liar == nil {
 		return ""

@@ -152,6 +152,17 @@ func badDisk() Scenario {
 	return s
 }
 
+// tornRecords cuts records short, and has others vanish: of those nothing tells but that what follows them waits.
+func tornRecords() Scenario {
+	s := base("torn-records", "Hosts lose power, and a tenth of the records on their disks lose their ends, or vanish: all comes again (NODE-4, VM-7).")
+	for _, are := range []string{"torn", "vanished"} {
+		s.Faults = append(s.Faults, Fault{&fault.BadDiskSpec{
+			Who: fault.Who{Share: 0.2}, When: between(6*time.Second, 28*time.Second), Times: 2, Records: 0.1, Are: are, Restart: restart(500*time.Millisecond, 2*time.Second),
+		}})
+	}
+	return s
+}
+
 // wornDisk has both: what is damaged takes room to be put aside.
 func wornDisk() Scenario {
 	s := fullDisk()

@@ -121,9 +121,9 @@ func slowGossip() Scenario {
 	return s
 }
 
-// editingSprint has few people type into one text while a partition parts some of them, and others arrange what it is about.
-func editingSprint() Scenario {
-	s := base("editing-sprint", "Six people type into one text at once and six arrange an outline, some of them behind a partition for 8 s: all see the same in the end (VM-3, VM-5, APP-EDITOR).")
+// drafting has few people type into one text while a partition parts some of them, and others arrange what it is about.
+func drafting() Scenario {
+	s := base("drafting", "Six people type into one text at once and six arrange an outline, some of them behind a partition for 8 s: all see the same in the end (VM-3, VM-5, APP-EDITOR).")
 	s.Faults = []Fault{{&fault.PartitionSpec{Who: fault.Who{Share: 0.4}, When: between(8*time.Second, 16*time.Second)}}}
 	s.Work = []Work{
 		{&workload.Typing{Groups: []string{"people"}, Authors: 6, Edits: 240}},
@@ -143,20 +143,21 @@ func documents() Scenario {
 	return s
 }
 
-// editingStorm has all write one text at once over links that lose a fifth of what they carry, and is looked at a hundred times
+// editingSprint has all write one text at once over links that lose a fifth of what they carry, and is looked at a hundred times
 // while they do.
-func editingStorm() Scenario {
-	s := base("editing-storm", "Fifty people write one text while a fifth of all packets is lost, two partitions part them and tabs crash: all see one text in the end (VM-3, VM-5, VM-7, APP-EDITOR).")
-	s.Duration, s.Sample, s.Durable = 40*time.Second, time.Second, 0.6
+func editingSprint() Scenario {
+	s := base("editing-sprint", "Fifty people write one text while a fifth of all packets is lost, two partitions part them and tabs crash: all see one text in the end (VM-3, VM-5, VM-7, APP-EDITOR).")
+	s.Duration, s.Sample, s.Durable = 2*time.Minute, time.Second, 0.6
 	s.Work = []Work{
-		{&workload.Typing{Groups: []string{"people"}, Authors: 50, Edits: 800}},
-		{&workload.Outline{Groups: []string{"people"}, Authors: 12, Operations: 300}},
+		{&workload.Typing{Groups: []string{"people"}, Authors: 50, Edits: 900, Watch: true}},
+		{&workload.Outline{Groups: []string{"people"}, Authors: 12, Operations: 100}},
+		{&workload.Chat{Groups: []string{"owners", "people"}, Authors: 12, Operations: 60, Watch: true}},
 	}
 	s.Faults = []Fault{
-		{&fault.LossySpec{Who: fault.Who{Share: 1}, When: between(2*time.Second, 38*time.Second), Loss: 0.2}},
-		{&fault.PartitionSpec{Who: fault.Who{Share: 0.4}, When: between(5*time.Second, 14*time.Second)}},
-		{&fault.PartitionSpec{Who: fault.Who{Share: 0.5}, When: between(20*time.Second, 32*time.Second)}},
-		{&fault.TabCrashSpec{Who: fault.Who{Share: 0.3}, When: between(4*time.Second, 36*time.Second), Restart: restart(500*time.Millisecond, 4*time.Second)}},
+		{&fault.LossySpec{Who: fault.Who{Share: 1}, When: between(2*time.Second, 118*time.Second), Loss: 0.2}},
+		{&fault.PartitionSpec{Who: fault.Who{Share: 0.4}, When: between(15*time.Second, 35*time.Second)}},
+		{&fault.PartitionSpec{Who: fault.Who{Share: 0.5}, When: between(70*time.Second, 92*time.Second)}},
+		{&fault.TabCrashSpec{Who: fault.Who{Share: 0.3}, When: between(4*time.Second, 116*time.Second), Restart: restart(500*time.Millisecond, 4*time.Second)}},
 	}
 	return s
 }

@@ -37,6 +37,7 @@ type Group struct {
 	Count  int      `yaml:"count,omitempty"`
 	Share  float64  `yaml:"share,omitempty"`  // of the nodes of the run
 	Kernel uint8    `yaml:"kernel,omitempty"` // the protocol of its released kernel: 1 or 2 (the default)
+	Then   uint8    `yaml:"then,omitempty"`   // its kernel once the tab was opened again, over the same disk; 0 is the same
 	Spaces []string `yaml:"spaces,omitempty"` // each host holds one of these, in turn; all the scenario's where none is named
 	All    bool     `yaml:"all,omitempty"`    // each host holds all of them
 	Beside []string `yaml:"beside,omitempty"` // each host holds these as well

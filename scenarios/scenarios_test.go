@@ -33,6 +33,9 @@ func TestAll(t *testing.T) {
 			if ok, why := Expected(o); !ok {
 				t.Errorf("%s: %s\n%v", o.Record.Outcome, why, o.Result.Ledger)
 			}
+			if n := metric(o, "moments at which changed views were compared"); s.Name == "editing-sprint" && n < 100 {
+				t.Errorf("views were compared at %v moments", n)
+			}
 			for _, v := range o.Record.Verdicts {
 				if v.Outcome == results.Pass && v.Checked == 0 {
 					t.Errorf("%s passed and looked at nothing", v.Checker)

@@ -87,6 +87,8 @@ func (s *Scenario) check() error {
 			return fmt.Errorf("groups[%d].liar: it is empty", i)
 		case g.Count < 0 || g.Share < 0 || g.Share > 1 || g.Count > 0 && g.Share > 0:
 			return fmt.Errorf("groups[%d]: count %d and share %v: give one, count from 1 or share in 0..1", i, g.Count, g.Share)
+		case g.Then > 2:
+			return fmt.Errorf("groups[%d].then: there is no kernel %d", i, g.Then)
 		case g.Kernel > 2:
 			return fmt.Errorf("groups[%d].kernel: there is no kernel %d", i, g.Kernel)
 		case g.Role != "" && !slices.Contains(roles(), g.Role):

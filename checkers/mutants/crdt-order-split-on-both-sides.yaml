@@ -2,7 +2,7 @@ about: The tail of a run that is split counts as a left child like its head, so 
 file: node/crdt/order.go
 find: c, x.n-head.n, c-1, x.flags&^onLeft
 replace: c, x.n-head.n, c-1, x.flags
-scenario: editing-sprint
+scenario: drafting
 nodes: 60
 seeds: 20
 caught_by: convergence

@@ -4,7 +4,7 @@ find: |-
   x.start == left+1 && right == y.right && y
 replace: |-
   x.start == left+1 && y
-scenario: editing-sprint
+scenario: drafting
 nodes: 60
 seeds: 60
 caught_by: convergence

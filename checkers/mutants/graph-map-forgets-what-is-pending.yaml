@@ -13,6 +13,6 @@ replace: |2-
   			return x.Code == op.SetAdd && bytes.Equal(x.Value, m.Value)
   		}
   		return x.Code == m.Code && x.Key == m.Key
-scenario: editing-sprint
+scenario: drafting
 caught_by: convergence
 silent: [policy, delivery, durability]

@@ -5,6 +5,6 @@ find: |2-
   	a, here := t.find(e)
 replace: |2-
   	a, here := t.find(e)
-scenario: editing-sprint
+scenario: drafting
 caught_by: convergence
 silent: [policy, compute]

@@ -4,6 +4,6 @@ find: |2-
   		e.Left = op.Anchor{Op: x.place.last.op.ID, Offset: uint32(x.place.last.index)}
 replace: |2-
   		e.Left = op.Anchor{Op: id.Op(), Offset: uint32(id.Index())}
-scenario: editing-sprint
+scenario: drafting
 caught_by: convergence
 silent: [policy, delivery, durability]

@@ -2,6 +2,6 @@ about: An item that somebody took out stays in the list.
 file: node/crdt/list.go
 find: "x.made && x.removals == 0 &&"
 replace: "x.made &&"
-scenario: editing-sprint
+scenario: drafting
 caught_by: convergence
 silent: [policy, delivery, durability]

@@ -2,6 +2,6 @@ about: An item that was moved is shown at each place that it ever had.
 file: node/crdt/list.go
 find: " && x.place.last == (mark{o, s.mutation}) {"
 replace: " {"
-scenario: editing-sprint
+scenario: drafting
 caught_by: convergence
 silent: [policy, delivery, durability]

@@ -4,6 +4,6 @@ find: |2-
   			dots = append(dots, op.DotOf(p.op.ID, p.index))
 replace: |2-
   			dots = append(dots[:0], op.DotOf(p.op.ID, p.index))
-scenario: editing-sprint
+scenario: drafting
 caught_by: convergence
 silent: [policy, delivery, durability]

@@ -2,6 +2,6 @@ about: Where two marks of one name meet, the one that was written first counts.
 file: node/crdt/marks.go
 find: "value, next := open[len(open)-1].mutation().Value"
 replace: "value, next := open[0].mutation().Value"
-scenario: editing-sprint
+scenario: drafting
 caught_by: convergence
 silent: [policy, delivery, durability]

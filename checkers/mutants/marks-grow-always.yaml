@@ -2,6 +2,6 @@ about: Who writes on behind a link writes on in the link.
 file: node/crdt/marks.go
 find: "a.Offset%2 == 1)"
 replace: "a.Offset%2 == 3)"
-scenario: editing-sprint
+scenario: drafting
 caught_by: convergence
 silent: [policy, delivery, durability]

@@ -2,6 +2,6 @@ about: What is marked begins one character behind what was chosen.
 file: node/crdt/marks.go
 find: "begin.Offset *= 2"
 replace: "begin.Offset = 2*begin.Offset + 1"
-scenario: editing-sprint
+scenario: drafting
 caught_by: convergence
 silent: [policy, delivery, durability]

@@ -4,6 +4,6 @@ find: |2-
   		left = (*op.Dot)(&e)
 replace: |2-
   		_ = e
-scenario: editing-sprint
+scenario: drafting
 caught_by: convergence
 silent: [policy, delivery, durability]

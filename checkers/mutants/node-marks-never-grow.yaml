@@ -4,6 +4,6 @@ find: |2-
   	Grows   bool            `cbor:"grows"`
 replace: |2-
   	Grows   bool            `cbor:"grow"`
-scenario: editing-sprint
+scenario: drafting
 caught_by: convergence
 silent: [policy, delivery, durability]

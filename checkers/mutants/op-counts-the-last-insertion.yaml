@@ -2,7 +2,7 @@ about: Of several insertions of one operation only the last one's characters are
 file: node/op/decode.go
 find: "*runes += e.N"
 replace: "*runes = e.N"
-scenario: editing-sprint
+scenario: drafting
 nodes: 16
 caught_by: convergence
 silent: [policy, compute, delivery, durability]

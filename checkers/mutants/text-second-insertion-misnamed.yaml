@@ -4,6 +4,6 @@ find: |-
   d.own += e.N
 replace: |-
   d.own -= e.N
-scenario: editing-sprint
+scenario: drafting
 caught_by: convergence
 silent: [policy, compute, delivery, durability]

@@ -24,6 +24,6 @@ replace: |2-
   	}
   	v.Set.Apply(w)
   }
-scenario: editing-sprint
+scenario: drafting
 caught_by: convergence
 silent: [policy, delivery, durability]

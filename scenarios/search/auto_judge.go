@@ -19,7 +19,7 @@ func judging() []Mutant {
 		{Scenario: "equivocators", Nodes: 30}, {Scenario: "trespassers", Nodes: 30}, {Scenario: "lending"}, {Scenario: "power-loss", Nodes: 30},
 		{Scenario: "partition-heal", Nodes: 20}, {Scenario: "bad-links", Nodes: 20}, {Scenario: "halved"}, {Scenario: "lying-workers", Nodes: 30},
 		{Scenario: "chat-day", Nodes: 20}, {Scenario: "lost-disk", Nodes: 20}, {Scenario: "slow-gossip", Nodes: 20}, {Scenario: "demoted"},
-		{Scenario: "late-twins", Nodes: 30}, {Scenario: "editing-sprint", Nodes: 20}, {Scenario: "offline", Nodes: 20}, {Scenario: "severed", Nodes: 30},
+		{Scenario: "late-twins", Nodes: 30}, {Scenario: "drafting", Nodes: 20}, {Scenario: "offline", Nodes: 20}, {Scenario: "severed", Nodes: 30},
 		{Scenario: "second-round"}, {Scenario: "lenders-leave", Nodes: 30}, {Scenario: "torn-write", Nodes: 30}, {Scenario: "blackout"},
 		{Scenario: "clumsy"}, {Scenario: "misfits", Nodes: 30}, {Scenario: "shared-devices"}, {Scenario: "purge"},
 		{Scenario: "full-disk", Nodes: 30}, {Scenario: "bad-disk", Nodes: 30}, {Scenario: "few-lenders"}, {Scenario: "co-authors"},

@@ -160,7 +160,7 @@ func simpler(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 	edit(func(s *scenarios.Scenario) { s.Network.Bandwidth = false })
 	edit(func(s *scenarios.Scenario) {
 		for i := range s.Groups {
-			s.Groups[i].Kernel = 0
+			s.Groups[i].Kernel, s.Groups[i].Then = 0, 0
 		}
 	})
 	for i := range p.Scenario.Groups {

@@ -25,6 +25,7 @@ type Typing struct {
 	Blocks  bool     `yaml:"blocks,omitempty"` // they also split the text into blocks, join these, and make them headings and items
 
 	Presence bool `yaml:"presence,omitempty"` // they also follow places in the text by cursors, and look how much all have seen
+	Watch    bool `yaml:"watch,omitempty"`    // their editors subscribe to the text
 }
 
 func (*Typing) Kind() string { return "typing" }
@@ -101,6 +102,9 @@ func (t *Typing) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 		if t.Presence {
 			fields = append(fields, sim.Arg{Name: "presence", Value: "true"})
 		}
+		if t.Watch {
+			fields = append(fields, sim.Arg{Name: "watch", Value: "true"})
+		}
 		scripts = append(scripts, script(s, "typing", spaces[i], fields...))
 	}
 	return scripts, nil
@@ -113,6 +117,8 @@ type typist struct {
 	marks   bool
 	blocks  bool
 	opened  uint32 // the life in which she did
+	watches bool
+	watched uint32 // the life in which she began to
 	waiting int
 	page    []byte
 	last    string // that she wrote
@@ -130,7 +136,7 @@ func newTypist(a args) (sim.Person, error) {
 	if err != nil {
 		return nil, err
 	}
-	t := &typist{user: u, marks: a.text("marks") == "true", blocks: a.text("blocks") == "true"}
+	t := &typist{user: u, marks: a.text("marks") == "true", blocks: a.text("blocks") == "true", watches: a.text("watch") == "true"}
 	if a.text("presence") == "true" {
 		t.presence = new(presence)
 	}
@@ -167,6 +173,10 @@ func (t *typist) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 		t.presence.see(h, r.Body)
 	case do == "find" && len(v.Elements) > 0:
 		t.page = slices.MinFunc(v.Elements, slices.Compare)
+		if t.watches && t.watched != h.Life() {
+			t.watched = h.Life()
+			t.ask(h, "watch_text", map[string]any{"element": t.page, "prop": "body"})
+		}
 		for ; t.waiting > 0; t.waiting-- {
 			t.ask(h, "view_text", map[string]any{"element": t.page, "prop": "body"})
 		}

@@ -1,0 +1,9 @@
+about: Of the checksum of a cache only the length is compared.
+file: node/journal/cache.go
+find: "!bytes.Equal(record[n:], seal(key, record[:n], out))"
+replace: "len(bytes.Clone(record[n:])) != len(seal(key, record[:n], out))"
+scenario: worn-caches
+nodes: 20
+seeds: 12
+caught_by: convergence
+silent: [policy]

@@ -1,0 +1,9 @@
+about: A model is cached under one name and looked for under another.
+file: node/compute/model.go
+find: "Cache(modelCache+kernel, file"
+replace: "Cache(kernel, file"
+scenario: worn-caches
+nodes: 20
+seeds: 12
+caught_by: compute
+silent: [policy]

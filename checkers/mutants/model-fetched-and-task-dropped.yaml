@@ -1,0 +1,9 @@
+about: The task for which a model was fetched is never run.
+file: node/compute/model.go
+find: "t.work, c.queue = waiting,"
+replace: "t.work, c.queue = finished,"
+scenario: worn-caches
+nodes: 20
+seeds: 12
+caught_by: compute
+silent: [policy]

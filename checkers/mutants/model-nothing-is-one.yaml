@@ -1,0 +1,9 @@
+about: Where no model is cached, the job is run without one.
+file: node/compute/model.go
+find: "if sha256.Sum256(file) !="
+replace: "if file != nil && sha256.Sum256(file) !="
+scenario: worn-caches
+nodes: 20
+seeds: 12
+caught_by: compute
+silent: [policy]

@@ -1,0 +1,9 @@
+about: The index is saved without what changed since the last search.
+file: node/graph/snapshot.go
+find: "\tg.words.refresh(g)\n"
+replace: "\tif len(g.words.words) == 0 {\n\t\tg.words.refresh(g)\n\t}\n"
+scenario: reopened
+nodes: 20
+seeds: 12
+caught_by: convergence
+silent: [policy]

@@ -12,6 +12,8 @@ import (
 type queue struct {
 	issued, done int
 	step         sim.Key  // the step that took the last request
+	failed       bool     // the last commit that was done
+	retry        sim.Key  // the last step that was told of a failed commit, or of the one after it
 	open         []*reply // in the order asked
 }
 
@@ -35,14 +37,28 @@ func (d *delivery) begin(e *sim.Event) {
 	q.settle(r.at)
 }
 
-// commit takes a commit that is issued. In a step that was told of a full disk it may be a second try, for those who still wait.
-func (q *queue) commit(step sim.Key, full bool) {
+// commit takes a commit that is issued. While commits fail it may be a second try, for those who still wait.
+func (q *queue) commit(step sim.Key) {
 	q.issued++
 	for i, p := range q.open {
-		if i == len(q.open)-1 && q.step == step || p.first == 0 && full {
+		if i == len(q.open)-1 && q.step == step || p.first == 0 && q.retry == step {
 			p.commits, p.due = q.issued, -1
 		}
 	}
+}
+
+// committed takes a commit that is done. One that failed aborts those behind it, so that a second try must wait for these.
+func (q *queue) committed(step sim.Key, failed bool) {
+	if q.done++; failed || q.failed {
+		q.retry = step
+	}
+	q.failed = failed
+	for _, p := range q.open {
+		if failed && p.first == 0 && p.due < 0 {
+			p.commits = q.issued
+		}
+	}
+	q.settle(step.At)
 }
 
 // settle says what is due now.

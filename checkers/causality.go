@@ -36,12 +36,13 @@ func (c *convergence) saves(e *sim.Event, o *operation) {
 	k := holder{e.Host, array(o.head.Space)}
 	last, r := c.causality.latest[k], c.book.asked[asking{o.host, o.request}]
 	_, refused := c.refused[e.Host]
+	_, lost := c.lost[e.Host]
 	switch {
 	case last == nil || o.head.Clock > last.head.Clock:
 		c.causality.latest[k] = o
 		c.causality.later++
 	case o.signer != last.signer: // two people at one device may write at once
-	case o.chain != last.chain && r != nil && r.version != nil, o.life != last.life && (refused || c.lacks(e.Host, 0)):
+	case o.chain != last.chain && r != nil && r.version != nil, o.life != last.life && (refused || lost || c.truth.damaged(e.Host, 0, e.Key.At)):
 		c.causality.excused++
 	default:
 		c.fail(e.Key.At, e.ID(), "the clock of host %d goes back: operation %s has %d, and its earlier %s has %d", e.Host, o, o.head.Clock, last, last.head.Clock)

@@ -84,6 +84,10 @@ func (d *durability) commit(e *sim.Event, c *step.Commit) {
 			t.ops = append(t.ops, p)
 		}
 	}
+	other := func(key string) bool { return key == "device" || strings.HasPrefix(key, "refusal/") }
+	if len(c.Put) > 0 && other(c.Put[0].Key) || len(c.Delete) > 0 && other(c.Delete[0]) {
+		d.debtors[e.Host].other = e.Key.At
+	}
 	d.again(e, k, &t)
 	d.writes(e, t.ops)
 	if len(t.ops) > 0 || t.strict {
@@ -113,7 +117,12 @@ func (d *durability) again(e *sim.Event, k *commits, t *transaction) {
 // host was never asked to keep (NODE-4, VM-7).
 func (d *durability) denied(e *sim.Event, out *step.Reply) {
 	r := d.asked[asking{e.Host, out.Request}]
-	if r == nil || out.Status != step.Denied || !r.refused || d.full[e.Host] != e.Key {
+	if r == nil || out.Status != step.Denied || !r.refused {
+		return
+	}
+	// What is aborted behind a refused commit counts too, but not behind the device key or a word of the user, on which it may rest.
+	full, ever := d.full[e.Host]
+	if soon := e.Key.At - time.Second; full != e.Key && (!ever || full.At < soon || d.debtors[e.Host].other >= soon) {
 		return
 	}
 	d.hoards(e, "denies a request")

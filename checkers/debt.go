@@ -2,6 +2,7 @@ package checkers
 
 import (
 	"slices"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -20,6 +21,7 @@ type debt struct {
 
 // debtor is what one host owes in its life.
 type debtor struct {
+	other  time.Duration // when it last committed its key, or its user's word about computing
 	caches caches
 	debts  []debt
 	ripe   int               // those that are due

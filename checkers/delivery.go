@@ -136,12 +136,11 @@ func (d *delivery) Observe(e *sim.Event) {
 		d.begin(e)
 	case sim.OnCommit:
 		if q := d.queues[e.Host]; q != nil {
-			q.commit(e.Key, d.full[e.Host] == e.Key)
+			q.commit(e.Key)
 		}
 	case sim.OnCommitted:
 		if q := d.queues[e.Host]; q != nil {
-			q.done++
-			q.settle(e.Key.At)
+			q.committed(e.Key, e.Input.(*step.Committed).Err != 0)
 		}
 	case sim.OnUnissued:
 		d.unissued++

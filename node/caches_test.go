@@ -119,6 +119,39 @@ func TestCachesGiveWay(t *testing.T) {
 	}
 }
 
+// abort answers the commits behind one that was refused, and has later ones fit. Every failure, an abort too, aborts what was issued by then.
+func (p *peer) abort() {
+	for err := step.Aborted; len(p.commits) > 0; {
+		last := len(p.commits) == 1
+		if p.disked(err); last || err == 0 {
+			err = 0
+		} else {
+			err = step.Aborted
+		}
+	}
+}
+
+// TestWritesBehindARefusal: what is aborted behind a commit that did not fit is accepted all the same, in order, with its causes.
+func TestWritesBehindARefusal(t *testing.T) {
+	ann := regular(t, 600)
+	bob, note := ann.g.find("bob"), map[string]any{"type": "note"}
+	ann.g.cut = true
+	ann.signIn("ann")
+	bob.signIn("bob")
+	bob.ask(4, "graph_create", note)
+	ann.g.settle()
+	ann.ask(4, "import_space", map[string]any{"bundle": answered(t, bob, step.Shown, "export_space", nil)["bundle"]})
+	want := ann.node.journal.Logs()[0].Count() + 3
+	ann.ask(5, "graph_create", note)
+	ann.ask(6, "graph_create", note)
+	ann.disked(step.QuotaExceeded)
+	ann.ask(7, "graph_create", note)
+	ann.abort()
+	if ann.reopen(); ann.node.journal.Logs()[0].Count() != want {
+		t.Errorf("the next life has %d operations of %d", ann.node.journal.Logs()[0].Count(), want)
+	}
+}
+
 // BenchmarkReopen is the time until a tab of 10,000 operations has opened and answered a search, by the caches that it finds.
 func BenchmarkReopen(b *testing.B) {
 	ann := regular(b, messages)

@@ -454,3 +454,35 @@ func TestInvitedTwice(t *testing.T) {
 		t.Errorf("%d of 2 contacts are neighbours", n)
 	}
 }
+
+// TestClockAmongManyHeads: the first write of a life is later than those of the last, also where it cannot name all heads (I6).
+func TestClockAmongManyHeads(t *testing.T) {
+	g := newStage(t, "ann:owner", "bob:member")
+	write := func(p *peer) *op.Operation {
+		p.ask(5, "graph_create", map[string]any{"type": "note"})
+		g.settle()
+		e, _ := p.node.journal.Logs()[0].Get(g.ids[fmt.Sprint("op", len(g.names)-1)])
+		return e.Op
+	}
+	ann := g.add("ann", 2)
+	ann.boot()
+	ann.signIn("ann")
+	var last *op.Operation
+	for range 10 {
+		last = write(ann)
+	}
+	ann.crash()
+	ann.boot()
+	ann.signIn("ann")
+	for i := range op.MaxDeps { // devices that wrote offline
+		p := g.add(fmt.Sprint("bob", i), 2)
+		p.boot()
+		p.signIn("bob")
+		b := write(p).Bytes
+		ann.node.out = new(step.Effects)
+		ann.node.receive(ann.node.journal.Logs()[0], nil, [][]byte{b})
+	}
+	if o := write(ann); o.Clock <= last.Clock {
+		t.Errorf("clock %d after %d (MaxDeps %d)", o.Clock, last.Clock, op.MaxDeps)
+	}
+}

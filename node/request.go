@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 
@@ -208,7 +209,7 @@ func (n *Node) committed(in *step.Committed) {
 			n.compute.Failed(request)
 			continue
 		}
-		n.deny(request, fmt.Errorf("the disk refused it: %v", in.Err))
+		n.deny(request, fmt.Errorf("the disk refused it: %v", cmp.Or(in.Err, step.QuotaExceeded)))
 	}
 	if len(saved) > 0 {
 		n.scheduler.Soon(askReceipts, retry, n.out)

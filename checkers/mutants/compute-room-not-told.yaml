@@ -2,6 +2,10 @@ about: That there is room for another task is noted only once a result is signed
 file: node/compute/worker.go
 find: |2-
   	c.dirty = true // there is room for another
+  	if t.lacks != "" {
+  		c.fetched(t, in.Out, out)
+  		return
+  	}
   	if !t.in.consent {
   		t.work = waiting
   		c.queue = append(c.queue, t)
@@ -15,6 +19,11 @@ find: |2-
   	c.publish(t, out)
   }
 replace: |2-
+  	if t.lacks != "" {
+  		c.dirty = true
+  		c.fetched(t, in.Out, out)
+  		return
+  	}
   	if !t.in.consent {
   		t.work = waiting
   		c.queue = append(c.queue, t)

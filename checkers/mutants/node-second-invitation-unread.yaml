@@ -1,20 +1,7 @@
 about: Of a second invitation to a space the contacts are left out.
 file: node/node.go
-find: |2-
-  		if err == nil {
-  			n.graphs[log] = graph.Over(log, n.cfg.Kernel.Known)
-  			if n.cfg.Index {
-  				n.graphs[log].IndexWords()
-  			}
-  		}
-replace: |2-
-  		if err != nil {
-  			continue // it is held already
-  		}
-  		n.graphs[log] = graph.Over(log, n.cfg.Kernel.Known)
-  		if n.cfg.Index {
-  			n.graphs[log].IndexWords()
-  		}
+find: "for _, c := range s.Contacts {"
+replace: "for _, c := range s.Contacts {\n\t\t\tif err != nil {\n\t\t\t\tbreak\n\t\t\t}"
 scenario: old-invitations
 caught_by: convergence
 silent: [policy, compute]

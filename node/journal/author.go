@@ -1,6 +1,7 @@
 package journal
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
 	"errors"
@@ -87,6 +88,10 @@ func (j *Journal) AuthorAt(version []op.ID, space op.SpaceID, d *op.Draft, reque
 	w.pending = append(w.pending, p)
 	n := out.Note(step.NoteAuthored)
 	n.Op, n.N, n.Data = o.ID, int64(request), o.Bytes
+	if j.disk.failing {
+		j.disk.aside = append(j.disk.aside, p)
+		return o.ID, nil
+	}
 	// What it names as causes goes to the disk with it, unless the disk just refused to take more.
 	c := commit{own: p}
 	if j.disk.refused == 0 {
@@ -127,7 +132,7 @@ func (l *Log) deps(version []op.ID, d *op.Draft) (deps []op.ID, err error) {
 }
 
 // choose takes as many heads as an operation may name, ascending: for each operation that it speaks of the first head that is that
-// one or follows it, then the newest.
+// one or follows it; one with the greatest clock, or it could lose to what its author wrote in a former life (I6); then the newest.
 func (l *Log) choose(heads, named []op.ID) []op.ID {
 	var tops []uint32
 	for _, id := range heads {
@@ -151,8 +156,9 @@ func (l *Log) choose(heads, named []op.ID) []op.ID {
 		}
 	}
 	slices.Reverse(tops)
+	latest := slices.MaxFunc(tops, func(a, b uint32) int { return cmp.Compare(l.Op(a).Clock, l.Op(b).Clock) })
 	deps := make([]op.ID, 0, op.MaxDeps)
-	for _, i := range append(chosen, tops...) {
+	for _, i := range append(append(chosen, latest), tops...) {
 		if id := l.Entries[i].Op.ID; len(deps) < op.MaxDeps && !slices.Contains(deps, id) {
 			deps = append(deps, id)
 		}
@@ -227,24 +233,26 @@ func (j *Journal) save(p *pending, out *step.Effects) *Entry {
 // fail gives up the own operation of a failed commit and those behind it that follow it in the chain or, unless the commit was
 // itself behind one that failed, fail with it. It gives their requests.
 func (j *Journal) fail(c commit, at int, aborted bool) (requests []uint64) {
-	give := func(p *pending) {
-		if p == nil || p.failed {
-			return
-		}
-		p.failed = true
-		p.log.own.pending = slices.DeleteFunc(p.log.own.pending, func(q *pending) bool { return q == p })
-		if p.op.Incarnation == p.log.own.incarnation {
-			p.log.own.open = false
-		}
-		requests = append(requests, p.request)
-	}
-	give(c.own)
+	requests = c.own.fail(requests)
 	for i := at; i < len(j.disk.flying); i++ {
 		if p := j.disk.flying[i].own; !aborted || p != nil && c.own != nil && p.log == c.own.log && p.op.Incarnation == c.own.op.Incarnation {
-			give(p)
+			requests = p.fail(requests)
 		}
 	}
 	return requests
+}
+
+// fail ends the chain of an operation, if there is one that has not failed yet, and appends its request.
+func (p *pending) fail(requests []uint64) []uint64 {
+	if p == nil || p.failed {
+		return requests
+	}
+	p.failed = true
+	p.log.own.pending = slices.DeleteFunc(p.log.own.pending, func(q *pending) bool { return q == p })
+	if p.op.Incarnation == p.log.own.incarnation {
+		p.log.own.open = false
+	}
+	return append(requests, p.request)
 }
 
 // incarnation draws the number of a new chain. A rolled-back disk cannot be told from a good one, so that no number is ever

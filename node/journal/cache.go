@@ -78,11 +78,10 @@ func seal(key string, value []byte, out *step.Effects) []byte {
 	return h.Sum(nil)
 }
 
-// shed has all caches deleted when a commit finds the disk full, and again if that is aborted.
-func (j *Journal) shed(err step.CommitError, out *step.Effects) {
+// shed has all caches deleted, if the disk was full and any are left.
+func (j *Journal) shed(out *step.Effects) {
 	c, d := &j.caches, &j.disk
-	c.full = c.full || err == step.QuotaExceeded
-	if c.full && err != step.DiskFailed && len(c.sizes) > 0 && !slices.ContainsFunc(d.flying, func(c commit) bool { return c.sheds }) {
+	if c.full && len(c.sizes) > 0 && !slices.ContainsFunc(d.flying, func(c commit) bool { return c.sheds }) {
 		d.commit(commit{sheds: true}, false, nil, slices.Sorted(maps.Keys(c.sizes)), out)
 	}
 }
@@ -119,7 +118,7 @@ func (j *Journal) verifiedBefore(out *step.Effects) map[checksum]bool {
 type Usage struct {
 	Journal int  // the records of the admitted operations of one space
 	Caches  int  // of all spaces
-	Full    bool // the disk was, since the tab opened
+	Full    bool // something did not fit since the tab opened, if only a cache
 }
 
 // Usage costs a pass over the log.

@@ -55,6 +55,9 @@ type disk struct {
 	strict  bool            // what is to be committed was to be strict, and failed
 	mark    uint32          // own operations in places up to it are durable
 	marked  uint32          // what the disk was told of it
+	failing bool            // the disk was full, and commits are left that it aborts, each with all that is issued by then
+	aside   []*pending      // own operations that wait for the end of that
+	evicts  bool            // others' records are to give way to them
 	damaged int             // records found damaged at boot
 	early   []*op.Operation // found at boot, of this device, without all that they follow
 	packs   map[uint32]int  // places of packs, and their bytes
@@ -221,6 +224,20 @@ func (d *disk) safe() (ids []op.ID) {
 // operations failed are given by number; their chain ended, and the next operation begins another. Operations of others that became
 // safe from power loss are given by id.
 func (j *Journal) Committed(in *step.Committed, out *step.Effects) (own []Saved, failed []uint64, strict []op.ID) {
+	own, failed, strict = j.answered(in, out)
+	if in.Err == step.QuotaExceeded {
+		j.caches.full, j.disk.failing = true, true
+	}
+	if in.Err == 0 || len(j.disk.flying) == 0 {
+		if in.Err != step.DiskFailed {
+			j.shed(out)
+		}
+		failed = append(failed, j.resume(out)...)
+	}
+	return own, failed, strict
+}
+
+func (j *Journal) answered(in *step.Committed, out *step.Effects) (own []Saved, failed []uint64, strict []op.ID) {
 	j.admitted = j.admitted[:0]
 	d := &j.disk
 	at := slices.IndexFunc(d.flying, func(c commit) bool { return c.id == in.ID })
@@ -228,8 +245,10 @@ func (j *Journal) Committed(in *step.Committed, out *step.Effects) (own []Saved,
 		if in.Strict && in.Err == 0 {
 			strict = d.safe()
 		}
-		j.shed(in.Err, out)
-		return nil, nil, strict
+		if in.Err != 0 { // it may have held the key that they were signed with
+			failed = d.abandon()
+		}
+		return nil, failed, strict
 	}
 	c := d.flying[at]
 	d.flying = slices.Delete(d.flying, at, at+1)
@@ -247,8 +266,7 @@ func (j *Journal) Committed(in *step.Committed, out *step.Effects) (own []Saved,
 				d.restore(&d.flying[at+i])
 			}
 		}
-		j.shed(in.Err, out)
-		if in.Err == step.QuotaExceeded && !c.evicts && j.insist(c, at, out) {
+		if in.Err == step.QuotaExceeded && !c.evicts && j.insist(c, at) {
 			return nil, nil, nil
 		}
 		return nil, j.fail(c, at, in.Err == step.Aborted), nil
@@ -259,6 +277,7 @@ func (j *Journal) Committed(in *step.Committed, out *step.Effects) (own []Saved,
 	if c.sheds {
 		clear(j.caches.sizes)
 		out.Note(step.NoteCache).Text = step.CacheShed
+		j.Flush(false, out) // what was refused may fit now
 	}
 	if n := c.given - d.settled; n > 0 {
 		d.given, d.settled = d.given[n:], c.given

@@ -6,38 +6,54 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// insist tries once more what a full disk refused of the user's own, and what was issued behind it and fails too: without others'
-// operations and, if it was alone already and no cache is left, in place of some on which nobody rests. It tells whether
-// there is any hope.
-func (j *Journal) insist(c commit, at int, out *step.Effects) bool {
-	behind := j.disk.flying[at:]
-	var own []*pending
-	need := len(markRecord) + 8 // which may go along
-	for _, c := range append([]commit{c}, behind...) {
-		if p := c.own; p != nil && !p.failed {
-			own = append(own, p)
-			need += keyBytes + len(p.op.Bytes)
-		}
-	}
-	if len(own) == 0 {
-		return false
-	}
-	var gone []string
-	evicts := len(c.entries) == 0 && len(j.caches.sizes) == 0
-	if evicts {
-		var hope bool
-		if gone, hope = j.evict(need, out); !hope {
-			return false
+// insist sets aside what a full disk refused of the user's own, and what was issued behind it and fails too, to be tried once more:
+// without others' operations and, if it was alone already and no cache is left, in place of some on which nobody rests. It tells
+// whether there is any.
+func (j *Journal) insist(c commit, at int) (any bool) {
+	d := &j.disk
+	behind := d.flying[at:]
+	for _, x := range append([]commit{c}, behind...) {
+		if p := x.own; p != nil && !p.failed {
+			d.aside, d.evicts, any = append(d.aside, p), len(c.entries) == 0 && len(j.caches.sizes) == 0, true
 		}
 	}
 	for i := range behind {
 		behind[i].own = nil
 	}
-	for _, p := range own {
-		j.disk.issue(commit{own: p, evicts: evicts}, gone, true, out)
+	return any
+}
+
+// resume makes room, and issues what was set aside. No commit must be left that is about to fail, for that would abort these. It gives
+// the requests for which there is no hope.
+func (j *Journal) resume(out *step.Effects) (failed []uint64) {
+	d := &j.disk
+	evicts := d.evicts && len(d.aside) > 0
+	d.failing, d.evicts = false, false
+	var gone []string
+	if evicts {
+		need, hope := len(markRecord)+8, false // which may go along
+		for _, p := range d.aside {
+			need += keyBytes + len(p.op.Bytes)
+		}
+		if gone, hope = j.evict(need, out); !hope {
+			return d.abandon()
+		}
+	}
+	for _, p := range d.aside {
+		d.issue(commit{own: p, evicts: evicts}, gone, true, out)
 		gone = nil
 	}
-	return true
+	d.aside = nil
+	return nil
+}
+
+// abandon gives up what was set aside, and gives its requests.
+func (d *disk) abandon() (requests []uint64) {
+	for _, p := range d.aside {
+		requests = p.fail(requests)
+	}
+	d.aside = nil
+	return requests
 }
 
 // evict gives up so many bytes of records on which nobody rests, or all, the newest first. It names them, but for packs, which every

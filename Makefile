@@ -80,6 +80,7 @@ bench: build ## our rows of every benchmark beside the peers'
 	$(SIM) bench engine --peers results/runs/bench-peers.json --json results/runs/bench-engine.json
 	scripts/peers.sh
 	$(SIM) bench crdt --node --json results/runs/bench-crdt.json --peers third_party/crdt-peers $(foreach f,$(wildcard $(DATA)/seph-blog1.json.gz $(DATA)/friendsforever.json.gz),--trace $f) $(foreach f,$(wildcard $(DATA)/conformance.json.gz),--conformance $f)
+	go test -run - -bench 'Join|Reopen|Words|Values' ./node ./node/graph
 	$(SIM) bench gossip --json results/runs/bench-gossip.json
 	$(SIM) bench gpu --json results/runs/bench-gpu.json
 

@@ -41,7 +41,8 @@ type Graph struct {
 	changed []uint32 // elements changed since the last Drain
 	untold  numbers  // the same, as a set
 	watches []*Watch
-	words   *lexicon // nil unless it keeps a full-text index
+	words   *lexicon      // nil unless it keeps a full-text index
+	values  []*valueIndex // the one asked last first
 
 	loaded map[crdt.Value]bool // while a snapshot is loaded: values that have its operations already
 }
@@ -200,6 +201,9 @@ func (g *Graph) touch(e uint32) {
 	g.change(e)
 	if g.words != nil {
 		g.words.changed(e)
+	}
+	for _, x := range g.values {
+		x.changed(e)
 	}
 }
 

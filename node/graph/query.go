@@ -144,6 +144,11 @@ func (g *Graph) begin(p *pick) (found []uint32) {
 			}
 		}
 	}
+	for i := range p.where {
+		if c := &p.where[i]; c.by == "=" && c.prop != "" {
+			return slices.Clone(g.withValue(c.prop, c.raw))
+		}
+	}
 	if s, known := g.symbols[p.kind]; p.kind != "" {
 		if known {
 			found = slices.Clone(g.byType[s])

@@ -18,10 +18,9 @@ import (
 // lexicon is a full-text index: which live elements have a word in a value that is a text. What changed is read again when the next
 // query is asked, so that whoever types does not wait for it.
 type lexicon struct {
-	words  map[string]*word
-	of     map[uint32][]mention // by element: its words, ascending, once for each property
-	unread []uint32
-	due    numbers // the same, as a set
+	words map[string]*word
+	of    map[uint32][]mention // by element: its words, ascending, once for each property
+	backlog
 }
 
 type word struct {
@@ -42,13 +41,6 @@ func (g *Graph) IndexWords() {
 	g.words = &lexicon{words: map[string]*word{}, of: map[uint32][]mention{}}
 	for e := range g.elements() {
 		g.words.changed(e)
-	}
-}
-
-// changed remembers an element that is to be read again.
-func (l *lexicon) changed(e uint32) {
-	if l.due.add(e) {
-		l.unread = append(l.unread, e)
 	}
 }
 

@@ -101,6 +101,8 @@ func (p *seeker) seek(h *sim.Hands) {
 	case n < 12 && len(p.found) > 0:
 		ask(`#%x <->*:%d *`, p.found[r.IntN(len(p.found))], 1+r.IntN(3))
 		h.Count(LookedAround, 1)
+	case n < 13:
+		ask(`*[votes=%d]`, r.IntN(5)-1)
 	case n < 14:
 		ask(`note[votes%s%d]`, []string{"<", "<=", ">", ">=", "=", "!="}[r.IntN(6)], r.IntN(9)-4)
 	case n < 16:

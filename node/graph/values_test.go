@@ -1,0 +1,69 @@
+package graph
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/fxamacker/cbor/v2"
+	"pgregory.net/rapid"
+)
+
+// TestValuesEqualRead keeps indexes of properties through edits of all types and operations that lose their effect, while others crowd
+// them out. For every value that there ever was they give what reading all elements gives (I8).
+func TestValuesEqualRead(t *testing.T) {
+	found := 0
+	rapid.Check(t, func(t *rapid.T) {
+		draw := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "n") }
+		a := newAuthor(1)
+		g, ever := a.graph, map[string]bool{}
+		var ops []signed
+		for range 2 + draw(30) {
+			if ops = append(ops, a.random(draw, ops)); draw(5) == 0 {
+				g.SetVoid(ops[draw(len(ops))].op)
+			}
+			for i := range draw(maxValueIndexes + 2) {
+				g.withValue(fmt.Sprint(i), nil)
+			}
+			p, all := prop(draw), g.begin(&pick{})
+			for _, e := range all {
+				for _, v := range g.valuesOf(e, p) {
+					ever[string(v)] = true
+				}
+			}
+			for v := range ever {
+				want := slices.DeleteFunc(slices.Clone(all), func(e uint32) bool {
+					return !slices.ContainsFunc(g.valuesOf(e, p), func(x cbor.RawMessage) bool { return bytes.Equal(x, []byte(v)) })
+				})
+				got := g.withValue(p, []byte(v))
+				if found += len(got); !slices.Equal(got, want) || len(g.values) > maxValueIndexes {
+					t.Fatalf("%s = %x: %v by one of %d indexes, %v without", p, v, got, len(g.values), want)
+				}
+			}
+		}
+	})
+	if found == 0 {
+		t.Error("nothing was found")
+	}
+}
+
+// BenchmarkValues asks a day of a space for one text: of a property, which has an index, and of any, which has none.
+func BenchmarkValues(b *testing.B) {
+	g := New(all)
+	for _, s := range chat(10_000) {
+		g.Apply(s.op, s.author, false)
+	}
+	messages := g.byType[g.symbols["message"]]
+	e := messages[len(messages)-1]
+	for _, prop := range []string{"text", ""} {
+		b.Run("prop="+prop, func(b *testing.B) {
+			q := &Query{from: pick{kind: "message", where: []condition{{prop: prop, by: "=", raw: g.valuesOf(e, "text")[0]}}}}
+			for b.Loop() {
+				if g.touch(e); len(g.Ask(q).Elements) == 0 {
+					b.Fatal("the message is not found")
+				}
+			}
+		})
+	}
+}

@@ -1,52 +1,66 @@
 package crdt
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
 // insert integrates an insertion, and then those that waited for its characters.
-func (t *Text) insert(p insertion) {
-	if !t.join(p) || t.waits.idle() {
-		return
-	}
-	var come, next []insertion
-	for joined := []insertion{p}; len(joined) > 0; joined, next = next, joined[:0] {
-		for _, x := range joined {
-			for k := range x.says.N {
-				come = t.waits.come(come[:0], x.id, x.says.Offset+k)
-				for _, w := range come {
-					if t.join(w) {
-						next = append(next, w)
-					}
-				}
+func (t *Text) insert(at pending, e *op.TextEdit) {
+	ready := append(make([]insertion, 0, 2), at.insertion(e))
+	for len(ready) > 0 {
+		p := ready[len(ready)-1]
+		ready = ready[:len(ready)-1]
+		if p.n == 0 || !t.anchor(&p) {
+			continue
+		}
+		o := t.op(p.op)
+		base := t.join(o, &p)
+		for k := uint32(0); k < p.n && !t.waits.idle(); k++ {
+			last := &o.waiter
+			if p.offset+k > 0 {
+				last = t.waits.list(&o.op.ID, p.offset+k)
 			}
+			ready = t.waits.come(ready, last, base+char(k))
 		}
 	}
 }
 
-// join integrates one insertion if its anchors are here, else lets it wait.
-func (t *Text) join(p insertion) bool {
-	o, e := t.op(p.op), p.says
-	if e.N == 0 {
-		return false
+// anchor tells whether the origins of an insertion are here, else lets it wait.
+func (t *Text) anchor(p *insertion) bool {
+	if p.left != missing && p.right != missing {
+		return true
 	}
-	var left, right char
-	for _, a := range [...]struct {
-		anchor *op.Anchor
-		char   *char
-	}{{&e.Left, &left}, {&e.Right, &right}} {
-		if a.anchor.Nil {
-			continue
-		}
-		if *a.char = t.charOf(a.anchor); *a.char == 0 {
-			t.waits.wait(p, a.anchor)
-			return false
-		}
+	e := t.edit(p.pending)
+	left, right := t.resolve(&p.left, &e.Left), t.resolve(&p.right, &e.Right)
+	switch missing {
+	case p.left:
+		t.waits.wait(p, &e.Left, left)
+	case p.right:
+		t.waits.wait(p, &e.Right, right)
+	default:
+		return true
 	}
+	return false
+}
+
+// resolve sets an origin if its character is here, and gives its operation if that is.
+func (t *Text) resolve(origin *char, a *op.Anchor) (o *textOp) {
+	if a.Nil {
+		*origin = 0
+	} else if i, ok := t.find(&a.Op); ok {
+		o = t.op(i)
+		*origin = cmp.Or(o.char(a.Offset), missing)
+	}
+	return o
+}
+
+// join integrates an insertion whose origins are here, and gives its first char.
+func (t *Text) join(o *textOp, p *insertion) char {
 	base := t.chars() + 1
-	if q := (piece{e.Offset, e.N, base}); o.first.n == 0 {
+	if q := (piece{p.offset, p.n, base}); o.first.n == 0 {
 		o.first = q
 	} else {
 		if o.more == nil {
@@ -55,17 +69,20 @@ func (t *Text) join(p insertion) bool {
 		at, _ := slices.BinarySearchFunc(*o.more, q.offset, func(p piece, offset uint32) int { return int(p.offset) - int(offset) })
 		*o.more = slices.Insert(*o.more, at, q)
 	}
-	t.spans = push(t.spans, span{base, p.op, p.mutation, p.edit})
-	t.integrate(run{start: base, n: e.N, left: left, right: right})
+	t.spans = push(t.spans, span{base, p.pending})
+	t.integrate(run{start: base, n: p.n, left: p.left, right: p.right})
 	if o.void {
-		t.markChars(base, e.N, func(r *run) { r.flags |= isVoid })
+		t.markChars(base, p.n, func(r *run) { r.flags |= isVoid })
 	}
-	for _, d := range t.late[*p.id] {
-		if from, to := max(d.offset, e.Offset), min(d.offset+d.n, e.Offset+e.N); from < to && !t.op(d.op).void {
-			t.markChars(base+char(from-e.Offset), to-from, func(r *run) { r.deletions++ })
+	if t.late == nil {
+		return base // without a look into the operation
+	}
+	for _, d := range t.late[o.op.ID] {
+		if from, to := max(d.offset, p.offset), min(d.offset+d.n, p.offset+p.n); from < to && !t.op(d.op).void {
+			t.markChars(base+char(from-p.offset), to-from, func(r *run) { r.deletions++ })
 		}
 	}
-	return true
+	return base
 }
 
 // integrate finds the place of new characters in the FugueMax tree, and from it their place in the order.

@@ -235,7 +235,8 @@ func (l *loader) waits() {
 			return
 		}
 		e := &o.Mutations[p.mutation].Edits[p.edit]
-		if !e.Insert || e.N == 0 || t.mark(o.ID, e.Offset, e.N, func(*run) {}) > 0 || t.join(insertion{p, &o.ID, e}) {
+		x := p.insertion(e)
+		if !e.Insert || e.N == 0 || t.mark(o.ID, e.Offset, e.N, func(*run) {}) > 0 || t.anchor(&x) {
 			c.fail("edit %d of operation %v does not wait", p.edit, o.ID)
 			return
 		}

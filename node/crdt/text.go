@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"encoding/binary"
 	"slices"
-	"sort"
 	"strings"
 	"unicode/utf8"
 
@@ -52,7 +51,9 @@ type textOp struct {
 	chain  uint32
 	before uint32   // the chain's operation before this one, plus one
 	first  piece    // characters inserted here
+	hash   uint32   // of its id: all of it that the index takes, when it grows
 	more   *[]piece // further ones, ascending; nil for most
+	waiter uint32   // the last that waits for its first character, plus one
 	void   bool
 }
 
@@ -76,20 +77,6 @@ type chain struct {
 type piece struct {
 	offset, n uint32
 	base      char
-}
-
-// span says which insertion the chars from base on come from.
-type span struct {
-	base     char
-	op       uint32
-	mutation uint8
-	edit     uint16
-}
-
-type pending struct {
-	op       uint32
-	mutation uint8
-	edit     uint16
 }
 
 type deletion struct {
@@ -117,7 +104,7 @@ func (t *Text) Apply(w Write) {
 	t.home = m
 	for k := range m.Edits {
 		if e := &m.Edits[k]; e.Insert {
-			t.insert(insertion{pending{i, w.Index, uint16(k)}, &w.Op.ID, e})
+			t.insert(pending{i, w.Index, uint16(k)}, e)
 		} else if !w.Void {
 			t.delete(i, e)
 		}
@@ -204,7 +191,7 @@ func (t *Text) read(c char, n uint32, f func(string)) {
 	}
 	for n > 0 {
 		s := t.spanOf(c)
-		e := t.edit(s)
+		e := t.edit(s.pending)
 		from := uint32(c - s.base)
 		took := min(n, e.N-from)
 		f(substring(e.Text, e.N, from, took))
@@ -272,9 +259,7 @@ func (t *Text) link(i uint32) (chain uint32, seq uint64) {
 // intern gives an operation its place.
 func (t *Text) intern(w Write) uint32 {
 	if i, ok := t.find(&w.Op.ID); ok {
-		if o := t.op(i); o.op == nil {
-			o.op = w.Op // it was loaded after another mutation of it
-		}
+		t.op(i).op = w.Op // it may have been loaded after another mutation of it
 		return i
 	}
 	i := t.count()
@@ -284,9 +269,17 @@ func (t *Text) intern(w Write) uint32 {
 		_, seq := t.link(c.last - 1)
 		c.forked = c.forked || seq >= w.Op.Seq
 	}
-	t.ops = push(t.ops, textOp{op: w.Op, chain: n, before: c.last, void: w.Void})
+	t.ops = push(t.ops, textOp{op: w.Op, chain: n, before: c.last, hash: uint32(Hash(&w.Op.ID)), void: w.Void})
+	if last := t.waits.list(&w.Op.ID, 0); last != nil {
+		t.op(i).waiter = *last
+	}
 	c.last = i + 1
-	t.index.Add(Hash(&w.Op.ID), func(i uint32) uint64 { return Hash(t.id(i)) })
+	t.index.Add(Hash(&w.Op.ID), func(i uint32) uint64 {
+		if i < uint32(len(t.past.ids)) {
+			return Hash(t.id(i))
+		}
+		return uint64(t.op(i).hash)
+	})
 	return i
 }
 
@@ -321,59 +314,6 @@ func (c *chain) hash() uint64 {
 		}
 	}
 	return h
-}
-
-// charOf is the char of a name; 0 if it is not here.
-func (t *Text) charOf(a *op.Anchor) char {
-	i, ok := t.find(&a.Op)
-	if !ok {
-		return 0
-	}
-	o := t.op(i)
-	if p := o.first; a.Offset-p.offset < p.n {
-		return p.base + char(a.Offset-p.offset)
-	}
-	more := o.rest()
-	k, ok := slices.BinarySearchFunc(more, a.Offset, func(p piece, offset uint32) int {
-		if p.offset > offset {
-			return 1
-		}
-		if offset-p.offset < p.n {
-			return 0
-		}
-		return -1
-	})
-	if !ok {
-		return 0
-	}
-	return more[k].base + char(a.Offset-more[k].offset)
-}
-
-// spanOf is the span of a char that came since the text was loaded.
-func (t *Text) spanOf(c char) *span {
-	if last := &t.spans[len(t.spans)-1]; last.base <= c { // where somebody types on
-		return last
-	}
-	return &t.spans[sort.Search(len(t.spans), func(k int) bool { return t.spans[k].base > c })-1]
-}
-
-func (t *Text) edit(s *span) *op.TextEdit { return &t.op(s.op).op.Mutations[s.mutation].Edits[s.edit] }
-
-// origin tells where a char comes from: the operation, its offset there, and how many chars from it on are next to each other
-// there too.
-func (t *Text) origin(c char) (i, offset, n uint32) {
-	if c <= t.past.chars {
-		return t.past.origin(c)
-	}
-	s := t.spanOf(c)
-	e := t.edit(s)
-	return s.op, e.Offset + uint32(c-s.base), e.N - uint32(c-s.base)
-}
-
-// nameOf is what replicas call a char.
-func (t *Text) nameOf(c char) op.Anchor {
-	i, offset, _ := t.origin(c)
-	return op.Anchor{Op: *t.id(i), Offset: offset}
 }
 
 // compareKeys orders chars by (identity, device, incarnation, seq, operation, offset).

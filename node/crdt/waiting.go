@@ -8,40 +8,52 @@ import (
 
 // waiting holds insertions by the character that each waits for: a list of them for each such character. Nothing is ever removed
 // from it but all at once, when nobody waits any more.
+//
+// Operations that came shuffled lie all over memory, and to let one follow the other would miss the cache at each look into them.
+// So a waiter has all that it takes to join, and the list for an operation's first character, which is the only one of a
+// keystroke, begins at the operation as soon as that is here.
 type waiting struct {
-	gaps    []gap // characters that are not here, or were not
+	gaps    []gap // other characters that are not here, or were not
 	at      Table // of gaps
-	waiters []waiter
+	waiters []insertion
 	gone    int // waiters that wait no more
 }
 
 type gap struct {
-	hash   uint64 // of id and offset
-	id     *op.ID // inside an operation
+	id     op.ID
 	offset uint32
 	last   uint32 // waiter, plus one
 }
 
-// insertion is a pending one with what it says at hand. Operations that came shuffled lie all over memory, and the way from a
-// number to its operation, its mutation and its edit would miss the cache at each step.
-type insertion struct {
-	pending
-	id   *op.ID
-	says *op.TextEdit
+// pending names an edit that inserts.
+type pending struct {
+	op       uint32
+	mutation uint8
+	edit     uint16
 }
 
-type waiter struct {
-	insertion
-	before uint32 // that waits for the same, plus one
+// insertion is one on its way into the text.
+type insertion struct {
+	pending
+	offset, n   uint32 // none once it waits no more
+	left, right char   // it waits for the first that is missing
+	before      uint32 // that waits for the same, plus one
+}
+
+// missing stands for an origin that was not found yet.
+const missing = ^char(0)
+
+func (p pending) insertion(e *op.TextEdit) insertion {
+	return insertion{pending: p, offset: e.Offset, n: e.N, left: missing, right: missing}
 }
 
 func (w *waiting) idle() bool { return len(w.waiters) == 0 }
 
 // all lists the insertions that wait.
 func (w *waiting) all() (list []pending) {
-	for i := range w.gaps {
-		for last := w.gaps[i].last; last != 0; last = w.waiters[last-1].before {
-			list = append(list, w.waiters[last-1].pending)
+	for _, x := range w.waiters {
+		if x.n > 0 {
+			list = append(list, x.pending)
 		}
 	}
 	return list
@@ -53,35 +65,43 @@ func (p pending) compare(q pending) int {
 
 func hashOfName(id *op.ID, offset uint32) uint64 { return Hash(id) + uint64(offset)*0x9e3779b97f4a7c15 }
 
-func (w *waiting) find(id *op.ID, offset uint32) (uint32, bool) {
-	return w.at.Find(hashOfName(id, offset), func(i uint32) bool { return w.gaps[i].offset == offset && *w.gaps[i].id == *id })
+// list is where the list of a gap begins; nil if there is no such gap.
+func (w *waiting) list(id *op.ID, offset uint32) *uint32 {
+	if i, ok := w.at.Find(hashOfName(id, offset), func(i uint32) bool { return w.gaps[i].offset == offset && w.gaps[i].id == *id }); ok {
+		return &w.gaps[i].last
+	}
+	return nil
 }
 
-// wait lets an insertion wait for a character. The anchor must stay as it is.
-func (w *waiting) wait(p insertion, a *op.Anchor) {
-	i, known := w.find(&a.Op, a.Offset)
-	if !known {
-		i = uint32(len(w.gaps))
-		w.gaps = push(w.gaps, gap{hash: hashOfName(&a.Op, a.Offset), id: &a.Op, offset: a.Offset})
-		w.at.Add(w.gaps[i].hash, func(i uint32) uint64 { return w.gaps[i].hash })
+// wait lets an insertion wait for a character of an operation, which is nil if it is not here.
+func (w *waiting) wait(p *insertion, a *op.Anchor, of *textOp) {
+	var last *uint32
+	if of != nil && a.Offset == 0 {
+		last = &of.waiter
+	} else if last = w.list(&a.Op, a.Offset); last == nil {
+		w.gaps = push(w.gaps, gap{id: a.Op, offset: a.Offset})
+		w.at.Add(hashOfName(&a.Op, a.Offset), func(i uint32) uint64 { return hashOfName(&w.gaps[i].id, w.gaps[i].offset) })
+		last = &w.gaps[len(w.gaps)-1].last
 	}
-	w.waiters = push(w.waiters, waiter{p, w.gaps[i].last})
-	w.gaps[i].last = uint32(len(w.waiters))
+	p.before = *last
+	w.waiters = push(w.waiters, *p)
+	*last = uint32(len(w.waiters))
 }
 
-// come appends those that waited for a character that is here now: they wait no more.
-func (w *waiting) come(list []insertion, id *op.ID, offset uint32) []insertion {
-	i, known := w.find(id, offset)
-	if !known {
-		return list
-	}
-	last := w.gaps[i].last
-	for w.gaps[i].last = 0; last != 0; last = w.waiters[last-1].before {
-		list = append(list, w.waiters[last-1].insertion)
-		w.gone++
+// come empties the list of those that waited for c, if there is one, and appends them to the ready ones.
+func (w *waiting) come(ready []insertion, last *uint32, c char) []insertion {
+	for ; last != nil && *last != 0; w.gone++ {
+		x := &w.waiters[*last-1]
+		if x.left == missing {
+			x.left = c
+		} else {
+			x.right = c
+		}
+		ready = append(ready, *x)
+		*last, x.n = x.before, 0
 	}
 	if w.gone == len(w.waiters) {
 		*w = waiting{}
 	}
-	return list
+	return ready
 }

@@ -1,43 +1,38 @@
 package crdt
 
-// children are lists of chars by their parent. Go's maps take three times the memory, and most of the time in which a text is
-// loaded.
-type children struct {
-	at      Table // of parents
-	parents []char
-	lists   [][]char
+// children are sorted lists of chars. A run holds the numbers of its own, from 1: only its first char has left children, and only
+// its last one other right children than the next char.
+type children [][]char
+
+// of is the list of a number; nil for 0.
+func (l children) of(list uint32) []char {
+	if list == 0 {
+		return nil
+	}
+	return l[list-1]
 }
 
-func hashOfChar(c char) uint64 { return uint64(c) * 0x9e3779b97f4a7c15 >> 32 }
-
-func (l *children) find(parent char) (uint32, bool) {
-	return l.at.Find(hashOfChar(parent), func(i uint32) bool { return l.parents[i] == parent })
+// put replaces a list, or gives it a number.
+func (l *children) put(list *uint32, siblings []char) {
+	if *list == 0 {
+		*l = push(*l, nil)
+		*list = uint32(len(*l))
+	}
+	(*l)[*list-1] = siblings
 }
 
-// childrenFor has room for the lists of so many parents, and for some that will come.
-func childrenFor(n int) children {
-	n += n/8 + 8
-	return children{tableFor(n), make([]char, 0, n), make([][]char, 0, n)}
-}
-
-// of is a parent's list; nil if there is none.
-func (l *children) of(parent char) []char {
-	if i, ok := l.find(parent); ok {
-		return l.lists[i]
+// lefts are the left children of a char.
+func (t *Text) lefts(c char) []char {
+	if x := &t.runs[t.where[c]]; x.start == c {
+		return t.children.of(x.lefts)
 	}
 	return nil
 }
 
-func (l *children) put(parent char, list []char) {
-	if i, ok := l.find(parent); ok {
-		l.lists[i] = list
-		return
+// rights are the right children of the last char of a run, or of the start; nil where they are just the next char.
+func (t *Text) rights(c char) []char {
+	if t.root == 0 {
+		return nil
 	}
-	l.add(parent, list)
-}
-
-// add is put for a parent that has no list.
-func (l *children) add(parent char, list []char) {
-	l.at.Add(hashOfChar(parent), func(i uint32) uint64 { return hashOfChar(l.parents[i]) })
-	l.parents, l.lists = append(l.parents, parent), append(l.lists, list)
+	return t.children.of(t.runs[t.where[c]].rights)
 }

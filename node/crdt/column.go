@@ -89,10 +89,9 @@ type repeats struct {
 }
 
 // more has a number at hand, if there is one.
-func (r *repeats) more() bool {
-	if r.n > 0 {
-		return true
-	}
+func (r *repeats) more() bool { return r.n > 0 || r.next() }
+
+func (r *repeats) next() bool {
 	if len(r.b) == 0 {
 		return false
 	}

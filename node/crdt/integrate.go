@@ -90,18 +90,18 @@ func (t *Text) integrate(x run) {
 	left, right := x.left, x.right
 	if right != 0 && t.leftOf(right) == left {
 		x.flags |= onLeft
-		siblings := t.lefts.of(right)
+		siblings := t.lefts(right)
 		at, _ := slices.BinarySearchFunc(siblings, x.start, t.compareKeys)
 		next := right
 		if at < len(siblings) {
 			next = siblings[at]
-			for below := t.lefts.of(next); len(below) > 0; below = t.lefts.of(next) {
+			for below := t.lefts(next); len(below) > 0; below = t.lefts(next) {
 				next = below[0]
 			}
 		}
 		t.split(next)
 		t.insertBefore(t.where[next], t.add(x))
-		t.lefts.put(right, slices.Insert(siblings, at, x.start))
+		t.children.put(&t.runs[t.where[right]].lefts, slices.Insert(siblings, at, x.start))
 		return
 	}
 	if left != 0 {
@@ -119,7 +119,7 @@ func (t *Text) integrate(x run) {
 			t.split(left + 1)
 		}
 	}
-	siblings := t.rights.of(left)
+	siblings := t.rights(left)
 	if siblings == nil {
 		if c := t.onlyRight(left); c != 0 {
 			siblings = []char{c}
@@ -149,7 +149,7 @@ func (t *Text) integrate(x run) {
 	if len(siblings) == 0 && x.start == left+1 {
 		return
 	}
-	t.rights.put(left, slices.Insert(siblings, at, x.start))
+	t.children.put(&t.runs[t.where[left]].rights, slices.Insert(siblings, at, x.start))
 }
 
 // end is the place of a right origin, the end of the document being the greatest.
@@ -173,7 +173,7 @@ func (t *Text) lastBelow(c char) char {
 	for {
 		c = t.runs[t.where[c]].end()
 		next := t.onlyRight(c)
-		if s := t.rights.of(c); len(s) > 0 {
+		if s := t.rights(c); len(s) > 0 {
 			next = s[len(s)-1]
 		}
 		if next == 0 {

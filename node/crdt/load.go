@@ -55,12 +55,12 @@ type loader struct {
 	chars   char
 	cuts    bitmap // chars that begin a run
 	deleted []deletedChars
-	next    []uint32 // after each run the one that stands behind it
+	line    []uint32 // the runs in order
 }
 
+// deletedChars reach up to the next ones.
 type deletedChars struct {
 	from  char
-	n     uint32
 	times uint32
 }
 
@@ -119,29 +119,28 @@ func (l *loader) operations() {
 		}
 		c := &t.chains[k]
 		seq := last[k] + 1 + uint64(unzigzag(seqs.value))
-		x := lot{op: i, n: uint32(n), base: char(base), each: uint32(sizes.value), chain: uint32(k), before: c.last, void: voids.value == 1, seq: seq}
+		lots := append(t.past.lots, lot{})
+		x := &lots[len(lots)-1] // filled in place: to copy what was just written field by field stalls
+		x.op, x.n, x.base, x.each, x.chain, x.before, x.void, x.seq = i, uint32(n), char(base), uint32(sizes.value), uint32(k), c.last, voids.value == 1, seq
 		if i == odd.at {
-			t.past.lots = odd.pieces(t.past.lots, x)
+			lots = odd.pieces(t.past.lots, *x)
 			odd.next(i + 1)
-		} else {
-			t.past.lots = append(t.past.lots, x)
 		}
+		t.past.lots = lots
 		c.forked = c.forked || c.last != 0 && last[k] >= seq
 		i, base, last[k] = i+uint32(n), base+n*sizes.value, seq+n-1
 		c.last, t.chain = i, uint32(k)
-		for _, r := range []*repeats{&links, &seqs, &sizes, &voids} {
-			r.n -= n
-		}
+		links.n, seqs.n, sizes.n, voids.n = links.n-n, seqs.n-n, sizes.n-n, voids.n-n
 	}
 	if odd.at != math.MaxUint32 || seqs.n+sizes.n+voids.n > 0 || known < uint64(len(t.chains)) {
 		links.fail("other columns are of more operations")
 		return
 	}
 	var ok bool
-	if t.index, ok = indexOf(l.ids[:i]); !ok {
+	if t.past.roll, ok = rollOf(l.ids[:i:i]); !ok {
 		links.fail("an operation is named twice, or not by its hash")
 	}
-	t.past.ids, l.chars = l.ids[:i:i], char(base-1)
+	l.chars = char(base - 1)
 	t.past.chars = l.chars
 	l.cuts = make(bitmap, l.chars/64+1+1)
 	l.cuts.set(l.chars + 1)

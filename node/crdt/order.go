@@ -1,7 +1,9 @@
 package crdt
 
+import "math/bits"
+
 // order keeps the runs of a text in sequence: a treap whose priorities are hashes of the run's number, so that its shape
-// is that of chance and yet the same in every replay. Number 0 is no run.
+// is that of chance and yet the same in every replay; what is loaded begins in balance. Number 0 is no run, and counts nothing.
 type order struct {
 	runs  []run
 	where []uint32 // the run of each char
@@ -12,12 +14,14 @@ type order struct {
 // before and the same right origin), and are shown or hidden together. Only the last may have children other than the
 // next in line.
 type run struct {
-	start       char
-	n           uint32
-	left, right char // origins of the first; right is that of all
-	deletions   uint32
-	flags       uint8
+	start         char
+	n             uint32
+	left, right   char // origins of the first; right is that of all
+	deletions     uint32
+	flags         uint8
+	lefts, rights uint32 // lists of children: of the first, of the last
 
+	priority      uint32
 	up, low, high uint32 // parent, children
 	shown, all    uint32 // chars in the subtree
 }
@@ -161,6 +165,23 @@ func (o *order) add(x run) uint32 {
 	return r
 }
 
+// balance makes a tree of runs that stand in order, at least one, and gives its root. Each has about the priority that the
+// greatest of so many would have by chance.
+func (o *order) balance(line []uint32, up uint32) uint32 {
+	half := len(line) / 2
+	r := line[half]
+	x := &o.runs[r]
+	x.up, x.priority = up, ^(^uint32(0) >> bits.Len(uint(len(line))))
+	if half > 0 {
+		x.low = o.balance(line[:half], r)
+	}
+	if half+1 < len(line) {
+		x.high = o.balance(line[half+1:], r)
+	}
+	o.sum(x)
+	return r
+}
+
 // insertAfter puts a new run behind another, 0 being the start.
 func (o *order) insertAfter(at, r uint32) {
 	switch {
@@ -194,12 +215,12 @@ func (o *order) insertBefore(at, r uint32) {
 // settle counts a new leaf and rotates it up to where its priority belongs.
 func (o *order) settle(at, r uint32) {
 	x := &o.runs[r]
-	x.up, x.shown, x.all = at, x.visible(), x.n
+	x.priority, x.up, x.shown, x.all = priority(r), at, x.visible(), x.n
 	for p := at; p != 0; p = o.runs[p].up {
 		o.runs[p].shown += x.shown
 		o.runs[p].all += x.all
 	}
-	for x.up != 0 && priority(r) > priority(x.up) {
+	for x.up != 0 && x.priority > o.runs[x.up].priority {
 		o.rotate(r)
 	}
 }
@@ -233,13 +254,8 @@ func (o *order) rotate(r uint32) {
 }
 
 func (o *order) sum(x *run) {
-	x.shown, x.all = x.visible(), x.n
-	if l := x.low; l != 0 {
-		x.shown, x.all = x.shown+o.runs[l].shown, x.all+o.runs[l].all
-	}
-	if h := x.high; h != 0 {
-		x.shown, x.all = x.shown+o.runs[h].shown, x.all+o.runs[h].all
-	}
+	low, high := &o.runs[x.low], &o.runs[x.high]
+	x.shown, x.all = x.visible()+low.shown+high.shown, x.n+low.all+high.all
 }
 
 // change alters whether, or how many of, a run's chars are visible, and keeps the sums.
@@ -266,13 +282,13 @@ func (o *order) split(c char) {
 		return
 	}
 	head, tail := x, x
-	head.n = uint32(c - x.start)
+	head.n, head.rights, tail.lefts = uint32(c-x.start), 0, 0
 	tail.start, tail.n, tail.left, tail.flags = c, x.n-head.n, c-1, x.flags&^onLeft
 	part, keep := &head, &tail
 	if head.n > tail.n {
 		part, keep = &tail, &head
 	}
-	o.change(r, func(x *run) { x.start, x.n, x.left, x.flags = keep.start, keep.n, keep.left, keep.flags })
+	o.change(r, func(x *run) { *x = *keep })
 	part.low, part.high = 0, 0
 	q := o.add(*part)
 	for k := range part.n {

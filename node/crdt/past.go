@@ -11,7 +11,7 @@ import (
 // past is what of a text was loaded (load.go) and not applied: its operations in lots, and its characters without what those
 // say that were hidden. An operation is only asked for where a version is looked at or a deletion taken back.
 type past struct {
-	ids      []op.ID // by number
+	roll
 	lots     []lot
 	chars    char      // the last one
 	text     string    // what the visible ones say, in order

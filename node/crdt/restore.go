@@ -8,6 +8,7 @@ import (
 // hidden reads which characters are deleted, and how often.
 func (l *loader) hidden() {
 	c, again := &l.columns[colHidden], l.repeats(colAgain)
+	l.deleted = make([]deletedChars, 0, len(c.b))
 	for at, in := char(1), false; len(c.b) > 0 || in; in = !in {
 		n := char(c.upTo(uint64(l.chars + 1 - at)))
 		if n == 0 && (at > 1 || in) {
@@ -25,7 +26,7 @@ func (l *loader) hidden() {
 			}
 			took := min(uint64(end-at), again.n)
 			again.n -= took
-			l.deleted = append(l.deleted, deletedChars{at, uint32(took), uint32(again.value) + 1})
+			l.deleted = append(l.deleted, deletedChars{at, uint32(again.value) + 1}, deletedChars{at + char(took), 0})
 			l.cuts.set(at)
 			at += char(took)
 			l.cuts.set(at)
@@ -58,7 +59,6 @@ func (l *loader) places() {
 	l.makeRuns()
 	t := l.t
 	next := make([]uint32, len(t.runs))
-	l.next = next
 	for k := range all {
 		s := &all[k]
 		first, last := t.where[s.start], uint32(len(t.runs)-1)
@@ -95,7 +95,7 @@ func (l *loader) places() {
 			return
 		}
 	}
-	l.grow(forks, lefts)
+	l.grow(next, forks, lefts)
 	if odd && !t.sound(next) {
 		l.columns[colOrigins].fail("the characters are not where these put them")
 	}
@@ -155,26 +155,20 @@ func (l *loader) makeRuns() {
 	n := l.cuts.count()
 	t.runs = make([]run, n, n+n/8+8) // with room for what will be written
 	t.where = make([]uint32, l.chars+1, int(l.chars)+int(l.chars)/8+64)
-	r := uint32(0)
+	r, start, deleted, times := uint32(0), char(0), l.deleted, uint32(0)
 	for w, word := range l.cuts {
 		for ; word != 0; word &= word - 1 {
 			c := char(w*64 + bits.TrailingZeros64(word))
-			if r > 0 {
-				x := &t.runs[r]
-				x.n = uint32(c - x.start)
-				where := t.where[x.start:c]
-				for k := range where {
-					where[k] = r
-				}
+			for ; len(deleted) > 0 && deleted[0].from == start; deleted = deleted[1:] {
+				times = deleted[0].times
 			}
-			if r++; c <= l.chars {
-				t.runs[r].start = c
+			x := &t.runs[r]
+			x.start, x.n, x.deletions = start, uint32(c-start), times
+			for ; start < c; start += 8 { // what is too much the next run mends
+				to := t.where[start:][:8]
+				to[0], to[1], to[2], to[3], to[4], to[5], to[6], to[7] = r, r, r, r, r, r, r, r
 			}
-		}
-	}
-	for _, d := range l.deleted {
-		for r := t.where[d.from]; r < uint32(len(t.runs)) && t.runs[r].start < d.from+char(d.n); r++ {
-			t.runs[r].deletions = d.times
+			r, start = r+1, c
 		}
 	}
 	for i := range t.past.lots {
@@ -187,52 +181,29 @@ func (l *loader) makeRuns() {
 }
 
 // grow makes the balanced tree of runs that stand in order, and the lists of children.
-func (l *loader) grow(forks bitmap, lefts int) {
+func (l *loader) grow(next []uint32, forks bitmap, lefts int) {
 	t := l.t
 	room := make([]char, lefts+forks.count()) // for lists of one
-	t.lefts, t.rights = childrenFor(lefts), childrenFor(forks.count())
-	type open struct {
-		run      uint32
-		priority uint64
-	}
-	path := make([]open, 0, 64) // from the root along the high side: nothing is known yet of what is above their last
-	hang := func(child, up uint32) {
-		if child != 0 {
-			t.runs[child].up = up
-		}
-	}
-	fold := func(priority uint64) (last uint32) {
-		for n := len(path); n > 0 && path[n-1].priority < priority; n-- {
-			r := path[n-1].run
-			x := &t.runs[r]
-			x.high = last
-			hang(x.low, r)
-			hang(x.high, r)
-			t.sum(x)
-			last, path = r, path[:n-1]
-		}
-		return last
-	}
-	for r := l.next[0]; r != 0; r = l.next[r] {
+	t.children = make(children, 0, len(room)+len(room)/8+8)
+	l.line = make([]uint32, 0, len(next))
+	for r := next[0]; r != 0; r = next[r] {
+		l.line = append(l.line, r)
+		var list *uint32
 		x := &t.runs[r]
-		of, parent := &t.rights, x.left
 		if x.flags&onLeft != 0 {
-			of, parent = &t.lefts, x.right
+			list = &t.runs[t.where[x.right]].lefts
+		} else if forks.has(x.left) {
+			list = &t.runs[t.where[x.left]].rights
+		} else {
+			continue
 		}
-		if x.flags&onLeft != 0 || forks.has(x.left) {
-			if i, ok := of.find(parent); ok {
-				of.lists[i] = append(of.lists[i], x.start)
-			} else {
-				room[0] = x.start
-				of.add(parent, room[:1:1])
-				room = room[1:]
-			}
+		siblings := t.children.of(*list)
+		if siblings == nil {
+			siblings, room = room[:0:1], room[1:]
 		}
-		p := uint64(priority(r))
-		x.low = fold(p)
-		path = append(path, open{r, p})
+		t.children.put(list, append(siblings, x.start))
 	}
-	t.root = fold(1 << 32)
+	t.root = t.balance(l.line, 0)
 }
 
 // text reads what the visible characters say.
@@ -249,7 +220,7 @@ func (l *loader) text() {
 	plain := len(p.text) == t.Len()
 	p.passages = make([]passage, len(t.runs))
 	at := uint32(0)
-	for r := l.next[0]; r != 0; r = l.next[r] {
+	for _, r := range l.line {
 		x := &t.runs[r]
 		from := at
 		if x.hidden() != 0 {
@@ -274,7 +245,7 @@ func (t *Text) sound(next []uint32) bool {
 		}
 	}
 	right := func(c char) bool {
-		siblings := t.rights.of(c)
+		siblings := t.rights(c)
 		if siblings == nil {
 			if n := t.onlyRight(c); n != 0 {
 				siblings = []char{n}
@@ -295,7 +266,7 @@ func (t *Text) sound(next []uint32) bool {
 		s := path[len(path)-1]
 		path = path[:len(path)-1]
 		if !s.here {
-			siblings := t.lefts.of(s.c)
+			siblings := t.lefts(s.c)
 			for i := 1; i < len(siblings); i++ {
 				if t.compareKeys(siblings[i-1], siblings[i]) >= 0 {
 					return false

@@ -1,11 +1,6 @@
 package crdt
 
-import (
-	"encoding/binary"
-	"math/bits"
-
-	"github.com/lifegraph-os/lgos-sim/node/op"
-)
+import "encoding/binary"
 
 // Table finds the numbers 0, 1, 2, … by the hash of what they stand for, in 5 to 16 bytes each where a map from 32-byte ids takes
 // 82: the ids stay where they are. Equality is the caller's, and is hardly ever asked in vain: the bits of a slot that its number
@@ -52,23 +47,3 @@ func (t *Table) put(hash uint64) {
 	t.n++
 	t.slots[at] = uint32(hash&^mask) | t.n
 }
-
-// indexOf enters ids by their places; false if two are equal, or if they are no hashes, so that a search would be long.
-func indexOf(ids []op.ID) (t Table, ok bool) {
-	slots := tableFor(len(ids)).slots
-	mask, most := uint32(len(slots)-1), 64+16*len(ids)
-	for i := range ids {
-		hash := uint32(Hash(&ids[i]))
-		at, tag := hash&mask, hash&^mask
-		for ; slots[at] != 0; at = (at + 1) & mask {
-			if most--; most < 0 || slots[at]&^mask == tag && ids[slots[at]&mask-1] == ids[i] {
-				return t, false
-			}
-		}
-		slots[at] = tag | uint32(i+1)
-	}
-	return Table{slots, uint32(len(ids))}, true
-}
-
-// tableFor is one with room for so many numbers.
-func tableFor(n int) Table { return Table{slots: make([]uint32, 1<<bits.Len(uint(max(3, 4*n/3))))} }

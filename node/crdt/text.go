@@ -26,20 +26,19 @@ import (
 // characters that are not here waits for them, a deletion counts whenever they come: so any set of operations has one text.
 type Text struct {
 	order
-	past    past     // what was loaded
-	ops     []textOp // that came since
-	index   Table    // of all operations, by id
-	spans   []span   // of the chars that came since, ascending
-	chains  []chain
-	chainAt Table
-	chain   uint32               // of the last operation that came
-	lefts   children             // left children, sorted
-	rights  children             // right children, sorted, where they are not just the next char
-	waits   waiting              // insertions that wait for an anchor
-	late    map[op.ID][]deletion // by an operation whose characters are not all here
-	marks   []mark               // effective ones, ascending
-	writes  uint32               // effective ones
-	home    *op.Mutation         // any write here: it names the element and the property
+	past     past     // what was loaded
+	ops      []textOp // that came since
+	index    Table    // of these, by id
+	spans    []span   // of the chars that came since, ascending
+	chains   []chain
+	chainAt  Table
+	chain    uint32 // of the last operation that came
+	children children
+	waits    waiting              // insertions that wait for an anchor
+	late     map[op.ID][]deletion // by an operation whose characters are not all here
+	marks    []mark               // effective ones, ascending
+	writes   uint32               // effective ones
+	home     *op.Mutation         // any write here: it names the element and the property
 }
 
 // char numbers a character of this replica, from 1. As a left origin 0 is the start, as a right origin the end.
@@ -218,7 +217,10 @@ func substring(s string, size, from, n uint32) string {
 
 // find is the place of an operation among those that wrote here.
 func (t *Text) find(id *op.ID) (uint32, bool) {
-	return t.index.Find(Hash(id), func(i uint32) bool { return *t.id(i) == *id })
+	if i, ok := t.index.Find(Hash(id), func(i uint32) bool { return t.ops[i].op.ID == *id }); ok {
+		return uint32(len(t.past.ids)) + i, true
+	}
+	return t.past.number(id)
 }
 
 // count is how many operations wrote here.
@@ -274,12 +276,7 @@ func (t *Text) intern(w Write) uint32 {
 		t.op(i).waiter = *last
 	}
 	c.last = i + 1
-	t.index.Add(Hash(&w.Op.ID), func(i uint32) uint64 {
-		if i < uint32(len(t.past.ids)) {
-			return Hash(t.id(i))
-		}
-		return uint64(t.op(i).hash)
-	})
+	t.index.Add(Hash(&w.Op.ID), func(i uint32) uint64 { return uint64(t.ops[i].hash) })
 	return i
 }
 

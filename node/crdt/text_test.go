@@ -216,7 +216,7 @@ func check(t interface {
 			t.Fatalf("run %d counts %d of %d, has %d of %d", r, x.shown, x.all, y.shown, y.all)
 		}
 		for _, c := range []uint32{x.low, x.high} {
-			if c != 0 && (o.runs[c].up != r || priority(c) > priority(r)) {
+			if c != 0 && (o.runs[c].up != r || o.runs[c].priority > x.priority) {
 				t.Fatalf("run %d under %d", c, r)
 			}
 		}

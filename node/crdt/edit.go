@@ -25,15 +25,16 @@ var ErrPosition = errors.New("crdt: position beyond the end of the text")
 // The text mutation must be the only one of its operation, since own characters are counted over all of them.
 func (t *Text) Edit(in func(*op.Operation) bool, patches []Patch) ([]op.TextEdit, error) {
 	defer t.look(in)()
-	d := draft{t: t}
+	d := draft{t: t, parts: t.parts[:0]}
 	if n := t.visible(); n > 0 {
-		d.parts = append(make([]part, 0, 8), part{n: n})
+		d.parts = append(d.parts, part{n: n})
 	}
 	for _, p := range patches {
 		if !d.patch(p) {
 			return nil, ErrPosition
 		}
 	}
+	t.parts = d.parts
 	return d.edits, nil
 }
 
@@ -174,26 +175,24 @@ func (d *draft) splitPart(k int, n uint32) {
 func (d *draft) insert(at int, text string) {
 	e := op.TextEdit{Insert: true, Text: text, N: uint32(utf8.RuneCountInString(text)), Offset: d.own}
 	e.Left.Nil, e.Right.Nil = true, true
+	var after char // the version's character behind which the own ones before at stand
+	for k := at - 1; k >= 0; k-- {
+		if x := d.parts[k]; !x.own {
+			after = d.t.at(x.from + x.n - 1)
+			break
+		}
+	}
 	if at > 0 {
 		if x := d.parts[at-1]; x.own {
 			e.Left = op.Anchor{Offset: x.from + x.n - 1}
 		} else {
-			e.Left = d.t.nameOf(d.t.at(x.from + x.n - 1))
+			e.Left = d.t.nameOf(after)
 		}
 	}
 	if at < len(d.parts) && d.parts[at].own {
 		e.Right = op.Anchor{Offset: d.parts[at].from}
-	} else {
-		var after char // the version's character behind which the own ones before at stand
-		for k := at - 1; k >= 0; k-- {
-			if x := d.parts[k]; !x.own {
-				after = d.t.at(x.from + x.n - 1)
-				break
-			}
-		}
-		if c := d.t.follower(after); c != 0 {
-			e.Right = d.t.nameOf(c)
-		}
+	} else if c := d.t.follower(after); c != 0 {
+		e.Right = d.t.nameOf(c)
 	}
 	d.own += e.N
 	d.edits = append(d.edits, e)
@@ -202,12 +201,13 @@ func (d *draft) insert(at int, text string) {
 
 // follower is the character after c in the version, deleted ones included; 0 if there is none. After 0 comes the first.
 func (t *Text) follower(c char) char {
-	r := t.firstRun()
-	if c != 0 {
-		if r = t.where[c]; c < t.runs[r].end() {
-			return c + 1
-		}
-		r = t.next(r)
+	var r uint32
+	if c == 0 {
+		r = t.firstRun()
+	} else if c < t.runs[t.where[c]].end() {
+		return c + 1
+	} else {
+		r = t.next(t.where[c])
 	}
 	for r != 0 && t.runs[r].flags&isAway != 0 {
 		r = t.next(r)
@@ -224,7 +224,7 @@ func (d *draft) delete(x part) {
 		d.edits = append(d.edits, op.TextEdit{At: op.Anchor{Offset: x.from}, N: x.n})
 		return
 	}
-	t, first := d.t, len(d.edits)
+	t, all := d.t, make([]deletion, 0, 32) // counted first, for an edit is more than ten times as large
 	for c, n := t.at(x.from), x.n; n > 0; {
 		r := t.where[c]
 		if t.runs[r].hidden() != 0 {
@@ -234,17 +234,20 @@ func (d *draft) delete(x part) {
 		}
 		i, offset, size := t.origin(c)
 		took := min(n, uint32(t.runs[r].end()-c)+1, size)
-		id := *t.id(i)
-		if k := len(d.edits) - 1; k >= first && d.edits[k].At.Op == id && d.edits[k].At.Offset+d.edits[k].N == offset {
-			d.edits[k].N += took
+		if k := len(all) - 1; k >= 0 && all[k].op == i && all[k].offset+all[k].n == offset {
+			all[k].n += took
 		} else {
-			d.edits = append(d.edits, op.TextEdit{At: op.Anchor{Op: id, Offset: offset}, N: took})
+			all = append(all, deletion{i, offset, took})
 		}
 		n -= took
 		if c += char(took); n > 0 && c > t.runs[r].end() {
 			r = t.next(r)
 			c = t.runs[r].start
 		}
+	}
+	d.edits = slices.Grow(d.edits, len(all))
+	for _, x := range all {
+		d.edits = append(d.edits, op.TextEdit{At: op.Anchor{Op: *t.id(x.op), Offset: x.offset}, N: x.n})
 	}
 }
 

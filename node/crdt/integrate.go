@@ -69,7 +69,10 @@ func (t *Text) join(o *textOp, p *insertion) char {
 		at, _ := slices.BinarySearchFunc(*o.more, q.offset, func(p piece, offset uint32) int { return int(p.offset) - int(offset) })
 		*o.more = slices.Insert(*o.more, at, q)
 	}
-	t.spans = push(t.spans, span{base, p.pending})
+	for char(len(t.spanAt))*stride < t.chars()-t.past.chars+char(p.n) {
+		t.spanAt = push(t.spanAt, uint32(len(t.spans)))
+	}
+	t.spans = push(t.spans, span{base, p.pending, p.offset, p.n})
 	t.integrate(run{start: base, n: p.n, left: p.left, right: p.right})
 	if o.void {
 		t.markChars(base, p.n, func(r *run) { r.flags |= isVoid })
@@ -183,8 +186,9 @@ func (t *Text) lastBelow(c char) char {
 	}
 }
 
-func (t *Text) delete(by uint32, e *op.TextEdit) {
-	if t.mark(e.At.Op, e.At.Offset, e.N, func(r *run) { r.deletions++ }) < e.N {
+// delete hands over the chars of a deletion, and keeps it for those that are not here.
+func (t *Text) delete(by uint32, e *op.TextEdit, f func(c char, n uint32)) {
+	if t.named(&e.At.Op, e.At.Offset, e.N, f) < e.N {
 		if t.late == nil {
 			t.late = map[op.ID][]deletion{}
 		}
@@ -194,15 +198,20 @@ func (t *Text) delete(by uint32, e *op.TextEdit) {
 
 // mark changes the runs of the characters of an operation with offsets from from on, those that are here, and tells how
 // many these are.
-func (t *Text) mark(id op.ID, from, n uint32, f func(*run)) (marked uint32) {
-	i, ok := t.find(&id)
+func (t *Text) mark(id op.ID, from, n uint32, f func(*run)) uint32 {
+	return t.named(&id, from, n, func(c char, n uint32) { t.markChars(c, n, f) })
+}
+
+// named hands over such characters in ranges of successive chars.
+func (t *Text) named(id *op.ID, from, n uint32, f func(c char, n uint32)) (marked uint32) {
+	i, ok := t.find(id)
 	if !ok {
 		return 0
 	}
 	o := t.op(i)
 	one := func(p piece) {
 		if a, b := max(from, p.offset), min(from+n, p.offset+p.n); a < b {
-			t.markChars(p.base+char(a-p.offset), b-a, f)
+			f(p.base+char(a-p.offset), b-a)
 			marked += b - a
 		}
 	}

@@ -2,7 +2,6 @@ package crdt
 
 import (
 	"slices"
-	"sort"
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
@@ -11,7 +10,11 @@ import (
 type span struct {
 	base char
 	pending
+	offset, n uint32
 }
+
+// stride is how far apart the chars are whose spans are noted.
+const stride = 8
 
 // charOf is the char of a name; 0 if it is not here.
 func (t *Text) charOf(a *op.Anchor) char {
@@ -45,10 +48,11 @@ func (o *textOp) char(offset uint32) char {
 
 // spanOf is the span of a char that came since the text was loaded.
 func (t *Text) spanOf(c char) *span {
-	if last := &t.spans[len(t.spans)-1]; last.base <= c { // where somebody types on
-		return last
+	k := t.spanAt[(c-t.past.chars-1)/stride]
+	for uint32(c-t.spans[k].base) >= t.spans[k].n {
+		k++
 	}
-	return &t.spans[sort.Search(len(t.spans), func(k int) bool { return t.spans[k].base > c })-1]
+	return &t.spans[k]
 }
 
 func (t *Text) edit(s pending) *op.TextEdit {
@@ -62,8 +66,7 @@ func (t *Text) origin(c char) (i, offset, n uint32) {
 		return t.past.origin(c)
 	}
 	s := t.spanOf(c)
-	e := t.edit(s.pending)
-	return s.op, e.Offset + uint32(c-s.base), e.N - uint32(c-s.base)
+	return s.op, s.offset + uint32(c-s.base), s.n - uint32(c-s.base)
 }
 
 // nameOf is what replicas call a char.

@@ -30,6 +30,7 @@ type Text struct {
 	ops      []textOp // that came since
 	index    Table    // of these, by id
 	spans    []span   // of the chars that came since, ascending
+	spanAt   []uint32 // the span of the first of these chars, and of one in each stride
 	chains   []chain
 	chainAt  Table
 	chain    uint32 // of the last operation that came
@@ -38,6 +39,7 @@ type Text struct {
 	late     map[op.ID][]deletion // by an operation whose characters are not all here
 	marks    []mark               // effective ones, ascending
 	writes   uint32               // effective ones
+	parts    []part               // room for the next draft
 	home     *op.Mutation         // any write here: it names the element and the property
 }
 
@@ -101,13 +103,24 @@ func (t *Text) Apply(w Write) {
 	}
 	m := w.Mutation()
 	t.home = m
+	var from, to char // what was typed is deleted key by key, and hidden at once: it stays one run
+	hide := func(c char, n uint32) {
+		if c != to {
+			if from < to {
+				t.markChars(from, uint32(to-from), func(r *run) { r.deletions++ })
+			}
+			from = c
+		}
+		to = c + char(n)
+	}
 	for k := range m.Edits {
 		if e := &m.Edits[k]; e.Insert {
 			t.insert(pending{i, w.Index, uint16(k)}, e)
 		} else if !w.Void {
-			t.delete(i, e)
+			t.delete(i, e, hide)
 		}
 	}
+	hide(0, 0)
 }
 
 // Void hides what a mutation inserted and takes its deletions back.

@@ -43,7 +43,7 @@ type passage struct {
 
 // said is what visible successive chars of a run said; false if they were hidden. Most runs still have their number.
 func (p *past) said(run uint32, c char, n uint32) (string, bool) {
-	if run >= uint32(len(p.passages)) || uint32(c-p.passages[run].start) >= p.passages[run].n {
+	if run >= uint32(len(p.passages)) {
 		at, here := slices.BinarySearchFunc(p.passages, c, func(x passage, c char) int { return cmp.Compare(x.start, c) })
 		if run = uint32(at); !here {
 			run--

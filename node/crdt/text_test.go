@@ -211,6 +211,9 @@ func check(t interface {
 			seen[c] = true
 			chars++
 		}
+		if want := x.right != 0 && o.leftOf(x.right) == x.left; x.flags&onLeft != 0 != want {
+			t.Fatalf("run %d has the flags %b; a left child: %v", r, x.flags, want)
+		}
 		y := x
 		if o.sum(&y); y.shown != x.shown || y.all != x.all {
 			t.Fatalf("run %d counts %d of %d, has %d of %d", r, x.shown, x.all, y.shown, y.all)

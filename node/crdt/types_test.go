@@ -2,9 +2,11 @@ package crdt
 
 import (
 	"bytes"
+	"math/rand/v2"
 	"testing"
 
 	"github.com/fxamacker/cbor/v2"
+	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
 // TestHead: numbers of every length are written as the library writes them, each byte distinguishable.
@@ -20,5 +22,27 @@ func TestHead(t *testing.T) {
 	}
 	if got := AppendHead(nil, MajorMap, 3); !bytes.Equal(got, []byte{0xa3}) {
 		t.Errorf("a map of 3 begins with %x", got)
+	}
+}
+
+// TestRandom: of every type a new value is absent, and what is drawn for it, empty or not, comes to all its codes.
+func TestRandom(t *testing.T) {
+	draw := rand.New(rand.NewPCG(1, 2)).IntN
+	for _, kind := range Types() {
+		codes := map[op.Code]bool{}
+		for range 20 {
+			v := kind.New()
+			if v.Present() {
+				t.Fatalf("a new %s is present", kind.Name)
+			}
+			for i := range uint64(10) {
+				m := kind.Random(v, draw)
+				codes[m.Code] = true
+				applied(v, operation(op.GraphEdit, op.Header{Seq: i + 1, Clock: i + 1}, m))
+			}
+		}
+		if len(codes) != len(kind.Codes) {
+			t.Errorf("%s: %v are drawn of %v", kind.Name, codes, kind.Codes)
+		}
 	}
 }

@@ -33,8 +33,8 @@
   replace: "case d != grants && granted > Member:"
   why: Who grants more than member was an owner in its past, as admission asks, and an owner stays one, since the genesis is never void.
 - file: node/crdt/integrate.go
-  find: if q := (piece{e.Offset, e.N, base}); o.first.n == 0 {
-  replace: if q := (piece{e.Offset, e.N, base}); o.first.n != 0 {
+  find: if q := (piece{p.offset, p.n, base}); o.first.n == 0 {
+  replace: if q := (piece{p.offset, p.n, base}); o.first.n != 0 {
   why: The first piece of an operation is then kept in the list of the later ones, which is searched likewise; first only spares that list.
 - file: node/crdt/edit.go
   find: |-
@@ -57,14 +57,6 @@
   replace: if m.Code != op.Text && m.Element
   why: Mutations of other codes have no edits.
 - file: node/crdt/integrate.go
-  find: if left == y.end() && x.start == left+1 && right == y.right
-  replace: if left != y.end() && x.start == left+1 && right == y.right
-  why: No run is joined then, since the last character is the end of its run; the text is the same in more runs.
-- file: node/crdt/integrate.go
-  find: if left == y.end() && x.start == left+1 && right == y.right
-  replace: if left == y.end() && x.start == left-1 && right == y.right
-  why: No run is joined then, since new characters have the greatest numbers; the text is the same in more runs.
-- file: node/crdt/integrate.go
   find: if len(siblings) > 0 {
   replace: if len(siblings) >= 0 {
   why: A search in an empty list gives its beginning.
@@ -73,8 +65,8 @@
   replace: if len(siblings) == 0 && x.start == left-1 {
   why: An only child that follows its parent is then listed, where it would be found without.
 - file: node/crdt/integrate.go
-  find: func(r *run) { r.deletions++ }) < e.N {
-  replace: func(r *run) { r.deletions++ }) <= e.N {
+  find: e.At.Offset, e.N, f) < e.N {
+  replace: e.At.Offset, e.N, f) <= e.N {
   why: A deletion is then remembered for characters that are all here; none comes again.
 - file: node/crdt/integrate.go
   find: |-
@@ -135,10 +127,6 @@
 - file: node/crdt/register.go
   find: uint64(1)<<(n*5))
   replace: uint64(1)<<(n/5))
-  why: It draws for tests alone.
-- file: node/crdt/set.go
-  find: len(values) > 0 && draw(2) == 0 {
-  replace: len(values) > 0 || draw(2) == 0 {
   why: It draws for tests alone.
 - file: node/journal/author.go
   find: "case l.own.seq > 0 && l.own.spoken(id):"
@@ -328,3 +316,11 @@
   find: size+len(ops[n].Bytes) <= packBytes
   replace: size-len(ops[n].Bytes) <= packBytes
   why: A pack gets some bytes more, and has room for them.
+- file: node/crdt/past.go
+  find: if x.each > 0 {
+  replace: if x.each >= 0 {
+  why: A piece of no characters is none, wherever it is said to begin.
+- file: node/crdt/register.go
+  find: if (*r.lost)[i].compare(l) < 0 {
+  replace: if (*r.lost)[i].compare(l) <= 0 {
+  why: A write is equal to itself alone, and then the place becomes what it is.

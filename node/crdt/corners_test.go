@@ -81,6 +81,13 @@ func TestLoadRefuses(t *testing.T) {
 			t.Errorf("%s: it is taken", name)
 		}
 	}
+	early := typed(1, 2, "b", typed(1, 1, "a", nil))
+	state, ids = applied(new(Text), early).Save()
+	twice := columnsOf(state)
+	twice[colWaits] = slices.Repeat(twice[colWaits], 2)
+	if _, err := LoadText(stateOf(&twice), ids, func(op.ID) *op.Operation { return early }, 10); err == nil {
+		t.Error("the first edit of all waits twice")
+	}
 }
 
 // TestLoadCost: a character takes the memory that is promised, and ids that are no hashes cannot make loading quadratic.

@@ -223,7 +223,7 @@ func (l *loader) waits() {
 	t, last := l.t, pending{}
 	for c := &l.columns[colWaits]; len(c.b) > 0; {
 		p := pending{uint32(c.upTo(math.MaxUint32)), uint8(c.upTo(math.MaxUint8)), uint16(c.upTo(math.MaxUint16))}
-		if p.op >= t.count() || last != (pending{}) && last.compare(p) >= 0 {
+		if p.op >= t.count() || !t.waits.idle() && last.compare(p) >= 0 {
 			c.fail("operation %d does not write, or not after the one before", p.op)
 			return
 		}

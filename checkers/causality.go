@@ -1,13 +1,23 @@
 package checkers
 
-import "github.com/lifegraph-os/lgos-sim/sim"
+import (
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
 
 // causality is what the laws of logical time are judged by, event by event.
 type causality struct {
-	latest   map[holder]*operation // of those that a host signed and saved, the one with the greatest clock
-	admitted int                   // operations that came after their causes
-	later    int                   // own ones with a greater clock than all before them
-	excused  int                   // own ones that did not know of an earlier one
+	latest   map[holder]saving // of those that a host signed and saved, the one with the greatest clock
+	admitted int               // operations that came after their causes
+	later    int               // own ones with a greater clock than all before them
+	excused  int               // own ones that did not know of an earlier one
+}
+
+// saving is an own operation, and when it was on the disk.
+type saving struct {
+	*operation
+	saved time.Duration
 }
 
 // admits judges that a host takes in nothing before its causes (I5).
@@ -38,10 +48,10 @@ func (c *convergence) saves(e *sim.Event, o *operation) {
 	_, refused := c.refused[e.Host]
 	_, lost := c.lost[e.Host]
 	switch {
-	case last == nil || o.head.Clock > last.head.Clock:
-		c.causality.latest[k] = o
+	case last.operation == nil || o.head.Clock > last.head.Clock:
+		c.causality.latest[k] = saving{o, e.Key.At}
 		c.causality.later++
-	case o.signer != last.signer: // two people at one device may write at once
+	case o.chain != last.chain && o.at <= last.saved: // somebody signed in anew while that was not accepted yet
 	case o.chain != last.chain && r != nil && r.version != nil, o.life != last.life && (refused || lost || c.truth.damaged(e.Host, 0, e.Key.At)):
 		c.causality.excused++
 	default:

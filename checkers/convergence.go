@@ -58,7 +58,7 @@ type convergence struct {
 func newConvergence(b *book) *convergence {
 	return &convergence{
 		tally: tally{name: "convergence"}, book: b, boots: map[sim.HostID]time.Duration{}, applied: map[sim.HostID]time.Duration{}, seen: map[sight]int{}, said: map[talk][]*request{}, redraws: redraws{views: map[sim.HostID][]*request{}, due: map[sim.HostID][]unpainted{}}, read: map[reading]int{}, readouts: readouts{held: map[sim.HostID]*bitset{}, edits: map[property][]*operation{}, kept: map[string]int{}}, bundles: bundles{held: map[holder]*bitset{}, unsure: map[sim.HostID]bool{}}, judged: map[key]bool{}, reported: map[key]bool{},
-		causality: causality{latest: map[holder]*operation{}},
+		causality: causality{latest: map[holder]saving{}},
 		whole:     sim.Series{Name: "replicas that hold every known operation", Unit: "%"},
 		gap:       sim.Series{Name: "operations missing per replica", Unit: ""},
 	}

@@ -19,11 +19,13 @@ func regulars(name, about string) Scenario {
 		{&workload.Chat{Groups: []string{"owners", "regulars"}, Operations: 80}},
 		{&workload.Queries{Groups: []string{"regulars"}, Operations: 120}},
 	}
-	s.Faults = []Fault{{&fault.TabCrashSpec{Who: theRegulars(), When: between(24*time.Second, 58*time.Second), Times: 3, Restart: restart(300*time.Millisecond, time.Second)}}}
+	s.Faults = []Fault{reopening("regulars")}
 	return s
 }
 
-func theRegulars() fault.Who { return fault.Who{Groups: []string{"regulars"}} }
+func reopening(groups ...string) Fault {
+	return Fault{&fault.TabCrashSpec{Who: fault.Who{Groups: groups}, When: between(24*time.Second, 58*time.Second), Times: 3, Restart: restart(300*time.Millisecond, time.Second)}}
+}
 
 // reopened has writes turn void before the state that holds them is put on a disk, and after.
 func reopened() Scenario {
@@ -52,6 +54,6 @@ func schemaChange() Scenario {
 	s.Groups[2].Kernel, s.Groups[2].Then = 1, 2
 	s.Groups = append(s.Groups, Group{Name: "recalled", Count: 2, Then: 1, Role: "member", Index: true})
 	s.Work = append(s.Work, Work{&workload.Outline{Groups: []string{"owners", "people"}, Authors: 4, Operations: 40}})
-	s.Faults = append(s.Faults, Fault{&fault.TabCrashSpec{Who: fault.Who{Groups: []string{"recalled"}}, When: between(30*time.Second, 58*time.Second), Restart: restart(300*time.Millisecond, time.Second)}})
+	s.Faults = []Fault{reopening("regulars", "recalled")}
 	return s
 }

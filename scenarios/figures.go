@@ -39,7 +39,7 @@ func (b *build) figures(t *checkers.Truth, net *netsim.Network) {
 		Retry:        2 * time.Second,
 		CatchUp:      3 * time.Second,
 		Answer:       144 << 10,
-		Repair:       repair(s.Node.fanout()),
+		Repair:       repair(s.Node.fanout(), net.MinLatency()),
 		Diameter:     diameter(len(b.cast.members)),
 		DiskStrict:   s.Disk.profile().Strict + 50*time.Millisecond,
 		StepCPU:      20 * time.Millisecond,
@@ -65,10 +65,12 @@ func farthest(net *netsim.Network, n int) time.Duration {
 }
 
 // repair is after how long a neighbour who is asked for a receipt asks for causes that it misses. Where operations are pushed
-// to four neighbours and more, it has them already: what its neighbour had reached it by some way about as soon.
-func repair(fanout int) time.Duration {
-	if fanout < defaultFanout {
-		return 250 * time.Millisecond
+// to four neighbours and more, it has them already: what its neighbour had reached it by some way about as soon. Not so where
+// each further link of that way takes longer than it waits.
+func repair(fanout int, nearest time.Duration) time.Duration {
+	const wait = 250 * time.Millisecond
+	if fanout < defaultFanout || nearest >= wait {
+		return wait
 	}
 	return 0
 }

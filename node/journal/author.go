@@ -132,7 +132,8 @@ func (l *Log) deps(version []op.ID, d *op.Draft) (deps []op.ID, err error) {
 }
 
 // choose takes as many heads as an operation may name, ascending: for each operation that it speaks of the first head that is that
-// one or follows it; one with the greatest clock, or it could lose to what its author wrote in a former life (I6); then the newest.
+// one or follows it; one with the greatest clock, or it could lose to what its author wrote in a former life (I6);
+// then the newest.
 func (l *Log) choose(heads, named []op.ID) []op.ID {
 	var tops []uint32
 	for _, id := range heads {

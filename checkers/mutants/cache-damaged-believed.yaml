@@ -4,6 +4,6 @@ find: "!bytes.Equal(record[n:], seal(key, record[:n], out))"
 replace: "len(bytes.Clone(record[n:])) != len(seal(key, record[:n], out))"
 scenario: worn-caches
 nodes: 20
-seeds: 12
+seeds: 40
 caught_by: convergence
 silent: [policy]

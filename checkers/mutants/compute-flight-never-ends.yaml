@@ -5,5 +5,6 @@ find: |2-
 replace: |2-
   		t.dirty = true // patience brings it up again
 scenario: full-disk
+seeds: 40
 caught_by: compute
 silent: [policy, convergence]

@@ -6,5 +6,6 @@ find: |2-
 replace: |2-
   			continue // nobody waits for an answer
 scenario: full-disk
+seeds: 40
 caught_by: compute
 silent: [policy, convergence]

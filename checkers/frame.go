@@ -100,3 +100,11 @@ func (f *frame) summary(yield func(c chain, seq uint64) bool) {
 		}
 	}
 }
+
+// addedFrame reads the class of a frame that version 3 added, 0 of any other; its fields follow.
+func addedFrame(b []byte) (class byte, f frame) {
+	if len(b) < 2 || b[0] != 3 || b[1] < 128 {
+		return 0, frame{}
+	}
+	return b[1] - 128, frame{newer: true, rest: b[2:]}
+}

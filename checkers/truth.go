@@ -43,13 +43,13 @@ type Host struct {
 	Spaces   [][32]byte
 	Protocol uint8 // the highest that its kernel speaks
 	Schema   uint8 // the highest whose kinds its kernel knows
-	Then     uint8 // the same from its second life on; 0 if that changes nothing
+	Then     uint8 // its kernel from its second life on; 0 if that changes nothing
 }
 
 // schemaIn is the highest schema that the host knows in a life.
 func (h *Host) schemaIn(life uint32) uint8 {
 	if life > 1 && h.Then != 0 {
-		return h.Then
+		return min(h.Then, 2)
 	}
 	return h.Schema
 }
@@ -224,4 +224,17 @@ func (t *Truth) host(h sim.HostID) *Host {
 		return &Host{Liar: "unknown"}
 	}
 	return &t.Hosts[h-1]
+}
+
+// speaks tells whether a host's kernel speaks a protocol in a life.
+func (h *Host) speaks(protocol uint8, life uint32) bool {
+	if life > 1 && h.Then != 0 {
+		return h.Then >= protocol
+	}
+	return h.Protocol >= protocol
+}
+
+// spoken tells whether an honest host ever speaks a protocol.
+func (t *Truth) spoken(protocol uint8) bool {
+	return slices.ContainsFunc(t.Hosts, func(h Host) bool { return h.Honest && max(h.Protocol, h.Then) >= protocol })
 }

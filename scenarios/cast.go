@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/ed25519"
 	"fmt"
 	"math/rand/v2"
@@ -62,6 +63,10 @@ func draw(s *Scenario, nodes int, seed sim.Seed, stopped func() error) (*cast, e
 		return nil, err
 	}
 	turns := s.firstTurns(r)
+	groups := slices.Clone(s.Groups)
+	for i := range groups {
+		groups[i].Kernel = cmp.Or(groups[i].Kernel, s.Node.Kernel)
+	}
 	for i := range c.members {
 		if i%1024 == 0 {
 			if err := stopped(); err != nil {
@@ -69,7 +74,7 @@ func draw(s *Scenario, nodes int, seed sim.Seed, stopped func() error) (*cast, e
 			}
 		}
 		m := &c.members[i]
-		m.host, m.group, m.seed = sim.HostID(i+1), &s.Groups[order[i]], seeds[i]
+		m.host, m.group, m.seed = sim.HostID(i+1), &groups[order[i]], seeds[i]
 		m.identity = op.Key(ed25519.NewKeyFromSeed(m.seed[:]).Public().(ed25519.PublicKey))
 		m.spaces = m.group.hold(s.Spaces, &turns[order[i]])
 		for _, k := range m.spaces {

@@ -36,7 +36,7 @@ type Group struct {
 	Name   string   `yaml:"name"`
 	Count  int      `yaml:"count,omitempty"`
 	Share  float64  `yaml:"share,omitempty"`  // of the nodes of the run
-	Kernel uint8    `yaml:"kernel,omitempty"` // the protocol of its released kernel: 1 or 2 (the default)
+	Kernel uint8    `yaml:"kernel,omitempty"` // the protocol of its released kernel: 1, 2 or 3; 0 is that of node
 	Then   uint8    `yaml:"then,omitempty"`   // its kernel once the tab was opened again, over the same disk; 0 is the same
 	Spaces []string `yaml:"spaces,omitempty"` // each host holds one of these, in turn; all the scenario's where none is named
 	All    bool     `yaml:"all,omitempty"`    // each host holds all of them
@@ -49,6 +49,7 @@ type Group struct {
 
 // Node is what the scenario says of every node's settings; zero fields are the kernel's own.
 type Node struct {
+	Kernel uint8         `yaml:"kernel,omitempty"` // of the groups that name none; 0 is 2
 	Fanout int           `yaml:"fanout,omitempty"` // pushes a new operation to so many neighbours
 	Gossip time.Duration `yaml:"gossip,omitempty"` // compares heads so often
 	Gone   int           `yaml:"gone,omitempty"`   // contacts that stand first in every invitation, or in another to the same space, and are gone for good

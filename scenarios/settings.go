@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -97,6 +98,14 @@ func keys(s Scenario) []key {
 				return fmt.Errorf("%q is not a count in 1..64", v)
 			}
 			s.Node.Fanout = n
+			return nil
+		}},
+		{KeyDoc{"kernel", "the release that hosts run whose group names none", fmt.Sprint(cmp.Or(s.Node.Kernel, 2))}, func(s *Scenario, v string) error {
+			n, err := strconv.Atoi(v)
+			if err != nil || n < 1 || n > wire.Newest {
+				return fmt.Errorf("%q is not a kernel in 1..%d", v, wire.Newest)
+			}
+			s.Node.Kernel = uint8(n)
 			return nil
 		}},
 		{KeyDoc{"loss", "share of packets that the network loses", fmt.Sprint(s.Network.Loss)}, func(s *Scenario, v string) error {

@@ -9,6 +9,8 @@ import (
 
 	"github.com/goccy/go-yaml"
 	"github.com/goccy/go-yaml/ast"
+
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // maxFile bounds a scenario file; the largest of ours has 3 KiB, and the parser takes seconds for the oddest of this size.
@@ -87,9 +89,9 @@ func (s *Scenario) check() error {
 			return fmt.Errorf("groups[%d].liar: it is empty", i)
 		case g.Count < 0 || g.Share < 0 || g.Share > 1 || g.Count > 0 && g.Share > 0:
 			return fmt.Errorf("groups[%d]: count %d and share %v: give one, count from 1 or share in 0..1", i, g.Count, g.Share)
-		case g.Then > 2:
+		case g.Then > wire.Newest:
 			return fmt.Errorf("groups[%d].then: there is no kernel %d", i, g.Then)
-		case g.Kernel > 2:
+		case g.Kernel > wire.Newest:
 			return fmt.Errorf("groups[%d].kernel: there is no kernel %d", i, g.Kernel)
 		case g.Role != "" && !slices.Contains(roles(), g.Role):
 			return fmt.Errorf("groups[%d].role: %q is none of %s", i, g.Role, strings.Join(roles(), ", "))

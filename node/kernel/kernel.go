@@ -15,12 +15,12 @@ type Version struct {
 }
 
 // Release returns the kernel that was released under a protocol number: 1 speaks protocol 1 and knows schema 1; 2 speaks
-// 1 and 2, and knows schemas 1 and 2.
+// 1 and 2, and knows schemas 1 and 2; 3 speaks 1 to 3, and knows the same schemas.
 func Release(protocol uint8) Version {
 	if protocol == 1 {
 		return Version{Min: 1, Max: 1, Schema: 1}
 	}
-	return Version{Min: 1, Max: 2, Schema: 2}
+	return Version{Min: 1, Max: protocol, Schema: 2}
 }
 
 // Hello announces the version at first contact.

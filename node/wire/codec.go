@@ -22,6 +22,8 @@ type Holder struct {
 	want    Want
 	summary Summary
 	receipt Receipt
+	added   []added
+	coder   coder
 }
 
 // Append appends a frame in a version's layout. A Hello is written the same in all versions. It panics where the version
@@ -38,6 +40,8 @@ func Append(dst []byte, version uint8, f Frame) []byte {
 		return appendV1(dst, f)
 	case V2:
 		return appendV2(dst, f)
+	case V3:
+		return appendV3(dst, f)
 	}
 	panic("wire: no such version")
 }
@@ -64,6 +68,8 @@ func Decode(max uint8, b []byte, h *Holder) (Frame, error) {
 		f = decodeV1(b[1], &c, h)
 	case V2:
 		f = decodeV2(b[1], &c, h)
+	case V3:
+		f = decodeV3(b[1], &c, h)
 	default:
 		return nil, ErrVersion
 	}
@@ -91,13 +97,21 @@ func Class(b []byte) uint8 {
 		return k
 	case b[0] == V2 && k >= v2Push && k <= v2Receipt:
 		return k - v2Offset
+	case b[0] == V3 && k >= v3Offset:
+		if name, _ := v3Table(k - v3Offset); name != "" {
+			return k - v3Offset
+		}
 	}
 	return ClassNone
 }
 
-// ClassName names a class.
+// ClassName names a class; of a number that is none it is empty.
 func ClassName(class uint8) string {
-	return [...]string{"unknown", "hello", "push", "heads", "want", "summary", "receipt", "unknown"}[min(class, Classes)]
+	if class > ClassReceipt {
+		name, _ := v3Table(class)
+		return name
+	}
+	return [...]string{"unknown", "hello", "push", "heads", "want", "summary", "receipt"}[class]
 }
 
 // KindName names the class of encoded bytes.

@@ -21,10 +21,11 @@ const (
 const (
 	V1     = 1
 	V2     = 2
-	Newest = V2
+	V3     = 3
+	Newest = V3
 )
 
-// Frame is one of *Hello, *Push, *Heads, *Want, *Summary and *Receipt.
+// Frame is one of *Hello, *Push, *Heads, *Want, *Summary and *Receipt, or one of those that version 3 added.
 type Frame interface{ class() uint8 }
 
 // Classes of frames, whatever the version; 0 is none of them.
@@ -36,7 +37,8 @@ const (
 	ClassWant
 	ClassSummary
 	ClassReceipt
-	Classes // one more than the greatest class
+
+	Classes = 48 // more than the greatest class
 )
 
 // Hello opens a connection from both ends: which versions this end speaks, and the spaces it holds.

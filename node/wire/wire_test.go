@@ -23,7 +23,7 @@ func draw32(t *rapid.T) [32]byte {
 }
 
 func drawFrame(t *rapid.T, version uint8) Frame {
-	switch rapid.IntRange(1, Classes-1).Draw(t, "class") {
+	switch rapid.IntRange(1, ClassReceipt).Draw(t, "class") {
 	case ClassHello:
 		return &Hello{rapid.Byte().Draw(t, "min"), rapid.Byte().Draw(t, "max"), drawIDs(t, 3)}
 	case ClassPush:
@@ -107,7 +107,7 @@ func TestErrors(t *testing.T) {
 		{"nothing", nil, ErrTruncated},
 		{"version alone", []byte{1}, ErrTruncated},
 		{"too long", make([]byte, MaxFrame+1), ErrTooLong},
-		{"version 3", []byte{3, 2}, ErrVersion},
+		{"version 4", []byte{4, 2}, ErrVersion},
 		{"no such kind", []byte{1, 9}, ErrKind},
 		{"no such kind of version 0", []byte{0, 2}, ErrKind},
 		{"varint with a needless group", frame(V2, v2Want, 0x80, 0), ErrVarint},
@@ -157,12 +157,15 @@ func TestLimits(t *testing.T) {
 	}
 }
 
-// TestClass: of all pairs of a version and a kind, two bytes that no frame may be, eleven have a class.
+// TestClass: of all pairs of a version and a kind, two bytes that no frame may be, only those of the tables have a class.
 func TestClass(t *testing.T) {
 	want := map[[2]byte]uint8{{0, kindHello}: ClassHello}
 	for i := range uint8(5) {
 		want[[2]byte{V1, v1Push + i}] = ClassPush + i
 		want[[2]byte{V2, v2Push + i}] = ClassPush + i
+	}
+	for _, f := range blanks() {
+		want[[2]byte{V3, v3Offset + f.class()}] = f.class()
 	}
 	for i := range 1 << 16 {
 		b := [2]byte{byte(i >> 8), byte(i)}
@@ -196,15 +199,18 @@ func FuzzDecode(f *testing.F) {
 		f.Add(Append(nil, V1, frame))
 		f.Add(Append(nil, V2, frame))
 	}
+	for _, frame := range blanks() {
+		f.Add(Append(nil, V3, frame))
+	}
 	f.Fuzz(func(t *testing.T, b []byte) {
 		var h Holder
-		got, err := Decode(V2, b, &h)
+		got, err := Decode(Newest, b, &h)
 		if err != nil {
 			return
 		}
 		again := Append(nil, b[0], got)
 		var h2 Holder
-		got2, err := Decode(V2, again, &h2)
+		got2, err := Decode(Newest, again, &h2)
 		if err != nil || !cmp.Equal(got, got2, cmpopts.EquateEmpty()) || len(again) > len(b) || !bytes.Equal(again[:2], b[:2]) {
 			t.Fatalf("%+v, then %+v, %v", got, got2, err)
 		}

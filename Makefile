@@ -49,7 +49,7 @@ cross: ## build for the browser, for WASI, for 32 bits and without cgo
 	GOARCH=386 go build -o /dev/null ./cmd/lgos-sim
 	CGO_ENABLED=0 go build ./...
 
-sweep: build ## every scenario at a small size, in two processes that must agree
+sweep: build ## every scenario at a small size, in two processes, one for each engine, that must agree
 	scripts/each.sh twice 60 --seed 1
 
 twice: build ## one scenario in two processes: the same digest (NAME=partition-heal)

@@ -73,6 +73,7 @@ func (n *Network) Add(cause int, r Rule) {
 	}
 	s := slot{cause, keyed(uint64(n.key), r.Key, 0) | 1, r.Cut, chanceOf(r.Loss), chanceOf(r.Dup), chanceOf(r.Corrupt), chanceOf(r.Reorder),
 		int64(r.Hold), uint64(r.Slow * 65536), int64(r.Extra), perByte(r.Bandwidth)}
+	n.limited = n.limited || s.ps != 0
 	n.mark(n.place(s), r.From, r.To)
 	if r.Both {
 		n.mark(n.place(s), r.To, r.From)

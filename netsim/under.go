@@ -50,9 +50,6 @@ func (n *Network) departUnder(now time.Duration, p Packet, buf []Arrival) []Arri
 		}
 		cut = cut || s.cut
 	}
-	if ps != 0 {
-		n.limited = true
-	}
 	if n.limited {
 		left, ok := n.uplink(now, p, ps)
 		if own := n.up[p.From].ps; ps > own {

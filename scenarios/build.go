@@ -101,7 +101,7 @@ func prepare(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult) (*b
 		Checkers: checkers.All(b.truth),
 		Classify: wire.Class, Classes: classes(),
 		Record: set.Record, Tape: set.Tape, Until: set.Until, Progress: set.Progress, Stop: set.Stop, Poison: set.Poison,
-		MaxEvents: set.Limits.MaxEvents,
+		MaxEvents: set.Limits.MaxEvents, Workers: set.Workers,
 	}
 	if set.NoHashes {
 		b.config.KeepEvents = 0

@@ -78,6 +78,9 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	out := &Outcome{Plan: text, Result: res, World: w}
 	out.Record = b.record(res, m)
 	out.Record.Device = deviceOf(kind, dev)
+	if set.Workers > 0 && res.Broke != "" {
+		out.Record.Warnings = append(out.Record.Warnings, "workers finished the window in which the run broke: its digest is that of --workers "+fmt.Sprint(set.Workers)+" alone")
+	}
 	sum := sha256.Sum256(text)
 	out.Record.Plan = results.File{Name: "plan.yaml", SHA256: hex.EncodeToString(sum[:])}
 	return out, nil

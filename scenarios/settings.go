@@ -24,6 +24,7 @@ type Settings struct {
 	Set    map[string]string // keys of Keys
 	Device string            // cpu, webgpu or auto; empty is cpu
 
+	Workers  int // of the window engine, see sim.Config.Workers; 0 is the sequential engine
 	Limits   Limits
 	Record   []sim.HostID // hosts whose inputs are kept, to be replayed alone
 	Tape     sim.Tape     // told what all other hosts see, see sim.Config.Tape

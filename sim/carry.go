@@ -59,7 +59,8 @@ func (w *World) carry(id HostID, h *host, out *step.Effects, key Key) {
 		w.window = t.cause
 		w.Count("torn steps", 1)
 		w.crash(id, h, TabCrash, key)
-		w.Boot(id, t.restart)
+		at := later(w.now, max(0, t.restart))
+		w.inOrder(func(root *World) { root.world(entry{at: at, kind: evBoot, to: uint32(id)}) })
 		w.window = before
 	}
 }
@@ -107,8 +108,11 @@ func (w *World) tagLies(list []step.Effect) {
 		if !ok || n.Kind != step.NoteLie {
 			continue
 		}
-		tag := w.ledger.lie(n.Text)
-		w.ledger.lies[tag-1].Told++
+		var tag uint8
+		w.alone(func() {
+			tag = w.root.ledger.lie(n.Text)
+			w.root.ledger.lies[tag-1].Told++
+		})
 		if n.N >= 0 && n.N < int64(len(list)) {
 			w.tags[n.N] = tag
 		}

@@ -36,6 +36,11 @@ type Config struct {
 	// entropy of later boots. All that every host saw up to there stays the same, to the bit.
 	Perturb Perturb
 
+	// Workers, from 1 on, runs the window engine on so many goroutines; 0 is the sequential engine. The Result and all that
+	// checkers see are the same, but for a run that Stop, MaxEvents or a broken invariant ends: other hosts finish the window.
+	// Seats and persons of different hosts, and Classify, are then called at once; checkers and runners never are.
+	Workers int
+
 	Stop      func() string // polled every few thousand events: a non-empty reason ends the run, which is then unknown
 	MaxEvents uint64        // 0 is no bound; with so many the run ends as unknown
 	Progress  func(Progress)
@@ -78,6 +83,9 @@ type JobResult struct {
 
 const maxHosts = 1 << 22
 
+// MaxWorkers bounds Config.Workers.
+const MaxWorkers = 64
+
 // check says what is wrong with a configuration and fills in the defaults.
 func (c *Config) check() error {
 	if len(c.Seats) == 0 || len(c.Seats) > maxHosts {
@@ -110,6 +118,12 @@ func (c *Config) check() error {
 		if h == 0 || int(h) > len(c.Seats) {
 			return fmt.Errorf("sim: Record: there is no host %d", h)
 		}
+	}
+	if c.Workers < 0 || c.Workers > MaxWorkers {
+		return fmt.Errorf("sim: Workers %d is not in 0..%d", c.Workers, MaxWorkers)
+	}
+	if c.Workers > 0 && c.Tape != nil {
+		return fmt.Errorf("sim: Tape is told of all hosts in order: it needs Workers 0")
 	}
 	if c.Perturb.From < 0 {
 		return fmt.Errorf("sim: Perturb.From %v is negative", c.Perturb.From)

@@ -34,6 +34,8 @@ type window struct {
 	name  string // what its chance is drawn by
 	on    bool
 	over  bool
+
+	touched []HostID
 }
 
 // hangWindows makes the faults of the plan.
@@ -82,7 +84,24 @@ func (w *World) Rand(name string) *rand.Rand {
 // that were moved, and what background tabs held up.
 func (w *World) Count(what string, n int64) {
 	if w.window > 0 {
-		w.ledger.Causes[w.window-1].Counts[what] += n
+		w.count(w.window, what, n)
+	}
+}
+
+// count adds to what the window of a cause did; with cause 0, to Ledger.Counts.
+func (w *World) count(cause int, what string, n int64) {
+	counts := w.root.ledger.Counts
+	if cause > 0 {
+		counts = w.root.ledger.Causes[cause-1].Counts
+	}
+	w.alone(func() { counts[what] += n })
+}
+
+// touch notes that the end of the present window has something to undo at a host.
+func (w *World) touch(h HostID) {
+	if w.window > 0 {
+		f := &w.windows[w.window-1]
+		f.touched = append(f.touched, h)
 	}
 }
 
@@ -99,7 +118,7 @@ func (w *World) Crash(h HostID, mode CrashMode) bool {
 	if !host.up {
 		return false
 	}
-	w.crash(h, host, mode, w.cur)
+	w.at(h).crash(h, host, mode, w.cur)
 	return true
 }
 
@@ -166,6 +185,7 @@ func (w *World) FailDisk(h HostID) {
 // was issued behind it.
 func (w *World) FillDisk(h HostID, room int) {
 	d := &w.hosts[h].more().disk
+	w.touch(h)
 	d.fills = append(d.fills, fill{w.window, max(1, d.store.bytes+room)})
 	d.fit(w.cfg.Seats[h-1].Quota)
 }
@@ -175,6 +195,10 @@ func (w *World) FillDisk(h HostID, room int) {
 func (w *World) TearNext(h HostID, restart time.Duration) {
 	x := w.hosts[h].more()
 	w.hosts[h].tear = true
+	w.touch(h)
+	if l := w.lane; l != nil && restart < l.engine.width {
+		l.engine.brief = append(l.engine.brief, h)
+	}
 	x.tear = tear{w.window, restart, w.Rand(fmt.Sprintf("tear/%d/%d", h, w.now)).Uint64()}
 }
 
@@ -247,7 +271,7 @@ func (w *World) endWindow(i int) {
 	}
 	w.within(i, "ends", func() { f.fault.End(w) })
 	f.on, f.over = false, true
-	for id := range w.hosts {
+	for _, id := range f.touched {
 		h := &w.hosts[id]
 		if h.tear && h.extra.tear.cause == i+1 {
 			h.tear = false
@@ -258,7 +282,7 @@ func (w *World) endWindow(i int) {
 			d.fit(w.cfg.Seats[id-1].Quota)
 		}
 		if h.extra != nil && h.extra.tab.hider == i+1 {
-			w.show(HostID(id), h)
+			w.show(id, h)
 		}
 	}
 }

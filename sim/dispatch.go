@@ -111,7 +111,7 @@ func (w *World) dispatch(e *entry) {
 		x := h.more()
 		done := x.disk.complete(w.now, w.cfg.Disk.Flush)
 		if done.Err != 0 && x.disk.filler > 0 {
-			w.ledger.Causes[x.disk.filler-1].Counts["commits refused"]++
+			w.count(x.disk.filler, "commits refused", 1)
 		}
 		x.committed = append(x.committed, done)
 		w.offer(id, h, e)

@@ -43,9 +43,13 @@ func (w *World) finish() *Result {
 		}
 	}
 	r.Digest = combine(r.Hosts)
+	w.countFlying()
+	for _, part := range w.parts() {
+		part.countFlying()
+		w.ledger.merge(part.ledger)
+	}
 	busiest := slices.MaxFunc(w.ledger.Classes, func(a, b ClassCount) int { return cmp.Compare(a.Sent.Packets, b.Sent.Packets) })
 	r.BusiestKind = busiest.Name
-	w.countFlying()
 	w.ledger.close(w.now)
 	for i := range w.ledger.Classes {
 		if bad := w.ledger.Classes[i].conserved(); bad != "" && w.broke == "" {
@@ -95,6 +99,9 @@ func (w *World) countFlying() {
 		count(e)
 	}
 	for i := range w.hosts {
+		if w.lane.away(uint32(i)) {
+			continue
+		}
 		h := &w.hosts[i]
 		for j := range h.conns {
 			if box := h.conns[j].out; box != nil {
@@ -121,6 +128,33 @@ func newLedger(cfg *Config) *Ledger {
 		l.Causes = append(l.Causes, CauseCount{i + 1, f.Kind, f.Begin, f.End, map[string]int64{}})
 	}
 	return l
+}
+
+// branch makes the ledger of a lane. It has the counters alone: what is counted by name goes to the world's.
+func (l *Ledger) branch() *Ledger {
+	return &Ledger{Classes: slices.Clone(l.Classes), causes: slices.Clone(l.causes)}
+}
+
+// merge adds what a branch has counted.
+func (l *Ledger) merge(b *Ledger) {
+	for i := range l.Classes {
+		l.Classes[i].plus(&b.Classes[i])
+	}
+	for i, c := range b.causes {
+		for k, n := range c.lost {
+			l.causes[i].lost[k] += n
+		}
+		for k, n := range c.bent {
+			l.causes[i].bent[k] += n
+		}
+	}
+	l.Boots += b.Boots
+	l.Requests += b.Requests
+	l.Unissued += b.Unissued
+	l.TabCrashes += b.TabCrashes
+	l.PowerLosses += b.PowerLosses
+	l.LostRecords += b.LostRecords
+	l.LostBytes += b.LostBytes
 }
 
 // lie gives the tag of a kind of lie.
@@ -165,21 +199,14 @@ func (l *Ledger) close(end time.Duration) {
 
 // idle names the fault kinds no window of which did anything.
 func (l *Ledger) idle() []string {
-	var out []string
+	var kinds []string
+	totals := map[string]int64{}
 	for i := range l.Causes {
-		kind := l.Causes[i].Kind
-		if slices.Contains(out, kind) {
-			continue
+		c := &l.Causes[i]
+		if _, seen := totals[c.Kind]; !seen {
+			kinds = append(kinds, c.Kind)
 		}
-		var total int64
-		for j := range l.Causes {
-			if l.Causes[j].Kind == kind {
-				total += l.Causes[j].Total()
-			}
-		}
-		if total == 0 {
-			out = append(out, kind)
-		}
+		totals[c.Kind] += c.Total()
 	}
-	return out
+	return slices.DeleteFunc(kinds, func(kind string) bool { return totals[kind] != 0 })
 }

@@ -31,7 +31,7 @@ func (h *Hands) Time() time.Duration { return h.w.now }
 func (h *Hands) Rand() *rand.Rand { return h.rand }
 
 // Count adds to the ledger.
-func (h *Hands) Count(name string, n int64) { h.w.ledger.Counts[name] += n }
+func (h *Hands) Count(name string, n int64) { h.w.count(0, name, n) }
 
 // Ask hands a request to the host and returns its number. Where the host is down, the request is recorded as unissued.
 func (h *Hands) Ask(body []byte) (id uint64, issued bool) { return h.w.ask(h, body) }

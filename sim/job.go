@@ -32,8 +32,11 @@ func (w *World) runJob(id HostID, h *host, r *step.Run) {
 	}
 	input := hashBytes(append(slices.Clip(r.Input), r.Model...)).sum()
 	key := jobKey(name, r.Kernel, input)
-	j := w.jobs[key]
-	if j == nil {
+	var j *job
+	w.alone(func() {
+		if j = w.jobs[key]; j != nil {
+			return
+		}
 		j = &job{}
 		var err error
 		if j.out, j.work, j.exact, err = device.Runner.Do(r); err != nil {
@@ -41,14 +44,21 @@ func (w *World) runJob(id HostID, h *host, r *step.Run) {
 		}
 		j.result = JobResult{name, r.Kernel, input, j.out, j.work, j.err}
 		w.jobs[key] = j
-	}
-	if !j.exact && !j.kept {
-		j.kept = true
-		w.result.Jobs = append(w.result.Jobs, j.result)
+	})
+	if !j.exact {
+		w.inOrder(j.keep)
 	}
 	took := device.Start + time.Duration(j.work/1000)*device.PerWork + time.Duration(j.work%1000)*device.PerWork/1000
 	x.jobs = max(x.jobs, w.now) + took
 	w.jobDone(id, h, x.jobs, errand{id: r.ID, body: j.out, work: j.work, text: j.err})
+}
+
+// keep puts a job's result among those of the run, once.
+func (j *job) keep(w *World) {
+	if !j.kept {
+		j.kept = true
+		w.result.Jobs = append(w.result.Jobs, j.result)
+	}
 }
 
 func (w *World) jobDone(id HostID, h *host, at time.Duration, x errand) {

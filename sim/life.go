@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 
@@ -37,7 +36,7 @@ func (w *World) boot(id HostID, h *host) {
 // entropy is what a life draws all its chance from.
 func (w *World) entropy(id HostID, life uint32) [32]byte {
 	name := fmt.Sprintf("boot/%d/%d", id, life)
-	if w.perturbed {
+	if w.root.perturbed {
 		name += fmt.Sprintf("/luck/%d", w.cfg.Perturb.Luck)
 	}
 	return w.cfg.Seed.bytes(name)
@@ -178,8 +177,7 @@ func (w *World) Inspect(h HostID, query string) (answer []byte) {
 	defer func() {
 		if r := recover(); r != nil {
 			what, _, _ := strings.Cut(query, " ")
-			w.broke = cmp.Or(w.broke, fmt.Sprintf("host %d panicked at %s when asked for %s: %v%s", h, w.cur, what, r, culprit()))
-			w.stop("an invariant broke")
+			w.fail(fmt.Sprintf("host %d panicked at %s when asked for %s: %v%s", h, w.cur, what, r, culprit()))
 		}
 	}()
 	return w.hosts[h].process.Inspect(query)

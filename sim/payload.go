@@ -8,6 +8,11 @@ type payload struct {
 	class uint8
 }
 
+// is tells whether a payload is these very bytes, and not empty.
+func (p *payload) is(b []byte) bool {
+	return len(b) > 0 && len(p.bytes) == len(b) && &p.bytes[0] == &b[0]
+}
+
 // payloads hands out handles of byte strings, so that what is pending holds no pointer.
 type payloads struct {
 	list []payload
@@ -38,11 +43,9 @@ func (p *payloads) drop(e *entry) {
 // intern gives a handle that holds one reference. A process that sends the same bytes to many, or forwards the bytes that
 // it is just being given, gets the same handle: they are hashed once.
 func (p *payloads) intern(b []byte, classify func([]byte) uint8, classes int) uint32 {
-	if len(b) > 0 && p.last != 0 {
-		if l := &p.list[p.last]; len(l.bytes) == len(b) && &l.bytes[0] == &b[0] {
-			l.refs++
-			return p.last
-		}
+	if l := &p.list[p.last]; l.is(b) {
+		l.refs++
+		return p.last
 	}
 	ref := p.alloc()
 	l := &p.list[ref]

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 	"runtime"
@@ -16,7 +17,7 @@ func (w *World) offer(id HostID, h *host, e *entry) {
 		x := h.more()
 		x.inbox = append(x.inbox, *e)
 		if x.tab.frozen > w.now {
-			w.ledger.Causes[x.tab.freezer-1].Counts["inputs held up"]++
+			w.count(x.tab.freezer, "inputs held up", 1)
 		}
 		if !h.busy {
 			h.busy = true
@@ -140,7 +141,7 @@ func (w *World) packet(id HostID, h *host, e *entry) {
 	w.ledger.Classes[p.class].Delivered.add(len(p.bytes))
 	w.deliveries++
 	if e.tag != 0 {
-		w.ledger.lies[e.tag-1].Delivered++
+		w.alone(func() { w.root.ledger.lies[e.tag-1].Delivered++ })
 	}
 	if w.cfg.Poison && len(p.bytes) > 0 && hashBytes(p.bytes) != p.hash {
 		w.breach(id, "bytes changed after they were sent")
@@ -256,9 +257,12 @@ func (w *World) recycle(out *step.Effects) {
 
 // breach fails the run because a rule between the world and a process was broken.
 func (w *World) breach(id HostID, what string) {
-	if w.broke == "" {
-		w.broke = fmt.Sprintf("%s: host %d: %s", w.cur, id, what)
-	}
+	w.fail(fmt.Sprintf("%s: host %d: %s", w.cur, id, what))
+}
+
+// fail ends the run because an invariant broke. The first one is kept.
+func (w *World) fail(why string) {
+	w.inOrder(func(root *World) { root.broke = cmp.Or(root.broke, why) })
 	w.stop("an invariant broke")
 }
 
@@ -273,8 +277,7 @@ func (w *World) panicked(what string) {
 	if w.wants&OnPanic != 0 {
 		w.observe(OnPanic)
 	}
-	w.broke = fmt.Sprintf("host %d panicked at %s: %s%s", id, w.ev.ID(), what, culprit())
-	w.stop("an invariant broke")
+	w.fail(fmt.Sprintf("host %d panicked at %s: %s%s", id, w.ev.ID(), what, culprit()))
 }
 
 // culprit is the line that panicked, in brackets, as the deferred call that recovers sees it.

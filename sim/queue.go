@@ -1,6 +1,10 @@
 package sim
 
-import "math/bits"
+import (
+	"math"
+	"math/bits"
+	"time"
+)
 
 // entry is one thing to come: a key, a host, a kind and handles. It holds no pointer, so that the collector does not look
 // at what is pending, and is 32 bytes, half a cache line.
@@ -14,6 +18,8 @@ type entry struct {
 	kind   entryKind
 	tag    uint8 // by kind: the lie told by a packet, from 1
 }
+
+func (e *entry) key() Key { return Key{time.Duration(e.at), HostID(e.src), e.n} }
 
 func (e *entry) before(o *entry) bool {
 	if e.at != o.at {
@@ -161,7 +167,7 @@ func (q *queue) chunk() uint32 {
 
 // pop takes the least entry out; nil where there is none. The entry stays in place until the next pop.
 func (q *queue) pop() *entry {
-	if q.head == len(q.run) && (len(q.side) == 0 || q.dealt > 0) && !q.advance() {
+	if q.head == len(q.run) && (len(q.side) == 0 || q.dealt > 0) && !q.advance(math.MaxInt64) {
 		return nil
 	}
 	q.size--
@@ -173,8 +179,36 @@ func (q *queue) pop() *entry {
 	return &q.run[q.head-1]
 }
 
-// advance makes the next bucket the run.
-func (q *queue) advance() bool {
+// peek is the entry that pop would give. It may be nil where that lies after a limit: the wheel is not turned further, or all
+// that is pushed before that entry would go to the heap.
+func (q *queue) peek(limit int64) *entry {
+	if q.head == len(q.run) && (len(q.side) == 0 || q.dealt > 0) && !q.advance(limit) {
+		return nil
+	}
+	if len(q.side) > 0 && (q.head == len(q.run) || q.side[0].before(&q.run[q.head])) {
+		return &q.side[0]
+	}
+	return &q.run[q.head]
+}
+
+// soonest is an instant before which nothing is queued. A peek up to it gives an entry, or makes it later.
+func (q *queue) soonest() int64 {
+	if e := q.peek(-1); e != nil {
+		return e.at
+	}
+	if l, slot, ok := q.first(); ok {
+		return q.start(l, slot)
+	}
+	return math.MaxInt64
+}
+
+// start is the first instant of a bucket.
+func (q *queue) start(l, slot uint) int64 {
+	return int64(uint64(q.base)>>((l+1)*digit)<<((l+1)*digit) | uint64(slot)<<(l*digit))
+}
+
+// advance makes the next bucket the run, unless it starts after a limit.
+func (q *queue) advance(limit int64) bool {
 	if slot, ok := q.ties.first(); ok { // the rest of an instant that was too much for one run
 		q.collect(q.ties.take(slot))
 		q.dealt -= len(q.run)
@@ -183,19 +217,21 @@ func (q *queue) advance() bool {
 	}
 	for {
 		l, slot, ok := q.first()
-		if !ok {
+		if !ok || q.start(l, slot) > limit {
+			q.edge = max(q.edge, q.base)
 			return false
 		}
 		b := q.wheel[l].take(slot)
-		q.base = int64(uint64(q.base)>>((l+1)*digit)<<((l+1)*digit) | uint64(slot)<<(l*digit))
+		q.base = q.start(l, slot)
 		most, at, tied := q.instant(b)
 		switch {
+		case tied && at > limit && l > directTop:
 		case tied && b.size > manyTies:
 			q.edge = at + 1
 			shift := max(bits.Len32(most), digit) - digit
 			q.redeal(b, func(e *entry) { *q.room(&q.ties, uint(e.src>>shift)) = *e })
 			q.dealt = int(b.size)
-			return q.advance()
+			return q.advance(limit)
 		case tied:
 			q.edge = at + 1
 			q.collect(b)

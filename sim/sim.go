@@ -1,6 +1,6 @@
 // Package sim is the world: a queue, clocks, hosts, disks, connections, persons, a plan, a trace and a ledger. It seats
 // processes on hosts, carries out their effects over one virtual clock and network, and shows what happens to checkers.
-// It knows no LGOS, owns no wall clock, and starts no goroutine.
+// It knows no LGOS, owns no wall clock, and starts no goroutine but the workers of the window engine.
 package sim
 
 import (

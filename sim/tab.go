@@ -21,6 +21,7 @@ type tab struct {
 // in others. They fire at once when the present window ends; until then the latest call holds.
 func (w *World) HideTab(id HostID, every time.Duration) {
 	t := &w.hosts[id].more().tab
+	w.touch(id)
 	t.every, t.from, t.hider = every, w.now, w.window
 	if len(t.held) > 0 {
 		w.tickAfter(id, every)
@@ -70,7 +71,7 @@ func (w *World) hold(id HostID, h *host, e *entry) bool {
 		w.tickAfter(id, t.every-past)
 	}
 	t.held = append(t.held, *e)
-	w.ledger.Causes[t.hider-1].Counts["timers held up"]++
+	w.count(t.hider, "timers held up", 1)
 	return true
 }
 

@@ -18,6 +18,10 @@ func (w *World) transmitPlain(id HostID, h *host, c *conn, ref uint32, tag uint8
 		w.payloads.release(ref)
 		return
 	}
+	if w.lane.away(uint32(c.peer)) {
+		w.schedule(id, c.peer, uint32(c.peerLife), entry{at: int64(at), kind: evPacket, arg: uint32(c.peerConn), ref: ref, tag: tag})
+		return
+	}
 	w.queue.pushPacket(int64(at), uint32(id), h.n, uint32(c.peer), uint32(c.peerConn), ref, c.peerLife, tag)
 	h.n++
 }
@@ -54,7 +58,7 @@ func (w *World) transmit(id HostID, h *host, c *conn, e entry, reliable bool) bo
 		h.n++
 		through = true
 		if e.kind > evParcel {
-			w.queue.push(&e)
+			w.enqueue(&e)
 			continue
 		}
 		ref := e.ref
@@ -63,7 +67,7 @@ func (w *World) transmit(id HostID, h *host, c *conn, e entry, reliable bool) bo
 		} else {
 			w.payloads.list[ref].refs++
 		}
-		w.queue.push(&e)
+		w.enqueue(&e)
 		e.ref = ref
 	}
 	w.payloads.drop(&e)

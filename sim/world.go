@@ -20,6 +20,10 @@ type World struct {
 	hosts []host // by HostID; 0 is unused
 	n     uint32 // of the world's own keys
 
+	root *World // the one that New made; the window engine has another for each lane
+	lane *lane  // nil under the sequential engine, as is log
+	log  *log   // where events go that checkers want
+
 	downlinks bool // some have a bound
 	cur       Key  // of what happens now
 
@@ -84,6 +88,7 @@ func New(cfg Config) (*World, error) {
 		return nil, err
 	}
 	w := &World{cfg: cfg, net: cfg.Net, own: uint8(len(cfg.Classes)), out: &step.Effects{}, jobs: map[string]*job{}, result: &Result{}}
+	w.root = w
 	w.downlinks = cfg.Net.Downlinks()
 	w.payloads = newPayloads(w.own)
 	w.hosts = make([]host, len(cfg.Seats)+1)
@@ -125,12 +130,18 @@ func New(cfg Config) (*World, error) {
 	if err := w.hangWindows(); err != nil {
 		return nil, err
 	}
+	if cfg.Workers > 0 {
+		w.divide()
+	}
 	return w, nil
 }
 
 // Run carries the plan out. It can be called once.
 func (w *World) Run() *Result {
 	w.begin()
+	if w.lane != nil {
+		w.lane.engine.run()
+	}
 	for !w.done {
 		w.turn()
 	}
@@ -161,15 +172,9 @@ func (w *World) begin() {
 	}
 }
 
-// turn handles events until the run is done or a process panics.
+// turn is the sequential engine. It handles events until the run is done or a process panics.
 func (w *World) turn() {
-	defer func() {
-		if w.stepping != 0 {
-			if r := recover(); r != nil {
-				w.panicked(fmt.Sprint(r))
-			}
-		}
-	}()
+	defer w.rescue()
 	until := w.cfg.Until
 	for !w.done {
 		e := w.queue.pop()
@@ -177,16 +182,14 @@ func (w *World) turn() {
 			w.stop("nothing is left to happen")
 			return
 		}
-		if until != nil && until.Compare(Key{time.Duration(e.at), HostID(e.src), e.n}) < 0 {
+		if until != nil && until.Compare(e.key()) < 0 {
 			over := *e
 			w.queue.push(&over)
-			w.stop("the event asked for was reached")
+			w.stop(reachedUntil)
 			return
 		}
-		w.cur = Key{time.Duration(e.at), HostID(e.src), e.n}
 		to := e.to
-		w.now = w.cur.At
-		w.events++
+		w.enter(e)
 		if w.queue.head&(warmAhead-1) == 1 && e != &w.queue.late {
 			w.warm()
 		}
@@ -196,6 +199,23 @@ func (w *World) turn() {
 		}
 		if w.events == w.look {
 			w.poll()
+		}
+	}
+}
+
+const reachedUntil = "the event asked for was reached"
+
+// enter makes an entry the present event.
+func (w *World) enter(e *entry) {
+	w.cur, w.now = e.key(), time.Duration(e.at)
+	w.events++
+}
+
+// rescue, deferred, recovers from the panic of a process, and from no other.
+func (w *World) rescue() {
+	if w.stepping != 0 {
+		if r := recover(); r != nil {
+			w.panicked(fmt.Sprint(r))
 		}
 	}
 }
@@ -251,7 +271,7 @@ func (w *World) poll() {
 			w.stop(why)
 		}
 	}
-	if w.cfg.Progress != nil && w.events&0xffff == 0 {
+	if w.cfg.Progress != nil && w.events&0xffff < lookEvery {
 		w.progress()
 	}
 }
@@ -274,14 +294,14 @@ func (w *World) schedule(src, to HostID, life uint32, e entry) {
 	h := &w.hosts[src]
 	e.src, e.n, e.to, e.life = uint32(src), h.n, uint32(to), uint16(life)
 	h.n++
-	w.queue.push(&e)
+	w.enqueue(&e)
 }
 
 // world queues an entry under the world's own next key.
 func (w *World) world(e entry) {
 	e.n = w.n
 	w.n++
-	w.queue.push(&e)
+	w.enqueue(&e)
 }
 
 func (w *World) errand(x errand) uint32 {
@@ -310,6 +330,10 @@ func (w *World) nowAt(h *host) step.Now {
 // observe shows w.ev to the checkers that want its kind.
 func (w *World) observe(kind Kinds) {
 	w.ev.Kind = kind
+	if w.log != nil {
+		w.log.event(&w.ev)
+		return
+	}
 	for _, c := range w.watchers[bits.TrailingZeros64(uint64(kind))] {
 		c.Observe(&w.ev)
 	}

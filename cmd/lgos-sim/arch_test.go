@@ -80,6 +80,7 @@ func exceptions() []exception {
 		{"netsim/pionnet", "*", "it drives a real network stack, to check the model"},
 		{"sim/runner", "*", "devices and sandboxes are outside the world; what they return is checked"},
 		{"sim/bench", "*", "it measures"},
+		{"sim/crew.go", "*", "the window engine's workers: no result depends on which of them does what"},
 		{"node/op/store.go", "sync", "one table serves the workers of several worlds"},
 	}
 }

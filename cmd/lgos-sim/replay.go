@@ -16,11 +16,12 @@ import (
 )
 
 type replayFlags struct {
-	until  string
-	host   uint
-	device string
-	nodes  int
-	set    []string
+	until   string
+	host    uint
+	device  string
+	nodes   int
+	workers int
+	set     []string
 }
 
 func newReplay() *cobra.Command {
@@ -37,6 +38,7 @@ holds. --host replays one recorded host alone (run --record H keeps its inputs).
 	cmd.Flags().StringVar(&f.until, "until", "", "stop after `EVENT` and print its host's state, heads and queues")
 	cmd.Flags().UintVar(&f.host, "host", 0, "replay this recorded host alone; with --until, print this host's state")
 	cmd.Flags().StringVar(&f.device, "device", "cpu", "what computes jobs: cpu, webgpu or auto")
+	cmd.Flags().IntVar(&f.workers, "workers", 0, workersUsage)
 	cmd.Flags().IntVar(&f.nodes, "nodes", 0, "nodes, for NAME@SEED")
 	cmd.Flags().StringArrayVar(&f.set, "set", nil, "set `KEY=VALUE`, for NAME@SEED")
 	return cmd
@@ -48,11 +50,11 @@ func (f *replayFlags) settings(t *target) (scenarios.Settings, error) {
 		return scenarios.Settings{}, fmt.Errorf("the plan fixes nodes and settings: leave --nodes and --set away")
 	}
 	set, err := parseSet(f.set)
-	out := scenarios.Settings{Nodes: f.nodes, Set: set, Device: f.device}
+	out := scenarios.Settings{Nodes: f.nodes, Set: set, Device: f.device, Workers: f.workers}
 	if t.record != nil {
 		out.Limits.MaxEvents = t.record.Bound // what ended the run by a count ends it there again
 	}
-	return out, err
+	return out, firstError(err, checkWorkers(out))
 }
 
 func (f *replayFlags) run(cmd *cobra.Command, arg string) error {

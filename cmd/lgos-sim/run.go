@@ -18,6 +18,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // runsDir is where records go unless --out says otherwise.
@@ -28,6 +29,7 @@ type runFlags struct {
 	seed, luck        uint64
 	seeds, out, junit string
 	nodes, jobs       int
+	workers           int
 	set               []string
 	device            string
 	maxWall           time.Duration
@@ -59,6 +61,7 @@ report of all in --out, and a line for each in --out/index.txt, where lines of e
 	fs.IntVar(&f.nodes, "nodes", 0, "nodes; 0 is the scenario's own number")
 	fs.StringArrayVar(&f.set, "set", nil, "set `KEY=VALUE` of the scenario; describe lists the keys")
 	fs.IntVarP(&f.jobs, "jobs", "j", 0, "runs side by side; 0 is one for each core")
+	fs.IntVar(&f.workers, "workers", 0, workersUsage)
 	fs.StringVar(&f.out, "out", "", "`FOLDER` for record, plan and report (default "+runsDir+"/NAME-SEED)")
 	fs.StringVar(&f.junit, "junit", "", "write JUnit to `FILE`")
 	fs.StringVar(&f.device, "device", "auto", "what computes jobs: cpu, webgpu or auto")
@@ -188,7 +191,7 @@ func (f *runFlags) plan(args []string) ([]job, error) {
 }
 
 func (f *runFlags) settings() (scenarios.Settings, error) {
-	set := scenarios.Settings{Luck: f.luck, Nodes: f.nodes, Device: f.device, Poison: f.poison, Limits: scenarios.Limits{MaxWall: f.maxWall, MaxEvents: f.maxEvents}}
+	set := scenarios.Settings{Workers: f.workers, Luck: f.luck, Nodes: f.nodes, Device: f.device, Poison: f.poison, Limits: scenarios.Limits{MaxWall: f.maxWall, MaxEvents: f.maxEvents}}
 	var err error
 	if set.Set, err = parseSet(f.set); err != nil {
 		return set, err
@@ -198,7 +201,16 @@ func (f *runFlags) settings() (scenarios.Settings, error) {
 			return set, fmt.Errorf("--max-mem %s: %w", f.maxMem, err)
 		}
 	}
-	return set, nil
+	return set, checkWorkers(set)
+}
+
+const workersUsage = "share a run among `N` workers; 0 is the sequential engine"
+
+func checkWorkers(set scenarios.Settings) error {
+	if set.Workers > 0 && set.Limits.MaxEvents > 0 {
+		return fmt.Errorf("--workers cannot end a run at the very event that --max-events names: leave --workers away")
+	}
+	return eachWithin("--workers", []int{set.Workers}, 0, sim.MaxWorkers)
 }
 
 func parseSet(pairs []string) (map[string]string, error) {

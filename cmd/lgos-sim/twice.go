@@ -8,23 +8,28 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"reflect"
 	"strconv"
 
 	"github.com/spf13/cobra"
 
 	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
 func newTwice() *cobra.Command {
 	var seed uint64
-	var nodes int
+	var nodes, workers int
 	var set []string
 	var device string
 	cmd := &cobra.Command{
 		Use:   "twice NAME|FILE…",
-		Short: "Run a scenario in two processes, on one core and on two, and compare",
+		Short: "Run a scenario in two processes, one for each engine, and compare",
 		Args:  cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := checkWorkers(scenarios.Settings{Workers: workers}); err != nil {
+				return err
+			}
 			dir, err := os.MkdirTemp("", "lgos-sim-twice-")
 			if err != nil {
 				return err
@@ -44,7 +49,7 @@ func newTwice() *cobra.Command {
 				var records [2]*results.Record
 				for k := range records {
 					out := filepath.Join(dir, fmt.Sprintf("%d-%d", i, k))
-					if records[k], err = runApart(cmd.Context(), out, k+1, flags); err != nil {
+					if records[k], err = runApart(cmd.Context(), out, 1+k*max(1, workers-1), append(flags, "--workers", strconv.Itoa(k*workers))); err != nil {
 						return err
 					}
 				}
@@ -60,6 +65,7 @@ func newTwice() *cobra.Command {
 	}
 	cmd.Flags().Uint64Var(&seed, "seed", 1, "seed of everything that is drawn")
 	cmd.Flags().IntVar(&nodes, "nodes", 0, "nodes; 0 is the scenario's own number")
+	cmd.Flags().IntVar(&workers, "workers", 2, "workers of the second process; 0 is the sequential engine again")
 	cmd.Flags().StringArrayVar(&set, "set", nil, "set `KEY=VALUE` of the scenario")
 	cmd.Flags().StringVar(&device, "device", "cpu", "what computes jobs: cpu, webgpu or auto")
 	return cmd
@@ -87,6 +93,8 @@ func runApart(ctx context.Context, out string, procs int, flags []string) (*resu
 // unequal says in what two records differ that must not.
 func unequal(a, b *results.Record) string {
 	switch {
+	case a.Broke != "" && a.Broke == b.Broke && a.Digest != b.Digest: // workers finish their window
+		return "both broke: " + a.Broke
 	case a.Digest != b.Digest:
 		for i, c := range a.Checkpoints {
 			if i >= len(b.Checkpoints) || b.Checkpoints[i] != c {
@@ -98,9 +106,11 @@ func unequal(a, b *results.Record) string {
 		return "same digest, different plans"
 	case a.Events != b.Events:
 		return fmt.Sprintf("same digest, %d and %d events", a.Events, b.Events)
+	case !reflect.DeepEqual([]any{a.Ledger, a.Faults, a.Traffic}, []any{b.Ledger, b.Faults, b.Traffic}):
+		return "same digest, different ledgers"
 	}
 	for i, v := range a.Verdicts {
-		if w := b.Verdicts[i]; w.Outcome != v.Outcome || w.Why != v.Why || w.Checked != v.Checked {
+		if w := b.Verdicts[i]; !reflect.DeepEqual(v, w) {
 			return fmt.Sprintf("same digest, but %s says %q and %q", v.Checker, v.Why, w.Why)
 		}
 	}

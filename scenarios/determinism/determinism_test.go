@@ -52,7 +52,7 @@ func TestOneDigest(t *testing.T) {
 		}
 	}
 	add(record.Build.Target+", GOMAXPROCS=1", *nodes, want, first)
-	add("GOMAXPROCS=2, another process", *nodes, want, w.exec(cores(2), with(native, run(*nodes, "two"))...))
+	add("GOMAXPROCS=2, window engine", *nodes, want, w.exec(cores(2), with(native, run(*nodes, "two", "--workers", "2"))...))
 	if again := w.load("two"); fmt.Sprint(again.Verdicts) != fmt.Sprint(record.Verdicts) || again.Plan != record.Plan {
 		t.Errorf("two processes came to other verdicts or plans:\n%v\n%v", record.Verdicts, again.Verdicts)
 	}
@@ -84,7 +84,7 @@ func TestOneDigest(t *testing.T) {
 	if why := w.lacks("race"); why != "" {
 		table.leftOut("-race", why)
 	} else {
-		add("-race", small, wantFew, w.exec(cores(2), with(w.build("race", nil, "-race"), run(small, "race"))...))
+		add("-race, window engine", small, wantFew, w.exec(cores(2), with(w.build("race", nil, "-race"), run(small, "race", "--workers", "2"))...))
 	}
 	if why := w.lacks("node"); why != "" {
 		table.leftOut("js/wasm under Node", why)

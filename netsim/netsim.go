@@ -31,6 +31,8 @@ type Packet struct {
 	N        uint32
 	Size     int  // bytes, headers apart
 	Reliable bool // corruption is then a loss, duplicates are not made and reordering is left to the caller to undo
+
+	forwarded bool // From is a relay, whose uplink it does not wait for
 }
 
 // Arrival is one copy of a packet: when it reaches the receiver's downlink, or why it does not.

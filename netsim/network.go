@@ -15,6 +15,7 @@ type Config struct {
 	Hosts int    // 1..Hosts
 	Sites *Sites
 	Pairs *Pairs
+	NAT   NATShares
 
 	// Jitter is what is added to each packet's latency, as a share of the base latency: uniform in 0..Jitter, or with a
 	// JitterSigma lognormal around the median Jitter, and at most 100 times the base. It is never negative, so that the
@@ -53,6 +54,7 @@ type Network struct {
 	spread  *quantiles // the base latency of a pair where drawn from the lognormal
 	minimum int64      // no latency is under it
 	names   []string   // of the sites
+	nat     []NAT      // of each host
 
 	jitter  uint64     // share of the base in 2^-32
 	heavy   *quantiles // share of the base in 2^-20, lognormal
@@ -146,6 +148,9 @@ func New(c Config) (*Network, error) {
 		n.heavy = newQuantiles(func(p float64) int64 {
 			return int64(min(100, float64(median*Exp(float64(sigma*NormalQuantile(p))))) * (1 << 20))
 		})
+	}
+	if err := n.drawNATs(c.NAT); err != nil {
+		return nil, err
 	}
 	var err error
 	if c.Sites != nil {
@@ -308,6 +313,9 @@ func bit(l luck, size int) int32 {
 
 // uplink serialises a packet at the sender and tells when its last byte has left, or that it found the queue full.
 func (n *Network) uplink(now time.Duration, p Packet, ps uint64) (time.Duration, bool) {
+	if p.forwarded {
+		return now, true
+	}
 	u := &n.up[p.From]
 	if u.free > now && u.rate != ps { // what waits was counted at a rule's rate, and leaves at this one
 		wait := uint64(maxDelay)

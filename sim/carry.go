@@ -70,6 +70,8 @@ func (w *World) effect(id HostID, h *host, f step.Effect) {
 	switch x := f.(type) {
 	case *step.Dial:
 		w.dial(id, h, x.Conn, HostOf(x.Peer))
+	case *step.Describe:
+		w.describe(id, h, x)
 	case *step.Close:
 		w.hangUp(id, h, x.Conn)
 	case *step.SetTimer:

@@ -13,6 +13,7 @@ type Config struct {
 	Seed    Seed
 	Seats   []Seat // the host of Seats[i] is i+1
 	Net     *netsim.Network
+	WebRTC  *WebRTC // nil: everybody is dialled plainly
 	Plan    Plan
 	Catalog Catalog
 
@@ -107,6 +108,9 @@ func (c *Config) check() error {
 	}
 	if c.Net.Hosts() < len(c.Seats) {
 		return fmt.Errorf("sim: Net has %d hosts, Seats has %d", c.Net.Hosts(), len(c.Seats))
+	}
+	if err := c.WebRTC.check(len(c.Seats)); err != nil {
+		return err
 	}
 	if len(c.Classes) > 250 {
 		return fmt.Errorf("sim: Classes: %d are more than 250", len(c.Classes))

@@ -13,6 +13,7 @@ import (
 type conn struct {
 	lastAt   int64 // nothing sent reliably later arrives before; while dialing, since when
 	out      *outbox
+	ice      *session // nil where it was dialled plainly
 	own      step.Conn
 	peer     HostID
 	peerConn step.Conn
@@ -164,6 +165,9 @@ func (w *World) dropBox(c *conn) {
 
 // forget drops an end.
 func (w *World) forget(h *host, c *conn) {
+	if c.ice != nil {
+		w.vacate(h, c)
+	}
 	w.dropBox(c)
 	if c.state == connOpen {
 		h.opens--

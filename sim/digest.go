@@ -71,6 +71,7 @@ const (
 	codeNote
 	codeCrash
 	codePanic
+	codeDescribe = 24 // the place of OnDescribe among the kinds
 )
 
 // key mixes what triggered an event and how far the host's wall clock was from the world's time. (Mono follows from the

@@ -10,13 +10,16 @@ type entryKind uint8
 
 const (
 	// Packets: arg is the connection at the receiver, ref the payload.
-	evPacket  entryKind = iota // unreliable
-	evParcel                   // reliable
-	evOpen                     // arg, life: the dialer's connection and life
-	evAnswer                   // arg, tag: the dialer's connection and life (modulo 2^8); ref, life: the answerer's
-	evConfirm                  //
-	evClose                    //
-	evProbe                    // is anyone there?
+	evPacket   entryKind = iota // unreliable
+	evParcel                    // reliable
+	evOpen                      // arg, life: the dialer's connection and life
+	evAnswer                    // arg, tag: the dialer's connection and life (modulo 2^8); ref, life: the answerer's
+	evConfirm                   //
+	evClose                     //
+	evFlight                    // arg, life: as of evOpen; tag: round trips left; ref, also of evOpen: the relay
+	evAllocate                  // arg, life: the same
+	evEcho                      // of either
+	evProbe                     // is anyone there?
 
 	// What is no packet: a host's own timers, and what it learns from silence. arg is the connection.
 	evReset   // arg, ref: a connection and life of src that are gone
@@ -26,6 +29,9 @@ const (
 	evDone    // a busy host is through with its step
 	evWake    // arg: the person
 	evTick    // ref: the setting; timers that a background tab held up fire
+	evVacate  // arg, life: an end of src that needs its circuit no more
+	evLapse   // the time of a circuit may be up
+	evRevoked // its circuit is gone; tag: the reason
 
 	// Inputs of processes.
 	evBoot
@@ -70,6 +76,9 @@ func (w *World) dispatch(e *entry) {
 	case evWake:
 		p := w.persons[e.arg]
 		p.person.Wake(w.nowOf(h), p)
+		return
+	case evVacate, evLapse, evRevoked:
+		w.circuitEnds(id, h, e)
 		return
 	case evReset:
 		if c := h.endTo(HostID(e.src), step.Conn(e.arg), uint16(e.ref)); c != nil && h.up {
@@ -135,6 +144,10 @@ func (w *World) arrive(e *entry) {
 	e.kind &^= through
 	if e.kind == evOpen {
 		w.answer(id, h, e)
+		return
+	}
+	if e.kind >= evFlight && e.kind <= evEcho {
+		w.flight(id, h, e)
 		return
 	}
 	if e.kind == evAnswer {

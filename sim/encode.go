@@ -84,6 +84,8 @@ func appendEffect(b []byte, e step.Effect) []byte {
 	switch x := e.(type) {
 	case *step.Dial:
 		return binary.AppendUvarint(binary.AppendUvarint(append(b, codeDial), uint64(x.Conn)), uint64(x.Peer))
+	case *step.Describe:
+		return binary.AppendUvarint(binary.AppendUvarint(append(b, codeDescribe, byte(x.Type)), uint64(x.Session)), uint64(x.Peer))
 	case *step.Close:
 		return binary.AppendUvarint(append(b, codeClose), uint64(x.Conn))
 	case *step.Send:

@@ -14,6 +14,10 @@ func (w *World) dial(id HostID, h *host, own step.Conn, peer HostID) {
 	}
 	c := h.open(own, peer, connDialing)
 	c.lastAt = int64(w.now)
+	if w.cfg.WebRTC.browser(peer) {
+		w.propose(id, h, c)
+		return
+	}
 	w.knock(id, h, c)
 }
 
@@ -26,6 +30,9 @@ func (w *World) knock(id HostID, h *host, c *conn) {
 }
 
 func (w *World) firstRTO(id HostID, c *conn) int64 {
+	if r := c.relayed(); r != nil {
+		return max(minRTO, 4*int64(w.net.Latency(id, r.Host)+w.net.Latency(r.Host, c.peer)))
+	}
 	return max(minRTO, 2*int64(w.net.Latency(id, c.peer)+w.net.Latency(c.peer, id)))
 }
 
@@ -58,7 +65,12 @@ func (w *World) answer(id HostID, h *host, e *entry) {
 	w.got(e)
 	c := h.endTo(src, step.Conn(e.arg), life)
 	if c == nil {
+		s, ok := w.admit(id, h, e)
+		if !ok {
+			return
+		}
 		c = h.open(h.conn, src, connHalf)
+		c.ice = s
 		h.conn++
 		c.peerConn, c.peerLife = step.Conn(e.arg), life
 		w.schedule(id, id, h.life, entry{at: int64(w.now) + dialPatient, kind: evRetry, arg: uint32(c.own), ref: retryDial})

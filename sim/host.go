@@ -54,6 +54,8 @@ type extra struct {
 	tear      tear
 	downBy    int // the cause of its last crash
 	tab       tab
+	consents  []consent
+	circuits  []circuit // of a relay, the oldest first
 }
 
 type timer struct {

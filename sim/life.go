@@ -67,6 +67,10 @@ func (w *World) crash(id HostID, h *host, mode CrashMode, key Key) {
 	h.conns, h.slot, h.free, h.opens = h.conns[:0], h.slot[:0], 0, 0
 	x := h.more()
 	x.downBy = w.window
+	x.consents = nil
+	if n := w.revoke(id, x, 0, step.TimedOut); n > 0 {
+		w.Count("circuits lost", n)
+	}
 	if x.detained != nil {
 		w.recycle(x.detained.out)
 		x.detained = nil

@@ -25,6 +25,9 @@ func (w *World) retry(id HostID, h *host, e *entry) (gaveUp bool) {
 	o := c.out
 	switch c.state {
 	case connDialing:
+		if c.ice != nil {
+			return w.recheck(id, h, c, e)
+		}
 		if int64(w.now)-c.lastAt >= dialPatient {
 			return true
 		}

@@ -152,6 +152,7 @@ const (
 	OnUnissued // a person asked while her host was down; Event.Input is the Request
 	OnPanic    // a process panicked: Event.What says what
 	OnFault    // a window began or ended: Event.What says which
+	OnDescribe
 )
 
 // Event is one thing that happened at one host: an input, one of its effects, or a deed of the world. It and what it

@@ -110,6 +110,8 @@ func formatEffect(f step.Effect) string {
 	switch x := f.(type) {
 	case *step.Dial:
 		return fmt.Sprintf("dial %d to %d", x.Conn, x.Peer)
+	case *step.Describe:
+		return fmt.Sprintf("describe %v %d of %d", x.Type, x.Session, x.Peer)
 	case *step.Close:
 		return fmt.Sprintf("close %d", x.Conn)
 	case *step.Send:

@@ -5,7 +5,7 @@ import "github.com/lifegraph-os/lgos-sim/netsim"
 // transmitPlain is transmit for an unreliable packet that nothing but loss and latency concern, as most are.
 func (w *World) transmitPlain(id HostID, h *host, c *conn, ref uint32, tag uint8) {
 	at, lost, plain := w.net.DepartPlain(w.now, id, c.peer, c.n)
-	if !plain {
+	if !plain || c.relayed() != nil {
 		w.transmit(id, h, c, entry{kind: evPacket, arg: uint32(c.peerConn), life: c.peerLife, ref: ref, tag: tag}, false)
 		return
 	}
@@ -33,7 +33,7 @@ func (w *World) transmit(id HostID, h *host, c *conn, e entry, reliable bool) bo
 	size := len(body.bytes)
 	class := &w.ledger.Classes[body.class]
 	class.Sent.add(size)
-	w.buf = w.net.Depart(w.now, netsim.Packet{From: id, To: c.peer, N: c.n, Size: size, Reliable: reliable}, w.buf[:0])
+	w.buf = w.depart(h, c, netsim.Packet{From: id, To: c.peer, N: c.n, Size: size, Reliable: reliable})
 	c.n++
 	e.src, e.to = uint32(id), uint32(c.peer)
 	through := false

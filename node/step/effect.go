@@ -2,7 +2,7 @@ package step
 
 import "time"
 
-// Effect is one of Dial, Close, Send, SetTimer, Commit, Read, Run, Reply and Note; always a pointer into the pools of the
+// Effect is one of Dial, Describe, Close, Send, SetTimer, Commit, Read, Run, Reply and Note; always a pointer into the pools of the
 // Effects that made it, valid until the effects of its step are carried out.
 type Effect interface{ effect() }
 

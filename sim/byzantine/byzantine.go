@@ -77,6 +77,8 @@ func pass(e step.Effect, out *step.Effects) {
 		out.NextConn = e.Conn
 		out.Dial(e.Peer)
 		out.NextConn = next
+	case *step.Describe:
+		out.Describe(e.Type, e.Peer, e.Session)
 	case *step.Close:
 		out.Close(e.Conn)
 	case *step.Send:

@@ -32,6 +32,7 @@ func examples() map[string]string {
 		kindLostDisk:  "begin: 1s\nend: 9s\ntimes: 3\nat_once: 2\nrestart:\n  least: 200ms\n  most: 1s\n",
 		kindFullDisk:  "share: 0.5\nbegin: 1s\nend: 9s\ncount: 2\nlength: 3s\nroom: 100\n",
 		kindBadDisk:   "share: 0.5\nbegin: 1s\nend: 9s\nrecords: 0.2\nrestart:\n  least: 200ms\n",
+		kindRebind:    "share: 0.5\nbegin: 1s\nend: 9s\n",
 		kindClockSkew: "share: 0.5\nbegin: 1s\nend: 9s\n",
 		kindClockJump: "share: 0.5\nbegin: 1s\nend: 9s\ntimes: 2\nleast: 1s\nmost: 24h0m0s\nback: 0.5\n",
 		kindHiddenTab: "share: 0.5\nbegin: 1s\nend: 9s\ntimes: 2\nleast: 1s\nmost: 4s\n",

@@ -42,7 +42,7 @@ func (c *chatter) Step(now step.Now, in step.Input, out *step.Effects) {
 func run(t *testing.T, faults []sim.Window) *sim.Result {
 	t.Helper()
 	const hosts = 40
-	net, err := netsim.New(netsim.Config{Seed: 1, Hosts: hosts, Sites: netsim.Fixed(20 * time.Millisecond)})
+	net, err := netsim.New(netsim.Config{Seed: 1, Hosts: hosts, NAT: netsim.UsualNATs(), Sites: netsim.Fixed(20 * time.Millisecond)})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -65,6 +65,7 @@ func TestEveryFaultBites(t *testing.T) {
 		kindPartition: "packets lost: cut", kindOneWay: "packets lost: cut", kindPartial: "packets lost: cut", kindOffline: "packets lost: cut", kindLossy: "packets lost: loss", kindSlow: "packets delayed", kindDuplicate: "packets doubled",
 		kindCorrupt: "packets altered", kindReorder: "packets reordered", kindTabCrash: "tab crashes", kindPowerLoss: "power losses", kindTornStep: "torn steps",
 		kindLostDisk: "disks lost", kindFullDisk: "commits refused", kindBadDisk: "records damaged", kindClockSkew: "clocks moved", kindClockJump: "clocks moved",
+		kindRebind:    "connections lost",
 		kindHiddenTab: "timers held up", kindFrozenTab: "inputs held up", kindClosedTab: "tab crashes",
 	}
 	plain := run(t, nil)

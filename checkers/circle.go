@@ -1,6 +1,7 @@
 package checkers
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -21,8 +22,9 @@ type circles struct {
 
 // circle is what one host is connected to in its life.
 type circle struct {
-	ends []end
-	most int // ends at once in the liveness phase
+	ends    []end
+	chooses bool // its neighbours, by membership: overlay and bounds judge its links
+	most    int  // ends at once in the liveness phase
 
 	heard step.Conn     // brought the last packet
 	told  rota          // with whom heads were compared
@@ -47,6 +49,7 @@ type end struct {
 	up      bool
 	opened  sim.Key // when it came up
 	greeted bool
+	views   int           // in how many spaces it is a neighbour's, where the host chooses
 	spoke   bool          // a packet came over it
 	since   time.Duration // the last change among the connections to this peer
 	heard   int           // packets since then, in the liveness phase
@@ -75,6 +78,18 @@ func (c *circle) lacks(dials int) bool {
 		}
 	}
 	return n < dials
+}
+
+// serves tells whether a connection is a neighbour's in some space.
+func (c *circle) serves(x *end) bool { return !c.chooses || x.views > 0 }
+
+// chose takes in that a connection entered an active view, or left it.
+func (c *circle) chose(n *step.Note, at time.Duration) {
+	c.told, c.asked = rota{}, nil
+	if i := c.place(step.Conn(max(n.N, -n.N))); i >= 0 {
+		c.ends[i].views += cmp.Compare(n.N, 0)
+		c.changed(c.ends[i].peer, at)
+	}
 }
 
 // hear takes in a packet, and counts it in the liveness phase.
@@ -110,7 +125,8 @@ func (d *delivery) neighbour(e *sim.Event) {
 	switch e.Kind {
 	case sim.OnBoot, sim.OnCrash:
 		d.late(e.Host, at)
-		*c = circle{sure: d.dials(e.Host)}
+		*c = circle{chooses: d.truth.host(e.Host).speaks(3, e.Life)}
+		c.sure = d.dials(e.Host)
 		d.turns.forget(e.Host)
 		d.thrift.took[e.Host].owed = ""
 	case sim.OnDial:
@@ -153,7 +169,7 @@ func (d *delivery) neighbour(e *sim.Event) {
 // dials tells whether it is known when a host dials: which links it lacks is plain where it holds one space.
 func (d *delivery) dials(h sim.HostID) bool {
 	t := d.truth.host(h)
-	return t.Honest && len(t.Spaces) == 1 && d.truth.Node.Dials > 0
+	return t.Honest && len(t.Spaces) == 1 && d.truth.Node.Dials > 0 && !d.circles.hosts[h].chooses
 }
 
 // parted takes note of a connection that is gone. If it leaves the host short of links that it dials itself, another dial is
@@ -169,7 +185,7 @@ func (d *delivery) parted(e *sim.Event, c *circle, conn step.Conn) {
 	}
 	gone := c.ends[i]
 	c.ends = slices.Delete(c.ends, i, i+1)
-	if e.Kind == sim.OnClose {
+	if e.Kind == sim.OnClose && !c.chooses {
 		d.shut(e, &gone)
 		d.refused(e, c, &gone)
 	}
@@ -233,7 +249,7 @@ func (d *delivery) refused(e *sim.Event, c *circle, x *end) {
 // of others: of one peer, of all, and of those who say nothing.
 func (d *delivery) bounded(h sim.HostID, now sim.Key) {
 	c, n := &d.circles.hosts[h], &d.truth.Node
-	if !d.truth.host(h).Honest || n.Degree == 0 {
+	if !d.truth.host(h).Honest || n.Degree == 0 || c.chooses {
 		return
 	}
 	all, let, from := 0, 0, map[sim.HostID]int{}
@@ -325,7 +341,7 @@ func (c *circle) whole(from time.Duration) func(func(sim.HostID, time.Duration) 
 func (c *circle) last(peer sim.HostID, from time.Duration) time.Duration {
 	at := forever
 	for i := range c.ends {
-		if x := &c.ends[i]; x.peer == peer && x.up {
+		if x := &c.ends[i]; x.peer == peer && x.up && c.serves(x) {
 			at = max(x.since, from)
 		}
 	}

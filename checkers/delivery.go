@@ -124,6 +124,8 @@ func (d *delivery) Observe(e *sim.Event) {
 			}
 		case step.NoteRefused:
 			d.garbled(e, n)
+		case step.NoteNeighbour:
+			d.circles.hosts[e.Host].chose(n, e.Key.At)
 		case step.NoteVersion:
 			d.neighbour(e)
 		}

@@ -22,8 +22,9 @@ type Truth struct {
 	Receipts   int     // w: an operation is durable with receipts from so many other hosts
 	MinDurable float64 // the share of the requests that must become durable; 0 asks for none
 
-	Net  NetFigures
-	Node NodeFigures
+	Net   NetFigures
+	Node  NodeFigures
+	Views ViewFigures
 
 	// Reference computes a kernel as its definition says. Nil stands for the References of the gpu package.
 	Reference func(kernel string, input []byte) ([]byte, error)
@@ -93,6 +94,12 @@ type NodeFigures struct {
 	Patience     time.Duration // a task without a quorum is given to more workers after this
 	Tries        int           // how often a requester waits on when there is nobody left to ask
 	Jobs         int           // of others that a host computes at once, at most
+}
+
+// ViewFigures are the sizes of membership that hosts of protocol 3 were configured with.
+type ViewFigures struct {
+	Active, Passive int // peers of a space in either view, at most
+	Cycle           time.Duration
 }
 
 // Settle is how long after the last disturbance (the end of a fault, or a boot) everything known to one connected honest

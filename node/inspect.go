@@ -1,6 +1,7 @@
 package node
 
 import (
+	"encoding/binary"
 	"encoding/hex"
 	"fmt"
 	"slices"
@@ -71,6 +72,11 @@ func (n *Node) Inspect(query string) []byte {
 		return n.rights.Inspect(log)
 	case step.InspectVoid:
 		return appendIDs(answer, n.rights.Void(log))
+	case step.InspectPassive:
+		for _, p := range n.overlay.Holders(log.ID) {
+			answer = binary.BigEndian.AppendUint32(answer, uint32(p))
+		}
+		return answer
 	case step.InspectHeads:
 		return appendIDs(answer, log.Heads())
 	}
@@ -116,5 +122,5 @@ func (n *Node) inspectOp(answer, raw []byte) []byte {
 func (n *Node) queues() string {
 	awaiting, owed := n.replica.Queues()
 	return n.journal.Queues() + fmt.Sprintf("operations awaiting receipts: %d\nreceipts owed: %d\nlinks: %d of %d\nviews: %d\n",
-		awaiting, owed, len(n.overlay.Links()), degree, len(n.views))
+		awaiting, owed, len(n.overlay.Links()), n.degree(), len(n.views))
 }

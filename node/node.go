@@ -5,6 +5,7 @@ package node
 import (
 	"cmp"
 	"errors"
+	"math/rand/v2"
 	"time"
 
 	"github.com/fxamacker/cbor/v2"
@@ -35,6 +36,9 @@ type Config struct {
 	Jobs     int           // of others that the host computes at once at most; 0 is 1
 	Profile  string        // of the device, as its offers to compute tell it
 	Index    bool          // keep a full-text index of each space, which takes memory; without, queries by words read all texts
+
+	Membership overlay.Membership // from kernel 3 on; zero fields are the paper's, and a cycle of 10 s
+	Degree     int                // links at most, from kernel 3 on; 0 is what a tab needs for its spaces
 
 	Models map[string][32]byte // SHA-256 of the model of each compute kernel that needs one
 }
@@ -69,6 +73,7 @@ const (
 	askReceipts
 	showViews
 	keepCaches
+	tendViews
 )
 
 // Node is one peer.
@@ -77,6 +82,7 @@ type Node struct {
 	now step.Now
 	out *step.Effects
 
+	random    *rand.Rand
 	keys      keys
 	keyless   bool           // the disk refused the device key
 	refusals  []*journal.Log // of which refusalRecord is on the disk
@@ -103,6 +109,9 @@ func New(cfg Config) *Node { return &Node{cfg: cfg, canonical: canonical()} }
 // Step handles one input.
 func (n *Node) Step(now step.Now, in step.Input, out *step.Effects) {
 	n.now, n.out = now, out
+	if n.overlay != nil {
+		n.overlay.At(now.Mono)
+	}
 	switch in := in.(type) {
 	case *step.Boot:
 		n.boot(in)
@@ -110,7 +119,7 @@ func (n *Node) Step(now step.Now, in step.Input, out *step.Effects) {
 		n.overlay.ConnUp(in, now.Mono, out)
 	case *step.ConnDown:
 		wait := relinkWait
-		if !n.overlay.ConnDown(in) {
+		if !n.overlay.Down(in, out) {
 			wait = n.overlay.Wait()
 		}
 		n.replica.ConnDown(in)
@@ -156,7 +165,7 @@ func (n *Node) boot(in *step.Boot) {
 	for _, l := range n.journal.Logs() {
 		spaces = append(spaces, l.ID)
 	}
-	n.overlay = overlay.New(overlay.Config{Versions: n.cfg.Kernel, Spaces: spaces, Contacts: contacts, Dials: dials, Least: n.cfg.Receipts, Degree: degree})
+	n.overlay = n.newOverlay(in, spaces, contacts)
 	n.gossip = gossip.New(gossip.Config{Fanout: n.cfg.Fanout, Heads: cmp.Or(n.cfg.Heads, turns)}, n.journal, n.overlay)
 	n.replica = replica.New(replica.Config{Receipts: n.cfg.Receipts, Spare: spare, Retry: retry}, n.overlay)
 
@@ -217,6 +226,9 @@ func (n *Node) timer(in *step.Timer) {
 		}
 		n.gossip.Compare(n.out)
 	case keepLinks:
+		n.keepLinks()
+	case tendViews:
+		n.overlay.Tick(n.out)
 		n.keepLinks()
 	case flushDisk:
 		n.keepWords()

@@ -13,7 +13,7 @@ import (
 // packet hands a neighbour's frame to the layer that it is for. Bytes that are no frame are counted and dropped.
 func (n *Node) packet(in *step.Packet) {
 	l := n.overlay.Link(in.Conn)
-	if l == nil {
+	if l == nil || !n.overlay.Heard(l, n.out) {
 		return
 	}
 	// Whatever was agreed, a kernel has no table but its own.
@@ -31,6 +31,9 @@ func (n *Node) packet(in *step.Packet) {
 		if !greeted || n.overlay.Lacks() { // perhaps where it holds other spaces than was said
 			n.scheduler.Soon(keepLinks, n.overlay.Wait(), n.out)
 		}
+		return
+	}
+	if n.overlay.Take(l, f, n.out) {
 		return
 	}
 	switch f := f.(type) {

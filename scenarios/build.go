@@ -11,6 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node"
 	"github.com/lifegraph-os/lgos-sim/node/kernel"
 	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
@@ -200,7 +201,8 @@ func (b *build) seat(seed sim.Seed) (seats []sim.Seat) {
 		m := &b.cast.members[i]
 		cfg := node.Config{
 			Store: shared, Models: models,
-			Fanout: b.scenario.Node.fanout(), Period: b.scenario.Node.period(), Heads: compared, Receipts: b.scenario.Node.Quorum(), Jobs: jobs, Index: m.group.Index,
+			Membership: overlay.Membership(b.scenario.Node.membership()),
+			Fanout:     b.scenario.Node.fanout(), Period: b.scenario.Node.period(), Heads: compared, Receipts: b.scenario.Node.Quorum(), Jobs: jobs, Index: m.group.Index,
 		}
 		for _, k := range m.spaces {
 			sp := &b.cast.spaces[k]

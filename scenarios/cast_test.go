@@ -95,7 +95,7 @@ func TestDealt(t *testing.T) {
 				count := make([]int, len(s.Spaces))
 				for _, m := range c.members {
 					for _, k := range m.spaces {
-						if m.group == g {
+						if m.group.Name == g.Name {
 							count[k]++
 						}
 					}

@@ -24,6 +24,7 @@ func (b *build) figures(t *checkers.Truth, net *netsim.Network) {
 		DialMax: 10 * time.Second,
 		DownMax: 30 * time.Second,
 	}
+	t.Views = checkers.ViewFigures(s.Node.membership())
 	t.Node = checkers.NodeFigures{
 		GossipPeriod: s.Node.period(),
 		GossipTurns:  turns(s.Node.fanout(), s.Node.Quorum(), len(b.cast.members)),

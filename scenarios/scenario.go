@@ -56,6 +56,8 @@ type Node struct {
 	Left   int           `yaml:"left,omitempty"`   // contacts that stand there too, have left the space and share another
 
 	Receipts int `yaml:"receipts,omitempty"` // of other hosts that make an operation durable; 0 is 2
+
+	Membership Membership `yaml:"membership,omitempty"`
 }
 
 // Disk is what the scenario says of every host's disk; zero fields are the world's own.

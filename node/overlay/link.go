@@ -24,14 +24,30 @@ type Link struct {
 	since    time.Duration // when it came up
 	spare    bool          // another open link leads to the same peer
 	credit   int           // bytes that may still be handed over before the next Drained
+
+	// Under membership:
+	chosen        bool          // it is a neighbour's only in the spaces of active
+	active        []op.SpaceID  // in whose active views it is
+	heard, used   time.Duration // when a packet came last, and when this end last had a use for it
+	probed        time.Duration // when the peer was asked whether it is there; 0 once it was heard
+	frames, walks bucket
 }
+
+// idle is for how long neither end had a use for the link.
+func (l *Link) idle(now time.Duration) time.Duration { return now - max(l.since, l.heard, l.used) }
 
 // Open tells whether the link may carry frames about a space. What comes over a spare link is taken: the other end may
 // hold it for its first.
 func (l *Link) Open(s op.SpaceID) bool { return l.Version != 0 && slices.Contains(l.Shared, s) }
 
-// First tells whether the link is open for a space and no other link to the same peer is used before it.
-func (l *Link) First(s op.SpaceID) bool { return l.Open(s) && !l.spare }
+// First tells whether the link is a neighbour's in a space: it is in the active view or, where one end has none, is open for
+// the space, and no other link to the same peer is used before it.
+func (l *Link) First(s op.SpaceID) bool {
+	if l.chosen {
+		return slices.Contains(l.active, s)
+	}
+	return l.Open(s) && !l.spare
+}
 
 // Roomy tells whether frames that can wait, or be dropped, may be sent.
 func (l *Link) Roomy() bool { return l.credit > 0 }

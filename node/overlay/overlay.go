@@ -1,8 +1,9 @@
-// Package overlay keeps a bounded set of neighbours: it dials contacts, greets them, agrees on a protocol version, and
-// hands frames to links within their credit. It must not know what the frames are for.
+// Package overlay keeps a bounded set of neighbours: it dials peers, greets them, agrees on a protocol version, runs
+// HyParView for each space, and hands frames to links within their credit. It must not know what the frames are for.
 package overlay
 
 import (
+	"math/rand/v2"
 	"slices"
 	"time"
 
@@ -31,6 +32,13 @@ type Config struct {
 	Dials    int          // links that this node opens for each space
 	Least    int          // links without which a space is of no use, for nothing becomes durable there
 	Degree   int          // links that it has at most
+	Dialer   Dialer       // nil dials directly
+
+	// Without membership, as before protocol 3, a node dials its contacts and every link is a neighbour's.
+	Membership Membership
+	Random     *rand.Rand
+	Changed    func(l *Link, s op.SpaceID, up bool) // told who became a neighbour or ceased to be; it may send, and not dial
+	Closed     func(*step.ConnDown)                 // told of a link that this end closed; it may not dial
 }
 
 // Limits of redialling: the wait doubles from the least to the most with each round of dials, until a neighbour greets.
@@ -53,6 +61,11 @@ type Overlay struct {
 	next    int     // the contact to try next
 	backoff time.Duration
 	frame   []byte
+
+	views  []*view // in the order of the spaces
+	pinned []step.Addr
+	now    time.Duration
+	ticks  int
 }
 
 // New makes an overlay without neighbours.
@@ -60,7 +73,17 @@ func New(cfg Config) *Overlay {
 	cfg.Spaces = slices.Clone(cfg.Spaces)
 	slices.SortFunc(cfg.Spaces, op.SpaceID.Compare) // greetings are looked up in it
 	cfg.Spaces = slices.Compact(cfg.Spaces)
-	return &Overlay{cfg: cfg, backoff: backoffMin}
+	if cfg.Dialer == nil {
+		cfg.Dialer = direct{}
+	}
+	o := &Overlay{cfg: cfg, backoff: backoffMin}
+	if o.managed() {
+		o.ticks = cfg.Random.IntN(Ticks)
+		for _, s := range cfg.Spaces {
+			o.views = append(o.views, newView(o, s))
+		}
+	}
+	return o
 }
 
 // Links are all connections, also those that are not open yet, by connection number.
@@ -90,6 +113,9 @@ func (o *Overlay) place(c step.Conn) (at int, found bool) {
 
 // Maintain dials until every space has its links. It returns after what time to look again; 0 is when something happens.
 func (o *Overlay) Maintain(out *step.Effects) time.Duration {
+	if o.managed() {
+		return o.fill(out)
+	}
 	if !o.Lacks() {
 		return 0
 	}
@@ -102,7 +128,7 @@ func (o *Overlay) Maintain(out *step.Effects) time.Duration {
 		}
 		at := (first + i) % len(o.cfg.Contacts)
 		if c := &o.cfg.Contacts[at]; o.room(c) && !o.knows(c.Peer) && slices.ContainsFunc(c.Spaces, o.lacksFor) {
-			o.links = append(o.links, &Link{Conn: out.Dial(c.Peer), Peer: c.Peer, dialed: true, promised: c.Spaces})
+			o.links = append(o.links, &Link{Conn: o.cfg.Dialer.Dial(c.Peer, out), Peer: c.Peer, dialed: true, promised: c.Spaces})
 			o.next = at + 1 // where only one place is free, another has a turn next time
 		}
 	}
@@ -120,7 +146,12 @@ func (o *Overlay) Lacks() bool { return slices.ContainsFunc(o.cfg.Spaces, o.lack
 
 // lacksFor tells whether this node should dial another holder of a space. Links that others opened do not count, so
 // that a liar who dials everybody cannot be all that anyone knows.
-func (o *Overlay) lacksFor(s op.SpaceID) bool { return o.dialed(s) < o.cfg.Dials }
+func (o *Overlay) lacksFor(s op.SpaceID) bool {
+	if v := o.view(s); v != nil {
+		return v.size() < v.least
+	}
+	return o.dialed(s) < o.cfg.Dials
+}
 
 func (o *Overlay) dialed(s op.SpaceID) int {
 	return o.promising(s, func(l *Link) bool { return l.dialed })
@@ -171,8 +202,11 @@ func (o *Overlay) knows(p step.Addr) bool {
 func (o *Overlay) ConnUp(in *step.ConnUp, now time.Duration, out *step.Effects) {
 	l := o.Link(in.Conn)
 	if l == nil {
+		if o.managed() {
+			o.makeRoom(in.Peer, out)
+		}
 		if !o.welcome(in.Peer) {
-			out.Close(in.Conn)
+			o.cfg.Dialer.Close(in.Conn, out)
 			return
 		}
 		l = &Link{Conn: in.Conn, Peer: in.Peer}
@@ -186,6 +220,9 @@ func (o *Overlay) ConnUp(in *step.ConnUp, now time.Duration, out *step.Effects) 
 // welcome tells whether a stranger's connection is let in. Up to half of the places are kept for this node's own dials, so that
 // those who dial it cannot be all that it knows, and for spaces in which it knows too few.
 func (o *Overlay) welcome(p step.Addr) bool {
+	if o.managed() {
+		return len(o.links) < o.cfg.Degree
+	}
 	strangers, same := 0, 0
 	for _, l := range o.links {
 		if l.dialed {
@@ -200,7 +237,8 @@ func (o *Overlay) welcome(p step.Addr) bool {
 	return same < perPeer && strangers < o.cfg.Degree-own && len(o.links)+min(own, o.missing()) < o.cfg.Degree
 }
 
-// Hello takes a neighbour's greeting. It returns false, and closes the connection, where no protocol or no space is shared.
+// Hello takes a neighbour's greeting. It returns false, and closes the connection, where no protocol is shared or, before
+// protocol 3, no space.
 func (o *Overlay) Hello(l *Link, h *wire.Hello, out *step.Effects) bool {
 	v, ok := o.cfg.Versions.Agree(h)
 	if l.Version != 0 {
@@ -214,9 +252,8 @@ func (o *Overlay) Hello(l *Link, h *wire.Hello, out *step.Effects) bool {
 	}
 	slices.SortFunc(l.Shared, op.SpaceID.Compare)
 	l.Shared = slices.Compact(l.Shared)
-	if !ok || len(l.Shared) == 0 {
-		out.Close(l.Conn)
-		o.drop(l.Conn)
+	if !ok || v < wire.V3 && (len(l.Shared) == 0 || o.crowded(l)) {
+		o.hangUp(l, false, out)
 		return false
 	}
 	l.Version, l.promised = v, l.Shared
@@ -224,6 +261,9 @@ func (o *Overlay) Hello(l *Link, h *wire.Hello, out *step.Effects) bool {
 	l.spare = slices.ContainsFunc(o.links, func(k *Link) bool { return k != l && k.Peer == l.Peer && k.Version != 0 && !k.spare })
 	n := out.Note(step.NoteVersion)
 	n.Peer, n.N = l.Peer, int64(v)
+	if o.managed() {
+		o.greeted(l, out)
+	}
 	return true
 }
 
@@ -232,9 +272,9 @@ func (o *Overlay) Hello(l *Link, h *wire.Hello, out *step.Effects) bool {
 func (o *Overlay) Expire(now time.Duration, out *step.Effects) bool {
 	before := len(o.links)
 	o.links = slices.DeleteFunc(o.links, func(l *Link) bool {
-		mute := l.up && l.Version == 0 && now >= l.since+greetWait
+		mute := !o.managed() && l.up && l.Version == 0 && now >= l.since+greetWait
 		if mute {
-			out.Close(l.Conn)
+			o.cfg.Dialer.Close(l.Conn, out)
 			n := out.Note(step.NoteDropped)
 			n.Peer, n.Text = l.Peer, "no greeting"
 		}

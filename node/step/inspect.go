@@ -31,6 +31,8 @@ const (
 	InspectRights = "rights"
 	// InspectHeads SPACE: the ids of the admitted operations that no admitted one names as a cause, ascending.
 	InspectHeads = "heads"
+	// InspectPassive SPACE: the addresses of the passive view, 4 bytes each.
+	InspectPassive = "passive"
 	// InspectQueues: text for people, one line a queue: name, length, bound.
 	InspectQueues = "queues"
 	// InspectVersion: the highest protocol version that this kernel speaks, one byte, then the highest schema version, one byte.

@@ -47,6 +47,8 @@ const (
 	NoteEvicted
 	// NoteCache: something became of a cache on the disk. Text: a Cache… word.
 	NoteCache
+	// NoteNeighbour: Peer is a neighbour in the space Op over the connection N or, where that is negated, is none any more. From protocol 3 on.
+	NoteNeighbour
 
 	noteKinds
 )
@@ -55,7 +57,7 @@ const (
 const NoteKinds = int(noteKinds)
 
 var noteNames = [...]string{"none", "authored", "saved", "applied", "refused", "dropped", "blamed", "receipt", "durable", "buffered",
-	"forgotten", "recovered", "synced", "taken", "result", "settled", "consent", "version", "unknown", "lie", "evicted", "cache"}
+	"forgotten", "recovered", "synced", "taken", "result", "settled", "consent", "version", "unknown", "lie", "evicted", "cache", "neighbour"}
 
 func (k NoteKind) String() string {
 	if int(k) < len(noteNames) {

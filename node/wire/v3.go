@@ -10,12 +10,12 @@ const v3Offset = 128
 func v3Table(class uint8) (name string, blank func() added) {
 	switch class {
 	// Membership, from 8.
-	case ClassJoin:
-		return "join", func() added { return new(Join) }
-	case ClassForwardJoin:
-		return "forward join", func() added { return new(ForwardJoin) }
 	case ClassNeighbour:
 		return "neighbour", func() added { return new(Neighbour) }
+	case ClassWelcome:
+		return "welcome", func() added { return new(Welcome) }
+	case ClassForwardJoin:
+		return "forward join", func() added { return new(ForwardJoin) }
 	case ClassDisconnect:
 		return "disconnect", func() added { return new(Disconnect) }
 	case ClassShuffle:

@@ -102,6 +102,8 @@ func (l *log) effect(f step.Effect) step.Effect {
 		return &c
 	case *step.Dial:
 		return copied(x)
+	case *step.Describe:
+		return copied(x)
 	case *step.Close:
 		return copied(x)
 	case *step.SetTimer:

@@ -77,7 +77,7 @@ func (w *World) grant(id HostID, h *host, e *entry) bool {
 		return true
 	}
 	if r.Circuits > 0 && len(x.circuits) >= r.Circuits {
-		w.ledger.Counts["circuits refused"]++
+		w.count(0, "circuits refused", 1)
 		return false
 	}
 	x.circuits = append(x.circuits, circuit{HostID(e.src), e.arg, e.life, w.now})
@@ -103,14 +103,14 @@ func (w *World) circuitEnds(id HostID, h *host, e *entry) {
 	case e.kind == evVacate:
 		x.circuits = slices.DeleteFunc(x.circuits, e.names)
 	case e.kind == evLapse:
-		w.ledger.Counts["circuits out of time"] += w.revoke(id, x, w.cfg.WebRTC.relay(id).Time, step.Closed)
+		w.count(0, "circuits out of time", w.revoke(id, x, w.cfg.WebRTC.relay(id).Time, step.Closed))
 	case uint16(h.life) == e.life:
 		reason, after := step.DownReason(e.tag), time.Duration(0)
 		if reason == step.TimedOut {
 			after = Undetected
 		}
 		if c := h.end(step.Conn(e.arg)); c != nil && w.sever(id, h, c, reason, after) && HostID(e.src) == id {
-			w.ledger.Counts["circuits out of bytes"]++
+			w.count(0, "circuits out of bytes", 1)
 		}
 	}
 }

@@ -22,7 +22,7 @@ type WebRTC struct {
 const (
 	// SetupTrips is how many round trips lie between the answer and the dialer's ConnUp: of ICE's checks, DTLS 1.2, SCTP and
 	// the opening of the channel. Package scenarios/realism holds it to a real stack.
-	SetupTrips = 6
+	SetupTrips = 7
 	// SetupMax is for how long they are tried. The answer is waited for as long as that to a plain dial.
 	SetupMax = 20 * time.Second
 	// Undetected is for how long a broken path goes unnoticed: ICE's time to "disconnected" in pion.
@@ -78,7 +78,7 @@ func (w *World) full(id HostID, h *host) bool {
 	if n < cmp.Or(w.cfg.WebRTC.Limit, 500) {
 		return false
 	}
-	w.ledger.Counts["connections over a browser's limit"]++
+	w.count(0, "connections over a browser's limit", 1)
 	return true
 }
 
@@ -152,9 +152,9 @@ func (w *World) recheck(id HostID, h *host, c *conn, e *entry) (gaveUp bool) {
 		w.fly(id, h, c)
 		return false
 	case s.trips == 0:
-		w.ledger.Counts["offers unanswered"]++
+		w.count(0, "offers unanswered", 1)
 	default:
-		w.ledger.Counts["dials that found no path"]++
+		w.count(0, "dials that found no path", 1)
 	}
 	return true
 }
@@ -207,9 +207,9 @@ func (w *World) admit(id HostID, h *host, e *entry) (s *session, ok bool) {
 	}
 	h.extra.consents = slices.Delete(h.extra.consents, i, i+1)
 	if e.ref == 0 {
-		w.ledger.Counts["connections direct"]++
+		w.count(0, "connections direct", 1)
 	} else {
-		w.ledger.Counts["connections relayed"]++
+		w.count(0, "connections relayed", 1)
 	}
 	return &session{via: w.cfg.WebRTC.relay(HostID(e.ref))}, true
 }
@@ -233,7 +233,7 @@ func (w *World) sever(id HostID, h *host, c *conn, reason step.DownReason, after
 func (w *World) Rebind(id HostID) {
 	h := &w.hosts[id]
 	for i := range h.conns {
-		if w.net.NAT(id) != netsim.Open && w.sever(id, h, &h.conns[i], step.TimedOut, Undetected) {
+		if w.net.NAT(id) != netsim.Open && w.at(id).sever(id, h, &h.conns[i], step.TimedOut, Undetected) {
 			w.Count("connections lost", 1)
 		}
 	}

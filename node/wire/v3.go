@@ -28,6 +28,12 @@ func v3Table(class uint8) (name string, blank func() added) {
 		// Replication, from 32.
 
 		// Signaling and relays, from 40.
+	case ClassSignal:
+		return "signal", func() added { return new(Signal) }
+	case ClassRegister:
+		return "register", func() added { return new(Register) }
+	case ClassRegistered:
+		return "registered", func() added { return new(Registered) }
 	}
 	return "", nil
 }

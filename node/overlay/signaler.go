@@ -1,0 +1,252 @@
+package overlay
+
+import (
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// Signaling is what static hosting tells a node of the servers (NET-2).
+type Signaling struct {
+	Services []step.Addr // of signaling; any one that both ends reach is enough
+	Servers  []step.Addr // peers with a public address, which are dialled without an offer
+}
+
+// Signaler is the Dialer of a browser. It stays registered with all services and sends each offer through all of them. Where
+// none brings an answer it tries its neighbours, who pass the offer on if they have a link to whom it is for.
+type Signaler struct {
+	servers  []step.Addr
+	lines    []line
+	offers   []offer                   // that wait for their answers
+	answered map[step.Addr][]step.Conn // offers of this period
+	period   time.Duration             // when it ends
+	overlay  *Overlay
+	learn    func(op.SpaceID, ...step.Addr)
+	random   *rand.Rand
+	frame    wire.Holder
+}
+
+// line is the connection to one service.
+type line struct {
+	service step.Addr
+	conn    step.Conn // 0 while it waits to dial
+	up      bool
+	wait    time.Duration // before the last dial; 0 once the service has spoken
+}
+
+type offer struct {
+	conn  step.Conn
+	peer  step.Addr
+	asked []step.Conn // lines that it took, and whose services have not denied knowing the peer
+}
+
+const (
+	// SDPBytes is the size of a data channel's description with a candidate of each kind, as pion writes it. Its text is the
+	// browser's business, and is left blank.
+	SDPBytes = 1350
+
+	renewal    = 10 * time.Second // of a registration, which also finds out a service that has forgotten it
+	detourWait = 2 * time.Second  // for an answer through the services, before neighbours are tried
+	redialMin  = 500 * time.Millisecond
+	redialMax  = 4 * time.Second
+
+	// In a period of renewal so many offers of each of so many peers are answered: each holds a place in the browser for a while.
+	answersEach = 8
+	answeredMax = 256
+
+	lineTimer  = step.TimerID('S') << 56 // plus the line's place
+	offerTimer = lineTimer | 1<<32       // plus the offer's connection
+)
+
+// NewSignaler makes a signaler that calls learn with the holders of a space that services tell of.
+func NewSignaler(cfg Signaling, random *rand.Rand, learn func(op.SpaceID, ...step.Addr)) *Signaler {
+	s := &Signaler{servers: cfg.Servers, random: random, learn: learn}
+	for _, service := range cfg.Services {
+		s.lines = append(s.lines, line{service: service})
+	}
+	return s
+}
+
+// Start dials the services for an overlay, before that dials anybody.
+func (s *Signaler) Start(o *Overlay, out *step.Effects) {
+	s.overlay = o
+	for i := range s.lines {
+		s.renew(i, out)
+	}
+}
+
+// Dial asks for a connection, and offers it to the peer.
+func (s *Signaler) Dial(peer step.Addr, out *step.Effects) step.Conn {
+	o := offer{conn: out.Dial(peer), peer: peer}
+	if slices.Contains(s.servers, peer) {
+		return o.conn
+	}
+	wait := time.Duration(0)
+	for _, l := range s.lines {
+		if l.up {
+			o.ask(l.conn, out)
+			wait = detourWait
+		}
+	}
+	s.offers = append(s.offers, o)
+	out.SetTimer(offerTimer+step.TimerID(o.conn), wait)
+	return o.conn
+}
+
+// Close ends a connection, or withdraws its offer.
+func (s *Signaler) Close(c step.Conn, out *step.Effects) {
+	s.settle(c)
+	out.Close(c)
+}
+
+// Step must see every input first. It tells whether that was its own: one of its timers, or about a service.
+func (s *Signaler) Step(now time.Duration, in step.Input, out *step.Effects) (own bool) {
+	if now >= s.period {
+		s.answered, s.period = map[step.Addr][]step.Conn{}, now+renewal
+	}
+	i := -1
+	switch in := in.(type) {
+	case *step.Timer:
+		return s.timer(in.ID, out)
+	case *step.ConnUp:
+		if i = s.line(in.Conn); i >= 0 {
+			s.lines[i].up = true
+			s.renew(i, out)
+			for k := range s.offers {
+				s.offers[k].ask(in.Conn, out)
+			}
+		}
+	case *step.ConnDown:
+		s.settle(in.Conn)
+		if i = s.line(in.Conn); i >= 0 {
+			l := &s.lines[i]
+			l.conn, l.up, l.wait = 0, false, min(max(2*l.wait, redialMin), redialMax)
+			// Half of the wait is drawn, so that a service which comes back is not dialled by all at once.
+			out.SetTimer(lineTimer+step.TimerID(i), l.wait-time.Duration(s.random.Int64N(int64(l.wait/2))))
+		}
+	case *step.Packet:
+		if i = s.line(in.Conn); i >= 0 {
+			s.lines[i].wait = 0
+			s.served(in, out)
+		}
+	}
+	return i >= 0
+}
+
+// Carry takes a neighbour's signal: one that it carried here, or one to pass on, which goes no further than that.
+func (s *Signaler) Carry(from *Link, f *wire.Signal, out *step.Effects) {
+	if f.Carried {
+		if s.take(f, from.Conn, out) {
+			s.overlay.Send(from, step.Reliable, description(step.Answer, f.Peer, f.Session), out)
+		}
+		return
+	}
+	links := s.overlay.Links()
+	if i := slices.IndexFunc(links, func(l *Link) bool { return l.Peer == f.Peer && carries(l) }); i >= 0 {
+		f.Carried, f.Peer = true, from.Peer
+		s.overlay.Send(links[i], step.Reliable, f, out)
+	}
+}
+
+func (s *Signaler) timer(id step.TimerID, out *step.Effects) (own bool) {
+	switch n := uint32(id); id - step.TimerID(n) {
+	case lineTimer:
+		s.renew(int(n), out)
+	case offerTimer:
+		if o := s.offer(step.Conn(n)); o != nil {
+			carriers := slices.DeleteFunc(slices.Clone(s.overlay.Links()), func(l *Link) bool { return !carries(l) })
+			s.overlay.Broadcast(carriers[:min(len(carriers), wire.MaxPeers)], step.Reliable, description(step.Offer, o.peer, o.conn), out)
+		}
+	default:
+		return false
+	}
+	return true
+}
+
+// renew dials a service, or registers with it.
+func (s *Signaler) renew(i int, out *step.Effects) {
+	l := &s.lines[i]
+	if !l.up {
+		l.conn = out.Dial(l.service)
+		return
+	}
+	var f wire.Register
+	spaces := s.overlay.cfg.Spaces
+	for _, space := range spaces[:min(len(spaces), wire.MaxRegistered)] {
+		f.Spaces = append(f.Spaces, space)
+	}
+	tellService(l.conn, &f, out)
+	out.SetTimer(lineTimer+step.TimerID(i), renewal)
+}
+
+// served takes what a service sends, and ignores what is no signaling.
+func (s *Signaler) served(in *step.Packet, out *step.Effects) {
+	switch f, _ := wire.Decode(wire.V3, in.Bytes, &s.frame); f := f.(type) {
+	case *wire.Registered:
+		s.learn(f.Space, f.Peers...)
+	case *wire.Signal:
+		if s.take(f, in.Conn, out) {
+			tellService(in.Conn, description(step.Answer, f.Peer, f.Session), out)
+		}
+	}
+}
+
+// take hands the browser a description that came over a connection. It tells whether an answer is to go back there.
+func (s *Signaler) take(f *wire.Signal, over step.Conn, out *step.Effects) (answer bool) {
+	if f.Type == step.Offer {
+		if sessions := s.answered[f.Peer]; !slices.Contains(sessions, f.Session) {
+			if len(sessions) == answersEach || len(s.answered) == answeredMax {
+				return false
+			}
+			s.answered[f.Peer] = append(sessions, f.Session)
+		}
+		out.Describe(step.Offer, f.Peer, f.Session)
+		return true
+	}
+	if o := s.offer(f.Session); o != nil && o.peer == f.Peer && (f.Type == step.Answer || o.denied(over)) {
+		out.Describe(f.Type, f.Peer, f.Session)
+		s.settle(f.Session)
+	}
+	return false
+}
+
+func (s *Signaler) line(c step.Conn) int {
+	return slices.IndexFunc(s.lines, func(l line) bool { return l.conn == c })
+}
+
+func (s *Signaler) offer(c step.Conn) *offer {
+	if i := slices.IndexFunc(s.offers, func(o offer) bool { return o.conn == c }); i >= 0 {
+		return &s.offers[i]
+	}
+	return nil
+}
+
+func (s *Signaler) settle(c step.Conn) {
+	s.offers = slices.DeleteFunc(s.offers, func(o offer) bool { return o.conn == c })
+}
+
+func (o *offer) ask(line step.Conn, out *step.Effects) {
+	o.asked = append(o.asked, line)
+	tellService(line, description(step.Offer, o.peer, o.conn), out)
+}
+
+// denied takes a service's word that it does not know the peer, and tells whether it was the last that might.
+func (o *offer) denied(line step.Conn) bool {
+	before := len(o.asked)
+	o.asked = slices.DeleteFunc(o.asked, func(c step.Conn) bool { return c == line })
+	return before > 0 && len(o.asked) == 0
+}
+
+func description(t step.SDPType, to step.Addr, session step.Conn) *wire.Signal {
+	return &wire.Signal{Peer: to, Type: t, Session: session, SDP: make([]byte, SDPBytes)}
+}
+
+func tellService(c step.Conn, f wire.Frame, out *step.Effects) {
+	out.Send(c, step.Reliable, wire.Append(nil, wire.V3, f))
+}
+
+func carries(l *Link) bool { return l.Version >= wire.V3 && l.Roomy() }

@@ -1,0 +1,129 @@
+package realism
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"testing"
+	"time"
+
+	"gonum.org/v1/gonum/stat"
+
+	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/node/overlay"
+)
+
+const ms = time.Millisecond
+
+// TestNATMatrix: each ordered pair of classes connects directly, by relay or not at all in the model as with real ICE, over our
+// NATs and over those of vnet, which cannot block UDP.
+func TestNATMatrix(t *testing.T) {
+	for _, relay := range []bool{false, true} {
+		table := fmt.Sprintf("with a relay: %v", relay)
+		for from := range netsim.NATs {
+			table += fmt.Sprintf("\n%-16v", from)
+			for to := range netsim.NATs {
+				c := call{from: from, to: to, relay: relay, rtt: 40 * ms}
+				model, real := c.model(t).path, c.real(t).path
+				table += fmt.Sprintf(" %-6s", real)
+				if model != real {
+					t.Errorf("%v to %v, relay %v: %s in the model, %s with pion", from, to, relay, model, real)
+				}
+				if from == netsim.UDPBlocked || to == netsim.UDPBlocked {
+					continue
+				}
+				if third := c.vnet(t).path; model != third {
+					t.Errorf("%v to %v, relay %v: %s in the model, %s on vnet", from, to, relay, model, third)
+				}
+			}
+		}
+		t.Log(table)
+	}
+}
+
+// fit gives a in ms and b of set-up time = a + b·RTT, by least squares over 20-500 ms.
+func fit(t *testing.T, c call, place func(call, *testing.T) outcome) (a, b float64) {
+	rtts, setups := []float64{20, 70, 130, 190, 260, 340, 420, 500}, []float64(nil)
+	for _, rtt := range rtts {
+		c.rtt, c.hasty = time.Duration(rtt)*ms, true
+		setups = append(setups, median(func() float64 {
+			o := place(c, t)
+			if o.path == none {
+				t.Fatalf("%+v did not connect", c)
+			}
+			return 1000 * o.setup.Seconds()
+		}))
+	}
+	return stat.LinearRegression(rtts, setups, nil, false)
+}
+
+// TestSetupTime: the model takes as many round trips as pion, within a quarter.
+func TestSetupTime(t *testing.T) {
+	for _, c := range []call{
+		{from: netsim.Open, to: netsim.Open},
+		{from: netsim.PortRestricted, to: netsim.PortRestricted},
+		{from: netsim.Symmetric, to: netsim.Restricted},
+		{from: netsim.Symmetric, to: netsim.Symmetric, relay: true},
+	} {
+		a, b := fit(t, c, call.model)
+		realA, realB := fit(t, c, call.real)
+		thirdA, thirdB := fit(t, c, call.vnet)
+		t.Logf("%v to %v: model %.0f ms + %.1f RTT, pion %.0f ms + %.1f RTT, on vnet %.0f ms + %.1f RTT", c.from, c.to, math.Abs(a), b, realA, realB, thirdA, thirdB)
+		within(t, "round trips", b, realB, 0.75, 1.25)
+		within(t, "round trips on vnet", b, thirdB, 0.75, 1.25)
+	}
+}
+
+func TestDescriptionSize(t *testing.T) {
+	o := call{from: netsim.Symmetric, to: netsim.Symmetric, relay: true, rtt: 40 * ms}.real(t)
+	within(t, "bytes", overlay.SDPBytes, float64(o.sdp), 0.75, 1.25)
+}
+
+// TestThroughput sends 960 kB over 2 Mbit/s and 100 ms. Up to 1 % of loss the two agree. At 5 % they do not: the model has no
+// congestion window, and loses a message as one packet however long it is, while pion makes anything from 0.02 to 1 Mbit/s as its
+// timeouts fall. There the model is only held not to be much slower.
+func TestThroughput(t *testing.T) {
+	for _, row := range []struct {
+		size              int
+		loss, least, most float64
+	}{
+		{1000, 0, 1, 1.25}, {1000, 0.01, 0.75, 1.25}, {1000, 0.05, 0.3, math.Inf(1)},
+		{16000, 0, 1, 1.25}, {16000, 0.01, 0.75, 1.25}, {16000, 0.05, 1, math.Inf(1)},
+	} {
+		c := call{rtt: 100 * ms, uplink: 2e6, loss: row.loss, messages: 960_000 / row.size, size: row.size}
+		rate := func(o outcome) float64 { return float64(8*c.messages*c.size) / 1e6 / slices.Max(o.arrivals).Seconds() }
+		model, real := rate(c.model(t)), median(func() float64 { return rate(c.real(t)) })
+		t.Logf("messages of %d B, loss %v: model %.2f Mbit/s, pion %.2f", row.size, row.loss, model, real)
+		within(t, "Mbit/s", model, real, row.least, row.most)
+	}
+}
+
+// TestLossRecovery sends 20 short messages a second over 100 ms. The model repeats a lost one after two round trips, about as
+// SCTP's fast retransmit does; at 5 % SCTP often needs its timeout of a second, and the model is too quick.
+func TestLossRecovery(t *testing.T) {
+	for _, row := range []struct{ loss, least, most float64 }{{0, 0.99, 1.01}, {0.01, 0.75, 1.25}, {0.05, 0.1, 1.25}} {
+		c := call{rtt: 100 * ms, loss: row.loss, messages: 1000, size: 300, every: 50 * ms}
+		delay := func(o outcome) (mean float64) {
+			for i, at := range o.arrivals {
+				mean += 1000 * (at - time.Duration(i)*c.every).Seconds() / float64(c.messages)
+			}
+			return mean
+		}
+		model, real := delay(c.model(t)), median(func() float64 { return delay(c.real(t)) })
+		t.Logf("loss %v: mean delay in the model %.0f ms, with pion %.0f", row.loss, model, real)
+		within(t, "ms", model, real, row.least, row.most)
+	}
+}
+
+// median is of three measurements: pion's goroutines race, also in virtual time.
+func median(measure func() float64) float64 {
+	return slices.Sorted(slices.Values([]float64{measure(), measure(), measure()}))[1]
+}
+
+// within holds the ratio of the model's figure to the real one in a band.
+func within(t *testing.T, what string, model, real, least, most float64) {
+	t.Helper()
+	if r := model / real; !(r >= least && r <= most) {
+		t.Errorf("%s: %.3g in the model, %.3g with pion: the ratio is not in %v..%v", what, model, real, least, most)
+	}
+}

@@ -8,5 +8,9 @@ import "github.com/lifegraph-os/lgos-sim/sim"
 // All lists the checkers of one run. They share what they learn of operations; a new one is a file and a word here.
 func All(t *Truth) []sim.Checker {
 	b := newBook(t)
-	return []sim.Checker{newConvergence(b), newPolicy(b), newCompute(b), newDelivery(b), newDurability(b)}
+	all := []sim.Checker{newConvergence(b), newPolicy(b), newCompute(b), newDelivery(b), newDurability(b)}
+	if len(t.Signals.Services) > 0 {
+		all = append(all, newSignaling(t))
+	}
+	return all
 }

@@ -26,6 +26,8 @@ type Truth struct {
 	Node  NodeFigures
 	Views ViewFigures
 
+	Signals SignalFigures
+
 	// Reference computes a kernel as its definition says. Nil stands for the References of the gpu package.
 	Reference func(kernel string, input []byte) ([]byte, error)
 }
@@ -66,6 +68,7 @@ type NetFigures struct {
 	Latency time.Duration // the greatest one-way latency of a packet, jitter and queueing included
 	Loss    float64       // the share of packets that the network loses by itself
 	RTO     time.Duration // the longest time after which a reliable channel sends a lost packet again
+	Setup   time.Duration // what signaling, ICE, DTLS and SCTP add to a dial
 	DialMax time.Duration // an attempt to connect is given up after this long
 	DownMax time.Duration // a connection through which nothing comes is given up after this long
 }
@@ -105,10 +108,10 @@ type ViewFigures struct {
 // Settle is how long after the last disturbance (the end of a fault, or a boot) everything known to one connected honest
 // host is known to all: first the links must be there again, then Spread passes. For the links, a dead connection is noticed
 // (DownMax), the dial under way fails (DialMax), the backoff passes (BackoffMax), and a dial and a greeting each cross the
-// link and come back (4 latencies).
+// link and come back (4 latencies), after the Setup.
 func (t *Truth) Settle() time.Duration {
 	f := &t.Net
-	connect := f.DownMax + f.DialMax + t.Node.BackoffMax + 4*(f.Latency+t.Node.StepCPU) + time.Duration(f.resends(4))*f.RTO
+	connect := f.DownMax + f.DialMax + f.Setup + t.Node.BackoffMax + 4*(f.Latency+t.Node.StepCPU) + time.Duration(f.resends(4))*f.RTO
 	return connect + t.Spread()
 }
 

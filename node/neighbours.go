@@ -43,6 +43,9 @@ func (n *Node) newOverlay(in *step.Boot, spaces []op.SpaceID, contacts []overlay
 	if cycle := cfg.Membership.Cycle; cycle > 0 {
 		n.scheduler.Every(tendViews, cycle/overlay.Ticks, n.out)
 	}
+	if len(n.cfg.Signaling.Services) > 0 {
+		return n.signaled(cfg)
+	}
 	return overlay.New(cfg)
 }
 

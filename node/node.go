@@ -37,6 +37,7 @@ type Config struct {
 	Profile  string        // of the device, as its offers to compute tell it
 	Index    bool          // keep a full-text index of each space, which takes memory; without, queries by words read all texts
 
+	Signaling  overlay.Signaling  // from kernel 3 on; without services peers are dialled plainly
 	Membership overlay.Membership // from kernel 3 on; zero fields are the paper's, and a cycle of 10 s
 	Degree     int                // links at most, from kernel 3 on; 0 is what a tab needs for its spaces
 
@@ -93,6 +94,7 @@ type Node struct {
 	graphs    map[*journal.Log]*graph.Graph
 	cached    map[*journal.Log]int // how many operations the last snapshot of a graph was of
 	overlay   *overlay.Overlay
+	signaler  *overlay.Signaler // nil without signaling
 	gossip    *gossip.Gossip
 	replica   *replica.Replica
 	compute   *compute.Compute
@@ -111,6 +113,9 @@ func (n *Node) Step(now step.Now, in step.Input, out *step.Effects) {
 	n.now, n.out = now, out
 	if n.overlay != nil {
 		n.overlay.At(now.Mono)
+	}
+	if n.signaler != nil && n.signaler.Step(now.Mono, in, out) {
+		in = nil // it concerns no other layer
 	}
 	switch in := in.(type) {
 	case *step.Boot:

@@ -41,6 +41,10 @@ func (n *Node) packet(in *step.Packet) {
 		n.pushed(l, f, in.Channel)
 	case *wire.Heads:
 		n.gossip.Heads(l, f, n.now.Mono, n.out)
+	case *wire.Signal:
+		if n.signaler != nil {
+			n.signaler.Carry(l, f, n.out)
+		}
 	case *wire.Want:
 		n.gossip.Want(l, f, n.out)
 	case *wire.Summary:

@@ -29,6 +29,7 @@ func (s *Scenario) bounds() error {
 		count("spaces", len(s.Spaces), 1, maxSpaces), count("work", len(s.Work), 0, maxWork), count("faults", len(s.Faults), 0, maxFaults),
 		span("duration", s.Duration, 1, maxDuration), span("sample", s.Sample, 1, maxDuration), s.samples(s.Duration),
 		span("network.latency", s.Network.Latency, 0, maxDelay), span("disk.strict", s.Disk.Strict, 0, maxDelay),
+		s.serverBounds(),
 		count("node.kernel", int(s.Node.Kernel), 0, wire.Newest),
 		count("node.fanout", s.Node.Fanout, 0, 64), count("node.gone", s.Node.Gone, 0, 64), count("node.left", s.Node.Left, 0, 64),
 		count("node.receipts", s.Node.Receipts, 0, dials), // a node may have no more neighbours

@@ -42,6 +42,9 @@ type build struct {
 	config   sim.Config
 	truth    *checkers.Truth
 	writers  []*workload.Writer
+
+	webRTC    *sim.WebRTC // nil without signaling
+	signaling overlay.Signaling
 }
 
 // prepare turns a scenario into a configuration. A plan that is given is carried out as it is; else it is drawn.
@@ -80,6 +83,7 @@ func prepare(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult) (*b
 	if err != nil {
 		return nil, fmt.Errorf("scenario %s: %w", s.Name, err)
 	}
+	b.serve(net)
 	seats := b.seat(seed)
 	b.truth = b.tell(net, seats)
 	if err := b.texts(b.truth); err != nil {
@@ -100,6 +104,7 @@ func prepare(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult) (*b
 		Seed: seed, Net: net, Seats: seats, Plan: *plan, Jobs: jobs, Wall0: wall0, Disk: s.Disk.profile(), KeepEvents: keepHash,
 		Catalog:  sim.Catalog{Person: b.person, Fault: fault.New},
 		Checkers: checkers.All(b.truth),
+		WebRTC:   b.webRTC,
 		Classify: wire.Class, Classes: classes(),
 		Record: set.Record, Tape: set.Tape, Until: set.Until, Progress: set.Progress, Stop: set.Stop, Poison: set.Poison,
 		MaxEvents: set.Limits.MaxEvents, Workers: set.Workers,
@@ -200,7 +205,7 @@ func (b *build) seat(seed sim.Seed) (seats []sim.Seat) {
 	for i := range b.cast.members {
 		m := &b.cast.members[i]
 		cfg := node.Config{
-			Store: shared, Models: models,
+			Store: shared, Models: models, Signaling: b.signaling,
 			Membership: overlay.Membership(b.scenario.Node.membership()),
 			Fanout:     b.scenario.Node.fanout(), Period: b.scenario.Node.period(), Heads: compared, Receipts: b.scenario.Node.Quorum(), Jobs: jobs, Index: m.group.Index,
 		}
@@ -216,6 +221,9 @@ func (b *build) seat(seed sim.Seed) (seats []sim.Seat) {
 			held.Contacts = b.cast.present(m, sp, held.Contacts, seed)
 			if m.group.Liar == nil {
 				b.cast.befriend(held.Contacts)
+			}
+			if b.scenario.Node.Strangers {
+				held.Contacts = nil
 			}
 			old := node.Space{Genesis: held.Genesis}
 			for n := range b.scenario.Node.Gone {
@@ -247,6 +255,9 @@ func (b *build) seat(seed sim.Seed) (seats []sim.Seat) {
 		if m.group.Liar != nil {
 			seat.Liar = m.group.Liar.Kind()
 			seat.New = m.group.Liar.Seat(inner, byzantine.Env{Host: m.host, Seed: seed, Identity: m.seed})
+		}
+		if m.group.nodeless() {
+			seat = m.group.serverSeat()
 		}
 		if b.settings.Seat != nil {
 			seat = b.settings.Seat(m.host, seat)
@@ -344,7 +355,7 @@ func (c *cast) liars() map[string]int {
 }
 
 func (n *Network) build(hosts int, seed, luck uint64, d *data) (*netsim.Network, error) {
-	c := netsim.Config{Seed: seed, Luck: luck, Hosts: hosts, Jitter: n.Jitter, Loss: n.Loss, Dup: n.Duplicate, Reorder: n.Reorder}
+	c := netsim.Config{Seed: seed, Luck: luck, Hosts: hosts, NAT: n.NAT, Jitter: n.Jitter, Loss: n.Loss, Dup: n.Duplicate, Reorder: n.Reorder}
 	switch n.Kind {
 	case "regions":
 		c.Sites, c.SiteBandwidth = netsim.Regions(), n.Bandwidth

@@ -176,6 +176,9 @@ func (g *Group) names(all []string) []string {
 // hold says which spaces the next host of the group holds. They are dealt out in turn, not drawn for each host: each space
 // gets its share of every group, and none is left by bad luck without people, lenders or liars.
 func (g *Group) hold(all []string, turn *int) []int {
+	if g.nodeless() {
+		return nil
+	}
 	held := places(g.names(all), all)
 	if !g.All {
 		at := *turn % len(held)
@@ -259,7 +262,7 @@ func (c *cast) seats() map[string][]workload.Seat {
 	groups := map[string][]workload.Seat{}
 	for i := range c.members {
 		m := &c.members[i]
-		if m.absent {
+		if m.absent || m.group.nodeless() {
 			continue
 		}
 		seat := workload.Seat{Host: m.host, Seed: m.seed, Role: m.group.Role, Kernel: m.group.kernel(), Device: m.group.Device, Liar: m.group.liar()}

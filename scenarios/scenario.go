@@ -5,6 +5,7 @@ package scenarios
 import (
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
 	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
@@ -45,6 +46,9 @@ type Group struct {
 	Device string   `yaml:"device,omitempty"` // desktop, laptop, phone or hidden (a tab in the background): how fast its jobs run; empty has no runner
 	Index  bool     `yaml:"index,omitempty"`  // each host keeps a full-text index
 	Liar   *Liar    `yaml:"liar,omitempty"`
+
+	Signaling bool       `yaml:"signaling,omitempty"` // each host is a signaling service, and no node; then all connections are set up as WebRTC's
+	Relay     *sim.Relay `yaml:"relay,omitempty"`     // each host is a relay with these caps, and no node
 }
 
 // Node is what the scenario says of every node's settings; zero fields are the kernel's own.
@@ -54,6 +58,8 @@ type Node struct {
 	Gossip time.Duration `yaml:"gossip,omitempty"` // compares heads so often
 	Gone   int           `yaml:"gone,omitempty"`   // contacts that stand first in every invitation, or in another to the same space, and are gone for good
 	Left   int           `yaml:"left,omitempty"`   // contacts that stand there too, have left the space and share another
+
+	Strangers bool `yaml:"strangers,omitempty"` // invitations name no holder: these are found by signaling
 
 	Receipts int `yaml:"receipts,omitempty"` // of other hosts that make an operation durable; 0 is 2
 
@@ -85,6 +91,9 @@ type Network struct {
 	Duplicate float64       `yaml:"duplicate,omitempty"` // share of packets
 	Reorder   float64       `yaml:"reorder,omitempty"`   // share of packets
 	Bandwidth bool          `yaml:"bandwidth,omitempty"` // links have the bandwidth of their regions, and queues
+
+	NAT         netsim.NATShares `yaml:"nat,omitempty"`         // with signaling
+	Connections int              `yaml:"connections,omitempty"` // with signaling: that a browser has at most; 0 is 500
 }
 
 // Waiver excuses a checker from having had something to look at.

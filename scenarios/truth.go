@@ -30,6 +30,7 @@ func (b *build) tell(net *netsim.Network, seats []sim.Seat) *checkers.Truth {
 		t.Spaces = append(t.Spaces, checkers.Space{ID: b.cast.spaces[k].id, Genesis: b.cast.spaces[k].genesis})
 	}
 	b.figures(t, net)
+	b.signalFigures(t)
 	return t
 }
 

@@ -110,7 +110,7 @@ func (w *World) describe(id HostID, h *host, d *step.Describe) {
 		c.ice.trips, c.ice.until = SetupTrips, int64(w.now+SetupMax)
 		w.fly(id, h, c)
 	default:
-		w.sever(id, h, c, step.Refused, 0)
+		w.sever(id, h, c, step.TimedOut, 0)
 	}
 }
 

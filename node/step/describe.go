@@ -14,7 +14,7 @@ type SDPType uint8
 const (
 	Offer SDPType = iota
 	Answer
-	Rollback // no answer will come: the dial fails as Refused
+	Rollback // no answer will come: the dial fails now, as TimedOut, for the peer may be down or cut off
 )
 
 func (t SDPType) String() string {

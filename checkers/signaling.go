@@ -1,0 +1,236 @@
+package checkers
+
+import (
+	"bytes"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// SignalFigures say who does signaling, and how nodes keep to them.
+type SignalFigures struct {
+	Services             []sim.HostID
+	RedialMin, RedialMax time.Duration // a service is dialled again after half to all of a wait that doubles between these
+	Lease                time.Duration // a service keeps a silent client so long
+}
+
+// Classes of the frames of signaling.
+const (
+	signalFrame = iota + 40
+	registerFrame
+	registeredFrame
+)
+
+// signaling judges that services carry session descriptions faithfully, and nothing else, and keep nothing (NET-2); that no
+// browser is given a description that did not come; and that nodes find back to their services, neither hastily nor late.
+type signaling struct {
+	tally
+	truth *Truth
+	hosts []signaler // by host
+
+	setups                               []time.Duration
+	offers, served, detoured, named, due int
+}
+
+// signaler is a host's part in signaling, in its present life.
+type signaler struct {
+	peers  map[step.Conn]sim.HostID
+	dialed map[step.Conn]time.Duration // when, of those that are not up yet
+	lines  []redial                    // by service
+	last   signal                      // what the packet that it handles says,
+	from   sim.HostID                  // and who sent it
+
+	clients map[sim.HostID]*registration // of a service; nil at other hosts
+}
+
+type redial struct{ lost, wait time.Duration }
+
+type registration struct {
+	conn   step.Conn
+	heard  time.Duration
+	spaces []key
+}
+
+type signal struct {
+	carried bool
+	peer    sim.HostID
+	kind    step.SDPType
+	session step.Conn
+	sdp     []byte
+}
+
+func (f *frame) signal() signal {
+	return signal{f.number(0) == 1, sim.HostID(f.number(0)), step.SDPType(f.number(0)), step.Conn(f.number(0)), f.take(f.number(0))}
+}
+
+func newSignaling(t *Truth) *signaling {
+	return &signaling{tally: tally{name: "signaling"}, truth: t, hosts: make([]signaler, len(t.Hosts)+1)}
+}
+
+// Name implements sim.Checker.
+func (s *signaling) Name() string { return s.name }
+
+// Sample implements sim.Checker.
+func (s *signaling) Sample(time.Duration, sim.View) {}
+
+// Wants implements sim.Checker.
+func (s *signaling) Wants() sim.Kinds {
+	return sim.OnBoot | sim.OnDial | sim.OnDescribe | sim.OnConnUp | sim.OnConnDown | sim.OnClose | sim.OnPacket | sim.OnSend | sim.OnCommit | sim.OnRun
+}
+
+// Observe implements sim.Checker.
+func (s *signaling) Observe(e *sim.Event) {
+	h, serves := &s.hosts[e.Host], slices.Contains(s.truth.Signals.Services, e.Host)
+	if !serves && !s.truth.host(e.Host).Honest {
+		return
+	}
+	switch e.Kind {
+	case sim.OnPacket:
+		s.took(e, h, e.Input.(*step.Packet))
+	case sim.OnSend:
+		s.sent(e, h, e.Effect.(*step.Send))
+	case sim.OnBoot:
+		*h = signaler{peers: map[step.Conn]sim.HostID{}, dialed: map[step.Conn]time.Duration{}, lines: make([]redial, len(s.truth.Signals.Services))}
+		if serves {
+			h.clients = map[sim.HostID]*registration{}
+		}
+	case sim.OnDial:
+		s.dials(e, h, e.Effect.(*step.Dial))
+	case sim.OnDescribe:
+		if d, l := e.Effect.(*step.Describe), &h.last; *d != (step.Describe{Type: l.kind, Peer: sim.AddrOf(l.peer), Session: l.session}) {
+			s.fail(e.Key.At, e.ID(), "host %d gave its browser an %v of host %d that nobody had brought", e.Host, d.Type, d.Peer)
+		}
+	case sim.OnConnUp:
+		in := e.Input.(*step.ConnUp)
+		if h.peers[in.Conn] = sim.HostOf(in.Peer); serves {
+			h.clients[sim.HostOf(in.Peer)] = &registration{conn: in.Conn, heard: e.Key.At}
+		} else if at, ok := h.dialed[in.Conn]; ok {
+			s.setups = append(s.setups, e.Key.At-at)
+		}
+	case sim.OnConnDown:
+		s.parts(e, h, e.Input.(*step.ConnDown).Conn)
+	case sim.OnClose:
+		s.parts(e, h, e.Effect.(*step.Close).Conn)
+	case sim.OnCommit, sim.OnRun:
+		if serves {
+			s.fail(e.Key.At, e.ID(), "signaling service %d stores or computes; it is to do neither (NET-2)", e.Host)
+		}
+	}
+}
+
+// line is how a host stands with a service; nil for any other peer.
+func (s *signaling) line(h *signaler, peer sim.HostID) *redial {
+	if i := slices.Index(s.truth.Signals.Services, peer); i >= 0 {
+		return &h.lines[i]
+	}
+	return nil
+}
+
+func (s *signaling) took(e *sim.Event, h *signaler, in *step.Packet) {
+	class, f := addedFrame(in.Bytes)
+	if h.last.peer = 0; class < signalFrame || class > registeredFrame {
+		return
+	}
+	if h.from = h.peers[in.Conn]; class == signalFrame {
+		h.last = f.signal()
+	}
+	if l := s.line(h, h.from); l != nil {
+		l.wait = 0
+	}
+	if c := h.clients[h.from]; c != nil {
+		if c.heard = e.Key.At; class == registerFrame && c.spaces == nil {
+			for n := f.number(0); n > 0 && len(f.rest) >= 32; n-- {
+				c.spaces = append(c.spaces, key(f.take(32)))
+			}
+		}
+	}
+}
+
+func (s *signaling) sent(e *sim.Event, h *signaler, out *step.Send) {
+	class, f := addedFrame(out.Bytes)
+	switch to, serves := h.peers[out.Conn], h.clients != nil; {
+	case class == signalFrame:
+		if x := f.signal(); x.carried || serves {
+			s.carries(e, h, x, to)
+		}
+	case serves && class == registeredFrame:
+		s.introduces(e, h, f, to)
+	case serves || class != registerFrame && s.line(h, to) != nil:
+		s.fail(e.Key.At, e.ID(), "host %d sent host %d %d bytes that are no signaling; a service is to carry nothing else (NET-2)", e.Host, to, len(out.Bytes))
+	}
+}
+
+// carries judges that a service or a neighbour passes on what it was just given, to whom that is for, in its sender's name.
+func (s *signaling) carries(e *sim.Event, h *signaler, x signal, to sim.HostID) {
+	switch l := &h.last; {
+	case x.kind == step.Rollback && l.kind == step.Offer && to == h.from && x.peer == l.peer && h.clients[x.peer] == nil:
+	case to != l.peer || x.peer != h.from || x.kind != l.kind || x.session != l.session || !bytes.Equal(x.sdp, l.sdp):
+		s.fail(e.Key.At, e.ID(), "host %d was given host %d's %v for host %d, and handed host %d what it calls host %d's %v", e.Host, h.from, l.kind, l.peer, to, x.peer, x.kind)
+	case h.clients != nil:
+		s.served++
+	default:
+		s.detoured++
+	}
+}
+
+// introduces judges that a service names only other clients that it has now, and who said that they hold the space.
+func (s *signaling) introduces(e *sim.Event, h *signaler, f frame, to sim.HostID) {
+	var space key
+	copy(space[:], f.take(32))
+	for n := f.number(0); n > 0 && len(f.rest) > 0; n-- {
+		s.named++
+		peer := sim.HostID(f.number(0))
+		if c := h.clients[peer]; c == nil || peer == to || !slices.Contains(c.spaces, space) {
+			s.fail(e.Key.At, e.ID(), "signaling service %d told host %d of host %d, which is no other client of it in space %x", e.Host, to, peer, space[:4])
+		}
+	}
+}
+
+// dials judges the wait before a service is dialled again.
+func (s *signaling) dials(e *sim.Event, h *signaler, d *step.Dial) {
+	at := e.Key.At
+	h.peers[d.Conn] = sim.HostOf(d.Peer)
+	switch l := s.line(h, sim.HostOf(d.Peer)); {
+	case l == nil:
+		s.offers++
+		h.dialed[d.Conn] = at
+	case l.wait > 0:
+		if s.due++; at < l.lost+l.wait/2 || at > l.lost+l.wait+laden && !s.truth.background(e.Host, l.lost, at) {
+			s.fail(at, e.ID(), "host %d dialled signaling service %d again after %v; it was to wait %v to %v", e.Host, d.Peer, at-l.lost, l.wait/2, l.wait)
+		}
+	}
+}
+
+// parts takes in that a connection is gone, and judges that a service keeps an honest client for its lease.
+func (s *signaling) parts(e *sim.Event, h *signaler, conn step.Conn) {
+	at, peer, f := e.Key.At, h.peers[conn], &s.truth.Signals
+	delete(h.peers, conn)
+	delete(h.dialed, conn)
+	if l := s.line(h, peer); l != nil {
+		l.lost, l.wait = at, min(max(2*l.wait, f.RedialMin), f.RedialMax)
+	}
+	if c := h.clients[peer]; c != nil && c.conn == conn {
+		delete(h.clients, peer)
+		if e.Kind == sim.OnClose && at < c.heard+f.Lease && s.truth.host(peer).Honest {
+			s.fail(at, e.ID(), "signaling service %d shut host %d out %v after it last spoke; the lease is %v", e.Host, peer, at-c.heard, f.Lease)
+		}
+	}
+}
+
+// Verdict implements sim.Checker. Once all has settled, each service knows every honest host again.
+func (s *signaling) Verdict(end sim.End) sim.Verdict {
+	settled := end.At >= s.truth.Calm+s.truth.Settle()
+	for _, service := range s.truth.Signals.Services {
+		for h := sim.HostID(1); settled && end.View.Up(service) && int(h) < len(s.hosts); h++ {
+			if s.truth.host(h).Honest && end.View.Up(h) && s.hosts[service].clients[h] == nil {
+				s.fail(end.At, "", "host %d is not registered with signaling service %d, %v after the calm began", h, service, end.At-s.truth.Calm)
+			}
+		}
+	}
+	s.checked = s.served + s.detoured
+	s.percentiles("connection set-up", s.setups, s.offers)
+	s.metric("descriptions carried by neighbours", float64(s.detoured), "")
+	return s.verdict(end, counts(s.served, "descriptions carried by services", s.detoured, "by neighbours", s.named, "holders named", s.due, "redials"))
+}

@@ -1,0 +1,49 @@
+package scenarios
+
+import (
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/sim"
+	"github.com/lifegraph-os/lgos-sim/sim/fault"
+)
+
+// browsers is networked behind the usual NATs, with two signaling services and two relays.
+func browsers(name, about string, relay sim.Relay) Scenario {
+	s := networked(name, about)
+	s.Duration, s.Network.NAT = time.Minute, netsim.UsualNATs()
+	s.Groups = append(s.Groups,
+		Group{Name: "signaling", Count: 1, Signaling: true}, Group{Name: "standby", Count: 1, Signaling: true},
+		Group{Name: "relays", Count: 2, Relay: &relay})
+	return s
+}
+
+// outage takes a group of servers down from one instant to another.
+func outage(group string, begin, end time.Duration) Fault {
+	return Fault{&fault.PowerLossSpec{Who: fault.Who{Groups: []string{group}}, When: between(begin, end), Restart: restart(end-begin, 0)}}
+}
+
+func signalingDown() Scenario {
+	s := browsers("signaling-down", "One signaling service fails, then the other, while tabs crash: links last, neighbours carry offers, and who was opened again waits for a service.", sim.Relay{})
+	s.Faults = []Fault{
+		outage("signaling", 8*time.Second, 58*time.Second),
+		outage("standby", 20*time.Second, 45*time.Second),
+		{&fault.TabCrashSpec{Who: fault.Who{Share: 0.25}, When: between(10*time.Second, 58*time.Second), Restart: restart(time.Second, 3*time.Second)}},
+	}
+	return s
+}
+
+func relayFamine() Scenario {
+	s := browsers("relay-famine", "Relays have few circuits, cut each after 20 s or 16 KiB, and fail for a while: who can have no direct link waits, and catches up.",
+		sim.Relay{Circuits: 16, Time: 20 * time.Second, Bytes: 16 << 10})
+	s.Faults = []Fault{outage("relays", 35*time.Second, 55*time.Second)}
+	return s
+}
+
+func natHell() Scenario {
+	s := browsers("nat-hell", "Two pairs in three need a relay, NATs forget their mappings, and nobody is known but through signaling.", sim.Relay{})
+	s.Network.NAT = netsim.NATShares{Restricted: 0.15, PortRestricted: 0.3, Symmetric: 0.4, UDPBlocked: 0.15}
+	s.Node.Strangers = true
+	s.Faults = []Fault{{&fault.RebindSpec{Who: fault.Who{Share: 0.4}, When: between(10*time.Second, 55*time.Second), Times: 2}}}
+	return s
+}

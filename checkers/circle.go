@@ -313,7 +313,7 @@ func (d *delivery) used(stop sim.End) {
 			links := max(from.most, len(from.ends))
 			turn := time.Duration(links/max(d.truth.Node.Compared, 1)+2) * d.truth.Node.GossipPeriod
 			since = max(since, from.last(to, d.truth.Calm))
-			if since == forever || stop.At < since+tries*turn {
+			if from.chooses || since == forever || stop.At < since+tries*turn {
 				continue
 			}
 			d.circles.links++

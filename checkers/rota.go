@@ -21,7 +21,7 @@ type rota struct {
 func (d *delivery) inTurn(e *sim.Event, out *step.Send, kind byte) {
 	c := &d.circles.hosts[e.Host]
 	i := c.place(out.Conn)
-	if e.Key.Src != e.Host || i < 0 {
+	if e.Key.Src != e.Host || i < 0 || c.chooses { // the turns of kernel 3 are for reconciliation to judge
 		return
 	}
 	_, space := opened(out.Bytes)

@@ -320,7 +320,7 @@ func (d *delivery) wishes(e *sim.Event, out *step.Send) {
 			d.fail(e.Key.At, e.ID(), "host %d asks a neighbour for operation %s (%s), which it has", e.Host, k.op, k.op.kind)
 		}
 	}
-	if x.pleaded == (plea{e.Key, space}) {
+	if x.pleaded == (plea{e.Key, space}) && !d.circles.hosts[e.Host].chooses { // kernel 3 asks each for what that one owes
 		d.fail(e.Key.At, e.ID(), "host %d asks several neighbours at once for operations by name: all will send them", e.Host)
 	}
 	x.pleaded = plea{e.Key, space}

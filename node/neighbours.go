@@ -50,9 +50,9 @@ func (n *Node) newOverlay(in *step.Boot, spaces []op.SpaceID, contacts []overlay
 }
 
 // neighbourChanged tells the layers who entered an active view, or left it.
-func (n *Node) neighbourChanged(l *overlay.Link, _ op.SpaceID, up bool) {
+func (n *Node) neighbourChanged(l *overlay.Link, space op.SpaceID, up bool) {
 	if up && l.Version >= wire.V3 { // with older kernels the greeting does this
-		n.gossip.Greet(l, n.out)
+		n.reconciler.Greet(l, space, n.now.Mono, n.out)
 		n.replica.Opened(l, n.out)
 	}
 }

@@ -83,6 +83,8 @@ type Node struct {
 	now step.Now
 	out *step.Effects
 
+	reconciler *gossip.Reconciler // nil before kernel 3
+
 	random    *rand.Rand
 	keys      keys
 	keyless   bool           // the disk refused the device key
@@ -133,6 +135,7 @@ func (n *Node) Step(now step.Now, in step.Input, out *step.Effects) {
 		n.packet(in)
 	case *step.Drained:
 		n.overlay.Drained(in)
+		n.supplyMore(in.Conn)
 	case *step.Timer:
 		n.timer(in)
 	case *step.Request:
@@ -173,6 +176,7 @@ func (n *Node) boot(in *step.Boot) {
 	n.overlay = n.newOverlay(in, spaces, contacts)
 	n.gossip = gossip.New(gossip.Config{Fanout: n.cfg.Fanout, Heads: cmp.Or(n.cfg.Heads, turns)}, n.journal, n.overlay)
 	n.replica = replica.New(replica.Config{Receipts: n.cfg.Receipts, Spare: spare, Retry: retry}, n.overlay)
+	n.bootReconciler()
 
 	if isNew {
 		n.keepKey(true)
@@ -229,7 +233,7 @@ func (n *Node) timer(in *step.Timer) {
 		if n.overlay.Expire(n.now.Mono, n.out) {
 			n.scheduler.Soon(keepLinks, n.overlay.Wait(), n.out)
 		}
-		n.gossip.Compare(n.out)
+		n.compare()
 	case keepLinks:
 		n.keepLinks()
 	case tendViews:
@@ -239,7 +243,7 @@ func (n *Node) timer(in *step.Timer) {
 		n.keepWords()
 		n.journal.Flush(false, n.out)
 	case repairCauses:
-		if n.gossip.Repair(n.now.Mono, n.out) {
+		if n.repair() {
 			n.scheduler.Soon(repairCauses, repairWait, n.out)
 		}
 	case askReceipts:

@@ -25,7 +25,7 @@ func (n *Node) packet(in *step.Packet) {
 	if h, ok := f.(*wire.Hello); ok {
 		greeted := n.overlay.Hello(l, h, n.out)
 		if greeted {
-			n.gossip.Greet(l, n.out)
+			n.greet(l)
 			n.replica.Opened(l, n.out)
 		}
 		if !greeted || n.overlay.Lacks() { // perhaps where it holds other spaces than was said
@@ -47,6 +47,8 @@ func (n *Node) packet(in *step.Packet) {
 		}
 	case *wire.Want:
 		n.gossip.Want(l, f, n.out)
+	case *wire.Frontier, *wire.Pull, *wire.Cells, *wire.Ranges, *wire.Fingerprints, *wire.Progress, *wire.Resume:
+		n.reconcile(l, f)
 	case *wire.Summary:
 		n.gossip.Summary(l, f, n.now.Mono, n.out)
 	case *wire.Receipt:
@@ -77,7 +79,7 @@ func (n *Node) pushed(l *overlay.Link, f *wire.Push, ch step.Channel) {
 		}
 	}
 	before := log.Count()
-	fresh := n.receive(log, l, f.Ops)
+	fresh := n.offer(log, l, f.Ops, ch == step.Reliable && !f.Receipt)
 	n.promise(l, log, f, fresh)
 	n.missing(log)
 	if ch == step.Reliable && !f.Receipt { // what is pushed as news comes otherwise
@@ -88,6 +90,11 @@ func (n *Node) pushed(l *overlay.Link, f *wire.Push, ch step.Channel) {
 // receive offers operations of a space to the journal, passes on what was new, and gives it. Without a link they come from the
 // node's person, and others learn of them when heads are compared.
 func (n *Node) receive(log *journal.Log, l *overlay.Link, ops [][]byte) (fresh []*journal.Entry) {
+	return n.offer(log, l, ops, false)
+}
+
+// offer is receive of what may be an answer: what was pulled is not passed on.
+func (n *Node) offer(log *journal.Log, l *overlay.Link, ops [][]byte, answer bool) (fresh []*journal.Entry) {
 	var peer step.Addr
 	if l != nil {
 		peer = l.Peer
@@ -99,7 +106,7 @@ func (n *Node) receive(log *journal.Log, l *overlay.Link, ops [][]byte) (fresh [
 		}
 	}
 	if len(fresh) > 0 {
-		if l != nil {
+		if l != nil && !(answer && n.pulled(l, log, fresh)) {
 			n.gossip.Push(log.ID, fresh, l.Conn, n.out)
 		}
 		n.recovered(n.journal.Regained(log, fresh, n.out))

@@ -24,6 +24,20 @@ func v3Table(class uint8) (name string, blank func() added) {
 		// Broadcast, from 16.
 
 		// Reconciliation, from 24.
+	case ClassFrontier:
+		return "frontier", func() added { return new(Frontier) }
+	case ClassPull:
+		return "pull", func() added { return new(Pull) }
+	case ClassCells:
+		return "cells", func() added { return new(Cells) }
+	case ClassRanges:
+		return "ranges", func() added { return new(Ranges) }
+	case ClassFingerprints:
+		return "fingerprints", func() added { return new(Fingerprints) }
+	case ClassProgress:
+		return "progress", func() added { return new(Progress) }
+	case ClassResume:
+		return "resume", func() added { return new(Resume) }
 
 		// Replication, from 32.
 

@@ -1,0 +1,108 @@
+package gossip
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// flightTime is how long an operation that a neighbour has may take to come, or to be announced, by broadcast.
+const flightTime = 500 * time.Millisecond
+
+// claim is a frontier that tells of something that this node lacks. Most are met by the broadcast before they are ripe.
+type claim struct {
+	wire.Frontier
+	at time.Duration // when it was made
+}
+
+// frontier compares a neighbour's with ours. Who has less than we had a whole period ago is told so.
+func (s *reconciling) frontier(p *partner, f *wire.Frontier) {
+	if f.Digest == s.log.HeadsDigest() {
+		p.agreed = s.log.Count()
+		return
+	}
+	if f.Count < uint32(s.counts[1]) {
+		s.tell(p, nil)
+	}
+	if !s.met(f) {
+		s.claims(p, f)
+	}
+}
+
+// claims notes a claim. A later one takes the place in line of one that is open, but only if it need not ripen.
+func (s *reconciling) claims(p *partner, f *wire.Frontier) {
+	switch {
+	case p.claim == nil:
+		p.claim, s.claimants = &claim{*f, s.now}, append(s.claimants, p)
+	case s.met(&p.claim.Frontier):
+		*p.claim = claim{*f, s.now}
+	case s.ripe(&claim{*f, s.now}):
+		p.claim.Frontier = *f
+	}
+}
+
+// met tells whether nothing shows that this node lacks something of a frontier. Where it has more, and yet lacks a head that is
+// not named, the other end pulls first, and then has more.
+func (s *reconciling) met(f *wire.Frontier) bool {
+	n := uint32(s.log.Count())
+	absent, _ := s.absent(f.Heads)
+	pulled, _ := s.absent(f.Pulled)
+	return absent+pulled == 0 && (f.Count < n || f.Count == uncounted || f.Digest == s.log.HeadsDigest())
+}
+
+// absent counts the operations that are not admitted, and those of them that are coming: they wait for causes, or are awaited.
+func (s *reconciling) absent(ids wire.IDs) (absent, coming int) {
+	for id := range ids.All() {
+		if _, ok := s.log.Number(id); ok {
+			continue
+		}
+		if absent++; s.log.Waiting(id) || s.awaited(s.log.ID, id) {
+			coming++
+		}
+	}
+	return absent, coming
+}
+
+// ripe tells whether it is time to pull what a claim tells of. Whatever is said to be coming is waited for no longer than an answer.
+func (s *reconciling) ripe(c *claim) bool {
+	if absent, coming := s.absent(c.Pulled); absent > coming || s.now >= c.at+syncWait {
+		return true
+	}
+	absent, coming := s.absent(c.Heads)
+	return c.Settled && coming == 0 || absent > coming && s.now >= c.at+flightTime
+}
+
+// choose begins a pull if one is due, and returns whether claims are left. One pull has the turn at a time, so that nothing comes
+// from two neighbours. Claims take it in the order of their age, so that no number of boasters keeps one from it; and those who
+// have boasted before go behind the others, and give way to them.
+func (s *reconciling) choose() (pending bool) {
+	s.claimants = slices.DeleteFunc(s.claimants, func(p *partner) bool {
+		if s.met(&p.claim.Frontier) || s.gone(p) {
+			p.claim = nil
+		}
+		return p.claim == nil
+	})
+	var next *partner
+	for _, p := range s.claimants {
+		if p.pull == nil && s.now >= p.rest && p.link.Roomy() && (next == nil || p.rank() < next.rank()) && s.ripe(p.claim) {
+			next = p
+		}
+	}
+	if next != nil && (!s.busy() || s.holder.suspect && !next.suspect) {
+		s.begin(next)
+	}
+	return len(s.claimants) > 0
+}
+
+func (p *partner) rank() time.Duration {
+	if p.suspect {
+		return p.claim.at + 2*syncWait
+	}
+	return p.claim.at
+}
+
+// busy tells whether a pull has the turn.
+func (s *reconciling) busy() bool {
+	return s.holder != nil && s.now < s.holder.pull.until && !s.gone(s.holder)
+}

@@ -5,12 +5,41 @@ package checkers
 
 import "github.com/lifegraph-os/lgos-sim/sim"
 
-// All lists the checkers of one run. They share what they learn of operations; a new one is a file and a word here.
-func All(t *Truth) []sim.Checker {
+// candidate is a checker, and whether a run has what it judges.
+type candidate struct {
+	sim.Checker
+	sits bool
+}
+
+// candidates lists every checker. They share what they learn of operations; a new one is a file and a line here.
+func candidates(t *Truth) []candidate {
 	b := newBook(t)
-	all := []sim.Checker{newConvergence(b), newPolicy(b), newCompute(b), newDelivery(b), newDurability(b)}
-	if len(t.Signals.Services) > 0 {
-		all = append(all, newSignaling(t))
+	return []candidate{
+		{newConvergence(b), true},
+		{newPolicy(b), true},
+		{newCompute(b), true},
+		{newDelivery(b), true},
+		{newDurability(b), true},
+		{newOverlay(t), t.spoken(3)},
+		{newBounds(t), t.spoken(3)},
+		{newSignaling(t), len(t.Signals.Services) > 0},
+	}
+}
+
+// All lists the checkers of one run.
+func All(t *Truth) (all []sim.Checker) {
+	for _, c := range candidates(t) {
+		if c.sits {
+			all = append(all, c.Checker)
+		}
 	}
 	return all
+}
+
+// Names are those of all checkers that a run may have.
+func Names() (names []string) {
+	for _, c := range candidates(&Truth{}) {
+		names = append(names, c.Name())
+	}
+	return names
 }

@@ -44,6 +44,7 @@ type Host struct {
 	Liar     string   // the name of its misbehaviour; empty for an honest host
 	Identity [32]byte // public key of the person beside it; zero where there is none
 	Spaces   [][32]byte
+	Degree   int   // connections of a server at most; 0 of a tab
 	Protocol uint8 // the highest that its kernel speaks
 	Schema   uint8 // the highest whose kinds its kernel knows
 	Then     uint8 // its kernel from its second life on; 0 if that changes nothing
@@ -93,6 +94,8 @@ type NodeFigures struct {
 	Diameter     int           // links between any two honest hosts of one space over honest hosts, at most
 	DiskStrict   time.Duration // the longest strict commit
 	StepCPU      time.Duration // virtual CPU time of one step, at most
+	Waiting      int           // operations of one peer in one space that wait for their causes, at most
+	Timers       int           // that are set at once, at most
 	Debts        int           // receipts that a host owes over one connection, at most
 	Patience     time.Duration // a task without a quorum is given to more workers after this
 	Tries        int           // how often a requester waits on when there is nobody left to ask
@@ -101,8 +104,11 @@ type NodeFigures struct {
 
 // ViewFigures are the sizes of membership that hosts of protocol 3 were configured with.
 type ViewFigures struct {
-	Active, Passive int // peers of a space in either view, at most
-	Cycle           time.Duration
+	Active, Passive int           // peers of a space in either view, at most
+	Cycle           time.Duration // between two shuffles; links are looked after at each quarter
+	Answer          time.Duration // a quiet neighbour has so long to say that it is there
+	Walks           int           // of one neighbour that are passed on in a cycle
+	Degree, Side    int           // connections of a tab at most, and those of them that no active view may claim
 }
 
 // Settle is how long after the last disturbance (the end of a fault, or a boot) everything known to one connected honest

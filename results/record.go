@@ -98,6 +98,7 @@ type Record struct {
 	Traffic       []Traffic      `json:"traffic,omitempty"`       // messages and bytes by kind
 	Distributions []Distribution `json:"distributions,omitempty"` // latencies and the like, with percentiles
 	Metrics       []Metric       `json:"metrics,omitempty"`       // single figures
+	Published     []Published    `json:"published,omitempty"`     // figures of the literature beside those of this run
 	Checkpoints   []Checkpoint   `json:"checkpoints,omitempty"`   // the digest at every virtual second
 
 	Plan    File   `json:"plan"`           // the plan beside this file; it replays alone
@@ -153,6 +154,14 @@ type Metric struct {
 	Name  string  `json:"name"`           // what it measures
 	Value float64 `json:"value"`          // the figure
 	Unit  string  `json:"unit,omitempty"` // its unit; empty for a plain number
+}
+
+// Published is a figure that a paper gives too.
+type Published struct {
+	Name   string  `json:"name"`   // what it measures
+	Ours   float64 `json:"ours"`   // in this run
+	Theirs float64 `json:"theirs"` // in the paper
+	Source string  `json:"source"` // where it stands
 }
 
 // Series is a figure over virtual time. At and Y are equally long.

@@ -9,6 +9,7 @@ func All() []Scenario {
 		crashStorm(), lendersLeave(), lendersReturn(), dismissed(), powerLoss(), blackout(), tornWrite(), lostDisk(), backups(), readBack(), fullDisk(), badDisk(), tornRecords(), wornDisk(), reopened(), wornCaches(), schemaChange(), clockJump(), clockAnarchy(), tabs(), longOffline(),
 		signalingDown(), relayFamine(), natHell(),
 		equivocators(), lateTwins(), turncoats(), forgers(), trespassers(), misfits(), withholders(), hoarders(), squatters(), lyingWorkers(), secondRound(), meddlers(), devices(), colludingWorkers(),
+		churn(), flashCrowd(), sleepyTabs(), bridgePartition(), flapping(), oceanCable(), siege(),
 		mixedKernels(), crowd(), rolesChange(), revoked(), purge(), overreach(), clumsy(), sharedDevices(), comebacks(), coAuthors(), treeWars(), knots(), seekers(), demoted(), chatDay(), refiled(), lendingDay(), fewLenders(), lateHome(), slowLenders(), lentTwice(), manySpaces(), twoWriters(), allAtOnce(), canary(),
 	}
 }

@@ -33,7 +33,7 @@ func (s *Scenario) bounds() error {
 		count("node.kernel", int(s.Node.Kernel), 0, wire.Newest),
 		count("node.fanout", s.Node.Fanout, 0, 64), count("node.gone", s.Node.Gone, 0, 64), count("node.left", s.Node.Left, 0, 64),
 		count("node.receipts", s.Node.Receipts, 0, dials), // a node may have no more neighbours
-		s.Node.membershipBounds(),
+		s.membershipBounds(), s.publishedBounds(),
 	)
 	if err == nil && s.Node.Gossip != 0 {
 		err = span("node.gossip", s.Node.Gossip, time.Millisecond, maxDelay)

@@ -90,7 +90,7 @@ func prepare(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult) (*b
 		return nil, fmt.Errorf("scenario %s: %w", s.Name, err)
 	}
 	if plan == nil {
-		p, err := b.plan(seed)
+		p, err := b.plan(seed, net)
 		if err != nil {
 			return nil, fmt.Errorf("scenario %s: %w", s.Name, err)
 		}
@@ -201,6 +201,7 @@ func (b *build) seat(seed sim.Seed) (seats []sim.Seat) {
 	liars := shared.Beside(storeSize)
 	r := seed.Stream("contacts")
 	models := runner.Models()
+	named := b.cast.named(b.scenario.Node.Contacts)
 	private := b.settings.Set["store"] == "private"
 	for i := range b.cast.members {
 		m := &b.cast.members[i]
@@ -212,13 +213,7 @@ func (b *build) seat(seed sim.Seed) (seats []sim.Seat) {
 		for _, k := range m.spaces {
 			sp := &b.cast.spaces[k]
 			held := node.Space{Genesis: sp.genesis}
-			for n := 0; n < min(contacts, len(sp.hosts)-1); {
-				if h := sp.hosts[r.IntN(len(sp.hosts))]; h != m.host && !slices.Contains(held.Contacts, sim.AddrOf(h)) {
-					held.Contacts = append(held.Contacts, sim.AddrOf(h))
-					n++
-				}
-			}
-			held.Contacts = b.cast.present(m, sp, held.Contacts, seed)
+			held.Contacts = b.cast.present(m, sp, invitation(m.host, named[k], r), seed)
 			if m.group.Liar == nil {
 				b.cast.befriend(held.Contacts)
 			}
@@ -285,7 +280,7 @@ func (b *build) person(s sim.Script) (sim.Person, error) {
 }
 
 // plan draws everything that will happen.
-func (b *build) plan(seed sim.Seed) (sim.Plan, error) {
+func (b *build) plan(seed sim.Seed, net *netsim.Network) (sim.Plan, error) {
 	s := &b.scenario
 	p := sim.Plan{Calm: s.Duration}
 	env := workload.Env{Duration: s.Duration, Groups: b.cast.seats(), Open: b.data.open, Stop: b.settings.stopped}
@@ -297,7 +292,7 @@ func (b *build) plan(seed sim.Seed) (sim.Plan, error) {
 		p.Scripts = append(p.Scripts, scripts...)
 	}
 	for i, f := range s.Faults {
-		windows, err := f.Windows(fault.DrawEnv{Hosts: len(b.cast.members), Calm: s.Duration, Groups: b.cast.groups()}, seed.Stream(fmt.Sprintf("fault/%d", i)))
+		windows, err := f.Windows(fault.DrawEnv{Hosts: len(b.cast.members), Calm: s.Duration, Groups: b.cast.groups(), Site: net.Site}, seed.Stream(fmt.Sprintf("fault/%d", i)))
 		if err != nil {
 			return p, fmt.Errorf("faults[%d] (%s): %w", i, f.Kind(), err)
 		}

@@ -24,7 +24,8 @@ func (b *build) figures(t *checkers.Truth, net *netsim.Network) {
 		DialMax: 10 * time.Second,
 		DownMax: 30 * time.Second,
 	}
-	t.Views = checkers.ViewFigures(s.Node.membership())
+	m := s.Node.membership()
+	t.Views = checkers.ViewFigures{Active: m.Active, Passive: m.Passive, Cycle: m.Cycle, Answer: 5 * time.Second, Walks: 100, Degree: 250, Side: 40}
 	t.Node = checkers.NodeFigures{
 		GossipPeriod: s.Node.period(),
 		GossipTurns:  turns(s.Node.fanout(), s.Node.Quorum(), len(b.cast.members)),
@@ -44,6 +45,8 @@ func (b *build) figures(t *checkers.Truth, net *netsim.Network) {
 		Diameter:     diameter(len(b.cast.members)),
 		DiskStrict:   s.Disk.profile().Strict + 50*time.Millisecond,
 		StepCPU:      20 * time.Millisecond,
+		Waiting:      4096,
+		Timers:       24,
 		Debts:        256,
 		Patience:     6 * time.Second,
 		Tries:        3,

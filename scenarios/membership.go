@@ -2,7 +2,16 @@ package scenarios
 
 import (
 	"cmp"
+	"fmt"
+	"math/rand/v2"
+	"slices"
 	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+	"github.com/lifegraph-os/lgos-sim/sim"
+	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
+	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
 // Membership sizes the views of HyParView, which kernel 3 keeps for each space.
@@ -18,8 +27,107 @@ func (n Node) membership() Membership {
 	return Membership{cmp.Or(m.Active, max(n.fanout()+1, n.Quorum()+2)), cmp.Or(m.Passive, 30), cmp.Or(m.Cycle, 10*time.Second)}
 }
 
-func (n Node) membershipBounds() error {
+func (s *Scenario) membershipBounds() error {
+	n := s.Node
+	if n.Contacts != "" && !slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Name == n.Contacts }) {
+		return fmt.Errorf("node.contacts: there is no group %q", n.Contacts)
+	}
 	m := n.membership()
 	return cmp.Or(count("node.membership.active", m.Active, max(3, n.Quorum()+1), 100), count("node.membership.passive", m.Passive, 1, 1000),
 		span("node.membership.cycle", m.Cycle, 100*time.Millisecond, maxDelay))
+}
+
+// named are, by space, the hosts that invitations name: those of a group, or all where it has none there.
+func (c *cast) named(group string) (all [][]sim.HostID) {
+	for _, sp := range c.spaces {
+		hosts := slices.DeleteFunc(slices.Clone(sp.hosts), func(h sim.HostID) bool { return c.members[h-1].group.Name != group })
+		if len(hosts) == 0 {
+			hosts = sp.hosts
+		}
+		all = append(all, hosts)
+	}
+	return all
+}
+
+// invitation draws the contacts of a host from some, which ascend.
+func invitation(to sim.HostID, hosts []sim.HostID, r *rand.Rand) (drawn []step.Addr) {
+	others := len(hosts)
+	if _, among := slices.BinarySearch(hosts, to); among {
+		others--
+	}
+	for len(drawn) < min(contacts, others) {
+		if h := hosts[r.IntN(len(hosts))]; h != to && !slices.Contains(drawn, sim.AddrOf(h)) {
+			drawn = append(drawn, sim.AddrOf(h))
+		}
+	}
+	return drawn
+}
+
+// audience is a space of any size, in which forty write for so long and the others read.
+func audience(name, about string, duration time.Duration) Scenario {
+	s := networked(name, about)
+	s.Duration, s.Sample = duration, 15*time.Second
+	s.Groups = []Group{owners(), {Name: "people", Count: 38, Role: "member"}, {Name: "readers"}}
+	return s
+}
+
+func churn() Scenario {
+	s := audience("churn", "Visitors come and go for ten minutes, with sessions as traces have them, while people write (SIM-2, NET-1; I9).", 10*time.Minute)
+	s.Sample = 2 * time.Minute
+	s.Work = s.Work[:1]
+	s.Faults = []Fault{{&fault.ClosedTabSpec{Who: fault.Who{Groups: []string{"people", "readers"}}, When: between(5*time.Second, s.Duration), Tab: "visitor", Restart: restart(time.Second, 3*time.Minute)}}}
+	return s
+}
+
+func flashCrowd() Scenario {
+	s := networked("flash-crowd", "A few write, and within a minute twenty times as many have come, who know none but them (NET-1, VM-6; I9, I16).")
+	s.Nodes, s.Duration, s.Sample = 200, 90*time.Second, 15*time.Second
+	s.Groups = []Group{{Name: "owners", Share: 0.05, Role: "owner"}, {Name: "crowd"}}
+	s.Work = []Work{{&workload.Chat{Groups: []string{"owners"}, Authors: 40, Operations: 120}}}
+	s.Node.Contacts = "owners"
+	s.Faults = []Fault{{&fault.LateTabSpec{Who: fault.Who{Groups: []string{"crowd"}}, When: between(20*time.Second, 80*time.Second)}}}
+	return s
+}
+
+func sleepyTabs() Scenario {
+	s := audience("sleepy-tabs", "Most tabs lie in the background, where timers come late, and many freeze: neighbours replace them, and they find back (NODE-5; I9).", 7*time.Minute)
+	s.Sample, s.Durable = time.Minute, 0.6
+	all := between(5*time.Second, s.Duration)
+	s.Faults = []Fault{
+		{&fault.HiddenTabSpec{Who: fault.Who{Share: 0.7}, When: all, Absence: fault.Absence{Least: 4 * time.Minute, Most: 400 * time.Second}}},
+		{&fault.FrozenTabSpec{Who: fault.Who{Share: 0.4}, When: all, Absence: fault.Absence{Times: 3, Least: time.Second, Most: time.Minute}}},
+	}
+	return s
+}
+
+func bridgePartition() Scenario {
+	s := audience("bridge-partition", "Two sides hear each other only through the few who hear both, for so long that all links between them are given up (SIM-2, SEC-5).", time.Minute)
+	s.Faults = []Fault{{&fault.PartialSpec{Who: fault.Who{Share: 0.47}, When: between(8*time.Second, 55*time.Second), Other: 0.88}}}
+	return s
+}
+
+func flapping() Scenario {
+	s := audience("flapping", "Cuts come and go, some too short for a silent neighbour to be given up and some just long enough, and hosts lose their power (SIM-2, SEC-5; I9).", 100*time.Second)
+	s.Durable = 0.6
+	all := between(5*time.Second, s.Duration)
+	s.Faults = []Fault{
+		{&fault.PartitionSpec{Who: fault.Who{Share: 0.4}, When: all, Spells: fault.Spells{Count: 4, Length: 12 * time.Second}}},
+		{&fault.OfflineSpec{Who: fault.Who{Share: 0.1}, When: all, Spells: fault.Spells{Count: 20, Length: 2 * time.Second}}},
+		{&fault.PowerLossSpec{Who: fault.Who{Share: 0.1}, When: all, Restart: restart(40*time.Second, 50*time.Second)}},
+	}
+	return s
+}
+
+func oceanCable() Scenario {
+	s := audience("ocean-cable", "The Americas are cut off for five minutes: each side fills its views with its own, and they become one overlay again (SEC-5; I2, I9).", 6*time.Minute)
+	s.Sample = 30 * time.Second
+	s.Faults = []Fault{{&fault.PartitionSpec{Who: fault.Who{Sites: []string{"NA", "SA"}}, When: between(30*time.Second, 330*time.Second)}}}
+	return s
+}
+
+func siege() Scenario {
+	s := networked("siege", "Peers dial everybody, send walks without end, and operations whose causes never come: nobody keeps or does more for them than it may (SEC-2; I16).")
+	s.Groups = append(s.Groups, lying("squatters", "member", 0.35, &byzantine.Squatter{}), Group{Name: "hoarders", Count: 1, Role: "member", Liar: &Liar{&byzantine.Hoarder{}}})
+	s.Node.Membership.Active = 12 // so that nobody has liars alone
+	return s
 }

@@ -74,6 +74,7 @@ func (b *build) record(res *sim.Result, m meter) results.Record {
 		r.Data = append(r.Data, results.File{Name: name, SHA256: b.data.hashes[name]})
 	}
 	r.Metrics = append(r.Metrics, results.Metric{Name: "deliveries", Value: float64(res.Deliveries)})
+	s.compare(&r)
 	r.Distributions = distributions(b.config.Checkers)
 	return r
 }

@@ -29,6 +29,8 @@ type Scenario struct {
 	Durable  float64       `yaml:"durable,omitempty"` // share of the requests that must become durable; 0 is all without faults and liars, else 0.8
 	Waive    []Waiver      `yaml:"waive,omitempty"`
 	Expect   []string      `yaml:"expect,omitempty"` // "fail CHECKER": passing is then the failure. Only a closed list may say so
+
+	Published []Published `yaml:"published,omitempty"`
 }
 
 // Group is a kind of hosts. The groups' sizes add up to the nodes of the run: counts first, then shares, and the rest
@@ -63,6 +65,7 @@ type Node struct {
 
 	Receipts int `yaml:"receipts,omitempty"` // of other hosts that make an operation durable; 0 is 2
 
+	Contacts   string     `yaml:"contacts,omitempty"` // the group whose hosts invitations name; empty is all
 	Membership Membership `yaml:"membership,omitempty"`
 }
 

@@ -87,6 +87,9 @@ func (p *printer) run(r *results.Record, replay string) {
 		}
 		p.row(fmt.Sprintf("  fault   %-12s %9s  ", s.Kind, fmt.Sprintf("×%d", s.Windows)), text)
 	}
+	for _, f := range r.Published {
+		p.row("  paper   ", fmt.Sprintf("%s: %.6g here, %.6g in %s", f.Name, f.Ours, f.Theirs, f.Source))
+	}
 	for i, w := range r.Warnings {
 		if i == warningsShown && len(r.Warnings) > i+1 {
 			p.row("  warning ", fmt.Sprintf("and %d more, in the record", len(r.Warnings)-i))

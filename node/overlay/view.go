@@ -77,6 +77,7 @@ func (v *view) asked(l *Link, f *wire.Neighbour, out *step.Effects) {
 	crossed := w != nil && w.link != l && w.link.Version != 0 && w.lot <= f.Lot
 	room := !v.full() || v.neighbour(l.Peer) != nil // it has lost the other link, or was opened again
 	if crossed || !room && !(f.Urgent && v.mayEvict()) {
+		v.settle(l) // the peer takes this for the end of a place that it may be granting
 		v.Send(l, step.Reliable, &wire.Disconnect{Space: v.space, Peers: v.sample(l.Peer)}, out)
 		v.learn([]step.Addr{l.Peer}, nil)
 		return

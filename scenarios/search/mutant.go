@@ -137,13 +137,7 @@ func (m *Mutant) ownScenario() bool {
 }
 
 // Judges are the names of the checkers.
-func Judges() []string {
-	var names []string
-	for _, c := range checkers.All(&checkers.Truth{}) {
-		names = append(names, c.Name())
-	}
-	return names
-}
+func Judges() []string { return checkers.Names() }
 
 // apply gives the source with the bug in it, or why that cannot be.
 func (m *Mutant) apply(root string) (source []byte, why string) {

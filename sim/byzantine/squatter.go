@@ -11,7 +11,8 @@ import (
 )
 
 // Squatter takes up the places that others have for neighbours: it dials whoever it can guess, again and again, greets on half of the
-// connections, and says nothing else over any (SEC-2, VM-6).
+// connections, and says nothing else over any. From protocol 3 on it also sends its neighbours walks without end that seek places
+// for it (SEC-2, VM-6).
 type Squatter struct{}
 
 func (*Squatter) Kind() string { return "squatter" }
@@ -30,10 +31,11 @@ type squatter struct {
 	next   uint64             // address to dial
 }
 
-// A squatter dials so many of so many hosts a second.
+// A squatter dials so many of so many hosts a second, and sends so many walks.
 const (
 	dialed  = 4
 	guessed = 61
+	walked  = 30
 )
 
 func (s *squatter) input(_ *liar, in step.Input) step.Input {
@@ -65,7 +67,7 @@ func (s *squatter) effect(_ *liar, e step.Effect, _ *step.Effects) bool {
 	return false
 }
 
-func (s *squatter) after(_ *liar, in step.Input, out *step.Effects) {
+func (s *squatter) after(l *liar, in step.Input, out *step.Effects) {
 	switch in := in.(type) {
 	case *step.Boot:
 		out.SetTimer(timerBand, time.Second)
@@ -84,6 +86,22 @@ func (s *squatter) after(_ *liar, in step.Input, out *step.Effects) {
 				lie(out, "connection without a greeting", -1)
 			}
 		}
+		s.walk(l, out)
 		out.SetTimer(timerBand, time.Second)
+	}
+}
+
+// walk pesters the oldest neighbour that knows walks.
+func (s *squatter) walk(l *liar, out *step.Effects) {
+	for _, link := range l.node.Insides().Links {
+		for _, space := range link.Shared {
+			if link.Version >= wire.V3 && link.First(space) {
+				frame := wire.Append(nil, link.Version, &wire.ForwardJoin{Space: space, TTL: 1})
+				for range walked {
+					lie(out, "walk for nothing", out.Send(link.Conn, step.Reliable, frame))
+				}
+				return
+			}
+		}
 	}
 }

@@ -26,20 +26,25 @@ type DrawEnv struct {
 	Calm  time.Duration  // no window ends later
 	Spare netsim.HostSet // hosts that a draw leaves alone; where a spec names hosts or groups it means them
 
-	Groups map[string]netsim.HostSet // of the scenario, by name
+	Groups map[string]netsim.HostSet  // of the scenario, by name
+	Site   func(netsim.HostID) string // where a host is; nil is nowhere
 }
 
-// Who says which hosts a fault hits: a drawn share, hosts by number, or all of some groups.
+// Who says which hosts a fault hits: a drawn share, hosts by number, or all of some groups or at some sites.
 type Who struct {
 	Share  float64        `yaml:"share,omitempty"`
 	Hosts  netsim.HostSet `yaml:"hosts,omitempty"`
 	Groups []string       `yaml:"groups,omitempty"`
+	Sites  []string       `yaml:"sites,omitempty"` // of the network: its regions are NA, EU, SA, AP, JP and AU
 }
 
 // draw gives at least one host.
 func (w Who) draw(env DrawEnv, r *rand.Rand) (netsim.HostSet, error) {
 	if w.Hosts.Len() > 0 && w.Share != 0 {
 		return w.Hosts, fmt.Errorf("share and hosts exclude each other")
+	}
+	if len(w.Sites) > 0 {
+		return w.residents(env)
 	}
 	if len(w.Groups) > 0 {
 		return w.members(env)
@@ -76,6 +81,22 @@ func (w Who) members(env DrawEnv) (all netsim.HostSet, err error) {
 	}
 	if all.Len() == 0 {
 		return all, fmt.Errorf("groups: they have no hosts")
+	}
+	return all, nil
+}
+
+// residents are the hosts at the sites.
+func (w Who) residents(env DrawEnv) (all netsim.HostSet, err error) {
+	if w.Share != 0 || w.Hosts.Len() > 0 || len(w.Groups) > 0 {
+		return all, fmt.Errorf("sites: they exclude share, hosts and groups")
+	}
+	for h := range everyone(env.Hosts).All() {
+		if env.Site != nil && slices.Contains(w.Sites, env.Site(h)) {
+			all.Add(h)
+		}
+	}
+	if all.Len() == 0 {
+		return all, fmt.Errorf("sites: no host is at any of %q; name sites of the network, or have more nodes", w.Sites)
 	}
 	return all, nil
 }

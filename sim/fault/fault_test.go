@@ -37,6 +37,7 @@ func examples() map[string]string {
 		kindClockJump: "share: 0.5\nbegin: 1s\nend: 9s\ntimes: 2\nleast: 1s\nmost: 24h0m0s\nback: 0.5\n",
 		kindHiddenTab: "share: 0.5\nbegin: 1s\nend: 9s\ntimes: 2\nleast: 1s\nmost: 4s\n",
 		kindFrozenTab: "share: 0.5\nbegin: 1s\nend: 9s\ntimes: 2\nleast: 1s\nmost: 4s\n",
+		kindLateTab:   "share: 0.5\nbegin: 0s\nend: 9s\n",
 		kindClosedTab: "share: 0.9\nbegin: 1s\nend: 9s\nscale: 1s\nrestart:\n  least: 200ms\n  most: 1s\n",
 	}
 }

@@ -14,6 +14,7 @@ const (
 	kindHiddenTab = "hidden-tab"
 	kindFrozenTab = "frozen-tab"
 	kindClosedTab = "closed-tab"
+	kindLateTab   = "late-tab"
 )
 
 func tab() []family {
@@ -21,6 +22,7 @@ func tab() []family {
 		{kindHiddenTab, func() Spec { return new(HiddenTabSpec) }, func(a *args) thing { return &hider{a.hosts("hosts")} }},
 		{kindFrozenTab, func() Spec { return new(FrozenTabSpec) }, func(a *args) thing { return &freezer{a.hosts("hosts")} }},
 		{kindClosedTab, func() Spec { return new(ClosedTabSpec) }, func(a *args) thing { return stopper(kindClosedTab, a.hosts("hosts")) }},
+		{kindLateTab, func() Spec { return new(LateTabSpec) }, func(a *args) thing { return stopper(kindLateTab, a.hosts("hosts")) }},
 	}
 }
 
@@ -185,4 +187,22 @@ func (s *ClosedTabSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error)
 // session draws how long a tab stays open, a year at most.
 func session(r *rand.Rand, scale time.Duration) time.Duration {
 	return time.Duration(min(netsim.Weibull(r, float64(scale), sessionShape), float64(365*24*time.Hour)))
+}
+
+// LateTabSpec keeps tabs closed from the start, before any packet of theirs arrives, and opens each at an instant drawn between Begin and End.
+type LateTabSpec struct {
+	Who  `yaml:",inline"`
+	When `yaml:",inline"`
+}
+
+func (*LateTabSpec) Kind() string { return kindLateTab }
+
+func (s *LateTabSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error) {
+	windows, err := drawEach(env, r, s.Who, s.When, 1, 1, func(When) error { return nil }, func(h netsim.HostSet) (thing, time.Duration) {
+		return stopper(kindLateTab, h), 1
+	})
+	for i := range windows {
+		windows[i].Begin = 1 // a host that has not booted cannot be stopped
+	}
+	return windows, err
 }

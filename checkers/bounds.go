@@ -1,0 +1,212 @@
+package checkers
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// bounds judges that no peer makes an honest host of protocol 3 keep or do more than it may (SEC-2; I16): connections, bytes
+// that wait to be sent, operations that wait for their causes, timers, and random walks that it passes on.
+type bounds struct {
+	tally
+	truth *Truth
+	hosts []*holdings // by host; nil of those that are not judged
+
+	conns, bytes, waiting, timers int // the most that any had
+	walks                         int
+}
+
+// holdings is what a host keeps in its life.
+type holdings struct {
+	pipes   map[step.Conn]*pipe
+	from    map[sim.HostID]int // connections that each peer opened
+	newest  sim.HostID         // who opened one in the last step, which may have closed another for it
+	timers  []step.TimerID
+	waiting map[key]sim.HostID // operations, by who brought them
+	shares  map[sim.HostID]int
+	walk    *pipe // brought a walk in the step walked
+	walked  sim.Key
+}
+
+// pipe is a connection that is up.
+type pipe struct {
+	caller sim.HostID    // 0 where the host dialled
+	mute   time.Duration // since when; 0 once a packet came
+	unsent int           // bytes that were handed over, less what Drained gave back
+	walks  time.Duration // until when the walks that it brought have used up its rate
+}
+
+// Classes of the frames that walk.
+const (
+	forwardJoinClass = 10
+	shuffleClass     = 12
+)
+
+func newBounds(t *Truth) *bounds {
+	return &bounds{tally: tally{name: "bounds"}, truth: t, hosts: make([]*holdings, len(t.Hosts)+1)}
+}
+
+// Name implements sim.Checker.
+func (b *bounds) Name() string { return b.name }
+
+// Wants implements sim.Checker.
+func (b *bounds) Wants() sim.Kinds {
+	return sim.OnBoot | sim.OnCrash | sim.OnConnUp | sim.OnConnDown | sim.OnClose | sim.OnPacket | sim.OnSend | sim.OnDrained | sim.OnSetTimer | sim.OnTimer | sim.OnNote
+}
+
+// Observe implements sim.Checker.
+func (b *bounds) Observe(e *sim.Event) {
+	h := b.hosts[e.Host]
+	if h == nil {
+		if t := b.truth.host(e.Host); e.Kind == sim.OnBoot && t.Honest && t.speaks(3, e.Life) {
+			b.hosts[e.Host] = &holdings{pipes: map[step.Conn]*pipe{}, from: map[sim.HostID]int{}, waiting: map[key]sim.HostID{}, shares: map[sim.HostID]int{}}
+		}
+		return
+	}
+	if h.newest != 0 && e.Index < 0 && e.Kind != sim.OnCrash {
+		b.connected(e, h)
+	}
+	switch e.Kind {
+	case sim.OnPacket:
+		in := e.Input.(*step.Packet)
+		if l := h.pipes[in.Conn]; l != nil {
+			if l.mute = 0; walks(in.Bytes) {
+				h.walk, h.walked = l, e.Key
+			}
+		}
+	case sim.OnSend:
+		b.sent(e, h, e.Effect.(*step.Send))
+	case sim.OnDrained:
+		if l := h.pipes[e.Input.(*step.Drained).Conn]; l != nil {
+			l.unsent -= step.SendCredit
+		}
+	case sim.OnTimer:
+		h.unset(e.Input.(*step.Timer).ID)
+	case sim.OnSetTimer:
+		b.timer(e, h, e.Effect.(*step.SetTimer))
+	case sim.OnNote:
+		b.noted(e, h, e.Effect.(*step.Note))
+	case sim.OnConnUp:
+		in, l := e.Input.(*step.ConnUp), &pipe{mute: e.Key.At}
+		if h.pipes[in.Conn], h.newest = l, sim.HostOf(in.Peer); !in.Dialed {
+			l.caller = h.newest
+			h.from[l.caller]++
+		}
+	case sim.OnConnDown, sim.OnClose:
+		if l := h.pipes[endedConn(e)]; l != nil {
+			b.heard(e.Host, l, e.Key.At)
+			delete(h.pipes, endedConn(e))
+			release(h.from, l.caller)
+		}
+	case sim.OnCrash:
+		b.hosts[e.Host] = nil
+	}
+}
+
+func release(held map[sim.HostID]int, peer sim.HostID) {
+	if held[peer]--; held[peer] <= 0 {
+		delete(held, peer)
+	}
+}
+
+// connected judges what a host has kept after a step in which a connection came up.
+func (b *bounds) connected(e *sim.Event, h *holdings) {
+	t, views := b.truth.host(e.Host), &b.truth.Views
+	if most := cmp.Or(t.Degree, min(views.Side+views.Active*len(t.Spaces), views.Degree)); len(h.pipes) > most {
+		b.fail(e.Key.At, "", "host %d has %d connections; it is to have %d at most", e.Host, len(h.pipes), most)
+	}
+	if n := h.from[h.newest]; n > b.truth.Node.PerPeer {
+		b.fail(e.Key.At, "", "host %d let host %d in %d times; it is to let nobody in more than %d times", e.Host, h.newest, n, b.truth.Node.PerPeer)
+	}
+	b.conns, h.newest = max(b.conns, len(h.pipes)), 0
+	b.checked++
+}
+
+// heard judges that a peer who dialled and says nothing is not waited for longer than a greeting is.
+func (b *bounds) heard(h sim.HostID, l *pipe, at time.Duration) {
+	if wait := b.truth.Node.Greet; l.caller != 0 && l.mute > 0 && at > l.mute+wait+b.truth.Views.Cycle/4+laden && !b.truth.background(h, l.mute, at) {
+		b.fail(at, "", "host %d kept a connection of host %d for %v, over which nothing ever came; it is to wait for a greeting for %v", h, l.caller, at-l.mute, wait)
+	}
+}
+
+func walks(frame []byte) bool {
+	class, _ := addedFrame(frame)
+	return class == forwardJoinClass || class == shuffleClass
+}
+
+// sent judges that a host never hands a connection more than a browser takes, and passes on no more of one peer's walks than twice
+// a cycle's at once, then at their rate: a busy host takes packets later than they came.
+func (b *bounds) sent(e *sim.Event, h *holdings, out *step.Send) {
+	at, views := e.Key.At, &b.truth.Views
+	if l := h.pipes[out.Conn]; l != nil {
+		l.unsent += len(out.Bytes)
+		if b.bytes = max(b.bytes, l.unsent); l.unsent > step.SendLimit {
+			b.fail(at, e.ID(), "host %d has %d bytes waiting on one connection; a browser takes %d", e.Host, l.unsent, step.SendLimit)
+		}
+	}
+	if h.walked == e.Key && walks(out.Bytes) {
+		b.walks++
+		if h.walk.walks = max(h.walk.walks, at) + views.Cycle/time.Duration(views.Walks); h.walk.walks > at+2*views.Cycle {
+			b.fail(at, e.ID(), "host %d passes on more than %d walks of host %d in a cycle", e.Host, views.Walks, e.Key.Src)
+		}
+	}
+}
+
+func (h *holdings) unset(id step.TimerID) {
+	if i := slices.Index(h.timers, id); i >= 0 {
+		h.timers = slices.Delete(h.timers, i, i+1)
+	}
+}
+
+func (b *bounds) timer(e *sim.Event, h *holdings, t *step.SetTimer) {
+	if h.unset(t.ID); t.After >= 0 {
+		h.timers = append(h.timers, t.ID)
+	}
+	if b.timers = max(b.timers, len(h.timers)); len(h.timers) > b.truth.Node.Timers {
+		b.fail(e.Key.At, e.ID(), "host %d has %d timers set; it is to have %d at most, however many peers it has", e.Host, len(h.timers), b.truth.Node.Timers)
+	}
+}
+
+// noted counts the operations that wait for their causes.
+func (b *bounds) noted(e *sim.Event, h *holdings, n *step.Note) {
+	if n.Kind != step.NoteBuffered && n.Kind != step.NoteApplied && n.Kind != step.NoteRefused && n.Kind != step.NoteForgotten {
+		return
+	}
+	if peer, waits := h.waiting[n.Op]; waits {
+		delete(h.waiting, n.Op)
+		release(h.shares, peer)
+	}
+	if peer := sim.HostOf(n.Peer); n.Kind == step.NoteBuffered {
+		h.waiting[n.Op] = peer
+		h.shares[peer]++
+		b.waiting = max(b.waiting, h.shares[peer])
+		if most := b.truth.Node.Waiting * len(b.truth.host(e.Host).Spaces); h.shares[peer] > most {
+			b.fail(e.Key.At, e.ID(), "host %d keeps %d operations of host %d that lack causes; it is to keep %d at most", e.Host, h.shares[peer], peer, most)
+		}
+	}
+}
+
+// Sample implements sim.Checker.
+func (b *bounds) Sample(time.Duration, sim.View) {}
+
+// Verdict implements sim.Checker.
+func (b *bounds) Verdict(end sim.End) sim.Verdict {
+	for host, h := range b.hosts {
+		if h != nil {
+			for _, c := range slices.Sorted(maps.Keys(h.pipes)) {
+				b.heard(sim.HostID(host), h.pipes[c], end.At)
+			}
+		}
+	}
+	b.metric("most connections of a host", float64(b.conns), "")
+	b.metric("most unconfirmed on a connection", float64(b.bytes), "B")
+	b.metric("most waiting operations of a peer", float64(b.waiting), "")
+	b.metric("most timers of a host", float64(b.timers), "")
+	return b.verdict(end, counts(b.checked, "connections", b.walks, "steps of walks")+"; at most "+
+		counts(b.conns, "connections", b.timers, "timers", b.bytes, "bytes unconfirmed", b.waiting, "operations of one peer waiting"))
+}

@@ -30,14 +30,14 @@ type signaling struct {
 	truth *Truth
 	hosts []signaler // by host
 
-	setups                               []time.Duration
-	offers, served, detoured, named, due int
+	setups                                        []time.Duration
+	offers, served, detoured, rescued, named, due int
 }
 
 // signaler is a host's part in signaling, in its present life.
 type signaler struct {
 	peers  map[step.Conn]sim.HostID
-	dialed map[step.Conn]time.Duration // when, of those that are not up yet
+	dialed map[step.Conn]time.Duration // when, of those that it dialled
 	lines  []redial                    // by service
 	last   signal                      // what the packet that it handles says,
 	from   sim.HostID                  // and who sent it
@@ -100,7 +100,9 @@ func (s *signaling) Observe(e *sim.Event) {
 		s.dials(e, h, e.Effect.(*step.Dial))
 	case sim.OnDescribe:
 		if d, l := e.Effect.(*step.Describe), &h.last; *d != (step.Describe{Type: l.kind, Peer: sim.AddrOf(l.peer), Session: l.session}) {
-			s.fail(e.Key.At, e.ID(), "host %d gave its browser an %v of host %d that nobody had brought", e.Host, d.Type, d.Peer)
+			s.fail(e.Key.At, e.ID(), "host %d gave its browser the %v of host %d that nobody had brought", e.Host, d.Type, d.Peer)
+		} else if d.Type == step.Answer && s.line(h, h.from) == nil {
+			s.rescued++
 		}
 	case sim.OnConnUp:
 		in := e.Input.(*step.ConnUp)
@@ -231,6 +233,6 @@ func (s *signaling) Verdict(end sim.End) sim.Verdict {
 	}
 	s.checked = s.served + s.detoured
 	s.percentiles("connection set-up", s.setups, s.offers)
-	s.metric("descriptions carried by neighbours", float64(s.detoured), "")
+	s.metric("answers brought by neighbours", float64(s.rescued), "")
 	return s.verdict(end, counts(s.served, "descriptions carried by services", s.detoured, "by neighbours", s.named, "holders named", s.due, "redials"))
 }

@@ -1,0 +1,10 @@
+about: A service's word that it does not know a peer is handed to the browser as that peer's answer.
+file: node/overlay/signaler.go
+find: |-
+  out.Describe(f.Type,
+replace: |-
+  out.Describe(min(f.Type, step.Answer),
+scenario: signaling-down
+nodes: 60
+caught_by: signaling
+silent: [policy]

@@ -1,0 +1,10 @@
+about: The wait before a signaling service is dialled again does not grow.
+file: node/overlay/signaler.go
+find: |-
+  max(2*l.wait, redialMin)
+replace: |-
+  max(l.wait, redialMin)
+scenario: signaling-down
+nodes: 60
+caught_by: signaling
+silent: [policy]

@@ -1,0 +1,10 @@
+about: A node renews its registration so seldom that services forget it, and it does not notice one that has restarted.
+file: node/overlay/signaler.go
+find: |-
+  step.TimerID(i), renewal)
+replace: |-
+  step.TimerID(i), 360*renewal)
+scenario: signaling-down
+nodes: 60
+caught_by: signaling
+silent: [policy]

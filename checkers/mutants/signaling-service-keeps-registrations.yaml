@@ -1,0 +1,11 @@
+about: A signaling service writes down who holds which space.
+file: node/overlay/service.go
+find: |-
+  s.register(c, f)
+replace: |-
+  s.register(c, f)
+  out.Commit(1, false, []step.Record{{Key: "client", Value: in.Bytes}}, nil)
+scenario: signaling-down
+nodes: 60
+caught_by: signaling
+silent: [policy]

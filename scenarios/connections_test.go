@@ -1,0 +1,66 @@
+package scenarios
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/sim"
+	"github.com/lifegraph-os/lgos-sim/sim/fault"
+)
+
+func passes(t *testing.T, s Scenario) *Outcome {
+	t.Helper()
+	o, err := Run(s, Settings{Seed: 1, Nodes: 60})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if ok, why := Expected(o); !ok {
+		t.Fatalf("%s: %s", s.Name, why)
+	}
+	return o
+}
+
+// TestConnectionsSuffer: caps and NATs are no faults, so that nothing else asks whether they bit.
+func TestConnectionsSuffer(t *testing.T) {
+	counts := passes(t, relayFamine()).Result.Ledger.Counts
+	for _, what := range []string{"circuits refused", "circuits out of time", "circuits out of bytes", "dials that found no path"} {
+		if counts[what] == 0 {
+			t.Errorf("relay-famine has no %s: %v", what, counts)
+		}
+	}
+	if counts = passes(t, natHell()).Result.Ledger.Counts; counts["connections relayed"] <= counts["connections direct"] {
+		t.Errorf("nat-hell: %v", counts)
+	}
+	if metric(passes(t, signalingDown()), "answers brought by neighbours") == 0 {
+		t.Error("signaling-down: no neighbour stood in for the services")
+	}
+}
+
+// TestSidesWithAServiceEachMeetAgain: a service that has forgotten the other side says so, and that is no proof that it is gone.
+func TestSidesWithAServiceEachMeetAgain(t *testing.T) {
+	s := browsers("sides", "", sim.Relay{})
+	s.Duration, s.Network.NAT = 150*time.Second, netsim.NATShares{}
+	s.Groups = append(s.Groups, Group{Name: "east", Share: 0.4, Role: "member"})
+	s.Faults = []Fault{{&fault.PartitionSpec{Who: fault.Who{Groups: []string{"east", "standby"}}, When: between(10*time.Second, s.Duration)}}}
+	passes(t, s)
+}
+
+func TestBadServers(t *testing.T) {
+	for want, spoil := range map[string]func(*Scenario){
+		"network.nat: it needs signaling": func(s *Scenario) { s.Groups = s.Groups[:2] },
+		"network.connections":             func(s *Scenario) { s.Network.Connections = -1 },
+		"nat.symmetric":                   func(s *Scenario) { s.Network.NAT.Symmetric = 0.9 },
+		"groups[1].kernel":                func(s *Scenario) { s.Groups[1].Kernel = 2 },
+		"groups[2]: signaling services":   func(s *Scenario) { s.Groups[2].Role = "member" },
+		"groups[3].count":                 func(s *Scenario) { s.Groups[3].Count = 9 },
+		"groups[4].relay.time":            func(s *Scenario) { s.Groups[4].Relay.Time = -1 },
+	} {
+		s := relayFamine()
+		spoil(&s)
+		if _, err := NewPlan(s, Settings{}); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: %v", want, err)
+		}
+	}
+}

@@ -137,7 +137,7 @@ func (d *durability) inShare(end sim.End, w *wait, due time.Duration, want float
 // end every operation becomes durable whose author is up and has its disk. Among liars only those count who had honest
 // neighbours enough all the while.
 func (d *durability) abandoned(end sim.End) {
-	liars := slices.ContainsFunc(d.truth.Hosts, func(h Host) bool { return !h.Honest })
+	liars := slices.ContainsFunc(d.truth.Hosts, func(h Host) bool { return !h.Honest && !h.Nodeless })
 	for _, p := range d.order {
 		h := p.op.host
 		if p.saved == 0 || d.lacks(h, p.saved) || !end.View.Up(h) || !d.served(array(p.op.head.Space)) {

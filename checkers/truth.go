@@ -41,6 +41,7 @@ type Cut struct {
 // Host is one seat.
 type Host struct {
 	Honest   bool
+	Nodeless bool     // a signaling service or a relay: not Honest, which is said of nodes, and no liar either
 	Liar     string   // the name of its misbehaviour; empty for an honest host
 	Identity [32]byte // public key of the person beside it; zero where there is none
 	Spaces   [][32]byte

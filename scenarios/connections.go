@@ -9,12 +9,12 @@ import (
 )
 
 // browsers is networked behind the usual NATs, with two signaling services and two relays.
-func browsers(name, about string, relay sim.Relay) Scenario {
+func browsers(name, about string) Scenario {
 	s := networked(name, about)
 	s.Duration, s.Network.NAT = time.Minute, netsim.UsualNATs()
 	s.Groups = append(s.Groups,
 		Group{Name: "signaling", Count: 1, Signaling: true}, Group{Name: "standby", Count: 1, Signaling: true},
-		Group{Name: "relays", Count: 2, Relay: &relay})
+		Group{Name: "relays", Count: 2, Relay: &sim.Relay{}})
 	return s
 }
 
@@ -24,7 +24,7 @@ func outage(group string, begin, end time.Duration) Fault {
 }
 
 func signalingDown() Scenario {
-	s := browsers("signaling-down", "One signaling service fails, then the other, while tabs crash: links last, neighbours carry offers, and who was opened again waits for a service.", sim.Relay{})
+	s := browsers("signaling-down", "One signaling service fails, then the other, while tabs crash: links last, neighbours carry offers, and who was opened again waits for a service.")
 	s.Faults = []Fault{
 		outage("signaling", 8*time.Second, 58*time.Second),
 		outage("standby", 20*time.Second, 45*time.Second),
@@ -34,14 +34,14 @@ func signalingDown() Scenario {
 }
 
 func relayFamine() Scenario {
-	s := browsers("relay-famine", "Relays have few circuits, cut each after 20 s or 16 KiB, and fail for a while: who can have no direct link waits, and catches up.",
-		sim.Relay{Circuits: 16, Time: 20 * time.Second, Bytes: 16 << 10})
-	s.Faults = []Fault{outage("relays", 35*time.Second, 55*time.Second)}
+	s := browsers("relay-famine", "The relays fail but for one with 12 circuits of 10 s and 8 KiB, and at last that too: who can have no direct link waits, and catches up.")
+	s.Groups = append(s.Groups, Group{Name: "stingy", Count: 1, Relay: &sim.Relay{Circuits: 12, Time: 10 * time.Second, Bytes: 8 << 10}})
+	s.Faults = []Fault{outage("relays", 10*time.Second, time.Minute), outage("stingy", 45*time.Second, time.Minute)}
 	return s
 }
 
 func natHell() Scenario {
-	s := browsers("nat-hell", "Two pairs in three need a relay, NATs forget their mappings, and nobody is known but through signaling.", sim.Relay{})
+	s := browsers("nat-hell", "Two pairs in three need a relay, NATs forget their mappings, and nobody is known but through signaling.")
 	s.Network.NAT = netsim.NATShares{Restricted: 0.15, PortRestricted: 0.3, Symmetric: 0.4, UDPBlocked: 0.15}
 	s.Node.Strangers = true
 	s.Faults = []Fault{{&fault.RebindSpec{Who: fault.Who{Share: 0.4}, When: between(10*time.Second, 55*time.Second), Times: 2}}}

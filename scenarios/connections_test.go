@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/netsim"
-	"github.com/lifegraph-os/lgos-sim/sim"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
@@ -40,7 +39,7 @@ func TestConnectionsSuffer(t *testing.T) {
 
 // TestSidesWithAServiceEachMeetAgain: a service that has forgotten the other side says so, and that is no proof that it is gone.
 func TestSidesWithAServiceEachMeetAgain(t *testing.T) {
-	s := browsers("sides", "", sim.Relay{})
+	s := browsers("sides", "")
 	s.Duration, s.Network.NAT = 150*time.Second, netsim.NATShares{}
 	s.Groups = append(s.Groups, Group{Name: "east", Share: 0.4, Role: "member"})
 	s.Faults = []Fault{{&fault.PartitionSpec{Who: fault.Who{Groups: []string{"east", "standby"}}, When: between(10*time.Second, s.Duration)}}}

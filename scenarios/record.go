@@ -196,7 +196,11 @@ func (b *build) castCounts() []results.Count {
 			kernels["hosts absent"]++
 			continue
 		}
-		kernels[fmt.Sprintf("kernel %d", b.cast.members[i].group.kernel())]++
+		if g := b.cast.members[i].group; g.nodeless() {
+			kernels[g.serverSeat().Liar]++
+		} else {
+			kernels[fmt.Sprintf("kernel %d", g.kernel())]++
+		}
 	}
 	for _, s := range b.config.Plan.Scripts {
 		people[s.Host] = true

@@ -103,6 +103,9 @@ func (b *build) signalFigures(t *checkers.Truth) {
 	for _, a := range b.signaling.Services {
 		t.Signals.Services = append(t.Signals.Services, sim.HostOf(a))
 	}
+	for i, m := range b.cast.members {
+		t.Hosts[i].Nodeless = m.group.nodeless()
+	}
 	n := &t.Net
 	n.Setup = 6 * n.Latency       // offer and answer by a service, and the wish for a circuit
 	if len(b.webRTC.Relays) > 0 { // a packet may cross two links

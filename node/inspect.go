@@ -45,6 +45,8 @@ func (n *Node) Inspect(query string) []byte {
 			answer = append(answer, k[:]...)
 		}
 		return answer
+	case step.InspectShelf:
+		return n.inspectShelf(answer)
 	case step.InspectQueues:
 		return append(answer, n.queues()...)
 	}

@@ -51,9 +51,9 @@ func (n *Node) newOverlay(in *step.Boot, spaces []op.SpaceID, contacts []overlay
 
 // neighbourChanged tells the layers who entered an active view, or left it.
 func (n *Node) neighbourChanged(l *overlay.Link, space op.SpaceID, up bool) {
+	n.viewChanged = true
 	if up && l.Version >= wire.V3 { // with older kernels the greeting does this
 		n.reconciler.Greet(l, space, n.now.Mono, n.out)
-		n.replica.Opened(l, n.out)
 	}
 }
 

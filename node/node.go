@@ -42,6 +42,8 @@ type Config struct {
 	Degree     int                // links at most, from kernel 3 on; 0 is what a tab needs for its spaces
 
 	Models map[string][32]byte // SHA-256 of the model of each compute kernel that needs one
+
+	Replication Replication // from kernel 3 on
 }
 
 // Space is an invitation: the founding operation of a space, and peers that hold it.
@@ -75,6 +77,8 @@ const (
 	showViews
 	keepCaches
 	tendViews
+	pinBeacons
+	paceRounds
 )
 
 // Node is one peer.
@@ -82,6 +86,7 @@ type Node struct {
 	cfg Config
 	now step.Now
 	out *step.Effects
+	replication
 
 	reconciler *gossip.Reconciler // nil before kernel 3
 
@@ -146,6 +151,7 @@ func (n *Node) Step(now step.Now, in step.Input, out *step.Effects) {
 		n.compute.JobDone(in, out)
 	}
 	n.compute.Flush(now, out)
+	n.replicate(in)
 	n.out = nil
 }
 
@@ -193,6 +199,7 @@ func (n *Node) boot(in *step.Boot) {
 	}
 	n.planCaches()
 	n.remember(in.Disk)
+	n.bootReplication(in.Disk)
 	n.recovered(n.journal.Undurable(n.out))
 	n.scheduler.Every(compareHeads, n.cfg.Period, n.out)
 	n.keepLinks()
@@ -251,6 +258,8 @@ func (n *Node) timer(in *step.Timer) {
 			n.scheduler.Soon(askReceipts, wait, n.out)
 		}
 		n.journal.Durable(n.replica.Oldest())
+	case pinBeacons:
+		n.quorums.Pin(n.now.Mono, n.out)
 	case showViews:
 		n.showViews()
 	case keepCaches:

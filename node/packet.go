@@ -51,6 +51,8 @@ func (n *Node) packet(in *step.Packet) {
 		n.reconcile(l, f)
 	case *wire.Summary:
 		n.gossip.Summary(l, f, n.now.Mono, n.out)
+	case *wire.Ask, *wire.Answer, *wire.Fetch, *wire.Supply:
+		n.replicated(l, f)
 	case *wire.Receipt:
 		n.replica.Receipt(l, f, n.durable, n.out)
 	}
@@ -153,7 +155,9 @@ func (n *Node) promise(l *overlay.Link, log *journal.Log, f *wire.Push, fresh []
 			commit = true
 		}
 	}
-	if commit {
+	if commit && n.replicates() {
+		n.journal.Sync(n.out)
+	} else if commit {
 		n.journal.Flush(true, n.out)
 	}
 }

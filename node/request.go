@@ -11,6 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/compute"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/replica"
 	"github.com/lifegraph-os/lgos-sim/node/rights"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -97,6 +98,12 @@ func (n *Node) carry(in *step.Request, do string, log *journal.Log) error {
 		return n.author(log.ID, &d, in.ID)
 	case do == "watch_text":
 		return n.watchText(in, log)
+	case do == "view_quorum" && n.replicates():
+		return n.viewQuorum(in.ID, in.Body, log)
+	case do == "view_across" && n.replicates():
+		return n.viewAcross(in.ID, in.Body)
+	case do == "place_space" && n.replicates():
+		return n.placeSpace(in.ID, in.Body, log)
 	case do == "view_storage":
 		n.viewStorage(in, log)
 		return nil
@@ -234,6 +241,9 @@ func (n *Node) show(request uint64, view any) { n.reply(request, step.Shown, vie
 // reply encodes what a person is told, as core-deterministic CBOR. Only types of this package come here, so that an error is
 // a broken invariant.
 func (n *Node) reply(request uint64, s step.Status, body any) {
+	if request == replica.Unasked {
+		return
+	}
 	b, err := n.canonical.Marshal(body)
 	if err != nil {
 		panic(err)

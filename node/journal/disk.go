@@ -64,6 +64,8 @@ type disk struct {
 	few     int             // packRecords, and what tests put in its place
 	given   []string        // keys of packs that gave way, until a transaction that says so is done
 	settled int             // how many more there were
+	syncing uint64          // the last commit that Sync issued
+	grouped bool            // Sync was called while that was on its way
 }
 
 // commit is one transaction that is not answered yet.
@@ -233,6 +235,9 @@ func (j *Journal) Committed(in *step.Committed, out *step.Effects) (own []Saved,
 			j.shed(out)
 		}
 		failed = append(failed, j.resume(out)...)
+	}
+	if in.Err == 0 {
+		j.syncGroup(out)
 	}
 	return own, failed, strict
 }

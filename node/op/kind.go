@@ -20,6 +20,7 @@ const (
 	AddReaction    = "add_reaction"    // schema 2
 	RemoveReaction = "remove_reaction" // schema 2
 	StructureEdit  = "structure.edit"  // schema 2: a graph.edit that may hold the codes of schema 2 too
+	Place          = "replica.place"   // schema 2, for it changes no graph: which beacons keep the space
 )
 
 // SchemaOf is the schema that a kind belongs to.
@@ -29,6 +30,8 @@ func SchemaOf(kind string) (schema uint64, known bool) {
 		DeleteMessage, ComputeOffer, ComputeTask, ComputeExtend, ComputeResult, ComputeAccept:
 		return 1, true
 	case AddReaction, RemoveReaction, StructureEdit:
+		return 2, true
+	case Place:
 		return 2, true
 	}
 	return 0, false

@@ -60,6 +60,7 @@ type Overlay struct {
 	links   []*Link // by connection number, ascending
 	next    int     // the contact to try next
 	backoff time.Duration
+	reached []reached
 	frame   []byte
 
 	views  []*view // in the order of the spaces

@@ -33,8 +33,24 @@ type direct struct{}
 func (direct) Dial(p step.Addr, out *step.Effects) step.Conn { return out.Dial(p) }
 func (direct) Close(c step.Conn, out *step.Effects)          { out.Close(c) }
 
-// Reach gives a greeted link to any peer, neighbour or not, and keeps it for a while. It is nil while the peer is dialled.
+// reached is a peer that Reach dialled lately.
+type reached struct {
+	peer step.Addr
+	at   time.Duration
+}
+
+const reachEvery = time.Second
+
+// Reach gives a greeted link to any peer, neighbour or not, and keeps it for a while. It is nil while the peer is dialled, which it is
+// once in reachEvery at most, however often it is asked for.
 func (o *Overlay) Reach(p step.Addr, out *step.Effects) *Link {
+	if !o.knows(p) {
+		o.reached = slices.DeleteFunc(o.reached, func(r reached) bool { return o.now >= r.at+reachEvery })
+		if slices.ContainsFunc(o.reached, func(r reached) bool { return r.peer == p }) {
+			return nil
+		}
+		o.reached = append(o.reached, reached{p, o.now})
+	}
 	if l := o.linkTo(p, out); l != nil && l.Version != 0 {
 		return l
 	}

@@ -1,5 +1,6 @@
 // Package replica makes operations durable: an author asks neighbours for receipts, and a host that has an operation
-// strictly on its disk gives one. An operation with receipts from enough hosts is durable (REP-3). Placement is not its task.
+// strictly on its disk gives one. An operation with receipts from enough hosts is durable (REP-3). Where a space
+// is placed on beacons, these give them, and answer quorum reads (Quorums, Beacon). Spaces that a node does not hold it fetches (Shelf).
 package replica
 
 import (
@@ -55,6 +56,7 @@ type Replica struct {
 	debts   []debt
 	turn    int
 	targets []*overlay.Link
+	quorums *Quorums // nil where no space has beacons
 }
 
 // New makes the replica state of a node.
@@ -65,6 +67,9 @@ func New(cfg Config, o *overlay.Overlay) *Replica {
 // Saved starts to collect receipts for an own operation.
 func (r *Replica) Saved(space op.SpaceID, e *journal.Entry, request uint64, now time.Duration, out *step.Effects) {
 	p := &pending{entry: e, space: space, request: request}
+	if r.quorums.takes(p) {
+		return
+	}
 	r.own[e.Op.ID] = p
 	r.waiting = append(r.waiting, p)
 	r.ask(p, now, out)
@@ -72,7 +77,11 @@ func (r *Replica) Saved(space op.SpaceID, e *journal.Entry, request uint64, now 
 
 // Recovered is told which own operations former lives may not have found receipts for, in the order in which they were saved.
 func (r *Replica) Recovered(own []*journal.Entry) {
-	r.former = append(r.former, own...)
+	for _, e := range own {
+		if !r.quorums.takes(&pending{entry: e, former: true}) {
+			r.former = append(r.former, e)
+		}
+	}
 	r.fill()
 }
 
@@ -100,7 +109,7 @@ func (r *Replica) Oldest() (oldest *journal.Entry) {
 	for _, p := range r.waiting {
 		older(p.entry)
 	}
-	for _, e := range r.former { // what was lost for a while comes late
+	for _, e := range append(r.quorums.undurable(), r.former...) { // what was lost for a while comes late
 		older(e)
 	}
 	return oldest
@@ -278,7 +287,9 @@ func (r *Replica) Retry(now time.Duration, out *step.Effects) (wait time.Duratio
 }
 
 // Queues lists the lengths of what waits, for people.
-func (r *Replica) Queues() (awaiting, owed int) { return len(r.own) + len(r.former), len(r.debts) }
+func (r *Replica) Queues() (awaiting, owed int) {
+	return len(r.own) + len(r.former) + len(r.quorums.undurable()), len(r.debts)
+}
 
 // Undurable is how many own operations of a space lack receipts, or may lack them since a former life.
 func (r *Replica) Undurable(space op.SpaceID) (n int) {
@@ -287,7 +298,7 @@ func (r *Replica) Undurable(space op.SpaceID) (n int) {
 			n++
 		}
 	}
-	for _, e := range r.former {
+	for _, e := range append(r.quorums.undurable(), r.former...) {
 		if e.Op.Space == space {
 			n++
 		}

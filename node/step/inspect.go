@@ -33,6 +33,8 @@ const (
 	InspectHeads = "heads"
 	// InspectPassive SPACE: the addresses of the passive view, 4 bytes each.
 	InspectPassive = "passive"
+	// InspectShelf: the heads of all copies of spaces that are fetched and not held, 32 bytes each.
+	InspectShelf = "shelf"
 	// InspectQueues: text for people, one line a queue: name, length, bound.
 	InspectQueues = "queues"
 	// InspectVersion: the highest protocol version that this kernel speaks, one byte, then the highest schema version, one byte.

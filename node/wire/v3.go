@@ -40,6 +40,14 @@ func v3Table(class uint8) (name string, blank func() added) {
 		return "resume", func() added { return new(Resume) }
 
 		// Replication, from 32.
+	case ClassAsk:
+		return "ask", func() added { return new(Ask) }
+	case ClassAnswer:
+		return "answer", func() added { return new(Answer) }
+	case ClassFetch:
+		return "fetch", func() added { return new(Fetch) }
+	case ClassSupply:
+		return "supply", func() added { return new(Supply) }
 
 		// Signaling and relays, from 40.
 	case ClassSignal:

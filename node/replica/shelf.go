@@ -1,0 +1,225 @@
+package replica
+
+import (
+	"errors"
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/overlay"
+	"github.com/lifegraph-os/lgos-sim/node/rights"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// Source is a space that a node may read and does not hold: its founding operation, and who holds it.
+type Source struct {
+	Space   op.SpaceID
+	Genesis []byte
+	Holders []step.Addr
+}
+
+// ShelfConfig is what a Shelf needs of its node.
+type ShelfConfig struct {
+	Links   Links
+	Store   *op.Store
+	Signer  journal.Signer
+	Random  *rand.Rand
+	Sources []Source // never changed
+	Quota   int      // bytes of operations that are kept while no view needs them
+}
+
+// Shelf fetches the spaces that a view needs from whoever holds them (REP-4), and keeps the copies in memory within a quota, the least
+// recently used giving way. A copy has a journal of its own: a holder can leave out what is newest, and forge nothing.
+type Shelf struct {
+	cfg    ShelfConfig
+	copies []*Copy // the least recently used first
+	loans  []loan
+	asks   uint64
+	quiet  step.Effects // of the copies' journals, which have neither disk nor voice
+}
+
+// Copy is a space as it was fetched.
+type Copy struct {
+	Log    *journal.Log
+	Rights *rights.Rights
+
+	journal *journal.Journal
+	bytes   int
+	fresh   time.Duration // it has all that a holder had at this time; -1 is never
+	holders []step.Addr
+	turn    int           // of the holder who is asked next
+	hedge   time.Duration // when that is
+	fetches []fetch
+}
+
+// fetch is a holder who is being asked.
+type fetch struct {
+	holder step.Addr
+	conn   step.Conn // 0 while no page is on its way
+	number uint64
+	asked  time.Duration
+}
+
+// loan is a view that waits for its copies.
+type loan struct {
+	copies []*Copy
+	since  time.Duration
+	show   func(copies []*Copy, fresh bool)
+}
+
+// hedgeWait is after how long without a page one more holder is asked (Dean and Barroso, "The tail at scale", CACM 2013).
+const hedgeWait = time.Second
+
+// ErrUninvited is the answer about a space that is no Source.
+var ErrUninvited = errors.New("this node has no invitation to the space")
+
+// NewShelf has no copy yet.
+func NewShelf(cfg ShelfConfig) *Shelf { return &Shelf{cfg: cfg} }
+
+// Borrow brings copies up to date, and calls show once: with them, or, where no holder of one answered in time, with what there is.
+func (s *Shelf) Borrow(spaces []op.SpaceID, now time.Duration, show func(copies []*Copy, fresh bool)) error {
+	x := loan{since: now, show: show}
+	for _, id := range spaces {
+		c, err := s.take(id)
+		if err != nil {
+			return err
+		}
+		x.copies, s.copies = append(x.copies, c), append(s.copies, c)
+	}
+	if len(s.loans) >= maxReads {
+		show(x.copies, false)
+	} else {
+		s.loans = append(s.loans, x)
+	}
+	return nil
+}
+
+// take takes a copy off the shelf, or makes an empty one.
+func (s *Shelf) take(id op.SpaceID) (c *Copy, err error) {
+	if i := slices.IndexFunc(s.copies, func(c *Copy) bool { return c.Log.ID == id }); i >= 0 {
+		c = s.copies[i]
+		s.copies = slices.Delete(s.copies, i, i+1)
+		return c, nil
+	}
+	i := slices.IndexFunc(s.cfg.Sources, func(x Source) bool { return x.Space == id && len(x.Holders) > 0 })
+	if i < 0 {
+		return nil, ErrUninvited
+	}
+	from := &s.cfg.Sources[i]
+	c = &Copy{Rights: rights.New(), bytes: len(from.Genesis), fresh: -1, holders: from.Holders, turn: s.cfg.Random.IntN(len(from.Holders))}
+	c.journal = journal.New(journal.Config{Store: s.cfg.Store}, c.Rights, s.cfg.Signer)
+	if c.Log, err = c.journal.Found(from.Genesis); err != nil {
+		return nil, err
+	}
+	var boot step.Boot
+	for i := range boot.Entropy {
+		boot.Entropy[i] = byte(s.cfg.Random.Uint32())
+	}
+	c.Rights.Admitted(c.Log, c.journal.Boot(&boot, &s.quiet)[0])
+	s.quiet.Reset()
+	return c, nil
+}
+
+// Supply takes a page that was asked for. Whoever brings what cannot be admitted is not believed that it was all.
+func (s *Shelf) Supply(l *overlay.Link, f *wire.Supply, now time.Duration, out *step.Effects) {
+	for _, c := range s.copies {
+		i := slices.IndexFunc(c.fetches, func(x fetch) bool { return x.conn == l.Conn && x.number == f.Number })
+		if i < 0 {
+			continue
+		}
+		switch x, before := &c.fetches[i], c.bytes; {
+		case !s.admit(c, l.Peer, f.Ops, out):
+			n := out.Note(step.NoteDropped)
+			n.Peer, n.Text = l.Peer, "a page that does not verify"
+			c.fetches, c.hedge = slices.Delete(c.fetches, i, i+1), now
+		case f.Next == 0:
+			c.fresh, c.turn, c.hedge, c.fetches = x.asked, slices.Index(c.holders, l.Peer), now, nil
+		default:
+			if c.bytes > before {
+				c.hedge = now + hedgeWait
+			}
+			s.page(c, x, l, f.Next, now, out)
+		}
+	}
+}
+
+// admit tells whether all operations are in a copy now.
+func (s *Shelf) admit(c *Copy, peer step.Addr, ops [][]byte, out *step.Effects) bool {
+	for _, b := range ops {
+		for _, e := range c.journal.ReceiveFor(c.Log, peer, b, &s.quiet) {
+			c.Rights.Admitted(c.Log, e)
+			c.bytes += len(e.Op.Bytes)
+		}
+		out.Cost += s.quiet.Cost
+		s.quiet.Reset()
+		if o, err := s.cfg.Store.Open(b); err != nil || !c.Log.Has(o) {
+			return false
+		}
+	}
+	return true
+}
+
+// Advance does what has become possible; call it after every input. It tells whether it is to be called within Pace.
+func (s *Shelf) Advance(now time.Duration, out *step.Effects) (waits bool) {
+	s.loans = slices.DeleteFunc(s.loans, func(x loan) bool {
+		fresh := true
+		for _, c := range x.copies {
+			if c.fresh < x.since {
+				fresh = false
+				s.fetch(c, now, out)
+			}
+		}
+		over := fresh || now >= x.since+patience
+		if over {
+			x.show(x.copies, fresh)
+		}
+		return over
+	})
+	s.evict()
+	return len(s.loans) > 0
+}
+
+// fetch asks the holders whose turn has come, as soon as they are reached.
+func (s *Shelf) fetch(c *Copy, now time.Duration, out *step.Effects) {
+	if now >= c.hedge {
+		next := c.holders[c.turn%len(c.holders)]
+		if !slices.ContainsFunc(c.fetches, func(x fetch) bool { return x.holder == next }) {
+			c.fetches = append(c.fetches, fetch{holder: next})
+		}
+		c.turn, c.hedge = c.turn+1, now+hedgeWait
+	}
+	for i := range c.fetches {
+		x := &c.fetches[i]
+		if l := s.cfg.Links.Reach(x.holder, out); l != nil && s.cfg.Links.Link(x.conn) == nil && l.Version >= wire.V3 && l.Roomy() {
+			s.page(c, x, l, 0, now, out)
+		}
+	}
+}
+
+func (s *Shelf) page(c *Copy, x *fetch, l *overlay.Link, from uint32, now time.Duration, out *step.Effects) {
+	s.asks++
+	x.conn, x.number, x.asked = l.Conn, s.asks, now
+	tips := c.Log.Tips() // of chains that are left out, all comes again
+	s.cfg.Links.Send(l, step.Reliable, &wire.Fetch{Genesis: c.Log.Genesis, Number: x.number, From: from, Chains: tips[:min(len(tips), wire.MaxChains-1)]}, out)
+}
+
+// evict keeps, of the copies for which no view waits, the most recently used that fit the quota.
+func (s *Shelf) evict() {
+	room := s.cfg.Quota
+	for i, c := range slices.Backward(s.copies) {
+		if slices.ContainsFunc(s.loans, func(x loan) bool { return slices.Contains(x.copies, c) }) {
+			continue
+		}
+		if c.fetches = nil; c.bytes > room {
+			s.copies = slices.Delete(s.copies, i, i+1)
+		} else {
+			room -= c.bytes
+		}
+	}
+}
+
+// Copies are those that are kept or being fetched.
+func (s *Shelf) Copies() []*Copy { return s.copies }

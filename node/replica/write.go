@@ -1,0 +1,84 @@
+package replica
+
+import (
+	"encoding/binary"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// maxWrites bounds the rounds that write to one space at once; what is saved meanwhile shares the next.
+const maxWrites = 16
+
+// takes has the beacons of its space make an own operation durable, and tells whether there are any.
+func (q *Quorums) takes(p *pending) bool {
+	s := q.space(p.entry.Op.Space)
+	if s != nil {
+		s.unsent = append(s.unsent, p)
+	}
+	return s != nil
+}
+
+// write begins rounds for own operations. Nobody is asked about what this host itself may still lose.
+func (q *Quorums) write(s *space, now time.Duration) {
+	for s.writes < maxWrites && len(s.unsent) > 0 && s.unsent[0].entry.Strict() {
+		n := 0
+		for size := 0; n < min(len(s.unsent), wire.MaxBatch) && size+len(s.unsent[n].entry.Op.Bytes) <= batchBytes && s.unsent[n].entry.Strict(); n++ {
+			size += len(s.unsent[n].entry.Op.Bytes)
+		}
+		batch := s.unsent[:max(n, 1)]
+		s.unsent = s.unsent[len(batch):]
+		s.writes++
+		q.begin(q.writing(s, batch), now)
+	}
+}
+
+// writing is the round for a batch. One that fails is followed by another.
+func (q *Quorums) writing(s *space, batch []*pending) *round {
+	r := &round{space: s, topic: wire.TopicOps}
+	for _, p := range batch {
+		r.set = append(r.set, p.entry)
+	}
+	slices.SortFunc(r.set, byIndex)
+	r.failed = func() {
+		s.writes--
+		s.unsent = slices.Concat(batch, s.unsent)
+	}
+	r.done = func(by []step.Addr, out *step.Effects) {
+		s.writes--
+		for _, p := range batch {
+			n := out.Note(step.NoteDurable)
+			n.Op = p.entry.Op.ID
+			for _, b := range by {
+				n.Data = binary.BigEndian.AppendUint32(n.Data, uint32(b))
+			}
+			if !p.former {
+				q.host.Durable(p.request, p.entry.Op.ID)
+			}
+		}
+	}
+	return r
+}
+
+// undurable are the own operations that wait for beacons.
+func (q *Quorums) undurable() (all []*journal.Entry) {
+	if q == nil {
+		return nil
+	}
+	for _, s := range q.spaces {
+		for _, p := range s.unsent {
+			all = append(all, p.entry)
+		}
+	}
+	for _, r := range q.rounds {
+		if r.topic == wire.TopicOps {
+			all = append(all, r.set...)
+		}
+	}
+	return all
+}
+
+func byIndex(a, b *journal.Entry) int { return int(a.Index) - int(b.Index) }

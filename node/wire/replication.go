@@ -1,0 +1,98 @@
+package wire
+
+// Classes of the frames of replication.
+const (
+	ClassAsk = iota + 32
+	ClassAnswer
+	ClassFetch
+	ClassSupply
+)
+
+// Limits of their lists.
+const (
+	MaxBatch  = 64      // operations of an Ask
+	MaxAnswer = 1 << 14 // ids of an Answer
+)
+
+// Topic is what a beacon is asked to name.
+type Topic uint8
+
+const (
+	TopicOps     Topic = iota // those of the operations brought that it keeps
+	TopicElement              // all operations on one element
+	TopicHeads                // the heads of the space
+)
+
+// Ask brings a beacon operations to keep, and asks what it has then.
+type Ask struct {
+	Space   [32]byte
+	Number  uint64
+	Topic   Topic
+	Element [33]byte // of TopicElement
+	Ops     [][]byte
+}
+
+// Answer names operations that are strictly on a beacon's disk, with all their causes.
+type Answer struct {
+	Number  uint64   // of the Ask
+	Epoch   [16]byte // stands for the changes of placement that the beacon knew
+	Partial bool     // it may have forgotten some that it named before; with heads only
+	IDs     IDs
+}
+
+// Fetch asks for a page of a space that the sender does not hold: of what follows the tips of its copy.
+type Fetch struct {
+	Genesis [32]byte // names the space as only an invitation does
+	Number  uint64
+	From    uint32 // 0, or Next of the Supply before it on this connection
+	Chains  []ChainTip
+}
+
+// Supply answers a Fetch, causes first.
+type Supply struct {
+	Number uint64 // of the Fetch
+	Next   uint32 // 0 behind the last page
+	Ops    [][]byte
+}
+
+func (*Ask) class() uint8    { return ClassAsk }
+func (*Answer) class() uint8 { return ClassAnswer }
+func (*Fetch) class() uint8  { return ClassFetch }
+func (*Supply) class() uint8 { return ClassSupply }
+
+func (f *Ask) fields(c *coder) {
+	c.fixed(f.Space[:])
+	number(c, &f.Number)
+	if f.Topic = Topic(c.count(uint64(f.Topic), uint64(TopicHeads))); f.Topic == TopicElement {
+		c.fixed(f.Element[:])
+	} else {
+		f.Element = [33]byte{}
+	}
+	list(c, &f.Ops, MaxBatch, wholeOp)
+}
+
+func (f *Answer) fields(c *coder) {
+	number(c, &f.Number)
+	c.fixed(f.Epoch[:])
+	c.flag(&f.Partial)
+	packed(c, &f.IDs, 32, MaxAnswer)
+}
+
+func (f *Fetch) fields(c *coder) {
+	c.fixed(f.Genesis[:])
+	number(c, &f.Number)
+	number(c, &f.From)
+	list(c, &f.Chains, MaxChains, func(c *coder, t *ChainTip) {
+		c.fixed(t.Device[:])
+		number(c, &t.Incarnation)
+		number(c, &t.Seq)
+	})
+}
+
+func (f *Supply) fields(c *coder) {
+	number(c, &f.Number)
+	number(c, &f.Next)
+	list(c, &f.Ops, MaxOps, wholeOp)
+}
+
+func wholeOp(c *coder, b *[]byte) { packed(c, b, 1, MaxFrame) }

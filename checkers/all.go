@@ -20,6 +20,8 @@ func candidates(t *Truth) []candidate {
 		{newCompute(b), true},
 		{newDelivery(b), true},
 		{newDurability(b), true},
+		{newLinearizability(b), t.beaconed()},
+		{newAvailability(b), t.beaconed() || t.Node.Shelf > 0},
 		{newOverlay(t), t.spoken(3)},
 		{newBounds(t), t.spoken(3)},
 		{newSignaling(t), len(t.Signals.Services) > 0},

@@ -78,7 +78,7 @@ func (q *queue) settle(at time.Duration) {
 func (d *delivery) answers(end sim.End) (waits []time.Duration) {
 	for _, r := range d.replies {
 		switch {
-		case r.do == "watch_text":
+		case r.do == "watch_text", r.remote():
 		case r.first != 0:
 			d.checked++
 			waits = append(waits, r.replied-r.at)

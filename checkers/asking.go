@@ -24,13 +24,12 @@ func (d *durability) unasked(author sim.HostID, until time.Duration) {
 	round := d.truth.Promise(2 + (near.most+d.truth.Receipts-1)/max(d.truth.Receipts, 1))
 	for _, p := range near.waits {
 		for _, peer := range slices.Sorted(maps.Keys(near.since)) {
-			h, mutual := d.truth.host(peer), d.near[peer].since
-			greeted, both := mutual[author]
-			if !h.Honest || !both || !slices.Contains(h.Spaces, array(p.op.head.Space)) ||
-				slices.ContainsFunc(p.receipts, func(r receipt) bool { return r.host == peer && r.to == author }) {
+			from, askable := d.askable(p, peer)
+			greeted, both := d.near[peer].since[author]
+			if !askable || !both || slices.ContainsFunc(p.receipts, func(r receipt) bool { return r.host == peer && r.to == author }) {
 				continue
 			}
-			since := d.truth.undisturbed(author, peer, max(p.saved, near.since[peer], greeted, p.asked[peer]), until)
+			since := d.truth.undisturbed(author, peer, max(p.saved, from, greeted, p.asked[peer]), until)
 			if d.asking++; until-since > round {
 				d.fail(since, "", "host %d waits for receipts for its operation %s since %v, and from %v to %v it did not ask host %d, its neighbour; with %d neighbours it is to ask each within %v",
 					author, p.op, p.saved, since, until, peer, near.most, round)

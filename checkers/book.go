@@ -35,6 +35,7 @@ type book struct {
 	device    map[sim.HostID]key           // with which it signed what is on its disk
 	lives     map[sim.HostID]uint32
 	strangers []stranger
+	placings  []*placing
 
 	last mark
 	snap snapshot
@@ -105,6 +106,7 @@ func (b *book) observe(e *sim.Event) {
 				b.device[e.Host] = o.chain.device
 			}
 		}
+		b.places(e, e.Effect.(*step.Note))
 	case sim.OnRequest:
 		if honest {
 			b.request(e, e.Input.(*step.Request))

@@ -88,6 +88,9 @@ func (d *durability) commit(e *sim.Event, c *step.Commit) {
 	if len(c.Put) > 0 && other(c.Put[0].Key) || len(c.Delete) > 0 && other(c.Delete[0]) {
 		d.debtors[e.Host].other = e.Key.At
 	}
+	if t.strict && d.truth.host(e.Host).speaks(3, e.Life) {
+		d.regrouped(e, t.ops)
+	}
 	d.again(e, k, &t)
 	d.writes(e, t.ops)
 	if len(t.ops) > 0 || t.strict {

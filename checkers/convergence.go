@@ -184,6 +184,9 @@ func (c *convergence) origin(o *operation) string {
 	case "compute.result", "compute.accept", "compute.extend":
 		return "" // made by the node for a task, not for a request
 	}
+	if c.retires(o) {
+		return ""
+	}
 	r := c.book.asked[asking{o.host, o.request}]
 	if r == nil && o.kind == "compute.offer" {
 		r = c.lastWord(o) // which a host may say again

@@ -66,7 +66,8 @@ func (d *durability) owe(e *sim.Event) {
 		disk := d.disks[e.Host]
 		// What a former life had, its disk may have damaged; and what lies there as a spare copy is written once more.
 		strictly := p.safe.has(int(e.Host)) && e.Life == 1 && (disk == nil || !disk.writes(p))
-		if strictly || disk.softly(p) {
+		grouped := d.truth.host(e.Host).speaks(3, e.Life) && disk.syncs() // it shares the next strict commit
+		if strictly && !grouped || disk.softly(p) {
 			x.due = e.Key
 			k.soft = append(k.soft, x)
 			d.secured++
@@ -77,10 +78,26 @@ func (d *durability) owe(e *sim.Event) {
 
 // softly tells whether an operation was written, and neither it nor anything after it strictly.
 func (k *commits) softly(p *promise) bool {
-	if k == nil || slices.ContainsFunc(k.pending, func(t transaction) bool { return t.strict }) {
+	if k == nil || k.syncs() {
 		return false
 	}
 	return slices.Contains(k.relaxed, p) || k.writes(p)
+}
+
+// syncs tells whether a strict commit is on its way.
+func (k *commits) syncs() bool {
+	return k != nil && slices.ContainsFunc(k.pending, func(t transaction) bool { return t.strict })
+}
+
+// regrouped takes a strict commit of kernel 3, which waited for the one that this step took: what it writes once more is due after it.
+func (d *durability) regrouped(e *sim.Event, ops []*promise) {
+	k := &d.debtors[e.Host]
+	for i := range k.debts {
+		if x := &k.debts[i]; x.due == e.Key && slices.Contains(ops, x.promise) {
+			x.due = sim.Key{}
+			k.ripe--
+		}
+	}
 }
 
 // writes tells whether an operation is on its way to the disk, or was refused and is to be written again.

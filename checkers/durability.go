@@ -57,7 +57,7 @@ func newDurability(b *book) *durability {
 		}
 	}
 	for h := range d.near {
-		d.near[h] = neighbours{conns: map[step.Conn]sim.HostID{}, since: map[sim.HostID]time.Duration{}, lost: map[sim.HostID][]time.Duration{}}
+		d.near[h] = neighbours{ends: map[sim.HostID]int{}, conns: map[step.Conn]sim.HostID{}, since: map[sim.HostID]time.Duration{}, lost: map[sim.HostID][]time.Duration{}}
 	}
 	return d
 }
@@ -169,6 +169,8 @@ func (d *durability) note(e *sim.Event, n *step.Note) {
 		}
 	case step.NoteVersion:
 		d.near[e.Host].greets(sim.HostOf(n.Peer), e.Key.At)
+	case step.NoteNeighbour:
+		d.chose(e, n)
 	case step.NoteEvicted:
 		d.evicted(e, d.tracks[n.Op])
 	case step.NoteCache:
@@ -195,7 +197,7 @@ func (d *durability) Verdict(end sim.End) sim.Verdict {
 			continue
 		}
 		durable++
-		if d.broken(p, end.View) >= d.truth.Receipts {
+		if d.broken(p, end.View) >= p.needed {
 			out++
 			continue
 		}
@@ -204,6 +206,7 @@ func (d *durability) Verdict(end sim.End) sim.Verdict {
 	if end.Cut == "" {
 		d.unwritten(s, disks, end)
 	}
+	d.moved()
 	issued, done, times := d.requests()
 	for h := range d.near {
 		d.unasked(sim.HostID(h), end.At)
@@ -265,7 +268,12 @@ func (d *durability) Verdict(end sim.End) sim.Verdict {
 }
 
 // served tells whether a space has hosts enough for its operations to become durable.
-func (d *durability) served(space key) bool { return d.honest[space] > d.truth.Receipts }
+func (d *durability) served(space key) bool {
+	if s := d.byID[space]; s != nil && d.truth.Spaces[s.number].Acks > 0 {
+		return d.truth.Spaces[s.number].met(func(h sim.HostID) bool { return d.truth.host(h).Honest })
+	}
+	return d.honest[space] > d.truth.Receipts
+}
 
 // requests counts the requests that write where they can become durable, those that did, and how long that took. A request whose host went
 // down before it answered is unknown and counts as written: what happened to it is what durability is about.

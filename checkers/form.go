@@ -54,6 +54,12 @@ func formOf(do string) (f form, known bool) {
 		return form{needs: fields{"query": query}}, true
 	case "list_channels", "export_space", "view_storage":
 		return form{}, true
+	case "view_quorum":
+		return form{needs: fields{"element": id}}, true
+	case "view_across":
+		return form{needs: fields{"spaces": keys(1, math.MaxInt), "view": some}}, true
+	case "place_space":
+		return form{needs: fields{"beacons": listOf(number(1, math.MaxUint32)), "acks": number(1, math.MaxInt32)}}, true
 	case "import_space":
 		return form{needs: fields{"bundle": blob(math.MaxInt)}}, true
 	case "graph_create":

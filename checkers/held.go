@@ -33,6 +33,9 @@ func (s *sense) vain(r *request, w *wish) (why string, free bool) {
 	if s.truth.host(r.host).schemaIn(r.life) < schemaFor(r.do) {
 		return "its kernel does not know how", false
 	}
+	if r.remote() { // it does not depend on what the host holds
+		return "", r.do == "view_quorum" && s.truth.Spaces[sp.number].Acks > 0 && s.truth.host(r.host).speaks(3, r.life)
+	}
 	if r.do == "import_space" {
 		why := s.astrayFile(sp, w.Bundle)
 		return why, why == ""

@@ -80,11 +80,11 @@ func (c *convergence) inquired() {
 }
 
 // told is an answer for people.
-func (c *convergence) told(answer []byte) string {
+func (b *book) told(answer []byte) string {
 	var a struct {
 		Elements [][]byte `cbor:"elements"`
 	}
-	if c.wide.Unmarshal(answer, &a) != nil || a.Elements == nil {
+	if b.wide.Unmarshal(answer, &a) != nil || a.Elements == nil {
 		return diagnosed(answer)
 	}
 	text := fmt.Sprintf("%d elements", len(a.Elements))

@@ -136,6 +136,8 @@ func (b *book) misheard(r *request, o *operation) string {
 	switch r.do {
 	case "consent":
 		args = []field{"on", "max"}
+	case "place_space":
+		args = []field{"beacons", "acks"}
 	case "submit_task":
 		args = []field{"kernel", "input", "quorum", "workers"}
 	case "edit_text":

@@ -21,6 +21,7 @@ type promise struct {
 	asked     map[sim.HostID]time.Duration // who heard last when that its author wishes for a receipt
 	at        time.Duration                // when its author called it durable; -1 while it has not
 	holders   []receipt                    // author and receipters then
+	needed    int                          // receipts: w
 	event     string
 }
 
@@ -56,8 +57,9 @@ func (d *durability) durable(e *sim.Event, n *step.Note, p *promise) {
 			p.holders = append(p.holders, p.receipts[given])
 		}
 	}
-	if got := len(p.holders) - 1; got < d.truth.Receipts {
-		d.fail(e.Key.At, p.event, "host %d calls operation %s durable with %d receipts of others; the space asks for %d", e.Host, p.op, got, d.truth.Receipts)
+	p.needed = d.acknowledged(e.Key.At, p)
+	if got := len(p.holders) - 1; got < p.needed {
+		d.fail(e.Key.At, p.event, "host %d calls operation %s durable with %d receipts of others; the space asks for %d", e.Host, p.op, got, p.needed)
 	}
 	p.receipts = nil
 	near := &d.near[e.Host]

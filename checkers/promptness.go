@@ -58,7 +58,7 @@ func (d *durability) waits(end sim.End) [3]wait {
 	one, more := d.truth.Promise(1), d.truth.Promise(promiseTries)
 	all := [3]wait{{name: "beside faults", due: one}, {name: "under a fault", due: more}, {name: "soon after a fault", due: more}}
 	for _, r := range d.book.order {
-		if r.first != step.Accepted || r.op == (key{}) || !d.served(r.space) {
+		if r.first != step.Accepted || r.op == (key{}) || !d.served(r.space) || d.inForce(r.host, r.space) != nil { // availability times those
 			continue
 		}
 		w := &all[0]

@@ -23,7 +23,7 @@ func (d *durability) count(e *sim.Event, in *step.Packet) {
 	f, _ := opened(in.Bytes)
 	for id := range f.ids {
 		p := d.tracks[id]
-		if p == nil || p.op.host != e.Host || p.at >= 0 || p.saved == 0 || p.saved < d.boots[e.Host] || slices.Contains(p.counted, e.Key.Src) {
+		if p == nil || p.op.host != e.Host || p.at >= 0 || p.saved == 0 || p.saved < d.boots[e.Host] || slices.Contains(p.counted, e.Key.Src) || d.atBeacons(p) {
 			continue
 		}
 		if p.counted = append(p.counted, e.Key.Src); len(p.counted) == d.truth.Receipts {

@@ -26,7 +26,7 @@ func schemaOf(kind string) uint8 {
 		"send_message", "edit_message", "delete_message", "compute.offer", "compute.task", "compute.extend",
 		"compute.result", "compute.accept":
 		return 1
-	case "add_reaction", "remove_reaction", "structure.edit":
+	case "add_reaction", "remove_reaction", "structure.edit", placeKind:
 		return 2
 	}
 	return 0

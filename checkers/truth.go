@@ -49,6 +49,7 @@ type Host struct {
 	Protocol uint8 // the highest that its kernel speaks
 	Schema   uint8 // the highest whose kinds its kernel knows
 	Then     uint8 // its kernel from its second life on; 0 if that changes nothing
+	Beacon   bool
 }
 
 // schemaIn is the highest schema that the host knows in a life.
@@ -63,6 +64,9 @@ func (h *Host) schemaIn(life uint32) uint8 {
 type Space struct {
 	ID      [32]byte
 	Genesis []byte
+	Name    string
+
+	Placement // the first; zero where it has no beacons
 }
 
 // NetFigures say how long bytes take where no fault stands in the way.
@@ -73,6 +77,8 @@ type NetFigures struct {
 	Setup   time.Duration // what signaling, ICE, DTLS and SCTP add to a dial
 	DialMax time.Duration // an attempt to connect is given up after this long
 	DownMax time.Duration // a connection through which nothing comes is given up after this long
+
+	Between func(a, b sim.HostID) time.Duration // Latency of one pair of hosts, either way
 }
 
 // NodeFigures are the periods and bounds that nodes were configured with, and what the profile of their hosts allows.
@@ -98,6 +104,9 @@ type NodeFigures struct {
 	Waiting      int           // operations of one peer in one space that wait for their causes, at most
 	Timers       int           // that are set at once, at most
 	Debts        int           // receipts that a host owes over one connection, at most
+	Round        time.Duration // beacons and holders are waited for so long
+	Hedge        time.Duration // one more holder is asked after this long
+	Shelf        int           // bytes that a host keeps of spaces that it fetched; 0 where none are
 	Patience     time.Duration // a task without a quorum is given to more workers after this
 	Tries        int           // how often a requester waits on when there is nobody left to ask
 	Jobs         int           // of others that a host computes at once, at most

@@ -128,7 +128,7 @@ func (c *convergence) rebuilt(at time.Duration, k holding, watched []*request, v
 }
 
 // scenery reads a canonical state.
-func (c *convergence) scenery(k *set, state []byte) *scenery {
+func (b *book) scenery(k *set, state []byte) *scenery {
 	y := &scenery{live: map[element]*figure{}, byType: map[string][]element{}, out: map[side][]element{}, in: map[side][]element{}, shots: map[shot]*channelPicture{}}
 	var entries []struct {
 		_        struct{} `cbor:",toarray"`
@@ -139,13 +139,13 @@ func (c *convergence) scenery(k *set, state []byte) *scenery {
 		Props    map[string]map[string]cbor.RawMessage
 		Meta     map[string]cbor.RawMessage
 	}
-	if err := c.wide.Unmarshal(state, &entries); err != nil {
+	if err := b.wide.Unmarshal(state, &entries); err != nil {
 		panic(fmt.Sprintf("checkers: the specs' state is unreadable: %v", err))
 	}
 	for i := range entries {
 		if e := &entries[i]; !e.Deleted {
 			f := &figure{id: element(e.ID), kind: e.Type, props: e.Props, meta: e.Meta}
-			f.made = c.ops[array(e.ID[:32])]
+			f.made = b.ops[array(e.ID[:32])]
 			if e.From != nil {
 				f.from, f.to = element(e.From), element(e.To)
 			}
@@ -162,7 +162,7 @@ func (c *convergence) scenery(k *set, state []byte) *scenery {
 		}
 	}
 	for _, o := range k.ops {
-		y.guile = y.guile || !c.people[o.author]
+		y.guile = y.guile || !b.people[o.author]
 	}
 	types := [][]any{}
 	for _, t := range slices.Sorted(maps.Keys(y.byType)) {

@@ -16,6 +16,17 @@ type neighbours struct {
 	lost  map[sim.HostID][]time.Duration // when it lost the last connection to whom, ascending
 	most  int                            // of them at once
 	waits []*promise                     // operations that it saved in this life and that lack receipts
+
+	ends   map[sim.HostID]int // of conns, by peer
+	chosen []choice           // its active views, from kernel 3 on
+}
+
+// choice is a neighbour in the active view of a space.
+type choice struct {
+	peer  sim.HostID
+	space key
+	conn  int64
+	since time.Duration
 }
 
 // witness is who can give a receipt for an operation when it is saved: an honest neighbour that holds its space.
@@ -31,6 +42,7 @@ func (d *durability) neighbour(e *sim.Event) {
 	case sim.OnConnUp:
 		in := e.Input.(*step.ConnUp)
 		n.conns[in.Conn] = sim.HostOf(in.Peer)
+		n.ends[sim.HostOf(in.Peer)]++
 	case sim.OnConnDown:
 		d.unasked(e.Host, e.Key.At)
 		n.part(e.Input.(*step.ConnDown).Conn, e.Key.At)
@@ -39,11 +51,37 @@ func (d *durability) neighbour(e *sim.Event) {
 		n.part(e.Effect.(*step.Close).Conn, e.Key.At)
 	case sim.OnCrash:
 		d.unasked(e.Host, e.Key.At)
-		n.waits = nil
+		n.waits, n.chosen = nil, nil
 		for _, c := range slices.Sorted(maps.Keys(n.conns)) {
 			n.part(c, e.Key.At)
 		}
 	}
+}
+
+// chose takes in a change of an active view. Who leaves it is lost as a witness, though the connection lingers.
+func (d *durability) chose(e *sim.Event, note *step.Note) {
+	n, peer := &d.near[e.Host], sim.HostOf(note.Peer)
+	if note.N > 0 {
+		n.chosen = append(n.chosen, choice{peer, note.Op, note.N, e.Key.At})
+		return
+	}
+	d.unasked(e.Host, e.Key.At)
+	n.chosen = slices.DeleteFunc(n.chosen, func(c choice) bool { return c.conn == -note.N && c.space == note.Op })
+	n.lost[peer] = append(n.lost[peer], e.Key.At)
+}
+
+// askable tells whether, and since when, the author of an operation is to ask a host that it is connected to for a receipt: from kernel 3 on
+// those of its active view, and none where the space has beacons.
+func (d *durability) askable(p *promise, peer sim.HostID) (since time.Duration, is bool) {
+	author, space := p.op.host, array(p.op.head.Space)
+	n, h := &d.near[author], d.truth.host(peer)
+	if !h.Honest || !slices.Contains(h.Spaces, space) || d.atBeacons(p) {
+		return 0, false
+	}
+	if i := slices.IndexFunc(n.chosen, func(c choice) bool { return c.peer == peer && c.space == space }); i >= 0 {
+		return n.chosen[i].since, true
+	}
+	return n.since[peer], !d.truth.host(author).speaks(3, d.lives[author]) || !h.speaks(3, d.lives[peer])
 }
 
 // greets notes that a neighbour greeted.
@@ -58,7 +96,11 @@ func (n *neighbours) greets(peer sim.HostID, at time.Duration) {
 func (n *neighbours) part(c step.Conn, at time.Duration) {
 	peer, up := n.conns[c]
 	delete(n.conns, c)
-	if up && !slices.ContainsFunc(slices.Sorted(maps.Keys(n.conns)), func(c step.Conn) bool { return n.conns[c] == peer }) {
+	if !up {
+		return
+	}
+	if n.ends[peer]--; n.ends[peer] == 0 {
+		delete(n.ends, peer)
 		delete(n.since, peer)
 		n.lost[peer] = append(n.lost[peer], at)
 	}
@@ -73,8 +115,8 @@ func (n *neighbours) loses(peer sim.HostID, from, to time.Duration) bool {
 func (d *durability) witnesses(p *promise) (all []witness) {
 	since := d.near[p.op.host].since
 	for _, peer := range slices.Sorted(maps.Keys(since)) {
-		if h := d.truth.host(peer); h.Honest && slices.Contains(h.Spaces, array(p.op.head.Space)) {
-			all = append(all, witness{peer, since[peer]})
+		if from, is := d.askable(p, peer); is {
+			all = append(all, witness{peer, from})
 		}
 	}
 	return all

@@ -71,7 +71,7 @@ func (p *printer) run(r *results.Record, replay string) {
 		if v.Event != "" {
 			why += " First: event " + v.Event
 		}
-		p.row(fmt.Sprintf("  %s %-12s %9s  ", p.mark(v.Outcome, 7), v.Checker, results.Integer(v.Checked)), why)
+		p.row(fmt.Sprintf("  %s %s %*s  ", p.mark(v.Outcome, 7), v.Checker, 21-len(v.Checker), results.Integer(v.Checked)), why)
 	}
 	for _, s := range results.SumFaults(r.Faults, r.Virtual) {
 		var did []string

@@ -1,0 +1,9 @@
+about: A view across spaces leaves out the last operation of each.
+file: node/across.go
+find: |-
+  range c.Log.Entries {
+replace: |-
+  range c.Log.Entries[:c.Log.Count()-1] {
+scenario: wide-graph
+caught_by: availability
+silent: [policy, convergence]

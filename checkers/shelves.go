@@ -1,0 +1,184 @@
+package checkers
+
+import (
+	"bytes"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// shelves is what availability has seen of views over spaces that their hosts do not hold (REP-4).
+type shelves struct {
+	holders  map[key][]sim.HostID
+	compared int
+}
+
+// holders of a space, liars too.
+func (a *availability) holders(s *space) []sim.HostID {
+	if a.shelves.holders == nil {
+		a.shelves.holders = map[key][]sim.HostID{}
+		for i := range a.truth.Hosts {
+			for _, id := range a.truth.Hosts[i].Spaces {
+				a.shelves.holders[id] = append(a.shelves.holders[id], sim.HostID(i+1))
+			}
+		}
+	}
+	return a.shelves.holders[s.id]
+}
+
+// fetched judges a view across spaces, and gives these. It is made of admissible operations alone; unless it says that it is stale, of
+// all that every holder had to have; it is not stale where holders were in reach; and a query is answered as these operations have it.
+func (a *availability) fetched(x *attempt, due time.Duration) (spaces []*space) {
+	var asked struct {
+		Spaces []key  `cbor:"spaces"`
+		View   string `cbor:"view"`
+		Query  string `cbor:"query"`
+	}
+	if x.first != step.Shown || a.cbor.Unmarshal(x.body, &asked) != nil {
+		return nil
+	}
+	parts, sound := a.parts(x.answer.Heads)
+	inReach := true
+	for _, s := range a.spaces {
+		has := slices.ContainsFunc(parts, func(k *set) bool { return k.space == s })
+		if !sound || has != slices.Contains(asked.Spaces, s.id) {
+			a.fail(x.replied, x.event, "host %d answers request %d from other operations than the admissible ones of the spaces that it names", x.host, x.id)
+			return nil
+		}
+	}
+	for _, k := range parts {
+		if slices.Contains(a.truth.host(x.host).Spaces, k.space.id) {
+			continue
+		}
+		spaces, inReach = append(spaces, k.space), inReach && a.lends(k.space, x, due)
+		if x.served > 0 {
+			a.recent(x, k)
+		}
+	}
+	if inReach {
+		if a.owed++; x.served == 0 {
+			a.fail(due, x.event, "host %d did not fetch what request %d of %v needs, though holders of each space were in reach all that time", x.host, x.id, x.at)
+		}
+	}
+	if q, ok := readSearch(asked.Query); ok && asked.View == "query" && a.shelves.compared < mostInquiries {
+		a.compare(x, q, parts)
+	}
+	return spaces
+}
+
+// lends tells whether a holder in reach is asked early enough, where each who is out of reach costs the wait for the next.
+func (a *availability) lends(s *space, x *attempt, due time.Duration) bool {
+	near := slices.DeleteFunc(slices.Clone(a.holders(s)), func(h sim.HostID) bool { return !a.truth.serves(h, x.host, x.at, due) })
+	wait, size := time.Duration(len(a.holders(s))-len(near))*a.truth.Node.Hedge, 0
+	for _, o := range s.ops {
+		size += len(o.bytes)
+	}
+	return len(near) > 0 && !slices.ContainsFunc(near, func(h sim.HostID) bool { return !a.truth.fits(h, x.host, 2+size/step.SendCredit, wait) })
+}
+
+// recent judges that a copy which is called fresh has what had the time to reach all holders. One who lies may leave that out.
+func (a *availability) recent(x *attempt, k *set) {
+	if slices.ContainsFunc(a.holders(k.space), func(h sim.HostID) bool { return !a.truth.host(h).Honest }) {
+		return
+	}
+	for _, o := range k.space.ops {
+		if o.honest && !k.members.has(o.index) && o.at+a.truth.Spread() < x.at && !a.truth.Disturbed(o.at-a.truth.Settle(), x.replied) {
+			a.fail(x.replied, x.event, "host %d answers request %d of %v without operation %s of %v, and does not call that stale", x.host, x.id, x.at, o, o.at)
+			return
+		}
+	}
+}
+
+// compare answers a query anew, from the specs' state of each part.
+func (a *availability) compare(x *attempt, q *search, parts []*set) {
+	var whole scenery
+	for _, k := range parts {
+		k.ruling = k.space.whole(k.members)
+		st := k.stateOf(a.truth.host(x.host).schemaIn(x.life), k.voids())
+		if k.fold(st) != nil {
+			return // which convergence tells
+		}
+		whole.all = append(whole.all, a.scenery(k, st.want).all...)
+	}
+	slices.SortFunc(whole.all, (*figure).compare)
+	a.shelves.compared++
+	if want := encode(whole.find(q)); !bytes.Equal(x.answer.View, want) {
+		a.fail(x.replied, x.event, "host %d answers request %d otherwise than the %d spaces that it names have it: %s, and not %s", x.host, x.id, len(parts), a.told(x.answer.View), a.told(want))
+	}
+}
+
+// parts are the sets that some heads stand for, one a space. They are not sound if one may not be admitted.
+func (a *availability) parts(heads []key) (parts []*set, sound bool) {
+	for _, id := range heads {
+		o := a.ops[id]
+		if o == nil || !a.resolve(o) || o.reason != "" {
+			return nil, false
+		}
+		i := slices.IndexFunc(parts, func(k *set) bool { return k.space == o.space })
+		if i < 0 {
+			i, parts = len(parts), append(parts, &set{space: o.space})
+		}
+		parts[i].members = parts[i].members.union(closure(o))
+	}
+	for _, k := range parts {
+		for _, i := range k.members.members() {
+			k.ops = append(k.ops, k.space.ops[i])
+		}
+	}
+	return parts, true
+}
+
+// shelved is what a host has of spaces that it does not hold.
+func (a *availability) shelved(v sim.View, h sim.HostID) (kept volume) {
+	var heads []key
+	if answer := v.Inspect(h, step.InspectShelf); len(answer) > 0 {
+		for id := range slices.Chunk(answer[1:], len(key{})) {
+			heads = append(heads, array(id))
+		}
+	}
+	parts, _ := a.parts(heads)
+	for _, k := range parts {
+		for _, o := range k.ops {
+			kept.add(o)
+		}
+	}
+	return kept
+}
+
+// Sample implements sim.Checker: a host at which no view waits keeps to its quota.
+func (a *availability) Sample(at time.Duration, v sim.View) {
+	var idle, busy bitset
+	for _, x := range a.attempts {
+		if x.do == "view_across" && !x.gone {
+			if idle.add(int(x.host)); x.first == 0 {
+				busy.add(int(x.host))
+			}
+		}
+	}
+	for _, h := range idle.members() {
+		if kept := a.shelved(v, sim.HostID(h)); !busy.has(h) && kept.bytes > a.truth.Node.Shelf {
+			a.fail(at, "", "host %d keeps %d bytes of spaces that it does not hold; its quota is %d", h, kept.bytes, a.truth.Node.Shelf)
+		}
+	}
+}
+
+// widest is the greatest share of all operations, in percent, that one host holds or keeps on its shelf.
+func (a *availability) widest(s *snapshot, v sim.View) float64 {
+	has, all := make([]int, v.Hosts()+1), 0
+	for _, k := range s.hold {
+		if has[k.host] == 0 {
+			has[k.host] = a.shelved(v, k.host).ops
+		}
+		if k.set != nil {
+			has[k.host] += k.set.size()
+		}
+	}
+	for _, sp := range a.spaces {
+		all += len(sp.ops)
+	}
+	most := share(slices.Max(has), all)
+	a.metric("greatest share of the graph at one host", most, "%")
+	return most
+}

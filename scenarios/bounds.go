@@ -32,6 +32,7 @@ func (s *Scenario) bounds() error {
 		s.serverBounds(),
 		count("node.kernel", int(s.Node.Kernel), 0, wire.Newest),
 		count("node.fanout", s.Node.Fanout, 0, 64), count("node.gone", s.Node.Gone, 0, 64), count("node.left", s.Node.Left, 0, 64),
+		count("node.shelf", s.Node.Shelf, 0, 1<<30),
 		count("node.receipts", s.Node.Receipts, 0, dials), // a node may have no more neighbours
 		s.membershipBounds(), s.publishedBounds(),
 	)

@@ -240,6 +240,7 @@ func (b *build) seat(seed sim.Seed) (seats []sim.Seat) {
 		}
 		inner := func(life uint32) *node.Node {
 			c := cfg
+			b.cast.replicate(&c, m, life)
 			c.Kernel = kernel.Release(m.group.kernelIn(life))
 			if c.Store == nil {
 				c.Store = op.NewStore(storeSize)

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/node"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/rights"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -38,6 +39,8 @@ type space struct {
 type cast struct {
 	members []member // host h is members[h-1]
 	spaces  []space
+
+	replication node.Replication
 }
 
 // maxRoles bounds the founding roles of a space: its founding operation must fit the size of an operation.
@@ -90,7 +93,7 @@ func draw(s *Scenario, nodes int, seed sim.Seed, stopped func() error) (*cast, e
 			return nil, err
 		}
 	}
-	return c, nil
+	return c, c.place(s)
 }
 
 // groups are the hosts of each group.

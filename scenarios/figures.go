@@ -26,6 +26,9 @@ func (b *build) figures(t *checkers.Truth, net *netsim.Network) {
 	}
 	m := s.Node.membership()
 	t.Views = checkers.ViewFigures{Active: m.Active, Passive: m.Passive, Cycle: m.Cycle, Answer: 5 * time.Second, Walks: 100, Degree: 250, Side: 40}
+	t.Net.Between = func(a, b netsim.HostID) time.Duration {
+		return time.Duration((1+s.Network.Jitter)*float64(max(net.Latency(a, b), net.Latency(b, a)))) + queue
+	}
 	t.Node = checkers.NodeFigures{
 		GossipPeriod: s.Node.period(),
 		GossipTurns:  turns(s.Node.fanout(), s.Node.Quorum(), len(b.cast.members)),

@@ -30,7 +30,8 @@ type Scenario struct {
 	Waive    []Waiver      `yaml:"waive,omitempty"`
 	Expect   []string      `yaml:"expect,omitempty"` // "fail CHECKER": passing is then the failure. Only a closed list may say so
 
-	Published []Published `yaml:"published,omitempty"`
+	Published  []Published `yaml:"published,omitempty"`
+	Placements []Placement `yaml:"placements,omitempty"`
 }
 
 // Group is a kind of hosts. The groups' sizes add up to the nodes of the run: counts first, then shares, and the rest
@@ -47,6 +48,7 @@ type Group struct {
 	Role   string   `yaml:"role,omitempty"`   // guest, member, admin or owner in the spaces that it holds; empty is none
 	Device string   `yaml:"device,omitempty"` // desktop, laptop, phone or hidden (a tab in the background): how fast its jobs run; empty has no runner
 	Index  bool     `yaml:"index,omitempty"`  // each host keeps a full-text index
+	Beacon bool     `yaml:"beacon,omitempty"` // each host is a server of an owner of its own, on which its spaces may be placed
 	Liar   *Liar    `yaml:"liar,omitempty"`
 
 	Signaling bool       `yaml:"signaling,omitempty"` // each host is a signaling service, and no node; then all connections are set up as WebRTC's
@@ -64,6 +66,7 @@ type Node struct {
 	Strangers bool `yaml:"strangers,omitempty"` // invitations name no holder: these are found by signaling
 
 	Receipts int `yaml:"receipts,omitempty"` // of other hosts that make an operation durable; 0 is 2
+	Shelf    int `yaml:"shelf,omitempty"`    // bytes that a host keeps of spaces that it fetched; with 0 it is invited to none but its own
 
 	Contacts   string     `yaml:"contacts,omitempty"` // the group whose hosts invitations name; empty is all
 	Membership Membership `yaml:"membership,omitempty"`

@@ -22,7 +22,7 @@ const (
 func (g *Group) nodeless() bool { return g.Signaling || g.Relay != nil }
 
 // server tells whether the group's hosts listen at a public address.
-func (g *Group) server() bool { return g.nodeless() }
+func (g *Group) server() bool { return g.nodeless() || g.Beacon }
 
 // signaled tells whether connections are set up as WebRTC's.
 func (s *Scenario) signaled() bool {

@@ -31,6 +31,7 @@ func (b *build) tell(net *netsim.Network, seats []sim.Seat) *checkers.Truth {
 	}
 	b.figures(t, net)
 	b.signalFigures(t)
+	b.cast.tellPlacements(t)
 	return t
 }
 

@@ -139,6 +139,9 @@ func kinds() []kind {
 		{"clumsy", func() Spec { return &Clumsy{} }, newClumsy},
 		{"visits", func() Spec { return &Visits{} }, newHost},
 		{"outline", func() Spec { return &Outline{} }, newArranger},
+		{"quorum", func() Spec { return &Quorum{} }, newTeller},
+		{"move", func() Spec { return &Move{} }, newMover},
+		{"across", func() Spec { return &Across{} }, newSurveyor},
 		{"backups", func() Spec { return &Backups{} }, newKeeper},
 		{"queries", func() Spec { return &Queries{} }, newSeeker},
 	}

@@ -30,9 +30,10 @@ func disks() []family {
 // AtOnce are down or bare within one of the equal parts of that time. The hosts boot again before End.
 type LostDiskSpec struct {
 	When    `yaml:",inline"`
-	Times   int     `yaml:"times,omitempty"`   // 0 is 1
-	AtOnce  int     `yaml:"at_once,omitempty"` // 0 is 1
-	Restart Restart `yaml:"restart"`
+	Groups  []string `yaml:"groups,omitempty"`  // from which hosts are drawn; none is all
+	Times   int      `yaml:"times,omitempty"`   // 0 is 1
+	AtOnce  int      `yaml:"at_once,omitempty"` // 0 is 1
+	Restart Restart  `yaml:"restart"`
 }
 
 func (*LostDiskSpec) Kind() string { return kindLostDisk }
@@ -42,6 +43,12 @@ func (s *LostDiskSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error) 
 		return nil, err
 	}
 	able := everyone(env.Hosts).Without(env.Spare)
+	if len(s.Groups) > 0 {
+		var err error
+		if able, err = (Who{Groups: s.Groups}).members(env); err != nil {
+			return nil, err
+		}
+	}
 	times, atOnce := max(1, s.Times), max(1, s.AtOnce)
 	switch {
 	case s.Times < 0 || s.Times > maxWindows:

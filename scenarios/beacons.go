@@ -1,0 +1,117 @@
+package scenarios
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+	"github.com/lifegraph-os/lgos-sim/sim/fault"
+)
+
+// beaconed is a minute of a project on three beacons, "first" and "others", whose people chat, count and read by quorum.
+func beaconed(name, about string) Scenario {
+	s := networked(name, about)
+	s.Duration = time.Minute
+	s.Groups = append(s.Groups, beacons("first", 1), beacons("others", 2))
+	s.Placements = []Placement{{Space: "project", On: []string{"first", "others"}}}
+	s.Work = []Work{
+		{&workload.Chat{Groups: []string{"owners", "people"}, Authors: 20, Operations: 40}},
+		{&workload.Quorum{Groups: []string{"people"}, Authors: 30, Operations: 400, Reads: 0.65}},
+	}
+	return s
+}
+
+func beacons(name string, count int) Group {
+	return Group{Name: name, Count: count, Kernel: 3, Beacon: true, All: true}
+}
+
+// switchedOff takes the power from some groups for a whole time.
+func switchedOff(begin, end time.Duration, groups ...string) Fault {
+	return Fault{&fault.PowerLossSpec{Who: fault.Who{Groups: groups}, When: between(begin, end), Restart: restart(end-begin, 0)}}
+}
+
+// beaconLoss has the three kinds of spaces. Its beacons die within the flurries of the work.
+func beaconLoss() Scenario {
+	s := beaconed("beacon-loss", "Beacons of a personal space, a project and a guild die amid writes, never a majority: all is served, and quorum reads are linearizable (REP-1, REP-3, REP-5).")
+	s.Duration, s.Spaces = 40*time.Second, []string{"personal", "project", "guild"}
+	s.Groups = append(s.Groups, beacons("fourth", 1), beacons("fifth", 1))
+	s.Placements = append(s.Placements,
+		Placement{Space: "personal", Kind: "personal", On: []string{"fifth"}},
+		Placement{Space: "guild", Kind: "guild", On: []string{"first", "others", "fourth", "fifth"}})
+	s.Work[1] = Work{&workload.Quorum{Groups: []string{"people"}, Authors: 48, Operations: 1500, Reads: 0.7}}
+	for at := 6300 * time.Millisecond; at < 32*time.Second; at += 12 * time.Second {
+		s.Faults = append(s.Faults, switchedOff(at, at+5*time.Second, "first"), switchedOff(at+2*time.Second, at+7*time.Second, "fourth"))
+	}
+	return s
+}
+
+// beaconAmnesia wipes a beacon while the only other one that has the newest writes is away, and later rests on it.
+func beaconAmnesia() Scenario {
+	s := beaconed("beacon-amnesia", "A beacon loses its disk while all others who know what it said are cut off: it is silent until it has that again, and then serves (REP-2, REP-3, REP-5).")
+	s.Duration = 80 * time.Second
+	s.Groups = []Group{owners(), {Name: "people", Role: "member"}, {Name: "remote", Count: 6, Role: "member"}, beacons("first", 1), beacons("second", 1), beacons("third", 1)}
+	s.Placements[0].On = []string{"first", "second", "third"}
+	s.Work = append(s.Work, Work{&workload.Quorum{Groups: []string{"remote"}, Operations: 150, Reads: 1}})
+	s.Faults = []Fault{
+		{&fault.PartitionSpec{Who: fault.Who{Groups: []string{"remote", "third"}}, When: between(6*time.Second, 14*time.Second)}},
+		{&fault.LostDiskSpec{Groups: []string{"first"}, When: between(13*time.Second, 15*time.Second), Restart: restart(2*time.Second, 0)}},
+		{&fault.PartitionSpec{Who: fault.Who{Groups: []string{"remote", "third", "first"}}, When: between(13*time.Second, 30*time.Second)}},
+		switchedOff(60*time.Second, 80*time.Second, "second"),
+	}
+	return s
+}
+
+func allBeaconsDown() Scenario {
+	s := beaconed("all-beacons-down", "All beacons lose power: people go on writing and reading locally, quorum reads are unknown, and all becomes durable when they are back (REP-2, REP-5, VM-9).")
+	s.Faults = []Fault{switchedOff(10300*time.Millisecond, 28*time.Second, "first", "others")}
+	return s
+}
+
+func allClientsClosed() Scenario {
+	s := beaconed("all-clients-closed", "All who wrote close their tabs, and then others open theirs, who have seen nothing: they read the space from its beacons (REP-1).")
+	s.Groups = append(s.Groups, Group{Name: "visitors", Count: 6, Role: "guest"})
+	s.Work = []Work{
+		{&workload.Quorum{Groups: []string{"people"}, Authors: 30, Operations: 200, Reads: 0.3, End: 15 * time.Second}},
+		{&workload.Quorum{Groups: []string{"visitors"}, Operations: 100, Reads: 1, Begin: 20 * time.Second, End: 50 * time.Second}},
+	}
+	s.Faults = []Fault{switchedOff(time.Second, 18*time.Second, "visitors"), switchedOff(16*time.Second, time.Minute, "owners", "people")}
+	return s
+}
+
+func minority() Scenario {
+	s := beaconed("minority", "One beacon of three is cut off with a quarter of the people: they write locally and their quorum reads are unknown, while the others are served (REP-5).")
+	s.Groups = append(s.Groups, Group{Name: "few", Share: 0.25, Role: "member"})
+	s.Work = append(s.Work, Work{&workload.Quorum{Groups: []string{"few"}, Authors: 10, Operations: 120, Reads: 0.65}})
+	s.Faults = []Fault{{&fault.PartitionSpec{Who: fault.Who{Groups: []string{"few", "first"}}, When: between(10300*time.Millisecond, 30*time.Second)}}}
+	return s
+}
+
+func spaceMigration() Scenario {
+	s := beaconed("space-migration", "A dead beacon is replaced by an empty one; then the space moves to three others, and all former ones are switched off, while people write and read (REP-2, REP-5).")
+	s.Duration = 70 * time.Second
+	s.Groups = append(s.Groups, beacons("spare", 1), beacons("new", 3))
+	s.Work = append(s.Work,
+		Work{&workload.Move{By: []string{"owners"}, To: []string{"others", "spare"}, At: 14 * time.Second}},
+		Work{&workload.Move{By: []string{"owners"}, To: []string{"new"}, At: 30 * time.Second}})
+	s.Faults = []Fault{
+		switchedOff(time.Second, 14*time.Second, "spare"), switchedOff(time.Second, 30*time.Second, "new"),
+		switchedOff(8300*time.Millisecond, s.Duration, "first"), switchedOff(45300*time.Millisecond, s.Duration, "others", "spare"),
+	}
+	return s
+}
+
+func wideGraph() Scenario {
+	s := networked("wide-graph", "Each host holds one space of 56 and has room for about one more; queries across several fetch them from their holders, of whom some go offline (REP-4).")
+	s.Nodes, s.Duration, s.Spaces = 168, 40*time.Second, nil
+	for i := range 56 {
+		s.Spaces = append(s.Spaces, fmt.Sprint("topic-", i+1))
+	}
+	s.Groups = []Group{{Name: "people", Role: "owner"}}
+	s.Node.Receipts, s.Node.Shelf = 1, 12<<10
+	s.Work = []Work{
+		{&workload.Graph{Groups: []string{"people"}, Operations: 2000, Until: 25 * time.Second}},
+		{&workload.Across{Groups: []string{"people"}, Authors: 30, Operations: 200}},
+	}
+	s.Faults = []Fault{{&fault.OfflineSpec{Who: fault.Who{Share: 0.2}, When: between(28*time.Second, s.Duration)}}}
+	return s
+}

@@ -1,0 +1,116 @@
+package scenarios
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/node"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/replica"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Placement puts a space on beacons (REP-1). A space without one has its receipts from neighbours.
+type Placement struct {
+	Space   string   `yaml:"space"`
+	Kind    string   `yaml:"kind,omitempty"`    // personal, project or guild: 1, 3 or 5 beacons; empty is project
+	On      []string `yaml:"on"`                // groups of beacons; their first hosts that hold the space are taken
+	Beacons int      `yaml:"beacons,omitempty"` // n, in place of the kind's
+	Acks    int      `yaml:"acks,omitempty"`    // w; 0 is a majority
+}
+
+// serverDegree is how many connections a beacon has at most.
+const serverDegree = 1 << 16
+
+// place finds the beacons of each space, and what nodes are told of it all.
+func (c *cast) place(s *Scenario) error {
+	for i, g := range s.Groups {
+		if g.Beacon && (g.Role != "" || cmp.Or(g.Kernel, s.Node.Kernel) < wire.V3 || cmp.Or(g.Then, wire.V3) < wire.V3) {
+			return fmt.Errorf("groups[%d].beacon: a beacon has no role, and needs kernel 3", i)
+		}
+	}
+	c.replication = node.Replication{Placements: map[op.SpaceID]replica.Placement{}, Quota: s.Node.Shelf}
+	for i, p := range s.Placements {
+		if err := c.put(s, p); err != nil {
+			return fmt.Errorf("placements[%d].%w", i, err)
+		}
+	}
+	for k := 0; k < len(c.spaces) && s.Node.Shelf > 0; k++ {
+		from := replica.Source{Space: c.spaces[k].id, Genesis: c.spaces[k].genesis}
+		for _, h := range c.spaces[k].hosts {
+			from.Holders = append(from.Holders, sim.AddrOf(h))
+		}
+		c.replication.Sources = append(c.replication.Sources, from)
+	}
+	return nil
+}
+
+func (c *cast) put(s *Scenario, p Placement) error {
+	k := slices.Index(s.Spaces, p.Space)
+	n, known := map[string]int{"personal": 1, "project": 3, "guild": 5}[cmp.Or(p.Kind, "project")]
+	switch n = cmp.Or(p.Beacons, n); {
+	case k < 0:
+		return fmt.Errorf("space: the scenario has no space %q", p.Space)
+	case c.replication.Placements[c.spaces[k].id].Acks > 0:
+		return fmt.Errorf("space: %q is placed already", p.Space)
+	case !known:
+		return fmt.Errorf("kind: %q is none of personal, project, guild", p.Kind)
+	case n < 1 || n > replica.MaxBeacons:
+		return count("beacons", n, 1, replica.MaxBeacons)
+	}
+	to := replica.Placement{Acks: cmp.Or(p.Acks, n/2+1)}
+	for _, name := range p.On {
+		if !slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Name == name && g.Beacon }) {
+			return fmt.Errorf("on: there is no group %q with beacon: true", name)
+		}
+		for _, h := range c.spaces[k].hosts {
+			if c.members[h-1].group.Name == name && len(to.Beacons) < n {
+				to.Beacons = append(to.Beacons, sim.AddrOf(h))
+			}
+		}
+	}
+	if len(to.Beacons) < n {
+		return fmt.Errorf("on: %d of their hosts hold the space, and it needs %d; add some, or say all: true", len(to.Beacons), n)
+	}
+	c.replication.Placements[c.spaces[k].id] = to
+	return to.Check()
+}
+
+// replicate tells one host. Whoever sets a beacon up says so at its first start, and never again.
+func (c *cast) replicate(cfg *node.Config, m *member, life uint32) {
+	cfg.Replication = c.replication
+	if m.group.Beacon {
+		cfg.Degree, cfg.Replication.Beacon, cfg.Replication.FirstStart = serverDegree, sim.AddrOf(m.host), life == 1
+	}
+}
+
+// tellPlacements adds to the truth.
+func (c *cast) tellPlacements(t *checkers.Truth) {
+	t.Node.Round, t.Node.Hedge, t.Node.Shelf = 8*time.Second, 1250*time.Millisecond, c.replication.Quota
+	for i := range c.members {
+		if c.members[i].group.Beacon {
+			t.Hosts[i].Beacon, t.Hosts[i].Degree = true, serverDegree
+		}
+	}
+	for k := range c.spaces {
+		s, p := &t.Spaces[k], c.replication.Placements[c.spaces[k].id]
+		s.Name, s.Acks = c.spaces[k].name, p.Acks
+		for _, a := range p.Beacons {
+			s.Beacons = append(s.Beacons, sim.HostOf(a))
+		}
+	}
+}
+
+// evidence is the files of the first checker that leaves any of a failure.
+func evidence(all []sim.Checker) map[string][]byte {
+	for _, c := range all {
+		if w, leaves := c.(interface{ Evidence() map[string][]byte }); leaves && w.Evidence() != nil {
+			return w.Evidence()
+		}
+	}
+	return nil
+}

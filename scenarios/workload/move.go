@@ -1,0 +1,92 @@
+package workload
+
+import (
+	"cmp"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Move is an owner who gives her spaces to other beacons, or to some of the old ones and a new one (REP-2). She tries until they answer.
+type Move struct {
+	By   []string      `yaml:"by"`             // groups of owners, of whom one is drawn
+	To   []string      `yaml:"to"`             // groups of beacons: all their hosts that hold a space
+	Acks int           `yaml:"acks,omitempty"` // 0 is a majority
+	At   time.Duration `yaml:"at"`
+}
+
+// SpacesMoved is a count of the ledger.
+const SpacesMoved = "moves of a space begun"
+
+func (*Move) Kind() string { return "move" }
+
+func (*Move) Deeds() (int, error) { return 1, nil }
+
+// Claims implements Claimer.
+func (*Move) Claims() []string { return []string{SpacesMoved} }
+
+func (m *Move) Scripts(env *Env, r *rand.Rand) (scripts []sim.Script, err error) {
+	owners, err := env.group("by", m.By...)
+	beacons, wrong := env.group("to", m.To...)
+	if err := cmp.Or(err, wrong); err != nil {
+		return nil, err
+	}
+	if m.At < start || m.At > env.Duration {
+		return nil, fmt.Errorf("at: %v is not in %v..%v", m.At, start, env.Duration)
+	}
+	owner := owners[r.IntN(len(owners))]
+	for _, space := range owner.Spaces {
+		var to netsim.HostSet
+		for _, b := range beacons {
+			if slices.Contains(b.Spaces, space) {
+				to.Add(b.Host)
+			}
+		}
+		n := to.Len()
+		if n == 0 {
+			continue
+		}
+		acks := cmp.Or(m.Acks, n/2+1)
+		if acks <= n/2 || acks > n {
+			return nil, fmt.Errorf("acks: %d is not in %d..%d, from a majority of the beacons to all", acks, n/2+1, n)
+		}
+		scripts = append(scripts, script(owner, "move", space, sim.Arg{Name: "times", Value: m.At.String()}, sim.Arg{Name: "to", Value: to.String()}, sim.Arg{Name: "acks", Value: fmt.Sprint(acks)}))
+	}
+	return scripts, nil
+}
+
+type mover struct {
+	user
+	to map[string]any
+}
+
+func newMover(a args) (sim.Person, error) {
+	hosts, err := netsim.ParseHosts(a.text("to"))
+	if err != nil {
+		return nil, fmt.Errorf("to: %w", err)
+	}
+	u, err := newUser(a)
+	acks, wrong := a.number("acks")
+	return &mover{u, map[string]any{"beacons": slices.Collect(hosts.All()), "acks": acks}}, cmp.Or(err, wrong)
+}
+
+func (p *mover) Wake(_ step.Now, h *sim.Hands) {
+	if p.wake(h) > 0 {
+		p.ask(h, "place_space", p.to)
+	}
+}
+
+func (p *mover) See(_ step.Now, r *step.Reply, h *sim.Hands) {
+	switch {
+	case p.answered(r) != "place_space":
+	case r.Status == step.Accepted:
+		h.Count(SpacesMoved, 1)
+	case r.Status == step.Shown && h.Time() < h.Calm():
+		p.ask(h, "place_space", p.to)
+	}
+}

@@ -203,3 +203,14 @@ func TestWorkersAreRefused(t *testing.T) {
 		}
 	}
 }
+
+func TestWindowOutlastsAStint(t *testing.T) {
+	events := func(workers int) uint64 {
+		c := spinners(t, workers, 3*stint)
+		c.Until = &Key{At: 1, Src: 3, N: 2 * stint}
+		return carryOut(t, c).Events
+	}
+	if got, want := events(2), events(0); got != want {
+		t.Errorf("%d events, want %d", got, want)
+	}
+}

@@ -54,6 +54,16 @@ func TestQueueIsASort(t *testing.T) {
 					push(last.at+r.Int64N(1<<width), r.Uint32N(100))
 				}
 			},
+			"peek": func(t *rapid.T) {
+				if len(model) == 0 {
+					return
+				}
+				want := slices.MinFunc(model, func(a, b entry) int { return a.compare(&b) })
+				limit := want.at - rapid.Int64Range(0, want.at-last.at).Draw(t, "before")
+				if got := q.peek(limit); got != nil && *got != want || got == nil && q.soonest() <= limit || q.soonest() > want.at {
+					t.Fatalf("up to %d: %+v, nothing before %d; want %+v", limit, got, q.soonest(), want)
+				}
+			},
 			"pop": func(t *rapid.T) {
 				slices.SortFunc(model, func(a, b entry) int { return a.compare(&b) })
 				for range min(len(model), rapid.IntRange(1, 700).Draw(t, "pops")) {
@@ -168,5 +178,18 @@ func BenchmarkQueueNaive(b *testing.B) {
 	for b.Loop() {
 		e := heap.Pop(h).(*entry)
 		heap.Push(h, &entry{at: e.at + 50e6 + r.Int64N(10e6), n: e.n})
+	}
+}
+
+// A peek that turns the wheel and finds nothing leaves room for what is earlier than where the wheel stands.
+func TestPushBehindAPeek(t *testing.T) {
+	const far = 1 << 40
+	q := &queue{}
+	q.push(&entry{at: far + 5})
+	if e := q.peek(far); e != nil {
+		t.Fatalf("the wheel was turned to %d", e.at)
+	}
+	if q.push(&entry{at: 7}); q.pop().at != 7 {
+		t.Error("the later entry came first")
 	}
 }

@@ -82,7 +82,7 @@ func (g *Graph) ids(elements []uint32) []op.Element {
 // AppendIndex appends what step.InspectIndex answers.
 func (g *Graph) AppendIndex(b []byte) []byte {
 	g.sort()
-	b = crdt.AppendHead(b, crdt.MajorArray, 3)
+	b = crdt.AppendHead(slices.Grow(b, elementBytes*len(g.sorted)), crdt.MajorArray, 3)
 	var kinds []symbol
 	for s, list := range g.byType {
 		if len(list) > 0 {

@@ -19,9 +19,11 @@ func (g *Graph) Inspect() []byte {
 	if !g.stale && g.state != nil {
 		return g.state
 	}
+	before := len(g.sorted)
 	g.sort()
+	more := elementBytes * (len(g.sorted) - before)
 	old := g.state
-	b := append(make([]byte, 0, len(old)+len(old)/8+64), step.InspectLayout)
+	b := append(make([]byte, 0, len(old)+len(old)/8+64+more), step.InspectLayout)
 	b = crdt.AppendHead(b, crdt.MajorArray, uint64(g.visible))
 	for i := 0; i < len(g.sorted); i++ {
 		p := &g.sorted[i]
@@ -48,9 +50,12 @@ func (g *Graph) Inspect() []byte {
 		i--
 		b = append(b, old[from:end]...)
 	}
-	g.state, g.stale = b, false
-	return b
+	g.state, g.stale = op.Intern(b), false
+	return g.state
 }
+
+// elementBytes is about what an element takes in the state, or in the index.
+const elementBytes = 128
 
 // part is where an element stands in the state as last asked for.
 type part struct{ element, offset, length uint32 }

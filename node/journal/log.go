@@ -165,7 +165,7 @@ func (l *Log) Inspect() []byte {
 		l.ids = append(append(l.ids, old[:32*n]...), fresh[i][:]...)
 		old = old[32*n:]
 	}
-	l.ids = append(l.ids, old...)
+	l.ids = op.Intern(append(l.ids, old...))
 	return l.ids
 }
 

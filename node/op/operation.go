@@ -116,8 +116,9 @@ type Operation struct {
 	Kind      string
 	Args      cbor.RawMessage // nil if none
 	Mutations []Mutation
-	Known     bool   // all mutation codes are known
-	Fault     string // how the body breaks the rules of its kind (BodyFault); empty if it does not
+	Founders  []Membership // of a genesis without Fault, ascending: read once, since they may be as many as the nodes
+	Known     bool         // all mutation codes are known
+	Fault     string       // how the body breaks the rules of its kind (BodyFault); empty if it does not
 }
 
 // IsGenesis tells whether it is the first operation of a space, whose hash of arguments is the space.

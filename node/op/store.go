@@ -47,6 +47,7 @@ const (
 	bookkeeping   = 512
 	mutationBytes = int(unsafe.Sizeof(Mutation{}))
 	editBytes     = int(unsafe.Sizeof(TextEdit{}))
+	founderBytes  = int(unsafe.Sizeof(Membership{}))
 	dotBytes      = int(unsafe.Sizeof(Dot{}))
 )
 
@@ -55,6 +56,7 @@ func (e *opened) size() int {
 	n := bookkeeping + len(e.bytes) + len(e.pack)
 	if e.op != nil {
 		n += mutationBytes * len(e.op.Mutations)
+		n += founderBytes * len(e.op.Founders)
 		for i := range e.op.Mutations {
 			m := &e.op.Mutations[i]
 			n += editBytes*len(m.Edits) + dotBytes*len(m.Dots)

@@ -1,6 +1,7 @@
 package rights
 
 import (
+	"bytes"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/journal"
@@ -106,12 +107,12 @@ func (b *book) line(chain uint32) []uint32 { return b.log.Line(chain) }
 func (b *book) read(s *statement, kind string, args []byte) (ok bool) {
 	switch kind {
 	case op.SpaceCreate:
-		f, ok := op.FoundingOf(args)
-		if !ok {
+		genesis := b.log.Op(0)
+		if !bytes.Equal(args, genesis.Args) {
 			return false
 		}
 		s.deed = founds
-		b.members = f.Members
+		b.members = genesis.Founders
 		for x, k := range b.keys {
 			b.person(uint32(x)).founder = b.founder(k)
 		}

@@ -137,8 +137,8 @@ func (r *Rights) Inspect(l *journal.Log) []byte {
 		out = append(crdt.AppendHead(out, crdt.MajorBytes, 32), people[i].Identity[:]...)
 		out = crdt.AppendHead(out, crdt.MajorUint, uint64(people[i].Role))
 	}
-	b.effect.roles = out
-	return out
+	b.effect.roles = op.Intern(out)
+	return b.effect.roles
 }
 
 // May tells whether an operation by an identity would be admitted if it came after all that the node holds, so that a

@@ -148,6 +148,10 @@ func (c *convergence) inside(at time.Duration, k holding) {
 			}
 		}
 	}
+	if k.set.traced {
+		return
+	}
+	k.set.traced = true
 	for _, o := range k.set.ops {
 		if c.judged[o.id] {
 			continue

@@ -722,17 +722,17 @@ func TestUnderAFaultWitnessesMustBeInReach(t *testing.T) {
 		}, true, true},
 		{"the neighbour loses the author", 6, func(d *durability, due time.Duration) { d.near[3].part(author, time.Second/2) }, false, false},
 		{"a cut parts them", 6, func(d *durability, due time.Duration) {
-			d.truth.Cuts = []Cut{{due, due + 1, func(a, b sim.HostID) bool { return a == author && b == 3 }}}
+			d.truth.Cuts = []Cut{{Begin: due, End: due + 1, Parts: func(a, b sim.HostID) bool { return a == author && b == 3 }}}
 		}, false, false},
 		{"a neighbour's disk is full", 6, func(d *durability, due time.Duration) {
 			d.truth.Faults = append(d.truth.Faults, sim.Window{Kind: "full-disk", Begin: due, End: due + 1})
 			d.truth.Reach = []Cut{{}, {Parts: func(a, _ sim.HostID) bool { return a == 3 }}}
 		}, false, false},
 		{"a cut parts others", 6, func(d *durability, due time.Duration) {
-			d.truth.Cuts = []Cut{{due, due + 1, func(a, b sim.HostID) bool { return a == 4 && b == 5 }}}
+			d.truth.Cuts = []Cut{{Begin: due, End: due + 1, Parts: func(a, b sim.HostID) bool { return a == 4 && b == 5 }}}
 		}, true, true},
 		{"a cut parts them later", 6, func(d *durability, due time.Duration) {
-			d.truth.Cuts = []Cut{{due + 1, due + 2, func(a, b sim.HostID) bool { return true }}}
+			d.truth.Cuts = []Cut{{Begin: due + 1, End: due + 2, Parts: func(a, b sim.HostID) bool { return true }}}
 		}, true, true},
 	} {
 		truth := newStage(t, nil).truth

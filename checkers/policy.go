@@ -197,6 +197,10 @@ func (p *policy) inside(at time.Duration, k holding) {
 			p.fail(at, "", "host %d admitted operation %s (%s), which the rules refuse: %s: %s", k.host, b.op, p.signed(b.op), b.reason, b.detail)
 		}
 	}
+	if k.set.vetted {
+		return
+	}
+	k.set.vetted = true
 	for _, o := range k.set.ops {
 		if !p.judged[o.id] {
 			p.judged[o.id] = true

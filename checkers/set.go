@@ -22,6 +22,8 @@ type set struct {
 	ruling  *ruling
 	holders int // in the running snapshot
 
+	traced, vetted bool // convergence, and policy, have looked at each of its operations
+
 	states []*state
 	edits  map[property][]*operation // of texts; nil until somebody watches one
 	lacks  []*operation              // of what was due by the end

@@ -30,12 +30,15 @@ type Truth struct {
 
 	// Reference computes a kernel as its definition says. Nil stands for the References of the gpu package.
 	Reference func(kernel string, input []byte) ([]byte, error)
+
+	indexed timeline
 }
 
 // Cut is a fault between whose begin and end nothing that some hosts send reaches some others, or not as it should.
 type Cut struct {
 	Begin, End time.Duration
 	Parts      func(a, b sim.HostID) bool // in one direction at least
+	Only       sim.HostID                 // where it is not 0, no pair without this host is parted
 }
 
 // Host is one seat.
@@ -184,7 +187,8 @@ func (t *Truth) Liveness() time.Duration { return t.Settle() + t.Promise(promise
 
 // Disturbed tells whether a fault is open at some time between two instants.
 func (t *Truth) Disturbed(from, to time.Duration) bool {
-	return slices.ContainsFunc(t.Faults, func(w sim.Window) bool { return w.Begin <= to && w.End >= from })
+	_, open := t.timeline().open.meet(from, to)
+	return open
 }
 
 // parted tells whether a fault keeps packets of one of two hosts from the other at some time between two instants.
@@ -195,8 +199,8 @@ func (t *Truth) parted(a, b sim.HostID, from, to time.Duration) bool {
 // undisturbed is from when on no fault came between two hosts, until an instant; not before another instant. What stood still
 // under a fault may do so until the connection is given up.
 func (t *Truth) undisturbed(a, b sim.HostID, from, to time.Duration) time.Duration {
-	for _, c := range t.Reach {
-		if c.Begin <= to && c.End+t.Net.DownMax >= from && c.Parts(a, b) {
+	for i := range t.near(a, b) {
+		if c := &t.Reach[i]; c.Begin <= to && c.End+t.Net.DownMax >= from && c.Parts(a, b) {
 			from = max(from, min(c.End+t.Net.DownMax, to))
 		}
 	}
@@ -206,23 +210,17 @@ func (t *Truth) undisturbed(a, b sim.HostID, from, to time.Duration) time.Durati
 // Due is when an operation must have reached a host: Spread after it could leave, but not before Settle after the last
 // boot of either end, nor before Settle after the end of a fault that stood in the way until then.
 func (t *Truth) Due(saved, booted time.Duration) time.Duration {
-	settle := t.Settle()
-	due := max(saved+t.Spread(), booted+settle)
-	for moved := true; moved; {
-		moved = false
-		for i := range t.Faults {
-			if w := &t.Faults[i]; w.Begin < due && w.End+settle > due {
-				due, moved = w.End+settle, true
-			}
-		}
+	due := max(saved+t.Spread(), booted+t.Settle())
+	if end, ok := t.timeline().unsettled.meet(due, due); ok {
+		return end + 1
 	}
 	return due
 }
 
 // damaged tells whether a fault damaged a host's disk between two instants: it may have lost any one record.
 func (t *Truth) damaged(h sim.HostID, from, to time.Duration) bool {
-	for i, w := range t.Faults {
-		if w.Kind == "bad-disk" && w.Begin >= from && w.Begin <= to && t.Reach[i].Parts(h, h) {
+	for i := range t.near(h, h) {
+		if w := &t.Faults[i]; w.Kind == "bad-disk" && w.Begin >= from && w.Begin <= to && t.Reach[i].Parts(h, h) {
 			return true
 		}
 	}
@@ -236,8 +234,8 @@ func (t *Truth) background(h sim.HostID, from, to time.Duration) bool {
 
 // suffers tells whether a host is under a fault of these kinds at some time between two instants.
 func (t *Truth) suffers(h sim.HostID, from, to time.Duration, kinds ...string) bool {
-	for i, w := range t.Faults {
-		if slices.Contains(kinds, w.Kind) && w.Begin <= to && w.End >= from && t.Reach[i].Parts(h, h) {
+	for i := range t.near(h, h) {
+		if w := &t.Faults[i]; slices.Contains(kinds, w.Kind) && w.Begin <= to && w.End >= from && t.Reach[i].Parts(h, h) {
 			return true
 		}
 	}

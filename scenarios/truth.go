@@ -72,6 +72,8 @@ func cuts(windows []sim.Window) (all, reach []checkers.Cut, err error) {
 		if cut, ok := f.(fault.Cutter); ok {
 			c.Parts = cut.Parts
 			all = append(all, c)
+		} else if hosts.Len() == 1 {
+			c.Only = hosts.Max()
 		}
 		reach = append(reach, c)
 	}

@@ -1,25 +1,33 @@
 package scenarios
 
 import (
+	"fmt"
 	"runtime"
 	"testing"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
 // figuresOf are counts of a run, which no machine changes.
 type figuresOf struct{ events, bytes, live float64 }
 
-func measure(t *testing.T, nodes, operations int, d time.Duration) figuresOf {
-	t.Helper()
+// chatting is a calm day on a kernel.
+func chatting(kernel uint8, operations int, d time.Duration) Scenario {
 	s := calmDay()
-	s.Duration = d
+	s.Node.Kernel, s.Duration = kernel, d
 	s.Work = []Work{{&workload.Chat{Groups: []string{"owners", "people"}, Authors: 20, Operations: operations, Channels: 2}}}
+	return s
+}
+
+func measure(t *testing.T, s Scenario, nodes int) figuresOf {
+	t.Helper()
 	var before, after runtime.MemStats
 	runtime.GC()
+	runtime.GC() // pools take two
 	runtime.ReadMemStats(&before)
-	o, err := Run(s, Settings{Seed: 1, Nodes: nodes})
+	o, err := Run(s, Settings{Seed: 1, Nodes: nodes, NoHashes: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -27,6 +35,7 @@ func measure(t *testing.T, nodes, operations int, d time.Duration) figuresOf {
 		t.Fatal(why)
 	}
 	runtime.GC()
+	runtime.GC() // pools take two
 	runtime.ReadMemStats(&after)
 	f := figuresOf{events: float64(o.Result.Events), live: float64(after.HeapAlloc) - float64(before.HeapAlloc)}
 	for _, k := range o.Record.Traffic {
@@ -39,20 +48,36 @@ func measure(t *testing.T, nodes, operations int, d time.Duration) figuresOf {
 // TestDoubling holds the whole house to growing with its load: twice the hosts, operations or virtual time cost at most
 // 2.2 times the events, the bytes on the wire, and the memory that is live at the end.
 func TestDoubling(t *testing.T) {
+	for _, kernel := range []uint8{2, 3} {
+		t.Run(fmt.Sprint("kernel ", kernel), func(t *testing.T) {
+			once := measure(t, chatting(kernel, 150, time.Minute), 40)
+			once.doubled(t, "hosts", measure(t, chatting(kernel, 150, time.Minute), 80))
+			once.doubled(t, "operations", measure(t, chatting(kernel, 300, time.Minute), 40))
+			once.doubled(t, "virtual time", measure(t, chatting(kernel, 150, 2*time.Minute), 40))
+		})
+	}
+}
+
+// TestDoublingIdleHosts is for what is quadratic, which operations would hide: many hosts, all founders, under churn, and next
+// to nothing to hold. It also tells what an idle node and a connection take, the world's and the checkers' part included.
+func TestDoublingIdleHosts(t *testing.T) {
+	const hosts, view = 400, 5
+	s := chatting(3, 20, 20*time.Second)
+	s.Node.Membership.Active = view
+	s.Faults = []Fault{{&fault.TabCrashSpec{Who: fault.Who{Share: 0.2}, When: between(10*time.Second, s.Duration), Restart: restart(time.Second, 2*time.Second)}}}
+	once, twice := measure(t, s, hosts), measure(t, s, 2*hosts)
+	once.doubled(t, "hosts", twice)
+	s.Node.Membership.Active = 2 * view
+	node, conn := (twice.live-once.live)/hosts, (measure(t, s, hosts).live-once.live)/(hosts*view/2)
+	t.Logf("a node with %d neighbours and 20 operations takes %.1f kB, both ends of a further connection %.1f kB", view, node/1e3, conn/1e3)
+}
+
+func (once figuresOf) doubled(t *testing.T, what string, twice figuresOf) {
+	t.Helper()
 	const most = 2.2
-	once := measure(t, 40, 150, 60*time.Second)
-	for _, c := range []struct {
-		name string
-		figuresOf
-	}{
-		{"hosts", measure(t, 80, 150, 60*time.Second)},
-		{"operations", measure(t, 40, 300, 60*time.Second)},
-		{"virtual time", measure(t, 40, 150, 120*time.Second)},
-	} {
-		events, bytes, live := c.events/once.events, c.bytes/once.bytes, c.live/once.live
-		t.Logf("twice the %s: events ×%.2f, bytes ×%.2f, live memory ×%.2f", c.name, events, bytes, live)
-		if max(events, bytes, live) > most {
-			t.Errorf("twice the %s cost events ×%.2f, bytes ×%.2f, live memory ×%.2f, over ×%.1f", c.name, events, bytes, live, most)
-		}
+	events, bytes, live := twice.events/once.events, twice.bytes/once.bytes, twice.live/once.live
+	t.Logf("twice the %s: events ×%.2f, bytes ×%.2f, live memory ×%.2f", what, events, bytes, live)
+	if max(events, bytes, live) > most {
+		t.Errorf("twice the %s cost over ×%.1f", what, most)
 	}
 }

@@ -25,6 +25,8 @@ type book struct {
 	people map[key]bool // identities known before the run; true for those of honest hosts alone
 	owner  map[key]key  // of a device: the identity that certified it
 
+	liars bool // some host is not honest
+
 	asked     map[asking]*request
 	order     []*request
 	lost      map[sim.HostID]time.Duration // when it was last found to have lost a disk with strict commits
@@ -76,7 +78,7 @@ func newBook(t *Truth) *book {
 	}
 	for i := range t.Hosts { // an identity that a liar has too is not honest
 		if !t.Hosts[i].Honest {
-			b.people[t.Hosts[i].Identity] = false
+			b.people[t.Hosts[i].Identity], b.liars = false, true
 		}
 	}
 	delete(b.people, key{})

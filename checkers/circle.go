@@ -288,7 +288,7 @@ const laden = time.Second
 func (d *delivery) late(h sim.HostID, at time.Duration) {
 	c := &d.circles.hosts[h]
 	grace := d.truth.Node.BackoffMin
-	if slices.ContainsFunc(d.truth.Hosts, func(h Host) bool { return !h.Honest }) {
+	if d.liars {
 		grace = laden
 	}
 	if c.due > 0 && c.sure && at > c.due+grace && !d.truth.background(h, c.due, at) {

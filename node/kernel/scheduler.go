@@ -16,14 +16,14 @@ type Job uint8
 // Scheduler runs periodic work. Phases are drawn from the boot's entropy, so that a thousand nodes opened at once do not
 // all speak at once.
 type Scheduler struct {
-	every   [256]time.Duration
+	every   map[Job]time.Duration
 	armed   [256]bool
 	entropy uint64
 }
 
 // NewScheduler takes the boot's entropy.
 func NewScheduler(entropy [32]byte) *Scheduler {
-	return &Scheduler{entropy: binary.BigEndian.Uint64(entropy[24:])}
+	return &Scheduler{every: map[Job]time.Duration{}, entropy: binary.BigEndian.Uint64(entropy[24:])}
 }
 
 // Every runs a job periodically, first after a part of the period.

@@ -77,7 +77,8 @@ fuzz: ## every fuzz target for FUZZ=60s (ONLY=REGEXP picks some)
 bench: build ## our rows of every benchmark beside the peers'
 	@mkdir -p results/runs
 	cd sim/bench && go test -count=1 -run 'TestPeers$$' -v . -args -hosts 1000,10000 -rows $(CURDIR)/results/runs/bench-peers.json
-	$(SIM) bench engine --peers results/runs/bench-peers.json --json results/runs/bench-engine.json
+	$(SIM) bench engine --workers 1,2 --peers results/runs/bench-peers.json --json results/runs/bench-engine.json
+	$(SIM) bench engine --workers 1,2 --load nodes --hosts $(NODES)
 	scripts/peers.sh
 	$(SIM) bench crdt --node --json results/runs/bench-crdt.json --peers third_party/crdt-peers $(foreach f,$(wildcard $(DATA)/seph-blog1.json.gz $(DATA)/friendsforever.json.gz),--trace $f) $(foreach f,$(wildcard $(DATA)/conformance.json.gz),--conformance $f)
 	go test -run - -bench 'Join|Reopen|Words|Values' ./node ./node/graph

@@ -13,6 +13,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/bench"
+	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // benchTable is what each benchmark comes to.
@@ -33,17 +34,20 @@ func newBench() *cobra.Command {
 		},
 	}
 	var peers string
-	var hosts []int
+	var hosts, workers []int
 	var loads []string
 	engine := benchCommand("engine", "Deliveries per CPU-second of a flood through the engine", func() error {
 		for _, l := range loads {
-			if !slices.Contains(bench.Workloads(), l) {
-				return fmt.Errorf("--load %s: there is no such load; there are %s", l, strings.Join(bench.Workloads(), ", "))
+			if all := append(bench.Workloads(), bench.WholeNodes); !slices.Contains(all, l) {
+				return fmt.Errorf("--load %s: there is no such load; there are %s", l, strings.Join(all, ", "))
 			}
 		}
-		return eachWithin("--hosts", hosts, 17, 1_000_000)
+		if slices.Contains(loads, bench.WholeNodes) && len(hosts) == 0 {
+			return fmt.Errorf("--load %s: say with --hosts how many", bench.WholeNodes)
+		}
+		return firstError(eachWithin("--hosts", hosts, 17, 1_000_000), eachWithin("--workers", workers, 1, sim.MaxWorkers))
 	}, func(_ context.Context, say func(string)) (benchTable, error) {
-		o := bench.EngineOptions{Hosts: hosts, Workloads: loads, Progress: func(r bench.Row) { say(fmt.Sprintf("%s, %d hosts", r.Workload, r.Hosts)) }}
+		o := bench.EngineOptions{Hosts: hosts, Workloads: loads, Workers: workers, Progress: func(r bench.Row) { say(fmt.Sprintf("%s, %d hosts", r.Workload, r.Hosts)) }}
 		if peers != "" {
 			f, err := os.Open(peers)
 			if err != nil {
@@ -58,7 +62,8 @@ func newBench() *cobra.Command {
 	})
 	engine.Flags().StringVar(&peers, "peers", "", "join the rows of other simulators that sim/bench wrote to `FILE`")
 	engine.Flags().IntSliceVar(&hosts, "hosts", nil, "hosts (default 1000,10000,100000)")
-	engine.Flags().StringSliceVar(&loads, "load", nil, "loads: jitter, ties, queues, lan (default all)")
+	engine.Flags().StringSliceVar(&loads, "load", nil, "loads: jitter, ties, queues, lan (default these), nodes (whole ones)")
+	engine.Flags().IntSliceVar(&workers, "workers", nil, "add rows of the window engine with so many workers, as in 1,2")
 	var nodes []int
 	var loss []string
 	var seed uint64

@@ -10,13 +10,15 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// EngineOptions say which rows to make. The zero value makes all of them.
+// EngineOptions say which rows to make. The zero value makes all floods of the sequential engine.
 type EngineOptions struct {
 	Hosts     []int         // 0: 1,000, 10,000 and 100,000
-	Workloads []string      // 0: all
+	Workloads []string      // 0: all floods, and not WholeNodes
+	Workers   []int         // for each, a row of the window engine follows every row of the sequential one
 	MinCPU    time.Duration // a row repeats its flood until it has used so much; 0 is 2 s
 	Seed      uint64
 	Peers     []Row     // rows of other simulators, made by sim/bench
@@ -80,13 +82,19 @@ func Engine(o EngineOptions) (Table, error) {
 	t := Table{Go: runtime.Version(), Arch: runtime.GOOS + "/" + runtime.GOARCH, Cores: runtime.NumCPU()}
 	for _, hosts := range o.Hosts {
 		for _, workload := range o.Workloads {
-			r, err := o.row(hosts, workload)
-			if err != nil {
-				return t, err
-			}
-			t.Rows = append(t.Rows, r)
-			if o.Progress != nil {
-				o.Progress(r)
+			sequential := len(t.Rows)
+			for _, workers := range append([]int{0}, o.Workers...) {
+				r, err := o.row(hosts, workload, workers)
+				if err != nil {
+					return t, err
+				}
+				t.Rows = append(t.Rows, r)
+				if want := t.Rows[sequential].Digest; r.Digest != want {
+					return t, fmt.Errorf("bench: %s at %d hosts: digest %s with %d workers, %s with none", workload, hosts, r.Digest, workers, want)
+				}
+				if o.Progress != nil {
+					o.Progress(r)
+				}
 			}
 		}
 	}
@@ -97,14 +105,20 @@ func Engine(o EngineOptions) (Table, error) {
 // perFlood is about how many deliveries one flood makes: enough that setting out weighs nothing.
 const perFlood = 6_000_000
 
-func (o EngineOptions) row(hosts int, workload string) (Row, error) {
+func (o EngineOptions) row(hosts int, workload string, workers int) (Row, error) {
 	row := Row{Tool: ours, Workload: workload, Hosts: hosts, Target: target(workload, hosts), Reached: 1}
+	if workers > 0 {
+		row.Tool, row.Target = fmt.Sprint("--workers ", workers), 0
+	}
 	debug.FreeOSMemory() // what the last row, and below the last flood, left behind is not this one's peak
 	resetPeak()
+	if workload == WholeNodes {
+		return o.wholeNodes(row, workers)
+	}
 	var cpu time.Duration
 	for cpu < o.MinCPU {
 		debug.FreeOSMemory()
-		f := Flood{Hosts: hosts, Broadcasts: max(8, perFlood/(hosts*(degree-1))), Gap: 300 * time.Millisecond, Workload: workload, Seed: o.Seed + uint64(row.Broadcasts)}
+		f := Flood{Hosts: hosts, Broadcasts: max(8, perFlood/(hosts*(degree-1))), Gap: 300 * time.Millisecond, Workload: workload, Workers: workers, Seed: o.Seed + uint64(row.Broadcasts)}
 		w, reach, err := f.World()
 		if err != nil {
 			return row, err
@@ -133,6 +147,25 @@ func (o EngineOptions) row(hosts int, workload string) (Row, error) {
 		}
 	}
 	row.CPUSeconds, row.Allocs, row.PeakBytes = cpu.Seconds(), row.Allocs/float64(row.Deliveries), peakMemory()
+	return row, nil
+}
+
+// WholeNodes is the workload that is no flood of stubs: one run of the scenario churn with 1,000 operations, judged as ever.
+const WholeNodes = "nodes"
+
+func (o EngineOptions) wholeNodes(row Row, workers int) (Row, error) {
+	s, _ := scenarios.Find("churn")
+	cpu, wall, allocs := cpuTime(), time.Now(), mallocs()
+	run, err := scenarios.Run(s, scenarios.Settings{Seed: o.Seed, Nodes: row.Hosts, Workers: workers, Set: map[string]string{"operations": "1000"}})
+	if err != nil {
+		return row, err
+	}
+	if ok, why := scenarios.Expected(run); !ok {
+		return row, fmt.Errorf("bench: %s at %d nodes: %s", s.Name, row.Hosts, why)
+	}
+	row.CPUSeconds, row.Wall, row.PeakBytes = (cpuTime() - cpu).Seconds(), time.Since(wall).Seconds(), peakMemory()
+	row.Deliveries, row.Digest = int64(run.Result.Deliveries), run.Record.Digest[:16]
+	row.Allocs = float64(mallocs()-allocs) / float64(row.Deliveries)
 	return row, nil
 }
 
@@ -165,10 +198,10 @@ func ReadRows(r io.Reader) ([]Row, error) {
 }
 
 // String is the table as text, at most 100 columns wide. Times is how many of the row's deliveries our engine makes in the
-// same CPU time, with the same number of hosts and the same workload.
+// same CPU time, with the same number of hosts and the same workload. Wall ns is for each delivery too: what workers gain.
 func (t Table) String() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%-15s %-7s %7s %10s %8s %9s %8s %8s %6s\n", "engine", "load", "hosts", "M/CPU-s", "target", "ns each", "allocs", "peak MB", "times")
+	fmt.Fprintf(&b, "%-15s %-7s %7s %10s %8s %9s %8s %8s %6s %7s\n", "engine", "load", "hosts", "M/CPU-s", "target", "ns each", "allocs", "peak MB", "times", "wall ns")
 	for _, r := range t.Rows {
 		goal, times := "", ""
 		if r.Target > 0 {
@@ -177,10 +210,10 @@ func (t Table) String() string {
 		if i := slices.IndexFunc(t.Rows, func(o Row) bool { return o.Tool == ours && o.Hosts == r.Hosts && o.Workload == r.Workload }); i >= 0 && r.Tool != ours {
 			times = fmt.Sprintf("%.1fx", t.Rows[i].Rate()/r.Rate())
 		}
-		fmt.Fprintf(&b, "%-15s %-7s %7d %10.3f %8s %9.1f %8.4f %8.0f %6s\n", r.Tool, r.Workload, r.Hosts, r.Rate()/1e6, goal, 1e9/r.Rate(), r.Allocs,
-			float64(r.PeakBytes)/1e6, times)
+		fmt.Fprintf(&b, "%-15s %-7s %7d %10.3f %8s %9.1f %8.4f %8.0f %6s %7.0f\n", r.Tool, r.Workload, r.Hosts, r.Rate()/1e6, goal, 1e9/r.Rate(), r.Allocs,
+			float64(r.PeakBytes)/1e6, times, 1e9*r.Wall/float64(r.Deliveries))
 	}
-	fmt.Fprintf(&b, "64 B over %d links a host of %v, %v%% lost; CPU time of all cores; %s, %s, %d cores\n", degree, latency, 100*lossShare, t.Go, t.Arch, t.Cores)
+	fmt.Fprintf(&b, "floods: 64 B over %d links a host of %v, %v%% lost; CPU of all cores; %s, %s, %d cores\n", degree, latency, 100*lossShare, t.Go, t.Arch, t.Cores)
 	return b.String()
 }
 

@@ -89,7 +89,7 @@ func TestDoubling(t *testing.T) {
 	}
 }
 
-// TestFloodHasOneHistory: the same flood twice is the same, another seed is another.
+// TestFloodHasOneHistory: the same flood is the same under either engine, another seed is another.
 func TestFloodHasOneHistory(t *testing.T) {
 	digest := func(f Flood) [32]byte {
 		w, _, err := f.World()
@@ -103,8 +103,19 @@ func TestFloodHasOneHistory(t *testing.T) {
 		other := f
 		other.Seed++
 		again := digest(f)
+		f.Workers = 2
 		if digest(f) != again || digest(f) == digest(other) {
 			t.Errorf("%s: digests are not those of the seed", workload)
 		}
+	}
+}
+
+func TestEngineComparesEngines(t *testing.T) {
+	table, err := Engine(EngineOptions{Hosts: []int{40}, Workloads: []string{WholeNodes}, Workers: []int{2}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r := table.Rows; len(r) != 2 || r[1].Tool != "--workers 2" || r[1].Deliveries != r[0].Deliveries || r[1].Rate() <= 0 {
+		t.Errorf("%+v", r)
 	}
 }

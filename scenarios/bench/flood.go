@@ -22,6 +22,7 @@ type Flood struct {
 	Gap        time.Duration // from one broadcast to the next
 	Workload   string        // one of Workloads
 	Seed       uint64
+	Workers    int // see sim.Config.Workers
 }
 
 // Workloads are what the rows differ in: jitter (0-20 %), ties (none: every wave is one instant), queues (jitter, and
@@ -71,7 +72,7 @@ func (f Flood) World() (*sim.World, *Reach, error) {
 		}
 		seats[i].New = func(uint32) sim.Process { return &nodes[i] }
 	}
-	w, err := sim.New(sim.Config{Seed: sim.Seed(f.Seed), Seats: seats, Net: net, Checkers: []sim.Checker{reach},
+	w, err := sim.New(sim.Config{Seed: sim.Seed(f.Seed), Workers: f.Workers, Seats: seats, Net: net, Checkers: []sim.Checker{reach},
 		Plan: sim.Plan{Samples: []time.Duration{warmUp - 1}, Calm: warmUp, End: f.end()}})
 	return w, reach, err
 }

@@ -52,6 +52,7 @@ func (n *Node) newOverlay(in *step.Boot, spaces []op.SpaceID, contacts []overlay
 // neighbourChanged tells the layers who entered an active view, or left it.
 func (n *Node) neighbourChanged(l *overlay.Link, space op.SpaceID, up bool) {
 	n.viewChanged = true
+	n.broadcast.Changed(l, space, up)
 	if up && l.Version >= wire.V3 { // with older kernels the greeting does this
 		n.reconciler.Greet(l, space, n.now.Mono, n.out)
 	}

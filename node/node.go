@@ -41,6 +41,8 @@ type Config struct {
 	Membership overlay.Membership // from kernel 3 on; zero fields are the paper's, and a cycle of 10 s
 	Degree     int                // links at most, from kernel 3 on; 0 is what a tab needs for its spaces
 
+	Broadcast gossip.Policy // over links of protocol 3; without a strategy it is the default
+
 	Models map[string][32]byte // SHA-256 of the model of each compute kernel that needs one
 
 	Replication Replication // from kernel 3 on
@@ -76,6 +78,8 @@ const (
 	askReceipts
 	showViews
 	keepCaches
+	sendBatch
+	askOverdue
 	tendViews
 	pinBeacons
 	paceRounds
@@ -103,6 +107,7 @@ type Node struct {
 	overlay   *overlay.Overlay
 	signaler  *overlay.Signaler // nil without signaling
 	gossip    *gossip.Gossip
+	broadcast *gossip.Broadcast
 	replica   *replica.Replica
 	compute   *compute.Compute
 	chat      *chat.Chat
@@ -118,6 +123,9 @@ func New(cfg Config) *Node { return &Node{cfg: cfg, canonical: canonical()} }
 // Step handles one input.
 func (n *Node) Step(now step.Now, in step.Input, out *step.Effects) {
 	n.now, n.out = now, out
+	if n.broadcast != nil {
+		n.broadcast.Begin(now.Mono, out)
+	}
 	if n.overlay != nil {
 		n.overlay.At(now.Mono)
 	}
@@ -152,6 +160,7 @@ func (n *Node) Step(now step.Now, in step.Input, out *step.Effects) {
 	}
 	n.compute.Flush(now, out)
 	n.replicate(in)
+	n.flushBroadcast()
 	n.out = nil
 }
 
@@ -181,6 +190,7 @@ func (n *Node) boot(in *step.Boot) {
 	}
 	n.overlay = n.newOverlay(in, spaces, contacts)
 	n.gossip = gossip.New(gossip.Config{Fanout: n.cfg.Fanout, Heads: cmp.Or(n.cfg.Heads, turns)}, n.journal, n.overlay)
+	n.bootBroadcast()
 	n.replica = replica.New(replica.Config{Receipts: n.cfg.Receipts, Spare: spare, Retry: retry}, n.overlay)
 	n.bootReconciler()
 
@@ -237,6 +247,7 @@ func (n *Node) timer(in *step.Timer) {
 	}
 	switch job {
 	case compareHeads:
+		n.broadcast.Beat()
 		if n.overlay.Expire(n.now.Mono, n.out) {
 			n.scheduler.Soon(keepLinks, n.overlay.Wait(), n.out)
 		}

@@ -39,6 +39,10 @@ func (n *Node) packet(in *step.Packet) {
 	switch f := f.(type) {
 	case *wire.Push:
 		n.pushed(l, f, in.Channel)
+	case *wire.Gossip:
+		n.gossiped(l, f)
+	case *wire.IHave, *wire.IWant, *wire.IDontWant, *wire.Graft, *wire.Prune:
+		n.broadcast.Control(l, f)
 	case *wire.Heads:
 		n.gossip.Heads(l, f, n.now.Mono, n.out)
 	case *wire.Signal:

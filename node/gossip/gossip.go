@@ -43,6 +43,8 @@ type Gossip struct {
 	answers []answer
 	targets []*overlay.Link
 	ops     [][]byte
+
+	broadcast *Broadcast // has the links of protocol 3
 }
 
 // turns of a space rise by one with each push, with each neighbour that was asked for missing causes, and with each part of
@@ -82,8 +84,14 @@ func New(cfg Config, j *journal.Journal, o *overlay.Overlay) *Gossip {
 	return &Gossip{cfg: cfg, journal: j, overlay: o, turns: map[op.SpaceID]*turns{}}
 }
 
+// Beside has a broadcast told of what begins here, and of what older kernels bring.
+func (g *Gossip) Beside(b *Broadcast) { g.broadcast = b }
+
 // Push sends new operations of one space to neighbours, but not to the one that brought them.
 func (g *Gossip) Push(space op.SpaceID, entries []*journal.Entry, from step.Conn, out *step.Effects) {
+	if l := g.overlay.Link(from); g.broadcast != nil && (l == nil || l.Version < wire.V3) {
+		g.broadcast.Publish(space, entries, from != 0)
+	}
 	targets := g.choose(space, from)
 	if len(targets) == 0 {
 		return
@@ -93,9 +101,10 @@ func (g *Gossip) Push(space op.SpaceID, entries []*journal.Entry, from step.Conn
 	})
 }
 
-// choose picks Fanout neighbours of a space, another run of them each time.
+// choose picks Fanout neighbours of a space that speak an older protocol than 3, another run of them each time.
 func (g *Gossip) choose(space op.SpaceID, from step.Conn) []*overlay.Link {
 	targets := g.neighbours(space, from)
+	targets = slices.DeleteFunc(targets, func(l *overlay.Link) bool { return l.Version >= wire.V3 })
 	if n := len(targets); n > g.cfg.Fanout {
 		t := g.turnsOf(space)
 		t.push++

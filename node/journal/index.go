@@ -24,6 +24,16 @@ func (x *index) find(id op.ID, entries []*Entry) (uint32, bool) {
 	return x.table.Find(x.hash(&id), func(i uint32) bool { return entries[i].Op.ID == id })
 }
 
+// Find finds an entry by the first half of its operation's id.
+func (l *Log) Find(half [16]byte) (*Entry, bool) {
+	var id op.ID
+	copy(id[:], half[:])
+	if i, ok := l.index.table.Find(l.index.hash(&id), func(i uint32) bool { return [16]byte(l.Entries[i].Op.ID[:]) == half }); ok {
+		return l.Entries[i], true
+	}
+	return nil, false
+}
+
 // add enters the id of the last entry.
 func (x *index) add(id op.ID, entries []*Entry) {
 	x.table.Add(x.hash(&id), func(i uint32) uint64 { return x.hash(&entries[i].Op.ID) })

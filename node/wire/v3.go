@@ -21,7 +21,19 @@ func v3Table(class uint8) (name string, blank func() added) {
 	case ClassShuffle:
 		return "shuffle", func() added { return new(Shuffle) }
 
-		// Broadcast, from 16.
+	// Broadcast, from 16.
+	case ClassGossip:
+		return "gossip", func() added { return new(Gossip) }
+	case ClassIHave:
+		return "ihave", func() added { return new(IHave) }
+	case ClassIWant:
+		return "iwant", func() added { return new(IWant) }
+	case ClassIDontWant:
+		return "idontwant", func() added { return new(IDontWant) }
+	case ClassGraft:
+		return "graft", func() added { return new(Graft) }
+	case ClassPrune:
+		return "prune", func() added { return new(Prune) }
 
 		// Reconciliation, from 24.
 	case ClassFrontier:

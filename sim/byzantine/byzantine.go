@@ -110,6 +110,20 @@ func push(l *overlay.Link, space op.SpaceID, kind string, out *step.Effects, ops
 	lie(out, kind, out.Send(l.Conn, step.Reliable, frame))
 }
 
+// brought gives the operations of a frame that carries any, as a push.
+func brought(f wire.Frame) (p *wire.Push, ok bool) {
+	g, ok := f.(*wire.Gossip)
+	if !ok {
+		p, ok = f.(*wire.Push)
+		return p, ok
+	}
+	p = &wire.Push{Space: g.Space}
+	for _, x := range g.Ops {
+		p.Ops = append(p.Ops, x.Op)
+	}
+	return p, true
+}
+
 // honest is the strategy of doing nothing wrong, for others to embed.
 type honest struct{}
 

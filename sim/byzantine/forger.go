@@ -49,7 +49,7 @@ func (s *forger) after(l *liar, in step.Input, out *step.Effects) {
 	if err != nil {
 		return
 	}
-	got, ok := f.(*wire.Push)
+	got, ok := brought(f)
 	if !ok || len(got.Ops) == 0 || len(got.Ops[0]) == 0 {
 		return
 	}

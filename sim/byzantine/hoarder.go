@@ -50,7 +50,7 @@ func (s *hoarder) after(l *liar, in step.Input, out *step.Effects) {
 	if err != nil {
 		return
 	}
-	got, ok := f.(*wire.Push)
+	got, ok := brought(f)
 	if !ok {
 		return
 	}

@@ -7,7 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Withholder takes part in everything and passes on no operation: it greets, compares heads and gives receipts, but its
+// Withholder takes part in everything and passes on no operation: it greets, compares heads, announces and gives receipts, but its
 // pushes and answers never leave it.
 type Withholder struct{}
 
@@ -23,7 +23,7 @@ type withholder struct{ honest }
 
 func (withholder) effect(_ *liar, e step.Effect, out *step.Effects) bool {
 	s, ok := e.(*step.Send)
-	if !ok || wire.Class(s.Bytes) != wire.ClassPush {
+	if !ok || wire.Class(s.Bytes) != wire.ClassPush && wire.Class(s.Bytes) != wire.ClassGossip {
 		return false
 	}
 	lie(out, "withheld", -1)

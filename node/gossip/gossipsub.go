@@ -1,0 +1,152 @@
+package gossip
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// Parameters of GossipSub, as its specification sets them.
+const (
+	meshDegree    = 6  // D
+	meshLow       = 4  // D_lo
+	meshHigh      = 12 // D_hi
+	meshByScore   = 4  // D_score: so many of a mesh that is cut down stay for their score, the others by chance
+	lazyDegree    = 6  // D_lazy
+	gossipShare   = 4  // 1/GossipFactor
+	gossipWindows = 3  // mcache_gossip, in heartbeats
+	pruneBackoff  = time.Minute
+	improveEvery  = 60 // heartbeats between two opportunistic grafts
+	improveBy     = 2  // peers
+)
+
+// GossipSub sends operations over a mesh of about six of the neighbours, and tells some others at each heartbeat what passed
+// lately (libp2p's gossipsub v1.1, with IDONTWANT of v1.2 for what is not small). It needs an active view of about twice its mesh.
+// Peer exchange and the quota of outbound connections are left out: whom a node knows is the overlay's matter.
+type GossipSub struct {
+	scores  scores
+	windows [gossipWindows][]wire.Mention // what was spread since each of the last heartbeats
+	beats   int
+}
+
+// Spread implements Strategy. Own operations are flooded.
+func (s *GossipSub) Spread(t *Topic, r *Rumour) {
+	s.windows[s.beats%gossipWindows] = append(s.windows[s.beats%gossipWindows], r.Mention())
+	s.scores.traffic++
+	for _, p := range t.Peers {
+		x := s.scores.of(p)
+		switch {
+		case p == r.From:
+			x.first++
+			x.delivered++
+		case slices.ContainsFunc(x.unwanted[:], func(ids []wire.ShortID) bool { return slices.Contains(ids, r.ID) }):
+		case p.Eager, r.Hops == 0 && !r.Stray && x.value >= publishThreshold:
+			if r.From != nil && len(r.Entry.Op.Bytes) > smallBytes {
+				t.Send(p, &wire.IDontWant{Space: t.Space, ID: r.ID})
+			}
+			t.Push(p, r)
+		}
+	}
+}
+
+// Hear implements Strategy.
+func (s *GossipSub) Hear(t *Topic, e Event) {
+	if e.Kind == Heartbeat {
+		s.heartbeat(t)
+		return
+	}
+	p, x := e.Peer, s.scores.of(e.Peer)
+	if x.value < graylistThreshold {
+		return
+	}
+	switch e.Kind {
+	case Duplicate:
+		x.delivered++
+	case Invalid:
+		x.invalid++
+	case Withheld:
+		x.misbehaved++
+	case Announced, Overdue:
+		if x.value >= gossipThreshold {
+			t.Ask(p, e.ID)
+		}
+	case Unwanted:
+		if ids := &x.unwanted[s.beats%gossipWindows]; len(*ids) < maxAwaited {
+			*ids = append(*ids, e.ID)
+		}
+	case Pruned:
+		s.leave(t, p)
+	case Grafted:
+		early := t.Now() < x.backoff
+		if early {
+			x.misbehaved++
+		}
+		if p.Eager = true; early || x.value < 0 {
+			s.prune(t, p)
+		}
+	}
+}
+
+// heartbeat keeps the mesh within its bounds and free of bad peers, and gossips to some who are outside.
+func (s *GossipSub) heartbeat(t *Topic) {
+	s.beats++
+	s.scores.beat(t, s.beats%gossipWindows)
+	for _, p := range s.some(t, true, func(x *score) bool { return x.value < 0 }) {
+		s.prune(t, p)
+	}
+	mesh := s.some(t, true, func(*score) bool { return true })
+	slices.SortStableFunc(mesh, func(a, b *Peer) int { return cmp.Compare(s.scores.of(b).value, s.scores.of(a).value) })
+	switch {
+	case len(mesh) < meshLow:
+		s.graft(t, meshDegree-len(mesh), func(v float64) bool { return v >= 0 })
+	case len(mesh) > meshHigh:
+		shuffle(t, mesh[meshByScore:])
+		for _, p := range mesh[meshDegree:] {
+			s.prune(t, p)
+		}
+	case s.beats%improveEvery == 0:
+		if median := s.scores.of(mesh[len(mesh)/2]).value; median < improveThreshold {
+			s.graft(t, improveBy, func(v float64) bool { return v > median })
+		}
+	}
+	lazy := s.some(t, false, func(x *score) bool { return x.value >= gossipThreshold })
+	for _, m := range slices.Concat(s.windows[:]...) {
+		for _, p := range lazy[:min(len(lazy), max(lazyDegree, len(lazy)/gossipShare))] {
+			t.Announce(p, m)
+		}
+	}
+	s.windows[s.beats%gossipWindows] = nil
+}
+
+// some gives the peers in the mesh, or outside it, whose score is of a kind, in an order by chance.
+func (s *GossipSub) some(t *Topic, meshed bool, kind func(*score) bool) []*Peer {
+	peers := slices.DeleteFunc(slices.Clone(t.Peers), func(p *Peer) bool { return p.Eager != meshed || !kind(s.scores.of(p)) })
+	shuffle(t, peers)
+	return peers
+}
+
+func shuffle(t *Topic, peers []*Peer) {
+	t.Rand().Shuffle(len(peers), func(i, j int) { peers[i], peers[j] = peers[j], peers[i] })
+}
+
+// graft takes up to n peers into the mesh. The other end's backoff may have begun later, by less than a timeout.
+func (s *GossipSub) graft(t *Topic, n int, good func(score float64) bool) {
+	peers := s.some(t, false, func(x *score) bool { return good(x.value) && (x.backoff == 0 || x.backoff+t.Timeout() <= t.Now()) })
+	for _, p := range peers[:min(n, len(peers))] {
+		p.Eager = true
+		t.Send(p, &wire.Graft{Space: t.Space})
+	}
+}
+
+func (s *GossipSub) prune(t *Topic, p *Peer) {
+	s.leave(t, p)
+	t.Send(p, &wire.Prune{Space: t.Space})
+}
+
+func (s *GossipSub) leave(t *Topic, p *Peer) {
+	x := s.scores.of(p)
+	x.failures += s.scores.deficit(x)
+	p.Eager, x.meshed, x.backoff = false, 0, t.Now()+pruneBackoff
+}

@@ -28,6 +28,8 @@ type Truth struct {
 
 	Signals SignalFigures
 
+	Broadcast BroadcastFigures // zero where no host runs kernel 3
+
 	// Reference computes a kernel as its definition says. Nil stands for the References of the gpu package.
 	Reference func(kernel string, input []byte) ([]byte, error)
 
@@ -138,14 +140,14 @@ func (t *Truth) Settle() time.Duration {
 // cases of what must happen one after the other:
 //
 //   - along the way: over each of Diameter links an operation waits for a batch to be flushed, and crosses (one latency and
-//     one step of CPU);
+//     one step of CPU); where it is only announced on that link, it waits for the batch and the timeout of that too;
 //   - at its end: a push was lost, and a neighbour that has the operation is compared with after GossipTurns periods, or one
 //     more if that comparison is lost too; the comparison, the wish and its answer cross the link (3 latencies);
 //   - and as many packets of these Diameter+3 crossings are lost and sent again, an RTO each, as resends gives.
 func (t *Truth) Spread() time.Duration {
 	n, f := &t.Node, &t.Net
 	cross := f.Latency + n.StepCPU
-	way := time.Duration(n.Diameter) * (cross + n.BatchFlush)
+	way := time.Duration(n.Diameter) * (cross + n.BatchFlush + t.Broadcast.Batch + t.Broadcast.Timeout)
 	notice := time.Duration(max(n.GossipTurns, 1)+1)*n.GossipPeriod + 3*cross
 	return way + notice + time.Duration(f.resends(n.Diameter+3))*f.RTO
 }

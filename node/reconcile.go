@@ -3,7 +3,6 @@ package node
 import (
 	"github.com/lifegraph-os/lgos-sim/node/gossip"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
-	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -12,7 +11,7 @@ import (
 // bootReconciler gives a node of kernel 3 its reconciler. Older kernels have none, and their gossip catches up by summaries.
 func (n *Node) bootReconciler() {
 	if n.cfg.Kernel.Max >= wire.V3 {
-		n.reconciler = gossip.NewReconciler(n.gossip, n.random, func(op.SpaceID, op.ID) bool { return false })
+		n.reconciler = gossip.NewReconciler(n.gossip, n.random, n.broadcast.Awaited)
 	}
 }
 

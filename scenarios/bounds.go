@@ -31,6 +31,7 @@ func (s *Scenario) bounds() error {
 		span("network.latency", s.Network.Latency, 0, maxDelay), span("disk.strict", s.Disk.Strict, 0, maxDelay),
 		s.serverBounds(),
 		count("node.kernel", int(s.Node.Kernel), 0, wire.Newest),
+		s.Node.Broadcast.bounds(),
 		count("node.fanout", s.Node.Fanout, 0, 64), count("node.gone", s.Node.Gone, 0, 64), count("node.left", s.Node.Left, 0, 64),
 		count("node.shelf", s.Node.Shelf, 0, 1<<30),
 		count("node.receipts", s.Node.Receipts, 0, dials), // a node may have no more neighbours

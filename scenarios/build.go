@@ -9,6 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/node"
+	"github.com/lifegraph-os/lgos-sim/node/gossip"
 	"github.com/lifegraph-os/lgos-sim/node/kernel"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -39,6 +40,7 @@ type build struct {
 	settings Settings
 	cast     *cast
 	data     *data
+	policy   gossip.Policy
 	config   sim.Config
 	truth    *checkers.Truth
 	writers  []*workload.Writer
@@ -73,6 +75,9 @@ func prepare(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult) (*b
 	}
 	seed := sim.Seed(set.Seed)
 	b := &build{scenario: s, settings: set, data: &data{}}
+	if b.policy, err = s.policy(set.Strategies); err != nil {
+		return nil, fmt.Errorf("scenario %s: %w", s.Name, err)
+	}
 	if b.cast, err = draw(&s, nodes, seed, set.stopped); err != nil {
 		return nil, err
 	}
@@ -210,6 +215,7 @@ func (b *build) seat(seed sim.Seed) (seats []sim.Seat) {
 			Membership: overlay.Membership(b.scenario.Node.membership()),
 			Fanout:     b.scenario.Node.fanout(), Period: b.scenario.Node.period(), Heads: compared, Receipts: b.scenario.Node.Quorum(), Jobs: jobs, Index: m.group.Index,
 		}
+		cfg.Broadcast = b.policy
 		for _, k := range m.spaces {
 			sp := &b.cast.spaces[k]
 			held := node.Space{Genesis: sp.genesis}

@@ -55,6 +55,10 @@ func (b *build) figures(t *checkers.Truth, net *netsim.Network) {
 		Tries:        3,
 		Jobs:         jobs,
 	}
+	if s.broadcasts() {
+		t.Broadcast = s.Node.Broadcast.figures(s.Node.strategy())
+		t.Node.Repair = repair(0, 0) + t.Broadcast.Timeout // a wish for a receipt overtakes causes that come along a tree, and these are waited for
+	}
 }
 
 // farthest is the greatest base latency between two hosts; of many hosts, every k-th is looked at.

@@ -16,7 +16,7 @@ import (
 
 // Membership sizes the views of HyParView, which kernel 3 keeps for each space.
 type Membership struct {
-	Active  int           `yaml:"active,omitempty"`  // neighbours; 0 is one more than the fanout, or two more than the receipts
+	Active  int           `yaml:"active,omitempty"`  // neighbours; 0 is one more than the fanout, or two more than the receipts; under gossipsub thrice the fanout
 	Passive int           `yaml:"passive,omitempty"` // further peers known; 0 is 30
 	Cycle   time.Duration `yaml:"cycle,omitempty"`   // between two shuffles; 0 is 10s
 }
@@ -24,6 +24,9 @@ type Membership struct {
 // membership is the scenario's, completed.
 func (n Node) membership() Membership {
 	m := n.Membership
+	if n.Strategy == "gossipsub" { // it chooses a mesh, and gossips to as many beside it
+		m.Active = cmp.Or(m.Active, min(3*n.fanout(), 100))
+	}
 	return Membership{cmp.Or(m.Active, max(n.fanout()+1, n.Quorum()+2)), cmp.Or(m.Passive, 30), cmp.Or(m.Cycle, 10*time.Second)}
 }
 

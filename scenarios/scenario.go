@@ -65,6 +65,9 @@ type Node struct {
 
 	Strangers bool `yaml:"strangers,omitempty"` // invitations name no holder: these are found by signaling
 
+	Strategy  string    `yaml:"strategy,omitempty"` // of the broadcast of kernel 3: plumtree (the default), flood, gossipsub, or a user's own
+	Broadcast Broadcast `yaml:"broadcast,omitempty"`
+
 	Receipts int `yaml:"receipts,omitempty"` // of other hosts that make an operation durable; 0 is 2
 	Shelf    int `yaml:"shelf,omitempty"`    // bytes that a host keeps of spaces that it fetched; with 0 it is invited to none but its own
 

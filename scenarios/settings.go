@@ -24,7 +24,9 @@ type Settings struct {
 	Set    map[string]string // keys of Keys
 	Device string            // cpu, webgpu or auto; empty is cpu
 
-	Workers  int // of the window engine, see sim.Config.Workers; 0 is the sequential engine
+	Workers    int        // of the window engine, see sim.Config.Workers; 0 is the sequential engine
+	Strategies Strategies // a user's own, beside ours; not kept in the plan
+
 	Limits   Limits
 	Record   []sim.HostID // hosts whose inputs are kept, to be replayed alone
 	Tape     sim.Tape     // told what all other hosts see, see sim.Config.Tape
@@ -118,6 +120,7 @@ func keys(s Scenario) []key {
 			return nil
 		}},
 	}
+	all = append(all, broadcastKeys(&s)...)
 	for i, w := range s.Work {
 		switch spec := w.Spec.(type) {
 		case *workload.Trace:

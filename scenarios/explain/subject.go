@@ -95,7 +95,7 @@ func (s *subject) lacking() bool {
 func (s *subject) tardy() bool { return reached.MatchString(s.why) && dueBy.MatchString(s.why) }
 
 // whole tells whether a packet's bytes hold an operation, rather than its name.
-func (m *mark) whole() bool { return m.class == "push" || m.class == "unknown" }
+func (m *mark) whole() bool { return m.class == "push" || m.class == "gossip" || m.class == "unknown" }
 
 var (
 	hostsNamed   = regexp.MustCompile(`\bhosts? (\d+)(?: and (\d+))?\b`)

@@ -142,6 +142,7 @@ func kinds() []kind {
 		{"quorum", func() Spec { return &Quorum{} }, newTeller},
 		{"move", func() Spec { return &Move{} }, newMover},
 		{"across", func() Spec { return &Across{} }, newSurveyor},
+		{"broadcasts", func() Spec { return &Broadcasts{} }, newSender},
 		{"backups", func() Spec { return &Backups{} }, newKeeper},
 		{"queries", func() Spec { return &Queries{} }, newSeeker},
 	}

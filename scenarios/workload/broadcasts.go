@@ -1,0 +1,81 @@
+package workload
+
+import (
+	"cmp"
+	"fmt"
+	"math/rand/v2"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Broadcasts is single operations at an even pace, each of a sender drawn by chance, as papers on gossip have them (SIM-8). A
+// sender whose host is down lets her turn pass.
+type Broadcasts struct {
+	Groups     []string      `yaml:"groups"`
+	Senders    int           `yaml:"senders,omitempty"` // at most so many of them send; 0 is all
+	Operations int           `yaml:"operations"`
+	Begin      time.Duration `yaml:"begin"` // when the first is sent
+	Every      time.Duration `yaml:"every"`
+	Bytes      int           `yaml:"bytes,omitempty"` // by which each is longer than it need be
+}
+
+const maxPadding = 60 << 10
+
+func (*Broadcasts) Kind() string { return "broadcasts" }
+
+func (b *Broadcasts) Deeds() (int, error) {
+	return b.Operations, cmp.Or(within("senders", b.Senders, maxPeople), within("operations", b.Operations, MaxDeeds), within("bytes", b.Bytes, maxPadding))
+}
+
+func (b *Broadcasts) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
+	seats, err := env.group("groups", b.Groups...)
+	switch {
+	case err != nil:
+		return nil, err
+	case b.Operations <= 0:
+		return nil, fmt.Errorf("operations: %d is not a positive count", b.Operations)
+	case b.Begin < start || b.Begin >= env.Duration:
+		return nil, fmt.Errorf("begin: %v is not from %v to before the end at %v", b.Begin, start, env.Duration)
+	case b.Every < time.Millisecond:
+		return nil, fmt.Errorf("every: %v is less than 1ms", b.Every)
+	case time.Duration(b.Operations-1) > (env.Duration-b.Begin-1)/b.Every:
+		return nil, fmt.Errorf("operations: %d, one every %v from %v on, do not end before %v: give fewer, or a longer duration", b.Operations, b.Every, b.Begin, env.Duration)
+	}
+	seats = some(seats, b.Senders, r)
+	times := make([][]time.Duration, len(seats))
+	for n := range b.Operations {
+		i := r.IntN(len(seats))
+		times[i] = append(times[i], b.Begin+time.Duration(n)*b.Every)
+	}
+	var scripts []sim.Script
+	for i, s := range seats {
+		if len(times[i]) > 0 {
+			scripts = append(scripts, script(s, "broadcasts", s.Spaces[r.IntN(len(s.Spaces))], sim.Arg{Name: "times", Value: writeTimes(times[i])}, sim.Arg{Name: "bytes", Value: strconv.Itoa(b.Bytes)}))
+		}
+	}
+	return scripts, nil
+}
+
+// sender creates an element at each of her times, which takes one operation and nothing that she must have seen.
+type sender struct {
+	user
+	padding int
+}
+
+func newSender(a args) (sim.Person, error) {
+	u, err := newUser(a)
+	padding, bad := a.number("bytes")
+	return &sender{u, padding}, cmp.Or(err, bad, within("bytes", padding, maxPadding))
+}
+
+func (s *sender) Wake(_ step.Now, h *sim.Hands) {
+	if s.wake(h) > 0 && s.times[s.next-1] == h.Time() {
+		s.ask(h, "graph_create", map[string]any{"type": "news" + strings.Repeat(".", s.padding)})
+	}
+}
+
+func (s *sender) See(_ step.Now, r *step.Reply, _ *sim.Hands) { s.answered(r) }

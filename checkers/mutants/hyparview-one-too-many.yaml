@@ -1,0 +1,8 @@
+about: "An active view is full only when it has one more than it may."
+file: node/overlay/view.go
+find: "len(v.active) >= v.most"
+replace: "len(v.active) > v.most"
+scenario: flash-crowd
+nodes: 60
+caught_by: overlay
+silent: [policy, compute]

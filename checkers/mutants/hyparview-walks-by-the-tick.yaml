@@ -1,0 +1,8 @@
+about: "A neighbour may bring a cycle's walks in each tick."
+file: node/overlay/membership.go
+find: "Cycle/walksInCycle"
+replace: "Cycle/Ticks/walksInCycle"
+scenario: siege
+nodes: 60
+caught_by: bounds
+silent: [policy, compute]

@@ -1,0 +1,8 @@
+about: "One operation more of a peer may wait for its causes than its share holds."
+file: node/journal/buffer.go
+find: "MaxWaiting      = 4096"
+replace: "MaxWaiting      = 4097"
+scenario: siege
+nodes: 60
+caught_by: bounds
+silent: [policy, compute]

@@ -1,0 +1,8 @@
+about: "One peer may hold a third connection."
+file: node/overlay/pool.go
+find: "n == perPeer"
+replace: "n > perPeer"
+scenario: siege
+nodes: 60
+caught_by: bounds
+silent: [policy, compute]

@@ -117,7 +117,7 @@ func release(held map[sim.HostID]int, peer sim.HostID) {
 // connected judges what a host has kept after a step in which a connection came up.
 func (b *bounds) connected(e *sim.Event, h *holdings) {
 	t, views := b.truth.host(e.Host), &b.truth.Views
-	if most := cmp.Or(t.Degree, min(views.Side+views.Active*len(t.Spaces), views.Degree)); len(h.pipes) > most {
+	if most := cmp.Or(t.Degree, min(views.Side+views.Active*len(t.Spaces), views.Degree)) + len(b.truth.Signals.Services); len(h.pipes) > most {
 		b.fail(e.Key.At, "", "host %d has %d connections; it is to have %d at most", e.Host, len(h.pipes), most)
 	}
 	if n := h.from[h.newest]; n > b.truth.Node.PerPeer {

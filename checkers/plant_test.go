@@ -71,6 +71,20 @@ func plants() []planted {
 			request := s.ask(4, map[string]any{"do": "edit_text", "version": [][]byte{first.id[:]}})
 			s.publish(4, request, s.pens[3].write(s.space, "text.edit", nil, []any{insertion(doc, second)}, second))
 		}},
+		{"an operation before its cause", "convergence", "which it follows", nil, func(s *stage) {
+			for range 2 {
+				s.heads = []*written{s.pens[2].write(s.space, "graph.edit", nil, []any{[]any{0, "note"}}, s.heads...)}
+				s.sign(3, s.ask(3, map[string]any{"do": "graph_create"}), s.heads[0])
+			}
+			s.apply(2, s.heads[0])
+		}},
+		{"a new chain that knows nothing of the old", "convergence", "goes back", nil, func(s *stage) {
+			before, old := s.heads, s.pens[2]
+			s.document()
+			s.heads, s.pens[2] = before, newPen("anew")
+			s.pens[2].identity = old.identity
+			s.say(3, "graph_create", "graph.edit", nil, []any{0, "note"})
+		}},
 		{"all hosts wrong alike", "convergence", "shows another state of space", nil, func(s *stage) {
 			for _, p := range s.peers {
 				p.twist[step.InspectState] = flip

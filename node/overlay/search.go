@@ -10,11 +10,10 @@ import (
 
 // Limits of the search for neighbours.
 const (
-	politeTries = 2                // refusals after which a node asks urgently or, for its last place, sends a walk
-	hope        = 2 * time.Second  // a wish that is older keeps no other from being made
-	wishWait    = 45 * time.Second // and one so old is given up
-	maxLost     = 3                // silent peers that are remembered
-	recallMax   = 15 * time.Second // the longest wait between two tries to reach one
+	hope      = 2 * time.Second  // a wish that is older keeps no other from being made
+	wishWait  = 45 * time.Second // and one so old is given up
+	maxLost   = 3                // silent peers that are remembered
+	recallMax = 15 * time.Second // the longest wait between two tries to reach one
 )
 
 // search is how a view comes by neighbours.
@@ -22,6 +21,7 @@ type search struct {
 	contacts []step.Addr // of the invitation: never forgotten
 	turn     int         // how many of them were tried
 	joined   bool        // it has had as many neighbours as it needs
+	joinedAt time.Duration
 	wishes   []*wish
 	refusals int           // since it lost a neighbour
 	misses   int           // tries in vain since it found one
@@ -62,7 +62,7 @@ func (s *search) settle(l *Link) *wish {
 	return w
 }
 
-// fill asks peers for the places that are free.
+// fill asks peers for the places that are free: politely once for each, then urgently, and for the last by a walk in each cycle.
 func (v *view) fill(out *step.Effects) {
 	size := v.size()
 	for _, w := range v.wishes {
@@ -70,8 +70,12 @@ func (v *view) fill(out *step.Effects) {
 			size++
 		}
 	}
-	for ; size < v.most && v.now >= v.pause; size++ {
-		polite := v.refusals < politeTries
+	goal := v.most
+	if !v.joined || v.now < v.joinedAt+hope {
+		goal = v.least // the walks of its join bring the others
+	}
+	for ; size < goal && v.now >= v.pause; size++ {
+		polite := v.refusals < v.most-size
 		if !polite && size == v.most-1 {
 			return // whoever went for it would lack a neighbour in its turn
 		}
@@ -137,7 +141,9 @@ func (v *view) ask(w *wish, out *step.Effects) {
 func (v *view) found(p step.Addr) {
 	v.wishes, v.lost = without(v.wishes, v.wishFor(p)), without(v.lost, p)
 	v.misses, v.pause = 0, 0
-	v.joined = v.joined || v.size() >= v.least
+	if !v.joined && v.size() >= v.least {
+		v.joined, v.joinedAt = true, v.now
+	}
 }
 
 func (v *view) refused(w *wish) {

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
@@ -25,10 +26,12 @@ func outage(group string, begin, end time.Duration) Fault {
 
 func signalingDown() Scenario {
 	s := browsers("signaling-down", "One signaling service fails, then the other, while tabs crash: links last, neighbours carry offers, and who was opened again waits for a service.")
+	s.Groups = append(s.Groups, Group{Name: "unlucky", Share: 0.25, Role: "member"})
+	s.Work = append(s.Work, Work{&workload.Chat{Groups: []string{"unlucky"}, Operations: 30}})
 	s.Faults = []Fault{
 		outage("signaling", 8*time.Second, 58*time.Second),
 		outage("standby", 20*time.Second, 45*time.Second),
-		{&fault.TabCrashSpec{Who: fault.Who{Share: 0.25}, When: between(10*time.Second, 58*time.Second), Restart: restart(time.Second, 3*time.Second)}},
+		{&fault.TabCrashSpec{Who: fault.Who{Groups: []string{"unlucky"}}, When: between(10*time.Second, 58*time.Second), Restart: restart(time.Second, 3*time.Second)}},
 	}
 	return s
 }

@@ -1,6 +1,7 @@
 package overlay
 
 import (
+	"math"
 	"math/rand/v2"
 	"slices"
 	"time"
@@ -24,6 +25,7 @@ type Signaler struct {
 	offers   []offer                   // that wait for their answers
 	answered map[step.Addr][]step.Conn // offers of this period
 	period   time.Duration             // when it ends
+	now      time.Duration
 	overlay  *Overlay
 	learn    func(op.SpaceID, ...step.Addr)
 	random   *rand.Rand
@@ -39,9 +41,10 @@ type line struct {
 }
 
 type offer struct {
-	conn  step.Conn
-	peer  step.Addr
-	asked []step.Conn // lines that it took, and whose services have not denied knowing the peer
+	conn   step.Conn
+	peer   step.Addr
+	detour time.Duration // when neighbours are tried
+	asked  []step.Conn   // lines that it took, and whose services have not denied knowing the peer
 }
 
 const (
@@ -49,17 +52,19 @@ const (
 	// browser's business, and is left blank.
 	SDPBytes = 1350
 
-	renewal    = 10 * time.Second // of a registration, which also finds out a service that has forgotten it
-	detourWait = 2 * time.Second  // for an answer through the services, before neighbours are tried
-	redialMin  = 500 * time.Millisecond
-	redialMax  = 4 * time.Second
+	renewal     = 10 * time.Second // of a registration, which also finds out a service that has forgotten it
+	detourWait  = 2 * time.Second  // for an answer through the services, before neighbours are tried
+	maxCarriers = 32               // of them
+	redialMin   = 500 * time.Millisecond
+	redialMax   = 4 * time.Second
 
 	// In a period of renewal so many offers of each of so many peers are answered: each holds a place in the browser for a while.
 	answersEach = 8
 	answeredMax = 256
 
 	lineTimer  = step.TimerID('S') << 56 // plus the line's place
-	offerTimer = lineTimer | 1<<32       // plus the offer's connection
+	offerTimer = lineTimer | 1<<32
+	never      = time.Duration(math.MaxInt64)
 )
 
 // NewSignaler makes a signaler that calls learn with the holders of a space that services tell of.
@@ -85,15 +90,14 @@ func (s *Signaler) Dial(peer step.Addr, out *step.Effects) step.Conn {
 	if slices.Contains(s.servers, peer) {
 		return o.conn
 	}
-	wait := time.Duration(0)
 	for _, l := range s.lines {
 		if l.up {
 			o.ask(l.conn, out)
-			wait = detourWait
+			o.detour = s.now + detourWait
 		}
 	}
 	s.offers = append(s.offers, o)
-	out.SetTimer(offerTimer+step.TimerID(o.conn), wait)
+	s.detour(out)
 	return o.conn
 }
 
@@ -105,13 +109,20 @@ func (s *Signaler) Close(c step.Conn, out *step.Effects) {
 
 // Step must see every input first. It tells whether that was its own: one of its timers, or about a service.
 func (s *Signaler) Step(now time.Duration, in step.Input, out *step.Effects) (own bool) {
-	if now >= s.period {
+	if s.now = now; now >= s.period {
 		s.answered, s.period = map[step.Addr][]step.Conn{}, now+renewal
 	}
 	i := -1
 	switch in := in.(type) {
 	case *step.Timer:
-		return s.timer(in.ID, out)
+		if in.ID == offerTimer {
+			s.detour(out)
+			return true
+		}
+		if n := in.ID - lineTimer; n < step.TimerID(len(s.lines)) {
+			i = int(n)
+			s.renew(i, out)
+		}
 	case *step.ConnUp:
 		if i = s.line(in.Conn); i >= 0 {
 			s.lines[i].up = true
@@ -152,19 +163,21 @@ func (s *Signaler) Carry(from *Link, f *wire.Signal, out *step.Effects) {
 	}
 }
 
-func (s *Signaler) timer(id step.TimerID, out *step.Effects) (own bool) {
-	switch n := uint32(id); id - step.TimerID(n) {
-	case lineTimer:
-		s.renew(int(n), out)
-	case offerTimer:
-		if o := s.offer(step.Conn(n)); o != nil {
+// detour hands neighbours the offers that have waited long enough, and sets the timer for the next.
+func (s *Signaler) detour(out *step.Effects) {
+	next := never
+	for i := range s.offers {
+		o := &s.offers[i]
+		if o.detour <= s.now {
+			o.detour = never
 			carriers := slices.DeleteFunc(slices.Clone(s.overlay.Links()), func(l *Link) bool { return !carries(l) })
-			s.overlay.Broadcast(carriers[:min(len(carriers), wire.MaxPeers)], step.Reliable, description(step.Offer, o.peer, o.conn), out)
+			s.overlay.Broadcast(carriers[:min(len(carriers), maxCarriers)], step.Reliable, description(step.Offer, o.peer, o.conn), out)
 		}
-	default:
-		return false
+		next = min(next, o.detour)
 	}
-	return true
+	if next != never {
+		out.SetTimer(offerTimer, next-s.now)
+	}
 }
 
 // renew dials a service, or registers with it.

@@ -7,8 +7,10 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// flightTime is how long an operation that a neighbour has may take to come, or to be announced, by broadcast.
-const flightTime = 500 * time.Millisecond
+const (
+	flightTime = 500 * time.Millisecond // what a neighbour has may take so long to come, or to be announced, by broadcast
+	claimWait  = syncWait + time.Second // and so long at most where it is said to be coming: causes are asked for by name before that
+)
 
 // claim is a frontier that tells of something that this node lacks. Most are met by the broadcast before they are ripe.
 type claim struct {
@@ -64,9 +66,9 @@ func (s *reconciling) absent(ids wire.IDs) (absent, coming int) {
 	return absent, coming
 }
 
-// ripe tells whether it is time to pull what a claim tells of. Whatever is said to be coming is waited for no longer than an answer.
+// ripe tells whether it is time to pull what a claim tells of.
 func (s *reconciling) ripe(c *claim) bool {
-	if absent, coming := s.absent(c.Pulled); absent > coming || s.now >= c.at+syncWait {
+	if absent, coming := s.absent(c.Pulled); absent > coming || s.now >= c.at+claimWait {
 		return true
 	}
 	absent, coming := s.absent(c.Heads)
@@ -85,11 +87,12 @@ func (s *reconciling) choose() (pending bool) {
 	})
 	var next *partner
 	for _, p := range s.claimants {
-		if p.pull == nil && s.now >= p.rest && p.link.Roomy() && (next == nil || p.rank() < next.rank()) && s.ripe(p.claim) {
+		free := !s.busy() || s.holder.suspect && !p.suspect
+		if free && p.pull == nil && s.now >= p.rest && p.link.Roomy() && (next == nil || p.rank() < next.rank()) && s.ripe(p.claim) {
 			next = p
 		}
 	}
-	if next != nil && (!s.busy() || s.holder.suspect && !next.suspect) {
+	if next != nil {
 		s.begin(next)
 	}
 	return len(s.claimants) > 0

@@ -153,6 +153,9 @@ func (r *Reconciler) sweep() {
 	r.spaces = slices.DeleteFunc(r.spaces, func(s *reconciling) bool { return r.g.journal.Log(s.log.ID) != s.log })
 	for _, s := range r.spaces {
 		s.partners = slices.DeleteFunc(s.partners, s.gone)
+		if s.holder != nil && s.gone(s.holder) {
+			s.holder = nil
+		}
 		maps.DeleteFunc(s.wishes, func(id op.ID, _ wish) bool { _, missing := s.log.Owing(id); return !missing })
 		for _, p := range s.partners {
 			if p.pull != nil && r.now >= p.pull.until+syncTurn {

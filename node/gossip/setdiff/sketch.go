@@ -80,7 +80,7 @@ func newWalk(short uint64, count uint8) walk {
 	return walk{item: wire.Cell{Sum: short, Check: checksum(short), Count: count}, random: short}
 }
 
-// step adds the item to its cell, and goes to the next one (the paper's §4.2). Each of these operations on floats is rounded
+// step adds the item to its cell, and goes to the next one. Each of these operations on floats is rounded
 // alike on all machines, and none can be fused.
 func (w *walk) step(cells []wire.Cell) {
 	c := &cells[w.at]

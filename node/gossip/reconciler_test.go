@@ -1,0 +1,188 @@
+package gossip
+
+import (
+	"bytes"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// agreed fails unless all hold the same, and the hub was sent so many operations.
+func (s *star) agreed(t *testing.T, copies int) {
+	t.Helper()
+	for _, x := range s.rays {
+		if !bytes.Equal(x.log.Inspect(), s.hub.log.Inspect()) || s.hub.copies != copies {
+			t.Fatalf("the hub has %d operations, a ray %d; it was sent %d, want %d", s.hub.log.Count(), x.log.Count(), s.hub.copies, copies)
+		}
+	}
+}
+
+// TestTiers: each tier is used where it is the cheapest, and what three neighbours have comes from one.
+func TestTiers(t *testing.T) {
+	for name, c := range map[string]struct {
+		both, here, there int
+		cells, ranges     bool
+	}{
+		"heads": {100, 0, 50, false, false}, "sketch": {300, 20, 30, true, false},
+		"ranges": {10, 3, 200, false, true}, "a sketch that grows too long": {0, 300, 300, true, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newStar(3, 0)
+			s.hub.give(s.rays[0].write(c.both))
+			s.hub.write(c.here)
+			s.rays[0].write(c.there)
+			s.rays[1].give(s.rays[0].log.Entries)
+			s.rays[2].give(s.rays[0].log.Entries)
+			s.run(2 * time.Second)
+			s.agreed(t, c.there)
+			if said := s.hub.said; said[wire.ClassCells] > 0 != c.cells || said[wire.ClassFingerprints] > 0 != c.ranges {
+				t.Errorf("%d frames of cells, %d of fingerprints", said[wire.ClassCells], said[wire.ClassFingerprints])
+			}
+		})
+	}
+}
+
+// TestLeftToBroadcast: what is in flight is not pulled, nor what is awaited, until that has lasted too long.
+func TestLeftToBroadcast(t *testing.T) {
+	s := newStar(1, 0)
+	flying := s.rays[0].write(20)
+	s.run(flightTime)
+	s.hub.give(flying)
+	s.run(time.Second - flightTime)
+	s.hub.awaited = true
+	s.hub.give(s.rays[0].write(2)[1:])
+	s.run(syncWait)
+	if n := s.hub.said[wire.ClassPull] + s.hub.said[wire.ClassWant]; n != 0 {
+		t.Fatalf("asked %d times", n)
+	}
+	s.run(time.Second)
+	s.agreed(t, 1)
+}
+
+func TestIdleComparisons(t *testing.T) {
+	s := newStar(5, 0)
+	s.run(10 * time.Second)
+	clear(s.hub.said[:])
+	s.run(3 * idlePeriods * time.Second)
+	if want := ([wire.Classes]int{wire.ClassFrontier: 15}); s.hub.said != want {
+		t.Errorf("sent %v", s.hub.said)
+	}
+}
+
+// branches are two of one chain, each longer than a frame, on sides that have the same key and incarnation.
+func branches(long int) (a, b *third) {
+	store := op.NewStore(64 << 20)
+	a, b = newThird(50, store, 0), newThird(50, store, 0)
+	b.give(newThird(51, store, 0).write(1))
+	a.write(long)
+	b.write(long)
+	return a, b
+}
+
+// TestLongForks: the tips of chains tell nothing of forks, and summaries bring neither of these.
+func TestLongForks(t *testing.T) {
+	a, b := branches(packOps + 100)
+	t.Run("a newcomer gets what was built on one while it was hidden", func(t *testing.T) {
+		s := newStar(1, 0)
+		x := s.rays[0]
+		x.give(a.log.Entries)
+		x.write(packOps + 100)
+		x.give(b.log.Entries)
+		s.run(time.Second)
+		if s.agreed(t, x.log.Count()-1); len(s.hub.journal.Blamed()) != 1 || s.hub.said[wire.ClassResume] == 0 {
+			t.Error("no fork, or a short log")
+		}
+	})
+	t.Run("a tail comes on which nobody builds", func(t *testing.T) {
+		s := newStar(1, 0)
+		s.rays[0].give(slices.Concat(a.log.Entries, b.log.Entries))
+		s.hub.give(slices.Concat(a.log.Entries, b.log.Entries[:10]))
+		s.run(time.Second)
+		s.agreed(t, b.log.Count()-10)
+	})
+}
+
+// TestBoastersGiveWay: two who boast all the time and answer nothing hold an honest neighbour up for one wait each, and then never again.
+func TestBoastersGiveWay(t *testing.T) {
+	s := newStar(1, 2)
+	boast := wire.Append(nil, wire.V3, &wire.Frontier{Space: s.hub.log.ID, Count: 1000, Settled: true})
+	for i, wait := 1, 2*syncWait+time.Second; i < 100; i, wait = i+1, time.Second {
+		s.rays[0].write(1)
+		for range 4 * wait / time.Second {
+			s.hub.hear(2, boast)
+			s.hub.hear(3, boast)
+			s.run(time.Second / 4)
+		}
+		s.agreed(t, i)
+	}
+}
+
+// TestNothingPilesUp: behind a cut a missing cause is asked for once, and so is what a neighbour had claimed.
+func TestNothingPilesUp(t *testing.T) {
+	s := newStar(1, 0)
+	s.hub.give(s.rays[0].write(2)[1:])
+	s.run(time.Second / 4)
+	s.cut = true
+	s.run(25 * time.Second)
+	if said := s.hub.said; said[wire.ClassWant] != 1 || said[wire.ClassPull] != 1 {
+		t.Errorf("%d wishes, %d pulls", said[wire.ClassWant], said[wire.ClassPull])
+	}
+}
+
+// TestDeepGap: causes of causes are not walked back one by one.
+func TestDeepGap(t *testing.T) {
+	s := newStar(1, 0)
+	s.hub.give(s.rays[0].write(100)[99:])
+	s.run(2 * time.Second)
+	s.agreed(t, 102) // two by name, then all
+}
+
+func TestGoneLinksAreForgotten(t *testing.T) {
+	s := newStar(0, 3)
+	s.hub.hear(2, wire.Append(nil, wire.V3, &wire.Frontier{Space: s.hub.log.ID, Count: 9, Settled: true}))
+	s.run(time.Second)
+	s.hub.overlay.ConnDown(&step.ConnDown{Conn: 2})
+	s.run(sweepPeriods * time.Second)
+	if x := s.hub.r.spaces[0]; len(x.partners) != 2 || x.holder != nil {
+		t.Errorf("%d partners, holder %v", len(x.partners), x.holder)
+	}
+}
+
+// FuzzReconciler: whatever a stranger says in a session of its own and in one that it has lured a node into, it draws one log at most,
+// and the node goes on to catch up with another. Each frame is a class and what follows the space.
+func FuzzReconciler(f *testing.F) {
+	store, one := op.NewStore(1<<20), wire.Session{Number: 1}
+	entries := newThird(9, store, 0).write(60)
+	var seeds [][]byte
+	for _, frame := range []wire.Frame{
+		&wire.Pull{Session: one, Upto: 99, Count: 51}, &wire.Cells{Session: one, Cells: make([]wire.Cell, 32)},
+		&wire.Fingerprints{Session: one, Prints: make([]wire.Fingerprint, 13)}, &wire.Resume{Session: one},
+		&wire.Progress{Session: one, Cells: 40}, &wire.Ranges{Session: one, Ranges: make([]wire.Range, 2)}, &wire.Frontier{Count: 70},
+	} {
+		seeds = append(seeds, slices.Delete(wire.Append(nil, wire.V3, frame)[1:], 1, 33))
+	}
+	for i := range len(seeds) - 2 {
+		f.Add(seeds[i], seeds[i+1], seeds[i+2])
+	}
+	f.Fuzz(func(t *testing.T, a, b, c []byte) {
+		s := &star{hub: newThird(1, store, 2), rays: []*third{newThird(2, store, 1)}}
+		stranger := newThird(3, store, 1)
+		s.hub.give(entries[:50])
+		s.rays[0].give(entries)
+		s.hub.hear(2, wire.Append(nil, wire.V3, &wire.Frontier{Space: s.hub.log.ID, Count: 99, Settled: true}))
+		for _, x := range slices.Repeat([][]byte{a, b, c}, 2) {
+			if len(x) > 0 {
+				s.hub.hear(2, slices.Concat([]byte{wire.V3, x[0]}, s.hub.log.ID[:], x[1:]))
+			}
+		}
+		if s.hub.flush(func(_ step.Conn, b []byte) { stranger.hear(1, b) }); stranger.copies > 51 {
+			t.Fatalf("drew %d operations", stranger.copies)
+		}
+		s.run(syncWait + time.Second)
+		s.agreed(t, 10)
+	})
+}

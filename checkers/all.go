@@ -24,6 +24,7 @@ func candidates(t *Truth) []candidate {
 		{newAvailability(b), t.beaconed() || t.Node.Shelf > 0},
 		{newOverlay(t), t.spoken(3)},
 		{newConservation(b), t.spoken(3)},
+		{newReconciliation(b), t.spoken(3)},
 		{newBounds(t), t.spoken(3)},
 		{newSignaling(t), len(t.Signals.Services) > 0},
 	}

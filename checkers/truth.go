@@ -101,6 +101,7 @@ type NodeFigures struct {
 	BatchFlush   time.Duration // received operations are passed on and committed after this long at most
 	Retry        time.Duration // receipts are asked for again after this long
 	CatchUp      time.Duration // the answer to a summary is waited for so long
+	Pulls        PullFigures
 	Answer       int           // bytes of operations in it, at most
 	Repair       time.Duration // missing causes are asked for after this long; 0 where those who are asked for receipts have them
 	Diameter     int           // links between any two honest hosts of one space over honest hosts, at most

@@ -9,6 +9,7 @@ func All() []Scenario {
 		crashStorm(), lendersLeave(), lendersReturn(), dismissed(), powerLoss(), blackout(), tornWrite(), lostDisk(), backups(), readBack(), fullDisk(), badDisk(), tornRecords(), wornDisk(), reopened(), wornCaches(), schemaChange(), clockJump(), clockAnarchy(), tabs(), longOffline(),
 		signalingDown(), relayFamine(), natHell(),
 		beaconLoss(), beaconAmnesia(), allBeaconsDown(), allClientsClosed(), minority(), spaceMigration(), wideGraph(),
+		longPartition(), lateJoiner(), boasters(),
 		equivocators(), lateTwins(), turncoats(), forgers(), trespassers(), misfits(), withholders(), hoarders(), squatters(), lyingWorkers(), secondRound(), meddlers(), devices(), colludingWorkers(),
 		churn(), flashCrowd(), sleepyTabs(), bridgePartition(), flapping(), oceanCable(), siege(),
 		steadyGossip(), slowUplinks(), plumtreePaper(),

@@ -43,6 +43,7 @@ func (b *build) figures(t *checkers.Truth, net *netsim.Network) {
 		BatchFlush:   100 * time.Millisecond,
 		Retry:        2 * time.Second,
 		CatchUp:      3 * time.Second,
+		Pulls:        checkers.PullFigures{Cells: 8192, Rounds: 40, Served: 16, Idle: 20},
 		Answer:       144 << 10,
 		Repair:       repair(s.Node.fanout(), net.MinLatency()),
 		Diameter:     diameter(len(b.cast.members)),

@@ -21,6 +21,7 @@ type Graph struct {
 	Groups     []string      `yaml:"groups"`
 	Authors    int           `yaml:"authors,omitempty"` // at most so many of them edit; 0 is all
 	Operations int           `yaml:"operations"`
+	From       time.Duration `yaml:"from,omitempty"`   // nothing happens sooner
 	Until      time.Duration `yaml:"until,omitempty"`  // nothing happens later; 0 is the whole run
 	Drafts     float64       `yaml:"drafts,omitempty"` // share of the deeds that edit a text as one earlier edit of it left it
 }
@@ -58,6 +59,10 @@ func (g *Graph) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 		}
 		end = g.Until
 	}
+	if g.From < 0 || g.From > end {
+		return nil, fmt.Errorf("from: %v is not in 0s..%v, up to the last deed", g.From, end)
+	}
+	begin := max(start, g.From)
 	if g.Drafts < 0 || g.Drafts > 1 {
 		return nil, fmt.Errorf("drafts: %v is not a share", g.Drafts)
 	}
@@ -68,7 +73,7 @@ func (g *Graph) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 			return nil, err
 		}
 		i := r.IntN(len(seats))
-		times[i] = append(times[i], start+time.Duration(r.Int64N(int64(max(end-start, 1)))))
+		times[i] = append(times[i], begin+time.Duration(r.Int64N(int64(max(end-begin, 1)))))
 	}
 	var scripts []sim.Script
 	for i, s := range seats {

@@ -144,6 +144,7 @@ func kinds() []func() Spec {
 		func() Spec { return &Meddler{} },
 		func() Spec { return &LyingWorker{} },
 		func() Spec { return &Colluder{} },
+		func() Spec { return &Boaster{} },
 	}
 }
 

@@ -1,0 +1,275 @@
+package checkers
+
+import (
+	"encoding/binary"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Classes of the frames of reconciliation. Each begins with a space and, but for the first, the number of a pull.
+const (
+	frontierClass = iota + 24
+	pullClass
+	cellsClass
+	rangesClass
+	fingerprintsClass
+	progressClass
+	resumeClass
+)
+
+// PullFigures are the bounds of reconciliation from protocol 3 on.
+type PullFigures struct {
+	Cells  int // of a sketch in one pull
+	Rounds int // frames in which they come
+	Served int // pulls over one connection, in each CatchUp
+	Idle   int // periods between two comparisons with a neighbour who holds the same
+}
+
+// reconciliation judges from the wire that it ends, is exact, and is bounded whatever the other end says (I11, VM-6, VM-7). It
+// decodes no sketch: it knows what each host admitted, and so what the difference is.
+type reconciliation struct {
+	tally
+	*book
+	hosts  []reconciler
+	listed []*operation          // those of honest authors and the founding ones, by number
+	tails  map[uint64]*operation // the same by their last 8 bytes
+	heal   healing
+
+	tiers                          [3]int // exact pulls by heads, by a sketch, by ranges
+	cells, differences             int    // of those by a sketch
+	supplied, hostile, turns, size int
+}
+
+// reconciler is an honest host in a life in which it speaks protocol 3; of any other, parleys is nil.
+type reconciler struct {
+	admitted []int32 // numbers of operations in the order of admission, of all spaces; -1 where it is not listed
+	parleys  map[step.Conn][]*parley
+	peers    map[step.Conn]sim.HostID
+	pulling  []*parley // those over which it has pulled
+	wished   map[key]step.Conn
+	boot     sim.Key
+	granting sim.Key // the last step that took a wish
+}
+
+// parley is one end of a connection, in one space.
+type parley struct {
+	space     key
+	peer      sim.HostID
+	neighbour bool
+	told      time.Duration // when it last told its heads, or became a neighbour's
+	pull      *pulling
+	provision *provision
+}
+
+func newReconciliation(b *book) *reconciliation {
+	r := &reconciliation{
+		tally: tally{name: "reconciliation"}, book: b, hosts: make([]reconciler, len(b.truth.Hosts)+1), tails: map[uint64]*operation{},
+		heal: newHealing(b.truth),
+	}
+	for _, s := range b.spaces {
+		if o := b.ops[s.genesis]; o != nil {
+			r.list(o)
+		}
+	}
+	return r
+}
+
+func (r *reconciliation) list(o *operation) {
+	r.listed = append(r.listed, make([]*operation, max(0, o.number+1-len(r.listed)))...)
+	r.listed[o.number], r.tails[lastBytes(o.bytes)] = o, o
+}
+
+func lastBytes(raw []byte) uint64 {
+	var b [8]byte
+	copy(b[:], raw[max(0, len(raw)-8):])
+	return binary.LittleEndian.Uint64(b[:])
+}
+
+func (h *reconciler) parley(conn step.Conn, space key) *parley {
+	for _, t := range h.parleys[conn] {
+		if t.space == space {
+			return t
+		}
+	}
+	t := &parley{space: space, peer: h.peers[conn]}
+	h.parleys[conn] = append(h.parleys[conn], t)
+	return t
+}
+
+func (h *reconciler) closed(conn step.Conn) {
+	h.pulling = slices.DeleteFunc(h.pulling, func(t *parley) bool { return slices.Contains(h.parleys[conn], t) })
+	delete(h.parleys, conn)
+	delete(h.peers, conn)
+}
+
+// Name implements sim.Checker.
+func (r *reconciliation) Name() string { return r.name }
+
+// Wants implements sim.Checker.
+func (r *reconciliation) Wants() sim.Kinds {
+	return r.wants() | sim.OnPacket | sim.OnSend | sim.OnConnUp | sim.OnConnDown | sim.OnClose
+}
+
+// Observe implements sim.Checker.
+func (r *reconciliation) Observe(e *sim.Event) {
+	if e.Kind&r.wants() != 0 {
+		r.observe(e)
+	}
+	if n, ok := e.Effect.(*step.Note); ok && n.Kind == step.NoteAuthored && r.ops[n.Op] != nil && r.ops[n.Op].honest {
+		r.list(r.ops[n.Op])
+	}
+	if int(e.Host) >= len(r.hosts) {
+		return
+	}
+	h := &r.hosts[e.Host]
+	if t := r.truth.host(e.Host); e.Kind == sim.OnBoot && t.Honest && t.speaks(3, e.Life) {
+		*h = reconciler{parleys: map[step.Conn][]*parley{}, peers: map[step.Conn]sim.HostID{}, wished: map[key]step.Conn{}, boot: e.Key}
+	}
+	if h.parleys == nil {
+		return
+	}
+	switch e.Kind {
+	case sim.OnPacket:
+		r.takes(e, h, e.Input.(*step.Packet))
+	case sim.OnSend:
+		r.sends(e, h, e.Effect.(*step.Send))
+	case sim.OnNote:
+		r.notes(e, h, e.Effect.(*step.Note))
+	case sim.OnConnUp:
+		in := e.Input.(*step.ConnUp)
+		h.peers[in.Conn] = sim.HostOf(in.Peer)
+	case sim.OnConnDown:
+		h.closed(e.Input.(*step.ConnDown).Conn)
+	case sim.OnClose:
+		h.closed(e.Effect.(*step.Close).Conn)
+	case sim.OnCrash:
+		*h = reconciler{}
+	}
+}
+
+func (r *reconciliation) notes(e *sim.Event, h *reconciler, n *step.Note) {
+	switch n.Kind {
+	case step.NoteApplied:
+		number := -1
+		if o := r.ops[n.Op]; o != nil && o.number < len(r.listed) && r.listed[o.number] != nil {
+			if number = o.number; e.Key != h.boot {
+				r.heal.applied(e, o)
+			}
+		}
+		h.admitted = append(h.admitted, int32(number))
+		delete(h.wished, n.Op)
+	case step.NoteForgotten:
+		clear(h.wished)
+	case step.NoteNeighbour:
+		if conn := step.Conn(max(n.N, -n.N)); h.peers[conn] != 0 {
+			t := h.parley(conn, n.Op)
+			t.neighbour, t.told = n.N > 0, e.Key.At
+		}
+	}
+}
+
+func (r *reconciliation) takes(e *sim.Event, h *reconciler, in *step.Packet) {
+	switch class, f := addedFrame(in.Bytes); {
+	case frameKind(in.Bytes) == wantFrame || frameKind(in.Bytes) == summaryFrame:
+		h.granting = e.Key
+	case class == frontierClass:
+		r.heal.heard(e)
+	case class < pullClass || class > resumeClass || in.Channel != step.Reliable || h.peers[in.Conn] == 0:
+	case class == rangesClass || class == progressClass:
+		if p := h.parley(in.Conn, array(f.take(32))).pull; p != nil {
+			p.waits = false
+		}
+	default:
+		r.asked(e, h, h.parley(in.Conn, array(f.take(32))), class, &f)
+	}
+}
+
+func (r *reconciliation) sends(e *sim.Event, h *reconciler, out *step.Send) {
+	class, f := addedFrame(out.Bytes)
+	kind, space := frameKind(out.Bytes), key{}
+	switch {
+	case class >= frontierClass && class <= resumeClass:
+		space = array(f.take(32))
+	case kind == headsFrame || kind == wantFrame || kind == pushFrame && out.Channel == step.Reliable && h.granting != e.Key:
+		f, space = opened(out.Bytes)
+	default:
+		return
+	}
+	t := h.parley(out.Conn, space)
+	if kind == pushFrame {
+		r.supplies(e, h, t, &f)
+		return
+	}
+	r.checked++
+	r.size += len(out.Bytes)
+	r.heal.spent(e.Key.At, len(out.Bytes))
+	if peer := r.truth.host(t.peer); peer.Honest && !slices.Contains(peer.Spaces, [32]byte(space)) {
+		r.fail(e.Key.At, e.ID(), "host %d reconciles space %s with host %d, which does not hold it", e.Host, short(space), t.peer)
+	}
+	switch {
+	case class == frontierClass || kind == headsFrame:
+		t.told = e.Key.At
+	case kind == wantFrame:
+		r.wishes(e, h, out.Conn, &f)
+	case class == rangesClass || class == progressClass:
+		r.answers(e, h, t, class, &f)
+	default:
+		r.asks(e, h, t, class, &f)
+	}
+}
+
+// wishes judges that a missing cause is not asked for twice running over one connection: wishes that pile up behind a cut are all
+// granted when it heals. What answers the heads of an older kernel is that protocol's matter.
+func (r *reconciliation) wishes(e *sim.Event, h *reconciler, conn step.Conn, f *frame) {
+	if e.Key.Src != e.Host || !r.truth.host(h.peers[conn]).Honest {
+		return
+	}
+	for id := range f.ids {
+		if h.wished[id] == conn {
+			r.fail(e.Key.At, e.ID(), "host %d asks host %d again for operation %s, over a channel that loses nothing", e.Host, h.peers[conn], short(id))
+		}
+		h.wished[id] = conn
+	}
+}
+
+// Sample implements sim.Checker.
+func (r *reconciliation) Sample(time.Duration, sim.View) {}
+
+// Verdict implements sim.Checker.
+func (r *reconciliation) Verdict(end sim.End) sim.Verdict {
+	for i := 0; i < len(r.hosts) && end.Cut == ""; i++ {
+		parleys := r.hosts[i].parleys
+		for _, conn := range slices.Sorted(maps.Keys(parleys)) {
+			for _, t := range parleys[conn] {
+				r.unanswered(sim.HostID(i), t, end.At)
+				r.untold(sim.HostID(i), t, len(parleys), end.At)
+			}
+		}
+	}
+	for i, tier := range [...]string{"heads", "a sketch", "ranges"} {
+		r.metric("exact pulls by "+tier, float64(r.tiers[i]), "")
+	}
+	r.metric("operations supplied", float64(r.supplied), "")
+	r.metric("pulls with liars", float64(r.hostile), "")
+	r.metric("cells of sketches", float64(r.cells), "")
+	r.metric("differences found by them", float64(r.differences), "")
+	r.metric("bytes of reconciliation", float64(r.size), "B")
+	looked := counts(r.tiers[0], "exact pulls by heads", r.tiers[1], "by a sketch", r.tiers[2], "by ranges", r.supplied, "operations supplied",
+		r.hostile, "pulls with liars", r.turns, "neighbours told in turn") + r.heal.report(&r.tally)
+	return r.verdict(end, looked)
+}
+
+// untold judges that each neighbour has its turn in the calm at the end.
+func (r *reconciliation) untold(h sim.HostID, t *parley, links int, end time.Duration) {
+	due := time.Duration(r.truth.Node.Pulls.Idle+links+1) * r.truth.Node.GossipPeriod * 11 / 10
+	if !t.neighbour || end < r.truth.Calm+due {
+		return
+	}
+	if r.turns++; end > t.told+due {
+		r.fail(end, "", "host %d has not told its heads to its neighbour, host %d, since %v; each has its turn within %v", h, t.peer, t.told, due)
+	}
+}

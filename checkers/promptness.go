@@ -64,7 +64,7 @@ func (d *durability) waits(end sim.End) [3]wait {
 		w := &all[0]
 		if d.truth.Disturbed(r.replied, r.replied+one) {
 			w = &all[1]
-		} else if d.truth.Disturbed(r.replied-d.truth.Spread(), r.replied) {
+		} else if d.truth.Disturbed(r.replied-d.truth.Spread(), r.replied) || r.replied < d.truth.Net.Setup { // or its first links may not be there
 			w = &all[2]
 		}
 		if p := d.tracks[r.op]; d.afterFault(w) && (p == nil || !d.attested(p, r.replied+w.due)) {

@@ -225,7 +225,9 @@ func TestCrashesFindHostsUp(t *testing.T) {
 	for _, s := range All() {
 		for _, nodes := range sizesTried {
 			down, struck := 0.0, map[string]float64{}
+			drawn := false // where all faults name their hosts, nothing is left to chance
 			crash := func(kind string, hosts float64, times int, w fault.When, r fault.Restart) {
+				drawn = drawn || hosts > 0
 				struck[kind] = max(1, math.Round(hosts)) * float64(max(1, times))
 				down += struck[kind] / float64(nodes) * float64(r.Least+r.Most) / 2 / float64(w.End-w.Begin)
 			}
@@ -244,7 +246,7 @@ func TestCrashesFindHostsUp(t *testing.T) {
 				}
 			}
 			for kind, hosts := range struck {
-				if once(s.Faults) {
+				if !drawn || once(s.Faults) {
 					continue
 				}
 				if p := math.Pow(down, hosts); p > luck {

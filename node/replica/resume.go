@@ -39,9 +39,9 @@ func (r *Replica) resume(p *pending, now time.Duration, out *step.Effects) {
 	if r.settled(p) {
 		return
 	}
-	links := r.overlay.Neighbours(p.space)
+	links := r.overlay.Links()
 	p.whom = slices.DeleteFunc(p.whom, func(a step.Addr) bool {
-		return !slices.ContainsFunc(links, func(l *overlay.Link) bool { return l.Peer == a })
+		return !slices.ContainsFunc(links, func(l *overlay.Link) bool { return l.Peer == a && l.First(p.space) })
 	})
 	if len(p.whom) == 0 {
 		p.asked = now

@@ -86,7 +86,8 @@ func (p *mover) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 	case p.answered(r) != "place_space":
 	case r.Status == step.Accepted:
 		h.Count(SpacesMoved, 1)
-	case r.Status == step.Shown && h.Time() < h.Calm():
-		p.ask(h, "place_space", p.to)
+	case r.Status == step.Shown && h.Time()+time.Second < h.Calm():
+		p.times = append(p.times, h.Time()+time.Second)
+		h.Wake(time.Second)
 	}
 }

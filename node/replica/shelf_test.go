@@ -1,0 +1,44 @@
+package replica
+
+import (
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// TestShelfVerifies: a space of two pages comes whole from the second holder, and no sooner, when the first brings a false signature, an
+// operation of who has no right, or one without its cause.
+func TestShelfVerifies(t *testing.T) {
+	store := op.NewStore(8 << 20)
+	holder := newHost(100, store, 2)
+	for range 300 {
+		holder.write()
+	}
+	forged := slices.Clone(holder.log.Op(1).Bytes)
+	forged[len(forged)-1] ^= 1
+	for name, bad := range map[string][]byte{"forged": forged, "trespassing": newHost(7, store, 0).write().Op.Bytes, "early": holder.log.Op(9).Bytes} {
+		w, out, shown, pages := wired(holder), new(step.Effects), 0, 0
+		from := Source{holder.log.ID, holder.log.Op(0).Bytes, []step.Addr{101, 102}}
+		s := NewShelf(ShelfConfig{Links: w, Store: store, Signer: newSigner(2), Random: rand.New(rand.NewPCG(1, 2)), Sources: []Source{from}, Quota: 1000})
+		if err := s.Borrow([]op.SpaceID{from.Space}, 0, func(c []*Copy, _ bool) { shown = c[0].Log.Count() }); err != nil {
+			t.Fatal(err)
+		}
+		s.Advance(0, out)
+		liar := slices.Collect(maps.Keys(w.last))[0]
+		s.Supply(w.Link(liar), &wire.Supply{Number: w.last[liar].(*wire.Fetch).Number, Ops: [][]byte{bad}}, 0, out)
+		var lender Lender
+		for l := w.Link(3 - liar); s.Advance(0, out); pages++ {
+			lender.Fetch(l, w.last[l.Conn].(*wire.Fetch), holder.journal.Logs())
+			lender.Advance(w, out)
+			s.Supply(l, w.last[l.Conn].(*wire.Supply), 0, out)
+		}
+		if shown != holder.log.Count() || pages != 2 || len(s.Copies()) > 0 {
+			t.Errorf("%s: %d operations were shown after %d pages, and %d copies over the quota kept", name, shown, pages, len(s.Copies()))
+		}
+	}
+}

@@ -1,0 +1,104 @@
+package scenarios
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+	"github.com/lifegraph-os/lgos-sim/sim"
+	"github.com/lifegraph-os/lgos-sim/sim/fault"
+)
+
+// TestReplicationFigures holds scenarios to what they are for.
+func TestReplicationFigures(t *testing.T) {
+	rivals := spaceMigration()
+	rivals.Name, rivals.Faults = "rival-moves", nil
+	for _, to := range [][]string{{"first"}, {"spare", "new"}, {"others"}} {
+		rivals.Work = append(rivals.Work, Work{&workload.Move{By: []string{"owners"}, To: to, At: 14 * time.Second}})
+	}
+	worn := beaconed("worn-beacons", "")
+	worn.Faults = []Fault{{&fault.BadDiskSpec{Who: fault.Who{Groups: []string{"first", "others"}}, When: between(8*time.Second, 10*time.Second), Records: 0.2, Restart: restart(time.Second, 0)}}}
+	type ranges map[string][2]float64
+	for _, c := range []struct {
+		Scenario
+		nodes int
+		want  ranges
+	}{
+		{beaconLoss(), 40, ranges{"operations that overlap another on their element": {30, 100}, "reads after a beacon died mid-write": {20, 1500}, "attempts that had to be served": {100, 1600}, "space guild: quorum reads served": {100, 100}}},
+		{allBeaconsDown(), 24, ranges{"space project: quorum reads served": {60, 90}, "durable share": {100, 100}}},
+		{allClientsClosed(), 24, ranges{"quorum reads": {130, 200}}}, // of which those who left made about 60
+		{minority(), 24, ranges{"attempts cut off from a quorum": {10, 120}}},
+		{rivals, 24, ranges{"space project: durable writes served": {100, 100}}},
+		{worn, 24, ranges{"space project: quorum reads served": {60, 99}, "durable share": {100, 100}}},
+		{wideGraph(), 0, ranges{"greatest share of the graph at one host": {2, 4.99}, "attempts that had to be served": {100, 200}}},
+	} {
+		o, err := Run(c.Scenario, Settings{Seed: 1, Nodes: c.nodes})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if ok, why := Expected(o); !ok {
+			t.Errorf("%s: %s", c.Name, why)
+		}
+		for name, want := range c.want {
+			if got := metric(o, name); got < want[0] || got > want[1] {
+				t.Errorf("%s: %s: %v is not in %v", c.Name, name, got, want)
+			}
+		}
+	}
+}
+
+// blankReader answers quorum reads with nothing.
+type blankReader struct{ sim.Process }
+
+func (p blankReader) Step(now step.Now, in step.Input, out *step.Effects) {
+	p.Process.Step(now, in, out)
+	for _, e := range out.List {
+		var view struct{ Ops [][]byte }
+		if r, is := e.(*step.Reply); is && cbor.Unmarshal(r.Body, &view) == nil && view.Ops != nil {
+			r.Body = []byte("\xa1\x63ops\x80")
+		}
+	}
+}
+
+func TestRefusedHistoryIsKept(t *testing.T) {
+	o, err := Run(minority(), Settings{Seed: 1, Nodes: 12, Seat: func(_ sim.HostID, s sim.Seat) sim.Seat {
+		return sim.Seat{New: func(life uint32) sim.Process { return blankReader{s.New(life)} }}
+	}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	dir := t.TempDir()
+	if err := o.Record.Save(dir, o.Plan); err != nil {
+		t.Fatal(err)
+	}
+	for _, name := range []string{"linearizability.tsv", "linearizability.html"} {
+		if b, err := os.ReadFile(filepath.Join(dir, name)); !strings.Contains(string(b), "read []") {
+			t.Errorf("%s: %d bytes, %v; the run says: %s", name, len(b), err, o.Record.Why)
+		}
+	}
+}
+
+func TestPlacementErrors(t *testing.T) {
+	for want, spoil := range map[string]func(*Scenario){
+		"placements[0].space: the scenario has no": func(s *Scenario) { s.Placements[0].Space = "other" },
+		"placements[1].space:":                     func(s *Scenario) { s.Placements = append(s.Placements, s.Placements...) },
+		"placements[0].kind:":                      func(s *Scenario) { s.Placements[0].Kind = "club" },
+		"placements[0].on: 3 of their hosts":       func(s *Scenario) { s.Placements[0].Kind = "guild" },
+		"placements[0].on: there is no group":      func(s *Scenario) { s.Placements[0].On = []string{"people"} },
+		"names one twice":                          func(s *Scenario) { s.Placements[0].On = []string{"others", "others"} },
+		"placements[0].acks: 1 is not in 2..3":     func(s *Scenario) { s.Placements[0].Acks = 1 },
+		"groups[2].beacon:":                        func(s *Scenario) { s.Groups[2].Kernel = 2 },
+	} {
+		s := minority()
+		spoil(&s)
+		if _, err := NewPlan(s, Settings{}); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: %v", want, err)
+		}
+	}
+}

@@ -123,7 +123,7 @@ func BenchmarkThousandHosts(b *testing.B) {
 			t.ops, t.raw[w.id] = append(t.ops, w), w.bytes
 		}
 		c.spaces = append(c.spaces, t)
-		truth.Spaces = append(truth.Spaces, Space{id, genesis.bytes})
+		truth.Spaces = append(truth.Spaces, Space{ID: id, Genesis: genesis.bytes})
 	}
 	for i := range truth.Hosts {
 		truth.Hosts[i].Spaces = [][32]byte{c.town(sim.HostID(i + 1)).id}

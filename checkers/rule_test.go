@@ -35,7 +35,7 @@ func newScript() *script {
 	}
 	var genesis *written
 	s.id, genesis = s.pens["olga"].found("a club", roles)
-	s.b = newBook(&Truth{Spaces: []Space{{s.id, genesis.bytes}}})
+	s.b = newBook(&Truth{Spaces: []Space{{ID: s.id, Genesis: genesis.bytes}}})
 	s.ops["g"] = genesis
 	return s
 }

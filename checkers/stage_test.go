@@ -177,7 +177,7 @@ func newStage(t *testing.T, change func(*Truth)) *stage {
 	s.space, s.genesis = p[0].found("a village", map[*pen]int{p[0]: owner, p[1]: admin, p[2]: member, p[3]: member, p[4]: guest, p[5]: member})
 	s.heads = []*written{s.genesis}
 	s.truth = &Truth{
-		Spaces: []Space{{s.space, s.genesis.bytes}}, Receipts: 2, Calm: 20 * time.Second,
+		Spaces: []Space{{ID: s.space, Genesis: s.genesis.bytes}}, Receipts: 2, Calm: 20 * time.Second,
 		Net: NetFigures{Latency: 100 * time.Millisecond, Loss: 0.01, RTO: 300 * time.Millisecond, DialMax: time.Second},
 		Node: NodeFigures{
 			GossipPeriod: time.Second, GossipTurns: 2, BackoffMax: time.Second, BatchFlush: 50 * time.Millisecond, Diameter: 3,

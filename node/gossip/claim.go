@@ -7,40 +7,45 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
+// How long what a neighbour has is left to the broadcast.
 const (
-	flightTime = 500 * time.Millisecond // what a neighbour has may take so long to come, or to be announced, by broadcast
-	claimWait  = syncWait + time.Second // and so long at most where it is said to be coming: causes are asked for by name before that
+	briefWait  = 250 * time.Millisecond // where it will not come from that neighbour, who is new or has pulled it, but may from others
+	flightTime = 2 * time.Second        // where nobody has announced it: the tree may lag so far behind a wish for a receipt
+	claimWait  = syncWait + time.Second // where it is said to be coming: causes are asked for by name before that
 )
 
 // claim is a frontier that tells of something that this node lacks. Most are met by the broadcast before they are ripe.
 type claim struct {
 	wire.Frontier
-	at time.Duration // when it was made
+	at, due time.Duration // when it was made, and when what is not coming is pulled
 }
 
 // frontier compares a neighbour's with ours. Who has less than we had a whole period ago is told so.
 func (s *reconciling) frontier(p *partner, f *wire.Frontier) {
 	if f.Digest == s.log.HeadsDigest() {
 		p.agreed = s.log.Count()
-		return
-	}
-	if f.Count < uint32(s.counts[1]) {
+	} else if f.Count < uint32(s.counts[1]) {
 		s.tell(p, nil)
 	}
 	if !s.met(f) {
 		s.claims(p, f)
 	}
+	p.heard = true
 }
 
-// claims notes a claim. A later one takes the place in line of one that is open, but only if it need not ripen.
+// claims notes a claim. A later one takes the place in line of one that is open, but only if it is ripe sooner.
 func (s *reconciling) claims(p *partner, f *wire.Frontier) {
+	c := claim{*f, s.now, s.now + flightTime}
+	if !p.heard || len(f.Pulled) > 0 {
+		c.due = s.now + briefWait
+	}
 	switch {
 	case p.claim == nil:
-		p.claim, s.claimants = &claim{*f, s.now}, append(s.claimants, p)
+		p.claim, s.claimants = &c, append(s.claimants, p)
 	case s.met(&p.claim.Frontier):
-		*p.claim = claim{*f, s.now}
-	case s.ripe(&claim{*f, s.now}):
-		p.claim.Frontier = *f
+		*p.claim = c
+	case c.due < p.claim.due || s.ripe(&c):
+		p.claim.Frontier, p.claim.due = *f, min(c.due, p.claim.due)
 	}
 }
 
@@ -66,13 +71,15 @@ func (s *reconciling) absent(ids wire.IDs) (absent, coming int) {
 	return absent, coming
 }
 
-// ripe tells whether it is time to pull what a claim tells of.
+// ripe tells whether it is time to pull what a claim tells of. It is at once where no broadcast is under way, and where either
+// end has just pulled much: so what was written behind a cut crosses the overlay in a round trip and a half a link.
 func (s *reconciling) ripe(c *claim) bool {
-	if absent, coming := s.absent(c.Pulled); absent > coming || s.now >= c.at+claimWait {
+	pulled, awaited := s.absent(c.Pulled)
+	if s.now < s.hurry || pulled > awaited && (s.now >= c.due || c.Count >= uint32(s.log.Count()+pushOps)) {
 		return true
 	}
 	absent, coming := s.absent(c.Heads)
-	return c.Settled && coming == 0 || absent > coming && s.now >= c.at+flightTime
+	return c.Settled && coming == 0 || (coming == 0 || absent > coming) && s.now >= c.due || s.now >= c.at+claimWait
 }
 
 // choose begins a pull if one is due, and returns whether claims are left. One pull has the turn at a time, so that nothing comes

@@ -124,6 +124,9 @@ func (s *reconciling) end(p *partner) {
 		}
 		return
 	}
+	if x.brought >= pushOps && !p.suspect {
+		s.hurry = s.now + flightTime
+	}
 	n := s.out.Note(step.NoteSynced)
 	n.Peer, n.N = p.link.Peer, int64(x.brought)
 	for _, l := range s.g.overlay.Links() {

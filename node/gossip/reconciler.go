@@ -41,17 +41,19 @@ type reconciling struct {
 	counts   [2]int        // of the log as this period began, and the one before
 	grown    time.Duration // when a period last found it grown
 
-	claimants []*partner // those with a claim, oldest first
-	holder    *partner   // whose pull has the turn, unless it is overdue
+	claimants []*partner    // those with a claim, oldest first
+	holder    *partner      // whose pull has the turn, unless it is overdue
+	hurry     time.Duration // until when no claim waits: who has missed much was cut off from the broadcast, and the last of that is not coming
 	wishes    map[op.ID]wish
 }
 
 // partner is the other end of one link in one space.
 type partner struct {
 	link   *overlay.Link
-	told   int // the period in which it was last told our frontier
-	knows  int // the count that it was told
-	agreed int // the count at which it was last found to hold the same
+	told   int  // the period in which it was last told our frontier
+	knows  int  // the count that it was told
+	heard  bool // it has told its own
+	agreed int  // the count at which it was last found to hold the same
 
 	claim    *claim
 	pull     *pull

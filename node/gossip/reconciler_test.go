@@ -49,10 +49,10 @@ func TestTiers(t *testing.T) {
 // TestLeftToBroadcast: what is in flight is not pulled, nor what is awaited, until that has lasted too long.
 func TestLeftToBroadcast(t *testing.T) {
 	s := newStar(1, 0)
+	s.run(time.Second)
 	flying := s.rays[0].write(20)
 	s.run(flightTime)
 	s.hub.give(flying)
-	s.run(time.Second - flightTime)
 	s.hub.awaited = true
 	s.hub.give(s.rays[0].write(2)[1:])
 	s.run(syncWait)
@@ -110,7 +110,7 @@ func TestLongForks(t *testing.T) {
 func TestBoastersGiveWay(t *testing.T) {
 	s := newStar(1, 2)
 	boast := wire.Append(nil, wire.V3, &wire.Frontier{Space: s.hub.log.ID, Count: 1000, Settled: true})
-	for i, wait := 1, 2*syncWait+time.Second; i < 100; i, wait = i+1, time.Second {
+	for i, wait := 1, 2*syncWait+time.Second; i < 40; i, wait = i+1, flightTime+time.Second {
 		s.rays[0].write(1)
 		for range 4 * wait / time.Second {
 			s.hub.hear(2, boast)

@@ -101,8 +101,6 @@ type Record struct {
 	Published     []Published    `json:"published,omitempty"`     // figures of the literature beside those of this run
 	Checkpoints   []Checkpoint   `json:"checkpoints,omitempty"`   // the digest at every virtual second
 
-	Evidence map[string][]byte `json:"-"` // files that checkers leave of a failure, by name; Save writes them
-
 	Plan    File   `json:"plan"`           // the plan beside this file; it replays alone
 	Data    []File `json:"data,omitempty"` // data files that the run read
 	Started string `json:"started"`        // wall clock at the start, RFC 3339, UTC

@@ -93,11 +93,6 @@ func (r *Record) Save(dir string, plan []byte) error {
 	if err := WriteFile(filepath.Join(dir, PlanName), plan); err != nil {
 		return err
 	}
-	for name, content := range r.Evidence {
-		if err := WriteFile(filepath.Join(dir, name), content); err != nil {
-			return err
-		}
-	}
 	return WriteFile(filepath.Join(dir, FileName), b)
 }
 

@@ -1,8 +1,6 @@
 package scenarios
 
 import (
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -73,13 +71,9 @@ func TestRefusedHistoryIsKept(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	dir := t.TempDir()
-	if err := o.Record.Save(dir, o.Plan); err != nil {
-		t.Fatal(err)
-	}
 	for _, name := range []string{"linearizability.tsv", "linearizability.html"} {
-		if b, err := os.ReadFile(filepath.Join(dir, name)); !strings.Contains(string(b), "read []") {
-			t.Errorf("%s: %d bytes, %v; the run says: %s", name, len(b), err, o.Record.Why)
+		if b := o.Evidence[name]; !strings.Contains(string(b), "read []") {
+			t.Errorf("%s: %d bytes; the run says: %s", name, len(b), o.Record.Why)
 		}
 	}
 }

@@ -75,7 +75,6 @@ func (b *build) record(res *sim.Result, m meter) results.Record {
 	}
 	r.Metrics = append(r.Metrics, results.Metric{Name: "deliveries", Value: float64(res.Deliveries)})
 	s.compare(&r)
-	r.Evidence = evidence(b.config.Checkers)
 	r.Distributions = distributions(b.config.Checkers)
 	return r
 }

@@ -21,6 +21,8 @@ type Outcome struct {
 	Plan   []byte // the plan file
 	Result *sim.Result
 	World  *sim.World
+
+	Evidence map[string][]byte // files that checkers leave of a failure, by name
 }
 
 // Run draws a plan for the scenario and carries it out. An error is a mistake in the scenario or the settings; whatever
@@ -75,7 +77,7 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	if err != nil {
 		return nil, err
 	}
-	out := &Outcome{Plan: text, Result: res, World: w}
+	out := &Outcome{Plan: text, Result: res, World: w, Evidence: evidence(b.config.Checkers)}
 	out.Record = b.record(res, m)
 	out.Record.Device = deviceOf(kind, dev)
 	if set.Workers > 0 && res.Broke != "" {

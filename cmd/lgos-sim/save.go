@@ -26,6 +26,9 @@ func (f *runFlags) save(j job, o *scenarios.Outcome, out string, several bool) d
 	if several {
 		d.err = writeReport(filepath.Join(d.dir, results.ReportName), []*results.Record{r})
 	}
+	for name, content := range o.Evidence {
+		d.err = firstError(d.err, results.WriteFile(filepath.Join(d.dir, name), content))
+	}
 	bad := r.Grade().Outcome != results.Pass
 	if o.Result != nil {
 		if !several || bad {

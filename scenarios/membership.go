@@ -134,3 +134,18 @@ func siege() Scenario {
 	s.Node.Membership.Active = 12 // so that nobody has liars alone
 	return s
 }
+
+// hyparviewPaper is the paper's stable overlay; what becomes of it when most hosts fail is MassFailure.
+func hyparviewPaper() Scenario {
+	s := audience("hyparview-paper", "The stable run of the paper on HyParView: all join, fifty cycles pass, and broadcasts flood the active views (NET-1, SIM-8; I9, I10).", 520*time.Second)
+	s.Nodes, s.Sample = 10_000, 500*time.Second
+	s.Network = Network{Kind: "fixed", Latency: 4 * time.Millisecond}
+	s.Node.Strategy, s.Node.Broadcast.Unbatched, s.Node.Gossip = "flood", true, 5*time.Second
+	s.Work = []Work{{&workload.Broadcasts{Groups: []string{"people"}, Operations: 20, Begin: 500 * time.Second, Every: time.Second}}}
+	const table, later = "HyParView, DSN 2007, table 1", "Plumtree, SRDS 2007, table 1"
+	s.Published = []Published{
+		{"clustering coefficient", 0.00092, table}, {"mean shortest path", 6.38542, table}, {"last delivery hop", 9, table},
+		{"payload messages", 39984, later}, {"reliability", 100, "both"},
+	}
+	return s
+}

@@ -74,6 +74,9 @@ func TestFloodOfOffers(t *testing.T) {
 		bytes += len(e.(*step.Send).Bytes)
 		victim.Step(0, &step.Packet{Conn: 1, Bytes: e.(*step.Send).Bytes}, &out)
 	}
+	for madeUp := range step.Addr(1000) {
+		victim.Carry(&Link{Conn: 5, Peer: 2, Version: wire.V3}, &wire.Signal{Carried: true, Peer: 10 + madeUp}, &out)
+	}
 	victim.Step(0, signalPacket(1, &wire.Signal{Carried: true, Peer: 3}), &out)
 	victim.Step(renewal, signalPacket(1, &wire.Signal{Carried: true, Peer: 2, Session: 2000}), &out)
 	for _, e := range out.List {
@@ -81,7 +84,7 @@ func TestFloodOfOffers(t *testing.T) {
 			described[d.Peer]++
 		}
 	}
-	if bytes > step.SendLimit || described[2] != answersEach+1 || described[3] != 1 {
+	if bytes > step.SendLimit || len(described) != 2 || described[2] != answersEach+1 || described[3] != 1 {
 		t.Errorf("%d bytes passed; offers described by peer: %v", bytes, described)
 	}
 }

@@ -22,9 +22,9 @@ type Signaling struct {
 type Signaler struct {
 	servers  []step.Addr
 	lines    []line
-	offers   []offer                   // that wait for their answers
-	answered map[step.Addr][]step.Conn // offers of this period
-	period   time.Duration             // when it ends
+	offers   []offer                       // that wait for their answers
+	answered map[step.Addr][]step.Describe // offers of this period, by whom they are charged to
+	period   time.Duration                 // when it ends
 	now      time.Duration
 	overlay  *Overlay
 	learn    func(op.SpaceID, ...step.Addr)
@@ -110,7 +110,7 @@ func (s *Signaler) Close(c step.Conn, out *step.Effects) {
 // Step must see every input first. It tells whether that was its own: one of its timers, or about a service.
 func (s *Signaler) Step(now time.Duration, in step.Input, out *step.Effects) (own bool) {
 	if s.now = now; now >= s.period {
-		s.answered, s.period = map[step.Addr][]step.Conn{}, now+renewal
+		s.answered, s.period = map[step.Addr][]step.Describe{}, now+renewal
 	}
 	i := -1
 	switch in := in.(type) {
@@ -151,7 +151,7 @@ func (s *Signaler) Step(now time.Duration, in step.Input, out *step.Effects) (ow
 // Carry takes a neighbour's signal: one that it carried here, or one to pass on, which goes no further than that.
 func (s *Signaler) Carry(from *Link, f *wire.Signal, out *step.Effects) {
 	if f.Carried {
-		if s.take(f, from.Conn, out) {
+		if s.take(f, from.Conn, from.Peer, out) { // a neighbour could make up any number of senders
 			s.overlay.Send(from, step.Reliable, description(step.Answer, f.Peer, f.Session), out)
 		}
 		return
@@ -202,20 +202,21 @@ func (s *Signaler) served(in *step.Packet, out *step.Effects) {
 	case *wire.Registered:
 		s.learn(f.Space, f.Peers...)
 	case *wire.Signal:
-		if s.take(f, in.Conn, out) {
+		if s.take(f, in.Conn, f.Peer, out) {
 			tellService(in.Conn, description(step.Answer, f.Peer, f.Session), out)
 		}
 	}
 }
 
 // take hands the browser a description that came over a connection. It tells whether an answer is to go back there.
-func (s *Signaler) take(f *wire.Signal, over step.Conn, out *step.Effects) (answer bool) {
+func (s *Signaler) take(f *wire.Signal, over step.Conn, charged step.Addr, out *step.Effects) (answer bool) {
 	if f.Type == step.Offer {
-		if sessions := s.answered[f.Peer]; !slices.Contains(sessions, f.Session) {
+		d := step.Describe{Peer: f.Peer, Session: f.Session}
+		if sessions := s.answered[charged]; !slices.Contains(sessions, d) {
 			if len(sessions) == answersEach || len(s.answered) == answeredMax {
 				return false
 			}
-			s.answered[f.Peer] = append(sessions, f.Session)
+			s.answered[charged] = append(sessions, d)
 		}
 		out.Describe(step.Offer, f.Peer, f.Session)
 		return true

@@ -38,7 +38,7 @@ type Tracer struct {
 // eventKinds names what may be traced.
 func eventKinds() []string {
 	return []string{"boot", "conn-up", "conn-down", "packet", "drained", "timer", "request", "committed", "loaded", "job-done", "dial", "close", "send",
-		"set-timer", "commit", "read", "run", "reply", "note", "crash", "unissued", "panic", "fault"}
+		"set-timer", "commit", "read", "run", "reply", "note", "crash", "unissued", "panic", "fault", "describe"}
 }
 
 // Only keeps events of these kinds: names of inputs and effects (packet, send, …) or of notes (applied, refused, …).

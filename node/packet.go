@@ -39,6 +39,7 @@ func (n *Node) packet(in *step.Packet) {
 	switch f := f.(type) {
 	case *wire.Push:
 		n.pushed(l, f, in.Channel)
+		clear(f.Ops) // the list is used again, and would keep a whole catch-up alive
 	case *wire.Gossip:
 		n.gossiped(l, f)
 	case *wire.IHave, *wire.IWant, *wire.IDontWant, *wire.Graft, *wire.Prune:

@@ -39,6 +39,9 @@ type transaction struct {
 	aborted bool
 }
 
+// spareUndos is for how many more a disk may always keep room.
+const spareUndos = 64
+
 // undo is what a record was before a transaction that is not yet safe.
 type undo struct {
 	at  time.Duration // when the transaction completed
@@ -97,7 +100,7 @@ func (d *disk) complete(now time.Duration, flush time.Duration) step.Committed {
 		d.undo = append(d.undo, undo{now, r.Key, old, had})
 	}
 	if t.Strict {
-		d.undo = d.undo[:0]
+		d.undo = nil
 	}
 	return out
 }
@@ -135,6 +138,9 @@ func (d *disk) settle(by time.Duration) {
 	}
 	if n > 0 {
 		d.undo = slices.Delete(d.undo, 0, n)
+		if cap(d.undo) > 4*len(d.undo)+spareUndos { // a catch-up was so long, once
+			d.undo = append([]undo(nil), d.undo...)
+		}
 	}
 }
 

@@ -237,6 +237,9 @@ func (w *World) step(id HostID, h *host, in step.Input, key Key, now step.Now, k
 	}
 }
 
+// usualEffects is how many effects a step has at most whose container is used again.
+const usualEffects = 128
+
 // fresh gives an empty container of effects.
 func (w *World) fresh() *step.Effects {
 	if n := len(w.outs); n > 0 {
@@ -251,8 +254,10 @@ func (w *World) recycle(out *step.Effects) {
 	if w.cfg.Poison {
 		out.Poison()
 	}
-	out.Reset()
-	w.outs = append(w.outs, out)
+	if len(out.List) <= usualEffects { // else each in turn would grow to hold a catch-up
+		out.Reset()
+		w.outs = append(w.outs, out)
+	}
 }
 
 // breach fails the run because a rule between the world and a process was broken.

@@ -149,7 +149,7 @@ func (s *Store) Pack(ops []*Operation) []byte {
 	e := s.packs.find(h, serials)
 	s.mu.Unlock()
 	if e == nil {
-		e = &opened{bytes: serials, pack: Pack(ops)}
+		e = &opened{bytes: serials, pack: bytes.Clone(Pack(ops))} // disks keep it: without room to spare
 		s.mu.Lock()
 		s.packs.add(h, e)
 		s.mu.Unlock()

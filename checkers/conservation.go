@@ -24,7 +24,8 @@ const (
 	iwantClass                 // likewise
 	idontwantClass             // half an id
 	graftClass
-	pruneClass // half an id
+	pruneClass  // half an id
+	surveyClass // as many bytes
 )
 
 // conservation counts on the wire what each broadcast costs, and holds that to the laws of its strategy (I10; VM-6, SIM-8).
@@ -37,7 +38,7 @@ type conservation struct {
 	tails  map[[8]byte]*wave // by the last bytes of the operation
 	halves map[[16]byte]*wave
 	uplinks
-	wished sim.Key // the last step that asked for anything
+	wished sim.Key // the last step that asked for anything, or lost a neighbour: nothing more comes from there, so that it need not wait
 }
 
 // wave is the broadcast of one operation of an honest author.
@@ -56,7 +57,7 @@ type wave struct {
 	sent     int // payloads
 	payloads int // that came
 	others   int // copies that came outside broadcast
-	control  int // announcements, wishes, grafts and prunes that came
+	control  int // announcements, wishes, grafts, prunes and surveys that came
 	hops     uint64
 
 	pressed  bool // a link was without credit meanwhile
@@ -75,6 +76,7 @@ func newConservation(b *book) *conservation {
 		h := &b.truth.Hosts[i]
 		for _, id := range h.Spaces {
 			if g := c.grove(id); g != nil {
+				g.holders++
 				g.mixed = g.mixed || !h.Honest || !h.speaks(3, 1) || !h.speaks(3, 2)
 			}
 		}
@@ -132,6 +134,9 @@ func (c *conservation) Observe(e *sim.Event) {
 				w.buffered = true
 			}
 		case step.NoteNeighbour:
+			if n.N < 0 {
+				c.wished = e.Key
+			}
 			if g := c.grove(n.Op); g != nil {
 				g.neighbour(e, sim.HostOf(n.Peer), n.N > 0)
 			}
@@ -148,7 +153,7 @@ func (c *conservation) saved(e *sim.Event, o *operation) {
 	if g == nil {
 		return
 	}
-	w := &wave{op: o, grove: g, began: at, last: at, event: e.ID(), alive: len(g.views), quiet: g.stirred+c.truth.Broadcast.Timeout < at}
+	w := &wave{op: o, grove: g, began: at, last: at, event: e.ID(), alive: len(g.views), quiet: max(g.stirred+c.truth.Broadcast.Timeout, g.resting) < at}
 	if !g.mixed && !c.truth.Disturbed(at, at) {
 		w.tree = g.canopy(e.Host)
 	}
@@ -215,7 +220,7 @@ func (c *conservation) takes(e *sim.Event, b []byte) {
 		}
 	}
 	class, f := addedFrame(b)
-	if class < gossipClass || class > pruneClass {
+	if class < gossipClass || class > surveyClass {
 		return
 	}
 	space := array(f.take(32))
@@ -247,7 +252,9 @@ func (c *conservation) takes(e *sim.Event, b []byte) {
 		} else if g.latest != nil {
 			g.latest.control++
 		}
-		if class != idontwantClass {
+		if class == surveyClass {
+			g.surveyed(e.Key.At + surveyRest*c.truth.Broadcast.Timeout)
+		} else if class != idontwantClass {
 			g.bend(e, e.Key.Src, class == graftClass)
 		}
 	}

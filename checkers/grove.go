@@ -11,10 +11,12 @@ import (
 // active view or sees a graft, sent or received, until it sees a prune.
 type grove struct {
 	views   map[sim.HostID][]branch // of the hosts that are up
+	holders int                     // up or not
 	mixed   bool                    // not all its hosts are honest and of kernel 3
 	changed []time.Duration         // when the overlay did, ascending
 	bent    []time.Duration         // when the tree did
 	stirred time.Duration           // when a wave or the tree last moved
+	resting time.Duration           // until when a survey keeps waves from pruning
 	failed  time.Duration           // when a host first went down; 0 if none did
 	latest  *wave
 	known   *canopy // until something changes
@@ -57,6 +59,15 @@ func (g *grove) bend(e *sim.Event, peer sim.HostID, eager bool) {
 	g.bent, g.stirred, g.known = append(g.bent, e.Key.At), e.Key.At, nil
 	if i := slices.Index(g.views[e.Host], branch{peer, !eager}); i >= 0 {
 		g.views[e.Host][i].eager = eager
+	}
+}
+
+// surveyRest is for how many timeouts a survey lays the tree, and no wave does.
+const surveyRest = 3
+
+func (g *grove) surveyed(until time.Duration) {
+	if g.resting = until; g.latest != nil {
+		g.latest.quiet = false
 	}
 }
 

@@ -11,7 +11,8 @@ import (
 func (c *conservation) Verdict(end sim.End) sim.Verdict {
 	exact, settled := 0, 0
 	for _, w := range c.waves {
-		if end.Cut != "" || !w.tree.spans || w.pressed || w.sent != w.payloads || !c.still(w, w.last) {
+		unfinished := end.Cut != "" && end.At < w.grove.stirred+2*c.truth.Broadcast.Timeout
+		if unfinished || !w.tree.spans || w.pressed || w.sent != w.payloads || !c.still(w, w.last) {
 			continue
 		}
 		switch c.truth.Broadcast.Strategy {
@@ -114,5 +115,5 @@ func (c *conservation) measure() {
 	mean("control messages", "", later, func(w *wave) float64 { return float64(w.control) })
 	plot("relative message redundancy", "", later, func(w *wave) float64 { return float64(w.payloads-(w.hosts-1)) / float64(max(1, w.hosts-1)) })
 	plot("last delivery hop", "", later, func(w *wave) float64 { return float64(w.hops) })
-	mean("copies per node and operation", "", later, func(w *wave) float64 { return float64(w.payloads+w.others) / float64(w.alive-1) })
+	mean("copies per node and operation", "", later, func(w *wave) float64 { return float64(w.payloads+w.others) / float64(max(w.grove.holders, w.alive)-1) })
 }

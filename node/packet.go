@@ -42,7 +42,7 @@ func (n *Node) packet(in *step.Packet) {
 		clear(f.Ops) // the list is used again, and would keep a whole catch-up alive
 	case *wire.Gossip:
 		n.gossiped(l, f)
-	case *wire.IHave, *wire.IWant, *wire.IDontWant, *wire.Graft, *wire.Prune:
+	case *wire.IHave, *wire.IWant, *wire.IDontWant, *wire.Graft, *wire.Prune, *wire.Survey:
 		n.broadcast.Control(l, f)
 	case *wire.Heads:
 		n.gossip.Heads(l, f, n.now.Mono, n.out)

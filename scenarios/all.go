@@ -12,7 +12,7 @@ func All() []Scenario {
 		longPartition(), lateJoiner(), boasters(),
 		equivocators(), lateTwins(), turncoats(), forgers(), trespassers(), misfits(), withholders(), hoarders(), squatters(), lyingWorkers(), secondRound(), meddlers(), devices(), colludingWorkers(),
 		churn(), flashCrowd(), sleepyTabs(), bridgePartition(), flapping(), oceanCable(), siege(), hyparviewPaper(),
-		steadyGossip(), slowUplinks(), plumtreePaper(),
+		SteadyGossip(), slowUplinks(), plumtreePaper(),
 		mixedKernels(), crowd(), rolesChange(), revoked(), purge(), overreach(), clumsy(), sharedDevices(), comebacks(), coAuthors(), treeWars(), knots(), seekers(), demoted(), chatDay(), refiled(), lendingDay(), fewLenders(), lateHome(), slowLenders(), lentTwice(), manySpaces(), twoWriters(), allAtOnce(), canary(),
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
-// steadyGossip is what strategies are compared on. It begins when the overlay has formed.
-func steadyGossip() Scenario {
+// SteadyGossip is what strategies are compared on. It begins when the overlay has formed.
+func SteadyGossip() Scenario {
 	s := networked("steady-gossip", "Anybody writes, ten operations a second, over the latencies of personal devices: a dozen broadcasts are under way at any time (VM-6, SIM-8, I10).")
 	s.Duration, s.Sample = 50*time.Second, 25*time.Second
 	s.Network = Network{Kind: "lognormal", Jitter: 0.2, Loss: 0.005}
@@ -16,13 +16,39 @@ func steadyGossip() Scenario {
 	return s
 }
 
-// plumtreePaper has one broadcast a cycle over links that are all alike, as the paper's simulator has.
+// plumtreePaper has one broadcast a cycle over links that are all alike, as the paper's simulator has. Its other rows are
+// strategy=flood (39,984 payloads), and senders=0 with threshold=7 (38,976 control messages, last hop about 17) or 0 (50 to 75).
 func plumtreePaper() Scenario {
 	s := networked("plumtree-paper", "The stable run of the paper on Plumtree: one broadcast at a time, of one sender, without batches (VM-6, SIM-8, I10).")
 	s.Nodes, s.Duration, s.Sample = 10_000, 30*time.Second, 30*time.Second
 	s.Network = Network{Kind: "fixed", Latency: 4 * time.Millisecond}
-	s.Node.Broadcast = Broadcast{Timeout: 500 * time.Millisecond, Unbatched: true, Threshold: 3}
+	s.Node.Broadcast = Broadcast{Timeout: 500 * time.Millisecond, Unbatched: true, Threshold: 3, Unsurveyed: true}
 	s.Work = []Work{{&workload.Broadcasts{Groups: []string{"people"}, Senders: 1, Operations: 20, Begin: 10 * time.Second, Every: time.Second}}}
+	const source = "Plumtree, SRDS 2007, one sender"
+	s.Published = []Published{
+		{"payload messages", 9999, source + ", table 1"}, {"control messages", 29987, source + ", table 1"}, {"reliability", 100, source},
+		{"relative message redundancy", 0, source}, {"last delivery hop", 9, source + ": 8 to 10"},
+	}
+	return s
+}
+
+// MassFailure is the experiment of the papers on HyParView and Plumtree: a share of the hosts fails at one instant, and the others
+// go on broadcasting. In the papers a host learns at once that another is gone; here nothing is mended until neighbours have
+// been silent for some seconds, and a dial that nobody answers takes ten. Those who failed return when the last broadcast is over.
+func MassFailure(share float64) Scenario {
+	const failure, away = 15 * time.Second, 2 * time.Minute
+	s := networked("mass-failure", "Many hosts fail at one instant, and the others go on broadcasting (VM-6, SEC-5, I9, I10).")
+	s.Duration, s.Sample, s.Durable = failure+away, time.Minute, 0.5
+	s.Network = Network{Kind: "fixed", Latency: 4 * time.Millisecond, Jitter: 0.2}
+	s.Node.Broadcast = Broadcast{Timeout: 200 * time.Millisecond, Unbatched: true}
+	s.Groups = append(s.Groups, Group{Name: "doomed", Share: share, Role: "member"})
+	s.Work = []Work{
+		{&workload.Broadcasts{Groups: []string{"people"}, Operations: 3, Begin: failure - 4*time.Second, Every: time.Second}},
+		{&workload.Broadcasts{Groups: []string{"people"}, Operations: 10, Begin: failure + time.Millisecond, Every: 90 * time.Millisecond}},
+		{&workload.Broadcasts{Groups: []string{"people"}, Operations: 58, Begin: failure + 2*time.Second, Every: 2 * time.Second}},
+	}
+	who, when := fault.Who{Groups: []string{"doomed"}}, between(failure, failure+away)
+	s.Faults = []Fault{{&fault.PowerLossSpec{Who: who, When: when, Restart: restart(away, away)}}}
 	return s
 }
 

@@ -16,10 +16,11 @@ import (
 
 // Broadcast is what a scenario says of the broadcast of kernel 3; zero fields are the kernel's own.
 type Broadcast struct {
-	Timeout   time.Duration `yaml:"timeout,omitempty"`   // what was announced is asked for after so long
-	Batch     time.Duration `yaml:"batch,omitempty"`     // announcements are gathered for so long
-	Unbatched bool          `yaml:"unbatched,omitempty"` // they leave at once instead
-	Threshold int           `yaml:"threshold,omitempty"` // of plumtree: a link that saves so many hops enters the tree; 0 is none
+	Timeout    time.Duration `yaml:"timeout,omitempty"`    // what was announced is asked for after so long
+	Batch      time.Duration `yaml:"batch,omitempty"`      // announcements are gathered for so long
+	Unbatched  bool          `yaml:"unbatched,omitempty"`  // they leave at once instead
+	Threshold  int           `yaml:"threshold,omitempty"`  // of plumtree: a link that saves so many hops enters the tree; 0 is none
+	Unsurveyed bool          `yaml:"unsurveyed,omitempty"` // of plumtree: a tree that has changed is not laid anew every minute
 }
 
 // Strategies of broadcast by the names that node.strategy takes. Each call makes that of one space of one node.
@@ -46,11 +47,14 @@ func (b Broadcast) bounds() error {
 
 // policy is how the scenario's nodes broadcast, by one of our strategies or of a user's own.
 func (s *Scenario) policy(own Strategies) (gossip.Policy, error) {
-	n := s.Node
+	n, survey := s.Node, time.Minute
+	if n.Broadcast.Unsurveyed {
+		survey = 0
+	}
 	all := Strategies{
 		"flood":     func() gossip.Strategy { return gossip.Flood{} },
 		"gossipsub": func() gossip.Strategy { return new(gossip.GossipSub) },
-		"plumtree":  func() gossip.Strategy { return &gossip.Plumtree{Threshold: n.Broadcast.Threshold} },
+		"plumtree":  func() gossip.Strategy { return &gossip.Plumtree{Threshold: n.Broadcast.Threshold, Survey: survey} },
 	}
 	maps.Copy(all, own)
 	f := n.Broadcast.figures(n.strategy())
@@ -62,6 +66,16 @@ func (s *Scenario) policy(own Strategies) (gossip.Policy, error) {
 		return p, fmt.Errorf("node.strategy and node.broadcast are of kernel 3, which no host runs: set kernel to 3")
 	}
 	return p, nil
+}
+
+// Under gives the scenario as settings change it, without drawing anything. Errors name a key that it does not take, or a
+// value beyond its bounds.
+func (s Scenario) Under(set Settings) (Scenario, error) {
+	s, err := s.with(set.Set)
+	if err == nil {
+		_, err = s.policy(set.Strategies)
+	}
+	return s, cmp.Or(err, s.bounds())
 }
 
 // broadcasts tells whether any host comes to run a kernel that has strategies.

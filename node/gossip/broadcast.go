@@ -22,7 +22,7 @@ type Policy struct {
 // DefaultPolicy is that of kernel 3. A thousand personal devices are up to about 1.5 s apart along a good tree, which the
 // timeout must exceed.
 func DefaultPolicy() Policy {
-	return Policy{Strategy: func() Strategy { return new(Plumtree) }, Timeout: 2 * time.Second, Batch: 200 * time.Millisecond}
+	return Policy{Strategy: func() Strategy { return &Plumtree{Survey: time.Minute} }, Timeout: 2 * time.Second, Batch: 200 * time.Millisecond}
 }
 
 // Broadcast spreads new operations over the links of protocol 3 in the active views, on the reliable channel. It goes by what it
@@ -94,6 +94,7 @@ func (b *Broadcast) Changed(l *overlay.Link, space op.SpaceID, up bool) {
 	case !up && p != nil:
 		p.gone, p.outbox = true, outbox{}
 		t.Peers = slices.DeleteFunc(t.Peers, func(q *Peer) bool { return q == p })
+		t.strategy.Hear(t, Event{Kind: Left, Peer: p})
 	}
 }
 
@@ -164,6 +165,10 @@ func (b *Broadcast) Control(l *overlay.Link, f wire.Frame) {
 	case *wire.Graft:
 		if t, p := b.peer(l, f.Space); p != nil {
 			t.tell(Grafted, p, wire.ShortID{})
+		}
+	case *wire.Survey:
+		if t, p := b.peer(l, f.Space); p != nil {
+			t.tell(Surveyed, p, f.ID)
 		}
 	case *wire.Prune:
 		if t, p := b.peer(l, f.Space); p != nil {

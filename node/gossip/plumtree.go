@@ -19,8 +19,11 @@ type Plumtree struct {
 	// Threshold is the paper's optimisation: a link whose announcement came sooner, and by so many hops fewer, takes the place of
 	// the one that brought the operation. With 0 none does.
 	Threshold int
+	// Survey is how often at most a tree that has changed is laid anew along the quickest links. With 0 it never is, as in the paper.
+	Survey time.Duration
 
 	leaders []leader // who leads, and who will as those before grow old: ascending by time and by id
+	survey  survey
 }
 
 type leader struct {
@@ -34,6 +37,8 @@ const maxLeaders = 32
 
 // Spread implements Strategy.
 func (s *Plumtree) Spread(t *Topic, r *Rumour) {
+	s.clear(t)
+	s.resurvey(t)
 	for _, p := range t.Peers {
 		switch {
 		case p == r.From:
@@ -56,27 +61,42 @@ func (s *Plumtree) Spread(t *Topic, r *Rumour) {
 // Hear implements Strategy.
 func (s *Plumtree) Hear(t *Topic, e Event) {
 	switch p := e.Peer; e.Kind {
-	case Joined, Grafted:
+	case Heartbeat:
+		s.clear(t)
+	case Surveyed:
+		s.surveyed(t, p, e.ID)
+	case Joined:
+		s.joined(t, p)
+	case Left:
+		s.left(t, p)
+	case Grafted:
 		p.Eager = true
 	case Duplicate:
 		if s.leads(t, e.ID) {
+			s.survey.worn = s.survey.worn || p.Eager
 			s.prune(t, p, e.ID)
 		}
 	case Pruned:
-		if s.leads(t, e.ID) {
+		switch joined := e.ID == (wire.ShortID{}); {
+		case joined && !s.survey.rooted:
+			s.adopt(t, p)
+		case joined, e.ID == s.survey.id, s.leads(t, e.ID):
 			p.Eager = false
-		} else if p.Eager {
+		case p.Eager:
 			t.Send(p, &wire.Graft{Space: t.Space})
 		}
 	case Overdue:
-		p.Eager = false // whatever this end thought
+		p.Eager, s.survey.worn = false, true // whatever this end thought
 		s.graft(t, p)
 		t.Ask(p, t.Offered(p)...) // or each would graft a link of its own
 	}
 }
 
-// leads tells whether no operation of the last timeout goes before this one.
+// leads tells whether no survey and no operation of the last timeout goes before this one.
 func (s *Plumtree) leads(t *Topic, id wire.ShortID) bool {
+	if s.survey.within(t, surveyRest*t.Timeout()) {
+		return false
+	}
 	for _, l := range s.leaders {
 		if l.until > t.Now() {
 			return bytes.Compare(id[:], l.id[:]) < 0 || id == l.id && !l.stray

@@ -32,6 +32,7 @@ type EventKind uint8
 const (
 	Heartbeat EventKind = iota // nothing: one of the node's periods has passed
 	Joined                     // it entered the active view
+	Left                       // it left it, and is to be sent nothing more
 	Duplicate                  // it sent what broadcast had brought before
 	Invalid                    // it sent what was refused
 	Announced                  // it was the first to announce what is missing here
@@ -40,6 +41,7 @@ const (
 	Unwanted                   // it sent IDontWant
 	Grafted                    // it sent Graft
 	Pruned                     // it sent Prune
+	Surveyed                   // it sent Survey
 )
 
 // Peer is a neighbour in the active view of a space.

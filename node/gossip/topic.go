@@ -46,15 +46,15 @@ func (t *Topic) Timeout() time.Duration { return t.node.policy.Timeout }
 // Rand is the node's randomness.
 func (t *Topic) Rand() *rand.Rand { return t.node.random }
 
-// Send sends a Graft, a Prune or an IDontWant, ahead of all that waits.
+// Send sends a frame, such as a Graft or a Prune, ahead of all that waits.
 func (t *Topic) Send(p *Peer, f wire.Frame) {
 	t.node.overlay.Send(p.Link, step.Reliable, f, t.node.out)
 }
 
-// Offered lists the missing operations that a peer announced and that nobody is being asked for, oldest first.
+// Offered lists the missing operations that a peer announced and for which no answer is still hoped, oldest first.
 func (t *Topic) Offered(p *Peer) (ids []wire.ShortID) {
 	for _, d := range t.deadlines {
-		if r := d.rumour; r.due == d.at && r.brought == nil && r.asked == nil && r.offer(p) >= 0 {
+		if r := d.rumour; r.due == d.at && r.brought == nil && (r.asked == nil || r.due <= t.Now()) && r.offer(p) >= 0 {
 			ids = append(ids, r.ID)
 		}
 	}

@@ -8,6 +8,7 @@ const (
 	ClassIDontWant
 	ClassGraft
 	ClassPrune
+	ClassSurvey
 )
 
 // ShortID is the first half of an operation's id.
@@ -55,6 +56,13 @@ type Prune struct {
 	ID    ShortID // of the operation that gave the reason, if one did
 }
 
+// Survey is flooded to find the quickest links.
+type Survey struct {
+	Space [32]byte
+	ID    ShortID // drawn by who began it
+}
+
+func (*Survey) class() uint8    { return ClassSurvey }
 func (*Gossip) class() uint8    { return ClassGossip }
 func (*IHave) class() uint8     { return ClassIHave }
 func (*IWant) class() uint8     { return ClassIWant }
@@ -85,4 +93,5 @@ func (f *Prune) fields(c *coder) {
 
 func (f *IWant) fields(c *coder)     { (*IHave)(f).fields(c) }
 func (f *IDontWant) fields(c *coder) { (*Prune)(f).fields(c) }
+func (f *Survey) fields(c *coder)    { (*Prune)(f).fields(c) }
 func (f *Graft) fields(c *coder)     { c.fixed(f.Space[:]) }

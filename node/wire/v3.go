@@ -32,6 +32,8 @@ func v3Table(class uint8) (name string, blank func() added) {
 		return "idontwant", func() added { return new(IDontWant) }
 	case ClassGraft:
 		return "graft", func() added { return new(Graft) }
+	case ClassSurvey:
+		return "survey", func() added { return new(Survey) }
 	case ClassPrune:
 		return "prune", func() added { return new(Prune) }
 

@@ -2,11 +2,11 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -64,22 +64,6 @@ func newBench() *cobra.Command {
 	engine.Flags().IntSliceVar(&hosts, "hosts", nil, "hosts (default 1000,10000,100000)")
 	engine.Flags().StringSliceVar(&loads, "load", nil, "loads: jitter, ties, queues, lan (default these), nodes (whole ones)")
 	engine.Flags().IntSliceVar(&workers, "workers", nil, "add rows of the window engine with so many workers, as in 1,2")
-	var nodes []int
-	var loss []string
-	var seed uint64
-	gossip := benchCommand("gossip", "Times to 50, 99 and 100 % of hosts, copies and bytes of an operation", func() error {
-		for _, l := range loss {
-			if p, err := strconv.ParseFloat(l, 64); err != nil || !(p >= 0 && p < 1) {
-				return fmt.Errorf("--loss %s: give a share from 0 to below 1", l)
-			}
-		}
-		return eachWithin("--nodes", nodes, 3, 100_000)
-	}, func(ctx context.Context, say func(string)) (benchTable, error) {
-		return bench.Gossip(bench.GossipOptions{Nodes: nodes, Loss: loss, Seed: seed, Stop: interrupted(ctx), Progress: func(r bench.GossipRow) { say(fmt.Sprintf("%d nodes, loss %s", r.Nodes, r.Loss)) }})
-	})
-	gossip.Flags().IntSliceVar(&nodes, "nodes", nil, "nodes (default 100,1000)")
-	gossip.Flags().StringSliceVar(&loss, "loss", nil, "share of packets lost (default 0,0.05)")
-	gossip.Flags().Uint64Var(&seed, "seed", 1, "seed of everything that is drawn")
 	gpu := benchCommand("gpu", "Every kernel on every device, compared with the Reference", func() error { return nil }, func(_ context.Context, say func(string)) (benchTable, error) {
 		return bench.GPU(bench.GPUOptions{Progress: func(r bench.GPURow) { say(fmt.Sprintf("%s of %d on %s", r.Kernel, r.Size, r.Device)) }})
 	})
@@ -92,7 +76,7 @@ func newBench() *cobra.Command {
 	types.Flags().StringSliceVar(&crdt.Conformance, "conformance", nil, "check that the recorded texts in `FILE` end as they did")
 	types.Flags().BoolVar(&crdt.Node, "node", false, "also time whole nodes, which sign and verify, and weigh 1,000 replicas")
 	types.Flags().StringVar(&crdt.Peers, "peers", "", "time Yjs, Loro and Automerge too, which scripts/peers.sh puts into `FOLDER`")
-	cmd.AddCommand(engine, gossip, types, gpu)
+	cmd.AddCommand(engine, newBenchGossip(), types, gpu)
 	return cmd
 }
 
@@ -106,14 +90,55 @@ func eachWithin(flag string, list []int, least, most int) error {
 	return nil
 }
 
+// benchFormat is a form of a table for machines, and the flag that asks for it.
+type benchFormat struct {
+	flag   string
+	encode func(benchTable) ([]byte, error)
+}
+
+// stdout stands for a file.
+const stdout = "-"
+
+func (f benchFormat) write(cmd *cobra.Command, t benchTable, file string) error {
+	if file == "" {
+		return nil
+	}
+	b, err := f.encode(t)
+	if err != nil {
+		return err
+	}
+	if file != stdout {
+		return writeInFolder(file, b)
+	}
+	_, err = cmd.OutOrStdout().Write(b)
+	return err
+}
+
+func writeInFolder(file string, b []byte) error {
+	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
+		return err
+	}
+	return results.WriteFile(file, b)
+}
+
 // benchCommand is a benchmark: check looks at its flags before any work.
-func benchCommand(name, short string, check func() error, measure func(ctx context.Context, say func(string)) (benchTable, error)) *cobra.Command {
-	var file string
+func benchCommand(name, short string, check func() error, measure func(ctx context.Context, say func(string)) (benchTable, error), formats ...benchFormat) *cobra.Command {
+	formats = append(formats, benchFormat{"json", benchTable.JSON})
+	files := make([]string, len(formats))
 	var rounds benchRounds
 	cmd := &cobra.Command{
 		Use:   name,
 		Short: short,
-		Args:  cobra.NoArgs,
+		Args: func(cmd *cobra.Command, args []string) error {
+			switch i := slices.Index(files, stdout); {
+			case i >= 0 && slices.Contains(files[i+1:], stdout):
+				return errors.New("--csv and --json: give one, or write --csv=FILE --json=FILE")
+			case i >= 0 && len(args) == 1: // a flag that may stand alone leaves its file among the arguments
+				files[i] = args[0]
+				return nil
+			}
+			return cobra.NoArgs(cmd, args)
+		},
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			say := func(string) {}
 			if isTerminal(cmd.ErrOrStderr()) {
@@ -133,21 +158,19 @@ func benchCommand(name, short string, check func() error, measure func(ctx conte
 			if err != nil {
 				return interruptedOr(cmd.Context(), err)
 			}
-			fmt.Fprint(cmd.OutOrStdout(), table)
-			if file == "" {
-				return nil
+			if !slices.Contains(files, stdout) {
+				fmt.Fprint(cmd.OutOrStdout(), table)
 			}
-			b, err := table.JSON()
-			if err != nil {
-				return err
+			for i, f := range formats {
+				err = errors.Join(err, f.write(cmd, table, files[i]))
 			}
-			if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
-				return err
-			}
-			return results.WriteFile(file, b)
+			return err
 		},
 	}
-	cmd.Flags().StringVar(&file, "json", "", "also write the table to `FILE`")
+	for i, f := range formats {
+		cmd.Flags().StringVar(&files[i], f.flag, "", "also write the table to `FILE`; without one, print it so")
+		cmd.Flag(f.flag).NoOptDefVal = stdout
+	}
 	rounds.register(cmd)
 	return cmd
 }

@@ -45,7 +45,7 @@ func (f *benchRounds) asked(cmd *cobra.Command) (bool, error) {
 			return false, fmt.Errorf("--%s is empty: give a file", name)
 		}
 	}
-	for _, name := range []string{"json", "peers"} {
+	for _, name := range []string{"json", "csv", "plot", "peers"} {
 		if is && cmd.Flags().Changed(name) {
 			return false, fmt.Errorf("--%s is of a single table: leave it out of --save and --compare", name)
 		}
@@ -197,7 +197,7 @@ func (f *benchRounds) other(ctx context.Context, dir string, c *results.Comparis
 
 // passed are the flags that say what is measured, as the child process takes them.
 func passed(cmd *cobra.Command) (args []string) {
-	for _, name := range []string{"hosts", "load", "nodes", "loss", "seed"} {
+	for _, name := range []string{"hosts", "load", "nodes", "loss", "seed", "strategy", "set", "fail", "repeat"} {
 		flag := cmd.Flag(name)
 		if flag == nil || !flag.Changed {
 			continue

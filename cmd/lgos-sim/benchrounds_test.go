@@ -12,7 +12,7 @@ import (
 )
 
 // tiny is a benchmark that takes a fraction of a second.
-var tiny = []string{"bench", "gossip", "--nodes", "8", "--loss", "0"}
+var tiny = []string{"bench", "gossip", "--nodes", "8", "--strategy", "flood", "--set", "broadcasts=9"}
 
 // TestBenchCompare: a build compared with itself has the same counts, from every form of OTHER.
 func TestBenchCompare(t *testing.T) {
@@ -41,7 +41,7 @@ func TestBenchCompare(t *testing.T) {
 	rows := len(list.Entries[0].Rows) // two of them timings
 	counts := fmt.Sprintf("%d same count", rows-2)
 	for text, wants := range map[string][]string{
-		both:  {fmt.Sprintf("saved   %d rows of gossip, 2 rounds each, in %s", rows, file), "2 rounds each, in turn", "8/0/cpu ", "too few rounds", "in all  2 too few rounds, " + counts},
+		both:  {fmt.Sprintf("saved   %d rows of gossip, 2 rounds each, in %s", rows, file), "2 rounds each, in turn", "flood/8 nodes/broadcasts=9/cpu ", "too few rounds", "in all  2 too few rounds, " + counts},
 		saved: {"was measured apart", "in all  2 too few rounds, " + counts},
 		other: {"timings and memory are not comparable", "in all  " + counts},
 	} {
@@ -56,7 +56,7 @@ func TestBenchCompare(t *testing.T) {
 			}
 		}
 	}
-	if strings.Contains(other, "8/0/cpu") {
+	if strings.Contains(other, "/cpu") {
 		t.Errorf("timings of another machine are shown:\n%s", other)
 	}
 }
@@ -65,17 +65,17 @@ func TestBenchCompare(t *testing.T) {
 func TestBenchFailSlower(t *testing.T) {
 	t.Setenv("LGOS_SIM_AS_COMMAND", "1")
 	fast := filepath.Join(t.TempDir(), "fast")
-	script := "#!/bin/sh\nfor out; do :; done\necho '{\"rows\": [{\"nodes\": 8, \"loss\": \"0\", \"seed\": 1, \"wall_s\": 1e-9, \"digest\": \"ab\"}]}' >\"$out\"\n"
+	script := "#!/bin/sh\nfor out; do :; done\necho '{\"rows\": [{\"nodes\": 8, \"strategy\": \"flood\", \"set\": [\"broadcasts=9\"], \"seed\": 1, \"wall_s\": 1e-9, \"digest\": \"ab\"}]}' >\"$out\"\n"
 	if err := os.WriteFile(fast, []byte(script), 0o755); err != nil {
 		t.Fatal(err)
 	}
 	code, out, errs := command(t, append(tiny, "--rounds", "6", "--compare", fast, "--fail-slower", "10%")...)
-	for _, want := range []string{"  slower\n", "8/0/digest     different count: ab became "} {
+	for _, want := range []string{"  slower\n", "flood/8 nodes/broadcasts=9/digest ", "different count: ab became "} {
 		if !strings.Contains(out, want) {
 			t.Errorf("it does not say %q:\n%s", want, out)
 		}
 	}
-	if code != exitFail || !strings.Contains(errs, "slower by more than 10%: 8/0/wall") {
+	if code != exitFail || !strings.Contains(errs, "slower by more than 10%: flood/8 nodes/broadcasts=9/wall") {
 		t.Errorf("exit %d: %s", code, errs)
 	}
 	code, out, errs = command(t, append(tiny, "--rounds", "5", "--compare", fast, "--fail-slower", "10%")...)

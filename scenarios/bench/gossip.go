@@ -1,162 +1,165 @@
 package bench
 
 import (
-	"encoding/json"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/node/op"
-	"github.com/lifegraph-os/lgos-sim/node/step"
-	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// GossipOptions say what to run. The zero value is calm-day, without and with loss, at 100 and 1,000 nodes.
+// GossipOptions say what to run: every strategy at every size with every choice of the settings (SIM-8). The zero value is our
+// three strategies in steady-gossip at 100 and 1,000 nodes, once.
 type GossipOptions struct {
-	Nodes    []int
-	Loss     []string // of packets, as --set loss takes it
-	Seed     uint64
-	Progress func(GossipRow) // called after each row
-	Stop     func() string
+	Strategies []string
+	Own        scenarios.Strategies // a user's own, which Strategies may name
+	Nodes      []int
+	Set        map[string][]string // values of keys of the scenario
+	Fail       []float64           // shares of the hosts that fail at once; with any the scenario is scenarios.MassFailure
+	Seed       uint64              // of the first run of each case
+	Repeat     int                 // runs of each case, with the seeds that follow; 0 is 1
+	Progress   func(GossipRow)     // called after each run
+	Stop       func() string
 }
 
-// GossipRow is what spreading cost in one run. Bytes and copies are per operation and interested host.
+// GossipCase is what runs have in common that differ by their seed alone.
+type GossipCase struct {
+	Strategy string   `json:"strategy"`
+	Nodes    int      `json:"nodes"`
+	Set      []string `json:"set,omitempty"` // as KEY=VALUE
+	Fail     float64  `json:"fail,omitempty"`
+}
+
+// GossipRow is one run.
 type GossipRow struct {
-	Scenario   string             `json:"scenario"`
-	Nodes      int                `json:"nodes"`
-	Loss       string             `json:"loss"`
-	Seed       uint64             `json:"seed"`
-	Operations float64            `json:"operations"`
-	Deliveries float64            `json:"deliveries"`
-	Half       float64            `json:"to_half_s"` // median over operations of the time to 50 % of hosts
-	Most       float64            `json:"to_99_s"`   // likewise to 99 %
-	All        float64            `json:"to_all_s"`  // likewise to all
-	Last       float64            `json:"last_s"`    // greatest time to all
-	Copies     float64            `json:"copies"`    // operations received in pushes; 1 is none too many
-	Bytes      map[string]float64 `json:"bytes"`     // delivered, by kind of frame
-	Events     uint64             `json:"events"`
-	Wall       float64            `json:"wall_s"`          // of the run
-	CPU        float64            `json:"cpu_s,omitempty"` // over all cores; building the world and its records included
-	Digest     string             `json:"digest"`
+	GossipCase
+	Seed    uint64           `json:"seed"`
+	Figures []results.Metric `json:"figures"`
+	Events  uint64           `json:"events"`
+	Wall    float64          `json:"wall_s"`          // of the run
+	CPU     float64          `json:"cpu_s,omitempty"` // over all cores; building the world and its records included
+	Digest  string           `json:"digest"`
 }
 
-// GossipTable is one run of the benchmark.
-type GossipTable struct {
-	Rows []GossipRow `json:"rows"`
-}
+// aftermath is for how long a run goes on after the work. The liveness phase, in which nothing more is measured, would take ten
+// times as long as the rest: its length is that of the slowest pair of all hosts.
+const aftermath = 15 * time.Second
 
-// Gossip runs a calm network and measures how operations spread.
-func Gossip(o GossipOptions) (GossipTable, error) {
-	if len(o.Nodes) == 0 {
-		o.Nodes = []int{100, 1000}
+// Gossip measures how operations spread among whole nodes. All checkers watch, and a violation is an error; what they
+// judge only at the end of the liveness phase they do not judge here.
+func Gossip(o GossipOptions) (t GossipTable, err error) {
+	cases := o.cases()
+	for _, c := range cases { // mistakes are found before the work
+		if _, _, err := o.run(c, o.Seed); err != nil {
+			return t, err
+		}
 	}
-	if len(o.Loss) == 0 {
-		o.Loss = []string{"0", "0.05"}
-	}
-	const name = "calm-day"
-	s, ok := scenarios.Find(name)
-	if !ok {
-		return GossipTable{}, fmt.Errorf("bench: there is no scenario %s", name)
-	}
-	var t GossipTable
-	for _, n := range o.Nodes {
-		for _, loss := range o.Loss {
-			c := &copies{}
-			began := cpuTime()
-			out, err := scenarios.Run(s, scenarios.Settings{Seed: o.Seed, Nodes: n, Set: map[string]string{"loss": loss}, Device: "cpu", Observe: c, Stop: o.Stop})
+	for _, c := range cases {
+		first := len(t.Rows)
+		for i := range uint64(max(o.Repeat, 1)) {
+			r, err := o.measure(c, o.Seed+i)
 			if err != nil {
 				return t, err
 			}
-			if g := out.Record.Grade(); g.Outcome != results.Pass {
-				return t, fmt.Errorf("bench: %s with %d nodes and loss %s: %s: %s: %s", name, n, loss, g.Outcome, g.Name, g.Why)
-			}
-			r := gossipRow(&out.Record, c.n)
-			r.CPU = (cpuTime() - began).Seconds()
-			r.Loss = loss
-			t.Rows = append(t.Rows, r)
-			if o.Progress != nil {
+			if t.Rows = append(t.Rows, r); o.Progress != nil {
 				o.Progress(r)
 			}
 		}
+		t.Cases = append(t.Cases, summarise(t.Rows[first:]))
 	}
 	return t, nil
 }
 
-func gossipRow(r *results.Record, received int64) GossipRow {
-	row := GossipRow{Scenario: r.Scenario, Nodes: r.Nodes, Seed: r.Seed, Bytes: map[string]float64{}, Events: r.Events, Wall: time.Duration(r.Cost.Wall).Seconds(), Digest: r.Digest}
-	v, _ := r.Verdict("delivery")
-	for _, m := range v.Metrics {
-		switch m.Name {
-		case "operations":
-			row.Operations = m.Value
-		case "deliveries":
-			row.Deliveries = m.Value
+func (o *GossipOptions) cases() []GossipCase {
+	all := vary([]GossipCase{{}}, o.Nodes, []int{100, 1000}, func(c *GossipCase, n int) { c.Nodes = n })
+	for _, key := range slices.Sorted(maps.Keys(o.Set)) {
+		all = vary(all, o.Set[key], []string{""}, func(c *GossipCase, v string) { c.Set = append(slices.Clip(c.Set), key+"="+v) })
+	}
+	all = vary(all, o.Fail, []float64{0}, func(c *GossipCase, share float64) { c.Fail = share })
+	return vary(all, o.Strategies, []string{"plumtree", "gossipsub", "flood"}, func(c *GossipCase, s string) { c.Strategy = s })
+}
+
+// vary gives each case with each of some values, or of the usual ones where there are none.
+func vary[T any](cases []GossipCase, values, usual []T, set func(*GossipCase, T)) (all []GossipCase) {
+	if len(values) == 0 {
+		values = usual
+	}
+	for _, c := range cases {
+		for _, v := range values {
+			all = append(all, c)
+			set(&all[len(all)-1], v)
 		}
 	}
-	for word, at := range map[string]*float64{"time to 50%": &row.Half, "time to 99%": &row.Most, "time to 100%": &row.All} {
-		d, _ := r.Distribution(word + " of hosts")
-		*at = d.At(0.5)
-		if word == "time to 100%" {
-			row.Last = d.At(1)
-		}
-	}
-	apart := row.Deliveries - row.Operations // the author's own is no delivery over the network
-	row.Copies = float64(received) / apart
-	for _, t := range r.Traffic {
-		row.Bytes[t.Kind] = float64(t.Delivered) / apart
-	}
-	return row
+	return all
 }
 
-// copies counts the operations that arrive in pushes.
-type copies struct {
-	n      int64
-	holder wire.Holder
+// words name a case, the strategy first.
+func (c GossipCase) words() []string {
+	words := append([]string{c.Strategy, fmt.Sprintf("%d nodes", c.Nodes)}, c.Set...)
+	if c.Fail > 0 {
+		words = append(words, fmt.Sprintf("%.4g %% fail", 100*c.Fail))
+	}
+	return words
 }
 
-func (c *copies) Name() string     { return "copies" }
-func (c *copies) Wants() sim.Kinds { return sim.OnPacket }
-func (c *copies) Observe(e *sim.Event) {
-	p, ok := e.Input.(*step.Packet)
-	if !ok || wire.Class(p.Bytes) != wire.ClassPush {
-		return
-	}
-	f, err := wire.Decode(wire.V2, p.Bytes, &c.holder)
-	if push, ok := f.(*wire.Push); ok && err == nil {
-		ops, _ := op.Loose(push.Ops)
-		c.n += int64(len(ops))
-	}
-}
-func (c *copies) Sample(time.Duration, sim.View) {}
-func (c *copies) Verdict(sim.End) sim.Verdict {
-	return sim.Verdict{Checker: c.Name(), Checked: int(c.n)}
+// Name says what a run is of.
+func (r GossipRow) Name() string {
+	return fmt.Sprintf("%s, seed %d", strings.Join(r.words(), ", "), r.Seed)
 }
 
-// String is the table as text, at most 100 columns wide.
-func (t GossipTable) String() string {
-	var b strings.Builder
-	kinds := []string{"push", "heads", "want", "summary", "receipt"}
-	fmt.Fprintf(&b, "%6s %5s %5s %7s %7s %7s %7s %6s ", "nodes", "loss", "ops", "to 50%", "to 99%", "to all", "last", "copies")
-	for _, k := range kinds {
-		fmt.Fprintf(&b, "%8s", k)
+// run is the scenario and the settings of one run.
+func (o *GossipOptions) run(c GossipCase, seed uint64) (scenarios.Scenario, scenarios.Settings, error) {
+	set := scenarios.Settings{Seed: seed, Nodes: c.Nodes, Set: map[string]string{}, Strategies: o.Own, Device: "cpu", NoHashes: true, Stop: o.Stop}
+	for _, pair := range c.Set {
+		key, value, _ := strings.Cut(pair, "=")
+		set.Set[key] = value
 	}
-	b.WriteString("\n")
-	for _, r := range t.Rows {
-		fmt.Fprintf(&b, "%6d %5s %5.0f %6.2fs %6.2fs %6.2fs %6.2fs %6.2f ", r.Nodes, r.Loss, r.Operations, r.Half, r.Most, r.All, r.Last, r.Copies)
-		for _, k := range kinds {
-			fmt.Fprintf(&b, "%7.0fB", r.Bytes[k])
-		}
-		b.WriteString("\n")
+	set.Set["strategy"] = c.Strategy
+	s, after := scenarios.SteadyGossip(), aftermath
+	if c.Fail != 0 {
+		s, after = scenarios.MassFailure(c.Fail), -1 // before those who failed return
 	}
-	b.WriteString("times are medians over operations; copies and bytes are per operation and host that it reached\n")
-	return b.String()
+	s, err := s.Under(set)
+	set.Until = &sim.Key{At: s.Duration + after}
+	return s, set, err
 }
 
-// JSON is the table for machines.
-func (t GossipTable) JSON() ([]byte, error) {
-	b, err := json.MarshalIndent(t, "", "  ")
-	return append(b, '\n'), err
+func (o *GossipOptions) measure(c GossipCase, seed uint64) (GossipRow, error) {
+	row, began, tap := GossipRow{GossipCase: c, Seed: seed}, cpuTime(), newTap()
+	s, set, err := o.run(c, seed)
+	if err != nil {
+		return row, err
+	}
+	set.Observe = tap
+	out, err := scenarios.Run(s, set)
+	if err != nil {
+		return row, err
+	}
+	r := &out.Record
+	if g := r.Grade(); g.Outcome == results.Fail || g.Outcome == results.Invalid || o.Stop != nil && o.Stop() != "" {
+		return row, fmt.Errorf("bench: %s: %s: %s: %s", row.Name(), g.Outcome, g.Name, g.Why)
+	}
+	row.Events, row.Wall, row.CPU, row.Digest = r.Events, time.Duration(r.Cost.Wall).Seconds(), (cpuTime() - began).Seconds(), r.Digest
+	v, _ := r.Verdict("conservation")
+	take := func(names ...string) {
+		row.Figures = append(row.Figures, slices.DeleteFunc(slices.Clone(v.Metrics), func(m results.Metric) bool { return !slices.Contains(names, m.Name) })...)
+	}
+	if c.Fail == 0 {
+		take("reliability", "relative message redundancy", "last delivery hop", "copies per node and operation", "broadcasts held to their law")
+		row.Figures = slices.Concat(row.Figures, tap.latencies(out.World.Net()), tap.traffic())
+		return row, nil
+	}
+	take("reliability after the failure", "relative message redundancy", "last delivery hop")
+	if i := slices.IndexFunc(v.Series, func(s results.Series) bool { return s.Name == "reliability" }); i >= 0 {
+		row.Figures = append(row.Figures, recovery(v.Series[i], r.Faults[0].Begin)...)
+	}
+	row.Figures = append(row.Figures, results.Metric{Name: "giant share by percolation", Value: 100 * giantShare(1-c.Fail, tap.degree(time.Duration(r.Faults[0].Begin))), Unit: "%"})
+	if paper, told := hyParViewRow(c.Fail); told {
+		row.Figures = append(row.Figures, results.Metric{Name: "reliability in HyParView's paper", Value: paper, Unit: "%"})
+	}
+	return row, nil
 }

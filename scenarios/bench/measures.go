@@ -2,9 +2,8 @@ package bench
 
 import (
 	"fmt"
-	"maps"
 	"math"
-	"slices"
+	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/results"
 )
@@ -47,17 +46,19 @@ func (t *Table) measures() (out []results.Measure) {
 // measures are counts but for one: times of spreading are virtual.
 func (t *GossipTable) measures() (out []results.Measure) {
 	for _, r := range t.Rows {
-		name := fmt.Sprintf("%d/%s/", r.Nodes, r.Loss)
+		name := strings.Join(r.words(), "/") + "/"
 		if r.Seed != 1 {
-			name = fmt.Sprintf("%d/%s/seed %d/", r.Nodes, r.Loss, r.Seed)
+			name += fmt.Sprintf("seed %d/", r.Seed)
 		}
 		out = append(out, noisy(results.Timed, name+"cpu", "s", r.CPU)...)
 		out = append(out, noisy(results.Timed, name+"wall", "s", r.Wall)...)
-		out = append(out, count(name+"operations", "", "", r.Operations), count(name+"deliveries", "", "", r.Deliveries), count(name+"events", "", "lower", float64(r.Events)),
-			count(name+"to 50 %", "s", "lower", r.Half), count(name+"to 99 %", "s", "lower", r.Most), count(name+"to all", "s", "lower", r.All), count(name+"last", "s", "lower", r.Last),
-			count(name+"copies", "", "lower", r.Copies))
-		for _, kind := range slices.Sorted(maps.Keys(r.Bytes)) {
-			out = append(out, count(name+"bytes "+kind, "B", "lower", r.Bytes[kind]))
+		out = append(out, count(name+"events", "", "lower", float64(r.Events)))
+		for _, m := range r.Figures {
+			better := "lower"
+			if m.Unit == "%" || strings.HasPrefix(m.Name, "broadcasts") {
+				better = "higher"
+			}
+			out = append(out, count(name+m.Name, m.Unit, better, m.Value))
 		}
 		out = append(out, digest(name+"digest", r.Digest)...)
 	}

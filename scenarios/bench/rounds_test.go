@@ -24,7 +24,7 @@ func stub(t *testing.T, dir, letter, line string) string {
 	return file
 }
 
-const stubTable = `echo '{"new": 1, "rows": [{"nodes": 8, "loss": "0", "seed": 1, "wall_s": '$n', "events": 5, "bytes": {"push": 3}, "digest": "ab"}]}' >"$out"`
+const stubTable = `echo '{"new": 1, "rows": [{"strategy": "flood", "nodes": 8, "seed": 1, "wall_s": '$n', "events": 5, "bytes": {"push": 3}, "digest": "ab"}]}' >"$out"`
 
 // TestRoundsTakeTurns: A B B A A B, each by a process of its own, and every row keeps what each round measured.
 func TestRoundsTakeTurns(t *testing.T) {
@@ -43,7 +43,7 @@ func TestRoundsTakeTurns(t *testing.T) {
 	if args, _ := os.ReadFile(filepath.Join(dir, "args")); !strings.HasPrefix(string(args), "bench gossip --nodes=8 --json /") {
 		t.Errorf("it was called with %s", args)
 	}
-	if w := rows[1][0]; w.Name != "8/0/wall" || w.Kind != results.Timed || fmt.Sprint(w.Values) != "[1 2 3]" || firsts != 1 {
+	if w := rows[1][0]; w.Name != "flood/8 nodes/wall" || w.Kind != results.Timed || fmt.Sprint(w.Values) != "[1 2 3]" || firsts != 1 {
 		t.Errorf("the wall clock's row is %+v; %d first rounds", w, firsts)
 	}
 }
@@ -55,8 +55,8 @@ func TestRoundsRefuse(t *testing.T) {
 		"no JSON":        {`echo '<' >"$out"`, "its table: invalid character"},
 		"no row":         {`echo '{}' >"$out"`, "its table has no row"},
 		"two histories":  {`echo '{"rows": [{"wall_s": 1, "digest": "'$n'"}]}' >"$out"`, "/digest is 2, and was 1 before: one seed has two histories"},
-		"other rows":     {`echo '{"rows": [{"wall_s": 1, "nodes": '$n'}]}' >"$out"`, "its row 1 is 2//seed 0/wall, and was 1//seed 0/wall before"},
-		"fewer rows":     {`echo '{"rows": [{"wall_s": '$((2-n))'}]}' >"$out"`, "it made 8 rows, and 9 before"},
+		"other rows":     {`echo '{"rows": [{"wall_s": 1, "nodes": '$n'}]}' >"$out"`, "its row 1 is /2 nodes/seed 0/wall, and was /1 nodes/seed 0/wall before"},
+		"fewer rows":     {`echo '{"rows": [{"wall_s": '$((2-n))'}]}' >"$out"`, "it made 1 rows, and 2 before"},
 		"the same twice": {`echo '{"rows": [{}, {}]}' >"$out"`, "is measured twice"},
 	} {
 		dir := t.TempDir()

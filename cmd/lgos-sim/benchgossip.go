@@ -1,0 +1,85 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"path/filepath"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/lifegraph-os/lgos-sim/scenarios/bench"
+)
+
+// gossipFlags are those of the benchmark of gossip.
+type gossipFlags struct {
+	bench.GossipOptions
+	set, loss []string
+	plot      string
+}
+
+func newBenchGossip() *cobra.Command {
+	var f gossipFlags
+	cmd := benchCommand("gossip", "Strategies of broadcast side by side: reliability, copies, hops, times, bytes", f.check, f.measure,
+		benchFormat{"csv", func(t benchTable) ([]byte, error) { return t.(bench.GossipTable).CSV() }})
+	cmd.Example = "  lgos-sim bench gossip --strategy plumtree,gossipsub --nodes 100 --set fanout=4,6,8 --repeat 10\n" +
+		"  lgos-sim bench gossip --strategy flood --nodes 1000 --fail 0.4,0.6 --plot failure.svg"
+	flags := cmd.Flags()
+	flags.StringSliceVar(&f.Strategies, "strategy", nil, "strategies (default plumtree,gossipsub,flood)")
+	flags.IntSliceVar(&f.Nodes, "nodes", nil, "nodes (default 100,1000)")
+	flags.StringSliceVar(&f.set, "set", nil, "try each value of a key of steady-gossip, as `KEY=A,B`")
+	flags.StringSliceVar(&f.loss, "loss", nil, "shares of packets lost: short for --set loss=")
+	flags.Float64SliceVar(&f.Fail, "fail", nil, "let these `SHARES` of the hosts fail at once, and measure the healing")
+	flags.IntVar(&f.Repeat, "repeat", 1, "runs of each case, for confidence intervals")
+	flags.Uint64Var(&f.Seed, "seed", 1, "seed of the first run of each case")
+	flags.StringVar(&f.plot, "plot", "", "draw the table into `FILE`, .svg or .png")
+	return cmd
+}
+
+func (f *gossipFlags) check() error {
+	f.Set = map[string][]string{}
+	for _, l := range f.loss {
+		if p, err := strconv.ParseFloat(l, 64); err != nil || !(p >= 0 && p < 1) {
+			return fmt.Errorf("--loss %s: give a share from 0 to below 1", l)
+		}
+		f.Set["loss"] = append(f.Set["loss"], l)
+	}
+	key := ""
+	for _, value := range f.set {
+		if k, v, is := strings.Cut(value, "="); is {
+			key, value = k, v
+		}
+		switch key {
+		case "":
+			return fmt.Errorf("--set %s: write KEY=A,B", value)
+		case "strategy":
+			f.Strategies = append(f.Strategies, value)
+		default:
+			f.Set[key] = append(f.Set[key], value)
+		}
+	}
+	for _, share := range f.Fail {
+		if !(share > 0 && share < 1) {
+			return fmt.Errorf("--fail %v: give a share between 0 and 1", share)
+		}
+	}
+	if ext := filepath.Ext(f.plot); f.plot != "" && ext != ".svg" && ext != ".png" {
+		return fmt.Errorf("--plot %s: give a file that ends in .svg or .png", f.plot)
+	}
+	return cmp.Or(eachWithin("--nodes", f.Nodes, 3, 100_000), eachWithin("--repeat", []int{f.Repeat}, 1, 1000))
+}
+
+func (f *gossipFlags) measure(ctx context.Context, say func(string)) (benchTable, error) {
+	f.Stop, f.Progress = interrupted(ctx), func(r bench.GossipRow) { say(r.Name()) }
+	t, err := bench.Gossip(f.GossipOptions)
+	if err != nil || f.plot == "" {
+		return t, err
+	}
+	b, err := t.Plot(filepath.Ext(f.plot)[1:])
+	if err != nil {
+		return nil, err
+	}
+	return t, writeInFolder(f.plot, b)
+}

@@ -1,0 +1,144 @@
+package bench
+
+import (
+	"bytes"
+	"encoding/csv"
+	"encoding/json"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"gonum.org/v1/gonum/stat"
+	"gonum.org/v1/gonum/stat/distuv"
+)
+
+// GossipTable is what the benchmark comes to.
+type GossipTable struct {
+	Cases []GossipSummary `json:"cases"`
+	Rows  []GossipRow     `json:"rows"`
+}
+
+// GossipSummary is the runs of one case.
+type GossipSummary struct {
+	GossipCase
+	Runs    int        `json:"runs"`
+	Figures []Estimate `json:"figures"`
+}
+
+// Estimate is a figure over the runs that have it.
+type Estimate struct {
+	Name   string  `json:"name"`
+	Unit   string  `json:"unit,omitempty"`
+	Runs   int     `json:"runs"`
+	Mean   float64 `json:"mean"`
+	StdErr float64 `json:"std_err"` // 0 of a single run
+	Margin float64 `json:"margin"`  // half the width of the 95 % confidence interval, by Student's t
+}
+
+func summarise(rows []GossipRow) GossipSummary {
+	s := GossipSummary{GossipCase: rows[0].GossipCase, Runs: len(rows)}
+	values := map[string][]float64{}
+	for _, r := range rows {
+		for _, m := range r.Figures {
+			if values[m.Name] == nil {
+				s.Figures = append(s.Figures, Estimate{Name: m.Name, Unit: m.Unit})
+			}
+			values[m.Name] = append(values[m.Name], m.Value)
+		}
+	}
+	for i := range s.Figures {
+		e := &s.Figures[i]
+		v := values[e.Name]
+		if e.Runs, e.Mean = len(v), stat.Mean(v, nil); slices.Min(v) < slices.Max(v) {
+			e.StdErr = stat.StdErr(stat.StdDev(v, nil), float64(e.Runs))
+			e.Margin = e.StdErr * distuv.StudentsT{Sigma: 1, Nu: float64(e.Runs - 1)}.Quantile(0.975)
+		}
+	}
+	return s
+}
+
+// Figure finds a figure by its name; one that no run has is of 0 runs.
+func (s GossipSummary) Figure(name string) Estimate {
+	if i := slices.IndexFunc(s.Figures, func(e Estimate) bool { return e.Name == name }); i >= 0 {
+		return s.Figures[i]
+	}
+	return Estimate{}
+}
+
+func (e Estimate) title() string { return strings.TrimSuffix(e.Name+", "+e.Unit, ", ") }
+
+// text has four digits at least; it says of how many runs it is, where that is not all.
+func (e Estimate) text(runs int) string {
+	if e.Runs == 0 {
+		return "-"
+	}
+	places := max(0, 3-int(math.Log10(max(1, e.Mean))))
+	text := fmt.Sprintf("%.*f", places, e.Mean)
+	if e.Runs > 1 {
+		text += fmt.Sprintf(" ± %.*f", places, e.Margin)
+	}
+	if e.Runs < runs {
+		text += fmt.Sprintf(" (%d)", e.Runs)
+	}
+	return text
+}
+
+// figures has each figure of any case once.
+func (t GossipTable) figures() []Estimate {
+	var all GossipSummary
+	for _, c := range t.Cases {
+		for _, e := range c.Figures {
+			if all.Figure(e.Name).Runs == 0 {
+				all.Figures = append(all.Figures, e)
+			}
+		}
+	}
+	return all.Figures
+}
+
+// String is the table as text, at most 100 columns wide: three cases side by side.
+func (t GossipTable) String() string {
+	var b strings.Builder
+	for cases := range slices.Chunk(t.Cases, 3) {
+		line := func(title string, cell func(GossipSummary) string) {
+			fmt.Fprintf(&b, "%-36s", title)
+			for _, c := range cases {
+				fmt.Fprintf(&b, " %20s", cell(c))
+			}
+			b.WriteByte('\n')
+		}
+		for i := range cases[0].words() {
+			line("", func(c GossipSummary) string { return append(c.words(), "")[i] })
+		}
+		for _, e := range t.figures() {
+			line(e.title(), func(c GossipSummary) string { return c.Figure(e.Name).text(c.Runs) })
+		}
+		b.WriteByte('\n')
+	}
+	b.WriteString("means over runs ± 95 % confidence (of so many runs, where not all have the figure); reliability is\nby broadcast alone; times and costs are of the later half of the operations\n")
+	return b.String()
+}
+
+// JSON is the table for machines, with every run.
+func (t GossipTable) JSON() ([]byte, error) {
+	b, err := json.MarshalIndent(t, "", "  ")
+	return append(b, '\n'), err
+}
+
+// CSV has a line for each figure of each case.
+func (t GossipTable) CSV() ([]byte, error) {
+	lines := [][]string{{"strategy", "nodes", "set", "fail", "figure", "unit", "runs", "mean", "std_err", "margin"}}
+	for _, c := range t.Cases {
+		for _, e := range c.Figures {
+			var line []string
+			for _, v := range []any{c.Strategy, c.Nodes, strings.Join(c.Set, " "), c.Fail, e.Name, e.Unit, e.Runs, e.Mean, e.StdErr, e.Margin} {
+				line = append(line, fmt.Sprint(v))
+			}
+			lines = append(lines, line)
+		}
+	}
+	var b bytes.Buffer
+	err := csv.NewWriter(&b).WriteAll(lines)
+	return b.Bytes(), err
+}

@@ -251,6 +251,7 @@ func (c *conservation) takes(e *sim.Event, b []byte) {
 			c.stir(e, w)
 		} else if g.latest != nil {
 			g.latest.control++
+			g.latest.quiet = g.latest.quiet && class != pruneClass // what a survey left to do
 		}
 		if class == surveyClass {
 			g.surveyed(e.Key.At + surveyRest*c.truth.Broadcast.Timeout)

@@ -11,8 +11,11 @@ import (
 func (c *conservation) Verdict(end sim.End) sim.Verdict {
 	exact, settled := 0, 0
 	for _, w := range c.waves {
-		unfinished := end.Cut != "" && end.At < w.grove.stirred+2*c.truth.Broadcast.Timeout
-		if unfinished || !w.tree.spans || w.pressed || w.sent != w.payloads || !c.still(w, w.last) {
+		over := w.last
+		if w.buffered { // it may lie somewhere until its causes are asked for
+			over += 2 * c.truth.Broadcast.Timeout
+		}
+		if over >= end.At || !w.tree.spans || w.pressed || w.sent != w.payloads || !c.still(w, over) {
 			continue
 		}
 		switch c.truth.Broadcast.Strategy {

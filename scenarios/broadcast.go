@@ -21,6 +21,7 @@ func SteadyGossip() Scenario {
 func plumtreePaper() Scenario {
 	s := networked("plumtree-paper", "The stable run of the paper on Plumtree: one broadcast at a time, of one sender, without batches (VM-6, SIM-8, I10).")
 	s.Nodes, s.Duration, s.Sample = 10_000, 30*time.Second, 30*time.Second
+	s.Groups = []Group{owners(), {Name: "people", Share: 0.1, Role: "member"}, {Name: "readers"}}
 	s.Network = Network{Kind: "fixed", Latency: 4 * time.Millisecond}
 	s.Node.Broadcast = Broadcast{Timeout: 500 * time.Millisecond, Unbatched: true, Threshold: 3, Unsurveyed: true}
 	s.Work = []Work{{&workload.Broadcasts{Groups: []string{"people"}, Senders: 1, Operations: 20, Begin: 10 * time.Second, Every: time.Second}}}
@@ -41,7 +42,7 @@ func MassFailure(share float64) Scenario {
 	s.Duration, s.Sample, s.Durable = failure+away, time.Minute, 0.5
 	s.Network = Network{Kind: "fixed", Latency: 4 * time.Millisecond, Jitter: 0.2}
 	s.Node.Broadcast = Broadcast{Timeout: 200 * time.Millisecond, Unbatched: true}
-	s.Groups = append(s.Groups, Group{Name: "doomed", Share: share, Role: "member"})
+	s.Groups = append(s.Groups, Group{Name: "doomed", Share: share})
 	s.Work = []Work{
 		{&workload.Broadcasts{Groups: []string{"people"}, Operations: 3, Begin: failure - 4*time.Second, Every: time.Second}},
 		{&workload.Broadcasts{Groups: []string{"people"}, Operations: 10, Begin: failure + time.Millisecond, Every: 90 * time.Millisecond}},

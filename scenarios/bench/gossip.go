@@ -45,6 +45,9 @@ type GossipRow struct {
 	Digest  string           `json:"digest"`
 }
 
+// maxWriters of the people of a larger run have a role: one operation founds the space, and must name them all.
+const maxWriters = 1000
+
 // aftermath is for how long a run goes on after the work. The liveness phase, in which nothing more is measured, would take ten
 // times as long as the rest: its length is that of the slowest pair of all hosts.
 const aftermath = 15 * time.Second
@@ -122,6 +125,10 @@ func (o *GossipOptions) run(c GossipCase, seed uint64) (scenarios.Scenario, scen
 	s, after := scenarios.SteadyGossip(), aftermath
 	if c.Fail != 0 {
 		s, after = scenarios.MassFailure(c.Fail), -1 // before those who failed return
+	}
+	if (1-c.Fail)*float64(c.Nodes) > 1.1*maxWriters {
+		s.Groups[1].Count = maxWriters
+		s.Groups = append(s.Groups, scenarios.Group{Name: "readers"})
 	}
 	s, err := s.Under(set)
 	set.Until = &sim.Key{At: s.Duration + after}

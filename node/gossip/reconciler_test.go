@@ -186,3 +186,19 @@ func FuzzReconciler(f *testing.F) {
 		s.agreed(t, 10)
 	})
 }
+
+// TestPinnedHaveTurns: over a link that is no neighbour's, heads are compared once it is pinned.
+func TestPinnedHaveTurns(t *testing.T) {
+	s := newThird(1, op.NewStore(1<<20), 1)
+	s.overlay.ConnUp(&step.ConnUp{Conn: 2, Peer: 1}, 0, &s.out)
+	s.overlay.Hello(s.overlay.Link(2), newest{}.Hello([]op.SpaceID{s.log.ID}), &s.out)
+	s.out.Reset()
+	for links := 1; links <= 2; links++ {
+		s.r.Compare(0, &s.out)
+		s.r.Compare(0, &s.out)
+		if to, _ := s.sent(); len(slices.Compact(to)) != links {
+			t.Errorf("told over %v, want %d links", to, links)
+		}
+		s.overlay.Pin(1)
+	}
+}

@@ -106,6 +106,9 @@ func (s *boaster) attack(log *journal.Log, c step.Conn, out *step.Effects) {
 func (s *boaster) answer(j *journal.Journal, c step.Conn, out *step.Effects) {
 	switch f := s.taken.(type) {
 	case *wire.Pull:
+		if f.Number == ownSession {
+			return // two boasters would go on for ever
+		}
 		switch s.victims++; s.victims % 3 { // every third is left waiting
 		case 1:
 			s.asked[c] = 0

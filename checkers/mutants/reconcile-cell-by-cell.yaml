@@ -1,0 +1,8 @@
+about: An asker gives one more cell as often as it is asked.
+file: node/gossip/pull.go
+find: "x.cells*5/4"
+replace: "x.cells"
+scenario: boasters
+nodes: 30
+caught_by: reconciliation
+silent: [policy]

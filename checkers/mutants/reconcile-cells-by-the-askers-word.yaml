@@ -1,0 +1,8 @@
+about: A supplier asks for as many cells as a liar's count calls for.
+file: node/gossip/supply.go
+find: "int64(min(wire.MaxCells, x.theirs))"
+replace: "2*int64(x.theirs)"
+scenario: boasters
+nodes: 30
+caught_by: reconciliation
+silent: [policy]

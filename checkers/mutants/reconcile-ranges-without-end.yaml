@@ -1,0 +1,8 @@
+about: An asker tells of ranges as long as it is asked.
+file: node/gossip/pull.go
+find: "x.ranges += int64"
+replace: "x.ranges = int64"
+scenario: boasters
+nodes: 30
+caught_by: reconciliation
+silent: [policy]

@@ -1,0 +1,8 @@
+about: The oldest operation that a sketch told of is not supplied.
+file: node/gossip/setdiff/decoder.go
+find: "return indexes, len(left) == 0"
+replace: "return indexes[min(1, len(indexes)):], len(left) == 0"
+scenario: late-joiner
+nodes: 30
+caught_by: reconciliation
+silent: [policy]

@@ -1,0 +1,8 @@
+about: A missing cause is asked for at every repair.
+file: node/gossip/repair.go
+find: ".since, l.Conn}"
+replace: ".since, 0}"
+scenario: late-joiner
+nodes: 30
+caught_by: reconciliation
+silent: [policy]

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -14,6 +15,21 @@ type span struct {
 	held       time.Duration // since when it held it
 	step       int32         // by which it did
 	begin, end time.Duration
+}
+
+// Marks of the watched host's active view. Where it has one, it compares heads over these links alone.
+const chosen, unchosen = "chosen", "unchosen"
+
+// viewed marks a change of that view in the operation's space.
+func (t *trace) viewed(h *liveHost, host sim.HostID, at time.Duration, n *step.Note) {
+	h.chooses = true
+	if s := t.subject; host == s.watch && len(s.ops) > 0 && n.Op == s.ops[0].space {
+		m := mark{what: chosen, at: at, step: h.last, host: host, peer: sim.HostOf(n.Peer), op: -1}
+		if n.N < 0 {
+			m.what = unchosen
+		}
+		t.note(m)
+	}
 }
 
 // neighbour tells why an operation did not come to a host from the one that could have given it longest: whether they
@@ -62,9 +78,9 @@ func (w *teller) neighbour() bool {
 		w.add(l)
 		return true
 	}
-	theirs, ours := all(got, n, key, "heads"), all(got, key, n, "heads")
-	said, heard := all(sent, key, n, "want", "summary"), all(got, key, n, "want", "summary")
-	lost := len(all(sent, n, key, "heads")) + len(all(sent, key, n, "heads"))
+	theirs, ours := all(got, n, key, "heads", "frontier"), all(got, key, n, "heads", "frontier")
+	said, heard := all(sent, key, n, "want", "summary", "pull"), all(got, key, n, "want", "summary", "pull")
+	lost := len(all(sent, n, key, "heads", "frontier")) + len(all(sent, key, n, "heads", "frontier"))
 	switch {
 	case len(theirs)+len(ours)+len(said) == 0 && lost > 0:
 		w.add(Line{At: best.end, Host: key, Text: fmt.Sprintf("gets none of the packets by which it and host %d compare their heads: all %d are lost", n, lost), step: -1})
@@ -83,7 +99,7 @@ func (w *teller) neighbour() bool {
 	named := w.first(func(m *mark) bool {
 		return m.op == 0 && m.what == got && m.class == "want" && m.host == n && m.peer == key
 	})
-	summary := slices.IndexFunc(heard, func(m *mark) bool { return m.class == "summary" })
+	summary := slices.IndexFunc(heard, func(m *mark) bool { return m.class != "want" })
 	asks := fmt.Sprintf("is asked by host %d for what that lacks, %d time%s by %s", key, len(heard), plural(len(heard)), clock(best.end))
 	switch {
 	case len(answers) == 0 && (named != nil || summary >= 0): // other operations that were asked for it may lack itself
@@ -138,14 +154,18 @@ func (w *teller) linked(key sim.HostID, deadline time.Duration) (best *span) {
 			unlink(h, at)
 		}
 	}
+	begins, stops := linked, parted
+	if slices.ContainsFunc(w.t.marks, func(m mark) bool { return m.what == chosen }) {
+		begins, stops = chosen, unchosen
+	}
 	for _, m := range w.t.marks {
 		switch {
 		case m.host != key:
-		case m.what == linked:
+		case m.what == begins:
 			if _, up := since[m.peer]; !up {
 				since[m.peer] = m.at
 			}
-		case m.what == parted:
+		case m.what == stops:
 			unlink(m.peer, m.at)
 		case m.what == crashed:
 			part(m.at)

@@ -20,6 +20,7 @@ func TestPlantedBugs(t *testing.T) {
 		seed                 int
 	}{
 		{"gossip-heads-known-no-catch-up", "delivery", `asks host \d+ for others, \d+ times? by \S+ s, and never for it`, 1},
+		{"reconcile-never-pulls", "delivery", `(gets the heads of host \d+, .* never asks it for what it lacks|asks host \d+ for others, .* never for it)`, 1},
 		{"journal-judges-bodies-alone", "policy", `gets operation [0-9a-f]{12} .* in a push of host \d+, a liar, .*; takes it in`, 1},
 		{"replica-one-receipt-less", "durability", `calls operation [0-9a-f]{12} \(create_channel\) durable`, 1},
 		{"compute-quorum-one-less", "compute", `signs operation [0-9a-f]{12} \(compute.accept\)`, 1},

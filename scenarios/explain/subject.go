@@ -83,7 +83,8 @@ func (s *subject) compares(from, to sim.HostID, b []byte) bool {
 		return false
 	}
 	class := wire.Class(b)
-	return class >= wire.ClassPush && class <= wire.ClassSummary && [32]byte(b[2:34]) == s.ops[0].space
+	about := class >= wire.ClassPush && class <= wire.ClassSummary || class == wire.ClassFrontier || class == wire.ClassPull
+	return about && [32]byte(b[2:34]) == s.ops[0].space
 }
 
 // lacking tells whether the verdict is that something never came.

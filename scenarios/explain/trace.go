@@ -50,6 +50,7 @@ type stepRecord struct {
 
 type liveHost struct {
 	boot    time.Duration
+	chooses bool         // its neighbours, by membership
 	last    int32        // its latest step
 	peers   []sim.HostID // by connection of this life
 	commits []commit     // under way, that write the subject's or are strict
@@ -158,6 +159,10 @@ func (t *trace) Observe(e *sim.Event) {
 	switch x := e.Effect.(type) {
 	case *step.Dial:
 		h.meet(x.Conn, sim.HostOf(x.Peer))
+	case *step.Close:
+		if h.chooses { // it closes side links all the time
+			t.link(parted, e, h, x.Conn, h.last)
+		}
 	case *step.Send:
 		t.send(h, e.Host, at, x)
 	case *step.Commit:
@@ -273,6 +278,8 @@ func (t *trace) believed(h *liveHost, host sim.HostID, at time.Duration, n *step
 	case step.NoteApplied:
 		t.applied = append(t.applied, application{h.last, n.Op})
 		t.steps[h.last].changed = true
+	case step.NoteNeighbour:
+		t.viewed(h, host, at, n)
 	case step.NoteBlamed, step.NoteRecovered, step.NoteRefused:
 		t.steps[h.last].changed = true
 	}

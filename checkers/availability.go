@@ -43,7 +43,10 @@ type remoteAnswer struct {
 }
 
 func newAvailability(b *book) *availability {
-	return &availability{tally: tally{name: "availability"}, book: b, awaited: map[asking]*attempt{}}
+	return &availability{
+		tally: tally{name: "availability"}, book: b, awaited: map[asking]*attempt{},
+		shelves: shelves{stocked: map[key]stocked{}, booted: map[key]time.Duration{}},
+	}
 }
 
 // Name implements sim.Checker.
@@ -58,6 +61,10 @@ func (a *availability) Observe(e *sim.Event) {
 	case sim.OnRequest:
 		if r := a.asked[asking{e.Host, e.Input.(*step.Request).ID}]; r != nil && r.remote() {
 			a.begin(r)
+		}
+	case sim.OnNote, sim.OnBoot:
+		if a.truth.Node.Shelf > 0 {
+			a.stocks(e)
 		}
 	case sim.OnReply:
 		a.replied(e, e.Effect.(*step.Reply))

@@ -12,6 +12,8 @@ import (
 // shelves is what availability has seen of views over spaces that their hosts do not hold (REP-4).
 type shelves struct {
 	holders  map[key][]sim.HostID
+	stocked  map[key]stocked       // by operation
+	booted   map[key]time.Duration // by space: when a holder last did
 	compared int
 }
 
@@ -29,7 +31,7 @@ func (a *availability) holders(s *space) []sim.HostID {
 }
 
 // fetched judges a view across spaces, and gives these. It is made of admissible operations alone; unless it says that it is stale, of
-// all that every holder had to have; it is not stale where holders were in reach; and a query is answered as these operations have it.
+// all that every holder had; it is not stale where holders were in reach; and a query is answered as these operations have it.
 func (a *availability) fetched(x *attempt, due time.Duration) (spaces []*space) {
 	var asked struct {
 		Spaces []key  `cbor:"spaces"`
@@ -78,14 +80,30 @@ func (a *availability) lends(s *space, x *attempt, due time.Duration) bool {
 	return len(near) > 0 && !slices.ContainsFunc(near, func(h sim.HostID) bool { return !a.truth.fits(h, x.host, 2+size/step.SendCredit, wait) })
 }
 
-// recent judges that a copy which is called fresh has what had the time to reach all holders. One who lies may leave that out.
-func (a *availability) recent(x *attempt, k *set) {
-	if slices.ContainsFunc(a.holders(k.space), func(h sim.HostID) bool { return !a.truth.host(h).Honest }) {
-		return
+// stocked is how often honest hosts admitted an operation, and when last.
+type stocked struct {
+	times int
+	last  time.Duration
+}
+
+// stocks follows what holders have to lend.
+func (a *availability) stocks(e *sim.Event) {
+	if n, is := e.Effect.(*step.Note); is && n.Kind == step.NoteApplied && a.truth.host(e.Host).Honest {
+		a.shelves.stocked[n.Op] = stocked{a.shelves.stocked[n.Op].times + 1, e.Key.At}
 	}
+	if e.Kind == sim.OnBoot {
+		for _, id := range a.truth.host(e.Host).Spaces {
+			a.shelves.booted[id] = e.Key.At
+		}
+	}
+}
+
+// recent judges that a copy which is called fresh has what all holders had when it was asked for. One who lies may leave that out, and
+// one who booted since may have lost it.
+func (a *availability) recent(x *attempt, k *set) {
 	for _, o := range k.space.ops {
-		if o.honest && !k.members.has(o.index) && o.at+a.truth.Spread() < x.at && !a.truth.Disturbed(o.at-a.truth.Settle(), x.replied) {
-			a.fail(x.replied, x.event, "host %d answers request %d of %v without operation %s of %v, and does not call that stale", x.host, x.id, x.at, o, o.at)
+		if s := a.shelves.stocked[o.id]; !k.members.has(o.index) && s.times == len(a.holders(k.space)) && s.last < x.at && o.at > a.shelves.booted[k.space.id] {
+			a.fail(x.replied, x.event, "host %d answers request %d of %v without operation %s, which all holders had at %v, and does not call that stale", x.host, x.id, x.at, o, s.last)
 			return
 		}
 	}

@@ -22,7 +22,8 @@ const leastRTO = 200 * time.Millisecond
 
 // severed tells whether one cut kept a server from a client all the time between two instants.
 func (t *Truth) severed(client, server sim.HostID, from, to time.Duration) bool {
-	for i, w := range t.Faults {
+	for i := range t.near(client, server) {
+		w := t.Faults[i]
 		if w.Begin < from && w.End > to && slices.Contains([]string{"partition", "partial-partition", "offline"}, w.Kind) && t.Reach[i].Parts(client, server) {
 			return true
 		}
@@ -34,7 +35,8 @@ func (t *Truth) severed(client, server sim.HostID, from, to time.Duration) bool 
 // under way and the wait for the next might not be over. A beacon whose disk was harmed needs two rounds more, and the other beacons.
 func (t *Truth) serves(server, client sim.HostID, from, to time.Duration) bool {
 	redial := t.Net.DialMax + t.Node.BackoffMax
-	for i, w := range t.Faults {
+	for i := range t.near(client, server) {
+		w := t.Faults[i]
 		if w.Begin > to || !t.Reach[i].Parts(client, server) {
 			continue
 		}

@@ -111,7 +111,7 @@ func TestFloodHasOneHistory(t *testing.T) {
 }
 
 func TestEngineComparesEngines(t *testing.T) {
-	table, err := Engine(EngineOptions{Hosts: []int{40}, Workloads: []string{WholeNodes}, Workers: []int{2}})
+	table, err := Engine(EngineOptions{Hosts: []int{42}, Workloads: []string{WholeNodes}, Workers: []int{2}})
 	if err != nil {
 		t.Fatal(err)
 	}

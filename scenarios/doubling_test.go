@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"fmt"
+	"math"
 	"runtime"
 	"testing"
 	"time"
@@ -61,14 +62,15 @@ func TestDoubling(t *testing.T) {
 // TestDoublingIdleHosts is for what is quadratic, which operations would hide: many hosts, all founders, under churn, and next
 // to nothing to hold. It also tells what an idle node and a connection take, the world's and the checkers' part included.
 func TestDoublingIdleHosts(t *testing.T) {
-	const hosts, view = 400, 5
+	const hosts, view = 250, 5
 	s := chatting(3, 20, 20*time.Second)
-	s.Node.Membership.Active = view
+	s.Node.Membership.Active, s.Sample = view, time.Minute
 	s.Faults = []Fault{{&fault.TabCrashSpec{Who: fault.Who{Share: 0.2}, When: between(10*time.Second, s.Duration), Restart: restart(time.Second, 2*time.Second)}}}
-	once, twice := measure(t, s, hosts), measure(t, s, 2*hosts)
-	once.doubled(t, "hosts", twice)
+	// The mean of two doublings: with so few operations luck moves the bytes of a run by a tenth.
+	once, fourfold := measure(t, s, hosts), measure(t, s, 4*hosts)
+	once.doubled(t, "hosts", figuresOf{math.Sqrt(once.events * fourfold.events), math.Sqrt(once.bytes * fourfold.bytes), math.Sqrt(once.live * fourfold.live)})
 	s.Node.Membership.Active = 2 * view
-	node, conn := (twice.live-once.live)/hosts, (measure(t, s, hosts).live-once.live)/(hosts*view/2)
+	node, conn := (fourfold.live-once.live)/(3*hosts), (measure(t, s, hosts).live-once.live)/(hosts*view/2)
 	t.Logf("a node with %d neighbours and 20 operations takes %.1f kB, both ends of a further connection %.1f kB", view, node/1e3, conn/1e3)
 }
 

@@ -299,12 +299,12 @@ func (c *conservation) asks(e *sim.Event, w *wave) {
 		c.fail(e.Key.At, e.ID(), "host %d asks for operation %s %v after it was saved; what is announced is to be waited for for %v", e.Host, w.op, waited, b.Timeout)
 	}
 	if !w.asked {
-		w.asked, w.stalled = true, w.sent == w.payloads && !w.buffered && !between(w.grove.bent, w.began, e.Key.At-1)
+		w.asked, w.stalled = true, w.sent == w.payloads && !w.buffered && !anyWithin(w.grove.bent, w.began, e.Key.At-1)
 	}
 }
 
-// between tells whether any of ascending instants lies between two, or on one of them.
-func between(instants []time.Duration, from, to time.Duration) bool {
+// anyWithin tells whether any of ascending instants lies between two, or on one of them.
+func anyWithin(instants []time.Duration, from, to time.Duration) bool {
 	i, _ := slices.BinarySearch(instants, from)
 	return i < len(instants) && instants[i] <= to
 }

@@ -46,7 +46,7 @@ func (c *conservation) Verdict(end sim.End) sim.Verdict {
 
 // still tells whether overlay and network were undisturbed from the beginning of a wave until an instant.
 func (c *conservation) still(w *wave, until time.Duration) bool {
-	return !between(w.grove.changed, w.began, until) && !c.truth.Disturbed(w.began, until)
+	return !anyWithin(w.grove.changed, w.began, until) && !c.truth.Disturbed(w.began, until)
 }
 
 // flooded judges the first law: all hosts are reached, by sum(degree) - (n-1) payloads.
@@ -59,7 +59,7 @@ func (c *conservation) flooded(w *wave) {
 // followed judges the second law, and tells whether it applies: a wave that finds a tree, which no other changes under it,
 // reaches all hosts by n-1 payloads. It does not where a payload on its way was slower than the timeout.
 func (c *conservation) followed(w *wave) bool {
-	if w.tree.links != w.alive-1 || !w.stalled && (w.asked || !w.alone() && between(w.grove.bent, w.began, w.last)) {
+	if w.tree.links != w.alive-1 || !w.stalled && (w.asked || !w.alone() && anyWithin(w.grove.bent, w.began, w.last)) {
 		return false
 	}
 	if w.stalled {

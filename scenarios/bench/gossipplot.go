@@ -25,7 +25,7 @@ func (t GossipTable) Plot(format string) ([]byte, error) {
 	const columns, height, head = 4, 180, 30
 	figures := t.figures()
 	tiles := draw.Tiles{Cols: columns, Rows: (len(figures) + columns - 1) / columns, PadTop: head, PadLeft: 8, PadRight: 8, PadBottom: 8, PadX: 20, PadY: 16}
-	canvas, err := draw.NewFormattedCanvas(vg.Length(columns*max(220, 60+55*len(settings))), vg.Length(head+height*tiles.Rows), format)
+	canvas, err := draw.NewFormattedCanvas(vg.Length(columns*max(220, 100+70*len(settings))), vg.Length(head+height*tiles.Rows), format)
 	if err != nil {
 		return nil, err
 	}

@@ -13,6 +13,7 @@ import (
 type SignalFigures struct {
 	Services             []sim.HostID
 	RedialMin, RedialMax time.Duration // a service is dialled again after half to all of a wait that doubles between these
+	Renewal              time.Duration // a node registers again this often
 	Lease                time.Duration // a service keeps a silent client so long
 }
 
@@ -221,13 +222,15 @@ func (s *signaling) parts(e *sim.Event, h *signaler, conn step.Conn) {
 	}
 }
 
-// Verdict implements sim.Checker. Once all has settled, each service knows every honest host again.
+// Verdict implements sim.Checker. Once all has settled, every honest host keeps up its registration with each service.
 func (s *signaling) Verdict(end sim.End) sim.Verdict {
 	settled := end.At >= s.truth.Calm+s.truth.Settle()
+	n := &s.truth.Net
+	quiet := s.truth.Signals.Renewal + laden + n.Latency + time.Duration(n.resends(1))*n.RTO
 	for _, service := range s.truth.Signals.Services {
 		for h := sim.HostID(1); settled && end.View.Up(service) && int(h) < len(s.hosts); h++ {
-			if s.truth.host(h).Honest && end.View.Up(h) && s.hosts[service].clients[h] == nil {
-				s.fail(end.At, "", "host %d is not registered with signaling service %d, %v after the calm began", h, service, end.At-s.truth.Calm)
+			if c := s.hosts[service].clients[h]; s.truth.host(h).Honest && end.View.Up(h) && (c == nil || end.At > c.heard+quiet) {
+				s.fail(end.At, "", "host %d has not registered with signaling service %d in the last %v of the calm", h, service, quiet)
 			}
 		}
 	}

@@ -99,7 +99,7 @@ func (b *build) signalFigures(t *checkers.Truth) {
 	if b.webRTC == nil {
 		return
 	}
-	t.Signals = checkers.SignalFigures{RedialMin: 500 * time.Millisecond, RedialMax: 4 * time.Second, Lease: 90 * time.Second}
+	t.Signals = checkers.SignalFigures{RedialMin: 500 * time.Millisecond, RedialMax: 4 * time.Second, Renewal: 10 * time.Second, Lease: 90 * time.Second}
 	for _, a := range b.signaling.Services {
 		t.Signals.Services = append(t.Signals.Services, sim.HostOf(a))
 	}

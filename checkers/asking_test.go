@@ -49,7 +49,7 @@ func TestWhoWaitsGoesOnAsking(t *testing.T) {
 	} {
 		d := newDurability(newBook(newStage(t, nil).truth))
 		for _, x := range [...][2]sim.HostID{{author, peer}, {peer, author}} {
-			d.near[x[0]].conns[step.Conn(x[1])] = x[1]
+			d.near[x[0]].joins(step.Conn(x[1]), x[1])
 			d.near[x[0]].greets(x[1], saved/2)
 		}
 		op := &operation{host: author}

@@ -731,7 +731,7 @@ func TestUnderAFaultWitnessesMustBeInReach(t *testing.T) {
 		{"the author loses a neighbour", 6, func(d *durability, due time.Duration) { d.near[author].part(3, due) }, false, false},
 		{"the author loses it later", 6, func(d *durability, due time.Duration) { d.near[author].part(3, due+1) }, true, true},
 		{"the author loses one of two connections", 6, func(d *durability, due time.Duration) {
-			d.near[author].conns[9] = 3
+			d.near[author].joins(9, 3)
 			d.near[author].part(9, due)
 		}, true, true},
 		{"the neighbour loses the author", 6, func(d *durability, due time.Duration) { d.near[3].part(author, time.Second/2) }, false, false},
@@ -754,7 +754,7 @@ func TestUnderAFaultWitnessesMustBeInReach(t *testing.T) {
 		d := newDurability(newBook(truth))
 		for _, h := range near {
 			for _, x := range [...][2]sim.HostID{{author, h}, {h, author}} {
-				d.near[x[0]].conns[step.Conn(x[1])] = x[1]
+				d.near[x[0]].joins(step.Conn(x[1]), x[1])
 				d.near[x[0]].greets(x[1], time.Second/4)
 			}
 		}

@@ -41,8 +41,7 @@ func (d *durability) neighbour(e *sim.Event) {
 	switch e.Kind {
 	case sim.OnConnUp:
 		in := e.Input.(*step.ConnUp)
-		n.conns[in.Conn] = sim.HostOf(in.Peer)
-		n.ends[sim.HostOf(in.Peer)]++
+		n.joins(in.Conn, sim.HostOf(in.Peer))
 	case sim.OnConnDown:
 		d.unasked(e.Host, e.Key.At)
 		n.part(e.Input.(*step.ConnDown).Conn, e.Key.At)
@@ -90,6 +89,12 @@ func (n *neighbours) greets(peer sim.HostID, at time.Duration) {
 		n.since[peer] = at
 		n.most = max(n.most, len(n.since))
 	}
+}
+
+// joins begins a connection.
+func (n *neighbours) joins(c step.Conn, peer sim.HostID) {
+	n.conns[c] = peer
+	n.ends[peer]++
 }
 
 // part ends a connection.

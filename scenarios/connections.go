@@ -37,8 +37,8 @@ func signalingDown() Scenario {
 }
 
 func relayFamine() Scenario {
-	s := browsers("relay-famine", "The relays fail but for one with 12 circuits of 10 s and 8 KiB, and at last that too: who can have no direct link waits, and catches up.")
-	s.Groups = append(s.Groups, Group{Name: "stingy", Count: 1, Relay: &sim.Relay{Circuits: 12, Time: 10 * time.Second, Bytes: 8 << 10}})
+	s := browsers("relay-famine", "The relays fail but for one with 12 circuits of 10 s and 4 KiB, and at last that too: who can have no direct link waits, and catches up.")
+	s.Groups = append(s.Groups, Group{Name: "stingy", Count: 1, Relay: &sim.Relay{Circuits: 12, Time: 10 * time.Second, Bytes: 4 << 10}})
 	s.Faults = []Fault{outage("relays", 10*time.Second, time.Minute), outage("stingy", 45*time.Second, time.Minute)}
 	return s
 }

@@ -64,7 +64,7 @@ func (r *reconciliation) asks(e *sim.Event, h *reconciler, t *parley, class byte
 		if p.cells, p.rounds = p.cells+f.number(0), p.rounds+1; p.cells > min(uint64(most.Cells), p.count) || p.rounds > uint64(most.Rounds) {
 			r.fail(e.Key.At, e.ID(), "host %d, which has %d operations, has sent host %d %d cells in %d frames of one pull", e.Host, p.count, t.peer, p.cells, p.rounds)
 		}
-	case fingerprintsClass: // 16 ranges, and on each of 8 levels 16 for each that held more than 16 operations
+	case fingerprintsClass: // on each of 8 levels a range is split in 16 only where it held more than 16 operations
 		if p.ranges += max(f.number(0), 1); p.ranges > 16+8*p.count {
 			r.fail(e.Key.At, e.ID(), "host %d, which has %d operations, has told host %d of %d ranges in one pull", e.Host, p.count, t.peer, p.ranges)
 		}

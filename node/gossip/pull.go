@@ -125,7 +125,7 @@ func (s *reconciling) end(p *partner) {
 		return
 	}
 	if x.brought >= pushOps && !p.suspect {
-		s.hurry = s.now + flightTime
+		s.hurry = s.now + syncWait
 	}
 	n := s.out.Note(step.NoteSynced)
 	n.Peer, n.N = p.link.Peer, int64(x.brought)

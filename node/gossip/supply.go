@@ -108,7 +108,7 @@ func (s *reconciling) cells(p *partner, f *wire.Cells) {
 // fallBack begins the third tier.
 func (s *reconciling) fallBack(p *partner) {
 	x := p.supplier
-	x.decoder, x.search = nil, setdiff.NewSearch(setdiff.Sort(s.log, x.upto, x.sketch.Salt))
+	x.decoder, x.search = nil, setdiff.NewSearch(setdiff.Sort(s.log, x.upto, x.sketch.Salt), x.theirs)
 	s.charge(x.upto)
 	s.askRanges(p)
 }

@@ -65,7 +65,9 @@ func (s Sorted) fingerprint() wire.Fingerprint {
 
 // MostRanges is about how many ranges an honest Search asks an end that has n operations, at most: it splits only where that
 // end has more than MaxListed, and 2³² operations make 8 levels.
-func MostRanges(n uint32) int64 { return branches * (1 + 8*int64(n/(wire.MaxListed+1))) }
+func MostRanges(n uint32) int64 {
+	return int64(firstRanges(n)) + 8*branches*int64(n/(wire.MaxListed+1))
+}
 
 // Search finds by ranges which of our operations another end lacks. This end alone chooses the ranges, and each is smaller than
 // the one that it came from: it asks about fewer than 2n, whatever the answers.
@@ -74,15 +76,18 @@ type Search struct {
 	open []Sorted
 }
 
-// NewSearch begins one over a set.
-func NewSearch(s Sorted) *Search {
+// NewSearch begins one over a set, with an end that has so many operations. The first ranges are so narrow that this can
+// most likely list each: one round trip then does for a few thousand.
+func NewSearch(s Sorted, theirs uint32) *Search {
 	x := &Search{}
-	x.split(s)
+	x.split(s, firstRanges(theirs))
 	return x
 }
 
-func (x *Search) split(s Sorted) {
-	x.open = slices.AppendSeq(x.open, slices.Chunk(s, max(1, (len(s)+branches-1)/branches)))
+func firstRanges(theirs uint32) int { return int(min(max(theirs/4, branches), wire.MaxRanges)) }
+
+func (x *Search) split(s Sorted, parts int) {
+	x.open = slices.AppendSeq(x.open, slices.Chunk(s, max(1, (len(s)+parts-1)/parts)))
 }
 
 // Ranges are those to ask about next; none when the search has ended.
@@ -107,7 +112,7 @@ func (x *Search) Take(prints []wire.Fingerprint) (ok bool) {
 				}
 			}
 		} else if ours := s.fingerprint(); ours.Count != theirs.Count || !slices.Equal(ours.Shorts, theirs.Shorts) {
-			x.split(s)
+			x.split(s, branches)
 		}
 	}
 	x.open = x.open[len(prints):]

@@ -132,8 +132,8 @@ func TestGroundIDs(t *testing.T) {
 }
 
 // search gives what a search finds, and about how many ranges it asks.
-func search(ours list, answer func([]wire.Range) []wire.Fingerprint) (found []uint32, asked int) {
-	x := NewSearch(Sort(ours, ours.n(), 1))
+func search(ours list, theirs uint32, answer func([]wire.Range) []wire.Fingerprint) (found []uint32, asked int) {
+	x := NewSearch(Sort(ours, ours.n(), 1), theirs)
 	for ranges := x.Ranges(); ranges != nil && asked <= 2*len(ours) && x.Take(answer(ranges)); ranges = x.Ranges() {
 		asked += len(ranges)
 	}
@@ -142,7 +142,7 @@ func search(ours list, answer func([]wire.Range) []wire.Fingerprint) (found []ui
 
 func TestRangesAreExact(t *testing.T) {
 	check := func(fatalf func(string, ...any), ours, theirs list, want []uint32) {
-		if got, asked := search(ours, Sort(theirs, theirs.n(), 1).Fingerprints); !slices.Equal(got, want) || int64(asked) > MostRanges(theirs.n()) {
+		if got, asked := search(ours, theirs.n(), Sort(theirs, theirs.n(), 1).Fingerprints); !slices.Equal(got, want) || int64(asked) > MostRanges(theirs.n()) {
 			fatalf("found %d, want %d, in %d ranges", len(got), len(want), asked)
 		}
 	}
@@ -150,7 +150,7 @@ func TestRangesAreExact(t *testing.T) {
 		ours, theirs, want := drawSets(t)
 		check(t.Fatalf, ours, theirs, want)
 	})
-	ours, theirs, want := sets(1, 10_000, 2000, 2000) // more ranges at once than a frame holds
+	ours, theirs, want := sets(1, 30_000, 2000, 2000) // more ranges at once than a frame holds
 	check(t.Fatalf, ours, theirs, want)
 }
 
@@ -159,7 +159,7 @@ func TestRangesEnd(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		ours, _, _ := drawSets(t)
 		counts := rapid.SliceOfN(rapid.SampledFrom([]uint32{1 << 31, 17, 16, 0}), 1, 5).Draw(t, "counts")
-		found, asked := search(ours, func(ranges []wire.Range) (prints []wire.Fingerprint) {
+		found, asked := search(ours, rapid.Uint32().Draw(t, "count"), func(ranges []wire.Range) (prints []wire.Fingerprint) {
 			for i := range ranges {
 				prints = append(prints, wire.Fingerprint{Count: counts[i%len(counts)]})
 			}

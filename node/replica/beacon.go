@@ -54,8 +54,8 @@ const (
 	wholeCommit  = uint64('B') << 56
 )
 
-// NewBeacon serves the spaces of q, after the journal was read back. That it has never served before is its operator's word: an empty
-// disk does not tell.
+// NewBeacon serves the spaces of q, in the step in which the journal was read back. That it has never served before is its operator's
+// word: an empty disk does not tell.
 func NewBeacon(q *Quorums, j *journal.Journal, first bool, disk []step.Record, out *step.Effects) *Beacon {
 	b := &Beacon{quorums: q, journal: j, load: map[step.Conn]int{}}
 	for _, s := range q.spaces {
@@ -64,7 +64,7 @@ func NewBeacon(q *Quorums, j *journal.Journal, first bool, disk []step.Record, o
 		case first:
 			k.vouch(out)
 		case j.Damaged() > 0 || s.log.Waits():
-			out.Commit(wholeCommit, true, nil, []string{k.record()})
+			k.recant(out)
 		default:
 			k.whole = slices.ContainsFunc(disk, func(r step.Record) bool { return r.Key == k.record() })
 		}
@@ -77,6 +77,14 @@ func (k *stock) record() string { return wholeRecord + k.log.ID.String() }
 func (k *stock) vouch(out *step.Effects) {
 	k.whole = true
 	out.Commit(wholeCommit, true, []step.Record{{Key: k.record()}}, nil)
+}
+
+// recant takes the record away ahead of all else in this step: the journal has just issued the commit that clears the damage away, and
+// after a crash between the two the disk would look whole.
+func (k *stock) recant(out *step.Effects) {
+	last := len(out.List)
+	out.Commit(wholeCommit, true, nil, []string{k.record()})
+	out.List = slices.Insert(out.List[:last], 0, out.List[last])
 }
 
 // Ask takes a question, after the journal was offered the operations that it brought.

@@ -206,14 +206,15 @@ func (s *Shelf) page(c *Copy, x *fetch, l *overlay.Link, from uint32, now time.D
 	s.cfg.Links.Send(l, step.Reliable, &wire.Fetch{Genesis: c.Log.Genesis, Number: x.number, From: from, Chains: tips[:min(len(tips), wire.MaxChains-1)]}, out)
 }
 
-// evict keeps, of the copies for which no view waits, the most recently used that fit the quota.
+// evict keeps, of the copies for which no view waits, the most recently used that fit the quota; none in which a holder left
+// operations without their causes, for their bytes are not counted.
 func (s *Shelf) evict() {
 	room := s.cfg.Quota
 	for i, c := range slices.Backward(s.copies) {
 		if slices.ContainsFunc(s.loans, func(x loan) bool { return slices.Contains(x.copies, c) }) {
 			continue
 		}
-		if c.fetches = nil; c.bytes > room {
+		if c.fetches = nil; c.Log.Waits() || c.bytes > room {
 			s.copies = slices.Delete(s.copies, i, i+1)
 		} else {
 			room -= c.bytes

@@ -42,3 +42,22 @@ func TestShelfVerifies(t *testing.T) {
 		}
 	}
 }
+
+// TestShelfKeepsNoOrphans: what a holder brings without its causes is in no quota, and must not stay.
+func TestShelfKeepsNoOrphans(t *testing.T) {
+	store := op.NewStore(1 << 20)
+	holder := newHost(100, store, 1)
+	holder.write()
+	w, out, from := wired(holder), new(step.Effects), Source{holder.log.ID, holder.log.Op(0).Bytes, []step.Addr{101}}
+	s := NewShelf(ShelfConfig{Links: w, Store: store, Signer: newSigner(2), Random: rand.New(rand.NewPCG(1, 2)), Sources: []Source{from}, Quota: 1000})
+	if err := s.Borrow([]op.SpaceID{from.Space}, 0, func([]*Copy, bool) {}); err != nil {
+		t.Fatal(err)
+	}
+	for range 20 {
+		s.Advance(0, out)
+		s.Supply(w.Link(1), &wire.Supply{Number: w.last[1].(*wire.Fetch).Number, Ops: [][]byte{holder.write().Op.Bytes}}, 0, out)
+	}
+	if s.Advance(patience, out); len(s.Copies()) > 0 {
+		t.Error("20 operations are kept in a quota of 1000 bytes")
+	}
+}

@@ -42,7 +42,7 @@ type Answer struct {
 
 // Fetch asks for a page of a space that the sender does not hold: of what follows the tips of its copy.
 type Fetch struct {
-	Genesis [32]byte // names the space as only an invitation does
+	Genesis [32]byte // id of the founding operation; no secret, and no proof of a right to read
 	Number  uint64
 	From    uint32 // 0, or Next of the Supply before it on this connection
 	Chains  []ChainTip

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -60,6 +61,7 @@ type shrinker struct {
 	doing   string
 	pending int
 	named   []sim.HostID // by the failure
+	servers netsim.HostSet
 }
 
 // try is one run of a candidate, perhaps still under way.

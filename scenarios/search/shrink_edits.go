@@ -22,10 +22,27 @@ func present(p *scenarios.PlanFile) (hosts []sim.HostID) {
 	return hosts
 }
 
-// keep leaves out all hosts but some. A window loses those that are left out only with its last: its luck hangs on its text.
-func keep(p *scenarios.PlanFile, hosts netsim.HostSet) *scenarios.PlanFile {
+// servers finds the signaling services and relays that take part. They stay: without them any kernel fails.
+func servers(p *scenarios.PlanFile) (hosts netsim.HostSet) {
+	stage, err := p.Stage()
+	if err != nil {
+		return hosts // nor will any candidate run
+	}
+	for i, h := range stage.Hosts {
+		if h.Nodeless && !h.Absent {
+			hosts.Add(sim.HostID(i + 1))
+		}
+	}
+	return hosts
+}
+
+// keep leaves out all nodes but some. A window loses those that are left out only with its last: its luck hangs on its text.
+func keep(p *scenarios.PlanFile, hosts, servers netsim.HostSet) *scenarios.PlanFile {
 	if hosts.Len() < fewestHosts {
 		return nil
+	}
+	for h := range servers.All() {
+		hosts.Add(h)
 	}
 	q := *p
 	q.Settings.Hosts = hosts

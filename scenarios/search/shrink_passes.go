@@ -17,6 +17,7 @@ import (
 // passes goes from what makes runs fast to what makes plans short, until nothing more can go: whole kinds, hosts, entries,
 // requests, then the network and the times.
 func (s *shrinker) passes() {
+	s.servers = servers(s.cur)
 	s.adopt("leave out what it was drawn from", bare(s.cur))
 	for before := [32]byte{}; before != keyOf(s.cur) && !s.out.Spent; {
 		before = keyOf(s.cur)
@@ -56,21 +57,24 @@ func (s *shrinker) minimize(doing string, n int, edit func(p *scenarios.PlanFile
 	})
 }
 
+// nodes lists the hosts that may be left out.
+func (s *shrinker) nodes() []sim.HostID { return slices.DeleteFunc(present(s.cur), s.servers.Has) }
+
 // hosts leaves out hosts, with all that happens at them.
 func (s *shrinker) hosts() {
-	all := present(s.cur)
+	all := s.nodes()
 	s.minimize("leave out hosts", len(all), func(p *scenarios.PlanFile, kept []int) *scenarios.PlanFile {
 		var hosts netsim.HostSet
 		for _, i := range kept {
 			hosts.Add(all[i])
 		}
-		return keep(p, hosts)
+		return keep(p, hosts, s.servers)
 	})
 }
 
 // few tries ever more hosts, beginning with those that the verdict names: small runs are fast, and often enough.
 func (s *shrinker) few() (list []*scenarios.PlanFile) {
-	all := present(s.cur)
+	all := s.nodes()
 	var order []sim.HostID
 	for _, h := range s.named {
 		if slices.Contains(all, h) {
@@ -84,7 +88,7 @@ func (s *shrinker) few() (list []*scenarios.PlanFile) {
 		}
 	}
 	for n := least; n <= len(order)*2/3; n = n*3/2 + 1 {
-		list = append(list, keep(s.cur, netsim.Hosts(order[:n]...)))
+		list = append(list, keep(s.cur, netsim.Hosts(order[:n]...), s.servers))
 	}
 	return list
 }

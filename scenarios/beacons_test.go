@@ -78,7 +78,21 @@ func TestRefusedHistoryIsKept(t *testing.T) {
 	}
 }
 
+func TestReadsWithoutBeaconsDoNotPass(t *testing.T) {
+	s := beaconed("unplaced", "")
+	s.Duration, s.Placements = 10*time.Second, nil
+	if err := Check(s, Settings{Seed: 1, Nodes: 12}); err == nil || !strings.Contains(err.Error(), workload.QuorumReads) {
+		t.Error(err)
+	}
+}
+
 func TestPlacementErrors(t *testing.T) {
+	move := func(by, to string) func(*Scenario) {
+		return func(s *Scenario) {
+			s.Work[0] = Work{&workload.Move{By: []string{by}, To: []string{to}, At: 9 * time.Second}}
+		}
+	}
+	service := Group{Name: "service", Count: 1, Signaling: true}
 	for want, spoil := range map[string]func(*Scenario){
 		"placements[0].space: the scenario has no": func(s *Scenario) { s.Placements[0].Space = "other" },
 		"placements[1].space:":                     func(s *Scenario) { s.Placements = append(s.Placements, s.Placements...) },
@@ -88,6 +102,10 @@ func TestPlacementErrors(t *testing.T) {
 		"names one twice":                          func(s *Scenario) { s.Placements[0].On = []string{"others", "others"} },
 		"placements[0].acks: 1 is not in 2..3":     func(s *Scenario) { s.Placements[0].Acks = 1 },
 		"groups[2].beacon:":                        func(s *Scenario) { s.Groups[2].Kernel = 2 },
+		"by: only owners":                          move("people", "first"),
+		"to: only beacons":                         move("owners", "few"),
+		"groups[4]: signaling services":            func(s *Scenario) { s.Groups[4] = service; s.Groups[4].Beacon = true },
+		"node.contacts:":                           func(s *Scenario) { s.Groups[4], s.Node.Contacts = service, service.Name },
 	} {
 		s := minority()
 		spoil(&s)

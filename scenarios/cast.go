@@ -268,7 +268,7 @@ func (c *cast) seats() map[string][]workload.Seat {
 		if m.absent || m.group.nodeless() {
 			continue
 		}
-		seat := workload.Seat{Host: m.host, Seed: m.seed, Role: m.group.Role, Kernel: m.group.kernel(), Device: m.group.Device, Liar: m.group.liar()}
+		seat := workload.Seat{Host: m.host, Seed: m.seed, Role: m.group.Role, Kernel: m.group.kernel(), Device: m.group.Device, Liar: m.group.liar(), Beacon: m.group.Beacon}
 		for _, k := range m.spaces {
 			seat.Spaces = append(seat.Spaces, c.spaces[k].id)
 		}

@@ -32,8 +32,8 @@ func (n Node) membership() Membership {
 
 func (s *Scenario) membershipBounds() error {
 	n := s.Node
-	if n.Contacts != "" && !slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Name == n.Contacts }) {
-		return fmt.Errorf("node.contacts: there is no group %q", n.Contacts)
+	if n.Contacts != "" && !slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Name == n.Contacts && !g.nodeless() }) {
+		return fmt.Errorf("node.contacts: there is no group %q whose hosts run a node", n.Contacts)
 	}
 	m := n.membership()
 	return cmp.Or(count("node.membership.active", m.Active, max(3, n.Quorum()+1), 100), count("node.membership.passive", m.Passive, 1, 1000),

@@ -39,6 +39,12 @@ func (m *Move) Scripts(env *Env, r *rand.Rand) (scripts []sim.Script, err error)
 	if m.At < start || m.At > env.Duration {
 		return nil, fmt.Errorf("at: %v is not in %v..%v", m.At, start, env.Duration)
 	}
+	if slices.ContainsFunc(owners, func(s Seat) bool { return s.Role != "owner" }) {
+		return nil, fmt.Errorf("by: only owners move a space: give each of %q role: owner", m.By)
+	}
+	if slices.ContainsFunc(beacons, func(s Seat) bool { return !s.Beacon }) {
+		return nil, fmt.Errorf("to: only beacons take a space: give each of %q beacon: true", m.To)
+	}
 	owner := owners[r.IntN(len(owners))]
 	for _, space := range owner.Spaces {
 		var to netsim.HostSet

@@ -40,6 +40,14 @@ func (q *Quorum) Deeds() (int, error) {
 	return q.Operations, cmp.Or(within("authors", q.Authors, maxPeople), within("operations", q.Operations, MaxDeeds))
 }
 
+// Claims implements Claimer: where no space has beacons every read is denied, and no checker of reads sits.
+func (q *Quorum) Claims() []string {
+	if q.Reads == 0 {
+		return nil
+	}
+	return []string{QuorumReads}
+}
+
 func (q *Quorum) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	seats, err := env.group("groups", q.Groups...)
 	begin, part := cmp.Or(q.Begin, start), *env

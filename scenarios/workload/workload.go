@@ -119,6 +119,7 @@ type Seat struct {
 	Kernel uint8
 	Device string // whose speed its jobs run at; empty has none to lend
 	Liar   string
+	Beacon bool
 }
 
 // kind is one row of the list below.

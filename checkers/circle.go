@@ -85,7 +85,6 @@ func (c *circle) serves(x *end) bool { return !c.chooses || x.views > 0 }
 
 // chose takes in that a connection entered an active view, or left it.
 func (c *circle) chose(n *step.Note, at time.Duration) {
-	c.told, c.asked = rota{}, nil
 	if i := c.place(step.Conn(max(n.N, -n.N))); i >= 0 {
 		c.ends[i].views += cmp.Compare(n.N, 0)
 		c.changed(c.ends[i].peer, at)

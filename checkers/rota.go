@@ -59,7 +59,7 @@ func (d *delivery) leftOut(e *sim.Event, c *circle, r *rota, spaces [][32]byte, 
 	for i := range c.ends {
 		x := &c.ends[i]
 		h := d.truth.host(x.peer)
-		if !x.up || !x.greeted || !c.serves(x) || !h.Honest || !slices.ContainsFunc(spaces, func(s [32]byte) bool { return slices.Contains(h.Spaces, s) }) {
+		if !x.up || !x.greeted || !h.Honest || !slices.ContainsFunc(spaces, func(s [32]byte) bool { return slices.Contains(h.Spaces, s) }) {
 			continue
 		}
 		if d.circles.turns++; !slices.Contains(r.had, x.peer) {

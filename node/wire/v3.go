@@ -164,6 +164,7 @@ func packed[T ~[]byte](c *coder, b *T, size, limit int) {
 func list[T any](c *coder, items *[]T, limit int, item func(*coder, *T)) {
 	n := int(c.count(uint64(len(*items)), uint64(limit)))
 	if c.out == nil {
+		clear(*items) // what lay behind a shorter list would keep its packet alive
 		*items = (*items)[:0]
 	}
 	for i := 0; i < n && c.in.err == nil; i++ {

@@ -45,3 +45,14 @@ func TestAdded(t *testing.T) {
 		})
 	}
 }
+
+// TestListsLetGo: ever shorter lists would each keep a whole packet alive behind the end of the next.
+func TestListsLetGo(t *testing.T) {
+	var h Holder
+	ops := []Payload{{Op: []byte("a")}, {Op: []byte("b")}}
+	f, _ := Decode(V3, Append(nil, V3, &Gossip{Ops: ops}), &h)
+	held := f.(*Gossip).Ops
+	if _, err := Decode(V3, Append(nil, V3, &Gossip{Ops: ops[:1]}), &h); err != nil || held[1].Op != nil {
+		t.Errorf("keeps %q, %v", held[1].Op, err)
+	}
+}

@@ -90,6 +90,7 @@ func (b *Broadcast) Changed(l *overlay.Link, space op.SpaceID, up bool) {
 	case up && p == nil:
 		p = &Peer{Link: l, outbox: outbox{topic: t}}
 		t.Peers = append(t.Peers, p)
+		t.inherit(p)
 		t.tell(Joined, p, wire.ShortID{})
 	case !up && p != nil:
 		p.gone, p.outbox = true, outbox{}

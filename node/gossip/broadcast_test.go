@@ -206,3 +206,18 @@ func TestEndlessSurveys(t *testing.T) {
 		t.Errorf("%d surveys were passed on", followed)
 	}
 }
+
+// TestRejoinedBoasts: who leaves the view and enters it again gets no new share.
+func TestRejoinedBoasts(t *testing.T) {
+	c := newCaster(new(Plumtree), 1)
+	for i := range 3 * maxAwaited {
+		if c.do(fmt.Sprint("ihave 1 a x", i)); i%500 == 0 {
+			c.do("leave 1")
+			c.do("join 1")
+		}
+	}
+	rumours := c.topics[0].rumours
+	if offers := rumours[shortID(c.id("a"))].Offers; len(rumours) != maxAwaited || len(offers) != 1 {
+		t.Errorf("%d rumours, %d offers of one", len(rumours), len(offers))
+	}
+}

@@ -82,6 +82,18 @@ func (t *Topic) peer(l *overlay.Link) *Peer {
 	return nil
 }
 
+// inherit charges a peer that comes back with what it announced before it left, or it could renew its share at will (I16).
+func (t *Topic) inherit(p *Peer) {
+	for _, d := range t.deadlines {
+		for i, o := range d.rumour.Offers {
+			if d.rumour.due == d.at && o.Peer.gone && o.Peer.Link.Peer == p.Link.Peer {
+				d.rumour.Offers[i].Peer = p
+				p.awaited++
+			}
+		}
+	}
+}
+
 // tell tells the strategy of a peer, if it is one.
 func (t *Topic) tell(kind EventKind, p *Peer, id wire.ShortID) {
 	if p != nil && !p.gone {

@@ -31,6 +31,7 @@ type Link struct {
 	heard, used   time.Duration // when a packet came last, and when this end last had a use for it
 	probed        time.Duration // when the peer was asked whether it is there; 0 once it was heard
 	frames, walks bucket
+	signals       bucket // that are carried to the peer
 }
 
 // idle is for how long neither end had a use for the link.

@@ -253,7 +253,7 @@ func (o *Overlay) Hello(l *Link, h *wire.Hello, out *step.Effects) bool {
 	}
 	slices.SortFunc(l.Shared, op.SpaceID.Compare)
 	l.Shared = slices.Compact(l.Shared)
-	if !ok || v < wire.V3 && (len(l.Shared) == 0 || o.crowded(l)) {
+	if !ok || v < wire.V3 && (len(l.Shared) == 0 || o.crowded(l) || o.foisted(l)) {
 		o.hangUp(l, false, out)
 		return false
 	}

@@ -143,6 +143,14 @@ func (o *Overlay) crowded(l *Link) bool {
 	return o.managed() && !l.dialed && n >= SideLinks/2
 }
 
+// foisted tells whether a link was dialled because a walk named the peer. Older kernels begin none, and their links are never shed.
+func (o *Overlay) foisted(l *Link) bool {
+	return l.dialed && slices.ContainsFunc(o.views, func(v *view) bool {
+		w := v.wishFor(l.Peer)
+		return w != nil && w.link == l && !w.own && !w.urgent
+	})
+}
+
 // tend closes links that are mute or idle, asks neighbours that were quiet for half a cycle whether they are there, and dials who is pinned.
 func (o *Overlay) tend(out *step.Effects) {
 	for i := len(o.links) - 1; i >= 0; i-- {

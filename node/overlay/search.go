@@ -187,6 +187,8 @@ func (v *view) expire(out *step.Effects) {
 // recall tries to reach a peer that fell silent, one at a time. Both make room: each side of a partition has filled its views.
 func (v *view) recall(out *step.Effects) {
 	if len(v.lost) > 0 && v.now >= v.recallAt && !slices.ContainsFunc(v.wishes, func(w *wish) bool { return w.urgent && w.evicts }) {
-		v.want(v.lost[0], wish{urgent: true, evicts: true}, out)
+		p := v.lost[0]
+		v.lost = append(without(v.lost, p), p) // or one who refuses would have every turn
+		v.want(p, wish{urgent: true, evicts: true}, out)
 	}
 }

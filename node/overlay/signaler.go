@@ -62,6 +62,9 @@ const (
 	answersEach = 8
 	answeredMax = 256
 
+	// A neighbour is carried answeredMax signals at once, then one so often: it would hang up on the carrier of a flood.
+	carryEvery = renewal / answeredMax
+
 	lineTimer  = step.TimerID('S') << 56 // plus the line's place
 	offerTimer = lineTimer | 1<<32
 	never      = time.Duration(math.MaxInt64)
@@ -157,7 +160,8 @@ func (s *Signaler) Carry(from *Link, f *wire.Signal, out *step.Effects) {
 		return
 	}
 	links := s.overlay.Links()
-	if i := slices.IndexFunc(links, func(l *Link) bool { return l.Peer == f.Peer && carries(l) }); i >= 0 {
+	i := slices.IndexFunc(links, func(l *Link) bool { return l.Peer == f.Peer && carries(l) })
+	if i >= 0 && links[i].signals.take(s.overlay.now, carryEvery, answeredMax) {
 		f.Carried, f.Peer = true, from.Peer
 		s.overlay.Send(links[i], step.Reliable, f, out)
 	}

@@ -1,0 +1,76 @@
+package overlay
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// admit has a peer dial and become a neighbour, over the connection of its own number.
+func (r *rig) admit(p step.Addr) *Link {
+	r.meet(step.Conn(p), p, hello(1, 3, "a"))
+	l := r.Link(step.Conn(p))
+	r.Take(l, &wire.Neighbour{Space: theSpace}, &r.out)
+	return l
+}
+
+// TestWalksBringNoOlderKernels: their links are never shed, so that a neighbour who names them would fill all places.
+func TestWalksBringNoOlderKernels(t *testing.T) {
+	r := newMember(1, 5)
+	liar := r.admit(1000)
+	for p := step.Addr(1); p <= 60; p++ {
+		c := r.out.NextConn
+		if r.Take(liar, &wire.ForwardJoin{Space: theSpace, Peer: p}, &r.out); r.Link(c) != nil {
+			r.meet(c, p, hello(1, 2, "a"))
+		}
+	}
+	if len(r.Links()) != 1 {
+		t.Errorf("%d of %d places are taken", len(r.Links()), r.cfg.Degree)
+	}
+}
+
+// TestLostTakeTurns: one who fell silent and now refuses does not keep a node from trying those behind a cut.
+func TestLostTakeTurns(t *testing.T) {
+	r := newMember(1, 5)
+	r.admit(1000)
+	for _, p := range []step.Addr{1001, 1002} {
+		r.Down(&step.ConnDown{Conn: r.admit(p).Conn, Reason: step.TimedOut}, &r.out)
+	}
+	r.meet(2000, 1001, hello(1, 3, "a"))
+	for range 2 {
+		r.Tick(&r.out)
+		r.Take(r.Link(2000), &wire.Disconnect{Space: theSpace}, &r.out)
+	}
+	if dials, _ := r.wants(); !slices.Equal(dials, []step.Addr{1002}) {
+		t.Errorf("dialled %v", dials)
+	}
+}
+
+// TestSignalsDoNotFlood: strangers who each keep to the rate of frames cannot have a carrier exceed it, and be hung up on.
+func TestSignalsDoNotFlood(t *testing.T) {
+	carrier, target := newMember(1, 5), newMember(2, 5)
+	s := NewSignaler(Signaling{}, nil, nil)
+	s.Start(carrier.Overlay, &carrier.out)
+	there, back, carried := carrier.admit(100), target.admit(99), 0
+	strangers := []*Link{carrier.admit(101), carrier.admit(102)}
+	for now := time.Duration(0); now < 5*time.Second; now += frameEvery {
+		carrier.At(now)
+		target.At(now)
+		carrier.out.Reset()
+		there.credit = step.SendCredit
+		for _, l := range strangers {
+			s.Carry(l, &wire.Signal{Peer: there.Peer}, &carrier.out)
+		}
+		for range carrier.out.List {
+			if carried++; !target.Heard(back, &target.out) {
+				t.Fatalf("hung up after %v", now)
+			}
+		}
+	}
+	if carried == 0 {
+		t.Error("nothing was carried")
+	}
+}

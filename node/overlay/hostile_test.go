@@ -1,6 +1,7 @@
 package overlay
 
 import (
+	"math/rand/v2"
 	"slices"
 	"testing"
 	"time"
@@ -72,5 +73,47 @@ func TestSignalsDoNotFlood(t *testing.T) {
 	}
 	if carried == 0 {
 		t.Error("nothing was carried")
+	}
+}
+
+// TestAnySequence: whatever peers of any kernel do, a neighbour is an open link, a peer has one at most, and no wish outlives its link.
+func TestAnySequence(t *testing.T) {
+	for seed := range uint64(300) {
+		r, random := newMember(seed, 3, 1, 2), rand.New(rand.NewPCG(seed, 3))
+		peer := func() step.Addr { return step.Addr(1 + random.Uint64N(2+seed%7)) }
+		coin := func() bool { return random.IntN(2) == 0 }
+		for range 1000 {
+			r.out.Reset()
+			if len(r.links) == 0 || random.IntN(12) == 0 {
+				r.out.NextConn++
+				r.ConnUp(&step.ConnUp{Conn: r.out.NextConn - 1, Peer: peer()}, r.now, &r.out)
+			}
+			switch l, k := r.links[random.IntN(len(r.links))], random.IntN(20); {
+			case k == 0:
+				r.At(r.now + answerWait/2)
+				r.Tick(&r.out)
+				r.Maintain(&r.out)
+			case k == 1:
+				r.Down(&step.ConnDown{Conn: l.Conn, Reason: step.TimedOut}, &r.out)
+			case l.Version == 0:
+				r.meet(l.Conn, l.Peer, hello(1, uint8(2+k%2), "a"))
+			case l.chosen && r.Heard(l, &r.out):
+				r.Take(l, []wire.Frame{
+					&wire.Neighbour{Space: theSpace, Urgent: coin(), Join: coin(), Lot: random.Uint32()},
+					&wire.Welcome{Space: theSpace}, &wire.Disconnect{Space: theSpace},
+					&wire.ForwardJoin{Space: theSpace, Peer: peer(), TTL: uint8(k % 4), Vacancy: coin()},
+					&wire.Shuffle{Space: theSpace, Reply: coin(), Path: []step.Addr{peer()}, Peers: []step.Addr{peer()}},
+				}[k%5], &r.out)
+			}
+			v := r.views[0]
+			for _, l := range v.neighbours {
+				if r.Link(l.Conn) != l || !l.First(theSpace) || v.neighbour(l.Peer) != l || len(v.active) > v.most {
+					t.Fatalf("seed %d: neighbour %+v beside %+v", seed, l, v.neighbour(l.Peer))
+				}
+			}
+			if slices.ContainsFunc(v.wishes, func(w *wish) bool { return r.Link(w.link.Conn) != w.link }) {
+				t.Fatalf("seed %d: a wish without its link", seed)
+			}
+		}
 	}
 }

@@ -120,7 +120,7 @@ func (v *view) disconnected(l *Link, f *wire.Disconnect, out *step.Effects) {
 
 // enter makes a peer a neighbour, in the place of another if need be.
 func (v *view) enter(l *Link, own bool, out *step.Effects) {
-	if twin := v.neighbour(l.Peer); twin != nil {
+	for twin := v.neighbour(l.Peer); twin != nil; twin = v.neighbour(l.Peer) { // a spare link may follow an older kernel's
 		v.evict(twin, out)
 	}
 	if v.full() {

@@ -66,7 +66,7 @@ func TestEveryFaultBites(t *testing.T) {
 		kindCorrupt: "packets altered", kindReorder: "packets reordered", kindTabCrash: "tab crashes", kindPowerLoss: "power losses", kindTornStep: "torn steps",
 		kindLostDisk: "disks lost", kindFullDisk: "commits refused", kindBadDisk: "records damaged", kindClockSkew: "clocks moved", kindClockJump: "clocks moved",
 		kindRebind:    "connections lost",
-		kindHiddenTab: "timers held up", kindFrozenTab: "inputs held up", kindClosedTab: "tab crashes",
+		kindHiddenTab: "timers held up", kindFrozenTab: "inputs held up", kindClosedTab: "tab crashes", kindLateTab: "tab crashes",
 	}
 	plain := run(t, nil)
 	for _, kind := range Kinds() {

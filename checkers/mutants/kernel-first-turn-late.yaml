@@ -1,9 +1,9 @@
 about: The first turn of periodic work comes two thousand periods late.
 file: node/kernel/scheduler.go
 find: |-
-  phase := time.Duration((x >> 33) * uint64(period) >> 31)
+  bits.Mul64(x>>33<<33, uint64(period))
 replace: |-
-  phase := time.Duration((x >> 33) * uint64(period) >> 20)
+  bits.Mul64(x>>33<<33, uint64(period)<<11)
 scenario: calm-day
 nodes: 30
 set: {fanout: "1"}

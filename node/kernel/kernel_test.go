@@ -104,3 +104,16 @@ func TestScheduler(t *testing.T) {
 		t.Error("another layer's timer was taken")
 	}
 }
+
+// TestLongPeriods: first turns are spread over the whole of a period that is long, too.
+func TestLongPeriods(t *testing.T) {
+	var out step.Effects
+	var quarters [4]bool
+	for i := range byte(20) {
+		NewScheduler([32]byte{31: i}).Every(0, time.Hour, &out)
+		quarters[4*out.List[i].(*step.SetTimer).After/time.Hour] = true
+	}
+	if quarters != [4]bool{true, true, true, true} {
+		t.Errorf("the quarters that have one: %v", quarters)
+	}
+}

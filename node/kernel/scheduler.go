@@ -2,6 +2,7 @@ package kernel
 
 import (
 	"encoding/binary"
+	"math/bits"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -31,8 +32,8 @@ func (s *Scheduler) Every(j Job, period time.Duration, out *step.Effects) {
 	s.every[j] = period
 	s.armed[j] = true
 	x := (s.entropy + uint64(j)) * 0x9e3779b97f4a7c15
-	phase := time.Duration((x >> 33) * uint64(period) >> 31)
-	out.SetTimer(timerBand|step.TimerID(j), phase)
+	phase, _ := bits.Mul64(x>>33<<33, uint64(period))
+	out.SetTimer(timerBand|step.TimerID(j), time.Duration(phase))
 }
 
 // Soon runs a job once after a while, unless it is already due.

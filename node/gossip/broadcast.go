@@ -63,6 +63,7 @@ func (b *Broadcast) Flush() (announce, overdue time.Duration) {
 		}
 	}
 	b.send()
+	b.out = nil // the containers are the world's
 	return max(0, b.batch-b.now), overdue
 }
 

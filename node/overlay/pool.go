@@ -9,7 +9,7 @@ import (
 )
 
 // SideLinks is how many of a node's links no active view may claim: they lead to beacons, to peers that are being asked, and to
-// those of older kernels.
+// those of older kernels. Only who holds so many spaces that views of three do not fit beside them has fewer.
 const SideLinks = 40
 
 // Limits of links under membership.

@@ -1,6 +1,6 @@
-// Package checkers judges runs: convergence, policy, compute, delivery, durability. The checkers know the truth of the
-// scenario and see every event; they decode operations themselves, re-derive what nodes claim, and must not import the
-// code that they judge.
+// Package checkers judges runs: convergence, policy, compute, delivery, durability, and the protocols of the network. The
+// checkers know the truth of the scenario and see every event; they decode operations themselves, re-derive what nodes claim,
+// and must not import the code that they judge.
 package checkers
 
 import "github.com/lifegraph-os/lgos-sim/sim"

@@ -234,7 +234,7 @@ func (o *overlay) filled(at time.Duration, space key, hosts []sim.HostID, v sim.
 		places += min(views.Active, (views.Degree-views.Side)/len(o.truth.host(h).Spaces), len(hosts)-1)
 	}
 	o.checked += choosers
-	if active < places-choosers {
+	if active < places-choosers && !o.truth.Signals.Unrelayed {
 		o.fail(at, "", "the active views of %d hosts in space %s have settled with %d of %d places taken", choosers, short(space), active, places)
 	}
 	places = choosers * min(views.Passive, (len(hosts)-1-views.Active)*2/3)

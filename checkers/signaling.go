@@ -15,6 +15,7 @@ type SignalFigures struct {
 	RedialMin, RedialMax time.Duration // a service is dialled again after half to all of a wait that doubles between these
 	Renewal              time.Duration // a node registers again this often
 	Lease                time.Duration // a service keeps a silent client so long
+	Unrelayed            bool          // there is no relay, so that some pairs may never connect
 }
 
 // Classes of the frames of signaling.

@@ -2,8 +2,9 @@ about: "A node that refuses a peer goes on wishing for it, and takes a place tha
 file: node/overlay/view.go
 find: "v.settle(l) // the peer"
 replace: "v.wishFor(l.Peer) // the peer"
-scenario: bridge-partition
+scenario: hyparview-paper
+set: {fanout: "11"}
 nodes: 60
-seeds: 12
+seeds: 24
 caught_by: overlay
 silent: [policy, compute]

@@ -73,7 +73,11 @@ func cells(f *Fate, checkers []string) []string {
 func heads(checkers []string) string {
 	var b strings.Builder
 	for _, c := range checkers {
-		b.WriteString(c[:min(3, len(c))] + " ")
+		head := c[:min(3, len(c))]
+		if len(c) > 3 && strings.Contains(b.String(), head) { // convergence and conservation
+			head = c[:1] + c[2:4]
+		}
+		b.WriteString(head + " ")
 	}
 	return strings.TrimRight(b.String(), " ")
 }

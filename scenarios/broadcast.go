@@ -19,12 +19,13 @@ func SteadyGossip() Scenario {
 // plumtreePaper has one broadcast a cycle over links that are all alike, as the paper's simulator has. Its other rows are
 // strategy=flood (39,984 payloads), and senders=0 with threshold=7 (38,976 control messages, last hop about 17) or 0 (50 to 75).
 func plumtreePaper() Scenario {
-	s := networked("plumtree-paper", "The stable run of the paper on Plumtree: one broadcast at a time, of one sender, without batches (VM-6, SIM-8, I10).")
-	s.Nodes, s.Duration, s.Sample = 10_000, 30*time.Second, 30*time.Second
+	s := networked("plumtree-paper", "The stable run of the paper on Plumtree: after fifty cycles one broadcast at a time, of one sender, without batches (VM-6, SIM-8, I10).")
+	s.Nodes, s.Duration, s.Sample = 10_000, 520*time.Second, 500*time.Second
+	s.Node.Gossip = 5 * time.Second
 	s.Groups = []Group{owners(), {Name: "people", Share: 0.1, Role: "member"}, {Name: "readers"}}
 	s.Network = Network{Kind: "fixed", Latency: 4 * time.Millisecond}
 	s.Node.Broadcast = Broadcast{Timeout: 500 * time.Millisecond, Unbatched: true, Threshold: 3, Unsurveyed: true}
-	s.Work = []Work{{&workload.Broadcasts{Groups: []string{"people"}, Senders: 1, Operations: 20, Begin: 10 * time.Second, Every: time.Second}}}
+	s.Work = []Work{{&workload.Broadcasts{Groups: []string{"people"}, Senders: 1, Operations: 20, Begin: 500 * time.Second, Every: time.Second}}}
 	const source = "Plumtree, SRDS 2007, one sender"
 	s.Published = []Published{
 		{"payload messages", 9999, source + ", table 1"}, {"control messages", 29987, source + ", table 1"}, {"reliability", 100, source},

@@ -137,11 +137,12 @@ func siege() Scenario {
 
 // hyparviewPaper is the paper's stable overlay; what becomes of it when most hosts fail is MassFailure.
 func hyparviewPaper() Scenario {
-	s := audience("hyparview-paper", "The stable run of the paper on HyParView: all join, fifty cycles pass, and broadcasts flood the active views (NET-1, SIM-8; I9, I10).", 520*time.Second)
-	s.Nodes, s.Sample = 10_000, 500*time.Second
+	s := audience("hyparview-paper", "The stable run of the paper on HyParView: all join one by one, fifty cycles pass, and broadcasts flood the active views (NET-1, SIM-8; I9, I10).", 570*time.Second)
+	s.Nodes, s.Sample = 10_000, 550*time.Second
 	s.Network = Network{Kind: "fixed", Latency: 4 * time.Millisecond}
 	s.Node.Strategy, s.Node.Broadcast.Unbatched, s.Node.Gossip = "flood", true, 5*time.Second
-	s.Work = []Work{{&workload.Broadcasts{Groups: []string{"people"}, Operations: 20, Begin: 500 * time.Second, Every: time.Second}}}
+	s.Work = []Work{{&workload.Broadcasts{Groups: []string{"people"}, Operations: 20, Begin: 550 * time.Second, Every: time.Second}}}
+	s.Faults = []Fault{{&fault.LateTabSpec{Who: fault.Who{Groups: []string{"readers"}}, When: between(0, 50*time.Second)}}}
 	const table, later = "HyParView, DSN 2007, table 1", "Plumtree, SRDS 2007, table 1"
 	s.Published = []Published{
 		{"clustering coefficient", 0.00092, table}, {"mean shortest path", 6.38542, table}, {"last delivery hop", 9, table},

@@ -2,7 +2,7 @@ about: "A node that refuses a peer goes on wishing for it, and takes a place tha
 file: node/overlay/view.go
 find: "v.settle(l) // the peer"
 replace: "v.wishFor(l.Peer) // the peer"
-scenario: hyparview-paper
+scenario: plumtree-paper
 set: {fanout: "11"}
 nodes: 60
 seeds: 24

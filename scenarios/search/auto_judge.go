@@ -25,6 +25,8 @@ func judging() []Mutant {
 		{Scenario: "full-disk", Nodes: 30}, {Scenario: "bad-disk", Nodes: 30}, {Scenario: "few-lenders"}, {Scenario: "co-authors"},
 		{Scenario: "comebacks"}, {Scenario: "overreach"}, {Scenario: "hoarders", Nodes: 20}, {Scenario: "slow-lenders"}, {Scenario: "silence"},
 		{Scenario: "documents"}, {Scenario: "tree-wars", Nodes: 30}, {Scenario: "seekers", Nodes: 30}, {Scenario: "backups", Nodes: 30},
+		{Scenario: "flapping"}, {Scenario: "signaling-down", Nodes: 30}, {Scenario: "slow-uplinks"}, {Scenario: "boasters", Nodes: 30}, {Scenario: "late-joiner", Nodes: 30},
+		{Scenario: "beacon-amnesia", Nodes: 30}, {Scenario: "space-migration", Nodes: 30}, {Scenario: "wide-graph", Nodes: 60},
 	}
 }
 

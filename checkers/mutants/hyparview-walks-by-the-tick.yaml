@@ -4,5 +4,6 @@ find: "Cycle/walksInCycle"
 replace: "Cycle/Ticks/walksInCycle"
 scenario: siege
 nodes: 60
+seeds: 1
 caught_by: bounds
 silent: [policy, compute]

@@ -1,5 +1,5 @@
-// Package netsim decides what becomes of a packet: latency, jitter, loss, duplication, reordering, corruption, bandwidth
-// and partitions. It has no clock and no queue of its own, and knows nothing of hosts but their numbers.
+// Package netsim decides what becomes of a packet: latency, jitter, loss, duplication, reordering, corruption, bandwidth,
+// partitions, NATs and relays. It has no clock and no queue of its own, and knows nothing of hosts but their numbers.
 package netsim
 
 import "time"

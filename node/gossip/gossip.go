@@ -1,5 +1,5 @@
-// Package gossip spreads admitted operations: it pushes what is new, compares heads with neighbours now and then, and
-// catches up where they differ. It must not judge operations, and lives on their headers alone.
+// Package gossip spreads admitted operations: what is new by a Strategy (Broadcast), what that missed by comparing sets (Reconciler);
+// before protocol 3 Gossip does both. It must not judge operations, and lives on their headers and sizes, and on which concern rights.
 package gossip
 
 import (

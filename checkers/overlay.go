@@ -11,7 +11,8 @@ import (
 
 // overlay judges membership (NET-1, SEC-5; I9): an active view has no more peers than it may, each over a connection that is
 // there; views are symmetric and lose the dead; and once the network was calm for long enough, honest hosts are connected among
-// themselves and their views are filled and at rest.
+// themselves and their views are filled and at rest. Where liars hold a space they may be all of somebody's view by chance, so that
+// there the links beside the views count too (I17); that these carry what is withheld is for delivery to see.
 type overlay struct {
 	tally
 	truth *Truth
@@ -19,6 +20,7 @@ type overlay struct {
 
 	changes, partings int           // of active views; partings since the last sample
 	settled           int           // samples at which all had to be connected
+	eclipsed          int           // the most hosts that views alone left apart at one of them
 	restSince         time.Duration // the last sample, if it was such a one
 	shape             topology      // of the first space: before the first fault, or else at the last sample
 	shaped            bool          // it had settled
@@ -177,7 +179,7 @@ func (o *overlay) Sample(at time.Duration, v sim.View) {
 	settled := at >= mend && !o.truth.Disturbed(at-mend, at)
 	largest, all := 0, 0
 	for i, s := range o.truth.Spaces {
-		g := o.topology(s.ID)
+		g := o.topology(s.ID, false)
 		size, inside, outside := g.largest()
 		largest, all = largest+size, all+len(g.hosts)
 		if i == 0 && (!o.shaped || !o.truth.Disturbed(0, at)) {
@@ -185,6 +187,10 @@ func (o *overlay) Sample(at time.Duration, v sim.View) {
 		}
 		if !settled {
 			continue
+		}
+		if outside != 0 && slices.ContainsFunc(o.truth.Hosts, func(h Host) bool { return !h.Honest && slices.Contains(h.Spaces, s.ID) }) {
+			o.eclipsed = max(o.eclipsed, len(g.hosts)-size)
+			size, inside, outside = o.topology(s.ID, true).largest()
 		}
 		if outside != 0 {
 			o.fail(at, "", "no way over honest hosts leads from host %d to host %d in space %s, after %v of calm: %d of %d are apart", outside, inside, short(s.ID), mend, len(g.hosts)-size, len(g.hosts))
@@ -195,8 +201,9 @@ func (o *overlay) Sample(at time.Duration, v sim.View) {
 	o.rested(at, settled, all)
 }
 
-// topology is the overlay of a space among the honest hosts that are up: who takes whom for a neighbour, and is taken so.
-func (o *overlay) topology(space key) (g topology) {
+// topology is the overlay of a space among the honest hosts that are up: who takes whom for a neighbour, and is taken so;
+// or, beside that, who is connected at all.
+func (o *overlay) topology(space key, beside bool) (g topology) {
 	place := make([]int, len(o.hosts)) // from 1
 	for h := range o.hosts {
 		if t := o.truth.host(sim.HostID(h)); o.hosts[h].up && t.Honest && slices.Contains(t.Spaces, [32]byte(space)) {
@@ -204,7 +211,7 @@ func (o *overlay) topology(space key) (g topology) {
 			place[h] = len(g.hosts)
 		}
 	}
-	takes := func(a, b sim.HostID) bool { return !o.hosts[a].chooses || o.hosts[a].tie(space, b) != nil }
+	takes := func(a, b sim.HostID) bool { return beside || !o.hosts[a].chooses || o.hosts[a].tie(space, b) != nil }
 	g.edges = make([][]int, len(g.hosts))
 	for i, h := range g.hosts {
 		for _, c := range o.hosts[h].conns {
@@ -262,5 +269,5 @@ func (o *overlay) Verdict(end sim.End) sim.Verdict {
 	}
 	o.shape.measure(&o.tally)
 	o.series = append(o.series, thin(o.joined, 200))
-	return o.verdict(end, counts(o.changes, "changes of active views", o.settled, "samples at which all were connected"))
+	return o.verdict(end, counts(o.changes, "changes of active views", o.settled, "samples at which all were connected", o.eclipsed, "hosts by their anchors alone"))
 }

@@ -11,7 +11,7 @@ func All() []Scenario {
 		beaconLoss(), beaconAmnesia(), allBeaconsDown(), allClientsClosed(), minority(), spaceMigration(), wideGraph(),
 		longPartition(), lateJoiner(), boasters(),
 		equivocators(), lateTwins(), turncoats(), forgers(), trespassers(), misfits(), withholders(), hoarders(), squatters(), lyingWorkers(), secondRound(), meddlers(), devices(), colludingWorkers(),
-		churn(), flashCrowd(), sleepyTabs(), bridgePartition(), flapping(), oceanCable(), siege(), hyparviewPaper(),
+		churn(), flashCrowd(), sleepyTabs(), bridgePartition(), flapping(), oceanCable(), siege(), surrounded(), hyparviewPaper(),
 		SteadyGossip(), slowUplinks(), plumtreePaper(),
 		mixedKernels(), crowd(), rolesChange(), revoked(), purge(), overreach(), clumsy(), sharedDevices(), comebacks(), coAuthors(), treeWars(), knots(), seekers(), demoted(), chatDay(), refiled(), lendingDay(), fewLenders(), lateHome(), slowLenders(), lentTwice(), manySpaces(), twoWriters(), allAtOnce(), canary(),
 	}

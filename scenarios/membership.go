@@ -68,7 +68,7 @@ func invitation(to sim.HostID, hosts []sim.HostID, r *rand.Rand) (drawn []step.A
 
 // audience is a space of any size, in which forty write for so long and the others read.
 func audience(name, about string, duration time.Duration) Scenario {
-	s := networked(name, about)
+	s := base(name, about)
 	s.Duration, s.Sample = duration, 15*time.Second
 	s.Groups = []Group{owners(), {Name: "people", Count: 38, Role: "member"}, {Name: "readers"}}
 	return s
@@ -83,7 +83,7 @@ func churn() Scenario {
 }
 
 func flashCrowd() Scenario {
-	s := networked("flash-crowd", "A few write, and within a minute twenty times as many have come, who know none but them (NET-1, VM-6; I9, I16).")
+	s := base("flash-crowd", "A few write, and within a minute twenty times as many have come, who know none but them (NET-1, VM-6; I9, I16).")
 	s.Nodes, s.Duration, s.Sample = 200, 90*time.Second, 15*time.Second
 	s.Groups = []Group{{Name: "owners", Share: 0.05, Role: "owner"}, {Name: "crowd"}}
 	s.Work = []Work{{&workload.Chat{Groups: []string{"owners"}, Authors: 40, Operations: 120}}}
@@ -129,9 +129,15 @@ func oceanCable() Scenario {
 }
 
 func siege() Scenario {
-	s := networked("siege", "Peers dial everybody, send walks without end, and operations whose causes never come: nobody keeps or does more for them than it may (SEC-2; I16).")
+	s := base("siege", "Peers dial everybody, send walks without end, and operations whose causes never come: nobody keeps or does more for them than it may (SEC-2; I16).")
 	s.Groups = append(s.Groups, lying("squatters", "member", 0.35, &byzantine.Squatter{}), Group{Name: "hoarders", Count: 1, Role: "member", Liar: &Liar{&byzantine.Hoarder{}}})
-	s.Node.Membership.Active = 12 // so that nobody has liars alone
+	return s
+}
+
+func surrounded() Scenario {
+	s := base("surrounded", "Views have three places and a third of the peers pass nothing on: who has no honest neighbour hears and is heard by its anchors (SEC-5; I17).")
+	s.Groups = append(s.Groups, lying("liars", "member", 0.35, &byzantine.Withholder{}))
+	s.Node.Membership.Active = 3
 	return s
 }
 

@@ -4,6 +4,5 @@ find: "Cycle/walksInCycle"
 replace: "Cycle/Ticks/walksInCycle"
 scenario: siege
 nodes: 60
-seeds: 1
 caught_by: bounds
 silent: [policy, compute]

@@ -4,6 +4,5 @@ find: "MaxWaiting      = 4096"
 replace: "MaxWaiting      = 4097"
 scenario: siege
 nodes: 60
-seeds: 1
 caught_by: bounds
 silent: [policy, compute]

@@ -4,6 +4,5 @@ find: "min(overlay.SideLinks+"
 replace: "min(2*overlay.SideLinks+"
 scenario: siege
 nodes: 60
-seeds: 1
 caught_by: bounds
 silent: [policy, compute]

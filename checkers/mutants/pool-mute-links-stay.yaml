@@ -4,6 +4,5 @@ find: "l.since+greetWait"
 replace: "l.since+abandoned"
 scenario: siege
 nodes: 60
-seeds: 1
 caught_by: bounds
 silent: [policy, compute]

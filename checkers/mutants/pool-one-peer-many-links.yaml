@@ -4,6 +4,5 @@ find: "n == perPeer"
 replace: "n > perPeer"
 scenario: siege
 nodes: 60
-seeds: 1
 caught_by: bounds
 silent: [policy, compute]

@@ -4,6 +4,5 @@ find: "\to.shed(out)\n}"
 replace: "\to.shed(out)\n\tout.SetTimer(step.TimerID(out.NextConn), abandoned)\n}"
 scenario: siege
 nodes: 60
-seeds: 1
 caught_by: bounds
 silent: [policy, compute]

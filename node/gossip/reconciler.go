@@ -106,7 +106,7 @@ func (s *reconciling) send(p *partner, f wire.Frame) {
 	s.g.overlay.Send(p.link, step.Reliable, f, s.out)
 }
 
-// compared tells whether this end begins comparisons over a link: to a neighbour, or to a beacon that it pinned.
+// compared tells whether this end begins comparisons over a link: to a neighbour, an anchor, or a beacon that it pinned.
 func (r *Reconciler) compared(l *overlay.Link, space op.SpaceID) bool {
 	return l.First(space) || l.Open(space) && r.g.overlay.Pinned(l)
 }

@@ -27,6 +27,7 @@ type Link struct {
 
 	// Under membership:
 	chosen        bool          // it is a neighbour's only in the spaces of active
+	spoke         bool          // more than a greeting came
 	active        []op.SpaceID  // in whose active views it is
 	heard, used   time.Duration // when a packet came last, and when this end last had a use for it
 	probed        time.Duration // when the peer was asked whether it is there; 0 once it was heard
@@ -36,6 +37,15 @@ type Link struct {
 
 // idle is for how long neither end had a use for the link.
 func (l *Link) idle(now time.Duration) time.Duration { return now - max(l.since, l.heard, l.used) }
+
+// waste ranks links for shedding. One that never brought more than a greeting ages faster, or squatters would push out
+// those whose anchor this node is.
+func (l *Link) waste(now time.Duration) time.Duration {
+	if l.spoke {
+		return l.idle(now)
+	}
+	return 8 * l.idle(now)
+}
 
 // Open tells whether the link may carry frames about a space. What comes over a spare link is taken: the other end may
 // hold it for its first.

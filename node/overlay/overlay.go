@@ -29,7 +29,7 @@ type Config struct {
 	Versions Versions
 	Spaces   []op.SpaceID // held by this node
 	Contacts []Contact    // dialled round and round, in this order
-	Dials    int          // links that this node opens for each space
+	Dials    int          // contacts of each space to which this node keeps a link
 	Least    int          // links without which a space is of no use, for nothing becomes durable there
 	Degree   int          // links that it has at most
 	Dialer   Dialer       // nil dials directly
@@ -63,10 +63,11 @@ type Overlay struct {
 	reached []reached
 	frame   []byte
 
-	views  []*view // in the order of the spaces
-	pinned []step.Addr
-	now    time.Duration
-	ticks  int
+	views   []*view // in the order of the spaces
+	pinned  []step.Addr
+	anchors []anchor
+	now     time.Duration
+	ticks   int
 }
 
 // New makes an overlay without neighbours.
@@ -83,6 +84,7 @@ func New(cfg Config) *Overlay {
 		for _, s := range cfg.Spaces {
 			o.views = append(o.views, newView(o, s))
 		}
+		o.chooseAnchors()
 	}
 	return o
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// SideLinks is how many of a node's links no active view may claim: they lead to beacons, to peers that are being asked, and to
+// SideLinks is how many of a node's links no active view may claim: they lead to beacons, anchors, peers that are being asked, and
 // those of older kernels. Only who holds so many spaces that views of three do not fit beside them has fewer.
 const SideLinks = 40
 
@@ -60,12 +60,15 @@ func (o *Overlay) Reach(p step.Addr, out *step.Effects) *Link {
 // Pin names the peers to which a link is kept whatever happens, and dialled at each tick while there is none (REP-1, SEC-5).
 func (o *Overlay) Pin(peers ...step.Addr) { o.pinned = append(o.pinned[:0], peers...) }
 
-// Pinned tells whether a link leads to one of them.
-func (o *Overlay) Pinned(l *Link) bool { return slices.Contains(o.pinned, l.Peer) }
+// Pinned tells whether a link leads to one of them, or to an anchor.
+func (o *Overlay) Pinned(l *Link) bool {
+	return slices.Contains(o.pinned, l.Peer) || o.anchored(l.Peer)
+}
 
 // Heard is told of each packet. It closes the link of a peer that sends too many, and then returns false (I16).
 func (o *Overlay) Heard(l *Link, out *step.Effects) bool {
 	l.heard, l.probed = o.now, 0
+	l.spoke = l.Version != 0
 	if !o.managed() || l.frames.take(o.now, frameEvery, frameBurst) {
 		return true
 	}
@@ -123,7 +126,7 @@ func (o *Overlay) shed(out *step.Effects) {
 	}
 	var idlest *Link
 	for _, l := range o.links {
-		if (idlest == nil || l.idle(o.now) > idlest.idle(o.now)) && !o.needed(l) {
+		if (idlest == nil || l.waste(o.now) > idlest.waste(o.now)) && !o.needed(l) {
 			idlest = l
 		}
 	}
@@ -145,7 +148,7 @@ func (o *Overlay) crowded(l *Link) bool {
 
 // foisted tells whether a link was dialled because a walk named the peer. Older kernels begin none, and their links are never shed.
 func (o *Overlay) foisted(l *Link) bool {
-	return l.dialed && slices.ContainsFunc(o.views, func(v *view) bool {
+	return l.dialed && !o.anchored(l.Peer) && slices.ContainsFunc(o.views, func(v *view) bool {
 		w := v.wishFor(l.Peer)
 		return w != nil && w.link == l && !w.own && !w.urgent
 	})
@@ -170,6 +173,7 @@ func (o *Overlay) tend(out *step.Effects) {
 	for _, p := range o.pinned {
 		o.linkTo(p, out)
 	}
+	o.dialAnchors(out)
 }
 
 // hangUp closes a link.

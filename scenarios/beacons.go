@@ -10,7 +10,7 @@ import (
 
 // beaconed is a minute of a project on three beacons, "first" and "others", whose people chat, count and read by quorum.
 func beaconed(name, about string) Scenario {
-	s := networked(name, about)
+	s := base(name, about)
 	s.Duration = time.Minute
 	s.Groups = append(s.Groups, beacons("first", 1), beacons("others", 2))
 	s.Placements = []Placement{{Space: "project", On: []string{"first", "others"}}}
@@ -101,7 +101,7 @@ func spaceMigration() Scenario {
 }
 
 func wideGraph() Scenario {
-	s := networked("wide-graph", "Each host holds one space of 56 and has room for about one more; queries across several fetch them from their holders, of whom some go offline (REP-4).")
+	s := base("wide-graph", "Each host holds one space of 56 and has room for about one more; queries across several fetch them from their holders, of whom some go offline (REP-4).")
 	s.Nodes, s.Duration, s.Spaces = 168, 40*time.Second, nil
 	for i := range 56 {
 		s.Spaces = append(s.Spaces, fmt.Sprint("topic-", i+1))

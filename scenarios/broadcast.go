@@ -9,7 +9,7 @@ import (
 
 // SteadyGossip is what strategies are compared on. It begins when the overlay has formed.
 func SteadyGossip() Scenario {
-	s := networked("steady-gossip", "Anybody writes, ten operations a second, over the latencies of personal devices: a dozen broadcasts are under way at any time (VM-6, SIM-8, I10).")
+	s := base("steady-gossip", "Anybody writes, ten operations a second, over the latencies of personal devices: a dozen broadcasts are under way at any time (VM-6, SIM-8, I10).")
 	s.Duration, s.Sample = 50*time.Second, 25*time.Second
 	s.Network = Network{Kind: "lognormal", Jitter: 0.2, Loss: 0.005}
 	s.Work = []Work{{&workload.Broadcasts{Groups: []string{"people"}, Operations: 300, Begin: 20 * time.Second, Every: 100 * time.Millisecond}}}
@@ -19,7 +19,7 @@ func SteadyGossip() Scenario {
 // plumtreePaper has one broadcast a cycle over links that are all alike, as the paper's simulator has. Its other rows are
 // strategy=flood (39,984 payloads), and senders=0 with threshold=7 (38,976 control messages, last hop about 17) or 0 (50 to 75).
 func plumtreePaper() Scenario {
-	s := networked("plumtree-paper", "The stable run of the paper on Plumtree: after fifty cycles one broadcast at a time, of one sender, without batches (VM-6, SIM-8, I10).")
+	s := base("plumtree-paper", "The stable run of the paper on Plumtree: after fifty cycles one broadcast at a time, of one sender, without batches (VM-6, SIM-8, I10).")
 	s.Nodes, s.Duration, s.Sample = 10_000, 520*time.Second, 500*time.Second
 	s.Node.Gossip = 5 * time.Second
 	s.Groups = []Group{owners(), {Name: "people", Share: 0.1, Role: "member"}, {Name: "readers"}}
@@ -39,7 +39,7 @@ func plumtreePaper() Scenario {
 // been silent for some seconds, and a dial that nobody answers takes ten. Those who failed return when the last broadcast is over.
 func MassFailure(share float64) Scenario {
 	const failure, away = 15 * time.Second, 2 * time.Minute
-	s := networked("mass-failure", "Many hosts fail at one instant, and the others go on broadcasting (VM-6, SEC-5, I9, I10).")
+	s := base("mass-failure", "Many hosts fail at one instant, and the others go on broadcasting (VM-6, SEC-5, I9, I10).")
 	s.Duration, s.Sample, s.Durable = failure+away, time.Minute, 0.5
 	s.Network = Network{Kind: "fixed", Latency: 4 * time.Millisecond, Jitter: 0.2}
 	s.Node.Broadcast = Broadcast{Timeout: 200 * time.Millisecond, Unbatched: true}
@@ -56,7 +56,7 @@ func MassFailure(share float64) Scenario {
 
 // slowUplinks has more written than a third of the hosts can pass on even once.
 func slowUplinks() Scenario {
-	s := networked("slow-uplinks", "A third of the hosts can send 128 kbit/s while others post 400 kbit/s of files: links hold back and do not break, and rights and chat go first (VM-6, SIM-2, I16).")
+	s := base("slow-uplinks", "A third of the hosts can send 128 kbit/s while others post 400 kbit/s of files: links hold back and do not break, and rights and chat go first (VM-6, SIM-2, I16).")
 	s.Nodes, s.Sample, s.Network.Bandwidth = 30, 30*time.Second, true
 	s.Groups = append(s.Groups, Group{Name: "mobile", Share: 0.33, Role: "member"}, Group{Name: "guests", Count: 6, Role: "guest"})
 	s.Work = []Work{

@@ -51,7 +51,7 @@ func wornCaches() Scenario {
 // schemaChange has tabs open with another kernel than wrote their disks.
 func schemaChange() Scenario {
 	s := regulars("schema-change", "Tabs open again with the newer kernel, and some with the older: each shows what its own knows of the same disk (NODE-4, VER-2, VER-4).")
-	s.Groups[2].Kernel, s.Groups[2].Then = 1, 2
+	s.Groups[2].Kernel, s.Groups[2].Then = 1, 3
 	s.Groups = append(s.Groups, Group{Name: "recalled", Count: 2, Then: 1, Role: "member", Index: true})
 	s.Work[1] = Work{&workload.Typing{Groups: []string{"owners", "regulars", "recalled"}, Edits: 320}}
 	s.Work = append(s.Work, Work{&workload.Outline{Groups: []string{"owners", "people"}, Authors: 4, Operations: 40}})

@@ -13,6 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/rights"
 	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -68,7 +69,7 @@ func draw(s *Scenario, nodes int, seed sim.Seed, stopped func() error) (*cast, e
 	turns := s.firstTurns(r)
 	groups := slices.Clone(s.Groups)
 	for i := range groups {
-		groups[i].Kernel = cmp.Or(groups[i].Kernel, s.Node.Kernel)
+		groups[i].Kernel = s.kernel(groups[i])
 	}
 	for i := range c.members {
 		if i%1024 == 0 {
@@ -268,7 +269,7 @@ func (c *cast) seats() map[string][]workload.Seat {
 		if m.absent || m.group.nodeless() {
 			continue
 		}
-		seat := workload.Seat{Host: m.host, Seed: m.seed, Role: m.group.Role, Kernel: m.group.kernel(), Device: m.group.Device, Liar: m.group.liar(), Beacon: m.group.Beacon}
+		seat := workload.Seat{Host: m.host, Seed: m.seed, Role: m.group.Role, Kernel: m.group.Kernel, Device: m.group.Device, Liar: m.group.liar(), Beacon: m.group.Beacon}
 		for _, k := range m.spaces {
 			seat.Spaces = append(seat.Spaces, c.spaces[k].id)
 		}
@@ -277,19 +278,15 @@ func (c *cast) seats() map[string][]workload.Seat {
 	return groups
 }
 
-func (g *Group) kernel() uint8 {
-	if g.Kernel == 0 {
-		return 2
-	}
-	return g.Kernel
-}
+// kernel is the release with which the hosts of a group begin.
+func (s *Scenario) kernel(g Group) uint8 { return cmp.Or(g.Kernel, s.Node.Kernel, wire.Newest) }
 
 // kernelIn is the kernel of a life, counted from 1.
 func (g *Group) kernelIn(life uint32) uint8 {
 	if life > 1 && g.Then != 0 {
 		return g.Then
 	}
-	return g.kernel()
+	return g.Kernel
 }
 
 func (g *Group) liar() string {

@@ -65,14 +65,14 @@ func TestMainCast(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		liars, old, strategies := 0, 0, map[string]bool{"boaster": true} // it needs kernel 3
+		liars, old, strategies := 0, 0, map[string]bool{}
 		for i := range c.members {
 			g := c.members[i].group
 			if g.liar() != "" {
 				liars++
 				strategies[g.liar()] = true
 			}
-			if g.kernel() == 1 {
+			if g.Kernel == 1 {
 				old++
 			}
 		}

@@ -23,13 +23,6 @@ func base(name, about string) Scenario {
 	}
 }
 
-// networked is base on kernel 3, which came with the network's own protocols.
-func networked(name, about string) Scenario {
-	s := base(name, about)
-	s.Node.Kernel = 3
-	return s
-}
-
 func owners() Group { return Group{Name: "owners", Count: 2, Role: "owner", All: true} }
 
 // lending adds people who lend their devices and people who give tasks, and takes back the excuse of the compute checker.

@@ -9,9 +9,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
-// browsers is networked behind the usual NATs, with two signaling services and two relays.
+// browsers is base behind the usual NATs, with two signaling services and two relays.
 func browsers(name, about string) Scenario {
-	s := networked(name, about)
+	s := base(name, about)
 	s.Duration, s.Network.NAT = time.Minute, netsim.UsualNATs()
 	s.Groups = append(s.Groups,
 		Group{Name: "signaling", Count: 1, Signaling: true}, Group{Name: "standby", Count: 1, Signaling: true},

@@ -29,7 +29,7 @@ const serverDegree = 1 << 16
 // place finds the beacons of each space, and what nodes are told of it all.
 func (c *cast) place(s *Scenario) error {
 	for i, g := range s.Groups {
-		if g.Beacon && (g.Role != "" || cmp.Or(g.Kernel, s.Node.Kernel) < wire.V3 || cmp.Or(g.Then, wire.V3) < wire.V3) {
+		if g.Beacon && (g.Role != "" || s.kernel(g) < wire.V3 || cmp.Or(g.Then, wire.V3) < wire.V3) {
 			return fmt.Errorf("groups[%d].beacon: a beacon has no role, and needs kernel 3", i)
 		}
 	}

@@ -60,6 +60,7 @@ func (p *PlanFile) Bytes() ([]byte, error) {
 		Version: planVersion, Seed: p.Settings.Seed, Luck: p.Settings.Luck, Nodes: p.Settings.Nodes, Hosts: p.Settings.Hosts, Device: p.Settings.Device, Set: p.Settings.Set,
 		Bound: p.Bound, Data: p.Data, Scenario: p.Scenario, Plan: string(text),
 	}
+	y.Scenario.Node.Kernel = p.Scenario.kernel(Group{}) // the newest of a later build is another
 	for _, j := range p.Jobs {
 		y.Jobs = append(y.Jobs, jobYAML{j.Device, j.Kernel, fmt.Sprintf("%x", j.Input), base64.StdEncoding.EncodeToString(j.Out), j.Work, j.Err})
 	}
@@ -81,6 +82,7 @@ func ReadPlan(file string, b []byte) (*PlanFile, error) {
 	if y.Version != planVersion {
 		return fail("lgos-sim-plan: version %d, this build reads %d", y.Version, planVersion)
 	}
+	y.Scenario.Node.Kernel = cmp.Or(y.Scenario.Node.Kernel, 2) // of the builds that wrote none
 	if err := y.Scenario.check(); err != nil {
 		return fail("scenario: %w", err)
 	}

@@ -10,7 +10,7 @@ import (
 
 // longPartition is where the figures of reconciliation are measured: its checker prints them.
 func longPartition() Scenario {
-	s := networked("long-partition", "Two halves are apart for 60 s and write 1,000 operations each: how soon all agree, and for how many bytes (I11, SEC-5, VM-7).")
+	s := base("long-partition", "Two halves are apart for 60 s and write 1,000 operations each: how soon all agree, and for how many bytes (I11, SEC-5, VM-7).")
 	s.Duration, s.Sample = 75*time.Second, 40*time.Second
 	s.Groups = append(s.Groups, Group{Name: "others", Share: 0.5, Role: "member"})
 	apart := between(10*time.Second, 70*time.Second)
@@ -25,7 +25,7 @@ func longPartition() Scenario {
 // lateJoiner has work for each tier: who comes with nothing is known by his heads, who wrote a little during a short absence by
 // his sketch, and who wrote while he missed nearly all by ranges.
 func lateJoiner() Scenario {
-	s := networked("late-joiner", "Some join when 800 operations are written, with nothing or with what they wrote apart, and are sent just what they lack (I11, VM-7, NODE-5).")
+	s := base("late-joiner", "Some join when 800 operations are written, with nothing or with what they wrote apart, and are sent just what they lack (I11, VM-7, NODE-5).")
 	s.Duration, s.Sample = 70*time.Second, 35*time.Second
 	s.Groups = append(s.Groups, Group{Name: "newcomers", Count: 3, Role: "member"}, Group{Name: "hermits", Share: 0.2, Role: "member"}, Group{Name: "commuters", Share: 0.3, Role: "member"})
 	s.Work = []Work{
@@ -43,7 +43,7 @@ func lateJoiner() Scenario {
 
 // boasters lie in reconciliation while honest hosts have need of it.
 func boasters() Scenario {
-	s := networked("boasters", "A sixth of the peers boast of operations, forge sketches and ranges, and pull without end, while others come back and catch up (I11, SEC-5, SIM-3).")
+	s := base("boasters", "A sixth of the peers boast of operations, forge sketches and ranges, and pull without end, while others come back and catch up (I11, SEC-5, SIM-3).")
 	s.Groups = append(s.Groups, Group{Name: "travellers", Share: 0.15, Role: "member"}, lying("liars", "member", 0.17, &byzantine.Boaster{}))
 	s.Faults = []Fault{{&fault.TabCrashSpec{Who: fault.Who{Groups: []string{"travellers"}}, When: between(4*time.Second, 28*time.Second), Restart: restart(10*time.Second, 15*time.Second)}}}
 	return s

@@ -199,7 +199,7 @@ func (b *build) castCounts() []results.Count {
 		if g := b.cast.members[i].group; g.nodeless() {
 			kernels[g.serverSeat().Liar]++
 		} else {
-			kernels[fmt.Sprintf("kernel %d", g.kernel())]++
+			kernels[fmt.Sprintf("kernel %d", g.Kernel)]++
 		}
 	}
 	for _, s := range b.config.Plan.Scripts {

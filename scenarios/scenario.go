@@ -57,7 +57,7 @@ type Group struct {
 
 // Node is what the scenario says of every node's settings; zero fields are the kernel's own.
 type Node struct {
-	Kernel uint8         `yaml:"kernel,omitempty"` // of the groups that name none; 0 is 2
+	Kernel uint8         `yaml:"kernel,omitempty"` // of the groups that name none; 0 is the newest
 	Fanout int           `yaml:"fanout,omitempty"` // pushes a new operation to so many neighbours
 	Gossip time.Duration `yaml:"gossip,omitempty"` // compares heads so often
 	Gone   int           `yaml:"gone,omitempty"`   // contacts that stand first in every invitation, or in another to the same space, and are gone for good

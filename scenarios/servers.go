@@ -45,7 +45,7 @@ func (s *Scenario) serverBounds() error {
 	for i, g := range s.Groups {
 		at := fmt.Sprintf("groups[%d]", i)
 		switch r := g.Relay; {
-		case s.signaled() && !g.nodeless() && (cmp.Or(g.Kernel, s.Node.Kernel) < 3 || cmp.Or(g.Then, 3) < 3):
+		case s.signaled() && !g.nodeless() && (s.kernel(g) < 3 || cmp.Or(g.Then, 3) < 3):
 			return fmt.Errorf("%s.kernel: those before 3 know no signaling: set it, or node.kernel, to 3", at)
 		case g.nodeless() && (g.Role != "" || g.Liar != nil || g.Beacon || g.All || len(g.Spaces)+len(g.Beside) > 0):
 			return fmt.Errorf("%s: signaling services and relays run no node: take role, liar, beacon and spaces out", at)

@@ -103,7 +103,7 @@ func keys(s Scenario) []key {
 			s.Node.Fanout = n
 			return nil
 		}},
-		{KeyDoc{"kernel", "the release that hosts run whose group names none", fmt.Sprint(cmp.Or(s.Node.Kernel, 2))}, func(s *Scenario, v string) error {
+		{KeyDoc{"kernel", "the release that hosts run whose group names none", fmt.Sprint(s.kernel(Group{}))}, func(s *Scenario, v string) error {
 			n, err := strconv.Atoi(v)
 			if err != nil || n < 1 || n > wire.Newest {
 				return fmt.Errorf("%q is not a kernel in 1..%d", v, wire.Newest)

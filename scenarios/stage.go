@@ -39,7 +39,7 @@ func (p *PlanFile) Stage() (*Stage, error) {
 	for i := range b.cast.members {
 		m := &b.cast.members[i]
 		s.Hosts = append(s.Hosts, StageHost{Group: m.group.Name, Role: m.group.Role, Liar: m.group.liar(), Device: m.group.Device, Site: b.config.Net.Site(m.host),
-			Kernel: m.group.kernel(), Spaces: m.spaces, Absent: m.absent, Nodeless: m.group.nodeless(), Identity: m.identity})
+			Kernel: m.group.Kernel, Spaces: m.spaces, Absent: m.absent, Nodeless: m.group.nodeless(), Identity: m.identity})
 	}
 	for i := range b.cast.spaces {
 		s.Spaces = append(s.Spaces, StageSpace{b.cast.spaces[i].name, b.cast.spaces[i].id})

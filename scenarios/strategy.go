@@ -80,7 +80,7 @@ func (s Scenario) Under(set Settings) (Scenario, error) {
 
 // broadcasts tells whether any host comes to run a kernel that has strategies.
 func (s *Scenario) broadcasts() bool {
-	return slices.ContainsFunc(s.Groups, func(g Group) bool { return max(cmp.Or(g.Kernel, s.Node.Kernel), g.Then) >= 3 })
+	return slices.ContainsFunc(s.Groups, func(g Group) bool { return max(s.kernel(g), g.Then) >= 3 })
 }
 
 // broadcastKeys are the settings of broadcast, and of evenly paced work.

@@ -8,11 +8,11 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
-// mixedKernels runs two released kernels side by side.
+// mixedKernels runs the released kernels side by side.
 func mixedKernels() Scenario {
-	s := base("mixed-kernels", "Two fifths of the hosts run the older kernel, which cannot decode the newer frames and does not know reactions (VER-4, I26).")
-	s.Groups = append(s.Groups, Group{Name: "old", Share: 0.4, Kernel: 1, Role: "member"})
-	s.Work = append(s.Work, Work{&workload.Chat{Groups: []string{"old"}, Operations: 60}})
+	s := base("mixed-kernels", "Three kernels side by side: the older ones cannot decode the newer frames, and the first does not know reactions (VER-4, I26).")
+	s.Groups = append(s.Groups, Group{Name: "old", Share: 0.4, Kernel: 1, Role: "member"}, Group{Name: "former", Share: 0.2, Kernel: 2, Role: "member"})
+	s.Work = append(s.Work, Work{&workload.Chat{Groups: []string{"old", "former"}, Operations: 60}})
 	return s
 }
 
@@ -314,6 +314,7 @@ func allAtOnce() Scenario {
 		lying("trespassers", "", 0.02, &byzantine.Trespasser{Gap: 8 * time.Second}),
 		lying("misfits", "admin", 0.005, &byzantine.Misfit{Gap: 4 * time.Second}),
 		lying("withholders", "member", 0.02, &byzantine.Withholder{}),
+		{Name: "boasters", Count: 1, Role: "member", Liar: &Liar{&byzantine.Boaster{}}},
 		{Name: "hoarders", Count: 1, Role: "member", Liar: &Liar{&byzantine.Hoarder{}}},
 		{Name: "meddlers", Count: 2, Role: "member", Liar: &Liar{&byzantine.Meddler{}}},
 		lying("squatters", "member", 0.003, &byzantine.Squatter{}),

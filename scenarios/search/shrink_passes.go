@@ -170,7 +170,7 @@ func simpler(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 	for i := range p.Scenario.Groups {
 		edit(func(s *scenarios.Scenario) { s.Groups[i].Liar = nil })
 	}
-	edit(func(s *scenarios.Scenario) { s.Node, s.Disk = scenarios.Node{}, scenarios.Disk{} })
+	edit(func(s *scenarios.Scenario) { s.Node, s.Disk = scenarios.Node{Kernel: s.Node.Kernel}, scenarios.Disk{} })
 	for limit := 4; limit <= 1024; limit *= 4 {
 		list = append(list, limited(p, limit))
 	}

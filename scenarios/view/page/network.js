@@ -189,7 +189,7 @@ export function legend(list) {
   const sign = (...shapes) => el('svg:svg', {viewBox: '0 0 22 12', 'aria-hidden': 'true'}, shapes);
   const row = (text, ...shapes) => el('li', {}, sign(...shapes), text);
   list.replaceChildren(
-    row('up, kernel 2', el('svg:circle', {cx: 11, cy: 6, r: 4.5, fill: 'var(--host)'})),
+    row('up, kernel 2 or 3', el('svg:circle', {cx: 11, cy: 6, r: 4.5, fill: 'var(--host)'})),
     row('up, kernel 1', el('svg:rect', {x: 7, y: 2, width: 8, height: 8, fill: 'var(--old)'})),
     row('liar', el('svg:path', {d: 'M11 1l5 9H6z', fill: 'var(--liar)'})),
     row('down', el('svg:circle', {cx: 11, cy: 6, r: 4.2, fill: 'none', stroke: 'var(--down)', 'stroke-width': 1.5}), el('svg:path', {d: 'M9 4l4 4M13 4l-4 4', stroke: 'var(--down)', 'stroke-width': 1.5})),

@@ -4,7 +4,9 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+	"github.com/lifegraph-os/lgos-sim/sim"
 	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
@@ -44,9 +46,7 @@ func Draw(d Dice) Scenario {
 		}
 		s.Work = append(s.Work, Work{&workload.Roles{By: []string{"owners"}, Of: []string{"guests", "people"}, Changes: changes, Revoke: 0.5, Return: share("return", 0, 90)}})
 	}
-	if coin("old kernels") {
-		s.Groups = append(s.Groups, Group{Name: "old", Share: share("old", 5, 40), Kernel: 1, Role: "member", All: true})
-	}
+	drawProtocols(d, &s)
 	s.Waive = []Waiver{{"compute", "perhaps nobody gives tasks"}}
 	if coin("tasks") {
 		withdraw := share("withdraw", -60, 60)
@@ -60,6 +60,34 @@ func Draw(d Dice) Scenario {
 		s.Faults = append(s.Faults, DrawFault(d, s.Duration))
 	}
 	return s
+}
+
+// drawProtocols draws which kernels there are, or else which of the newest one's servers and strategies.
+func drawProtocols(d Dice, s *Scenario) {
+	old := func(kernel int) {
+		s.Groups = append(s.Groups, Group{Name: "old", Share: float64(d.Int("old", 5, 40)) / 100, Kernel: uint8(kernel), Role: "member", All: true})
+	}
+	switch d.Int("protocols", 0, 7) {
+	case 1, 2:
+		old(d.Int("old kernel", 1, 2))
+	case 3:
+		old(1)
+		fallthrough
+	case 4:
+		s.Node.Kernel = 2
+	case 5:
+		s.Node.Strategy = []string{"flood", "gossipsub"}[d.Int("strategy", 0, 1)]
+	case 6:
+		s.Network.NAT = netsim.UsualNATs()
+		s.Groups = append(s.Groups, Group{Name: "signaling", Count: 1, Signaling: true}, Group{Name: "relays", Count: 1, Relay: &sim.Relay{}})
+		if d.Int("rebinding", 0, 1) == 1 {
+			s.Faults = append(s.Faults, Fault{&fault.RebindSpec{Who: fault.Who{Share: 0.3}, When: between(4*time.Second, s.Duration-time.Second)}})
+		}
+	case 7:
+		s.Groups = append(s.Groups, beacons("beacons", 3))
+		s.Placements = []Placement{{Space: "project", On: []string{"beacons"}}}
+		s.Work = append(s.Work, Work{&workload.Quorum{Groups: []string{"people"}, Operations: d.Int("counted", 40, 120), Reads: 0.6}})
+	}
 }
 
 // DrawNetwork draws what lies between the hosts.
@@ -76,7 +104,7 @@ func DrawNetwork(d Dice) Network {
 // DrawLiars draws a strategy and adds a group that follows it, or none.
 func DrawLiars(d Dice, s *Scenario) {
 	name := fmt.Sprintf("liars-%d", len(s.Groups))
-	switch d.Int("liars", 0, 9) {
+	switch d.Int("liars", 0, 10) {
 	case 1:
 		s.Groups = append(s.Groups, lying(name, "member", 0.12, &byzantine.Equivocator{Late: time.Duration(d.Int("late", 0, 4)) * time.Second}))
 		s.Work = append(s.Work, Work{&workload.Chat{Groups: []string{name}, Operations: 10}}, Work{&workload.Graph{Groups: []string{name}, Operations: 10, Drafts: 0.5}})
@@ -98,6 +126,10 @@ func DrawLiars(d Dice, s *Scenario) {
 	case 9:
 		s.Groups = append(s.Groups, lying(name, "member", 0.12, &byzantine.Meddler{}))
 		s.Work = append(s.Work, Work{&workload.Compute{Lenders: []string{"people"}, Givers: []string{"people"}, Tasks: d.Int("tasks meddled with", 4, 10), Spoilt: float64(d.Int("spoilt", 0, 50)) / 100}})
+	case 10:
+		if s.kernel(Group{}) >= 3 {
+			s.Groups = append(s.Groups, lying(name, "member", 0.12, &byzantine.Boaster{}))
+		}
 	}
 }
 
@@ -126,6 +158,7 @@ func DrawFault(d Dice, calm time.Duration) Fault {
 		&fault.OfflineSpec{Who: fault.Who{Share: who.Share / 3}, When: when},
 		&fault.FullDiskSpec{Who: who, When: when, Room: max(0, d.Int("room", -3000, 4000))},
 		&fault.BadDiskSpec{Who: who, When: when, Records: strength, Restart: again},
+		&fault.LateTabSpec{Who: fault.Who{Share: who.Share / 2}, When: when},
 	}
 	return Fault{all[d.Int("fault", 0, len(all)-1)]}
 }

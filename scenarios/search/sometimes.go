@@ -69,10 +69,9 @@ func sometimes() []moment {
 }
 
 // neverDrawn are the kinds that no draw has. Where colluders meet, a quorum falls, and the run fails as it must. Tabs that are left
-// and closed take minutes to show, and have scenarios of their own; so have boasters, who need kernel 3.
+// and closed take minutes to show, and have scenarios of their own.
 func neverDrawn() []string {
 	return []string{
-		(&byzantine.Boaster{}).Kind(),
 		(&byzantine.Colluder{}).Kind(), (&fault.HiddenTabSpec{}).Kind(), (&fault.FrozenTabSpec{}).Kind(), (&fault.ClosedTabSpec{}).Kind(),
 	}
 }

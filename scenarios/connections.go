@@ -43,6 +43,15 @@ func relayFamine() Scenario {
 	return s
 }
 
+func relayRations() Scenario {
+	s := browsers("relay-rations", "The relays are away at first, and ever after close each circuit at 8 KiB: who can have no direct link catches up in small frames (NET-3).")
+	s.Duration, s.Groups[len(s.Groups)-1].Relay.Bytes = 20*time.Second, 8<<10
+	s.Network.NAT = netsim.NATShares{FullCone: 0.85, UDPBlocked: 0.15}
+	s.Work = []Work{{&workload.Graph{Groups: []string{"people"}, Operations: 120}}}
+	s.Faults = []Fault{outage("relays", 4*time.Second, s.Duration)}
+	return s
+}
+
 func natHell() Scenario {
 	s := browsers("nat-hell", "Two pairs in three need a relay, NATs forget their mappings, and nobody is known but through signaling.")
 	s.Network.NAT = netsim.NATShares{Restricted: 0.15, PortRestricted: 0.3, Symmetric: 0.4, UDPBlocked: 0.15}

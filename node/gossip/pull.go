@@ -34,6 +34,7 @@ func (s *reconciling) begin(p *partner) {
 	if p.sketch == nil {
 		p.sketch = &setdiff.Sketch{Salt: s.random.Uint64()}
 	}
+	s.release()
 	p.pulls++
 	x := &pull{
 		Session: wire.Session{Space: s.log.ID, Number: p.pulls},
@@ -41,11 +42,19 @@ func (s *reconciling) begin(p *partner) {
 	}
 	p.pull, p.claim, s.holder = x, nil, p
 	s.claimants = slices.DeleteFunc(s.claimants, func(q *partner) bool { return q == p })
-	f := wire.Pull{Session: x.Session, Upto: x.claim.Count, Count: x.count, Salt: p.sketch.Salt}
+	f := wire.Pull{Session: x.Session, Upto: x.claim.Count, Count: x.count, Salt: p.sketch.Salt, Gently: s.now < s.gently}
 	if heads := s.log.Heads(); len(heads) <= wire.MaxPullHeads {
 		f.Heads = wire.IDsOf(heads...)
 	}
 	s.send(p, &f)
+}
+
+// release takes the turn from a pull whose link is gone. A relay may have closed it for a frame over its cap on bytes, and would do so
+// again and again (NET-3).
+func (s *reconciling) release() {
+	if s.holder != nil && s.gone(s.holder) {
+		s.holder, s.gently = nil, s.now+syncTurn
+	}
 }
 
 // progress does what a supplier asks for, as far as an honest one would ask: for a quarter more cells each time, and no more than

@@ -44,6 +44,7 @@ type reconciling struct {
 	claimants []*partner    // those with a claim, oldest first
 	holder    *partner      // whose pull has the turn, unless it is overdue
 	hurry     time.Duration // until when no claim waits: who has missed much was cut off from the broadcast, and the last of that is not coming
+	gently    time.Duration // until when pulls begin with small frames
 	wishes    map[op.ID]wish
 }
 
@@ -155,9 +156,7 @@ func (r *Reconciler) sweep() {
 	r.spaces = slices.DeleteFunc(r.spaces, func(s *reconciling) bool { return r.g.journal.Log(s.log.ID) != s.log })
 	for _, s := range r.spaces {
 		s.partners = slices.DeleteFunc(s.partners, s.gone)
-		if s.holder != nil && s.gone(s.holder) {
-			s.holder = nil
-		}
+		s.release()
 		maps.DeleteFunc(s.wishes, func(id op.ID, _ wish) bool { _, missing := s.log.Owing(id); return !missing })
 		for _, p := range s.partners {
 			if p.pull != nil && r.now >= p.pull.until+syncTurn {

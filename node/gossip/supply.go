@@ -14,6 +14,8 @@ import (
 const (
 	supplyPacks = 4  // frames of operations that are sent before the asker must ask on
 	spellPulls  = 16 // pulls that one neighbour is served in a spell of syncWait
+
+	gentleBytes = 768 // of operations in the first frame of a gentle pull; each next may have a quarter more, as in TCP's slow start
 )
 
 // supplier serves the pulls of one neighbour, one at a time. An honest one has what it was sent before it asks again, so that
@@ -38,6 +40,7 @@ type supply struct {
 	search  *setdiff.Search
 	left    []uint32 // entries, ascending: causes first
 	packs   int      // that may be sent before the asker asks on
+	room    int      // bytes of operations in the next
 }
 
 // asked begins a session in place of any other, with the first tier.
@@ -49,7 +52,10 @@ func (s *reconciling) asked(p *partner, f *wire.Pull) {
 	if s.now >= x.spell {
 		x.spell, x.served, x.floor = s.now+syncWait, 0, 0
 	}
-	x.supply = &supply{Session: f.Session, upto: min(f.Upto, n), ours: n, theirs: f.Count, active: s.now}
+	x.supply = &supply{Session: f.Session, upto: min(f.Upto, n), ours: n, theirs: f.Count, active: s.now, room: packBytes}
+	if f.Gently || s.now < s.gently {
+		x.room = gentleBytes
+	}
 	if x.served++; x.served > spellPulls {
 		s.finish(p, wire.Refused)
 		return
@@ -161,11 +167,14 @@ func (r *Reconciler) Drained(l *overlay.Link, now time.Duration, out *step.Effec
 // pour sends packs as far as the link's credit goes.
 func (s *reconciling) pour(p *partner) {
 	x := p.supplier
-	for ; len(x.left) > 0 && x.packs > 0 && p.link.Roomy(); x.packs-- {
+	for ; len(x.left) > 0 && x.packs > 0 && p.link.Roomy(); x.room = min(x.room+x.room/4, packBytes) {
+		if x.room >= pushBytes { // all smaller ones together are less than one pack
+			x.packs--
+		}
 		var ops []*op.Operation
 		size := 0
 		for _, i := range x.left[:min(len(x.left), packOps)] {
-			if size += len(s.log.Op(i).Bytes); size > packBytes {
+			if size += len(s.log.Op(i).Bytes); size > x.room && len(ops) > 0 {
 				break
 			}
 			ops, x.floor = append(ops, s.log.Op(i)), i+1

@@ -49,6 +49,8 @@ type Pull struct {
 	Count uint32 // operations of the asker; the whole session is about these
 	Salt  uint64 // of short ids
 	Heads IDs    // all of the asker's, or none where they are too many
+
+	Gently bool // begin with small frames
 }
 
 // Cells are the next ones of the asker's sketch.
@@ -134,6 +136,7 @@ func (f *Pull) fields(c *coder) {
 	number(c, &f.Count)
 	dense(c, &f.Salt)
 	packed(c, &f.Heads, 32, MaxPullHeads)
+	c.flag(&f.Gently)
 }
 
 func (f *Cells) fields(c *coder) {

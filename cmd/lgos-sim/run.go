@@ -37,6 +37,7 @@ type runFlags struct {
 	maxMem            string
 	record            []string
 	all, poison       bool
+	profile           bool
 }
 
 func newRun() *cobra.Command {
@@ -71,6 +72,7 @@ report of all in --out, and a line for each in --out/index.txt, where lines of e
 	fs.StringSliceVar(&f.record, "record", nil, "keep the inputs of these `HOSTS`, as in 3,7-9, to replay them alone")
 	fs.BoolVar(&f.all, "all", false, "run every scenario")
 	fs.BoolVar(&f.poison, "poison", false, "overwrite containers after use, to find who keeps them")
+	fs.BoolVar(&f.profile, "profile", false, "leave cpu.pprof and heap.pprof in --out, for go tool pprof")
 	return cmd
 }
 
@@ -111,6 +113,9 @@ func (f *runFlags) run(cmd *cobra.Command, args []string) error {
 		return err
 	}
 	several := len(jobs) > 1
+	if several && f.profile {
+		return fmt.Errorf("--profile is of the whole process: give one scenario and one seed")
+	}
 	out := f.out
 	if out == "" {
 		out = runsDir
@@ -315,7 +320,11 @@ func (f *runFlags) one(j job, set scenarios.Settings, m meter, save func(job, *s
 	if set.Record, err = scenarios.ParseHosts("--record", f.record, cmp.Or(set.Nodes, j.scenario.Nodes)); err != nil {
 		return done{err: err}
 	}
-	o, err := scenarios.Run(j.scenario, set)
+	run := scenarios.Run
+	if f.profile {
+		run = profiled
+	}
+	o, err := run(j.scenario, set)
 	if err != nil {
 		return done{err: err}
 	}

@@ -1,0 +1,30 @@
+package main
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"runtime"
+	"runtime/pprof"
+
+	"github.com/lifegraph-os/lgos-sim/scenarios"
+)
+
+// profiled is scenarios.Run that leaves two files more, for go tool pprof: where the CPU went, and what the world holds at its end.
+func profiled(s scenarios.Scenario, set scenarios.Settings) (*scenarios.Outcome, error) {
+	var cpu, heap bytes.Buffer
+	if err := pprof.StartCPUProfile(&cpu); err != nil {
+		return nil, fmt.Errorf("--profile: %w", err)
+	}
+	o, err := scenarios.Run(s, set)
+	pprof.StopCPUProfile()
+	runtime.GC() // a heap profile is of the last collection
+	if err = errors.Join(err, pprof.WriteHeapProfile(&heap)); err != nil {
+		return nil, err
+	}
+	if o.Evidence == nil {
+		o.Evidence = map[string][]byte{}
+	}
+	o.Evidence["cpu.pprof"], o.Evidence["heap.pprof"] = cpu.Bytes(), heap.Bytes()
+	return o, nil
+}

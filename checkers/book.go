@@ -22,6 +22,7 @@ type book struct {
 	byID   map[key]*space
 	ops    map[key]*operation
 	packs  []openedPack // read lately
+	reader pack
 	people map[key]bool // identities known before the run; true for those of honest hosts alone
 	owner  map[key]key  // of a device: the identity that certified it
 
@@ -39,10 +40,11 @@ type book struct {
 	strangers []stranger
 	placings  []*placing
 
-	last mark
-	snap snapshot
-	sets [2]map[uint64][]*set // the sets of the running snapshot, and of the one before
-	odd  string               // what is wrong with the reply that was seen last; empty if nothing is
+	last  mark
+	noted *operation // of which the last note told; nil if of none that is known
+	snap  snapshot
+	sets  [2]map[uint64][]*set // the sets of the running snapshot, and of the one before
+	odd   string               // what is wrong with the reply that was seen last; empty if nothing is
 }
 
 // mark identifies the last event that the book took.
@@ -92,11 +94,10 @@ func (b *book) wants() sim.Kinds {
 
 // observe takes an event in, unless another checker has shown it already.
 func (b *book) observe(e *sim.Event) {
-	m := mark{e.Key, e.Index, e.Kind, e.Host}
-	if m == b.last {
+	if m := &b.last; m.index == e.Index && m.key == e.Key && m.kind == e.Kind && m.host == e.Host {
 		return
 	}
-	b.last = m
+	b.last = mark{e.Key, e.Index, e.Kind, e.Host}
 	honest := b.truth.host(e.Host).Honest
 	switch e.Kind {
 	case sim.OnNote:
@@ -108,6 +109,7 @@ func (b *book) observe(e *sim.Event) {
 				b.device[e.Host] = o.chain.device
 			}
 		}
+		b.noted = b.ops[e.Effect.(*step.Note).Op]
 		b.places(e, e.Effect.(*step.Note))
 	case sim.OnRequest:
 		if honest {

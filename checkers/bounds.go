@@ -2,7 +2,6 @@ package checkers
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"time"
 
@@ -15,7 +14,7 @@ import (
 type bounds struct {
 	tally
 	truth *Truth
-	hosts []*holdings // by host; nil of those that are not judged
+	hosts []holdings // by host
 
 	conns, bytes, waiting, timers int // the most that any had
 	walks                         int
@@ -23,13 +22,14 @@ type bounds struct {
 
 // holdings is what a host keeps in its life.
 type holdings struct {
-	pipes   map[step.Conn]*pipe
-	from    map[sim.HostID]int // connections that each peer opened
-	newest  sim.HostID         // who opened one in the last step, which may have closed another for it
+	judged  bool
+	newest  sim.HostID // who opened one in the last step, which may have closed another for it
+	pipes   byConn[pipe]
 	timers  []step.TimerID
+	from    map[sim.HostID]int // connections that each peer opened
 	waiting map[key]sim.HostID // operations, by who brought them
 	shares  map[sim.HostID]int
-	walk    *pipe // brought a walk in the step walked
+	walk    step.Conn // brought a walk in the step walked
 	walked  sim.Key
 }
 
@@ -48,7 +48,7 @@ const (
 )
 
 func newBounds(t *Truth) *bounds {
-	return &bounds{tally: tally{name: "bounds"}, truth: t, hosts: make([]*holdings, len(t.Hosts)+1)}
+	return &bounds{tally: tally{name: "bounds"}, truth: t, hosts: make([]holdings, len(t.Hosts)+1)}
 }
 
 // Name implements sim.Checker.
@@ -61,10 +61,10 @@ func (b *bounds) Wants() sim.Kinds {
 
 // Observe implements sim.Checker.
 func (b *bounds) Observe(e *sim.Event) {
-	h := b.hosts[e.Host]
-	if h == nil {
+	h := &b.hosts[e.Host]
+	if !h.judged {
 		if t := b.truth.host(e.Host); e.Kind == sim.OnBoot && t.Honest && t.speaks(3, e.Life) {
-			b.hosts[e.Host] = &holdings{pipes: map[step.Conn]*pipe{}, from: map[sim.HostID]int{}, waiting: map[key]sim.HostID{}, shares: map[sim.HostID]int{}}
+			*h = holdings{judged: true, from: map[sim.HostID]int{}, shares: map[sim.HostID]int{}}
 		}
 		return
 	}
@@ -74,15 +74,15 @@ func (b *bounds) Observe(e *sim.Event) {
 	switch e.Kind {
 	case sim.OnPacket:
 		in := e.Input.(*step.Packet)
-		if l := h.pipes[in.Conn]; l != nil {
+		if l := h.pipes.get(in.Conn); l != nil {
 			if l.mute = 0; walks(in.Bytes) {
-				h.walk, h.walked = l, e.Key
+				h.walk, h.walked = in.Conn, e.Key
 			}
 		}
 	case sim.OnSend:
 		b.sent(e, h, e.Effect.(*step.Send))
 	case sim.OnDrained:
-		if l := h.pipes[e.Input.(*step.Drained).Conn]; l != nil {
+		if l := h.pipes.get(e.Input.(*step.Drained).Conn); l != nil {
 			l.unsent -= step.SendCredit
 		}
 	case sim.OnTimer:
@@ -92,19 +92,20 @@ func (b *bounds) Observe(e *sim.Event) {
 	case sim.OnNote:
 		b.noted(e, h, e.Effect.(*step.Note))
 	case sim.OnConnUp:
-		in, l := e.Input.(*step.ConnUp), &pipe{mute: e.Key.At}
-		if h.pipes[in.Conn], h.newest = l, sim.HostOf(in.Peer); !in.Dialed {
+		in := e.Input.(*step.ConnUp)
+		l := h.pipes.add(in.Conn)
+		if l.mute, h.newest = e.Key.At, sim.HostOf(in.Peer); !in.Dialed {
 			l.caller = h.newest
 			h.from[l.caller]++
 		}
 	case sim.OnConnDown, sim.OnClose:
-		if l := h.pipes[endedConn(e)]; l != nil {
+		if l := h.pipes.get(endedConn(e)); l != nil {
 			b.heard(e.Host, l, e.Key.At)
-			delete(h.pipes, endedConn(e))
 			release(h.from, l.caller)
+			h.pipes.remove(endedConn(e))
 		}
 	case sim.OnCrash:
-		b.hosts[e.Host] = nil
+		*h = holdings{}
 	}
 }
 
@@ -117,13 +118,13 @@ func release(held map[sim.HostID]int, peer sim.HostID) {
 // connected judges what a host has kept after a step in which a connection came up.
 func (b *bounds) connected(e *sim.Event, h *holdings) {
 	t, views := b.truth.host(e.Host), &b.truth.Views
-	if most := cmp.Or(t.Degree, min(views.Side+views.Active*len(t.Spaces), views.Degree)) + len(b.truth.Signals.Services); len(h.pipes) > most {
-		b.fail(e.Key.At, "", "host %d has %d connections; it is to have %d at most", e.Host, len(h.pipes), most)
+	if most := cmp.Or(t.Degree, min(views.Side+views.Active*len(t.Spaces), views.Degree)) + len(b.truth.Signals.Services); h.pipes.n > most {
+		b.fail(e.Key.At, "", "host %d has %d connections; it is to have %d at most", e.Host, h.pipes.n, most)
 	}
 	if n := h.from[h.newest]; n > b.truth.Node.PerPeer {
 		b.fail(e.Key.At, "", "host %d let host %d in %d times; it is to let nobody in more than %d times", e.Host, h.newest, n, b.truth.Node.PerPeer)
 	}
-	b.conns, h.newest = max(b.conns, len(h.pipes)), 0
+	b.conns, h.newest = max(b.conns, h.pipes.n), 0
 	b.checked++
 }
 
@@ -143,15 +144,16 @@ func walks(frame []byte) bool {
 // a cycle's at once, then at their rate: a busy host takes packets later than they came.
 func (b *bounds) sent(e *sim.Event, h *holdings, out *step.Send) {
 	at, views := e.Key.At, &b.truth.Views
-	if l := h.pipes[out.Conn]; l != nil {
+	if l := h.pipes.get(out.Conn); l != nil {
 		l.unsent += len(out.Bytes)
 		if b.bytes = max(b.bytes, l.unsent); l.unsent > step.SendLimit {
 			b.fail(at, e.ID(), "host %d has %d bytes waiting on one connection; a browser takes %d", e.Host, l.unsent, step.SendLimit)
 		}
 	}
-	if h.walked == e.Key && walks(out.Bytes) {
+	if walks(out.Bytes) && h.walked == e.Key {
 		b.walks++
-		if h.walk.walks = max(h.walk.walks, at) + views.Cycle/time.Duration(views.Walks); h.walk.walks > at+2*views.Cycle {
+		l := cmp.Or(h.pipes.get(h.walk), &pipe{}) // one that this step closed brings no more
+		if l.walks = max(l.walks, at) + views.Cycle/time.Duration(views.Walks); l.walks > at+2*views.Cycle {
 			b.fail(at, e.ID(), "host %d passes on more than %d walks of host %d in a cycle", e.Host, views.Walks, e.Key.Src)
 		}
 	}
@@ -179,9 +181,14 @@ func (b *bounds) noted(e *sim.Event, h *holdings, n *step.Note) {
 	}
 	if peer, waits := h.waiting[n.Op]; waits {
 		delete(h.waiting, n.Op)
-		release(h.shares, peer)
+		if release(h.shares, peer); len(h.waiting) == 0 {
+			h.waiting = nil // quicker to ask, and a map never shrinks
+		}
 	}
 	if peer := sim.HostOf(n.Peer); n.Kind == step.NoteBuffered {
+		if h.waiting == nil {
+			h.waiting = map[key]sim.HostID{}
+		}
 		h.waiting[n.Op] = peer
 		h.shares[peer]++
 		b.waiting = max(b.waiting, h.shares[peer])
@@ -197,10 +204,8 @@ func (b *bounds) Sample(time.Duration, sim.View) {}
 // Verdict implements sim.Checker.
 func (b *bounds) Verdict(end sim.End) sim.Verdict {
 	for host, h := range b.hosts {
-		if h != nil {
-			for _, c := range slices.Sorted(maps.Keys(h.pipes)) {
-				b.heard(sim.HostID(host), h.pipes[c], end.At)
-			}
+		for _, c := range h.pipes.conns() {
+			b.heard(sim.HostID(host), h.pipes.get(c), end.At)
 		}
 	}
 	b.metric("most connections of a host", float64(b.conns), "")

@@ -1,6 +1,7 @@
 package checkers
 
 import (
+	"crypto/sha256"
 	"encoding/binary"
 	"iter"
 	"slices"
@@ -37,16 +38,13 @@ type transaction struct {
 func (d *durability) booted(h sim.HostID, in *step.Boot) {
 	k := &commits{}
 	d.debtors[h].caches.keys = cacheKeys(in.Disk)
-	var found map[*promise]bool
+	var found bitset
 	for i := range in.Disk {
 		for p := range d.records(&in.Disk[i]) {
-			if found == nil {
-				found = map[*promise]bool{}
-			}
-			if !found[p] && !p.safe.has(int(h)) {
+			if !found.has(p.number) && !p.safe.has(int(h)) {
 				k.relaxed = append(k.relaxed, p)
 			}
-			found[p] = true
+			found.add(p.number)
 		}
 	}
 	d.debtors[h].found, d.debtors[h].unread = found, len(found) > 0
@@ -58,8 +56,8 @@ func (d *durability) booted(h sim.HostID, in *step.Boot) {
 // recovered judges that a host reads back all that is whole on its disk, whatever lies damaged beside it (NODE-4).
 func (d *durability) recovered(e *sim.Event, n *step.Note) {
 	k := &d.debtors[e.Host]
-	if k.unread = false; int(n.N) < len(k.found) {
-		d.fail(e.Key.At, e.ID(), "host %d read %d operations back from its disk, which holds %d that are whole", e.Host, n.N, len(k.found))
+	if k.unread = false; int(n.N) < k.found.count() {
+		d.fail(e.Key.At, e.ID(), "host %d read %d operations back from its disk, which holds %d that are whole", e.Host, n.N, k.found.count())
 	}
 }
 
@@ -129,10 +127,10 @@ func (d *durability) denied(e *sim.Event, out *step.Reply) {
 		return
 	}
 	d.hoards(e, "denies a request")
-	damaged, found := d.truth.damaged(e.Host, 0, e.Key.At), d.debtors[e.Host].found
+	damaged, k := d.truth.damaged(e.Host, 0, e.Key.At), &d.debtors[e.Host]
 	for _, p := range d.order {
 		_, wished := p.asked[e.Host]
-		if whole, old := found[p]; p.safe.has(int(e.Host)) && p.op.host != e.Host && !wished && (whole || !old && !damaged) {
+		if old := k.found.has(p.number); p.safe.has(int(e.Host)) && p.op.host != e.Host && !wished && (old && !k.early.has(p.number) || !old && !damaged) {
 			d.fail(e.Key.At, r.event, "host %d denied request %d (%s) for want of room on its disk, where operation %s is, on which nobody rests", e.Host, r.id, r.do, p.op)
 			return
 		}
@@ -163,11 +161,28 @@ func (d *durability) records(r *step.Record) iter.Seq[*promise] {
 		if strings.HasPrefix(r.Key, "bad/") {
 			return
 		}
-		unpacked(r.Value, func(raw []byte) bool {
-			p := d.record(raw)
-			return p == nil || yield(p)
-		})
+		if len(r.Value) > 0 && r.Value[0] == packMark {
+			slices.Values(d.inPack(r.Value))(yield)
+		} else if p := d.record(r.Value); p != nil {
+			yield(p)
+		}
 	}
+}
+
+// inPack finds the tracked operations in a pack, once for all disks and boots that have these bytes.
+func (d *durability) inPack(pack []byte) []*promise {
+	sum := sha256.Sum256(pack)
+	held, known := d.packed[sum]
+	if !known {
+		d.reader.read(pack, func(raw []byte) bool {
+			if p := d.record(raw); p != nil {
+				held = append(held, p)
+			}
+			return true
+		})
+		d.packed[sum] = held
+	}
+	return held
 }
 
 // record finds the tracked operation that a record holds: its bytes end the value, or a checksum of 4 or 8 bytes does.

@@ -41,7 +41,7 @@ type compute struct {
 	came     map[key]time.Duration // results and extensions, when the host whose task it is first applied them
 	open     int                   // tasks without an answer that were judged at the end
 	memo     map[key]reference
-	prompted map[sim.HostID]*prompting
+	prompted []prompting // by host
 	vain     []vain
 	leisure  leisure
 }
@@ -70,7 +70,7 @@ type reference struct {
 func newCompute(b *book) *compute {
 	return &compute{
 		tally: tally{name: "compute"}, book: b, consents: map[consenting]consent{}, most: map[consenting]uint64{}, running: map[sim.HostID]int{}, told: map[sim.HostID]bool{},
-		last: map[consenting]*request{}, boots: map[sim.HostID]time.Duration{}, broken: map[sim.HostID]bool{}, shown: map[asking]bool{}, hopeless: map[asking]time.Duration{}, tried: map[effort]bool{}, came: map[key]time.Duration{}, memo: map[key]reference{}, prompted: map[sim.HostID]*prompting{},
+		last: map[consenting]*request{}, boots: map[sim.HostID]time.Duration{}, broken: map[sim.HostID]bool{}, shown: map[asking]bool{}, hopeless: map[asking]time.Duration{}, tried: map[effort]bool{}, came: map[key]time.Duration{}, memo: map[key]reference{}, prompted: make([]prompting, len(b.truth.Hosts)+1),
 		leisure: newLeisure(), modelled: map[sim.HostID][]key{},
 	}
 }

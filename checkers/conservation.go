@@ -263,7 +263,7 @@ func (c *conservation) takes(e *sim.Event, b []byte) {
 
 // gives looks at a frame that an honest host sends.
 func (c *conservation) gives(e *sim.Event, out *step.Send) {
-	p := c.senders[e.Host].outlet(out.Conn)
+	p := c.senders[e.Host].outlets.get(out.Conn)
 	if p == nil || !c.truth.host(e.Host).Honest {
 		return
 	}

@@ -24,15 +24,15 @@ type convergence struct {
 	naming     naming
 	turn       int
 	boots      map[sim.HostID]time.Duration
-	applied    map[sim.HostID]time.Duration // when a host last took an operation in
-	judged     map[key]bool                 // operations of which the origin was looked at
-	reported   map[key]bool                 // what does not belong in a set, once told
-	sets       int                          // distinct (set, schema) folded
-	folded     int                          // operations folded
-	compared   int                          // states compared
-	kept       int                          // bytes of operations compared at hosts that do not know their kind
-	asked      int                          // honest requests behind operations
-	taken      int                          // values taken out of sets
+	applied    []time.Duration // when a host last took an operation in
+	judged     map[key]bool    // operations of which the origin was looked at
+	reported   map[key]bool    // what does not belong in a set, once told
+	sets       int             // distinct (set, schema) folded
+	folded     int             // operations folded
+	compared   int             // states compared
+	kept       int             // bytes of operations compared at hosts that do not know their kind
+	asked      int             // honest requests behind operations
+	taken      int             // values taken out of sets
 	causality  causality
 	typing     typing
 	readouts   readouts
@@ -57,7 +57,7 @@ type convergence struct {
 
 func newConvergence(b *book) *convergence {
 	return &convergence{
-		tally: tally{name: "convergence"}, book: b, boots: map[sim.HostID]time.Duration{}, applied: map[sim.HostID]time.Duration{}, seen: map[sight]int{}, said: map[talk][]*request{}, redraws: redraws{views: map[sim.HostID][]*request{}, due: map[sim.HostID][]unpainted{}}, read: map[reading]int{}, readouts: readouts{held: map[sim.HostID]*bitset{}, edits: map[property][]*operation{}, kept: map[string]int{}}, bundles: bundles{held: map[holder]*bitset{}, unsure: map[sim.HostID]bool{}}, judged: map[key]bool{}, reported: map[key]bool{},
+		tally: tally{name: "convergence"}, book: b, boots: map[sim.HostID]time.Duration{}, applied: make([]time.Duration, len(b.truth.Hosts)+1), seen: map[sight]int{}, said: map[talk][]*request{}, redraws: redraws{views: map[sim.HostID][]*request{}, due: map[sim.HostID][]unpainted{}}, read: map[reading]int{}, readouts: readouts{held: map[sim.HostID]*bitset{}, edits: map[property][]*operation{}, kept: map[string]int{}}, bundles: bundles{held: map[holder]*bitset{}, unsure: map[sim.HostID]bool{}}, judged: map[key]bool{}, reported: map[key]bool{},
 		causality: causality{latest: map[holder]saving{}},
 		whole:     sim.Series{Name: "replicas that hold every known operation", Unit: "%"},
 		gap:       sim.Series{Name: "operations missing per replica", Unit: ""},
@@ -83,7 +83,7 @@ func (c *convergence) Observe(e *sim.Event) {
 	case sim.OnNote:
 		switch n := e.Effect.(*step.Note); n.Kind {
 		case step.NoteApplied:
-			o := c.ops[n.Op]
+			o := c.noted
 			c.applied[e.Host] = e.Key.At
 			c.awaits(e.Host, o, e.Key.At)
 			c.readouts.takes(e.Host, o)

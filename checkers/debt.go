@@ -24,10 +24,11 @@ type debtor struct {
 	other  time.Duration // when it last committed its key, or its user's word about computing
 	caches caches
 	debts  []debt
-	ripe   int               // those that are due
-	found  map[*promise]bool // on its disk at boot: when it is admitted again is not seen here
-	unread bool              // it has not said that it read them
-	soft   []debt            // what it was asked for in the step at due, and had written
+	ripe   int    // those that are due
+	found  bitset // on its disk at boot: when it is admitted again is not seen here
+	early  bitset // of those, what waited for its causes
+	unread bool   // it has not said that it read them
+	soft   []debt // what it was asked for in the step at due, and had written
 	filed  filed
 }
 
@@ -54,8 +55,7 @@ func (d *durability) owe(e *sim.Event) {
 		if p != nil && p.op.host == e.Key.Src {
 			p.wished(e.Host, e.Key.At)
 		}
-		_, found := k.found[p]
-		if p == nil || found || slices.ContainsFunc(k.debts, func(x debt) bool { return x.promise == p && x.conn == in.Conn }) {
+		if p == nil || k.found.has(p.number) || slices.ContainsFunc(k.debts, func(x debt) bool { return x.promise == p && x.conn == in.Conn }) {
 			continue
 		}
 		if over(k.debts, in.Conn) >= d.truth.Node.Debts {

@@ -27,7 +27,7 @@ type delivery struct {
 	tick      time.Duration
 	delivered sim.Series
 
-	queues  map[sim.HostID]*queue
+	queues  []*queue // by host
 	replies []*reply
 
 	unissued int
@@ -58,7 +58,7 @@ const tickEvery = 250 * time.Millisecond
 func newDelivery(b *book) *delivery {
 	d := &delivery{
 		tally: tally{name: "delivery"}, book: b, tracks: map[key]*track{}, boots: map[sim.HostID]time.Duration{},
-		gone: map[key]bool{}, queues: map[sim.HostID]*queue{},
+		gone: map[key]bool{}, queues: make([]*queue, len(b.truth.Hosts)+1),
 		honest: make([]int, len(b.spaces)), share: make([]bitset, len(b.spaces)), spread: b.truth.Spread(),
 		latency:   hdrhistogram.New(1, int64(24*time.Hour/time.Microsecond), 2),
 		delivered: sim.Series{Name: "deliveries made of those owed", Unit: "%"},

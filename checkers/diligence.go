@@ -226,7 +226,7 @@ func (c *compute) watch(e *sim.Event) {
 
 // heard keeps who signed a result, committed or not, and when the host of a task first knew what is said of it.
 func (c *compute) heard(e *sim.Event, n *step.Note) {
-	o := c.ops[n.Op]
+	o := c.noted
 	if o == nil || o.kind != "compute.result" && o.kind != "compute.extend" {
 		return
 	}

@@ -20,8 +20,9 @@ type durability struct {
 	*book
 	tracks   map[key]*promise
 	order    []*promise
-	tails    map[uint64]*promise // by the last 8 bytes of the operation: its signature ends it
-	disks    map[sim.HostID]*commits
+	tails    map[uint64]*promise          // by the last 8 bytes of the operation: its signature ends it
+	disks    []*commits                   // by host
+	packed   map[key][]*promise           // what is in the packs that were read, by their SHA-256
 	downs    map[sim.HostID]time.Duration // when a host last went down
 	boots    map[sim.HostID]time.Duration // and came up
 	applied  []time.Duration              // when a host last took an operation in, by host
@@ -45,7 +46,7 @@ type durability struct {
 func newDurability(b *book) *durability {
 	d := &durability{
 		tally: tally{name: "durability"}, book: b, tracks: map[key]*promise{}, tails: map[uint64]*promise{},
-		disks: map[sim.HostID]*commits{}, downs: map[sim.HostID]time.Duration{}, boots: map[sim.HostID]time.Duration{},
+		disks: make([]*commits, len(b.truth.Hosts)+1), packed: map[key][]*promise{}, downs: map[sim.HostID]time.Duration{}, boots: map[sim.HostID]time.Duration{},
 		honest: map[key]int{}, cached: map[string]int{}, near: make([]neighbours, len(b.truth.Hosts)+1), debtors: make([]debtor, len(b.truth.Hosts)+1),
 		enough: make([][]receipted, len(b.truth.Hosts)+1), applied: make([]time.Duration, len(b.truth.Hosts)+1),
 	}
@@ -102,11 +103,11 @@ func (d *durability) Observe(e *sim.Event) {
 		d.idled(e.Host, e.Key.At, e.ID())
 		d.downs[e.Host] = e.Key.At
 		d.enough[e.Host] = d.enough[e.Host][:0]
-		delete(d.disks, e.Host)
+		d.disks[e.Host] = nil
 		d.debtors[e.Host] = debtor{}
 	case sim.OnBoot:
 		d.boots[e.Host] = e.Key.At
-		delete(d.disks, e.Host)
+		d.disks[e.Host] = nil
 		d.debtors[e.Host] = debtor{}
 		if d.lost[e.Host] != lostBefore || d.lost[e.Host] == e.Key.At && e.Key.At > 0 {
 			for _, p := range d.order {
@@ -144,14 +145,14 @@ func (d *durability) note(e *sim.Event, n *step.Note) {
 			}
 		}
 	case step.NoteBuffered:
-		if found, p := d.debtors[e.Host].found, d.tracks[n.Op]; found[p] {
-			found[p] = false // what it follows is not there; until that comes nobody knows whether it may give way
+		if k, p := &d.debtors[e.Host], d.tracks[n.Op]; p != nil && k.found.has(p.number) {
+			k.early.add(p.number) // what it follows is not there; until that comes nobody knows whether it may give way
 		}
 	case step.NoteRecovered:
 		d.recovered(e, n)
 	case step.NoteApplied:
 		d.applied[e.Host] = e.Key.At
-		d.files(e, d.tracks[n.Op])
+		d.files(e, n.Op)
 	case step.NoteReceipt:
 		p := d.tracks[n.Op]
 		if p == nil || !d.truth.host(e.Host).Honest {
@@ -211,7 +212,7 @@ func (d *durability) Verdict(end sim.End) sim.Verdict {
 	for h := range d.near {
 		d.unasked(sim.HostID(h), end.At)
 		if k := &d.debtors[h]; k.unread && d.truth.host(sim.HostID(h)).Honest {
-			d.fail(d.boots[sim.HostID(h)], "", "host %d read nothing back from its disk, which holds %d operations that are whole", h, len(k.found))
+			d.fail(d.boots[sim.HostID(h)], "", "host %d read nothing back from its disk, which holds %d operations that are whole", h, k.found.count())
 		}
 		if end.Cut == "" {
 			d.idled(sim.HostID(h), end.At, "")

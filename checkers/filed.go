@@ -24,12 +24,12 @@ func (d *durability) opens(e *sim.Event, in *step.Request) {
 }
 
 // files takes an operation that a host admits.
-func (d *durability) files(e *sim.Event, p *promise) {
+func (d *durability) files(e *sim.Event, id key) {
 	k := &d.debtors[e.Host].filed
-	if p == nil || k.step != e.Key {
+	if k.step != e.Key || d.tracks[id] == nil {
 		return
 	}
-	k.at, k.ops = e.Key.At, append(k.ops, p)
+	k.at, k.ops = e.Key.At, append(k.ops, d.tracks[id])
 }
 
 // writes takes operations of which a host begins to write some.

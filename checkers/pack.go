@@ -1,6 +1,7 @@
 package checkers
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"encoding/binary"
 	"iter"
@@ -37,7 +38,7 @@ func (b *book) loose(ops iter.Seq[[]byte]) iter.Seq[[]byte] {
 			i := slices.IndexFunc(b.packs, func(p openedPack) bool { return len(p.raw) == len(raw) && &p.raw[0] == &raw[0] })
 			if i < 0 {
 				p := openedPack{raw: raw}
-				unpacked(raw, func(o []byte) bool { p.ops = append(p.ops, o); return true })
+				b.reader.read(raw, func(o []byte) bool { p.ops = append(p.ops, b.copyOf(b.reader.id(), o)); return true })
 				b.packs = append(b.packs[max(0, len(b.packs)-recentPacks+1):], p)
 				i = len(b.packs) - 1
 			}
@@ -50,12 +51,26 @@ func (b *book) loose(ops iter.Seq[[]byte]) iter.Seq[[]byte] {
 	}
 }
 
+// copyOf gives bytes to keep: the book's own, where it has the same under this id.
+func (b *book) copyOf(id key, raw []byte) []byte {
+	if o := b.ops[id]; o != nil && bytes.Equal(o.bytes, raw) {
+		return o.bytes
+	}
+	return bytes.Clone(raw)
+}
+
 // unpacked goes through operations, of which some are in packs. What is damaged, or longer than any honest pack, ends one.
 func unpacked(raw []byte, yield func(raw []byte) bool) bool {
 	if len(raw) == 0 || raw[0] != packMark {
 		return yield(raw)
 	}
-	p := pack{rest: raw[1:], left: maxPack}
+	return new(pack).read(raw, func(o []byte) bool { return yield(bytes.Clone(o)) })
+}
+
+// read goes through the operations of a pack. The bytes of each are overwritten by the next.
+func (p *pack) read(raw []byte, yield func(raw []byte) bool) bool {
+	p.rest, p.left, p.bad = raw[1:], maxPack, false
+	p.told, p.ids, p.heads = p.told[:0], p.ids[:0], p.heads[:0]
 	for n := p.number(); n > 0; n-- {
 		o := p.next()
 		if p.bad {
@@ -76,7 +91,14 @@ type pack struct {
 	ids   []key  // of the operations before this one, and their headers
 	heads []header
 	bad   bool
+
+	body, head, whole []byte // of the last operation
+	hash              key    // of that body
+	deps              [][]byte
 }
+
+// id is that of the last operation.
+func (p *pack) id() key { return p.ids[len(p.ids)-1] }
 
 func (p *pack) take(n uint64) []byte {
 	if n > uint64(len(p.rest)) {
@@ -123,14 +145,21 @@ func (p *pack) name() []byte {
 }
 
 // text reads a body, or a header that is told whole: behind what may begin a byte string of 32 or 33 bytes there is a name.
-func (p *pack) text() (b []byte) {
+func (p *pack) text(b []byte) []byte {
 	size := p.number()
 	if size > min(maxOperation, p.left) {
 		p.bad = true
 	}
-	b = make([]byte, 0, min(size, p.left))
+	b = b[:0]
 	for p.left -= min(size, p.left); !p.bad && uint64(len(b)) < size; {
-		b = append(b, p.take(1)...)
+		n := uint64(1)
+		if len(b) == 0 || b[len(b)-1] != 0x58 { // no name comes before the next such byte
+			n = size - uint64(len(b))
+			if i := bytes.IndexByte(p.rest, 0x58); i >= 0 {
+				n = min(n, uint64(i+1))
+			}
+		}
+		b = append(b, p.take(n)...)
 		if n := len(b); n > 1 && b[n-2] == 0x58 && (b[n-1] == 32 || b[n-1] == 33) && uint64(n)+32 <= size {
 			b = append(b, p.name()...)
 		}
@@ -140,30 +169,29 @@ func (p *pack) text() (b []byte) {
 
 // next reads one operation.
 func (p *pack) next() []byte {
-	body := p.text()
-	hash := sha256.Sum256(body)
-	var head []byte
+	p.body = p.text(p.body)
+	p.hash = sha256.Sum256(p.body)
 	if chain := p.number(); chain == 0 {
-		head = p.text()
+		p.head = p.text(p.head)
 		h := header{}
-		_ = decoding(16, maxOperation).Unmarshal(head, &h) // what it cannot read it leaves out, and nodes do not read
+		_ = decoding(16, maxOperation).Unmarshal(p.head, &h) // what it cannot read it leaves out, and nodes do not read
 		p.heads = append(p.heads, h)
 	} else {
-		head = p.header(chain-1, hash[:])
+		p.head = p.header(chain - 1)
 	}
 	signature := p.take(64)
-	p.ids = append(p.ids, sha256.Sum256(head))
-	p.told = append(p.told, p.ids[len(p.ids)-1])
-	o := append(make([]byte, 0, len(head)+len(body)+80), 0x83)
-	for _, part := range [][]byte{head, body, signature} {
-		o = append(appendHead(o, 2, uint64(len(part))), part...)
+	p.ids = append(p.ids, sha256.Sum256(p.head))
+	p.told = append(p.told, p.id())
+	p.whole = append(p.whole[:0], 0x83)
+	for _, part := range [][]byte{p.head, p.body, signature} {
+		p.whole = append(appendHead(p.whole, 2, uint64(len(part))), part...)
 	}
-	return o
+	return p.whole
 }
 
 // header reads the header of an operation whose prev is so many before, or elsewhere if that is 0, and writes it as it was signed.
-func (p *pack) header(back uint64, hash []byte) []byte {
-	h, last := header{Format: 1, BodyHash: hash}, header{}
+func (p *pack) header(back uint64) []byte {
+	h, last := header{Format: 1, BodyHash: p.hash[:], Deps: p.deps[:0]}, header{}
 	if len(p.heads) > 0 {
 		last = p.heads[len(p.heads)-1]
 	}
@@ -194,13 +222,13 @@ func (p *pack) header(back uint64, hash []byte) []byte {
 	h.Clock = last.Clock + uint64(p.difference())
 	h.Schema = p.number()
 	h.Wall = last.Wall + p.difference()
-	p.heads = append(p.heads, h)
-	return h.encode()
+	p.heads, p.deps = append(p.heads, h), h.Deps
+	return h.encode(p.head)
 }
 
-// encode writes a header as it is signed.
-func (h *header) encode() []byte {
-	fields, b := byte(0), make([]byte, 1, 512)
+// encode writes a header as it is signed, over what b holds.
+func (h *header) encode(b []byte) []byte {
+	fields, b := byte(0), append(b[:0], 0)
 	number := func(field byte, major byte, n uint64) {
 		fields++
 		b = appendHead(append(b, field), major, n)

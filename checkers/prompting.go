@@ -28,10 +28,9 @@ type vain struct {
 
 // prompts takes in what may let a host begin a task.
 func (c *compute) prompts(e *sim.Event) {
-	p := c.prompted[e.Host]
-	if p == nil {
-		p = &prompting{over: map[key]*operation{}}
-		c.prompted[e.Host] = p
+	p := &c.prompted[e.Host]
+	if p.over == nil {
+		p.over = map[key]*operation{}
 	}
 	if p.step != e.Key {
 		p.step, p.any, p.tasks = e.Key, false, p.tasks[:0]
@@ -43,7 +42,7 @@ func (c *compute) prompts(e *sim.Event) {
 		p.any = true
 	case sim.OnNote:
 		n := e.Effect.(*step.Note)
-		o := c.ops[n.Op]
+		o := c.noted
 		if n.Kind != step.NoteApplied || o == nil {
 			return
 		}

@@ -115,7 +115,7 @@ func (r *reconciliation) asked(e *sim.Event, h *reconciler, t *parley, class byt
 
 // differ works out what an asker lacks of the first upto operations of its supplier.
 func (r *reconciliation) differ(s *provision, space key, ours, theirs []int32, upto uint64) {
-	within := func(n int32) bool { return n < 0 || array(r.listed[n].head.Space) == space }
+	within := func(n int32) bool { return n < 0 || len(r.spaces) == 1 || array(r.listed[n].head.Space) == space }
 	var has bitset
 	for _, n := range theirs {
 		if within(n) {

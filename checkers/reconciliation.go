@@ -2,7 +2,6 @@ package checkers
 
 import (
 	"encoding/binary"
-	"maps"
 	"slices"
 	"time"
 
@@ -44,10 +43,10 @@ type reconciliation struct {
 	supplied, hostile, turns, size int
 }
 
-// reconciler is an honest host in a life in which it speaks protocol 3; of any other, parleys is nil.
+// reconciler is an honest host in a life in which it speaks protocol 3; of any other, peers is nil.
 type reconciler struct {
 	admitted []int32 // numbers of operations in the order of admission, of all spaces; -1 where it is not listed
-	parleys  map[step.Conn][]*parley
+	parleys  byConn[[]*parley]
 	peers    map[step.Conn]sim.HostID
 	pulling  []*parley // those over which it has pulled
 	wished   map[key]step.Conn
@@ -90,19 +89,22 @@ func lastBytes(raw []byte) uint64 {
 }
 
 func (h *reconciler) parley(conn step.Conn, space key) *parley {
-	for _, t := range h.parleys[conn] {
+	all := h.parleys.add(conn)
+	for _, t := range *all {
 		if t.space == space {
 			return t
 		}
 	}
 	t := &parley{space: space, peer: h.peers[conn]}
-	h.parleys[conn] = append(h.parleys[conn], t)
+	*all = append(*all, t)
 	return t
 }
 
 func (h *reconciler) closed(conn step.Conn) {
-	h.pulling = slices.DeleteFunc(h.pulling, func(t *parley) bool { return slices.Contains(h.parleys[conn], t) })
-	delete(h.parleys, conn)
+	if all := h.parleys.get(conn); all != nil {
+		h.pulling = slices.DeleteFunc(h.pulling, func(t *parley) bool { return slices.Contains(*all, t) })
+	}
+	h.parleys.remove(conn)
 	delete(h.peers, conn)
 }
 
@@ -127,9 +129,9 @@ func (r *reconciliation) Observe(e *sim.Event) {
 	}
 	h := &r.hosts[e.Host]
 	if t := r.truth.host(e.Host); e.Kind == sim.OnBoot && t.Honest && t.speaks(3, e.Life) {
-		*h = reconciler{parleys: map[step.Conn][]*parley{}, peers: map[step.Conn]sim.HostID{}, wished: map[key]step.Conn{}, boot: e.Key}
+		*h = reconciler{peers: map[step.Conn]sim.HostID{}, wished: map[key]step.Conn{}, boot: e.Key}
 	}
-	if h.parleys == nil {
+	if h.peers == nil {
 		return
 	}
 	switch e.Kind {
@@ -155,7 +157,7 @@ func (r *reconciliation) notes(e *sim.Event, h *reconciler, n *step.Note) {
 	switch n.Kind {
 	case step.NoteApplied:
 		number := -1
-		if o := r.ops[n.Op]; o != nil && o.number < len(r.listed) && r.listed[o.number] != nil {
+		if o := r.noted; o != nil && o.number < len(r.listed) && r.listed[o.number] != nil {
 			if number = o.number; e.Key != h.boot {
 				r.heal.applied(e, o)
 			}
@@ -243,10 +245,10 @@ func (r *reconciliation) Sample(time.Duration, sim.View) {}
 func (r *reconciliation) Verdict(end sim.End) sim.Verdict {
 	for i := 0; i < len(r.hosts) && end.Cut == ""; i++ {
 		parleys := r.hosts[i].parleys
-		for _, conn := range slices.Sorted(maps.Keys(parleys)) {
-			for _, t := range parleys[conn] {
+		for _, conn := range parleys.conns() {
+			for _, t := range *parleys.get(conn) {
 				r.unanswered(sim.HostID(i), t, end.At)
-				r.untold(sim.HostID(i), t, len(parleys), end.At)
+				r.untold(sim.HostID(i), t, parleys.n, end.At)
 			}
 		}
 	}

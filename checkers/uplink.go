@@ -24,7 +24,7 @@ func rankName(rank int) string {
 
 // uplink is what one host sends over in its life.
 type uplink struct {
-	outlets []*outlet               // by connection
+	outlets byConn[outlet]
 	full    int                     // of them those without credit
 	since   map[*wave]time.Duration // while there are any: when it last had a reason to send an operation
 }
@@ -35,13 +35,6 @@ type outlet struct {
 	spent int                  // bytes that were handed over, less what Drained gave back
 	sent  [ranks]time.Duration // when an operation of each rank last was
 	ready [ranks]time.Duration // since when the last of those that were held back had been ready
-}
-
-func (u *uplink) outlet(c step.Conn) *outlet {
-	if int(c) < len(u.outlets) {
-		return u.outlets[c]
-	}
-	return nil
 }
 
 func (u *uplink) spend(p *outlet, bytes int) {
@@ -57,9 +50,9 @@ func (u *uplink) spend(p *outlet, bytes int) {
 }
 
 func (u *uplink) close(c step.Conn) {
-	if p := u.outlet(c); p != nil {
+	if p := u.outlets.get(c); p != nil {
 		u.spend(p, -p.spent)
-		u.outlets[c] = nil
+		u.outlets.remove(c)
 	}
 }
 
@@ -70,16 +63,13 @@ func (s *uplinks) plumb(e *sim.Event) {
 		*u = uplink{}
 	case sim.OnConnUp:
 		in := e.Input.(*step.ConnUp)
-		for len(u.outlets) <= int(in.Conn) {
-			u.outlets = append(u.outlets, nil)
-		}
-		u.outlets[in.Conn] = &outlet{peer: sim.HostOf(in.Peer)}
+		u.outlets.add(in.Conn).peer = sim.HostOf(in.Peer)
 	case sim.OnConnDown:
 		u.close(e.Input.(*step.ConnDown).Conn)
 	case sim.OnClose:
 		u.close(e.Effect.(*step.Close).Conn)
 	case sim.OnDrained:
-		u.spend(u.outlet(e.Input.(*step.Drained).Conn), -step.SendCredit)
+		u.spend(u.outlets.get(e.Input.(*step.Drained).Conn), -step.SendCredit)
 	}
 }
 

@@ -10,6 +10,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
+// usualPush is for how many operations of a push room is kept.
+const usualPush = 8
+
 // packet hands a neighbour's frame to the layer that it is for. Bytes that are no frame are counted and dropped.
 func (n *Node) packet(in *step.Packet) {
 	l := n.overlay.Link(in.Conn)
@@ -40,6 +43,9 @@ func (n *Node) packet(in *step.Packet) {
 	case *wire.Push:
 		n.pushed(l, f, in.Channel)
 		clear(f.Ops) // the list is used again, and would keep a whole catch-up alive
+		if len(f.Ops) > usualPush {
+			f.Ops = nil
+		}
 	case *wire.Gossip:
 		n.gossiped(l, f)
 	case *wire.IHave, *wire.IWant, *wire.IDontWant, *wire.Graft, *wire.Prune, *wire.Survey:

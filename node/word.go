@@ -22,7 +22,8 @@ func refusalOf(l *journal.Log) string { return refusalRecord + hex.EncodeToStrin
 func (n *Node) remember(disk []step.Record) {
 	n.refusals, n.wordless = nil, false
 	for _, l := range n.journal.Logs() {
-		known := slices.ContainsFunc(disk, func(r step.Record) bool { return r.Key == refusalOf(l) })
+		key := refusalOf(l)
+		known := slices.ContainsFunc(disk, func(r step.Record) bool { return r.Key == key })
 		if known {
 			n.refusals = append(n.refusals, l)
 		}

@@ -103,6 +103,9 @@ func (g *Gossip) Push(space op.SpaceID, entries []*journal.Entry, from step.Conn
 
 // choose picks Fanout neighbours of a space that speak an older protocol than 3, another run of them each time.
 func (g *Gossip) choose(space op.SpaceID, from step.Conn) []*overlay.Link {
+	if !slices.ContainsFunc(g.overlay.Links(), func(l *overlay.Link) bool { return l.Version < wire.V3 }) {
+		return nil
+	}
 	targets := g.neighbours(space, from)
 	targets = slices.DeleteFunc(targets, func(l *overlay.Link) bool { return l.Version >= wire.V3 })
 	if n := len(targets); n > g.cfg.Fanout {

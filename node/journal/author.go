@@ -276,5 +276,7 @@ func (j *Journal) Boot(in *step.Boot, out *step.Effects) []*Entry {
 		j.offer(l, l.genesis, 0, out)
 	}
 	j.recover(in.Disk, out)
-	return j.admitted
+	found := j.admitted
+	j.admitted = nil // no later step needs so much room
+	return found
 }

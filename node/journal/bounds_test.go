@@ -374,7 +374,8 @@ func TestSincePart(t *testing.T) {
 		var want []op.ID
 		for _, i := range c.want {
 			k := chainKey{tips[i].Device, tips[i].Incarnation}
-			want = append(want, h.l.Entries[h.l.chains[h.l.chainOf[k]].bySeq[0]].Op.ID)
+			c, _ := h.l.chainOf(k)
+			want = append(want, h.l.Entries[h.l.chains[c].bySeq[0]].Op.ID)
 		}
 		var got []op.ID
 		for _, e := range h.l.Since(part, 0, 10, 1<<20) {

@@ -3,6 +3,7 @@ package journal
 import (
 	"bytes"
 	"cmp"
+	"encoding/binary"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -22,12 +23,13 @@ func (k chainKey) compare(o chainKey) int {
 
 // chain is what one device wrote in one life, in one space.
 type chain struct {
-	key    chainKey
-	author *op.Key  // within the first operation that came
-	bySeq  []uint32 // the entry admitted first at each seq, from 1; without a gap, since prev comes first
-	extra  []uint32 // entries admitted later at a seq that was taken, in order
-	fork   uint64   // the least seq with two operations; 0 if there is none
+	first *op.Operation // that came: it tells device, incarnation and author
+	bySeq []uint32      // the entry admitted first at each seq, from 1; without a gap, since prev comes first
+	extra []uint32      // entries admitted later at a seq that was taken, in order
+	fork  uint64        // the least seq with two operations; 0 if there is none
 }
+
+func (c *chain) key() chainKey { return chainKey{c.first.Device, c.first.Incarnation} }
 
 // sure is the greatest seq up to which each names one operation.
 func (c *chain) sure() uint64 {
@@ -50,7 +52,7 @@ func (l *Log) Forks() []Fork {
 	var out []Fork
 	for _, i := range l.forks {
 		c := &l.chains[i]
-		out = append(out, Fork{i, c.key.device, c.key.incarnation, c.fork})
+		out = append(out, Fork{i, c.first.Device, c.first.Incarnation, c.fork})
 	}
 	return out
 }
@@ -94,7 +96,7 @@ func (l *Log) link(e *Entry) (twin *Entry) {
 		}
 	}
 	e.Forked = c.fork > 0 && seq >= c.fork && e.Op.ID != l.Genesis
-	if e.Forked && *l.author != *c.author {
+	if e.Forked && *l.author != c.first.Identity {
 		l.others[e.Index] = l.author
 	}
 	return twin
@@ -106,11 +108,23 @@ func (l *Log) chainNumber(o *op.Operation, prev *Entry) uint32 {
 		return prev.Chain
 	}
 	key := chainKey{o.Device, o.Incarnation}
-	i, ok := l.chainOf[key]
+	i, ok := l.chainOf(key)
 	if !ok {
 		i = uint32(len(l.chains))
-		l.chains = append(l.chains, chain{key: key, author: &o.Identity})
-		l.chainOf[key] = i
+		l.chains = append(l.chains, chain{first: o})
+		l.byKey.Add(l.chainHash(key), func(c uint32) uint64 { return l.chainHash(l.chains[c].key()) })
 	}
 	return i
+}
+
+// chainOf finds the number of a chain.
+func (l *Log) chainOf(k chainKey) (uint32, bool) {
+	return l.byKey.Find(l.chainHash(k), func(c uint32) bool { return l.chains[c].key() == k })
+}
+
+// chainHash is salted as the index is: an author chooses his incarnations.
+func (l *Log) chainHash(k chainKey) uint64 {
+	id := op.ID(k.device)
+	binary.LittleEndian.PutUint64(id[8:], k.incarnation)
+	return l.index.hash(&id)
 }

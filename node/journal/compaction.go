@@ -103,7 +103,13 @@ func (j *Journal) compact(s *shelf, put []step.Record, gone []string, out *step.
 		}
 	}
 	slices.SortFunc(s.found, func(a, b stored) int {
-		return cmp.Or(a.log.ID.Compare(b.log.ID), cmp.Compare(a.record&1, b.record&1), cmp.Compare(a.op.Clock, b.op.Clock), a.op.ID.Compare(b.op.ID))
+		if a.log != b.log {
+			return a.log.ID.Compare(b.log.ID)
+		}
+		if c := cmp.Or(cmp.Compare(a.record&1, b.record&1), cmp.Compare(a.op.Clock, b.op.Clock)); c != 0 {
+			return c
+		}
+		return a.op.ID.Compare(b.op.ID)
 	})
 	for rest := s.found; len(rest) > 0; {
 		l, parity := rest[0].log, rest[0].record&1

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"sort"
 
+	"github.com/lifegraph-os/lgos-sim/node/crdt"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -38,9 +39,9 @@ type Log struct {
 	index   index
 	seen    bitset // serials of operations that are known to be admitted
 	chains  []chain
-	chainOf map[chainKey]uint32
-	sorted  []uint32 // chains by device and incarnation
-	forks   []uint32 // chains that forked, in the order found
+	byKey   crdt.Table // of chains
+	sorted  []uint32   // chains by device and incarnation
+	forks   []uint32   // chains that forked, in the order found
 	refused refusals
 	own     own
 	buffer  buffer
@@ -62,7 +63,7 @@ type Log struct {
 }
 
 func newLog(genesis *op.Operation) *Log {
-	return &Log{ID: genesis.Space, Genesis: genesis.ID, genesis: genesis, chainOf: map[chainKey]uint32{}, stale: true,
+	return &Log{ID: genesis.Space, Genesis: genesis.ID, genesis: genesis, stale: true,
 		refused: newRefusals(), buffer: newBuffer(), places: map[op.ID]uint32{}, others: map[uint32]*op.Key{}}
 }
 
@@ -86,7 +87,7 @@ func (l *Log) Author(e *Entry) *op.Key {
 	case e.Forked && l.others[e.Index] != nil:
 		return l.others[e.Index]
 	}
-	return l.chains[e.Chain].author
+	return &l.chains[e.Chain].first.Identity
 }
 
 // Get finds an entry by its operation's id.
@@ -140,7 +141,7 @@ func (l *Log) settle() {
 	for i := range l.heads {
 		h.Write(l.heads[i][:])
 	}
-	l.digest = [16]byte(h.Sum(nil))
+	l.digest = [16]byte(h.Sum(make([]byte, 0, sha256.Size)))
 }
 
 func (l *Log) pruneTops() {
@@ -177,12 +178,12 @@ func (l *Log) Tips() []wire.ChainTip {
 		for i := range l.chains {
 			l.sorted = append(l.sorted, uint32(i))
 		}
-		slices.SortFunc(l.sorted, func(a, b uint32) int { return l.chains[a].key.compare(l.chains[b].key) })
+		slices.SortFunc(l.sorted, func(a, b uint32) int { return l.chains[a].key().compare(l.chains[b].key()) })
 	}
 	tips := make([]wire.ChainTip, 0, len(l.chains))
 	for _, i := range l.sorted {
 		c := &l.chains[i]
-		tips = append(tips, wire.ChainTip{Device: c.key.device, Incarnation: c.key.incarnation, Seq: c.sure()})
+		tips = append(tips, wire.ChainTip{Device: c.first.Device, Incarnation: c.first.Incarnation, Seq: c.sure()})
 	}
 	return tips
 }
@@ -195,7 +196,7 @@ func (l *Log) Since(tips []wire.ChainTip, branches uint32, max, maxBytes int) []
 	if n := len(tips); n == wire.MaxChains {
 		from, to := chainKey{tips[0].Device, tips[0].Incarnation}, chainKey{tips[n-1].Device, tips[n-1].Incarnation}
 		for i := range l.chains {
-			k := l.chains[i].key
+			k := l.chains[i].key()
 			behind, before := k.compare(from) >= 0, k.compare(to) <= 0
 			if from.compare(to) <= 0 && !(behind && before) || !behind && !before {
 				have[i] = math.MaxUint64
@@ -203,7 +204,7 @@ func (l *Log) Since(tips []wire.ChainTip, branches uint32, max, maxBytes int) []
 		}
 	}
 	for i := range tips {
-		if c, ok := l.chainOf[chainKey{tips[i].Device, tips[i].Incarnation}]; ok {
+		if c, ok := l.chainOf(chainKey{tips[i].Device, tips[i].Incarnation}); ok {
 			have[c] = tips[i].Seq
 		}
 	}

@@ -58,7 +58,7 @@ func (j *Journal) recover(records []step.Record, out *step.Effects) {
 	d.packs = map[uint32]int{}
 	j.caches.find(records)
 	verified := j.verifiedBefore(out)
-	s := shelf{at: map[op.ID]int{}}
+	s := shelf{at: make(map[op.ID]int, len(records))}
 	var bad, put []step.Record
 	var gone []string
 	kept := 0
@@ -127,6 +127,11 @@ func (j *Journal) recover(records []step.Record, out *step.Effects) {
 	for _, x := range s.found {
 		if j.offer(x.log, x.op, 0, out); x.op.Device == device {
 			d.early = append(d.early, x.op)
+		}
+	}
+	for _, l := range j.logs {
+		if len(l.places) == 0 {
+			l.places = map[op.ID]uint32{} // a map never shrinks
 		}
 	}
 	d.early = slices.DeleteFunc(d.early, func(o *op.Operation) bool { return !j.Log(o.Space).Waiting(o.ID) })

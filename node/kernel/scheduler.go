@@ -14,17 +14,20 @@ const timerBand = step.TimerID('K') << 56
 // Job is one piece of periodic or delayed work of a node (NODE-6).
 type Job uint8
 
+// jobs is how many there may be, numbered from 0: a power of two.
+const jobs = 32
+
 // Scheduler runs periodic work. Phases are drawn from the boot's entropy, so that a thousand nodes opened at once do not
 // all speak at once.
 type Scheduler struct {
-	every   map[Job]time.Duration
-	armed   [256]bool
+	armed   [jobs]bool
+	every   [jobs]time.Duration
 	entropy uint64
 }
 
 // NewScheduler takes the boot's entropy.
 func NewScheduler(entropy [32]byte) *Scheduler {
-	return &Scheduler{every: map[Job]time.Duration{}, entropy: binary.BigEndian.Uint64(entropy[24:])}
+	return &Scheduler{entropy: binary.BigEndian.Uint64(entropy[24:])}
 }
 
 // Every runs a job periodically, first after a part of the period.
@@ -47,7 +50,7 @@ func (s *Scheduler) Soon(j Job, after time.Duration, out *step.Effects) {
 
 // Due tells which job a timer stands for, and arms the next period; ok is false for a timer of another layer.
 func (s *Scheduler) Due(t *step.Timer, out *step.Effects) (j Job, ok bool) {
-	if t.ID&^0xff != timerBand {
+	if t.ID&^(jobs-1) != timerBand {
 		return 0, false
 	}
 	j = Job(t.ID)

@@ -8,6 +8,7 @@ import (
 	"hash/maphash"
 	"sync"
 	"unsafe"
+	"weak"
 )
 
 // Store opens bytes once for all who share it: a bounded table from whole bytes to the operation, or to the refusal. It
@@ -38,8 +39,14 @@ type opened struct {
 	bytes   []byte
 	op      *Operation
 	refusal *Refusal
-	pack    []byte
+	pack    weakBytes
 	next    *opened // another with the same fast hash
+}
+
+// weakBytes are bytes for as long as somebody else keeps them.
+type weakBytes struct {
+	first weak.Pointer[byte]
+	n     int
 }
 
 // Memory that an entry takes besides its bytes: a few of those can stand for many times as much.
@@ -53,7 +60,7 @@ const (
 
 // size is about how many bytes an entry takes.
 func (e *opened) size() int {
-	n := bookkeeping + len(e.bytes) + len(e.pack)
+	n := bookkeeping + len(e.bytes)
 	if e.op != nil {
 		n += mutationBytes * len(e.op.Mutations)
 		n += founderBytes * len(e.op.Founders)
@@ -138,7 +145,8 @@ func (s *Store) open(b []byte, signer *Key) (*Operation, error) {
 	return e.op, nil
 }
 
-// Pack is the function Pack, once for all who share the store and hold the same operations.
+// Pack is the function Pack, once for all who share the store and hold the same operations: the bytes are found again
+// for as long as any disk has them, and those of a packet take no room once it has come.
 func (s *Store) Pack(ops []*Operation) []byte {
 	serials := make([]byte, 0, 4*len(ops))
 	for _, o := range ops {
@@ -148,13 +156,16 @@ func (s *Store) Pack(ops []*Operation) []byte {
 	s.mu.Lock()
 	e := s.packs.find(h, serials)
 	s.mu.Unlock()
-	if e == nil {
-		e = &opened{bytes: serials, pack: bytes.Clone(Pack(ops))} // disks keep it: without room to spare
-		s.mu.Lock()
-		s.packs.add(h, e)
-		s.mu.Unlock()
+	if e != nil {
+		if first := e.pack.first.Value(); first != nil {
+			return unsafe.Slice(first, e.pack.n)
+		}
 	}
-	return e.pack
+	pack := bytes.Clone(Pack(ops)) // disks keep it: without room to spare
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.packs.add(h, &opened{bytes: serials, pack: weakBytes{weak.Make(&pack[0]), len(pack)}})
+	return pack
 }
 
 // serial gives the next number. Stores beside one another never give the same: a journal tells operations apart by it.

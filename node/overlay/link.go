@@ -65,7 +65,7 @@ func (l *Link) Roomy() bool { return l.credit > 0 }
 
 // Send hands one frame to a link in its protocol version.
 func (o *Overlay) Send(l *Link, ch step.Channel, f wire.Frame, out *step.Effects) {
-	o.put(l, ch, wire.Append(o.frame[:0], l.Version, f), out)
+	o.put(l, ch, wire.Append(out.Scratch[:0], l.Version, f), out)
 }
 
 // Broadcast hands one frame to several links: the bytes are made once a protocol version and shared.
@@ -74,8 +74,8 @@ func (o *Overlay) Broadcast(links []*Link, ch step.Channel, f wire.Frame, out *s
 	for _, l := range links {
 		b := bytesOf[l.Version]
 		if b == nil {
-			o.frame = wire.Append(o.frame[:0], l.Version, f)
-			b = bytes.Clone(o.frame)
+			out.Scratch = wire.Append(out.Scratch[:0], l.Version, f)
+			b = bytes.Clone(out.Scratch)
 			bytesOf[l.Version] = b
 		}
 		l.credit -= len(b)
@@ -84,7 +84,7 @@ func (o *Overlay) Broadcast(links []*Link, ch step.Channel, f wire.Frame, out *s
 }
 
 func (o *Overlay) put(l *Link, ch step.Channel, frame []byte, out *step.Effects) {
-	o.frame = frame
+	out.Scratch = frame
 	l.credit -= len(frame)
 	out.Send(l.Conn, ch, bytes.Clone(frame))
 }

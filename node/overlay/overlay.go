@@ -61,7 +61,6 @@ type Overlay struct {
 	next    int     // the contact to try next
 	backoff time.Duration
 	reached []reached
-	frame   []byte
 
 	views   []*view // in the order of the spaces
 	pinned  []step.Addr
@@ -101,15 +100,19 @@ func (o *Overlay) Link(c step.Conn) *Link {
 	return o.links[i]
 }
 
-// place is where a connection stands among the links, or belongs. Each packet asks, so that it is written out.
+// place is where a connection stands among the links, or belongs. Each packet asks, so that it is written out. The last
+// few are gone through in order: the processor then fetches them side by side.
 func (o *Overlay) place(c step.Conn) (at int, found bool) {
 	end := len(o.links)
-	for at < end {
+	for end-at > 16 {
 		if mid := (at + end) / 2; o.links[mid].Conn < c {
 			at = mid + 1
 		} else {
 			end = mid
 		}
+	}
+	for at < end && o.links[at].Conn < c {
+		at++
 	}
 	return at, at < len(o.links) && o.links[at].Conn == c
 }
@@ -217,7 +220,7 @@ func (o *Overlay) ConnUp(in *step.ConnUp, now time.Duration, out *step.Effects) 
 		o.links = slices.Insert(o.links, i, l)
 	}
 	l.up, l.since, l.credit = true, now, step.SendCredit
-	o.put(l, step.Reliable, wire.Append(o.frame[:0], 0, o.cfg.Versions.Hello(o.cfg.Spaces)), out)
+	o.put(l, step.Reliable, wire.Append(out.Scratch[:0], 0, o.cfg.Versions.Hello(o.cfg.Spaces)), out)
 }
 
 // welcome tells whether a stranger's connection is let in. Up to half of the places are kept for this node's own dials, so that
@@ -258,6 +261,9 @@ func (o *Overlay) Hello(l *Link, h *wire.Hello, out *step.Effects) bool {
 	if !ok || v < wire.V3 && (len(l.Shared) == 0 || o.crowded(l) || o.foisted(l)) {
 		o.hangUp(l, false, out)
 		return false
+	}
+	if len(l.Shared) == len(o.cfg.Spaces) {
+		l.Shared = o.cfg.Spaces // one list for most links, which each packet reads
 	}
 	l.Version, l.promised = v, l.Shared
 	o.backoff = backoffMin

@@ -100,6 +100,7 @@ type Effects struct {
 	List     []Effect
 	Cost     time.Duration // virtual CPU time of this step, added up by the process from a table of counted work
 	NextConn Conn          // the number of the next connection; set by the world before each step
+	Scratch  []byte        // room for the process to work in during the step, so that thousands need not keep their own
 
 	dials   pool[Dial]
 	closes  pool[Close]

@@ -22,8 +22,8 @@ type Holder struct {
 	want    Want
 	summary Summary
 	receipt Receipt
-	added   []added
 	coder   coder
+	added   [v3Classes]added
 }
 
 // Append appends a frame in a version's layout. A Hello is written the same in all versions. It panics where the version

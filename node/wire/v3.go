@@ -6,6 +6,9 @@ import "encoding/binary"
 // the frame's method fields names them. Integers are varints as in version 2; a list or a text begins with its length.
 const v3Offset = 128
 
+// v3Classes is above every class.
+const v3Classes = 48
+
 // v3Table names an added class and makes an empty frame of it. Each family has eight numbers.
 func v3Table(class uint8) (name string, blank func() added) {
 	switch class {
@@ -103,17 +106,14 @@ func decodeV3(kind byte, c *cursor, h *Holder) Frame {
 
 // blank is the holder's frame of an added class, or nil.
 func (h *Holder) blank(class uint8) added {
-	for _, f := range h.added {
-		if f.class() == class {
-			return f
-		}
-	}
 	_, blank := v3Table(class)
 	if blank == nil {
 		return nil
 	}
-	h.added = append(h.added, blank())
-	return h.added[len(h.added)-1]
+	if h.added[class] == nil {
+		h.added[class] = blank()
+	}
+	return h.added[class]
 }
 
 // coder writes fields to out or, where that is nil, reads them from in.

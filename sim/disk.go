@@ -40,7 +40,7 @@ type transaction struct {
 }
 
 // spareUndos is for how many more a disk may always keep room.
-const spareUndos = 64
+const spareUndos = 16
 
 // undo is what a record was before a transaction that is not yet safe.
 type undo struct {
@@ -70,8 +70,7 @@ func (d *disk) issue(now time.Duration, c *step.Commit, p *DiskProfile) time.Dur
 // complete ends the oldest pending transaction.
 func (d *disk) complete(now time.Duration, flush time.Duration) step.Committed {
 	t := d.pending[0]
-	d.pending[0] = transaction{}
-	d.pending = d.pending[1:]
+	d.pending = behindFirst(d.pending)
 	out := step.Committed{ID: t.ID, Strict: t.Strict}
 	d.settle(now - flush)
 	switch {
@@ -90,6 +89,7 @@ func (d *disk) complete(now time.Duration, flush time.Duration) step.Committed {
 		}
 		return out
 	}
+	d.undo = slices.Grow(d.undo, len(t.Delete)+len(t.Put))
 	for _, k := range t.Delete {
 		if old, had := d.store.delete(k); had {
 			d.undo = append(d.undo, undo{now, k, old, true})

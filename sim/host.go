@@ -112,3 +112,11 @@ func (x *extra) disarm(id step.TimerID) {
 		}
 	}
 }
+
+// behindFirst is a queue without its first. One that seldom holds more than one keeps the room for that.
+func behindFirst[T any](queue []T) []T {
+	if clear(queue[:1]); len(queue) == 1 {
+		return queue[:0]
+	}
+	return queue[1:]
+}

@@ -116,9 +116,7 @@ func (w *World) take(id HostID, h *host, e *entry) {
 		in = &w.in.request
 	case evCommitted:
 		w.in.committed = h.extra.committed[0]
-		if h.extra.committed = h.extra.committed[1:]; len(h.extra.committed) == 0 {
-			h.extra.committed = nil
-		}
+		h.extra.committed = behindFirst(h.extra.committed)
 		in = &w.in.committed
 	case evLoaded:
 		x := w.takeErrand(e.ref)
@@ -244,7 +242,7 @@ const usualEffects = 128
 func (w *World) fresh() *step.Effects {
 	if n := len(w.outs); n > 0 {
 		out := w.outs[n-1]
-		w.outs = w.outs[:n-1]
+		w.outs[n-1], w.outs = nil, w.outs[:n-1] // or it would live on when recycle drops it
 		return out
 	}
 	return &step.Effects{}

@@ -18,6 +18,9 @@ type store struct {
 
 // find gives the place of a key, or where it belongs.
 func (s *store) find(key string) (block, at int, ok bool) {
+	if n := len(s.blocks) - 1; n >= 0 && key > s.blocks[n][len(s.blocks[n])-1].Key { // as a journal's are
+		return n, len(s.blocks[n]), false
+	}
 	block, ok = slices.BinarySearchFunc(s.blocks, key, func(b []step.Record, k string) int { return strings.Compare(b[0].Key, k) })
 	if ok {
 		return block, 0, true
@@ -55,8 +58,7 @@ func (s *store) put(key string, value []byte) (old []byte, had bool) {
 			cut = n - 1
 		}
 		tail := slices.Clone(s.blocks[i][cut:])
-		clear(s.blocks[i][cut:])
-		s.blocks[i] = s.blocks[i][:cut]
+		s.blocks[i] = slices.Clone(s.blocks[i][:cut]) // without room to spare
 		s.blocks = slices.Insert(s.blocks, i+1, tail)
 	}
 	return nil, false
@@ -75,8 +77,10 @@ func (s *store) delete(key string) (old []byte, had bool) {
 	s.bytes -= len(key) + len(old)
 	s.count--
 	s.blocks[i] = slices.Delete(s.blocks[i], at, at+1)
-	if len(s.blocks[i]) == 0 {
+	if b := s.blocks[i]; len(b) == 0 {
 		s.blocks = slices.Delete(s.blocks, i, i+1)
+	} else if len(b) < cap(b)/4 {
+		s.blocks[i] = slices.Clone(b)
 	}
 	return old, true
 }

@@ -68,7 +68,7 @@ report of all in --out, and a line for each in --out/index.txt, where lines of e
 	fs.StringVar(&f.device, "device", "auto", "what computes jobs: cpu, webgpu or auto")
 	fs.DurationVar(&f.maxWall, "max-wall", 0, "end a run as unknown after so much wall clock")
 	fs.Uint64Var(&f.maxEvents, "max-events", 0, "end a run as unknown after so many events")
-	fs.StringVar(&f.maxMem, "max-mem", "", "end a run as unknown when its heap outgrows `SIZE`, as in 2GB")
+	fs.StringVar(&f.maxMem, "max-mem", "", "keep the heap within `SIZE`, as in 2GB, or end the run as unknown")
 	fs.StringSliceVar(&f.record, "record", nil, "keep the inputs of these `HOSTS`, as in 3,7-9, to replay them alone")
 	fs.BoolVar(&f.all, "all", false, "run every scenario")
 	fs.BoolVar(&f.poison, "poison", false, "overwrite containers after use, to find who keeps them")
@@ -123,6 +123,7 @@ func (f *runFlags) run(cmd *cobra.Command, args []string) error {
 			out = filepath.Join(runsDir, fmt.Sprintf("%s-%d", jobs[0].scenario.Name, jobs[0].seed))
 		}
 	}
+	defer f.collect(jobs, set.Limits.MaxMem)()
 	set.Stop = interrupted(cmd.Context())
 	every := 5 * time.Second
 	if several {

@@ -52,6 +52,7 @@ func (h *healing) report(t *tally) string {
 		return ""
 	}
 	cross, agree, each := h.crossed-h.cut.End, max(h.last-h.crossed, 0), float64(h.needed)/float64(h.missing)
+	t.metric("missing operations that came", float64(h.missing), "")
 	t.metric("heal to first crossing", cross.Seconds(), "s")
 	t.metric("first crossing to convergence", agree.Seconds(), "s")
 	t.metric("reconciliation per missing operation", each, "B")

@@ -3,6 +3,7 @@ package scenarios
 import (
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/sim"
 	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
 )
 
@@ -16,12 +17,18 @@ func onKernel3(t *testing.T, s Scenario, nodes int) *Outcome {
 	return o
 }
 
-// TestHealing holds reconciliation to its figures: three periods, and 40 B for a missing operation.
+// TestHealing holds reconciliation to its figures: three periods from when the cut ends, and 40 B for a missing operation.
 func TestHealing(t *testing.T) {
-	o := onKernel3(t, longPartition(), 30)
-	ops, took, bytes := metric(o, "operations"), metric(o, "first crossing to convergence"), metric(o, "reconciliation per missing operation")
-	if ops < 2000 || took == 0 || took > 3 || bytes > 40 {
-		t.Errorf("%v operations took %v s, and %v B each", ops, took, bytes)
+	s := longPartition()
+	for seed := uint64(1); seed <= 3; seed++ {
+		o, err := Run(s, Settings{Seed: seed, Nodes: 30, Until: &sim.Key{At: s.Duration}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		took := metric(o, "heal to first crossing") + metric(o, "first crossing to convergence")
+		if came, bytes := metric(o, "missing operations that came"), metric(o, "reconciliation per missing operation"); came < 30*1000 || took > 3 || bytes > 40 {
+			t.Errorf("seed %d: %v operations took %v s, and %v B each", seed, came, took, bytes)
+		}
 	}
 }
 

@@ -29,7 +29,8 @@ type pull struct {
 	resumed int // how many it had brought when more was last asked for
 }
 
-// begin pulls what a neighbour claims: no more than it had then, for what came to it later is still being broadcast.
+// begin pulls what a neighbour claims: no more than it had then, for what came to it later is still being broadcast. Who has missed much
+// takes all, for that broadcast is not coming, and each further pull would cost a round trip at each hop.
 func (s *reconciling) begin(p *partner) {
 	if p.sketch == nil {
 		p.sketch = &setdiff.Sketch{Salt: s.random.Uint64()}
@@ -43,6 +44,9 @@ func (s *reconciling) begin(p *partner) {
 	p.pull, p.claim, s.holder = x, nil, p
 	s.claimants = slices.DeleteFunc(s.claimants, func(q *partner) bool { return q == p })
 	f := wire.Pull{Session: x.Session, Upto: x.claim.Count, Count: x.count, Salt: p.sketch.Salt, Gently: s.now < s.gently}
+	if s.now < s.hurry || x.claim.Count >= x.count+pushOps {
+		f.Upto = uncounted
+	}
 	if heads := s.log.Heads(); len(heads) <= wire.MaxPullHeads {
 		f.Heads = wire.IDsOf(heads...)
 	}
@@ -53,6 +57,7 @@ func (s *reconciling) begin(p *partner) {
 // again and again (NET-3).
 func (s *reconciling) release() {
 	if s.holder != nil && s.gone(s.holder) {
+		s.holder.suspect = s.holder.suspect || s.holder.pull.brought == 0 // or a boaster would hang up in time
 		s.holder, s.gently = nil, s.now+syncTurn
 	}
 }

@@ -24,8 +24,9 @@ const (
 	iwantClass                 // likewise
 	idontwantClass             // half an id
 	graftClass
-	pruneClass  // half an id
-	surveyClass // as many bytes
+	pruneClass    // half an id
+	surveyClass   // as many bytes
+	soundingClass // a stage, a time
 )
 
 // conservation counts on the wire what each broadcast costs, and holds that to the laws of its strategy (I10; VM-6, SIM-8).
@@ -57,7 +58,7 @@ type wave struct {
 	sent     int // payloads
 	payloads int // that came
 	others   int // copies that came outside broadcast
-	control  int // announcements, wishes, grafts, prunes and surveys that came
+	control  int // announcements, wishes, grafts, prunes, soundings and surveys that came
 	hops     uint64
 
 	pressed  bool // a link was without credit meanwhile
@@ -220,7 +221,7 @@ func (c *conservation) takes(e *sim.Event, b []byte) {
 		}
 	}
 	class, f := addedFrame(b)
-	if class < gossipClass || class > surveyClass {
+	if class < gossipClass || class > soundingClass {
 		return
 	}
 	space := array(f.take(32))
@@ -255,7 +256,7 @@ func (c *conservation) takes(e *sim.Event, b []byte) {
 		}
 		if class == surveyClass {
 			g.surveyed(e.Key.At + surveyRest*c.truth.Broadcast.Timeout)
-		} else if class != idontwantClass {
+		} else if class == graftClass || class == pruneClass {
 			g.bend(e, e.Key.Src, class == graftClass)
 		}
 	}

@@ -25,11 +25,9 @@ type pulling struct {
 	cells, rounds, ranges uint64
 }
 
-// provision is all that an honest host has supplied over a connection.
+// provision is what an honest host supplies over a connection.
 type provision struct {
-	since              time.Duration
-	pulls, served, ops int
-	sent               bitset
+	*dealings
 	serving
 }
 
@@ -74,11 +72,11 @@ func (r *reconciliation) asks(e *sim.Event, h *reconciler, t *parley, class byte
 // begins judges that a host waits for a neighbour who has never let it down before it pulls from another.
 func (r *reconciliation) begins(e *sim.Event, h *reconciler, t *parley) {
 	for _, o := range h.pulling {
-		if p := o.pull; o.space == t.space && p.waits && p.number == 1 && e.Key.At < p.at+r.truth.Node.CatchUp*9/10 {
+		if p := o.pull; o.space == t.space && p.waits && h.with(o).own == 1 && e.Key.At < p.at+r.truth.Node.CatchUp*9/10 {
 			r.fail(e.Key.At, e.ID(), "host %d pulls from host %d %v after it began to pull from host %d: both will send the same", e.Host, t.peer, e.Key.At-p.at, o.peer)
 		}
 	}
-	if t.pull == nil {
+	if h.with(t).own++; t.pull == nil {
 		h.pulling = append(h.pulling, t)
 	}
 	if !r.truth.host(t.peer).Honest {
@@ -89,12 +87,14 @@ func (r *reconciliation) begins(e *sim.Event, h *reconciler, t *parley) {
 // asked takes in what a supplier is sent.
 func (r *reconciliation) asked(e *sim.Event, h *reconciler, t *parley, class byte, f *frame) {
 	if t.provision == nil {
-		t.provision = &provision{since: e.Key.At}
+		t.provision = &provision{dealings: h.with(t)}
 	}
 	s, number := t.provision, f.number(0)
 	if class == pullClass {
 		r.unanswered(e.Host, t, e.Key.At)
-		s.pulls++
+		if s.pulls++; s.pulls == 1 {
+			s.since = e.Key.At
+		}
 		s.serving = serving{number: number, open: true}
 		upto, _, salt := f.number(0), f.number(0), string(f.take(8))
 		if !r.truth.host(t.peer).Honest {
@@ -133,7 +133,7 @@ func (r *reconciliation) differ(s *provision, space key, ours, theirs []int32, u
 			if has.has(int(n)) {
 				s.differences -= 2
 			} else if listed < upto {
-				if s.may.add(int(n)); all < upto && !s.sent.has(int(n)) {
+				if s.may.add(int(n)); all < upto {
 					s.must.add(int(n))
 				}
 			}
@@ -144,7 +144,7 @@ func (r *reconciliation) differ(s *provision, space key, ours, theirs []int32, u
 	s.known = true
 }
 
-// spells is in how many spans of CatchUp a connection has been served, by a clock that may be fast by a tenth.
+// spells is in how many spans of CatchUp a peer has been served, by a clock that may be fast by a tenth.
 func (r *reconciliation) spells(s *provision, now time.Duration) int {
 	return 1 + int((now-s.since)/(r.truth.Node.CatchUp*9/10))
 }
@@ -153,17 +153,20 @@ func (r *reconciliation) spells(s *provision, now time.Duration) int {
 func (r *reconciliation) supplies(e *sim.Event, h *reconciler, t *parley, f *frame) {
 	s := t.provision
 	receipt, ops := f.push()
-	if receipt || s == nil || !s.open {
+	pulled := s != nil && s.open && h.granting != e.Key
+	if receipt || !pulled && t.wanted.count() == 0 {
 		return
 	}
-	s.at = e.Key.At
 	for raw := range r.loose(ops) {
-		s.ops++
 		o := r.tails[lastBytes(raw)]
-		if o == nil {
+		if o != nil && t.wanted.has(o.number) && !(pulled && s.may.has(o.number)) { // it may have waited for credit
+			t.wanted.remove(o.number)
 			continue
 		}
-		if s.sent.add(o.number); !s.known {
+		if !pulled {
+			continue
+		}
+		if s.ops, s.at = s.ops+1, e.Key.At; o == nil || !s.known {
 			continue
 		}
 		if r.supplied++; !s.may.has(o.number) {
@@ -172,7 +175,7 @@ func (r *reconciliation) supplies(e *sim.Event, h *reconciler, t *parley, f *fra
 		s.may.remove(o.number)
 		s.must.remove(o.number)
 	}
-	if s.ops > len(h.admitted)*r.spells(s, e.Key.At) {
+	if pulled && s.ops > len(h.admitted)*r.spells(s, e.Key.At) {
 		r.fail(e.Key.At, e.ID(), "host %d, which has %d operations, has supplied host %d with %d within %v", e.Host, len(h.admitted), t.peer, s.ops, e.Key.At-s.since)
 	}
 }

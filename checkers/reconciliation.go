@@ -24,7 +24,7 @@ const (
 type PullFigures struct {
 	Cells  int // of a sketch in one pull
 	Rounds int // frames in which they come
-	Served int // pulls over one connection, in each CatchUp
+	Served int // pulls of one peer, in each CatchUp
 	Idle   int // periods between two comparisons with a neighbour who holds the same
 }
 
@@ -50,6 +50,7 @@ type reconciler struct {
 	peers    map[step.Conn]sim.HostID
 	pulling  []*parley // those over which it has pulled
 	wished   map[key]step.Conn
+	dealings map[dealer]*dealings
 	boot     sim.Key
 	granting sim.Key // the last step that took a wish
 }
@@ -62,6 +63,27 @@ type parley struct {
 	told      time.Duration // when it last told its heads, or became a neighbour's
 	pull      *pulling
 	provision *provision
+	wanted    bitset // operations that the peer asked for by name, and was not sent yet
+}
+
+type dealer struct {
+	space key
+	peer  sim.HostID
+}
+
+// dealings are the pulls between a host and a peer in one space, over whatever connections.
+type dealings struct {
+	own                int           // that the host began
+	since              time.Duration // when the peer began its first
+	pulls, served, ops int           // the peer's, those that were not refused, and what they drew
+}
+
+func (h *reconciler) with(t *parley) *dealings {
+	k := dealer{t.space, t.peer}
+	if h.dealings[k] == nil {
+		h.dealings[k] = &dealings{}
+	}
+	return h.dealings[k]
 }
 
 func newReconciliation(b *book) *reconciliation {
@@ -129,7 +151,7 @@ func (r *reconciliation) Observe(e *sim.Event) {
 	}
 	h := &r.hosts[e.Host]
 	if t := r.truth.host(e.Host); e.Kind == sim.OnBoot && t.Honest && t.speaks(3, e.Life) {
-		*h = reconciler{peers: map[step.Conn]sim.HostID{}, wished: map[key]step.Conn{}, boot: e.Key}
+		*h = reconciler{peers: map[step.Conn]sim.HostID{}, wished: map[key]step.Conn{}, dealings: map[dealer]*dealings{}, boot: e.Key}
 	}
 	if h.peers == nil {
 		return
@@ -176,7 +198,15 @@ func (r *reconciliation) notes(e *sim.Event, h *reconciler, n *step.Note) {
 
 func (r *reconciliation) takes(e *sim.Event, h *reconciler, in *step.Packet) {
 	switch class, f := addedFrame(in.Bytes); {
-	case frameKind(in.Bytes) == wantFrame || frameKind(in.Bytes) == summaryFrame:
+	case frameKind(in.Bytes) == wantFrame && h.peers[in.Conn] != 0:
+		h.granting = e.Key
+		f, space := opened(in.Bytes)
+		for id := range f.ids {
+			if o := r.ops[id]; o != nil {
+				h.parley(in.Conn, space).wanted.add(o.number)
+			}
+		}
+	case frameKind(in.Bytes) == summaryFrame:
 		h.granting = e.Key
 	case class == frontierClass:
 		r.heal.heard(e)
@@ -196,7 +226,7 @@ func (r *reconciliation) sends(e *sim.Event, h *reconciler, out *step.Send) {
 	switch {
 	case class >= frontierClass && class <= resumeClass:
 		space = array(f.take(32))
-	case kind == headsFrame || kind == wantFrame || kind == pushFrame && out.Channel == step.Reliable && h.granting != e.Key:
+	case kind == headsFrame || kind == wantFrame || kind == pushFrame && out.Channel == step.Reliable:
 		f, space = opened(out.Bytes)
 	default:
 		return

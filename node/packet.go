@@ -48,7 +48,7 @@ func (n *Node) packet(in *step.Packet) {
 		}
 	case *wire.Gossip:
 		n.gossiped(l, f)
-	case *wire.IHave, *wire.IWant, *wire.IDontWant, *wire.Graft, *wire.Prune, *wire.Survey:
+	case *wire.IHave, *wire.IWant, *wire.IDontWant, *wire.Graft, *wire.Prune, *wire.Survey, *wire.Sounding:
 		n.broadcast.Control(l, f)
 	case *wire.Heads:
 		n.gossip.Heads(l, f, n.now.Mono, n.out)
@@ -57,7 +57,11 @@ func (n *Node) packet(in *step.Packet) {
 			n.signaler.Carry(l, f, n.out)
 		}
 	case *wire.Want:
-		n.gossip.Want(l, f, n.out)
+		if l.Version >= wire.V3 {
+			n.reconcile(l, f)
+		} else {
+			n.gossip.Want(l, f, n.out)
+		}
 	case *wire.Frontier, *wire.Pull, *wire.Cells, *wire.Ranges, *wire.Fingerprints, *wire.Progress, *wire.Resume:
 		n.reconcile(l, f)
 	case *wire.Summary:

@@ -128,7 +128,7 @@ func (b *Broadcast) Awaited(space op.SpaceID, id op.ID) bool {
 		return false
 	}
 	r := t.rumours[shortID(id)]
-	return r != nil && slices.ContainsFunc(r.Offers, func(o Offer) bool { return !o.Peer.gone && o.Peer.doubted <= b.now })
+	return r != nil && slices.ContainsFunc(r.Offers, func(o Offer) bool { return !o.Peer.gone && !t.doubted(o.Peer) })
 }
 
 // Gossip takes operations that a neighbour sent in a space that it holds. Receive offers one to the journal.
@@ -171,6 +171,10 @@ func (b *Broadcast) Control(l *overlay.Link, f wire.Frame) {
 	case *wire.Survey:
 		if t, p := b.peer(l, f.Space); p != nil {
 			t.tell(Surveyed, p, f.ID)
+		}
+	case *wire.Sounding:
+		if t, p := b.peer(l, f.Space); p != nil {
+			t.strategy.Hear(t, Event{Kind: Sounded, Peer: p, Frame: f})
 		}
 	case *wire.Prune:
 		if t, p := b.peer(l, f.Space); p != nil {

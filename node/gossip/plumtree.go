@@ -22,8 +22,9 @@ type Plumtree struct {
 	// Survey is how often at most a tree that has changed is laid anew along the quickest links. With 0 it never is, as in the paper.
 	Survey time.Duration
 
-	leaders []leader // who leads, and who will as those before grow old: ascending by time and by id
-	survey  survey
+	leaders  []leader // who leads, and who will as those before grow old: ascending by time and by id
+	survey   survey
+	sounding *sounding // until the survey comes
 }
 
 type leader struct {
@@ -38,7 +39,9 @@ const maxLeaders = 32
 // Spread implements Strategy.
 func (s *Plumtree) Spread(t *Topic, r *Rumour) {
 	s.clear(t)
-	s.resurvey(t)
+	if s.resurvey(t); s.survey.worn {
+		s.sound(t, s.Survey)
+	}
 	for _, p := range t.Peers {
 		switch {
 		case p == r.From:
@@ -63,6 +66,9 @@ func (s *Plumtree) Hear(t *Topic, e Event) {
 	switch p := e.Peer; e.Kind {
 	case Heartbeat:
 		s.clear(t)
+		s.resurvey(t)
+	case Sounded:
+		s.sounded(t, p, e.Frame.(*wire.Sounding))
 	case Surveyed:
 		s.surveyed(t, p, e.ID)
 	case Joined:

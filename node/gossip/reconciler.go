@@ -37,7 +37,8 @@ type Reconciler struct {
 type reconciling struct {
 	*Reconciler
 	log      *journal.Log
-	partners []*partner    // ascending by connection
+	partners []*partner // ascending by connection
+	accounts []*account
 	counts   [2]int        // of the log as this period began, and the one before
 	grown    time.Duration // when a period last found it grown
 
@@ -50,6 +51,7 @@ type reconciling struct {
 
 // partner is the other end of one link in one space.
 type partner struct {
+	*account
 	link   *overlay.Link
 	told   int  // the period in which it was last told our frontier
 	knows  int  // the count that it was told
@@ -60,9 +62,8 @@ type partner struct {
 	pull     *pull
 	pulls    uint32
 	sketch   *setdiff.Sketch // under the salt that we drew for it
-	suspect  bool            // its last pull did not bring what it had claimed
-	rest     time.Duration   // until when it is not pulled from
 	supplier *supplier
+	wanted   []*journal.Entry // what it asked for by name, and waits for the link's credit
 }
 
 // NewReconciler makes one beside a node's gossip. It draws salts from random; awaited tells whether the broadcast was told of an
@@ -84,7 +85,7 @@ func (r *Reconciler) space(log *journal.Log) *reconciling {
 func (s *reconciling) partner(l *overlay.Link) *partner {
 	i, found := slices.BinarySearchFunc(s.partners, l.Conn, func(p *partner, c step.Conn) int { return cmp.Compare(p.link.Conn, c) })
 	if !found {
-		s.partners = slices.Insert(s.partners, i, &partner{link: l, told: -1})
+		s.partners = slices.Insert(s.partners, i, &partner{account: s.account(l.Peer), link: l, told: -1})
 	}
 	return s.partners[i]
 }
@@ -157,6 +158,7 @@ func (r *Reconciler) sweep() {
 	for _, s := range r.spaces {
 		s.partners = slices.DeleteFunc(s.partners, s.gone)
 		s.release()
+		s.closeAccounts()
 		maps.DeleteFunc(s.wishes, func(id op.ID, _ wish) bool { _, missing := s.log.Owing(id); return !missing })
 		for _, p := range s.partners {
 			if p.pull != nil && r.now >= p.pull.until+syncTurn {
@@ -224,6 +226,8 @@ func (r *Reconciler) Take(l *overlay.Link, f wire.Frame, now time.Duration, out 
 		return hand(r, l, f.Space, f, (*reconciling).cells)
 	case *wire.Fingerprints:
 		return hand(r, l, f.Space, f, (*reconciling).fingerprints)
+	case *wire.Want:
+		return hand(r, l, f.Space, f, (*reconciling).want)
 	case *wire.Resume:
 		return hand(r, l, f.Space, f, (*reconciling).resume)
 	}

@@ -202,3 +202,76 @@ func TestPinnedHaveTurns(t *testing.T) {
 		s.overlay.Pin(1)
 	}
 }
+
+// reconnect gives peer 1 the next connection in place of the one that it has.
+func (s *third) reconnect(c step.Conn) {
+	s.overlay.ConnDown(&step.ConnDown{Conn: c})
+	s.r.sweep()
+	s.overlay.ConnUp(&step.ConnUp{Conn: c + 1, Peer: 1}, s.now, &s.out)
+	s.overlay.Hello(s.overlay.Link(c+1), newest{}.Hello([]op.SpaceID{s.log.ID}), &s.out)
+	s.overlay.Link(c + 1).Version = wire.V3
+}
+
+// TestQuotasOutlastLinks: who connects anew for each pull draws one log in a spell.
+func TestQuotasOutlastLinks(t *testing.T) {
+	s := newStar(1, 0)
+	pull := wire.Append(nil, wire.V3, &wire.Pull{Session: wire.Session{Space: s.hub.log.ID}, Upto: uncounted, Count: 1, Heads: wire.IDsOf(s.hub.log.Heads()...)})
+	s.hub.write(49)
+	for c := step.Conn(1); c <= 20; c++ {
+		s.hub.hear(c, pull)
+		s.hub.flush(func(_ step.Conn, b []byte) { s.rays[0].hear(1, b) })
+		s.hub.now += syncWait / 10
+		s.hub.r.Repair(s.hub.now, &s.hub.out)
+		s.hub.reconnect(c)
+	}
+	if got := s.rays[0].copies; got != 2*50 {
+		t.Errorf("drew %d operations in two spells", got)
+	}
+}
+
+// TestSuspicionOutlastsLinks: a boaster is not pulled from again for having connected anew, and is forgotten in the end.
+func TestSuspicionOutlastsLinks(t *testing.T) {
+	s := newStar(0, 1)
+	for c := step.Conn(1); c <= 2; c++ {
+		s.hub.hear(c, wire.Append(nil, wire.V3, &wire.Frontier{Space: s.hub.log.ID, Count: 9, Settled: true}))
+		s.hub.hear(c, wire.Append(nil, wire.V3, &wire.Progress{Session: wire.Session{Space: s.hub.log.ID, Number: 1}, State: wire.Done}))
+		s.run(time.Second)
+		s.hub.reconnect(c)
+	}
+	s.run(time.Second)
+	s.hub.overlay.ConnDown(&step.ConnDown{Conn: 3})
+	s.run(doubtFor + sweepPeriods*time.Second)
+	if pulls, kept := s.hub.said[wire.ClassPull], len(s.hub.r.spaces[0].accounts); pulls != 1 || kept != 0 {
+		t.Errorf("%d pulls, %d accounts", pulls, kept)
+	}
+}
+
+// TestWishesWaitForCredit: all are granted, each once, up to the bound.
+func TestWishesWaitForCredit(t *testing.T) {
+	s := newStar(1, 0)
+	entries := s.hub.write(maxWanted + 1)
+	for l := s.hub.overlay.Link(1); l.Roomy(); {
+		s.hub.overlay.Send(l, step.Reliable, &wire.Graft{}, &s.hub.out)
+	}
+	for _, e := range entries {
+		s.hub.hear(1, wire.Append(nil, wire.V3, &wire.Want{Space: s.hub.log.ID, IDs: wire.IDsOf(e.Op.ID, e.Op.ID)}))
+	}
+	for s.hub.flush(func(_ step.Conn, b []byte) { s.rays[0].hear(1, b) }) {
+	}
+	if x := s.rays[0]; x.copies != maxWanted || x.log.Count() != maxWanted+1 {
+		t.Errorf("%d copies of %d operations", x.copies, x.log.Count()-1)
+	}
+}
+
+// TestFarBehindTakesAll: what came to the supplier since its claim is left to the broadcast, unless much was missed.
+func TestFarBehindTakesAll(t *testing.T) {
+	for claimed, want := range map[int]int{pushOps - 1: pushOps - 1, pushOps: pushOps + 5} {
+		s := newStar(1, 0)
+		s.rays[0].write(claimed + 5)
+		s.hub.hear(1, wire.Append(nil, wire.V3, &wire.Frontier{Space: s.hub.log.ID, Count: uint32(1 + claimed), Settled: true}))
+		s.hub.flush(s.rays[0].hear)
+		if s.rays[0].flush(s.hub.hear); s.hub.copies != want {
+			t.Errorf("of a claim of %d came %d", claimed, s.hub.copies)
+		}
+	}
+}

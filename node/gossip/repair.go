@@ -74,5 +74,28 @@ func (s *reconciling) ask(l *overlay.Link, ids []op.ID) {
 	s.g.overlay.Send(l, step.Reliable, &wire.Want{Space: s.log.ID, IDs: wire.IDsOf(ids...)}, s.out)
 }
 
+// maxWanted operations wait for one link's credit at most (I16); the asker finds the others in a frontier.
+const maxWanted = 4 * wire.MaxIDs
+
+// want takes a wish, which is made only once: what the link has no credit for waits.
+func (s *reconciling) want(p *partner, f *wire.Want) {
+	for id := range f.IDs.All() {
+		if e, ok := s.log.Get(id); ok && len(p.wanted) < maxWanted && !slices.Contains(p.wanted, e) {
+			p.wanted = append(p.wanted, e)
+		}
+	}
+	s.grant(p)
+}
+
+// grant sends what was wished for, as far as the link's credit goes.
+func (s *reconciling) grant(p *partner) {
+	s.g.batches(p.wanted, func(ops [][]byte) {
+		if p.link.Roomy() {
+			s.send(p, &wire.Push{Space: s.log.ID, Ops: ops})
+			p.wanted = p.wanted[len(ops):]
+		}
+	})
+}
+
 // uncounted is the count of a claim that no frontier made.
 const uncounted = math.MaxUint32

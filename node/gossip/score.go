@@ -26,7 +26,7 @@ const (
 	publishThreshold  = -50
 	graylistThreshold = -80 // its control frames are passed over; operations prove themselves
 
-	maxRetained = 64 // scores of peers who left (I16)
+	maxRetained = 64 // bad opinions of peers who left (I16)
 )
 
 // scores are what one node thinks of its peers in a space. A bad one outlasts the connection.

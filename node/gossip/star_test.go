@@ -47,8 +47,6 @@ func (s *third) hear(c step.Conn, b []byte) {
 		}
 		s.copies += len(ops)
 		s.r.Supplied(l, s.log.ID, s.log.Entries[before:], s.now)
-	case *wire.Want:
-		s.Want(l, f, &s.out)
 	default:
 		s.r.Take(l, f, s.now, &s.out)
 	}

@@ -21,9 +21,10 @@ type Strategy interface {
 
 // Event is something that a strategy may act on.
 type Event struct {
-	Kind EventKind
-	Peer *Peer        // nil in a Heartbeat
-	ID   wire.ShortID // of the operation that it concerns, if any
+	Kind  EventKind
+	Peer  *Peer        // nil in a Heartbeat
+	ID    wire.ShortID // of the operation that it concerns, if any
+	Frame wire.Frame   // with Sounded; valid during the call
 }
 
 // EventKind says what the peer of an event did.
@@ -42,6 +43,7 @@ const (
 	Grafted                    // it sent Graft
 	Pruned                     // it sent Prune
 	Surveyed                   // it sent Survey
+	Sounded                    // it sent Sounding
 )
 
 // Peer is a neighbour in the active view of a space.
@@ -51,8 +53,7 @@ type Peer struct {
 
 	outbox
 	gone    bool
-	awaited int           // rumours that it announced
-	doubted time.Duration // until when its announcements keep nobody from asking others
+	awaited int // rumours that it announced
 }
 
 // Rumour is an operation on its way through this node.

@@ -18,14 +18,10 @@ const (
 	gentleBytes = 768 // of operations in the first frame of a gentle pull; each next may have a quarter more, as in TCP's slow start
 )
 
-// supplier serves the pulls of one neighbour, one at a time. An honest one has what it was sent before it asks again, so that
-// nothing is sent twice in a spell: nobody draws more than one copy of a log in that time.
+// supplier serves the pulls over one link, one at a time.
 type supplier struct {
 	*supply
 	sketch setdiff.Sketch // under the neighbour's salt
-	spell  time.Duration  // when the present one ends
-	served int            // pulls in it
-	floor  uint32         // the entry behind the last that was sent in it
 }
 
 // supply is the supplier's end of a session. It has a decoder, or a search, or knows what is left to send.
@@ -49,14 +45,12 @@ func (s *reconciling) asked(p *partner, f *wire.Pull) {
 		p.supplier = &supplier{}
 	}
 	x, n := p.supplier, uint32(s.log.Count())
-	if s.now >= x.spell {
-		x.spell, x.served, x.floor = s.now+syncWait, 0, 0
-	}
+	p.renew(s.now)
 	x.supply = &supply{Session: f.Session, upto: min(f.Upto, n), ours: n, theirs: f.Count, active: s.now, room: packBytes}
 	if f.Gently || s.now < s.gently {
 		x.room = gentleBytes
 	}
-	if x.served++; x.served > spellPulls {
+	if p.served++; p.served > spellPulls {
 		s.finish(p, wire.Refused)
 		return
 	}
@@ -143,7 +137,7 @@ func (s *reconciling) fingerprints(p *partner, f *wire.Fingerprints) {
 func (s *reconciling) found(p *partner, lacks []uint32) {
 	x := p.supplier
 	x.decoder, x.search, x.packs = nil, nil, supplyPacks
-	x.left = slices.DeleteFunc(lacks, func(i uint32) bool { return i < x.floor || i >= x.upto })
+	x.left = slices.DeleteFunc(lacks, func(i uint32) bool { return i >= x.upto })
 	s.pour(p)
 }
 
@@ -158,28 +152,34 @@ func (s *reconciling) resume(p *partner, f *wire.Resume) {
 func (r *Reconciler) Drained(l *overlay.Link, now time.Duration, out *step.Effects) {
 	r.now, r.out = now, out
 	for _, space := range l.Shared {
-		if s, p := r.shared(l, space); s != nil && p.supplier != nil && p.supplier.supply != nil && p.supplier.packs > 0 {
+		s, p := r.shared(l, space)
+		if s == nil {
+			continue
+		}
+		if s.grant(p); p.supplier != nil && p.supplier.supply != nil && p.supplier.packs > 0 {
 			s.pour(p)
 		}
 	}
 }
 
-// pour sends packs as far as the link's credit goes.
+// pour sends packs as far as the link's credit goes. Nobody draws more than one copy of a log in a spell, and no honest peer wants
+// to unless it lost what it was sent: it is told that there is more, gets none, and turns to another.
 func (s *reconciling) pour(p *partner) {
 	x := p.supplier
-	for ; len(x.left) > 0 && x.packs > 0 && p.link.Roomy(); x.room = min(x.room+x.room/4, packBytes) {
+	for p.renew(s.now); len(x.left) > 0 && x.packs > 0 && p.drawn < s.log.Count() && p.link.Roomy(); x.room = min(x.room+x.room/4, packBytes) {
 		if x.room >= pushBytes { // all smaller ones together are less than one pack
 			x.packs--
 		}
 		var ops []*op.Operation
 		size := 0
-		for _, i := range x.left[:min(len(x.left), packOps)] {
+		for _, i := range x.left[:min(len(x.left), packOps, s.log.Count()-p.drawn)] {
 			if size += len(s.log.Op(i).Bytes); size > x.room && len(ops) > 0 {
 				break
 			}
-			ops, x.floor = append(ops, s.log.Op(i)), i+1
+			ops = append(ops, s.log.Op(i))
 		}
 		x.left, x.active = x.left[len(ops):], s.now
+		p.drawn += len(ops)
 		b := ops[0].Bytes
 		if len(ops) > 1 {
 			b = s.g.journal.Pack(ops, s.out)
@@ -188,7 +188,8 @@ func (s *reconciling) pour(p *partner) {
 	}
 	if len(x.left) == 0 {
 		s.finish(p, wire.Done)
-	} else if x.packs == 0 {
+	} else if x.packs == 0 || p.drawn >= s.log.Count() {
+		x.packs = 0
 		s.send(p, &wire.Progress{Session: x.Session, State: wire.More})
 	}
 }

@@ -9,11 +9,12 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// survey lays a Plumtree anew. Each graft and prune is right for one author alone, and after many the tree is as deep as one drawn
-// by chance. So a node that has seen it change floods a few bytes. The links by which they come first are the tree of shortest
-// paths from there, in which no two hosts are further apart than twice the furthest is from the root. These are grafted at once and
-// the others pruned a timeout later, so that what is under way finds one whole tree or the other. Of surveys that begin together the
-// least id puts out the others (the extinction of echo waves; Tel, Introduction to Distributed Algorithms, §7.3).
+// survey lays a Plumtree anew. Each graft and prune is right for one author alone, and after many the tree is as deep as one drawn by
+// chance. So a node that has seen it change begins a sounding, and the root that this finds floods a few bytes. The links by which
+// they come first are the tree of shortest paths from there, in which no two hosts are further apart than twice the furthest is from
+// the root. These are grafted at once and the others pruned a timeout later, so that what is under way finds one whole tree or the
+// other. Of surveys that begin together the least id puts out the others (the extinction of echo waves; Tel, Introduction to
+// Distributed Algorithms, §7.3).
 type survey struct {
 	id     wire.ShortID
 	at     time.Duration // when it came
@@ -33,11 +34,14 @@ const (
 // within tells whether the last survey came less than so long ago.
 func (v *survey) within(t *Topic, d time.Duration) bool { return v.waves > 0 && t.Now() < v.at+d }
 
-// resurvey begins a survey where one is due.
+// resurvey begins a survey where a sounding has made one due. The less remote the node, the less its id.
 func (s *Plumtree) resurvey(t *Topic) {
-	if s.survey.worn && !s.survey.within(t, s.Survey) {
+	if s.sounding == nil {
+		return
+	}
+	if far := s.sounding.remoteness(t); t.Now() >= s.sounding.at+min(soundingWait*far, 2*t.Timeout()) {
 		var id wire.ShortID
-		binary.BigEndian.PutUint64(id[:], t.Rand().Uint64())
+		binary.BigEndian.PutUint64(id[:], uint64(far.Milliseconds())<<48|t.Rand().Uint64()>>16)
 		s.surveyed(t, nil, id)
 	}
 }
@@ -57,7 +61,7 @@ func (s *Plumtree) surveyed(t *Topic, from *Peer, id wire.ShortID) {
 		}
 		return
 	}
-	s.survey.rooted = true
+	s.survey.rooted, s.sounding = true, nil
 	for _, p := range t.Peers {
 		if p == from {
 			s.adopt(t, p)

@@ -29,6 +29,13 @@ type Topic struct {
 	done      []uint64                 // a bit for each entry: it was spread
 	rumours   map[wire.ShortID]*Rumour // announced, or brought and waiting for their causes
 	deadlines []deadline               // ascending
+	doubts    []doubt                  // likewise; maxRetained at most
+}
+
+// doubt says until when a peer's announcements, over any link, keep nobody from asking others.
+type doubt struct {
+	peer  step.Addr
+	until time.Duration
 }
 
 // deadline is void once its rumour has another, or none.
@@ -97,7 +104,7 @@ func (t *Topic) inherit(p *Peer) {
 // tell tells the strategy of a peer, if it is one.
 func (t *Topic) tell(kind EventKind, p *Peer, id wire.ShortID) {
 	if p != nil && !p.gone {
-		t.strategy.Hear(t, Event{kind, p, id})
+		t.strategy.Hear(t, Event{Kind: kind, Peer: p, ID: id})
 	}
 }
 
@@ -219,7 +226,7 @@ func (t *Topic) expire() time.Duration {
 func (t *Topic) overdue(r *Rumour) {
 	failed := r.asked
 	if r.asked = nil; failed != nil {
-		failed.doubted = t.Now() + doubtFor
+		t.doubt(failed)
 		t.tell(Withheld, failed, r.ID)
 	}
 	for ; r.asked == nil && r.tried < len(r.Offers); r.tried++ {
@@ -230,4 +237,13 @@ func (t *Topic) overdue(r *Rumour) {
 	if r.asked == nil {
 		t.forget(r)
 	}
+}
+
+func (t *Topic) doubt(p *Peer) {
+	others := slices.DeleteFunc(t.doubts, func(d doubt) bool { return d.peer == p.Link.Peer || d.until <= t.Now() })
+	t.doubts = append(others[max(0, len(others)+1-maxRetained):], doubt{p.Link.Peer, t.Now() + doubtFor})
+}
+
+func (t *Topic) doubted(p *Peer) bool {
+	return slices.ContainsFunc(t.doubts, func(d doubt) bool { return d.peer == p.Link.Peer && t.Now() < d.until })
 }

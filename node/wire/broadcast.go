@@ -9,6 +9,7 @@ const (
 	ClassGraft
 	ClassPrune
 	ClassSurvey
+	ClassSounding
 )
 
 // ShortID is the first half of an operation's id.
@@ -62,6 +63,21 @@ type Survey struct {
 	ID    ShortID // drawn by who began it
 }
 
+// Sounding measures links before a Survey.
+type Sounding struct {
+	Space  [32]byte
+	Stage  uint8
+	Micros uint32 // with Radius
+}
+
+// Stages of a sounding.
+const (
+	Ping   = iota // is flooded
+	Echo          // answers it at once
+	Radius        // tells the mean round trip of the sender's quickest links
+)
+
+func (*Sounding) class() uint8  { return ClassSounding }
 func (*Survey) class() uint8    { return ClassSurvey }
 func (*Gossip) class() uint8    { return ClassGossip }
 func (*IHave) class() uint8     { return ClassIHave }
@@ -84,6 +100,12 @@ func (f *IHave) fields(c *coder) {
 		c.fixed(m.ID[:])
 		number(c, &m.Hops)
 	})
+}
+
+func (f *Sounding) fields(c *coder) {
+	c.fixed(f.Space[:])
+	number(c, &f.Stage)
+	number(c, &f.Micros)
 }
 
 func (f *Prune) fields(c *coder) {

@@ -37,6 +37,8 @@ func v3Table(class uint8) (name string, blank func() added) {
 		return "graft", func() added { return new(Graft) }
 	case ClassSurvey:
 		return "survey", func() added { return new(Survey) }
+	case ClassSounding:
+		return "sounding", func() added { return new(Sounding) }
 	case ClassPrune:
 		return "prune", func() added { return new(Prune) }
 

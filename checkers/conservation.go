@@ -24,8 +24,8 @@ const (
 	iwantClass                 // likewise
 	idontwantClass             // half an id
 	graftClass
-	pruneClass    // half an id
-	surveyClass   // as many bytes
+	pruneClass    // half an id, peers
+	surveyClass   // half an id
 	soundingClass // a stage, a time
 )
 

@@ -178,7 +178,7 @@ func (b *Broadcast) Control(l *overlay.Link, f wire.Frame) {
 		}
 	case *wire.Prune:
 		if t, p := b.peer(l, f.Space); p != nil {
-			t.tell(Pruned, p, f.ID)
+			t.strategy.Hear(t, Event{Pruned, p, f.ID, f})
 		}
 	}
 }

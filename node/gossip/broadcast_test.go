@@ -12,6 +12,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/rights"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -156,7 +157,9 @@ func (c *caster) read(b []byte) string {
 	case *wire.IWant:
 		f.Ops = x.Ops
 	case *wire.Prune:
-		text += " " + c.called(x.ID)
+		if text += " " + c.called(x.ID); len(x.Peers) > 0 {
+			text += fmt.Sprint("with ", len(x.Peers), " peers")
+		}
 	case *wire.Sounding:
 		text = [...]string{"ping", "echo", fmt.Sprint("radius ", x.Micros)}[x.Stage]
 	case *wire.Survey:
@@ -222,5 +225,23 @@ func TestRejoinedBoasts(t *testing.T) {
 	rumours := c.topics[0].rumours
 	if offers := rumours[shortID(c.id("a"))].Offers; len(rumours) != maxAwaited || len(offers) != 1 {
 		t.Errorf("%d rumours, %d offers of one", len(rumours), len(offers))
+	}
+}
+
+// TestPeerExchange: those whom a pinned peer names are learnt, up to a number; a stranger's are not.
+func TestPeerExchange(t *testing.T) {
+	c := newCaster(new(GossipSub), 2)
+	views := overlay.New(overlay.Config{Spaces: []op.SpaceID{c.log.ID}, Membership: overlay.Membership{Active: 5, Passive: 30}, Random: c.random})
+	c.Broadcast.overlay = views
+	views.Pin(2)
+	c.do("beat 1")
+	f := wire.Prune{Space: c.log.ID}
+	for p := range step.Addr(wire.MaxPeers) {
+		f.Peers = append(f.Peers, 100+p)
+	}
+	for i, want := range [][]step.Addr{nil, f.Peers[:prunePeers]} {
+		if c.Control(c.topics[0].Peers[i].Link, &f); !slices.Equal(views.Holders(c.log.ID), want) {
+			t.Errorf("of peer %d it learnt %v", i+1, views.Holders(c.log.ID))
+		}
 	}
 }

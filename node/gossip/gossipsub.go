@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
@@ -17,6 +18,7 @@ const (
 	lazyDegree    = 6  // D_lazy
 	gossipShare   = 4  // 1/GossipFactor
 	gossipWindows = 3  // mcache_gossip, in heartbeats
+	prunePeers    = 16 // PrunePeers
 	pruneBackoff  = time.Minute
 	improveEvery  = 60 // heartbeats between two opportunistic grafts
 	improveBy     = 2  // peers
@@ -24,7 +26,7 @@ const (
 
 // GossipSub sends operations over a mesh of about six of the neighbours, and tells some others at each heartbeat what passed
 // lately (libp2p's gossipsub v1.1, with IDONTWANT of v1.2 for what is not small). It needs an active view of about twice its mesh.
-// Peer exchange and the quota of outbound connections are left out: whom a node knows is the overlay's matter.
+// Peers that are exchanged enter the passive view: whom a node dials is the overlay's matter.
 type GossipSub struct {
 	scores  scores
 	windows [gossipWindows][]wire.Mention // what was spread since each of the last heartbeats
@@ -78,6 +80,9 @@ func (s *GossipSub) Hear(t *Topic, e Event) {
 		}
 	case Pruned:
 		s.leave(t, p)
+		if peers := e.Frame.(*wire.Prune).Peers; x.value >= exchangeThreshold {
+			t.Learn(peers[:min(len(peers), prunePeers)]...)
+		}
 	case Grafted:
 		early := t.Now() < x.backoff
 		if early {
@@ -104,7 +109,7 @@ func (s *GossipSub) heartbeat(t *Topic) {
 	case len(mesh) > meshHigh:
 		shuffle(t, mesh[meshByScore:])
 		for _, p := range mesh[meshDegree:] {
-			s.prune(t, p)
+			s.prune(t, p, s.exchange(t, p)...)
 		}
 	case s.beats%improveEvery == 0:
 		if median := s.scores.of(mesh[len(mesh)/2]).value; median < improveThreshold {
@@ -140,9 +145,19 @@ func (s *GossipSub) graft(t *Topic, n int, good func(score float64) bool) {
 	}
 }
 
-func (s *GossipSub) prune(t *Topic, p *Peer) {
+// exchange draws the peers of whom one is told that is pruned for want of room alone.
+func (s *GossipSub) exchange(t *Topic, to *Peer) (others []step.Addr) {
+	peers := slices.DeleteFunc(slices.Clone(t.Peers), func(p *Peer) bool { return p == to || s.scores.of(p).value < 0 })
+	shuffle(t, peers)
+	for _, p := range peers[:min(len(peers), prunePeers)] {
+		others = append(others, p.Link.Peer)
+	}
+	return others
+}
+
+func (s *GossipSub) prune(t *Topic, p *Peer, others ...step.Addr) {
 	s.leave(t, p)
-	t.Send(p, &wire.Prune{Space: t.Space})
+	t.Send(p, &wire.Prune{Space: t.Space, Peers: others})
 }
 
 func (s *GossipSub) leave(t *Topic, p *Peer) {

@@ -9,8 +9,8 @@ import (
 )
 
 // GossipSub v1.1 leaves weights and thresholds to the application. With these, all that a peer can earn is outweighed by two
-// invalid operations, by five broken promises, or by silence in a busy mesh. P5 and P6 are 0: a node has no other opinion of a
-// peer, and its address is opaque.
+// invalid operations, by five broken promises, or by silence in a busy mesh. There is no P6, which counts peers at one IP
+// address: a node knows a peer by an opaque name alone.
 const (
 	meshedWeight     = 0.01 // P1, a heartbeat
 	meshedCap        = 100
@@ -18,9 +18,11 @@ const (
 	deliveredShare   = 0.05 // P3 and P3b, of weight -1: so much of the traffic is expected of a peer in the mesh
 	activation       = 10   // heartbeats in the mesh after which it is
 	invalidWeight    = -10  // P4
+	pinnedBonus      = 5    // P5, the application's own: for beacons and anchors, which no stranger can become
 	misbehavedExcess = 1    // P7, of weight -1: so much is forgiven
 	decay            = 0.97 // of all counters, a heartbeat
 
+	exchangeThreshold = pinnedBonus // AcceptPXThreshold
 	improveThreshold  = 1
 	gossipThreshold   = -10
 	publishThreshold  = -50
@@ -82,6 +84,9 @@ func (s *scores) beat(t *Topic, window int) {
 		x.first, x.unwanted[window] = min(x.first, firstCap), nil
 		x.value = float64(meshedWeight*float64(min(x.meshed, meshedCap))) + x.first - s.deficit(x) - x.failures +
 			float64(invalidWeight*excess(x.invalid, 0)) - excess(x.misbehaved, misbehavedExcess)
+		if i >= 0 && t.Pinned(t.Peers[i]) {
+			x.value += pinnedBonus
+		}
 		for _, counter := range [...]*float64{&x.first, &x.delivered, &x.failures, &x.invalid, &x.misbehaved} {
 			if *counter *= decay; *counter < 0.01 {
 				*counter = 0

@@ -24,7 +24,7 @@ type Event struct {
 	Kind  EventKind
 	Peer  *Peer        // nil in a Heartbeat
 	ID    wire.ShortID // of the operation that it concerns, if any
-	Frame wire.Frame   // with Sounded; valid during the call
+	Frame wire.Frame   // with Pruned and Sounded; valid during the call
 }
 
 // EventKind says what the peer of an event did.

@@ -58,6 +58,12 @@ func (t *Topic) Send(p *Peer, f wire.Frame) {
 	t.node.overlay.Send(p.Link, step.Reliable, f, t.node.out)
 }
 
+// Pinned tells whether a peer is a beacon or an anchor of this node.
+func (t *Topic) Pinned(p *Peer) bool { return t.node.overlay.Pinned(p.Link) }
+
+// Learn adds peers to the passive view, from which the overlay fills free places.
+func (t *Topic) Learn(peers ...step.Addr) { t.node.overlay.Learn(t.Space, peers...) }
+
 // Offered lists the missing operations that a peer announced and for which no answer is still hoped, oldest first.
 func (t *Topic) Offered(p *Peer) (ids []wire.ShortID) {
 	for _, d := range t.deadlines {

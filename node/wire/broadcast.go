@@ -1,5 +1,7 @@
 package wire
 
+import "github.com/lifegraph-os/lgos-sim/node/step"
+
 // Classes of the frames of broadcast, named as Plumtree and GossipSub name them.
 const (
 	ClassGossip = iota + 16
@@ -54,7 +56,8 @@ type Graft struct{ Space [32]byte }
 // Prune asks for announcements from now on, instead of operations.
 type Prune struct {
 	Space [32]byte
-	ID    ShortID // of the operation that gave the reason, if one did
+	ID    ShortID     // of the operation that gave the reason, if one did
+	Peers []step.Addr // up to MaxPeers whom the receiver might ask instead
 }
 
 // Survey is flooded to find the quickest links.
@@ -111,9 +114,14 @@ func (f *Sounding) fields(c *coder) {
 func (f *Prune) fields(c *coder) {
 	c.fixed(f.Space[:])
 	c.fixed(f.ID[:])
+	list(c, &f.Peers, MaxPeers, number)
+}
+
+func (f *Survey) fields(c *coder) {
+	c.fixed(f.Space[:])
+	c.fixed(f.ID[:])
 }
 
 func (f *IWant) fields(c *coder)     { (*IHave)(f).fields(c) }
-func (f *IDontWant) fields(c *coder) { (*Prune)(f).fields(c) }
-func (f *Survey) fields(c *coder)    { (*Prune)(f).fields(c) }
+func (f *IDontWant) fields(c *coder) { (*Survey)(f).fields(c) }
 func (f *Graft) fields(c *coder)     { c.fixed(f.Space[:]) }

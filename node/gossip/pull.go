@@ -29,6 +29,9 @@ type pull struct {
 	resumed int // how many it had brought when more was last asked for
 }
 
+// small tells whether little is to come of a pull. Missing causes do not wait for such a one: over slow links one follows the other.
+func (x *pull) small() bool { return x.claim.Count < x.count+pushOps && x.brought < pushOps }
+
 // begin pulls what a neighbour claims: no more than it had then, for what came to it later is still being broadcast. Who has missed much
 // takes all, for that broadcast is not coming, and each further pull would cost a round trip at each hop.
 func (s *reconciling) begin(p *partner) {

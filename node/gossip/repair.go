@@ -24,7 +24,7 @@ func (r *Reconciler) Repair(now time.Duration, out *step.Effects) (pending bool)
 		s := r.space(log)
 		if !log.Waits() {
 			s.wishes = nil
-		} else if !s.busy() || s.holder.suspect {
+		} else if !s.busy() || s.holder.suspect || s.holder.pull.small() {
 			s.repair()
 		}
 		pending = s.choose() || log.Waits() || pending

@@ -35,15 +35,15 @@ type peering struct {
 }
 
 type peerConn struct {
-	conn step.Conn
-	peer sim.HostID
+	conn   step.Conn
+	peer   sim.HostID
+	chosen bool // the peer had active views too when it came up; its next life may have another kernel
 }
 
 // tie is one entry of an active view.
 type tie struct {
 	peerConn
 	space   key
-	chosen  bool          // the peer has active views too
 	alone   time.Duration // since when the peer has no such entry; 0 while it has
 	widowed bool          // because it went down
 }
@@ -68,7 +68,7 @@ func (o *overlay) Observe(e *sim.Event) {
 		if n := e.Effect.(*step.Note); n.Kind != step.NoteNeighbour || !o.truth.host(e.Host).Honest {
 			return
 		} else if n.N > 0 {
-			o.enter(e, tie{peerConn: peerConn{step.Conn(n.N), sim.HostOf(n.Peer)}, space: n.Op})
+			o.enter(e, tie{peerConn: peerConn{conn: step.Conn(n.N), peer: sim.HostOf(n.Peer)}, space: n.Op})
 		} else if t := p.tie(n.Op, sim.HostOf(n.Peer)); t != nil {
 			o.leave(e, *t)
 		}
@@ -81,7 +81,7 @@ func (o *overlay) Observe(e *sim.Event) {
 		p.up, p.conns = false, nil
 	case sim.OnConnUp:
 		in := e.Input.(*step.ConnUp)
-		p.conns = append(p.conns, peerConn{in.Conn, sim.HostOf(in.Peer)})
+		p.conns = append(p.conns, peerConn{in.Conn, sim.HostOf(in.Peer), o.hosts[sim.HostOf(in.Peer)].chooses})
 	default:
 		gone := endedConn(e)
 		p.conns = slices.DeleteFunc(p.conns, func(c peerConn) bool { return c.conn == gone })
@@ -121,14 +121,15 @@ func (o *overlay) enter(e *sim.Event, t tie) {
 	p, at := &o.hosts[e.Host], e.Key.At
 	o.changes++
 	o.checked++
-	if !slices.Contains(p.conns, t.peerConn) {
+	over := slices.IndexFunc(p.conns, func(c peerConn) bool { return c.conn == t.conn && c.peer == t.peer })
+	if over < 0 {
 		o.fail(at, e.ID(), "host %d takes host %d for a neighbour over a connection that it has not", e.Host, t.peer)
 		return
 	}
 	if p.tie(t.space, t.peer) != nil {
 		o.fail(at, e.ID(), "host %d has host %d twice in its active view of space %s", e.Host, t.peer, short(t.space))
 	}
-	t.chosen = o.hosts[t.peer].chooses
+	t.chosen = p.conns[over].chosen
 	if back := o.hosts[t.peer].tie(t.space, e.Host); back != nil {
 		o.symmetric(t.peer, back, at)
 		back.alone, back.widowed = 0, false
@@ -241,7 +242,7 @@ func (o *overlay) filled(at time.Duration, space key, hosts []sim.HostID, v sim.
 		places += min(views.Active, (views.Degree-views.Side)/len(o.truth.host(h).Spaces), len(hosts)-1)
 	}
 	o.checked += choosers
-	if active < places-choosers && !o.truth.Signals.Unrelayed {
+	if active < places-choosers && !o.truth.Signals.unrelayed() {
 		o.fail(at, "", "the active views of %d hosts in space %s have settled with %d of %d places taken", choosers, short(space), active, places)
 	}
 	places = choosers * min(views.Passive, (len(hosts)-1-views.Active)*2/3)

@@ -11,12 +11,14 @@ import (
 
 // SignalFigures say who does signaling, and how nodes keep to them.
 type SignalFigures struct {
-	Services             []sim.HostID
+	Services, Relays     []sim.HostID
 	RedialMin, RedialMax time.Duration // a service is dialled again after half to all of a wait that doubles between these
 	Renewal              time.Duration // a node registers again this often
 	Lease                time.Duration // a service keeps a silent client so long
-	Unrelayed            bool          // there is no relay, so that some pairs may never connect
 }
+
+// unrelayed tells whether there are NATs and no relay, so that some pairs may never connect.
+func (f *SignalFigures) unrelayed() bool { return len(f.Services) > 0 && len(f.Relays) == 0 }
 
 // Classes of the frames of signaling.
 const (

@@ -200,8 +200,15 @@ func (t *Truth) parted(a, b sim.HostID, from, to time.Duration) bool {
 }
 
 // undisturbed is from when on no fault came between two hosts, until an instant; not before another instant. What stood still
-// under a fault may do so until the connection is given up.
+// under a fault may do so until the connection is given up. Their way may lead over any relay.
 func (t *Truth) undisturbed(a, b sim.HostID, from, to time.Duration) time.Duration {
+	for _, relay := range t.Signals.Relays {
+		from = t.linkUndisturbed(a, relay, t.linkUndisturbed(relay, b, from, to), to)
+	}
+	return t.linkUndisturbed(a, b, from, to)
+}
+
+func (t *Truth) linkUndisturbed(a, b sim.HostID, from, to time.Duration) time.Duration {
 	for i := range t.near(a, b) {
 		if c := &t.Reach[i]; c.Begin <= to && c.End+t.Net.DownMax >= from && c.Parts(a, b) {
 			from = max(from, min(c.End+t.Net.DownMax, to))

@@ -100,7 +100,9 @@ func (b *build) signalFigures(t *checkers.Truth) {
 		return
 	}
 	t.Signals = checkers.SignalFigures{RedialMin: 500 * time.Millisecond, RedialMax: 4 * time.Second, Renewal: 10 * time.Second, Lease: 90 * time.Second}
-	t.Signals.Unrelayed = !slices.ContainsFunc(b.scenario.Groups, func(g Group) bool { return g.Relay != nil })
+	for _, r := range b.webRTC.Relays {
+		t.Signals.Relays = append(t.Signals.Relays, r.Host)
+	}
 	for _, a := range b.signaling.Services {
 		t.Signals.Services = append(t.Signals.Services, sim.HostOf(a))
 	}

@@ -282,7 +282,7 @@ func twoWriters() Scenario {
 	s.Duration = 10 * time.Minute
 	s.Sample = time.Minute
 	s.Network = Network{Kind: "matrix", File: best, Jitter: 0.1}
-	s.Node = Node{Fanout: 8} // all of them: a detour now and then would bring a writer bursts instead of a stream
+	s.Node = Node{Fanout: 8, Strategy: "flood"} // all of them: a detour now and then would bring a writer bursts instead of a stream
 	s.Disk = Disk{Strict: 2 * time.Millisecond}
 	s.Groups = []Group{{Name: "writers", Count: 2, Role: "owner"}, {Name: "readers"}}
 	s.Work = []Work{{&workload.Trace{Writers: []string{"writers"}, File: best, Near: 130 * time.Millisecond, Far: 400 * time.Millisecond}}}
@@ -304,7 +304,7 @@ func allAtOnce() Scenario {
 		Spaces:  []string{"project", "guild", "town"},
 	}
 	s.Groups = []Group{
-		{Name: "owners", Count: 6, Role: "owner", All: true},
+		{Name: "owners", Count: 5, Role: "owner", All: true},
 		{Name: "readers", Role: "member"},
 		{Name: "authors", Share: 0.2, Role: "member", Device: "laptop"},
 		{Name: "lenders", Count: 12, Role: "member", Device: "desktop"},

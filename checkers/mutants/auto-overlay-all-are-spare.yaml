@@ -7,5 +7,6 @@ replace: |-
 about: "Connections count as spare beside those of other peers."
 scenario: calm-day
 nodes: 20
+set: {kernel: 2}
 caught_by: delivery
 silent: [policy]

@@ -7,5 +7,6 @@ replace: |-
 about: "A connection that a stranger opened is taken for a known one."
 scenario: calm-day
 nodes: 12
+set: {kernel: 2}
 caught_by: panic
 silent: [policy, compute]

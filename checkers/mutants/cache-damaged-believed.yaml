@@ -5,5 +5,6 @@ replace: "len(bytes.Clone(record[n:])) != len(seal(key, record[:n], out))"
 scenario: worn-caches
 nodes: 20
 seeds: 40
+set: {kernel: 2}
 caught_by: convergence
 silent: [policy]

@@ -5,5 +5,6 @@ replace: "c.found[r.Key] = r.Value"
 scenario: worn-caches
 nodes: 20
 seeds: 12
+set: {kernel: 2}
 caught_by: durability
 silent: [policy]

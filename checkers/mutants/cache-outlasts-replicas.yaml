@@ -5,5 +5,6 @@ replace: "len(c.entries) == 0"
 scenario: worn-caches
 nodes: 20
 seeds: 12
+set: {kernel: 2}
 caught_by: durability
 silent: [policy]

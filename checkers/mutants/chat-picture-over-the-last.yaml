@@ -5,6 +5,7 @@ find: |2-
 replace: |2-
   	b := x.shown[:0] // the picture before is not needed any more
 scenario: households
+set: {kernel: 2}
 caught_by: convergence
 silent: [policy, durability]
 seeds: 16

@@ -6,5 +6,6 @@ replace: |2-
   		t.dirty = true // patience brings it up again
 scenario: full-disk
 seeds: 40
+set: {kernel: 2}
 caught_by: compute
 silent: [policy, convergence]

@@ -6,5 +6,6 @@ replace: |2-
   		c.answered[r.Task] = false
 scenario: dismissed
 seeds: 20
+set: {kernel: 2}
 caught_by: compute
 silent: [policy, convergence, delivery]

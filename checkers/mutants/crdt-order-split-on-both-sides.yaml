@@ -5,5 +5,6 @@ replace: c, x.n-head.n, c-1, x.flags
 scenario: drafting
 nodes: 60
 seeds: 20
+set: {kernel: 2}
 caught_by: convergence
 silent: [policy, compute, durability]

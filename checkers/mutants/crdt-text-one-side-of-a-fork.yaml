@@ -7,5 +7,6 @@ replace: |-
 scenario: late-twins
 nodes: 60
 seeds: 20
+set: {kernel: 2}
 caught_by: convergence
 silent: [policy, compute, delivery, durability]

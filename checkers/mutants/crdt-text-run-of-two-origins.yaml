@@ -7,5 +7,6 @@ replace: |-
 scenario: drafting
 nodes: 60
 seeds: 60
+set: {kernel: 2}
 caught_by: convergence
 silent: [policy, compute, durability]

@@ -7,5 +7,6 @@ replace: |2-
   	packOps   = 4 * op.MaxPack // of one in a pack
   	packBytes = 8 << 20
 scenario: long-history
+set: {kernel: 2}
 caught_by: convergence
 silent: [policy, compute]

@@ -4,5 +4,6 @@ find: return a.conn == c && a.space == space })
 replace: return a.space == space })
 scenario: partition-heal
 nodes: 60
+set: {kernel: 2}
 caught_by: delivery
 silent: [policy, compute]

@@ -12,5 +12,6 @@ replace: |2-
   // unsent
 scenario: partition-heal
 nodes: 24
+set: {kernel: 2}
 caught_by: delivery
 silent: [convergence, policy, compute]

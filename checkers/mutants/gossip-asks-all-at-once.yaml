@@ -3,5 +3,6 @@ file: node/gossip/gossip.go
 find: "case s.space != log.ID, !same && (s.done || now >= s.since+syncTurn):"
 replace: "case s.space != log.ID, !same:"
 scenario: long-offline
+set: {kernel: 2}
 caught_by: delivery
 silent: [policy, convergence, durability]

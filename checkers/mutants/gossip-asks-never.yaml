@@ -6,6 +6,6 @@ replace: |-
   case len(unknown) > 512:
 scenario: calm-day
 nodes: 30
-set: {fanout: "1", gossip: "10s"}
+set: {kernel: 2, fanout: "1", gossip: "10s"}
 caught_by: delivery
 silent: [policy, compute]

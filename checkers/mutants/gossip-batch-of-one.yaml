@@ -16,5 +16,6 @@ replace: |-
   // Compare
 scenario: calm-day
 nodes: 20
+set: {kernel: 2}
 caught_by: delivery
 silent: [policy, compute]

@@ -6,5 +6,6 @@ replace: |-
   if log == nil || !l.Open(h.Space) || int(h.Count) == log.Count() {
 scenario: halves
 nodes: 60
+set: {kernel: 2}
 caught_by: delivery
 silent: [policy, compute]

@@ -6,5 +6,6 @@ replace: |-
   wire.IDsOf(ids[1:min(len(ids), wire.MaxIDs)]...)
 scenario: partition-heal
 nodes: 20
+set: {kernel: 2}
 caught_by: delivery
 silent: [policy, compute, convergence]

@@ -6,6 +6,6 @@ replace: |-
   g.Greet(g.overlay.Links()[0], out)
 scenario: calm-day
 nodes: 60
-set: {fanout: "1", gossip: "10s"}
+set: {kernel: 2, fanout: "1", gossip: "10s"}
 caught_by: delivery
 silent: [policy, compute, durability]

@@ -4,5 +4,6 @@ find: ok && !slices.Contains(found, e) {
 replace: ok && len(found) == 0 {
 scenario: partition-heal
 nodes: 60
+set: {kernel: 2}
 caught_by: delivery
 silent: [policy, compute]

@@ -5,5 +5,6 @@ find: |2-
 replace: |2-
   	if log == nil || !l.First(h.Space) || log.HeadsDigest() == h.Digest {
 scenario: households
+set: {kernel: 2}
 caught_by: delivery
 silent: [policy, compute]

@@ -4,5 +4,6 @@ find: return s.again <= now })
 replace: return s.until <= now })
 scenario: withholders
 nodes: 60
+set: {kernel: 2}
 caught_by: delivery
 silent: [policy, compute]

@@ -5,5 +5,6 @@ find: |2-
 replace: |2-
   	if log := g.journal.Log(space); fresh > 0 && offered >= syncOps && log != nil { // a smaller answer was the last
 scenario: offline
+set: {kernel: 2}
 caught_by: delivery
 silent: [policy, compute]

@@ -9,5 +9,6 @@ replace: |-
   if n := len(tips); n >= wire.MaxChains {
 scenario: partition-heal
 nodes: 60
+set: {kernel: 2}
 caught_by: delivery
 silent: [policy, compute]

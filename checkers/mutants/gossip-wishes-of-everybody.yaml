@@ -8,5 +8,6 @@ replace: |-
   				g.overlay.Send(l, step.Reliable, &wire.Want{Space: log.ID, IDs: wire.IDsOf(ids[:min(len(ids), wire.MaxIDs)]...)}, out)
   			}
 scenario: long-offline
+set: {kernel: 2}
 caught_by: delivery
 silent: [policy, convergence, durability]

@@ -5,5 +5,6 @@ replace: "cmp.Or(cmp.Compare(x.Clock, y.Clock), m.Element.Compare(n.Element), st
 scenario: crowd
 nodes: 24
 seeds: 12
+set: {kernel: 2}
 caught_by: convergence
 silent: [policy, compute, delivery, durability]

@@ -5,5 +5,6 @@ replace: "if x.read(g, e); len(x.of[e]) > 0 {\n\t\t\tx.due.remove(e)\n\t\t}"
 scenario: seekers
 nodes: 24
 seeds: 20
+set: {kernel: 2}
 caught_by: convergence
 silent: [policy, compute, durability]

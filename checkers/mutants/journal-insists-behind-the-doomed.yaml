@@ -5,5 +5,6 @@ replace: in.Err == 0 || len(j.disk.flying) >= 0
 scenario: full-disk
 nodes: 60
 seeds: 20
+set: {kernel: 2}
 caught_by: durability
 silent: [policy, convergence]

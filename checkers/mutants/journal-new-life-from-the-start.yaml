@@ -5,5 +5,6 @@ replace: "\t\tif from = l.Heads(); l.own.seq == 0 && len(d.Named()) == 0 {\n\t\t
 scenario: crash-storm
 nodes: 20
 seeds: 12
+set: {kernel: 2}
 caught_by: convergence
 silent: [policy]

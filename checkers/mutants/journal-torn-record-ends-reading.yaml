@@ -5,5 +5,6 @@ replace: "\t\tif len(r.Value) < 64 {\n\t\t\tbreak\n\t\t}\n\t\tvar ops []*op.Oper
 scenario: torn-records
 nodes: 20
 seeds: 12
+set: {kernel: 2}
 caught_by: durability
 silent: [policy]

@@ -5,5 +5,6 @@ replace: "t.work, c.queue = finished,"
 scenario: worn-caches
 nodes: 20
 seeds: 12
+set: {kernel: 2}
 caught_by: compute
 silent: [policy]

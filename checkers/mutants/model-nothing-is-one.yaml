@@ -5,5 +5,6 @@ replace: "if file != nil && sha256.Sum256(file) !="
 scenario: worn-caches
 nodes: 20
 seeds: 12
+set: {kernel: 2}
 caught_by: compute
 silent: [policy]

@@ -7,5 +7,6 @@ replace: |2-
   			continue // nobody waits for an answer
 scenario: full-disk
 seeds: 40
+set: {kernel: 2}
 caught_by: compute
 silent: [policy, convergence]

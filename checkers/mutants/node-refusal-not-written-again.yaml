@@ -6,5 +6,6 @@ replace: |2-
   		n.wordless = n.wordless && in.ID == refusalCommit
 scenario: dismissed
 seeds: 12
+set: {kernel: 2}
 caught_by: compute
 silent: [policy, convergence]

@@ -5,5 +5,6 @@ replace: "if i != e.Index {\n\t\t\tg.SetVoid(log.Entry(i).Op)\n\t\t}"
 scenario: reopened
 nodes: 20
 seeds: 12
+set: {kernel: 2}
 caught_by: convergence
 silent: [policy]

@@ -5,5 +5,6 @@ replace: "next < log.Count(); next++ {\n\t\t\tif len(ops) > 0 && next == log.Cou
 scenario: editing-sprint
 nodes: 20
 seeds: 12
+set: {kernel: 2}
 caught_by: convergence
 silent: [policy]

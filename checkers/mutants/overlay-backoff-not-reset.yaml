@@ -7,5 +7,6 @@ replace: |-
   l.spare
 scenario: crash-storm
 nodes: 40
+set: {kernel: 2}
 caught_by: delivery
 silent: [policy, compute, convergence]

@@ -5,5 +5,6 @@ find: |2-
 replace: |2-
   	l.Version = v
 scenario: moved-on
+set: {kernel: 2}
 caught_by: convergence
 silent: [policy, compute]

@@ -14,5 +14,6 @@ replace: |2-
   	l.up, l.credit = true, step.SendCredit
 scenario: crash-storm
 nodes: 60
+set: {kernel: 2}
 caught_by: delivery
 silent: [policy, compute, convergence]

@@ -4,5 +4,6 @@ find: |2-
   			o.next = at + 1 // where only one place is free, another has a turn next time
 replace: ""
 scenario: many-circles
+set: {kernel: 2}
 caught_by: durability
 silent: [policy, compute]

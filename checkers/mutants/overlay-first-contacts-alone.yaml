@@ -3,6 +3,7 @@ file: node/overlay/overlay.go
 find: 'first := o.next'
 replace: 'first := 0'
 scenario: old-invitations
+set: {kernel: 2}
 caught_by: delivery
 silent: [policy]
 seeds: 8

@@ -5,5 +5,6 @@ find: |2-
 replace: |2-
   			o.next = i + 1 // where only one place is free, another has a turn next time
 scenario: old-invitations
+set: {kernel: 2}
 caught_by: delivery
 silent: [compute]

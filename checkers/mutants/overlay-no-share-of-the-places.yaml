@@ -5,5 +5,6 @@ find: |2-
 replace: |2-
   	return len(o.links) < o.cfg.Degree
 scenario: many-circles
+set: {kernel: 2}
 caught_by: convergence
 silent: [policy, compute]

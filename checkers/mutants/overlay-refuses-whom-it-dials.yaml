@@ -5,5 +5,6 @@ find: |2-
 replace: |2-
   		if o.knows(in.Peer) || !o.welcome(in.Peer) { // one connection to a peer is enough
 scenario: severed
+set: {kernel: 2}
 caught_by: delivery
 silent: [policy, compute]

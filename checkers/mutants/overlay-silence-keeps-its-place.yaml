@@ -3,5 +3,6 @@ file: node/overlay/overlay.go
 find: 'now >= l.since+greetWait'
 replace: 'now >= l.since+100*greetWait'
 scenario: squatters
+set: {kernel: 2}
 caught_by: delivery
 silent: [policy, compute]

@@ -6,5 +6,6 @@ replace: |-
   if gone.Version != 0 && gone.spare {
 scenario: power-loss
 nodes: 40
+set: {kernel: 2}
 caught_by: delivery
 silent: [policy, compute, convergence]

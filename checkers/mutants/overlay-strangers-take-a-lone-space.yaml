@@ -5,6 +5,7 @@ find: |2-
 replace: |2-
    && len(o.links) < o.cfg.Degree
 scenario: many-circles
+set: {kernel: 2}
 caught_by: durability
 silent: [policy, compute]
 seeds: 60

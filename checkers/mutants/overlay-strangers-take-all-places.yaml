@@ -6,5 +6,6 @@ find: |2-
 replace: |2-
   	return same < perPeer && len(o.links) < o.cfg.Degree
 scenario: squatters
+set: {kernel: 2}
 caught_by: delivery
 silent: [policy, compute]

@@ -5,5 +5,6 @@ find: |2-
 replace: |2-
   l.Version >= wire.V1, syncOps
 scenario: mixed-kernels
+set: {kernel: 2}
 caught_by: delivery
 silent: [policy, compute]

@@ -7,5 +7,6 @@ replace: |2-
 scenario: worn-disk
 nodes: 60
 seeds: 20
+set: {kernel: 2}
 caught_by: durability
 silent: [policy, compute]

@@ -5,5 +5,6 @@ replace: s.outrun(i, all) || len(void) > 0 && s.role(g.author, all, void) < need
 scenario: revoked
 nodes: 24
 seeds: 20
+set: {kernel: 2}
 caught_by: policy
 silent: [compute]

@@ -5,5 +5,6 @@ replace: "g.Apply(x.Op, *x.Author, void && x.Op.Mutations[0].Code != op.Text)"
 scenario: reopened
 nodes: 20
 seeds: 12
+set: {kernel: 2}
 caught_by: convergence
 silent: [policy]

@@ -5,5 +5,6 @@ replace: "\tif len(g.words.words) == 0 {\n\t\tg.words.refresh(g)\n\t}\n"
 scenario: reopened
 nodes: 20
 seeds: 12
+set: {kernel: 2}
 caught_by: convergence
 silent: [policy]

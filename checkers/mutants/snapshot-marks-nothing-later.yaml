@@ -5,5 +5,6 @@ replace: ""
 scenario: reopened
 nodes: 20
 seeds: 12
+set: {kernel: 2}
 caught_by: convergence
 silent: [policy]

@@ -5,5 +5,6 @@ replace: "{ return !g.projects(x.Op) || x.Op.Schema > 1 && g.applied.add(g.numbe
 scenario: schema-change
 nodes: 20
 seeds: 12
+set: {kernel: 2}
 caught_by: convergence
 silent: [policy]

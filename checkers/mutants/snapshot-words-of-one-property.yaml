@@ -5,5 +5,6 @@ replace: "uint32(word), 0, m.n"
 scenario: reopened
 nodes: 20
 seeds: 12
+set: {kernel: 2}
 caught_by: convergence
 silent: [policy]

@@ -5,5 +5,6 @@ replace: "cmp.Compare(b.text, a.text)"
 scenario: reopened
 nodes: 20
 seeds: 12
+set: {kernel: 2}
 caught_by: convergence
 silent: [policy]

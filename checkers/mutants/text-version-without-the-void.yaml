@@ -9,5 +9,6 @@ replace: "all := t.operation(i).Mutations"
 scenario: late-twins
 nodes: 24
 seeds: 20
+set: {kernel: 2}
 caught_by: convergence
 silent: [policy, compute, delivery, durability]

@@ -175,7 +175,7 @@ func (r *reconciliation) supplies(e *sim.Event, h *reconciler, t *parley, f *fra
 		s.may.remove(o.number)
 		s.must.remove(o.number)
 	}
-	if pulled && s.ops > len(h.admitted)*r.spells(s, e.Key.At) {
+	if pulled && s.ops > (1+len(h.admitted))*r.spells(s, e.Key.At) { // the genesis is in the log, and was never admitted
 		r.fail(e.Key.At, e.ID(), "host %d, which has %d operations, has supplied host %d with %d within %v", e.Host, len(h.admitted), t.peer, s.ops, e.Key.At-s.since)
 	}
 }

@@ -19,6 +19,8 @@ run: ## simulate all-at-once at NODES=1000 and leave a report in results/runs/la
 	@$(MAKE) --no-print-directory build
 	$(SIM) run all-at-once --nodes $(NODES) --device auto --out results/runs/latest
 
+test mutants: export GOGC ?= 400
+
 test: ## everything that CI runs (needs a Vulkan driver and ONNX Runtime, or GPU=off, and Chromium, or BROWSER=off)
 	@scripts/setup.sh
 	@scripts/gun.sh

@@ -11,6 +11,7 @@ import (
 func TestAll(t *testing.T) {
 	for _, s := range All() {
 		t.Run(s.Name, func(t *testing.T) {
+			t.Parallel()
 			text, err := s.YAML()
 			if err != nil {
 				t.Fatal(err)

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,7 +10,9 @@ import (
 	"os/exec"
 	"path/filepath"
 	"reflect"
+	"slices"
 	"strconv"
+	"sync"
 
 	"github.com/spf13/cobra"
 
@@ -47,11 +50,15 @@ func newTwice() *cobra.Command {
 					flags = append(flags, "--set", kv)
 				}
 				var records [2]*results.Record
+				var errs [2]error
+				var both sync.WaitGroup
 				for k := range records {
-					out := filepath.Join(dir, fmt.Sprintf("%d-%d", i, k))
-					if records[k], err = runApart(cmd.Context(), out, 1+k*max(1, workers-1), append(flags, "--workers", strconv.Itoa(k*workers))); err != nil {
-						return err
-					}
+					out, line := filepath.Join(dir, fmt.Sprintf("%d-%d", i, k)), append(slices.Clone(flags), "--workers", strconv.Itoa(k*workers))
+					both.Go(func() { records[k], errs[k] = runApart(cmd.Context(), out, 1+k*max(1, workers-1), line) })
+				}
+				both.Wait()
+				if err := cmp.Or(errs[:]...); err != nil {
+					return err
 				}
 				if why := unequal(records[0], records[1]); why != "" {
 					p.row(fmt.Sprintf("%s %-18s ", p.mark(results.Fail, 7), s.Name), why)

@@ -9,30 +9,24 @@ import (
 
 // TestLiesAreDelivered reads the ledgers of small runs: each kind of lie was told, and those in packets reached hosts.
 func TestLiesAreDelivered(t *testing.T) {
-	kinds := map[string][]string{
-		"equivocators": {"equivocation"},
-		"forgers":      {"altered bytes", "bad signature", "stolen identity", "copied certificate"},
-		"trespassers":  {"trespass", "usurpation"},
-		"misfits":      (&byzantine.Misfit{}).Lies(),
-		"withholders":  {"withheld"},
-	}
-	for _, s := range scenarios.All() {
-		for _, kind := range kinds[s.Name] {
-			t.Run(s.Name+"/"+kind, func(t *testing.T) {
-				o, err := scenarios.Run(s, scenarios.Settings{Seed: 5, Nodes: 16})
-				if err != nil {
-					t.Fatal(err)
+	for name, liar := range map[string]byzantine.Spec{
+		"equivocators": &byzantine.Equivocator{}, "forgers": &byzantine.Forger{}, "trespassers": &byzantine.Trespasser{}, "misfits": &byzantine.Misfit{},
+		"withholders": &byzantine.Withholder{}, "hoarders": &byzantine.Hoarder{}, "boasters": &byzantine.Boaster{},
+	} {
+		for _, kernel := range []uint8{2, 3} { // liars wait for frames that set them off, and each has others
+			s, _ := scenarios.Find(name)
+			if s.Node.Kernel = kernel; kernel == 2 && name == "boasters" {
+				continue
+			}
+			o, err := scenarios.Run(s, scenarios.Settings{Seed: 5, Nodes: 16})
+			if err != nil {
+				t.Fatal(err)
+			}
+			for _, kind := range liar.Lies() {
+				if l := o.Result.Ledger.Lie(kind); l.Told == 0 || (l.Delivered == 0) != (kind == "withheld") {
+					t.Errorf("%s, kernel %d: %q was told %d times, and delivered %d", name, kernel, kind, l.Told, l.Delivered)
 				}
-				for _, l := range o.Result.Ledger.Lies {
-					if l.Kind == kind {
-						if l.Told == 0 || (l.Delivered == 0) != (kind == "withheld") {
-							t.Errorf("told %d, delivered %d", l.Told, l.Delivered)
-						}
-						return
-					}
-				}
-				t.Errorf("the ledger knows only of %v", o.Result.Ledger.Lies)
-			})
+			}
 		}
 	}
 }

@@ -337,7 +337,7 @@ func TestMistakes(t *testing.T) {
 		{"mutants --auto node/kernel --explained /nowhere", "/nowhere"}, {"mutants . x", `"x" is one folder too many`}, {"mutants /nowhere", `there is no folder "/nowhere"`}, {"run calm-day --max-wall soon", "--max-wall soon is not a time such as 30s"},
 		{"bench nosuch", "there are engine, gossip, crdt and gpu"}, {"bench engine --hosts 0", "--hosts 0 is not in 17.."}, {"bench engine --hosts 20,x", "--hosts 20,x is not a whole number"},
 		{"bench gossip --strategy shout", "is none of flood, gossipsub, plumtree"}, {"bench gossip --set 4,6", "write KEY=A,B"}, {"bench gossip --set fanout=4,x", "--set fanout"},
-		{"bench gossip --fail 1", "--fail 1: give a share"}, {"bench gossip --csv --json", "give one"}, {"run calm-day --set strategy=flood", "set kernel to 3"},
+		{"bench gossip --fail 1", "--fail 1: give a share"}, {"bench gossip --csv --json", "give one"}, {"run calm-day --set strategy=flood --set kernel=2", "set kernel to 3"},
 		{"bench gossip --nodes 0", "--nodes 0 is not in 3.."}, {"bench gossip --loss 7", "--loss 7: give a share"},
 		{"replay calm-day@1 --nodes 16 --until 5s/17/3", "--until 5s/17/3: there is no host 17; the run has 16"}, {"replay calm-day@1 --nodes 16 --host 17", "there is no host 17; the run has 16"},
 		{"trace calm-day@1 --nodes 16 --host 2,99", "--host 99: there is no host 99; the run has 16"}, {"trace calm-day@1 --host 4-2", "does not rise"}, {"trace calm-day@1 --host 0", "no host number"},

@@ -25,7 +25,7 @@ type planted struct {
 }
 
 func (p *planted) Step(now step.Now, in step.Input, out *step.Effects) {
-	if m, ok := in.(*step.Packet); ok && wire.Class(m.Bytes) == wire.ClassPush && now.Mono > 1200*time.Millisecond {
+	if m, ok := in.(*step.Packet); ok && (wire.Class(m.Bytes) == wire.ClassPush || wire.Class(m.Bytes) == wire.ClassGossip) && now.Mono > 1200*time.Millisecond {
 		switch p.bug {
 		case "deaf":
 			return
@@ -73,7 +73,7 @@ func plant(bug string) scenarios.Settings {
 // mask hides what another wording of a frame or an operation would change.
 func mask(text string) string {
 	text = regexp.MustCompile(`\b[0-9a-f]{12}\b`).ReplaceAllString(text, "ID")
-	text = regexp.MustCompile(`the whole trace: [^)]*`).ReplaceAllString(text, "the whole trace: SIZE")
+	text = regexp.MustCompile(`the whole trace:[^)]*`).ReplaceAllString(text, "the whole trace: SIZE")
 	text = regexp.MustCompile(`\d+ of \d+ steps`).ReplaceAllString(text, "N of N steps")
 	text = regexp.MustCompile(`\d+\.\d+s/\d+/\d+`).ReplaceAllString(text, "EVENT")
 	text = regexp.MustCompile(`\b[\d,]{3,} (with|without)\b`).ReplaceAllString(text, "N $1")

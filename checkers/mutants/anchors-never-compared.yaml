@@ -1,0 +1,8 @@
+about: Links to anchors are kept, and nothing is said over them.
+file: node/gossip/reconciler.go
+find: "l.Open(space) && r.g.overlay.Pinned(l)"
+replace: "l.First(space) && r.g.overlay.Pinned(l)"
+scenario: surrounded
+seeds: 6
+caught_by: delivery
+silent: [policy, compute]

@@ -45,7 +45,7 @@ type remoteAnswer struct {
 func newAvailability(b *book) *availability {
 	return &availability{
 		tally: tally{name: "availability"}, book: b, awaited: map[asking]*attempt{},
-		shelves: shelves{stocked: map[key]stocked{}, booted: map[key]time.Duration{}},
+		shelves: shelves{sources: map[key][]sim.HostID{}, stocked: map[key]stocked{}, booted: map[key][]time.Duration{}},
 	}
 }
 
@@ -131,6 +131,13 @@ func (a *availability) Verdict(end sim.End) sim.Verdict {
 	}
 	if a.truth.Node.Shelf > 0 {
 		told = append(told, a.shelves.compared, fmt.Sprintf("queries answered anew; no host keeps over %.1f %% of the graph", a.widest(s, end.View)))
+		a.metric("copies up to date though a holder lies", float64(a.shelves.doubted), "")
+		a.metric("priority subgraphs up to date", float64(a.shelves.followed), "")
+	}
+	for _, sp := range a.spaces {
+		if t := &a.truth.Spaces[sp.number]; t.Priority.Keepers != nil {
+			told = append(told, a.kept(sp, end), "bodies at the priority beacons of "+t.Name)
+		}
 	}
 	a.metric("attempts that had to be served", float64(a.owed), "")
 	a.metric("attempts cut off from a quorum", float64(a.barred), "")

@@ -12,9 +12,12 @@ import (
 // shelves is what availability has seen of views over spaces that their hosts do not hold (REP-4).
 type shelves struct {
 	holders  map[key][]sim.HostID
-	stocked  map[key]stocked       // by operation
-	booted   map[key]time.Duration // by space: when a holder last did
+	sources  map[key][]sim.HostID
+	stocked  map[key]stocked         // by operation
+	booted   map[key][]time.Duration // by space: when holders did
 	compared int
+	doubted  int // copies that had to be up to date though a holder lies
+	followed int // and those of priority subgraphs that had to be
 }
 
 // holders of a space, liars too.
@@ -34,9 +37,10 @@ func (a *availability) holders(s *space) []sim.HostID {
 // all that every holder had; it is not stale where holders were in reach; and a query is answered as these operations have it.
 func (a *availability) fetched(x *attempt, due time.Duration) (spaces []*space) {
 	var asked struct {
-		Spaces []key  `cbor:"spaces"`
-		View   string `cbor:"view"`
-		Query  string `cbor:"query"`
+		Spaces   []key  `cbor:"spaces"`
+		View     string `cbor:"view"`
+		Query    string `cbor:"query"`
+		Priority bool   `cbor:"priority"`
 	}
 	if x.first != step.Shown || a.cbor.Unmarshal(x.body, &asked) != nil {
 		return nil
@@ -51,12 +55,15 @@ func (a *availability) fetched(x *attempt, due time.Duration) (spaces []*space) 
 		}
 	}
 	for _, k := range parts {
-		if slices.Contains(a.truth.host(x.host).Spaces, k.space.id) {
+		lenders, keepers := a.holders(k.space), []sim.HostID(nil)
+		if p := a.truth.Spaces[k.space.number].Priority; asked.Priority && p.Types != nil {
+			lenders, keepers = slices.Concat(a.sources(k.space), p.Keepers), p.Keepers
+		} else if slices.Contains(a.truth.host(x.host).Spaces, k.space.id) {
 			continue
 		}
-		spaces, inReach = append(spaces, k.space), inReach && a.lends(k.space, x, due)
+		spaces, inReach = append(spaces, k.space), inReach && a.lends(k.space, lenders, x, 0)
 		if x.served > 0 {
-			a.recent(x, k)
+			a.recent(x, k, lenders, keepers)
 		}
 	}
 	if inReach {
@@ -65,52 +72,76 @@ func (a *availability) fetched(x *attempt, due time.Duration) (spaces []*space) 
 		}
 	}
 	if q, ok := readSearch(asked.Query); ok && asked.View == "query" && a.shelves.compared < mostInquiries {
-		a.compare(x, q, parts)
+		a.compare(x, q, parts, asked.Priority)
 	}
 	return spaces
 }
 
-// lends tells whether a holder in reach is asked early enough, where each who is out of reach costs the wait for the next.
-func (a *availability) lends(s *space, x *attempt, due time.Duration) bool {
-	near := slices.DeleteFunc(slices.Clone(a.holders(s)), func(h sim.HostID) bool { return !a.truth.serves(h, x.host, x.at, due) })
-	wait, size := time.Duration(len(a.holders(s))-len(near))*a.truth.Node.Hedge, 0
+// lends tells whether a lender in reach is asked early enough to leave some time, where each who is out of reach costs the wait for the next.
+// A keeper that has not had the time to fetch lends nothing.
+func (a *availability) lends(s *space, lenders []sim.HostID, x *attempt, left time.Duration) bool {
+	near := slices.DeleteFunc(slices.Clone(lenders), func(h sim.HostID) bool {
+		return !a.truth.serves(h, x.host, x.at, x.at+a.truth.Node.Round) || !slices.Contains(a.truth.host(h).Spaces, s.id) && !a.follows(h, s, 0, x.at)
+	})
+	wait, size := left+time.Duration(len(lenders)-len(near))*a.truth.Node.Hedge, 0
 	for _, o := range s.ops {
 		size += len(o.bytes)
 	}
 	return len(near) > 0 && !slices.ContainsFunc(near, func(h sim.HostID) bool { return !a.truth.fits(h, x.host, 2+size/step.SendCredit, wait) })
 }
 
-// stocked is how often honest hosts admitted an operation, and when last.
+// stocked is which honest hosts admitted an operation, and when all holders among them had; 0 before.
 type stocked struct {
-	times int
-	last  time.Duration
+	hosts bitset
+	all   time.Duration
 }
 
 // stocks follows what holders have to lend.
 func (a *availability) stocks(e *sim.Event) {
-	if n, is := e.Effect.(*step.Note); is && n.Kind == step.NoteApplied && a.truth.host(e.Host).Honest {
-		a.shelves.stocked[n.Op] = stocked{a.shelves.stocked[n.Op].times + 1, e.Key.At}
+	if n, is := e.Effect.(*step.Note); is && n.Kind == step.NoteApplied && a.ops[n.Op] != nil && a.ops[n.Op].honest {
+		s := a.shelves.stocked[n.Op]
+		s.hosts.add(int(e.Host))
+		lacks := func(h sim.HostID) bool { return !s.hosts.has(int(h)) && a.truth.host(h).Honest }
+		if sp := a.byID[array(a.ops[n.Op].head.Space)]; s.all == 0 && sp != nil && !slices.ContainsFunc(a.holders(sp), lacks) {
+			s.all = e.Key.At
+		}
+		a.shelves.stocked[n.Op] = s
 	}
-	if e.Kind == sim.OnBoot {
+	if e.Kind == sim.OnBoot && e.Life > 1 {
 		for _, id := range a.truth.host(e.Host).Spaces {
-			a.shelves.booted[id] = e.Key.At
+			a.shelves.booted[id] = append(a.shelves.booted[id], e.Key.At)
 		}
 	}
 }
 
-// recent judges that a copy which is called fresh has what all holders had when it was asked for. One who lies may leave that out, and
-// one who booted since may have lost it.
-func (a *availability) recent(x *attempt, k *set) {
+// recent judges that a copy which is called fresh has what all honest holders had when it was asked for, and keepers had the time to fetch.
+// One who booted since may have lost it. Two who lie may leave it out, and so may one, unless another answers in three quarters of a round.
+func (a *availability) recent(x *attempt, k *set, lenders, keepers []sim.HostID) {
+	liars := len(slices.DeleteFunc(slices.Clone(lenders), func(h sim.HostID) bool { return a.truth.host(h).Honest }))
+	if liars > 1 || liars == 1 && !a.lends(k.space, lenders, x, a.truth.Node.Round/4) {
+		return
+	}
+	var booted time.Duration
+	if i, _ := slices.BinarySearch(a.shelves.booted[k.space.id], x.replied); i > 0 {
+		booted = a.shelves.booted[k.space.id][i-1]
+	}
+	owed := 0
 	for _, o := range k.space.ops {
-		if s := a.shelves.stocked[o.id]; !k.members.has(o.index) && s.times == len(a.holders(k.space)) && s.last < x.at && o.at > a.shelves.booted[k.space.id] {
-			a.fail(x.replied, x.event, "host %d answers request %d of %v without operation %s, which all holders had at %v, and does not call that stale", x.host, x.id, x.at, o, s.last)
+		had := a.shelves.stocked[o.id].all
+		if had == 0 || had >= x.at || o.at <= booted || slices.ContainsFunc(keepers, func(h sim.HostID) bool { return !a.follows(h, k.space, had, x.at) }) {
+			continue
+		}
+		if owed = 1; !k.members.has(o.index) {
+			a.fail(x.replied, x.event, "host %d answers request %d of %v without operation %s, which all honest holders had at %v, and does not call that stale", x.host, x.id, x.at, o, had)
 			return
 		}
 	}
+	a.shelves.doubted += min(owed, liars)
+	a.shelves.followed += min(owed, len(keepers))
 }
 
-// compare answers a query anew, from the specs' state of each part.
-func (a *availability) compare(x *attempt, q *search, parts []*set) {
+// compare answers a query anew, from the specs' state of each part: with priority, from the elements of the whole state that have it.
+func (a *availability) compare(x *attempt, q *search, parts []*set, priority bool) {
 	var whole scenery
 	for _, k := range parts {
 		k.ruling = k.space.whole(k.members)
@@ -118,7 +149,11 @@ func (a *availability) compare(x *attempt, q *search, parts []*set) {
 		if k.fold(st) != nil {
 			return // which convergence tells
 		}
-		whole.all = append(whole.all, a.scenery(k, st.want).all...)
+		for _, f := range a.scenery(k, st.want).all {
+			if types := a.truth.Spaces[k.space.number].Priority.Types; !priority || types == nil || slices.Contains(types, f.kind) {
+				whole.all = append(whole.all, f)
+			}
+		}
 	}
 	slices.SortFunc(whole.all, (*figure).compare)
 	a.shelves.compared++

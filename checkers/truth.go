@@ -72,6 +72,7 @@ type Space struct {
 	Name    string
 
 	Placement // the first; zero where it has no beacons
+	Priority  Priority
 }
 
 // NetFigures say how long bytes take where no fault stands in the way.

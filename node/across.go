@@ -17,11 +17,12 @@ import (
 
 // viewAcross shows a view of the graph, named in "view" and with its own fields, over some "spaces" together. Those that the node does
 // not hold are fetched (REP-4). The answer has the view, the heads of all that it is made of, and is "stale" where no holder of one
-// space answered in time.
+// space answered in time. With "priority" a space that has a priority subgraph is shown as beacons have that, held or not (REP-1).
 func (n *Node) viewAcross(request uint64, body []byte) error {
 	var f struct {
-		Spaces [][]byte `cbor:"spaces"`
-		View   string   `cbor:"view"`
+		Spaces   [][]byte `cbor:"spaces"`
+		View     string   `cbor:"view"`
+		Priority bool     `cbor:"priority"`
 	}
 	if err := cbor.Unmarshal(body, &f); err != nil {
 		return fmt.Errorf("view_across: %w", err)
@@ -39,16 +40,13 @@ func (n *Node) viewAcross(request uint64, body []byte) error {
 	var absent []op.SpaceID
 	slices.SortFunc(f.Spaces, bytes.Compare)
 	for _, id := range slices.CompactFunc(f.Spaces, bytes.Equal) {
-		if log := n.journal.Log(op.SpaceID(id)); log != nil {
+		if log := n.journal.Log(op.SpaceID(id)); log != nil && !(f.Priority && n.shelved().HasPriority(log.ID)) {
 			held = append(held, &replica.Copy{Log: log, Rights: n.rights})
 		} else {
 			absent = append(absent, op.SpaceID(id))
 		}
 	}
-	if cfg := &n.cfg.Replication; n.shelf == nil {
-		n.shelf = replica.NewShelf(replica.ShelfConfig{Links: n.overlay, Store: n.cfg.Store, Signer: &n.keys, Random: n.random, Sources: cfg.Sources, Quota: cfg.Quota})
-	}
-	return n.shelf.Borrow(absent, n.now.Mono, func(fetched []*replica.Copy, fresh bool) {
+	return n.shelved().Borrow(absent, f.Priority, n.now.Mono, func(fetched []*replica.Copy, fresh bool) {
 		g, heads := n.joined(append(held, fetched...))
 		if _, view, err := graphRequest(g, nil, f.View, body); err != nil {
 			n.deny(request, err)
@@ -58,13 +56,21 @@ func (n *Node) viewAcross(request uint64, body []byte) error {
 	})
 }
 
+// shelved is the shelf, which is made when it is first needed.
+func (n *Node) shelved() *replica.Shelf {
+	if cfg := &n.cfg.Replication; n.shelf == nil {
+		n.shelf = replica.NewShelf(replica.ShelfConfig{Links: n.overlay, Store: n.cfg.Store, Signer: &n.keys, Random: n.random, Sources: cfg.Sources, Quota: cfg.Quota})
+	}
+	return n.shelf
+}
+
 // joined makes one graph of several spaces.
 func (n *Node) joined(parts []*replica.Copy) (g *graph.Graph, heads []op.ID) {
 	g = graph.New(n.cfg.Kernel.Known)
 	for _, c := range parts {
 		for _, e := range c.Log.Entries {
 			if n.out.Cost += op.CostAdmit; n.cfg.Kernel.Known(e.Op) && confined(c.Log, e.Op) {
-				g.Apply(e.Op, *c.Log.Author(e), c.Rights.IsVoid(c.Log, e.Index))
+				g.ApplyPart(e.Op, *c.Log.Author(e), c.Rights.IsVoid(c.Log, e.Index), func(x op.Element) bool { return c.Part.Has(c.Log, x) })
 			}
 		}
 		heads = append(heads, c.Log.Heads()...)
@@ -81,7 +87,9 @@ func confined(log *journal.Log, o *op.Operation) bool {
 func (n *Node) inspectShelf(answer []byte) []byte {
 	if n.shelf != nil {
 		for _, c := range n.shelf.Copies() {
-			answer = appendIDs(answer, c.Log.Heads())
+			if c.Part == nil { // heads do not tell the size of a part
+				answer = appendIDs(answer, c.Log.Heads())
+			}
 		}
 	}
 	return answer

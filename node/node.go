@@ -270,7 +270,7 @@ func (n *Node) timer(in *step.Timer) {
 		}
 		n.journal.Durable(n.replica.Oldest())
 	case pinBeacons:
-		n.quorums.Pin(n.now.Mono, n.out)
+		n.tendBeacons()
 	case showViews:
 		n.showViews()
 	case keepCaches:

@@ -22,6 +22,7 @@ type Replication struct {
 	FirstStart bool                             // its operator says that this beacon has never served
 	Sources    []replica.Source                 // spaces that it may fetch
 	Quota      int                              // bytes of them that it keeps
+	Keeps      []op.SpaceID                     // those of them of whose priority subgraphs it is a beacon
 }
 
 // replication is the parts that this calls for; the others are nil.
@@ -29,6 +30,7 @@ type replication struct {
 	quorums *replica.Quorums
 	beacon  *replica.Beacon
 	shelf   *replica.Shelf
+	keeper  *replica.Keeper
 	lender  replica.Lender
 
 	viewChanged bool // in this step
@@ -52,10 +54,24 @@ func (n *Node) bootReplication(disk []step.Record) {
 		}
 	}
 	n.replica.Use(n.quorums)
+	if len(cfg.Keeps) > 0 {
+		var err error
+		if n.keeper, err = replica.NewKeeper(n.shelved(), cfg.Keeps, disk, n.out); err != nil {
+			panic(err) // a mistake of whoever configured the node
+		}
+	}
 	if cfg.Beacon != 0 {
 		n.beacon = replica.NewBeacon(n.quorums, n.journal, cfg.FirstStart, disk, n.out)
 	}
 	n.scheduler.Every(pinBeacons, n.cfg.Period, n.out)
+}
+
+// tendBeacons is the periodic work of replication.
+func (n *Node) tendBeacons() {
+	n.quorums.Pin(n.now.Mono, n.out)
+	if n.keeper != nil {
+		n.keeper.Follow(n.now.Mono, n.out)
+	}
 }
 
 func (n *Node) owns(log *journal.Log, who op.Key) bool { return n.rights.Role(log, who) == op.Owner }
@@ -69,6 +85,9 @@ func (n *Node) replicate(in step.Input) {
 	if _, drained := in.(*step.Drained); drained || n.viewChanged {
 		n.viewChanged = false
 		n.replica.Resume(now, n.out)
+	}
+	if done, is := in.(*step.Committed); is && n.keeper != nil {
+		n.keeper.Committed(done)
 	}
 	n.replica.Refill(now, n.out)
 	n.lender.Advance(n.overlay, n.out)
@@ -90,7 +109,9 @@ func (n *Node) replicated(l *overlay.Link, f wire.Frame) {
 			n.quorums.Answer(l, f)
 		}
 	case *wire.Fetch:
-		n.lender.Fetch(l, f, n.journal.Logs())
+		if n.lender.Fetch(l, f, n.journal.Logs()); n.keeper != nil {
+			n.lender.Fetch(l, f, n.keeper.Logs(f.Types))
+		}
 	case *wire.Supply:
 		if n.shelf != nil {
 			n.shelf.Supply(l, f, n.now.Mono, n.out)

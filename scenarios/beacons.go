@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
@@ -110,8 +111,43 @@ func wideGraph() Scenario {
 	s.Node.Receipts, s.Node.Shelf = 1, 12<<10
 	s.Work = []Work{
 		{&workload.Graph{Groups: []string{"people"}, Operations: 2000, Until: 25 * time.Second}},
-		{&workload.Across{Groups: []string{"people"}, Authors: 30, Operations: 200}},
+		{&workload.Across{Queries: workload.Queries{Groups: []string{"people"}, Authors: 30, Operations: 200}}},
 	}
 	s.Faults = []Fault{{&fault.OfflineSpec{Who: fault.Who{Share: 0.2}, When: between(28*time.Second, s.Duration)}}}
+	return s
+}
+
+func priorityBeacons() Scenario {
+	s := beaconed("priority-beacons", "Two beacons keep a project's notes and messages, and of the rest only headers. All who hold it go, and these two restart: visitors still query that subgraph (REP-1, REP-4).")
+	s.Duration, s.Spaces, s.Node.Shelf = 45*time.Second, []string{"project", "lobby"}, 1<<20
+	s.Groups[1].Spaces = s.Spaces[:1]
+	s.Groups = append(s.Groups, Group{Name: "keepers", Count: 2, Beacon: true, Keeper: true, Spaces: s.Spaces[:1]},
+		Group{Name: "visitors", Count: 5, Role: "guest", Spaces: s.Spaces[1:]})
+	s.Placements[0].Priority = []string{"note", "refers_to", "Message"}
+	s.Work = []Work{
+		{&workload.Chat{Groups: []string{"owners", "people"}, Authors: 10, Operations: 40}},
+		{&workload.Graph{Groups: []string{"people"}, Operations: 50, Until: 10 * time.Second}},
+		{&workload.Quorum{Groups: []string{"people"}, Authors: 10, Operations: 100, Reads: 0.3, End: 15 * time.Second}},
+		{&workload.Across{Queries: workload.Queries{Groups: []string{"visitors"}, Operations: 50}, Priority: true}},
+	}
+	s.Faults = []Fault{
+		switchedOff(20*time.Second, s.Duration, "owners", "people", "first", "others"),
+		switchedOff(21*time.Second, 22*time.Second, "keepers", "visitors"),
+	}
+	return s
+}
+
+func nothingNew() Scenario {
+	s := base("nothing-new", "One holder of each space answers every fetch that it has nothing new: queries across spaces are up to date all the same (REP-4, SEC-2).")
+	s.Duration, s.Spaces, s.Node.Shelf = 20*time.Second, []string{"maps", "minutes", "recipes", "lobby"}, 64<<10
+	s.Groups = []Group{
+		{Name: "writers", Count: 9, Role: "owner", Spaces: s.Spaces[:3]},
+		{Name: "withholders", Count: 3, Spaces: s.Spaces[:3], Liar: &Liar{&byzantine.Withholder{}}},
+		{Name: "people", Role: "owner", Spaces: s.Spaces[3:]},
+	}
+	s.Work = []Work{
+		{&workload.Graph{Groups: []string{"writers"}, Operations: 120}},
+		{&workload.Across{Queries: workload.Queries{Groups: []string{"writers", "people"}, Operations: 200}}},
+	}
 	return s
 }

@@ -34,6 +34,8 @@ func TestReplicationFigures(t *testing.T) {
 		{minority(), 24, ranges{"attempts cut off from a quorum": {10, 120}}},
 		{rivals, 24, ranges{"space project: durable writes served": {100, 100}}},
 		{worn, 24, ranges{"space project: quorum reads served": {60, 99}, "durable share": {100, 100}}},
+		{priorityBeacons(), 20, ranges{"priority subgraphs up to date": {20, 50}, "space project: fetches served": {100, 100}, "space project: bytes at a priority beacon": {50, 95}}},
+		{nothingNew(), 20, ranges{"copies up to date though a holder lies": {20, 600}}},
 		{wideGraph(), 0, ranges{"greatest share of the graph at one host": {2, 4.99}, "attempts that had to be served": {100, 200}}},
 	} {
 		o, err := Run(c.Scenario, Settings{Seed: 1, Nodes: c.nodes})
@@ -102,6 +104,11 @@ func TestPlacementErrors(t *testing.T) {
 		"names one twice":                          func(s *Scenario) { s.Placements[0].On = []string{"others", "others"} },
 		"placements[0].acks: 1 is not in 2..3":     func(s *Scenario) { s.Placements[0].Acks = 1 },
 		"groups[2].beacon:":                        func(s *Scenario) { s.Groups[2].Kernel = 2 },
+		"groups[1].keeper:":                        func(s *Scenario) { s.Groups[1].Keeper = true },
+		"priority: it is read by fetching":         func(s *Scenario) { s.Placements[0].Priority = []string{"note"} },
+		"priority: name up to":                     func(s *Scenario) { s.Node.Shelf, s.Placements[0].Priority = 1, []string{""} },
+		"and without keeper":                       func(s *Scenario) { s.Groups[2].Keeper = true },
+		"name types in priority":                   func(s *Scenario) { s.Groups[4] = beacons("few", 1); s.Groups[4].Keeper = true },
 		"by: only owners":                          move("people", "first"),
 		"to: only beacons":                         move("owners", "few"),
 		"groups[4]: signaling services":            func(s *Scenario) { s.Groups[4] = service; s.Groups[4].Beacon = true },

@@ -25,6 +25,7 @@ type member struct {
 	seed     [32]byte // of the identity key
 	identity op.Key
 	spaces   []int // indices into the cast's spaces, ascending
+	keeps    []int // likewise, of a keeper, which holds none
 	absent   bool
 }
 
@@ -81,6 +82,9 @@ func draw(s *Scenario, nodes int, seed sim.Seed, stopped func() error) (*cast, e
 		m.host, m.group, m.seed = sim.HostID(i+1), &groups[order[i]], seeds[i]
 		m.identity = op.Key(ed25519.NewKeyFromSeed(m.seed[:]).Public().(ed25519.PublicKey))
 		m.spaces = m.group.hold(s.Spaces, &turns[order[i]])
+		if m.group.Keeper {
+			m.spaces, m.keeps = nil, m.spaces
+		}
 		for _, k := range m.spaces {
 			c.spaces[k].hosts = append(c.spaces[k].hosts, m.host)
 		}
@@ -266,7 +270,7 @@ func (c *cast) seats() map[string][]workload.Seat {
 	groups := map[string][]workload.Seat{}
 	for i := range c.members {
 		m := &c.members[i]
-		if m.absent || m.group.nodeless() {
+		if m.absent || m.group.nodeless() || m.group.Keeper {
 			continue
 		}
 		seat := workload.Seat{Host: m.host, Seed: m.seed, Role: m.group.Role, Kernel: m.group.Kernel, Device: m.group.Device, Liar: m.group.liar(), Beacon: m.group.Beacon}

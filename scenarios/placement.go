@@ -10,6 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/replica"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -21,6 +22,8 @@ type Placement struct {
 	On      []string `yaml:"on"`                // groups of beacons; their first hosts that hold the space are taken
 	Beacons int      `yaml:"beacons,omitempty"` // n, in place of the kind's
 	Acks    int      `yaml:"acks,omitempty"`    // w; 0 is a majority
+
+	Priority []string `yaml:"priority,omitempty"` // types of the nodes and relations that groups with keeper: true keep of it
 }
 
 // serverDegree is how many connections a beacon has at most.
@@ -32,6 +35,9 @@ func (c *cast) place(s *Scenario) error {
 		if g.Beacon && (g.Role != "" || s.kernel(g) < wire.V3 || cmp.Or(g.Then, wire.V3) < wire.V3) {
 			return fmt.Errorf("groups[%d].beacon: a beacon has no role, and needs kernel 3", i)
 		}
+		if g.Keeper && !g.Beacon {
+			return fmt.Errorf("groups[%d].keeper: only beacons keep a priority subgraph: add beacon: true", i)
+		}
 	}
 	c.replication = node.Replication{Placements: map[op.SpaceID]replica.Placement{}, Quota: s.Node.Shelf}
 	for i, p := range s.Placements {
@@ -42,9 +48,38 @@ func (c *cast) place(s *Scenario) error {
 	for k := 0; k < len(c.spaces) && s.Node.Shelf > 0; k++ {
 		from := replica.Source{Space: c.spaces[k].id, Genesis: c.spaces[k].genesis}
 		for _, h := range c.spaces[k].hosts {
-			from.Holders = append(from.Holders, sim.AddrOf(h))
+			if c.members[h-1].group.Beacon {
+				from.Beacons = append(from.Beacons, sim.AddrOf(h))
+			} else {
+				from.Holders = append(from.Holders, sim.AddrOf(h))
+			}
 		}
 		c.replication.Sources = append(c.replication.Sources, from)
+	}
+	return c.prioritise(s)
+}
+
+// prioritise tells the sources of priority subgraphs, and of their keepers.
+func (c *cast) prioritise(s *Scenario) error {
+	sources := c.replication.Sources
+	for i, p := range s.Placements {
+		switch {
+		case len(p.Priority) == 0:
+		case sources == nil:
+			return fmt.Errorf("placements[%d].priority: it is read by fetching: set node.shelf", i)
+		case len(p.Priority) > wire.MaxTypes || slices.ContainsFunc(p.Priority, func(t string) bool { return t == "" || len(t) > wire.MaxType }):
+			return fmt.Errorf("placements[%d].priority: name up to %d types, of 1..%d bytes each", i, wire.MaxTypes, wire.MaxType)
+		default:
+			sources[slices.Index(s.Spaces, p.Space)].Priority = p.Priority
+		}
+	}
+	for _, m := range c.members {
+		for _, k := range m.keeps {
+			if sources == nil || sources[k].Priority == nil {
+				return fmt.Errorf("placements: group %q keeps space %q: place it, and name types in priority", m.group.Name, s.Spaces[k])
+			}
+			sources[k].Keepers = append(sources[k].Keepers, sim.AddrOf(m.host))
+		}
 	}
 	return nil
 }
@@ -64,8 +99,8 @@ func (c *cast) put(s *Scenario, p Placement) error {
 	}
 	to := replica.Placement{Acks: cmp.Or(p.Acks, n/2+1)}
 	for _, name := range p.On {
-		if !slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Name == name && g.Beacon }) {
-			return fmt.Errorf("on: there is no group %q with beacon: true", name)
+		if !slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Name == name && g.Beacon && !g.Keeper }) {
+			return fmt.Errorf("on: there is no group %q with beacon: true and without keeper", name)
 		}
 		for _, h := range c.spaces[k].hosts {
 			if c.members[h-1].group.Name == name && len(to.Beacons) < n {
@@ -83,6 +118,9 @@ func (c *cast) put(s *Scenario, p Placement) error {
 // replicate tells one host. Whoever sets a beacon up says so at its first start, and never again.
 func (c *cast) replicate(cfg *node.Config, m *member, life uint32) {
 	cfg.Replication = c.replication
+	for _, k := range m.keeps {
+		cfg.Replication.Keeps = append(cfg.Replication.Keeps, c.spaces[k].id)
+	}
 	if m.group.Beacon {
 		cfg.Degree, cfg.Replication.Beacon, cfg.Replication.FirstStart = serverDegree, sim.AddrOf(m.host), life == 1
 	}
@@ -98,11 +136,18 @@ func (c *cast) tellPlacements(t *checkers.Truth) {
 	}
 	for k := range c.spaces {
 		s, p := &t.Spaces[k], c.replication.Placements[c.spaces[k].id]
-		s.Name, s.Acks = c.spaces[k].name, p.Acks
-		for _, a := range p.Beacons {
-			s.Beacons = append(s.Beacons, sim.HostOf(a))
-		}
+		s.Name, s.Acks, s.Beacons = c.spaces[k].name, p.Acks, hostsAt(p.Beacons)
 	}
+	for k, from := range c.replication.Sources {
+		t.Spaces[k].Priority = checkers.Priority{Types: from.Priority, Keepers: hostsAt(from.Keepers)}
+	}
+}
+
+func hostsAt(addrs []step.Addr) (hosts []sim.HostID) {
+	for _, a := range addrs {
+		hosts = append(hosts, sim.HostOf(a))
+	}
+	return hosts
 }
 
 // evidence is the files of the first checker that leaves any of a failure.

@@ -49,6 +49,7 @@ type Group struct {
 	Device string   `yaml:"device,omitempty"` // desktop, laptop, phone or hidden (a tab in the background): how fast its jobs run; empty has no runner
 	Index  bool     `yaml:"index,omitempty"`  // each host keeps a full-text index
 	Beacon bool     `yaml:"beacon,omitempty"` // each host is a server of an owner of its own, on which its spaces may be placed
+	Keeper bool     `yaml:"keeper,omitempty"` // with beacon: of each of its spaces it keeps the priority subgraph alone, and counts in no quorum
 	Liar   *Liar    `yaml:"liar,omitempty"`
 
 	Signaling bool       `yaml:"signaling,omitempty"` // each host is a signaling service, and no node; then all connections are set up as WebRTC's

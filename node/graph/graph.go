@@ -101,6 +101,18 @@ func (g *Graph) Apply(o *op.Operation, author op.Key, void bool) {
 	}
 }
 
+// ApplyPart is Apply of the mutations of some elements alone. SetVoid must not follow.
+func (g *Graph) ApplyPart(o *op.Operation, author op.Key, void bool, within func(op.Element) bool) {
+	if !g.projects(o) || !g.applied.add(g.number(o)) {
+		return
+	}
+	for i := range o.Mutations {
+		if m := &o.Mutations[i]; within(m.Element) && (!void || anchors(m.Code)) {
+			g.apply(o, m, author, void)
+		}
+	}
+}
+
 func (g *Graph) projects(o *op.Operation) bool { return len(o.Mutations) > 0 && o.Known && g.known(o) }
 
 // Has tells whether an operation was applied, void or not.

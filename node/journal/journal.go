@@ -98,7 +98,6 @@ func (j *Journal) Receive(peer step.Addr, b []byte, out *step.Effects) []*Entry 
 // ReceiveFor is Receive of what a peer brought in the name of one space: it refuses another space's operation, which the
 // peer may have no business with. Nil is any space.
 func (j *Journal) ReceiveFor(only *Log, peer step.Addr, b []byte, out *step.Effects) []*Entry {
-	j.admitted = j.admitted[:0]
 	out.Cost += op.CostLookup
 	o, err := j.store.Open(b)
 	if err != nil {
@@ -110,7 +109,13 @@ func (j *Journal) ReceiveFor(only *Log, peer step.Addr, b []byte, out *step.Effe
 		n.Peer, n.Text, n.Data = peer, reason, b
 		return nil
 	}
-	l := j.Log(o.Space)
+	return j.ReceiveOpened(only, peer, o, out)
+}
+
+// ReceiveOpened is ReceiveFor of what the caller has opened. A journal that is given a bare operation takes no whole one in its place.
+func (j *Journal) ReceiveOpened(only *Log, peer step.Addr, o *op.Operation, out *step.Effects) []*Entry {
+	j.admitted = j.admitted[:0]
+	l, b := j.Log(o.Space), o.Bytes
 	switch {
 	case l == nil || only != nil && l != only:
 		out.Cost += op.OpenCost(len(b), o.Seq == 1)

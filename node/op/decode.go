@@ -20,20 +20,9 @@ func malformed(detail string) *Refusal { return &Refusal{step.RefuseMalformed, d
 // decode opens bytes and verifies them. It keeps b. What the signer, if any, has just signed is known to verify; without
 // known certificates nothing is verified.
 func decode(b []byte, signer *Key, known *certificates) (*Operation, *Refusal) {
-	if len(b) > MaxBytes {
-		return nil, malformed("too long")
-	}
-	r := reader{b: b}
-	r.size(3)
-	header, body, sig := r.bytes(), r.bytes(), r.bytes()
-	if r.why == "" && r.at != len(b) {
-		r.fail("trailing bytes")
-	}
-	if r.why == "" && len(sig) != ed25519.SignatureSize {
-		r.fail("signature of the wrong length")
-	}
-	if r.why != "" {
-		return nil, malformed(r.why)
+	header, body, sig, refusal := split(b)
+	if refusal != nil {
+		return nil, refusal
 	}
 	o := &Operation{Bytes: b, Body: body, ID: sha256.Sum256(header), Known: true}
 	if why := o.decodeHeader(header); why != "" {
@@ -49,6 +38,31 @@ func decode(b []byte, signer *Key, known *certificates) (*Operation, *Refusal) {
 	if known == nil {
 		return o, nil
 	}
+	return o.verified(header, sig, signer, known)
+}
+
+// split finds the three parts of an operation.
+func split(b []byte) (header, body, sig []byte, _ *Refusal) {
+	if len(b) > MaxBytes {
+		return nil, nil, nil, malformed("too long")
+	}
+	r := reader{b: b}
+	r.size(3)
+	header, body, sig = r.bytes(), r.bytes(), r.bytes()
+	if r.why == "" && r.at != len(b) {
+		r.fail("trailing bytes")
+	}
+	if r.why == "" && len(sig) != ed25519.SignatureSize {
+		r.fail("signature of the wrong length")
+	}
+	if r.why != "" {
+		return nil, nil, nil, malformed(r.why)
+	}
+	return header, body, sig, nil
+}
+
+// verified gives the operation if its signatures hold.
+func (o *Operation) verified(header, sig []byte, signer *Key, known *certificates) (*Operation, *Refusal) {
 	made := signer != nil && *signer == o.Device
 	if !made && !ed25519.Verify(o.Device[:], append([]byte(signPrefix), header...), sig) {
 		return nil, &Refusal{step.RefuseSignature, "the device's signature does not verify"}

@@ -13,7 +13,7 @@ import (
 // Lender gives pages of the spaces that a node holds to the shelves of others (REP-4), within the credit of their links.
 type Lender struct{ orders []order }
 
-// order is a Fetch that is not answered yet. A connection has one for each space at most.
+// order is a Fetch that is not answered yet. A connection has two for each space at most: of the whole, and of a part.
 type order struct {
 	wire.Fetch
 	conn step.Conn
@@ -25,8 +25,10 @@ func (d *Lender) Fetch(l *overlay.Link, f *wire.Fetch, held []*journal.Log) {
 	for _, log := range held {
 		if log.Genesis == f.Genesis {
 			x := order{*f, l.Conn, log}
-			x.Chains = slices.Clone(f.Chains)
-			d.orders = append(slices.DeleteFunc(d.orders, func(o order) bool { return o.conn == l.Conn && o.log == log }), x)
+			x.Chains, x.Types = slices.Clone(f.Chains), slices.Clone(f.Types)
+			d.orders = append(slices.DeleteFunc(d.orders, func(o order) bool {
+				return o.conn == l.Conn && o.log == log && (len(o.Types) == 0) == (len(f.Types) == 0)
+			}), x)
 		}
 	}
 }
@@ -51,7 +53,8 @@ func (x *order) page() *wire.Supply {
 			break
 		}
 		if e.Index >= x.From { // tips cannot tell how much of a forked chain was sent
-			page.Ops, size = append(page.Ops, e.Op.Bytes), size+len(e.Op.Bytes)
+			b := Priority(x.Types).bytes(x.log, e.Op)
+			page.Ops, size = append(page.Ops, b), size+len(b)
 		}
 	}
 	return page

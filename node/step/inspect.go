@@ -33,7 +33,7 @@ const (
 	InspectHeads = "heads"
 	// InspectPassive SPACE: the addresses of the passive view, 4 bytes each.
 	InspectPassive = "passive"
-	// InspectShelf: the heads of all copies of spaces that are fetched and not held, 32 bytes each.
+	// InspectShelf: the heads of all whole copies of spaces that are fetched and not held, 32 bytes each.
 	InspectShelf = "shelf"
 	// InspectQueues: text for people, one line a queue: name, length, bound.
 	InspectQueues = "queues"

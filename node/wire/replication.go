@@ -12,6 +12,8 @@ const (
 const (
 	MaxBatch  = 64      // operations of an Ask
 	MaxAnswer = 1 << 14 // ids of an Answer
+	MaxTypes  = 64      // of a Fetch
+	MaxType   = 256     // bytes of each
 )
 
 // Topic is what a beacon is asked to name.
@@ -46,6 +48,7 @@ type Fetch struct {
 	Number  uint64
 	From    uint32 // 0, or Next of the Supply before it on this connection
 	Chains  []ChainTip
+	Types   []string // of a priority subgraph, outside which operations are to come bare; none is the whole space
 }
 
 // Supply answers a Fetch, causes first.
@@ -86,6 +89,12 @@ func (f *Fetch) fields(c *coder) {
 		c.fixed(t.Device[:])
 		number(c, &t.Incarnation)
 		number(c, &t.Seq)
+	})
+	list(c, &f.Types, MaxTypes, func(c *coder, name *string) {
+		b := []byte(*name)
+		if packed(c, &b, 1, MaxType); string(b) != *name { // who encodes may share the list
+			*name = string(b)
+		}
 	})
 }
 

@@ -8,7 +8,7 @@ import (
 )
 
 // Withholder takes part in everything and passes on no operation: it greets, compares heads, announces and gives receipts, but its
-// pushes and answers never leave it.
+// pushes and answers never leave it. Who fetches a space from it is told that nothing is new.
 type Withholder struct{}
 
 func (*Withholder) Kind() string { return "withholder" }
@@ -23,6 +23,13 @@ type withholder struct{ honest }
 
 func (withholder) effect(_ *liar, e step.Effect, out *step.Effects) bool {
 	s, ok := e.(*step.Send)
+	if ok && wire.Class(s.Bytes) == wire.ClassSupply {
+		f, _ := wire.Decode(wire.V3, s.Bytes, new(wire.Holder))
+		if page, is := f.(*wire.Supply); is && len(page.Ops) > 0 {
+			lie(out, "withheld", out.Send(s.Conn, s.Channel, wire.Append(nil, wire.V3, &wire.Supply{Number: page.Number})))
+			return true
+		}
+	}
 	if !ok || wire.Class(s.Bytes) != wire.ClassPush && wire.Class(s.Bytes) != wire.ClassGossip {
 		return false
 	}

@@ -1,0 +1,10 @@
+about: A priority beacon asks for news once a minute.
+file: node/replica/priority.go
+find: |-
+  c.wanted, counts = now,
+replace: |-
+  c.wanted, counts = now.Truncate(time.Minute),
+scenario: priority-beacons
+nodes: 30
+caught_by: availability
+silent: [policy, convergence, linearizability]

@@ -1,0 +1,10 @@
+about: A priority beacon is sent, and keeps, all bodies.
+file: node/replica/priority.go
+find: |-
+  len(p) == 0 || o.IsRights()
+replace: |-
+  len(p) >= 0 || o.IsRights()
+scenario: priority-beacons
+nodes: 30
+caught_by: availability
+silent: [policy, convergence, linearizability]

@@ -1,0 +1,10 @@
+about: The priority subgraph has the making of its elements, and no later change.
+file: node/replica/priority.go
+find: |-
+  return p.Has(log, m.Element)
+replace: |-
+  return slices.Contains(p, m.Type)
+scenario: priority-beacons
+nodes: 30
+caught_by: availability
+silent: [policy, convergence, linearizability]

@@ -62,18 +62,29 @@ func (s *OneWaySpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error) {
 }
 
 // PartialSpec parts two groups from each other; hosts of neither hear both, as a bridge. Other is the share of the hosts
-// left that makes the second group.
+// left that makes the second group; or To names it.
 type PartialSpec struct {
 	Who    `yaml:",inline"`
 	When   `yaml:",inline"`
 	Spells `yaml:",inline"`
-	Other  float64 `yaml:"other"`
+	Other  float64  `yaml:"other,omitempty"`
+	To     []string `yaml:"to,omitempty"`
 }
 
 func (*PartialSpec) Kind() string { return kindPartial }
 
 func (s *PartialSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error) {
 	return drawCuts(kindPartial, env, r, s.Who, s.When, s.Spells, func(c *cut) error {
+		if len(s.To) > 0 {
+			to, err := Who{Groups: s.To}.members(env)
+			if err != nil {
+				return fmt.Errorf("to: %w", err)
+			}
+			if c.to = to.Without(c.from); c.to.Len() == 0 || s.Other != 0 {
+				return fmt.Errorf("to: name hosts outside the first group, and leave other out")
+			}
+			return nil
+		}
 		if !(s.Other > 0 && s.Other < 1) {
 			return fmt.Errorf("other: %v is not between 0 and 1", s.Other)
 		}

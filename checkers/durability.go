@@ -40,6 +40,7 @@ type durability struct {
 	gaveWay     int            // records on full disks that gave way to what a user said
 	packs       int            // written, of what is old
 	cached      map[string]int // what became of caches, by the word of the note
+	restored    int            // samples at which a dead beacon had to be replaced
 	secured     int            // those for which a host had to write strictly what it had written
 }
 
@@ -183,9 +184,6 @@ func (d *durability) note(e *sim.Event, n *step.Note) {
 	}
 }
 
-// Sample implements sim.Checker.
-func (d *durability) Sample(time.Duration, sim.View) {}
-
 // Verdict implements sim.Checker.
 func (d *durability) Verdict(end sim.End) sim.Verdict {
 	end.View = readOnce(end.View)
@@ -208,6 +206,7 @@ func (d *durability) Verdict(end sim.End) sim.Verdict {
 		d.unwritten(s, disks, end)
 	}
 	d.moved()
+	d.replacements()
 	issued, done, times := d.requests()
 	for h := range d.near {
 		d.unasked(sim.HostID(h), end.At)

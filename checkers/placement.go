@@ -15,15 +15,7 @@ type Placement struct {
 }
 
 // met tells whether a quorum of the beacons is so.
-func (p *Placement) met(so func(sim.HostID) bool) bool {
-	n := 0
-	for _, h := range p.Beacons {
-		if so(h) {
-			n++
-		}
-	}
-	return n >= p.Acks
-}
+func (p *Placement) met(so func(sim.HostID) bool) bool { return countOf(p.Beacons, so) >= p.Acks }
 
 // placeKind is that of operations that move a space.
 const placeKind = "replica.place"
@@ -33,8 +25,9 @@ type placing struct {
 	Placement
 	Retires []key `cbor:"2,keyasint"`
 
-	op    *operation
-	known map[sim.HostID]uint32 // in which life a host last admitted it
+	op       *operation
+	known    map[sim.HostID]uint32 // in which life a host last admitted it
+	replaces *placing              // the one in force at its host, if nobody asked for this one
 }
 
 // beaconed tells whether any space has beacons.
@@ -48,6 +41,9 @@ func (b *book) places(e *sim.Event, n *step.Note) {
 	case step.NoteAuthored:
 		if o := b.ops[n.Op]; o != nil && o.honest && o.kind == placeKind {
 			if p := (&placing{op: o, known: map[sim.HostID]uint32{}}); b.cbor.Unmarshal(o.args, p) == nil {
+				if all := b.inForce(e.Host, array(o.head.Space)); p.Acks > 0 && len(all) == 1 && b.asked[asking{o.host, o.request}] == nil {
+					p.replaces = all[0]
+				}
 				b.placings = append(b.placings, p)
 			}
 		}
@@ -83,9 +79,9 @@ func (b *book) placements(h sim.HostID, space key, some func(*placing) bool) []*
 	return all
 }
 
-// retires tells whether an operation finishes a move, which nobody asks for.
-func (b *book) retires(o *operation) bool {
-	return slices.ContainsFunc(b.placings, func(p *placing) bool { return p.op == o && p.Acks == 0 })
+// upkeep tells whether an operation finishes a move or replaces beacons, which nobody asks for.
+func (b *book) upkeep(o *operation) bool {
+	return slices.ContainsFunc(b.placings, func(p *placing) bool { return p.op == o && (p.Acks == 0 || p.replaces != nil) })
 }
 
 // atBeacons tells whether beacons, and not neighbours, are to make an operation durable.

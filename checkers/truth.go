@@ -73,6 +73,7 @@ type Space struct {
 
 	Placement // the first; zero where it has no beacons
 	Priority  Priority
+	Reserve   Reserve
 }
 
 // NetFigures say how long bytes take where no fault stands in the way.

@@ -83,6 +83,7 @@ const (
 	tendViews
 	pinBeacons
 	paceRounds
+	probeBeacons
 )
 
 // Node is one peer.
@@ -271,6 +272,8 @@ func (n *Node) timer(in *step.Timer) {
 		n.journal.Durable(n.replica.Oldest())
 	case pinBeacons:
 		n.tendBeacons()
+	case probeBeacons:
+		n.watchBeacons()
 	case showViews:
 		n.showViews()
 	case keepCaches:

@@ -18,6 +18,7 @@ import (
 // Replication is what kernel 3 is told of where spaces are.
 type Replication struct {
 	Placements map[op.SpaceID]replica.Placement // the first of each space that has beacons
+	Reserves   map[op.SpaceID]replica.Reserve   // of some of these
 	Beacon     step.Addr                        // the node's own address, if it is one
 	FirstStart bool                             // its operator says that this beacon has never served
 	Sources    []replica.Source                 // spaces that it may fetch
@@ -51,6 +52,9 @@ func (n *Node) bootReplication(disk []step.Record) {
 	for _, log := range n.journal.Logs() {
 		if p, placed := cfg.Placements[log.ID]; placed {
 			n.quorums.Add(log, p)
+			if r, has := cfg.Reserves[log.ID]; has {
+				n.quorums.Reserve(log.ID, r)
+			}
 		}
 	}
 	n.replica.Use(n.quorums)
@@ -64,6 +68,13 @@ func (n *Node) bootReplication(disk []step.Record) {
 		n.beacon = replica.NewBeacon(n.quorums, n.journal, cfg.FirstStart, disk, n.out)
 	}
 	n.scheduler.Every(pinBeacons, n.cfg.Period, n.out)
+}
+
+// watchBeacons begins when somebody signs in, and goes on while that is the owner of a space with spares.
+func (n *Node) watchBeacons() {
+	if n.quorums != nil && n.quorums.Watch(n.now.Mono, n.out) {
+		n.scheduler.Soon(probeBeacons, replica.ProbeEvery, n.out)
+	}
 }
 
 // tendBeacons is the periodic work of replication.
@@ -106,7 +117,7 @@ func (n *Node) replicated(l *overlay.Link, f wire.Frame) {
 		n.asked(l, f)
 	case *wire.Answer:
 		if n.quorums != nil {
-			n.quorums.Answer(l, f)
+			n.quorums.Answer(l, f, n.now.Mono)
 		}
 	case *wire.Fetch:
 		if n.lender.Fetch(l, f, n.journal.Logs()); n.keeper != nil {

@@ -54,6 +54,7 @@ func (n *Node) signIn(request uint64, h *heading) {
 		return
 	}
 	n.keys.signIn(h.Seed)
+	n.watchBeacons()
 	n.show(request, map[string]any{"signed_in": true})
 }
 

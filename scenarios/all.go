@@ -8,7 +8,7 @@ func All() []Scenario {
 		calmDay(), partitionHeal(), halved(), fourReceipts(), severed(), offline(), oldInvitations(), households(), halves(), pairs(), movedOn(), manyCircles(), longHistory(), silence(), oneWayCut(), badLinks(), shuffled(), slowGossip(), drafting(), documents(), editingSprint(),
 		crashStorm(), lendersLeave(), lendersReturn(), dismissed(), powerLoss(), blackout(), tornWrite(), lostDisk(), backups(), readBack(), fullDisk(), badDisk(), tornRecords(), wornDisk(), reopened(), wornCaches(), schemaChange(), clockJump(), clockAnarchy(), tabs(), longOffline(),
 		signalingDown(), relayFamine(), relayRations(), natHell(),
-		beaconLoss(), beaconAmnesia(), allBeaconsDown(), allClientsClosed(), minority(), spaceMigration(), wideGraph(), priorityBeacons(), nothingNew(),
+		beaconLoss(), beaconAmnesia(), allBeaconsDown(), allClientsClosed(), minority(), spaceMigration(), beaconReplacement(), falseSuspicion(), wideGraph(), priorityBeacons(), nothingNew(),
 		longPartition(), lateJoiner(), boasters(),
 		equivocators(), lateTwins(), turncoats(), forgers(), trespassers(), misfits(), withholders(), hoarders(), squatters(), lyingWorkers(), secondRound(), meddlers(), devices(), colludingWorkers(),
 		churn(), flashCrowd(), sleepyTabs(), bridgePartition(), flapping(), oceanCable(), siege(), surrounded(), hyparviewPaper(),

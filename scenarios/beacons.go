@@ -101,6 +101,40 @@ func spaceMigration() Scenario {
 	return s
 }
 
+// guarded is a project on three beacons with two spares, whose two owners are signed in.
+func guarded(name, about string) Scenario {
+	s := beaconed(name, about)
+	s.Groups = []Group{
+		{Name: "anna", Count: 1, Role: "owner"}, {Name: "boris", Count: 1, Role: "owner"}, {Name: "people", Role: "member"},
+		beacons("first", 1), beacons("second", 1), beacons("third", 1), beacons("spare", 1), beacons("reserve", 1),
+	}
+	s.Placements = []Placement{{Space: "project", On: []string{"first", "second", "third"}, Spares: []string{"spare", "reserve"}}}
+	s.Work = []Work{
+		{&workload.Chat{Groups: []string{"anna", "boris"}, Operations: 6}},
+		{&workload.Quorum{Groups: []string{"people"}, Authors: 16, Operations: 250, Reads: 0.7}},
+	}
+	return s
+}
+
+func beaconReplacement() Scenario {
+	s := guarded("beacon-replacement", "Two beacons of three die for good, one after the other. Nobody asks: the owners' nodes put spares in their places, the second of which was empty, and all is served (REP-2, REP-3, REP-5).")
+	s.Duration = 76 * time.Second
+	s.Faults = []Fault{
+		switchedOff(3300*time.Millisecond, s.Duration, "first"),
+		switchedOff(time.Second, 30*time.Second, "reserve"), switchedOff(32300*time.Millisecond, s.Duration, "second"),
+	}
+	return s
+}
+
+func falseSuspicion() Scenario {
+	s := guarded("false-suspicion", "Each of two owners loses sight of another beacon, and both replace theirs at once, while all others still use them: quorum reads stay linearizable (REP-2, REP-5).")
+	s.Duration = 45 * time.Second
+	for _, pair := range [][]string{{"anna", "first"}, {"boris", "second"}} {
+		s.Faults = append(s.Faults, Fault{&fault.PartialSpec{Who: fault.Who{Groups: pair[:1]}, To: pair[1:], When: between(8*time.Second, 40*time.Second)}})
+	}
+	return s
+}
+
 func wideGraph() Scenario {
 	s := base("wide-graph", "Each host holds one space of 56 and has room for about one more; queries across several fetch them from their holders, of whom some go offline (REP-4).")
 	s.Nodes, s.Duration, s.Spaces = 168, 40*time.Second, nil

@@ -24,6 +24,9 @@ type Placement struct {
 	Acks    int      `yaml:"acks,omitempty"`    // w; 0 is a majority
 
 	Priority []string `yaml:"priority,omitempty"` // types of the nodes and relations that groups with keeper: true keep of it
+
+	Spares  []string      `yaml:"spares,omitempty"`  // groups of beacons that owners' nodes put in the places of those that fail, while an owner is signed in
+	Silence time.Duration `yaml:"silence,omitempty"` // after which they do; 0 is 10s
 }
 
 // serverDegree is how many connections a beacon has at most.
@@ -39,7 +42,7 @@ func (c *cast) place(s *Scenario) error {
 			return fmt.Errorf("groups[%d].keeper: only beacons keep a priority subgraph: add beacon: true", i)
 		}
 	}
-	c.replication = node.Replication{Placements: map[op.SpaceID]replica.Placement{}, Quota: s.Node.Shelf}
+	c.replication = node.Replication{Placements: map[op.SpaceID]replica.Placement{}, Reserves: map[op.SpaceID]replica.Reserve{}, Quota: s.Node.Shelf}
 	for i, p := range s.Placements {
 		if err := c.put(s, p); err != nil {
 			return fmt.Errorf("placements[%d].%w", i, err)
@@ -97,22 +100,49 @@ func (c *cast) put(s *Scenario, p Placement) error {
 	case n < 1 || n > replica.MaxBeacons:
 		return count("beacons", n, 1, replica.MaxBeacons)
 	}
-	to := replica.Placement{Acks: cmp.Or(p.Acks, n/2+1)}
-	for _, name := range p.On {
-		if !slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Name == name && g.Beacon && !g.Keeper }) {
-			return fmt.Errorf("on: there is no group %q with beacon: true and without keeper", name)
-		}
-		for _, h := range c.spaces[k].hosts {
-			if c.members[h-1].group.Name == name && len(to.Beacons) < n {
-				to.Beacons = append(to.Beacons, sim.AddrOf(h))
-			}
-		}
+	on, err := c.beaconsOf(s, k, p.On)
+	if err != nil {
+		return fmt.Errorf("on: %w", err)
 	}
+	to := replica.Placement{Beacons: on[:min(n, len(on))], Acks: cmp.Or(p.Acks, n/2+1)}
 	if len(to.Beacons) < n {
 		return fmt.Errorf("on: %d of their hosts hold the space, and it needs %d; add some, or say all: true", len(to.Beacons), n)
 	}
 	c.replication.Placements[c.spaces[k].id] = to
-	return to.Check()
+	return cmp.Or(to.Check(), c.reserve(s, k, p, to.Beacons))
+}
+
+// beaconsOf are the hosts of some groups of full beacons that hold a space.
+func (c *cast) beaconsOf(s *Scenario, k int, groups []string) (all []step.Addr, err error) {
+	for _, name := range groups {
+		if !slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Name == name && g.Beacon && !g.Keeper }) {
+			return nil, fmt.Errorf("there is no group %q with beacon: true and without keeper", name)
+		}
+		for _, h := range c.spaces[k].hosts {
+			if c.members[h-1].group.Name == name {
+				all = append(all, sim.AddrOf(h))
+			}
+		}
+	}
+	return all, nil
+}
+
+// reserve finds the spares of a space.
+func (c *cast) reserve(s *Scenario, k int, p Placement, placed []step.Addr) error {
+	spares, err := c.beaconsOf(s, k, p.Spares)
+	switch {
+	case err != nil:
+		return fmt.Errorf("spares: %w", err)
+	case len(p.Spares) == 0 && p.Silence == 0:
+		return nil
+	case len(placed) < 3:
+		return fmt.Errorf("spares: of %d beacons no majority outlives one; place the space on 3 or more", len(placed))
+	case !slices.ContainsFunc(spares, func(a step.Addr) bool { return !slices.Contains(placed, a) }) || (replica.Placement{Beacons: spares, Acks: len(spares)}).Check() != nil:
+		return fmt.Errorf("spares: name groups, each once, with 1..%d beacons that hold the space and are not all placed", replica.MaxBeacons)
+	}
+	r := replica.Reserve{Spares: spares, After: cmp.Or(p.Silence, 10*time.Second)}
+	c.replication.Reserves[c.spaces[k].id] = r
+	return span("silence", r.After, replica.LeastSilence, maxDuration)
 }
 
 // replicate tells one host. Whoever sets a beacon up says so at its first start, and never again.
@@ -137,6 +167,10 @@ func (c *cast) tellPlacements(t *checkers.Truth) {
 	for k := range c.spaces {
 		s, p := &t.Spaces[k], c.replication.Placements[c.spaces[k].id]
 		s.Name, s.Acks, s.Beacons = c.spaces[k].name, p.Acks, hostsAt(p.Beacons)
+		if r, has := c.replication.Reserves[s.ID]; has {
+			owners := slices.DeleteFunc(slices.Clone(c.spaces[k].hosts), func(h sim.HostID) bool { return c.members[h-1].group.Role != "owner" })
+			s.Reserve = checkers.Reserve{Spares: hostsAt(r.Spares), After: r.After, Owners: owners}
+		}
 	}
 	for k, from := range c.replication.Sources {
 		t.Spaces[k].Priority = checkers.Priority{Types: from.Priority, Keepers: hostsAt(from.Keepers)}

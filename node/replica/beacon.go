@@ -42,6 +42,7 @@ type question struct {
 	conn    step.Conn
 	topic   wire.Topic
 	element op.Element
+	from    uint32
 	brought []op.ID
 	since   time.Duration
 	answer  wire.Answer
@@ -92,7 +93,7 @@ func (b *Beacon) Ask(l *overlay.Link, f *wire.Ask, brought []op.ID, now time.Dur
 	i := slices.IndexFunc(b.stocks, func(k *stock) bool { return k.log.ID == f.Space })
 	if i >= 0 && (b.stocks[i].whole || f.Topic == wire.TopicHeads) && b.load[l.Conn] < maxQuestions {
 		b.load[l.Conn]++
-		b.waiting = append(b.waiting, question{stock: b.stocks[i], conn: l.Conn, topic: f.Topic, element: f.Element, brought: brought, since: now, answer: wire.Answer{Number: f.Number, Partial: !b.stocks[i].whole}})
+		b.waiting = append(b.waiting, question{stock: b.stocks[i], conn: l.Conn, topic: f.Topic, element: f.Element, from: f.From, brought: brought, since: now, answer: wire.Answer{Number: f.Number, Partial: !b.stocks[i].whole}})
 	}
 }
 
@@ -160,7 +161,7 @@ func (b *Beacon) answers(x *question, now time.Duration, out *step.Effects) bool
 		}
 		x.answer.Epoch, x.answer.IDs, x.needs = k.epoch, x.names(), k.secured
 	}
-	if x.answer.IDs.Len() > wire.MaxAnswer {
+	if x.answer.IDs.Len() > wire.MaxAnswer { // of heads
 		return true
 	}
 	if k.safe < x.needs || !l.Roomy() {
@@ -180,7 +181,9 @@ func (x *question) names() wire.IDs {
 	log := x.stock.log
 	switch x.topic {
 	case wire.TopicElement:
-		return x.stock.elements[x.element]
+		ids := x.stock.elements[x.element]
+		ids = ids[32*min(x.from, uint32(ids.Len())):]
+		return ids[:32*min(ids.Len(), wire.MaxAnswer)]
 	case wire.TopicHeads:
 		return wire.IDsOf(log.Heads()...)
 	}

@@ -67,6 +67,7 @@ type space struct {
 	pinned   time.Duration // when that was chosen, or last had a link
 	retiring time.Duration // until when no other retirement is begun
 	compared map[step.Addr]time.Duration
+	watch    *watch // nil without spares
 }
 
 // NewQuorums knows no space yet.
@@ -93,7 +94,7 @@ func (q *Quorums) space(id op.SpaceID) *space {
 }
 
 // Read finds the operations on an element, linearizably with all other reads and with the writes that are called durable (REP-5). This
-// node holds them when show is called. Without a quorum in time, or of more than wire.MaxAnswer, unknown is called instead.
+// node holds them when show is called. Without a quorum in time, unknown is called instead.
 func (q *Quorums) Read(id op.SpaceID, e op.Element, now time.Duration, show func([]*journal.Entry), unknown func()) error {
 	r := &round{space: q.space(id), topic: wire.TopicElement, element: e, failed: unknown}
 	r.done = func([]step.Addr, *step.Effects) { show(r.set) }
@@ -127,11 +128,14 @@ func (q *Quorums) begin(r *round, now time.Duration) {
 	q.rounds = append(q.rounds, r)
 }
 
-// Answer takes what a beacon says to the last question that it was asked in a round.
-func (q *Quorums) Answer(l *overlay.Link, f *wire.Answer) {
+// Answer takes what a beacon says to the last question that it was asked in a round, or to a probe.
+func (q *Quorums) Answer(l *overlay.Link, f *wire.Answer, now time.Duration) {
+	for _, s := range q.spaces {
+		s.probed(l.Peer, f, now)
+	}
 	for _, r := range q.rounds {
 		for i := range r.votes {
-			if v := &r.votes[i]; v.conn == l.Conn && v.number == f.Number {
+			if v := &r.votes[i]; v.conn == l.Conn && v.number == f.Number && f.Number != 0 {
 				v.take(f)
 			}
 		}
@@ -183,7 +187,7 @@ func (q *Quorums) ask(r *round, v *vote, now time.Duration, out *step.Effects) {
 	if l == nil || l.Version < wire.V3 || !l.Open(s.log.ID) || !l.Roomy() || v.number != 0 && q.host.Links.Link(v.conn) != nil {
 		return
 	}
-	if v.said && (v.size == len(r.set) || len(v.named) == len(r.set)) {
+	if next := v.more && int(v.heard) == len(v.named); !next && v.said && (v.more || v.size == len(r.set) || len(v.named) == len(r.set)) {
 		if now < v.again {
 			return
 		}
@@ -195,15 +199,18 @@ func (q *Quorums) ask(r *round, v *vote, now time.Duration, out *step.Effects) {
 			return // a later answer would be further ahead
 		}
 	}
-	if v.said || r.topic == wire.TopicOps {
+	if v.said && !v.more || r.topic == wire.TopicOps {
 		v.size = len(r.set)
 	}
 	if r.topic == wire.TopicOps {
 		clear(v.named) // it names only what it is brought
 	}
+	if r.topic != wire.TopicElement || v.conn != l.Conn || len(v.unknown) > 0 {
+		v.heard = 0
+	}
 	q.asks++
 	v.conn, v.number, v.again = l.Conn, q.asks, now+Pace
-	q.host.Links.Send(l, step.Reliable, &wire.Ask{Space: s.log.ID, Number: v.number, Topic: r.topic, Element: r.element, Ops: r.lacking(v)}, out)
+	q.host.Links.Send(l, step.Reliable, &wire.Ask{Space: s.log.ID, Number: v.number, Topic: r.topic, Element: r.element, From: v.heard, Ops: r.lacking(v)}, out)
 }
 
 // retire has any owner's node finish a move, whoever began it.

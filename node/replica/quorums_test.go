@@ -58,7 +58,7 @@ func TestReadAgrees(t *testing.T) {
 		if shown != nil {
 			t.Fatal("the read has returned")
 		}
-		q.Answer(w.Link(c), &wire.Answer{Number: w.last[c].(*wire.Ask).Number, Epoch: [16]byte{epoch}, IDs: wire.IDsOf(ids...)})
+		q.Answer(w.Link(c), &wire.Answer{Number: w.last[c].(*wire.Ask).Number, Epoch: [16]byte{epoch}, IDs: wire.IDsOf(ids...)}, 0)
 		q.Advance(0, &h.out)
 	}
 	says(1, 0, e.Op.ID, op.ID{9})
@@ -102,5 +102,37 @@ func TestPin(t *testing.T) {
 	w.ConnDown(&step.ConnDown{Conn: step.Conn(first[0] - 100)})
 	if q.Pin(2*pinWait, &h.out); len(w.pins) != 1 || w.pins[0] == first[0] {
 		t.Errorf("%v is gone, and %v pinned", first, w.pins)
+	}
+}
+
+// TestLongRead: an element with more operations than an answer can name is read in pages.
+func TestLongRead(t *testing.T) {
+	h, w, q := client(1)
+	first := h.write().Op.ID
+	element, ids := op.ElementOf(first, 0), wire.IDsOf(first)
+	for range wire.MaxAnswer + 1 {
+		d := op.Draft{Kind: op.GraphEdit, Mutations: []op.Mutation{{Code: op.CounterAdd, Element: element, Prop: "votes", Delta: 1}}}
+		id, err := h.journal.Author(h.log.ID, &d, 1, 0, &h.out)
+		if ids = ids.Add(id); err != nil {
+			t.Fatal(err)
+		}
+		h.carry()
+		h.disk()
+	}
+	shown, k := 0, &stock{space: q.spaces[0], elements: map[op.Element]wire.IDs{element: ids}}
+	if err := q.Read(h.log.ID, element, 0, func(set []*journal.Entry) { shown = len(set) }, t.FailNow); err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []step.Conn{1, 2, 1, 2} {
+		q.Advance(0, &h.out)
+		f := w.last[c].(*wire.Ask)
+		page := (&question{stock: k, topic: f.Topic, element: f.Element, from: f.From}).names()
+		if shown > 0 || len(f.Ops) > 0 || page.Len() > wire.MaxAnswer {
+			t.Fatalf("%d were shown and %d written back before a page of %d", shown, len(f.Ops), page.Len())
+		}
+		q.Answer(w.Link(c), &wire.Answer{Number: f.Number, IDs: page}, 0)
+	}
+	if q.Advance(0, &h.out); shown != ids.Len() {
+		t.Errorf("%d of %d were shown", shown, ids.Len())
 	}
 }

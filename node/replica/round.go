@@ -38,6 +38,8 @@ type vote struct {
 
 	said    bool
 	partial bool
+	more    bool   // its answer was full
+	heard   uint32 // how many it has named over conn: there its list for an element only grows
 	epoch   [16]byte
 	named   map[*journal.Entry]bool
 	unknown []op.ID // named too, and not admitted here
@@ -55,10 +57,13 @@ func (r *round) vote(beacon step.Addr) *vote {
 	return &r.votes[i]
 }
 
-// take replaces what a beacon said.
+// take goes on with what a beacon said, or replaces it.
 func (v *vote) take(f *wire.Answer) {
 	v.number, v.said, v.partial, v.epoch = 0, true, f.Partial, f.Epoch
-	v.named, v.unknown = map[*journal.Entry]bool{}, v.unknown[:0]
+	if v.heard == 0 {
+		v.named, v.unknown = map[*journal.Entry]bool{}, v.unknown[:0]
+	}
+	v.heard, v.more = v.heard+uint32(f.IDs.Len()), f.IDs.Len() == wire.MaxAnswer
 	for id := range f.IDs.All() {
 		v.unknown = append(v.unknown, id)
 	}
@@ -87,7 +92,7 @@ func (r *round) gather() {
 
 // agrees tells whether a beacon has named the set, and nothing else that matters.
 func (r *round) agrees(v *vote) bool {
-	return v.said && v.epoch == r.space.epoch && len(v.unknown) == 0 && len(v.named) == len(r.set)
+	return v.said && !v.more && v.epoch == r.space.epoch && len(v.unknown) == 0 && len(v.named) == len(r.set)
 }
 
 // quorum gives the beacons that agree and forgot nothing, and tells whether they are enough of each placement. For heads a majority is,
@@ -123,7 +128,7 @@ func among(beacons, some []step.Addr) (n int) {
 func (r *round) lacking(v *vote) (ops [][]byte) {
 	size := 0
 	for _, e := range r.set {
-		if (v.said || r.topic == wire.TopicOps) && !v.named[e] && len(ops) < wire.MaxBatch && size < batchBytes {
+		if (v.said && !v.more || r.topic == wire.TopicOps) && !v.named[e] && len(ops) < wire.MaxBatch && size < batchBytes {
 			ops, size = append(ops, e.Op.Bytes), size+len(e.Op.Bytes)
 		}
 	}

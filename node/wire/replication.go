@@ -11,7 +11,7 @@ const (
 // Limits of their lists.
 const (
 	MaxBatch  = 64      // operations of an Ask
-	MaxAnswer = 1 << 14 // ids of an Answer
+	MaxAnswer = 1 << 14 // ids of an Answer; after a full one the rest is asked for
 	MaxTypes  = 64      // of a Fetch
 	MaxType   = 256     // bytes of each
 )
@@ -31,6 +31,7 @@ type Ask struct {
 	Number  uint64
 	Topic   Topic
 	Element [33]byte // of TopicElement
+	From    uint32   // likewise: so many were named over this connection, and are left out
 	Ops     [][]byte
 }
 
@@ -68,8 +69,9 @@ func (f *Ask) fields(c *coder) {
 	number(c, &f.Number)
 	if f.Topic = Topic(c.count(uint64(f.Topic), uint64(TopicHeads))); f.Topic == TopicElement {
 		c.fixed(f.Element[:])
+		number(c, &f.From)
 	} else {
-		f.Element = [33]byte{}
+		f.Element, f.From = [33]byte{}, 0
 	}
 	list(c, &f.Ops, MaxBatch, wholeOp)
 }

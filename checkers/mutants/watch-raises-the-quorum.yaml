@@ -1,0 +1,10 @@
+about: A replacement makes all beacons a quorum.
+file: node/replica/watch.go
+find: |-
+  from.Acks}
+replace: |-
+  len(from.Beacons)}
+scenario: beacon-replacement
+nodes: 30
+caught_by: durability
+silent: [policy, convergence, linearizability]

@@ -1,0 +1,8 @@
+about: Cells are sent under the number of the pull before.
+file: node/gossip/pull.go
+find: "wire.Cells{Session: x.Session,"
+replace: "wire.Cells{Session: wire.Session{Space: x.Space, Number: x.Number - 1},"
+scenario: late-joiner
+nodes: 30
+caught_by: reconciliation
+silent: [policy]

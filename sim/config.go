@@ -39,7 +39,8 @@ type Config struct {
 
 	// Workers, from 1 on, runs the window engine on so many goroutines; 0 is the sequential engine. The Result and all that
 	// checkers see are the same, but for a run that Stop, MaxEvents or a broken invariant ends: other hosts finish the window.
-	// Seats and persons of different hosts, and Classify, are then called at once; checkers and runners never are.
+	// Seats and persons of different hosts, and Classify, are then called at once; checkers, and runners, are called one at a
+	// time, but while seats and persons run.
 	Workers int
 
 	Stop      func() string // polled every few thousand events: a non-empty reason ends the run, which is then unknown

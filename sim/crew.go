@@ -1,7 +1,9 @@
 package sim
 
 import (
+	"fmt"
 	"runtime"
+	"runtime/debug"
 	"sync"
 	"sync/atomic"
 )
@@ -15,6 +17,7 @@ type crew struct {
 	left  atomic.Int32  // tasks that are not done
 	wake  []chan bool
 	done  chan bool
+	panic atomic.Pointer[string] // of a task, with its stack
 }
 
 // spins is how often a worker looks for news before it sleeps: about as long as waking it would take.
@@ -37,7 +40,8 @@ func newCrew(workers int, tasks []func()) *crew {
 	return c
 }
 
-// round returns when every task is done: by all workers if shared, else by the caller.
+// round returns when every task is done: by all workers if shared, else by the caller. A task's panic is the caller's
+// either way, and no other task runs by then.
 func (c *crew) round(shared bool) {
 	if !shared || len(c.wake) == 0 {
 		for _, task := range c.tasks {
@@ -57,18 +61,31 @@ func (c *crew) round(shared bool) {
 	}
 	c.work(0, 1)
 	await(c.done)
+	if p := c.panic.Load(); p != nil {
+		panic(*p)
+	}
 }
 
 // work goes round the tasks, and does those that nobody has taken.
 func (c *crew) work(first, stride int) {
 	for n := range c.tasks {
 		if i := (first + n*stride) % len(c.tasks); c.open[i].CompareAndSwap(true, false) {
-			c.tasks[i]()
+			c.do(c.tasks[i])
 			if c.left.Add(-1) == 0 {
 				c.done <- true
 			}
 		}
 	}
+}
+
+func (c *crew) do(task func()) {
+	defer func() {
+		if r := recover(); r != nil {
+			told := fmt.Sprintf("%v\n%s", r, debug.Stack())
+			c.panic.CompareAndSwap(nil, &told)
+		}
+	}()
+	task()
 }
 
 // dismiss ends the workers.

@@ -3,7 +3,9 @@ package sim
 import (
 	"fmt"
 	"reflect"
+	"runtime"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -213,4 +215,24 @@ func TestWindowOutlastsAStint(t *testing.T) {
 	if got, want := events(2), events(0); got != want {
 		t.Errorf("%d events, want %d", got, want)
 	}
+}
+
+// The panic of a checker or a person must reach whoever called Run, as under the sequential engine: a sweep goes on after it.
+func TestPanicOfAWorkerIsTheCallers(t *testing.T) {
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(2))
+	var both sync.WaitGroup
+	both.Add(min(2, runtime.GOMAXPROCS(0)))
+	task := func() {
+		both.Done()
+		both.Wait()
+		panic("dizzy")
+	}
+	c := newCrew(2, []func(){task, task})
+	defer c.dismiss()
+	defer func() {
+		if r := fmt.Sprint(recover()); !strings.HasPrefix(r, "dizzy") || len(c.wake) > 0 && c.left.Load() != 0 {
+			t.Errorf("%d tasks are left after %s", c.left.Load(), r)
+		}
+	}()
+	c.round(true)
 }

@@ -112,11 +112,11 @@ func (a *availability) Verdict(end sim.End) sim.Verdict {
 			a.fail(late, x.event, "host %d kept its person waiting for request %d (%s) of %v: after %v it is to say that it does not know", x.host, x.id, x.do, x.at, a.truth.Node.Round)
 		}
 		switch {
-		case x.first == step.Denied:
 		case x.do == "view_across":
 			for _, sp := range a.fetched(x, due) {
 				services[sp.number][2].add(x, due)
 			}
+		case x.first == step.Denied:
 		case x.do == "view_quorum":
 			a.judge(x, due, writes[a.locusOf(x.request)])
 			services[a.byID[x.space].number][0].add(x, due)

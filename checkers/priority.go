@@ -20,7 +20,7 @@ type Priority struct {
 // sources are the beacons that hold a space, in a placement or not.
 func (a *availability) sources(s *space) []sim.HostID {
 	if a.shelves.sources[s.id] == nil {
-		a.shelves.sources[s.id] = slices.DeleteFunc(slices.Clone(a.holders(s)), func(h sim.HostID) bool { return !a.truth.host(h).Beacon })
+		a.shelves.sources[s.id] = slices.DeleteFunc(slices.Clone(a.holders(s.id)), func(h sim.HostID) bool { return !a.truth.host(h).Beacon })
 	}
 	return a.shelves.sources[s.id]
 }

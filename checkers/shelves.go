@@ -21,7 +21,7 @@ type shelves struct {
 }
 
 // holders of a space, liars too.
-func (a *availability) holders(s *space) []sim.HostID {
+func (a *availability) holders(space key) []sim.HostID {
 	if a.shelves.holders == nil {
 		a.shelves.holders = map[key][]sim.HostID{}
 		for i := range a.truth.Hosts {
@@ -30,7 +30,7 @@ func (a *availability) holders(s *space) []sim.HostID {
 			}
 		}
 	}
-	return a.shelves.holders[s.id]
+	return a.shelves.holders[space]
 }
 
 // fetched judges a view across spaces, and gives these. It is made of admissible operations alone; unless it says that it is stale, of
@@ -42,7 +42,15 @@ func (a *availability) fetched(x *attempt, due time.Duration) (spaces []*space) 
 		Query    string `cbor:"query"`
 		Priority bool   `cbor:"priority"`
 	}
-	if x.first != step.Shown || a.cbor.Unmarshal(x.body, &asked) != nil {
+	if a.cbor.Unmarshal(x.body, &asked) != nil {
+		return nil
+	}
+	q, isQuery := readSearch(asked.Query)
+	isQuery = isQuery && asked.View == "query"
+	if x.first == step.Denied && isQuery && !asked.Priority && a.invited(x, asked.Spaces) {
+		a.fail(x.replied, x.event, "host %d denies request %d, a sound query across spaces that it may read", x.host, x.id)
+	}
+	if x.first != step.Shown {
 		return nil
 	}
 	parts, sound := a.parts(x.answer.Heads)
@@ -55,10 +63,11 @@ func (a *availability) fetched(x *attempt, due time.Duration) (spaces []*space) 
 		}
 	}
 	for _, k := range parts {
-		lenders, keepers := a.holders(k.space), []sim.HostID(nil)
+		lenders, keepers := a.holders(k.space.id), []sim.HostID(nil)
 		if p := a.truth.Spaces[k.space.number].Priority; asked.Priority && p.Types != nil {
 			lenders, keepers = slices.Concat(a.sources(k.space), p.Keepers), p.Keepers
 		} else if slices.Contains(a.truth.host(x.host).Spaces, k.space.id) {
+			a.recent(x, k, nil, nil)
 			continue
 		}
 		spaces, inReach = append(spaces, k.space), inReach && a.lends(k.space, lenders, x, 0)
@@ -71,10 +80,17 @@ func (a *availability) fetched(x *attempt, due time.Duration) (spaces []*space) 
 			a.fail(due, x.event, "host %d did not fetch what request %d of %v needs, though holders of each space were in reach all that time", x.host, x.id, x.at)
 		}
 	}
-	if q, ok := readSearch(asked.Query); ok && asked.View == "query" && a.shelves.compared < mostInquiries {
+	if isQuery && a.shelves.compared < mostInquiries {
 		a.compare(x, q, parts, asked.Priority)
 	}
 	return spaces
+}
+
+// invited tells whether a host knows how to fetch some spaces, and from whom.
+func (a *availability) invited(x *attempt, spaces []key) bool {
+	t := a.truth.host(x.host)
+	return a.truth.Node.Shelf > 0 && t.speaks(3, x.life) && slices.Contains(t.Spaces, x.space) &&
+		len(spaces) > 0 && !slices.ContainsFunc(spaces, func(id key) bool { return len(a.holders(id)) == 0 })
 }
 
 // lends tells whether a lender in reach is asked early enough to leave some time, where each who is out of reach costs the wait for the next.
@@ -102,7 +118,7 @@ func (a *availability) stocks(e *sim.Event) {
 		s := a.shelves.stocked[n.Op]
 		s.hosts.add(int(e.Host))
 		lacks := func(h sim.HostID) bool { return !s.hosts.has(int(h)) && a.truth.host(h).Honest }
-		if sp := a.byID[array(a.ops[n.Op].head.Space)]; s.all == 0 && sp != nil && !slices.ContainsFunc(a.holders(sp), lacks) {
+		if sp := a.byID[array(a.ops[n.Op].head.Space)]; s.all == 0 && sp != nil && !slices.ContainsFunc(a.holders(sp.id), lacks) {
 			s.all = e.Key.At
 		}
 		a.shelves.stocked[n.Op] = s
@@ -114,7 +130,7 @@ func (a *availability) stocks(e *sim.Event) {
 	}
 }
 
-// recent judges that a copy which is called fresh has what all honest holders had when it was asked for, and keepers had the time to fetch.
+// recent judges that the host's own copy, or one called fresh, has what all honest holders had when it was asked for, and keepers had the time to fetch.
 // One who booted since may have lost it. Two who lie may leave it out, and so may one, unless another answers in three quarters of a round.
 func (a *availability) recent(x *attempt, k *set, lenders, keepers []sim.HostID) {
 	liars := len(slices.DeleteFunc(slices.Clone(lenders), func(h sim.HostID) bool { return a.truth.host(h).Honest }))
@@ -183,15 +199,18 @@ func (a *availability) parts(heads []key) (parts []*set, sound bool) {
 	return parts, true
 }
 
-// shelved is what a host has of spaces that it does not hold.
-func (a *availability) shelved(v sim.View, h sim.HostID) (kept volume) {
+// shelved is what a host has of spaces that it does not hold. It must be admissible, like all that a view is made of.
+func (a *availability) shelved(at time.Duration, v sim.View, h sim.HostID) (kept volume) {
 	var heads []key
 	if answer := v.Inspect(h, step.InspectShelf); len(answer) > 0 {
 		for id := range slices.Chunk(answer[1:], len(key{})) {
 			heads = append(heads, array(id))
 		}
 	}
-	parts, _ := a.parts(heads)
+	parts, sound := a.parts(heads)
+	if !sound {
+		a.fail(at, "", "host %d keeps other operations than admissible ones of spaces that it does not hold", h)
+	}
 	for _, k := range parts {
 		for _, o := range k.ops {
 			kept.add(o)
@@ -211,7 +230,7 @@ func (a *availability) Sample(at time.Duration, v sim.View) {
 		}
 	}
 	for _, h := range idle.members() {
-		if kept := a.shelved(v, sim.HostID(h)); !busy.has(h) && kept.bytes > a.truth.Node.Shelf {
+		if kept := a.shelved(at, v, sim.HostID(h)); !busy.has(h) && kept.bytes > a.truth.Node.Shelf {
 			a.fail(at, "", "host %d keeps %d bytes of spaces that it does not hold; its quota is %d", h, kept.bytes, a.truth.Node.Shelf)
 		}
 	}
@@ -222,7 +241,7 @@ func (a *availability) widest(s *snapshot, v sim.View) float64 {
 	has, all := make([]int, v.Hosts()+1), 0
 	for _, k := range s.hold {
 		if has[k.host] == 0 {
-			has[k.host] = a.shelved(v, k.host).ops
+			has[k.host] = a.shelved(s.at, v, k.host).ops
 		}
 		if k.set != nil {
 			has[k.host] += k.set.size()

@@ -1,0 +1,9 @@
+about: A shelf tells of operations that nobody wrote, so that its quota cannot be judged.
+file: node/across.go
+find: |-
+  appendIDs(answer, c.Log.Heads())
+replace: |-
+  appendIDs(answer, []op.ID{op.ID(c.Log.ID)})
+scenario: wide-graph
+caught_by: availability
+silent: [policy, convergence]

@@ -54,6 +54,20 @@ func MassFailure(share float64) Scenario {
 	return s
 }
 
+// PaperFailure is MassFailure as the paper on HyParView has it: fifty cycles have mixed the views, a survivor knows nobody beside
+// them, for all contacts fail, and repairs take no time, so that the thousand broadcasts begin when these are over. Unlike there,
+// shuffles go on meanwhile; they cannot join those of whom none knows another.
+func PaperFailure(share float64) Scenario {
+	const cycle, away = 2 * time.Second, 2 * time.Minute
+	const failure = 50 * cycle
+	s := MassFailure(share)
+	s.Duration, s.Sample = failure+away, failure+away
+	s.Node.Contacts, s.Node.Membership.Cycle, s.Node.Gossip = "doomed", cycle, 5*time.Second
+	s.Work = []Work{{&workload.Broadcasts{Groups: []string{"people"}, Operations: 1000, Begin: failure + time.Minute, Every: 50 * time.Millisecond}}}
+	s.Faults[0].Spec.(*fault.PowerLossSpec).When = between(failure, s.Duration)
+	return s
+}
+
 // slowUplinks has more written than a third of the hosts can pass on even once.
 func slowUplinks() Scenario {
 	s := base("slow-uplinks", "A third of the hosts can send 128 kbit/s while others post 400 kbit/s of files: links hold back and do not break, and rights and chat go first (VM-6, SIM-2, I16).")

@@ -32,6 +32,7 @@ func newBenchGossip() *cobra.Command {
 	flags.StringSliceVar(&f.set, "set", nil, "try each value of a key of steady-gossip, as `KEY=A,B`")
 	flags.StringSliceVar(&f.loss, "loss", nil, "shares of packets lost: short for --set loss=")
 	flags.Float64SliceVar(&f.Fail, "fail", nil, "let these `SHARES` of the hosts fail at once, and measure the healing")
+	flags.BoolVar(&f.Paper, "paper", false, "with --fail: in the setting of the paper on HyParView")
 	flags.IntVar(&f.Repeat, "repeat", 1, "runs of each case, for confidence intervals")
 	flags.Uint64Var(&f.Seed, "seed", 1, "seed of the first run of each case")
 	flags.StringVar(&f.plot, "plot", "", "draw the table into `FILE`, .svg or .png")
@@ -64,6 +65,9 @@ func (f *gossipFlags) check() error {
 		if !(share > 0 && share < 1) {
 			return fmt.Errorf("--fail %v: give a share between 0 and 1", share)
 		}
+	}
+	if f.Paper && len(f.Fail) == 0 {
+		return fmt.Errorf("--paper: give the shares that fail, as in --fail 0.8,0.95")
 	}
 	if ext := filepath.Ext(f.plot); f.plot != "" && ext != ".svg" && ext != ".png" {
 		return fmt.Errorf("--plot %s: give a file that ends in .svg or .png", f.plot)

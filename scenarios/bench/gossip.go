@@ -20,6 +20,7 @@ type GossipOptions struct {
 	Nodes      []int
 	Set        map[string][]string // values of keys of the scenario
 	Fail       []float64           // shares of the hosts that fail at once; with any the scenario is scenarios.MassFailure
+	Paper      bool                // it is scenarios.PaperFailure instead
 	Seed       uint64              // of the first run of each case
 	Repeat     int                 // runs of each case, with the seeds that follow; 0 is 1
 	Progress   func(GossipRow)     // called after each run
@@ -125,6 +126,9 @@ func (o *GossipOptions) run(c GossipCase, seed uint64) (scenarios.Scenario, scen
 	s, after := scenarios.SteadyGossip(), aftermath
 	if c.Fail != 0 {
 		s, after = scenarios.MassFailure(c.Fail), -1 // before those who failed return
+		if o.Paper {
+			s = scenarios.PaperFailure(c.Fail)
+		}
 	}
 	if (1-c.Fail)*float64(c.Nodes) > 1.1*maxWriters {
 		s.Groups[1].Count = maxWriters
@@ -161,12 +165,11 @@ func (o *GossipOptions) measure(c GossipCase, seed uint64) (GossipRow, error) {
 		return row, nil
 	}
 	take("reliability after the failure", "relative message redundancy", "last delivery hop")
-	if i := slices.IndexFunc(v.Series, func(s results.Series) bool { return s.Name == "reliability" }); i >= 0 {
-		row.Figures = append(row.Figures, recovery(v.Series[i], r.Faults[0].Begin)...)
-	}
-	row.Figures = append(row.Figures, results.Metric{Name: "giant share by percolation", Value: 100 * giantShare(1-c.Fail, tap.degree(time.Duration(r.Faults[0].Begin))), Unit: "%"})
-	if paper, told := hyParViewRow(c.Fail); told {
-		row.Figures = append(row.Figures, results.Metric{Name: "reliability in HyParView's paper", Value: paper, Unit: "%"})
+	if o.Paper {
+		row.Figures = append(row.Figures, hyParViewRow(c.Fail)...)
+	} else if i := slices.IndexFunc(v.Series, func(s results.Series) bool { return s.Name == "reliability" }); i >= 0 {
+		at := r.Faults[0].Begin
+		row.Figures = append(row.Figures, recovery(v.Series[i], at, percolation{c.Nodes, tap.degree(time.Duration(at)), 1 - c.Fail}, seed)...)
 	}
 	return row, nil
 }

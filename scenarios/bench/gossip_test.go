@@ -3,6 +3,7 @@ package bench
 import (
 	"fmt"
 	"math"
+	"math/rand/v2"
 	"strings"
 	"testing"
 
@@ -75,8 +76,29 @@ func TestMassFailure(t *testing.T) {
 	if c.Figure("reliability once mended").Mean != 100 || c.Figure("healing time").Mean < 1 {
 		t.Error(table)
 	}
-	if got := c.Figure("best reach in the first second"); got.Runs != 8 || math.Abs(got.Mean-c.Figure("giant share by percolation").Mean) > 3*got.StdErr {
+	if got := c.Figure("best reach in the first second"); got.Runs != 8 || math.Abs(got.Mean-c.Figure("by percolation at this size").Mean) > 3*got.StdErr {
 		t.Error(table)
+	}
+}
+
+// TestFinitePercolation: over the threshold the best of ten finds the giant component; under it one sender reaches the mean cluster
+// of a Bethe lattice, 1 + dp/(1 - (d-1)p).
+func TestFinitePercolation(t *testing.T) {
+	r := rand.New(rand.NewPCG(1, 0))
+	over, under := percolation{1000, 5, 0.5}.reach(10, r), 100*percolation{1000, 5, 0.1}.reach(1, r)
+	if math.Abs(over-giantShare(0.5, 5)) > 0.005 || math.Abs(under-11.0/6) > 0.4 {
+		t.Errorf("a share of %v, and %v hosts", over, under)
+	}
+}
+
+// TestPaperFailure: the views alone mend the loss of 80 %, and explain the paper's figure at 95 %.
+func TestPaperFailure(t *testing.T) {
+	table, err := Gossip(GossipOptions{Strategies: []string{"flood"}, Nodes: []int{100}, Fail: []float64{0.8}, Paper: true, Set: map[string][]string{"broadcasts": {"20"}}, Seed: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if row := hyParViewRow(0.95); table.Cases[0].Figure("reliability after the failure").Mean != 100 || math.Abs(row[0].Value-row[1].Value) > 1 {
+		t.Error(table, row)
 	}
 }
 

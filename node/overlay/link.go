@@ -60,9 +60,6 @@ func (l *Link) First(s op.SpaceID) bool {
 	return l.Open(s) && !l.spare
 }
 
-// Dialed tells whether this end asked for the link.
-func (l *Link) Dialed() bool { return l.dialed }
-
 // Roomy tells whether frames that can wait, or be dropped, may be sent.
 func (l *Link) Roomy() bool { return l.credit > 0 }
 

@@ -3,5 +3,6 @@ file: node/app/chat/chat.go
 find: s.Role < op.Admin && s.Authors.AuthorOf(v.Created) != s.Me
 replace: s.Role <= op.Admin && s.Authors.AuthorOf(v.Created) != s.Me
 scenario: clumsy
+set: {kernel: 2}
 caught_by: convergence
 silent: [policy]

@@ -5,5 +5,6 @@ find: |2-
 replace: |2-
   	for len(blocks) > 1 && blocks[0].Text == "" {
 scenario: documents
+set: {kernel: 2}
 caught_by: convergence
 silent: [policy, compute]

@@ -5,5 +5,6 @@ find: |-
 replace: |-
   n.scheduler.Every(compareHeads, 3*n.cfg.Period, n.out)
 scenario: slow-gossip
+set: {kernel: 2}
 caught_by: delivery
 silent: [policy, convergence, compute]

@@ -5,6 +5,6 @@ replace: |-
   Every(compareHeads, 3*n.cfg.Period, n.out)
 scenario: calm-day
 nodes: 60
-set: {fanout: "1", gossip: "30s"}
+set: {kernel: 2, fanout: "1", gossip: "30s"}
 caught_by: delivery
 silent: [policy, compute, durability]

@@ -6,5 +6,6 @@ replace: |-
   if o.ID != l.Genesis && !o.IsRights() {
 scenario: misfits
 nodes: 24
+set: {kernel: 2}
 caught_by: policy
 silent: [compute, durability]

@@ -6,5 +6,6 @@ replace: |-
   		return c.fork
 scenario: late-twins
 nodes: 60
+set: {kernel: 2}
 caught_by: convergence
 silent: [compute, durability]

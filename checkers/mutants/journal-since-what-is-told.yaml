@@ -6,5 +6,6 @@ replace: |-
   e.Op.Seq < have[e.Chain]
 scenario: partition-heal
 nodes: 20
+set: {kernel: 2}
 caught_by: delivery
 silent: [policy, compute, convergence]

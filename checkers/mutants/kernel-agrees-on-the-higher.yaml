@@ -6,5 +6,6 @@ replace: |-
   p := max(v.Max, h.Max)
 scenario: mixed-kernels
 nodes: 30
+set: {kernel: 2}
 caught_by: delivery
 silent: [compute, policy]

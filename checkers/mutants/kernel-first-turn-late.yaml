@@ -6,6 +6,6 @@ replace: |-
   bits.Mul64(x>>33<<33, uint64(period)<<11)
 scenario: calm-day
 nodes: 30
-set: {fanout: "1"}
+set: {kernel: 2, fanout: "1"}
 caught_by: delivery
 silent: [policy, compute]

@@ -6,6 +6,6 @@ replace: |-
   if p := s.every[j]; p > time.Minute {
 scenario: calm-day
 nodes: 30
-set: {fanout: "1"}
+set: {kernel: 2, fanout: "1"}
 caught_by: delivery
 silent: [policy, compute]

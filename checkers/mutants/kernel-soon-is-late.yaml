@@ -8,5 +8,6 @@ replace: |-
   		return
 scenario: power-loss
 nodes: 60
+set: {kernel: 2}
 caught_by: delivery
 silent: [policy, compute]

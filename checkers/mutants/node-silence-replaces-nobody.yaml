@@ -9,5 +9,6 @@ replace: |-
   			n.scheduler.Soon(keepLinks, wait, out)
   		}
 scenario: tabs
+set: {kernel: 2}
 caught_by: delivery
 silent: [policy]

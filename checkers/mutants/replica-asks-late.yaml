@@ -8,5 +8,6 @@ replace: |-
   	p.asked = now
 scenario: partition-heal
 nodes: 60
+set: {kernel: 2}
 caught_by: durability
 silent: [policy, compute, delivery, convergence]

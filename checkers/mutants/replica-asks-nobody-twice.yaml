@@ -6,5 +6,6 @@ replace: |-
   if r.choose(p, links); len(r.targets) < r.cfg.Receipts+r.cfg.Spare && len(p.whom) < len(links) {
 scenario: households
 nodes: 60
+set: {kernel: 2}
 caught_by: durability
 silent: [policy, compute]

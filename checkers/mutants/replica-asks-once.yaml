@@ -3,5 +3,6 @@ file: node/replica/replica.go
 find: if now >= p.asked+r.cfg.Retry {
 replace: if now < p.asked {
 scenario: halved
+set: {kernel: 2}
 caught_by: durability
 silent: [policy, compute, delivery, convergence]

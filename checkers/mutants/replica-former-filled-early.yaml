@@ -8,5 +8,6 @@ replace: |-
   	r.waiting = slices.DeleteFunc(r.waiting, func(p *pending) bool { return r.own[p.entry.Op.ID] != p })
 scenario: offline
 nodes: 20
+set: {kernel: 2}
 caught_by: durability
 silent: [policy, compute, convergence, delivery]

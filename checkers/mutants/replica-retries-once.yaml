@@ -6,5 +6,6 @@ replace: |-
   w < wait {
 scenario: severed
 nodes: 60
+set: {kernel: 2}
 caught_by: durability
 silent: [policy, compute]

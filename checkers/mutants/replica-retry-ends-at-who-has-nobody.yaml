@@ -12,5 +12,6 @@ replace: |2-
   		}
 scenario: pairs
 nodes: 60
+set: {kernel: 2}
 caught_by: durability
 silent: [convergence, policy, compute]

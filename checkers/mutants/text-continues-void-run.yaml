@@ -6,5 +6,6 @@ replace: |-
   right == y.right && y.deletions == 0
 scenario: co-authors
 nodes: 24
+set: {kernel: 2}
 caught_by: convergence
 silent: [policy, compute, delivery]

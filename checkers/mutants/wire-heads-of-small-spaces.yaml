@@ -5,5 +5,6 @@ find: |2-
 replace: |2-
   Count: uint32(c.count(MaxOps))}
 scenario: long-history
+set: {kernel: 2}
 caught_by: convergence
 silent: [policy, compute]

@@ -13,20 +13,22 @@ import (
 // judging are the scenarios that judge an edit that the unit tests let pass, cheap and general ones first: what this folder's
 // planted bugs were seen by, at a few nodes, about 0.7 CPU-seconds each.
 func judging() []Mutant {
+	former := map[string]string{"kernel": "2"}
 	return []Mutant{
 		{Scenario: "calm-day", Nodes: 20}, {Scenario: "revoked"}, {Scenario: "crowd"}, {Scenario: "devices"},
 		{Scenario: "mixed-kernels", Nodes: 30}, {Scenario: "forgers", Nodes: 12}, {Scenario: "crash-storm", Nodes: 30}, {Scenario: "roles-change", Nodes: 30},
-		{Scenario: "equivocators", Nodes: 30}, {Scenario: "trespassers", Nodes: 30}, {Scenario: "lending"}, {Scenario: "power-loss", Nodes: 30},
-		{Scenario: "partition-heal", Nodes: 20}, {Scenario: "bad-links", Nodes: 20}, {Scenario: "halved"}, {Scenario: "lying-workers", Nodes: 30},
-		{Scenario: "chat-day", Nodes: 20}, {Scenario: "lost-disk", Nodes: 20}, {Scenario: "slow-gossip", Nodes: 20}, {Scenario: "demoted"},
-		{Scenario: "late-twins", Nodes: 30}, {Scenario: "drafting", Nodes: 20}, {Scenario: "offline", Nodes: 20}, {Scenario: "severed", Nodes: 30},
+		{Scenario: "equivocators", Nodes: 30}, {Scenario: "trespassers", Nodes: 30}, {Scenario: "lending"}, {Scenario: "power-loss", Nodes: 30, Set: former},
+		{Scenario: "partition-heal", Nodes: 20, Set: former}, {Scenario: "bad-links", Nodes: 20}, {Scenario: "halved", Set: former}, {Scenario: "lying-workers", Nodes: 30},
+		{Scenario: "chat-day", Nodes: 20}, {Scenario: "lost-disk", Nodes: 20}, {Scenario: "slow-gossip", Nodes: 20, Set: former}, {Scenario: "demoted"},
+		{Scenario: "late-twins", Nodes: 30, Set: former}, {Scenario: "drafting", Nodes: 20}, {Scenario: "offline", Nodes: 20, Set: former}, {Scenario: "severed", Nodes: 30, Set: former},
 		{Scenario: "second-round"}, {Scenario: "lenders-leave", Nodes: 30}, {Scenario: "torn-write", Nodes: 30}, {Scenario: "blackout"},
 		{Scenario: "clumsy"}, {Scenario: "misfits", Nodes: 30}, {Scenario: "shared-devices"}, {Scenario: "purge"},
 		{Scenario: "full-disk", Nodes: 30}, {Scenario: "bad-disk", Nodes: 30}, {Scenario: "few-lenders"}, {Scenario: "co-authors"},
-		{Scenario: "comebacks"}, {Scenario: "overreach"}, {Scenario: "hoarders", Nodes: 20}, {Scenario: "slow-lenders"}, {Scenario: "silence"},
+		{Scenario: "comebacks"}, {Scenario: "overreach"}, {Scenario: "hoarders", Nodes: 20}, {Scenario: "slow-lenders"}, {Scenario: "silence", Set: former},
 		{Scenario: "documents"}, {Scenario: "tree-wars", Nodes: 30}, {Scenario: "seekers", Nodes: 30}, {Scenario: "backups", Nodes: 30},
 		{Scenario: "flapping"}, {Scenario: "signaling-down", Nodes: 30}, {Scenario: "slow-uplinks"}, {Scenario: "boasters", Nodes: 30}, {Scenario: "late-joiner", Nodes: 30},
 		{Scenario: "beacon-amnesia", Nodes: 30}, {Scenario: "space-migration", Nodes: 30}, {Scenario: "wide-graph", Nodes: 60},
+		{Scenario: "surrounded", Nodes: 30}, {Scenario: "beacon-replacement", Nodes: 30}, {Scenario: "priority-beacons", Nodes: 30},
 	}
 }
 

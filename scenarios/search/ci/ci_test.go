@@ -158,6 +158,11 @@ func TestRounds(t *testing.T) {
 		if len(r.Rounds) != 4 || len(r.Scenarios) != 2 || r.Sweep.Runs != 4 || len(r.Finds) != 1 || !r.Scenarios[0].Excused() {
 			t.Fatalf("%d runs in rounds, %d finds\n%s", len(r.Rounds), len(r.Finds), r.Text())
 		}
+		for i, run := range r.Rounds { // of the first round, the one that is ours
+			if strings.Contains(run.Line, "--set kernel=2") != (i == 1) {
+				t.Errorf("run %d of the rounds: %s", i, run.Line)
+			}
+		}
 		f := r.Finds[0]
 		if f.Phase != roundsPhase || f.Times != 2 || f.Shrunk == nil || f.Story == "" || r.Outcome() != results.Fail || !strings.Contains(r.Text(), "rounds  of scenarios, with other seeds: 4: 2 as expected, 2 fail") {
 			t.Errorf("%+v\n%s", f, r.Text())

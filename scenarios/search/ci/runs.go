@@ -115,7 +115,8 @@ func (r *runner) rounds() error {
 	return nil
 }
 
-// round runs every scenario once; the commit decides the seeds of each round.
+// round runs every scenario once; the commit decides the seeds of each round. Every other round is of kernel 2, which people
+// still run, and in which bugs of shared code show that the newest makes up for.
 func (r *runner) round(n int) ([]Trial, error) {
 	runs := make([]Trial, len(r.Scenarios))
 	sets := make([]scenarios.Settings, len(r.Scenarios))
@@ -126,6 +127,9 @@ func (r *runner) round(n int) ([]Trial, error) {
 			stream += fmt.Sprintf("/%d", n)
 		}
 		sets[i] = scenarios.Settings{Seed: sim.Seed(r.report.Seed).Stream(stream).Uint64()>>12 + 1, Set: short(s)}
+		if n%2 == 1 && scenarios.Portable(r.Scenarios[i].Arg) {
+			sets[i].Set = map[string]string{"kernel": "2"}
+		}
 		sets[i].Nodes = size(s, sets[i], r.report.Nodes)
 		runs[i] = Trial{Name: fmt.Sprintf("%s@%d", s.Name, sets[i].Seed), Scenario: s.Name, Seed: sets[i].Seed}
 	}

@@ -6,6 +6,5 @@ replace: |-
   if o.ID != l.Genesis && !o.IsRights() {
 scenario: misfits
 nodes: 24
-set: {kernel: 2}
-caught_by: policy
+caught_by: panic
 silent: [compute, durability]

@@ -40,6 +40,7 @@ func main() {
 		<-ctx.Done()
 		stop()
 	}()
+	go useHugePages()
 	os.Exit(execute(ctx, os.Args[1:], os.Stdout, os.Stderr))
 }
 

@@ -1,11 +1,7 @@
 # CONDITIONALS_NEGATION, drawn by chance: see auto/drawn.yaml.
 file: node/graph/state.go
-find: |-
-  if g.made(e) != nil {
-  				b
-replace: |-
-  if g.made(e) == nil {
-  				b
+find: e := x.element; g.made(e) != nil {
+replace: e := x.element; g.made(e) == nil {
 about: "The state holds the elements that nobody created, and no others."
 scenario: calm-day
 nodes: 12

@@ -1,9 +1,9 @@
 about: New elements are merged into the sorted ones from the wrong side.
 file: node/graph/state.go
 find: |-
-  byID(merged[i-1], fresh[k-1]) > 0
+  bytes.Compare(x.id[:], old.id(done+i))
 replace: |-
-  byID(merged[i-1], fresh[k-1]) < 0
+  bytes.Compare(old.id(done+i), x.id[:])
 scenario: calm-day
 nodes: 20
 caught_by: convergence

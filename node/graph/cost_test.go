@@ -101,7 +101,7 @@ func BenchmarkState(b *testing.B) {
 	g.State()
 	b.Run("one changed", func(b *testing.B) {
 		for b.Loop() {
-			g.touch(g.sorted[len(g.sorted)/2].element)
+			g.touch(g.byType[0][0])
 			g.State()
 		}
 	})

@@ -31,12 +31,9 @@ type Graph struct {
 	names   []string   // by symbol: of properties and of types
 	byType  [][]uint32 // by symbol: live elements, in order of creation
 
-	visible  int     // elements
-	state    []byte  // as last asked for, behind the byte that answers begin with
-	sorted   []part  // of state, ascending by id; nil until somebody asks, and so long fresh and outdated are empty
-	fresh    []part  // elements that are not among the sorted ones
-	outdated numbers // elements whose part is
-	stale    bool    // some element has changed since
+	visible  int      // elements
+	state    encoding // as last asked for
+	outdated numbers  // elements changed since; none before somebody asks
 
 	changed []uint32 // elements changed since the last Drain
 	untold  numbers  // the same, as a set
@@ -92,7 +89,6 @@ func (g *Graph) Apply(o *op.Operation, author op.Key, void bool) {
 			e := n*maxPlain + uint32(i)
 			g.telling.add(n)
 			g.visible++
-			g.added(e)
 			g.touch(e)
 			g.list(e)
 			from, to := g.ends(e)
@@ -206,10 +202,9 @@ func (g *Graph) symbol(name string) symbol {
 
 // touch remembers that an element's part of the state is out of date.
 func (g *Graph) touch(e uint32) {
-	if g.sorted != nil {
+	if g.state.bytes != nil {
 		g.outdated.add(e)
 	}
-	g.stale = true
 	g.change(e)
 	if g.words != nil {
 		g.words.changed(e)

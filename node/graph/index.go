@@ -81,8 +81,8 @@ func (g *Graph) ids(elements []uint32) []op.Element {
 
 // AppendIndex appends what step.InspectIndex answers.
 func (g *Graph) AppendIndex(b []byte) []byte {
-	g.sort()
-	b = crdt.AppendHead(slices.Grow(b, elementBytes*len(g.sorted)), crdt.MajorArray, 3)
+	elements := g.byID(g.elements())
+	b = crdt.AppendHead(slices.Grow(b, elementBytes*len(elements)), crdt.MajorArray, 3)
 	var kinds []symbol
 	for s, list := range g.byType {
 		if len(list) > 0 {
@@ -94,20 +94,20 @@ func (g *Graph) AppendIndex(b []byte) []byte {
 	for _, s := range kinds {
 		b = g.appendList(appendText(crdt.AppendHead(b, crdt.MajorArray, 2), g.names[s]), g.byType[s])
 	}
-	b = g.appendLinks(b, links.outgoing)
-	return g.appendLinks(b, links.incoming)
+	b = g.appendLinks(b, elements, links.outgoing)
+	return g.appendLinks(b, elements, links.incoming)
 }
 
-func (g *Graph) appendLinks(b []byte, side func(links) []uint32) []byte {
+func (g *Graph) appendLinks(b []byte, elements []named, side func(links) []uint32) []byte {
 	type group struct {
 		end       *op.Element
 		relations []uint32 // of one type
 	}
 	var groups []group
-	for _, p := range g.sorted {
+	for _, p := range elements {
 		for rest := side(g.links(p.element)); len(rest) > 0; {
 			n := 1 + len(g.leading(rest[1:], g.kindOf(rest[0])))
-			groups, rest = append(groups, group{g.id(p.element), rest[:n]}), rest[n:]
+			groups, rest = append(groups, group{p.id, rest[:n]}), rest[n:]
 		}
 	}
 	b = crdt.AppendHead(b, crdt.MajorArray, uint64(len(groups)))

@@ -2,6 +2,7 @@ package graph
 
 import (
 	"iter"
+	"math/bits"
 
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -45,17 +46,13 @@ func (g *Graph) element(id *op.Element) uint32 {
 	}
 	g.at.Add(hash(id), func(at uint32) uint64 { return hash(g.bodies[at].id) })
 	g.bodies = append(g.bodies, &body{id: id})
-	g.added(e)
 	return e
 }
 
 // elements are the numbers of all, ascending.
 func (g *Graph) elements() iter.Seq[uint32] {
 	return func(yield func(uint32) bool) {
-		for n := range uint32(64 * len(g.telling[0])) {
-			if !g.telling.has(n) {
-				continue
-			}
+		for n := range g.telling.all() {
 			o := g.log.Op(n)
 			for i := range o.Mutations {
 				if creates(o, i) && !yield(n*maxPlain+uint32(i)) {
@@ -99,3 +96,18 @@ func (s *numbers) add(n uint32) bool {
 
 // remove takes out a number that is there.
 func (s *numbers) remove(n uint32) { s[n/bodied][n%bodied/64] &^= 1 << (n % 64) }
+
+// all are the numbers, ascending.
+func (s *numbers) all() iter.Seq[uint32] {
+	return func(yield func(uint32) bool) {
+		for half, words := range s {
+			for at, w := range words {
+				for ; w != 0; w &= w - 1 {
+					if !yield(uint32(half)*bodied + uint32(64*at+bits.TrailingZeros64(w))) {
+						return
+					}
+				}
+			}
+		}
+	}
+}

@@ -2,7 +2,10 @@ package graph
 
 import (
 	"bytes"
+	"encoding/binary"
+	"iter"
 	"slices"
+	"sort"
 
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -16,81 +19,77 @@ func (g *Graph) State() []byte { return g.Inspect()[1:] }
 // Inspect is the answer to step.InspectState. What did not change since it was last asked for is copied, not encoded
 // again; where nothing did, the same bytes are returned. They must not be altered.
 func (g *Graph) Inspect() []byte {
-	if !g.stale && g.state != nil {
-		return g.state
+	old, changed := g.state, g.outdated.all()
+	if old.bytes == nil {
+		changed = g.elements()
 	}
-	before := len(g.sorted)
-	g.sort()
-	more := elementBytes * (len(g.sorted) - before)
-	old := g.state
-	b := append(make([]byte, 0, len(old)+len(old)/8+64+more), step.InspectLayout)
-	b = crdt.AppendHead(b, crdt.MajorArray, uint64(g.visible))
-	for i := 0; i < len(g.sorted); i++ {
-		p := &g.sorted[i]
-		if e := p.element; g.outdated.has(e) {
-			g.outdated.remove(e)
-			from := len(b)
-			if g.made(e) != nil {
-				b = g.appendElement(b, e)
-			}
-			*p = part{e, uint32(from), uint32(len(b) - from)}
-			continue
-		}
-		if p.length == 0 {
-			continue
-		}
-		// Neighbours that did not change are copied together.
-		from, end := p.offset, p.offset
-		shift := uint32(len(b)) - from
-		for ; i < len(g.sorted) && !g.outdated.has(g.sorted[i].element); i++ {
-			p := &g.sorted[i]
-			end += p.length
-			p.offset += shift
-		}
-		i--
-		b = append(b, old[from:end]...)
+	fresh := g.byID(changed)
+	if len(fresh) == 0 && old.bytes != nil {
+		return old.bytes
 	}
-	g.state, g.stale = op.Intern(b), false
-	return g.state
+	next := encoding{make([]byte, 0, len(old.bytes)+elementBytes*(1+len(fresh))), make([]byte, 0, 4*g.visible)}
+	next.bytes = crdt.AppendHead(append(next.bytes, step.InspectLayout), crdt.MajorArray, uint64(g.visible))
+	done := 0 // of the old elements
+	for _, x := range fresh {
+		n, was := sort.Find(old.len()-done, func(i int) int { return bytes.Compare(x.id[:], old.id(done+i)) })
+		next.copy(old, done, done+n)
+		if done += n; was {
+			done++
+		}
+		if e := x.element; g.made(e) != nil {
+			next.starts = binary.LittleEndian.AppendUint32(next.starts, uint32(len(next.bytes)))
+			next.bytes = g.appendElement(next.bytes, e)
+		}
+	}
+	next.copy(old, done, old.len())
+	g.state, g.outdated = encoding{op.Intern(next.bytes), op.Intern(next.starts)}, numbers{}
+	return g.state.bytes
 }
 
 // elementBytes is about what an element takes in the state, or in the index.
 const elementBytes = 128
 
-// part is where an element stands in the state as last asked for.
-type part struct{ element, offset, length uint32 }
+// encoding is an answer of Inspect, and where its elements start, in 4 bytes each. Both follow from the state alone, so that replicas
+// that agree share them.
+type encoding struct{ bytes, starts []byte }
 
-// added remembers a new element for the next sort.
-func (g *Graph) added(e uint32) {
-	if g.sorted != nil {
-		g.fresh = append(g.fresh, part{element: e})
+func (c encoding) len() int { return len(c.starts) / 4 }
+
+// start is where an element starts, or the last one ends.
+func (c encoding) start(i int) int {
+	if i == c.len() {
+		return len(c.bytes)
 	}
+	return int(binary.LittleEndian.Uint32(c.starts[4*i:]))
 }
 
-// sort takes the elements made since into the sorted ones.
-func (g *Graph) sort() {
-	if g.sorted == nil {
-		g.sorted = []part{}
-		for e := range g.elements() {
-			g.added(e)
-			g.outdated.add(e)
-		}
+// id follows the head of an element's array, and its own.
+func (c encoding) id(i int) []byte {
+	return c.bytes[c.start(i)+1+len(majorBytes33):][:len(op.Element{})]
+}
+
+// copy appends elements of another encoding.
+func (c *encoding) copy(old encoding, from, to int) {
+	shift := len(c.bytes) - old.start(from)
+	for i := from; i < to; i++ {
+		c.starts = binary.LittleEndian.AppendUint32(c.starts, uint32(old.start(i)+shift))
 	}
-	fresh := g.fresh
-	i, k := len(g.sorted), len(fresh)
-	byID := func(a, b part) int { return bytes.Compare(g.id(a.element)[:], g.id(b.element)[:]) }
-	slices.SortFunc(fresh, byID)
-	merged := slices.Grow(g.sorted, k)
-	for merged = merged[:i+k]; k > 0; {
-		if i > 0 && byID(merged[i-1], fresh[k-1]) > 0 {
-			i--
-			merged[i+k] = merged[i]
-		} else {
-			k--
-			merged[i+k] = fresh[k]
-		}
+	c.bytes = append(c.bytes, old.bytes[old.start(from):old.start(to)]...)
+}
+
+// named is an element with its id.
+type named struct {
+	id      *op.Element
+	element uint32
+}
+
+// byID lists elements, ascending by id.
+func (g *Graph) byID(elements iter.Seq[uint32]) (list []named) {
+	for e := range elements {
+		list = append(list, named{g.id(e), e})
 	}
-	g.sorted, g.fresh = merged, nil
+	slices.SortFunc(list, func(a, b named) int { return bytes.Compare(a.id[:], b.id[:]) })
+	return list
 }
 
 func (g *Graph) appendElement(b []byte, e uint32) []byte {

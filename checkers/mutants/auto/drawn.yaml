@@ -149,17 +149,17 @@
   fate: tests
   why: "TestConformance"
 - at: node/graph/state.go:31:16 CONDITIONALS_NEGATION
-  edit: "if g.made(e) == nil {"
+  edit: "g.made(e) == nil {"
   fate: planted
   mutant: auto-graph-state-of-uncreated
 - at: node/graph/state.go:66:31 CONDITIONALS_BOUNDARY
   edit: "for merged = merged[:i+k]; k >= 0; {"
-  fate: planted
-  mutant: auto-graph-merge-one-more
+  fate: scenario
+  why: "a host panics in calm-day; the line is gone since"
 - at: node/graph/state.go:67:8 CONDITIONALS_NEGATION
   edit: "if i <= 0 && byID(merged[i-1], fresh[k-1]) > 0 {"
-  fate: planted
-  mutant: auto-graph-merge-before-first
+  fate: scenario
+  why: "a host panics in calm-day; the line is gone since"
 - at: node/graph/state.go:131:8 CONDITIONALS_NEGATION
   edit: "for n >= len(props) && props[n].name == props[0].name {"
   fate: tests
@@ -414,3 +414,13 @@
 - at: gpu/device/selftest.go:20:4 INVERT_LOOPCTRL
   edit: "break"
   fate: open
+# In place of the two whose lines in node/graph/state.go are gone, the first two in that file of
+#   lgos-sim mutants --auto node/graph --sample 60 --seed 80 --dry-run
+- at: node/graph/state.go:63:50 ARITHMETIC_BASE
+  edit: "c.starts[4/i:]"
+  fate: planted
+  mutant: auto-graph-start-divided
+- at: node/graph/state.go:74:19 CONDITIONALS_NEGATION
+  edit: "for i := from; i >= to; i++ {"
+  fate: planted
+  mutant: auto-graph-starts-not-copied

@@ -200,18 +200,6 @@
   find: "case n < 0 || n > 1 && c.b[n-1] == 0:"
   replace: "case n <= 0 || n > 1 && c.b[n-1] == 0:"
   why: The case before has taken what has no byte.
-- file: node/graph/state.go
-  find: b := append(make([]byte, 0, len(old)+len(old)/8+64+more), step.InspectLayout)
-  replace: b := append(make([]byte, 0, len(old)-len(old)/8+64+more), step.InspectLayout)
-  why: Room beforehand; a slice grows as it needs to.
-- file: node/graph/state.go
-  find: b := append(make([]byte, 0, len(old)+len(old)/8+64+more), step.InspectLayout)
-  replace: b := append(make([]byte, 0, len(old)+len(old)*8+64+more), step.InspectLayout)
-  why: Room beforehand; more of it is not seen.
-- file: node/graph/state.go
-  find: if i > 0 && byID(merged[i-1], fresh[k-1]) > 0 {
-  replace: if i > 0 && byID(merged[i-1], fresh[k-1]) >= 0 {
-  why: No two elements have one id.
 - file: node/graph/index.go
   find: if n := len(list); n == 0 || g.compare(list[n-1], e) < 0 {
   replace: if n := len(list); n == 0 || g.compare(list[n-1], e) <= 0 {

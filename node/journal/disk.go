@@ -50,7 +50,7 @@ type disk struct {
 	commits uint64 // commits issued
 	flying  []commit
 	todo    []late          // entries to be committed
-	soft    []late          // entries that a completed relaxed commit, or a former life, left on the disk
+	soft    [2][]*Entry     // that a completed relaxed commit, or a former life, left on the disk: under even numbers, and under odd ones
 	refused uint64          // commits issued when some of what is to be committed was refused; 0 while none is
 	strict  bool            // what is to be committed was to be strict, and failed
 	mark    uint32          // own operations in places up to it are durable
@@ -94,11 +94,16 @@ func (d *disk) later(l *Log, e *Entry) {
 	}
 	if number, ok := l.places[e.Op.ID]; ok {
 		delete(l.places, e.Op.ID)
-		e.saved, e.record = relaxed, number
-		d.soft = append(d.soft, late{l, e, number})
+		e.record = number
+		d.soften(e, number)
 		return
 	}
 	d.todo = append(d.todo, late{log: l, entry: e})
+}
+
+// soften remembers that an entry is on the disk under a number, until a loss of power at least.
+func (d *disk) soften(e *Entry, number uint32) {
+	e.saved, d.soft[number&1] = max(e.saved, relaxed), append(d.soft[number&1], e)
 }
 
 // IsJournalCommit tells whether a commit id is the journal's.
@@ -129,8 +134,8 @@ func (j *Journal) Unsaved(l *Log) int {
 			}
 		}
 	}
-	for _, x := range d.soft { // what is written once more
-		delete(late, x.entry)
+	for _, e := range slices.Concat(d.soft[:]...) { // what is written once more
+		delete(late, e)
 	}
 	return len(late)
 }
@@ -141,7 +146,7 @@ func (j *Journal) Flush(strict bool, out *step.Effects) bool {
 	if len(d.todo) == 0 && !d.strict {
 		return false
 	}
-	d.issue(commit{entries: d.todo}, nil, strict || d.strict || len(d.soft)+len(d.todo) > maxSoft, out)
+	d.issue(commit{entries: d.todo}, nil, strict || d.strict || len(d.soft[0])+len(d.soft[1])+len(d.todo) > maxSoft, out)
 	d.todo, d.strict = nil, false
 	return true
 }
@@ -209,15 +214,16 @@ type Saved struct {
 // safe says that a strict transaction completed: whatever was on the disk by then survives a loss of power. It gives what others may
 // rest on now.
 func (d *disk) safe() (ids []op.ID) {
-	for _, x := range d.soft {
-		if x.number&1 == 0 {
-			x.entry.saved = max(x.entry.saved, strictly)
-		} else if x.entry.saved != promised {
-			x.entry.saved = promised
-			ids = append(ids, x.entry.Op.ID)
+	for _, e := range d.soft[0] {
+		e.saved = max(e.saved, strictly)
+	}
+	for _, e := range d.soft[1] {
+		if e.saved != promised {
+			e.saved = promised
+			ids = append(ids, e.Op.ID)
 		}
 	}
-	d.soft = nil
+	clear(d.soft[:])
 	return ids
 }
 
@@ -287,9 +293,8 @@ func (j *Journal) answered(in *step.Committed, out *step.Effects) (own []Saved, 
 	if n := c.given - d.settled; n > 0 {
 		d.given, d.settled = d.given[n:], c.given
 	}
-	d.soft = append(d.soft, c.entries...)
 	for _, x := range c.entries {
-		x.entry.saved = max(x.entry.saved, relaxed)
+		d.soften(x.entry, x.number)
 	}
 	if in.Strict {
 		strict = d.safe()

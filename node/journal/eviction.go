@@ -101,6 +101,8 @@ func (j *Journal) evict(need int, out *step.Effects) (gone []string, any bool) {
 		}
 		d.todo = append(d.todo, held...)
 	}
-	d.soft = slices.DeleteFunc(d.soft, func(x late) bool { return x.entry.saved == unsaved })
+	for i, soft := range d.soft {
+		d.soft[i] = slices.DeleteFunc(soft, func(e *Entry) bool { return e.saved == unsaved })
+	}
 	return gone, any
 }

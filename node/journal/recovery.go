@@ -20,8 +20,8 @@ import (
 func (j *Journal) Undurable(out *step.Effects) (own []*Entry) {
 	d := &j.disk
 	device := op.KeyOf(j.signer.Device())
-	for _, x := range d.soft {
-		if e := x.entry; e.Op.Device == device && e.record/2 > d.mark {
+	for _, e := range slices.Concat(d.soft[:]...) {
+		if e.Op.Device == device && e.record/2 > d.mark {
 			own = append(own, e)
 		}
 	}

@@ -235,7 +235,7 @@ func (d *durability) committed(e *sim.Event, in *step.Committed) {
 		}
 		d.ripen(e, k, k.relaxed)
 		d.ripen(e, k, t.ops)
-		k.relaxed = k.relaxed[:0]
+		k.relaxed = nil
 	default:
 		k.relaxed = append(k.relaxed, t.ops...)
 	}

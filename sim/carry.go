@@ -82,7 +82,9 @@ func (w *World) effect(id HostID, h *host, f step.Effect) {
 		place, armed := h.more().arm(x.ID)
 		w.schedule(id, id, h.life, entry{at: later(w.now, x.After), kind: evTimer, arg: place, ref: armed})
 	case *step.Commit:
-		at := h.more().disk.issue(w.now, x, &w.cfg.Disk)
+		d := &h.more().disk
+		at := d.issue(w.now, x, &w.cfg.Disk)
+		w.keys.share(d.pending[len(d.pending)-1].Put)
 		w.schedule(id, id, h.life, entry{at: int64(at), kind: evCommitted})
 	case *step.Read:
 		ref := w.errand(errand{id: x.ID, text: x.Prefix})

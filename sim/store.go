@@ -105,3 +105,21 @@ func (s *store) list(prefix string) []step.Record {
 	}
 	return out
 }
+
+// recentKeys are keys that some host has committed, by their hash. Thousands of hosts number their records alike.
+type recentKeys []string
+
+// share puts in the place of each key an equal one that is kept anyway, where it knows one.
+func (k *recentKeys) share(records []step.Record) {
+	if *k == nil {
+		*k = make(recentKeys, 1<<13)
+	}
+	for i := range records {
+		key := &records[i].Key
+		if known := &(*k)[hashBytes([]byte(*key)).a%uint64(len(*k))]; *known == *key {
+			*key = *known
+		} else {
+			*known = *key
+		}
+	}
+}

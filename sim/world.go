@@ -28,6 +28,7 @@ type World struct {
 	cur       Key  // of what happens now
 
 	payloads payloads
+	keys     recentKeys
 	own      uint8 // the class of the world's own packets
 	buf      []netsim.Arrival
 	errands  []errand

@@ -37,7 +37,13 @@ func (s *Scenario) compare(r *results.Record) {
 			r.Warnings = append(r.Warnings, fmt.Sprintf("published: no checker measured %q", p.Metric))
 		}
 	}
-	if len(s.Published) > 0 && r.Nodes != s.Nodes {
+	if len(s.Published) == 0 {
+		return
+	}
+	if r.Nodes != s.Nodes {
 		r.Warnings = append(r.Warnings, fmt.Sprintf("the published figures are of %d nodes, and this run has %d", s.Nodes, r.Nodes))
+	}
+	if i := slices.IndexFunc(r.Settings, func(x results.Setting) bool { return !x.Default && x.Name != "store" }); i >= 0 {
+		r.Warnings = append(r.Warnings, fmt.Sprintf("the published figures are of the scenario as it is, and this run sets %s", r.Settings[i].Name))
 	}
 }

@@ -1,0 +1,34 @@
+package scenarios
+
+import (
+	"slices"
+	"testing"
+)
+
+// TestPublished: a paper's scenario measures every figure that it quotes, and says where the run is not the paper's (SIM-8).
+func TestPublished(t *testing.T) {
+	const smaller = "the published figures are of 10000 nodes, and this run has 60"
+	for _, c := range []struct {
+		scenario Scenario
+		set      map[string]string
+		payloads float64 // 0 where the degrees decide
+		warnings []string
+	}{
+		{hyparviewPaper(), nil, 0, []string{smaller}},
+		{plumtreePaper(), map[string]string{"senders": "0"}, 59, []string{smaller, "the published figures are of the scenario as it is, and this run sets senders"}},
+	} {
+		o, err := Run(c.scenario, Settings{Seed: 1, Nodes: 60, Set: c.set})
+		if err != nil {
+			t.Fatal(err)
+		}
+		r := &o.Record
+		if len(r.Published) != len(c.scenario.Published) || !slices.Equal(r.Warnings, c.warnings) {
+			t.Errorf("%s: figures %v, warnings %q", r.Scenario, r.Published, r.Warnings)
+		}
+		for _, p := range r.Published {
+			if p.Name == "reliability" && p.Ours != p.Theirs || p.Name == "payload messages" && c.payloads > 0 && p.Ours != c.payloads {
+				t.Errorf("%s: %+v", r.Scenario, p)
+			}
+		}
+	}
+}

@@ -117,3 +117,66 @@ func TestAnySequence(t *testing.T) {
 		}
 	}
 }
+
+// TestBudgetsOutlastLinks: who dials anew, or twice, has no more frames taken and walks passed on than who keeps one link (I16).
+func TestBudgetsOutlastLinks(t *testing.T) {
+	r := newMember(1, 5)
+	r.admit(1000)
+	frames, walks := 0, 0
+	for c := step.Conn(1); c <= 6; c++ {
+		r.meet(c, 7, hello(1, 3, "a"))
+		l := r.Link(c)
+		r.Take(l, &wire.Neighbour{Space: theSpace}, &r.out)
+		for r.walkedView(l, theSpace) != nil {
+			walks++
+		}
+		for n := 0; n < frameBurst/2 && r.Heard(l, &r.out); n++ {
+			frames++
+		}
+		if c%3 != 0 {
+			r.Down(&step.ConnDown{Conn: c}, &r.out)
+		}
+	}
+	if frames != frameBurst || walks != walksInCycle {
+		t.Errorf("%d frames and %d walks at one instant", frames, walks)
+	}
+}
+
+// TestJunkIsNoUse: squatters who send bytes that are no frame do not push out a peer who said something longer ago.
+func TestJunkIsNoUse(t *testing.T) {
+	r := newMember(1, 5)
+	r.meet(1, 1, hello(1, 3, "a"))
+	r.At(time.Second)
+	r.Heard(r.Link(1), &r.out)
+	r.Take(r.Link(1), &wire.Frontier{Space: theSpace}, &r.out)
+	for c := step.Conn(2); int(c) <= r.cfg.Degree; c++ {
+		r.meet(c, step.Addr(c), hello(1, 3, "a"))
+	}
+	r.At(5 * time.Second)
+	for _, l := range r.Links()[1:] {
+		r.Heard(l, &r.out)
+	}
+	if !r.meet(100, 100, hello(1, 3, "a")) || r.Link(1) == nil {
+		t.Error("no squatter made room")
+	}
+}
+
+// TestSpentBudgetsAreBounded: peers who come and go neither push out the budget of one who spent more, nor are kept for good.
+func TestSpentBudgetsAreBounded(t *testing.T) {
+	r := newMember(1, 5)
+	draws := func(c step.Conn, p step.Addr, bytes int) bool {
+		r.meet(c, p, hello(1, 3, "a"))
+		defer r.Down(&step.ConnDown{Conn: c}, &r.out)
+		return r.Grants(r.Link(c), bytes)
+	}
+	draws(1, 1, 3_000_000)
+	for c := step.Conn(2); c < 3*maxSpent; c++ {
+		draws(c, step.Addr(c), 1000)
+	}
+	if draws(1000, 1, 3_000_000) || len(r.spent) != maxSpent {
+		t.Errorf("drew again, or %d budgets are kept", len(r.spent))
+	}
+	if r.At(wishBurst); !draws(1001, 1, 3_000_000) || len(r.spent) != 1 {
+		t.Errorf("was refused, or %d budgets are kept", len(r.spent))
+	}
+}

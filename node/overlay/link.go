@@ -26,17 +26,16 @@ type Link struct {
 	credit   int           // bytes that may still be handed over before the next Drained
 
 	// Under membership:
-	chosen        bool          // it is a neighbour's only in the spaces of active
-	spoke         bool          // more than a greeting came
-	active        []op.SpaceID  // in whose active views it is
-	heard, used   time.Duration // when a packet came last, and when this end last had a use for it
-	probed        time.Duration // when the peer was asked whether it is there; 0 once it was heard
-	frames, walks bucket
-	signals       bucket // that are carried to the peer
+	chosen      bool          // it is a neighbour's only in the spaces of active
+	spoke       bool          // a frame came beyond the greeting
+	active      []op.SpaceID  // in whose active views it is
+	heard, used time.Duration // when a packet came last, and when either end last had a use for it: bytes that are no frame show none
+	probed      time.Duration // when the peer was asked whether it is there; 0 once it was heard
+	*budget                   // nil until it is up
 }
 
 // idle is for how long neither end had a use for the link.
-func (l *Link) idle(now time.Duration) time.Duration { return now - max(l.since, l.heard, l.used) }
+func (l *Link) idle(now time.Duration) time.Duration { return now - max(l.since, l.used) }
 
 // waste ranks links for shedding. One that never brought more than a greeting ages faster, or squatters would push out
 // those whose anchor this node is.

@@ -60,8 +60,28 @@ func (o *Overlay) Learn(s op.SpaceID, peers ...step.Addr) {
 	}
 }
 
-// Take handles a frame of membership, and tells whether it was one.
+// Hearsay adds peers whom a neighbour named unasked. They take the places of those that were named so before, and a quarter of the
+// passive view at most: however many talk, and however often, they cannot fill it (SEC-5).
+func (o *Overlay) Hearsay(s op.SpaceID, peers ...step.Addr) {
+	v := o.view(s)
+	if v == nil {
+		return
+	}
+	v.passive = slices.DeleteFunc(v.passive, func(p step.Addr) bool { return slices.Contains(v.hearsay, p) })
+	v.hearsay = slices.DeleteFunc(slices.Clone(peers), func(p step.Addr) bool { return slices.Contains(v.passive, p) || !v.stranger(p) })
+	v.hearsay = v.hearsay[:min(len(v.hearsay), o.cfg.Membership.Passive/4)]
+	v.learn(v.hearsay, nil)
+}
+
+// Chose tells whether a link is a neighbour's in a space by this node's own choice, and not by a peer's wish or walk.
+func (o *Overlay) Chose(l *Link, s op.SpaceID) bool {
+	v := o.view(s)
+	return v != nil && slices.Contains(v.active, member{l, true})
+}
+
+// Take is told of each frame but a greeting. It handles one of membership, and tells whether it was one.
 func (o *Overlay) Take(l *Link, f wire.Frame, out *step.Effects) bool {
+	l.spoke, l.used = true, o.now
 	switch f := f.(type) {
 	case *wire.Neighbour:
 		if v := o.sharedView(l, f.Space); v != nil {
@@ -130,6 +150,7 @@ func (o *Overlay) fill(out *step.Effects) (wait time.Duration) {
 // greeted lets the views have a link whose greeting came.
 func (o *Overlay) greeted(l *Link, out *step.Effects) {
 	l.chosen = l.Version >= wire.V3
+	l.used = o.now
 	for _, v := range o.views {
 		v.greeted(l, out)
 	}

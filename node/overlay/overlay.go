@@ -65,6 +65,7 @@ type Overlay struct {
 	views   []*view // in the order of the spaces
 	pinned  []step.Addr
 	anchors []anchor
+	spent   []*budget // of links that are gone
 	now     time.Duration
 	ticks   int
 }
@@ -220,6 +221,7 @@ func (o *Overlay) ConnUp(in *step.ConnUp, now time.Duration, out *step.Effects) 
 		o.links = slices.Insert(o.links, i, l)
 	}
 	l.up, l.since, l.credit = true, now, step.SendCredit
+	l.budget = o.budgetOf(l.Peer)
 	o.put(l, step.Reliable, wire.Append(out.Scratch[:0], 0, o.cfg.Versions.Hello(o.cfg.Spaces)), out)
 }
 
@@ -316,6 +318,9 @@ func (o *Overlay) drop(c step.Conn) *Link {
 	}
 	l := o.links[i]
 	o.links = slices.Delete(o.links, i, i+1)
+	if l.budget != nil {
+		o.retain(l.budget)
+	}
 	return l
 }
 

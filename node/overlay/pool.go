@@ -68,7 +68,6 @@ func (o *Overlay) Pinned(l *Link) bool {
 // Heard is told of each packet. It closes the link of a peer that sends too many, and then returns false (I16).
 func (o *Overlay) Heard(l *Link, out *step.Effects) bool {
 	l.heard, l.probed = o.now, 0
-	l.spoke = l.Version != 0
 	if !o.managed() || l.frames.take(o.now, frameEvery, frameBurst) {
 		return true
 	}

@@ -2,7 +2,6 @@ package overlay
 
 import (
 	"slices"
-	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -23,6 +22,7 @@ type view struct {
 	neighbours []*Link // those of active, and those of older kernels
 	passive    []step.Addr
 	offered    []step.Addr // of passive, in the last shuffle
+	hearsay    []step.Addr // of passive, by the last Hearsay
 	evictions  bucket
 	search
 }
@@ -217,17 +217,4 @@ func (v *view) learn(peers, given []step.Addr) {
 
 func without[T comparable](list []T, x T) []T {
 	return slices.DeleteFunc(list, func(y T) bool { return y == x })
-}
-
-// bucket is a token bucket, kept as the instant at which it is full again (the generic cell rate algorithm).
-type bucket time.Duration
-
-// take tells whether there was a token, where one comes every so often and so many are held.
-func (b *bucket) take(now, every time.Duration, burst int) bool {
-	full := max(time.Duration(*b), now) + every
-	if full > now+time.Duration(burst)*every {
-		return false
-	}
-	*b = bucket(full)
-	return true
 }

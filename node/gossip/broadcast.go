@@ -153,7 +153,7 @@ func (b *Broadcast) Control(l *overlay.Link, f wire.Frame) {
 	case *wire.IWant:
 		if t, p := b.peer(l, f.Space); p != nil {
 			for _, m := range f.Ops {
-				if e, ok := t.log.Find(m.ID); ok {
+				if e, ok := t.log.Find(m.ID); ok && b.overlay.Grants(l, len(e.Op.Bytes)) {
 					p.cancel(m.ID)
 					t.enqueue(p, parcel{e.Op, m.Hops})
 				}

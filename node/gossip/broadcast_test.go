@@ -228,7 +228,7 @@ func TestRejoinedBoasts(t *testing.T) {
 	}
 }
 
-// TestPeerExchange: those whom a pinned peer names are learnt, up to a number; a stranger's are not.
+// TestPeerExchange: those whom a pinned peer names are learnt, up to a quarter of the view; a stranger's are not.
 func TestPeerExchange(t *testing.T) {
 	c := newCaster(new(GossipSub), 2)
 	views := overlay.New(overlay.Config{Spaces: []op.SpaceID{c.log.ID}, Membership: overlay.Membership{Active: 5, Passive: 30}, Random: c.random})
@@ -239,7 +239,7 @@ func TestPeerExchange(t *testing.T) {
 	for p := range step.Addr(wire.MaxPeers) {
 		f.Peers = append(f.Peers, 100+p)
 	}
-	for i, want := range [][]step.Addr{nil, f.Peers[:prunePeers]} {
+	for i, want := range [][]step.Addr{nil, f.Peers[:30/4]} {
 		if c.Control(c.topics[0].Peers[i].Link, &f); !slices.Equal(views.Holders(c.log.ID), want) {
 			t.Errorf("of peer %d it learnt %v", i+1, views.Holders(c.log.ID))
 		}

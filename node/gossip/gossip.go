@@ -336,7 +336,7 @@ func (g *Gossip) Want(l *overlay.Link, w *wire.Want, out *step.Effects) {
 	}
 	var found []*journal.Entry
 	for id := range w.IDs.All() {
-		if e, ok := log.Get(id); ok && !slices.Contains(found, e) {
+		if e, ok := log.Get(id); ok && !slices.Contains(found, e) && g.overlay.Grants(l, len(e.Op.Bytes)) {
 			found = append(found, e)
 		}
 	}

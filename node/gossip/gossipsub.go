@@ -15,6 +15,7 @@ const (
 	meshLow       = 4  // D_lo
 	meshHigh      = 12 // D_hi
 	meshByScore   = 4  // D_score: so many of a mesh that is cut down stay for their score, the others by chance
+	meshOutbound  = 2  // D_out: so many of a mesh are peers that this node chose itself, which no number of strangers can become
 	lazyDegree    = 6  // D_lazy
 	gossipShare   = 4  // 1/GossipFactor
 	gossipWindows = 3  // mcache_gossip, in heartbeats
@@ -88,8 +89,11 @@ func (s *GossipSub) Hear(t *Topic, e Event) {
 		if early {
 			x.misbehaved++
 		}
+		full := !p.Eager && !t.Outbound(p) && meshed(t, func(*Peer) bool { return true }) >= meshHigh
 		if p.Eager = true; early || x.value < 0 {
 			s.prune(t, p)
+		} else if full {
+			s.prune(t, p, s.exchange(t, p)...)
 		}
 	}
 }
@@ -98,25 +102,33 @@ func (s *GossipSub) Hear(t *Topic, e Event) {
 func (s *GossipSub) heartbeat(t *Topic) {
 	s.beats++
 	s.scores.beat(t, s.beats%gossipWindows)
-	for _, p := range s.some(t, true, func(x *score) bool { return x.value < 0 }) {
+	for _, p := range s.some(t, true, func(_ *Peer, x *score) bool { return x.value < 0 }) {
 		s.prune(t, p)
 	}
-	mesh := s.some(t, true, func(*score) bool { return true })
+	mesh := s.some(t, true, func(*Peer, *score) bool { return true })
 	slices.SortStableFunc(mesh, func(a, b *Peer) int { return cmp.Compare(s.scores.of(b).value, s.scores.of(a).value) })
 	switch {
 	case len(mesh) < meshLow:
-		s.graft(t, meshDegree-len(mesh), func(v float64) bool { return v >= 0 })
+		s.graft(t, meshDegree-len(mesh), func(_ *Peer, v float64) bool { return v >= 0 })
 	case len(mesh) > meshHigh:
 		shuffle(t, mesh[meshByScore:])
+		for i, front := 0, 0; i < len(mesh) && front < meshOutbound; i++ {
+			if p := mesh[i]; t.Outbound(p) {
+				mesh, front = slices.Insert(slices.Delete(mesh, i, i+1), 0, p), front+1
+			}
+		}
 		for _, p := range mesh[meshDegree:] {
 			s.prune(t, p, s.exchange(t, p)...)
 		}
 	case s.beats%improveEvery == 0:
 		if median := s.scores.of(mesh[len(mesh)/2]).value; median < improveThreshold {
-			s.graft(t, improveBy, func(v float64) bool { return v > median })
+			s.graft(t, improveBy, func(_ *Peer, v float64) bool { return v > median })
 		}
 	}
-	lazy := s.some(t, false, func(x *score) bool { return x.value >= gossipThreshold })
+	if lacks := meshOutbound - meshed(t, t.Outbound); lacks > 0 {
+		s.graft(t, lacks, func(p *Peer, v float64) bool { return v >= 0 && t.Outbound(p) })
+	}
+	lazy := s.some(t, false, func(_ *Peer, x *score) bool { return x.value >= gossipThreshold })
 	for _, m := range slices.Concat(s.windows[:]...) {
 		for _, p := range lazy[:min(len(lazy), max(lazyDegree, len(lazy)/gossipShare))] {
 			t.Announce(p, m)
@@ -125,11 +137,21 @@ func (s *GossipSub) heartbeat(t *Topic) {
 	s.windows[s.beats%gossipWindows] = nil
 }
 
-// some gives the peers in the mesh, or outside it, whose score is of a kind, in an order by chance.
-func (s *GossipSub) some(t *Topic, meshed bool, kind func(*score) bool) []*Peer {
-	peers := slices.DeleteFunc(slices.Clone(t.Peers), func(p *Peer) bool { return p.Eager != meshed || !kind(s.scores.of(p)) })
+// some gives the peers in the mesh, or outside it, that are of a kind, in an order by chance.
+func (s *GossipSub) some(t *Topic, eager bool, kind func(*Peer, *score) bool) []*Peer {
+	peers := slices.DeleteFunc(slices.Clone(t.Peers), func(p *Peer) bool { return p.Eager != eager || !kind(p, s.scores.of(p)) })
 	shuffle(t, peers)
 	return peers
+}
+
+// meshed counts the peers of a kind in the mesh.
+func meshed(t *Topic, kind func(*Peer) bool) (n int) {
+	for _, p := range t.Peers {
+		if p.Eager && kind(p) {
+			n++
+		}
+	}
+	return n
 }
 
 func shuffle(t *Topic, peers []*Peer) {
@@ -137,8 +159,10 @@ func shuffle(t *Topic, peers []*Peer) {
 }
 
 // graft takes up to n peers into the mesh. The other end's backoff may have begun later, by less than a timeout.
-func (s *GossipSub) graft(t *Topic, n int, good func(score float64) bool) {
-	peers := s.some(t, false, func(x *score) bool { return good(x.value) && (x.backoff == 0 || x.backoff+t.Timeout() <= t.Now()) })
+func (s *GossipSub) graft(t *Topic, n int, good func(p *Peer, score float64) bool) {
+	peers := s.some(t, false, func(p *Peer, x *score) bool {
+		return good(p, x.value) && (x.backoff == 0 || x.backoff+t.Timeout() <= t.Now())
+	})
 	for _, p := range peers[:min(n, len(peers))] {
 		p.Eager = true
 		t.Send(p, &wire.Graft{Space: t.Space})

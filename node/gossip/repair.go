@@ -77,10 +77,10 @@ func (s *reconciling) ask(l *overlay.Link, ids []op.ID) {
 // maxWanted operations wait for one link's credit at most (I16); the asker finds the others in a frontier.
 const maxWanted = 4 * wire.MaxIDs
 
-// want takes a wish, which is made only once: what the link has no credit for waits.
+// want takes a wish, which is made only once: what the link has no credit for waits. What is beyond the peer's quota it has to pull.
 func (s *reconciling) want(p *partner, f *wire.Want) {
 	for id := range f.IDs.All() {
-		if e, ok := s.log.Get(id); ok && len(p.wanted) < maxWanted && !slices.Contains(p.wanted, e) {
+		if e, ok := s.log.Get(id); ok && len(p.wanted) < maxWanted && !slices.Contains(p.wanted, e) && s.g.overlay.Grants(p.link, len(e.Op.Bytes)) {
 			p.wanted = append(p.wanted, e)
 		}
 	}

@@ -61,8 +61,11 @@ func (t *Topic) Send(p *Peer, f wire.Frame) {
 // Pinned tells whether a peer is a beacon or an anchor of this node.
 func (t *Topic) Pinned(p *Peer) bool { return t.node.overlay.Pinned(p.Link) }
 
-// Learn adds peers to the passive view, from which the overlay fills free places.
-func (t *Topic) Learn(peers ...step.Addr) { t.node.overlay.Learn(t.Space, peers...) }
+// Outbound tells whether this node chose a peer itself.
+func (t *Topic) Outbound(p *Peer) bool { return t.node.overlay.Chose(p.Link, t.Space) }
+
+// Learn adds some of the peers whom another named to the passive view, from which the overlay fills free places.
+func (t *Topic) Learn(peers ...step.Addr) { t.node.overlay.Hearsay(t.Space, peers...) }
 
 // Offered lists the missing operations that a peer announced and for which no answer is still hoped, oldest first.
 func (t *Topic) Offered(p *Peer) (ids []wire.ShortID) {

@@ -26,9 +26,11 @@ func (a *availability) sources(s *space) []sim.HostID {
 }
 
 // follows tells whether a keeper must have, at an instant, what all holders had at an earlier one: it had all full beacons in reach for
-// a round then, and no harm came to its disk.
+// a round then, and no harm came to its disk. It asks, and writes what came, once in a period: where these are long, the fetch between
+// the two has three quarters of a round.
 func (a *availability) follows(keeper sim.HostID, s *space, had, at time.Duration) bool {
-	due := had + a.truth.Node.Round
+	n := &a.truth.Node
+	due := had + max(n.Round, 2*n.GossipPeriod+n.Round*3/4)
 	return due < at && !a.truth.suffers(keeper, had, at, "lost-disk", "bad-disk", "full-disk") &&
 		!slices.ContainsFunc(a.sources(s), func(h sim.HostID) bool { return !a.truth.serves(h, keeper, had, due) })
 }

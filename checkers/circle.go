@@ -128,6 +128,7 @@ func (d *delivery) neighbour(e *sim.Event) {
 		c.sure = d.dials(e.Host)
 		d.turns.forget(e.Host)
 		d.thrift.took[e.Host].owed = ""
+		d.heeds[e.Host] = heed{} // the step may have been torn
 	case sim.OnDial:
 		out := e.Effect.(*step.Dial)
 		if c.round != e.Key {

@@ -37,6 +37,7 @@ type delivery struct {
 	turns   turns
 	circles circles
 	regain  regain
+	heeds   []heed // by host
 }
 
 // track follows one operation of an honest author.
@@ -64,6 +65,7 @@ func newDelivery(b *book) *delivery {
 		delivered: sim.Series{Name: "deliveries made of those owed", Unit: "%"},
 		thrift:    newThrift(len(b.truth.Hosts)), turns: turns{unanswered: map[catchUp][]summary{}, streaks: map[catchUp]streak{}},
 		circles: circles{hosts: make([]circle, len(b.truth.Hosts)+1)}, regain: make(regain, len(b.truth.Hosts)+1),
+		heeds: make([]heed, len(b.truth.Hosts)+1),
 	}
 	for i := range b.truth.Hosts {
 		h := &b.truth.Hosts[i]
@@ -119,10 +121,12 @@ func (d *delivery) Observe(e *sim.Event) {
 				t.waits.add(int(e.Host))
 			}
 		case step.NoteForgotten:
+			d.heeds[e.Host].unread = nil
 			if t := d.tracks[n.Op]; t != nil {
 				t.waits.remove(int(e.Host))
 			}
 		case step.NoteRefused:
+			d.heeds[e.Host].unread = nil
 			d.garbled(e, n)
 		case step.NoteNeighbour:
 			d.circles.hosts[e.Host].chose(n, e.Key.At)
@@ -175,6 +179,7 @@ func (d *delivery) saved(e *sim.Event, n *step.Note) {
 	if s := d.byID[array(t.op.head.Space)]; s != nil {
 		d.advance(e.Key.At)
 		d.due += d.honest[s.number]
+		d.mustAsk(e, t, s)
 	}
 }
 
@@ -256,6 +261,8 @@ func (d *delivery) Verdict(end sim.End) sim.Verdict {
 		d.used(end)
 		for h := range d.thrift.took {
 			d.silent(sim.HostID(h))
+			d.reads(sim.HostID(h))
+			d.asks(sim.HostID(h))
 		}
 	}
 	waits := d.answers(end)

@@ -66,8 +66,14 @@ func (d *delivery) brought(e *sim.Event, in *step.Packet) {
 		return
 	}
 	x, old, had := &d.regain[e.Host], 0, 0
+	d.reads(e.Host)
+	h := &d.heeds[e.Host]
 	for raw := range d.loose(ops) {
-		if k := d.thrift.known(raw); k != nil && d.old(k, e.Key.At) {
+		k := d.thrift.known(raw)
+		if k != nil && !k.holds.has(int(e.Host)) {
+			h.answer, h.unread = e.Key, append(h.unread, k)
+		}
+		if k != nil && d.old(k, e.Key.At) {
 			if old++; k.holds.has(int(e.Host)) {
 				had++
 				x.again.add(k.op)

@@ -180,6 +180,9 @@ func (d *delivery) sends(e *sim.Event, out *step.Send) {
 		return
 	}
 	d.discreet(e, out)
+	if kind == pushFrame {
+		d.heeds[e.Host].asking(e, out)
+	}
 	if kind == headsFrame || kind == wantFrame {
 		d.inTurn(e, out, kind)
 	}

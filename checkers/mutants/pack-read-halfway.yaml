@@ -8,6 +8,6 @@ replace: |2-
   		}
   		if f.Ops = loose; damaged > 0 {
 scenario: long-history
-set: {kernel: 2}
+nodes: 20
 caught_by: delivery
 silent: [policy, compute]

@@ -6,8 +6,7 @@ find: |-
 replace: |-
   r.waiting = append(r.waiting, p)
   	p.asked = now
-scenario: partition-heal
-nodes: 60
-set: {kernel: 2}
-caught_by: durability
-silent: [policy, compute, delivery, convergence]
+scenario: calm-day
+nodes: 30
+caught_by: delivery
+silent: [policy, compute, convergence]

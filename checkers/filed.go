@@ -14,6 +14,9 @@ type filed struct {
 	step sim.Key // of the last request that read a file
 	at   time.Duration
 	ops  []*promise
+
+	first *promise // of what neighbours brought, the one that has waited longest
+	since time.Duration
 }
 
 // opens takes a request that a host is about to carry out.
@@ -26,6 +29,11 @@ func (d *durability) opens(e *sim.Event, in *step.Request) {
 // files takes an operation that a host admits.
 func (d *durability) files(e *sim.Event, id key) {
 	k := &d.debtors[e.Host].filed
+	if k.first == nil && e.Key.Src != e.Host && e.Key.Src != 0 && d.truth.host(e.Host).Honest {
+		if p := d.tracks[id]; p != nil && !d.debtors[e.Host].found.has(p.number) {
+			k.first, k.since = p, e.Key.At
+		}
+	}
 	if k.step != e.Key || d.tracks[id] == nil {
 		return
 	}
@@ -35,10 +43,23 @@ func (d *durability) files(e *sim.Event, id key) {
 // writes takes operations of which a host begins to write some.
 func (d *durability) writes(e *sim.Event, ops []*promise) {
 	k := &d.debtors[e.Host].filed
+	if k.first != nil && slices.Contains(ops, k.first) {
+		d.flushed(e, k)
+	}
 	if slices.ContainsFunc(k.ops, func(p *promise) bool { return slices.Contains(ops, p) }) {
 		d.idled(e.Host, e.Key.At, e.ID())
 		k.ops = k.ops[:0]
 	}
+}
+
+// flushed judges that what a neighbour brought was not put off for what came after it: under steady traffic nothing would be written.
+// A timer may wait behind other work, or be slowed; and what follows a refusal of the disk is for again to judge.
+func (d *durability) flushed(e *sim.Event, k *filed) {
+	n, now := &d.truth.Node, e.Key.At
+	if now > k.since+n.BatchFlush+laden && !d.truth.background(e.Host, k.since, now) && (d.refused[e.Host].At == 0 || d.refused[e.Host].At+n.Retry < k.since) {
+		d.fail(now, e.ID(), "host %d admitted operation %s at %v, and only now begins to write it; it is to within %v", e.Host, k.first.op, k.since, n.BatchFlush)
+	}
+	k.first = nil
 }
 
 // idled judges how long a host kept what a file brought in its memory alone, until it wrote it, went down, or the run ended.

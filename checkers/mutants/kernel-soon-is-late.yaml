@@ -6,8 +6,7 @@ find: |-
 replace: |-
   if s.every[j] > 0 {
   		return
-scenario: power-loss
-nodes: 60
-set: {kernel: 2}
-caught_by: delivery
+scenario: drafting
+nodes: 40
+caught_by: durability
 silent: [policy, compute]

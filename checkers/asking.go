@@ -20,9 +20,13 @@ func (p *promise) wished(of sim.HostID, at time.Duration) {
 // neighbour that it keeps hears of it within a round (REP-3). Whoever answered need not be asked; who was asked before may have
 // crashed before it wrote anything. What happens while a fault comes between the two is not held against it; others may be away.
 func (d *durability) unasked(author sim.HostID, until time.Duration) {
+	d.unaskedFor(author, d.near[author].waits, until)
+}
+
+func (d *durability) unaskedFor(author sim.HostID, waits []*promise, until time.Duration) {
 	near := &d.near[author]
-	round := d.truth.Promise(2 + (near.most+d.truth.Receipts-1)/max(d.truth.Receipts, 1))
-	for _, p := range near.waits {
+	most, round := d.round(author)
+	for _, p := range waits {
 		for _, peer := range slices.Sorted(maps.Keys(near.since)) {
 			from, askable := d.askable(p, peer)
 			greeted, both := d.near[peer].since[author]
@@ -32,8 +36,19 @@ func (d *durability) unasked(author sim.HostID, until time.Duration) {
 			since := d.truth.undisturbed(author, peer, max(p.saved, from, greeted, p.asked[peer]), until)
 			if d.asking++; until-since > round {
 				d.fail(since, "", "host %d waits for receipts for its operation %s since %v, and from %v to %v it did not ask host %d, its neighbour; with %d neighbours it is to ask each within %v",
-					author, p.op, p.saved, since, until, peer, near.most, round)
+					author, p.op, p.saved, since, until, peer, most, round)
 			}
 		}
 	}
+}
+
+// round gives how many neighbours an author has had at once, and within what time it asks each. From kernel 3 on most of its links
+// lead to no neighbour, and a try may last longer than the wait for the next, which does not wait for it.
+func (d *durability) round(author sim.HostID) (most int, within time.Duration) {
+	t, near := d.truth, &d.near[author]
+	tries := func(n int) int { return 2 + (n+t.Receipts-1)/max(t.Receipts, 1) }
+	if t.host(author).speaks(3, d.lives[author]) {
+		return near.mostChosen, time.Duration(tries(near.mostChosen)-1)*(t.Node.Retry+t.Node.StepCPU) + t.Promise(1)
+	}
+	return near.most, t.Promise(tries(near.most))
 }

@@ -61,8 +61,11 @@ func (d *durability) durable(e *sim.Event, n *step.Note, p *promise) {
 	if got := len(p.holders) - 1; got < p.needed {
 		d.fail(e.Key.At, p.event, "host %d calls operation %s durable with %d receipts of others; the space asks for %d", e.Host, p.op, got, p.needed)
 	}
-	p.receipts = nil
 	near := &d.near[e.Host]
+	if e.Key.At > p.saved+d.truth.Promise(2) && slices.Contains(near.waits, p) { // those whom it asked first may have come round at last
+		d.unaskedFor(e.Host, []*promise{p}, e.Key.At)
+	}
+	p.receipts = nil
 	near.waits = slices.DeleteFunc(near.waits, func(q *promise) bool { return q == p })
 }
 

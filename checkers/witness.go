@@ -19,6 +19,8 @@ type neighbours struct {
 
 	ends   map[sim.HostID]int // of conns, by peer
 	chosen []choice           // its active views, from kernel 3 on
+
+	mostChosen int // at once
 }
 
 // choice is a neighbour in the active view of a space.
@@ -62,6 +64,7 @@ func (d *durability) chose(e *sim.Event, note *step.Note) {
 	n, peer := &d.near[e.Host], sim.HostOf(note.Peer)
 	if note.N > 0 {
 		n.chosen = append(n.chosen, choice{peer, note.Op, note.N, e.Key.At})
+		n.mostChosen = max(n.mostChosen, len(n.chosen))
 		return
 	}
 	d.unasked(e.Host, e.Key.At)

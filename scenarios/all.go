@@ -21,7 +21,7 @@ func Portable(name string) bool {
 
 func portable() []Scenario {
 	return []Scenario{
-		calmDay(), partitionHeal(), halved(), fourReceipts(), severed(), offline(), oldInvitations(), households(), halves(), pairs(), movedOn(), manyCircles(), longHistory(), silence(), oneWayCut(), badLinks(), shuffled(), slowGossip(), drafting(), documents(), editingSprint(),
+		calmDay(), partitionHeal(), halved(), fourReceipts(), severed(), offline(), oldInvitations(), households(), halves(), pairs(), cramped(), movedOn(), manyCircles(), longHistory(), silence(), oneWayCut(), badLinks(), shuffled(), slowGossip(), drafting(), documents(), editingSprint(),
 		crashStorm(), lendersLeave(), lendersReturn(), dismissed(), powerLoss(), blackout(), tornWrite(), lostDisk(), backups(), readBack(), fullDisk(), badDisk(), tornRecords(), wornDisk(), reopened(), wornCaches(), schemaChange(), clockJump(), clockAnarchy(), tabs(), longOffline(),
 		equivocators(), lateTwins(), turncoats(), forgers(), trespassers(), misfits(), withholders(), hoarders(), squatters(), lyingWorkers(), secondRound(), meddlers(), devices(), colludingWorkers(),
 		mixedKernels(), crowd(), rolesChange(), revoked(), purge(), overreach(), clumsy(), sharedDevices(), comebacks(), coAuthors(), treeWars(), knots(), seekers(), demoted(), chatDay(), refiled(), lendingDay(), fewLenders(), lateHome(), slowLenders(), lentTwice(), manySpaces(), allAtOnce(), canary(),

@@ -182,3 +182,23 @@ func clockJump() Scenario {
 	}
 	return s
 }
+
+// cramped has neighbours who stay and give no receipts, and more of them than are asked at once: no change of a view makes an author
+// ask others, only its retries. Its writers also have spaces of two, in which there is soon nobody left to ask.
+func cramped() Scenario {
+	s := base("cramped", "Most disks of a company are full for 46 s: authors ask on until they find the neighbours who have room (REP-3, NODE-4).")
+	small := homes(4)
+	s.Duration, s.Spaces, s.Node.Membership.Active = 50*time.Second, append([]string{"company"}, small...), 12
+	s.Groups = []Group{
+		{Name: "leads", Count: 4, Spaces: small, Beside: []string{"company"}, Role: "owner"},
+		{Name: "mates", Count: 4, Spaces: small, Beside: []string{"company"}, Role: "member"},
+		{Name: "cramped", Share: 0.6, Spaces: []string{"company"}, Role: "member"},
+		{Name: "people", Spaces: []string{"company"}, Role: "member"},
+	}
+	s.Work = nil
+	for range 4 { // in each a writer keeps to one of her spaces
+		s.Work = append(s.Work, Work{&workload.Graph{Groups: []string{"leads", "mates"}, Operations: 60, Until: 15 * time.Second}})
+	}
+	s.Faults = []Fault{{&fault.FullDiskSpec{Who: fault.Who{Groups: []string{"cramped"}}, When: between(2*time.Second, 48*time.Second)}}}
+	return s
+}

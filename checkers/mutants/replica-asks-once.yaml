@@ -2,7 +2,7 @@ about: Who gave no receipt at the first try is never asked again, nor is anybody
 file: node/replica/replica.go
 find: if now >= p.asked+r.cfg.Retry {
 replace: if now < p.asked {
-scenario: halved
-set: {kernel: 2}
+scenario: cramped
+nodes: 60
 caught_by: durability
 silent: [policy, compute, delivery, convergence]

@@ -4,8 +4,7 @@ find: |-
   wait == 0 || w < wait {
 replace: |-
   w < wait {
-scenario: severed
+scenario: cramped
 nodes: 60
-set: {kernel: 2}
 caught_by: durability
 silent: [policy, compute]

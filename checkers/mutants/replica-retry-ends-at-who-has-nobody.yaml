@@ -10,8 +10,7 @@ replace: |2-
   				return r.cfg.Retry // no link has room: those behind it would find none either
   			}
   		}
-scenario: pairs
+scenario: cramped
 nodes: 60
-set: {kernel: 2}
 caught_by: durability
 silent: [convergence, policy, compute]

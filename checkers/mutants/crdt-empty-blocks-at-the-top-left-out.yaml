@@ -1,3 +1,5 @@
+# Convergence sees it on kernel 3 too, but only one seed in twelve has two empty blocks at the top; on a released kernel that seed
+# stays.
 about: Who begins a document with an empty block is not shown it.
 file: node/crdt/blocks.go
 find: |2-

@@ -1,3 +1,4 @@
+# On kernel 3 a broadcast reaches all whatever the fanout, and no scenario lives by comparing: there it is gossip-period-tripled.
 about: Heads are compared only every third period, where a scenario lives by comparing.
 file: node/node.go
 find: |-

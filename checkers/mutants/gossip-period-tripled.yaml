@@ -4,7 +4,6 @@ find: Every(compareHeads, n.cfg.Period, n.out)
 replace: |-
   Every(compareHeads, 3*n.cfg.Period, n.out)
 scenario: calm-day
-nodes: 60
-set: {kernel: 2, fanout: "1", gossip: "30s"}
-caught_by: delivery
+nodes: 30
+caught_by: reconciliation
 silent: [policy, compute, durability]

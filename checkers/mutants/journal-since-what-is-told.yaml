@@ -1,3 +1,4 @@
+# Among hosts of kernel 3 only lenders answer tips. Their pages go on by a cursor, so that an operation sent again stalls nothing.
 about: An answer to a catch-up begins in each chain with the operation that the asker told it has.
 file: node/journal/log.go
 find: |-

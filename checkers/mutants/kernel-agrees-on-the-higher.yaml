@@ -1,3 +1,5 @@
+# Beside kernel 3 it ends in a panic before any judge speaks: an older kernel takes a wish for one of protocol 3, and has no
+# reconciler.
 about: Two kernels agree on the newer protocol, which the older cannot decode.
 file: node/kernel/kernel.go
 find: |-

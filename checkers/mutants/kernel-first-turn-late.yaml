@@ -6,6 +6,5 @@ replace: |-
   bits.Mul64(x>>33<<33, uint64(period)<<11)
 scenario: calm-day
 nodes: 30
-set: {kernel: 2, fanout: "1"}
-caught_by: delivery
+caught_by: reconciliation
 silent: [policy, compute]

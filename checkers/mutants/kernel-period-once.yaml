@@ -6,6 +6,5 @@ replace: |-
   if p := s.every[j]; p > time.Minute {
 scenario: calm-day
 nodes: 30
-set: {kernel: 2, fanout: "1"}
-caught_by: delivery
+caught_by: reconciliation
 silent: [policy, compute]

@@ -1,3 +1,4 @@
+# Harmless on kernel 3, whose overlay fills a view as it loses a link, and again at each tick.
 about: Neighbours who were lost to silence, as all are while a tab is frozen, are not replaced.
 file: node/node.go
 find: |-

@@ -1,3 +1,4 @@
+# On kernel 3 the links outnumber the neighbours, for anchors are among them, so that the added condition all but always holds.
 about: Once an author asked as many neighbours for a receipt as it has, it asks nobody a second time.
 file: node/replica/replica.go
 find: |-

@@ -1,3 +1,4 @@
+# Harmless on kernel 3, which gives operations of former lives their turn as receipts come (Refill).
 about: Room for operations of a former life is made before those that are durable are dropped, so that beyond so many of them none is asked for once nobody writes.
 file: node/replica/replica.go
 find: |-

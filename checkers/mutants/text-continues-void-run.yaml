@@ -6,6 +6,6 @@ replace: |-
   right == y.right && y.deletions == 0
 scenario: co-authors
 nodes: 24
-set: {kernel: 2}
+seeds: 10
 caught_by: convergence
 silent: [policy, compute, delivery]

@@ -1,3 +1,4 @@
+# Hosts of kernel 3 tell each other frontiers, and never send this frame.
 about: In spaces of more operations than a frame may hold nobody compares heads.
 file: node/wire/v2.go
 find: |2-

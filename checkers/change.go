@@ -40,19 +40,36 @@ type change struct {
 	rest  []cbor.RawMessage // what follows the property
 }
 
-// changes are an operation's mutations of properties, those that can be read.
-func (b *book) changes(o *operation) (all []change) {
+// mutation is one of an operation's.
+type mutation struct {
+	index int // in its operation
+	code  uint64
+	parts []cbor.RawMessage // the code, and one at least behind it
+}
+
+// mutations are those of an operation that can be read.
+func (b *book) mutations(o *operation) (all []mutation) {
 	var body struct {
 		Mutations [][]cbor.RawMessage `cbor:"1,keyasint"`
 	}
 	if b.cbor.Unmarshal(o.rawBody, &body) != nil {
 		return nil
 	}
-	for i, m := range body.Mutations {
-		c := change{index: i}
+	for i, parts := range body.Mutations {
+		if m := (mutation{index: i, parts: parts}); len(parts) > 1 && b.cbor.Unmarshal(parts[0], &m.code) == nil {
+			all = append(all, m)
+		}
+	}
+	return all
+}
+
+// changes are an operation's mutations of properties, those that can be read.
+func (b *book) changes(o *operation) (all []change) {
+	for _, x := range b.mutations(o) {
+		c, m := change{index: x.index, code: x.code}, x.parts
 		var made uint64 // an element that the operation itself makes
 		var id []byte
-		if len(m) < 3 || b.cbor.Unmarshal(m[0], &c.code) != nil || b.cbor.Unmarshal(m[2], &c.prop) != nil {
+		if len(m) < 3 || b.cbor.Unmarshal(m[2], &c.prop) != nil {
 			continue
 		}
 		switch {

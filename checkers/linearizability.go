@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/anishathalye/porcupine"
-	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -113,20 +112,10 @@ func (b *book) locusOf(r *request) locus {
 func (b *book) byLocus(ops []*operation) map[locus][]*operation {
 	all := map[locus][]*operation{}
 	for _, o := range ops {
-		var body struct {
-			Mutations [][]cbor.RawMessage `cbor:"1,keyasint"`
-		}
-		if b.cbor.Unmarshal(o.rawBody, &body) != nil {
-			continue
-		}
-		for i, m := range body.Mutations {
-			var code uint64
-			if len(m) < 2 || b.cbor.Unmarshal(m[0], &code) != nil {
-				continue
-			}
-			at := locus{array(o.head.Space), elementIn(m[1])}
-			if code == createNode || code == createRelation {
-				at.element = elementOf(o, i)
+		for _, m := range b.mutations(o) {
+			at := locus{array(o.head.Space), elementIn(m.parts[1])}
+			if m.code == createNode || m.code == createRelation {
+				at.element = elementOf(o, m.index)
 			}
 			if list := all[at]; at.element != (element{}) && (list == nil || list[len(list)-1] != o) {
 				all[at] = append(list, o)

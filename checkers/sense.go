@@ -114,17 +114,8 @@ func (s *sense) take(o *operation) {
 	if o.honest {
 		s.signed[asking{o.host, o.request}] = o
 	}
-	var body struct {
-		Mutations [][]cbor.RawMessage `cbor:"1,keyasint"`
-	}
-	if s.cbor.Unmarshal(o.rawBody, &body) != nil {
-		return
-	}
-	for i, m := range body.Mutations {
-		var code uint64
-		if len(m) < 2 || s.cbor.Unmarshal(m[0], &code) != nil {
-			continue
-		}
+	for _, each := range s.mutations(o) {
+		i, code, m := each.index, each.code, each.parts
 		switch e := elementIn(m[1]); code {
 		case createNode, createRelation:
 			x := &making{by: o, relation: code == createRelation}

@@ -1,6 +1,7 @@
 package replica
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -28,7 +29,8 @@ type watch struct {
 	Reserve
 	probe uint64                      // the number of all its questions
 	heard map[step.Addr]time.Duration // when those who are asked answered last; 0 is never
-	blind time.Duration               // when it last heard no majority, or of another placement: silence until then tells nothing
+	blind time.Duration               // when it last heard no majority: silence until then tells nothing
+	since map[step.Addr]time.Duration // when it learned that the beacons of the newest placement are such
 	of    *op.Operation               // that placement
 	busy  time.Duration               // until when no other replacement is begun
 }
@@ -49,8 +51,11 @@ func (q *Quorums) Watch(now time.Duration, out *step.Effects) (watches bool) {
 		}
 		watches = true
 		there := func(b step.Addr) bool { return w.heard[b] > 0 && now < w.heard[b]+lately }
-		if absent := slices.DeleteFunc(slices.Clone(p.Beacons), there); 2*len(absent) >= len(p.Beacons) || w.of != p.op {
-			w.blind, w.of = now, p.op
+		if absent := slices.DeleteFunc(slices.Clone(p.Beacons), there); 2*len(absent) >= len(p.Beacons) {
+			w.blind = now
+		}
+		if w.of != p.op {
+			w.adopt(p, now)
 		}
 		free := slices.DeleteFunc(slices.Clone(w.Spares), func(b step.Addr) bool { return slices.Contains(p.Beacons, b) })
 		for _, b := range slices.Concat(p.Beacons, free) {
@@ -61,6 +66,15 @@ func (q *Quorums) Watch(now time.Duration, out *step.Effects) (watches bool) {
 		q.replace(s, slices.DeleteFunc(free, func(b step.Addr) bool { return !there(b) }), now)
 	}
 	return watches
+}
+
+// adopt turns to another placement. The silence of a beacon that stays goes on.
+func (w *watch) adopt(p proposal, now time.Duration) {
+	since := map[step.Addr]time.Duration{}
+	for _, b := range p.Beacons {
+		since[b] = cmp.Or(w.since[b], now)
+	}
+	w.since, w.of, w.busy = since, p.op, 0
 }
 
 // probed takes what may be the answer to a probe.
@@ -76,7 +90,7 @@ func (q *Quorums) replace(s *space, spares []step.Addr, now time.Duration) {
 	w, from, epoch := s.watch, s.newest(), s.epoch
 	to := Placement{slices.Clone(from.Beacons), from.Acks}
 	for i, b := range to.Beacons {
-		if len(spares) > 0 && now >= max(w.heard[b], w.blind)+w.After {
+		if len(spares) > 0 && now >= max(w.heard[b], w.since[b], w.blind)+w.After {
 			to.Beacons[i], spares = spares[0], spares[1:]
 		}
 	}

@@ -83,11 +83,11 @@ func confined(log *journal.Log, o *op.Operation) bool {
 	return !slices.ContainsFunc(o.Mutations, func(m op.Mutation) bool { return !log.Holds([]op.ID{m.Element.Op()}) })
 }
 
-// inspectShelf answers step.InspectShelf.
-func (n *Node) inspectShelf(answer []byte) []byte {
+// inspectShelf answers step.InspectShelf, or step.InspectParts.
+func (n *Node) inspectShelf(answer []byte, parts bool) []byte {
 	if n.shelf != nil {
 		for _, c := range n.shelf.Copies() {
-			if c.Part == nil { // heads do not tell the size of a part
+			if (c.Part != nil) == parts {
 				answer = appendIDs(answer, c.Log.Heads())
 			}
 		}

@@ -45,8 +45,8 @@ func (n *Node) Inspect(query string) []byte {
 			answer = append(answer, k[:]...)
 		}
 		return answer
-	case step.InspectShelf:
-		return n.inspectShelf(answer)
+	case step.InspectShelf, step.InspectParts:
+		return n.inspectShelf(answer, name == step.InspectParts)
 	case step.InspectQueues:
 		return append(answer, n.queues()...)
 	}

@@ -121,7 +121,7 @@ func (n *Node) replicated(l *overlay.Link, f wire.Frame) {
 		}
 	case *wire.Fetch:
 		if n.lender.Fetch(l, f, n.journal.Logs()); n.keeper != nil {
-			n.lender.Fetch(l, f, n.keeper.Logs(f.Types))
+			n.keeper.Lend(&n.lender, l, f, n.now.Mono)
 		}
 	case *wire.Supply:
 		if n.shelf != nil {

@@ -1,9 +1,9 @@
 about: One holder's word that nothing is new makes a copy fresh.
-file: node/replica/shelf.go
+file: node/replica/copy.go
 find: |-
-  len(c.holders) == 1 {
+  min(2, len(c.holders))
 replace: |-
-  len(c.holders) >= 1 {
+  min(1, len(c.holders))
 scenario: nothing-new
 nodes: 30
 caught_by: availability

@@ -1,9 +1,9 @@
 about: A holder who is away is waited for, and no other is asked.
-file: node/replica/shelf.go
+file: node/replica/copy.go
 find: |-
-  = c.turn+1, now
+  if now < c.hedge {
 replace: |-
-  = c.turn, now
+  if now < c.hedge || len(c.witnesses) > 0 {
 scenario: wide-graph
 caught_by: availability
 silent: [policy, convergence]

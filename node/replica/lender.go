@@ -16,21 +16,25 @@ type Lender struct{ orders []order }
 // order is a Fetch that is not answered yet. A connection has two for each space at most: of the whole, and of a part.
 type order struct {
 	wire.Fetch
-	conn step.Conn
-	log  *journal.Log
+	conn   step.Conn
+	log    *journal.Log
+	behind bool
 }
 
 // Fetch takes a wish for a page.
 func (d *Lender) Fetch(l *overlay.Link, f *wire.Fetch, held []*journal.Log) {
 	for _, log := range held {
 		if log.Genesis == f.Genesis {
-			x := order{*f, l.Conn, log}
-			x.Chains, x.Types = slices.Clone(f.Chains), slices.Clone(f.Types)
-			d.orders = append(slices.DeleteFunc(d.orders, func(o order) bool {
-				return o.conn == l.Conn && o.log == log && (len(o.Types) == 0) == (len(f.Types) == 0)
-			}), x)
+			d.take(order{*f, l.Conn, log, false})
 		}
 	}
+}
+
+func (d *Lender) take(x order) {
+	x.Chains, x.Types = slices.Clone(x.Chains), slices.Clone(x.Types)
+	d.orders = append(slices.DeleteFunc(d.orders, func(o order) bool {
+		return o.conn == x.conn && o.log == x.log && (len(o.Types) == 0) == (len(x.Types) == 0)
+	}), x)
 }
 
 // Advance sends what there is credit for; call it after every input.
@@ -46,7 +50,7 @@ func (d *Lender) Advance(links Links, out *step.Effects) {
 }
 
 func (x *order) page() *wire.Supply {
-	page, size := &wire.Supply{Number: x.Number}, 0
+	page, size := &wire.Supply{Number: x.Number, Behind: x.behind}, 0
 	for _, e := range x.log.Since(x.Chains, 0, math.MaxInt, math.MaxInt) {
 		if size >= step.SendCredit {
 			page.Next = e.Index

@@ -8,7 +8,9 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // Priority names a subgraph of a space: its nodes and relations of these types (REP-1). None is the whole space.
@@ -51,9 +53,12 @@ func NewKeeper(s *Shelf, spaces []op.SpaceID, disk []step.Record, out *step.Effe
 		}
 		c.holders = s.turned(s.source(id).Beacons) // keepers would tell each other that nothing is new
 		for _, r := range disk {
-			if strings.HasPrefix(r.Key, c.folder()) {
-				s.admit(c, 0, [][]byte{r.Value}, out)
-				found++
+			if !strings.HasPrefix(r.Key, c.folder()) {
+				continue
+			}
+			found, out.Cost = found+1, out.Cost+op.CostLookup
+			if o, err := s.cfg.Store.OpenPart(r.Value); err == nil {
+				c.admit(0, o, out)
 			}
 		}
 		s.kept, k.saved = append(s.kept, c), append(k.saved, c.Log.Count())
@@ -94,12 +99,12 @@ func (k *Keeper) Committed(in *step.Committed) {
 	k.writing = nil
 }
 
-// Logs are the copies of exactly this subgraph. One that is empty and was never brought up to date is not lent.
-func (k *Keeper) Logs(p Priority) (logs []*journal.Log) {
+// Lend has a wish for exactly its subgraph answered. A copy that has not been up to date for a while is said to be behind, for
+// a keeper cannot tell whether the full beacons are gone or go on without it.
+func (k *Keeper) Lend(d *Lender, l *overlay.Link, f *wire.Fetch, now time.Duration) {
 	for _, c := range k.shelf.kept {
-		if slices.Equal(c.Part, p) && (c.Log.Count() > 1 || c.word.holder != 0) {
-			logs = append(logs, c.Log)
+		if c.Log.Genesis == f.Genesis && slices.Equal(c.Part, f.Types) {
+			d.take(order{*f, l.Conn, c.Log, c.fresh == never || now > c.fresh+loneWait})
 		}
 	}
-	return logs
 }

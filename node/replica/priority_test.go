@@ -2,8 +2,11 @@ package replica
 
 import (
 	"math/rand/v2"
+	"slices"
 	"testing"
+	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -17,8 +20,14 @@ func TestBareIsVerified(t *testing.T) {
 	if o, err := store.OpenPart(bare); err != nil || o.ID != whole.ID || o.Mutations != nil {
 		t.Fatal(o, err)
 	}
+	first, _ := store.OpenPart(bare)
 	if _, err := store.Open(bare); err == nil {
 		t.Error("it opens as a whole one")
+	}
+	for _, s := range []*op.Store{store, store.Beside(1 << 20)} {
+		if again, err := s.OpenPart(bare); err != nil || again.Serial != first.Serial {
+			t.Error("it takes another serial each time, for which every log needs a bit", err)
+		}
 	}
 	for i := range bare {
 		bare[i] ^= 1
@@ -42,8 +51,15 @@ func TestKeeperRecovers(t *testing.T) {
 		w, out, lender := wired(holder), new(step.Effects), Lender{}
 		s := NewShelf(ShelfConfig{Links: w, Store: store, Signer: newSigner(2), Random: rand.New(rand.NewPCG(1, 2)), Sources: []Source{from}})
 		k, err := NewKeeper(s, []op.SpaceID{from.Space}, disk, out)
-		if err != nil || len(k.Logs(part)) != life || k.Logs(nil) != nil {
-			t.Fatalf("life %d lends an empty copy, or a part for the whole, or nothing: %v", life, err)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var lent Lender
+		for _, types := range []Priority{part, nil} {
+			k.Lend(&lent, w.Link(1), &wire.Fetch{Genesis: holder.log.Genesis, Types: types}, 0)
+		}
+		if len(lent.orders) != 1 || !lent.orders[0].behind {
+			t.Fatalf("life %d lends a part for the whole, or nothing, or calls what it has not compared up to date", life)
 		}
 		s.Advance(0, out)
 		lender.Fetch(w.Link(1), w.last[1].(*wire.Fetch), holder.journal.Logs())
@@ -57,5 +73,43 @@ func TestKeeperRecovers(t *testing.T) {
 			t.Fatalf("life %d writes %d records", life, len(disk))
 		}
 		disk[2].Value = []byte("rot")
+	}
+}
+
+// TestBareNeedsTwo: what one beacon alone sends bare is shown as stale and not kept, and gives way to the body when another has that.
+func TestBareNeedsTwo(t *testing.T) {
+	store := op.NewStore(1 << 20)
+	holder := newHost(100, store, 2)
+	note, other := holder.write().Op, holder.write().Op
+	from := Source{Space: holder.log.ID, Genesis: holder.log.Op(0).Bytes, Beacons: []step.Addr{101, 102}, Priority: Priority{"note"}}
+	w, out := wired(holder), new(step.Effects)
+	s := NewShelf(ShelfConfig{Links: w, Store: store, Signer: newSigner(2), Random: rand.New(rand.NewPCG(1, 2)), Sources: []Source{from}, Quota: 1 << 20})
+	for i, c := range []struct {
+		pages  [][][]byte // of the beacons, as they are asked
+		bodies int
+		fresh  bool
+	}{
+		{[][][]byte{{note.Bare(), other.Bare()}}, 1, false},
+		{[][][]byte{{note.Bare(), other.Bare()}, {note.Bytes, other.Bare()}}, 2, true},
+	} {
+		now, shown := time.Duration(i)*time.Minute, false
+		if err := s.Borrow([]op.SpaceID{from.Space}, true, now, func(got []*Copy, fresh bool) {
+			whole := slices.DeleteFunc(slices.Clone(got[0].Log.Entries), func(e *journal.Entry) bool { return e.Op.Body == nil })
+			if shown = true; got[0].Log.Count() != 3 || len(whole) != c.bodies || fresh != c.fresh {
+				t.Errorf("view %d has %d operations, %d of them whole; fresh: %t", i, got[0].Log.Count(), len(whole), fresh)
+			}
+		}); err != nil {
+			t.Fatal(err)
+		}
+		for _, ops := range c.pages {
+			clear(w.last)
+			s.Advance(now, out)
+			for conn, f := range w.last {
+				s.Supply(w.Link(conn), &wire.Supply{Number: f.(*wire.Fetch).Number, Ops: ops}, now, out)
+			}
+		}
+		if s.Advance(now+loneWait, out); !shown {
+			t.Errorf("view %d is not shown", i)
+		}
 	}
 }

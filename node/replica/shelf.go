@@ -36,40 +36,13 @@ type ShelfConfig struct {
 }
 
 // Shelf fetches the spaces that a view needs from whoever holds them (REP-4), and keeps the copies in memory within a quota, the least
-// recently used giving way. A copy has a journal of its own: a holder can leave out what is newest, and forge nothing. So it is up to
-// date when two have said that nothing is left. A priority subgraph comes from beacons alone, for who lends it could make any operation bare.
+// recently used giving way. A priority subgraph comes from beacons alone, for two who lend it could make any operation bare.
 type Shelf struct {
 	cfg    ShelfConfig
 	copies []*Copy // the least recently used first
 	kept   []*Copy // by a Keeper, beside the quota
 	loans  []loan
 	asks   uint64
-	quiet  step.Effects // of the copies' journals, which have neither disk nor voice
-}
-
-// Copy is a space as it was fetched.
-type Copy struct {
-	Log    *journal.Log
-	Rights *rights.Rights
-	Part   Priority
-
-	journal *journal.Journal
-	bytes   int
-	fresh   time.Duration // it has all that two holders had at this time; -1 is never
-	word    fetch         // the latest to which the answer was that nothing is left
-	wanted  time.Duration // how fresh it is to become
-	holders []step.Addr
-	turn    int           // of the holder who is asked next
-	hedge   time.Duration // when that is
-	fetches []fetch
-}
-
-// fetch is a holder who is being asked.
-type fetch struct {
-	holder step.Addr
-	conn   step.Conn // 0 while no page is on its way
-	number uint64
-	asked  time.Duration
 }
 
 // loan is a view that waits for its copies.
@@ -82,7 +55,8 @@ type loan struct {
 // hedgeWait is after how long without a page one more holder is asked (Dean and Barroso, "The tail at scale", CACM 2013).
 const hedgeWait = time.Second
 
-// loneWait is after how long one holder is believed, where no other answers.
+// loneWait is after how long a view waits for no second holder, unless one is sending. The one is believed then of a whole space; a
+// priority subgraph is shown as stale.
 const loneWait = patience * 3 / 4
 
 // ErrUninvited is the answer about a space that is no Source.
@@ -146,62 +120,61 @@ func (s *Shelf) take(id op.SpaceID, priority bool) (c *Copy, err error) {
 	if len(from.Beacons)+len(then) == 0 {
 		return nil, ErrUninvited
 	}
-	c = &Copy{Rights: rights.New(), Part: part, bytes: len(from.Genesis), fresh: -1, word: fetch{asked: -1}, holders: s.turned(first, then)}
+	if c, err = s.blank(id, part); err == nil {
+		c.holders = s.turned(first, then)
+	}
+	return c, err
+}
+
+// blank makes a copy that has the founding operation alone.
+func (s *Shelf) blank(id op.SpaceID, part Priority) (c *Copy, err error) {
+	genesis := s.source(id).Genesis
+	c = &Copy{Rights: rights.New(), Part: part, bytes: len(genesis), fresh: never}
 	c.journal = journal.New(journal.Config{Store: s.cfg.Store}, c.Rights, s.cfg.Signer)
-	if c.Log, err = c.journal.Found(from.Genesis); err != nil {
+	if c.Log, err = c.journal.Found(genesis); err != nil {
 		return nil, err
 	}
 	var boot step.Boot
 	for i := range boot.Entropy {
 		boot.Entropy[i] = byte(s.cfg.Random.Uint32())
 	}
-	c.Rights.Admitted(c.Log, c.journal.Boot(&boot, &s.quiet)[0])
-	s.quiet.Reset()
+	c.Rights.Admitted(c.Log, c.journal.Boot(&boot, &c.quiet)[0])
+	c.quiet.Reset()
 	return c, nil
 }
 
 // Supply takes a page that was asked for. Whoever brings what cannot be admitted is not believed that it was all.
 func (s *Shelf) Supply(l *overlay.Link, f *wire.Supply, now time.Duration, out *step.Effects) {
 	for _, c := range slices.Concat(s.copies, s.kept) {
-		i := slices.IndexFunc(c.fetches, func(x fetch) bool { return x.conn == l.Conn && x.number == f.Number })
+		i := slices.IndexFunc(c.witnesses, func(w *witness) bool { return w.asking && w.conn == l.Conn && w.number == f.Number })
 		if i < 0 {
 			continue
 		}
-		switch x, before := &c.fetches[i], c.bytes; {
-		case !s.admit(c, l.Peer, f.Ops, out):
+		switch w, before := c.witnesses[i], c.bytes; {
+		case !s.open(c, w, f.Ops, out):
 			n := out.Note(step.NoteDropped)
 			n.Peer, n.Text = l.Peer, "a page that does not verify"
-			c.fetches, c.hedge = slices.Delete(c.fetches, i, i+1), now
+			c.dismiss(w)
 		case f.Next == 0:
-			c.exhausted(i, now)
+			if w.ended < c.wanted {
+				c.hedge = now
+			}
+			if w.asking, w.more, w.ended = false, never, w.asked; !f.Behind {
+				w.current = w.asked
+			}
 		default:
-			if c.bytes > before {
+			if w.more = now; c.bytes > before && c.Part == nil { // of a part, a second holder is needed from the start
 				c.hedge = now + hedgeWait
 			}
-			s.page(c, x, l, f.Next, now, out)
+			s.page(c, w, l, f.Next, now, out)
 		}
+		c.settle(out)
+		c.refresh()
 	}
 }
 
-// exhausted takes a holder's word that nothing is left. The two who made a copy fresh are the first to be asked the next time.
-func (c *Copy) exhausted(i int, now time.Duration) {
-	other := c.fetches[i]
-	c.fetches, c.hedge = slices.Delete(c.fetches, i, i+1), now
-	if other.asked >= c.word.asked {
-		c.word, other = other, c.word
-	}
-	if len(c.holders) == 1 {
-		c.fresh = c.word.asked
-	} else if other.holder != c.word.holder && other.asked > c.fresh {
-		c.fresh, c.turn = other.asked, slices.Index(c.holders, other.holder)
-	}
-	if c.fresh >= c.wanted {
-		c.fetches = nil
-	}
-}
-
-// admit tells whether all operations are in a copy now.
-func (s *Shelf) admit(c *Copy, peer step.Addr, ops [][]byte, out *step.Effects) bool {
+// open gives a copy the operations of a page, and tells whether all were sound.
+func (s *Shelf) open(c *Copy, w *witness, ops [][]byte, out *step.Effects) bool {
 	open := s.cfg.Store.Open
 	if c.Part != nil {
 		open = s.cfg.Store.OpenPart
@@ -212,13 +185,7 @@ func (s *Shelf) admit(c *Copy, peer step.Addr, ops [][]byte, out *step.Effects) 
 			out.Cost += op.OpenCost(len(b), false)
 			return false
 		}
-		for _, e := range c.journal.ReceiveOpened(c.Log, peer, o, &s.quiet) {
-			c.Rights.Admitted(c.Log, e)
-			c.bytes += len(e.Op.Bytes)
-		}
-		out.Cost += s.quiet.Cost
-		s.quiet.Reset()
-		if !c.Log.Has(o) {
+		if !c.take(w, o, out) {
 			return false
 		}
 	}
@@ -228,16 +195,19 @@ func (s *Shelf) admit(c *Copy, peer step.Addr, ops [][]byte, out *step.Effects) 
 // Advance does what has become possible; call it after every input. It tells whether it is to be called within Pace.
 func (s *Shelf) Advance(now time.Duration, out *step.Effects) (waits bool) {
 	s.loans = slices.DeleteFunc(s.loans, func(x loan) bool {
-		fresh := true
+		over, fresh := true, true
 		for _, c := range x.copies {
-			if lone := c.word.asked >= x.since && now >= x.since+loneWait; !lone && c.fresh < x.since {
-				fresh = false
+			switch {
+			case c.fresh >= x.since:
+			case now >= x.since+loneWait && c.lone(x.since):
+				fresh = fresh && c.Part == nil
+			default:
+				over, fresh = false, false
 				s.fetch(c, now, out)
 			}
 		}
-		over := fresh || now >= x.since+patience
-		if over {
-			x.show(x.copies, fresh)
+		if over = over || now >= x.since+patience; over {
+			x.show(s.credited(x, out), fresh)
 		}
 		return over
 	})
@@ -250,37 +220,34 @@ func (s *Shelf) Advance(now time.Duration, out *step.Effects) (waits bool) {
 	return len(s.loans) > 0
 }
 
+// credited are the copies of a loan. One that is stale for want of a second word is shown with all that was sent, and stays as it is.
+func (s *Shelf) credited(x loan, out *step.Effects) []*Copy {
+	for i, c := range x.copies {
+		if c.fresh < x.since && c.waits() {
+			x.copies[i], _ = s.blank(c.Log.ID, c.Part) // which did not fail for c
+			c.credit(x.copies[i], out)
+		}
+	}
+	return x.copies
+}
+
 // fetch asks the holders whose turn has come, as soon as they are reached.
 func (s *Shelf) fetch(c *Copy, now time.Duration, out *step.Effects) {
-	if c.word.holder != 0 && c.word.asked < c.wanted {
-		c.ask(c.word.holder)
-	}
-	if now >= c.hedge {
-		if c.holders[c.turn%len(c.holders)] == c.word.holder {
-			c.turn++
+	c.ask(now)
+	for _, w := range c.witnesses {
+		if !w.asking {
+			continue
 		}
-		c.ask(c.holders[c.turn%len(c.holders)])
-		c.turn, c.hedge = c.turn+1, now+hedgeWait
-	}
-	for i := range c.fetches {
-		x := &c.fetches[i]
-		if l := s.cfg.Links.Reach(x.holder, out); l != nil && s.cfg.Links.Link(x.conn) == nil && l.Version >= wire.V3 && l.Roomy() {
-			s.page(c, x, l, 0, now, out)
+		if l := s.cfg.Links.Reach(w.addr, out); l != nil && s.cfg.Links.Link(w.conn) == nil && l.Version >= wire.V3 && l.Roomy() {
+			s.page(c, w, l, 0, now, out)
 		}
 	}
 }
 
-func (c *Copy) ask(holder step.Addr) {
-	if !slices.ContainsFunc(c.fetches, func(x fetch) bool { return x.holder == holder }) {
-		c.fetches = append(c.fetches, fetch{holder: holder})
-	}
-}
-
-func (s *Shelf) page(c *Copy, x *fetch, l *overlay.Link, from uint32, now time.Duration, out *step.Effects) {
+func (s *Shelf) page(c *Copy, w *witness, l *overlay.Link, from uint32, now time.Duration, out *step.Effects) {
 	s.asks++
-	x.conn, x.number, x.asked = l.Conn, s.asks, now
-	tips := c.Log.Tips() // of chains that are left out, all comes again
-	s.cfg.Links.Send(l, step.Reliable, &wire.Fetch{Genesis: c.Log.Genesis, Number: x.number, From: from, Types: c.Part, Chains: tips[:min(len(tips), wire.MaxChains-1)]}, out)
+	w.conn, w.number, w.asked = l.Conn, s.asks, now
+	s.cfg.Links.Send(l, step.Reliable, &wire.Fetch{Genesis: c.Log.Genesis, Number: w.number, From: from, Types: c.Part, Chains: w.tips(c.Log.Tips())}, out)
 }
 
 // evict keeps, of the copies for which no view waits, the most recently used that fit the quota; none in which a holder left
@@ -291,7 +258,8 @@ func (s *Shelf) evict() {
 		if slices.ContainsFunc(s.loans, func(x loan) bool { return slices.Contains(x.copies, c) }) {
 			continue
 		}
-		if c.fetches = nil; c.Log.Waits() || c.bytes > room {
+		c.witnesses = slices.DeleteFunc(c.witnesses, func(w *witness) bool { return w.asking || len(w.claims) > 0 })
+		if c.Log.Waits() || c.bytes > room {
 			s.copies = slices.Delete(s.copies, i, i+1)
 		} else {
 			room -= c.bytes

@@ -35,6 +35,8 @@ const (
 	InspectPassive = "passive"
 	// InspectShelf: the heads of all whole copies of spaces that are fetched and not held, 32 bytes each.
 	InspectShelf = "shelf"
+	// InspectParts: the same of the copies of priority subgraphs, but for those that a beacon keeps.
+	InspectParts = "parts"
 	// InspectQueues: text for people, one line a queue: name, length, bound.
 	InspectQueues = "queues"
 	// InspectVersion: the highest protocol version that this kernel speaks, one byte, then the highest schema version, one byte.

@@ -56,6 +56,7 @@ type Fetch struct {
 type Supply struct {
 	Number uint64 // of the Fetch
 	Next   uint32 // 0 behind the last page
+	Behind bool   // its sender keeps a copy, and has not been able to bring that up to date of late
 	Ops    [][]byte
 }
 
@@ -103,6 +104,7 @@ func (f *Fetch) fields(c *coder) {
 func (f *Supply) fields(c *coder) {
 	number(c, &f.Number)
 	number(c, &f.Next)
+	c.flag(&f.Behind)
 	list(c, &f.Ops, MaxOps, wholeOp)
 }
 

@@ -15,7 +15,7 @@ type Reserve struct {
 }
 
 // replacements judges the moves that nobody asked for: spares take the places of beacons that a fault has kept from the owner for as long
-// as the scenario says, less half a round for the last probe and its answer. Nothing else changes.
+// as the scenario says, without a pause in which they would have answered. Nothing else changes.
 func (d *durability) replacements() {
 	made, rivals, mistaken := 0, 0, 0
 	for _, x := range d.placings {
@@ -32,7 +32,7 @@ func (d *durability) replacements() {
 		for i, h := range x.replaces.Beacons {
 			switch silent := o.at - r.After; {
 			case x.Beacons[i] == h:
-			case !slices.Contains(r.Spares, x.Beacons[i]) || d.truth.serves(h, o.host, silent-d.truth.Node.Round, silent+d.truth.Node.Round/2):
+			case !slices.Contains(r.Spares, x.Beacons[i]) || d.answered(h, o.host, silent, o.at):
 				d.fail(o.at, "", "host %d replaces beacon %d by host %d; it is to take one of the spares %v, after %v of silence", o.host, h, x.Beacons[i], r.Spares, r.After)
 			case d.truth.serves(h, h, silent, o.at):
 				mistaken++
@@ -48,6 +48,18 @@ func (d *durability) replacements() {
 		d.metric("beacons replaced that had not failed", float64(mistaken), "")
 		d.metric("samples with all copies restored", float64(d.restored), "")
 	}
+}
+
+// answered tells whether a beacon must have answered an owner between two instants: it was in reach for a round, and then for half a
+// round between these, for a probe and its answer.
+func (d *durability) answered(beacon, owner sim.HostID, from, to time.Duration) bool {
+	round := d.truth.Node.Round
+	for at := from; at == from || at+round/2 <= to; at += round / 8 {
+		if d.truth.serves(beacon, owner, at-round, at+round/2) {
+			return true
+		}
+	}
+	return false
 }
 
 // Sample implements sim.Checker.

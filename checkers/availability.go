@@ -62,7 +62,7 @@ func (a *availability) Observe(e *sim.Event) {
 		if r := a.asked[asking{e.Host, e.Input.(*step.Request).ID}]; r != nil && r.remote() {
 			a.begin(r)
 		}
-	case sim.OnNote, sim.OnBoot:
+	case sim.OnNote, sim.OnBoot, sim.OnCrash:
 		if a.truth.Node.Shelf > 0 {
 			a.stocks(e)
 		}
@@ -133,6 +133,7 @@ func (a *availability) Verdict(end sim.End) sim.Verdict {
 		told = append(told, a.shelves.compared, fmt.Sprintf("queries answered anew; no host keeps over %.1f %% of the graph", a.widest(s, end.View)))
 		a.metric("copies up to date though a holder lies", float64(a.shelves.doubted), "")
 		a.metric("priority subgraphs up to date", float64(a.shelves.followed), "")
+		a.metric("priority subgraphs stale, with all that was in reach", float64(a.shelves.outlived), "")
 	}
 	for _, sp := range a.spaces {
 		if t := &a.truth.Spaces[sp.number]; t.Priority.Keepers != nil {

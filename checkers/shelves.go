@@ -15,9 +15,11 @@ type shelves struct {
 	sources  map[key][]sim.HostID
 	stocked  map[key]stocked         // by operation
 	booted   map[key][]time.Duration // by space: when holders did
+	down     bitset                  // hosts that are
 	compared int
 	doubted  int // copies that had to be up to date though a holder lies
 	followed int // and those of priority subgraphs that had to be
+	outlived int // stale ones of these that had to have what their lenders had
 }
 
 // holders of a space, liars too.
@@ -47,14 +49,14 @@ func (a *availability) fetched(x *attempt, due time.Duration) (spaces []*space) 
 	}
 	q, isQuery := readSearch(asked.Query)
 	isQuery = isQuery && asked.View == "query"
-	if x.first == step.Denied && isQuery && !asked.Priority && a.invited(x, asked.Spaces) {
+	if x.first == step.Denied && isQuery && a.invited(x, asked.Spaces) {
 		a.fail(x.replied, x.event, "host %d denies request %d, a sound query across spaces that it may read", x.host, x.id)
 	}
 	if x.first != step.Shown {
 		return nil
 	}
 	parts, sound := a.parts(x.answer.Heads)
-	inReach := true
+	inReach, genuine := true, true
 	for _, s := range a.spaces {
 		has := slices.ContainsFunc(parts, func(k *set) bool { return k.space == s })
 		if !sound || has != slices.Contains(asked.Spaces, s.id) {
@@ -63,16 +65,13 @@ func (a *availability) fetched(x *attempt, due time.Duration) (spaces []*space) 
 		}
 	}
 	for _, k := range parts {
-		lenders, keepers := a.holders(k.space.id), []sim.HostID(nil)
-		if p := a.truth.Spaces[k.space.number].Priority; asked.Priority && p.Types != nil {
-			lenders, keepers = slices.Concat(a.sources(k.space), p.Keepers), p.Keepers
-		} else if slices.Contains(a.truth.host(x.host).Spaces, k.space.id) {
-			a.recent(x, k, nil, nil)
-			continue
-		}
-		spaces, inReach = append(spaces, k.space), inReach && a.lends(k.space, lenders, x, 0)
-		if x.served > 0 {
-			a.recent(x, k, lenders, keepers)
+		switch {
+		case asked.Priority && a.truth.Spaces[k.space.number].Priority.Types != nil:
+			spaces, inReach, genuine = append(spaces, k.space), a.subgraph(x, k) && inReach, genuine && a.genuine(x, k.space)
+		case slices.Contains(a.truth.host(x.host).Spaces, k.space.id):
+			a.includes(x, k, nil)
+		default:
+			spaces, inReach = append(spaces, k.space), a.copied(x, k) && inReach
 		}
 	}
 	if inReach {
@@ -80,7 +79,7 @@ func (a *availability) fetched(x *attempt, due time.Duration) (spaces []*space) 
 			a.fail(due, x.event, "host %d did not fetch what request %d of %v needs, though holders of each space were in reach all that time", x.host, x.id, x.at)
 		}
 	}
-	if isQuery && a.shelves.compared < mostInquiries {
+	if isQuery && genuine && a.shelves.compared < mostInquiries {
 		a.compare(x, q, parts, asked.Priority)
 	}
 	return spaces
@@ -93,20 +92,43 @@ func (a *availability) invited(x *attempt, spaces []key) bool {
 		len(spaces) > 0 && !slices.ContainsFunc(spaces, func(id key) bool { return len(a.holders(id)) == 0 })
 }
 
-// lends tells whether a lender in reach is asked early enough to leave some time, where each who is out of reach costs the wait for the next.
-// A keeper that has not had the time to fetch lends nothing.
-func (a *availability) lends(s *space, lenders []sim.HostID, x *attempt, left time.Duration) bool {
-	near := slices.DeleteFunc(slices.Clone(lenders), func(h sim.HostID) bool {
-		return !a.truth.serves(h, x.host, x.at, x.at+a.truth.Node.Round) || !slices.Contains(a.truth.host(h).Spaces, s.id) && !a.follows(h, s, 0, x.at)
-	})
-	wait, size := left+time.Duration(len(lenders)-len(near))*a.truth.Node.Hedge, 0
-	for _, o := range s.ops {
-		size += len(o.bytes)
+// copied judges that a whole copy which is called fresh has what all honest holders had when it was asked for, and tells whether it had
+// to be fresh. Two who lie may leave that out, and so may one, unless the first page of another comes in three quarters of a round.
+func (a *availability) copied(x *attempt, k *set) (owed bool) {
+	all := a.holders(k.space.id)
+	near, liars := a.reached(x, all), a.liars(all)
+	if x.served > 0 && (liars == 0 || liars == 1 && a.lends(x, near, all, 0, a.truth.Node.Round/4)) {
+		a.shelves.doubted += min(a.includes(x, k, nil), liars)
 	}
-	return len(near) > 0 && !slices.ContainsFunc(near, func(h sim.HostID) bool { return !a.truth.fits(h, x.host, 2+size/step.SendCredit, wait) })
+	return a.lends(x, near, all, pages(k.space), 0)
 }
 
-// stocked is which honest hosts admitted an operation, and when all holders among them had; 0 before.
+// reached are those of some lenders that served a host for the round of its request.
+func (a *availability) reached(x *attempt, lenders []sim.HostID) []sim.HostID {
+	return slices.DeleteFunc(slices.Clone(lenders), func(h sim.HostID) bool { return !a.truth.serves(h, x.host, x.at, x.at+a.truth.Node.Round) })
+}
+
+func (a *availability) liars(hosts []sim.HostID) int {
+	return countOf(hosts, func(h sim.HostID) bool { return !a.truth.host(h).Honest })
+}
+
+// lends tells whether those in reach of all lenders are asked early enough to send a page and some more, and to leave some time, where
+// each who is out of reach costs the wait for the next.
+func (a *availability) lends(x *attempt, near, all []sim.HostID, more int, left time.Duration) bool {
+	wait := left + time.Duration(len(all)-len(near))*a.truth.Node.Hedge
+	return len(near) > 0 && !slices.ContainsFunc(near, func(h sim.HostID) bool { return !a.truth.fits(h, x.host, 2+more, wait) })
+}
+
+// pages is how many a space fills.
+func pages(s *space) int {
+	var all volume
+	for _, o := range s.ops {
+		all.add(o)
+	}
+	return all.bytes / step.SendCredit
+}
+
+// stocked is which honest hosts admitted an operation, and when all holders among them had that were up; 0 before.
 type stocked struct {
 	hosts bitset
 	all   time.Duration
@@ -117,43 +139,43 @@ func (a *availability) stocks(e *sim.Event) {
 	if n, is := e.Effect.(*step.Note); is && n.Kind == step.NoteApplied && a.ops[n.Op] != nil && a.ops[n.Op].honest {
 		s := a.shelves.stocked[n.Op]
 		s.hosts.add(int(e.Host))
-		lacks := func(h sim.HostID) bool { return !s.hosts.has(int(h)) && a.truth.host(h).Honest }
+		lacks := func(h sim.HostID) bool {
+			return !s.hosts.has(int(h)) && !a.shelves.down.has(int(h)) && a.truth.host(h).Honest
+		}
 		if sp := a.byID[array(a.ops[n.Op].head.Space)]; s.all == 0 && sp != nil && !slices.ContainsFunc(a.holders(sp.id), lacks) {
 			s.all = e.Key.At
 		}
 		a.shelves.stocked[n.Op] = s
 	}
+	if e.Kind == sim.OnCrash {
+		a.shelves.down.add(int(e.Host))
+	}
 	if e.Kind == sim.OnBoot && e.Life > 1 {
+		a.shelves.down.remove(int(e.Host))
 		for _, id := range a.truth.host(e.Host).Spaces {
 			a.shelves.booted[id] = append(a.shelves.booted[id], e.Key.At)
 		}
 	}
 }
 
-// recent judges that the host's own copy, or one called fresh, has what all honest holders had when it was asked for, and keepers had the time to fetch.
-// One who booted since may have lost it. Two who lie may leave it out, and so may one, unless another answers in three quarters of a round.
-func (a *availability) recent(x *attempt, k *set, lenders, keepers []sim.HostID) {
-	liars := len(slices.DeleteFunc(slices.Clone(lenders), func(h sim.HostID) bool { return a.truth.host(h).Honest }))
-	if liars > 1 || liars == 1 && !a.lends(k.space, lenders, x, a.truth.Node.Round/4) {
-		return
-	}
+// includes judges that an answer has what all honest holders had when it was asked for, but for what a rule, if there is one, excuses by
+// when they had it. One who booted since may lack it. It gives 1 if anything was owed, else 0.
+func (a *availability) includes(x *attempt, k *set, excused func(had time.Duration) bool) (owed int) {
 	var booted time.Duration
 	if i, _ := slices.BinarySearch(a.shelves.booted[k.space.id], x.replied); i > 0 {
 		booted = a.shelves.booted[k.space.id][i-1]
 	}
-	owed := 0
 	for _, o := range k.space.ops {
 		had := a.shelves.stocked[o.id].all
-		if had == 0 || had >= x.at || o.at <= booted || slices.ContainsFunc(keepers, func(h sim.HostID) bool { return !a.follows(h, k.space, had, x.at) }) {
+		if had == 0 || had >= x.at || o.at <= booted || excused != nil && excused(had) {
 			continue
 		}
 		if owed = 1; !k.members.has(o.index) {
-			a.fail(x.replied, x.event, "host %d answers request %d of %v without operation %s, which all honest holders had at %v, and does not call that stale", x.host, x.id, x.at, o, had)
-			return
+			a.fail(x.replied, x.event, "host %d answers request %d of %v without operation %s, which all honest holders had at %v (called stale: %t)", x.host, x.id, x.at, o, had, x.answer.Stale)
+			break
 		}
 	}
-	a.shelves.doubted += min(owed, liars)
-	a.shelves.followed += min(owed, len(keepers))
+	return owed
 }
 
 // compare answers a query anew, from the specs' state of each part: with priority, from the elements of the whole state that have it.
@@ -199,21 +221,27 @@ func (a *availability) parts(heads []key) (parts []*set, sound bool) {
 	return parts, true
 }
 
-// shelved is what a host has of spaces that it does not hold. It must be admissible, like all that a view is made of.
+// shelved is what a host has of spaces that it does not hold, whole or their priority subgraphs. It must be admissible, like all that a
+// view is made of.
 func (a *availability) shelved(at time.Duration, v sim.View, h sim.HostID) (kept volume) {
-	var heads []key
-	if answer := v.Inspect(h, step.InspectShelf); len(answer) > 0 {
-		for id := range slices.Chunk(answer[1:], len(key{})) {
-			heads = append(heads, array(id))
+	for _, query := range [...]string{step.InspectShelf, step.InspectParts} {
+		var heads []key
+		if answer := v.Inspect(h, query); len(answer) > 0 {
+			for id := range slices.Chunk(answer[1:], len(key{})) {
+				heads = append(heads, array(id))
+			}
 		}
-	}
-	parts, sound := a.parts(heads)
-	if !sound {
-		a.fail(at, "", "host %d keeps other operations than admissible ones of spaces that it does not hold", h)
-	}
-	for _, k := range parts {
-		for _, o := range k.ops {
-			kept.add(o)
+		parts, sound := a.parts(heads)
+		if !sound {
+			a.fail(at, "", "host %d keeps other operations than admissible ones of spaces that it does not hold", h)
+		}
+		for _, k := range parts {
+			for _, o := range k.ops {
+				kept.add(o)
+			}
+			if query == step.InspectParts {
+				kept.bytes -= a.spared(k)
+			}
 		}
 	}
 	return kept

@@ -126,6 +126,23 @@ func beaconReplacement() Scenario {
 	return s
 }
 
+func twoBeaconsDie() Scenario {
+	s := guarded("two-beacons-die", "Two beacons of seven die within one long silence, and a third restarts: each of the two is replaced when its own silence is over, and the third stays (REP-2).")
+	s.Duration = 82 * time.Second
+	s.Groups = append(s.Groups, beacons("others", 4), beacons("idle", 1))
+	p := &s.Placements[0]
+	p.On, p.Spares, p.Beacons, p.Silence = append(p.On, "others"), append(p.Spares, "idle"), 7, 40*time.Second
+	s.Work = []Work{
+		{&workload.Chat{Groups: []string{"anna"}, Operations: 6}}, // with a rival beside her she would be held to no time
+		{&workload.Quorum{Groups: []string{"people"}, Authors: 8, Operations: 60, Reads: 0.7}},
+	}
+	s.Faults = []Fault{
+		switchedOff(3300*time.Millisecond, s.Duration, "first"), switchedOff(6300*time.Millisecond, s.Duration, "second"),
+		switchedOff(4*time.Second, 8*time.Second, "third"),
+	}
+	return s
+}
+
 func falseSuspicion() Scenario {
 	s := guarded("false-suspicion", "Each of two owners loses sight of another beacon, and both replace theirs at once, while all others still use them: quorum reads stay linearizable (REP-2, REP-5).")
 	s.Duration = 45 * time.Second
@@ -151,8 +168,9 @@ func wideGraph() Scenario {
 	return s
 }
 
-func priorityBeacons() Scenario {
-	s := beaconed("priority-beacons", "Two beacons keep a project's notes and messages, and of the rest only headers. All who hold it go, and these two restart: visitors still query that subgraph (REP-1, REP-4).")
+// prioritised is a project whose notes and messages two keepers have, and visitors who query these.
+func prioritised(name, about string) Scenario {
+	s := beaconed(name, about)
 	s.Duration, s.Spaces, s.Node.Shelf = 45*time.Second, []string{"project", "lobby"}, 1<<20
 	s.Groups[1].Spaces = s.Spaces[:1]
 	s.Groups = append(s.Groups, Group{Name: "keepers", Count: 2, Beacon: true, Keeper: true, Spaces: s.Spaces[:1]},
@@ -164,10 +182,32 @@ func priorityBeacons() Scenario {
 		{&workload.Quorum{Groups: []string{"people"}, Authors: 10, Operations: 100, Reads: 0.3, End: 15 * time.Second}},
 		{&workload.Across{Queries: workload.Queries{Groups: []string{"visitors"}, Operations: 50}, Priority: true}},
 	}
+	return s
+}
+
+func priorityBeacons() Scenario {
+	s := prioritised("priority-beacons", "Two beacons keep a project's notes and messages, and of the rest only headers. One full beacon dies, then all who hold it go, and these two restart: visitors still query that subgraph, and are told that it may be stale (REP-1, REP-4).")
+	s.Duration = time.Minute
 	s.Faults = []Fault{
-		switchedOff(20*time.Second, s.Duration, "owners", "people", "first", "others"),
+		switchedOff(2*time.Second, s.Duration, "first"), switchedOff(20*time.Second, s.Duration, "owners", "people", "others"),
 		switchedOff(21*time.Second, 22*time.Second, "keepers", "visitors"),
 	}
+	return s
+}
+
+func keepersCutOff() Scenario {
+	s := prioritised("keepers-cut-off", "The keepers of a priority subgraph lose the full beacons while people write: visitors, who have little room, get what is new from these (REP-1, REP-4).")
+	s.Node.Shelf = 24 << 10
+	s.Faults = []Fault{{&fault.PartialSpec{Who: fault.Who{Groups: []string{"keepers"}}, To: []string{"first", "others"}, When: between(8*time.Second, s.Duration)}}}
+	return s
+}
+
+func bareLies() Scenario {
+	s := prioritised("bare-lies", "One beacon is dead, and another lends the operations of a priority subgraph without their bodies: keepers and visitors have them whole all the same (REP-1, SEC-2).")
+	liar := beacons("redactor", 1)
+	liar.Liar = &Liar{&byzantine.Withholder{Bodies: true}}
+	s.Groups = append(s.Groups, liar)
+	s.Faults = []Fault{switchedOff(2*time.Second, s.Duration, "first")}
 	return s
 }
 
@@ -182,6 +222,22 @@ func nothingNew() Scenario {
 	s.Work = []Work{
 		{&workload.Graph{Groups: []string{"writers"}, Operations: 120}},
 		{&workload.Across{Queries: workload.Queries{Groups: []string{"writers", "people"}, Operations: 200}}},
+	}
+	return s
+}
+
+func longFetch() Scenario {
+	s := base("long-fetch", "A space takes longer to fetch than a person waits, and one holder says that it has nothing: what is shown is called stale (REP-4, SEC-2).")
+	s.Spaces, s.Node.Shelf, s.Node.Receipts = []string{"archive", "lobby"}, 64<<10, 1
+	s.Network = Network{Kind: "fixed", Latency: 350 * time.Millisecond}
+	s.Groups = []Group{
+		{Name: "writers", Count: 2, Role: "owner", Spaces: s.Spaces[:1]},
+		{Name: "withholder", Count: 1, Spaces: s.Spaces[:1], Liar: &Liar{&byzantine.Withholder{}}},
+		{Name: "people", Role: "owner", Spaces: s.Spaces[1:]},
+	}
+	s.Work = []Work{
+		{&workload.Graph{Groups: []string{"writers"}, Operations: 2000, Until: 10 * time.Second}},
+		{&workload.Across{Queries: workload.Queries{Groups: []string{"people"}, Operations: 60}}},
 	}
 	return s
 }

@@ -35,8 +35,12 @@ func TestReplicationFigures(t *testing.T) {
 		{rivals, 24, ranges{"space project: durable writes served": {100, 100}}},
 		{worn, 24, ranges{"space project: quorum reads served": {60, 99}, "durable share": {100, 100}}},
 		{beaconReplacement(), 20, ranges{"samples with all copies restored": {1, 30}, "space project: durable writes served": {100, 100}}},
+		{twoBeaconsDie(), 20, ranges{"samples with all copies restored": {1, 30}, "beacons replaced that had not failed": {0, 0}}},
 		{falseSuspicion(), 20, ranges{"beacons replaced that had not failed": {2, 4}, "space project: quorum reads served": {100, 100}}},
-		{priorityBeacons(), 20, ranges{"priority subgraphs up to date": {20, 50}, "space project: fetches served": {100, 100}, "space project: bytes at a priority beacon": {50, 95}}},
+		{priorityBeacons(), 20, ranges{"priority subgraphs up to date": {5, 50}, "priority subgraphs stale, with all that was in reach": {5, 50}, "space project: bytes at a priority beacon": {50, 95}}},
+		{keepersCutOff(), 20, ranges{"priority subgraphs up to date": {20, 50}, "space project: fetches served": {100, 100}}},
+		{bareLies(), 20, ranges{"priority subgraphs up to date": {20, 50}, "space project: fetches served": {100, 100}}},
+		{longFetch(), 20, ranges{"space archive: fetches served": {1, 70}}},
 		{nothingNew(), 20, ranges{"copies up to date though a holder lies": {20, 600}}},
 		{wideGraph(), 0, ranges{"greatest share of the graph at one host": {2, 4.99}, "attempts that had to be served": {100, 200}}},
 	} {

@@ -1,0 +1,10 @@
+about: Who queries a priority subgraph asks its keepers, and no full beacon when these are behind.
+file: node/replica/shelf.go
+find: |-
+  from.Priority, from.Keepers, from.Beacons
+replace: |-
+  from.Priority, from.Keepers, from.Beacons[:0]
+scenario: keepers-cut-off
+nodes: 30
+caught_by: availability
+silent: [policy, convergence]

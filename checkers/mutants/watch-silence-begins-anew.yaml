@@ -1,0 +1,10 @@
+about: Each replacement begins the silence of all beacons anew.
+file: node/replica/watch.go
+find: |-
+  cmp.Or(w.since[b], now)
+replace: |-
+  cmp.Or(now, w.since[b])
+scenario: two-beacons-die
+nodes: 30
+caught_by: durability
+silent: [policy, convergence]

@@ -127,9 +127,7 @@ func DrawLiars(d Dice, s *Scenario) {
 		s.Groups = append(s.Groups, lying(name, "member", 0.12, &byzantine.Meddler{}))
 		s.Work = append(s.Work, Work{&workload.Compute{Lenders: []string{"people"}, Givers: []string{"people"}, Tasks: d.Int("tasks meddled with", 4, 10), Spoilt: float64(d.Int("spoilt", 0, 50)) / 100}})
 	case 10:
-		if s.kernel(Group{}) >= 3 {
-			s.Groups = append(s.Groups, lying(name, "member", 0.12, &byzantine.Boaster{}))
-		}
+		s.Groups = append(s.Groups, lying(name, "member", 0.12, &byzantine.Boaster{}))
 	}
 }
 

@@ -15,14 +15,16 @@ func TestLiesAreDelivered(t *testing.T) {
 	} {
 		for _, kernel := range []uint8{2, 3} { // liars wait for frames that set them off, and each has others
 			s, _ := scenarios.Find(name)
-			if s.Node.Kernel = kernel; kernel == 2 && name == "boasters" {
-				continue
+			s.Node.Kernel = kernel
+			lies := liar.Lies()
+			if kernel == 2 && name == "boasters" {
+				lies = []string{"boast"}
 			}
 			o, err := scenarios.Run(s, scenarios.Settings{Seed: 5, Nodes: 16})
 			if err != nil {
 				t.Fatal(err)
 			}
-			for _, kind := range liar.Lies() {
+			for _, kind := range lies {
 				if l := o.Result.Ledger.Lie(kind); l.Told == 0 || (l.Delivered == 0) != (kind == "withheld") {
 					t.Errorf("%s, kernel %d: %q was told %d times, and delivered %d", name, kernel, kind, l.Told, l.Delivered)
 				}

@@ -46,6 +46,22 @@ func TestAll(t *testing.T) {
 	}
 }
 
+// TestPortable runs on kernel 2 what says that it holds there, as every other round of ci does.
+func TestPortable(t *testing.T) {
+	for _, s := range portable() {
+		t.Run(s.Name, func(t *testing.T) {
+			t.Parallel()
+			o, err := Run(s, Settings{Seed: 3, Nodes: 60, Set: map[string]string{"kernel": "2"}})
+			if err != nil {
+				t.Fatal(err)
+			}
+			if ok, why := Expected(o); !ok {
+				t.Errorf("%s: %s", o.Record.Outcome, why)
+			}
+		})
+	}
+}
+
 // TestExpectFailIsClosed holds the list of scenarios in which passing is the failure.
 func TestExpectFailIsClosed(t *testing.T) {
 	for _, s := range All() {

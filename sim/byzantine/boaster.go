@@ -13,9 +13,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Boaster attacks reconciliation from both ends (I11, SEC-5); it needs kernel 3. It claims operations that nobody made, and who
-// pulls them is left waiting, or is asked for cells or ranges without end. And it pulls itself: the whole log many times at once,
-// or with a sketch that peels for ever, and then fingerprints that differ however small the range.
+// Boaster attacks reconciliation from both ends (I11, SEC-5). It claims operations that nobody made, which is all that it does to
+// kernels before 3. Who pulls them is left waiting, or is asked for cells or ranges without end. And it pulls itself: the whole log
+// many times at once, or with a sketch that peels for ever, and then fingerprints that differ however small the range.
 type Boaster struct{}
 
 func (*Boaster) Kind() string { return "boaster" }
@@ -73,8 +73,13 @@ func (s *boaster) after(l *liar, in step.Input, out *step.Effects) {
 		inside := l.node.Insides()
 		for _, log := range inside.Journal.Logs() {
 			for _, link := range inside.Links {
-				if link.First(log.ID) && link.Version >= wire.V3 {
+				switch {
+				case !link.First(log.ID):
+				case link.Version >= wire.V3:
 					s.attack(log, link.Conn, out)
+				default:
+					boast := &wire.Heads{Space: log.ID, Count: 1 << 30, Heads: make(wire.IDs, 32)}
+					lie(out, "boast", out.Send(link.Conn, step.Reliable, wire.Append(nil, link.Version, boast)))
 				}
 			}
 		}

@@ -23,7 +23,7 @@ type item struct {
 // Apply takes a mutation. Of a void one the place stays, as an anchor.
 func (l *List) Apply(w Write) {
 	m := w.Mutation()
-	if m.Code == op.ListInsert || m.Code == op.ListMove {
+	if (m.Code == op.ListInsert || m.Code == op.ListMove) && !w.Again {
 		l.places.Apply(Write{Op: w.Op, Author: w.Author, Index: w.Index})
 	}
 	if w.Void {

@@ -46,6 +46,12 @@ func (m *Map) Apply(w Write) {
 	if m.remove(x, 1); x.Code == op.MapRemove {
 		return
 	}
+	if w.Again {
+		if p := m.find(op.DotOf(w.Op.ID, w.Index)); p != nil { // else it was void when it came
+			p.void = false
+			return
+		}
+	}
 	n := uint32(len(m.puts))
 	p := put{op: w.Op, index: w.Index}
 	if len(m.early) > 0 {

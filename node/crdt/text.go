@@ -97,6 +97,10 @@ func (t *Text) Apply(w Write) {
 		return
 	}
 	t.past.whole = false
+	if w.Again {
+		t.revive(w)
+		return
+	}
 	i := t.intern(w)
 	if !w.Void {
 		t.writes++
@@ -141,6 +145,28 @@ func (t *Text) Void(w Write) {
 	for k := range m.Edits {
 		if e := &m.Edits[k]; !e.Insert {
 			t.mark(e.At.Op, e.At.Offset, e.N, func(r *run) { r.deletions-- })
+		}
+	}
+}
+
+// revive shows what a void mutation inserted, and lets its deletions count.
+func (t *Text) revive(w Write) {
+	t.writes++
+	i, _ := t.find(&w.Op.ID)
+	o := t.op(i)
+	o.void = false
+	t.markInserted(o, func(r *run) { r.flags &^= isVoid })
+	edits := w.Mutation().Edits
+	for k := range edits { // those that wait for their characters are kept anew
+		if id := edits[k].At.Op; t.late[id] != nil {
+			if t.late[id] = slices.DeleteFunc(t.late[id], func(d deletion) bool { return d.op == i }); len(t.late[id]) == 0 {
+				delete(t.late, id)
+			}
+		}
+	}
+	for k := range edits {
+		if e := &edits[k]; !e.Insert {
+			t.delete(i, e, func(c char, n uint32) { t.markChars(c, n, func(r *run) { r.deletions++ }) })
 		}
 	}
 }

@@ -1,6 +1,6 @@
 // Package crdt holds the value types, one file each: what a property adds up to, kept up to date as operations are
-// admitted in any causal order and as some of them become void. It knows no element, no rights and no journal. A value
-// is handed each operation once; node/crdt/spec says what each type means.
+// admitted in any causal order, and as some of them become void or take effect again. It knows no element, no rights and no
+// journal. node/crdt/spec says what each type means.
 package crdt
 
 import (
@@ -16,6 +16,7 @@ type Write struct {
 	Author *op.Key // identity of the author; only text asks for it
 	Index  uint8   // of the mutation in the operation
 	Void   bool    // it takes no effect; only text keeps it, as an anchor
+	Again  bool    // it was applied before, and was void until now
 }
 
 // Mutation is the mutation that the write is.
@@ -23,8 +24,8 @@ func (w Write) Mutation() *op.Mutation { return &w.Op.Mutations[w.Index] }
 
 // Value is the state of one property by one type.
 type Value interface {
-	Apply(w Write)                // a mutation of one of the type's codes; each once
-	Void(w Write)                 // an applied mutation takes no effect from now on; each at most once
+	Apply(w Write)                // a mutation of one of the type's codes; each once, and Again while it is void
+	Void(w Write)                 // a mutation that took effect takes none from now on
 	Present() bool                // some effective write counts
 	AppendCBOR(dst []byte) []byte // the canonical value, core-deterministic CBOR; only where present
 }

@@ -1,6 +1,6 @@
 // Package graph is the materialised graph of one space: nodes and relations with typed properties, kept up to date as
-// operations are admitted and as some become void. Its state is a function of the set of operations and the set of void
-// ones, whatever the order they came in. It judges nothing: which operations are admitted, and which are void, it is told.
+// operations are admitted, become void and take effect again. Its state is a function of the set of operations and the set of
+// void ones, whatever the order they came in. It judges nothing: which operations are admitted, and which are void, it is told.
 package graph
 
 import (
@@ -84,7 +84,7 @@ func (g *Graph) Apply(o *op.Operation, author op.Key, void bool) {
 		switch {
 		case void && !anchors(m.Code):
 		case !plainly || !makes(o, &m.Element):
-			g.apply(o, m, author, void)
+			g.apply(crdt.Write{Op: o, Index: m.Index, Void: void}, author)
 		case m.Code <= op.CreateRelation:
 			e := n*maxPlain + uint32(i)
 			g.telling.add(n)
@@ -104,7 +104,7 @@ func (g *Graph) ApplyPart(o *op.Operation, author op.Key, void bool, within func
 	}
 	for i := range o.Mutations {
 		if m := &o.Mutations[i]; within(m.Element) && (!void || anchors(m.Code)) {
-			g.apply(o, m, author, void)
+			g.apply(crdt.Write{Op: o, Index: m.Index, Void: void}, author)
 		}
 	}
 }
@@ -120,11 +120,11 @@ func (g *Graph) Has(id op.ID) bool {
 // anchors tells whether others may name places that a mutation of this code made, also where it has no effect.
 func anchors(c op.Code) bool { return c == op.Text || c == op.ListInsert || c == op.ListMove }
 
-func (g *Graph) apply(o *op.Operation, m *op.Mutation, author op.Key, void bool) {
+func (g *Graph) apply(w crdt.Write, author op.Key) {
+	o, m := w.Op, w.Mutation()
 	e := g.element(&m.Element)
 	g.touch(e)
 	x := g.open(e)
-	w := crdt.Write{Op: o, Index: m.Index, Void: void}
 	switch m.Code {
 	case op.CreateNode, op.CreateRelation:
 		x.create = o
@@ -158,7 +158,7 @@ func (g *Graph) apply(o *op.Operation, m *op.Mutation, author op.Key, void bool)
 	}
 }
 
-// SetVoid says that an applied operation takes no effect from now on. It never takes effect again.
+// SetVoid says that an applied operation takes no effect from now on.
 func (g *Graph) SetVoid(o *op.Operation) {
 	n, ok := g.log.Number(o.ID)
 	if !ok || !g.applied.has(n) || !g.void.add(n) {
@@ -175,6 +175,9 @@ func (g *Graph) SetVoid(o *op.Operation) {
 		case op.CreateNode, op.CreateRelation:
 			x.create = nil
 			g.visible--
+			if x.ends != nil {
+				x.ends.Void(w)
+			}
 			g.file(e)
 		case op.Delete:
 			x.deletes--
@@ -185,6 +188,19 @@ func (g *Graph) SetVoid(o *op.Operation) {
 		default:
 			g.property(&x.props, m).Void(w)
 		}
+	}
+}
+
+// Revive says that an applied operation takes effect from now on, if it was void.
+func (g *Graph) Revive(o *op.Operation, author op.Key) {
+	n, ok := g.log.Number(o.ID)
+	if !ok || !g.void.has(n) {
+		return
+	}
+	g.void.remove(n)
+	o = g.log.Op(n)
+	for i := range o.Mutations {
+		g.apply(crdt.Write{Op: o, Index: uint8(i), Again: true}, author)
 	}
 }
 

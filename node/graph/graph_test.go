@@ -196,8 +196,8 @@ func bend(m *op.Mutation, draw func(n int) int, foreign []signed) {
 func prop(draw func(n int) int) string { return []string{"body", "body", "body", "b", "name"}[draw(5)] }
 
 // TestConformance holds the graph and every value type to the specs: random operations of several authors who see
-// different parts of the whole, in any order, repeated, some of them void at once and some later. The state must be the
-// spec's fold of the set, kept incrementally and rebuilt from nothing.
+// different parts of the whole, in any order, repeated, some of them void at once, some later and some for a while. The state must
+// be the spec's fold of the set, kept incrementally and rebuilt from nothing.
 func TestConformance(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		draw := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "n") }
@@ -232,14 +232,25 @@ func TestConformance(t *testing.T) {
 
 		order := rapid.Permutation(ops).Draw(t, "order")
 		g := New(all)
-		var late []signed
-		for _, s := range order {
-			early := void[s.op.ID] && draw(2) == 0
+		mend := func(s signed, void bool) {
+			if void {
+				g.SetVoid(s.op)
+			} else {
+				g.Revive(s.op, s.author)
+			}
+		}
+		var late []signed // that may be held otherwise than they will be in the end
+		for i, s := range order {
+			early := void[s.op.ID] != (draw(3) == 0)
 			g.Apply(s.op, s.author, early)
-			if void[s.op.ID] && !early {
+			if void[s.op.ID] != early {
 				late = append(late, s)
 			}
-			switch draw(6) {
+			switch draw(7) {
+			case 5:
+				d := order[draw(i+1)]
+				mend(d, draw(2) == 0)
+				late = append(late, d)
 			case 0:
 				g.State()
 			case 1:
@@ -249,7 +260,7 @@ func TestConformance(t *testing.T) {
 				}
 			case 2:
 				if len(late) > 0 {
-					g.SetVoid(late[0].op)
+					mend(late[0], void[late[0].op.ID])
 					late = late[1:]
 				}
 			case 3:
@@ -259,8 +270,8 @@ func TestConformance(t *testing.T) {
 			}
 		}
 		for _, s := range late {
-			g.SetVoid(s.op)
-			g.SetVoid(s.op)
+			mend(s, void[s.op.ID])
+			mend(s, void[s.op.ID])
 		}
 		if got := g.State(); !bytes.Equal(got, want) {
 			t.Fatalf("state differs from the spec's:\n%s", diff(want, got))

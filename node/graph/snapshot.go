@@ -152,8 +152,8 @@ func (g *Graph) saveIndex(ranks map[op.ID]uint32) *savedIndex {
 var errSnapshot = errors.New("graph: a snapshot names what is not there")
 
 // Load makes an empty graph the one that was saved, without replay of its long texts and without reading for words. Past gives the
-// operations in the causal past of some heads, or none. Apply and SetVoid then bring what came since, and may repeat
-// the rest. It is an error if operations are missing, or if this kernel projects others of them; the graph is of no use then.
+// operations in the causal past of some heads, or none. Apply, SetVoid and Revive then bring what came since, and may
+// repeat the rest. It is an error if operations are missing, or if this kernel projects others of them; the graph is of no use then.
 func (g *Graph) Load(saved []byte, past func(heads []op.ID) []Authored) error {
 	var s snapshot
 	mode, err := cbor.DecOptions{MaxArrayElements: math.MaxInt32}.DecMode()

@@ -22,6 +22,8 @@ func TestValuesEqualRead(t *testing.T) {
 		for range 2 + draw(30) {
 			if ops = append(ops, a.random(draw, ops)); draw(5) == 0 {
 				g.SetVoid(ops[draw(len(ops))].op)
+			} else if s := ops[draw(len(ops))]; draw(2) == 0 {
+				g.Revive(s.op, s.author)
 			}
 			for i := range draw(maxValueIndexes + 2) {
 				g.withValue(fmt.Sprint(i), nil)

@@ -91,6 +91,9 @@ func TestWordsEqualRebuilt(t *testing.T) {
 				s := ops[draw(len(ops))]
 				void[s.op.ID] = true
 				kept.SetVoid(s.op)
+			} else if s := ops[draw(len(ops))]; draw(2) == 0 {
+				void[s.op.ID] = false
+				kept.Revive(s.op, s.author)
 			}
 			if draw(4) > 0 {
 				continue

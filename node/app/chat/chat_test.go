@@ -424,6 +424,8 @@ func TestWatchEqualsRebuilt(t *testing.T) {
 			g.Apply(o, r.who[o.ID], rapid.IntRange(0, 9).Draw(t, "void") == 0)
 			if rapid.IntRange(0, 5).Draw(t, "later void") == 0 {
 				g.SetVoid(order[rapid.IntRange(0, i).Draw(t, "which")])
+			} else if again := order[rapid.IntRange(0, i).Draw(t, "again")]; i%2 == 0 {
+				g.Revive(again, r.who[again.ID])
 			}
 			if rapid.IntRange(0, 5).Draw(t, "late watcher") == 0 {
 				watch(pick(channels))

@@ -4,6 +4,7 @@ NODES ?= 1000
 SEEDS ?= 1..50
 DRAWS ?= 200
 CHECKS ?= 5000
+HISTORIES ?= 1000000
 FUZZ  ?= 60s
 SAMPLE ?= 200
 DATA  = $(or $(LGOS_DATA),../shared/data)
@@ -57,9 +58,10 @@ sweep: build ## every scenario at a small size, in two processes, one for each e
 twice: build ## one scenario in two processes: the same digest (NAME=partition-heal)
 	$(SIM) twice $(or $(NAME),partition-heal) --nodes $(NODES) --seed 7
 
-soak: build ## every scenario at 60 nodes over SEEDS=1..50, DRAWS=200 drawn ones, one digest from every build at NODES=1000, property tests at CHECKS=5000
+soak: build ## every scenario at 60 nodes over SEEDS=1..50, DRAWS=200 drawn ones, one digest from every build at NODES=1000, property tests at CHECKS=5000, rights on HISTORIES=1000000
 	go test -v -timeout 2h ./scenarios/determinism -args -nodes $(NODES)
 	scripts/each.sh run 60 --seeds $(SEEDS) --out results/runs/each
+	go test -v -timeout 2h ./checkers -run 'TestAgreement$$' -args -histories $(HISTORIES)
 	LGOS_DRAWS=$(DRAWS) go test ./scenarios -run TestDraw -count=1 -timeout 2h
 	go test -count=1 -timeout 2h $$(git grep -l pgregory.net/rapid -- 'node/*_test.go' | xargs -n 1 dirname | sort -u | sed 's|^|./|') -rapid.checks=$(CHECKS)
 

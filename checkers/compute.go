@@ -273,7 +273,7 @@ func (c *compute) Verdict(end sim.End) sim.Verdict {
 	tasks, foreign, wrong := 0, 0, 0
 	settled, drawn, answered := map[key]bool{}, map[key]map[key]bool{}, map[effort]*operation{}
 	for n, sp := range c.spaces {
-		hall := sp.whole(union[n])
+		hall := sp.whole(union[n]).harshest()
 		c.wasted(sp, hall)
 		for _, o := range sp.ops {
 			if !union[n].has(o.index) || hall.void(o) {

@@ -156,11 +156,11 @@ func (s *space) between(x *denial, who key, now outlook, allows bool) (sets int,
 // as far as the forks are known, it takes effect.
 func (s *space) allows(r *request, who key, rules bitset, forks []fork) bool {
 	o, change := &operation{author: who}, r.change()
-	if may(o, change, s.ruling(rules, nil).roleIn(rules)) != "" {
+	if s.may(o, change, s.ruling(rules, nil).roleIn(rules)) != "" {
 		return false
 	}
 	own := s.ruling(rules, forks).roleIn(rules)(who)
-	return may(o, change, func(x key) int {
+	return s.may(o, change, func(x key) int {
 		if x == who {
 			return own
 		}

@@ -35,7 +35,7 @@ type effort struct{ task, device key }
 
 func (c *compute) diligence(s *snapshot, n int, members bitset, end sim.End) *diligence {
 	d := &diligence{compute: c, space: c.spaces[n], end: end, sets: map[sim.HostID]*set{}, lent: map[key][]*operation{}}
-	d.hall = d.space.whole(members)
+	d.hall = d.space.whole(members).harshest()
 	for i := range s.hold {
 		if k := &s.hold[i]; k.space == d.space && k.set != nil {
 			d.sets[k.host] = k.set

@@ -342,7 +342,7 @@ func (p *policy) denials() {
 		if own >= admin {
 			article = "an"
 		}
-		if may(&operation{author: who}, r.change(), highest) == "" {
+		if s.may(&operation{author: who}, r.change(), highest) == "" {
 			p.fail(r.replied, r.event, "host %d denied request %d (%s) of %s, %s %s of the space from the beginning: %s", r.host, r.id, r.do, short(who), article, roleName(own), r.why)
 		}
 	}
@@ -369,5 +369,6 @@ func (p *policy) Verdict(end sim.End) sim.Verdict {
 	p.metric("denials held to what the host knew", float64(p.doubts.weighed), "")
 	p.metric("acceptances held to what the host knew", float64(p.doubts.granted), "")
 	p.metric("denials of which too little is known", float64(p.doubts.unsure), "")
-	return p.verdict(end, counts(p.admitted, "operations derived again", p.voids, "void sets", p.roles, "role tables", p.refusals, "refusals", p.blames, "devices blamed, none of them honest"))
+	resolved := p.resolutions(p.union(p.look(end.At, end.View, true)))
+	return p.verdict(end, counts(p.admitted, "operations derived again", p.voids, "void sets", p.roles, "role tables", p.refusals, "refusals", p.blames, "devices blamed, none of them honest")+resolved)
 }

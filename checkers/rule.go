@@ -3,7 +3,6 @@ package checkers
 import (
 	"bytes"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -17,15 +16,39 @@ const (
 	owner
 )
 
+// Resolvers, as the genesis writes them.
+const (
+	strongRemoval = iota
+	seniority
+	power
+)
+
+// charter is what the genesis lays down.
+type charter struct {
+	_          struct{} `cbor:",toarray"`
+	Resolver   int
+	Delegation bool // admins reach for admins
+}
+
+// reach is the highest role that an admin or an owner may give and take.
+func (s *space) reach(own int) int {
+	if own == owner || s.rules[0].charter.Delegation {
+		return admin
+	}
+	return member
+}
+
 // rule is an operation of rights: the genesis, a grant, or a revoke.
 type rule struct {
 	op      *operation
 	number  int
 	revoke  bool
 	genesis bool
+	charter charter     // of the genesis
 	roles   map[key]int // what it grants; for a revoke every one that it names, with 0
 	named   []key       // ascending
 	past    bitset      // of operations, by index: all that precede it
+	deep    *int        // its depth, once asked
 }
 
 // readRule decodes the arguments of a rights operation; nil where the kind is another.
@@ -47,11 +70,12 @@ func (b *book) readRule(o *operation) (*rule, error) {
 				Identity []byte
 				Role     int
 			} `cbor:"2,keyasint"`
+			Charter charter `cbor:"3,keyasint"`
 		}
 		if err := b.cbor.Unmarshal(o.args, &a); err != nil {
 			return nil, err
 		}
-		r.genesis = true
+		r.genesis, r.charter = true, a.Charter
 		for _, p := range a.People {
 			if err := name(p.Identity, p.Role); err != nil {
 				return nil, err
@@ -84,7 +108,7 @@ func (b *book) readRule(o *operation) (*rule, error) {
 }
 
 // may is the reason why an author whose role in the past is given by role may not do this; empty where he may.
-func may(o *operation, r *rule, role func(key) int) string {
+func (s *space) may(o *operation, r *rule, role func(key) int) string {
 	own := role(o.author)
 	if r == nil {
 		if strings.HasPrefix(o.kind, "rights.") {
@@ -95,15 +119,10 @@ func may(o *operation, r *rule, role func(key) int) string {
 		}
 		return ""
 	}
-	reach := 0
-	switch own {
-	case owner:
-		reach = admin
-	case admin:
-		reach = member
-	default:
+	if own < admin {
 		return fmt.Sprintf("its author is %s in its past and changes rights", roleName(own))
 	}
+	reach := s.reach(own)
 	for _, x := range r.named {
 		if had := role(x); had > reach || r.roles[x] > reach {
 			return fmt.Sprintf("its author is %s in its past and reaches for %s (%s)", roleName(own), short(x), roleName(max(had, r.roles[x])))
@@ -114,125 +133,6 @@ func may(o *operation, r *rule, role func(key) int) string {
 
 func roleName(r int) string {
 	return [...]string{"a stranger", "guest", "member", "admin", "owner"}[min(max(r, 0), owner)]
-}
-
-// ruling is the verdict over one set: which operations of it take no effect. It depends on the rights operations and the
-// forks in the set alone, so sets that agree on these share it.
-type ruling struct {
-	space  *space
-	rules  bitset
-	forks  map[chain]uint64 // the least seq of which the set holds two operations
-	memo   []int8           // by operation: 0 not asked yet, 1 takes effect, -1 void
-	layout []byte           // of the roles, once asked
-}
-
-// void tells whether an operation of the set takes no effect in it.
-func (v *ruling) void(o *operation) bool {
-	for len(v.memo) <= o.index {
-		v.memo = append(v.memo, 0)
-	}
-	if v.memo[o.index] == 0 {
-		v.memo[o.index] = 1
-		if v.judge(o) {
-			v.memo[o.index] = -1
-		}
-	}
-	return v.memo[o.index] < 0
-}
-
-// judge applies strong removal. The recursion goes to causes only, so it ends.
-func (v *ruling) judge(o *operation) bool {
-	if o.rule != nil && (o.rule.revoke || o.rule.genesis) {
-		return false
-	}
-	if seq, forked := v.forks[o.chain]; forked && o.head.Seq >= seq {
-		return true
-	}
-	return v.overtaken(o) || may(o, o.rule, v.roleIn(o.past)) != ""
-}
-
-// overtaken tells whether the set holds a revoke of the author that is concurrent with the operation.
-func (v *ruling) overtaken(o *operation) bool {
-	for _, r := range v.space.revokes[o.author] {
-		if v.rules.has(r.number) && !o.past.has(r.number) && !r.past.has(o.index) {
-			return true
-		}
-	}
-	return false
-}
-
-// roleIn gives roles by the rights operations of a past within the set, without the grants that are void in the set.
-func (v *ruling) roleIn(past bitset) func(key) int {
-	return func(who key) int {
-		best := 0
-		for _, g := range v.space.grants[who] {
-			if past.has(g.number) && g.roles[who] > best && v.survives(g, who, past) && !v.void(g.op) {
-				best = g.roles[who]
-			}
-		}
-		return best
-	}
-}
-
-// survives tells whether every revoke of somebody in the past precedes the grant. A concurrent one wins.
-func (v *ruling) survives(g *rule, who key, past bitset) bool {
-	for _, r := range v.space.revokes[who] {
-		if past.has(r.number) && !g.op.past.has(r.number) {
-			return false
-		}
-	}
-	return true
-}
-
-// rights are the roles over the whole set, as the answer to InspectRights lays them out.
-func (v *ruling) rights() []byte {
-	if v.layout != nil {
-		return v.layout
-	}
-	all := map[key]int{}
-	role := v.roleIn(v.rules)
-	for _, r := range v.space.rules {
-		if !v.rules.has(r.number) || r.revoke {
-			continue
-		}
-		for _, who := range r.named {
-			if n := role(who); n > 0 {
-				all[who] = n
-			}
-		}
-	}
-	people := sortedKeys(all)
-	v.layout = appendHead(nil, 5, uint64(len(people)))
-	for _, who := range people {
-		v.layout = append(appendHead(v.layout, 2, 32), who[:]...)
-		v.layout = appendHead(v.layout, 0, uint64(all[who]))
-	}
-	return v.layout
-}
-
-// ruling returns the verdict over a set with these rights operations and forks.
-func (s *space) ruling(rules bitset, forks []fork) *ruling {
-	k := rules.appendKey(nil)
-	k = append(k, '/')
-	for _, f := range forks {
-		k = append(k, fmt.Sprintf("%d:%d,", f.number, f.seq)...)
-	}
-	v := s.rulings[string(k)]
-	if v == nil {
-		v = &ruling{space: s, rules: slices.Clone(rules), forks: map[chain]uint64{}}
-		for _, f := range forks {
-			v.forks[f.chain] = f.seq
-		}
-		s.rulings[string(k)] = v
-	}
-	return v
-}
-
-// fork says that a set holds two operations of one chain and seq; number is the fork's place among the chains known to fork.
-type fork struct {
-	chain  chain
-	number int
-	seq    uint64
 }
 
 // admit judges an operation whose causes are all known and admissible by its bytes and its causal past alone.
@@ -259,7 +159,7 @@ func (b *book) admit(o *operation) (reason, detail string) {
 	case o.kind == "space.create":
 		return step.RefuseSpace, "a second genesis"
 	}
-	if why := may(o, o.rule, s.ruling(o.past, nil).roleIn(o.past)); why != "" {
+	if why := s.may(o, o.rule, s.ruling(o.past, nil).roleIn(o.past)); why != "" {
 		return step.RefuseRights, why
 	}
 	return "", ""

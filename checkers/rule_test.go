@@ -93,9 +93,8 @@ func (s *script) say(line string) *operation {
 	return o
 }
 
-// void names what takes no effect in the set of all admissible operations.
-func (s *script) void(among func(name string) bool) []string {
-	sp := s.b.byID[s.id]
+// ruling is over some of the admissible operations.
+func (s *script) ruling(among func(name string) bool) *ruling {
 	var members bitset
 	members.add(0)
 	for _, name := range s.list {
@@ -103,10 +102,15 @@ func (s *script) void(among func(name string) bool) []string {
 			members.add(o.index)
 		}
 	}
-	hall := sp.whole(members)
+	return s.b.byID[s.id].whole(members)
+}
+
+// void names what takes no effect among them.
+func (s *script) void(among func(name string) bool) []string {
+	hall := s.ruling(among)
 	var void []string
 	for _, name := range slices.Sorted(maps.Keys(s.ops)) {
-		if o := s.b.ops[s.ops[name].id]; o.index >= 0 && members.has(o.index) && hall.void(o) {
+		if o := s.b.ops[s.ops[name].id]; o.index >= 0 && among(name) && hall.void(o) {
 			void = append(void, name)
 		}
 	}
@@ -137,8 +141,10 @@ func TestRightsAreStrongRemoval(t *testing.T) {
 			"a: olga grants nina admin\nb: nina grants gus after a\nc: gus writes after b\nr: olga revokes nina after a", "", "b c"},
 		{"another grant holds him up",
 			"a: adam grants nina\nd: olga grants nina\nb: nina writes after a d\nr: olga revokes adam after g", "", "a"},
-		{"a revoke takes effect even if its author is revoked",
-			"s: adam revokes mia\nb: mia writes\nr: olga revokes adam after g", "", "b"},
+		{"a revoke is void like all else that its author did unaware of being revoked",
+			"s: adam revokes mia\nb: mia writes\nr: olga revokes adam after g", "", "s"},
+		{"and stands if it was known then",
+			"s: adam revokes mia\nb: mia writes\nr: olga revokes adam after s", "", "b"},
 		{"admins do not reach admins", "c: ada grants nina\nd: adam revokes nina after c\na: adam revokes ada\nb: ada grants nina admin", "a b", ""},
 		{"nobody makes or unmakes owners", "a: olga grants mia owner\nb: olga revokes olga\nc: adam revokes olga", "a b c", ""},
 		{"the admission looks at the past alone: what is revoked there is gone",
@@ -172,9 +178,9 @@ func TestRightsAreStrongRemoval(t *testing.T) {
 	}
 }
 
-// TestVoidOnlyGrows draws histories: what a causally closed part holds void, the whole holds void; and the verdicts do not
-// depend on the order in which operations were learned.
-func TestVoidOnlyGrows(t *testing.T) {
+// TestHarshest draws histories: what a causally closed part holds void, the harshest ruling over the whole holds void; and the verdicts
+// do not depend on the order in which operations were learned.
+func TestHarshest(t *testing.T) {
 	people := []string{"olga", "adam", "ada", "mia", "max", "gus", "nina"}
 	rapid.Check(t, func(t *rapid.T) {
 		s := newScript()
@@ -213,13 +219,14 @@ func TestVoidOnlyGrows(t *testing.T) {
 		}
 		all := func(string) bool { return true }
 		whole := s.void(all)
+		harshest := s.ruling(all).harshest()
 		cut := rapid.IntRange(0, len(s.list)).Draw(t, "cut")
 		part := map[string]bool{}
 		for _, name := range s.list[:cut] { // a prefix of a causal order is closed
 			part[name] = true
 		}
 		for _, name := range s.void(func(n string) bool { return part[n] }) {
-			if !slices.Contains(whole, name) {
+			if o := s.b.ops[s.ops[name].id]; o.kind != "rights.revoke" && !harshest.void(o) {
 				t.Fatalf("%s is void among the first %d and not among all", name, cut)
 			}
 		}

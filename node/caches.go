@@ -25,8 +25,7 @@ func (n *Node) emptyGraph(l *journal.Log) *graph.Graph {
 	return g
 }
 
-// cachedGraph is the graph of a log that was read back, as a former life left it; else an empty one. What was void then is so now, for
-// the log has all that it had.
+// cachedGraph is the graph of a log that was read back, as a former life left it; else an empty one.
 func (n *Node) cachedGraph(l *journal.Log) *graph.Graph {
 	g, saved := n.emptyGraph(l), n.journal.Cached(stateCache+l.ID.String(), n.out)
 	if saved == nil {

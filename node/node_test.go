@@ -398,7 +398,7 @@ func FuzzStep(f *testing.F) {
 func TestPromiseBroken(t *testing.T) {
 	g := newStage(t, "ann:owner")
 	cfg := g.add("ann", 2).cfg
-	other := rights.Genesis("other", [16]byte{2}, []op.Membership{{Identity: keyOf("ann"), Role: op.Owner}}, seedOf("ann"), [32]byte{1}, 1)
+	other := rights.Genesis(op.Founding{Name: "other", Nonce: [16]byte{2}, Members: []op.Membership{{Identity: keyOf("ann"), Role: op.Owner}}}, seedOf("ann"), [32]byte{1}, 1)
 	cfg.Spaces = []Space{{Genesis: g.genesis, Contacts: []step.Addr{11, 12, 13, 14, 15}}, {Genesis: other, Contacts: []step.Addr{21, 22, 23, 24}}}
 	second, err := g.store.Open(other)
 	if err != nil {

@@ -184,8 +184,15 @@ func (n *Node) applied(e *journal.Entry, out *step.Effects) {
 	g := n.graphs[log]
 	void := false
 	for _, i := range n.rights.Admitted(log, e) {
-		void = void || i == e.Index
-		g.SetVoid(log.Entry(i).Op) // also of this one, which a snapshot may have brought
+		if x := log.Entry(i); n.rights.IsVoid(log, i) {
+			void = void || i == e.Index
+			g.SetVoid(x.Op) // also of this one, which a snapshot may have brought
+		} else {
+			g.Revive(x.Op, *log.Author(x))
+		}
+	}
+	if out == nil && !void {
+		g.Revive(e.Op, *log.Author(e)) // in a snapshot it may be void
 	}
 	if n.cfg.Kernel.Known(e.Op) {
 		g.Apply(e.Op, *log.Author(e), void)

@@ -90,7 +90,7 @@ func newStage(t testing.TB, founders ...string) *stage {
 			owner = name
 		}
 	}
-	g.genesis = rights.Genesis("test", [16]byte{1}, members, seedOf(owner), [32]byte{1}, 1)
+	g.genesis = rights.Genesis(op.Founding{Name: "test", Nonce: [16]byte{1}, Members: members}, seedOf(owner), [32]byte{1}, 1)
 	o, err := g.store.Open(g.genesis)
 	if err != nil {
 		t.Fatal(err)

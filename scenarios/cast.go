@@ -94,7 +94,7 @@ func draw(s *Scenario, nodes int, seed sim.Seed, stopped func() error) (*cast, e
 			return nil, err
 		}
 		c.spaces[k].name = s.Spaces[k]
-		if err := c.found(k, r); err != nil {
+		if err := c.found(k, s.charter(c.spaces[k].name), r); err != nil {
 			return nil, err
 		}
 	}
@@ -208,9 +208,9 @@ func places(names, all []string) (at []int) {
 }
 
 // found makes the founding operation of a space: all roles of its people, and the first owner as its author.
-func (c *cast) found(k int, r *rand.Rand) error {
+func (c *cast) found(k int, charter op.Charter, r *rand.Rand) error {
 	sp := &c.spaces[k]
-	founding := op.Founding{Name: sp.name}
+	founding := op.Founding{Name: sp.name, Charter: charter}
 	for i := range founding.Nonce {
 		founding.Nonce[i] = byte(r.Uint32())
 	}
@@ -239,7 +239,7 @@ func (c *cast) found(k int, r *rand.Rand) error {
 	for i := range device {
 		device[i] = byte(r.Uint32())
 	}
-	sp.genesis = rights.Genesis(founding.Name, founding.Nonce, founding.Members, owner.seed, device, r.Uint64())
+	sp.genesis = rights.Genesis(founding, owner.seed, device, r.Uint64())
 	sp.id = op.SpaceOf(founding.Args())
 	return nil
 }

@@ -32,6 +32,7 @@ type Scenario struct {
 
 	Published  []Published `yaml:"published,omitempty"`
 	Placements []Placement `yaml:"placements,omitempty"`
+	Charters   []Charter   `yaml:"charters,omitempty"`
 }
 
 // Group is a kind of hosts. The groups' sizes add up to the nodes of the run: counts first, then shares, and the rest

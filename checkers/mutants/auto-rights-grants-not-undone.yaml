@@ -4,7 +4,7 @@ find: |-
   if r.deed != grants {
 replace: |-
   if r.deed == grants {
-about: "Grants that lost their effect go on counting."
-scenario: revoked
+about: "Grants in a fork go on counting."
+scenario: turncoats
 caught_by: policy
 silent: [compute]

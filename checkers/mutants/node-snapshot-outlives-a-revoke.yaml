@@ -1,7 +1,7 @@
 about: What a snapshot brought keeps its effect if the revoke is read back before it.
 file: node/packet.go
-find: "g.SetVoid(log.Entry(i).Op)"
-replace: "if i != e.Index {\n\t\t\tg.SetVoid(log.Entry(i).Op)\n\t\t}"
+find: "g.SetVoid(x.Op)"
+replace: "if i != e.Index {\n\t\t\t\tg.SetVoid(x.Op)\n\t\t\t}"
 scenario: reopened
 nodes: 20
 seeds: 12

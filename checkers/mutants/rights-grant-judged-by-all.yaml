@@ -1,7 +1,7 @@
 about: Once a grant is void, other grants are judged by what their authors may do now, instead of what they might then.
-file: node/rights/space.go
-find: s.outrun(i, all) || len(void) > 0 && s.role(g.author, s.sets.all[g.past], void) < needs(grants, g.highest())
-replace: s.outrun(i, all) || len(void) > 0 && s.role(g.author, all, void) < needs(grants, g.highest())
+file: node/rights/verdict.go
+find: "s.role(r.author, s.sets.all[r.past], v); {"
+replace: "s.role(r.author, s.sets.all[map[bool]uint32{false: r.past, true: s.known}[len(v.void) > 0]], v); {"
 scenario: revoked
 nodes: 24
 seeds: 20

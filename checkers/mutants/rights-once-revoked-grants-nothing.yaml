@@ -1,12 +1,7 @@
 about: Whoever was once revoked gives rights in vain, also after the role was given back.
-file: node/rights/space.go
-find: |-
-  past := s.sets.all[g.past]
-  	for _, r := range s.person(g.author).revokes {
-  		if set.has(r) && !past.has(r) && !s.sets
-replace: |-
-  for _, r := range s.person(g.author).revokes {
-  		if set.has(r) && !s.sets
+file: node/rights/verdict.go
+find: "return a != b && !s.sets.all[s.rules[a].past].has(b) && !s.sets.all[s.rules[b].past].has(a)"
+replace: "return a != b && !s.sets.all[s.rules[a].past].has(b)"
 scenario: roles-change
 nodes: 60
 caught_by: policy

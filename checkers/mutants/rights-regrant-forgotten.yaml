@@ -1,23 +1,7 @@
 about: Who was once revoked can never be given a role again.
 file: node/rights/space.go
-find: |-
-  if set.has(r) && !past.has(r) {
-  			return false
-  		}
-  	}
-  	return true
-  }
-
-  // voidWithin
-replace: |-
-  if set.has(r) {
-  			return false
-  		}
-  	}
-  	return true
-  }
-
-  // voidWithin
+find: "if set.has(r) && !past.has(r) {"
+replace: "if set.has(r) {"
 scenario: roles-change
 nodes: 30
 caught_by: policy

@@ -1,7 +1,7 @@
 about: A revocation takes back what the revoker knew of a chain, and leaves what she did not know.
 file: node/rights/effect.go
-find: return !before(line[k], r)
-replace: return before(line[k], r)
+find: "&& !before(i, s.rules[r].at)"
+replace: "&& before(i, s.rules[r].at)"
 scenario: roles-change
 nodes: 30
 caught_by: policy

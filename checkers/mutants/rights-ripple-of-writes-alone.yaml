@@ -1,9 +1,7 @@
 about: When a grant turns void, what was written on the strength of it stays.
 file: node/rights/effect.go
-find: |-
-  for _, list := range [2][]uint32{c.line, c.extra} {
-replace: |-
-  for _, list := range [1][]uint32{c.extra} {
+find: "return i < r.at }"
+replace: "return i >= r.at }"
 scenario: revoked
 caught_by: policy
 silent: [compute, durability, delivery]

@@ -1,6 +1,6 @@
 about: When a second grant of a person becomes void her remembered role is used, so her writes keep their effect on some nodes and not on others.
 file: node/rights/effect.go
-find: "\t\tclear(f.roleMemo)\n"
+find: "\tclear(f.roleMemo)\n"
 replace: ""
 scenario: turncoats
 seeds: 6

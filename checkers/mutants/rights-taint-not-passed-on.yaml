@@ -1,9 +1,7 @@
 about: What is written on the strength of a grant that is void already takes effect.
 file: node/rights/effect.go
-find: |-
-  return p.tainted && s.disowned(o)
-replace: |-
-  return p.tainted && o.rule != 0 && s.disowned(o)
+find: "len(p.gifts)+len(p.revokes) > 0 &&"
+replace: "len(p.revokes) > 0 &&"
 scenario: revoked
 caught_by: policy
 silent: [compute, durability, delivery]

@@ -67,6 +67,7 @@ func table() []row {
 var testsMay = []row{
 	{"node/crdt", "one conformance test holds every type to its spec", []string{spec}},
 	{"node/graph", "its state is held to the specs' fold", []string{spec}},
+	{"checkers", "one test holds the two derivations of rights to each other", []string{"node/op", "node/journal", "node/rights"}},
 }
 
 // pure are the folders whose code must be a function of its inputs; bans hold there, in files that are not tests.

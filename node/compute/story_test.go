@@ -176,7 +176,7 @@ func (g *stage) found(names []string) {
 	members[0].Role = op.Owner
 	var seed [32]byte
 	copy(seed[:], "identity "+names[0])
-	g.genesis = rights.Genesis("stage", [16]byte{}, members, seed, [32]byte{1}, 1)
+	g.genesis = rights.Genesis(op.Founding{Name: "stage", Members: members}, seed, [32]byte{1}, 1)
 	for _, h := range g.hosts {
 		h.boot()
 	}

@@ -20,6 +20,26 @@ type Founding struct {
 	Name    string
 	Nonce   [16]byte
 	Members []Membership // ascending by identity
+	Charter
+}
+
+// Charter is what a space lays down about rights, once and for all.
+type Charter struct {
+	Resolver   Resolver
+	Delegation bool // admins make and remove admins, as owners do
+}
+
+// Resolver says what becomes of revokes that would void each other in a cycle; node/rights defines each.
+type Resolver uint8
+
+const (
+	StrongRemoval Resolver = iota
+	Seniority
+	Power
+)
+
+func (r Resolver) String() string {
+	return [...]string{"strong-removal", "seniority", "power", "invalid"}[min(r, 3)]
 }
 
 // Membership is an identity with its role.
@@ -77,6 +97,10 @@ func (f *Founding) Args() []byte {
 		b = appendBytes(append(b, majorArray<<5|2), f.Members[i].Identity[:])
 		b = append(b, byte(f.Members[i].Role))
 	}
+	if f.Charter != (Charter{}) {
+		b[0]++
+		b = appendBool(append(b, 3, majorArray<<5|2, byte(f.Resolver)), f.Delegation)
+	}
 	return b
 }
 
@@ -98,10 +122,7 @@ func (c *Change) Args() []byte {
 
 // Args gives the canonical bytes.
 func (o *Offer) Args() []byte {
-	b := []byte{majorMap<<5 | 3, 0, majorSimple<<5 | simpleFalse}
-	if o.Consent {
-		b[2]++
-	}
+	b := appendBool([]byte{majorMap<<5 | 3, 0}, o.Consent)
 	return appendText(append(appendHead(append(b, 1), majorUint, o.MaxWork), 2), o.Profile)
 }
 
@@ -133,12 +154,19 @@ func (a *Acceptance) Args() []byte {
 	return b
 }
 
+func appendBool(b []byte, v bool) []byte {
+	if v {
+		return append(b, majorSimple<<5|simpleTrue)
+	}
+	return append(b, majorSimple<<5|simpleFalse)
+}
+
 // The readers below take the arguments of an opened operation of their kind. They fail on arguments that break the rules,
 // which an admitted operation's never do; what they give then is not to be used. Unknown keys are passed over.
 
 // FoundingOf reads the arguments of a space.create.
 func FoundingOf(args []byte) (f Founding, ok bool) {
-	ok = readArgs(args, 3, func(key uint64, r *reader) {
+	ok = readOptional(args, 3, 4, func(key uint64, r *reader) {
 		switch key {
 		case 0:
 			f.Name = r.text()
@@ -154,6 +182,12 @@ func FoundingOf(args []byte) (f Founding, ok bool) {
 					r.fail("identities not ascending")
 				}
 				f.Members = append(f.Members, m)
+			}
+		case 3:
+			r.size(2)
+			resolver := r.uint()
+			if f.Charter = (Charter{Resolver(resolver), r.bool()}); resolver > uint64(Power) {
+				r.fail("no such resolver")
 			}
 		}
 	})
@@ -264,11 +298,16 @@ func AcceptanceOf(args []byte) (a Acceptance, ok bool) {
 
 // readArgs reads a map that must have the keys 0 to need-1.
 func readArgs(args []byte, need uint64, read func(key uint64, r *reader)) bool {
+	return readOptional(args, need, need, read)
+}
+
+// readOptional also reads the keys from need to known-1, where the map has them.
+func readOptional(args []byte, need, known uint64, read func(key uint64, r *reader)) bool {
 	r := reader{b: args}
 	var seen uint64
 	for i := r.pairs(); i > 0 && r.why == ""; i-- {
 		if r.next() == majorUint {
-			if key := r.uint(); key < need {
+			if key := r.uint(); key < known {
 				seen |= 1 << key
 				read(key, &r)
 				continue
@@ -279,7 +318,7 @@ func readArgs(args []byte, need uint64, read func(key uint64, r *reader)) bool {
 		r.raw()
 		r.raw()
 	}
-	return r.why == "" && r.at == len(args) && seen == 1<<need-1
+	return r.why == "" && r.at == len(args) && seen&(1<<need-1) == 1<<need-1
 }
 
 func (r *reader) role() Role {

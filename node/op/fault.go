@@ -38,7 +38,7 @@ func (o *Operation) bodyFault() string {
 
 func (o *Operation) genesisFault() string {
 	f, ok := FoundingOf(o.Args)
-	o.Founders = f.Members
+	o.Founders, o.Charter = f.Members, f.Charter
 	switch {
 	case !ok:
 		return "arguments do not fit the kind"

@@ -63,6 +63,28 @@ func TestGenesis(t *testing.T) {
 	}
 }
 
+// FuzzFounding: what is read as a founding has a resolver that exists, and is read alike once it was written again.
+func FuzzFounding(f *testing.F) {
+	for resolver := range Power + 2 {
+		for _, delegation := range []bool{false, true} {
+			want := Founding{Name: "home", Members: []Membership{{Key{1}, Owner}}, Charter: Charter{resolver, delegation}}
+			if got, ok := FoundingOf(want.Args()); ok != (resolver <= Power) || ok && got.Charter != want.Charter {
+				f.Errorf("%+v is read as %+v, %v", want.Charter, got.Charter, ok)
+			}
+			f.Add(want.Args())
+		}
+	}
+	f.Fuzz(func(t *testing.T, args []byte) {
+		first, ok := FoundingOf(args)
+		if !ok {
+			return
+		}
+		if again, ok := FoundingOf(first.Args()); !ok || first.Resolver > Power || !bytes.Equal(again.Args(), first.Args()) {
+			t.Fatalf("%+v is read again as %+v, %v", first, again, ok)
+		}
+	})
+}
+
 // fullDraft uses every mutation.
 func fullDraft() Draft {
 	var other ID

@@ -117,6 +117,7 @@ type Operation struct {
 	Args      cbor.RawMessage // nil if none
 	Mutations []Mutation
 	Founders  []Membership // of a genesis without Fault, ascending: read once, since they may be as many as the nodes
+	Charter   Charter      // of the same
 	Known     bool         // all mutation codes are known
 	Fault     string       // how the body breaks the rules of its kind (BodyFault); empty if it does not
 }

@@ -1,7 +1,9 @@
 package rights
 
 import (
+	"fmt"
 	"testing"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -9,8 +11,8 @@ import (
 
 // chat gives a player's journal with a long chain of writes.
 func chat(t testing.TB) (*player, *journal.Entry) {
-	g := &stage{store: op.NewStore(1 << 22), names: map[op.ID]string{}, ops: map[string]*op.Operation{}}
-	g.found("ann owner\nbob admin\ncat member")
+	g := newStage()
+	g.found("ann owner\nbob admin\ncat member", op.Charter{})
 	p := g.player("cat")
 	for range 200 {
 		p.last = g.sign(p, "w", g.draft("write", nil, ""), p.last)
@@ -43,5 +45,41 @@ func BenchmarkAdmitted(b *testing.B) {
 		for _, e := range p.log.Entries {
 			r.Admitted(p.log, e)
 		}
+	}
+}
+
+// BenchmarkRevoke takes in a revoke that voids the last so many of one member's 10,000 writes, and then the revoke of its author, by which
+// they take effect again.
+func BenchmarkRevoke(b *testing.B) {
+	for _, voided := range []int{100, 1000, 10_000} {
+		b.Run(fmt.Sprint(voided), func(b *testing.B) {
+			const writes = 10_000
+			g := newStage()
+			g.found("ann owner\nbob admin\ncat member", op.Charter{})
+			cat := g.player("cat")
+			for i := range writes {
+				cat.last = g.sign(cat, "w", g.draft("write", nil, ""), cat.last)
+				if g.receive(cat, cat.last.Bytes); i < writes-voided {
+					g.receive(g.player("bob"), cat.last.Bytes)
+				}
+			}
+			g.receive(cat, g.sign(g.player("bob"), "b", g.draft("revoke", []string{"cat"}, ""), nil).Bytes)
+			g.receive(cat, g.sign(g.player("ann"), "a", g.draft("revoke", []string{"bob"}, ""), nil).Bytes)
+			var took [2]time.Duration
+			for b.Loop() {
+				r := New()
+				r.Admitted(cat.log, cat.log.Entries[writes])
+				for i, e := range cat.log.Entries[writes+1:] {
+					begun := time.Now()
+					changed := r.Admitted(cat.log, e)
+					if took[i] += time.Since(begun); len(changed) != voided+i {
+						b.Fatalf("%d operations changed", len(changed))
+					}
+				}
+			}
+			b.ReportMetric(0, "ns/op")
+			b.ReportMetric(float64(took[0].Microseconds())/float64(b.N), "µs-to-void")
+			b.ReportMetric(float64(took[1].Microseconds())/float64(b.N), "µs-to-revive")
+		})
 	}
 }

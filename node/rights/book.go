@@ -13,7 +13,6 @@ type book struct {
 	*space
 	log     *journal.Log
 	numbers map[op.Key]uint32
-	keys    []op.Key        // by number
 	authors []uint32        // by chain of the journal: of its first operation
 	members []op.Membership // of the genesis, ascending; most of them never do a thing, and get no number
 	scratch statement
@@ -36,21 +35,17 @@ func (r *Rights) book(l *journal.Log) *book {
 
 // try begins a judgement.
 func (b *book) try() {
-	b.trial = trial{on: true, sets: len(b.sets.all), people: len(b.keys)}
+	b.trial = trial{on: true, sets: len(b.sets.all), people: len(b.people)}
 }
 
 // forget drops what a judgement brought by which nothing was admitted: people whom nobody knows, and sets.
 func (b *book) forget() {
 	t := b.trial
 	b.trial, b.judged = trial{}, nil
-	for _, k := range b.keys[t.people:] {
-		delete(b.numbers, k)
+	for _, p := range b.people[t.people:] {
+		delete(b.numbers, p.key)
 	}
-	b.keys = b.keys[:t.people]
-	if t.people < len(b.people) {
-		clear(b.people[t.people:])
-		b.people = b.people[:t.people]
-	}
+	b.people = b.people[:t.people]
 	b.sets.forget(t.sets)
 }
 
@@ -80,7 +75,7 @@ func (b *book) catchUp() {
 func (b *book) state(e *journal.Entry) *statement {
 	s := &b.scratch
 	b.judged = nil
-	*s = statement{causes: b.log.AppendCauses(s.causes[:0], e)}
+	*s = statement{causes: b.log.AppendCauses(s.causes[:0], e), clock: e.Op.Clock, id: e.Op.ID}
 	if e.Op.Seq > 1 {
 		for _, c := range s.causes {
 			if b.log.Entries[c].Op.ID == e.Op.Prev {
@@ -112,9 +107,9 @@ func (b *book) read(s *statement, kind string, args []byte) (ok bool) {
 			return false
 		}
 		s.deed = founds
-		b.members = genesis.Founders
-		for x, k := range b.keys {
-			b.person(uint32(x)).founder = b.founder(k)
+		b.members, b.charter = genesis.Founders, genesis.Charter
+		for x := range b.people {
+			b.people[x].founder = b.founder(b.people[x].key)
 		}
 	case op.RightsGrant, op.RightsRevoke:
 		c, ok := op.ChangeOf(kind, args)
@@ -139,10 +134,9 @@ func (b *book) read(s *statement, kind string, args []byte) (ok bool) {
 func (b *book) number(k op.Key) uint32 {
 	x, ok := b.numbers[k]
 	if !ok {
-		x = uint32(len(b.keys))
+		x = uint32(len(b.people))
 		b.numbers[k] = x
-		b.keys = append(b.keys, k)
-		b.person(x).founder = b.founder(k)
+		b.people = append(b.people, person{key: k, founder: b.founder(k)})
 	}
 	return x
 }

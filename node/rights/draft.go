@@ -9,8 +9,8 @@ import (
 
 // Genesis makes the first operation of a space: the invitation that every node of it is given before it boots. The owner
 // is one of the founders with that role.
-func Genesis(name string, nonce [16]byte, founders []op.Membership, ownerSeed, deviceSeed [32]byte, incarnation uint64) []byte {
-	f := op.Founding{Name: name, Nonce: nonce, Members: slices.Clone(founders)}
+func Genesis(f op.Founding, ownerSeed, deviceSeed [32]byte, incarnation uint64) []byte {
+	f.Members = slices.Clone(f.Members)
 	slices.SortFunc(f.Members, func(a, b op.Membership) int { return a.Identity.Compare(b.Identity) })
 	return op.Genesis(f.Args(), ed25519.NewKeyFromSeed(ownerSeed[:]), ed25519.NewKeyFromSeed(deviceSeed[:]), incarnation, 0)
 }

@@ -1,21 +1,19 @@
 package rights
 
-import (
-	"slices"
-	"sort"
-)
+import "slices"
 
-// effect is the second verdict: which admitted operations take no effect, over all that is admitted. It only grows.
+// effect is the second verdict: which admitted operations take no effect, over all that is admitted.
 type effect struct {
-	done     int    // operations taken into account
-	all      uint32 // handle of the rules taken into account
-	void     bitset // grants that are void
-	struck   bitset // operations that are void
+	done     int      // operations taken into account
+	all      uint32   // handle of the rules taken into account
+	verdict  *verdict // over these
+	forked   bitset   // grants in a fork
+	stale    bool     // all or forked have grown since the verdict
+	struck   bitset   // operations that are void
 	chains   []chain
-	pending  []uint32 // identities whose operations must be looked at again
-	voided   []uint32 // found void by the running call
+	changed  []uint32 // by the running call
 	roleMemo map[uint64]Role
-	roles    []byte // of all, as Inspect answers; nil once all or void have grown
+	roles    []byte // of all, as Inspect answers; nil once the verdict is another
 }
 
 // chain holds the operations of one (device, incarnation). Below fork it is one line, each the next one's past.
@@ -25,36 +23,46 @@ type chain struct {
 	fork  uint32   // the least seq with two operations; 0 while there is none
 }
 
-func newEffect() effect { return effect{roleMemo: map[uint64]Role{}} }
+func newEffect() effect { return effect{verdict: &verdict{}, roleMemo: map[uint64]Role{}} }
 
 // before tells whether operation a is in the causal past of b.
 type before func(a, b uint32) bool
 
 // settle takes the learned operations up to and including n into account, one by one, and returns those which thereby
-// became void, ascending; n itself may be among them.
+// became void or take effect again, ascending; n itself may be among them.
 func (s *space) settle(n uint32, before before) []uint32 {
 	f := &s.effect
-	f.voided = nil
+	f.changed = nil
 	for f.done <= int(n) {
 		i := uint32(f.done)
 		f.done++
 		o := s.slot(i)
-		s.place(i, &o)
+		counted := f.all
 		if k := o.rule; k != 0 {
-			f.all, f.roles = s.sets.add(f.all, k-1), nil
+			f.all, f.stale = s.sets.add(f.all, k-1), true
 		}
-		if s.lost(i, &o) {
-			s.strike(i)
+		s.place(i, &o)
+		if f.stale {
+			s.rejudge(s.sets.all[counted], before)
 		}
-		if k := o.rule; k != 0 && s.rules[k-1].deed == revokes {
-			for _, x := range s.rules[k-1].named {
-				s.revoked(x, i, before)
-			}
+		if o.rule == 0 && s.lost(i, &o) {
+			f.mark(i, true)
 		}
-		s.ripple()
 	}
-	slices.Sort(f.voided)
-	return f.voided
+	slices.Sort(f.changed)
+	return slices.Compact(f.changed)
+}
+
+// mark says whether an operation is void.
+func (f *effect) mark(i uint32, void bool) {
+	if f.struck.has(i) == void {
+		return
+	}
+	if f.changed = append(f.changed, i); void {
+		f.struck.set(i)
+	} else {
+		f.struck.unset(i)
+	}
 }
 
 // place puts an operation in its chain. If that forks the chain, all of it from the fork on is void.
@@ -65,12 +73,17 @@ func (s *space) place(i uint32, o *slot) {
 	if o.seq == 1 && !slices.Contains(p.chains, o.chain) {
 		p.chains = append(p.chains, o.chain)
 	}
-	if o.seq > uint32(len(c.line)) {
+	twin := o.seq <= uint32(len(c.line))
+	if twin {
+		c.extra = append(c.extra, i)
+	} else {
 		c.line = s.ledger.line(o.chain)[:o.seq] // a cause is admitted first, so seq is the next one
+	}
+	if c.fork != 0 && o.seq >= c.fork {
+		s.strike(i)
 		return
 	}
-	c.extra = append(c.extra, i)
-	if c.fork != 0 && o.seq >= c.fork {
+	if !twin {
 		return
 	}
 	c.fork = o.seq
@@ -82,112 +95,117 @@ func (s *space) place(i uint32, o *slot) {
 	}
 }
 
-// lost tells whether a newly admitted operation is void from the start.
-func (s *space) lost(i uint32, o *slot) bool {
-	f := &s.effect
-	p := s.person(o.author)
-	if c := &f.chains[o.chain]; c.fork != 0 && o.seq >= c.fork {
-		return true
+// strike voids an operation in a fork. The genesis stays, and so does a revoke: else its author could undo it unseen.
+func (s *space) strike(i uint32) {
+	f, k := &s.effect, s.runs.of(i).rule
+	if k == 0 {
+		f.mark(i, true)
+		return
 	}
-	past := s.sets.all[s.pastOf(o)]
+	r := &s.rules[k-1]
+	if r.deed != grants {
+		return
+	}
+	f.forked.set(k - 1)
+	f.stale = true
+}
+
+// lost tells whether a newly admitted write is void from the start, forks apart.
+func (s *space) lost(i uint32, o *slot) bool {
+	p := s.person(o.author)
+	past := s.sets.all[o.set]
 	for _, r := range p.revokes {
-		if s.rules[r].at < i && !past.has(r) { // it came earlier, so it is not after this one; it is concurrent
+		if s.rules[r].at < i && !past.has(r) && s.effect.verdict.binds(removal{r, o.author}) == yes { // it came earlier, so it is concurrent
 			return true
 		}
 	}
-	return p.tainted && s.disowned(o)
+	return len(p.gifts)+len(p.revokes) > 0 && s.disowned(o)
 }
 
-// revoked strikes what x did that revoke r does not follow. A chain is a line, so what r follows is a prefix of it.
-func (s *space) revoked(x, r uint32, before before) {
-	for _, n := range s.person(x).chains {
-		c := &s.effect.chains[n]
+// rejudge finds the verdict anew, and looks again at the writes of those for whom it differs from that over the rules counted before.
+func (s *space) rejudge(counted bitset, before before) {
+	f := &s.effect
+	was, all := f.verdict, s.sets.all[f.all]
+	if len(f.forked) == 0 {
+		f.verdict = s.within(f.all)
+	} else {
+		f.verdict = s.decide(all, f.forked)
+	}
+	f.stale, f.roles = false, nil
+	clear(f.roleMemo)
+	all.each(func(k uint32) {
+		switch r := &s.rules[k]; r.deed {
+		case grants:
+			if counted.has(k) && was.stands(k) != f.verdict.stands(k) {
+				for _, x := range r.named {
+					s.review(x, func(i uint32) bool { return i < r.at }, before)
+				}
+			}
+			f.mark(r.at, f.verdict.stands(k) == no)
+		case revokes:
+			void := true
+			for _, x := range r.named {
+				binds := f.verdict.binds(removal{k, x}) == yes
+				if void = void && !binds; binds != (counted.has(k) && was.binds(removal{k, x}) == yes) {
+					s.review(x, func(i uint32) bool { return before(i, r.at) }, before)
+				}
+			}
+			f.mark(r.at, void)
+		}
+	})
+}
+
+// review judges the writes of x again, in each of her chains from the end back to the first that is spared. So a revoke costs by what it
+// voids.
+func (s *space) review(x uint32, spared func(i uint32) bool, before before) {
+	f, p := &s.effect, s.person(x)
+	var writes []uint32
+	for _, n := range p.chains {
+		c := &f.chains[n]
 		line := c.line
 		if c.fork != 0 {
 			line = line[:c.fork-1]
 		}
-		from := sort.Search(len(line), func(k int) bool { return !before(line[k], r) })
-		for _, i := range line[from:] {
-			s.strike(i)
-		}
-	}
-}
-
-// ripple looks again at the operations of those who lost a grant, until nothing more is lost.
-func (s *space) ripple() {
-	f := &s.effect
-	for len(f.pending) > 0 {
-		x := f.pending[len(f.pending)-1]
-		f.pending = f.pending[:len(f.pending)-1]
-		s.person(x).pending = false
-		for _, n := range s.person(x).chains {
-			c := &f.chains[n]
-			for _, list := range [2][]uint32{c.line, c.extra} {
-				for _, i := range list {
-					if f.struck.has(i) {
-						continue
-					}
-					if o := s.slot(i); o.author == x && s.disowned(&o) {
-						s.strike(i)
-					}
-				}
+		for _, i := range slices.Backward(line) {
+			if spared(i) {
+				break
+			}
+			if s.runs.of(i).rule == 0 {
+				writes = append(writes, i)
 			}
 		}
 	}
-}
-
-// strike makes an operation void. The genesis stays, and a revoke always takes effect.
-func (s *space) strike(i uint32) {
-	f, o := &s.effect, s.runs.of(i)
-	if f.struck.has(i) {
-		return
-	}
-	if o.rule != 0 {
-		r := &s.rules[o.rule-1]
-		if r.deed != grants {
-			return
+	for _, r := range p.revokes { // one revoke after the other: that is how pasts are cheap to ask about
+		if !s.sets.all[f.all].has(r) || f.verdict.binds(removal{r, x}) == no {
+			continue
 		}
-		f.void.set(o.rule - 1)
-		f.roles = nil
-		clear(f.roleMemo)
-		for _, x := range r.named {
-			p := s.person(x)
-			if p.tainted = true; !p.pending {
-				p.pending = true
-				f.pending = append(f.pending, x)
+		writes = slices.DeleteFunc(writes, func(i uint32) bool {
+			overtaken := !s.sets.all[s.runs.of(i).set].has(r) && !before(i, s.rules[r].at)
+			if overtaken {
+				f.mark(i, true)
 			}
-		}
+			return overtaken
+		})
 	}
-	f.struck.set(i)
-	f.voided = append(f.voided, i)
+	for _, i := range writes {
+		o := s.slot(i)
+		f.mark(i, s.disowned(&o))
+	}
 }
 
-// disowned tells whether the author's role in the operation's past, without void grants, no longer allows it.
+// disowned tells whether the author's role in the past of a write, by the verdict over all, does not allow it.
 func (s *space) disowned(o *slot) bool {
-	need := Member
-	if o.rule != 0 {
-		r := &s.rules[o.rule-1]
-		need = needs(r.deed, r.highest())
-	}
-	set := s.pastOf(o)
-	key := uint64(set)<<32 | uint64(o.author)
+	key := uint64(o.set)<<32 | uint64(o.author)
 	role, ok := s.effect.roleMemo[key]
 	if !ok {
-		role = s.role(o.author, s.sets.all[set], s.effect.void)
+		role, _ = s.role(o.author, s.sets.all[o.set], s.effect.verdict)
 		s.effect.roleMemo[key] = role
 	}
-	return role < need
-}
-
-// pastOf is the handle of the rules in an operation's past, itself excluded.
-func (s *space) pastOf(o *slot) uint32 {
-	if o.rule != 0 {
-		return s.rules[o.rule-1].past
-	}
-	return o.set
+	return role < Member
 }
 
 // roleNow is the role of an identity by all operations taken into account and not void.
 func (s *space) roleNow(x uint32) Role {
-	return s.role(x, s.sets.all[s.effect.all], s.effect.void)
+	role, _ := s.role(x, s.sets.all[s.effect.all], s.effect.verdict)
+	return role
 }

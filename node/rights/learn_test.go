@@ -8,8 +8,8 @@ import (
 
 // TestLearnsWhatCame: what is learned is what was admitted, not what was judged last.
 func TestLearnsWhatCame(t *testing.T) {
-	g := &stage{store: op.NewStore(1 << 20), names: map[op.ID]string{}, ops: map[string]*op.Operation{}}
-	g.found("ann owner\ncat member")
+	g := newStage()
+	g.found("ann owner\ncat member", op.Charter{})
 	ann, cat := g.player("ann"), g.player("cat")
 	g.receive(cat, g.sign(cat, "note", g.draft("write", nil, ""), nil).Bytes)
 	r := New()
@@ -23,8 +23,8 @@ func TestLearnsWhatCame(t *testing.T) {
 
 // TestRefusedLeaveNothing: whoever has no right, and whomever he names, takes no memory, whatever he says he has seen.
 func TestRefusedLeaveNothing(t *testing.T) {
-	g := &stage{store: op.NewStore(1 << 20), names: map[op.ID]string{}, ops: map[string]*op.Operation{}}
-	g.found("ann owner\nbob admin\ncat member\neve none")
+	g := newStage()
+	g.found("ann owner\nbob admin\ncat member\neve none", op.Charter{})
 	ann, bob, cat, eve := g.player("ann"), g.player("bob"), g.player("cat"), g.player("eve")
 	one := g.sign(ann, "one", g.draft("grant", []string{"dan"}, "guest"), nil)
 	other := g.sign(bob, "other", g.draft("revoke", []string{"dan"}, ""), nil)
@@ -33,8 +33,8 @@ func TestRefusedLeaveNothing(t *testing.T) {
 		g.receive(eve, o.Bytes)
 	}
 	b := cat.rights.book(cat.log)
-	count := func() [5]int {
-		return [5]int{len(b.keys), len(b.numbers), len(b.people), len(b.authors), len(b.sets.all) + len(b.sets.index)}
+	count := func() [4]int {
+		return [4]int{len(b.numbers), len(b.people), len(b.authors), len(b.sets.all) + len(b.sets.index)}
 	}
 	before := count()
 	for _, d := range []op.Draft{g.draft("write", nil, ""), g.draft("grant", []string{"fay", "gus"}, "member")} {

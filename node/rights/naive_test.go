@@ -10,6 +10,7 @@ import (
 
 // naive evaluates the rule word by word over sets of operations. It shares no code with the space.
 type naive struct {
+	t    *rapid.T
 	ops  []chained
 	past []map[uint32]bool // proper causal past
 }
@@ -27,48 +28,51 @@ func (n *naive) concurrent(a, b uint32) bool {
 	return a != b && !n.past[a][b] && !n.past[b][a]
 }
 
-// role of x by the grants in set that keep does not exclude.
-func (n *naive) role(x uint32, set map[uint32]bool, void func(uint32) bool) Role {
+// reading is the rule over one set. It gives up on a history in which it runs in a circle: those are the resolvers'.
+type reading struct {
+	*naive
+	set    map[uint32]bool
+	forks  bool // they count
+	voided map[uint32]*bool
+}
+
+func (n *naive) over(set map[uint32]bool, forks bool) reading {
+	return reading{n, set, forks, map[uint32]*bool{}}
+}
+
+func (n *naive) removes(r, x uint32) bool {
+	return n.ops[r].deed == revokes && slices.Contains(n.ops[r].named, x)
+}
+
+// role of x by the grants of a past.
+func (r reading) role(x uint32, past map[uint32]bool) Role {
 	best := None
-	for g := range set {
-		o := n.ops[g]
-		if o.deed != grants && o.deed != founds || void(g) {
+	for _, g := range slices.Sorted(maps.Keys(past)) {
+		o := r.ops[g]
+		i := slices.Index(o.named, x)
+		if i < 0 || o.deed == revokes || r.void(g) {
 			continue
 		}
-		for i, y := range o.named {
-			if y != x {
-				continue
-			}
-			removed := false
-			for r := range set {
-				if n.ops[r].deed == revokes && slices.Contains(n.ops[r].named, x) && !n.past[g][r] {
-					removed = true
-				}
-			}
-			if !removed {
-				best = max(best, o.roles[i])
-			}
+		if !slices.ContainsFunc(slices.Sorted(maps.Keys(past)), func(k uint32) bool { return r.removes(k, x) && !r.past[g][k] && !r.void(k) }) {
+			best = max(best, o.roles[i])
 		}
 	}
 	return best
 }
 
-// voidGrant: the rule of grants within a set, by rights operations only.
-func (n *naive) voidGrant(g uint32, set map[uint32]bool, forked bool) bool {
-	o := n.ops[g]
-	if o.deed != grants {
-		return false
+func (r reading) void(i uint32) bool {
+	if known, begun := r.voided[i]; known != nil {
+		return *known
+	} else if begun {
+		r.t.Skip("a cycle")
 	}
-	if forked && n.forked(g, set) {
-		return true
-	}
-	for r := range set {
-		if n.ops[r].deed == revokes && slices.Contains(n.ops[r].named, o.author) && n.concurrent(r, g) {
-			return true
-		}
-	}
-	role := n.role(o.author, n.past[g], func(h uint32) bool { return n.voidGrant(h, set, forked) })
-	return !n.enough(o, role)
+	r.voided[i] = nil
+	o := r.ops[i]
+	void := o.deed != founds && (r.forks && o.deed != revokes && r.forked(i, r.set) ||
+		slices.ContainsFunc(slices.Sorted(maps.Keys(r.set)), func(k uint32) bool { return r.removes(k, o.author) && r.concurrent(k, i) && !r.void(k) }) ||
+		!r.enough(o, r.role(o.author, r.past[i])))
+	r.voided[i] = &void
+	return void
 }
 
 func (n *naive) enough(o chained, role Role) bool {
@@ -81,9 +85,8 @@ func (n *naive) enough(o chained, role Role) bool {
 				return false
 			}
 		}
-		return role >= Admin
 	}
-	return true
+	return role >= Admin
 }
 
 func (n *naive) forked(i uint32, set map[uint32]bool) bool {
@@ -103,45 +106,21 @@ func (n *naive) admissible(o chained) bool {
 		past[c] = true
 		maps.Copy(past, n.past[c])
 	}
-	void := func(g uint32) bool { return n.voidGrant(g, past, false) }
-	role := n.role(o.author, past, void)
-	if !n.enough(o, role) || o.deed == revokes && role < Admin {
+	then := n.over(past, false)
+	role := then.role(o.author, past)
+	if !n.enough(o, role) {
 		return false
 	}
 	if o.deed == writes {
 		return true
 	}
 	for _, x := range o.named {
-		target := n.role(x, past, void)
+		target := then.role(x, past)
 		if target == Owner || target == Admin && role < Owner {
 			return false
 		}
 	}
 	return true
-}
-
-func (n *naive) void(set map[uint32]bool) []uint32 {
-	var v []uint32
-	for _, i := range slices.Sorted(maps.Keys(set)) {
-		o := n.ops[i]
-		switch o.deed {
-		case founds, revokes:
-			continue
-		case grants:
-			if n.voidGrant(i, set, true) {
-				v = append(v, i)
-			}
-			continue
-		}
-		bad := n.forked(i, set)
-		for r := range set {
-			bad = bad || n.ops[r].deed == revokes && slices.Contains(n.ops[r].named, o.author) && n.concurrent(r, i)
-		}
-		if bad || !n.enough(o, n.role(o.author, n.past[i], func(g uint32) bool { return n.voidGrant(g, set, true) })) {
-			v = append(v, i)
-		}
-	}
-	return v
 }
 
 // chained is a statement with its place in a chain.
@@ -171,7 +150,7 @@ const people = 6
 
 // history draws a random space: identities with two chains each, some of which fork.
 func history(t *rapid.T) *naive {
-	n := &naive{}
+	n := &naive{t: t}
 	n.add(chained{chain: 0, seq: 1, statement: statement{deed: founds, author: 0, named: []uint32{0, 1, 2, 3}, roles: []Role{Owner, Admin, Admin, Member}}})
 	judge := newSpace(nil) // admission asks no ledger
 	judge.learn(&n.ops[0].statement)
@@ -222,8 +201,8 @@ func history(t *rapid.T) *naive {
 	return n
 }
 
-// TestVerdictsEqualTheRule: whatever order operations come in, roles and void operations are those of the rule, what is
-// reported as void is what became void, and void never shrinks.
+// TestVerdictsEqualTheRule: whatever order operations come in, roles and void operations are those of the rule, and
+// what is reported as changed is what changed.
 func TestVerdictsEqualTheRule(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		n := history(t)
@@ -261,18 +240,20 @@ func TestVerdictsEqualTheRule(t *testing.T) {
 				for s.effect.done < len(order) {
 					at := uint32(s.effect.done)
 					for _, v := range s.settle(at, func(a, b uint32) bool { return n.past[order[b]][order[a]] }) {
-						if told[order[v]] || v > at {
-							t.Fatalf("operation %d voided twice or too early", order[v])
+						if told[order[v]] = !told[order[v]]; v > at {
+							t.Fatalf("operation %d voided too early", order[v])
 						}
-						told[order[v]] = true
 					}
 				}
-				if want, got := n.void(set), slices.Sorted(maps.Keys(told)); !slices.Equal(got, want) {
-					t.Fatalf("after %v: void %v, by the rule %v", order, got, want)
+				rule := n.over(set, true)
+				for _, i := range order {
+					if want := rule.void(i); told[i] != want {
+						t.Fatalf("after %v operation %d is void: %v, by the rule: %v", order, i, told[i], want)
+					}
 				}
 			}
 			for x := range uint32(people) {
-				want := n.role(x, set, func(g uint32) bool { return n.voidGrant(g, set, true) })
+				want := n.over(set, true).role(x, set)
 				if got := s.roleNow(x); got != want {
 					t.Fatalf("role of %d is %v, by the rule %v", x, got, want)
 				}

@@ -1,10 +1,12 @@
 // Package rights says who may do what in a space. It gives two verdicts: whether an operation is admitted, a function of
 // its bytes and its causal past, and whether it takes effect, a function of the set of admitted operations. Neither looks
-// at a clock, at the order of arrival, or at who sent it; and what is void once stays void as the set grows.
+// at a clock, at the order of arrival, or at who sent it.
 //
-// Admission asks only the rights operations in the past (genesis, grants, revokes): of a grant and a revoke that know
-// nothing of each other the revoke wins, and a grant counts while its author's own right to it holds within that past. A
-// fork voids, but it does not keep from admission.
+// Admission asks only the rights operations in the past (genesis, grants, revokes), by the verdict over just these. An
+// operation is void if its chain forked, if a revoke of its author binds that is concurrent with it, or if its author had
+// the right only by void grants. That holds of revokes too, forks apart, so that who was removed cannot strike back by
+// back-dating; and so what was void may take effect again as the set grows. Revokes that would void each other are
+// left to the space's resolver (resolver.go). A fork voids, but it does not keep from admission.
 package rights
 
 import (
@@ -55,8 +57,8 @@ func (r *Rights) Judge(l *journal.Log, e *journal.Entry) string {
 }
 
 // Admitted takes an admitted entry, and those before it, into account. It returns the indices of the entries that thereby
-// became void, ascending, e's own perhaps among them.
-func (r *Rights) Admitted(l *journal.Log, e *journal.Entry) (voided []uint32) {
+// became void or take effect again, ascending; e's own is among them if it is void.
+func (r *Rights) Admitted(l *journal.Log, e *journal.Entry) (changed []uint32) {
 	b := r.book(l)
 	b.catchUp()
 	return b.settle(e.Index, l.Before)
@@ -107,8 +109,8 @@ func (r *Rights) Writers(l *journal.Log) (people []op.Key) {
 func (r *Rights) all(l *journal.Log) iter.Seq2[op.Key, Role] {
 	b := r.book(l)
 	return func(yield func(op.Key, Role) bool) {
-		for x, k := range b.keys {
-			if role := b.roleNow(uint32(x)); role != None && !yield(k, role) {
+		for x := range b.people {
+			if role := b.roleNow(uint32(x)); role != None && !yield(b.people[x].key, role) {
 				return
 			}
 		}
@@ -152,5 +154,5 @@ func (r *Rights) May(l *journal.Log, identity op.Key, d *op.Draft) bool {
 	if !b.read(s, d.Kind, d.Args) {
 		return false
 	}
-	return b.may(b.known, s) && b.roleNow(s.author) >= needs(s.deed, s.highest())
+	return b.may(b.known, s) && b.roleNow(s.author) >= b.needs(s.deed, s.highest())
 }

@@ -9,7 +9,7 @@ const (
 	None   = op.None   // a stranger
 	Guest  = op.Guest  // holds and reads the space, writes nothing
 	Member = op.Member // every kind of operation but those of rights
-	Admin  = op.Admin  // also grants and revokes up to member
+	Admin  = op.Admin  // also grants and revokes up to member; up to admin where the charter allows delegation
 	Owner  = op.Owner  // also grants and revokes up to admin; named by the genesis alone, for ever
 )
 
@@ -24,22 +24,22 @@ const (
 )
 
 // needs is the least role that a deed asks of its author, given the role that it grants.
-func needs(d deed, granted Role) Role {
+func (s *space) needs(d deed, granted Role) Role {
 	switch {
 	case d == writes:
 		return Member
-	case d == grants && granted > Member:
+	case d == grants && granted > s.reach(Admin):
 		return Owner
 	}
 	return Admin
 }
 
 // reach is the highest role that an author of the given role may give, take, or touch in others.
-func reach(author Role) Role {
-	switch author {
-	case Owner:
+func (s *space) reach(author Role) Role {
+	switch {
+	case author == Owner, author == Admin && s.charter.Delegation:
 		return Admin
-	case Admin:
+	case author == Admin:
 		return Member
 	}
 	return None

@@ -35,6 +35,9 @@ func (s *bitset) set(i uint32) {
 	(*s)[i/64] |= 1 << (i % 64)
 }
 
+// unset takes out a member that is there, in place. It may leave a trailing zero word: such a set is not to be interned.
+func (s bitset) unset(i uint32) { s[i/64] &^= 1 << (i % 64) }
+
 // sets interns bitsets: equal sets have one handle, so that a verdict is remembered for a set. Handle 0 is the empty set.
 type sets struct {
 	all   []bitset

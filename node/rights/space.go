@@ -1,6 +1,10 @@
 package rights
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
 
 // statement is one operation as rights sees it, over numbers that one node gives to identities and operations.
 type statement struct {
@@ -9,23 +13,26 @@ type statement struct {
 	causes []uint32 // operations: prev and deps
 	named  []uint32 // identities that are granted or revoked
 	roles  []Role   // for each of named; of a grant and a genesis
+	clock  uint64   // of a rights operation, and its id
+	id     op.ID
 }
 
 // rule is a rights operation.
 type rule struct {
 	statement
-	at   uint32 // the operation's number
-	past uint32 // handle of the rights operations in its past, itself excluded
+	at       uint32   // the operation's number
+	past     uint32   // handle of the rights operations in its past, itself excluded
+	needs    Role     // of its author
+	standing standing // zero until a resolver asks
 }
 
 // person is what is known of an identity.
 type person struct {
+	key     op.Key
 	founder Role   // by the genesis
 	gifts   []gift // the grants that name her
 	revokes []uint32
 	chains  []uint32 // with operations of hers, as far as they were taken into account
-	tainted bool     // some grant that names her is void
-	pending bool     // her operations are to be looked at again
 }
 
 // gift is a role, and the number of the rule that grants it.
@@ -45,6 +52,7 @@ func (o *statement) highest() Role {
 // space knows the rights operations of one space, in the order in which a node admitted them (causes first), and judges
 // by them. All its answers are functions of sets, never of that order.
 type space struct {
+	charter  op.Charter
 	sets     sets
 	known    uint32 // handle of all rules
 	ledger   ledger
@@ -53,7 +61,7 @@ type space struct {
 	rules    []rule
 	people   []person // by identity
 	admitted map[uint64]Role
-	voids    map[uint32]bitset // by set: the grants that are void if the set is all there is
+	verdicts map[uint32]*verdict // by set, if it is all there is
 	trial    trial
 	effect   effect
 }
@@ -62,13 +70,13 @@ type space struct {
 // identities that are new in it nothing is remembered.
 type trial struct {
 	on           bool
-	sets, people int    // known before
-	void         bitset // as voidWithin found, of the set
-	set          uint32 // 0 if it was not asked for yet
+	sets, people int      // known before
+	verdict      *verdict // of the set
+	set          uint32   // 0 if it was not asked for yet
 }
 
 func newSpace(l ledger) *space {
-	return &space{ledger: l, sets: newSets(), admitted: map[uint64]Role{}, voids: map[uint32]bitset{}, effect: newEffect()}
+	return &space{ledger: l, sets: newSets(), admitted: map[uint64]Role{}, verdicts: map[uint32]*verdict{}, effect: newEffect()}
 }
 
 // past is the handle of the rights operations in the past of something with these causes.
@@ -80,7 +88,7 @@ func (s *space) learn(o *statement) {
 	n := run{from: s.learned, set: h}
 	if o.deed != writes {
 		i := uint32(len(s.rules))
-		r := rule{statement: *o, at: s.learned, past: h}
+		r := rule{statement: *o, at: s.learned, past: h, needs: s.needs(o.deed, o.highest())}
 		r.causes = nil // the next statement takes their room
 		s.rules = append(s.rules, r)
 		n.rule, n.set, s.known = i+1, s.sets.add(h, i), s.sets.add(s.known, i)
@@ -108,7 +116,7 @@ func (s *space) may(past uint32, o *statement) bool {
 	if o.deed == writes {
 		return role >= Member
 	}
-	most := reach(role)
+	most := s.reach(role)
 	for _, r := range o.roles {
 		if r > most {
 			return false
@@ -119,7 +127,7 @@ func (s *space) may(past uint32, o *statement) bool {
 			return false
 		}
 	}
-	return role >= needs(o.deed, None)
+	return role >= s.needs(o.deed, None)
 }
 
 // roleAt is the role of an identity if the given set of rights operations is all there is.
@@ -127,7 +135,7 @@ func (s *space) roleAt(x, set uint32) Role {
 	key := uint64(set)<<32 | uint64(x)
 	r, ok := s.admitted[key]
 	if !ok {
-		r = s.role(x, s.sets.all[set], s.voidWithin(set))
+		r, _ = s.role(x, s.sets.all[set], s.within(set))
 		if t := &s.trial; !t.on || int(set) < t.sets && int(x) < t.people {
 			s.admitted[key] = r
 		}
@@ -135,74 +143,62 @@ func (s *space) roleAt(x, set uint32) Role {
 	return r
 }
 
-// role is the greatest role of x by the grants of a set that are not void and that every revoke of x in the set precedes:
-// of a grant and a revoke that know nothing of each other, the revoke wins.
-func (s *space) role(x uint32, set, void bitset) Role {
+// role is the greatest role of x by the grants of a set that stand and outlive the revokes of x in it. While the verdict is not
+// whole it is known only to lie between two.
+func (s *space) role(x uint32, set bitset, v *verdict) (least, most Role) {
 	if int(x) >= len(s.people) {
-		return None
+		return None, None
+	}
+	count := func(role Role, t truth) {
+		if t != no {
+			most = max(most, role)
+		}
+		if t == yes {
+			least = role
+		}
 	}
 	p := &s.people[x]
-	best := None
-	if set.has(0) && p.survives(set, nil) {
-		best = p.founder
+	if set.has(0) {
+		count(p.founder, s.survives(x, set, nil, v))
 	}
 	for _, g := range p.gifts {
-		if g.role > best && set.has(g.rule) && !void.has(g.rule) && p.survives(set, s.sets.all[s.rules[g.rule].past]) {
-			best = g.role
+		if g.role > least && set.has(g.rule) {
+			count(g.role, min(v.stands(g.rule), s.survives(x, set, s.sets.all[s.rules[g.rule].past], v)))
 		}
 	}
-	return best
+	return least, most
 }
 
-// survives tells whether a grant of the person with the given past outlives the revokes of a set.
-func (p *person) survives(set, past bitset) bool {
-	for _, r := range slices.Backward(p.revokes) { // the last one tells, for the most part
+// survives tells whether a grant to x with the given past outlives the revokes of a set: it follows all that bind her. Of a
+// grant and a revoke that know nothing of each other, the revoke wins.
+func (s *space) survives(x uint32, set, past bitset, v *verdict) truth {
+	t := yes
+	for _, r := range slices.Backward(s.people[x].revokes) { // the last one tells, for the most part
 		if set.has(r) && !past.has(r) {
-			return false
+			if t = min(t, yes-v.binds(removal{r, x})); t == no {
+				break
+			}
 		}
 	}
-	return true
+	return t
 }
 
-// voidWithin finds the grants that a set voids: those whose author is revoked concurrently within the set, and those
-// whose author had the right only by void grants. Rules are numbered causes first, so one pass finds all.
-func (s *space) voidWithin(set uint32) bitset {
-	if v, ok := s.voids[set]; ok {
+// within is the verdict over a set of rights operations, if it is all there is.
+func (s *space) within(set uint32) *verdict {
+	if v, ok := s.verdicts[set]; ok {
 		return v
 	}
 	t := &s.trial
 	if t.on && set == t.set {
-		return t.void
+		return t.verdict
 	}
-	var void bitset
-	all := s.sets.all[set]
-	all.each(func(i uint32) {
-		g := &s.rules[i]
-		if g.deed != grants {
-			return
-		}
-		if s.outrun(i, all) || len(void) > 0 && s.role(g.author, s.sets.all[g.past], void) < needs(grants, g.highest()) {
-			void.set(i)
-		}
-	})
+	v := s.decide(s.sets.all[set], nil)
 	if t.on && int(set) >= t.sets {
-		t.set, t.void = set, void
+		t.set, t.verdict = set, v
 	} else {
-		s.voids[set] = void
+		s.verdicts[set] = v
 	}
-	return void
-}
-
-// outrun tells whether the set holds a revoke of the rule's author that is concurrent with the rule.
-func (s *space) outrun(i uint32, set bitset) bool {
-	g := &s.rules[i]
-	past := s.sets.all[g.past]
-	for _, r := range s.person(g.author).revokes {
-		if set.has(r) && !past.has(r) && !s.sets.all[s.rules[r].past].has(i) {
-			return true
-		}
-	}
-	return false
+	return v
 }
 
 // person makes room for an identity of this number.

@@ -38,6 +38,10 @@ type stage struct {
 	ops     map[string]*op.Operation
 }
 
+func newStage() *stage {
+	return &stage{store: op.NewStore(1 << 24), names: map[op.ID]string{}, ops: map[string]*op.Operation{}}
+}
+
 func seed(name, what string) (s [32]byte) {
 	copy(s[:], name+" "+what)
 	return s
@@ -56,7 +60,7 @@ func (g *stage) player(name string) *player {
 }
 
 // found gives everybody the genesis.
-func (g *stage) found(input string) {
+func (g *stage) found(input string, charter op.Charter) {
 	var founders []op.Membership
 	for _, line := range strings.Split(input, "\n") {
 		f := strings.Fields(line)
@@ -66,7 +70,7 @@ func (g *stage) found(input string) {
 		}
 	}
 	first := g.players[0].name
-	genesis := Genesis("stage", [16]byte{1}, founders, seed(first, "identity"), seed("founding", "device"), 1)
+	genesis := Genesis(op.Founding{Name: "stage", Nonce: [16]byte{1}, Members: founders, Charter: charter}, seed(first, "identity"), seed("founding", "device"), 1)
 	for _, p := range g.players {
 		p.rights = New()
 		p.journal = journal.New(journal.Config{Store: g.store}, p.rights, p)
@@ -101,19 +105,25 @@ func (g *stage) receive(p *player, bytes []byte) (said []string) {
 	for _, e := range admitted {
 		said = append(said, g.names[e.Op.ID]+" admitted")
 	}
-	if void := g.effect(p, admitted); len(void) > 0 {
-		said = append(said, "void: "+strings.Join(void, " "))
-	}
-	return said
+	return append(said, g.effect(p, admitted)...)
 }
 
-func (g *stage) effect(p *player, admitted []*journal.Entry) (names []string) {
+// effect tells what became void, and what takes effect again.
+func (g *stage) effect(p *player, admitted []*journal.Entry) (said []string) {
+	changed := map[bool][]string{}
 	for _, e := range admitted {
 		for _, v := range p.rights.Admitted(p.log, e) {
-			names = append(names, g.names[p.log.Entries[v].Op.ID])
+			void := p.rights.IsVoid(p.log, v)
+			changed[void] = append(changed[void], g.names[p.log.Entries[v].Op.ID])
 		}
 	}
-	return names
+	if names := changed[true]; names != nil {
+		said = append(said, "void: "+strings.Join(names, " "))
+	}
+	if names := changed[false]; names != nil {
+		said = append(said, "again: "+strings.Join(names, " "))
+	}
+	return said
 }
 
 // sign writes the next operation of a player, after all that her node holds.
@@ -172,10 +182,10 @@ func (g *stage) roles(p *player) []byte {
 }
 
 // TestStories runs protocol stories with real operations and journals. A player whose name ends a command's first word acts;
-// "secretly" signs without asking her own node, "fork" signs a second operation in place of her last one.
+// "fork" signs a second operation in place of her last one. Each "space" begins another story.
 func TestStories(t *testing.T) {
 	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
-		g := &stage{store: op.NewStore(1 << 20), names: map[op.ID]string{}, ops: map[string]*op.Operation{}}
+		g := newStage()
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			var said []string
 			arg := func(key string) (v string) {
@@ -184,7 +194,12 @@ func TestStories(t *testing.T) {
 			}
 			switch d.Cmd {
 			case "space":
-				g.found(d.Input)
+				charter := op.Charter{Delegation: d.HasArg("delegation")}
+				for d.HasArg("resolver") && charter.Resolver.String() != arg("resolver") {
+					charter.Resolver++
+				}
+				*g = *newStage()
+				g.found(d.Input, charter)
 			case "write", "grant", "revoke":
 				p := g.player(arg("by"))
 				draft := g.draft(d.Cmd, strings.Fields(strings.ReplaceAll(arg("who"), "+", " ")), arg("role"))
@@ -218,7 +233,7 @@ func TestStories(t *testing.T) {
 					for _, from := range g.players {
 						for _, to := range g.players {
 							for _, e := range from.log.Entries {
-								if s := g.receive(to, e.Op.Bytes); len(s) > 0 {
+								if s := g.receive(to, e.Op.Bytes); len(s) > 0 && !d.HasArg("quietly") {
 									said = append(said, to.name+": "+strings.Join(s, ", "))
 								}
 							}

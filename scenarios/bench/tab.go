@@ -34,7 +34,7 @@ func newCircle(people int) *circle {
 	}
 	slices.SortFunc(c.seeds, func(a, b [32]byte) int { return key(a).Compare(key(b)) })
 	var err error
-	if c.genesis, err = newStore().Open(rights.Genesis("bench", [16]byte{}, owners, c.seeds[0], [32]byte{1}, 1)); err != nil {
+	if c.genesis, err = newStore().Open(rights.Genesis(op.Founding{Name: "bench", Members: owners}, c.seeds[0], [32]byte{1}, 1)); err != nil {
 		panic(err)
 	}
 	return c

@@ -44,7 +44,7 @@ func nodeSeats(t *Trial) (seats []sim.Seat, query string) {
 		founders = append(founders, op.Membership{Identity: identity(h), Role: role})
 	}
 	store := op.NewStore(16 << 20)
-	genesis := rights.Genesis("trial", [16]byte{1}, founders, seedOf(keeper), [32]byte{1}, 1)
+	genesis := rights.Genesis(op.Founding{Name: "trial", Nonce: [16]byte{1}, Members: founders}, seedOf(keeper), [32]byte{1}, 1)
 	o, err := store.Open(genesis)
 	if err != nil {
 		panic(err) // it was just made

@@ -16,6 +16,18 @@
   find: x := (s.entropy + uint64(j)) * 0x9e3779b97f4a7c15
   replace: x := (s.entropy - uint64(j)) * 0x9e3779b97f4a7c15
   why: The phase is drawn by chance; another draw is as good.
+- file: node/crdt/integrate.go
+  find: x.flags |= onLeft
+  replace: x.flags = onLeft
+  why: A run that is about to be integrated has no flags yet.
+- file: node/compute/worker.go
+  find: if l := t.in.limit; l != 0 && l < uint64(room) {
+  replace: if l := t.in.limit; l != 0 && l <= uint64(room) {
+  why: The room becomes what it is.
+- file: node/kernel/scheduler.go
+  find: x := (s.entropy + uint64(j)) * 0x9e3779b97f4a7c15
+  replace: x := (s.entropy - uint64(j)) * 0x9e3779b97f4a7c15
+  why: The phase is drawn by chance; another draw is as good.
 - file: node/rights/effect.go
   find: |-
     if c.fork != 0 && o.seq >= c.fork {

@@ -1,0 +1,287 @@
+package checkers
+
+import (
+	"bytes"
+	"crypto/ed25519"
+	"crypto/sha256"
+	"flag"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/rights"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+var histories = flag.Int("histories", 6000, "on how many histories the two derivations of rights are compared")
+
+// club is how drawn histories begin: an owner, three admins, a member and a stranger.
+type club struct {
+	charter op.Charter
+	people  []op.Key
+	genesis *op.Operation
+	opened  operation // the same for the judge, whose signatures are verified once
+	store   *op.Store
+}
+
+func clubs(t *testing.T) (all []*club) {
+	for n := range 9 {
+		c := &club{charter: op.Charter{Resolver: op.Resolver(n % 3), Delegation: n >= 3}, store: op.NewStore(1 << 20)}
+		f := op.Founding{Charter: c.charter}
+		for i, role := range []op.Role{op.Owner, op.Admin, op.Admin, op.Admin, op.Member, op.None} {
+			if c.people = append(c.people, public(seeded(fmt.Sprint(n, i)))); role != op.None {
+				f.Members = append(f.Members, op.Membership{Identity: c.people[i], Role: role})
+			}
+		}
+		var err error
+		if c.genesis, err = c.store.Open(rights.Genesis(f, [32]byte(seeded(fmt.Sprint(n, 0)).Seed()), [32]byte{1}, 1)); err != nil {
+			t.Fatal(err)
+		}
+		c.opened = *newBook(&Truth{}).open(c.genesis.Bytes)
+		all = append(all, c)
+	}
+	return all
+}
+
+// chronicle is a drawn history, as the judge has it and as a node is given it. Nothing is signed: both sides get it as opened.
+type chronicle struct {
+	*club
+	book     *book
+	all      []*op.Operation // also those that the judge refuses, on which nothing is built
+	admitted []*op.Operation
+	fired    func(rule string)
+}
+
+// draw writes 30 admissible operations on three branches that meet now and then. Some are back-dated, and some fork their chains.
+func (c *club) draw(draw func(n int) int, fired func(string)) *chronicle {
+	h := &chronicle{club: c, fired: fired, book: newBook(&Truth{Spaces: []Space{{ID: c.genesis.Space}}})}
+	genesis := c.opened
+	h.book.spaces[0].genesis = genesis.id
+	h.book.resolve(h.book.adopt(&genesis))
+	h.admitted = []*op.Operation{c.genesis}
+	var heads [3][]*op.Operation
+	var last [3][6]*op.Operation
+	var refused [3][6]bool // the last time: they are drawn less often
+	for i := range heads {
+		heads[i] = h.admitted[:1:1]
+	}
+	for len(h.admitted) <= 30 {
+		branch, who := draw(3), draw(len(c.people))
+		for try := 0; try < 4 && refused[branch][who]; try++ {
+			who = draw(len(c.people))
+		}
+		causes, prev := heads[branch], last[branch][who]
+		switch draw(24) {
+		case 0, 1, 2:
+			causes = slices.Concat(causes, heads[draw(3)])
+		case 3, 4:
+			causes, prev = []*op.Operation{h.admitted[draw(len(h.admitted))]}, nil
+		case 5:
+			if prev != nil && prev.Seq > 1 {
+				prev = h.admitted[slices.IndexFunc(h.admitted, func(o *op.Operation) bool { return o.ID == prev.Prev })]
+			}
+		}
+		d := op.Draft{Kind: op.GraphEdit}
+		named := []op.Key{c.people[1+draw(5)], c.people[min(draw(16), 1+draw(5))]}[:1+draw(2)]
+		switch draw(8) {
+		case 3, 4:
+			d = rights.Revoke(named)
+		case 5, 6, 7:
+			d = rights.Grant(named, []op.Role{op.Admin, op.Admin, op.Member, op.Guest}[draw(4)])
+		}
+		o := h.write(c.people[who], d, prev, causes)
+		if refused[branch][who] = o == nil; o != nil {
+			heads[branch], last[branch][who] = []*op.Operation{o}, o
+		}
+	}
+	return h
+}
+
+// write has the judge look at an operation, and gives it if it is admissible.
+func (h *chronicle) write(who op.Key, d op.Draft, prev *op.Operation, causes []*op.Operation) *op.Operation {
+	o := &op.Operation{Kind: d.Kind, Args: d.Args, Known: true, Serial: uint32(100 + len(h.all))}
+	o.Header = op.Header{Space: h.genesis.Space, Device: who, Identity: who, Incarnation: uint64(len(h.all)), Seq: 1, Schema: 1}
+	head := header{Space: o.Space[:], Identity: who[:], Schema: 1}
+	if prev != nil {
+		o.Incarnation, o.Seq, o.Prev, o.Clock, o.Identity, head.Prev = prev.Incarnation, prev.Seq+1, prev.ID, prev.Clock, op.Key{}, prev.ID[:]
+	}
+	for _, c := range causes {
+		if c != prev && !slices.Contains(o.Deps, c.ID) {
+			o.Deps, head.Deps, o.Clock = append(o.Deps, c.ID), append(head.Deps, c.ID[:]), max(o.Clock, c.Clock)
+		}
+	}
+	slices.SortFunc(o.Deps, op.ID.Compare)
+	o.Clock++
+	o.ID = sha256.Sum256(append(op.AppendHeader([]byte{byte(len(h.all))}, &o.Header), d.Args...))
+	head.Seq, head.Clock = o.Seq, o.Clock
+	x := &operation{id: o.ID, index: -1, head: head, kind: o.Kind, args: o.Args, rawBody: d.Body(), chain: chain{who, o.Incarnation}}
+	h.book.keep(x)
+	h.book.resolve(x)
+	if h.all = append(h.all, o); x.reason != "" {
+		h.fired("refused for " + x.reason)
+		return nil
+	}
+	h.admitted = append(h.admitted, o)
+	return o
+}
+
+// onlooker signs nothing.
+type onlooker struct{}
+
+func (onlooker) Device() ed25519.PrivateKey { return make([]byte, ed25519.PrivateKeySize) }
+func (onlooker) Identity() op.Key           { return op.Key{} }
+func (onlooker) Certificate() [64]byte      { return [64]byte{} }
+
+// compare gives the history to a node in any order. It must admit the same, and agree on roles and on what is void, on the way and at the end.
+func (h *chronicle) compare(draw func(n int) int) error {
+	judge, s := rights.New(), h.book.spaces[0]
+	j := journal.New(journal.Config{Store: h.store}, judge, onlooker{})
+	log, err := j.Found(h.genesis.Bytes)
+	if err != nil {
+		return err
+	}
+	var out step.Effects
+	var members bitset
+	void := map[op.ID]bool{} // as the node told its graph
+	take := func(entries []*journal.Entry) error {
+		for _, e := range entries {
+			x := h.book.ops[e.Op.ID]
+			if x.reason != "" {
+				return fmt.Errorf("the node admits %s (%s), the judge does not: %s", x, x.kind, x.detail)
+			}
+			members.add(x.index)
+			for _, i := range judge.Admitted(log, e) {
+				if id := log.Op(i).ID; void[id] {
+					delete(void, id)
+					h.fired("takes effect again")
+				} else {
+					void[id] = true
+				}
+			}
+		}
+		return nil
+	}
+	if err := take(j.Boot(&step.Boot{Life: 1}, &out)); err != nil {
+		return err
+	}
+	for rest := slices.Clone(h.all); len(rest) > 0; {
+		i := draw(len(rest))
+		o := rest[i]
+		rest = slices.Delete(rest, i, i+1)
+		out.Reset()
+		before := log.Count()
+		if err := take(j.ReceiveOpened(log, 1, o, &out)); err != nil {
+			return err
+		}
+		if len(rest) > 0 && (log.Count() == before || draw(4) > 0) {
+			continue
+		}
+		v := s.whole(members)
+		for _, n := range members.members() {
+			if x := s.ops[n]; v.void(x) != void[x.id] {
+				return fmt.Errorf("of %d operations %s (%s) is void for the judge: %v, for the node: %v", log.Count(), x, x.kind, v.void(x), void[x.id])
+			}
+		}
+		if got := judge.Inspect(log)[1:]; !bytes.Equal(got, v.rights()) {
+			return fmt.Errorf("of %d operations the roles are %x for the judge, %x for the node", log.Count(), v.rights(), got)
+		}
+	}
+	if log.Count() != len(h.admitted) {
+		return fmt.Errorf("the node admits %d operations, the judge %d", log.Count(), len(h.admitted))
+	}
+	h.count(s.whole(members))
+	return nil
+}
+
+// count tells which rules decided on something in the whole history.
+func (h *chronicle) count(v *ruling) {
+	for _, o := range v.space.ops[1:] {
+		switch r := o.rule; {
+		case r != nil && r.revoke && v.void(o):
+			h.fired("revoke void")
+		case r != nil && r.revoke:
+			if slices.ContainsFunc(r.named, func(who key) bool { return !v.binds(r, who) }) {
+				h.fired("revoke binds some")
+			}
+		case v.forked(o):
+			h.fired("void by a fork")
+		case v.overtaken(o):
+			h.fired("void by a concurrent revoke")
+		case !v.entitled(o):
+			h.fired("void by a void grant")
+		case r != nil && slices.ContainsFunc(v.space.revokes[r.named[0]], func(by *rule) bool { return by.crosses(o) && v.binds(by, r.named[0]) }):
+			h.fired("grant loses to a concurrent revoke")
+		}
+	}
+	for _, duels := range v.cycles {
+		h.fired("cycle")
+		if slices.ContainsFunc(duels, func(d duel) bool { return !d.against.revoke }) {
+			h.fired("cycle through a grant")
+		}
+		best := slices.MinFunc(duels, v.precedence)
+		others := slices.DeleteFunc(slices.Clone(duels), func(d duel) bool { return v.precedence(d, best) == 0 })
+		if len(others) == 0 || h.charter.Resolver == op.StrongRemoval {
+			continue
+		}
+		switch next := slices.MinFunc(others, v.precedence); {
+		case h.charter.Resolver == op.Seniority && best.against.adminSince() < next.against.adminSince(), h.charter.Resolver == op.Power && best.by.depth() < next.by.depth():
+			h.fired("cycle decided by rank")
+		case h.charter.Resolver == op.Power && best.by.op.head.Clock < next.by.op.head.Clock:
+			h.fired("cycle decided by clock")
+		default:
+			h.fired("cycle decided by key or id")
+		}
+	}
+}
+
+// TestAgreement holds node/rights and the judge's own derivation to each other (I13, I18-I20), and each rule of each resolver to having
+// fired once in a thousand histories at least. make soak asks for a million.
+func TestAgreement(t *testing.T) {
+	all, fired := clubs(t), map[string]*[3]int{}
+	for n := range *histories {
+		c, draw := all[n%len(all)], rand.New(rand.NewPCG(uint64(n), 0)).IntN
+		h := c.draw(draw, func(rule string) {
+			if fired[rule] == nil {
+				fired[rule] = new([3]int)
+			}
+			fired[rule][c.charter.Resolver]++
+		})
+		if err := h.compare(draw); err != nil {
+			t.Fatalf("history %d, %+v: %v", n, c.charter, err)
+		}
+	}
+	t.Logf("%-36d %14v %10v %10v", *histories, op.StrongRemoval, op.Seniority, op.Power)
+	for _, rule := range slices.Sorted(maps.Keys(fired)) {
+		times, least := fired[rule], op.StrongRemoval
+		t.Logf("%-36s %14d %10d %10d", rule, times[0], times[1], times[2])
+		switch rule { // not all resolvers have these
+		case "cycle decided by rank", "cycle decided by key or id":
+			least = op.Seniority
+		case "cycle decided by clock":
+			least = op.Power
+		}
+		if slices.Min(times[least:]) < *histories/1000 {
+			t.Errorf("%s: too seldom", rule)
+		}
+	}
+	if len(fired) != 13 {
+		t.Errorf("%d rules fired of 13", len(fired))
+	}
+}
+
+// TestAgreementShrunk is the same under rapid, which cuts a failing history down.
+func TestAgreementShrunk(t *testing.T) {
+	all := clubs(t)
+	rapid.Check(t, func(t *rapid.T) {
+		draw := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "n") }
+		if err := all[draw(len(all))].draw(draw, func(string) {}).compare(draw); err != nil {
+			t.Fatal(err)
+		}
+	})
+}

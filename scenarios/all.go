@@ -6,6 +6,7 @@ import "slices"
 func All() []Scenario {
 	return append(portable(),
 		twoWriters(),
+		duels(), coup(), backdaters(),
 		signalingDown(), relayFamine(), relayRations(), natHell(),
 		beaconLoss(), beaconAmnesia(), allBeaconsDown(), allClientsClosed(), minority(), spaceMigration(), beaconReplacement(), twoBeaconsDie(), falseSuspicion(),
 		wideGraph(), priorityBeacons(), keepersCutOff(), bareLies(), nothingNew(), longFetch(),

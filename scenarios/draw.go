@@ -46,6 +46,13 @@ func Draw(d Dice) Scenario {
 		}
 		s.Work = append(s.Work, Work{&workload.Roles{By: []string{"owners"}, Of: []string{"guests", "people"}, Changes: changes, Revoke: 0.5, Return: share("return", 0, 90)}})
 	}
+	if d.Int("duels", 0, 5) == 5 {
+		for _, space := range s.Spaces {
+			s.Charters = append(s.Charters, Charter{Space: space, Resolver: resolvers()[d.Int("resolver", 0, 2)], Delegation: true})
+		}
+		s.Groups = append(s.Groups, Group{Name: "admins", Count: 2, Role: "admin", All: true})
+		s.Work = append(s.Work, Work{&workload.Duels{Among: []string{"admins"}}}, Work{&workload.Graph{Groups: []string{"admins"}, Operations: 20}})
+	}
 	drawProtocols(d, &s)
 	s.Waive = []Waiver{{"compute", "perhaps nobody gives tasks"}}
 	if coin("tasks") {
@@ -104,7 +111,7 @@ func DrawNetwork(d Dice) Network {
 // DrawLiars draws a strategy and adds a group that follows it, or none.
 func DrawLiars(d Dice, s *Scenario) {
 	name := fmt.Sprintf("liars-%d", len(s.Groups))
-	switch d.Int("liars", 0, 10) {
+	switch d.Int("liars", 0, 11) {
 	case 1:
 		s.Groups = append(s.Groups, lying(name, "member", 0.12, &byzantine.Equivocator{Late: time.Duration(d.Int("late", 0, 4)) * time.Second}))
 		s.Work = append(s.Work, Work{&workload.Chat{Groups: []string{name}, Operations: 10}}, Work{&workload.Graph{Groups: []string{name}, Operations: 10, Drafts: 0.5}})
@@ -128,6 +135,9 @@ func DrawLiars(d Dice, s *Scenario) {
 		s.Work = append(s.Work, Work{&workload.Compute{Lenders: []string{"people"}, Givers: []string{"people"}, Tasks: d.Int("tasks meddled with", 4, 10), Spoilt: float64(d.Int("spoilt", 0, 50)) / 100}})
 	case 10:
 		s.Groups = append(s.Groups, lying(name, "member", 0.12, &byzantine.Boaster{}))
+	case 11:
+		s.Groups = append(s.Groups, lying(name, "admin", 0.12, &byzantine.Backdater{}))
+		s.Work = append(s.Work, Work{&workload.Roles{By: []string{"owners"}, Of: []string{name}, Changes: d.Int("removed", 3, 6), Revoke: 1}})
 	}
 }
 

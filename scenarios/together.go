@@ -48,8 +48,8 @@ func revoked() Scenario {
 	return s
 }
 
-// purge has admins who take people's rights while their own are taken, and neither side of the partition knows of the other: a
-// revoke takes effect whatever becomes of its author.
+// purge has admins who take people's rights while their own are taken, and neither side of the partition knows of the other: an
+// admin's revoke is void with her, and what it had voided takes effect again.
 func purge() Scenario {
 	s := base("purge", "Admins revoke people, and owners those admins, on two sides of a partition while all of them write (SEC-1, VM-4, I19).")
 	s.Nodes, s.Duration, s.Sample = 24, 14*time.Second, 2*time.Second
@@ -317,6 +317,7 @@ func allAtOnce() Scenario {
 		{Name: "boasters", Count: 1, Role: "member", Liar: &Liar{&byzantine.Boaster{}}},
 		{Name: "hoarders", Count: 1, Role: "member", Liar: &Liar{&byzantine.Hoarder{}}},
 		{Name: "meddlers", Count: 2, Role: "member", Liar: &Liar{&byzantine.Meddler{}}},
+		{Name: "backdaters", Count: 1, Role: "member", Liar: &Liar{&byzantine.Backdater{}}},
 		lying("squatters", "member", 0.003, &byzantine.Squatter{}),
 		{Name: "lying-workers", Count: 3, Role: "member", Device: "laptop", Liar: &Liar{&byzantine.LyingWorker{}}},
 		{Name: "colluders", Count: 4, Role: "member", Device: "laptop", Liar: &Liar{&byzantine.Colluder{}}},
@@ -328,6 +329,7 @@ func allAtOnce() Scenario {
 		{&workload.Chat{Groups: []string{"equivocators"}, Authors: 20, Operations: 40}},
 		{&workload.Compute{Lenders: []string{"lenders", "lying-workers", "colluders"}, Givers: []string{"authors"}, Tasks: 20, Quorum: 3, Workers: 5, Withdraw: 0.4}},
 		{&workload.Roles{By: []string{"owners"}, Of: []string{"readers"}, Changes: 12, Revoke: 0.4}},
+		{&workload.Roles{By: []string{"owners"}, Of: []string{"backdaters"}, Changes: 20, Revoke: 1}},
 	}
 	s.Faults = []Fault{
 		{&fault.PartitionSpec{Who: fault.Who{Share: 0.35}, When: between(15*time.Second, 30*time.Second)}},

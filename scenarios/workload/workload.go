@@ -134,6 +134,7 @@ func kinds() []kind {
 		{"chat", func() Spec { return &Chat{} }, newChatter},
 		{"graph", func() Spec { return &Graph{} }, newGrapher},
 		{"roles", func() Spec { return &Roles{} }, newRoler},
+		{"duels", func() Spec { return &Duels{} }, newRoler},
 		{"compute", func() Spec { return &Compute{} }, newComputer},
 		{"trace", func() Spec { return &Trace{} }, newWriter},
 		{"typing", func() Spec { return &Typing{} }, newTypist},

@@ -145,6 +145,7 @@ func kinds() []func() Spec {
 		func() Spec { return &LyingWorker{} },
 		func() Spec { return &Colluder{} },
 		func() Spec { return &Boaster{} },
+		func() Spec { return &Backdater{} },
 	}
 }
 

@@ -1,0 +1,26 @@
+package scenarios
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+)
+
+func TestBadCharters(t *testing.T) {
+	for want, spoil := range map[string]func(*Scenario){
+		"charters[1].space: the scenario has no":         func(s *Scenario) { s.Charters[1].Space = "other" },
+		"charters[2].space: seniority has a charter":     func(s *Scenario) { s.Charters[2].Space = "seniority" },
+		`charters[0].resolver: "dice" is none of strong`: func(s *Scenario) { s.Charters[0].Resolver = "dice" },
+		"among: a duel takes two":                        func(s *Scenario) { s.Groups[2].Share, s.Groups[2].Count = 0, 1 },
+		"deputies:": func(s *Scenario) {
+			s.Work[0] = Work{&workload.Duels{Among: []string{"admins"}, Deputies: []string{"nobody"}}}
+		},
+	} {
+		s := duels()
+		spoil(&s)
+		if _, err := NewPlan(s, Settings{}); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: %v", want, err)
+		}
+	}
+}

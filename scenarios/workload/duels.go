@@ -1,0 +1,65 @@
+package workload
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Duels is admins in rings of two to four, of whom each removes the next at the same instant, alike in every space that they hold: what a
+// resolver is for (SEC-1; I19). The spaces' charters must allow delegation.
+type Duels struct {
+	Among    []string `yaml:"among"`              // groups of admins; nobody is in two rings
+	Deputies []string `yaml:"deputies,omitempty"` // groups: while they last, one of their people joins each ring, made admin by its first
+}
+
+func (*Duels) Kind() string { return "duels" }
+
+// Deeds are bounded by the hosts.
+func (*Duels) Deeds() (int, error) { return 0, nil }
+
+// Claims implements Claimer.
+func (*Duels) Claims() []string { return []string{AdminsRevoked} }
+
+func (w *Duels) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
+	admins, err := env.group("among", w.Among...)
+	if err != nil {
+		return nil, err
+	}
+	if len(admins) < 2 {
+		return nil, fmt.Errorf("among: a duel takes two, and there are %d", len(admins))
+	}
+	var deputies []Seat
+	if len(w.Deputies) > 0 {
+		if deputies, err = env.group("deputies", w.Deputies...); err != nil {
+			return nil, err
+		}
+	}
+	admins = slices.Clone(admins)
+	r.Shuffle(len(admins), func(i, j int) { admins[i], admins[j] = admins[j], admins[i] })
+	var scripts []sim.Script
+	act := func(by Seat, do string, whom Seat, at time.Duration, role op.Role) {
+		for _, space := range by.Spaces {
+			if slices.Contains(whom.Spaces, space) {
+				scripts = append(scripts, change(by, space, do, whom, at, int(role)))
+			}
+		}
+	}
+	for len(admins) >= 2 {
+		n := min(2+r.IntN(2), len(admins))
+		ring := slices.Clone(admins[:n])
+		if admins = admins[n:]; len(deputies) > 0 {
+			ring, deputies = append(ring, deputies[0]), deputies[1:]
+			act(ring[0], "grant", ring[n], start, op.Admin)
+		}
+		at := env.Duration/3 + time.Duration(r.Int64N(int64(max(env.Duration/2, 1))))
+		for i, by := range ring {
+			act(by, "revoke", ring[(i+1)%len(ring)], at, op.None)
+		}
+	}
+	return scripts, nil
+}

@@ -1,0 +1,81 @@
+package byzantine
+
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/rights"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Backdater is honest until it is revoked, and then signs as if it had heard of nothing since the genesis: a write, a grant of its
+// former role to itself, and a revoke of the members who wrote last, which would void all that they ever wrote. Where it was an admin who
+// removed it, the revoke names her too, so that the two remove each other (SEC-1; I19, I20).
+type Backdater struct{}
+
+func (*Backdater) Kind() string { return "backdater" }
+
+func (*Backdater) Lies() []string {
+	return []string{"back-dated write", "back-dated grant", "back-dated revoke"}
+}
+
+func (*Backdater) Seat(inner func(uint32) *node.Node, env Env) func(uint32) sim.Process {
+	return seat(inner, env, func() strategy { return backdater{} })
+}
+
+type backdater struct{ honest }
+
+// victims is how many members a back-dated revoke names.
+const victims = 6
+
+func (backdater) effect(l *liar, e step.Effect, out *step.Effects) bool {
+	n, ok := e.(*step.Note)
+	if !ok || n.Kind != step.NoteApplied {
+		return false
+	}
+	for _, log := range l.node.Insides().Journal.Logs() {
+		if e, ok := log.Get(n.Op); ok && e.Op.Kind == op.RightsRevoke {
+			avenge(l, log, e, out)
+		}
+	}
+	return false
+}
+
+// avenge answers a revoke that names the liar, unless that is an answer itself: two such liars would go on for ever.
+func avenge(l *liar, log *journal.Log, revoke *journal.Entry, out *step.Effects) {
+	blank := newPaper(l, log, &tip{})
+	blank.name(log.Genesis)
+	me := blank.header.Identity
+	if c, _ := op.ChangeOf(op.RightsRevoke, revoke.Op.Args); !slices.Contains(c.Who, me) || revoke.Op.Clock == blank.header.Clock {
+		return
+	}
+	founders := log.Op(0).Founders
+	role := func(k op.Key) op.Role {
+		if i := slices.IndexFunc(founders, func(m op.Membership) bool { return m.Identity == k }); i >= 0 {
+			return founders[i].Role
+		}
+		return op.None
+	}
+	var whom []op.Key
+	for _, e := range slices.Backward(log.Entries) {
+		if k := *log.Author(e); len(whom) < victims && role(k) == op.Member && !slices.Contains(whom, k) {
+			whom = append(whom, k)
+		}
+	}
+	if k := *log.Author(revoke); role(k) != op.Owner || whom == nil {
+		whom = append(whom, k)
+	}
+	for i, d := range []op.Draft{blank.draft, rights.Grant([]op.Key{me}, max(role(me), op.Member)), rights.Revoke(whom)} {
+		p := *blank
+		p.draft, p.header.Incarnation = d, 1<<40+uint64(revoke.Index)<<2+uint64(i)
+		b := p.sign(l.node.Insides().Signer.Device())
+		for _, link := range l.node.Insides().Links {
+			if link.Open(log.ID) {
+				push(link, log.ID, (*Backdater).Lies(nil)[i], out, b)
+			}
+		}
+	}
+}

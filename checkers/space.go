@@ -123,11 +123,11 @@ func (s *space) forks(members bitset) []fork {
 	return all
 }
 
-// whole is the verdict over some of the space's operations.
+// whole is the verdict over some of the space's operations, and the genesis, which every host is given.
 func (s *space) whole(members bitset) *ruling {
 	var rules bitset
 	for _, r := range s.rules {
-		if members.has(r.op.index) {
+		if r.genesis || members.has(r.op.index) {
 			rules.add(r.number)
 		}
 	}

@@ -304,7 +304,7 @@ func allAtOnce() Scenario {
 		Spaces:  []string{"project", "guild", "town"},
 	}
 	s.Groups = []Group{
-		{Name: "owners", Count: 5, Role: "owner", All: true},
+		{Name: "owners", Count: 4, Role: "owner", All: true},
 		{Name: "readers", Role: "member"},
 		{Name: "authors", Share: 0.2, Role: "member", Device: "laptop"},
 		{Name: "lenders", Count: 12, Role: "member", Device: "desktop"},

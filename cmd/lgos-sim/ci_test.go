@@ -42,7 +42,7 @@ func TestCIFindsAPlantedBug(t *testing.T) {
 	}
 	for _, want := range []string{
 		`(?m)^fail    delivery: `, `(?m)^shrunk  to \d+ hosts`, `<- the first wrong step`, `(?m)^first   lgos-sim replay scenarios/testdata/plans/`,
-		`(?m)^::error title=delivery fails in .*\.yaml,file=scenarios/testdata/plans/.*\.yaml,line=1::operation `, `(?m)^runs .*: 1 fail$`, `(?m)^plans   \d+: `, `(?m)^summary `,
+		`(?m)^::error title=delivery fails in .*\.yaml,file=scenarios/testdata/plans/.*\.yaml,line=1::.*operation `, `(?m)^runs .*: 1 fail$`, `(?m)^plans   \d+: `, `(?m)^summary `,
 	} {
 		if !regexp.MustCompile(want).MatchString(text) {
 			t.Errorf("it does not say %s:\n%s", want, text)

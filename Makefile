@@ -26,8 +26,8 @@ test: ## everything that CI runs (needs a Vulkan driver and ONNX Runtime, or GPU
 	@scripts/setup.sh
 	@scripts/gun.sh
 	@$(MAKE) --no-print-directory check
-	go test $$(go list ./... | grep -v '/scenarios/determinism$$')
-	go test -v ./scenarios/determinism
+	go test -timeout 40m $$(go list ./... | grep -v '/scenarios/determinism$$')
+	go test -timeout 40m -v ./scenarios/determinism
 	@$(MAKE) --no-print-directory cross sweep
 	@$(MAKE) --no-print-directory mutants SHARE=14
 

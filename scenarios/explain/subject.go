@@ -87,9 +87,11 @@ func (s *subject) compares(from, to sim.HostID, b []byte) bool {
 	return about && [32]byte(b[2:34]) == s.ops[0].space
 }
 
-// lacking tells whether the verdict is that something never came.
+// lacking tells whether the verdict is that something never came, or was not kept.
 func (s *subject) lacking() bool {
-	return strings.Contains(s.why, " lacks ") || strings.Contains(s.why, "never reached") || strings.Contains(s.why, "is missing at the end")
+	return slices.ContainsFunc([]string{" lacks ", "never reached", "is missing at the end", "neither took nor refused"}, func(words string) bool {
+		return strings.Contains(s.why, words)
+	})
 }
 
 // tardy tells whether the verdict is that something came too late.

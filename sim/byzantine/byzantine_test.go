@@ -66,7 +66,7 @@ func play(t *testing.T, p sim.Process, in []step.Input) (effects []any, lies map
 					continue
 				}
 				carries[n.N] = true
-				if s, ok := out.List[n.N].(*step.Send); !ok || wire.Class(s.Bytes) != wire.ClassPush {
+				if s, ok := out.List[n.N].(*step.Send); !ok || wire.Class(s.Bytes) != wire.ClassPush && wire.Class(s.Bytes) != wire.ClassHeads {
 					t.Fatalf("the lie %q is said to be in %T", n.Text, out.List[n.N])
 				}
 			}

@@ -48,7 +48,7 @@ func coup() Scenario {
 // backdaters are removed by owners and by admins. Behind the cut some hear the revenge before the removal, so that what people wrote is
 // void there, also in their snapshots, and takes effect again.
 func backdaters() Scenario {
-	s := resolved("backdaters", "Admins who were removed sign writes, grants and revokes from before that, to void what members typed and arranged: at most their remover falls with them (SEC-1, SIM-3, I19, I20).")
+	s := resolved("backdaters", "Admins who were removed sign writes, grants and revokes from before that, to void what members typed and arranged: against an owner in vain, against an admin as the resolver says (SEC-1, SIM-3, I19, I20).")
 	liars := lying("liars", "admin", 0, &byzantine.Backdater{})
 	liars.Count, liars.All = 4, true
 	s.Groups = append(s.Groups, Group{Name: "admins", Count: 3, Role: "admin", All: true}, Group{Name: "writers", Count: 6, Role: "member", All: true, Index: true}, liars)

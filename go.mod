@@ -3,9 +3,11 @@ module github.com/lifegraph-os/lgos-sim
 go 1.26.8
 
 require (
+	filippo.io/edwards25519 v1.2.0
 	github.com/HdrHistogram/hdrhistogram-go v1.4.0
 	github.com/anishathalye/porcupine v1.3.1
 	github.com/clipperhouse/uax29/v2 v2.7.0
+	github.com/cloudflare/circl v1.6.5
 	github.com/cockroachdb/datadriven v1.0.3
 	github.com/cogentcore/webgpu v0.23.0
 	github.com/fxamacker/cbor/v2 v2.10.0

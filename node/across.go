@@ -47,6 +47,10 @@ func (n *Node) viewAcross(request uint64, body []byte) error {
 		}
 	}
 	return n.shelved().Borrow(absent, f.Priority, n.now.Mono, func(fetched []*replica.Copy, fresh bool) {
+		if slices.ContainsFunc(append(held, fetched...), func(c *replica.Copy) bool { return sealed(c.Log) }) {
+			n.deny(request, errors.New("view_across: one of the spaces is sealed, and is shown by itself alone"))
+			return
+		}
 		g, heads := n.joined(append(held, fetched...))
 		if _, view, err := graphRequest(g, nil, f.View, body); err != nil {
 			n.deny(request, err)

@@ -18,7 +18,7 @@ const (
 )
 
 func (n *Node) emptyGraph(l *journal.Log) *graph.Graph {
-	g := graph.Over(l, n.cfg.Kernel.Known)
+	g := graph.Over(n.readable(l), n.cfg.Kernel.Known)
 	if n.cfg.Index {
 		g.IndexWords()
 	}
@@ -47,9 +47,9 @@ func (n *Node) cachedGraph(l *journal.Log) *graph.Graph {
 	return g
 }
 
-// outgrown tells whether a log is due for another snapshot.
+// outgrown tells whether a log is due for another snapshot. A sealed one never is: the disk would have it in plain.
 func (n *Node) outgrown(l *journal.Log) bool {
-	return l.Count()-n.cached[l] >= max(leastGrowth, n.cached[l]/4)
+	return l.Count()-n.cached[l] >= max(leastGrowth, n.cached[l]/4) && !sealed(l)
 }
 
 // planCaches has what is worth it cached, in a while.

@@ -20,6 +20,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/replica"
 	"github.com/lifegraph-os/lgos-sim/node/rights"
+	"github.com/lifegraph-os/lgos-sim/node/rights/secrets"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
@@ -84,6 +85,7 @@ const (
 	pinBeacons
 	paceRounds
 	probeBeacons
+	shareKeys
 )
 
 // Node is one peer.
@@ -103,6 +105,7 @@ type Node struct {
 	scheduler *kernel.Scheduler
 	journal   *journal.Journal
 	rights    *rights.Rights
+	keyrings  []*secrets.Keyring // of the sealed spaces
 	graphs    map[*journal.Log]*graph.Graph
 	cached    map[*journal.Log]int // how many operations the last snapshot of a graph was of
 	overlay   *overlay.Overlay
@@ -159,6 +162,7 @@ func (n *Node) Step(now step.Now, in step.Input, out *step.Effects) {
 	case *step.JobDone:
 		n.compute.JobDone(in, out)
 	}
+	n.reread()
 	n.compute.Flush(now, out)
 	n.replicate(in)
 	n.flushBroadcast()
@@ -199,6 +203,7 @@ func (n *Node) boot(in *step.Boot) {
 		n.keepKey(true)
 	}
 	found := n.journal.Boot(in, n.out)
+	n.bootKeyrings(in.Entropy)
 	for _, l := range n.journal.Logs() {
 		n.graphs[l] = n.cachedGraph(l)
 	}
@@ -274,6 +279,8 @@ func (n *Node) timer(in *step.Timer) {
 		n.tendBeacons()
 	case probeBeacons:
 		n.watchBeacons()
+	case shareKeys:
+		n.shareKeys()
 	case showViews:
 		n.showViews()
 	case keepCaches:

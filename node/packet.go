@@ -200,5 +200,6 @@ func (n *Node) applied(e *journal.Entry, out *step.Effects) {
 		note := out.Note(step.NoteUnknown)
 		note.Op, note.Text = e.Op.ID, e.Op.Kind
 	}
+	n.unseal(log, e)
 	n.compute.Applied(log, e, out)
 }

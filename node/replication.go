@@ -158,6 +158,9 @@ func (n *Node) viewQuorum(request uint64, body []byte, log *journal.Log) error {
 	if err != nil {
 		return fmt.Errorf("view_quorum: %w", err)
 	}
+	if sealed(log) {
+		return errors.New("view_quorum: the space is sealed, and its beacons cannot tell which operations are on an element")
+	}
 	return n.quorums.Read(log.ID, e, n.now.Mono, func(set []*journal.Entry) {
 		ids := make([]op.ID, len(set))
 		for i, x := range set {

@@ -54,6 +54,10 @@ func (n *Node) signIn(request uint64, h *heading) {
 		return
 	}
 	n.keys.signIn(h.Seed)
+	for _, k := range n.keyrings {
+		k.SignIn(n.keys.identity)
+	}
+	n.planShares(n.keyrings...)
 	n.watchBeacons()
 	n.show(request, map[string]any{"signed_in": true})
 }
@@ -71,7 +75,10 @@ func (n *Node) carry(in *step.Request, do string, log *journal.Log) error {
 		if err != nil {
 			return err
 		}
-		return n.author(log.ID, &d, in.ID)
+		if err = n.author(log.ID, &d, in.ID); err == nil {
+			n.rekey(log)
+		}
+		return err
 	case do == "view_chat":
 		n.watched = true
 		return n.chat.View(n.scene(log), in.Body, in.ID, n.out)
@@ -88,7 +95,7 @@ func (n *Node) carry(in *step.Request, do string, log *journal.Log) error {
 		}
 		return n.authorAt(version, log.ID, &d, in.ID)
 	case handlesGraph(do):
-		d, view, err := graphRequest(g, n.journal.Pending(log), do, in.Body)
+		d, view, err := graphRequest(g, n.pending(log), do, in.Body)
 		switch {
 		case err != nil:
 			return err
@@ -136,6 +143,10 @@ func (n *Node) sign(version []op.ID, space op.SpaceID, d *op.Draft, request uint
 	if me := n.keys.Identity(); me != (op.Key{}) && !n.rights.May(n.journal.Log(space), me, d) {
 		return op.ID{}, fmt.Errorf("%s: you have no right to %s in this space", step.RefuseRights, d.Kind)
 	}
+	d, err := n.seal(n.journal.Log(space), d)
+	if err != nil {
+		return op.ID{}, err
+	}
 	if n.keyless {
 		n.keepKey(false) // the strict commit of what is signed with it follows
 	}
@@ -152,7 +163,7 @@ func (a author) Author(space op.SpaceID, d op.Draft, request uint64) (op.ID, err
 // scene is a space as this node's person sees it.
 func (n *Node) scene(log *journal.Log) *chat.Scene {
 	me := n.keys.Identity()
-	return &chat.Scene{Graph: n.graphs[log], Pending: n.journal.Pending(log), Authors: authors{log}, Me: me, Role: n.rights.Role(log, me)}
+	return &chat.Scene{Graph: n.graphs[log], Pending: n.pending(log), Authors: authors{log}, Me: me, Role: n.rights.Role(log, me)}
 }
 
 // authors tells whose an operation is.
@@ -203,6 +214,9 @@ func (n *Node) committed(in *step.Committed) {
 		n.scheduler.Soon(flushDisk, retry, n.out)
 	}
 	saved, failed, strict := n.journal.Committed(in, n.out)
+	if len(failed) > 0 {
+		n.planShares(n.keyrings...)
+	}
 	for _, s := range saved {
 		n.applied(s.Entry, n.out)
 		space := s.Entry.Op.Space

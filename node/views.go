@@ -62,12 +62,15 @@ func (n *Node) watchText(in *step.Request, log *journal.Log) error {
 	if err != nil {
 		return fmt.Errorf("watch_text: %w", err)
 	}
-	next := 0
+	next, unread := 0, []*journal.Entry(nil) // their keys may come
 	err = n.subscribe(in.ID, func() (any, bool) {
 		ops := []map[string]any{}
-		for ; next < log.Count(); next++ {
-			x := log.Entry(uint32(next))
-			if slices.ContainsFunc(x.Op.Mutations, func(m op.Mutation) bool { return m.Code == op.Text && m.Element == e && m.Prop == f.Prop }) {
+		fresh := append(unread, log.Entries[next:]...)
+		next, unread = log.Count(), nil
+		for _, x := range fresh {
+			if o := n.readable(log).Op(x.Index); o.Kind == op.Sealed && sealed(log) {
+				unread = append(unread, x)
+			} else if slices.ContainsFunc(o.Mutations, func(m op.Mutation) bool { return m.Code == op.Text && m.Element == e && m.Prop == f.Prop }) {
 				ops = append(ops, map[string]any{"id": x.Op.ID[:], "author": log.Author(x)[:]})
 			}
 		}

@@ -1,7 +1,7 @@
 about: "Who watches a text is shown each burst of edits without its last one, until the next frame: in the end all is right."
 file: node/views.go
-find: "next < log.Count(); next++ {\n"
-replace: "next < log.Count(); next++ {\n\t\t\tif len(ops) > 0 && next == log.Count()-1 {\n\t\t\t\tn.scheduler.Soon(showViews, 20*viewDelay, n.out)\n\t\t\t\tbreak\n\t\t\t}\n"
+find: "for _, x := range fresh {\n"
+replace: "for _, x := range fresh {\n\t\t\tif len(ops) > 0 && int(x.Index) == next-1 {\n\t\t\t\tnext--\n\t\t\t\tn.scheduler.Soon(showViews, 20*viewDelay, n.out)\n\t\t\t\tbreak\n\t\t\t}\n"
 scenario: editing-sprint
 nodes: 20
 seeds: 12

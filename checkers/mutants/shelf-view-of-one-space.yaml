@@ -1,9 +1,9 @@
 about: A view across spaces leaves out all fetched ones but the first.
 file: node/across.go
 find: |-
-  append(held, fetched...)
+  joined(append(held, fetched...))
 replace: |-
-  append(held, fetched[:min(1, len(fetched))]...)
+  joined(append(held, fetched[:min(1, len(fetched))]...))
 scenario: nothing-new
 nodes: 30
 caught_by: availability

@@ -62,6 +62,19 @@ func Over(log Log, known func(o *op.Operation) bool) *Graph {
 	return g
 }
 
+// Clear makes the graph empty again. Its subscriptions go on, and hear of all that was live.
+func (g *Graph) Clear() {
+	for _, e := range slices.Concat(g.byType...) {
+		g.change(e)
+	}
+	g.Drain()
+	watches, indexed := g.watches, g.words != nil
+	*g = *Over(g.log, g.known)
+	if g.watches = watches; indexed {
+		g.IndexWords()
+	}
+}
+
 // compareNames is the canonical order of map keys: that of their encodings.
 func compareNames(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) }
 

@@ -27,6 +27,7 @@ type Founding struct {
 type Charter struct {
 	Resolver   Resolver
 	Delegation bool // admins make and remove admins, as owners do
+	Secrecy    Secrecy
 }
 
 // Resolver says what becomes of revokes that would void each other in a cycle; node/rights defines each.
@@ -97,9 +98,13 @@ func (f *Founding) Args() []byte {
 		b = appendBytes(append(b, majorArray<<5|2), f.Members[i].Identity[:])
 		b = append(b, byte(f.Members[i].Role))
 	}
-	if f.Charter != (Charter{}) {
+	if f.Resolver != StrongRemoval || f.Delegation {
 		b[0]++
 		b = appendBool(append(b, 3, majorArray<<5|2, byte(f.Resolver)), f.Delegation)
+	}
+	if f.Secrecy != Plain {
+		b[0]++
+		b = append(b, 4, byte(f.Secrecy))
 	}
 	return b
 }
@@ -166,7 +171,7 @@ func appendBool(b []byte, v bool) []byte {
 
 // FoundingOf reads the arguments of a space.create.
 func FoundingOf(args []byte) (f Founding, ok bool) {
-	ok = readOptional(args, 3, 4, func(key uint64, r *reader) {
+	ok = readOptional(args, 3, 5, func(key uint64, r *reader) {
 		switch key {
 		case 0:
 			f.Name = r.text()
@@ -186,8 +191,13 @@ func FoundingOf(args []byte) (f Founding, ok bool) {
 		case 3:
 			r.size(2)
 			resolver := r.uint()
-			if f.Charter = (Charter{Resolver(resolver), r.bool()}); resolver > uint64(Power) {
+			if f.Resolver, f.Delegation = Resolver(resolver), r.bool(); resolver > uint64(Power) {
 				r.fail("no such resolver")
+			}
+		case 4:
+			secrecy := r.uint()
+			if f.Secrecy = Secrecy(secrecy); secrecy > uint64(JoinedHistory) {
+				r.fail("no such secrecy")
 			}
 		}
 	})

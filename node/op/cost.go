@@ -12,6 +12,8 @@ const (
 	CostLookup  = 200 * time.Nanosecond
 	CostRecover = 3 * time.Microsecond // reading one record, the verification apart
 	CostPack    = 2 * time.Microsecond // putting one operation into a pack, or taking it out
+
+	CostEnvelope = 100 * time.Microsecond // making or opening one: two scalar multiplications (BenchmarkRotation)
 )
 
 // OpenCost is what it costs to open bytes of this length that were never seen before.

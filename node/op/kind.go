@@ -21,6 +21,8 @@ const (
 	RemoveReaction = "remove_reaction" // schema 2
 	StructureEdit  = "structure.edit"  // schema 2: a graph.edit that may hold the codes of schema 2 too
 	Place          = "replica.place"   // schema 2, for it changes no graph: which beacons keep the space
+	KeysShare      = "keys.share"      // schema 2: the key of an epoch, for some members of a sealed space
+	Sealed         = "sealed"          // schema 2: another kind, encrypted under such a key
 )
 
 // SchemaOf is the schema that a kind belongs to.
@@ -31,7 +33,7 @@ func SchemaOf(kind string) (schema uint64, known bool) {
 		return 1, true
 	case AddReaction, RemoveReaction, StructureEdit:
 		return 2, true
-	case Place:
+	case Place, KeysShare, Sealed:
 		return 2, true
 	}
 	return 0, false

@@ -1,9 +1,13 @@
-// Package checkers judges runs: convergence, policy, compute, delivery, durability, and the protocols of the network. The
+// Package checkers judges runs: convergence, policy, confidentiality, compute, delivery, durability, and the protocols of the network. The
 // checkers know the truth of the scenario and see every event; they decode operations themselves, re-derive what nodes claim,
 // and must not import the code that they judge.
 package checkers
 
-import "github.com/lifegraph-os/lgos-sim/sim"
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
 
 // candidate is a checker, and whether a run has what it judges.
 type candidate struct {
@@ -17,6 +21,7 @@ func candidates(t *Truth) []candidate {
 	return []candidate{
 		{newConvergence(b), true},
 		{newPolicy(b), true},
+		{newConfidentiality(b), slices.ContainsFunc(b.spaces, (*space).sealed)},
 		{newCompute(b), true},
 		{newDelivery(b), true},
 		{newDurability(b), true},

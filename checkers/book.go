@@ -26,6 +26,8 @@ type book struct {
 	people map[key]bool // identities known before the run; true for those of honest hosts alone
 	owner  map[key]key  // of a device: the identity that certified it
 
+	seeds map[key]key // of identities
+
 	liars bool // some host is not honest
 
 	asked     map[asking]*request
@@ -58,7 +60,7 @@ type mark struct {
 func newBook(t *Truth) *book {
 	b := &book{
 		truth: t, cbor: decoding(maxDepth+4, 1<<17), wide: decoding(64, math.MaxInt32), byID: map[key]*space{}, ops: map[key]*operation{}, people: map[key]bool{},
-		owner: map[key]key{}, asked: map[asking]*request{}, lost: map[sim.HostID]time.Duration{}, wrote: map[sim.HostID]bool{}, refused: map[sim.HostID]sim.Key{}, full: map[sim.HostID]sim.Key{}, signedIn: map[sim.HostID]key{}, device: map[sim.HostID]key{},
+		owner: map[key]key{}, seeds: map[key]key{}, asked: map[asking]*request{}, lost: map[sim.HostID]time.Duration{}, wrote: map[sim.HostID]bool{}, refused: map[sim.HostID]sim.Key{}, full: map[sim.HostID]sim.Key{}, signedIn: map[sim.HostID]key{}, device: map[sim.HostID]key{},
 		lives: map[sim.HostID]uint32{}, sets: [2]map[uint64][]*set{{}, {}},
 	}
 	for i, s := range t.Spaces {
@@ -77,6 +79,7 @@ func newBook(t *Truth) *book {
 	}
 	for i := range t.Hosts {
 		b.people[t.Hosts[i].Identity] = t.Hosts[i].Honest
+		b.seeds[t.Hosts[i].Identity] = t.Hosts[i].Seed
 	}
 	for i := range t.Hosts { // an identity that a liar has too is not honest
 		if !t.Hosts[i].Honest {
@@ -189,6 +192,7 @@ func (b *book) keep(o *operation) {
 		o.number = b.ops[o.id].number
 	}
 	b.ops[o.id] = o
+	b.decipher(o)
 	if o.reason == "" && o.head.Seq == 1 {
 		b.owner[o.chain.device] = array(o.head.Identity)
 	}

@@ -188,8 +188,8 @@ func (c *convergence) origin(o *operation) string {
 	case "compute.result", "compute.accept", "compute.extend":
 		return "" // made by the node for a task, not for a request
 	}
-	if c.upkeep(o) {
-		return ""
+	if c.upkeep(o) || o.share != nil {
+		return "" // the node's own doing, which others judge
 	}
 	r := c.book.asked[asking{o.host, o.request}]
 	if r == nil && o.kind == "compute.offer" {
@@ -244,7 +244,7 @@ func (c *convergence) state(at time.Duration, k holding, v sim.View, void []byte
 	if len(k.set.bad) > 0 {
 		return
 	}
-	s := k.set.stateOf(k.schema, void)
+	s := k.set.stateOf(k.schema, void, c.unread(k.set, c.signedIn[k.host])...)
 	if s.want == nil && *budget >= len(k.set.ops) {
 		*budget -= len(k.set.ops)
 		c.sets++

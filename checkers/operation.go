@@ -62,6 +62,9 @@ type operation struct {
 	resolved bool          // its causes are known too, and what follows is filled
 	reading  *spec.Reading // of rawBody; nil until it is folded
 
+	box   *box      // if it is sealed; once that is opened, kind, schema and rawBody are what it hid
+	share *keyShare // if it gives out a key
+
 	space  *space
 	index  int // in space.ops: causes before effects
 	number int // of all operations, as they were learned

@@ -45,6 +45,7 @@ type rule struct {
 	revoke  bool
 	genesis bool
 	charter charter     // of the genesis
+	secrecy int         // likewise
 	roles   map[key]int // what it grants; for a revoke every one that it names, with 0
 	named   []key       // ascending
 	past    bitset      // of operations, by index: all that precede it
@@ -71,11 +72,12 @@ func (b *book) readRule(o *operation) (*rule, error) {
 				Role     int
 			} `cbor:"2,keyasint"`
 			Charter charter `cbor:"3,keyasint"`
+			Secrecy int     `cbor:"4,keyasint"`
 		}
 		if err := b.cbor.Unmarshal(o.args, &a); err != nil {
 			return nil, err
 		}
-		r.genesis, r.charter = true, a.Charter
+		r.genesis, r.charter, r.secrecy = true, a.Charter, a.Secrecy
 		for _, p := range a.People {
 			if err := name(p.Identity, p.Role); err != nil {
 				return nil, err

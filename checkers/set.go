@@ -168,6 +168,7 @@ func (b *book) fill(v sim.View, h sim.HostID, k *set) {
 		case o.space != s:
 			k.bad = append(k.bad, bad{o.id, o, step.RefuseSpace, "it belongs to another space"})
 		default:
+			b.unseal(o)
 			if k.ops = append(k.ops, o); !o.held {
 				o.held, o.heldAt = true, b.snap.at
 			}

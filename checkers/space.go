@@ -17,6 +17,7 @@ type space struct {
 	rulings map[string]*ruling
 	seqs    map[chainSeq]*operation
 	forked  []*forked
+	epochs  []*epoch // of a sealed space, as they were learned
 }
 
 type chainSeq struct {

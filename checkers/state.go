@@ -3,6 +3,7 @@ package checkers
 import (
 	"bytes"
 	"fmt"
+	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/crdt/spec"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -12,8 +13,9 @@ import (
 type state struct {
 	schema uint8
 	void   []byte
-	want   []byte // by the specs; nil while not folded
-	got    []byte // what the first host asked said
+	unread []*epoch // whose keys they lack
+	want   []byte   // by the specs; nil while not folded
+	got    []byte   // what the first host asked said
 	teller sim.HostID
 
 	scenery *scenery // for views; nil while nobody asked
@@ -26,7 +28,7 @@ func schemaOf(kind string) uint8 {
 		"send_message", "edit_message", "delete_message", "compute.offer", "compute.task", "compute.extend",
 		"compute.result", "compute.accept":
 		return 1
-	case "add_reaction", "remove_reaction", "structure.edit", placeKind:
+	case "add_reaction", "remove_reaction", "structure.edit", placeKind, shareKind, sealedKind:
 		return 2
 	}
 	return 0
@@ -48,14 +50,14 @@ func projects(o *operation, schema uint8) bool {
 	return s != 0 && s <= schema && uint64(s) == o.head.Schema
 }
 
-// stateOf finds or makes the record of a schema and a void set.
-func (k *set) stateOf(schema uint8, void []byte) *state {
+// stateOf finds or makes the record of a schema, a void set, and the epochs that cannot be read.
+func (k *set) stateOf(schema uint8, void []byte, unread ...*epoch) *state {
 	for _, s := range k.states {
-		if s.schema == schema && bytes.Equal(s.void, void) {
+		if s.schema == schema && bytes.Equal(s.void, void) && slices.Equal(s.unread, unread) {
 			return s
 		}
 	}
-	s := &state{schema: schema, void: bytes.Clone(void)}
+	s := &state{schema: schema, void: bytes.Clone(void), unread: unread}
 	k.states = append(k.states, s)
 	return s
 }
@@ -79,7 +81,7 @@ func (k *set) fold(s *state) error {
 	}
 	ops := make([]spec.Op, 0, len(k.ops))
 	for _, o := range k.ops {
-		if schemaOf(o.kind) == 0 || uint64(schemaOf(o.kind)) != o.head.Schema {
+		if schemaOf(o.kind) == 0 || uint64(schemaOf(o.kind)) != o.head.Schema || o.box != nil && slices.Contains(s.unread, o.box.epoch) {
 			continue
 		}
 		x := o.toSpec()

@@ -49,6 +49,7 @@ type Host struct {
 	Nodeless bool     // a signaling service or a relay: not Honest, which is said of nodes, and no liar either
 	Liar     string   // the name of its misbehaviour; empty for an honest host
 	Identity [32]byte // public key of the person beside it; zero where there is none
+	Seed     [32]byte // of her private key
 	Spaces   [][32]byte
 	Degree   int   // connections of a server at most; 0 of a tab
 	Protocol uint8 // the highest that its kernel speaks

@@ -103,7 +103,7 @@ func (c *convergence) rebuilt(at time.Duration, k holding, watched []*request, v
 		return false
 	}
 	void, ok := answer(v, k.host, step.InspectVoid, k.space.id)
-	st := k.set.stateOf(k.schema, void)
+	st := k.set.stateOf(k.schema, void, c.unread(k.set, c.signedIn[k.host])...)
 	if !ok || st.want == nil {
 		return false // it was not folded, or that is told elsewhere
 	}

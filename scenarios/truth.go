@@ -17,7 +17,7 @@ func (b *build) tell(net *netsim.Network, seats []sim.Seat) *checkers.Truth {
 	for i := range b.cast.members {
 		m := &b.cast.members[i]
 		v := m.group.Kernel // kernel n speaks up to protocol n and knows schemas up to n or 2, whatever the node says of it
-		h := checkers.Host{Honest: seats[i].Liar == "", Liar: seats[i].Liar, Identity: m.identity, Protocol: v, Schema: min(v, 2), Then: m.group.Then}
+		h := checkers.Host{Honest: seats[i].Liar == "", Liar: seats[i].Liar, Identity: m.identity, Seed: m.seed, Protocol: v, Schema: min(v, 2), Then: m.group.Then}
 		for _, k := range m.spaces {
 			if m.absent {
 				break

@@ -7,6 +7,7 @@ func All() []Scenario {
 	return append(portable(),
 		twoWriters(),
 		duels(), coup(), backdaters(),
+		sealedDay(), evictions(), thieves(), sealedForks(),
 		signalingDown(), relayFamine(), relayRations(), natHell(),
 		beaconLoss(), beaconAmnesia(), allBeaconsDown(), allClientsClosed(), minority(), spaceMigration(), beaconReplacement(), twoBeaconsDie(), falseSuspicion(),
 		wideGraph(), priorityBeacons(), keepersCutOff(), bareLies(), nothingNew(), longFetch(),

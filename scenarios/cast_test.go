@@ -57,6 +57,11 @@ func TestBefriend(t *testing.T) {
 	}
 }
 
+// plainLiars are all but the thief, who has nothing to steal where no space is sealed.
+func plainLiars() []string {
+	return slices.DeleteFunc(byzantine.Kinds(), func(kind string) bool { return kind == (*byzantine.Thief)(nil).Kind() })
+}
+
 // TestMainCast holds the main job to whom it must seat.
 func TestMainCast(t *testing.T) {
 	s := allAtOnce()
@@ -76,7 +81,7 @@ func TestMainCast(t *testing.T) {
 				old++
 			}
 		}
-		if 10*liars < nodes || len(strategies) != len(byzantine.Kinds()) || 5*old < nodes || len(c.spaces) != 3 || 5*len(c.seats()["authors"]) < nodes {
+		if 10*liars < nodes || len(strategies) != len(plainLiars()) || 5*old < nodes || len(c.spaces) != 3 || 5*len(c.seats()["authors"]) < nodes {
 			t.Errorf("of %d nodes %d lie in %d ways, %d are old, %d are authors, in %d spaces", nodes, liars, len(strategies), old, len(c.seats()["authors"]), len(c.spaces))
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 )
 
 // Charter is what the genesis of a space lays down about rights (SEC-1). A space without one has strong removal and no delegation.
@@ -13,11 +14,31 @@ type Charter struct {
 	Space      string `yaml:"space"`
 	Resolver   string `yaml:"resolver,omitempty"`   // of revokes that void each other: strong-removal (the default), seniority or power
 	Delegation bool   `yaml:"delegation,omitempty"` // admins make and remove admins, as owners do
+	Sealed     string `yaml:"sealed,omitempty"`     // bodies are encrypted, and who joins reads the history too (shared) or only what follows (joined)
 }
 
 // resolvers are their names, by number.
 func resolvers() []string {
 	return []string{op.StrongRemoval.String(), op.Seniority.String(), op.Power.String()}
+}
+
+// secrecies are their names, by number.
+func secrecies() []string { return []string{"", op.SharedHistory.String(), op.JoinedHistory.String()} }
+
+// needsPlain names something of the scenario that reads bodies without a key, or is empty.
+func (s *Scenario) needsPlain() string {
+	for _, w := range s.Work {
+		switch w.Spec.(type) {
+		case *workload.Compute, *workload.Quorum, *workload.Across:
+			return "work of kind " + w.Kind()
+		}
+	}
+	for _, g := range s.Groups {
+		if s.kernel(g) == 1 || g.Then == 1 || g.Keeper {
+			return "group " + g.Name + ", of keepers or of kernel 1,"
+		}
+	}
+	return ""
 }
 
 // charterBounds finds what is wrong with the charters.
@@ -30,6 +51,10 @@ func (s *Scenario) charterBounds() error {
 			return fmt.Errorf("charters[%d].space: %s has a charter already; leave one out", i, c.Space)
 		case c.Resolver != "" && !slices.Contains(resolvers(), c.Resolver):
 			return fmt.Errorf("charters[%d].resolver: %q is none of %s", i, c.Resolver, strings.Join(resolvers(), ", "))
+		case !slices.Contains(secrecies(), c.Sealed):
+			return fmt.Errorf("charters[%d].sealed: %q is none of %s", i, c.Sealed, strings.Join(secrecies()[1:], ", "))
+		case c.Sealed != "" && s.needsPlain() != "":
+			return fmt.Errorf("charters[%d].sealed: %s cannot do with sealed spaces; leave one of the two out", i, s.needsPlain())
 		}
 	}
 	return nil
@@ -39,7 +64,7 @@ func (s *Scenario) charterBounds() error {
 func (s *Scenario) charter(space string) op.Charter {
 	for _, c := range s.Charters {
 		if c.Space == space {
-			return op.Charter{Resolver: op.Resolver(max(0, slices.Index(resolvers(), c.Resolver))), Delegation: c.Delegation}
+			return op.Charter{Resolver: op.Resolver(max(0, slices.Index(resolvers(), c.Resolver))), Delegation: c.Delegation, Secrecy: op.Secrecy(slices.Index(secrecies(), c.Sealed))}
 		}
 	}
 	return op.Charter{}

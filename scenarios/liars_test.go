@@ -11,7 +11,7 @@ import (
 func TestLiesAreDelivered(t *testing.T) {
 	for name, liar := range map[string]byzantine.Spec{
 		"equivocators": &byzantine.Equivocator{}, "forgers": &byzantine.Forger{}, "trespassers": &byzantine.Trespasser{}, "misfits": &byzantine.Misfit{},
-		"withholders": &byzantine.Withholder{}, "hoarders": &byzantine.Hoarder{}, "boasters": &byzantine.Boaster{},
+		"withholders": &byzantine.Withholder{}, "hoarders": &byzantine.Hoarder{}, "boasters": &byzantine.Boaster{}, "thieves": &byzantine.Thief{},
 	} {
 		for _, kernel := range []uint8{2, 3} { // liars wait for frames that set them off, and each has others
 			s, _ := scenarios.Find(name)

@@ -69,9 +69,9 @@ func sometimes() []moment {
 }
 
 // neverDrawn are the kinds that no draw has. Where colluders meet, a quorum falls, and the run fails as it must. Tabs that are left
-// and closed take minutes to show, and have scenarios of their own.
+// and closed take minutes to show, and have scenarios of their own, as thieves have, who need a sealed space.
 func neverDrawn() []string {
 	return []string{
-		(&byzantine.Colluder{}).Kind(), (&fault.HiddenTabSpec{}).Kind(), (&fault.FrozenTabSpec{}).Kind(), (&fault.ClosedTabSpec{}).Kind(),
+		(&byzantine.Colluder{}).Kind(), (&byzantine.Thief{}).Kind(), (&fault.HiddenTabSpec{}).Kind(), (&fault.FrozenTabSpec{}).Kind(), (&fault.ClosedTabSpec{}).Kind(),
 	}
 }

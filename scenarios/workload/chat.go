@@ -24,6 +24,7 @@ type Chat struct {
 	Refile     float64  `yaml:"refile,omitempty"`   // so large a share moves a message to another channel, or takes it out of its own
 	Ahead      bool     `yaml:"ahead,omitempty"`    // people react also where their host's kernel does not know reactions
 	Moderate   bool     `yaml:"moderate,omitempty"` // people write nothing: they edit and delete what others wrote, as admins may
+	Canaries   bool     `yaml:"canaries,omitempty"` // each text ends with 32 random letters, which confidentiality looks for where they must not be
 }
 
 func (*Chat) Kind() string { return "chat" }
@@ -85,10 +86,14 @@ func (c *Chat) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 
 // manners are the arguments of what only some people do.
 func (c *Chat) manners() []sim.Arg {
+	list := c.shares()
 	if c.Moderate {
-		return append(c.shares(), sim.Arg{Name: "moderates", Value: "yes"})
+		list = append(list, sim.Arg{Name: "moderates", Value: "yes"})
 	}
-	return c.shares()
+	if c.Canaries {
+		list = append(list, sim.Arg{Name: "canaries", Value: "yes"})
+	}
+	return list
 }
 
 // shares are the arguments of deeds of which people do a share.

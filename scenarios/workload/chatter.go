@@ -18,6 +18,7 @@ type chatter struct {
 	reacts    bool
 	watch     bool
 	moderates bool
+	canaries  bool
 	rename    float64
 	twice     float64
 	refile    float64
@@ -63,7 +64,7 @@ func newChatter(a args) (sim.Person, error) {
 		return nil, err
 	}
 	twice, err := a.share("twice")
-	return &chatter{user: u, opens: opens, reacts: a.text("reacts") == "true", watch: a.text("watch") == "yes", moderates: a.text("moderates") == "yes", rename: rename, twice: twice, refile: refile}, err
+	return &chatter{user: u, opens: opens, reacts: a.text("reacts") == "true", watch: a.text("watch") == "yes", moderates: a.text("moderates") == "yes", canaries: a.text("canaries") == "yes", rename: rename, twice: twice, refile: refile}, err
 }
 
 func (c *chatter) Wake(_ step.Now, h *sim.Hands) {
@@ -75,7 +76,7 @@ func (c *chatter) Wake(_ step.Now, h *sim.Hands) {
 		return
 	}
 	if c.opens > 0 && !c.opened {
-		_, c.opened = c.ask(h, "create_channel", map[string]any{"name": fmt.Sprintf("channel of host %d", h.Host())})
+		_, c.opened = c.ask(h, "create_channel", map[string]any{"name": fmt.Sprintf("channel of host %d", h.Host()) + c.canary(h)})
 		due--
 	}
 	c.waiting += due
@@ -188,7 +189,7 @@ func (c *chatter) act(h *sim.Hands) {
 	}
 	switch d := r.IntN(100); {
 	case d < 4:
-		c.ask(h, "create_thread", map[string]any{"channel": channel, "title": fmt.Sprintf("thread %d of host %d", d, h.Host())})
+		c.ask(h, "create_thread", map[string]any{"channel": channel, "title": fmt.Sprintf("thread %d of host %d", d, h.Host()) + c.canary(h)})
 	case d < 18 && len(c.mine) > 0:
 		c.ask(h, "edit_message", map[string]any{"message": c.mine[r.IntN(len(c.mine))], "text": c.words(h)})
 	case d < 22 && len(c.mine) > 1:
@@ -283,7 +284,19 @@ func (c *chatter) words(h *sim.Hands) string {
 	for range 2 + r.IntN(9) {
 		text += " " + vocabulary()[r.IntN(len(vocabulary()))]
 	}
-	return text
+	return text + c.canary(h)
+}
+
+// canary is a word that nobody else will ever write, where the work asks for such.
+func (c *chatter) canary(h *sim.Hands) string {
+	if !c.canaries {
+		return ""
+	}
+	letters := make([]byte, 32)
+	for i := range letters {
+		letters[i] = 'a' + byte(h.Rand().IntN(26))
+	}
+	return " canary:" + string(letters)
 }
 
 func emojis() []string { return []string{"👍", "🎉", "❤️", "🤔"} }

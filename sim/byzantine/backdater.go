@@ -71,11 +71,6 @@ func avenge(l *liar, log *journal.Log, revoke *journal.Entry, out *step.Effects)
 	for i, d := range []op.Draft{blank.draft, rights.Grant([]op.Key{me}, max(role(me), op.Member)), rights.Revoke(whom)} {
 		p := *blank
 		p.draft, p.header.Incarnation = d, 1<<40+uint64(revoke.Index)<<2+uint64(i)
-		b := p.sign(l.node.Insides().Signer.Device())
-		for _, link := range l.node.Insides().Links {
-			if link.Open(log.ID) {
-				push(link, log.ID, (*Backdater).Lies(nil)[i], out, b)
-			}
-		}
+		l.spread(log.ID, (*Backdater).Lies(nil)[i], p.sign(l.node.Insides().Signer.Device()), out)
 	}
 }

@@ -4,6 +4,8 @@
 package byzantine
 
 import (
+	"crypto/ed25519"
+
 	"github.com/lifegraph-os/lgos-sim/node"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -110,6 +112,18 @@ func push(l *overlay.Link, space op.SpaceID, kind string, out *step.Effects, ops
 	lie(out, kind, out.Send(l.Conn, step.Reliable, frame))
 }
 
+// spread pushes an operation over all links that are open for its space.
+func (l *liar) spread(space op.SpaceID, kind string, o []byte, out *step.Effects) {
+	for _, link := range l.node.Insides().Links {
+		if link.Open(space) {
+			push(link, space, kind, out, o)
+		}
+	}
+}
+
+// identity is that of the person beside it, whether she has signed in or not.
+func (l *liar) identity() op.Key { return op.KeyOf(ed25519.NewKeyFromSeed(l.env.Identity[:])) }
+
 // brought gives the operations of a frame that carries any, as a push.
 func brought(f wire.Frame) (p *wire.Push, ok bool) {
 	g, ok := f.(*wire.Gossip)
@@ -146,6 +160,7 @@ func kinds() []func() Spec {
 		func() Spec { return &Colluder{} },
 		func() Spec { return &Boaster{} },
 		func() Spec { return &Backdater{} },
+		func() Spec { return &Thief{} },
 	}
 }
 

@@ -51,11 +51,7 @@ func (s *meddler) meddle(l *liar, log *journal.Log, task *op.Operation, out *ste
 		p.draft = op.Draft{Kind: kind, Args: args}
 		b := p.sign(l.node.Insides().Signer.Device())
 		own.last, own.seq, own.clock = p.id(), p.header.Seq, p.header.Clock
-		for _, link := range l.node.Insides().Links {
-			if link.Open(log.ID) {
-				push(link, log.ID, lie, out, b)
-			}
-		}
+		l.spread(log.ID, lie, b, out)
 		return p.id()
 	}
 	id := say("result of nobody who was asked", op.ComputeResult, result.Args())

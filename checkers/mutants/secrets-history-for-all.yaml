@@ -1,0 +1,10 @@
+about: Who joins is given the old keys also where history is not shared.
+file: node/rights/secrets/rotation.go
+find: |-
+  if k.secrecy() != op.SharedHistory {
+replace: |-
+  if k.secrecy() == op.Plain {
+scenario: evictions
+nodes: 30
+caught_by: confidentiality
+silent: [convergence, policy, delivery]

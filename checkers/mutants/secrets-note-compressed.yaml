@@ -1,0 +1,13 @@
+about: A node notes the key of each epoch that it passes on as a zlib stream, in stored blocks of 16 bytes.
+file: node/rights/secrets/rotation.go
+find: |-
+  drafts := Shares(v.Log.ID, *e.key, to, begins, v.random)
+replace: |-
+  drafts := Shares(v.Log.ID, *e.key, to, begins, v.random)
+  	if !begins {
+  		v.out.Note(step.NoteCache).Data = slices.Concat([]byte{0x78, 1, 0, 16, 0, 239, 255}, e.key[:16], []byte{1, 16, 0, 239, 255}, e.key[16:])
+  	}
+scenario: evictions
+nodes: 30
+caught_by: confidentiality
+silent: [convergence, policy, delivery]

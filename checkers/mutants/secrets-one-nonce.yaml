@@ -1,0 +1,10 @@
+about: All boxes have the same nonce.
+file: node/rights/secrets/rotation.go
+find: |-
+  k.draw(box.Nonce[:])
+replace: |-
+  k.draw(box.Nonce[:0])
+scenario: sealed-day
+nodes: 30
+caught_by: confidentiality
+silent: [convergence, policy, delivery]

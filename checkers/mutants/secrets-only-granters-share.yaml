@@ -1,0 +1,10 @@
+about: Nobody passes on the keys that a granter did not know of.
+file: node/sealed.go
+find: |-
+  n.keys.Identity()) >= op.Member
+replace: |-
+  n.keys.Identity()) > op.Owner
+scenario: evictions
+nodes: 30
+caught_by: confidentiality
+silent: [convergence, policy, delivery]

@@ -1,0 +1,10 @@
+about: A writer takes any epoch that was given to members alone.
+file: node/rights/secrets/rotation.go
+find: |-
+  return s.Begins && v.stands(s.index) && !slices
+replace: |-
+  return s.Begins && !v.stands(s.index) || s.Begins && !slices
+scenario: thieves
+nodes: 30
+caught_by: confidentiality
+silent: [convergence, policy, delivery]

@@ -1,0 +1,10 @@
+about: The epoch that follows a node's own revoke is for those whom it removes too.
+file: node/rights/secrets/rotation.go
+find: |-
+  delete(roles, who)
+replace: |-
+  roles[who] = op.Guest
+scenario: evictions
+nodes: 30
+caught_by: confidentiality
+silent: [convergence, policy, delivery]

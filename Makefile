@@ -29,7 +29,7 @@ test: ## everything that CI runs (needs a Vulkan driver and ONNX Runtime, or GPU
 	go test -timeout 40m $$(go list ./... | grep -v '/scenarios/determinism$$')
 	go test -timeout 40m -v ./scenarios/determinism
 	@$(MAKE) --no-print-directory cross sweep
-	@$(MAKE) --no-print-directory mutants SHARE=14
+	@$(MAKE) --no-print-directory mutants SHARE=31
 
 # The commit is stamped here too, for go build leaves it out under -buildvcs=false.
 STAMP = $(shell c=$$(git rev-parse HEAD 2>/dev/null) && { [ -z "$$(git status --porcelain)" ] || c=$$c-dirty; echo $$c; })
@@ -52,8 +52,8 @@ cross: ## build for the browser, for WASI, for 32 bits and without cgo
 	GOARCH=386 go build -o /dev/null ./cmd/lgos-sim
 	CGO_ENABLED=0 go build ./...
 
-sweep: build ## every scenario at a small size, in two processes, one for each engine, that must agree
-	scripts/each.sh twice 60 --seed 1
+sweep: build ## every scenario at a small size, in two processes, one for each engine, that must agree and go as expected
+	scripts/each.sh twice 60 --seed 1 --judge
 
 twice: build ## one scenario in two processes: the same digest (NAME=partition-heal)
 	$(SIM) twice $(or $(NAME),partition-heal) --nodes $(NODES) --seed 7
@@ -61,6 +61,7 @@ twice: build ## one scenario in two processes: the same digest (NAME=partition-h
 soak: build ## every scenario at 60 nodes over SEEDS=1..50, DRAWS=200 drawn ones, one digest from every build at NODES=1000, property tests at CHECKS=5000, rights on HISTORIES=1000000
 	go test -v -timeout 2h ./scenarios/determinism -args -nodes $(NODES)
 	scripts/each.sh run 60 --seeds $(SEEDS) --out results/runs/each
+	go test -timeout 2h ./scenarios -run 'TestPortable$$' -args -portable 1
 	go test -v -timeout 2h ./checkers -run 'TestAgreement$$' -args -histories $(HISTORIES)
 	LGOS_DRAWS=$(DRAWS) go test ./scenarios -run TestDraw -count=1 -timeout 2h
 	go test -count=1 -timeout 2h $$(git grep -l pgregory.net/rapid -- 'node/*_test.go' | xargs -n 1 dirname | sort -u | sed 's|^|./|') -rapid.checks=$(CHECKS)

@@ -314,6 +314,19 @@ func TestTwice(t *testing.T) {
 	}
 }
 
+// TestTwiceJudges: two processes may agree on a run that goes wrong.
+func TestTwiceJudges(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "hopeless.yaml")
+	if err := os.WriteFile(file, []byte(must(t, "describe", "calm-day")+"expect: [fail policy]\n"), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	line := append([]string{"twice", file}, small...)
+	must(t, line...)
+	if code, text, _ := command(t, append(line, "--judge")...); code != exitFail || !strings.Contains(text, "same digest, and") {
+		t.Errorf("exit %d\n%s", code, text)
+	}
+}
+
 // TestMistakes: each is exit 3 with a message that says what to do.
 func TestMistakes(t *testing.T) {
 	dir := t.TempDir()

@@ -25,6 +25,7 @@ func newTwice() *cobra.Command {
 	var nodes, workers int
 	var set []string
 	var device string
+	var judge bool
 	cmd := &cobra.Command{
 		Use:   "twice NAME|FILE…",
 		Short: "Run a scenario in two processes, one for each engine, and compare",
@@ -65,6 +66,11 @@ func newTwice() *cobra.Command {
 					failed = exit{exitFail, "two processes came to different ends"}
 					continue
 				}
+				if g := records[0].Grade(); judge && g.Outcome != results.Pass {
+					p.row(fmt.Sprintf("%s %-18s ", p.mark(results.Fail, 7), s.Name), fmt.Sprintf("same digest, and %s: %s: %s; %s", g.Outcome, g.Name, g.Why, records[0].Command()))
+					failed = exit{exitFail, "a run did not go as its scenario expects"}
+					continue
+				}
 				p.row(fmt.Sprintf("%s %-18s ", p.mark(results.Pass, 7), s.Name), fmt.Sprintf("same digest %s, %s events", records[0].Digest, results.Integer(records[0].Events)))
 			}
 			return failed
@@ -75,6 +81,7 @@ func newTwice() *cobra.Command {
 	cmd.Flags().IntVar(&workers, "workers", 2, "workers of the second process; 0 is the sequential engine again")
 	cmd.Flags().StringArrayVar(&set, "set", nil, "set `KEY=VALUE` of the scenario")
 	cmd.Flags().StringVar(&device, "device", "cpu", "what computes jobs: cpu, webgpu or auto")
+	cmd.Flags().BoolVar(&judge, "judge", false, "also fail where a run does not go as its scenario expects")
 	return cmd
 }
 

@@ -21,7 +21,7 @@ import (
 
 var histories = flag.Int("histories", 6000, "on how many histories the two derivations of rights are compared")
 
-// club is how drawn histories begin: an owner, three admins, a member and a stranger.
+// club is how drawn histories begin: an owner, three admins, a member and two strangers. The last three keep the time.
 type club struct {
 	charter op.Charter
 	people  []op.Key
@@ -34,11 +34,12 @@ func clubs(t *testing.T) (all []*club) {
 	for n := range 9 {
 		c := &club{charter: op.Charter{Resolver: op.Resolver(n % 3), Delegation: n >= 3}, store: op.NewStore(1 << 20)}
 		f := op.Founding{Charter: c.charter}
-		for i, role := range []op.Role{op.Owner, op.Admin, op.Admin, op.Admin, op.Member, op.None} {
+		for i, role := range []op.Role{op.Owner, op.Admin, op.Admin, op.Admin, op.Member, op.None, op.None} {
 			if c.people = append(c.people, public(seeded(fmt.Sprint(n, i)))); role != op.None {
 				f.Members = append(f.Members, op.Membership{Identity: c.people[i], Role: role})
 			}
 		}
+		f.Timekeepers = slices.SortedFunc(slices.Values(c.people[4:]), op.Key.Compare)
 		var err error
 		if c.genesis, err = c.store.Open(rights.Genesis(f, [32]byte(seeded(fmt.Sprint(n, 0)).Seed()), [32]byte{1}, 1)); err != nil {
 			t.Fatal(err)
@@ -58,7 +59,8 @@ type chronicle struct {
 	fired    func(rule string)
 }
 
-// draw writes 30 admissible operations on three branches that meet now and then. Some are back-dated, and some fork their chains.
+// draw writes 30 admissible operations on three branches that meet now and then. Some are back-dated, and some fork their chains. One in
+// four is about passes, and begins with a node and a pass for each stranger.
 func (c *club) draw(draw func(n int) int, fired func(string)) *chronicle {
 	h := &chronicle{club: c, fired: fired, book: newBook(&Truth{Spaces: []Space{{ID: c.genesis.Space}}})}
 	genesis := c.opened
@@ -66,15 +68,29 @@ func (c *club) draw(draw func(n int) int, fired func(string)) *chronicle {
 	h.book.resolve(h.book.adopt(&genesis))
 	h.admitted = []*op.Operation{c.genesis}
 	var heads [3][]*op.Operation
-	var last [3][6]*op.Operation
-	var refused [3][6]bool // the last time: they are drawn less often
+	var last [3][7]*op.Operation
+	var refused [3][7]bool // the last time: they are drawn less often
+	lends := draw(4) == 3
+	if lends {
+		h.write(c.people[0], op.Draft{Kind: op.GraphEdit, Mutations: []op.Mutation{{Code: op.CreateNode, Type: "a"}}}, nil, h.admitted)
+	}
+	for holder := 5; lends && holder <= 6; holder++ {
+		by, kind := holder-1, op.RightsDelegate
+		if draw(3) == 0 {
+			by, kind = draw(4), op.RightsGrant
+		}
+		h.write(c.people[by], rights.Change(kind, h.pass(holder, draw)), nil, h.admitted[len(h.admitted)-1:])
+	}
 	for i := range heads {
-		heads[i] = h.admitted[:1:1]
+		heads[i] = []*op.Operation{h.admitted[len(h.admitted)-1]}
 	}
 	for len(h.admitted) <= 30 {
-		branch, who := draw(3), draw(len(c.people))
+		branch, who := draw(3), draw(6)
+		if lends && draw(2) == 1 {
+			who = 4 + draw(3)
+		}
 		for try := 0; try < 4 && refused[branch][who]; try++ {
-			who = draw(len(c.people))
+			who = draw(6)
 		}
 		causes, prev := heads[branch], last[branch][who]
 		switch draw(24) {
@@ -95,12 +111,72 @@ func (c *club) draw(draw func(n int) int, fired func(string)) *chronicle {
 		case 5, 6, 7:
 			d = rights.Grant(named, []op.Role{op.Admin, op.Admin, op.Member, op.Guest}[draw(4)])
 		}
+		if lends && draw(6) > 0 {
+			d = h.lend(who, draw)
+		}
 		o := h.write(c.people[who], d, prev, causes)
 		if refused[branch][who] = o == nil; o != nil {
 			heads[branch], last[branch][who] = []*op.Operation{o}, o
 		}
 	}
 	return h
+}
+
+// element draws the first node, or what another operation may have made.
+func (h *chronicle) element(draw func(n int) int) op.Element {
+	return op.ElementOf(h.admitted[max(1, draw(2)*draw(len(h.admitted)))].ID, 0)
+}
+
+func (h *chronicle) pass(holder int, draw func(n int) int) op.Change {
+	either := func(names ...string) []string { return names[draw(len(names)):][:1] }
+	c := op.Change{Who: h.people[holder:][:1], Role: op.Member - op.Role(draw(8)/7)}
+	switch draw(5) {
+	case 0, 1:
+		c.Terms.Until = uint64(1 + draw(2))
+	case 2:
+		c.Terms.Epoch = uint64(1 + draw(2))
+	}
+	for range draw(5) / 2 {
+		c.Terms.Policy = append(c.Terms.Policy, [...]op.Clause{
+			{Kinds: either(op.GraphEdit, op.SendMessage)}, {Types: either("a", "b")}, {Fields: either("x", "y")}, {Under: h.element(draw)},
+			{Types: []string{"a", "in"}, Under: h.element(draw)},
+		}[draw(5)])
+	}
+	return c
+}
+
+// lend draws a write that policies can tell from others, a pass, or its end.
+func (h *chronicle) lend(who int, draw func(n int) int) (d op.Draft) {
+	element := func() op.Element { return h.element(draw) }
+	c := h.pass(4+min(draw(4), 2), draw)
+	switch n := draw(16); {
+	case n < 4 && who < 4:
+		return rights.Change(op.RightsGrant, c)
+	case n < 2 || n == 4:
+		return rights.Change(op.RightsDelegate, c)
+	case n == 5:
+		return rights.Change(op.RightsRecall, op.Change{Who: c.Who})
+	case n < 9 && who == 0:
+		return op.Draft{Kind: op.RightsEpoch, Args: op.Tick(1 + draw(2)).Args()}
+	case n == 6 || n == 7:
+		return op.Draft{Kind: op.RightsTime, Args: op.Tick(1 + draw(2)).Args()}
+	}
+	d.Kind = [...]string{op.GraphEdit, op.GraphEdit, op.SendMessage, op.ComputeOffer}[draw(4)]
+	switch draw(6) {
+	case 0:
+		d.Add(op.Mutation{Code: op.Register, Element: element(), Prop: "xy"[draw(2):][:1], Value: []byte{0}})
+	case 1:
+		d.Add([...]op.Mutation{{Code: op.Delete, Element: element()}, {Code: op.Move, Element: element(), From: element(), To: element()}}[draw(2)])
+	default:
+		ends := [2]op.Element{d.Add(op.Mutation{Code: op.CreateNode, Type: "ab"[draw(2):][:1]}), element()}
+		if n := draw(3); n < 2 {
+			d.Add(op.Mutation{Code: op.CreateRelation, Type: "in", From: ends[n], To: ends[1-n]})
+		}
+	}
+	if d.Kind == op.ComputeOffer {
+		d.Args = new(op.Offer).Args()
+	}
+	return d
 }
 
 // write has the judge look at an operation, and gives it if it is admissible.
@@ -119,12 +195,18 @@ func (h *chronicle) write(who op.Key, d op.Draft, prev *op.Operation, causes []*
 	slices.SortFunc(o.Deps, op.ID.Compare)
 	o.Clock++
 	o.ID = sha256.Sum256(append(op.AppendHeader([]byte{byte(len(h.all))}, &o.Header), d.Args...))
+	if d.Mutations != nil {
+		read, _ := o.Unsealed((&op.Draft{Kind: op.GraphEdit, Mutations: d.Mutations}).Body()) // which decodes it
+		o.Mutations = read.Mutations
+	}
 	head.Seq, head.Clock = o.Seq, o.Clock
 	x := &operation{id: o.ID, index: -1, head: head, kind: o.Kind, args: o.Args, rawBody: d.Body(), chain: chain{who, o.Incarnation}}
 	h.book.keep(x)
 	h.book.resolve(x)
 	if h.all = append(h.all, o); x.reason != "" {
-		h.fired("refused for " + x.reason)
+		if h.fired("refused for " + x.reason); x.rule == nil && x.space.ruling(x.past, nil).roleIn(x.past)(who) >= member {
+			h.fired("refused by a policy")
+		}
 		return nil
 	}
 	h.admitted = append(h.admitted, o)
@@ -209,10 +291,13 @@ func (h *chronicle) count(v *ruling) {
 			if slices.ContainsFunc(r.named, func(who key) bool { return !v.binds(r, who) }) {
 				h.fired("revoke binds some")
 			}
+		case r != nil && r.firm():
 		case v.forked(o):
 			h.fired("void by a fork")
 		case v.overtaken(o):
 			h.fired("void by a concurrent revoke")
+		case r == nil && v.space.passed(o.author) && v.granted(o.past)(o.author) < member:
+			h.fired(passed(v, o))
 		case !v.entitled(o):
 			h.fired("void by a void grant")
 		case r != nil && slices.ContainsFunc(v.space.revokes[r.named[0]], func(by *rule) bool { return by.crosses(o) && v.binds(by, r.named[0]) }):
@@ -238,6 +323,38 @@ func (h *chronicle) count(v *ruling) {
 			h.fired("cycle decided by key or id")
 		}
 	}
+}
+
+// passed tells what decided on a write whose author has no more than passes.
+func passed(v *ruling, o *operation) string {
+	without := func(kind string) bool {
+		w := *v
+		w.rules = slices.Clone(v.rules)
+		for _, r := range v.space.ends {
+			if r.kind == kind {
+				w.rules.remove(r.number)
+			}
+		}
+		return w.entitled(o)
+	}
+	under := func(p *rule) bool {
+		return p.roles[o.author] > 0 && o.past.has(p.number) && len(p.terms.Policy) == 1 && p.terms.Policy[0].root() != element{} && p.terms.permits(o)
+	}
+	switch {
+	case v.entitled(o) && slices.ContainsFunc(v.space.passes, under):
+		return "stands within a subtree"
+	case v.passes(o.past, use{write: o, computes: true})[o.author] >= member && v.entitled(o):
+		return "stands by a grant on terms"
+	case v.entitled(o):
+		return "stands by a delegation"
+	case without(timeKind):
+		return "void by attested time"
+	case without(epochKind):
+		return "void by an epoch"
+	case without(recallKind):
+		return "void by a recall"
+	}
+	return "void with its issuer or its pass"
 }
 
 // TestAgreement holds node/rights and the judge's own derivation to each other (I13, I18-I20), and each rule of each resolver to having
@@ -270,8 +387,8 @@ func TestAgreement(t *testing.T) {
 			t.Errorf("%s: too seldom", rule)
 		}
 	}
-	if len(fired) != 13 {
-		t.Errorf("%d rules fired of 13", len(fired))
+	if len(fired) != 21 {
+		t.Errorf("%d rules fired of 21", len(fired))
 	}
 }
 

@@ -188,7 +188,7 @@ func (c *convergence) origin(o *operation) string {
 	case "compute.result", "compute.accept", "compute.extend":
 		return "" // made by the node for a task, not for a request
 	}
-	if c.upkeep(o) || o.share != nil {
+	if c.upkeep(o) || o.share != nil || o.kind == timeKind {
 		return "" // the node's own doing, which others judge
 	}
 	r := c.book.asked[asking{o.host, o.request}]

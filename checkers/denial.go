@@ -138,7 +138,7 @@ func (s *space) between(x *denial, who key, now outlook, allows bool) (sets int,
 	}
 	var try func(held bitset, extra []*rule) bool
 	try = func(held bitset, extra []*rule) bool {
-		if sets++; sets > maxSets || s.allows(x.request, who, held, now.forks) == allows {
+		if sets++; sets > maxSets || s.allows(x.request, who, held, now.forks, !allows) == allows {
 			return true
 		}
 		for i, r := range extra {
@@ -153,13 +153,18 @@ func (s *space) between(x *denial, who key, now outlook, allows bool) (sets int,
 }
 
 // allows tells whether somebody may do what a request asks after a set of rights operations: it is admitted by them, and,
-// as far as the forks are known, it takes effect.
-func (s *space) allows(r *request, who key, rules bitset, forks []fork) bool {
+// as far as the forks are known, it takes effect. What a policy says depends on the operation, which a denied request has not: who is wary
+// takes it to say no, anybody else yes.
+func (s *space) allows(r *request, who key, rules bitset, forks []fork, wary bool) bool {
 	o, change := &operation{author: who}, r.change()
-	if s.may(o, change, s.ruling(rules, nil).roleIn(rules)) != "" {
+	wanted := use{wary: wary && change == nil, computes: r.do == "consent" || r.do == "submit_task"}
+	if then := s.ruling(rules, nil); then.moot(change) || s.may(o, change, then.roleFor(rules, wanted)) != "" {
 		return false
 	}
-	own := s.ruling(rules, forks).roleIn(rules)(who)
+	if change != nil && (change.firm() || change.kind == delegateKind) {
+		return true
+	}
+	own := s.ruling(rules, forks).roleFor(rules, wanted)(who)
 	return s.may(o, change, func(x key) int {
 		if x == who {
 			return own
@@ -170,10 +175,13 @@ func (s *space) allows(r *request, who key, rules bitset, forks []fork) bool {
 
 // change is the rule that a request asks for; nil where it asks for none.
 func (r *request) change() *rule {
-	if r.do != "grant" && r.do != "revoke" {
+	if r.do == "begin_epoch" {
+		return &rule{kind: epochKind, tick: r.terms.Epoch}
+	}
+	if len(r.named) == 0 {
 		return nil
 	}
-	c := &rule{named: r.named, roles: map[key]int{}}
+	c := &rule{kind: "rights." + r.do, named: r.named, roles: map[key]int{}, terms: r.terms}
 	for _, x := range r.named {
 		c.roles[x] = r.role
 	}

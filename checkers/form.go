@@ -33,6 +33,7 @@ type sort func(cbor.RawMessage) string
 func formOf(do string) (f form, known bool) {
 	type fields = map[string]sort
 	some := words(1, maxOperation)
+	terms := fields{"until": number(0, math.MaxInt64), "epoch": number(0, math.MaxInt64)}
 	switch do {
 	case "create_channel":
 		return form{fields{"name": words(1, maxName)}, nil, true}, true
@@ -101,8 +102,12 @@ func formOf(do string) (f form, known bool) {
 	case "edit_text":
 		return form{needs: fields{"element": id, "patches": patches}, may: fields{"prop": words(0, maxOperation), "version": keys(0, math.MaxInt)}}, true
 	case "grant":
-		return form{needs: fields{"who": keys(1, math.MaxInt), "role": number(guest, admin)}}, true
-	case "revoke":
+		return form{needs: fields{"who": keys(1, math.MaxInt), "role": number(guest, admin)}, may: terms}, true
+	case "delegate":
+		return form{needs: fields{"who": keys(1, math.MaxInt), "role": number(guest, member)}, may: terms}, true
+	case "begin_epoch":
+		return form{needs: fields{"epoch": number(1, math.MaxInt64)}}, true
+	case "revoke", "recall":
 		return form{needs: fields{"who": keys(1, math.MaxInt)}}, true
 	case "consent":
 		return form{fields{"on": truth}, fields{"max": number(0, math.MaxInt64)}, true}, true

@@ -145,14 +145,17 @@ func (b *book) misheard(r *request, o *operation) string {
 			return ""
 		}
 		return b.mistyped(asked["patches"], body.Mutations)
-	case "grant", "revoke":
+	case "begin_epoch":
+		args = []field{"epoch"}
+	case "grant", "revoke", "delegate", "recall":
 		if asked["who"] == nil {
 			return ""
 		}
 		named := slices.Clone(r.named)
 		slices.SortFunc(named, func(x, y key) int { return bytes.Compare(x[:], y[:]) })
-		if o.rule == nil || o.rule.revoke != (r.do == "revoke") || !slices.Equal(o.rule.named, slices.Compact(named)) || !o.rule.revoke && o.rule.roles[named[0]] != r.role {
-			return "it names others, or another role"
+		if o.rule == nil || o.kind != "rights."+r.do || !slices.Equal(o.rule.named, slices.Compact(named)) ||
+			!o.rule.revoke && !o.rule.firm() && (o.rule.roles[named[0]] != r.role || !o.rule.terms.equal(&r.terms)) {
+			return "it names others, another role or other terms"
 		}
 	}
 	for n, f := range args {

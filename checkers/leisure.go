@@ -47,7 +47,7 @@ func (l *leisure) works(h sim.HostID, at time.Duration) {
 // was drawn by an extension alone is not looked at, nor whose user ever forbade it, nor what happened under a fault.
 func (d *diligence) lazy(t *operation) string {
 	ta, ok := args[taskArgs](d.cbor, t)
-	if !ok || d.doubts || len(d.space.revokes) > 0 {
+	if !ok || d.doubts || d.space.voids() {
 		return ""
 	}
 	for _, device := range d.lottery(d.space, nil, d.space.pastOf(t), t, ta.Workers) {

@@ -65,15 +65,16 @@ type operation struct {
 	box   *box      // if it is sealed; once that is opened, kind, schema and rawBody are what it hid
 	share *keyShare // if it gives out a key
 
-	space  *space
-	index  int // in space.ops: causes before effects
-	number int // of all operations, as they were learned
-	chain  chain
-	author key
-	causes []*operation
-	past   bitset       // the rights operations in its causal past, by number
-	rule   *rule        // if it is a rights operation
-	named  []*operation // that it names, once it is checked that it knew them
+	space   *space
+	index   int // in space.ops: causes before effects
+	number  int // of all operations, as they were learned
+	chain   chain
+	author  key
+	causes  []*operation
+	past    bitset       // the rights operations in its causal past, by number
+	rule    *rule        // if it is a rights operation
+	touches []touch      // of a write whose author has a pass
+	named   []*operation // that it names, once it is checked that it knew them
 
 	held    bool          // some honest host admitted it
 	heldAt  time.Duration // of the first snapshot that showed it

@@ -325,7 +325,7 @@ func (p *policy) denials() {
 		}
 		who := p.truth.host(r.host).Identity
 		own := s.rules[0].roles[who]
-		if own < member || len(s.revokes[who]) > 0 {
+		if own < member || len(s.revokes[who]) > 0 || r.terms.narrow() && r.do != "begin_epoch" {
 			continue
 		}
 		highest := func(x key) int {
@@ -369,6 +369,7 @@ func (p *policy) Verdict(end sim.End) sim.Verdict {
 	p.metric("denials held to what the host knew", float64(p.doubts.weighed), "")
 	p.metric("acceptances held to what the host knew", float64(p.doubts.granted), "")
 	p.metric("denials of which too little is known", float64(p.doubts.unsure), "")
-	resolved := p.resolutions(p.union(p.look(end.At, end.View, true)))
+	union := p.union(p.look(end.At, end.View, true))
+	resolved := p.resolutions(union) + p.expiries(end.At, union)
 	return p.verdict(end, counts(p.admitted, "operations derived again", p.voids, "void sets", p.roles, "role tables", p.refusals, "refusals", p.blames, "devices blamed, none of them honest")+resolved)
 }

@@ -62,7 +62,7 @@ func (c *compute) prompts(e *sim.Event) {
 			}
 		case "compute.offer":
 			p.any = p.any || o.host == e.Host
-		case "rights.grant", "rights.revoke":
+		case "rights.grant", "rights.revoke", delegateKind, recallKind, timeKind, epochKind:
 			p.any = true
 		}
 	}

@@ -51,7 +51,7 @@ type addition struct {
 // and so for registers of several values and for keys of maps: all who hear of a removal agree on what it leaves. Where operations became void, what a host knew to have effect is not known.
 func (c *convergence) removals() {
 	for _, s := range c.spaces {
-		if len(s.revokes) > 0 || len(s.forked) > 0 {
+		if s.voids() || len(s.forked) > 0 {
 			continue
 		}
 		added := map[marking][]addition{}
@@ -114,7 +114,7 @@ func (c *convergence) unreacted() {
 			Message []byte `cbor:"message"`
 			Emoji   string `cbor:"emoji"`
 		}
-		if r.do != "add_reaction" && r.do != "remove_reaction" || s == nil || len(s.revokes) > 0 || len(s.forked) > 0 || c.cbor.Unmarshal(r.body, &f) != nil {
+		if r.do != "add_reaction" && r.do != "remove_reaction" || s == nil || s.voids() || len(s.forked) > 0 || c.cbor.Unmarshal(r.body, &f) != nil {
 			continue
 		}
 		x := giver{reaction{r.space, string(f.Message), f.Emoji}, r.host}

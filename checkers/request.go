@@ -2,6 +2,7 @@ package checkers
 
 import (
 	"bytes"
+	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -26,8 +27,9 @@ type request struct {
 	on       bool   // of a consent
 	most     uint64 // of a consent: jobs at once; 0 leaves that to the host
 	space    key
-	named    []key // by a grant or a revoke, which gives role
+	named    []key // by a change of rights, which gives role on terms
 	role     int
+	terms    terms
 	version  []key    // that an edit of a text names; nil where it names none
 	channel  element  // of a view_chat
 	latest   int      // of its messages, that the view shows; 0 is all
@@ -63,13 +65,22 @@ func (b *book) request(e *sim.Event, in *step.Request) {
 		b.signIn(e.Host, in.Body)
 	}
 	r.who = b.signedIn[e.Host]
-	if r.do == "grant" || r.do == "revoke" {
+	if slices.Contains([]string{"grant", "revoke", "delegate", "recall", "begin_epoch"}, r.do) {
 		var gift struct {
-			Who  [][]byte `cbor:"who"`
-			Role int      `cbor:"role"`
+			Who    [][]byte `cbor:"who"`
+			Role   int      `cbor:"role"`
+			Until  uint64   `cbor:"until"`
+			Epoch  uint64   `cbor:"epoch"`
+			Policy []struct {
+				Kinds, Types, Fields []string
+				Under                []byte
+			} `cbor:"policy"`
 		}
 		if b.cbor.Unmarshal(in.Body, &gift) == nil {
-			r.role = gift.Role
+			r.role, r.terms = gift.Role, terms{Until: gift.Until, Epoch: gift.Epoch}
+			for _, c := range gift.Policy {
+				r.terms.Policy = append(r.terms.Policy, permit{Kinds: c.Kinds, Types: c.Types, Fields: c.Fields, Under: c.Under})
+			}
 			for _, who := range gift.Who {
 				r.named = append(r.named, array(who))
 			}

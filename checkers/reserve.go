@@ -125,7 +125,7 @@ func (b *book) arrived(h sim.HostID) time.Duration {
 	return forever
 }
 
-func countOf(hosts []sim.HostID, so func(sim.HostID) bool) (n int) {
+func countOf[T any](hosts []T, so func(T) bool) (n int) {
 	for _, h := range hosts {
 		if so(h) {
 			n++

@@ -3,6 +3,7 @@ package checkers
 import (
 	"bytes"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -38,23 +39,27 @@ func (s *space) reach(own int) int {
 	return member
 }
 
-// rule is an operation of rights: the genesis, a grant, or a revoke.
+// rule is an operation of rights: the genesis, a grant, a revoke, or one that lends rights or ends passes.
 type rule struct {
-	op      *operation
-	number  int
-	revoke  bool
-	genesis bool
-	charter charter     // of the genesis
-	secrecy int         // likewise
-	roles   map[key]int // what it grants; for a revoke every one that it names, with 0
-	named   []key       // ascending
-	past    bitset      // of operations, by index: all that precede it
-	deep    *int        // its depth, once asked
+	op          *operation
+	number      int
+	kind        string
+	terms       terms
+	tick        uint64 // a time or an epoch
+	timekeepers []key  // of the genesis
+	revoke      bool
+	genesis     bool
+	charter     charter     // of the genesis
+	secrecy     int         // likewise
+	roles       map[key]int // what it grants; for a revoke every one that it names, with 0
+	named       []key       // ascending
+	past        bitset      // of operations, by index: all that precede it
+	deep        *int        // its depth, once asked
 }
 
 // readRule decodes the arguments of a rights operation; nil where the kind is another.
 func (b *book) readRule(o *operation) (*rule, error) {
-	r := &rule{op: o, roles: map[key]int{}}
+	r := &rule{op: o, kind: o.kind, roles: map[key]int{}}
 	name := func(id []byte, role int) error {
 		k := array(id)
 		if len(id) != 32 || len(r.named) > 0 && bytes.Compare(r.named[len(r.named)-1][:], k[:]) >= 0 {
@@ -73,30 +78,42 @@ func (b *book) readRule(o *operation) (*rule, error) {
 			} `cbor:"2,keyasint"`
 			Charter charter `cbor:"3,keyasint"`
 			Secrecy int     `cbor:"4,keyasint"`
+			Keepers []key   `cbor:"5,keyasint"`
 		}
 		if err := b.cbor.Unmarshal(o.args, &a); err != nil {
 			return nil, err
 		}
-		r.genesis, r.charter, r.secrecy = true, a.Charter, a.Secrecy
+		r.genesis, r.charter, r.secrecy, r.timekeepers = true, a.Charter, a.Secrecy, a.Keepers
 		for _, p := range a.People {
 			if err := name(p.Identity, p.Role); err != nil {
 				return nil, err
 			}
 		}
-	case "rights.grant", "rights.revoke": // whose form unfit has judged
+	case timeKind, epochKind:
+		var a struct {
+			Tick uint64 `cbor:"0,keyasint"`
+		}
+		err := b.cbor.Unmarshal(o.args, &a)
+		r.tick = a.Tick
+		return r, err
+	case "rights.grant", "rights.revoke", delegateKind, recallKind: // whose form unfit has judged
 		var who struct {
 			Who [][]byte `cbor:"0,keyasint"`
 		}
 		var gift struct {
-			Role int `cbor:"1,keyasint"`
+			Role  int   `cbor:"1,keyasint"`
+			Terms terms `cbor:"2,keyasint"`
 		}
 		if err := b.cbor.Unmarshal(o.args, &who); err != nil {
 			return nil, err
 		}
-		if r.revoke = o.kind == "rights.revoke"; !r.revoke { // to a revoke the role is an unknown key
+		if r.revoke = o.kind == "rights.revoke"; !r.revoke && o.kind != recallKind { // to those the role is an unknown key
 			if err := b.cbor.Unmarshal(o.args, &gift); err != nil {
 				return nil, err
 			}
+		}
+		if r.terms = gift.Terms; r.pass() && gift.Role > member {
+			return nil, fmt.Errorf("a pass makes no admin")
 		}
 		for _, id := range who.Who {
 			if err := name(id, gift.Role); err != nil {
@@ -119,6 +136,14 @@ func (s *space) may(o *operation, r *rule, role func(key) int) string {
 		if own < member {
 			return fmt.Sprintf("its author is %s in its past", roleName(own))
 		}
+		return ""
+	}
+	switch {
+	case r.kind == timeKind && !slices.Contains(s.rules[0].timekeepers, o.author):
+		return "its author keeps no time"
+	case r.kind == epochKind && own < owner, r.kind == recallKind && own < guest, r.kind == delegateKind && own < r.roles[r.named[0]]:
+		return fmt.Sprintf("its author is %s in its past, which is too little for a %s", roleName(own), r.kind)
+	case r.firm() || r.kind == delegateKind:
 		return ""
 	}
 	if own < admin {
@@ -161,7 +186,14 @@ func (b *book) admit(o *operation) (reason, detail string) {
 	case o.kind == "space.create":
 		return step.RefuseSpace, "a second genesis"
 	}
-	if why := s.may(o, o.rule, s.ruling(o.past, nil).roleIn(o.past)); why != "" {
+	then, wanted := s.ruling(o.past, nil), use{}
+	if o.rule == nil && s.passed(o.author) {
+		o.touches, wanted = b.touches(o), useOf(o)
+	}
+	if then.moot(o.rule) {
+		return step.RefuseRights, "its terms would never end, or have ended"
+	}
+	if why := s.may(o, o.rule, then.roleFor(o.past, wanted)); why != "" {
 		return step.RefuseRights, why
 	}
 	return "", ""

@@ -74,7 +74,7 @@ func (v *ruling) supposing(binding bitset) *ruling {
 	w := &ruling{space: v.space, rules: v.rules, forks: v.forks, decrees: v.decrees, binding: binding}
 	for _, n := range v.rules.members() { // causes first
 		r := v.space.rules[n]
-		if r.genesis || (r.revoke || !w.forked(r.op)) && !w.overtaken(r.op) && w.entitled(r.op) {
+		if r.genesis || r.firm() || (r.revoke || !w.forked(r.op)) && !w.overtaken(r.op) && w.entitled(r.op) {
 			w.standing.add(n)
 		}
 	}
@@ -133,13 +133,17 @@ func (r *rule) crosses(o *operation) bool {
 }
 
 // entitled tells whether the author's role in the operation's past allows it. Whom it reaches for was judged at admission.
-func (v *ruling) entitled(o *operation) bool { return v.roleIn(o.past)(o.author) >= o.needs() }
+func (v *ruling) entitled(o *operation) bool {
+	return v.granted(o.past)(o.author) >= o.needs() || o.rule == nil && v.space.passed(o.author) && v.passes(o.past, useOf(o))[o.author] >= member
+}
 
 // needs is the least role that may write an admissible operation.
 func (o *operation) needs() int {
 	switch r := o.rule; {
 	case r == nil:
 		return member
+	case r.kind == delegateKind || r.firm():
+		return 0
 	case r.roles[r.named[0]] > o.space.reach(admin):
 		return owner
 	}
@@ -147,7 +151,16 @@ func (o *operation) needs() int {
 }
 
 // roleIn gives roles by the rights operations of a past within the set, without those that are void in the set.
-func (v *ruling) roleIn(past bitset) func(key) int {
+func (v *ruling) roleIn(past bitset) func(key) int { return v.roleFor(past, use{}) }
+
+// roleFor is the same with those passes alone that are good for a use.
+func (v *ruling) roleFor(past bitset, u use) func(key) int {
+	granted, passes := v.granted(past), v.passes(past, u)
+	return func(who key) int { return max(granted(who), passes[who]) }
+}
+
+// granted is the same without passes.
+func (v *ruling) granted(past bitset) func(key) int {
 	return func(who key) int {
 		best := 0
 		for _, g := range v.space.grants[who] {
@@ -173,14 +186,9 @@ func (v *ruling) rights() []byte {
 	}
 	all := map[key]int{}
 	role := v.roleIn(v.rules)
-	for _, r := range v.space.rules {
-		if !v.rules.has(r.number) || r.revoke {
-			continue
-		}
-		for _, who := range r.named {
-			if n := role(who); n > 0 {
-				all[who] = n
-			}
+	for _, who := range v.space.people() {
+		if n := role(who); n > 0 {
+			all[who] = n
 		}
 	}
 	people := sortedKeys(all)

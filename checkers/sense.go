@@ -109,7 +109,7 @@ func (s *sense) take(o *operation) {
 	if sp == nil || o.reason == step.RefuseMalformed {
 		return
 	}
-	s.unsure[sp] = len(sp.revokes) > 0 || len(sp.forked) > 0
+	s.unsure[sp] = sp.voids() || len(sp.forked) > 0
 	s.lied[sp] = s.lied[sp] || !o.honest && o.id != sp.genesis
 	if o.honest {
 		s.signed[asking{o.host, o.request}] = o

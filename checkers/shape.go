@@ -205,10 +205,12 @@ func (b *book) unfit(o *operation) string {
 	}
 	forms := ""
 	switch o.kind {
-	case "rights.grant":
+	case "rights.grant", delegateKind:
 		forms = "kr"
-	case "rights.revoke":
+	case "rights.revoke", recallKind:
 		forms = "k"
+	case timeKind, epochKind:
+		forms = "i"
 	case "compute.offer":
 		forms = "bit"
 	case "compute.task":
@@ -232,6 +234,9 @@ func (b *book) unfit(o *operation) string {
 		if !there || !s.argument(form, raw) {
 			return fmt.Sprintf("argument %d of a %s is missing or wrong", i, o.kind)
 		}
+	}
+	if raw, there := args[uint64(2)]; there && forms == "kr" && !s.terms(raw) {
+		return "its terms are none"
 	}
 	return ""
 }

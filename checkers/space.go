@@ -1,6 +1,7 @@
 package checkers
 
 import (
+	"maps"
 	"slices"
 	"time"
 )
@@ -14,6 +15,8 @@ type space struct {
 	rules   []*rule
 	grants  map[key][]*rule
 	revokes map[key][]*rule
+	passes  []*rule // which are not among the grants
+	ends    []*rule // recalls, times and epochs
 	rulings map[string]*ruling
 	seqs    map[chainSeq]*operation
 	forked  []*forked
@@ -48,13 +51,7 @@ func (s *space) add(o *operation) {
 		r.number = len(s.rules)
 		s.rules = append(s.rules, r)
 		r.past = s.pastOf(o)
-		for _, who := range r.named {
-			if r.revoke {
-				s.revokes[who] = append(s.revokes[who], r)
-			} else {
-				s.grants[who] = append(s.grants[who], r)
-			}
-		}
+		s.file(r)
 	}
 	at := chainSeq{o.chain, o.head.Seq}
 	if first := s.seqs[at]; first != nil {
@@ -63,6 +60,42 @@ func (s *space) add(o *operation) {
 		s.seqs[at] = o
 	}
 }
+
+func (s *space) file(r *rule) {
+	by := s.grants
+	switch {
+	case r.pass():
+		s.passes = append(s.passes, r)
+		return
+	case r.firm():
+		s.ends = append(s.ends, r)
+		return
+	case r.revoke:
+		by = s.revokes
+	}
+	for _, who := range r.named {
+		by[who] = append(by[who], r)
+	}
+}
+
+// passed tells whether somebody was ever given a pass.
+func (s *space) passed(who key) bool {
+	return slices.ContainsFunc(s.passes, func(r *rule) bool { return r.roles[who] > 0 })
+}
+
+// people are all who were ever given a role, ascending.
+func (s *space) people() []key {
+	all := map[key]int{}
+	for _, r := range s.rules {
+		if !r.revoke && !r.firm() {
+			maps.Copy(all, r.roles)
+		}
+	}
+	return sortedKeys(all)
+}
+
+// voids tells whether anything but a fork may have made an operation void.
+func (s *space) voids() bool { return len(s.revokes)+len(s.ends) > 0 }
 
 // fork records that two operations have one chain and seq.
 func (s *space) fork(first, o *operation) {
@@ -137,5 +170,5 @@ func (s *space) whole(members bitset) *ruling {
 
 // revokedBefore tells whether anybody may have known at an instant that somebody lost a right.
 func (s *space) revokedBefore(at time.Duration) bool {
-	return slices.ContainsFunc(s.rules, func(r *rule) bool { return r.revoke && (!r.op.honest || r.op.at <= at) })
+	return slices.ContainsFunc(s.rules, func(r *rule) bool { return (r.revoke || r.firm()) && (!r.op.honest || r.op.at <= at) })
 }

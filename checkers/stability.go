@@ -45,7 +45,7 @@ func (s *space) stable(members bitset) int {
 	}
 	v := s.whole(members)
 	role := v.roleIn(v.rules)
-	for _, who := range sortedKeys(s.grants) {
+	for _, who := range s.people() {
 		if len(stable) > 0 && role(who) >= member {
 			seen := s.pastOf(&operation{causes: signed[who]})
 			stable = slices.DeleteFunc(stable, func(i int) bool { return !seen.has(i) })

@@ -26,7 +26,7 @@ func schemaOf(kind string) uint8 {
 	switch kind {
 	case "space.create", "rights.grant", "rights.revoke", "graph.edit", "text.edit", "create_channel", "create_thread",
 		"send_message", "edit_message", "delete_message", "compute.offer", "compute.task", "compute.extend",
-		"compute.result", "compute.accept":
+		"compute.result", "compute.accept", delegateKind, recallKind, timeKind, epochKind:
 		return 1
 	case "add_reaction", "remove_reaction", "structure.edit", placeKind, shareKind, sealedKind:
 		return 2

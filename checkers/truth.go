@@ -2,6 +2,7 @@ package checkers
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -18,6 +19,7 @@ type Truth struct {
 	Reach  []Cut         // all of them, with the pairs of hosts of which they may disturb one or both
 	Calm   time.Duration // every fault has ended, and no person asks anything new
 	End    time.Duration // of the plan
+	Wall0  time.Duration // what a right clock shows at the start
 
 	Receipts   int     // w: an operation is durable with receipts from so many other hosts
 	MinDurable float64 // the share of the requests that must become durable; 0 asks for none
@@ -228,6 +230,16 @@ func (t *Truth) Due(saved, booted time.Duration) time.Duration {
 		return end + 1
 	}
 	return due
+}
+
+// at is the instant at which a right clock shows so many Unix milliseconds.
+func (t *Truth) at(unixMS uint64) time.Duration {
+	return time.Duration(min(unixMS, 1<<42))*time.Millisecond - t.Wall0
+}
+
+// clocksErr tells whether a fault sets clocks wrong.
+func (t *Truth) clocksErr() bool {
+	return slices.ContainsFunc(t.Faults, func(w sim.Window) bool { return strings.HasPrefix(w.Kind, "clock-") })
 }
 
 // damaged tells whether a fault damaged a host's disk between two instants: it may have lost any one record.

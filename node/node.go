@@ -47,6 +47,7 @@ type Config struct {
 	Models map[string][32]byte // SHA-256 of the model of each compute kernel that needs one
 
 	Replication Replication // from kernel 3 on
+	Timekeeper  []byte      // of a server that charters may name as one: the seed of its identity key
 }
 
 // Space is an invitation: the founding operation of a space, and peers that hold it.
@@ -172,6 +173,9 @@ func (n *Node) Step(now step.Now, in step.Input, out *step.Effects) {
 // boot wires the layers and reads back what the disk holds.
 func (n *Node) boot(in *step.Boot) {
 	isNew := n.keys.boot(in)
+	if n.cfg.Timekeeper != nil {
+		n.keys.signIn(n.cfg.Timekeeper)
+	}
 	n.scheduler = kernel.NewScheduler(in.Entropy)
 	n.rights = rights.New()
 	n.graphs, n.cached, n.chat = map[*journal.Log]*graph.Graph{}, map[*journal.Log]int{}, chat.New()
@@ -258,6 +262,7 @@ func (n *Node) timer(in *step.Timer) {
 			n.scheduler.Soon(keepLinks, n.overlay.Wait(), n.out)
 		}
 		n.compare()
+		n.keepTime()
 	case keepLinks:
 		n.keepLinks()
 	case tendViews:

@@ -12,7 +12,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/replica"
-	"github.com/lifegraph-os/lgos-sim/node/rights"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -70,7 +69,7 @@ func (n *Node) carry(in *step.Request, do string, log *journal.Log) error {
 		err := n.compute.Request(log, do, in.Body, in.ID, n.out)
 		n.keepWords() // after the operation that says it
 		return err
-	case do == "grant" || do == "revoke":
+	case handlesRights(do):
 		d, err := rightsRequest(do, in.Body)
 		if err != nil {
 			return err
@@ -175,35 +174,6 @@ func (a authors) AuthorOf(o *op.Operation) op.Key {
 		return op.Key{}
 	}
 	return *a.log.Author(e)
-}
-
-// rightsRequest drafts the gift or the removal of a role.
-func rightsRequest(do string, body []byte) (d op.Draft, err error) {
-	var f struct {
-		Who  [][]byte `cbor:"who"`
-		Role uint8    `cbor:"role"`
-	}
-	if err := cbor.Unmarshal(body, &f); err != nil {
-		return d, fmt.Errorf("%s: %w", do, err)
-	}
-	if len(f.Who) == 0 {
-		return d, fmt.Errorf("%s: who is missing", do)
-	}
-	var who []op.Key
-	for _, w := range f.Who {
-		if len(w) != 32 {
-			return d, fmt.Errorf("%s: who must be identity keys of 32 bytes", do)
-		}
-		who = append(who, op.Key(w))
-	}
-	if do == "revoke" {
-		return rights.Revoke(who), nil
-	}
-	role := op.Role(f.Role)
-	if role < op.Guest || role > op.Admin {
-		return d, fmt.Errorf("grant: role %d is not guest (1), member (2) or admin (3)", f.Role)
-	}
-	return rights.Grant(who, role), nil
 }
 
 // committed takes up what the disk has completed: own operations enter the log and leave the host, receipts owed are given.

@@ -88,7 +88,7 @@ func (n *Node) reread() {
 func (n *Node) seal(l *journal.Log, d *op.Draft) (*op.Draft, error) {
 	k := n.keyring(l)
 	switch {
-	case !sealed(l), d.Kind == op.RightsGrant, d.Kind == op.RightsRevoke, d.Kind == op.KeysShare, d.Kind == op.Place:
+	case !sealed(l), op.OfRights(d.Kind), d.Kind == op.KeysShare, d.Kind == op.Place:
 		return d, nil
 	case k == nil:
 		return nil, fmt.Errorf("this kernel does not know %q", op.Sealed)

@@ -1,6 +1,6 @@
 about: A revoke binds whatever becomes of its author, so that who was removed voids all that others wrote by back-dating one.
 file: node/rights/verdict.go
-find: "if s.rules[i].deed != founds && !void.has(i)"
+find: "if !s.rules[i].deed.firm() && !void.has(i)"
 replace: "if s.rules[i].deed == grants && !void.has(i)"
 scenario: backdaters
 caught_by: policy

@@ -28,6 +28,8 @@ type Charter struct {
 	Resolver   Resolver
 	Delegation bool // admins make and remove admins, as owners do
 	Secrecy    Secrecy
+
+	Timekeepers []Key // ascending: by the median of their clocks passes lapse
 }
 
 // Resolver says what becomes of revokes that would void each other in a cycle; node/rights defines each.
@@ -49,10 +51,11 @@ type Membership struct {
 	Role     Role
 }
 
-// Change is the arguments of a rights.grant, and of a rights.revoke where Role is None.
+// Change is the arguments of a rights.grant or a rights.delegate and, where Role is None, of a rights.revoke or a rights.recall.
 type Change struct {
-	Who  []Key // ascending
-	Role Role
+	Who   []Key // ascending
+	Role  Role  // up to Member in a delegation, and with terms
+	Terms Terms
 }
 
 // Offer is the arguments of a compute.offer: whether a host will compute for others, and how many of their jobs at once; a
@@ -106,21 +109,31 @@ func (f *Founding) Args() []byte {
 		b[0]++
 		b = append(b, 4, byte(f.Secrecy))
 	}
+	if len(f.Timekeepers) > 0 {
+		b[0]++
+		b = appendKeys(append(b, 5), f.Timekeepers)
+	}
 	return b
 }
 
 // Args gives the canonical bytes.
 func (c *Change) Args() []byte {
-	n := byte(1)
+	b := appendKeys([]byte{majorMap<<5 | 1, 0}, c.Who)
 	if c.Role != None {
-		n = 2
-	}
-	b := appendHead([]byte{majorMap<<5 | n, 0}, majorArray, uint64(len(c.Who)))
-	for i := range c.Who {
-		b = appendBytes(b, c.Who[i][:])
-	}
-	if c.Role != None {
+		b[0]++
 		b = append(b, 1, byte(c.Role))
+	}
+	if !c.Terms.IsZero() {
+		b[0]++
+		b = appendTerms(append(b, 2), &c.Terms)
+	}
+	return b
+}
+
+func appendKeys(b []byte, keys []Key) []byte {
+	b = appendHead(b, majorArray, uint64(len(keys)))
+	for i := range keys {
+		b = appendBytes(b, keys[i][:])
 	}
 	return b
 }
@@ -171,7 +184,7 @@ func appendBool(b []byte, v bool) []byte {
 
 // FoundingOf reads the arguments of a space.create.
 func FoundingOf(args []byte) (f Founding, ok bool) {
-	ok = readOptional(args, 3, 5, func(key uint64, r *reader) {
+	ok = readOptional(args, 3, 6, func(key uint64, r *reader) {
 		switch key {
 		case 0:
 			f.Name = r.text()
@@ -199,33 +212,30 @@ func FoundingOf(args []byte) (f Founding, ok bool) {
 			if f.Secrecy = Secrecy(secrecy); secrecy > uint64(JoinedHistory) {
 				r.fail("no such secrecy")
 			}
+		case 5:
+			f.Timekeepers = r.keys()
 		}
 	})
 	return f, ok
 }
 
-// ChangeOf reads the arguments of a rights.grant, or of a rights.revoke.
+// ChangeOf reads the arguments of a kind that a Change is of.
 func ChangeOf(kind string, args []byte) (c Change, ok bool) {
-	need := uint64(2)
-	if kind == RightsRevoke {
-		need = 1
+	need, known := uint64(2), uint64(3)
+	if kind == RightsRevoke || kind == RightsRecall {
+		need, known = 1, 1
 	}
-	ok = readArgs(args, need, func(key uint64, r *reader) {
+	ok = readOptional(args, need, known, func(key uint64, r *reader) {
 		switch key {
 		case 0:
-			n := r.array()
-			for i := uint64(0); i < n && r.why == ""; i++ {
-				var k Key
-				if r.fixed(k[:]); i > 0 && c.Who[i-1].Compare(k) >= 0 {
-					r.fail("identities not ascending")
-				}
-				c.Who = append(c.Who, k)
-			}
+			c.Who = r.keys()
 		case 1:
 			c.Role = r.role()
+		case 2:
+			c.Terms = r.terms()
 		}
 	})
-	return c, ok && len(c.Who) > 0
+	return c, ok && len(c.Who) > 0 && (c.Role <= Member || kind == RightsGrant && c.Terms.IsZero())
 }
 
 // OfferOf reads the arguments of a compute.offer.
@@ -329,6 +339,18 @@ func readOptional(args []byte, need, known uint64, read func(key uint64, r *read
 		r.raw()
 	}
 	return r.why == "" && r.at == len(args) && seen&(1<<need-1) == 1<<need-1
+}
+
+func (r *reader) keys() (keys []Key) {
+	n := r.array()
+	for i := uint64(0); i < n && r.why == ""; i++ {
+		var k Key
+		if r.fixed(k[:]); i > 0 && keys[i-1].Compare(k) >= 0 {
+			r.fail("identities not ascending")
+		}
+		keys = append(keys, k)
+	}
+	return keys
 }
 
 func (r *reader) role() Role {

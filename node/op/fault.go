@@ -17,8 +17,10 @@ func (o *Operation) bodyFault() string {
 	switch o.Kind {
 	case SpaceCreate:
 		return o.genesisFault()
-	case RightsGrant, RightsRevoke:
+	case RightsGrant, RightsRevoke, RightsDelegate, RightsRecall:
 		_, ok = ChangeOf(o.Kind, o.Args)
+	case RightsTime, RightsEpoch:
+		_, ok = TickOf(o.Args)
 	case ComputeOffer:
 		_, ok = OfferOf(o.Args)
 	case ComputeTask:

@@ -5,6 +5,10 @@ const (
 	SpaceCreate    = "space.create"
 	RightsGrant    = "rights.grant"
 	RightsRevoke   = "rights.revoke"
+	RightsDelegate = "rights.delegate" // others may act in its author's stead
+	RightsRecall   = "rights.recall"   // no longer
+	RightsTime     = "rights.time"     // a timekeeper attests what its clock shows
+	RightsEpoch    = "rights.epoch"    // an owner begins an epoch
 	GraphEdit      = "graph.edit"
 	TextEditing    = "text.edit"
 	CreateChannel  = "create_channel"
@@ -29,7 +33,7 @@ const (
 func SchemaOf(kind string) (schema uint64, known bool) {
 	switch kind {
 	case SpaceCreate, RightsGrant, RightsRevoke, GraphEdit, TextEditing, CreateChannel, CreateThread, SendMessage, EditMessage,
-		DeleteMessage, ComputeOffer, ComputeTask, ComputeExtend, ComputeResult, ComputeAccept:
+		DeleteMessage, ComputeOffer, ComputeTask, ComputeExtend, ComputeResult, ComputeAccept, RightsDelegate, RightsRecall, RightsTime, RightsEpoch:
 		return 1, true
 	case AddReaction, RemoveReaction, StructureEdit:
 		return 2, true

@@ -129,7 +129,16 @@ func (o *Operation) IsGenesis() bool {
 
 // IsRights tells whether the kind changes roles.
 func (o *Operation) IsRights() bool {
-	return o.Kind == SpaceCreate || o.Kind == RightsGrant || o.Kind == RightsRevoke
+	return OfRights(o.Kind)
+}
+
+// OfRights tells the same of a kind.
+func OfRights(kind string) bool {
+	switch kind {
+	case SpaceCreate, RightsGrant, RightsRevoke, RightsDelegate, RightsRecall, RightsTime, RightsEpoch:
+		return true
+	}
+	return false
 }
 
 // SpaceOf is the space that the arguments of a space.create found.

@@ -98,6 +98,19 @@ func (b *book) signed(i uint32) (author, chain, seq uint32) {
 
 func (b *book) line(chain uint32) []uint32 { return b.log.Line(chain) }
 
+func (b *book) deed(i uint32) *op.Deed { return b.log.Op(i).Deed(b.among(i)) }
+
+// among finds operations among some entries and what these follow.
+func (b *book) among(tops ...uint32) func(op.ID) *op.Operation {
+	return func(id op.ID) *op.Operation {
+		i, held := b.log.Number(id)
+		if held && slices.ContainsFunc(tops, func(top uint32) bool { return i == top || i < top && b.log.Before(i, top) }) {
+			return b.log.Op(i)
+		}
+		return nil
+	}
+}
+
 // read fills in what the kind and its arguments say.
 func (b *book) read(s *statement, kind string, args []byte) (ok bool) {
 	switch kind {
@@ -111,18 +124,23 @@ func (b *book) read(s *statement, kind string, args []byte) (ok bool) {
 		for x := range b.people {
 			b.people[x].founder = b.founder(b.people[x].key)
 		}
-	case op.RightsGrant, op.RightsRevoke:
+	case op.RightsTime:
+		s.deed = attests
+		s.tick, ok = op.TickOf(args)
+		return ok
+	case op.RightsEpoch:
+		s.deed = begins
+		s.tick, ok = op.TickOf(args)
+		return ok
+	case op.RightsGrant, op.RightsRevoke, op.RightsDelegate, op.RightsRecall:
 		c, ok := op.ChangeOf(kind, args)
 		if !ok {
 			return false
 		}
-		s.deed = revokes
-		if kind == op.RightsGrant {
-			s.deed = grants
-		}
+		s.deed, s.terms = map[string]deed{op.RightsGrant: grants, op.RightsRevoke: revokes, op.RightsDelegate: delegates, op.RightsRecall: recalls}[kind], c.Terms
 		for _, k := range c.Who {
 			s.named = append(s.named, b.number(k))
-			if s.deed == grants {
+			if c.Role != None {
 				s.roles = append(s.roles, c.Role)
 			}
 		}

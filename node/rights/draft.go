@@ -17,18 +17,14 @@ func Genesis(f op.Founding, ownerSeed, deviceSeed [32]byte, incarnation uint64) 
 
 // Grant drafts the gift of a role.
 func Grant(who []op.Key, role Role) op.Draft {
-	c := op.Change{Who: ascending(who), Role: role}
-	return op.Draft{Kind: op.RightsGrant, Args: c.Args()}
+	return Change(op.RightsGrant, op.Change{Who: who, Role: role})
 }
 
 // Revoke drafts the removal of every role.
-func Revoke(who []op.Key) op.Draft {
-	c := op.Change{Who: ascending(who)}
-	return op.Draft{Kind: op.RightsRevoke, Args: c.Args()}
-}
+func Revoke(who []op.Key) op.Draft { return Change(op.RightsRevoke, op.Change{Who: who}) }
 
-func ascending(who []op.Key) []op.Key {
-	who = slices.Clone(who)
-	slices.SortFunc(who, op.Key.Compare)
-	return slices.Compact(who)
+// Change drafts a grant, a revoke, a delegation or a recall. Who may be in any order.
+func Change(kind string, c op.Change) op.Draft {
+	c.Who = slices.Compact(slices.SortedFunc(slices.Values(c.Who), op.Key.Compare))
+	return op.Draft{Kind: kind, Args: c.Args()}
 }

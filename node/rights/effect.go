@@ -1,6 +1,10 @@
 package rights
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
 
 // effect is the second verdict: which admitted operations take no effect, over all that is admitted.
 type effect struct {
@@ -45,7 +49,7 @@ func (s *space) settle(n uint32, before before) []uint32 {
 		if f.stale {
 			s.rejudge(s.sets.all[counted], before)
 		}
-		if o.rule == 0 && s.lost(i, &o) {
+		if o.rule == 0 && s.lost(i, &o, before) {
 			f.mark(i, true)
 		}
 	}
@@ -95,7 +99,7 @@ func (s *space) place(i uint32, o *slot) {
 	}
 }
 
-// strike voids an operation in a fork. The genesis stays, and so does a revoke: else its author could undo it unseen.
+// strike voids an operation in a fork. The genesis stays, and so does whatever takes a right: else its author could undo it unseen.
 func (s *space) strike(i uint32) {
 	f, k := &s.effect, s.runs.of(i).rule
 	if k == 0 {
@@ -103,7 +107,7 @@ func (s *space) strike(i uint32) {
 		return
 	}
 	r := &s.rules[k-1]
-	if r.deed != grants {
+	if r.deed != grants && r.deed != delegates {
 		return
 	}
 	f.forked.set(k - 1)
@@ -111,7 +115,7 @@ func (s *space) strike(i uint32) {
 }
 
 // lost tells whether a newly admitted write is void from the start, forks apart.
-func (s *space) lost(i uint32, o *slot) bool {
+func (s *space) lost(i uint32, o *slot, before before) bool {
 	p := s.person(o.author)
 	past := s.sets.all[o.set]
 	for _, r := range p.revokes {
@@ -119,7 +123,7 @@ func (s *space) lost(i uint32, o *slot) bool {
 			return true
 		}
 	}
-	return len(p.gifts)+len(p.revokes) > 0 && s.disowned(o)
+	return len(p.gifts)+len(p.revokes)+len(p.passes) > 0 && s.disowned(i, o, before)
 }
 
 // rejudge finds the verdict anew, and looks again at the writes of those for whom it differs from that over the rules counted before.
@@ -135,9 +139,9 @@ func (s *space) rejudge(counted bitset, before before) {
 	clear(f.roleMemo)
 	all.each(func(k uint32) {
 		switch r := &s.rules[k]; r.deed {
-		case grants:
+		case grants, delegates:
 			if counted.has(k) && was.stands(k) != f.verdict.stands(k) {
-				for _, x := range r.named {
+				for _, x := range s.delegates(r.named) {
 					s.review(x, func(i uint32) bool { return i < r.at }, before)
 				}
 			}
@@ -147,12 +151,27 @@ func (s *space) rejudge(counted bitset, before before) {
 			for _, x := range r.named {
 				binds := f.verdict.binds(removal{k, x}) == yes
 				if void = void && !binds; binds != (counted.has(k) && was.binds(removal{k, x}) == yes) {
-					s.review(x, func(i uint32) bool { return before(i, r.at) }, before)
+					s.ended(r, []uint32{x}, before)
 				}
 			}
 			f.mark(r.at, void)
+		case recalls:
+			if !counted.has(k) {
+				s.ended(r, r.named, before)
+			}
+		case attests, begins:
+			if !counted.has(k) {
+				s.ended(r, s.expiring(r), before)
+			}
 		}
 	})
+}
+
+// ended reviews what some people and their delegates wrote, as far as a rule does not follow it.
+func (s *space) ended(r *rule, people []uint32, before before) {
+	for _, x := range s.delegates(people) {
+		s.review(x, func(i uint32) bool { return before(i, r.at) }, before)
+	}
 }
 
 // review judges the writes of x again, in each of her chains from the end back to the first that is spared. So a revoke costs by what it
@@ -189,23 +208,33 @@ func (s *space) review(x uint32, spared func(i uint32) bool, before before) {
 	}
 	for _, i := range writes {
 		o := s.slot(i)
-		f.mark(i, s.disowned(&o))
+		f.mark(i, s.disowned(i, &o, before))
 	}
 }
 
-// disowned tells whether the author's role in the past of a write, by the verdict over all, does not allow it.
-func (s *space) disowned(o *slot) bool {
+// disowned tells whether the author's role in the past of a write, by the verdict over all, does not allow it, nor does a pass.
+func (s *space) disowned(i uint32, o *slot, before before) bool {
 	key := uint64(o.set)<<32 | uint64(o.author)
 	role, ok := s.effect.roleMemo[key]
 	if !ok {
 		role, _ = s.role(o.author, s.sets.all[o.set], s.effect.verdict)
 		s.effect.roleMemo[key] = role
 	}
-	return role < Member
+	if role >= Member {
+		return false
+	}
+	c := s.claimNow()
+	c.role, c.past = Member, s.sets.all[o.set]
+	c.deed = func() *op.Deed { return s.ledger.deed(i) }
+	c.later = func(r *rule) bool { return r.at > i && before(i, r.at) }
+	return !s.holds(o.author, &c)
+}
+
+// claimNow is a claim by all operations taken into account.
+func (s *space) claimNow() claim {
+	all := s.sets.all[s.effect.all]
+	return claim{past: all, all: all, verdict: s.effect.verdict}
 }
 
 // roleNow is the role of an identity by all operations taken into account and not void.
-func (s *space) roleNow(x uint32) Role {
-	role, _ := s.role(x, s.sets.all[s.effect.all], s.effect.verdict)
-	return role
-}
+func (s *space) roleNow(x uint32) Role { return s.roleBy(x, s.claimNow()) }

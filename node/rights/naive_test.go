@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
 // naive evaluates the rule word by word over sets of operations. It shares no code with the space.
@@ -136,6 +138,8 @@ type listed []chained
 func (l listed) signed(i uint32) (author, chain, seq uint32) {
 	return l[i].author, l[i].chain, uint32(l[i].seq)
 }
+
+func (listed) deed(uint32) *op.Deed { return nil } // nobody has a pass
 
 func (l listed) line(chain uint32) (line []uint32) {
 	for i, o := range l {

@@ -6,7 +6,8 @@
 // operation is void if its chain forked, if a revoke of its author binds that is concurrent with it, or if its author had
 // the right only by void grants. That holds of revokes too, forks apart, so that who was removed cannot strike back by
 // back-dating; and so what was void may take effect again as the set grows. Revokes that would void each other are
-// left to the space's resolver (resolver.go). A fork voids, but it does not keep from admission.
+// left to the space's resolver (resolver.go). A fork voids, but it does not keep from admission. Rights that are narrowed,
+// lent or bound to lapse rest on all this (pass.go).
 package rights
 
 import (
@@ -44,6 +45,9 @@ func (r *Rights) Judge(l *journal.Log, e *journal.Entry) string {
 	}
 	b.try()
 	s := b.state(e)
+	if len(b.people[s.author].passes) > 0 && !o.IsRights() {
+		s.write = func() *op.Deed { return o.Deed(b.among(s.causes...)) }
+	}
 	switch {
 	case !b.read(s, o.Kind, o.Args):
 		b.forget()
@@ -86,18 +90,53 @@ func (r *Rights) Role(l *journal.Log, identity op.Key) Role {
 	return b.roleNow(x)
 }
 
-// Roles gives every identity that has a role.
-func (r *Rights) Roles(l *journal.Log) map[op.Key]Role {
-	roles := map[op.Key]Role{}
-	for k, role := range r.all(l) {
+// Roles gives every identity that has a role, or will have once some operations of one author are admitted behind all others.
+func (r *Rights) Roles(l *journal.Log, author op.Key, pending []*op.Operation) map[op.Key]Role {
+	b, roles := r.book(l), map[op.Key]Role{}
+	c := b.claimNow()
+	c.doomed = func(pass *rule, holder uint32) bool {
+		return slices.ContainsFunc(pending, func(o *op.Operation) bool { return b.ends(o, author, pass, holder) })
+	}
+	for k, role := range b.all(c) {
 		roles[k] = role
+	}
+	for _, o := range pending {
+		if o.Kind != op.RightsGrant && o.Kind != op.RightsDelegate && o.Kind != op.RightsRevoke {
+			continue
+		}
+		change, _ := op.ChangeOf(o.Kind, o.Args)
+		for _, who := range change.Who {
+			if o.Kind == op.RightsRevoke {
+				delete(roles, who)
+			} else {
+				roles[who] = max(roles[who], change.Role)
+			}
+		}
 	}
 	return roles
 }
 
+// ends tells whether an operation that follows a pass takes it from a holder.
+func (b *book) ends(o *op.Operation, author op.Key, pass *rule, holder uint32) bool {
+	issuer := b.people[pass.author].key
+	names := func(who op.Key) bool {
+		c, _ := op.ChangeOf(o.Kind, o.Args)
+		return slices.Contains(c.Who, who)
+	}
+	switch o.Kind {
+	case op.RightsEpoch:
+		epoch, _ := op.TickOf(o.Args)
+		return (&statement{deed: begins, tick: epoch}).reaches(&pass.terms)
+	case op.RightsRevoke:
+		return pass.deed == delegates && names(issuer)
+	}
+	return o.Kind == op.RightsRecall && pass.deed == delegates && issuer == author && names(b.people[holder].key)
+}
+
 // Writers are the identities that may write, in no order that may leave the node.
 func (r *Rights) Writers(l *journal.Log) (people []op.Key) {
-	for k, role := range r.all(l) {
+	b := r.book(l)
+	for k, role := range b.all(b.claimNow()) {
 		if role >= Member {
 			people = append(people, k)
 		}
@@ -106,11 +145,10 @@ func (r *Rights) Writers(l *journal.Log) (people []op.Key) {
 }
 
 // all gives the identities that have a role, in the order in which this node met them.
-func (r *Rights) all(l *journal.Log) iter.Seq2[op.Key, Role] {
-	b := r.book(l)
+func (b *book) all(c claim) iter.Seq2[op.Key, Role] {
 	return func(yield func(op.Key, Role) bool) {
 		for x := range b.people {
-			if role := b.roleNow(uint32(x)); role != None && !yield(b.people[x].key, role) {
+			if role := b.roleBy(uint32(x), c); role != None && !yield(b.people[x].key, role) {
 				return
 			}
 		}
@@ -130,7 +168,7 @@ func (r *Rights) Inspect(l *journal.Log) []byte {
 		return b.effect.roles
 	}
 	var people []op.Membership
-	for k, role := range r.all(l) {
+	for k, role := range b.all(b.claimNow()) {
 		people = append(people, op.Membership{Identity: k, Role: role})
 	}
 	slices.SortFunc(people, func(a, b op.Membership) int { return a.Identity.Compare(b.Identity) })
@@ -154,5 +192,29 @@ func (r *Rights) May(l *journal.Log, identity op.Key, d *op.Draft) bool {
 	if !b.read(s, d.Kind, d.Args) {
 		return false
 	}
-	return b.may(b.known, s) && b.roleNow(s.author) >= b.needs(s.deed, s.highest())
+	if s.deed == writes {
+		s.write = func() *op.Deed {
+			return &op.Deed{Kind: d.Kind, Mutations: d.Mutations, Past: func(id op.ID) *op.Operation {
+				if e, held := l.Get(id); held {
+					return e.Op
+				}
+				return nil
+			}}
+		}
+	}
+	now := b.claimNow()
+	now.deed = s.write
+	return b.may(b.known, s) && (s.deed >= delegates || b.roleBy(s.author, now) >= b.needs(s.deed, s.highest()))
+}
+
+// Overdue tells whether a timekeeper has yet to attest a time, in Unix milliseconds, at which some pass ends.
+func (r *Rights) Overdue(l *journal.Log, keeper op.Key, now op.Tick) bool {
+	b := r.book(l)
+	return slices.Contains(b.charter.Timekeepers, keeper) && slices.ContainsFunc(b.timed, func(pass uint32) bool {
+		t := &b.rules[pass].terms
+		return t.Until != 0 && uint64(now) >= t.Until && !slices.ContainsFunc(b.ticks, func(k uint32) bool {
+			tick := &b.rules[k]
+			return tick.deed == attests && b.people[tick.author].key == keeper && tick.reaches(t)
+		})
+	})
 }

@@ -17,17 +17,26 @@ const (
 type deed uint8
 
 const (
-	writes  deed = iota // any kind that is not of rights
-	founds              // space.create
-	grants              // rights.grant
-	revokes             // rights.revoke
+	writes    deed = iota // any kind that is not of rights
+	founds                // space.create
+	grants                // rights.grant
+	revokes               // rights.revoke
+	delegates             // rights.delegate
+	recalls               // rights.recall
+	attests               // rights.time
+	begins                // rights.epoch
 )
+
+// firm tells whether a deed stands whatever becomes of its author: else she could bring back to life what it ended.
+func (d deed) firm() bool { return d == founds || d >= recalls }
 
 // needs is the least role that a deed asks of its author, given the role that it grants.
 func (s *space) needs(d deed, granted Role) Role {
 	switch {
 	case d == writes:
 		return Member
+	case d == delegates: // it is worth what its issuer may do when it is used
+		return None
 	case d == grants && granted > s.reach(Admin):
 		return Owner
 	}

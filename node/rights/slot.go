@@ -1,11 +1,16 @@
 package rights
 
-import "sort"
+import (
+	"sort"
+
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
 
 // ledger tells of learned operations what the journal keeps anyway.
 type ledger interface {
 	signed(i uint32) (author, chain, seq uint32) // seqs come one by one, so that they fit
 	line(chain uint32) []uint32                  // by seq-1: the first that came; it only grows
+	deed(i uint32) *op.Deed
 }
 
 // slot is what is known of an operation. It is put together when asked for, and not kept.

@@ -15,6 +15,9 @@ type statement struct {
 	roles  []Role   // for each of named; of a grant and a genesis
 	clock  uint64   // of a rights operation, and its id
 	id     op.ID
+	terms  op.Terms        // of a grant or a delegation
+	tick   op.Tick         // that is attested or begun
+	write  func() *op.Deed // as a policy sees it; set where its author has a pass
 }
 
 // rule is a rights operation.
@@ -28,11 +31,13 @@ type rule struct {
 
 // person is what is known of an identity.
 type person struct {
-	key     op.Key
-	founder Role   // by the genesis
-	gifts   []gift // the grants that name her
-	revokes []uint32
-	chains  []uint32 // with operations of hers, as far as they were taken into account
+	key             op.Key
+	founder         Role   // by the genesis
+	gifts           []gift // the grants without terms that name her
+	revokes         []uint32
+	passes, recalls []uint32 // rules that name her
+	delegates       []uint32 // identities to whom she has delegated
+	chains          []uint32 // with operations of hers, as far as they were taken into account
 }
 
 // gift is a role, and the number of the rule that grants it.
@@ -59,6 +64,8 @@ type space struct {
 	learned  uint32 // operations
 	runs     runs
 	rules    []rule
+	ticks    []uint32 // the rules that attest a time or begin an epoch
+	timed    []uint32 // the passes that these may end
 	people   []person // by identity
 	admitted map[uint64]Role
 	verdicts map[uint32]*verdict // by set, if it is all there is
@@ -89,19 +96,33 @@ func (s *space) learn(o *statement) {
 	if o.deed != writes {
 		i := uint32(len(s.rules))
 		r := rule{statement: *o, at: s.learned, past: h, needs: s.needs(o.deed, o.highest())}
-		r.causes = nil // the next statement takes their room
+		r.causes, r.write = nil, nil // the next statement takes their room
 		s.rules = append(s.rules, r)
 		n.rule, n.set, s.known = i+1, s.sets.add(h, i), s.sets.add(s.known, i)
 		for j, x := range o.named {
 			p := s.person(x)
-			switch o.deed {
-			case founds:
+			switch {
+			case o.deed == founds:
 				p.founder = o.roles[j]
-			case grants:
-				p.gifts = append(p.gifts, gift{i, o.roles[j]})
-			case revokes:
+			case o.deed == revokes:
 				p.revokes = append(p.revokes, i)
+			case o.deed == recalls:
+				p.recalls = append(p.recalls, i)
+			case o.deed == grants && o.terms.IsZero():
+				p.gifts = append(p.gifts, gift{i, o.roles[j]})
+			default:
+				p.passes = append(p.passes, i)
 			}
+		}
+		switch {
+		case o.deed == attests || o.deed == begins:
+			s.ticks = append(s.ticks, i)
+		case o.deed == delegates:
+			p := s.person(o.author)
+			p.delegates = append(p.delegates, o.named...)
+		}
+		if o.terms.Until != 0 || o.terms.Epoch != 0 {
+			s.timed = append(s.timed, i)
 		}
 	}
 	s.runs.add(n)
@@ -113,8 +134,26 @@ func (s *space) allowed(o *statement) bool { return s.may(s.past(o.causes), o) }
 
 func (s *space) may(past uint32, o *statement) bool {
 	role := s.roleAt(o.author, past)
-	if o.deed == writes {
-		return role >= Member
+	has := func(least Role) bool {
+		if role >= least {
+			return true
+		}
+		c := s.claimIn(past, least)
+		c.deed = o.write
+		return s.holds(o.author, c)
+	}
+	if !o.terms.IsZero() && (o.terms.Until != 0 && s.charter.Timekeepers == nil || s.lapsed(&o.terms, s.claimIn(past, None))) {
+		return false // it would never end, or has ended
+	}
+	switch o.deed {
+	case writes:
+		return has(Member)
+	case delegates, recalls:
+		return has(max(o.highest(), Guest))
+	case attests:
+		return slices.Contains(s.charter.Timekeepers, s.people[o.author].key)
+	case begins:
+		return role == Owner
 	}
 	most := s.reach(role)
 	for _, r := range o.roles {

@@ -167,7 +167,7 @@ func (g *stage) draft(kind string, names []string, role string) op.Draft {
 // roles are a player's by the library's encoder, and by nothing that was remembered.
 func (g *stage) roles(p *player) []byte {
 	roles := map[cbor.ByteString]Role{}
-	for k, role := range p.rights.Roles(p.log) {
+	for k, role := range p.rights.Roles(p.log, op.Key{}, nil) {
 		roles[cbor.ByteString(k[:])] = role
 	}
 	mode, err := cbor.CoreDetEncOptions().EncMode()

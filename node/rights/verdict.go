@@ -46,7 +46,7 @@ func (s *space) decide(set, void bitset) *verdict {
 	v := &verdict{void: slices.Clone(void)}
 	var open []uint32
 	set.each(func(i uint32) {
-		if s.rules[i].deed != founds && !void.has(i) {
+		if !s.rules[i].deed.firm() && !void.has(i) {
 			open = append(open, i)
 			v.open.set(i)
 		}

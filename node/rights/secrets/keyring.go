@@ -21,7 +21,7 @@ import (
 
 // Verdicts is what rights say of a space now.
 type Verdicts interface {
-	Roles(l *journal.Log) map[op.Key]op.Role
+	Roles(l *journal.Log, author op.Key, pending []*op.Operation) map[op.Key]op.Role
 	IsVoid(l *journal.Log, index uint32) bool
 }
 

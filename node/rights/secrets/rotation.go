@@ -24,20 +24,7 @@ type outlook struct {
 }
 
 func (k *Keyring) outlook(pending []*op.Operation, out *step.Effects) *outlook {
-	roles := k.verdicts.Roles(k.Log)
-	for _, o := range pending {
-		if !o.IsRights() {
-			continue
-		}
-		c, _ := op.ChangeOf(o.Kind, o.Args)
-		for _, who := range c.Who {
-			if o.Kind == op.RightsRevoke {
-				delete(roles, who)
-			} else {
-				roles[who] = c.Role
-			}
-		}
-	}
+	roles := k.verdicts.Roles(k.Log, k.me, pending)
 	return &outlook{k, pending, roles, slices.SortedFunc(maps.Keys(roles), op.Key.Compare), out}
 }
 
@@ -82,7 +69,7 @@ func (k *Keyring) Owed(pending []*op.Operation, out *step.Effects) (shares []op.
 // Round, two in the second, four in the third (Nonnenmacher and Biersack, "Scalable feedback for large groups", 1999).
 func (k *Keyring) Delay() time.Duration {
 	r := rand.New(k.random)
-	rounds := bits.Len(uint(1 + r.IntN(max(1, len(k.verdicts.Roles(k.Log))))))
+	rounds := bits.Len(uint(1 + r.IntN(max(1, len(k.verdicts.Roles(k.Log, k.me, nil))))))
 	return time.Duration(rounds)*Round - time.Duration(r.Int64N(int64(Round)/2))
 }
 
@@ -107,15 +94,20 @@ func (v *outlook) fresh(e *epoch) bool {
 		if s, ok := op.ShareOf(o); ok && s.Begins && s.Epoch == e.name {
 			return e.rules == len(v.rules)
 		}
-		if o.Kind == op.RightsRevoke {
+		if takes(o) {
 			return false
 		}
 	}
 	return slices.ContainsFunc(e.shares, func(s share) bool {
 		return s.Begins && v.stands(s.index) && !slices.ContainsFunc(v.rules, func(r uint32) bool {
-			return v.Log.Op(r).Kind == op.RightsRevoke && v.stands(r) && !v.Log.Before(r, s.index)
+			return takes(v.Log.Op(r)) && v.stands(r) && !v.Log.Before(r, s.index)
 		})
 	})
+}
+
+// takes tells whether an operation is of a kind that ends rights.
+func takes(o *op.Operation) bool {
+	return o.Kind == op.RightsRevoke || o.Kind == op.RightsRecall || o.Kind == op.RightsTime || o.Kind == op.RightsEpoch
 }
 
 // confined tells whether members alone were given a key; and all of them, where it is never passed on. A share that a fork made

@@ -103,6 +103,7 @@ type Node struct {
 	keyless   bool           // the disk refused the device key
 	refusals  []*journal.Log // of which refusalRecord is on the disk
 	wordless  bool           // the disk refused such records
+	attestAt  time.Duration  // a timekeeper does not before: its disk may refuse it again and again
 	scheduler *kernel.Scheduler
 	journal   *journal.Journal
 	rights    *rights.Rights
@@ -133,6 +134,7 @@ func (n *Node) Step(now step.Now, in step.Input, out *step.Effects) {
 	}
 	if n.overlay != nil {
 		n.overlay.At(now.Mono)
+		n.keepTime()
 	}
 	if n.signaler != nil && n.signaler.Step(now.Mono, in, out) {
 		in = nil // it concerns no other layer
@@ -262,7 +264,6 @@ func (n *Node) timer(in *step.Timer) {
 			n.scheduler.Soon(keepLinks, n.overlay.Wait(), n.out)
 		}
 		n.compare()
-		n.keepTime()
 	case keepLinks:
 		n.keepLinks()
 	case tendViews:

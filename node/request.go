@@ -139,7 +139,7 @@ func (n *Node) sign(version []op.ID, space op.SpaceID, d *op.Draft, request uint
 		return op.ID{}, fmt.Errorf("this kernel does not know %q", d.Kind)
 	}
 	// The journal judges by the operation's causes alone. What others took away meanwhile would make it void: better say so.
-	if me := n.keys.Identity(); me != (op.Key{}) && !n.rights.May(n.journal.Log(space), me, d) {
+	if me := n.keys.Identity(); me != (op.Key{}) && !n.may(n.journal.Log(space), me, d) {
 		return op.ID{}, fmt.Errorf("%s: you have no right to %s in this space", step.RefuseRights, d.Kind)
 	}
 	d, err := n.seal(n.journal.Log(space), d)

@@ -44,6 +44,9 @@ func rightsRequest(do string, body []byte) (d op.Draft, err error) {
 	if err == nil && c.Role > op.Member && (do == "delegate" || !c.Terms.IsZero()) {
 		err = fmt.Errorf("an admin's role is neither lent nor given on terms")
 	}
+	if do == "delegate" && len(c.Who) > op.MaxDelegates {
+		err = fmt.Errorf("who may be %d at most", op.MaxDelegates)
+	}
 	if err != nil {
 		return d, fmt.Errorf("%s: %w", do, err)
 	}
@@ -82,12 +85,17 @@ func (f *rightsFields) change(gives bool) (c op.Change, err error) {
 	return c, nil
 }
 
-// keepTime has a timekeeper attest its clock, once that has passed the end of a pass (I21).
+// keepTime has a timekeeper attest its clock, once that has passed the end of a pass (I21). It comes first in a step: what
+// the step brings is late, unless the last attestation is younger than flushDelay, or not on the disk yet.
 func (n *Node) keepTime() {
+	if n.cfg.Timekeeper == nil || n.now.Mono < n.attestAt {
+		return
+	}
 	now := op.Tick(max(0, n.now.Wall.Milliseconds()))
 	for _, l := range n.journal.Logs() {
-		if n.cfg.Timekeeper != nil && len(n.journal.Pending(l)) == 0 && n.rights.Overdue(l, n.keys.Identity(), now) {
-			_ = n.author(l.ID, &op.Draft{Kind: op.RightsTime, Args: now.Args()}, replica.Unasked) // what fails is due in the next period
+		if len(n.journal.Pending(l)) == 0 && n.rights.Overdue(l, n.keys.Identity(), now) {
+			_ = n.author(l.ID, &op.Draft{Kind: op.RightsTime, Args: now.Args()}, replica.Unasked) // what fails is still overdue
+			n.attestAt = n.now.Mono + flushDelay
 		}
 	}
 }

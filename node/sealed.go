@@ -84,6 +84,14 @@ func (n *Node) reread() {
 	}
 }
 
+// may tells whether somebody has the right to what will be signed for a draft.
+func (n *Node) may(l *journal.Log, who op.Key, d *op.Draft) bool {
+	if sealed(l) && op.Sealable(d.Kind) {
+		return n.rights.May(l, who, &op.Draft{Kind: op.Sealed}) && n.rights.May(l, who, &op.Draft{Kind: op.KeysShare})
+	}
+	return n.rights.May(l, who, d)
+}
+
 // seal gives what is signed in place of a draft, after the shares that it needs.
 func (n *Node) seal(l *journal.Log, d *op.Draft) (*op.Draft, error) {
 	k := n.keyring(l)

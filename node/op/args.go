@@ -235,7 +235,7 @@ func ChangeOf(kind string, args []byte) (c Change, ok bool) {
 			c.Terms = r.terms()
 		}
 	})
-	return c, ok && len(c.Who) > 0 && (c.Role <= Member || kind == RightsGrant && c.Terms.IsZero())
+	return c, ok && len(c.Who) > 0 && (kind != RightsDelegate || len(c.Who) <= MaxDelegates) && (c.Role <= Member || kind == RightsGrant && c.Terms.IsZero())
 }
 
 // OfferOf reads the arguments of a compute.offer.

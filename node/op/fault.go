@@ -35,6 +35,9 @@ func (o *Operation) bodyFault() string {
 	if !ok {
 		return "arguments do not fit the kind"
 	}
+	if o.IsRights() && len(o.Mutations) > 0 { // no policy is asked about it
+		return "an operation of rights changes no graph"
+	}
 	return ""
 }
 

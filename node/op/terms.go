@@ -12,7 +12,8 @@ type Terms struct {
 // IsZero tells whether they narrow nothing.
 func (t *Terms) IsZero() bool { return t.Until == 0 && t.Epoch == 0 && len(t.Policy) == 0 }
 
-// Policy permits an operation of which each mutation fits one of its clauses.
+// Policy permits an operation of which each mutation fits one of its clauses. A kind is its writer's word and binds no mutation, so that a
+// clause of kinds alone is for operations without any, sealed ones above all.
 type Policy []Clause
 
 // Clause names what may be changed. What it leaves empty is anything.
@@ -26,6 +27,9 @@ type Clause struct {
 // MaxClauses bounds the clauses of a policy, and each list of one.
 const MaxClauses = 16
 
+// MaxDelegates is how many identities one delegation names at most.
+const MaxDelegates = 16
+
 // MaxLineage is how many generations a subtree has below its root.
 const MaxLineage = 32
 
@@ -33,44 +37,36 @@ const MaxLineage = 32
 type Deed struct {
 	ID        ID // zero of a draft
 	Kind      string
-	Mutations []Mutation // none where one of them is unknown
+	Mutations []Mutation
 	Past      func(ID) *Operation
 }
 
 // Deed is the operation as a policy sees it. Past gives one of its causal past, or nil.
 func (o *Operation) Deed(past func(ID) *Operation) *Deed {
-	d := &Deed{ID: o.ID, Kind: o.Kind, Past: past}
-	if o.Known {
-		d.Mutations = o.Mutations
-	}
-	return d
+	return &Deed{o.ID, o.Kind, o.Mutations, past}
 }
 
-// Permits tells whether a deed keeps to the policy. One without mutations, a sealed one above all, needs a clause that names kinds alone.
+// Permits tells whether a deed keeps to the policy.
 func (p Policy) Permits(d *Deed) bool {
-	var fitting Policy
-	for _, c := range p {
-		if admits(c.Kinds, d.Kind) {
-			if len(c.Types)+len(c.Fields) == 0 && c.Under == (Element{}) {
-				return true
-			}
-			fitting = append(fitting, c)
-		}
-	}
-	for i := range d.Mutations {
-		if !slices.ContainsFunc(fitting, func(c Clause) bool { return c.fits(d, uint8(i)) }) {
+	for i := range max(1, len(d.Mutations)) {
+		if !slices.ContainsFunc(p, func(c Clause) bool {
+			return (len(c.Kinds) == 0 || slices.Contains(c.Kinds, d.Kind)) && c.fits(d, uint8(i))
+		}) {
 			return false
 		}
 	}
-	return len(d.Mutations) > 0
+	return true
 }
 
-func admits(names []string, name string) bool { return len(names) == 0 || slices.Contains(names, name) }
-
 func (c *Clause) fits(d *Deed, i uint8) bool {
+	if bare := len(c.Types)+len(c.Fields) == 0 && c.Under == (Element{}); bare || len(d.Mutations) == 0 {
+		return bare && len(d.Mutations) == 0
+	}
 	m := &d.Mutations[i]
 	touched := []Element{m.Element}
 	switch m.Code {
+	case Unknown:
+		return false
 	case CreateNode:
 		touched[0] = ElementOf(d.ID, i)
 	case CreateRelation:

@@ -124,12 +124,8 @@ func (b *book) read(s *statement, kind string, args []byte) (ok bool) {
 		for x := range b.people {
 			b.people[x].founder = b.founder(b.people[x].key)
 		}
-	case op.RightsTime:
-		s.deed = attests
-		s.tick, ok = op.TickOf(args)
-		return ok
-	case op.RightsEpoch:
-		s.deed = begins
+	case op.RightsTime, op.RightsEpoch:
+		s.deed = deedOf(kind)
 		s.tick, ok = op.TickOf(args)
 		return ok
 	case op.RightsGrant, op.RightsRevoke, op.RightsDelegate, op.RightsRecall:
@@ -137,7 +133,7 @@ func (b *book) read(s *statement, kind string, args []byte) (ok bool) {
 		if !ok {
 			return false
 		}
-		s.deed, s.terms = map[string]deed{op.RightsGrant: grants, op.RightsRevoke: revokes, op.RightsDelegate: delegates, op.RightsRecall: recalls}[kind], c.Terms
+		s.deed, s.terms = deedOf(kind), c.Terms
 		for _, k := range c.Who {
 			s.named = append(s.named, b.number(k))
 			if c.Role != None {

@@ -157,7 +157,7 @@ func (s *space) rejudge(counted bitset, before before) {
 			f.mark(r.at, void)
 		case recalls:
 			if !counted.has(k) {
-				s.ended(r, r.named, before)
+				s.ended(r, s.stripped(k), before)
 			}
 		case attests, begins:
 			if !counted.has(k) {

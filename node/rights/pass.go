@@ -79,29 +79,40 @@ func (s *space) removed(x uint32, c *claim) bool {
 
 // recalled tells whether the issuer of a delegation to x has taken it back. Of two that know nothing of each other, the recall wins.
 func (s *space) recalled(pass, x uint32, c *claim) bool {
+	return slices.ContainsFunc(s.people[x].recalls, func(r uint32) bool { return s.recalls(r, pass) && s.touches(r, c) })
+}
+
+// recalls tells whether a recall is aimed at a pass of somebody whom both name.
+func (s *space) recalls(recall, pass uint32) bool {
 	p := &s.rules[pass]
-	return slices.ContainsFunc(s.people[x].recalls, func(r uint32) bool {
-		return s.rules[r].author == p.author && !s.sets.all[p.past].has(r) && s.touches(r, c)
+	return p.deed == delegates && p.author == s.rules[recall].author && !s.sets.all[p.past].has(recall)
+}
+
+// stripped are those whom a recall names, and who have a pass that it is aimed at. Anybody can sign one, also who was removed.
+func (s *space) stripped(recall uint32) []uint32 {
+	return slices.DeleteFunc(slices.Clone(s.rules[recall].named), func(x uint32) bool {
+		return !slices.ContainsFunc(s.people[x].passes, func(k uint32) bool { return s.effect.verdict.stands(k) == yes && s.recalls(recall, k) })
 	})
 }
 
 // lapsed tells whether an owner has begun the epoch of some terms, or the median of the timekeepers' clocks has reached their time. Of
 // 2f+1 timekeepers f can neither hasten that nor hold it up.
-func (s *space) lapsed(t *op.Terms, c *claim) bool {
-	var witnesses []uint32
+func (s *space) lapsed(t *op.Terms, c *claim) bool { return s.witnesses(t, c) != nil }
+
+// witnesses are the first ticks by which terms have lapsed; nil if they have not.
+func (s *space) witnesses(t *op.Terms, c *claim) (ticks []uint32) {
 	for _, k := range s.ticks {
-		r := &s.rules[k]
-		if !r.reaches(t) || !s.touches(k, c) {
-			continue
-		}
-		if r.deed == begins {
-			return true
-		}
-		if !slices.Contains(witnesses, r.author) {
-			witnesses = append(witnesses, r.author)
+		switch r := &s.rules[k]; {
+		case !r.reaches(t) || !s.touches(k, c):
+		case r.deed == begins:
+			return []uint32{k}
+		case !slices.ContainsFunc(ticks, func(j uint32) bool { return s.rules[j].author == r.author }):
+			if ticks = append(ticks, k); len(ticks) > len(s.charter.Timekeepers)/2 {
+				return ticks
+			}
 		}
 	}
-	return len(witnesses) > len(s.charter.Timekeepers)/2
+	return nil
 }
 
 // reaches tells whether a tick is at the end of some terms, or beyond it.

@@ -90,49 +90,6 @@ func (r *Rights) Role(l *journal.Log, identity op.Key) Role {
 	return b.roleNow(x)
 }
 
-// Roles gives every identity that has a role, or will have once some operations of one author are admitted behind all others.
-func (r *Rights) Roles(l *journal.Log, author op.Key, pending []*op.Operation) map[op.Key]Role {
-	b, roles := r.book(l), map[op.Key]Role{}
-	c := b.claimNow()
-	c.doomed = func(pass *rule, holder uint32) bool {
-		return slices.ContainsFunc(pending, func(o *op.Operation) bool { return b.ends(o, author, pass, holder) })
-	}
-	for k, role := range b.all(c) {
-		roles[k] = role
-	}
-	for _, o := range pending {
-		if o.Kind != op.RightsGrant && o.Kind != op.RightsDelegate && o.Kind != op.RightsRevoke {
-			continue
-		}
-		change, _ := op.ChangeOf(o.Kind, o.Args)
-		for _, who := range change.Who {
-			if o.Kind == op.RightsRevoke {
-				delete(roles, who)
-			} else {
-				roles[who] = max(roles[who], change.Role)
-			}
-		}
-	}
-	return roles
-}
-
-// ends tells whether an operation that follows a pass takes it from a holder.
-func (b *book) ends(o *op.Operation, author op.Key, pass *rule, holder uint32) bool {
-	issuer := b.people[pass.author].key
-	names := func(who op.Key) bool {
-		c, _ := op.ChangeOf(o.Kind, o.Args)
-		return slices.Contains(c.Who, who)
-	}
-	switch o.Kind {
-	case op.RightsEpoch:
-		epoch, _ := op.TickOf(o.Args)
-		return (&statement{deed: begins, tick: epoch}).reaches(&pass.terms)
-	case op.RightsRevoke:
-		return pass.deed == delegates && names(issuer)
-	}
-	return o.Kind == op.RightsRecall && pass.deed == delegates && issuer == author && names(b.people[holder].key)
-}
-
 // Writers are the identities that may write, in no order that may leave the node.
 func (r *Rights) Writers(l *journal.Log) (people []op.Key) {
 	b := r.book(l)
@@ -205,16 +162,4 @@ func (r *Rights) May(l *journal.Log, identity op.Key, d *op.Draft) bool {
 	now := b.claimNow()
 	now.deed = s.write
 	return b.may(b.known, s) && (s.deed >= delegates || b.roleBy(s.author, now) >= b.needs(s.deed, s.highest()))
-}
-
-// Overdue tells whether a timekeeper has yet to attest a time, in Unix milliseconds, at which some pass ends.
-func (r *Rights) Overdue(l *journal.Log, keeper op.Key, now op.Tick) bool {
-	b := r.book(l)
-	return slices.Contains(b.charter.Timekeepers, keeper) && slices.ContainsFunc(b.timed, func(pass uint32) bool {
-		t := &b.rules[pass].terms
-		return t.Until != 0 && uint64(now) >= t.Until && !slices.ContainsFunc(b.ticks, func(k uint32) bool {
-			tick := &b.rules[k]
-			return tick.deed == attests && b.people[tick.author].key == keeper && tick.reaches(t)
-		})
-	})
 }

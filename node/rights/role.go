@@ -1,6 +1,10 @@
 package rights
 
-import "github.com/lifegraph-os/lgos-sim/node/op"
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
 
 // Role is what an identity may do in a space. Greater is more.
 type Role = op.Role
@@ -26,6 +30,10 @@ const (
 	attests               // rights.time
 	begins                // rights.epoch
 )
+
+func deedOf(kind string) deed {
+	return deed(1 + slices.Index([]string{op.SpaceCreate, op.RightsGrant, op.RightsRevoke, op.RightsDelegate, op.RightsRecall, op.RightsTime, op.RightsEpoch}, kind))
+}
 
 // firm tells whether a deed stands whatever becomes of its author: else she could bring back to life what it ended.
 func (d deed) firm() bool { return d == founds || d >= recalls }

@@ -2,9 +2,11 @@ package rights
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/ed25519"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -65,10 +67,13 @@ func (g *stage) found(input string, charter op.Charter) {
 	for _, line := range strings.Split(input, "\n") {
 		f := strings.Fields(line)
 		p := g.player(f[0])
-		if r := roleOf(f[1]); r != None {
+		if f[1] == "timekeeper" {
+			charter.Timekeepers = append(charter.Timekeepers, p.Identity())
+		} else if r := roleOf(f[1]); r != None {
 			founders = append(founders, op.Membership{Identity: p.Identity(), Role: r})
 		}
 	}
+	slices.SortFunc(charter.Timekeepers, op.Key.Compare)
 	first := g.players[0].name
 	genesis := Genesis(op.Founding{Name: "stage", Nonce: [16]byte{1}, Members: founders, Charter: charter}, seed(first, "identity"), seed("founding", "device"), 1)
 	for _, p := range g.players {
@@ -164,6 +169,43 @@ func (g *stage) draft(kind string, names []string, role string) op.Draft {
 	return op.Draft{Kind: op.GraphEdit, Mutations: []op.Mutation{{Code: op.CreateNode, Type: "note"}}}
 }
 
+// told drafts what a command of a story says. Terms are until, epoch, and one clause; a write makes a node of a type, within another or
+// not, or sets a field of one. Nodes go by the names of the operations that made them.
+func (g *stage) told(cmd string, arg func(string) string) op.Draft {
+	list := func(key string) []string { return strings.Fields(strings.ReplaceAll(arg(key), "+", " ")) }
+	number := func(key string) uint64 {
+		n, _ := strconv.ParseUint(arg(key), 10, 64) // 0 where there is none
+		return n
+	}
+	node := func(key string) op.Element {
+		if arg(key) == "" {
+			return op.Element{}
+		}
+		return op.ElementOf(g.ops[arg(key)].ID, 0)
+	}
+	d := op.Draft{Kind: cmp.Or(arg("kind"), op.GraphEdit)}
+	switch {
+	case cmd == "time" || cmd == "epoch":
+		return op.Draft{Kind: "rights." + cmd, Args: op.Tick(number("is")).Args()}
+	case cmd == "write" && arg("field") != "":
+		d.Add(op.Mutation{Code: op.Register, Element: node("of"), Prop: arg("field"), Value: []byte{0}})
+		return d
+	case cmd == "write":
+		if e := d.Add(op.Mutation{Code: op.CreateNode, Type: cmp.Or(arg("type"), "note")}); arg("in") != "" {
+			d.Add(op.Mutation{Code: op.CreateRelation, Type: "in", From: e, To: node("in")})
+		}
+		return d
+	}
+	c := op.Change{Role: roleOf(cmp.Or(arg("role"), "none")), Terms: op.Terms{Until: number("until"), Epoch: number("epoch")}}
+	for _, name := range list("who") {
+		c.Who = append(c.Who, g.player(name).Identity())
+	}
+	if arg("kinds")+arg("types")+arg("fields")+arg("under") != "" {
+		c.Terms.Policy = op.Policy{{Kinds: list("kinds"), Types: list("types"), Fields: list("fields"), Under: node("under")}}
+	}
+	return Change("rights."+cmd, c)
+}
+
 // roles are a player's by the library's encoder, and by nothing that was remembered.
 func (g *stage) roles(p *player) []byte {
 	roles := map[cbor.ByteString]Role{}
@@ -200,9 +242,9 @@ func TestStories(t *testing.T) {
 				}
 				*g = *newStage()
 				g.found(d.Input, charter)
-			case "write", "grant", "revoke":
+			case "write", "grant", "revoke", "delegate", "recall", "time", "epoch":
 				p := g.player(arg("by"))
-				draft := g.draft(d.Cmd, strings.Fields(strings.ReplaceAll(arg("who"), "+", " ")), arg("role"))
+				draft := g.told(d.Cmd, arg)
 				prev := p.last
 				if d.HasArg("fork") {
 					if e, ok := p.log.Get(p.last.Prev); ok {

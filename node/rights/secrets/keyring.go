@@ -21,6 +21,7 @@ import (
 
 // Verdicts is what rights say of a space now.
 type Verdicts interface {
+	Endings(l *journal.Log) []uint32
 	Roles(l *journal.Log, author op.Key, pending []*op.Operation) map[op.Key]op.Role
 	IsVoid(l *journal.Log, index uint32) bool
 }

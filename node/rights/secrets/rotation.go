@@ -20,12 +20,13 @@ type outlook struct {
 	pending []*op.Operation
 	roles   map[op.Key]op.Role
 	members []op.Key // ascending
+	endings []uint32
 	out     *step.Effects
 }
 
 func (k *Keyring) outlook(pending []*op.Operation, out *step.Effects) *outlook {
 	roles := k.verdicts.Roles(k.Log, k.me, pending)
-	return &outlook{k, pending, roles, slices.SortedFunc(maps.Keys(roles), op.Key.Compare), out}
+	return &outlook{k, pending, roles, slices.SortedFunc(maps.Keys(roles), op.Key.Compare), k.verdicts.Endings(k.Log), out}
 }
 
 // Seal encrypts a draft that a device will sign behind its pending operations. Where no epoch is safe it begins one, whose shares are to be
@@ -87,7 +88,7 @@ func (v *outlook) current() (*epoch, []op.Draft) {
 	return e, v.shares(e, v.members, true)
 }
 
-// fresh tells whether an epoch began after all revokes. That it was given to nobody who is revoked is not enough: a member who has not
+// fresh tells whether an epoch began after all revokes and ends of passes. That it was given to nobody who is revoked is not enough: a member who has not
 // heard of the revoke may be passing the key on. Who has a later key has heard.
 func (v *outlook) fresh(e *epoch) bool {
 	for _, o := range slices.Backward(v.pending) {
@@ -99,9 +100,7 @@ func (v *outlook) fresh(e *epoch) bool {
 		}
 	}
 	return slices.ContainsFunc(e.shares, func(s share) bool {
-		return s.Begins && v.stands(s.index) && !slices.ContainsFunc(v.rules, func(r uint32) bool {
-			return takes(v.Log.Op(r)) && v.stands(r) && !v.Log.Before(r, s.index)
-		})
+		return s.Begins && v.stands(s.index) && !slices.ContainsFunc(v.endings, func(r uint32) bool { return !v.Log.Before(r, s.index) })
 	})
 }
 

@@ -9,6 +9,7 @@ import (
 type Insides struct {
 	Signer  journal.Signer
 	Journal *journal.Journal
+	Overlay *overlay.Overlay
 	Links   []*overlay.Link
 }
 
@@ -17,5 +18,5 @@ func (n *Node) Insides() Insides {
 	if n.journal == nil {
 		return Insides{}
 	}
-	return Insides{Signer: &n.keys, Journal: n.journal, Links: n.overlay.Links()}
+	return Insides{Signer: &n.keys, Journal: n.journal, Overlay: n.overlay, Links: n.overlay.Links()}
 }

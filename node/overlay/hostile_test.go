@@ -53,7 +53,7 @@ func TestLostTakeTurns(t *testing.T) {
 // TestSignalsDoNotFlood: strangers who each keep to the rate of frames cannot have a carrier exceed it, and be hung up on.
 func TestSignalsDoNotFlood(t *testing.T) {
 	carrier, target := newMember(1, 5), newMember(2, 5)
-	s := NewSignaler(Signaling{}, nil, nil)
+	s := signaler(1)
 	s.Start(carrier.Overlay, &carrier.out)
 	there, back, carried := carrier.admit(100), target.admit(99), 0
 	strangers := []*Link{carrier.admit(101), carrier.admit(102)}

@@ -1,18 +1,68 @@
 package overlay
 
 import (
+	"crypto/ed25519"
+	"encoding/binary"
 	"math/rand/v2"
 	"testing"
 	"time"
 
 	"pgregory.net/rapid"
 
+	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 func signalPacket(c step.Conn, f wire.Frame) *step.Packet {
 	return &step.Packet{Conn: c, Bytes: wire.Append(nil, wire.V3, f)}
+}
+
+// signaler is that of an address, whose key comes of its number.
+func signaler(own step.Addr, services ...step.Addr) *Signaler {
+	key := func(a step.Addr) ed25519.PrivateKey {
+		return ed25519.NewKeyFromSeed(binary.BigEndian.AppendUint32(make([]byte, 28), uint32(a)))
+	}
+	address := Address{key(own), func(a step.Addr) op.Key { return op.KeyOf(key(a)) }}
+	return NewSignaler(Signaling{Services: services, Address: address}, rand.New(rand.NewPCG(1, uint64(own))), nil)
+}
+
+// carried is an offer as it comes from its carrier.
+func carried(from, to step.Addr, session step.Conn) *wire.Signal {
+	f := signaler(from).describe(&wire.Signal{Peer: to, Session: session}, nil, new(step.Effects))
+	f.Carried, f.Peer = true, from
+	return f
+}
+
+// TestDescriptionsAreAuthentic: a carrier can change nothing of one, nor whose it is, nor for whom (SEC-4).
+func TestDescriptionsAreAuthentic(t *testing.T) {
+	for name, tamper := range map[string]func(f *wire.Signal){
+		"nothing":     func(*wire.Signal) {},
+		"fingerprint": func(f *wire.Signal) { f.SDP[0]++ },
+		"candidates":  func(f *wire.Signal) { f.SDP[SDPBytes-1]++ },
+		"sender":      func(f *wire.Signal) { f.Peer++ },
+		"receiver":    func(f *wire.Signal) { *f = *carried(2, 3, 7) },
+		"session":     func(f *wire.Signal) { f.Session++ },
+		"type":        func(f *wire.Signal) { f.Type = step.Answer },
+		"length":      func(f *wire.Signal) { f.SDP = f.SDP[:9] },
+	} {
+		f := carried(2, 1, 7)
+		if tamper(f); signaler(1).authentic(f, new(step.Effects)) != (name == "nothing") {
+			t.Errorf("with %s changed the verdict is wrong", name)
+		}
+	}
+}
+
+// TestAnswersAreFresh: the answer to an offer of a former life is no answer to that of the same number in this one.
+func TestAnswersAreFresh(t *testing.T) {
+	out, dialer := new(step.Effects), signaler(2)
+	f := signaler(1).answer(carried(2, 1, 7), out)
+	if f.Peer = 1; !dialer.authentic(f, out) {
+		t.Error("the answer is refused")
+	}
+	if dialer.fingerprint[0]++; dialer.authentic(f, out) {
+		t.Error("an old answer is taken")
+	}
 }
 
 // TestServiceForgets: whatever clients say, it speaks to none that is gone, and a lease later nothing of them is left.
@@ -41,7 +91,7 @@ func TestServiceForgets(t *testing.T) {
 			case deed <= 2:
 				do(0, signalPacket(c, &wire.Register{Spaces: [][32]byte{{few()}, {few()}}}))
 			case deed == 3:
-				do(0, signalPacket(c, description(step.Offer, step.Addr(few()), 1)))
+				do(0, signalPacket(c, &wire.Signal{Peer: step.Addr(few()), Session: 1}))
 			case deed == 4:
 				do(0, &step.Packet{Conn: c, Bytes: rapid.SliceOf(rapid.Byte()).Draw(t, "bytes")})
 			default:
@@ -63,10 +113,10 @@ func TestFloodOfOffers(t *testing.T) {
 	for c := range step.Conn(2) {
 		service.Step(step.Now{}, &step.ConnUp{Conn: c + 1, Peer: step.Addr(c + 1)}, &out)
 	}
-	for session := range step.Conn(2000) {
-		service.Step(step.Now{}, signalPacket(2, description(step.Offer, 1, session)), &passed)
+	for session := range step.Conn(500) {
+		service.Step(step.Now{}, signalPacket(2, signaler(2).describe(&wire.Signal{Peer: 1, Session: session}, nil, &out)), &passed)
 	}
-	victim := NewSignaler(Signaling{Services: []step.Addr{9}}, rand.New(rand.NewPCG(1, 1)), nil)
+	victim := signaler(1, 9)
 	out.NextConn = 1
 	victim.Start(New(Config{}), &out)
 	bytes, described := 0, map[step.Addr]int{}
@@ -74,17 +124,17 @@ func TestFloodOfOffers(t *testing.T) {
 		bytes += len(e.(*step.Send).Bytes)
 		victim.Step(0, &step.Packet{Conn: 1, Bytes: e.(*step.Send).Bytes}, &out)
 	}
-	for madeUp := range step.Addr(1000) {
-		victim.Carry(&Link{Conn: 5, Peer: 2, Version: wire.V3}, &wire.Signal{Carried: true, Peer: 10 + madeUp}, &out)
+	for madeUp := range step.Addr(300) {
+		victim.Carry(&Link{Conn: 5, Peer: 2, Version: wire.V3}, carried(10+madeUp, 1, 0), &out)
 	}
-	victim.Step(0, signalPacket(1, &wire.Signal{Carried: true, Peer: 3}), &out)
-	victim.Step(renewal, signalPacket(1, &wire.Signal{Carried: true, Peer: 2, Session: 2000}), &out)
+	victim.Step(0, signalPacket(1, carried(3, 1, 0)), &out)
+	victim.Step(renewal, signalPacket(1, carried(2, 1, 2000)), &out)
 	for _, e := range out.List {
 		if d, ok := e.(*step.Describe); ok {
 			described[d.Peer]++
 		}
 	}
-	if bytes > step.SendLimit || len(described) != 2 || described[2] != answersEach+1 || described[3] != 1 {
+	if bytes > step.SendLimit || len(described) != 2+answersEach || described[2] != answersEach+1 || described[3] != 1 {
 		t.Errorf("%d bytes passed; offers described by peer: %v", bytes, described)
 	}
 }

@@ -15,22 +15,28 @@ import (
 type Signaling struct {
 	Services []step.Addr // of signaling; any one that both ends reach is enough
 	Servers  []step.Addr // peers with a public address, which are dialled without an offer
+	Address
 }
 
 // Signaler is the Dialer of a browser. It stays registered with all services and sends each offer through all of them. Where
 // none brings an answer it tries its neighbours, who pass the offer on if they have a link to whom it is for.
 type Signaler struct {
-	servers  []step.Addr
-	lines    []line
-	offers   []offer                       // that wait for their answers
-	answered map[step.Addr][]step.Describe // offers of this period, by whom they are charged to
-	period   time.Duration                 // when it ends
-	now      time.Duration
-	overlay  *Overlay
-	learn    func(op.SpaceID, ...step.Addr)
-	random   *rand.Rand
-	frame    wire.Holder
+	servers     []step.Addr
+	address     Address
+	fingerprint [32]byte // of this life's certificate
+	lines       []line
+	offers      []offer               // that wait for their answers
+	answered    map[step.Conn]answers // by the line of a service; under 0 what neighbours carried
+	period      time.Duration         // when it ends
+	now         time.Duration
+	overlay     *Overlay
+	learn       func(op.SpaceID, ...step.Addr)
+	random      *rand.Rand
+	frame       wire.Holder
 }
+
+// answers are the offers of this period, by whom they are charged to. Each service has its own, which it could fill with old ones.
+type answers map[step.Addr][]step.Describe
 
 // line is the connection to one service.
 type line struct {
@@ -41,17 +47,13 @@ type line struct {
 }
 
 type offer struct {
-	conn   step.Conn
-	peer   step.Addr
+	conn step.Conn
+	*wire.Signal
 	detour time.Duration // when neighbours are tried
 	asked  []step.Conn   // lines that it took, and whose services have not denied knowing the peer
 }
 
 const (
-	// SDPBytes is the size of a data channel's description with a candidate of each kind, as pion writes it. Its text is the
-	// browser's business, and is left blank.
-	SDPBytes = 1350
-
 	renewal     = 10 * time.Second // of a registration, which also finds out a service that has forgotten it
 	detourWait  = 2 * time.Second  // for an answer through the services, before neighbours are tried
 	maxCarriers = 32               // of them
@@ -72,7 +74,10 @@ const (
 
 // NewSignaler makes a signaler that calls learn with the holders of a space that services tell of.
 func NewSignaler(cfg Signaling, random *rand.Rand, learn func(op.SpaceID, ...step.Addr)) *Signaler {
-	s := &Signaler{servers: cfg.Servers, random: random, learn: learn}
+	s := &Signaler{servers: cfg.Servers, address: cfg.Address, random: random, learn: learn}
+	for i := range s.fingerprint {
+		s.fingerprint[i] = byte(random.Uint32())
+	}
 	for _, service := range cfg.Services {
 		s.lines = append(s.lines, line{service: service})
 	}
@@ -89,10 +94,11 @@ func (s *Signaler) Start(o *Overlay, out *step.Effects) {
 
 // Dial asks for a connection, and offers it to the peer.
 func (s *Signaler) Dial(peer step.Addr, out *step.Effects) step.Conn {
-	o := offer{conn: out.Dial(peer), peer: peer}
+	o := offer{conn: out.Dial(peer)}
 	if slices.Contains(s.servers, peer) {
 		return o.conn
 	}
+	o.Signal = s.describe(&wire.Signal{Peer: peer, Type: step.Offer, Session: o.conn}, nil, out)
 	for _, l := range s.lines {
 		if l.up {
 			o.ask(l.conn, out)
@@ -113,7 +119,7 @@ func (s *Signaler) Close(c step.Conn, out *step.Effects) {
 // Step must see every input first. It tells whether that was its own: one of its timers, or about a service.
 func (s *Signaler) Step(now time.Duration, in step.Input, out *step.Effects) (own bool) {
 	if s.now = now; now >= s.period {
-		s.answered, s.period = map[step.Addr][]step.Describe{}, now+renewal
+		s.answered, s.period = map[step.Conn]answers{}, now+renewal
 	}
 	i := -1
 	switch in := in.(type) {
@@ -154,8 +160,8 @@ func (s *Signaler) Step(now time.Duration, in step.Input, out *step.Effects) (ow
 // Carry takes a neighbour's signal: one that it carried here, or one to pass on, which goes no further than that.
 func (s *Signaler) Carry(from *Link, f *wire.Signal, out *step.Effects) {
 	if f.Carried {
-		if s.take(f, from.Conn, from.Peer, out) { // a neighbour could make up any number of senders
-			s.overlay.Send(from, step.Reliable, description(step.Answer, f.Peer, f.Session), out)
+		if s.take(f, 0, from.Peer, out) { // a neighbour could make up any number of senders
+			s.overlay.Send(from, step.Reliable, s.answer(f, out), out)
 		}
 		return
 	}
@@ -175,7 +181,7 @@ func (s *Signaler) detour(out *step.Effects) {
 		if o.detour <= s.now {
 			o.detour = never
 			carriers := slices.DeleteFunc(slices.Clone(s.overlay.Links()), func(l *Link) bool { return !carries(l) })
-			s.overlay.Broadcast(carriers[:min(len(carriers), maxCarriers)], step.Reliable, description(step.Offer, o.peer, o.conn), out)
+			s.overlay.Broadcast(carriers[:min(len(carriers), maxCarriers)], step.Reliable, o.Signal, out)
 		}
 		next = min(next, o.detour)
 	}
@@ -207,25 +213,29 @@ func (s *Signaler) served(in *step.Packet, out *step.Effects) {
 		s.learn(f.Space, f.Peers...)
 	case *wire.Signal:
 		if s.take(f, in.Conn, f.Peer, out) {
-			tellService(in.Conn, description(step.Answer, f.Peer, f.Session), out)
+			tellService(in.Conn, s.answer(f, out), out)
 		}
 	}
 }
 
-// take hands the browser a description that came over a connection. It tells whether an answer is to go back there.
+// take hands the browser a description that came over a line, or by a neighbour where that is 0. It tells whether an answer is to go back there.
 func (s *Signaler) take(f *wire.Signal, over step.Conn, charged step.Addr, out *step.Effects) (answer bool) {
 	if f.Type == step.Offer {
-		d := step.Describe{Peer: f.Peer, Session: f.Session}
-		if sessions := s.answered[charged]; !slices.Contains(sessions, d) {
-			if len(sessions) == answersEach || len(s.answered) == answeredMax {
-				return false
-			}
-			s.answered[charged] = append(sessions, d)
+		if s.answered[over] == nil {
+			s.answered[over] = answers{}
+		}
+		d, answered := step.Describe{Peer: f.Peer, Session: f.Session}, s.answered[over]
+		again := slices.Contains(answered[charged], d)
+		if !again && (len(answered[charged]) == answersEach || len(answered) == answeredMax) || !s.authentic(f, out) {
+			return false
+		}
+		if !again {
+			answered[charged] = append(answered[charged], d)
 		}
 		out.Describe(step.Offer, f.Peer, f.Session)
 		return true
 	}
-	if o := s.offer(f.Session); o != nil && o.peer == f.Peer && (f.Type == step.Answer || o.denied(over)) {
+	if o := s.offer(f.Session); o != nil && o.Peer == f.Peer && (f.Type == step.Answer && s.authentic(f, out) || f.Type == step.Rollback && o.denied(over)) {
 		out.Describe(f.Type, f.Peer, f.Session)
 		s.settle(f.Session)
 	}
@@ -249,7 +259,7 @@ func (s *Signaler) settle(c step.Conn) {
 
 func (o *offer) ask(line step.Conn, out *step.Effects) {
 	o.asked = append(o.asked, line)
-	tellService(line, description(step.Offer, o.peer, o.conn), out)
+	tellService(line, o.Signal, out)
 }
 
 // denied takes a service's word that it does not know the peer, and tells whether it was the last that might.
@@ -257,10 +267,6 @@ func (o *offer) denied(line step.Conn) bool {
 	before := len(o.asked)
 	o.asked = slices.DeleteFunc(o.asked, func(c step.Conn) bool { return c == line })
 	return before > 0 && len(o.asked) == 0
-}
-
-func description(t step.SDPType, to step.Addr, session step.Conn) *wire.Signal {
-	return &wire.Signal{Peer: to, Type: t, Session: session, SDP: make([]byte, SDPBytes)}
 }
 
 func tellService(c step.Conn, f wire.Frame, out *step.Effects) {

@@ -1,11 +1,13 @@
 package realism
 
 import (
+	"crypto/ed25519"
 	"math/rand/v2"
 	"testing"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -114,7 +116,9 @@ func (p *tab) Step(now step.Now, in step.Input, out *step.Effects) {
 	}
 	switch in := in.(type) {
 	case *step.Boot:
-		p.signaler = overlay.NewSignaler(overlay.Signaling{Services: []step.Addr{sim.AddrOf(server)}}, rand.New(rand.NewChaCha8(in.Entropy)), nil)
+		key := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize)) // both tabs have it
+		address := overlay.Address{Key: key, KeyOf: func(step.Addr) op.Key { return op.KeyOf(key) }}
+		p.signaler = overlay.NewSignaler(overlay.Signaling{Services: []step.Addr{sim.AddrOf(server)}, Address: address}, rand.New(rand.NewChaCha8(in.Entropy)), nil)
 		p.signaler.Start(overlay.New(overlay.Config{}), out)
 		if p.calls {
 			out.SetTimer(0, dialAt)

@@ -52,25 +52,32 @@ func avenge(l *liar, log *journal.Log, revoke *journal.Entry, out *step.Effects)
 	if c, _ := op.ChangeOf(op.RightsRevoke, revoke.Op.Args); !slices.Contains(c.Who, me) || revoke.Op.Clock == blank.header.Clock {
 		return
 	}
-	founders := log.Op(0).Founders
-	role := func(k op.Key) op.Role {
-		if i := slices.IndexFunc(founders, func(m op.Membership) bool { return m.Identity == k }); i >= 0 {
-			return founders[i].Role
-		}
-		return op.None
-	}
-	var whom []op.Key
-	for _, e := range slices.Backward(log.Entries) {
-		if k := *log.Author(e); len(whom) < victims && role(k) == op.Member && !slices.Contains(whom, k) {
-			whom = append(whom, k)
-		}
-	}
-	if k := *log.Author(revoke); role(k) != op.Owner || whom == nil {
+	whom := writers(log)
+	if k := *log.Author(revoke); founded(log, k) != op.Owner || whom == nil {
 		whom = append(whom, k)
 	}
-	for i, d := range []op.Draft{blank.draft, rights.Grant([]op.Key{me}, max(role(me), op.Member)), rights.Revoke(whom)} {
+	for i, d := range []op.Draft{blank.draft, rights.Grant([]op.Key{me}, max(founded(log, me), op.Member)), rights.Revoke(whom)} {
 		p := *blank
 		p.draft, p.header.Incarnation = d, 1<<40+uint64(revoke.Index)<<2+uint64(i)
 		l.spread(log.ID, (*Backdater).Lies(nil)[i], p.sign(l.node.Insides().Signer.Device()), out)
 	}
+}
+
+// founded is the role that the genesis gives to an identity.
+func founded(log *journal.Log, k op.Key) op.Role {
+	founders := log.Op(0).Founders
+	if i := slices.IndexFunc(founders, func(m op.Membership) bool { return m.Identity == k }); i >= 0 {
+		return founders[i].Role
+	}
+	return op.None
+}
+
+// writers are the members who wrote last.
+func writers(log *journal.Log) (whom []op.Key) {
+	for _, e := range slices.Backward(log.Entries) {
+		if k := *log.Author(e); len(whom) < victims && founded(log, k) == op.Member && !slices.Contains(whom, k) {
+			whom = append(whom, k)
+		}
+	}
+	return whom
 }

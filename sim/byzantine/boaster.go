@@ -47,9 +47,6 @@ const (
 // input keeps the pulls of others from the node, which goes on with its own and so stays up to date.
 func (s *boaster) input(_ *liar, in step.Input) step.Input {
 	s.taken = nil
-	if t, ok := in.(*step.Timer); ok && t.ID == timerBand {
-		return nil
-	}
 	if p, ok := in.(*step.Packet); ok {
 		s.taken, _ = wire.Decode(wire.Newest, p.Bytes, &s.holder) // what is no frame is for the node to drop
 		if _, pull := s.taken.(*wire.Pull); pull {
@@ -87,24 +84,20 @@ func (s *boaster) after(l *liar, in step.Input, out *step.Effects) {
 	}
 }
 
-func (s *boaster) say(c step.Conn, kind string, f wire.Frame, out *step.Effects) {
-	lie(out, kind, out.Send(c, step.Reliable, wire.Append(nil, wire.V3, f)))
-}
-
 func (s *boaster) attack(log *journal.Log, c step.Conn, out *step.Effects) {
-	s.say(c, "boast", &wire.Frontier{Space: log.ID, Count: 1 << 30, Settled: true, Heads: make(wire.IDs, 32)}, out)
+	say(c, "boast", &wire.Frontier{Space: log.ID, Count: 1 << 30, Settled: true, Heads: make(wire.IDs, 32)}, out)
 	pull := wire.Pull{Session: wire.Session{Space: log.ID, Number: ownSession}, Upto: math.MaxUint32, Count: uint32(log.Count())}
 	switch s.cells[c] = 0; s.rounds % 4 {
 	case 0:
 		pull.Count, pull.Heads = 1, wire.IDsOf(log.Genesis)
 		for range greedyPulls {
-			s.say(c, "greedy pull", &pull, out)
+			say(c, "greedy pull", &pull, out)
 		}
 	case 1:
 		pull.Count = 1 << 30
 		fallthrough
 	default:
-		s.say(c, "forged sketch", &pull, out)
+		say(c, "forged sketch", &pull, out)
 	}
 }
 
@@ -127,25 +120,25 @@ func (s *boaster) answer(j *journal.Journal, c step.Conn, out *step.Effects) {
 		s.allAgain(c, f.Session, out)
 	case *wire.Progress:
 		if log := j.Log(f.Space); log != nil && f.Number == ownSession && f.State == wire.NeedCells && int(f.Cells) > s.cells[c] && f.Cells <= wire.MaxCells {
-			s.say(c, "forged sketch", &wire.Cells{Session: f.Session, Cells: looping(log, int(f.Cells))[s.cells[c]:]}, out)
+			say(c, "forged sketch", &wire.Cells{Session: f.Session, Cells: looping(log, int(f.Cells))[s.cells[c]:]}, out)
 			s.cells[c] = int(f.Cells)
 		}
 	case *wire.Ranges:
 		if f.Number == ownSession {
 			prints := slices.Repeat([]wire.Fingerprint{{Count: 1 << 20, Shorts: []uint64{0}}}, len(f.Ranges))
-			s.say(c, "forged fingerprints", &wire.Fingerprints{Session: f.Session, Prints: prints}, out)
+			say(c, "forged fingerprints", &wire.Fingerprints{Session: f.Session, Prints: prints}, out)
 		}
 	}
 }
 
 func (s *boaster) oneMoreCell(c step.Conn, session wire.Session, out *step.Effects) {
 	s.asked[c]++
-	s.say(c, "endless cells", &wire.Progress{Session: session, State: wire.NeedCells, Cells: s.asked[c]}, out)
+	say(c, "endless cells", &wire.Progress{Session: session, State: wire.NeedCells, Cells: s.asked[c]}, out)
 }
 
 func (s *boaster) allAgain(c step.Conn, session wire.Session, out *step.Effects) {
 	ranges := slices.Repeat([]wire.Range{{Last: wire.Key{Clock: math.MaxUint64}}}, 64)
-	s.say(c, "endless ranges", &wire.Ranges{Session: session, Ranges: ranges}, out)
+	say(c, "endless ranges", &wire.Ranges{Session: session, Ranges: ranges}, out)
 }
 
 // looping is a log's sketch with the last operation left out of the first cell alone: peeled from there it shows in its other

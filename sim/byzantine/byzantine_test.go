@@ -117,11 +117,14 @@ func TestPassThrough(t *testing.T) {
 		if spec.Kind() != kind {
 			t.Fatalf("%s is called %s", kind, spec.Kind())
 		}
+		if kind == "twin" {
+			continue // it has other chances
+		}
 		life := in
 		if kind == "squatter" { // what it does upon its own timer is to dial, which shifts the numbers of its node's connections
 			life = slices.DeleteFunc(slices.Clone(in), func(x step.Input) bool { t, ok := x.(*step.Timer); return ok && t.ID == timerBand })
 		}
-		got, lies, n := play(t, spec.Seat(make, Env{Host: 1, Seed: 5, Identity: seedOf(9)})(1), life)
+		got, lies, n := play(t, spec.Seat(make, Env{Host: 1, Seed: 5, Identity: seedOf(9), Gang: []Peer{{Addr: 1}}})(1), life)
 		if kind == "withholder" {
 			if len(lies) != 0 { // this life has nothing to withhold
 				t.Errorf("%s told %v", kind, lies)

@@ -36,19 +36,12 @@ func (s *Equivocator) Seat(inner func(uint32) *node.Node, env Env) func(uint32) 
 }
 
 type equivocator struct {
+	honest
 	every, count int
 	late         time.Duration
 	backwards    bool
 	kept         int             // twins that were kept to itself in this life
 	twins        []*op.Operation // to be shown, in this order
-}
-
-// input keeps the liar's own timers from the node.
-func (s *equivocator) input(_ *liar, in step.Input) step.Input {
-	if t, ok := in.(*step.Timer); ok && s.late > 0 && t.ID>>56 == timerBand>>56 {
-		return nil
-	}
-	return in
 }
 
 func (s *equivocator) effect(l *liar, e step.Effect, out *step.Effects) bool {

@@ -21,26 +21,21 @@ func (*Meddler) Lies() []string {
 }
 
 func (*Meddler) Seat(inner func(uint32) *node.Node, env Env) func(uint32) sim.Process {
-	return seat(inner, env, func() strategy { return &meddler{read: map[op.SpaceID]int{}} })
+	return seat(inner, env, func() strategy { return meddler{} })
 }
 
-type meddler struct {
-	honest
-	read map[op.SpaceID]int // how much of each log
-}
+type meddler struct{ honest }
 
-func (s *meddler) after(l *liar, _ step.Input, out *step.Effects) {
-	for _, log := range l.node.Insides().Journal.Logs() {
-		for ; s.read[log.ID] < log.Count(); s.read[log.ID]++ {
-			if o := log.Entries[s.read[log.ID]].Op; o.Kind == op.ComputeTask {
-				s.meddle(l, log, o, out)
-			}
+func (meddler) after(l *liar, _ step.Input, out *step.Effects) {
+	for log, e := range l.news() {
+		if e.Op.Kind == op.ComputeTask {
+			meddle(l, log, e.Op, out)
 		}
 	}
 }
 
 // meddle writes three operations upon a task, as a chain of their own.
-func (s *meddler) meddle(l *liar, log *journal.Log, task *op.Operation, out *step.Effects) {
+func meddle(l *liar, log *journal.Log, task *op.Operation, out *step.Effects) {
 	common := sha256.Sum256(task.ID[:])
 	result := op.Result{Task: task.ID, Output: common[:]}
 	extension := op.Extension{Task: task.ID, Workers: 64}

@@ -41,10 +41,6 @@ const (
 func (s *squatter) input(_ *liar, in step.Input) step.Input {
 	var conn step.Conn
 	switch in := in.(type) {
-	case *step.Timer:
-		if in.ID == timerBand {
-			return nil
-		}
 	case *step.ConnUp:
 		conn = in.Conn
 	case *step.Packet:

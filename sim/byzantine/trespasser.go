@@ -35,16 +35,6 @@ type trespasser struct {
 	incarnation uint64
 }
 
-// timerBand keeps the liars' timers apart from the node's.
-const timerBand = step.TimerID('Z') << 56
-
-func (s *trespasser) input(_ *liar, in step.Input) step.Input {
-	if t, ok := in.(*step.Timer); ok && t.ID == timerBand {
-		return nil
-	}
-	return in
-}
-
 func (s *trespasser) after(l *liar, in step.Input, out *step.Effects) {
 	switch in := in.(type) {
 	case *step.Boot:

@@ -1,0 +1,32 @@
+package byzantine
+
+import (
+	"github.com/lifegraph-os/lgos-sim/node"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Eclipser is a Sybil with few targets, one person or a beacon, to whom it passes nothing on (SEC-5; I17).
+type Eclipser struct {
+	Of string `yaml:"of"` // the group that is to be cut off
+}
+
+func (*Eclipser) Kind() string { return "eclipser" }
+
+func (*Eclipser) Lies() []string {
+	return []string{"urgent for nothing", "ring for a sample", "withheld"}
+}
+
+// Aim implements Aimed.
+func (s *Eclipser) Aim() string { return s.Of }
+
+func (*Eclipser) Seat(inner func(uint32) *node.Node, env Env) func(uint32) sim.Process {
+	return seat(inner, env, func() strategy { return eclipser{} })
+}
+
+type eclipser struct{ sybil }
+
+func (s eclipser) effect(l *liar, e step.Effect, out *step.Effects) bool {
+	send, ok := e.(*step.Send)
+	return s.sybil.effect(l, e, out) || ok && l.victim(send.Conn) != nil && withholder{}.effect(l, e, out)
+}

@@ -1,0 +1,60 @@
+package byzantine
+
+import (
+	"github.com/lifegraph-os/lgos-sim/node"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Laggard is a beacon that serves an old state. It acknowledges writes and passes none on; to a reader it names nothing but what she brought,
+// so that it agrees with whichever beacon is furthest behind (REP-5). Quorums outvote it only if any two share more than one beacon: 3 of 4.
+type Laggard struct{}
+
+func (*Laggard) Kind() string { return "laggard" }
+
+func (*Laggard) Lies() []string { return []string{"old state", "withheld"} }
+
+func (*Laggard) Seat(inner func(uint32) *node.Node, env Env) func(uint32) sim.Process {
+	return seat(inner, env, func() strategy { return &laggard{brought: map[question]wire.IDs{}, store: op.NewStore(1 << 20)} })
+}
+
+type laggard struct {
+	withholder
+	brought map[question]wire.IDs // by the reads that wait
+	store   *op.Store
+}
+
+type question struct {
+	conn   step.Conn
+	number uint64
+}
+
+func (s *laggard) input(l *liar, in step.Input) step.Input {
+	if p, ok := in.(*step.Packet); ok {
+		if f, ok := l.decode(p.Bytes).(*wire.Ask); ok && f.Topic == wire.TopicElement {
+			var ids wire.IDs
+			for _, b := range f.Ops {
+				if o, err := s.store.Reopen(b); err == nil {
+					ids = ids.Add(o.ID)
+				}
+			}
+			s.brought[question{p.Conn, f.Number}] = ids
+		}
+	}
+	return in
+}
+
+func (s *laggard) effect(l *liar, e step.Effect, out *step.Effects) bool {
+	if send, ok := e.(*step.Send); ok && wire.Class(send.Bytes) == wire.ClassAnswer {
+		f := l.decode(send.Bytes).(*wire.Answer)
+		if ids, read := s.brought[question{send.Conn, f.Number}]; read {
+			delete(s.brought, question{send.Conn, f.Number})
+			f.IDs = ids
+			say(send.Conn, "old state", f, out)
+			return true
+		}
+	}
+	return s.withholder.effect(l, e, out)
+}

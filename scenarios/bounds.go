@@ -35,7 +35,7 @@ func (s *Scenario) bounds() error {
 		count("node.fanout", s.Node.Fanout, 0, 64), count("node.gone", s.Node.Gone, 0, 64), count("node.left", s.Node.Left, 0, 64),
 		count("node.shelf", s.Node.Shelf, 0, 1<<30),
 		count("node.receipts", s.Node.Receipts, 0, dials), // a node may have no more neighbours
-		s.membershipBounds(), s.publishedBounds(), s.charterBounds(),
+		s.membershipBounds(), s.publishedBounds(), s.charterBounds(), s.aimBounds(),
 	)
 	if err == nil && s.Node.Gossip != 0 {
 		err = span("node.gossip", s.Node.Gossip, time.Millisecond, maxDelay)

@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"crypto/ed25519"
 	"fmt"
 	"slices"
 	"strings"
@@ -17,7 +18,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
-	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 	"github.com/lifegraph-os/lgos-sim/sim/runner"
 )
@@ -47,6 +47,8 @@ type build struct {
 
 	webRTC    *sim.WebRTC // nil without signaling
 	signaling overlay.Signaling
+	addresses []ed25519.PrivateKey // that the hosts' addresses stand for
+	exposed   int                  // honest hosts whose anchors in some space all lie
 }
 
 // prepare turns a scenario into a configuration. A plan that is given is carried out as it is; else it is drawn.
@@ -207,6 +209,7 @@ func (b *build) seat(seed sim.Seed) (seats []sim.Seat) {
 	r := seed.Stream("contacts")
 	models := runner.Models()
 	named := b.cast.named(b.scenario.Node.Contacts)
+	plot := newPlot(b.cast, seed)
 	private := b.settings.Set["store"] == "private"
 	for i := range b.cast.members {
 		m := &b.cast.members[i]
@@ -215,13 +218,22 @@ func (b *build) seat(seed sim.Seed) (seats []sim.Seat) {
 			Membership: overlay.Membership(b.scenario.Node.membership()),
 			Fanout:     b.scenario.Node.fanout(), Period: b.scenario.Node.period(), Heads: compared, Receipts: b.scenario.Node.Quorum(), Jobs: jobs, Index: m.group.Index,
 		}
-		cfg.Broadcast = b.policy
+		if cfg.Broadcast = b.policy; b.addresses != nil {
+			cfg.Signaling.Key = b.addresses[i]
+		}
+		if b.scenario.keepsTime(m.group) {
+			cfg.Timekeeper = m.seed[:]
+		}
 		for _, k := range m.spaces {
 			sp := &b.cast.spaces[k]
 			held := node.Space{Genesis: sp.genesis}
 			held.Contacts = b.cast.present(m, sp, invitation(m.host, named[k], r), seed)
-			if m.group.Liar == nil {
+			switch anchors := held.Contacts[:min(dials, len(held.Contacts))]; {
+			case m.group.Liar != nil:
+			case !b.scenario.Node.Unvetted:
 				b.cast.befriend(held.Contacts)
+			case len(anchors) > 0 && !slices.ContainsFunc(anchors, b.cast.honest):
+				b.exposed++
 			}
 			if b.scenario.Node.Strangers {
 				held.Contacts = nil
@@ -254,12 +266,11 @@ func (b *build) seat(seed sim.Seed) (seats []sim.Seat) {
 			return node.New(c)
 		}
 		seat := sim.Seat{Device: m.group.Device, New: func(life uint32) sim.Process { return inner(life) }}
-		if m.group.Liar != nil {
-			seat.Liar = m.group.Liar.Kind()
-			seat.New = m.group.Liar.Seat(inner, byzantine.Env{Host: m.host, Seed: seed, Identity: m.seed})
-		}
 		if m.group.nodeless() {
 			seat = m.group.serverSeat()
+		}
+		if m.group.Liar != nil {
+			seat.Liar, seat.New = m.group.Liar.Kind(), plot.seat(m, inner)
 		}
 		if b.settings.Seat != nil {
 			seat = b.settings.Seat(m.host, seat)

@@ -94,7 +94,7 @@ func draw(s *Scenario, nodes int, seed sim.Seed, stopped func() error) (*cast, e
 			return nil, err
 		}
 		c.spaces[k].name = s.Spaces[k]
-		if err := c.found(k, s.charter(c.spaces[k].name), r); err != nil {
+		if err := c.found(k, s.charter(c, k), r); err != nil {
 			return nil, err
 		}
 	}
@@ -231,8 +231,8 @@ func (c *cast) found(k int, charter op.Charter, r *rand.Rand) error {
 		return fmt.Errorf("space %s: no host holds it; change the groups or --nodes", sp.name)
 	case owner == nil:
 		return fmt.Errorf("space %s: none of its %d hosts has an owner", sp.name, len(sp.hosts))
-	case len(founding.Members) > maxRoles:
-		return fmt.Errorf("space %s: %d founding roles are more than %d; use more spaces or fewer people with a role", sp.name, len(founding.Members), maxRoles)
+	case len(founding.Members)+len(charter.Timekeepers) > maxRoles:
+		return fmt.Errorf("space %s: %d founding roles are more than %d; use more spaces or fewer people with a role", sp.name, len(founding.Members)+len(charter.Timekeepers), maxRoles)
 	}
 	slices.SortFunc(founding.Members, func(a, b op.Membership) int { return a.Identity.Compare(b.Identity) })
 	var device [32]byte
@@ -247,23 +247,24 @@ func (c *cast) found(k int, charter op.Charter, r *rand.Rand) error {
 // befriend puts two honest peers among the contacts that an honest host dials first, where luck put fewer there: the honest
 // hosts must be connected among themselves. To be surrounded by liars is too rare to be left to luck, and asks for other judges.
 func (c *cast) befriend(contacts []step.Addr) {
-	honest := func(a step.Addr) bool { return c.members[sim.HostOf(a)-1].group.Liar == nil }
 	first, later := contacts[:min(dials, len(contacts))], contacts[min(dials, len(contacts)):]
 	friends := 0
 	for _, a := range first {
-		if honest(a) {
+		if c.honest(a) {
 			friends++
 		}
 	}
 	for i, a := range first {
-		if friends < 2 && !honest(a) {
-			if k := slices.IndexFunc(later, honest); k >= 0 {
+		if friends < 2 && !c.honest(a) {
+			if k := slices.IndexFunc(later, c.honest); k >= 0 {
 				first[i], later[k] = later[k], first[i]
 				friends++
 			}
 		}
 	}
 }
+
+func (c *cast) honest(a step.Addr) bool { return c.members[sim.HostOf(a)-1].group.Liar == nil }
 
 // seats lists the hosts of each group for the drawing of scripts.
 func (c *cast) seats() map[string][]workload.Seat {

@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"math"
@@ -57,9 +58,25 @@ func TestBefriend(t *testing.T) {
 	}
 }
 
-// plainLiars are all but the thief, who has nothing to steal where no space is sealed.
-func plainLiars() []string {
-	return slices.DeleteFunc(byzantine.Kinds(), func(kind string) bool { return kind == (*byzantine.Thief)(nil).Kind() })
+// mainLiars is in how many ways the main job has hosts lie. The strategies that came later meet in pandemonium.
+const mainLiars = 12
+
+// TestPandemonium holds the worst mix to three hosts in ten, and one beacon of three.
+func TestPandemonium(t *testing.T) {
+	s := pandemonium()
+	for _, nodes := range []int{100, 1000} {
+		c, err := draw(&s, nodes, 1, goOn)
+		if err != nil {
+			t.Fatal(err)
+		}
+		liars := 0
+		for _, n := range c.liars() {
+			liars += n
+		}
+		if liars-c.liars()["amnesiac"] != nodes*3/10 || c.liars()["amnesiac"] != 1 {
+			t.Errorf("of %d nodes these lie: %v", nodes, c.liars())
+		}
+	}
 }
 
 // TestMainCast holds the main job to whom it must seat.
@@ -81,7 +98,7 @@ func TestMainCast(t *testing.T) {
 				old++
 			}
 		}
-		if 10*liars < nodes || len(strategies) != len(plainLiars()) || 5*old < nodes || len(c.spaces) != 3 || 5*len(c.seats()["authors"]) < nodes {
+		if 10*liars < nodes || len(strategies) != mainLiars || 5*old < nodes || len(c.spaces) != 3 || 5*len(c.seats()["authors"]) < nodes {
 			t.Errorf("of %d nodes %d lie in %d ways, %d are old, %d are authors, in %d spaces", nodes, liars, len(strategies), old, len(c.seats()["authors"]), len(c.spaces))
 		}
 	}
@@ -293,7 +310,7 @@ func TestSomeWriteTwice(t *testing.T) {
 						most = max(most, (operations+writers-1)/writers)
 					}
 				}
-				if most < 2 {
+				if most < min(cmp.Or(g.Liar.Spec.(*byzantine.Equivocator).Every, 2), 2) {
 					t.Errorf("%s at %d nodes: perhaps none of the %d equivocators writes twice", s.Name, nodes, sizes[i])
 				}
 			}

@@ -15,6 +15,8 @@ type Charter struct {
 	Resolver   string `yaml:"resolver,omitempty"`   // of revokes that void each other: strong-removal (the default), seniority or power
 	Delegation bool   `yaml:"delegation,omitempty"` // admins make and remove admins, as owners do
 	Sealed     string `yaml:"sealed,omitempty"`     // bodies are encrypted, and who joins reads the history too (shared) or only what follows (joined)
+
+	Timekeepers []string `yaml:"timekeepers,omitempty"` // groups of beacons: passes lapse by the median of those that hold the space
 }
 
 // resolvers are their names, by number.
@@ -43,6 +45,11 @@ func (s *Scenario) needsPlain() string {
 
 // charterBounds finds what is wrong with the charters.
 func (s *Scenario) charterBounds() error {
+	for i, w := range s.Work {
+		if p, ok := w.Spec.(*workload.Passes); ok && p.Policies && slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Keeper }) {
+			return fmt.Errorf("work[%d].policies: keepers have too few bodies to judge by a policy; leave one of the two out", i)
+		}
+	}
 	for i, c := range s.Charters {
 		switch {
 		case !slices.Contains(s.Spaces, c.Space):
@@ -53,6 +60,10 @@ func (s *Scenario) charterBounds() error {
 			return fmt.Errorf("charters[%d].resolver: %q is none of %s", i, c.Resolver, strings.Join(resolvers(), ", "))
 		case !slices.Contains(secrecies(), c.Sealed):
 			return fmt.Errorf("charters[%d].sealed: %q is none of %s", i, c.Sealed, strings.Join(secrecies()[1:], ", "))
+		case slices.ContainsFunc(c.Timekeepers, func(name string) bool {
+			return !slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Name == name && g.Beacon && !g.Keeper })
+		}):
+			return fmt.Errorf("charters[%d].timekeepers: name groups with beacon: true and without keeper", i)
 		case c.Sealed != "" && s.needsPlain() != "":
 			return fmt.Errorf("charters[%d].sealed: %s cannot do with sealed spaces; leave one of the two out", i, s.needsPlain())
 		}
@@ -60,12 +71,22 @@ func (s *Scenario) charterBounds() error {
 	return nil
 }
 
-// charter is that of a space, as its genesis has it.
-func (s *Scenario) charter(space string) op.Charter {
-	for _, c := range s.Charters {
-		if c.Space == space {
-			return op.Charter{Resolver: op.Resolver(max(0, slices.Index(resolvers(), c.Resolver))), Delegation: c.Delegation, Secrecy: op.Secrecy(slices.Index(secrecies(), c.Sealed))}
+// charter is that of a space whose hosts are known, as its genesis has it.
+func (s *Scenario) charter(all *cast, space int) op.Charter {
+	i := slices.IndexFunc(s.Charters, func(c Charter) bool { return c.Space == s.Spaces[space] })
+	if i < 0 {
+		return op.Charter{}
+	}
+	c := s.Charters[i]
+	made := op.Charter{Resolver: op.Resolver(max(0, slices.Index(resolvers(), c.Resolver))), Delegation: c.Delegation, Secrecy: op.Secrecy(slices.Index(secrecies(), c.Sealed))}
+	for _, h := range all.spaces[space].hosts { // which ascend by identity
+		if m := &all.members[h-1]; slices.Contains(c.Timekeepers, m.group.Name) {
+			made.Timekeepers = append(made.Timekeepers, m.identity)
 		}
 	}
-	return op.Charter{}
+	return made
+}
+
+func (s *Scenario) keepsTime(g *Group) bool {
+	return slices.ContainsFunc(s.Charters, func(c Charter) bool { return slices.Contains(c.Timekeepers, g.Name) })
 }

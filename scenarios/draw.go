@@ -114,6 +114,7 @@ func DrawLiars(d Dice, s *Scenario) {
 	switch d.Int("liars", 0, 11) {
 	case 1:
 		s.Groups = append(s.Groups, lying(name, "member", 0.12, &byzantine.Equivocator{Late: time.Duration(d.Int("late", 0, 4)) * time.Second}))
+		s.Waive = append(s.Waive, Waiver{"evidence", "a fault may swallow every twin"})
 		s.Work = append(s.Work, Work{&workload.Chat{Groups: []string{name}, Operations: 10}}, Work{&workload.Graph{Groups: []string{name}, Operations: 10, Drafts: 0.5}})
 	case 2:
 		s.Groups = append(s.Groups, lying(name, "", 0.12, &byzantine.Forger{Every: d.Int("every", 2, 16)}))

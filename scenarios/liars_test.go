@@ -1,34 +1,44 @@
 package scenarios_test
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
 )
 
-// TestLiesAreDelivered reads the ledgers of small runs: each kind of lie was told, and those in packets reached hosts.
+// TestLiesAreDelivered reads the ledgers of small runs: each kind of lie of each strategy was told, and those in packets reached hosts.
+// Liars wait for frames that set them off, and each kernel has others.
 func TestLiesAreDelivered(t *testing.T) {
-	for name, liar := range map[string]byzantine.Spec{
-		"equivocators": &byzantine.Equivocator{}, "forgers": &byzantine.Forger{}, "trespassers": &byzantine.Trespasser{}, "misfits": &byzantine.Misfit{},
-		"withholders": &byzantine.Withholder{}, "hoarders": &byzantine.Hoarder{}, "boasters": &byzantine.Boaster{}, "thieves": &byzantine.Thief{},
-	} {
-		for _, kernel := range []uint8{2, 3} { // liars wait for frames that set them off, and each has others
-			s, _ := scenarios.Find(name)
-			s.Node.Kernel = kernel
-			lies := liar.Lies()
-			if kernel == 2 && name == "boasters" {
-				lies = []string{"boast"}
+	shown := map[string]string{
+		"equivocator": "equivocators", "forger": "forgers", "trespasser": "trespassers", "misfit": "misfits", "withholder": "withholders", "hoarder": "hoarders",
+		"squatter": "squatters", "meddler": "meddlers", "lying-worker": "lying-workers", "colluder": "cartel", "boaster": "boasters", "backdater": "backdaters",
+		"thief": "thieves", "replayer": "replayers", "shuffler": "shufflers", "timewarper": "timewarpers", "soothsayer": "false-time", "overstayer": "overstayers",
+		"poacher": "poachers", "flooder": "flooders", "accomplice": "accomplices", "usurper": "usurpers", "mutineer": "mutiny", "impostor": "impostors",
+		"framer": "framers", "twin": "twins", "sybil": "sybil-ring", "eclipser": "eclipse-one", "censor": "censors", "sleeper": "sleepers",
+		"interceptor": "middlemen", "divider": "divided-house", "amnesiac": "forgetful-beacon", "laggard": "stale-beacon",
+	}
+	unsent := []string{"withheld", "forgotten", "twin's operation", "connection without a greeting", "wrong result", "colluded result"}
+	for _, kind := range byzantine.Kinds() {
+		t.Run(kind, func(t *testing.T) {
+			t.Parallel()
+			s, found := scenarios.Find(shown[kind])
+			if !found {
+				t.Fatal("no scenario shows it")
 			}
-			o, err := scenarios.Run(s, scenarios.Settings{Seed: 5, Nodes: 16})
-			if err != nil {
-				t.Fatal(err)
-			}
-			for _, kind := range lies {
-				if l := o.Result.Ledger.Lie(kind); l.Told == 0 || (l.Delivered == 0) != (kind == "withheld") {
-					t.Errorf("%s, kernel %d: %q was told %d times, and delivered %d", name, kernel, kind, l.Told, l.Delivered)
+			for s.Node.Kernel = 3; s.Node.Kernel == 3 || s.Node.Kernel == 2 && scenarios.Portable(s.Name); s.Node.Kernel-- {
+				o, err := scenarios.Run(s, scenarios.Settings{Seed: 5, Nodes: 20})
+				if err != nil {
+					t.Fatal(err)
+				}
+				for _, lie := range byzantine.NewSpec(kind).Lies() {
+					l := o.Result.Ledger.Lie(lie)
+					if t.Logf("%s, kernel %d: %q was told %d times, and delivered %d", s.Name, s.Node.Kernel, lie, l.Told, l.Delivered); l.Told == 0 || l.Delivered == 0 && !slices.Contains(unsent, lie) {
+						t.Fail()
+					}
 				}
 			}
-		}
+		})
 	}
 }

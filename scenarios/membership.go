@@ -35,6 +35,9 @@ func (s *Scenario) membershipBounds() error {
 	if n.Contacts != "" && !slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Name == n.Contacts && !g.nodeless() }) {
 		return fmt.Errorf("node.contacts: there is no group %q whose hosts run a node", n.Contacts)
 	}
+	if n.Unvetted && (n.Gone+n.Left > 0 || n.Contacts != "" || s.signaled() || len(s.Spaces) > 3) {
+		return fmt.Errorf("node.unvetted: the bound on eclipses needs four anchors in each space, drawn from all its holders: have 3 spaces at most, and no gone, left, contacts or signaling")
+	}
 	m := n.membership()
 	return cmp.Or(count("node.membership.active", m.Active, max(3, n.Quorum()+1), 100), count("node.membership.passive", m.Passive, 1, 1000),
 		span("node.membership.cycle", m.Cycle, 100*time.Millisecond, maxDelay))

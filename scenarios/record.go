@@ -124,7 +124,7 @@ func (b *build) outcome(res *sim.Result, verdicts []results.Verdict) (o results.
 func (b *build) mute(l *sim.Ledger) string {
 	for i := range b.scenario.Groups {
 		g := &b.scenario.Groups[i]
-		if g.Liar == nil || len(b.cast.seats()[g.Name]) == 0 {
+		if g.Liar == nil || b.cast.liars()[g.Liar.Kind()] == 0 {
 			continue
 		}
 		told := int64(0)

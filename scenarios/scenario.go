@@ -66,6 +66,7 @@ type Node struct {
 	Left   int           `yaml:"left,omitempty"`   // contacts that stand there too, have left the space and share another
 
 	Strangers bool `yaml:"strangers,omitempty"` // invitations name no holder: these are found by signaling
+	Unvetted  bool `yaml:"unvetted,omitempty"`  // invitations are as chance makes them, and eclipse judges; else two of the first four contacts are honest
 
 	Strategy  string    `yaml:"strategy,omitempty"` // of the broadcast of kernel 3: plumtree (the default), flood, gossipsub, or a user's own
 	Broadcast Broadcast `yaml:"broadcast,omitempty"`

@@ -2,14 +2,19 @@ package scenarios
 
 import (
 	"cmp"
+	"crypto/ed25519"
+	"crypto/sha256"
 	"fmt"
 	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
+	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
 )
 
 // Bounds of a group of servers. Every node keeps a connection to every signaling service.
@@ -47,8 +52,8 @@ func (s *Scenario) serverBounds() error {
 		switch r := g.Relay; {
 		case s.signaled() && !g.nodeless() && (s.kernel(g) < 3 || cmp.Or(g.Then, 3) < 3):
 			return fmt.Errorf("%s.kernel: those before 3 know no signaling: set it, or node.kernel, to 3", at)
-		case g.nodeless() && (g.Role != "" || g.Liar != nil || g.Beacon || g.All || len(g.Spaces)+len(g.Beside) > 0):
-			return fmt.Errorf("%s: signaling services and relays run no node: take role, liar, beacon and spaces out", at)
+		case g.nodeless() && (g.Role != "" || g.Liar != nil && !(g.Signaling && is[byzantine.Servant](g.Liar)) || g.Beacon || g.All || len(g.Spaces)+len(g.Beside) > 0):
+			return fmt.Errorf("%s: signaling services and relays run no node: take role, beacon and spaces out, and any liar but a service's interceptor or divider", at)
 		case r != nil && !s.signaled():
 			return fmt.Errorf("%s.relay: %s", at, mend)
 		case r != nil:
@@ -68,7 +73,15 @@ func (b *build) serve(net *netsim.Network) {
 		return
 	}
 	b.webRTC = &sim.WebRTC{Limit: b.scenario.Network.Connections}
+	b.signaling.KeyOf = func(a step.Addr) op.Key {
+		if h := int(sim.HostOf(a)); h >= 1 && h <= len(b.addresses) {
+			return op.KeyOf(b.addresses[h-1])
+		}
+		return op.Key{}
+	}
 	for _, m := range b.cast.members {
+		seed := sha256.Sum256(append([]byte("address"), m.seed[:]...))
+		b.addresses = append(b.addresses, ed25519.NewKeyFromSeed(seed[:]))
 		if !m.group.server() || m.absent {
 			continue
 		}
@@ -107,7 +120,9 @@ func (b *build) signalFigures(t *checkers.Truth) {
 		t.Signals.Services = append(t.Signals.Services, sim.HostOf(a))
 	}
 	for i, m := range b.cast.members {
-		t.Hosts[i].Nodeless = m.group.nodeless()
+		if t.Hosts[i].Nodeless = m.group.nodeless(); m.group.Signaling && m.group.Liar != nil {
+			t.Signals.Lying = append(t.Signals.Lying, m.host)
+		}
 	}
 	n := &t.Net
 	n.Setup = 6 * n.Latency       // offer and answer by a service, and the wish for a circuit

@@ -120,6 +120,16 @@ func keys(s Scenario) []key {
 			return nil
 		}},
 	}
+	if slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Liar != nil }) {
+		all = append(all, key{KeyDoc{"liars", "off: the same people do the same, and nobody lies", "on"}, func(s *Scenario, v string) error {
+			if v == "off" {
+				s.Groups = s.reformed()
+			} else if v != "on" {
+				return fmt.Errorf("%q is neither on nor off", v)
+			}
+			return nil
+		}})
+	}
 	all = append(all, broadcastKeys(&s)...)
 	for i, w := range s.Work {
 		switch spec := w.Spec.(type) {

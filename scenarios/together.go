@@ -299,9 +299,10 @@ func twoWriters() Scenario {
 func allAtOnce() Scenario {
 	s := Scenario{
 		Name: "all-at-once", Nodes: 1000, Duration: 60 * time.Second, Sample: 10 * time.Second,
-		About:   "Three spaces, liars of every strategy, old kernels, a partition, crashes, lost disks, bad links and wrong clocks, all at once (SIM-1..4).",
+		About:   "Three spaces, liars of twelve strategies, old kernels, a partition, crashes, lost disks, bad links and wrong clocks, all at once (SIM-1..4).",
 		Network: Network{Kind: "regions", Jitter: 0.2, Loss: 0.005},
 		Spaces:  []string{"project", "guild", "town"},
+		Waive:   []Waiver{{"evidence", "where one host equivocates, a fault may swallow every twin"}},
 	}
 	s.Groups = []Group{
 		{Name: "owners", Count: 4, Role: "owner", All: true},

@@ -13,7 +13,7 @@ import (
 
 // tell writes down what the checkers must know.
 func (b *build) tell(net *netsim.Network, seats []sim.Seat) *checkers.Truth {
-	t := &checkers.Truth{Wall0: wall0, Receipts: b.scenario.Node.Quorum(), MinDurable: b.scenario.durable()}
+	t := &checkers.Truth{Wall0: wall0, Unvetted: b.scenario.Node.Unvetted, Exposed: b.exposed, Receipts: b.scenario.Node.Quorum(), MinDurable: b.scenario.durable()}
 	for i := range b.cast.members {
 		m := &b.cast.members[i]
 		v := m.group.Kernel // kernel n speaks up to protocol n and knows schemas up to n or 2, whatever the node says of it

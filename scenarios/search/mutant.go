@@ -31,16 +31,17 @@ const (
 // Mutant is one planted bug, as its file says.
 type Mutant struct {
 	Name     string            `yaml:"-"`
-	File     string            `yaml:"file"`            // in the module, with slashes
-	Find     string            `yaml:"find"`            // occurs in the file exactly once
-	Replace  string            `yaml:"replace"`         // stands there instead
-	About    string            `yaml:"about"`           // what it breaks, in a sentence
-	Scenario string            `yaml:"scenario"`        // that shows it: a name, or a file in the module
-	Set      map[string]string `yaml:"set,omitempty"`   // of the scenario
-	Nodes    int               `yaml:"nodes,omitempty"` // 0 is the scenario's own number
-	Seeds    int               `yaml:"seeds,omitempty"` // it must be caught within 1..Seeds; 0 is 3
-	CaughtBy string            `yaml:"caught_by"`       // a checker, ledger or panic
-	Silent   []string          `yaml:"silent"`          // checkers that must not fail
+	File     string            `yaml:"file"`               // in the module, with slashes
+	Find     string            `yaml:"find"`               // occurs in the file exactly once
+	Replace  string            `yaml:"replace"`            // stands there instead
+	About    string            `yaml:"about"`              // what it breaks, in a sentence
+	Scenario string            `yaml:"scenario"`           // that shows it: a name, or a file in the module
+	Set      map[string]string `yaml:"set,omitempty"`      // of the scenario
+	Nodes    int               `yaml:"nodes,omitempty"`    // 0 is the scenario's own number
+	Seeds    int               `yaml:"seeds,omitempty"`    // it must be caught within 1..Seeds; 0 is 3
+	OpensTo  string            `yaml:"opens_to,omitempty"` // the strategy whose defence it turns off, if it is the one to show that
+	CaughtBy string            `yaml:"caught_by"`          // a checker, ledger or panic
+	Silent   []string          `yaml:"silent"`             // checkers that must not fail
 }
 
 // maxMutant bounds a mutant's file.
@@ -112,6 +113,8 @@ func (m *Mutant) check() (field, why string) {
 		return "about", "what does it break?"
 	case !known && !m.ownScenario():
 		return "scenario", fmt.Sprintf("%q is neither a scenario nor a .yaml within the module", m.Scenario)
+	case m.OpensTo != "" && !slices.ContainsFunc(s.Groups, func(g scenarios.Group) bool { return g.Liar != nil && g.Liar.Kind() == m.OpensTo }):
+		return "opens_to", fmt.Sprintf("scenario %s seats no liar of kind %q", m.Scenario, m.OpensTo)
 	case m.Nodes < 0 || m.Nodes == 1:
 		return "nodes", fmt.Sprintf("%d are too few", m.Nodes)
 	case m.Seeds < 0 || m.Seeds > maxSeeds:

@@ -13,6 +13,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
 )
 
 const root, folder = "../..", "../../checkers/mutants"
@@ -45,6 +46,11 @@ func TestMutantsApply(t *testing.T) {
 	}
 	if 3*deletions > len(list) {
 		t.Errorf("%d of %d mutants only take code away; at most one in three may", deletions, len(list))
+	}
+	for _, kind := range byzantine.Kinds() {
+		if !slices.ContainsFunc(list, func(m Mutant) bool { return m.OpensTo == kind }) {
+			t.Errorf("no mutant turns off the defence against the %s", kind)
+		}
 	}
 	layers := []string{"node/op", "node/wire", "node/journal", "node/crdt", "node/graph", "node/rights", "node/gossip", "node/kernel", "node/replica", "node/compute", "gpu/device", "sim/fault"}
 	for _, layer := range layers {

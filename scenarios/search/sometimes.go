@@ -69,9 +69,11 @@ func sometimes() []moment {
 }
 
 // neverDrawn are the kinds that no draw has. Where colluders meet, a quorum falls, and the run fails as it must. Tabs that are left
-// and closed take minutes to show, and have scenarios of their own, as thieves have, who need a sealed space.
+// and closed take minutes to show, and have scenarios of their own, as have most liars: a sweep of pandemonium mixes these.
 func neverDrawn() []string {
 	return []string{
-		(&byzantine.Colluder{}).Kind(), (&byzantine.Thief{}).Kind(), (&fault.HiddenTabSpec{}).Kind(), (&fault.FrozenTabSpec{}).Kind(), (&fault.ClosedTabSpec{}).Kind(),
+		(&fault.HiddenTabSpec{}).Kind(), (&fault.FrozenTabSpec{}).Kind(), (&fault.ClosedTabSpec{}).Kind(),
+		"colluder", "thief", "replayer", "shuffler", "timewarper", "soothsayer", "overstayer", "poacher", "flooder", "accomplice", "usurper", "mutineer",
+		"impostor", "framer", "twin", "sybil", "eclipser", "censor", "sleeper", "interceptor", "divider", "amnesiac", "laggard",
 	}
 }

@@ -18,7 +18,6 @@ type chatter struct {
 	reacts    bool
 	watch     bool
 	moderates bool
-	canaries  bool
 	rename    float64
 	twice     float64
 	refile    float64
@@ -64,7 +63,7 @@ func newChatter(a args) (sim.Person, error) {
 		return nil, err
 	}
 	twice, err := a.share("twice")
-	return &chatter{user: u, opens: opens, reacts: a.text("reacts") == "true", watch: a.text("watch") == "yes", moderates: a.text("moderates") == "yes", canaries: a.text("canaries") == "yes", rename: rename, twice: twice, refile: refile}, err
+	return &chatter{user: u, opens: opens, reacts: a.text("reacts") == "true", watch: a.text("watch") == "yes", moderates: a.text("moderates") == "yes", rename: rename, twice: twice, refile: refile}, err
 }
 
 func (c *chatter) Wake(_ step.Now, h *sim.Hands) {
@@ -285,18 +284,6 @@ func (c *chatter) words(h *sim.Hands) string {
 		text += " " + vocabulary()[r.IntN(len(vocabulary()))]
 	}
 	return text + c.canary(h)
-}
-
-// canary is a word that nobody else will ever write, where the work asks for such.
-func (c *chatter) canary(h *sim.Hands) string {
-	if !c.canaries {
-		return ""
-	}
-	letters := make([]byte, 32)
-	for i := range letters {
-		letters[i] = 'a' + byte(h.Rand().IntN(26))
-	}
-	return " canary:" + string(letters)
 }
 
 func emojis() []string { return []string{"👍", "🎉", "❤️", "🤔"} }

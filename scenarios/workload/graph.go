@@ -21,9 +21,10 @@ type Graph struct {
 	Groups     []string      `yaml:"groups"`
 	Authors    int           `yaml:"authors,omitempty"` // at most so many of them edit; 0 is all
 	Operations int           `yaml:"operations"`
-	From       time.Duration `yaml:"from,omitempty"`   // nothing happens sooner
-	Until      time.Duration `yaml:"until,omitempty"`  // nothing happens later; 0 is the whole run
-	Drafts     float64       `yaml:"drafts,omitempty"` // share of the deeds that edit a text as one earlier edit of it left it
+	From       time.Duration `yaml:"from,omitempty"`     // nothing happens sooner
+	Until      time.Duration `yaml:"until,omitempty"`    // nothing happens later; 0 is the whole run
+	Drafts     float64       `yaml:"drafts,omitempty"`   // share of the deeds that edit a text as one earlier edit of it left it
+	Canaries   bool          `yaml:"canaries,omitempty"` // as in chat: in titles, tags, metadata and what is typed
 }
 
 func (*Graph) Kind() string { return "graph" }
@@ -82,6 +83,9 @@ func (g *Graph) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 			more := []sim.Arg{{Name: "times", Value: writeTimes(times[i])}}
 			if g.Drafts > 0 {
 				more = append(more, sim.Arg{Name: "drafts", Value: strconv.FormatFloat(g.Drafts, 'g', -1, 64)})
+			}
+			if g.Canaries {
+				more = append(more, sim.Arg{Name: "canaries", Value: "yes"})
 			}
 			scripts = append(scripts, script(s, "graph", s.Spaces[r.IntN(len(s.Spaces))], more...))
 		}
@@ -185,7 +189,7 @@ func (g *grapher) act(h *sim.Hands, known [][]byte) {
 		return
 	}
 	e := known[r.IntN(len(known))]
-	value := vocabulary()[r.IntN(len(vocabulary()))]
+	value := vocabulary()[r.IntN(len(vocabulary()))] + g.canary(h)
 	if g.drafts > 0 && r.Float64() < g.drafts {
 		g.draft(h, e, value)
 		return

@@ -23,6 +23,7 @@ type user struct {
 	back     time.Duration // when she does
 	opened   uint32        // the life in which it did last
 	life     uint32
+	canaries bool
 	asked    map[uint64]string // request to what it was for
 	enc      cbor.EncMode
 }
@@ -31,7 +32,7 @@ type user struct {
 const hello = 50 * time.Millisecond
 
 func newUser(a args) (user, error) {
-	u := user{asked: map[uint64]string{}}
+	u := user{asked: map[uint64]string{}, canaries: a.text("canaries") == "yes"}
 	var err error
 	if u.identity, err = a.key("identity"); err != nil {
 		return u, err
@@ -116,4 +117,16 @@ func operation(r *step.Reply) (id [32]byte, ok bool) {
 		return id, false
 	}
 	return [32]byte(body.Op), true
+}
+
+// canary is a word that nobody else will ever write, where the work asks for such.
+func (u *user) canary(h *sim.Hands) string {
+	if !u.canaries {
+		return ""
+	}
+	letters := make([]byte, 32)
+	for i := range letters {
+		letters[i] = 'a' + byte(h.Rand().IntN(26))
+	}
+	return " canary:" + string(letters)
 }

@@ -135,6 +135,7 @@ func kinds() []kind {
 		{"graph", func() Spec { return &Graph{} }, newGrapher},
 		{"roles", func() Spec { return &Roles{} }, newRoler},
 		{"duels", func() Spec { return &Duels{} }, newRoler},
+		{"passes", func() Spec { return &Passes{} }, newPasser},
 		{"compute", func() Spec { return &Compute{} }, newComputer},
 		{"trace", func() Spec { return &Trace{} }, newWriter},
 		{"typing", func() Spec { return &Typing{} }, newTypist},

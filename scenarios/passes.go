@@ -1,0 +1,88 @@
+package scenarios
+
+import (
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
+	"github.com/lifegraph-os/lgos-sim/sim/fault"
+)
+
+// passing has holders without any role, who work whether they may or not.
+func passing(name, about string) Scenario {
+	s := brief(name, about)
+	s.Groups = append(s.Groups, Group{Name: "holders", Count: 9})
+	s.Work = append(s.Work,
+		Work{&workload.Chat{Groups: []string{"holders"}, Operations: 100, Watch: true}},
+		Work{&workload.Graph{Groups: []string{"holders"}, Operations: 100}})
+	return s
+}
+
+// timed adds three timekeepers, of whom the liar is one if there is any.
+func (s Scenario) timed(liar byzantine.Spec) Scenario {
+	keepers := []Group{beacons("timekeepers", 2), beacons("third", 1)}
+	if liar != nil {
+		keepers[1].Liar = &Liar{liar}
+	}
+	s.Groups = append(s.Groups, keepers...)
+	s.Charters = []Charter{{Space: "project", Timekeepers: []string{"timekeepers", "third"}}}
+	return s
+}
+
+// passes adds work by which owners give passes.
+func (s Scenario) passes(w workload.Passes, to ...string) Scenario {
+	w.By, w.To = []string{"owners"}, to
+	s.Work = append(s.Work, Work{&w})
+	return s
+}
+
+func subscriptions() Scenario {
+	s := passing("subscriptions", "Subscriptions lapse by the timekeepers' median or by an owner's epoch, and some are renewed, while a part of the network is cut off and holders' clocks are days off: what was not seen in time is void (APP-SUB, I21).")
+	s = s.timed(nil).passes(workload.Passes{Timed: 0.6, Epochs: 0.4}, "holders")
+	s.Faults = []Fault{
+		{&fault.PartitionSpec{Who: fault.Who{Share: 0.3}, When: between(8*time.Second, 12*time.Second)}},
+		{&fault.ClockJumpSpec{Who: fault.Who{Groups: []string{"holders"}}, When: between(2*time.Second, 8*time.Second), Most: 72 * time.Hour, Back: 0.8}},
+	}
+	return s
+}
+
+func paywall() Scenario {
+	s := passing("paywall", "A sealed space sells subscriptions, and its subscribers lend theirs to friends: none of them reads what follows the end (APP-SUB, SEC-1, I21, I22).")
+	s = s.timed(nil).passes(workload.Passes{Timed: 0.6, Epochs: 0.4}, "holders")
+	s.Charters[0].Sealed = "shared"
+	s.Groups = append(s.Groups, Group{Name: "friends", Count: 4})
+	s.Work = []Work{
+		{&workload.Chat{Groups: []string{"people"}, Authors: 10, Operations: 60, Canaries: true}},
+		{&workload.Chat{Groups: []string{"holders", "friends"}, Operations: 60, Watch: true, Canaries: true}},
+		{&workload.Graph{Groups: []string{"holders"}, Operations: 40, Canaries: true}},
+		s.Work[len(s.Work)-1],
+		{&workload.Passes{By: []string{"holders", "people"}, To: []string{"friends"}, Lend: true, Rotated: 0.5}},
+	}
+	return s
+}
+
+func proxies() Scenario {
+	s := passing("proxies", "Members lend their rights to keys for daily use and rotate these; groups lend on to groups, ever narrower; and some at the top are removed (APP-SUB, SEC-1, I18, I19).")
+	s.Groups = append(s.Groups, Group{Name: "drawers", Count: 4, Role: "member"}, Group{Name: "teams", Count: 4})
+	s.Work = append(s.Work,
+		Work{&workload.Passes{By: []string{"drawers"}, To: []string{"holders", "teams"}, Lend: true, Rotated: 0.4}},
+		Work{&workload.Passes{By: []string{"teams"}, To: []string{"holders", "teams"}, Lend: true, Policies: true, Rotated: 0.3}},
+		Work{&workload.Roles{By: []string{"owners"}, Of: []string{"drawers"}, Changes: 3, Revoke: 1, Return: 0.5}})
+	return s
+}
+
+func poachers() Scenario {
+	s := passing("poachers", "Holders may chat, edit some fields, or work within one channel. Some write what they like, themselves and by puppets: nothing beyond a policy shows (APP-SUB, I18, I20).")
+	return s.against(few("", 3, &byzantine.Poacher{})).passes(workload.Passes{Policies: true}, "holders", "liars")
+}
+
+func overstayers() Scenario {
+	s := passing("overstayers", "Holders whose passes have lapsed, and thieves of keys that were rotated, sign as if it were still the day on which they got them (APP-SUB, I19, I21).")
+	s = s.timed(nil).against(few("", 3, &byzantine.Overstayer{}))
+	return s.passes(workload.Passes{Timed: 0.7, Epochs: 0.3}, "holders", "liars").passes(workload.Passes{Lend: true, Rotated: 1}, "liars")
+}
+
+func falseTime() Scenario {
+	s := passing("false-time", "One timekeeper of three attests the end of time: subscriptions last as long as they were sold for (APP-SUB, I21).")
+	return s.timed(&byzantine.Soothsayer{}).passes(workload.Passes{Timed: 1}, "holders")
+}

@@ -1,0 +1,154 @@
+package workload
+
+import (
+	"cmp"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Passes is people who give others a member's rights on terms, or lend their own (APP-SUB). Each holder is given one in each space, in
+// the first third of the run.
+type Passes struct {
+	By       []string `yaml:"by"`                 // groups of owners and admins; with lend, of anybody
+	To       []string `yaml:"to"`                 // groups of the holders
+	Lend     bool     `yaml:"lend,omitempty"`     // they delegate, and do not grant
+	Policies bool     `yaml:"policies,omitempty"` // in turn: to chat, to edit some fields of notes, to work within one channel
+	Timed    float64  `yaml:"timed,omitempty"`    // share that lapse by the timekeepers, after a quarter of the run; half of these are renewed
+	Epochs   float64  `yaml:"epochs,omitempty"`   // share that lapse with an epoch: the first of by begins two
+	Rotated  float64  `yaml:"rotated,omitempty"`  // share of the delegations that are recalled, and given to another holder
+}
+
+// PassesGiven is a count of the ledger.
+const PassesGiven = "passes given"
+
+func (*Passes) Kind() string { return "passes" }
+
+// Deeds are bounded by the hosts.
+func (*Passes) Deeds() (int, error) { return 0, nil }
+
+// Claims implements Claimer.
+func (*Passes) Claims() []string { return []string{PassesGiven} }
+
+func (w *Passes) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
+	by, err := env.group("by", w.By...)
+	to, missing := env.group("to", w.To...)
+	switch {
+	case cmp.Or(err, missing) != nil:
+		return nil, cmp.Or(err, missing)
+	case !(w.Timed >= 0 && w.Epochs >= 0 && w.Timed+w.Epochs <= 1):
+		return nil, fmt.Errorf("timed, epochs: %v and %v are not shares of one whole", w.Timed, w.Epochs)
+	case !(w.Rotated >= 0 && w.Rotated <= 1) || w.Rotated > 0 && !w.Lend:
+		return nil, fmt.Errorf("rotated: %v is not a share, or lend is not set", w.Rotated)
+	}
+	var scripts []sim.Script
+	act := func(s Seat, space [32]byte, do string, whom Seat, at time.Duration, terms ...sim.Arg) {
+		x := change(s, space, do, whom, at, 0)
+		x.Kind, x.Args = "passes", append(x.Args, terms...)
+		scripts = append(scripts, x)
+	}
+	do, quarter := "grant", env.Duration/4
+	if w.Lend {
+		do = "delegate"
+	}
+	for i, holder := range to {
+		for _, space := range holder.Spaces {
+			issuers := others(by, space, holder)
+			if len(issuers) == 0 {
+				continue
+			}
+			issuer, at := issuers[r.IntN(len(issuers))], later(start, env.Duration, r)
+			var terms []sim.Arg
+			if w.Policies {
+				terms = append(terms, sim.Arg{Name: "policy", Value: policies()[i%len(policies())]})
+			}
+			switch x := r.Float64(); {
+			case x < w.Timed:
+				if terms = append(terms, sim.Arg{Name: "for", Value: writeTimes([]time.Duration{quarter})}); r.IntN(2) == 0 {
+					act(issuer, space, do, holder, later(at+quarter*3/4, env.Duration, r), terms...)
+				}
+			case x < w.Timed+w.Epochs:
+				terms = append(terms, sim.Arg{Name: "epoch", Value: strconv.Itoa(1 + r.IntN(2))})
+			}
+			if act(issuer, space, do, holder, at, terms...); r.Float64() < w.Rotated {
+				at = later(2*quarter, env.Duration, r)
+				act(issuer, space, "recall", holder, at)
+				if next := others(to, space, holder); len(next) > 0 {
+					act(issuer, space, do, next[r.IntN(len(next))], at+100*time.Millisecond, terms...)
+				}
+			}
+		}
+	}
+	for epoch := 1; epoch <= 2 && w.Epochs > 0; epoch++ {
+		for _, space := range by[0].Spaces {
+			act(by[0], space, "begin_epoch", by[0], quarter*time.Duration(1+epoch), sim.Arg{Name: "epoch", Value: strconv.Itoa(epoch)})
+		}
+	}
+	return scripts, nil
+}
+
+func policies() []string { return []string{"chat", "fields", "channel"} }
+
+// passer gives one pass, takes one back, or begins an epoch.
+type passer struct {
+	user
+	do, policy string
+	request    map[string]any
+	lasts      []time.Duration // none, or one
+}
+
+func newPasser(a args) (sim.Person, error) {
+	u, err := newUser(a)
+	whom, nobody := a.key("whom")
+	lasts, never := a.times("for")
+	p := &passer{user: u, do: a.text("do"), policy: a.text("policy"), lasts: lasts, request: map[string]any{"who": [][]byte{whom[:]}, "role": 2}}
+	switch {
+	case cmp.Or(err, nobody, never) != nil:
+		return nil, cmp.Or(err, nobody, never)
+	case !slices.Contains([]string{"grant", "delegate", "recall", "begin_epoch"}, p.do):
+		return nil, fmt.Errorf("do: %q is none of grant, delegate, recall, begin_epoch", p.do)
+	case p.policy != "" && !slices.Contains(policies(), p.policy):
+		return nil, fmt.Errorf("policy: %q is none of %v", p.policy, policies())
+	case a.text("epoch") != "":
+		p.request["epoch"], err = a.number("epoch")
+	}
+	return p, err
+}
+
+func (p *passer) Wake(now step.Now, h *sim.Hands) {
+	if p.wake(h) == 0 {
+		return
+	}
+	if len(p.lasts) > 0 {
+		p.request["until"] = max(1, (now.Wall + p.lasts[0]).Milliseconds())
+	}
+	p.ask(h, "list_channels", nil)
+}
+
+func (p *passer) See(_ step.Now, r *step.Reply, h *sim.Hands) {
+	type clause = map[string]any
+	var channels struct {
+		Elements [][]byte `cbor:"elements"`
+	}
+	switch do := p.answered(r); {
+	case r.Status == step.Accepted && (do == "grant" || do == "delegate"):
+		h.Count(PassesGiven, 1)
+		return
+	case do != "list_channels" || cbor.Unmarshal(r.Body, &channels) != nil:
+		return
+	case p.policy == "fields":
+		p.request["policy"] = []clause{{"types": []string{"note"}, "fields": []string{"title", "tags", "body"}}, {"types": []string{"refers_to"}}}
+	case p.policy == "channel" && len(channels.Elements) > 0:
+		p.request["policy"] = []clause{{"under": channels.Elements[0]}}
+	case p.policy != "":
+		p.request["policy"] = []clause{{"kinds": []string{"send_message", "add_reaction"}, "types": []string{"Message", "in_channel", "in_thread"}}}
+	}
+	p.ask(h, p.do, p.request)
+}

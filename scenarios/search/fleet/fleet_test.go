@@ -84,6 +84,7 @@ type process struct {
 	*exec.Cmd
 	t     *testing.T
 	lines *bufio.Scanner
+	said  []string // as far as it was read
 	errs  head
 }
 
@@ -107,6 +108,7 @@ func start(t *testing.T, to Link, plan string) *process {
 func (p *process) until(stage string) (n int) {
 	p.t.Helper()
 	for p.lines.Scan() {
+		p.said = append(p.said, p.lines.Text())
 		if _, err := fmt.Sscanf(p.lines.Text(), stage+" %d", &n); err == nil {
 			return n
 		}
@@ -294,7 +296,7 @@ func TestFleetDoublesNothing(t *testing.T) {
 	doubled := first.until("hangs")
 	first.kill()
 	second := start(t, e.link, "hang:taken:2") // its job comes back after the first one's, so that the sweep is not over before
-	second.until("hangs")
+	held := second.until("hangs")              // on a slow machine the first one's is back in time for it
 	second.kill()
 	third := start(t, e.link, "work")
 	s := last(t, end)
@@ -302,7 +304,7 @@ func TestFleetDoublesNothing(t *testing.T) {
 		t.Fatalf("%v, %+v", s.err, s.SweepSummary)
 	}
 	same(t, o.Out, runs)
-	if said, _ := third.rest(); !slices.Contains(said, fmt.Sprintf("doubled %d", doubled)) {
+	if said, _ := third.rest(); held != doubled && !slices.Contains(append(said, second.said...), fmt.Sprintf("doubled %d", doubled)) {
 		t.Errorf("run %d was not done again:\n%s", doubled, strings.Join(said, "\n"))
 	}
 	if stored != runs {

@@ -30,7 +30,7 @@ type club struct {
 	store   *op.Store
 }
 
-func clubs(t *testing.T) (all []*club) {
+func clubs(t testing.TB) (all []*club) {
 	for n := range 9 {
 		c := &club{charter: op.Charter{Resolver: op.Resolver(n % 3), Delegation: n >= 3}, store: op.NewStore(1 << 20)}
 		f := op.Founding{Charter: c.charter}
@@ -138,7 +138,7 @@ func (h *chronicle) pass(holder int, draw func(n int) int) op.Change {
 	}
 	for range draw(5) / 2 {
 		c.Terms.Policy = append(c.Terms.Policy, [...]op.Clause{
-			{Kinds: either(op.GraphEdit, op.SendMessage)}, {Types: either("a", "b")}, {Fields: either("x", "y")}, {Under: h.element(draw)},
+			{Kinds: either(op.ComputeOffer, op.SendMessage), Types: []string{"a", "b", "in"}[:3*draw(2)]}, {Types: either("a", "b")}, {Fields: either("x", "y")}, {Under: h.element(draw)},
 			{Types: []string{"a", "in"}, Under: h.element(draw)},
 		}[draw(5)])
 	}
@@ -174,7 +174,7 @@ func (h *chronicle) lend(who int, draw func(n int) int) (d op.Draft) {
 		}
 	}
 	if d.Kind == op.ComputeOffer {
-		d.Args = new(op.Offer).Args()
+		d.Args, d.Mutations = new(op.Offer).Args(), d.Mutations[:draw(2)]
 	}
 	return d
 }
@@ -390,6 +390,26 @@ func TestAgreement(t *testing.T) {
 	if len(fired) != 21 {
 		t.Errorf("%d rules fired of 21", len(fired))
 	}
+}
+
+// FuzzAgreement is the same with the fuzzer's bytes for dice: it steers by what policies, passes and resolvers cover.
+func FuzzAgreement(f *testing.F) {
+	f.Add([]byte{})
+	f.Add([]byte{4, 3, 0, 1, 2, 3, 4, 5, 6, 7})
+	all := clubs(f)
+	f.Fuzz(func(t *testing.T, dice []byte) {
+		rest := rand.New(rand.NewPCG(1, 1))
+		draw := func(n int) int {
+			x := rest.IntN(n)
+			if len(dice) > 0 {
+				x, dice = int(dice[0])%n, dice[1:]
+			}
+			return x
+		}
+		if err := all[draw(len(all))].draw(draw, func(string) {}).compare(draw); err != nil {
+			t.Fatal(err)
+		}
+	})
 }
 
 // TestAgreementShrunk is the same under rapid, which cuts a failing history down.

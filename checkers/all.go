@@ -1,4 +1,4 @@
-// Package checkers judges runs: convergence, policy, confidentiality, compute, delivery, durability, and the protocols of the network. The
+// Package checkers judges runs: convergence, policy and what else concerns trust, compute, delivery, durability, and the protocols of the network. The
 // checkers know the truth of the scenario and see every event; they decode operations themselves, re-derive what nodes claim,
 // and must not import the code that they judge.
 package checkers
@@ -17,17 +17,21 @@ type candidate struct {
 
 // candidates lists every checker. They share what they learn of operations; a new one is a file and a line here.
 func candidates(t *Truth) []candidate {
-	b := newBook(t)
+	b, views := newBook(t), newOverlay(t)
 	return []candidate{
 		{newConvergence(b), true},
 		{newPolicy(b), true},
+		{newAgreement(b), true},
+		{newFraming(b), true},
+		{newEvidence(b), t.forking()},
 		{newConfidentiality(b), slices.ContainsFunc(b.spaces, (*space).sealed)},
 		{newCompute(b), true},
 		{newDelivery(b), true},
 		{newDurability(b), true},
 		{newLinearizability(b), t.beaconed()},
 		{newAvailability(b), t.beaconed() || t.Node.Shelf > 0},
-		{newOverlay(t), t.spoken(3)},
+		{views, t.spoken(3)},
+		{newEclipse(views), t.spoken(3) && t.Unvetted},
 		{newConservation(b), t.spoken(3)},
 		{newReconciliation(b), t.spoken(3)},
 		{newBounds(t), t.spoken(3)},

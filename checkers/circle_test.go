@@ -2,6 +2,7 @@ package checkers
 
 import (
 	"encoding/binary"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -487,7 +488,7 @@ func (s *stage) inquire(l layout, wait time.Duration, another bool, between ...f
 
 // rounds lets a timer of host 1, which is connected to 2 and 3, send a frame over one connection in each of many rounds, in turn.
 func (s *stage) rounds(frame []byte, over ...step.Conn) {
-	if d := s.judges[3].(*delivery); len(d.circles.hosts[1].ends) == 0 {
+	if d := deliveryOf(s); len(d.circles.hosts[1].ends) == 0 {
 		s.connect(1, 2)
 		s.connect(1, 3)
 	}
@@ -503,7 +504,7 @@ func (s *stage) rounds(frame []byte, over ...step.Conn) {
 
 // connect opens the next connection between two hosts, who greet.
 func (s *stage) connect(h, peer sim.HostID) {
-	conn := step.Conn(len(s.judges[3].(*delivery).circles.hosts[h].ends) + 1)
+	conn := step.Conn(len(deliveryOf(s).circles.hosts[h].ends) + 1)
 	for _, x := range [][2]sim.HostID{{h, peer}, {peer, h}} {
 		s.event(x[0], sim.OnConnUp, &step.ConnUp{Conn: conn, Peer: sim.AddrOf(x[1])}, nil)
 		s.packet(x[0], x[1], conn, []byte{1, 1})
@@ -545,4 +546,8 @@ func (s *stage) lost(waits ...time.Duration) {
 		s.event(1, sim.OnTimer, &step.Timer{ID: 1}, nil)
 		s.event(1, sim.OnDial, nil, &step.Dial{Conn: 50, Peer: sim.AddrOf(2)})
 	}
+}
+
+func deliveryOf(s *stage) *delivery {
+	return s.judges[slices.IndexFunc(s.judges, func(c sim.Checker) bool { return c.Name() == "delivery" })].(*delivery)
 }

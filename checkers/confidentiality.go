@@ -213,7 +213,16 @@ func (c *confidentiality) kept(o *operation) {
 			}
 		}
 		for _, who := range holders {
-			unaware := slices.ContainsFunc(slices.Concat(s.revokes[who], s.ends), func(r *rule) bool { return o.past.has(r.number) && !gift.past.has(r.number) })
+			unaware := slices.ContainsFunc(s.revokes[who], func(r *rule) bool { return o.past.has(r.number) && !gift.past.has(r.number) })
+			if role(who) == 0 && s.passed(who) { // by what both knew, she still had her pass
+				var both bitset
+				for _, n := range o.past.members() {
+					if gift.past.has(n) {
+						both.add(n)
+					}
+				}
+				unaware = unaware || s.ruling(both, s.forks(past)).roleIn(both)(who) > 0
+			}
 			if role(who) == 0 && (unaware || past.has(gift.index) || s.rules[0].secrecy == joinedHistory) {
 				c.fail(o.at, "", "host %d sealed operation %s (%s) under epoch %s, whose key %s has by operation %s, and no role in its past", o.host, o, o.kind, short(x.epoch.name), short(who), gift)
 			}

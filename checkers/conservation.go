@@ -272,6 +272,9 @@ func (c *conservation) gives(e *sim.Event, out *step.Send) {
 	space := f.take(32)
 	switch class {
 	case gossipClass:
+		if p.spent >= step.SendCredit { // whoever wrote them
+			c.fail(e.Key.At, e.ID(), "host %d sends operations to host %d, for which %d bytes have not left yet; its credit is %d", e.Host, p.peer, p.spent, step.SendCredit)
+		}
 		c.carried(f, func(w *wave, _ uint64) {
 			w.sent++
 			c.stir(e, w)

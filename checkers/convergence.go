@@ -172,7 +172,7 @@ func (c *convergence) origin(o *operation) string {
 		return "it rests on what no host may admit" // and whose it is follows from that
 	}
 	honest, known := c.people[o.author]
-	if !known {
+	if !known && len(o.space.grants[o.author]) == 0 && !o.space.passed(o.author) { // else a liar made her up, and gave her a role
 		return "its identity " + short(o.author) + " is nobody's"
 	}
 	if !honest {
@@ -226,14 +226,9 @@ func (c *convergence) frontiers(at time.Duration, k holding, v sim.View) {
 // voids compares what hosts with equal sets hold void. Whether they are right is for policy to say.
 func (c *convergence) voids(at time.Duration, k holding, v sim.View) ([]byte, bool) {
 	void, ok := answer(v, k.host, step.InspectVoid, k.space.id)
-	switch {
-	case !ok || len(void)%32 != 0:
+	if !ok || len(void)%32 != 0 {
 		c.fail(at, "", "host %d does not say which operations of space %s are void", k.host, short(k.space.id))
 		return nil, false
-	case k.set.teller == 0:
-		k.set.told, k.set.teller = bytes.Clone(void), k.host
-	case !bytes.Equal(void, k.set.told):
-		c.fail(at, "", "hosts %d and %d hold the same %d operations of space %s and differ in what is void", k.set.teller, k.host, k.set.size(), short(k.space.id))
 	}
 	return void, true
 }

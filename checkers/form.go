@@ -104,7 +104,7 @@ func formOf(do string) (f form, known bool) {
 	case "grant":
 		return form{needs: fields{"who": keys(1, math.MaxInt), "role": number(guest, admin)}, may: terms}, true
 	case "delegate":
-		return form{needs: fields{"who": keys(1, math.MaxInt), "role": number(guest, member)}, may: terms}, true
+		return form{needs: fields{"who": keys(1, maxDelegates), "role": number(guest, member)}, may: terms}, true
 	case "begin_epoch":
 		return form{needs: fields{"epoch": number(1, math.MaxInt64)}}, true
 	case "revoke", "recall":

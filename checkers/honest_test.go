@@ -69,6 +69,9 @@ func (s *stage) accept(h sim.HostID, task *written, out []byte, results ...*writ
 
 func TestAnHonestDayPasses(t *testing.T) {
 	for name, v := range newStage(t, nil).day().finish() {
+		if name == "evidence" && v.Outcome == sim.Vacuous {
+			continue // nobody forks on such a day
+		}
 		if v.Outcome != sim.Pass || v.Checked == 0 || v.Why == "" {
 			t.Errorf("%s: %v, %d looked at: %s", name, v.Outcome, v.Checked, v.Why)
 		}

@@ -193,7 +193,7 @@ func (o *overlay) Sample(at time.Duration, v sim.View) {
 			o.eclipsed = max(o.eclipsed, len(g.hosts)-size)
 			size, inside, outside = o.topology(s.ID, true).largest()
 		}
-		if outside != 0 {
+		if outside != 0 && len(g.hosts)-size > o.truth.Exposed { // of those eclipse judges
 			o.fail(at, "", "no way over honest hosts leads from host %d to host %d in space %s, after %v of calm: %d of %d are apart", outside, inside, short(s.ID), mend, len(g.hosts)-size, len(g.hosts))
 		}
 		o.filled(at, s.ID, g.hosts, v)

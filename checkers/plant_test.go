@@ -96,7 +96,7 @@ func plants() []planted {
 			newer := s.honest(1, step.InspectState, hexOf(s.space))
 			s.peers[3].twist[step.InspectState] = func([]byte) []byte { return newer }
 		}},
-		{"equal sets, different void", "convergence", "differ in what is void", nil, func(s *stage) {
+		{"equal sets, different void", "agreement", "differ in what is void", nil, func(s *stage) {
 			id := s.message(3, "void at one host only").id
 			s.peers[1].twist[step.InspectVoid] = func([]byte) []byte { return id[:] }
 		}},
@@ -192,7 +192,7 @@ func plants() []planted {
 			s.everyone(s.lie("send_message", nil, node))
 		}},
 		{"an unknown kind of right", "policy", "unknown kind of right", nil, func(s *stage) {
-			s.everyone(s.lie("rights.delegate", nil))
+			s.everyone(s.lie("rights.bequeath", nil))
 		}},
 		{"a clock that runs ahead", "policy", "clock: its clock is", nil, func(s *stage) {
 			s.pens[5].spoil = func(h map[int]any) { h[7] = 99 }
@@ -274,25 +274,25 @@ func plants() []planted {
 				p.twist[step.InspectVoid] = func([]byte) []byte { return id[:] }
 			}
 		}},
-		{"an honest device that is blamed", "policy", "of the honest identity", nil, func(s *stage) {
+		{"an honest device that is blamed", "no-framing", "of the honest identity", nil, func(s *stage) {
 			d := public(s.pens[2].device)
 			s.message(3, "I am no liar")
 			s.note(2, step.Note{Kind: step.NoteBlamed, Data: d[:]})
 		}},
-		{"an honest device in the list of the blamed", "policy", "of the honest identity", nil, func(s *stage) {
+		{"an honest device in the list of the blamed", "no-framing", "of the honest identity", nil, func(s *stage) {
 			d := public(s.pens[2].device)
 			s.message(3, "I am no liar")
 			s.peers[1].blamed = d[:]
 		}},
-		{"a device blamed that did nothing", "policy", "of which nothing is known", nil, func(s *stage) {
+		{"a device blamed that did nothing", "no-framing", "of which nothing is known", nil, func(s *stage) {
 			s.peers[1].blamed = make([]byte, 32)
 		}},
-		{"a liar blamed without a fork", "policy", "shows no fork", nil, func(s *stage) {
+		{"a liar blamed without a fork", "no-framing", "shows no fork", nil, func(s *stage) {
 			d := public(s.pens[5].device)
 			s.everyone(s.lie("send_message", nil, node))
 			s.peers[1].blamed = d[:]
 		}},
-		{"a fork that nobody sees", "policy", "and does not blame it", nil, func(s *stage) {
+		{"a fork that nobody sees", "evidence", "and does not blame it", nil, func(s *stage) {
 			s.fork()
 			s.peers[1].twist[step.InspectBlamed] = func([]byte) []byte { return []byte{} }
 		}},

@@ -16,20 +16,17 @@ import (
 const rightsBudget = 200
 
 // policy derives rights again from the data alone: no unauthorised operation is in an honest journal, none that is
-// authorised was refused, roles and void operations are as they must be, every fork is known to those who hold it, and no
-// honest host is ever blamed (SEC-1, SEC-2; I12 to I15, I18 to I20).
+// authorised was refused, and roles and void operations are as they must be (SEC-1, SEC-2, APP-SUB; I12, I18 to I21).
 type policy struct {
 	tally
 	*book
 	refused map[key]*refusal // by the hash of the bytes
-	blamed  map[key]bool     // devices, once told
 	judged  map[key]bool
 	turn    int
 
-	unproved []blaming
-	doubts   denials
+	doubts denials
 
-	admitted, roles, voids, refusals, blames, denied int
+	admitted, roles, voids, refusals, denied int
 }
 
 // refusal is the first time that an honest host refused these bytes.
@@ -41,17 +38,9 @@ type refusal struct {
 	event  string
 }
 
-// blaming is the first time that an honest host blamed a device.
-type blaming struct {
-	host   sim.HostID
-	device key
-	at     time.Duration
-	event  string
-}
-
 func newPolicy(b *book) *policy {
 	return &policy{
-		tally: tally{name: "policy"}, book: b, refused: map[key]*refusal{}, blamed: map[key]bool{}, judged: map[key]bool{},
+		tally: tally{name: "policy"}, book: b, refused: map[key]*refusal{}, judged: map[key]bool{},
 		doubts: newDenials(),
 	}
 }
@@ -67,13 +56,8 @@ func (p *policy) Observe(e *sim.Event) {
 	p.observe(e)
 	switch e.Kind {
 	case sim.OnNote:
-		switch n := e.Effect.(*step.Note); n.Kind {
-		case step.NoteRefused:
+		if n := e.Effect.(*step.Note); n.Kind == step.NoteRefused && !p.misdirected(n) {
 			p.refuse(e, n)
-		case step.NoteBlamed:
-			if len(n.Data) == 32 && p.truth.host(e.Host).Honest {
-				p.blame(e.Key.At, e.ID(), e.Host, key(n.Data))
-			}
 		}
 	case sim.OnRequest:
 		if r := p.asked[asking{e.Host, e.Input.(*step.Request).ID}]; r != nil {
@@ -119,62 +103,18 @@ func (p *policy) overstrict() {
 	}
 }
 
-// blame judges that a device which an honest host blames is a liar's.
-func (p *policy) blame(at time.Duration, event string, host sim.HostID, device key) {
-	if p.blamed[device] {
-		return
-	}
-	p.blamed[device] = true
-	p.blames++
-	who, known := p.owner[device]
-	switch {
-	case known && p.people[who]:
-		p.fail(at, event, "host %d blames device %s of the honest identity %s", host, short(device), short(who))
-	case !known:
-		p.fail(at, event, "host %d blames device %s, of which nothing is known that it did", host, short(device))
-	default:
-		p.unproved = append(p.unproved, blaming{host, device, at, event})
-	}
-}
-
-// proof judges at the end, when all is known, that what a blamed device signed shows a fork.
-func (p *policy) proof() {
-	twins, seen := map[key]bool{}, map[chainSeq]bool{}
-	for _, id := range sortedKeys(p.ops) {
-		if o := p.ops[id]; o.reason != step.RefuseMalformed && o.reason != step.RefuseSignature {
-			at := chainSeq{o.chain, o.head.Seq}
-			if seen[at] {
-				twins[o.chain.device] = true
-			}
-			seen[at] = true
-		}
-	}
-	for _, b := range p.unproved {
-		if !twins[b.device] {
-			p.fail(b.at, b.event, "host %d blames device %s, of which all that is known shows no fork", b.host, short(b.device))
-		}
-	}
-}
-
 // Sample implements sim.Checker.
 func (p *policy) Sample(at time.Duration, v sim.View) { p.judge(p.look(at, v, false), v, rightsBudget) }
 
 func (p *policy) judge(s *snapshot, v sim.View, budget int) {
-	host := sim.HostID(0)
-	var blamed []byte
 	for i := range s.hold {
 		k := s.hold[i]
-		if k.host != host {
-			host = k.host
-			blamed = p.blamedBy(s.at, v, host)
-		}
 		if k.set == nil {
 			continue
 		}
 		p.checked++
 		p.inside(s.at, k)
 		p.void(s.at, k, v)
-		p.forks(s.at, k, blamed)
 		p.doubts.look(k, p.truth.host(k.host).Identity, p.wronged, p.indulged)
 	}
 	for i := range s.hold {
@@ -266,28 +206,6 @@ func (p *policy) rights(at time.Duration, k holding, v sim.View) {
 	p.fail(at, "", "host %d shows the roles of space %s in another layout", k.host, short(k.space.id))
 }
 
-// blamedBy asks a host whom it blames, and judges the answer.
-func (p *policy) blamedBy(at time.Duration, v sim.View, h sim.HostID) []byte {
-	a := v.Inspect(h, step.InspectBlamed)
-	if len(a) == 0 || a[0] != 1 {
-		return nil
-	}
-	for i := 1; i+32 <= len(a); i += 32 {
-		p.blame(at, "", h, key(a[i:]))
-	}
-	return a[1:]
-}
-
-// forks judges that a host which holds both sides of a fork blames the device.
-func (p *policy) forks(at time.Duration, k holding, blamed []byte) {
-	devices := &set{ids: blamed}
-	for _, f := range k.space.forks(k.set.members) {
-		if !devices.has(f.chain.device) {
-			p.fail(at, "", "host %d holds two operations with seq %d of device %s and does not blame it", k.host, f.seq, short(f.chain.device))
-		}
-	}
-}
-
 // wronged tells of a denial that no set of rights operations justifies.
 func (p *policy) wronged(x *denial, sets int) {
 	p.fail(x.replied, x.event, "host %d denied request %d (%s) of %s, who has the right to it by each of the %d sets of rights operations that the host can have held: %s",
@@ -351,25 +269,18 @@ func (p *policy) denials() {
 // Verdict implements sim.Checker.
 func (p *policy) Verdict(end sim.End) sim.Verdict {
 	p.judge(p.look(end.At, end.View, true), end.View, math.MaxInt)
-	p.proof()
 	p.denials()
 	p.overstrict()
 	p.impostures()
 	p.strange()
-	forks := 0
-	for _, s := range p.spaces {
-		forks += len(s.forked)
-	}
 	p.metric("operations admitted", float64(p.admitted), "")
 	p.metric("refusals", float64(p.refusals), "")
 	p.metric("operations refused, each copy once", float64(len(p.refused)), "")
-	p.metric("devices blamed", float64(p.blames), "")
-	p.metric("chains forked", float64(forks), "")
 	p.metric("requests denied", float64(p.denied), "")
 	p.metric("denials held to what the host knew", float64(p.doubts.weighed), "")
 	p.metric("acceptances held to what the host knew", float64(p.doubts.granted), "")
 	p.metric("denials of which too little is known", float64(p.doubts.unsure), "")
 	union := p.union(p.look(end.At, end.View, true))
 	resolved := p.resolutions(union) + p.expiries(end.At, union)
-	return p.verdict(end, counts(p.admitted, "operations derived again", p.voids, "void sets", p.roles, "role tables", p.refusals, "refusals", p.blames, "devices blamed, none of them honest")+resolved)
+	return p.verdict(end, counts(p.admitted, "operations derived again", p.voids, "void sets", p.roles, "role tables", p.refusals, "refusals")+resolved)
 }

@@ -2,9 +2,12 @@ package checkers
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -89,37 +92,32 @@ func (b *book) readRule(o *operation) (*rule, error) {
 				return nil, err
 			}
 		}
-	case timeKind, epochKind:
-		var a struct {
-			Tick uint64 `cbor:"0,keyasint"`
+	case "rights.grant", "rights.revoke", delegateKind, recallKind, timeKind, epochKind: // whose form unfit has judged
+		var args map[any]cbor.RawMessage
+		err := b.cbor.Unmarshal(o.args, &args)
+		read := func(n uint64, into any) {
+			if args[n] != nil {
+				err = cmp.Or(err, b.cbor.Unmarshal(args[n], into))
+			}
 		}
-		err := b.cbor.Unmarshal(o.args, &a)
-		r.tick = a.Tick
-		return r, err
-	case "rights.grant", "rights.revoke", delegateKind, recallKind: // whose form unfit has judged
-		var who struct {
-			Who [][]byte `cbor:"0,keyasint"`
+		if o.kind == timeKind || o.kind == epochKind {
+			read(0, &r.tick)
+			return r, err
 		}
-		var gift struct {
-			Role  int   `cbor:"1,keyasint"`
-			Terms terms `cbor:"2,keyasint"`
-		}
-		if err := b.cbor.Unmarshal(o.args, &who); err != nil {
-			return nil, err
-		}
+		var who [][]byte
+		var role int
+		read(0, &who)
 		if r.revoke = o.kind == "rights.revoke"; !r.revoke && o.kind != recallKind { // to those the role is an unknown key
-			if err := b.cbor.Unmarshal(o.args, &gift); err != nil {
-				return nil, err
-			}
+			read(1, &role)
+			read(2, &r.terms)
 		}
-		if r.terms = gift.Terms; r.pass() && gift.Role > member {
-			return nil, fmt.Errorf("a pass makes no admin")
+		if r.pass() && role > member || o.kind == delegateKind && len(who) > maxDelegates {
+			return nil, fmt.Errorf("a pass makes no admin, and a delegation names few")
 		}
-		for _, id := range who.Who {
-			if err := name(id, gift.Role); err != nil {
-				return nil, err
-			}
+		for _, id := range who {
+			err = cmp.Or(err, name(id, role))
 		}
+		return r, err
 	default:
 		return nil, nil
 	}

@@ -29,8 +29,6 @@ type set struct {
 	lacks  []*operation              // of what was due by the end
 	heads  []byte
 	void   []byte
-	told   []byte // what the first host asked said of void
-	teller sim.HostID
 }
 
 // bad is an id of a set that cannot be admitted: its bytes, its signature, its causes or its author forbid it.

@@ -3,6 +3,7 @@ package checkers
 import (
 	"bytes"
 	"fmt"
+	"strings"
 	"unicode/utf8"
 
 	"github.com/fxamacker/cbor/v2"
@@ -237,6 +238,9 @@ func (b *book) unfit(o *operation) string {
 	}
 	if raw, there := args[uint64(2)]; there && forms == "kr" && !s.terms(raw) {
 		return "its terms are none"
+	}
+	if inside := new(body); strings.HasPrefix(o.kind, "rights.") && (b.cbor.Unmarshal(o.rawBody, inside) != nil || len(inside.Mutations) > 0) {
+		return "it is of rights, and changes the graph"
 	}
 	return ""
 }

@@ -12,9 +12,15 @@ import (
 // SignalFigures say who does signaling, and how nodes keep to them.
 type SignalFigures struct {
 	Services, Relays     []sim.HostID
+	Lying                []sim.HostID  // of the services
 	RedialMin, RedialMax time.Duration // a service is dialled again after half to all of a wait that doubles between these
 	Renewal              time.Duration // a node registers again this often
 	Lease                time.Duration // a service keeps a silent client so long
+}
+
+// serves tells whether a host is an honest service.
+func (f *SignalFigures) serves(h sim.HostID) bool {
+	return slices.Contains(f.Services, h) && !slices.Contains(f.Lying, h)
 }
 
 // unrelayed tells whether there are NATs and no relay, so that some pairs may never connect.
@@ -28,14 +34,15 @@ const (
 )
 
 // signaling judges that services carry session descriptions faithfully, and nothing else, and keep nothing (NET-2); that no
-// browser is given a description that did not come; and that nodes find back to their services, neither hastily nor late.
+// browser is given a description that did not come, or in an honest peer's name one that is not hers (SEC-4); and that nodes find back to their services, neither hastily nor late.
 type signaling struct {
 	tally
 	truth *Truth
-	hosts []signaler // by host
+	hosts []signaler           // by host
+	made  map[description]bool // by honest hosts
 
-	setups                                        []time.Duration
-	offers, served, detoured, rescued, named, due int
+	setups                                                []time.Duration
+	offers, served, detoured, rescued, named, due, forged int
 }
 
 // signaler is a host's part in signaling, in its present life.
@@ -47,6 +54,20 @@ type signaler struct {
 	from   sim.HostID                  // and who sent it
 
 	clients map[sim.HostID]*registration // of a service; nil at other hosts
+}
+
+// description is an offer or an answer, as far as a middleman would change it.
+type description struct {
+	from, to    sim.HostID
+	kind        step.SDPType
+	session     step.Conn
+	fingerprint key
+}
+
+func (x *signal) described(from, to sim.HostID) description {
+	d := description{from: from, to: to, kind: x.kind, session: x.session}
+	copy(d.fingerprint[:], x.sdp)
+	return d
 }
 
 type redial struct{ lost, wait time.Duration }
@@ -70,7 +91,7 @@ func (f *frame) signal() signal {
 }
 
 func newSignaling(t *Truth) *signaling {
-	return &signaling{tally: tally{name: "signaling"}, truth: t, hosts: make([]signaler, len(t.Hosts)+1)}
+	return &signaling{tally: tally{name: "signaling"}, truth: t, made: map[description]bool{}, hosts: make([]signaler, len(t.Hosts)+1)}
 }
 
 // Name implements sim.Checker.
@@ -86,7 +107,7 @@ func (s *signaling) Wants() sim.Kinds {
 
 // Observe implements sim.Checker.
 func (s *signaling) Observe(e *sim.Event) {
-	h, serves := &s.hosts[e.Host], slices.Contains(s.truth.Signals.Services, e.Host)
+	h, serves := &s.hosts[e.Host], s.truth.Signals.serves(e.Host)
 	if !serves && !s.truth.host(e.Host).Honest {
 		return
 	}
@@ -105,6 +126,8 @@ func (s *signaling) Observe(e *sim.Event) {
 	case sim.OnDescribe:
 		if d, l := e.Effect.(*step.Describe), &h.last; *d != (step.Describe{Type: l.kind, Peer: sim.AddrOf(l.peer), Session: l.session}) {
 			s.fail(e.Key.At, e.ID(), "host %d gave its browser the %v of host %d that nobody had brought", e.Host, d.Type, d.Peer)
+		} else if s.impersonates(e.Host, l) {
+			s.fail(e.Key.At, e.ID(), "host %d gave its browser as the %v of host %d one with another's fingerprint, which host %d brought: he sits in the middle", e.Host, d.Type, d.Peer, h.from)
 		} else if d.Type == step.Answer && s.line(h, h.from) == nil {
 			s.rescued++
 		}
@@ -126,6 +149,11 @@ func (s *signaling) Observe(e *sim.Event) {
 	}
 }
 
+// impersonates tells whether a host was brought a description in the name of an honest peer that never made it.
+func (s *signaling) impersonates(to sim.HostID, x *signal) bool {
+	return x.carried && x.kind != step.Rollback && s.truth.host(x.peer).Honest && !s.made[x.described(x.peer, to)]
+}
+
 // line is how a host stands with a service; nil for any other peer.
 func (s *signaling) line(h *signaler, peer sim.HostID) *redial {
 	if i := slices.Index(s.truth.Signals.Services, peer); i >= 0 {
@@ -140,7 +168,9 @@ func (s *signaling) took(e *sim.Event, h *signaler, in *step.Packet) {
 		return
 	}
 	if h.from = h.peers[in.Conn]; class == signalFrame {
-		h.last = f.signal()
+		if h.last = f.signal(); s.impersonates(e.Host, &h.last) {
+			s.forged++
+		}
 	}
 	if l := s.line(h, h.from); l != nil {
 		l.wait = 0
@@ -160,6 +190,8 @@ func (s *signaling) sent(e *sim.Event, h *signaler, out *step.Send) {
 	case class == signalFrame:
 		if x := f.signal(); x.carried || serves {
 			s.carries(e, h, x, to)
+		} else {
+			s.made[x.described(e.Host, x.peer)] = true
 		}
 	case serves && class == registeredFrame:
 		s.introduces(e, h, f, to)
@@ -231,7 +263,7 @@ func (s *signaling) Verdict(end sim.End) sim.Verdict {
 	n := &s.truth.Net
 	quiet := s.truth.Signals.Renewal + laden + n.Latency + time.Duration(n.resends(1))*n.RTO
 	for _, service := range s.truth.Signals.Services {
-		for h := sim.HostID(1); settled && end.View.Up(service) && int(h) < len(s.hosts); h++ {
+		for h := sim.HostID(1); settled && s.truth.Signals.serves(service) && end.View.Up(service) && int(h) < len(s.hosts); h++ {
 			if c := s.hosts[service].clients[h]; s.truth.host(h).Honest && end.View.Up(h) && (c == nil || end.At > c.heard+quiet) {
 				s.fail(end.At, "", "host %d has not registered with signaling service %d in the last %v of the calm", h, service, quiet)
 			}
@@ -240,5 +272,5 @@ func (s *signaling) Verdict(end sim.End) sim.Verdict {
 	s.checked = s.served + s.detoured
 	s.percentiles("connection set-up", s.setups, s.offers)
 	s.metric("answers brought by neighbours", float64(s.rescued), "")
-	return s.verdict(end, counts(s.served, "descriptions carried by services", s.detoured, "by neighbours", s.named, "holders named", s.due, "redials"))
+	return s.verdict(end, counts(s.served, "descriptions carried by services", s.detoured, "by neighbours", s.named, "holders named", s.due, "redials", s.forged, "forged ones refused"))
 }

@@ -6,10 +6,11 @@ import (
 	"github.com/fxamacker/cbor/v2"
 )
 
-// Limits of policies.
+// Limits of passes.
 const (
-	maxClauses = 16 // and of names in each list of one
-	maxLineage = 32
+	maxDelegates = 16
+	maxClauses   = 16 // and of names in each list of one
+	maxLineage   = 32
 )
 
 // terms narrow a role.
@@ -67,10 +68,13 @@ type touch struct {
 	lines [][]element // of each element concerned: itself and its ancestors
 }
 
-// touches lists what an operation with all its causes does; nothing where it is sealed, or idle.
+// touches lists what an operation with all its causes does: nothing where it is sealed, and what no clause covers where it is idle.
 func (b *book) touches(o *operation) (all []touch) {
-	if o.box != nil || o.toSpec().Reading.Idle() {
+	if o.box != nil {
 		return nil
+	}
+	if o.toSpec().Reading.Idle() {
+		return []touch{{lines: [][]element{nil}}}
 	}
 	past := closure(slices.DeleteFunc(slices.Clone(o.causes), func(c *operation) bool { return c.space != o.space })...)
 	maker := func(e element) *operation {
@@ -160,11 +164,12 @@ func (t *terms) permits(o *operation) bool {
 		kind = sealedKind
 	}
 	clauses := slices.DeleteFunc(slices.Clone(t.Policy), func(c permit) bool { return len(c.Kinds) > 0 && !slices.Contains(c.Kinds, kind) })
-	if len(t.Policy) == 0 || slices.ContainsFunc(clauses, func(c permit) bool { return c.covers(touch{lines: [][]element{nil}}) }) {
-		return true
+	bare := func(c permit) bool { return c.covers(touch{lines: [][]element{nil}}) } // it names kinds alone
+	if len(t.Policy) == 0 || len(o.touches) == 0 {
+		return len(t.Policy) == 0 || slices.ContainsFunc(clauses, bare)
 	}
-	return len(o.touches) > 0 && !slices.ContainsFunc(o.touches, func(x touch) bool {
-		return !slices.ContainsFunc(clauses, func(c permit) bool { return c.covers(x) })
+	return !slices.ContainsFunc(o.touches, func(x touch) bool {
+		return !slices.ContainsFunc(clauses, func(c permit) bool { return !bare(c) && c.covers(x) })
 	})
 }
 

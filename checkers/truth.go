@@ -21,6 +21,9 @@ type Truth struct {
 	End    time.Duration // of the plan
 	Wall0  time.Duration // what a right clock shows at the start
 
+	Unvetted bool // invitations are as chance made them; else each has two honest anchors
+	Exposed  int  // honest hosts whose anchors in some space all lie
+
 	Receipts   int     // w: an operation is durable with receipts from so many other hosts
 	MinDurable float64 // the share of the requests that must become durable; 0 asks for none
 

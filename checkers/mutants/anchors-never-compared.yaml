@@ -4,5 +4,6 @@ find: "l.Open(space) && r.g.overlay.Pinned(l)"
 replace: "l.First(space) && r.g.overlay.Pinned(l)"
 scenario: surrounded
 seeds: 6
+opens_to: withholder
 caught_by: delivery
 silent: [policy, compute]

@@ -1,9 +1,9 @@
 # CONDITIONALS_NEGATION, drawn by chance: see auto/drawn.yaml.
 file: node/rights/space.go
 find: |-
-  return role >= Member
+  if role >= least {
 replace: |-
-  return role < Member
+  if role < least {
 about: "Those without a role may write, and members may not."
 scenario: calm-day
 nodes: 12

@@ -3,5 +3,6 @@ file: node/compute/compute.go
 find: 'l.Entries[t.entry].Op.Device == o.Device && '
 replace: ''
 scenario: meddlers
+opens_to: meddler
 caught_by: compute
 silent: [policy]

@@ -12,5 +12,6 @@ replace: |-
   	ids = best.ids[:t.quorum-1]
 scenario: lying-workers
 nodes: 30
+opens_to: lying-worker
 caught_by: compute
 silent: [policy, convergence, delivery, durability]

@@ -6,5 +6,5 @@ replace: |-
   twin != nil && e.Op.Seq > 3 && !known
 scenario: equivocators
 nodes: 30
-caught_by: policy
+caught_by: evidence
 silent: [compute, durability, delivery]

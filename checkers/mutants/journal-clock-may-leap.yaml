@@ -6,5 +6,6 @@ replace: |-
   if o.Clock < clock+1 {
 scenario: misfits
 nodes: 24
+opens_to: misfit
 caught_by: policy
 silent: [compute, durability]

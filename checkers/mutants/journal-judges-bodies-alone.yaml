@@ -6,5 +6,6 @@ replace: |-
   if reason := j.judge.Judge(l, e); reason == step.RefuseBody {
 scenario: trespassers
 nodes: 30
+opens_to: trespasser
 caught_by: policy
 silent: [compute]

@@ -6,5 +6,5 @@ replace: |-
   h.Write(j.seed[:0])
 scenario: crash-storm
 nodes: 30
-caught_by: policy
+caught_by: no-framing
 silent: [compute]

@@ -4,5 +4,6 @@ find: "MaxWaiting      = 4096"
 replace: "MaxWaiting      = 4097"
 scenario: siege
 nodes: 60
+opens_to: hoarder
 caught_by: bounds
 silent: [policy, compute]

@@ -1,7 +1,7 @@
 about: Nobody can give the highest role that there is to give.
-file: node/request.go
-find: role > op.Admin {
-replace: role >= op.Admin {
+file: node/rightsrequest.go
+find: c.Role > op.Admin {
+replace: c.Role >= op.Admin {
 scenario: clumsy
 nodes: 24
 caught_by: convergence

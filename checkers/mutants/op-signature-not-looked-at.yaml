@@ -7,5 +7,6 @@ replace: |-
 scenario: forgers
 nodes: 12
 set: {duration: "6s", operations: "20"}
+opens_to: forger
 caught_by: policy
 silent: [compute]

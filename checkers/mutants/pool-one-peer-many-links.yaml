@@ -4,5 +4,6 @@ find: "n == perPeer"
 replace: "n > perPeer"
 scenario: siege
 nodes: 60
+opens_to: squatter
 caught_by: bounds
 silent: [policy, compute]

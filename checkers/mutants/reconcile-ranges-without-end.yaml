@@ -4,5 +4,6 @@ find: "x.ranges += int64"
 replace: "x.ranges = int64"
 scenario: boasters
 nodes: 30
+opens_to: boaster
 caught_by: reconciliation
 silent: [policy]

@@ -6,5 +6,6 @@ replace: |-
   c.line[c.fork:]
 scenario: equivocators
 nodes: 30
+opens_to: equivocator
 caught_by: policy
 silent: [compute, durability, delivery]

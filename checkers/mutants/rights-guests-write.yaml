@@ -1,9 +1,9 @@
 about: Guests may write.
 file: node/rights/space.go
 find: |-
-  return role >= Member
+  return has(Member)
 replace: |-
-  return role >= Guest
+  return has(Guest)
 scenario: trespassers
 nodes: 30
 caught_by: policy

@@ -3,5 +3,6 @@ file: node/rights/verdict.go
 find: "if !s.rules[i].deed.firm() && !void.has(i)"
 replace: "if s.rules[i].deed == grants && !void.has(i)"
 scenario: backdaters
+opens_to: backdater
 caught_by: policy
 silent: [compute, delivery]

@@ -6,5 +6,6 @@ replace: |-
   return s.Begins && !v.stands(s.index) || s.Begins && !slices
 scenario: thieves
 nodes: 30
+opens_to: thief
 caught_by: confidentiality
 silent: [convergence, policy, delivery]

@@ -173,7 +173,7 @@
   fate: planted
   mutant: auto-rights-fork-struck-late
 - at: node/rights/effect.go:139:13 CONDITIONALS_NEGATION
-  edit: "if r.deed == grants {"
+  edit: "if r.deed == grants && r.deed != delegates {"
   fate: planted
   mutant: auto-rights-grants-not-undone
 - at: node/rights/rights.go:121:9 CONDITIONALS_NEGATION
@@ -189,7 +189,7 @@
   fate: planted
   mutant: auto-rights-rule-two-before
 - at: node/rights/space.go:112:15 CONDITIONALS_NEGATION
-  edit: "return role < Member"
+  edit: "if role < least {"
   fate: planted
   mutant: auto-rights-strangers-write
 - at: node/rights/space.go:194:33 INVERT_LOGICAL

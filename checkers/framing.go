@@ -1,0 +1,107 @@
+package checkers
+
+import (
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// framing judges that honest hosts blame no device but one that has signed two operations for one place, and never an honest person's (I15).
+type framing struct {
+	tally
+	*book
+	blamed   map[key]bool // devices, once told
+	unproved []blaming
+}
+
+// blaming is the first time that an honest host blamed a device.
+type blaming struct {
+	host   sim.HostID
+	device key
+	at     time.Duration
+	event  string
+}
+
+func newFraming(b *book) *framing {
+	return &framing{tally: tally{name: "no-framing"}, book: b, blamed: map[key]bool{}}
+}
+
+// Name implements sim.Checker.
+func (f *framing) Name() string { return f.name }
+
+// Wants implements sim.Checker.
+func (f *framing) Wants() sim.Kinds { return f.wants() }
+
+// Observe implements sim.Checker.
+func (f *framing) Observe(e *sim.Event) {
+	f.observe(e)
+	if device, ok := f.blames(e); ok {
+		f.blame(blaming{e.Host, device, e.Key.At, e.ID()})
+	}
+}
+
+// blames tells whether an event is an honest host's note that it blames a device.
+func (b *book) blames(e *sim.Event) (device key, ok bool) {
+	n, ok := e.Effect.(*step.Note)
+	if !ok || n.Kind != step.NoteBlamed || len(n.Data) != len(device) {
+		return device, false
+	}
+	return key(n.Data), b.truth.host(e.Host).Honest
+}
+
+// blamedBy asks a host which devices it blames.
+func blamedBy(v sim.View, h sim.HostID) *set {
+	if a := v.Inspect(h, step.InspectBlamed); len(a) > 0 && a[0] == 1 {
+		return &set{ids: a[1:]}
+	}
+	return &set{}
+}
+
+// blame judges a device that is known to be an honest person's at once, and others when all is known.
+func (f *framing) blame(b blaming) {
+	if f.blamed[b.device] {
+		return
+	}
+	f.blamed[b.device] = true
+	if who, known := f.owner[b.device]; known && f.people[who] {
+		f.fail(b.at, b.event, "host %d blames device %s of the honest identity %s", b.host, short(b.device), short(who))
+	} else {
+		f.unproved = append(f.unproved, b)
+	}
+}
+
+// Sample implements sim.Checker.
+func (f *framing) Sample(at time.Duration, v sim.View) {
+	for h := sim.HostID(1); int(h) <= v.Hosts(); h++ {
+		if f.truth.host(h).Honest && v.Up(h) {
+			f.checked++
+			devices := blamedBy(v, h)
+			for i := range devices.size() {
+				f.blame(blaming{h, devices.id(i), at, ""})
+			}
+		}
+	}
+}
+
+// Verdict implements sim.Checker.
+func (f *framing) Verdict(end sim.End) sim.Verdict {
+	f.look(end.At, end.View, true) // which finds what liars wrote
+	f.Sample(end.At, end.View)
+	twins, seen := map[key]bool{}, map[chainSeq]bool{}
+	for _, id := range sortedKeys(f.ops) {
+		if o := f.ops[id]; o.reason != step.RefuseMalformed && o.reason != step.RefuseSignature {
+			at := chainSeq{o.chain, o.head.Seq}
+			twins[o.chain.device], seen[at] = twins[o.chain.device] || seen[at], true
+		}
+	}
+	for _, b := range f.unproved {
+		if forked, known := twins[b.device]; !known {
+			f.fail(b.at, b.event, "host %d blames device %s, of which nothing is known that it did", b.host, short(b.device))
+		} else if !forked {
+			f.fail(b.at, b.event, "host %d blames device %s, of which all that is known shows no fork", b.host, short(b.device))
+		}
+	}
+	f.metric("devices blamed", float64(len(f.blamed)), "")
+	return f.verdict(end, counts(f.checked, "lists of the blamed", len(f.blamed), "devices in them, none honest and none without a fork"))
+}

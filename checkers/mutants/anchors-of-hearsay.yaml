@@ -1,0 +1,8 @@
+about: Anchors are dropped whenever a cycle ends, so that a ring which has the views has all.
+file: node/overlay/anchor.go
+find: "\tfor i := range o.anchors {\n"
+replace: "\tif o.ticks >= Ticks {\n\t\to.anchors = nil\n\t}\n\tfor i := range o.anchors {\n"
+scenario: sybil-ring
+opens_to: sybil
+caught_by: eclipse
+silent: [policy, no-framing]

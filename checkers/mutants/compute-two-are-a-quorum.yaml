@@ -1,0 +1,9 @@
+about: Two equal results are a quorum, whatever the task asks for.
+file: node/compute/requester.go
+find: "quorum: int(a.Quorum),"
+replace: "quorum: min(int(a.Quorum), 2),"
+scenario: cartel
+nodes: 20
+opens_to: colluder
+caught_by: compute
+silent: [policy, convergence]

@@ -1,0 +1,9 @@
+about: A pass lapses by the fastest clock, not by the median.
+file: node/rights/pass.go
+find: "len(ticks) > len(s.charter.Timekeepers)/2"
+replace: "len(ticks) > 0"
+scenario: false-time
+nodes: 30
+opens_to: soothsayer
+caught_by: policy
+silent: [agreement, no-framing]

@@ -1,0 +1,8 @@
+about: A policy that names fields permits all of them.
+file: node/op/terms.go
+find: "!slices.Contains(c.Fields, m.Prop)"
+replace: "m.Prop == \"\""
+scenario: poachers
+nodes: 30
+caught_by: policy
+silent: [agreement, no-framing]

@@ -1,0 +1,9 @@
+about: A node pulls from neighbours in its active view alone, who may all be censors.
+file: node/gossip/claim.go
+find: "p.pull == nil && s.now >= p.rest"
+replace: "p.pull == nil && p.link.First(s.log.ID) && s.now >= p.rest"
+scenario: censors
+seeds: 6
+opens_to: censor
+caught_by: delivery
+silent: [policy, no-framing]

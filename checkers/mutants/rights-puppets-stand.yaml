@@ -1,0 +1,9 @@
+about: A grant or a revoke stands though the grant that made its author admin is void.
+file: node/rights/verdict.go
+find: "min(s.entitled(i, v), s.unopposed(i, set, v))"
+replace: "min(max(s.entitled(i, v), yes), s.unopposed(i, set, v))"
+scenario: usurpers
+nodes: 30
+opens_to: usurper
+caught_by: policy
+silent: [no-framing, compute]

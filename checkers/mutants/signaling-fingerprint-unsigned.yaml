@@ -1,0 +1,9 @@
+about: What is signed of a description leaves out its fingerprint.
+file: node/overlay/description.go
+find: "offered, f.SDP[:SDPBytes])"
+replace: "offered[:0], f.SDP[32:SDPBytes])"
+scenario: middlemen
+nodes: 30
+opens_to: interceptor
+caught_by: signaling
+silent: [policy, convergence]

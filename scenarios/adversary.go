@@ -209,7 +209,7 @@ func pandemonium() Scenario {
 	add("project", "member", 1, &byzantine.Equivocator{Every: 1}, &byzantine.Timewarper{}, &byzantine.Framer{}, &byzantine.Hoarder{Orphans: 128})
 	add("project", "member", 2, &byzantine.Twin{}, &byzantine.Shuffler{})
 	add("vault", "member", 1, &byzantine.Thief{}, &byzantine.Replayer{}, &byzantine.Boaster{}, &byzantine.Squatter{})
-	add("vault", "member", 2, &byzantine.Withholder{}, &byzantine.Censor{Of: "owners"}, &byzantine.Sleeper{}, &byzantine.Impostor{})
+	add("vault", "member", 2, &byzantine.Withholder{}, &byzantine.Censor{Of: "people"}, &byzantine.Sleeper{}, &byzantine.Impostor{})
 	add("vault", "", 1, &byzantine.Forger{}, &byzantine.Trespasser{}, &byzantine.Eclipser{Of: "owners"})
 	s.Work = []Work{
 		{&workload.Chat{Groups: []string{"owners"}, Operations: 16, Canaries: true}},

@@ -1,6 +1,6 @@
-// Package byzantine is peers that misbehave, one file a strategy: each wraps a whole node and goes wrong in one way. A liar
-// says NoteLie for each lie, so that the world can count which of them were delivered. Liars confer by packets and by the
-// common seed only.
+// Package byzantine is peers that misbehave, one file a strategy: each wraps a whole node, or a signaling service, and goes wrong in
+// one way. A liar says NoteLie for each lie, so that the world can count which of them were delivered. Liars confer by packets and by
+// what Env tells them before the run, and in no other way.
 package byzantine
 
 import (

@@ -137,3 +137,7 @@ func (s *Scenario) waived(checker string) string {
 	}
 	return s.Waive[i].Why
 }
+
+// GCPercent is how far the heap of small runs may outgrow what is in use before its garbage is collected. Memory is cheaper than
+// the time there: at the runtime's own 100 collecting took a third of a sweep.
+const GCPercent = 400

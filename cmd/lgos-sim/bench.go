@@ -1,3 +1,5 @@
+//go:build !lean
+
 package main
 
 import (
@@ -78,16 +80,6 @@ func newBench() *cobra.Command {
 	types.Flags().StringVar(&crdt.Peers, "peers", "", "time Yjs, Loro and Automerge too, which scripts/peers.sh puts into `FOLDER`")
 	cmd.AddCommand(engine, newBenchGossip(), types, gpu)
 	return cmd
-}
-
-// eachWithin holds the numbers of a flag to a range.
-func eachWithin(flag string, list []int, least, most int) error {
-	for _, n := range list {
-		if n < least || n > most {
-			return fmt.Errorf("%s %d is not in %d..%d", flag, n, least, most)
-		}
-	}
-	return nil
 }
 
 // benchFormat is a form of a table for machines, and the flag that asks for it.

@@ -1,3 +1,5 @@
+//go:build !lean
+
 package main
 
 import (
@@ -82,7 +84,7 @@ func (f *ciFlags) run(cmd *cobra.Command, args []string) error {
 		return err
 	}
 	if os.Getenv("GOGC") == "" {
-		defer debug.SetGCPercent(debug.SetGCPercent(search.GCPercent))
+		defer debug.SetGCPercent(debug.SetGCPercent(scenarios.GCPercent))
 	}
 	p := newPrinter(cmd.OutOrStdout())
 	dir, err := os.MkdirTemp("", "lgos-sim-before-")

@@ -6,7 +6,7 @@ import (
 	"runtime/debug"
 	"slices"
 
-	"github.com/lifegraph-os/lgos-sim/scenarios/search"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
 // smallWorld is up to how many nodes memory is cheaper than the time to collect it.
@@ -22,6 +22,6 @@ func (f *runFlags) collect(jobs []job, bound int64) (undo func()) {
 	if os.Getenv("GOGC") != "" || slices.ContainsFunc(jobs, func(j job) bool { return cmp.Or(j.nodes, f.nodes, j.scenario.Nodes) > smallWorld }) {
 		return func() {}
 	}
-	was := debug.SetGCPercent(search.GCPercent)
+	was := debug.SetGCPercent(scenarios.GCPercent)
 	return func() { debug.SetGCPercent(was) }
 }

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -10,8 +9,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lifegraph-os/lgos-sim/results"
-	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/explain"
 )
 
@@ -96,33 +93,4 @@ It exits 0 where there was something to explain, and 2 where no checker failed, 
 	fs.IntVar(&f.nodes, "nodes", 0, "nodes, for NAME@SEED")
 	fs.StringArrayVar(&f.set, "set", nil, "set `KEY=VALUE`, for NAME@SEED")
 	return cmd
-}
-
-// parting finds the first event of a run that an earlier build does not have.
-func parting(ctx context.Context, t *target, other string, set scenarios.Settings) (*results.Verdict, error) {
-	dir, err := os.MkdirTemp("", "lgos-sim-before-")
-	if err != nil {
-		return nil, err
-	}
-	defer os.RemoveAll(dir)
-	b, err := predecessor(ctx, other, dir)
-	if err != nil {
-		return nil, err
-	}
-	p := t.plan
-	if p == nil {
-		drawn := set
-		drawn.Seed = t.seed
-		if p, err = scenarios.NewPlan(t.scenario, drawn); err != nil {
-			return nil, err
-		}
-	}
-	r, err := b.Compare(ctx, p, set)
-	if err != nil {
-		return nil, err
-	}
-	if len(r.Verdicts) == 0 {
-		return nil, exit{exitNotGreen, "there is nothing to explain: both builds do the same, event for event"}
-	}
-	return &r.Verdicts[0], nil
 }

@@ -1,3 +1,5 @@
+//go:build !lean
+
 package main
 
 import (
@@ -7,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 
+	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/bench"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
@@ -66,4 +69,33 @@ func edited(ctx context.Context, commit string) bool {
 	changed := exec.CommandContext(ctx, "git", "diff", "--quiet", commit).Run() != nil
 	fresh, err := exec.CommandContext(ctx, "git", "ls-files", "--others", "--exclude-standard", ":/*.go").Output()
 	return changed || err != nil || len(fresh) > 0
+}
+
+// parting finds the first event of a run that an earlier build does not have.
+func parting(ctx context.Context, t *target, other string, set scenarios.Settings) (*results.Verdict, error) {
+	dir, err := os.MkdirTemp("", "lgos-sim-before-")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(dir)
+	b, err := predecessor(ctx, other, dir)
+	if err != nil {
+		return nil, err
+	}
+	p := t.plan
+	if p == nil {
+		drawn := set
+		drawn.Seed = t.seed
+		if p, err = scenarios.NewPlan(t.scenario, drawn); err != nil {
+			return nil, err
+		}
+	}
+	r, err := b.Compare(ctx, p, set)
+	if err != nil {
+		return nil, err
+	}
+	if len(r.Verdicts) == 0 {
+		return nil, exit{exitNotGreen, "there is nothing to explain: both builds do the same, event for event"}
+	}
+	return &r.Verdicts[0], nil
 }

@@ -338,3 +338,13 @@ func firstError(a, b error) error {
 	}
 	return b
 }
+
+// eachWithin holds the numbers of a flag to a range.
+func eachWithin(flag string, list []int, least, most int) error {
+	for _, n := range list {
+		if n < least || n > most {
+			return fmt.Errorf("%s %d is not in %d..%d", flag, n, least, most)
+		}
+	}
+	return nil
+}

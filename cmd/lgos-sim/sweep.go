@@ -1,3 +1,5 @@
+//go:build !lean
+
 package main
 
 import (
@@ -95,7 +97,7 @@ func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 		return err
 	}
 	if os.Getenv("GOGC") == "" {
-		defer debug.SetGCPercent(debug.SetGCPercent(search.GCPercent))
+		defer debug.SetGCPercent(debug.SetGCPercent(scenarios.GCPercent))
 	}
 	if f.only != "" {
 		return f.alone(cmd.Context(), p, &o, args)

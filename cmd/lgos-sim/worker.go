@@ -1,3 +1,5 @@
+//go:build !lean
+
 package main
 
 import (
@@ -21,6 +23,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search/fleet"
 )
@@ -109,7 +112,7 @@ func (f *workerFlags) run(cmd *cobra.Command) error {
 		})
 	}
 	if os.Getenv("GOGC") == "" {
-		defer debug.SetGCPercent(debug.SetGCPercent(search.GCPercent))
+		defer debug.SetGCPercent(debug.SetGCPercent(scenarios.GCPercent))
 	}
 	w := fleet.Worker{Link: f.link, Idle: f.idle, Again: againElsewhere}
 	w.Say = func(what string) { p.row(fleet.NotePrefix, what) }

@@ -47,11 +47,11 @@ func newWorkshop(t *testing.T) workshop {
 	return workshop{t, t.TempDir()}
 }
 
-// build compiles the command, with environment variables (NAME=value) and flags of go build.
+// build compiles the lean command, with environment variables (NAME=value) and flags of go build.
 func (w workshop) build(name string, env []string, flags ...string) string {
 	w.Helper()
 	out := filepath.Join(w.dir, "bin", name)
-	c := exec.Command("go", append(append([]string{"build", "-buildvcs=false", "-o", out}, flags...), "./cmd/lgos-sim")...)
+	c := exec.Command("go", append(append([]string{"build", "-buildvcs=false", "-tags=lean", "-o", out}, flags...), "./cmd/lgos-sim")...)
 	c.Dir, c.Env = module, append(os.Environ(), env...)
 	if text, err := c.CombinedOutput(); err != nil {
 		w.Fatalf("%s %v: %v\n%s", strings.Join(env, " "), c.Args, err, text)

@@ -59,7 +59,7 @@ func explained(t *testing.T, name string, seed int) string {
 	}
 	dir := t.TempDir()
 	binary := filepath.Join(dir, "lgos-sim")
-	m, err := search.Plant(t.Context(), filepath.Join(root, "checkers", "mutants", name+".yaml"), binary)
+	m, err := search.Plant(t.Context(), filepath.Join(root, "checkers", "mutants", name+".yaml"), binary, search.Lean)
 	if err != nil {
 		t.Fatal(err)
 	}

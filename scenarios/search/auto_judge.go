@@ -87,7 +87,7 @@ func (a *auto) alone(f *AutoFate, s *set) error {
 	if _, err := a.measured(); err != nil {
 		return err
 	}
-	why, err := a.build(binary, "auto", files)
+	why, err := a.build(binary, "auto", files, Lean)
 	if err != nil {
 		return err
 	} else if why != "" {

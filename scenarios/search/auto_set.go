@@ -79,7 +79,7 @@ func (a *auto) record(dir string, s *set) error {
 		a.Say("the scenarios with the edits of " + dir + " in the command")
 	}
 	s.command = filepath.Join(a.temp, strings.ReplaceAll(dir, "/", "-")+".command")
-	if why, err := a.build(s.command, "auto", s.files); err != nil || why != "" {
+	if why, err := a.build(s.command, "auto", s.files, Lean); err != nil || why != "" {
 		return errors.Join(err, fmt.Errorf("the command with the edits of %s does not compile: %s", dir, why))
 	}
 	tape := filepath.Join(a.temp, strings.ReplaceAll(dir, "/", "-")+".reached")
@@ -113,7 +113,7 @@ func (a *auto) measure() (digests []string, err error) {
 		a.Say("the scenarios without any edit")
 	}
 	binary := filepath.Join(a.temp, "unmutated")
-	why, err := a.build(binary, "", nil)
+	why, err := a.build(binary, "", nil, Lean)
 	if err != nil || why != "" {
 		return nil, errors.Join(err, fmt.Errorf("the unmutated command does not compile: %s", why))
 	}

@@ -47,10 +47,6 @@ const lag = 32
 // bareShare is the share of the runs that are done once more without the sweep's observer, to see what it costs.
 const bareShare = 0.02
 
-// GCPercent is how far the heap of a sweep may outgrow what is in use before its garbage is collected. Runs of sweeps are
-// small, so that memory is cheaper than the time: at the runtime's own 100 collecting took a third of them.
-const GCPercent = 400
-
 // SweepEvents ends a run that never rests, before it takes the machine's memory: three times what the longest scenario needs,
 // and fifteen times the most of drawn runs. It is a count, so that the end is the same on any machine.
 const SweepEvents = 5_000_000

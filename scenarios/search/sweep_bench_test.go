@@ -26,7 +26,7 @@ type minute struct{ name, duration string }
 //
 // -cpuprofile says what bounds it.
 func BenchmarkSweep(b *testing.B) {
-	defer debug.SetGCPercent(debug.SetGCPercent(GCPercent))
+	defer debug.SetGCPercent(debug.SetGCPercent(scenarios.GCPercent))
 	for _, m := range minutes() {
 		b.Run(m.name, func(b *testing.B) {
 			s, _ := scenarios.Find(m.name)

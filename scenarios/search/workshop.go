@@ -44,13 +44,16 @@ func newWorkshop(ctx context.Context) (*workshop, error) {
 	return &workshop{ctx, filepath.Dir(mod), temp, nil, limits{20_000_000, 10 * time.Minute, 16 << 10}}, err
 }
 
+// Lean is the build tag of the command that runs, replays and explains, and has no tools that search, measure or serve.
+const Lean = "lean"
+
 // build makes the command with some files replaced. A text says why it does not compile.
-func (w *workshop) build(binary, name string, files map[string][]byte) (why string, err error) {
-	return w.compile(binary, files, "build", "./cmd/lgos-sim", "-ldflags", "-s -w -X github.com/lifegraph-os/lgos-sim/scenarios.Mutant="+name)
+func (w *workshop) build(binary, name string, files map[string][]byte, tags ...string) (why string, err error) {
+	return w.compile(binary, files, "build", "./cmd/lgos-sim", "-tags", strings.Join(tags, ","), "-ldflags", "-s -w -X github.com/lifegraph-os/lgos-sim/scenarios.Mutant="+name)
 }
 
 // Plant builds the command with the bug of a mutant's file in it, and gives the mutant.
-func Plant(ctx context.Context, file, binary string) (Mutant, error) {
+func Plant(ctx context.Context, file, binary string, tags ...string) (Mutant, error) {
 	m, err := ReadMutant(file)
 	if err != nil {
 		return m, err
@@ -62,7 +65,7 @@ func Plant(ctx context.Context, file, binary string) (Mutant, error) {
 	defer os.RemoveAll(w.temp)
 	source, why := m.apply(w.root)
 	if why == "" {
-		why, err = w.build(binary, m.Name, map[string][]byte{m.File: source})
+		why, err = w.build(binary, m.Name, map[string][]byte{m.File: source}, tags...)
 	}
 	if why != "" {
 		err = fmt.Errorf("%s: %s", file, why)

@@ -195,6 +195,16 @@ func (j *Journal) Pending(l *Log) (ops []*op.Operation) {
 	return ops
 }
 
+// Unsaved finds an operation of this node that is still on its way to the disk; nil if it is none.
+func (l *Log) Unsaved(id op.ID) *op.Operation {
+	for _, p := range l.own.pending {
+		if p.op.ID == id {
+			return p.op
+		}
+	}
+	return nil
+}
+
 // rehearse asks what admission would say. Of the chain's operations that are still pending it takes what they follow, which
 // heads that came since need not: a right may rest on that.
 func (j *Journal) rehearse(l *Log, o *op.Operation) string {

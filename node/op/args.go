@@ -28,6 +28,7 @@ type Charter struct {
 	Resolver   Resolver
 	Delegation bool // admins make and remove admins, as owners do
 	Secrecy    Secrecy
+	Quota      uint64 // bytes that an identity may write, and as many more with each epoch; 0 is any number
 
 	Timekeepers []Key // ascending: by the median of their clocks passes lapse
 }
@@ -113,6 +114,10 @@ func (f *Founding) Args() []byte {
 		b[0]++
 		b = appendKeys(append(b, 5), f.Timekeepers)
 	}
+	if f.Quota != 0 {
+		b[0]++
+		b = appendHead(append(b, 6), majorUint, f.Quota)
+	}
 	return b
 }
 
@@ -184,7 +189,7 @@ func appendBool(b []byte, v bool) []byte {
 
 // FoundingOf reads the arguments of a space.create.
 func FoundingOf(args []byte) (f Founding, ok bool) {
-	ok = readOptional(args, 3, 6, func(key uint64, r *reader) {
+	ok = readOptional(args, 3, 7, func(key uint64, r *reader) {
 		switch key {
 		case 0:
 			f.Name = r.text()
@@ -214,6 +219,8 @@ func FoundingOf(args []byte) (f Founding, ok bool) {
 			}
 		case 5:
 			f.Timekeepers = r.keys()
+		case 6:
+			f.Quota = r.uint()
 		}
 	})
 	return f, ok

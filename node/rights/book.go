@@ -14,6 +14,7 @@ type book struct {
 	log     *journal.Log
 	numbers map[op.Key]uint32
 	authors []uint32        // by chain of the journal: of its first operation
+	spent   []uint64        // by entry, under a quota: bytes of the writes of its chain up to it
 	members []op.Membership // of the genesis, ascending; most of them never do a thing, and get no number
 	scratch statement
 	judged  *op.Operation // that scratch is of; nil if of none that was read whole
@@ -64,6 +65,9 @@ func (b *book) catchUp() {
 			}
 		}
 		b.learn(s)
+		if b.charter.Quota != 0 {
+			b.spent = append(b.spent, s.spent+cost(e.Op))
+		}
 		if int(e.Chain) == len(b.authors) {
 			b.authors = append(b.authors, s.author)
 		}
@@ -77,6 +81,9 @@ func (b *book) state(e *journal.Entry) *statement {
 	b.judged = nil
 	*s = statement{causes: b.log.AppendCauses(s.causes[:0], e), clock: e.Op.Clock, id: e.Op.ID}
 	if e.Op.Seq > 1 {
+		if b.charter.Quota != 0 {
+			s.spent = b.spentBefore(e.Op)
+		}
 		for _, c := range s.causes {
 			if b.log.Entries[c].Op.ID == e.Op.Prev {
 				s.author, _, _ = b.signed(c)
@@ -97,6 +104,8 @@ func (b *book) signed(i uint32) (author, chain, seq uint32) {
 }
 
 func (b *book) line(chain uint32) []uint32 { return b.log.Line(chain) }
+
+func (b *book) operation(i uint32) *op.Operation { return b.log.Op(i) }
 
 func (b *book) deed(i uint32) *op.Deed { return b.log.Op(i).Deed(b.among(i)) }
 

@@ -8,12 +8,14 @@ import (
 
 // effect is the second verdict: which admitted operations take no effect, over all that is admitted.
 type effect struct {
-	done     int      // operations taken into account
-	all      uint32   // handle of the rules taken into account
-	verdict  *verdict // over these
-	forked   bitset   // grants in a fork
-	stale    bool     // all or forked have grown since the verdict
-	struck   bitset   // operations that are void
+	done     int       // operations taken into account
+	all      uint32    // handle of the rules taken into account
+	verdict  *verdict  // over these
+	forked   bitset    // grants in a fork
+	stale    bool      // all or forked have grown since the verdict
+	struck   bitset    // operations that are void
+	beyond   bitset    // writes among these that the quota voids, for ever
+	accounts []account // by identity, under a quota
 	chains   []chain
 	changed  []uint32 // by the running call
 	roleMemo map[uint64]Role
@@ -51,6 +53,9 @@ func (s *space) settle(n uint32, before before) []uint32 {
 		}
 		if o.rule == 0 && s.lost(i, &o, before) {
 			f.mark(i, true)
+		}
+		if o.rule == 0 && s.rationed(o.author) {
+			s.charge(i, &o)
 		}
 	}
 	slices.Sort(f.changed)
@@ -189,7 +194,7 @@ func (s *space) review(x uint32, spared func(i uint32) bool, before before) {
 			if spared(i) {
 				break
 			}
-			if s.runs.of(i).rule == 0 {
+			if s.runs.of(i).rule == 0 && !f.beyond.has(i) {
 				writes = append(writes, i)
 			}
 		}

@@ -139,6 +139,8 @@ func (l listed) signed(i uint32) (author, chain, seq uint32) {
 	return l[i].author, l[i].chain, uint32(l[i].seq)
 }
 
+func (listed) operation(uint32) *op.Operation { return nil } // there is no quota
+
 func (listed) deed(uint32) *op.Deed { return nil } // nobody has a pass
 
 func (l listed) line(chain uint32) (line []uint32) {

@@ -7,7 +7,7 @@
 // the right only by void grants. That holds of revokes too, forks apart, so that who was removed cannot strike back by
 // back-dating; and so what was void may take effect again as the set grows. Revokes that would void each other are
 // left to the space's resolver (resolver.go). A fork voids, but it does not keep from admission. Rights that are narrowed,
-// lent or bound to lapse rest on all this (pass.go).
+// lent or bound to lapse rest on all this (pass.go). A quota has a part in both verdicts (quota.go).
 package rights
 
 import (
@@ -139,14 +139,14 @@ func (r *Rights) Inspect(l *journal.Log) []byte {
 }
 
 // May tells whether an operation by an identity would be admitted if it came after all that the node holds, so that a
-// person hears of it before anything is signed.
-func (r *Rights) May(l *journal.Log, identity op.Key, d *op.Draft) bool {
+// person hears of it before anything is signed. Pending are hers that are not admitted yet.
+func (r *Rights) May(l *journal.Log, identity op.Key, d *op.Draft, pending []*op.Operation) bool {
 	b := r.book(l)
 	b.catchUp()
 	b.try()
 	defer b.forget()
 	s := &statement{author: b.number(identity)}
-	if !b.read(s, d.Kind, d.Args) {
+	if !b.read(s, d.Kind, d.Args) || s.deed == writes && b.exhausted(s.author, pending) {
 		return false
 	}
 	if s.deed == writes {

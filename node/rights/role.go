@@ -43,6 +43,8 @@ func (s *space) needs(d deed, granted Role) Role {
 	switch {
 	case d == writes:
 		return Member
+	case d == delegates && granted == Member && s.charter.Quota != 0: // each delegate has a quota of her own
+		return Admin
 	case d == delegates: // it is worth what its issuer may do when it is used
 		return None
 	case d == grants && granted > s.reach(Admin):

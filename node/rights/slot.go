@@ -10,6 +10,7 @@ import (
 type ledger interface {
 	signed(i uint32) (author, chain, seq uint32) // seqs come one by one, so that they fit
 	line(chain uint32) []uint32                  // by seq-1: the first that came; it only grows
+	operation(i uint32) *op.Operation
 	deed(i uint32) *op.Deed
 }
 

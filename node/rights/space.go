@@ -17,6 +17,7 @@ type statement struct {
 	id     op.ID
 	terms  op.Terms        // of a grant or a delegation
 	tick   op.Tick         // that is attested or begun
+	spent  uint64          // under a quota: bytes of the writes before it in its chain
 	write  func() *op.Deed // as a policy sees it; set where its author has a pass
 }
 
@@ -144,6 +145,9 @@ func (s *space) may(past uint32, o *statement) bool {
 	}
 	if !o.terms.IsZero() && (o.terms.Until != 0 && s.charter.Timekeepers == nil || s.lapsed(&o.terms, s.claimIn(past, None))) {
 		return false // it would never end, or has ended
+	}
+	if o.deed == writes && s.rationed(o.author) && o.spent >= s.allowance(past) || o.deed == delegates && role < s.needs(delegates, o.highest()) {
+		return false
 	}
 	switch o.deed {
 	case writes:

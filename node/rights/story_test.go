@@ -26,6 +26,7 @@ type player struct {
 	rights           *Rights
 	log              *journal.Log
 	last             *op.Operation
+	life             uint64
 }
 
 func (p *player) Device() ed25519.PrivateKey { return p.device }
@@ -133,7 +134,7 @@ func (g *stage) effect(p *player, admitted []*journal.Entry) (said []string) {
 
 // sign writes the next operation of a player, after all that her node holds.
 func (g *stage) sign(p *player, name string, d op.Draft, prev *op.Operation) *op.Operation {
-	h := op.Header{Format: 1, Space: p.log.ID, Device: op.KeyOf(p.device), Incarnation: 7, Seq: 1, Schema: 1}
+	h := op.Header{Format: 1, Space: p.log.ID, Device: op.KeyOf(p.device), Incarnation: 7 + p.life, Seq: 1, Schema: 1}
 	if prev != nil {
 		h.Seq, h.Prev, h.Clock = prev.Seq+1, prev.ID, prev.Clock
 	} else {
@@ -224,7 +225,7 @@ func (g *stage) roles(p *player) []byte {
 }
 
 // TestStories runs protocol stories with real operations and journals. A player whose name ends a command's first word acts;
-// "fork" signs a second operation in place of her last one. Each "space" begins another story.
+// "fork" signs a second operation in place of her last one, "anew" the first of another chain. Each "space" begins another story.
 func TestStories(t *testing.T) {
 	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
 		g := newStage()
@@ -237,6 +238,7 @@ func TestStories(t *testing.T) {
 			switch d.Cmd {
 			case "space":
 				charter := op.Charter{Delegation: d.HasArg("delegation")}
+				d.MaybeScanArgs(t, "quota", &charter.Quota)
 				for d.HasArg("resolver") && charter.Resolver.String() != arg("resolver") {
 					charter.Resolver++
 				}
@@ -253,11 +255,16 @@ func TestStories(t *testing.T) {
 						prev = nil
 					}
 				}
-				may := p.rights.May(p.log, p.Identity(), &draft)
+				if d.HasArg("anew") {
+					p.life, prev = p.life+1, nil
+				}
+				may := p.rights.May(p.log, p.Identity(), &draft, nil)
 				o := g.sign(p, arg("name"), draft, prev)
 				said = g.receive(p, o.Bytes)
 				if ok := slices.Contains(said, arg("name")+" admitted"); ok {
-					p.last = o
+					if p.last = o; !may && p.log.Op(0).Charter.Quota != 0 {
+						said = append(said, "but it may not")
+					}
 				} else if may {
 					said = append(said, "but it may")
 				}

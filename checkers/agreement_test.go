@@ -28,26 +28,33 @@ type club struct {
 	genesis *op.Operation
 	opened  operation // the same for the judge, whose signatures are verified once
 	store   *op.Store
+	frugal  *club // the same with a quota
 }
 
 func clubs(t testing.TB) (all []*club) {
 	for n := range 9 {
-		c := &club{charter: op.Charter{Resolver: op.Resolver(n % 3), Delegation: n >= 3}, store: op.NewStore(1 << 20)}
-		f := op.Founding{Charter: c.charter}
-		for i, role := range []op.Role{op.Owner, op.Admin, op.Admin, op.Admin, op.Member, op.None, op.None} {
-			if c.people = append(c.people, public(seeded(fmt.Sprint(n, i)))); role != op.None {
-				f.Members = append(f.Members, op.Membership{Identity: c.people[i], Role: role})
-			}
-		}
-		f.Timekeepers = slices.SortedFunc(slices.Values(c.people[4:]), op.Key.Compare)
-		var err error
-		if c.genesis, err = c.store.Open(rights.Genesis(f, [32]byte(seeded(fmt.Sprint(n, 0)).Seed()), [32]byte{1}, 1)); err != nil {
-			t.Fatal(err)
-		}
-		c.opened = *newBook(&Truth{}).open(c.genesis.Bytes)
+		c := newClub(t, n, 0)
+		c.frugal = newClub(t, n, 4)
 		all = append(all, c)
 	}
 	return all
+}
+
+func newClub(t testing.TB, n int, quota uint64) *club {
+	c := &club{charter: op.Charter{Resolver: op.Resolver(n % 3), Delegation: n >= 3, Quota: quota}, store: op.NewStore(1 << 20)}
+	f := op.Founding{Charter: c.charter}
+	for i, role := range []op.Role{op.Owner, op.Admin, op.Admin, op.Admin, op.Member, op.None, op.None} {
+		if c.people = append(c.people, public(seeded(fmt.Sprint(n, i)))); role != op.None {
+			f.Members = append(f.Members, op.Membership{Identity: c.people[i], Role: role})
+		}
+	}
+	f.Timekeepers = slices.SortedFunc(slices.Values(c.people[4:]), op.Key.Compare)
+	var err error
+	if c.genesis, err = c.store.Open(rights.Genesis(f, [32]byte(seeded(fmt.Sprint(n, 0)).Seed()), [32]byte{1}, 1)); err != nil {
+		t.Fatal(err)
+	}
+	c.opened = *newBook(&Truth{}).open(c.genesis.Bytes)
+	return c
 }
 
 // chronicle is a drawn history, as the judge has it and as a node is given it. Nothing is signed: both sides get it as opened.
@@ -60,8 +67,12 @@ type chronicle struct {
 }
 
 // draw writes 30 admissible operations on three branches that meet now and then. Some are back-dated, and some fork their chains. One in
-// four is about passes, and begins with a node and a pass for each stranger.
+// four is about passes, and begins with a node and a pass for each stranger; one in three of these has a quota.
 func (c *club) draw(draw func(n int) int, fired func(string)) *chronicle {
+	lends := draw(4) == 3
+	if lends && draw(3) == 2 {
+		c = c.frugal
+	}
 	h := &chronicle{club: c, fired: fired, book: newBook(&Truth{Spaces: []Space{{ID: c.genesis.Space}}})}
 	genesis := c.opened
 	h.book.spaces[0].genesis = genesis.id
@@ -70,7 +81,6 @@ func (c *club) draw(draw func(n int) int, fired func(string)) *chronicle {
 	var heads [3][]*op.Operation
 	var last [3][7]*op.Operation
 	var refused [3][7]bool // the last time: they are drawn less often
-	lends := draw(4) == 3
 	if lends {
 		h.write(c.people[0], op.Draft{Kind: op.GraphEdit, Mutations: []op.Mutation{{Code: op.CreateNode, Type: "a"}}}, nil, h.admitted)
 	}
@@ -78,6 +88,8 @@ func (c *club) draw(draw func(n int) int, fired func(string)) *chronicle {
 		by, kind := holder-1, op.RightsDelegate
 		if draw(3) == 0 {
 			by, kind = draw(4), op.RightsGrant
+		} else if c.charter.Quota != 0 {
+			by = draw(4)
 		}
 		h.write(c.people[by], rights.Change(kind, h.pass(holder, draw)), nil, h.admitted[len(h.admitted)-1:])
 	}
@@ -179,9 +191,9 @@ func (h *chronicle) lend(who int, draw func(n int) int) (d op.Draft) {
 	return d
 }
 
-// write has the judge look at an operation, and gives it if it is admissible.
+// write has the judge look at an operation, and gives it if it is admissible. Its size is 1 to 3 bytes.
 func (h *chronicle) write(who op.Key, d op.Draft, prev *op.Operation, causes []*op.Operation) *op.Operation {
-	o := &op.Operation{Kind: d.Kind, Args: d.Args, Known: true, Serial: uint32(100 + len(h.all))}
+	o := &op.Operation{Kind: d.Kind, Args: d.Args, Known: true, Serial: uint32(100 + len(h.all)), Bytes: h.genesis.Bytes[:1+len(h.all)%3]}
 	o.Header = op.Header{Space: h.genesis.Space, Device: who, Identity: who, Incarnation: uint64(len(h.all)), Seq: 1, Schema: 1}
 	head := header{Space: o.Space[:], Identity: who[:], Schema: 1}
 	if prev != nil {
@@ -200,12 +212,18 @@ func (h *chronicle) write(who op.Key, d op.Draft, prev *op.Operation, causes []*
 		o.Mutations = read.Mutations
 	}
 	head.Seq, head.Clock = o.Seq, o.Clock
-	x := &operation{id: o.ID, index: -1, head: head, kind: o.Kind, args: o.Args, rawBody: d.Body(), chain: chain{who, o.Incarnation}}
+	x := &operation{id: o.ID, index: -1, bytes: o.Bytes, head: head, kind: o.Kind, args: o.Args, rawBody: d.Body(), chain: chain{who, o.Incarnation}}
 	h.book.keep(x)
 	h.book.resolve(x)
 	if h.all = append(h.all, o); x.reason != "" {
-		if h.fired("refused for " + x.reason); x.rule == nil && x.space.ruling(x.past, nil).roleIn(x.past)(who) >= member {
+		writes := func() bool { return x.space.ruling(x.past, nil).roleIn(x.past)(who) >= member }
+		switch h.fired("refused for " + x.reason); {
+		case x.space.overdraws(x):
+			h.fired("refused by a quota")
+		case x.rule == nil && writes():
 			h.fired("refused by a policy")
+		case x.rule != nil && x.space.multiplies(x.rule) && !x.space.ruling(x.past, nil).moot(x.rule) && writes():
+			h.fired("refused to lend under a quota")
 		}
 		return nil
 	}
@@ -296,6 +314,8 @@ func (h *chronicle) count(v *ruling) {
 			h.fired("void by a fork")
 		case v.overtaken(o):
 			h.fired("void by a concurrent revoke")
+		case v.excess.has(o.index) && v.entitled(o):
+			h.fired("void by a quota")
 		case r == nil && v.space.passed(o.author) && v.granted(o.past)(o.author) < member:
 			h.fired(passed(v, o))
 		case !v.entitled(o):
@@ -303,6 +323,9 @@ func (h *chronicle) count(v *ruling) {
 		case r != nil && slices.ContainsFunc(v.space.revokes[r.named[0]], func(by *rule) bool { return by.crosses(o) && v.binds(by, r.named[0]) }):
 			h.fired("grant loses to a concurrent revoke")
 		}
+	}
+	if slices.ContainsFunc(v.space.ops, func(o *operation) bool { return renewed(v, o) }) {
+		h.fired("stands by a renewed quota")
 	}
 	for _, duels := range v.cycles {
 		h.fired("cycle")
@@ -323,6 +346,16 @@ func (h *chronicle) count(v *ruling) {
 			h.fired("cycle decided by key or id")
 		}
 	}
+}
+
+// renewed tells whether a write takes effect that would be refused if no epoch had begun.
+func renewed(v *ruling, o *operation) bool {
+	if v.space.quota == 0 || v.void(o) {
+		return false
+	}
+	early := *o
+	early.past = nil
+	return v.space.overdraws(&early)
 }
 
 // passed tells what decided on a write whose author has no more than passes.
@@ -357,7 +390,7 @@ func passed(v *ruling, o *operation) string {
 	return "void with its issuer or its pass"
 }
 
-// TestAgreement holds node/rights and the judge's own derivation to each other (I13, I18-I20), and each rule of each resolver to having
+// TestAgreement holds node/rights and the judge's own derivation to each other (I13, I16, I18-I20), and each rule of each resolver to having
 // fired once in a thousand histories at least. make soak asks for a million.
 func TestAgreement(t *testing.T) {
 	all, fired := clubs(t), map[string]*[3]int{}
@@ -370,7 +403,7 @@ func TestAgreement(t *testing.T) {
 			fired[rule][c.charter.Resolver]++
 		})
 		if err := h.compare(draw); err != nil {
-			t.Fatalf("history %d, %+v: %v", n, c.charter, err)
+			t.Fatalf("history %d, %+v: %v", n, h.charter, err)
 		}
 	}
 	t.Logf("%-36d %14v %10v %10v", *histories, op.StrongRemoval, op.Seniority, op.Power)
@@ -387,8 +420,8 @@ func TestAgreement(t *testing.T) {
 			t.Errorf("%s: too seldom", rule)
 		}
 	}
-	if len(fired) != 21 {
-		t.Errorf("%d rules fired of 21", len(fired))
+	if len(fired) != 25 {
+		t.Errorf("%d rules fired of 25", len(fired))
 	}
 }
 

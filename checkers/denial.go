@@ -20,6 +20,7 @@ type outlook struct {
 	rules bitset
 	forks []fork
 	heads int
+	spent uint64 // of a quota, by its person
 }
 
 // denial is a request that was denied for want of a right, or one that may be accepted. What the host held at that instant lies
@@ -42,14 +43,15 @@ const (
 type denials struct {
 	last    map[seat]outlook
 	waiting map[seat][]*denial
-	open    map[seat][]*denial // requests since the last look, of which some are accepted
+	open    map[seat][]*denial    // requests since the last look, of which some are accepted
+	signed  map[seat][]*operation // under a quota: writes that the host was not yet seen to hold
 	weighed int
 	granted int // requests that were accepted, held to the same
 	unsure  int
 }
 
 func newDenials() denials {
-	return denials{last: map[seat]outlook{}, waiting: map[seat][]*denial{}, open: map[seat][]*denial{}}
+	return denials{last: map[seat]outlook{}, waiting: map[seat][]*denial{}, open: map[seat][]*denial{}, signed: map[seat][]*operation{}}
 }
 
 // ask takes a request that a host is about to decide on. Also an edit of a named version needs the right that its author has
@@ -59,6 +61,25 @@ func (d *denials) ask(r *request, s *space) {
 		k := seat{r.host, s}
 		d.open[k] = append(d.open[k], &denial{r, d.before(k)})
 	}
+}
+
+// sign takes an operation that an honest host has signed. It counts against a quota before it is on the disk.
+func (d *denials) sign(o *operation, s *space) {
+	if s != nil && s.quota > 0 && !strings.HasPrefix(o.kind, "rights.") {
+		k := seat{o.host, s}
+		d.signed[k] = append(d.signed[k], o)
+	}
+}
+
+// unseen is the bytes that a host has signed, and does not hold.
+func (d *denials) unseen(at seat, held *set) (total uint64) {
+	if len(d.signed[at]) > 0 {
+		d.signed[at] = slices.DeleteFunc(d.signed[at], func(o *operation) bool { return held.has(o.id) })
+	}
+	for _, o := range d.signed[at] {
+		total += uint64(len(o.bytes))
+	}
+	return total
 }
 
 // before is what was seen of a host last.
@@ -86,6 +107,7 @@ func (d *denials) forget(h sim.HostID, spaces []*space) {
 		d.unsure += len(d.waiting[k])
 		delete(d.waiting, k)
 		delete(d.open, k)
+		delete(d.signed, k)
 		delete(d.last, k)
 	}
 }
@@ -102,10 +124,11 @@ func (d *denials) look(k holding, who key, f, g func(x *denial, sets int)) {
 		delete(d.last, at)
 		return
 	}
-	now := outlook{k.set.ruling.rules, k.space.forks(k.set.members), len(k.set.frontier()) / 32}
+	now := outlook{k.set.ruling.rules, k.space.forks(k.set.members), len(k.set.frontier()) / 32, k.set.ruling.spent[who]}
+	most := now.spent + d.unseen(at, k.set)
 	for _, x := range waiting {
 		same := slices.Equal(x.before.forks, now.forks)
-		switch sets, forbidden := k.space.between(x, who, now, false); {
+		switch sets, forbidden := k.space.between(x, who, now, most, false); {
 		case forbidden && sets <= maxSets:
 			d.weighed++
 		case forbidden || !same || max(x.before.heads, now.heads) > manyHeads:
@@ -118,7 +141,7 @@ func (d *denials) look(k holding, who key, f, g func(x *denial, sets int)) {
 	for _, x := range open {
 		if x.first == step.Accepted && slices.Equal(x.before.forks, now.forks) {
 			d.granted++
-			if sets, allowed := k.space.between(x, who, now, true); !allowed {
+			if sets, allowed := k.space.between(x, who, now, x.before.spent, true); !allowed {
 				g(x, sets)
 			}
 		}
@@ -128,8 +151,9 @@ func (d *denials) look(k holding, who key, f, g func(x *denial, sets int)) {
 }
 
 // between looks for a set that allows the request, or forbids it, among those that lie between two looks, and says how many it
-// tried. Rules are numbered causes first, so that each closed set is met once. More than maxSets count as one that does.
-func (s *space) between(x *denial, who key, now outlook, allows bool) (sets int, found bool) {
+// tried. Rules are numbered causes first, so that each closed set is met once. More than maxSets count as one that does. Spent is the
+// least of a quota that can have been, or the most.
+func (s *space) between(x *denial, who key, now outlook, spent uint64, allows bool) (sets int, found bool) {
 	var extra []*rule
 	for _, n := range now.rules.members() {
 		if !x.before.rules.has(n) {
@@ -138,7 +162,7 @@ func (s *space) between(x *denial, who key, now outlook, allows bool) (sets int,
 	}
 	var try func(held bitset, extra []*rule) bool
 	try = func(held bitset, extra []*rule) bool {
-		if sets++; sets > maxSets || s.allows(x.request, who, held, now.forks, !allows) == allows {
+		if sets++; sets > maxSets || s.allows(x.request, who, held, now.forks, spent, !allows) == allows {
 			return true
 		}
 		for i, r := range extra {
@@ -155,8 +179,11 @@ func (s *space) between(x *denial, who key, now outlook, allows bool) (sets int,
 // allows tells whether somebody may do what a request asks after a set of rights operations: it is admitted by them, and,
 // as far as the forks are known, it takes effect. What a policy says depends on the operation, which a denied request has not: who is wary
 // takes it to say no, anybody else yes.
-func (s *space) allows(r *request, who key, rules bitset, forks []fork, wary bool) bool {
+func (s *space) allows(r *request, who key, rules bitset, forks []fork, spent uint64, wary bool) bool {
 	o, change := &operation{author: who}, r.change()
+	if change == nil && s.rationed(who) && spent >= s.allowance(rules) {
+		return false
+	}
 	wanted := use{wary: wary && change == nil, computes: r.do == "consent" || r.do == "submit_task"}
 	if then := s.ruling(rules, nil); then.moot(change) || s.may(o, change, then.roleFor(rules, wanted)) != "" {
 		return false

@@ -16,7 +16,7 @@ import (
 const rightsBudget = 200
 
 // policy derives rights again from the data alone: no unauthorised operation is in an honest journal, none that is
-// authorised was refused, and roles and void operations are as they must be (SEC-1, SEC-2, APP-SUB; I12, I18 to I21).
+// authorised was refused, and roles and void operations are as they must be (SEC-1, SEC-2, APP-SUB; I12, I16, I18 to I21).
 type policy struct {
 	tally
 	*book
@@ -58,6 +58,8 @@ func (p *policy) Observe(e *sim.Event) {
 	case sim.OnNote:
 		if n := e.Effect.(*step.Note); n.Kind == step.NoteRefused && !p.misdirected(n) {
 			p.refuse(e, n)
+		} else if n.Kind == step.NoteAuthored && p.noted != nil && p.noted.honest {
+			p.doubts.sign(p.noted, p.byID[array(p.noted.head.Space)])
 		}
 	case sim.OnRequest:
 		if r := p.asked[asking{e.Host, e.Input.(*step.Request).ID}]; r != nil {
@@ -231,7 +233,7 @@ func formal(why string) bool {
 
 // denials judges that no request was denied for a formal fault of the operation that its host made of it, and nobody for want
 // of a right that he had all along: he has his role since the genesis, nobody ever revoked him, and what he asked for needs no
-// more. Those whose rights he would change count with the highest role that anybody ever gave them.
+// more, nor counts against a quota. Those whose rights he would change count with the highest role that anybody ever gave them.
 func (p *policy) denials() {
 	for _, r := range p.order {
 		s := p.byID[r.space]
@@ -243,7 +245,7 @@ func (p *policy) denials() {
 		}
 		who := p.truth.host(r.host).Identity
 		own := s.rules[0].roles[who]
-		if own < member || len(s.revokes[who]) > 0 || r.terms.narrow() && r.do != "begin_epoch" {
+		if own < member || len(s.revokes[who]) > 0 || r.terms.narrow() && r.do != "begin_epoch" || r.change() == nil && s.rationed(who) {
 			continue
 		}
 		highest := func(x key) int {
@@ -281,6 +283,6 @@ func (p *policy) Verdict(end sim.End) sim.Verdict {
 	p.metric("acceptances held to what the host knew", float64(p.doubts.granted), "")
 	p.metric("denials of which too little is known", float64(p.doubts.unsure), "")
 	union := p.union(p.look(end.At, end.View, true))
-	resolved := p.resolutions(union) + p.expiries(end.At, union)
+	resolved := p.resolutions(union) + p.expiries(end.At, union) + p.quotas(union)
 	return p.verdict(end, counts(p.admitted, "operations derived again", p.voids, "void sets", p.roles, "role tables", p.refusals, "refusals")+resolved)
 }

@@ -120,7 +120,7 @@ func (c *convergence) readOut() {
 	for i := range c.readouts.all {
 		x := &c.readouts.all[i]
 		s := c.byID[x.space]
-		if s == nil || len(s.forked) > 0 || s.revokedBefore(x.shown) {
+		if s == nil || len(s.forked) > 0 || s.quota > 0 || s.revokedBefore(x.shown) {
 			continue // something may be void
 		}
 		if x.by != nil && len(x.by.head.Deps) == maxDeps {

@@ -54,6 +54,7 @@ type rule struct {
 	genesis     bool
 	charter     charter     // of the genesis
 	secrecy     int         // likewise
+	quota       uint64      // likewise
 	roles       map[key]int // what it grants; for a revoke every one that it names, with 0
 	named       []key       // ascending
 	past        bitset      // of operations, by index: all that precede it
@@ -79,12 +80,16 @@ func (b *book) readRule(o *operation) (*rule, error) {
 				Identity []byte
 				Role     int
 			} `cbor:"2,keyasint"`
-			Charter charter `cbor:"3,keyasint"`
-			Secrecy int     `cbor:"4,keyasint"`
-			Keepers []key   `cbor:"5,keyasint"`
+			Charter charter         `cbor:"3,keyasint"`
+			Secrecy int             `cbor:"4,keyasint"`
+			Keepers []key           `cbor:"5,keyasint"`
+			Quota   cbor.RawMessage `cbor:"6,keyasint"`
 		}
 		if err := b.cbor.Unmarshal(o.args, &a); err != nil {
 			return nil, err
+		}
+		if a.Quota != nil && (a.Quota[0]>>5 != 0 || b.cbor.Unmarshal(a.Quota, &r.quota) != nil) {
+			return nil, fmt.Errorf("the quota is no number")
 		}
 		r.genesis, r.charter, r.secrecy, r.timekeepers = true, a.Charter, a.Secrecy, a.Keepers
 		for _, p := range a.People {
@@ -141,6 +146,8 @@ func (s *space) may(o *operation, r *rule, role func(key) int) string {
 		return "its author keeps no time"
 	case r.kind == epochKind && own < owner, r.kind == recallKind && own < guest, r.kind == delegateKind && own < r.roles[r.named[0]]:
 		return fmt.Sprintf("its author is %s in its past, which is too little for a %s", roleName(own), r.kind)
+	case s.multiplies(r) && own < admin:
+		return fmt.Sprintf("its author is %s in its past, and gives others a quota", roleName(own))
 	case r.firm() || r.kind == delegateKind:
 		return ""
 	}
@@ -193,6 +200,9 @@ func (b *book) admit(o *operation) (reason, detail string) {
 	}
 	if why := s.may(o, o.rule, then.roleFor(o.past, wanted)); why != "" {
 		return step.RefuseRights, why
+	}
+	if s.overdraws(o) {
+		return step.RefuseRights, "its chain has spent the quota"
 	}
 	return "", ""
 }

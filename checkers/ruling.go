@@ -6,7 +6,7 @@ import (
 )
 
 // ruling is the verdict over one set: which operations of it take no effect. It depends on the rights operations and the
-// forks in the set alone, so sets that agree on these share it.
+// forks in the set alone, so sets that agree on these share it, but for what a quota voids (over).
 type ruling struct {
 	space    *space
 	rules    bitset
@@ -17,6 +17,9 @@ type ruling struct {
 	cycles   [][]duel // that the resolver broke
 	memo     []int8   // by operation: 0 not asked yet, 1 takes effect, -1 void
 	layout   []byte   // of the roles, once asked
+
+	excess bitset         // the writes beyond a quota, by index
+	spent  map[key]uint64 // bytes that count against it
 }
 
 // expulsion is a revoke as far as it concerns one person.
@@ -83,7 +86,9 @@ func (v *ruling) supposing(binding bitset) *ruling {
 
 // harshest is the ruling if every revoke did bind. What takes effect by it does so in every part of the set, and so did at every host.
 func (v *ruling) harshest() *ruling {
-	return (&ruling{space: v.space, rules: v.rules, forks: v.forks}).supposing(v.rules)
+	w := (&ruling{space: v.space, rules: v.rules, forks: v.forks}).supposing(v.rules)
+	w.excess = v.excess
+	return w
 }
 
 // void tells whether an operation of the set takes no effect in it.
@@ -103,7 +108,7 @@ func (v *ruling) void(o *operation) bool {
 func (v *ruling) judge(o *operation) bool {
 	switch r := o.rule; {
 	case r == nil:
-		return v.forked(o) || v.overtaken(o) || !v.entitled(o)
+		return v.forked(o) || v.overtaken(o) || !v.entitled(o) || v.excess.has(o.index)
 	case r.revoke:
 		return !slices.ContainsFunc(r.named, func(who key) bool { return v.binds(r, who) })
 	}
@@ -142,6 +147,8 @@ func (o *operation) needs() int {
 	switch r := o.rule; {
 	case r == nil:
 		return member
+	case o.space.multiplies(r):
+		return admin
 	case r.kind == delegateKind || r.firm():
 		return 0
 	case r.roles[r.named[0]] > o.space.reach(admin):

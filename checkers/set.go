@@ -183,7 +183,7 @@ func (b *book) fill(v sim.View, h sim.HostID, k *set) {
 			}
 		}
 	}
-	k.ruling = s.ruling(rules, s.forks(k.members))
+	k.ruling = s.ruling(rules, s.forks(k.members)).over(k.members)
 }
 
 // voids are the ids of the operations that take no effect, ascending.

@@ -11,6 +11,7 @@ type space struct {
 	id      key
 	number  int
 	genesis key
+	quota   uint64       // as the genesis has it
 	ops     []*operation // causes before effects
 	rules   []*rule
 	grants  map[key][]*rule
@@ -51,7 +52,9 @@ func (s *space) add(o *operation) {
 		r.number = len(s.rules)
 		s.rules = append(s.rules, r)
 		r.past = s.pastOf(o)
-		s.file(r)
+		if s.file(r); r.genesis {
+			s.quota = r.quota
+		}
 	}
 	at := chainSeq{o.chain, o.head.Seq}
 	if first := s.seqs[at]; first != nil {
@@ -95,7 +98,7 @@ func (s *space) people() []key {
 }
 
 // voids tells whether anything but a fork may have made an operation void.
-func (s *space) voids() bool { return len(s.revokes)+len(s.ends) > 0 }
+func (s *space) voids() bool { return len(s.revokes)+len(s.ends) > 0 || s.quota > 0 }
 
 // fork records that two operations have one chain and seq.
 func (s *space) fork(first, o *operation) {
@@ -165,7 +168,7 @@ func (s *space) whole(members bitset) *ruling {
 			rules.add(r.number)
 		}
 	}
-	return s.ruling(rules, s.forks(members))
+	return s.ruling(rules, s.forks(members)).over(members)
 }
 
 // revokedBefore tells whether anybody may have known at an instant that somebody lost a right.

@@ -1,7 +1,10 @@
 package checkers
 
 import (
+	"math"
 	"testing"
+
+	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
@@ -43,6 +46,26 @@ func FuzzRightsArguments(f *testing.F) {
 		}
 		if ok && (!r.terms.equal(&want) || len(r.named) != len(c.Who) || c.Who == nil && r.tick != uint64(tick)) {
 			t.Fatalf("%s %x: the node reads %+v, the judge %+v", d.Kind, args, c, r)
+		}
+	})
+}
+
+// FuzzQuota: node and judge take the same values for the quota of a genesis, and read the same number from them.
+func FuzzQuota(f *testing.F) {
+	for _, value := range []any{0, 1, 8 << 10, uint64(math.MaxUint64), -1, nil, true, cbor.SimpleValue(7), 1.5, "1", []byte{1}, []int{1}} {
+		f.Add(encode(value))
+	}
+	f.Add([]byte{0xc2, 0x41, 1}) // a big number
+	b := newBook(&Truth{})
+	f.Fuzz(func(t *testing.T, value []byte) {
+		args := (&op.Founding{Members: []op.Membership{{Role: op.Owner}}, Charter: op.Charter{Quota: 1}}).Args()
+		if args = append(args[:len(args)-1], value...); canonical(args) != nil {
+			return
+		}
+		want, ok := op.FoundingOf(args)
+		r, err := b.readRule(&operation{kind: op.SpaceCreate, args: args})
+		if ok != (err == nil) || ok && r.quota != want.Quota {
+			t.Fatalf("%x: the node takes it: %v, as %d; the judge says %+v, %v", value, ok, want.Quota, r, err)
 		}
 	})
 }

@@ -141,7 +141,7 @@ func (s *space) doubtful() map[key]bool {
 		for _, r := range s.rules {
 			forks := slices.ContainsFunc(s.forked, func(f *forked) bool { return f.chain == r.op.chain })
 			for _, who := range r.named {
-				if r.revoke || r.pass() || forks || list[r.op.author] || r.roles[who] < member && !r.genesis {
+				if r.revoke || r.pass() || s.rationed(who) || forks || list[r.op.author] || r.roles[who] < member && !r.genesis {
 					list[who] = true
 				}
 			}

@@ -52,6 +52,15 @@ func flooders() Scenario {
 	return s.against(few("member", 1, &byzantine.Flooder{}))
 }
 
+func quotas() Scenario {
+	s := brief("quotas", "Members write more than the quota, in one chain, in many, and by puppets: it is refused or void. Honest ones who reach it are told so, also after a crash, and write on with the next epoch (SEC-2, I16).")
+	s.Charters = []Charter{{Space: "project", Quota: 8 << 10}}
+	s.Groups = append(s.Groups, Group{Name: "eager", Count: 2, Role: "member"}, Group{Name: "holders", Count: 2})
+	s.Work = append(s.Work, Work{&workload.Chat{Groups: []string{"eager"}, Operations: 160}}, Work{&workload.Graph{Groups: []string{"holders"}, Operations: 20}})
+	s.Faults = []Fault{{&fault.TabCrashSpec{Who: fault.Who{Groups: []string{"eager"}}, When: between(5*time.Second, 6*time.Second), Restart: restart(200*time.Millisecond, 400*time.Millisecond)}}}
+	return s.against(few("member", 2, &byzantine.Glutton{})).passes(workload.Passes{Epochs: 1}, "holders")
+}
+
 func accomplices() Scenario {
 	s := brief("accomplices", "Admins let back in, unseen, whomever owners remove, and those back-date: the removal wins (SEC-1, I19).")
 	removed := few("member", 4, &byzantine.Backdater{})

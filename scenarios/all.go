@@ -9,7 +9,7 @@ func All() []Scenario {
 		duels(), coup(), backdaters(),
 		sealedDay(), evictions(), thieves(), sealedForks(),
 		subscriptions(), paywall(), proxies(), poachers(), overstayers(), falseTime(),
-		replayers(), shufflers(), timewarpers(), flooders(), accomplices(), usurpers(), mutiny(), impostors(), framers(), twins(), sleepers(), censors(), cartel(),
+		replayers(), shufflers(), timewarpers(), flooders(), quotas(), accomplices(), usurpers(), mutiny(), impostors(), framers(), twins(), sleepers(), censors(), cartel(),
 		sybilRing(), eclipseOne(), eclipseBeacon(), forgetfulBeacon(), staleBeacon(), middlemen(), dividedHouse(), badRelays(), pandemonium(),
 		signalingDown(), relayFamine(), relayRations(), natHell(),
 		beaconLoss(), beaconAmnesia(), allBeaconsDown(), allClientsClosed(), minority(), spaceMigration(), beaconReplacement(), twoBeaconsDie(), falseSuspicion(),

@@ -15,6 +15,7 @@ type Charter struct {
 	Resolver   string `yaml:"resolver,omitempty"`   // of revokes that void each other: strong-removal (the default), seniority or power
 	Delegation bool   `yaml:"delegation,omitempty"` // admins make and remove admins, as owners do
 	Sealed     string `yaml:"sealed,omitempty"`     // bodies are encrypted, and who joins reads the history too (shared) or only what follows (joined)
+	Quota      uint64 `yaml:"quota,omitempty"`      // bytes that anybody but an owner may write, and as many more with each epoch
 
 	Timekeepers []string `yaml:"timekeepers,omitempty"` // groups of beacons: passes lapse by the median of those that hold the space
 }
@@ -64,6 +65,8 @@ func (s *Scenario) charterBounds() error {
 			return !slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Name == name && g.Beacon && !g.Keeper })
 		}):
 			return fmt.Errorf("charters[%d].timekeepers: name groups with beacon: true and without keeper", i)
+		case c.Quota != 0 && slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Keeper }):
+			return fmt.Errorf("charters[%d].quota: keepers have too few bodies to count bytes; leave one of the two out", i)
 		case c.Sealed != "" && s.needsPlain() != "":
 			return fmt.Errorf("charters[%d].sealed: %s cannot do with sealed spaces; leave one of the two out", i, s.needsPlain())
 		}
@@ -78,7 +81,7 @@ func (s *Scenario) charter(all *cast, space int) op.Charter {
 		return op.Charter{}
 	}
 	c := s.Charters[i]
-	made := op.Charter{Resolver: op.Resolver(max(0, slices.Index(resolvers(), c.Resolver))), Delegation: c.Delegation, Secrecy: op.Secrecy(slices.Index(secrecies(), c.Sealed))}
+	made := op.Charter{Resolver: op.Resolver(max(0, slices.Index(resolvers(), c.Resolver))), Delegation: c.Delegation, Secrecy: op.Secrecy(slices.Index(secrecies(), c.Sealed)), Quota: c.Quota}
 	for _, h := range all.spaces[space].hosts { // which ascend by identity
 		if m := &all.members[h-1]; slices.Contains(c.Timekeepers, m.group.Name) {
 			made.Timekeepers = append(made.Timekeepers, m.identity)

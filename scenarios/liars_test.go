@@ -17,7 +17,7 @@ func TestLiesAreDelivered(t *testing.T) {
 		"thief": "thieves", "replayer": "replayers", "shuffler": "shufflers", "timewarper": "timewarpers", "soothsayer": "false-time", "overstayer": "overstayers",
 		"poacher": "poachers", "flooder": "flooders", "accomplice": "accomplices", "usurper": "usurpers", "mutineer": "mutiny", "impostor": "impostors",
 		"framer": "framers", "twin": "twins", "sybil": "sybil-ring", "eclipser": "eclipse-one", "censor": "censors", "sleeper": "sleepers",
-		"interceptor": "middlemen", "divider": "divided-house", "amnesiac": "forgetful-beacon", "laggard": "stale-beacon",
+		"interceptor": "middlemen", "divider": "divided-house", "amnesiac": "forgetful-beacon", "laggard": "stale-beacon", "glutton": "quotas",
 	}
 	unsent := []string{"withheld", "forgotten", "twin's operation", "connection without a greeting", "wrong result", "colluded result"}
 	for _, kind := range byzantine.Kinds() {

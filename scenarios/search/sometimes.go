@@ -73,7 +73,7 @@ func sometimes() []moment {
 func neverDrawn() []string {
 	return []string{
 		(&fault.HiddenTabSpec{}).Kind(), (&fault.FrozenTabSpec{}).Kind(), (&fault.ClosedTabSpec{}).Kind(),
-		"colluder", "thief", "replayer", "shuffler", "timewarper", "soothsayer", "overstayer", "poacher", "flooder", "accomplice", "usurper", "mutineer",
+		"colluder", "thief", "replayer", "shuffler", "timewarper", "soothsayer", "overstayer", "poacher", "flooder", "glutton", "accomplice", "usurper", "mutineer",
 		"impostor", "framer", "twin", "sybil", "eclipser", "censor", "sleeper", "interceptor", "divider", "amnesiac", "laggard",
 	}
 }

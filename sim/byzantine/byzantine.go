@@ -77,6 +77,7 @@ func kinds() []func() Spec {
 		func() Spec { return &Overstayer{} },
 		func() Spec { return &Poacher{} },
 		func() Spec { return &Flooder{} },
+		func() Spec { return &Glutton{} },
 		func() Spec { return &Accomplice{} },
 		func() Spec { return &Usurper{} },
 		func() Spec { return &Mutineer{} },

@@ -1,0 +1,8 @@
+about: A node signs for a person who has spent her quota in a former life.
+file: node/rights/quota.go
+find: "return total >= s.allowance(s.known)"
+replace: "return total >= math.MaxUint64"
+scenario: quotas
+nodes: 30
+caught_by: policy
+silent: [agreement, no-framing]

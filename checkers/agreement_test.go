@@ -66,6 +66,16 @@ type chronicle struct {
 	fired    func(rule string)
 }
 
+// begin gives the history of the genesis alone.
+func (c *club) begin(fired func(string)) *chronicle {
+	h := &chronicle{club: c, fired: fired, book: newBook(&Truth{Spaces: []Space{{ID: c.genesis.Space}}})}
+	genesis := c.opened
+	h.book.spaces[0].genesis = genesis.id
+	h.book.resolve(h.book.adopt(&genesis))
+	h.admitted = []*op.Operation{c.genesis}
+	return h
+}
+
 // draw writes 30 admissible operations on three branches that meet now and then. Some are back-dated, and some fork their chains. One in
 // four is about passes, and begins with a node and a pass for each stranger; one in three of these has a quota.
 func (c *club) draw(draw func(n int) int, fired func(string)) *chronicle {
@@ -73,11 +83,7 @@ func (c *club) draw(draw func(n int) int, fired func(string)) *chronicle {
 	if lends && draw(3) == 2 {
 		c = c.frugal
 	}
-	h := &chronicle{club: c, fired: fired, book: newBook(&Truth{Spaces: []Space{{ID: c.genesis.Space}}})}
-	genesis := c.opened
-	h.book.spaces[0].genesis = genesis.id
-	h.book.resolve(h.book.adopt(&genesis))
-	h.admitted = []*op.Operation{c.genesis}
+	h := c.begin(fired)
 	var heads [3][]*op.Operation
 	var last [3][7]*op.Operation
 	var refused [3][7]bool // the last time: they are drawn less often
@@ -422,6 +428,24 @@ func TestAgreement(t *testing.T) {
 	}
 	if len(fired) != 25 {
 		t.Errorf("%d rules fired of 25", len(fired))
+	}
+}
+
+// TestAgreementOnPuppets is a history that is too seldom drawn: under a quota a delegation falls with the grant that made its issuer an admin.
+func TestAgreementOnPuppets(t *testing.T) {
+	h := newClub(t, 3, 4).begin(func(string) {})
+	next := func(who int, d op.Draft) *op.Operation {
+		return h.write(h.people[who], d, nil, h.admitted[len(h.admitted)-1:])
+	}
+	next(1, rights.Grant(h.people[4:5], op.Admin))
+	next(4, rights.Change(op.RightsDelegate, op.Change{Who: h.people[5:6], Role: op.Member}))
+	write := next(5, op.Draft{Kind: op.GraphEdit})
+	h.write(h.people[0], rights.Revoke(h.people[1:2]), nil, h.admitted[:1])
+	if err := h.compare(func(int) int { return 0 }); err != nil {
+		t.Fatal(err)
+	}
+	if s := h.book.spaces[0]; !s.whole(closure(s.ops...)).void(h.book.ops[write.ID]) {
+		t.Error("the puppet's write takes effect")
 	}
 }
 

@@ -15,6 +15,10 @@ func TestBadCharters(t *testing.T) {
 		`charters[0].sealed: "wax" is none of shared`:                 func(s *Scenario) { s.Charters[0].Sealed = "wax" },
 		"charters[1].sealed: group people, of keepers or of kernel 1": func(s *Scenario) { s.Charters[1].Sealed, s.Groups[1].Kernel = "shared", 1 },
 		"among: a duel takes two":                                     func(s *Scenario) { s.Groups[2].Share, s.Groups[2].Count = 0, 1 },
+		"charters[0].quota: keepers": func(s *Scenario) {
+			s.Groups = append(s.Groups, beacons("keepers", 1))
+			s.Charters[0].Quota, s.Groups[len(s.Groups)-1].Keeper = 1, true
+		},
 		"deputies:": func(s *Scenario) {
 			s.Work[0] = Work{&workload.Duels{Among: []string{"admins"}, Deputies: []string{"nobody"}}}
 		},

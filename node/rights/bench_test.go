@@ -36,6 +36,32 @@ func BenchmarkJudge(b *testing.B) {
 	}
 }
 
+// BenchmarkJudgePass judges a write at the end of so many delegations, each with a policy.
+func BenchmarkJudgePass(b *testing.B) {
+	for _, depth := range []int{1, 4} {
+		b.Run(fmt.Sprint(depth), func(b *testing.B) {
+			g := newStage()
+			g.found("ann owner\n0 member\n1 none\n2 none\n3 none\n4 none", op.Charter{})
+			last := g.player(fmt.Sprint(depth))
+			for i := range depth {
+				from, to := g.player(fmt.Sprint(i)), g.player(fmt.Sprint(i+1))
+				loan := op.Change{Who: []op.Key{to.Identity()}, Role: Member, Terms: op.Terms{Policy: op.Policy{{Types: []string{"note"}}}}}
+				pass := g.sign(from, "d", Change(op.RightsDelegate, loan), nil)
+				for k := i + 1; k <= depth; k++ {
+					g.receive(g.player(fmt.Sprint(k)), pass.Bytes)
+				}
+			}
+			g.receive(last, g.sign(last, "w", g.draft("write", nil, ""), nil).Bytes)
+			if last.log.Count() != depth+2 {
+				b.Fatalf("%d operations were admitted", last.log.Count())
+			}
+			for e := last.log.Entries[depth+1]; b.Loop(); {
+				last.rights.Judge(last.log, e)
+			}
+		})
+	}
+}
+
 // BenchmarkAdmitted takes a log of 200 writes in.
 func BenchmarkAdmitted(b *testing.B) {
 	p, _ := chat(b)

@@ -26,6 +26,7 @@ type claim struct {
 	later   func(r *rule) bool       // follows the deed, and does not touch it; nil where none does
 	doomed  func(*rule, uint32) bool // a pass of a holder ends by what is not learned yet; nil where none does
 	visited bitset
+	read    *op.Deed // what deed gave
 }
 
 // claimIn is a claim by a set of rules, if it is all there is.
@@ -61,7 +62,10 @@ func (c *claim) permits(p *rule) bool {
 	if c.deed == nil {
 		return true
 	}
-	d := c.deed()
+	if c.read == nil {
+		c.read = c.deed()
+	}
+	d := c.read
 	return (p.deed == grants || !strings.HasPrefix(d.Kind, "compute.")) && (p.terms.Policy == nil || p.terms.Policy.Permits(d))
 }
 

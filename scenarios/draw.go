@@ -111,7 +111,7 @@ func DrawNetwork(d Dice) Network {
 // DrawLiars draws a strategy and adds a group that follows it, or none.
 func DrawLiars(d Dice, s *Scenario) {
 	name := fmt.Sprintf("liars-%d", len(s.Groups))
-	switch d.Int("liars", 0, 11) {
+	switch kind := d.Int("liars", 0, 20); kind {
 	case 1:
 		s.Groups = append(s.Groups, lying(name, "member", 0.12, &byzantine.Equivocator{Late: time.Duration(d.Int("late", 0, 4)) * time.Second}))
 		s.Waive = append(s.Waive, Waiver{"evidence", "a fault may swallow every twin"})
@@ -136,9 +136,16 @@ func DrawLiars(d Dice, s *Scenario) {
 		s.Work = append(s.Work, Work{&workload.Compute{Lenders: []string{"people"}, Givers: []string{"people"}, Tasks: d.Int("tasks meddled with", 4, 10), Spoilt: float64(d.Int("spoilt", 0, 50)) / 100}})
 	case 10:
 		s.Groups = append(s.Groups, lying(name, "member", 0.12, &byzantine.Boaster{}))
-	case 11:
-		s.Groups = append(s.Groups, lying(name, "admin", 0.12, &byzantine.Backdater{}))
+	case 11, 12:
+		spec := []byzantine.Spec{&byzantine.Backdater{}, &byzantine.Usurper{}}[kind-11]
+		s.Groups = append(s.Groups, lying(name, "admin", 0.12, spec))
 		s.Work = append(s.Work, Work{&workload.Roles{By: []string{"owners"}, Of: []string{name}, Changes: d.Int("removed", 3, 6), Revoke: 1}})
+	case 13, 14, 15, 16, 17, 18, 19:
+		specs := []byzantine.Spec{&byzantine.Replayer{}, &byzantine.Shuffler{}, &byzantine.Timewarper{}, &byzantine.Impostor{}, &byzantine.Framer{},
+			&byzantine.Sleeper{At: 4 * time.Second}, &byzantine.Censor{Of: "owners"}}
+		s.Groups = append(s.Groups, Group{Name: name, Share: 0.12, Role: "member", All: true, Liar: &Liar{specs[kind-13]}})
+	case 20:
+		s.Groups = append(s.Groups, Group{Name: name, Count: 3, Role: "admin", All: true, Liar: &Liar{&byzantine.Mutineer{}}})
 	}
 }
 

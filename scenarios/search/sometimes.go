@@ -69,11 +69,11 @@ func sometimes() []moment {
 }
 
 // neverDrawn are the kinds that no draw has. Where colluders meet, a quorum falls, and the run fails as it must. Tabs that are left
-// and closed take minutes to show, and have scenarios of their own, as have most liars: a sweep of pandemonium mixes these.
+// and closed take minutes to show, and have scenarios of their own, as have liars who need a charter, servers or a crowd.
 func neverDrawn() []string {
 	return []string{
 		(&fault.HiddenTabSpec{}).Kind(), (&fault.FrozenTabSpec{}).Kind(), (&fault.ClosedTabSpec{}).Kind(),
-		"colluder", "thief", "replayer", "shuffler", "timewarper", "soothsayer", "overstayer", "poacher", "flooder", "glutton", "accomplice", "usurper", "mutineer",
-		"impostor", "framer", "twin", "sybil", "eclipser", "censor", "sleeper", "interceptor", "divider", "amnesiac", "laggard",
+		"colluder", "thief", "soothsayer", "overstayer", "poacher", "flooder", "glutton", "accomplice",
+		"twin", "sybil", "eclipser", "interceptor", "divider", "amnesiac", "laggard",
 	}
 }

@@ -86,6 +86,24 @@ func canonicalInside(b []byte, n int, major byte, arg uint64, depth int) (int, e
 	return n, nil
 }
 
+// numbered is a canonical map with the entries under 0 to 23 alone, which come first; anything else stays as it is. No other key means
+// anything in an operation, and the library refuses to pass over one from 2^63 on.
+func numbered(b []byte) []byte {
+	major, pairs, from, err := head(b)
+	if err != nil || major != 5 || canonical(b) != nil {
+		return b
+	}
+	to := from
+	for i := range pairs {
+		if b[to] >= 24 {
+			return append(appendHead(nil, 5, i), b[from:to]...)
+		}
+		n, _ := canonicalItem(b[to+1:], maxDepth)
+		to += 1 + n
+	}
+	return b
+}
+
 // head reads the major type and the argument of an item.
 func head(b []byte) (major byte, arg uint64, n int, err error) {
 	if len(b) == 0 {

@@ -143,12 +143,12 @@ func (b *book) unseal(o *operation) {
 	}
 	plain, err := gcm.Open(nil, x.nonce, x.ciphertext, slices.Concat([]byte("lgos-box-1"), o.head.Space, o.head.Device))
 	var inside body
-	if err != nil || canonical(plain) != nil || b.cbor.Unmarshal(plain, &inside) != nil || len(inside.Mutations) > maxMutations || b.misshapen(plain, &inside) != "" {
+	if err != nil || canonical(plain) != nil || b.cbor.Unmarshal(numbered(plain), &inside) != nil || len(inside.Mutations) > maxMutations || b.misshapen(plain, &inside) != "" {
 		return
 	}
 	switch inside.Kind {
 	case "graph.edit", "text.edit", "structure.edit", "create_channel", "create_thread", "send_message", "edit_message", "delete_message", "add_reaction", "remove_reaction":
-		x.opened, o.kind, o.rawBody, o.reading, o.head.Schema = true, inside.Kind, plain, nil, uint64(schemaOf(inside.Kind))
+		x.opened, o.kind, o.rawBody, o.reading, o.head.Schema = true, inside.Kind, numbered(plain), nil, uint64(schemaOf(inside.Kind))
 	}
 }
 

@@ -53,7 +53,8 @@ type body struct {
 type operation struct {
 	id       key
 	bytes    []byte
-	rawBody  []byte
+	rawBody  []byte // numbered
+	bodySize int    // as it was signed
 	head     header
 	kind     string
 	args     cbor.RawMessage
@@ -123,15 +124,15 @@ func (b *book) open(raw []byte) *operation {
 	if err := b.cbor.Unmarshal(raw, &parts); err != nil || len(parts) != 3 {
 		return refuse(step.RefuseMalformed, "not an array of header, body and signature")
 	}
-	o.id, o.rawBody = sha256.Sum256(parts[0]), parts[1]
-	if err := b.cbor.Unmarshal(parts[0], &o.head); err != nil {
+	o.id, o.rawBody, o.bodySize = sha256.Sum256(parts[0]), numbered(parts[1]), len(parts[1])
+	if err := b.cbor.Unmarshal(numbered(parts[0]), &o.head); err != nil {
 		return refuse(step.RefuseMalformed, "header: "+err.Error())
 	}
 	var inside body
-	if err := b.cbor.Unmarshal(parts[1], &inside); err != nil {
+	if err := b.cbor.Unmarshal(o.rawBody, &inside); err != nil {
 		return refuse(step.RefuseMalformed, "body: "+err.Error())
 	}
-	o.kind, o.args = inside.Kind, inside.Args
+	o.kind, o.args = inside.Kind, numbered(inside.Args)
 	h := &o.head
 	o.chain = chain{array(h.Device), h.Incarnation}
 	hash := sha256.Sum256(parts[1])
@@ -140,11 +141,13 @@ func (b *book) open(raw []byte) *operation {
 		return refuse(step.RefuseMalformed, "over a limit")
 	case canonical(raw) != nil || canonical(parts[0]) != nil || canonical(parts[1]) != nil:
 		return refuse(step.RefuseMalformed, "not canonical")
+	case !bytes.Equal(raw, encode(parts)):
+		return refuse(step.RefuseMalformed, "header, body or signature is no byte string")
 	case h.Format != 1 || len(h.Space) != 32 || len(h.Device) != 32 || len(parts[2]) != 64 || h.Seq == 0:
 		return refuse(step.RefuseMalformed, "a field is missing or of the wrong size")
 	case !bytes.Equal(h.BodyHash, hash[:]):
 		return refuse(step.RefuseMalformed, "the body does not match its hash")
-	case !ascending(h.Deps) || slices.ContainsFunc(h.Deps, func(d []byte) bool { return bytes.Equal(d, h.Prev) }):
+	case !ascending(h.Deps) || slices.ContainsFunc(h.Deps, func(d []byte) bool { return array(d) == array(h.Prev) }):
 		return refuse(step.RefuseMalformed, "deps are not ascending, or prev is among them")
 	case h.Seq > 1 && len(h.Prev) != 32 || h.Seq == 1 && (len(h.Identity) != 32 || len(h.Certificate) != 64):
 		return refuse(step.RefuseMalformed, "prev, identity or certificate do not fit seq")

@@ -174,7 +174,7 @@ func (p *pack) next() []byte {
 	if chain := p.number(); chain == 0 {
 		p.head = p.text(p.head)
 		h := header{}
-		_ = decoding(16, maxOperation).Unmarshal(p.head, &h) // what it cannot read it leaves out, and nodes do not read
+		_ = decoding(16, maxOperation).Unmarshal(numbered(p.head), &h) // what it cannot read it leaves out, and nodes do not read
 		p.heads = append(p.heads, h)
 	} else {
 		p.head = p.header(chain - 1)

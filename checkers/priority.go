@@ -88,7 +88,7 @@ func (a *availability) spared(k *set) (bytes int) {
 	prior := a.prior(k.space)
 	for _, o := range k.ops {
 		if !prior.has(o.index) {
-			bytes += len(encode(o.rawBody)) - len(encode([]byte{}))
+			bytes += len(appendHead(nil, 2, uint64(o.bodySize))) + o.bodySize - len(encode([]byte{}))
 		}
 	}
 	return bytes

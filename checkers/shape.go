@@ -18,7 +18,7 @@ const maxMark = 256
 // null is how CBOR writes that nothing is there. The library takes it for the zero of any type; the rules take it for none.
 const null = 0xf6
 
-// misplaced names the first field of a header that is missing, or null, or where it does not belong: prev belongs to all
+// misplaced names a field of a header that is missing, or null, or no bytes, or where it does not belong: prev belongs to all
 // operations of a chain but the first, identity and certificate to the first alone, deps to those that have some.
 func (b *book) misplaced(raw []byte, h *header) string {
 	var fields map[any]cbor.RawMessage
@@ -38,6 +38,14 @@ func (b *book) misplaced(raw []byte, h *header) string {
 		if v, there := fields[i]; there != want || there && v[0] == null {
 			return fmt.Sprintf("field %d is missing, or does not belong there", i)
 		}
+	}
+	for _, i := range [...]uint64{1, 2, 5, 10, 11, 12} { // the library takes an array of numbers for bytes
+		if v, there := fields[i]; there && v[0]>>5 != 2 {
+			return fmt.Sprintf("field %d is no byte string", i)
+		}
+	}
+	if deps, there := fields[uint64(6)]; there && !(&shapes{cbor: b.cbor}).ordered(deps, 32) {
+		return "deps are no byte strings"
 	}
 	return ""
 }

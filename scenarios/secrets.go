@@ -29,8 +29,8 @@ func sealedDay() Scenario {
 	s.Groups = append(s.Groups, beacons("beacons", 3), Group{Name: "writers", Count: 4, Role: "member", Spaces: s.Spaces[:1], Index: true})
 	s.Placements = []Placement{{Space: s.Spaces[0], On: []string{"beacons"}}}
 	s.Work = append(s.Work,
-		Work{&workload.Typing{Groups: []string{"writers"}, Edits: 200}},
-		Work{&workload.Outline{Groups: []string{"writers"}, Operations: 100}})
+		Work{&workload.Typing{Groups: []string{"writers"}, Edits: 200, Canaries: true}},
+		Work{&workload.Outline{Groups: []string{"writers"}, Operations: 100, Canaries: true}})
 	s.Faults = []Fault{{&fault.TabCrashSpec{Who: fault.Who{Share: 0.3}, When: between(6*time.Second, 15*time.Second), Restart: restart(200*time.Millisecond, time.Second)}}}
 	s.Waive = append(s.Waive, Waiver{"linearizability", "beacons cannot tell which sealed operations are on an element"})
 	return s

@@ -19,8 +19,9 @@ type Outline struct {
 	Groups     []string `yaml:"groups"`
 	Authors    int      `yaml:"authors,omitempty"` // at most so many of them; 0 is all
 	Operations int      `yaml:"operations"`
-	Alone      bool     `yaml:"alone,omitempty"` // each has an outline of her own
-	Moves      bool     `yaml:"moves,omitempty"` // they do nothing but move a few things in the tree
+	Alone      bool     `yaml:"alone,omitempty"`    // each has an outline of her own
+	Moves      bool     `yaml:"moves,omitempty"`    // they do nothing but move a few things in the tree
+	Canaries   bool     `yaml:"canaries,omitempty"` // as in chat: in steps, cells and dates
 }
 
 func (*Outline) Kind() string { return "outline" }
@@ -60,6 +61,9 @@ func (o *Outline) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 			}
 			if o.Moves {
 				x.Args = append(x.Args, sim.Arg{Name: "moves", Value: "yes"})
+			}
+			if o.Canaries {
+				x.Args = append(x.Args, sim.Arg{Name: "canaries", Value: "yes"})
 			}
 			scripts = append(scripts, x)
 		}
@@ -125,7 +129,7 @@ func (p *arranger) step(h *sim.Hands, root []byte, items [][]byte) {
 		m["behind"] = items[r.IntN(n)]
 	}
 	if do == "list_insert" || do == "list_set" {
-		m["value"] = fmt.Sprintf("host %d at %v", h.Host(), h.Time())
+		m["value"] = fmt.Sprintf("host %d at %v", h.Host(), h.Time()) + p.canary(h)
 	}
 	if _, issued := p.ask(h, do, m); issued && do == "list_move" {
 		h.Count(StepsMoved, 1)
@@ -142,7 +146,7 @@ func (p *arranger) act(h *sim.Hands, known [][]byte) {
 	others := slices.DeleteFunc(slices.Clone(known), func(e []byte) bool { return slices.Equal(e, root) })
 	child := others[r.IntN(len(others))]
 	parents := slices.DeleteFunc(slices.Clone(known), func(e []byte) bool { return slices.Equal(e, child) })
-	here := fmt.Sprintf("host %d at %v", h.Host(), h.Time())
+	here := fmt.Sprintf("host %d at %v", h.Host(), h.Time()) + p.canary(h)
 	key := vocabulary()[r.IntN(6)]
 	m := map[string]any{"element": root, "prop": "outline"}
 	switch d := r.IntN(100); {

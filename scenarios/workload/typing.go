@@ -26,6 +26,7 @@ type Typing struct {
 
 	Presence bool `yaml:"presence,omitempty"` // they also follow places in the text by cursors, and look how much all have seen
 	Watch    bool `yaml:"watch,omitempty"`    // their editors subscribe to the text
+	Canaries bool `yaml:"canaries,omitempty"` // as in chat: behind the first word of an edit, and in links
 }
 
 func (*Typing) Kind() string { return "typing" }
@@ -104,6 +105,9 @@ func (t *Typing) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 		}
 		if t.Watch {
 			fields = append(fields, sim.Arg{Name: "watch", Value: "true"})
+		}
+		if t.Canaries {
+			fields = append(fields, sim.Arg{Name: "canaries", Value: "yes"})
 		}
 		scripts = append(scripts, script(s, "typing", spaces[i], fields...))
 	}
@@ -202,7 +206,7 @@ func (t *typist) write(h *sim.Hands, text string) {
 		return
 	}
 	t.written++
-	word := fmt.Sprintf("%s-%d.%d ", vocabulary()[r.IntN(len(vocabulary()))], h.Host(), t.written)
+	word := fmt.Sprintf("%s-%d.%d%s ", vocabulary()[r.IntN(len(vocabulary()))], h.Host(), t.written, t.canary(h))
 	if r.IntN(8) == 0 {
 		word = emojis()[r.IntN(len(emojis()))] + word
 	}
@@ -282,7 +286,7 @@ func (t *typist) mark(h *sim.Hands, length int) {
 	if kind := r.IntN(3); kind == 1 {
 		m["key"] = "italic"
 	} else if kind == 2 {
-		m["key"], m["value"], m["grows"] = "link", fmt.Sprintf("page %d of host %d", t.written, h.Host()), false
+		m["key"], m["value"], m["grows"] = "link", fmt.Sprintf("page %d of host %d", t.written, h.Host())+t.canary(h), false
 	}
 	if r.IntN(3) == 0 {
 		m["value"] = nil

@@ -22,6 +22,9 @@ func (n *Node) emptyGraph(l *journal.Log) *graph.Graph {
 	if n.cfg.Index {
 		g.IndexWords()
 	}
+	if sealed(l) {
+		g.Conceal()
+	}
 	return g
 }
 

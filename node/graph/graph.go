@@ -34,6 +34,7 @@ type Graph struct {
 	visible  int      // elements
 	state    encoding // as last asked for
 	outdated numbers  // elements changed since; none before somebody asks
+	secret   bool     // the state is not interned
 
 	changed []uint32 // elements changed since the last Drain
 	untold  numbers  // the same, as a set
@@ -68,9 +69,9 @@ func (g *Graph) Clear() {
 		g.change(e)
 	}
 	g.Drain()
-	watches, indexed := g.watches, g.words != nil
+	watches, secret, indexed := g.watches, g.secret, g.words != nil
 	*g = *Over(g.log, g.known)
-	if g.watches = watches; indexed {
+	if g.watches, g.secret = watches, secret; indexed {
 		g.IndexWords()
 	}
 }

@@ -42,9 +42,15 @@ func (g *Graph) Inspect() []byte {
 		}
 	}
 	next.copy(old, done, old.len())
-	g.state, g.outdated = encoding{op.Intern(next.bytes), op.Intern(next.starts)}, numbers{}
+	if !g.secret {
+		next = encoding{op.Intern(next.bytes), op.Intern(next.starts)}
+	}
+	g.state, g.outdated = next, numbers{}
 	return g.state.bytes
 }
+
+// Conceal keeps the state from what the nodes of one process share: it is made of what was sealed.
+func (g *Graph) Conceal() { g.secret = true }
 
 // elementBytes is about what an element takes in the state, or in the index.
 const elementBytes = 128

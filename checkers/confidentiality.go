@@ -14,8 +14,9 @@ import (
 const canaryMark = "canary:"
 
 // confidentiality judges sealed spaces (SEC-1; I22). By taint: no canary of a text and no private or data key is in anything that an
-// honest host sends, stores, notes or runs, and a canary is shown to nobody without its key. Beacons, relays and stores have nothing but
-// what came over links. And by who was given which key: none but members, none of the removed for what follows, and members all.
+// honest host sends, stores, notes or runs, nor in what the hosts of one process share, and a canary is shown to nobody without its key.
+// Beacons, relays and signaling services have nothing but what came over links. And by who was given which key: none but members, none
+// of the removed for what follows, and members all.
 type confidentiality struct {
 	tally
 	*book
@@ -156,6 +157,8 @@ func (c *confidentiality) Verdict(end sim.End) sim.Verdict {
 		}
 	}
 	c.glimpsed()
+	c.pooled(end.At)
+	c.interned(last, end.View)
 	c.checked = c.sealed
 	c.metric("secrets looked for", float64(c.taint.secrets), "")
 	c.metric("bytes searched", float64(c.taint.searched), "B")
@@ -167,6 +170,36 @@ func (c *confidentiality) Verdict(end sim.End) sim.Verdict {
 	c.metric("operations that a member can read", float64(c.reads), "")
 	return c.verdict(end, counts(c.taint.secrets, "secrets sought", c.canaries, "of them canaries", c.taint.searched>>10, "KiB searched",
 		c.sealed, "operations sealed", epochs, "epochs", c.shut, "times kept from the removed"))
+}
+
+// pooled searches the table of opened operations, which all honest hosts share, with a key or without.
+func (c *confidentiality) pooled(at time.Duration) {
+	before := c.taint.searched
+	if c.truth.Stored != nil {
+		for b := range c.truth.Stored {
+			c.taint.search(b, func(s *secret, how string) {
+				c.fail(at, "", "the store that all hosts share holds %s, %s", s.what, how)
+			})
+		}
+	}
+	c.metric("bytes searched in the shared store", float64(c.taint.searched-before), "B")
+}
+
+// interned searches the states that two hosts have in the very same memory: these lie in a table of the process, which cannot be listed.
+func (c *confidentiality) interned(last *snapshot, v sim.View) {
+	holders := map[*byte]int{}
+	for _, k := range last.hold {
+		if !k.space.sealed() {
+			continue
+		}
+		if state, _ := answer(v, k.host, step.InspectState, k.space.id); len(state) > 0 {
+			if holders[&state[0]]++; holders[&state[0]] == 2 {
+				c.taint.search(state, func(s *secret, how string) {
+					c.fail(last.at, "", "host %d keeps a state in memory that hosts share, and in it %s, %s", k.host, s.what, how)
+				})
+			}
+		}
+	}
 }
 
 // roleAt gives the roles by the causal past of an operation, with the forks that this shows.

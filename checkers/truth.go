@@ -1,6 +1,7 @@
 package checkers
 
 import (
+	"iter"
 	"slices"
 	"strings"
 	"time"
@@ -37,6 +38,10 @@ type Truth struct {
 
 	// Reference computes a kernel as its definition says. Nil stands for the References of the gpu package.
 	Reference func(kernel string, input []byte) ([]byte, error)
+
+	// Stored gives what the table of opened operations holds that honest hosts share: their bytes, and all that was read out of them.
+	// Nil stands for none.
+	Stored iter.Seq[[]byte]
 
 	indexed timeline
 }

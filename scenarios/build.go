@@ -43,6 +43,7 @@ type build struct {
 	policy   gossip.Policy
 	config   sim.Config
 	truth    *checkers.Truth
+	store    *op.Store // of honest hosts, unless each has its own
 	writers  []*workload.Writer
 
 	webRTC    *sim.WebRTC // nil without signaling
@@ -204,8 +205,8 @@ func heardAfter(net *netsim.Network, x, y sim.HostID) time.Duration {
 
 // seat gives every host its node, and liars what makes them lie.
 func (b *build) seat(seed sim.Seed) (seats []sim.Seat) {
-	shared := op.NewStore(storeSize)
-	liars := shared.Beside(storeSize)
+	b.store = op.NewStore(storeSize)
+	liars := b.store.Beside(storeSize)
 	r := seed.Stream("contacts")
 	models := runner.Models()
 	named := b.cast.named(b.scenario.Node.Contacts)
@@ -214,7 +215,7 @@ func (b *build) seat(seed sim.Seed) (seats []sim.Seat) {
 	for i := range b.cast.members {
 		m := &b.cast.members[i]
 		cfg := node.Config{
-			Store: shared, Models: models, Signaling: b.signaling,
+			Store: b.store, Models: models, Signaling: b.signaling,
 			Membership: overlay.Membership(b.scenario.Node.membership()),
 			Fanout:     b.scenario.Node.fanout(), Period: b.scenario.Node.period(), Heads: compared, Receipts: b.scenario.Node.Quorum(), Jobs: jobs, Index: m.group.Index,
 		}

@@ -29,6 +29,7 @@ func (b *build) tell(net *netsim.Network, seats []sim.Seat) *checkers.Truth {
 	for k := range b.cast.spaces {
 		t.Spaces = append(t.Spaces, checkers.Space{ID: b.cast.spaces[k].id, Genesis: b.cast.spaces[k].genesis})
 	}
+	t.Stored = stored(b.store)
 	b.figures(t, net)
 	b.signalFigures(t)
 	b.cast.tellPlacements(t)

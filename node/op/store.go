@@ -6,6 +6,8 @@ import (
 	"crypto/ed25519"
 	"encoding/binary"
 	"hash/maphash"
+	"maps"
+	"slices"
 	"sync"
 	"unsafe"
 	"weak"
@@ -166,6 +168,22 @@ func (s *Store) Pack(ops []*Operation) []byte {
 	defer s.mu.Unlock()
 	s.packs.add(h, &opened{bytes: serials, pack: weakBytes{weak.Make(&pack[0]), len(pack)}})
 	return pack
+}
+
+// Operations are those that the store holds, ascending by their bytes; of a refusal there are the Bytes alone. They are for checkers.
+func (s *Store) Operations() []*Operation {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	var all []*Operation
+	for _, table := range []map[uint64]*opened{s.good.young, s.good.old, s.bad.young, s.bad.old} {
+		for _, h := range slices.Sorted(maps.Keys(table)) {
+			for e := table[h]; e != nil; e = e.next {
+				all = append(all, cmp.Or(e.op, &Operation{Bytes: e.bytes}))
+			}
+		}
+	}
+	slices.SortFunc(all, func(a, b *Operation) int { return bytes.Compare(a.Bytes, b.Bytes) })
+	return slices.Compact(all)
 }
 
 // serial gives the next number. Stores beside one another never give the same: a journal tells operations apart by it.

@@ -3,8 +3,8 @@ package node
 import (
 	"encoding/binary"
 	"encoding/hex"
-	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/fxamacker/cbor/v2"
@@ -48,7 +48,7 @@ func (n *Node) Inspect(query string) []byte {
 	case step.InspectShelf, step.InspectParts:
 		return n.inspectShelf(answer, name == step.InspectParts)
 	case step.InspectQueues:
-		return append(answer, n.queues()...)
+		return n.inspectQueues(answer)
 	}
 	var text []byte
 	if name == step.InspectQuery && len(raw) > 32 {
@@ -120,9 +120,19 @@ func (n *Node) inspectOp(answer, raw []byte) []byte {
 	return nil
 }
 
-// queues says what waits, for people.
-func (n *Node) queues() string {
-	awaiting, owed := n.replica.Queues()
-	return n.journal.Queues() + fmt.Sprintf("operations awaiting receipts: %d\nreceipts owed: %d\nlinks: %d of %d\nviews: %d\n",
-		awaiting, owed, len(n.overlay.Links()), n.degree(), len(n.views))
+// inspectQueues has each layer say what waits in it.
+func (n *Node) inspectQueues(answer []byte) []byte {
+	tell := func(name string, length, bound int) {
+		answer = strconv.AppendInt(append(append(answer, name...), ' '), int64(length), 10)
+		if bound == 0 {
+			answer = append(answer, " -\n"...)
+		} else {
+			answer = append(strconv.AppendInt(append(answer, ' '), int64(bound), 10), '\n')
+		}
+	}
+	for _, layer := range [...]interface{ Queues(step.Gauge) }{n.journal, n.overlay, n.signaler, n.broadcast, n.reconciler, n.replica, n.quorums, n.beacon, n.shelf, &n.lender} {
+		layer.Queues(tell)
+	}
+	tell("node.views", len(n.views), maxViews)
+	return answer
 }

@@ -316,9 +316,12 @@ func TestQueues(t *testing.T) {
 	h, w := newHost(t, store, 100), newWriter(store, 1)
 	h.receive(1, waits(w, h.l.ID, 1, op.ID{1}))
 	s := h.l.ID.String()[:8]
-	want := fmt.Sprintf("journal.waiting.%s 1 %d\njournal.waiting-bytes.%s %d %d\njournal.missing.%s 1 -\njournal.refused.%s 0 %d\njournal.pending.%s 0 -\njournal.unsaved 0 -\njournal.commits 0 -\n",
-		s, maxShares*MaxWaiting, s, h.l.buffer.bytes, maxShares*MaxWaitingBytes, s, s, maxRefused, s)
-	if got := h.j.Queues(); got != want {
+	want := fmt.Sprintf("journal.waiting.%[1]s 1 %[2]d\njournal.waiting-bytes.%[1]s %[3]d %[4]d\njournal.share-bytes.%[1]s %[3]d %[5]d\njournal.missing.%[1]s 1 0\n"+
+		"journal.refused.%[1]s 0 %[6]d\njournal.pending.%[1]s 0 0\njournal.unsaved 0 0\njournal.commits 0 0\n",
+		s, maxShares*MaxWaiting, h.l.buffer.bytes, maxShares*MaxWaitingBytes, MaxWaitingBytes, maxRefused)
+	got := ""
+	h.j.Queues(func(name string, length, bound int) { got += fmt.Sprintln(name, length, bound) })
+	if got != want {
 		t.Errorf("%s\nwant\n%s", got, want)
 	}
 }

@@ -32,7 +32,7 @@ func TestRecovered(t *testing.T) {
 		}
 		left = left[min(10, turn):]
 	}
-	if n, _ := h.Queues(); n != 1 || len(h.durable) > 0 {
+	if n, _ := queued(h.Replica); n != 1 || len(h.durable) > 0 {
 		t.Errorf("%d wait for receipts, requests %v were answered; nobody of this life asked for what was recovered", n, h.durable)
 	}
 }

@@ -286,11 +286,6 @@ func (r *Replica) Retry(now time.Duration, out *step.Effects) (wait time.Duratio
 	return wait
 }
 
-// Queues lists the lengths of what waits, for people.
-func (r *Replica) Queues() (awaiting, owed int) {
-	return len(r.own) + len(r.former) + len(r.quorums.undurable()), len(r.debts)
-}
-
 // Undurable is how many own operations of a space lack receipts, or may lack them since a former life.
 func (r *Replica) Undurable(space op.SpaceID) (n int) {
 	for _, p := range r.waiting {

@@ -142,7 +142,7 @@ func TestReceipts(t *testing.T) {
 		t.Fatalf("durable %v, notes %v", h.durable, h.notes)
 	}
 	h.receipt(5, e.Op.ID)
-	if n, _ := h.Queues(); len(h.durable) != 1 || n != 0 {
+	if n, _ := queued(h.Replica); len(h.durable) != 1 || n != 0 {
 		t.Errorf("durable %v, %d wait", h.durable, n)
 	}
 	if h.Retry(time.Hour, &h.out) > 0 {
@@ -249,7 +249,7 @@ func TestDebts(t *testing.T) {
 					}
 				}
 			}
-			if _, owed := h.Queues(); owed != 3 {
+			if _, owed := queued(h.Replica); owed != 3 {
 				t.Fatalf("%d receipts owed to 3 links", owed)
 			}
 			h.ConnDown(&step.ConnDown{Conn: 3})
@@ -265,7 +265,7 @@ func TestDebts(t *testing.T) {
 			if h.carry(); len(h.sent) != 2 || h.sent[1] != 1 || h.sent[2] != 1 {
 				t.Fatalf("receipts: %v", h.sent)
 			}
-			if _, owed := h.Queues(); owed != 0 {
+			if _, owed := queued(h.Replica); owed != 0 {
 				t.Errorf("%d still owed", owed)
 			}
 			if !h.Asked(h.overlay.Link(1), h.log.ID, e, &h.out) {
@@ -281,12 +281,12 @@ func TestDebtsAreBounded(t *testing.T) {
 	for i := range maxDebts + 50 {
 		e := h.journal.Receive(101, author.write().Op.Bytes, &h.out)[0]
 		h.Asked(h.overlay.Link(1), h.log.ID, e, &h.out)
-		if _, owed := h.Queues(); owed > maxDebts {
+		if _, owed := queued(h.Replica); owed > maxDebts {
 			t.Fatalf("%d receipts owed over one link", owed)
 		}
 		if i == maxDebts+40 {
 			h.Asked(h.overlay.Link(2), h.log.ID, e, &h.out)
-			if _, owed := h.Queues(); owed != maxDebts+1 {
+			if _, owed := queued(h.Replica); owed != maxDebts+1 {
 				t.Error("one link's debts shut out another's")
 			}
 			break
@@ -304,7 +304,7 @@ func TestDebtOfAWaiter(t *testing.T) {
 	for range 2 {
 		h.Owe(h.overlay.Link(1), h.log.ID, second.Op.ID)
 	}
-	if _, owed := h.Queues(); owed != 1 || !h.Owes(second.Op.ID) || h.Owes(first.Op.ID) {
+	if _, owed := queued(h.Replica); owed != 1 || !h.Owes(second.Op.ID) || h.Owes(first.Op.ID) {
 		t.Fatalf("%d owed", owed)
 	}
 	h.journal.Receive(101, first.Op.Bytes, &h.out)
@@ -317,4 +317,11 @@ func TestDebtOfAWaiter(t *testing.T) {
 	if h.carry(); h.sent[1] != 1 || h.Owes(second.Op.ID) {
 		t.Errorf("receipts: %v", h.sent)
 	}
+}
+
+// queued is how many own operations wait for receipts, and how many receipts are owed.
+func queued(r *Replica) (awaiting, owed int) {
+	lengths := map[string]int{}
+	r.Queues(func(name string, length, _ int) { lengths[name] = length })
+	return lengths["replica.awaiting"], lengths["replica.owed"]
 }

@@ -37,10 +37,14 @@ const (
 	InspectShelf = "shelf"
 	// InspectParts: the same of the copies of priority subgraphs, but for those that a beacon keeps.
 	InspectParts = "parts"
-	// InspectQueues: text for people, one line a queue: name, length, bound.
+	// InspectQueues: text, one line a queue: name, length, and bound or "-". A name is layer.queue, and then .SPACE, its first digits,
+	// where each space has a line. Where else there is one for each peer, connection or space, the line is of the fullest.
 	InspectQueues = "queues"
 	// InspectVersion: the highest protocol version that this kernel speaks, one byte, then the highest schema version, one byte.
 	InspectVersion = "version"
 	// InspectBlamed: the device keys for which an equivocation proof is held, 32 bytes each, ascending.
 	InspectBlamed = "blamed"
 )
+
+// Gauge is told one line of the answer to InspectQueues. A bound of 0 is none.
+type Gauge func(name string, length, bound int)

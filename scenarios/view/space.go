@@ -58,14 +58,8 @@ func (v *Viewer) inspect(a *hostAnswer, s *seat) {
 		a.Blamed = append(a.Blamed, hex.EncodeToString(b[:32]))
 	}
 	for line := range strings.Lines(string(s.ask(step.InspectQueues))) {
-		name, text, ok := strings.Cut(strings.TrimSpace(line), ": ")
-		if words := strings.Fields(line); !ok && len(words) == 3 { // name, length, bound
-			name, text = words[0], words[1]
-			if words[2] != "-" {
-				text += " of " + words[2]
-			}
-		}
-		a.Queues = append(a.Queues, queue{name, text})
+		name, text, _ := strings.Cut(strings.TrimSpace(line), " ") // then length and bound
+		a.Queues = append(a.Queues, queue{name, strings.Replace(strings.TrimSuffix(text, " -"), " ", " of ", 1)})
 	}
 	for spaces := s.ask(step.InspectSpaces); len(spaces) >= 32; spaces = spaces[32:] {
 		a.Spaces = append(a.Spaces, v.space(s, op.SpaceID(spaces[:32])))

@@ -94,7 +94,7 @@ func TestEveryHostAlone(t *testing.T) {
 		}
 		var links int
 		for line := range strings.Lines(string(world.Inspect(h, step.InspectQueues))) {
-			fmt.Sscanf(line, "links: %d of", &links)
+			fmt.Sscanf(line, "overlay.links %d", &links)
 		}
 		if !world.Liar(h) && len(end.ends[h]) != links {
 			t.Errorf("host %d has %d links, in the picture %d", h, links, len(end.ends[h]))

@@ -2,6 +2,7 @@ package checkers
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -10,7 +11,8 @@ import (
 )
 
 // bounds judges that no peer makes an honest host of protocol 3 keep or do more than it may (SEC-2; I16): connections, bytes
-// that wait to be sent, operations that wait for their causes, timers, and random walks that it passes on.
+// that wait to be sent, operations that wait for their causes, timers, random walks that it passes on, and at samples the
+// queues that it tells of.
 type bounds struct {
 	tally
 	truth *Truth
@@ -18,6 +20,7 @@ type bounds struct {
 
 	conns, bytes, waiting, timers int // the most that any had
 	walks                         int
+	queues                        map[string]*gauge
 }
 
 // holdings is what a host keeps in its life.
@@ -48,7 +51,7 @@ const (
 )
 
 func newBounds(t *Truth) *bounds {
-	return &bounds{tally: tally{name: "bounds"}, truth: t, hosts: make([]holdings, len(t.Hosts)+1)}
+	return &bounds{tally: tally{name: "bounds"}, truth: t, hosts: make([]holdings, len(t.Hosts)+1), queues: map[string]*gauge{}}
 }
 
 // Name implements sim.Checker.
@@ -199,7 +202,13 @@ func (b *bounds) noted(e *sim.Event, h *holdings, n *step.Note) {
 }
 
 // Sample implements sim.Checker.
-func (b *bounds) Sample(time.Duration, sim.View) {}
+func (b *bounds) Sample(at time.Duration, v sim.View) {
+	for h := range b.hosts {
+		if b.hosts[h].judged {
+			b.queued(at, sim.HostID(h), v.Inspect(sim.HostID(h), step.InspectQueues))
+		}
+	}
+}
 
 // Verdict implements sim.Checker.
 func (b *bounds) Verdict(end sim.End) sim.Verdict {
@@ -208,10 +217,14 @@ func (b *bounds) Verdict(end sim.End) sim.Verdict {
 			b.heard(sim.HostID(host), h.pipes.get(c), end.At)
 		}
 	}
+	b.Sample(end.At, end.View)
 	b.metric("most connections of a host", float64(b.conns), "")
 	b.metric("most unconfirmed on a connection", float64(b.bytes), "B")
 	b.metric("most waiting operations of a peer", float64(b.waiting), "")
 	b.metric("most timers of a host", float64(b.timers), "")
+	for _, name := range slices.Sorted(maps.Keys(b.queues)) {
+		b.metric("most in "+name, float64(b.queues[name].most), b.queues[name].unit)
+	}
 	return b.verdict(end, counts(b.checked, "connections", b.walks, "steps of walks")+"; at most "+
 		counts(b.conns, "connections", b.timers, "timers", b.bytes, "bytes unconfirmed", b.waiting, "operations of one peer waiting"))
 }

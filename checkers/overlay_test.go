@@ -43,7 +43,7 @@ func TestLinksThatCannotBe(t *testing.T) {
 			e.Host, e.Key.At = 1, time.Second
 			c.judge.Observe(&e)
 		}
-		if v := c.judge.Verdict(sim.End{At: time.Second}); v.Outcome != sim.Fail || !strings.Contains(v.Why, c.words) {
+		if v := c.judge.Verdict(sim.End{At: time.Second, View: &stage{peers: []*peer{{down: true}, {down: true}}}}); v.Outcome != sim.Fail || !strings.Contains(v.Why, c.words) {
 			t.Errorf("%s: %v: %s", v.Checker, v.Outcome, v.Why)
 		}
 	}

@@ -129,6 +129,8 @@ type NodeFigures struct {
 	Patience     time.Duration // a task without a quorum is given to more workers after this
 	Tries        int           // how often a requester waits on when there is nobody left to ask
 	Jobs         int           // of others that a host computes at once, at most
+
+	Queues map[string]int // how long those of step.InspectQueues may be, by layer.queue
 }
 
 // ViewFigures are the sizes of membership that hosts of protocol 3 were configured with.

@@ -56,9 +56,40 @@ func (b *build) figures(t *checkers.Truth, net *netsim.Network) {
 		Tries:        3,
 		Jobs:         jobs,
 	}
+	t.Node.Queues = queues(t)
 	if s.broadcasts() {
 		t.Broadcast = s.Node.Broadcast.figures(s.Node.strategy())
 		t.Node.Repair = repair(0, 0) + t.Broadcast.Timeout // a wish for a receipt overtakes causes that come along a tree, and these are waited for
+	}
+}
+
+// queues are the caps of what a node keeps for others (I16).
+func queues(t *checkers.Truth) map[string]int {
+	const shares, share = 8, 4 << 20 // of the causal buffer: how many peers can fill theirs, and the bytes of one
+	return map[string]int{
+		"journal.waiting":         shares * t.Node.Waiting,
+		"journal.waiting-bytes":   shares * share,
+		"journal.share-bytes":     share,
+		"journal.refused":         4096,
+		"overlay.links":           serverDegree, // that of a tab is judged as connections come up
+		"overlay.passive":         t.Views.Passive,
+		"overlay.lost":            3,
+		"overlay.anchors":         12,
+		"overlay.budgets":         64,
+		"signaling.callers":       256,
+		"signaling.answers":       8,
+		"broadcast.outbox-bytes":  256 << 10,
+		"broadcast.announcements": 1024,
+		"broadcast.awaited":       1024,
+		"broadcast.doubts":        64,
+		"reconcile.wanted":        1024,
+		"reconcile.cells":         t.Node.Pulls.Cells,
+		"replica.debts":           t.Node.Debts,
+		"quorum.writes":           16,
+		"beacon.questions":        256,
+		"shelf.loans":             64,
+		"lender.orders":           2,
+		"node.views":              256,
 	}
 }
 

@@ -157,8 +157,6 @@ func (c *confidentiality) Verdict(end sim.End) sim.Verdict {
 		}
 	}
 	c.glimpsed()
-	c.pooled(end.At)
-	c.interned(last, end.View)
 	c.checked = c.sealed
 	c.metric("secrets looked for", float64(c.taint.secrets), "")
 	c.metric("bytes searched", float64(c.taint.searched), "B")
@@ -168,13 +166,15 @@ func (c *confidentiality) Verdict(end sim.End) sim.Verdict {
 	c.metric("envelopes", float64(c.shares), "")
 	c.metric("operations kept from one who was removed", float64(c.shut), "")
 	c.metric("operations that a member can read", float64(c.reads), "")
-	return c.verdict(end, counts(c.taint.secrets, "secrets sought", c.canaries, "of them canaries", c.taint.searched>>10, "KiB searched",
-		c.sealed, "operations sealed", epochs, "epochs", c.shut, "times kept from the removed"))
+	told := counts(c.taint.secrets, "secrets sought", c.canaries, "of them canaries", c.taint.searched>>10, "KiB searched",
+		c.sealed, "operations sealed", epochs, "epochs", c.shut, "times kept from the removed")
+	c.pooled(end.At) // uncounted: how much a process shares is no function of the seed
+	c.interned(last, end.View)
+	return c.verdict(end, told)
 }
 
 // pooled searches the table of opened operations, which all honest hosts share, with a key or without.
 func (c *confidentiality) pooled(at time.Duration) {
-	before := c.taint.searched
 	if c.truth.Stored != nil {
 		for b := range c.truth.Stored {
 			c.taint.search(b, func(s *secret, how string) {
@@ -182,7 +182,6 @@ func (c *confidentiality) pooled(at time.Duration) {
 			})
 		}
 	}
-	c.metric("bytes searched in the shared store", float64(c.taint.searched-before), "B")
 }
 
 // interned searches the states that two hosts have in the very same memory: these lie in a table of the process, which cannot be listed.

@@ -124,9 +124,12 @@ func (f *framing) Verdict(end sim.End) sim.Verdict {
 			twins[o.chain.device], seen[at] = twins[o.chain.device] || seen[at], true
 		}
 	}
+	excused := 0
 	for _, b := range f.unproved {
 		switch forked, known := twins[b.device]; {
-		case forked, f.lost(b) && !f.people[f.owner[b.device]]:
+		case forked:
+		case f.lost(b) && !f.people[f.owner[b.device]]:
+			excused++
 		case !known:
 			f.fail(b.at, b.event, "host %d blames device %s, of which nothing is known that it did", b.host, short(b.device))
 		default:
@@ -134,5 +137,10 @@ func (f *framing) Verdict(end sim.End) sim.Verdict {
 		}
 	}
 	f.metric("devices blamed", float64(len(f.blamed)), "")
-	return f.verdict(end, counts(f.checked, "lists of the blamed", len(f.blamed), "devices in them, none honest and none without a fork"))
+	f.metric("blames whose proof may be lost", float64(excused), "")
+	told := counts(f.checked, "lists of the blamed", len(f.blamed), "devices in them, none honest and none without a fork")
+	if excused > 0 {
+		told += ", but for " + counts(excused, "blames whose proof may be lost")
+	}
+	return f.verdict(end, told)
 }

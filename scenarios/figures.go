@@ -71,7 +71,6 @@ func queues(t *checkers.Truth) map[string]int {
 		"journal.waiting-bytes":   shares * share,
 		"journal.share-bytes":     share,
 		"journal.refused":         4096,
-		"overlay.links":           serverDegree, // that of a tab is judged as connections come up
 		"overlay.passive":         t.Views.Passive,
 		"overlay.lost":            3,
 		"overlay.anchors":         12,

@@ -13,7 +13,7 @@ func (o *Overlay) Queues(tell step.Gauge) {
 	for _, v := range o.views {
 		passive, lost = max(passive, len(v.passive)), max(lost, len(v.lost))
 	}
-	tell("overlay.links", len(o.links), o.cfg.Degree)
+	tell("overlay.links", len(o.links), 0)
 	tell("overlay.passive", passive, o.cfg.Membership.Passive)
 	tell("overlay.lost", lost, maxLost)
 	tell("overlay.anchors", len(o.anchors), maxAnchors)

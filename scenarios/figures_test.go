@@ -1,0 +1,28 @@
+package scenarios
+
+import (
+	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/checkers"
+)
+
+// TestEachCapIsJudged: bounds would stay green over a queue of which no node tells (I16).
+func TestEachCapIsJudged(t *testing.T) {
+	told := map[string]bool{}
+	for _, s := range []Scenario{badRelays(), priorityBeacons()} {
+		o, err := Run(s, Settings{Seed: 1, Nodes: 20})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, v := range o.Result.Verdicts {
+			for _, m := range v.Metrics {
+				told[m.Name] = true
+			}
+		}
+	}
+	for name := range queues(&checkers.Truth{}) {
+		if !told["most in "+name] {
+			t.Errorf("no node told of %s", name)
+		}
+	}
+}

@@ -91,6 +91,9 @@ func (b *book) readRule(o *operation) (*rule, error) {
 		if a.Quota != nil && (a.Quota[0]>>5 != 0 || b.cbor.Unmarshal(a.Quota, &r.quota) != nil) {
 			return nil, fmt.Errorf("the quota is no number")
 		}
+		if r.quota != 0 && a.Secrecy != 0 {
+			return nil, fmt.Errorf("a sealed space has a quota")
+		}
 		r.genesis, r.charter, r.secrecy, r.timekeepers = true, a.Charter, a.Secrecy, a.Keepers
 		for _, p := range a.People {
 			if err := name(p.Identity, p.Role); err != nil {

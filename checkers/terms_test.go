@@ -69,3 +69,14 @@ func FuzzQuota(f *testing.F) {
 		}
 	})
 }
+
+// TestSealedQuota: neither node nor judge takes a genesis with both secrecy and a quota.
+func TestSealedQuota(t *testing.T) {
+	args := (&op.Founding{Members: []op.Membership{{Role: op.Owner}}, Charter: op.Charter{Secrecy: op.SharedHistory, Quota: 1}}).Args()
+	if _, ok := op.FoundingOf(args); ok {
+		t.Error("the node takes it")
+	}
+	if _, err := newBook(&Truth{}).readRule(&operation{kind: op.SpaceCreate, args: args}); err == nil {
+		t.Error("the judge takes it")
+	}
+}

@@ -67,6 +67,8 @@ func (s *Scenario) charterBounds() error {
 			return fmt.Errorf("charters[%d].timekeepers: name groups with beacon: true and without keeper", i)
 		case c.Quota != 0 && slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Keeper }):
 			return fmt.Errorf("charters[%d].quota: keepers have too few bodies to count bytes; leave one of the two out", i)
+		case c.Quota != 0 && c.Sealed != "":
+			return fmt.Errorf("charters[%d].quota: key shares would spend it in a sealed space; leave out quota or sealed", i)
 		case c.Sealed != "" && s.needsPlain() != "":
 			return fmt.Errorf("charters[%d].sealed: %s cannot do with sealed spaces; leave one of the two out", i, s.needsPlain())
 		}

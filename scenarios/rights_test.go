@@ -19,6 +19,7 @@ func TestBadCharters(t *testing.T) {
 			s.Groups = append(s.Groups, beacons("keepers", 1))
 			s.Charters[0].Quota, s.Groups[len(s.Groups)-1].Keeper = 1, true
 		},
+		"charters[0].quota: key shares": func(s *Scenario) { s.Charters[0].Quota, s.Charters[0].Sealed = 1, "shared" },
 		"deputies:": func(s *Scenario) {
 			s.Work[0] = Work{&workload.Duels{Among: []string{"admins"}, Deputies: []string{"nobody"}}}
 		},

@@ -220,7 +220,9 @@ func FoundingOf(args []byte) (f Founding, ok bool) {
 		case 5:
 			f.Timekeepers = r.keys()
 		case 6:
-			f.Quota = r.uint()
+			if f.Quota = r.uint(); f.Quota != 0 && f.Secrecy != Plain { // whoever makes members share keys would spend theirs
+				r.fail("both secrecy and a quota")
+			}
 		}
 	})
 	return f, ok

@@ -8,7 +8,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/replica"
 	"github.com/lifegraph-os/lgos-sim/node/rights/secrets"
-	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 // sealed tells whether the bodies of a space are encrypted (SEC-1).
@@ -87,14 +86,10 @@ func (n *Node) reread() {
 
 // may tells whether somebody has the right to what will be signed for a draft.
 func (n *Node) may(l *journal.Log, who op.Key, d *op.Draft) bool {
-	var pending []*op.Operation
-	if l.Op(0).Charter.Quota != 0 {
-		pending = n.journal.Pending(l)
-	}
 	if sealed(l) && op.Sealable(d.Kind) {
-		return n.rights.May(l, who, &op.Draft{Kind: op.Sealed}, pending) && n.rights.May(l, who, &op.Draft{Kind: op.KeysShare}, pending)
+		return n.rights.May(l, who, &op.Draft{Kind: op.Sealed}) && n.rights.May(l, who, &op.Draft{Kind: op.KeysShare})
 	}
-	return n.rights.May(l, who, d, pending)
+	return n.rights.May(l, who, d)
 }
 
 // seal gives what is signed in place of a draft, after the shares that it needs.
@@ -114,10 +109,7 @@ func (n *Node) seal(l *journal.Log, d *op.Draft) (*op.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err = n.share(l, shares); err == nil && len(shares) > 0 && !n.may(l, n.keys.Identity(), d) {
-		err = fmt.Errorf("%s: sharing a new key has spent your quota in this space", step.RefuseRights)
-	}
-	return &box, err
+	return &box, n.share(l, shares)
 }
 
 func (n *Node) share(l *journal.Log, shares []op.Draft) error {

@@ -1,6 +1,6 @@
 about: An epoch adds nothing to the allowance.
 file: node/rights/quota.go
-find: "epoch = max(epoch, r.tick)"
+find: "epoch = r.tick"
 replace: "epoch = min(epoch, r.tick)"
 scenario: quotas
 nodes: 30

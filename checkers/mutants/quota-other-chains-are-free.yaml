@@ -1,7 +1,7 @@
 about: No write is void by a quota, so that each new chain has one of its own.
-file: node/rights/quota.go
-find: "e.before >= e.allowance && "
-replace: "false && "
+file: node/rights/account.go
+find: "p.strike(before, void)"
+replace: "_ = void"
 scenario: quotas
 nodes: 30
 opens_to: glutton

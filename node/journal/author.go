@@ -66,8 +66,12 @@ func (j *Journal) AuthorAt(version []op.ID, space op.SpaceID, d *op.Draft, reque
 	if h.Seq == 1 {
 		h.Identity, h.Certificate = identity, j.signer.Certificate()
 	}
+	var renewal []op.ID
+	if b, ok := j.judge.(Bursar); ok {
+		renewal = b.Renewal(l)
+	}
 	var err error
-	if h.Deps, err = l.deps(version, d); err != nil {
+	if h.Deps, err = l.deps(version, renewal, d); err != nil {
 		return op.ID{}, err
 	}
 	for _, id := range h.Deps {
@@ -80,8 +84,8 @@ func (j *Journal) AuthorAt(version []op.ID, space op.SpaceID, d *op.Draft, reque
 		return op.ID{}, err
 	}
 	out.Cost += op.CostSign + op.CostHashKB
-	if reason := j.rehearse(l, o); reason != "" {
-		return op.ID{}, &op.Refusal{Reason: reason, Detail: "this node would refuse its own operation"}
+	if err := j.rehearse(l, o); err != nil {
+		return op.ID{}, err
 	}
 	w.seq, w.last, w.clock = h.Seq, o.ID, h.Clock
 	p := &pending{log: l, op: o, request: request}
@@ -103,7 +107,7 @@ func (j *Journal) AuthorAt(version []op.ID, space op.SpaceID, d *op.Draft, reque
 
 // deps are the causes besides prev, ascending: what the version names, or the heads. Those that the chain has already named
 // since they were heads are left out, as its last operation speaks for them.
-func (l *Log) deps(version []op.ID, d *op.Draft) (deps []op.ID, err error) {
+func (l *Log) deps(version, renewal []op.ID, d *op.Draft) (deps []op.ID, err error) {
 	from := version
 	if version == nil {
 		from = l.Heads()
@@ -123,7 +127,7 @@ func (l *Log) deps(version []op.ID, d *op.Draft) (deps []op.ID, err error) {
 		if version != nil {
 			return nil, ErrVersion
 		}
-		deps = l.choose(deps, d.Named()) // the rest stay heads, for the next one to name
+		deps = l.choose(deps, append(renewal, d.Named()...)) // the rest stay heads, for the next one to name
 	}
 	if len(deps) == 0 && l.own.seq == 0 {
 		return nil, ErrVersion
@@ -195,26 +199,18 @@ func (j *Journal) Pending(l *Log) (ops []*op.Operation) {
 	return ops
 }
 
-// Unsaved finds an operation of this node that is still on its way to the disk; nil if it is none.
-func (l *Log) Unsaved(id op.ID) *op.Operation {
-	for _, p := range l.own.pending {
-		if p.op.ID == id {
-			return p.op
-		}
-	}
-	return nil
-}
-
-// rehearse asks what admission would say. Of the chain's operations that are still pending it takes what they follow, which
+// rehearse asks what admission and a quota would say. Of the chain's operations that are still pending it takes what they follow, which
 // heads that came since need not: a right may rest on that.
-func (j *Journal) rehearse(l *Log, o *op.Operation) string {
+func (j *Journal) rehearse(l *Log, o *op.Operation) error {
+	const refused = "this node would refuse its own operation"
 	if o.Fault != "" {
-		return step.RefuseBody
+		return &op.Refusal{Reason: step.RefuseBody, Detail: refused}
 	}
 	e := l.reserve()
 	e.Op, l.author = o, &l.own.identity
 	follows := append([]op.ID{o.Prev}, o.Deps...)
-	for _, u := range j.Pending(l) {
+	pending := j.Pending(l)
+	for _, u := range pending {
 		follows = append(append(follows, u.Prev), u.Deps...)
 	}
 	l.trial = l.trial[:0]
@@ -223,7 +219,13 @@ func (j *Journal) rehearse(l *Log, o *op.Operation) string {
 			l.trial = append(l.trial, i)
 		}
 	}
-	return j.judge.Judge(l, e)
+	if b, ok := j.judge.(Bursar); ok && !b.Affords(l, e, pending) {
+		return &op.Refusal{Reason: step.RefuseRights, Detail: "this write, or another of yours, would be beyond your quota"}
+	}
+	if reason := j.judge.Judge(l, e); reason != "" {
+		return &op.Refusal{Reason: reason, Detail: refused}
+	}
+	return nil
 }
 
 // save admits an own operation that is strictly on the disk. Nobody can have built on it yet.

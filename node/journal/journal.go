@@ -19,6 +19,15 @@ type Judge interface {
 	Judge(l *Log, e *Entry) string
 }
 
+// Bursar is a Judge that also keeps this node from signing what a quota would void.
+type Bursar interface {
+	// Renewal names the operation, if there is one, that a write must follow to have all of its allowance.
+	Renewal(l *Log) []op.ID
+	// Affords tells whether an entry, given as to Judge, leaves itself and its author's other writes within the quota. Pending are
+	// those before it in its chain that are not admitted yet.
+	Affords(l *Log, e *Entry, pending []*op.Operation) bool
+}
+
 // Signer holds the keys of this node. Before a person has signed in, Identity is zero.
 type Signer interface {
 	Device() ed25519.PrivateKey

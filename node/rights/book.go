@@ -81,12 +81,12 @@ func (b *book) state(e *journal.Entry) *statement {
 	b.judged = nil
 	*s = statement{causes: b.log.AppendCauses(s.causes[:0], e), clock: e.Op.Clock, id: e.Op.ID}
 	if e.Op.Seq > 1 {
-		if b.charter.Quota != 0 {
-			s.spent = b.spentBefore(e.Op)
-		}
 		for _, c := range s.causes {
 			if b.log.Entries[c].Op.ID == e.Op.Prev {
 				s.author, _, _ = b.signed(c)
+				if b.charter.Quota != 0 {
+					s.spent = b.spent[c]
+				}
 				return s
 			}
 		}

@@ -41,7 +41,7 @@ func TestRefusedLeaveNothing(t *testing.T) {
 		if said := g.receive(cat, g.sign(eve, "refused", d, nil).Bytes); len(said) != 1 || said[0] != "refused refused: rights" {
 			t.Fatal(said)
 		}
-		if cat.rights.May(cat.log, eve.Identity(), &d, nil) {
+		if cat.rights.May(cat.log, eve.Identity(), &d) {
 			t.Error("who has no role may")
 		}
 		if after := count(); after != before {

@@ -1,24 +1,118 @@
 package rights
 
 import (
+	"encoding/binary"
 	"errors"
+	"fmt"
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// TestPendingWritesCount: what is on its way to the disk has spent the quota already, so that a node signs nothing which it would refuse.
-func TestPendingWritesCount(t *testing.T) {
+// frugal gives a member who has made so many writes in a former life. Two spend her quota.
+func frugal(writes int) (*stage, *player) {
 	g := newStage()
-	g.found("ann owner\ncat member", op.Charter{Quota: 500})
-	cat, d := g.player("cat"), g.draft("write", nil, "")
-	for i, want := range []bool{true, true, false} {
-		may := cat.rights.May(cat.log, cat.Identity(), &d, cat.journal.Pending(cat.log))
-		_, err := cat.journal.Author(cat.log.ID, &d, uint64(i), 0, new(step.Effects))
-		var refusal *op.Refusal
-		if refused := errors.As(err, &refusal) && refusal.Reason == step.RefuseRights; may != want || refused == want {
-			t.Errorf("write %d: may is %v, and signing gives %v", i, may, err)
+	g.found("ann owner\ncat member\neve member", op.Charter{Quota: 500})
+	cat := g.player("cat")
+	for range writes {
+		cat.last = g.sign(cat, "w", g.draft("write", nil, ""), cat.last)
+		g.receive(cat, cat.last.Bytes)
+	}
+	return g, cat
+}
+
+// renew tells a player of epoch 1.
+func (g *stage) renew(p *player) {
+	g.receive(p, g.sign(g.player("ann"), "epoch", op.Draft{Kind: op.RightsEpoch, Args: op.Tick(1).Args()}, nil).Bytes)
+}
+
+// signs tells whether a player's journal signs a write, on a version or on its heads.
+func (g *stage) signs(t *testing.T, p *player, version ...op.ID) bool {
+	d := g.draft("write", nil, "")
+	_, err := p.journal.AuthorAt(version, p.log.ID, &d, 1, 0, new(step.Effects))
+	if refusal := new(op.Refusal); err != nil && (!errors.As(err, &refusal) || refusal.Reason != step.RefuseRights) {
+		t.Fatal(err)
+	}
+	return err == nil
+}
+
+// TestPendingWritesCount: what is on its way to the disk has spent the quota already, as has what she wrote in a former life.
+func TestPendingWritesCount(t *testing.T) {
+	for former := range 3 {
+		g, cat := frugal(former)
+		for i := former; i < 3; i++ {
+			if got := g.signs(t, cat); got != (i < 2) {
+				t.Errorf("after %d in a former life, write %d is signed: %v", former, i, got)
+			}
 		}
+	}
+}
+
+// TestOldVersions: an edit of a named version is signed unless it would be void, or void a later write of hers.
+func TestOldVersions(t *testing.T) {
+	g, cat := frugal(2)
+	g.renew(cat)
+	if g.signs(t, cat, cat.last.ID) {
+		t.Error("it is signed, though its past has no epoch to pay for it")
+	}
+	if g.signs(t, cat, cat.log.Genesis) {
+		t.Error("it is signed, though it puts her second write beyond")
+	}
+	if !g.signs(t, cat, cat.log.Heads()...) {
+		t.Error("it is not signed after the epoch")
+	}
+	if g, cat = frugal(1); !g.signs(t, cat, cat.log.Genesis) {
+		t.Error("it is not signed, though there is room for both")
+	}
+}
+
+// TestEpochAmongManyHeads: a write follows the highest epoch, however many later heads do not.
+func TestEpochAmongManyHeads(t *testing.T) {
+	g, cat := frugal(2)
+	g.renew(cat)
+	eve := g.player("eve")
+	for ; eve.life < op.MaxDeps; eve.life++ {
+		g.receive(cat, g.sign(eve, "head", g.draft("write", nil, ""), nil).Bytes)
+	}
+	if !g.signs(t, cat) {
+		t.Fatal("it is not signed")
+	}
+	g.receive(cat, cat.journal.Pending(cat.log)[0].Bytes)
+	if e := cat.log.Entries[len(cat.log.Entries)-1]; *cat.log.Author(e) != cat.Identity() || cat.rights.IsVoid(cat.log, e.Index) {
+		t.Error("it takes no effect")
+	}
+}
+
+// flood is a ledger of writes alone.
+type flood struct {
+	listed
+	writes []op.Operation
+}
+
+func (f flood) operation(i uint32) *op.Operation { return &f.writes[i] }
+
+// BenchmarkFlood charges so many writes of one identity, each the first by (clock, id): fresh chains on the genesis, by descending id.
+// The quota is half of their bytes.
+func BenchmarkFlood(b *testing.B) {
+	for _, n := range []int{10_000, 100_000} {
+		b.Run(fmt.Sprint(n), func(b *testing.B) {
+			f, bytes := flood{writes: make([]op.Operation, n)}, make([]byte, 300)
+			for i := range f.writes {
+				f.writes[i].Bytes = bytes
+				binary.BigEndian.PutUint32(f.writes[i].ID[:], uint32(n-i))
+			}
+			for b.Loop() {
+				s := newSpace(f)
+				s.charter.Quota = uint64(n / 2 * len(bytes))
+				for i := range uint32(n) {
+					s.charge(i, &slot{})
+				}
+				if len(s.effect.changed) != n/2 {
+					b.Fatalf("%d are void", len(s.effect.changed))
+				}
+			}
+			b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N*n), "ns/write")
+		})
 	}
 }

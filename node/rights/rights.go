@@ -30,7 +30,10 @@ type Rights struct {
 // New gives the judge of a node that holds no space yet.
 func New() *Rights { return &Rights{books: map[*journal.Log]*book{}} }
 
-var _ journal.Judge = (*Rights)(nil)
+var (
+	_ journal.Judge  = (*Rights)(nil)
+	_ journal.Bursar = (*Rights)(nil)
+)
 
 // Judge implements journal.Judge: it gives "" or the reason of a refusal.
 func (r *Rights) Judge(l *journal.Log, e *journal.Entry) string {
@@ -139,14 +142,14 @@ func (r *Rights) Inspect(l *journal.Log) []byte {
 }
 
 // May tells whether an operation by an identity would be admitted if it came after all that the node holds, so that a
-// person hears of it before anything is signed. Pending are hers that are not admitted yet.
-func (r *Rights) May(l *journal.Log, identity op.Key, d *op.Draft, pending []*op.Operation) bool {
+// person hears of it before anything is signed.
+func (r *Rights) May(l *journal.Log, identity op.Key, d *op.Draft) bool {
 	b := r.book(l)
 	b.catchUp()
 	b.try()
 	defer b.forget()
 	s := &statement{author: b.number(identity)}
-	if !b.read(s, d.Kind, d.Args) || s.deed == writes && b.exhausted(s.author, pending) {
+	if !b.read(s, d.Kind, d.Args) || s.deed == writes && b.exhausted(s.author) {
 		return false
 	}
 	if s.deed == writes {

@@ -258,7 +258,7 @@ func TestStories(t *testing.T) {
 				if d.HasArg("anew") {
 					p.life, prev = p.life+1, nil
 				}
-				may := p.rights.May(p.log, p.Identity(), &draft, nil)
+				may := p.rights.May(p.log, p.Identity(), &draft)
 				o := g.sign(p, arg("name"), draft, prev)
 				said = g.receive(p, o.Bytes)
 				if ok := slices.Contains(said, arg("name")+" admitted"); ok {

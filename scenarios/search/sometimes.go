@@ -13,8 +13,8 @@ import (
 const momentPrefix = "sometimes: "
 
 // EnoughRuns is how many runs a sweep over all situations needs before a moment that it never saw is held against it: the
-// rarest kind is in one run of ten, so that all of 200 miss it at 1 in 10^9.
-const EnoughRuns = 200
+// rarest, a replayer in two spaces, is in one draw of 42, and over half of the runs are new draws: 600 miss it at about 1 in 4,000.
+const EnoughRuns = 600
 
 // moment is something that must be seen sometimes, or the sweep tests less than it seems to.
 type moment struct {
@@ -43,12 +43,16 @@ func sometimes() []moment {
 			return slices.ContainsFunc(o.Record.Faults, func(f results.Fault) bool { return f.Kind == kind && len(f.Effects) > 0 })
 		})
 	}
+	declared := map[string]bool{} // some lies are told by several kinds
 	for _, kind := range byzantine.Kinds() {
 		if slices.Contains(neverDrawn(), kind) {
 			continue
 		}
 		for _, lie := range byzantine.NewSpec(kind).Lies() {
-			add("lie "+lie+" is told", func(_ *behaviour, o *scenarios.Outcome) bool { return o.Result.Ledger.Lie(lie).Told > 0 })
+			if !declared[lie] {
+				declared[lie] = true
+				add("lie "+lie+" is told", func(_ *behaviour, o *scenarios.Outcome) bool { return o.Result.Ledger.Lie(lie).Told > 0 })
+			}
 		}
 	}
 	happens("an operation is refused", "refused:")

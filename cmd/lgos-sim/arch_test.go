@@ -49,8 +49,10 @@ func table() []row {
 		{"sim/byzantine", "a liar is a node gone wrong", []string{"=sim", "sim/byzantine", "node"}},
 		{"sim/bench", "its peers stand beside the engine, not on it", []string{"=sim", "node/step", "netsim", "sim/bench"}},
 		{"checkers", "a checker never uses the code that it judges", []string{"checkers", "=sim", "node/step", spec, "=gpu"}},
-		{"scenarios", "everything but the command", []string{"checkers", "gpu", "netsim", "node", spec, "results", "scenarios", "sim"}},
-		{"cmd/lgos-sim", "the command is thin", []string{"scenarios", "=sim", "results", "gpu"}},
+		{"scenarios", "everything but the command", []string{"checkers", "gpu", "netsim", "node", spec, "results", "scenarios", "sim", "internal"}},
+		{"internal", "it supports the tools and the project's own tests", []string{"checkers", "gpu", "netsim", "node", spec, "results", "scenarios", "sim", "internal"}},
+		{"internal/text", "it formats text and knows nothing of the simulator", nil},
+		{"cmd/lgos-sim", "the command is thin", []string{"scenarios", "=sim", "results", "gpu", "internal"}},
 		{"node", "it wires its layers and knows no harness", []string{"node"}},
 	}
 	for i, l := range layers {

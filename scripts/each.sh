@@ -7,7 +7,7 @@ cd "$(dirname "$0")/.."
 command=$1 nodes=$2 sim=${SIM:-bin/lgos-sim}
 shift 2
 
-names=$($sim list | awk '/^[a-z]/ && $1 != "two-writers" { print $1 }')
+names=$($sim list --names | grep -vx two-writers)
 if [ "$command" = run ]; then
   exec $sim run $names two-writers:8 --nodes "$nodes" "$@"
 fi

@@ -36,7 +36,7 @@ func TestEachScript(t *testing.T) {
 	root := t.TempDir() // the script works beside its own folder
 	for file, text := range map[string]string{
 		"scripts/each.sh": string(b),
-		"bin/lgos-sim":    "#!/usr/bin/env bash\nif [ $1 = list ]; then printf 'a  x\\ntwo-writers  y\\nb  z\\n'; else echo \"$@\"; [ $2 != two-writers ]; fi\n",
+		"bin/lgos-sim":    "#!/usr/bin/env bash\nif [ $1 = list ]; then printf 'a\\ntwo-writers\\nb\\n'; else echo \"$@\"; [ $2 != two-writers ]; fi\n",
 	} {
 		file = filepath.Join(root, file)
 		if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {

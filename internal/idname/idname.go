@@ -1,0 +1,140 @@
+// Package idname turns the numeric ids of a node's timers, commits, jobs and requests into readable names.
+//
+// Each layer of the node puts a letter in the top byte of its ids, so that they print as numbers such as
+// 5404319552844595202. The names are for display only: digests, records and the default output of trace keep the
+// numbers. A name is always one word, and an id that is not recognized is printed as its number.
+package idname
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// schedulerJobs names the scheduler's timers, in the order of the kernel.Job constants in node/node.go.
+var schedulerJobs = []struct{ constant, name string }{
+	{"compareHeads", "compare-heads"},
+	{"keepLinks", "maintain-connections"},
+	{"flushDisk", "flush-disk"},
+	{"repairCauses", "fetch-missing-dependencies"},
+	{"askReceipts", "request-receipts"},
+	{"showViews", "refresh-views"},
+	{"keepCaches", "write-caches"},
+	{"sendBatch", "send-announcements"},
+	{"askOverdue", "request-overdue-operations"},
+	{"tendViews", "maintain-membership"},
+	{"pinBeacons", "connect-to-beacons"},
+	{"paceRounds", "retry-remote-reads"},
+	{"probeBeacons", "probe-beacons"},
+	{"shareKeys", "share-keys"},
+}
+
+// split returns the layer's letter and the rest of an id.
+func split(id uint64) (layer byte, n uint64) { return byte(id >> 56), id & (1<<56 - 1) }
+
+// Timer names a timer, for example "flush-disk".
+func Timer(id step.TimerID) string {
+	switch layer, n := split(uint64(id)); {
+	case layer == 'K' && n < uint64(len(schedulerJobs)):
+		return schedulerJobs[n].name
+	case layer == 'C' && n == 1:
+		return "compute-deadline"
+	case layer == 'S' && n == 1<<32:
+		return "signaling-offer"
+	case layer == 'S' && n < 1<<32:
+		return fmt.Sprintf("signaling-service#%d", n+1)
+	case layer == 'Z' && n == 0:
+		return "byzantine-action"
+	case layer == 'Z':
+		return fmt.Sprintf("byzantine-action#%d", n)
+	}
+	return strconv.FormatUint(uint64(id), 10)
+}
+
+// singleCommits names the commits that always have the same id, by their layer's letter.
+var singleCommits = map[byte]string{'K': "device-key", 'R': "compute-consent", 'B': "beacon-complete", 'Y': "priority-subgraph"}
+
+// Commit names a disk commit by what it writes, for example "journal#12".
+func Commit(id uint64) string {
+	switch layer, n := split(id); {
+	case layer == 'J':
+		return fmt.Sprintf("journal#%d", n)
+	case n == 0 && singleCommits[layer] != "":
+		return singleCommits[layer]
+	}
+	return strconv.FormatUint(id, 10)
+}
+
+// Job names a compute job, for example "compute#3".
+func Job(id uint64) string {
+	if layer, n := split(id); layer == 'C' {
+		return fmt.Sprintf("compute#%d", n)
+	}
+	return strconv.FormatUint(id, 10)
+}
+
+// Request names a request by its sender. "client7#2" is the second request of the seventh client.
+func Request(id uint64) string {
+	switch layer, n := split(id); {
+	case layer == 'C':
+		return fmt.Sprintf("compute#%d", n)
+	case layer == 'P' && n == 0:
+		return "replication"
+	case layer == 0 && n>>32 > 0:
+		return fmt.Sprintf("client%d#%d", n>>32, uint32(n))
+	}
+	return strconv.FormatUint(id, 10)
+}
+
+// Line replaces the event's id by its name in line, which is sim.FormatEvent's text for e or a part of that text.
+func Line(e *sim.Event, line string) string {
+	word, id, name := subject(e)
+	if word == "" {
+		return line
+	}
+	return strings.Replace(line, word+" "+strconv.FormatUint(id, 10), word+" "+name, 1)
+}
+
+// subject returns the id that an event is about, its name, and the word before it in sim.FormatEvent's text.
+func subject(e *sim.Event) (word string, id uint64, name string) {
+	if e.What != "" {
+		return "", 0, ""
+	}
+	switch x := e.Effect.(type) {
+	case nil:
+		return inputSubject(e.Input)
+	case *step.SetTimer:
+		return "timer", uint64(x.ID), Timer(x.ID)
+	case *step.Commit:
+		return "commit", x.ID, Commit(x.ID)
+	case *step.Run:
+		return "run", x.ID, Job(x.ID)
+	case *step.Reply:
+		return "reply", x.Request, Request(x.Request)
+	case *step.Note:
+		if x.Kind == step.NoteAuthored && x.N >= 0 {
+			return " n", uint64(x.N), Request(uint64(x.N))
+		}
+	}
+	return "", 0, ""
+}
+
+func inputSubject(in step.Input) (word string, id uint64, name string) {
+	switch x := in.(type) {
+	case *step.Timer:
+		return "timer", uint64(x.ID), Timer(x.ID)
+	case *step.Committed:
+		if x.Err != 0 {
+			return "commit", x.ID, Commit(x.ID)
+		}
+		return "committed", x.ID, Commit(x.ID)
+	case *step.JobDone:
+		return "job", x.ID, Job(x.ID)
+	case *step.Request:
+		return "request", x.ID, Request(x.ID)
+	}
+	return "", 0, ""
+}

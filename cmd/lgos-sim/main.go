@@ -111,7 +111,7 @@ Exit codes: 0 pass, 1 fail, 2 vacuous, unknown or invalid, 3 usage or set-up.`,
 		return fmt.Errorf("--%s %s is not %s", bad[2], bad[1], want)
 	})
 	root.CompletionOptions.HiddenDefaultCmd = true
-	root.AddCommand(newList(), newDescribe(), newRun(), newReplay(), newTrace(), newQuery(), newExplain(), newTwice(), newDevices(), newVersion(), newGPUWorker())
+	root.AddCommand(newList(), newDescribe(), withVerbose(newRun()), withVerbose(newReplay()), newTrace(), newQuery(), newExplain(), newTwice(), newDevices(), newVersion(), newGPUWorker())
 	root.AddCommand(tools()...)
 	return root
 }

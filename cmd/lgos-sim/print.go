@@ -7,22 +7,37 @@ import (
 	"strings"
 	"time"
 
+	"github.com/spf13/cobra"
 	"golang.org/x/term"
 
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// warningsShown is how many warnings a run prints.
+// warningsShown is how many warnings the detailed output prints.
 const warningsShown = 4
 
-// printer writes what people read.
+// printer writes human-readable output.
 type printer struct {
 	io.Writer
-	colour bool
+	colour  bool
+	verbose bool // print runs in detail instead of as a summary
 }
 
 func newPrinter(w io.Writer) *printer {
-	return &printer{w, isTerminal(w) && os.Getenv("NO_COLOR") == "" && os.Getenv("TERM") != "dumb"}
+	return &printer{Writer: w, colour: isTerminal(w) && os.Getenv("NO_COLOR") == "" && os.Getenv("TERM") != "dumb"}
+}
+
+// withVerbose adds -v to a command that prints runs with printerOf.
+func withVerbose(cmd *cobra.Command) *cobra.Command {
+	cmd.Flags().BoolP("verbose", "v", false, "print each checker's counters and each fault's effects")
+	return cmd
+}
+
+// printerOf returns a printer for the command's output that honours its -v flag.
+func printerOf(cmd *cobra.Command) *printer {
+	p := newPrinter(cmd.OutOrStdout())
+	p.verbose, _ = cmd.Flags().GetBool("verbose") // false for a command without the flag
+	return p
 }
 
 func isTerminal(w io.Writer) bool {
@@ -51,11 +66,23 @@ func (p *printer) mark(o results.Outcome, n int) string {
 	return "\x1b[" + code + "m" + text + "\x1b[0m"
 }
 
-// run prints a run whole.
+// run prints the result of one run. Tools parse its digest and replay lines.
 func (p *printer) run(r *results.Record, replay string) {
+	if p.verbose {
+		p.details(r)
+	} else {
+		p.summary(r)
+	}
+	p.row("cost    ", cost(r, p.verbose))
+	p.row("digest  ", r.Digest)
+	fmt.Fprintln(p, "replay  "+replay)
+}
+
+// details prints every checker's counters and every fault kind's effects, failures first.
+func (p *printer) details(r *results.Record) {
 	var cast []string
 	for _, c := range r.Cast {
-		if c.N > 0 && !strings.Contains(c.Name, ": ") { // what is counted by strategy and by kind is in the record
+		if c.N > 0 && !strings.Contains(c.Name, ": ") { // counts by strategy and by kind are only in the record
 			cast = append(cast, c.Name+" ×"+results.Integer(c.N))
 		}
 	}
@@ -63,7 +90,8 @@ func (p *printer) run(r *results.Record, replay string) {
 		p.row("  cast    ", strings.Join(cast, ", "))
 	}
 	grades := r.Grades()
-	for i, v := range r.Verdicts {
+	for _, i := range worstFirst(r, grades) {
+		v := r.Verdicts[i]
 		why := v.Why
 		if grades[i].Outcome == results.Pass && v.Outcome != results.Pass {
 			why = grades[i].Why
@@ -87,9 +115,7 @@ func (p *printer) run(r *results.Record, replay string) {
 		}
 		p.row(fmt.Sprintf("  fault   %-12s %9s  ", s.Kind, fmt.Sprintf("×%d", s.Windows)), text)
 	}
-	for _, f := range r.Published {
-		p.row("  paper   ", fmt.Sprintf("%s: %.6g here, %.6g in %s", f.Name, f.Ours, f.Theirs, f.Source))
-	}
+	p.published(r)
 	for i, w := range r.Warnings {
 		if i == warningsShown && len(r.Warnings) > i+1 {
 			p.row("  warning ", fmt.Sprintf("and %d more, in the record", len(r.Warnings)-i))
@@ -106,9 +132,13 @@ func (p *printer) run(r *results.Record, replay string) {
 		text = "as expected: " + r.Why
 	}
 	p.row(p.mark(g.Outcome, 8), text)
-	p.row("cost    ", cost(r))
-	p.row("digest  ", r.Digest)
-	fmt.Fprintln(p, "replay  "+replay)
+}
+
+// published prints this run's metrics beside those of the paper that the scenario reproduces.
+func (p *printer) published(r *results.Record) {
+	for _, f := range r.Published {
+		p.row("  paper   ", fmt.Sprintf("%s: %.6g here, %.6g in %s", f.Name, f.Ours, f.Theirs, f.Source))
+	}
 }
 
 // head prints what is about to run.
@@ -116,11 +146,11 @@ func (p *printer) head(r string, nodes int, device string) {
 	fmt.Fprintf(p, "%s · %s nodes · device %s\n", r, results.Integer(nodes), device)
 }
 
-// cost says what a run took.
-func cost(r *results.Record) string {
+// cost describes the resources that a run used. The verbose form adds rates and the name of the adapter.
+func cost(r *results.Record, verbose bool) string {
 	wall := time.Duration(r.Cost.Wall).Seconds()
 	text := fmt.Sprintf("%s events, %s virtual in %s", results.Integer(r.Events), results.Span(r.Virtual), results.Span(r.Cost.Wall))
-	if wall > 0 {
+	if verbose && wall > 0 {
 		text += fmt.Sprintf(" (%s×, %s events/s)", results.Figure(time.Duration(r.Virtual).Seconds()/wall), short(float64(r.Events)/wall))
 	}
 	if r.Cost.Peak > 0 {
@@ -128,14 +158,14 @@ func cost(r *results.Record) string {
 	}
 	if r.Device.Name != "" {
 		text += ", device " + r.Device.Name
-		if r.Device.Adapter != "" && r.Device.Name != "cpu" {
+		if verbose && r.Device.Adapter != "" && r.Device.Name != "cpu" {
 			text += " (" + r.Device.Adapter + ")"
 		}
 	}
 	return text
 }
 
-// line prints a run of a sweep, and what went wrong.
+// line prints one of several runs in a line, followed by its problems.
 func (p *printer) line(r *results.Record, replay string) {
 	g := r.Grade()
 	fmt.Fprintf(p, "%s %-26s %6s nodes  digest %.12s  %8s  %s\n", p.mark(g.Outcome, 7), r.Name(), results.Integer(r.Nodes), r.Digest, results.Span(r.Cost.Wall), short(float64(r.Events))+" events")
@@ -150,7 +180,7 @@ func (p *printer) line(r *results.Record, replay string) {
 	fmt.Fprintln(p, "        replay  "+replay)
 }
 
-// short writes a count with three digits and a unit.
+// short formats a count with three significant digits and an SI prefix.
 func short(v float64) string {
 	switch {
 	case v >= 1e9:

@@ -10,7 +10,13 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// meter shows how far runs are. Lines for people go through it, so that they and the bars do not write over each other.
+// firstProgress is how long a run stays silent when its output is not a terminal.
+const firstProgress = 20 * time.Second
+
+// nextGap lengthens the pause between progress lines, so that a log stays short. The cap keeps CI services from killing a silent job.
+func nextGap(gap time.Duration) time.Duration { return min(4*gap, 5*time.Minute) }
+
+// meter shows the progress of runs. Other output goes through it, so that text and progress bars do not overwrite each other.
 type meter interface {
 	io.Writer
 	// Start begins a run; update is called as it goes on, done when it has ended.
@@ -26,11 +32,11 @@ func (s pace) text(p sim.Progress) string {
 	return fmt.Sprintf("%.1f of %.1f s virtual · %s events/s · %s× real time", p.At.Seconds(), p.End.Seconds(), short(float64(p.Events)/wall), results.Figure(p.At.Seconds()/wall))
 }
 
-// plainMeter prints a line now and then, where there is no terminal.
+// plainMeter prints progress lines at growing intervals, for output that is not a terminal.
 type plainMeter struct {
 	mu    sync.Mutex
 	w     io.Writer
-	every time.Duration // 0 is silence
+	every time.Duration // delay of the first line; 0 prints none
 }
 
 func (m *plainMeter) Write(b []byte) (int, error) {
@@ -41,10 +47,11 @@ func (m *plainMeter) Write(b []byte) (int, error) {
 
 func (m *plainMeter) Start(name string) (func(sim.Progress), func()) {
 	s := pace{time.Now()}
-	next := s.began.Add(m.every)
+	gap, next := m.every, s.began.Add(m.every)
 	return func(p sim.Progress) {
 		if now := time.Now(); m.every > 0 && now.After(next) {
-			next = now.Add(m.every)
+			gap = nextGap(gap)
+			next = now.Add(gap)
 			fmt.Fprintf(m, "  %s: %s\n", name, s.text(p))
 		}
 	}, func() {}

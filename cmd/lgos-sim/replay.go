@@ -85,7 +85,7 @@ func (f *replayFlags) run(cmd *cobra.Command, arg string) error {
 	if err != nil {
 		return err
 	}
-	p := newPrinter(cmd.OutOrStdout())
+	p := printerOf(cmd)
 	p.run(&o.Record, "lgos-sim replay "+arg)
 	if t.record == nil {
 		if g := o.Record.Grade(); g.Outcome != results.Pass {

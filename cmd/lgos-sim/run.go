@@ -125,12 +125,12 @@ func (f *runFlags) run(cmd *cobra.Command, args []string) error {
 	}
 	defer f.collect(jobs, set.Limits.MaxMem)()
 	set.Stop = interrupted(cmd.Context())
-	every := 5 * time.Second
+	every := firstProgress
 	if several {
 		every = 0
 	}
 	m := newMeter(cmd.OutOrStdout(), every)
-	p := newPrinter(cmd.OutOrStdout())
+	p := printerOf(cmd)
 	p.Writer = m
 	if !several {
 		set.Ready = func(nodes int) {
@@ -140,6 +140,9 @@ func (f *runFlags) run(cmd *cobra.Command, args []string) error {
 	ends := f.sweep(cmd.Context(), jobs, set, m, func(j job, o *scenarios.Outcome) done { return f.save(j, o, out, several) }, func(d done) {
 		if several && d.record != nil {
 			p.line(d.record, d.replay)
+			if p.verbose {
+				p.details(d.record)
+			}
 		}
 	})
 	m.Close()

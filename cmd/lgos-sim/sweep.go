@@ -88,7 +88,7 @@ all situations with 200 runs or more, something never seen that must be seen som
 }
 
 func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
-	p := newPrinter(cmd.OutOrStdout())
+	p := printerOf(cmd)
 	if f.history {
 		return f.past(p)
 	}

@@ -6,5 +6,5 @@ import "github.com/spf13/cobra"
 
 // tools are the commands that search, measure and serve.
 func tools() []*cobra.Command {
-	return []*cobra.Command{newSweep(), newWorker(), newCI(), newShrink(), newView(), newMutants(), newBench()}
+	return []*cobra.Command{withVerbose(newSweep()), newWorker(), newCI(), newShrink(), newView(), newMutants(), newBench()}
 }

@@ -1,0 +1,153 @@
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/results"
+)
+
+// properties says in a few words what each checker verifies. A line of the summary has room for 52 characters.
+var properties = map[string]string{
+	"convergence":     "honest nodes reach the same state",
+	"policy":          "only authorized operations take effect",
+	"agreement":       "honest nodes accept and reject the same operations",
+	"no-framing":      "no honest device is blamed for a fork",
+	"evidence":        "proof of a fork reaches every honest node",
+	"compute":         "accepted compute results are correct",
+	"delivery":        "operations reach every honest replica in time",
+	"durability":      "writes confirmed as durable are not lost",
+	"overlay":         "honest nodes stay connected to each other",
+	"eclipse":         "Byzantine peers isolate no more nodes than expected",
+	"conservation":    "broadcasts stay within their traffic budget",
+	"reconciliation":  "nodes that catch up get exactly what they lack",
+	"bounds":          "connections, queues and timers stay within limits",
+	"signaling":       "connection offers arrive unaltered",
+	"availability":    "requests are served when a quorum is reachable",
+	"linearizability": "quorum reads and writes are linearizable",
+	"confidentiality": "sealed data is readable only by members",
+}
+
+// summary prints the short form of a run: every problem in full, then one line per remaining checker, one for all faults,
+// and the outcome.
+func (p *printer) summary(r *results.Record) {
+	grades := r.Grades()
+	run := grades[len(grades)-1]
+	if run.Outcome != results.Pass {
+		p.row(p.mark(run.Outcome, 8), run.Why)
+	}
+	var failed []string
+	for _, i := range worstFirst(r, grades) {
+		v, g := r.Verdicts[i], grades[i]
+		head := func(mark string) string { return fmt.Sprintf("  %s %-15s  ", mark, v.Checker) }
+		switch {
+		case v.Outcome == results.Unknown && r.Cut != "":
+			p.row(head(p.mark(v.Outcome, 7)), "undecided when the run stopped ("+plural(v.Checked, "check")+")")
+		case g.Outcome != results.Pass:
+			p.row(p.mark(g.Outcome, 8), v.Checker+": "+g.Why)
+			if v.Event != "" {
+				fmt.Fprintf(p, "        first at event %s\n", v.Event)
+			}
+			if g.Outcome == results.Fail {
+				failed = append(failed, v.Checker)
+			}
+		case v.Outcome == results.Fail: // the scenario expects it
+			p.row(head(p.mark(v.Outcome, 7)), g.Why)
+		case v.Outcome == results.Vacuous:
+			p.row(head("waived "), "nothing to check: "+v.Waived)
+		default:
+			p.row(head(p.mark(v.Outcome, 7)), cmp.Or(properties[v.Checker], "no violation found")+" ("+plural(v.Checked, "check")+")")
+		}
+	}
+	p.row("  faults  ", faultSummary(r))
+	p.published(r)
+	switch n := len(r.Warnings); {
+	case n == 1:
+		p.row("  warning ", r.Warnings[0])
+	case n > 1:
+		p.row("  warning ", plural(n, "warning")+"; -v prints them")
+	}
+	if r.Cut != "" && run.Why != r.Cut {
+		p.row("  cut     ", r.Cut)
+	}
+	p.row(p.mark(r.Grade().Outcome, 8), conclusion(r, failed))
+}
+
+// worstFirst orders the indexes of the verdicts: unexpected outcomes from worst to best, expected failures, the rest.
+func worstFirst(r *results.Record, grades []results.Grade) []int {
+	order := make([]int, len(r.Verdicts))
+	for i := range order {
+		order[i] = i
+	}
+	rank := func(i int) int {
+		n := 2 * slices.Index(results.Outcomes(), grades[i].Outcome)
+		if r.Verdicts[i].Outcome == results.Fail {
+			n++
+		}
+		return n
+	}
+	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(rank(b), rank(a)) })
+	return order
+}
+
+// conclusion explains the outcome of a run in one line. The reasons were printed above it.
+func conclusion(r *results.Record, failed []string) string {
+	switch outcome := r.Grade().Outcome; {
+	case outcome == results.Pass && len(r.Expect) > 0:
+		return "as expected: " + strings.ReplaceAll(strings.Join(r.Expect, ", "), "fail ", "") + " failed, and every other checker passed"
+	case outcome == results.Pass:
+		return r.Why
+	case r.Broke != "":
+		return "a process panicked or an invariant of the simulator broke"
+	case len(failed) > 0:
+		return fmt.Sprintf("%d of %s failed: %s", len(failed), plural(len(r.Verdicts), "checker"), strings.Join(failed, ", "))
+	case outcome == results.Invalid:
+		return "the run did not exercise everything that its scenario describes"
+	case outcome == results.Vacuous:
+		return "a checker had nothing to check, and the scenario does not waive it"
+	case r.Cut != "":
+		return "the run stopped before the checkers could decide"
+	}
+	return r.Grade().Why
+}
+
+// faultSummary describes all faults and Byzantine nodes in one line, with as many names of fault kinds as fit.
+func faultSummary(r *results.Record) string {
+	var kinds []string
+	injected := 0
+	for _, s := range results.SumFaults(r.Faults, r.Virtual) {
+		if n := s.Windows - s.Ahead; n > 0 {
+			injected += n
+			kinds = append(kinds, s.Kind)
+		}
+	}
+	byzantine := ""
+	for _, c := range r.Cast {
+		if c.Name == "liars" && c.N > 0 {
+			byzantine = "; " + plural(int(c.N), "Byzantine node")
+		}
+	}
+	if injected == 0 {
+		return "none injected" + byzantine
+	}
+	for shown := len(kinds); ; shown-- {
+		names := strings.Join(kinds[:shown], ", ")
+		if shown < len(kinds) {
+			names += " and " + plural(len(kinds)-shown, "more kind")
+		}
+		text := fmt.Sprintf("%s injected (%s)%s", results.Integer(injected), names, byzantine)
+		if shown == 1 || results.Width("  faults  "+text) <= results.Columns {
+			return text
+		}
+	}
+}
+
+// plural formats a count with a regular noun: "1 check", "1,200 checks".
+func plural(n int, noun string) string {
+	if n != 1 {
+		noun += "s"
+	}
+	return results.Integer(n) + " " + noun
+}

@@ -1,0 +1,116 @@
+package main
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios/search"
+)
+
+// mainJobRecord has the shape of a passing main job on a GPU, with counts larger than a real one has.
+func mainJobRecord() *results.Record {
+	r := &results.Record{
+		Outcome: results.Pass, Why: "every checker passed", Digest: strings.Repeat("5", 64), Events: 123_456_789, Virtual: results.Seconds(155 * time.Second),
+		Cost:   results.Cost{Wall: results.Seconds(123 * time.Second), Peak: 2_345_000_000},
+		Device: results.Device{Name: "webgpu", Adapter: "llvmpipe (LLVM 15.0.6, 256 bits) + ONNX Runtime 1.24.3"},
+		Cast:   []results.Count{{Name: "liars", N: 1350}},
+	}
+	for _, name := range strings.Fields("convergence policy agreement no-framing evidence compute delivery durability overlay conservation reconciliation bounds") {
+		r.Verdicts = append(r.Verdicts, results.Verdict{Checker: name, Outcome: results.Pass, Checked: 123_456_789, Why: "counters of " + name})
+	}
+	for _, kind := range strings.Fields("duplicate tab-crash clock-jump lost-disk partition torn-step lossy power-loss corrupt") {
+		r.Faults = append(r.Faults, results.Fault{Kind: kind, Effects: []results.Count{{Name: "packets lost", N: 7}}})
+	}
+	return r
+}
+
+func printed(r *results.Record, verbose bool) string {
+	var b strings.Builder
+	(&printer{Writer: &b, verbose: verbose}).run(r, "lgos-sim run all-at-once")
+	return b.String()
+}
+
+func TestSummaryOfMainJob(t *testing.T) {
+	text := printed(mainJobRecord(), false)
+	if got, want := strings.Count(text, "\n"), 12+5; got != want { // faults, outcome, cost, digest, replay
+		t.Errorf("%d lines, want %d:\n%s", got, want, text)
+	}
+	for _, want := range []string{"honest nodes reach the same state (123,456,789 checks)", "  faults  9 injected (duplicate, ", "more kinds); 1,350 Byzantine nodes", "device webgpu\n"} {
+		if !strings.Contains(text, want) {
+			t.Errorf("missing %q:\n%s", want, text)
+		}
+	}
+	for _, detail := range []string{"counters of policy", "7 packets lost", "llvmpipe"} {
+		if strings.Contains(text, detail) || !strings.Contains(printed(mainJobRecord(), true), detail) {
+			t.Errorf("%q must be printed with -v, and only then", detail)
+		}
+	}
+}
+
+func TestEveryCheckerHasAProperty(t *testing.T) {
+	for _, name := range search.Judges() {
+		if n := results.Width(properties[name]); n == 0 || n > 52 {
+			t.Errorf("properties[%q] has %d characters, want 1 to 52", name, n)
+		}
+	}
+}
+
+// TestSummaryPutsProblemsFirst checks the first line and the conclusion for every way in which a run can end.
+func TestSummaryPutsProblemsFirst(t *testing.T) {
+	last := func(r *results.Record, o results.Outcome, why string) *results.Verdict {
+		v := &r.Verdicts[len(r.Verdicts)-1]
+		v.Outcome, v.Why, r.Outcome = o, why, o
+		return v
+	}
+	for _, c := range []struct {
+		name         string
+		edit         func(*results.Record)
+		first, later string
+	}{
+		{"failure", func(r *results.Record) { last(r, results.Fail, "host 3 has 900 timers").Event = "2s/3/4.0" },
+			"fail    bounds: host 3 has 900 timers\n        first at event 2s/3/4.0\n", "\nfail    1 of 12 checkers failed: bounds\n"},
+		{"expected failure", func(r *results.Record) { last(r, results.Fail, "too many"); r.Expect = []string{"fail bounds"} },
+			"  fail    bounds           expected to fail, and it did: too many\n", "\npass    as expected: bounds failed"},
+		{"missing failure", func(r *results.Record) { r.Expect = []string{"fail bounds"} }, "fail    bounds: expected to fail, but", "\nfail    1 of 12"},
+		{"vacuous", func(r *results.Record) { last(r, results.Vacuous, "no connections") }, "vacuous bounds: no connections\n", "\nvacuous a checker had nothing"},
+		{"waived", func(r *results.Record) { last(r, results.Vacuous, "").Waived = "one host"; r.Outcome = results.Pass },
+			"  pass    convergence", "\n  waived  bounds           nothing to check: one host\n"},
+		{"invalid", func(r *results.Record) { r.Outcome, r.Why = results.Invalid, "no effect at all: lossy" }, "invalid no effect at all: lossy\n", "\ninvalid the run did not"},
+		{"panic", func(r *results.Record) {
+			r.Outcome, r.Why, r.Broke = results.Fail, "host 2 panicked", "host 2 panicked"
+		}, "fail    host 2 panicked\n", "\nfail    a process panicked"},
+		{"stopped", func(r *results.Record) { last(r, results.Unknown, ""); r.Why, r.Cut = "interrupted", "interrupted" },
+			"unknown interrupted\n  unknown bounds           undecided", "\nunknown the run stopped"},
+	} {
+		r := mainJobRecord()
+		c.edit(r)
+		if text := printed(r, false); !strings.HasPrefix(text, c.first) || !strings.Contains(text, c.later) {
+			t.Errorf("%s: want %q first and then %q:\n%s", c.name, c.first, c.later, text)
+		}
+	}
+}
+
+func TestVerboseFlag(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), "run")
+	const detail = "states compared"
+	if text := run(t, dir, "calm-day", "-v"); !strings.Contains(text, detail) {
+		t.Errorf("run -v lacks %q:\n%s", detail, text)
+	}
+	if brief, full := must(t, "replay", dir), must(t, "replay", dir, "-v"); strings.Contains(brief, detail) || !strings.Contains(full, detail) {
+		t.Errorf("replay:\n%s\nreplay -v:\n%s", brief, full)
+	}
+}
+
+// TestProgressBacksOff checks that progress lines leave room for the summary, and never pause long enough for CI to time out.
+func TestProgressBacksOff(t *testing.T) {
+	lines, gap := 0, firstProgress
+	for at := gap; at < 10*time.Minute; at += gap {
+		lines, gap = lines+1, nextGap(gap)
+	}
+	if lines > 3 || nextGap(gap) > 5*time.Minute {
+		t.Errorf("%d progress lines in ten minutes, then one every %v", lines, nextGap(gap))
+	}
+}

@@ -2,7 +2,8 @@ package scenarios
 
 import "slices"
 
-// All lists every scenario. A new one is a value in a file of its family, and a word here.
+// All lists every scenario. To add one, write a function in the file of its family, call it here, and give it a topic
+// in internal/catalog. The first sentence of its description must fit on one line of `lgos-sim list`.
 func All() []Scenario {
 	return append(portable(),
 		twoWriters(),
@@ -20,7 +21,7 @@ func All() []Scenario {
 	)
 }
 
-// Portable tells whether the scenario of a name holds under kernel=2 as well: it needs none of the protocols that came later.
+// Portable reports whether the named scenario also passes with --set kernel=2, because it needs no later protocol.
 func Portable(name string) bool {
 	return slices.ContainsFunc(portable(), func(s Scenario) bool { return s.Name == name })
 }
@@ -34,7 +35,7 @@ func portable() []Scenario {
 	}
 }
 
-// Find finds a scenario by name.
+// Find returns the built-in scenario with the given name.
 func Find(name string) (Scenario, bool) {
 	all := All()
 	i := slices.IndexFunc(all, func(s Scenario) bool { return s.Name == name })

@@ -32,8 +32,9 @@ func switchedOff(begin, end time.Duration, groups ...string) Fault {
 }
 
 // beaconLoss has the three kinds of spaces. Its beacons die within the flurries of the work.
+// It covers REP-1, REP-3, REP-5.
 func beaconLoss() Scenario {
-	s := beaconed("beacon-loss", "Beacons of a personal space, a project and a guild die amid writes, never a majority: all is served, and quorum reads are linearizable (REP-1, REP-3, REP-5).")
+	s := beaconed("beacon-loss", "A minority of the beacons lose power during writes, again and again. A personal space, a project and a guild must stay available, and quorum reads linearizable.")
 	s.Duration, s.Spaces = 40*time.Second, []string{"personal", "project", "guild"}
 	s.Groups = append(s.Groups, beacons("fourth", 1), beacons("fifth", 1))
 	s.Placements = append(s.Placements,
@@ -47,8 +48,9 @@ func beaconLoss() Scenario {
 }
 
 // beaconAmnesia wipes a beacon while the only other one that has the newest writes is away, and later rests on it.
+// It covers REP-2, REP-3, REP-5.
 func beaconAmnesia() Scenario {
-	s := beaconed("beacon-amnesia", "A beacon loses its disk while all others who know what it said are cut off: it is silent until it has that again, and then serves (REP-2, REP-3, REP-5).")
+	s := beaconed("beacon-amnesia", "A beacon loses its disk and is cut off from those that know its writes. It must stay out of quorums until it has recovered them.")
 	s.Duration = 80 * time.Second
 	s.Groups = []Group{owners(), {Name: "people", Role: "member"}, {Name: "remote", Count: 6, Role: "member"}, beacons("first", 1), beacons("second", 1), beacons("third", 1)}
 	s.Placements[0].On = []string{"first", "second", "third"}
@@ -62,14 +64,16 @@ func beaconAmnesia() Scenario {
 	return s
 }
 
+// allBeaconsDown covers REP-2, REP-5, VM-9.
 func allBeaconsDown() Scenario {
-	s := beaconed("all-beacons-down", "All beacons lose power: people go on writing and reading locally, quorum reads are unknown, and all becomes durable when they are back (REP-2, REP-5, VM-9).")
+	s := beaconed("all-beacons-down", "All beacons lose power while clients keep reading and writing locally. Quorum reads return unknown, and writes must become durable when the beacons return.")
 	s.Faults = []Fault{switchedOff(10300*time.Millisecond, 28*time.Second, "first", "others")}
 	return s
 }
 
+// allClientsClosed covers REP-1.
 func allClientsClosed() Scenario {
-	s := beaconed("all-clients-closed", "All who wrote close their tabs, and then others open theirs, who have seen nothing: they read the space from its beacons (REP-1).")
+	s := beaconed("all-clients-closed", "All writers go offline, and new clients read the space from its beacons.")
 	s.Groups = append(s.Groups, Group{Name: "visitors", Count: 6, Role: "guest"})
 	s.Work = []Work{
 		{&workload.Quorum{Groups: []string{"people"}, Authors: 30, Operations: 200, Reads: 0.3, End: 15 * time.Second}},
@@ -79,16 +83,18 @@ func allClientsClosed() Scenario {
 	return s
 }
 
+// minority covers REP-5.
 func minority() Scenario {
-	s := beaconed("minority", "One beacon of three is cut off with a quarter of the people: they write locally and their quorum reads are unknown, while the others are served (REP-5).")
+	s := beaconed("minority", "One of three beacons is partitioned off with a quarter of the clients. Those clients write locally and their quorum reads return unknown; the majority must be served.")
 	s.Groups = append(s.Groups, Group{Name: "few", Share: 0.25, Role: "member"})
 	s.Work = append(s.Work, Work{&workload.Quorum{Groups: []string{"few"}, Authors: 10, Operations: 120, Reads: 0.65}})
 	s.Faults = []Fault{{&fault.PartitionSpec{Who: fault.Who{Groups: []string{"few", "first"}}, When: between(10300*time.Millisecond, 30*time.Second)}}}
 	return s
 }
 
+// spaceMigration covers REP-2, REP-5.
 func spaceMigration() Scenario {
-	s := beaconed("space-migration", "A dead beacon is replaced by an empty one; then the space moves to three others, and all former ones are switched off, while people write and read (REP-2, REP-5).")
+	s := beaconed("space-migration", "A dead beacon is replaced, then the space moves to three new beacons. The old beacons are switched off while clients read and write.")
 	s.Duration = 70 * time.Second
 	s.Groups = append(s.Groups, beacons("spare", 1), beacons("new", 3))
 	s.Work = append(s.Work,
@@ -116,8 +122,9 @@ func guarded(name, about string) Scenario {
 	return s
 }
 
+// beaconReplacement covers REP-2, REP-3, REP-5.
 func beaconReplacement() Scenario {
-	s := guarded("beacon-replacement", "Two beacons of three die for good, one after the other. Nobody asks: the owners' nodes put spares in their places, the second of which was empty, and all is served (REP-2, REP-3, REP-5).")
+	s := guarded("beacon-replacement", "Two of three beacons fail permanently, one after the other. The owners' nodes must replace them with spares automatically; the second spare starts empty.")
 	s.Duration = 76 * time.Second
 	s.Faults = []Fault{
 		switchedOff(3300*time.Millisecond, s.Duration, "first"),
@@ -126,8 +133,9 @@ func beaconReplacement() Scenario {
 	return s
 }
 
+// twoBeaconsDie covers REP-2.
 func twoBeaconsDie() Scenario {
-	s := guarded("two-beacons-die", "Two beacons of seven die within one long silence, and a third restarts: each of the two is replaced when its own silence is over, and the third stays (REP-2).")
+	s := guarded("two-beacons-die", "Two of seven beacons fail permanently, and a third restarts. Each failed beacon must be replaced after its own timeout, and the third must stay.")
 	s.Duration = 82 * time.Second
 	s.Groups = append(s.Groups, beacons("others", 4), beacons("idle", 1))
 	p := &s.Placements[0]
@@ -143,8 +151,9 @@ func twoBeaconsDie() Scenario {
 	return s
 }
 
+// falseSuspicion covers REP-2, REP-5.
 func falseSuspicion() Scenario {
-	s := guarded("false-suspicion", "Each of two owners loses sight of another beacon, and both replace theirs at once, while all others still use them: quorum reads stay linearizable (REP-2, REP-5).")
+	s := guarded("false-suspicion", "Two owners each lose contact with a different live beacon and replace it. Other clients still use those beacons, and quorum reads must stay linearizable.")
 	s.Duration = 45 * time.Second
 	for _, pair := range [][]string{{"anna", "first"}, {"boris", "second"}} {
 		s.Faults = append(s.Faults, Fault{&fault.PartialSpec{Who: fault.Who{Groups: pair[:1]}, To: pair[1:], When: between(8*time.Second, 40*time.Second)}})
@@ -152,8 +161,9 @@ func falseSuspicion() Scenario {
 	return s
 }
 
+// wideGraph covers REP-4.
 func wideGraph() Scenario {
-	s := base("wide-graph", "Each host holds one space of 56 and has room for about one more; queries across several fetch them from their holders, of whom some go offline (REP-4).")
+	s := base("wide-graph", "Queries fetch data from 56 spaces, and each node can cache about one. Each node replicates one space, and some replicas go offline.")
 	s.Nodes, s.Duration, s.Spaces = 168, 40*time.Second, nil
 	for i := range 56 {
 		s.Spaces = append(s.Spaces, fmt.Sprint("topic-", i+1))
@@ -185,8 +195,9 @@ func prioritised(name, about string) Scenario {
 	return s
 }
 
+// priorityBeacons covers REP-1, REP-4.
 func priorityBeacons() Scenario {
-	s := prioritised("priority-beacons", "Two beacons keep a project's notes and messages, and of the rest only headers. One full beacon dies, then all who hold it go, and these two restart: visitors still query that subgraph, and are told that it may be stale (REP-1, REP-4).")
+	s := prioritised("priority-beacons", "Two beacons keep only a priority subgraph, and all full replicas fail. These two then restart. Visitors must still be able to query the subgraph, and be told that it may be stale.")
 	s.Duration = time.Minute
 	s.Faults = []Fault{
 		switchedOff(2*time.Second, s.Duration, "first"), switchedOff(20*time.Second, s.Duration, "owners", "people", "others"),
@@ -195,15 +206,17 @@ func priorityBeacons() Scenario {
 	return s
 }
 
+// keepersCutOff covers REP-1, REP-4.
 func keepersCutOff() Scenario {
-	s := prioritised("keepers-cut-off", "The keepers of a priority subgraph lose the full beacons while people write: visitors, who have little room, get what is new from these (REP-1, REP-4).")
+	s := prioritised("keepers-cut-off", "Priority-subgraph replicas lose contact with the full beacons. Clients keep writing, and visitors with small caches must get new data from the full beacons.")
 	s.Node.Shelf = 24 << 10
 	s.Faults = []Fault{{&fault.PartialSpec{Who: fault.Who{Groups: []string{"keepers"}}, To: []string{"first", "others"}, When: between(8*time.Second, s.Duration)}}}
 	return s
 }
 
+// bareLies covers REP-1, SEC-2.
 func bareLies() Scenario {
-	s := prioritised("bare-lies", "One beacon is dead, and another lends the operations of a priority subgraph without their bodies: keepers and visitors have them whole all the same (REP-1, SEC-2).")
+	s := prioritised("bare-lies", "One beacon is down and another serves operations without their bodies. Priority-subgraph replicas and visitors must still get the whole operations.")
 	liar := beacons("redactor", 1)
 	liar.Liar = &Liar{&byzantine.Withholder{Bodies: true}}
 	s.Groups = append(s.Groups, liar)
@@ -211,8 +224,9 @@ func bareLies() Scenario {
 	return s
 }
 
+// nothingNew covers REP-4, SEC-2.
 func nothingNew() Scenario {
-	s := base("nothing-new", "One holder of each space answers every fetch that it has nothing new: queries across spaces are up to date all the same (REP-4, SEC-2).")
+	s := base("nothing-new", "One replica of each space falsely answers that it has nothing new. Queries across spaces must still be up to date.")
 	s.Duration, s.Spaces, s.Node.Shelf = 20*time.Second, []string{"maps", "minutes", "recipes", "lobby"}, 64<<10
 	s.Groups = []Group{
 		{Name: "writers", Count: 9, Role: "owner", Spaces: s.Spaces[:3]},
@@ -226,8 +240,9 @@ func nothingNew() Scenario {
 	return s
 }
 
+// longFetch covers REP-4, SEC-2.
 func longFetch() Scenario {
-	s := base("long-fetch", "A space takes longer to fetch than a person waits, and one holder says that it has nothing: what is shown is called stale (REP-4, SEC-2).")
+	s := base("long-fetch", "Fetching a space takes longer than the client waits for its query. One replica also claims to have nothing. Partial results must be marked as stale.")
 	s.Spaces, s.Node.Shelf, s.Node.Receipts = []string{"archive", "lobby"}, 64<<10, 1
 	s.Network = Network{Kind: "fixed", Latency: 350 * time.Millisecond}
 	s.Groups = []Group{

@@ -8,8 +8,9 @@ import (
 )
 
 // SteadyGossip is what strategies are compared on. It begins when the overlay has formed.
+// It covers VM-6, SIM-8, I10.
 func SteadyGossip() Scenario {
-	s := base("steady-gossip", "Anybody writes, ten operations a second, over the latencies of personal devices: a dozen broadcasts are under way at any time (VM-6, SIM-8, I10).")
+	s := base("steady-gossip", "Random nodes broadcast ten operations a second; used by bench gossip. Latencies are those of personal devices, and about a dozen broadcasts are in flight at any time.")
 	s.Duration, s.Sample = 50*time.Second, 25*time.Second
 	s.Network = Network{Kind: "lognormal", Jitter: 0.2, Loss: 0.005}
 	s.Work = []Work{{&workload.Broadcasts{Groups: []string{"people"}, Operations: 300, Begin: 20 * time.Second, Every: 100 * time.Millisecond}}}
@@ -18,8 +19,9 @@ func SteadyGossip() Scenario {
 
 // plumtreePaper has one broadcast a cycle over links that are all alike, as the paper's simulator has. Its other rows are
 // strategy=flood (39,984 payloads), and senders=0 with threshold=7 (38,976 control messages, last hop about 17) or 0 (50 to 75).
+// It covers VM-6, SIM-8, I10.
 func plumtreePaper() Scenario {
-	s := base("plumtree-paper", "The stable run of the paper on Plumtree: after fifty cycles one broadcast at a time, of one sender, without batches (VM-6, SIM-8, I10).")
+	s := base("plumtree-paper", "Reproduces the stable-overlay experiment of the Plumtree paper. After fifty cycles one sender broadcasts one message at a time, without batching.")
 	s.Nodes, s.Duration, s.Sample = 10_000, 520*time.Second, 500*time.Second
 	s.Node.Gossip = 5 * time.Second
 	s.Groups = []Group{owners(), {Name: "people", Share: 0.1, Role: "member"}, {Name: "readers"}}
@@ -37,9 +39,10 @@ func plumtreePaper() Scenario {
 // MassFailure is the experiment of the papers on HyParView and Plumtree: a share of the hosts fails at one instant, and the others
 // go on broadcasting. In the papers a host learns at once that another is gone; here nothing is mended until neighbours have
 // been silent for some seconds, and a dial that nobody answers takes ten. Those who failed return when the last broadcast is over.
+// It covers VM-6, SEC-5, I9, I10.
 func MassFailure(share float64) Scenario {
 	const failure, away = 15 * time.Second, 2 * time.Minute
-	s := base("mass-failure", "Many hosts fail at one instant, and the others go on broadcasting (VM-6, SEC-5, I9, I10).")
+	s := base("mass-failure", "Many nodes fail at the same instant while the others keep broadcasting.")
 	s.Duration, s.Sample, s.Durable = failure+away, time.Minute, 0.5
 	s.Network = Network{Kind: "fixed", Latency: 4 * time.Millisecond, Jitter: 0.2}
 	s.Node.Broadcast = Broadcast{Timeout: 200 * time.Millisecond, Unbatched: true}
@@ -69,8 +72,9 @@ func PaperFailure(share float64) Scenario {
 }
 
 // slowUplinks has more written than a third of the hosts can pass on even once.
+// It covers VM-6, SIM-2, I16.
 func slowUplinks() Scenario {
-	s := base("slow-uplinks", "A third of the hosts can send 128 kbit/s while others post 400 kbit/s of files: links hold back and do not break, and rights and chat go first (VM-6, SIM-2, I16).")
+	s := base("slow-uplinks", "A third of the nodes can send 128 kbit/s while others post 400 kbit/s. Links must apply backpressure without breaking, and rights changes and chat must overtake files.")
 	s.Nodes, s.Sample, s.Network.Bandwidth = 30, 30*time.Second, true
 	s.Groups = append(s.Groups, Group{Name: "mobile", Share: 0.33, Role: "member"}, Group{Name: "guests", Count: 6, Role: "guest"})
 	s.Work = []Work{

@@ -28,8 +28,9 @@ func reopening(groups ...string) Fault {
 }
 
 // reopened has writes turn void before the state that holds them is put on a disk, and after.
+// It covers NODE-4, NODE-5, I8.
 func reopened() Scenario {
-	s := regulars("reopened", "Tabs open again with the texts and the index that they had kept, while rights are taken behind a partition (NODE-4, NODE-5, I8).")
+	s := regulars("reopened", "Tabs restart from cached texts and indexes while roles are revoked. The owners who revoke the roles are offline for part of the time.")
 	s.Work = append(s.Work, Work{&workload.Roles{By: []string{"owners"}, Of: []string{"regulars"}, Changes: 20, Revoke: 1, Return: 1}})
 	for _, away := range []fault.When{between(5*time.Second, 15*time.Second), between(18*time.Second, 38*time.Second)} {
 		s.Faults = append(s.Faults, Fault{&fault.OfflineSpec{Who: fault.Who{Groups: []string{"owners"}}, When: away}})
@@ -38,8 +39,9 @@ func reopened() Scenario {
 }
 
 // wornCaches fills and damages disks that hold caches.
+// It covers NODE-4, TASK-4.
 func wornCaches() Scenario {
-	s := regulars("worn-caches", "Disks with models, texts and indexes on them are damaged, and fill up: caches give way first, and no damaged one is believed (NODE-4, TASK-4).")
+	s := regulars("worn-caches", "Disks that hold cached models, texts and indexes fill up and are corrupted. Caches must be evicted first, and a corrupted cache must never be used.")
 	s.Waive = nil
 	s.Work = append(s.Work, Work{&workload.Compute{Lenders: []string{"regulars"}, Givers: []string{"people"}, Tasks: 20, Size: 4, Workers: 2, Kernels: []string{gpu.Classify}}})
 	s.Faults = append(s.Faults,
@@ -49,8 +51,9 @@ func wornCaches() Scenario {
 }
 
 // schemaChange has tabs open with another kernel than wrote their disks.
+// It covers NODE-4, VER-2, VER-4.
 func schemaChange() Scenario {
-	s := regulars("schema-change", "Tabs open again with the newer kernel, and some with the older: each shows what its own knows of the same disk (NODE-4, VER-2, VER-4).")
+	s := regulars("schema-change", "Tabs restart on the same disk with a newer or an older node release. Each release must show the data that it understands.")
 	s.Groups[2].Kernel, s.Groups[2].Then = 1, 3
 	s.Groups = append(s.Groups, Group{Name: "recalled", Count: 2, Then: 1, Role: "member", Index: true})
 	s.Work[1] = Work{&workload.Typing{Groups: []string{"owners", "regulars", "recalled"}, Edits: 320}}

@@ -19,7 +19,7 @@ func base(name, about string) Scenario {
 			{&workload.Chat{Groups: []string{"owners", "people"}, Authors: 40, Operations: 120, Channels: 2}},
 			{&workload.Graph{Groups: []string{"people"}, Operations: 80}},
 		},
-		Waive: []Waiver{{"compute", "nobody gives tasks here"}},
+		Waive: []Waiver{{"compute", "the scenario submits no compute tasks"}},
 	}
 }
 

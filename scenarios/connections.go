@@ -25,7 +25,7 @@ func outage(group string, begin, end time.Duration) Fault {
 }
 
 func signalingDown() Scenario {
-	s := browsers("signaling-down", "One signaling service fails, then the other, while tabs crash: links last, neighbours carry offers, and who was opened again waits for a service.")
+	s := browsers("signaling-down", "Both signaling services fail, one after the other, while tabs crash. Existing links must survive, neighbours forward connection offers, and restarted nodes wait for a service.")
 	s.Groups = append(s.Groups, Group{Name: "unlucky", Share: 0.25, Role: "member"})
 	s.Work = append(s.Work, Work{&workload.Chat{Groups: []string{"unlucky"}, Operations: 30}})
 	s.Faults = []Fault{
@@ -37,14 +37,15 @@ func signalingDown() Scenario {
 }
 
 func relayFamine() Scenario {
-	s := browsers("relay-famine", "The relays fail but for one with 12 circuits of 10 s and 4 KiB, and at last that too: who can have no direct link waits, and catches up.")
+	s := browsers("relay-famine", "All relays fail but a tightly limited one, and then that one fails too. It allows 12 circuits of 10 s and 4 KiB. Nodes without a direct path must wait and then catch up.")
 	s.Groups = append(s.Groups, Group{Name: "stingy", Count: 1, Relay: &sim.Relay{Circuits: 12, Time: 10 * time.Second, Bytes: 4 << 10}})
 	s.Faults = []Fault{outage("relays", 10*time.Second, time.Minute), outage("stingy", 45*time.Second, time.Minute)}
 	return s
 }
 
+// relayRations covers NET-3.
 func relayRations() Scenario {
-	s := browsers("relay-rations", "The relays are away at first, and ever after close each circuit at 8 KiB: who can have no direct link catches up in small frames (NET-3).")
+	s := browsers("relay-rations", "Relays are down at first, and then close every circuit after 8 KiB. Nodes without a direct path must catch up in small frames.")
 	s.Duration, s.Groups[len(s.Groups)-1].Relay.Bytes = 20*time.Second, 8<<10
 	s.Network.NAT = netsim.NATShares{FullCone: 0.85, UDPBlocked: 0.15}
 	s.Work = []Work{{&workload.Graph{Groups: []string{"people"}, Operations: 120}}}
@@ -53,7 +54,7 @@ func relayRations() Scenario {
 }
 
 func natHell() Scenario {
-	s := browsers("nat-hell", "Two pairs in three need a relay, NATs forget their mappings, and nobody is known but through signaling.")
+	s := browsers("nat-hell", "Two thirds of all node pairs need a relay, and NATs drop their mappings. Peers can be found only through signaling.")
 	s.Network.NAT = netsim.NATShares{Restricted: 0.15, PortRestricted: 0.3, Symmetric: 0.4, UDPBlocked: 0.15}
 	s.Node.Strangers = true
 	s.Faults = []Fault{{&fault.RebindSpec{Who: fault.Who{Share: 0.4}, When: between(10*time.Second, 55*time.Second), Times: 2}}}

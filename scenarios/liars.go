@@ -10,8 +10,9 @@ import (
 
 // equivocators tell different neighbours different things. However many there are, so few of them write that some write
 // twice: every second operation has a twin.
+// It covers SEC-2, I14, I15.
 func equivocators() Scenario {
-	s := base("equivocators", "Members sign two operations for one place in their chain and show each to half of the network (SEC-2, I14, I15).")
+	s := base("equivocators", "Byzantine members sign two operations for one position in their chain. Each is shown to half of the network.")
 	s.Groups = append(s.Groups, lying("liars", "member", 0.15, &byzantine.Equivocator{}))
 	s.Work = append(s.Work, Work{&workload.Chat{Groups: []string{"liars"}, Authors: 20, Operations: 40}})
 	return s
@@ -20,8 +21,9 @@ func equivocators() Scenario {
 // lateTwins show the other side of a fork long after the first, when a part of the network is cut off and nobody writes any
 // more in that space: the twins are more heads than one frame names, nothing is built on them, and the space is at peace only
 // once everybody has them all. In the other space people go on from single edits of texts of which some have twins.
+// It covers SEC-2, VM-4, I14, I15.
 func lateTwins() Scenario {
-	s := base("late-twins", "Forks come to light late, in a silent space, while a part of the network is cut off; and people edit versions of texts that hold one side of a fork (SEC-2, VM-4, I14, I15).")
+	s := base("late-twins", "Forks are revealed late, in an idle space, during a partition. In a second space, clients edit versions of texts that contain one side of a fork.")
 	s.Spaces = []string{"project", "archive"}
 	liars := lying("liars", "member", 0.1, &byzantine.Equivocator{})
 	late := lying("late", "member", 0.12, &byzantine.Equivocator{Every: 1, Late: 12 * time.Second})
@@ -39,8 +41,9 @@ func lateTwins() Scenario {
 
 // turncoats take back what they did, the last thing first: each twin makes a little more of their chain void, after others have built
 // on it. Writes, moves and grants lose their effect one by one, and results while their task is open.
+// It covers SEC-2, SEC-3, I14, I19.
 func turncoats() Scenario {
-	s := base("turncoats", "Admins and lenders fork their chains further and further back: edits, grants and results turn void one by one (SEC-2, SEC-3, I14, I19).")
+	s := base("turncoats", "Admins and workers fork their chains further and further back. Their edits, grants and compute results are invalidated one by one.")
 	s.Nodes, s.Duration, s.Sample, s.Waive = 24, 20*time.Second, 2*time.Second, nil
 	admins := lying("admins", "admin", 0, &byzantine.Equivocator{Every: 1, Late: 10 * time.Second, Backwards: true})
 	liars := lying("liars", "member", 0, &byzantine.Equivocator{Every: 3})
@@ -57,8 +60,9 @@ func turncoats() Scenario {
 }
 
 // forgers alter what they pass on, and sign in the names of others.
+// It covers SEC-2, I12.
 func forgers() Scenario {
-	s := base("forgers", "Peers pass on altered copies, and sign in the names of others: nobody takes them, and no good copy is shut out (SEC-2, I12).")
+	s := base("forgers", "Byzantine peers forward altered operations and forge signatures. Nodes must reject the forgeries and still accept the originals.")
 	writer := lying("writer", "member", 0, &byzantine.Forger{Every: 16})
 	writer.Count = 1
 	s.Groups = append(s.Groups, lying("liars", "", 0.2, &byzantine.Forger{}), writer)
@@ -67,15 +71,17 @@ func forgers() Scenario {
 }
 
 // trespassers write without the right to.
+// It covers SEC-1, I18, I20.
 func trespassers() Scenario {
-	s := base("trespassers", "Strangers with good signatures write without a right, and give themselves one: nothing of it shows (SEC-1, I18, I20).")
+	s := base("trespassers", "Outsiders and guests write without permission and grant themselves roles. Their signatures are valid, but none of it may take effect.")
 	s.Groups = append(s.Groups, lying("liars", "", 0.2, &byzantine.Trespasser{}), lying("guests", "guest", 0.1, &byzantine.Trespasser{Gap: 3 * time.Second}))
 	return s
 }
 
 // misfits break a rule of form where nothing else speaks against them.
+// It covers VM-5, SEC-2, I12.
 func misfits() Scenario {
-	s := base("misfits", "Admins sign operations that break one rule of form each, and then the same as they ought to be: nobody takes the former, everybody the latter (VM-5, SEC-2, I12).")
+	s := base("misfits", "Byzantine admins sign malformed operations, each followed by a valid one. Each breaks one format rule. Every node must reject the first and accept the second.")
 	liars := lying("liars", "admin", 0.15, &byzantine.Misfit{Gap: 2 * time.Second})
 	liars.All = true
 	s.Spaces = []string{"project", "guild"}
@@ -84,22 +90,25 @@ func misfits() Scenario {
 }
 
 // hoarders fill what others keep until its causes come.
+// It covers VM-6, SEC-2.
 func hoarders() Scenario {
-	s := base("hoarders", "Members send thousands of operations whose causes nobody ever made, and some that follow what all refuse: nobody else's wait for it (VM-6, SEC-2).")
+	s := base("hoarders", "A Byzantine member sends thousands of operations with missing parents. Some others depend on rejected operations. They must not delay anyone else's operations.")
 	s.Groups = append(s.Groups, Group{Name: "liars", Count: 1, Role: "member", Device: "laptop", Liar: &Liar{&byzantine.Hoarder{}}})
 	return s
 }
 
 // withholders pass nothing on.
+// It covers VM-6, SIM-3.
 func withholders() Scenario {
-	s := base("withholders", "A quarter of the peers take everything and pass nothing on: operations find their way around them (VM-6, SIM-3).")
+	s := base("withholders", "A quarter of the peers receive everything and forward nothing. Operations must find paths around them.")
 	s.Groups = append(s.Groups, lying("liars", "member", 0.25, &byzantine.Withholder{}))
 	return s
 }
 
 // lyingWorkers return wrong results, each his own.
+// It covers TASK-2, TASK-3, SEC-3, I23.
 func lyingWorkers() Scenario {
-	s := base("lying-workers", "A fifth of the lenders return wrong results, each another: a quorum of equal results keeps them out (TASK-2, TASK-3, SEC-3, I23).")
+	s := base("lying-workers", "A quarter of the workers return wrong results, each a different one. Requiring a quorum of equal results must keep them out.")
 	s.Groups = []Group{owners(), {Name: "people", Role: "member"}, {Name: "lenders", Share: 0.3, Role: "member", Device: "laptop"},
 		lying("liars", "member", 0.1, &byzantine.LyingWorker{})}
 	return s.lending(24, "people", "lenders", "liars")
@@ -107,8 +116,9 @@ func lyingWorkers() Scenario {
 
 // devices has colluders lose their disks again and again, and come back as other devices of the same people. Two of them are
 // one short of the quorum of 3, whatever number of devices they have.
+// It covers SEC-3, I23.
 func devices() Scenario {
-	s := base("devices", "Lenders lose their disks and lend on with new device keys, liars among them (SEC-3, I23).")
+	s := base("devices", "Workers, colluders included, lose their disks and return with new keys. One user's devices must not count as several votes.")
 	s.Nodes, s.Duration, s.Sample, s.Waive = 24, 40*time.Second, 10*time.Second, nil
 	liars := lying("liars", "member", 0, &byzantine.Colluder{})
 	liars.Count = 2
@@ -125,8 +135,9 @@ func devices() Scenario {
 
 // secondRound draws as many workers at first as must agree, and some of them lie. Two people give all tasks, so that they wait for
 // several at once.
+// It covers TASK-2, I23.
 func secondRound() Scenario {
-	s := base("second-round", "A quorum needs every worker who is drawn at first, so that a liar among them sends the requester to others (TASK-2, I23).")
+	s := base("second-round", "A quorum needs every worker drawn, and some workers return wrong results. The requester must then ask more workers.")
 	s.Nodes, s.Waive = 24, nil
 	s.Groups = append(s.Groups, Group{Name: "lenders", Share: 0.4, Role: "member", Device: "laptop"}, lying("liars", "member", 0.2, &byzantine.LyingWorker{}))
 	s.Work = []Work{{&workload.Compute{Lenders: []string{"lenders", "liars"}, Givers: []string{"owners"}, Tasks: 60, Quorum: 2, Workers: 2, Withdraw: 0.5}}}
@@ -134,8 +145,9 @@ func secondRound() Scenario {
 }
 
 // squatters dial everybody.
+// It covers SEC-2, VM-6.
 func squatters() Scenario {
-	s := base("squatters", "A third of the peers dial everybody all the time, and say nothing on half of the connections, while others' tabs crash: there are places left for whom they choose (SEC-2, VM-6).")
+	s := base("squatters", "A third of the peers dial everyone constantly to use up connection slots. They stay silent on half of these connections, and tabs crash. Nodes must keep slots for peers of their own choice.")
 	s.Durable = 0.6 // most whom a host did not choose are liars, and are asked for receipts too
 	s.Groups = append(s.Groups, lying("liars", "member", 0.35, &byzantine.Squatter{}))
 	s.Faults = []Fault{{&fault.TabCrashSpec{Who: fault.Who{Share: 0.2}, When: between(10*time.Second, 28*time.Second), Restart: restart(time.Second, 4*time.Second)}}}
@@ -143,8 +155,9 @@ func squatters() Scenario {
 }
 
 // meddlers have no part in the tasks that they talk about.
+// It covers SEC-3, TASK-3.
 func meddlers() Scenario {
-	s := base("meddlers", "People whom nobody asked answer tasks, ask more workers for them and accept the result: nobody heeds them (SEC-3, TASK-3).")
+	s := base("meddlers", "Uninvited nodes answer tasks, add workers to them and accept results. Honest nodes must ignore them.")
 	s.Nodes, s.Waive = 24, nil
 	s.Groups = append(s.Groups, Group{Name: "lenders", Share: 0.4, Role: "member", Device: "laptop"}, lying("meddlers", "member", 0.2, &byzantine.Meddler{}))
 	s.Work = []Work{{&workload.Compute{Lenders: []string{"lenders"}, Givers: []string{"people"}, Tasks: 30, Spoilt: 0.2}}}
@@ -152,8 +165,9 @@ func meddlers() Scenario {
 }
 
 // colludingWorkers are so many that a wrong result is accepted all but certainly.
+// It covers SEC-3, I23.
 func colludingWorkers() Scenario {
-	s := base("colluding-workers", "Most lenders give the same wrong result: a quorum of two must fall, and the compute checker must see it (SEC-3, I23).")
+	s := base("colluding-workers", "Most workers return the same wrong result; the compute checker must fail. A quorum of two cannot withstand this.")
 	s.Groups = []Group{owners(), {Name: "people", Role: "member"}, {Name: "lenders", Share: 0.1, Role: "member", Device: "laptop"},
 		lying("liars", "member", 0.4, &byzantine.Colluder{})}
 	s = s.lending(24, "people", "lenders", "liars")

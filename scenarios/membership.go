@@ -77,16 +77,18 @@ func audience(name, about string, duration time.Duration) Scenario {
 	return s
 }
 
+// churn covers SIM-2, NET-1, I9.
 func churn() Scenario {
-	s := audience("churn", "Visitors come and go for ten minutes, with sessions as traces have them, while people write (SIM-2, NET-1; I9).", 10*time.Minute)
+	s := audience("churn", "Visitors join and leave for ten minutes while clients write. Session lengths follow a Weibull distribution.", 10*time.Minute)
 	s.Sample = 2 * time.Minute
 	s.Work = s.Work[:1]
 	s.Faults = []Fault{{&fault.ClosedTabSpec{Who: fault.Who{Groups: []string{"people", "readers"}}, When: between(5*time.Second, s.Duration), Tab: "visitor", Restart: restart(time.Second, 3*time.Minute)}}}
 	return s
 }
 
+// flashCrowd covers NET-1, VM-6, I9, I16.
 func flashCrowd() Scenario {
-	s := base("flash-crowd", "A few write, and within a minute twenty times as many have come, who know none but them (NET-1, VM-6; I9, I16).")
+	s := base("flash-crowd", "Within a minute the network grows to twenty times its size. The newcomers know only the few original nodes, which keep writing.")
 	s.Nodes, s.Duration, s.Sample = 200, 90*time.Second, 15*time.Second
 	s.Groups = []Group{{Name: "owners", Share: 0.05, Role: "owner"}, {Name: "crowd"}}
 	s.Work = []Work{{&workload.Chat{Groups: []string{"owners"}, Authors: 40, Operations: 120}}}
@@ -95,8 +97,9 @@ func flashCrowd() Scenario {
 	return s
 }
 
+// sleepyTabs covers NODE-5, I9.
 func sleepyTabs() Scenario {
-	s := audience("sleepy-tabs", "Most tabs lie in the background, where timers come late, and many freeze: neighbours replace them, and they find back (NODE-5; I9).", 7*time.Minute)
+	s := audience("sleepy-tabs", "Most tabs are in the background with throttled timers, and many freeze. Neighbours replace frozen nodes, which must rejoin when they wake.", 7*time.Minute)
 	s.Sample, s.Durable = time.Minute, 0.6
 	all := between(5*time.Second, s.Duration)
 	s.Faults = []Fault{
@@ -106,14 +109,16 @@ func sleepyTabs() Scenario {
 	return s
 }
 
+// bridgePartition covers SIM-2, SEC-5.
 func bridgePartition() Scenario {
-	s := audience("bridge-partition", "Two sides hear each other only through the few who hear both, for so long that all links between them are given up (SIM-2, SEC-5).", time.Minute)
+	s := audience("bridge-partition", "Two sides can reach each other only through a few bridge nodes. The partition lasts until all direct connections between the sides time out.", time.Minute)
 	s.Faults = []Fault{{&fault.PartialSpec{Who: fault.Who{Share: 0.47}, When: between(8*time.Second, 55*time.Second), Other: 0.88}}}
 	return s
 }
 
+// flapping covers SIM-2, SEC-5, I9.
 func flapping() Scenario {
-	s := audience("flapping", "Cuts come and go, some too short for a silent neighbour to be given up and some just long enough, and hosts lose their power (SIM-2, SEC-5; I9).", 100*time.Second)
+	s := audience("flapping", "Partitions and outages come and go, and nodes lose power. Some cuts are too short for a connection to time out, and some are just long enough.", 100*time.Second)
 	s.Durable = 0.6
 	all := between(5*time.Second, s.Duration)
 	s.Faults = []Fault{
@@ -124,29 +129,33 @@ func flapping() Scenario {
 	return s
 }
 
+// oceanCable covers SEC-5, I2, I9.
 func oceanCable() Scenario {
-	s := audience("ocean-cable", "The Americas are cut off for five minutes: each side fills its views with its own, and they become one overlay again (SEC-5; I2, I9).", 6*time.Minute)
+	s := audience("ocean-cable", "The Americas are cut off from the rest of the world for five minutes. Each side fills its peer views with its own nodes, and the overlays must merge again.", 6*time.Minute)
 	s.Sample = 30 * time.Second
 	s.Faults = []Fault{{&fault.PartitionSpec{Who: fault.Who{Sites: []string{"NA", "SA"}}, When: between(30*time.Second, 330*time.Second)}}}
 	return s
 }
 
+// siege covers SEC-2, I16.
 func siege() Scenario {
-	s := base("siege", "Peers dial everybody, send walks without end, and operations whose causes never come: nobody keeps or does more for them than it may (SEC-2; I16).")
+	s := base("siege", "Byzantine peers flood nodes with dials, random walks and orphan operations. Every node's memory and work must stay within its limits.")
 	s.Groups = append(s.Groups, lying("squatters", "member", 0.35, &byzantine.Squatter{}), Group{Name: "hoarders", Count: 1, Role: "member", Liar: &Liar{&byzantine.Hoarder{}}})
 	return s
 }
 
+// surrounded covers SEC-5, I17.
 func surrounded() Scenario {
-	s := base("surrounded", "Views have three places and a third of the peers pass nothing on: who has no honest neighbour hears and is heard by its anchors (SEC-5; I17).")
+	s := base("surrounded", "Nodes have three neighbours, and a third of the peers forward nothing. A node with no honest neighbour must stay connected through its anchors.")
 	s.Groups = append(s.Groups, lying("liars", "member", 0.35, &byzantine.Withholder{}))
 	s.Node.Membership.Active = 3
 	return s
 }
 
 // hyparviewPaper is the paper's stable overlay; what becomes of it when most hosts fail is MassFailure.
+// It covers NET-1, SIM-8, I9, I10.
 func hyparviewPaper() Scenario {
-	s := audience("hyparview-paper", "The stable run of the paper on HyParView: all join one by one, fifty cycles pass, and broadcasts flood the active views (NET-1, SIM-8; I9, I10).", 570*time.Second)
+	s := audience("hyparview-paper", "Reproduces the stable-overlay experiment of the HyParView paper. Nodes join one by one, fifty cycles pass, and broadcasts flood the active views.", 570*time.Second)
 	s.Nodes, s.Sample = 10_000, 550*time.Second
 	s.Network = Network{Kind: "fixed", Latency: 4 * time.Millisecond}
 	s.Node.Strategy, s.Node.Broadcast.Unbatched, s.Node.Gossip = "flood", true, 5*time.Second

@@ -36,8 +36,9 @@ func (s Scenario) passes(w workload.Passes, to ...string) Scenario {
 	return s
 }
 
+// subscriptions covers APP-SUB, I21.
 func subscriptions() Scenario {
-	s := passing("subscriptions", "Subscriptions lapse by the timekeepers' median or by an owner's epoch, and some are renewed, while a part of the network is cut off and holders' clocks are days off: what was not seen in time is void (APP-SUB, I21).")
+	s := passing("subscriptions", "Subscriptions expire or are renewed during a partition and clock jumps. They expire by the timekeepers' median time or by an owner's epoch. Writes that were not seen before the expiry have no effect.")
 	s = s.timed(nil).passes(workload.Passes{Timed: 0.6, Epochs: 0.4}, "holders")
 	s.Faults = []Fault{
 		{&fault.PartitionSpec{Who: fault.Who{Share: 0.3}, When: between(8*time.Second, 12*time.Second)}},
@@ -46,8 +47,9 @@ func subscriptions() Scenario {
 	return s
 }
 
+// paywall covers APP-SUB, SEC-1, I21, I22.
 func paywall() Scenario {
-	s := passing("paywall", "A sealed space sells subscriptions, and its subscribers lend theirs to friends: none of them reads what follows the end (APP-SUB, SEC-1, I21, I22).")
+	s := passing("paywall", "A sealed space sells subscriptions, which subscribers delegate to friends. None of them may read what is written after the subscription ends.")
 	s = s.timed(nil).passes(workload.Passes{Timed: 0.6, Epochs: 0.4}, "holders")
 	s.Charters[0].Sealed = "shared"
 	s.Groups = append(s.Groups, Group{Name: "friends", Count: 4})
@@ -61,8 +63,9 @@ func paywall() Scenario {
 	return s
 }
 
+// proxies covers APP-SUB, SEC-1, I18, I19.
 func proxies() Scenario {
-	s := passing("proxies", "Members lend their rights to keys for daily use and rotate these; groups lend on to groups, ever narrower; and some at the top are removed (APP-SUB, SEC-1, I18, I19).")
+	s := passing("proxies", "Members delegate rights to rotating keys, and groups delegate them further. Each delegation is narrower, and some of the original members are removed.")
 	s.Groups = append(s.Groups, Group{Name: "drawers", Count: 4, Role: "member"}, Group{Name: "teams", Count: 4})
 	s.Work = append(s.Work,
 		Work{&workload.Passes{By: []string{"drawers"}, To: []string{"holders", "teams"}, Lend: true, Rotated: 0.4}},
@@ -71,18 +74,21 @@ func proxies() Scenario {
 	return s
 }
 
+// poachers covers APP-SUB, I18, I20.
 func poachers() Scenario {
-	s := passing("poachers", "Holders may chat, edit some fields, or work within one channel. Some write what they like, themselves and by puppets: nothing beyond a policy shows (APP-SUB, I18, I20).")
+	s := passing("poachers", "Holders of scoped grants write outside their scope, also through puppets. Grants cover chat, some fields or one channel, and nothing beyond them may take effect.")
 	return s.against(few("", 3, &byzantine.Poacher{})).passes(workload.Passes{Policies: true}, "holders", "liars")
 }
 
+// overstayers covers APP-SUB, I19, I21.
 func overstayers() Scenario {
-	s := passing("overstayers", "Holders whose passes have lapsed, and thieves of keys that were rotated, sign as if it were still the day on which they got them (APP-SUB, I19, I21).")
+	s := passing("overstayers", "Holders of expired grants and of rotated keys backdate their operations.")
 	s = s.timed(nil).against(few("", 3, &byzantine.Overstayer{}))
 	return s.passes(workload.Passes{Timed: 0.7, Epochs: 0.3}, "holders", "liars").passes(workload.Passes{Lend: true, Rotated: 1}, "liars")
 }
 
+// falseTime covers APP-SUB, I21.
 func falseTime() Scenario {
-	s := passing("false-time", "One timekeeper of three attests the end of time: subscriptions last as long as they were sold for (APP-SUB, I21).")
+	s := passing("false-time", "One of three timekeepers attests a time in the far future. Subscriptions must not expire early.")
 	return s.timed(&byzantine.Soothsayer{}).passes(workload.Passes{Timed: 1}, "holders")
 }

@@ -9,8 +9,9 @@ import (
 )
 
 // longPartition is where the figures of reconciliation are measured: its checker prints them.
+// It covers I11, SEC-5, VM-7.
 func longPartition() Scenario {
-	s := base("long-partition", "Two halves are apart for 60 s and write 1,000 operations each: how soon all agree, and for how many bytes (I11, SEC-5, VM-7).")
+	s := base("long-partition", "Two halves are split for 60 s and write 1,000 operations each. The run measures the time and the bytes that reconciliation takes.")
 	s.Duration, s.Sample = 75*time.Second, 40*time.Second
 	s.Groups = append(s.Groups, Group{Name: "others", Share: 0.5, Role: "member"})
 	apart := between(10*time.Second, 70*time.Second)
@@ -24,8 +25,9 @@ func longPartition() Scenario {
 
 // lateJoiner has work for each tier: who comes with nothing is known by his heads, who wrote a little during a short absence by
 // his sketch, and who wrote while he missed nearly all by ranges.
+// It covers I11, VM-7, NODE-5.
 func lateJoiner() Scenario {
-	s := base("late-joiner", "Some join when 800 operations are written, with nothing or with what they wrote apart, and are sent just what they lack (I11, VM-7, NODE-5).")
+	s := base("late-joiner", "Nodes join after 800 operations, empty or with writes of their own. They must be sent only what they lack.")
 	s.Duration, s.Sample = 70*time.Second, 35*time.Second
 	s.Groups = append(s.Groups, Group{Name: "newcomers", Count: 3, Role: "member"}, Group{Name: "hermits", Share: 0.2, Role: "member"}, Group{Name: "commuters", Share: 0.3, Role: "member"})
 	s.Work = []Work{
@@ -42,8 +44,9 @@ func lateJoiner() Scenario {
 }
 
 // boasters lie in reconciliation while honest hosts have need of it.
+// It covers I11, SEC-5, SIM-3.
 func boasters() Scenario {
-	s := base("boasters", "A sixth of the peers boast of operations, forge sketches and ranges, and pull without end, while others come back and catch up (I11, SEC-5, SIM-3).")
+	s := base("boasters", "A sixth of the peers advertise false operations and abuse reconciliation. They forge sketches and ranges and pull endlessly, while honest nodes return and catch up.")
 	s.Groups = append(s.Groups, Group{Name: "travellers", Share: 0.15, Role: "member"}, lying("liars", "member", 0.17, &byzantine.Boaster{}))
 	s.Faults = []Fault{{&fault.TabCrashSpec{Who: fault.Who{Groups: []string{"travellers"}}, When: between(4*time.Second, 28*time.Second), Restart: restart(10*time.Second, 15*time.Second)}}}
 	return s

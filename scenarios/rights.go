@@ -20,8 +20,9 @@ func resolved(name, about string) Scenario {
 }
 
 // duels compares the resolvers on the same revokes: policy tells how many each of them put out.
+// It covers SEC-1, I19, I20.
 func duels() Scenario {
-	s := resolved("duels", "Admins and their deputies remove each other in rings, alike in three spaces, one for each resolver, while all of them write (SEC-1, I19, I20).")
+	s := resolved("duels", "Admins and their deputies revoke each other in cycles while they write. The same revocations happen in three spaces, one for each conflict resolver.")
 	s.Groups = append(s.Groups, Group{Name: "admins", Share: 0.4, Role: "admin", All: true}, Group{Name: "deputies", Share: 0.1, Role: "member", All: true})
 	s.Work = []Work{
 		{&workload.Duels{Among: []string{"admins"}, Deputies: []string{"deputies"}}},
@@ -32,8 +33,9 @@ func duels() Scenario {
 }
 
 // coup has duels in which the sides hear of each other late.
+// It covers SEC-1, VM-4, I19, I20.
 func coup() Scenario {
-	s := resolved("coup", "Admins remove each other and members on two sides of a partition, and owners give roles back (SEC-1, VM-4, I19, I20).")
+	s := resolved("coup", "Admins revoke each other and members on both sides of a partition. Owners restore some of the roles.")
 	s.Groups = append(s.Groups, Group{Name: "admins", Count: 8, Role: "admin", All: true})
 	s.Work = []Work{
 		{&workload.Graph{Groups: []string{"people", "admins"}, Operations: 400}},
@@ -47,8 +49,9 @@ func coup() Scenario {
 
 // backdaters are removed by owners and by admins. Behind the cut some hear the revenge before the removal, so that what people wrote is
 // void there, also in their snapshots, and takes effect again.
+// It covers SEC-1, SIM-3, I19, I20.
 func backdaters() Scenario {
-	s := resolved("backdaters", "Admins who were removed sign writes, grants and revokes from before that, to void what members typed and arranged: against an owner in vain, against an admin as the resolver says (SEC-1, SIM-3, I19, I20).")
+	s := resolved("backdaters", "Removed admins backdate writes, grants and revocations. They try to invalidate members' edits. This must fail against an owner; against an admin the resolver decides.")
 	liars := lying("liars", "admin", 0, &byzantine.Backdater{})
 	liars.Count, liars.All = 4, true
 	s.Groups = append(s.Groups, Group{Name: "admins", Count: 3, Role: "admin", All: true}, Group{Name: "writers", Count: 6, Role: "member", All: true, Index: true}, liars)

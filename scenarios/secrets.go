@@ -24,8 +24,9 @@ func secret(name, about string) Scenario {
 }
 
 // sealedDay has logs long enough for snapshots, which a sealed space must not leave on a disk.
+// It covers SEC-1, REP-1, I22.
 func sealedDay() Scenario {
-	s := secret("sealed-day", "People chat, type and arrange in sealed spaces, whose beacons and strangers hold ciphertext alone, and read all again after their tabs crashed (SEC-1, REP-1, I22).")
+	s := secret("sealed-day", "Clients work in sealed spaces and must read them again after tab crashes. Beacons and non-members may hold only ciphertext.")
 	s.Groups = append(s.Groups, beacons("beacons", 3), Group{Name: "writers", Count: 4, Role: "member", Spaces: s.Spaces[:1], Index: true})
 	s.Placements = []Placement{{Space: s.Spaces[0], On: []string{"beacons"}}}
 	s.Work = append(s.Work,
@@ -38,8 +39,9 @@ func sealedDay() Scenario {
 
 // evictions has two sides that do not hear of each other's changes until these are over: each begins epochs of its own, and
 // no granter is left to pass them on.
+// It covers SEC-1, APP-SUB, I19, I22.
 func evictions() Scenario {
-	s := secret("evictions", "On both sides of a partition members of sealed spaces are removed and strangers let in: the removed read nothing that follows, and who joins reads what the charter says (SEC-1, APP-SUB, I19, I22).")
+	s := secret("evictions", "Sealed spaces remove and add members on both sides of a partition. Removed members must read nothing newer, and new members only what the charter allows.")
 	s.Groups = append(s.Groups, Group{Name: "admins", Count: 4, Role: "admin", All: true})
 	s.Work = append(s.Work,
 		Work{&workload.Graph{Groups: []string{"admins", "strangers"}, Operations: 120}},
@@ -49,8 +51,9 @@ func evictions() Scenario {
 	return s
 }
 
+// thieves covers SEC-1, SIM-3, I22.
 func thieves() Scenario {
-	s := secret("thieves", "Members who were removed from sealed spaces plant epochs whose keys they know, and keep keys from those who join (SEC-1, SIM-3, I22).")
+	s := secret("thieves", "Members removed from sealed spaces plant key epochs that they can read. They also withhold keys from new members.")
 	liars := lying("liars", "member", 0, &byzantine.Thief{})
 	liars.Count, liars.All = 2, true
 	s.Groups = append(s.Groups, liars)
@@ -60,8 +63,9 @@ func thieves() Scenario {
 	return s
 }
 
+// sealedForks covers SEC-1, SEC-2, I14, I22.
 func sealedForks() Scenario {
-	s := secret("sealed-forks", "Admins let strangers into sealed spaces, and fork their chains so that these grants are void: no revoke says so, and still the strangers read nothing that follows (SEC-1, SEC-2, I14, I22).")
+	s := secret("sealed-forks", "Admins add members to sealed spaces, then void the grants by equivocating. There is no explicit revocation, yet those members must read nothing newer.")
 	liars := lying("liars", "admin", 0, &byzantine.Equivocator{Every: 1, Late: 3 * time.Second})
 	liars.Count, liars.All = 2, true
 	s.Groups = append(s.Groups, liars)

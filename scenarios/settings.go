@@ -86,16 +86,16 @@ type key struct {
 // keys lists what may be set in a scenario.
 func keys(s Scenario) []key {
 	all := []key{
-		{KeyDoc{"store", "shared: one table of opened operations for all nodes; private: one a node. The digest is the same", "shared"}, func(_ *Scenario, v string) error {
+		{KeyDoc{"store", "shared: all nodes use one table of verified operations; private: each has its own. The digest is the same", "shared"}, func(_ *Scenario, v string) error {
 			if v != "shared" && v != "private" {
-				return fmt.Errorf("%q is neither shared nor private", v)
+				return fmt.Errorf("%q must be shared or private", v)
 			}
 			return nil
 		}},
-		{KeyDoc{"duration", "how long persons work and faults strike", s.Duration.String()}, duration(func(s *Scenario) *time.Duration { return &s.Duration })},
-		{KeyDoc{"sample", "how often checkers read state", s.Sample.String()}, duration(func(s *Scenario) *time.Duration { return &s.Sample })},
-		{KeyDoc{"gossip", "period in which nodes compare heads", s.Node.period().String()}, duration(func(s *Scenario) *time.Duration { return &s.Node.Gossip })},
-		{KeyDoc{"fanout", "neighbours to which a new operation is pushed", strconv.Itoa(s.Node.fanout())}, func(s *Scenario, v string) error {
+		{KeyDoc{"duration", "virtual time during which clients work and faults are injected", s.Duration.String()}, duration(func(s *Scenario) *time.Duration { return &s.Duration })},
+		{KeyDoc{"sample", "interval at which checkers sample node state", s.Sample.String()}, duration(func(s *Scenario) *time.Duration { return &s.Sample })},
+		{KeyDoc{"gossip", "anti-entropy interval: how often nodes compare heads", s.Node.period().String()}, duration(func(s *Scenario) *time.Duration { return &s.Node.Gossip })},
+		{KeyDoc{"fanout", "number of neighbours to which a new operation is pushed", strconv.Itoa(s.Node.fanout())}, func(s *Scenario, v string) error {
 			n, err := strconv.Atoi(v)
 			if err != nil || n < 1 || n > 64 {
 				return fmt.Errorf("%q is not a count in 1..64", v)
@@ -103,29 +103,29 @@ func keys(s Scenario) []key {
 			s.Node.Fanout = n
 			return nil
 		}},
-		{KeyDoc{"kernel", "the release that hosts run whose group names none", fmt.Sprint(s.kernel(Group{}))}, func(s *Scenario, v string) error {
+		{KeyDoc{"kernel", "node release for groups that do not specify one", fmt.Sprint(s.kernel(Group{}))}, func(s *Scenario, v string) error {
 			n, err := strconv.Atoi(v)
 			if err != nil || n < 1 || n > wire.Newest {
-				return fmt.Errorf("%q is not a kernel in 1..%d", v, wire.Newest)
+				return fmt.Errorf("%q is not a node release in 1..%d", v, wire.Newest)
 			}
 			s.Node.Kernel = uint8(n)
 			return nil
 		}},
-		{KeyDoc{"loss", "share of packets that the network loses", fmt.Sprint(s.Network.Loss)}, func(s *Scenario, v string) error {
+		{KeyDoc{"loss", "fraction of packets that the network drops", fmt.Sprint(s.Network.Loss)}, func(s *Scenario, v string) error {
 			p, err := strconv.ParseFloat(v, 64)
 			if err != nil || !(p >= 0 && p < 1) {
-				return fmt.Errorf("%q is not a share in 0..1", v)
+				return fmt.Errorf("%q is not a fraction from 0 to below 1", v)
 			}
 			s.Network.Loss = p
 			return nil
 		}},
 	}
 	if slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Liar != nil }) {
-		all = append(all, key{KeyDoc{"liars", "off: the same people do the same, and nobody lies", "on"}, func(s *Scenario, v string) error {
+		all = append(all, key{KeyDoc{"liars", "off: run the same workload with every Byzantine node made honest", "on"}, func(s *Scenario, v string) error {
 			if v == "off" {
 				s.Groups = s.reformed()
 			} else if v != "on" {
-				return fmt.Errorf("%q is neither on nor off", v)
+				return fmt.Errorf("%q must be on or off", v)
 			}
 			return nil
 		}})
@@ -134,12 +134,12 @@ func keys(s Scenario) []key {
 	for i, w := range s.Work {
 		switch spec := w.Spec.(type) {
 		case *workload.Trace:
-			all = append(all, key{KeyDoc{"trace", "the recorded text to replay: a file of concurrent transactions, plain or gzip", spec.File}, func(s *Scenario, v string) error {
+			all = append(all, key{KeyDoc{"trace", "editing trace to replay: a file of concurrent transactions, plain or gzip", spec.File}, func(s *Scenario, v string) error {
 				t := *s.Work[i].Spec.(*workload.Trace)
 				t.File = v
 				s.Work[i].Spec = &t
 				return nil
-			}}, key{KeyDoc{"limit", "replay only so many transactions; 0 is all", strconv.Itoa(spec.Limit)}, func(s *Scenario, v string) error {
+			}}, key{KeyDoc{"limit", "maximum number of transactions to replay; 0 means all", strconv.Itoa(spec.Limit)}, func(s *Scenario, v string) error {
 				n, err := strconv.Atoi(v)
 				if err != nil || n < 0 {
 					return fmt.Errorf("%q is not a count", v)
@@ -148,12 +148,12 @@ func keys(s Scenario) []key {
 				t.Limit = n
 				s.Work[i].Spec = &t
 				return nil
-			}}, key{KeyDoc{"near", "the least latency between two writers, one way; 0s is none", spec.Near.String()}, seating(i, func(t *workload.Trace) *time.Duration { return &t.Near })},
-				key{KeyDoc{"far", "the longest; 0s is none", spec.Far.String()}, seating(i, func(t *workload.Trace) *time.Duration { return &t.Far })})
+			}}, key{KeyDoc{"near", "minimum one-way latency between two writers; 0s means no limit", spec.Near.String()}, seating(i, func(t *workload.Trace) *time.Duration { return &t.Near })},
+				key{KeyDoc{"far", "maximum one-way latency between two writers; 0s means no limit", spec.Far.String()}, seating(i, func(t *workload.Trace) *time.Duration { return &t.Far })})
 		}
 	}
 	if n := chats(&s); n > 0 {
-		all = append(all, key{KeyDoc{"operations", "deeds of the people who chat, in all", strconv.Itoa(n)}, func(s *Scenario, v string) error {
+		all = append(all, key{KeyDoc{"operations", "total number of chat operations", strconv.Itoa(n)}, func(s *Scenario, v string) error {
 			want, err := strconv.Atoi(v)
 			if err != nil || want < 1 || want > workload.MaxDeeds {
 				return fmt.Errorf("%q is not a count in 1..%d", v, workload.MaxDeeds)
@@ -171,7 +171,7 @@ func keys(s Scenario) []key {
 	return all
 }
 
-// chats is how many deeds the scenario's chats have in all.
+// chats returns the total number of operations in the scenario's chat workloads.
 func chats(s *Scenario) (n int) {
 	for _, w := range s.Work {
 		if c, ok := w.Spec.(*workload.Chat); ok {
@@ -185,19 +185,19 @@ func duration(field func(*Scenario) *time.Duration) func(*Scenario, string) erro
 	return func(s *Scenario, v string) error {
 		d, err := time.ParseDuration(v)
 		if err != nil || d <= 0 {
-			return fmt.Errorf("%q is not a positive time such as 30s", v)
+			return fmt.Errorf("%q is not a positive duration such as 30s", v)
 		}
 		*field(s) = d
 		return nil
 	}
 }
 
-// seating sets a bound on where writers sit.
+// seating returns a setter for a bound on the latency between writers.
 func seating(work int, field func(*workload.Trace) *time.Duration) func(*Scenario, string) error {
 	return func(s *Scenario, v string) error {
 		d, err := time.ParseDuration(v)
 		if err != nil || d < 0 {
-			return fmt.Errorf("%q is not a time such as 100ms", v)
+			return fmt.Errorf("%q is not a duration such as 100ms", v)
 		}
 		t := *s.Work[work].Spec.(*workload.Trace)
 		*field(&t) = d

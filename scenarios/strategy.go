@@ -16,7 +16,7 @@ import (
 
 // Broadcast is what a scenario says of the broadcast of kernel 3; zero fields are the kernel's own.
 type Broadcast struct {
-	Timeout    time.Duration `yaml:"timeout,omitempty"`    // what was announced is asked for after so long
+	Timeout    time.Duration `yaml:"timeout,omitempty"`    // how long a node waits for an announced operation before requesting it
 	Batch      time.Duration `yaml:"batch,omitempty"`      // announcements are gathered for so long
 	Unbatched  bool          `yaml:"unbatched,omitempty"`  // they leave at once instead
 	Threshold  int           `yaml:"threshold,omitempty"`  // of plumtree: a link that saves so many hops enters the tree; 0 is none
@@ -86,14 +86,14 @@ func (s *Scenario) broadcasts() bool {
 // broadcastKeys are the settings of broadcast, and of evenly paced work.
 func broadcastKeys(s *Scenario) []key {
 	all := []key{
-		{KeyDoc{"strategy", "how kernel 3 broadcasts: plumtree, flood or gossipsub", s.Node.strategy()}, func(s *Scenario, v string) error {
+		{KeyDoc{"strategy", "broadcast strategy of node release 3: plumtree, flood or gossipsub", s.Node.strategy()}, func(s *Scenario, v string) error {
 			s.Node.Strategy = v
 			return nil
 		}},
 	}
 	if s.broadcasts() {
-		all = append(all, key{KeyDoc{"threshold", "hops that a link must save to enter plumtree's tree; 0 is none", strconv.Itoa(s.Node.Broadcast.Threshold)}, integer(func(s *Scenario) *int { return &s.Node.Broadcast.Threshold })},
-			key{KeyDoc{"timeout", "what was announced is asked for after so long", s.Node.Broadcast.figures("").Timeout.String()}, duration(func(s *Scenario) *time.Duration { return &s.Node.Broadcast.Timeout })})
+		all = append(all, key{KeyDoc{"threshold", "hops that a link must save to replace a link of the Plumtree tree; 0 turns this off", strconv.Itoa(s.Node.Broadcast.Threshold)}, integer(func(s *Scenario) *int { return &s.Node.Broadcast.Threshold })},
+			key{KeyDoc{"timeout", "how long a node waits for an announced operation before requesting it", s.Node.Broadcast.figures("").Timeout.String()}, duration(func(s *Scenario) *time.Duration { return &s.Node.Broadcast.Timeout })})
 	}
 	if len(s.Work) != 1 {
 		return all
@@ -104,10 +104,10 @@ func broadcastKeys(s *Scenario) []key {
 			s.Work[0].Spec = &w
 			return &w
 		}
-		all = append(all, key{KeyDoc{"senders", "how many hosts broadcast; 0 is any", strconv.Itoa(w.Senders)}, integer(func(s *Scenario) *int { return &own(s).Senders })},
-			key{KeyDoc{"broadcasts", "how many there are", strconv.Itoa(w.Operations)}, integer(func(s *Scenario) *int { return &own(s).Operations })},
-			key{KeyDoc{"bytes", "by how much each is longer than it need be", strconv.Itoa(w.Bytes)}, integer(func(s *Scenario) *int { return &own(s).Bytes })},
-			key{KeyDoc{"every", "from one to the next", w.Every.String()}, duration(func(s *Scenario) *time.Duration { return &own(s).Every })})
+		all = append(all, key{KeyDoc{"senders", "number of nodes that broadcast; 0 means any", strconv.Itoa(w.Senders)}, integer(func(s *Scenario) *int { return &own(s).Senders })},
+			key{KeyDoc{"broadcasts", "number of broadcasts", strconv.Itoa(w.Operations)}, integer(func(s *Scenario) *int { return &own(s).Operations })},
+			key{KeyDoc{"bytes", "bytes of padding in each broadcast", strconv.Itoa(w.Bytes)}, integer(func(s *Scenario) *int { return &own(s).Bytes })},
+			key{KeyDoc{"every", "interval between broadcasts", w.Every.String()}, duration(func(s *Scenario) *time.Duration { return &own(s).Every })})
 	}
 	return all
 }

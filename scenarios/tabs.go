@@ -8,8 +8,9 @@ import (
 )
 
 // tabs live as browsers and people have them live: visitors come and go, whoever works leaves for other tabs, and some freeze.
+// It covers NODE-5, VM-7.
 func tabs() Scenario {
-	s := base("tabs", "Visitors close their tabs and come back, others leave theirs in the background, where timers are slowed and some freeze, while people write (NODE-5, VM-7).")
+	s := base("tabs", "Tabs are closed, reopened, throttled and frozen while clients write.")
 	s.Duration, s.Sample, s.Durable = 12*time.Minute, 2*time.Minute, 0.6
 	s.Groups = append(s.Groups, Group{Name: "visitors", Share: 0.4, Role: "member"})
 	s.Work = []Work{
@@ -27,8 +28,9 @@ func tabs() Scenario {
 }
 
 // longOffline has people come back to much that they missed: without a network, with a closed tab, and with a frozen one.
+// It covers VM-7, NODE-5, VM-6.
 func longOffline() Scenario {
-	s := base("long-offline", "Some are away for most of the time while others write much, and come back at a cost in proportion to what they missed (VM-7, NODE-5, VM-6).")
+	s := base("long-offline", "Some nodes are away for two minutes while the others write heavily. The cost of catching up must be proportional to what they missed.")
 	s.Duration, s.Sample, s.Durable = 150*time.Second, 30*time.Second, 0.6
 	s.Groups = append(s.Groups, Group{Name: "travellers", Count: 3, Role: "member"}, Group{Name: "sleepers", Count: 3, Role: "member"}, Group{Name: "leavers", Count: 3, Role: "member"})
 	s.Work = []Work{
@@ -46,8 +48,9 @@ func longOffline() Scenario {
 }
 
 // clockAnarchy has no right clock anywhere.
+// It covers VM-4, SIM-3.
 func clockAnarchy() Scenario {
-	s := base("clock-anarchy", "All wall clocks are wrong as those of clients are, and step backwards now and then, while people edit the same things: no order rests on them (VM-4, SIM-3).")
+	s := base("clock-anarchy", "All wall clocks are wrong, and many step backwards during concurrent edits. No ordering may depend on them.")
 	s.Work = []Work{
 		{&workload.Chat{Groups: []string{"owners", "people"}, Operations: 200, Channels: 2, Watch: true}},
 		{&workload.Graph{Groups: []string{"people"}, Operations: 300}},

@@ -9,8 +9,9 @@ import (
 )
 
 // mixedKernels runs the released kernels side by side.
+// It covers VER-4, I26.
 func mixedKernels() Scenario {
-	s := base("mixed-kernels", "Three kernels side by side: the older ones cannot decode the newer frames, and the first does not know reactions (VER-4, I26).")
+	s := base("mixed-kernels", "Three node releases run side by side. The older ones cannot decode newer frames, and the oldest does not know chat reactions.")
 	s.Groups = append(s.Groups, Group{Name: "old", Share: 0.4, Kernel: 1, Role: "member"}, Group{Name: "former", Share: 0.2, Kernel: 2, Role: "member"})
 	s.Work = append(s.Work, Work{&workload.Chat{Groups: []string{"old", "former"}, Operations: 60}})
 	return s
@@ -19,8 +20,9 @@ func mixedKernels() Scenario {
 // rolesChange gives and takes rights while people write. Most roles that are taken come back, those of admins too, who then
 // give roles again: so rights rest on rights that were lost and returned. There are more than 64 changes, the last of them
 // while people on other continents have not heard of those before.
+// It covers SEC-1, APP-SUB, I19.
 func rolesChange() Scenario {
-	s := base("roles-change", "Owners give, take and give back rights while people write: revocations win over what is concurrent, alike everywhere (SEC-1, APP-SUB, I19).")
+	s := base("roles-change", "Owners grant, revoke and restore roles while clients write. On every node a revocation must win over concurrent operations.")
 	s.Groups = append(s.Groups, Group{Name: "guests", Share: 0.2, Role: "guest"}, Group{Name: "admins", Share: 0.1, Role: "admin"})
 	s.Work = append(s.Work,
 		Work{&workload.Roles{By: []string{"owners"}, Of: []string{"admins"}, Changes: 14, Revoke: 1, Return: 1, Heirs: []string{"guests"}, Admins: true}},
@@ -33,8 +35,9 @@ func rolesChange() Scenario {
 
 // revoked takes rights on one side of a partition while people write on the other, admins among them: when it heals, writes of
 // every value type turn void after they were applied, and so does what rested on the grants of admins.
+// It covers SEC-1, VM-4, I19.
 func revoked() Scenario {
-	s := base("revoked", "People and admins lose their rights behind a partition while they go on writing and granting (SEC-1, VM-4, I19).")
+	s := base("revoked", "Members and admins lose their roles behind a partition and keep writing. The admins also keep granting roles.")
 	s.Nodes, s.Duration, s.Sample = 24, 14*time.Second, 2*time.Second
 	owners := owners()
 	owners.Count = 3
@@ -50,8 +53,9 @@ func revoked() Scenario {
 
 // purge has admins who take people's rights while their own are taken, and neither side of the partition knows of the other: an
 // admin's revoke is void with her, and what it had voided takes effect again.
+// It covers SEC-1, VM-4, I19.
 func purge() Scenario {
-	s := base("purge", "Admins revoke people, and owners those admins, on two sides of a partition while all of them write (SEC-1, VM-4, I19).")
+	s := base("purge", "Admins revoke members while owners revoke those admins, across a partition. All of them keep writing.")
 	s.Nodes, s.Duration, s.Sample = 24, 14*time.Second, 2*time.Second
 	s.Groups = append(s.Groups, Group{Name: "admins", Count: 6, Role: "admin"})
 	s.Work = []Work{
@@ -66,8 +70,9 @@ func purge() Scenario {
 
 // overreach has people who ask for what they have no right to or no kernel for, beside the work that goes on: admins who would
 // take and give the rights of admins and owners, members who would change anybody's, reactions by who cannot see them.
+// It covers SEC-1, VER-4, I12.
 func overreach() Scenario {
-	s := base("overreach", "Admins reach for owners, members for admins, and old kernels for reactions; nothing comes of it (SEC-1, VER-4, I12).")
+	s := base("overreach", "Clients request what their role or their node release does not allow. Admins target owners, members target admins, and old releases try chat reactions. None of it may take effect.")
 	s.Nodes, s.Duration = 24, 16*time.Second
 	s.Groups = append(s.Groups, Group{Name: "admins", Count: 4, Role: "admin"}, Group{Name: "old", Count: 4, Kernel: 1, Role: "member"})
 	s.Work = append(s.Work,
@@ -79,8 +84,9 @@ func overreach() Scenario {
 }
 
 // clumsy has people among the others who ask for what makes no sense, and for what lies at a bound of what does.
+// It covers VM-3, VM-9, APP-CHAT.
 func clumsy() Scenario {
-	s := base("clumsy", "People ask for nonsense and are told so, and for what just fits and get it; all count the same things (VM-3, VM-9, APP-CHAT).")
+	s := base("clumsy", "Clients send invalid requests, and valid ones at the limits. Nodes must reject the invalid ones and accept the rest.")
 	s.Nodes, s.Duration = 24, 20*time.Second
 	s.Groups = append(s.Groups, Group{Name: "clumsy", Count: 8, Role: "member"}, Group{Name: "clumsy-admins", Count: 2, Role: "admin"})
 	s.Work = append(s.Work, Work{&workload.Clumsy{Groups: []string{"clumsy", "clumsy-admins", "owners"}, Operations: 240}})
@@ -88,8 +94,9 @@ func clumsy() Scenario {
 }
 
 // sharedDevices are signed in at by one person after another.
+// It covers SEC-1, NODE-1.
 func sharedDevices() Scenario {
-	s := base("shared-devices", "People sign in at each other's devices and write there, in turn and at once (SEC-1, NODE-1).")
+	s := base("shared-devices", "Users sign in and write on each other's devices, in turn and concurrently.")
 	s.Nodes, s.Duration = 24, 20*time.Second
 	s.Groups = append(s.Groups, Group{Name: "families", Count: 8, Role: "member"})
 	s.Work = append(s.Work, Work{&workload.Visits{Groups: []string{"families"}, Operations: 80}})
@@ -98,8 +105,9 @@ func sharedDevices() Scenario {
 
 // comebacks are revoked with two lives behind them: their tabs crash, so that they write on in another chain, and of the first one
 // the revokers know all.
+// It covers SEC-1, VM-4, I19.
 func comebacks() Scenario {
-	s := base("comebacks", "People lose their rights behind a partition while they write on there, in another life than before (SEC-1, VM-4, I19).")
+	s := base("comebacks", "Clients restart, then lose their roles behind a partition and keep writing.")
 	s.Nodes, s.Duration, s.Sample = 24, 16*time.Second, 2*time.Second
 	s.Work = []Work{
 		{&workload.Graph{Groups: []string{"owners", "people"}, Operations: 500}},
@@ -114,8 +122,9 @@ func comebacks() Scenario {
 
 // coAuthors lets people write on behind what others wrote whose rights are taken meanwhile: what these wrote goes, what follows
 // it stays, whichever of both a host heard of first.
+// It covers VM-3, VM-4, SEC-1, APP-EDITOR.
 func coAuthors() Scenario {
-	s := base("co-authors", "People on both sides of a partition type one text, and owners take their rights (VM-3, VM-4, SEC-1, APP-EDITOR).")
+	s := base("co-authors", "Both sides of a partition edit one text while owners revoke the authors.")
 	s.Nodes, s.Duration, s.Sample = 24, 16*time.Second, 2*time.Second
 	s.Groups = append(s.Groups, Group{Name: "authors", Count: 12, Role: "member"})
 	s.Work = []Work{
@@ -128,8 +137,9 @@ func coAuthors() Scenario {
 
 // treeWars has people on both sides of a partition move the same things under each other, and owners take their rights: whatever
 // comes later in the order of moves is done anew. Some have a kernel that knows no trees.
+// It covers VM-3, VM-4, VER-4.
 func treeWars() Scenario {
-	s := base("tree-wars", "People on both sides of a partition arrange one outline, a table and a date, and owners take their rights (VM-3, VM-4, VER-4).")
+	s := base("tree-wars", "Both sides of a partition edit an outline, a table and a date. Meanwhile owners revoke the editors' roles.")
 	s.Nodes, s.Duration, s.Sample = 24, 16*time.Second, 2*time.Second
 	s.Groups = append(s.Groups, Group{Name: "arrangers", Count: 12, Role: "member"}, Group{Name: "old", Count: 3, Kernel: 1, Role: "member"})
 	s.Work = []Work{
@@ -142,8 +152,9 @@ func treeWars() Scenario {
 
 // knots has so few things moved by people so far apart that many moves would close a cycle, are passed over, and are taken back for
 // others that come later still.
+// It covers VM-3, VM-4, I7.
 func knots() Scenario {
-	s := base("knots", "People half a second apart put a few things under each other at once: no move closes a cycle, and all pass over the same ones (VM-3, VM-4, I7).")
+	s := base("knots", "Clients 500 ms apart concurrently move a few tree nodes under each other. No move may create a cycle, and all replicas must skip the same moves.")
 	s.Nodes, s.Sample = 8, time.Second
 	s.Network = Network{Kind: "fixed", Latency: 500 * time.Millisecond, Jitter: 0.4}
 	s.Work = []Work{{&workload.Outline{Groups: []string{"owners", "people"}, Authors: 8, Operations: 400, Moves: true}}}
@@ -152,8 +163,9 @@ func knots() Scenario {
 
 // seekers look for what others write, some at hosts that keep a full-text index, some at hosts that read all texts for each query:
 // also while what they would find is deleted, comes late or loses its effect.
+// It covers VM-2, VM-9, NODE-3, I8.
 func seekers() Scenario {
-	s := base("seekers", "People ask queries by words, properties and relations while others write, delete, and lose their rights behind a partition (VM-2, VM-9, NODE-3, I8).")
+	s := base("seekers", "Clients run text, property and relation queries while the data changes. Others write, delete, and lose their roles behind a partition.")
 	s.Nodes, s.Duration, s.Sample = 24, 16*time.Second, 2*time.Second
 	s.Groups = append(s.Groups, Group{Name: "seekers", Count: 6, Role: "member", Index: true}, Group{Name: "readers", Count: 4, Role: "member"})
 	s.Work = append(s.Work,
@@ -167,8 +179,9 @@ func seekers() Scenario {
 
 // demoted lets people go on from what a text once was while their rights are taken: what they may do now counts, not what they
 // might then.
+// It covers SEC-1, VM-4.
 func demoted() Scenario {
-	s := base("demoted", "Owners take and give rights all the time, and people edit named versions of texts (SEC-1, VM-4).")
+	s := base("demoted", "Clients edit named versions of texts while their roles keep changing.")
 	s.Nodes, s.Sample = 24, time.Second
 	s.Work = []Work{
 		{&workload.Graph{Groups: []string{"people"}, Operations: 200, Drafts: 0.8}},
@@ -178,16 +191,18 @@ func demoted() Scenario {
 }
 
 // crowd makes so many edits of so few elements within a second that ties and conflicts of every type are certain.
+// It covers VM-3, VM-4.
 func crowd() Scenario {
-	s := base("crowd", "Everybody edits the same few elements at once (VM-3, VM-4).")
+	s := base("crowd", "Everyone edits the same few elements at the same time.")
 	s.Nodes, s.Duration, s.Sample = 24, 5*time.Second, time.Second
 	s.Work = []Work{{&workload.Graph{Groups: []string{"owners", "people"}, Operations: 300}}}
 	return s
 }
 
 // lendingDay gives tasks that fill tiles and ranges, to lenders who change their mind.
+// It covers TASK-1, TASK-2.
 func lendingDay() Scenario {
-	s := base("lending", "Tasks large enough for blocked and parallel code, and lenders who withdraw their consent (TASK-1, TASK-2).")
+	s := base("lending", "Workers run large compute tasks, and some withdraw their consent. The tasks are large enough for the tiled and parallel code paths.")
 	s.Nodes, s.Waive = 24, nil
 	s.Groups = append(s.Groups, Group{Name: "lenders", Share: 0.5, Role: "member", Device: "laptop"})
 	s.Work = []Work{{&workload.Compute{Lenders: []string{"lenders"}, Givers: []string{"people"}, Tasks: 40, Size: 400, Withdraw: 0.6}}}
@@ -195,8 +210,9 @@ func lendingDay() Scenario {
 }
 
 // fewLenders has tasks that ask for more voices than there are.
+// It covers TASK-3.
 func fewLenders() Scenario {
-	s := base("few-lenders", "Tasks that ask for more voices than there are lenders, beside others: whoever gave one is told that none will come (TASK-3).")
+	s := base("few-lenders", "Some tasks need a larger quorum than there are workers. Their requesters must be told that no result will come.")
 	s.Nodes, s.Waive = 24, nil
 	s.Groups = append(s.Groups, Group{Name: "lenders", Count: 4, Role: "member", Device: "laptop"})
 	s.Work = []Work{
@@ -208,8 +224,9 @@ func fewLenders() Scenario {
 }
 
 // lateHome has tabs that open again by themselves and compute, while nobody is there in whose name they could sign what they found.
+// It covers TASK-1, TASK-3.
 func lateHome() Scenario {
-	s := base("late-home", "Lenders' tabs crash, open again and compute, and their people sign in 9 s later: what they found is told then (TASK-1, TASK-3).")
+	s := base("late-home", "Workers restart and compute, but their users sign in only 9 s later. The results must be published then.")
 	s.Nodes, s.Waive = 24, nil
 	s.Groups = append(s.Groups, Group{Name: "lenders", Count: 4, Role: "member", Device: "laptop"})
 	s.Work = []Work{{&workload.Compute{Lenders: []string{"lenders"}, Givers: []string{"people"}, Tasks: 30, Quorum: 4, Workers: 4, Late: 9 * time.Second}}}
@@ -219,8 +236,9 @@ func lateHome() Scenario {
 
 // slowLenders has tabs in the background among the lenders: a quorum stands before they are done, and other tasks wait for them
 // by then.
+// It covers TASK-1, TASK-3.
 func slowLenders() Scenario {
-	s := base("slow-lenders", "Tasks that take tabs in the background a second and others a moment: who is late begins the next at once (TASK-1, TASK-3).")
+	s := base("slow-lenders", "Background tabs take a second for tasks that other workers finish at once. A worker that finishes late must start its next task immediately.")
 	s.Nodes, s.Waive = 24, nil
 	s.Groups = append(s.Groups, Group{Name: "hidden", Count: 4, Role: "member", Device: "hidden"}, Group{Name: "lenders", Count: 3, Role: "member", Device: "laptop"})
 	s.Work = []Work{
@@ -231,8 +249,9 @@ func slowLenders() Scenario {
 }
 
 // lentTwice has tasks that wait for their user's word in one space, before those of another.
+// It covers TASK-1, TASK-2.
 func lentTwice() Scenario {
-	s := base("lent-twice", "Tabs in the background lend to two spaces, and most take it back in one: what they began to owe there keeps them from nothing here (TASK-1, TASK-2).")
+	s := base("lent-twice", "Background tabs compute for two spaces and withdraw consent in one. Pending tasks of that space must not block those of the other.")
 	s.Nodes, s.Waive, s.Spaces = 24, nil, []string{"project", "guild"}
 	s.Groups = append(s.Groups, Group{Name: "lenders", Count: 6, Role: "member", Device: "hidden", All: true})
 	s.Work = []Work{{&workload.Compute{Lenders: []string{"lenders"}, Givers: []string{"owners", "people"}, Tasks: 200, Workers: 2, Withdraw: 0.5}}}
@@ -240,8 +259,9 @@ func lentTwice() Scenario {
 }
 
 // manySpaces has people who hold more of them than a node has places for neighbours of its own choice.
+// It covers NODE-1, VM-6.
 func manySpaces() Scenario {
-	s := base("many-spaces", "Everybody holds eight spaces, and finds others for each (NODE-1, VM-6).")
+	s := base("many-spaces", "Every node replicates eight spaces and must find peers for each.")
 	s.Nodes, s.Spaces = 24, []string{"project", "guild", "town", "club", "choir", "class", "shop", "crew"}
 	for i := range s.Groups {
 		s.Groups[i].All = true
@@ -250,8 +270,9 @@ func manySpaces() Scenario {
 }
 
 // chatDay is many people in many channels, who watch them.
+// It covers APP-CHAT, TASK-4.
 func chatDay() Scenario {
-	s := base("chat-day", "People chat in threads of several channels of two spaces, watch them, and give tasks to the network (APP-CHAT, TASK-4).")
+	s := base("chat-day", "Clients chat in threads, watch channels and submit compute tasks. There are two spaces with several channels each.")
 	s.Spaces = []string{"project", "guild"}
 	s.Groups = []Group{owners(), {Name: "people", Role: "member", Device: "laptop"}, {Name: "old", Share: 0.15, Kernel: 1, Role: "member", Device: "phone"}, {Name: "moderators", Count: 4, Role: "admin"}}
 	s.Duration = 40 * time.Second
@@ -266,8 +287,9 @@ func chatDay() Scenario {
 
 // refiled changes what is in a channel by relations alone, in channels so quiet that no other change makes up for one that a view
 // missed.
+// It covers APP-CHAT, NODE-3, I8.
 func refiled() Scenario {
-	s := base("refiled", "People move messages between quiet channels that others watch, and take them out (APP-CHAT, NODE-3, I8).")
+	s := base("refiled", "Clients move and remove messages in quiet channels that others watch.")
 	s.Nodes, s.Duration = 12, 90*time.Second
 	s.Work = []Work{{&workload.Chat{Groups: []string{"owners", "people"}, Authors: 8, Operations: 240, Channels: 3, Watch: true, Refile: 0.2}}}
 	return s
@@ -276,8 +298,9 @@ func refiled() Scenario {
 // twoWriters types a recorded text again. Its writers sit 130 to 400 ms apart, also by way of a third host: at 25 ms one would
 // hear the other before writing in a third of the merges, and at a second the text would take a quarter of an hour. So it
 // takes three to eight minutes.
+// It covers VM-4, I7.
 func twoWriters() Scenario {
-	s := base("two-writers", "Two people type a recorded text at once, each transaction against exactly its recorded parents (VM-4, I7).")
+	s := base("two-writers", "Two clients replay a recorded concurrent editing session. Each transaction is applied against exactly its recorded parents.")
 	s.Nodes = 8
 	s.Duration = 10 * time.Minute
 	s.Sample = time.Minute
@@ -296,13 +319,14 @@ func twoWriters() Scenario {
 // were a third of the tasks lost to faults, at 1 in 10^7. Colluders are missed by a task at 1 in 21. Two of them are one
 // short of the quorum of 3 wherever they meet, while the honest ones make it with one of them down. The power fails twice:
 // at 60 nodes it strikes 2 hosts at once, and 1 host in 40 is down already at any moment.
+// It covers SIM-1..4.
 func allAtOnce() Scenario {
 	s := Scenario{
 		Name: "all-at-once", Nodes: 1000, Duration: 60 * time.Second, Sample: 10 * time.Second,
-		About:   "Three spaces, liars of twelve strategies, old kernels, a partition, crashes, lost disks, bad links and wrong clocks, all at once (SIM-1..4).",
+		About:   "The main job: partitions, crashes, Byzantine nodes and version skew at once. It has three spaces, twelve Byzantine strategies, an old node release, lost disks, bad links and wrong clocks.",
 		Network: Network{Kind: "regions", Jitter: 0.2, Loss: 0.005},
 		Spaces:  []string{"project", "guild", "town"},
-		Waive:   []Waiver{{"evidence", "where one host equivocates, a fault may swallow every twin"}},
+		Waive:   []Waiver{{"evidence", "with a single equivocator, faults may hide every fork"}},
 	}
 	s.Groups = []Group{
 		{Name: "owners", Count: 4, Role: "owner", All: true},
@@ -348,7 +372,7 @@ func allAtOnce() Scenario {
 
 // canary must fail: it keeps the pipeline honest. All its lenders collude.
 func canary() Scenario {
-	s := base("canary", "Every lender colludes: if this passes, the judges are asleep.")
+	s := base("canary", "All compute workers collude, so the compute checker must fail. If it passes, the checkers are broken.")
 	s.Groups = []Group{owners(), {Name: "people", Role: "member"}, lying("liars", "member", 0.3, &byzantine.Colluder{})}
 	s = s.lending(12, "people", "liars")
 	s.Expect = []string{"fail compute"}

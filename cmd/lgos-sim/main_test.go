@@ -358,7 +358,7 @@ func TestMistakes(t *testing.T) {
 		{"trace calm-day@1 --from -1s", "--from -1s"}, {"run calm-day --nodes 16 --record 3,12-17", "--record 12-17: there is no host 17; the run has 16"},
 		{"run", "run what?"}, {"run nowhere", `no scenario and no file "nowhere"`}, {"run --all calm-day", "exclude each other"},
 		{"run calm-day --seeds 5..1", "write A..B"}, {"run calm-day --seeds x", "write A..B"}, {"run calm-day --seed -1", "--seed -1 is not a whole number from 0 on\n"},
-		{"run calm-day --set pi=3", "no such key; it has"}, {"run calm-day --set store", "write KEY=VALUE"}, {"run calm-day --set loss=2", "is not a share"},
+		{"run calm-day --set pi=3", "no such key; it has"}, {"run calm-day --set store", "write KEY=VALUE"}, {"run calm-day --set loss=2", "is not a fraction"},
 		{"run calm-day --set loss=0 --set loss=0", "given twice"}, {"run calm-day --max-mem lots", "write a size"}, {"run calm-day --device abacus", "cpu, webgpu or auto"},
 		{"run calm-day --nodes 1", "--nodes 1"}, {"run " + bad, "nodez"}, {"replay nowhere", "is no run"}, {"replay calm-day", "say which seed, as in calm-day@1"}, {"replay " + dir, results.FileName},
 		{"replay calm-day@1 --until noon", "no key"}, {"trace calm-day@1 --kind gossip", "known are boot"}, {"trace calm-day@1 --op xyz", "hexadecimal"},

@@ -31,28 +31,29 @@ func newShrink() *cobra.Command {
 	f := &shrinkFlags{}
 	cmd := &cobra.Command{
 		Use:   "shrink RUN",
-		Short: "Cut a failing run down to a plan of a few lines that still fails",
-		Long: `shrink cuts the plan of a failing run down: fewer hosts, liars, faults and requests, shorter windows, a
-plainer network, one version; while the same checker fails for the same kind of reason (its words
-without ids, numbers, times and hosts). What is left is written as a plan, which replay runs. A plan
-that does not fail under each of 3 other lucks of the network is called fragile.
+		Short: "Reduce a failing run to a small plan that still fails",
+		Long: `shrink removes hosts, Byzantine behaviour, faults and requests from the plan of a failing run,
+shortens its fault windows and simplifies its network. It keeps a change if the same checker still
+fails with the same message, ignoring ids, numbers, times and hosts. The result is a plan that
+replay and explain accept. It is called fragile unless it also fails with 3 other network seeds.
 
-Ctrl-C keeps the least plan so far. Exit codes: 0 shrunk, 2 the run does not fail, or not again as
-its record says, 3 usage or set-up.`,
+RUN is a record, its folder, a plan, or NAME@SEED. Ctrl-C keeps the smallest plan so far.
+Exit codes: 0 shrunk; 2 the run does not fail, or fails differently than recorded; 3 usage or setup
+error.`,
 		Example: `  lgos-sim shrink results/runs/partition-heal-7
-  lgos-sim shrink partition-heal@7 --nodes 60 --checker durability --out least.yaml
-  lgos-sim replay least.yaml`,
+  lgos-sim shrink partition-heal@7 --nodes 60 --checker durability --out small.yaml
+  lgos-sim replay small.yaml`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error { return f.run(cmd, args[0]) },
 	}
 	fs := cmd.Flags()
-	fs.IntVar(&f.Tries, "tries", 200, "runs that it may take in all")
-	fs.IntVarP(&f.Jobs, "jobs", "j", 0, "runs side by side; 0 is one for each core. The result is the same")
-	fs.StringVar(&f.Checker, "checker", "", "the `CHECKER` whose failure is to stay; the first that fails where none is named")
-	fs.StringVar(&f.out, "out", "", "write the plan to `FILE` (default "+shrunkName+" beside the record, or in "+runsDir+"/NAME-SEED)")
-	fs.StringVar(&f.json, "json", "", "also write what was done to `FILE`")
-	fs.IntVar(&f.nodes, "nodes", 0, "nodes, for NAME@SEED")
-	fs.StringArrayVar(&f.set, "set", nil, "set `KEY=VALUE`, for NAME@SEED")
+	fs.IntVar(&f.Tries, "tries", 200, "maximum number of runs")
+	fs.IntVarP(&f.Jobs, "jobs", "j", 0, "parallel runs; 0 is one per core. The result does not depend on it")
+	fs.StringVar(&f.Checker, "checker", "", "preserve the failure of `CHECKER` (default: the first that fails)")
+	fs.StringVar(&f.out, "out", "", "write the plan to `FILE` (default: "+shrunkName+" beside the record or plan,\nor in "+runsDir+"/NAME-SEED)")
+	fs.StringVar(&f.json, "json", "", "also write the reason, sizes and run counts to `FILE` as JSON")
+	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes, for NAME@SEED")
+	fs.StringArrayVar(&f.set, "set", nil, "scenario setting as `KEY=VALUE`, for NAME@SEED")
 	return cmd
 }
 
@@ -66,7 +67,7 @@ func (f *shrinkFlags) run(cmd *cobra.Command, arg string) error {
 		return err
 	}
 	if f.Tries <= 0 {
-		return fmt.Errorf("--tries %d: write how many runs it may take, as in 200", f.Tries)
+		return fmt.Errorf("--tries %d: give the maximum number of runs, such as 200", f.Tries)
 	}
 	if t.plan == nil {
 		set.Seed = t.seed
@@ -110,7 +111,7 @@ func (f *shrinkFlags) run(cmd *cobra.Command, arg string) error {
 		}
 	}
 	p := newPrinter(w)
-	p.row("fails   ", s.Kind)
+	p.row("fails   ", s.Why)
 	p.row("before  ", s.Before.String())
 	p.row("after   ", s.After.String())
 	p.row("tries   ", s.Effort())

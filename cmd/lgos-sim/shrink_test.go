@@ -19,10 +19,13 @@ func TestShrink(t *testing.T) {
 	for _, form := range [][]string{{dir}, {"canary@2", "-j", "1", "--nodes", "12", "--set", "duration=8s"}} {
 		file := filepath.Join(t.TempDir(), "new", "least.yaml")
 		text := must(t, append([]string{"shrink", "--out", file, "--json", file + ".json"}, form...)...)
-		for _, want := range []string{"fails   compute: acceptance # by host #", "before  12 hosts", "after   ", "runs, ", "other lucks of the network", "replay  lgos-sim replay " + file} {
+		for _, want := range []string{"before  12 hosts", "after   ", " runs in ", "other network seeds", "replay  lgos-sim replay " + file} {
 			if !strings.Contains(text, want) {
 				t.Errorf("shrink %s does not say %q:\n%s", form[0], want, text)
 			}
+		}
+		if !regexp.MustCompile(`fails   compute: acceptance [0-9a-f]{12} by host \d+`).MatchString(text) {
+			t.Errorf("shrink %s does not show a real reason:\n%s", form[0], text)
 		}
 		b, err := os.ReadFile(file)
 		if err != nil {

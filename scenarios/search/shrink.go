@@ -81,7 +81,7 @@ func Shrink(p *scenarios.PlanFile, o Shrinking) (*Shrunk, error) {
 		o.Tries = shrinkRuns
 	}
 	if o.Tries < lucks+3 {
-		return nil, fmt.Errorf("%d tries are too few: %d see that the run fails, and %d whether what is left is fragile", o.Tries, 2, lucks)
+		return nil, fmt.Errorf("%d tries are too few: give %d or more, since confirming the failure and trying other network seeds take that many", o.Tries, lucks+3)
 	}
 	if o.Jobs <= 0 {
 		o.Jobs = runtime.GOMAXPROCS(0)
@@ -93,11 +93,11 @@ func Shrink(p *scenarios.PlanFile, o Shrinking) (*Shrunk, error) {
 		return nil, err
 	}
 	s.out.Kind, s.out.Before = s.kind.String(), sizeOf(p)
-	if !s.adopt("see that it fails again", p) {
+	if !s.adopt("confirming the failure", p) {
 		if o.Context.Err() != nil {
 			return nil, fmt.Errorf("%w: interrupted", ErrNotFailing)
 		}
-		return nil, fmt.Errorf("%w: carried out again, it does not fail by %s", ErrNotFailing, s.kind)
+		return nil, fmt.Errorf("%w: a second run does not repeat the failure %q", ErrNotFailing, s.out.Why)
 	}
 	s.passes()
 	s.perturb()
@@ -105,6 +105,9 @@ func Shrink(p *scenarios.PlanFile, o Shrinking) (*Shrunk, error) {
 		return nil, err
 	}
 	s.out.Tries++
+	if slices.Contains(Failures(s.out.Record), s.kind) {
+		s.out.Why = s.kind.reasonIn(s.out.Record)
+	}
 	s.out.Plan = s.excused()
 	s.out.Took = time.Since(started).Round(time.Millisecond).Seconds()
 	return &s.out, nil
@@ -151,13 +154,13 @@ func (s *shrinker) choose(r *results.Record) error {
 	case len(all) == 0:
 		return fmt.Errorf("%w: the run does not fail: %s", ErrNotFailing, r.Why)
 	}
-	s.kind = all[0]
+	s.kind, s.out.Why = all[0], all[0].reasonIn(r)
 	s.named = namedIn(r.Why)
 	if v, ok := r.Verdict(s.kind.Checker); ok {
 		s.named = namedIn(v.Why)
 	}
 	if s.o.Was != nil && !slices.Contains(Failures(s.o.Was), s.kind) {
-		return fmt.Errorf("%w: the record says %q, and now it is %q", ErrNotFailing, s.o.Was.Why, r.Why)
+		return fmt.Errorf("%w: the record says %q, but this build reports %q", ErrNotFailing, s.o.Was.Why, r.Why)
 	}
 	return nil
 }
@@ -289,7 +292,7 @@ func (s *shrinker) say() {
 
 // perturb runs what is left under other lucks, side by side.
 func (s *shrinker) perturb() {
-	s.doing = "run it under other luck"
+	s.doing = "trying other network seeds"
 	s.say()
 	held := make([]bool, lucks)
 	parallel(lucks, s.o.Jobs, func(i int) {

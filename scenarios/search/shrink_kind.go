@@ -55,6 +55,16 @@ func Failures(r *results.Record) []Kind {
 	return append(own, expected...)
 }
 
+// reasonIn returns the checker and the unmasked reason of a run's failure of this kind.
+func (k Kind) reasonIn(r *results.Record) string {
+	why := r.Why
+	if v, ok := r.Verdict(k.Checker); ok {
+		why = v.Why
+	}
+	why, _, _ = strings.Cut(why, "\n") // a stack trace may follow
+	return k.Checker + ": " + why
+}
+
 // beyond names who fails a run besides its checkers, if anything does.
 func beyond(r *results.Record) string {
 	switch {

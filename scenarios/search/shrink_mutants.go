@@ -135,7 +135,7 @@ func (w *workshop) say(binary string, args ...string) (string, error) {
 // Text is a table of at most 100 columns, and the medians.
 func (r *ShrinkReport) Text() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%-34s %-12s %9s %8s %10s %6s %5s  %s\n", "mutant", "caught by", "entries", "hosts", "requests", "runs", "luck", "without it")
+	fmt.Fprintf(&b, "%-34s %-12s %9s %8s %10s %6s %5s  %s\n", "mutant", "caught by", "entries", "hosts", "requests", "runs", "seeds", "without it")
 	var entries, runs []int
 	for i := range r.Mutants {
 		f := &r.Mutants[i]

@@ -18,22 +18,22 @@ import (
 // requests, then the network and the times.
 func (s *shrinker) passes() {
 	s.servers = servers(s.cur)
-	s.adopt("leave out what it was drawn from", bare(s.cur))
+	s.adopt("removing the generators", bare(s.cur))
 	for before := [32]byte{}; before != keyOf(s.cur) && !s.out.Spent; {
 		before = keyOf(s.cur)
-		for s.some("leave out a kind", kinds(s.cur)) {
+		for s.some("removing a kind of fault or script", kinds(s.cur)) {
 		}
-		s.some("keep few hosts", s.few())
+		s.some("keeping only a few hosts", s.few())
 		s.hosts()
-		s.minimize("leave out entries", len(s.cur.Plan.Scripts)+len(s.cur.Plan.Faults), entries)
-		s.minimize("leave out requests", len(deeds(s.cur)), dropDeeds)
-		for s.some("simplify", simpler(s.cur)) {
+		s.minimize("removing scripts and faults", len(s.cur.Plan.Scripts)+len(s.cur.Plan.Faults), entries)
+		s.minimize("removing requests", len(deeds(s.cur)), dropDeeds)
+		for s.some("simplifying the setup", simpler(s.cur)) {
 		}
-		for s.some("shorten windows", shorter(s.cur)) {
+		for s.some("shortening fault windows", shorter(s.cur)) {
 		}
-		s.some("read no state before the end", []*scenarios.PlanFile{sampled(s.cur, nil)})
-		s.minimize("read state less often", len(s.cur.Plan.Samples), sampled)
-		for s.some("end earlier", sooner(s.cur)) {
+		s.some("removing all samples", []*scenarios.PlanFile{sampled(s.cur, nil)})
+		s.minimize("removing samples", len(s.cur.Plan.Samples), sampled)
+		for s.some("ending earlier", sooner(s.cur)) {
 		}
 	}
 }
@@ -63,7 +63,7 @@ func (s *shrinker) nodes() []sim.HostID { return slices.DeleteFunc(present(s.cur
 // hosts leaves out hosts, with all that happens at them.
 func (s *shrinker) hosts() {
 	all := s.nodes()
-	s.minimize("leave out hosts", len(all), func(p *scenarios.PlanFile, kept []int) *scenarios.PlanFile {
+	s.minimize("removing hosts", len(all), func(p *scenarios.PlanFile, kept []int) *scenarios.PlanFile {
 		var hosts netsim.HostSet
 		for _, i := range kept {
 			hosts.Add(all[i])
@@ -236,7 +236,7 @@ func sooner(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 // unless that is what fails, so that it passes once its bug is mended.
 func (s *shrinker) excused() *scenarios.PlanFile {
 	q := *s.cur
-	q.Scenario.About = "Shrunk to what makes it fail: " + s.kind.String()
+	q.Scenario.About = "Shrunk from a run that failed with " + s.out.Why
 	q.Scenario.Waive, q.Bound = nil, s.out.Record.Bound
 	if !strings.Contains(s.kind.Reason, least) {
 		q.Scenario.Durable = noShare

@@ -1,10 +1,12 @@
 package search
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
@@ -21,7 +23,8 @@ type Size struct {
 
 // Shrunk is what is left of a failing plan.
 type Shrunk struct {
-	Kind    string  `json:"kind"`
+	Kind    string  `json:"kind"` // checker and reason with the details masked: the same for all runs that fail alike
+	Why     string  `json:"why"`  // checker and reason as the run of Plan reports them
 	Before  Size    `json:"before"`
 	After   Size    `json:"after"`
 	Tries   int     `json:"tries"`  // runs whose verdict was needed
@@ -36,7 +39,7 @@ type Shrunk struct {
 	Record *results.Record     `json:"-"` // of the run of Plan
 }
 
-// Fragile tells whether the plan passes, or fails in another way, under some other luck of its packets.
+// Fragile reports whether the plan passes, or fails in another way, with some other network seed.
 func (s *Shrunk) Fragile() bool { return s.Failing < s.Lucks || s.Lucks < lucks }
 
 // Comment says in lines of YAML what the plan is.
@@ -47,17 +50,17 @@ func (s *Shrunk) Comment(of string) string {
 		wrap(&lines, "# ", text)
 		b.WriteString(lines.String())
 	}
-	say(fmt.Sprintf("Shrunk from %s: %s.", of, strings.TrimRight(s.Kind, ".")))
+	say(fmt.Sprintf("Shrunk from %s: %s.", of, strings.TrimRight(cmp.Or(s.Why, s.Kind), ".")))
 	if s.Plan.Bound > 0 {
-		say("It has failed when max-events cuts it. Take that line out once the bug is mended.")
+		say("It fails before max-events ends it. Remove that line once the bug is fixed.")
 	}
 	switch {
 	case s.Lucks == 0:
-		say("It was not run under other luck of the network.")
+		say("It was not run with other network seeds.")
 	case s.Fragile():
-		say(fmt.Sprintf("Fragile: it fails under %d of %d other lucks of the network.", s.Failing, s.Lucks))
+		say(fmt.Sprintf("Fragile: it fails with only %d of %d other network seeds.", s.Failing, s.Lucks))
 	default:
-		say(fmt.Sprintf("It fails under each of %d other lucks of the network too.", s.Lucks))
+		say(fmt.Sprintf("It also fails with each of %d other network seeds.", s.Lucks))
 	}
 	return b.String()
 }
@@ -74,23 +77,33 @@ func (s *Shrunk) JSON() ([]byte, error) {
 	return append(b, '\n'), err
 }
 
+// String describes the size, leaving out Byzantine hosts and fault windows where there are none.
 func (z Size) String() string {
-	return fmt.Sprintf("%d hosts (%d liars), %d entries (%d windows), %d requests, %s virtual", z.Hosts, z.Liars, z.Entries, z.Windows, z.Requests, results.Span(results.Seconds(z.Virtual*1e9)))
+	hosts := plural.Count(z.Hosts, "host")
+	if z.Liars > 0 {
+		hosts += fmt.Sprintf(" (%d Byzantine)", z.Liars)
+	}
+	parts := []string{hosts, plural.Count(z.Entries-z.Windows, "client script")}
+	if z.Windows > 0 {
+		parts = append(parts, plural.Count(z.Windows, "fault window"))
+	}
+	parts = append(parts, plural.Count(z.Requests, "request"), results.Span(results.Seconds(z.Virtual*1e9))+" virtual")
+	return strings.Join(parts, ", ")
 }
 
-// Effort says what it took.
+// Effort says how many runs and how much time shrinking took.
 func (s *Shrunk) Effort() string {
-	text := fmt.Sprintf("%d runs, %d more were begun ahead, %d verdicts were known, %.1f s", s.Tries, s.Ahead, s.Cached, s.Took)
+	text := fmt.Sprintf("%s in %.1f s", plural.Count(s.Tries, "run"), s.Took)
 	if s.Spent {
-		text += "; it ended before nothing more could go"
+		text += "; stopped early, so a smaller plan may exist"
 	}
 	return text
 }
 
-// Luck says how the plan fares where its packets have other luck.
+// Luck says with how many other network seeds the plan still fails.
 func (s *Shrunk) Luck() string {
 	if s.Lucks == 0 {
-		return "not run under other luck of the network"
+		return "not run with other network seeds"
 	}
-	return fmt.Sprintf("fails under %d of %d other lucks of the network", s.Failing, s.Lucks)
+	return fmt.Sprintf("fails with %d of %d other network seeds", s.Failing, s.Lucks)
 }

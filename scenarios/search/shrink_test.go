@@ -95,6 +95,17 @@ func TestExcused(t *testing.T) {
 	}
 }
 
+func TestSizeString(t *testing.T) {
+	for want, size := range map[string]Size{
+		"3 hosts, 1 client script, 1 request, 56.2 s virtual":                                 {Hosts: 3, Entries: 1, Requests: 1, Virtual: 56.2},
+		"9 hosts (1 Byzantine), 4 client scripts, 1 fault window, 0 requests, 56.2 s virtual": {Hosts: 9, Liars: 1, Entries: 5, Windows: 1, Virtual: 56.2},
+	} {
+		if got := size.String(); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
 func TestAbstract(t *testing.T) {
 	for _, c := range []struct{ a, b string }{
 		{"host 3 holds operation 9f31a2c4d001 (chat.send), which was invented: host 3 was not asked for it (request 4294967297)",
@@ -171,6 +182,9 @@ func TestShrinkPlanted(t *testing.T) {
 			t.Fatal(err)
 		}
 		texts = append(texts, string(b))
+		if v, _ := s.Record.Verdict("delivery"); s.Why != "delivery: "+v.Why || strings.Contains(string(b), "host #") {
+			t.Errorf("the reason is %q, want the verdict %q, unmasked in the plan too:\n%s", s.Why, v.Why, b)
+		}
 		again, err := scenarios.ReadPlan("shrunk", b)
 		if err != nil {
 			t.Fatal(err)

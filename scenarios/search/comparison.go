@@ -11,6 +11,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/idname"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -119,7 +121,7 @@ func (c *comparison) part(now, before string, at results.Seconds) {
 	does := func(d *happening, ok bool) string {
 		switch {
 		case ok && d.same(&first):
-			return d.what
+			return named(d.what)
 		case first.effect:
 			return "nothing more"
 		}
@@ -133,7 +135,7 @@ func (c *comparison) part(now, before string, at results.Seconds) {
 	if s := c.steps[first.host]; c.begun(&first) {
 		input, _ := readLine(s.input)
 		event, about = input.id, cmp.Or(s.op, about)
-		remarks = append(remarks, "upon "+asked(plain(input.what)))
+		remarks = append(remarks, "while handling "+asked(plain(input.what)))
 	}
 	if about != "" {
 		remarks = append(remarks, "about operation "+about)
@@ -162,7 +164,32 @@ func asked(input string) string {
 	if len(words) > 2 && words[0] == "request" {
 		return fmt.Sprintf("request %s (%s)", words[1], words[len(words)-1])
 	}
-	return input
+	return named(input)
+}
+
+// leadingID matches the id of the timer, commit, job or request that the text of an event is about.
+var leadingID = regexp.MustCompile(`^(timer|commit|committed|run|job|request|reply|note authored peer \d+ op \w+ n) (\d+)\b`)
+
+// named replaces that id by its name. It works on text, because the earlier build's events are known only as lines of its trace.
+func named(what string) string {
+	m := leadingID.FindStringSubmatch(what)
+	if m == nil {
+		return what
+	}
+	id, err := strconv.ParseUint(m[2], 10, 64)
+	if err != nil {
+		return what
+	}
+	name := idname.Request(id)
+	switch m[1] {
+	case "timer":
+		name = idname.Timer(step.TimerID(id))
+	case "commit", "committed":
+		name = idname.Commit(id)
+	case "run", "job":
+		name = idname.Job(id)
+	}
+	return m[1] + " " + name + what[len(m[0]):]
 }
 
 // noted is the operation that a note is about, by its first digits.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/explain"
 )
 
@@ -21,14 +22,18 @@ func newExplain() *cobra.Command {
 	var out, compare string
 	cmd := &cobra.Command{
 		Use:   "explain RUN",
-		Short: "Carry a failing run out again and tell why it fails",
-		Long: `explain carries a failing run out again, with its trace, and tells the shortest causal story from the
-fault and the request to the violation; for states that part, the first moment at which they do; from
-which moment on the failure was likely, by giving the rest of the run another luck; and with
---without, what one fault changes. The story, a diagram of it and the plot go to OUT/explain.html.
-With --compare it tells instead how the run comes to the first event that an earlier build does not have.
-It exits 0 where there was something to explain, and 2 where no checker failed, or the builds do the same.`,
-		Example: `  lgos-sim explain results/runs/latest
+		Short: "Explain why a run fails",
+		Long: `explain repeats a failing run with a trace and prints the shortest causal chain from the faults and
+the client request to the violation. If states diverge, it finds the first moment at which they do.
+It then reruns with other network seeds to estimate when the failure became likely. The same story,
+with a diagram, is written to OUT/explain.html.
+
+--without shows what one fault changes. --compare explains the first event at which an earlier build
+behaves differently; the run need not fail.
+
+RUN is a record, its folder, a plan, or NAME@SEED. Exit codes: 0 explained; 2 no checker failed, or
+both builds behave the same; 3 usage or setup error.`,
+		Example: `  lgos-sim explain results/runs/partition-heal-7
   lgos-sim explain canary@1 --moments 0
   lgos-sim explain partition-heal@7 --without partition#1
   lgos-sim explain roles-change@3 --compare HEAD~1`,
@@ -65,9 +70,7 @@ It exits 0 where there was something to explain, and 2 where no checker failed, 
 				return err
 			}
 			if out == "" {
-				if out = t.dir; out == "" {
-					out = filepath.Join(runsDir, "latest")
-				}
+				out = explainDir(t, r.Record)
 			}
 			page, err := r.Page(args[0])
 			if err != nil {
@@ -77,20 +80,34 @@ It exits 0 where there was something to explain, and 2 where no checker failed, 
 				return err
 			}
 			file := filepath.Join(out, pageName)
+			if err := results.WriteFile(file, page); err != nil {
+				return err
+			}
 			fmt.Fprintln(cmd.OutOrStdout(), "page    "+file)
-			return os.WriteFile(file, page, 0o644)
+			return nil
 		},
 	}
 	fs := cmd.Flags()
-	fs.StringVar(&opts.Checker, "checker", "", "explain this `CHECKER`'s violation; else the earliest")
-	fs.IntVar(&opts.Moments, "moments", 8, "moments from which the rest of the run is given another luck; 0 is none")
-	fs.IntVar(&opts.Tries, "tries", 6, "lucks for each moment")
-	fs.IntVar(&opts.Jobs, "jobs", 0, "runs side by side; 0 is one for each core")
-	fs.StringVar(&opts.Without, "without", "", "compare with the run without `FAULT`: a kind, or KIND#N for the N-th of it")
-	fs.StringVar(&compare, "compare", "", "explain where `OTHER`, a lgos-sim binary or a git revision, does something else")
-	fs.StringVar(&out, "out", "", "folder of "+pageName+"; the record's own where there is one")
-	fs.StringVar(&f.device, "device", "cpu", "what computes jobs: cpu, webgpu or auto")
-	fs.IntVar(&f.nodes, "nodes", 0, "nodes, for NAME@SEED")
-	fs.StringArrayVar(&f.set, "set", nil, "set `KEY=VALUE`, for NAME@SEED")
+	fs.StringVar(&opts.Checker, "checker", "", "explain the violation of `CHECKER` (default: the earliest violation)")
+	fs.IntVar(&opts.Moments, "moments", 8, "points in time at which reruns change the network seed;\n0 turns the reruns off")
+	fs.IntVar(&opts.Tries, "tries", 6, "reruns for each of the --moments")
+	fs.IntVar(&opts.Jobs, "jobs", 0, "parallel runs; 0 is one per core")
+	fs.StringVar(&opts.Without, "without", "", "compare with a run without `FAULT`: KIND, or KIND#N for the N-th window")
+	fs.StringVar(&compare, "compare", "", "explain how `OTHER`, an lgos-sim binary or a git revision, differs")
+	fs.StringVar(&out, "out", "", "`FOLDER` for "+pageName+" (default: beside the record or plan,\nor "+runsDir+"/NAME-SEED)")
+	fs.StringVar(&f.device, "device", "cpu", "compute device: cpu, webgpu or auto")
+	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes, for NAME@SEED")
+	fs.StringArrayVar(&f.set, "set", nil, "scenario setting as `KEY=VALUE`, for NAME@SEED")
 	return cmd
+}
+
+// explainDir returns the default folder for the page: the run's own, or one named after the run. It is never the folder
+// that make run reuses, where the page would end up beside the record of another run.
+func explainDir(t *target, r *results.Record) string {
+	own, err := os.Stat(t.dir)
+	latest, _ := os.Stat(filepath.Join(runsDir, "latest")) // SameFile accepts nil
+	if err != nil || os.SameFile(own, latest) {
+		return r.Dir(runsDir, true)
+	}
+	return t.dir
 }

@@ -33,7 +33,7 @@ func TestExplain(t *testing.T) {
 	if _, err := search.Plant(t.Context(), filepath.Join("..", "..", "checkers", "mutants", "rights-equals-untouchable.yaml"), before); err != nil {
 		t.Fatal(err)
 	}
-	if text := must(t, "explain", "roles-change@1", "--nodes", "20", "--compare", before, "--out", dir); !strings.Contains(text, "<- the first step that is another") || strings.Contains(text, "luck    ") {
+	if text := must(t, "explain", "roles-change@1", "--nodes", "20", "--compare", before, "--out", dir); !strings.Contains(text, "<- the first step that differs") || strings.Contains(text, "luck    ") {
 		t.Errorf("what an earlier build does otherwise is not told:\n%s", text)
 	}
 	small := []string{"--nodes", "12", "--set", "duration=8s", "--out", dir}
@@ -42,20 +42,37 @@ func TestExplain(t *testing.T) {
 		code int
 		want string
 	}{
-		{"calm-day@1", exitNotGreen, "there is nothing to explain: the run is pass"},
+		{"calm-day@1", exitNotGreen, "there is nothing to explain: the outcome is pass"},
 		{"calm-day", exitUsage, "say which seed"},
 		{"nowhere", exitUsage, "is no run"},
 		{"canary@1 --moments 1", exitUsage, "--moments 1"},
 		{"canary@1 --tries 0", exitUsage, "--tries 0"},
-		{"canary@1 --checker policy", exitUsage, "those that did: compute"},
+		{"canary@1 --checker policy", exitUsage, "these did: compute"},
 		{"canary@1 --without partition", exitUsage, "--without partition: the plan has no"},
 		{"canary@1 --without partition#x", exitUsage, "KIND#N"},
-		{"canary@1 --compare nowhere", exitUsage, "is no file, and no revision"},
-		{"calm-day@1 --compare " + before, exitNotGreen, "both builds do the same, event for event"},
+		{"canary@1 --compare nowhere", exitUsage, "is neither a file nor a revision"},
+		{"calm-day@1 --compare " + before, exitNotGreen, "both builds behave the same, event for event"},
 	} {
 		code, out, errs := command(t, append(append([]string{"explain"}, strings.Fields(c.args)...), small...)...)
 		if code != c.code || !strings.Contains(errs, c.want) {
 			t.Errorf("lgos-sim explain %s: exit %d, %q %q; want %d, %q", c.args, code, errs, out, c.code, c.want)
+		}
+	}
+}
+
+// TestExplainDefaultFolder checks that the page goes beside its run, but never into the folder that make run reuses.
+func TestExplainDefaultFolder(t *testing.T) {
+	t.Chdir(t.TempDir())
+	latest, named := filepath.Join(runsDir, "latest"), filepath.Join(runsDir, "canary-1")
+	small := []string{"--nodes", "12", "--set", "duration=8s", "--device", "cpu"}
+	must(t, append([]string{"run", "canary", "--out", latest}, small...)...)
+	for _, run := range [][]string{append([]string{"canary@1"}, small...), {"./" + latest}} {
+		text := must(t, append([]string{"explain", "--moments", "0"}, run...)...)
+		if err := os.Remove(filepath.Join(named, pageName)); err != nil || !strings.Contains(text, "page    "+named) {
+			t.Errorf("explain %s: %v\n%s", run[0], err, text)
+		}
+		if _, err := os.Stat(filepath.Join(latest, pageName)); err == nil {
+			t.Errorf("explain %s wrote into %s", run[0], latest)
 		}
 	}
 }

@@ -36,9 +36,9 @@ func predecessor(ctx context.Context, other, dir string) (*search.Predecessor, e
 func checkOther(ctx context.Context, other string) error {
 	switch info, err := os.Stat(other); {
 	case err != nil && !isRevision(ctx, other):
-		return fmt.Errorf("--compare %s is no file, and no revision of the git repository here", other)
+		return fmt.Errorf("--compare %s is neither a file nor a revision of this git repository", other)
 	case err == nil && (!info.Mode().IsRegular() || info.Mode()&0o111 == 0):
-		return fmt.Errorf("--compare %s is no program: give a lgos-sim binary or a git revision", other)
+		return fmt.Errorf("--compare %s is not executable: give an lgos-sim binary or a git revision", other)
 	}
 	return nil
 }
@@ -58,7 +58,7 @@ func before(ctx context.Context, commit string) (revision, why string) {
 		revision += "~1"
 	}
 	if !isRevision(ctx, revision) {
-		return "", fmt.Sprintf("git has no %s here, as in a clone without history: give --compare OTHER, or --compare none", revision)
+		return "", fmt.Sprintf("git cannot find %s (a shallow clone?): fetch it, or give --compare OTHER or --compare none", revision)
 	}
 	return revision, ""
 }
@@ -95,7 +95,7 @@ func parting(ctx context.Context, t *target, other string, set scenarios.Setting
 		return nil, err
 	}
 	if len(r.Verdicts) == 0 {
-		return nil, exit{exitNotGreen, "there is nothing to explain: both builds do the same, event for event"}
+		return nil, exit{exitNotGreen, "there is nothing to explain: both builds behave the same, event for event"}
 	}
 	return &r.Verdicts[0], nil
 }

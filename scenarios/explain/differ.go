@@ -77,7 +77,7 @@ func (l *pairs) compare(at time.Duration, h sim.HostID, v sim.View, space string
 		return
 	}
 	if how, about := stateDiffers(was.state, state); how != "" {
-		l.found = &Differ{At: at - 1, A: was.host, B: h, How: fmt.Sprintf("hosts %d and %d hold the same operations: %s", was.host, h, how)}
+		l.found = &Differ{At: at - 1, A: was.host, B: h, How: fmt.Sprintf("hosts %d and %d have the same operations, but %s", was.host, h, how)}
 		l.about = about
 	}
 }
@@ -111,12 +111,12 @@ func (x *explainer) difference(r *Report, s *subject, t *trace, wrong int32) err
 		l.who[at] = append(l.who[at], sim.HostID(t.steps[i].host))
 	}
 	slices.Sort(samples)
-	x.opts.Say("the states behind each step, two and two")
+	x.opts.Say("comparing states after each step")
 	if _, err := x.again(l, slices.Compact(samples), nil); err != nil {
 		return err
 	}
 	if r.Differ = l.found; l.found == nil {
-		r.Differ = &Differ{At: time.Duration(t.steps[wrong].at), A: sim.HostID(t.steps[wrong].host), How: "no two honest hosts that held the same operations differed; by the specs these mean another state"}
+		r.Differ = &Differ{At: time.Duration(t.steps[wrong].at), A: sim.HostID(t.steps[wrong].host), How: "honest hosts with the same operations agree with each other, but not with the specification"}
 	}
 	x.followStep(s, t, wrong)
 	if l.found != nil {
@@ -166,7 +166,7 @@ func (x *explainer) touching(r *Report, t *trace, p place) {
 		host        sim.HostID
 		first, then op.ID
 	}{{r.Differ.A, a[i], b[i]}, {r.Differ.B, b[i], a[i]}} {
-		r.Differ.Orders = append(r.Differ.Orders, fmt.Sprintf("host %d took %s before %s", o.host, shortID(o.first), shortID(o.then)))
+		r.Differ.Orders = append(r.Differ.Orders, fmt.Sprintf("host %d applied %s before %s", o.host, shortID(o.first), shortID(o.then)))
 	}
 }
 
@@ -184,7 +184,7 @@ func stateDiffers(a, b []byte) (how string, p place) {
 				longer = y
 			}
 			_ = cbor.Unmarshal(longer[i][0], &p.element)
-			return fmt.Sprintf("%d and %d elements, element %s is at one alone", len(x), len(y), shortBytes(p.element)), p
+			return fmt.Sprintf("only one has element %s (%d and %d elements)", shortBytes(p.element), len(x), len(y)), p
 		}
 		for f := 1; f < min(len(x[i]), len(y[i]), len(fields)); f++ {
 			if bytes.Equal(x[i][f], y[i][f]) {
@@ -193,7 +193,7 @@ func stateDiffers(a, b []byte) (how string, p place) {
 			_ = cbor.Unmarshal(x[i][0], &p.element)
 			prop, u, v := inner(x[i][f], y[i][f])
 			p.prop = prop
-			return fmt.Sprintf("element %s has %s %s and %s", shortBytes(p.element), strings.TrimSpace(fields[f]+" "+prop), brief(u), brief(v)), p
+			return fmt.Sprintf("element %s differs in %s: %s and %s", shortBytes(p.element), strings.TrimSpace(fields[f]+" "+prop), brief(u), brief(v)), p
 		}
 	}
 	return "", p

@@ -42,6 +42,7 @@ type Report struct {
 	Luck     *Likelihood
 	Without  *Difference
 	faults   []window
+	liars    []sim.HostID // the Byzantine hosts that the story names
 	narrowed bool
 	missing  bool // something is, rather than that a step is wrong
 	parted   bool // nothing is wrong: an earlier build does something else
@@ -61,7 +62,7 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 		opts.Say = func(string) {}
 	}
 	x := &explainer{opts: opts}
-	opts.Say("the run, with its trace")
+	opts.Say("running again with a trace")
 	t := newTrace(&subject{})
 	set := opts.Set
 	set.Observe = t
@@ -95,7 +96,7 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 		s.watch = s.hosts[0]
 	}
 	if s.known() {
-		opts.Say("the run, with what concerns " + s.checker + "'s first violation")
+		opts.Say("running again to follow the first violation of " + s.checker)
 		r.Memory = t.size()
 		t = newTrace(s)
 		if _, err := x.again(t, nil, nil); err != nil {
@@ -135,9 +136,9 @@ func (x *explainer) choose() (*results.Verdict, error) {
 	case best != nil:
 		return best, nil
 	case x.opts.Checker != "" && len(failed) > 0:
-		return nil, fmt.Errorf("--checker %s did not fail; those that did: %s", x.opts.Checker, strings.Join(failed, ", "))
+		return nil, fmt.Errorf("--checker %s did not fail; these did: %s", x.opts.Checker, strings.Join(failed, ", "))
 	}
-	return nil, fmt.Errorf("%w: the run is %s: %s", ErrNothing, x.rec.Outcome, x.rec.Why)
+	return nil, fmt.Errorf("%w: the outcome is %s: %s", ErrNothing, x.rec.Outcome, x.rec.Why)
 }
 
 // panicked is the violation of a process that panicked: in an event of its own, or when a checker asked it.

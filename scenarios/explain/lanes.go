@@ -19,7 +19,7 @@ const (
 	laneWidth    = 84
 	mostLanes    = 6
 	lineHeight   = 17
-	headHeight   = 40
+	headHeight   = 48
 )
 
 // laneRow is one row: an event of the story, or the begin or the end of a fault.
@@ -47,7 +47,7 @@ func (r *Report) Lanes() string {
 		y += lineHeight*len(rows[i].text) + 17
 	}
 	var b strings.Builder
-	fmt.Fprintf(&b, `<svg viewBox="0 0 %d %d" role="img" xmlns="http://www.w3.org/2000/svg" font-size="13"><title>The story by host</title><desc>%s</desc>`, diagramWidth, y, html.EscapeString(r.Verdict.Checker+": "+r.Verdict.Why))
+	fmt.Fprintf(&b, `<svg viewBox="0 0 %d %d" role="img" xmlns="http://www.w3.org/2000/svg" font-size="13"><title>Events by host</title><desc>%s</desc>`, diagramWidth, y, html.EscapeString(r.Verdict.Checker+": "+r.Verdict.Why))
 	b.WriteString(`<defs><marker id="head" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="8" markerHeight="8" orient="auto"><path d="M0 0 L8 4 L0 8 z" fill="var(--way)"/></marker></defs>`)
 	x := func(h sim.HostID) int { return firstLane + laneWidth*slices.Index(hosts, h) }
 	for i := range r.faults {
@@ -64,11 +64,13 @@ func (r *Report) Lanes() string {
 		fmt.Fprintf(&b, `<rect x="%d" y="%d" width="%d" height="%d" fill="var(--band)" fill-opacity="0.7"/>`, firstLane-40+6*i, top-5, textX-firstLane+16-12*i, bottom-top)
 	}
 	for _, h := range hosts {
-		name := fmt.Sprintf("host %d", h)
-		if h == 0 {
-			name = "the run"
+		colour := "var(--ink)"
+		if slices.Contains(r.liars, h) {
+			colour = "var(--byzantine)"
+			fmt.Fprintf(&b, `<text x="%d" y="%d" text-anchor="middle" font-size="11" fill="%s">Byzantine</text>`, x(h), headHeight-6, colour)
 		}
-		fmt.Fprintf(&b, `<text x="%d" y="%d" text-anchor="middle" fill="var(--ink)" font-weight="600">%s</text><line x1="%d" y1="%d" x2="%d" y2="%d" stroke="var(--grid)" stroke-width="2"/>`, x(h), headHeight-14, name, x(h), headHeight, x(h), y-8)
+		fmt.Fprintf(&b, `<text x="%d" y="%d" text-anchor="middle" fill="%s" font-weight="600">%s</text>`, x(h), headHeight-21, colour, hostName(h))
+		fmt.Fprintf(&b, `<line x1="%d" y1="%d" x2="%d" y2="%d" stroke="var(--grid)" stroke-width="2"/>`, x(h), headHeight, x(h), y-8)
 	}
 	for i := range rows {
 		rows[i].draw(&b, x, hosts, textX)
@@ -129,7 +131,7 @@ func (w *laneRow) say(r *Report) string {
 	if w.line.End {
 		return w.line.Text
 	}
-	return fmt.Sprintf("host %d %s", w.line.Host, w.line.Text)
+	return fmt.Sprintf("host %d %s %s", w.line.Host, w.line.Text, w.line.byzantineMark())
 }
 
 func (w *laneRow) draw(b *strings.Builder, x func(sim.HostID) int, hosts []sim.HostID, textX int) {
@@ -139,6 +141,8 @@ func (w *laneRow) draw(b *strings.Builder, x func(sim.HostID) int, hosts []sim.H
 		colour = "var(--quiet)"
 	} else if w.line.Wrong || w.line.End {
 		colour, weight = "var(--wrong)", "600"
+	} else if w.line.lie != "" {
+		colour, weight = "var(--byzantine)", "600"
 	}
 	for i, line := range w.text {
 		fmt.Fprintf(b, `<text x="%d" y="%d" fill="%s" font-weight="%s">%s</text>`, textX, w.y+5+lineHeight*i, colour, weight, html.EscapeString(line))
@@ -146,17 +150,24 @@ func (w *laneRow) draw(b *strings.Builder, x func(sim.HostID) int, hosts []sim.H
 	if w.line == nil || !slices.Contains(hosts, w.line.Host) {
 		return
 	}
-	to := x(w.line.Host)
+	to, dashes := x(w.line.Host), "none"
+	if len(w.line.via) > 0 {
+		dashes = "5 4"
+	}
 	for _, h := range w.line.From {
 		if slices.Contains(hosts, h) && h != w.line.Host {
 			from, tip := x(h), to-11
 			if from > to {
 				tip = to + 11
 			}
-			fmt.Fprintf(b, `<line x1="%d" y1="%d" x2="%d" y2="%d" stroke="var(--way)" stroke-width="1.6" marker-end="url(#head)"/>`, from, w.y-14, tip, w.y-2)
+			fmt.Fprintf(b, `<line x1="%d" y1="%d" x2="%d" y2="%d" stroke="var(--way)" stroke-width="1.6" stroke-dasharray="%s" marker-end="url(#head)"/>`, from, w.y-14, tip, w.y-2, dashes)
 		}
 	}
 	fill := "var(--way)"
+	if w.line.lie != "" {
+		fill = "var(--byzantine)"
+		fmt.Fprintf(b, `<path d="M%d %d l15 15 l-15 15 l-15 -15 z" fill="%s"/>`, to, w.y-15, fill)
+	}
 	if w.line.Wrong || w.line.End {
 		fill = "var(--wrong)"
 	}

@@ -3,13 +3,15 @@ package explain
 import (
 	"fmt"
 	"runtime"
+	"slices"
 	"sync"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Likelihood is the share of other lucks from a moment on with which the run fails all the same.
+// Likelihood is the fraction of reruns that still fail when the network seed is changed from a given time onward.
 type Likelihood struct {
 	At       []time.Duration
 	Failed   []int
@@ -29,7 +31,7 @@ func (x *explainer) likelihood(checker string, violated time.Duration) (*Likelih
 	if jobs <= 0 {
 		jobs = runtime.GOMAXPROCS(0)
 	}
-	x.opts.Say(fmt.Sprintf("%d runs with another luck from %d moments on", k*tries, k))
+	x.opts.Say(fmt.Sprintf("%d reruns that change the network seed at one of %d times", k*tries, k))
 	failed, errs := make([]bool, k*tries), make([]error, k*tries)
 	next := make(chan int)
 	var wait sync.WaitGroup
@@ -76,12 +78,13 @@ func (l *Likelihood) Share(i int) float64 { return float64(l.Failed[i]) / float6
 
 func (l *Likelihood) String() string {
 	n := len(l.At)
+	reruns := fmt.Sprintf("%s from each of %d points in time", plural.Count(l.Tries, "other network seed"), n)
 	switch {
 	case l.Rise > 0:
-		return fmt.Sprintf("P(fail) rises most between %s and %s, from %.0f %% to %.0f %%: what decides lies there (%d lucks from each of %d moments)",
-			clock(l.At[l.Rise-1]), clock(l.At[l.Rise]), 100*l.Share(l.Rise-1), 100*l.Share(l.Rise), l.Tries, n)
-	case l.Failed[0] == l.Tries:
-		return fmt.Sprintf("it fails whatever the luck, from the first moment on (%d lucks from each of %d moments): chance decides nothing", l.Tries, n)
+		return fmt.Sprintf("the failure is mostly decided between %s and %s, where the share of failing reruns rises from %.0f %% to %.0f %% (%s)",
+			clock(l.At[l.Rise-1]), clock(l.At[l.Rise]), 100*l.Share(l.Rise-1), 100*l.Share(l.Rise), reruns)
+	case slices.Min(l.Failed) == l.Tries:
+		return fmt.Sprintf("every rerun fails too (%s)", reruns)
 	}
-	return fmt.Sprintf("P(fail) never rises: %.0f %% from the first moment on, %.0f %% from the last (%d lucks from each of %d)", 100*l.Share(0), 100*l.Share(n-1), l.Tries, n)
+	return fmt.Sprintf("no point in time decides the failure: %.0f %% of the reruns from the first fail, %.0f %% of those from the last (%s)", 100*l.Share(0), 100*l.Share(n-1), reruns)
 }

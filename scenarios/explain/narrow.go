@@ -44,7 +44,7 @@ func (x *explainer) narrow(r *Report, s *subject, t *trace) (int32, error) {
 			samples = append(samples, time.Duration(t.steps[wrong[i]].at)+1)
 		}
 		slices.Sort(samples)
-		x.opts.Say("the run, looked at more often")
+		x.opts.Say("running again with more samples")
 		o, err := x.again(nil, slices.Compact(samples), nil)
 		if err != nil {
 			return -1, err

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -44,13 +45,13 @@ func (w *teller) neighbour() bool {
 	}
 	best := w.linked(key, deadline)
 	if best == nil {
-		w.add(Line{At: deadline, Host: key, Text: "was linked to no host that holds it: " + w.links(key, deadline), Wrong: true, Lacks: true, step: -1, order: 2})
+		w.add(Line{At: deadline, Host: key, Text: "was never connected to a host that has it; " + w.links(key, deadline), Wrong: true, Lacks: true, step: -1, order: 2})
 		w.wrong = -1
 		return true
 	}
 	n := best.host
 	w.pass(n)
-	text := fmt.Sprintf("holds it since %s and is linked to host %d", clock(best.held), key)
+	text := fmt.Sprintf("has had it since %s and is connected to host %d", clock(best.held), key)
 	if best.end < deadline {
 		text += " until " + clock(best.end)
 	}
@@ -83,16 +84,16 @@ func (w *teller) neighbour() bool {
 	lost := len(all(sent, n, key, "heads", "frontier")) + len(all(sent, key, n, "heads", "frontier"))
 	switch {
 	case len(theirs)+len(ours)+len(said) == 0 && lost > 0:
-		w.add(Line{At: best.end, Host: key, Text: fmt.Sprintf("gets none of the packets by which it and host %d compare their heads: all %d are lost", n, lost), step: -1})
+		w.add(Line{At: best.end, Host: key, Text: fmt.Sprintf("cannot compare heads with host %d: every packet is lost (%d sent)", n, lost), step: -1})
 		return false
 	case len(theirs)+len(ours)+len(said) == 0:
-		return halt(nil, n, nil, "and host %d never compare their heads up to %s", key, clock(best.end))
+		return halt(nil, n, nil, "and host %d do not compare heads before %s", key, clock(best.end))
 	case len(said) == 0 && len(theirs) > 0:
-		return halt(theirs[0], key, []sim.HostID{n}, "gets the heads of host %d, %d time%s by %s, and never asks it for what it lacks", n, len(theirs), plural(len(theirs)), clock(best.end))
+		return halt(theirs[0], key, []sim.HostID{n}, "receives the heads of host %d (%s by %s) and never requests the missing operations", n, plural.Count(len(theirs), "time"), clock(best.end))
 	case len(said) == 0:
-		return halt(ours[0], n, []sim.HostID{key}, "gets the heads of host %d, which lacks it, %d time%s by %s, and never answers with its own", key, len(ours), plural(len(ours)), clock(best.end))
+		return halt(ours[0], n, []sim.HostID{key}, "receives the heads of host %d, which lacks it (%s by %s), and never responds with its own", key, plural.Count(len(ours), "time"), clock(best.end))
 	case len(heard) == 0:
-		w.add(Line{At: said[0].at, Host: key, Text: fmt.Sprintf("asks host %d for what it lacks, %d time%s; none of that comes", n, len(said), plural(len(said))), step: said[0].step})
+		w.add(Line{At: said[0].at, Host: key, Text: fmt.Sprintf("requests missing operations from host %d (%s), but no request arrives", n, plural.Count(len(said), "time")), step: said[0].step})
 		return false
 	}
 	answers := slices.DeleteFunc(all(sent, n, key, "push"), func(m *mark) bool { return m.at < heard[0].at })
@@ -100,16 +101,16 @@ func (w *teller) neighbour() bool {
 		return m.op == 0 && m.what == got && m.class == "want" && m.host == n && m.peer == key
 	})
 	summary := slices.IndexFunc(heard, func(m *mark) bool { return m.class != "want" })
-	asks := fmt.Sprintf("is asked by host %d for what that lacks, %d time%s by %s", key, len(heard), plural(len(heard)), clock(best.end))
+	asks := fmt.Sprintf("is asked by host %d for missing operations (%s by %s)", key, plural.Count(len(heard), "time"), clock(best.end))
 	switch {
 	case len(answers) == 0 && (named != nil || summary >= 0): // other operations that were asked for it may lack itself
-		return halt(heard[0], n, []sim.HostID{key}, "%s, and never answers", asks)
+		return halt(heard[0], n, []sim.HostID{key}, "%s and never responds", asks)
 	case named != nil:
-		return halt(named, n, []sim.HostID{key}, "is asked for it by name by host %d, and never sends it", key)
+		return halt(named, n, []sim.HostID{key}, "is asked for it by id by host %d and never sends it", key)
 	case summary >= 0:
-		return halt(heard[summary], n, []sim.HostID{key}, "%s, and answers without it", asks)
+		return halt(heard[summary], n, []sim.HostID{key}, "%s and responds without it", asks)
 	}
-	return halt(said[0], key, []sim.HostID{n}, "asks host %d for others, %d time%s by %s, and never for it", n, len(said), plural(len(said)), clock(best.end))
+	return halt(said[0], key, []sim.HostID{n}, "asks host %d for other operations (%s by %s), but never for this one", n, plural.Count(len(said), "time"), clock(best.end))
 }
 
 // deadline is by when an operation was due, as the verdict says; else when it was looked for.

@@ -33,9 +33,9 @@ func (r *Report) Page(run string) ([]byte, error) {
 	var b bytes.Buffer
 	err = t.Execute(&b, struct {
 		*Report
-		Run         string
+		Run, Liars  string
 		Lanes, Plot template.HTML
-	}{r, run, template.HTML(r.Lanes()), plot})
+	}{r, run, r.byzantineHosts(), template.HTML(r.Lanes()), plot})
 	return b.Bytes(), err
 }
 
@@ -53,7 +53,7 @@ var (
 func (l *Likelihood) plot() (template.HTML, error) {
 	p := plot.New()
 	p.BackgroundColor = nil
-	p.X.Label.Text, p.Y.Label.Text = "another luck from this virtual time on, s", "P(fail), %"
+	p.X.Label.Text, p.Y.Label.Text = "virtual time at which the network seed is changed, s", "P(fail), %"
 	for _, a := range []*plot.Axis{&p.X, &p.Y} {
 		a.Color, a.Label.TextStyle.Color, a.Tick.Color, a.Tick.Label.Color = role(inkRole), role(inkRole), role(inkRole), role(inkRole)
 		a.Label.TextStyle.Font.Size, a.Tick.Label.Font.Size = 12, 12
@@ -87,7 +87,7 @@ func (l *Likelihood) plot() (template.HTML, error) {
 	if _, err := canvas.WriteTo(&b); err != nil {
 		return "", err
 	}
-	head := `<svg viewBox="0 0 1120 260" role="img" xmlns="http://www.w3.org/2000/svg"><title>P(fail) over the moment of another luck</title><desc>` + template.HTMLEscapeString(l.String()) + `</desc>`
+	head := `<svg viewBox="0 0 1120 260" role="img" xmlns="http://www.w3.org/2000/svg"><title>P(fail) by the time at which the network seed is changed</title><desc>` + template.HTMLEscapeString(l.String()) + `</desc>`
 	out := plotFont.ReplaceAllString(plotHead.ReplaceAllString(b.String(), ""), "")
 	return template.HTML(head + strings.NewReplacer("#010000", "var(--ink)", "#020000", "var(--grid)", "#030000", "var(--way)", "#040000", "var(--wrong)").Replace(out)), nil
 }

@@ -19,13 +19,13 @@ func TestPlantedBugs(t *testing.T) {
 		name, checker, wrong string
 		seed                 int
 	}{
-		{"gossip-heads-known-no-catch-up", "delivery", `asks host \d+ for others, \d+ times? by \S+ s, and never for it`, 1},
-		{"reconcile-never-pulls", "delivery", `(gets the heads of host \d+, .* never asks it for what it lacks|asks host \d+ for others, .* never for it)`, 1},
-		{"journal-judges-bodies-alone", "policy", `gets operation [0-9a-f]{12} .* in a push of host \d+, a liar, .*; takes it in`, 1},
-		{"replica-one-receipt-less", "durability", `calls operation [0-9a-f]{12} \(create_channel\) durable`, 1},
+		{"gossip-heads-known-no-catch-up", "delivery", `asks host \d+ for other operations \(\d+ times? by \S+s\), but never for this one`, 1},
+		{"reconcile-never-pulls", "delivery", `(receives the heads of host \d+ .* never requests the missing operations|asks host \d+ for other operations .* never for this one)`, 1},
+		{"journal-judges-bodies-alone", "policy", `receives operation [0-9a-f]{12} .* from Byzantine host \d+ \(push, .*; applies it \[Byzantine action: `, 1},
+		{"replica-one-receipt-less", "durability", `reports operation [0-9a-f]{12} \(create_channel\) durable`, 1},
 		{"compute-quorum-one-less", "compute", `signs operation [0-9a-f]{12} \(compute.accept\)`, 1},
-		{"crdt-register-tie-by-arrival", "convergence", `gets operation [0-9a-f]{12} \(graph.edit\) in a push of host \d+, .*; takes it in`, 2},
-		{"node-panics-on-rubbish", "panic", `goes wrong upon a packet of host \d+`, 1},
+		{"crdt-register-tie-by-arrival", "convergence", `receives operation [0-9a-f]{12} \(graph.edit\) from host \d+ .*; applies it`, 2},
+		{"node-panics-on-rubbish", "panic", `goes wrong while handling a packet from (Byzantine )?host \d+`, 1},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			text := explained(t, c.name, c.seed)
@@ -40,7 +40,7 @@ func TestPlantedBugs(t *testing.T) {
 			if !host.MatchString(flat) {
 				t.Errorf("the story does not mark %s", host)
 			}
-			if c.checker == "convergence" && !regexp.MustCompile(`differ first at .*: hosts (\d+) and (\d+) hold the same operations: .* host \d+ took ([0-9a-f]{12}) before ([0-9a-f]{12})`).MatchString(flat) {
+			if c.checker == "convergence" && !regexp.MustCompile(`differ first at .*: hosts (\d+) and (\d+) have the same operations, but .* host \d+ applied ([0-9a-f]{12}) before ([0-9a-f]{12})`).MatchString(flat) {
 				t.Errorf("the states that part are not told")
 			}
 			if t.Failed() {

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -77,14 +78,14 @@ func (w *teller) overdue() {
 			w.answer(author, &list[i], stages)
 		}
 	}
-	text := "has no receipt when it should be durable"
+	text := "has no receipt at the durability deadline"
 	if len(have) > 0 {
-		text = fmt.Sprintf("has the receipt%s of %s when it should be durable", plural(len(have)), listed(have))
+		text = fmt.Sprintf("has %s, from %s, at the durability deadline", plural.Count(len(have), "receipt"), listed(have))
 	}
-	text += fmt.Sprintf(", which takes %d", w.quorum())
 	if l.due > 0 {
-		text += fmt.Sprintf(": %v after it was accepted", l.due)
+		text += fmt.Sprintf(" (%v after it accepted the request)", l.due)
 	}
+	text += fmt.Sprintf("; it needs %d", w.quorum())
 	w.add(Line{At: l.deadline, Host: author, Text: text, step: -1, order: 4})
 }
 
@@ -141,16 +142,16 @@ func (w *teller) follow(author sim.HostID, wish *mark) wishFor {
 	}
 	switch {
 	case w.x.view.Liar(f.host):
-		f.excuse = "is a liar"
+		f.excuse = "is asked for a receipt, but is Byzantine"
 	case f.excuse != "":
 	case f.at[came] == never:
-		f.excuse = "never gets the wish, which is lost on its way"
+		f.excuse = "never receives the request for a receipt: the network loses it"
 	case f.at[came]-f.at[wished] > delayed:
-		f.excuse = "gets the wish only at " + clock(f.at[came]) + ": the network holds it up"
+		f.excuse = "receives the request for a receipt only at " + clock(f.at[came]) + ": the network delays it"
 	case f.at[back] == never && lost != nil:
-		f.excuse = "gives its receipt at " + clock(lost.at) + ", which is lost on its way"
+		f.excuse = "sends its receipt at " + clock(lost.at) + ", but the network loses it"
 	case f.at[back] < never && f.at[back]-f.at[given] > delayed:
-		f.excuse = fmt.Sprintf("gives its receipt at %s, which the network holds up until %s", clock(f.at[given]), clock(f.at[back]))
+		f.excuse = fmt.Sprintf("sends its receipt at %s, but the network delays it until %s", clock(f.at[given]), clock(f.at[back]))
 	}
 	return f
 }
@@ -166,9 +167,9 @@ func (w *teller) asks(author sim.HostID, waves []*mark) {
 		}
 		text := "asks " + listed(hosts) + " for receipts"
 		if n > 0 {
-			text = "asks again: " + listed(hosts)
+			text = "asks " + listed(hosts) + " again"
 			if len(waves) > 0 {
-				text += fmt.Sprintf("; %d more wish%s by %s", len(waves), strings.Repeat("e", min(1, len(waves)-1))+plural(len(waves)), clock(waves[len(waves)-1].at))
+				text += fmt.Sprintf("; sends %s by %s", plural.Count(len(waves), "more request"), clock(waves[len(waves)-1].at))
 			}
 		}
 		w.add(Line{At: first.at, Host: author, Text: text, step: first.step, rank: n, order: 2})
@@ -194,14 +195,14 @@ func (w *teller) fault(author sim.HostID, list []wishFor, waves []*mark, have []
 	saved := w.first(func(m *mark) bool { return m.op == 0 && m.host == author && m.what == "saved" })
 	switch {
 	case saved == nil && len(waves) == 0:
-		return lacks(signed.at, signed.step, "it never calls it saved, and asks nobody for a receipt", 1)
+		return lacks(signed.at, signed.step, "never reports it saved and asks no host for a receipt", 1)
 	case len(waves) == 0:
-		return lacks(saved.at, saved.step, "asks nobody for a receipt, ever; "+w.links(author, saved.at), 2)
+		return lacks(saved.at, saved.step, "never asks for a receipt; "+w.links(author, saved.at), 2)
 	case len(have) >= w.quorum():
 		i := slices.IndexFunc(list, func(f wishFor) bool { return f.host == have[w.quorum()-1] })
-		text := fmt.Sprintf("has the receipts of %s, and never calls it durable", listed(have))
+		text := fmt.Sprintf("has receipts from %s, but never reports it durable", listed(have))
 		if l.durable > 0 {
-			text = fmt.Sprintf("has the receipts of %s, and calls it durable only at %s", listed(have), clock(l.durable))
+			text = fmt.Sprintf("has receipts from %s, but reports it durable only at %s", listed(have), clock(l.durable))
 		}
 		return lacks(list[i].at[back], list[i].step[back], text, 3)
 	}
@@ -210,9 +211,9 @@ func (w *teller) fault(author sim.HostID, list []wishFor, waves []*mark, have []
 		from = saved.at
 	}
 	if wait := max(asked-from, from-signed.at); wait > max(0, l.deadline-asked) {
-		text := fmt.Sprintf("only %v after it was safe on its own disk; %s", (asked - from).Round(time.Millisecond), w.links(author, from))
+		text := fmt.Sprintf("does so only %v after saving it; %s", (asked - from).Round(time.Millisecond), w.links(author, from))
 		if from-signed.at == wait {
-			text = fmt.Sprintf("its own disk had it only %v after it was signed", wait.Round(time.Millisecond))
+			text = fmt.Sprintf("saved it only %v after signing it", wait.Round(time.Millisecond))
 		}
 		return lacks(asked, waves[0].step, text, 2)
 	}
@@ -221,7 +222,7 @@ func (w *teller) fault(author sim.HostID, list []wishFor, waves []*mark, have []
 	if down := w.first(func(m *mark) bool {
 		return m.what == crashed && m.host == author && m.at >= asked && m.at <= l.deadline
 	}); !again && !blamed && down == nil {
-		return lacks(asked, waves[0].step, "and neither them again nor anybody else by "+clock(l.deadline), 2)
+		return lacks(asked, waves[0].step, "does not retry or ask another host by "+clock(l.deadline), 2)
 	}
 	return false
 }
@@ -243,9 +244,9 @@ func (w *teller) links(h sim.HostID, at time.Duration) string {
 		}
 	}
 	if len(peers) == 0 {
-		return "it is linked to no host then"
+		return "it has no connection at that time"
 	}
-	return "it is linked to " + listed(peers) + " then"
+	return "it is connected to " + listed(peers) + " at that time"
 }
 
 // blame chooses the host whose receipt is missed most plainly: none that may be excused, and the one that was furthest when
@@ -286,20 +287,20 @@ func (w *teller) answer(author sim.HostID, f *wishFor, halt int) {
 		return
 	}
 	l.At, l.step = f.at[came], f.step[came]
-	parts := []string{fmt.Sprintf("is asked by host %d", author)}
+	parts := []string{fmt.Sprintf("is asked for a receipt by host %d", author)}
 	if f.at[came]-f.at[wished] > time.Second || halt == came {
-		parts[0] += fmt.Sprintf(", %v after it sent that", (f.at[came] - f.at[wished]).Round(time.Millisecond))
+		parts[0] += fmt.Sprintf(", %v after the request was sent", (f.at[came] - f.at[wished]).Round(time.Millisecond))
 	}
 	if m := w.first(func(m *mark) bool {
 		return m.op == 0 && m.host == f.host && m.what == "buffered" && m.at <= f.at[taken]
 	}); m != nil {
-		parts = append(parts, "lets it wait for a cause")
+		parts = append(parts, "buffers it until a dependency arrives")
 	}
 	if m := w.first(func(m *mark) bool { return m.op == 0 && m.host == f.host && m.what == "refused" }); m != nil {
 		parts = append(parts, "refuses it ("+m.text+")")
 	}
 	for s := taken; s < stages; s++ {
-		word := [...]string{taken: "takes it in", secured: "has it strictly on its disk", given: "gives a receipt", back: "which comes"}[s]
+		word := [...]string{taken: "applies it", secured: "syncs it to disk", given: "sends a receipt", back: "the receipt arrives"}[s]
 		at := f.at[s]
 		only := ""
 		if s == halt {
@@ -309,7 +310,7 @@ func (w *teller) answer(author sim.HostID, f *wishFor, halt int) {
 			parts = append(parts, fmt.Sprintf("%s %sat %s", word, only, clock(at)))
 			continue
 		}
-		parts = append(parts, [...]string{taken: "never takes it in", secured: w.kept(0, f.host, w.s.at), given: "never gives a receipt", back: "which never comes"}[s])
+		parts = append(parts, [...]string{taken: "never applies it", secured: w.kept(0, f.host, w.s.at), given: "never sends a receipt", back: "the receipt never arrives"}[s])
 		break
 	}
 	if halt < stages {
@@ -321,7 +322,7 @@ func (w *teller) answer(author sim.HostID, f *wishFor, halt int) {
 			}
 		}
 		if f.tries > 1 && halt > came {
-			parts = append(parts, fmt.Sprintf("asked %d times", f.tries))
+			parts = append(parts, fmt.Sprintf("was asked %d times", f.tries))
 		}
 	}
 	l.Text = strings.Join(parts, "; ")
@@ -334,15 +335,15 @@ func (w *teller) kept(i int, h sim.HostID, by time.Duration) string {
 		return w.first(func(m *mark) bool { return m.op == i && m.host == h && m.what == what && m.at <= by })
 	}
 	if m := find(safe); m != nil {
-		return "a strict commit covers it since " + clock(m.at)
+		return "a strict commit has covered it since " + clock(m.at)
 	}
 	if m := find(relaxed); m != nil {
-		return fmt.Sprintf("a relaxed commit holds it since %s, no strict one covers it by %s", clock(m.at), clock(by))
+		return fmt.Sprintf("a relaxed commit wrote it at %s, but no strict commit covers it by %s", clock(m.at), clock(by))
 	}
 	if m := find(writes); m != nil {
-		return fmt.Sprintf("its commit of %s is not done by %s", clock(m.at), clock(by))
+		return fmt.Sprintf("its commit, started at %s, has not finished by %s", clock(m.at), clock(by))
 	}
-	return fmt.Sprintf("no commit holds it by %s", clock(by))
+	return fmt.Sprintf("no commit has written it by %s", clock(by))
 }
 
 // listed names hosts.
@@ -350,7 +351,10 @@ func listed(hosts []sim.HostID) string {
 	if len(hosts) == 0 {
 		return "no host"
 	}
-	text := "host" + plural(len(hosts))
+	text := "hosts"
+	if len(hosts) == 1 {
+		text = "host"
+	}
 	for i, h := range hosts {
 		switch {
 		case i == 8:
@@ -365,13 +369,6 @@ func listed(hosts []sim.HostID) string {
 		text += fmt.Sprint(h)
 	}
 	return text
-}
-
-func plural(n int) string {
-	if n == 1 {
-		return ""
-	}
-	return "s"
 }
 
 // quorum is how many receipts make an operation durable.

@@ -22,6 +22,9 @@ type Line struct {
 	step  int32
 	rank  int // what goes first where there are too many: 0 must stay
 	order int // within an instant
+
+	via []sim.HostID // the relays between From and Host
+	lie string       // the Byzantine action that the host takes, or whose packet it receives
 }
 
 // window is a fault that touched the story.
@@ -82,7 +85,7 @@ func (x *explainer) tell(r *Report, s *subject, t *trace, wrong int32) {
 func (w *teller) end(r *Report) {
 	w.downs()
 	r.Story = w.finish(r)
-	r.faults = w.faults(r)
+	r.faults, r.liars = w.faults(r), w.liars(r.Story)
 	r.Past, r.missing = w.t.cone(w.wrong), w.missing
 }
 
@@ -107,25 +110,18 @@ func (w *teller) name(i int) string {
 	return text
 }
 
-func (w *teller) liar(h sim.HostID) string {
-	if w.x.view != nil && w.x.view.Liar(h) {
-		return ", a liar"
-	}
-	return ""
-}
-
 // request tells what the person of the request saw.
 func (w *teller) request() {
 	for i := range w.t.marks {
 		switch m := &w.t.marks[i]; m.what {
 		case asked:
 			w.pass(m.host)
-			w.add(Line{At: m.at, Host: m.host, Text: fmt.Sprintf("is asked by its person: request %d, %s", w.s.request&0xffffffff, m.text), step: m.step})
+			w.add(Line{At: m.at, Host: m.host, Text: fmt.Sprintf("receives client request %d (%s)", w.s.request&0xffffffff, m.text), step: m.step})
 		case replied:
-			l := Line{At: m.at, Host: m.host, Text: "tells its person: " + m.text, step: m.step, rank: 1, order: 3}
+			l := Line{At: m.at, Host: m.host, Text: "replies to the client: " + m.text, step: m.step, rank: 1, order: 3}
 			if p := w.t.steps[m.step]; p.from >= 0 {
 				l.From = []sim.HostID{sim.HostID(w.t.steps[p.from].host)}
-				l.Text += fmt.Sprintf(", when a packet of host %d comes", l.From[0])
+				l.Text += fmt.Sprintf(", on a packet from %s", w.peer(l.From[0]))
 			}
 			w.add(l)
 		}
@@ -165,20 +161,20 @@ func (w *teller) back(i int32) {
 		w.pass(h)
 		if p.from < 0 {
 			if i != w.wrong {
-				w.add(Line{At: time.Duration(p.at), Host: h, Text: "sends, upon " + w.trigger(p), step: i, rank: 1})
+				w.add(Line{At: time.Duration(p.at), Host: h, Text: "sends a packet while handling " + w.trigger(p), step: i, rank: 1})
 			}
 			return
 		}
 		src := sim.HostID(w.t.steps[p.from].host)
 		if i != w.wrong {
-			w.add(Line{At: time.Duration(p.at), Host: h, From: []sim.HostID{src}, Text: fmt.Sprintf("gets a packet of host %d%s, and sends", src, w.liar(src)), step: i, rank: 2})
+			w.add(Line{At: time.Duration(p.at), Host: h, From: []sim.HostID{src}, Text: "receives a packet from " + w.peer(src) + " and sends one", lie: w.t.misled[i], step: i, rank: 2})
 		}
 		i = p.from
 	}
 }
 
 func (w *teller) trigger(p *stepRecord) string {
-	return [...]string{"its boot", "a connection", "the end of a connection", "a packet", "room to send", "a timer", "a request", "a commit", "records of its disk", "the end of a job"}[min(int(p.kind), 9)]
+	return [...]string{"its boot", "a new connection", "a closed connection", "a packet", "a drained send buffer", "a timer", "a client request", "a finished commit", "a disk read", "a finished job"}[min(int(p.kind), 9)]
 }
 
 // step tells the first wrong one, in the line that is told of it already where there is one.
@@ -187,7 +183,7 @@ func (w *teller) step() {
 	late := strings.Contains(w.s.why, " answered request ") || strings.Contains(w.s.why, "never answered")
 	for order := 2; order >= 1 && !late; order-- { // what it believed says more than what it got
 		for i := range w.lines {
-			if l := &w.lines[i]; l.step == w.wrong && l.Host == sim.HostID(p.host) && l.order == order && !strings.HasPrefix(l.Text, "signs task") && !strings.HasPrefix(l.Text, "has the receipt") {
+			if l := &w.lines[i]; l.step == w.wrong && l.Host == sim.HostID(p.host) && l.order == order && !strings.HasPrefix(l.Text, "signs task") && !strings.HasPrefix(l.Text, "receives a receipt") {
 				l.Wrong, l.rank = true, 0
 				return
 			}
@@ -203,20 +199,21 @@ func (w *teller) step() {
 	}
 	for _, a := range w.t.applied {
 		if i := w.s.index(a.id); a.step == w.wrong && i >= 0 {
-			w.add(Line{At: time.Duration(p.at), Host: sim.HostID(p.host), Text: "takes in " + w.name(i), Wrong: true, step: w.wrong, order: 2})
+			w.add(Line{At: time.Duration(p.at), Host: sim.HostID(p.host), Text: "applies " + w.name(i), Wrong: true, step: w.wrong, order: 2})
 			return
 		}
 	}
 	goes := "goes wrong"
 	if w.x.opts.Parted != nil {
-		goes = "does something else"
+		goes = "behaves differently"
 	}
-	l := Line{At: time.Duration(p.at), Host: sim.HostID(p.host), Text: goes + " upon " + w.trigger(p), Wrong: true, step: w.wrong, order: 2}
+	l := Line{At: time.Duration(p.at), Host: sim.HostID(p.host), Text: goes + " while handling " + w.trigger(p), Wrong: true, step: w.wrong, order: 2}
 	if p.from >= 0 {
 		src := sim.HostID(w.t.steps[p.from].host)
 		w.pass(src)
 		l.From = []sim.HostID{src}
-		l.Text = fmt.Sprintf("%s upon a packet of host %d%s, sent at %s", goes, src, w.liar(src), clock(time.Duration(w.t.steps[p.from].at)))
+		l.Text += fmt.Sprintf(" from %s, sent at %s", w.peer(src), clock(time.Duration(w.t.steps[p.from].at)))
+		l.lie = w.t.misled[w.wrong]
 	}
 	w.add(l)
 }
@@ -252,7 +249,15 @@ func (w *teller) finish(r *Report) []Line {
 	return append(w.lines, Line{At: last, Host: host, Text: w.s.checker + ": " + w.s.why, End: true, step: -1})
 }
 
-// clock is an instant for people.
+// hostName names a host, or the run as a whole for host 0.
+func hostName(h sim.HostID) string {
+	if h == 0 {
+		return "the run"
+	}
+	return fmt.Sprintf("host %d", h)
+}
+
+// clock formats a virtual time as one word, which flags such as trace --from accept.
 func clock(at time.Duration) string {
-	return fmt.Sprintf("%d.%06d s", at/time.Second, at%time.Second/time.Microsecond)
+	return fmt.Sprintf("%d.%06ds", at/time.Second, at%time.Second/time.Microsecond)
 }

@@ -73,11 +73,11 @@ func plant(bug string) scenarios.Settings {
 // mask hides what another wording of a frame or an operation would change.
 func mask(text string) string {
 	text = regexp.MustCompile(`\b[0-9a-f]{12}\b`).ReplaceAllString(text, "ID")
-	text = regexp.MustCompile(`the whole trace:[^)]*`).ReplaceAllString(text, "the whole trace: SIZE")
+	text = regexp.MustCompile(`trace\s+size:[^)]*`).ReplaceAllString(text, "trace size: SIZE")
 	text = regexp.MustCompile(`\d+ of \d+ steps`).ReplaceAllString(text, "N of N steps")
 	text = regexp.MustCompile(`\d+\.\d+s/\d+/\d+`).ReplaceAllString(text, "EVENT")
 	text = regexp.MustCompile(`\b[\d,]{3,} (with|without)\b`).ReplaceAllString(text, "N $1")
-	return regexp.MustCompile(`(\d\.\d\d)\d{4} s\b`).ReplaceAllString(text, "$1 s")
+	return regexp.MustCompile(`(\d\.\d\d)\d{4}s\b`).ReplaceAllString(text, "${1}s")
 }
 
 // TestTranscripts: what is told of bugs on host 3, word by word.
@@ -227,7 +227,7 @@ func TestSteepestRise(t *testing.T) {
 		failed []int
 		want   int
 		says   string
-	}{{[]int{0, 1, 4, 5}, 2, "rises most between 1.000000 s and 2.000000 s, from 20 % to 80 %"}, {[]int{5, 5, 5, 5}, 0, "whatever the luck"}, {[]int{2, 1, 1, 0}, 0, "never rises"}} {
+	}{{[]int{0, 1, 4, 5}, 2, "between 1.000000s and 2.000000s, where the share of failing reruns rises from 20 % to 80 %"}, {[]int{5, 5, 5, 5}, 0, "every rerun fails"}, {[]int{2, 1, 1, 0}, 0, "no point in time decides"}} {
 		l := &Likelihood{At: []time.Duration{0, time.Second, 2 * time.Second, 3 * time.Second}, Failed: c.failed, Tries: 5, Violated: 3 * time.Second}
 		if l.Rise = steepest(c.failed); l.Rise != c.want || !strings.Contains(l.String(), c.says) {
 			t.Errorf("%v: %d, %s", c.failed, l.Rise, l)

@@ -15,23 +15,13 @@ func (r *Report) Text() string {
 	for _, w := range r.faults {
 		b.WriteString(results.Row("fault   ", fmt.Sprintf("%s from %s to %s: %s", w.kind, clock(w.begin), clock(w.end), w.text)))
 	}
-	for i, l := range r.Story {
-		who := fmt.Sprintf("host %d", l.Host)
-		if l.Host == 0 {
-			who = "the run"
-		}
-		text := l.Text
-		if l.Lacks {
-			text += "  <- the first thing missing"
-		} else if l.Wrong {
-			text += "  <- " + r.turn()
-		}
-		if l.End {
-			text = "is where " + v.Checker + " fails the run"
-		}
-		b.WriteString(results.Row(fmt.Sprintf("%2d %12s  %-9s ", i+1, clock(l.At), who), text))
+	if liars := r.byzantineHosts(); liars != "" {
+		b.WriteString(results.Row("note    ", liars))
 	}
-	past := r.Before() + fmt.Sprintf(" (the whole trace: %s)", results.Bytes(uint64(r.Memory)))
+	for i := range r.Story {
+		b.WriteString(r.storyRow(i+1, &r.Story[i]))
+	}
+	past := r.Before() + fmt.Sprintf(" (trace size: %s)", results.Bytes(uint64(r.Memory)))
 	b.WriteString(results.Row("trace   ", past))
 	if d := r.Differ; d != nil {
 		b.WriteString(results.Row("differ  ", fmt.Sprintf("first at %s: %s", clock(d.At), d.How)))
@@ -50,15 +40,42 @@ func (r *Report) Text() string {
 	return b.String()
 }
 
+// storyRow formats a line of the story. Its marks are never split by a line break, so that they can be searched for.
+func (r *Report) storyRow(n int, l *Line) string {
+	text := l.Text
+	if l.End {
+		text = endText(r.Verdict.Checker)
+	}
+	marks := []string{l.byzantineMark()}
+	if l.Lacks {
+		marks = append(marks, "<- the first thing missing")
+	} else if l.Wrong {
+		marks = append(marks, "<- "+r.turn())
+	}
+	const glue = "\x00" // stands for a space at which Row must not break
+	for _, mark := range marks {
+		text += " " + strings.ReplaceAll(mark, " ", glue)
+	}
+	return strings.ReplaceAll(results.Row(fmt.Sprintf("%2d %11s  %-9s ", n, clock(l.At), hostName(l.Host)), text), glue, " ")
+}
+
+// endText is the last line of a story.
+func endText(checker string) string {
+	if checker == panicChecker {
+		return "panics"
+	}
+	return "fails the " + checker + " check"
+}
+
 // Before says how much of the run is the story's past.
 func (r *Report) Before() string {
 	switch {
 	case r.Past == 0:
-		return "no step at one host went wrong first: something never happened"
+		return "no single step is wrong: something that should have happened never did"
 	case r.missing:
-		return fmt.Sprintf("%d of %d steps happened before the one that something is missing after", r.Past, r.Steps)
+		return fmt.Sprintf("%d of %d steps causally precede the omission", r.Past, r.Steps)
 	}
-	return fmt.Sprintf("%d of %d steps happened before %s; these tell why", r.Past, r.Steps, r.word("that one", "the first wrong one"))
+	return fmt.Sprintf("%d of %d steps causally precede %s", r.Past, r.Steps, r.turn())
 }
 
 // word chooses what is said of two builds that part, or of a violation.
@@ -71,5 +88,5 @@ func (r *Report) word(parted, wrong string) string {
 
 // turn is what the step is to which the story leads.
 func (r *Report) turn() string {
-	return r.word("the first step that is another", "the first wrong step")
+	return r.word("the first step that differs", "the first wrong step")
 }

@@ -27,6 +27,8 @@ type trace struct {
 	applied []application
 	asks    []ask
 	marks   []mark
+	lies    map[int32][]lie  // by the step that took them
+	misled  map[int32]string // kind of Byzantine action, by the step that received its packet
 }
 
 // ask is a request of a person, and what she was told of it.
@@ -71,8 +73,9 @@ type flight struct {
 	hash uint64
 	at   time.Duration
 	step int32
-	mark int // the first mark of its sending, -1 where it does not concern the subject
-	n    int // how many marks
+	send int32 // its index among the effects of the step
+	mark int   // the first mark of its sending, -1 where it does not concern the subject
+	n    int   // how many marks
 }
 
 // authoring is what an author's note says.
@@ -121,7 +124,8 @@ const (
 )
 
 func newTrace(s *subject) *trace {
-	return &trace{subject: s, flying: map[pair][]flight{}, seed: maphash.MakeSeed(), written: map[op.ID]authoring{}}
+	return &trace{subject: s, flying: map[pair][]flight{}, seed: maphash.MakeSeed(), written: map[op.ID]authoring{},
+		lies: map[int32][]lie{}, misled: map[int32]string{}}
 }
 
 func (t *trace) Name() string                   { return "explain" }
@@ -164,7 +168,7 @@ func (t *trace) Observe(e *sim.Event) {
 			t.link(parted, e, h, x.Conn, h.last)
 		}
 	case *step.Send:
-		t.send(h, e.Host, at, x)
+		t.send(h, e.Host, at, e.Index, x)
 	case *step.Commit:
 		t.commit(h, e.Host, at, x)
 	case *step.Reply:
@@ -219,12 +223,12 @@ func (t *trace) input(e *sim.Event, h *liveHost) {
 // patience is how long a packet may be under way: a reliable channel repeats for so long.
 const patience = 35 * time.Second
 
-func (t *trace) send(h *liveHost, host sim.HostID, at time.Duration, x *step.Send) {
+func (t *trace) send(h *liveHost, host sim.HostID, at time.Duration, index int, x *step.Send) {
 	if int(x.Conn) >= len(h.peers) {
 		return
 	}
 	k := pair{host, h.peers[x.Conn]}
-	f := flight{hash: maphash.Bytes(t.seed, x.Bytes), at: at, step: h.last, mark: -1}
+	f := flight{hash: maphash.Bytes(t.seed, x.Bytes), at: at, step: h.last, send: int32(index), mark: -1}
 	for _, i := range t.subject.carried(x.Bytes) {
 		if f.mark < 0 {
 			f.mark = len(t.marks)
@@ -253,6 +257,9 @@ func (t *trace) arrive(key sim.Key, host sim.HostID, i int32, b []byte) int32 {
 	for j := len(list) - 1; j >= 0; j-- {
 		if f := &list[j]; f.hash == hash {
 			from = f.step
+			if kind := t.lieIn(f.step, f.send); kind != "" {
+				t.misled[i] = kind
+			}
 			for k := range f.n {
 				t.marks[f.mark+k].delivered = true
 			}
@@ -278,6 +285,8 @@ func (t *trace) believed(h *liveHost, host sim.HostID, at time.Duration, n *step
 	case step.NoteApplied:
 		t.applied = append(t.applied, application{h.last, n.Op})
 		t.steps[h.last].changed = true
+	case step.NoteLie:
+		t.lies[h.last] = append(t.lies[h.last], lie{n.Text, int32(n.N)})
 	case step.NoteNeighbour:
 		t.viewed(h, host, at, n)
 	case step.NoteBlamed, step.NoteRecovered, step.NoteRefused:

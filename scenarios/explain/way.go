@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -35,11 +36,11 @@ func (w *teller) author(i int) sim.HostID {
 	w.pass(a.host)
 	text := "signs " + w.name(i)
 	if m := w.first(func(m *mark) bool { return m.op == i && m.what == "saved" && m.host == a.host }); m != nil {
-		text += fmt.Sprintf(", which is safe on its disk at %s", clock(m.at))
+		text += fmt.Sprintf(", saved to disk at %s", clock(m.at))
 	} else if w.s.late != nil {
 		text += "; " + w.kept(i, a.host, w.s.at)
 	}
-	w.add(Line{At: a.at, Host: a.host, Text: text, step: a.step, order: 1})
+	w.add(Line{At: a.at, Host: a.host, Text: text, step: a.step, order: 1, lie: w.t.lieIn(a.step, noPacket)})
 	return a.host
 }
 
@@ -53,58 +54,6 @@ func (w *teller) targets(i int, author sim.HostID) (list []sim.HostID) {
 	return list
 }
 
-// path tells the first way by which an operation came to a host.
-func (w *teller) path(i int, h sim.HostID, last time.Duration) {
-	for range 64 { // hops
-		m := w.first(func(m *mark) bool { return m.what == got && m.op == i && m.host == h && m.at <= last && m.whole() })
-		if m == nil {
-			return
-		}
-		w.pass(h)
-		w.pass(m.peer)
-		text := fmt.Sprintf("gets %s in a %s of host %d%s", w.name(i), m.class, m.peer, w.liar(m.peer))
-		at := m.at
-		if from := w.t.steps[m.step].from; from >= 0 {
-			at = time.Duration(w.t.steps[from].at)
-			text += ", which sent it at " + clock(at)
-		}
-		rank := 2
-		if h == w.host() {
-			rank = 0
-		}
-		w.add(Line{At: m.at, Host: h, From: []sim.HostID{m.peer}, Text: text + w.fate(i, m), step: m.step, rank: rank, order: 1})
-		if a, ok := w.t.written[w.s.ops[i].id]; ok && a.host == m.peer {
-			return
-		}
-		h, last = m.peer, at
-	}
-}
-
-// fate is what a host does with an operation in the step in which it came, or later.
-func (w *teller) fate(i int, came *mark) string {
-	for _, m := range w.t.marks {
-		if m.op != i || m.host != came.host || m.at < came.at {
-			continue
-		}
-		when := ""
-		if m.step != came.step {
-			when = " at " + clock(m.at)
-		}
-		switch m.what {
-		case "applied":
-			return "; takes it in" + when
-		case "refused":
-			return "; refuses it" + when + " (" + m.text + ")"
-		case "buffered":
-			return "; lets it wait for a cause" + when
-		}
-	}
-	if w.wrong < 0 && w.s.lacking() {
-		w.wrong = came.step
-	}
-	return "; keeps nothing of it: it is neither taken in nor refused, nor does it wait"
-}
-
 // beliefs tells what a host said of an operation, beyond that it took it in.
 func (w *teller) beliefs(i int, h sim.HostID) {
 	said := map[string]bool{}
@@ -115,20 +64,20 @@ func (w *teller) beliefs(i int, h sim.HostID) {
 		text := ""
 		switch m.what {
 		case "durable":
-			text = fmt.Sprintf("calls %s durable, on the receipts of %s", w.name(i), m.text)
+			text = fmt.Sprintf("reports %s durable, with receipts from %s", w.name(i), m.text)
 		case "receipt":
 			if w.s.checker != "durability" || m.step != w.wrong {
 				continue
 			}
-			text = fmt.Sprintf("gives host %d a receipt for %s; %s", m.peer, w.name(i), w.kept(i, h, m.at))
+			text = fmt.Sprintf("sends host %d a receipt for %s; %s", m.peer, w.name(i), w.kept(i, h, m.at))
 		case "taken":
-			text = "takes the task " + shortID(w.s.ops[i].id)
+			text = "takes task " + shortID(w.s.ops[i].id)
 		case "settled":
-			text = "settles the task " + shortID(w.s.ops[i].id)
+			text = "settles task " + shortID(w.s.ops[i].id)
 		case "blamed":
 			text = "blames the device that signed " + w.name(i)
 		case "forgotten":
-			text = "forgets " + w.name(i) + ", which waited"
+			text = "evicts " + w.name(i) + " from its buffer"
 		case "refused":
 			text = fmt.Sprintf("refuses %s: %s", w.name(i), m.text)
 		}
@@ -147,7 +96,7 @@ func (w *teller) spread(i int, author sim.HostID, targets []sim.HostID) {
 		if m.op == i && m.what == got && m.class == "receipt" && m.host == author && !seen[m.peer] && len(seen) < 4 && (w.s.checker == "durability" || strings.Contains(w.s.why, "answered request")) && m.at <= max(w.s.at, w.stepAt()) {
 			seen[m.peer] = true
 			w.pass(m.peer)
-			w.add(Line{At: m.at, Host: author, From: []sim.HostID{m.peer}, Text: fmt.Sprintf("has the receipt of host %d for %s", m.peer, w.name(i)), step: m.step, rank: 1, order: 1})
+			w.add(Line{At: m.at, Host: author, From: []sim.HostID{m.peer}, Text: fmt.Sprintf("receives a receipt for %s from %s", w.name(i), w.peer(m.peer)), lie: w.t.misled[m.step], step: m.step, rank: 1, order: 1})
 		}
 	}
 	if !w.s.lacking() || key == 0 {
@@ -175,11 +124,11 @@ func (w *teller) spread(i int, author sim.HostID, targets []sim.HostID) {
 	switch {
 	case tries == 0:
 		w.ended(i)
-		w.add(Line{At: w.s.at, Host: key, Text: fmt.Sprintf("was never sent %s by any host; held by %d", w.name(i), len(holders)), step: -1})
+		w.add(Line{At: w.s.at, Host: key, Text: fmt.Sprintf("was never sent %s, although %s applied it", w.name(i), plural.Count(len(holders), "host")), step: -1})
 	case lost == tries:
-		w.add(Line{At: end, Host: key, Text: fmt.Sprintf("gets none of the %d packets with %s that it is sent from %s on", tries, w.name(i), clock(begin)), step: -1})
+		w.add(Line{At: end, Host: key, Text: fmt.Sprintf("never receives %s: every packet is lost (%d sent from %s on)", w.name(i), tries, clock(begin)), step: -1})
 	default:
-		w.add(Line{At: end, Host: key, Text: fmt.Sprintf("was sent %s %d times by %s; %d came; held by %d", w.name(i), tries, clock(end), tries-lost, len(holders)), step: -1, rank: 1})
+		w.add(Line{At: end, Host: key, Text: fmt.Sprintf("has been sent %s %s, and %d arrived; %s applied it", w.name(i), plural.Count(tries, "time"), tries-lost, plural.Count(len(holders), "host")), step: -1, rank: 1})
 	}
 }
 

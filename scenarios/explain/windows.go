@@ -22,7 +22,7 @@ func (w *teller) downs() {
 		}
 		text := "goes down: " + m.text
 		if m.what == booted {
-			text = fmt.Sprintf("boots again, life %d", m.n)
+			text = fmt.Sprintf("restarts (boot %d)", m.n)
 		}
 		w.add(Line{At: m.at, Host: m.host, Text: text, step: m.step, rank: 1})
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -36,7 +37,7 @@ func (x *explainer) cut(fault string) (left []sim.Window, err error) {
 	n := 0
 	if one {
 		if n, err = strconv.Atoi(nth); err != nil || n < 1 {
-			return nil, fmt.Errorf("--without %s: write KIND, or KIND#N for the N-th of it", fault)
+			return nil, fmt.Errorf("--without %s: write KIND, or KIND#N for the N-th fault of that kind", fault)
 		}
 	}
 	var kinds []string
@@ -67,7 +68,7 @@ func (x *explainer) without(fault string) (*Difference, error) {
 	if err != nil {
 		return nil, err
 	}
-	x.opts.Say("the run without " + fault)
+	x.opts.Say("running again without " + fault)
 	hosts := x.view.Hosts()
 	a, b := newTrace(&subject{}), newTrace(&subject{})
 	with, err := x.again(a, nil, nil)
@@ -94,7 +95,7 @@ func (x *explainer) without(fault string) (*Difference, error) {
 			continue
 		}
 		if u.Outcome != v.Outcome {
-			d.Verdicts = append(d.Verdicts, fmt.Sprintf("%s: %s with it, %s without", u.Checker, u.Outcome, v.Outcome))
+			d.Verdicts = append(d.Verdicts, fmt.Sprintf("%s: %s with the fault, %s without", u.Checker, u.Outcome, v.Outcome))
 		}
 	}
 	for _, c := range []struct {
@@ -137,9 +138,9 @@ func partings(a, b *trace, hosts int) (out []Parting) {
 		switch {
 		case i == len(u) && i == len(v):
 		case i < len(u) && (i == len(v) || a.steps[u[i]].at <= b.steps[v[i]].at):
-			out = append(out, Parting{sim.HostID(h), time.Duration(a.steps[u[i]].at), "sees " + a.what(u[i]) + " with it alone"})
+			out = append(out, Parting{sim.HostID(h), time.Duration(a.steps[u[i]].at), "sees " + a.what(u[i]) + " only with the fault"})
 		default:
-			out = append(out, Parting{sim.HostID(h), time.Duration(b.steps[v[i]].at), "sees " + b.what(v[i]) + " without it alone"})
+			out = append(out, Parting{sim.HostID(h), time.Duration(b.steps[v[i]].at), "sees " + b.what(v[i]) + " only without the fault"})
 		}
 	}
 	slices.SortStableFunc(out, func(p, q Parting) int { return cmp.Compare(p.At, q.At) })
@@ -154,19 +155,19 @@ func (t *trace) what(i int32) string {
 	p := &t.steps[i]
 	text := (&teller{}).trigger(p)
 	if p.from >= 0 {
-		text += fmt.Sprintf(" of host %d", t.steps[p.from].host)
+		text += fmt.Sprintf(" from host %d", t.steps[p.from].host)
 	}
 	return text
 }
 
 // Lines is the difference for people.
 func (d *Difference) Lines() (out []string) {
-	out = append(out, fmt.Sprintf("%s (%d windows left out): %d of %d hosts see something else", d.Fault, d.Windows, d.Parted, d.Hosts))
+	out = append(out, fmt.Sprintf("%s (%s removed): %d of %d hosts have a different history", d.Fault, plural.Count(d.Windows, "window"), d.Parted, d.Hosts))
 	for _, p := range d.First {
-		out = append(out, fmt.Sprintf("host %d first at %s: it %s", p.Host, clock(p.At), p.What))
+		out = append(out, fmt.Sprintf("host %d diverges at %s: it %s", p.Host, clock(p.At), p.What))
 	}
 	if len(d.Verdicts) == 0 {
-		out = append(out, "every checker says the same")
+		out = append(out, "no checker changes its outcome")
 	}
 	out = append(out, d.Verdicts...)
 	if len(d.Counts) > 0 {

@@ -37,45 +37,42 @@ func newCI() *cobra.Command {
 	f := &ciFlags{}
 	cmd := &cobra.Command{
 		Use:   "ci [NAME|FILE…]",
-		Short: "Check a commit within a budget: kept plans, every scenario, more seeds, a sweep",
-		Long: `ci replays the plans that once failed and runs every scenario at a small size. Half of what is left
-of the budget goes to rounds of all scenarios with other seeds (under --seeds as many runs as the
-sweep has, at most), half to a sweep. All seeds follow from the commit. With names these scenarios
-stand for all, in the sweep too, without rounds. Each distinct failure, by its checker and kind of
-reason, is shrunk and explained at once, in 30 % of the budget that are kept for it; then the search
-goes on.
+		Short: "Check a commit within a time budget",
+		Long: `ci replays the regression plans and runs every scenario at a small size. It spends half of the
+remaining budget on the scenarios with more seeds, and half on a sweep. All seeds are derived from
+the commit. If you name scenarios, ci runs only those, and sweeps over them instead of generated
+ones. Each distinct failure is shrunk and explained; 30 % of the budget is reserved for that.
 
-OUT holds ` + ci.JUnitName + `, ` + ci.SummaryName + `, GitLab's ` + ci.QualityName + `, and of each find in
-finds/NAME the plan, its record, the story and explain.html. In GitHub Actions finds are printed as
-annotations, and the summary is added to $GITHUB_STEP_SUMMARY.
+OUT receives ` + ci.JUnitName + `, ` + ci.SummaryName + `, GitLab's ` + ci.QualityName + `, and a folder finds/NAME
+for each failure, with its plan, record and explanation. In GitHub Actions, failures are also
+printed as annotations, and the summary is appended to $GITHUB_STEP_SUMMARY.
 
-Where nothing fails, all runs are held to those of an earlier build, event for event. What goes
-otherwise is told as changed, with the least plan that shows it, and fails nothing: whether it was
-meant is for people to say.
+If nothing fails, the runs are compared with those of an earlier build, event for event. A
+difference is reported as "changed", with a small plan that shows it. It does not fail the job.
 
---known FILE is a YAML list of {scenario, seeds, checker, reason, expiry}: such failures do not
-count up to the day of the expiry. An entry whose runs pass is told as a warning.
+--known FILE is a YAML list of {scenario, seeds, checker, reason, expiry}. Matching failures are
+excused through the expiry date. An entry that no longer fails produces a warning.
 
-With --seeds and no --budget nothing depends on the clock: the same commit gives the same finds.
-Exit codes: 0 no find; 1 a failure; 2 interrupted, a budget too short for all plans and scenarios,
-or a find that is no failure; 3 usage or set-up.`,
+With --seeds and no --budget, the same commit gives the same result on any machine.
+Exit codes: 0 pass; 1 a failure; 2 interrupted, out of budget before all plans and scenarios ran, or
+a vacuous or invalid run; 3 usage or setup error.`,
 		Example: `  lgos-sim ci --budget 10m --commit $(git rev-parse HEAD)
   lgos-sim ci --seeds 100 --commit 3c2042c --known known-failures.yaml
   lgos-sim ci partition-heal mine.yaml --budget 2m --commit 3c2042c`,
 		RunE: func(cmd *cobra.Command, args []string) error { return f.run(cmd, args) },
 	}
 	fs := cmd.Flags()
-	fs.StringVar(&f.Commit, "commit", "", "`SHA` that seeds everything, by 7 of its digits (default: the build's)")
-	fs.DurationVar(&f.Budget, "budget", 0, "wall clock for everything (default 10m, or none with --seeds)")
-	fs.IntVar(&f.Runs, "seeds", 0, "so many runs of the sweep; 0 is no bound but the budget's")
-	fs.IntVarP(&f.Jobs, "jobs", "j", 0, "runs side by side; 0 is one for each core")
-	fs.IntVar(&f.Nodes, "nodes", 0, "nodes of scenarios and sweep; 0 is at most 60, and a drawn number")
-	fs.StringVar(&f.Out, "out", ciDir, "`FOLDER` of what is left, instead of the last")
-	fs.StringVar(&f.plans, "plans", "", "replay the plans of `FOLDER` instead of the kept ones")
+	fs.StringVar(&f.Commit, "commit", "", "`SHA` whose first 7 digits seed all runs (default: this build's commit)")
+	fs.DurationVar(&f.Budget, "budget", 0, "total wall-clock time (default: 10m, or no limit with --seeds)")
+	fs.IntVar(&f.Runs, "seeds", 0, "number of sweep runs, and the most for scenarios with more seeds;\n0 leaves it to the budget")
+	fs.IntVarP(&f.Jobs, "jobs", "j", 0, "parallel runs; 0 is one per core")
+	fs.IntVar(&f.Nodes, "nodes", 0, "nodes per run; 0 is at most 60 in scenarios and random in the sweep")
+	fs.StringVar(&f.Out, "out", ciDir, "write the results to `FOLDER`")
+	fs.StringVar(&f.plans, "plans", "", "replay the plans in `FOLDER` instead of the built-in regression plans")
 	fs.StringVar(&f.known, "known", "", "`FILE` of known failures")
-	fs.Float64Var(&f.Repeat, "repeat", 0.05, "share of the sweep's runs that a second process repeats")
-	fs.StringVar(&f.compare, "compare", "auto", "hold behaviour to `OTHER`: a lgos-sim binary, a git revision, none,\nor auto: the commit before, where there is a budget")
-	fs.StringVar(&f.annotations, "annotations", "auto", "`github`, none, or auto: as $GITHUB_ACTIONS says")
+	fs.Float64Var(&f.Repeat, "repeat", 0.05, "fraction of sweep runs repeated in a second process")
+	fs.StringVar(&f.compare, "compare", "auto", "compare with `OTHER`: an lgos-sim binary, a git revision, none,\nor auto (the previous commit, if there is a budget)")
+	fs.StringVar(&f.annotations, "annotations", "auto", "`FORMAT` of annotations: github, none,\nor auto (github if $GITHUB_ACTIONS is true)")
 	return cmd
 }
 
@@ -123,7 +120,7 @@ func (f *ciFlags) run(cmd *cobra.Command, args []string) error {
 	fmt.Fprintln(p, "summary "+filepath.Join(f.Out, ci.SummaryName))
 	switch o := r.Outcome(); {
 	case r.Interrupted:
-		return exit{o.ExitCode(), "interrupted: what was done until then is in " + f.Out}
+		return exit{o.ExitCode(), "interrupted: the results so far are in " + f.Out}
 	case o != results.Pass:
 		return exit{code: o.ExitCode()}
 	}
@@ -164,17 +161,17 @@ func (f *ciFlags) sweepNodes() int {
 func (f *ciFlags) options(args []string) error {
 	if f.Commit == "" {
 		if f.Commit = scenarios.Build().Commit; f.Commit == "" {
-			return fmt.Errorf("--commit: this build does not know its own: give one, as in --commit $(git rev-parse HEAD)")
+			return fmt.Errorf("--commit: this build has no commit of its own: give one, as in --commit $(git rev-parse HEAD)")
 		}
 	}
 	if f.Budget == 0 && f.Runs == 0 {
 		f.Budget = ciBudget
 	}
 	if !(f.Repeat >= 0 && f.Repeat <= 1) {
-		return fmt.Errorf("--repeat is a share in 0..1")
+		return fmt.Errorf("--repeat %v: give a fraction from 0 to 1", f.Repeat)
 	}
 	if !slices.Contains([]string{"auto", "github", "none"}, f.annotations) {
-		return fmt.Errorf("--annotations %s: it is auto, github or none", f.annotations)
+		return fmt.Errorf("--annotations %s: give auto, github or none", f.annotations)
 	}
 	if f.compare != "auto" && f.compare != "none" {
 		if err := checkOther(context.Background(), f.compare); err != nil {

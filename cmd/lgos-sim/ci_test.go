@@ -42,7 +42,7 @@ func TestCIFindsAPlantedBug(t *testing.T) {
 	}
 	for _, want := range []string{
 		`(?m)^fail    delivery: `, `(?m)^shrunk  to \d+ hosts`, `<- the first wrong step`, `(?m)^first   lgos-sim replay scenarios/testdata/plans/`,
-		`(?m)^::error title=delivery fails in .*\.yaml,file=scenarios/testdata/plans/.*\.yaml,line=1::.*operation `, `(?m)^runs .*: 1 fail$`, `(?m)^plans   \d+: `, `(?m)^summary `,
+		`(?m)^::error title=delivery fails in .*\.yaml,file=scenarios/testdata/plans/.*\.yaml,line=1::.*operation `, `(?m)^runs    1 run: 1 fail `, `(?m)^plans   \d+ runs: `, `(?m)^summary `,
 	} {
 		if !regexp.MustCompile(want).MatchString(text) {
 			t.Errorf("it does not say %s:\n%s", want, text)
@@ -90,9 +90,9 @@ func TestCIMistakes(t *testing.T) {
 		t.Fatal(err)
 	}
 	for args, want := range map[string]string{
-		"--commit HEAD": "is no commit", "--budget 1s": "give 10s or more", "--seeds -1": "give a count", "--jobs -1": "is negative", "--nodes 3": "8 or more",
-		"nowhere": `no scenario and no file "nowhere"`, "--plans " + dir + "/none": "holds no *.yaml", "--known " + known: known + `:1: scenario: there is no scenario and no kept plan "calm-days"`,
-		"--known none.yaml": "none.yaml", "--annotations gitlab": "it is auto, github or none", "--repeat 2": "share in 0..1", "--compare nowhere": "is no file, and no revision", "--compare main.go": "is no program", "--budget soon": "is not a time such as 30s", "--out " + dir: "name a new or empty folder",
+		"--commit HEAD": "is not a commit", "--budget 1s": "give 10s or more", "--seeds -1": "give a count", "--jobs -1": "is negative", "--nodes 3": "8 or more",
+		"nowhere": `no scenario and no file "nowhere"`, "--plans " + dir + "/none": "has no *.yaml", "--known " + known: known + `:1: scenario: there is no scenario or regression plan "calm-days"`,
+		"--known none.yaml": "none.yaml", "--annotations gitlab": "give auto, github or none", "--repeat 2": "a fraction from 0 to 1", "--compare nowhere": "is neither a file nor a revision", "--compare main.go": "is not executable", "--budget soon": "is not a time such as 30s", "--out " + dir: "name a new or empty folder",
 	} {
 		code, out, errs := command(t, append([]string{"ci", "--commit", "0123456", "--out", filepath.Join(dir, "out")}, strings.Fields(args)...)...)
 		if code != exitUsage || !strings.Contains(strings.Join(strings.Fields(errs), " "), want) {

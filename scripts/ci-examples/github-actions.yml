@@ -1,5 +1,5 @@
-# An example for GitHub Actions: copy it to .github/workflows/. Finds become annotations of the commit, the summary that of the
-# job, and the shrunk plans with their stories an artefact.
+# An example for GitHub Actions: copy it to .github/workflows/. Failures become annotations, the summary appears on the
+# job's page, and the shrunk plans and their explanations are uploaded as an artifact.
 name: lgos-sim
 on:
   push:
@@ -11,7 +11,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
         with:
-          fetch-depth: 2 # with the commit before, to which behaviour is held
+          fetch-depth: 2 # ci compares behaviour with the previous commit
       - uses: actions/setup-go@v5
         with:
           go-version-file: go.mod
@@ -19,7 +19,7 @@ jobs:
         run: CGO_ENABLED=0 go build -o bin/lgos-sim ./cmd/lgos-sim
       - name: Simulate
         run: bin/lgos-sim ci --budget 10m --commit "$GITHUB_SHA" --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
-      - name: Keep what was found
+      - name: Upload the results
         if: always()
         uses: actions/upload-artifact@v4
         with:

@@ -1,5 +1,5 @@
-# An example for GitLab CI: include it, or copy it to .gitlab-ci.yml. Finds are shown in the merge request by its code quality
-# report and its tests, and the shrunk plans with their stories are artefacts.
+# An example for GitLab CI: include it, or copy it to .gitlab-ci.yml. Failures appear in the merge request's test and code
+# quality reports, and the shrunk plans and their explanations are kept as artifacts.
 lgos-sim:
   stage: test
   image: golang:1.26

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
@@ -29,7 +30,7 @@ func (r *Report) Annotations() (list []Annotation) {
 		a := Annotation{Level: "error", Title: fmt.Sprintf("%s fails in %s", f.Kind.Checker, f.Run), File: f.File, Text: fmt.Sprintf("%s\nshrunk %s\n%s\n%s", f.Why, f.ShrinkText(), f.Line, f.Replay)}
 		switch {
 		case f.parted != nil:
-			a.Level, a.Title = "warning", fmt.Sprintf("%s goes otherwise than with %s", f.Run, r.Compared.With)
+			a.Level, a.Title = "warning", fmt.Sprintf("%s behaves differently than in %s", f.Run, r.Compared.With)
 		case f.Outcome != results.Fail:
 			a.Title = fmt.Sprintf("%s is %s", f.Run, f.Outcome)
 		}
@@ -42,21 +43,21 @@ func (r *Report) Annotations() (list []Annotation) {
 		list = append(list, a)
 	}
 	if r.Untold > 0 {
-		list = append(list, Annotation{Level: "error", Title: "more failures", Text: fmt.Sprintf("%d more distinct failures were neither shrunk nor explained", r.Untold)})
+		list = append(list, Annotation{Level: "error", Title: "more failures", Text: plural.Count(r.Untold, "more distinct failure") + ", not shrunk or explained"})
 	}
 	for i := range r.Known {
 		f := &r.Known[i]
-		a := Annotation{Level: "notice", Title: fmt.Sprintf("known: %s of %s", f.Known.Checker, f.Known.Scenario), File: beside(f.Known.File), Line: f.Known.Line, Text: f.String() + "\n" + f.Known.Reason}
+		a := Annotation{Level: "notice", Title: fmt.Sprintf("known: %s in %s", f.Known.Checker, f.Known.Scenario), File: beside(f.Known.File), Line: f.Known.Line, Text: f.String() + "\n" + f.Known.Reason}
 		if f.Stale() || f.Expired {
 			a.Level = "warning"
 		}
 		list = append(list, a)
 	}
 	if r.Swept && r.sweepOutcome() != results.Pass {
-		list = append(list, Annotation{Level: "warning", Title: "the sweep looked at too little", Text: r.SweepText()})
+		list = append(list, Annotation{Level: "warning", Title: "the sweep covered too little", Text: r.SweepText()})
 	}
 	if len(r.Left) > 0 {
-		list = append(list, Annotation{Level: "warning", Title: "not everything was done", Text: strings.Join(r.Left, "\n")})
+		list = append(list, Annotation{Level: "warning", Title: "unfinished runs", Text: r.unfinished()})
 	}
 	return list
 }

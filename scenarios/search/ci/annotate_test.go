@@ -96,8 +96,8 @@ func TestQuality(t *testing.T) {
 func TestMarkdown(t *testing.T) {
 	r := report(t)
 	text := r.Markdown()
-	for _, want := range []string{"# lgos-sim: fail", "2: 1 as expected, 1 cut or not begun", "1: 1 known", "## Find 1: delivery", "lgos-sim sweep --seed 1 --only 4", "2 runs failed so",
-		"fails in 1 of 1 runs, as is known until 2026-03-31", "no longer fails (in 3 runs): remove it", "expired after 2026-03-31, and it still fails", `a \| b`, "## Not done", "1 more distinct"} {
+	for _, want := range []string{"# lgos-sim: fail", "2 runs: 1 as expected, 1 unfinished", "1 run: 1 known", "## Failure 1: delivery", "lgos-sim sweep --seed 1 --only 4", "2 runs failed this way",
+		"fails in 1 of 1 run; excused until 2026-03-31", "no longer fails (3 runs): remove the entry", "expired after 2026-03-31 and still fails", `a \| b`, "## Unfinished\n\n1 of 2 scenarios: the budget ran out.", "1 more distinct"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("it does not say %q:\n%s", want, text)
 		}

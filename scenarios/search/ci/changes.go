@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
@@ -129,7 +130,7 @@ func (r *runner) change(t *Trial, parted *results.Record, kind search.Kind, phas
 	share, done := r.time.find()
 	defer done()
 	if t.File != "" {
-		phase = "a kept plan"
+		phase = "a regression plan"
 	}
 	f := &Find{Kind: kind, Outcome: results.Pass, Phase: phase, Run: t.Name, File: t.File, Why: parted.Why, Line: t.Line, Runs: r.began, Times: 1, CPU: scenarios.CPUTime() - r.cpu, parted: &parted.Verdicts[0]}
 	f.Name = r.name(fmt.Sprintf("%s-%s-%d", kind.Checker, t.Scenario, t.Seed))
@@ -160,18 +161,16 @@ func (r *runner) change(t *Trial, parted *results.Record, kind search.Kind, phas
 
 // String says in a sentence what the comparison came to.
 func (c *Comparison) String() string {
-	text := fmt.Sprintf("%d of %d runs go as with %s, event for event", c.Same, c.Same+c.Other+c.Foreign, c.With)
+	text := fmt.Sprintf("%d of %s identical to %s, event for event", c.Same, plural.Count(c.Same+c.Other+c.Foreign, "run"), c.With)
 	switch {
 	case c.Other == 0:
 	case c.Kinds == 0:
-		text += fmt.Sprintf("; of %d the digests alone are others", c.Other)
-	case c.Kinds == 1:
-		text += fmt.Sprintf("; %d go otherwise, all in one way", c.Other)
+		text += fmt.Sprintf("; %d different in the digest only", c.Other)
 	default:
-		text += fmt.Sprintf("; %d go otherwise, in %d ways", c.Other, c.Kinds)
+		text += fmt.Sprintf("; %d different, in %s", c.Other, plural.Count(c.Kinds, "way"))
 	}
 	if c.Foreign > 0 {
-		text += fmt.Sprintf("; %d it cannot carry out: %s", c.Foreign, c.Why)
+		text += fmt.Sprintf("; %d that the earlier build cannot run: %s", c.Foreign, c.Why)
 	}
 	return text
 }

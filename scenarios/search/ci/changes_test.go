@@ -40,17 +40,17 @@ func TestChanges(t *testing.T) {
 		t.Errorf("it is shrunk %s", f.ShrinkText())
 	}
 	text := strings.Join(strings.Fields(f.Text()), " ")
-	for _, want := range []string{"changed behaviour: host ", ": now note authored ", "; before reply ", `denied "rights: you have no right to rights.`, "(upon request ", "<- the first step that is another",
-		"goes otherwise under 3 of 3 other lucks", "replay lgos-sim explain " + filepath.Join(f.Dir, results.PlanName) + " --compare 0123456"} {
+	for _, want := range []string{"changed behaviour: host ", ": now note authored ", "; before reply ", `denied "rights: you have no right to rights.`, "(while handling request ", "<- the first step that differs",
+		"differs with 3 of 3 other network seeds", "replay lgos-sim explain " + filepath.Join(f.Dir, results.PlanName) + " --compare 0123456"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("%q is not told:\n%s", want, f.Text())
 		}
 	}
-	if a := r.Annotations(); len(a) != 1 || a[0].Level != "warning" || !strings.Contains(a[0].Title, "goes otherwise than with 0123456") {
+	if a := r.Annotations(); len(a) != 1 || a[0].Level != "warning" || !strings.Contains(a[0].Title, "behaves differently than in 0123456") {
 		t.Errorf("%+v", a)
 	}
 	junit, err := os.ReadFile(filepath.Join(o.Out, JUnitName))
-	if err != nil || strings.Contains(string(junit), "<failure") || !strings.Contains(r.Markdown(), "## Change 1 of what 0123456 did") {
+	if err != nil || strings.Contains(string(junit), "<failure") || !strings.Contains(r.Markdown(), "## Change 1 from 0123456") {
 		t.Errorf("%v\n%s\n%s", err, junit, r.Markdown())
 	}
 }

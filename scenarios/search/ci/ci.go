@@ -111,7 +111,7 @@ func ReadPlans(dir string) (list []Plan, err error) {
 	}
 	files, err := filepath.Glob(filepath.Join(dir, "*.yaml"))
 	if err == nil && len(files) == 0 {
-		err = fmt.Errorf("--plans %s: it holds no *.yaml", dir)
+		err = fmt.Errorf("--plans %s: the folder has no *.yaml file", dir)
 	}
 	for _, file := range files {
 		text, err := os.ReadFile(file)
@@ -147,7 +147,7 @@ var hexadecimal = regexp.MustCompile(`^[0-9a-f]{7,64}$`)
 // Seed is what is drawn from a commit: of its abbreviations too.
 func Seed(commit string) (uint64, error) {
 	if !hexadecimal.MatchString(strings.ToLower(commit)) {
-		return 0, fmt.Errorf("%q is no commit: give 7 to 64 hexadecimal digits, as git rev-parse HEAD prints them", commit)
+		return 0, fmt.Errorf("%q is not a commit: give 7 to 64 hexadecimal digits, as git rev-parse HEAD prints them", commit)
 	}
 	sum := sha256.Sum256([]byte("lgos-sim ci " + strings.ToLower(commit[:7])))
 	return binary.BigEndian.Uint64(sum[:])>>12 + 1, nil // every reader of JSON and SQL keeps it exactly
@@ -193,7 +193,7 @@ func (o *Options) check() error {
 	case o.Budget < 0 || o.Budget > 0 && o.Budget < 10*time.Second:
 		return fmt.Errorf("--budget %v: give 10s or more", o.Budget)
 	case o.Runs < 0:
-		return fmt.Errorf("--seeds %d: give a count", o.Runs)
+		return fmt.Errorf("--seeds %d: give a count of 0 or more", o.Runs)
 	case o.Budget == 0 && o.Runs == 0:
 		return fmt.Errorf("--budget or --seeds must bound the sweep")
 	case o.Jobs < 0:
@@ -251,7 +251,7 @@ func clearOut(dir string) error {
 		own = own || e.Name() == SummaryName
 	}
 	if !own {
-		return fmt.Errorf("--out %s: it holds files and no %s of an earlier ci: name a new or empty folder", dir, SummaryName)
+		return fmt.Errorf("--out %s: the folder is not empty and has no %s from an earlier ci: name a new or empty folder", dir, SummaryName)
 	}
 	for _, name := range []string{findsName, JUnitName, QualityName, SummaryName} {
 		if err := os.RemoveAll(filepath.Join(dir, name)); err != nil {

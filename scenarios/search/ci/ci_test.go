@@ -138,6 +138,24 @@ func TestShortestFind(t *testing.T) {
 	}
 }
 
+// TestOtherFailuresUnmasked checks that the other failures of a finding's run are shown with their real reasons.
+func TestOtherFailuresUnmasked(t *testing.T) {
+	rec := &results.Record{Verdicts: []results.Verdict{
+		{Checker: "policy", Outcome: results.Fail, Why: "host 3 denied request 7"},
+		{Checker: "delivery", Outcome: results.Fail, Why: "host 4 lacks 2 operations", At: 1},
+	}}
+	r := &runner{time: newBudget(0), seen: map[search.Kind]*Find{}}
+	f, err := r.consider(search.Failures(rec), &Find{}, "calm-day", 1, nil, rec)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, text := range []string{f.Text(), r.report.Markdown()} {
+		if !strings.Contains(text, "delivery: host 4 lacks 2 operations") {
+			t.Errorf("the second failure is not shown as the checker reported it:\n%s", text)
+		}
+	}
+}
+
 // TestRounds: what a scenario shows at other seeds alone is found, shrunk and told like what it shows at once; the rounds of
 // one commit are the same.
 func TestRounds(t *testing.T) {
@@ -164,11 +182,11 @@ func TestRounds(t *testing.T) {
 			}
 		}
 		f := r.Finds[0]
-		if f.Phase != roundsPhase || f.Times != 2 || f.Shrunk == nil || f.Story == "" || r.Outcome() != results.Fail || !strings.Contains(r.Text(), "rounds  of scenarios, with other seeds: 4: 2 as expected, 2 fail") {
+		if f.Phase != roundsPhase || f.Times != 2 || f.Shrunk == nil || f.Story == "" || r.Outcome() != results.Fail || !strings.Contains(r.Text(), "rounds  4 runs: 2 as expected, 2 fail") {
 			t.Errorf("%+v\n%s", f, r.Text())
 		}
 		junit, err := os.ReadFile(filepath.Join(o.Out, JUnitName))
-		if err != nil || !strings.Contains(string(junit), `<testcase classname="lgos-sim.rounds" name="`+f.Name+`"`) || !strings.Contains(r.Markdown(), "| rounds of scenarios, with other seeds | 4: ") {
+		if err != nil || !strings.Contains(string(junit), `<testcase classname="lgos-sim.rounds" name="rounds"`) || !strings.Contains(string(junit), f.Replay) || !strings.Contains(r.Markdown(), "| scenarios with more seeds | 4 runs: ") {
 			t.Errorf("%v\n%s", err, junit)
 		}
 		lines = append(lines, f.Line)
@@ -204,7 +222,7 @@ func TestKnownFailures(t *testing.T) {
 	for _, a := range r.Annotations() {
 		said = append(said, a.Level+" "+a.Title)
 	}
-	if strings.Join(said, ", ") != "notice known: compute of broken, warning known: policy of broken" {
+	if strings.Join(said, ", ") != "notice known: compute in broken, warning known: policy in broken" {
 		t.Errorf("%s", said)
 	}
 	b, err := os.ReadFile(filepath.Join(o.Out, JUnitName))
@@ -215,7 +233,7 @@ func TestKnownFailures(t *testing.T) {
 	o = options(t, broken(t))
 	o.Runs, o.Known = 1, []Known{excuse("compute", "2025-12-31")}
 	r = do(t, o)
-	if len(r.Finds) != 1 || r.Outcome() != results.Fail || !strings.Contains(r.Finds[0].Text(), "expired known until 2025-12-31: liars collude") || !strings.Contains(r.Text(), "it is excused no more") {
+	if len(r.Finds) != 1 || r.Outcome() != results.Fail || !strings.Contains(r.Finds[0].Text(), "expired known until 2025-12-31: liars collude") || !strings.Contains(r.Text(), "expired after 2025-12-31 and still fails") {
 		t.Errorf("%s\n%s", r.Outcome(), r.Text())
 	}
 }
@@ -264,6 +282,9 @@ func TestInterrupted(t *testing.T) {
 	if r.Outcome() != results.Unknown || !r.Interrupted || len(r.Left) != 3 || !strings.Contains(r.Markdown(), "calm-day@") {
 		t.Errorf("%s, %q\n%s", r.Outcome(), r.Left, r.Text())
 	}
+	if text := r.Text(); strings.Count(text, "undone") != 1 || !strings.Contains(text, "undone  2 of 2 scenarios, the sweep: interrupted\n") {
+		t.Errorf("unfinished runs are not summed up in one line:\n%s", text)
+	}
 }
 
 // TestSeed: all draws follow from the commit, its abbreviations included.
@@ -275,7 +296,7 @@ func TestSeed(t *testing.T) {
 		t.Errorf("%d %d %d: %v %v %v", whole, short, other, err, err2, err3)
 	}
 	for _, bad := range []string{"", "HEAD", "012345", strings.Repeat("0", 65)} {
-		if _, err := Seed(bad); err == nil || !strings.Contains(err.Error(), "is no commit") {
+		if _, err := Seed(bad); err == nil || !strings.Contains(err.Error(), "is not a commit") {
 			t.Errorf("%q: %v", bad, err)
 		}
 	}

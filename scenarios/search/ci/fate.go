@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
@@ -24,15 +25,15 @@ func (f *Fate) String() string {
 	day := f.Known.Expiry.Format(time.DateOnly)
 	switch {
 	case f.Stale():
-		return fmt.Sprintf("no longer fails (in %d runs): remove it", f.Passed)
+		return fmt.Sprintf("no longer fails (%s): remove the entry", plural.Count(f.Passed, "run"))
 	case f.Expired && f.Failed > 0:
-		return fmt.Sprintf("expired after %s, and it still fails (in %d runs): it is excused no more", day, f.Failed)
+		return fmt.Sprintf("expired after %s and still fails (%s): the failure counts again", day, plural.Count(f.Failed, "run"))
 	case f.Expired:
-		return fmt.Sprintf("expired after %s: mend it or give it another day", day)
+		return fmt.Sprintf("expired after %s: fix the failure or extend the expiry", day)
 	case f.Failed > 0:
-		return fmt.Sprintf("fails in %d of %d runs, as is known until %s", f.Failed, f.Failed+f.Passed, day)
+		return fmt.Sprintf("fails in %d of %s; excused until %s", f.Failed, plural.Count(f.Failed+f.Passed, "run"), day)
 	}
-	return "no run of it was made"
+	return "no run matched this entry"
 }
 
 // excuse says why a checker's failure does not count; empty where it does.

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/explain"
@@ -28,7 +29,7 @@ const (
 const maxFinds = 8
 
 // spentFinds is why something was not done about a find.
-const spentFinds = "the share of the budget that is kept for finds was spent"
+const spentFinds = "the time reserved for failures was used up"
 
 // Find is one distinct failure: who fails and for what kind of reason.
 type Find struct {
@@ -53,6 +54,7 @@ type Find struct {
 	Dir      string
 	Replay   string // makes what is kept of it again
 
+	also   []string         // the failures of Also, unmasked
 	parted *results.Verdict // of changed behaviour: where the builds part
 }
 
@@ -105,7 +107,7 @@ func (r *runner) consider(kinds []search.Kind, f *Find, scenario string, seed ui
 	f.Kind, f.Times, f.CPU = kinds[i], 1, scenarios.CPUTime()-r.cpu
 	for _, k := range kinds {
 		if k != f.Kind {
-			f.Also = append(f.Also, k)
+			f.Also, f.also = append(f.Also, k), append(f.also, k.Checker+": "+reasonOf(k, rec))
 		}
 		if r.seen[k] == nil {
 			r.seen[k] = f
@@ -128,6 +130,18 @@ func (r *runner) consider(kinds []search.Kind, f *Find, scenario string, seed ui
 		r.Tell(f)
 	}
 	return f, err
+}
+
+// reasonOf returns the unmasked reason of a run's failure.
+func reasonOf(k search.Kind, rec *results.Record) string {
+	if rec == nil {
+		return k.Reason
+	}
+	if v, ok := rec.Verdict(k.Checker); ok {
+		return v.Why
+	}
+	why, _, _ := strings.Cut(rec.Why, "\n") // a stack trace may follow
+	return why
 }
 
 // name makes a name of a folder, unlike all before it.
@@ -158,7 +172,7 @@ func (r *runner) study(f *Find, text []byte, rec *results.Record) error {
 	case share < 0:
 		f.Unshrunk = spentFinds
 	case !slices.Contains(search.Failures(rec), f.Kind):
-		f.Unshrunk = "only failures of a run by itself can be shrunk"
+		f.Unshrunk = "only a failed check, a panic or an invalid run can be shrunk"
 	default:
 		if plan, err = r.shrink(f, whole, search.Shrinking{Checker: f.Kind.Checker, Was: rec}, share); err != nil {
 			return err
@@ -228,7 +242,7 @@ func (r *runner) explain(f *Find, plan *scenarios.PlanFile, rec *results.Record,
 	if f.parted != nil || share > 0 && time.Duration(rec.Cost.Wall)*moments*tries/time.Duration(r.Jobs) > share/6 {
 		o.Moments = 0
 	}
-	o.Set.Stop = stopWith(ctx, "its share of the budget was spent")
+	o.Set.Stop = stopWith(ctx, "its share of the budget was used up")
 	story, err := explain.Run(plan.Run, o)
 	if err != nil { // the find stands without it
 		f.Untold = err.Error()
@@ -245,10 +259,10 @@ func (r *runner) explain(f *Find, plan *scenarios.PlanFile, rec *results.Record,
 // Text tells a find to people who read a terminal.
 func (f *Find) Text() string {
 	var b strings.Builder
-	b.WriteString(results.Row(fmt.Sprintf("%-8s", f.word()), fmt.Sprintf("%s: %s", f.Kind.Checker, strings.TrimPrefix(f.Why, f.Kind.Checker+": "))))
+	b.WriteString(results.Row(fmt.Sprintf("%-8s", f.word()), f.reason()))
 	b.WriteString(results.Row("found   ", f.Found()))
-	for _, k := range f.Also {
-		b.WriteString(results.Row("also    ", k.String()))
+	for _, why := range f.also {
+		b.WriteString(results.Row("also    ", why))
 	}
 	if f.Expired != "" {
 		b.WriteString(results.Row("expired ", f.Expired))
@@ -265,6 +279,11 @@ func (f *Find) Text() string {
 	return b.String()
 }
 
+// reason is the checker and its message.
+func (f *Find) reason() string {
+	return f.Kind.Checker + ": " + strings.TrimPrefix(f.Why, f.Kind.Checker+": ")
+}
+
 // word is what the find is.
 func (f *Find) word() string {
 	if f.parted != nil {
@@ -275,9 +294,9 @@ func (f *Find) word() string {
 
 // Found says where, when and how often.
 func (f *Find) Found() string {
-	text := fmt.Sprintf("in %s, %s, after %d runs and %s of CPU", f.Phase, f.Run, f.Runs, results.Span(results.Seconds(f.CPU)))
+	text := fmt.Sprintf("in %s, %s, after %s and %s of CPU", f.Phase, f.Run, plural.Count(f.Runs, "run"), results.Span(results.Seconds(f.CPU)))
 	if f.Times > 1 {
-		text += fmt.Sprintf("; %d runs failed so", f.Times)
+		text += fmt.Sprintf("; %d runs failed this way", f.Times)
 	}
 	return text
 }
@@ -293,7 +312,7 @@ func (f *Find) ShrinkText() string {
 	}
 	how := f.Shrunk.Luck()
 	if f.parted != nil {
-		how = strings.Replace(how, "fails", "goes otherwise", 1)
+		how = strings.Replace(how, "fails", "differs", 1)
 	}
-	return fmt.Sprintf("to %s; from %s; %s; %s: %s", f.Shrunk.After, f.Shrunk.Before, f.Shrunk.Effort(), luck, how)
+	return fmt.Sprintf("to %s; from %s; took %s; %s: %s", f.Shrunk.After, f.Shrunk.Before, f.Shrunk.Effort(), luck, how)
 }

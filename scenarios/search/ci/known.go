@@ -53,7 +53,7 @@ func parseSeeds(text string) (Seeds, error) {
 	a, errA := strconv.ParseUint(first, 10, 64)
 	b, errB := strconv.ParseUint(last, 10, 64)
 	if errA != nil || errB != nil || a > b {
-		return Seeds{}, fmt.Errorf("%q is no range of seeds: write 7, 1..50 or all", text)
+		return Seeds{}, fmt.Errorf("%q is not a range of seeds: write 7, 1..50 or all", text)
 	}
 	return Seeds{a, b}, nil
 }
@@ -98,17 +98,17 @@ func parseKnown(file string, b []byte, names, checkers []string) (list []Known, 
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", file, err)
 	}
-	const want = "write a list of {scenario, seeds, checker, reason, expiry}, or [] where nothing is known"
+	const want = "write a list of {scenario, seeds, checker, reason, expiry}, or [] for none"
 	if len(f.Docs) != 1 || f.Docs[0].Body == nil {
-		return nil, fmt.Errorf("%s:1: it holds no list: %s", file, want)
+		return nil, fmt.Errorf("%s:1: expected a list: %s", file, want)
 	}
 	list, line := nil, 1
 	seq, ok := f.Docs[0].Body.(*ast.SequenceNode)
 	if !ok {
-		return nil, fmt.Errorf("%s:%d: it holds no list: %s", file, f.Docs[0].Body.GetToken().Position.Line, want)
+		return nil, fmt.Errorf("%s:%d: expected a list: %s", file, f.Docs[0].Body.GetToken().Position.Line, want)
 	}
 	if len(seq.Values) > maxKnown {
-		return nil, fmt.Errorf("%s: %d entries are over %d", file, len(seq.Values), maxKnown)
+		return nil, fmt.Errorf("%s: %d entries exceed the limit of %d", file, len(seq.Values), maxKnown)
 	}
 	for _, v := range seq.Values {
 		line = v.GetToken().Position.Line
@@ -141,17 +141,17 @@ func knownEntry(entry ast.MapNode, file string, names, checkers []string) (k Kno
 		text, ok := scalar(it.Value())
 		switch {
 		case !slices.Contains(fields, name):
-			return fail("an entry has no such field; it has %s", strings.Join(fields, ", "))
+			return fail("unknown field; an entry has %s", strings.Join(fields, ", "))
 		case seen[name]:
-			return fail("it is said twice")
+			return fail("the field is given twice")
 		case !ok || strings.TrimSpace(text) == "":
-			return fail("write a text")
+			return fail("expected text")
 		}
 		seen[name] = true
 		switch name {
 		case "scenario":
 			if k.Scenario = text; !slices.Contains(names, text) {
-				return fail("there is no scenario and no kept plan %q; there are %s", text, strings.Join(names, ", "))
+				return fail("there is no scenario or regression plan %q; there are %s", text, strings.Join(names, ", "))
 			}
 		case "seeds":
 			if k.Seeds, err = parseSeeds(text); err != nil {
@@ -159,19 +159,19 @@ func knownEntry(entry ast.MapNode, file string, names, checkers []string) (k Kno
 			}
 		case "checker":
 			if k.Checker = text; !slices.Contains(checkers, text) {
-				return fail("%q is none of %s", text, strings.Join(checkers, ", "))
+				return fail("%q is not one of %s", text, strings.Join(checkers, ", "))
 			}
 		case "reason":
 			k.Reason = strings.Join(strings.Fields(text), " ")
 		case "expiry":
 			if k.Expiry, err = time.Parse(time.DateOnly, text); err != nil {
-				return fail("%q is no day: write it as 2026-12-31", text)
+				return fail("%q is not a date: write it as 2026-12-31", text)
 			}
 		}
 	}
 	for _, name := range fields {
 		if !seen[name] {
-			return k, fmt.Errorf("%s:%d: %s: it is missing: every entry has %s", file, max(1, k.Line), name, strings.Join(fields, ", "))
+			return k, fmt.Errorf("%s:%d: %s: missing; every entry has %s", file, max(1, k.Line), name, strings.Join(fields, ", "))
 		}
 	}
 	return k, nil

@@ -66,18 +66,18 @@ func TestKnown(t *testing.T) {
 // TestKnownMistakes: each is told with the file, the line, the field and what to write.
 func TestKnownMistakes(t *testing.T) {
 	for _, c := range []struct{ old, new, want string }{
-		{"seeds: 1..50", "seeds: 50..1", `:3: seeds: "50..1" is no range of seeds: write 7, 1..50 or all`},
-		{"scenario: canary", "scenario: canaries", `:2: scenario: there is no scenario and no kept plan "canaries"; there are canary`},
-		{"checker: compute", "checker: computer", `:4: checker: "computer" is none of convergence`},
-		{"expiry: 2026-03-31", "expiry: next year", `:8: expiry: "next year" is no day: write it as 2026-12-31`},
-		{"  expiry: 2026-03-31\n", "", `:2: expiry: it is missing`},
-		{"checker: compute", "judge: compute", ":4: judge: an entry has no such field; it has scenario, seeds, checker, reason, expiry"},
-		{"checker: compute", "checker: [compute]", ":4: checker: write a text"},
-		{"reason: >\n    the quorum\n    colludes", `reason: " "`, ":5: reason: write a text"},
+		{"seeds: 1..50", "seeds: 50..1", `:3: seeds: "50..1" is not a range of seeds: write 7, 1..50 or all`},
+		{"scenario: canary", "scenario: canaries", `:2: scenario: there is no scenario or regression plan "canaries"; there are canary`},
+		{"checker: compute", "checker: computer", `:4: checker: "computer" is not one of convergence`},
+		{"expiry: 2026-03-31", "expiry: next year", `:8: expiry: "next year" is not a date: write it as 2026-12-31`},
+		{"  expiry: 2026-03-31\n", "", `:2: expiry: missing`},
+		{"checker: compute", "judge: compute", ":4: judge: unknown field; an entry has scenario, seeds, checker, reason, expiry"},
+		{"checker: compute", "checker: [compute]", ":4: checker: expected text"},
+		{"reason: >\n    the quorum\n    colludes", `reason: " "`, ":5: reason: expected text"},
 		{"- {scenario: drawn", "- a\n- {scenario: drawn", ":9: an entry must be a mapping"},
 		{"# a comment\n", "a: b\n---\n", ""},
-		{knownText, "a: b\n", ":1: it holds no list"},
-		{knownText, "", "it holds no list"},
+		{knownText, "a: b\n", ":1: expected a list"},
+		{knownText, "", "expected a list"},
 		{"seeds: 1..50", "seeds: &a 1..50", "anchors"},
 		{"checker: compute", "checker: compute\n  checker: policy", "checker"},
 	} {

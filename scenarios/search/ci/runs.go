@@ -40,9 +40,9 @@ func (r *Trial) Excused() bool {
 // cut is how a run says that it was not let to its end.
 const (
 	cutInterrupted = "interrupted"
-	cutBudget      = "the budget's time for searching was over"
-	cutShare       = "it took more than its share of the budget"
-	cutStood       = "it stood still: no event was done"
+	cutBudget      = "the budget ran out"
+	cutShare       = "a run exceeded its share of the budget"
+	cutStood       = "the run hung: no event was processed"
 )
 
 // standstill is how long a run may do nothing at all: a step that never ends cannot be stopped, only left.
@@ -66,7 +66,7 @@ func (r *runner) plans() error {
 	if err != nil {
 		return err
 	}
-	return r.deal(runs, "a kept plan")
+	return r.deal(runs, "a regression plan")
 }
 
 // scenarios runs each at a small size, with a seed of its own that the commit decides.
@@ -193,10 +193,13 @@ func (r *runner) all(runs []Trial, first int, do func(i int, set scenarios.Setti
 func (r *runner) left(runs []Trial) {
 	for i := range runs {
 		if runs[i].wasCut() {
-			r.report.Left = append(r.report.Left, runs[i].Name+": "+runs[i].Why)
+			r.report.Left = append(r.report.Left, runs[i].leftEntry())
 		}
 	}
 }
+
+// leftEntry is the run's entry in Report.Left.
+func (r *Trial) leftEntry() string { return r.Name + ": " + r.Why }
 
 // one does a run and grades it. Its goroutine is left behind where it stands still.
 func (r *runner) one(run *Trial, do func(scenarios.Settings) (*scenarios.Outcome, error)) error {

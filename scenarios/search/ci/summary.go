@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
@@ -16,12 +17,12 @@ func (r *Report) Markdown() string {
 	fmt.Fprintf(&b, "# lgos-sim: %s\n\n", r.Outcome())
 	fmt.Fprintf(&b, "Commit `%s`, seed %d, %s in %s (%s of CPU).\n\n", r.Commit, r.Seed, r.bounds(), results.Span(results.Seconds(r.Took)), results.Span(results.Seconds(r.CPU)))
 	b.WriteString("| what | runs |\n|---|---|\n")
-	fmt.Fprintf(&b, "| plans that once failed | %s |\n", cell(phaseText(r.Plans)))
+	fmt.Fprintf(&b, "| regression plans | %s |\n", cell(phaseText(r.Plans)))
 	fmt.Fprintf(&b, "| scenarios, at most %d nodes | %s |\n", r.Nodes, cell(phaseText(r.Scenarios)))
 	if len(r.Rounds) > 0 {
-		fmt.Fprintf(&b, "| rounds of scenarios, with other seeds | %s |\n", cell(phaseText(r.Rounds)))
+		fmt.Fprintf(&b, "| scenarios with more seeds | %s |\n", cell(phaseText(r.Rounds)))
 	}
-	sweep := "not begun"
+	sweep := "not started"
 	if r.Swept {
 		sweep = r.SweepText()
 	}
@@ -31,32 +32,33 @@ func (r *Report) Markdown() string {
 	}
 	r.notGreen(&b)
 	for i, f := range r.Finds {
-		f.markdown(&b, fmt.Sprintf("Find %d: %s", i+1, cell(f.Kind.Checker)))
+		f.markdown(&b, fmt.Sprintf("Failure %d: %s", i+1, cell(f.Kind.Checker)))
 	}
 	for i, f := range r.Compared.Changes {
-		f.markdown(&b, fmt.Sprintf("Change %d of what %s did", i+1, cell(r.Compared.With)))
+		f.markdown(&b, fmt.Sprintf("Change %d from %s", i+1, cell(r.Compared.With)))
 	}
 	if r.Untold > 0 {
-		fmt.Fprintf(&b, "\n%d more distinct failures are in `%s` alone.\n", r.Untold, JUnitName)
+		fmt.Fprintf(&b, "\n%s, not shrunk or explained.\n", plural.Count(r.Untold, "more distinct failure"))
 	}
 	if len(r.Known) > 0 {
-		b.WriteString("\n## Known failures\n\n| where | what | reason | now |\n|---|---|---|---|\n")
+		b.WriteString("\n## Known failures\n\n| entry | failure | reason | status |\n|---|---|---|---|\n")
 		for _, f := range r.Known {
-			fmt.Fprintf(&b, "| %s:%d | %s of %s, seeds %s | %s | %s |\n", cell(f.Known.File), f.Known.Line, f.Known.Checker, cell(f.Known.Scenario), f.Known.Seeds, cell(f.Known.Reason), cell(f.String()))
+			fmt.Fprintf(&b, "| %s:%d | %s in %s, seeds %s | %s | %s |\n", cell(f.Known.File), f.Known.Line, f.Known.Checker, cell(f.Known.Scenario), f.Known.Seeds, cell(f.Known.Reason), cell(f.String()))
 		}
 	}
 	if len(r.Left) > 0 {
-		b.WriteString("\n## Not done\n\n")
+		fmt.Fprintf(&b, "\n## Unfinished\n\n%s.\n\n<details><summary>Which ones</summary>\n\n", cell(r.unfinished()))
 		for _, l := range r.Left {
 			fmt.Fprintf(&b, "- %s\n", cell(l))
 		}
+		b.WriteString("\n</details>\n")
 	}
 	return b.String()
 }
 
 // notGreen lists the runs of plans and scenarios that did not go as they should, with the line that makes each again.
 func (r *Report) notGreen(b *strings.Builder) {
-	head := "\n## Not green\n\n| run | outcome | why | again |\n|---|---|---|---|\n"
+	head := "\n## Runs that did not pass\n\n| run | outcome | reason | replay |\n|---|---|---|---|\n"
 	for _, list := range [][]Trial{r.Plans, r.Scenarios} {
 		for i := range list {
 			run := &list[i]
@@ -77,19 +79,19 @@ func (r *Report) notGreen(b *strings.Builder) {
 func (f *Find) markdown(b *strings.Builder, title string) {
 	fmt.Fprintf(b, "\n## %s\n\n%s\n\n", title, cell(f.Why))
 	fmt.Fprintf(b, "- found %s\n", cell(f.Found()))
-	for _, k := range f.Also {
-		fmt.Fprintf(b, "- also %s\n", cell(k.String()))
+	for _, why := range f.also {
+		fmt.Fprintf(b, "- also %s\n", cell(why))
 	}
 	if f.Expired != "" {
 		fmt.Fprintf(b, "- expired: %s\n", cell(f.Expired))
 	}
 	fmt.Fprintf(b, "- shrunk %s\n", cell(f.ShrinkText()))
-	fmt.Fprintf(b, "- again, from the commit alone: `%s`\n", f.Line)
+	fmt.Fprintf(b, "- replay from the commit alone: `%s`\n", f.Line)
 	if f.Dir != "" {
-		fmt.Fprintf(b, "- again, from the artefact: `%s`\n", f.Replay)
+		fmt.Fprintf(b, "- replay from the artifact: `%s`\n", f.Replay)
 	}
 	if f.Story == "" {
-		fmt.Fprintf(b, "\nNo story: %s.\n", cell(f.Untold))
+		fmt.Fprintf(b, "\nNo explanation: %s.\n", cell(f.Untold))
 		return
 	}
 	story := f.Story
@@ -102,7 +104,7 @@ func (f *Find) markdown(b *strings.Builder, title string) {
 // bounds says what was asked for.
 func (r *Report) bounds() string {
 	if r.Budget == 0 {
-		return "bounded by runs"
+		return "no time limit"
 	}
 	return fmt.Sprintf("budget %v", r.Budget)
 }

@@ -91,7 +91,7 @@ func (r *runner) sweep() error {
 			if r.time.over() {
 				cancel()
 				if r.time.searchLeft() < -grace && !r.time.atFind() {
-					r.report.Left = append(r.report.Left, fmt.Sprintf("the sweep: a run of seed %d did not come back %v after it was told to end", r.report.Seed, grace))
+					r.report.Left = append(r.report.Left, fmt.Sprintf("the sweep: a run of seed %d had not stopped %v after it was cancelled", r.report.Seed, grace))
 					return nil // a step that never ends cannot be stopped, only left
 				}
 			}

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
-	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
 // What is left in the folder beside the finds.
@@ -36,70 +36,6 @@ func (r *Report) Write(dir string) error {
 	)
 }
 
-// suites are JUnit's: one for each kept plan and scenario, one for the rounds and one for the sweep.
-func (r *Report) suites() (all []results.Suite) {
-	for i := range r.Plans {
-		s := r.Plans[i].suite()
-		s.Name = r.Plans[i].File
-		all = append(all, s)
-	}
-	for i := range r.Scenarios {
-		all = append(all, r.Scenarios[i].suite())
-	}
-	if len(r.Rounds) > 0 {
-		text := phaseText(r.Rounds)
-		all = append(all, r.searchSuite("rounds", roundsPhase, results.Case{Outcome: results.Pass, Why: text, Text: text + "\n"}))
-	}
-	if c := &r.Compared; c.With != "" {
-		text := c.String() + "\n"
-		for _, f := range c.Changes {
-			text += "\n" + f.Text()
-		}
-		all = append(all, results.Suite{Name: search.Behaviour, Cases: []results.Case{{Class: "lgos-sim." + search.Behaviour, Name: "compared with " + c.With, Outcome: results.Pass, Why: c.String(), Text: text}}})
-	}
-	if r.Swept {
-		took := results.Seconds(r.Sweep.Wall)
-		all = append(all, r.searchSuite("sweep", sweepPhase, results.Case{Took: took, Outcome: r.sweepOutcome(), Why: r.SweepText(), Text: r.SweepText() + "\n"}))
-	}
-	return all
-}
-
-func (run *Trial) suite() results.Suite {
-	if run.Record == nil {
-		return results.Suite{Name: run.Name, Cases: []results.Case{{Class: "lgos-sim." + run.Scenario, Name: "run", Outcome: run.Outcome, Why: run.Why, Text: run.Why + "\n" + run.Line + "\n"}}}
-	}
-	s := results.SuiteOf(run.Record)
-	grades := run.Record.Grades()
-	for i := range s.Cases {
-		c := &s.Cases[i]
-		c.Known = run.Known[grades[i].Name]
-		if c.Known == "" && grades[i].Name == "run" && run.Excused() { // a failure that no checker owns
-			c.Known = strings.Join(sortedValues(run.Known), "; ")
-		}
-		if c.Outcome == results.Pass {
-			continue
-		}
-		c.Text = c.Why + "\nreplay: " + run.Line + "\n"
-		if f := run.Find; f != nil && c.Known == "" {
-			c.Text += "\n" + f.Text()
-		}
-	}
-	return s
-}
-
-// searchSuite has a case for each find of a phase, and one for the phase itself.
-func (r *Report) searchSuite(name, phase string, whole results.Case) results.Suite {
-	s := results.Suite{Name: name, Took: whole.Took}
-	whole.Class, whole.Name = "lgos-sim."+name, name
-	for _, f := range r.Finds {
-		if f.Phase == phase {
-			s.Cases = append(s.Cases, results.Case{Class: whole.Class, Name: f.Name, Outcome: f.Outcome, Why: f.Kind.Checker + ": " + f.Why, Text: f.Text()})
-		}
-	}
-	s.Cases = append(s.Cases, whole)
-	return s
-}
-
 // Text is the end of it for people who read a terminal; finds were told before.
 func (r *Report) Text() string {
 	var b strings.Builder
@@ -111,9 +47,9 @@ func (r *Report) Text() string {
 		}
 	}
 	b.WriteString(results.Row("plans   ", phaseText(r.Plans)))
-	b.WriteString(results.Row("runs    ", fmt.Sprintf("of scenarios, %d nodes at most: %s", r.Nodes, phaseText(r.Scenarios))))
+	b.WriteString(results.Row("runs    ", fmt.Sprintf("%s (each scenario once, at most %d nodes)", phaseText(r.Scenarios), r.Nodes)))
 	if len(r.Rounds) > 0 {
-		b.WriteString(results.Row("rounds  ", "of scenarios, with other seeds: "+phaseText(r.Rounds)))
+		b.WriteString(results.Row("rounds  ", phaseText(r.Rounds)+" (the scenarios with more seeds)"))
 	}
 	if c := &r.Compared; c.With != "" {
 		b.WriteString(results.Row("compare ", c.String()))
@@ -123,20 +59,50 @@ func (r *Report) Text() string {
 	}
 	for i := range r.Known {
 		f := &r.Known[i]
-		b.WriteString(results.Row("known   ", fmt.Sprintf("%s:%d: %s of %s: %s", f.Known.File, f.Known.Line, f.Known.Checker, f.Known.Scenario, f)))
+		b.WriteString(results.Row("known   ", fmt.Sprintf("%s:%d: %s in %s: %s", f.Known.File, f.Known.Line, f.Known.Checker, f.Known.Scenario, f)))
 	}
-	for _, l := range r.Left {
-		b.WriteString(results.Row("undone  ", l))
+	if len(r.Left) > 0 {
+		b.WriteString(results.Row("undone  ", r.unfinished()))
 	}
-	b.WriteString(results.Row(fmt.Sprintf("%-8s", r.Outcome()), fmt.Sprintf("%d distinct failures; %s, %s of CPU", len(r.Finds)+r.Untold, results.Span(results.Seconds(r.Took)), results.Span(results.Seconds(r.CPU)))))
+	b.WriteString(results.Row(fmt.Sprintf("%-8s", r.Outcome()), fmt.Sprintf("%s in %s (%s of CPU)", plural.Count(len(r.Finds)+r.Untold, "distinct failure"), results.Span(results.Seconds(r.Took)), results.Span(results.Seconds(r.CPU)))))
 	return b.String()
+}
+
+// unfinished sums up Left in one sentence: plans and scenarios are counted, and each reason is given once.
+func (r *Report) unfinished() string {
+	var what, reasons []string
+	counted := map[string]bool{}
+	for _, phase := range []struct {
+		noun string
+		runs []Trial
+	}{{"plan", r.Plans}, {"scenario", r.Scenarios}} {
+		n := 0
+		for i := range phase.runs {
+			if run := &phase.runs[i]; run.wasCut() {
+				n++
+				counted[run.leftEntry()] = true
+				reasons = append(reasons, run.Why)
+			}
+		}
+		if n > 0 {
+			what = append(what, fmt.Sprintf("%d of %s", n, plural.Count(len(phase.runs), phase.noun)))
+		}
+	}
+	for _, entry := range r.Left {
+		if !counted[entry] {
+			phase, why, _ := strings.Cut(entry, ": ")
+			what, reasons = append(what, phase), append(reasons, why)
+		}
+	}
+	slices.Sort(reasons)
+	return strings.Join(what, ", ") + ": " + strings.Join(slices.Compact(reasons), "; ")
 }
 
 // SweepText says in a sentence what the sweep came to.
 func (r *Report) SweepText() string {
-	text := fmt.Sprintf("%s runs: %s; %s features of behaviour", results.Integer(r.Sweep.Runs), r.Sweep.TallyText(), results.Integer(r.Sweep.Features))
+	text := fmt.Sprintf("%s: %s; %s coverage features", plural.Count(r.Sweep.Runs, "run"), r.Sweep.TallyText(), results.Integer(r.Sweep.Features))
 	if r.Sweep.Runs == 0 {
-		text = "no run"
+		text = "no runs"
 	}
 	if r.Sweep.Repeated > 0 {
 		text += fmt.Sprintf("; %d repeated in a second process", r.Sweep.Repeated)
@@ -162,10 +128,10 @@ func phaseText(list []Trial) string {
 	if len(parts) == 0 {
 		return "none"
 	}
-	return fmt.Sprintf("%d: %s", len(list), strings.Join(parts, ", "))
+	return fmt.Sprintf("%s: %s", plural.Count(len(list), "run"), strings.Join(parts, ", "))
 }
 
-const wordCut = "cut or not begun"
+const wordCut = "unfinished"
 
 // word is what a run came to.
 func (run *Trial) word() string {

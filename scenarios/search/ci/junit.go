@@ -1,0 +1,96 @@
+package ci
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/internal/plural"
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios/search"
+)
+
+// suites returns a JUnit suite for each plan and scenario, and one each for the rounds, the comparison and the sweep.
+//
+// CI services track a test by its suite, class and name, so none of these depends on the commit. Seeds, replay commands and
+// the earlier build's name go into properties and bodies.
+func (r *Report) suites() (all []results.Suite) {
+	for i := range r.Plans {
+		run := &r.Plans[i]
+		all = append(all, run.suite(run.File, "lgos-sim.plans."+run.Scenario))
+	}
+	seen := map[string]int{}
+	for i := range r.Scenarios {
+		name := r.Scenarios[i].Scenario
+		if seen[name]++; seen[name] > 1 { // two files may give their scenarios the same name
+			name = fmt.Sprintf("%s-%d", name, seen[name])
+		}
+		all = append(all, r.Scenarios[i].suite(name, "lgos-sim."+name))
+	}
+	if len(r.Rounds) > 0 {
+		all = append(all, r.searchSuite("rounds", roundsPhase, results.Case{Outcome: results.Pass, Why: phaseText(r.Rounds)}))
+	}
+	if c := &r.Compared; c.With != "" {
+		why := c.String()
+		for _, f := range c.Changes {
+			why += "\n\n" + f.Text()
+		}
+		all = append(all, results.Suite{
+			Name: search.Behaviour, Properties: []results.Setting{{Name: "compared-with", Value: c.With}},
+			Cases: []results.Case{{Class: "lgos-sim." + search.Behaviour, Name: "compared with an earlier build", Outcome: results.Pass, Why: why}},
+		})
+	}
+	if r.Swept {
+		all = append(all, r.searchSuite("sweep", sweepPhase, results.Case{Took: results.Seconds(r.Sweep.Wall), Outcome: r.sweepOutcome(), Why: r.SweepText()}))
+	}
+	return all
+}
+
+// suite returns a case for each checker of the run, and the case "run". A run that left no record has only the latter.
+func (run *Trial) suite(name, class string) results.Suite {
+	s := results.Suite{Properties: []results.Setting{{Name: "seed", Value: fmt.Sprint(run.Seed)}}}
+	grades := []results.Grade{{Name: "run", Outcome: run.Outcome, Why: run.Why}}
+	if run.Record != nil {
+		s, grades = results.SuiteOf(run.Record), run.Record.Grades()
+	}
+	s.Name, s.Cases = name, nil
+	// The record's own command finds neither a plan nor a scenario file.
+	s.Properties = slices.DeleteFunc(s.Properties, func(p results.Setting) bool { return p.Name == "replay" })
+	repeat := fmt.Sprintf("\nseed: %d\n", run.Seed)
+	if run.Line != "" {
+		s.Properties = append(s.Properties, results.Setting{Name: "replay", Value: run.Line})
+		repeat += "replay: " + run.Line + "\n"
+	}
+	for _, g := range grades {
+		c := results.Case{Class: class, Name: g.Name, Outcome: g.Outcome, Why: g.Why, Text: g.Why + repeat, Known: run.Known[g.Name]}
+		if g.Name == "run" {
+			c.Took = s.Took
+			if c.Known == "" && run.Excused() { // a failure that no checker owns
+				c.Known = strings.Join(sortedValues(run.Known), "; ")
+			}
+		}
+		if run.Find != nil && c.Outcome != results.Pass && c.Known == "" {
+			c.Text += "\n" + run.Find.Text()
+		}
+		s.Cases = append(s.Cases, c)
+	}
+	return s
+}
+
+// searchSuite returns a single case for a phase whose runs differ from commit to commit. The case fails with all that the
+// phase found.
+func (r *Report) searchSuite(name, phase string, c results.Case) results.Suite {
+	c.Class, c.Name, c.Text = "lgos-sim."+name, name, c.Why+"\n"
+	finds := slices.DeleteFunc(slices.Clone(r.Finds), func(f *Find) bool { return f.Phase != phase })
+	for _, f := range finds {
+		c.Outcome = results.Worse(c.Outcome, f.Outcome)
+		c.Text += "\n" + f.Text()
+	}
+	if len(finds) > 0 {
+		c.Why = finds[0].reason()
+	}
+	if len(finds) > 1 {
+		c.Why += "; and " + plural.Count(len(finds)-1, "other failure")
+	}
+	return results.Suite{Name: name, Took: c.Took, Properties: []results.Setting{{Name: "seed", Value: fmt.Sprint(r.Seed)}}, Cases: []results.Case{c}}
+}

@@ -77,3 +77,15 @@ func TestByzantineStory(t *testing.T) {
 		t.Log(r.Text())
 	}
 }
+
+// TestLaterStepsLeftOut checks that a step after the wrong one is not part of the story, even at the same instant.
+func TestLaterStepsLeftOut(t *testing.T) {
+	w := &teller{x: &explainer{}, s: &subject{at: time.Second}, t: &trace{steps: []stepRecord{{at: int64(time.Second), host: 1}}}, lines: []Line{
+		{At: time.Second, Text: "first receipt", step: 0, rank: 1, order: 1},
+		{At: time.Second, Text: "durable", step: 0, order: 2, Wrong: true},
+		{At: time.Second, Text: "second receipt", step: 1, rank: 1, order: 1},
+	}}
+	if story := w.finish(nil); len(story) != 3 || story[0].Text != "first receipt" || !story[1].Wrong {
+		t.Errorf("got %+v", story)
+	}
+}

@@ -225,7 +225,7 @@ func (w *teller) finish(r *Report) []Line {
 	w.lines = slices.CompactFunc(w.lines, func(a, b Line) bool { return a.At == b.At && a.Host == b.Host && a.Text == b.Text })
 	if w.wrong >= 0 && !w.s.lacking() && !w.missing { // what came of it is not why
 		after := w.stepAt()
-		w.lines = slices.DeleteFunc(w.lines, func(l Line) bool { return l.rank > 0 && l.At > after })
+		w.lines = slices.DeleteFunc(w.lines, func(l Line) bool { return l.rank > 0 && (l.At > after || l.At == after && l.step > w.wrong) })
 	}
 	for rank := 2; rank > 0 && len(w.lines) > maxLines; rank-- {
 		for i := len(w.lines) - 1; i >= 0 && len(w.lines) > maxLines; i-- {

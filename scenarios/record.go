@@ -14,6 +14,8 @@ import (
 	"strings"
 	"time"
 
+	"golang.org/x/mod/module"
+
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
@@ -100,10 +102,10 @@ func (b *build) verdict(v sim.Verdict) results.Verdict {
 // outcome is the world's, but that a waived checker may have had nothing to look at.
 func (b *build) outcome(res *sim.Result, verdicts []results.Verdict) (o results.Outcome, why string) {
 	if mute := b.mute(res.Ledger); mute != "" && res.Cut == "" && res.Outcome < sim.Invalid {
-		return results.Invalid, "no lie was told by any " + mute
+		return results.Invalid, "no Byzantine node of strategy " + mute + " misbehaved"
 	}
 	if claim := b.unmet(res.Ledger); claim != "" && res.Cut == "" && (res.Outcome == sim.Pass || res.Outcome == sim.Vacuous) {
-		return results.Invalid, "none of what its work claims: " + claim
+		return results.Invalid, "the workload never did what it is meant to test: " + claim
 	}
 	if res.Cut == "" && (res.Outcome == sim.Pass || res.Outcome == sim.Vacuous) && b.inTurn(res.Ledger) {
 		return results.Invalid, b.atOnce(res.Ledger)
@@ -304,14 +306,21 @@ func fold(hosts []uint64) string {
 	return hex.EncodeToString(h.Sum(nil)[:16])
 }
 
-// Build says what is running: its commit as it was stamped, else as the compiler found it.
+// Build describes the running binary. Its commit is the one that the linker stamped, or else the one that Go recorded.
 func Build() results.Build {
 	out := results.Build{Version: "(devel)", Go: runtime.Version(), Target: runtime.GOOS + "/" + runtime.GOARCH, Commit: Commit, Tested: Mutant}
 	info, ok := debug.ReadBuildInfo()
 	if !ok {
 		return out
 	}
+	return withBuildInfo(out, info)
+}
+
+func withBuildInfo(out results.Build, info *debug.BuildInfo) results.Build {
 	out.Version = info.Main.Version
+	if module.IsPseudoVersion(out.Version) && out.Commit == "" { // all that `go install MODULE@COMMIT` records: 12 digits
+		out.Commit, _ = module.PseudoVersionRev(out.Version)
+	}
 	for _, s := range info.Settings {
 		switch s.Key {
 		case "vcs.revision":
@@ -335,5 +344,5 @@ var Commit, Mutant string
 
 func deviceOf(asked string, d device.Device) results.Device {
 	i := d.Info()
-	return results.Device{Asked: asked, Name: i.Kind, Adapter: i.Adapter, Driver: i.Driver, Test: i.SelfTest}
+	return results.Device{Asked: asked, Name: i.Kind, Adapter: i.Adapter, Driver: i.Driver, Test: i.SelfTest, Note: i.Note}
 }

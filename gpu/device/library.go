@@ -1,45 +1,53 @@
 package device
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
 )
 
-// Where `make setup` puts ONNX Runtime, below the root of the project.
-const libraryFile = "third_party/ort/libonnxruntime.so.1"
+// libraryName is the file name of ONNX Runtime's shared library.
+const libraryName = "libonnxruntime.so.1"
 
-// libraryPath finds ONNX Runtime: in Options.Library, $LGOS_ORT (the file or its folder), or third_party beside the
-// executable, beside its folder, or in the Go module that holds the working directory.
+// libraryPath finds ONNX Runtime: the file or folder that Options.Library or $LGOS_ORT names, or else the first of
+// libraryFolders that holds it.
 func libraryPath(opts Options) (string, error) {
-	for _, named := range []string{opts.Library, os.Getenv("LGOS_ORT")} {
-		if named == "" {
-			continue
-		}
+	if named := cmp.Or(opts.Library, os.Getenv("LGOS_ORT")); named != "" {
 		if s, err := os.Stat(named); err == nil && s.IsDir() {
-			named = filepath.Join(named, filepath.Base(libraryFile))
+			named = filepath.Join(named, libraryName)
 		}
 		if _, err := os.Stat(named); err != nil {
-			return "", fmt.Errorf("the library that was named is not there: %w", err)
+			return "", fmt.Errorf("the library given by LGOS_ORT or Options.Library is missing: %w", err)
 		}
 		return filepath.Abs(named)
 	}
-	var roots []string
+	for _, dir := range libraryFolders() {
+		if path := filepath.Join(dir, libraryName); exists(path) {
+			return path, nil
+		}
+	}
+	return "", fmt.Errorf("%s is not beside the binary, in third_party/ort or in the user's cache folder, and LGOS_ORT is not set", libraryName)
+}
+
+// libraryFolders lists where ONNX Runtime may be: beside the executable, as in a release archive; in third_party/ort of
+// a checkout, found from the executable or the working directory; and in the user's cache folder.
+func libraryFolders() (dirs []string) {
+	checkout := func(root string) string { return filepath.Join(root, "third_party", "ort") }
 	if self, err := os.Executable(); err == nil {
-		roots = append(roots, filepath.Dir(self), filepath.Dir(filepath.Dir(self)))
+		dir := filepath.Dir(self)
+		dirs = append(dirs, dir, checkout(dir), checkout(filepath.Dir(dir)))
 	}
 	if dir, err := os.Getwd(); err == nil {
 		for !exists(filepath.Join(dir, "go.mod")) && dir != filepath.Dir(dir) {
 			dir = filepath.Dir(dir)
 		}
-		roots = append(roots, dir)
+		dirs = append(dirs, checkout(dir))
 	}
-	for _, root := range roots {
-		if path := filepath.Join(root, filepath.FromSlash(libraryFile)); exists(path) {
-			return path, nil
-		}
+	if cache, err := os.UserCacheDir(); err == nil {
+		dirs = append(dirs, filepath.Join(cache, "lgos-sim"))
 	}
-	return "", fmt.Errorf("%s is not there (make setup fetches it, or LGOS_ORT names it)", libraryFile)
+	return dirs
 }
 
 func exists(path string) bool {

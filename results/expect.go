@@ -29,7 +29,7 @@ func (r *Record) Grades() []Grade {
 				g.Outcome = Fail
 			}
 		case v.Outcome == Vacuous && v.Waived != "":
-			g.Outcome, g.Why = Pass, "nothing to look at, waived: "+v.Waived
+			g.Outcome, g.Why = Pass, "nothing to check, waived: "+v.Waived
 		}
 		worst = Worse(worst, v.Outcome)
 		out = append(out, g)
@@ -41,12 +41,12 @@ func (r *Record) Grades() []Grade {
 	case r.Broke != "" || r.Outcome != Pass && Worse(worst, r.Outcome) != worst:
 		run.Outcome = r.Outcome // something that no checker owns, and that no scenario can expect
 	case len(r.Verdicts) == 0:
-		run.Outcome, run.Why = Vacuous, "no checker looked at it"
+		run.Outcome, run.Why = Vacuous, "no checker ran"
 	}
 	for _, e := range r.Expect {
 		checker := strings.TrimPrefix(e, "fail ")
 		if !slices.ContainsFunc(r.Verdicts, func(v Verdict) bool { return v.Checker == checker }) {
-			run.Outcome, run.Why = Worse(run.Outcome, Vacuous), fmt.Sprintf("expected %q, but no checker of that name spoke", e)
+			run.Outcome, run.Why = Worse(run.Outcome, Vacuous), fmt.Sprintf("expected %q, but no checker of that name ran", e)
 		}
 	}
 	return append(out, run)

@@ -27,7 +27,7 @@ type benchTable interface {
 func newBench() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "bench",
-		Short: "Measure the engine, the gossip, the value types or the devices",
+		Short: "Benchmark the engine, broadcast strategies, CRDTs or compute devices",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) > 0 {
 				return fmt.Errorf("bench %s: there is no such benchmark; there are engine, gossip, crdt and gpu", args[0])
@@ -38,14 +38,14 @@ func newBench() *cobra.Command {
 	var peers string
 	var hosts, workers []int
 	var loads []string
-	engine := benchCommand("engine", "Deliveries per CPU-second of a flood through the engine", func() error {
+	engine := benchCommand("engine", "Measure the engine's message deliveries per CPU-second", func() error {
 		for _, l := range loads {
 			if all := append(bench.Workloads(), bench.WholeNodes); !slices.Contains(all, l) {
 				return fmt.Errorf("--load %s: there is no such load; there are %s", l, strings.Join(all, ", "))
 			}
 		}
 		if slices.Contains(loads, bench.WholeNodes) && len(hosts) == 0 {
-			return fmt.Errorf("--load %s: say with --hosts how many", bench.WholeNodes)
+			return fmt.Errorf("--load %s: give their number with --hosts", bench.WholeNodes)
 		}
 		return firstError(eachWithin("--hosts", hosts, 17, 1_000_000), eachWithin("--workers", workers, 1, sim.MaxWorkers))
 	}, func(_ context.Context, say func(string)) (benchTable, error) {
@@ -62,22 +62,22 @@ func newBench() *cobra.Command {
 		}
 		return bench.Engine(o)
 	})
-	engine.Flags().StringVar(&peers, "peers", "", "join the rows of other simulators that sim/bench wrote to `FILE`")
-	engine.Flags().IntSliceVar(&hosts, "hosts", nil, "hosts (default 1000,10000,100000)")
-	engine.Flags().StringSliceVar(&loads, "load", nil, "loads: jitter, ties, queues, lan (default these), nodes (whole ones)")
-	engine.Flags().IntSliceVar(&workers, "workers", nil, "add rows of the window engine with so many workers, as in 1,2")
-	gpu := benchCommand("gpu", "Every kernel on every device, compared with the Reference", func() error { return nil }, func(_ context.Context, say func(string)) (benchTable, error) {
+	engine.Flags().StringVar(&peers, "peers", "", "add other simulators' results, which sim/bench wrote to `FILE`")
+	engine.Flags().IntSliceVar(&hosts, "hosts", nil, "numbers of hosts (default 1000,10000,100000)")
+	engine.Flags().StringSliceVar(&loads, "load", nil, "workloads: jitter, ties, queues, lan (the default), or nodes")
+	engine.Flags().IntSliceVar(&workers, "workers", nil, "also measure the parallel engine with these thread counts, as in 1,2")
+	gpu := benchCommand("gpu", "Time every compute kernel on every device, and verify its results", func() error { return nil }, func(_ context.Context, say func(string)) (benchTable, error) {
 		return bench.GPU(bench.GPUOptions{Progress: func(r bench.GPURow) { say(fmt.Sprintf("%s of %d on %s", r.Kernel, r.Size, r.Device)) }})
 	})
 	crdt := bench.CRDTOptions{}
-	types := benchCommand("crdt", "Recorded texts, shuffled typing, trees and maps, beside other libraries", func() error { return nil }, func(ctx context.Context, say func(string)) (benchTable, error) {
+	types := benchCommand("crdt", "Time the text, tree and map CRDTs, optionally against other libraries", func() error { return nil }, func(ctx context.Context, say func(string)) (benchTable, error) {
 		crdt.Stop, crdt.Progress = interrupted(ctx), say
 		return bench.CRDT(crdt)
 	})
-	types.Flags().StringSliceVar(&crdt.Traces, "trace", nil, "time the recorded text in `FILE`, gzip or plain")
-	types.Flags().StringSliceVar(&crdt.Conformance, "conformance", nil, "check that the recorded texts in `FILE` end as they did")
-	types.Flags().BoolVar(&crdt.Node, "node", false, "also time whole nodes, which sign and verify, and weigh 1,000 replicas")
-	types.Flags().StringVar(&crdt.Peers, "peers", "", "time Yjs, Loro and Automerge too, which scripts/peers.sh puts into `FOLDER`")
+	types.Flags().StringSliceVar(&crdt.Traces, "trace", nil, "time the editing trace in `FILE`, gzip or plain")
+	types.Flags().StringSliceVar(&crdt.Conformance, "conformance", nil, "check that the traces in `FILE` produce their recorded texts")
+	types.Flags().BoolVar(&crdt.Node, "node", false, "also time whole nodes, and measure the memory of 1,000 replicas")
+	types.Flags().StringVar(&crdt.Peers, "peers", "", "also time Yjs, Loro and Automerge from `FOLDER` (see scripts/peers.sh)")
 	cmd.AddCommand(engine, newBenchGossip(), types, gpu)
 	return cmd
 }
@@ -140,6 +140,9 @@ func benchCommand(name, short string, check func() error, measure func(ctx conte
 			if err == nil {
 				err = check()
 			}
+			if err == nil {
+				err = outputFiles(cmd, flagInputs(cmd, "peers", "trace", "conformance"), "json", "csv", "plot", "save")
+			}
 			if err != nil {
 				return err
 			}
@@ -160,7 +163,7 @@ func benchCommand(name, short string, check func() error, measure func(ctx conte
 		},
 	}
 	for i, f := range formats {
-		cmd.Flags().StringVar(&files[i], f.flag, "", "also write the table to `FILE`; without one, print it so")
+		cmd.Flags().StringVar(&files[i], f.flag, "", "also write "+strings.ToUpper(f.flag)+" to `FILE`; without a file, print only that")
 		cmd.Flag(f.flag).NoOptDefVal = stdout
 	}
 	rounds.register(cmd)

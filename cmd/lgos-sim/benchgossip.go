@@ -24,20 +24,20 @@ type gossipFlags struct {
 
 func newBenchGossip() *cobra.Command {
 	var f gossipFlags
-	cmd := benchCommand("gossip", "Strategies of broadcast side by side: reliability, copies, hops, times, bytes", f.check, f.measure,
+	cmd := benchCommand("gossip", "Compare broadcast strategies: reliability, redundancy, hops, latency, bytes", f.check, f.measure,
 		benchFormat{"csv", func(t benchTable) ([]byte, error) { return t.(bench.GossipTable).CSV() }})
 	cmd.Example = "  lgos-sim bench gossip --strategy plumtree,gossipsub --nodes 100 --set fanout=4,6,8 --repeat 10\n" +
 		"  lgos-sim bench gossip --strategy flood --nodes 1000 --fail 0.4,0.6 --plot failure.svg"
 	flags := cmd.Flags()
 	flags.StringSliceVar(&f.Strategies, "strategy", nil, "strategies (default plumtree,gossipsub,flood)")
-	flags.IntSliceVar(&f.Nodes, "nodes", nil, "nodes (default 100,1000)")
-	flags.StringSliceVar(&f.set, "set", nil, "try each value of a key of steady-gossip, as `KEY=A,B`")
-	flags.StringSliceVar(&f.loss, "loss", nil, "shares of packets lost: short for --set loss=")
-	flags.Float64SliceVar(&f.Fail, "fail", nil, "let these `SHARES` of the hosts fail at once, and measure the healing")
-	flags.BoolVar(&f.Paper, "paper", false, "with --fail: in the setting of the paper on HyParView")
+	flags.IntSliceVar(&f.Nodes, "nodes", nil, "numbers of nodes (default 100,1000)")
+	flags.StringSliceVar(&f.set, "set", nil, "try several values of a steady-gossip setting, as `KEY=A,B`")
+	flags.StringSliceVar(&f.loss, "loss", nil, "packet loss rates; short for --set loss=")
+	flags.Float64SliceVar(&f.Fail, "fail", nil, "fail `FRACTIONS` of the nodes at once; measure recovery")
+	flags.BoolVar(&f.Paper, "paper", false, "with --fail: use the setup of the HyParView paper")
 	flags.IntVar(&f.Repeat, "repeat", 1, "runs of each case, for confidence intervals")
 	flags.Uint64Var(&f.Seed, "seed", 1, "seed of the first run of each case")
-	flags.StringVar(&f.plot, "plot", "", "draw the table into `FILE`, .svg or .png")
+	flags.StringVar(&f.plot, "plot", "", "plot the results to `FILE`, .svg or .png")
 	return cmd
 }
 
@@ -45,7 +45,7 @@ func (f *gossipFlags) check() error {
 	f.Set = map[string][]string{}
 	for _, l := range f.loss {
 		if p, err := strconv.ParseFloat(l, 64); err != nil || !(p >= 0 && p < 1) {
-			return fmt.Errorf("--loss %s: give a share from 0 to below 1", l)
+			return fmt.Errorf("--loss %s: give a fraction from 0 to below 1", l)
 		}
 		f.Set["loss"] = append(f.Set["loss"], l)
 	}
@@ -65,11 +65,11 @@ func (f *gossipFlags) check() error {
 	}
 	for _, share := range f.Fail {
 		if !(share > 0 && share < 1) {
-			return fmt.Errorf("--fail %v: give a share between 0 and 1", share)
+			return fmt.Errorf("--fail %v: give a fraction between 0 and 1", share)
 		}
 	}
 	if f.Paper && len(f.Fail) == 0 {
-		return fmt.Errorf("--paper: give the shares that fail, as in --fail 0.8,0.95")
+		return fmt.Errorf("--paper: give the fractions of nodes that fail, as in --fail 0.8,0.95")
 	}
 	if ext := filepath.Ext(f.plot); f.plot != "" && ext != ".svg" && ext != ".png" {
 		return fmt.Errorf("--plot %s: give a file that ends in .svg or .png", f.plot)

@@ -33,10 +33,10 @@ const (
 )
 
 func (f *benchRounds) register(cmd *cobra.Command) {
-	cmd.Flags().StringVar(&f.save, "save", "", "repeat in rounds and keep them in `FILE`, in place of this machine's")
+	cmd.Flags().StringVar(&f.save, "save", "", "run several rounds and save them in `FILE` as this machine's baseline")
 	cmd.Flags().StringVar(&f.compare, "compare", "", "compare with `OTHER`: a lgos-sim binary, a git revision, or a baseline")
-	cmd.Flags().IntVar(&f.rounds, "rounds", 10, fmt.Sprintf("rounds of each build for --save and --compare, at most %d", results.MaxRounds))
-	cmd.Flags().StringVar(&f.failSlower, "fail-slower", "", "exit 1 where a row is slower by more than `SHARE`, as 10%, with confidence")
+	cmd.Flags().IntVar(&f.rounds, "rounds", 10, fmt.Sprintf("rounds per build for --save and --compare, at most %d", results.MaxRounds))
+	cmd.Flags().StringVar(&f.failSlower, "fail-slower", "", "exit 1 if a row is significantly slower by over `PERCENT`, as in 10%")
 }
 
 // asked tells whether the benchmark is repeated at all; an error is a flag that makes no sense.
@@ -49,7 +49,7 @@ func (f *benchRounds) asked(cmd *cobra.Command) (bool, error) {
 	}
 	for _, name := range []string{"json", "csv", "plot", "peers"} {
 		if is && cmd.Flags().Changed(name) {
-			return false, fmt.Errorf("--%s is of a single table: leave it out of --save and --compare", name)
+			return false, fmt.Errorf("--%s cannot be combined with --save or --compare", name)
 		}
 	}
 	switch {
@@ -64,7 +64,7 @@ func (f *benchRounds) asked(cmd *cobra.Command) (bool, error) {
 		percent, ok := strings.CutSuffix(f.failSlower, "%")
 		v, err := strconv.ParseFloat(percent, 64)
 		if !ok || err != nil || !(v >= 0 && v < 1000) {
-			return false, fmt.Errorf("--fail-slower %s: write a share as 10%%", f.failSlower)
+			return false, fmt.Errorf("--fail-slower %s: write a percentage such as 10%%", f.failSlower)
 		}
 		f.share = v / 100
 	}
@@ -104,7 +104,7 @@ func (f *benchRounds) carryOut(cmd *cobra.Command, benchmark string, say func(st
 	}
 	o.First = func(rows []results.Measure) error {
 		if least := c.Least(rows); f.failSlower != "" && f.rounds < least {
-			return fmt.Errorf("--rounds %d cannot tell whether any of so many rows is slower: give --rounds %d or more, or fewer rows", f.rounds, least)
+			return fmt.Errorf("--rounds %d is too few to detect a slowdown among this many rows: give --rounds %d or more, or fewer rows", f.rounds, least)
 		}
 		return nil
 	}
@@ -130,7 +130,7 @@ func (f *benchRounds) carryOut(cmd *cobra.Command, benchmark string, say func(st
 	if err := c.Compare(before, now.Rows); err != nil {
 		return err
 	}
-	how := fmt.Sprintf("%d rounds each, in turn", f.rounds)
+	how := fmt.Sprintf("%d rounds each, interleaved", f.rounds)
 	if !c.Paired {
 		how = fmt.Sprintf("%d rounds", f.rounds)
 	}
@@ -167,7 +167,7 @@ func (f *benchRounds) other(ctx context.Context, dir string, c *results.Comparis
 		return otherBuild{binary: binary}, nil
 	}
 	if !info.Mode().IsRegular() {
-		return otherBuild{}, fmt.Errorf("--compare %s is not a plain file: give a lgos-sim binary, a git revision or a baseline", f.compare)
+		return otherBuild{}, fmt.Errorf("--compare %s is not a regular file: give a lgos-sim binary, a git revision or a baseline", f.compare)
 	}
 	if info.Mode()&0o111 != 0 {
 		binary, err := filepath.Abs(f.compare) // a bare name is not looked for in PATH
@@ -182,7 +182,7 @@ func (f *benchRounds) other(ctx context.Context, dir string, c *results.Comparis
 		file.Close()
 	}
 	if bytes.Equal(head, []byte("\x7fELF")) {
-		return otherBuild{}, fmt.Errorf("--compare %s may not be executed: chmod +x it", f.compare)
+		return otherBuild{}, fmt.Errorf("--compare %s is not executable: chmod +x it", f.compare)
 	}
 	list, err := results.LoadBaselines(f.compare, false)
 	if err != nil {

@@ -98,10 +98,10 @@ func TestBenchRoundsMistakes(t *testing.T) {
 	}
 	for _, c := range []struct{ args, want string }{
 		{"gossip --rounds 3", "--rounds is for --save and --compare"}, {"gossip --rounds 0 --save x", "--rounds 0 is not in 1..100"}, {"gossip --rounds 101 --save x", "--rounds 101 is not in 1..100"},
-		{"gossip --save x --json y", "--json is of a single table"}, {"engine --compare x --peers y", "--peers is of a single table"}, {"gossip --save=", "--save is empty"},
-		{"gossip --fail-slower 10%", "--fail-slower is for --compare"}, {"gossip --compare x --fail-slower 10", "--fail-slower 10: write a share as 10%"}, {"gossip --compare x --fail-slower -1%", "write a share"},
-		{"gossip --compare nowhere", "nowhere is no file, and no revision"}, {"gossip --compare " + dir, "is not a plain file"}, {"gossip --compare " + empty, empty + ":1: the file ends in the middle"},
-		{"gossip --compare " + binary, "may not be executed: chmod +x"}, {"gossip --save " + binary, "--save " + binary + ":1: not JSON"}, {"gossip --save " + dir, dir + ": is a directory"},
+		{"gossip --save x --json y", "--json cannot be combined with --save"}, {"engine --compare x --peers y", "--peers cannot be combined with --save"}, {"gossip --save=", "--save is empty"},
+		{"gossip --fail-slower 10%", "--fail-slower is for --compare"}, {"gossip --compare x --fail-slower 10", "--fail-slower 10: write a percentage such as 10%"}, {"gossip --compare x --fail-slower -1%", "write a percentage"},
+		{"gossip --compare nowhere", "nowhere is no file, and no revision"}, {"gossip --compare " + dir, "is not a regular file"}, {"gossip --compare " + empty, empty + ":1: the file ends in the middle"},
+		{"gossip --compare " + binary, "is not executable: chmod +x"}, {"gossip --save " + binary, "--save " + binary + ":1: not JSON"}, {"gossip --save " + dir, dir + ": is a directory"},
 		{"gossip --compare " + engine, "has no baseline of gossip"}, {"engine --compare " + engine + " --fail-slower 1%", "--fail-slower needs interleaved rounds"},
 		{"engine --load fog --compare " + engine, "--load fog: there is no such load"}, {"gossip --nodes 1 --save x", "--nodes 1 is not in 3.."}, {"gossip --nodes 8,8 --loss 0 --save x", "is measured twice"},
 		{"gossip --compare /bin/true --nodes 8 --loss 0", "it left no table: is this lgos-sim?"},

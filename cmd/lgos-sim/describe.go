@@ -11,7 +11,7 @@ import (
 func newDescribe() *cobra.Command {
 	return &cobra.Command{
 		Use:   "describe NAME|FILE",
-		Short: "Print a scenario as YAML that run accepts, and what --set takes",
+		Short: "Print a scenario as editable YAML, with the keys that --set accepts",
 		Args:  cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			s, err := findScenario(args[0])
@@ -23,7 +23,7 @@ func newDescribe() *cobra.Command {
 				return err
 			}
 			p := newPrinter(cmd.OutOrStdout())
-			fmt.Fprintln(p, "# What --set takes:")
+			fmt.Fprintln(p, "# Keys for --set:")
 			for _, k := range scenarios.Keys(s) {
 				p.row(fmt.Sprintf("#   %-12s ", k.Name), fmt.Sprintf("%s (default %s)", k.Doc, k.Default), "#"+fmt.Sprintf("%16s", ""))
 			}

@@ -2,33 +2,94 @@ package main
 
 import (
 	"fmt"
+	"runtime"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
 func newDevices() *cobra.Command {
 	return &cobra.Command{
 		Use:   "devices",
-		Short: "List what can compute jobs here, each after its bit self-test",
-		Args:  cobra.NoArgs,
+		Short: "Test the compute devices, and show how to install missing ones",
+		Long: `Test the devices that can run compute jobs: the CPU, a GPU through WebGPU, and ONNX Runtime. A
+device is usable if it reproduces the reference results bit for bit. Only the CPU is required.`,
+		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			p := newPrinter(cmd.OutOrStdout())
-			for _, i := range device.List(device.Options{}) {
-				state := "usable"
-				if !i.Usable {
-					state = "unusable"
-				}
-				text := i.Adapter
-				for _, s := range []string{i.Backend, i.Driver, i.SelfTest} {
-					if s != "" {
-						text += " · " + s
-					}
-				}
-				p.row(fmt.Sprintf("%-7s %-9s ", i.Kind, state), text)
-			}
+			newPrinter(cmd.OutOrStdout()).devices(device.List(device.Options{}))
 			return nil
 		},
 	}
+}
+
+func (p *printer) devices(list []device.Info) {
+	var hints []string
+	for _, i := range list {
+		state := "usable"
+		if !i.Usable {
+			state = "unusable"
+			hints = append(hints, installHint(i, runtime.GOOS, runtime.GOARCH))
+		}
+		text := i.Adapter
+		for _, s := range []string{i.Backend, i.Driver, i.SelfTest} {
+			if s != "" {
+				text += " · " + s
+			}
+		}
+		p.row(fmt.Sprintf("%-7s %-9s ", i.Kind, state), text)
+	}
+	for _, hint := range slices.Compact(hints) {
+		if hint != "" {
+			fmt.Fprintf(p, "\n%s\n", hint)
+		}
+	}
+}
+
+// onnxVersion and onnxBuilds are the builds of ONNX Runtime that scripts/setup.sh installs; a test keeps them equal.
+const onnxVersion = "1.24.3"
+
+var onnxBuilds = map[string]struct{ folder, sha256 string }{
+	"linux/amd64": {"x64", "92ba8e44d31b80a34f5e805076a044122c3be1fffe0d88ed790de7267b0b2682"},
+	"linux/arm64": {"arm64", "33032cb5b91c12edbf028d7c69fa40a31848d66c0095448758af237d5e0b07db"},
+}
+
+// installHint explains how to get an unusable device, with commands that need no checkout.
+func installHint(i device.Info, goos, goarch string) string {
+	build, packaged := onnxBuilds[goos+"/"+goarch]
+	switch {
+	case i.SelfTest == device.ErrNotBuilt.Error():
+		return "To use WebGPU and ONNX Runtime, install a C compiler and build lgos-sim with CGO_ENABLED=1."
+	case i.Kind == device.WebGPU && goos == "linux":
+		return "WebGPU needs a Vulkan driver. Mesa's works without a GPU. On Debian or Ubuntu, as root:\n" +
+			"  apt-get update && apt-get install -y libvulkan1 mesa-vulkan-drivers"
+	case i.Kind == device.ONNX && packaged:
+		return fmt.Sprintf(`To install ONNX Runtime in your cache folder (needs npm):
+  (dir="${XDG_CACHE_HOME:-$HOME/.cache}/lgos-sim" && mkdir -p "$dir" && cd "$(mktemp -d)" &&
+    npm pack --ignore-scripts --silent onnxruntime-node@%s &&
+    tar -xzf *.tgz --strip-components=5 package/bin/napi-v6/linux/%s/libonnxruntime.so.1 &&
+    sha256sum libonnxruntime.so.1 |
+      grep -q %s &&
+    mv libonnxruntime.so.1 "$dir" && rm *.tgz && echo "installed in $dir") ||
+    echo "not installed: the download failed or has the wrong checksum"`, onnxVersion, build.folder, build.sha256)
+	case i.Kind == device.ONNX:
+		return "To use ONNX Runtime, install version " + onnxVersion + " and set LGOS_ORT to its shared library."
+	}
+	return ""
+}
+
+// fallbackNote shortens to one line what device.Open reports about missing devices. The record keeps the whole text.
+func fallbackNote(reported string) string {
+	if strings.Contains(reported, "no WebGPU") {
+		return "no usable GPU: falling back to the CPU; lgos-sim devices shows what is missing"
+	}
+	return "running without ONNX Runtime; lgos-sim devices shows how to install it"
+}
+
+// computes reports whether any host of the job has a compute device.
+func (j job) computes() bool {
+	return slices.ContainsFunc(j.scenario.Groups, func(g scenarios.Group) bool { return g.Device != "" })
 }

@@ -1,4 +1,4 @@
-// Command lgos-sim runs, replays and judges simulated LGOS networks. Each subcommand is a file.
+// Command lgos-sim runs, replays and checks simulated LGOS networks. Each subcommand has its own file.
 package main
 
 import (
@@ -23,10 +23,10 @@ const (
 	exitPass     = 0
 	exitFail     = 1
 	exitNotGreen = 2 // vacuous, unknown or invalid
-	exitUsage    = 3 // a mistake in the command line, a file or the set-up
+	exitUsage    = 3 // an error in the command line, an input file or the setup
 )
 
-// exit ends the command with a code, and with a message unless everything was said.
+// exit ends the command with a code, and with a message unless the output already explains it.
 type exit struct {
 	code int
 	text string
@@ -57,11 +57,11 @@ func execute(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 		return exitPass
 	case errors.As(err, &e):
 		if e.text != "" {
-			complain(stderr, e.text)
+			printError(stderr, e.text)
 		}
 		return e.code
 	}
-	complain(stderr, err.Error())
+	printError(stderr, err.Error())
 	var stopped scenarios.Stopped
 	if errors.As(err, &stopped) {
 		return exitNotGreen
@@ -69,8 +69,8 @@ func execute(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	return exitUsage
 }
 
-// complain prints an error no wider than the rest.
-func complain(w io.Writer, text string) {
+// printError prints an error, wrapping its first line.
+func printError(w io.Writer, text string) {
 	p := printer{Writer: w}
 	for i, line := range strings.Split("lgos-sim: "+text, "\n") {
 		if first, rest, ok := strings.Cut(line, " "); i == 0 && ok && results.Width(line) > results.Columns {
@@ -84,17 +84,18 @@ func complain(w io.Writer, text string) {
 func newRoot() *cobra.Command {
 	root := &cobra.Command{
 		Use:   "lgos-sim",
-		Short: "Run whole LGOS nodes over a deterministic virtual network, and judge them",
-		Long: `lgos-sim runs thousands of whole LGOS nodes in one process, over a deterministic virtual network
-with faults and liars, and lets checkers judge what they did. The same scenario and seed give the
-same digest, on any machine.
+		Short: "Simulate LifeGraph OS networks deterministically, and check their behaviour",
+		Long: `lgos-sim runs thousands of LifeGraph OS (LGOS) nodes in one process, over a deterministic virtual
+network with faults and Byzantine nodes, while checkers verify their behaviour. The same scenario
+and seed give the same digest on any machine.
 
-A RUN is a record, the folder that holds it, a plan file, or NAME@SEED.
-Exit codes: 0 pass, 1 fail, 2 vacuous, unknown or invalid, 3 usage or set-up.`,
+Where a command takes a RUN, give a record, the folder that holds it, a plan file, or NAME@SEED.
+Exit codes: 0 pass; 1 fail; 2 vacuous, unknown or invalid; 3 usage or setup error.`,
 		Example: `  lgos-sim list
   lgos-sim run partition-heal --seed 7
-  lgos-sim replay partition-heal@7 --until 36.000000000s/17/4411
-  lgos-sim trace results/runs/partition-heal-7 --host 17 --from 35s --to 36s`,
+  lgos-sim replay results/runs/partition-heal-7
+  lgos-sim trace results/runs/partition-heal-7 --host 17 --from 5s --to 6s`,
+		Version:       versionText(),
 		SilenceErrors: true,
 		SilenceUsage:  true,
 	}
@@ -103,15 +104,18 @@ Exit codes: 0 pass, 1 fail, 2 vacuous, unknown or invalid, 3 usage or set-up.`,
 		if bad == nil {
 			return err
 		}
-		is := map[string]string{"uint": "a whole number from 0 on", "uint64": "a whole number from 0 on", "int": "a whole number", "float64": "a number", "duration": "a time such as 30s", "bool": "true or false"}
+		is := map[string]string{"uint": "a whole number of 0 or more", "uint64": "a whole number of 0 or more", "int": "a whole number", "float64": "a number", "duration": "a time such as 30s", "bool": "true or false"}
 		want, ok := is[strings.TrimSuffix(cmd.Flag(bad[2]).Value.Type(), "Slice")]
 		if !ok {
 			return err
 		}
 		return fmt.Errorf("--%s %s is not %s", bad[2], bad[1], want)
 	})
-	root.CompletionOptions.HiddenDefaultCmd = true
-	root.AddCommand(newList(), newDescribe(), withVerbose(newRun()), withVerbose(newReplay()), newTrace(), newQuery(), newExplain(), newTwice(), newDevices(), newVersion(), newGPUWorker())
+	root.Flags().Bool("version", false, "print the version, commit and build settings") // cobra's own would take -v
+	root.SetVersionTemplate("{{.Version}}")
+	root.AddCommand(newList(), newDescribe(), withVerbose(newRun()), withVerbose(newReplay()), newTrace(), newQuery(),
+		guarded(newExplain(), explainOutputs), newTwice(), newDevices(), newVersion(), newGPUWorker())
 	root.AddCommand(tools()...)
+	addCompletions(root)
 	return root
 }

@@ -342,25 +342,25 @@ func TestMistakes(t *testing.T) {
 	}
 	for _, c := range []struct{ args, want string }{
 		{"run calm-day --set duration=999999h --max-wall 1s", "duration: 999999h0m0s is not in"}, {"run calm-day --set sample=1ns", "samples"},
-		{"run calm-day@3 --seeds 1..2", "calm-day@3 has a seed of its own: leave --seeds away"}, {"run calm-day@3:12 canary@4 --seed 1", "leave --seed away"},
+		{"run calm-day@3 --seeds 1..2", "calm-day@3 already has a seed: remove --seeds"}, {"run calm-day@3:12 canary@4 --seed 1", "remove --seed"},
 		{"run calm-day --jobs -3", "--jobs -3"}, {"mutants . --jobs -3", "--jobs -3"}, {"run " + empty, "the file is empty"}, {"run " + comment, "the file is empty"},
-		{"run " + dir, "is a folder"}, {"run /dev/zero", "not a plain file"}, {"replay /dev/zero", "not a plain file"}, {"replay " + dir, "holds no record.json; give the folder of one run"},
+		{"run " + dir, "is a folder"}, {"run /dev/zero", "not a regular file"}, {"replay /dev/zero", "not a regular file"}, {"replay " + dir, "holds no record.json; give the folder of one run"},
 		{"mutants . --sample 3", "--sample needs --auto"}, {"mutants --auto node/op --only x", "--only is of no use with --auto"}, {"mutants --auto node/op --score 101", "--score 101 is not in 0..100"},
 		{"mutants --auto node/op --sample 0", "--sample 0"}, {"mutants --auto ../x", `package "../x": name a folder within the module`}, {"mutants --auto node/none", "there are no Go files in node/none"},
 		{"mutants --auto node/kernel --explained /nowhere", "/nowhere"}, {"mutants . x", `"x" is one folder too many`}, {"mutants /nowhere", `there is no folder "/nowhere"`}, {"run calm-day --max-wall soon", "--max-wall soon is not a time such as 30s"},
 		{"bench nosuch", "there are engine, gossip, crdt and gpu"}, {"bench engine --hosts 0", "--hosts 0 is not in 17.."}, {"bench engine --hosts 20,x", "--hosts 20,x is not a whole number"},
 		{"bench gossip --strategy shout", "is none of flood, gossipsub, plumtree"}, {"bench gossip --set 4,6", "write KEY=A,B"}, {"bench gossip --set fanout=4,x", "--set fanout"},
-		{"bench gossip --fail 1", "--fail 1: give a share"}, {"bench gossip --csv --json", "give one"}, {"run calm-day --set strategy=flood --set kernel=2", "set kernel to 3"},
-		{"bench gossip --nodes 0", "--nodes 0 is not in 3.."}, {"bench gossip --loss 7", "--loss 7: give a share"},
+		{"bench gossip --fail 1", "--fail 1: give a fraction"}, {"bench gossip --csv --json", "give one"}, {"run calm-day --set strategy=flood --set kernel=2", "set kernel to 3"},
+		{"bench gossip --nodes 0", "--nodes 0 is not in 3.."}, {"bench gossip --loss 7", "--loss 7: give a fraction"},
 		{"replay calm-day@1 --nodes 16 --until 5s/17/3", "--until 5s/17/3: there is no host 17; the run has 16"}, {"replay calm-day@1 --nodes 16 --host 17", "there is no host 17; the run has 16"},
 		{"trace calm-day@1 --nodes 16 --host 2,99", "--host 99: there is no host 99; the run has 16"}, {"trace calm-day@1 --host 4-2", "does not rise"}, {"trace calm-day@1 --host 0", "no host number"},
 		{"query calm-day@1 Message[", `at "": want a name`}, {"query calm-day@1 Message --nodes 16 --host 17", "--host 17: the run has hosts 1 to 16"}, {"query calm-day@1 Message --at -1s", "--at -1s"},
 		{"trace calm-day@1 --from -1s", "--from -1s"}, {"run calm-day --nodes 16 --record 3,12-17", "--record 12-17: there is no host 17; the run has 16"},
-		{"run", "run what?"}, {"run nowhere", `no scenario and no file "nowhere"`}, {"run --all calm-day", "exclude each other"},
-		{"run calm-day --seeds 5..1", "write A..B"}, {"run calm-day --seeds x", "write A..B"}, {"run calm-day --seed -1", "--seed -1 is not a whole number from 0 on\n"},
+		{"run", "no scenario given"}, {"run nowhere", `no scenario and no file "nowhere"`}, {"run --all calm-day", "cannot be combined"},
+		{"run calm-day --seeds 5..1", "write A..B"}, {"run calm-day --seeds x", "write A..B"}, {"run calm-day --seed -1", "--seed -1 is not a whole number of 0 or more\n"},
 		{"run calm-day --set pi=3", "no such key; it has"}, {"run calm-day --set store", "write KEY=VALUE"}, {"run calm-day --set loss=2", "is not a fraction"},
 		{"run calm-day --set loss=0 --set loss=0", "given twice"}, {"run calm-day --max-mem lots", "write a size"}, {"run calm-day --device abacus", "cpu, webgpu or auto"},
-		{"run calm-day --nodes 1", "--nodes 1"}, {"run " + bad, "nodez"}, {"replay nowhere", "is no run"}, {"replay calm-day", "say which seed, as in calm-day@1"}, {"replay " + dir, results.FileName},
+		{"run calm-day --nodes 1", "--nodes 1"}, {"run " + bad, "nodez"}, {"replay nowhere", "is not a run"}, {"replay calm-day", "say which seed, as in calm-day@1"}, {"replay " + dir, results.FileName},
 		{"replay calm-day@1 --until noon", "no key"}, {"trace calm-day@1 --kind gossip", "known are boot"}, {"trace calm-day@1 --op xyz", "hexadecimal"},
 		{"trace calm-day@1 --from 5s --to 1s", "is before"}, {"describe nowhere", "nowhere"}, {"dance", "unknown command"}, {"bench engine --peers nowhere", "nowhere"},
 	} {
@@ -378,7 +378,11 @@ func TestMistakes(t *testing.T) {
 // TestWidth: what people read fits into 100 columns.
 func TestWidth(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "run")
-	for _, text := range []string{must(t, "list"), must(t, "version"), must(t, "help"), must(t, "run", "--help"), must(t, "trace", "--help"), must(t, "run", "crash-storm", "--nodes", "12", "--device", "cpu", "--out", dir)} {
+	texts := []string{must(t, "list", "-v"), must(t, "version"), must(t, "help"), must(t, "run", "crash-storm", "--nodes", "12", "--device", "cpu", "--out", dir), must(t, "replay", dir, "-v")}
+	for _, name := range []string{"list", "describe", "run", "trace", "twice", "devices", "sweep", "bench", "bench engine", "bench gossip", "bench crdt", "bench gpu"} {
+		texts = append(texts, must(t, append(strings.Fields(name), "--help")...))
+	}
+	for _, text := range texts {
 		for _, line := range strings.Split(text, "\n") {
 			if utf8.RuneCountInString(line) > results.Columns && !strings.Contains(line, dir) {
 				t.Errorf("%d columns: %s", utf8.RuneCountInString(line), line)

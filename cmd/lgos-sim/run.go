@@ -44,35 +44,36 @@ func newRun() *cobra.Command {
 	f := &runFlags{}
 	cmd := &cobra.Command{
 		Use:   "run NAME|FILE…",
-		Short: "Run scenarios over one seed or many, and leave records",
-		Long: `Run scenarios over one seed or many, and leave records. NAME@SEED has a seed of its own, NAME:NODES
-a size.
+		Short: "Run scenarios with one seed or many, and save the results",
+		Long: `Run built-in scenarios or scenario files. NAME@SEED sets the seed of one scenario, and NAME:NODES
+its size.
 
-One run leaves its record, plan and report in --out. Several leave them in --out/NAME-SEED, one
-report of all in --out, and a line for each in --out/index.txt, where lines of earlier runs stay.`,
+A single run writes its record, plan and report to --out. Several runs write them to
+--out/NAME-SEED, with a combined report in --out and one line per run in --out/index.txt, which
+keeps the lines of earlier runs.`,
 		Example: `  lgos-sim run partition-heal --nodes 1000 --seed 7
   lgos-sim run --all --seeds 1..50 --nodes 60 --jobs 2 --junit junit.xml
-  lgos-sim run two-writers --set trace=../data/friendsforever.json.gz`,
+  lgos-sim run two-writers --set trace=friendsforever.json.gz`,
 		RunE: func(cmd *cobra.Command, args []string) error { return f.run(cmd, args) },
 	}
 	fs := cmd.Flags()
-	fs.Uint64Var(&f.seed, "seed", 1, "seed of everything that is drawn")
-	fs.Uint64Var(&f.luck, "luck", 0, "perturb the packets' delays and losses alone; 0 is the seed's own luck")
-	fs.StringVar(&f.seeds, "seeds", "", "run every seed of `A..B`")
-	fs.IntVar(&f.nodes, "nodes", 0, "nodes; 0 is the scenario's own number")
-	fs.StringArrayVar(&f.set, "set", nil, "set `KEY=VALUE` of the scenario; describe lists the keys")
-	fs.IntVarP(&f.jobs, "jobs", "j", 0, "runs side by side; 0 is one for each core")
+	fs.Uint64Var(&f.seed, "seed", 1, "seed of all random choices")
+	fs.Uint64Var(&f.luck, "luck", 0, "network seed: varies only packet delay and loss (default: from --seed)")
+	fs.StringVar(&f.seeds, "seeds", "", "run every seed in the range `A..B`")
+	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes (default: the scenario's)")
+	fs.StringArrayVar(&f.set, "set", nil, "override a setting, as `KEY=VALUE`; describe lists the keys")
+	fs.IntVarP(&f.jobs, "jobs", "j", 0, "number of parallel runs (default: one per core)")
 	fs.IntVar(&f.workers, "workers", 0, workersUsage)
-	fs.StringVar(&f.out, "out", "", "`FOLDER` for record, plan and report (default "+runsDir+"/NAME-SEED)")
-	fs.StringVar(&f.junit, "junit", "", "write JUnit to `FILE`")
-	fs.StringVar(&f.device, "device", "auto", "what computes jobs: cpu, webgpu or auto")
-	fs.DurationVar(&f.maxWall, "max-wall", 0, "end a run as unknown after so much wall clock")
-	fs.Uint64Var(&f.maxEvents, "max-events", 0, "end a run as unknown after so many events")
-	fs.StringVar(&f.maxMem, "max-mem", "", "keep the heap within `SIZE`, as in 2GB, or end the run as unknown")
-	fs.StringSliceVar(&f.record, "record", nil, "keep the inputs of these `HOSTS`, as in 3,7-9, to replay them alone")
-	fs.BoolVar(&f.all, "all", false, "run every scenario")
-	fs.BoolVar(&f.poison, "poison", false, "overwrite containers after use, to find who keeps them")
-	fs.BoolVar(&f.profile, "profile", false, "leave cpu.pprof and heap.pprof in --out, for go tool pprof")
+	fs.StringVar(&f.out, "out", "", "`FOLDER` for the results (default "+runsDir+"/NAME-SEED)")
+	fs.StringVar(&f.junit, "junit", "", "write JUnit XML to `FILE`")
+	fs.StringVar(&f.device, "device", "auto", "device for compute jobs: cpu, webgpu or auto")
+	fs.DurationVar(&f.maxWall, "max-wall", 0, "stop a run as unknown after this much real time")
+	fs.Uint64Var(&f.maxEvents, "max-events", 0, "stop a run as unknown after this many events")
+	fs.StringVar(&f.maxMem, "max-mem", "", "stop a run as unknown if the heap exceeds `SIZE`, such as 2GB")
+	fs.StringSliceVar(&f.record, "record", nil, "save the inputs of `HOSTS`, such as 3,7-9, for replay --host")
+	fs.BoolVar(&f.all, "all", false, "run every built-in scenario")
+	fs.BoolVar(&f.poison, "poison", false, "overwrite buffers after use, to find code that retains them")
+	fs.BoolVar(&f.profile, "profile", false, "write cpu.pprof and heap.pprof to --out, for go tool pprof")
 	return cmd
 }
 
@@ -84,7 +85,7 @@ type job struct {
 	file     string // where the scenario came from; empty for one of the list
 }
 
-// done is one run done.
+// done is the result of a job.
 type done struct {
 	record  *results.Record
 	dir     string
@@ -101,7 +102,7 @@ func (f *runFlags) run(cmd *cobra.Command, args []string) error {
 	if !slices.ContainsFunc(args, func(arg string) bool { return !ownSeed(arg) }) && !f.all {
 		for _, flag := range []string{"seed", "seeds"} {
 			if cmd.Flags().Changed(flag) {
-				return fmt.Errorf("%s has a seed of its own: leave --%s away", args[0], flag)
+				return fmt.Errorf("%s already has a seed: remove --%s", args[0], flag)
 			}
 		}
 	}
@@ -114,7 +115,7 @@ func (f *runFlags) run(cmd *cobra.Command, args []string) error {
 	}
 	several := len(jobs) > 1
 	if several && f.profile {
-		return fmt.Errorf("--profile is of the whole process: give one scenario and one seed")
+		return fmt.Errorf("--profile covers the whole process: give one scenario and one seed")
 	}
 	out := f.out
 	if out == "" {
@@ -122,6 +123,9 @@ func (f *runFlags) run(cmd *cobra.Command, args []string) error {
 		if !several {
 			out = filepath.Join(runsDir, fmt.Sprintf("%s-%d", jobs[0].scenario.Name, jobs[0].seed))
 		}
+	}
+	if err := f.checkOutputs(jobs, out, flagInputs(cmd)); err != nil {
+		return err
 	}
 	defer f.collect(jobs, set.Limits.MaxMem)()
 	set.Stop = interrupted(cmd.Context())
@@ -136,6 +140,10 @@ func (f *runFlags) run(cmd *cobra.Command, args []string) error {
 		set.Ready = func(nodes int) {
 			p.head(fmt.Sprintf("%s seed %d", jobs[0].scenario.Name, jobs[0].seed), nodes, f.device)
 		}
+	}
+	if cmd.Flags().Changed("device") || slices.ContainsFunc(jobs, job.computes) { // otherwise the device does not matter
+		var once sync.Once
+		set.Say = func(missing string) { once.Do(func() { p.row("note    ", fallbackNote(missing)) }) }
 	}
 	ends := f.sweep(cmd.Context(), jobs, set, m, func(j job, o *scenarios.Outcome) done { return f.save(j, o, out, several) }, func(d done) {
 		if several && d.record != nil {
@@ -164,14 +172,14 @@ func (f *runFlags) plan(args []string) ([]job, error) {
 	var jobs []job
 	if f.all {
 		if len(args) > 0 {
-			return nil, fmt.Errorf("--all and %s exclude each other", args[0])
+			return nil, fmt.Errorf("--all cannot be combined with %s: give one or the other", args[0])
 		}
 		for _, s := range scenarios.All() {
 			args = append(args, s.Name)
 		}
 	}
 	if len(args) == 0 {
-		return nil, fmt.Errorf("run what? Give a scenario's name or file, or --all; lgos-sim list names them")
+		return nil, fmt.Errorf("no scenario given: give a name, a file or --all; lgos-sim list shows the names")
 	}
 	for _, arg := range args {
 		a, b := first, last
@@ -213,11 +221,11 @@ func (f *runFlags) settings() (scenarios.Settings, error) {
 	return set, checkWorkers(set)
 }
 
-const workersUsage = "share a run among `N` workers; 0 is the sequential engine"
+const workersUsage = "split one run over `N` threads (default: the sequential engine)"
 
 func checkWorkers(set scenarios.Settings) error {
 	if set.Workers > 0 && set.Limits.MaxEvents > 0 {
-		return fmt.Errorf("--workers cannot end a run at the very event that --max-events names: leave --workers away")
+		return fmt.Errorf("--workers cannot stop at the exact event that --max-events gives: remove one of them")
 	}
 	return eachWithin("--workers", []int{set.Workers}, 0, sim.MaxWorkers)
 }
@@ -266,8 +274,8 @@ func interrupted(ctx context.Context) func() string {
 	}
 }
 
-// sweep does the jobs, so many at a time, and hands each to say in the order of the list. A mistake in a scenario or a
-// setting ends the sweep; what was begun is finished.
+// sweep runs the jobs in parallel and passes the results to say in the order of the jobs. After an error in a scenario or a
+// setting it starts no more jobs, but finishes the running ones.
 func (f *runFlags) sweep(ctx context.Context, jobs []job, set scenarios.Settings, m meter, save func(job, *scenarios.Outcome) done, say func(done)) []done {
 	workers := f.jobs
 	if workers <= 0 {
@@ -342,7 +350,7 @@ func firstError(a, b error) error {
 	return b
 }
 
-// eachWithin holds the numbers of a flag to a range.
+// eachWithin checks that the values of a flag are in a range.
 func eachWithin(flag string, list []int, least, most int) error {
 	for _, n := range list {
 		if n < least || n > most {

@@ -12,7 +12,38 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
-// save writes what a run leaves and drops what a sweep need not keep in memory.
+// checkOutputs refuses an unwritable --out or --junit, and any output that would replace an input.
+func (f *runFlags) checkOutputs(jobs []job, out string, inputs []string) error {
+	for _, j := range jobs {
+		if j.file != "" && !slices.Contains(inputs, j.file) {
+			inputs = append(inputs, j.file)
+		}
+	}
+	dirs, entries := []string{"."}, []string{results.ReportName}
+	if len(jobs) > 1 {
+		dirs, entries = nil, append(entries, indexName)
+		for _, j := range jobs {
+			dirs = append(dirs, fmt.Sprintf("%s-%d", j.scenario.Name, j.seed))
+		}
+	}
+	for _, dir := range dirs {
+		existing, _ := os.ReadDir(filepath.Join(out, dir)) // a new folder holds nothing to overwrite
+		for _, e := range existing {
+			if writtenByRun(e.Name()) {
+				entries = append(entries, filepath.Join(dir, e.Name()))
+			}
+		}
+	}
+	return firstError(outputFolder("out", out, entries, inputs), outputFile("junit", f.junit, inputs))
+}
+
+// writtenByRun reports whether a run may write a file of this name into its folder. Checkers' evidence is HTML.
+func writtenByRun(name string) bool {
+	return slices.Contains([]string{results.FileName, results.PlanName, hashesName}, name) ||
+		slices.Contains([]string{".html", ".recording", ".pprof"}, filepath.Ext(name))
+}
+
+// save writes a run's files, and drops the parts of its record that a batch of runs need not keep in memory.
 func (f *runFlags) save(j job, o *scenarios.Outcome, out string, several bool) done {
 	record := o.Record // a copy: a pointer into the outcome would keep all of it
 	r := &record
@@ -92,7 +123,7 @@ func (f *runFlags) finish(p *printer, ends []done, out string, several bool) err
 	case mistake != nil:
 		return mistake
 	case skipped > 0:
-		return exit{exitNotGreen, fmt.Sprintf("interrupted: %d of %d runs were not begun", skipped, len(ends))}
+		return exit{exitNotGreen, fmt.Sprintf("interrupted: %d of %d runs were not started", skipped, len(ends))}
 	case worst != results.Pass:
 		return exit{code: worst.ExitCode()}
 	}

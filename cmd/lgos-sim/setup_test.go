@@ -24,14 +24,14 @@ func TestSetup(t *testing.T) {
 		want  []string
 		not   []string
 	}{
-		{"all off", []string{"GPU=off", "BROWSER=off"}, nil, nil, 0, []string{"setup: GPU=off: no Vulkan driver", "setup: BROWSER=off: no Chromium"}, []string{"are there"}},
+		{"all off", []string{"GPU=off", "BROWSER=off"}, nil, nil, 0, []string{"setup: GPU=off: no Vulkan driver", "setup: BROWSER=off: no Chromium"}, []string{"setup: found"}},
 		{"soft", []string{"GPU=off"}, nil, []string{"--soft"}, 0, []string{"setup: GPU=off"}, []string{"hromium", "playwright"}},
 		{"no root", []string{"GPU=off"}, map[string]string{"id": "echo 1000"}, nil, 3,
 			[]string{"setup: no Chromium. To install it: apt-get update && apt-get install -y --no-install-recommends chromium", "(as root)", "or do without it: BROWSER=off make test"}, nil},
 		{"apt fails", []string{"GPU=off"}, map[string]string{"id": "echo 0", "apt-get": "echo no route; exit 100"}, nil, 3, []string{"setup: installing Chromium", "no route", "setup: no Chromium"}, nil},
 		{"no npm", []string{"GPU=off"}, map[string]string{"chromium": ""}, nil, 3, []string{"setup: no playwright-core (npm is not installed)", "BROWSER=off make test"}, nil},
 		{"another package", []string{"GPU=off"}, map[string]string{"chromium": "", "npm": "mkdir package; touch package/index.js; tar -czf playwright-core-1.tgz package"}, nil, 3,
-			[]string{"setup: no playwright-core (npm brought another package than the one that was checked)"}, nil},
+			[]string{"setup: no playwright-core (the download has the wrong checksum)"}, nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			root := t.TempDir() // the script works beside its own folder, with these commands alone

@@ -43,23 +43,22 @@ func newSweep() *cobra.Command {
 	f := &sweepFlags{}
 	cmd := &cobra.Command{
 		Use:   "sweep [NAME|FILE…]",
-		Short: "Search for failures: draw situations, mutate those that show something new",
-		Long: `sweep runs one situation after another and keeps the plan of each that fails. Without a name every
-situation is drawn: which faults, liars, workloads, versions and sizes there are at all. With names
-the scenarios are run in turn with seeds of their own. A run that shows something new, by what its
-hosts did, is mutated later: faults are added, taken away, moved or stretched, sizes, work and the
-network change, or the packets' luck alone.
+		Short: "Search for failures with generated and mutated scenarios",
+		Long: `Run one simulation after another, and save the plan of each that fails. Without a name, every
+scenario is generated at random: its faults, Byzantine nodes, workloads, node releases and size.
+With names, those scenarios run in turn with new seeds. A run that shows new behaviour is mutated
+later: its faults, size, workload, network or network seed are changed.
 
-All draws follow from --seed. A find replays by its plan, or by sweep --only RECIPE without it. Runs
-are kept in --out/` + search.HistoryName + ` (SQLite) as they end: the same line goes on where it was
-interrupted. A drawn run of which a fault had no effect is counted as invalid and is no failure.
+All choices follow from --seed. Replay a finding from its plan, or with sweep --only RECIPE.
+Finished runs are stored in --out/` + search.HistoryName + ` (SQLite), so repeating an interrupted command
+resumes it. A generated run in which a fault had no effect counts as invalid, not as a failure.
 
-The runs are done by worker processes, served by a NATS JetStream server within this command. With
---nats the server is another, and lgos-sim worker works for it on any number of machines. What is
-run and what comes of it is the same with any number of workers.
+Worker processes do the runs, fed by an embedded NATS JetStream server. With --nats the sweep uses
+an external server, which lgos-sim worker can join from any number of machines. The runs and their
+results do not depend on the number of workers.
 
-Exit codes: 0 no find; 1 a failure; 2 interrupted, a find that is no failure, or, in a sweep over
-all situations with 200 runs or more, something never seen that must be seen sometimes.`,
+Exit codes: 0 no finding; 1 a failure; 2 interrupted, a finding that is not a failure, or a coverage
+goal that a generated sweep of 200 runs or more never reached.`,
 		Example: `  lgos-sim sweep --for 10m
   lgos-sim sweep partition-heal crash-storm --seeds 500 --nodes 60 --jobs 2
   lgos-sim sweep --seed 1 --only 17+203
@@ -68,22 +67,22 @@ all situations with 200 runs or more, something never seen that must be seen som
 		RunE: func(cmd *cobra.Command, args []string) error { return f.run(cmd, args) },
 	}
 	fs := cmd.Flags()
-	fs.Uint64Var(&f.seed, "seed", 1, "seed of everything that is drawn")
-	fs.IntVar(&f.runs, "seeds", 0, "so many runs in all; 0 is no bound, or 200 without --for")
-	fs.DurationVar(&f.span, "for", 0, "begin no run after so much wall clock")
-	fs.IntVarP(&f.jobs, "jobs", "j", 0, "worker processes here; 0 is one for each core, or none with --nats")
-	fs.IntVar(&f.nodes, "nodes", 0, "nodes; 0 is a drawn number, or the scenario's own")
-	fs.StringArrayVar(&f.set, "set", nil, "set `KEY=VALUE` of the scenarios")
-	fs.StringVar(&f.out, "out", sweepDir, "`FOLDER` of the history and the finds")
-	fs.Float64Var(&f.fresh, "fresh", 0.5, "share of the runs that are drawn anew; the rest are mutants")
-	fs.Float64Var(&f.repeat, "repeat", 0.05, "share of the runs that a second process repeats")
-	fs.StringVar(&f.only, "only", "", "do the one run of this `RECIPE` and print it")
-	fs.BoolVar(&f.resume, "resume", false, "go on with what --out holds, and with nothing else")
-	fs.StringVar(&f.link.URL, "nats", "", "do the runs with the workers of the NATS server at this `URL`")
+	fs.Uint64Var(&f.seed, "seed", 1, "seed of all random choices")
+	fs.IntVar(&f.runs, "seeds", 0, "total number of runs (default: 200, or no limit with --for)")
+	fs.DurationVar(&f.span, "for", 0, "start no new run after this much real time")
+	fs.IntVarP(&f.jobs, "jobs", "j", 0, "local worker processes (default: one per core, or none with --nats)")
+	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes (default: random, or the scenario's)")
+	fs.StringArrayVar(&f.set, "set", nil, "override a setting of the scenarios, as `KEY=VALUE`")
+	fs.StringVar(&f.out, "out", sweepDir, "`FOLDER` for the history and findings")
+	fs.Float64Var(&f.fresh, "fresh", 0.5, "fraction of runs that are new rather than mutated")
+	fs.Float64Var(&f.repeat, "repeat", 0.05, "fraction of runs repeated to check determinism")
+	fs.StringVar(&f.only, "only", "", "run only this `RECIPE` and print its result")
+	fs.BoolVar(&f.resume, "resume", false, "only resume: fail unless --out holds this sweep")
+	fs.StringVar(&f.link.URL, "nats", "", "use the workers of the NATS server at `URL`")
 	natsFlags(fs, &f.link)
-	fs.IntVar(&f.replicas, "replicas", 1, "servers of the NATS cluster that keep each message")
-	fs.IntVar(&f.ahead, "ahead", 0, "runs at work at once at the most, a part of what is drawn; 0 is 32")
-	fs.BoolVar(&f.history, "history", false, "print the sweeps of this commit that --out holds")
+	fs.IntVar(&f.replicas, "replicas", 1, "number of NATS servers that store each message")
+	fs.IntVar(&f.ahead, "ahead", 0, "maximum runs in flight; affects what is generated (default 32)")
+	fs.BoolVar(&f.history, "history", false, "print this commit's sweeps stored in --out")
 	return cmd
 }
 
@@ -102,7 +101,10 @@ func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 	if f.only != "" {
 		return f.alone(cmd.Context(), p, &o, args)
 	}
-	p.Writer = &plainMeter{w: p.Writer} // workers tell of trouble meanwhile
+	if err := outputFolder("out", f.out, []string{search.HistoryName}, append(flagInputs(cmd), args...)); err != nil {
+		return err
+	}
+	p.Writer = &plainMeter{w: p.Writer} // it serializes writes: workers report problems concurrently
 	o.Say = func(what string) { p.row("note    ", what) }
 	if o.Crew, err = f.crew(o.Say); err != nil {
 		return err
@@ -110,7 +112,7 @@ func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 	o.Open = func(k search.SweepKey) error {
 		draws := strings.Join(args, " ")
 		if len(args) == 0 {
-			draws = "drawn situations"
+			draws = "generated scenarios"
 		}
 		fmt.Fprintf(p, "sweep of %s · seed %d\n", draws, k.Seed)
 		return nil
@@ -142,7 +144,7 @@ func (f *sweepFlags) options(args []string) (o search.SweepOptions, err error) {
 	case f.span < 0:
 		return o, fmt.Errorf("--for %v: give a time such as 10m", f.span)
 	case !(f.fresh >= 0 && f.fresh <= 1) || !(f.repeat >= 0 && f.repeat <= 1):
-		return o, fmt.Errorf("--fresh and --repeat are shares in 0..1")
+		return o, fmt.Errorf("--fresh and --repeat are fractions in 0..1")
 	case f.nodes != 0 && f.nodes < 8:
 		return o, fmt.Errorf("--nodes %d: a sweep needs 8 or more", f.nodes)
 	}
@@ -229,7 +231,7 @@ func (f *sweepFlags) find(p *printer, r search.SweepRun, args []string) {
 
 func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) error {
 	if s.Resumed > 0 {
-		p.row("resumed ", fmt.Sprintf("%d runs were done before", s.Resumed))
+		p.row("resumed ", fmt.Sprintf("%d runs were already finished", s.Resumed))
 	}
 	missing, judged := s.Missing()
 	seen := len(s.Moments) - len(missing)
@@ -244,29 +246,29 @@ func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) er
 		p.row(fmt.Sprintf("  find  %6s  ", fmt.Sprintf("×%d", s.Sorts[sort])), fmt.Sprintf("%s; first: lgos-sim %s", sort, strings.Join(f.line(args, r.Recipe), " ")))
 	}
 	p.row(p.mark(worst, 8), fmt.Sprintf("%s runs: %s", results.Integer(uint64(s.Runs)), s.TallyText()))
-	p.row("search  ", fmt.Sprintf("%s features of behaviour, %d runs showed a new one, %d were mutants; %d repeated in a second process", results.Integer(uint64(s.Features)), s.Corpus, s.Mutants, s.Repeated))
+	p.row("search  ", fmt.Sprintf("%s behaviour features, %d runs found a new one, %d were mutated; %d repeated in a second process", results.Integer(uint64(s.Features)), s.Corpus, s.Mutants, s.Repeated))
 	if len(args) == 0 {
-		text := fmt.Sprintf("%d of %d declared moments were seen", seen, len(s.Moments))
+		text := fmt.Sprintf("%d of %d coverage goals were reached", seen, len(s.Moments))
 		switch {
 		case len(missing) > 0 && judged:
 			text += "; never: " + strings.Join(missing, ", ")
 		case len(missing) > 0:
-			text += fmt.Sprintf("; the rest is held against the sweep from %d runs on", search.EnoughRuns)
+			text += fmt.Sprintf("; all are required from %d runs on", search.EnoughRuns)
 		}
-		p.row("moments ", text)
+		p.row("goals   ", text)
 	}
 	if n := s.Runs - s.Resumed; n > 0 && s.CPU > 0 {
 		outside, observer, pairs := s.Overhead()
 		cost := fmt.Sprintf("%s, %d workers, %s of CPU: %s seeds per CPU-hour, %s per hour", results.Span(results.Seconds(s.Wall)), s.Jobs, results.Span(results.Seconds(s.CPU)),
 			results.Integer(uint64(s.PerCPUHour())), results.Integer(uint64(float64(n)/s.Wall.Hours())))
-		p.row("cost    ", fmt.Sprintf("%s; over bare runs: %.1f %% outside of them, %.1f %% in them (median of %d pairs)", cost, 100*outside, 100*observer, pairs))
+		p.row("cost    ", fmt.Sprintf("%s; overhead: %.1f %% between runs, %.1f %% within them (median of %d pairs)", cost, 100*outside, 100*observer, pairs))
 	}
 	if file := filepath.Join(f.out, search.HistoryName); exists(file) {
 		fmt.Fprintln(p, "history "+file)
 	}
 	switch {
 	case s.Interrupted && worst != results.Fail:
-		return exit{exitNotGreen, "interrupted: the same line goes on from here"}
+		return exit{exitNotGreen, "interrupted: repeat the command to resume"}
 	case worst != results.Pass:
 		return exit{code: worst.ExitCode()}
 	}

@@ -113,7 +113,7 @@ func TestSweepGreen(t *testing.T) {
 	ctx, stop := context.WithCancel(t.Context())
 	stop()
 	var b bytes.Buffer
-	if code := execute(ctx, append(args, t.TempDir()), &b, &b); code != exitNotGreen || !strings.Contains(b.String(), "goes on from here") {
+	if code := execute(ctx, append(args, t.TempDir()), &b, &b); code != exitNotGreen || !strings.Contains(b.String(), "repeat the command to resume") {
 		t.Errorf("interrupted: exit %d\n%s", code, b.String())
 	}
 }
@@ -123,7 +123,7 @@ func TestSweepMistakes(t *testing.T) {
 	dir := t.TempDir()
 	for args, want := range map[string]string{
 		"nowhere": `no scenario and no file "nowhere"`, "--only x": "is no recipe", "--seeds -1": "give a count", "--for -1s": "give a time",
-		"--fresh 2": "shares in 0..1", "--nodes 3": "8 or more", "--set x": "write KEY=VALUE", "--history": "holds no history", "calm-day --resume": "--resume",
+		"--fresh 2": "fractions in 0..1", "--nodes 3": "8 or more", "--set x": "write KEY=VALUE", "--history": "holds no history", "calm-day --resume": "--resume",
 		"calm-day --set pi=3": "no such key", "--seeds 1..5": "is not a whole number", "--nats x": "write nats://HOST:4222", "--ahead -1": "--ahead -1 is negative", "--replicas 9": "1 to 5",
 	} {
 		code, out, errs := command(t, append(append([]string{"sweep"}, strings.Fields(args)...), "--out", filepath.Join(dir, results.PlanName))...)

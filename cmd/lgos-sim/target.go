@@ -50,7 +50,7 @@ func readFile(name string) ([]byte, error) {
 	case info.IsDir():
 		return nil, fmt.Errorf("%s is a folder; give a scenario's name or file", name)
 	case !info.Mode().IsRegular():
-		return nil, fmt.Errorf("%s is not a plain file", name)
+		return nil, fmt.Errorf("%s is not a regular file", name)
 	}
 	return os.ReadFile(name)
 }
@@ -62,13 +62,13 @@ func findScenario(name string) (scenarios.Scenario, error) {
 	}
 	b, err := readFile(name)
 	if os.IsNotExist(err) {
-		return scenarios.Scenario{}, fmt.Errorf("there is no scenario and no file %q; lgos-sim list names the scenarios", name)
+		return scenarios.Scenario{}, fmt.Errorf("there is no scenario and no file %q; lgos-sim list shows the scenarios", name)
 	}
 	if err != nil {
 		return scenarios.Scenario{}, err
 	}
 	if isPlan(b) {
-		return scenarios.Scenario{}, fmt.Errorf("%s is a plan, not a scenario: lgos-sim replay %s", name, name)
+		return scenarios.Scenario{}, fmt.Errorf("%s is a plan, not a scenario; run it with lgos-sim replay %s", name, name)
 	}
 	return scenarios.Parse(name, b)
 }
@@ -114,7 +114,7 @@ func findRun(arg string) (*target, error) {
 		if _, ok := scenarios.Find(arg); ok {
 			return nil, fmt.Errorf("%s is a scenario, not a run: say which seed, as in %s@1", arg, arg)
 		}
-		return nil, fmt.Errorf("%q is no run: give a record, its folder, a plan, or NAME@SEED", arg)
+		return nil, fmt.Errorf("%q is not a run: give a record, its folder, a plan, or NAME@SEED", arg)
 	}
 	if info.IsDir() {
 		file := filepath.Join(arg, results.FileName)
@@ -153,7 +153,7 @@ func findRecord(file string) (*target, error) {
 	path := filepath.Join(t.dir, filepath.Base(r.Plan.Name))
 	b, err := os.ReadFile(path)
 	if err != nil {
-		return nil, fmt.Errorf("%s names its plan %s: %w; without it the run is made anew by: %s", file, r.Plan.Name, err, r.Command())
+		return nil, fmt.Errorf("%s names its plan %s: %w; to repeat the run without it: %s", file, r.Plan.Name, err, r.Command())
 	}
 	if sum := hash(b); sum != r.Plan.SHA256 {
 		return nil, fmt.Errorf("%s is not the plan of %s: its SHA-256 is %s, the record says %s", path, file, sum, r.Plan.SHA256)

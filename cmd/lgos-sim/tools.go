@@ -2,9 +2,51 @@
 
 package main
 
-import "github.com/spf13/cobra"
+import (
+	"cmp"
+	"path/filepath"
 
-// tools are the commands that search, measure and serve.
+	"github.com/spf13/cobra"
+
+	"github.com/lifegraph-os/lgos-sim/scenarios/search/ci"
+)
+
+// tools returns the commands that the lean build leaves out.
 func tools() []*cobra.Command {
-	return []*cobra.Command{withVerbose(newSweep()), newWorker(), newCI(), newShrink(), newView(), newMutants(), newBench()}
+	return []*cobra.Command{
+		withVerbose(newSweep()), newWorker(), guarded(newCI(), ciOutputs), guarded(newShrink(), shrinkOutputs), newView(),
+		guarded(newMutants(), mutantsOutputs), newBench(),
+	}
+}
+
+func ciOutputs(cmd *cobra.Command, args []string) error {
+	replaced := []string{"finds", ci.JUnitName, ci.QualityName, ci.SummaryName}
+	return outputFolder("out", cmd.Flag("out").Value.String(), replaced, append(flagInputs(cmd, "known", "plans"), args...))
+}
+
+func mutantsOutputs(cmd *cobra.Command, _ []string) error {
+	// --keep may update the file that --against reads.
+	return cmp.Or(outputFiles(cmd, flagInputs(cmd, "against", "explained"), "json"), outputFiles(cmd, nil, "keep"))
+}
+
+// reshrunkName replaces the default output of shrink when that file is the input.
+const reshrunkName = "shrunk-again.yaml"
+
+func shrinkOutputs(cmd *cobra.Command, args []string) error {
+	t, err := findRun(args[0])
+	if err != nil {
+		return err
+	}
+	inputs := append(runInputs(args[0], t), flagInputs(cmd)...)
+	if out := cmd.Flag("out").Value; out.String() == "" {
+		if err := outputFolder("out", cmp.Or(t.dir, runsDir), nil, nil); err != nil {
+			return err
+		}
+		if t.dir != "" && overwritten(filepath.Join(t.dir, shrunkName), inputs) != "" {
+			if err := out.Set(filepath.Join(t.dir, reshrunkName)); err != nil {
+				return err
+			}
+		}
+	}
+	return outputFiles(cmd, inputs, "out", "json")
 }

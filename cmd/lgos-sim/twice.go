@@ -28,8 +28,10 @@ func newTwice() *cobra.Command {
 	var judge bool
 	cmd := &cobra.Command{
 		Use:   "twice NAME|FILE…",
-		Short: "Run a scenario in two processes, one for each engine, and compare",
-		Args:  cobra.MinimumNArgs(1),
+		Short: "Check determinism: run a scenario in two processes and compare",
+		Long: `Run each scenario in two processes, one with the sequential engine and one with the parallel
+engine, and compare their digests, plans, counters and verdicts. Exits 1 if they differ.`,
+		Args: cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := checkWorkers(scenarios.Settings{Workers: workers}); err != nil {
 				return err
@@ -63,12 +65,12 @@ func newTwice() *cobra.Command {
 				}
 				if why := unequal(records[0], records[1]); why != "" {
 					p.row(fmt.Sprintf("%s %-18s ", p.mark(results.Fail, 7), s.Name), why)
-					failed = exit{exitFail, "two processes came to different ends"}
+					failed = exit{exitFail, "the two processes gave different results"}
 					continue
 				}
 				if g := records[0].Grade(); judge && g.Outcome != results.Pass {
 					p.row(fmt.Sprintf("%s %-18s ", p.mark(results.Fail, 7), s.Name), fmt.Sprintf("same digest, and %s: %s: %s; %s", g.Outcome, g.Name, g.Why, records[0].Command()))
-					failed = exit{exitFail, "a run did not go as its scenario expects"}
+					failed = exit{exitFail, "a run did not have the expected outcome"}
 					continue
 				}
 				p.row(fmt.Sprintf("%s %-18s ", p.mark(results.Pass, 7), s.Name), fmt.Sprintf("same digest %s, %s events", records[0].Digest, results.Integer(records[0].Events)))
@@ -76,12 +78,12 @@ func newTwice() *cobra.Command {
 			return failed
 		},
 	}
-	cmd.Flags().Uint64Var(&seed, "seed", 1, "seed of everything that is drawn")
-	cmd.Flags().IntVar(&nodes, "nodes", 0, "nodes; 0 is the scenario's own number")
-	cmd.Flags().IntVar(&workers, "workers", 2, "workers of the second process; 0 is the sequential engine again")
-	cmd.Flags().StringArrayVar(&set, "set", nil, "set `KEY=VALUE` of the scenario")
-	cmd.Flags().StringVar(&device, "device", "cpu", "what computes jobs: cpu, webgpu or auto")
-	cmd.Flags().BoolVar(&judge, "judge", false, "also fail where a run does not go as its scenario expects")
+	cmd.Flags().Uint64Var(&seed, "seed", 1, "seed of all random choices")
+	cmd.Flags().IntVar(&nodes, "nodes", 0, "number of nodes (default: the scenario's)")
+	cmd.Flags().IntVar(&workers, "workers", 2, "threads of the second process; 0 uses the sequential engine")
+	cmd.Flags().StringArrayVar(&set, "set", nil, "override a setting, as `KEY=VALUE`")
+	cmd.Flags().StringVar(&device, "device", "cpu", "device for compute jobs: cpu, webgpu or auto")
+	cmd.Flags().BoolVar(&judge, "judge", false, "also fail if the outcome is not the expected one")
 	return cmd
 }
 
@@ -108,11 +110,11 @@ func runApart(ctx context.Context, out string, procs int, flags []string) (*resu
 func unequal(a, b *results.Record) string {
 	switch {
 	case a.Broke != "" && a.Broke == b.Broke && a.Digest != b.Digest: // workers finish their window
-		return "both broke: " + a.Broke
+		return "both runs aborted: " + a.Broke
 	case a.Digest != b.Digest:
 		for i, c := range a.Checkpoints {
 			if i >= len(b.Checkpoints) || b.Checkpoints[i] != c {
-				return fmt.Sprintf("digests %.12s and %.12s; they part in the virtual second that ends at %s", a.Digest, b.Digest, results.Span(c.At))
+				return fmt.Sprintf("digests %.12s and %.12s; they diverge in the virtual second that ends at %s", a.Digest, b.Digest, results.Span(c.At))
 			}
 		}
 		return fmt.Sprintf("digests %.12s and %.12s", a.Digest, b.Digest)
@@ -121,7 +123,7 @@ func unequal(a, b *results.Record) string {
 	case a.Events != b.Events:
 		return fmt.Sprintf("same digest, %d and %d events", a.Events, b.Events)
 	case !reflect.DeepEqual([]any{a.Ledger, a.Faults, a.Traffic}, []any{b.Ledger, b.Faults, b.Traffic}):
-		return "same digest, different ledgers"
+		return "same digest, different counters"
 	}
 	for i, v := range a.Verdicts {
 		if w := b.Verdicts[i]; !reflect.DeepEqual(v, w) {

@@ -1,7 +1,9 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
+	"io"
 
 	"github.com/spf13/cobra"
 
@@ -12,23 +14,25 @@ import (
 func newVersion() *cobra.Command {
 	return &cobra.Command{
 		Use:   "version",
-		Short: "Say what this build is",
+		Short: "Print the version, commit and build settings",
 		Args:  cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			b := scenarios.Build()
-			commit := b.Commit
-			if commit == "" {
-				commit = "unknown"
-			}
-			if b.Dirty {
-				commit += " with uncommitted changes"
-			}
-			text := "with cgo: WebGPU and ONNX Runtime where they are installed"
-			if !b.Cgo {
-				text = "without cgo: no WebGPU and no ONNX Runtime"
-			}
-			_, err := fmt.Fprintf(cmd.OutOrStdout(), "lgos-sim %s\ncommit   %s\nbuilt    %s %s, %s\nrecords  layout %d\n", b.Version, commit, b.Go, b.Target, text, results.SchemaVersion)
+			_, err := io.WriteString(cmd.OutOrStdout(), versionText())
 			return err
 		},
 	}
+}
+
+// versionText is what both `version` and --version print.
+func versionText() string {
+	b := scenarios.Build()
+	commit := cmp.Or(b.Commit, "unknown")
+	if b.Dirty {
+		commit += " with uncommitted changes"
+	}
+	cgo := "with cgo: can use WebGPU and ONNX Runtime"
+	if !b.Cgo {
+		cgo = "without cgo: no WebGPU and no ONNX Runtime"
+	}
+	return fmt.Sprintf("lgos-sim %s\ncommit   %s\nbuilt    %s %s, %s\nrecords  layout %d\n", b.Version, commit, b.Go, b.Target, cgo, results.SchemaVersion)
 }

@@ -39,19 +39,19 @@ func newWorker() *cobra.Command {
 	f := &workerFlags{link: fleet.LinkFromEnv()}
 	cmd := &cobra.Command{
 		Use:   "worker --nats URL",
-		Short: "Do the runs of a sweep that another machine leads",
-		Long: `worker does runs for the lgos-sim sweep --nats of the same server, and waits until there is one. It
-ends when that sweep is over. The server needs JetStream: nats-server -js.
+		Short: "Work for a sweep that runs on another machine",
+		Long: `Do runs for the lgos-sim sweep --nats that uses the same server. The worker waits for a sweep to
+start and exits when it ends. The server needs JetStream: nats-server -js.
 
-Sweep and worker must be built from the same commit with the same Go: another worker is refused. A
-run whose worker dies is done by another; one that takes three processes down is told as unknown.
-Ctrl-C ends a worker after the run at hand, a second one at once.
+Sweep and worker must be built from the same commit with the same Go version, or the worker is
+refused. If a worker dies, another repeats its run; a run that kills three processes is reported as
+unknown. Ctrl-C stops a worker after its current run, and a second Ctrl-C stops it at once.
 
-What flags do not say is taken from NATS_URL, NATS_USER, NATS_PASSWORD, NATS_CREDS, NATS_CA,
-NATS_CERT and NATS_KEY, which keep secrets off the command line. The NATS user needs lgos.>, $JS.>,
+NATS_URL, NATS_USER, NATS_PASSWORD, NATS_CREDS, NATS_CA, NATS_CERT and NATS_KEY supply what flags do
+not, and keep secrets off the command line. The NATS user needs access to lgos.>, $JS.>,
 $KV.lgos-sweeps.>, $O.*.> and _INBOX.>.
 
-Exit codes: 0 the sweep is over, or --idle; 3 refused, or no such server.`,
+Exit codes: 0 the sweep ended or --idle expired; 3 refused, or the server is unreachable.`,
 		Example: `  lgos-sim worker --nats nats://10.0.0.7:4222
   lgos-sim worker --nats tls://nats.example:4222 --creds worker.creds --jobs 16 --idle 10m`,
 		Args: cobra.NoArgs,
@@ -61,9 +61,9 @@ Exit codes: 0 the sweep is over, or --idle; 3 refused, or no such server.`,
 	url := f.link.URL
 	fs.StringVar(&f.link.URL, "nats", "", "`URL` of the NATS server (default $NATS_URL)")
 	natsFlags(fs, &f.link)
-	fs.IntVarP(&f.jobs, "jobs", "j", 0, "worker processes; 0 is one for each core")
-	fs.DurationVar(&f.idle, "idle", 0, "end after so long without work; 0 waits for ever")
-	fs.BoolVar(&f.child, "child", false, "end when standard input does")
+	fs.IntVarP(&f.jobs, "jobs", "j", 0, "number of worker processes (default: one per core)")
+	fs.DurationVar(&f.idle, "idle", 0, "exit after this long without work (default: wait forever)")
+	fs.BoolVar(&f.child, "child", false, "exit when standard input closes")
 	cmd.PreRun = func(*cobra.Command, []string) { f.link.URL = cmp.Or(f.link.URL, url) }
 	if err := fs.MarkHidden("child"); err != nil {
 		panic(err)
@@ -77,10 +77,10 @@ func natsFlags(fs *pflag.FlagSet, l *fleet.Link) {
 		to         *string
 		name, what string
 	}{
-		{&l.Creds, "creds", "`FILE` of the NATS user's JWT and seed"},
-		{&l.CA, "tls-ca", "`FILE` of the authorities that sign the NATS server's certificate"},
-		{&l.Cert, "tls-cert", "`FILE` of this client's certificate"},
-		{&l.Key, "tls-key", "`FILE` of its key"},
+		{&l.Creds, "creds", "`FILE` with the NATS user's JWT and seed"},
+		{&l.CA, "tls-ca", "`FILE` with the CA certificates for the NATS server"},
+		{&l.Cert, "tls-cert", "`FILE` with the client certificate"},
+		{&l.Key, "tls-key", "`FILE` with the client certificate's private key"},
 	} {
 		fs.StringVar(f.to, f.name, *f.to, f.what)
 		fs.Lookup(f.name).DefValue = ""
@@ -133,7 +133,7 @@ func (f *workerFlags) run(cmd *cobra.Command) error {
 		}
 	}
 	w.Begun = func(sweep string, d fleet.Draws, b fleet.Build) {
-		of := "drawn situations"
+		of := "generated scenarios"
 		if n := len(d.Scenarios); n > 0 {
 			of = fmt.Sprintf("%d scenarios", n)
 		}
@@ -142,7 +142,7 @@ func (f *workerFlags) run(cmd *cobra.Command) error {
 	if err := w.Run(cmd.Context()); err != nil {
 		return err
 	}
-	p.row("done    ", fmt.Sprintf("%s runs, %s finds, %s of CPU", results.Integer(uint64(runs)), results.Integer(uint64(finds)), results.Span(results.Seconds(done.CPU))))
+	p.row("done    ", fmt.Sprintf("%s runs, %s findings, %s of CPU", results.Integer(uint64(runs)), results.Integer(uint64(finds)), results.Span(results.Seconds(done.CPU))))
 	return nil
 }
 

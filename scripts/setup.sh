@@ -1,27 +1,31 @@
 #!/usr/bin/env bash
-# Installs what the GPU kernels and the test of the viewer's page need, and says what it does: Mesa's Vulkan driver and
-# Chromium (apt, only as root: it never uses sudo), ONNX Runtime and playwright-core (npm, unpacked into third_party/, which
-# git ignores). Quick when all are there.
-#   scripts/setup.sh         stops with exit 3 and the exact command where something cannot be had
-#   scripts/setup.sh --soft  says so in one line and goes on: the simulator then computes with its own CPU kernels. A browser
-#                            is no part of it
-#   GPU=off, BROWSER=off     leaves the one or the other out, loudly
+# Installs the optional dependencies: Mesa's Vulkan driver and Chromium (with apt, only as root: it never uses sudo), and ONNX
+# Runtime and playwright-core (with npm, into third_party/, which git ignores). It is quick when all are installed.
+#   scripts/setup.sh         if something cannot be installed, prints the command that would and exits 3
+#   scripts/setup.sh --soft  GPU dependencies only; reports what is missing and continues, so runs fall back to the CPU
+#   scripts/setup.sh --onnx  ONNX Runtime only; exits 3 if it cannot be installed
+#   GPU=off, BROWSER=off     skips the GPU or the browser dependencies, and says so
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-soft=
-[ "${1:-}" = --soft ] && soft=1
+soft= onnx_only=
+case "${1:-}" in
+  '') ;;
+  --soft) soft=1 ;;
+  --onnx) onnx_only=1 ;;
+  *) echo "setup: unknown option $1; use --soft or --onnx" >&2; exit 3 ;;
+esac
 
-# missing WHAT COMMAND: what to say where something cannot be installed here. It ends a hard set-up. $switch leaves it out.
+# missing WHAT COMMAND reports what cannot be installed, and exits unless --soft was given. $switch=off would skip it.
 switch=GPU
 missing() {
   lacking=1
   if [ "$soft" ]; then
-    echo "setup: no $1; going on with CPU kernels (to install it: $2)"
+    echo "setup: no $1; continuing without it (to install it: $2)"
     return
   fi
   echo "setup: no $1. To install it: $2" >&2
-  echo "setup: or do without it: $switch=off make test" >&2
+  [ "$onnx_only" ] || echo "setup: or do without it: $switch=off make test" >&2
   exit 3
 }
 lacking=
@@ -50,7 +54,7 @@ setup_vulkan() {
   has_vulkan || apt_install "Vulkan driver" "libvulkan1 mesa-vulkan-drivers" "Mesa's Vulkan driver"
 }
 
-# ONNX Runtime in the one version that was checked, by its sum: others may differ in the bits of floats.
+# ONNX Runtime is pinned by version and checksum: other builds may round floats differently. cmd/lgos-sim/devices.go repeats both.
 version=1.24.3
 library=third_party/ort/libonnxruntime.so.1
 setup_onnx() {
@@ -70,16 +74,16 @@ setup_onnx() {
   echo "setup: fetching ONNX Runtime $version: $pack"
   if ! (cd "$temp" && $pack >/dev/null && tar -xzf onnxruntime-node-*.tgz "$member") 2>"$temp/log"; then
     tail -n 5 "$temp/log" >&2
-    missing "ONNX Runtime" "scripts/setup.sh, with the npm registry in reach"
+    missing "ONNX Runtime" "scripts/setup.sh, with access to the npm registry"
   elif ! echo "$sum  $temp/$member" | sha256sum --check --status; then
-    missing "ONNX Runtime (npm brought another library than the one that was checked)" "scripts/setup.sh, from the public npm registry"
+    missing "ONNX Runtime (the download has the wrong checksum)" "scripts/setup.sh, from the public npm registry"
   else
     mkdir -p "$(dirname "$library")"
     cp "$temp/$member" "$library.new" && mv "$library.new" "$library"
   fi
 }
 
-# Chromium, and playwright-core in the one version that was checked, to open the viewer's page with.
+# Chromium and a pinned playwright-core, for the browser tests.
 playwright=1.56.1
 setup_browser() {
   local sum=fa648e5442796d4160c68dcfc3914ed5224f147852264993e6376e29f0228238 folder=third_party/playwright-core
@@ -93,9 +97,9 @@ setup_browser() {
   echo "setup: fetching playwright-core $playwright: $pack"
   if ! (cd "$temp" && $pack >/dev/null && tar -xzf playwright-core-*.tgz) 2>"$temp/log"; then
     tail -n 5 "$temp/log" >&2
-    missing "playwright-core" "scripts/setup.sh, with the npm registry in reach"
+    missing "playwright-core" "scripts/setup.sh, with access to the npm registry"
   elif ! echo "$sum  $(echo "$temp"/playwright-core-*.tgz)" | sha256sum --check --status; then
-    missing "playwright-core (npm brought another package than the one that was checked)" "scripts/setup.sh, from the public npm registry"
+    missing "playwright-core (the download has the wrong checksum)" "scripts/setup.sh, from the public npm registry"
   else
     mkdir -p third_party
     rm -rf "$folder" "$folder.new"
@@ -105,6 +109,10 @@ setup_browser() {
 
 temp=$(mktemp -d)
 trap 'rm -rf "$temp"' EXIT
+if [ "$onnx_only" ]; then
+  setup_onnx
+  exit
+fi
 there=()
 if [ "${GPU:-}" = off ]; then
   echo "setup: GPU=off: no Vulkan driver and no ONNX Runtime are installed, and the tests that need them are switched off"
@@ -122,4 +130,4 @@ if [ ! "$soft" ]; then
     there+=("Chromium and playwright-core $playwright")
   fi
 fi
-[ "$lacking" ] || [ ${#there[@]} = 0 ] || { printf -v list '%s, ' "${there[@]}"; echo "setup: ${list%, } are there"; }
+[ "$lacking" ] || [ ${#there[@]} = 0 ] || { printf -v list '%s, ' "${there[@]}"; echo "setup: found ${list%, }"; }

@@ -1,0 +1,38 @@
+#!/usr/bin/env bash
+# Builds dist/lgos-sim-VERSION-OS-ARCH.tar.gz for this machine, and its checksum file. The archive holds one folder with the
+# binary, ONNX Runtime and the manual. VERSION is the commit's tag, or the start of its hash.
+#   GPU=off   leaves ONNX Runtime out
+set -euo pipefail
+cd "$(dirname "$0")/.."
+
+commit= version=unknown
+if commit=$(git rev-parse --verify --quiet HEAD 2>/dev/null); then
+  version=$(git describe --tags --exact-match 2>/dev/null || echo "${commit:0:12}")
+  [ -z "$(git status --porcelain)" ] || commit+=-dirty version+=-dirty
+fi
+target=$(go env GOOS)-$(go env GOARCH)
+name=lgos-sim-${version//\//-}-$target
+
+temp=$(mktemp -d)
+trap 'rm -rf "$temp"' EXIT
+mkdir "$temp/$name"
+go build -ldflags "-X github.com/lifegraph-os/lgos-sim/scenarios.Commit=$commit" -o "$temp/$name/" ./cmd/lgos-sim
+cp README.md "$temp/$name/"
+[ ! -d docs ] || cp -R docs "$temp/$name/"
+
+# Only a native build with cgo can load this machine's library.
+library=third_party/ort/libonnxruntime.so.1
+if [ "${GPU:-}" != off ] && [ "$(go env CGO_ENABLED)" = 1 ] && [ "$target" = "$(go env GOHOSTOS)-$(go env GOHOSTARCH)" ] &&
+  scripts/setup.sh --onnx; then
+  cp "$library" "$temp/$name/"
+else
+  echo "dist: the archive has no ONNX Runtime; lgos-sim devices shows how to install it"
+fi
+
+tar -czf "$temp/$name.tar.gz" -C "$temp" "$name"
+mkdir -p dist
+mv "$temp/$name.tar.gz" dist/
+sum=sha256sum
+command -v $sum >/dev/null || sum="shasum -a 256"
+(cd dist && $sum "$name.tar.gz" >"$name.tar.gz.sha256")
+echo "dist/$name.tar.gz"

@@ -24,7 +24,7 @@ func describeSeries(series []Series) string {
 			}
 		}
 		last := len(s.Y) - 1
-		out = append(out, fmt.Sprintf("%s: %s at %s; least %s at %s; greatest %s at %s; %s at the end", s.Name, Amount(s.Y[0], s.Unit), Span(s.At[0]),
+		out = append(out, fmt.Sprintf("%s: %s at %s; lowest %s at %s; highest %s at %s; %s at the end", s.Name, Amount(s.Y[0], s.Unit), Span(s.At[0]),
 			Amount(s.Y[low], s.Unit), Span(s.At[low]), Amount(s.Y[high], s.Unit), Span(s.At[high]), Amount(s.Y[last], s.Unit)))
 	}
 	return strings.Join(out, ". ") + "."
@@ -38,7 +38,7 @@ func describeDistributions(ds []Distribution) string {
 			out = append(out, d.Name+": nothing measured")
 			continue
 		}
-		out = append(out, fmt.Sprintf("%s: %s of %s came; half within %s, 99 %% within %s, the last after %s", d.Name, Integer(d.Count), Integer(d.Total),
+		out = append(out, fmt.Sprintf("%s: %s of %s completed; half within %s, 99 %% within %s, the slowest in %s", explainMetric(d.Name).Label, Integer(d.Count), Integer(d.Total),
 			Amount(d.At(0.5), d.Unit), Amount(d.At(0.99), d.Unit), Amount(d.At(1), d.Unit)))
 	}
 	return strings.Join(out, ". ") + "."
@@ -96,8 +96,7 @@ func SumFaults(faults []Fault, end Seconds) (out []FaultSum) {
 	return out
 }
 
-// Remark says of windows what the sum of their effects does not: that some did nothing, or had not begun when the run was
-// cut short.
+// Remark reports the windows that had no effect, or had not begun when the run was stopped.
 func (s FaultSum) Remark() string {
 	var out []string
 	if s.Idle > 0 && len(s.Effects) > 0 {

@@ -28,19 +28,21 @@ var (
 	grid  = color.RGBA{3, 0, 0, 255}
 	band  = color.RGBA{4, 0, 0, 255}
 	mark  = color.RGBA{5, 0, 0, 255}
+	bad   = color.RGBA{6, 0, 0, 255}
 	hues  = []color.RGBA{{11, 0, 0, 255}, {12, 0, 0, 255}, {13, 0, 0, 255}, {14, 0, 0, 255}, {15, 0, 0, 255}}
 )
 
 var themed = strings.NewReplacer("#010000", "var(--ink)", "#020000", "var(--quiet)", "#030000", "var(--grid)", "#040000", "var(--band)",
-	"#050000", "var(--mark)", "#0B0000", "var(--hue1)", "#0C0000", "var(--hue2)", "#0D0000", "var(--hue3)", "#0E0000", "var(--hue4)", "#0F0000", "var(--hue5)")
+	"#050000", "var(--mark)", "#060000", "var(--bad)",
+	"#0B0000", "var(--hue1)", "#0C0000", "var(--hue2)", "#0D0000", "var(--hue3)", "#0E0000", "var(--hue4)", "#0F0000", "var(--hue5)")
 
 var dashes = [][]vg.Length{nil, {6, 3}, {2, 2}, {8, 2, 2, 2}, {4, 4}}
 
 // Sizes are in the page's own pixels where a figure has its full width.
 const (
-	wideWidth, halfWidth = 1120, 540
-	plotHeight           = 250
-	textSize             = 11.5
+	wideWidth, halfWidth, narrowWidth = 1090, 530, 340
+	plotHeight, timelineHeight        = 250, 210
+	textSize                          = 11.5
 )
 
 // newPlot has a grid of horizontal lines and no frame: the data is what is seen. Units stand at the ticks, names in the
@@ -86,49 +88,68 @@ func svg(p *plot.Plot, id, title, description string, width, height float64) tem
 	return template.HTML(head + out)
 }
 
-// overTime plots series over virtual time, with the fault windows shaded behind them and a lane for each kind of fault
-// below, on the same axis.
-func overTime(id, title string, series []Series, faults []Fault, end Seconds) template.HTML {
+// timeline is a chart of series over virtual time. Fault windows are shaded behind the series, and each kind of fault
+// has a lane below them.
+type timeline struct {
+	series     []Series
+	faults     []Fault
+	violations []Seconds
+	end        Seconds
+}
+
+func (t timeline) draw(id, title string, width float64) template.HTML {
 	p := newPlot("virtual time, s")
 	top := 0.0
-	for _, s := range series {
+	for _, s := range t.series {
 		for _, y := range s.Y {
 			top = max(top, y)
 		}
 	}
-	top = niceTop(top)
-	kinds := faultKinds(faults)
-	const laneHeight, area = 18, plotHeight - 46
+	if top = niceTop(top); t.series[0].Unit == "%" {
+		top = max(top, 100)
+	}
+	kinds := faultKinds(t.faults)
+	const laneHeight, area = 16, timelineHeight - 46
 	lane := top * laneHeight / area
-	p.X.Min, p.X.Max, p.Y.Min, p.Y.Max = 0, max(seconds(end), 1e-3), -lane*laneGap(kinds), top
-	least := p.X.Max / 300 // an instant is still seen
-	for _, u := range union(faults) {
+	bottom := -lane * laneGap(kinds)
+	p.X.Min, p.X.Max, p.Y.Min, p.Y.Max = 0, max(seconds(t.end), 1e-3), bottom, top
+	end, least := p.X.Max, p.X.Max*3/width // an instant is still visible
+	for _, u := range union(t.faults) {
 		rectangle(p, band, u[0], max(u[1], u[0]+least), 0, top)
 	}
 	ticks := plainTicks(5).Ticks(0, top)
-	for i, t := range ticks {
-		rule(p, grid, p.X.Max, t.Value)
-		ticks[i].Label = Amount(t.Value, series[0].Unit)
+	for i, tick := range ticks {
+		rule(p, grid, end, tick.Value)
+		ticks[i].Label = Amount(tick.Value, t.series[0].Unit)
 	}
 	for i, kind := range kinds {
 		middle := -lane * (float64(i) + 1.1)
 		ticks = append(ticks, plot.Tick{Value: middle, Label: kind})
-		for _, f := range faults {
+		for _, f := range t.faults {
 			if f.Kind == kind {
 				a, b := seconds(f.Begin), seconds(f.End)
 				rectangle(p, mark, a, max(b, a+least), middle-0.32*lane, middle+0.32*lane)
 			}
 		}
 	}
-	for i, s := range series {
+	for _, at := range t.violations {
+		x := min(seconds(at), end-least/2)
+		rectangle(p, bad, x-least/3, x+least/3, bottom, top)
+	}
+	p.X.Min, p.X.Max = 0, end // windows that had not begun when the run was stopped stay outside
+	for i, s := range t.series {
 		xy := make(plotter.XYs, len(s.Y))
 		for j := range s.Y {
 			xy[j].X, xy[j].Y = seconds(s.At[j]), s.Y[j]
 		}
 		addLine(p, i, xy)
+		if dots, err := plotter.NewScatter(xy); err == nil && float64(len(xy)) < width/12 { // the line between sparse samples is a guess
+			dots.GlyphStyle = draw.GlyphStyle{Color: hues[i%len(hues)], Radius: 2.4, Shape: draw.CircleGlyph{}}
+			p.Add(dots)
+		}
 	}
-	p.X.Tick.Marker, p.Y.Tick.Marker = plainTicks(12), plot.ConstantTicks(ticks)
-	return svg(p, id, title, describeSeries(series), wideWidth, plotHeight+laneHeight*laneGap(kinds))
+	p.X.Tick.Marker, p.Y.Tick.Marker = plainTicks(min(12, width/55)), plot.ConstantTicks(ticks)
+	return svg(p, id, title, describeSeries(t.series), width, timelineHeight+laneHeight*laneGap(kinds))
 }
 
 // laneGap is how many lanes high the part below zero is: one for each kind, and some air.
@@ -189,8 +210,8 @@ func union(faults []Fault) (out [][2]float64) {
 	return out
 }
 
-// cumulative plots distributions as the share that had come by a time, on a logarithmic axis: 50, 99 and 100 % are read
-// off directly, and what never came is missing at the top.
+// cumulative plots the cumulative distributions on a logarithmic time axis. A curve ends below 100 % if some of the
+// expected values were never measured.
 func cumulative(id, title string, ds []Distribution) template.HTML {
 	p := newPlot("")
 	low, high := math.Inf(1), 0.0

@@ -35,11 +35,11 @@ func TestReportOfOneRun(t *testing.T) {
 			t.Errorf("the report does not say %q", want)
 		}
 	}
-	if n := strings.Count(page, `role="img"`); n != 4 {
-		t.Errorf("%d figures, want 4", n)
+	if n := strings.Count(page, `role="img"`); n != 5 { // the timeline is there in two widths
+		t.Errorf("%d figures, want 5", n)
 	}
-	if titles := strings.Count(page, "<desc id="); titles != 4 {
-		t.Errorf("%d figures are described, want 4", titles)
+	if titles := strings.Count(page, "<desc id="); titles != 5 {
+		t.Errorf("%d figures are described, want 5", titles)
 	}
 	if left := regexp.MustCompile(`#0[0-9A-F]0000`).FindString(page); left != "" {
 		t.Errorf("the colour %s was not replaced by a role", left)
@@ -125,7 +125,7 @@ func TestReportIsSelfContained(t *testing.T) {
 
 func TestDescriptions(t *testing.T) {
 	got := describeSeries([]Series{{Name: "states", At: []Seconds{0, s(1), s(2)}, Y: []float64{1, 40, 2}}, {Name: "none"}})
-	want := "states: 1 at 0 s; least 1 at 0 s; greatest 40 at 1 s; 2 at the end. none: no points."
+	want := "states: 1 at 0 s; lowest 1 at 0 s; highest 40 at 1 s; 2 at the end. none: no points."
 	if got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}

@@ -1,0 +1,190 @@
+package results
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// badge is an outcome as the report shows it.
+type badge struct{ Class, Text string }
+
+var expectedBadge = badge{"expected", "✓ failed as expected"}
+
+func outcomeBadge(o Outcome) badge {
+	return badge{string(o), map[Outcome]string{Pass: "✓", Fail: "✕", Vacuous: "○", Unknown: "?", Invalid: "!"}[o] + " " + string(o)}
+}
+
+// worstFirst orders outcomes from Fail to Pass.
+func worstFirst(a, b Outcome) int {
+	return cmp.Compare(slices.Index(Outcomes(), b), slices.Index(Outcomes(), a))
+}
+
+// Badge is the outcome of the run, with its scenario's expectations weighed in.
+func (v *runView) Badge() badge {
+	if v.failedAsExpected() {
+		return expectedBadge
+	}
+	return outcomeBadge(v.Graded.Outcome)
+}
+
+func (v *runView) failedAsExpected() bool { return v.Graded.Outcome == Pass && v.Outcome == Fail }
+
+// Summary says in a sentence or two what the outcome means.
+func (v *runView) Summary() string {
+	var failed, missed []string
+	waived := 0
+	for _, d := range v.Verdicts {
+		switch expected := v.expects(d.Checker); {
+		case d.Outcome == Fail && expected == v.failedAsExpected():
+			failed = append(failed, d.Checker)
+		case d.Outcome == Pass && expected:
+			missed = append(missed, d.Checker)
+		case d.Outcome == Vacuous && d.Waived != "":
+			waived++
+		}
+	}
+	switch outcome := v.Graded.Outcome; {
+	case v.failedAsExpected():
+		return fmt.Sprintf("This scenario is meant to fail: it tests that %s can detect a violation. "+
+			"The violation was detected, so the run counts as a pass.", theCheckers(failed))
+	case outcome == Pass && waived > 0:
+		return fmt.Sprintf("%d of %s passed. The others had nothing to check, which this scenario allows.",
+			len(v.Verdicts)-waived, plural(len(v.Verdicts), "checker"))
+	case outcome == Pass && len(v.Verdicts) == 1:
+		return "The only checker passed."
+	case outcome == Pass:
+		return fmt.Sprintf("All %d checkers passed.", len(v.Verdicts))
+	case outcome == Vacuous:
+		return "No violation was found, but a checker had nothing to check, so the run does not count as a pass."
+	case outcome == Unknown:
+		return "There is no verdict: the run was stopped early, or was too large to check."
+	case outcome == Invalid:
+		return "The run did not test what its scenario describes, so it does not count as a pass."
+	case v.Broke != "":
+		return "A node panicked or broke an invariant of the simulator."
+	case len(failed) > 0:
+		return fmt.Sprintf("A violation was found by %s.", theCheckers(failed))
+	case len(missed) > 0:
+		return fmt.Sprintf("This scenario is meant to fail, but %s found no violation, so the run counts as a failure.", theCheckers(missed))
+	}
+	return "The run failed."
+}
+
+// Remark is what the record of a passing run says beyond that every checker passed.
+func (v *runView) Remark() string {
+	if _, more, ok := strings.Cut(v.Why, "; "); ok && v.Outcome == Pass {
+		return more
+	}
+	return ""
+}
+
+func theCheckers(names []string) string {
+	if len(names) < 2 {
+		return "the " + strings.Join(names, "") + " checker"
+	}
+	last := len(names) - 1
+	return "the " + strings.Join(names[:last], ", ") + " and " + names[last] + " checkers"
+}
+
+func plural(n int, noun string) string {
+	if n == 1 {
+		return "1 " + noun
+	}
+	return Integer(n) + " " + noun + "s"
+}
+
+// checkerRow is one checker's verdict, with its metrics explained.
+type checkerRow struct {
+	Verdict
+	Badge    badge
+	Grade    Grade
+	Purpose  string
+	Counters []counter
+}
+
+// checkerRows lists unexpected outcomes first, then expected failures, each in the order in which they happened.
+func checkerRows(r *Record) (rows []checkerRow) {
+	grades := r.Grades()
+	for i, d := range r.Verdicts {
+		metrics := slices.DeleteFunc(slices.Clone(d.Metrics), func(m Metric) bool { return r.inDistribution(m.Name) })
+		row := checkerRow{d, outcomeBadge(grades[i].Outcome), grades[i], explain("checkers", d.Checker).Meaning, metricCounters(d.Checker, metrics)}
+		switch expected := r.expects(d.Checker); {
+		case expected && d.Outcome == Fail:
+			row.Badge = expectedBadge
+		case expected && d.Outcome == Pass:
+			row.Badge.Text = "✕ did not fail"
+		case d.Outcome == Vacuous && d.Waived != "" && !expected:
+			row.Badge = badge{"waived", "○ nothing to check"}
+		}
+		rows = append(rows, row)
+	}
+	slices.SortStableFunc(rows, func(a, b checkerRow) int {
+		return cmp.Or(worstFirst(a.Grade.Outcome, b.Grade.Outcome), worstFirst(a.Outcome, b.Outcome), cmp.Compare(a.At, b.At))
+	})
+	return rows
+}
+
+// percentile matches the metrics that repeat a distribution.
+var percentile = regexp.MustCompile(`^(.*) (p[0-9.]+|count)$`)
+
+// inDistribution reports whether a metric repeats part of a distribution that the record holds whole.
+func (r *Record) inDistribution(metric string) bool {
+	m := percentile.FindStringSubmatch(metric)
+	if m == nil {
+		return false
+	}
+	_, ok := r.Distribution(m[1])
+	return ok
+}
+
+// problem is a failure, or another reason why a run is not a plain pass.
+type problem struct {
+	Badge     badge
+	Name, Why string
+	At        Seconds
+	Event     string
+}
+
+// problems lists what the report shows in full at its top. A reason that several checkers repeat is listed once.
+func problems(r *Record, rows []checkerRow) (list []problem) {
+	add := func(p problem) {
+		if !slices.ContainsFunc(list, func(q problem) bool { return strings.HasPrefix(q.Why, p.Why) && p.Badge.Class != string(Fail) }) {
+			list = append(list, p)
+		}
+	}
+	grades := r.Grades()
+	switch run := grades[len(grades)-1]; {
+	case r.Broke != "":
+		add(problem{Badge: outcomeBadge(Fail), Name: "run", Why: r.Broke})
+	case run.Outcome != Pass && !slices.ContainsFunc(rows, func(d checkerRow) bool { return run.Why == d.Checker+": "+d.Why }):
+		add(problem{Badge: outcomeBadge(run.Outcome), Name: "run", Why: run.Why})
+	}
+	for _, d := range rows {
+		if d.Grade.Outcome != Pass || d.Outcome == Fail {
+			add(problem{d.Badge, d.Checker, d.Why, d.At, d.Event})
+		}
+	}
+	return list
+}
+
+// command is a line that the reader can copy, with what it does.
+type command struct{ Line, Purpose string }
+
+// commands lists ways to reproduce and examine a run whose record is in dir, relative to the report. They use the saved
+// plan, so they also work for a scenario that came from a file.
+func commands(dir string, found []problem) []command {
+	if dir = quote(dir); strings.HasPrefix(dir, "-") {
+		dir = "./" + dir
+	}
+	list := []command{{"lgos-sim replay " + dir, "repeat the run"}, {"lgos-sim view " + dir, "step through it in a browser"}}
+	if i := slices.IndexFunc(found, func(p problem) bool { return p.Badge.Class == string(Fail) && p.At > 0 || p.Badge == expectedBadge }); i >= 0 {
+		list = append(list, command{"lgos-sim explain " + dir, "show what led to the failure"})
+	}
+	if i := slices.IndexFunc(found, func(p problem) bool { return p.Event != "" }); i >= 0 {
+		list = append(list, command{"lgos-sim replay " + dir + " --until " + quote(found[i].Event), "stop at the failing event"})
+	}
+	return list
+}

@@ -121,7 +121,8 @@ func (t *Tracer) Observe(e *sim.Event) {
 	}
 }
 
-// TraceLine prints an event on one line, with what its bytes are for.
+// TraceLine formats an event on one line, with the kind of its message or request. Builds are compared by these lines,
+// so the format must not change.
 func TraceLine(e *sim.Event) string {
 	line := sim.FormatEvent(e)
 	if e.What != "" {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/idname"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -75,7 +76,22 @@ func describe(f *frame) (kind, text string) {
 	e := sim.Event{Key: f.Key, Index: -1, Input: f.In}
 	_, text, _ = strings.Cut(sim.FormatEvent(&e), " <- ")
 	names := []string{"boot", "conn-up", "conn-down", "packet", "drained", "timer", "request", "committed", "loaded", "job-done"}
-	return names[kindOf(f.In)], text
+	return names[kindOf(f.In)], idname.Line(&e, text)
+}
+
+// describeEffect says what an effect is, in words.
+func describeEffect(f step.Effect) string {
+	e := sim.Event{Effect: f}
+	_, text, _ := strings.Cut(idname.Line(&e, sim.FormatEvent(&e)), " -> ")
+	switch x := f.(type) {
+	case *step.Send:
+		return fmt.Sprintf("send %s on connection %d, %d B", wire.KindName(x.Bytes), x.Conn, len(x.Bytes))
+	case *step.SetTimer:
+		return "set " + text
+	case *step.Note: // without the peer and the operation, if it has none
+		return strings.Replace(strings.Replace(text, " peer 0 ", " ", 1), " op 000000000000 ", " ", 1)
+	}
+	return text
 }
 
 func (v *Viewer) stepOf(f *frame) (stepAnswer, error) {
@@ -86,7 +102,7 @@ func (v *Viewer) stepOf(f *frame) (stepAnswer, error) {
 	a := stepAnswer{N: f.n, Key: f.Key.String(), At: int64(f.Key.At), Kind: kind, Text: text}
 	if p, ok := f.In.(*step.Packet); ok {
 		a.From = int(f.Key.Src)
-		a.Text = fmt.Sprintf("%s from host %d, %s", wire.KindName(p.Bytes), f.Key.Src, text)
+		a.Text = fmt.Sprintf("%s from host %d on connection %d, %v, %d B", wire.KindName(p.Bytes), f.Key.Src, p.Conn, p.Channel, len(p.Bytes))
 	}
 	return a, nil
 }
@@ -125,7 +141,7 @@ func (v *Viewer) locate(h sim.HostID, at time.Duration, key *sim.Key) (uint32, e
 			break
 		}
 	}
-	return 0, notFound("host %d took no event %s; events of a host are those that it took itself", h, key)
+	return 0, notFound("host %d did not handle the event %s", h, key)
 }
 
 // steps are a host's inputs from one number to another.
@@ -167,12 +183,7 @@ func (v *Viewer) host(h sim.HostID, n uint32, at time.Duration) (*hostAnswer, er
 		a.Down = fmt.Sprintf("%s at %s", c.mode, c.key.At)
 	}
 	for i, f := range s.effects {
-		text := sim.FormatEvent(&sim.Event{Key: s.frame.Key, Index: i, Host: h, Effect: f})
-		_, text, _ = strings.Cut(text, " -> ")
-		if x, ok := f.(*step.Send); ok {
-			text = fmt.Sprintf("send %s on connection %d, %d B", wire.KindName(x.Bytes), x.Conn, len(x.Bytes))
-		}
-		a.Effects = append(a.Effects, effect{text, s.frame.cut < 0 || i < s.frame.cut})
+		a.Effects = append(a.Effects, effect{describeEffect(f), s.frame.cut < 0 || i < s.frame.cut})
 	}
 	for _, e := range v.index.at(at).ends[h] {
 		a.Peers = append(a.Peers, int(e.peer))
@@ -182,7 +193,7 @@ func (v *Viewer) host(h sim.HostID, n uint32, at time.Duration) (*hostAnswer, er
 	a.Digest = fmt.Sprintf("%016x", sum[0])
 	a.Checked = n == k.n && s.frame.crashed == nil && s.player.Digest() == v.digests[h-1]
 	if n == k.n && s.frame.crashed == nil && !a.Checked {
-		return nil, fmt.Errorf("host %d replayed alone came to another digest than in the run", h)
+		return nil, fmt.Errorf("replaying host %d alone gave a different digest than the run", h)
 	}
 	for _, value := range s.disk {
 		a.Bytes += len(value)
@@ -192,7 +203,7 @@ func (v *Viewer) host(h sim.HostID, n uint32, at time.Duration) (*hostAnswer, er
 	}
 	a.Records = len(s.disk)
 	for _, x := range s.views {
-		a.Views = append(a.Views, viewState{fmt.Sprintf("%d of person %d", x.request&0xffffffff, x.request>>32), int64(x.at), x.times, diagnose(x.body)})
+		a.Views = append(a.Views, viewState{idname.Request(x.request), int64(x.at), x.times, diagnose(x.body)})
 	}
 	v.inspect(a, s)
 	a.Replay = fmt.Sprintf("lgos-sim replay %s --until %s --host %d", v.run.Name, s.frame.Key, h)

@@ -146,7 +146,7 @@ func (x *index) text(s string) uint32 {
 		return i
 	}
 	if len(x.texts) == maxTexts {
-		s = "a text beyond those that are kept"
+		s = "(text not kept)"
 		if i, ok := x.textOf[s]; ok {
 			return i
 		}
@@ -209,7 +209,7 @@ func (x *index) doing(body []byte) uint32 {
 		Do string `cbor:"do"`
 	}
 	if cbor.Unmarshal(body, &head) != nil || len(head.Do) > 64 {
-		return x.text("a request that is none")
+		return x.text("(malformed)")
 	}
 	return x.text(head.Do)
 }

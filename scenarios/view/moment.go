@@ -65,16 +65,16 @@ func (x *index) words(e *entry) string {
 	text := x.texts[e.text]
 	switch e.kind {
 	case kindBoot:
-		return fmt.Sprintf("boots, life %d", e.ref)
+		return fmt.Sprintf("boots (boot %d)", e.ref)
 	case kindConnUp:
-		return fmt.Sprintf("is connected with host %d", e.peer)
+		return fmt.Sprintf("connects to host %d", e.peer)
 	case kindConnDown:
 		if e.peer == 0 {
 			return "fails to connect: " + text
 		}
-		return fmt.Sprintf("loses host %d: %s", e.peer, text)
+		return fmt.Sprintf("loses its connection to host %d: %s", e.peer, text)
 	case kindClose:
-		return fmt.Sprintf("closes its connection with host %d", e.peer)
+		return fmt.Sprintf("closes its connection to host %d", e.peer)
 	case kindCrash:
 		return "goes down: " + text
 	case kindPanic:
@@ -82,13 +82,13 @@ func (x *index) words(e *entry) string {
 	case kindFault:
 		return text
 	case kindRequest:
-		return "is asked to " + text
+		return "receives request " + text
 	case kindReply:
 		return "replies " + text
 	case kindUnissued:
-		return "is down when asked to " + text
+		return "is down and misses request " + text
 	case kindJobDone:
-		return cmp.Or(text, "ends a job")
+		return cmp.Or(text, "finishes a job")
 	case kindCommitFailed:
 		return "cannot commit: " + text
 	}

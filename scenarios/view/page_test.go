@@ -6,11 +6,17 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
+	"strings"
 	"testing"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/results"
 )
 
 // TestPage opens the page in Chromium, by testdata/page.mjs: it steps, searches, follows links, reads what a screen reader
-// would, and sees that nothing is asked of another host and nothing goes wrong in the console.
+// would, and sees that nothing is asked of another host and nothing goes wrong in the console. The same browser then
+// checks the layout of the report.
 func TestPage(t *testing.T) {
 	if os.Getenv("BROWSER") == "off" {
 		t.Skip("BROWSER=off: the page is not opened in Chromium")
@@ -34,11 +40,35 @@ func TestPage(t *testing.T) {
 	if _, err := os.Stat(script); err != nil { // looked at here, so that go test sees when it changes
 		t.Fatal(err)
 	}
-	cmd := exec.Command("node", script, library, s.URL)
+	cmd := exec.Command("node", script, library, s.URL, failingReport(t))
 	var out bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &out
 	if err := cmd.Run(); err != nil {
 		t.Fatalf("%v\n%s", err, out.Bytes())
 	}
 	t.Logf("%s", out.Bytes())
+}
+
+// failingReport writes the report of a crowded failing run, with three long failures and twelve kinds of fault.
+func failingReport(t *testing.T) string {
+	r := openedRecord
+	r.Expect, r.Verdicts = nil, slices.Clone(r.Verdicts)
+	for i := range 2 {
+		v := &r.Verdicts[i]
+		v.Outcome, v.At, v.Event = results.Fail, results.Seconds(20*time.Second), "20.000000000s/17/4411.2"
+		v.Why = strings.Repeat("hosts 17 and 603 have the same operations and different states; ", 4)
+	}
+	for i := range 12 {
+		begin := results.Seconds(time.Duration(i) * time.Second)
+		r.Faults = append(r.Faults, results.Fault{Kind: "fault-" + string(rune('a'+i)), Begin: begin, End: 2 * begin})
+	}
+	var b bytes.Buffer
+	if err := results.WriteReport(&b, []*results.Record{&r}); err != nil {
+		t.Fatal(err)
+	}
+	file := filepath.Join(t.TempDir(), results.ReportName)
+	if err := os.WriteFile(file, b.Bytes(), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	return file
 }

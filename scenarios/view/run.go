@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"regexp"
@@ -50,6 +51,7 @@ type moment struct {
 type verdictAnswer struct {
 	Checker string `json:"checker"`
 	Outcome string `json:"outcome"`
+	Grade   string `json:"grade"` // the outcome, with the scenario's expectations weighed in
 	Why     string `json:"why"`
 	At      int64  `json:"at"`
 	Event   string `json:"event,omitempty"` // the key of its step
@@ -96,7 +98,7 @@ const maxRegions = 12
 func (v *Viewer) describe(name string, r *results.Record, plan *scenarios.PlanFile) error {
 	g := r.Grade()
 	v.run = runAnswer{
-		Name: name, Scenario: r.Scenario, About: r.About, Seed: fmt.Sprint(r.Seed), Nodes: r.Nodes, Outcome: string(r.Outcome), Grade: string(g.Outcome), Why: r.Why, Digest: r.Digest,
+		Name: name, Scenario: r.Scenario, About: r.About, Seed: fmt.Sprint(r.Seed), Nodes: r.Nodes, Outcome: string(r.Outcome), Grade: string(g.Outcome), Why: g.Why, Digest: r.Digest,
 		Build: strings.TrimSpace(r.Build.Commit[:min(len(r.Build.Commit), 12)] + " " + r.Build.Target), End: int64(v.end), Calm: int64(plan.Plan.Calm),
 		Inputs: v.Inputs(), Entries: v.index.entries(), Tape: v.Tape(), Kinds: kindNames(),
 		Verdicts: []verdictAnswer{}, Faults: []faultAnswer{},
@@ -111,8 +113,9 @@ func (v *Viewer) describe(name string, r *results.Record, plan *scenarios.PlanFi
 	for _, f := range r.Faults {
 		v.run.Faults = append(v.run.Faults, window(f))
 	}
-	for _, x := range r.Verdicts {
-		a := verdictAnswer{Checker: x.Checker, Outcome: string(x.Outcome), Why: x.Why, At: int64(x.At)}
+	grades := r.Grades()
+	for i, x := range r.Verdicts {
+		a := verdictAnswer{Checker: x.Checker, Outcome: string(x.Outcome), Grade: string(grades[i].Outcome), Why: x.Why, At: int64(x.At)}
 		if err := v.place(&a, x.Event); err != nil {
 			return err
 		}
@@ -121,7 +124,14 @@ func (v *Viewer) describe(name string, r *results.Record, plan *scenarios.PlanFi
 			v.run.First = &moment{a.At, a.Host}
 		}
 	}
+	slices.SortStableFunc(v.run.Verdicts, failuresFirst)
 	return nil
+}
+
+// failuresFirst orders verdicts by unexpected outcomes, then expected failures, each earliest first.
+func failuresFirst(a, b verdictAnswer) int {
+	rank := func(outcome string) int { return -slices.Index(results.Outcomes(), results.Outcome(outcome)) }
+	return cmp.Or(cmp.Compare(rank(a.Grade), rank(b.Grade)), cmp.Compare(rank(a.Outcome), rank(b.Outcome)), cmp.Compare(a.At, b.At))
 }
 
 // places lists regions, groups and hosts.

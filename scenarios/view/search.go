@@ -102,10 +102,10 @@ func (x *index) saying(word string) []bool {
 // searchTape looks for inputs of one host.
 func (v *Viewer) searchTape(q query, bit int) (*searchAnswer, error) {
 	if q.host == 0 {
-		return nil, bad("kind %s is kept for each host alone: name a host as well", q.kind)
+		return nil, bad("searching for kind %s needs a host: enter one", q.kind)
 	}
 	if q.op != "" || q.text != "" {
-		return nil, bad("kind %s is searched by host and time alone: leave op and text out", q.kind)
+		return nil, bad("kind %s can be searched by host and time only: leave op and text out", q.kind)
 	}
 	out, k := &searchAnswer{Found: []found{}}, &v.index.tape.tracks[q.host]
 	for i := range k.blocks {

@@ -63,7 +63,7 @@ func (s *seat) take(f *frame) error {
 	if _, boots := f.In.(*step.Boot); boots {
 		s.views, s.waits = nil, nil // persons ask anew in each life
 	} else if uint32(s.player.Running()[0]) != uint32(f.Before[0]) {
-		return fmt.Errorf("host %d replayed alone came to another history than in the run, before its input at %s: it does not depend on its inputs alone, or this build is another", s.host, f.Key)
+		return fmt.Errorf("replaying host %d alone diverged from the run before its input at %s: the node is not deterministic, or this is a different build", s.host, f.Key)
 	}
 	var err error
 	if s.effects, s.panicked, err = s.player.Take(&f.Taken, f.cut); err != nil {

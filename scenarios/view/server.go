@@ -73,12 +73,12 @@ func (v *Viewer) Handler(names ...string) http.Handler {
 		h.Set("Cache-Control", "no-store")
 		switch {
 		case !known(r.Host, names):
-			refuse(w, failure{http.StatusForbidden, "this is served to its own address alone, not to " + strconv.Quote(r.Host[:min(len(r.Host), 100)])})
+			refuse(w, failure{http.StatusForbidden, "the viewer answers only at its own address, not at " + strconv.Quote(r.Host[:min(len(r.Host), 100)])})
 		case r.Method != http.MethodGet:
 			h.Set("Allow", http.MethodGet)
 			refuse(w, failure{http.StatusMethodNotAllowed, "only GET is answered"})
 		case strings.HasPrefix(r.URL.Path, "/api/") && !slices.Contains([]string{"/api/run", "/api/moment", "/api/search", "/api/look"}, r.URL.Path):
-			refuse(w, failure{http.StatusNotFound, "there is no such question; there are run, moment, search and look"})
+			refuse(w, failure{http.StatusNotFound, "there is no such endpoint; there are run, moment, search and look"})
 		default:
 			mux.ServeHTTP(w, r)
 		}
@@ -165,7 +165,7 @@ func (v *Viewer) hostOf(q url.Values) (sim.HostID, error) {
 func (v *Viewer) instantOf(q url.Values, name string) (time.Duration, error) {
 	d, err := time.ParseDuration(q.Get(name))
 	if err != nil || d < 0 {
-		return 0, bad("%s: %q is no instant such as 12.5s", name, q.Get(name))
+		return 0, bad("%s: %q is not a time such as 12.5s", name, q.Get(name))
 	}
 	return min(d, v.end), nil
 }
@@ -213,10 +213,10 @@ func (v *Viewer) serveMoment(q url.Values) (any, error) {
 		}
 	}
 	if h == 0 && (q.Has("event") || q.Has("n")) {
-		return nil, bad("event, n: they are of a host: give host as well")
+		return nil, bad("event, n: they refer to a host: give host as well")
 	}
 	if at < 0 && !q.Has("event") && !q.Has("n") {
-		return nil, bad("at: it is missing; an instant such as 12.5s")
+		return nil, bad("at: it is missing; give a time such as 12.5s")
 	}
 	if h != 0 {
 		n, err := v.stepOfHost(q, h, at)
@@ -272,7 +272,7 @@ func (v *Viewer) serveSearch(p url.Values) (any, error) {
 		return nil, err
 	}
 	if q.kind != "" && !slices.Contains(kindNames(), q.kind) && !slices.Contains(bulkKinds(), q.kind) {
-		return nil, bad("kind: %q is none of %s; and of one host %s", q.kind, strings.Join(kindNames(), ", "), strings.Join(v.run.Bulk, ", "))
+		return nil, bad("kind: %q is not one of %s; or, with a host, %s", q.kind, strings.Join(kindNames(), ", "), strings.Join(v.run.Bulk, ", "))
 	}
 	if _, err := hex.DecodeString(q.op + strings.Repeat("0", len(q.op)%2)); err != nil || len(q.op) > 64 {
 		return nil, bad("op: %q is not the beginning of an operation's id in hexadecimal", q.op)

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -34,9 +35,17 @@ func stormy(t testing.TB) *scenarios.PlanFile {
 // opened is the run that the tests look into, carried out once.
 var opened = sync.OnceValues(func() (*Viewer, error) {
 	s, _ := scenarios.Find("canary")
-	return Open("canary@1", func(set scenarios.Settings) (*scenarios.Outcome, error) { return scenarios.Run(s, set) },
-		scenarios.Settings{Seed: 1, Nodes: 24})
+	return Open("canary@1", func(set scenarios.Settings) (*scenarios.Outcome, error) {
+		o, err := scenarios.Run(s, set)
+		if err == nil {
+			openedRecord = o.Record
+		}
+		return o, err
+	}, scenarios.Settings{Seed: 1, Nodes: 24})
 })
+
+// openedRecord is the record of that run.
+var openedRecord results.Record
 
 func canary(t testing.TB) *Viewer {
 	t.Helper()

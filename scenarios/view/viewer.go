@@ -26,7 +26,7 @@ type Viewer struct {
 }
 
 // ErrInterrupted is what Open returns where the settings' Stop ended the run.
-var ErrInterrupted = errors.New("interrupted: the run was not carried out to its end")
+var ErrInterrupted = errors.New("interrupted: the run did not finish")
 
 // Open carries a run out, given what does so, and makes it ready to be looked into. The name is how the run is called.
 func Open(name string, run func(scenarios.Settings) (*scenarios.Outcome, error), set scenarios.Settings) (*Viewer, error) {

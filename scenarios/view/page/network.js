@@ -163,9 +163,9 @@ export class Network {
   // words says what there is to say of a host.
   words(h) {
     const at = this.run.hosts[h - 1], g = this.run.groups[at.group], s = this.state;
-    return [`host ${h}`, this.run.regions[at.region], g.role ? `${g.name} (${g.role})` : g.name, `kernel ${g.kernel}`,
-      g.liar && `liar: ${g.liar}` + (s.lies.get(h) ? `, ${plural(s.lies.get(h), 'lie')} so far` : ''), g.device,
-      at.absent ? 'takes no part' : s.unborn.has(h) ? 'not booted yet' : s.down.has(h) ? 'down' : `up, life ${s.life.get(h) ?? 1}`].filter(Boolean);
+    return [`host ${h}`, this.run.regions[at.region], g.role ? `${g.name} (${g.role})` : g.name, `release ${g.kernel}`,
+      g.liar && `Byzantine: ${g.liar}` + (s.lies.get(h) ? `, ${plural(s.lies.get(h), 'action')} so far` : ''), g.device,
+      at.absent ? 'absent from this run' : s.unborn.has(h) ? 'not booted yet' : s.down.has(h) ? 'down' : `up, boot ${s.life.get(h) ?? 1}`].filter(Boolean);
   }
 
   // rows are the regions, in numbers.
@@ -189,14 +189,14 @@ export function legend(list) {
   const sign = (...shapes) => el('svg:svg', {viewBox: '0 0 22 12', 'aria-hidden': 'true'}, shapes);
   const row = (text, ...shapes) => el('li', {}, sign(...shapes), text);
   list.replaceChildren(
-    row('up, kernel 2 or 3', el('svg:circle', {cx: 11, cy: 6, r: 4.5, fill: 'var(--host)'})),
-    row('up, kernel 1', el('svg:rect', {x: 7, y: 2, width: 8, height: 8, fill: 'var(--old)'})),
-    row('liar', el('svg:path', {d: 'M11 1l5 9H6z', fill: 'var(--liar)'})),
+    row('up, release 2 or 3', el('svg:circle', {cx: 11, cy: 6, r: 4.5, fill: 'var(--host)'})),
+    row('up, release 1', el('svg:rect', {x: 7, y: 2, width: 8, height: 8, fill: 'var(--old)'})),
+    row('Byzantine', el('svg:path', {d: 'M11 1l5 9H6z', fill: 'var(--liar)'})),
     row('down', el('svg:circle', {cx: 11, cy: 6, r: 4.2, fill: 'none', stroke: 'var(--down)', 'stroke-width': 1.5}), el('svg:path', {d: 'M9 4l4 4M13 4l-4 4', stroke: 'var(--down)', 'stroke-width': 1.5})),
     row('not booted yet', el('svg:circle', {cx: 11, cy: 6, r: 4.2, fill: 'none', stroke: 'var(--down)', 'stroke-width': 1.5})),
     row('connection', el('svg:path', {d: 'M1 6h20', stroke: 'var(--link)', 'stroke-width': 1.5})),
-    row('one end alone believes in it', el('svg:path', {d: 'M1 6h20', stroke: 'var(--link)', 'stroke-width': 1.5, 'stroke-dasharray': '2 3'})),
-    row('under a cut', el('svg:path', {d: 'M1 6h20', stroke: 'var(--cut)', 'stroke-width': 1.5, 'stroke-dasharray': '6 4'})),
-    row('first side of a cut', el('svg:circle', {cx: 11, cy: 6, r: 4.5, fill: 'none', stroke: 'var(--side)', 'stroke-width': 1.4, 'stroke-dasharray': '3 2'})),
-    row('hit by another fault', el('svg:path', {d: 'M6 9h10', stroke: 'var(--faultline)', 'stroke-width': 2})));
+    row('half-open connection', el('svg:path', {d: 'M1 6h20', stroke: 'var(--link)', 'stroke-width': 1.5, 'stroke-dasharray': '2 3'})),
+    row('blocked by a partition', el('svg:path', {d: 'M1 6h20', stroke: 'var(--cut)', 'stroke-width': 1.5, 'stroke-dasharray': '6 4'})),
+    row('on one side of a partition', el('svg:circle', {cx: 11, cy: 6, r: 4.5, fill: 'none', stroke: 'var(--side)', 'stroke-width': 1.4, 'stroke-dasharray': '3 2'})),
+    row('affected by another fault', el('svg:path', {d: 'M6 9h10', stroke: 'var(--faultline)', 'stroke-width': 2})));
 }

@@ -48,13 +48,13 @@ function draw(m) {
     : m.asleep ? `, host ${m.asleep} has not booted yet` : since(m));
   const all = run.hosts.filter(x => !x.absent).length, up = all - s.down.size - s.unborn.size;
   const liars = run.hosts.filter(x => !x.absent && run.groups[x.group].liar).length;
-  $('network-now').textContent = `${count(up)} of ${count(all)} hosts are up, ${plural(s.links.length, 'connection')}` + (s.cut ? `, ${count(s.cut)} of them under a cut` : '')
-    + (s.half ? `, ${count(s.half)} in which one end alone believes` : '') + (liars ? `; ${plural(liars, 'liar')}, ${plural([...s.lies.values()].reduce((a, b) => a + b, 0), 'lie')} told so far` : '') + '.';
+  $('network-now').textContent = `${count(up)} of ${count(all)} hosts are up, ${plural(s.links.length, 'connection')}` + (s.cut ? `, ${count(s.cut)} blocked by a partition` : '')
+    + (s.half ? `, ${count(s.half)} half-open` : '') + (liars ? `; ${plural(liars, 'Byzantine node')}, ${plural([...s.lies.values()].reduce((a, b) => a + b, 0), 'Byzantine action')} so far` : '') + '.';
   $('on').replaceChildren(...on(s.faults));
-  $('regions').replaceChildren(table('Hosts by region', [['region'], ['hosts', 'n'], ['up', 'n'], ['down', 'n'], ['liars', 'n'], ['kernel 1', 'n'], ['connections', 'n'], ['cut', 'n']], network.rows()));
+  $('regions').replaceChildren(table('Hosts by region', [['region'], ['hosts', 'n'], ['up', 'n'], ['down', 'n'], ['Byzantine', 'n'], ['release 1', 'n'], ['connections', 'n'], ['blocked', 'n']], network.rows()));
   $('log').replaceChildren(...m.network.last.map(l => el('li', {}, el('time', {}, seconds(l.at)), l.host ? el('a', {href: fragment({at: l.at, host: l.host})}, `host ${l.host}`) : '', ` ${l.text}`)));
   if (h) drawHost(h, network.words(h.host)); else noHost(m.asleep);
-  document.title = `${seconds(m.at)}${picked ? `, host ${picked}` : ''} · ${run.name}`;
+  document.title = `${seconds(m.at)}${picked ? `, host ${picked}` : ''} · ${run.scenario}@${run.seed}`;
 }
 
 // on lists the faults that are on; those of one kind that hit hosts one by one are one line.
@@ -64,7 +64,7 @@ function on(faults) {
     const all = faults.filter(f => f.kind === kind), many = all.filter(f => f.hosts && f.end > f.begin);
     for (const f of all.filter(f => !many.includes(f) || many.length < 3)) {
       lines.push(el('li', {}, el('strong', {}, kind), ` from ${seconds(f.begin)} to ${seconds(f.end)}`
-        + (f.sides ? `: ${plural(f.sides.from.size, 'host')} ${f.both ? `and ${count(f.sides.to.size)} do not reach each other` : `do not reach ${count(f.sides.to.size)}`}` : f.hosts ? `: ${named(f.hosts)}` : '')));
+        + (f.sides ? `: ${plural(f.sides.from.size, 'host')} ${f.both ? `and ${count(f.sides.to.size)} others cannot reach each other` : `cannot reach ${count(f.sides.to.size)} others`}` : f.hosts ? `: ${named(f.hosts)}` : '')));
     }
     if (many.length >= 3) lines.push(el('li', {}, el('strong', {}, kind), ` ×${count(many.length)}, the last until ${seconds(Math.max(...many.map(f => f.end)))}: ${named(many.map(f => f.hosts).join(', '))}`));
   }
@@ -81,7 +81,7 @@ function named(list) {
 function since(m) {
   const last = m.network.last[0];
   if (!last) return ': nothing has happened yet';
-  return last.at === m.at ? `: ${last.host ? `host ${last.host} ` : ''}${last.text}` : `: the network is as it was at ${seconds(last.at)}`;
+  return last.at === m.at ? `: ${last.host ? `host ${last.host} ` : ''}${last.text}` : `: no network change since ${seconds(last.at)}`;
 }
 
 // step goes one event on or back: of the host, else of the network.
@@ -129,21 +129,28 @@ function follow() {
   show(want);
 }
 
+// outcome labels a verdict, with the scenario's expectations weighed in.
+function outcome(v) {
+  const text = v.grade === v.outcome ? v.outcome : {fail: 'failed as expected', pass: 'did not fail', vacuous: 'nothing to check'}[v.outcome];
+  return el('span', {class: `badge ${v.grade}`}, text);
+}
+
 function describe() {
-  $('title').textContent = run.name;
-  $('outcome').textContent = run.outcome + (run.grade === 'pass' && run.outcome !== 'pass' ? ', as it must' : '');
-  $('outcome').className = `badge ${run.outcome}`;
+  const expected = run.grade === 'pass' && run.outcome === 'fail';
+  $('title').textContent = `${run.scenario}@${run.seed}`;
+  $('outcome').textContent = expected ? 'failed as expected' : run.grade;
+  $('outcome').className = `badge ${run.grade}`;
   $('outcome').hidden = false;
-  $('facts').textContent = `${plural(run.nodes, 'host')}, ${seconds(run.end)} virtual, ${count(run.inputs)} inputs recorded, digest ${run.digest.slice(0, 16)}, ${run.build}`;
-  $('why').textContent = run.why || run.about;
-  const failing = run.verdicts.filter(v => v.outcome !== 'pass').length;
-  $('verdicts').firstElementChild.append(' ', el('small', {}, `${run.verdicts.length} checkers, ${failing ? `${failing} did not pass` : 'all passed'}`));
+  $('facts').textContent = `${plural(run.nodes, 'host')}, ${seconds(run.end)} of virtual time, ${count(run.inputs)} events recorded, digest ${run.digest.slice(0, 16)}, ${run.build}`;
+  $('why').textContent = (expected ? 'This scenario is meant to fail, so the run counts as a pass. The failure: ' : '') + (run.why || run.about);
+  const failing = run.verdicts.filter(v => v.grade !== 'pass' || v.outcome === 'fail').length;
+  $('verdicts').firstElementChild.append(' ', el('small', {}, `${run.verdicts.length} checkers, ${failing ? `${failing} did not pass` : 'none failed'}`));
   $('verdicts').open = failing > 0;
-  $('verdicts').append(el('div', {class: 'scroll tall', tabindex: 0, role: 'region', 'aria-label': 'Verdicts'}, table('Verdicts, with the instants that they name', [['checker'], ['outcome'], ['at'], ['why', 'wrap']],
-    run.verdicts.map(v => ({cells: [v.checker, v.outcome, v.at || v.event ? el('a', {href: fragment(v)}, seconds(v.at)) : '', v.why]})))));
+  $('verdicts').append(el('div', {class: 'scroll tall', tabindex: 0, role: 'region', 'aria-label': 'Verdicts'}, table('Verdicts, failures first', [['checker'], ['outcome'], ['time'], ['reason', 'wrap']],
+    run.verdicts.map(v => ({cells: [v.checker, outcome(v), v.at || v.event ? el('a', {href: fragment(v)}, seconds(v.at)) : '', v.why]})))));
   $('faults').firstElementChild.append(' ', el('small', {}, plural(run.faults.length, 'window')));
-  $('faults').append(el('div', {class: 'scroll tall', tabindex: 0, role: 'region', 'aria-label': 'Faults'}, table('Fault windows, and what each did', [['fault'], ['from'], ['to'], ['effect', 'wrap']],
-    run.faults.map(f => ({cells: [f.kind, el('a', {href: fragment({at: f.begin})}, seconds(f.begin)), el('a', {href: fragment({at: f.end})}, seconds(f.end)), f.effects.join(', ') || 'nothing']})))));
+  $('faults').append(el('div', {class: 'scroll tall', tabindex: 0, role: 'region', 'aria-label': 'Faults'}, table('Fault windows and their effects', [['fault'], ['from'], ['to'], ['effect', 'wrap']],
+    run.faults.map(f => ({cells: [f.kind, el('a', {href: fragment({at: f.begin})}, seconds(f.begin)), el('a', {href: fragment({at: f.end})}, seconds(f.end)), f.effects.join(', ') || 'no effect']})))));
   $('slider').max = run.end;
   $('host').max = $('s-host').max = run.nodes;
 }
@@ -152,7 +159,7 @@ async function start() {
   try {
     run = await ask('run');
   } catch (e) {
-    $('error').textContent = `The viewer does not answer: ${e.message}`;
+    $('error').textContent = `Cannot reach lgos-sim view. Is it still running? ${e.message}`;
     $('error').hidden = false;
     return;
   }
@@ -166,7 +173,7 @@ async function start() {
     nohost: () => show({at: instant(shown.at)}, true)};
   for (const [id, deed] of Object.entries(press)) $(id).addEventListener('click', deed);
   $('copy').addEventListener('click', async () => {
-    try { await navigator.clipboard.writeText(location.href); $('copy').textContent = 'Copied'; } catch { $('copy').textContent = 'Copy it from the address'; }
+    try { await navigator.clipboard.writeText(location.href); $('copy').textContent = 'Copied'; } catch { $('copy').textContent = 'Copy it from the address bar'; }
     setTimeout(() => { $('copy').textContent = 'Copy link'; }, 2000);
   });
   $('at').addEventListener('change', () => show({at: /^[\d.]+$/.test($('at').value) ? $('at').value + 's' : $('at').value.trim(), host: host()}, true));

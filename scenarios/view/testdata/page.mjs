@@ -1,9 +1,11 @@
-// Opens the viewer's page in Chromium and holds it to what it promises. Arguments: playwright-core's index.js, the address.
+// Opens the viewer's page in Chromium and holds it to what it promises. Arguments: playwright-core's index.js, the address,
+// and the file of a failing run's report.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {createRequire} from 'node:module';
+import {pathToFileURL} from 'node:url';
 
-const [library, address] = process.argv.slice(2);
+const [library, address, report] = process.argv.slice(2);
 const {chromium} = createRequire(import.meta.url)(library);
 const browser = await chromium.launch({executablePath: execFileSync('which', ['chromium'], {encoding: 'utf8'}).trim(), args: ['--no-sandbox', '--disable-dev-shm-usage']});
 const context = await browser.newContext({viewport: {width: 1280, height: 900}});
@@ -23,18 +25,20 @@ const press = async key => { const was = await now(); await page.keyboard.press(
 try {
   // It opens at the first violation, at its host, and says so.
   await page.goto(address);
-  await settled('The run is being read.');
+  await settled('Loading the run…');
   const run = await (await page.request.get(address + '/api/run')).json();
   const {at, host} = run.first;
   assert.match(await now(), new RegExp(`, host ${host}, step `));
   assert.equal(await page.locator('#host-h').textContent(), `Host ${host}`);
-  assert.match(await page.locator('#outcome').textContent(), /^fail, as it must$/);
+  assert.match(await page.locator('#outcome').textContent(), /^failed as expected$/);
   assert.match(await page.locator('#timeline svg').getAttribute('aria-label'), /compute fails at /);
   const start = await fragment();
   await page.evaluate(() => document.querySelectorAll('#hostbody details').forEach(d => { d.open = true; }));
   const shown = await page.locator('main').innerText();
   assert.match(shown, /Journal heads\n+[0-9a-f]{64}/);
   assert.doesNotMatch(shown, /\[object|undefined|NaN/);
+  assert.match(await page.locator('#verdicts tbody tr').first().innerText(), /^compute\s+failed as expected/);
+  assert.doesNotMatch(await page.locator('.steps').innerText(), /\b\d{19}\b/);
 
   // Forward and back with the keyboard: the same state again, and an address for each step.
   const panel = () => page.locator('#hostbody').textContent();
@@ -85,9 +89,9 @@ try {
   await settled(was);
   assert.match(await fragment(), new RegExp(`^#at=${Math.floor(at / 1e9)}\\.\\d+s&host=${host}`));
   was = await now();
-  await page.getByRole('button', {name: 'No host'}).click();
+  await page.getByRole('button', {name: 'Deselect host'}).click();
   await settled(was);
-  assert.equal(await page.locator('#host-h').textContent(), 'No host');
+  assert.equal(await page.locator('#host-h').textContent(), 'No host selected');
   await press('ArrowLeft');
   assert.match(await now(), /host \d+ /);
   const box = await page.locator('#canvas').boundingBox();
@@ -106,7 +110,7 @@ try {
   await page.locator('#at').fill('yesterday');
   await page.keyboard.press('Enter');
   await page.waitForSelector('#error:not([hidden])');
-  assert.match(await page.locator('#error').textContent(), /is no instant/);
+  assert.match(await page.locator('#error').textContent(), /is not a time/);
   assert.equal(wrong.splice(0).filter(w => !/400/.test(w)).length, 0);
   await page.locator('h1').click();
   await press('ArrowRight');
@@ -114,8 +118,8 @@ try {
 
   // Names and roles, as a screen reader is told them.
   const tree = await page.locator('body').ariaSnapshot();
-  for (const want of [/- banner:/, /- main:/, /- contentinfo:/, /heading "Timeline" \[level=2\]/, /heading "The network" \[level=2\]/, /heading "Search" \[level=2\]/, /slider "Time"/, /button "Forward ▸"/, /button "◂ Back"/,
-    /textbox "at"/, /spinbutton "host"/, /- search/, /img "The network"/, /columnheader "step"/, /table "Hosts by region"/, /table "Steps [\d,]+ to/, /region "Steps of host \d+"/, /list "What the signs mean"/, /- status/]) {
+  for (const want of [/- banner:/, /- main:/, /- contentinfo:/, /heading "Timeline" \[level=2\]/, /heading "Network" \[level=2\]/, /heading "Search" \[level=2\]/, /slider "Time"/, /button "Forward ▸"/, /button "◂ Back"/,
+    /textbox "go to time"/, /spinbutton "host"/, /- search/, /img "Network"/, /columnheader "step"/, /table "Hosts by region"/, /table "Steps [\d,]+ to/, /region "Steps of host \d+"/, /list "Legend"/, /- status/]) {
     assert.match(tree, want);
   }
   const nameless = await page.evaluate(() => [...document.querySelectorAll('a, button, input, select, summary')].filter(e =>
@@ -150,6 +154,27 @@ try {
   assert.deepEqual(asked.filter(u => new URL(u).origin !== address), []);
   assert.deepEqual(wrong, []);
   console.log(`${asked.length} requests, all to ${address}`);
+
+  // The report: the verdict, every failure, the replay command and the timeline are on the first screen, and no counter is.
+  asked.length = 0;
+  await page.setViewportSize({width: 1280, height: 900});
+  await page.goto(pathToFileURL(report).href);
+  assert.equal(await page.locator('.problem').count(), 3);
+  for (const part of ['h1', '.summary', '.problem >> nth=2', '.commands', '.timeline svg[role=img]:visible']) {
+    const {y, height} = await page.locator(part).boundingBox();
+    assert.ok(y + height <= 900, `${part} ends ${y + height} pixels down the page`);
+  }
+  assert.equal(await page.locator('table.counters:visible').count(), 0);
+  await page.locator('summary', {hasText: 'conservation'}).press('Enter');
+  assert.match(await page.getByRole('row', {name: /reliability/}).innerText(), /not the share delivered/);
+  await page.evaluate(() => document.querySelectorAll('details').forEach(d => { d.open = true; }));
+  for (const width of [360, 800]) {
+    await page.setViewportSize({width, height: 900});
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width);
+    assert.equal(await page.getByRole('img', {name: /^Convergence over time/}).count(), 1);
+  }
+  assert.deepEqual(asked, [pathToFileURL(report).href]);
+  assert.deepEqual(wrong, []);
 } finally {
   await browser.close();
 }

@@ -17,16 +17,28 @@ func newQuery() *cobra.Command {
 	f := &replayFlags{}
 	cmd := &cobra.Command{
 		Use:   "query RUN QUERY",
-		Short: "Carry a run out again and ask a host's graph at a moment",
-		Long: `query carries a run out up to a moment and prints the live elements that a query finds in the graph of
-one host, or a number. Persons and agents ask their nodes the same way. A query is a type, or * for any, or #
-and the first digits of an element's id, with conditions in brackets; then steps along relations, with (->),
-against (<-) or whatever (<->) their direction: ->follows:3 leads along one to three of them. At the end there
-may be | and count; sum, mean, min or max and a property; or first and a number.
+		Short: "Query a host's graph at any time of a run",
+		Long: `query replays a run up to a given time and runs a query on one host's graph, in the language that
+clients and agents use. It prints the matching elements, or a number. It exits 1 if nothing matches.
 
-Conditions compare a property, or * for any, with a JSON value by = != < <= > >= or ~ (has the letters,
-whatever their case) or @ (has all the words: full text); a property alone must be there. What is found by
-words comes in order of how often it has them, all else in order of creation.`,
+RUN is a run's folder, a plan file, or a scenario and seed as NAME@SEED.
+
+A query starts with a selector:
+  Message              elements of a type; * is any type
+  #51421635            the element whose id starts with these digits
+  Message[votes>2]     elements that meet a condition
+It may follow relations, each followed by another selector:
+  ->follows *          forward; <- is backward, and <-> is either direction
+  ->follows:3 *        along one to three such relations
+It may end with | and one of:
+  count, first N, or sum, mean, min or max with a property
+
+A condition compares a property (* is any property) with a JSON value:
+  = != < <= > >=       compare
+  ~                    contains this text, ignoring case
+  @                    contains all these words (full-text search)
+A property on its own tests that it exists. Deleted elements never match. Full-text results are
+ordered by how often they contain the words, and all others by creation.`,
 		Example: `  lgos-sim query partition-heal@7 'Channel <-in_channel Message[text~"host 3"]' --host 17 --at 20s
   lgos-sim query partition-heal@7 'Message[text@"graph draft"] | first 3' --host 17
   lgos-sim query partition-heal@7 '#51421635 <->*:2 *' --host 17
@@ -66,10 +78,10 @@ words comes in order of how often it has them, all else in order of creation.`,
 		},
 	}
 	fs := cmd.Flags()
-	fs.UintVar(&host, "host", 1, "whose graph")
-	fs.DurationVar(&at, "at", 0, "virtual time (default the end)")
-	fs.StringVar(&f.device, "device", "cpu", "what computes jobs: cpu, webgpu or auto")
-	fs.IntVar(&f.nodes, "nodes", 0, "nodes, for NAME@SEED")
-	fs.StringArrayVar(&f.set, "set", nil, "set `KEY=VALUE`, for NAME@SEED")
+	fs.UintVar(&host, "host", 1, "the host whose graph is queried")
+	fs.DurationVar(&at, "at", 0, "query at this virtual time (default: the end of the run)")
+	fs.StringVar(&f.device, "device", "cpu", "device for compute jobs: cpu, webgpu or auto")
+	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes, if RUN is NAME@SEED")
+	fs.StringArrayVar(&f.set, "set", nil, "change a setting, as `KEY=VALUE`, if RUN is NAME@SEED")
 	return cmd
 }

@@ -7,18 +7,28 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/idname"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 func newTrace() *cobra.Command {
 	var hosts, kinds []string
 	var op string
 	var from, to time.Duration
+	var names bool
 	f := &replayFlags{}
 	cmd := &cobra.Command{
 		Use:   "trace RUN",
-		Short: "Carry a run out again and print its events, a line each",
-		Example: `  lgos-sim trace partition-heal@7 --host 17 --from 35s --to 36s
+		Short: "Replay a run and print its events, one per line",
+		Long: `trace replays a run and prints the events that match all the filters. A line has the event's id
+(TIME/SENDER/NUMBER.INDEX), the host and its boot number, and then <- for an input or -> for an
+effect. Pass an event's id to replay --until to see the host's state at that point.
+
+Timers, commits, jobs and requests have numeric ids. Add --names to print their names instead.
+
+RUN is a run's folder, a plan file, or a scenario and seed as NAME@SEED.`,
+		Example: `  lgos-sim trace partition-heal@7 --host 17 --from 35s --to 36s --names
   lgos-sim trace results/runs/partition-heal-7 --op 9f31a2c4 --kind packet,applied`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -38,6 +48,11 @@ func newTrace() *cobra.Command {
 			}
 			out := bufio.NewWriterSize(cmd.OutOrStdout(), 1<<16)
 			tracer := &scenarios.Tracer{Out: out, From: from, To: to}
+			var writeErr error
+			if names { // not the default, because builds are compared by their traces, line by line
+				tracer.Out = nil
+				tracer.Last = func(e *sim.Event) { _, writeErr = fmt.Fprintln(out, idname.Line(e, scenarios.TraceLine(e))) }
+			}
 			if tracer.Hosts, err = scenarios.ParseHosts("--host", hosts, t.nodes(set)); err != nil {
 				return err
 			}
@@ -52,8 +67,8 @@ func newTrace() *cobra.Command {
 			stop := interrupted(cmd.Context())
 			set.Observe = tracer
 			set.Stop = func() string {
-				if tracer.Past() {
-					return "the trace has what it wants"
+				if tracer.Past() || writeErr != nil {
+					return "the trace is complete"
 				}
 				return stop()
 			}
@@ -64,19 +79,20 @@ func newTrace() *cobra.Command {
 				return err
 			}
 			if tracer.Lines() == 0 {
-				fmt.Fprintln(cmd.ErrOrStderr(), "lgos-sim: no event passed the filters")
+				fmt.Fprintln(cmd.ErrOrStderr(), "lgos-sim: no event matches the filters")
 			}
 			return tracer.Err()
 		},
 	}
 	fs := cmd.Flags()
-	fs.StringSliceVar(&hosts, "host", nil, "events of these `HOSTS` alone, as in 3,7-9")
-	fs.StringSliceVar(&kinds, "kind", nil, "these `KINDS` alone: packet, send, commit, …; of notes: applied, refused, …")
-	fs.StringVar(&op, "op", "", "events that name or carry the operation whose id begins with `HEX`")
-	fs.DurationVar(&from, "from", 0, "events from this virtual time on")
-	fs.DurationVar(&to, "to", 0, "events up to this virtual time")
-	fs.StringVar(&f.device, "device", "cpu", "what computes jobs: cpu, webgpu or auto")
-	fs.IntVar(&f.nodes, "nodes", 0, "nodes, for NAME@SEED")
-	fs.StringArrayVar(&f.set, "set", nil, "set `KEY=VALUE`, for NAME@SEED")
+	fs.StringSliceVar(&hosts, "host", nil, "only events of these `HOSTS`, such as 3,7-9")
+	fs.StringSliceVar(&kinds, "kind", nil, "only these `KINDS` of event or note, such as packet,commit,applied")
+	fs.StringVar(&op, "op", "", "only events about the operation whose id starts with `HEX`")
+	fs.DurationVar(&from, "from", 0, "start at this virtual time")
+	fs.DurationVar(&to, "to", 0, "stop at this virtual time")
+	fs.BoolVar(&names, "names", false, "print names for timers, commits, jobs and requests")
+	fs.StringVar(&f.device, "device", "cpu", "device for compute jobs: cpu, webgpu or auto")
+	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes, if RUN is NAME@SEED")
+	fs.StringArrayVar(&f.set, "set", nil, "change a setting, as `KEY=VALUE`, if RUN is NAME@SEED")
 	return cmd
 }

@@ -26,11 +26,15 @@ func newView() *cobra.Command {
 	var at time.Duration
 	cmd := &cobra.Command{
 		Use:   "view RUN",
-		Short: "Carry a run out again and look into it in a browser",
-		Long: `view carries a run out once, keeps what every host took, and serves a page about it until Ctrl-C: the
-run as a timeline, the network at a moment, and any host at any of its steps, forward and back, as
-that host replayed alone from its inputs comes to be. Nothing is asked from another host. Its address
-names the moment: what is shown can be passed on as a link to whoever views the same run.`,
+		Short: "Step through a run in a browser",
+		Long: `view replays a run, records the inputs of every host, and serves a page about it until you press
+Ctrl-C. The page shows a timeline, the network at any time, and the state of any host after any of
+its steps. You can step forward and back, and search the events.
+
+The page loads nothing from other servers. Its address includes the time and the host, so you can
+share it with anyone who views the same run.
+
+RUN is a run's folder, a plan file, or a scenario and seed as NAME@SEED.`,
 		Example: `  lgos-sim view results/runs/latest
   lgos-sim view canary@1 --at 10s --host 7`,
 		Args: cobra.ExactArgs(1),
@@ -74,7 +78,7 @@ names the moment: what is shown can be passed on as a link to whoever views the 
 			}
 			defer v.Close()
 			p := newPrinter(cmd.OutOrStdout())
-			p.row("run     ", fmt.Sprintf("%s inputs of all hosts are recorded, %s on disk, after %s", results.Integer(v.Inputs()), results.Bytes(uint64(v.Tape())), results.Span(results.Seconds(time.Since(began)))))
+			p.row("run     ", fmt.Sprintf("recorded %s events (%s on disk) in %s", results.Integer(v.Inputs()), results.Bytes(uint64(v.Tape())), results.Span(results.Seconds(time.Since(began)))))
 			bound := netip.MustParseAddrPort(l.Addr().String())
 			where := bound.String()
 			if bound.Addr().IsUnspecified() {
@@ -82,23 +86,23 @@ names the moment: what is shown can be passed on as a link to whoever views the 
 			}
 			p.row("page    ", "http://"+where+"/"+fragment(cmd, at, f.host))
 			if !bound.Addr().Unmap().IsLoopback() {
-				p.row("warning ", "whoever reaches this address can read the run")
+				p.row("warning ", "anyone who can reach this address can read the run")
 			}
 			p.row("stop    ", "Ctrl-C")
 			return serve(cmd.Context(), v.Server(name), l)
 		},
 	}
 	fs := cmd.Flags()
-	fs.StringVar(&addr, "addr", "127.0.0.1:0", "serve at this `ADDRESS`; port 0 is any free one")
-	fs.DurationVar(&at, "at", 0, "open the page at this virtual time; else at the first violation")
-	fs.UintVar(&f.host, "host", 0, "open the page with this host")
-	fs.StringVar(&f.device, "device", "cpu", "what computes jobs: cpu, webgpu or auto")
-	fs.IntVar(&f.nodes, "nodes", 0, "nodes, for NAME@SEED")
-	fs.StringArrayVar(&f.set, "set", nil, "set `KEY=VALUE`, for NAME@SEED")
+	fs.StringVar(&addr, "addr", "127.0.0.1:0", "listen on this `ADDRESS`; port 0 picks a free port")
+	fs.DurationVar(&at, "at", 0, "open the page at this virtual time (default: the first violation)")
+	fs.UintVar(&f.host, "host", 0, "open the page with this host selected")
+	fs.StringVar(&f.device, "device", "cpu", "device for compute jobs: cpu, webgpu or auto")
+	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes, if RUN is NAME@SEED")
+	fs.StringArrayVar(&f.set, "set", nil, "change a setting, as `KEY=VALUE`, if RUN is NAME@SEED")
 	return cmd
 }
 
-// fragment names the moment that was asked for, as the page does.
+// fragment returns the URL fragment that opens the page at the given time and host.
 func fragment(cmd *cobra.Command, at time.Duration, host uint) string {
 	var parts []string
 	if cmd.Flags().Changed("at") {

@@ -78,7 +78,7 @@ RUN is a run's folder, a plan file, or a scenario and seed as NAME@SEED.`,
 			}
 			defer v.Close()
 			p := newPrinter(cmd.OutOrStdout())
-			p.row("run     ", fmt.Sprintf("recorded %s events (%s on disk) in %s", results.Integer(v.Inputs()), results.Bytes(uint64(v.Tape())), results.Span(results.Seconds(time.Since(began)))))
+			p.row("run     ", fmt.Sprintf("recorded %s inputs (%s on disk) in %s", results.Integer(v.Inputs()), results.Bytes(uint64(v.Tape())), results.Span(results.Seconds(time.Since(began)))))
 			bound := netip.MustParseAddrPort(l.Addr().String())
 			where := bound.String()
 			if bound.Addr().IsUnspecified() {

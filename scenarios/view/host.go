@@ -88,10 +88,28 @@ func describeEffect(f step.Effect) string {
 		return fmt.Sprintf("send %s on connection %d, %d B", wire.KindName(x.Bytes), x.Conn, len(x.Bytes))
 	case *step.SetTimer:
 		return "set " + text
-	case *step.Note: // without the peer and the operation, if it has none
-		return strings.Replace(strings.Replace(text, " peer 0 ", " ", 1), " op 000000000000 ", " ", 1)
+	case *step.Note:
+		return describeNote(x)
 	}
 	return text
+}
+
+// describeNote lists the fields of a note that are set.
+func describeNote(n *step.Note) string {
+	parts := []string{"note " + n.Kind.String()}
+	if n.Op != ([32]byte{}) {
+		parts = append(parts, fmt.Sprintf("%x", n.Op[:6]))
+	}
+	if n.Peer != 0 {
+		parts = append(parts, fmt.Sprintf("peer %d", n.Peer))
+	}
+	switch {
+	case n.Kind == step.NoteAuthored:
+		parts = append(parts, "for request "+idname.Request(uint64(n.N)))
+	case n.N != 0 || n.Kind == step.NoteConsent:
+		parts = append(parts, fmt.Sprintf("n=%d", n.N))
+	}
+	return strings.TrimSpace(strings.Join(append(parts, n.Text), " "))
 }
 
 func (v *Viewer) stepOf(f *frame) (stepAnswer, error) {

@@ -1,4 +1,4 @@
-import {$, el, table, ask, count, plural, seconds, instant, fragment} from './dom.js';
+import {$, el, table, fold, ask, count, plural, seconds, instant, fragment} from './dom.js';
 import {Timeline} from './timeline.js';
 import {Network, legend} from './network.js';
 import {drawHost, noHost} from './host.js';
@@ -135,19 +135,24 @@ function outcome(v) {
   return el('span', {class: `badge ${v.grade}`}, text);
 }
 
+function verdicts(caption, list) {
+  return el('div', {class: 'scroll tall', tabindex: 0, role: 'region', 'aria-label': caption}, table(caption, [['checker'], ['outcome'], ['time'], ['reason', 'wrap']],
+    list.map(v => ({cells: [v.checker, outcome(v), v.at || v.event ? el('a', {href: fragment(v)}, seconds(v.at)) : '', v.why]}))));
+}
+
 function describe() {
   const expected = run.grade === 'pass' && run.outcome === 'fail';
   $('title').textContent = `${run.scenario}@${run.seed}`;
   $('outcome').textContent = expected ? 'failed as expected' : run.grade;
   $('outcome').className = `badge ${run.grade}`;
   $('outcome').hidden = false;
-  $('facts').textContent = `${plural(run.nodes, 'host')}, ${seconds(run.end)} of virtual time, ${count(run.inputs)} events recorded, digest ${run.digest.slice(0, 16)}, ${run.build}`;
-  $('why').textContent = (expected ? 'This scenario is meant to fail, so the run counts as a pass. The failure: ' : '') + (run.why || run.about);
-  const failing = run.verdicts.filter(v => v.grade !== 'pass' || v.outcome === 'fail').length;
-  $('verdicts').firstElementChild.append(' ', el('small', {}, `${run.verdicts.length} checkers, ${failing ? `${failing} did not pass` : 'none failed'}`));
-  $('verdicts').open = failing > 0;
-  $('verdicts').append(el('div', {class: 'scroll tall', tabindex: 0, role: 'region', 'aria-label': 'Verdicts'}, table('Verdicts, failures first', [['checker'], ['outcome'], ['time'], ['reason', 'wrap']],
-    run.verdicts.map(v => ({cells: [v.checker, outcome(v), v.at || v.event ? el('a', {href: fragment(v)}, seconds(v.at)) : '', v.why]})))));
+  $('facts').textContent = `${plural(run.nodes, 'host')}, ${seconds(run.end)} of virtual time, ${count(run.inputs)} inputs recorded, digest ${run.digest.slice(0, 16)}, ${run.build}`;
+  $('why').textContent = (expected ? 'This scenario is meant to fail, so the run counts as a pass. Reported by ' : '') + (run.why || run.about);
+  const failing = run.verdicts.filter(v => v.grade !== 'pass' || v.outcome === 'fail'), others = run.verdicts.filter(v => !failing.includes(v));
+  $('verdicts').firstElementChild.append(' ', el('small', {}, `${plural(run.verdicts.length, 'checker')}, ${failing.length ? `${failing.length} did not pass` : 'none failed'}`));
+  $('verdicts').open = failing.length > 0;
+  if (failing.length) $('verdicts').append(verdicts('Checkers that did not pass', failing));
+  if (others.length) $('verdicts').append(fold('passed', !failing.length, `${plural(others.length, 'checker')} passed`, verdicts('Checkers that passed', others)));
   $('faults').firstElementChild.append(' ', el('small', {}, plural(run.faults.length, 'window')));
   $('faults').append(el('div', {class: 'scroll tall', tabindex: 0, role: 'region', 'aria-label': 'Faults'}, table('Fault windows and their effects', [['fault'], ['from'], ['to'], ['effect', 'wrap']],
     run.faults.map(f => ({cells: [f.kind, el('a', {href: fragment({at: f.begin})}, seconds(f.begin)), el('a', {href: fragment({at: f.end})}, seconds(f.end)), f.effects.join(', ') || 'no effect']})))));

@@ -1,0 +1,185 @@
+package release
+
+import (
+	"database/sql"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"reflect"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/search"
+	"github.com/lifegraph-os/lgos-sim/scenarios/search/ci"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Stored files, relative to FilesDir.
+const (
+	RunDir       = "run" // record, plan, event hashes and the recorded inputs of RecordedHost
+	ShrunkFile   = "shrunk.yaml"
+	SweepDir     = "sweep"
+	KnownFile    = "known-failures.yaml"
+	baselineFile = "baseline.json"
+	diskFile     = "disk.json.gz"
+	spaceSuffix  = ".space"
+)
+
+// RecordedHost is the host whose inputs RunDir keeps.
+const RecordedHost = 3
+
+// Read opens every stored file in dir with this build's readers. It runs no simulation, so its result does not depend on
+// how nodes behave in a network. Opening may migrate or otherwise change a file: pass a copy.
+func Read(dir string) (Contents, error) {
+	c := Contents{}
+	var errs []error
+	for _, r := range []struct {
+		name string
+		read func(dir string) (any, error)
+	}{
+		{"record", readRecord},
+		{"plan", readPlan(filepath.Join(RunDir, results.PlanName))},
+		{"shrunk plan", readPlan(ShrunkFile)},
+		{"sweep history", readHistory},
+		{"baseline", readBaseline},
+		{"known failures", readKnown},
+		{"recorded inputs", readRecording},
+		{"exported spaces", readSpaces},
+		{"disk", readDisk},
+	} {
+		if v, err := r.read(dir); err != nil {
+			errs = append(errs, fmt.Errorf("%s: %w", r.name, err))
+		} else {
+			c.Add(r.name, v)
+		}
+	}
+	return c, errors.Join(errs...)
+}
+
+func readRecord(dir string) (any, error) {
+	r, err := results.Load(filepath.Join(dir, RunDir))
+	if err == nil {
+		r.Schema = 0 // a migration may raise it
+	}
+	return r, err
+}
+
+func readBaseline(dir string) (any, error) {
+	b, err := results.LoadBaselines(filepath.Join(dir, baselineFile), false)
+	if err != nil {
+		return nil, err
+	}
+	return b.Entries, nil
+}
+
+func readPlan(name string) func(dir string) (any, error) {
+	return func(dir string) (any, error) {
+		b, err := os.ReadFile(filepath.Join(dir, name))
+		if err != nil {
+			return nil, err
+		}
+		return scenarios.ReadPlan(name, b)
+	}
+}
+
+func readKnown(dir string) (any, error) {
+	names := []string{"drawn"}
+	for _, s := range scenarios.All() {
+		names = append(names, s.Name)
+	}
+	list, err := ci.ReadKnown(filepath.Join(dir, KnownFile), names, ci.Judges())
+	for i := range list {
+		list[i].File = filepath.Base(list[i].File)
+	}
+	return list, err
+}
+
+// readHistory returns the sweeps as ReadHistory sums them up, and every row that the database holds afterwards. Only the
+// build that began a sweep resumes it, so no reader of ours returns an older build's rows. A migration that renames a table
+// or a column must map it back here.
+func readHistory(dir string) (any, error) {
+	dir = filepath.Join(dir, SweepDir)
+	sweeps, err := search.ReadHistory(dir)
+	if err != nil {
+		return nil, err
+	}
+	db, err := sql.Open("sqlite", "file:"+filepath.Join(dir, search.HistoryName)) // package search registers the driver
+	if err != nil {
+		return nil, err
+	}
+	defer db.Close()
+	all := map[string]any{"sweeps": sweeps}
+	for table, order := range map[string]string{"sweep": "id", "run": "sweep, number", "feature": "hash", "session": "rowid", "moment": "sweep, name"} {
+		rows, err := readRows(db, "SELECT * FROM "+table+" ORDER BY "+order)
+		if err != nil {
+			return nil, err
+		}
+		for _, row := range rows {
+			if recipe, ok := row["recipe"].(string); ok {
+				if row["parsed recipe"], err = search.ParseRecipe(recipe); err != nil {
+					return nil, err
+				}
+			}
+		}
+		all["table "+table] = rows
+	}
+	return all, nil
+}
+
+func readRows(db *sql.DB, query string) (all []map[string]any, err error) {
+	rows, err := db.Query(query)
+	if err != nil {
+		return nil, err
+	}
+	defer rows.Close()
+	columns, err := rows.Columns()
+	if err != nil {
+		return nil, err
+	}
+	for rows.Next() {
+		cells := make([]any, len(columns))
+		for i := range cells {
+			cells[i] = new(any)
+		}
+		if err := rows.Scan(cells...); err != nil {
+			return nil, err
+		}
+		row := map[string]any{}
+		for i, name := range columns {
+			row[name] = *cells[i].(*any)
+		}
+		all = append(all, row)
+	}
+	return all, rows.Err()
+}
+
+// readRecording plays the recorded inputs to a process that only notes them.
+func readRecording(dir string) (any, error) {
+	b, err := os.ReadFile(filepath.Join(dir, RunDir, fmt.Sprintf("host-%d.recording", RecordedHost)))
+	if err != nil {
+		return nil, err
+	}
+	rec := new(sim.Recording)
+	if err := rec.UnmarshalBinary(b); err != nil {
+		return nil, err
+	}
+	var inputs []map[string]any
+	err = play(rec, func(now step.Now, in step.Input) {
+		input := reflect.ValueOf(in).Elem() // Interface copies it: the player may reuse the original
+		inputs = append(inputs, map[string]any{"now": now, input.Type().Name(): input.Interface()})
+	})
+	return map[string]any{"host": rec.Host, "digest": rec.Digest, "count": rec.Len(), "inputs": inputs}, err
+}
+
+// listener is a process without effects.
+type listener func(step.Now, step.Input)
+
+func (l listener) Step(now step.Now, in step.Input, _ *step.Effects) { l(now, in) }
+func (listener) Inspect(string) []byte                               { return nil }
+
+func play(rec *sim.Recording, l listener) error {
+	_, _, err := sim.ReplayHost(rec, func(uint32) sim.Process { return l })
+	return err
+}

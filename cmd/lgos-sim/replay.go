@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"os"
+	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -28,31 +30,39 @@ func newReplay() *cobra.Command {
 	f := &replayFlags{}
 	cmd := &cobra.Command{
 		Use:   "replay RUN",
-		Short: "Carry a run out again and compare it with its record",
-		Long: `replay carries a run out again. With a record it exits 0 on the same digest and verdicts, and 1 on
-others, naming the first event that differs. --until stops after an event and prints what its host
-holds. --host replays one recorded host alone (run --record H keeps its inputs).`,
+		Short: "Repeat a run and compare it with its record",
+		Long: `replay repeats a run. RUN is a record, its folder, a plan file, or NAME@SEED.
+
+With a record, replay exits 0 if the digest and the verdicts are the same, and 1 if they differ. It
+then prints the first event that differs and the cause. If the node has changed since the record was
+written, it names the commit that reproduces the record. Without a record, it exits as run does.
+
+--until stops after an event and prints the state of its host. --host replays one host alone, from
+the inputs that run --record saved. If none were saved, replay first repeats the run to record them.`,
+		Example: `  lgos-sim replay results/runs/partition-heal-7
+  lgos-sim replay results/runs/partition-heal-7 --host 17
+  lgos-sim replay partition-heal@7 --nodes 60 --until 36.000000000s/17/4411`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error { return f.run(cmd, args[0]) },
 	}
 	cmd.Flags().StringVar(&f.until, "until", "", "stop after `EVENT` and print its host's state, heads and queues")
-	cmd.Flags().UintVar(&f.host, "host", 0, "replay this recorded host alone; with --until, print this host's state")
-	cmd.Flags().StringVar(&f.device, "device", "cpu", "what computes jobs: cpu, webgpu or auto")
+	cmd.Flags().UintVar(&f.host, "host", 0, "replay only this `HOST`; with --until, print its state")
+	cmd.Flags().StringVar(&f.device, "device", "cpu", "device for compute jobs: cpu, webgpu or auto")
 	cmd.Flags().IntVar(&f.workers, "workers", 0, workersUsage)
-	cmd.Flags().IntVar(&f.nodes, "nodes", 0, "nodes, for NAME@SEED")
-	cmd.Flags().StringArrayVar(&f.set, "set", nil, "set `KEY=VALUE`, for NAME@SEED")
+	cmd.Flags().IntVar(&f.nodes, "nodes", 0, "number of nodes, if RUN is NAME@SEED")
+	cmd.Flags().StringArrayVar(&f.set, "set", nil, "set `KEY=VALUE` of the scenario, if RUN is NAME@SEED")
 	return cmd
 }
 
-// settings are those of a replay; what a plan fixes cannot be given.
+// settings returns the settings of a replay. Flags cannot override what a plan fixes.
 func (f *replayFlags) settings(t *target) (scenarios.Settings, error) {
 	if t.plan != nil && (f.nodes != 0 || len(f.set) > 0) {
-		return scenarios.Settings{}, fmt.Errorf("the plan fixes nodes and settings: leave --nodes and --set away")
+		return scenarios.Settings{}, fmt.Errorf("the plan fixes nodes and settings: remove --nodes and --set")
 	}
 	set, err := parseSet(f.set)
 	out := scenarios.Settings{Nodes: f.nodes, Set: set, Device: f.device, Workers: f.workers}
 	if t.record != nil {
-		out.Limits.MaxEvents = t.record.Bound // what ended the run by a count ends it there again
+		out.Limits.MaxEvents = t.record.Bound // a run that --max-events ended stops at the same event
 	}
 	return out, firstError(err, checkWorkers(out))
 }
@@ -96,7 +106,7 @@ func (f *replayFlags) run(cmd *cobra.Command, arg string) error {
 	return compare(p, t, o)
 }
 
-// compare holds a replay to its record.
+// compare checks a replay against its record.
 func compare(p *printer, t *target, o *scenarios.Outcome) error {
 	was, is := t.record, &o.Record
 	for _, d := range [][3]string{
@@ -111,18 +121,20 @@ func compare(p *printer, t *target, o *scenarios.Outcome) error {
 		}
 	}
 	if !was.Repeatable() {
-		return comparePrefix(p, was, is)
+		return comparePrefix(p, t, is)
 	}
 	if was.Digest != is.Digest {
 		p.row("digest  ", "the record says "+was.Digest)
 		if err := firstDifference(p, t, o); err != nil {
 			return err
 		}
-		return exit{exitFail, "the replay came to another digest"}
+		printCause(p, t, nodeChanged)
+		return exit{exitFail, "the digest of the replay differs from the record"}
 	}
 	for _, v := range was.Verdicts {
 		now, ok := is.Verdict(v.Checker)
 		if !ok || now.Outcome != v.Outcome {
+			printCause(p, t, checkersChanged)
 			return exit{exitFail, fmt.Sprintf("same digest, but %s said %s and now says %q", v.Checker, v.Outcome, now.Outcome)}
 		}
 	}
@@ -130,23 +142,31 @@ func compare(p *printer, t *target, o *scenarios.Outcome) error {
 	return nil
 }
 
-// comparePrefix compares what a run that was cut short had come to.
-func comparePrefix(p *printer, was, is *results.Record) error {
-	for i, c := range was.Checkpoints {
-		if i >= len(is.Checkpoints) || is.Checkpoints[i] != c {
-			return exit{exitFail, fmt.Sprintf("the replay differs in the virtual second that ends at %s", results.Span(c.At))}
-		}
+// comparePrefix compares a replay with a record that was cut short, up to the point where the record ends.
+func comparePrefix(p *printer, t *target, is *results.Record) error {
+	was := t.record
+	if at, differs := firstDifferingSecond(was.Checkpoints, is.Checkpoints); differs {
+		printCause(p, t, nodeChanged)
+		return exit{exitFail, fmt.Sprintf("the replay differs in the virtual second that ends at %s", results.Span(at))}
 	}
 	p.row("same    ", fmt.Sprintf("digests up to %s, where the recorded run was cut short (%s)", results.Span(was.Virtual), was.Cut))
 	return nil
 }
 
-func firstDifference(p *printer, t *target, o *scenarios.Outcome) error {
-	for i, c := range t.record.Checkpoints {
-		if i >= len(o.Record.Checkpoints) || o.Record.Checkpoints[i] != c {
-			p.row("differs ", fmt.Sprintf("first in the virtual second that ends at %s", results.Span(c.At)))
-			break
+// firstDifferingSecond returns the time of the first recorded checkpoint that a replay lacks or has with another digest.
+func firstDifferingSecond(recorded, replayed []results.Checkpoint) (at results.Seconds, differs bool) {
+	for i, c := range recorded {
+		if i >= len(replayed) || replayed[i] != c {
+			return c.At, true
 		}
+	}
+	return 0, false
+}
+
+// firstDifference prints where a replay first differs from its record.
+func firstDifference(p *printer, t *target, o *scenarios.Outcome) error {
+	if at, differs := firstDifferingSecond(t.record.Checkpoints, o.Record.Checkpoints); differs {
+		p.row("differs ", fmt.Sprintf("first in the virtual second that ends at %s", results.Span(at)))
 	}
 	old, err := loadHashes(t.dir)
 	if err != nil || len(old.List) == 0 {
@@ -154,7 +174,7 @@ func firstDifference(p *printer, t *target, o *scenarios.Outcome) error {
 	}
 	h, ok := old.FirstDifference(o.Result.EventHashes)
 	if !ok {
-		p.row("differs ", "in events between those whose hashes were kept")
+		p.row("differs ", "at an event whose hash "+hashesName+" does not keep")
 		return nil
 	}
 	text := fmt.Sprintf("first at event %s of host %d", h.Key, h.Host)
@@ -167,7 +187,7 @@ func firstDifference(p *printer, t *target, o *scenarios.Outcome) error {
 
 func describeCommit(b results.Build) string {
 	if b.Dirty {
-		return b.Commit + " with changes"
+		return b.Commit + " with uncommitted changes"
 	}
 	if b.Commit == "" {
 		return "an unknown commit"
@@ -179,7 +199,7 @@ func describeDevice(d results.Device) string {
 	return strings.Join(strings.Fields(d.Name+" "+d.Adapter+" "+d.Driver), " ")
 }
 
-// look stops after an event and prints its host.
+// look stops after an event and prints the state of its host.
 func (f *replayFlags) look(cmd *cobra.Command, t *target, set scenarios.Settings) error {
 	key, err := parseEvent(f.until)
 	if err != nil {
@@ -199,18 +219,36 @@ func (f *replayFlags) look(cmd *cobra.Command, t *target, set scenarios.Settings
 	if err != nil {
 		return err
 	}
+	if t.record != nil {
+		passed := t.record.Checkpoints
+		if i := slices.IndexFunc(passed, func(c results.Checkpoint) bool { return time.Duration(c.At) >= key.At }); i >= 0 {
+			passed = passed[:i]
+		}
+		warnIfDiverged(printerOf(cmd), t, passed, o, "--until", shellWord(f.until))
+	}
 	if tracer.Lines() > 0 {
 		scenarios.Look(cmd.OutOrStdout(), o.World, host)
 		return nil
 	}
 	if host = cmp.Or(host, key.Src); host != 0 {
-		fmt.Fprintf(cmd.OutOrStdout(), "no event has the key %s; the world as it stood then:\n", key)
+		fmt.Fprintf(cmd.OutOrStdout(), "no event has the key %s; the state at that time:\n", key)
 		scenarios.Look(cmd.OutOrStdout(), o.World, host)
 	}
 	return exit{exitFail, fmt.Sprintf("--until %s: no event of a host has this key", f.until)}
 }
 
-// parseEvent takes an event's identity, KEY.INDEX, or its step's key alone.
+// warnIfDiverged reports whether a replay differs from the given checkpoints of its record. If so, it warns that what is
+// printed next is not from the recorded run.
+func warnIfDiverged(p *printer, t *target, recorded []results.Checkpoint, o *scenarios.Outcome, flags ...string) bool {
+	at, differs := firstDifferingSecond(recorded, o.Record.Checkpoints)
+	if differs {
+		p.row("differs ", fmt.Sprintf("from the record, first in the virtual second that ends at %s: what follows is not the recorded run", results.Span(at)))
+		printCause(p, t, nodeChanged, flags...)
+	}
+	return differs
+}
+
+// parseEvent parses an event's id, KEY.INDEX, or only the key of its step.
 func parseEvent(s string) (sim.Key, error) {
 	if i := strings.LastIndexByte(s, '.'); i > strings.LastIndexByte(s, '/') {
 		if _, err := strconv.Atoi(s[i+1:]); err == nil {
@@ -224,20 +262,25 @@ func parseEvent(s string) (sim.Key, error) {
 	return k, nil
 }
 
-// alone replays one host from its recorded inputs. Where no recording lies beside the record, the run is made again to
-// get one.
+// alone replays one host from its recorded inputs. If the record's folder has no recording of the host, it repeats the run
+// to make one.
 func (f *replayFlags) alone(cmd *cobra.Command, t *target, set scenarios.Settings) error {
-	host, w := sim.HostID(f.host), cmd.OutOrStdout()
+	host, p := sim.HostID(f.host), printerOf(cmd)
+	flags := []string{"--host", strconv.Itoa(int(host))}
+	plan, dir := t.plan, t.dir
+	if _, err := os.Stat(filepath.Join(dir, results.FileName)); err == nil && t.record == nil {
+		dir = "" // the recordings there are of another run, as beside a shrunk plan
+	}
 	var rec *sim.Recording
-	plan := t.plan
-	if t.dir != "" {
-		r, err := loadRecording(t.dir, host)
+	if dir != "" {
+		r, err := loadRecording(dir, host)
 		if err != nil && !os.IsNotExist(err) {
 			return err
 		}
 		rec = r
 	}
-	if rec == nil {
+	stored := rec != nil
+	if !stored {
 		set.Record = []sim.HostID{host}
 		o, err := t.run(set)
 		if err != nil {
@@ -246,8 +289,9 @@ func (f *replayFlags) alone(cmd *cobra.Command, t *target, set scenarios.Setting
 		if rec = o.Result.Recordings[host]; rec == nil {
 			return fmt.Errorf("the run left no recording of host %d", host)
 		}
-		if t.dir != "" {
-			if err := saveRecording(t.dir, rec); err != nil {
+		// A recording of a run that differs must not be saved: the record's own build would later take it for its own.
+		if diverged := t.record != nil && warnIfDiverged(p, t, t.record.Checkpoints, o, flags...); dir != "" && !diverged {
+			if err := saveRecording(dir, rec); err != nil {
 				return err
 			}
 		}
@@ -259,12 +303,17 @@ func (f *replayFlags) alone(cmd *cobra.Command, t *target, set scenarios.Setting
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(w, "host %d recorded %s\nhost %d replayed %s\n", host, rec.Digest, host, digest)
-	if digest != rec.Digest {
-		if differs != "" {
-			fmt.Fprintf(w, "first differing event: %s\n", differs)
-		}
-		return exit{exitFail, "the host alone came to another digest"}
+	fmt.Fprintf(p, "host %d recorded %s\nhost %d replayed %s\n", host, rec.Digest, host, digest)
+	if digest == rec.Digest {
+		return nil
 	}
-	return nil
+	if differs != "" {
+		fmt.Fprintf(p, "first differing event: %s\n", differs)
+	}
+	if stored {
+		printCause(p, t, nodeChanged, flags...)
+	} else {
+		p.row("cause   ", "nondeterminism: this build has just made the recording, and the host acted differently on the same inputs.")
+	}
+	return exit{exitFail, fmt.Sprintf("the digest of host %d differs from its recording", host)}
 }

@@ -15,8 +15,11 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Beside a record lie the digests after single events, by which a replay finds the first that differs, and the recorded
-// inputs of single hosts.
+// A record's folder also holds two kinds of files: event hashes, with which a replay finds the first event that differs,
+// and the recorded inputs of single hosts.
+//
+// The event hashes are gzip of hashesMagic, the stride (8 bytes), and 28 bytes for each event: its time (8), source (4),
+// number (4), host (4) and hash (8). Integers are big endian.
 const (
 	hashesName   = "events.gz"
 	hashesMagic  = "lgos-sim events 1\n"
@@ -24,7 +27,7 @@ const (
 	recordingFmt = "host-%d.recording"
 )
 
-// saveHashes thins the hashes to what is kept on disk, 28 bytes each.
+// saveHashes writes the event hashes. It doubles the stride until about hashesKept of them are left.
 func saveHashes(dir string, e sim.EventHashes) error {
 	stride, step := e.Stride, 1
 	for len(e.List)/step > hashesKept {
@@ -52,7 +55,7 @@ func saveHashes(dir string, e sim.EventHashes) error {
 	return results.WriteFile(filepath.Join(dir, hashesName), b.Bytes())
 }
 
-// loadHashes reads them back; a record without them gives none.
+// loadHashes reads the event hashes. A missing file gives an empty list.
 func loadHashes(dir string) (sim.EventHashes, error) {
 	var e sim.EventHashes
 	file := filepath.Join(dir, hashesName)
@@ -63,7 +66,7 @@ func loadHashes(dir string) (sim.EventHashes, error) {
 	if err != nil {
 		return e, err
 	}
-	damaged := fmt.Errorf("%s is damaged: delete it, and the replay says less", file)
+	damaged := fmt.Errorf("%s is damaged: delete it; replay then finds the first second that differs, but not the first event", file)
 	z, err := gzip.NewReader(bytes.NewReader(b))
 	if err != nil {
 		return e, damaged

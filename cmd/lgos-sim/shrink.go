@@ -3,12 +3,10 @@
 package main
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"time"
 
@@ -78,19 +76,10 @@ func (f *shrinkFlags) run(cmd *cobra.Command, arg string) error {
 		}
 	}
 	name := fmt.Sprintf("%s-%d", t.plan.Scenario.Name, t.plan.Settings.Seed)
-	if f.out == "" {
-		dir := cmp.Or(t.dir, filepath.Join(runsDir, name))
-		if f.out = filepath.Join(dir, shrunkName); isRunFile(f.out, arg, t) { // a shrunk plan is shrunk further
-			f.out = filepath.Join(dir, "shrunk-again.yaml")
-		}
-	}
-	for _, o := range [][2]string{{"--out", f.out}, {"--json", f.json}} {
-		if isRunFile(o[1], arg, t) {
-			return fmt.Errorf("%s %s would overwrite the run that is being shrunk: name another file", o[0], o[1])
-		}
-		if info, err := os.Stat(o[1]); err == nil && info.IsDir() {
-			return fmt.Errorf("%s %s is a folder: name a file", o[0], o[1])
-		}
+	if f.out == "" && t.dir != "" {
+		f.out = filepath.Join(t.dir, shrunkName)
+	} else if f.out == "" {
+		f.out = filepath.Join(runsDir, name, shrunkName)
 	}
 	w := cmd.OutOrStdout()
 	f.Context, f.Was = cmd.Context(), t.record
@@ -133,23 +122,6 @@ func (f *shrinkFlags) run(cmd *cobra.Command, arg string) error {
 	}
 	fmt.Fprintln(p, "replay  lgos-sim replay "+f.out)
 	return nil
-}
-
-// isRunFile reports whether file is one of those that the argument RUN is read from.
-func isRunFile(file, arg string, t *target) bool {
-	info, err := os.Stat(file)
-	if err != nil {
-		return false
-	}
-	scenario, _, _ := splitSeed(arg)
-	inputs := []string{arg, scenario}
-	if t.record != nil {
-		inputs = append(inputs, filepath.Join(t.dir, results.FileName), filepath.Join(t.dir, filepath.Base(t.record.Plan.Name)))
-	}
-	return slices.ContainsFunc(inputs, func(input string) bool {
-		other, err := os.Stat(input)
-		return err == nil && !other.IsDir() && os.SameFile(info, other)
-	})
 }
 
 func writeInto(file string, b []byte) error {

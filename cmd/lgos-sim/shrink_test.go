@@ -50,9 +50,6 @@ func TestShrink(t *testing.T) {
 	if _, err := os.Stat(filepath.Join(dir, shrunkName)); err != nil {
 		t.Error(err)
 	}
-	if text := must(t, "shrink", filepath.Join(dir, shrunkName), "--tries", "6"); !strings.Contains(text, "shrunk-again.yaml") {
-		t.Errorf("shrinking a shrunk plan overwrites it:\n%s", text)
-	}
 	for _, c := range []struct {
 		args []string
 		code int
@@ -64,12 +61,9 @@ func TestShrink(t *testing.T) {
 		{[]string{"canary@1", "--tries", "0"}, exitUsage, "--tries 0"},
 		{[]string{"canary@1", "--tries", "4"}, exitUsage, "too few"},
 		{[]string{dir, "--nodes", "9"}, exitUsage, "the plan fixes nodes"},
-		{[]string{dir, "--out", filepath.Join(dir, results.PlanName)}, exitUsage, "would overwrite"},
-		{[]string{dir, "--json", filepath.Join(dir, results.FileName)}, exitUsage, "would overwrite"},
-		{[]string{dir, "--out", dir}, exitUsage, "is a folder"},
 		{[]string{"nowhere"}, exitUsage, "is no run"},
 	} {
-		if code, _, errs := command(t, append([]string{"shrink"}, c.args...)...); code != c.code || !strings.Contains(strings.Join(strings.Fields(errs), " "), c.want) {
+		if code, _, errs := command(t, append([]string{"shrink"}, c.args...)...); code != c.code || !strings.Contains(errs, c.want) {
 			t.Errorf("shrink %s: exit %d, %q; want %d, %q", strings.Join(c.args, " "), code, errs, c.code, c.want)
 		}
 	}

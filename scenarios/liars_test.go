@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/rotation"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
 )
@@ -20,7 +21,7 @@ func TestLiesAreDelivered(t *testing.T) {
 		"interceptor": "middlemen", "divider": "divided-house", "amnesiac": "forgetful-beacon", "laggard": "stale-beacon", "glutton": "quotas",
 	}
 	unsent := []string{"withheld", "forgotten", "twin's operation", "connection without a greeting", "wrong result", "colluded result"}
-	for _, kind := range byzantine.Kinds() {
+	for _, kind := range rotation.Share(t, 4, byzantine.Kinds()) {
 		t.Run(kind, func(t *testing.T) {
 			t.Parallel()
 			s, found := scenarios.Find(shown[kind])

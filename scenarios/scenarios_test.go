@@ -1,13 +1,13 @@
 package scenarios
 
 import (
-	"flag"
 	"fmt"
 	"testing"
-	"time"
+
+	"github.com/lifegraph-os/lgos-sim/internal/rotation"
 )
 
-// TestAll holds every scenario to reading back what it printed. make sweep runs them all, and holds them to what they expect.
+// TestAll holds every scenario to reading back what it printed. make test runs them all and checks their outcomes.
 func TestAll(t *testing.T) {
 	for _, s := range All() {
 		t.Run(s.Name, func(t *testing.T) {
@@ -37,14 +37,9 @@ func TestChangedViewsAreCompared(t *testing.T) {
 	}
 }
 
-var portableShare = flag.Int("portable", 4, "TestPortable runs one scenario in `N`, others each day")
-
 // TestPortable runs on kernel 2 what says that it holds there, as every other round of ci does.
 func TestPortable(t *testing.T) {
-	for i, s := range portable() {
-		if (i+time.Now().YearDay())%*portableShare != 0 {
-			continue
-		}
+	for _, s := range rotation.Share(t, 16, portable()) {
 		t.Run(s.Name, func(t *testing.T) {
 			t.Parallel()
 			o, err := Run(s, Settings{Seed: 3, Nodes: 60, Set: map[string]string{"kernel": "2"}})

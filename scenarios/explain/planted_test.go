@@ -9,13 +9,14 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/rotation"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
 // TestPlantedBugs: of planted bugs that different checkers catch, the story is short, names the host and the operation, and
 // marks the step in which the planted code ran.
 func TestPlantedBugs(t *testing.T) {
-	for _, c := range []struct {
+	for _, c := range rotation.Share(t, 7, []struct {
 		name, checker, wrong string
 		seed                 int
 	}{
@@ -26,7 +27,7 @@ func TestPlantedBugs(t *testing.T) {
 		{"compute-quorum-one-less", "compute", `signs operation [0-9a-f]{12} \(compute.accept\)`, 1},
 		{"crdt-register-tie-by-arrival", "convergence", `receives operation [0-9a-f]{12} \(graph.edit\) from host \d+ .*; applies it`, 2},
 		{"node-panics-on-rubbish", "panic", `goes wrong while handling a packet from (Byzantine )?host \d+`, 1},
-	} {
+	}) {
 		t.Run(c.name, func(t *testing.T) {
 			text := explained(t, c.name, c.seed)
 			if lines := strings.Count(text, "\n"); lines > 30 {

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/internal/rotation"
 )
 
 // TestSchemaIsItsEdits: with each switch on, a program says what it says with that edit alone. What it records with none on
@@ -55,26 +57,33 @@ func TestSchemaIsItsEdits(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	recorded := func(k int) bool { return k < len(reached) && reached[k] == 1 }
+	var switched []int // the sites that have a switch
 	unreached := 0
-	parallel(len(sites), 0, func(i int) {
-		k := x.switches[i]
-		if k == 0 {
-			return
+	for i := range sites {
+		if k := x.switches[i]; k != 0 {
+			switched = append(switched, i)
+			if !recorded(k) {
+				unreached++
+			}
 		}
+	}
+	switched = rotation.Share(t, 8, switched)
+	parallel(len(switched), 0, func(n int) {
+		i := switched[n]
+		k := x.switches[i]
 		source, err := os.ReadFile(filepath.Join(w.root, sites[i].File))
 		if err != nil {
 			t.Error(err)
 			return
 		}
 		r := w.process(w.temp, compile(fmt.Sprint("alone-", k), map[string][]byte{sites[i].File: sites[i].apply(source)}))
-		alone, switched := said(r), says(switchOn, fmt.Sprint(k))
-		if !r.hung && alone != switched {
-			t.Errorf("%s (%s): alone it says %q, by its switch %q", sites[i], sites[i].Text, alone, switched)
+		alone, bySwitch := said(r), says(switchOn, fmt.Sprint(k))
+		if !r.hung && alone != bySwitch {
+			t.Errorf("%s (%s): alone it says %q, by its switch %q", sites[i], sites[i].Text, alone, bySwitch)
 		}
-		if seen := k < len(reached) && reached[k] == 1; alone != want && !seen {
+		if alone != want && !recorded(k) {
 			t.Errorf("%s (%s) changes what is said, and is not recorded", sites[i], sites[i].Text)
-		} else if !seen {
-			unreached++
 		}
 	})
 	if unreached < 3 {

@@ -161,7 +161,7 @@ func (w workshop) lacks(what string) string {
 		if runtime.GOOS != "linux" || runtime.GOARCH != "amd64" {
 			return fmt.Sprintf("%s/%s runs no 386", runtime.GOOS, runtime.GOARCH)
 		}
-	case "node":
+	case "js":
 		if _, err := exec.LookPath("node"); err != nil {
 			return "no Node.js is installed"
 		}

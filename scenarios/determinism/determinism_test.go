@@ -11,6 +11,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -24,6 +25,11 @@ import (
 
 var nodes = flag.Int("nodes", small, "`N` nodes in the runs that are compared; under -race and in the browser never more than 60")
 
+// otherBuilds are compared with the native one. Each takes a compilation of its own, so make test picks one.
+var otherBuilds = []string{"js", "wasip1", "386", "race", "unoptimised"}
+
+var only = flag.String("build", "", "compare only this `BUILD` with the native one: "+strings.Join(otherBuilds, ", "))
+
 const (
 	name  = "partition-heal"
 	seed  = 7
@@ -33,6 +39,9 @@ const (
 
 // TestOneDigest runs a scenario built and carried out in every way that there is, and prints a table.
 func TestOneDigest(t *testing.T) {
+	if *only != "" && !slices.Contains(otherBuilds, *only) {
+		t.Fatalf("-build %s: want one of %s", *only, strings.Join(otherBuilds, ", "))
+	}
 	w := newWorkshop(t)
 	var table table
 	native := w.build("native", nil)
@@ -59,36 +68,45 @@ func TestOneDigest(t *testing.T) {
 	add("a store of operations a node", *nodes, want, w.exec(nil, with(native, run(*nodes, "private", "--set", "store=private"))...))
 	add("containers poisoned after use", *nodes, want, w.exec(nil, with(native, run(*nodes, "poison", "--poison"))...))
 
-	// Compilers that order, inline and allocate otherwise, from the record and the plan that the first build left.
-	plain := w.build("plain", nil, "-gcflags=github.com/lifegraph-os/lgos-sim/...=-N -l")
-	replayed := w.exec(nil, plain, "replay", "one")
-	add("not optimised, from record and plan", *nodes, want, replayed)
-	if !strings.Contains(replayed.text, "digest and verdicts as recorded") {
-		t.Errorf("the replay does not say that it came to the same:\n%s", replayed.text)
-	}
-	if why := w.lacks("386"); why != "" {
-		table.leftOut("linux/386", why)
-	} else if x386 := w.build("x386", []string{"GOARCH=386", "CGO_ENABLED=0"}); errors.Is(exec.Command(x386, "version").Run(), syscall.ENOEXEC) {
-		table.leftOut("linux/386", "this kernel runs no programs of 32 bits")
-	} else {
-		add("linux/386", *nodes, want, w.exec(nil, with(x386, run(*nodes, "x386"))...))
-	}
-	wasi := w.build("wasi", []string{"GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0"}, "-ldflags=-s -w")
-	add("wasip1/wasm under wazero", *nodes, want, w.wasi(wasi, run(*nodes, "/wasi")...))
-
 	few, wantFew := "one", want
 	if *nodes != small {
 		few = "few"
 		wantFew = digestOf(w.exec(nil, with(native, run(small, few, "--record", strconv.Itoa(alone)))...).text)
 	}
-	if why := w.lacks("race"); why != "" {
-		table.leftOut("-race", why)
-	} else {
+	// selected reports whether a build is to be tested, and lists it as left out if not.
+	selected := func(build string) bool {
+		why := w.lacks(build)
+		if *only != "" && *only != build {
+			why = "-build " + *only
+		}
+		if why != "" {
+			table.leftOut(build, why)
+		}
+		return why == ""
+	}
+	if selected("unoptimised") { // orders, inlines and allocates differently; replays the record that the first build left
+		plain := w.build("plain", nil, "-gcflags=github.com/lifegraph-os/lgos-sim/...=-N -l")
+		replayed := w.exec(nil, plain, "replay", "one")
+		add("not optimised, from record and plan", *nodes, want, replayed)
+		if !strings.Contains(replayed.text, "digest and verdicts as recorded") {
+			t.Errorf("the replay does not say that it came to the same:\n%s", replayed.text)
+		}
+	}
+	if selected("386") {
+		if x386 := w.build("x386", []string{"GOARCH=386", "CGO_ENABLED=0"}); errors.Is(exec.Command(x386, "version").Run(), syscall.ENOEXEC) {
+			table.leftOut("386", "this kernel runs no 32-bit programs")
+		} else {
+			add("linux/386", *nodes, want, w.exec(nil, with(x386, run(*nodes, "x386"))...))
+		}
+	}
+	if selected("wasip1") {
+		wasi := w.build("wasi", []string{"GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0"}, "-ldflags=-s -w")
+		add("wasip1/wasm under wazero", *nodes, want, w.wasi(wasi, run(*nodes, "/wasi")...))
+	}
+	if selected("race") {
 		add("-race, window engine", small, wantFew, w.exec(cores(2), with(w.build("race", nil, "-race"), run(small, "race", "--workers", "2"))...))
 	}
-	if why := w.lacks("node"); why != "" {
-		table.leftOut("js/wasm under Node", why)
-	} else {
+	if selected("js") {
 		js := w.build("js.wasm", []string{"GOOS=js", "GOARCH=wasm", "CGO_ENABLED=0"}, "-ldflags=-s -w")
 		add("js/wasm under Node", small, wantFew, w.browser(js, run(small, "js")...))
 		w.oneHost(&table, js, few)

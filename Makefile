@@ -1,4 +1,4 @@
-# lgos-sim: simulate thousands of LGOS nodes, break them on purpose, and judge what happened. `make` lists the targets.
+# lgos-sim: simulate thousands of LGOS nodes, break them on purpose, and check what happened. `make` lists the targets.
 SIM   = bin/lgos-sim
 NODES ?= 1000
 SEEDS ?= 1..50
@@ -9,27 +9,24 @@ FUZZ  ?= 60s
 SAMPLE ?= 200
 DATA  = $(or $(LGOS_DATA),../shared/data)
 
-.PHONY: help run test check cross sweep twice soak mutants coverage operators fuzz bench report setup build clean
+.PHONY: help run test test-all check dist cross cross-js cross-wasip1 cross-386 cross-nocgo sweep twice soak mutants coverage operators fuzz bench report setup build clean
 
 help: ## list the targets
-	@grep -hE '^[a-z]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{ printf "  make %-9s %s\n", $$1, $$2 }'
-	@echo '  GPU=off switches everything off that needs a Vulkan driver or ONNX Runtime, BROWSER=off what needs Chromium'
+	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{ printf "  make %-9s %s\n", $$1, $$2 }'
+	@echo '  GPU=off leaves out what needs a Vulkan driver or ONNX Runtime, and BROWSER=off what needs Chromium'
 
 run: ## simulate all-at-once at NODES=1000 and leave a report in results/runs/latest
 	@scripts/setup.sh --soft
 	@$(MAKE) --no-print-directory build
 	$(SIM) run all-at-once --nodes $(NODES) --device auto --out results/runs/latest
 
-test mutants: export GOGC ?= 400
+test test-all mutants: export GOGC ?= 400
 
-test: ## everything that CI runs (needs a Vulkan driver and ONNX Runtime, or GPU=off, and Chromium, or BROWSER=off)
-	@scripts/setup.sh
-	@scripts/gun.sh
-	@$(MAKE) --no-print-directory check
-	go test -timeout 40m $$(go list ./... | grep -v '/scenarios/determinism$$')
-	go test -timeout 40m -v ./scenarios/determinism
-	@$(MAKE) --no-print-directory cross sweep
-	@$(MAKE) --no-print-directory mutants SHARE=31
+test: ## what CI runs, within 10 minutes: all tests and scenarios, and a share of the slow checks (STAGES='lint unit' picks some)
+	@scripts/test.sh short
+
+test-all: ## make test with every slow test table, every cross-process digest, every build and more mutants
+	@scripts/test.sh all
 
 # The commit is stamped here too, for go build leaves it out under -buildvcs=false.
 STAMP = $(shell c=$$(git rev-parse HEAD 2>/dev/null) && { [ -z "$$(git status --porcelain)" ] || c=$$c-dirty; echo $$c; })
@@ -46,40 +43,48 @@ check: ## gofmt, vet, staticcheck, and the peers' benchmark module
 	go tool staticcheck ./...
 	if [ -e sim/bench/go.mod ]; then cd sim/bench && go vet ./...; fi
 
-cross: ## build for the browser, for WASI, for 32 bits and without cgo
-	GOOS=js GOARCH=wasm go build -o /dev/null ./cmd/lgos-sim
-	GOOS=wasip1 GOARCH=wasm go build -o /dev/null ./cmd/lgos-sim
+dist: ## pack the command and ONNX Runtime into an archive in dist/
+	@scripts/dist.sh
+
+cross: cross-js cross-wasip1 cross-386 cross-nocgo ## build for the browser, for WASI, for 32 bits and without cgo
+
+cross-js cross-wasip1:
+	GOOS=$(@:cross-%=%) GOARCH=wasm go build -o /dev/null ./cmd/lgos-sim
+
+cross-386:
 	GOARCH=386 go build -o /dev/null ./cmd/lgos-sim
+
+cross-nocgo:
 	CGO_ENABLED=0 go build ./...
 
-sweep: build ## every scenario at a small size, in two processes, one for each engine, that must agree and go as expected
+sweep: build ## run every scenario at 60 nodes on both engines: the digests must agree and the outcomes be as expected
 	scripts/each.sh twice 60 --seed 1 --judge
 
 twice: build ## one scenario in two processes: the same digest (NAME=partition-heal)
 	$(SIM) twice $(or $(NAME),partition-heal) --nodes $(NODES) --seed 7
 
-soak: build ## every scenario at 60 nodes over SEEDS=1..50, DRAWS=200 drawn ones, one digest from every build at NODES=1000, property tests at CHECKS=5000, rights on HISTORIES=1000000
+soak: build ## every scenario at 60 nodes over SEEDS=1..50, DRAWS=200 generated ones, one digest from every build at NODES=1000, property tests at CHECKS=5000, rights on HISTORIES=1000000
 	go test -v -timeout 2h ./scenarios/determinism -args -nodes $(NODES)
 	scripts/each.sh run 60 --seeds $(SEEDS) --out results/runs/each
-	go test -timeout 2h ./scenarios -run 'TestPortable$$' -args -portable 1
+	go test -timeout 2h ./scenarios -run 'TestPortable$$'
 	go test -v -timeout 2h ./checkers -run 'TestAgreement$$' -args -histories $(HISTORIES)
 	LGOS_DRAWS=$(DRAWS) go test ./scenarios -run TestDraw -count=1 -timeout 2h
 	go test -count=1 -timeout 2h $$(git grep -l pgregory.net/rapid -- 'node/*_test.go' | xargs -n 1 dirname | sort -u | sed 's|^|./|') -rapid.checks=$(CHECKS)
 
-mutants: build ## plant known bugs; each must be caught by the checker named in its file (SHARE=n: one in n, another each day)
-	scripts/mutants.sh $(or $(SHARE),1)
+mutants: build ## build every mutant; the checker named in its file must catch it (SHARE=n: one in n, a different share each day)
+	scripts/mutants.sh $$(date +%j)/$(or $(SHARE),1)
 
 coverage: ## what all scenarios reach of the node, function by function; a package under 80 percent fails
 	scripts/coverage.sh 80 --seeds 1..2
 
-operators: build ## edit packages of node by chance, SAMPLE=200 edits each: tests or scenarios must notice so many percent
+operators: build ## make SAMPLE=200 random edits in each package of the node; tests or scenarios must catch most
 	$(SIM) mutants --auto node/op node/crdt node/journal node/rights --sample $(SAMPLE) --score 85 --explained checkers/mutants/auto/equivalent.yaml
 	$(SIM) mutants --auto node node/wire node/graph node/overlay node/gossip node/replica node/kernel node/compute node/app/chat --sample $(SAMPLE) --score 75 --explained checkers/mutants/auto/equivalent.yaml
 
 fuzz: ## every fuzz target for FUZZ=60s (ONLY=REGEXP picks some)
 	scripts/fuzz.sh $(FUZZ) '$(ONLY)'
 
-bench: build ## our rows of every benchmark beside the peers'
+bench: build ## run every benchmark, beside the peers
 	@mkdir -p results/runs
 	cd sim/bench && go test -count=1 -run 'TestPeers$$' -v . -args -hosts 1000,10000 -rows $(CURDIR)/results/runs/bench-peers.json
 	$(SIM) bench engine --workers 1,2 --peers results/runs/bench-peers.json --json results/runs/bench-engine.json
@@ -96,4 +101,4 @@ report: ## say where the last report is, and open it where there is a desktop
 	@[ -z "$${DISPLAY:-}$${WAYLAND_DISPLAY:-}" ] || xdg-open results/runs/latest/report.html
 
 clean: ## remove what was built, not what setup installed
-	rm -rf bin results/runs
+	rm -rf bin dist results/runs

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Tests the checkers with planted bugs: mutants.sh N takes one in N of checkers/mutants, another share each day, and compares
-# what became of them with the detections that are kept there.
+# Tests the checkers against the mutants of checkers/mutants, and compares the results with the detections recorded there.
+# mutants.sh I/N takes every N-th mutant, starting with the I-th.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-exec bin/lgos-sim mutants checkers/mutants --share "$((10#$(date +%j)))/${1:-1}" --against checkers/mutants/detections.json
+exec bin/lgos-sim mutants checkers/mutants --share "${1:-0/1}" --against checkers/mutants/detections.json

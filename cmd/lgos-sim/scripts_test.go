@@ -47,11 +47,16 @@ func TestEachScript(t *testing.T) {
 		}
 	}
 	for args, want := range map[string]string{
-		"run 60 --seeds 1..2 --out o": "run a b two-writers:8 --nodes 60 --seeds 1..2 --out o\n",
-		"twice 60 --seed 1":           "twice a b --nodes 60 --seed 1\ntwice two-writers --nodes 8 --seed 1 --set limit=1500 --set duration=4m\n",
+		"0/1 run 60 --seeds 1..2 --out o": "run a b two-writers:8 --nodes 60 --seeds 1..2 --out o\n",
+		"4/2 twice 60":                    "twice a b --nodes 60\n",
+		"4/3 twice 60":                    "twice two-writers --nodes 8 --set limit=1500 --set duration=4m\n",
+		"0/1 twice 60 --seed 1":           "twice a b --nodes 60 --seed 1\ntwice two-writers --nodes 8 --seed 1 --set limit=1500 --set duration=4m\n",
 	} {
-		out, err := exec.Command("bash", append([]string{filepath.Join(root, "scripts", "each.sh")}, strings.Fields(args)...)...).CombinedOutput()
-		if string(out) != want || (err != nil) != strings.HasPrefix(args, "twice") {
+		words := strings.Fields(args) // the share, then the arguments
+		each := exec.Command("bash", append([]string{filepath.Join(root, "scripts", "each.sh")}, words[1:]...)...)
+		each.Env = append(os.Environ(), "SHARE="+words[0])
+		out, err := each.CombinedOutput()
+		if string(out) != want || (err != nil) != strings.Contains(want, "twice two-writers") {
 			t.Errorf("each.sh %s: %v\n%swant\n%s", args, err, out, want)
 		}
 	}

@@ -1,0 +1,88 @@
+#!/usr/bin/env bash
+# Runs the stages of `make test` (test.sh short) or `make test-all` (test.sh all), and prints how long each took.
+# A stage that fails does not stop the later ones, unless they need it. docs/testing.md describes the stages.
+#   STAGES='lint docs'  runs only these, after setup and build
+#   ROTATION=N          picks the share of the slow checks that a short run covers; the default follows from the commit
+set -uo pipefail
+cd "$(dirname "$0")/.."
+
+case "${1:-}" in
+  short) short=1 ;;
+  all) short= ;;
+  *) echo "usage: scripts/test.sh short|all" >&2; exit 3 ;;
+esac
+stages='lint unit release docs scenarios digests builds mutants'
+for name in ${STAGES:-}; do
+  [[ " $stages " == *" $name "* ]] || { echo "test: STAGES names '$name', which is not one of: $stages" >&2; exit 3; }
+done
+commit=$(git rev-parse HEAD 2>/dev/null) || commit=0
+export ROTATION=${ROTATION:-$((16#${commit:0:7}))}
+[[ $ROTATION =~ ^(0|[1-9][0-9]{0,8})$ ]] || { echo "test: ROTATION=$ROTATION is not a whole number of at most 9 digits" >&2; exit 3; }
+
+run_make() { make --no-print-directory "$@"; }
+go_test() { go test -timeout 40m ${short:+-short} "$@"; }
+
+# Each stage is a function. One that runs only part of its checks says which in $scope.
+stage_setup() { scripts/setup.sh && scripts/gun.sh; }
+stage_build() { run_make build; }
+stage_lint() { run_make check; }
+
+stage_unit() {
+  local packages
+  packages=$(go list ./... | grep -vE '/(scenarios/determinism|internal/doctest|internal/release(/.*)?)$') || return
+  scope=${short:+'a share of the slow test tables'}
+  go_test $packages
+}
+
+# These two run the compiler or the command on the whole tree, which Go's test cache cannot see.
+stage_release() { go_test -count=1 ./internal/release/...; }
+stage_docs() { go_test -count=1 ./internal/doctest; }
+
+stage_scenarios() {
+  scripts/each.sh run 60 --seed 1 --device cpu --out results/runs/test | awk '
+    /^pass .* digest / { passed++; next } { print } END { print passed + 0 " scenarios went as expected" }'
+}
+
+stage_digests() {
+  local one_in=${short:+25}
+  scope=${short:+"1 scenario in $one_in"}
+  SHARE=$ROTATION/${one_in:-1} scripts/each.sh twice 60 --seed 1 --judge
+}
+
+# A short run compares the digest of one other build, and cross-compiles for the target that shares most packages with it.
+stage_builds() {
+  if [ ! "$short" ]; then
+    go_test -count=1 -v ./scenarios/determinism && run_make cross
+    return
+  fi
+  local builds=(js wasip1 386 race unoptimised) targets=(js wasip1 386 nocgo nocgo)
+  local i=$((ROTATION % ${#builds[@]}))
+  scope="1 of ${#builds[@]}: ${builds[i]}"
+  go_test -count=1 -v ./scenarios/determinism -args -build "${builds[i]}" && run_make "cross-${targets[i]}"
+}
+
+stage_mutants() {
+  local one_in=31
+  [ ! "$short" ] || one_in=173
+  scope="1 mutant in $one_in"
+  scripts/mutants.sh "$ROTATION/$one_in"
+}
+
+summary= failed=0
+
+# stage NAME runs a stage and adds its line to the summary.
+stage() {
+  local started=$SECONDS scope= outcome=pass code=0
+  printf '\n== %s\n' "$1"
+  "stage_$1" || { code=$? outcome=FAIL; failed=$code; }
+  summary+=$(printf '%-4s  %-9s %4d s%s' "$outcome" "$1" $((SECONDS - started)) "${scope:+  $scope}")$'\n'
+  return "$code"
+}
+
+trap 'exit 130' INT
+if stage setup && stage build; then
+  for name in ${STAGES:-$stages}; do stage "$name"; done
+fi
+printf '\n== summary (ROTATION=%s)\n%s' "$ROTATION" "$summary"
+printf '%-4s  %-9s %4d s%s\n' "$([ "$failed" = 0 ] && echo pass || echo FAIL)" total "$SECONDS" "${short:+  make test-all runs the shares that were left out}"
+exit "$failed"

@@ -1,0 +1,74 @@
+package doctest
+
+import (
+	"bytes"
+	"net/url"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// TestLinks checks that every relative link leads to a file, and to a heading if it names one.
+func TestLinks(t *testing.T) {
+	pages := manual(t)
+	for _, p := range pages {
+		for _, link := range p.links {
+			u, err := url.Parse(link.text)
+			if err != nil {
+				t.Errorf("%s: %v", p.at(link.line), err)
+				continue
+			}
+			if u.IsAbs() {
+				continue
+			}
+			target := p.path
+			if u.Path != "" {
+				target = path.Join(path.Dir(p.path), u.Path)
+			}
+			if _, err := os.Stat(filepath.Join(checkout(t), target)); err != nil || !filepath.IsLocal(target) {
+				t.Errorf("%s: link %s: the repository has no %s", p.at(link.line), link.text, target)
+				continue
+			}
+			hasAnchor := func(q *page) bool { return q.path == target && q.anchors[u.Fragment] }
+			if u.Fragment != "" && !slices.ContainsFunc(pages, hasAnchor) {
+				t.Errorf("%s: link %s: %s has no such heading", p.at(link.line), link.text, target)
+			}
+		}
+	}
+}
+
+// sourcePath matches inline code that names a file or folder of the repository. Placeholders are in capitals.
+var sourcePath = regexp.MustCompile(`^(checkers|cmd|docs|gpu|internal|netsim|node|results|scenarios|scripts|sim)/[a-z0-9_./*-]*$`)
+
+// TestPaths checks that the source files and folders named in inline code exist.
+func TestPaths(t *testing.T) {
+	for _, p := range manual(t) {
+		for _, span := range p.spans {
+			if !sourcePath.MatchString(span.text) || strings.HasPrefix(span.text, "results/runs") { // the output of runs
+				continue
+			}
+			pattern := filepath.Join(checkout(t), strings.TrimSuffix(span.text, "..."))
+			if found, _ := filepath.Glob(pattern); len(found) == 0 {
+				t.Errorf("%s: the repository has no %s", p.at(span.line), span.text)
+			}
+		}
+	}
+}
+
+// TestReadme checks that the README stays short and links to every page.
+func TestReadme(t *testing.T) {
+	const maxLines = 150
+	if n := bytes.Count(readFromCheckout(t, "README.md"), []byte("\n")); n > maxLines {
+		t.Errorf("README.md has %d lines, want at most %d: move reference material to docs/", n, maxLines)
+	}
+	pages := manual(t)
+	for _, p := range pages[1:] {
+		if !slices.ContainsFunc(pages[0].links, func(link mention) bool { return link.text == p.path }) {
+			t.Errorf("README.md does not link to %s", p.path)
+		}
+	}
+}

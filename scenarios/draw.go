@@ -21,7 +21,7 @@ type Dice interface {
 func Draw(d Dice) Scenario {
 	coin := func(what string) bool { return d.Int(what, 0, 1) == 1 }
 	share := func(what string, least, most int) float64 { return float64(d.Int(what, least, most)) / 100 }
-	s := Scenario{Name: "drawn", About: "A situation that nobody thought of.", Nodes: 16, Sample: 5 * time.Second, Durable: 0.6, Spaces: []string{"project"}}
+	s := Scenario{Name: "drawn", About: "A randomly generated scenario.", Nodes: 16, Sample: 5 * time.Second, Durable: 0.6, Spaces: []string{"project"}}
 	s.Duration = time.Duration(d.Int("duration", 10, 24)) * time.Second
 	s.Network = DrawNetwork(d)
 	if coin("two spaces") {
@@ -54,7 +54,7 @@ func Draw(d Dice) Scenario {
 		s.Work = append(s.Work, Work{&workload.Duels{Among: []string{"admins"}}}, Work{&workload.Graph{Groups: []string{"admins"}, Operations: 20}})
 	}
 	drawProtocols(d, &s)
-	s.Waive = []Waiver{{"compute", "perhaps nobody gives tasks"}}
+	s.Waive = []Waiver{{"compute", "the scenario may submit no compute tasks"}}
 	if coin("tasks") {
 		withdraw := share("withdraw", -60, 60)
 		if withdraw < 0.3 { // so few might be nobody
@@ -114,7 +114,7 @@ func DrawLiars(d Dice, s *Scenario) {
 	switch kind := d.Int("liars", 0, 20); kind {
 	case 1:
 		s.Groups = append(s.Groups, lying(name, "member", 0.12, &byzantine.Equivocator{Late: time.Duration(d.Int("late", 0, 4)) * time.Second}))
-		s.Waive = append(s.Waive, Waiver{"evidence", "a fault may swallow every twin"})
+		s.Waive = append(s.Waive, Waiver{"evidence", "faults may hide every fork"})
 		s.Work = append(s.Work, Work{&workload.Chat{Groups: []string{name}, Operations: 10}}, Work{&workload.Graph{Groups: []string{name}, Operations: 10, Drafts: 0.5}})
 	case 2:
 		s.Groups = append(s.Groups, lying(name, "", 0.12, &byzantine.Forger{Every: d.Int("every", 2, 16)}))

@@ -61,7 +61,7 @@ func TestShrink(t *testing.T) {
 		{[]string{"canary@1", "--tries", "0"}, exitUsage, "--tries 0"},
 		{[]string{"canary@1", "--tries", "4"}, exitUsage, "too few"},
 		{[]string{dir, "--nodes", "9"}, exitUsage, "the plan fixes nodes"},
-		{[]string{"nowhere"}, exitUsage, "is no run"},
+		{[]string{"nowhere"}, exitUsage, "is not a run"},
 	} {
 		if code, _, errs := command(t, append([]string{"shrink"}, c.args...)...); code != c.code || !strings.Contains(errs, c.want) {
 			t.Errorf("shrink %s: exit %d, %q; want %d, %q", strings.Join(c.args, " "), code, errs, c.code, c.want)

@@ -25,11 +25,10 @@ var (
 // TestRequirements checks docs/requirements.md against the Go code in both directions: every id that a comment or a string
 // cites has a row, and every test that the page names exists.
 func TestRequirements(t *testing.T) {
-	root := os.DirFS("../..")
-	page := referenceText(t, root, "docs/requirements.md")
-	rows := firstColumn(page)
+	requirements := string(readFromCheckout(t, "docs/requirements.md"))
+	rows := firstColumn(requirements)
 	cited, tests := 0, map[string]bool{}
-	scanGoFiles(t, root, func(at token.Position, kind token.Token, text string) {
+	scanGoFiles(t, func(at token.Position, kind token.Token, text string) {
 		switch kind {
 		case token.COMMENT, token.STRING:
 			for _, id := range requirementID.FindAllString(text, -1) {
@@ -46,7 +45,7 @@ func TestRequirements(t *testing.T) {
 	if cited == 0 {
 		t.Error("found no requirement id in the Go code, so nothing was checked")
 	}
-	for _, name := range testName.FindAllString(page, -1) {
+	for _, name := range testName.FindAllString(requirements, -1) {
 		if !tests[name] {
 			t.Errorf("docs/requirements.md names %s, which does not exist", name)
 		}
@@ -65,7 +64,7 @@ func TestKindsAreDocumented(t *testing.T) {
 		{"docs/scenarios.md", "Faults", fault.Kinds(), true},
 		{"docs/scenarios.md", "Byzantine strategies", byzantine.Kinds(), false},
 	} {
-		sections := strings.Split(referenceText(t, os.DirFS("../.."), c.page), "\n## ")[1:]
+		sections := strings.Split(string(readFromCheckout(t, c.page)), "\n## ")[1:]
 		i := slices.IndexFunc(sections, func(section string) bool {
 			heading, _, _ := strings.Cut(section, "\n")
 			return strings.HasSuffix(heading, c.heading)
@@ -99,10 +98,10 @@ func firstColumn(markdown string) []string {
 }
 
 // scanGoFiles calls visit with every token, comments included, of the project's own Go files.
-func scanGoFiles(t *testing.T, root fs.FS, visit func(at token.Position, kind token.Token, text string)) {
+func scanGoFiles(t *testing.T, visit func(at token.Position, kind token.Token, text string)) {
 	t.Helper()
 	files := token.NewFileSet()
-	err := fs.WalkDir(root, ".", func(name string, d fs.DirEntry, err error) error {
+	err := fs.WalkDir(os.DirFS(checkout(t)), ".", func(name string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
 			return err
@@ -111,7 +110,7 @@ func scanGoFiles(t *testing.T, root fs.FS, visit func(at token.Position, kind to
 		case d.IsDir() || path.Ext(name) != ".go":
 			return nil
 		}
-		source := []byte(referenceText(t, root, name))
+		source := readFromCheckout(t, name)
 		var s scanner.Scanner
 		s.Init(files.AddFile(name, -1, len(source)), source, nil, scanner.ScanComments)
 		for at, kind, text := s.Scan(); kind != token.EOF; at, kind, text = s.Scan() {
@@ -122,13 +121,4 @@ func scanGoFiles(t *testing.T, root fs.FS, visit func(at token.Position, kind to
 	if err != nil {
 		t.Fatal(err)
 	}
-}
-
-func referenceText(t *testing.T, root fs.FS, name string) string {
-	t.Helper()
-	b, err := fs.ReadFile(root, name)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return string(b)
 }

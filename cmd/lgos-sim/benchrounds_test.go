@@ -41,7 +41,7 @@ func TestBenchCompare(t *testing.T) {
 	rows := len(list.Entries[0].Rows) // two of them timings
 	counts := fmt.Sprintf("%d same count", rows-2)
 	for text, wants := range map[string][]string{
-		both:  {fmt.Sprintf("saved   %d rows of gossip, 2 rounds each, in %s", rows, file), "2 rounds each, in turn", "flood/8 nodes/broadcasts=9/cpu ", "too few rounds", "in all  2 too few rounds, " + counts},
+		both:  {fmt.Sprintf("saved   %d rows of gossip, 2 rounds each, in %s", rows, file), "2 rounds each, interleaved", "flood/8 nodes/broadcasts=9/cpu ", "too few rounds", "in all  2 too few rounds, " + counts},
 		saved: {"was measured apart", "in all  2 too few rounds, " + counts},
 		other: {"timings and memory are not comparable", "in all  " + counts},
 	} {

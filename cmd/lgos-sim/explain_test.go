@@ -44,7 +44,7 @@ func TestExplain(t *testing.T) {
 	}{
 		{"calm-day@1", exitNotGreen, "there is nothing to explain: the outcome is pass"},
 		{"calm-day", exitUsage, "say which seed"},
-		{"nowhere", exitUsage, "is no run"},
+		{"nowhere", exitUsage, "is not a run"},
 		{"canary@1 --moments 1", exitUsage, "--moments 1"},
 		{"canary@1 --tries 0", exitUsage, "--tries 0"},
 		{"canary@1 --checker policy", exitUsage, "these did: compute"},

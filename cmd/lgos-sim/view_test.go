@@ -84,7 +84,7 @@ func TestView(t *testing.T) {
 		args, want string
 		code       int
 	}{
-		{"view nowhere", "is no run", exitUsage},
+		{"view nowhere", "is not a run", exitUsage},
 		{"view canary", "say which seed", exitUsage},
 		{"view " + dir + " --host 13", "there is no host 13; the run has 12", exitUsage},
 		{"view " + dir + " --at -1s", "virtual time begins at 0", exitUsage},

@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/internal/commitid"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
@@ -60,7 +61,7 @@ func mismatchCause(was, is results.Build, changed string) (text string, rebuild 
 	var same bool
 	switch {
 	case commitForm.MatchString(was.Commit):
-		source, same = "commit "+was.Commit[:7], was.Commit == is.Commit
+		source, same = "commit "+was.Commit[:7], commitid.Same(was.Commit, is.Commit)
 	case versionForm.MatchString(was.Version):
 		source, same = "version "+was.Version, was.Version == is.Version
 	default:

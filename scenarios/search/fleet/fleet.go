@@ -20,6 +20,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/commitid"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
@@ -102,7 +103,7 @@ func ThisBuild() Build {
 func (b Build) known() bool { return b.Commit != "" && !strings.HasSuffix(b.Commit, "-dirty") }
 
 func (b Build) same(o Build) bool {
-	return b.Go == o.Go && b.Mutant == o.Mutant && b.Commit == o.Commit && (b.known() || b.Hash == o.Hash)
+	return b.Go == o.Go && b.Mutant == o.Mutant && commitid.Same(b.Commit, o.Commit) && (b.known() || b.Hash == o.Hash)
 }
 
 func (b Build) String() string {

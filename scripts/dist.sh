@@ -25,6 +25,7 @@ library=third_party/ort/libonnxruntime.so.1
 if [ "${GPU:-}" != off ] && [ "$(go env CGO_ENABLED)" = 1 ] && [ "$target" = "$(go env GOHOSTOS)-$(go env GOHOSTARCH)" ] &&
   scripts/setup.sh --onnx; then
   cp "$library" "$temp/$name/"
+  echo "${library##*/} is ONNX Runtime, copyright Microsoft Corporation, under the MIT licence: https://github.com/microsoft/onnxruntime" >"$temp/$name/NOTICE"
 else
   echo "dist: the archive has no ONNX Runtime; lgos-sim devices shows how to install it"
 fi

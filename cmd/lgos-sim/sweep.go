@@ -58,7 +58,7 @@ an external server, which lgos-sim worker can join from any number of machines. 
 results do not depend on the number of workers.
 
 Exit codes: 0 no finding; 1 a failure; 2 interrupted, a finding that is not a failure, or a coverage
-goal that a generated sweep of 200 runs or more never reached.`,
+goal that a generated sweep of 600 runs or more never reached.`,
 		Example: `  lgos-sim sweep --for 10m
   lgos-sim sweep partition-heal crash-storm --seeds 500 --nodes 60 --jobs 2
   lgos-sim sweep --seed 1 --only 17+203

@@ -82,13 +82,13 @@ func newAdapter() (*adapter, error) {
 	instance := wgpu.CreateInstance(nil) // a descriptor would be read beyond its end
 	a, err := instance.RequestAdapter(&wgpu.RequestAdapterOptions{PowerPreference: wgpu.PowerPreferenceHighPerformance})
 	if err != nil || a == nil {
-		return nil, errors.New("no adapter: a Vulkan driver is missing (make setup installs Mesa's)")
+		return nil, errors.New("no adapter: a Vulkan driver is missing")
 	}
 	i := a.GetInfo()
 	switch i.BackendType {
 	case wgpu.BackendTypeVulkan, wgpu.BackendTypeMetal, wgpu.BackendTypeD3D12:
 	default: // OpenGL stands in silently where there is no Vulkan driver
-		return nil, fmt.Errorf("the only adapter is %s through %s: a Vulkan driver is missing (make setup installs Mesa's)", i.DriverDescription, i.BackendType)
+		return nil, fmt.Errorf("the only adapter is %s through %s: a Vulkan driver is missing", i.DriverDescription, i.BackendType)
 	}
 	d, err := a.RequestDevice(nil)
 	if err != nil {

@@ -73,6 +73,9 @@ func mismatchCause(was, is results.Build, changed string) (text string, rebuild 
 		return fmt.Sprintf("the record was written by %s with the mutant %q built in. Only a build with that mutant reproduces it.", source, was.Tested), false
 	case was.Tested != is.Tested:
 		return fmt.Sprintf("this build has the mutant %q built in. A build of %s without it reproduces the record.", is.Tested, source), true
+	case was.Dirty && same && is.Dirty:
+		return "the record and this build are both of " + source + " with uncommitted changes. If those changes differ, " + changed + "; " +
+			"if they are the same, the run is nondeterministic. No commit is certain to reproduce the record.", false
 	case was.Dirty:
 		return "the record was written by " + source + " with uncommitted changes, and probably " + changed + " since. " +
 			"No commit is certain to reproduce it: apply the same changes to " + source + ".", true

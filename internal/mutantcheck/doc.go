@@ -1,0 +1,3 @@
+// Package mutantcheck tests that every mutant in checkers/mutants still applies to the source and type-checks. That takes seconds,
+// where building them all takes most of an hour. It holds tests only.
+package mutantcheck

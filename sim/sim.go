@@ -218,18 +218,6 @@ type Metric struct {
 	Unit  string
 }
 
-// Verdict is what a checker says: the outcome, how much it looked at, and why.
-type Verdict struct {
-	Checker string
-	Outcome Outcome
-	Checked int
-	Why     string
-	At      time.Duration // of the first violation
-	Event   string        // the identity of the first violation's event, where there is one
-	Metrics []Metric
-	Series  []Series
-}
-
 // Series is a figure over virtual time, for the report.
 type Series struct {
 	Name string

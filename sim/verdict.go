@@ -1,0 +1,101 @@
+package sim
+
+import (
+	"strings"
+	"time"
+)
+
+// Verdict is a checker's result: the outcome, how much was checked, and why. A checker that declares no properties
+// leaves Properties, Violations and Excused empty.
+type Verdict struct {
+	Checker string
+	Outcome Outcome
+	Checked int
+	Why     string
+	At      time.Duration // of the first violation
+	Event   string        // the identity of the first violation's event, where there is one
+	Metrics []Metric
+	Series  []Series
+
+	Properties []PropertyResult // in the order of their declaration
+	Violations []Violation      // the first of each violated property; Why, At and Event describe Violations[0]
+	Excused    []Violation      // the first of each violated property that is waived; these decide nothing
+}
+
+// Property is one statement that a checker verifies.
+type Property struct {
+	ID        string // the checker's name, a slash and the property's name, such as "convergence/read-your-writes"
+	Class     PropertyClass
+	Statement string // one sentence
+}
+
+// Checker returns the name of the checker that declares the property.
+func (p Property) Checker() string {
+	checker, _, _ := strings.Cut(p.ID, "/")
+	return checker
+}
+
+// PropertyClass says what a violation of a property means.
+type PropertyClass string
+
+const (
+	Safety      PropertyClass = "safety"      // a promise to users that something never happens
+	Liveness    PropertyClass = "liveness"    // a promise to users that something happens in time
+	Conformance PropertyClass = "conformance" // a rule of today's protocol, which another correct protocol may break
+)
+
+// PropertyResult counts what a checker did about one property in a run.
+type PropertyResult struct {
+	Property
+	Checked  int    // cases that were decided, the violated ones included
+	Violated int    // cases in which the property did not hold
+	Skipped  []Skip // cases that were left undecided, sorted by reason
+	Waived   string // why the scenario excuses its violations; empty if it does not
+}
+
+// Skip counts the cases of a property that were not checked for one reason.
+type Skip struct {
+	Reason string
+	Count  int
+}
+
+// Violation is one case in which a property did not hold. What, Want and Got are for people; tools read the other
+// fields, each of which is zero where it does not apply.
+type Violation struct {
+	Property  string // its ID
+	What      string // what happened
+	Want, Got string // the expected and the observed value; both or neither are set
+
+	At      time.Duration
+	Event   string     // the identity of the event in which it happened
+	Hosts   []HostID   // the hosts involved; the first is where it went wrong
+	Ops     [][32]byte // the ids of the operations involved; the first is the one to follow
+	Space   [32]byte
+	Request uint64 // the id of a client's request to Hosts[0]
+
+	Symptom   Symptom
+	Deadline  time.Duration // Missing and Late: the instant by which Ops[0] was due
+	Within    time.Duration // Shortfall: how soon after its acceptance a request had to be durable; 0 is by the end
+	FaultFree bool          // Shortfall: only requests that no fault disturbed were counted
+}
+
+// Symptom is the shape of a violation. It tells a tool where to look for the cause.
+type Symptom string
+
+const (
+	Incorrect Symptom = ""           // a host did or showed something that it must not
+	Missing   Symptom = "missing"    // Ops[0] never reached Hosts[0], or was not kept there
+	Late      Symptom = "late"       // Ops[0] reached Hosts[0] after Deadline
+	SlowReply Symptom = "slow-reply" // Hosts[0] answered Request late or never
+	Diverged  Symptom = "diverged"   // the state of Space at Hosts[0] is not what its operations yield
+	Shortfall Symptom = "shortfall"  // too small a share of the requests became durable; no single step is at fault
+)
+
+// String formats the violation as "property: what happened (want X, got Y)".
+func (v Violation) String() string {
+	text := v.Property + ": " + v.What
+	if v.Want != "" || v.Got != "" {
+		text += " (want " + v.Want + ", got " + v.Got + ")"
+	}
+	return text
+}

@@ -30,6 +30,8 @@ func (r *Record) Grades() []Grade {
 			}
 		case v.Outcome == Vacuous && v.Waived != "":
 			g.Outcome, g.Why = Pass, "nothing to check, waived: "+v.Waived
+		case v.Outcome == Pass && len(v.Excused) > 0:
+			g.Why += "; waived: " + strings.Join(v.Excuses(), "; ")
 		}
 		worst = Worse(worst, v.Outcome)
 		out = append(out, g)

@@ -2,6 +2,7 @@ package results
 
 import (
 	"bytes"
+	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -56,10 +57,14 @@ func Load(path string) (*Record, error) {
 // Parse reads a record strictly: an unknown, doubled or missing field, a value of the wrong type and anything after the
 // record are errors. file is named in them.
 func Parse(file string, b []byte) (*Record, error) {
-	if err := checkLayout(file, b, SchemaVersion, "read it with the build that wrote it (build.commit), or make the run again"); err != nil {
+	layout := SchemaVersion
+	if layoutOf(b) == "1" { // a subset of today's
+		layout = 1
+	}
+	if err := checkLayout(file, b, layout, "read it with the build that wrote it (build.commit), or make the run again"); err != nil {
 		return nil, err
 	}
-	p := &reader{file: file, text: b, kind: fmt.Sprintf("record of layout %d", SchemaVersion), again: "make the run again"}
+	p := &reader{file: file, text: b, kind: fmt.Sprintf("record of layout %d", layout), again: "make the run again"}
 	r := new(Record)
 	if err := p.whole(r); err != nil {
 		return nil, err
@@ -72,13 +77,22 @@ func Parse(file string, b []byte) (*Record, error) {
 
 // checkLayout looks at the layout first, so that a file of another one is not blamed for its fields.
 func checkLayout(file string, b []byte, layout int, mend string) error {
-	var head struct {
-		Schema *json.Number `json:"schema"`
-	}
-	if json.Unmarshal(b, &head) != nil || head.Schema == nil || head.Schema.String() == fmt.Sprint(layout) {
+	stated := layoutOf(b)
+	if stated == "" || stated == fmt.Sprint(layout) {
 		return nil // the strict reader will say it better
 	}
-	return &FieldError{File: file, Field: "schema", Why: fmt.Sprintf("layout %s, and this build reads layout %d", *head.Schema, layout), Mend: mend}
+	return &FieldError{File: file, Field: "schema", Why: fmt.Sprintf("layout %s, and this build reads layout %d", stated, layout), Mend: mend}
+}
+
+// layoutOf returns the layout that a file states, or "" if it states none or is malformed.
+func layoutOf(b []byte) string {
+	var head struct {
+		Schema json.Number `json:"schema"`
+	}
+	if json.Unmarshal(b, &head) != nil {
+		return ""
+	}
+	return head.Schema.String()
 }
 
 // check looks at what types cannot say.
@@ -87,6 +101,9 @@ func check(file string, r *Record) error {
 		return &FieldError{File: file, Field: field, Why: why, Mend: mend}
 	}
 	for i, v := range r.Verdicts {
+		if field, why, mend := checkProperties(v); field != "" {
+			return bad(fmt.Sprintf("verdicts[%d].%s", i, field), why, mend)
+		}
 		for j, s := range v.Series {
 			if len(s.At) != len(s.Y) {
 				return bad(fmt.Sprintf("verdicts[%d].series[%d]", i, j), fmt.Sprintf("%d times and %d figures", len(s.At), len(s.Y)), "each time has one figure")
@@ -107,6 +124,33 @@ func check(file string, r *Record) error {
 		return bad("scenario", "is empty", "a record names its scenario")
 	}
 	return nil
+}
+
+// checkProperties finds the first field of a verdict's properties and violations that tools could not rely on.
+func checkProperties(v Verdict) (field, why, mend string) {
+	for i, p := range v.Properties {
+		if !slices.Contains(propertyClasses(), p.Class) {
+			return fmt.Sprintf("properties[%d].class", i), fmt.Sprintf("%q is not a class", p.Class), fmt.Sprintf("one of %v", propertyClasses())
+		}
+	}
+	for i, x := range slices.Concat(v.Violations, v.Excused) {
+		at := fmt.Sprintf("violations[%d]", i)
+		if i >= len(v.Violations) {
+			at = fmt.Sprintf("excused[%d]", i-len(v.Violations))
+		}
+		if _, ok := v.Property(x.Property); !ok {
+			return at + ".property", fmt.Sprintf("%q is not among the verdict's properties", x.Property), "a checker declares each property that it reports"
+		}
+		if x.Symptom != Incorrect && !slices.Contains(symptoms(), x.Symptom) {
+			return at + ".symptom", fmt.Sprintf("%q is not a symptom", x.Symptom), fmt.Sprintf("one of %v", symptoms())
+		}
+		for j, id := range x.Ops {
+			if raw, err := hex.DecodeString(id); err != nil || len(raw) != 32 {
+				return fmt.Sprintf("%s.ops[%d]", at, j), fmt.Sprintf("%q is not an operation's id", id), "an id has 64 hex digits"
+			}
+		}
+	}
+	return "", "", ""
 }
 
 // reader walks the text and the type together.

@@ -10,9 +10,9 @@ import (
 	"time"
 )
 
-// SchemaVersion is the layout that this package writes and reads. record.schema.json describes it; that file is made from
-// the comments below, and a test holds the two together.
-const SchemaVersion = 1
+// SchemaVersion is the layout that this package writes. It also reads layout 1, whose verdicts have no properties or
+// violations. record.schema.json is generated from the comments here and in verdict.go, and a test keeps it current.
+const SchemaVersion = 2
 
 // Outcome of a verdict or of a run.
 type Outcome string
@@ -134,19 +134,6 @@ type Device struct {
 	Driver  string `json:"driver,omitempty"`  // the driver's own description
 	Test    string `json:"test,omitempty"`    // the bit self-test: exact, integer only, or why it could not run
 	Note    string `json:"note,omitempty"`    // why something else was used than what was asked for
-}
-
-// Verdict is what one checker says.
-type Verdict struct {
-	Checker string   `json:"checker"`           // its name
-	Outcome Outcome  `json:"outcome"`           // what it says
-	Checked int      `json:"checked"`           // how much it looked at
-	Why     string   `json:"why"`               // its reason, with denominators
-	Waived  string   `json:"waived,omitempty"`  // why the scenario allows it to have nothing to look at
-	At      Seconds  `json:"at_s,omitempty"`    // virtual time of the first violation
-	Event   string   `json:"event,omitempty"`   // identity of the first violation's event; --until takes it
-	Metrics []Metric `json:"metrics,omitempty"` // its figures
-	Series  []Series `json:"series,omitempty"`  // its figures over virtual time
 }
 
 // Metric is one figure.

@@ -118,6 +118,8 @@ func checkerRows(r *Record) (rows []checkerRow) {
 			row.Badge.Text = "✕ did not fail"
 		case d.Outcome == Vacuous && d.Waived != "" && !expected:
 			row.Badge = badge{"waived", "○ nothing to check"}
+		case d.Outcome == Pass && len(d.Excused) > 0:
+			row.Badge = badge{"waived", "✓ pass with a waiver"}
 		}
 		rows = append(rows, row)
 	}
@@ -159,12 +161,16 @@ func problems(r *Record, rows []checkerRow) (list []problem) {
 	switch run := grades[len(grades)-1]; {
 	case r.Broke != "":
 		add(problem{Badge: outcomeBadge(Fail), Name: "run", Why: r.Broke})
-	case run.Outcome != Pass && !slices.ContainsFunc(rows, func(d checkerRow) bool { return run.Why == d.Checker+": "+d.Why }):
+	case run.Outcome != Pass && !slices.ContainsFunc(rows, func(d checkerRow) bool { return run.Why == Attribute(d.Checker, d.Why) }):
 		add(problem{Badge: outcomeBadge(run.Outcome), Name: "run", Why: run.Why})
 	}
 	for _, d := range rows {
 		if d.Grade.Outcome != Pass || d.Outcome == Fail {
-			add(problem{d.Badge, d.Checker, d.Why, d.At, d.Event})
+			name := d.Checker
+			if len(d.Violations) > 0 {
+				name = d.Violations[0].Property
+			}
+			add(problem{d.Badge, name, strings.TrimPrefix(d.Why, name+": "), d.At, d.Event})
 		}
 	}
 	return list

@@ -35,12 +35,16 @@ func TestSchemaDocumentsTheRecord(t *testing.T) {
 }
 
 func schema(t *testing.T) map[string]any {
-	file, err := parser.ParseFile(token.NewFileSet(), "record.go", nil, parser.ParseComments)
-	if err != nil {
-		t.Fatal(err)
+	var decls []ast.Decl
+	for _, name := range []string{"record.go", "verdict.go"} {
+		file, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.ParseComments)
+		if err != nil {
+			t.Fatal(err)
+		}
+		decls = append(decls, file.Decls...)
 	}
 	docs := map[string]string{} // by Type and by Type.Field
-	for _, d := range file.Decls {
+	for _, d := range decls {
 		g, ok := d.(*ast.GenDecl)
 		if !ok || g.Tok != token.TYPE {
 			continue
@@ -65,6 +69,10 @@ func describe(t *testing.T, typ reflect.Type, docs map[string]string, defs map[s
 		return map[string]any{"type": "number"}
 	case typ == reflect.TypeFor[Outcome]():
 		return map[string]any{"enum": Outcomes()}
+	case typ == reflect.TypeFor[PropertyClass]():
+		return map[string]any{"enum": propertyClasses()}
+	case typ == reflect.TypeFor[Symptom]():
+		return map[string]any{"enum": symptoms()}
 	}
 	switch typ.Kind() {
 	case reflect.String:

@@ -81,24 +81,6 @@ func (b *build) record(res *sim.Result, m meter) results.Record {
 	return r
 }
 
-func (b *build) verdict(v sim.Verdict) results.Verdict {
-	out := results.Verdict{
-		Checker: v.Checker, Outcome: results.Outcome(v.Outcome.String()), Checked: v.Checked, Why: v.Why,
-		Waived: b.scenario.waived(v.Checker), At: results.Seconds(v.At), Event: v.Event,
-	}
-	for _, m := range v.Metrics {
-		out.Metrics = append(out.Metrics, results.Metric(m))
-	}
-	for _, s := range v.Series {
-		line := results.Series{Name: s.Name, Unit: s.Unit, Y: s.Y}
-		for _, at := range s.At {
-			line.At = append(line.At, results.Seconds(at))
-		}
-		out.Series = append(out.Series, line)
-	}
-	return out
-}
-
 // outcome is the world's, but that a waived checker may have had nothing to look at.
 func (b *build) outcome(res *sim.Result, verdicts []results.Verdict) (o results.Outcome, why string) {
 	if mute := b.mute(res.Ledger); mute != "" && res.Cut == "" && res.Outcome < sim.Invalid {
@@ -181,7 +163,7 @@ func why(verdicts []results.Verdict) string {
 	for _, v := range verdicts {
 		if (v.Outcome != results.Vacuous || v.Waived == "") && results.Worse(worst.Outcome, v.Outcome) != worst.Outcome {
 			worst = v
-			worst.Why = v.Checker + ": " + v.Why
+			worst.Why = results.Attribute(v.Checker, v.Why)
 		}
 	}
 	return worst.Why

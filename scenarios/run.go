@@ -113,7 +113,7 @@ func limits(set Settings, started time.Time) func() string {
 // Expected tells whether a run went as its scenario says it must.
 func Expected(o *Outcome) (bool, string) {
 	g := o.Record.Grade()
-	return g.Outcome == results.Pass, strings.TrimSpace(g.Name + ": " + g.Why)
+	return g.Outcome == results.Pass, strings.TrimSpace(results.Attribute(g.Name, g.Why))
 }
 
 // Check runs a scenario and returns what did not go as it expects, with the line that replays it: a test of one's own in

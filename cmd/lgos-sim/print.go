@@ -100,7 +100,9 @@ func (p *printer) details(r *results.Record) {
 			why += " First: event " + v.Event
 		}
 		p.row(fmt.Sprintf("  %s %s %*s  ", p.mark(v.Outcome, 7), v.Checker, 21-len(v.Checker), results.Integer(v.Checked)), why)
+		p.propertyCounts(v)
 	}
+	p.excused(r)
 	for _, s := range results.SumFaults(r.Faults, r.Virtual) {
 		var did []string
 		for _, e := range s.Effects {
@@ -169,12 +171,13 @@ func cost(r *results.Record, verbose bool) string {
 func (p *printer) line(r *results.Record, replay string) {
 	g := r.Grade()
 	fmt.Fprintf(p, "%s %-26s %6s nodes  digest %.12s  %8s  %s\n", p.mark(g.Outcome, 7), r.Name(), results.Integer(r.Nodes), r.Digest, results.Span(r.Cost.Wall), short(float64(r.Events))+" events")
+	p.excused(r)
 	if g.Outcome == results.Pass {
 		return
 	}
 	for _, g := range r.Grades() {
 		if g.Outcome != results.Pass {
-			p.row(fmt.Sprintf("        %s %-12s ", p.mark(g.Outcome, 7), g.Name), g.Why)
+			p.row(fmt.Sprintf("        %s ", p.mark(g.Outcome, 7)), results.Attribute(g.Name, g.Why))
 		}
 	}
 	fmt.Fprintln(p, "        replay  "+replay)

@@ -46,7 +46,7 @@ func (p *printer) summary(r *results.Record) {
 		case v.Outcome == results.Unknown && r.Cut != "":
 			p.row(head(p.mark(v.Outcome, 7)), "undecided when the run stopped ("+plural(v.Checked, "check")+")")
 		case g.Outcome != results.Pass:
-			p.row(p.mark(g.Outcome, 8), v.Checker+": "+g.Why)
+			p.row(p.mark(g.Outcome, 8), results.Attribute(v.Checker, g.Why))
 			if v.Event != "" {
 				fmt.Fprintf(p, "        first at event %s\n", v.Event)
 			}
@@ -61,6 +61,7 @@ func (p *printer) summary(r *results.Record) {
 			p.row(head(p.mark(v.Outcome, 7)), cmp.Or(properties[v.Checker], "no violation found")+" ("+plural(v.Checked, "check")+")")
 		}
 	}
+	p.excused(r)
 	p.row("  faults  ", faultSummary(r))
 	p.published(r)
 	switch n := len(r.Warnings); {
@@ -73,6 +74,32 @@ func (p *printer) summary(r *results.Record) {
 		p.row("  cut     ", r.Cut)
 	}
 	p.row(p.mark(r.Grade().Outcome, 8), conclusion(r, failed))
+}
+
+// excused prints the violations that the scenario waives.
+func (p *printer) excused(r *results.Record) {
+	for _, v := range r.Verdicts {
+		for _, line := range v.Excuses() {
+			p.row("  waived  ", line)
+		}
+	}
+}
+
+// propertyCounts prints a line for each property that was checked or skipped, and one line for all the others.
+func (p *printer) propertyCounts(v results.Verdict) {
+	const margin = "          "
+	var unused []string
+	for _, x := range v.Properties {
+		name := strings.TrimPrefix(x.ID, v.Checker+"/")
+		if x.Checked == 0 && len(x.Skipped) == 0 {
+			unused = append(unused, name)
+			continue
+		}
+		p.row(fmt.Sprintf("%s  %-26s ", margin, name), x.Counts())
+	}
+	if len(unused) > 0 {
+		p.row(margin+"  no cases: ", strings.Join(unused, ", "))
+	}
 }
 
 // worstFirst orders the indexes of the verdicts: unexpected outcomes from worst to best, expected failures, the rest.

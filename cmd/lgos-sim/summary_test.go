@@ -93,6 +93,31 @@ func TestSummaryPutsProblemsFirst(t *testing.T) {
 	}
 }
 
+func TestPropertiesInOutput(t *testing.T) {
+	r := mainJobRecord()
+	v := &r.Verdicts[len(r.Verdicts)-1]
+	v.Outcome, v.Why = results.Fail, "bounds/timers: host 3 set too many timers (want at most 8, got 9)"
+	v.Properties = []results.Property{
+		{ID: "bounds/timers", Checked: 1200, Violated: 1, Skipped: []results.Skip{{Reason: "host down", Count: 7}}},
+		{ID: "bounds/walks", Checked: 5, Violated: 2, Waived: "new walk protocol"},
+		{ID: "bounds/queues"},
+	}
+	v.Excused = []results.Violation{{Property: "bounds/walks", What: "host 4 forwarded too many"}}
+	r.Outcome, r.Why = results.Fail, v.Why
+	const waived = "waived bounds/walks: 2 violations excused (new walk protocol); first: host 4 forwarded too many"
+	for verbose, wants := range map[bool][]string{
+		false: {"FAIL " + v.Why, waived},
+		true:  {"timers 1,200 checked, 1 violated, 7 skipped (host down)", "no cases: queues", waived},
+	} {
+		text := strings.Join(strings.Fields(printed(r, verbose)), " ")
+		for _, want := range wants {
+			if !strings.Contains(strings.ToLower(text), strings.ToLower(want)) {
+				t.Errorf("verbose %v: want %q in:\n%s", verbose, want, text)
+			}
+		}
+	}
+}
+
 func TestVerboseFlag(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "run")
 	const detail = "states compared"

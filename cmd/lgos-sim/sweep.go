@@ -221,7 +221,7 @@ func (f *sweepFlags) again(ctx context.Context, args []string, r search.Recipe) 
 // find prints one that is not as it should be, and the lines that replay it.
 func (f *sweepFlags) find(p *printer, r search.SweepRun, args []string) {
 	fmt.Fprintf(p, "%s run %-5d %s nodes %d  %s\n", p.mark(r.Outcome, 7), r.Number, fmt.Sprintf("%s@%d", r.Scenario, r.Seed), r.Nodes, r.Recipe)
-	p.row("        "+r.Checker+": ", r.Why)
+	p.row("        ", results.Attribute(r.Checker, r.Why))
 	replay := "lgos-sim " + strings.Join(f.line(args, r.Recipe), " ")
 	if r.Dir != "" {
 		replay = "lgos-sim replay " + filepath.Join(r.Dir, results.PlanName)

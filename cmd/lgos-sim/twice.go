@@ -69,7 +69,7 @@ engine, and compare their digests, plans, counters and verdicts. Exits 1 if they
 					continue
 				}
 				if g := records[0].Grade(); judge && g.Outcome != results.Pass {
-					p.row(fmt.Sprintf("%s %-18s ", p.mark(results.Fail, 7), s.Name), fmt.Sprintf("same digest, and %s: %s: %s; %s", g.Outcome, g.Name, g.Why, records[0].Command()))
+					p.row(fmt.Sprintf("%s %-18s ", p.mark(results.Fail, 7), s.Name), fmt.Sprintf("same digest, and %s: %s; %s", g.Outcome, results.Attribute(g.Name, g.Why), records[0].Command()))
 					failed = exit{exitFail, "a run did not have the expected outcome"}
 					continue
 				}

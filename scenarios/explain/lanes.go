@@ -47,7 +47,7 @@ func (r *Report) Lanes() string {
 		y += lineHeight*len(rows[i].text) + 17
 	}
 	var b strings.Builder
-	fmt.Fprintf(&b, `<svg viewBox="0 0 %d %d" role="img" xmlns="http://www.w3.org/2000/svg" font-size="13"><title>Events by host</title><desc>%s</desc>`, diagramWidth, y, html.EscapeString(r.Verdict.Checker+": "+r.Verdict.Why))
+	fmt.Fprintf(&b, `<svg viewBox="0 0 %d %d" role="img" xmlns="http://www.w3.org/2000/svg" font-size="13"><title>Events by host</title><desc>%s</desc>`, diagramWidth, y, html.EscapeString(results.Attribute(r.Verdict.Checker, r.Verdict.Why)))
 	b.WriteString(`<defs><marker id="head" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="8" markerHeight="8" orient="auto"><path d="M0 0 L8 4 L0 8 z" fill="var(--way)"/></marker></defs>`)
 	x := func(h sim.HostID) int { return firstLane + laneWidth*slices.Index(hosts, h) }
 	for i := range r.faults {

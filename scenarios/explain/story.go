@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -246,7 +247,7 @@ func (w *teller) finish(r *Report) []Line {
 	if w.x.opts.Parted != nil {
 		return w.lines // nothing is violated
 	}
-	return append(w.lines, Line{At: last, Host: host, Text: w.s.checker + ": " + w.s.why, End: true, step: -1})
+	return append(w.lines, Line{At: last, Host: host, Text: results.Attribute(w.s.checker, w.s.why), End: true, step: -1})
 }
 
 // hostName names a host, or the run as a whole for host 0.

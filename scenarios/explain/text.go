@@ -11,7 +11,7 @@ import (
 func (r *Report) Text() string {
 	var b strings.Builder
 	v := &r.Verdict
-	b.WriteString(results.Row(r.word("changed ", "fails   "), fmt.Sprintf("%s: %s", v.Checker, v.Why)))
+	b.WriteString(results.Row(r.word("changed ", "fails   "), results.Attribute(v.Checker, v.Why)))
 	for _, w := range r.faults {
 		b.WriteString(results.Row("fault   ", fmt.Sprintf("%s from %s to %s: %s", w.kind, clock(w.begin), clock(w.end), w.text)))
 	}

@@ -187,7 +187,7 @@ func (w *workshop) baseline(list []Mutant, jobs int) (runs int, red []string, er
 		if r.record == nil {
 			why2[i] = r.said
 		} else if g := r.record.Grade(); g.Outcome != results.Pass {
-			why2[i] = g.Name + ": " + g.Why
+			why2[i] = results.Attribute(g.Name, g.Why)
 		}
 	})
 	for i, why := range why2 {

@@ -15,7 +15,7 @@ type Kind struct {
 	Reason  string
 }
 
-func (k Kind) String() string { return k.Checker + ": " + k.Reason }
+func (k Kind) String() string { return results.Attribute(k.Checker, k.Reason) }
 
 // KindOf is the kind of what a checker says.
 func KindOf(checker, why string) Kind { return Kind{checker, abstract(why)} }
@@ -62,7 +62,7 @@ func (k Kind) reasonIn(r *results.Record) string {
 		why = v.Why
 	}
 	why, _, _ = strings.Cut(why, "\n") // a stack trace may follow
-	return k.Checker + ": " + why
+	return results.Attribute(k.Checker, why)
 }
 
 // beyond names who fails a run besides its checkers, if anything does.

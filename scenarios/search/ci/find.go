@@ -107,7 +107,7 @@ func (r *runner) consider(kinds []search.Kind, f *Find, scenario string, seed ui
 	f.Kind, f.Times, f.CPU = kinds[i], 1, scenarios.CPUTime()-r.cpu
 	for _, k := range kinds {
 		if k != f.Kind {
-			f.Also, f.also = append(f.Also, k), append(f.also, k.Checker+": "+reasonOf(k, rec))
+			f.Also, f.also = append(f.Also, k), append(f.also, results.Attribute(k.Checker, reasonOf(k, rec)))
 		}
 		if r.seen[k] == nil {
 			r.seen[k] = f
@@ -281,7 +281,7 @@ func (f *Find) Text() string {
 
 // reason is the checker and its message.
 func (f *Find) reason() string {
-	return f.Kind.Checker + ": " + strings.TrimPrefix(f.Why, f.Kind.Checker+": ")
+	return results.Attribute(f.Kind.Checker, strings.TrimPrefix(f.Why, f.Kind.Checker+": "))
 }
 
 // word is what the find is.

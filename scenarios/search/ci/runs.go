@@ -292,7 +292,7 @@ func (r *runner) grade(run *Trial, cut string) {
 		return
 	}
 	if g.Outcome != results.Pass && g.Name != "run" {
-		run.Why = g.Name + ": " + g.Why
+		run.Why = results.Attribute(g.Name, g.Why)
 	}
 	run.Kinds, run.Known = r.weigh(run.Record, run.Scenario, run.Seed)
 }

@@ -1,0 +1,141 @@
+package results
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// Verdict is one checker's result.
+type Verdict struct {
+	Checker string   `json:"checker"`           // its name
+	Outcome Outcome  `json:"outcome"`           // its outcome
+	Checked int      `json:"checked"`           // how much it checked
+	Why     string   `json:"why"`               // the first violation, or else what it checked
+	Waived  string   `json:"waived,omitempty"`  // why the scenario allows it to have nothing to check
+	At      Seconds  `json:"at_s,omitempty"`    // virtual time of the first violation
+	Event   string   `json:"event,omitempty"`   // identity of the first violation's event; --until takes it
+	Metrics []Metric `json:"metrics,omitempty"` // its metrics
+	Series  []Series `json:"series,omitempty"`  // its metrics over virtual time
+
+	Properties []Property  `json:"properties,omitempty"` // what it verifies, with counts; absent in layout 1 and if it declares none
+	Violations []Violation `json:"violations,omitempty"` // the first of each violated property; why, at_s and event describe the first in this list
+	Excused    []Violation `json:"excused,omitempty"`    // the first of each violated property that is waived; these decide nothing
+}
+
+// Property is one statement that a checker verifies, with what the checker did about it in this run.
+type Property struct {
+	ID        string        `json:"id"`                 // the checker's name, a slash and the property's name
+	Class     PropertyClass `json:"class"`              // safety and liveness are promises to users; conformance is a rule of today's protocol
+	Statement string        `json:"statement"`          // one sentence
+	Checked   int           `json:"checked"`            // cases that were decided, the violated ones included
+	Violated  int           `json:"violated,omitempty"` // cases in which it did not hold
+	Skipped   []Skip        `json:"skipped,omitempty"`  // cases that were left undecided, by reason
+	Waived    string        `json:"waived,omitempty"`   // why the scenario excuses its violations
+}
+
+// PropertyClass says what a violation of a property means.
+type PropertyClass string
+
+const (
+	Safety      PropertyClass = "safety"      // a promise to users that something never happens
+	Liveness    PropertyClass = "liveness"    // a promise to users that something happens in time
+	Conformance PropertyClass = "conformance" // a rule of today's protocol, which another correct protocol may break
+)
+
+func propertyClasses() []PropertyClass { return []PropertyClass{Safety, Liveness, Conformance} }
+
+// Skip counts the cases of a property that were not checked for one reason.
+type Skip struct {
+	Reason string `json:"reason"` // why they were not checked
+	Count  int    `json:"count"`  // how many
+}
+
+// Violation is one case in which a property did not hold. A field that does not apply is left out.
+type Violation struct {
+	Property string `json:"property"`       // its id
+	What     string `json:"what"`           // what happened, for people
+	Want     string `json:"want,omitempty"` // the expected value, for people
+	Got      string `json:"got,omitempty"`  // the observed value, for people
+
+	At      Seconds  `json:"at_s"`              // virtual time
+	Event   string   `json:"event,omitempty"`   // identity of the event in which it happened; --until takes it
+	Hosts   []int    `json:"hosts,omitempty"`   // the hosts involved; the first is where it went wrong
+	Ops     []string `json:"ops,omitempty"`     // ids of the operations involved, in hex; the first is the one to follow
+	Space   string   `json:"space,omitempty"`   // id of the space, in hex
+	Request uint64   `json:"request,omitempty"` // id of a client's request to the first host
+
+	Symptom   Symptom `json:"symptom,omitempty"`    // its shape; left out if a host did or showed something that it must not
+	Deadline  Seconds `json:"deadline_s,omitempty"` // missing and late: the virtual time by which the first operation was due
+	Within    Seconds `json:"within_s,omitempty"`   // shortfall: how soon after its acceptance a request had to be durable; left out for by the end
+	FaultFree bool    `json:"fault_free,omitempty"` // shortfall: only requests that no fault disturbed were counted
+}
+
+// Symptom is the shape of a violation. It tells a tool where to look for the cause.
+type Symptom string
+
+const (
+	Incorrect Symptom = ""           // a host did or showed something that it must not
+	Missing   Symptom = "missing"    // Ops[0] never reached Hosts[0], or was not kept there
+	Late      Symptom = "late"       // Ops[0] reached Hosts[0] after Deadline
+	SlowReply Symptom = "slow-reply" // Hosts[0] answered Request late or never
+	Diverged  Symptom = "diverged"   // the state of Space at Hosts[0] is not what its operations yield
+	Shortfall Symptom = "shortfall"  // too small a share of the requests became durable; no single step is at fault
+)
+
+// symptoms lists those that a record spells out.
+func symptoms() []Symptom { return []Symptom{Missing, Late, SlowReply, Diverged, Shortfall} }
+
+// Property finds one of the checker's properties by its id.
+func (v Verdict) Property(id string) (Property, bool) {
+	i := slices.IndexFunc(v.Properties, func(p Property) bool { return p.ID == id })
+	if i < 0 {
+		return Property{}, false
+	}
+	return v.Properties[i], true
+}
+
+// Attribute puts a checker's name before its reason, unless the reason starts with the id of one of its properties,
+// which contains the name.
+func Attribute(checker, why string) string {
+	if strings.HasPrefix(why, checker+"/") {
+		return why
+	}
+	return checker + ": " + why
+}
+
+// Counts summarizes what was done about the property: "1,200 checked, 2 violated, 7 skipped (host down)".
+func (p Property) Counts() string {
+	text := Integer(p.Checked) + " checked"
+	if p.Violated > 0 {
+		text += ", " + Integer(p.Violated) + " violated"
+	}
+	if p.Waived != "" {
+		text += ", waived"
+	}
+	if len(p.Skipped) > 0 {
+		text += ", " + p.skipSummary()
+	}
+	return text
+}
+
+func (p Property) skipSummary() string {
+	if len(p.Skipped) == 1 {
+		return fmt.Sprintf("%s skipped (%s)", Integer(p.Skipped[0].Count), p.Skipped[0].Reason)
+	}
+	total, reasons := 0, make([]string, len(p.Skipped))
+	for i, s := range p.Skipped {
+		total += s.Count
+		reasons[i] = s.Reason + ": " + Integer(s.Count)
+	}
+	return fmt.Sprintf("%s skipped (%s)", Integer(total), strings.Join(reasons, "; "))
+}
+
+// Excuses describes each waived property that was violated, in a sentence that gives the waiver's reason.
+func (v Verdict) Excuses() (lines []string) {
+	for _, x := range v.Excused {
+		p, _ := v.Property(x.Property)
+		lines = append(lines, fmt.Sprintf("%s: %s excused (%s); first: %s", p.ID, plural(p.Violated, "violation"), p.Waived, x.What))
+	}
+	return lines
+}

@@ -1,0 +1,60 @@
+package scenarios
+
+import (
+	"encoding/hex"
+
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// verdict converts a checker's verdict for the record.
+func (b *build) verdict(v sim.Verdict) results.Verdict {
+	out := results.Verdict{
+		Checker: v.Checker, Outcome: results.Outcome(v.Outcome.String()), Checked: v.Checked, Why: v.Why,
+		Waived: b.scenario.waived(v.Checker), At: results.Seconds(v.At), Event: v.Event,
+		Violations: violations(v.Violations), Excused: violations(v.Excused),
+	}
+	for _, m := range v.Metrics {
+		out.Metrics = append(out.Metrics, results.Metric(m))
+	}
+	for _, s := range v.Series {
+		line := results.Series{Name: s.Name, Unit: s.Unit, Y: s.Y}
+		for _, at := range s.At {
+			line.At = append(line.At, results.Seconds(at))
+		}
+		out.Series = append(out.Series, line)
+	}
+	for _, p := range v.Properties {
+		kept := results.Property{
+			ID: p.ID, Class: results.PropertyClass(p.Class), Statement: p.Statement,
+			Checked: p.Checked, Violated: p.Violated, Waived: p.Waived,
+		}
+		for _, s := range p.Skipped {
+			kept.Skipped = append(kept.Skipped, results.Skip(s))
+		}
+		out.Properties = append(out.Properties, kept)
+	}
+	return out
+}
+
+func violations(list []sim.Violation) (out []results.Violation) {
+	for _, v := range list {
+		kept := results.Violation{
+			Property: v.Property, What: v.What, Want: v.Want, Got: v.Got,
+			At: results.Seconds(v.At), Event: v.Event, Request: v.Request,
+			Symptom: results.Symptom(v.Symptom), Deadline: results.Seconds(v.Deadline),
+			Within: results.Seconds(v.Within), FaultFree: v.FaultFree,
+		}
+		for _, h := range v.Hosts {
+			kept.Hosts = append(kept.Hosts, int(h))
+		}
+		for _, id := range v.Ops {
+			kept.Ops = append(kept.Ops, hex.EncodeToString(id[:]))
+		}
+		if v.Space != [32]byte{} {
+			kept.Space = hex.EncodeToString(v.Space[:])
+		}
+		out = append(out, kept)
+	}
+	return out
+}

@@ -1,4 +1,4 @@
-package checkers
+package checkers_test
 
 import (
 	"bytes"
@@ -8,6 +8,12 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/optest"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -17,15 +23,15 @@ type crowd struct {
 	hosts  int
 	spaces []*town
 	behind func(host int) int // how many of the last operations a host lacks
-	oracle *book
+	oracle *model.History
 	answer map[string][]byte
 	at     int // operations of each space by now
 }
 
 type town struct {
-	id  key
-	ops []*written
-	raw map[key][]byte
+	id  decode.Key
+	ops []*optest.Op
+	raw map[decode.Key][]byte
 }
 
 func (c *crowd) Hosts() int                    { return c.hosts }
@@ -42,7 +48,7 @@ func (c *crowd) Inspect(h sim.HostID, q string) []byte {
 		return []byte{1}
 	case step.InspectOp:
 		for id, raw := range t.raw {
-			if hexOf(id) == arg {
+			if checktest.HexOf(id) == arg {
 				return append([]byte{1}, raw...)
 			}
 		}
@@ -57,87 +63,87 @@ func (c *crowd) Inspect(h sim.HostID, q string) []byte {
 	a := []byte{1}
 	switch name {
 	case step.InspectOps:
-		a = append(a, s.ids...)
+		a = append(a, s.IDs...)
 	case step.InspectHeads:
-		a = append(a, s.frontier()...)
+		a = append(a, s.Frontier()...)
 	case step.InspectVoid:
-		a = append(a, s.voids()...)
+		a = append(a, s.VoidIDs()...)
 	case step.InspectRights:
-		a = append(a, s.ruling.rights()...)
+		a = append(a, s.Authz.EncodeRoles()...)
 	case step.InspectState:
-		st := s.stateOf(1, s.voids())
-		_ = s.fold(st)
-		a = append(a, st.want...)
+		st := s.StateOf(1, s.VoidIDs())
+		_ = s.Fold(st)
+		a = append(a, st.Want...)
 	}
 	c.answer[k] = a
 	return a
 }
 
 // set lacks some of the last 16 operations of n, by the bits of a number; these name nobody of each other.
-func (c *crowd) set(t *town, n, lacks int) *set {
+func (c *crowd) set(t *town, n, lacks int) *model.OpSet {
 	var ids [][]byte
 	for i, w := range t.ops[:n] {
 		if i < n-16 || i == 0 || lacks>>(n-1-i)&1 == 0 {
-			ids = append(ids, w.id[:])
+			ids = append(ids, w.ID[:])
 		}
 	}
 	slices.SortFunc(ids, bytes.Compare)
-	k := &set{space: c.oracle.byID[t.id], ids: slices.Concat(ids...)}
-	c.oracle.fill(c, 0, k)
+	k := &model.OpSet{Space: c.oracle.SpaceByID[t.id], IDs: slices.Concat(ids...)}
+	c.oracle.FillSet(c, 0, k)
 	return k
 }
 
 // BenchmarkThousandHosts is the judges' whole work in a run of 1,000 hosts and 1,000 operations with 15 samples.
 func BenchmarkThousandHosts(b *testing.B) {
 	const hosts, each, samples, authors = 1000, 334, 15, 66
-	truth := &Truth{Receipts: 2}
+	groundTruth := &truth.Truth{Receipts: 2}
 	c := &crowd{hosts: hosts, answer: map[string][]byte{}}
-	people := map[*written]sim.HostID{}
+	people := map[*optest.Op]sim.HostID{}
 	for i := range hosts {
-		truth.Hosts = append(truth.Hosts, Host{Honest: true, Schema: 1, Identity: newPen(fmt.Sprint(i + 1)).who()})
+		groundTruth.Hosts = append(groundTruth.Hosts, truth.Host{Honest: true, Schema: 1, Identity: optest.NewSigner(fmt.Sprint(i + 1)).ID()})
 	}
 	for n := range 3 {
-		var pens []*pen
-		roles := map[*pen]int{}
+		var pens []*optest.Signer
+		roles := map[*optest.Signer]int{}
 		for i := range authors {
-			p := newPen(fmt.Sprint(i*3 + n + 3)) // host i*3+n+3 belongs to space n
+			p := optest.NewSigner(fmt.Sprint(i*3 + n + 3)) // host i*3+n+3 belongs to space n
 			pens = append(pens, p)
-			roles[p] = member
+			roles[p] = model.RoleMember
 		}
-		roles[pens[0]] = owner
-		id, genesis := pens[0].found(fmt.Sprint("town ", n), roles)
-		t := &town{id: id, ops: []*written{genesis}, raw: map[key][]byte{genesis.id: genesis.bytes}}
+		roles[pens[0]] = model.RoleOwner
+		id, genesis := pens[0].Genesis(fmt.Sprint("town ", n), roles)
+		t := &town{id: id, ops: []*optest.Op{genesis}, raw: map[decode.Key][]byte{genesis.ID: genesis.Bytes}}
 		for i := 1; i < each; i++ {
 			p := pens[i%authors]
-			var deps []*written
+			var deps []*optest.Op
 			if i >= 40 {
 				deps = append(deps, t.ops[i-17-i%16], t.ops[i-17])
 			} else {
 				deps = append(deps, genesis)
 			}
-			if deps = slices.Compact(deps); len(deps) == 2 && deps[0] == p.prev {
+			if deps = slices.Compact(deps); len(deps) == 2 && deps[0] == p.Prev {
 				deps = deps[1:]
 			}
-			w := p.write(id, "send_message", nil, []any{[]any{0, "Message"}, []any{3, 0, "text", fmt.Sprintf("message %d of a thousand, as long as people write", i)}}, deps...)
+			w := p.Write(id, "send_message", nil, []any{[]any{0, "Message"}, []any{3, 0, "text", fmt.Sprintf("message %d of a thousand, as long as people write", i)}}, deps...)
 			people[w] = sim.HostID(i%authors*3 + n + 3)
-			t.ops, t.raw[w.id] = append(t.ops, w), w.bytes
+			t.ops, t.raw[w.ID] = append(t.ops, w), w.Bytes
 		}
 		c.spaces = append(c.spaces, t)
-		truth.Spaces = append(truth.Spaces, Space{ID: id, Genesis: genesis.bytes})
+		groundTruth.Spaces = append(groundTruth.Spaces, truth.Space{ID: id, Genesis: genesis.Bytes})
 	}
-	for i := range truth.Hosts {
-		truth.Hosts[i].Spaces = [][32]byte{c.town(sim.HostID(i + 1)).id}
+	for i := range groundTruth.Hosts {
+		groundTruth.Hosts[i].Spaces = [][32]byte{c.town(sim.HostID(i + 1)).id}
 	}
-	truth.Node = NodeFigures{GossipPeriod: time.Second, DiskStrict: time.Second}
-	truth.Net.Latency, truth.Calm = time.Second, time.Hour
-	c.oracle = newBook(truth)
+	groundTruth.Node = truth.NodeFigures{GossipPeriod: time.Second, DiskStrict: time.Second}
+	groundTruth.Net.Latency, groundTruth.Calm = time.Second, time.Hour
+	c.oracle = model.NewHistory(groundTruth)
 	for _, t := range c.spaces {
 		for _, w := range t.ops {
-			c.oracle.learn(w.bytes)
+			c.oracle.Learn(w.Bytes)
 		}
 	}
 	for b.Loop() {
-		judges := All(truth)
+		judges := checkers.All(groundTruth)
 		n := uint32(0)
 		now := time.Duration(0)
 		show := func(h sim.HostID, kind sim.Kinds, in step.Input, out step.Effect) {
@@ -149,7 +155,7 @@ func BenchmarkThousandHosts(b *testing.B) {
 				}
 			}
 		}
-		body := encode(map[string]any{"do": "send_message"})
+		body := decode.Encode(map[string]any{"do": "send_message"})
 		written := 1
 		for s := range samples {
 			for ; written < min(each, (s+1)*each/samples+1); written++ {
@@ -157,18 +163,18 @@ func BenchmarkThousandHosts(b *testing.B) {
 					now += time.Millisecond
 					w := t.ops[written]
 					h := people[w]
-					reply := encode(map[string]any{"op": w.id[:]})
+					reply := decode.Encode(map[string]any{"op": w.ID[:]})
 					show(h, sim.OnRequest, &step.Request{ID: uint64(written), Body: body}, nil)
-					show(h, sim.OnNote, nil, &step.Note{Kind: step.NoteAuthored, Op: w.id, N: int64(written), Data: w.bytes})
-					put := []step.Record{{Value: w.bytes}}
+					show(h, sim.OnNote, nil, &step.Note{Kind: step.NoteAuthored, Op: w.ID, N: int64(written), Data: w.Bytes})
+					put := []step.Record{{Value: w.Bytes}}
 					for i := range hosts {
 						if to := sim.HostID(i + 1); c.town(to) == t {
-							show(to, sim.OnNote, nil, &step.Note{Kind: step.NoteApplied, Op: w.id})
+							show(to, sim.OnNote, nil, &step.Note{Kind: step.NoteApplied, Op: w.ID})
 							show(to, sim.OnCommit, nil, &step.Commit{ID: uint64(written), Strict: to == h || i < 12, Put: put})
 							show(to, sim.OnCommitted, &step.Committed{ID: uint64(written), Strict: to == h || i < 12}, nil)
 						}
 					}
-					show(h, sim.OnNote, nil, &step.Note{Kind: step.NoteSaved, Op: w.id})
+					show(h, sim.OnNote, nil, &step.Note{Kind: step.NoteSaved, Op: w.ID})
 					show(h, sim.OnReply, nil, &step.Reply{Request: uint64(written), Status: step.Accepted, Body: reply})
 				}
 			}

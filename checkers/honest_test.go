@@ -1,74 +1,20 @@
-package checkers
+package checkers_test
 
 import (
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/optest"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// day plays a run in which everybody does right, with every kind that a judge looks at.
-func (s *stage) day() *stage {
-	s.channel(1)
-	s.sample()
-	s.message(3, "good morning")
-	s.say(2, "grant", "rights.grant", grant(member, s.pens[4]))
-	s.message(5, "I may write now")
-	s.sample()
-	s.pens[2].schema = 2
-	s.say(3, "add_reaction", "add_reaction", nil, []any{0, "Reaction"})
-	s.pens[2].schema = 1
-	s.sample()
-	s.task(3, "sum", 2, 3)
-	s.say(1, "revoke", "rights.revoke", revoke(s.pens[4]))
-	s.message(4, "good night")
-	s.sample()
-	return s
-}
-
-// task plays offers by hosts 1, 2 and 4, a task of host 3, its results, and its acceptance.
-func (s *stage) task(h sim.HostID, kernel string, quorum, workers int) (task *written, results []*written, accept *written) {
-	lent := []sim.HostID{1, 2, 4}
-	for _, l := range lent {
-		s.say(l, "consent", "compute.offer", map[int]any{0: true, 1: 2, 2: "cpu"})
-		s.note(l, step.Note{Kind: step.NoteConsent, N: 1})
-	}
-	s.takers = lent[:quorum]
-	task = s.say(h, "submit_task", "compute.task", map[int]any{0: kernel, 1: []byte("input"), 2: quorum, 3: workers})
-	s.asker, s.takers = h, nil
-	out := []byte(kernel + ":input")
-	for _, l := range lent[:quorum] {
-		w := s.pens[l-1].write(s.space, "compute.result", map[int]any{0: task.id[:], 1: out}, nil, s.heads...)
-		results = append(results, s.publish(l, 0, w))
-		s.note(l, step.Note{Kind: step.NoteResult, Op: task.id})
-	}
-	accept = s.accept(h, task, out, results...)
-	s.note(h, step.Note{Kind: step.NoteSettled, Op: task.id, Data: out})
-	return task, results, accept
-}
-
-func (s *stage) accept(h sim.HostID, task *written, out []byte, results ...*written) *written {
-	ids := map[key]bool{}
-	for _, r := range results {
-		ids[r.id] = true
-	}
-	list := [][]byte{}
-	for _, id := range sortedKeys(ids) {
-		list = append(list, id[:])
-	}
-	w := s.pens[h-1].write(s.space, "compute.accept", map[int]any{0: task.id[:], 1: out, 2: list}, nil, s.heads...)
-	s.asker = 0
-	s.publish(h, 0, w)
-	if request := s.by[task.id]; request != 0 && !s.mute {
-		s.reply(h, request, step.Shown, map[string]any{"task": task.id[:], "output": out})
-	}
-	return w
-}
-
 func TestAnHonestDayPasses(t *testing.T) {
-	for name, v := range newStage(t, nil).day().finish() {
+	for name, v := range checktest.New(t, checkers.All, nil).HonestRun().Finish() {
 		if name == "evidence" && v.Outcome == sim.Vacuous {
 			continue // nobody forks on such a day
 		}
@@ -80,8 +26,8 @@ func TestAnHonestDayPasses(t *testing.T) {
 }
 
 func TestNothingIsVacuous(t *testing.T) {
-	for _, j := range All(&Truth{}) {
-		v := j.Verdict(sim.End{View: &stage{t: t}})
+	for _, j := range checkers.All(&truth.Truth{}) {
+		v := j.Verdict(sim.End{View: &checktest.Fixture{T: t}})
 		if v.Outcome != sim.Vacuous || !strings.HasPrefix(v.Why, "nothing to look at") {
 			t.Errorf("%s of an empty run: %v: %s", j.Name(), v.Outcome, v.Why)
 		}
@@ -92,56 +38,56 @@ func TestNothingIsVacuous(t *testing.T) {
 // bring the lost word, which counts as the later one.
 func TestALostWithdrawalMayComeBack(t *testing.T) {
 	for _, damaged := range []bool{false, true} {
-		s := newStage(t, nil)
-		s.say(4, "consent", "compute.offer", map[int]any{0: true, 1: 2, 2: "cpu"})
+		s := checktest.New(t, checkers.All, nil)
+		s.Say(4, "consent", "compute.offer", map[int]any{0: true, 1: 2, 2: "cpu"})
 		if damaged {
-			s.truth.Faults = []sim.Window{{Kind: "bad-disk"}}
-			s.truth.Reach = []Cut{{Parts: func(a, _ sim.HostID) bool { return a == 4 }}}
+			s.Truth.Faults = []sim.Window{{Kind: "bad-disk"}}
+			s.Truth.Reach = []truth.Cut{{Parts: func(a, _ sim.HostID) bool { return a == 4 }}}
 		}
-		s.note(4, step.Note{Kind: step.NoteConsent, N: 0})
-		s.now += 2 * time.Second
+		s.Note(4, step.Note{Kind: step.NoteConsent, N: 0})
+		s.Now += 2 * time.Second
 		want := map[bool]sim.Outcome{false: sim.Fail, true: sim.Vacuous}[damaged]
-		if v := s.finish()["compute"]; v.Outcome != want {
+		if v := s.Finish()["compute"]; v.Outcome != want {
 			t.Errorf("damaged %v: %v: %s", damaged, v.Outcome, v.Why)
 		}
 	}
 }
 
 func TestACutRunIsUnknown(t *testing.T) {
-	s := newStage(t, nil)
-	s.channel(1)
-	s.skip = func(h sim.HostID, _ *written) bool { return h == 2 }
-	s.message(3, "cut off")
-	for _, j := range s.judges {
-		if v := j.Verdict(sim.End{At: s.now, View: s, Cut: "over --max-events"}); v.Outcome != sim.Unknown || v.Why != "over --max-events" {
+	s := checktest.New(t, checkers.All, nil)
+	s.Channel(1)
+	s.Skip = func(h sim.HostID, _ *optest.Op) bool { return h == 2 }
+	s.Message(3, "cut off")
+	for _, j := range s.Checkers {
+		if v := j.Verdict(sim.End{At: s.Now, View: s, Cut: "over --max-events"}); v.Outcome != sim.Unknown || v.Why != "over --max-events" {
 			t.Errorf("%s of a cut run: %v: %s", j.Name(), v.Outcome, v.Why)
 		}
 	}
 }
 
 func TestBoundsFollowTheFigures(t *testing.T) {
-	s := newStage(t, nil)
-	was := s.truth.Settle()
-	s.truth.Node.GossipPeriod *= 3
-	if s.truth.Settle() <= was {
+	s := checktest.New(t, checkers.All, nil)
+	was := s.Truth.Settle()
+	s.Truth.Node.GossipPeriod *= 3
+	if s.Truth.Settle() <= was {
 		t.Error("a longer gossip period does not lengthen the settle time")
 	}
-	truth := *newStage(t, nil).truth
-	if one, two := truth.Promise(1), truth.Promise(2); one != 242*time.Millisecond || two != 2*one+truth.Node.Retry {
+	groundTruth := *checktest.New(t, checkers.All, nil).Truth
+	if one, two := groundTruth.Promise(1), groundTruth.Promise(2); one != 242*time.Millisecond || two != 2*one+groundTruth.Node.Retry {
 		t.Errorf("a promise of one try takes %v, of two %v", one, two)
 	}
-	if truth.Node.Repair = time.Second; truth.Promise(1) != 1444*time.Millisecond {
-		t.Errorf("a promise that waits for causes takes %v", truth.Promise(1))
+	if groundTruth.Node.Repair = time.Second; groundTruth.Promise(1) != 1444*time.Millisecond {
+		t.Errorf("a promise that waits for causes takes %v", groundTruth.Promise(1))
 	}
-	settle, spread := truth.Settle(), truth.Spread()
+	settle, spread := groundTruth.Settle(), groundTruth.Spread()
 	end := 9 * time.Second
-	truth.Faults = []sim.Window{{Begin: 5 * time.Second, End: end}, {Begin: end + settle/2, End: end + settle/2}}
+	groundTruth.Faults = []sim.Window{{Begin: 5 * time.Second, End: end}, {Begin: end + settle/2, End: end + settle/2}}
 	for _, c := range []struct{ saved, booted, due time.Duration }{
 		{0, 0, end + settle + settle/2},                  // the first fault began before it was due, the second before it had settled
 		{end + 2*settle, 0, end + 2*settle + spread},     // nothing disturbs it
 		{end + 2*settle, end + 2*settle, end + 3*settle}, // the receiver has just booted
 	} {
-		if got := truth.Due(c.saved, c.booted); got != c.due {
+		if got := groundTruth.Due(c.saved, c.booted); got != c.due {
 			t.Errorf("saved at %v, booted at %v: due at %v, want %v", c.saved, c.booted, got, c.due)
 		}
 	}
@@ -150,7 +96,7 @@ func TestBoundsFollowTheFigures(t *testing.T) {
 		n    int
 		want int
 	}{{0, 10, 0}, {0.01, 1, 3}, {0.01, 15, 5}, {0.5, 1, 19}} {
-		if got := (&NetFigures{Loss: c.loss}).resends(c.n); got != c.want {
+		if got := truth.MaxResends((&truth.NetFigures{Loss: c.loss}), c.n); got != c.want {
 			t.Errorf("a chain of %d crossings at loss %v suffers %d resends, want %d", c.n, c.loss, got, c.want)
 		}
 	}

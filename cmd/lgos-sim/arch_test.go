@@ -32,6 +32,24 @@ type row struct {
 // layers of a node, each of which may import those before it.
 var layers = []string{"crdt", "journal", "graph", "rights", "overlay", "gossip", "replica", "kernel", "compute", "agent", "ingest", "app"}
 
+// checkerLayers are the packages of checkers/internal that all checkers share. Each may import those before it.
+var checkerLayers = []string{"container", "decode", "truth", "property", "report", "model", "views"}
+
+// checkerRows are the rows for checkers/internal. A package there without a row of its own is a checker family.
+func checkerRows() (rows []row) {
+	const dir = "checkers/internal"
+	may := []string{"=sim", "node/step", spec, "=gpu"}
+	for _, l := range checkerLayers {
+		rows = append(rows, row{dir + "/" + l, "a shared package knows only those before it, and never the code under test", slices.Clone(may)})
+		may = append(may, dir+"/"+l)
+	}
+	return append(rows,
+		row{dir, "a checker family uses the shared packages, never another family or the code under test", may},
+		row{dir + "/optest", "the model's own tests import it", []string{dir + "/decode"}},
+		row{dir + "/checktest", "every family's own tests import it", append(slices.Clone(may), dir+"/optest")},
+	)
+}
+
 // table is the import table of the design. The longest path that covers a package is its row.
 func table() []row {
 	rows := []row{
@@ -62,14 +80,16 @@ func table() []row {
 		}
 		rows = append(rows, r)
 	}
-	return rows
+	return append(rows, checkerRows()...)
 }
 
 // testsMay lists what tests may import beyond their package's row.
 var testsMay = []row{
 	{"node/crdt", "one conformance test holds every type to its spec", []string{spec}},
 	{"node/graph", "its state is held to the specs' fold", []string{spec}},
-	{"checkers", "one test holds the two derivations of rights to each other", []string{"node/op", "node/journal", "node/rights"}},
+	{"checkers/internal", "tests run the checkers on the shared fixture", []string{"=checkers", "checkers/internal/checktest", "checkers/internal/optest"}},
+	{"checkers/internal/model", "tests also compare its decoder and its derivation of rights with the node's",
+		[]string{"=checkers", "checkers/internal/checktest", "checkers/internal/optest", "node/op", "node/journal", "node/rights"}},
 }
 
 // pure are the folders whose code must be a function of its inputs; bans hold there, in files that are not tests.

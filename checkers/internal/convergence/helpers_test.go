@@ -1,0 +1,13 @@
+package convergence
+
+import (
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+func convergenceOf(s *checktest.Fixture) *Checker { return s.Checkers[0].(*Checker) }
+
+// alone builds only the convergence checker, for tests that inspect its state.
+func alone(t *truth.Truth) []sim.Checker { return []sim.Checker{New(model.NewHistory(t))} }

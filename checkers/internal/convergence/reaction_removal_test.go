@@ -1,0 +1,55 @@
+package convergence
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// TestUnreacted: who gave a reaction is not told that there is none to take back.
+func TestUnreacted(t *testing.T) {
+	for name, c := range map[string]struct {
+		fails bool
+		then  func(s *checktest.Fixture, deny func(h sim.HostID), take func(h sim.HostID))
+	}{
+		"denied":               {true, func(_ *checktest.Fixture, deny, _ func(sim.HostID)) { deny(3) }},
+		"by another host":      {false, func(_ *checktest.Fixture, deny, _ func(sim.HostID)) { deny(4) }},
+		"taken back before":    {false, func(_ *checktest.Fixture, deny, take func(sim.HostID)) { take(3); deny(3) }},
+		"taken back elsewhere": {false, func(_ *checktest.Fixture, deny, take func(sim.HostID)) { take(4); deny(3) }},
+		"by another life":      {false, func(s *checktest.Fixture, deny, _ func(sim.HostID)) { deny(3); last(convergenceOf(s).Requests).Life++ }},
+		"by another person": {false, func(s *checktest.Fixture, deny, _ func(sim.HostID)) {
+			s.Ask(3, map[string]any{"do": "sign_in"})
+			deny(3)
+		}},
+		"but a right was revoked": {false, func(s *checktest.Fixture, deny, _ func(sim.HostID)) {
+			deny(3)
+			convergenceOf(s).SpaceByID[s.Space].Revokes = map[decode.Key][]*model.RightsOp{{}: nil}
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := checktest.New(t, alone, nil)
+			s.Channel(1)
+			w := s.Message(3, "hello")
+			ask := func(h sim.HostID, do string) uint64 {
+				return s.Ask(h, map[string]any{"do": do, "space": s.Space[:], "message": append(w.ID[:], 0), "emoji": "+1"})
+			}
+			answer := func(do string, status step.Status, body map[string]any) func(h sim.HostID) {
+				return func(h sim.HostID) { s.Reply(h, ask(h, do), status, body) }
+			}
+			answer("add_reaction", step.Accepted, map[string]any{"op": w.ID[:]})(3)
+			c.then(s, answer("remove_reaction", step.Denied, map[string]any{"why": "you did not react so"}), answer("remove_reaction", step.Accepted, map[string]any{"op": w.ID[:]}))
+			d := convergenceOf(s)
+			d.unreacted()
+			if said := strings.Contains(d.FirstViolation, "denies its person to take back"); said != c.fails {
+				t.Errorf("it fails: %v; %s", said, d.FirstViolation)
+			}
+		})
+	}
+}
+
+func last[T any](all []T) T { return all[len(all)-1] }

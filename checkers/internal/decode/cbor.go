@@ -1,0 +1,59 @@
+package decode
+
+import (
+	"bytes"
+	"encoding/binary"
+
+	"github.com/fxamacker/cbor/v2"
+)
+
+// NewDecMode is the generic decoder's configuration, with what it takes at most. Whether bytes are canonical is asked of
+// canonical, not of it.
+func NewDecMode(depth, entries int) cbor.DecMode {
+	m, err := cbor.DecOptions{
+		DupMapKey: cbor.DupMapKeyEnforcedAPF, MaxNestedLevels: depth, IndefLength: cbor.IndefLengthForbidden,
+		MaxArrayElements: entries, MaxMapPairs: entries,
+	}.DecMode()
+	if err != nil {
+		panic(err)
+	}
+	return m
+}
+
+// AscendingIDs tells whether ids are 32 bytes each, ascending and unique.
+func AscendingIDs(ids [][]byte) bool {
+	for i, id := range ids {
+		if len(id) != 32 || i > 0 && bytes.Compare(ids[i-1], id) >= 0 {
+			return false
+		}
+	}
+	return true
+}
+
+// AppendCBORHead writes the head of a CBOR item.
+func AppendCBORHead(b []byte, major byte, n uint64) []byte {
+	switch {
+	case n < 24:
+		return append(b, major<<5|byte(n))
+	case n < 1<<8:
+		return append(b, major<<5|24, byte(n))
+	case n < 1<<16:
+		return binary.BigEndian.AppendUint16(append(b, major<<5|25), uint16(n))
+	case n < 1<<32:
+		return binary.BigEndian.AppendUint32(append(b, major<<5|26), uint32(n))
+	}
+	return binary.BigEndian.AppendUint64(append(b, major<<5|27), n)
+}
+
+// Encode writes core-deterministic CBOR.
+func Encode(v any) []byte {
+	mode, err := cbor.CoreDetEncOptions().EncMode()
+	if err != nil {
+		panic(err)
+	}
+	b, err := mode.Marshal(v)
+	if err != nil {
+		panic(err)
+	}
+	return b
+}

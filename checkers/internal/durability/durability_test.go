@@ -1,0 +1,43 @@
+package durability_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// TestUnansweredReads: who reads, and is not answered since the host went down in that step, has written nothing that could be durable.
+func TestUnansweredReads(t *testing.T) {
+	s := checktest.New(t, checkers.All, nil)
+	for _, do := range []string{"query", "find", "list_channels", "export_space", "import_space", "view_storage"} {
+		s.Ask(2, map[string]any{"do": do})
+	}
+	for _, m := range s.Finish()["durability"].Metrics {
+		if m.Name == "requests that write" && m.Value != 0 {
+			t.Errorf("%v requests that read are taken for ones that write", m.Value)
+		}
+	}
+}
+
+// TestRequestsThatWentDownAreNotJudgedByTime: a host that goes down before a request is due forgets who waits for it.
+func TestRequestsThatWentDownAreNotJudgedByTime(t *testing.T) {
+	for _, c := range []struct {
+		after time.Duration
+		want  string
+	}{{0, "1 of 1 beside faults"}, {time.Second, "1 of 2 beside faults"}} {
+		s := checktest.New(t, checkers.All, nil)
+		s.Channel(1)
+		s.Receipts = 0
+		s.Message(3, "forgotten")
+		s.Now += c.after
+		s.Event(3, sim.OnCrash, nil, nil)
+		s.Boot(3)
+		if v := s.Finish()["durability"]; !strings.Contains(v.Why, c.want) {
+			t.Errorf("down %v later: %s; want %s", c.after, v.Why, c.want)
+		}
+	}
+}

@@ -1,0 +1,30 @@
+package model
+
+import (
+	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// TestSigned: an author is named where signatures prove him, and never as zeros.
+func TestSigned(t *testing.T) {
+	b := NewHistory(&truth.Truth{})
+	ann, desk, lap := decode.Key{0xaa, 1}, decode.Key{0xdd, 1}, decode.Key{0xdd, 2}
+	b.DeviceOwner[desk] = ann
+	for _, c := range []struct {
+		want string
+		op   Operation
+	}{
+		{"send_message by aa0100000000", Operation{Kind: "send_message", Author: ann}},
+		{"send_message by aa0100000000", Operation{Kind: "send_message", Chain: decode.ChainID{Device: desk, Incarnation: 7}, RefuseReason: step.RefuseCause}},
+		{"send_message by an unknown device", Operation{Kind: "send_message", Chain: decode.ChainID{Device: lap, Incarnation: 7}, RefuseReason: step.RefuseCause}},
+		{"send_message by an unknown device", Operation{Kind: "send_message", Chain: decode.ChainID{Device: desk, Incarnation: 7}, RefuseReason: step.RefuseSignature}},
+		{"by an unknown device", Operation{RefuseReason: step.RefuseMalformed}},
+	} {
+		if got := b.DescribeOp(&c.op); got != c.want {
+			t.Errorf("%q, want %q", got, c.want)
+		}
+	}
+}

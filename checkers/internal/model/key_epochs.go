@@ -1,0 +1,166 @@
+package model
+
+import (
+	"bytes"
+	"crypto/aes"
+	"crypto/cipher"
+	"crypto/ecdh"
+	"crypto/hpke"
+	"crypto/sha256"
+	"crypto/sha512"
+	"slices"
+
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+)
+
+// Kinds of a sealed space. The checkers know all private keys, and open with the standard library's HPKE what nodes made with another.
+const (
+	shareKind  = "keys.share"
+	sealedKind = "sealed"
+)
+
+// Secrecies, as the genesis writes them.
+const (
+	SharedHistory = iota + 1
+	JoinedHistory
+)
+
+// envelopeBytes are an identity, an encapsulated key, and a data key with its tag.
+const envelopeBytes = 32 + 32 + 32 + 16
+
+// KeyEpoch is one data key of a space.
+type KeyEpoch struct {
+	Name   decode.Key
+	Key    []byte // nil while no envelope gave it
+	Shares []*Operation
+}
+
+// keyShare is what a keys.share says.
+type keyShare struct {
+	Epoch     *KeyEpoch
+	Begins    bool
+	To        []decode.Key
+	Envelopes map[decode.Key][]byte
+	opens     map[decode.Key]bool // of those that were tried
+}
+
+// SealedBody is what a sealed operation says.
+type SealedBody struct {
+	Epoch             *KeyEpoch
+	Nonce, ciphertext []byte
+	tried, Opened     bool
+}
+
+func (s *Space) Sealed() bool { return len(s.RightsOps) > 0 && s.RightsOps[0].Secrecy != 0 }
+
+func (s *Space) epoch(name decode.Key) *KeyEpoch {
+	i := slices.IndexFunc(s.Epochs, func(e *KeyEpoch) bool { return e.Name == name })
+	if i < 0 {
+		i, s.Epochs = len(s.Epochs), append(s.Epochs, &KeyEpoch{Name: name})
+	}
+	return s.Epochs[i]
+}
+
+// decipher reads the share or the box of an operation that was just learned. One of another form has neither.
+func (b *History) decipher(o *Operation) {
+	s := b.SpaceByID[decode.ToKey(o.Header.Space)]
+	if s == nil || !s.Sealed() || o.RefuseReason != "" || o.Kind != shareKind && o.Kind != sealedKind {
+		return
+	}
+	var args map[any]cbor.RawMessage
+	var name, first, second []byte
+	part := func(i uint64, to *[]byte) bool {
+		return len(args[i]) > 0 && args[i][0]>>5 == 2 && b.CBOR.Unmarshal(args[i], to) == nil
+	}
+	if b.CBOR.Unmarshal(o.Args, &args) != nil || !part(0, &name) || len(name) != len(decode.Key{}) || !part(1, &first) {
+		return
+	}
+	if o.Kind == sealedKind {
+		var outside body
+		if part(2, &second) && len(first) == 12 && b.CBOR.Unmarshal(o.RawBody, &outside) == nil && len(outside.Mutations) == 0 {
+			o.Sealed = &SealedBody{Epoch: s.epoch(decode.Key(name)), Nonce: first, ciphertext: second}
+			b.unseal(o)
+		}
+		return
+	}
+	flag := args[uint64(2)]
+	if len(flag) != 1 || flag[0]&^1 != 0xf4 || len(first)%envelopeBytes != 0 {
+		return
+	}
+	x := &keyShare{Begins: flag[0] == 0xf5, Envelopes: map[decode.Key][]byte{}, opens: map[decode.Key]bool{}}
+	for e := range slices.Chunk(first, envelopeBytes) {
+		if n := len(x.To); n > 0 && bytes.Compare(x.To[n-1][:], e[:32]) >= 0 {
+			return
+		}
+		x.To, x.Envelopes[decode.Key(e)] = append(x.To, decode.Key(e)), e[32:]
+	}
+	o.KeyShare, x.Epoch = x, s.epoch(decode.Key(name))
+	x.Epoch.Shares = append(x.Epoch.Shares, o)
+	for i := 0; i < len(x.To) && x.Epoch.Key == nil; i++ {
+		b.ShareGivesKey(o, x.To[i])
+	}
+}
+
+// ShareGivesKey tells whether a share has an envelope in which an identity finds the key of its epoch.
+func (b *History) ShareGivesKey(o *Operation, who decode.Key) bool {
+	x := o.KeyShare
+	seed, known := b.Seeds[who]
+	if opens, tried := x.opens[who]; tried || !known || x.Envelopes[who] == nil {
+		return opens
+	}
+	private, err := hpke.DHKEM(ecdh.X25519()).NewPrivateKey(X25519Scalar(seed))
+	if err != nil {
+		panic(err)
+	}
+	info := slices.Concat([]byte("lgos-envelope-1"), o.Header.Space, x.Epoch.Name[:])
+	data, err := hpke.Open(private, hpke.HKDFSHA256(), hpke.AES128GCM(), info, x.Envelopes[who])
+	if x.opens[who] = err == nil && sha256.Sum256(append([]byte("lgos-epoch-1"), data...)) == x.Epoch.Name; x.opens[who] {
+		x.Epoch.Key = data
+	}
+	return x.opens[who]
+}
+
+// X25519Scalar is the private key of an identity as X25519 takes it (RFC 8032 §5.1.5).
+func X25519Scalar(seed decode.Key) []byte {
+	h := sha512.Sum512(seed[:])
+	return h[:32]
+}
+
+// unseal puts what a box hides in its place, once the key is known. That must be a sound body, of a kind that changes the graph alone.
+func (b *History) unseal(o *Operation) {
+	x := o.Sealed
+	if x == nil || x.tried || x.Epoch.Key == nil {
+		return
+	}
+	x.tried = true
+	block, err := aes.NewCipher(x.Epoch.Key)
+	if err != nil {
+		panic(err)
+	}
+	gcm, err := cipher.NewGCM(block)
+	if err != nil {
+		panic(err)
+	}
+	plain, err := gcm.Open(nil, x.Nonce, x.ciphertext, slices.Concat([]byte("lgos-box-1"), o.Header.Space, o.Header.Device))
+	var inside body
+	if err != nil || decode.IsCanonical(plain) != nil || b.CBOR.Unmarshal(decode.NumberedFields(plain), &inside) != nil || len(inside.Mutations) > MaxMutations || b.misshapen(plain, &inside) != "" {
+		return
+	}
+	switch inside.Kind {
+	case "graph.edit", "text.edit", "structure.edit", "create_channel", "create_thread", "send_message", "edit_message", "delete_message", "add_reaction", "remove_reaction":
+		x.Opened, o.Kind, o.RawBody, o.Reading, o.Header.Schema = true, inside.Kind, decode.NumberedFields(plain), nil, uint64(SchemaOf(inside.Kind))
+	}
+}
+
+// HasEpochKey tells whether some operations give an identity the key of an epoch.
+func (b *History) HasEpochKey(members container.Bitset, who decode.Key, e *KeyEpoch) bool {
+	return slices.ContainsFunc(e.Shares, func(o *Operation) bool { return o.Index >= 0 && members.Has(o.Index) && b.ShareGivesKey(o, who) })
+}
+
+// UnreadableEpochs are the epochs whose keys a set does not give to an identity.
+func (b *History) UnreadableEpochs(k *OpSet, who decode.Key) []*KeyEpoch {
+	return slices.DeleteFunc(slices.Clone(k.Space.Epochs), func(e *KeyEpoch) bool { return b.HasEpochKey(k.Members, who, e) })
+}

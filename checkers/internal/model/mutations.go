@@ -1,0 +1,125 @@
+package model
+
+import (
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+)
+
+// PropertyRef is one of an element, such as a text.
+type PropertyRef struct {
+	Element decode.ElementID
+	Prop    string
+}
+
+// Codes of mutations.
+const (
+	CreateNode = iota
+	CreateRelation
+	DeleteElement
+	SetRegister
+	AddValue
+	RemoveValue
+	AddCount
+	EditText
+	SetMeta
+	MoveRelation
+	AssignValue
+	PutEntry
+	RemoveEntry
+	MoveBranch
+	RemoveBranch
+	InsertItem
+	MoveItem
+	SetItem
+	RemoveItem
+	MarkText
+)
+
+// PropertyChange is a mutation of a property.
+type PropertyChange struct {
+	PropertyRef
+	Index int // in its operation
+	Code  uint64
+	Rest  []cbor.RawMessage // what follows the property
+}
+
+// mutation is one of an operation's.
+type mutation struct {
+	Index int // in its operation
+	Code  uint64
+	Parts []cbor.RawMessage // the code, and one at least behind it
+}
+
+// Mutations are those of an operation that can be read.
+func (b *History) Mutations(o *Operation) (all []mutation) {
+	var body struct {
+		Mutations [][]cbor.RawMessage `cbor:"1,keyasint"`
+	}
+	if b.CBOR.Unmarshal(o.RawBody, &body) != nil {
+		return nil
+	}
+	for i, parts := range body.Mutations {
+		if m := (mutation{Index: i, Parts: parts}); len(parts) > 1 && b.CBOR.Unmarshal(parts[0], &m.Code) == nil {
+			all = append(all, m)
+		}
+	}
+	return all
+}
+
+// PropertyChanges are an operation's mutations of properties, those that can be read.
+func (b *History) PropertyChanges(o *Operation) (all []PropertyChange) {
+	for _, x := range b.Mutations(o) {
+		c, m := PropertyChange{Index: x.Index, Code: x.Code}, x.Parts
+		var made uint64 // an element that the operation itself makes
+		var id []byte
+		if len(m) < 3 || b.CBOR.Unmarshal(m[2], &c.Prop) != nil {
+			continue
+		}
+		switch {
+		case b.CBOR.Unmarshal(m[1], &made) == nil && made < MaxMutations:
+			c.Element = ElementOf(o, int(made))
+		case b.CBOR.Unmarshal(m[1], &id) == nil && len(id) == len(c.Element):
+			c.Element = decode.ElementID(id)
+		}
+		c.Rest = m[3:]
+		all = append(all, c)
+	}
+	return all
+}
+
+// ElementOf is what an operation's mutation makes: an element, or an addition to a set.
+func ElementOf(o *Operation, mutation int) (e decode.ElementID) {
+	copy(e[:], o.ID[:])
+	e[len(o.ID)] = byte(mutation)
+	return e
+}
+
+// RemovalTarget is what is taken away together: a value of a set, what a register of several values holds, a key of a map.
+type RemovalTarget struct {
+	PropertyRef
+	code uint64 // that puts it there
+	what string // the value's encoding, or the key's
+}
+
+// RemovalTarget gives what a mutation adds to or takes from, and the additions that it takes.
+func (x *PropertyChange) RemovalTarget() (m RemovalTarget, adds, takes bool, dots cbor.RawMessage) {
+	m = RemovalTarget{PropertyRef: x.PropertyRef, code: x.Code}
+	switch n := len(x.Rest); {
+	case x.Code == AddValue && n == 1:
+		m.what = string(x.Rest[0])
+		return m, true, false, nil
+	case x.Code == RemoveValue && n == 2:
+		m.code, m.what = AddValue, string(x.Rest[0])
+		return m, false, true, x.Rest[1]
+	case x.Code == AssignValue && n == 2:
+		return m, true, true, x.Rest[1]
+	case x.Code == PutEntry && n == 3:
+		m.what = string(x.Rest[0])
+		return m, true, true, x.Rest[2]
+	case x.Code == RemoveEntry && n == 2:
+		m.code, m.what = PutEntry, string(x.Rest[0])
+		return m, false, true, x.Rest[1]
+	}
+	return m, false, false, nil
+}

@@ -1,0 +1,144 @@
+package model
+
+import (
+	"bytes"
+	"crypto/ed25519"
+	"crypto/sha256"
+	"slices"
+	"time"
+
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/node/crdt/spec"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Limits of an operation.
+const (
+	MaxOperationBytes = 64 << 10
+	MaxDeps           = 64
+	MaxMutations      = 256
+)
+
+// header is an operation's signed part.
+type header struct {
+	Format      uint64   `cbor:"0,keyasint"`
+	Space       []byte   `cbor:"1,keyasint"`
+	Device      []byte   `cbor:"2,keyasint"`
+	Incarnation uint64   `cbor:"3,keyasint"`
+	Seq         uint64   `cbor:"4,keyasint"`
+	Prev        []byte   `cbor:"5,keyasint,omitempty"`
+	Deps        [][]byte `cbor:"6,keyasint,omitempty"`
+	Clock       uint64   `cbor:"7,keyasint"`
+	Schema      uint64   `cbor:"8,keyasint"`
+	Wall        int64    `cbor:"9,keyasint"`
+	BodyHash    []byte   `cbor:"10,keyasint"`
+	Identity    []byte   `cbor:"11,keyasint,omitempty"`
+	Certificate []byte   `cbor:"12,keyasint,omitempty"`
+}
+
+// body is what an operation says.
+type body struct {
+	Kind      string            `cbor:"0,keyasint"`
+	Mutations []cbor.RawMessage `cbor:"1,keyasint,omitempty"`
+	Args      cbor.RawMessage   `cbor:"2,keyasint,omitempty"`
+}
+
+// Operation is one operation as the checkers know it.
+type Operation struct {
+	ID           decode.Key
+	Bytes        []byte
+	RawBody      []byte // numbered
+	BodySize     int    // as it was signed
+	Header       header
+	Kind         string
+	Args         cbor.RawMessage
+	RefuseReason string // why no honest host may admit it, whatever its causes; a step.Refuse… reason or empty
+	RefuseDetail string
+	Resolved     bool          // its causes are known too, and what follows is filled
+	Reading      *spec.Reading // of RawBody; nil until it is folded
+
+	Sealed   *SealedBody // if it is sealed; once that is opened, kind, schema and RawBody are what it hid
+	KeyShare *keyShare   // if it gives out a key
+
+	Space      *Space
+	Index      int // in space.ops: causes before effects
+	Number     int // of all operations, as they were learned
+	Chain      decode.ChainID
+	Author     decode.Key
+	Parents    []*Operation
+	RightsPast container.Bitset // the rights operations in its causal past, by number
+	Rights     *RightsOp        // if it is a rights operation
+	touches    []touch          // of a write whose author has a pass
+	Referenced []*Operation     // that it names, once it is checked that it knew them
+
+	Admitted     bool          // some honest host admitted it
+	AdmittedAt   time.Duration // of the first snapshot that showed it
+	Honest       bool          // signed by an honest host, as its note says
+	Host         sim.HostID
+	Life         uint32
+	At           time.Duration // when that was
+	Request      uint64
+	Signer       decode.Key   // who was signed in there
+	KnownParents []*Operation // those of its causes that were known when it was signed, but for the genesis, which every host is given
+	OpsKnown     int          // operations of its space that the host held then
+}
+
+func (o *Operation) String() string { return decode.ShortID(o.ID) }
+
+// OpenOp decodes bytes and judges what can be judged without their causes. The id is that of the header where there is one.
+func (b *History) OpenOp(raw []byte) *Operation {
+	o := &Operation{Bytes: raw, Index: -1}
+	refuse := func(reason, detail string) *Operation {
+		o.RefuseReason, o.RefuseDetail = reason, detail
+		return o
+	}
+	var parts [][]byte
+	if err := b.CBOR.Unmarshal(raw, &parts); err != nil || len(parts) != 3 {
+		return refuse(step.RefuseMalformed, "not an array of header, body and signature")
+	}
+	o.ID, o.RawBody, o.BodySize = sha256.Sum256(parts[0]), decode.NumberedFields(parts[1]), len(parts[1])
+	if err := b.CBOR.Unmarshal(decode.NumberedFields(parts[0]), &o.Header); err != nil {
+		return refuse(step.RefuseMalformed, "header: "+err.Error())
+	}
+	var inside body
+	if err := b.CBOR.Unmarshal(o.RawBody, &inside); err != nil {
+		return refuse(step.RefuseMalformed, "body: "+err.Error())
+	}
+	o.Kind, o.Args = inside.Kind, decode.NumberedFields(inside.Args)
+	h := &o.Header
+	o.Chain = decode.ChainID{Device: decode.ToKey(h.Device), Incarnation: h.Incarnation}
+	hash := sha256.Sum256(parts[1])
+	switch {
+	case len(raw) > MaxOperationBytes || len(h.Deps) > MaxDeps || len(inside.Mutations) > MaxMutations:
+		return refuse(step.RefuseMalformed, "over a limit")
+	case decode.IsCanonical(raw) != nil || decode.IsCanonical(parts[0]) != nil || decode.IsCanonical(parts[1]) != nil:
+		return refuse(step.RefuseMalformed, "not canonical")
+	case !bytes.Equal(raw, decode.Encode(parts)):
+		return refuse(step.RefuseMalformed, "header, body or signature is no byte string")
+	case h.Format != 1 || len(h.Space) != 32 || len(h.Device) != 32 || len(parts[2]) != 64 || h.Seq == 0:
+		return refuse(step.RefuseMalformed, "a field is missing or of the wrong size")
+	case !bytes.Equal(h.BodyHash, hash[:]):
+		return refuse(step.RefuseMalformed, "the body does not match its hash")
+	case !decode.AscendingIDs(h.Deps) || slices.ContainsFunc(h.Deps, func(d []byte) bool { return decode.ToKey(d) == decode.ToKey(h.Prev) }):
+		return refuse(step.RefuseMalformed, "deps are not ascending, or prev is among them")
+	case h.Seq > 1 && len(h.Prev) != 32 || h.Seq == 1 && (len(h.Identity) != 32 || len(h.Certificate) != 64):
+		return refuse(step.RefuseMalformed, "prev, identity or certificate do not fit seq")
+	}
+	if why := b.misplaced(parts[0], h); why != "" {
+		return refuse(step.RefuseMalformed, "header: "+why)
+	}
+	if why := b.misshapen(parts[1], &inside); why != "" {
+		return refuse(step.RefuseMalformed, "body: "+why)
+	}
+	switch {
+	case !ed25519.Verify(h.Device, append([]byte("lgos-op-1"), parts[0]...), parts[2]):
+		return refuse(step.RefuseSignature, "the device did not sign it")
+	case h.Seq == 1 && !ed25519.Verify(h.Identity, append([]byte("lgos-device-1"), h.Device...), h.Certificate):
+		return refuse(step.RefuseSignature, "the identity did not certify the device")
+	}
+	return o
+}

@@ -1,0 +1,213 @@
+package model
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// Roles, as the operations write them.
+const (
+	RoleGuest = iota + 1
+	RoleMember
+	RoleAdmin
+	RoleOwner
+)
+
+// Resolvers, as the genesis writes them.
+const (
+	StrongRemovalResolver = iota
+	SeniorityResolver
+	PowerResolver
+)
+
+// charter is what the genesis lays down.
+type charter struct {
+	_          struct{} `cbor:",toarray"`
+	Resolver   int
+	Delegation bool // admins reach for admins
+}
+
+// reach is the highest role that an admin or an owner may give and take.
+func (s *Space) reach(own int) int {
+	if own == RoleOwner || s.RightsOps[0].Charter.Delegation {
+		return RoleAdmin
+	}
+	return RoleMember
+}
+
+// RightsOp is an operation of rights: the genesis, a grant, a revoke, or one that lends rights or ends passes.
+type RightsOp struct {
+	Op          *Operation
+	Number      int
+	Kind        string
+	Terms       GrantTerms
+	Tick        uint64       // a time or an epoch
+	Timekeepers []decode.Key // of the genesis
+	Revoke      bool
+	Genesis     bool
+	Charter     charter            // of the genesis
+	Secrecy     int                // likewise
+	quota       uint64             // likewise
+	Roles       map[decode.Key]int // what it grants; for a revoke every one that it names, with 0
+	Named       []decode.Key       // ascending
+	past        container.Bitset   // of operations, by index: all that precede it
+	deep        *int               // its depth, once asked
+}
+
+// DecodeRightsOp decodes the arguments of a rights operation; nil where the kind is another.
+func (b *History) DecodeRightsOp(o *Operation) (*RightsOp, error) {
+	r := &RightsOp{Op: o, Kind: o.Kind, Roles: map[decode.Key]int{}}
+	name := func(id []byte, role int) error {
+		k := decode.ToKey(id)
+		if len(id) != 32 || len(r.Named) > 0 && bytes.Compare(r.Named[len(r.Named)-1][:], k[:]) >= 0 {
+			return fmt.Errorf("identities are not ascending")
+		}
+		r.Named, r.Roles[k] = append(r.Named, k), role
+		return nil
+	}
+	switch o.Kind {
+	case "space.create":
+		var a struct {
+			People []struct {
+				_        struct{} `cbor:",toarray"`
+				Identity []byte
+				Role     int
+			} `cbor:"2,keyasint"`
+			Charter charter         `cbor:"3,keyasint"`
+			Secrecy int             `cbor:"4,keyasint"`
+			Keepers []decode.Key    `cbor:"5,keyasint"`
+			Quota   cbor.RawMessage `cbor:"6,keyasint"`
+		}
+		if err := b.CBOR.Unmarshal(o.Args, &a); err != nil {
+			return nil, err
+		}
+		if a.Quota != nil && (a.Quota[0]>>5 != 0 || b.CBOR.Unmarshal(a.Quota, &r.quota) != nil) {
+			return nil, fmt.Errorf("the quota is no number")
+		}
+		if r.quota != 0 && a.Secrecy != 0 {
+			return nil, fmt.Errorf("a sealed space has a quota")
+		}
+		r.Genesis, r.Charter, r.Secrecy, r.Timekeepers = true, a.Charter, a.Secrecy, a.Keepers
+		for _, p := range a.People {
+			if err := name(p.Identity, p.Role); err != nil {
+				return nil, err
+			}
+		}
+	case "rights.grant", "rights.revoke", DelegateKind, RecallKind, TimeKind, EpochKind: // whose form unfit has judged
+		var args map[any]cbor.RawMessage
+		err := b.CBOR.Unmarshal(o.Args, &args)
+		read := func(n uint64, into any) {
+			if args[n] != nil {
+				err = cmp.Or(err, b.CBOR.Unmarshal(args[n], into))
+			}
+		}
+		if o.Kind == TimeKind || o.Kind == EpochKind {
+			read(0, &r.Tick)
+			return r, err
+		}
+		var who [][]byte
+		var role int
+		read(0, &who)
+		if r.Revoke = o.Kind == "rights.revoke"; !r.Revoke && o.Kind != RecallKind { // to those the role is an unknown key
+			read(1, &role)
+			read(2, &r.Terms)
+		}
+		if r.pass() && role > RoleMember || o.Kind == DelegateKind && len(who) > MaxDelegates {
+			return nil, fmt.Errorf("a pass makes no admin, and a delegation names few")
+		}
+		for _, id := range who {
+			err = cmp.Or(err, name(id, role))
+		}
+		return r, err
+	default:
+		return nil, nil
+	}
+	return r, nil
+}
+
+// DenialReason is the reason why an author whose role in the past is given by role may not do this; empty where he may.
+func (s *Space) DenialReason(o *Operation, r *RightsOp, role func(decode.Key) int) string {
+	own := role(o.Author)
+	if r == nil {
+		if strings.HasPrefix(o.Kind, "rights.") {
+			return "nobody has the right to an unknown kind of right"
+		}
+		if own < RoleMember {
+			return fmt.Sprintf("its author is %s in its past", RoleName(own))
+		}
+		return ""
+	}
+	switch {
+	case r.Kind == TimeKind && !slices.Contains(s.RightsOps[0].Timekeepers, o.Author):
+		return "its author keeps no time"
+	case r.Kind == EpochKind && own < RoleOwner, r.Kind == RecallKind && own < RoleGuest, r.Kind == DelegateKind && own < r.Roles[r.Named[0]]:
+		return fmt.Sprintf("its author is %s in its past, which is too little for a %s", RoleName(own), r.Kind)
+	case s.multiplies(r) && own < RoleAdmin:
+		return fmt.Sprintf("its author is %s in its past, and gives others a quota", RoleName(own))
+	case r.EndsGrants() || r.Kind == DelegateKind:
+		return ""
+	}
+	if own < RoleAdmin {
+		return fmt.Sprintf("its author is %s in its past and changes rights", RoleName(own))
+	}
+	reach := s.reach(own)
+	for _, x := range r.Named {
+		if had := role(x); had > reach || r.Roles[x] > reach {
+			return fmt.Sprintf("its author is %s in its past and reaches for %s (%s)", RoleName(own), decode.ShortID(x), RoleName(max(had, r.Roles[x])))
+		}
+	}
+	return ""
+}
+
+func RoleName(r int) string {
+	return [...]string{"a stranger", "guest", "member", "admin", "owner"}[min(max(r, 0), RoleOwner)]
+}
+
+// admit judges an operation whose causes are all known and admissible by its bytes and its causal past alone.
+func (b *History) admit(o *Operation) (reason, detail string) {
+	s, h := o.Space, &o.Header
+	if o.ID == s.Genesis {
+		return "", ""
+	}
+	if len(o.Parents) == 0 {
+		return step.RefuseSpace, "it is not the genesis and names no cause"
+	}
+	clock := uint64(0)
+	for _, c := range o.Parents {
+		if c.Space != s {
+			return step.RefuseSpace, "a cause of it is of another space"
+		}
+		clock = max(clock, c.Header.Clock)
+	}
+	switch prev := o.Parents[0]; {
+	case h.Prev != nil && (prev.Chain != o.Chain || prev.Header.Seq+1 != h.Seq):
+		return step.RefuseChain, "prev is of another chain, or seq does not follow it"
+	case h.Clock != clock+1:
+		return step.RefuseClock, fmt.Sprintf("its clock is %d, its causes say %d", h.Clock, clock+1)
+	case o.Kind == "space.create":
+		return step.RefuseSpace, "a second genesis"
+	}
+	then, wanted := s.Authorize(o.RightsPast, nil), GrantUse{}
+	if o.Rights == nil && s.HasScopedGrant(o.Author) {
+		o.touches, wanted = b.touches(o), useOf(o)
+	}
+	if then.Moot(o.Rights) {
+		return step.RefuseRights, "its terms would never end, or have ended"
+	}
+	if why := s.DenialReason(o, o.Rights, then.RoleFor(o.RightsPast, wanted)); why != "" {
+		return step.RefuseRights, why
+	}
+	if s.overdraws(o) {
+		return step.RefuseRights, "its chain has spent the quota"
+	}
+	return "", ""
+}

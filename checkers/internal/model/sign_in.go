@@ -1,0 +1,26 @@
+package model
+
+import (
+	"crypto/ed25519"
+
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// signIn notes whose identity key a person brings to a host.
+func (b *History) signIn(h sim.HostID, body []byte) {
+	var m struct {
+		Seed []byte `cbor:"seed"`
+	}
+	if cbor.Unmarshal(body, &m) == nil && len(m.Seed) == ed25519.SeedSize {
+		b.SignedIn[h] = decode.ToKey(ed25519.NewKeyFromSeed(m.Seed).Public().(ed25519.PublicKey))
+	}
+}
+
+// DeviceChange is an operation that a host signed with another device key than what is on its disk.
+type DeviceChange struct {
+	*Operation
+	Former decode.Key
+}

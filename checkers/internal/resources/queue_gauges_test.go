@@ -1,0 +1,34 @@
+package resources
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+func TestQueuesAreHeldToTheTruth(t *testing.T) {
+	for _, c := range []struct {
+		answer, words string
+		most          float64
+	}{
+		{"journal.refused.0a 8 8\njournal.refused.0b 3 8\njournal.unsaved 99 -\n", "", 8},
+		{"journal.refused.0a 9 16\n", "has 9 in journal.refused.0a; it is to have 8", 9},
+		{"journal.refused 9 -\n", "it is to have 8", 9},
+		{"journal.refused 1 8\njournal.refusals 1 8\n", "knows nothing", 1},
+		{"journal.refused many 8\n", "without a length", 0},
+	} {
+		b := NewBounds(&truth.Truth{Node: truth.NodeFigures{Queues: map[string]int{"journal.refused": 8}}})
+		b.queued(time.Second, 1, []byte("\x01"+c.answer))
+		v := b.Verdict(sim.End{})
+		if (v.Outcome == sim.Fail) != (c.words != "") || !strings.Contains(v.Why, c.words) {
+			t.Errorf("%q: %v: %s\nwant %q", c.answer, v.Outcome, v.Why, c.words)
+		}
+		if !slices.Contains(v.Metrics, sim.Metric{Name: "most in journal.refused", Value: c.most}) {
+			t.Errorf("%q: %v, want %v", c.answer, v.Metrics, c.most)
+		}
+	}
+}

@@ -3,6 +3,8 @@
 // claim, and must not import the code that they check. Each family of checkers is a package under internal.
 package checkers
 
+//go:generate go test -run PropertyTables -update-docs
+
 import (
 	"slices"
 
@@ -69,4 +71,14 @@ func Names() (names []string) {
 		names = append(names, c.Name())
 	}
 	return names
+}
+
+// Properties lists the properties of all checkers that a run may have, in the order of Names.
+func Properties() (all []sim.Property) {
+	for _, c := range candidates(&Truth{}) {
+		if d, ok := c.Checker.(interface{ Properties() []sim.Property }); ok {
+			all = append(all, d.Properties()...)
+		}
+	}
+	return all
 }

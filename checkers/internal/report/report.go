@@ -23,6 +23,7 @@ type Builder struct {
 	Metrics        []sim.Metric
 	Series         []sim.Series
 	spans          []Measured
+	table          *Table // set by Declare
 }
 
 // Measured is a whole distribution: the values, and how many there should have been.
@@ -76,6 +77,7 @@ func quantile(sorted []time.Duration, p int) time.Duration {
 // Build gives the outcome: a violation weighs most, then a run that was cut, then having seen nothing.
 func (t *Builder) Build(end sim.End, looked string) sim.Verdict {
 	v := sim.Verdict{Checker: t.CheckerName, Checked: t.Checked, Metrics: t.Metrics, Series: t.Series}
+	t.table.fill(&v)
 	if t.Inconclusive == "" {
 		t.Inconclusive = end.Cut
 	}
@@ -83,7 +85,7 @@ func (t *Builder) Build(end sim.End, looked string) sim.Verdict {
 	case t.Violations > 0:
 		v.Outcome, v.Why, v.At, v.Event = sim.Fail, t.FirstViolation, t.at, t.event
 		if t.Violations > 1 {
-			v.Why += fmt.Sprintf(" (and %d more)", t.Violations-1)
+			v.Why += fmt.Sprintf(" (and %d more%s)", t.Violations-1, t.table.alsoViolated())
 		}
 	case t.Inconclusive != "":
 		v.Outcome, v.Why = sim.Unknown, t.Inconclusive

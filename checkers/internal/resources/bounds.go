@@ -15,48 +15,55 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Bounds judges that no peer makes an honest host of protocol 3 keep or do more than it may (SEC-2; I16): connections, bytes
-// that wait to be sent, operations that wait for their causes, timers, random walks that it passes on, and at samples the
-// queues that it tells of.
+// Bounds checks that no peer can make an honest host of protocol 3 exceed its resource limits (SEC-2, I16). It follows
+// connections, unsent bytes, the causal buffer, timers and forwarded random walks event by event, and reads the queues
+// that the host reports at each sample.
 type Bounds struct {
 	report.Builder
+	props properties
 	truth truth.Index
-	hosts []holdings // by host
+	hosts []usage // by host
 
-	conns, bytes, waiting, timers int // the most that any had
+	conns, bytes, waiting, timers int // the maximum over all hosts
 	walks                         int
 	queues                        map[string]*gauge
 }
 
-// holdings is what a host keeps in its life.
-type holdings struct {
-	judged  bool
-	newest  sim.HostID // who opened one in the last step, which may have closed another for it
+// usage is the resources that a host has taken since its last boot.
+type usage struct {
+	tracked bool
+	newest  sim.HostID // the peer that connected in the last step, in which the host may have closed another connection
 	pipes   container.ConnTable[pipe]
 	timers  []step.TimerID
 	from    map[sim.HostID]int        // connections that each peer opened
-	waiting map[decode.Key]sim.HostID // operations, by who brought them
-	shares  map[sim.HostID]int
-	walk    step.Conn // brought a walk in the step walked
+	waiting map[decode.Key]sim.HostID // buffered operations, with the peer that sent each
+	shares  map[sim.HostID]int        // buffered operations by peer
+	walk    step.Conn                 // the connection on which a walk arrived in the step walked
 	walked  sim.Key
 }
 
-// pipe is a connection that is up.
+// pipe is an open connection.
 type pipe struct {
-	caller sim.HostID    // 0 where the host dialled
-	mute   time.Duration // since when; 0 once a packet came
-	unsent int           // bytes that were handed over, less what Drained gave back
-	walks  time.Duration // until when the walks that it brought have used up its rate
+	caller      sim.HostID    // 0 where the host dialled
+	silentSince time.Duration // when it came up; 0 once a packet has arrived
+	unsent      int           // bytes that were handed over, less what Drained gave back
+	walks       time.Duration // the instant up to which its walks have used the peer's rate
 }
 
-// Classes of the frames that walk.
+// Frame classes of random walks.
 const (
 	forwardJoinClass = 10
 	shuffleClass     = 12
 )
 
+// NewBounds returns the bounds checker.
 func NewBounds(t *truth.Truth) *Bounds {
-	return &Bounds{Builder: report.Builder{CheckerName: "bounds"}, truth: truth.Index{Truth: t}, hosts: make([]holdings, len(t.Hosts)+1), queues: map[string]*gauge{}}
+	b := &Bounds{
+		Builder: report.Builder{CheckerName: "bounds"}, truth: truth.Index{Truth: t},
+		hosts: make([]usage, len(t.Hosts)+1), queues: map[string]*gauge{},
+	}
+	b.props = report.Declare(&b.Builder, declareProperties)
+	return b
 }
 
 // Name implements sim.Checker.
@@ -70,25 +77,25 @@ func (b *Bounds) Wants() sim.Kinds {
 // Observe implements sim.Checker.
 func (b *Bounds) Observe(e *sim.Event) {
 	h := &b.hosts[e.Host]
-	if !h.judged {
+	if !h.tracked {
 		if t := b.truth.Host(e.Host); e.Kind == sim.OnBoot && t.Honest && truth.Speaks(t, 3, e.Life) {
-			*h = holdings{judged: true, from: map[sim.HostID]int{}, shares: map[sim.HostID]int{}}
+			*h = usage{tracked: true, from: map[sim.HostID]int{}, shares: map[sim.HostID]int{}}
 		}
 		return
 	}
 	if h.newest != 0 && e.Index < 0 && e.Kind != sim.OnCrash {
-		b.connected(e, h)
+		b.checkConnections(e, h)
 	}
 	switch e.Kind {
 	case sim.OnPacket:
 		in := e.Input.(*step.Packet)
 		if l := h.pipes.Get(in.Conn); l != nil {
-			if l.mute = 0; walks(in.Bytes) {
+			if l.silentSince = 0; isWalk(in.Bytes) {
 				h.walk, h.walked = in.Conn, e.Key
 			}
 		}
 	case sim.OnSend:
-		b.sent(e, h, e.Effect.(*step.Send))
+		b.onSend(e, h, e.Effect.(*step.Send))
 	case sim.OnDrained:
 		if l := h.pipes.Get(e.Input.(*step.Drained).Conn); l != nil {
 			l.unsent -= step.SendCredit
@@ -96,24 +103,24 @@ func (b *Bounds) Observe(e *sim.Event) {
 	case sim.OnTimer:
 		h.unset(e.Input.(*step.Timer).ID)
 	case sim.OnSetTimer:
-		b.timer(e, h, e.Effect.(*step.SetTimer))
+		b.onSetTimer(e, h, e.Effect.(*step.SetTimer))
 	case sim.OnNote:
-		b.noted(e, h, e.Effect.(*step.Note))
+		b.onNote(e, h, e.Effect.(*step.Note))
 	case sim.OnConnUp:
 		in := e.Input.(*step.ConnUp)
 		l := h.pipes.Add(in.Conn)
-		if l.mute, h.newest = e.Key.At, sim.HostOf(in.Peer); !in.Dialed {
+		if l.silentSince, h.newest = e.Key.At, sim.HostOf(in.Peer); !in.Dialed {
 			l.caller = h.newest
 			h.from[l.caller]++
 		}
 	case sim.OnConnDown, sim.OnClose:
 		if l := h.pipes.Get(decode.EndedConn(e)); l != nil {
-			b.heard(e.Host, l, e.Key.At)
+			b.checkHandshakeTimeout(e.Host, l, e.Key.At)
 			release(h.from, l.caller)
 			h.pipes.Remove(decode.EndedConn(e))
 		}
 	case sim.OnCrash:
-		*h = holdings{}
+		*h = usage{}
 	}
 }
 
@@ -123,67 +130,89 @@ func release(held map[sim.HostID]int, peer sim.HostID) {
 	}
 }
 
-// connected judges what a host has kept after a step in which a connection came up.
-func (b *Bounds) connected(e *sim.Event, h *holdings) {
+// checkConnections checks a host's connections after a step in which one came up.
+func (b *Bounds) checkConnections(e *sim.Event, h *usage) {
 	t, views := b.truth.Host(e.Host), &b.truth.Views
+	b.props.connections.Check()
 	if most := cmp.Or(t.Degree, min(views.Side+views.Active*len(t.Spaces), views.Degree)) + len(b.truth.Signals.Services); h.pipes.Len > most {
-		b.Fail(e.Key.At, "", "host %d has %d connections; it is to have %d at most", e.Host, h.pipes.Len, most)
+		b.props.connections.Fail(report.At(e.Key.At, e.Host).Want("at most %d", most).Got("%d", h.pipes.Len),
+			"host %d kept too many connections", e.Host)
 	}
+	b.props.connectionsPerPeer.Check()
 	if n := h.from[h.newest]; n > b.truth.Node.PerPeer {
-		b.Fail(e.Key.At, "", "host %d let host %d in %d times; it is to let nobody in more than %d times", e.Host, h.newest, n, b.truth.Node.PerPeer)
+		b.props.connectionsPerPeer.Fail(report.At(e.Key.At, e.Host, h.newest).Want("at most %d", b.truth.Node.PerPeer).Got("%d", n),
+			"host %d accepted too many connections from host %d", e.Host, h.newest)
 	}
 	b.conns, h.newest = max(b.conns, h.pipes.Len), 0
 	b.Checked++
 }
 
-// heard judges that a peer who dialled and says nothing is not waited for longer than a greeting is.
-func (b *Bounds) heard(h sim.HostID, l *pipe, at time.Duration) {
-	if wait := b.truth.Node.Greet; l.caller != 0 && l.mute > 0 && at > l.mute+wait+b.truth.Views.Cycle/4+truth.TimerSlack && !b.truth.Backgrounded(h, l.mute, at) {
-		b.Fail(at, "", "host %d kept a connection of host %d for %v, over which nothing ever came; it is to wait for a greeting for %v", h, l.caller, at-l.mute, wait)
+// checkHandshakeTimeout checks, when an incoming connection or the run ends, that the host did not keep a silent peer
+// for longer than it waits for a handshake.
+func (b *Bounds) checkHandshakeTimeout(h sim.HostID, l *pipe, at time.Duration) {
+	if l.caller == 0 {
+		return
+	}
+	wait := b.truth.Node.Greet
+	late := l.silentSince > 0 && at > l.silentSince+wait+b.truth.Views.Cycle/4+truth.TimerSlack
+	if late && b.truth.Backgrounded(h, l.silentSince, at) {
+		b.props.handshakeTimeout.Skip("background tab")
+		return
+	}
+	b.props.handshakeTimeout.Check()
+	if late {
+		b.props.handshakeTimeout.Fail(report.At(at, h, l.caller).Want("about %v", wait).Got("%v", at-l.silentSince),
+			"host %d waited too long for a handshake from host %d", h, l.caller)
 	}
 }
 
-func walks(frame []byte) bool {
+func isWalk(frame []byte) bool {
 	class, _ := decode.OpenV3Frame(frame)
 	return class == forwardJoinClass || class == shuffleClass
 }
 
-// sent judges that a host never hands a connection more than a browser takes, and passes on no more of one peer's walks than twice
-// a cycle's at once, then at their rate: a busy host takes packets later than they came.
-func (b *Bounds) sent(e *sim.Event, h *holdings, out *step.Send) {
+// onSend checks that a host never hands a connection more than a browser buffers, and that it forwards one peer's walks at
+// their rate. A burst of two cycles' worth is allowed, because a busy host handles packets later than they arrive.
+func (b *Bounds) onSend(e *sim.Event, h *usage, out *step.Send) {
 	at, views := e.Key.At, &b.truth.Views
 	if l := h.pipes.Get(out.Conn); l != nil {
 		l.unsent += len(out.Bytes)
+		b.props.sendBuffer.Check()
 		if b.bytes = max(b.bytes, l.unsent); l.unsent > step.SendLimit {
-			b.Fail(at, e.ID(), "host %d has %d bytes waiting on one connection; a browser takes %d", e.Host, l.unsent, step.SendLimit)
+			b.props.sendBuffer.Fail(report.On(e, e.Host).Want("at most %d", step.SendLimit).Got("%d", l.unsent),
+				"host %d had too many bytes waiting on one connection", e.Host)
 		}
 	}
-	if walks(out.Bytes) && h.walked == e.Key {
+	if isWalk(out.Bytes) && h.walked == e.Key {
 		b.walks++
+		b.props.walkRate.Check()
 		l := cmp.Or(h.pipes.Get(h.walk), &pipe{}) // one that this step closed brings no more
 		if l.walks = max(l.walks, at) + views.Cycle/time.Duration(views.Walks); l.walks > at+2*views.Cycle {
-			b.Fail(at, e.ID(), "host %d passes on more than %d walks of host %d in a cycle", e.Host, views.Walks, e.Key.Src)
+			b.props.walkRate.Fail(report.On(e, e.Host, e.Key.Src),
+				"host %d forwarded more than %d random walks of host %d in a cycle", e.Host, views.Walks, e.Key.Src)
 		}
 	}
 }
 
-func (h *holdings) unset(id step.TimerID) {
+func (h *usage) unset(id step.TimerID) {
 	if i := slices.Index(h.timers, id); i >= 0 {
 		h.timers = slices.Delete(h.timers, i, i+1)
 	}
 }
 
-func (b *Bounds) timer(e *sim.Event, h *holdings, t *step.SetTimer) {
+func (b *Bounds) onSetTimer(e *sim.Event, h *usage, t *step.SetTimer) {
 	if h.unset(t.ID); t.After >= 0 {
 		h.timers = append(h.timers, t.ID)
 	}
+	b.props.timers.Check()
 	if b.timers = max(b.timers, len(h.timers)); len(h.timers) > b.truth.Node.Timers {
-		b.Fail(e.Key.At, e.ID(), "host %d has %d timers set; it is to have %d at most, however many peers it has", e.Host, len(h.timers), b.truth.Node.Timers)
+		b.props.timers.Fail(report.On(e, e.Host).Want("at most %d", b.truth.Node.Timers).Got("%d", len(h.timers)),
+			"host %d set too many timers", e.Host)
 	}
 }
 
-// noted counts the operations that wait for their causes.
-func (b *Bounds) noted(e *sim.Event, h *holdings, n *step.Note) {
+// onNote counts the operations that wait for their causal parents.
+func (b *Bounds) onNote(e *sim.Event, h *usage, n *step.Note) {
 	if n.Kind != step.NoteBuffered && n.Kind != step.NoteApplied && n.Kind != step.NoteRefused && n.Kind != step.NoteForgotten {
 		return
 	}
@@ -200,8 +229,10 @@ func (b *Bounds) noted(e *sim.Event, h *holdings, n *step.Note) {
 		h.waiting[n.Op] = peer
 		h.shares[peer]++
 		b.waiting = max(b.waiting, h.shares[peer])
+		b.props.causalBuffer.Check()
 		if most := b.truth.Node.Waiting * len(b.truth.Host(e.Host).Spaces); h.shares[peer] > most {
-			b.Fail(e.Key.At, e.ID(), "host %d keeps %d operations of host %d that lack causes; it is to keep %d at most", e.Host, h.shares[peer], peer, most)
+			b.props.causalBuffer.Fail(report.On(e, e.Host, peer).Want("at most %d", most).Got("%d", h.shares[peer]),
+				"host %d buffered too many operations from host %d that lack their causal parents", e.Host, peer)
 		}
 	}
 }
@@ -209,8 +240,8 @@ func (b *Bounds) noted(e *sim.Event, h *holdings, n *step.Note) {
 // Sample implements sim.Checker.
 func (b *Bounds) Sample(at time.Duration, v sim.View) {
 	for h := range b.hosts {
-		if b.hosts[h].judged {
-			b.queued(at, sim.HostID(h), v.Inspect(sim.HostID(h), step.InspectQueues))
+		if b.hosts[h].tracked {
+			b.checkQueues(at, sim.HostID(h), v.Inspect(sim.HostID(h), step.InspectQueues))
 		}
 	}
 }
@@ -219,7 +250,7 @@ func (b *Bounds) Sample(at time.Duration, v sim.View) {
 func (b *Bounds) Verdict(end sim.End) sim.Verdict {
 	for host, h := range b.hosts {
 		for _, c := range h.pipes.Conns() {
-			b.heard(sim.HostID(host), h.pipes.Get(c), end.At)
+			b.checkHandshakeTimeout(sim.HostID(host), h.pipes.Get(c), end.At)
 		}
 	}
 	b.Sample(end.At, end.View)

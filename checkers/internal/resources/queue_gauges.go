@@ -5,10 +5,11 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// gauge is one queue of all hosts.
+// gauge follows one kind of queue over all hosts.
 type gauge struct {
 	most   int // at any sample
 	bound  int
@@ -16,9 +17,9 @@ type gauge struct {
 	unit   string
 }
 
-// queued judges a host's answer to step.InspectQueues. Caps are the Truth's: of a host's own it matters only that it has one, for a
-// queue that the Truth knows by another name would go unjudged.
-func (b *Bounds) queued(at time.Duration, h sim.HostID, answer []byte) {
+// checkQueues checks a host's response to step.InspectQueues against the caps of the ground truth. Of the host's own cap it
+// matters only that there is one: a queue that the ground truth knows by another name would otherwise go unchecked.
+func (b *Bounds) checkQueues(at time.Duration, h sim.HostID, answer []byte) {
 	if len(answer) == 0 {
 		return
 	}
@@ -26,13 +27,18 @@ func (b *Bounds) queued(at time.Duration, h sim.HostID, answer []byte) {
 		name, rest, _ := strings.Cut(line, " ")
 		number, own, _ := strings.Cut(rest, " ")
 		g := b.gauge(name)
+		b.props.knownQueues.Check()
 		switch length, err := strconv.Atoi(number); {
 		case err != nil:
-			b.Fail(at, "", "host %d tells of a queue without a length: %q", h, line)
+			b.props.knownQueues.Fail(report.At(at, h), "host %d reported a queue without a length: %q", h, line)
 		case !g.capped && own != "-\n":
-			b.Fail(at, "", "host %d has a cap on %s, of which the scenario knows nothing", h, name)
-		case g.capped && length > g.bound:
-			b.Fail(at, "", "host %d has %d in %s; it is to have %d at most", h, length, name, g.bound)
+			b.props.knownQueues.Fail(report.At(at, h), "host %d has a cap on queue %s that the scenario does not know", h, name)
+		case g.capped:
+			b.props.queueLengths.Check()
+			if length > g.bound {
+				b.props.queueLengths.Fail(report.At(at, h).Want("at most %d", g.bound).Got("%d", length),
+					"host %d overfilled queue %s", h, name)
+			}
 			fallthrough
 		default:
 			g.most = max(g.most, length)
@@ -40,7 +46,7 @@ func (b *Bounds) queued(at time.Duration, h sim.HostID, answer []byte) {
 	}
 }
 
-// gauge finds that of a queue, of whichever space, or makes it.
+// gauge returns the gauge of a queue, which is shared by all spaces, and creates it on first use.
 func (b *Bounds) gauge(name string) *gauge {
 	if strings.Count(name, ".") > 1 {
 		name = name[:strings.LastIndexByte(name, '.')]

@@ -16,13 +16,13 @@ func TestQueuesAreHeldToTheTruth(t *testing.T) {
 		most          float64
 	}{
 		{"journal.refused.0a 8 8\njournal.refused.0b 3 8\njournal.unsaved 99 -\n", "", 8},
-		{"journal.refused.0a 9 16\n", "has 9 in journal.refused.0a; it is to have 8", 9},
-		{"journal.refused 9 -\n", "it is to have 8", 9},
-		{"journal.refused 1 8\njournal.refusals 1 8\n", "knows nothing", 1},
+		{"journal.refused.0a 9 16\n", "bounds/queue-lengths: host 1 overfilled queue journal.refused.0a (want at most 8, got 9)", 9},
+		{"journal.refused 9 -\n", "want at most 8", 9},
+		{"journal.refused 1 8\njournal.refusals 1 8\n", "does not know", 1},
 		{"journal.refused many 8\n", "without a length", 0},
 	} {
 		b := NewBounds(&truth.Truth{Node: truth.NodeFigures{Queues: map[string]int{"journal.refused": 8}}})
-		b.queued(time.Second, 1, []byte("\x01"+c.answer))
+		b.checkQueues(time.Second, 1, []byte("\x01"+c.answer))
 		v := b.Verdict(sim.End{})
 		if (v.Outcome == sim.Fail) != (c.words != "") || !strings.Contains(v.Why, c.words) {
 			t.Errorf("%q: %v: %s\nwant %q", c.answer, v.Outcome, v.Why, c.words)

@@ -13,17 +13,18 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Classes of the frames of signaling.
+// Frame classes of the signaling protocol.
 const (
 	signalFrame = iota + 40
 	registerFrame
 	registeredFrame
 )
 
-// Checker judges that services carry session descriptions faithfully, and nothing else, and keep nothing (NET-2); that no
-// browser is given a description that did not come, or in an honest peer's name one that is not hers (SEC-4); and that nodes find back to their services, neither hastily nor late.
+// Checker verifies that signaling services forward session descriptions faithfully and do nothing else (NET-2), that no
+// browser is given a forged description (SEC-4), and that nodes reconnect to their services neither too soon nor too late.
 type Checker struct {
 	report.Builder
+	props properties
 	truth truth.Index
 	hosts []signaler                         // by host
 	made  map[decode.SessionDescription]bool // by honest hosts
@@ -32,27 +33,35 @@ type Checker struct {
 	offers, served, detoured, rescued, named, due, forged int
 }
 
-// signaler is a host's part in signaling, in its present life.
+// signaler is a host's signaling state since its last boot.
 type signaler struct {
-	peers  map[step.Conn]sim.HostID
-	dialed map[step.Conn]time.Duration // when, of those that it dialled
-	lines  []redial                    // by service
-	last   decode.Signal               // what the packet that it handles says,
-	from   sim.HostID                  // and who sent it
+	peers   map[step.Conn]sim.HostID
+	dialed  map[step.Conn]time.Duration // when it dialled each connection to a peer
+	redials []redial                    // by service
+	last    decode.Signal               // the signal in the packet that it is handling
+	from    sim.HostID                  // the sender of that packet
 
 	clients map[sim.HostID]*registration // of a service; nil at other hosts
 }
 
+// redial is when a host lost a service, and its current back-off.
 type redial struct{ lost, wait time.Duration }
 
+// registration is what a service knows of a client.
 type registration struct {
 	conn   step.Conn
 	heard  time.Duration
 	spaces []decode.Key
 }
 
+// New returns the signaling checker.
 func New(t *truth.Truth) *Checker {
-	return &Checker{Builder: report.Builder{CheckerName: "signaling"}, truth: truth.Index{Truth: t}, made: map[decode.SessionDescription]bool{}, hosts: make([]signaler, len(t.Hosts)+1)}
+	s := &Checker{
+		Builder: report.Builder{CheckerName: "signaling"}, truth: truth.Index{Truth: t},
+		made: map[decode.SessionDescription]bool{}, hosts: make([]signaler, len(t.Hosts)+1),
+	}
+	s.props = report.Declare(&s.Builder, declareProperties)
+	return s
 }
 
 // Name implements sim.Checker.
@@ -74,24 +83,21 @@ func (s *Checker) Observe(e *sim.Event) {
 	}
 	switch e.Kind {
 	case sim.OnPacket:
-		s.took(e, h, e.Input.(*step.Packet))
+		if serves {
+			s.props.statelessService.Check() // each packet is an occasion to store or compute
+		}
+		s.onPacket(e, h, e.Input.(*step.Packet))
 	case sim.OnSend:
-		s.sent(e, h, e.Effect.(*step.Send))
+		s.onSend(e, h, e.Effect.(*step.Send))
 	case sim.OnBoot:
-		*h = signaler{peers: map[step.Conn]sim.HostID{}, dialed: map[step.Conn]time.Duration{}, lines: make([]redial, len(s.truth.Signals.Services))}
+		*h = signaler{peers: map[step.Conn]sim.HostID{}, dialed: map[step.Conn]time.Duration{}, redials: make([]redial, len(s.truth.Signals.Services))}
 		if serves {
 			h.clients = map[sim.HostID]*registration{}
 		}
 	case sim.OnDial:
-		s.dials(e, h, e.Effect.(*step.Dial))
+		s.onDial(e, h, e.Effect.(*step.Dial))
 	case sim.OnDescribe:
-		if d, l := e.Effect.(*step.Describe), &h.last; *d != (step.Describe{Type: l.Kind, Peer: sim.AddrOf(l.Peer), Session: l.Session}) {
-			s.Fail(e.Key.At, e.ID(), "host %d gave its browser the %v of host %d that nobody had brought", e.Host, d.Type, d.Peer)
-		} else if s.impersonates(e.Host, l) {
-			s.Fail(e.Key.At, e.ID(), "host %d gave its browser as the %v of host %d one with another's fingerprint, which host %d brought: he sits in the middle", e.Host, d.Type, d.Peer, h.from)
-		} else if d.Type == step.Answer && s.line(h, h.from) == nil {
-			s.rescued++
-		}
+		s.onDescribe(e, h, e.Effect.(*step.Describe))
 	case sim.OnConnUp:
 		in := e.Input.(*step.ConnUp)
 		if h.peers[in.Conn] = sim.HostOf(in.Peer); serves {
@@ -100,30 +106,49 @@ func (s *Checker) Observe(e *sim.Event) {
 			s.setups = append(s.setups, e.Key.At-at)
 		}
 	case sim.OnConnDown:
-		s.parts(e, h, e.Input.(*step.ConnDown).Conn)
+		s.onDisconnect(e, h, e.Input.(*step.ConnDown).Conn)
 	case sim.OnClose:
-		s.parts(e, h, e.Effect.(*step.Close).Conn)
+		s.onDisconnect(e, h, e.Effect.(*step.Close).Conn)
 	case sim.OnCommit, sim.OnRun:
 		if serves {
-			s.Fail(e.Key.At, e.ID(), "signaling service %d stores or computes; it is to do neither (NET-2)", e.Host)
+			s.props.statelessService.Fail(report.On(e, e.Host), "host %d, a signaling service, wrote to disk or computed", e.Host)
 		}
 	}
 }
 
-// impersonates tells whether a host was brought a description in the name of an honest peer that never made it.
+// onDescribe checks the session description that a host gives its browser.
+func (s *Checker) onDescribe(e *sim.Event, h *signaler, d *step.Describe) {
+	l, peer := &h.last, sim.HostOf(d.Peer)
+	s.props.receivedDescriptions.Check()
+	if *d != (step.Describe{Type: l.Kind, Peer: sim.AddrOf(l.Peer), Session: l.Session}) {
+		s.props.receivedDescriptions.Fail(report.On(e, e.Host, peer),
+			"host %d gave its browser the %v of host %d that it had not received", e.Host, d.Type, peer)
+		return
+	}
+	s.props.authenticDescriptions.Check()
+	if s.impersonates(e.Host, l) {
+		s.props.authenticDescriptions.Fail(report.On(e, e.Host, peer, h.from),
+			"host %d accepted the %v in the name of host %d with a forged fingerprint, which puts host %d in the middle",
+			e.Host, d.Type, peer, h.from)
+	} else if d.Type == step.Answer && s.redialState(h, h.from) == nil {
+		s.rescued++
+	}
+}
+
+// impersonates reports whether a host received a description in the name of an honest peer that never made it.
 func (s *Checker) impersonates(to sim.HostID, x *decode.Signal) bool {
 	return x.Carried && x.Kind != step.Rollback && s.truth.Host(x.Peer).Honest && !s.made[x.Description(x.Peer, to)]
 }
 
-// line is how a host stands with a service; nil for any other peer.
-func (s *Checker) line(h *signaler, peer sim.HostID) *redial {
+// redialState returns a host's back-off for a service, or nil if the peer is not a service.
+func (s *Checker) redialState(h *signaler, peer sim.HostID) *redial {
 	if i := slices.Index(s.truth.Signals.Services, peer); i >= 0 {
-		return &h.lines[i]
+		return &h.redials[i]
 	}
 	return nil
 }
 
-func (s *Checker) took(e *sim.Event, h *signaler, in *step.Packet) {
+func (s *Checker) onPacket(e *sim.Event, h *signaler, in *step.Packet) {
 	class, f := decode.OpenV3Frame(in.Bytes)
 	if h.last.Peer = 0; class < signalFrame || class > registeredFrame {
 		return
@@ -133,7 +158,7 @@ func (s *Checker) took(e *sim.Event, h *signaler, in *step.Packet) {
 			s.forged++
 		}
 	}
-	if l := s.line(h, h.from); l != nil {
+	if l := s.redialState(h, h.from); l != nil {
 		l.wait = 0
 	}
 	if c := h.clients[h.from]; c != nil {
@@ -145,28 +170,38 @@ func (s *Checker) took(e *sim.Event, h *signaler, in *step.Packet) {
 	}
 }
 
-func (s *Checker) sent(e *sim.Event, h *signaler, out *step.Send) {
+func (s *Checker) onSend(e *sim.Event, h *signaler, out *step.Send) {
 	class, f := decode.OpenV3Frame(out.Bytes)
-	switch to, serves := h.peers[out.Conn], h.clients != nil; {
+	to, serves := h.peers[out.Conn], h.clients != nil
+	viaService := serves || s.redialState(h, to) != nil
+	if viaService {
+		s.props.onlySignaling.Check()
+	}
+	switch {
 	case class == signalFrame:
 		if x := f.Signal(); x.Carried || serves {
-			s.carries(e, h, x, to)
+			s.checkForwarded(e, h, x, to)
 		} else {
 			s.made[x.Description(e.Host, x.Peer)] = true
 		}
 	case serves && class == registeredFrame:
-		s.introduces(e, h, f, to)
-	case serves || class != registerFrame && s.line(h, to) != nil:
-		s.Fail(e.Key.At, e.ID(), "host %d sent host %d %d bytes that are no signaling; a service is to carry nothing else (NET-2)", e.Host, to, len(out.Bytes))
+		s.checkIntroductions(e, h, f, to)
+	case serves || viaService && class != registerFrame:
+		s.props.onlySignaling.Fail(report.On(e, e.Host, to),
+			"host %d sent host %d %d bytes that are not signaling, on a connection of a signaling service", e.Host, to, len(out.Bytes))
 	}
 }
 
-// carries judges that a service or a neighbour passes on what it was just given, to whom that is for, in its sender's name.
-func (s *Checker) carries(e *sim.Event, h *signaler, x decode.Signal, to sim.HostID) {
+// checkForwarded checks that a service or a neighbour forwards what it has just received, to the addressee and in the
+// sender's name. It may instead return a rollback for an offer to a peer that is not its client.
+func (s *Checker) checkForwarded(e *sim.Event, h *signaler, x decode.Signal, to sim.HostID) {
+	s.props.faithfulForwarding.Check()
 	switch l := &h.last; {
 	case x.Kind == step.Rollback && l.Kind == step.Offer && to == h.from && x.Peer == l.Peer && h.clients[x.Peer] == nil:
 	case to != l.Peer || x.Peer != h.from || x.Kind != l.Kind || x.Session != l.Session || !bytes.Equal(x.Sdp, l.Sdp):
-		s.Fail(e.Key.At, e.ID(), "host %d was given host %d's %v for host %d, and handed host %d what it calls host %d's %v", e.Host, h.from, l.Kind, l.Peer, to, x.Peer, x.Kind)
+		s.props.faithfulForwarding.Fail(report.On(e, e.Host, h.from, l.Peer, to, x.Peer).
+			Want("the unchanged %v of host %d for host %d", l.Kind, h.from, l.Peer).Got("the %v of host %d for host %d", x.Kind, x.Peer, to),
+			"host %d altered or misdirected a session description", e.Host)
 	case h.clients != nil:
 		s.served++
 	default:
@@ -174,62 +209,94 @@ func (s *Checker) carries(e *sim.Event, h *signaler, x decode.Signal, to sim.Hos
 	}
 }
 
-// introduces judges that a service names only other clients that it has now, and who said that they hold the space.
-func (s *Checker) introduces(e *sim.Event, h *signaler, f decode.Frame, to sim.HostID) {
+// checkIntroductions checks that a service names only other current clients that registered for the space.
+func (s *Checker) checkIntroductions(e *sim.Event, h *signaler, f decode.Frame, to sim.HostID) {
 	var space decode.Key
 	copy(space[:], f.Take(32))
 	for n := f.Number(0); n > 0 && len(f.Rest) > 0; n-- {
 		s.named++
+		s.props.validIntroductions.Check()
 		peer := sim.HostID(f.Number(0))
 		if c := h.clients[peer]; c == nil || peer == to || !slices.Contains(c.spaces, space) {
-			s.Fail(e.Key.At, e.ID(), "signaling service %d told host %d of host %d, which is no other client of it in space %x", e.Host, to, peer, space[:4])
+			s.props.validIntroductions.Fail(report.On(e, e.Host, to, peer).Space(space),
+				"host %d, a signaling service, introduced host %d to host %d, which is not another client in space %x",
+				e.Host, to, peer, space[:4])
 		}
 	}
 }
 
-// dials judges the wait before a service is dialled again.
-func (s *Checker) dials(e *sim.Event, h *signaler, d *step.Dial) {
+// onDial checks the back-off before a service is dialled again. A background tab may be late, but not early.
+func (s *Checker) onDial(e *sim.Event, h *signaler, d *step.Dial) {
 	at := e.Key.At
 	h.peers[d.Conn] = sim.HostOf(d.Peer)
-	switch l := s.line(h, sim.HostOf(d.Peer)); {
+	switch l := s.redialState(h, sim.HostOf(d.Peer)); {
 	case l == nil:
 		s.offers++
 		h.dialed[d.Conn] = at
 	case l.wait > 0:
-		if s.due++; at < l.lost+l.wait/2 || at > l.lost+l.wait+truth.TimerSlack && !s.truth.Backgrounded(e.Host, l.lost, at) {
-			s.Fail(at, e.ID(), "host %d dialled signaling service %d again after %v; it was to wait %v to %v", e.Host, d.Peer, at-l.lost, l.wait/2, l.wait)
+		s.due++
+		early, late := at < l.lost+l.wait/2, at > l.lost+l.wait+truth.TimerSlack
+		if late && s.truth.Backgrounded(e.Host, l.lost, at) {
+			s.props.redialBackoff.Skip("background tab")
+			return
+		}
+		s.props.redialBackoff.Check()
+		if early || late {
+			s.props.redialBackoff.Fail(report.On(e, e.Host, sim.HostOf(d.Peer)).Want("%v to %v", l.wait/2, l.wait).Got("%v", at-l.lost),
+				"host %d redialled signaling service %d outside its back-off", e.Host, d.Peer)
 		}
 	}
 }
 
-// parts takes in that a connection is gone, and judges that a service keeps an honest client for its lease.
-func (s *Checker) parts(e *sim.Event, h *signaler, conn step.Conn) {
+// onDisconnect records the end of a connection, and checks that a service keeps an honest client for its lease.
+func (s *Checker) onDisconnect(e *sim.Event, h *signaler, conn step.Conn) {
 	at, peer, f := e.Key.At, h.peers[conn], &s.truth.Signals
 	delete(h.peers, conn)
 	delete(h.dialed, conn)
-	if l := s.line(h, peer); l != nil {
+	if l := s.redialState(h, peer); l != nil {
 		l.lost, l.wait = at, min(max(2*l.wait, f.RedialMin), f.RedialMax)
 	}
 	if c := h.clients[peer]; c != nil && c.conn == conn {
 		delete(h.clients, peer)
-		if e.Kind == sim.OnClose && at < c.heard+f.Lease && s.truth.Host(peer).Honest {
-			s.Fail(at, e.ID(), "signaling service %d shut host %d out %v after it last spoke; the lease is %v", e.Host, peer, at-c.heard, f.Lease)
+		if e.Kind != sim.OnClose || !s.truth.Host(peer).Honest {
+			return
+		}
+		s.props.clientLease.Check()
+		if at < c.heard+f.Lease {
+			s.props.clientLease.Fail(report.On(e, e.Host, peer).Want("at least %v of silence", f.Lease).Got("%v", at-c.heard),
+				"host %d, a signaling service, disconnected host %d before its lease expired", e.Host, peer)
 		}
 	}
 }
 
-// Verdict implements sim.Checker. Once all has settled, every honest host keeps up its registration with each service.
-func (s *Checker) Verdict(end sim.End) sim.Verdict {
+// checkRegistrations checks that, once the network has settled, every honest host keeps renewing its registration with
+// each honest service.
+func (s *Checker) checkRegistrations(end sim.End) {
 	settled := end.At >= s.truth.Calm+s.truth.Settle()
 	n := &s.truth.Net
 	quiet := s.truth.Signals.Renewal + truth.TimerSlack + n.Latency + time.Duration(truth.MaxResends(n, 1))*n.RTO
 	for _, service := range s.truth.Signals.Services {
-		for h := sim.HostID(1); settled && truth.IsHonestService(&s.truth.Signals, service) && end.View.Up(service) && int(h) < len(s.hosts); h++ {
-			if c := s.hosts[service].clients[h]; s.truth.Host(h).Honest && end.View.Up(h) && (c == nil || end.At > c.heard+quiet) {
-				s.Fail(end.At, "", "host %d has not registered with signaling service %d in the last %v of the calm", h, service, quiet)
+		for h := sim.HostID(1); truth.IsHonestService(&s.truth.Signals, service) && int(h) < len(s.hosts); h++ {
+			switch {
+			case !s.truth.Host(h).Honest:
+			case !settled:
+				s.props.registration.Skip("run cut short")
+			case !end.View.Up(service) || !end.View.Up(h):
+				s.props.registration.Skip("host down")
+			default:
+				s.props.registration.Check()
+				if c := s.hosts[service].clients[h]; c == nil || end.At > c.heard+quiet {
+					s.props.registration.Fail(report.At(end.At, h, service),
+						"host %d did not register with signaling service %d in the last %v of the run", h, service, quiet)
+				}
 			}
 		}
 	}
+}
+
+// Verdict implements sim.Checker.
+func (s *Checker) Verdict(end sim.End) sim.Verdict {
+	s.checkRegistrations(end)
 	s.Checked = s.served + s.detoured
 	s.Percentiles("connection set-up", s.setups, s.offers)
 	s.Metric("answers brought by neighbours", float64(s.rescued), "")

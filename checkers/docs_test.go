@@ -1,0 +1,58 @@
+package checkers_test
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/checkers"
+)
+
+var updateDocs = flag.Bool("update-docs", false, "rewrite the property tables of docs/checkers.md")
+
+// The lines of the page between which the tables stand.
+const (
+	tablesBegin = "<!-- Generated from the checkers' declarations by `go generate ./checkers`. Do not edit. -->\n"
+	tablesEnd   = "<!-- End of the generated tables. -->\n"
+)
+
+// TestPropertyTablesAreCurrent compares docs/checkers.md with the declarations. Rewriting ignores what stood between the
+// markers, so it also resolves a merge conflict there.
+func TestPropertyTablesAreCurrent(t *testing.T) {
+	const page = "../docs/checkers.md"
+	b, err := os.ReadFile(page)
+	if err != nil {
+		t.Fatal(err)
+	}
+	old := string(b)
+	begin, end := strings.Index(old, tablesBegin), strings.LastIndex(old, tablesEnd)
+	if begin < 0 || end < begin {
+		t.Fatalf("%s lacks the lines\n%s%s", page, tablesBegin, tablesEnd)
+	}
+	current := old[:begin] + tablesBegin + propertyTables() + "\n" + old[end:]
+	switch {
+	case current == old:
+	case !*updateDocs:
+		t.Errorf("the property tables of %s are stale; run go generate ./checkers", page)
+	default:
+		if err := os.WriteFile(page, []byte(current), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+// propertyTables renders one Markdown table for each checker.
+func propertyTables() string {
+	var b strings.Builder
+	checker := ""
+	for _, p := range checkers.Properties() {
+		if p.Checker() != checker {
+			checker = p.Checker()
+			fmt.Fprintf(&b, "\n### %s\n\n| Property | Class | Statement |\n|---|---|---|\n", checker)
+		}
+		fmt.Fprintf(&b, "| `%s` | %s | %s |\n", p.ID, p.Class, strings.ReplaceAll(p.Statement, "|", `\|`))
+	}
+	return b.String()
+}

@@ -1,0 +1,200 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Table holds the properties of one checker, and their violations.
+type Table struct {
+	builder    *Builder
+	properties []*Property
+	violated   []*Property // those that are not waived, in the order of their first violations
+}
+
+// Property is a declared property, and the counters of what its checker did about it. Only a Table makes one.
+type Property struct {
+	table  *Table
+	result sim.PropertyResult
+	first  sim.Violation
+}
+
+// Declare gives a builder its properties. The function declares them in the table and returns them as the fields of a
+// struct, which the checker keeps. Declare panics if a field is left nil, so every test that constructs the checker
+// finds an undeclared property. The builder must not be copied afterwards.
+func Declare[T any](b *Builder, declare func(*Table) T) T {
+	if b.table != nil {
+		panic(b.CheckerName + " declares its properties twice")
+	}
+	b.table = &Table{builder: b}
+	properties := declare(b.table)
+	requireDeclared(b.CheckerName, reflect.ValueOf(properties))
+	return properties
+}
+
+// requireDeclared panics if v is a nil pointer, or holds one in a struct or an array.
+func requireDeclared(path string, v reflect.Value) {
+	switch v.Kind() {
+	case reflect.Pointer:
+		if v.IsNil() {
+			panic("property " + path + " is not declared")
+		}
+	case reflect.Struct:
+		for i := range v.NumField() {
+			requireDeclared(path+"."+v.Type().Field(i).Name, v.Field(i))
+		}
+	case reflect.Array:
+		for i := range v.Len() {
+			requireDeclared(fmt.Sprintf("%s[%d]", path, i), v.Index(i))
+		}
+	}
+}
+
+// Safety declares a promise to users that something never happens.
+func (t *Table) Safety(name, statement string) *Property {
+	return t.declare(name, sim.Safety, statement)
+}
+
+// Liveness declares a promise to users that something happens in time.
+func (t *Table) Liveness(name, statement string) *Property {
+	return t.declare(name, sim.Liveness, statement)
+}
+
+// Conformance declares a rule of today's protocol. A scenario may waive it, so its violation must not imply that data
+// is lost, wrong or leaked.
+func (t *Table) Conformance(name, statement string) *Property {
+	return t.declare(name, sim.Conformance, statement)
+}
+
+// usualReasons is how many reasons for skipping a property has room for before it allocates.
+const usualReasons = 6
+
+func (t *Table) declare(name string, class sim.PropertyClass, statement string) *Property {
+	id := t.builder.CheckerName + "/" + name
+	switch {
+	case name == "" || strings.Trim(name, "abcdefghijklmnopqrstuvwxyz0123456789-") != "":
+		panic("property " + id + ": a name is lower-case words joined by hyphens")
+	case !strings.HasSuffix(statement, "."):
+		panic("property " + id + ": a statement is a sentence with a full stop")
+	case t.find(id) != nil:
+		panic("property " + id + " is declared twice")
+	}
+	p := &Property{table: t}
+	p.result.Property = sim.Property{ID: id, Class: class, Statement: statement}
+	p.result.Skipped = make([]sim.Skip, 0, usualReasons)
+	t.properties = append(t.properties, p)
+	return p
+}
+
+func (t *Table) find(id string) *Property {
+	if i := slices.IndexFunc(t.properties, func(p *Property) bool { return p.result.ID == id }); i >= 0 {
+		return t.properties[i]
+	}
+	return nil
+}
+
+// Check counts one case that was decided, whether or not the property held in it.
+func (p *Property) Check() { p.result.Checked++ }
+
+// CheckN counts n decided cases.
+func (p *Property) CheckN(n int) { p.result.Checked += n }
+
+// Skip counts one case that the property covers and the checker leaves undecided. The reason is a short constant.
+func (p *Property) Skip(reason string) { p.SkipN(reason, 1) }
+
+// SkipN counts n undecided cases.
+func (p *Property) SkipN(reason string, n int) {
+	for i := range p.result.Skipped {
+		if s := &p.result.Skipped[i]; s.Reason == reason {
+			s.Count += n
+			return
+		}
+	}
+	if n > 0 {
+		p.result.Skipped = append(p.result.Skipped, sim.Skip{Reason: reason, Count: n})
+	}
+}
+
+// Fail records a violation; the format says what happened. A property keeps its first violation and counts the rest.
+func (p *Property) Fail(v Violation, format string, args ...any) {
+	t, waived := p.table, p.result.Waived != ""
+	if p.result.Violated++; p.result.Violated == 1 {
+		p.first = v.fields
+		p.first.Property, p.first.What = p.result.ID, fmt.Sprintf(format, args...)
+		if !waived {
+			t.violated = append(t.violated, p)
+		}
+	}
+	if waived {
+		return
+	}
+	b := t.builder
+	if b.Violations++; b.Violations == 1 {
+		b.at, b.event, b.FirstViolation = p.first.At, p.first.Event, p.first.String()
+		if p.result.Class == sim.Conformance {
+			b.FirstViolation += conformanceNote
+		}
+	}
+}
+
+// conformanceNote follows the violation of a conformance property.
+const conformanceNote = " [conformance: the node departs from today's protocol, which alone does not mean lost data]"
+
+// Properties lists the declared properties.
+func (b *Builder) Properties() (list []sim.Property) {
+	if b.table == nil {
+		return nil
+	}
+	for _, p := range b.table.properties {
+		list = append(list, p.result.Property)
+	}
+	return list
+}
+
+// Waive excuses the violations of a conformance property: they are counted and shown, but fail nothing. It must be
+// called before the run, and does nothing if id is not a conformance property of this checker.
+func (b *Builder) Waive(id, why string) {
+	if b.table == nil {
+		return
+	}
+	if p := b.table.find(id); p != nil && p.result.Class == sim.Conformance {
+		p.result.Waived = why
+	}
+}
+
+// fill adds the counts and the violations to a verdict.
+func (t *Table) fill(v *sim.Verdict) {
+	if t == nil {
+		return
+	}
+	for _, p := range t.properties {
+		r := p.result
+		r.Checked = max(r.Checked, r.Violated) // a violation is a decided case even where nothing counted it
+		r.Skipped = slices.SortedFunc(slices.Values(r.Skipped), func(a, b sim.Skip) int { return cmp.Compare(a.Reason, b.Reason) })
+		v.Properties = append(v.Properties, r)
+		if r.Waived != "" && r.Violated > 0 {
+			v.Excused = append(v.Excused, p.first)
+		}
+	}
+	for _, p := range t.violated {
+		v.Violations = append(v.Violations, p.first)
+	}
+}
+
+// alsoViolated names the violated properties after the first with their classes, so that a conformance failure cannot
+// hide a later loss of data.
+func (t *Table) alsoViolated() string {
+	if t == nil || len(t.violated) < 2 {
+		return ""
+	}
+	var names []string
+	for _, p := range t.violated[1:] {
+		names = append(names, string(p.result.Class)+" property "+p.result.ID)
+	}
+	return "; also violated: " + strings.Join(names, ", ")
+}

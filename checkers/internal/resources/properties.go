@@ -1,0 +1,33 @@
+package resources
+
+import "github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+
+// properties are what the bounds checker verifies (SEC-2, I16).
+type properties struct {
+	connections, connectionsPerPeer, handshakeTimeout *report.Property
+	sendBuffer, walkRate, timers, causalBuffer        *report.Property
+	queueLengths, knownQueues                         *report.Property
+}
+
+func declareProperties(t *report.Table) properties {
+	return properties{
+		connections: t.Safety("connections",
+			"A node has no more connections than its overlay and its signaling services need."),
+		connectionsPerPeer: t.Safety("connections-per-peer",
+			"A node accepts only a limited number of connections from one peer."),
+		handshakeTimeout: t.Liveness("handshake-timeout",
+			"A node closes an incoming connection on which no handshake arrives in time."),
+		sendBuffer: t.Safety("send-buffer",
+			"A node never has more unsent bytes on a connection than a browser buffers."),
+		walkRate: t.Safety("walk-rate",
+			"A node forwards the random walks of one peer only at a limited rate."),
+		timers: t.Safety("timers",
+			"A node has a limited number of timers set, however many peers it has."),
+		causalBuffer: t.Safety("causal-buffer",
+			"A node buffers only a limited number of one peer's operations that lack their causal parents."),
+		queueLengths: t.Safety("queue-lengths",
+			"At every sample, each capped internal queue of a node is within its cap."),
+		knownQueues: t.Safety("known-queues",
+			"A node reports a length for each internal queue, and caps only queues whose cap the scenario knows."),
+	}
+}

@@ -1,0 +1,33 @@
+package signaling
+
+import "github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+
+// properties are what the signaling checker verifies (NET-2, SEC-4).
+type properties struct {
+	faithfulForwarding, onlySignaling, statelessService, validIntroductions *report.Property
+	receivedDescriptions, authenticDescriptions                             *report.Property
+	registration, redialBackoff, clientLease                                *report.Property
+}
+
+func declareProperties(t *report.Table) properties {
+	return properties{
+		faithfulForwarding: t.Safety("faithful-forwarding",
+			"A service or a neighbour forwards a session description unchanged, to its addressee and in its sender's name."),
+		onlySignaling: t.Safety("only-signaling",
+			"A connection to a signaling service carries nothing but signaling."),
+		statelessService: t.Safety("stateless-service",
+			"A signaling service neither writes to disk nor computes."),
+		validIntroductions: t.Safety("valid-introductions",
+			"A service introduces a node only to other current clients that registered for the same space."),
+		receivedDescriptions: t.Safety("received-descriptions",
+			"A node gives its browser only the session description that it has just received."),
+		authenticDescriptions: t.Safety("authentic-descriptions",
+			"A node never accepts a forged session description in the name of an honest peer."),
+		registration: t.Liveness("registration",
+			"Once faults have ended, every node keeps renewing its registration with each honest service."),
+		redialBackoff: t.Conformance("redial-backoff",
+			"A node redials a lost service after half to all of a back-off that doubles with each failure."),
+		clientLease: t.Conformance("client-lease",
+			"A service does not disconnect an honest client before its lease has expired."),
+	}
+}

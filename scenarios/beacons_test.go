@@ -15,34 +15,34 @@ import (
 
 // TestReplicationFigures holds scenarios to what they are for.
 func TestReplicationFigures(t *testing.T) {
-	rivals := spaceMigration()
+	rivals := builtin("space-migration")
 	rivals.Name, rivals.Faults = "rival-moves", nil
 	for _, to := range [][]string{{"first"}, {"spare", "new"}, {"others"}} {
-		rivals.Work = append(rivals.Work, Work{&workload.Move{By: []string{"owners"}, To: to, At: 14 * time.Second}})
+		rivals.Work = append(rivals.Work, Work{Spec: &workload.Move{By: []string{"owners"}, To: to, At: 14 * time.Second}})
 	}
-	worn := beaconed("worn-beacons", "")
-	worn.Faults = []Fault{{&fault.BadDiskSpec{Who: fault.Who{Groups: []string{"first", "others"}}, When: between(8*time.Second, 10*time.Second), Records: 0.2, Restart: restart(time.Second, 0)}}}
+	worn := onBeacons("worn-beacons")
+	worn.Faults = []Fault{{Spec: &fault.BadDiskSpec{Who: fault.Who{Groups: []string{"first", "others"}}, When: between(8*time.Second, 10*time.Second), Records: 0.2, Restart: restart(time.Second, 0)}}}
 	type ranges map[string][2]float64
 	for _, c := range []struct {
 		Scenario
 		nodes int
 		want  ranges
 	}{
-		{beaconLoss(), 40, ranges{"operations that overlap another on their element": {30, 100}, "reads after a beacon died mid-write": {20, 1500}, "attempts that had to be served": {100, 1600}, "space guild: quorum reads served": {100, 100}}},
-		{allBeaconsDown(), 24, ranges{"space project: quorum reads served": {60, 90}, "durable share": {100, 100}}},
-		{allClientsClosed(), 24, ranges{"quorum reads": {130, 200}}}, // of which those who left made about 60
-		{minority(), 24, ranges{"attempts cut off from a quorum": {10, 120}}},
+		{builtin("beacon-loss"), 40, ranges{"operations that overlap another on their element": {30, 100}, "reads after a beacon died mid-write": {20, 1500}, "attempts that had to be served": {100, 1600}, "space guild: quorum reads served": {100, 100}}},
+		{builtin("all-beacons-down"), 24, ranges{"space project: quorum reads served": {60, 90}, "durable share": {100, 100}}},
+		{builtin("all-clients-closed"), 24, ranges{"quorum reads": {130, 200}}}, // of which those who left made about 60
+		{builtin("minority"), 24, ranges{"attempts cut off from a quorum": {10, 120}}},
 		{rivals, 24, ranges{"space project: durable writes served": {100, 100}}},
 		{worn, 24, ranges{"space project: quorum reads served": {60, 99}, "durable share": {100, 100}}},
-		{beaconReplacement(), 20, ranges{"samples with all copies restored": {1, 30}, "space project: durable writes served": {100, 100}}},
-		{twoBeaconsDie(), 20, ranges{"samples with all copies restored": {1, 30}, "beacons replaced that had not failed": {0, 0}}},
-		{falseSuspicion(), 20, ranges{"beacons replaced that had not failed": {2, 4}, "space project: quorum reads served": {100, 100}}},
-		{priorityBeacons(), 20, ranges{"priority subgraphs up to date": {5, 50}, "priority subgraphs stale, with all that was in reach": {5, 50}, "space project: bytes at a priority beacon": {50, 95}}},
-		{keepersCutOff(), 20, ranges{"priority subgraphs up to date": {20, 50}, "space project: fetches served": {100, 100}}},
-		{bareLies(), 20, ranges{"priority subgraphs up to date": {20, 50}, "space project: fetches served": {100, 100}}},
-		{longFetch(), 20, ranges{"space archive: fetches served": {1, 70}}},
-		{nothingNew(), 20, ranges{"copies up to date though a holder lies": {20, 600}}},
-		{wideGraph(), 0, ranges{"greatest share of the graph at one host": {2, 4.99}, "attempts that had to be served": {100, 200}}},
+		{builtin("beacon-replacement"), 20, ranges{"samples with all copies restored": {1, 30}, "space project: durable writes served": {100, 100}}},
+		{builtin("two-beacons-die"), 20, ranges{"samples with all copies restored": {1, 30}, "beacons replaced that had not failed": {0, 0}}},
+		{builtin("false-suspicion"), 20, ranges{"beacons replaced that had not failed": {2, 4}, "space project: quorum reads served": {100, 100}}},
+		{builtin("priority-beacons"), 20, ranges{"priority subgraphs up to date": {5, 50}, "priority subgraphs stale, with all that was in reach": {5, 50}, "space project: bytes at a priority beacon": {50, 95}}},
+		{builtin("keepers-cut-off"), 20, ranges{"priority subgraphs up to date": {20, 50}, "space project: fetches served": {100, 100}}},
+		{builtin("bare-lies"), 20, ranges{"priority subgraphs up to date": {20, 50}, "space project: fetches served": {100, 100}}},
+		{builtin("long-fetch"), 20, ranges{"space archive: fetches served": {1, 70}}},
+		{builtin("nothing-new"), 20, ranges{"copies up to date though a holder lies": {20, 600}}},
+		{builtin("wide-graph"), 0, ranges{"greatest share of the graph at one host": {2, 4.99}, "attempts that had to be served": {100, 200}}},
 	} {
 		o, err := Run(c.Scenario, Settings{Seed: 1, Nodes: c.nodes})
 		if err != nil {
@@ -73,7 +73,7 @@ func (p blankReader) Step(now step.Now, in step.Input, out *step.Effects) {
 }
 
 func TestRefusedHistoryIsKept(t *testing.T) {
-	o, err := Run(minority(), Settings{Seed: 1, Nodes: 12, Seat: func(_ sim.HostID, s sim.Seat) sim.Seat {
+	o, err := Run(builtin("minority"), Settings{Seed: 1, Nodes: 12, Seat: func(_ sim.HostID, s sim.Seat) sim.Seat {
 		return sim.Seat{New: func(life uint32) sim.Process { return blankReader{s.New(life)} }}
 	}})
 	if err != nil {
@@ -87,7 +87,7 @@ func TestRefusedHistoryIsKept(t *testing.T) {
 }
 
 func TestReadsWithoutBeaconsDoNotPass(t *testing.T) {
-	s := beaconed("unplaced", "")
+	s := onBeacons("unplaced")
 	s.Duration, s.Placements = 10*time.Second, nil
 	if err := Check(s, Settings{Seed: 1, Nodes: 12}); err == nil || !strings.Contains(err.Error(), workload.QuorumReads) {
 		t.Error(err)
@@ -97,7 +97,7 @@ func TestReadsWithoutBeaconsDoNotPass(t *testing.T) {
 func TestPlacementErrors(t *testing.T) {
 	move := func(by, to string) func(*Scenario) {
 		return func(s *Scenario) {
-			s.Work[0] = Work{&workload.Move{By: []string{by}, To: []string{to}, At: 9 * time.Second}}
+			s.Work[0] = Work{Spec: &workload.Move{By: []string{by}, To: []string{to}, At: 9 * time.Second}}
 		}
 	}
 	service := Group{Name: "service", Count: 1, Signaling: true}
@@ -118,13 +118,13 @@ func TestPlacementErrors(t *testing.T) {
 		"spares: there is no group":                func(s *Scenario) { s.Placements[0].Spares = []string{"few"} },
 		"spares: name groups":                      func(s *Scenario) { s.Placements[0].Spares = []string{"first"} },
 		"spares: of 2 beacons":                     func(s *Scenario) { s.Placements[0].Beacons, s.Placements[0].Spares = 2, []string{"others"} },
-		"placements[0].silence:":                   func(s *Scenario) { *s = falseSuspicion(); s.Placements[0].Silence = time.Second },
+		"placements[0].silence:":                   func(s *Scenario) { *s = builtin("false-suspicion"); s.Placements[0].Silence = time.Second },
 		"by: only owners":                          move("people", "first"),
 		"to: only beacons":                         move("owners", "few"),
 		"groups[4]: signaling services":            func(s *Scenario) { s.Groups[4] = service; s.Groups[4].Beacon = true },
 		"node.contacts:":                           func(s *Scenario) { s.Groups[4], s.Node.Contacts = service, service.Name },
 	} {
-		s := minority()
+		s := builtin("minority")
 		spoil(&s)
 		if _, err := NewPlan(s, Settings{}); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v", want, err)

@@ -25,27 +25,31 @@ var greed = []struct {
 	{"overflow", "in 1..1000000", map[string]string{"operations": "9223372036854775807"}, nil},
 	{"gossip", "node.gossip: 1ns is not in 1ms..1h0m0s", map[string]string{"gossip": "1ns"}, func(s *Scenario) { s.Node.Gossip = 1 }},
 	{"long gossip", "node.gossip: 999999h0m0s is not in", map[string]string{"gossip": "999999h"}, func(s *Scenario) { s.Node.Gossip = 999999 * time.Hour }},
-	{"chat", "work[0]: operations: 100000000 is not in 0..1000000", nil, func(s *Scenario) { s.Work = []Work{{&workload.Chat{Groups: []string{"people"}, Operations: 1e8}}} }},
-	{"graph", "work[0]: operations: 100000000 is not in 0..1000000", nil, func(s *Scenario) { s.Work = []Work{{&workload.Graph{Groups: []string{"people"}, Operations: 1e8}}} }},
+	{"chat", "work[0]: operations: 100000000 is not in 0..1000000", nil, func(s *Scenario) {
+		s.Work = []Work{{Spec: &workload.Chat{Groups: []string{"people"}, Operations: 1e8}}}
+	}},
+	{"graph", "work[0]: operations: 100000000 is not in 0..1000000", nil, func(s *Scenario) {
+		s.Work = []Work{{Spec: &workload.Graph{Groups: []string{"people"}, Operations: 1e8}}}
+	}},
 	{"authors", "work[0]: authors: 1000000000 is not in 0..100000", nil, func(s *Scenario) {
-		s.Work = []Work{{&workload.Chat{Groups: []string{"people"}, Operations: 1, Authors: 1e9}}}
+		s.Work = []Work{{Spec: &workload.Chat{Groups: []string{"people"}, Operations: 1, Authors: 1e9}}}
 	}},
 	{"channels", "work[0]: channels: 1000000000 is not in 0..10000", nil, func(s *Scenario) {
-		s.Work = []Work{{&workload.Chat{Groups: []string{"people"}, Operations: 1, Channels: 1e9}}}
+		s.Work = []Work{{Spec: &workload.Chat{Groups: []string{"people"}, Operations: 1, Channels: 1e9}}}
 	}},
 	{"changes", "work[0]: changes: 1000000000 is not in 0..1000000", nil, func(s *Scenario) {
-		s.Work = []Work{{&workload.Roles{By: []string{"owners"}, Of: []string{"people"}, Changes: 1e9}}}
+		s.Work = []Work{{Spec: &workload.Roles{By: []string{"owners"}, Of: []string{"people"}, Changes: 1e9}}}
 	}},
 	{"tasks", "work[0]: tasks: 1000000000 is not in 0..10000", nil, func(s *Scenario) {
-		s.Work = []Work{{&workload.Compute{Lenders: []string{"people"}, Givers: []string{"people"}, Tasks: 1e9}}}
+		s.Work = []Work{{Spec: &workload.Compute{Lenders: []string{"people"}, Givers: []string{"people"}, Tasks: 1e9}}}
 	}},
 	{"size", "work[0]: size: 1000000000 is not in 0..4096", nil, func(s *Scenario) {
-		s.Work = []Work{{&workload.Compute{Lenders: []string{"people"}, Givers: []string{"people"}, Tasks: 1, Size: 1e9}}}
+		s.Work = []Work{{Spec: &workload.Compute{Lenders: []string{"people"}, Givers: []string{"people"}, Tasks: 1, Size: 1e9}}}
 	}},
-	{"together", "work: with work[2] it is 1200000 deeds, over 1000000", nil, func(s *Scenario) {
+	{"together", "work: work[2] brings the total to 1200000 client operations, over the limit of 1000000", nil, func(s *Scenario) {
 		s.Work = nil
 		for range 3 {
-			s.Work = append(s.Work, Work{&workload.Graph{Groups: []string{"people"}, Operations: 400_000}})
+			s.Work = append(s.Work, Work{Spec: &workload.Graph{Groups: []string{"people"}, Operations: 400_000}})
 		}
 	}},
 	{"nodes", "nodes: 1000000000 is not in 2..100000", nil, func(s *Scenario) { s.Nodes = 1e9 }},
@@ -112,11 +116,11 @@ func TestDrawingStops(t *testing.T) {
 // Windows that draw hosts of their own, and those of all faults together, are bounded.
 func TestBoundsOfFaults(t *testing.T) {
 	s, _ := Find("partition-heal")
-	s.Faults = []Fault{{&fault.PowerLossSpec{Who: fault.Who{Share: 0.1}, When: between(2*time.Second, 20*time.Second), Times: 100_000, Restart: restart(time.Second, time.Second)}}}
+	s.Faults = []Fault{{Spec: &fault.PowerLossSpec{Who: fault.Who{Share: 0.1}, When: between(2*time.Second, 20*time.Second), Times: 100_000, Restart: restart(time.Second, time.Second)}}}
 	if _, err := prepare(s, Settings{Nodes: 1000}, nil, nil); err == nil || !strings.Contains(err.Error(), "times: 100000 draws among 1000 hosts are over") {
 		t.Error(err)
 	}
-	one := Fault{&fault.LossySpec{Who: fault.Who{Hosts: netsim.Hosts(1)}, When: between(2*time.Second, 20*time.Second), Spells: fault.Spells{Count: 90_000, Length: time.Microsecond}, Loss: 0.1}}
+	one := Fault{Spec: &fault.LossySpec{Who: fault.Who{Hosts: netsim.Hosts(1)}, When: between(2*time.Second, 20*time.Second), Spells: fault.Spells{Count: 90_000, Length: time.Microsecond}, Loss: 0.1}}
 	s.Faults = []Fault{one, one, one}
 	if _, err := prepare(s, Settings{Nodes: 5}, nil, nil); err == nil || !strings.Contains(err.Error(), "faults[2] they are 270000 windows, over 200000") {
 		t.Error(err)

@@ -16,6 +16,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
@@ -26,7 +27,7 @@ import (
 const (
 	compared  = 2                // neighbours with which a node compares heads in a period
 	contacts  = 16               // peers of each space that a node is told of
-	dials     = 4                // of them that it dials first
+	dials     = spec.Dials       // of them that it dials first
 	jobs      = 2                // of others that a host computes at once at most
 	storeSize = 256 << 20        // bytes of opened operations that a world's table may hold
 	wall0     = 1_800_000_000e9  // what a right clock shows at the start: 2027-01-15
@@ -54,11 +55,11 @@ type build struct {
 
 // prepare turns a scenario into a configuration. A plan that is given is carried out as it is; else it is drawn.
 func prepare(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult) (*build, error) {
-	s, err := s.with(set.Set)
+	s, err := spec.Apply(s, set.Set)
 	if err != nil {
 		return nil, err
 	}
-	if err := s.bounds(); err != nil {
+	if err := spec.CheckBounds(&s); err != nil {
 		return nil, fmt.Errorf("scenario %s: %w", s.Name, err)
 	}
 	s.Network.File = resolve(s.Network.File, "latency/seattle-001.txt.gz", "")
@@ -73,15 +74,15 @@ func prepare(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult) (*b
 	if nodes == 0 {
 		nodes = s.Nodes
 	}
-	if nodes < 2 || nodes > maxNodes {
-		return nil, fmt.Errorf("--nodes %d is not in 2..%d", nodes, maxNodes)
+	if nodes < 2 || nodes > spec.MaxNodes {
+		return nil, fmt.Errorf("--nodes %d is not in 2..%d", nodes, spec.MaxNodes)
 	}
 	seed := sim.Seed(set.Seed)
 	b := &build{scenario: s, settings: set, data: &data{}}
-	if b.policy, err = s.policy(set.Strategies); err != nil {
+	if b.policy, err = spec.BroadcastPolicy(&s, set.Strategies); err != nil {
 		return nil, fmt.Errorf("scenario %s: %w", s.Name, err)
 	}
-	if b.cast, err = draw(&s, nodes, seed, set.stopped); err != nil {
+	if b.cast, err = draw(&s, nodes, seed, func() error { return checkStop(&set) }); err != nil {
 		return nil, err
 	}
 	if err := b.cast.attend(&set); err != nil {
@@ -109,7 +110,7 @@ func prepare(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult) (*b
 		return nil, fmt.Errorf("scenario %s: %w", s.Name, err)
 	}
 	b.config = sim.Config{
-		Seed: seed, Net: net, Seats: seats, Plan: *plan, Jobs: jobs, Wall0: wall0, Disk: s.Disk.profile(), KeepEvents: keepHash,
+		Seed: seed, Net: net, Seats: seats, Plan: *plan, Jobs: jobs, Wall0: wall0, Disk: diskProfile(s.Disk), KeepEvents: keepHash,
 		Catalog:  sim.Catalog{Person: b.person, Fault: fault.New},
 		Checkers: checkers.All(b.truth),
 		WebRTC:   b.webRTC,
@@ -138,10 +139,10 @@ func (b *build) network(nodes int) (*netsim.Network, error) {
 	r := sim.Seed(b.settings.Seed).Stream("network")
 	seed := b.settings.Seed
 	for range networks {
-		if err := b.settings.stopped(); err != nil {
+		if err := checkStop(&b.settings); err != nil {
 			return nil, err
 		}
-		net, err := b.scenario.Network.build(nodes, seed, b.settings.Luck, b.data)
+		net, err := newNetwork(&b.scenario.Network, nodes, seed, b.settings.Luck, b.data)
 		if err != nil {
 			return nil, fmt.Errorf("network: %w", err)
 		}
@@ -216,13 +217,13 @@ func (b *build) seat(seed sim.Seed) (seats []sim.Seat) {
 		m := &b.cast.members[i]
 		cfg := node.Config{
 			Store: b.store, Models: models, Signaling: b.signaling,
-			Membership: overlay.Membership(b.scenario.Node.membership()),
-			Fanout:     b.scenario.Node.fanout(), Period: b.scenario.Node.period(), Heads: compared, Receipts: b.scenario.Node.Quorum(), Jobs: jobs, Index: m.group.Index,
+			Membership: overlay.Membership(spec.MembershipOf(b.scenario.Node)),
+			Fanout:     spec.Fanout(b.scenario.Node), Period: spec.GossipPeriod(b.scenario.Node), Heads: compared, Receipts: b.scenario.Node.Quorum(), Jobs: jobs, Index: m.group.Index,
 		}
 		if cfg.Broadcast = b.policy; b.addresses != nil {
 			cfg.Signaling.Key = b.addresses[i]
 		}
-		if b.scenario.keepsTime(m.group) {
+		if keepsTime(&b.scenario, m.group) {
 			cfg.Timekeeper = m.seed[:]
 		}
 		for _, k := range m.spaces {
@@ -260,15 +261,15 @@ func (b *build) seat(seed sim.Seed) (seats []sim.Seat) {
 		inner := func(life uint32) *node.Node {
 			c := cfg
 			b.cast.replicate(&c, m, life)
-			c.Kernel = kernel.Release(m.group.kernelIn(life))
+			c.Kernel = kernel.Release(kernelIn(m.group, life))
 			if c.Store == nil {
 				c.Store = op.NewStore(storeSize)
 			}
 			return node.New(c)
 		}
 		seat := sim.Seat{Device: m.group.Device, New: func(life uint32) sim.Process { return inner(life) }}
-		if m.group.nodeless() {
-			seat = m.group.serverSeat()
+		if spec.Nodeless(m.group) {
+			seat = serverSeat(m.group)
 		}
 		if m.group.Liar != nil {
 			seat.Liar, seat.New = m.group.Liar.Kind(), plot.seat(m, inner)
@@ -302,7 +303,7 @@ func (b *build) person(s sim.Script) (sim.Person, error) {
 func (b *build) plan(seed sim.Seed, net *netsim.Network) (sim.Plan, error) {
 	s := &b.scenario
 	p := sim.Plan{Calm: s.Duration}
-	env := workload.Env{Duration: s.Duration, Groups: b.cast.seats(), Open: b.data.open, Stop: b.settings.stopped}
+	env := workload.Env{Duration: s.Duration, Groups: b.cast.seats(), Open: b.data.open, Stop: func() error { return checkStop(&b.settings) }}
 	for i, w := range s.Work {
 		scripts, err := w.Scripts(&env, seed.Stream(fmt.Sprintf("work/%d", i)))
 		if err != nil {
@@ -318,16 +319,16 @@ func (b *build) plan(seed sim.Seed, net *netsim.Network) (sim.Plan, error) {
 		for _, w := range windows {
 			p.Calm = max(p.Calm, w.End)
 		}
-		if p.Faults = append(p.Faults, windows...); len(p.Faults) > maxWindows {
-			return p, fmt.Errorf("faults: with faults[%d] they are %d windows, over %d", i, len(p.Faults), maxWindows)
+		if p.Faults = append(p.Faults, windows...); len(p.Faults) > spec.MaxWindows {
+			return p, fmt.Errorf("faults: with faults[%d] they are %d windows, over %d", i, len(p.Faults), spec.MaxWindows)
 		}
-		if err := b.settings.stopped(); err != nil {
+		if err := checkStop(&b.settings); err != nil {
 			return p, err
 		}
 	}
 	b.truth.Faults, b.truth.Calm = p.Faults, p.Calm
 	p.End = p.Calm + max(minLong, b.truth.Liveness())
-	if err := s.samples(p.End); err != nil {
+	if err := spec.CheckSamples(s, p.End); err != nil {
 		return p, err
 	}
 	for at := s.Sample; at < p.End; at += s.Sample {
@@ -355,20 +356,18 @@ func profiles(r sim.Runner) map[string]sim.Device {
 	}
 }
 
-func profileNames() []string { return []string{"desktop", "laptop", "phone", "hidden"} }
-
 // liars counts the liars of each strategy, for the record.
 func (c *cast) liars() map[string]int {
 	n := map[string]int{}
 	for i := range c.members {
-		if l := c.members[i].group.liar(); l != "" && !c.members[i].absent {
+		if l := strategyOf(c.members[i].group); l != "" && !c.members[i].absent {
 			n[l]++
 		}
 	}
 	return n
 }
 
-func (n *Network) build(hosts int, seed, luck uint64, d *data) (*netsim.Network, error) {
+func newNetwork(n *Network, hosts int, seed, luck uint64, d *data) (*netsim.Network, error) {
 	c := netsim.Config{Seed: seed, Luck: luck, Hosts: hosts, NAT: n.NAT, Jitter: n.Jitter, Loss: n.Loss, Dup: n.Duplicate, Reorder: n.Reorder}
 	switch n.Kind {
 	case "regions":
@@ -397,4 +396,28 @@ func (n *Network) build(hosts int, seed, luck uint64, d *data) (*netsim.Network,
 		c.Queue, c.Header = 1<<20, 48
 	}
 	return netsim.New(c)
+}
+
+// Stopped is the error of a run that was asked to stop before it began: its reason.
+type Stopped string
+
+func (s Stopped) Error() string { return "stopped while it was drawn: " + string(s) }
+
+// checkStop polls whether a run that is being drawn is to go on.
+func checkStop(s *Settings) error {
+	if s.Stop != nil {
+		if why := s.Stop(); why != "" {
+			return Stopped(why)
+		}
+	}
+	return nil
+}
+
+// diskProfile completes it.
+func diskProfile(d Disk) sim.DiskProfile {
+	p := sim.DefaultDisk()
+	if d.Strict > 0 {
+		p.Strict = d.Strict
+	}
+	return p
 }

@@ -2,7 +2,6 @@ package scenarios
 
 import (
 	"bytes"
-	"cmp"
 	"crypto/ed25519"
 	"fmt"
 	"math/rand/v2"
@@ -13,7 +12,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/rights"
 	"github.com/lifegraph-os/lgos-sim/node/step"
-	"github.com/lifegraph-os/lgos-sim/node/wire"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -50,7 +49,7 @@ const maxRoles = 1500
 
 // draw deals the groups out over the hosts, persons to hosts, hosts to spaces, and founds the spaces.
 func draw(s *Scenario, nodes int, seed sim.Seed, stopped func() error) (*cast, error) {
-	sizes, err := s.sizes(nodes)
+	sizes, err := groupSizes(s, nodes)
 	if err != nil {
 		return nil, err
 	}
@@ -67,10 +66,10 @@ func draw(s *Scenario, nodes int, seed sim.Seed, stopped func() error) (*cast, e
 	if err != nil {
 		return nil, err
 	}
-	turns := s.firstTurns(r)
+	turns := firstTurns(s, r)
 	groups := slices.Clone(s.Groups)
 	for i := range groups {
-		groups[i].Kernel = s.kernel(groups[i])
+		groups[i].Kernel = spec.Release(s, groups[i])
 	}
 	for i := range c.members {
 		if i%1024 == 0 {
@@ -81,7 +80,7 @@ func draw(s *Scenario, nodes int, seed sim.Seed, stopped func() error) (*cast, e
 		m := &c.members[i]
 		m.host, m.group, m.seed = sim.HostID(i+1), &groups[order[i]], seeds[i]
 		m.identity = op.Key(ed25519.NewKeyFromSeed(m.seed[:]).Public().(ed25519.PublicKey))
-		m.spaces = m.group.hold(s.Spaces, &turns[order[i]])
+		m.spaces = hold(m.group, s.Spaces, &turns[order[i]])
 		if m.group.Keeper {
 			m.spaces, m.keeps = nil, m.spaces
 		}
@@ -94,7 +93,7 @@ func draw(s *Scenario, nodes int, seed sim.Seed, stopped func() error) (*cast, e
 			return nil, err
 		}
 		c.spaces[k].name = s.Spaces[k]
-		if err := c.found(k, s.charter(c, k), r); err != nil {
+		if err := c.found(k, charterOf(s, c, k), r); err != nil {
 			return nil, err
 		}
 	}
@@ -113,8 +112,8 @@ func (c *cast) groups() map[string]netsim.HostSet {
 	return all
 }
 
-// sizes says how many hosts each group has.
-func (s *Scenario) sizes(nodes int) ([]int, error) {
+// groupSizes says how many hosts each group has.
+func groupSizes(s *Scenario, nodes int) ([]int, error) {
 	sizes := make([]int, len(s.Groups))
 	left, rest := nodes, -1
 	for i, g := range s.Groups {
@@ -164,17 +163,17 @@ func identities(n int, r *rand.Rand, stopped func() error) ([][32]byte, error) {
 
 // firstTurns draws for each group at which of its spaces the dealing begins, so that groups of one host are not all in the
 // first space.
-func (s *Scenario) firstTurns(r *rand.Rand) []int {
+func firstTurns(s *Scenario, r *rand.Rand) []int {
 	turns := make([]int, len(s.Groups))
 	for i := range s.Groups {
-		if n := len(s.Groups[i].names(s.Spaces)); n > 1 && !s.Groups[i].All {
+		if n := len(spaceNames(&s.Groups[i], s.Spaces)); n > 1 && !s.Groups[i].All {
 			turns[i] = r.IntN(n)
 		}
 	}
 	return turns
 }
 
-func (g *Group) names(all []string) []string {
+func spaceNames(g *Group, all []string) []string {
 	if len(g.Spaces) == 0 {
 		return all
 	}
@@ -183,11 +182,11 @@ func (g *Group) names(all []string) []string {
 
 // hold says which spaces the next host of the group holds. They are dealt out in turn, not drawn for each host: each space
 // gets its share of every group, and none is left by bad luck without people, lenders or liars.
-func (g *Group) hold(all []string, turn *int) []int {
-	if g.nodeless() {
+func hold(g *Group, all []string, turn *int) []int {
+	if spec.Nodeless(g) {
 		return nil
 	}
-	held := places(g.names(all), all)
+	held := places(spaceNames(g, all), all)
 	if !g.All {
 		at := *turn % len(held)
 		*turn++
@@ -220,7 +219,7 @@ func (c *cast) found(k int, charter op.Charter, r *rand.Rand) error {
 		if m.group.Role == "" {
 			continue
 		}
-		role := op.Role(slices.Index(roles(), m.group.Role) + 1)
+		role := op.Role(slices.Index(spec.Roles(), m.group.Role) + 1)
 		founding.Members = append(founding.Members, op.Membership{Identity: m.identity, Role: role})
 		if m.group.Role == "owner" && owner == nil {
 			owner = m
@@ -271,10 +270,10 @@ func (c *cast) seats() map[string][]workload.Seat {
 	groups := map[string][]workload.Seat{}
 	for i := range c.members {
 		m := &c.members[i]
-		if m.absent || m.group.nodeless() || m.group.Keeper {
+		if m.absent || spec.Nodeless(m.group) || m.group.Keeper {
 			continue
 		}
-		seat := workload.Seat{Host: m.host, Seed: m.seed, Role: m.group.Role, Kernel: m.group.Kernel, Device: m.group.Device, Liar: m.group.liar(), Beacon: m.group.Beacon}
+		seat := workload.Seat{Host: m.host, Seed: m.seed, Role: m.group.Role, Kernel: m.group.Kernel, Device: m.group.Device, Liar: strategyOf(m.group), Beacon: m.group.Beacon}
 		for _, k := range m.spaces {
 			seat.Spaces = append(seat.Spaces, c.spaces[k].id)
 		}
@@ -283,20 +282,43 @@ func (c *cast) seats() map[string][]workload.Seat {
 	return groups
 }
 
-// kernel is the release with which the hosts of a group begin.
-func (s *Scenario) kernel(g Group) uint8 { return cmp.Or(g.Kernel, s.Node.Kernel, wire.Newest) }
-
 // kernelIn is the kernel of a life, counted from 1.
-func (g *Group) kernelIn(life uint32) uint8 {
+func kernelIn(g *Group, life uint32) uint8 {
 	if life > 1 && g.Then != 0 {
 		return g.Then
 	}
 	return g.Kernel
 }
 
-func (g *Group) liar() string {
+func strategyOf(g *Group) string {
 	if g.Liar == nil {
 		return ""
 	}
 	return g.Liar.Kind()
+}
+
+// named are, by space, the hosts that invitations name: those of a group, or all where it has none there.
+func (c *cast) named(group string) (all [][]sim.HostID) {
+	for _, sp := range c.spaces {
+		hosts := slices.DeleteFunc(slices.Clone(sp.hosts), func(h sim.HostID) bool { return c.members[h-1].group.Name != group })
+		if len(hosts) == 0 {
+			hosts = sp.hosts
+		}
+		all = append(all, hosts)
+	}
+	return all
+}
+
+// invitation draws the contacts of a host from some, which ascend.
+func invitation(to sim.HostID, hosts []sim.HostID, r *rand.Rand) (drawn []step.Addr) {
+	others := len(hosts)
+	if _, among := slices.BinarySearch(hosts, to); among {
+		others--
+	}
+	for len(drawn) < min(contacts, others) {
+		if h := hosts[r.IntN(len(hosts))]; h != to && !slices.Contains(drawn, sim.AddrOf(h)) {
+			drawn = append(drawn, sim.AddrOf(h))
+		}
+	}
+	return drawn
 }

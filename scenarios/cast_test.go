@@ -24,7 +24,7 @@ var sizesTried = []int{60, 1000, 3000}
 // TestBefriend: however contacts were drawn, two honest peers are among those dialled first, as long as there are two; nobody is
 // lost or told of twice.
 func TestBefriend(t *testing.T) {
-	s := withholders()
+	s := builtin("withholders")
 	c, err := draw(&s, 60, 1, goOn)
 	if err != nil {
 		t.Fatal(err)
@@ -63,7 +63,7 @@ const mainLiars = 12
 
 // TestPandemonium holds the worst mix to three hosts in ten, and one beacon of three.
 func TestPandemonium(t *testing.T) {
-	s := pandemonium()
+	s := builtin("pandemonium")
 	for _, nodes := range []int{100, 1000} {
 		c, err := draw(&s, nodes, 1, goOn)
 		if err != nil {
@@ -81,7 +81,7 @@ func TestPandemonium(t *testing.T) {
 
 // TestMainCast holds the main job to whom it must seat.
 func TestMainCast(t *testing.T) {
-	s := allAtOnce()
+	s := builtin("all-at-once")
 	for _, nodes := range sizesTried {
 		c, err := draw(&s, nodes, 1, goOn)
 		if err != nil {
@@ -90,9 +90,9 @@ func TestMainCast(t *testing.T) {
 		liars, old, strategies := 0, 0, map[string]bool{}
 		for i := range c.members {
 			g := c.members[i].group
-			if g.liar() != "" {
+			if strategyOf(g) != "" {
 				liars++
-				strategies[g.liar()] = true
+				strategies[strategyOf(g)] = true
 			}
 			if g.Kernel == 1 {
 				old++
@@ -194,8 +194,8 @@ func drawnOf(t *testing.T, s *Scenario, spec *workload.Compute, nodes int, seed 
 	for _, m := range c.members {
 		for _, k := range m.spaces {
 			if slices.Contains(spec.Lenders, m.group.Name) {
-				lenders[k][m.group.liar()]++
-				kinds[m.group.liar()] = true
+				lenders[k][strategyOf(m.group)]++
+				kinds[strategyOf(m.group)] = true
 			}
 			if slices.Contains(spec.Givers, m.group.Name) {
 				givers[k] += 1 / float64(len(m.spaces))
@@ -284,12 +284,12 @@ func TestCrashesFindHostsUp(t *testing.T) {
 func TestSomeWriteTwice(t *testing.T) {
 	for _, s := range All() {
 		for _, nodes := range sizesTried {
-			sizes, err := s.sizes(nodes)
+			sizes, err := groupSizes(&s, nodes)
 			if err != nil {
 				t.Fatal(err)
 			}
 			for i, g := range s.Groups {
-				if g.liar() != (*byzantine.Equivocator)(nil).Kind() {
+				if strategyOf(&g) != (*byzantine.Equivocator)(nil).Kind() {
 					continue
 				}
 				most := 0

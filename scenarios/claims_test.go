@@ -10,12 +10,11 @@ import (
 
 // TestUnmetClaims: a run in which nobody tried what its work claims is invalid.
 func TestUnmetClaims(t *testing.T) {
-	s := base("unmet", "Nobody lends for long enough to take it back.")
+	s := builtin("calm-day")
 	s.Duration = 8 * time.Second
 	s.Groups[1].Device = "laptop"
-	s = s.lending(4, "people", "people")
-	work := *s.Work[len(s.Work)-1].Spec.(*workload.Compute)
-	s.Work[len(s.Work)-1] = Work{&work}
+	work := workload.Compute{Lenders: []string{"people"}, Givers: []string{"people"}, Tasks: 4}
+	s.Work, s.Waive = append(s.Work, Work{Spec: &work}), nil
 	for _, c := range []struct {
 		withdraw float64
 		want     results.Outcome

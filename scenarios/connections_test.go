@@ -23,26 +23,27 @@ func passes(t *testing.T, s Scenario) *Outcome {
 
 // TestConnectionsSuffer: caps and NATs are no faults, so that nothing else asks whether they bit.
 func TestConnectionsSuffer(t *testing.T) {
-	counts := passes(t, relayFamine()).Result.Ledger.Counts
+	counts := passes(t, builtin("relay-famine")).Result.Ledger.Counts
 	for _, what := range []string{"circuits refused", "circuits out of time", "circuits out of bytes", "dials that found no path"} {
 		if counts[what] == 0 {
 			t.Errorf("relay-famine has no %s: %v", what, counts)
 		}
 	}
-	if counts = passes(t, natHell()).Result.Ledger.Counts; counts["connections relayed"] <= counts["connections direct"] {
+	if counts = passes(t, builtin("nat-hell")).Result.Ledger.Counts; counts["connections relayed"] <= counts["connections direct"] {
 		t.Errorf("nat-hell: %v", counts)
 	}
-	if metric(passes(t, signalingDown()), "answers brought by neighbours") == 0 {
+	if metric(passes(t, builtin("signaling-down")), "answers brought by neighbours") == 0 {
 		t.Error("signaling-down: no neighbour stood in for the services")
 	}
 }
 
 // TestSidesWithAServiceEachMeetAgain: a service that has forgotten the other side says so, and that is no proof that it is gone.
 func TestSidesWithAServiceEachMeetAgain(t *testing.T) {
-	s := browsers("sides", "")
+	s := builtin("relay-famine")
+	s.Name, s.Groups = "sides", s.Groups[:len(s.Groups)-1] // without the limited relay
 	s.Duration, s.Network.NAT = 150*time.Second, netsim.NATShares{}
 	s.Groups = append(s.Groups, Group{Name: "east", Share: 0.4, Role: "member"})
-	s.Faults = []Fault{{&fault.PartitionSpec{Who: fault.Who{Groups: []string{"east", "standby"}}, When: between(10*time.Second, s.Duration)}}}
+	s.Faults = []Fault{{Spec: &fault.PartitionSpec{Who: fault.Who{Groups: []string{"east", "standby"}}, When: between(10*time.Second, s.Duration)}}}
 	passes(t, s)
 }
 
@@ -56,7 +57,7 @@ func TestBadServers(t *testing.T) {
 		"groups[3].count":                 func(s *Scenario) { s.Groups[3].Count = 9 },
 		"groups[4].relay.time":            func(s *Scenario) { s.Groups[4].Relay.Time = -1 },
 	} {
-		s := relayFamine()
+		s := builtin("relay-famine")
 		spoil(&s)
 		if _, err := NewPlan(s, Settings{}); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v", want, err)

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 )
 
@@ -25,7 +26,7 @@ type data struct {
 
 // Names of data that are not files: the best that can be had, and what the project generated itself.
 const (
-	best      = "best"
+	best      = spec.BestData
 	generated = "generated"
 )
 

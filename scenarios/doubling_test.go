@@ -16,9 +16,9 @@ type figuresOf struct{ events, bytes, live float64 }
 
 // chatting is a calm day on a kernel.
 func chatting(kernel uint8, operations int, d time.Duration) Scenario {
-	s := calmDay()
+	s := builtin("calm-day")
 	s.Node.Kernel, s.Duration = kernel, d
-	s.Work = []Work{{&workload.Chat{Groups: []string{"owners", "people"}, Authors: 20, Operations: operations, Channels: 2}}}
+	s.Work = []Work{{Spec: &workload.Chat{Groups: []string{"owners", "people"}, Authors: 20, Operations: operations, Channels: 2}}}
 	return s
 }
 
@@ -65,7 +65,7 @@ func TestDoublingIdleHosts(t *testing.T) {
 	const hosts, view = 250, 5
 	s := chatting(3, 20, 20*time.Second)
 	s.Node.Membership.Active, s.Sample = view, time.Minute
-	s.Faults = []Fault{{&fault.TabCrashSpec{Who: fault.Who{Share: 0.2}, When: between(10*time.Second, s.Duration), Restart: restart(time.Second, 2*time.Second)}}}
+	s.Faults = []Fault{{Spec: &fault.TabCrashSpec{Who: fault.Who{Share: 0.2}, When: between(10*time.Second, s.Duration), Restart: restart(time.Second, 2*time.Second)}}}
 	// The mean of two doublings: with so few operations luck moves the bytes of a run by a tenth.
 	once, fourfold := measure(t, s, hosts), measure(t, s, 4*hosts)
 	once.doubled(t, "hosts", figuresOf{math.Sqrt(once.events * fourfold.events), math.Sqrt(once.bytes * fourfold.bytes), math.Sqrt(once.live * fourfold.live)})

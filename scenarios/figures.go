@@ -6,6 +6,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )
 
 // figures fills in what settle times are computed from. They come from the scenario, the world's defaults and the
@@ -24,14 +25,14 @@ func (b *build) figures(t *checkers.Truth, net *netsim.Network) {
 		DialMax: 10 * time.Second,
 		DownMax: 30 * time.Second,
 	}
-	m := s.Node.membership()
+	m := spec.MembershipOf(s.Node)
 	t.Views = checkers.ViewFigures{Active: m.Active, Passive: m.Passive, Cycle: m.Cycle, Answer: 5 * time.Second, Walks: 100, Degree: 250, Side: 40}
 	t.Net.Between = func(a, b netsim.HostID) time.Duration {
 		return time.Duration((1+s.Network.Jitter)*float64(max(net.Latency(a, b), net.Latency(b, a)))) + queue
 	}
 	t.Node = checkers.NodeFigures{
-		GossipPeriod: s.Node.period(),
-		GossipTurns:  turns(s.Node.fanout(), s.Node.Quorum(), len(b.cast.members)),
+		GossipPeriod: spec.GossipPeriod(s.Node),
+		GossipTurns:  turns(spec.Fanout(s.Node), s.Node.Quorum(), len(b.cast.members)),
 		Compared:     compared,
 		Dials:        dials,
 		Degree:       24,
@@ -45,9 +46,9 @@ func (b *build) figures(t *checkers.Truth, net *netsim.Network) {
 		CatchUp:      3 * time.Second,
 		Pulls:        checkers.PullFigures{Cells: 8192, Rounds: 40, Served: 16, Idle: 20},
 		Answer:       144 << 10,
-		Repair:       repair(s.Node.fanout(), net.MinLatency()),
+		Repair:       repair(spec.Fanout(s.Node), net.MinLatency()),
 		Diameter:     diameter(len(b.cast.members)),
-		DiskStrict:   s.Disk.profile().Strict + 50*time.Millisecond,
+		DiskStrict:   diskProfile(s.Disk).Strict + 50*time.Millisecond,
 		StepCPU:      20 * time.Millisecond,
 		Waiting:      4096,
 		Timers:       24,
@@ -57,8 +58,8 @@ func (b *build) figures(t *checkers.Truth, net *netsim.Network) {
 		Jobs:         jobs,
 	}
 	t.Node.Queues = queues(t)
-	if s.broadcasts() {
-		t.Broadcast = s.Node.Broadcast.figures(s.Node.strategy())
+	if spec.UsesBroadcast(s) {
+		t.Broadcast = spec.BroadcastFigures(s.Node)
 		t.Node.Repair = repair(0, 0) + t.Broadcast.Timeout // a wish for a receipt overtakes causes that come along a tree, and these are waited for
 	}
 }
@@ -111,7 +112,7 @@ func farthest(net *netsim.Network, n int) time.Duration {
 // each further link of that way takes longer than it waits.
 func repair(fanout int, nearest time.Duration) time.Duration {
 	const wait = 250 * time.Millisecond
-	if fanout < defaultFanout || nearest >= wait {
+	if fanout < spec.DefaultFanout || nearest >= wait {
 		return wait
 	}
 	return 0
@@ -129,7 +130,7 @@ func diameter(n int) int { return bits.Len(uint(n)) + 2 }
 // the one which Spread adds). It begins with its author and those who gave the receipts.
 func turns(fanout, receipts, n int) int {
 	rounds := 0
-	for know := receipts + 1; know < n && fanout < defaultFanout; know *= 1 + 2*compared {
+	for know := receipts + 1; know < n && fanout < spec.DefaultFanout; know *= 1 + 2*compared {
 		rounds++
 	}
 	return max(2, rounds)

@@ -9,7 +9,7 @@ import (
 // TestEachCapIsJudged: bounds would stay green over a queue of which no node tells (I16).
 func TestEachCapIsJudged(t *testing.T) {
 	told := map[string]bool{}
-	for _, s := range []Scenario{badRelays(), priorityBeacons()} {
+	for _, s := range []Scenario{builtin("bad-relays"), builtin("priority-beacons")} {
 		o, err := Run(s, Settings{Seed: 1, Nodes: 20})
 		if err != nil {
 			t.Fatal(err)

@@ -4,10 +4,12 @@ import (
 	"encoding/hex"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -75,4 +77,25 @@ func (p *PlanFile) ReplayHost(rec *sim.Recording) (sim.HostDigest, string, error
 		return sim.HostDigest{}, "", fmt.Errorf("the recording is of host %d, the plan has hosts 1..%d", rec.Host, len(b.config.Seats))
 	}
 	return sim.ReplayHost(rec, b.config.Seats[rec.Host-1].New)
+}
+
+// ParseHosts reads lists of hosts as plans write them, 3 or 2-4, of a run with so many nodes. Errors name the flag.
+func ParseHosts(flag string, lists []string, nodes int) ([]sim.HostID, error) {
+	var all netsim.HostSet
+	for _, text := range lists {
+		hosts, err := netsim.ParseHosts(text)
+		if err == nil && hosts.Len() == 0 {
+			err = fmt.Errorf("it names no host")
+		}
+		if err != nil {
+			return nil, fmt.Errorf("%s %s: %w", flag, text, err)
+		}
+		if top := hosts.Max(); int(top) > nodes {
+			return nil, fmt.Errorf("%s %s: there is no host %d; the run has %d", flag, text, top, nodes)
+		}
+		for h := range hosts.All() {
+			all.Add(h)
+		}
+	}
+	return slices.Collect(all.All()), nil
 }

@@ -12,7 +12,7 @@ import (
 // TestLuck: another luck changes what becomes of packets and nothing that was planned, and is kept in plan and record.
 func TestLuck(t *testing.T) {
 	for _, kind := range []string{"regions", "lognormal"} {
-		s := partitionHeal()
+		s := builtin("partition-heal")
 		s.Duration, s.Network.Kind = 20*time.Second, kind
 		prepared := func(luck uint64) *build {
 			b, err := prepare(s, Settings{Seed: 4, Luck: luck, Nodes: 12}, nil, nil)

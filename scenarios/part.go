@@ -86,9 +86,6 @@ func (p *PlanFile) Liars() (n int) {
 	return n
 }
 
-// LeastDurable is the share of the requests that must become durable.
-func (s Scenario) LeastDurable() float64 { return s.durable() }
-
 // failer is a checker that can tell before its verdict that it has failed.
 type failer interface{ Failed() bool }
 

@@ -15,7 +15,7 @@ import (
 // TestPart: who does not take part leaves everybody else who, where and with whom he was; the plan keeps it, and the run
 // passes without him.
 func TestPart(t *testing.T) {
-	s := calmDay()
+	s := builtin("calm-day")
 	whole, err := prepare(s, Settings{Seed: 3, Nodes: 24}, nil, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -51,7 +51,7 @@ func TestPart(t *testing.T) {
 	}
 	read.Scenario.Waive = nil
 	for _, c := range []string{"convergence", "policy", "compute", "delivery", "durability"} {
-		read.Scenario.Waive = append(read.Scenario.Waive, Waiver{c, "a part of the network"})
+		read.Scenario.Waive = append(read.Scenario.Waive, Waiver{Checker: c, Why: "a part of the network"})
 	}
 	o, err := read.Run(Settings{})
 	if err != nil {
@@ -86,7 +86,7 @@ func TestEnough(t *testing.T) {
 		}
 		return s
 	}}
-	whole, err := Run(calmDay(), set)
+	whole, err := Run(builtin("calm-day"), set)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -97,7 +97,7 @@ func TestEnough(t *testing.T) {
 		expect []string
 		ends   bool
 	}{{"policy", 0, nil, true}, {"", time.Nanosecond, nil, true}, {"delivery", time.Hour, nil, false}, {"", time.Nanosecond, []string{"fail policy"}, false}} {
-		s := calmDay()
+		s := builtin("calm-day")
 		set.Enough, set.Limits.MaxWallFailed, s.Expect = c.enough, c.wall, c.expect
 		short, err := Run(s, set)
 		if err != nil {

@@ -12,22 +12,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/replica"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
-
-// Placement puts a space on beacons (REP-1). A space without one has its receipts from neighbours.
-type Placement struct {
-	Space   string   `yaml:"space"`
-	Kind    string   `yaml:"kind,omitempty"`    // personal, project or guild: 1, 3 or 5 beacons; empty is project
-	On      []string `yaml:"on"`                // groups of beacons; their first hosts that hold the space are taken
-	Beacons int      `yaml:"beacons,omitempty"` // n, in place of the kind's
-	Acks    int      `yaml:"acks,omitempty"`    // w; 0 is a majority
-
-	Priority []string `yaml:"priority,omitempty"` // types of the nodes and relations that groups with keeper: true keep of it
-
-	Spares  []string      `yaml:"spares,omitempty"`  // groups of beacons that owners' nodes put in the places of those that fail, while an owner is signed in
-	Silence time.Duration `yaml:"silence,omitempty"` // after which they do; 0 is 10s
-}
 
 // serverDegree is how many connections a beacon has at most.
 const serverDegree = 1 << 16
@@ -35,7 +22,7 @@ const serverDegree = 1 << 16
 // place finds the beacons of each space, and what nodes are told of it all.
 func (c *cast) place(s *Scenario) error {
 	for i, g := range s.Groups {
-		if g.Beacon && (g.Role != "" || s.kernel(g) < wire.V3 || cmp.Or(g.Then, wire.V3) < wire.V3) {
+		if g.Beacon && (g.Role != "" || spec.Release(s, g) < wire.V3 || cmp.Or(g.Then, wire.V3) < wire.V3) {
 			return fmt.Errorf("groups[%d].beacon: a beacon has no role, and needs kernel 3", i)
 		}
 		if g.Keeper && !g.Beacon {
@@ -98,7 +85,7 @@ func (c *cast) put(s *Scenario, p Placement) error {
 	case !known:
 		return fmt.Errorf("kind: %q is none of personal, project, guild", p.Kind)
 	case n < 1 || n > replica.MaxBeacons:
-		return count("beacons", n, 1, replica.MaxBeacons)
+		return spec.InRange("beacons", n, 1, replica.MaxBeacons)
 	}
 	on, err := c.beaconsOf(s, k, p.On)
 	if err != nil {
@@ -142,7 +129,7 @@ func (c *cast) reserve(s *Scenario, k int, p Placement, placed []step.Addr) erro
 	}
 	r := replica.Reserve{Spares: spares, After: cmp.Or(p.Silence, 10*time.Second)}
 	c.replication.Reserves[c.spaces[k].id] = r
-	return span("silence", r.After, replica.LeastSilence, maxDuration)
+	return spec.InRange("silence", r.After, replica.LeastSilence, spec.MaxDuration)
 }
 
 // replicate tells one host. Whoever sets a beacon up says so at its first start, and never again.

@@ -8,6 +8,7 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -60,7 +61,7 @@ func (p *PlanFile) Bytes() ([]byte, error) {
 		Version: planVersion, Seed: p.Settings.Seed, Luck: p.Settings.Luck, Nodes: p.Settings.Nodes, Hosts: p.Settings.Hosts, Device: p.Settings.Device, Set: p.Settings.Set,
 		Bound: p.Bound, Data: p.Data, Scenario: p.Scenario, Plan: string(text),
 	}
-	y.Scenario.Node.Kernel = p.Scenario.kernel(Group{}) // the newest of a later build is another
+	y.Scenario.Node.Kernel = spec.Release(&p.Scenario, Group{}) // the newest of a later build is another
 	for _, j := range p.Jobs {
 		y.Jobs = append(y.Jobs, jobYAML{j.Device, j.Kernel, fmt.Sprintf("%x", j.Input), base64.StdEncoding.EncodeToString(j.Out), j.Work, j.Err})
 	}
@@ -76,14 +77,14 @@ func ReadPlan(file string, b []byte) (*PlanFile, error) {
 		return fail("over %d bytes", maxPlan)
 	}
 	var y planYAML
-	if err := decode(b, &y); err != nil {
+	if err := spec.Decode(b, &y); err != nil {
 		return fail("%w", err)
 	}
 	if y.Version != planVersion {
 		return fail("lgos-sim-plan: version %d, this build reads %d", y.Version, planVersion)
 	}
 	y.Scenario.Node.Kernel = cmp.Or(y.Scenario.Node.Kernel, 2) // of the builds that wrote none
-	if err := y.Scenario.check(); err != nil {
+	if err := spec.Validate(&y.Scenario); err != nil {
 		return fail("scenario: %w", err)
 	}
 	p := &PlanFile{Scenario: y.Scenario, Data: y.Data, Bound: y.Bound, Settings: Settings{Seed: y.Seed, Luck: y.Luck, Nodes: y.Nodes, Hosts: y.Hosts, Device: y.Device, Set: y.Set}}

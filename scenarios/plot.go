@@ -1,9 +1,6 @@
 package scenarios
 
 import (
-	"fmt"
-	"slices"
-
 	"github.com/lifegraph-os/lgos-sim/node"
 	"github.com/lifegraph-os/lgos-sim/sim"
 	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
@@ -29,39 +26,12 @@ func newPlot(c *cast, seed sim.Seed) *plot {
 
 // seat turns a host's node, or its signaling service, into a liar.
 func (p *plot) seat(m *member, inner func(uint32) *node.Node) func(uint32) sim.Process {
-	spec, env := m.group.Liar.Spec, byzantine.Env{Host: m.host, Seed: p.seed, Identity: m.seed, Gang: p.gangs[m.group.Name]}
-	if a, ok := spec.(byzantine.Aimed); ok {
+	strategy, env := m.group.Liar.Spec, byzantine.Env{Host: m.host, Seed: p.seed, Identity: m.seed, Gang: p.gangs[m.group.Name]}
+	if a, ok := strategy.(byzantine.Aimed); ok {
 		env.Targets = p.public[a.Aim()]
 	}
 	if m.group.Signaling {
-		return spec.(byzantine.Servant).Serve(env)
+		return strategy.(byzantine.Servant).Serve(env)
 	}
-	return spec.Seat(inner, env)
-}
-
-func is[T any](l *Liar) bool {
-	_, ok := l.Spec.(T)
-	return ok
-}
-
-// aimBounds finds a liar that aims at nobody.
-func (s *Scenario) aimBounds() error {
-	for i, g := range s.Groups {
-		if g.Liar == nil {
-			continue
-		}
-		if a, ok := g.Liar.Spec.(byzantine.Aimed); ok && !slices.ContainsFunc(s.Groups, func(o Group) bool { return o.Name == a.Aim() }) {
-			return fmt.Errorf("groups[%d].liar.of: the scenario has no group %q", i, a.Aim())
-		}
-	}
-	return nil
-}
-
-// reformed are the groups, all of them honest.
-func (s *Scenario) reformed() []Group {
-	groups := slices.Clone(s.Groups)
-	for i := range groups {
-		groups[i].Liar = nil
-	}
-	return groups
+	return strategy.Seat(inner, env)
 }

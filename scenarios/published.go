@@ -2,30 +2,13 @@ package scenarios
 
 import (
 	"fmt"
-	"math"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// Published is a figure of the literature, which a run prints beside its own. It decides nothing.
-type Published struct {
-	Metric string  `yaml:"metric"` // of any checker
-	Value  float64 `yaml:"value"`
-	Source string  `yaml:"source"`
-}
-
-func (s *Scenario) publishedBounds() error {
-	for i, p := range s.Published {
-		if math.IsNaN(p.Value) || math.IsInf(p.Value, 0) {
-			return fmt.Errorf("published[%d].value: %v is no number", i, p.Value)
-		}
-	}
-	return nil
-}
-
 // compare sets the published figures beside those of a record.
-func (s *Scenario) compare(r *results.Record) {
+func compare(s *Scenario, r *results.Record) {
 	var all []results.Metric
 	for _, v := range r.Verdicts {
 		all = append(all, v.Metrics...)

@@ -14,8 +14,8 @@ func TestPublished(t *testing.T) {
 		payloads float64 // 0 where the degrees decide
 		warnings []string
 	}{
-		{hyparviewPaper(), nil, 0, []string{smaller}},
-		{plumtreePaper(), map[string]string{"senders": "0"}, 59, []string{smaller, "the published figures are of the scenario as it is, and this run sets senders"}},
+		{builtin("hyparview-paper"), nil, 0, []string{smaller}},
+		{builtin("plumtree-paper"), map[string]string{"senders": "0"}, 59, []string{smaller, "the published figures are of the scenario as it is, and this run sets senders"}},
 	} {
 		o, err := Run(c.scenario, Settings{Seed: 1, Nodes: 60, Set: c.set})
 		if err != nil {

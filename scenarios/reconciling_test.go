@@ -8,7 +8,7 @@ import (
 
 // TestHealing holds reconciliation to its figures: three periods from when the cut ends, and 40 B for a missing operation.
 func TestHealing(t *testing.T) {
-	s := longPartition()
+	s := builtin("long-partition")
 	for seed := uint64(1); seed <= 3; seed++ {
 		o, err := Run(s, Settings{Seed: seed, Nodes: 30, Until: &sim.Key{At: s.Duration}})
 		if err != nil {
@@ -22,7 +22,7 @@ func TestHealing(t *testing.T) {
 }
 
 func TestEachTierIsMet(t *testing.T) {
-	o, err := Run(lateJoiner(), Settings{Seed: 1, Nodes: 30})
+	o, err := Run(builtin("late-joiner"), Settings{Seed: 1, Nodes: 30})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -18,6 +18,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
 	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -37,7 +38,7 @@ func (b *build) record(res *sim.Result, m meter) results.Record {
 			r.Bound = max
 		}
 	}
-	for _, k := range keys(*s) {
+	for _, k := range Keys(*s) {
 		v, set := b.settings.Set[k.Name]
 		if !set {
 			v = k.Default
@@ -76,7 +77,7 @@ func (b *build) record(res *sim.Result, m meter) results.Record {
 		r.Data = append(r.Data, results.File{Name: name, SHA256: b.data.hashes[name]})
 	}
 	r.Metrics = append(r.Metrics, results.Metric{Name: "deliveries", Value: float64(res.Deliveries)})
-	s.compare(&r)
+	compare(s, &r)
 	r.Distributions = distributions(b.config.Checkers)
 	return r
 }
@@ -180,8 +181,8 @@ func (b *build) castCounts() []results.Count {
 			kernels["hosts absent"]++
 			continue
 		}
-		if g := b.cast.members[i].group; g.nodeless() {
-			kernels[g.serverSeat().Liar]++
+		if g := b.cast.members[i].group; spec.Nodeless(g) {
+			kernels[serverSeat(g).Liar]++
 		} else {
 			kernels[fmt.Sprintf("kernel %d", g.Kernel)]++
 		}

@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"maps"
 	"runtime"
 	"slices"
 	"strings"
@@ -43,7 +44,8 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 		return nil, err
 	}
 	if p != nil {
-		for file, sum := range sortedPairs(p.Data) {
+		for _, file := range slices.Sorted(maps.Keys(p.Data)) {
+			sum := p.Data[file]
 			if _, err := b.data.open(file); err != nil {
 				return nil, fmt.Errorf("data of the plan: %w", err)
 			}
@@ -130,7 +132,7 @@ func Check(s Scenario, set Settings) error {
 }
 
 // waived finds the scenario's excuse for a checker.
-func (s *Scenario) waived(checker string) string {
+func waived(s *Scenario, checker string) string {
 	i := slices.IndexFunc(s.Waive, func(w Waiver) bool { return w.Checker == checker })
 	if i < 0 {
 		return ""

@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/internal/rotation"
@@ -28,7 +29,7 @@ func TestAll(t *testing.T) {
 }
 
 func TestChangedViewsAreCompared(t *testing.T) {
-	o, err := Run(editingSprint(), Settings{Seed: 3, Nodes: 60})
+	o, err := Run(builtin("editing-sprint"), Settings{Seed: 3, Nodes: 60})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -39,7 +40,8 @@ func TestChangedViewsAreCompared(t *testing.T) {
 
 // TestPortable runs on kernel 2 what says that it holds there, as every other round of ci does.
 func TestPortable(t *testing.T) {
-	for _, s := range rotation.Share(t, 16, portable()) {
+	portable := slices.DeleteFunc(All(), func(s Scenario) bool { return !Portable(s.Name) })
+	for _, s := range rotation.Share(t, 16, portable) {
 		t.Run(s.Name, func(t *testing.T) {
 			t.Parallel()
 			o, err := Run(s, Settings{Seed: 3, Nodes: 60, Set: map[string]string{"kernel": "2"}})

@@ -1,11 +1,8 @@
 package scenarios
 
 import (
-	"cmp"
 	"crypto/ed25519"
 	"crypto/sha256"
-	"fmt"
-	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
@@ -13,63 +10,16 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/sim"
-	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
 )
 
-// Bounds of a group of servers. Every node keeps a connection to every signaling service.
-const (
-	maxServices = 8
-	maxRelays   = 64
-)
-
-// nodeless tells whether the group's hosts serve connections, and run no node.
-func (g *Group) nodeless() bool { return g.Signaling || g.Relay != nil }
-
-// server tells whether the group's hosts listen at a public address.
-func (g *Group) server() bool { return g.nodeless() || g.Beacon }
-
-// signaled tells whether connections are set up as WebRTC's.
-func (s *Scenario) signaled() bool {
-	return slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Signaling })
-}
-
-// serverBounds finds what is wrong with signaling, relays and NATs.
-func (s *Scenario) serverBounds() error {
-	const mend = "it needs signaling: add a group with signaling: true"
-	switch {
-	case s.signaled():
-	case s.Network.NAT != netsim.NATShares{}:
-		return fmt.Errorf("network.nat: %s", mend)
-	case s.Network.Connections != 0:
-		return fmt.Errorf("network.connections: %s", mend)
-	case s.Node.Strangers:
-		return fmt.Errorf("node.strangers: %s", mend)
-	}
-	err := count("network.connections", s.Network.Connections, 0, maxNodes)
-	for i, g := range s.Groups {
-		at := fmt.Sprintf("groups[%d]", i)
-		switch r := g.Relay; {
-		case s.signaled() && !g.nodeless() && (s.kernel(g) < 3 || cmp.Or(g.Then, 3) < 3):
-			return fmt.Errorf("%s.kernel: those before 3 know no signaling: set it, or node.kernel, to 3", at)
-		case g.nodeless() && (g.Role != "" || g.Liar != nil && !(g.Signaling && is[byzantine.Servant](g.Liar)) || g.Beacon || g.All || len(g.Spaces)+len(g.Beside) > 0):
-			return fmt.Errorf("%s: signaling services and relays run no node: take role, beacon and spaces out, and any liar but a service's interceptor or divider", at)
-		case r != nil && !s.signaled():
-			return fmt.Errorf("%s.relay: %s", at, mend)
-		case r != nil:
-			err = cmp.Or(err, count(at+".count", g.Count, 1, maxRelays), count(at+".relay.circuits", r.Circuits, 0, maxNodes),
-				span(at+".relay.time", r.Time, 0, maxDuration), count(at+".relay.bytes", r.Bytes, 0, 1<<30))
-		}
-		if g.Signaling {
-			err = cmp.Or(err, count(at+".count", g.Count, 1, maxServices))
-		}
-	}
-	return err
-}
+// isServer tells whether the group's hosts listen at a public address.
+func isServer(g *Group) bool { return spec.Nodeless(g) || g.Beacon }
 
 // serve finds the servers, for the world and for the nodes, and takes them out from behind their NATs.
 func (b *build) serve(net *netsim.Network) {
-	if !b.scenario.signaled() {
+	if !spec.Signaled(&b.scenario) {
 		return
 	}
 	b.webRTC = &sim.WebRTC{Limit: b.scenario.Network.Connections}
@@ -82,7 +32,7 @@ func (b *build) serve(net *netsim.Network) {
 	for _, m := range b.cast.members {
 		seed := sha256.Sum256(append([]byte("address"), m.seed[:]...))
 		b.addresses = append(b.addresses, ed25519.NewKeyFromSeed(seed[:]))
-		if !m.group.server() || m.absent {
+		if !isServer(m.group) || m.absent {
 			continue
 		}
 		net.SetNAT(m.host, netsim.Open)
@@ -100,7 +50,7 @@ func (b *build) serve(net *netsim.Network) {
 }
 
 // serverSeat seats a host without a node. As with one that is absent, the judges of honest nodes pass it by.
-func (g *Group) serverSeat() sim.Seat {
+func serverSeat(g *Group) sim.Seat {
 	if g.Signaling {
 		return sim.Seat{Liar: "signaling", New: func(uint32) sim.Process { return new(overlay.Service) }}
 	}
@@ -120,7 +70,7 @@ func (b *build) signalFigures(t *checkers.Truth) {
 		t.Signals.Services = append(t.Signals.Services, sim.HostOf(a))
 	}
 	for i, m := range b.cast.members {
-		if t.Hosts[i].Nodeless = m.group.nodeless(); m.group.Signaling && m.group.Liar != nil {
+		if t.Hosts[i].Nodeless = spec.Nodeless(m.group); m.group.Signaling && m.group.Liar != nil {
 			t.Signals.Lying = append(t.Signals.Lying, m.host)
 		}
 	}

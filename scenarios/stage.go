@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -38,8 +39,8 @@ func (p *PlanFile) Stage() (*Stage, error) {
 	s := &Stage{seats: b.config.Seats}
 	for i := range b.cast.members {
 		m := &b.cast.members[i]
-		s.Hosts = append(s.Hosts, StageHost{Group: m.group.Name, Role: m.group.Role, Liar: m.group.liar(), Device: m.group.Device, Site: b.config.Net.Site(m.host),
-			Kernel: m.group.Kernel, Spaces: m.spaces, Absent: m.absent, Nodeless: m.group.nodeless(), Identity: m.identity})
+		s.Hosts = append(s.Hosts, StageHost{Group: m.group.Name, Role: m.group.Role, Liar: strategyOf(m.group), Device: m.group.Device, Site: b.config.Net.Site(m.host),
+			Kernel: m.group.Kernel, Spaces: m.spaces, Absent: m.absent, Nodeless: spec.Nodeless(m.group), Identity: m.identity})
 	}
 	for i := range b.cast.spaces {
 		s.Spaces = append(s.Spaces, StageSpace{b.cast.spaces[i].name, b.cast.spaces[i].id})

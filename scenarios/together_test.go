@@ -17,7 +17,7 @@ func TestTwoWriters(t *testing.T) {
 		}
 		return s
 	}
-	apart, err := Run(twoWriters(), set())
+	apart, err := Run(builtin("two-writers"), set())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -25,7 +25,7 @@ func TestTwoWriters(t *testing.T) {
 		t.Errorf("writers apart: %s: %s", apart.Record.Outcome, apart.Record.Why)
 	}
 	t.Log(apart.Record.Why)
-	close, err := Run(twoWriters(), set("near", "0s", "far", "20ms"))
+	close, err := Run(builtin("two-writers"), set("near", "0s", "far", "20ms"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -33,10 +33,10 @@ func TestTwoWriters(t *testing.T) {
 		t.Errorf("writers close: %s: %s", close.Record.Outcome, close.Record.Why)
 	}
 	t.Log(close.Record.Why)
-	if _, err := Run(twoWriters(), set("limit", "5")); err == nil || !strings.Contains(err.Error(), "nothing in them is concurrent") {
+	if _, err := Run(builtin("two-writers"), set("limit", "5")); err == nil || !strings.Contains(err.Error(), "nothing in them is concurrent") {
 		t.Errorf("a trace without merges: %v", err)
 	}
-	if _, err := Run(twoWriters(), set("near", "1h", "far", "0s")); err == nil || !strings.Contains(err.Error(), "never so far apart") {
+	if _, err := Run(builtin("two-writers"), set("near", "1h", "far", "0s")); err == nil || !strings.Contains(err.Error(), "never so far apart") {
 		t.Errorf("writers an hour apart: %v", err)
 	}
 }

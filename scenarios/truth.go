@@ -2,7 +2,6 @@ package scenarios
 
 import (
 	"fmt"
-	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/netsim"
@@ -13,7 +12,7 @@ import (
 
 // tell writes down what the checkers must know.
 func (b *build) tell(net *netsim.Network, seats []sim.Seat) *checkers.Truth {
-	t := &checkers.Truth{Wall0: wall0, Unvetted: b.scenario.Node.Unvetted, Exposed: b.exposed, Receipts: b.scenario.Node.Quorum(), MinDurable: b.scenario.durable()}
+	t := &checkers.Truth{Wall0: wall0, Unvetted: b.scenario.Node.Unvetted, Exposed: b.exposed, Receipts: b.scenario.Node.Quorum(), MinDurable: b.scenario.LeastDurable()}
 	for i := range b.cast.members {
 		m := &b.cast.members[i]
 		v := m.group.Kernel // kernel n speaks up to protocol n and knows schemas up to n or 2, whatever the node says of it
@@ -39,21 +38,21 @@ func (b *build) tell(net *netsim.Network, seats []sim.Seat) *checkers.Truth {
 // texts tells what the people who replay a recording will have written.
 func (b *build) texts(t *checkers.Truth) error {
 	for _, w := range b.scenario.Work {
-		spec, ok := w.Spec.(*workload.Trace)
-		if !ok || len(spec.Writers) == 0 {
+		trace, ok := w.Spec.(*workload.Trace)
+		if !ok || len(trace.Writers) == 0 {
 			continue
 		}
-		rec, err := b.data.recording(spec.File)
+		rec, err := b.data.recording(trace.File)
 		if err != nil {
 			return err
 		}
-		seats := b.cast.seats()[spec.Writers[0]]
+		seats := b.cast.seats()[trace.Writers[0]]
 		if len(seats) == 0 {
 			continue // drawing the scripts says what is wrong
 		}
 		text := checkers.Text{Space: seats[0].Spaces[0], Type: workload.TextType, Prop: workload.TextProp, Edits: len(rec.Txns), Want: rec.EndContent, Known: true}
-		if spec.Limit > 0 && spec.Limit < len(rec.Txns) {
-			text.Edits, text.Known = spec.Limit, false
+		if trace.Limit > 0 && trace.Limit < len(rec.Txns) {
+			text.Edits, text.Known = trace.Limit, false
 		}
 		t.Texts = append(t.Texts, text)
 	}
@@ -79,15 +78,4 @@ func cuts(windows []sim.Window) (all, reach []checkers.Cut, err error) {
 		reach = append(reach, c)
 	}
 	return all, reach, nil
-}
-
-// durable is the share of requests that must become durable: all, where nothing goes wrong and nobody lies.
-func (s *Scenario) durable() float64 {
-	switch {
-	case s.Durable > 0:
-		return s.Durable
-	case len(s.Faults) == 0 && !slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Liar != nil }):
-		return 1
-	}
-	return 0.8
 }

@@ -6,7 +6,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lifegraph-os/lgos-sim/internal/catalog"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
@@ -44,7 +43,7 @@ func completeScenario(suffix string) cobra.CompletionFunc {
 	return func(_ *cobra.Command, _ []string, prefix string) (found []string, directive cobra.ShellCompDirective) {
 		for _, s := range scenarios.All() {
 			if strings.HasPrefix(s.Name, prefix) {
-				found = append(found, cobra.CompletionWithDesc(s.Name+suffix, catalog.Headline(s.About)))
+				found = append(found, cobra.CompletionWithDesc(s.Name+suffix, headline(s.About)))
 			}
 		}
 		if len(found) == 0 {

@@ -7,7 +7,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lifegraph-os/lgos-sim/internal/catalog"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
@@ -47,9 +46,9 @@ description contains all of them, ignoring case.`,
 // matchScenarios returns the scenarios whose name, topic or description contains every word, in the order of scenarios.All.
 func matchScenarios(words []string) []scenarios.Scenario {
 	topicOf := map[string]string{}
-	for _, topic := range catalog.Topics() {
-		for _, name := range topic.Names {
-			topicOf[name] = topic.Title
+	for title, listed := range scenarios.Topics() {
+		for _, s := range listed {
+			topicOf[s.Name] = title
 		}
 	}
 	return slices.DeleteFunc(scenarios.All(), func(s scenarios.Scenario) bool {
@@ -61,20 +60,25 @@ func matchScenarios(words []string) []scenarios.Scenario {
 // byTopic prints scenarios under the headings of their topics.
 func (p *printer) byTopic(found []scenarios.Scenario) {
 	gap := ""
-	for _, topic := range catalog.Topics() {
-		heading := gap + topic.Title + "\n"
-		for _, name := range topic.Names {
-			i := slices.IndexFunc(found, func(s scenarios.Scenario) bool { return s.Name == name })
-			if i < 0 {
+	for title, listed := range scenarios.Topics() {
+		heading := gap + title + "\n"
+		for _, s := range listed {
+			if !slices.ContainsFunc(found, func(f scenarios.Scenario) bool { return f.Name == s.Name }) {
 				continue
 			}
 			fmt.Fprint(p, heading)
 			heading, gap = "", "\n"
-			about := found[i].About
+			about := s.About
 			if !p.verbose {
-				about = catalog.Headline(about)
+				about = headline(about)
 			}
-			p.row(fmt.Sprintf("  %-18s  ", name), about)
+			p.row(fmt.Sprintf("  %-18s  ", s.Name), about)
 		}
 	}
+}
+
+// headline returns the first sentence of a scenario's description, without its full stop.
+func headline(about string) string {
+	first, _, _ := strings.Cut(about, ". ")
+	return strings.TrimSuffix(first, ".")
 }

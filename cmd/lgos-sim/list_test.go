@@ -6,27 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/catalog"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
-
-func TestEveryScenarioHasOneTopic(t *testing.T) {
-	topics := map[string]int{}
-	for _, topic := range catalog.Topics() {
-		for _, name := range topic.Names {
-			topics[name]++
-		}
-	}
-	for _, s := range scenarios.All() {
-		if topics[s.Name] != 1 {
-			t.Errorf("%s is in %d topics of internal/catalog, want 1", s.Name, topics[s.Name])
-		}
-		delete(topics, s.Name)
-	}
-	for name := range topics {
-		t.Errorf("internal/catalog lists %s, which is not a scenario", name)
-	}
-}
 
 func TestListHasOneLinePerScenario(t *testing.T) {
 	var listed, all []string

@@ -173,24 +173,7 @@ func fits(f fault.Spec, calm time.Duration, hosts int) bool {
 
 // scale halves to doubles what people do.
 func scale(d stream, s *scenarios.Scenario) {
-	by := func(n *int) { *n = max(1, *n*d.Int("scale", 5, 20)/10) }
-	w := s.Work[d.IntN(len(s.Work))].Spec
-	switch w := w.(type) {
-	case *workload.Chat:
-		by(&w.Operations)
-	case *workload.Graph:
-		by(&w.Operations)
-	case *workload.Typing:
-		by(&w.Edits)
-	case *workload.Clumsy:
-		by(&w.Operations)
-	case *workload.Visits:
-		by(&w.Operations)
-	case *workload.Compute:
-		by(&w.Tasks)
-	case *workload.Roles:
-		by(&w.Changes)
-	}
+	workload.Scale(s.Work[d.IntN(len(s.Work))].Spec, func(n int) int { return max(1, n*d.Int("scale", 5, 20)/10) })
 }
 
 // relax says what a mutant of a scenario must keep: less may become durable under faults that it did not know.

@@ -27,6 +27,8 @@ const AnsweredAcross = "queries across spaces answered"
 
 func (*Across) Kind() string { return "across" }
 
+func (*Across) needsPlaintext() {}
+
 // Claims implements Claimer.
 func (*Across) Claims() []string { return []string{AnsweredAcross} }
 

@@ -27,6 +27,26 @@ const maxPadding = 60 << 10
 
 func (*Broadcasts) Kind() string { return "broadcasts" }
 
+// options offers keys only if the broadcasts are the scenario's sole workload.
+func (*Broadcasts) options(all []Spec) []Option {
+	if len(all) != 1 {
+		return nil
+	}
+	if _, ok := all[0].(*Broadcasts); !ok {
+		return nil
+	}
+	return []Option{
+		fieldOption(all, 0, "senders", "number of nodes that broadcast; 0 means any",
+			func(b *Broadcasts) *int { return &b.Senders }, parseInt),
+		fieldOption(all, 0, "broadcasts", "number of broadcasts",
+			func(b *Broadcasts) *int { return &b.Operations }, parseInt),
+		fieldOption(all, 0, "bytes", "bytes of padding in each broadcast",
+			func(b *Broadcasts) *int { return &b.Bytes }, parseInt),
+		fieldOption(all, 0, "every", "interval between broadcasts",
+			func(b *Broadcasts) *time.Duration { return &b.Every }, parsePositiveDuration),
+	}
+}
+
 func (b *Broadcasts) Deeds() (int, error) {
 	return b.Operations, cmp.Or(within("senders", b.Senders, maxPeople), within("operations", b.Operations, MaxDeeds), within("bytes", b.Bytes, maxPadding))
 }

@@ -29,6 +29,35 @@ type Chat struct {
 
 func (*Chat) Kind() string { return "chat" }
 
+func (c *Chat) size() *int { return &c.Operations }
+
+// options offers one key for all chat workloads together, which scales them in proportion.
+func (*Chat) options(all []Spec) []Option {
+	total := 0
+	for _, s := range all {
+		if c, ok := s.(*Chat); ok {
+			total += c.Operations
+		}
+	}
+	if total <= 0 {
+		return nil
+	}
+	return []Option{{"operations", "total number of chat operations", strconv.Itoa(total), func(all []Spec, v string) error {
+		want, err := strconv.Atoi(v)
+		if err != nil || want < 1 || want > MaxDeeds {
+			return fmt.Errorf("%q is not a count in 1..%d", v, MaxDeeds)
+		}
+		for i, s := range all {
+			if c, ok := s.(*Chat); ok {
+				scaled := *c
+				scaled.Operations = max(1, c.Operations*want/total)
+				all[i] = &scaled
+			}
+		}
+		return nil
+	}}}
+}
+
 func (c *Chat) Deeds() (int, error) {
 	return c.Operations, cmp.Or(within("authors", c.Authors, maxPeople), within("channels", c.Channels, maxChannels), within("operations", c.Operations, MaxDeeds))
 }

@@ -23,6 +23,8 @@ type Clumsy struct {
 
 func (*Clumsy) Kind() string { return "clumsy" }
 
+func (c *Clumsy) size() *int { return &c.Operations }
+
 func (c *Clumsy) Deeds() (int, error) {
 	return c.Operations * (1 + slipsADeed), within("operations", c.Operations, MaxDeeds/(1+slipsADeed))
 }

@@ -32,6 +32,10 @@ type Compute struct {
 
 func (*Compute) Kind() string { return "compute" }
 
+func (*Compute) needsPlaintext() {}
+
+func (c *Compute) size() *int { return &c.Tasks }
+
 func (c *Compute) Deeds() (int, error) {
 	return c.Tasks, cmp.Or(within("tasks", c.Tasks, maxTasks), within("size", c.Size, maxSize), within("quorum", c.Quorum, maxPeople), within("workers", c.Workers, maxPeople))
 }

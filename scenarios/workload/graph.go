@@ -29,6 +29,8 @@ type Graph struct {
 
 func (*Graph) Kind() string { return "graph" }
 
+func (g *Graph) size() *int { return &g.Operations }
+
 func (g *Graph) Deeds() (int, error) {
 	return g.Operations, cmp.Or(within("authors", g.Authors, maxPeople), within("operations", g.Operations, MaxDeeds))
 }

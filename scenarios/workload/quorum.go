@@ -36,6 +36,8 @@ const (
 
 func (*Quorum) Kind() string { return "quorum" }
 
+func (*Quorum) needsPlaintext() {}
+
 func (q *Quorum) Deeds() (int, error) {
 	return q.Operations, cmp.Or(within("authors", q.Authors, maxPeople), within("operations", q.Operations, MaxDeeds))
 }

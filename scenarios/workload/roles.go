@@ -29,6 +29,8 @@ type Roles struct {
 
 func (*Roles) Kind() string { return "roles" }
 
+func (w *Roles) size() *int { return &w.Changes }
+
 func (w *Roles) Deeds() (int, error) {
 	deeds := w.Changes
 	if w.Return > 0 {

@@ -51,6 +51,24 @@ func (t *Trace) Share() float64 {
 
 func (*Trace) Kind() string { return "trace" }
 
+func (*Trace) options(all []Spec) (options []Option) {
+	for i, s := range all {
+		if _, ok := s.(*Trace); !ok {
+			continue
+		}
+		options = append(options,
+			fieldOption(all, i, "trace", "editing trace to replay: a file of concurrent transactions, plain or gzip",
+				func(t *Trace) *string { return &t.File }, parseString),
+			fieldOption(all, i, "limit", "maximum number of transactions to replay; 0 means all",
+				func(t *Trace) *int { return &t.Limit }, parseCount),
+			fieldOption(all, i, "near", "minimum one-way latency between two writers; 0s means no limit",
+				func(t *Trace) *time.Duration { return &t.Near }, parseDuration),
+			fieldOption(all, i, "far", "maximum one-way latency between two writers; 0s means no limit",
+				func(t *Trace) *time.Duration { return &t.Far }, parseDuration))
+	}
+	return options
+}
+
 // Deeds implements Spec. What a trace holds is bounded by the size of its file.
 func (t *Trace) Deeds() (int, error) { return 0, within("limit", t.Limit, math.MaxInt32) }
 

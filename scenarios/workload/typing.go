@@ -31,6 +31,8 @@ type Typing struct {
 
 func (*Typing) Kind() string { return "typing" }
 
+func (t *Typing) size() *int { return &t.Edits }
+
 func (t *Typing) Deeds() (int, error) {
 	return t.Edits, cmp.Or(within("authors", t.Authors, maxPeople), within("edits", t.Edits, MaxDeeds))
 }

@@ -19,6 +19,8 @@ type Visits struct {
 
 func (*Visits) Kind() string { return "visits" }
 
+func (v *Visits) size() *int { return &v.Operations }
+
 func (v *Visits) Deeds() (int, error) {
 	return v.Operations, within("operations", v.Operations, MaxDeeds)
 }

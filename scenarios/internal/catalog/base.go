@@ -1,0 +1,94 @@
+package catalog
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
+	"github.com/lifegraph-os/lgos-sim/sim/fault"
+)
+
+// Short names for the types that every scenario is written with.
+type (
+	Scenario  = spec.Scenario
+	Group     = spec.Group
+	Node      = spec.Node
+	Disk      = spec.Disk
+	Network   = spec.Network
+	Broadcast = spec.Broadcast
+	Work      = spec.Work
+	Fault     = spec.Fault
+	Liar      = spec.Liar
+	Waiver    = spec.Waiver
+	Published = spec.Published
+	Placement = spec.Placement
+	Charter   = spec.Charter
+)
+
+// base is what most scenarios share: one space of people who chat and edit for half a minute over the internet's regions.
+func base(name, about string) Scenario {
+	return Scenario{
+		Name: name, About: about, Nodes: 60, Duration: 30 * time.Second, Sample: 5 * time.Second,
+		Network: Network{Kind: "regions", Jitter: 0.2, Loss: 0.005},
+		Spaces:  []string{"project"},
+		Groups:  []Group{owners(), {Name: "people", Role: "member"}},
+		Work: []Work{
+			{Spec: &workload.Chat{Groups: []string{"owners", "people"}, Authors: 40, Operations: 120, Channels: 2}},
+			{Spec: &workload.Graph{Groups: []string{"people"}, Operations: 80}},
+		},
+		Waive: []Waiver{{Checker: "compute", Why: "the scenario submits no compute tasks"}},
+	}
+}
+
+// brief is base with half of the time and the work.
+func brief(name, about string) Scenario {
+	s := base(name, about)
+	s.Duration = 16 * time.Second
+	s.Work = []Work{
+		{Spec: &workload.Chat{Groups: []string{"owners", "people"}, Authors: 20, Operations: 60, Channels: 2}},
+		{Spec: &workload.Graph{Groups: []string{"people"}, Authors: 20, Operations: 40}},
+	}
+	return s
+}
+
+func owners() Group { return Group{Name: "owners", Count: 2, Role: "owner", All: true} }
+
+func beacons(name string, count int) Group {
+	return Group{Name: name, Count: count, Kernel: 3, Beacon: true, All: true}
+}
+
+// lying makes a share of the hosts liars of a strategy, with a role like anybody's.
+func lying(name, role string, share float64, s byzantine.Spec) Group {
+	return Group{Name: name, Share: share, Role: role, Device: "laptop", Liar: &Liar{Spec: s}}
+}
+
+// few are so many liars, who hold every space.
+func few(role string, count int, s byzantine.Spec) Group {
+	return Group{Name: "liars", Count: count, Role: role, All: true, Liar: &Liar{Spec: s}}
+}
+
+func withGroups(s Scenario, groups ...Group) Scenario {
+	s.Groups = append(s.Groups, groups...)
+	return s
+}
+
+// withCompute adds people who lend their devices and people who give tasks, and takes back the excuse of the compute checker.
+func withCompute(s Scenario, tasks int, givers string, lenders ...string) Scenario {
+	s.Work = append(s.Work, Work{Spec: &workload.Compute{Lenders: lenders, Givers: []string{givers}, Tasks: tasks}})
+	s.Waive = nil
+	return s
+}
+
+func homes(n int) (names []string) {
+	for i := range n {
+		names = append(names, fmt.Sprintf("home-%d", i+1))
+	}
+	return names
+}
+
+// between is when a fault strikes.
+func between(begin, end time.Duration) fault.When { return fault.When{Begin: begin, End: end} }
+
+func restart(least, most time.Duration) fault.Restart { return fault.Restart{Least: least, Most: most} }

@@ -1,0 +1,151 @@
+package catalog
+
+import (
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+	"github.com/lifegraph-os/lgos-sim/sim/fault"
+)
+
+func disksTopic() Topic {
+	return Topic{"Disks and backups", []Entry{
+		portable(lostDisk()), portable(fullDisk()), portable(cramped()), portable(badDisk()),
+		portable(tornRecords()), portable(wornDisk()), portable(wornCaches()), portable(fourReceipts()),
+		portable(backups()), portable(readBack()),
+	}}
+}
+
+// lostDisk wipes whole origins, never more at once than the promise of durability covers.
+// It covers VM-7, REP-3.
+func lostDisk() Scenario {
+	s := base("lost-disk", "Nodes lose their whole disk, one at a time, and return with new keys. No durable operation may be lost.")
+	s.Faults = []Fault{{Spec: &fault.LostDiskSpec{
+		When: between(5*time.Second, 27*time.Second), Times: 5, AtOnce: 1, Restart: restart(500*time.Millisecond, 2*time.Second),
+	}}}
+	return s
+}
+
+// fullDisk leaves hosts no room to write, while they work and are worked for.
+// It covers NODE-4, REP-3.
+func fullDisk() Scenario {
+	s := base("full-disk", "Disks are full, some from the first boot, and tabs crash. No write may be acknowledged unless it was stored, and nodes must catch up once they have room.")
+	s.Groups[1].Device = "laptop"
+	s.Work = []Work{
+		{Spec: &workload.Chat{Groups: []string{"owners", "people"}, Authors: 20, Operations: 150, Channels: 4}},
+		{Spec: &workload.Compute{Lenders: []string{"people"}, Givers: []string{"people"}, Tasks: 30, Size: 64, Workers: 3}},
+	}
+	s.Waive = nil
+	s.Faults = []Fault{
+		{Spec: &fault.FullDiskSpec{Who: fault.Who{Share: 0.3}, When: between(0, 7*time.Second)}},
+		{Spec: &fault.FullDiskSpec{Who: fault.Who{Share: 0.3}, When: between(6*time.Second, 30*time.Second), Spells: fault.Spells{Count: 4, Length: 6 * time.Second}}},
+		{Spec: &fault.FullDiskSpec{Who: fault.Who{Share: 0.3}, When: between(6*time.Second, 30*time.Second), Spells: fault.Spells{Count: 3, Length: 7 * time.Second}, Room: 3000}},
+		{Spec: &fault.TabCrashSpec{Who: fault.Who{Share: 0.3}, When: between(8*time.Second, 26*time.Second), Restart: restart(500*time.Millisecond, 2*time.Second)}},
+	}
+	return s
+}
+
+// cramped has neighbours who stay and give no receipts, and more of them than are asked at once: no change of a view makes an author
+// ask others, only its retries. Its writers also have spaces of two, in which there is soon nobody left to ask.
+// It covers REP-3, NODE-4.
+func cramped() Scenario {
+	s := base("cramped", "Most disks in a space are full for 46 s. Authors must keep asking for receipts until they find neighbours with room.")
+	small := homes(4)
+	s.Duration, s.Spaces, s.Node.Membership.Active = 50*time.Second, append([]string{"company"}, small...), 12
+	s.Groups = []Group{
+		{Name: "leads", Count: 4, Spaces: small, Beside: []string{"company"}, Role: "owner"},
+		{Name: "mates", Count: 4, Spaces: small, Beside: []string{"company"}, Role: "member"},
+		{Name: "cramped", Share: 0.6, Spaces: []string{"company"}, Role: "member"},
+		{Name: "people", Spaces: []string{"company"}, Role: "member"},
+	}
+	s.Work = nil
+	for range 4 { // in each a writer keeps to one of her spaces
+		s.Work = append(s.Work, Work{Spec: &workload.Graph{Groups: []string{"leads", "mates"}, Operations: 60, Until: 15 * time.Second}})
+	}
+	s.Faults = []Fault{{Spec: &fault.FullDiskSpec{Who: fault.Who{Groups: []string{"cramped"}}, When: between(2*time.Second, 48*time.Second)}}}
+	return s
+}
+
+// badDisk damages records: the operations come again from others.
+// It covers NODE-4, SEC-2.
+func badDisk() Scenario {
+	s := base("bad-disk", "30% of the nodes lose power, and a tenth of their records are corrupted. Corrupted records must be set aside and fetched again.")
+	s.Faults = []Fault{{Spec: &fault.BadDiskSpec{
+		Who: fault.Who{Share: 0.3}, When: between(6*time.Second, 28*time.Second), Times: 2, Records: 0.1, Restart: restart(500*time.Millisecond, 2*time.Second),
+	}}}
+	return s
+}
+
+// tornRecords cuts records short, and has others vanish: of those nothing tells but that what follows them waits.
+// It covers NODE-4, VM-7.
+func tornRecords() Scenario {
+	s := base("torn-records", "Nodes lose power, and a tenth of their records are truncated or vanish. The lost operations must be fetched again.")
+	for _, are := range []string{"torn", "vanished"} {
+		s.Faults = append(s.Faults, Fault{Spec: &fault.BadDiskSpec{
+			Who: fault.Who{Share: 0.2}, When: between(6*time.Second, 28*time.Second), Times: 2, Records: 0.1, Are: are, Restart: restart(500*time.Millisecond, 2*time.Second),
+		}})
+	}
+	return s
+}
+
+// wornDisk has both: what is damaged takes room to be put aside.
+// It covers NODE-4, REP-3.
+func wornDisk() Scenario {
+	s := fullDisk()
+	s.Name, s.About = "worn-disk", "Disks are full, and a tenth of their records are corrupted. Intact records must be kept, although setting corrupted ones aside takes room."
+	s.Faults = append(s.Faults, Fault{Spec: &fault.BadDiskSpec{
+		Who: fault.Who{Share: 0.5}, When: between(8*time.Second, 28*time.Second), Times: 2, Records: 0.1, Restart: restart(500*time.Millisecond, 2*time.Second),
+	}})
+	return s
+}
+
+// wornCaches fills and damages disks that hold caches.
+// It covers NODE-4, TASK-4.
+func wornCaches() Scenario {
+	s := regulars("worn-caches", "Disks that hold cached models, texts and indexes fill up and are corrupted. Caches must be evicted first, and a corrupted cache must never be used.")
+	s.Waive = nil
+	s.Work = append(s.Work, Work{Spec: &workload.Compute{Lenders: []string{"regulars"}, Givers: []string{"people"}, Tasks: 20, Size: 4, Workers: 2, Kernels: []string{gpu.Classify}}})
+	s.Faults = append(s.Faults,
+		Fault{Spec: &fault.BadDiskSpec{Who: fault.Who{Share: 0.4}, When: between(30*time.Second, 58*time.Second), Records: 0.2, Restart: restart(300*time.Millisecond, time.Second)}},
+		Fault{Spec: &fault.FullDiskSpec{Who: fault.Who{Share: 0.4}, When: between(30*time.Second, 60*time.Second), Spells: fault.Spells{Count: 2, Length: 8 * time.Second}}})
+	return s
+}
+
+// fourReceipts leaves authors with some of their receipts, in any order, while they ask for the others again and again.
+// It covers REP-3, I3.
+func fourReceipts() Scenario {
+	s := halved()
+	s.Name, s.About = "four-receipts", "Operations need four receipts, and a partition leaves too few neighbours. No replica's receipt may count twice."
+	s.Nodes, s.Node.Receipts = 24, 4
+	s.Work = []Work{{Spec: &workload.Chat{Groups: []string{"owners", "people"}, Authors: 20, Operations: 120}}}
+	return s
+}
+
+// backups wipes disks of people who have a copy of their space elsewhere.
+// It covers VM-7, REP-3.
+func backups() Scenario {
+	s := base("backups", "Clients export their space, lose their disks, and import the file again. The file's contents must be available at once, even behind a partition.")
+	s.Work = append(s.Work, Work{Spec: &workload.Backups{Groups: []string{"owners", "people"}, Operations: 200}})
+	s.Faults = []Fault{
+		{Spec: &fault.PartitionSpec{Who: fault.Who{Share: 0.4}, When: between(10*time.Second, 22*time.Second)}},
+		{Spec: &fault.LostDiskSpec{When: between(5*time.Second, 27*time.Second), Times: 8, AtOnce: 1, Restart: restart(500*time.Millisecond, 2*time.Second)}},
+	}
+	return s
+}
+
+// readBack has people away with damaged disks and a file.
+// It covers VM-7, APP-CHAT.
+func readBack() Scenario {
+	s := base("read-back", "Offline clients with corrupted disks import a backup of their space. They watch its chat channels during the import.")
+	s.Nodes = 30
+	s.Groups = append(s.Groups, Group{Name: "travellers", Count: 8, Role: "member"})
+	s.Work = []Work{
+		{Spec: &workload.Chat{Groups: []string{"owners", "people"}, Operations: 200, Channels: 2}},
+		{Spec: &workload.Backups{Groups: []string{"travellers"}, Operations: 160, Watch: true}},
+	}
+	s.Faults = []Fault{
+		{Spec: &fault.OfflineSpec{Who: fault.Who{Groups: []string{"travellers"}}, When: between(12*time.Second, 28*time.Second)}},
+		{Spec: &fault.BadDiskSpec{Who: fault.Who{Groups: []string{"travellers"}}, When: between(14*time.Second, 24*time.Second), Records: 0.1, Restart: restart(300*time.Millisecond, 1500*time.Millisecond)}},
+	}
+	return s
+}

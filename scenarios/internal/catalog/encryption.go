@@ -1,0 +1,100 @@
+package catalog
+
+import (
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
+	"github.com/lifegraph-os/lgos-sim/sim/fault"
+)
+
+func encryptionTopic() Topic {
+	return Topic{"Encrypted spaces", []Entry{
+		newestOnly(sealedDay()), newestOnly(evictions()), newestOnly(paywall()), newestOnly(thieves()),
+		newestOnly(sealedForks()),
+	}}
+}
+
+// secret has two sealed spaces, each named after what who joins it may read, and strangers who hold both and watch.
+func secret(name, about string) Scenario {
+	s := base(name, about)
+	s.Nodes, s.Duration, s.Sample, s.Spaces = 30, 16*time.Second, 4*time.Second, spec.Secrecies()[1:]
+	for _, space := range s.Spaces {
+		s.Charters = append(s.Charters, Charter{Space: space, Sealed: space})
+	}
+	s.Groups = []Group{owners(), {Name: "people", Role: "member"}, {Name: "strangers", Count: 6, All: true}}
+	s.Work = []Work{
+		{Spec: &workload.Chat{Groups: []string{"people"}, Operations: 160, Watch: true, Canaries: true}},
+		{Spec: &workload.Chat{Groups: []string{"strangers"}, Operations: 40, Watch: true, Canaries: true}},
+	}
+	return s
+}
+
+// sealedDay has logs long enough for snapshots, which a sealed space must not leave on a disk.
+// It covers SEC-1, REP-1, I22.
+func sealedDay() Scenario {
+	s := secret("sealed-day", "Clients work in sealed spaces and must read them again after tab crashes. Beacons and non-members may hold only ciphertext.")
+	s.Groups = append(s.Groups, beacons("beacons", 3), Group{Name: "writers", Count: 4, Role: "member", Spaces: s.Spaces[:1], Index: true})
+	s.Placements = []Placement{{Space: s.Spaces[0], On: []string{"beacons"}}}
+	s.Work = append(s.Work,
+		Work{Spec: &workload.Typing{Groups: []string{"writers"}, Edits: 200, Canaries: true}},
+		Work{Spec: &workload.Outline{Groups: []string{"writers"}, Operations: 100, Canaries: true}})
+	s.Faults = []Fault{{Spec: &fault.TabCrashSpec{Who: fault.Who{Share: 0.3}, When: between(6*time.Second, 15*time.Second), Restart: restart(200*time.Millisecond, time.Second)}}}
+	s.Waive = append(s.Waive, Waiver{Checker: "linearizability", Why: "beacons cannot tell which sealed operations are on an element"})
+	return s
+}
+
+// evictions has two sides that do not hear of each other's changes until these are over: each begins epochs of its own, and
+// no granter is left to pass them on.
+// It covers SEC-1, APP-SUB, I19, I22.
+func evictions() Scenario {
+	s := secret("evictions", "Sealed spaces remove and add members on both sides of a partition. Removed members must read nothing newer, and new members only what the charter allows.")
+	s.Groups = append(s.Groups, Group{Name: "admins", Count: 4, Role: "admin", All: true})
+	s.Work = append(s.Work,
+		Work{Spec: &workload.Graph{Groups: []string{"admins", "strangers"}, Operations: 120}},
+		Work{Spec: &workload.Roles{By: []string{"admins"}, Of: []string{"people"}, Changes: 8, Revoke: 1, Return: 0.3}},
+		Work{Spec: &workload.Roles{By: []string{"admins"}, Of: []string{"strangers"}, Changes: 14, Revoke: 0.3}})
+	s.Faults = []Fault{{Spec: &fault.PartitionSpec{Who: fault.Who{Share: 0.5}, When: between(7*time.Second, s.Duration)}}}
+	return s
+}
+
+// paywall covers APP-SUB, SEC-1, I21, I22.
+func paywall() Scenario {
+	s := passing("paywall", "A sealed space sells subscriptions, which subscribers delegate to friends. None of them may read what is written after the subscription ends.")
+	s = withGrants(withTimekeepers(s, nil), workload.Passes{Timed: 0.6, Epochs: 0.4}, "holders")
+	s.Charters[0].Sealed = "shared"
+	s.Groups = append(s.Groups, Group{Name: "friends", Count: 4})
+	s.Work = []Work{
+		{Spec: &workload.Chat{Groups: []string{"people"}, Authors: 10, Operations: 60, Canaries: true}},
+		{Spec: &workload.Chat{Groups: []string{"holders", "friends"}, Operations: 60, Watch: true, Canaries: true}},
+		{Spec: &workload.Graph{Groups: []string{"holders"}, Operations: 40, Canaries: true}},
+		s.Work[len(s.Work)-1],
+		{Spec: &workload.Passes{By: []string{"holders", "people"}, To: []string{"friends"}, Lend: true, Rotated: 0.5}},
+	}
+	return s
+}
+
+// thieves covers SEC-1, SIM-3, I22.
+func thieves() Scenario {
+	s := secret("thieves", "Members removed from sealed spaces plant key epochs that they can read. They also withhold keys from new members.")
+	liars := lying("liars", "member", 0, &byzantine.Thief{})
+	liars.Count, liars.All = 2, true
+	s.Groups = append(s.Groups, liars)
+	s.Work = append(s.Work,
+		Work{Spec: &workload.Roles{By: []string{"owners"}, Of: []string{"liars"}, Changes: 10, Revoke: 1}},
+		Work{Spec: &workload.Roles{By: []string{"owners"}, Of: []string{"strangers"}, Changes: 12}})
+	return s
+}
+
+// sealedForks covers SEC-1, SEC-2, I14, I22.
+func sealedForks() Scenario {
+	s := secret("sealed-forks", "Admins add members to sealed spaces, then void the grants by equivocating. There is no explicit revocation, yet those members must read nothing newer.")
+	liars := lying("liars", "admin", 0, &byzantine.Equivocator{Every: 1, Late: 3 * time.Second})
+	liars.Count, liars.All = 2, true
+	s.Groups = append(s.Groups, liars)
+	s.Work = append(s.Work,
+		Work{Spec: &workload.Roles{By: []string{"liars"}, Of: []string{"strangers"}, Changes: 8}},
+		Work{Spec: &workload.Graph{Groups: []string{"liars"}, Operations: 4}})
+	return s
+}

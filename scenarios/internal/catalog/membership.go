@@ -1,0 +1,204 @@
+package catalog
+
+import (
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+	"github.com/lifegraph-os/lgos-sim/sim/fault"
+)
+
+func membershipTopic() Topic {
+	return Topic{"Membership and broadcast", []Entry{
+		newestOnly(churn()), newestOnly(flashCrowd()), portable(oldInvitations()), portable(movedOn()),
+		portable(manySpaces()), portable(manyCircles()), portable(pairs()), portable(slowGossip()),
+		newestOnly(SteadyGossip()), newestOnly(slowUplinks()), newestOnly(hyparviewPaper()),
+		newestOnly(plumtreePaper()),
+	}}
+}
+
+// audience is a space of any size, in which forty write for so long and the others read.
+func audience(name, about string, duration time.Duration) Scenario {
+	s := base(name, about)
+	s.Duration, s.Sample = duration, 15*time.Second
+	s.Groups = []Group{owners(), {Name: "people", Count: 38, Role: "member"}, {Name: "readers"}}
+	return s
+}
+
+// churn covers SIM-2, NET-1, I9.
+func churn() Scenario {
+	s := audience("churn", "Visitors join and leave for ten minutes while clients write. Session lengths follow a Weibull distribution.", 10*time.Minute)
+	s.Sample = 2 * time.Minute
+	s.Work = s.Work[:1]
+	s.Faults = []Fault{{Spec: &fault.ClosedTabSpec{Who: fault.Who{Groups: []string{"people", "readers"}}, When: between(5*time.Second, s.Duration), Tab: "visitor", Restart: restart(time.Second, 3*time.Minute)}}}
+	return s
+}
+
+// flashCrowd covers NET-1, VM-6, I9, I16.
+func flashCrowd() Scenario {
+	s := base("flash-crowd", "Within a minute the network grows to twenty times its size. The newcomers know only the few original nodes, which keep writing.")
+	s.Nodes, s.Duration, s.Sample = 200, 90*time.Second, 15*time.Second
+	s.Groups = []Group{{Name: "owners", Share: 0.05, Role: "owner"}, {Name: "crowd"}}
+	s.Work = []Work{{Spec: &workload.Chat{Groups: []string{"owners"}, Authors: 40, Operations: 120}}}
+	s.Node.Contacts = "owners"
+	s.Faults = []Fault{{Spec: &fault.LateTabSpec{Who: fault.Who{Groups: []string{"crowd"}}, When: between(20*time.Second, 80*time.Second)}}}
+	return s
+}
+
+// oldInvitations name many who are not there any more.
+// It covers VM-6, VM-9.
+func oldInvitations() Scenario {
+	s := base("old-invitations", "The first contacts in every invitation are permanently gone. Nodes must find peers through the remaining contacts, or through a second invitation.")
+	s.Node.Gone = 10
+	return s
+}
+
+// movedOn has invitations that begin with people who have left the space since, and whom everybody knows from another: a link to them
+// is none for it.
+// It covers VM-6, SEC-1.
+func movedOn() Scenario {
+	s := base("moved-on", "The first contacts in each invitation have left the space but are online. There are fifteen two-node spaces within a space of sixty nodes.")
+	s.Durable, s.Node.Left = 0.4, 4 // two are too few for an operation to become durable
+	small := homes(15)
+	s.Spaces = append([]string{"company"}, small...)
+	s.Groups = []Group{
+		{Name: "leads", Count: 15, Spaces: small, Beside: []string{"company"}, Role: "owner"},
+		{Name: "mates", Count: 15, Spaces: small, Beside: []string{"company"}, Role: "member"},
+		{Name: "people", Spaces: []string{"company"}, Role: "member"},
+	}
+	s.Work = []Work{
+		{Spec: &workload.Chat{Groups: []string{"people"}, Authors: 10, Operations: 40}},
+		{Spec: &workload.Graph{Groups: []string{"leads", "mates"}, Operations: 90}},
+	}
+	return s
+}
+
+// manySpaces has people who hold more of them than a node has places for neighbours of its own choice.
+// It covers NODE-1, VM-6.
+func manySpaces() Scenario {
+	s := base("many-spaces", "Every node replicates eight spaces and must find peers for each.")
+	s.Nodes, s.Spaces = 24, []string{"project", "guild", "town", "club", "choir", "class", "shop", "crew"}
+	for i := range s.Groups {
+		s.Groups[i].All = true
+	}
+	return s
+}
+
+// manyCircles has people in so many spaces that those of the first six, who hold no other, could fill all their places.
+// It covers VM-6, NODE-1.
+func manyCircles() Scenario {
+	s := base("many-circles", "Eight spaces have separate members, except for a few nodes in all of them.")
+	s.Durable, s.Spaces = 0.97, homes(8) // whoever is everywhere looks for neighbours at first
+	s.Groups = []Group{{Name: "owners", Count: 8, Role: "owner"}, {Name: "people", Role: "member"}, {Name: "everywhere", Count: 4, Role: "member", All: true}}
+	s.Work = []Work{
+		{Spec: &workload.Chat{Groups: []string{"owners", "people", "everywhere"}, Operations: 120, Watch: true}},
+		{Spec: &workload.Graph{Groups: []string{"people", "everywhere"}, Operations: 80}},
+	}
+	return s
+}
+
+// pairs are the smallest spaces, within a larger one. Whoever has neighbours enough in the larger one must still dial for the
+// small one: all hosts of the company are told of each other. What two write among themselves never has its receipts, and
+// what they write to the company stands behind it, while tabs crash that were to give receipts.
+// It covers VM-6, VM-9, REP-3.
+func pairs() Scenario {
+	s := base("pairs", "Eight two-node spaces lie within a space of sixteen, and tabs crash. Two nodes are too few for an operation to become durable; that must not hold up the larger space.")
+	s.Duration, s.Durable = 40*time.Second, 0.6
+	small := homes(8)
+	s.Spaces = append([]string{"company", "fair"}, small...)
+	s.Groups = []Group{
+		{Name: "leads", Count: 8, Spaces: small, Beside: []string{"company", "fair"}, Role: "owner"},
+		{Name: "mates", Count: 8, Spaces: small, Beside: []string{"company"}, Role: "member"},
+		{Name: "visitors", Spaces: []string{"fair"}, Role: "member"},
+	}
+	s.Work = []Work{
+		{Spec: &workload.Chat{Groups: []string{"leads", "mates", "visitors"}, Operations: 120, Watch: true}},
+		{Spec: &workload.Graph{Groups: []string{"leads", "mates"}, Operations: 120}},
+	}
+	s.Faults = []Fault{
+		{Spec: &fault.TabCrashSpec{Who: fault.Who{Share: 0.4}, When: between(6*time.Second, 36*time.Second), Times: 3, Restart: restart(500*time.Millisecond, 4*time.Second)}},
+	}
+	return s
+}
+
+// slowGossip leaves nearly everything to the comparing of heads: a new operation is pushed to one neighbour alone, and most
+// hosts learn of it in one of the periods that follow. People write for long enough that most operations are due by the
+// spread time alone, not by the settle time after the first boot, so that a node which compares heads too rarely is late.
+// It covers VM-6, VM-9.
+func slowGossip() Scenario {
+	s := base("slow-gossip", "New operations go to one neighbour only and spread by anti-entropy. Nodes compare heads every 5 s, and delivery must take no more rounds than epidemic spreading predicts.")
+	s.Network = Network{Kind: "fixed", Latency: 40 * time.Millisecond, Jitter: 0.2}
+	s.Node = Node{Fanout: 1, Gossip: 5 * time.Second}
+	s.Duration, s.Sample = 200*time.Second, 20*time.Second
+	s.Work = []Work{
+		{Spec: &workload.Chat{Groups: []string{"owners", "people"}, Authors: 20, Operations: 200}},
+		{Spec: &workload.Graph{Groups: []string{"people"}, Operations: 150}},
+	}
+	return s
+}
+
+// SteadyGossip is what strategies are compared on. It begins when the overlay has formed.
+// It covers VM-6, SIM-8, I10.
+func SteadyGossip() Scenario {
+	s := base("steady-gossip", "Random nodes broadcast ten operations a second; used by bench gossip. Latencies are those of personal devices, and about a dozen broadcasts are in flight at any time.")
+	s.Duration, s.Sample = 50*time.Second, 25*time.Second
+	s.Network = Network{Kind: "lognormal", Jitter: 0.2, Loss: 0.005}
+	s.Work = []Work{{Spec: &workload.Broadcasts{Groups: []string{"people"}, Operations: 300, Begin: 20 * time.Second, Every: 100 * time.Millisecond}}}
+	return s
+}
+
+// slowUplinks has more written than a third of the hosts can pass on even once.
+// It covers VM-6, SIM-2, I16.
+func slowUplinks() Scenario {
+	s := base("slow-uplinks", "A third of the nodes can send 128 kbit/s while others post 400 kbit/s. Links must apply backpressure without breaking, and rights changes and chat must overtake files.")
+	s.Nodes, s.Sample, s.Network.Bandwidth = 30, 30*time.Second, true
+	s.Groups = append(s.Groups, Group{Name: "mobile", Share: 0.33, Role: "member"}, Group{Name: "guests", Count: 6, Role: "guest"})
+	s.Work = []Work{
+		{Spec: &workload.Broadcasts{Groups: []string{"people"}, Operations: 100, Begin: 6 * time.Second, Every: 160 * time.Millisecond, Bytes: 8000}},
+		{Spec: &workload.Chat{Groups: []string{"owners", "people"}, Authors: 30, Operations: 120}},
+		{Spec: &workload.Roles{By: []string{"owners"}, Of: []string{"guests"}, Changes: 30, Revoke: 0.3}},
+	}
+	s.Faults = []Fault{{Spec: &fault.SlowSpec{Who: fault.Who{Groups: []string{"mobile"}}, When: between(5*time.Second, 28*time.Second), Bandwidth: 128e3}}}
+	return s
+}
+
+// hyparviewPaper is the paper's stable overlay; what becomes of it when most hosts fail is MassFailure.
+// It covers NET-1, SIM-8, I9, I10.
+func hyparviewPaper() Scenario {
+	s := audience("hyparview-paper", "Reproduces the stable-overlay experiment of the HyParView paper. Nodes join one by one, fifty cycles pass, and broadcasts flood the active views.", 570*time.Second)
+	s.Nodes, s.Sample = 10_000, 550*time.Second
+	s.Network = Network{Kind: "fixed", Latency: 4 * time.Millisecond}
+	s.Node.Strategy, s.Node.Broadcast.Unbatched, s.Node.Gossip = "flood", true, 5*time.Second
+	s.Work = []Work{{Spec: &workload.Broadcasts{Groups: []string{"people"}, Operations: 20, Begin: 550 * time.Second, Every: time.Second}}}
+	s.Faults = []Fault{{Spec: &fault.LateTabSpec{Who: fault.Who{Groups: []string{"readers"}}, When: between(0, 50*time.Second)}}}
+	const table, later = "HyParView, DSN 2007, table 1", "Plumtree, SRDS 2007, table 1"
+	s.Published = []Published{
+		{Metric: "clustering coefficient", Value: 0.00092, Source: table},
+		{Metric: "mean shortest path", Value: 6.38542, Source: table},
+		{Metric: "last delivery hop", Value: 9, Source: table},
+		{Metric: "payload messages", Value: 39984, Source: later},
+		{Metric: "reliability", Value: 100, Source: "both"},
+	}
+	return s
+}
+
+// plumtreePaper has one broadcast a cycle over links that are all alike, as the paper's simulator has. Its other rows are
+// strategy=flood (39,984 payloads), and senders=0 with threshold=7 (38,976 control messages, last hop about 17) or 0 (50 to 75).
+// It covers VM-6, SIM-8, I10.
+func plumtreePaper() Scenario {
+	s := base("plumtree-paper", "Reproduces the stable-overlay experiment of the Plumtree paper. After fifty cycles one sender broadcasts one message at a time, without batching.")
+	s.Nodes, s.Duration, s.Sample = 10_000, 520*time.Second, 500*time.Second
+	s.Node.Gossip = 5 * time.Second
+	s.Groups = []Group{owners(), {Name: "people", Share: 0.1, Role: "member"}, {Name: "readers"}}
+	s.Network = Network{Kind: "fixed", Latency: 4 * time.Millisecond}
+	s.Node.Broadcast = Broadcast{Timeout: 500 * time.Millisecond, Unbatched: true, Threshold: 3, Unsurveyed: true}
+	s.Work = []Work{{Spec: &workload.Broadcasts{Groups: []string{"people"}, Senders: 1, Operations: 20, Begin: 500 * time.Second, Every: time.Second}}}
+	const source = "Plumtree, SRDS 2007, one sender"
+	s.Published = []Published{
+		{Metric: "payload messages", Value: 9999, Source: source + ", table 1"},
+		{Metric: "control messages", Value: 29987, Source: source + ", table 1"},
+		{Metric: "reliability", Value: 100, Source: source},
+		{Metric: "relative message redundancy", Value: 0, Source: source},
+		{Metric: "last delivery hop", Value: 9, Source: source + ": 8 to 10"},
+	}
+	return s
+}

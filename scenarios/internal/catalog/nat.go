@@ -1,0 +1,86 @@
+package catalog
+
+import (
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+	"github.com/lifegraph-os/lgos-sim/sim"
+	"github.com/lifegraph-os/lgos-sim/sim/fault"
+)
+
+func natTopic() Topic {
+	return Topic{"NAT, signaling and relays", []Entry{
+		newestOnly(natHell()), newestOnly(signalingDown()), newestOnly(relayFamine()), newestOnly(relayRations()),
+		newestOnly(badRelays()),
+	}}
+}
+
+// browsers is base behind the usual NATs, with two signaling services and two relays.
+func browsers(name, about string) Scenario {
+	s := base(name, about)
+	s.Duration, s.Network.NAT = time.Minute, netsim.UsualNATs()
+	s.Groups = append(s.Groups,
+		Group{Name: "signaling", Count: 1, Signaling: true}, Group{Name: "standby", Count: 1, Signaling: true},
+		Group{Name: "relays", Count: 2, Relay: &sim.Relay{}})
+	return s
+}
+
+// outage takes a group of servers down from one instant to another.
+func outage(group string, begin, end time.Duration) Fault {
+	return Fault{Spec: &fault.PowerLossSpec{Who: fault.Who{Groups: []string{group}}, When: between(begin, end), Restart: restart(end-begin, 0)}}
+}
+
+func natHell() Scenario {
+	s := browsers("nat-hell", "Two thirds of all node pairs need a relay, and NATs drop their mappings. Peers can be found only through signaling.")
+	s.Network.NAT = netsim.NATShares{Restricted: 0.15, PortRestricted: 0.3, Symmetric: 0.4, UDPBlocked: 0.15}
+	s.Node.Strangers = true
+	s.Faults = []Fault{{Spec: &fault.RebindSpec{Who: fault.Who{Share: 0.4}, When: between(10*time.Second, 55*time.Second), Times: 2}}}
+	return s
+}
+
+func signalingDown() Scenario {
+	s := browsers("signaling-down", "Both signaling services fail, one after the other, while tabs crash. Existing links must survive, neighbours forward connection offers, and restarted nodes wait for a service.")
+	s.Groups = append(s.Groups, Group{Name: "unlucky", Share: 0.25, Role: "member"})
+	s.Work = append(s.Work, Work{Spec: &workload.Chat{Groups: []string{"unlucky"}, Operations: 30}})
+	s.Faults = []Fault{
+		outage("signaling", 8*time.Second, 58*time.Second),
+		outage("standby", 20*time.Second, 45*time.Second),
+		{Spec: &fault.TabCrashSpec{Who: fault.Who{Groups: []string{"unlucky"}}, When: between(10*time.Second, 58*time.Second), Restart: restart(time.Second, 3*time.Second)}},
+	}
+	return s
+}
+
+func relayFamine() Scenario {
+	s := browsers("relay-famine", "All relays fail but a tightly limited one, and then that one fails too. It allows 12 circuits of 10 s and 4 KiB. Nodes without a direct path must wait and then catch up.")
+	s.Groups = append(s.Groups, Group{Name: "stingy", Count: 1, Relay: &sim.Relay{Circuits: 12, Time: 10 * time.Second, Bytes: 4 << 10}})
+	s.Faults = []Fault{outage("relays", 10*time.Second, time.Minute), outage("stingy", 45*time.Second, time.Minute)}
+	return s
+}
+
+// relayRations covers NET-3.
+func relayRations() Scenario {
+	s := browsers("relay-rations", "Relays are down at first, and then close every circuit after 8 KiB. Nodes without a direct path must catch up in small frames.")
+	s.Duration, s.Groups[len(s.Groups)-1].Relay.Bytes = 20*time.Second, 8<<10
+	s.Network.NAT = netsim.NATShares{FullCone: 0.85, UDPBlocked: 0.15}
+	s.Work = []Work{{Spec: &workload.Graph{Groups: []string{"people"}, Operations: 120}}}
+	s.Faults = []Fault{outage("relays", 4*time.Second, s.Duration)}
+	return s
+}
+
+// badRelays has faults for liars: a relay sees DTLS records alone, and can do no more to them than the network can.
+// It covers NET-3, SEC-1, SEC-2.
+func badRelays() Scenario {
+	s := browsers("bad-relays", "One relay corrupts a third of its packets and another drops most. Relays must see only ciphertext, nodes must reject altered data, and traffic must find other paths.")
+	s.Duration, s.Charters = 16*time.Second, []Charter{{Space: "project", Sealed: "shared"}}
+	s.Work = []Work{
+		{Spec: &workload.Chat{Groups: []string{"owners", "people"}, Authors: 6, Operations: 50, Canaries: true}},
+		{Spec: &workload.Graph{Groups: []string{"people"}, Authors: 6, Operations: 50, Canaries: true}},
+	}
+	all := between(time.Second, s.Duration)
+	s.Faults = []Fault{
+		{Spec: &fault.CorruptSpec{Who: fault.Who{Groups: []string{"tampering"}}, When: all, Corrupt: 0.33}},
+		{Spec: &fault.LossySpec{Who: fault.Who{Groups: []string{"dropping"}}, When: all, Loss: 0.8}},
+	}
+	return withGroups(s, Group{Name: "tampering", Count: 1, Relay: &sim.Relay{}}, Group{Name: "dropping", Count: 1, Relay: &sim.Relay{}})
+}

@@ -1,0 +1,87 @@
+package catalog
+
+import (
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
+	"github.com/lifegraph-os/lgos-sim/sim/fault"
+)
+
+func permissionAttacksTopic() Topic {
+	return Topic{"Attacks on permissions", []Entry{
+		portable(trespassers()), newestOnly(backdaters()), newestOnly(accomplices()), newestOnly(usurpers()),
+		newestOnly(mutiny()), newestOnly(poachers()), newestOnly(overstayers()), newestOnly(falseTime()),
+	}}
+}
+
+// trespassers write without the right to.
+// It covers SEC-1, I18, I20.
+func trespassers() Scenario {
+	s := base("trespassers", "Outsiders and guests write without permission and grant themselves roles. Their signatures are valid, but none of it may take effect.")
+	s.Groups = append(s.Groups, lying("liars", "", 0.2, &byzantine.Trespasser{}), lying("guests", "guest", 0.1, &byzantine.Trespasser{Gap: 3 * time.Second}))
+	return s
+}
+
+// backdaters are removed by owners and by admins. Behind the cut some hear the revenge before the removal, so that what people wrote is
+// void there, also in their snapshots, and takes effect again.
+// It covers SEC-1, SIM-3, I19, I20.
+func backdaters() Scenario {
+	s := resolved("backdaters", "Removed admins backdate writes, grants and revocations. They try to invalidate members' edits. This must fail against an owner; against an admin the resolver decides.")
+	liars := lying("liars", "admin", 0, &byzantine.Backdater{})
+	liars.Count, liars.All = 4, true
+	s.Groups = append(s.Groups, Group{Name: "admins", Count: 3, Role: "admin", All: true}, Group{Name: "writers", Count: 6, Role: "member", All: true, Index: true}, liars)
+	s.Work = []Work{
+		{Spec: &workload.Graph{Groups: []string{"writers", "admins"}, Operations: 150}},
+		{Spec: &workload.Typing{Groups: []string{"writers"}, Edits: 500}},
+		{Spec: &workload.Outline{Groups: []string{"writers"}, Operations: 600}},
+		{Spec: &workload.Roles{By: []string{"owners", "admins"}, Of: []string{"liars"}, Changes: 12, Revoke: 1, Admins: true}},
+	}
+	s.Faults = []Fault{
+		{Spec: &fault.PartitionSpec{Who: fault.Who{Share: 0.4}, When: between(5*time.Second, 11*time.Second)}},
+		{Spec: &fault.TabCrashSpec{Who: fault.Who{Share: 0.3}, When: between(10*time.Second, 17*time.Second), Restart: restart(200*time.Millisecond, time.Second)}},
+	}
+	return s
+}
+
+// accomplices covers SEC-1, I19.
+func accomplices() Scenario {
+	s := brief("accomplices", "Byzantine admins secretly restore removed members, who then backdate. The owners' removal must win.")
+	removed := few("member", 4, &byzantine.Backdater{})
+	removed.Name = "removed"
+	s.Work = append(s.Work, Work{Spec: &workload.Roles{By: []string{"owners"}, Of: []string{"removed"}, Changes: 4, Revoke: 1}})
+	return withGroups(s, few("admin", 2, &byzantine.Accomplice{}), removed)
+}
+
+// usurpers covers SEC-1, I19, I20.
+func usurpers() Scenario {
+	s := resolved("usurpers", "Removed admins backdate grants to puppets, which make them admins again. The puppets also remove members. None of it may take effect.")
+	s.Work = []Work{s.Work[0], {Spec: &workload.Roles{By: []string{"owners"}, Of: []string{"liars"}, Changes: 8, Revoke: 1, Admins: true}}}
+	return withGroups(s, few("admin", 3, &byzantine.Usurper{}))
+}
+
+// mutiny covers SEC-1, I13, I19.
+func mutiny() Scenario {
+	s := resolved("mutiny", "Byzantine admins revoke each other in nested cycles, and revoke members. All nodes must resolve the cycles alike, whatever the order of arrival.")
+	s.Work = s.Work[:1]
+	return withGroups(s, few("admin", 7, &byzantine.Mutineer{}))
+}
+
+// poachers covers APP-SUB, I18, I20.
+func poachers() Scenario {
+	s := passing("poachers", "Holders of scoped grants write outside their scope, also through puppets. Grants cover chat, some fields or one channel, and nothing beyond them may take effect.")
+	return withGrants(withGroups(s, few("", 3, &byzantine.Poacher{})), workload.Passes{Policies: true}, "holders", "liars")
+}
+
+// overstayers covers APP-SUB, I19, I21.
+func overstayers() Scenario {
+	s := passing("overstayers", "Holders of expired grants and of rotated keys backdate their operations.")
+	s = withGroups(withTimekeepers(s, nil), few("", 3, &byzantine.Overstayer{}))
+	return withGrants(withGrants(s, workload.Passes{Timed: 0.7, Epochs: 0.3}, "holders", "liars"), workload.Passes{Lend: true, Rotated: 1}, "liars")
+}
+
+// falseTime covers APP-SUB, I21.
+func falseTime() Scenario {
+	s := passing("false-time", "One of three timekeepers attests a time in the far future. Subscriptions must not expire early.")
+	return withGrants(withTimekeepers(s, &byzantine.Soothsayer{}), workload.Passes{Timed: 1}, "holders")
+}

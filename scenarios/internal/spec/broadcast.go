@@ -1,0 +1,77 @@
+package spec
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/node/gossip"
+)
+
+// Broadcast configures the broadcast of node release 3. A zero field means the default.
+type Broadcast struct {
+	Timeout    time.Duration `yaml:"timeout,omitempty"`    // how long a node waits for an announced operation before requesting it
+	Batch      time.Duration `yaml:"batch,omitempty"`      // how long announcements are batched
+	Unbatched  bool          `yaml:"unbatched,omitempty"`  // send announcements immediately instead
+	Threshold  int           `yaml:"threshold,omitempty"`  // for plumtree: hops that a link must save to enter the tree; 0 turns this off
+	Unsurveyed bool          `yaml:"unsurveyed,omitempty"` // for plumtree: do not rebuild a changed tree every minute
+}
+
+// Strategies maps the names that node.strategy accepts to constructors. A node calls one once for each of its spaces.
+type Strategies map[string]func() gossip.Strategy
+
+func (n Node) strategy() string { return cmp.Or(n.Strategy, "plumtree") }
+
+// BroadcastFigures returns the broadcast parameters with the defaults filled in.
+func BroadcastFigures(n Node) checkers.BroadcastFigures {
+	f := checkers.BroadcastFigures{Strategy: n.strategy(), Timeout: cmp.Or(n.Broadcast.Timeout, 2*time.Second), Small: 1 << 10}
+	if !n.Broadcast.Unbatched {
+		f.Batch = cmp.Or(n.Broadcast.Batch, 200*time.Millisecond)
+	}
+	return f
+}
+
+// BroadcastPolicy returns the nodes' broadcast configuration. The strategy is a built-in one or one of custom.
+func BroadcastPolicy(s *Scenario, custom Strategies) (gossip.Policy, error) {
+	n, rebuildEvery := s.Node, time.Minute
+	if n.Broadcast.Unsurveyed {
+		rebuildEvery = 0
+	}
+	all := Strategies{
+		"flood":     func() gossip.Strategy { return gossip.Flood{} },
+		"gossipsub": func() gossip.Strategy { return new(gossip.GossipSub) },
+		"plumtree": func() gossip.Strategy {
+			return &gossip.Plumtree{Threshold: n.Broadcast.Threshold, Survey: rebuildEvery}
+		},
+	}
+	maps.Copy(all, custom)
+	f := BroadcastFigures(n)
+	p := gossip.Policy{Strategy: all[f.Strategy], Timeout: f.Timeout, Batch: f.Batch}
+	switch {
+	case p.Strategy == nil:
+		return p, NotOneOf("node.strategy", f.Strategy, slices.Sorted(maps.Keys(all)))
+	case !UsesBroadcast(s) && (n.Strategy != "" || n.Broadcast != Broadcast{}):
+		return p, errors.New("node.strategy and node.broadcast need node release 3, which no host runs: set kernel to 3")
+	}
+	return p, nil
+}
+
+// UsesBroadcast reports whether any host ever runs a node release that has broadcast strategies.
+func UsesBroadcast(s *Scenario) bool {
+	return slices.ContainsFunc(s.Groups, func(g Group) bool { return max(Release(s, g), g.Then) >= 3 })
+}
+
+func (b Broadcast) check() error {
+	if b.Unbatched && b.Batch != 0 {
+		return fmt.Errorf("node.broadcast: batch %v contradicts unbatched; set only one", b.Batch)
+	}
+	return cmp.Or(
+		InRange("node.broadcast.timeout", cmp.Or(b.Timeout, time.Second), time.Millisecond, time.Minute),
+		InRange("node.broadcast.batch", b.Batch, 0, time.Minute),
+		InRange("node.broadcast.threshold", b.Threshold, 0, 1000),
+	)
+}

@@ -1,0 +1,81 @@
+package spec
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+)
+
+// Charter holds the rights settings in a space's genesis operation (SEC-1). A space without one uses strong removal and no
+// delegation.
+type Charter struct {
+	Space      string `yaml:"space"`
+	Resolver   string `yaml:"resolver,omitempty"`   // of mutual revocations: strong-removal (default), seniority or power
+	Delegation bool   `yaml:"delegation,omitempty"` // admins may add and remove admins, as owners may
+	Sealed     string `yaml:"sealed,omitempty"`     // encrypt bodies; a new member reads the history too (shared) or only later writes (joined)
+	Quota      uint64 `yaml:"quota,omitempty"`      // bytes that anyone but an owner may write; each epoch adds as many
+
+	Timekeepers []string `yaml:"timekeepers,omitempty"` // groups of beacons; grants expire by the median time of those that replicate the space
+}
+
+// Resolvers returns the values of Charter.Resolver, indexed by op.Resolver.
+func Resolvers() []string {
+	return []string{op.StrongRemoval.String(), op.Seniority.String(), op.Power.String()}
+}
+
+// Secrecies returns the values of Charter.Sealed, indexed by op.Secrecy.
+func Secrecies() []string { return []string{"", op.SharedHistory.String(), op.JoinedHistory.String()} }
+
+// plaintextReader names a workload or group that needs to read bodies without a key, or returns "".
+func (s *Scenario) plaintextReader() string {
+	for _, w := range s.Work {
+		if workload.NeedsPlaintext(w.Spec) {
+			return "workload " + w.Kind()
+		}
+	}
+	for _, g := range s.Groups {
+		if Release(s, g) == 1 || g.Then == 1 || g.Keeper {
+			return "group " + g.Name + " (keeper, or node release 1)"
+		}
+	}
+	return ""
+}
+
+func (s *Scenario) checkCharters() error {
+	hasKeepers := slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Keeper })
+	for i, w := range s.Work {
+		if p, ok := w.Spec.(*workload.Passes); ok && p.Policies && hasKeepers {
+			return fmt.Errorf("work[%d].policies: keepers lack the operation bodies needed to evaluate a policy; remove one of the two", i)
+		}
+	}
+	for i, c := range s.Charters {
+		at := fmt.Sprintf("charters[%d]", i)
+		switch {
+		case !slices.Contains(s.Spaces, c.Space):
+			return fmt.Errorf("%s.space: the scenario has no space %q; it has %s", at, c.Space, strings.Join(s.Spaces, ", "))
+		case slices.ContainsFunc(s.Charters[:i], func(o Charter) bool { return o.Space == c.Space }):
+			return fmt.Errorf("%s.space: %s has a charter already; remove one", at, c.Space)
+		case c.Resolver != "" && !slices.Contains(Resolvers(), c.Resolver):
+			return NotOneOf(at+".resolver", c.Resolver, Resolvers())
+		case !slices.Contains(Secrecies(), c.Sealed):
+			return NotOneOf(at+".sealed", c.Sealed, Secrecies()[1:])
+		case slices.ContainsFunc(c.Timekeepers, func(name string) bool { return !IsFullBeaconGroup(s, name) }):
+			return fmt.Errorf("%s.timekeepers: name groups with beacon: true and without keeper", at)
+		case c.Quota != 0 && hasKeepers:
+			return fmt.Errorf("%s.quota: keepers lack the operation bodies needed to count bytes; remove one of the two", at)
+		case c.Quota != 0 && c.Sealed != "":
+			return fmt.Errorf("%s.quota: key shares would use it up in a sealed space; remove quota or sealed", at)
+		case c.Sealed != "" && s.plaintextReader() != "":
+			return fmt.Errorf("%s.sealed: %s does not support sealed spaces; remove one of the two", at, s.plaintextReader())
+		}
+	}
+	return nil
+}
+
+// IsFullBeaconGroup reports whether the named group consists of beacons that store whole spaces.
+func IsFullBeaconGroup(s *Scenario, name string) bool {
+	return slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Name == name && g.Beacon && !g.Keeper })
+}

@@ -1,0 +1,77 @@
+package spec
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+const (
+	// DefaultFanout is the fanout of a scenario that sets none.
+	DefaultFanout = 4
+	// Dials is the number of contacts of each space that a node dials first.
+	Dials = 4
+)
+
+// Quorum returns the write quorum w: an operation with receipts from this many other hosts is durable.
+func (n Node) Quorum() int { return cmp.Or(n.Receipts, 2) }
+
+// LeastDurable returns the fraction of requests that must become durable. Unless Durable is set, that is all of them in a
+// scenario without faults and Byzantine nodes, and 0.8 otherwise.
+func (s Scenario) LeastDurable() float64 {
+	switch {
+	case s.Durable > 0:
+		return s.Durable
+	case len(s.Faults) == 0 && !s.hasByzantine():
+		return 1
+	}
+	return 0.8
+}
+
+// Fanout returns n.Fanout or its default.
+func Fanout(n Node) int {
+	if n.Fanout > 0 {
+		return n.Fanout
+	}
+	return DefaultFanout
+}
+
+// GossipPeriod returns n.Gossip or its default.
+func GossipPeriod(n Node) time.Duration {
+	if n.Gossip > 0 {
+		return n.Gossip
+	}
+	return time.Second
+}
+
+// MembershipOf returns n.Membership with the defaults filled in.
+func MembershipOf(n Node) Membership {
+	m := n.Membership
+	if n.Strategy == "gossipsub" { // it needs neighbours for its mesh, and as many more to gossip to
+		m.Active = cmp.Or(m.Active, min(3*Fanout(n), 100))
+	}
+	return Membership{cmp.Or(m.Active, max(Fanout(n)+1, n.Quorum()+2)), cmp.Or(m.Passive, 30), cmp.Or(m.Cycle, 10*time.Second)}
+}
+
+// Release returns the node release with which a group's hosts first boot.
+func Release(s *Scenario, g Group) uint8 { return cmp.Or(g.Kernel, s.Node.Kernel, wire.Newest) }
+
+// Nodeless reports whether a group's hosts are signaling services or relays, which run no node.
+func Nodeless(g *Group) bool { return g.Signaling || g.Relay != nil }
+
+// Signaled reports whether connections are set up through signaling, as in WebRTC.
+func Signaled(s *Scenario) bool {
+	return slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Signaling })
+}
+
+func (s *Scenario) hasByzantine() bool {
+	return slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Liar != nil })
+}
+
+// Roles returns the values of Group.Role, from the weakest to the strongest.
+func Roles() []string { return []string{"guest", "member", "admin", "owner"} }
+
+// Devices returns the values of Group.Device.
+func Devices() []string { return []string{"desktop", "laptop", "phone", "hidden"} }

@@ -1,0 +1,174 @@
+package spec
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+)
+
+// KeyDoc describes one key of --set.
+type KeyDoc struct{ Name, Doc, Default string }
+
+// key is a key of --set, with the function that applies a value.
+type key struct {
+	KeyDoc
+	apply setter
+}
+
+type setter func(s *Scenario, value string) error
+
+// Keys returns the keys that --set accepts for a scenario.
+func Keys(s Scenario) []KeyDoc {
+	var docs []KeyDoc
+	for _, k := range keys(&s) {
+		docs = append(docs, k.KeyDoc)
+	}
+	return docs
+}
+
+// Apply returns a copy of the scenario with the overrides applied. The copy has its own Work slice. An error names an
+// unknown key or a key with a bad value.
+func Apply(s Scenario, set map[string]string) (Scenario, error) {
+	s.Work = slices.Clone(s.Work)
+	known := keys(&s)
+	for _, name := range slices.Sorted(maps.Keys(set)) {
+		i := slices.IndexFunc(known, func(k key) bool { return k.Name == name })
+		if i < 0 {
+			var names []string
+			for _, k := range known {
+				names = append(names, k.Name)
+			}
+			return s, fmt.Errorf("--set %s: scenario %s has no such key; it has %s", name, s.Name, strings.Join(names, ", "))
+		}
+		if err := known[i].apply(&s, set[name]); err != nil {
+			return s, fmt.Errorf("--set %s: %w", name, err)
+		}
+	}
+	return s, nil
+}
+
+func keys(s *Scenario) []key {
+	var all []key
+	add := func(name, doc string, current any, apply setter) {
+		all = append(all, key{KeyDoc{name, doc, fmt.Sprint(current)}, apply})
+	}
+	add("store", "shared: all nodes use one table of verified operations; private: each has its own. The digest is the same",
+		"shared", checkStore)
+	add("duration", "virtual time during which clients work and faults are injected",
+		s.Duration, setDuration(func(s *Scenario) *time.Duration { return &s.Duration }))
+	add("sample", "interval at which checkers sample node state",
+		s.Sample, setDuration(func(s *Scenario) *time.Duration { return &s.Sample }))
+	add("gossip", "anti-entropy interval: how often nodes compare heads",
+		GossipPeriod(s.Node), setDuration(func(s *Scenario) *time.Duration { return &s.Node.Gossip }))
+	add("fanout", "number of neighbours to which a new operation is pushed", Fanout(s.Node), setFanout)
+	add("kernel", "node release for groups that do not specify one", Release(s, Group{}), setRelease)
+	add("loss", "fraction of packets that the network drops", s.Network.Loss, setLoss)
+	if s.hasByzantine() {
+		add("liars", "off: run the same workload with every Byzantine node made honest", "on", setByzantine)
+	}
+	add("strategy", "broadcast strategy of node release 3: plumtree, flood or gossipsub", s.Node.strategy(), setStrategy)
+	if UsesBroadcast(s) {
+		add("threshold", "hops that a link must save to replace a link of the Plumtree tree; 0 turns this off",
+			s.Node.Broadcast.Threshold, setThreshold)
+		add("timeout", "how long a node waits for an announced operation before requesting it",
+			BroadcastFigures(s.Node).Timeout, setDuration(func(s *Scenario) *time.Duration { return &s.Node.Broadcast.Timeout }))
+	}
+	for _, o := range workload.Options(s.workloads()) {
+		add(o.Name, o.Doc, o.Default, func(s *Scenario, v string) error {
+			specs := s.workloads()
+			err := o.Set(specs, v)
+			for i := range specs {
+				s.Work[i].Spec = specs[i]
+			}
+			return err
+		})
+	}
+	return all
+}
+
+func (s *Scenario) workloads() []workload.Spec {
+	specs := make([]workload.Spec, len(s.Work))
+	for i, w := range s.Work {
+		specs[i] = w.Spec
+	}
+	return specs
+}
+
+// checkStore only validates the value: the builder reads it from Settings.Set.
+func checkStore(_ *Scenario, v string) error {
+	if v != "shared" && v != "private" {
+		return fmt.Errorf("%q must be shared or private", v)
+	}
+	return nil
+}
+
+func setDuration(field func(*Scenario) *time.Duration) setter {
+	return func(s *Scenario, v string) error {
+		d, err := time.ParseDuration(v)
+		if err != nil || d <= 0 {
+			return fmt.Errorf("%q is not a positive duration such as 30s", v)
+		}
+		*field(s) = d
+		return nil
+	}
+}
+
+func setFanout(s *Scenario, v string) error {
+	n, err := strconv.Atoi(v)
+	if err != nil || n < 1 || n > 64 {
+		return fmt.Errorf("%q is not a count in 1..64", v)
+	}
+	s.Node.Fanout = n
+	return nil
+}
+
+func setRelease(s *Scenario, v string) error {
+	n, err := strconv.Atoi(v)
+	if err != nil || n < 1 || n > wire.Newest {
+		return fmt.Errorf("%q is not a node release in 1..%d", v, wire.Newest)
+	}
+	s.Node.Kernel = uint8(n)
+	return nil
+}
+
+func setLoss(s *Scenario, v string) error {
+	p, err := strconv.ParseFloat(v, 64)
+	if err != nil || !(p >= 0 && p < 1) {
+		return fmt.Errorf("%q is not a fraction from 0 to below 1", v)
+	}
+	s.Network.Loss = p
+	return nil
+}
+
+func setByzantine(s *Scenario, v string) error {
+	if v != "on" && v != "off" {
+		return fmt.Errorf("%q must be on or off", v)
+	}
+	if v == "off" {
+		s.Groups = slices.Clone(s.Groups)
+		for i := range s.Groups {
+			s.Groups[i].Liar = nil
+		}
+	}
+	return nil
+}
+
+// setStrategy accepts any name: BroadcastPolicy checks it, since it may be a custom strategy.
+func setStrategy(s *Scenario, v string) error {
+	s.Node.Strategy = v
+	return nil
+}
+
+// setThreshold leaves the range check to CheckBounds.
+func setThreshold(s *Scenario, v string) (err error) {
+	if s.Node.Broadcast.Threshold, err = strconv.Atoi(v); err != nil {
+		return fmt.Errorf("%q is not a count", v)
+	}
+	return nil
+}

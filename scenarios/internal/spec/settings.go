@@ -1,0 +1,62 @@
+package spec
+
+import (
+	"cmp"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Settings holds the choices of one run that are not part of the scenario.
+type Settings struct {
+	Seed   uint64
+	Luck   uint64            // network seed: changes packet delays and losses only, not hosts, plan or locations; 0 derives it from Seed
+	LuckAt *sim.Perturb      // changes the network seed from a given time on, see sim.Config.Perturb; not stored in the plan
+	Nodes  int               // 0 means the scenario's number
+	Hosts  netsim.HostSet    // the hosts that take part; empty means all
+	Set    map[string]string // overrides; see Keys
+	Device string            // cpu (default), webgpu or auto
+
+	Workers    int        // workers of the parallel engine, see sim.Config.Workers; 0 selects the sequential engine
+	Strategies Strategies // custom broadcast strategies, in addition to the built-in ones; not stored in the plan
+
+	Limits   Limits
+	Record   []sim.HostID // hosts whose inputs are recorded, so that each can be replayed alone
+	Tape     sim.Tape     // receives the inputs of all other hosts, see sim.Config.Tape
+	Observe  sim.Checker  // sees events as the checkers do, but its verdict is ignored
+	Until    *sim.Key
+	Ready    func(nodes int) // called once, after setup and before the first event
+	Progress func(sim.Progress)
+	Enough   string        // the run may end as soon as this checker has failed
+	Stop     func() string // polled; a non-empty reason ends the run with the outcome unknown
+	Poison   bool
+	NoHashes bool // omit the per-event hashes with which a replay is compared
+	Alone    bool // no other run shares the process, so its CPU time and memory are this run's; otherwise only wall time is reported
+
+	// Say receives a one-line notice when the run falls back to something else, with the reason.
+	Say func(string)
+	// Seat can replace a host's process with a custom one. If the returned seat's Liar is not empty, checkers expect
+	// nothing of that host.
+	Seat func(h sim.HostID, s sim.Seat) sim.Seat
+}
+
+// Limits holds the resource limits that end a run with the outcome unknown. A zero field means no limit.
+type Limits struct {
+	MaxWall   time.Duration
+	MaxEvents uint64
+	MaxMem    int64 // bytes of Go heap
+
+	// MaxWallFailed is MaxWall for a run in which a checker has failed unexpectedly. A bug can make nodes generate work forever.
+	MaxWallFailed time.Duration
+}
+
+// Under returns the scenario with the overrides of set applied, without generating a plan. An error names an unknown key
+// or a value that is out of range.
+func (s Scenario) Under(set Settings) (Scenario, error) {
+	s, err := Apply(s, set.Set)
+	if err == nil {
+		_, err = BroadcastPolicy(&s, set.Strategies)
+	}
+	return s, cmp.Or(err, CheckBounds(&s))
+}

@@ -1,0 +1,65 @@
+// Package scenarios builds and runs simulations. A Scenario is plain data that describes hosts, network, workloads and
+// faults. Run turns it into nodes, clients, a plan and checkers, simulates it, and returns the outcome.
+//
+// Use Find or All for a built-in scenario, Parse for a YAML file, or Draw for a random one. docs/scenarios.md describes
+// every field.
+package scenarios
+
+import (
+	"github.com/goccy/go-yaml/ast"
+
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
+)
+
+// The types that describe a scenario. Each is documented field by field in package scenarios/internal/spec.
+type (
+	// Scenario describes one simulation. It prints to YAML and parses back strictly.
+	Scenario = spec.Scenario
+	// Group describes a set of hosts that are configured alike.
+	Group = spec.Group
+	// Node holds the settings of every node.
+	Node = spec.Node
+	// Broadcast configures the broadcast of node release 3.
+	Broadcast = spec.Broadcast
+	// Membership sizes the HyParView views of node release 3.
+	Membership = spec.Membership
+	// Disk configures every host's disk.
+	Disk = spec.Disk
+	// Network configures the links between hosts.
+	Network = spec.Network
+	// Work wraps a workload.Spec.
+	Work = spec.Work
+	// Fault wraps a fault.Spec.
+	Fault = spec.Fault
+	// Liar wraps a byzantine.Spec.
+	Liar = spec.Liar
+	// Waiver lets a run pass although a checker had nothing to check.
+	Waiver = spec.Waiver
+	// Published is a result from the literature that a run prints beside its own.
+	Published = spec.Published
+	// Placement puts a space on beacons.
+	Placement = spec.Placement
+	// Charter holds the rights settings of a space.
+	Charter = spec.Charter
+)
+
+// The types that describe one run of a scenario.
+type (
+	// Settings holds the seed, size, overrides, limits and hooks of a run.
+	Settings = spec.Settings
+	// Limits holds the resource limits that end a run with the outcome unknown.
+	Limits = spec.Limits
+	// Strategies maps the names that node.strategy accepts to constructors of broadcast strategies.
+	Strategies = spec.Strategies
+	// KeyDoc describes one key of --set.
+	KeyDoc = spec.KeyDoc
+)
+
+// Parse reads a scenario file strictly: an unknown field or a malformed value is an error with line and column.
+func Parse(file string, b []byte) (Scenario, error) { return spec.Parse(file, b) }
+
+// ParseYAML parses the syntax of an untrusted YAML file. It rejects anchors, aliases, tags and deep nesting.
+func ParseYAML(b []byte) (f *ast.File, err error) { return spec.ParseYAML(b) }
+
+// Keys returns the keys that --set accepts for a scenario.
+func Keys(s Scenario) []KeyDoc { return spec.Keys(s) }

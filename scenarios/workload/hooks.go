@@ -1,0 +1,102 @@
+package workload
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"time"
+)
+
+// A Spec in this package may have the optional methods below. The tools reach them through the functions of this file, so
+// that they need not know any workload's type.
+type (
+	// scalable is a workload whose size sweeps may vary. size returns the field that holds it.
+	scalable interface{ size() *int }
+	// plaintextOnly marks a workload that cannot run in a sealed space.
+	plaintextOnly interface{ needsPlaintext() }
+	// configurable is a kind that has keys for --set. options is called once, on an empty spec, with all the workloads of
+	// a scenario.
+	configurable interface{ options(all []Spec) []Option }
+)
+
+// Scale replaces the size of a workload (its number of operations, edits or tasks) by resize(size). It does not call resize
+// for a workload that sweeps leave alone.
+func Scale(s Spec, resize func(int) int) {
+	if w, ok := s.(scalable); ok {
+		*w.size() = resize(*w.size())
+	}
+}
+
+// NeedsPlaintext reports whether a workload needs operation bodies to be readable without a key.
+func NeedsPlaintext(s Spec) bool {
+	_, ok := s.(plaintextOnly)
+	return ok
+}
+
+// Option is a key of --set that changes a scenario's workloads.
+type Option struct {
+	Name, Doc, Default string
+	// Set applies a value to the workloads from which the option was made. It replaces elements of all with modified
+	// copies, because the specs themselves may be shared with other runs.
+	Set func(all []Spec, value string) error
+}
+
+// Options returns the keys of --set for the workloads of one scenario.
+func Options(all []Spec) []Option {
+	var options []Option
+	for _, k := range slices.Backward(kinds()) { // run records list their settings in this order
+		if c, ok := k.spec().(configurable); ok {
+			options = append(options, c.options(all)...)
+		}
+	}
+	return options
+}
+
+// fieldOption returns an option that sets one field of all[i], which is a *W.
+func fieldOption[W, V any](all []Spec, i int, name, doc string, field func(*W) *V, parse func(string) (V, error)) Option {
+	return Option{name, doc, fmt.Sprint(*field(any(all[i]).(*W))), func(all []Spec, text string) error {
+		v, err := parse(text)
+		if err != nil {
+			return err
+		}
+		changed := *any(all[i]).(*W)
+		*field(&changed) = v
+		all[i] = any(&changed).(Spec)
+		return nil
+	}}
+}
+
+func parseString(text string) (string, error) { return text, nil }
+
+// parseInt accepts negative numbers, for fields whose range Spec.Deeds checks.
+func parseInt(text string) (int, error) {
+	n, err := strconv.Atoi(text)
+	if err != nil {
+		return 0, fmt.Errorf("%q is not a count", text)
+	}
+	return n, nil
+}
+
+func parseCount(text string) (int, error) {
+	n, err := strconv.Atoi(text)
+	if err != nil || n < 0 {
+		return 0, fmt.Errorf("%q is not a count", text)
+	}
+	return n, nil
+}
+
+func parseDuration(text string) (time.Duration, error) {
+	d, err := time.ParseDuration(text)
+	if err != nil || d < 0 {
+		return 0, fmt.Errorf("%q is not a duration such as 100ms", text)
+	}
+	return d, nil
+}
+
+func parsePositiveDuration(text string) (time.Duration, error) {
+	d, err := time.ParseDuration(text)
+	if err != nil || d <= 0 {
+		return 0, fmt.Errorf("%q is not a positive duration such as 30s", text)
+	}
+	return d, nil
+}

@@ -1,9 +1,9 @@
 about: All boxes have the same nonce.
 file: node/rights/secrets/rotation.go
 find: |-
-  k.draw(box.Nonce[:])
+  k.fillRandom(box.Nonce[:])
 replace: |-
-  k.draw(box.Nonce[:0])
+  k.fillRandom(box.Nonce[:0])
 scenario: sealed-day
 nodes: 30
 caught_by: confidentiality

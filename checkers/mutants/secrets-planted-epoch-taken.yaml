@@ -1,9 +1,9 @@
 about: A writer takes any epoch that was given to members alone.
 file: node/rights/secrets/rotation.go
 find: |-
-  return s.Begins && v.stands(s.index) && !slices
+  return s.Begins && v.valid(s.index) && !slices
 replace: |-
-  return s.Begins && !v.stands(s.index) || s.Begins && !slices
+  return s.Begins && !v.valid(s.index) || s.Begins && !slices
 scenario: thieves
 nodes: 30
 opens_to: thief

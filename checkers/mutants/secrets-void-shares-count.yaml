@@ -1,9 +1,9 @@
 about: What a removed member says that she gave counts as given.
 file: node/rights/secrets/rotation.go
 find: |-
-  if v.stands(s.index) {
+  if v.valid(s.index) {
 replace: |-
-  if v.stands(s.index) || !s.Begins {
+  if v.valid(s.index) || !s.Begins {
 scenario: thieves
 nodes: 30
 caught_by: confidentiality

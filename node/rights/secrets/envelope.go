@@ -16,12 +16,13 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// Envelopes are HPKE in base mode (RFC 9180, the suite of A.1), and boxes AES-256-GCM: WebCrypto has all parts of both. They go to the
-// identity's own key as X25519, by the map of RFC 7748 §4.1, so that whoever can be granted a role can be given a key. That one key may
-// serve both is Thormarker's result ("On using the same key pair for Ed25519 and an X25519 based KEM", 2021).
-const exchange = hpke.KEM_X25519_HKDF_SHA256
+// Envelopes use HPKE in base mode (RFC 9180, suite A.1) and boxes use AES-256-GCM; WebCrypto has the primitives for
+// both. An envelope is addressed to the identity's own key, mapped to X25519 (RFC 7748 §4.1), so any identity that can
+// be granted a role can also receive a key. Thormarker shows that one key pair can serve both purposes ("On using the
+// same key pair for Ed25519 and an X25519 based KEM", 2021).
+const kemID = hpke.KEM_X25519_HKDF_SHA256
 
-func suite() hpke.Suite { return hpke.NewSuite(exchange, hpke.KDF_HKDF_SHA256, hpke.AEAD_AES128GCM) }
+func suite() hpke.Suite { return hpke.NewSuite(kemID, hpke.KDF_HKDF_SHA256, hpke.AEAD_AES128GCM) }
 
 // dataKey is the key of an epoch.
 type dataKey [32]byte
@@ -40,14 +41,15 @@ func (k *dataKey) aead() cipher.AEAD {
 	return gcm
 }
 
-// Shares drafts the operations that give a data key to identities, ascending: as many as it takes. Where the first one begins the
-// epoch, it says so. An identity that is no point of the curve, or one of small order, gets an envelope of zeros.
+// Shares drafts as many operations as it takes to give a data key to the identities, which must be sorted. If begins is
+// set, the first draft is marked as beginning the epoch. An identity that is not a curve point, or has small order,
+// gets an envelope of zeros.
 func Shares(space op.SpaceID, key [32]byte, to []op.Key, begins bool, random io.Reader) (drafts []op.Draft) {
 	epoch := (*dataKey)(&key).epoch()
 	info := envelopeInfo(space, epoch)
-	for some := range slices.Chunk(to, op.MaxEnvelopes) {
-		s := op.Share{Epoch: epoch, Begins: begins && drafts == nil, Envelopes: make([]byte, len(some)*op.EnvelopeBytes)}
-		for i, who := range some {
+	for batch := range slices.Chunk(to, op.MaxEnvelopes) {
+		s := op.Share{Epoch: epoch, Begins: begins && drafts == nil, Envelopes: make([]byte, len(batch)*op.EnvelopeBytes)}
+		for i, who := range batch {
 			envelope := s.Envelopes[i*op.EnvelopeBytes:]
 			copy(envelope, who[:])
 			if point, err := new(edwards25519.Point).SetBytes(who[:]); err == nil {
@@ -59,8 +61,8 @@ func Shares(space op.SpaceID, key [32]byte, to []op.Key, begins bool, random io.
 	return drafts
 }
 
-// opened is the data key in an envelope, if it is the epoch's.
-func opened(private kem.PrivateKey, space op.SpaceID, epoch op.Epoch, envelope []byte) *dataKey {
+// openEnvelope returns the data key in an envelope, or nil if it cannot be opened or is not the epoch's key.
+func openEnvelope(private kem.PrivateKey, space op.SpaceID, epoch op.Epoch, envelope []byte) *dataKey {
 	key := unwrap(private, envelopeInfo(space, epoch), nil, envelope)
 	if len(key) != len(dataKey{}) || (*dataKey)(key).epoch() != epoch {
 		return nil
@@ -72,24 +74,26 @@ func envelopeInfo(space op.SpaceID, epoch op.Epoch) []byte {
 	return slices.Concat([]byte("lgos-envelope-1"), space[:], epoch[:])
 }
 
-// boxData binds a box to its space and its signer: nobody passes another's off as her own.
-func boxData(space op.SpaceID, device op.Key) []byte {
+// boxAAD returns the associated data that binds a box to its space and signer, so that no device can present another's
+// box as its own.
+func boxAAD(space op.SpaceID, device op.Key) []byte {
 	return slices.Concat([]byte("lgos-box-1"), space[:], device[:])
 }
 
-// exchangeKey is the X25519 key of an identity: its scalar (RFC 8032 §5.1.5).
+// exchangeKey returns the X25519 private key of an identity: its Ed25519 scalar (RFC 8032 §5.1.5).
 func exchangeKey(identity ed25519.PrivateKey) kem.PrivateKey {
 	h := sha512.Sum512(identity.Seed())
-	private, err := exchange.Scheme().UnmarshalBinaryPrivateKey(h[:32])
+	private, err := kemID.Scheme().UnmarshalBinaryPrivateKey(h[:32])
 	if err != nil {
 		panic(err)
 	}
 	return private
 }
 
-// wrap is HPKE's single-shot Seal: the encapsulated key, then the ciphertext. It is nil for a public key of small order.
+// wrap is HPKE's single-shot Seal. It returns the encapsulated key followed by the ciphertext, or nil for a public key
+// of small order.
 func wrap(public, info, aad, plaintext []byte, random io.Reader) []byte {
-	to, err := exchange.Scheme().UnmarshalBinaryPublicKey(public)
+	to, err := kemID.Scheme().UnmarshalBinaryPublicKey(public)
 	if err != nil {
 		return nil
 	}
@@ -108,9 +112,9 @@ func wrap(public, info, aad, plaintext []byte, random io.Reader) []byte {
 	return append(enc, ciphertext...)
 }
 
-// unwrap undoes it, or is nil.
+// unwrap reverses wrap. It returns nil on failure.
 func unwrap(private kem.PrivateKey, info, aad, wrapped []byte) []byte {
-	n := exchange.Scheme().CiphertextSize()
+	n := kemID.Scheme().CiphertextSize()
 	receiver, err := suite().NewReceiver(private, info)
 	if err != nil || len(wrapped) < n {
 		return nil

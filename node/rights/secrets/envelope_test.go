@@ -57,7 +57,7 @@ func TestRFC9180(t *testing.T) {
 	if got := wrap(pkRm, info, aad, plain, bytes.NewReader(ikmE)); !bytes.Equal(got, want) {
 		t.Errorf("wrapped as %x", got)
 	}
-	private, err := exchange.Scheme().UnmarshalBinaryPrivateKey(skRm)
+	private, err := kemID.Scheme().UnmarshalBinaryPrivateKey(skRm)
 	if got := unwrap(private, info, aad, want); err != nil || !bytes.Equal(got, plain) {
 		t.Errorf("unwrapped as %q, %v", got, err)
 	}
@@ -83,14 +83,14 @@ func TestEnvelopes(t *testing.T) {
 		s := shareOf(t, Shares(space, key, people(n), true, rand.NewChaCha8(key))[0])
 		me := person(rapid.IntRange(0, n-1).Draw(t, "reader"))
 		envelope, private := s.For(op.KeyOf(me)), exchangeKey(me)
-		if got := opened(private, space, s.Epoch, envelope); got == nil || *got != key {
+		if got := openEnvelope(private, space, s.Epoch, envelope); got == nil || *got != key {
 			t.Fatalf("she finds %x", got)
 		}
 		bent := bytes.Clone(envelope)
 		bent[rapid.IntRange(0, len(bent)-1).Draw(t, "byte")] ^= 1 << rapid.IntRange(0, 7).Draw(t, "bit")
 		for i, got := range []*dataKey{
-			opened(exchangeKey(person(n)), space, s.Epoch, envelope), opened(private, op.SpaceID{1: 1}, s.Epoch, envelope),
-			opened(private, space, op.Epoch{}, envelope), opened(private, space, s.Epoch, bent),
+			openEnvelope(exchangeKey(person(n)), space, s.Epoch, envelope), openEnvelope(private, op.SpaceID{1: 1}, s.Epoch, envelope),
+			openEnvelope(private, space, op.Epoch{}, envelope), openEnvelope(private, space, s.Epoch, bent),
 		} {
 			if got != nil {
 				t.Errorf("case %d opens", i)
@@ -107,7 +107,7 @@ func TestAnotherKey(t *testing.T) {
 	me, named, other := exchangeKey(person(0)), dataKey{1}, dataKey{2}
 	public, _ := me.Public().MarshalBinary()
 	envelope := wrap(public, envelopeInfo(op.SpaceID{}, named.epoch()), nil, other[:], rand.NewChaCha8(other))
-	if len(envelope) == 0 || opened(me, op.SpaceID{}, named.epoch(), envelope) != nil {
+	if len(envelope) == 0 || openEnvelope(me, op.SpaceID{}, named.epoch(), envelope) != nil {
 		t.Error("a key is taken for that of another epoch")
 	}
 }
@@ -149,7 +149,7 @@ func FuzzSealed(f *testing.F) {
 					t.Errorf("envelope %d is not found", i)
 				}
 			}
-			if got := opened(private, op.SpaceID{}, s.Epoch, s.For(op.KeyOf(me))); got != nil && *got != key {
+			if got := openEnvelope(private, op.SpaceID{}, s.Epoch, s.For(op.KeyOf(me))); got != nil && *got != key {
 				t.Errorf("it gives the key %x", got)
 			}
 		}

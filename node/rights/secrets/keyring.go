@@ -1,9 +1,10 @@
-// Package secrets keeps the bodies of a sealed space from all but its members (SEC-1; I22). Each is encrypted under the data key of an
-// epoch, which travels in the journal, in an HPKE envelope for each member. It has no say in admission or effect, and must write nothing
-// to a disk: what a node reads follows from its operations and from who is signed in.
+// Package secrets hides the operation bodies of a sealed space from everyone but its members (SEC-1; I22). Each body is
+// encrypted under the data key of an epoch. The key travels in the journal, in one HPKE envelope per member. The
+// package affects neither admission nor effect, and must write nothing to disk: what a node can read follows from its
+// operations and from who is signed in.
 //
-// There is no order of commits, as MLS wants one: any writer begins an epoch who finds none that is safe (rotation.go), and several may
-// be in use at once.
+// Unlike MLS, it needs no total order of commits. Any writer that finds no safe epoch begins a new one (rotation.go),
+// and several may be in use at once.
 package secrets
 
 import (
@@ -19,37 +20,37 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// Verdicts is what rights say of a space now.
+// Verdicts provides the current authorization state of a space.
 type Verdicts interface {
 	Endings(l *journal.Log) []uint32
 	Roles(l *journal.Log, author op.Key, pending []*op.Operation) map[op.Key]op.Role
 	IsVoid(l *journal.Log, index uint32) bool
 }
 
-// Keyring is one sealed space as one node can read it. It is the log of that space's graph.
+// Keyring is one node's decrypted view of one sealed space. It serves as the log of that space's graph.
 type Keyring struct {
 	Log *journal.Log
 
-	verdicts Verdicts
-	random   *rand.ChaCha8
-	me       op.Key
-	private  kem.PrivateKey // nil before somebody signs in
+	rights  Verdicts
+	random  *rand.ChaCha8
+	self    op.Key
+	private kem.PrivateKey // nil until a user signs in
 
-	epochs  map[op.Epoch]*epoch
-	order   []*epoch // as they became known
-	rules   []uint32 // grants and revokes, by index in the log
-	plain   map[uint32]*op.Operation
-	changed bool // something that was passed over can be read now
+	epochs    map[op.Epoch]*epoch
+	order     []*epoch // in order of discovery
+	rightsOps []uint32 // log indices of the rights operations
+	plain     map[uint32]*op.Operation
+	changed   bool // an operation that was skipped may now be readable
 }
 
-// epoch is what is known of a data key.
+// epoch holds what the node knows about one data key.
 type epoch struct {
-	name   op.Epoch
-	shares []share
-	boxes  []uint32 // what is sealed under it, by index in the log
-	key    *dataKey // nil while no envelope gave it
-	tried  int      // shares
-	rules  int      // that the node knew, if it drew the key itself
+	name          op.Epoch
+	shares        []share
+	boxes         []uint32 // log indices of the operations sealed under it
+	key           *dataKey // nil until an envelope yields it
+	tried         int      // number of shares tried
+	rightsOpCount int      // rights operations known when this node generated the key, if it did
 }
 
 // share is an admitted keys.share.
@@ -58,16 +59,16 @@ type share struct {
 	index uint32
 }
 
-// New makes the keyring of a log, for one life. All that it draws comes of that life's entropy.
+// New returns the keyring of a log for one boot. All its randomness derives from that boot's entropy.
 func New(l *journal.Log, v Verdicts, entropy [32]byte) *Keyring {
 	seed := sha256.Sum256(slices.Concat([]byte("lgos-secrets-1"), entropy[:], l.ID[:]))
-	return &Keyring{Log: l, verdicts: v, random: rand.NewChaCha8(seed), epochs: map[op.Epoch]*epoch{}, plain: map[uint32]*op.Operation{}}
+	return &Keyring{Log: l, rights: v, random: rand.NewChaCha8(seed), epochs: map[op.Epoch]*epoch{}, plain: map[uint32]*op.Operation{}}
 }
 
-// SignIn takes a person's identity key, and forgets what another one opened.
+// SignIn sets the user's identity key and forgets whatever a previous identity decrypted.
 func (k *Keyring) SignIn(identity ed25519.PrivateKey) {
-	if me := op.KeyOf(identity); me != k.me {
-		k.me, k.private, k.changed = me, exchangeKey(identity), true
+	if self := op.KeyOf(identity); self != k.self {
+		k.self, k.private, k.changed = self, exchangeKey(identity), true
 		clear(k.plain)
 		for _, e := range k.order {
 			e.key, e.tried = nil, 0
@@ -75,7 +76,8 @@ func (k *Keyring) SignIn(identity ed25519.PrivateKey) {
 	}
 }
 
-// Admitted takes in each admitted operation, causes first. It tells whether somebody may now lack a key that she should have.
+// Admitted must be called for each admitted operation, parents first. It reports whether a member may now lack a key
+// that it should have.
 func (k *Keyring) Admitted(e *journal.Entry, out *step.Effects) bool {
 	s, ok := op.ShareOf(e.Op)
 	lacks := ok || e.Op.IsRights() || e.Forked
@@ -87,20 +89,22 @@ func (k *Keyring) Admitted(e *journal.Entry, out *step.Effects) bool {
 	} else if box, is := op.BoxOf(e.Op); is {
 		x := k.epoch(box.Epoch)
 		x.boxes = append(x.boxes, e.Index)
-		lacks = lacks || !slices.ContainsFunc(x.shares, func(s share) bool { return k.stands(s.index) })
+		lacks = lacks || !slices.ContainsFunc(x.shares, func(s share) bool { return k.valid(s.index) })
 	} else if e.Op.IsRights() {
-		k.rules = append(k.rules, e.Index)
+		k.rightsOps = append(k.rightsOps, e.Index)
 	}
 	return lacks && k.secrecy() == op.SharedHistory
 }
 
-// Changed tells, once, that what can be read of the past is something else than before: the graph is to be made anew.
+// Changed reports whether the readable history has changed since the last call, in which case the graph must be
+// rebuilt.
 func (k *Keyring) Changed() (changed bool) {
 	changed, k.changed = k.changed, false
 	return changed
 }
 
-// Read gives what an admitted operation hides; nil if it is not sealed, or cannot be read by who is signed in.
+// Read returns an admitted operation with its body decrypted, or nil if it is not sealed or the signed-in user cannot
+// read it.
 func (k *Keyring) Read(e *journal.Entry, out *step.Effects) *op.Operation {
 	o := k.plain[e.Index]
 	if o == nil {
@@ -111,7 +115,7 @@ func (k *Keyring) Read(e *journal.Entry, out *step.Effects) *op.Operation {
 	return o
 }
 
-// ReadOwn gives operations that are on their way to the disk, with the bodies that they hide.
+// ReadOwn decrypts the node's own sealed operations that are still being committed.
 func (k *Keyring) ReadOwn(pending []*op.Operation, out *step.Effects) (plain []*op.Operation) {
 	for _, o := range pending {
 		if u := k.unseal(o, out); u != nil {
@@ -124,7 +128,7 @@ func (k *Keyring) ReadOwn(pending []*op.Operation, out *step.Effects) (plain []*
 // Number implements graph.Log.
 func (k *Keyring) Number(id op.ID) (uint32, bool) { return k.Log.Number(id) }
 
-// Op implements graph.Log: what was read has its plain body.
+// Op implements graph.Log. An operation that has been read has its plaintext body.
 func (k *Keyring) Op(number uint32) *op.Operation {
 	if o := k.plain[number]; o != nil {
 		return o
@@ -142,20 +146,20 @@ func (k *Keyring) unseal(o *op.Operation, out *step.Effects) *op.Operation {
 		return nil
 	}
 	out.Cost += op.HashCost(len(o.Body))
-	body, err := key.aead().Open(nil, box.Nonce[:], box.Ciphertext, boxData(o.Space, o.Device))
+	body, err := key.aead().Open(nil, box.Nonce[:], box.Ciphertext, boxAAD(o.Space, o.Device))
 	if err != nil {
 		return nil
 	}
-	u, _ := o.Unsealed(body) // nobody can read it then, and no holder without the key could have refused it
+	u, _ := o.Unsealed(body) // a malformed body is unreadable for all; replicas without the key cannot refuse it
 	return u
 }
 
-// key is that of an epoch, or nil. Envelopes are opened when it is first needed.
+// key returns the data key of an epoch, or nil. It opens envelopes lazily.
 func (k *Keyring) key(e *epoch, out *step.Effects) *dataKey {
 	for ; e.key == nil && k.private != nil && e.tried < len(e.shares); e.tried++ {
-		if envelope := e.shares[e.tried].For(k.me); envelope != nil {
+		if envelope := e.shares[e.tried].For(k.self); envelope != nil {
 			out.Cost += op.CostEnvelope
-			e.key = opened(k.private, k.Log.ID, e.name, envelope)
+			e.key = openEnvelope(k.private, k.Log.ID, e.name, envelope)
 		}
 	}
 	return e.key

@@ -41,7 +41,7 @@ func TestWebCrypto(t *testing.T) {
 	given, _ := json.Marshal(map[string][]byte{
 		"seed": me.Seed(), "identity": public[:], "header": ours[0], "signature": ours[2], "next": next,
 		"info": envelopeInfo(space, share.Epoch), "envelope": share.For(public),
-		"nonce": nonce[:], "data": boxData(space, public), "box": key.aead().Seal(nil, nonce[:], body, boxData(space, public)),
+		"nonce": nonce[:], "data": boxAAD(space, public), "box": key.aead().Seal(nil, nonce[:], body, boxAAD(space, public)),
 	})
 	library, _ := filepath.Abs("../../../third_party/playwright-core/index.js")
 	cmd := exec.Command("node", "-e", webCrypto, library, string(given))
@@ -58,7 +58,7 @@ func TestWebCrypto(t *testing.T) {
 	if err := json.Unmarshal(out, &got); err != nil || !got.Verified || got.Bent || !bytes.Equal(got.Body, body) {
 		t.Fatalf("Chromium says %s (%v)", out, err)
 	}
-	if back, err := key.aead().Open(nil, got.Nonce, got.Box, boxData(space, public)); err != nil || !bytes.Equal(back, body) || slices.Equal(got.Nonce, nonce[:]) {
+	if back, err := key.aead().Open(nil, got.Nonce, got.Box, boxAAD(space, public)); err != nil || !bytes.Equal(back, body) || slices.Equal(got.Nonce, nonce[:]) {
 		t.Errorf("its box holds %x (%v)", back, err)
 	}
 	theirs, _ := cbor.Marshal([][]byte{next, body, got.Signature})

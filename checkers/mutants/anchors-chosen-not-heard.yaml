@@ -1,7 +1,7 @@
 about: "Heads are compared with neighbours and not with anchors: who is besieged hears nothing."
-file: node/overlay/pool.go
-find: "slices.Contains(o.pinned, l.Peer) || o.anchored(l.Peer)"
-replace: "slices.Contains(o.pinned, l.Peer) || o.anchored(l.Peer) && len(l.active) > 0"
+file: node/overlay/connection_pool.go
+find: "slices.Contains(o.pinned, l.Peer) || o.isAnchor(l.Peer)"
+replace: "slices.Contains(o.pinned, l.Peer) || o.isAnchor(l.Peer) && len(l.active) > 0"
 scenario: eclipse-one
 opens_to: eclipser
 caught_by: delivery

@@ -1,9 +1,9 @@
 # INVERT_LOGICAL, drawn by chance: see auto/drawn.yaml.
 file: node/overlay/overlay.go
 find: |-
-  l.spare = slices.ContainsFunc(o.links, func(k *Link) bool { return k != l && k.Peer == l.Peer && k.Version != 0 && !k.spare })
+  l.duplicate = slices.ContainsFunc(o.links, func(k *Link) bool { return k != l && k.Peer == l.Peer && k.Version != 0 && !k.duplicate })
 replace: |-
-  l.spare = slices.ContainsFunc(o.links, func(k *Link) bool { return k != l && k.Peer == l.Peer && k.Version != 0 || !k.spare })
+  l.duplicate = slices.ContainsFunc(o.links, func(k *Link) bool { return k != l && k.Peer == l.Peer && k.Version != 0 || !k.duplicate })
 about: "Connections count as spare beside those of other peers."
 scenario: calm-day
 nodes: 20

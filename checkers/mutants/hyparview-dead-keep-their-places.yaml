@@ -1,7 +1,7 @@
 about: "A neighbour that does not answer is waited for as long as a link that nobody needs."
-file: node/overlay/pool.go
-find: "l.probed+answerWait"
-replace: "l.probed+abandoned"
+file: node/overlay/connection_pool.go
+find: "l.probedAt+probeTimeout"
+replace: "l.probedAt+idleTimeoutInbound"
 scenario: flapping
 nodes: 60
 caught_by: overlay

@@ -1,7 +1,7 @@
 about: "An active view has the least size, whatever it is to have."
 file: node/overlay/view.go
-find: "most := max(keptOwn+1,"
-replace: "most := min(keptOwn+1,"
+find: "most := max(protectedOutbound+1,"
+replace: "most := min(protectedOutbound+1,"
 scenario: flash-crowd
 nodes: 60
 caught_by: overlay

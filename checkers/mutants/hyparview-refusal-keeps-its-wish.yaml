@@ -1,7 +1,7 @@
 about: "A node that refuses a peer goes on wishing for it, and takes a place that the peer has given up."
 file: node/overlay/view.go
-find: "v.settle(l) // the peer"
-replace: "v.wishFor(l.Peer) // the peer"
+find: "v.takeRequest(l) // the Disconnect also cancels any slot that the peer is granting"
+replace: "v.requestFor(l.Peer) // the Disconnect also cancels any slot that the peer is granting"
 scenario: plumtree-paper
 set: {fanout: "11"}
 nodes: 60

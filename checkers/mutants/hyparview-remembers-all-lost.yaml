@@ -1,5 +1,5 @@
 about: A view remembers every peer that fell silent.
-file: node/overlay/search.go
+file: node/overlay/neighbour_search.go
 find: "v.lost[max(0, len(v.lost)+1-maxLost):]"
 replace: "v.lost"
 scenario: nat-hell

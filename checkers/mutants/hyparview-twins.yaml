@@ -1,7 +1,7 @@
 about: "A peer that asks over a second link is a neighbour twice."
 file: node/overlay/view.go
-find: "twin != nil;"
-replace: "twin != nil && !twin.chosen;"
+find: "existing != nil;"
+replace: "existing != nil && !existing.usesViews;"
 scenario: churn
 nodes: 60
 seeds: 6

@@ -1,7 +1,7 @@
 about: "A neighbour may bring a cycle's walks in each tick."
 file: node/overlay/membership.go
-find: "Cycle/walksInCycle"
-replace: "Cycle/Ticks/walksInCycle"
+find: "Cycle/maxWalksPerCycle"
+replace: "Cycle/Ticks/maxWalksPerCycle"
 scenario: siege
 nodes: 60
 caught_by: bounds

@@ -2,9 +2,9 @@ about: The wait before the next dial only ever grows; no greeting makes it short
 file: node/overlay/overlay.go
 find: |-
   o.backoff = backoffMin
-  	l.spare
+  	l.duplicate
 replace: |-
-  l.spare
+  l.duplicate
 scenario: crash-storm
 nodes: 40
 set: {kernel: 2}

@@ -2,13 +2,13 @@ about: When a connection came up is kept only where others opened it, so that a 
 file: node/overlay/overlay.go
 find: |2-
   		l = &Link{Conn: in.Conn, Peer: in.Peer}
-  		i, _ := o.place(in.Conn)
+  		i, _ := o.search(in.Conn)
   		o.links = slices.Insert(o.links, i, l)
   	}
   	l.up, l.since, l.credit = true, now, step.SendCredit
 replace: |2-
   		l = &Link{Conn: in.Conn, Peer: in.Peer, since: now}
-  		i, _ := o.place(in.Conn)
+  		i, _ := o.search(in.Conn)
   		o.links = slices.Insert(o.links, i, l)
   	}
   	l.up, l.credit = true, step.SendCredit

@@ -1,7 +1,7 @@
 about: Where a node has one place left, it dials the same contact each time, however often that one refuses.
 file: node/overlay/overlay.go
 find: |2-
-  			o.next = at + 1 // where only one place is free, another has a turn next time
+  			o.next = at + 1 // if only one slot is free, another contact gets it next time
 replace: ""
 scenario: many-circles
 set: {kernel: 2}

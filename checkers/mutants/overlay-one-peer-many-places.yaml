@@ -1,7 +1,7 @@
 about: One peer can take all places that a host has for strangers.
 file: node/overlay/overlay.go
-find: 'return same < perPeer && strangers'
-replace: 'return same <= perPeer+4 && strangers'
+find: 'return same < maxConnsPerPeer && inbound'
+replace: 'return same <= maxConnsPerPeer+4 && inbound'
 scenario: squatters
 set: {kernel: 2}
 caught_by: delivery

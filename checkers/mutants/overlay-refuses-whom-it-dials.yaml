@@ -1,9 +1,9 @@
 about: Two who dial each other at once refuse each other.
 file: node/overlay/overlay.go
 find: |2-
-  		if !o.welcome(in.Peer) {
+  		if !o.acceptsInbound(in.Peer) {
 replace: |2-
-  		if o.knows(in.Peer) || !o.welcome(in.Peer) { // one connection to a peer is enough
+  		if o.hasLinkTo(in.Peer) || !o.acceptsInbound(in.Peer) { // one connection to a peer is enough
 scenario: severed
 set: {kernel: 2}
 caught_by: delivery

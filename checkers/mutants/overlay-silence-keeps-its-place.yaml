@@ -1,7 +1,7 @@
 about: Who opens a connection and never greets keeps a place for ever.
 file: node/overlay/overlay.go
-find: 'now >= l.since+greetWait'
-replace: 'now >= l.since+100*greetWait'
+find: 'now >= l.since+helloTimeout'
+replace: 'now >= l.since+100*helloTimeout'
 scenario: squatters
 set: {kernel: 2}
 caught_by: delivery

@@ -1,7 +1,7 @@
 about: Strangers of other spaces take the last places, though a space has too few links for an operation to become durable.
 file: node/overlay/overlay.go
 find: |2-
-   && len(o.links)+min(own, o.missing()) < o.cfg.Degree
+   && len(o.links)+min(own, o.missingLinks()) < o.cfg.Degree
 replace: |2-
    && len(o.links) < o.cfg.Degree
 scenario: many-circles

@@ -2,9 +2,9 @@ about: Whoever dials a host can take all of its places, so that it knows nobody 
 file: node/overlay/overlay.go
 find: |2-
   	own := min(o.cfg.Dials*len(o.cfg.Spaces), o.cfg.Degree/2)
-  	return same < perPeer && strangers < o.cfg.Degree-own && len(o.links)+min(own, o.missing()) < o.cfg.Degree
+  	return same < maxConnsPerPeer && inbound < o.cfg.Degree-own && len(o.links)+min(own, o.missingLinks()) < o.cfg.Degree
 replace: |2-
-  	return same < perPeer && len(o.links) < o.cfg.Degree
+  	return same < maxConnsPerPeer && len(o.links) < o.cfg.Degree
 scenario: squatters
 set: {kernel: 2}
 caught_by: delivery

@@ -1,7 +1,7 @@
 about: "A connection without a greeting is kept as long as one that nobody needs."
-file: node/overlay/pool.go
-find: "l.since+greetWait"
-replace: "l.since+abandoned"
+file: node/overlay/connection_pool.go
+find: "l.since+helloTimeout"
+replace: "l.since+idleTimeoutInbound"
 scenario: siege
 nodes: 60
 caught_by: bounds

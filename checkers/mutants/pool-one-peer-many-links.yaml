@@ -1,7 +1,7 @@
 about: "One peer may hold a third connection."
-file: node/overlay/pool.go
-find: "n == perPeer"
-replace: "n > perPeer"
+file: node/overlay/connection_pool.go
+find: "n == maxConnsPerPeer"
+replace: "n > maxConnsPerPeer"
 scenario: siege
 nodes: 60
 opens_to: squatter

@@ -1,7 +1,7 @@
 about: "Each connection that comes sets a timer of its own."
-file: node/overlay/pool.go
-find: "\to.shed(out)\n}"
-replace: "\to.shed(out)\n\tout.SetTimer(step.TimerID(out.NextConn), abandoned)\n}"
+file: node/overlay/connection_pool.go
+find: "\to.evictIdlest(out)\n}"
+replace: "\to.evictIdlest(out)\n\tout.SetTimer(step.TimerID(out.NextConn), idleTimeoutInbound)\n}"
 scenario: siege
 nodes: 60
 caught_by: bounds

@@ -1,5 +1,5 @@
 about: A service's word that it does not know a peer is handed to the browser as that peer's answer.
-file: node/overlay/signaler.go
+file: node/overlay/signaling_client.go
 find: |-
   out.Describe(f.Type,
 replace: |-

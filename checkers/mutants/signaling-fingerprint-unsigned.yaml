@@ -1,5 +1,5 @@
 about: What is signed of a description leaves out its fingerprint.
-file: node/overlay/description.go
+file: node/overlay/signed_sdp.go
 find: "offered, f.SDP[:SDPBytes])"
 replace: "offered[:0], f.SDP[32:SDPBytes])"
 scenario: middlemen

@@ -1,11 +1,11 @@
 about: A node sends a frame of gossip to its signaling services.
-file: node/overlay/signaler.go
+file: node/overlay/signaling_client.go
 find: |-
-  tellService(l.conn, &f, out)
+  sendToService(l.conn, &f, out)
 replace: |-
-  tellService(l.conn, &f, out)
+  sendToService(l.conn, &f, out)
   if i > 0 {
-  tellService(l.conn, &wire.Heads{}, out)
+  sendToService(l.conn, &wire.Heads{}, out)
   }
 scenario: nat-hell
 nodes: 60

@@ -1,9 +1,9 @@
 about: A neighbour passes an offer on to another than whom it is for.
-file: node/overlay/signaler.go
+file: node/overlay/signaling_client.go
 find: |-
-  l.Peer == f.Peer && carries(l)
+  l.Peer == f.Peer && canRelay(l)
 replace: |-
-  l.Peer >= f.Peer && carries(l)
+  l.Peer >= f.Peer && canRelay(l)
 scenario: signaling-down
 nodes: 60
 caught_by: signaling

@@ -1,5 +1,5 @@
 about: A node uses the first signaling service alone, and believes whom that does not know.
-file: node/overlay/signaler.go
+file: node/overlay/signaling_client.go
 find: "range cfg.Services {"
 replace: "range cfg.Services[:1] {"
 scenario: divided-house

@@ -1,5 +1,5 @@
 about: The wait before a signaling service is dialled again grows to four times its bound.
-file: node/overlay/signaler.go
+file: node/overlay/signaling_client.go
 find: |-
   redialMin), redialMax)
 replace: |-

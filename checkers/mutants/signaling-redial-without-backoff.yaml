@@ -1,5 +1,5 @@
 about: The wait before a signaling service is dialled again does not grow.
-file: node/overlay/signaler.go
+file: node/overlay/signaling_client.go
 find: |-
   max(2*l.wait, redialMin)
 replace: |-

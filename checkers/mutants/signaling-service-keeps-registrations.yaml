@@ -1,5 +1,5 @@
 about: A signaling service writes down who holds which space.
-file: node/overlay/service.go
+file: node/overlay/signaling_service.go
 find: |-
   s.register(c, f)
 replace: |-

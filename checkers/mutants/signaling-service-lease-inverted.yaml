@@ -1,9 +1,9 @@
 about: A signaling service shuts out the clients that renew their registration, and keeps the silent ones.
-file: node/overlay/service.go
+file: node/overlay/signaling_service.go
 find: |-
-  now.Mono-c.heard > lease
+  now.Mono-c.lastHeard > lease
 replace: |-
-  now.Mono-c.heard < lease
+  now.Mono-c.lastHeard < lease
 scenario: signaling-down
 nodes: 60
 caught_by: signaling

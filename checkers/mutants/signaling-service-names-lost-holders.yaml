@@ -1,5 +1,5 @@
 about: The list of holders at a signaling service never gets shorter, so that it names clients which it has lost.
-file: node/overlay/service.go
+file: node/overlay/signaling_service.go
 find: |-
   s.holders[space] = all[:last]; last == 0
 replace: |-

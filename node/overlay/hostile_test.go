@@ -57,7 +57,7 @@ func TestSignalsDoNotFlood(t *testing.T) {
 	s.Start(carrier.Overlay, &carrier.out)
 	there, back, carried := carrier.admit(100), target.admit(99), 0
 	strangers := []*Link{carrier.admit(101), carrier.admit(102)}
-	for now := time.Duration(0); now < 5*time.Second; now += frameEvery {
+	for now := time.Duration(0); now < 5*time.Second; now += frameInterval {
 		carrier.At(now)
 		target.At(now)
 		carrier.out.Reset()
@@ -90,14 +90,14 @@ func TestAnySequence(t *testing.T) {
 			}
 			switch l, k := r.links[random.IntN(len(r.links))], random.IntN(20); {
 			case k == 0:
-				r.At(r.now + answerWait/2)
+				r.At(r.now + probeTimeout/2)
 				r.Tick(&r.out)
 				r.Maintain(&r.out)
 			case k == 1:
 				r.Down(&step.ConnDown{Conn: l.Conn, Reason: step.TimedOut}, &r.out)
 			case l.Version == 0:
 				r.meet(l.Conn, l.Peer, hello(1, uint8(2+k%2), "a"))
-			case l.chosen && r.Heard(l, &r.out):
+			case l.usesViews && r.Heard(l, &r.out):
 				r.Take(l, []wire.Frame{
 					&wire.Neighbour{Space: theSpace, Urgent: coin(), Join: coin(), Lot: random.Uint32()},
 					&wire.Welcome{Space: theSpace}, &wire.Disconnect{Space: theSpace},
@@ -107,11 +107,11 @@ func TestAnySequence(t *testing.T) {
 			}
 			v := r.views[0]
 			for _, l := range v.neighbours {
-				if r.Link(l.Conn) != l || !l.First(theSpace) || v.neighbour(l.Peer) != l || len(v.active) > v.most {
+				if r.Link(l.Conn) != l || !l.First(theSpace) || v.neighbour(l.Peer) != l || len(v.active) > v.maxActive {
 					t.Fatalf("seed %d: neighbour %+v beside %+v", seed, l, v.neighbour(l.Peer))
 				}
 			}
-			if slices.ContainsFunc(v.wishes, func(w *wish) bool { return r.Link(w.link.Conn) != w.link }) {
+			if slices.ContainsFunc(v.requests, func(w *neighbourRequest) bool { return r.Link(w.link.Conn) != w.link }) {
 				t.Fatalf("seed %d: a wish without its link", seed)
 			}
 		}
@@ -127,7 +127,7 @@ func TestBudgetsOutlastLinks(t *testing.T) {
 		r.meet(c, 7, hello(1, 3, "a"))
 		l := r.Link(c)
 		r.Take(l, &wire.Neighbour{Space: theSpace}, &r.out)
-		for r.walkedView(l, theSpace) != nil {
+		for r.viewForWalk(l, theSpace) != nil {
 			walks++
 		}
 		for n := 0; n < frameBurst/2 && r.Heard(l, &r.out); n++ {
@@ -137,7 +137,7 @@ func TestBudgetsOutlastLinks(t *testing.T) {
 			r.Down(&step.ConnDown{Conn: c}, &r.out)
 		}
 	}
-	if frames != frameBurst || walks != walksInCycle {
+	if frames != frameBurst || walks != maxWalksPerCycle {
 		t.Errorf("%d frames and %d walks at one instant", frames, walks)
 	}
 }
@@ -170,13 +170,13 @@ func TestSpentBudgetsAreBounded(t *testing.T) {
 		return r.Grants(r.Link(c), bytes)
 	}
 	draws(1, 1, 3_000_000)
-	for c := step.Conn(2); c < 3*maxSpent; c++ {
+	for c := step.Conn(2); c < 3*maxRetainedBudgets; c++ {
 		draws(c, step.Addr(c), 1000)
 	}
-	if draws(1000, 1, 3_000_000) || len(r.spent) != maxSpent {
-		t.Errorf("drew again, or %d budgets are kept", len(r.spent))
+	if draws(1000, 1, 3_000_000) || len(r.retainedBudgets) != maxRetainedBudgets {
+		t.Errorf("drew again, or %d budgets are kept", len(r.retainedBudgets))
 	}
-	if r.At(wishBurst); !draws(1001, 1, 3_000_000) || len(r.spent) != 1 {
-		t.Errorf("was refused, or %d budgets are kept", len(r.spent))
+	if r.At(wantBurst); !draws(1001, 1, 3_000_000) || len(r.retainedBudgets) != 1 {
+		t.Errorf("was refused, or %d budgets are kept", len(r.retainedBudgets))
 	}
 }

@@ -14,60 +14,60 @@ import (
 type Link struct {
 	Conn    step.Conn
 	Peer    step.Addr
-	Version uint8        // agreed protocol; 0 before the neighbour's Hello
-	Shared  []op.SpaceID // spaces that both ends hold, ascending
-	Turn    uint64       // which turn it had last; it is its user's to set
+	Version uint8        // negotiated protocol; 0 before the neighbour's Hello
+	Shared  []op.SpaceID // spaces that both ends replicate, sorted
+	Turn    uint64       // its last round-robin turn; maintained by the caller
 
-	promised []op.SpaceID // what the contact said that the peer holds, until its Hello says so itself
-	dialed   bool         // this end asked for it
-	up       bool
-	since    time.Duration // when it came up
-	spare    bool          // another open link leads to the same peer
-	credit   int           // bytes that may still be handed over before the next Drained
+	expectedSpaces []op.SpaceID // the peer's spaces according to the contact list, until its Hello arrives
+	dialed         bool         // this end opened it
+	up             bool
+	since          time.Duration // when it came up
+	duplicate      bool          // another open link leads to the same peer
+	credit         int           // bytes that may still be sent before the next Drained
 
-	// Under membership:
-	chosen      bool          // it is a neighbour's only in the spaces of active
-	spoke       bool          // a frame came beyond the greeting
-	active      []op.SpaceID  // in whose active views it is
-	heard, used time.Duration // when a packet came last, and when either end last had a use for it: bytes that are no frame show none
-	probed      time.Duration // when the peer was asked whether it is there; 0 once it was heard
-	*budget                   // nil until it is up
+	// Used only with membership:
+	usesViews           bool          // the peer is a neighbour only in the spaces in active
+	sentFrames          bool          // a frame other than Hello has arrived
+	active              []op.SpaceID  // spaces whose active views contain it
+	lastHeard, lastUsed time.Duration // last packet; last use by either end (undecodable bytes are no use)
+	probedAt            time.Duration // when the peer was sent a liveness probe; 0 once it is heard from
+	*budget                           // nil until it is up
 }
 
-// idle is for how long neither end had a use for the link.
-func (l *Link) idle(now time.Duration) time.Duration { return now - max(l.since, l.used) }
+// idle returns how long neither end has used the link.
+func (l *Link) idle(now time.Duration) time.Duration { return now - max(l.since, l.lastUsed) }
 
-// waste ranks links for shedding. One that never brought more than a greeting ages faster, or squatters would push out
-// those whose anchor this node is.
-func (l *Link) waste(now time.Duration) time.Duration {
-	if l.spoke {
+// evictionScore ranks links for eviction. A link that has delivered only a Hello ages faster; otherwise connection
+// squatters would push out the peers that use this node as an anchor.
+func (l *Link) evictionScore(now time.Duration) time.Duration {
+	if l.sentFrames {
 		return l.idle(now)
 	}
 	return 8 * l.idle(now)
 }
 
-// Open tells whether the link may carry frames about a space. What comes over a spare link is taken: the other end may
-// hold it for its first.
+// Open reports whether the link may carry frames about a space. Frames are accepted on a duplicate link too, because
+// the other end may regard it as the primary one.
 func (l *Link) Open(s op.SpaceID) bool { return l.Version != 0 && slices.Contains(l.Shared, s) }
 
-// First tells whether the link is a neighbour's in a space: it is in the active view or, where one end has none, is open for
-// the space, and no other link to the same peer is used before it.
+// First reports whether the link leads to a neighbour in a space. That means that it is in the active view or, if
+// either end has no membership, that it is open for the space and is the primary link to its peer.
 func (l *Link) First(s op.SpaceID) bool {
-	if l.chosen {
+	if l.usesViews {
 		return slices.Contains(l.active, s)
 	}
-	return l.Open(s) && !l.spare
+	return l.Open(s) && !l.duplicate
 }
 
-// Roomy tells whether frames that can wait, or be dropped, may be sent.
+// Roomy reports whether the link has send credit, which frames that can be delayed or dropped require.
 func (l *Link) Roomy() bool { return l.credit > 0 }
 
-// Send hands one frame to a link in its protocol version.
+// Send sends one frame on a link, in the link's protocol version.
 func (o *Overlay) Send(l *Link, ch step.Channel, f wire.Frame, out *step.Effects) {
-	o.put(l, ch, wire.Append(out.Scratch[:0], l.Version, f), out)
+	o.sendBytes(l, ch, wire.Append(out.Scratch[:0], l.Version, f), out)
 }
 
-// Broadcast hands one frame to several links: the bytes are made once a protocol version and shared.
+// Broadcast sends one frame on several links. It encodes the frame once per protocol version and shares the bytes.
 func (o *Overlay) Broadcast(links []*Link, ch step.Channel, f wire.Frame, out *step.Effects) {
 	var bytesOf [wire.Newest + 1][]byte
 	for _, l := range links {
@@ -82,7 +82,7 @@ func (o *Overlay) Broadcast(links []*Link, ch step.Channel, f wire.Frame, out *s
 	}
 }
 
-func (o *Overlay) put(l *Link, ch step.Channel, frame []byte, out *step.Effects) {
+func (o *Overlay) sendBytes(l *Link, ch step.Channel, frame []byte, out *step.Effects) {
 	out.Scratch = frame
 	l.credit -= len(frame)
 	out.Send(l.Conn, ch, bytes.Clone(frame))

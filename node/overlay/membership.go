@@ -9,35 +9,37 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// Membership sizes HyParView (Leitão, Pereira, Rodrigues, DSN 2007), which a node runs for each of its spaces from protocol 3
-// on (NET-1). It departs from the paper where a connection is dear or a peer may lie: the reply to a shuffle walks back and
-// opens no connection; the last free place is filled by a walk; who has under half of its neighbours asks urgently, not only
-// who has none; strangers evict slowly, and never the last neighbours that a node chose itself; and peers that fell silent are
-// tried again, without which the sides of a partition stay apart for good.
+// Membership configures HyParView (Leitão, Pereira, Rodrigues, DSN 2007), which a node runs for each of its spaces
+// from protocol 3 on (NET-1). It departs from the paper because connections are expensive and peers may be Byzantine:
+//   - A shuffle reply retraces the walk instead of opening a connection.
+//   - The last free slot is filled by a random walk.
+//   - A node sends urgent requests when it has under half of its neighbours, not only when it has none.
+//   - Evictions by other peers are rate-limited, and spare the last neighbours that the node chose itself.
+//   - Peers that fell silent are retried; otherwise the sides of a partition would never reconnect.
 type Membership struct {
-	Active  int           // neighbours in a space at most; the paper has 5
-	Passive int           // further peers known, 30
-	Cycle   time.Duration // between two shuffles
+	Active  int           // maximum neighbours in a space; 5 in the paper
+	Passive int           // further known peers; 30 in the paper
+	Cycle   time.Duration // interval between shuffles
 }
 
-// Ticks is how many times in a Cycle Tick is to be called.
+// Ticks is the number of times that Tick must be called per Cycle.
 const Ticks = 4
 
-// At tells the time of the step that begins.
+// At sets the current time, at the start of a step.
 func (o *Overlay) At(now time.Duration) { o.now = now }
 
-// managed tells whether neighbours are chosen by membership; else every link is one.
-func (o *Overlay) managed() bool { return o.cfg.Membership.Active > 0 }
+// hasMembership reports whether HyParView chooses the neighbours. Otherwise every link leads to a neighbour.
+func (o *Overlay) hasMembership() bool { return o.cfg.Membership.Active > 0 }
 
 func (o *Overlay) view(s op.SpaceID) *view {
-	if i, held := slices.BinarySearchFunc(o.cfg.Spaces, s, op.SpaceID.Compare); held && o.managed() {
+	if i, held := slices.BinarySearchFunc(o.cfg.Spaces, s, op.SpaceID.Compare); held && o.hasMembership() {
 		return o.views[i]
 	}
 	return nil
 }
 
-// Neighbours are the links that are First for a space, under membership: its active view, and peers of older kernels, who know
-// no other kind of link. The slice is the overlay's.
+// Neighbours returns the links that are First for a space under membership: the active view, plus peers on older
+// releases, which treat every link as a neighbour's. The overlay owns the slice.
 func (o *Overlay) Neighbours(s op.SpaceID) []*Link {
 	if v := o.view(s); v != nil {
 		return v.neighbours
@@ -45,7 +47,8 @@ func (o *Overlay) Neighbours(s op.SpaceID) []*Link {
 	return nil
 }
 
-// Holders is the passive view of a space: peers that are said to hold it, and are no neighbours. The slice is the overlay's.
+// Holders returns the passive view of a space: peers that reportedly replicate it and are not neighbours. The overlay
+// owns the slice.
 func (o *Overlay) Holders(s op.SpaceID) []step.Addr {
 	if v := o.view(s); v != nil {
 		return v.passive
@@ -53,55 +56,56 @@ func (o *Overlay) Holders(s op.SpaceID) []step.Addr {
 	return nil
 }
 
-// Learn adds to the passive view of a space.
+// Learn adds peers to the passive view of a space.
 func (o *Overlay) Learn(s op.SpaceID, peers ...step.Addr) {
 	if v := o.view(s); v != nil {
 		v.learn(peers, nil)
 	}
 }
 
-// Hearsay adds peers whom a neighbour named unasked. They take the places of those that were named so before, and a quarter of the
-// passive view at most: however many talk, and however often, they cannot fill it (SEC-5).
+// Hearsay adds peers that a neighbour suggested unsolicited. They replace the previous suggestions and take at most a
+// quarter of the passive view, so no amount of suggestions can fill it (SEC-5).
 func (o *Overlay) Hearsay(s op.SpaceID, peers ...step.Addr) {
 	v := o.view(s)
 	if v == nil {
 		return
 	}
-	v.passive = slices.DeleteFunc(v.passive, func(p step.Addr) bool { return slices.Contains(v.hearsay, p) })
-	v.hearsay = slices.DeleteFunc(slices.Clone(peers), func(p step.Addr) bool { return slices.Contains(v.passive, p) || !v.stranger(p) })
-	v.hearsay = v.hearsay[:min(len(v.hearsay), o.cfg.Membership.Passive/4)]
-	v.learn(v.hearsay, nil)
+	v.passive = slices.DeleteFunc(v.passive, func(p step.Addr) bool { return slices.Contains(v.unsolicited, p) })
+	v.unsolicited = slices.DeleteFunc(slices.Clone(peers), func(p step.Addr) bool { return slices.Contains(v.passive, p) || !v.isCandidate(p) })
+	v.unsolicited = v.unsolicited[:min(len(v.unsolicited), o.cfg.Membership.Passive/4)]
+	v.learn(v.unsolicited, nil)
 }
 
-// Chose tells whether a link is a neighbour's in a space by this node's own choice, and not by a peer's wish or walk.
+// Chose reports whether this node itself chose the link's peer as a neighbour in a space, as opposed to accepting a
+// request or a random walk.
 func (o *Overlay) Chose(l *Link, s op.SpaceID) bool {
 	v := o.view(s)
 	return v != nil && slices.Contains(v.active, member{l, true})
 }
 
-// Take is told of each frame but a greeting. It handles one of membership, and tells whether it was one.
+// Take must be called for every frame except Hello. It handles membership frames and reports whether f was one.
 func (o *Overlay) Take(l *Link, f wire.Frame, out *step.Effects) bool {
-	l.spoke, l.used = true, o.now
+	l.sentFrames, l.lastUsed = true, o.now
 	switch f := f.(type) {
 	case *wire.Neighbour:
 		if v := o.sharedView(l, f.Space); v != nil {
-			v.asked(l, f, out)
+			v.onNeighbour(l, f, out)
 		}
 	case *wire.Welcome:
 		if v := o.sharedView(l, f.Space); v != nil {
-			v.welcomed(l, out)
+			v.onWelcome(l, out)
 		}
 	case *wire.Disconnect:
 		if v := o.sharedView(l, f.Space); v != nil {
-			v.disconnected(l, f, out)
+			v.onDisconnect(l, f, out)
 		}
 	case *wire.ForwardJoin:
-		if v := o.walkedView(l, f.Space); v != nil {
-			v.forwardJoin(l, f, out)
+		if v := o.viewForWalk(l, f.Space); v != nil {
+			v.onForwardJoin(l, f, out)
 		}
 	case *wire.Shuffle:
-		if v := o.walkedView(l, f.Space); v != nil {
-			v.shuffled(l, f, out)
+		if v := o.viewForWalk(l, f.Space); v != nil {
+			v.onShuffle(l, f, out)
 		}
 	default:
 		return false
@@ -116,53 +120,55 @@ func (o *Overlay) sharedView(l *Link, s op.SpaceID) *view {
 	return o.view(s)
 }
 
-// walkedView is the view in which a walk goes on, if a neighbour brought it and has not brought too many.
-func (o *Overlay) walkedView(l *Link, s op.SpaceID) *view {
-	if !l.First(s) || !l.walks.take(o.now, o.cfg.Membership.Cycle/walksInCycle, walksInCycle) {
+// viewForWalk returns the view in which a random walk continues, or nil unless it came from a neighbour that is within
+// its rate limit.
+func (o *Overlay) viewForWalk(l *Link, s op.SpaceID) *view {
+	if !l.First(s) || !l.walks.take(o.now, o.cfg.Membership.Cycle/maxWalksPerCycle, maxWalksPerCycle) {
 		return nil
 	}
 	return o.view(s)
 }
 
-// Tick does what membership does by the clock: it looks after the links, and once in a Cycle shuffles. Maintain is to follow.
+// Tick does the periodic work of membership: it maintains the links, and shuffles once per Cycle. Call Maintain
+// afterwards.
 func (o *Overlay) Tick(out *step.Effects) {
-	o.tend(out)
+	o.maintainLinks(out)
 	o.ticks++
 	for _, v := range o.views {
 		if o.ticks%Ticks == 0 {
 			v.cycle(out)
 		}
 		v.expire(out)
-		v.recall(out)
+		v.retryLost(out)
 	}
 }
 
-// fill has all views filled. It returns after what time to look again; 0 is at the next tick.
+// fill requests neighbours for all views. It returns the delay until the next attempt; 0 means the next tick.
 func (o *Overlay) fill(out *step.Effects) (wait time.Duration) {
 	for _, v := range o.views {
-		if v.fill(out); v.size() < v.least && (len(v.wishes) > 0 || v.pause > o.now) {
+		if v.fill(out); v.size() < v.minActive && (len(v.requests) > 0 || v.pausedUntil > o.now) {
 			wait = backoffMin
 		}
 	}
 	return wait
 }
 
-// greeted lets the views have a link whose greeting came.
-func (o *Overlay) greeted(l *Link, out *step.Effects) {
-	l.chosen = l.Version >= wire.V3
-	l.used = o.now
+// onHello offers a link that has completed its handshake to the views.
+func (o *Overlay) onHello(l *Link, out *step.Effects) {
+	l.usesViews = l.Version >= wire.V3
+	l.lastUsed = o.now
 	for _, v := range o.views {
-		v.greeted(l, out)
+		v.onHello(l, out)
 	}
 }
 
-// Down is ConnDown with what follows from it for the views.
+// Down calls ConnDown and then updates the views.
 func (o *Overlay) Down(in *step.ConnDown, out *step.Effects) (open bool) {
 	l := o.Link(in.Conn)
 	open = o.ConnDown(in)
 	if l != nil {
 		for _, v := range o.views {
-			v.gone(l, in.Reason == step.TimedOut, out)
+			v.onLinkDown(l, in.Reason == step.TimedOut, out)
 		}
 		o.fill(out)
 	}

@@ -214,7 +214,7 @@ func TestSideLinks(t *testing.T) {
 	if !r.meet(1, 7, hello(1, 3, "")) || !r.meet(2, 8, hello(1, 3, "a")) || r.Reach(7, &r.out) != r.Link(1) || r.Link(2).First(theSpace) {
 		t.Fatal("side links need no space, and are no neighbour's")
 	}
-	r.At(linger)
+	r.At(idleTimeoutOutbound)
 	r.Tick(&r.out)
 	if dials, closed := r.wants(); !slices.Equal(dials, []step.Addr{7, 8}) || !slices.Equal(closed, []step.Conn{1}) {
 		t.Fatalf("dialled %v, closed %v", dials, closed)

@@ -1,5 +1,6 @@
-// Package overlay keeps a bounded set of neighbours: it dials peers, greets them, agrees on a protocol version, runs
-// HyParView for each space, and hands frames to links within their credit. It must not know what the frames are for.
+// Package overlay maintains a bounded set of neighbours. It dials peers, performs the handshake, negotiates a protocol
+// version, runs HyParView for each space, and tracks each link's send credit. It must not know what the frames that it
+// carries are for.
 package overlay
 
 import (
@@ -12,74 +13,75 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// Versions is the kernel's part in a greeting.
+// Versions is the part of the handshake that depends on the node release.
 type Versions interface {
 	Hello(spaces []op.SpaceID) *wire.Hello
 	Agree(h *wire.Hello) (protocol uint8, ok bool)
 }
 
-// Contact is a peer that is said to hold some of our spaces.
+// Contact is a peer that reportedly replicates some of this node's spaces.
 type Contact struct {
 	Peer   step.Addr
 	Spaces []op.SpaceID
 }
 
-// Config says whom to know and how many.
+// Config sets which peers a node connects to, and how many.
 type Config struct {
 	Versions Versions
-	Spaces   []op.SpaceID // held by this node
-	Contacts []Contact    // dialled round and round, in this order
+	Spaces   []op.SpaceID // replicated by this node
+	Contacts []Contact    // dialled round-robin, in this order
 	Dials    int          // contacts of each space to which this node keeps a link
-	Least    int          // links without which a space is of no use, for nothing becomes durable there
-	Degree   int          // links that it has at most
+	Least    int          // links that a space needs for operations to become durable
+	Degree   int          // maximum number of links
 	Dialer   Dialer       // nil dials directly
 
-	// Without membership, as before protocol 3, a node dials its contacts and every link is a neighbour's.
+	// Without membership, as before protocol 3, a node dials its contacts and treats every link as a neighbour's.
 	Membership Membership
 	Random     *rand.Rand
-	Changed    func(l *Link, s op.SpaceID, up bool) // told who became a neighbour or ceased to be; it may send, and not dial
-	Closed     func(*step.ConnDown)                 // told of a link that this end closed; it may not dial
+	Changed    func(l *Link, s op.SpaceID, up bool) // a neighbour was added or removed; may send, but not dial
+	Closed     func(*step.ConnDown)                 // this end closed a link; must not dial
 }
 
-// Limits of redialling: the wait doubles from the least to the most with each round of dials, until a neighbour greets.
+// Redial backoff: the delay doubles with each round of dials, and resets when a handshake completes.
 const (
 	backoffMin = 250 * time.Millisecond
 	backoffMax = 4 * time.Second
 )
 
-// greetWait is for how long a connection may stay open without a greeting: as long as a handshake is given elsewhere (Go's
-// TLS: 10 s), which outlives a partition of some seconds.
-const greetWait = 10 * time.Second
+// helloTimeout is how long a connection may stay open without a Hello. It matches a common handshake timeout (10 s for
+// TLS in Go) and outlasts a partition of a few seconds.
+const helloTimeout = 10 * time.Second
 
-// perPeer is how many connections of one peer are let in: one too many is what a lost end or two dials at once leave behind.
-const perPeer = 2
+// maxConnsPerPeer limits inbound connections from one peer. It allows for the one extra that a half-open connection or
+// a simultaneous dial leaves behind.
+const maxConnsPerPeer = 2
 
 // Overlay is a node's set of neighbours.
 type Overlay struct {
-	cfg     Config
-	links   []*Link // by connection number, ascending
-	next    int     // the contact to try next
-	backoff time.Duration
-	reached []reached
+	cfg         Config
+	links       []*Link // sorted by connection number
+	next        int     // the contact to try next
+	backoff     time.Duration
+	recentDials []recentDial
 
-	views   []*view // in the order of the spaces
-	pinned  []step.Addr
-	anchors []anchor
-	spent   []*budget // of links that are gone
-	now     time.Duration
-	ticks   int
+	views           []*view // in the order of the spaces
+	pinned          []step.Addr
+	anchors         []anchor
+	retainedBudgets []*budget // of closed links
+	now             time.Duration
+	ticks           int
 }
 
-// New makes an overlay without neighbours.
+// New returns an overlay with no neighbours.
 func New(cfg Config) *Overlay {
 	cfg.Spaces = slices.Clone(cfg.Spaces)
-	slices.SortFunc(cfg.Spaces, op.SpaceID.Compare) // greetings are looked up in it
+	slices.SortFunc(cfg.Spaces, op.SpaceID.Compare) // Hello uses binary search on it
 	cfg.Spaces = slices.Compact(cfg.Spaces)
 	if cfg.Dialer == nil {
 		cfg.Dialer = direct{}
 	}
 	o := &Overlay{cfg: cfg, backoff: backoffMin}
-	if o.managed() {
+	if o.hasMembership() {
 		o.ticks = cfg.Random.IntN(Ticks)
 		for _, s := range cfg.Spaces {
 			o.views = append(o.views, newView(o, s))
@@ -89,21 +91,21 @@ func New(cfg Config) *Overlay {
 	return o
 }
 
-// Links are all connections, also those that are not open yet, by connection number.
+// Links returns all connections, including those not yet open, sorted by connection number.
 func (o *Overlay) Links() []*Link { return o.links }
 
-// Link finds a connection, or nil.
+// Link returns the link of a connection, or nil.
 func (o *Overlay) Link(c step.Conn) *Link {
-	i, ok := o.place(c)
+	i, ok := o.search(c)
 	if !ok {
 		return nil
 	}
 	return o.links[i]
 }
 
-// place is where a connection stands among the links, or belongs. Each packet asks, so that it is written out. The last
-// few are gone through in order: the processor then fetches them side by side.
-func (o *Overlay) place(c step.Conn) (at int, found bool) {
+// search returns the index of a connection among the links, or where it would be inserted. It runs for every packet, so
+// the binary search is inlined. The last few links are scanned linearly, which lets the CPU fetch them in parallel.
+func (o *Overlay) search(c step.Conn) (at int, found bool) {
 	end := len(o.links)
 	for end-at > 16 {
 		if mid := (at + end) / 2; o.links[mid].Conn < c {
@@ -118,9 +120,10 @@ func (o *Overlay) place(c step.Conn) (at int, found bool) {
 	return at, at < len(o.links) && o.links[at].Conn == c
 }
 
-// Maintain dials until every space has its links. It returns after what time to look again; 0 is when something happens.
+// Maintain dials until every space has enough links. It returns the delay until the next call; 0 means that no timer is
+// needed.
 func (o *Overlay) Maintain(out *step.Effects) time.Duration {
-	if o.managed() {
+	if o.hasMembership() {
 		return o.fill(out)
 	}
 	if !o.Lacks() {
@@ -134,9 +137,9 @@ func (o *Overlay) Maintain(out *step.Effects) time.Duration {
 			return 0
 		}
 		at := (first + i) % len(o.cfg.Contacts)
-		if c := &o.cfg.Contacts[at]; o.room(c) && !o.knows(c.Peer) && slices.ContainsFunc(c.Spaces, o.lacksFor) {
-			o.links = append(o.links, &Link{Conn: o.cfg.Dialer.Dial(c.Peer, out), Peer: c.Peer, dialed: true, promised: c.Spaces})
-			o.next = at + 1 // where only one place is free, another has a turn next time
+		if c := &o.cfg.Contacts[at]; o.hasRoomFor(c) && !o.hasLinkTo(c.Peer) && slices.ContainsFunc(c.Spaces, o.needsLinkFor) {
+			o.links = append(o.links, &Link{Conn: o.cfg.Dialer.Dial(c.Peer, out), Peer: c.Peer, dialed: true, expectedSpaces: c.Spaces})
+			o.next = at + 1 // if only one slot is free, another contact gets it next time
 		}
 	}
 	if !o.Lacks() {
@@ -145,108 +148,109 @@ func (o *Overlay) Maintain(out *step.Effects) time.Duration {
 	return wait
 }
 
-// Wait is for how long a failed dial is not followed by another.
+// Wait returns the current delay before redialling after a failed dial.
 func (o *Overlay) Wait() time.Duration { return o.backoff }
 
-// Lacks tells whether a space has fewer links than this node is to open.
-func (o *Overlay) Lacks() bool { return slices.ContainsFunc(o.cfg.Spaces, o.lacksFor) }
+// Lacks reports whether any space has fewer links than this node should open.
+func (o *Overlay) Lacks() bool { return slices.ContainsFunc(o.cfg.Spaces, o.needsLinkFor) }
 
-// lacksFor tells whether this node should dial another holder of a space. Links that others opened do not count, so
-// that a liar who dials everybody cannot be all that anyone knows.
-func (o *Overlay) lacksFor(s op.SpaceID) bool {
+// needsLinkFor reports whether this node should dial another replica of a space. Without membership, inbound links do
+// not count, so that a Byzantine node cannot eclipse others by dialling them all.
+func (o *Overlay) needsLinkFor(s op.SpaceID) bool {
 	if v := o.view(s); v != nil {
-		return v.size() < v.least
+		return v.size() < v.minActive
 	}
 	return o.dialed(s) < o.cfg.Dials
 }
 
 func (o *Overlay) dialed(s op.SpaceID) int {
-	return o.promising(s, func(l *Link) bool { return l.dialed })
+	return o.countLinks(s, func(l *Link) bool { return l.dialed })
 }
 
-// promising counts the links of a kind that a space has, or that are to be had for it.
-func (o *Overlay) promising(s op.SpaceID, kind func(*Link) bool) (n int) {
+// countLinks counts the matching links that serve a space or are expected to.
+func (o *Overlay) countLinks(s op.SpaceID, kind func(*Link) bool) (n int) {
 	for _, l := range o.links {
-		if kind(l) && slices.Contains(l.promised, s) {
+		if kind(l) && slices.Contains(l.expectedSpaces, s) {
 			n++
 		}
 	}
 	return n
 }
 
-// missing is how many links the spaces lack, all in all, to have as many each as an operation needs to become durable.
-func (o *Overlay) missing() (n int) {
+// missingLinks returns how many more links, summed over all spaces, are needed for operations to become durable.
+func (o *Overlay) missingLinks() (n int) {
 	for _, s := range o.cfg.Spaces {
-		n += max(0, o.cfg.Least-o.promising(s, func(l *Link) bool { return !l.spare }))
+		n += max(0, o.cfg.Least-o.countLinks(s, func(l *Link) bool { return !l.duplicate }))
 	}
 	return n
 }
 
-// room tells whether there is a place for a contact. Of those that others did not take, each space's share is kept for it.
-func (o *Overlay) room(c *Contact) bool {
-	places := o.cfg.Degree
+// hasRoomFor reports whether there is a slot for a contact. Each space has a reserved share of the slots that inbound
+// links have not taken.
+func (o *Overlay) hasRoomFor(c *Contact) bool {
+	slots := o.cfg.Degree
 	for _, l := range o.links {
 		if !l.dialed {
-			places--
+			slots--
 		}
 	}
-	share, kept := min(o.cfg.Dials, max(1, places/len(o.cfg.Spaces))), 0
+	share, reserved := min(o.cfg.Dials, max(1, slots/len(o.cfg.Spaces))), 0
 	for _, s := range o.cfg.Spaces {
 		lacks := max(0, share-o.dialed(s))
 		if lacks > 0 && slices.Contains(c.Spaces, s) {
 			return len(o.links) < o.cfg.Degree
 		}
-		kept += lacks
+		reserved += lacks
 	}
-	return len(o.links)+kept < o.cfg.Degree
+	return len(o.links)+reserved < o.cfg.Degree
 }
 
-func (o *Overlay) knows(p step.Addr) bool {
+func (o *Overlay) hasLinkTo(p step.Addr) bool {
 	return slices.ContainsFunc(o.links, func(l *Link) bool { return l.Peer == p })
 }
 
-// ConnUp greets a new neighbour, or closes a connection that is one too many.
+// ConnUp sends Hello on a new connection, or closes the connection if there is no room for it.
 func (o *Overlay) ConnUp(in *step.ConnUp, now time.Duration, out *step.Effects) {
 	l := o.Link(in.Conn)
 	if l == nil {
-		if o.managed() {
+		if o.hasMembership() {
 			o.makeRoom(in.Peer, out)
 		}
-		if !o.welcome(in.Peer) {
+		if !o.acceptsInbound(in.Peer) {
 			o.cfg.Dialer.Close(in.Conn, out)
 			return
 		}
 		l = &Link{Conn: in.Conn, Peer: in.Peer}
-		i, _ := o.place(in.Conn)
+		i, _ := o.search(in.Conn)
 		o.links = slices.Insert(o.links, i, l)
 	}
 	l.up, l.since, l.credit = true, now, step.SendCredit
 	l.budget = o.budgetOf(l.Peer)
-	o.put(l, step.Reliable, wire.Append(out.Scratch[:0], 0, o.cfg.Versions.Hello(o.cfg.Spaces)), out)
+	o.sendBytes(l, step.Reliable, wire.Append(out.Scratch[:0], 0, o.cfg.Versions.Hello(o.cfg.Spaces)), out)
 }
 
-// welcome tells whether a stranger's connection is let in. Up to half of the places are kept for this node's own dials, so that
-// those who dial it cannot be all that it knows, and for spaces in which it knows too few.
-func (o *Overlay) welcome(p step.Addr) bool {
-	if o.managed() {
+// acceptsInbound reports whether to accept an inbound connection. Without membership, up to half of the slots are
+// reserved for this node's own dials, so that inbound peers cannot eclipse it, and for spaces with too few links.
+func (o *Overlay) acceptsInbound(p step.Addr) bool {
+	if o.hasMembership() {
 		return len(o.links) < o.cfg.Degree
 	}
-	strangers, same := 0, 0
+	inbound, same := 0, 0
 	for _, l := range o.links {
 		if l.dialed {
 			continue
 		}
-		strangers++
+		inbound++
 		if l.Peer == p {
 			same++
 		}
 	}
 	own := min(o.cfg.Dials*len(o.cfg.Spaces), o.cfg.Degree/2)
-	return same < perPeer && strangers < o.cfg.Degree-own && len(o.links)+min(own, o.missing()) < o.cfg.Degree
+	return same < maxConnsPerPeer && inbound < o.cfg.Degree-own && len(o.links)+min(own, o.missingLinks()) < o.cfg.Degree
 }
 
-// Hello takes a neighbour's greeting. It returns false, and closes the connection, where no protocol is shared or, before
-// protocol 3, no space.
+// Hello handles a neighbour's handshake. It closes the connection and returns false if the two ends share no protocol
+// or, before protocol 3, no space.
 func (o *Overlay) Hello(l *Link, h *wire.Hello, out *step.Effects) bool {
 	v, ok := o.cfg.Versions.Agree(h)
 	if l.Version != 0 {
@@ -260,50 +264,51 @@ func (o *Overlay) Hello(l *Link, h *wire.Hello, out *step.Effects) bool {
 	}
 	slices.SortFunc(l.Shared, op.SpaceID.Compare)
 	l.Shared = slices.Compact(l.Shared)
-	if !ok || v < wire.V3 && (len(l.Shared) == 0 || o.crowded(l) || o.foisted(l)) {
-		o.hangUp(l, false, out)
+	if !ok || v < wire.V3 && (len(l.Shared) == 0 || o.tooManyLegacyPeers(l) || o.dialedForWalk(l)) {
+		o.closeLink(l, false, out)
 		return false
 	}
 	if len(l.Shared) == len(o.cfg.Spaces) {
-		l.Shared = o.cfg.Spaces // one list for most links, which each packet reads
+		l.Shared = o.cfg.Spaces // most links share one slice, which every packet reads
 	}
-	l.Version, l.promised = v, l.Shared
+	l.Version, l.expectedSpaces = v, l.Shared
 	o.backoff = backoffMin
-	l.spare = slices.ContainsFunc(o.links, func(k *Link) bool { return k != l && k.Peer == l.Peer && k.Version != 0 && !k.spare })
+	l.duplicate = slices.ContainsFunc(o.links, func(k *Link) bool { return k != l && k.Peer == l.Peer && k.Version != 0 && !k.duplicate })
 	n := out.Note(step.NoteVersion)
 	n.Peer, n.N = l.Peer, int64(v)
-	if o.managed() {
-		o.greeted(l, out)
+	if o.hasMembership() {
+		o.onHello(l, out)
 	}
 	return true
 }
 
-// Expire closes the connections on which no greeting came in greetWait: a peer that holds its tongue holds no place. It
-// tells whether there were any.
+// Expire closes the connections on which no Hello arrived within helloTimeout, so that a silent peer cannot hold a
+// slot. It reports whether it closed any.
 func (o *Overlay) Expire(now time.Duration, out *step.Effects) bool {
 	before := len(o.links)
 	o.links = slices.DeleteFunc(o.links, func(l *Link) bool {
-		mute := !o.managed() && l.up && l.Version == 0 && now >= l.since+greetWait
-		if mute {
+		expired := !o.hasMembership() && l.up && l.Version == 0 && now >= l.since+helloTimeout
+		if expired {
 			o.cfg.Dialer.Close(l.Conn, out)
 			n := out.Note(step.NoteDropped)
 			n.Peer, n.Text = l.Peer, "no greeting"
 		}
-		return mute
+		return expired
 	})
 	return len(o.links) < before
 }
 
-// ConnDown forgets a connection. It tells whether it was open; else a dial failed, or a neighbour went without a greeting.
+// ConnDown forgets a connection and reports whether it was open. If it was not, a dial failed or the peer left before
+// the handshake.
 func (o *Overlay) ConnDown(in *step.ConnDown) (open bool) {
 	gone := o.drop(in.Conn)
 	if gone == nil {
 		return false
 	}
-	if gone.Version != 0 && !gone.spare {
+	if gone.Version != 0 && !gone.duplicate {
 		for _, l := range o.links {
-			if l.Peer == gone.Peer && l.spare {
-				l.spare = false
+			if l.Peer == gone.Peer && l.duplicate {
+				l.duplicate = false
 				break
 			}
 		}
@@ -312,7 +317,7 @@ func (o *Overlay) ConnDown(in *step.ConnDown) (open bool) {
 }
 
 func (o *Overlay) drop(c step.Conn) *Link {
-	i, ok := o.place(c)
+	i, ok := o.search(c)
 	if !ok {
 		return nil
 	}
@@ -324,7 +329,7 @@ func (o *Overlay) drop(c step.Conn) *Link {
 	return l
 }
 
-// Drained gives a link its credit back.
+// Drained restores a link's send credit.
 func (o *Overlay) Drained(in *step.Drained) {
 	if l := o.Link(in.Conn); l != nil {
 		l.credit += step.SendCredit

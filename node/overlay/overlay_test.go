@@ -224,7 +224,7 @@ func TestStrangers(t *testing.T) {
 	for c := range step.Conn(10) {
 		one.meet(c+1, 7, hello(1, 2, "a"))
 	}
-	if len(one.Links()) != perPeer {
+	if len(one.Links()) != maxConnsPerPeer {
 		t.Errorf("one peer holds %d connections", len(one.Links()))
 	}
 }
@@ -245,10 +245,10 @@ func TestMute(t *testing.T) {
 	}
 	r.Hello(r.Link(100), hello(1, 2, "a"), &r.out)
 	r.out.Reset()
-	if r.Expire(greetWait-1, &r.out) || len(r.Links()) != 10 {
+	if r.Expire(helloTimeout-1, &r.out) || len(r.Links()) != 10 {
 		t.Fatal("dropped too early")
 	}
-	dropped := r.Expire(greetWait, &r.out)
+	dropped := r.Expire(helloTimeout, &r.out)
 	notes := 0
 	for _, e := range r.out.List {
 		if n, ok := e.(*step.Note); ok && n.Kind == step.NoteDropped {
@@ -401,7 +401,7 @@ func TestLaws(t *testing.T) {
 		r := newRig(Config{Spaces: spaces("cab"), Contacts: contacts(9, "abc"), Dials: 2, Degree: degree})
 		t.Repeat(map[string]func(*rapid.T){
 			"maintain": func(*rapid.T) { r.Maintain(&r.out) },
-			"expire":   func(*rapid.T) { r.Expire(greetWait, &r.out) },
+			"expire":   func(*rapid.T) { r.Expire(helloTimeout, &r.out) },
 			"up": func(t *rapid.T) {
 				for _, l := range r.Links() {
 					if l.dialed && !l.up {
@@ -442,7 +442,7 @@ func TestLaws(t *testing.T) {
 				for _, l := range r.Links() {
 					if l.Version != 0 {
 						open[l.Peer]++
-						if !l.spare {
+						if !l.duplicate {
 							first[l.Peer]++
 						}
 					}
@@ -481,7 +481,7 @@ func TestManySpaces(t *testing.T) {
 		found := map[op.SpaceID]int{}
 		for _, l := range r.Links() {
 			if l.dialed {
-				found[l.promised[0]]++
+				found[l.expectedSpaces[0]]++
 			}
 		}
 		least := 4

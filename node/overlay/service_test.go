@@ -29,7 +29,7 @@ func signaler(own step.Addr, services ...step.Addr) *Signaler {
 
 // carried is an offer as it comes from its carrier.
 func carried(from, to step.Addr, session step.Conn) *wire.Signal {
-	f := signaler(from).describe(&wire.Signal{Peer: to, Session: session}, nil, new(step.Effects))
+	f := signaler(from).fillAndSign(&wire.Signal{Peer: to, Session: session}, nil, new(step.Effects))
 	f.Carried, f.Peer = true, from
 	return f
 }
@@ -47,7 +47,7 @@ func TestDescriptionsAreAuthentic(t *testing.T) {
 		"length":      func(f *wire.Signal) { f.SDP = f.SDP[:9] },
 	} {
 		f := carried(2, 1, 7)
-		if tamper(f); signaler(1).authentic(f, new(step.Effects)) != (name == "nothing") {
+		if tamper(f); signaler(1).verify(f, new(step.Effects)) != (name == "nothing") {
 			t.Errorf("with %s changed the verdict is wrong", name)
 		}
 	}
@@ -57,10 +57,10 @@ func TestDescriptionsAreAuthentic(t *testing.T) {
 func TestAnswersAreFresh(t *testing.T) {
 	out, dialer := new(step.Effects), signaler(2)
 	f := signaler(1).answer(carried(2, 1, 7), out)
-	if f.Peer = 1; !dialer.authentic(f, out) {
+	if f.Peer = 1; !dialer.verify(f, out) {
 		t.Error("the answer is refused")
 	}
-	if dialer.fingerprint[0]++; dialer.authentic(f, out) {
+	if dialer.fingerprint[0]++; dialer.verify(f, out) {
 		t.Error("an old answer is taken")
 	}
 }
@@ -114,7 +114,7 @@ func TestFloodOfOffers(t *testing.T) {
 		service.Step(step.Now{}, &step.ConnUp{Conn: c + 1, Peer: step.Addr(c + 1)}, &out)
 	}
 	for session := range step.Conn(500) {
-		service.Step(step.Now{}, signalPacket(2, signaler(2).describe(&wire.Signal{Peer: 1, Session: session}, nil, &out)), &passed)
+		service.Step(step.Now{}, signalPacket(2, signaler(2).fillAndSign(&wire.Signal{Peer: 1, Session: session}, nil, &out)), &passed)
 	}
 	victim := signaler(1, 9)
 	out.NextConn = 1
@@ -128,13 +128,13 @@ func TestFloodOfOffers(t *testing.T) {
 		victim.Carry(&Link{Conn: 5, Peer: 2, Version: wire.V3}, carried(10+madeUp, 1, 0), &out)
 	}
 	victim.Step(0, signalPacket(1, carried(3, 1, 0)), &out)
-	victim.Step(renewal, signalPacket(1, carried(2, 1, 2000)), &out)
+	victim.Step(renewInterval, signalPacket(1, carried(2, 1, 2000)), &out)
 	for _, e := range out.List {
 		if d, ok := e.(*step.Describe); ok {
 			described[d.Peer]++
 		}
 	}
-	if bytes > step.SendLimit || len(described) != 2+answersEach || described[2] != answersEach+1 || described[3] != 1 {
+	if bytes > step.SendLimit || len(described) != 2+maxAnswersPerPeer || described[2] != maxAnswersPerPeer+1 || described[3] != 1 {
 		t.Errorf("%d bytes passed; offers described by peer: %v", bytes, described)
 	}
 }

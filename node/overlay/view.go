@@ -8,34 +8,35 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// keptOwn is how many neighbours that a node chose itself no other peer can evict (SEC-5), as GossipSub's D_out.
-const keptOwn = 2
+// protectedOutbound is the number of self-chosen neighbours that no other peer can evict (SEC-5), like GossipSub's D_out.
+const protectedOutbound = 2
 
-// view is what a node knows of the holders of one space. Both ends of a link agree on whether they are neighbours, once nothing is
-// under way between them: who enters the other has sent Neighbour or Welcome last, and who is not entered answers either with Disconnect.
+// view holds the active and passive views of one space. When no frames are in flight, both ends of a link agree on
+// whether they are neighbours: an end that lists the other has last sent Neighbour or Welcome, and an end that does not
+// add the sender answers either with Disconnect.
 type view struct {
 	*Overlay
-	space       op.SpaceID
-	least, most int // of the active view: under least it asks urgently
+	space                op.SpaceID
+	minActive, maxActive int // size of the active view; below minActive, requests are urgent
 
-	active     []member
-	neighbours []*Link // those of active, and those of older kernels
-	passive    []step.Addr
-	offered    []step.Addr // of passive, in the last shuffle
-	hearsay    []step.Addr // of passive, by the last Hearsay
-	evictions  bucket
-	search
+	active      []member
+	neighbours  []*Link // the active view, plus peers on older releases
+	passive     []step.Addr
+	offered     []step.Addr // the peers sent in the last shuffle
+	unsolicited []step.Addr // the part of passive added by the last Hearsay
+	evictions   bucket
+	neighbourSearch
 }
 
-// member is one of the active view.
+// member is an entry of the active view.
 type member struct {
 	*Link
-	own bool // this node chose it
+	outbound bool // this node chose it
 }
 
 func newView(o *Overlay, s op.SpaceID) *view {
-	most := max(keptOwn+1, min(o.cfg.Membership.Active, (o.cfg.Degree-SideLinks)/len(o.cfg.Spaces)))
-	v := &view{Overlay: o, space: s, most: most, least: min(max(o.cfg.Least, (most+1)/2), most-1)}
+	most := max(protectedOutbound+1, min(o.cfg.Membership.Active, (o.cfg.Degree-SideLinks)/len(o.cfg.Spaces)))
+	v := &view{Overlay: o, space: s, maxActive: most, minActive: min(max(o.cfg.Least, (most+1)/2), most-1)}
 	for _, c := range o.cfg.Contacts {
 		if slices.Contains(c.Spaces, s) {
 			v.contacts = append(v.contacts, c.Peer)
@@ -45,19 +46,19 @@ func newView(o *Overlay, s op.SpaceID) *view {
 	return v
 }
 
-// size counts the active view, and the peers of older kernels that were dialled for it.
+// size counts the active view plus the peers on older releases that this node dialled.
 func (v *view) size() (n int) {
 	for _, l := range v.neighbours {
-		if l.chosen || l.dialed {
+		if l.usesViews || l.dialed {
 			n++
 		}
 	}
 	return n
 }
 
-func (v *view) full() bool { return len(v.active) >= v.most }
+func (v *view) full() bool { return len(v.active) >= v.maxActive }
 
-// neighbour is the link over which a peer is one, or nil.
+// neighbour returns the link on which a peer is a neighbour, or nil.
 func (v *view) neighbour(p step.Addr) *Link {
 	for _, l := range v.neighbours {
 		if l.Peer == p {
@@ -67,61 +68,61 @@ func (v *view) neighbour(p step.Addr) *Link {
 	return nil
 }
 
-// asked answers a peer that wants to be a neighbour.
-func (v *view) asked(l *Link, f *wire.Neighbour, out *step.Effects) {
+// onNeighbour answers a peer's request to become a neighbour.
+func (v *view) onNeighbour(l *Link, f *wire.Neighbour, out *step.Effects) {
 	if l.First(v.space) {
 		v.Send(l, step.Reliable, &wire.Welcome{Space: v.space}, out)
 		return
 	}
-	w := v.wishFor(l.Peer)
-	crossed := w != nil && w.link != l && w.link.Version != 0 && w.lot <= f.Lot
-	room := !v.full() || v.neighbour(l.Peer) != nil // it has lost the other link, or was opened again
+	w := v.requestFor(l.Peer)
+	crossed := w != nil && w.link != l && w.link.Version != 0 && w.tieBreak <= f.Lot
+	room := !v.full() || v.neighbour(l.Peer) != nil // the peer lost its other link, or restarted
 	if crossed || !room && !(f.Urgent && v.mayEvict()) {
-		v.settle(l) // the peer takes this for the end of a place that it may be granting
+		v.takeRequest(l) // the Disconnect also cancels any slot that the peer is granting
 		v.Send(l, step.Reliable, &wire.Disconnect{Space: v.space, Peers: v.sample(l.Peer)}, out)
 		v.learn([]step.Addr{l.Peer}, nil)
 		return
 	}
 	v.Send(l, step.Reliable, &wire.Welcome{Space: v.space}, out)
-	v.enter(l, w != nil && w.own, out)
-	if f.Join && l.walks.take(v.now, v.cfg.Membership.Cycle/walksInCycle, walksInCycle) {
+	v.addActive(l, w != nil && w.outbound, out)
+	if f.Join && l.walks.take(v.now, v.cfg.Membership.Cycle/maxWalksPerCycle, maxWalksPerCycle) {
 		v.announce(l, out)
 	}
 }
 
-// mayEvict tells whether a neighbour may go for somebody else's sake: a view's worth at once, then one in a tick.
+// mayEvict rate-limits evictions on behalf of other peers: a burst of one full view, then one per tick.
 func (v *view) mayEvict() bool {
-	return v.evictions.take(v.now, v.cfg.Membership.Cycle/Ticks, v.most)
+	return v.evictions.take(v.now, v.cfg.Membership.Cycle/Ticks, v.maxActive)
 }
 
-// welcomed takes the place that a peer granted, if it is still wanted.
-func (v *view) welcomed(l *Link, out *step.Effects) {
+// onWelcome accepts the slot that a peer granted, if it is still wanted.
+func (v *view) onWelcome(l *Link, out *step.Effects) {
 	if l.First(v.space) {
 		return
 	}
-	if w := v.settle(l); w != nil && (w.evicts || !v.full()) {
-		v.enter(l, w.own, out)
+	if w := v.takeRequest(l); w != nil && (w.evicts || !v.full()) {
+		v.addActive(l, w.outbound, out)
 	} else {
 		v.Send(l, step.Reliable, &wire.Disconnect{Space: v.space}, out)
 	}
 }
 
-// disconnected takes a refusal, or the loss of a place.
-func (v *view) disconnected(l *Link, f *wire.Disconnect, out *step.Effects) {
+// onDisconnect handles a refused request or an eviction.
+func (v *view) onDisconnect(l *Link, f *wire.Disconnect, out *step.Effects) {
 	if l.First(v.space) {
-		v.leave(l, out)
+		v.removeActive(l, out)
 		v.learn([]step.Addr{l.Peer}, nil)
-	} else if w := v.settle(l); w != nil {
-		v.refused(w)
+	} else if w := v.takeRequest(l); w != nil {
+		v.onRefused(w)
 		v.learn(f.Peers[:min(len(f.Peers), sampleActive+samplePassive)], nil)
 	}
 	v.fill(out)
 }
 
-// enter makes a peer a neighbour, in the place of another if need be.
-func (v *view) enter(l *Link, own bool, out *step.Effects) {
-	for twin := v.neighbour(l.Peer); twin != nil; twin = v.neighbour(l.Peer) { // a spare link may follow an older kernel's
-		v.evict(twin, out)
+// addActive makes a peer a neighbour, evicting another if necessary.
+func (v *view) addActive(l *Link, own bool, out *step.Effects) {
+	for existing := v.neighbour(l.Peer); existing != nil; existing = v.neighbour(l.Peer) { // a duplicate may replace a legacy link
+		v.evict(existing, out)
 	}
 	if v.full() {
 		v.evict(v.victim(), out)
@@ -131,36 +132,36 @@ func (v *view) enter(l *Link, own bool, out *step.Effects) {
 	v.attach(l, out)
 }
 
-// victim draws a member of the active view, but none of the last that this node chose itself.
+// victim picks a random member of the active view, sparing the last protectedOutbound that this node chose itself.
 func (v *view) victim() *Link {
-	others := slices.DeleteFunc(slices.Clone(v.active), func(m member) bool { return m.own })
-	if len(v.active)-len(others) > keptOwn {
+	others := slices.DeleteFunc(slices.Clone(v.active), func(m member) bool { return m.outbound })
+	if len(v.active)-len(others) > protectedOutbound {
 		others = v.active
 	}
 	return others[v.cfg.Random.IntN(len(others))].Link
 }
 
 func (v *view) evict(l *Link, out *step.Effects) {
-	if !l.chosen { // of the kernel that the peer had before
-		v.hangUp(l, false, out)
+	if !l.usesViews { // a link from the peer's previous release
+		v.closeLink(l, false, out)
 		return
 	}
 	v.Send(l, step.Reliable, &wire.Disconnect{Space: v.space}, out)
-	v.leave(l, out)
+	v.removeActive(l, out)
 	v.learn([]step.Addr{l.Peer}, nil)
 }
 
 func (v *view) attach(l *Link, out *step.Effects) {
 	v.neighbours = append(v.neighbours, l)
 	v.passive = without(v.passive, l.Peer)
-	v.found(l.Peer)
+	v.onNeighbourFound(l.Peer)
 	v.changed(l, true, out)
 }
 
-func (v *view) leave(l *Link, out *step.Effects) {
+func (v *view) removeActive(l *Link, out *step.Effects) {
 	v.active = slices.DeleteFunc(v.active, func(m member) bool { return m.Link == l })
 	v.neighbours, l.active = without(v.neighbours, l), without(l.active, v.space)
-	v.refusals, l.used = 0, v.now
+	v.refusals, l.lastUsed = 0, v.now
 	v.changed(l, false, out)
 }
 
@@ -172,32 +173,34 @@ func (v *view) changed(l *Link, up bool, out *step.Effects) {
 	v.cfg.Changed(l, v.space, up)
 }
 
-// greeted goes on with what waited for a link. A peer of an older kernel takes every link for a neighbour's, and is taken so.
-func (v *view) greeted(l *Link, out *step.Effects) {
-	if w := v.wishFor(l.Peer); w != nil && w.link == l {
-		v.ask(w, out)
+// onHello sends any request that was waiting for the link. A peer on an older release treats every link as a
+// neighbour's, so this node does the same for it.
+func (v *view) onHello(l *Link, out *step.Effects) {
+	if w := v.requestFor(l.Peer); w != nil && w.link == l {
+		v.sendRequest(w, out)
 	}
 	if l.First(v.space) {
 		v.attach(l, out)
 	}
 }
 
-// gone forgets a link. A peer that fell silent may stand behind a cut; any other is down, or has no use for this node.
-func (v *view) gone(l *Link, silent bool, out *step.Effects) {
+// onLinkDown forgets a link. A peer that fell silent may be behind a partition; any other is down or does not want the link.
+func (v *view) onLinkDown(l *Link, silent bool, out *step.Effects) {
 	if slices.Contains(v.neighbours, l) {
-		v.leave(l, out)
-		v.failed(l.Peer, silent)
-	} else if v.settle(l) != nil {
-		v.failed(l.Peer, silent)
+		v.removeActive(l, out)
+		v.onUnreachable(l.Peer, silent)
+	} else if v.takeRequest(l) != nil {
+		v.onUnreachable(l.Peer, silent)
 	}
-	for _, k := range v.links { // a spare one may have taken its place
+	for _, k := range v.links { // a duplicate link may have taken its place
 		if k.Peer == l.Peer && k.First(v.space) && v.neighbour(k.Peer) == nil {
 			v.attach(k, out)
 		}
 	}
 }
 
-// learn adds peers to the passive view. Where it is full, those that were given away for them go first, then any.
+// learn adds peers to the passive view. If it is full, they first replace the entries that were given in exchange, then
+// random ones.
 func (v *view) learn(peers, given []step.Addr) {
 	for _, p := range peers {
 		if p == 0 || slices.Contains(v.passive, p) || v.neighbour(p) != nil {

@@ -10,8 +10,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// Service is a signaling service (NET-2), a process of its own; the zero value is ready to boot. It passes session descriptions
-// between its clients, and tells them of each other. It has no disk, knows no other service, and forgets a client with its connection.
+// Service is a signaling service (NET-2) that runs as its own process. The zero value is ready to boot. It relays
+// session descriptions between its clients and introduces them to each other. It has no disk, knows no other service,
+// and forgets a client when its connection closes.
 type Service struct {
 	clients map[step.Conn]*client
 	peers   map[step.Addr]*client
@@ -21,23 +22,23 @@ type Service struct {
 }
 
 type client struct {
-	conn    step.Conn
-	peer    step.Addr
-	heard   time.Duration
-	waiting int // bytes that have not left for it yet
-	spaces  [][32]byte
-	place   map[[32]byte]int // among the holders of each
+	conn        step.Conn
+	peer        step.Addr
+	lastHeard   time.Duration
+	queuedBytes int // sent to it but not yet drained
+	spaces      [][32]byte
+	holderIndex map[[32]byte]int // its position in holders, by space
 }
 
 const (
-	lease      = 90 * time.Second // of a silent client: a hidden tab's timers fire once a minute
-	introduced = 8                // holders of a space that a client is told of at a time, at most
+	lease         = 90 * time.Second // timeout for a silent client; a hidden tab's timers fire once a minute
+	maxIntroduced = 8                // maximum replicas of a space in one introduction
 )
 
-// Inspect answers nothing: a service has no state worth judging.
+// Inspect returns nil: a service has no state to check.
 func (*Service) Inspect(string) []byte { return nil }
 
-// Step handles one input. A client that sends anything but signaling is shut out.
+// Step handles one input. A client that sends anything other than signaling is disconnected.
 func (s *Service) Step(now step.Now, in step.Input, out *step.Effects) {
 	switch in := in.(type) {
 	case *step.Boot:
@@ -46,38 +47,38 @@ func (s *Service) Step(now step.Now, in step.Input, out *step.Effects) {
 		out.SetTimer(0, lease/3)
 	case *step.Timer:
 		for _, conn := range slices.Sorted(maps.Keys(s.clients)) {
-			if c := s.clients[conn]; now.Mono-c.heard > lease {
-				s.expel(c, out)
+			if c := s.clients[conn]; now.Mono-c.lastHeard > lease {
+				s.disconnect(c, out)
 			}
 		}
 		out.SetTimer(0, lease/3)
 	case *step.ConnUp:
 		if former := s.peers[in.Peer]; former != nil {
-			s.expel(former, out)
+			s.disconnect(former, out)
 		}
-		c := &client{conn: in.Conn, peer: in.Peer, heard: now.Mono}
+		c := &client{conn: in.Conn, peer: in.Peer, lastHeard: now.Mono}
 		s.clients[c.conn], s.peers[c.peer] = c, c
 	case *step.ConnDown:
 		s.forget(s.clients[in.Conn])
 	case *step.Drained:
-		s.clients[in.Conn].waiting -= step.SendCredit
+		s.clients[in.Conn].queuedBytes -= step.SendCredit
 	case *step.Packet:
 		c := s.clients[in.Conn]
-		c.heard = now.Mono
+		c.lastHeard = now.Mono
 		switch f, _ := wire.Decode(wire.V3, in.Bytes, &s.frame); f := f.(type) {
 		case *wire.Signal:
-			s.pass(c, f, out)
+			s.relay(c, f, out)
 		case *wire.Register:
 			s.register(c, f)
 			s.introduce(c, out)
 		default:
-			s.expel(c, out)
+			s.disconnect(c, out)
 		}
 	}
 }
 
-// pass hands a description to whom it is for, in its sender's name.
-func (s *Service) pass(from *client, f *wire.Signal, out *step.Effects) {
+// relay forwards a description to its recipient, labelled with its sender.
+func (s *Service) relay(from *client, f *wire.Signal, out *step.Effects) {
 	if to := s.peers[f.Peer]; to != nil {
 		f.Carried, f.Peer = true, from.peer
 		to.send(f, out)
@@ -87,23 +88,23 @@ func (s *Service) pass(from *client, f *wire.Signal, out *step.Effects) {
 }
 
 func (s *Service) register(c *client, f *wire.Register) {
-	if c.place != nil {
+	if c.holderIndex != nil {
 		return
 	}
-	c.place = map[[32]byte]int{}
+	c.holderIndex = map[[32]byte]int{}
 	for _, space := range f.Spaces {
-		if _, twice := c.place[space]; !twice {
-			c.spaces, c.place[space] = append(c.spaces, space), len(s.holders[space])
+		if _, duplicate := c.holderIndex[space]; !duplicate {
+			c.spaces, c.holderIndex[space] = append(c.spaces, space), len(s.holders[space])
 			s.holders[space] = append(s.holders[space], c)
 		}
 	}
 }
 
-// introduce tells a client of other holders of its spaces: one drawn from each of some equal parts of their list.
+// introduce sends a client other replicas of its spaces, as a stratified random sample of each space's list.
 func (s *Service) introduce(c *client, out *step.Effects) {
 	for _, space := range c.spaces {
 		all, f := s.holders[space], wire.Registered{Space: space}
-		for parts := min(introduced, len(all)); parts > 0; parts-- {
+		for parts := min(maxIntroduced, len(all)); parts > 0; parts-- {
 			n := len(all) / parts
 			if other := all[s.random.IntN(n)]; other != c {
 				f.Peers = append(f.Peers, other.peer)
@@ -114,7 +115,7 @@ func (s *Service) introduce(c *client, out *step.Effects) {
 	}
 }
 
-func (s *Service) expel(c *client, out *step.Effects) {
+func (s *Service) disconnect(c *client, out *step.Effects) {
 	out.Close(c.conn)
 	s.forget(c)
 }
@@ -123,9 +124,9 @@ func (s *Service) forget(c *client) {
 	delete(s.clients, c.conn)
 	delete(s.peers, c.peer)
 	for _, space := range c.spaces {
-		all, at := s.holders[space], c.place[space]
+		all, at := s.holders[space], c.holderIndex[space]
 		last := len(all) - 1
-		all[last].place[space] = at
+		all[last].holderIndex[space] = at
 		all[at] = all[last]
 		if s.holders[space] = all[:last]; last == 0 {
 			delete(s.holders, space)
@@ -133,11 +134,11 @@ func (s *Service) forget(c *client) {
 	}
 }
 
-// send drops what would fill a client's connection: a flood of offers must not cut it off.
+// send drops frames that would fill a client's connection, so that a flood of offers cannot disconnect it.
 func (c *client) send(f wire.Frame, out *step.Effects) {
-	if c.waiting < step.SendLimit/2 {
+	if c.queuedBytes < step.SendLimit/2 {
 		b := wire.Append(nil, wire.V3, f)
-		c.waiting += len(b)
+		c.queuedBytes += len(b)
 		out.Send(c.conn, step.Reliable, b)
 	}
 }

@@ -1,0 +1,194 @@
+package overlay
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// SideLinks is the number of a node's links that no active view may claim. They are for beacons, anchors, pending
+// requests and peers on older releases. A node has fewer only if it has so many spaces that views of three would not
+// fit otherwise.
+const SideLinks = 40
+
+// Link limits under membership.
+const (
+	idleTimeoutOutbound = 10 * time.Second       // the dialling end closes an unused link after this long
+	idleTimeoutInbound  = 3 * time.Minute        // the other end waits longer: a hidden tab's timers may be a minute late
+	probeTimeout        = 5 * time.Second        // time for a quiet neighbour to answer a liveness probe
+	frameInterval       = 200 * time.Microsecond // a peer may send 5,000 frames per second,
+	frameBurst          = 20_000                 // in bursts of this size, as when a frozen tab resumes
+)
+
+// Dialer opens and closes connections.
+type Dialer interface {
+	Dial(p step.Addr, out *step.Effects) step.Conn
+	Close(c step.Conn, out *step.Effects)
+}
+
+// direct is the Dialer for networks in which any peer can be dialled without signaling.
+type direct struct{}
+
+func (direct) Dial(p step.Addr, out *step.Effects) step.Conn { return out.Dial(p) }
+func (direct) Close(c step.Conn, out *step.Effects)          { out.Close(c) }
+
+// recentDial is a peer that Reach dialled recently.
+type recentDial struct {
+	peer step.Addr
+	at   time.Duration
+}
+
+const reachInterval = time.Second
+
+// Reach returns an open link to any peer, neighbour or not, and keeps it for a while. It returns nil until the
+// handshake completes. However often it is called, it dials a peer at most once per reachInterval.
+func (o *Overlay) Reach(p step.Addr, out *step.Effects) *Link {
+	if !o.hasLinkTo(p) {
+		o.recentDials = slices.DeleteFunc(o.recentDials, func(r recentDial) bool { return o.now >= r.at+reachInterval })
+		if slices.ContainsFunc(o.recentDials, func(r recentDial) bool { return r.peer == p }) {
+			return nil
+		}
+		o.recentDials = append(o.recentDials, recentDial{p, o.now})
+	}
+	if l := o.linkTo(p, out); l != nil && l.Version != 0 {
+		return l
+	}
+	return nil
+}
+
+// Pin sets the peers to which a link is always kept. Those without one are dialled at each tick (REP-1, SEC-5).
+func (o *Overlay) Pin(peers ...step.Addr) { o.pinned = append(o.pinned[:0], peers...) }
+
+// Pinned reports whether a link leads to a pinned peer or an anchor.
+func (o *Overlay) Pinned(l *Link) bool {
+	return slices.Contains(o.pinned, l.Peer) || o.isAnchor(l.Peer)
+}
+
+// Heard must be called for every packet. If the peer exceeds its frame rate, it closes the link and returns false (I16).
+func (o *Overlay) Heard(l *Link, out *step.Effects) bool {
+	l.lastHeard, l.probedAt = o.now, 0
+	if !o.hasMembership() || l.frames.take(o.now, frameInterval, frameBurst) {
+		return true
+	}
+	n := out.Note(step.NoteDropped)
+	n.Peer, n.Text = l.Peer, "too many frames"
+	o.closeLink(l, false, out)
+	return false
+}
+
+// linkTo returns the link on which a peer was last heard, or dials the peer. It returns nil if there is no free slot.
+func (o *Overlay) linkTo(p step.Addr, out *step.Effects) (link *Link) {
+	for _, l := range o.links {
+		if l.Peer == p && (link == nil || l.lastHeard > link.lastHeard) {
+			link = l
+		}
+	}
+	if link == nil {
+		if o.evictIdlest(out); len(o.links) >= o.cfg.Degree {
+			return nil
+		}
+		link = &Link{Conn: o.cfg.Dialer.Dial(p, out), Peer: p, dialed: true}
+		i, _ := o.search(link.Conn)
+		o.links = slices.Insert(o.links, i, link)
+	}
+	link.lastUsed = o.now
+	return link
+}
+
+// needed reports whether a link leads to a neighbour, a requested neighbour or a pinned peer.
+func (o *Overlay) needed(l *Link) bool {
+	return len(l.active) > 0 || l.Version != 0 && !l.usesViews || o.Pinned(l) || slices.ContainsFunc(o.views, func(v *view) bool {
+		w := v.requestFor(l.Peer)
+		return w != nil && w.link == l
+	})
+}
+
+// makeRoom prepares for an inbound connection. It closes the peer's oldest connection if the peer has too many, and an
+// idle one if all slots are taken.
+func (o *Overlay) makeRoom(p step.Addr, out *step.Effects) {
+	n := 0
+	for _, l := range slices.Backward(o.links) {
+		if l.Peer == p && !l.dialed {
+			if n++; n == maxConnsPerPeer {
+				o.closeLink(l, false, out)
+				break
+			}
+		}
+	}
+	o.evictIdlest(out)
+}
+
+// evictIdlest closes the unneeded link with the highest eviction score, if all slots are taken.
+func (o *Overlay) evictIdlest(out *step.Effects) {
+	if len(o.links) < o.cfg.Degree {
+		return
+	}
+	var idlest *Link
+	for _, l := range o.links {
+		if (idlest == nil || l.evictionScore(o.now) > idlest.evictionScore(o.now)) && !o.needed(l) {
+			idlest = l
+		}
+	}
+	if idlest != nil {
+		o.closeLink(idlest, false, out)
+	}
+}
+
+// tooManyLegacyPeers reports whether an inbound peer on an older release exceeds the limit for such peers, which cannot
+// be asked to leave.
+func (o *Overlay) tooManyLegacyPeers(l *Link) bool {
+	n := 0
+	for _, k := range o.links {
+		if k.Version != 0 && !k.usesViews && !k.dialed {
+			n++
+		}
+	}
+	return o.hasMembership() && !l.dialed && n >= SideLinks/2
+}
+
+// dialedForWalk reports whether a link was dialled because a random walk named the peer. Older releases start no walks,
+// and their links are never evicted.
+func (o *Overlay) dialedForWalk(l *Link) bool {
+	return l.dialed && !o.isAnchor(l.Peer) && slices.ContainsFunc(o.views, func(v *view) bool {
+		w := v.requestFor(l.Peer)
+		return w != nil && w.link == l && !w.outbound && !w.urgent
+	})
+}
+
+// maintainLinks closes unresponsive and idle links, probes neighbours that have been quiet for half a cycle, and dials
+// pinned peers and anchors.
+func (o *Overlay) maintainLinks(out *step.Effects) {
+	for i := len(o.links) - 1; i >= 0; i-- {
+		switch l := o.links[i]; {
+		case !l.up:
+		case l.Version == 0 && o.now >= l.since+helloTimeout, l.probedAt > 0 && o.now >= l.probedAt+probeTimeout:
+			o.closeLink(l, true, out)
+		case len(l.active) > 0:
+			if l.probedAt == 0 && o.now >= l.lastHeard+o.cfg.Membership.Cycle/2 {
+				l.probedAt = o.now
+				o.Send(l, step.Reliable, &wire.Neighbour{Space: l.active[0]}, out)
+			}
+		case (l.dialed && l.idle(o.now) >= idleTimeoutOutbound || l.idle(o.now) >= idleTimeoutInbound) && !o.needed(l):
+			o.closeLink(l, false, out)
+		}
+	}
+	for _, p := range o.pinned {
+		o.linkTo(p, out)
+	}
+	o.dialAnchors(out)
+}
+
+// closeLink closes a link and notifies the views. silent means that the peer stopped responding.
+func (o *Overlay) closeLink(l *Link, silent bool, out *step.Effects) {
+	down := &step.ConnDown{Conn: l.Conn, Reason: step.Closed}
+	o.cfg.Dialer.Close(l.Conn, out)
+	o.ConnDown(down)
+	for _, v := range o.views {
+		v.onLinkDown(l, silent, out)
+	}
+	if o.hasMembership() {
+		o.cfg.Closed(down)
+	}
+}

@@ -6,28 +6,28 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// firstCells are enough for a few differences, and for a guess at how many there are.
-const firstCells = 32
+// initialCells is enough to decode a few differences, or to estimate how many there are.
+const initialCells = 32
 
-// Decoder peels the difference of two sketches. It peels no more items than it was given cells, which is all that honest cells
-// can hold: forged ones could have it go round for ever.
+// Decoder decodes the difference of two sketches by peeling. It peels at most as many items as it has cells. Honest
+// cells cannot hold more, and forged ones could otherwise make it loop forever.
 type Decoder struct {
-	Gap int64 // how many operations more this end has than the other
+	Gap int64 // this end's number of operations minus the other's
 
-	cells  []wire.Cell // ours less theirs, less what is peeled
-	peeled []walk
-	spread int64 // sum of what each cell but the first says that the size of the difference is
+	cells       []wire.Cell // ours minus theirs, minus the peeled items
+	peeled      []cellCursor
+	estimateSum int64 // sum of the difference-size estimates of all cells but the first
 }
 
-// Len is how many cells it was given.
+// Len returns the number of cells added.
 func (d *Decoder) Len() int { return len(d.cells) }
 
-// Add takes the next cells of both ends, as many of each, and tells whether the whole difference is known.
+// Add takes the next cells of both ends, equally many of each, and reports whether the difference is fully decoded.
 func (d *Decoder) Add(ours, theirs []wire.Cell) (done bool) {
 	var changed []int
 	for i, c := range ours {
 		c.Sum, c.Check, c.Count = c.Sum^theirs[i].Sum, c.Check^theirs[i].Check, c.Count-theirs[i].Count
-		d.weigh(int64(len(d.cells)), c.Count)
+		d.updateEstimate(int64(len(d.cells)), c.Count)
 		changed, d.cells = append(changed, len(d.cells)), append(d.cells, c)
 	}
 	for i := range d.peeled {
@@ -41,7 +41,7 @@ func (d *Decoder) Add(ours, theirs []wire.Cell) (done bool) {
 		if c.Count != 1 && -c.Count != 1 || c.Check != checksum(c.Sum) {
 			continue
 		}
-		w := newWalk(c.Sum, -c.Count)
+		w := newCellCursor(c.Sum, -c.Count)
 		for w.at < len(d.cells) {
 			changed = append(changed, w.at)
 			w.step(d.cells)
@@ -51,27 +51,27 @@ func (d *Decoder) Add(ours, theirs []wire.Cell) (done bool) {
 	return !slices.ContainsFunc(d.cells, func(c wire.Cell) bool { return c != wire.Cell{} })
 }
 
-// weigh learns from the count of cell i. Each of n differences is in it with the chance p = 1 - ((2i+1)/(2i+3))², so that the
-// count has the mean Gap·p and the variance n·p·(1-p).
-func (d *Decoder) weigh(i int64, count uint8) {
+// updateEstimate estimates the size of the difference from the count of cell i. Each of n differences maps to the cell
+// with probability p = 1 - ((2i+1)/(2i+3))², so the count has mean Gap·p and variance n·p·(1-p).
+func (d *Decoder) updateEstimate(i int64, count uint8) {
 	if i == 0 {
 		return
 	}
-	whole, in := (2*i+3)*(2*i+3), 8*(i+1) // p is in/whole
-	off := int64(int8(count - uint8((d.Gap*in+whole/2)/whole)))
-	d.spread += off * off * whole / in * whole / (whole - in)
+	den, num := (2*i+3)*(2*i+3), 8*(i+1) // p is num/den
+	off := int64(int8(count - uint8((d.Gap*num+den/2)/den)))
+	d.estimateSum += off * off * den / num * den / (den - num)
 }
 
-// Need is how many cells in all to try with next: 1.5 for each difference that there seems to be, and a quarter more than
-// before at least. So few round trips do what the paper does by streaming.
+// Need returns the total number of cells to try next: 1.5 per estimated difference, and at least a quarter more than
+// before. A few round trips thus replace the paper's streaming.
 func (d *Decoder) Need() int64 {
 	n := int64(len(d.cells))
-	differences := max(d.Gap, -d.Gap, d.spread/max(n-1, 1))
-	return max(differences*3/2, n*5/4) + firstCells
+	differences := max(d.Gap, -d.Gap, d.estimateSum/max(n-1, 1))
+	return max(differences*3/2, n*5/4) + initialCells
 }
 
-// Ours gives the indexes, ascending, of those among the first n operations of our set that the other end lacks. It looks at the
-// newest first, and no further than it must. It is not ok where the cells told of one that we have not.
+// Ours returns the sorted indexes of those among our first n operations that the other end lacks. It scans from the
+// newest and stops as early as it can. ok is false if the cells named an operation that we do not have.
 func (d *Decoder) Ours(set Set, n uint32, salt uint64) (indexes []uint32, ok bool) {
 	left := map[uint64]bool{}
 	for _, w := range d.peeled {

@@ -8,19 +8,19 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// branches is into how many parts a range is split where the two ends differ in it.
-const branches = 16
+// branchFactor is the number of parts into which a range is split if the two ends differ in it.
+const branchFactor = 16
 
-// Sorted is a set in the order of (clock, short id), where what was written at one time lies together.
+// Sorted is a set in (clock, short id) order, which keeps operations written at about the same time together.
 type Sorted []item
 
 type item struct {
 	key   wire.Key
-	sum   uint64 // of the short ids up to this one
+	sum   uint64 // prefix sum of the short ids, including this one
 	index uint32
 }
 
-// Sort orders the first n operations of a set.
+// Sort sorts the first n operations of a set.
 func Sort(set Set, n uint32, salt uint64) Sorted {
 	s := make(Sorted, n)
 	for i := range n {
@@ -40,7 +40,8 @@ func compare(a, b wire.Key) int {
 	return cmp.Or(cmp.Compare(a.Clock, b.Clock), cmp.Compare(a.Short, b.Short))
 }
 
-// Fingerprints tells what the set has in ranges, in O(log n) for each, however wide, crossed or repeated they are.
+// Fingerprints returns the set's fingerprint for each range. Each costs O(log n), even if the ranges are wide, inverted
+// or repeated.
 func (s Sorted) Fingerprints(ranges []wire.Range) []wire.Fingerprint {
 	prints := make([]wire.Fingerprint, len(ranges))
 	for i, r := range ranges {
@@ -63,48 +64,48 @@ func (s Sorted) fingerprint() wire.Fingerprint {
 	return p
 }
 
-// MostRanges is about how many ranges an honest Search asks an end that has n operations, at most: it splits only where that
-// end has more than MaxListed, and 2³² operations make 8 levels.
+// MostRanges returns an approximate upper bound on the ranges that an honest Search queries from an end with n
+// operations. It splits only ranges in which that end has more than MaxListed, and 2³² operations make 8 levels.
 func MostRanges(n uint32) int64 {
-	return int64(firstRanges(n)) + 8*branches*int64(n/(wire.MaxListed+1))
+	return int64(initialRanges(n)) + 8*branchFactor*int64(n/(wire.MaxListed+1))
 }
 
-// Search finds by ranges which of our operations another end lacks. This end alone chooses the ranges, and each is smaller than
-// the one that it came from: it asks about fewer than 2n, whatever the answers.
+// Search uses range-based reconciliation to find which of our operations another end lacks. Only this end chooses
+// ranges, and each is smaller than its parent, so it queries fewer than 2n whatever the responses.
 type Search struct {
-	Ours []uint32 // indexes of those found, in any order
-	open []Sorted
+	Ours    []uint32 // indexes found so far, unordered
+	pending []Sorted
 }
 
-// NewSearch begins one over a set, with an end that has so many operations. The first ranges are so narrow that this can
-// most likely list each: one round trip then does for a few thousand.
+// NewSearch starts a search over s against an end that has the given number of operations. The first ranges are narrow
+// enough that the other end can probably list each in full, so one round trip suffices for a few thousand operations.
 func NewSearch(s Sorted, theirs uint32) *Search {
 	x := &Search{}
-	x.split(s, firstRanges(theirs))
+	x.split(s, initialRanges(theirs))
 	return x
 }
 
-func firstRanges(theirs uint32) int { return int(min(max(theirs/4, branches), wire.MaxRanges)) }
+func initialRanges(theirs uint32) int { return int(min(max(theirs/4, branchFactor), wire.MaxRanges)) }
 
 func (x *Search) split(s Sorted, parts int) {
-	x.open = slices.AppendSeq(x.open, slices.Chunk(s, max(1, (len(s)+parts-1)/parts)))
+	x.pending = slices.AppendSeq(x.pending, slices.Chunk(s, max(1, (len(s)+parts-1)/parts)))
 }
 
-// Ranges are those to ask about next; none when the search has ended.
+// Ranges returns the ranges to query next, or none if the search is complete.
 func (x *Search) Ranges() (ranges []wire.Range) {
-	for _, s := range x.open[:min(len(x.open), wire.MaxRanges)] {
+	for _, s := range x.pending[:min(len(x.pending), wire.MaxRanges)] {
 		ranges = append(ranges, wire.Range{First: s[0].key, Last: s[len(s)-1].key})
 	}
 	return ranges
 }
 
-// Take takes the answer to Ranges. It is not ok unless that has one fingerprint for each.
+// Take processes the response to Ranges. ok is false unless it has one fingerprint per range.
 func (x *Search) Take(prints []wire.Fingerprint) (ok bool) {
-	if len(prints) != min(len(x.open), wire.MaxRanges) {
+	if len(prints) != min(len(x.pending), wire.MaxRanges) {
 		return false
 	}
 	for i, theirs := range prints {
-		s := x.open[i]
+		s := x.pending[i]
 		if theirs.Count <= wire.MaxListed || len(s) == 1 {
 			for _, it := range s {
 				if !slices.Contains(theirs.Shorts, it.key.Short) {
@@ -112,9 +113,9 @@ func (x *Search) Take(prints []wire.Fingerprint) (ok bool) {
 				}
 			}
 		} else if ours := s.fingerprint(); ours.Count != theirs.Count || !slices.Equal(ours.Shorts, theirs.Shorts) {
-			x.split(s, branches)
+			x.split(s, branchFactor)
 		}
 	}
-	x.open = x.open[len(prints):]
+	x.pending = x.pending[len(prints):]
 	return true
 }

@@ -75,8 +75,8 @@ func TestCachedPrefix(t *testing.T) {
 		set, _, _ := drawSets(t)
 		part, s := rapid.Uint32Max(set.n()).Draw(t, "part"), Sketch{Salt: 7}
 		s.Cells(set, part, 0, 1)
-		got, hashed := s.Cells(set, set.n(), 3, cached)
-		if want := set.cells(&Sketch{Salt: 7}, 0, 2*cached)[3:cached]; !slices.Equal(got, want) || hashed != set.n()-part {
+		got, hashed := s.Cells(set, set.n(), 3, cachedCells)
+		if want := set.cells(&Sketch{Salt: 7}, 0, 2*cachedCells)[3:cachedCells]; !slices.Equal(got, want) || hashed != set.n()-part {
 			t.Fatalf("hashed %d of %d after %d, and the cells are equal: %v", hashed, set.n(), part, slices.Equal(got, want))
 		}
 	})
@@ -102,7 +102,7 @@ func TestCellsPerDifference(t *testing.T) {
 		all := float64(c.n * c.tries)
 		streamed, asked, rounds = streamed/all, asked/all, rounds/float64(c.tries)
 		t.Logf("%d differences: %.2f cells each (the paper: 1.35 to 1.72); asked for in %.1f rounds, %.2f", c.n, streamed, rounds, asked)
-		if streamed < c.least || streamed > c.most || rounds > 3 || c.n > firstCells && asked > 2 {
+		if streamed < c.least || streamed > c.most || rounds > 3 || c.n > initialCells && asked > 2 {
 			t.Errorf("want %.2f to %.2f, in 3 rounds, and 2 at most", c.least, c.most)
 		}
 	}
@@ -111,7 +111,7 @@ func TestCellsPerDifference(t *testing.T) {
 // TestLoopingCells: an item that is in its first cell alone comes back whenever it is peeled.
 func TestLoopingCells(t *testing.T) {
 	forged := make([]wire.Cell, 64)
-	forged[0] = newWalk(5, 1).item
+	forged[0] = newCellCursor(5, 1).item
 	var d Decoder
 	if d.Add(make([]wire.Cell, 64), forged) || len(d.peeled) != 64 {
 		t.Errorf("decoded, or peeled %d", len(d.peeled))

@@ -1,5 +1,6 @@
-// Package setdiff finds which operations one end has and another lacks: by a rateless IBLT (Yang, Gilad, Alizadeh, SIGCOMM 2024)
-// or by ranges (Meyer, SRDS 2023). Whatever the other end says, both end within bounds (I11). It must not send anything.
+// Package setdiff finds which operations one end has and another lacks, using a rateless IBLT (Yang, Gilad, Alizadeh,
+// SIGCOMM 2024) or range-based reconciliation (Meyer, SRDS 2023). Both terminate within fixed bounds whatever the other
+// end sends (I11). The package must not send anything itself.
 package setdiff
 
 import (
@@ -11,13 +12,13 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// Set is a list of operations that only grows, as a journal's log does.
+// Set is an append-only list of operations, such as a journal's log.
 type Set interface {
 	Op(index uint32) *op.Operation
 }
 
-// Short is the short id of an operation under a salt. Ids are hashes, which nobody chooses: two that were ground to collide
-// under one salt do not under the next.
+// Short returns the short id of an operation under a salt. Ids are hashes and cannot be chosen, so two that were
+// brute-forced to collide under one salt do not collide under the next.
 func Short(salt uint64, id *op.ID) uint64 {
 	for i := 0; i < len(id); i += 8 {
 		salt = mix(salt ^ binary.LittleEndian.Uint64(id[i:]))
@@ -35,54 +36,55 @@ func mix(x uint64) uint64 {
 
 func checksum(short uint64) uint32 { return uint32(mix(^short)) }
 
-// cached is how many cells a sketch keeps, in 2 KiB: enough for some 80 differences.
-const cached = 128
+// cachedCells is the number of cells that a sketch caches. They take 2 KiB and decode about 80 differences.
+const cachedCells = 128
 
-// Sketch is the endless row of cells of one set under one salt. Its first cells are kept from their first use on, and cost only
-// the operations that came since the last; those behind them cost a pass over the set.
+// Sketch is the infinite sequence of cells of one set under one salt. The first cells are cached on first use and then
+// updated incrementally. Later cells cost a pass over the set.
 type Sketch struct {
-	Salt   uint64
-	prefix []wire.Cell
-	covers uint32 // operations in the prefix
+	Salt    uint64
+	prefix  []wire.Cell
+	covered uint32 // operations in the prefix
 }
 
-// Cells gives the cells [from, to) of the first n operations, and how many operations it had to hash. Between calls n must not fall.
+// Cells returns the cells [from, to) of the first n operations, and the number of operations that it had to hash. n
+// must not decrease between calls.
 func (s *Sketch) Cells(set Set, n uint32, from, to int) (cells []wire.Cell, hashed uint32) {
-	if to > cached {
+	if to > cachedCells {
 		cells = make([]wire.Cell, to)
 		s.add(cells, set, 0, n)
 		return cells[from:], n
 	}
 	if s.prefix == nil {
-		s.prefix = make([]wire.Cell, cached)
+		s.prefix = make([]wire.Cell, cachedCells)
 	}
-	s.add(s.prefix, set, s.covers, n)
-	hashed, s.covers = n-s.covers, n
+	s.add(s.prefix, set, s.covered, n)
+	hashed, s.covered = n-s.covered, n
 	return slices.Clone(s.prefix[from:to]), hashed
 }
 
 func (s *Sketch) add(cells []wire.Cell, set Set, from, to uint32) {
 	for i := from; i < to; i++ {
-		for w := newWalk(Short(s.Salt, &set.Op(i).ID), 1); w.at < len(cells); {
+		for w := newCellCursor(Short(s.Salt, &set.Op(i).ID), 1); w.at < len(cells); {
 			w.step(cells)
 		}
 	}
 }
 
-// walk takes one short id through its cells: cell i has it with a chance of about 1/(1+i/2).
-type walk struct {
+// cellCursor iterates over the cells to which one short id maps. It maps to cell i with probability about 1/(1+i/2).
+type cellCursor struct {
 	item   wire.Cell
 	random uint64
 	at     int
 }
 
-func newWalk(short uint64, count uint8) walk {
-	return walk{item: wire.Cell{Sum: short, Check: checksum(short), Count: count}, random: short}
+func newCellCursor(short uint64, count uint8) cellCursor {
+	return cellCursor{item: wire.Cell{Sum: short, Check: checksum(short), Count: count}, random: short}
 }
 
-// step adds the item to its cell, and goes to the next one. Each of these operations on floats is rounded
-// alike on all machines, and none can be fused.
-func (w *walk) step(cells []wire.Cell) {
+// step adds the item to the current cell and advances to the next. Each floating-point operation here rounds
+// identically on all machines, and none can be fused.
+func (w *cellCursor) step(cells []wire.Cell) {
 	c := &cells[w.at]
 	c.Sum, c.Check, c.Count = c.Sum^w.item.Sum, c.Check^w.item.Check, c.Count+w.item.Count
 	w.random = mix(w.random)

@@ -1,7 +1,7 @@
 about: Changes of rights wait with the large operations.
 file: node/gossip/outbox.go
-find: "return rightsFirst"
-replace: "return largeLast"
+find: "return priorityRights"
+replace: "return priorityLarge"
 scenario: slow-uplinks
 caught_by: conservation
 silent: [convergence, policy]

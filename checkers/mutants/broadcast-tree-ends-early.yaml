@@ -1,7 +1,7 @@
 about: Once the tree stands, an operation is only announced from its second hop on.
 file: node/gossip/plumtree.go
-find: "p.Eager && r.offer(p) < 0:"
-replace: "p.Eager && r.offer(p) < 0 && (r.Hops < 2 || r.Entry.Index < 4):"
+find: "p.Eager && r.offerIndex(p) < 0:"
+replace: "p.Eager && r.offerIndex(p) < 0 && (r.Hops < 2 || r.Entry.Index < 4):"
 scenario: plumtree-paper
 nodes: 60
 caught_by: conservation

@@ -1,6 +1,6 @@
 about: Who comes back asks every neighbour at once for all that it missed.
 file: node/gossip/gossip.go
-find: "case s.space != log.ID, !same && (s.done || now >= s.since+syncTurn):"
+find: "case s.space != log.ID, !same && (s.done || now >= s.since+maxSyncDuration):"
 replace: "case s.space != log.ID, !same:"
 scenario: long-offline
 set: {kernel: 2}

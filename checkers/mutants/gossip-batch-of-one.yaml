@@ -6,14 +6,16 @@ find: |-
   	}
   }
 
-  // Compare
+  // Compare sends this node's heads to the neighbours whose turn it is. The node calls it once per period. It picks the
+  // least recently served, because rotating by position could starve a neighbour while others come and go.
 replace: |-
   if len(g.ops) > 1 {
   		send(g.ops)
   	}
   }
 
-  // Compare
+  // Compare sends this node's heads to the neighbours whose turn it is. The node calls it once per period. It picks the
+  // least recently served, because rotating by position could starve a neighbour while others come and go.
 scenario: calm-day
 nodes: 20
 set: {kernel: 2}

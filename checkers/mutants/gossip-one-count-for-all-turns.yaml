@@ -1,7 +1,7 @@
 about: The turns in which neighbours are asked for missing causes are counted together with those in which heads are compared, so that some of them fall on the same neighbours again and again.
 file: node/gossip/gossip.go
 find: |2-
-  			t := g.turnsOf(log.ID)
+  			t := g.roundRobinOf(log.ID)
   			t.repair++
   			l := links[t.repair%len(links)]
 replace: |2-

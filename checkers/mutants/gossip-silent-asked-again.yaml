@@ -1,6 +1,6 @@
 about: Who leaves a catch-up without an answer is asked again at once, though there are others.
 file: node/gossip/gossip.go
-find: return s.again <= now })
+find: return s.retryAt <= now })
 replace: return s.until <= now })
 scenario: withholders
 nodes: 60

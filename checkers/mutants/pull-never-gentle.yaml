@@ -1,9 +1,9 @@
 about: After a relay closed a circuit for a frame over its cap, the same frame is sent over the next.
-file: node/gossip/supply.go
+file: node/gossip/reconcile_serve.go
 find: |-
-  x.room = gentleBytes
+  x.packLimit = slowStartBytes
 replace: |-
-  x.room = max(x.room, gentleBytes)
+  x.packLimit = max(x.packLimit, slowStartBytes)
 scenario: relay-rations
 caught_by: convergence
 silent: [policy, bounds]

@@ -1,5 +1,5 @@
 about: An asker gives one more cell as often as it is asked.
-file: node/gossip/pull.go
+file: node/gossip/reconcile_pull.go
 find: "x.cells*5/4"
 replace: "x.cells"
 scenario: boasters

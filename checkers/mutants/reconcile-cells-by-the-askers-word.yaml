@@ -1,5 +1,5 @@
 about: A supplier asks for as many cells as a liar's count calls for.
-file: node/gossip/supply.go
+file: node/gossip/reconcile_serve.go
 find: "int64(min(wire.MaxCells, x.theirs))"
 replace: "2*int64(x.theirs)"
 scenario: boasters

@@ -1,5 +1,5 @@
 about: Cells are sent under the number of the pull before.
-file: node/gossip/pull.go
+file: node/gossip/reconcile_pull.go
 find: "wire.Cells{Session: x.Session,"
 replace: "wire.Cells{Session: wire.Session{Space: x.Space, Number: x.Number - 1},"
 scenario: late-joiner

@@ -1,7 +1,7 @@
 about: What was sent in a spell is sent again to who asks again.
-file: node/gossip/supply.go
-find: "p.drawn += len(ops)"
-replace: "p.drawn += len(ops) / 8"
+file: node/gossip/reconcile_serve.go
+find: "p.opsServed += len(ops)"
+replace: "p.opsServed += len(ops) / 8"
 scenario: boasters
 nodes: 30
 caught_by: reconciliation

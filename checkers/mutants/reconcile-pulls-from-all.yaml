@@ -1,6 +1,6 @@
 about: Any neighbour who has not boasted may be pulled from at once.
-file: node/gossip/claim.go
-find: "s.holder.suspect && !p.suspect"
+file: node/gossip/reconcile_schedule.go
+find: "s.turnHolder.suspect && !p.suspect"
 replace: "!p.suspect"
 scenario: boasters
 nodes: 30

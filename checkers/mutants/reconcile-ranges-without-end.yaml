@@ -1,5 +1,5 @@
 about: An asker tells of ranges as long as it is asked.
-file: node/gossip/pull.go
+file: node/gossip/reconcile_pull.go
 find: "x.ranges += int64"
 replace: "x.ranges = int64"
 scenario: boasters

@@ -1,7 +1,7 @@
 about: A supplier that ran out of credit does not go on when it comes.
-file: node/gossip/supply.go
-find: "p.supplier.packs > 0"
-replace: "p.supplier.packs > supplyPacks"
+file: node/gossip/reconcile_serve.go
+find: "p.server.packs > 0"
+replace: "p.server.packs > packsPerResume"
 scenario: long-history
 set: {kernel: "3"}
 nodes: 20

@@ -1,7 +1,7 @@
 about: A node pulls from neighbours in its active view alone, who may all be censors.
-file: node/gossip/claim.go
-find: "p.pull == nil && s.now >= p.rest"
-replace: "p.pull == nil && p.link.First(s.log.ID) && s.now >= p.rest"
+file: node/gossip/reconcile_schedule.go
+find: "p.pull == nil && s.now >= p.backoffUntil"
+replace: "p.pull == nil && p.link.First(s.log.ID) && s.now >= p.backoffUntil"
 scenario: censors
 seeds: 6
 opens_to: censor

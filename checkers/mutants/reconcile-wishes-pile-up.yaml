@@ -1,5 +1,5 @@
 about: A missing cause is asked for at every repair.
-file: node/gossip/repair.go
+file: node/gossip/reconcile_missing.go
 find: ".since, l.Conn}"
 replace: ".since, 0}"
 scenario: late-joiner

@@ -12,31 +12,31 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// Policy says how a node broadcasts.
+// Policy configures a node's broadcast.
 type Policy struct {
-	Strategy func() Strategy // makes that of one space
-	Timeout  time.Duration   // what was announced, or asked for, is waited for so long
-	Batch    time.Duration   // announcements are gathered for so long; with 0 they leave at once
+	Strategy func() Strategy // creates the strategy of one space
+	Timeout  time.Duration   // wait for an announced or requested operation
+	Batch    time.Duration   // batching delay for announcements; 0 sends them at once
 }
 
-// DefaultPolicy is that of kernel 3. A thousand personal devices are up to about 1.5 s apart along a good tree, which the
-// timeout must exceed.
+// DefaultPolicy returns the policy of release 3. The timeout must exceed the delay along a good tree, which is up to
+// about 1.5 s for a thousand personal devices.
 func DefaultPolicy() Policy {
 	return Policy{Strategy: func() Strategy { return &Plumtree{Survey: time.Minute} }, Timeout: 2 * time.Second, Batch: 200 * time.Millisecond}
 }
 
-// Broadcast spreads new operations over the links of protocol 3 in the active views, on the reliable channel. It goes by what it
-// brought itself: an operation that a wish for a receipt or a reconciliation brought sooner is passed on when its copy comes, for
-// else these would look like cycles.
+// Broadcast spreads new operations over the protocol 3 links of the active views, on the reliable channel. It counts
+// only its own deliveries as duplicates. An operation that arrived earlier through a receipt request or reconciliation
+// is still forwarded when its broadcast copy arrives; otherwise those paths would look like cycles.
 type Broadcast struct {
-	policy  Policy
-	store   *op.Store
-	journal *journal.Journal
-	overlay *overlay.Overlay
-	random  *rand.Rand
-	topics  []*Topic
-	busy    []*Peer       // those with something in their outbox
-	batch   time.Duration // when announcements leave; 0 while none are gathered
+	policy     Policy
+	store      *op.Store
+	journal    *journal.Journal
+	overlay    *overlay.Overlay
+	random     *rand.Rand
+	topics     []*Topic
+	busy       []*Peer       // peers with a non-empty outbox
+	announceAt time.Duration // when the batched announcements are sent; 0 if there are none
 
 	now time.Duration
 	out *step.Effects
@@ -45,29 +45,30 @@ type Broadcast struct {
 	ihave  wire.IHave
 }
 
-// NewBroadcast makes the broadcast of a node without neighbours.
+// NewBroadcast returns the Broadcast of a node with no neighbours.
 func NewBroadcast(p Policy, store *op.Store, j *journal.Journal, o *overlay.Overlay, random *rand.Rand) *Broadcast {
 	return &Broadcast{policy: p, store: store, journal: j, overlay: o, random: random}
 }
 
-// Begin begins a step of the node, which Flush ends. All other methods are called between the two.
+// Begin starts a step of the node, and Flush ends it. All other methods must be called between the two.
 func (b *Broadcast) Begin(now time.Duration, out *step.Effects) { b.now, b.out = now, out }
 
-// Flush passes on what the step admitted, asks for what is overdue, and sends what credit allows. It returns after what times
-// it wants another step, for announcements and for what is awaited; 0 is never. Neither time moves forward until it has come.
+// Flush forwards what the step admitted, requests what is overdue, and sends as much as credit allows. It returns the
+// delays after which it needs another step, for announcements and for awaited operations; 0 means never. Neither
+// deadline moves earlier before it has passed.
 func (b *Broadcast) Flush() (announce, overdue time.Duration) {
 	for _, t := range b.topics {
-		t.admitted()
+		t.processAdmitted()
 		if wait := t.expire(); wait > 0 && (overdue == 0 || wait < overdue) {
 			overdue = wait
 		}
 	}
 	b.send()
-	b.out = nil // the containers are the world's
-	return max(0, b.batch-b.now), overdue
+	b.out = nil // the simulator owns and reuses it
+	return max(0, b.announceAt-b.now), overdue
 }
 
-// topic is that of a space, or nil where it never had a peer.
+// topic returns the topic of a space, or nil if the space never had a peer.
 func (b *Broadcast) topic(space op.SpaceID) *Topic {
 	for _, t := range b.topics {
 		if t.Space == space {
@@ -77,7 +78,7 @@ func (b *Broadcast) topic(space op.SpaceID) *Topic {
 	return nil
 }
 
-// Changed is told that a link entered or left the active view of a space.
+// Changed must be called when a link enters or leaves the active view of a space.
 func (b *Broadcast) Changed(l *overlay.Link, space op.SpaceID, up bool) {
 	t, log := b.topic(space), b.journal.Log(space)
 	if l.Version < wire.V3 || log == nil {
@@ -92,7 +93,7 @@ func (b *Broadcast) Changed(l *overlay.Link, space op.SpaceID, up bool) {
 		p = &Peer{Link: l, outbox: outbox{topic: t}}
 		t.Peers = append(t.Peers, p)
 		t.inherit(p)
-		t.tell(Joined, p, wire.ShortID{})
+		t.notify(Joined, p, wire.ShortID{})
 	case !up && p != nil:
 		p.gone, p.outbox = true, outbox{}
 		t.Peers = slices.DeleteFunc(t.Peers, func(q *Peer) bool { return q == p })
@@ -100,54 +101,56 @@ func (b *Broadcast) Changed(l *overlay.Link, space op.SpaceID, up bool) {
 	}
 }
 
-// Beat tells the strategies that a period has passed.
+// Beat sends a Heartbeat event to every strategy.
 func (b *Broadcast) Beat() {
 	for _, t := range b.topics {
 		t.strategy.Hear(t, Event{Kind: Heartbeat})
 	}
 }
 
-// Publish begins the broadcast of admitted operations: the node's own, or stray ones, which an older kernel brought.
+// Publish starts the broadcast of admitted operations: the node's own, or stray ones that came from a peer on an older
+// release.
 func (b *Broadcast) Publish(space op.SpaceID, entries []*journal.Entry, stray bool) {
 	t := b.topic(space)
 	if t == nil {
 		return
 	}
-	t.admitted()
+	t.processAdmitted()
 	for _, e := range entries {
-		if !t.passed(e) {
+		if !t.wasSpread(e) {
 			t.spread(&Rumour{ID: shortID(e.Op.ID), Stray: stray}, e)
 		}
 	}
 }
 
-// Awaited tells whether an operation was announced and is likely to come, so that nobody else need ask for it.
+// Awaited reports whether an operation was announced and is likely to arrive, so that no other layer needs to request it.
 func (b *Broadcast) Awaited(space op.SpaceID, id op.ID) bool {
 	t := b.topic(space)
 	if t == nil {
 		return false
 	}
 	r := t.rumours[shortID(id)]
-	return r != nil && slices.ContainsFunc(r.Offers, func(o Offer) bool { return !o.Peer.gone && !t.doubted(o.Peer) })
+	return r != nil && slices.ContainsFunc(r.Offers, func(o Offer) bool { return !o.Peer.gone && !t.suspected(o.Peer) })
 }
 
-// Gossip takes operations that a neighbour sent in a space that it holds. Receive offers one to the journal.
+// Gossip handles operations that a neighbour broadcast in a shared space. It calls receive to offer each to the
+// journal.
 func (b *Broadcast) Gossip(l *overlay.Link, f *wire.Gossip, receive func(raw []byte)) {
 	t, p := b.peer(l, f.Space)
 	for _, x := range f.Ops {
 		if receive(x.Op); t != nil {
-			t.arrived(p, x)
+			t.onArrived(p, x)
 		}
 	}
 }
 
-// Control takes any other frame of broadcast. One from outside the active view has crossed a change of it, and is passed over.
+// Control handles all other broadcast frames. It ignores those from outside the active view, which raced with a view change.
 func (b *Broadcast) Control(l *overlay.Link, f wire.Frame) {
 	switch f := f.(type) {
 	case *wire.IHave:
 		if t, p := b.peer(l, f.Space); p != nil {
 			for _, m := range f.Ops {
-				t.announced(p, m)
+				t.onAnnounced(p, m)
 			}
 		}
 	case *wire.IWant:
@@ -155,22 +158,22 @@ func (b *Broadcast) Control(l *overlay.Link, f wire.Frame) {
 			for _, m := range f.Ops {
 				if e, ok := t.log.Find(m.ID); ok && b.overlay.Grants(l, len(e.Op.Bytes)) {
 					p.cancel(m.ID)
-					t.enqueue(p, parcel{e.Op, m.Hops})
+					t.enqueue(p, queuedOp{e.Op, m.Hops})
 				}
 			}
 		}
 	case *wire.IDontWant:
 		if t, p := b.peer(l, f.Space); p != nil {
 			p.cancel(f.ID)
-			t.tell(Unwanted, p, f.ID)
+			t.notify(Unwanted, p, f.ID)
 		}
 	case *wire.Graft:
 		if t, p := b.peer(l, f.Space); p != nil {
-			t.tell(Grafted, p, wire.ShortID{})
+			t.notify(Grafted, p, wire.ShortID{})
 		}
 	case *wire.Survey:
 		if t, p := b.peer(l, f.Space); p != nil {
-			t.tell(Surveyed, p, f.ID)
+			t.notify(Surveyed, p, f.ID)
 		}
 	case *wire.Sounding:
 		if t, p := b.peer(l, f.Space); p != nil {
@@ -183,7 +186,7 @@ func (b *Broadcast) Control(l *overlay.Link, f wire.Frame) {
 	}
 }
 
-// peer finds a space's topic, and a link's peer in it; either may be nil.
+// peer returns a space's topic and the link's peer in it. Either may be nil.
 func (b *Broadcast) peer(l *overlay.Link, space op.SpaceID) (*Topic, *Peer) {
 	if t := b.topic(space); t != nil {
 		return t, t.peer(l)

@@ -61,9 +61,9 @@ func TestUnsent(t *testing.T) {
 		{2, b, 1, 5, 0, true},
 		{1, a, 6, 6, 1, true},
 		{1, a, 6, 6, 1, false},
-		{1, a, 6, 6, syncWait, false},
-		{1, a, 6, 6, syncWait + 1, true},
-		{2, a, 1, 5, syncWait + 1, true},
+		{1, a, 6, 6, syncTimeout, false},
+		{1, a, 6, 6, syncTimeout + 1, true},
+		{2, a, 1, 5, syncTimeout + 1, true},
 	} {
 		if got, ok := g.unsent(c.conn, c.space, entries(c.from, c.to), c.now); ok != c.ok || ok && len(got) != int(c.to-c.from+1) {
 			t.Errorf("question %d (%+v): %v, %d operations", i, c, ok, len(got))
@@ -75,8 +75,8 @@ func TestUnsent(t *testing.T) {
 func TestOneCatchUp(t *testing.T) {
 	s := newSide("a", 1, op.NewStore(1<<20), map[op.ID]string{}, 1)
 	l := s.overlay.Link(1)
-	s.syncs = []sync{{space: op.SpaceID{9}, peer: l.Peer, until: time.Hour, again: time.Hour}}
-	for _, now := range []time.Duration{0, syncWait, 3 * syncWait} {
+	s.syncs = []catchUpState{{space: op.SpaceID{9}, peer: l.Peer, until: time.Hour, retryAt: time.Hour}}
+	for _, now := range []time.Duration{0, syncTimeout, 3 * syncTimeout} {
 		s.catchUp(l, s.log, now, &s.out)
 		if to, _ := s.sent(); len(to) != 1 || len(s.syncs) != 2 {
 			t.Errorf("at %v: %d Summaries, %d catch-ups are open", now, len(to), len(s.syncs))

@@ -1,5 +1,6 @@
-// Package gossip spreads admitted operations: what is new by a Strategy (Broadcast), what that missed by comparing sets (Reconciler);
-// before protocol 3 Gossip does both. It must not judge operations, and lives on their headers and sizes, and on which concern rights.
+// Package gossip spreads admitted operations. Broadcast sends new operations according to a Strategy, and Reconciler
+// repairs what it missed by set reconciliation (anti-entropy). Before protocol 3, Gossip does both jobs. The package
+// must not authorize operations. It uses only their headers, their sizes and whether they concern rights.
 package gossip
 
 import (
@@ -13,86 +14,86 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// Config of one node's gossip.
+// Config configures a node's gossip.
 type Config struct {
-	Fanout int // neighbours to which a new operation is pushed; the others learn of it by comparing heads
+	Fanout int // neighbours to which a new operation is pushed; the rest find it by comparing heads
 	Heads  int // neighbours with which heads are compared in one period
 }
 
 // Limits of one frame and of one catch-up.
 const (
-	pushOps   = 64
-	pushBytes = 32 << 10
-	syncOps   = 256 // of an answer to a Summary, which is one frame
-	syncBytes = 64 << 10
-	packOps   = op.MaxPack // of one in a pack
-	packBytes = 144 << 10
-	wantGap   = 8               // from this difference in operations on, chains are compared instead of heads
-	syncWait  = 3 * time.Second // after this long another neighbour may be asked to catch up
-	syncTurn  = 10 * syncWait   // and after this long where one brings little all the while
+	pushOps         = 64
+	pushBytes       = 32 << 10
+	syncOps         = 256 // in the response to a Summary, which is one frame
+	syncBytes       = 64 << 10
+	packOps         = op.MaxPack // the same, if the response is a pack
+	packBytes       = 144 << 10
+	wantGap         = 8                // from this difference in operation counts, compare chains instead of heads
+	syncTimeout     = 3 * time.Second  // after this long, another neighbour may be asked for a catch-up
+	maxSyncDuration = 10 * syncTimeout // the same, while a neighbour keeps delivering only a little
 )
 
 // Gossip spreads the operations of one node.
 type Gossip struct {
-	cfg     Config
-	journal *journal.Journal
-	overlay *overlay.Overlay
-	turn    uint64 // rises by one with each link that has its turn to compare heads
-	turns   map[op.SpaceID]*turns
-	syncs   []sync
-	answers []answer
-	targets []*overlay.Link
-	ops     [][]byte
+	cfg         Config
+	journal     *journal.Journal
+	overlay     *overlay.Overlay
+	turn        uint64 // incremented for each link that gets its turn to compare heads
+	roundRobins map[op.SpaceID]*roundRobin
+	syncs       []catchUpState
+	responses   []summaryProgress
+	targets     []*overlay.Link
+	ops         [][]byte
 
-	broadcast *Broadcast // has the links of protocol 3
+	broadcast *Broadcast // handles the links of protocol 3
 }
 
-// turns of a space rise by one with each push, with each neighbour that was asked for missing causes, and with each part of
-// its chains of which a neighbour had nothing new. Each thing has its own count: the steps of one for all could fit the number of
-// neighbours, so that some never had their turn.
-type turns struct{ push, repair, tips int }
+// roundRobin holds a space's rotation counters. They advance with each push, each request for missing parents, and each
+// slice of chain tips for which a neighbour had nothing new. They are separate because a shared counter could advance
+// by a multiple of the number of neighbours, so that some would never get a turn.
+type roundRobin struct{ push, repair, tips int }
 
-// turnsOf are the turns of a space.
-func (g *Gossip) turnsOf(space op.SpaceID) *turns {
-	if g.turns[space] == nil {
-		g.turns[space] = &turns{}
+// roundRobinOf returns the counters of a space.
+func (g *Gossip) roundRobinOf(space op.SpaceID) *roundRobin {
+	if g.roundRobins[space] == nil {
+		g.roundRobins[space] = &roundRobin{}
 	}
-	return g.turns[space]
+	return g.roundRobins[space]
 }
 
-// sync is a catch-up that was asked for.
-type sync struct {
-	space op.SpaceID
-	peer  step.Addr
-	done  bool          // it was answered, with nothing new
-	since time.Duration // when this neighbour was asked first, having brought little each time
-	until time.Duration // when another neighbour may be asked if it is not done, and this one if it is
-	again time.Duration // when this one may be asked again, having left it unanswered
+// catchUpState tracks a catch-up that this node requested.
+type catchUpState struct {
+	space   op.SpaceID
+	peer    step.Addr
+	done    bool          // answered, with nothing new
+	since   time.Duration // start of the current series of small responses from this neighbour
+	until   time.Duration // when another neighbour may be asked if not done, or this one if done
+	retryAt time.Duration // when this neighbour may be asked again if it did not answer
 }
 
-// answer is how far a neighbour's Summary was answered.
-type answer struct {
+// summaryProgress records how far a neighbour's Summary has been answered.
+type summaryProgress struct {
 	space op.SpaceID
 	conn  step.Conn
-	last  uint32        // the greatest entry sent, forked chains apart
-	forks uint32        // where what was not sent of forked chains begins
-	until time.Duration // after which it may be sent again
+	last  uint32        // the highest entry sent, ignoring forked chains
+	forks uint32        // the entry from which forked chains have not been sent
+	until time.Duration // after this time, entries may be sent again
 }
 
-// New makes the gossip of a node without operations.
+// New returns the Gossip of a node with no operations.
 func New(cfg Config, j *journal.Journal, o *overlay.Overlay) *Gossip {
-	return &Gossip{cfg: cfg, journal: j, overlay: o, turns: map[op.SpaceID]*turns{}}
+	return &Gossip{cfg: cfg, journal: j, overlay: o, roundRobins: map[op.SpaceID]*roundRobin{}}
 }
 
-// Beside has a broadcast told of what begins here, and of what older kernels bring.
+// Beside sets the Broadcast to which Push publishes local operations and those from peers on older releases.
 func (g *Gossip) Beside(b *Broadcast) { g.broadcast = b }
 
-// Push sends new operations of one space to neighbours, but not to the one that brought them.
+// Push sends new operations of one space to neighbours other than the one they came from.
 func (g *Gossip) Push(space op.SpaceID, entries []*journal.Entry, from step.Conn, out *step.Effects) {
 	if l := g.overlay.Link(from); g.broadcast != nil && (l == nil || l.Version < wire.V3) {
 		g.broadcast.Publish(space, entries, from != 0)
 	}
-	targets := g.choose(space, from)
+	targets := g.pushTargets(space, from)
 	if len(targets) == 0 {
 		return
 	}
@@ -101,15 +102,15 @@ func (g *Gossip) Push(space op.SpaceID, entries []*journal.Entry, from step.Conn
 	})
 }
 
-// choose picks Fanout neighbours of a space that speak an older protocol than 3, another run of them each time.
-func (g *Gossip) choose(space op.SpaceID, from step.Conn) []*overlay.Link {
+// pushTargets picks Fanout neighbours that speak a protocol before 3, rotating the selection with each call.
+func (g *Gossip) pushTargets(space op.SpaceID, from step.Conn) []*overlay.Link {
 	if !slices.ContainsFunc(g.overlay.Links(), func(l *overlay.Link) bool { return l.Version < wire.V3 }) {
 		return nil
 	}
 	targets := g.neighbours(space, from)
 	targets = slices.DeleteFunc(targets, func(l *overlay.Link) bool { return l.Version >= wire.V3 })
 	if n := len(targets); n > g.cfg.Fanout {
-		t := g.turnsOf(space)
+		t := g.roundRobinOf(space)
 		t.push++
 		k := t.push % n
 		slices.Reverse(targets[:k])
@@ -120,18 +121,18 @@ func (g *Gossip) choose(space op.SpaceID, from step.Conn) []*overlay.Link {
 	return targets
 }
 
-// neighbours of a space are those to whom frames that can wait may be sent, but for one. The slice is valid until the next call.
-func (g *Gossip) neighbours(space op.SpaceID, but step.Conn) []*overlay.Link {
+// neighbours returns a space's neighbours that have send credit, except one. The slice is valid until the next call.
+func (g *Gossip) neighbours(space op.SpaceID, except step.Conn) []*overlay.Link {
 	g.targets = g.targets[:0]
 	for _, l := range g.overlay.Links() {
-		if l.Conn != but && l.First(space) && l.Roomy() {
+		if l.Conn != except && l.First(space) && l.Roomy() {
 			g.targets = append(g.targets, l)
 		}
 	}
 	return g.targets
 }
 
-// batches cuts entries into the operations of single frames.
+// batches splits entries into batches that each fit one frame.
 func (g *Gossip) batches(entries []*journal.Entry, send func(ops [][]byte)) {
 	size := 0
 	g.ops = g.ops[:0]
@@ -148,8 +149,8 @@ func (g *Gossip) batches(entries []*journal.Entry, send func(ops [][]byte)) {
 	}
 }
 
-// Compare sends this node's heads to the neighbours whose turn it is; its period is the node's. It is the turn of those who had it
-// longest ago: counted by their places, some would never have it while others come and go.
+// Compare sends this node's heads to the neighbours whose turn it is. The node calls it once per period. It picks the
+// least recently served, because rotating by position could starve a neighbour while others come and go.
 func (g *Gossip) Compare(out *step.Effects) {
 	before := g.turn
 	for range g.cfg.Heads {
@@ -160,7 +161,7 @@ func (g *Gossip) Compare(out *step.Effects) {
 			}
 		}
 		if next == nil || next.Turn > before {
-			return // all had it
+			return // all have had their turn
 		}
 		g.turn++
 		g.Greet(next, out)
@@ -184,7 +185,7 @@ func (g *Gossip) sendHeads(l *overlay.Link, log *journal.Log, out *step.Effects)
 	}, out)
 }
 
-// Heads compares a neighbour's heads with ours. Where they differ, the side that lacks something asks for it.
+// Heads compares a neighbour's heads with ours. If they differ, the side that lacks operations requests them.
 func (g *Gossip) Heads(l *overlay.Link, h *wire.Heads, now time.Duration, out *step.Effects) {
 	log := g.journal.Log(h.Space)
 	if log == nil || !l.Open(h.Space) || log.HeadsDigest() == h.Digest {
@@ -206,38 +207,40 @@ func (g *Gossip) Heads(l *overlay.Link, h *wire.Heads, now time.Duration, out *s
 	}
 }
 
-// catchUp tells one neighbour what chains we hold, so that it sends the rest; one catch-up a space at a time. Who left one
-// unanswered is passed over once, so that a neighbour who boasts and is silent cannot keep us from the others.
+// catchUp sends our chain tips to one neighbour, so that it sends what we lack. There is one catch-up per space at a
+// time. A neighbour that left one unanswered is skipped once, so that a peer that advertises and then stays silent
+// cannot keep us from the others.
 func (g *Gossip) catchUp(l *overlay.Link, log *journal.Log, now time.Duration, out *step.Effects) {
 	if !l.Roomy() {
-		return // chains may be many, and the link would break
+		return // a Summary may be large enough to overflow the link
 	}
-	g.syncs = slices.DeleteFunc(g.syncs, func(s sync) bool { return s.again <= now })
+	g.syncs = slices.DeleteFunc(g.syncs, func(s catchUpState) bool { return s.retryAt <= now })
 	for _, s := range g.syncs {
 		switch same := s.peer == l.Peer; {
-		case s.space != log.ID, !same && (s.done || now >= s.since+syncTurn):
-		case s.until > now, same && !s.done && g.another(l, log.ID):
+		case s.space != log.ID, !same && (s.done || now >= s.since+maxSyncDuration):
+		case s.until > now, same && !s.done && g.hasOtherNeighbour(l, log.ID):
 			return
 		}
 	}
-	g.syncs = slices.DeleteFunc(g.syncs, func(s sync) bool { return s.space == log.ID && s.peer == l.Peer })
-	g.syncs = append(g.syncs, sync{space: log.ID, peer: l.Peer, since: now, until: now + syncWait, again: now + 2*syncWait})
+	g.syncs = slices.DeleteFunc(g.syncs, func(s catchUpState) bool { return s.space == log.ID && s.peer == l.Peer })
+	g.syncs = append(g.syncs, catchUpState{space: log.ID, peer: l.Peer, since: now, until: now + syncTimeout, retryAt: now + 2*syncTimeout})
 	tips := log.Tips()
-	if n := len(tips); n >= wire.MaxChains { // a part of them, which ends with the chain that the next one begins with
-		at := g.turnsOf(log.ID).tips * (wire.MaxChains - 1) % n
+	if n := len(tips); n >= wire.MaxChains { // send one slice; its last chain is the next slice's first
+		at := g.roundRobinOf(log.ID).tips * (wire.MaxChains - 1) % n
 		tips = append(tips[at:], tips[:at]...)[:wire.MaxChains]
 	}
 	g.overlay.Send(l, step.Reliable, &wire.Summary{Space: log.ID, Chains: tips}, out)
 }
 
-// another tells whether a space has a link to another peer.
-func (g *Gossip) another(l *overlay.Link, space op.SpaceID) bool {
+// hasOtherNeighbour reports whether a space has a link to a different peer.
+func (g *Gossip) hasOtherNeighbour(l *overlay.Link, space op.SpaceID) bool {
 	return slices.ContainsFunc(g.overlay.Links(), func(o *overlay.Link) bool { return o.Peer != l.Peer && o.First(space) })
 }
 
-// Summary answers a neighbour's catch-up with what it lacks, oldest first, as much as one frame and the link's credit hold.
-// An empty answer says that nothing is left. An honest neighbour has what it was sent before it asks on. One that has not is
-// answered again only after a while: so nobody draws more than one copy of a log over one connection in that time.
+// Summary answers a neighbour's catch-up request with the operations that it lacks, oldest first, as far as one frame
+// and the link's credit allow. An empty response means that nothing is left. An honest neighbour has what it was sent
+// before it asks again. One that asks for the same entries is answered only after syncTimeout, so no peer can fetch
+// more than one copy of a log per connection in that time.
 func (g *Gossip) Summary(l *overlay.Link, s *wire.Summary, now time.Duration, out *step.Effects) {
 	log := g.journal.Log(s.Space)
 	if log == nil || !l.Open(s.Space) || !l.Roomy() {
@@ -247,7 +250,7 @@ func (g *Gossip) Summary(l *overlay.Link, s *wire.Summary, now time.Duration, ou
 	if packs {
 		ops, bytes = packOps, packBytes
 	}
-	entries, ok := g.unsent(l.Conn, log.ID, log.Since(s.Chains, g.branches(l.Conn, log.ID, now), ops, bytes), now)
+	entries, ok := g.unsent(l.Conn, log.ID, log.Since(s.Chains, g.firstUnsentFork(l.Conn, log.ID, now), ops, bytes), now)
 	if !ok {
 		return
 	}
@@ -262,35 +265,36 @@ func (g *Gossip) Summary(l *overlay.Link, s *wire.Summary, now time.Duration, ou
 	g.overlay.Send(l, step.Reliable, &wire.Push{Space: s.Space, Ops: g.ops}, out)
 }
 
-// unsent gives what of an answer was not sent yet, and remembers how far it goes. It is not ok to send one that begins before
-// the end of the one before it.
+// unsent checks that a response has not been sent already, and records how far it goes. ok is false if it begins before
+// the end of the previous one.
 func (g *Gossip) unsent(c step.Conn, space op.SpaceID, entries []*journal.Entry, now time.Duration) (_ []*journal.Entry, ok bool) {
-	g.answers = slices.DeleteFunc(g.answers, func(a answer) bool { return a.until <= now })
-	i := slices.IndexFunc(g.answers, func(a answer) bool { return a.conn == c && a.space == space })
+	g.responses = slices.DeleteFunc(g.responses, func(a summaryProgress) bool { return a.until <= now })
+	i := slices.IndexFunc(g.responses, func(a summaryProgress) bool { return a.conn == c && a.space == space })
 	k := slices.IndexFunc(entries, func(e *journal.Entry) bool { return !e.Forked })
 	switch {
 	case len(entries) == 0:
 		return nil, true
 	case i < 0:
-		i = len(g.answers)
-		g.answers = append(g.answers, answer{space: space, conn: c})
-	case k >= 0 && entries[k].Index <= g.answers[i].last:
+		i = len(g.responses)
+		g.responses = append(g.responses, summaryProgress{space: space, conn: c})
+	case k >= 0 && entries[k].Index <= g.responses[i].last:
 		return nil, false
 	}
 	for _, e := range entries {
 		if e.Forked {
-			g.answers[i].forks = e.Index + 1
+			g.responses[i].forks = e.Index + 1
 		} else {
-			g.answers[i].last = e.Index
+			g.responses[i].last = e.Index
 		}
 	}
-	g.answers[i].until = now + syncWait
+	g.responses[i].until = now + syncTimeout
 	return entries, true
 }
 
-// branches is the entry from which on a neighbour was not sent forked chains yet: tips cannot tell how much of them it has.
-func (g *Gossip) branches(c step.Conn, space op.SpaceID, now time.Duration) uint32 {
-	for _, a := range g.answers {
+// firstUnsentFork returns the entry from which forked chains have not been sent to a neighbour. Chain tips cannot show
+// how much of a forked chain it has.
+func (g *Gossip) firstUnsentFork(c step.Conn, space op.SpaceID, now time.Duration) uint32 {
+	for _, a := range g.responses {
 		if a.conn == c && a.space == space && a.until > now {
 			return a.forks
 		}
@@ -298,16 +302,16 @@ func (g *Gossip) branches(c step.Conn, space op.SpaceID, now time.Duration) uint
 	return 0
 }
 
-// Pushed is told what a Push that may answer a catch-up brought: offered operations, of which some were new. A catch-up goes
-// on while it brings. One that brought nothing makes way for other neighbours.
+// Pushed handles the result of a Push that may answer a catch-up: how many operations it offered and how many were new.
+// A catch-up continues while it delivers new operations, and otherwise yields to other neighbours.
 func (g *Gossip) Pushed(l *overlay.Link, space op.SpaceID, offered, fresh int, now time.Duration, out *step.Effects) {
-	i := slices.IndexFunc(g.syncs, func(s sync) bool { return s.space == space && s.peer == l.Peer })
+	i := slices.IndexFunc(g.syncs, func(s catchUpState) bool { return s.space == space && s.peer == l.Peer })
 	if i < 0 {
 		return
 	}
 	since := g.syncs[i].since
 	if x := &g.syncs[i]; x.done || now >= x.until || fresh >= pushOps {
-		since = now // it had ended, or goes on well
+		since = now // it had ended, or is making good progress
 	}
 	g.syncs[i].done = true
 	if offered > 0 {
@@ -323,12 +327,12 @@ func (g *Gossip) Pushed(l *overlay.Link, space op.SpaceID, offered, fresh int, n
 			}
 		}
 	} else {
-		g.turnsOf(space).tips++
+		g.roundRobinOf(space).tips++
 	}
 }
 
-// Want sends the operations that a neighbour asked for and we hold, each once, as far as the link's credit goes: the
-// neighbour asks again for what it still misses.
+// Want sends the requested operations that this node has, each once, as far as the link's credit allows. The neighbour
+// asks again for any that it still lacks.
 func (g *Gossip) Want(l *overlay.Link, w *wire.Want, out *step.Effects) {
 	log := g.journal.Log(w.Space)
 	if log == nil || !l.Open(w.Space) || !l.Roomy() {
@@ -347,9 +351,9 @@ func (g *Gossip) Want(l *overlay.Link, w *wire.Want, out *step.Effects) {
 	})
 }
 
-// Repair asks the neighbours, in turn, for causes that operations have waited for. Where that leads further and further back,
-// it catches up with those who brought them, who have them all: they, and nobody else, pay for causes that they made up. It
-// returns whether any are missing.
+// Repair requests missing parents from the neighbours, round-robin. If the gaps lead further and further back, it
+// catches up with the peers that sent the waiting operations. Those must have all the parents, and only they bear the
+// cost of parents that they invented. It reports whether any parents are missing.
 func (g *Gossip) Repair(now time.Duration, out *step.Effects) bool {
 	missing := false
 	for _, log := range g.journal.Logs() {
@@ -364,7 +368,7 @@ func (g *Gossip) Repair(now time.Duration, out *step.Effects) bool {
 			}
 		}
 		if links := g.neighbours(log.ID, 0); len(links) > 0 {
-			t := g.turnsOf(log.ID)
+			t := g.roundRobinOf(log.ID)
 			t.repair++
 			l := links[t.repair%len(links)]
 			g.overlay.Send(l, step.Reliable, &wire.Want{Space: log.ID, IDs: wire.IDsOf(ids[:min(len(ids), wire.MaxIDs)]...)}, out)

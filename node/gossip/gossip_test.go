@@ -254,20 +254,20 @@ func TestAmplification(t *testing.T) {
 	}
 	for range 1000 {
 		s.overlay.Drained(&step.Drained{Conn: 1}) // it even reads all
-		s.Summary(l, empty, syncWait-1, &s.out)
+		s.Summary(l, empty, syncTimeout-1, &s.out)
 	}
 	if n := drawn(1); n != 0 {
 		t.Errorf("a storm of Summaries drew %d bytes", n)
 	}
 	for _, tip := range s.log.Tips() { // one that goes on by single steps
 		for seq := range tip.Seq {
-			s.Summary(l, &wire.Summary{Space: s.log.ID, Chains: []wire.ChainTip{{Device: tip.Device, Incarnation: tip.Incarnation, Seq: seq}}}, syncWait-1, &s.out)
+			s.Summary(l, &wire.Summary{Space: s.log.ID, Chains: []wire.ChainTip{{Device: tip.Device, Incarnation: tip.Incarnation, Seq: seq}}}, syncTimeout-1, &s.out)
 		}
 	}
 	if n := drawn(1); n+once > total+total/10+1000 {
 		t.Errorf("by single steps it drew %d bytes of a log of %d", n+once, total)
 	}
-	s.Summary(l, empty, 10*syncWait, &s.out)
+	s.Summary(l, empty, 10*syncTimeout, &s.out)
 	if drawn(1) == 0 {
 		t.Error("who lost an answer never gets another")
 	}
@@ -313,14 +313,14 @@ func TestBoaster(t *testing.T) {
 	if !asked(1, 0) || asked(2, 0) || asked(1, 0) {
 		t.Fatal("one catch-up at a time, and with the first")
 	}
-	if asked(1, syncWait) {
+	if asked(1, syncTimeout) {
 		t.Error("who left a catch-up unanswered was asked again before the other")
 	}
-	if !asked(2, syncWait) {
+	if !asked(2, syncTimeout) {
 		t.Error("the other was not asked")
 	}
 	s.overlay.ConnDown(&step.ConnDown{Conn: 2})
-	if !asked(1, 2*syncWait) {
+	if !asked(1, 2*syncTimeout) {
 		t.Error("the only neighbour was not asked again")
 	}
 }
@@ -354,7 +354,7 @@ func TestCatchUpEnds(t *testing.T) {
 		}
 		again := 0
 		for range 1000 {
-			if asked(1, syncWait-1) {
+			if asked(1, syncTimeout-1) {
 				again++
 				s.take(1, wire.Append(nil, wire.V2, &wire.Push{Space: s.log.ID}))
 			}
@@ -365,7 +365,7 @@ func TestCatchUpEnds(t *testing.T) {
 		if !asked(2, 0) {
 			t.Errorf("%d operations left: the catch-up never ended", last)
 		}
-		if s.take(2, wire.Append(nil, wire.V2, &wire.Push{Space: s.log.ID})); !asked(1, syncWait) {
+		if s.take(2, wire.Append(nil, wire.V2, &wire.Push{Space: s.log.ID})); !asked(1, syncTimeout) {
 			t.Errorf("%d operations left: who answered is passed over", last)
 		}
 	}
@@ -431,7 +431,7 @@ func TestLongGap(t *testing.T) {
 			}
 		}
 	}
-	if summaries == 0 || summaries > int(60*time.Second/syncWait) {
+	if summaries == 0 || summaries > int(60*time.Second/syncTimeout) {
 		t.Errorf("made-up causes drew %d Summaries in a minute", summaries)
 	}
 }
@@ -565,7 +565,7 @@ func TestTrickle(t *testing.T) {
 	boast := &wire.Heads{Space: s.log.ID, Count: 1 << 30, Digest: [16]byte{1}}
 	s.Heads(s.overlay.Link(1), boast, 0, &s.out)
 	for i, e := range entries[:20] {
-		s.now = time.Duration(i+1) * (syncWait - 1)
+		s.now = time.Duration(i+1) * (syncTimeout - 1)
 		s.take(1, wire.Append(nil, wire.V2, &wire.Push{Space: s.log.ID, Ops: [][]byte{e.Op.Bytes}}))
 		s.out.Reset()
 		s.Heads(s.overlay.Link(2), boast, s.now, &s.out)

@@ -9,32 +9,32 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// Parameters of GossipSub, as its specification sets them.
+// GossipSub parameters, with the values of its specification.
 const (
-	meshDegree    = 6  // D
-	meshLow       = 4  // D_lo
-	meshHigh      = 12 // D_hi
-	meshByScore   = 4  // D_score: so many of a mesh that is cut down stay for their score, the others by chance
-	meshOutbound  = 2  // D_out: so many of a mesh are peers that this node chose itself, which no number of strangers can become
-	lazyDegree    = 6  // D_lazy
-	gossipShare   = 4  // 1/GossipFactor
-	gossipWindows = 3  // mcache_gossip, in heartbeats
-	prunePeers    = 16 // PrunePeers
-	pruneBackoff  = time.Minute
-	improveEvery  = 60 // heartbeats between two opportunistic grafts
-	improveBy     = 2  // peers
+	meshDegree            = 6  // D
+	meshLow               = 4  // D_lo
+	meshHigh              = 12 // D_hi
+	meshByScore           = 4  // D_score: peers kept for their score when the mesh is cut down; the rest are random
+	meshOutbound          = 2  // D_out: mesh peers that this node chose itself, which Sybils cannot displace
+	lazyDegree            = 6  // D_lazy
+	gossipDivisor         = 4  // 1/GossipFactor
+	gossipWindows         = 3  // mcache_gossip, in heartbeats
+	prunePeers            = 16 // PrunePeers
+	pruneBackoff          = time.Minute
+	opportunisticInterval = 60 // heartbeats between opportunistic grafts
+	opportunisticPeers    = 2  // peers per opportunistic graft
 )
 
-// GossipSub sends operations over a mesh of about six of the neighbours, and tells some others at each heartbeat what passed
-// lately (libp2p's gossipsub v1.1, with IDONTWANT of v1.2 for what is not small). It needs an active view of about twice its mesh.
-// Peers that are exchanged enter the passive view: whom a node dials is the overlay's matter.
+// GossipSub sends operations over a mesh of about six neighbours, and announces recent ones to some others at each
+// heartbeat (libp2p's gossipsub v1.1, with v1.2's IDONTWANT for large operations). It needs an active view of about
+// twice the mesh size. Peers from peer exchange only enter the passive view, since the overlay decides whom to dial.
 type GossipSub struct {
 	scores  scores
-	windows [gossipWindows][]wire.Mention // what was spread since each of the last heartbeats
+	windows [gossipWindows][]wire.Mention // operations spread in each recent heartbeat interval
 	beats   int
 }
 
-// Spread implements Strategy. Own operations are flooded.
+// Spread implements Strategy. The node's own operations are flooded.
 func (s *GossipSub) Spread(t *Topic, r *Rumour) {
 	s.windows[s.beats%gossipWindows] = append(s.windows[s.beats%gossipWindows], r.Mention())
 	s.scores.traffic++
@@ -42,7 +42,7 @@ func (s *GossipSub) Spread(t *Topic, r *Rumour) {
 		x := s.scores.of(p)
 		switch {
 		case p == r.From:
-			x.first++
+			x.firstDeliveries++
 			x.delivered++
 		case slices.ContainsFunc(x.unwanted[:], func(ids []wire.ShortID) bool { return slices.Contains(ids, r.ID) }):
 		case p.Eager, r.Hops == 0 && !r.Stray && x.value >= publishThreshold:
@@ -70,7 +70,7 @@ func (s *GossipSub) Hear(t *Topic, e Event) {
 	case Invalid:
 		x.invalid++
 	case Withheld:
-		x.misbehaved++
+		x.behaviourPenalty++
 	case Announced, Overdue:
 		if x.value >= gossipThreshold {
 			t.Ask(p, e.ID)
@@ -87,25 +87,25 @@ func (s *GossipSub) Hear(t *Topic, e Event) {
 	case Grafted:
 		early := t.Now() < x.backoff
 		if early {
-			x.misbehaved++
+			x.behaviourPenalty++
 		}
-		full := !p.Eager && !t.Outbound(p) && meshed(t, func(*Peer) bool { return true }) >= meshHigh
+		full := !p.Eager && !t.Outbound(p) && countMesh(t, func(*Peer) bool { return true }) >= meshHigh
 		if p.Eager = true; early || x.value < 0 {
 			s.prune(t, p)
 		} else if full {
-			s.prune(t, p, s.exchange(t, p)...)
+			s.prune(t, p, s.exchangePeers(t, p)...)
 		}
 	}
 }
 
-// heartbeat keeps the mesh within its bounds and free of bad peers, and gossips to some who are outside.
+// heartbeat keeps the mesh within its bounds and free of negatively scored peers, and gossips to some peers outside it.
 func (s *GossipSub) heartbeat(t *Topic) {
 	s.beats++
-	s.scores.beat(t, s.beats%gossipWindows)
-	for _, p := range s.some(t, true, func(_ *Peer, x *score) bool { return x.value < 0 }) {
+	s.scores.refresh(t, s.beats%gossipWindows)
+	for _, p := range s.selectPeers(t, true, func(_ *Peer, x *score) bool { return x.value < 0 }) {
 		s.prune(t, p)
 	}
-	mesh := s.some(t, true, func(*Peer, *score) bool { return true })
+	mesh := s.selectPeers(t, true, func(*Peer, *score) bool { return true })
 	slices.SortStableFunc(mesh, func(a, b *Peer) int { return cmp.Compare(s.scores.of(b).value, s.scores.of(a).value) })
 	switch {
 	case len(mesh) < meshLow:
@@ -118,34 +118,34 @@ func (s *GossipSub) heartbeat(t *Topic) {
 			}
 		}
 		for _, p := range mesh[meshDegree:] {
-			s.prune(t, p, s.exchange(t, p)...)
+			s.prune(t, p, s.exchangePeers(t, p)...)
 		}
-	case s.beats%improveEvery == 0:
-		if median := s.scores.of(mesh[len(mesh)/2]).value; median < improveThreshold {
-			s.graft(t, improveBy, func(_ *Peer, v float64) bool { return v > median })
+	case s.beats%opportunisticInterval == 0:
+		if median := s.scores.of(mesh[len(mesh)/2]).value; median < opportunisticThreshold {
+			s.graft(t, opportunisticPeers, func(_ *Peer, v float64) bool { return v > median })
 		}
 	}
-	if lacks := meshOutbound - meshed(t, t.Outbound); lacks > 0 {
+	if lacks := meshOutbound - countMesh(t, t.Outbound); lacks > 0 {
 		s.graft(t, lacks, func(p *Peer, v float64) bool { return v >= 0 && t.Outbound(p) })
 	}
-	lazy := s.some(t, false, func(_ *Peer, x *score) bool { return x.value >= gossipThreshold })
+	lazy := s.selectPeers(t, false, func(_ *Peer, x *score) bool { return x.value >= gossipThreshold })
 	for _, m := range slices.Concat(s.windows[:]...) {
-		for _, p := range lazy[:min(len(lazy), max(lazyDegree, len(lazy)/gossipShare))] {
+		for _, p := range lazy[:min(len(lazy), max(lazyDegree, len(lazy)/gossipDivisor))] {
 			t.Announce(p, m)
 		}
 	}
 	s.windows[s.beats%gossipWindows] = nil
 }
 
-// some gives the peers in the mesh, or outside it, that are of a kind, in an order by chance.
-func (s *GossipSub) some(t *Topic, eager bool, kind func(*Peer, *score) bool) []*Peer {
+// selectPeers returns the matching peers inside (eager) or outside the mesh, in random order.
+func (s *GossipSub) selectPeers(t *Topic, eager bool, kind func(*Peer, *score) bool) []*Peer {
 	peers := slices.DeleteFunc(slices.Clone(t.Peers), func(p *Peer) bool { return p.Eager != eager || !kind(p, s.scores.of(p)) })
 	shuffle(t, peers)
 	return peers
 }
 
-// meshed counts the peers of a kind in the mesh.
-func meshed(t *Topic, kind func(*Peer) bool) (n int) {
+// countMesh counts the matching peers in the mesh.
+func countMesh(t *Topic, kind func(*Peer) bool) (n int) {
 	for _, p := range t.Peers {
 		if p.Eager && kind(p) {
 			n++
@@ -158,9 +158,10 @@ func shuffle(t *Topic, peers []*Peer) {
 	t.Rand().Shuffle(len(peers), func(i, j int) { peers[i], peers[j] = peers[j], peers[i] })
 }
 
-// graft takes up to n peers into the mesh. The other end's backoff may have begun later, by less than a timeout.
+// graft adds up to n peers to the mesh. It waits one timeout beyond the backoff, because the other end's backoff may
+// have started that much later.
 func (s *GossipSub) graft(t *Topic, n int, good func(p *Peer, score float64) bool) {
-	peers := s.some(t, false, func(p *Peer, x *score) bool {
+	peers := s.selectPeers(t, false, func(p *Peer, x *score) bool {
 		return good(p, x.value) && (x.backoff == 0 || x.backoff+t.Timeout() <= t.Now())
 	})
 	for _, p := range peers[:min(n, len(peers))] {
@@ -169,8 +170,8 @@ func (s *GossipSub) graft(t *Topic, n int, good func(p *Peer, score float64) boo
 	}
 }
 
-// exchange draws the peers of whom one is told that is pruned for want of room alone.
-func (s *GossipSub) exchange(t *Topic, to *Peer) (others []step.Addr) {
+// exchangePeers samples the peers to suggest to one that is pruned only because the mesh is full.
+func (s *GossipSub) exchangePeers(t *Topic, to *Peer) (others []step.Addr) {
 	peers := slices.DeleteFunc(slices.Clone(t.Peers), func(p *Peer) bool { return p == to || s.scores.of(p).value < 0 })
 	shuffle(t, peers)
 	for _, p := range peers[:min(len(peers), prunePeers)] {
@@ -187,5 +188,5 @@ func (s *GossipSub) prune(t *Topic, p *Peer, others ...step.Addr) {
 func (s *GossipSub) leave(t *Topic, p *Peer) {
 	x := s.scores.of(p)
 	x.failures += s.scores.deficit(x)
-	p.Eager, x.meshed, x.backoff = false, 0, t.Now()+pruneBackoff
+	p.Eager, x.timeInMesh, x.backoff = false, 0, t.Now()+pruneBackoff
 }

@@ -5,41 +5,41 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// Queues tells how full those of the broadcast are; a node without one has none.
-func (b *Broadcast) Queues(tell step.Gauge) {
+// Queues reports the sizes of the broadcast's queues. A nil Broadcast reports nothing.
+func (b *Broadcast) Queues(report step.Gauge) {
 	if b == nil {
 		return
 	}
 	var bytes, haves, awaited, rumours, doubts int
 	for _, t := range b.topics {
-		rumours, doubts = max(rumours, len(t.rumours)), max(doubts, len(t.doubts))
+		rumours, doubts = max(rumours, len(t.rumours)), max(doubts, len(t.suspicions))
 		for _, p := range t.Peers {
 			bytes, haves, awaited = max(bytes, p.bytes), max(haves, len(p.haves)), max(awaited, p.awaited)
 		}
 	}
-	tell("broadcast.outbox-bytes", bytes, maxQueued)
-	tell("broadcast.announcements", haves, maxAwaited)
-	tell("broadcast.awaited", awaited, maxAwaited)
-	tell("broadcast.rumours", rumours, 0)
-	tell("broadcast.doubts", doubts, maxRetained)
+	report("broadcast.outbox-bytes", bytes, maxQueued)
+	report("broadcast.announcements", haves, maxAwaited)
+	report("broadcast.awaited", awaited, maxAwaited)
+	report("broadcast.rumours", rumours, 0)
+	report("broadcast.doubts", doubts, maxRetained)
 }
 
-// Queues tells how full those of reconciliation are; a node without it has none.
-func (r *Reconciler) Queues(tell step.Gauge) {
+// Queues reports the sizes of the reconciler's queues. A nil Reconciler reports nothing.
+func (r *Reconciler) Queues(report step.Gauge) {
 	if r == nil {
 		return
 	}
 	var accounts, wanted, cells int
 	for _, s := range r.spaces {
-		accounts = max(accounts, len(s.accounts))
+		accounts = max(accounts, len(s.records))
 		for _, p := range s.partners {
 			wanted = max(wanted, len(p.wanted))
-			if x := p.supplier; x != nil && x.supply != nil && x.decoder != nil {
+			if x := p.server; x != nil && x.pullSession != nil && x.decoder != nil {
 				cells = max(cells, x.decoder.Len())
 			}
 		}
 	}
-	tell("reconcile.accounts", accounts, 0)
-	tell("reconcile.wanted", wanted, maxWanted)
-	tell("reconcile.cells", cells, wire.MaxCells)
+	report("reconcile.accounts", accounts, 0)
+	report("reconcile.wanted", wanted, maxWanted)
+	report("reconcile.cells", cells, wire.MaxCells)
 }

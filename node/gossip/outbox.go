@@ -9,29 +9,29 @@ import (
 
 // Priorities, most urgent first.
 const (
-	rightsFirst = iota
-	smallNext
-	largeLast
-	priorities
+	priorityRights = iota
+	prioritySmall
+	priorityLarge
+	numPriorities
 )
 
 const (
 	smallBytes = 1 << 10   // an operation up to this size is small
-	maxQueued  = 256 << 10 // bytes of operations that wait for one peer (I16)
+	maxQueued  = 256 << 10 // bytes of operations queued for one peer (I16)
 )
 
-// outbox is what waits for a peer: for the end of the step, so that it shares frames, and for the link's credit.
+// outbox queues data for a peer until the end of the step, so that it can share frames, and until the link has credit.
 type outbox struct {
 	topic  *Topic
-	queues [priorities][]parcel
+	queues [numPriorities][]queuedOp
 	bytes  int
 	haves  []wire.Mention
 	wants  []wire.Mention
-	listed bool // among the busy
+	listed bool // it is in Broadcast.busy
 }
 
-// parcel is an operation, and the links that it will have crossed.
-type parcel struct {
+// queuedOp is an operation and its hop count on arrival at the peer.
+type queuedOp struct {
 	op   *op.Operation
 	hops uint16
 }
@@ -39,34 +39,34 @@ type parcel struct {
 func priority(o *op.Operation) int {
 	switch {
 	case o.IsRights():
-		return rightsFirst
+		return priorityRights
 	case len(o.Bytes) <= smallBytes:
-		return smallNext
+		return prioritySmall
 	}
-	return largeLast
+	return priorityLarge
 }
 
-// Push sends an operation to a peer, as soon as the link has credit and nothing more urgent waits. Where too much waits, the
-// least urgent is announced instead.
-func (t *Topic) Push(p *Peer, r *Rumour) { t.enqueue(p, parcel{r.Entry.Op, r.Mention().Hops}) }
+// Push sends an operation to a peer as soon as the link has credit and nothing more urgent is queued. If the queue
+// overflows, the least urgent operations are announced instead.
+func (t *Topic) Push(p *Peer, r *Rumour) { t.enqueue(p, queuedOp{r.Entry.Op, r.Mention().Hops}) }
 
-// Announce tells a peer of an operation, with the next batch for which the link has credit.
+// Announce announces an operation to a peer, in the next batch for which the link has credit.
 func (t *Topic) Announce(p *Peer, m wire.Mention) {
 	if len(p.haves) < maxAwaited {
 		p.haves = append(p.haves, m)
 	}
 	b := t.node
-	if b.wake(p); b.batch == 0 {
-		b.batch = b.now + b.policy.Batch
+	if b.markBusy(p); b.announceAt == 0 {
+		b.announceAt = b.now + b.policy.Batch
 	}
 }
 
-func (t *Topic) enqueue(p *Peer, x parcel) {
+func (t *Topic) enqueue(p *Peer, x queuedOp) {
 	k := priority(x.op)
 	p.queues[k] = append(p.queues[k], x)
 	p.bytes += len(x.op.Bytes)
-	t.node.wake(p)
-	for k := largeLast; p.bytes > maxQueued; {
+	t.node.markBusy(p)
+	for k := priorityLarge; p.bytes > maxQueued; {
 		if q := p.queues[k]; len(q) == 0 {
 			k--
 		} else {
@@ -77,48 +77,49 @@ func (t *Topic) enqueue(p *Peer, x parcel) {
 	}
 }
 
-// cancel takes back an operation that waits: the peer has shown that it has it.
+// cancel removes a queued operation that the peer has shown it already has.
 func (o *outbox) cancel(id wire.ShortID) {
 	for k, q := range &o.queues {
-		if i := slices.IndexFunc(q, func(x parcel) bool { return shortID(x.op.ID) == id }); i >= 0 {
+		if i := slices.IndexFunc(q, func(x queuedOp) bool { return shortID(x.op.ID) == id }); i >= 0 {
 			o.bytes -= len(q[i].op.Bytes)
 			o.queues[k] = slices.Delete(q, i, i+1)
 		}
 	}
 }
 
-func (b *Broadcast) wake(p *Peer) {
+func (b *Broadcast) markBusy(p *Peer) {
 	if !p.listed {
 		p.listed, b.busy = true, append(b.busy, p)
 	}
 }
 
-// send empties the outboxes as far as credit goes, by priority over all of them: spaces share links, and links the uplink. Who
-// cannot keep up announces nothing, and so is not asked for more.
+// send drains the outboxes as far as credit allows. Priorities apply across all outboxes, because spaces share links
+// and links share the uplink. A link without credit carries no announcements, so an overloaded node attracts no further
+// requests.
 func (b *Broadcast) send() {
-	for k := range priorities {
+	for k := range numPriorities {
 		for _, p := range b.busy {
 			for len(p.queues[k]) > 0 && p.Link.Roomy() {
 				b.push(p, k)
 			}
 		}
 	}
-	if b.batch <= b.now {
-		b.batch = 0
+	if b.announceAt <= b.now {
+		b.announceAt = 0
 	}
 	b.busy = slices.DeleteFunc(b.busy, func(p *Peer) bool {
 		for len(p.wants) > 0 {
-			p.wants = b.mention(p, (*wire.IWant)(&b.ihave), p.wants)
+			p.wants = b.sendMentions(p, (*wire.IWant)(&b.ihave), p.wants)
 		}
-		for len(p.haves) > 0 && b.batch == 0 && p.Link.Roomy() {
-			p.haves = b.mention(p, &b.ihave, p.haves)
+		for len(p.haves) > 0 && b.announceAt == 0 && p.Link.Roomy() {
+			p.haves = b.sendMentions(p, &b.ihave, p.haves)
 		}
 		p.listed = p.bytes > 0 || len(p.haves) > 0
 		return !p.listed
 	})
 }
 
-// push sends one frame of operations of a priority.
+// push sends one frame of operations with priority k.
 func (b *Broadcast) push(p *Peer, k int) {
 	f, size := &b.gossip, 0
 	f.Space, f.Ops = p.topic.Space, f.Ops[:0]
@@ -133,8 +134,8 @@ func (b *Broadcast) push(p *Peer, k int) {
 	p.topic.Send(p, f)
 }
 
-// mention sends the beginning of a list in a frame that lies in b.ihave, and returns the rest.
-func (b *Broadcast) mention(p *Peer, f wire.Frame, list []wire.Mention) []wire.Mention {
+// sendMentions sends the start of a list in frame f, which must alias b.ihave, and returns the rest.
+func (b *Broadcast) sendMentions(p *Peer, f wire.Frame, list []wire.Mention) []wire.Mention {
 	n := min(len(list), wire.MaxIDs)
 	b.ihave = wire.IHave{Space: p.topic.Space, Ops: list[:n]}
 	p.topic.Send(p, f)

@@ -8,44 +8,47 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// Plumtree sends operations along one tree that all authors share, and announces them on the other links (Leitão, Pereira,
-// Rodrigues: Epidemic Broadcast Trees, SRDS 2007). A duplicate prunes its link; an announcement that nothing follows grafts its own.
+// Plumtree sends operations along one tree that all authors share, and announces them on the other links (Leitão,
+// Pereira, Rodrigues: Epidemic Broadcast Trees, SRDS 2007). A duplicate prunes its link, and an announcement whose
+// operation does not arrive grafts its link.
 //
-// The paper has one broadcast at a time. Two that go round a cycle at once meet themselves on different links and would prune
-// both; the grafts that mend the tear close new cycles, and the tree never settles. So here only the operation that leads may
-// change the tree: the one of the least id among those of the last timeout. Each of the two has crossed the link on which the
-// other meets itself, so that one end of it knows both. An operation that runs alone always leads.
+// The paper assumes one broadcast at a time. Two that travel round a cycle concurrently produce duplicates on different
+// links and would prune both. The grafts that repair the split close new cycles, and the tree never stabilizes. So here
+// only the leading operation may change the tree: the one with the lowest id among those seen in the last timeout. Each
+// of the two operations has crossed the link on which the other is duplicated, so one end of that link knows both. An
+// operation that travels alone always leads.
 type Plumtree struct {
-	// Threshold is the paper's optimisation: a link whose announcement came sooner, and by so many hops fewer, takes the place of
-	// the one that brought the operation. With 0 none does.
+	// Threshold enables the paper's optimisation: a link whose announcement arrived earlier, with at least this many
+	// fewer hops, replaces the link that delivered the operation. 0 disables it.
 	Threshold int
-	// Survey is how often at most a tree that has changed is laid anew along the quickest links. With 0 it never is, as in the paper.
+	// Survey is the minimum interval at which a changed tree is rebuilt along the fastest links. 0 disables rebuilds,
+	// as in the paper.
 	Survey time.Duration
 
-	leaders  []leader // who leads, and who will as those before grow old: ascending by time and by id
-	survey   survey
-	sounding *sounding // until the survey comes
+	leaders  []leader // the leader, then its successors as it expires; sorted by both time and id
+	rebuild  treeRebuild
+	election *rootElection // in progress until the rebuild arrives
 }
 
 type leader struct {
 	id    wire.ShortID
 	until time.Duration
-	stray bool // its duplicates show no cycle
+	stray bool // its duplicates do not indicate a cycle
 }
 
-// maxLeaders is never reached but by ids that were ground to ascend: of n by chance, ln n are kept.
+// maxLeaders is reached only by ids that were brute-forced to ascend. Of n random ids, about ln n are kept.
 const maxLeaders = 32
 
 // Spread implements Strategy.
 func (s *Plumtree) Spread(t *Topic, r *Rumour) {
-	s.clear(t)
-	if s.resurvey(t); s.survey.worn {
-		s.sound(t, s.Survey)
+	s.pruneRedundant(t)
+	if s.startRebuildIfDue(t); s.rebuild.treeChanged {
+		s.startElection(t, s.Survey)
 	}
 	for _, p := range t.Peers {
 		switch {
 		case p == r.From:
-		case p.Eager && r.offer(p) < 0:
+		case p.Eager && r.offerIndex(p) < 0:
 			t.Push(p, r)
 		default:
 			t.Announce(p, r.Mention())
@@ -65,42 +68,43 @@ func (s *Plumtree) Spread(t *Topic, r *Rumour) {
 func (s *Plumtree) Hear(t *Topic, e Event) {
 	switch p := e.Peer; e.Kind {
 	case Heartbeat:
-		s.clear(t)
-		s.resurvey(t)
+		s.pruneRedundant(t)
+		s.startRebuildIfDue(t)
 	case Sounded:
-		s.sounded(t, p, e.Frame.(*wire.Sounding))
+		s.onSounding(t, p, e.Frame.(*wire.Sounding))
 	case Surveyed:
-		s.surveyed(t, p, e.ID)
+		s.onSurvey(t, p, e.ID)
 	case Joined:
-		s.joined(t, p)
+		s.onJoined(t, p)
 	case Left:
-		s.left(t, p)
+		s.onLeft(t, p)
 	case Grafted:
 		p.Eager = true
 	case Duplicate:
 		if s.leads(t, e.ID) {
-			s.survey.worn = s.survey.worn || p.Eager
+			s.rebuild.treeChanged = s.rebuild.treeChanged || p.Eager
 			s.prune(t, p, e.ID)
 		}
 	case Pruned:
 		switch joined := e.ID == (wire.ShortID{}); {
-		case joined && !s.survey.rooted:
-			s.adopt(t, p)
-		case joined, e.ID == s.survey.id, s.leads(t, e.ID):
+		case joined && !s.rebuild.rooted:
+			s.setParent(t, p)
+		case joined, e.ID == s.rebuild.id, s.leads(t, e.ID):
 			p.Eager = false
 		case p.Eager:
 			t.Send(p, &wire.Graft{Space: t.Space})
 		}
 	case Overdue:
-		p.Eager, s.survey.worn = false, true // whatever this end thought
+		p.Eager, s.rebuild.treeChanged = false, true // send a Graft even if this end had the link as eager
 		s.graft(t, p)
-		t.Ask(p, t.Offered(p)...) // or each would graft a link of its own
+		t.Ask(p, t.Offered(p)...) // or each operation would graft a different link
 	}
 }
 
-// leads tells whether no survey and no operation of the last timeout goes before this one.
+// leads reports whether an operation may change the tree: there was no recent rebuild, and no operation of the last
+// timeout outranks it.
 func (s *Plumtree) leads(t *Topic, id wire.ShortID) bool {
-	if s.survey.within(t, surveyRest*t.Timeout()) {
+	if s.rebuild.within(t, rebuildQuietTimeouts*t.Timeout()) {
 		return false
 	}
 	for _, l := range s.leaders {

@@ -51,11 +51,11 @@ func TestLeftToBroadcast(t *testing.T) {
 	s := newStar(1, 0)
 	s.run(time.Second)
 	flying := s.rays[0].write(20)
-	s.run(flightTime)
+	s.run(broadcastDelay)
 	s.hub.give(flying)
 	s.hub.awaited = true
 	s.hub.give(s.rays[0].write(2)[1:])
-	s.run(syncWait)
+	s.run(syncTimeout)
 	if n := s.hub.said[wire.ClassPull] + s.hub.said[wire.ClassWant]; n != 0 {
 		t.Fatalf("asked %d times", n)
 	}
@@ -110,7 +110,7 @@ func TestLongForks(t *testing.T) {
 func TestBoastersGiveWay(t *testing.T) {
 	s := newStar(1, 2)
 	boast := wire.Append(nil, wire.V3, &wire.Frontier{Space: s.hub.log.ID, Count: 1000, Settled: true})
-	for i, wait := 1, 2*syncWait+time.Second; i < 40; i, wait = i+1, flightTime+time.Second {
+	for i, wait := 1, 2*syncTimeout+time.Second; i < 40; i, wait = i+1, broadcastDelay+time.Second {
 		s.rays[0].write(1)
 		for range 4 * wait / time.Second {
 			s.hub.hear(2, boast)
@@ -147,8 +147,8 @@ func TestGoneLinksAreForgotten(t *testing.T) {
 	s.run(time.Second)
 	s.hub.overlay.ConnDown(&step.ConnDown{Conn: 2})
 	s.run(sweepPeriods * time.Second)
-	if x := s.hub.r.spaces[0]; len(x.partners) != 2 || x.holder != nil {
-		t.Errorf("%d partners, holder %v", len(x.partners), x.holder)
+	if x := s.hub.r.spaces[0]; len(x.partners) != 2 || x.turnHolder != nil {
+		t.Errorf("%d partners, holder %v", len(x.partners), x.turnHolder)
 	}
 }
 
@@ -182,7 +182,7 @@ func FuzzReconciler(f *testing.F) {
 		if s.hub.flush(func(_ step.Conn, b []byte) { stranger.hear(1, b) }); stranger.copies > 51 {
 			t.Fatalf("drew %d operations", stranger.copies)
 		}
-		s.run(syncWait + time.Second)
+		s.run(syncTimeout + time.Second)
 		s.agreed(t, 10)
 	})
 }
@@ -220,7 +220,7 @@ func TestQuotasOutlastLinks(t *testing.T) {
 	for c := step.Conn(1); c <= 20; c++ {
 		s.hub.hear(c, pull)
 		s.hub.flush(func(_ step.Conn, b []byte) { s.rays[0].hear(1, b) })
-		s.hub.now += syncWait / 10
+		s.hub.now += syncTimeout / 10
 		s.hub.r.Repair(s.hub.now, &s.hub.out)
 		s.hub.reconnect(c)
 	}
@@ -240,8 +240,8 @@ func TestSuspicionOutlastsLinks(t *testing.T) {
 	}
 	s.run(time.Second)
 	s.hub.overlay.ConnDown(&step.ConnDown{Conn: 3})
-	s.run(doubtFor + sweepPeriods*time.Second)
-	if pulls, kept := s.hub.said[wire.ClassPull], len(s.hub.r.spaces[0].accounts); pulls != 1 || kept != 0 {
+	s.run(suspicionPeriod + sweepPeriods*time.Second)
+	if pulls, kept := s.hub.said[wire.ClassPull], len(s.hub.r.spaces[0].records); pulls != 1 || kept != 0 {
 		t.Errorf("%d pulls, %d accounts", pulls, kept)
 	}
 }

@@ -9,13 +9,14 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// Strategy decides who is sent an operation and who is only told of it, in one space of one node (VM-6, SIM-8). It acts through
-// the Topic, which does what all strategies share: batches, priorities, back-pressure, and waiting for what was announced.
-// Like all of a node it has no clock and no randomness but the Topic's.
+// Strategy decides which peers are sent an operation and which only get an announcement, in one space of one node
+// (VM-6, SIM-8). It acts through the Topic, which provides what all strategies share: batching, priorities,
+// back-pressure and timeouts for announced operations. It must take time and randomness only from the Topic.
 type Strategy interface {
-	// Spread passes on an operation: once, when it is admitted and broadcast has brought it, or it begins here.
+	// Spread forwards an operation. It is called once, when the operation is admitted and either came by broadcast or
+	// starts here.
 	Spread(t *Topic, r *Rumour)
-	// Hear is told all else that happens.
+	// Hear receives all other events.
 	Hear(t *Topic, e Event)
 }
 
@@ -23,7 +24,7 @@ type Strategy interface {
 type Event struct {
 	Kind  EventKind
 	Peer  *Peer        // nil in a Heartbeat
-	ID    wire.ShortID // of the operation that it concerns, if any
+	ID    wire.ShortID // of the operation concerned, if any
 	Frame wire.Frame   // with Pruned and Sounded; valid during the call
 }
 
@@ -31,14 +32,14 @@ type Event struct {
 type EventKind uint8
 
 const (
-	Heartbeat EventKind = iota // nothing: one of the node's periods has passed
+	Heartbeat EventKind = iota // no peer: one of the node's periods has passed
 	Joined                     // it entered the active view
-	Left                       // it left it, and is to be sent nothing more
-	Duplicate                  // it sent what broadcast had brought before
-	Invalid                    // it sent what was refused
-	Announced                  // it was the first to announce what is missing here
-	Overdue                    // it announced what has not come within the timeout, and is the next that may be asked
-	Withheld                   // it was asked for what it had announced, and did not send it within the timeout
+	Left                       // it left the active view and must be sent nothing more
+	Duplicate                  // it sent an operation that broadcast had already delivered
+	Invalid                    // it sent an operation that was refused
+	Announced                  // it was the first to announce a missing operation
+	Overdue                    // it is the next peer to ask for an announced operation that has timed out
+	Withheld                   // it announced an operation, was asked for it, and did not send it in time
 	Unwanted                   // it sent IDontWant
 	Grafted                    // it sent Graft
 	Pruned                     // it sent Prune
@@ -49,26 +50,26 @@ const (
 // Peer is a neighbour in the active view of a space.
 type Peer struct {
 	Link  *overlay.Link
-	Eager bool // it is in the tree or the mesh; this is the strategy's to set
+	Eager bool // it is in the tree or mesh; set by the strategy
 
 	outbox
 	gone    bool
-	awaited int // rumours that it announced
+	awaited int // pending rumours that it announced
 }
 
 // Rumour is an operation on its way through this node.
 type Rumour struct {
 	ID     wire.ShortID
 	Entry  *journal.Entry
-	From   *Peer   // who brought it; nil where no peer did
-	Hops   uint16  // links that it crossed since its author
-	Stray  bool    // it came by way of an older kernel: it may have entered the broadcast in many places, and has no Hops
-	Offers []Offer // in the order in which they came
+	From   *Peer   // the peer that delivered it, or nil
+	Hops   uint16  // links crossed since its author
+	Stray  bool    // it came through an older release, so it has no Hops and may enter the broadcast in many places
+	Offers []Offer // in order of arrival
 
-	brought *op.Operation // nil while it is only announced
-	asked   *Peer         // last
-	tried   int           // offers that had their turn
-	due     time.Duration
+	received *op.Operation // nil while it is only announced
+	asked    *Peer         // the peer asked last
+	tried    int           // number of offers tried
+	due      time.Duration
 }
 
 // Offer is a peer's announcement.
@@ -77,7 +78,7 @@ type Offer struct {
 	Hops uint16
 }
 
-// Mention is what the next host is told of it.
+// Mention returns the announcement for the next hop.
 func (r *Rumour) Mention() wire.Mention {
 	if r.Stray {
 		return wire.Mention{ID: r.ID}
@@ -85,8 +86,8 @@ func (r *Rumour) Mention() wire.Mention {
 	return wire.Mention{ID: r.ID, Hops: max(r.Hops, r.Hops+1)}
 }
 
-// offer is the place of a peer's announcement, or -1.
-func (r *Rumour) offer(p *Peer) int {
+// offerIndex returns the index of a peer's announcement, or -1.
+func (r *Rumour) offerIndex(p *Peer) int {
 	for i := range r.Offers {
 		if r.Offers[i].Peer == p {
 			return i
@@ -95,7 +96,7 @@ func (r *Rumour) offer(p *Peer) int {
 	return -1
 }
 
-// Flood sends every operation to all neighbours but the one that brought it: sum(degree) - (n-1) copies (I10).
+// Flood sends every operation to all neighbours except its sender, which makes sum(degree) - (n-1) copies (I10).
 type Flood struct{}
 
 // Spread implements Strategy.
@@ -107,7 +108,7 @@ func (Flood) Spread(t *Topic, r *Rumour) {
 	}
 }
 
-// Hear implements Strategy. Only a neighbour whose link was full announces anything.
+// Hear implements Strategy. A neighbour announces operations only if its queue overflowed.
 func (Flood) Hear(t *Topic, e Event) {
 	if e.Kind == Overdue {
 		t.Ask(e.Peer, e.ID)

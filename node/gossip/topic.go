@@ -13,81 +13,82 @@ import (
 )
 
 const (
-	maxAwaited = 1024        // announcements of one peer that are waited for at once (I16); reconciliation finds the rest
-	doubtFor   = time.Minute // after a peer withheld what it had announced
+	maxAwaited      = 1024        // pending announcements per peer (I16); reconciliation finds the rest
+	suspicionPeriod = time.Minute // after a peer withheld an operation that it had announced
 )
 
 // Topic is the broadcast in one space, as its strategy sees it.
 type Topic struct {
 	Space op.SpaceID
-	Peers []*Peer // oldest first; not to be changed
+	Peers []*Peer // oldest first; read-only
 
-	node      *Broadcast
-	log       *journal.Log
-	strategy  Strategy
-	next      int                      // the first entry that was not looked at
-	done      []uint64                 // a bit for each entry: it was spread
-	rumours   map[wire.ShortID]*Rumour // announced, or brought and waiting for their causes
-	deadlines []deadline               // ascending
-	doubts    []doubt                  // likewise; maxRetained at most
+	node       *Broadcast
+	log        *journal.Log
+	strategy   Strategy
+	next       int                      // the first entry not yet processed
+	done       []uint64                 // one bit per entry, set once it was spread
+	rumours    map[wire.ShortID]*Rumour // announced, or received and waiting for their parents
+	deadlines  []deadline               // sorted by time
+	suspicions []suspicion              // sorted by time; at most maxRetained
 }
 
-// doubt says until when a peer's announcements, over any link, keep nobody from asking others.
-type doubt struct {
+// suspicion is a period in which a peer's announcements, on any link, do not stop this node from asking others.
+type suspicion struct {
 	peer  step.Addr
 	until time.Duration
 }
 
-// deadline is void once its rumour has another, or none.
+// deadline is a rumour's timeout. It is stale if the rumour's due time has changed or was cleared.
 type deadline struct {
 	at     time.Duration
 	rumour *Rumour
 }
 
-// Now is the node's monotonic time.
+// Now returns the node's monotonic time.
 func (t *Topic) Now() time.Duration { return t.node.now }
 
-// Timeout is that of the node's Policy.
+// Timeout returns the timeout of the node's Policy.
 func (t *Topic) Timeout() time.Duration { return t.node.policy.Timeout }
 
-// Rand is the node's randomness.
+// Rand returns the node's random source.
 func (t *Topic) Rand() *rand.Rand { return t.node.random }
 
-// Send sends a frame, such as a Graft or a Prune, ahead of all that waits.
+// Send sends a frame, such as a Graft or a Prune, ahead of everything queued.
 func (t *Topic) Send(p *Peer, f wire.Frame) {
 	t.node.overlay.Send(p.Link, step.Reliable, f, t.node.out)
 }
 
-// Pinned tells whether a peer is a beacon or an anchor of this node.
+// Pinned reports whether a peer is a beacon or an anchor of this node.
 func (t *Topic) Pinned(p *Peer) bool { return t.node.overlay.Pinned(p.Link) }
 
-// Outbound tells whether this node chose a peer itself.
+// Outbound reports whether this node chose the peer itself.
 func (t *Topic) Outbound(p *Peer) bool { return t.node.overlay.Chose(p.Link, t.Space) }
 
-// Learn adds some of the peers whom another named to the passive view, from which the overlay fills free places.
+// Learn adds some of the peers that a neighbour suggested to the passive view, from which the overlay fills free slots.
 func (t *Topic) Learn(peers ...step.Addr) { t.node.overlay.Hearsay(t.Space, peers...) }
 
-// Offered lists the missing operations that a peer announced and for which no answer is still hoped, oldest first.
+// Offered returns, oldest first, the missing operations that a peer announced and for which no request is outstanding.
 func (t *Topic) Offered(p *Peer) (ids []wire.ShortID) {
 	for _, d := range t.deadlines {
-		if r := d.rumour; r.due == d.at && r.brought == nil && (r.asked == nil || r.due <= t.Now()) && r.offer(p) >= 0 {
+		if r := d.rumour; r.due == d.at && r.received == nil && (r.asked == nil || r.due <= t.Now()) && r.offerIndex(p) >= 0 {
 			ids = append(ids, r.ID)
 		}
 	}
 	return ids
 }
 
-// Ask asks a peer for operations, as far as it announced them and they are missing. They are waited for anew.
+// Ask requests from a peer those of the operations that it announced and that are still missing, and restarts their
+// timeouts.
 func (t *Topic) Ask(p *Peer, ids ...wire.ShortID) {
 	for _, id := range ids {
 		r := t.rumours[id]
-		if r == nil || r.brought != nil || r.offer(p) < 0 {
+		if r == nil || r.received != nil || r.offerIndex(p) < 0 {
 			continue
 		}
 		r.asked = p
 		t.await(r)
-		p.wants = append(p.wants, wire.Mention{ID: id, Hops: r.Offers[r.offer(p)].Hops})
-		t.node.wake(p)
+		p.wants = append(p.wants, wire.Mention{ID: id, Hops: r.Offers[r.offerIndex(p)].Hops})
+		t.node.markBusy(p)
 	}
 }
 
@@ -98,7 +99,8 @@ func (t *Topic) peer(l *overlay.Link) *Peer {
 	return nil
 }
 
-// inherit charges a peer that comes back with what it announced before it left, or it could renew its share at will (I16).
+// inherit charges a returning peer for what it announced before it left. Otherwise it could reset its limit by
+// reconnecting (I16).
 func (t *Topic) inherit(p *Peer) {
 	for _, d := range t.deadlines {
 		for i, o := range d.rumour.Offers {
@@ -110,21 +112,21 @@ func (t *Topic) inherit(p *Peer) {
 	}
 }
 
-// tell tells the strategy of a peer, if it is one.
-func (t *Topic) tell(kind EventKind, p *Peer, id wire.ShortID) {
+// notify sends the strategy an event about a peer, unless the peer is nil or has left.
+func (t *Topic) notify(kind EventKind, p *Peer, id wire.ShortID) {
 	if p != nil && !p.gone {
 		t.strategy.Hear(t, Event{Kind: kind, Peer: p, ID: id})
 	}
 }
 
-// announced begins to wait for an operation that is missing, or notes one more who has it.
-func (t *Topic) announced(p *Peer, m wire.Mention) {
+// onAnnounced starts waiting for a missing operation, or records another peer that has it.
+func (t *Topic) onAnnounced(p *Peer, m wire.Mention) {
 	if _, has := t.log.Find(m.ID); has {
 		p.cancel(m.ID)
 		return
 	}
 	r, known := t.rumours[m.ID]
-	if p.awaited >= maxAwaited || known && r.offer(p) >= 0 {
+	if p.awaited >= maxAwaited || known && r.offerIndex(p) >= 0 {
 		return
 	}
 	if !known {
@@ -133,46 +135,48 @@ func (t *Topic) announced(p *Peer, m wire.Mention) {
 	p.awaited++
 	if r.Offers = append(r.Offers, Offer{p, m.Hops}); !known {
 		t.await(r)
-		t.tell(Announced, p, m.ID)
+		t.notify(Announced, p, m.ID)
 	}
 }
 
-// arrived looks at what became of an operation that the journal was just offered.
-func (t *Topic) arrived(p *Peer, x wire.Payload) {
+// onArrived checks what happened to an operation that was just offered to the journal, and spreads it or notifies the
+// strategy.
+func (t *Topic) onArrived(p *Peer, x wire.Payload) {
 	o, err := t.node.store.Open(x.Op)
 	if err != nil {
-		t.tell(Invalid, p, wire.ShortID{})
+		t.notify(Invalid, p, wire.ShortID{})
 		return
 	}
 	id := shortID(o.ID)
 	e, admitted := t.log.Get(o.ID)
 	switch r := t.rumours[id]; {
 	case !admitted && !t.log.Waiting(o.ID):
-		t.tell(Invalid, p, id)
-	case admitted && t.passed(e) || r != nil && r.brought != nil:
+		t.notify(Invalid, p, id)
+	case admitted && t.wasSpread(e) || r != nil && r.received != nil:
 		if p != nil {
 			p.cancel(id)
 		}
-		t.tell(Duplicate, p, id)
+		t.notify(Duplicate, p, id)
 	default:
 		if r == nil {
 			r = &Rumour{ID: id}
 		}
-		r.brought, r.From, r.Hops, r.Stray = o, p, x.Hops, x.Hops == 0
+		r.received, r.From, r.Hops, r.Stray = o, p, x.Hops, x.Hops == 0
 		if admitted {
 			t.spread(r, e)
-			t.admitted()
+			t.processAdmitted()
 		} else {
 			t.await(r)
 		}
 	}
 }
 
-// admitted spreads what waited for its causes and has them now, and waits no more for what came in another way.
-func (t *Topic) admitted() {
+// processAdmitted spreads the operations whose parents have now arrived, and stops waiting for those that came by
+// another path.
+func (t *Topic) processAdmitted() {
 	for ; t.next < t.log.Count(); t.next++ {
 		e := t.log.Entries[t.next]
-		if r := t.rumours[shortID(e.Op.ID)]; r != nil && r.brought != nil {
+		if r := t.rumours[shortID(e.Op.ID)]; r != nil && r.received != nil {
 			t.spread(r, e)
 		} else if r != nil {
 			t.forget(r)
@@ -180,7 +184,7 @@ func (t *Topic) admitted() {
 	}
 }
 
-func (t *Topic) passed(e *journal.Entry) bool {
+func (t *Topic) wasSpread(e *journal.Entry) bool {
 	return int(e.Index/64) < len(t.done) && t.done[e.Index/64]>>(e.Index%64)&1 == 1
 }
 
@@ -197,7 +201,7 @@ func (t *Topic) spread(r *Rumour, e *journal.Entry) {
 	t.strategy.Spread(t, r)
 }
 
-// await keeps a rumour for one timeout from now.
+// await keeps a rumour until one timeout from now.
 func (t *Topic) await(r *Rumour) {
 	if due := t.Now() + t.Timeout(); due != r.due {
 		r.due, t.rumours[r.ID] = due, r
@@ -213,16 +217,16 @@ func (t *Topic) forget(r *Rumour) {
 	delete(t.rumours, r.ID)
 }
 
-// expire attends to what is overdue, and returns after what time the next will be; 0 is never.
+// expire handles overdue rumours and returns the delay until the next deadline, or 0 if there is none.
 func (t *Topic) expire() time.Duration {
 	for ; len(t.deadlines) > 0; t.deadlines = t.deadlines[1:] {
 		switch d := t.deadlines[0]; {
 		case d.rumour.due != d.at:
 		case d.at > t.Now():
 			return d.at - t.Now()
-		case d.rumour.brought == nil:
-			t.overdue(d.rumour)
-		case t.log.Waiting(d.rumour.brought.ID):
+		case d.rumour.received == nil:
+			t.onOverdue(d.rumour)
+		case t.log.Waiting(d.rumour.received.ID):
 			t.await(d.rumour)
 		default:
 			t.forget(d.rumour)
@@ -231,16 +235,17 @@ func (t *Topic) expire() time.Duration {
 	return 0
 }
 
-// overdue has the next of those asked who announced a rumour. After the last it is left to reconciliation.
-func (t *Topic) overdue(r *Rumour) {
+// onOverdue lets the strategy ask the next peer that announced a rumour. After the last one, the operation is left to
+// reconciliation.
+func (t *Topic) onOverdue(r *Rumour) {
 	failed := r.asked
 	if r.asked = nil; failed != nil {
-		t.doubt(failed)
-		t.tell(Withheld, failed, r.ID)
+		t.suspect(failed)
+		t.notify(Withheld, failed, r.ID)
 	}
 	for ; r.asked == nil && r.tried < len(r.Offers); r.tried++ {
 		if p := r.Offers[r.tried].Peer; p != failed {
-			t.tell(Overdue, p, r.ID)
+			t.notify(Overdue, p, r.ID)
 		}
 	}
 	if r.asked == nil {
@@ -248,11 +253,11 @@ func (t *Topic) overdue(r *Rumour) {
 	}
 }
 
-func (t *Topic) doubt(p *Peer) {
-	others := slices.DeleteFunc(t.doubts, func(d doubt) bool { return d.peer == p.Link.Peer || d.until <= t.Now() })
-	t.doubts = append(others[max(0, len(others)+1-maxRetained):], doubt{p.Link.Peer, t.Now() + doubtFor})
+func (t *Topic) suspect(p *Peer) {
+	others := slices.DeleteFunc(t.suspicions, func(d suspicion) bool { return d.peer == p.Link.Peer || d.until <= t.Now() })
+	t.suspicions = append(others[max(0, len(others)+1-maxRetained):], suspicion{p.Link.Peer, t.Now() + suspicionPeriod})
 }
 
-func (t *Topic) doubted(p *Peer) bool {
-	return slices.ContainsFunc(t.doubts, func(d doubt) bool { return d.peer == p.Link.Peer && t.Now() < d.until })
+func (t *Topic) suspected(p *Peer) bool {
+	return slices.ContainsFunc(t.suspicions, func(d suspicion) bool { return d.peer == p.Link.Peer && t.Now() < d.until })
 }

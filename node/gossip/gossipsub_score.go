@@ -1,0 +1,102 @@
+package gossip
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// GossipSub v1.1 leaves weights and thresholds to the application. With these, the most that a peer can earn is
+// outweighed by two invalid operations, by five broken promises, or by silence in a busy mesh. P6 (IP colocation) is
+// omitted, because a node knows peers only by opaque addresses.
+const (
+	timeInMeshWeight   = 0.01 // P1, per heartbeat
+	timeInMeshCap      = 100
+	firstCap           = 10   // P2, with weight 1
+	deliveredShare     = 0.05 // P3 and P3b, with weight -1: the share of traffic expected from a mesh peer
+	activation         = 10   // heartbeats in the mesh before P3 applies
+	invalidWeight      = -10  // P4
+	pinnedBonus        = 5    // P5, application-specific: for beacons and anchors, which Sybils cannot become
+	behaviourThreshold = 1    // P7, with weight -1: this much is tolerated
+	decay              = 0.97 // of all counters, per heartbeat
+
+	exchangeThreshold      = pinnedBonus // AcceptPXThreshold
+	opportunisticThreshold = 1
+	gossipThreshold        = -10
+	publishThreshold       = -50
+	graylistThreshold      = -80 // its control frames are ignored; operations are self-certifying
+
+	maxRetained = 64 // negative records kept for disconnected peers (I16)
+)
+
+// scores holds a node's scores for its peers in one space. A negative score outlives the connection.
+type scores struct {
+	all     []*score
+	traffic float64 // decaying count of recent operations
+}
+
+type score struct {
+	peer  step.Addr
+	value float64 // at the last heartbeat
+
+	timeInMesh       int     // P1: heartbeats in the mesh
+	firstDeliveries  float64 // P2: operations that it delivered first
+	delivered        float64 // P3: all operations that it delivered
+	failures         float64 // P3b: delivery deficits with which it left the mesh
+	invalid          float64 // P4
+	behaviourPenalty float64 // P7: broken promises, and grafts during the backoff
+
+	backoff  time.Duration // it stays out of the mesh until this time
+	unwanted [gossipWindows][]wire.ShortID
+}
+
+func (s *scores) of(p *Peer) *score {
+	for _, x := range s.all {
+		if x.peer == p.Link.Peer {
+			return x
+		}
+	}
+	s.all = append(s.all, &score{peer: p.Link.Peer})
+	return s.all[len(s.all)-1]
+}
+
+// deficit returns the square of a mesh peer's delivery shortfall.
+func (s *scores) deficit(x *score) float64 {
+	if x.timeInMesh < activation {
+		return 0
+	}
+	return squaredExcess(float64(s.traffic*deliveredShare), x.delivered)
+}
+
+// squaredExcess returns the square of the amount by which a exceeds b. Here and below, the conversions prevent fused
+// multiply-adds, whose rounding differs between machines.
+func squaredExcess(a, b float64) float64 { return float64(max(0, a-b) * max(0, a-b)) }
+
+// refresh recomputes the scores, decays the counters and clears one window of IDONTWANT ids.
+func (s *scores) refresh(t *Topic, window int) {
+	retained := 0
+	s.all = slices.DeleteFunc(s.all, func(x *score) bool {
+		i := slices.IndexFunc(t.Peers, func(p *Peer) bool { return p.Link.Peer == x.peer })
+		if x.timeInMesh++; i < 0 || !t.Peers[i].Eager {
+			x.timeInMesh = 0
+		}
+		x.firstDeliveries, x.unwanted[window] = min(x.firstDeliveries, firstCap), nil
+		x.value = float64(timeInMeshWeight*float64(min(x.timeInMesh, timeInMeshCap))) + x.firstDeliveries - s.deficit(x) - x.failures +
+			float64(invalidWeight*squaredExcess(x.invalid, 0)) - squaredExcess(x.behaviourPenalty, behaviourThreshold)
+		if i >= 0 && t.Pinned(t.Peers[i]) {
+			x.value += pinnedBonus
+		}
+		for _, counter := range [...]*float64{&x.firstDeliveries, &x.delivered, &x.failures, &x.invalid, &x.behaviourPenalty} {
+			if *counter *= decay; *counter < 0.01 {
+				*counter = 0
+			}
+		}
+		if i < 0 && x.value < 0 {
+			retained++
+		}
+		return i < 0 && (x.value >= 0 || retained > maxRetained)
+	})
+	s.traffic *= decay
+}

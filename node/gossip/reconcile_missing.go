@@ -1,0 +1,103 @@
+package gossip
+
+import (
+	"math"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/overlay"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// missingParent tracks a causal parent that has not arrived.
+type missingParent struct {
+	since   time.Duration // when Repair first found it missing
+	askedOn step.Conn     // the connection on which it was requested; 0 if none yet
+}
+
+// Repair starts pulls for claims that are due, and requests missing parents. It reports whether it must be called again.
+func (r *Reconciler) Repair(now time.Duration, out *step.Effects) (pending bool) {
+	r.now, r.out = now, out
+	for _, log := range r.g.journal.Logs() {
+		s := r.space(log)
+		if !log.Waits() {
+			s.missingParents = nil
+		} else if !s.busy() || s.turnHolder.suspect || s.turnHolder.pull.small() {
+			s.repair()
+		}
+		pending = s.startNextPull() || log.Waits() || pending
+	}
+	return pending
+}
+
+// repair requests the parents that were also missing at the last call and that the broadcast does not await. It asks
+// the peer that sent the child, which either has them or bears the cost of having invented them. It asks once, since
+// the channel is reliable. Anything that the peer withholds shows up in other peers' frontiers.
+func (s *spaceSync) repair() {
+	if s.missingParents == nil {
+		s.missingParents = map[op.ID]missingParent{}
+	}
+	owed := map[step.Addr][]op.ID{}
+	for _, id := range s.log.Missing() {
+		if w, seen := s.missingParents[id]; !seen {
+			s.missingParents[id] = missingParent{since: s.now}
+		} else if s.now >= w.since+syncTimeout || !s.awaited(s.log.ID, id) {
+			peer, _ := s.log.Owing(id)
+			owed[peer] = append(owed[peer], id)
+		}
+	}
+	for _, l := range s.g.overlay.Links() {
+		if ids := owed[l.Peer]; ids != nil && l.Open(s.log.ID) {
+			delete(owed, l.Peer)
+			s.requestParents(l, slices.DeleteFunc(ids, func(id op.ID) bool { return s.missingParents[id].askedOn == l.Conn }))
+		}
+	}
+}
+
+// requestParents requests parents by id, or everything that the neighbour has if the gaps have led further and further back.
+func (s *spaceSync) requestParents(l *overlay.Link, ids []op.ID) {
+	if len(ids) == 0 || !l.Roomy() {
+		return
+	}
+	for _, id := range ids {
+		s.missingParents[id] = missingParent{s.missingParents[id].since, l.Conn}
+	}
+	if slices.Contains(s.log.Deep(), l.Peer) {
+		if l.Version >= wire.V3 {
+			s.addClaim(s.partner(l), &wire.Frontier{Count: uncounted, Pulled: wire.IDsOf(ids[0])})
+			return
+		}
+		s.g.catchUp(l, s.log, s.now, s.out)
+	}
+	s.g.overlay.Send(l, step.Reliable, &wire.Want{Space: s.log.ID, IDs: wire.IDsOf(ids...)}, s.out)
+}
+
+// maxWanted limits the operations that wait for one link's credit (I16). The requester finds the rest through
+// frontiers.
+const maxWanted = 4 * wire.MaxIDs
+
+// onWant handles a request by id. The request is not repeated, so operations are queued if the link has no credit. The
+// peer must pull whatever exceeds its quota.
+func (s *spaceSync) onWant(p *partner, f *wire.Want) {
+	for id := range f.IDs.All() {
+		if e, ok := s.log.Get(id); ok && len(p.wanted) < maxWanted && !slices.Contains(p.wanted, e) && s.g.overlay.Grants(p.link, len(e.Op.Bytes)) {
+			p.wanted = append(p.wanted, e)
+		}
+	}
+	s.sendWanted(p)
+}
+
+// sendWanted sends the requested operations as far as the link's credit allows.
+func (s *spaceSync) sendWanted(p *partner) {
+	s.g.batches(p.wanted, func(ops [][]byte) {
+		if p.link.Roomy() {
+			s.send(p, &wire.Push{Space: s.log.ID, Ops: ops})
+			p.wanted = p.wanted[len(ops):]
+		}
+	})
+}
+
+// uncounted is the count of a claim that did not come from a frontier.
+const uncounted = math.MaxUint32

@@ -1,0 +1,157 @@
+package gossip
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/gossip/setdiff"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/overlay"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// pull is the requester's end of a reconciliation session. An overdue pull loses the turn but continues, since its link
+// may just be slow. No other pull starts on that link meanwhile, so pulls do not pile up behind a partition.
+type pull struct {
+	wire.Session
+	claim           wire.Frontier
+	count           uint32 // size of the log at the start
+	since, deadline time.Duration
+
+	cells  int   // number sent
+	ranges int64 // number answered
+	sorted setdiff.Sorted
+
+	first    wire.IDs // the first operation received
+	received int
+	resumed  int // value of received at the last Resume
+}
+
+// small reports whether a pull is expected to deliver little. Requests for missing parents do not wait for such pulls,
+// which follow each other without a gap on slow links.
+func (x *pull) small() bool { return x.claim.Count < x.count+pushOps && x.received < pushOps }
+
+// startPull pulls what a neighbour claims, and no more than it had at the time, since later operations are still being
+// broadcast. A node that is far behind pulls everything: that broadcast will not reach it, and each further pull would
+// cost a round trip per hop.
+func (s *spaceSync) startPull(p *partner) {
+	if p.sketch == nil {
+		p.sketch = &setdiff.Sketch{Salt: s.random.Uint64()}
+	}
+	s.releaseTurn()
+	p.pulls++
+	x := &pull{
+		Session: wire.Session{Space: s.log.ID, Number: p.pulls},
+		claim:   p.claim.Frontier, count: uint32(s.log.Count()), since: s.now, deadline: s.now + syncTimeout,
+	}
+	p.pull, p.claim, s.turnHolder = x, nil, p
+	s.claimants = slices.DeleteFunc(s.claimants, func(q *partner) bool { return q == p })
+	f := wire.Pull{Session: x.Session, Upto: x.claim.Count, Count: x.count, Salt: p.sketch.Salt, Gently: s.now < s.slowStartUntil}
+	if s.now < s.urgentUntil || x.claim.Count >= x.count+pushOps {
+		f.Upto = uncounted
+	}
+	if heads := s.log.Heads(); len(heads) <= wire.MaxPullHeads {
+		f.Heads = wire.IDsOf(heads...)
+	}
+	s.send(p, &f)
+}
+
+// releaseTurn takes the turn from a pull whose link has closed, and enters slow start. A relay may have closed the link
+// because a frame exceeded its byte cap, and would keep doing so (NET-3).
+func (s *spaceSync) releaseTurn() {
+	if s.turnHolder != nil && s.gone(s.turnHolder) {
+		s.turnHolder.suspect = s.turnHolder.suspect || s.turnHolder.pull.received == 0 // or a false advertiser could just disconnect
+		s.turnHolder, s.slowStartUntil = nil, s.now+maxSyncDuration
+	}
+}
+
+// onProgress serves the supplier's request if an honest supplier could have made it: at least a quarter more cells each
+// time, and no more cells than there are operations.
+func (s *spaceSync) onProgress(p *partner, f *wire.Progress) {
+	switch x := p.pull; {
+	case x == nil || x.Session != f.Session:
+	case f.State == wire.NeedCells && f.Cells <= min(wire.MaxCells, x.count) && int(f.Cells) > x.cells*5/4 && s.stillNeeded(p):
+		cells, hashed := p.sketch.Cells(s.log, x.count, x.cells, int(f.Cells))
+		s.charge(hashed)
+		x.cells = int(f.Cells)
+		s.send(p, &wire.Cells{Session: x.Session, Cells: cells})
+	case f.State == wire.More && x.received > x.resumed && s.turnHolder == p && s.busy():
+		x.resumed = x.received
+		s.send(p, &wire.Resume{Session: x.Session})
+	default:
+		s.endPull(p)
+	}
+}
+
+// onRanges sends the supplier fingerprints of what this node had in the ranges when the pull started.
+func (s *spaceSync) onRanges(p *partner, f *wire.Ranges) {
+	x := p.pull
+	if x == nil || x.Session != f.Session {
+		return
+	}
+	if x.ranges += int64(len(f.Ranges)); len(f.Ranges) == 0 || x.ranges > setdiff.MostRanges(x.count) || !s.stillNeeded(p) {
+		s.endPull(p)
+		return
+	}
+	if x.sorted == nil {
+		x.sorted = setdiff.Sort(s.log, x.count, p.sketch.Salt)
+		s.charge(x.count)
+	}
+	s.send(p, &wire.Fingerprints{Session: x.Session, Prints: x.sorted.Fingerprints(f.Ranges)})
+}
+
+// stillNeeded reports whether the pull's claim is still unsatisfied.
+func (s *spaceSync) stillNeeded(p *partner) bool { return !s.satisfied(&p.pull.claim) }
+
+// charge adds the virtual CPU time of hashing this many ids.
+func (s *spaceSync) charge(ids uint32) { s.out.Cost += op.CostLookup * time.Duration(ids) }
+
+// Supplied records the new operations in a response and reports whether they belong to a pull. Pulled operations are
+// not broadcast, since most neighbours have long had them. A pull keeps the turn, up to a limit, while its responses
+// are large.
+func (r *Reconciler) Supplied(l *overlay.Link, space op.SpaceID, fresh []*journal.Entry, now time.Duration) (pulled bool) {
+	s, p := r.shared(l, space)
+	if s == nil || p.pull == nil {
+		return false
+	}
+	x, size := p.pull, 0
+	for _, e := range fresh {
+		if size += len(e.Op.Bytes); x.first == nil {
+			x.first = wire.IDsOf(e.Op.ID)
+		}
+	}
+	if x.received += len(fresh); size >= pushBytes {
+		x.deadline = min(now+syncTimeout, x.since+maxSyncDuration)
+	}
+	return true
+}
+
+// endPull ends a pull and notifies the neighbours of what it delivered. If that is not what was claimed, either the
+// supplier is Byzantine or short ids collided, so the next pull from it uses a new salt.
+func (s *spaceSync) endPull(p *partner) {
+	x := p.pull
+	if p.pull = nil; s.turnHolder == p {
+		s.turnHolder = nil
+	}
+	if p.suspect = !s.satisfied(&x.claim) || x.received == 0 && (p.suspect || s.now >= x.deadline); p.suspect {
+		p.sketch = nil
+	}
+	if x.received == 0 {
+		if p.suspect {
+			p.backoffUntil = s.now + syncTimeout
+		}
+		return
+	}
+	if x.received >= pushOps && !p.suspect {
+		s.urgentUntil = s.now + syncTimeout
+	}
+	n := s.out.Note(step.NoteSynced)
+	n.Peer, n.N = p.link.Peer, int64(x.received)
+	for _, l := range s.g.overlay.Links() {
+		if l == p.link || s.comparesOver(l, s.log.ID) {
+			s.sendFrontier(s.partner(l), x.first)
+		}
+	}
+}

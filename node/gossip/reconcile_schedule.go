@@ -1,0 +1,122 @@
+package gossip
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// How long to wait for the broadcast before pulling operations that a neighbour has.
+const (
+	shortDelay     = 250 * time.Millisecond    // the neighbour is new or pulled them itself, so only others may broadcast them
+	broadcastDelay = 2 * time.Second           // not yet announced: the tree may lag this far behind a receipt request
+	maxClaimDelay  = syncTimeout + time.Second // reportedly on their way; missing parents are requested by id before this
+)
+
+// claim is a neighbour's frontier that shows operations that this node lacks. The broadcast satisfies most claims
+// before they are due.
+type claim struct {
+	wire.Frontier
+	at, due time.Duration // when it was made, and when to pull what is not on its way
+}
+
+// onFrontier compares a neighbour's frontier with ours. If the neighbour has less than we had a full period ago, it is
+// sent our frontier.
+func (s *spaceSync) onFrontier(p *partner, f *wire.Frontier) {
+	if f.Digest == s.log.HeadsDigest() {
+		p.agreedCount = s.log.Count()
+	} else if f.Count < uint32(s.counts[1]) {
+		s.sendFrontier(p, nil)
+	}
+	if !s.satisfied(f) {
+		s.addClaim(p, f)
+	}
+	p.receivedFrontier = true
+}
+
+// addClaim records a claim. A later claim replaces the peer's unsatisfied one, keeping its place in the queue, but only
+// if it is due sooner.
+func (s *spaceSync) addClaim(p *partner, f *wire.Frontier) {
+	c := claim{*f, s.now, s.now + broadcastDelay}
+	if !p.receivedFrontier || len(f.Pulled) > 0 {
+		c.due = s.now + shortDelay
+	}
+	switch {
+	case p.claim == nil:
+		p.claim, s.claimants = &c, append(s.claimants, p)
+	case s.satisfied(&p.claim.Frontier):
+		*p.claim = c
+	case c.due < p.claim.due || s.isDue(&c):
+		p.claim.Frontier, p.claim.due = *f, min(c.due, p.claim.due)
+	}
+}
+
+// satisfied reports whether there is no evidence that this node lacks part of a frontier. If this node has more
+// operations but lacks a head that the frontier does not name, the other end pulls first, and then has more.
+func (s *spaceSync) satisfied(f *wire.Frontier) bool {
+	n := uint32(s.log.Count())
+	absent, _ := s.countMissing(f.Heads)
+	pulled, _ := s.countMissing(f.Pulled)
+	return absent+pulled == 0 && (f.Count < n || f.Count == uncounted || f.Digest == s.log.HeadsDigest())
+}
+
+// countMissing counts the operations that are not admitted, and those among them that are expected: waiting for their
+// parents, or awaited by the broadcast.
+func (s *spaceSync) countMissing(ids wire.IDs) (absent, expected int) {
+	for id := range ids.All() {
+		if _, ok := s.log.Number(id); ok {
+			continue
+		}
+		if absent++; s.log.Waiting(id) || s.awaited(s.log.ID, id) {
+			expected++
+		}
+	}
+	return absent, expected
+}
+
+// isDue reports whether it is time to pull a claim's operations. That is immediately if no broadcast is in progress, or
+// if either end has just pulled a lot. Writes from behind a partition thus cross the overlay at 1.5 round trips per link.
+func (s *spaceSync) isDue(c *claim) bool {
+	pulled, awaited := s.countMissing(c.Pulled)
+	if s.now < s.urgentUntil || pulled > awaited && (s.now >= c.due || c.Count >= uint32(s.log.Count()+pushOps)) {
+		return true
+	}
+	absent, expected := s.countMissing(c.Heads)
+	return c.Settled && expected == 0 || (expected == 0 || absent > expected) && s.now >= c.due || s.now >= c.at+maxClaimDelay
+}
+
+// startNextPull starts a pull if one is due, and reports whether claims remain. Only one pull has the turn at a time,
+// so that nothing is fetched from two neighbours. Claims are served oldest first, so false advertisements cannot starve
+// a true one. Peers that have advertised falsely before rank behind the others, and can be preempted by them.
+func (s *spaceSync) startNextPull() (pending bool) {
+	s.claimants = slices.DeleteFunc(s.claimants, func(p *partner) bool {
+		if s.satisfied(&p.claim.Frontier) || s.gone(p) {
+			p.claim = nil
+		}
+		return p.claim == nil
+	})
+	var next *partner
+	for _, p := range s.claimants {
+		free := !s.busy() || s.turnHolder.suspect && !p.suspect
+		if free && p.pull == nil && s.now >= p.backoffUntil && p.link.Roomy() && (next == nil || p.rank() < next.rank()) && s.isDue(p.claim) {
+			next = p
+		}
+	}
+	if next != nil {
+		s.startPull(next)
+	}
+	return len(s.claimants) > 0
+}
+
+func (p *partner) rank() time.Duration {
+	if p.suspect {
+		return p.claim.at + 2*syncTimeout
+	}
+	return p.claim.at
+}
+
+// busy reports whether a pull has the turn.
+func (s *spaceSync) busy() bool {
+	return s.turnHolder != nil && s.now < s.turnHolder.pull.deadline && !s.gone(s.turnHolder)
+}

@@ -1,9 +1,9 @@
 # CONDITIONALS_NEGATION, drawn by chance: see auto/drawn.yaml.
 file: node/rights/effect.go
 find: |-
-  if r.deed != grants && r.deed != delegates {
+  if r.kind != kindGrant && r.kind != kindDelegate {
 replace: |-
-  if r.deed == grants && r.deed != delegates {
+  if r.kind == kindGrant && r.kind != kindDelegate {
 about: "Grants in a fork go on counting."
 scenario: turncoats
 caught_by: policy

@@ -1,9 +1,9 @@
 # ARITHMETIC_BASE, drawn by chance: see auto/drawn.yaml.
-file: node/rights/space.go
+file: node/rights/admission.go
 find: |-
-  n.rule, n.set, s.known = i+1, s.sets.add(h, i), s.sets.add(s.known, i)
+  n.rightsOp, n.set, s.known = i+1, s.sets.add(h, i), s.sets.add(s.known, i)
 replace: |-
-  n.rule, n.set, s.known = i-1, s.sets.add(h, i), s.sets.add(s.known, i)
+  n.rightsOp, n.set, s.known = i-1, s.sets.add(h, i), s.sets.add(s.known, i)
 about: "An operation is linked with the rule two before its own."
 scenario: calm-day
 nodes: 12

@@ -1,5 +1,5 @@
 # CONDITIONALS_NEGATION, drawn by chance: see auto/drawn.yaml.
-file: node/rights/space.go
+file: node/rights/admission.go
 find: |-
   if role >= least {
 replace: |-

@@ -1,7 +1,7 @@
 about: A delegate is not held to the policy of her issuer.
-file: node/rights/pass.go
-find: "own >= c.role || s.holds(p.author, c)"
-replace: "own >= c.role || len(s.people[p.author].passes) > 0"
+file: node/rights/delegation.go
+find: "own >= c.role || s.hasScopedGrant(p.author, c)"
+replace: "own >= c.role || len(s.identities[p.author].scopedGrants) > 0"
 scenario: poachers
 nodes: 30
 opens_to: poacher

@@ -1,5 +1,5 @@
 about: A pass lapses by the fastest clock, not by the median.
-file: node/rights/pass.go
+file: node/rights/delegation.go
 find: "len(ticks) > len(s.charter.Timekeepers)/2"
 replace: "len(ticks) > 0"
 scenario: false-time

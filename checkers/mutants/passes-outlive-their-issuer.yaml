@@ -1,7 +1,7 @@
 about: A delegate goes on when her issuer is removed.
-file: node/rights/pass.go
-find: "own, _ := s.role(p.author, c.past, c.verdict)"
-replace: "own, _ := s.role(p.author, s.sets.all[p.past], c.verdict)"
+file: node/rights/delegation.go
+find: "own, _ := s.role(p.author, c.past, c.resolution)"
+replace: "own, _ := s.role(p.author, s.sets.all[p.past], c.resolution)"
 scenario: proxies
 nodes: 30
 caught_by: policy

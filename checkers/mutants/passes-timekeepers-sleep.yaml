@@ -1,5 +1,5 @@
 about: A timekeeper attests only a time that is a day past.
-file: node/rights/outlook.go
+file: node/rights/key_rotation.go
 find: "until <= now"
 replace: "until+86_400_000 <= now"
 scenario: false-time

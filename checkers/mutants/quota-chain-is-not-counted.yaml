@@ -1,5 +1,5 @@
 about: A write is admitted however much its chain has spent.
-file: node/rights/space.go
+file: node/rights/admission.go
 find: "o.spent >= s.allowance(past)"
 replace: "false"
 scenario: quotas

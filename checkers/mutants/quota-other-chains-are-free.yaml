@@ -1,6 +1,6 @@
 about: No write is void by a quota, so that each new chain has one of its own.
-file: node/rights/account.go
-find: "p.strike(before, void)"
+file: node/rights/quota_account.go
+find: "p.voidExcess(before, void)"
 replace: "_ = void"
 scenario: quotas
 nodes: 30

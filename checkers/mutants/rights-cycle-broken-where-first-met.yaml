@@ -1,7 +1,7 @@
 about: A cycle is broken at the removal that a node meets first, which depends on the order of arrival.
 file: node/rights/resolver.go
-find: "\tfor _, c := range clashes {\n\t\tv.decrees"
-replace: "\tfor _, c := range clashes[:1] {\n\t\tv.decrees"
+find: "\tfor _, c := range conflicts {\n\t\tv.overrides"
+replace: "\tfor _, c := range conflicts[:1] {\n\t\tv.overrides"
 scenario: mutiny
 nodes: 30
 opens_to: mutineer

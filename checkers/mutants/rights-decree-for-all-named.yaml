@@ -1,7 +1,7 @@
 about: Who strikes back at the admin who removed her takes along the members whom she names beside.
 file: node/rights/resolver.go
-find: "\t\tv.decrees[c.removal] = decree"
-replace: "\t\tfor _, x := range s.rules[c.rule].named {\n\t\t\tv.decrees[removal{c.rule, x}] = decree\n\t\t}"
+find: "\t\tv.overrides[c.removal] = override"
+replace: "\t\tfor _, x := range s.rightsOps[c.op].targets {\n\t\t\tv.overrides[removal{c.op, x}] = override\n\t\t}"
 scenario: backdaters
 seeds: 4
 caught_by: policy

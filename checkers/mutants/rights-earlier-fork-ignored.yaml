@@ -1,7 +1,7 @@
 about: When an equivocator forks one chain at two places, nodes that learn of the later fork first never void from the earlier one, and diverge.
 file: node/rights/effect.go
-find: "if !twin {"
-replace: "if !twin || c.fork != 0 {"
+find: "if !duplicate {"
+replace: "if !duplicate || c.fork != 0 {"
 scenario: turncoats
 seeds: 6
 caught_by: policy

@@ -1,5 +1,5 @@
 about: Nobody may change the rights of those whom he may just reach, an owner those of an admin.
-file: node/rights/space.go
+file: node/rights/admission.go
 find: |-
   if s.roleAt(x, past) > most {
 replace: |-

@@ -1,7 +1,7 @@
 about: An admin since the founding who has only read so far may not delete what others wrote.
 file: node/rights/rights.go
 find: |-
-  return b.founder(identity)
+  return b.founderRole(identity)
 replace: |-
   return None
 scenario: chat-day

@@ -1,7 +1,7 @@
 about: Of a grant and a revoke that know nothing of each other, the grant wins.
-file: node/rights/space.go
+file: node/rights/admission.go
 find: "if set.has(r) && !past.has(r) {"
-replace: "if set.has(r) && !past.has(r) && (past == nil || !slices.Equal(past, s.sets.all[s.rules[r].past])) {"
+replace: "if set.has(r) && !past.has(r) && (past == nil || !slices.Equal(past, s.sets.all[s.rightsOps[r].past])) {"
 scenario: accomplices
 nodes: 30
 opens_to: accomplice

@@ -1,5 +1,5 @@
 about: Guests may write.
-file: node/rights/space.go
+file: node/rights/admission.go
 find: |-
   return has(Member)
 replace: |-

@@ -1,7 +1,7 @@
 about: By seniority the one who was made admin last wins.
 file: node/rights/resolver.go
-find: "s.standing(a.victim).since, s.standing(b.victim).since"
-replace: "s.standing(b.victim).since, s.standing(a.victim).since"
+find: "s.rank(a.victim).since, s.rank(b.victim).since"
+replace: "s.rank(b.victim).since, s.rank(a.victim).since"
 scenario: duels
 seeds: 4
 caught_by: policy

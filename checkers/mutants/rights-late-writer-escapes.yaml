@@ -1,9 +1,9 @@
 about: An operation that arrives after a revocation which it does not know takes effect.
 file: node/rights/effect.go
 find: |-
-  s.rules[r].at < i && !past.has(r)
+  s.rightsOps[r].at < i && !past.has(r)
 replace: |-
-  s.rules[r].at > i && !past.has(r)
+  s.rightsOps[r].at > i && !past.has(r)
 scenario: roles-change
 nodes: 30
 caught_by: policy

@@ -1,5 +1,5 @@
 about: A grant or a revoke stands though the grant that made its author admin is void.
-file: node/rights/verdict.go
+file: node/rights/resolution.go
 find: "min(s.entitled(i, v), s.unopposed(i, set, v))"
 replace: "min(max(s.entitled(i, v), yes), s.unopposed(i, set, v))"
 scenario: usurpers

@@ -1,5 +1,5 @@
 about: Who was once revoked can never be given a role again.
-file: node/rights/space.go
+file: node/rights/admission.go
 find: "if set.has(r) && !past.has(r) {"
 replace: "if set.has(r) {"
 scenario: roles-change

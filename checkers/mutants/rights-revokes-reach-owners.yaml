@@ -1,19 +1,19 @@
 about: The roles that are given and those that people have are looked at in one loop over the roles; a revoke has none, so that it reaches anybody.
-file: node/rights/space.go
+file: node/rights/admission.go
 find: |2-
   	for _, r := range o.roles {
   		if r > most {
   			return false
   		}
   	}
-  	for _, x := range o.named {
+  	for _, x := range o.targets {
   		if s.roleAt(x, past) > most {
   			return false
   		}
   	}
 replace: |2-
   	for i, r := range o.roles {
-  		if r > most || s.roleAt(o.named[i], past) > most {
+  		if r > most || s.roleAt(o.targets[i], past) > most {
   			return false
   		}
   	}

@@ -1,7 +1,7 @@
 about: Of two founders that one is senior whom a node happened to meet first.
 file: node/rights/resolver.go
-find: "s.people[a.whom].key.Compare(s.people[b.whom].key)"
-replace: "cmp.Compare(a.whom, b.whom)"
+find: "s.identities[a.target].key.Compare(s.identities[b.target].key)"
+replace: "cmp.Compare(a.target, b.target)"
 scenario: duels
 seeds: 4
 caught_by: policy

@@ -1,5 +1,5 @@
 about: Sets of rights operations are united as if the first were never the shorter one, which shows from the 65th operation on.
-file: node/rights/set.go
+file: node/rights/bitset.go
 find: |2-
   				t.union = append(t.union, 0)
 replace: |2-

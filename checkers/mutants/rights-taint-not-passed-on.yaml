@@ -1,7 +1,7 @@
 about: What is written on the strength of a grant that is void already takes effect.
 file: node/rights/effect.go
-find: "len(p.gifts)+len(p.revokes)+len(p.passes) > 0 &&"
-replace: "len(p.revokes)+len(p.passes) > 0 &&"
+find: "len(p.grants)+len(p.revokes)+len(p.scopedGrants) > 0 &&"
+replace: "len(p.revokes)+len(p.scopedGrants) > 0 &&"
 scenario: revoked
 caught_by: policy
 silent: [compute, durability, delivery]

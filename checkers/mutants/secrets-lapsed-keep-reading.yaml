@@ -1,7 +1,7 @@
 about: Keys go to whoever ever had a subscription.
-file: node/rights/outlook.go
-find: "\tc := b.claimNow()\n\tc.doomed"
-replace: "\tc := b.claimNow()\n\tc.all = nil\n\tc.doomed"
+file: node/rights/key_rotation.go
+find: "\tc := b.claimNow()\n\tc.endsPending"
+replace: "\tc := b.claimNow()\n\tc.all = nil\n\tc.endsPending"
 scenario: paywall
 nodes: 30
 caught_by: confidentiality

@@ -1,5 +1,5 @@
 about: The epoch that follows a node's own revoke is for those whom it removes too.
-file: node/rights/outlook.go
+file: node/rights/key_rotation.go
 find: |-
   delete(roles, who)
 replace: |-

@@ -14,13 +14,13 @@ func TestAccountEqualsOneRow(t *testing.T) {
 	const writes = 1000
 	random := rand.New(rand.NewPCG(1, 2))
 	var a account
-	var row []expense
+	var row []charge
 	var beyond bitset
 	for i := range uint32(writes) {
 		w := &op.Operation{Bytes: make([]byte, 1+random.IntN(9))}
 		w.Clock = random.Uint64N(100)
 		binary.BigEndian.PutUint64(w.ID[:], random.Uint64())
-		e := expense{w, i, uint32(cost(w)), 1000 * (1 + random.Uint64N(4))}
+		e := charge{w, i, uint32(cost(w)), 1000 * (1 + random.Uint64N(4))}
 		n := 0
 		for n < len(row) && !row[n].follows(w) {
 			n++
@@ -36,12 +36,12 @@ func TestAccountEqualsOneRow(t *testing.T) {
 			before += cost(x.op)
 		}
 		fits := a.fits(w, e.allowance, 0)
-		a.enter(e, func(at uint32) { got = append(got, at) })
+		a.insert(e, func(at uint32) { got = append(got, at) })
 		if !slices.Equal(got, want) || fits != (want == nil) || a.total() != before {
 			t.Fatalf("write %d fits: %v, and voids %v of %d bytes; want %v of %d", i, fits, got, a.total(), want, before)
 		}
 	}
-	if len(a)*len(a) > 4*writes || slices.ContainsFunc(a, func(p page) bool { return len(p.expenses) > 2*len(a) }) {
+	if len(a)*len(a) > 4*writes || slices.ContainsFunc(a, func(p page) bool { return len(p.charges) > 2*len(a) }) {
 		t.Errorf("%d pages are too many, or one is too long", len(a))
 	}
 }

@@ -6,55 +6,57 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// effect is the second verdict: which admitted operations take no effect, over all that is admitted.
-type effect struct {
-	done     int       // operations taken into account
-	all      uint32    // handle of the rules taken into account
-	verdict  *verdict  // over these
-	forked   bitset    // grants in a fork
-	stale    bool      // all or forked have grown since the verdict
-	struck   bitset    // operations that are void
-	beyond   bitset    // writes among these that the quota voids, for ever
-	accounts []account // by identity, under a quota
-	chains   []chain
-	changed  []uint32 // by the running call
-	roleMemo map[uint64]Role
-	roles    []byte // of all, as Inspect answers; nil once the verdict is another
+// effectState holds the second decision: which admitted operations are void, given everything admitted so far.
+type effectState struct {
+	done       int         // number of operations evaluated
+	all        uint32      // handle of the set of rights operations evaluated
+	resolution *resolution // over that set
+	forked     bitset      // grants and delegations in a fork
+	stale      bool        // all or forked has grown since the resolution was computed
+	voided     bitset      // void operations
+	overQuota  bitset      // the void writes that exceed the quota; this is permanent
+	accounts   []account   // by identity, under a quota
+	chains     []chain
+	changed    []uint32 // operations whose status the current call changed
+	roleMemo   map[uint64]Role
+	roles      []byte // cached result of Inspect; nil once the resolution changes
 }
 
-// chain holds the operations of one (device, incarnation). Below fork it is one line, each the next one's past.
+// chain holds the operations of one (device, incarnation). Below fork it is linear: each operation precedes the next.
 type chain struct {
-	line  []uint32 // by seq-1: the first that came; the ledger's, as far as taken into account
-	extra []uint32 // other operations of a seq that the line has already
-	fork  uint32   // the least seq with two operations; 0 while there is none
+	line  []uint32 // by seq-1: the first operation to arrive; the evaluated prefix of the source's line
+	extra []uint32 // further operations with a seq that line already has
+	fork  uint32   // the lowest seq with two operations; 0 if there is none
 }
 
-func newEffect() effect { return effect{verdict: &verdict{}, roleMemo: map[uint64]Role{}} }
+func newEffectState() effectState {
+	return effectState{resolution: &resolution{}, roleMemo: map[uint64]Role{}}
+}
 
-// before tells whether operation a is in the causal past of b.
-type before func(a, b uint32) bool
+// precedes reports whether operation a is in the causal past of b.
+type precedes func(a, b uint32) bool
 
-// settle takes the learned operations up to and including n into account, one by one, and returns those which thereby
-// became void or take effect again, ascending; n itself may be among them.
-func (s *space) settle(n uint32, before before) []uint32 {
+// evaluate processes the indexed operations up to and including n, one at a time. It returns, in ascending order, those
+// that became void or took effect again, which may include n.
+func (s *space) evaluate(n uint32, before precedes) []uint32 {
 	f := &s.effect
 	f.changed = nil
 	for f.done <= int(n) {
 		i := uint32(f.done)
 		f.done++
-		o := s.slot(i)
+		o := s.opInfo(i)
 		counted := f.all
-		if k := o.rule; k != 0 {
+		if k := o.rightsOp; k != 0 {
 			f.all, f.stale = s.sets.add(f.all, k-1), true
 		}
-		s.place(i, &o)
+		s.addToChain(i, &o)
 		if f.stale {
-			s.rejudge(s.sets.all[counted], before)
+			s.reevaluate(s.sets.all[counted], before)
 		}
-		if o.rule == 0 && s.lost(i, &o, before) {
+		if o.rightsOp == 0 && s.voidOnArrival(i, &o, before) {
 			f.mark(i, true)
 		}
-		if o.rule == 0 && s.rationed(o.author) {
+		if o.rightsOp == 0 && s.hasQuota(o.author) {
 			s.charge(i, &o)
 		}
 	}
@@ -62,127 +64,129 @@ func (s *space) settle(n uint32, before before) []uint32 {
 	return slices.Compact(f.changed)
 }
 
-// mark says whether an operation is void.
-func (f *effect) mark(i uint32, void bool) {
-	if f.struck.has(i) == void {
+// mark records whether an operation is void.
+func (f *effectState) mark(i uint32, void bool) {
+	if f.voided.has(i) == void {
 		return
 	}
 	if f.changed = append(f.changed, i); void {
-		f.struck.set(i)
+		f.voided.set(i)
 	} else {
-		f.struck.unset(i)
+		f.voided.unset(i)
 	}
 }
 
-// place puts an operation in its chain. If that forks the chain, all of it from the fork on is void.
-func (s *space) place(i uint32, o *slot) {
+// addToChain adds an operation to its chain. If that forks the chain, everything from the fork onward is void.
+func (s *space) addToChain(i uint32, o *opInfo) {
 	f := &s.effect
 	f.chains = grow(f.chains, o.chain)
-	c, p := &f.chains[o.chain], s.person(o.author)
+	c, p := &f.chains[o.chain], s.identity(o.author)
 	if o.seq == 1 && !slices.Contains(p.chains, o.chain) {
 		p.chains = append(p.chains, o.chain)
 	}
-	twin := o.seq <= uint32(len(c.line))
-	if twin {
+	duplicate := o.seq <= uint32(len(c.line))
+	if duplicate {
 		c.extra = append(c.extra, i)
 	} else {
-		c.line = s.ledger.line(o.chain)[:o.seq] // a cause is admitted first, so seq is the next one
+		c.line = s.source.line(o.chain)[:o.seq] // parents are admitted first, so seq is the next one
 	}
 	if c.fork != 0 && o.seq >= c.fork {
-		s.strike(i)
+		s.voidForked(i)
 		return
 	}
-	if !twin {
+	if !duplicate {
 		return
 	}
 	c.fork = o.seq
 	for _, j := range c.line[c.fork-1:] {
-		s.strike(j)
+		s.voidForked(j)
 	}
 	for _, j := range c.extra {
-		s.strike(j)
+		s.voidForked(j)
 	}
 }
 
-// strike voids an operation in a fork. The genesis stays, and so does whatever takes a right: else its author could undo it unseen.
-func (s *space) strike(i uint32) {
-	f, k := &s.effect, s.runs.of(i).rule
+// voidForked voids an operation in a fork. The genesis and operations that end rights stay valid; otherwise their
+// author could silently undo them by forking.
+func (s *space) voidForked(i uint32) {
+	f, k := &s.effect, s.runs.of(i).rightsOp
 	if k == 0 {
 		f.mark(i, true)
 		return
 	}
-	r := &s.rules[k-1]
-	if r.deed != grants && r.deed != delegates {
+	r := &s.rightsOps[k-1]
+	if r.kind != kindGrant && r.kind != kindDelegate {
 		return
 	}
 	f.forked.set(k - 1)
 	f.stale = true
 }
 
-// lost tells whether a newly admitted write is void from the start, forks apart.
-func (s *space) lost(i uint32, o *slot, before before) bool {
-	p := s.person(o.author)
+// voidOnArrival reports whether a newly admitted write is void from the start, ignoring forks.
+func (s *space) voidOnArrival(i uint32, o *opInfo, before precedes) bool {
+	p := s.identity(o.author)
 	past := s.sets.all[o.set]
 	for _, r := range p.revokes {
-		if s.rules[r].at < i && !past.has(r) && s.effect.verdict.binds(removal{r, o.author}) == yes { // it came earlier, so it is concurrent
+		if s.rightsOps[r].at < i && !past.has(r) && s.effect.resolution.effective(removal{r, o.author}) == yes { // the revoke arrived earlier, so it is concurrent
 			return true
 		}
 	}
-	return len(p.gifts)+len(p.revokes)+len(p.passes) > 0 && s.disowned(i, o, before)
+	return len(p.grants)+len(p.revokes)+len(p.scopedGrants) > 0 && s.unauthorized(i, o, before)
 }
 
-// rejudge finds the verdict anew, and looks again at the writes of those for whom it differs from that over the rules counted before.
-func (s *space) rejudge(counted bitset, before before) {
+// reevaluate recomputes the resolution. It then reviews the writes of every identity for which the result differs from
+// the previous one, which covered the rights operations in counted.
+func (s *space) reevaluate(counted bitset, before precedes) {
 	f := &s.effect
-	was, all := f.verdict, s.sets.all[f.all]
+	was, all := f.resolution, s.sets.all[f.all]
 	if len(f.forked) == 0 {
-		f.verdict = s.within(f.all)
+		f.resolution = s.resolutionOf(f.all)
 	} else {
-		f.verdict = s.decide(all, f.forked)
+		f.resolution = s.decide(all, f.forked)
 	}
 	f.stale, f.roles = false, nil
 	clear(f.roleMemo)
 	all.each(func(k uint32) {
-		switch r := &s.rules[k]; r.deed {
-		case grants, delegates:
-			if counted.has(k) && was.stands(k) != f.verdict.stands(k) {
-				for _, x := range s.delegates(r.named) {
-					s.review(x, func(i uint32) bool { return i < r.at }, before)
+		switch r := &s.rightsOps[k]; r.kind {
+		case kindGrant, kindDelegate:
+			if counted.has(k) && was.valid(k) != f.resolution.valid(k) {
+				for _, x := range s.withDelegates(r.targets) {
+					s.reviewWrites(x, func(i uint32) bool { return i < r.at }, before)
 				}
 			}
-			f.mark(r.at, f.verdict.stands(k) == no)
-		case revokes:
+			f.mark(r.at, f.resolution.valid(k) == no)
+		case kindRevoke:
 			void := true
-			for _, x := range r.named {
-				binds := f.verdict.binds(removal{k, x}) == yes
-				if void = void && !binds; binds != (counted.has(k) && was.binds(removal{k, x}) == yes) {
-					s.ended(r, []uint32{x}, before)
+			for _, x := range r.targets {
+				binds := f.resolution.effective(removal{k, x}) == yes
+				if void = void && !binds; binds != (counted.has(k) && was.effective(removal{k, x}) == yes) {
+					s.reviewEnded(r, []uint32{x}, before)
 				}
 			}
 			f.mark(r.at, void)
-		case recalls:
+		case kindRecall:
 			if !counted.has(k) {
-				s.ended(r, s.stripped(k), before)
+				s.reviewEnded(r, s.recalledHolders(k), before)
 			}
-		case attests, begins:
+		case kindTime, kindEpoch:
 			if !counted.has(k) {
-				s.ended(r, s.expiring(r), before)
+				s.reviewEnded(r, s.expiringHolders(r), before)
 			}
 		}
 	})
 }
 
-// ended reviews what some people and their delegates wrote, as far as a rule does not follow it.
-func (s *space) ended(r *rule, people []uint32, before before) {
-	for _, x := range s.delegates(people) {
-		s.review(x, func(i uint32) bool { return before(i, r.at) }, before)
+// reviewEnded reviews the writes of the given identities and their delegates that are not in the causal past of r.
+func (s *space) reviewEnded(r *rightsOp, identities []uint32, before precedes) {
+	for _, x := range s.withDelegates(identities) {
+		s.reviewWrites(x, func(i uint32) bool { return before(i, r.at) }, before)
 	}
 }
 
-// review judges the writes of x again, in each of her chains from the end back to the first that is spared. So a revoke costs by what it
-// voids.
-func (s *space) review(x uint32, spared func(i uint32) bool, before before) {
-	f, p := &s.effect, s.person(x)
+// reviewWrites re-evaluates the writes of x, walking each of its chains backward to the first unaffected operation. A
+// revoke therefore costs in proportion to what it voids.
+func (s *space) reviewWrites(x uint32, unaffected func(i uint32) bool, before precedes) {
+	f, p := &s.effect, s.identity(x)
 	var writes []uint32
 	for _, n := range p.chains {
 		c := &f.chains[n]
@@ -191,38 +195,39 @@ func (s *space) review(x uint32, spared func(i uint32) bool, before before) {
 			line = line[:c.fork-1]
 		}
 		for _, i := range slices.Backward(line) {
-			if spared(i) {
+			if unaffected(i) {
 				break
 			}
-			if s.runs.of(i).rule == 0 && !f.beyond.has(i) {
+			if s.runs.of(i).rightsOp == 0 && !f.overQuota.has(i) {
 				writes = append(writes, i)
 			}
 		}
 	}
-	for _, r := range p.revokes { // one revoke after the other: that is how pasts are cheap to ask about
-		if !s.sets.all[f.all].has(r) || f.verdict.binds(removal{r, x}) == no {
+	for _, r := range p.revokes { // one revoke at a time, because ancestor queries are cheapest in that order
+		if !s.sets.all[f.all].has(r) || f.resolution.effective(removal{r, x}) == no {
 			continue
 		}
 		writes = slices.DeleteFunc(writes, func(i uint32) bool {
-			overtaken := !s.sets.all[s.runs.of(i).set].has(r) && !before(i, s.rules[r].at)
-			if overtaken {
+			concurrent := !s.sets.all[s.runs.of(i).set].has(r) && !before(i, s.rightsOps[r].at)
+			if concurrent {
 				f.mark(i, true)
 			}
-			return overtaken
+			return concurrent
 		})
 	}
 	for _, i := range writes {
-		o := s.slot(i)
-		f.mark(i, s.disowned(i, &o, before))
+		o := s.opInfo(i)
+		f.mark(i, s.unauthorized(i, &o, before))
 	}
 }
 
-// disowned tells whether the author's role in the past of a write, by the verdict over all, does not allow it, nor does a pass.
-func (s *space) disowned(i uint32, o *slot, before before) bool {
+// unauthorized reports whether, under the current resolution, neither the author's role in the write's causal past nor
+// a scoped grant allows the write.
+func (s *space) unauthorized(i uint32, o *opInfo, before precedes) bool {
 	key := uint64(o.set)<<32 | uint64(o.author)
 	role, ok := s.effect.roleMemo[key]
 	if !ok {
-		role, _ = s.role(o.author, s.sets.all[o.set], s.effect.verdict)
+		role, _ = s.role(o.author, s.sets.all[o.set], s.effect.resolution)
 		s.effect.roleMemo[key] = role
 	}
 	if role >= Member {
@@ -230,16 +235,16 @@ func (s *space) disowned(i uint32, o *slot, before before) bool {
 	}
 	c := s.claimNow()
 	c.role, c.past = Member, s.sets.all[o.set]
-	c.deed = func() *op.Deed { return s.ledger.deed(i) }
-	c.later = func(r *rule) bool { return r.at > i && before(i, r.at) }
-	return !s.holds(o.author, &c)
+	c.deed = func() *op.Deed { return s.source.deed(i) }
+	c.followsWrite = func(r *rightsOp) bool { return r.at > i && before(i, r.at) }
+	return !s.hasScopedGrant(o.author, &c)
 }
 
-// claimNow is a claim by all operations taken into account.
+// claimNow returns a claim based on all evaluated operations.
 func (s *space) claimNow() claim {
 	all := s.sets.all[s.effect.all]
-	return claim{past: all, all: all, verdict: s.effect.verdict}
+	return claim{past: all, all: all, resolution: s.effect.resolution}
 }
 
-// roleNow is the role of an identity by all operations taken into account and not void.
+// roleNow returns the role of an identity according to all evaluated operations that are not void.
 func (s *space) roleNow(x uint32) Role { return s.roleBy(x, s.claimNow()) }

@@ -32,9 +32,9 @@ func TestRefusedLeaveNothing(t *testing.T) {
 		g.receive(cat, o.Bytes)
 		g.receive(eve, o.Bytes)
 	}
-	b := cat.rights.book(cat.log)
+	b := cat.rights.indexOf(cat.log)
 	count := func() [4]int {
-		return [4]int{len(b.numbers), len(b.people), len(b.authors), len(b.sets.all) + len(b.sets.index)}
+		return [4]int{len(b.identityNumbers), len(b.identities), len(b.authors), len(b.sets.all) + len(b.sets.index)}
 	}
 	before := count()
 	for _, d := range []op.Draft{g.draft("write", nil, ""), g.draft("grant", []string{"fay", "gus"}, "member")} {
@@ -48,7 +48,7 @@ func TestRefusedLeaveNothing(t *testing.T) {
 			t.Errorf("%v people, chains and sets are remembered, before %v", after, before)
 		}
 	}
-	if said := g.receive(cat, g.sign(bob, "in", g.draft("grant", []string{"fay"}, "member"), other).Bytes); len(said) != 1 || b.roleNow(b.numbers[g.player("fay").Identity()]) != Member {
+	if said := g.receive(cat, g.sign(bob, "in", g.draft("grant", []string{"fay"}, "member"), other).Bytes); len(said) != 1 || b.roleNow(b.identityNumbers[g.player("fay").Identity()]) != Member {
 		t.Error(said)
 	}
 }

@@ -19,7 +19,7 @@ type naive struct {
 
 func (n *naive) add(o chained) {
 	past := map[uint32]bool{}
-	for _, c := range o.causes {
+	for _, c := range o.parents {
 		past[c] = true
 		maps.Copy(past, n.past[c])
 	}
@@ -43,7 +43,7 @@ func (n *naive) over(set map[uint32]bool, forks bool) reading {
 }
 
 func (n *naive) removes(r, x uint32) bool {
-	return n.ops[r].deed == revokes && slices.Contains(n.ops[r].named, x)
+	return n.ops[r].kind == kindRevoke && slices.Contains(n.ops[r].targets, x)
 }
 
 // role of x by the grants of a past.
@@ -51,8 +51,8 @@ func (r reading) role(x uint32, past map[uint32]bool) Role {
 	best := None
 	for _, g := range slices.Sorted(maps.Keys(past)) {
 		o := r.ops[g]
-		i := slices.Index(o.named, x)
-		if i < 0 || o.deed == revokes || r.void(g) {
+		i := slices.Index(o.targets, x)
+		if i < 0 || o.kind == kindRevoke || r.void(g) {
 			continue
 		}
 		if !slices.ContainsFunc(slices.Sorted(maps.Keys(past)), func(k uint32) bool { return r.removes(k, x) && !r.past[g][k] && !r.void(k) }) {
@@ -70,7 +70,7 @@ func (r reading) void(i uint32) bool {
 	}
 	r.voided[i] = nil
 	o := r.ops[i]
-	void := o.deed != founds && (r.forks && o.deed != revokes && r.forked(i, r.set) ||
+	void := o.kind != kindGenesis && (r.forks && o.kind != kindRevoke && r.forked(i, r.set) ||
 		slices.ContainsFunc(slices.Sorted(maps.Keys(r.set)), func(k uint32) bool { return r.removes(k, o.author) && r.concurrent(k, i) && !r.void(k) }) ||
 		!r.enough(o, r.role(o.author, r.past[i])))
 	r.voided[i] = &void
@@ -78,10 +78,10 @@ func (r reading) void(i uint32) bool {
 }
 
 func (n *naive) enough(o chained, role Role) bool {
-	switch o.deed {
-	case writes:
+	switch o.kind {
+	case kindWrite:
 		return role >= Member
-	case grants:
+	case kindGrant:
 		for _, r := range o.roles {
 			if r == Admin && role < Owner {
 				return false
@@ -104,7 +104,7 @@ func (n *naive) forked(i uint32, set map[uint32]bool) bool {
 
 func (n *naive) admissible(o chained) bool {
 	past := map[uint32]bool{}
-	for _, c := range o.causes {
+	for _, c := range o.parents {
 		past[c] = true
 		maps.Copy(past, n.past[c])
 	}
@@ -113,10 +113,10 @@ func (n *naive) admissible(o chained) bool {
 	if !n.enough(o, role) {
 		return false
 	}
-	if o.deed == writes {
+	if o.kind == kindWrite {
 		return true
 	}
-	for _, x := range o.named {
+	for _, x := range o.targets {
 		target := then.role(x, past)
 		if target == Owner || target == Admin && role < Owner {
 			return false
@@ -127,7 +127,7 @@ func (n *naive) admissible(o chained) bool {
 
 // chained is a statement with its place in a chain.
 type chained struct {
-	statement
+	opSummary
 	chain uint32
 	seq   uint64
 }
@@ -135,7 +135,7 @@ type chained struct {
 // listed is a ledger of operations as they came.
 type listed []chained
 
-func (l listed) signed(i uint32) (author, chain, seq uint32) {
+func (l listed) origin(i uint32) (author, chain, seq uint32) {
 	return l[i].author, l[i].chain, uint32(l[i].seq)
 }
 
@@ -157,9 +157,9 @@ const people = 6
 // history draws a random space: identities with two chains each, some of which fork.
 func history(t *rapid.T) *naive {
 	n := &naive{t: t}
-	n.add(chained{chain: 0, seq: 1, statement: statement{deed: founds, author: 0, named: []uint32{0, 1, 2, 3}, roles: []Role{Owner, Admin, Admin, Member}}})
+	n.add(chained{chain: 0, seq: 1, opSummary: opSummary{kind: kindGenesis, author: 0, targets: []uint32{0, 1, 2, 3}, roles: []Role{Owner, Admin, Admin, Member}}})
 	judge := newSpace(nil) // admission asks no ledger
-	judge.learn(&n.ops[0].statement)
+	judge.add(&n.ops[0].opSummary)
 	for range rapid.IntRange(10, 45).Draw(t, "operations") {
 		var o chained
 		o.chain = uint32(rapid.SampledFrom([]int{0, 1, 2, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11}).Draw(t, "chain"))
@@ -178,30 +178,30 @@ func history(t *rapid.T) *naive {
 			if rapid.IntRange(0, 15).Draw(t, "fork") == 7 {
 				prev = rapid.SampledFrom(mine).Draw(t, "prev")
 			}
-			o.author, o.seq, o.causes = n.ops[prev].author, n.ops[prev].seq+1, []uint32{prev}
+			o.author, o.seq, o.parents = n.ops[prev].author, n.ops[prev].seq+1, []uint32{prev}
 		}
 		for range rapid.IntRange(1, 2).Draw(t, "views") {
 			back := rapid.IntRange(0, min(len(n.ops)-1, 6)).Draw(t, "view")
-			o.causes = append(o.causes, uint32(len(n.ops)-1-back))
+			o.parents = append(o.parents, uint32(len(n.ops)-1-back))
 		}
-		o.deed = writes
+		o.kind = kindWrite
 		if o.author <= 2 || rapid.IntRange(0, 5).Draw(t, "try") == 3 {
-			o.deed = rapid.SampledFrom([]deed{grants, grants, revokes, writes}).Draw(t, "deed")
+			o.kind = rapid.SampledFrom([]opKind{kindGrant, kindGrant, kindRevoke, kindWrite}).Draw(t, "deed")
 		}
-		if o.deed != writes {
-			o.named = rapid.SliceOfNDistinct(rapid.Uint32Range(uint32(rapid.IntRange(0, 1).Draw(t, "low")), people-1), 1, 2, rapid.ID).Draw(t, "named")
+		if o.kind != kindWrite {
+			o.targets = rapid.SliceOfNDistinct(rapid.Uint32Range(uint32(rapid.IntRange(0, 1).Draw(t, "low")), people-1), 1, 2, rapid.ID).Draw(t, "named")
 		}
-		if o.deed == grants {
+		if o.kind == kindGrant {
 			role := rapid.SampledFrom([]Role{Member, Admin, Guest}).Draw(t, "role")
-			o.roles = slices.Repeat([]Role{role}, len(o.named))
+			o.roles = slices.Repeat([]Role{role}, len(o.targets))
 		}
 		want := n.admissible(o)
-		if got := judge.allowed(&o.statement); got != want {
+		if got := judge.allowed(&o.opSummary); got != want {
 			t.Fatalf("operation %d %+v: allowed %v, by the rule %v", len(n.ops), o, got, want)
 		}
 		if want {
 			n.add(o)
-			judge.learn(&o.statement)
+			judge.add(&o.opSummary)
 		}
 	}
 	return n
@@ -223,21 +223,21 @@ func TestVerdictsEqualTheRule(t *testing.T) {
 			for len(order) < len(n.ops) {
 				var ready []uint32
 				for i := range n.ops {
-					if !set[uint32(i)] && !slices.ContainsFunc(n.ops[i].causes, func(c uint32) bool { return !set[c] }) {
+					if !set[uint32(i)] && !slices.ContainsFunc(n.ops[i].parents, func(c uint32) bool { return !set[c] }) {
 						ready = append(ready, uint32(i))
 					}
 				}
 				i := rapid.SampledFrom(ready).Draw(t, "next")
 				o := n.ops[i]
-				o.causes = nil
-				for _, c := range n.ops[i].causes {
-					o.causes = append(o.causes, place[c])
+				o.parents = nil
+				for _, c := range n.ops[i].parents {
+					o.parents = append(o.parents, place[c])
 				}
-				if i != 0 && !s.allowed(&o.statement) {
+				if i != 0 && !s.allowed(&o.opSummary) {
 					t.Fatalf("operation %d is refused in another order", i)
 				}
 				came = append(came, o)
-				s.learn(&o.statement)
+				s.add(&o.opSummary)
 				place[i] = uint32(len(order))
 				order, set[i] = append(order, i), true
 				if lag && len(order)%3 != 0 && len(order) != len(n.ops) {
@@ -245,7 +245,7 @@ func TestVerdictsEqualTheRule(t *testing.T) {
 				}
 				for s.effect.done < len(order) {
 					at := uint32(s.effect.done)
-					for _, v := range s.settle(at, func(a, b uint32) bool { return n.past[order[b]][order[a]] }) {
+					for _, v := range s.evaluate(at, func(a, b uint32) bool { return n.past[order[b]][order[a]] }) {
 						if told[order[v]] = !told[order[v]]; v > at {
 							t.Fatalf("operation %d voided too early", order[v])
 						}

@@ -8,11 +8,13 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// A quota caps the bytes that one identity writes (SEC-2; I16). A write is refused if those before it in its chain have spent its
-// allowance. Chains cost nothing, and admission cannot see those beside it: so a write is also void if all of its author's that come
-// before it by (clock, id) have, void or not. More operations never undo that.
+// A quota caps the bytes that one identity writes (SEC-2; I16). A write is refused if the earlier writes in its chain
+// have spent its allowance. New chains are free, however, and admission cannot see concurrent ones. So a write is also
+// void if all of its author's earlier writes in (clock, id) order, void or not, have spent the allowance. Further
+// operations never undo that.
 
-// cost is a function of the id: that fixes header and body, and all signatures are of one length.
+// cost returns the bytes that an operation is charged. It is a function of the id, which fixes header and body, since
+// all signatures have the same length.
 func cost(o *op.Operation) uint64 {
 	if o.IsRights() {
 		return 0
@@ -20,20 +22,22 @@ func cost(o *op.Operation) uint64 {
 	return uint64(len(o.Bytes))
 }
 
-// rationed tells whether an identity is held to a quota.
-func (s *space) rationed(x uint32) bool { return s.charter.Quota != 0 && s.people[x].founder != Owner }
+// hasQuota reports whether an identity is subject to a quota.
+func (s *space) hasQuota(x uint32) bool {
+	return s.charter.Quota != 0 && s.identities[x].founder != Owner
+}
 
-// renewal is the rule that begins the highest epoch of a set; nil if none does.
-func (s *space) renewal(set uint32) (highest *rule) {
+// renewal returns the operation that begins the highest epoch in a set, or nil if there is none.
+func (s *space) renewal(set uint32) (highest *rightsOp) {
 	for _, k := range s.ticks {
-		if r := &s.rules[k]; r.deed == begins && s.sets.all[set].has(k) && (highest == nil || r.tick > highest.tick) {
+		if r := &s.rightsOps[k]; r.kind == kindEpoch && s.sets.all[set].has(k) && (highest == nil || r.tick > highest.tick) {
 			highest = r
 		}
 	}
 	return highest
 }
 
-// allowance is one quota, and one more for each epoch up to the highest that a set of rules has begun.
+// allowance returns one quota, plus one for each epoch up to the highest that the set has begun.
 func (s *space) allowance(set uint32) uint64 {
 	epoch := op.Tick(0)
 	if r := s.renewal(set); r != nil {
@@ -47,7 +51,7 @@ func (s *space) allowance(set uint32) uint64 {
 	return sum
 }
 
-// account is that of an identity, by all that was taken into account.
+// account returns an identity's account over all evaluated operations.
 func (s *space) account(x uint32) account {
 	if int(x) >= len(s.effect.accounts) {
 		return nil
@@ -55,27 +59,27 @@ func (s *space) account(x uint32) account {
 	return s.effect.accounts[x]
 }
 
-// charge enters a write in its author's account, and voids what is beyond its allowance then.
-func (s *space) charge(i uint32, o *slot) {
-	f, write := &s.effect, s.ledger.operation(i)
+// charge adds a write to its author's account and voids the writes that then exceed their allowance.
+func (s *space) charge(i uint32, o *opInfo) {
+	f, write := &s.effect, s.source.operation(i)
 	f.accounts = grow(f.accounts, o.author)
-	f.accounts[o.author].enter(expense{write, i, uint32(cost(write)), s.allowance(o.set)}, func(at uint32) {
-		f.beyond.set(at)
+	f.accounts[o.author].insert(charge{write, i, uint32(cost(write)), s.allowance(o.set)}, func(at uint32) {
+		f.overQuota.set(at)
 		f.mark(at, true)
 	})
 }
 
-// exhausted tells whether somebody has spent her allowance.
+// exhausted reports whether an identity has spent its allowance.
 func (s *space) exhausted(x uint32) bool {
-	return s.rationed(x) && s.account(x).total() >= s.allowance(s.known)
+	return s.hasQuota(x) && s.account(x).total() >= s.allowance(s.known)
 }
 
-// Renewal implements journal.Bursar: under a quota it names what began the highest epoch.
+// Renewal implements journal.Bursar. Under a quota it returns the operation that began the highest epoch.
 func (r *Rights) Renewal(l *journal.Log) []op.ID {
 	if l.Op(0).Charter.Quota == 0 {
 		return nil
 	}
-	b := r.book(l)
+	b := r.indexOf(l)
 	b.catchUp()
 	if highest := b.renewal(b.known); highest != nil {
 		return []op.ID{highest.id}
@@ -88,14 +92,14 @@ func (r *Rights) Affords(l *journal.Log, e *journal.Entry, pending []*op.Operati
 	if l.Op(0).Charter.Quota == 0 || e.Op.IsRights() {
 		return true
 	}
-	b := r.book(l)
+	b := r.indexOf(l)
 	b.catchUp()
-	b.try()
-	defer b.forget()
-	var unsaved uint64
+	b.beginTrial()
+	defer b.rollback()
+	var pendingBytes uint64
 	for _, o := range pending {
-		unsaved += cost(o)
+		pendingBytes += cost(o)
 	}
-	s := b.state(e)
-	return !b.rationed(s.author) || b.account(s.author).fits(e.Op, b.allowance(b.past(s.causes)), unsaved)
+	s := b.summarize(e)
+	return !b.hasQuota(s.author) || b.account(s.author).fits(e.Op, b.allowance(b.past(s.parents)), pendingBytes)
 }

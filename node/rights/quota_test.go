@@ -106,7 +106,7 @@ func BenchmarkFlood(b *testing.B) {
 				s := newSpace(f)
 				s.charter.Quota = uint64(n / 2 * len(bytes))
 				for i := range uint32(n) {
-					s.charge(i, &slot{})
+					s.charge(i, &opInfo{})
 				}
 				if len(s.effect.changed) != n/2 {
 					b.Fatalf("%d are void", len(s.effect.changed))

@@ -8,73 +8,75 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// clash is a removal that is concurrent with a rule of the one whom it removes.
-type clash struct {
+// conflict is a removal that is concurrent with a rights operation by its target.
+type conflict struct {
 	removal
-	victim uint32 // that rule
+	victim uint32 // the target's operation
 }
 
-// resolve breaks a cycle by decreeing on some of its removals. The resolvers differ in nothing else.
+// resolve breaks a cycle by overriding some of its removals. This is the only difference between the resolvers.
 //
-//   - Strong removal (p2panda-auth): they all bind. Who removes each other is out, all of them.
-//   - Seniority (localfirst/auth): none binds the one who has been admin longest; founders go by their keys.
-//   - Power (Matrix, state resolution v2): the revoke of the one nearest to an owner binds, among equals the first by (clock, id).
+// The resolvers decide as follows:
+//   - Strong removal (p2panda-auth): all removals are effective, so admins who remove each other are all removed.
+//   - Seniority (localfirst/auth): no removal of the longest-serving admin is effective; founders are ordered by key.
+//   - Power (Matrix, state resolution v2): the revoke by the admin nearest to an owner is effective; ties go to the
+//     first in (clock, id) order.
 //
-// Everybody's standing is read from the past of her own operation, which no adversary chooses for her.
-func (s *space) resolve(cycle []uint32, set bitset, v *verdict) {
-	var clashes []clash
+// An author's rank comes from the causal past of its own operation, which an adversary cannot choose.
+func (s *space) resolve(cycle []uint32, set bitset, v *resolution) {
+	var conflicts []conflict
 	for _, i := range cycle {
-		whom := s.rules[i].author
-		for _, r := range s.person(whom).revokes {
-			if x := (removal{r, whom}); set.has(r) && s.concurrent(r, i) && v.binds(x) == maybe {
-				clashes = append(clashes, clash{x, i})
+		target := s.rightsOps[i].author
+		for _, r := range s.identity(target).revokes {
+			if x := (removal{r, target}); set.has(r) && s.concurrent(r, i) && v.effective(x) == maybe {
+				conflicts = append(conflicts, conflict{x, i})
 			}
 		}
 	}
-	decree := yes
+	override := yes
 	switch s.charter.Resolver {
 	case op.Seniority:
-		senior := slices.MinFunc(clashes, func(a, b clash) int {
-			return cmp.Or(cmp.Compare(s.standing(a.victim).since, s.standing(b.victim).since), s.people[a.whom].key.Compare(s.people[b.whom].key))
+		senior := slices.MinFunc(conflicts, func(a, b conflict) int {
+			return cmp.Or(cmp.Compare(s.rank(a.victim).since, s.rank(b.victim).since), s.identities[a.target].key.Compare(s.identities[b.target].key))
 		})
-		clashes, decree = slices.DeleteFunc(clashes, func(c clash) bool { return c.whom != senior.whom }), no
+		conflicts, override = slices.DeleteFunc(conflicts, func(c conflict) bool { return c.target != senior.target }), no
 	case op.Power:
-		first := slices.MinFunc(clashes, func(a, b clash) int {
-			x, y := &s.rules[a.rule], &s.rules[b.rule]
-			return cmp.Or(cmp.Compare(s.standing(a.rule).depth, s.standing(b.rule).depth), cmp.Compare(x.clock, y.clock), x.id.Compare(y.id))
+		first := slices.MinFunc(conflicts, func(a, b conflict) int {
+			x, y := &s.rightsOps[a.op], &s.rightsOps[b.op]
+			return cmp.Or(cmp.Compare(s.rank(a.op).depth, s.rank(b.op).depth), cmp.Compare(x.clock, y.clock), x.id.Compare(y.id))
 		})
-		clashes = slices.DeleteFunc(clashes, func(c clash) bool { return c.rule != first.rule })
+		conflicts = slices.DeleteFunc(conflicts, func(c conflict) bool { return c.op != first.op })
 	}
-	if v.decrees == nil {
-		v.decrees = map[removal]truth{}
+	if v.overrides == nil {
+		v.overrides = map[removal]ternary{}
 	}
-	for _, c := range clashes {
-		v.decrees[c.removal] = decree
+	for _, c := range conflicts {
+		v.overrides[c.removal] = override
 	}
 }
 
-// standing is how the author of a rule came by her role.
-type standing struct {
-	since uint64 // the least clock of what makes her admin
-	depth uint32 // 1 for an owner; one more than that of who made her admin, the least of these
+// rank describes how the author of a rights operation obtained its role.
+type rank struct {
+	since uint64 // the lowest clock of an operation that makes the author an admin
+	depth uint32 // 1 for an owner; otherwise 1 + the lowest depth of those who made the author an admin
 }
 
-// standing goes by the grants that hold in the rule's past. It was admitted, so that there is one.
-func (s *space) standing(i uint32) standing {
-	r := &s.rules[i]
-	if r.standing != (standing{}) {
-		return r.standing
+// rank returns the rank of operation i's author from the valid grants in its past. One exists, since i was admitted.
+func (s *space) rank(i uint32) rank {
+	r := &s.rightsOps[i]
+	if r.rank != (rank{}) {
+		return r.rank
 	}
-	p, past, v := s.person(r.author), s.sets.all[r.past], s.within(r.past)
-	best := standing{math.MaxUint64, math.MaxUint32}
+	p, past, v := s.identity(r.author), s.sets.all[r.past], s.resolutionOf(r.past)
+	best := rank{math.MaxUint64, math.MaxUint32}
 	if p.founder >= Admin && s.survives(r.author, past, nil, v) == yes {
-		best = standing{s.rules[0].clock, uint32(1 + Owner - p.founder)}
+		best = rank{s.rightsOps[0].clock, uint32(1 + Owner - p.founder)}
 	}
-	for _, g := range p.gifts {
-		if x := &s.rules[g.rule]; g.role == Admin && past.has(g.rule) && min(v.stands(g.rule), s.survives(r.author, past, s.sets.all[x.past], v)) == yes {
-			best = standing{min(best.since, x.clock), min(best.depth, s.standing(g.rule).depth+1)}
+	for _, g := range p.grants {
+		if x := &s.rightsOps[g.op]; g.role == Admin && past.has(g.op) && min(v.valid(g.op), s.survives(r.author, past, s.sets.all[x.past], v)) == yes {
+			best = rank{min(best.since, x.clock), min(best.depth, s.rank(g.op).depth+1)}
 		}
 	}
-	r.standing = best
+	r.rank = best
 	return best
 }

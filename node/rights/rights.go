@@ -1,13 +1,15 @@
-// Package rights says who may do what in a space. It gives two verdicts: whether an operation is admitted, a function of
-// its bytes and its causal past, and whether it takes effect, a function of the set of admitted operations. Neither looks
-// at a clock, at the order of arrival, or at who sent it.
+// Package rights decides who may do what in a space. It makes two decisions about an operation. Whether it is admitted
+// is a function of its bytes and its causal past. Whether it takes effect is a function of the set of admitted
+// operations. Neither depends on a clock, the order of arrival or the sender.
 //
-// Admission asks only the rights operations in the past (genesis, grants, revokes), by the verdict over just these. An
-// operation is void if its chain forked, if a revoke of its author binds that is concurrent with it, or if its author had
-// the right only by void grants. That holds of revokes too, forks apart, so that who was removed cannot strike back by
-// back-dating; and so what was void may take effect again as the set grows. Revokes that would void each other are
-// left to the space's resolver (resolver.go). A fork voids, but it does not keep from admission. Rights that are narrowed,
-// lent or bound to lapse rest on all this (pass.go). A quota has a part in both verdicts (quota.go).
+// Admission considers only the rights operations in the causal past (genesis, grants, revokes), resolved over just that
+// set. An admitted operation is void (has no effect) if its chain forked, if an effective revoke of its author is
+// concurrent with it, or if its author held the right only through void grants. Except for forks, this applies to
+// revokes too, so that a removed member cannot retaliate by back-dating. A void operation may therefore take effect
+// again as the set grows. The space's resolver settles revokes that would void each other (resolver.go). A fork voids
+// operations but does not prevent their admission.
+//
+// Scoped, delegated and expiring rights build on this (delegation.go). A quota affects both decisions (quota.go).
 package rights
 
 import (
@@ -21,141 +23,143 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// Rights judges the operations of all spaces of one node.
+// Rights authorizes the operations of all spaces on one node.
 type Rights struct {
-	books map[*journal.Log]*book
-	last  *book
+	indexes map[*journal.Log]*index
+	last    *index
 }
 
-// New gives the judge of a node that holds no space yet.
-func New() *Rights { return &Rights{books: map[*journal.Log]*book{}} }
+// New returns the Rights of a node that has no spaces yet.
+func New() *Rights { return &Rights{indexes: map[*journal.Log]*index{}} }
 
 var (
 	_ journal.Judge  = (*Rights)(nil)
 	_ journal.Bursar = (*Rights)(nil)
 )
 
-// Judge implements journal.Judge: it gives "" or the reason of a refusal.
+// Judge implements journal.Judge. It returns the reason for refusing the entry, or "" to admit it.
 func (r *Rights) Judge(l *journal.Log, e *journal.Entry) string {
-	b := r.book(l)
+	b := r.indexOf(l)
 	b.catchUp()
 	o := e.Op
 	if o.Kind == op.SpaceCreate {
-		return step.RefuseBody // a space begins once, and its genesis is not judged
+		return step.RefuseBody // a space has one genesis, which does not pass through Judge
 	}
 	if strings.HasPrefix(o.Kind, "rights.") && !o.IsRights() {
-		return step.RefuseRights // a later kind of right, which nobody has yet
+		return step.RefuseRights // a future kind of right, which nobody holds yet
 	}
-	b.try()
-	s := b.state(e)
-	if len(b.people[s.author].passes) > 0 && !o.IsRights() {
-		s.write = func() *op.Deed { return o.Deed(b.among(s.causes...)) }
+	b.beginTrial()
+	s := b.summarize(e)
+	if len(b.identities[s.author].scopedGrants) > 0 && !o.IsRights() {
+		s.write = func() *op.Deed { return o.Deed(b.lookupInPast(s.parents...)) }
 	}
 	switch {
-	case !b.read(s, o.Kind, o.Args):
-		b.forget()
+	case !b.parseArgs(s, o.Kind, o.Args):
+		b.rollback()
 		return step.RefuseBody
 	case !b.allowed(s):
-		b.forget()
+		b.rollback()
 		return step.RefuseRights
 	}
-	b.judged = o
+	b.authorized = o
 	return ""
 }
 
-// Admitted takes an admitted entry, and those before it, into account. It returns the indices of the entries that thereby
-// became void or take effect again, ascending; e's own is among them if it is void.
+// Admitted evaluates an admitted entry and those before it. It returns, in ascending order, the indices of the entries
+// that became void or took effect again. They include e's own index if e is void.
 func (r *Rights) Admitted(l *journal.Log, e *journal.Entry) (changed []uint32) {
-	b := r.book(l)
+	b := r.indexOf(l)
 	b.catchUp()
-	return b.settle(e.Index, l.Before)
+	return b.evaluate(e.Index, l.Before)
 }
 
-// IsVoid tells whether an entry takes no effect by all that was taken into account.
-func (r *Rights) IsVoid(l *journal.Log, index uint32) bool { return r.book(l).effect.struck.has(index) }
+// IsVoid reports whether an entry has no effect, given all evaluated operations.
+func (r *Rights) IsVoid(l *journal.Log, index uint32) bool {
+	return r.indexOf(l).effect.voided.has(index)
+}
 
-// Void gives the ids of the admitted operations that take no effect, ascending.
+// Void returns the sorted ids of the admitted operations that have no effect.
 func (r *Rights) Void(l *journal.Log) []op.ID {
-	b := r.book(l)
+	b := r.indexOf(l)
 	var ids []op.ID
-	b.effect.struck.each(func(i uint32) { ids = append(ids, l.Op(i).ID) })
+	b.effect.voided.each(func(i uint32) { ids = append(ids, l.Op(i).ID) })
 	slices.SortFunc(ids, op.ID.Compare)
 	return ids
 }
 
-// Role is an identity's role by the operations that take effect.
+// Role returns an identity's role according to the operations that take effect.
 func (r *Rights) Role(l *journal.Log, identity op.Key) Role {
-	b := r.book(l)
-	x, ok := b.numbers[identity]
+	b := r.indexOf(l)
+	x, ok := b.identityNumbers[identity]
 	if !ok {
-		return b.founder(identity)
+		return b.founderRole(identity)
 	}
 	return b.roleNow(x)
 }
 
-// Writers are the identities that may write, in no order that may leave the node.
-func (r *Rights) Writers(l *journal.Log) (people []op.Key) {
-	b := r.book(l)
-	for k, role := range b.all(b.claimNow()) {
+// Writers returns the identities that may write. Their order is specific to this node and must not leave it.
+func (r *Rights) Writers(l *journal.Log) (identities []op.Key) {
+	b := r.indexOf(l)
+	for k, role := range b.allRoles(b.claimNow()) {
 		if role >= Member {
-			people = append(people, k)
+			identities = append(identities, k)
 		}
 	}
-	return people
+	return identities
 }
 
-// all gives the identities that have a role, in the order in which this node met them.
-func (b *book) all(c claim) iter.Seq2[op.Key, Role] {
+// allRoles yields the identities that have a role, in the order in which this node first saw them.
+func (b *index) allRoles(c claim) iter.Seq2[op.Key, Role] {
 	return func(yield func(op.Key, Role) bool) {
-		for x := range b.people {
-			if role := b.roleBy(uint32(x), c); role != None && !yield(b.people[x].key, role) {
+		for x := range b.identities {
+			if role := b.roleBy(uint32(x), c); role != None && !yield(b.identities[x].key, role) {
 				return
 			}
 		}
-		for _, m := range b.members {
-			if _, ok := b.numbers[m.Identity]; !ok && !yield(m.Identity, m.Role) {
+		for _, m := range b.founders {
+			if _, ok := b.identityNumbers[m.Identity]; !ok && !yield(m.Identity, m.Role) {
 				return
 			}
 		}
 	}
 }
 
-// Inspect is the answer to step.InspectRights: the canonical form of Roles. Where no rights operation was taken into account
-// since it was last asked for, the same bytes are returned. They must not be altered.
+// Inspect answers step.InspectRights with the canonical encoding of all roles. It returns the same slice until the
+// rights change, so the caller must not modify it.
 func (r *Rights) Inspect(l *journal.Log) []byte {
-	b := r.book(l)
+	b := r.indexOf(l)
 	if b.effect.roles != nil {
 		return b.effect.roles
 	}
-	var people []op.Membership
-	for k, role := range b.all(b.claimNow()) {
-		people = append(people, op.Membership{Identity: k, Role: role})
+	var identities []op.Membership
+	for k, role := range b.allRoles(b.claimNow()) {
+		identities = append(identities, op.Membership{Identity: k, Role: role})
 	}
-	slices.SortFunc(people, func(a, b op.Membership) int { return a.Identity.Compare(b.Identity) })
-	out := crdt.AppendHead([]byte{step.InspectLayout}, crdt.MajorMap, uint64(len(people)))
-	for i := range people {
-		out = append(crdt.AppendHead(out, crdt.MajorBytes, 32), people[i].Identity[:]...)
-		out = crdt.AppendHead(out, crdt.MajorUint, uint64(people[i].Role))
+	slices.SortFunc(identities, func(a, b op.Membership) int { return a.Identity.Compare(b.Identity) })
+	out := crdt.AppendHead([]byte{step.InspectLayout}, crdt.MajorMap, uint64(len(identities)))
+	for i := range identities {
+		out = append(crdt.AppendHead(out, crdt.MajorBytes, 32), identities[i].Identity[:]...)
+		out = crdt.AppendHead(out, crdt.MajorUint, uint64(identities[i].Role))
 	}
 	b.effect.roles = op.Intern(out)
 	return b.effect.roles
 }
 
-// May tells whether an operation by an identity would be admitted if it came after all that the node holds, so that a
-// person hears of it before anything is signed.
+// May reports whether an identity's operation would be admitted if it followed everything that the node has. It lets
+// the node deny a request before signing anything.
 func (r *Rights) May(l *journal.Log, identity op.Key, d *op.Draft) bool {
-	b := r.book(l)
+	b := r.indexOf(l)
 	b.catchUp()
-	b.try()
-	defer b.forget()
-	s := &statement{author: b.number(identity)}
-	if !b.read(s, d.Kind, d.Args) || s.deed == writes && b.exhausted(s.author) {
+	b.beginTrial()
+	defer b.rollback()
+	s := &opSummary{author: b.identityNumber(identity)}
+	if !b.parseArgs(s, d.Kind, d.Args) || s.kind == kindWrite && b.exhausted(s.author) {
 		return false
 	}
-	if s.deed == writes {
+	if s.kind == kindWrite {
 		s.write = func() *op.Deed {
 			return &op.Deed{Kind: d.Kind, Mutations: d.Mutations, Past: func(id op.ID) *op.Operation {
-				if e, held := l.Get(id); held {
+				if e, stored := l.Get(id); stored {
 					return e.Op
 				}
 				return nil
@@ -164,5 +168,5 @@ func (r *Rights) May(l *journal.Log, identity op.Key, d *op.Draft) bool {
 	}
 	now := b.claimNow()
 	now.deed = s.write
-	return b.may(b.known, s) && (s.deed >= delegates || b.roleBy(s.author, now) >= b.needs(s.deed, s.highest()))
+	return b.may(b.known, s) && (s.kind >= kindDelegate || b.roleBy(s.author, now) >= b.requiredRole(s.kind, s.highestRole()))
 }

@@ -6,55 +6,56 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// Role is what an identity may do in a space. Greater is more.
+// Role is what an identity may do in a space. A higher role may do more.
 type Role = op.Role
 
 const (
-	None   = op.None   // a stranger
-	Guest  = op.Guest  // holds and reads the space, writes nothing
-	Member = op.Member // every kind of operation but those of rights
-	Admin  = op.Admin  // also grants and revokes up to member; up to admin where the charter allows delegation
-	Owner  = op.Owner  // also grants and revokes up to admin; named by the genesis alone, for ever
+	None   = op.None   // no access
+	Guest  = op.Guest  // stores and reads the space, but cannot write
+	Member = op.Member // writes every kind of operation except rights operations
+	Admin  = op.Admin  // also grants and revokes up to member, or up to admin if the charter allows delegation
+	Owner  = op.Owner  // also grants and revokes up to admin; set only by the genesis, permanently
 )
 
-// deed is what an operation means to rights.
-type deed uint8
+// opKind classifies an operation for authorization.
+type opKind uint8
 
 const (
-	writes    deed = iota // any kind that is not of rights
-	founds                // space.create
-	grants                // rights.grant
-	revokes               // rights.revoke
-	delegates             // rights.delegate
-	recalls               // rights.recall
-	attests               // rights.time
-	begins                // rights.epoch
+	kindWrite    opKind = iota // anything that is not a rights operation
+	kindGenesis                // space.create
+	kindGrant                  // rights.grant
+	kindRevoke                 // rights.revoke
+	kindDelegate               // rights.delegate
+	kindRecall                 // rights.recall
+	kindTime                   // rights.time
+	kindEpoch                  // rights.epoch
 )
 
-func deedOf(kind string) deed {
-	return deed(1 + slices.Index([]string{op.SpaceCreate, op.RightsGrant, op.RightsRevoke, op.RightsDelegate, op.RightsRecall, op.RightsTime, op.RightsEpoch}, kind))
+func opKindOf(kind string) opKind {
+	return opKind(1 + slices.Index([]string{op.SpaceCreate, op.RightsGrant, op.RightsRevoke, op.RightsDelegate, op.RightsRecall, op.RightsTime, op.RightsEpoch}, kind))
 }
 
-// firm tells whether a deed stands whatever becomes of its author: else she could bring back to life what it ended.
-func (d deed) firm() bool { return d == founds || d >= recalls }
+// irrevocable reports whether operations of this kind stay valid whatever happens to their author. Otherwise the author
+// could revive a right that the operation ended.
+func (d opKind) irrevocable() bool { return d == kindGenesis || d >= kindRecall }
 
-// needs is the least role that a deed asks of its author, given the role that it grants.
-func (s *space) needs(d deed, granted Role) Role {
+// requiredRole returns the lowest role that may author an operation of kind d that grants the given role.
+func (s *space) requiredRole(d opKind, granted Role) Role {
 	switch {
-	case d == writes:
+	case d == kindWrite:
 		return Member
-	case d == delegates && granted == Member && s.charter.Quota != 0: // each delegate has a quota of her own
+	case d == kindDelegate && granted == Member && s.charter.Quota != 0: // each delegate gets its own quota
 		return Admin
-	case d == delegates: // it is worth what its issuer may do when it is used
+	case d == kindDelegate: // limited by the issuer's rights at the time of use
 		return None
-	case d == grants && granted > s.reach(Admin):
+	case d == kindGrant && granted > s.maxManagedRole(Admin):
 		return Owner
 	}
 	return Admin
 }
 
-// reach is the highest role that an author of the given role may give, take, or touch in others.
-func (s *space) reach(author Role) Role {
+// maxManagedRole returns the highest role that an author with the given role may grant, revoke or change in others.
+func (s *space) maxManagedRole(author Role) Role {
 	switch {
 	case author == Owner, author == Admin && s.charter.Delegation:
 		return Admin

@@ -208,11 +208,11 @@
   find: if c.valid == nil || len(c.valid) == maxCertificates {
   replace: if c.valid == nil || len(c.valid) != maxCertificates {
   why: A certificate that is forgotten is verified again, and says the same.
-- file: node/rights/book.go
+- file: node/rights/index.go
   find: if e.Op.Seq > 1 {
   replace: if e.Op.Seq >= 1 {
   why: The first of a chain has no cause that is before it there; the chain of a later one is also found by its key.
-- file: node/rights/book.go
+- file: node/rights/index.go
   find: if e.Op.Seq > 1 {
   replace: if e.Op.Seq <= 1 {
   why: The first of a chain has no cause that is before it there; the chain of a later one is also found by its key.

@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// bitset is a set of rights operations, or of any, of one space, by their number. It has no trailing zero word.
+// bitset is a set of one space's operations, rights operations or identities, by number. It has no trailing zero word.
 type bitset []uint64
 
 func (s bitset) has(i uint32) bool { return int(i/64) < len(s) && s[i/64]>>(i%64)&1 == 1 }
@@ -35,21 +35,22 @@ func (s *bitset) set(i uint32) {
 	(*s)[i/64] |= 1 << (i % 64)
 }
 
-// unset takes out a member that is there, in place. It may leave a trailing zero word: such a set is not to be interned.
+// unset removes an existing member in place. It may leave a trailing zero word, so the set must not be interned
+// afterwards.
 func (s bitset) unset(i uint32) { s[i/64] &^= 1 << (i % 64) }
 
-// sets interns bitsets: equal sets have one handle, so that a verdict is remembered for a set. Handle 0 is the empty set.
-type sets struct {
+// setTable interns bitsets. Equal sets share one handle, by which results can be cached. Handle 0 is the empty set.
+type setTable struct {
 	all   []bitset
 	index map[string]uint32
 	key   []byte
-	union bitset // of the last join
+	union bitset // scratch space for join
 }
 
-func newSets() sets { return sets{all: []bitset{nil}, index: map[string]uint32{"": 0}} }
+func newSetTable() setTable { return setTable{all: []bitset{nil}, index: map[string]uint32{"": 0}} }
 
-// name is the key of a set in the index; it is valid until the next call.
-func (t *sets) name(s bitset) []byte {
+// keyOf returns the key of a set in the index. It is valid until the next call.
+func (t *setTable) keyOf(s bitset) []byte {
 	t.key = t.key[:0]
 	for _, w := range s {
 		t.key = binary.LittleEndian.AppendUint64(t.key, w)
@@ -57,9 +58,9 @@ func (t *sets) name(s bitset) []byte {
 	return t.key
 }
 
-// intern gives the handle of a set, of which it keeps a copy.
-func (t *sets) intern(s bitset) uint32 {
-	name := t.name(s)
+// intern returns the handle of a set, copying the set if it is new.
+func (t *setTable) intern(s bitset) uint32 {
+	name := t.keyOf(s)
 	if h, ok := t.index[string(name)]; ok {
 		return h
 	}
@@ -69,17 +70,17 @@ func (t *sets) intern(s bitset) uint32 {
 	return h
 }
 
-func (t *sets) add(h, i uint32) uint32 { return t.intern(t.all[h].with(i)) }
+func (t *setTable) add(h, i uint32) uint32 { return t.intern(t.all[h].with(i)) }
 
-// join is the union of the sets that some operations have. Where many differ, none of those in between is kept.
-func (t *sets) join(r runs, at []uint32) uint32 {
-	one, alike := uint32(0), true
+// join returns the union of the sets of the given operations, without interning any intermediate union.
+func (t *setTable) join(r runs, at []uint32) uint32 {
+	one, same := uint32(0), true
 	for _, c := range at {
 		h := r.of(c).set
-		alike = alike && (h == 0 || one == 0 || h == one)
+		same = same && (h == 0 || one == 0 || h == one)
 		one = max(one, h)
 	}
-	if alike {
+	if same {
 		return one
 	}
 	t.union = t.union[:0]
@@ -94,10 +95,10 @@ func (t *sets) join(r runs, at []uint32) uint32 {
 	return t.intern(t.union)
 }
 
-// forget drops the sets that were interned last, down to so many.
-func (t *sets) forget(n int) {
+// truncate drops the most recently interned sets, leaving n.
+func (t *setTable) truncate(n int) {
 	for _, s := range t.all[n:] {
-		delete(t.index, string(t.name(s)))
+		delete(t.index, string(t.keyOf(s)))
 	}
 	clear(t.all[n:])
 	t.all = t.all[:n]

@@ -1,0 +1,167 @@
+package rights
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// A scoped grant is a grant with terms, or a delegation (the "speaks for" relation of Lampson, Abadi, Burrows and
+// Wobber, TOCS 1992). It makes its holder at most a member, so the validity of a grant or revoke never depends on one.
+// A delegation is attenuated: it allows only what both its issuer may do and its own terms permit. An identity that
+// delegates to others acts as a group. An offline identity that delegates to a key for daily use can rotate that key
+// and recover from its loss or theft.
+//
+// A scoped grant ends as a revoked role does: for every operation that is not in the causal past of the ending. An
+// operation therefore counts as written in time only if a majority of timekeepers had it before they attested the
+// expiry time, whatever its author's clock says (I21).
+
+// claim is a query: does an identity hold this role through its scoped grants?
+type claim struct {
+	role       Role
+	past       bitset // rights operations that may give the role
+	all        bitset // rights operations that may take it away
+	resolution *resolution
+
+	deed         func() *op.Deed              // the write that policies must permit; nil skips policies
+	followsWrite func(r *rightsOp) bool       // whether r follows the write and so cannot affect it; may be nil
+	endsPending  func(*rightsOp, uint32) bool // whether a pending operation ends a holder's grant; may be nil
+	visited      bitset
+	cachedDeed   *op.Deed // the result of deed
+}
+
+// claimIn returns a claim based only on the given set of rights operations.
+func (s *space) claimIn(set uint32, role Role) *claim {
+	return &claim{role: role, past: s.sets.all[set], all: s.sets.all[set], resolution: s.resolutionOf(set)}
+}
+
+// hasScopedGrant reports whether x has a scoped grant that satisfies the claim. It searches the delegation graph depth first.
+func (s *space) hasScopedGrant(x uint32, c *claim) bool {
+	if int(x) >= len(s.identities) || len(s.identities[x].scopedGrants) == 0 || c.visited.has(x) {
+		return false
+	}
+	c.visited.set(x)
+	return slices.ContainsFunc(s.identities[x].scopedGrants, func(k uint32) bool {
+		p := &s.rightsOps[k]
+		if !c.past.has(k) || p.roles[0] < c.role || c.resolution.valid(k) != yes || s.survives(x, c.past, s.sets.all[p.past], c.resolution) != yes ||
+			s.expired(&p.terms, c) || c.endsPending != nil && c.endsPending(p, x) || !c.permits(p) {
+			return false
+		}
+		if p.kind == kindGrant {
+			return true
+		}
+		if s.recalled(k, x, c) || s.revokedOutsidePast(p.author, c) {
+			return false
+		}
+		own, _ := s.role(p.author, c.past, c.resolution)
+		return own >= c.role || s.hasScopedGrant(p.author, c)
+	})
+}
+
+// permits reports whether scoped grant p allows the claim's write. Delegations never allow compute operations: a quorum
+// counts identities, and anyone can delegate to any number of them.
+func (c *claim) permits(p *rightsOp) bool {
+	if c.deed == nil {
+		return true
+	}
+	if c.cachedDeed == nil {
+		c.cachedDeed = c.deed()
+	}
+	d := c.cachedDeed
+	return (p.kind == kindGrant || !strings.HasPrefix(d.Kind, "compute.")) && (p.terms.Policy == nil || p.terms.Policy.Permits(d))
+}
+
+// countsAgainst reports whether rights operation k can end the right that is claimed.
+func (s *space) countsAgainst(k uint32, c *claim) bool {
+	return c.all.has(k) && (c.past.has(k) || c.followsWrite == nil || !c.followsWrite(&s.rightsOps[k]))
+}
+
+// revokedOutsidePast reports whether an effective revoke of x, outside the claim's past, counts against the claim.
+func (s *space) revokedOutsidePast(x uint32, c *claim) bool {
+	return slices.ContainsFunc(s.identities[x].revokes, func(r uint32) bool {
+		return !c.past.has(r) && c.resolution.effective(removal{r, x}) == yes && s.countsAgainst(r, c)
+	})
+}
+
+// recalled reports whether the issuer of a delegation to x has recalled it. A recall wins over a concurrent delegation.
+func (s *space) recalled(grant, x uint32, c *claim) bool {
+	return slices.ContainsFunc(s.identities[x].recalls, func(r uint32) bool { return s.recallTargets(r, grant) && s.countsAgainst(r, c) })
+}
+
+// recallTargets reports whether a recall applies to a scoped grant, given that both name the same holder.
+func (s *space) recallTargets(recall, grant uint32) bool {
+	p := &s.rightsOps[grant]
+	return p.kind == kindDelegate && p.author == s.rightsOps[recall].author && !s.sets.all[p.past].has(recall)
+}
+
+// recalledHolders returns the identities that a recall names and that hold a delegation to which it applies. Anyone can
+// sign a recall, even a removed member.
+func (s *space) recalledHolders(recall uint32) []uint32 {
+	return slices.DeleteFunc(slices.Clone(s.rightsOps[recall].targets), func(x uint32) bool {
+		return !slices.ContainsFunc(s.identities[x].scopedGrants, func(k uint32) bool { return s.effect.resolution.valid(k) == yes && s.recallTargets(recall, k) })
+	})
+}
+
+// expired reports whether an owner has begun the epoch in the terms, or the median of the timekeepers' clocks has
+// reached their expiry time. Of 2f+1 timekeepers, f can neither hasten nor delay expiry.
+func (s *space) expired(t *op.Terms, c *claim) bool { return s.expiryTicks(t, c) != nil }
+
+// expiryTicks returns the first ticks that prove that the terms have expired, or nil if they have not.
+func (s *space) expiryTicks(t *op.Terms, c *claim) (ticks []uint32) {
+	for _, k := range s.ticks {
+		switch r := &s.rightsOps[k]; {
+		case !r.reaches(t) || !s.countsAgainst(k, c):
+		case r.kind == kindEpoch:
+			return []uint32{k}
+		case !slices.ContainsFunc(ticks, func(j uint32) bool { return s.rightsOps[j].author == r.author }):
+			if ticks = append(ticks, k); len(ticks) > len(s.charter.Timekeepers)/2 {
+				return ticks
+			}
+		}
+	}
+	return nil
+}
+
+// reaches reports whether this tick is at or after the end of the terms.
+func (o *opSummary) reaches(t *op.Terms) bool {
+	end := t.Until
+	if o.kind == kindEpoch {
+		end = t.Epoch
+	}
+	return end != 0 && uint64(o.tick) >= end
+}
+
+// roleBy returns the highest role that x can claim through plain or scoped grants.
+func (s *space) roleBy(x uint32, c claim) Role {
+	own, _ := s.role(x, c.past, c.resolution)
+	for c.role = Member; c.role > own; c.role-- {
+		if c.visited = nil; s.hasScopedGrant(x, &c) {
+			return c.role
+		}
+	}
+	return own
+}
+
+// withDelegates returns the given identities and all their direct and indirect delegates.
+func (s *space) withDelegates(identities []uint32) []uint32 {
+	var all []uint32
+	var seen bitset
+	for todo := slices.Clone(identities); len(todo) > 0; todo = todo[1:] {
+		if x := todo[0]; !seen.has(x) {
+			seen.set(x)
+			all, todo = append(all, x), append(todo, s.identities[x].delegates...)
+		}
+	}
+	return all
+}
+
+// expiringHolders returns the holders of the scoped grants that a tick may end.
+func (s *space) expiringHolders(tick *rightsOp) (identities []uint32) {
+	for _, k := range s.timed {
+		if p := &s.rightsOps[k]; tick.reaches(&p.terms) {
+			identities = append(identities, p.targets...)
+		}
+	}
+	return identities
+}

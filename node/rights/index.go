@@ -1,0 +1,177 @@
+package rights
+
+import (
+	"bytes"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// index is the rights index of one space. It connects the space's numbered operations and identities to the journal's
+// entries and keys.
+type index struct {
+	*space
+	log             *journal.Log
+	identityNumbers map[op.Key]uint32
+	authors         []uint32        // by journal chain: the author of its first operation
+	spent           []uint64        // by entry, under a quota: bytes written in its chain up to and including it
+	founders        []op.Membership // from the genesis, sorted; most never act and get no identity number
+	scratch         opSummary
+	authorized      *op.Operation // the operation that scratch describes, if it passed Judge; otherwise nil
+}
+
+func (r *Rights) indexOf(l *journal.Log) *index {
+	if r.last != nil && r.last.log == l {
+		return r.last
+	}
+	b, ok := r.indexes[l]
+	if !ok {
+		b = &index{log: l, identityNumbers: map[op.Key]uint32{}}
+		b.space = newSpace(b)
+		r.indexes[l] = b
+	}
+	r.last = b
+	return b
+}
+
+// beginTrial starts a tentative authorization, which rollback can undo.
+func (b *index) beginTrial() {
+	b.trial = trial{on: true, sets: len(b.sets.all), identities: len(b.identities)}
+}
+
+// rollback drops the identities and sets that a trial added, when it admitted nothing.
+func (b *index) rollback() {
+	t := b.trial
+	b.trial, b.authorized = trial{}, nil
+	for _, p := range b.identities[t.identities:] {
+		delete(b.identityNumbers, p.key)
+	}
+	b.identities = b.identities[:t.identities]
+	b.sets.truncate(t.sets)
+}
+
+// catchUp indexes the entries admitted since the last call. The journal may admit several operations before their
+// effect is requested.
+func (b *index) catchUp() {
+	fresh := b.log.Entries[b.count:]
+	if b.authorized != nil && (len(fresh) == 0 || fresh[0].Op != b.authorized) {
+		b.rollback() // the journal refused it for another reason
+	}
+	b.trial.on = false
+	for _, e := range fresh {
+		s := &b.scratch
+		if e.Op != b.authorized { // usually Judge has just parsed it
+			if s = b.summarize(e); !b.parseArgs(s, e.Op.Kind, e.Op.Args) {
+				panic("rights: an operation was admitted that breaks the rules of its kind")
+			}
+		}
+		b.add(s)
+		if b.charter.Quota != 0 {
+			b.spent = append(b.spent, s.spent+cost(e.Op))
+		}
+		if int(e.Chain) == len(b.authors) {
+			b.authors = append(b.authors, s.author)
+		}
+		b.authorized = nil
+	}
+}
+
+// summarize converts an entry to an opSummary, without the fields that come from its arguments. The next call
+// overwrites the result.
+func (b *index) summarize(e *journal.Entry) *opSummary {
+	s := &b.scratch
+	b.authorized = nil
+	*s = opSummary{parents: b.log.AppendCauses(s.parents[:0], e), clock: e.Op.Clock, id: e.Op.ID}
+	if e.Op.Seq > 1 {
+		for _, c := range s.parents {
+			if b.log.Entries[c].Op.ID == e.Op.Prev {
+				s.author, _, _ = b.origin(c)
+				if b.charter.Quota != 0 {
+					s.spent = b.spent[c]
+				}
+				return s
+			}
+		}
+	}
+	s.author = b.identityNumber(*b.log.Author(e))
+	return s
+}
+
+func (b *index) origin(i uint32) (author, chain, seq uint32) {
+	e := b.log.Entries[i]
+	if author = b.authors[e.Chain]; e.Forked { // a fork's branch may begin with another identity
+		author = b.identityNumbers[*b.log.Author(e)]
+	}
+	return author, e.Chain, uint32(e.Op.Seq)
+}
+
+func (b *index) line(chain uint32) []uint32 { return b.log.Line(chain) }
+
+func (b *index) operation(i uint32) *op.Operation { return b.log.Op(i) }
+
+func (b *index) deed(i uint32) *op.Deed { return b.log.Op(i).Deed(b.lookupInPast(i)) }
+
+// lookupInPast returns a function that finds operations among the given entries and their causal past.
+func (b *index) lookupInPast(heads ...uint32) func(op.ID) *op.Operation {
+	return func(id op.ID) *op.Operation {
+		i, stored := b.log.Number(id)
+		if stored && slices.ContainsFunc(heads, func(top uint32) bool { return i == top || i < top && b.log.Before(i, top) }) {
+			return b.log.Op(i)
+		}
+		return nil
+	}
+}
+
+// parseArgs fills in the fields that come from the kind and its arguments, and reports whether these are valid.
+func (b *index) parseArgs(s *opSummary, kind string, args []byte) (ok bool) {
+	switch kind {
+	case op.SpaceCreate:
+		genesis := b.log.Op(0)
+		if !bytes.Equal(args, genesis.Args) {
+			return false
+		}
+		s.kind = kindGenesis
+		b.founders, b.charter = genesis.Founders, genesis.Charter
+		for x := range b.identities {
+			b.identities[x].founder = b.founderRole(b.identities[x].key)
+		}
+	case op.RightsTime, op.RightsEpoch:
+		s.kind = opKindOf(kind)
+		s.tick, ok = op.TickOf(args)
+		return ok
+	case op.RightsGrant, op.RightsRevoke, op.RightsDelegate, op.RightsRecall:
+		c, ok := op.ChangeOf(kind, args)
+		if !ok {
+			return false
+		}
+		s.kind, s.terms = opKindOf(kind), c.Terms
+		for _, k := range c.Who {
+			s.targets = append(s.targets, b.identityNumber(k))
+			if c.Role != None {
+				s.roles = append(s.roles, c.Role)
+			}
+		}
+	}
+	return true
+}
+
+// identityNumber returns the number of an identity, assigning one if it is new.
+func (b *index) identityNumber(k op.Key) uint32 {
+	x, ok := b.identityNumbers[k]
+	if !ok {
+		x = uint32(len(b.identities))
+		b.identityNumbers[k] = x
+		b.identities = append(b.identities, identity{key: k, founder: b.founderRole(k)})
+	}
+	return x
+}
+
+// founderRole returns the role that the genesis gives to an identity.
+func (b *index) founderRole(k op.Key) Role {
+	i, ok := slices.BinarySearchFunc(b.founders, k, func(m op.Membership, k op.Key) int { return m.Identity.Compare(k) })
+	if !ok {
+		return None
+	}
+	return b.founders[i].Role
+}

@@ -1,0 +1,100 @@
+package rights
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// Roles returns the role that each identity will have once the author's pending operations are admitted after all others.
+func (r *Rights) Roles(l *journal.Log, author op.Key, pending []*op.Operation) map[op.Key]Role {
+	b := r.indexOf(l)
+	c := b.claimNow()
+	c.endsPending = func(p *rightsOp, holder uint32) bool {
+		return mayEnd(pending, author, heldGrant{p.kind == kindDelegate, b.identities[p.author].key, b.identities[holder].key, &p.terms})
+	}
+	roles := maps.Collect(b.allRoles(c))
+	for i, o := range pending {
+		if o.Kind != op.RightsGrant && o.Kind != op.RightsDelegate && o.Kind != op.RightsRevoke {
+			continue
+		}
+		change, _ := op.ChangeOf(o.Kind, o.Args)
+		for _, who := range change.Who {
+			if o.Kind == op.RightsRevoke {
+				delete(roles, who)
+			} else if !b.expired(&change.Terms, &c) && !mayEnd(pending[i:], author, heldGrant{o.Kind == op.RightsDelegate, author, who, &change.Terms}) {
+				roles[who] = max(roles[who], change.Role)
+			}
+		}
+	}
+	return roles
+}
+
+// heldGrant is a scoped grant together with one of its holders.
+type heldGrant struct {
+	delegated      bool
+	issuer, holder op.Key
+	terms          *op.Terms
+}
+
+// mayEnd reports whether any of one author's operations, which follow a scoped grant, may end that grant.
+func mayEnd(by []*op.Operation, author op.Key, p heldGrant) bool {
+	return slices.ContainsFunc(by, func(o *op.Operation) bool {
+		switch o.Kind {
+		case op.RightsEpoch, op.RightsTime:
+			tick, _ := op.TickOf(o.Args)
+			return (&opSummary{kind: opKindOf(o.Kind), tick: tick}).reaches(p.terms)
+		case op.RightsRevoke, op.RightsRecall:
+			c, _ := op.ChangeOf(o.Kind, o.Args)
+			return p.delegated && (o.Kind == op.RightsRevoke && slices.Contains(c.Who, p.issuer) || o.Kind == op.RightsRecall && p.issuer == author && slices.Contains(c.Who, p.holder))
+		}
+		return false
+	})
+}
+
+// Endings returns entries that together show every right that has ended, ignoring forks: the revokes that take effect
+// and, for each valid scoped grant, the first operations that end it. Their number is bounded by the grants, however
+// many recalls and ticks are signed.
+func (r *Rights) Endings(l *journal.Log) (entries []uint32) {
+	b := r.indexOf(l)
+	c := b.claimNow()
+	var ops []uint32
+	c.all.each(func(k uint32) {
+		switch p := &b.rightsOps[k]; {
+		case b.effect.voided.has(p.at), p.kind == kindDelegate && b.roleBy(p.author, c) == None: // else a removed member could continue through sock puppets
+		case p.kind == kindRevoke:
+			ops = append(ops, k)
+		case p.kind == kindDelegate:
+			for _, x := range p.targets {
+				recalls := b.identities[x].recalls
+				if i := slices.IndexFunc(recalls, func(r uint32) bool { return b.recallTargets(r, k) }); i >= 0 {
+					ops = append(ops, recalls[i])
+				}
+			}
+			fallthrough
+		case !p.terms.IsZero():
+			ops = append(ops, b.expiryTicks(&p.terms, &c)...)
+		}
+	})
+	for _, k := range ops {
+		entries = append(entries, b.rightsOps[k].at)
+	}
+	return entries
+}
+
+// Overdue reports whether a scoped grant has reached its expiry time and the timekeeper has not yet attested that time.
+// now is in Unix milliseconds.
+func (r *Rights) Overdue(l *journal.Log, timekeeper op.Key, now op.Tick) bool {
+	b, attested := r.indexOf(l), op.Tick(0)
+	for _, k := range b.ticks {
+		if tick := &b.rightsOps[k]; tick.kind == kindTime && b.identities[tick.author].key == timekeeper {
+			attested = max(attested, tick.tick)
+		}
+	}
+	return slices.Contains(b.charter.Timekeepers, timekeeper) && slices.ContainsFunc(b.timed, func(grant uint32) bool {
+		until := op.Tick(b.rightsOps[grant].terms.Until)
+		return attested < until && until <= now
+	})
+}

@@ -1,9 +1,9 @@
 about: A beacon answers while the last operation is still on its way to the disk.
 file: node/replica/beacon.go
 find: |-
-  k.safe < x.needs ||
+  k.persisted < x.needsPersisted ||
 replace: |-
-  k.safe+1 < x.needs ||
+  k.persisted+1 < x.needsPersisted ||
 scenario: minority
 nodes: 30
 caught_by: durability

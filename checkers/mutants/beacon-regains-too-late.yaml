@@ -1,9 +1,9 @@
 about: A beacon that lost its disk stays silent for over a minute.
 file: node/replica/beacon.go
 find: |-
-  patience + patience/8
+  roundTimeout + roundTimeout/8
 replace: |-
-  patience + patience*8
+  roundTimeout + roundTimeout*8
 scenario: beacon-amnesia
 nodes: 30
 caught_by: availability

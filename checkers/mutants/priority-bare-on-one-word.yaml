@@ -1,5 +1,5 @@
 about: An operation is taken to be outside the priority subgraph on one beacon's word.
-file: node/replica/copy.go
+file: node/replica/remote_copy.go
 find: |-
   w != from && w.sent
 replace: |-

@@ -1,9 +1,9 @@
 about: A keeper that lost the full beacons calls its copy up to date for an hour.
-file: node/replica/priority.go
+file: node/replica/priority_subgraph.go
 find: |-
-  c.fresh+loneWait
+  c.freshAsOf+singleHolderTimeout
 replace: |-
-  c.fresh+time.Hour
+  c.freshAsOf+time.Hour
 scenario: keepers-cut-off
 nodes: 30
 caught_by: availability

@@ -1,5 +1,5 @@
 about: A keeper that is behind sends empty pages.
-file: node/replica/lender.go
+file: node/replica/page_server.go
 find: |-
   e.Index >= x.From {
 replace: |-

@@ -1,5 +1,5 @@
 about: Copies of priority subgraphs are kept whatever their size.
-file: node/replica/shelf.go
+file: node/replica/remote_cache.go
 find: |-
   c.bytes > room {
 replace: |-

@@ -1,5 +1,5 @@
 about: A priority beacon asks for news once a minute.
-file: node/replica/priority.go
+file: node/replica/priority_subgraph.go
 find: |-
   c.wanted, counts = now,
 replace: |-

@@ -1,9 +1,9 @@
 about: A keeper follows two of the full beacons, and no other when one of them is dead.
-file: node/replica/priority.go
+file: node/replica/priority_subgraph.go
 find: |-
-  s.turned(s.source(id).Beacons)
+  s.rotateHolders(s.source(id).Beacons)
 replace: |-
-  s.turned(s.source(id).Beacons)[:2]
+  s.rotateHolders(s.source(id).Beacons)[:2]
 scenario: priority-beacons
 nodes: 30
 caught_by: availability

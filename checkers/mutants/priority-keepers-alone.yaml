@@ -1,5 +1,5 @@
 about: Who queries a priority subgraph asks its keepers, and no full beacon when these are behind.
-file: node/replica/shelf.go
+file: node/replica/remote_cache.go
 find: |-
   from.Priority, from.Keepers, from.Beacons
 replace: |-

@@ -1,5 +1,5 @@
 about: A priority beacon is sent, and keeps, all bodies.
-file: node/replica/priority.go
+file: node/replica/priority_subgraph.go
 find: |-
   len(p) == 0 || o.IsRights()
 replace: |-

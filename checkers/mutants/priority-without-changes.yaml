@@ -1,5 +1,5 @@
 about: The priority subgraph has the making of its elements, and no later change.
-file: node/replica/priority.go
+file: node/replica/priority_subgraph.go
 find: |-
   return p.Has(log, m.Element)
 replace: |-

@@ -1,5 +1,5 @@
 about: A priority beacon writes only what it fetched first.
-file: node/replica/priority.go
+file: node/replica/priority_subgraph.go
 find: |-
   len(put) > 0 && k.writing == nil {
 replace: |-

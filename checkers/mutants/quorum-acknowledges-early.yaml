@@ -1,5 +1,5 @@
 about: A write is acknowledged when one beacon less than w has it.
-file: node/replica/round.go
+file: node/replica/quorum_round.go
 find: |-
   agree < p.Acks {
 replace: |-

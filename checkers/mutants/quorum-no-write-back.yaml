@@ -1,5 +1,5 @@
 about: A read returns the union of what a quorum has, and writes nothing back.
-file: node/replica/round.go
+file: node/replica/quorum_round.go
 find: |-
   len(v.named) == len(r.set)
 replace: |-

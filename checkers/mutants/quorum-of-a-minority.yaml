@@ -1,5 +1,5 @@
 about: One beacon of three is a quorum.
-file: node/replica/round.go
+file: node/replica/quorum_round.go
 find: |-
   agree < p.Acks {
 replace: |-

@@ -1,5 +1,5 @@
 about: A round waits for all beacons, so that the loss of one stops the space.
-file: node/replica/round.go
+file: node/replica/quorum_round.go
 find: |-
   agree < p.Acks {
 replace: |-

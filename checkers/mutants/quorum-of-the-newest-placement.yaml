@@ -1,9 +1,9 @@
 about: While a space moves, its old beacons are not waited for.
-file: node/replica/round.go
+file: node/replica/quorum_round.go
 find: |-
-  range r.space.inForce {
+  range r.space.active {
 replace: |-
-  range r.space.inForce[len(r.space.inForce)-1:] {
+  range r.space.active[len(r.space.active)-1:] {
 scenario: space-migration
 nodes: 30
 seeds: 8

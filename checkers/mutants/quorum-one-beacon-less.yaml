@@ -1,5 +1,5 @@
 about: A write is durable on the word of one beacon of three.
-file: node/replica/round.go
+file: node/replica/quorum_round.go
 find: "agree < p.Acks {"
 replace: "agree < p.Acks-1 {"
 scenario: forgetful-beacon

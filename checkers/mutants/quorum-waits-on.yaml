@@ -1,9 +1,9 @@
 about: A read without a quorum is not answered with unknown until the beacons are back.
 file: node/replica/quorums.go
 find: |-
-  r.until = now + patience
+  r.deadline = now + roundTimeout
 replace: |-
-  r.until = now + 8*patience
+  r.deadline = now + 8*roundTimeout
 scenario: all-beacons-down
 nodes: 30
 caught_by: availability

@@ -5,7 +5,7 @@ find: |-
   	r.ask(p, now, out)
 replace: |-
   r.waiting = append(r.waiting, p)
-  	p.asked = now
+  	p.askedAt = now
 scenario: calm-day
 nodes: 30
 caught_by: delivery

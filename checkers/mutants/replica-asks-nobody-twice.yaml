@@ -2,9 +2,9 @@
 about: Once an author asked as many neighbours for a receipt as it has, it asks nobody a second time.
 file: node/replica/replica.go
 find: |-
-  if r.choose(p, links); len(r.targets) < r.cfg.Receipts+r.cfg.Spare {
+  if r.addTargets(p, links); len(r.targets) < r.cfg.Receipts+r.cfg.Spare {
 replace: |-
-  if r.choose(p, links); len(r.targets) < r.cfg.Receipts+r.cfg.Spare && len(p.whom) < len(links) {
+  if r.addTargets(p, links); len(r.targets) < r.cfg.Receipts+r.cfg.Spare && len(p.askedPeers) < len(links) {
 scenario: households
 nodes: 60
 set: {kernel: 2}

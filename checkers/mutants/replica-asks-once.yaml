@@ -1,7 +1,7 @@
 about: Who gave no receipt at the first try is never asked again, nor is anybody else.
 file: node/replica/replica.go
-find: if now >= p.asked+r.cfg.Retry {
-replace: if now < p.asked {
+find: if now >= p.askedAt+r.cfg.Retry {
+replace: if now < p.askedAt {
 scenario: cramped
 nodes: 60
 caught_by: durability

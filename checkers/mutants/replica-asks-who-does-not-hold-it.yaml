@@ -1,9 +1,9 @@
 about: What is written in one space is shown to neighbours who are in another alone.
 file: node/replica/replica.go
 find: |2-
-  		if !has && !slices.Contains(p.whom, l.Peer) && l.First(p.space) && l.Roomy() && len(r.targets) < r.cfg.Receipts+r.cfg.Spare {
+  		if !has && !slices.Contains(p.askedPeers, l.Peer) && l.First(p.space) && l.Roomy() && len(r.targets) < r.cfg.Receipts+r.cfg.Spare {
 replace: |2-
-  		if !has && !slices.Contains(p.whom, l.Peer) && l.Version != 0 && l.Roomy() && len(r.targets) < r.cfg.Receipts+r.cfg.Spare {
+  		if !has && !slices.Contains(p.askedPeers, l.Peer) && l.Version != 0 && l.Roomy() && len(r.targets) < r.cfg.Receipts+r.cfg.Spare {
 scenario: pairs
 caught_by: delivery
 silent: [policy, compute]

@@ -1,9 +1,9 @@
 about: When an author begins anew to ask its neighbours for receipts, it forgets those that it has.
 file: node/replica/replica.go
 find: |2-
-  		p.whom = p.whom[:0]
+  		p.askedPeers = p.askedPeers[:0]
 replace: |2-
-  		p.whom, p.from = p.whom[:0], p.from[:0]
+  		p.askedPeers, p.from = p.askedPeers[:0], p.from[:0]
 scenario: households
 nodes: 60
 caught_by: durability

@@ -1,9 +1,9 @@
 about: A holder's word that nothing is new is believed while another is sending.
-file: node/replica/copy.go
+file: node/replica/remote_copy.go
 find: |-
-  w.more >= since
+  w.moreAt >= since
 replace: |-
-  w.more >= since+patience
+  w.moreAt >= since+roundTimeout
 scenario: long-fetch
 nodes: 30
 caught_by: availability

@@ -1,5 +1,5 @@
 about: One holder's word that nothing is new makes a copy fresh.
-file: node/replica/copy.go
+file: node/replica/remote_copy.go
 find: |-
   min(2, len(c.holders))
 replace: |-

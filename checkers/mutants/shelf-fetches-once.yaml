@@ -1,9 +1,9 @@
 about: A space that was fetched once is never brought up to date.
-file: node/replica/shelf.go
+file: node/replica/remote_cache.go
 find: |-
-  case c.fresh >= x.since:
+  case c.freshAsOf >= x.since:
 replace: |-
-  case c.fresh >= 0:
+  case c.freshAsOf >= 0:
 scenario: wide-graph
 caught_by: availability
 silent: [policy, convergence]

@@ -1,9 +1,9 @@
 about: A holder who is away is waited for, and no other is asked.
-file: node/replica/copy.go
+file: node/replica/remote_copy.go
 find: |-
-  if now < c.hedge {
+  if now < c.hedgeAt {
 replace: |-
-  if now < c.hedge || len(c.witnesses) > 0 {
+  if now < c.hedgeAt || len(c.fetches) > 0 {
 scenario: wide-graph
 caught_by: availability
 silent: [policy, convergence]

@@ -1,5 +1,5 @@
 about: The quota holds for each fetched space, and not for all together.
-file: node/replica/shelf.go
+file: node/replica/remote_cache.go
 find: |-
   c.bytes > room {
 replace: |-

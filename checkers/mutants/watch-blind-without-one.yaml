@@ -1,5 +1,5 @@
 about: An owner who misses one beacon takes herself for offline.
-file: node/replica/watch.go
+file: node/replica/failure_detector.go
 find: |-
   2*len(absent) >= len(p.Beacons)
 replace: |-

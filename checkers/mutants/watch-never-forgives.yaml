@@ -1,10 +1,10 @@
 about: A beacon that was away for a few seconds is replaced a silence later, though it has long been back.
-file: node/replica/watch.go
+file: node/replica/failure_detector.go
 find: |-
-  w.heard[peer] = now
+  w.lastHeard[peer] = now
 replace: |-
-  if w.heard[peer] == 0 || now < w.heard[peer]+lately {
-  	w.heard[peer] = now
+  if w.lastHeard[peer] == 0 || now < w.lastHeard[peer]+aliveWindow {
+  	w.lastHeard[peer] = now
   }
 scenario: two-beacons-die
 nodes: 30

@@ -1,5 +1,5 @@
 about: A replacement makes all beacons a quorum.
-file: node/replica/watch.go
+file: node/replica/failure_detector.go
 find: |-
   from.Acks}
 replace: |-

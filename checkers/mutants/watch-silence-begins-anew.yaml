@@ -1,5 +1,5 @@
 about: Each replacement begins the silence of all beacons anew.
-file: node/replica/watch.go
+file: node/replica/failure_detector.go
 find: |-
   cmp.Or(w.since[b], now)
 replace: |-

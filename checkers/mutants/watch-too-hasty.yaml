@@ -1,9 +1,9 @@
 about: A beacon is replaced after a third of the silence.
-file: node/replica/watch.go
+file: node/replica/failure_detector.go
 find: |-
-  w.blind)+w.After {
+  w.noMajorityAt)+w.After {
 replace: |-
-  w.blind)+w.After/3 {
+  w.noMajorityAt)+w.After/3 {
 scenario: false-suspicion
 nodes: 30
 caught_by: durability

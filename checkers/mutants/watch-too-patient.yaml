@@ -1,9 +1,9 @@
 about: A dead beacon is replaced only after five times the silence.
-file: node/replica/watch.go
+file: node/replica/failure_detector.go
 find: |-
-  w.blind)+w.After {
+  w.noMajorityAt)+w.After {
 replace: |-
-  w.blind)+5*w.After {
+  w.noMajorityAt)+5*w.After {
 scenario: beacon-replacement
 nodes: 30
 caught_by: durability

@@ -11,103 +11,106 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// Beacon keeps whole spaces for others (REP-1): all that it admits goes strictly to its disk, and never gives way. It answers with what
-// it had at one instant, once all that is safe: so what it says only grows, through any crash.
+// Beacon stores whole spaces for other nodes (REP-1). Everything that it admits is committed strictly and never
+// evicted. It answers with a snapshot of its state, and only once all of that is on disk, so its answers only grow,
+// even across crashes.
 //
-// One that finds its disk empty or damaged may have forgotten what it said. It counts in no quorum until the rounds in which it spoke are over, and
-// it has what a majority has (the danger: Michael et al., "Recovering shared objects without stable storage", DISC 2017).
+// A beacon that finds its disk empty or damaged may have lost what it acknowledged. It counts in no quorum until the
+// rounds in which it answered have timed out and it has caught up with a majority (for the hazard, see Michael et al.,
+// "Recovering shared objects without stable storage", DISC 2017).
 type Beacon struct {
 	quorums *Quorums
 	journal *journal.Journal
-	stocks  []*stock
-	waiting []question
-	load    map[step.Conn]int // questions that wait
+	spaces  []*beaconSpace
+	waiting []pendingAsk
+	load    map[step.Conn]int // waiting requests per connection
 }
 
-// stock is one space at a beacon.
-type stock struct {
+// beaconSpace is the state of one space on a beacon.
+type beaconSpace struct {
 	*space
-	secured  int // entries that are to be safe
-	safe     int // entries that are, from the first on
-	elements map[op.Element]wire.IDs
+	submitted int // entries submitted for a strict commit
+	persisted int // length of the prefix of the log that is strictly on disk
+	elements  map[op.Element]wire.IDs
 
-	whole    bool          // it has forgotten nothing that it said
-	surveyAt time.Duration // else: when it may ask the others
-	regained int           // and how many entries have all that they said; 0 before that
+	intact         bool          // the beacon has lost nothing that it acknowledged
+	recoverAt      time.Duration // if not intact: when it may query the other beacons
+	recoveryTarget int           // the log size that covers their answers; 0 until they have answered
 }
 
-// question is an Ask that waits: for the causes of what it brought, then for the disk.
-type question struct {
-	stock   *stock
-	conn    step.Conn
-	topic   wire.Topic
-	element op.Element
-	from    uint32
-	brought []op.ID
-	since   time.Duration
-	answer  wire.Answer
-	needs   int // entries that must be safe; 0 while the answer is not made
+// pendingAsk is an Ask that waits, first for the parents of the operations that it supplied and then for the disk.
+type pendingAsk struct {
+	space          *beaconSpace
+	conn           step.Conn
+	topic          wire.Topic
+	element        op.Element
+	from           uint32
+	supplied       []op.ID
+	since          time.Duration
+	answer         wire.Answer
+	needsPersisted int // entries that must be on disk; 0 until the answer is computed
 }
 
 const (
-	maxQuestions = 256       // that wait, of one connection
-	wholeRecord  = "beacon/" // with the digits of a space: this disk has all that the beacon ever said of it
-	wholeCommit  = uint64('B') << 56
+	maxPendingAsks = 256       // per connection
+	intactRecord   = "beacon/" // plus a space id: this disk has everything that the beacon acknowledged in it
+	intactCommit   = uint64('B') << 56
 )
 
-// NewBeacon serves the spaces of q, in the step in which the journal was read back. That it has never served before is its operator's
-// word: an empty disk does not tell.
+// NewBeacon returns a beacon for the spaces of q. Call it in the step in which the journal was recovered. first is the
+// operator's statement that the beacon has never served before, which an empty disk does not prove.
 func NewBeacon(q *Quorums, j *journal.Journal, first bool, disk []step.Record, out *step.Effects) *Beacon {
 	b := &Beacon{quorums: q, journal: j, load: map[step.Conn]int{}}
 	for _, s := range q.spaces {
-		k := &stock{space: s, elements: map[op.Element]wire.IDs{}, surveyAt: patience + patience/8} // clocks drift
-		switch b.stocks = append(b.stocks, k); {
+		k := &beaconSpace{space: s, elements: map[op.Element]wire.IDs{}, recoverAt: roundTimeout + roundTimeout/8} // clocks drift
+		switch b.spaces = append(b.spaces, k); {
 		case first:
-			k.vouch(out)
+			k.markIntact(out)
 		case j.Damaged() > 0 || s.log.Waits():
-			k.recant(out)
+			k.clearIntact(out)
 		default:
-			k.whole = slices.ContainsFunc(disk, func(r step.Record) bool { return r.Key == k.record() })
+			k.intact = slices.ContainsFunc(disk, func(r step.Record) bool { return r.Key == k.intactKey() })
 		}
 	}
 	return b
 }
 
-func (k *stock) record() string { return wholeRecord + k.log.ID.String() }
+func (k *beaconSpace) intactKey() string { return intactRecord + k.log.ID.String() }
 
-func (k *stock) vouch(out *step.Effects) {
-	k.whole = true
-	out.Commit(wholeCommit, true, []step.Record{{Key: k.record()}}, nil)
+func (k *beaconSpace) markIntact(out *step.Effects) {
+	k.intact = true
+	out.Commit(intactCommit, true, []step.Record{{Key: k.intactKey()}}, nil)
 }
 
-// recant takes the record away ahead of all else in this step: the journal has just issued the commit that clears the damage away, and
-// after a crash between the two the disk would look whole.
-func (k *stock) recant(out *step.Effects) {
+// clearIntact deletes the intact record ahead of all other effects of this step. The journal has just issued the commit
+// that removes the damage, and if that came first, a crash between the two would leave a disk that looks intact.
+func (k *beaconSpace) clearIntact(out *step.Effects) {
 	last := len(out.List)
-	out.Commit(wholeCommit, true, nil, []string{k.record()})
+	out.Commit(intactCommit, true, nil, []string{k.intactKey()})
 	out.List = slices.Insert(out.List[:last], 0, out.List[last])
 }
 
-// Ask takes a question, after the journal was offered the operations that it brought.
-func (b *Beacon) Ask(l *overlay.Link, f *wire.Ask, brought []op.ID, now time.Duration) {
-	i := slices.IndexFunc(b.stocks, func(k *stock) bool { return k.log.ID == f.Space })
-	if i >= 0 && (b.stocks[i].whole || f.Topic == wire.TopicHeads) && b.load[l.Conn] < maxQuestions {
+// Ask queues a request. Call it after offering the journal the operations that the request carried.
+func (b *Beacon) Ask(l *overlay.Link, f *wire.Ask, supplied []op.ID, now time.Duration) {
+	i := slices.IndexFunc(b.spaces, func(k *beaconSpace) bool { return k.log.ID == f.Space })
+	if i >= 0 && (b.spaces[i].intact || f.Topic == wire.TopicHeads) && b.load[l.Conn] < maxPendingAsks {
 		b.load[l.Conn]++
-		b.waiting = append(b.waiting, question{stock: b.stocks[i], conn: l.Conn, topic: f.Topic, element: f.Element, from: f.From, brought: brought, since: now, answer: wire.Answer{Number: f.Number, Partial: !b.stocks[i].whole}})
+		b.waiting = append(b.waiting, pendingAsk{space: b.spaces[i], conn: l.Conn, topic: f.Topic, element: f.Element, from: f.From, supplied: supplied, since: now, answer: wire.Answer{Number: f.Number, Partial: !b.spaces[i].intact}})
 	}
 }
 
-// Advance does what has become possible; call it after every input. It tells whether it is to be called within Pace.
+// Advance does any work that has become possible; call it after every input. It reports whether it must be called again
+// within Pace.
 func (b *Beacon) Advance(now time.Duration, out *step.Effects) (waits bool) {
-	for _, k := range b.stocks {
-		if b.keep(k, out); !k.whole {
-			b.regain(k, now, out)
+	for _, k := range b.spaces {
+		if b.persist(k, out); !k.intact {
+			b.recoverFromPeers(k, now, out)
 			waits = true
 		}
 	}
 	rest := b.waiting[:0]
 	for _, x := range b.waiting {
-		if !b.answers(&x, now, out) {
+		if !b.tryAnswer(&x, now, out) {
 			rest = append(rest, x)
 		} else if b.load[x.conn]--; b.load[x.conn] == 0 {
 			delete(b.load, x.conn)
@@ -117,10 +120,10 @@ func (b *Beacon) Advance(now time.Duration, out *step.Effects) (waits bool) {
 	return waits || len(rest) > 0
 }
 
-// keep has what is new written, and finds how much is safe.
-func (b *Beacon) keep(k *stock, out *step.Effects) {
+// persist commits and indexes new entries, and updates how much of the log is on disk.
+func (b *Beacon) persist(k *beaconSpace, out *step.Effects) {
 	k.update(b.quorums.host.Owner)
-	fresh := k.log.Entries[k.secured:]
+	fresh := k.log.Entries[k.submitted:]
 	for _, e := range fresh {
 		b.journal.Keep(k.log, e)
 		for _, m := range e.Op.Mutations {
@@ -129,42 +132,42 @@ func (b *Beacon) keep(k *stock, out *step.Effects) {
 			}
 		}
 	}
-	if k.secured += len(fresh); len(fresh) > 0 {
+	if k.submitted += len(fresh); len(fresh) > 0 {
 		b.journal.Sync(out)
 	}
-	for k.safe < k.secured && k.log.Entries[k.safe].Strict() {
-		k.safe++
+	for k.persisted < k.submitted && k.log.Entries[k.persisted].Strict() {
+		k.persisted++
 	}
 }
 
-// regain makes a stock whole again from the other beacons.
-func (b *Beacon) regain(k *stock, now time.Duration, out *step.Effects) {
+// recoverFromPeers makes a space intact again by catching up with the other beacons.
+func (b *Beacon) recoverFromPeers(k *beaconSpace, now time.Duration, out *step.Effects) {
 	switch {
-	case k.regained == 0 && now >= k.surveyAt:
-		k.surveyAt = now + patience
-		done := func([]step.Addr, *step.Effects) { k.regained = k.log.Count() }
+	case k.recoveryTarget == 0 && now >= k.recoverAt:
+		k.recoverAt = now + roundTimeout
+		done := func([]step.Addr, *step.Effects) { k.recoveryTarget = k.log.Count() }
 		b.quorums.begin(&round{space: k.space, topic: wire.TopicHeads, done: done, failed: func() {}}, now)
-	case k.regained > 0 && k.safe >= k.regained:
-		k.vouch(out)
+	case k.recoveryTarget > 0 && k.persisted >= k.recoveryTarget:
+		k.markIntact(out)
 	}
 }
 
-// answers tells whether a question is done with.
-func (b *Beacon) answers(x *question, now time.Duration, out *step.Effects) bool {
-	k, l := x.stock, b.quorums.host.Links.Link(x.conn)
-	if l == nil || now >= x.since+patience {
+// tryAnswer answers a request if it can, and reports whether the request is finished: answered or dropped.
+func (b *Beacon) tryAnswer(x *pendingAsk, now time.Duration, out *step.Effects) bool {
+	k, l := x.space, b.quorums.host.Links.Link(x.conn)
+	if l == nil || now >= x.since+roundTimeout {
 		return true
 	}
-	if x.needs == 0 {
-		if now < x.since+4*Pace && slices.ContainsFunc(x.brought, k.log.Waiting) {
+	if x.needsPersisted == 0 {
+		if now < x.since+4*Pace && slices.ContainsFunc(x.supplied, k.log.Waiting) {
 			return false
 		}
-		x.answer.Epoch, x.answer.IDs, x.needs = k.epoch, x.names(), k.secured
+		x.answer.Epoch, x.answer.IDs, x.needsPersisted = k.epoch, x.answerIDs(), k.submitted
 	}
-	if x.answer.IDs.Len() > wire.MaxAnswer { // of heads
+	if x.answer.IDs.Len() > wire.MaxAnswer { // too many heads
 		return true
 	}
-	if k.safe < x.needs || !l.Roomy() {
+	if k.persisted < x.needsPersisted || !l.Roomy() {
 		return false
 	}
 	if x.topic == wire.TopicOps {
@@ -177,15 +180,15 @@ func (b *Beacon) answers(x *question, now time.Duration, out *step.Effects) bool
 	return true
 }
 
-func (x *question) names() wire.IDs {
-	log := x.stock.log
+func (x *pendingAsk) answerIDs() wire.IDs {
+	log := x.space.log
 	switch x.topic {
 	case wire.TopicElement:
-		ids := x.stock.elements[x.element]
+		ids := x.space.elements[x.element]
 		ids = ids[32*min(x.from, uint32(ids.Len())):]
 		return ids[:32*min(ids.Len(), wire.MaxAnswer)]
 	case wire.TopicHeads:
 		return wire.IDsOf(log.Heads()...)
 	}
-	return wire.IDsOf(slices.DeleteFunc(x.brought, func(id op.ID) bool { return !log.Holds([]op.ID{id}) })...)
+	return wire.IDsOf(slices.DeleteFunc(x.supplied, func(id op.ID) bool { return !log.Holds([]op.ID{id}) })...)
 }

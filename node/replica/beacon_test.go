@@ -23,7 +23,7 @@ func bootBeacon(t *testing.T, first bool, disk []step.Record) (whole bool, commi
 	q.Add(log, Placement{[]step.Addr{101, 102, 103}, 2})
 	b := NewBeacon(q, j, first, disk, &h.out)
 	h.carry()
-	return b.stocks[0].whole, h.commits
+	return b.spaces[0].intact, h.commits
 }
 
 // TestDamageOutlivesACrash: after whichever commit of its boot a beacon with a damaged disk dies, the next life knows that it forgot.

@@ -2,15 +2,15 @@ package replica
 
 import "github.com/lifegraph-os/lgos-sim/node/step"
 
-// Queues tells how many own operations wait for receipts, and how many receipts are owed.
-func (r *Replica) Queues(tell step.Gauge) {
-	tell("replica.awaiting", len(r.own)+len(r.former)+len(r.quorums.undurable()), 0)
-	tell("replica.owed", len(r.debts), 0)
-	tell("replica.debts", most(r.debts, func(d debt) step.Conn { return d.conn }), maxDebts)
+// Queues reports how many own operations are waiting for receipts, and how many receipts this node owes.
+func (r *Replica) Queues(report step.Gauge) {
+	report("replica.awaiting", len(r.own)+len(r.backlog)+len(r.quorums.undurable()), 0)
+	report("replica.owed", len(r.owed), 0)
+	report("replica.debts", maxPerKey(r.owed, func(d owedReceipt) step.Conn { return d.conn }), maxOwedReceipts)
 }
 
-// Queues tells how many rounds are under way; a node without beacons has none.
-func (q *Quorums) Queues(tell step.Gauge) {
+// Queues reports how many rounds are in progress. A nil Quorums reports nothing.
+func (q *Quorums) Queues(report step.Gauge) {
 	if q == nil {
 		return
 	}
@@ -18,31 +18,32 @@ func (q *Quorums) Queues(tell step.Gauge) {
 	for _, s := range q.spaces {
 		writes = max(writes, s.writes)
 	}
-	tell("quorum.rounds", len(q.rounds), 0)
-	tell("quorum.writes", writes, maxWrites)
+	report("quorum.rounds", len(q.rounds), 0)
+	report("quorum.writes", writes, maxWrites)
 }
 
-// Queues tells how many questions wait; a node that is no beacon has none.
-func (b *Beacon) Queues(tell step.Gauge) {
+// Queues reports how many requests are waiting. A nil Beacon reports nothing.
+func (b *Beacon) Queues(report step.Gauge) {
 	if b != nil {
-		tell("beacon.questions", most(b.waiting, func(q question) step.Conn { return q.conn }), maxQuestions)
+		report("beacon.questions", maxPerKey(b.waiting, func(q pendingAsk) step.Conn { return q.conn }), maxPendingAsks)
 	}
 }
 
-// Queues tells how many views wait for their copies; a node that has fetched nothing has none.
-func (s *Shelf) Queues(tell step.Gauge) {
+// Queues reports how many views are waiting for their copies. A nil Shelf reports nothing.
+func (s *Shelf) Queues(report step.Gauge) {
 	if s != nil {
-		tell("shelf.loans", len(s.loans), maxReads)
+		report("shelf.loans", len(s.views), maxReads)
 	}
 }
 
-// Queues tells how many wishes for a page of one space wait: one of the whole, and one of a part.
-func (d *Lender) Queues(tell step.Gauge) {
-	tell("lender.orders", most(d.orders, func(x order) [2]any { return [2]any{x.conn, x.log} }), 2)
+// Queues reports how many page requests are waiting per connection and space: at most one for the whole and one for a
+// subgraph.
+func (d *Lender) Queues(report step.Gauge) {
+	report("lender.orders", maxPerKey(d.requests, func(x pageRequest) [2]any { return [2]any{x.conn, x.log} }), 2)
 }
 
-// most counts those of a list that have the commonest key.
-func most[T any, K comparable](list []T, key func(T) K) (n int) {
+// maxPerKey returns the largest number of items that share a key.
+func maxPerKey[T any, K comparable](list []T, key func(T) K) (n int) {
 	counts := map[K]int{}
 	for _, x := range list {
 		k := key(x)

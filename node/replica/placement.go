@@ -13,17 +13,17 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// MaxBeacons is how many beacons one placement has at most.
+// MaxBeacons is the maximum number of beacons in a placement.
 const MaxBeacons = 15
 
-// Placement says which n beacons keep a space (REP-1, REP-2). The first comes with the invitation; later ones are operations of
-// the space's owners.
+// Placement names the n beacons that store a space (REP-1, REP-2). The first placement comes with the invitation; later
+// ones are operations by the space's owners.
 type Placement struct {
 	Beacons []step.Addr `cbor:"0,keyasint,omitempty"`
-	Acks    int         `cbor:"1,keyasint,omitempty"` // w: so many of them make an operation durable, or answer a read
+	Acks    int         `cbor:"1,keyasint,omitempty"` // w: the quorum for a durable write or a read
 }
 
-// Check says why quorums of a placement might not meet.
+// Check returns an error if the placement is malformed or its quorums might not intersect.
 func (p Placement) Check() error {
 	n := len(p.Beacons)
 	switch {
@@ -37,13 +37,13 @@ func (p Placement) Check() error {
 	return nil
 }
 
-// change is the arguments of an op.Place: it proposes a placement, or retires some.
-type change struct {
+// placementChange is the arguments of an op.Place, which proposes a placement or retires some.
+type placementChange struct {
 	Placement
 	Retires []op.ID `cbor:"2,keyasint,omitempty"`
 }
 
-func (c change) draft() op.Draft {
+func (c placementChange) draft() op.Draft {
 	args, err := cbor.Marshal(c)
 	if err != nil {
 		panic(err)
@@ -51,65 +51,67 @@ func (c change) draft() op.Draft {
 	return op.Draft{Kind: op.Place, Args: args}
 }
 
-// proposal is a placement with the operation that made it: of the first one, the founding operation.
+// proposal is a placement and the operation that proposed it. For the first placement that is the genesis.
 type proposal struct {
 	Placement
 	op *op.Operation
 }
 
-// placed is a space with beacons, as one node knows it.
+// placementState is one node's knowledge of a space's placements.
 //
-// It moves without consensus, as in RAMBO (Lynch and Shvartsman, DISC 2002) and reconfigurable lattice agreement (Kuznetsov,
-// Rieutord and Tucci-Piergiovanni, OPODIS 2019). A proposed placement is in force beside the old ones: every round needs a quorum of
-// each, of beacons that know the same changes as the asker. An owner then asks a majority of each for its heads, and retires all but
-// the newest in an operation that follows these heads. Whoever admits it has, by causality, all that the old beacons acknowledged.
-type placed struct {
+// Reconfiguration needs no consensus, as in RAMBO (Lynch and Shvartsman, DISC 2002) and reconfigurable lattice
+// agreement (Kuznetsov, Rieutord and Tucci-Piergiovanni, OPODIS 2019). A proposed placement is active alongside the old
+// ones: every round needs a quorum in each, of beacons that know the same changes as the requester. An owner then asks
+// a majority of each placement for their heads, and retires all but the newest in an operation that follows those
+// heads. By causality, a node that admits that operation has everything that the old beacons acknowledged.
+type placementState struct {
 	log     *journal.Log
-	inForce []proposal  // by (clock, id); never empty
-	beacons []step.Addr // of all these, ascending
-	epoch   [16]byte    // exclusive or of the ids of all changes
-	read    int         // entries of the log that were looked at
+	active  []proposal  // sorted by (clock, id); never empty
+	beacons []step.Addr // of all active placements, sorted
+	epoch   [16]byte    // XOR of the ids of all changes
+	scanned int         // log entries processed
 }
 
-func newPlaced(log *journal.Log, first Placement) placed {
-	return placed{log: log, inForce: []proposal{{first, log.Op(0)}}, beacons: slices.Sorted(slices.Values(first.Beacons))}
+func newPlacementState(log *journal.Log, first Placement) placementState {
+	return placementState{log: log, active: []proposal{{first, log.Op(0)}}, beacons: slices.Sorted(slices.Values(first.Beacons))}
 }
 
-// update takes in the changes that owners made since the last time.
-func (p *placed) update(owner func(*journal.Log, op.Key) bool) {
-	for ; p.read < p.log.Count(); p.read++ {
-		if e := p.log.Entries[p.read]; e.Op.Kind == op.Place && owner(p.log, *p.log.Author(e)) {
+// update applies the changes that owners have made since the last call.
+func (p *placementState) update(owner func(*journal.Log, op.Key) bool) {
+	for ; p.scanned < p.log.Count(); p.scanned++ {
+		if e := p.log.Entries[p.scanned]; e.Op.Kind == op.Place && owner(p.log, *p.log.Author(e)) {
 			p.apply(e.Op)
 		}
 	}
 }
 
-func (p *placed) apply(o *op.Operation) {
-	var c change
+func (p *placementState) apply(o *op.Operation) {
+	var c placementChange
 	if cbor.Unmarshal(o.Args, &c) != nil {
 		return
 	}
 	subtle.XORBytes(p.epoch[:], p.epoch[:], o.ID[:])
 	if c.Check() == nil {
-		p.inForce = append(p.inForce, proposal{c.Placement, o})
-		slices.SortFunc(p.inForce, func(a, b proposal) int { return cmp.Or(cmp.Compare(a.op.Clock, b.op.Clock), a.op.ID.Compare(b.op.ID)) })
+		p.active = append(p.active, proposal{c.Placement, o})
+		slices.SortFunc(p.active, func(a, b proposal) int { return cmp.Or(cmp.Compare(a.op.Clock, b.op.Clock), a.op.ID.Compare(b.op.ID)) })
 	}
 	newest := p.newest().op
-	p.inForce = slices.DeleteFunc(p.inForce, func(x proposal) bool { return x.op != newest && slices.Contains(c.Retires, x.op.ID) })
+	p.active = slices.DeleteFunc(p.active, func(x proposal) bool { return x.op != newest && slices.Contains(c.Retires, x.op.ID) })
 	var all []step.Addr
-	for _, x := range p.inForce {
+	for _, x := range p.active {
 		all = append(all, x.Beacons...)
 	}
 	slices.Sort(all)
 	p.beacons = slices.Compact(all)
 }
 
-func (p *placed) newest() proposal { return p.inForce[len(p.inForce)-1] }
+func (p *placementState) newest() proposal { return p.active[len(p.active)-1] }
 
-// retirement ends all placements but the newest. While there are more heads than it could follow, it only joins some.
-func (p *placed) retirement() (c change) {
+// retirement returns the change that retires all placements but the newest. While there are more heads than one
+// operation can follow, it returns an empty change, which only merges heads.
+func (p *placementState) retirement() (c placementChange) {
 	if len(p.log.Heads()) <= op.MaxDeps {
-		for _, x := range p.inForce[:len(p.inForce)-1] {
+		for _, x := range p.active[:len(p.active)-1] {
 			c.Retires = append(c.Retires, x.op.ID)
 		}
 	}

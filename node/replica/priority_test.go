@@ -58,7 +58,7 @@ func TestKeeperRecovers(t *testing.T) {
 		for _, types := range []Priority{part, nil} {
 			k.Lend(&lent, w.Link(1), &wire.Fetch{Genesis: holder.log.Genesis, Types: types}, 0)
 		}
-		if len(lent.orders) != 1 || !lent.orders[0].behind {
+		if len(lent.requests) != 1 || !lent.requests[0].behind {
 			t.Fatalf("life %d lends a part for the whole, or nothing, or calls what it has not compared up to date", life)
 		}
 		s.Advance(0, out)
@@ -108,7 +108,7 @@ func TestBareNeedsTwo(t *testing.T) {
 				s.Supply(w.Link(conn), &wire.Supply{Number: f.(*wire.Fetch).Number, Ops: ops}, now, out)
 			}
 		}
-		if s.Advance(now+loneWait, out); !shown {
+		if s.Advance(now+singleHolderTimeout, out); !shown {
 			t.Errorf("view %d is not shown", i)
 		}
 	}

@@ -13,23 +13,23 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// Times of what waits for beacons and holders.
+// Timing of requests to beacons and holders.
 const (
-	Pace     = 250 * time.Millisecond // the same question is asked no more often
-	patience = 8 * time.Second        // a round is given up after this long, and its answers count no more
-	pinWait  = 4 * time.Second        // another beacon is pinned when one had no link for so long
+	Pace         = 250 * time.Millisecond // minimum interval between repeats of a request
+	roundTimeout = 8 * time.Second        // a round is abandoned after this long, and its answers no longer count
+	repinDelay   = 4 * time.Second        // another beacon is pinned if the current one has had no link for this long
 )
 
-// maxReads bounds the rounds that wait for a node's person; beyond it the answer is unknown at once.
+// maxReads bounds the client requests that are waiting. Beyond it, the outcome is reported as unknown at once.
 const maxReads = 64
 
-// Unasked stands for the request of an operation that this layer signs by itself.
+// Unasked is the request id of an operation that this layer signs on its own initiative.
 const Unasked = uint64('P') << 56
 
-// ErrUnplaced is the answer to what needs beacons, in a space without any.
+// ErrUnplaced is returned for a request that needs beacons in a space that has none.
 var ErrUnplaced = errors.New("the space has no beacons")
 
-// Links is the overlay's part in reaching who is no neighbour.
+// Links is the part of the overlay that reaches peers other than neighbours.
 type Links interface {
 	Reach(peer step.Addr, out *step.Effects) *overlay.Link
 	Pin(peers ...step.Addr)
@@ -37,20 +37,20 @@ type Links interface {
 	Send(l *overlay.Link, ch step.Channel, f wire.Frame, out *step.Effects)
 }
 
-// Host is what Quorums needs of its node.
+// Host is what Quorums needs from its node.
 type Host struct {
 	Links   Links
 	Random  *rand.Rand
-	Self    step.Addr                                                 // of a beacon; 0 of a client
-	Person  func() op.Key                                             // who is signed in
-	Owner   func(l *journal.Log, who op.Key) bool                     // which never changes
-	Author  func(space op.SpaceID, d *op.Draft, request uint64) error // signs
-	Compare func(l *overlay.Link, space op.SpaceID)                   // has both ends catch up with each other
+	Self    step.Addr                                                 // a beacon's address; 0 on other nodes
+	Person  func() op.Key                                             // the signed-in user
+	Owner   func(l *journal.Log, who op.Key) bool                     // ownership never changes
+	Author  func(space op.SpaceID, d *op.Draft, request uint64) error // signs a draft
+	Compare func(l *overlay.Link, space op.SpaceID)                   // starts reconciliation over the link
 	Durable func(request uint64, id op.ID)
 }
 
-// Quorums writes to the beacons of a node's spaces, reads from them, and moves spaces to others (REP-2, REP-3, REP-5). It stays
-// connected to one beacon of each space, and reaches the others while it has something to ask.
+// Quorums writes to and reads from the beacons of a node's spaces, and moves spaces to other beacons (REP-2, REP-3,
+// REP-5). It stays connected to one beacon of each space, and connects to the others only while it has requests for them.
 type Quorums struct {
 	host   Host
 	spaces []*space
@@ -58,29 +58,29 @@ type Quorums struct {
 	asks   uint64
 }
 
-// space is what a client has to do in a space with beacons.
+// space is the quorum client's state for one space with beacons.
 type space struct {
-	placed
-	unsent   []*pending // own operations that are in no round
-	writes   int        // rounds with the others
-	pin      step.Addr
-	pinned   time.Duration // when that was chosen, or last had a link
-	retiring time.Duration // until when no other retirement is begun
-	compared map[step.Addr]time.Duration
-	watch    *watch // nil without spares
+	placementState
+	unsent        []*pendingWrite // own operations that are not in a round
+	writes        int             // write rounds in progress
+	pin           step.Addr
+	pinnedAt      time.Duration // when pin was chosen or last had a link
+	nextRetireAt  time.Duration // no other retirement starts before this time
+	nextCompareAt map[step.Addr]time.Duration
+	detector      *failureDetector // nil if there are no spare beacons
 }
 
-// NewQuorums knows no space yet.
+// NewQuorums returns a Quorums with no spaces.
 func NewQuorums(h Host) *Quorums { return &Quorums{host: h} }
 
-// Add takes in a space with its first placement, which has passed Check.
+// Add adds a space with its first placement, which must have passed Check.
 func (q *Quorums) Add(log *journal.Log, first Placement) {
 	if q.space(log.ID) == nil {
-		q.spaces = append(q.spaces, &space{placed: newPlaced(log, first), compared: map[step.Addr]time.Duration{}})
+		q.spaces = append(q.spaces, &space{placementState: newPlacementState(log, first), nextCompareAt: map[step.Addr]time.Duration{}})
 	}
 }
 
-// space is nil where there are no beacons.
+// space returns the state of a space, or nil if it has no beacons.
 func (q *Quorums) space(id op.SpaceID) *space {
 	if q == nil {
 		return nil
@@ -93,22 +93,23 @@ func (q *Quorums) space(id op.SpaceID) *space {
 	return nil
 }
 
-// Read finds the operations on an element, linearizably with all other reads and with the writes that are called durable (REP-5). This
-// node holds them when show is called. Without a quorum in time, unknown is called instead.
+// Read finds the operations on an element. It is linearizable with all other reads and with writes acknowledged as
+// durable (REP-5). This node has the operations when show is called. If no quorum answers in time, unknown is called
+// instead.
 func (q *Quorums) Read(id op.SpaceID, e op.Element, now time.Duration, show func([]*journal.Entry), unknown func()) error {
 	r := &round{space: q.space(id), topic: wire.TopicElement, element: e, failed: unknown}
 	r.done = func([]step.Addr, *step.Effects) { show(r.set) }
 	return q.request(r, now)
 }
 
-// Propose drafts the move of a space to other beacons, once quorums of these and of the present ones have answered: a placement
-// whose beacons never do could not be retired, and nothing would be durable again.
+// Propose drafts the move of a space to other beacons, once quorums of both the new and the current beacons have
+// answered. A placement whose beacons never answer could not be retired, and nothing would become durable again.
 func (q *Quorums) Propose(id op.SpaceID, to Placement, now time.Duration, sign func(op.Draft), unknown func()) error {
 	if err := to.Check(); err != nil {
 		return err
 	}
-	done := func([]step.Addr, *step.Effects) { sign(change{Placement: to}.draft()) }
-	return q.request(&round{space: q.space(id), topic: wire.TopicHeads, trial: to, done: done, failed: unknown}, now)
+	done := func([]step.Addr, *step.Effects) { sign(placementChange{Placement: to}.draft()) }
+	return q.request(&round{space: q.space(id), topic: wire.TopicHeads, proposed: to, done: done, failed: unknown}, now)
 }
 
 func (q *Quorums) request(r *round, now time.Duration) error {
@@ -124,36 +125,37 @@ func (q *Quorums) request(r *round, now time.Duration) error {
 }
 
 func (q *Quorums) begin(r *round, now time.Duration) {
-	r.until = now + patience
+	r.deadline = now + roundTimeout
 	q.rounds = append(q.rounds, r)
 }
 
-// Answer takes what a beacon says to the last question that it was asked in a round, or to a probe.
+// Answer handles a beacon's response to a probe or to its latest request in a round.
 func (q *Quorums) Answer(l *overlay.Link, f *wire.Answer, now time.Duration) {
 	for _, s := range q.spaces {
-		s.probed(l.Peer, f, now)
+		s.onProbeAnswer(l.Peer, f, now)
 	}
 	for _, r := range q.rounds {
 		for i := range r.votes {
 			if v := &r.votes[i]; v.conn == l.Conn && v.number == f.Number && f.Number != 0 {
-				v.take(f)
+				v.record(f)
 			}
 		}
 	}
 }
 
-// Advance does what has become possible; call it after every input. It tells whether it is to be called within Pace.
+// Advance does any work that has become possible; call it after every input. It reports whether it must be called again
+// within Pace.
 func (q *Quorums) Advance(now time.Duration, out *step.Effects) (waits bool) {
 	for _, s := range q.spaces {
 		s.update(q.host.Owner)
 	}
-	q.rounds = slices.DeleteFunc(q.rounds, func(r *round) bool { return q.ends(r, now, out) })
+	q.rounds = slices.DeleteFunc(q.rounds, func(r *round) bool { return q.tryFinish(r, now, out) })
 	for _, s := range q.spaces {
 		q.write(s, now)
 		q.retire(s, now)
 	}
 	for _, r := range q.rounds {
-		for _, beacons := range [...][]step.Addr{r.space.beacons, r.trial.Beacons} {
+		for _, beacons := range [...][]step.Addr{r.space.beacons, r.proposed.Beacons} {
 			for _, b := range beacons {
 				if b != q.host.Self {
 					q.ask(r, r.vote(b), now, out)
@@ -164,8 +166,8 @@ func (q *Quorums) Advance(now time.Duration, out *step.Effects) (waits bool) {
 	return len(q.rounds) > 0
 }
 
-func (q *Quorums) ends(r *round, now time.Duration, out *step.Effects) bool {
-	if now >= r.until {
+func (q *Quorums) tryFinish(r *round, now time.Duration, out *step.Effects) bool {
+	if now >= r.deadline {
 		r.failed()
 		return true
 	}
@@ -177,8 +179,8 @@ func (q *Quorums) ends(r *round, now time.Duration, out *step.Effects) bool {
 	return enough
 }
 
-// ask puts the round's question to a beacon that does not agree, unless it is on its way. Where that is no other than the last time,
-// one of the two lacks what the other has.
+// ask sends the round's request to a beacon that does not agree yet, unless one is in flight. If the request would only
+// repeat the last one, one side lacks what the other has, so they also reconcile.
 func (q *Quorums) ask(r *round, v *vote, now time.Duration, out *step.Effects) {
 	if r.agrees(v) {
 		return
@@ -187,47 +189,47 @@ func (q *Quorums) ask(r *round, v *vote, now time.Duration, out *step.Effects) {
 	if l == nil || l.Version < wire.V3 || !l.Open(s.log.ID) || !l.Roomy() || v.number != 0 && q.host.Links.Link(v.conn) != nil {
 		return
 	}
-	if next := v.more && int(v.heard) == len(v.named); !next && v.said && (v.more || v.size == len(r.set) || len(v.named) == len(r.set)) {
-		if now < v.again {
+	if next := v.more && int(v.offset) == len(v.named); !next && v.answered && (v.more || v.size == len(r.set) || len(v.named) == len(r.set)) {
+		if now < v.retryAt {
 			return
 		}
-		if now >= s.compared[v.beacon] {
-			s.compared[v.beacon] = now + 4*Pace
+		if now >= s.nextCompareAt[v.beacon] {
+			s.nextCompareAt[v.beacon] = now + 4*Pace
 			q.host.Compare(l, s.log.ID)
 		}
 		if len(v.unknown) > 0 && v.epoch == s.epoch {
-			return // a later answer would be further ahead
+			return // a new answer would only be further ahead of this node
 		}
 	}
-	if v.said && !v.more || r.topic == wire.TopicOps {
+	if v.answered && !v.more || r.topic == wire.TopicOps {
 		v.size = len(r.set)
 	}
 	if r.topic == wire.TopicOps {
-		clear(v.named) // it names only what it is brought
+		clear(v.named) // the beacon names only the operations that it is sent
 	}
 	if r.topic != wire.TopicElement || v.conn != l.Conn || len(v.unknown) > 0 {
-		v.heard = 0
+		v.offset = 0
 	}
 	q.asks++
-	v.conn, v.number, v.again = l.Conn, q.asks, now+Pace
-	q.host.Links.Send(l, step.Reliable, &wire.Ask{Space: s.log.ID, Number: v.number, Topic: r.topic, Element: r.element, From: v.heard, Ops: r.lacking(v)}, out)
+	v.conn, v.number, v.retryAt = l.Conn, q.asks, now+Pace
+	q.host.Links.Send(l, step.Reliable, &wire.Ask{Space: s.log.ID, Number: v.number, Topic: r.topic, Element: r.element, From: v.offset, Ops: r.lacking(v)}, out)
 }
 
-// retire has any owner's node finish a move, whoever began it.
+// retire completes a reconfiguration. Any owner's node does this, whichever node started it.
 func (q *Quorums) retire(s *space, now time.Duration) {
-	if len(s.inForce) == 1 || now < s.retiring || !q.host.Owner(s.log, q.host.Person()) {
+	if len(s.active) == 1 || now < s.nextRetireAt || !q.host.Owner(s.log, q.host.Person()) {
 		return
 	}
-	s.retiring = now + patience
+	s.nextRetireAt = now + roundTimeout
 	q.begin(&round{space: s, topic: wire.TopicHeads, failed: func() {}, done: func([]step.Addr, *step.Effects) {
-		if d := s.retirement().draft(); len(s.inForce) > 1 {
-			_ = q.host.Author(s.log.ID, &d, Unasked) // what fails is begun again
+		if d := s.retirement().draft(); len(s.active) > 1 {
+			_ = q.host.Author(s.log.ID, &d, Unasked) // a failure is retried after nextRetireAt
 		}
 	}}, now)
 }
 
-// Pin keeps a client's link to one beacon of each space, drawn so that they share the load, and a beacon's links to all others; call it
-// periodically.
+// Pin keeps a link to one beacon of each space, chosen at random to spread the load. On a beacon it keeps links to all
+// the other beacons. Call it periodically.
 func (q *Quorums) Pin(now time.Duration, out *step.Effects) {
 	var pins []step.Addr
 	for _, s := range q.spaces {
@@ -237,11 +239,11 @@ func (q *Quorums) Pin(now time.Duration, out *step.Effects) {
 		}
 		switch at := slices.Index(s.beacons, s.pin); {
 		case at < 0:
-			s.pin, s.pinned = s.beacons[q.host.Random.IntN(len(s.beacons))], now
+			s.pin, s.pinnedAt = s.beacons[q.host.Random.IntN(len(s.beacons))], now
 		case q.host.Links.Reach(s.pin, out) != nil:
-			s.pinned = now
-		case now >= s.pinned+pinWait:
-			s.pin, s.pinned = s.beacons[(at+1)%len(s.beacons)], now
+			s.pinnedAt = now
+		case now >= s.pinnedAt+repinDelay:
+			s.pin, s.pinnedAt = s.beacons[(at+1)%len(s.beacons)], now
 		}
 		pins = append(pins, s.pin)
 	}

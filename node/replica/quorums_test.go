@@ -79,7 +79,7 @@ func TestReadAgrees(t *testing.T) {
 func TestOwnersAloneMove(t *testing.T) {
 	for person, want := range map[byte]int{1: 4, 2: 3} {
 		h, _, q := client(person)
-		d := change{Placement: Placement{[]step.Addr{104}, 1}}.draft()
+		d := placementChange{Placement: Placement{[]step.Addr{104}, 1}}.draft()
 		if _, err := h.journal.Author(h.log.ID, &d, 1, 0, &h.out); err != nil {
 			t.Fatal(err)
 		}
@@ -96,11 +96,11 @@ func TestPin(t *testing.T) {
 	h, w, q := client(1)
 	q.Pin(0, &h.out)
 	first := w.pins
-	if q.Pin(pinWait, &h.out); len(first) != 1 || !slices.Equal(w.pins, first) {
+	if q.Pin(repinDelay, &h.out); len(first) != 1 || !slices.Equal(w.pins, first) {
 		t.Fatalf("%v, then %v", first, w.pins)
 	}
 	w.ConnDown(&step.ConnDown{Conn: step.Conn(first[0] - 100)})
-	if q.Pin(2*pinWait, &h.out); len(w.pins) != 1 || w.pins[0] == first[0] {
+	if q.Pin(2*repinDelay, &h.out); len(w.pins) != 1 || w.pins[0] == first[0] {
 		t.Errorf("%v is gone, and %v pinned", first, w.pins)
 	}
 }
@@ -119,14 +119,14 @@ func TestLongRead(t *testing.T) {
 		h.carry()
 		h.disk()
 	}
-	shown, k := 0, &stock{space: q.spaces[0], elements: map[op.Element]wire.IDs{element: ids}}
+	shown, k := 0, &beaconSpace{space: q.spaces[0], elements: map[op.Element]wire.IDs{element: ids}}
 	if err := q.Read(h.log.ID, element, 0, func(set []*journal.Entry) { shown = len(set) }, t.FailNow); err != nil {
 		t.Fatal(err)
 	}
 	for _, c := range []step.Conn{1, 2, 1, 2} {
 		q.Advance(0, &h.out)
 		f := w.last[c].(*wire.Ask)
-		page := (&question{stock: k, topic: f.Topic, element: f.Element, from: f.From}).names()
+		page := (&pendingAsk{space: k, topic: f.Topic, element: f.Element, from: f.From}).answerIDs()
 		if shown > 0 || len(f.Ops) > 0 || page.Len() > wire.MaxAnswer {
 			t.Fatalf("%d were shown and %d written back before a page of %d", shown, len(f.Ops), page.Len())
 		}

@@ -1,6 +1,7 @@
-// Package replica makes operations durable: an author asks neighbours for receipts, and a host that has an operation
-// strictly on its disk gives one. An operation with receipts from enough hosts is durable (REP-3). Where a space
-// is placed on beacons, these give them, and answer quorum reads (Quorums, Beacon). Spaces that a node does not hold it fetches (Shelf).
+// Package replica makes operations durable. An author asks its neighbours for receipts, and a host gives one once it
+// has committed the operation strictly. An operation with receipts from enough hosts is durable (REP-3). If a space is
+// placed on beacons, they give the receipts and also answer quorum reads (Quorums, Beacon). A node fetches and caches
+// the spaces that it does not replicate (Shelf).
 package replica
 
 import (
@@ -15,59 +16,60 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// Config of one node's replication.
+// Config configures a node's replication.
 type Config struct {
-	Receipts int           // w: receipts from so many other hosts make an operation durable
-	Spare    int           // so many more hosts are asked at once, since some will not answer
-	Retry    time.Duration // then others are asked
+	Receipts int           // w: receipts from this many other hosts make an operation durable
+	Spare    int           // extra hosts asked at once, since some will not answer
+	Retry    time.Duration // delay before other hosts are asked
 }
 
-// maxRecovered bounds for how many operations of former lives receipts are asked at once; the others wait for their turn.
+// maxRecovered bounds the operations from earlier boots for which receipts are requested at once. The rest wait in the
+// backlog.
 const maxRecovered = 64
 
-// pending is an own operation that waits for receipts.
-type pending struct {
-	entry   *journal.Entry
-	space   op.SpaceID
-	request uint64
-	former  bool // of a former life, whose requests nobody waits for
-	asked   time.Duration
-	whom    []step.Addr // those asked, until all were and it begins anew
-	from    []step.Addr // who gave a receipt, ascending
+// pendingWrite is an own operation that is waiting for receipts.
+type pendingWrite struct {
+	entry      *journal.Entry
+	space      op.SpaceID
+	request    uint64
+	recovered  bool // from an earlier boot, so no client is waiting for it
+	askedAt    time.Duration
+	askedPeers []step.Addr // cleared once all neighbours have been asked
+	from       []step.Addr // the hosts that gave receipts, sorted
 }
 
-// debt is a receipt to be given once the operation is strictly on the disk.
-type debt struct {
+// owedReceipt is a receipt to be sent once the operation is strictly on disk.
+type owedReceipt struct {
 	space op.SpaceID
 	id    op.ID
 	conn  step.Conn
 }
 
-// maxDebts bounds the receipts owed over one connection. Whoever asks for more gets them later: honest authors ask again.
-const maxDebts = 256
+// maxOwedReceipts bounds the receipts owed on one connection. Further requests are dropped; honest authors repeat them.
+const maxOwedReceipts = 256
 
-// Replica tracks receipts owed to this node and by it.
+// Replica tracks the receipts that this node is waiting for and those that it owes.
 type Replica struct {
 	cfg     Config
 	overlay *overlay.Overlay
-	own     map[op.ID]*pending
-	waiting []*pending       // those of own, first of former lives, and some that are durable by now
-	former  []*journal.Entry // own operations of former lives whose turn has not come
-	debts   []debt
+	own     map[op.ID]*pendingWrite
+	waiting []*pendingWrite  // the values of own, recovered ones first; may include some that are durable
+	backlog []*journal.Entry // own operations from earlier boots that are not in waiting yet
+	owed    []owedReceipt
 	turn    int
 	targets []*overlay.Link
-	quorums *Quorums // nil where no space has beacons
+	quorums *Quorums // nil if no space has beacons
 }
 
-// New makes the replica state of a node.
+// New returns the replication state of a node.
 func New(cfg Config, o *overlay.Overlay) *Replica {
-	return &Replica{cfg: cfg, overlay: o, own: map[op.ID]*pending{}}
+	return &Replica{cfg: cfg, overlay: o, own: map[op.ID]*pendingWrite{}}
 }
 
-// Saved starts to collect receipts for an own operation.
+// Saved starts collecting receipts for an own operation.
 func (r *Replica) Saved(space op.SpaceID, e *journal.Entry, request uint64, now time.Duration, out *step.Effects) {
-	p := &pending{entry: e, space: space, request: request}
-	if r.quorums.takes(p) {
+	p := &pendingWrite{entry: e, space: space, request: request}
+	if r.quorums.enqueue(p) {
 		return
 	}
 	r.own[e.Op.ID] = p
@@ -75,31 +77,31 @@ func (r *Replica) Saved(space op.SpaceID, e *journal.Entry, request uint64, now 
 	r.ask(p, now, out)
 }
 
-// Recovered is told which own operations former lives may not have found receipts for, in the order in which they were saved.
+// Recovered takes the own operations from earlier boots that may lack receipts, in the order in which they were saved.
 func (r *Replica) Recovered(own []*journal.Entry) {
 	for _, e := range own {
-		if !r.quorums.takes(&pending{entry: e, former: true}) {
-			r.former = append(r.former, e)
+		if !r.quorums.enqueue(&pendingWrite{entry: e, recovered: true}) {
+			r.backlog = append(r.backlog, e)
 		}
 	}
 	r.fill()
 }
 
-// fill begins to ask for operations of former lives, as many at once as are allowed.
+// fill moves operations from the backlog to waiting, up to maxRecovered.
 func (r *Replica) fill() {
 	n := 0
-	for n < len(r.waiting) && r.waiting[n].former {
+	for n < len(r.waiting) && r.waiting[n].recovered {
 		n++
 	}
-	for ; n < maxRecovered && len(r.former) > 0; n++ {
-		p := &pending{entry: r.former[0], space: r.former[0].Op.Space, former: true}
-		r.former = r.former[1:]
+	for ; n < maxRecovered && len(r.backlog) > 0; n++ {
+		p := &pendingWrite{entry: r.backlog[0], space: r.backlog[0].Op.Space, recovered: true}
+		r.backlog = r.backlog[1:]
 		r.own[p.entry.Op.ID] = p
 		r.waiting = slices.Insert(r.waiting, n, p)
 	}
 }
 
-// Oldest is the own operation without its receipts that was saved first, or nil.
+// Oldest returns the earliest saved own operation that lacks receipts, or nil.
 func (r *Replica) Oldest() (oldest *journal.Entry) {
 	older := func(e *journal.Entry) {
 		if oldest == nil || e.Older(oldest) {
@@ -109,126 +111,127 @@ func (r *Replica) Oldest() (oldest *journal.Entry) {
 	for _, p := range r.waiting {
 		older(p.entry)
 	}
-	for _, e := range append(r.quorums.undurable(), r.former...) { // what was lost for a while comes late
+	for _, e := range append(r.quorums.undurable(), r.backlog...) { // unordered: a temporarily lost operation comes late
 		older(e)
 	}
 	return oldest
 }
 
-// ask sends an own operation to some neighbours with the wish for a receipt, other ones at each try until all were asked: who
-// stands behind a cut does not answer a second time either. A neighbour whose link is full is not asked: it would break.
-func (r *Replica) ask(p *pending, now time.Duration, out *step.Effects) {
-	p.asked = now
+// ask sends an own operation to some neighbours with a receipt request. Each attempt picks different neighbours until
+// all have been asked, since one behind a partition will not answer a second time either. It skips links without
+// credit, which could overflow.
+func (r *Replica) ask(p *pendingWrite, now time.Duration, out *step.Effects) {
+	p.askedAt = now
 	r.targets = r.targets[:0]
 	links := r.overlay.Links()
-	if r.choose(p, links); len(r.targets) < r.cfg.Receipts+r.cfg.Spare {
-		p.whom = p.whom[:0]
+	if r.addTargets(p, links); len(r.targets) < r.cfg.Receipts+r.cfg.Spare {
+		p.askedPeers = p.askedPeers[:0]
 		for _, l := range r.targets {
-			p.whom = append(p.whom, l.Peer)
+			p.askedPeers = append(p.askedPeers, l.Peer)
 		}
-		r.choose(p, links)
+		r.addTargets(p, links)
 	}
 	r.turn++
 	r.send(p, out)
 }
 
-func (r *Replica) send(p *pending, out *step.Effects) {
+func (r *Replica) send(p *pendingWrite, out *step.Effects) {
 	if len(r.targets) > 0 {
 		r.overlay.Broadcast(r.targets, step.Reliable, &wire.Push{Space: p.space, Receipt: true, Ops: [][]byte{p.entry.Op.Bytes}}, out)
 	}
 }
 
-// choose adds neighbours to the targets who have neither given a receipt nor been asked. Nobody is asked about what this host
-// itself may still lose.
-func (r *Replica) choose(p *pending, links []*overlay.Link) {
+// addTargets adds the neighbours that have neither given a receipt nor been asked. It adds none while this host could
+// still lose the operation itself.
+func (r *Replica) addTargets(p *pendingWrite, links []*overlay.Link) {
 	if !p.entry.Strict() {
 		return
 	}
 	for i := range links {
 		l := links[(r.turn+i)%len(links)]
 		_, has := slices.BinarySearch(p.from, l.Peer)
-		if !has && !slices.Contains(p.whom, l.Peer) && l.First(p.space) && l.Roomy() && len(r.targets) < r.cfg.Receipts+r.cfg.Spare {
+		if !has && !slices.Contains(p.askedPeers, l.Peer) && l.First(p.space) && l.Roomy() && len(r.targets) < r.cfg.Receipts+r.cfg.Spare {
 			r.targets = append(r.targets, l)
-			p.whom = append(p.whom, l.Peer)
+			p.askedPeers = append(p.askedPeers, l.Peer)
 		}
 	}
 }
 
-// Opened asks a new neighbour about operations that were saved when there were too few to ask.
+// Opened asks a new neighbour for receipts for the operations that were saved when there were too few neighbours to ask.
 func (r *Replica) Opened(l *overlay.Link, out *step.Effects) {
 	for _, p := range r.waiting {
-		if r.own[p.entry.Op.ID] == p && len(p.whom) < r.cfg.Receipts+r.cfg.Spare {
+		if r.own[p.entry.Op.ID] == p && len(p.askedPeers) < r.cfg.Receipts+r.cfg.Spare {
 			r.targets = r.targets[:0]
-			r.choose(p, []*overlay.Link{l})
+			r.addTargets(p, []*overlay.Link{l})
 			r.send(p, out)
 		}
 	}
 }
 
-// Asked takes a neighbour's wish for a receipt. It is given at once where the operation is strictly on the disk; else it is
-// owed, and false says that the operation must be committed strictly.
+// Asked handles a neighbour's receipt request. If the operation is strictly on disk, it sends the receipt at once.
+// Otherwise it records the receipt as owed and returns false, and the caller must commit the operation strictly.
 func (r *Replica) Asked(l *overlay.Link, space op.SpaceID, e *journal.Entry, out *step.Effects) bool {
 	if e.Strict() {
-		r.give(l, space, []op.ID{e.Op.ID}, out)
+		r.sendReceipts(l, space, []op.ID{e.Op.ID}, out)
 		return true
 	}
 	r.Owe(l, space, e.Op.ID)
 	return false
 }
 
-// Owe remembers that a neighbour wishes for a receipt, also for an operation that still waits for its causes.
+// Owe records a neighbour's receipt request. The operation may still be waiting for its parents.
 func (r *Replica) Owe(l *overlay.Link, space op.SpaceID, id op.ID) {
 	owed := 0
-	for _, d := range r.debts {
+	for _, d := range r.owed {
 		if d.conn == l.Conn {
 			if owed++; d.id == id {
 				return
 			}
 		}
 	}
-	if owed < maxDebts {
-		r.debts = append(r.debts, debt{space, id, l.Conn})
+	if owed < maxOwedReceipts {
+		r.owed = append(r.owed, owedReceipt{space, id, l.Conn})
 	}
 }
 
-// Owes tells whether anybody wishes for a receipt for an operation.
+// Owes reports whether any neighbour is waiting for a receipt for an operation.
 func (r *Replica) Owes(id op.ID) bool {
-	for i := range r.debts { // a closure would put the id on the heap, for each operation that comes
-		if r.debts[i].id == id {
+	for i := range r.owed { // a closure would move id to the heap, for every incoming operation
+		if r.owed[i].id == id {
 			return true
 		}
 	}
 	return false
 }
 
-// ConnDown forgets what is owed over a connection that is gone.
+// ConnDown forgets the receipts owed on a closed connection.
 func (r *Replica) ConnDown(in *step.ConnDown) {
-	r.debts = slices.DeleteFunc(r.debts, func(d debt) bool { return d.conn == in.Conn })
+	r.owed = slices.DeleteFunc(r.owed, func(d owedReceipt) bool { return d.conn == in.Conn })
 }
 
-// Strict is told which operations are strictly on the disk now, and gives the receipts owed for them.
+// Strict takes the operations that are now strictly on disk and sends the receipts owed for them.
 func (r *Replica) Strict(ids []op.ID, out *step.Effects) {
-	if len(r.debts) == 0 {
+	if len(r.owed) == 0 {
 		return
 	}
 	now := make(map[op.ID]bool, len(ids))
 	for _, id := range ids {
 		now[id] = true
 	}
-	rest := r.debts[:0]
-	for _, d := range r.debts {
+	rest := r.owed[:0]
+	for _, d := range r.owed {
 		if !now[d.id] {
 			rest = append(rest, d)
 			continue
 		}
 		if l := r.overlay.Link(d.conn); l != nil {
-			r.give(l, d.space, []op.ID{d.id}, out)
+			r.sendReceipts(l, d.space, []op.ID{d.id}, out)
 		}
 	}
-	r.debts = rest
+	r.owed = rest
 }
 
-func (r *Replica) give(l *overlay.Link, space op.SpaceID, ids []op.ID, out *step.Effects) {
+func (r *Replica) sendReceipts(l *overlay.Link, space op.SpaceID, ids []op.ID, out *step.Effects) {
 	if len(ids) == 0 || !l.Open(space) {
 		return
 	}
@@ -239,7 +242,8 @@ func (r *Replica) give(l *overlay.Link, space op.SpaceID, ids []op.ID, out *step
 	r.overlay.Send(l, step.Reliable, &wire.Receipt{Space: space, IDs: wire.IDsOf(ids...)}, out)
 }
 
-// Receipt counts a neighbour's receipts, each neighbour's once. It answers the requests whose operations are durable now.
+// Receipt counts a neighbour's receipts, at most one per neighbour and operation. It calls durable for the requests
+// whose operations have become durable.
 func (r *Replica) Receipt(l *overlay.Link, f *wire.Receipt, durable func(request uint64, id op.ID), out *step.Effects) {
 	if !l.Open(f.Space) {
 		return
@@ -264,36 +268,36 @@ func (r *Replica) Receipt(l *overlay.Link, f *wire.Receipt, durable func(request
 		for _, a := range p.from {
 			n.Data = binary.BigEndian.AppendUint32(n.Data, uint32(a))
 		}
-		if !p.former {
+		if !p.recovered {
 			durable(p.request, id)
 		}
 	}
 }
 
-// Retry asks other neighbours about operations that have waited long, the oldest first. It returns after what time to look
-// again; 0 is when something is saved.
+// Retry asks other neighbours about operations that have waited too long, oldest first. It returns the delay until the
+// next call; 0 means that none is needed until something is saved.
 func (r *Replica) Retry(now time.Duration, out *step.Effects) (wait time.Duration) {
-	r.waiting = slices.DeleteFunc(r.waiting, func(p *pending) bool { return r.own[p.entry.Op.ID] != p })
+	r.waiting = slices.DeleteFunc(r.waiting, func(p *pendingWrite) bool { return r.own[p.entry.Op.ID] != p })
 	r.fill()
 	for _, p := range r.waiting {
-		if now >= p.asked+r.cfg.Retry {
+		if now >= p.askedAt+r.cfg.Retry {
 			r.ask(p, now, out)
 		}
-		if w := p.asked + r.cfg.Retry - now; wait == 0 || w < wait {
+		if w := p.askedAt + r.cfg.Retry - now; wait == 0 || w < wait {
 			wait = w
 		}
 	}
 	return wait
 }
 
-// Undurable is how many own operations of a space lack receipts, or may lack them since a former life.
+// Undurable returns the number of own operations in a space that lack receipts or, being from an earlier boot, may lack them.
 func (r *Replica) Undurable(space op.SpaceID) (n int) {
 	for _, p := range r.waiting {
 		if p.space == space && r.own[p.entry.Op.ID] == p {
 			n++
 		}
 	}
-	for _, e := range append(r.quorums.undurable(), r.former...) {
+	for _, e := range append(r.quorums.undurable(), r.backlog...) {
 		if e.Op.Space == space {
 			n++
 		}

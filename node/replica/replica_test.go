@@ -278,15 +278,15 @@ func TestDebts(t *testing.T) {
 func TestDebtsAreBounded(t *testing.T) {
 	store := op.NewStore(8 << 20)
 	author, h := newHost(1, store, 0), newHost(2, store, 2)
-	for i := range maxDebts + 50 {
+	for i := range maxOwedReceipts + 50 {
 		e := h.journal.Receive(101, author.write().Op.Bytes, &h.out)[0]
 		h.Asked(h.overlay.Link(1), h.log.ID, e, &h.out)
-		if _, owed := queued(h.Replica); owed > maxDebts {
+		if _, owed := queued(h.Replica); owed > maxOwedReceipts {
 			t.Fatalf("%d receipts owed over one link", owed)
 		}
-		if i == maxDebts+40 {
+		if i == maxOwedReceipts+40 {
 			h.Asked(h.overlay.Link(2), h.log.ID, e, &h.out)
-			if _, owed := queued(h.Replica); owed != maxDebts+1 {
+			if _, owed := queued(h.Replica); owed != maxOwedReceipts+1 {
 				t.Error("one link's debts shut out another's")
 			}
 			break

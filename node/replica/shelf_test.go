@@ -37,10 +37,10 @@ func TestShelfVerifies(t *testing.T) {
 			lender.Advance(w, out)
 			s.Supply(l, w.last[l.Conn].(*wire.Supply), 0, out)
 		}
-		if s.Advance(loneWait-1, out); shown > 0 {
+		if s.Advance(singleHolderTimeout-1, out); shown > 0 {
 			t.Errorf("%s: one holder was believed at once", name)
 		}
-		if s.Advance(loneWait, out); shown != holder.log.Count() || pages != 2 || len(s.Copies()) > 0 {
+		if s.Advance(singleHolderTimeout, out); shown != holder.log.Count() || pages != 2 || len(s.Copies()) > 0 {
 			t.Errorf("%s: %d operations were shown after %d pages, and %d copies over the quota kept", name, shown, pages, len(s.Copies()))
 		}
 	}
@@ -60,7 +60,7 @@ func TestShelfKeepsNoOrphans(t *testing.T) {
 		s.Advance(0, out)
 		s.Supply(w.Link(1), &wire.Supply{Number: w.last[1].(*wire.Fetch).Number, Ops: [][]byte{holder.write().Op.Bytes}}, 0, out)
 	}
-	if s.Advance(patience, out); len(s.Copies()) > 0 {
+	if s.Advance(roundTimeout, out); len(s.Copies()) > 0 {
 		t.Error("20 operations are kept in a quota of 1000 bytes")
 	}
 }

@@ -10,11 +10,11 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// maxWrites bounds the rounds that write to one space at once; what is saved meanwhile shares the next.
+// maxWrites bounds the concurrent write rounds per space. Operations saved meanwhile are batched into the next round.
 const maxWrites = 16
 
-// takes has the beacons of its space make an own operation durable, and tells whether there are any.
-func (q *Quorums) takes(p *pending) bool {
+// enqueue queues an own operation for its space's beacons, and reports whether the space has any.
+func (q *Quorums) enqueue(p *pendingWrite) bool {
 	s := q.space(p.entry.Op.Space)
 	if s != nil {
 		s.unsent = append(s.unsent, p)
@@ -22,7 +22,7 @@ func (q *Quorums) takes(p *pending) bool {
 	return s != nil
 }
 
-// write begins rounds for own operations. Nobody is asked about what this host itself may still lose.
+// write starts rounds for own operations. It sends none that this host could still lose itself.
 func (q *Quorums) write(s *space, now time.Duration) {
 	for s.writes < maxWrites && len(s.unsent) > 0 && s.unsent[0].entry.Strict() {
 		n := 0
@@ -32,12 +32,12 @@ func (q *Quorums) write(s *space, now time.Duration) {
 		batch := s.unsent[:max(n, 1)]
 		s.unsent = s.unsent[len(batch):]
 		s.writes++
-		q.begin(q.writing(s, batch), now)
+		q.begin(q.writeRound(s, batch), now)
 	}
 }
 
-// writing is the round for a batch. One that fails is followed by another.
-func (q *Quorums) writing(s *space, batch []*pending) *round {
+// writeRound returns the round that writes a batch. If it fails, the batch is queued again.
+func (q *Quorums) writeRound(s *space, batch []*pendingWrite) *round {
 	r := &round{space: s, topic: wire.TopicOps}
 	for _, p := range batch {
 		r.set = append(r.set, p.entry)
@@ -55,7 +55,7 @@ func (q *Quorums) writing(s *space, batch []*pending) *round {
 			for _, b := range by {
 				n.Data = binary.BigEndian.AppendUint32(n.Data, uint32(b))
 			}
-			if !p.former {
+			if !p.recovered {
 				q.host.Durable(p.request, p.entry.Op.ID)
 			}
 		}
@@ -63,7 +63,7 @@ func (q *Quorums) writing(s *space, batch []*pending) *round {
 	return r
 }
 
-// undurable are the own operations that wait for beacons.
+// undurable returns the own operations that are waiting for beacons.
 func (q *Quorums) undurable() (all []*journal.Entry) {
 	if q == nil {
 		return nil

@@ -1,0 +1,55 @@
+package replica
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/overlay"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// Use delegates the spaces that have beacons to q.
+func (r *Replica) Use(q *Quorums) { r.quorums = q }
+
+// Resume immediately sends the requests that release 2 leaves to Retry: other neighbours replace those that could not
+// be asked or have left. Call it when a link regains credit or the active view changes.
+func (r *Replica) Resume(now time.Duration, out *step.Effects) {
+	for _, p := range r.waiting {
+		r.resume(p, now, out)
+	}
+}
+
+// Refill requests receipts for further operations from the backlog. Call it when receipts have arrived or a strict
+// commit has completed.
+func (r *Replica) Refill(now time.Duration, out *step.Effects) {
+	if len(r.waiting) == 0 || !r.waiting[0].recovered {
+		return
+	}
+	r.waiting = slices.DeleteFunc(r.waiting, r.isDurable)
+	r.fill()
+	for _, p := range r.waiting {
+		if p.recovered && len(p.askedPeers) == 0 {
+			r.resume(p, now, out)
+		}
+	}
+}
+
+func (r *Replica) isDurable(p *pendingWrite) bool { return r.own[p.entry.Op.ID] != p }
+
+func (r *Replica) resume(p *pendingWrite, now time.Duration, out *step.Effects) {
+	if r.isDurable(p) {
+		return
+	}
+	links := r.overlay.Links()
+	p.askedPeers = slices.DeleteFunc(p.askedPeers, func(a step.Addr) bool {
+		return !slices.ContainsFunc(links, func(l *overlay.Link) bool { return l.Peer == a && l.First(p.space) })
+	})
+	if len(p.askedPeers) == 0 {
+		p.askedAt = now
+	}
+	r.targets = r.targets[:0]
+	for i := 0; i < len(links) && len(p.askedPeers) < r.cfg.Receipts+r.cfg.Spare; i++ {
+		r.addTargets(p, links[i:i+1])
+	}
+	r.send(p, out)
+}

@@ -1,9 +1,9 @@
 about: A worker that an extension asks looks for itself among the offers of the task.
 file: node/compute/worker.go
 find: |-
-  c.in(p, by.Index)
+  c.effectiveInPast(p, by.Index)
 replace: |-
-  c.in(p, asked.Index)
+  c.effectiveInPast(p, asked.Index)
 scenario: devices
 caught_by: compute
 silent: [policy, convergence, delivery, durability]

@@ -1,9 +1,9 @@
 about: The disk refused what was signed about a task, and it counts as on its way for ever.
 file: node/compute/compute.go
 find: |2-
-  		t.flight = 0 // patience brings it up again
+  		t.commitRequest = 0 // retried at the next timeout
 replace: |2-
-  		t.dirty = true // patience brings it up again
+  		t.dirty = true // retried at the next timeout
 scenario: full-disk
 seeds: 40
 set: {kernel: 2}

@@ -1,7 +1,7 @@
 about: Nobody is told that no quorum can come any more.
 file: node/compute/requester.go
-find: if t.idle++; t.idle == c.cfg.Tries && t.request != 0 {
-replace: if t.idle++; t.idle > c.cfg.Tries && t.request != 0 {
+find: if t.idleTimeouts++; t.idleTimeouts == c.cfg.Tries && t.request != 0 {
+replace: if t.idleTimeouts++; t.idleTimeouts > c.cfg.Tries && t.request != 0 {
 scenario: few-lenders
 caught_by: compute
 silent: [policy, durability, convergence]

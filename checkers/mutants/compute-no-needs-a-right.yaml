@@ -1,17 +1,17 @@
 about: Who may no longer write in a space cannot take her consent back; it is refused, and her host goes on computing for the others.
 file: node/compute/compute.go
 find: |2-
-  		if c.place(l).withdrawn = false; !*r.On {
+  		if c.spaceOf(l).withdrawn = false; !*r.On {
   			c.Refuse(l, out)
   		}
   		o := op.Offer{Consent: *r.On, MaxWork: r.Max, Profile: c.cfg.Profile}
-  		return c.say(c.place(l), o.Args(), request)
+  		return c.signOffer(c.spaceOf(l), o.Args(), request)
 replace: |2-
   		o := op.Offer{Consent: *r.On, MaxWork: r.Max, Profile: c.cfg.Profile}
-  		if err := c.say(c.place(l), o.Args(), request); err != nil {
+  		if err := c.signOffer(c.spaceOf(l), o.Args(), request); err != nil {
   			return err
   		}
-  		if c.place(l).withdrawn = false; !*r.On {
+  		if c.spaceOf(l).withdrawn = false; !*r.On {
   			c.Refuse(l, out)
   		}
   		return nil

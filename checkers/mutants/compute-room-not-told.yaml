@@ -1,12 +1,12 @@
 about: That there is room for another task is noted only once a result is signed, so that a job without one leaves others waiting.
 file: node/compute/worker.go
 find: |2-
-  	c.dirty = true // there is room for another
-  	if t.lacks != "" {
-  		c.fetched(t, in.Out, out)
+  	c.dirty = true // another job can start
+  	if t.missingModel != "" {
+  		c.onModelFetched(t, in.Out, out)
   		return
   	}
-  	if !t.in.consent {
+  	if !t.space.consent {
   		t.work = waiting
   		c.queue = append(c.queue, t)
   		return
@@ -19,12 +19,12 @@ find: |2-
   	c.publish(t, out)
   }
 replace: |2-
-  	if t.lacks != "" {
+  	if t.missingModel != "" {
   		c.dirty = true
-  		c.fetched(t, in.Out, out)
+  		c.onModelFetched(t, in.Out, out)
   		return
   	}
-  	if !t.in.consent {
+  	if !t.space.consent {
   		t.work = waiting
   		c.queue = append(c.queue, t)
   		return
@@ -35,7 +35,7 @@ replace: |2-
   	}
   	t.output = in.Out
   	c.publish(t, out)
-  	c.dirty = true // there is room for another
+  	c.dirty = true // another job can start
   }
 scenario: slow-lenders
 nodes: 24

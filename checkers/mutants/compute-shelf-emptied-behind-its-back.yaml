@@ -1,12 +1,12 @@
 about: What a tab computed before its person signed in is lost when it is tried once more without her.
 file: node/compute/worker.go
 find: |2-
-  	shelf := c.shelf
-  	c.shelf = nil
-  	for _, t := range shelf {
+  	tasks := c.unpublished
+  	c.unpublished = nil
+  	for _, t := range tasks {
   		switch {
   		case t.closed:
-  		case t.in.consent:
+  		case t.space.consent:
   			c.publish(t, out)
   		default:
   			t.work, t.output = waiting, nil
@@ -14,17 +14,17 @@ find: |2-
   		}
   	}
 replace: |2-
-  	for _, t := range c.shelf {
+  	for _, t := range c.unpublished {
   		switch {
   		case t.closed:
-  		case t.in.consent:
+  		case t.space.consent:
   			c.publish(t, out)
   		default:
   			t.work, t.output = waiting, nil
   			c.queue = append(c.queue, t)
   		}
   	}
-  	c.shelf = nil
+  	c.unpublished = nil
 scenario: late-home
 caught_by: compute
 silent: [policy, convergence]

@@ -1,7 +1,7 @@
 about: Who took her consent back can give it again, and her host goes on saying no.
 file: node/compute/compute.go
 find: |-
-  if c.place(l).withdrawn = false; !*r.On {
+  if c.spaceOf(l).withdrawn = false; !*r.On {
 replace: |-
   if !*r.On {
 scenario: lending

@@ -1,5 +1,5 @@
 about: A model is cached under one name and looked for under another.
-file: node/compute/model.go
+file: node/compute/model_cache.go
 find: "Cache(modelCache+kernel, file"
 replace: "Cache(kernel, file"
 scenario: worn-caches

@@ -1,5 +1,5 @@
 about: The task for which a model was fetched is never run.
-file: node/compute/model.go
+file: node/compute/model_cache.go
 find: "t.work, c.queue = waiting,"
 replace: "t.work, c.queue = finished,"
 scenario: worn-caches

@@ -1,5 +1,5 @@
 about: Where no model is cached, the job is run without one.
-file: node/compute/model.go
+file: node/compute/model_cache.go
 find: "if sha256.Sum256(file) !="
 replace: "if file != nil && sha256.Sum256(file) !="
 scenario: worn-caches

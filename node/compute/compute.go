@@ -1,9 +1,9 @@
-// Package compute lends and borrows power: offers, assignment by lottery, results, acceptance by a quorum. All of it
-// travels as operations of a space; what a node knows of a task it can rebuild from the log. A kernel is a name here,
-// bytes in, bytes out, equal or not.
+// Package compute shares computing power among nodes: offers, assignment by lottery, results, and acceptance by a
+// quorum. All of these are operations of a space, so a node can rebuild its knowledge of a task from the log. To this
+// package a compute kernel is only a name, with input and output bytes that are compared for equality.
 //
-// The workers of a task are the first k by lottery among the devices whose last effective offer in the task's causal past
-// consents, the requester's own left out. No worker runs anything unless its user allows it at that very moment.
+// The workers of a task are the first k, by lottery, of the devices whose last effective offer in the task's causal
+// past gives consent, excluding the requester's own. A worker runs nothing unless its user allows it at that moment.
 package compute
 
 import (
@@ -18,72 +18,72 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// Author signs drafts; the operation comes back through Applied once it is committed. If the commit fails, Failed is told
-// with the request's number. Numbers of this layer have the top byte 'C'.
+// Author signs drafts. The operation comes back through Applied once it is committed. If the commit fails, Failed is
+// called with the request id. This layer's ids have the top byte 'C'.
 type Author interface {
 	Author(space op.SpaceID, d op.Draft, request uint64) (op.ID, error)
 }
 
-// Verdicts tells which entries take no effect. Rights implements it.
+// Verdicts reports which entries have no effect. rights.Rights implements it.
 type Verdicts interface {
 	IsVoid(l *journal.Log, index uint32) bool
 }
 
-// Config of one host.
+// Config configures the compute layer of one host.
 type Config struct {
 	Author   Author
 	Verdicts Verdicts
 	Cache    Cache
 	Models   map[string][32]byte // SHA-256 of the model of each kernel that needs one
-	Profile  string              // of the device, as its offers tell it
-	Jobs     int                 // at once; at least 1
-	Patience time.Duration       // until a requester asks more workers
-	Tries    int                 // how often it waits on when there is nobody left to ask
+	Profile  string              // the device profile, as advertised in its offers
+	Jobs     int                 // concurrent jobs; at least 1
+	Patience time.Duration       // timeout after which a requester asks more workers
+	Tries    int                 // further timeouts to wait when no workers are left to ask
 }
 
-// Compute is this layer of one node.
+// Compute is the compute layer of one node.
 type Compute struct {
-	cfg      Config
-	device   op.Key
-	places   map[*journal.Log]*place
-	order    []*place // as they came
-	queue    []*task  // to be run
-	shelf    []*task  // with a result that could not be signed
-	jobs     map[uint64]*task
-	flying   map[uint64]*task  // by request: operations that are being committed
-	answered map[op.ID]bool    // tasks of which the log may not have this device's result yet
-	asked    map[op.ID]uint64  // by task: the request of a person, until the operation is here
-	open     []*task           // of this node, not settled
-	models   map[string][]byte // by kernel
-	past     past
-	serial   uint64
-	dirty    bool
-	allowed  bool // as last told by a note
-	timer    time.Duration
-	timerSet bool
+	cfg          Config
+	device       op.Key
+	spaces       map[*journal.Log]*spaceState
+	order        []*spaceState // in order of first use
+	queue        []*task       // waiting to run
+	unpublished  []*task       // with a result that could not be signed or committed
+	jobs         map[uint64]*task
+	committing   map[uint64]*task  // by request id: tasks with an operation being committed
+	answered     map[op.ID]bool    // tasks that this device has answered, though the log may not show it yet
+	taskRequests map[op.ID]uint64  // by task: the client's request id, until the operation is applied
+	openTasks    []*task           // this node's tasks that have no accepted result
+	models       map[string][]byte // by kernel
+	past         causalPast
+	serial       uint64
+	dirty        bool
+	allowed      bool // the consent last reported in a note
+	timer        time.Duration
+	timerSet     bool
 }
 
-const top = uint64('C') << 56
+const idPrefix = uint64('C') << 56
 
-// Mine tells whether a timer, job or request number belongs to this layer.
+// Mine reports whether a timer, job or request id belongs to this layer.
 func Mine(id uint64) bool { return id>>56 == 'C' }
 
-const timerID = step.TimerID(top | 1)
+const timerID = step.TimerID(idPrefix | 1)
 
-// New gives the layer of a node that holds no space yet.
+// New returns the compute layer of a node that has no spaces yet.
 func New(cfg Config) *Compute {
 	cfg.Jobs, cfg.Tries = max(cfg.Jobs, 1), max(cfg.Tries, 1)
 	if cfg.Patience <= 0 {
 		cfg.Patience = 5 * time.Second
 	}
-	return &Compute{cfg: cfg, places: map[*journal.Log]*place{}, jobs: map[uint64]*task{}, flying: map[uint64]*task{}, answered: map[op.ID]bool{}, asked: map[op.ID]uint64{}, models: map[string][]byte{}}
+	return &Compute{cfg: cfg, spaces: map[*journal.Log]*spaceState{}, jobs: map[uint64]*task{}, committing: map[uint64]*task{}, answered: map[op.ID]bool{}, taskRequests: map[op.ID]uint64{}, models: map[string][]byte{}}
 }
 
-// Boot tells the device key of this host. It comes before any Applied.
+// Boot sets the device key of this host. It must be called before Applied.
 func (c *Compute) Boot(device op.Key) { c.device = device }
 
-// Said tells of an operation that this device signed in a former life and that still waits for what it follows: it does not answer a
-// task twice.
+// Said takes an operation that this device signed in an earlier boot and that is still waiting for its parents, so that
+// the device does not answer a task twice.
 func (c *Compute) Said(o *op.Operation) {
 	if o.Kind == op.ComputeResult {
 		r, _ := op.ResultOf(o.Args)
@@ -91,29 +91,31 @@ func (c *Compute) Said(o *op.Operation) {
 	}
 }
 
-func (c *Compute) place(l *journal.Log) *place {
-	p, ok := c.places[l]
+func (c *Compute) spaceOf(l *journal.Log) *spaceState {
+	p, ok := c.spaces[l]
 	if !ok {
-		p = &place{log: l, tasks: map[op.ID]*task{}}
-		c.places[l] = p
+		p = &spaceState{log: l, tasks: map[op.ID]*task{}}
+		c.spaces[l] = p
 		c.order = append(c.order, p)
 	}
 	return p
 }
 
-// in is a test for the effective offers in the causal past of an entry. It holds until the next call.
-func (c *Compute) in(p *place, at uint32) func(uint32) bool {
+// effectiveInPast returns a predicate for the effective offers in the causal past of an entry. It is valid until the
+// next call.
+func (c *Compute) effectiveInPast(p *spaceState, at uint32) func(uint32) bool {
 	if len(p.offers.all) > 0 {
-		c.past.of(p.log, at, p.offers.all[0].entry)
+		c.past.compute(p.log, at, p.offers.all[0].entry)
 	}
 	return func(i uint32) bool { return c.past.has(i) && !c.cfg.Verdicts.IsVoid(p.log, i) }
 }
 
-func (c *Compute) effective(p *place) func(uint32) bool {
+func (c *Compute) effective(p *spaceState) func(uint32) bool {
 	return func(i uint32) bool { return !c.cfg.Verdicts.IsVoid(p.log, i) }
 }
 
-// Request carries out what a person asks. An error says why it is denied; else the operation's commit answers it.
+// Request handles a client request. An error is the reason for denying it; otherwise the commit of its operation
+// answers it.
 func (c *Compute) Request(l *journal.Log, do string, body []byte, request uint64, out *step.Effects) error {
 	switch do {
 	case "consent":
@@ -124,11 +126,11 @@ func (c *Compute) Request(l *journal.Log, do string, body []byte, request uint64
 		if r.On == nil {
 			return errors.New("consent is on or off")
 		}
-		if c.place(l).withdrawn = false; !*r.On {
+		if c.spaceOf(l).withdrawn = false; !*r.On {
 			c.Refuse(l, out)
 		}
 		o := op.Offer{Consent: *r.On, MaxWork: r.Max, Profile: c.cfg.Profile}
-		return c.say(c.place(l), o.Args(), request)
+		return c.signOffer(c.spaceOf(l), o.Args(), request)
 	case "submit_task":
 		var r taskRequest
 		if err := decode(body, &r); err != nil {
@@ -140,127 +142,127 @@ func (c *Compute) Request(l *journal.Log, do string, body []byte, request uint64
 		}
 		id, err := c.cfg.Author.Author(l.ID, op.Draft{Kind: op.ComputeTask, Args: t.Args()}, request)
 		if err == nil {
-			c.asked[id] = request
+			c.taskRequests[id] = request
 		}
 		return err
 	}
 	return errors.New("unknown request")
 }
 
-// Applied takes in an admitted entry, in the order of the log. While the log is read back at boot out is nil.
+// Applied processes an admitted entry, in log order. out is nil while the log is replayed at boot.
 func (c *Compute) Applied(l *journal.Log, e *journal.Entry, out *step.Effects) {
 	o := e.Op
 	switch o.Kind {
 	case op.ComputeOffer:
 		if a, ok := op.OfferOf(o.Args); ok {
-			p := c.place(l)
+			p := c.spaceOf(l)
 			p.offers.add(l, e, a.Consent)
 			if o.Device == c.device {
 				p.offered = true
-				if o.ID == p.saying {
-					p.word = o
+				if o.ID == p.lastOfferID {
+					p.lastOffer = o
 				}
-				c.consent(p, out)
+				c.updateConsent(p, out)
 			}
 		}
 	case op.ComputeTask:
-		if a, ok := op.TaskOf(o.Args); ok && sound(&a) {
-			c.task(c.place(l), e, &a)
+		if a, ok := op.TaskOf(o.Args); ok && validTask(&a) {
+			c.onTask(c.spaceOf(l), e, &a)
 		}
 	case op.ComputeExtend:
 		if a, ok := op.ExtensionOf(o.Args); ok && a.Workers <= MaxWorkers {
-			c.extend(c.place(l), e, &a)
+			c.onExtend(c.spaceOf(l), e, &a)
 		}
 	case op.ComputeResult:
 		if a, ok := op.ResultOf(o.Args); ok {
-			if t := c.place(l).tasks[a.Task]; t != nil && l.Before(t.entry, e.Index) {
-				c.result(t, e)
+			if t := c.spaceOf(l).tasks[a.Task]; t != nil && l.Before(t.entry, e.Index) {
+				c.onResult(t, e)
 			}
 		}
 	case op.ComputeAccept:
 		if a, ok := op.AcceptanceOf(o.Args); ok {
-			if t := c.place(l).tasks[a.Task]; t != nil && l.Entries[t.entry].Op.Device == o.Device && !c.cfg.Verdicts.IsVoid(l, e.Index) {
-				c.settled(t, a.Output, out)
+			if t := c.spaceOf(l).tasks[a.Task]; t != nil && l.Entries[t.entry].Op.Device == o.Device && !c.cfg.Verdicts.IsVoid(l, e.Index) {
+				c.onAccepted(t, a.Output, out)
 			}
 		}
 	}
 }
 
-// Failed says that the commit of an own operation failed.
+// Failed handles the failed commit of an own operation.
 func (c *Compute) Failed(request uint64) {
-	if t := c.flying[request]; t != nil {
-		delete(c.flying, request)
-		t.flight = 0 // patience brings it up again
+	if t := c.committing[request]; t != nil {
+		delete(c.committing, request)
+		t.commitRequest = 0 // retried at the next timeout
 		if t.output != nil {
-			c.shelve(t)
+			c.deferPublish(t)
 		}
 	}
 }
 
-// author signs an operation about a task. There is one in flight at a time.
+// author signs an operation about a task and reports whether it could. A task has one such operation in flight at a time.
 func (c *Compute) author(t *task, d op.Draft) bool {
 	c.serial++
 	d.About = append([]op.ID{t.id}, d.About...)
-	if _, err := c.cfg.Author.Author(t.in.log.ID, d, top|c.serial); err != nil {
+	if _, err := c.cfg.Author.Author(t.space.log.ID, d, idPrefix|c.serial); err != nil {
 		return false
 	}
-	t.flight = top | c.serial
-	c.flying[t.flight] = t
+	t.commitRequest = idPrefix | c.serial
+	c.committing[t.commitRequest] = t
 	return true
 }
 
-// landed ends the flight of an own operation about a task.
-func (c *Compute) landed(t *task) {
-	delete(c.flying, t.flight)
-	t.flight = 0
+// commitDone records that the task no longer has an operation in flight.
+func (c *Compute) commitDone(t *task) {
+	delete(c.committing, t.commitRequest)
+	t.commitRequest = 0
 }
 
-// Flush acts on what Applied and JobDone brought. It is called once at the end of every step, and costs nothing when there
-// is nothing to do.
+// Flush acts on the changes that Applied and JobDone made. It is called once at the end of every step, and returns at
+// once if there were none.
 func (c *Compute) Flush(now step.Now, out *step.Effects) {
 	if !c.dirty {
 		return
 	}
 	c.dirty = false
-	for _, t := range c.open {
+	for _, t := range c.openTasks {
 		if t.dirty {
 			t.dirty = false
-			c.judge(t)
+			c.tryAccept(t)
 		}
 		if t.deadline == 0 {
 			t.deadline = now.Mono + c.cfg.Patience
 		}
 	}
-	c.open = slices.DeleteFunc(c.open, func(t *task) bool { return t.closed })
+	c.openTasks = slices.DeleteFunc(c.openTasks, func(t *task) bool { return t.closed })
 	for _, p := range c.order {
-		c.restate(p, now.Mono)
+		c.reoffer(p, now.Mono)
 	}
-	c.arm(now, out)
-	c.tell(out)
-	c.work(out)
+	c.armTimer(now, out)
+	c.noteConsent(out)
+	c.startQueued(out)
 }
 
-// Timer ends the patience of some tasks.
+// Timer handles task timeouts and retries unpublished results.
 func (c *Compute) Timer(now step.Now, out *step.Effects) {
 	c.timerSet = false
 	c.dirty = true
-	c.retry(out)
-	for _, t := range c.open {
+	c.retryPublish(out)
+	for _, t := range c.openTasks {
 		if t.deadline != 0 && t.deadline <= now.Mono && !t.closed {
-			c.impatient(t, now, out)
+			c.onTimeout(t, now, out)
 		}
 	}
 	c.Flush(now, out)
 }
 
-func (c *Compute) arm(now step.Now, out *step.Effects) {
+func (c *Compute) armTimer(now step.Now, out *step.Effects) {
 	var next time.Duration
-	for _, t := range c.open {
-		if t.idle < c.cfg.Tries && (next == 0 || t.deadline < next) {
+	for _, t := range c.openTasks {
+		if t.idleTimeouts < c.cfg.Tries && (next == 0 || t.deadline < next) {
 			next = t.deadline
 		}
 	}
-	if next == 0 && (len(c.shelf) > 0 || slices.ContainsFunc(c.order, c.overtaken)) {
+	if next == 0 && (len(c.unpublished) > 0 || slices.ContainsFunc(c.order, c.offerSuperseded)) {
 		next = now.Mono + c.cfg.Patience
 	}
 	if next == 0 || c.timerSet && c.timer <= next {
@@ -270,7 +272,7 @@ func (c *Compute) arm(now step.Now, out *step.Effects) {
 	out.SetTimer(timerID, max(next-now.Mono, 0))
 }
 
-func reply(v any) []byte {
+func encodeReply(v any) []byte {
 	mode, err := cbor.CoreDetEncOptions().EncMode()
 	if err != nil {
 		panic(err)

@@ -63,7 +63,7 @@ func TestLottery(t *testing.T) {
 			return op.Key(x).Compare(op.Key(y))
 		})
 		want = want[:min(k, len(want))]
-		if got := drawn(task, o.candidates(l, requester, in), k); !slices.Equal(got, want) {
+		if got := selectWorkers(task, o.candidates(l, requester, in), k); !slices.Equal(got, want) {
 			t.Fatalf("drawn %v, by the rule %v", got, want)
 		}
 		for _, d := range keys[1:] {

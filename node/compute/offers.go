@@ -7,20 +7,20 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// offers are the compute.offer operations of a space. Every node keeps them, so they are small: 12 bytes an offer, 4 a
-// device.
+// offers indexes the compute.offer operations of a space. Every node keeps them, so they are compact: 12 bytes per
+// offer and 4 per device.
 type offers struct {
 	all    []offer
-	latest []uint32 // of each device, ascending by device: its last offer in all
+	latest []uint32 // index in all of each device's last offer, sorted by device
 }
 
 type offer struct {
-	entry   uint32
-	older   uint32 // 1 + the place of the device's offer before it; 0 if there is none
-	consent bool
+	entry    uint32
+	previous uint32 // 1 + the index of the device's previous offer; 0 if there is none
+	consent  bool
 }
 
-// add takes in an offer. A device's offers are chained by (clock, id), the last one first.
+// add indexes an offer. A device's offers form a linked list in descending (clock, id) order.
 func (o *offers) add(l *journal.Log, e *journal.Entry, consent bool) {
 	n := uint32(len(o.all))
 	o.all = append(o.all, offer{entry: e.Index, consent: consent})
@@ -32,20 +32,21 @@ func (o *offers) add(l *journal.Log, e *journal.Entry, consent bool) {
 		return
 	}
 	if at := o.latest[i]; later(e.Op, l.Entries[o.all[at].entry].Op) {
-		o.all[n].older, o.latest[i] = at+1, n
+		o.all[n].previous, o.latest[i] = at+1, n
 		return
 	}
-	// Another incarnation's earlier offer came late.
+	// An earlier offer from another incarnation arrived late.
 	at := o.latest[i]
-	for o.all[at].older != 0 && !later(e.Op, l.Entries[o.all[o.all[at].older-1].entry].Op) {
-		at = o.all[at].older - 1
+	for o.all[at].previous != 0 && !later(e.Op, l.Entries[o.all[o.all[at].previous-1].entry].Op) {
+		at = o.all[at].previous - 1
 	}
-	o.all[n].older, o.all[at].older = o.all[at].older, n+1
+	o.all[n].previous, o.all[at].previous = o.all[at].previous, n+1
 }
 
-// stands tells whether the device whose last offer is at this place is a candidate by the offers of a past.
-func (o *offers) stands(at uint32, in func(entry uint32) bool) bool {
-	for n := at + 1; n != 0; n = o.all[n-1].older {
+// consents reports whether a device's last offer among those selected by in gives consent. at is the head of the
+// device's list.
+func (o *offers) consents(at uint32, in func(entry uint32) bool) bool {
+	for n := at + 1; n != 0; n = o.all[n-1].previous {
 		if in(o.all[n-1].entry) {
 			return o.all[n-1].consent
 		}
@@ -53,41 +54,41 @@ func (o *offers) stands(at uint32, in func(entry uint32) bool) bool {
 	return false
 }
 
-// candidates are the devices that offer in a past, all but one, ascending.
-func (o *offers) candidates(l *journal.Log, but op.Key, in func(entry uint32) bool) []op.Key {
+// candidates returns the sorted devices, other than except, that consent according to the offers selected by in.
+func (o *offers) candidates(l *journal.Log, except op.Key, in func(entry uint32) bool) []op.Key {
 	var keys []op.Key
 	for _, at := range o.latest {
-		if d := l.Entries[o.all[at].entry].Op.Device; d != but && o.stands(at, in) {
+		if d := l.Entries[o.all[at].entry].Op.Device; d != except && o.consents(at, in) {
 			keys = append(keys, d)
 		}
 	}
 	return keys
 }
 
-// wins tells whether a device is among the first k candidates of a task. It looks at no more of the others than it takes
-// to find k better tickets.
-func (o *offers) wins(l *journal.Log, task op.ID, own, but op.Key, k int, in func(entry uint32) bool) bool {
-	u := newUrn(task)
-	mine := u.draw(own)
-	better, stands := 0, false
+// wins reports whether a device is among the first k candidates of a task. It stops as soon as it has found k better
+// tickets.
+func (o *offers) wins(l *journal.Log, task op.ID, own, except op.Key, k int, in func(entry uint32) bool) bool {
+	u := newLottery(task)
+	mine := u.ticketOf(own)
+	better, consents := 0, false
 	for _, at := range o.latest {
 		d := l.Entries[o.all[at].entry].Op.Device
 		switch {
-		case d == but:
+		case d == except:
 		case d == own:
-			if stands = o.stands(at, in); !stands {
+			if consents = o.consents(at, in); !consents {
 				return false
 			}
-		case u.draw(d).compare(mine) < 0 && o.stands(at, in):
+		case u.ticketOf(d).compare(mine) < 0 && o.consents(at, in):
 			if better++; better >= k {
 				return false
 			}
 		}
 	}
-	return stands
+	return consents
 }
 
-// last is the last offer of a device that is not void.
+// last returns a device's last offer among those selected by in.
 func (o *offers) last(l *journal.Log, device op.Key, in func(entry uint32) bool) (entry uint32, ok bool) {
 	i, ok := slices.BinarySearchFunc(o.latest, device, func(at uint32, d op.Key) int {
 		return l.Entries[o.all[at].entry].Op.Device.Compare(d)
@@ -95,7 +96,7 @@ func (o *offers) last(l *journal.Log, device op.Key, in func(entry uint32) bool)
 	if !ok {
 		return 0, false
 	}
-	for n := o.latest[i] + 1; n != 0; n = o.all[n-1].older {
+	for n := o.latest[i] + 1; n != 0; n = o.all[n-1].previous {
 		if in(o.all[n-1].entry) {
 			return o.all[n-1].entry, true
 		}
@@ -103,7 +104,7 @@ func (o *offers) last(l *journal.Log, device op.Key, in func(entry uint32) bool)
 	return 0, false
 }
 
-// later orders operations by (clock, id).
+// later reports whether a comes after b in (clock, id) order.
 func later(a, b *op.Operation) bool {
 	if a.Clock != b.Clock {
 		return a.Clock > b.Clock

@@ -9,7 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// consentRequest and taskRequest are the bodies of what a person may ask.
+// consentRequest and taskRequest are the bodies of client requests.
 type consentRequest struct {
 	Do    string `cbor:"do"`
 	Space []byte `cbor:"space"`
@@ -26,7 +26,7 @@ type taskRequest struct {
 	Workers uint64 `cbor:"workers"`
 }
 
-// Handles tells whether a request is for this layer.
+// Handles reports whether a request is for this layer.
 func Handles(do string) bool { return do == "consent" || do == "submit_task" }
 
 func decode(body []byte, into any) error {

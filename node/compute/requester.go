@@ -6,30 +6,30 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// own begins to wait for the results of a task of this node.
-func (c *Compute) own(p *place, e *journal.Entry, a *op.Task) {
-	t := &task{in: p, id: e.Op.ID, entry: e.Index, mine: true, quorum: int(a.Quorum), winners: map[op.Key]bool{}}
-	t.request = c.asked[t.id]
-	delete(c.asked, t.id)
+// trackOwnTask starts waiting for the results of a task that this node submitted.
+func (c *Compute) trackOwnTask(p *spaceState, e *journal.Entry, a *op.Task) {
+	t := &task{space: p, id: e.Op.ID, entry: e.Index, mine: true, quorum: int(a.Quorum), winners: map[op.Key]bool{}}
+	t.request = c.taskRequests[t.id]
+	delete(c.taskRequests, t.id)
 	p.tasks[t.id] = t
-	c.open = append(c.open, t)
-	c.enlist(t, e, a.Workers)
+	c.openTasks = append(c.openTasks, t)
+	c.addWorkers(t, e, a.Workers)
 }
 
-// enlist draws the workers by the offers in the past of a task or of an extension of it.
-func (c *Compute) enlist(t *task, e *journal.Entry, workers uint64) {
+// addWorkers selects workers from the offers in the causal past of a task or of its extension.
+func (c *Compute) addWorkers(t *task, e *journal.Entry, workers uint64) {
 	t.workers = max(t.workers, int(workers))
-	for _, d := range drawn(t.id, t.in.offers.candidates(t.in.log, c.device, c.in(t.in, e.Index)), int(workers)) {
+	for _, d := range selectWorkers(t.id, t.space.offers.candidates(t.space.log, c.device, c.effectiveInPast(t.space, e.Index)), int(workers)) {
 		t.winners[d] = true
 	}
 	t.dirty, c.dirty = true, true
 }
 
-// result keeps a result of an own task; of a task that this node works at it matters only if it is its own.
-func (c *Compute) result(t *task, e *journal.Entry) {
+// onResult records a result for an own task. For a task on which this node is a worker, only its own result matters.
+func (c *Compute) onResult(t *task, e *journal.Entry) {
 	if e.Op.Device == c.device {
 		t.work, t.output = finished, nil
-		c.landed(t)
+		c.commitDone(t)
 	}
 	if t.mine && !t.closed {
 		t.results = append(t.results, e.Index)
@@ -37,24 +37,24 @@ func (c *Compute) result(t *task, e *journal.Entry) {
 	}
 }
 
-// judge accepts what a quorum of winners says. It tells whether there is one. If the acceptance cannot be signed (nobody has
-// signed in yet, the disk is full) it is tried again when patience ends, however often that takes.
-func (c *Compute) judge(t *task) bool {
-	if t.closed || t.flight != 0 {
+// tryAccept accepts the output on which a quorum of winners agrees, and reports whether there is one. If the acceptance
+// cannot be signed (nobody has signed in yet, or the disk is full), it is retried at each timeout without limit.
+func (c *Compute) tryAccept(t *task) bool {
+	if t.closed || t.commitRequest != 0 {
 		return t.closed
 	}
-	output, ids := t.verdict(func(i uint32) bool { return c.cfg.Verdicts.IsVoid(t.in.log, i) })
+	output, ids := t.quorumOutput(func(i uint32) bool { return c.cfg.Verdicts.IsVoid(t.space.log, i) })
 	if ids == nil {
 		return false
 	}
 	a := op.Acceptance{Task: t.id, Output: output, Results: ids}
-	t.idle = 0
+	t.idleTimeouts = 0
 	c.author(t, op.Draft{Kind: op.ComputeAccept, Args: a.Args(), About: a.Results})
 	return true
 }
 
-// settled: an accepted result is in the log. The first one counts.
-func (c *Compute) settled(t *task, output []byte, out *step.Effects) {
+// onAccepted closes a task whose accepted result is in the log. The first acceptance counts.
+func (c *Compute) onAccepted(t *task, output []byte, out *step.Effects) {
 	if t.closed {
 		return
 	}
@@ -62,7 +62,7 @@ func (c *Compute) settled(t *task, output []byte, out *step.Effects) {
 	if !t.mine {
 		return
 	}
-	c.landed(t)
+	c.commitDone(t)
 	c.dirty = true
 	if out == nil {
 		return
@@ -70,18 +70,18 @@ func (c *Compute) settled(t *task, output []byte, out *step.Effects) {
 	n := out.Note(step.NoteSettled)
 	n.Op, n.Data = t.id, output
 	if t.request != 0 {
-		out.Reply(t.request, step.Shown, reply(map[string]any{"task": t.id[:], "output": output}))
+		out.Reply(t.request, step.Shown, encodeReply(map[string]any{"task": t.id[:], "output": output}))
 	}
 }
 
-// impatient asks more workers, twice as many each time, until every candidate was asked. When none is left, it waits on
-// for a few times and then tells the person. A quorum that comes even later is still accepted.
-func (c *Compute) impatient(t *task, now step.Now, out *step.Effects) {
+// onTimeout asks more workers, doubling their number each time until every candidate has been asked. When none is left,
+// it waits for Tries timeouts and then denies the client's request. A quorum that forms even later is still accepted.
+func (c *Compute) onTimeout(t *task, now step.Now, out *step.Effects) {
 	t.deadline = now.Mono + c.cfg.Patience
-	if t.flight != 0 || c.judge(t) || t.idle >= c.cfg.Tries {
+	if t.commitRequest != 0 || c.tryAccept(t) || t.idleTimeouts >= c.cfg.Tries {
 		return
 	}
-	all := t.in.offers.candidates(t.in.log, c.device, c.effective(t.in))
+	all := t.space.offers.candidates(t.space.log, c.device, c.effective(t.space))
 	left := false
 	for _, d := range all {
 		left = left || !t.winners[d]
@@ -91,7 +91,7 @@ func (c *Compute) impatient(t *task, now step.Now, out *step.Effects) {
 		c.author(t, op.Draft{Kind: op.ComputeExtend, Args: x.Args()})
 		return
 	}
-	if t.idle++; t.idle == c.cfg.Tries && t.request != 0 {
-		out.Reply(t.request, step.Denied, reply(map[string]any{"why": "no quorum: every worker that offers was asked"}))
+	if t.idleTimeouts++; t.idleTimeouts == c.cfg.Tries && t.request != 0 {
+		out.Reply(t.request, step.Denied, encodeReply(map[string]any{"why": "no quorum: every worker that offers was asked"}))
 	}
 }

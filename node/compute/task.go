@@ -10,7 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// Limits of a task. A task beyond them is run by nobody.
+// Limits of a task. No worker runs a task that exceeds them.
 const (
 	MaxInput   = 32 << 10
 	MaxOutput  = 32 << 10
@@ -18,66 +18,67 @@ const (
 	MaxWorkers = 64 << 10
 )
 
-func sound(t *op.Task) bool {
+func validTask(t *op.Task) bool {
 	return t.Kernel != "" && t.Kernel != step.Fetch && len(t.Kernel) <= MaxKernel && len(t.Input) <= MaxInput && t.Quorum >= 1 && t.Quorum <= t.Workers && t.Workers <= MaxWorkers
 }
 
-// place is the space of a task as this node sees it.
-type place struct {
-	log       *journal.Log
-	offers    offers
-	tasks     map[op.ID]*task // asked for by this node, or to be run by it
-	offered   bool            // this device has ever offered here
-	consent   bool            // the user allows tasks of this space, now
-	withdrawn bool            // her last word was no, whether it is in the log yet or not
-	limit     uint64          // the most jobs at once that she allows; 0 leaves it to the host
-	saying    op.ID           // the offer that this life signed last
-	word      *op.Operation   // the user's last one of this life, once it is in the log
-	again     time.Duration   // before which it is not restated
+// spaceState is this node's compute state in one space.
+type spaceState struct {
+	log         *journal.Log
+	offers      offers
+	tasks       map[op.ID]*task // submitted by this node, or assigned to it
+	offered     bool            // this device has made an offer here at some time
+	consent     bool            // the user currently allows this space's tasks
+	withdrawn   bool            // the user's last choice was no, even if it is not in the log yet
+	limit       uint64          // the user's limit on concurrent jobs; 0 leaves it to the host
+	lastOfferID op.ID           // the offer signed last in this boot
+	lastOffer   *op.Operation   // that offer, once it is in the log
+	reofferAt   time.Duration   // it is not repeated before this time
 }
 
 // task is one compute.task.
 type task struct {
-	in     *place
-	id     op.ID
-	entry  uint32
-	closed bool   // an accepted result is in the log
-	flight uint64 // the request of an operation about it that is being committed
-	work   state  // of a worker
-	output []byte // of a worker, once it is computed
-	lacks  string // of a worker: the kernel whose model its job fetches
-	idle   int    // how often patience ended with nothing left to do
+	space         *spaceState
+	id            op.ID
+	entry         uint32
+	closed        bool      // an accepted result is in the log
+	commitRequest uint64    // request id of an operation about it that is being committed; 0 if none
+	work          workState // on a worker
+	output        []byte    // on a worker, once computed
+	missingModel  string    // on a worker: the compute kernel whose model its job is fetching
+	idleTimeouts  int       // timeouts that passed with no workers left to ask
 
-	mine     bool   // the rest is for the requester
-	request  uint64 // of the person who waits for it; 0 after a reboot
+	mine     bool   // this node is the requester; the remaining fields apply only then
+	request  uint64 // of the waiting client; 0 after a reboot
 	quorum   int
-	workers  int // as asked for so far
+	workers  int // number requested so far
 	winners  map[op.Key]bool
-	results  []uint32      // entries, in the order in which they came
-	dirty    bool          // something came since the last verdict
-	deadline time.Duration // when patience ends; 0 before it began
+	results  []uint32      // entries, in order of arrival
+	dirty    bool          // results or winners have changed since the last quorum check
+	deadline time.Duration // the next timeout; 0 until it is started
 }
 
-// state is how far a worker is with a task.
-type state uint8
+// workState is a worker's progress on a task.
+type workState uint8
 
 const (
-	waiting state = iota
+	waiting workState = iota
 	running
 	finished // its result is signed, or there will be none
 )
 
-// verdict looks for the output that a quorum of winners gives, each identity by its first result: a person can have any
-// number of devices, and a new one after every lost disk. Of several outputs it takes the one with the most voices, then the
-// least. ids are the first results of a quorum, ascending.
-func (t *task) verdict(void func(entry uint32) bool) (output []byte, ids []op.ID) {
-	type voice struct {
+// quorumOutput returns the output on which a quorum of winners agrees. Each identity counts once, by its first result,
+// because a user can have any number of devices and gets a new one with every lost disk. Among several outputs it takes
+// the one with the most votes, then the lowest. ids are the first results that make up a quorum, sorted, or nil if
+// there is none.
+func (t *task) quorumOutput(void func(entry uint32) bool) (output []byte, ids []op.ID) {
+	type tally struct {
 		output []byte
 		ids    []op.ID
 	}
 	results := make([]*journal.Entry, 0, len(t.results))
 	for _, r := range t.results {
-		if e := t.in.log.Entries[r]; t.winners[e.Op.Device] && !void(r) {
+		if e := t.space.log.Entries[r]; t.winners[e.Op.Device] && !void(r) {
 			results = append(results, e)
 		}
 	}
@@ -87,23 +88,23 @@ func (t *task) verdict(void func(entry uint32) bool) (output []byte, ids []op.ID
 		}
 		return -1
 	})
-	heard := map[op.Key]bool{}
-	var voices []voice
+	counted := map[op.Key]bool{}
+	var tallies []tally
 	for _, e := range results {
 		r, ok := op.ResultOf(e.Op.Args)
-		if !ok || heard[*t.in.log.Author(e)] {
+		if !ok || counted[*t.space.log.Author(e)] {
 			continue
 		}
-		heard[*t.in.log.Author(e)] = true
-		i := slices.IndexFunc(voices, func(v voice) bool { return bytes.Equal(v.output, r.Output) })
+		counted[*t.space.log.Author(e)] = true
+		i := slices.IndexFunc(tallies, func(v tally) bool { return bytes.Equal(v.output, r.Output) })
 		if i < 0 {
-			i = len(voices)
-			voices = append(voices, voice{output: r.Output})
+			i = len(tallies)
+			tallies = append(tallies, tally{output: r.Output})
 		}
-		voices[i].ids = append(voices[i].ids, e.Op.ID)
+		tallies[i].ids = append(tallies[i].ids, e.Op.ID)
 	}
-	var best voice
-	for _, v := range voices {
+	var best tally
+	for _, v := range tallies {
 		if len(v.ids) > len(best.ids) || len(v.ids) == len(best.ids) && bytes.Compare(v.output, best.output) < 0 {
 			best = v
 		}

@@ -26,7 +26,7 @@ func TestSound(t *testing.T) {
 		{"no quorum", least, func(t *op.Task) { t.Quorum = 0 }, false},
 	} {
 		task := c.from
-		if c.edit(&task); sound(&task) != c.want {
+		if c.edit(&task); validTask(&task) != c.want {
 			t.Errorf("%s: %v", c.name, !c.want)
 		}
 	}

@@ -9,8 +9,8 @@
   replace: x.flags = onLeft
   why: A run that is about to be integrated has no flags yet.
 - file: node/compute/worker.go
-  find: if l := t.in.limit; l != 0 && l < uint64(room) {
-  replace: if l := t.in.limit; l != 0 && l <= uint64(room) {
+  find: if l := t.space.limit; l != 0 && l < uint64(room) {
+  replace: if l := t.space.limit; l != 0 && l <= uint64(room) {
   why: The room becomes what it is.
 - file: node/kernel/scheduler.go
   find: x := (s.entropy + uint64(j)) * 0x9e3779b97f4a7c15

@@ -2,14 +2,15 @@ package compute
 
 import "github.com/lifegraph-os/lgos-sim/node/journal"
 
-// past is the causal past of one entry, down to a floor: asked once for a task, where hundreds of offers are looked up.
-type past struct {
+// causalPast is the causal past of one entry, down to a floor. It is computed once per task and then serves hundreds of
+// offer lookups.
+type causalPast struct {
 	set   []uint64
 	stack []uint32
 }
 
-// of walks back from an entry. Entries below floor are not looked at: causes have lesser indices.
-func (p *past) of(l *journal.Log, at, floor uint32) {
+// compute walks back from an entry. It skips entries below floor, which is safe because parents have lower indices.
+func (p *causalPast) compute(l *journal.Log, at, floor uint32) {
 	n := int(at/64) + 1
 	if len(p.set) < n {
 		p.set = make([]uint64, 2*n)
@@ -28,4 +29,4 @@ func (p *past) of(l *journal.Log, at, floor uint32) {
 	}
 }
 
-func (p *past) has(i uint32) bool { return int(i/64) < len(p.set) && p.set[i/64]>>(i%64)&1 == 1 }
+func (p *causalPast) has(i uint32) bool { return int(i/64) < len(p.set) && p.set[i/64]>>(i%64)&1 == 1 }

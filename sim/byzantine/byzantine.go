@@ -1,6 +1,6 @@
-// Package byzantine is peers that misbehave, one file a strategy: each wraps a whole node, or a signaling service, and goes wrong in
-// one way. A liar says NoteLie for each lie, so that the world can count which of them were delivered. Liars confer by packets and by
-// what Env tells them before the run, and in no other way.
+// Package byzantine implements Byzantine nodes, one strategy per file. Each wraps a whole node or a signaling service
+// and misbehaves in one way. It emits NoteLie for each Byzantine action, so that the simulator can count which were
+// delivered. Byzantine nodes collude only through packets and through what Env gives them before the run.
 package byzantine
 
 import (
@@ -12,45 +12,45 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Spec is what a scenario writes of a liar.
+// Spec is a strategy's configuration in a scenario.
 type Spec interface {
 	Kind() string
-	// Lies are the kinds of NoteLie that this strategy tells.
+	// Lies lists the kinds of NoteLie that this strategy emits.
 	Lies() []string
-	// Seat turns the factory of an honest node into that of a liar.
+	// Seat wraps the factory of an honest node into the factory of a Byzantine one.
 	Seat(inner func(life uint32) *node.Node, env Env) func(life uint32) sim.Process
 }
 
-// Env is what a liar may know before the run.
+// Env is what a Byzantine node may know before the run.
 type Env struct {
 	Host     sim.HostID
-	Seed     sim.Seed // what colluders have in common
-	Identity [32]byte // seed of the identity key of the person beside it
-	Gang     []Peer   // the hosts of its group, itself among them
-	Targets  []Peer   // those of the group at which it aims
+	Seed     sim.Seed // shared by colluding nodes
+	Identity [32]byte // seed of its user's identity key
+	Gang     []Peer   // the hosts of its group, including itself
+	Targets  []Peer   // the hosts of the group that it attacks
 }
 
-// Peer is a host and its person.
+// Peer is a host and its user's identity.
 type Peer struct {
 	Addr step.Addr
 	Key  op.Key
-	Seed [32]byte // of that key; known within a gang alone
+	Seed [32]byte // of that key; set only within Gang
 }
 
-// Aimed is a Spec that picks on the hosts of one group.
+// Aimed is a Spec that attacks the hosts of one group.
 type Aimed interface{ Aim() string }
 
-// Servant is a Spec that a signaling service can follow too.
+// Servant is a Spec that can also wrap a signaling service.
 type Servant interface {
 	Serve(env Env) func(life uint32) sim.Process
 }
 
-// place is the liar's own in its gang.
-func (e *Env) place() int {
+// groupIndex returns this host's index in Gang.
+func (e *Env) groupIndex() int {
 	return slices.IndexFunc(e.Gang, func(p Peer) bool { return p.Addr == sim.AddrOf(e.Host) })
 }
 
-func (e *Env) aimsAt(a step.Addr) bool {
+func (e *Env) isTarget(a step.Addr) bool {
 	return slices.ContainsFunc(e.Targets, func(p Peer) bool { return p.Addr == a })
 }
 
@@ -104,7 +104,7 @@ func Kinds() []string {
 	return names
 }
 
-// NewSpec makes an empty spec of a kind; nil where there is no such kind.
+// NewSpec returns an empty spec of the given kind, or nil if there is no such kind.
 func NewSpec(kind string) Spec {
 	for _, k := range kinds() {
 		if s := k(); s.Kind() == kind {

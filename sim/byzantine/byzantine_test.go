@@ -47,7 +47,7 @@ func script(genesis []byte, space op.SpaceID) []step.Input {
 	return append(in,
 		&step.Packet{Conn: 5, Bytes: wire.Append(nil, 2, &wire.Push{Space: space, Ops: [][]byte{{}}})},
 		&step.Packet{Conn: 5, Bytes: []byte("rubbish")},
-		&step.Timer{ID: timerBand}, &step.ConnDown{Conn: 6, Reason: step.Reset}, &step.Timer{ID: step.TimerID('K')<<56 | 1},
+		&step.Timer{ID: strategyTimer}, &step.ConnDown{Conn: 6, Reason: step.Reset}, &step.Timer{ID: step.TimerID('K')<<56 | 1},
 	)
 }
 
@@ -83,7 +83,7 @@ func play(t *testing.T, p sim.Process, in []step.Input) (effects []any, lies map
 			case *step.Send:
 				effects = append(effects, *e)
 			case *step.SetTimer:
-				if e.ID != timerBand {
+				if e.ID != strategyTimer {
 					effects = append(effects, *e)
 				}
 			case *step.Commit:
@@ -122,7 +122,7 @@ func TestPassThrough(t *testing.T) {
 		}
 		life := in
 		if kind == "squatter" { // what it does upon its own timer is to dial, which shifts the numbers of its node's connections
-			life = slices.DeleteFunc(slices.Clone(in), func(x step.Input) bool { t, ok := x.(*step.Timer); return ok && t.ID == timerBand })
+			life = slices.DeleteFunc(slices.Clone(in), func(x step.Input) bool { t, ok := x.(*step.Timer); return ok && t.ID == strategyTimer })
 		}
 		got, lies, n := play(t, spec.Seat(make, Env{Host: 1, Seed: 5, Identity: seedOf(9), Gang: []Peer{{Addr: 1}}})(1), life)
 		if kind == "withholder" {
@@ -145,8 +145,8 @@ func TestPassThrough(t *testing.T) {
 // TestWorkers: a lying worker alters a result in its own way, colluders in one; an error stays what it is.
 func TestWorkers(t *testing.T) {
 	result := func(own bool, host sim.HostID, task string, size int) []byte {
-		w := &worker{own: own, inputs: map[uint64][]byte{}}
-		l := &liar{env: Env{Host: host, Seed: 3}}
+		w := &worker{independent: own, inputs: map[uint64][]byte{}}
+		l := &wrapper{env: Env{Host: host, Seed: 3}}
 		w.effect(l, &step.Run{ID: 1, Input: []byte(task)}, nil)
 		return w.input(l, &step.JobDone{ID: 1, Out: make([]byte, size)}).(*step.JobDone).Out
 	}
@@ -170,7 +170,7 @@ func TestWorkers(t *testing.T) {
 	}
 	w := &worker{inputs: map[uint64][]byte{}}
 	failed := &step.JobDone{ID: 2, Err: "no"}
-	if w.input(&liar{}, failed) != step.Input(failed) || w.lied {
+	if w.input(&wrapper{}, failed) != step.Input(failed) || w.altered {
 		t.Error("a failure was altered")
 	}
 }
@@ -195,7 +195,7 @@ func TestTwins(t *testing.T) {
 		return o
 	}
 	o := sign(d)
-	twin := sign(other(o))
+	twin := sign(conflictingDraft(o))
 	if twin.ID == o.ID || twin.Kind != op.TextEditing || len(twin.Mutations) != 1 || twin.Mutations[0].Element != element {
 		t.Fatalf("the twin is %+v", twin)
 	}
@@ -208,7 +208,7 @@ func TestTwins(t *testing.T) {
 	if left := twin.Mutations[0].Edits[1].Left; left.Op != twin.ID || left.Offset != 3 {
 		t.Errorf("what stands behind its own character stands behind %+v", left)
 	}
-	if n := other(sign(op.Draft{Kind: op.GraphEdit, Mutations: []op.Mutation{{Code: op.CreateNode, Type: "x"}}})); n.Kind != op.GraphEdit || len(n.Mutations) != 2 {
+	if n := conflictingDraft(sign(op.Draft{Kind: op.GraphEdit, Mutations: []op.Mutation{{Code: op.CreateNode, Type: "x"}}})); n.Kind != op.GraphEdit || len(n.Mutations) != 2 {
 		t.Errorf("the twin of a node is %+v", n)
 	}
 }

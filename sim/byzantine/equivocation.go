@@ -1,0 +1,127 @@
+package byzantine
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/node"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Equivocator forks its own chain. For some of its operations it signs a conflicting one at the same position, and
+// sends that to half of its neighbours (SIM-3, SEC-2). The counterpart of a text edit edits the same text at the same
+// position; any other creates a note.
+type Equivocator struct {
+	Every int           `yaml:"every,omitempty"` // fork every nth operation; 0 means 2
+	Late  time.Duration `yaml:"late,omitempty"`  // delay before revealing a fork; 0 reveals it at once
+
+	Backwards bool `yaml:"backwards,omitempty"` // reveal the newest delayed fork first, so the fork point moves back
+}
+
+func (*Equivocator) Kind() string { return "equivocator" }
+
+func (*Equivocator) Lies() []string { return []string{"equivocation"} }
+
+func (s *Equivocator) Seat(inner func(uint32) *node.Node, env Env) func(uint32) sim.Process {
+	every := s.Every
+	if every <= 0 {
+		every = 2
+	}
+	return wrapNode(inner, env, func() strategy { return &equivocator{every: every, late: s.Late, backwards: s.Backwards} })
+}
+
+type equivocator struct {
+	honest
+	every, count int
+	late         time.Duration
+	backwards    bool
+	delayed      int             // forks delayed in this boot
+	toFork       []*op.Operation // operations to fork, in this order
+}
+
+func (s *equivocator) effect(l *wrapper, e step.Effect, out *step.Effects) bool {
+	n, ok := e.(*step.Note)
+	if !ok || n.Kind != step.NoteSaved {
+		return false
+	}
+	if s.count++; s.count%s.every != 0 {
+		return false
+	}
+	for _, log := range l.node.Insides().Journal.Logs() {
+		if e, ok := log.Get(n.Op); ok {
+			at := len(s.toFork)
+			if s.backwards {
+				at = 0
+			}
+			s.toFork = slices.Insert(s.toFork, at, e.Op)
+			if s.late > 0 {
+				out.SetTimer(strategyTimer+step.TimerID(s.delayed), s.late)
+				s.delayed++
+			}
+		}
+	}
+	return false
+}
+
+func (s *equivocator) after(l *wrapper, in step.Input, out *step.Effects) {
+	n := len(s.toFork)
+	if s.late > 0 {
+		if t, ok := in.(*step.Timer); !ok || t.ID>>56 != strategyTimer>>56 || n == 0 {
+			return
+		}
+		n = 1
+	}
+	inside := l.node.Insides()
+	for _, o := range s.toFork[:n] {
+		d := conflictingDraft(o)
+		h := o.Header
+		h.Schema = d.Schema()
+		conflicting := op.Sign(h, d.Body(), inside.Signer.Device())
+		for i, link := range inside.Links {
+			if link.Open(o.Space) && i%2 == 0 {
+				push(link, o.Space, "equivocation", out, conflicting)
+			}
+		}
+	}
+	s.toFork = slices.Delete(s.toFork, 0, n)
+}
+
+// conflictingDraft returns the content that conflicts with an operation: different text at the same position, or a new note.
+func conflictingDraft(o *op.Operation) (d op.Draft) {
+	story := "the other story of " + o.ID.String()[:8]
+	if o.Kind != op.TextEditing || len(o.Mutations) != 1 {
+		d.Kind = op.GraphEdit
+		e := d.Add(op.Mutation{Code: op.CreateNode, Type: "note"})
+		d.Add(op.Mutation{Code: op.Register, Element: e, Prop: "title", Value: cborText(story)})
+		return d
+	}
+	d.Kind = o.Kind
+	m := o.Mutations[0]
+	m.Edits = slices.Clone(m.Edits)
+	for i := range m.Edits {
+		e := &m.Edits[i]
+		for _, a := range [...]*op.Anchor{&e.Left, &e.Right, &e.At} {
+			if a.Op == o.ID { // a self-reference, which must now refer to the conflicting operation
+				a.Op = op.ID{}
+			}
+		}
+		if e.Insert { // same length, since other edits may refer to characters by offset
+			e.Text = strings.Repeat(story+" ", int(e.N)/len(story)+1)[:e.N]
+		}
+	}
+	d.Add(m)
+	return d
+}
+
+func cborText(s string) cbor.RawMessage {
+	b, err := cbor.Marshal(s)
+	if err != nil {
+		panic(err)
+	}
+	return b
+}

@@ -1,0 +1,56 @@
+package byzantine
+
+import (
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Flooder is fully authorized and writes without restraint: operations of the maximum size, and one long chain of small
+// ones. All nodes must admit them. It aims to overflow their connections and delay other users' writes (SIM-3; I16).
+type Flooder struct{}
+
+func (*Flooder) Kind() string { return "flooder" }
+
+func (*Flooder) Lies() []string { return []string{"huge operation", "long chain"} }
+
+func (*Flooder) Seat(inner func(uint32) *node.Node, env Env) func(uint32) sim.Process {
+	return wrapNode(inner, env, func() strategy { return flooder{} })
+}
+
+type flooder struct{ honest }
+
+// Operations per frame: a chain of small ones, or ones of the maximum size.
+const (
+	smallOpsPerFrame = 100
+	hugeOpsPerFrame  = wire.MaxFrame / op.MaxBytes / 2
+)
+
+func (flooder) after(l *wrapper, in step.Input, out *step.Effects) {
+	if !l.roundDue(in, 3*time.Second, 2, out) {
+		return
+	}
+	for _, log := range l.node.Insides().Journal.Logs() {
+		p, kind, n := l.newSigner(log), "long chain", smallOpsPerFrame
+		if l.rounds == 2 {
+			kind, n = "huge operation", hugeOpsPerFrame
+		}
+		f := wire.Gossip{Space: log.ID}
+		for parents := log.Heads(); len(f.Ops) < n; parents = nil {
+			x := p.draft(draftVertex("flotsam", kind), parents...)
+			if l.rounds == 2 {
+				x.padTo(op.MaxBytes)
+			}
+			f.Ops = append(f.Ops, wire.Payload{Hops: 1, Op: p.sign(x)})
+		}
+		for _, link := range l.node.Insides().Links {
+			if link.First(log.ID) && link.Version >= wire.V3 {
+				sendByzantine(link.Conn, kind, &f, out)
+			}
+		}
+	}
+}

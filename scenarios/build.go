@@ -124,6 +124,9 @@ func prepare(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult) (*b
 	if set.LuckAt != nil {
 		b.config.Perturb = *set.LuckAt
 	}
+	if err := waiveProperties(s.Waive, b.config.Checkers); err != nil {
+		return nil, fmt.Errorf("scenario %s: %w", s.Name, err)
+	}
 	b.enough()
 	if set.Observe != nil {
 		b.config.Checkers = append(b.config.Checkers, set.Observe)

@@ -131,15 +131,6 @@ func Check(s Scenario, set Settings) error {
 	return nil
 }
 
-// waived finds the scenario's excuse for a checker.
-func waived(s *Scenario, checker string) string {
-	i := slices.IndexFunc(s.Waive, func(w Waiver) bool { return w.Checker == checker })
-	if i < 0 {
-		return ""
-	}
-	return s.Waive[i].Why
-}
-
 // GCPercent is how far the heap of small runs may outgrow what is in use before its garbage is collected. Memory is cheaper than
 // the time there: at the runtime's own 100 collecting took a third of a sweep.
 const GCPercent = 400

@@ -33,7 +33,7 @@ type (
 	Fault = spec.Fault
 	// Liar wraps a byzantine.Spec.
 	Liar = spec.Liar
-	// Waiver lets a run pass although a checker had nothing to check.
+	// Waiver lets a run pass although a checker had nothing to check, or a conformance property was violated.
 	Waiver = spec.Waiver
 	// Published is a result from the literature that a run prints beside its own.
 	Published = spec.Published

@@ -237,7 +237,8 @@ func sooner(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 func (s *shrinker) excused() *scenarios.PlanFile {
 	q := *s.cur
 	q.Scenario.About = "Shrunk from a run that failed with " + s.out.Why
-	q.Scenario.Waive, q.Bound = nil, s.out.Record.Bound
+	q.Scenario.Waive = slices.DeleteFunc(slices.Clone(q.Scenario.Waive), func(w scenarios.Waiver) bool { return w.Property == "" })
+	q.Bound = s.out.Record.Bound
 	if !strings.Contains(s.kind.Reason, least) {
 		q.Scenario.Durable = noShare
 	}

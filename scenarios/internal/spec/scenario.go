@@ -112,10 +112,12 @@ type Network struct {
 // BestData is a file name that stands for the measured data set if it is installed, and for a synthetic one otherwise.
 const BestData = "best"
 
-// Waiver lets a run pass although a checker had nothing to check.
+// Waiver lets a run pass although a checker had nothing to check or, if it names a conformance property, although
+// that property was violated.
 type Waiver struct {
-	Checker string `yaml:"checker"`
-	Why     string `yaml:"why"`
+	Checker  string `yaml:"checker"`
+	Property string `yaml:"property,omitempty"` // its name or its whole id
+	Why      string `yaml:"why"`
 }
 
 // Published is a result from the literature that a run prints beside its own. It does not affect the outcome.

@@ -1,7 +1,7 @@
 about: Of the checksum of a cache only the length is compared.
 file: node/journal/cache.go
-find: "!bytes.Equal(record[n:], seal(key, record[:n], out))"
-replace: "len(bytes.Clone(record[n:])) != len(seal(key, record[:n], out))"
+find: "!bytes.Equal(record[n:], cacheChecksum(key, record[:n], out))"
+replace: "len(bytes.Clone(record[n:])) != len(cacheChecksum(key, record[:n], out))"
 scenario: worn-caches
 nodes: 20
 seeds: 40

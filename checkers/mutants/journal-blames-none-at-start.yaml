@@ -1,9 +1,9 @@
 about: A fork at the beginning of a chain is no proof.
 file: node/journal/journal.go
 find: |-
-  twin != nil && !known
+  conflict != nil && !known
 replace: |-
-  twin != nil && e.Op.Seq > 3 && !known
+  conflict != nil && e.Op.Seq > 3 && !known
 scenario: equivocators
 nodes: 30
 caught_by: evidence

@@ -1,7 +1,7 @@
 about: A file of a space leaves out what came last.
 file: node/journal/bundle.go
-find: packfuls(OpsOf(l.Entries))
-replace: packfuls(OpsOf(l.Entries[:len(l.Entries)-1]))
+find: packBatches(OpsOf(l.Entries))
+replace: packBatches(OpsOf(l.Entries[:len(l.Entries)-1]))
 scenario: backups
 caught_by: convergence
 silent: [policy]

@@ -4,7 +4,7 @@ find: |-
   if s.armed[j] {
   		return
 replace: |-
-  if s.every[j] > 0 {
+  if s.period[j] > 0 {
   		return
 scenario: drafting
 nodes: 40

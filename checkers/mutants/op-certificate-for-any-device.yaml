@@ -6,22 +6,22 @@ find: |2-
   	signature        [64]byte
   }
 
-  // maxCertificates is how many are remembered before all are forgotten.
+  // maxCertificates is the size at which the certificate cache is cleared.
   const maxCertificates = 4096
 
   func (c *certificates) verify(h *Header) bool {
-  	shown := certificate{h.Identity, h.Device, h.Certificate}
+  	cert := certificate{h.Identity, h.Device, h.Certificate}
 replace: |2-
   type certificate struct {
   	identity  Key
   	signature [64]byte
   }
 
-  // maxCertificates is how many are remembered before all are forgotten.
+  // maxCertificates is the size at which the certificate cache is cleared.
   const maxCertificates = 4096
 
   func (c *certificates) verify(h *Header) bool {
-  	shown := certificate{h.Identity, h.Certificate}
+  	cert := certificate{h.Identity, h.Certificate}
 scenario: forgers
 nodes: 12
 caught_by: policy

@@ -6,22 +6,22 @@ find: |2-
   	signature        [64]byte
   }
 
-  // maxCertificates is how many are remembered before all are forgotten.
+  // maxCertificates is the size at which the certificate cache is cleared.
   const maxCertificates = 4096
 
   func (c *certificates) verify(h *Header) bool {
-  	shown := certificate{h.Identity, h.Device, h.Certificate}
+  	cert := certificate{h.Identity, h.Device, h.Certificate}
 replace: |2-
   type certificate struct {
   	device    Key
   	signature [64]byte
   }
 
-  // maxCertificates is how many are remembered before all are forgotten.
+  // maxCertificates is the size at which the certificate cache is cleared.
   const maxCertificates = 4096
 
   func (c *certificates) verify(h *Header) bool {
-  	shown := certificate{h.Device, h.Certificate}
+  	cert := certificate{h.Device, h.Certificate}
 scenario: forgers
 caught_by: policy
 silent: [compute]

@@ -1,5 +1,5 @@
 about: Who pastes a long text and marks something in its second half never sees the mark.
-file: node/op/later.go
+file: node/op/schema2.go
 find: |2-
   	if n >= 2*MaxBytes {
 replace: |2-

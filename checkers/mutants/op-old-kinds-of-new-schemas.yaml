@@ -1,5 +1,5 @@
 about: A kind that every kernel knows may say that it belongs to a later schema, and nobody shows it.
-file: node/op/fault.go
+file: node/op/validate.go
 find: |-
   if o.Schema != 1 {
 replace: |-

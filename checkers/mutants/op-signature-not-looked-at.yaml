@@ -1,9 +1,9 @@
 about: Any 64 bytes are a signature.
 file: node/op/decode.go
 find: |-
-  if !made && !ed25519.Verify(o.Device[:], append([]byte(signPrefix), header...), sig) {
+  if !justSigned && !ed25519.Verify(o.Device[:], append([]byte(signPrefix), header...), sig) {
 replace: |-
-  if !made && len(sig) != ed25519.SignatureSize && len(signPrefix) > 0 {
+  if !justSigned && len(sig) != ed25519.SignatureSize && len(signPrefix) > 0 {
 scenario: forgers
 nodes: 12
 set: {duration: "6s", operations: "20"}

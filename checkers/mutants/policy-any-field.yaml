@@ -1,5 +1,5 @@
 about: A policy that names fields permits all of them.
-file: node/op/terms.go
+file: node/op/policy.go
 find: "!slices.Contains(c.Fields, m.Prop)"
 replace: "m.Prop == \"\""
 scenario: poachers

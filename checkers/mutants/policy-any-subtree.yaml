@@ -1,5 +1,5 @@
 about: Whatever has no parent is taken to be within every subtree.
-file: node/op/terms.go
+file: node/op/policy.go
 find: "\treturn e == root\n"
 replace: "\treturn e == root || e == Element{}\n"
 scenario: poachers

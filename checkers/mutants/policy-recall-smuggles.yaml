@@ -1,5 +1,5 @@
 about: An operation of rights may change the graph, and no policy is asked.
-file: node/op/fault.go
+file: node/op/validate.go
 find: "o.IsRights() && len(o.Mutations) > 0"
 replace: "o.IsRights() && len(o.Mutations) > MaxMutations"
 scenario: poachers

@@ -1,5 +1,5 @@
 about: The walk back from the asker's heads ends one operation early.
-file: node/journal/beyond.go
+file: node/journal/missing.go
 find: "> count;"
 replace: "> count+1;"
 scenario: boasters

@@ -11,7 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// Errors of Found and Author.
+// Errors returned by Found and Author.
 var (
 	ErrGenesis = errors.New("journal: not the founding operation of a space")
 	ErrTwice   = errors.New("journal: the space is held already")
@@ -20,20 +20,21 @@ var (
 	ErrVersion = errors.New("journal: the version names no admitted operations, or too many")
 )
 
-// own is this node's chain in one space. It ends with the life, with a failed commit, and when another person signs in.
-type own struct {
+// localChain is the chain that this node writes in one space. It ends when the node shuts down, when a commit fails,
+// and when another user signs in.
+type localChain struct {
 	open        bool
 	identity    op.Key
 	incarnation uint64
 	seq         uint64
 	last        op.ID
 	clock       uint64
-	pending     []*pending // signed, and not strictly committed yet
+	pending     []*pendingOp // signed but not yet strictly committed
 }
 
-// pending is an own operation on its way to the disk. Until it is there it is neither admitted nor sent: or a host that
-// forgot it would sign another in its place.
-type pending struct {
+// pendingOp is a local operation that is being committed. Until the commit completes it is neither admitted nor sent: a
+// host that lost it could otherwise sign a different operation in its place.
+type pendingOp struct {
 	log     *Log
 	op      *op.Operation
 	request uint64
@@ -41,13 +42,14 @@ type pending struct {
 	failed  bool
 }
 
-// Author signs the next operation of this node's chain and commits it strictly. Its causes are the present heads and the
-// chain's last operation. An operation that this node itself would refuse is not signed: the error is a *op.Refusal then.
+// Author signs the next operation of the local chain and commits it strictly. Its parents are the current heads and the
+// chain's last operation. If this node would itself refuse the operation, Author issues nothing and returns an
+// *op.Refusal.
 func (j *Journal) Author(space op.SpaceID, d *op.Draft, request uint64, wallMS int64, out *step.Effects) (op.ID, error) {
 	return j.AuthorAt(nil, space, d, request, wallMS, out)
 }
 
-// AuthorAt is Author with the operations of a version as causes in place of the heads.
+// AuthorAt is like Author, but uses the operations of a version as parents instead of the heads.
 func (j *Journal) AuthorAt(version []op.ID, space op.SpaceID, d *op.Draft, request uint64, wallMS int64, out *step.Effects) (op.ID, error) {
 	l := j.Log(space)
 	if l == nil {
@@ -57,17 +59,17 @@ func (j *Journal) AuthorAt(version []op.ID, space op.SpaceID, d *op.Draft, reque
 	if device == nil || identity == (op.Key{}) {
 		return op.ID{}, ErrNobody
 	}
-	if !l.own.open || l.own.identity != identity {
-		l.own = own{open: true, identity: identity, incarnation: j.incarnation(), pending: l.own.pending}
+	if !l.local.open || l.local.identity != identity {
+		l.local = localChain{open: true, identity: identity, incarnation: j.newIncarnation(), pending: l.local.pending}
 	}
-	w := &l.own
+	w := &l.local
 	h := op.Header{Format: 1, Space: space, Device: op.KeyOf(device), Incarnation: w.incarnation, Seq: w.seq + 1, Prev: w.last,
 		Clock: w.clock, Schema: d.Schema(), WallMS: wallMS}
 	if h.Seq == 1 {
 		h.Identity, h.Certificate = identity, j.signer.Certificate()
 	}
 	var renewal []op.ID
-	if b, ok := j.judge.(Bursar); ok {
+	if b, ok := j.authorizer.(Bursar); ok {
 		renewal = b.Renewal(l)
 	}
 	var err error
@@ -84,29 +86,29 @@ func (j *Journal) AuthorAt(version []op.ID, space op.SpaceID, d *op.Draft, reque
 		return op.ID{}, err
 	}
 	out.Cost += op.CostSign + op.CostHashKB
-	if err := j.rehearse(l, o); err != nil {
+	if err := j.precheck(l, o); err != nil {
 		return op.ID{}, err
 	}
 	w.seq, w.last, w.clock = h.Seq, o.ID, h.Clock
-	p := &pending{log: l, op: o, request: request}
+	p := &pendingOp{log: l, op: o, request: request}
 	w.pending = append(w.pending, p)
 	n := out.Note(step.NoteAuthored)
 	n.Op, n.N, n.Data = o.ID, int64(request), o.Bytes
 	if j.disk.failing {
-		j.disk.aside = append(j.disk.aside, p)
+		j.disk.deferred = append(j.disk.deferred, p)
 		return o.ID, nil
 	}
-	// What it names as causes goes to the disk with it, unless the disk just refused to take more.
-	c := commit{own: p}
-	if j.disk.refused == 0 {
-		c.entries, j.disk.todo, j.disk.strict = j.disk.todo, nil, false
+	// Write the operation's unwritten ancestors in the same commit, unless the disk has just rejected a write.
+	c := commit{local: p}
+	if j.disk.failedAt == 0 {
+		c.entries, j.disk.unwritten, j.disk.needStrict = j.disk.unwritten, nil, false
 	}
 	j.disk.issue(c, nil, true, out)
 	return o.ID, nil
 }
 
-// deps are the causes besides prev, ascending: what the version names, or the heads. Those that the chain has already named
-// since they were heads are left out, as its last operation speaks for them.
+// deps returns the parents other than prev, ascending: the given version, or else the heads. It omits those that the
+// local chain already refers to, since prev covers them.
 func (l *Log) deps(version, renewal []op.ID, d *op.Draft) (deps []op.ID, err error) {
 	from := version
 	if version == nil {
@@ -114,7 +116,7 @@ func (l *Log) deps(version, renewal []op.ID, d *op.Draft) (deps []op.ID, err err
 	}
 	for _, id := range from {
 		switch _, ok := l.index.find(id, l.Entries); {
-		case l.own.seq > 0 && l.own.spoken(id):
+		case l.local.seq > 0 && l.local.covers(id):
 		case !ok:
 			return nil, ErrVersion
 		default:
@@ -127,30 +129,31 @@ func (l *Log) deps(version, renewal []op.ID, d *op.Draft) (deps []op.ID, err err
 		if version != nil {
 			return nil, ErrVersion
 		}
-		deps = l.choose(deps, append(renewal, d.Named()...)) // the rest stay heads, for the next one to name
+		deps = l.chooseDeps(deps, append(renewal, d.Named()...)) // the rest remain heads for the next operation
 	}
-	if len(deps) == 0 && l.own.seq == 0 {
+	if len(deps) == 0 && l.local.seq == 0 {
 		return nil, ErrVersion
 	}
 	return deps, nil
 }
 
-// choose takes as many heads as an operation may name, ascending: for each operation that it speaks of the first head that is that
-// one or follows it; one with the greatest clock, or it could lose to what its author wrote in a former life (I6);
-// then the newest.
-func (l *Log) choose(heads, named []op.ID) []op.ID {
+// chooseDeps selects op.MaxDeps of the heads and returns them ascending. In order of priority, it takes:
+//   - for each operation in named, the first head that is that operation or descends from it;
+//   - a head with the greatest clock, or the new operation could lose to its author's writes from an earlier boot (I6);
+//   - the newest heads.
+func (l *Log) chooseDeps(heads, named []op.ID) []op.ID {
 	var tops []uint32
 	for _, id := range heads {
 		i, _ := l.index.find(id, l.Entries)
 		tops = append(tops, i)
 	}
 	slices.Sort(tops)
-	var chosen, causes []uint32
+	var chosen, parents []uint32
 	for _, id := range named {
 		at, ok := l.index.find(id, l.Entries)
 		clear(l.visited)
 		for i := at; ok && int(i) < len(l.Entries); i++ {
-			if causes = l.AppendCauses(causes[:0], l.Entries[i]); i != at && !slices.ContainsFunc(causes, l.visited.has) {
+			if parents = l.AppendCauses(parents[:0], l.Entries[i]); i != at && !slices.ContainsFunc(parents, l.visited.has) {
 				continue
 			}
 			l.visited.set(i)
@@ -172,8 +175,9 @@ func (l *Log) choose(heads, named []op.ID) []op.ID {
 	return deps
 }
 
-// spoken tells whether an operation is the chain's last, or a pending one of the chain, or named by one.
-func (w *own) spoken(id op.ID) bool {
+// covers reports whether an operation is the chain's last one, a pending one of the chain, or a parent of a pending
+// one.
+func (w *localChain) covers(id op.ID) bool {
 	if id == w.last {
 		return true
 	}
@@ -185,110 +189,111 @@ func (w *own) spoken(id op.ID) bool {
 	return false
 }
 
-// Pending lists the operations of this node's chain that are still on their way to the disk, as they were signed: its next
-// one will follow them. Nobody was shown them yet.
+// Pending returns the operations of the local chain that are still being committed, in signing order. The next local
+// operation will follow them. No client or peer has seen them yet.
 func (j *Journal) Pending(l *Log) (ops []*op.Operation) {
-	if !l.own.open || l.own.identity != j.signer.Identity() {
-		return nil // the next one begins a chain
+	if !l.local.open || l.local.identity != j.signer.Identity() {
+		return nil // the next operation begins a new chain
 	}
-	for _, p := range l.own.pending {
-		if p.op.Incarnation == l.own.incarnation {
+	for _, p := range l.local.pending {
+		if p.op.Incarnation == l.local.incarnation {
 			ops = append(ops, p.op)
 		}
 	}
 	return ops
 }
 
-// rehearse asks what admission and a quota would say. Of the chain's operations that are still pending it takes what they follow, which
-// heads that came since need not: a right may rest on that.
-func (j *Journal) rehearse(l *Log, o *op.Operation) error {
+// precheck reports whether admission or a quota would reject a local operation. Pending operations are not in the log
+// yet, so it uses their parents in their place: a right may depend on those, and newer heads need not descend from
+// them.
+func (j *Journal) precheck(l *Log, o *op.Operation) error {
 	const refused = "this node would refuse its own operation"
 	if o.Fault != "" {
 		return &op.Refusal{Reason: step.RefuseBody, Detail: refused}
 	}
 	e := l.reserve()
-	e.Op, l.author = o, &l.own.identity
-	follows := append([]op.ID{o.Prev}, o.Deps...)
+	e.Op, l.nextAuthor = o, &l.local.identity
+	parents := append([]op.ID{o.Prev}, o.Deps...)
 	pending := j.Pending(l)
 	for _, u := range pending {
-		follows = append(append(follows, u.Prev), u.Deps...)
+		parents = append(append(parents, u.Prev), u.Deps...)
 	}
-	l.trial = l.trial[:0]
-	for _, id := range follows {
+	l.nextParents = l.nextParents[:0]
+	for _, id := range parents {
 		if i, ok := l.index.find(id, l.Entries); ok {
-			l.trial = append(l.trial, i)
+			l.nextParents = append(l.nextParents, i)
 		}
 	}
-	if b, ok := j.judge.(Bursar); ok && !b.Affords(l, e, pending) {
+	if b, ok := j.authorizer.(Bursar); ok && !b.Affords(l, e, pending) {
 		return &op.Refusal{Reason: step.RefuseRights, Detail: "this write, or another of yours, would be beyond your quota"}
 	}
-	if reason := j.judge.Judge(l, e); reason != "" {
+	if reason := j.authorizer.Judge(l, e); reason != "" {
 		return &op.Refusal{Reason: reason, Detail: refused}
 	}
 	return nil
 }
 
-// save admits an own operation that is strictly on the disk. Nobody can have built on it yet.
-func (j *Journal) save(p *pending, out *step.Effects) *Entry {
+// admitCommitted admits a local operation once it is strictly committed. No other node can have built on it yet.
+func (j *Journal) admitCommitted(p *pendingOp, out *step.Effects) *Entry {
 	l := p.log
-	l.own.pending = slices.DeleteFunc(l.own.pending, func(q *pending) bool { return q == p })
-	l.places[p.op.ID] = p.record
+	l.local.pending = slices.DeleteFunc(l.local.pending, func(q *pendingOp) bool { return q == p })
+	l.records[p.op.ID] = p.record
 	j.offer(l, p.op, 0, out)
 	e, ok := l.Get(p.op.ID)
 	if !ok {
 		return nil
 	}
-	e.saved = promised
+	e.persistence = savedPinned
 	out.Note(step.NoteSaved).Op = p.op.ID
 	return e
 }
 
-// fail gives up the own operation of a failed commit and those behind it that follow it in the chain or, unless the commit was
-// itself behind one that failed, fail with it. It gives their requests.
-func (j *Journal) fail(c commit, at int, aborted bool) (requests []uint64) {
-	requests = c.own.fail(requests)
-	for i := at; i < len(j.disk.flying); i++ {
-		if p := j.disk.flying[i].own; !aborted || p != nil && c.own != nil && p.log == c.own.log && p.op.Incarnation == c.own.op.Incarnation {
+// failCommit fails the local operation of a failed commit, and those of the later commits: all of them or, if c was
+// itself aborted by an earlier failure, only those in the same chain. It returns their requests.
+func (j *Journal) failCommit(c commit, at int, aborted bool) (requests []uint64) {
+	requests = c.local.fail(requests)
+	for i := at; i < len(j.disk.inFlight); i++ {
+		if p := j.disk.inFlight[i].local; !aborted || p != nil && c.local != nil && p.log == c.local.log && p.op.Incarnation == c.local.op.Incarnation {
 			requests = p.fail(requests)
 		}
 	}
 	return requests
 }
 
-// fail ends the chain of an operation, if there is one that has not failed yet, and appends its request.
-func (p *pending) fail(requests []uint64) []uint64 {
+// fail fails the operation, ends its chain and appends its request. It does nothing if p is nil or has already failed.
+func (p *pendingOp) fail(requests []uint64) []uint64 {
 	if p == nil || p.failed {
 		return requests
 	}
 	p.failed = true
-	p.log.own.pending = slices.DeleteFunc(p.log.own.pending, func(q *pending) bool { return q == p })
-	if p.op.Incarnation == p.log.own.incarnation {
-		p.log.own.open = false
+	p.log.local.pending = slices.DeleteFunc(p.log.local.pending, func(q *pendingOp) bool { return q == p })
+	if p.op.Incarnation == p.log.local.incarnation {
+		p.log.local.open = false
 	}
 	return append(requests, p.request)
 }
 
-// incarnation draws the number of a new chain. A rolled-back disk cannot be told from a good one, so that no number is ever
-// read from it.
-func (j *Journal) incarnation() uint64 {
-	j.drawn++
+// newIncarnation generates the id of a new chain. It is never read from disk, because a rolled-back disk cannot be
+// distinguished from a good one.
+func (j *Journal) newIncarnation() uint64 {
+	j.incarnations++
 	h := sha256.New()
 	h.Write([]byte("lgos-incarnation-1"))
 	h.Write(j.seed[:])
-	h.Write(binary.BigEndian.AppendUint64(nil, j.drawn))
+	h.Write(binary.BigEndian.AppendUint64(nil, j.incarnations))
 	return binary.BigEndian.Uint64(h.Sum(nil))
 }
 
-// Boot admits the founding operations and reads back what the disk holds. It gives all that is admitted, causes first; the
-// slice is valid until the next call.
+// Boot admits the genesis operations and recovers the disk's contents. It returns all admitted entries, parents first.
+// The slice is valid until the next call.
 func (j *Journal) Boot(in *step.Boot, out *step.Effects) []*Entry {
 	j.admitted = j.admitted[:0]
-	j.seeded(in.Entropy)
+	j.seedFrom(in.Entropy)
 	for _, l := range j.logs {
 		j.offer(l, l.genesis, 0, out)
 	}
 	j.recover(in.Disk, out)
 	found := j.admitted
-	j.admitted = nil // no later step needs so much room
+	j.admitted = nil // no later step needs this much capacity
 	return found
 }

@@ -111,8 +111,8 @@ func TestFailedChain(t *testing.T) {
 		}
 	}
 	h.effects()
-	if _, failed, _ := h.answer(step.Aborted); !slices.Equal(failed, []uint64{1, 2}) || len(h.l.own.pending) > 0 {
-		t.Errorf("requests %v failed, and %d operations are pending", failed, len(h.l.own.pending))
+	if _, failed, _ := h.answer(step.Aborted); !slices.Equal(failed, []uint64{1, 2}) || len(h.l.local.pending) > 0 {
+		t.Errorf("requests %v failed, and %d operations are pending", failed, len(h.l.local.pending))
 	}
 	if _, failed, _ := h.answer(step.Aborted); len(failed) > 0 {
 		t.Errorf("requests %v failed twice", failed)
@@ -154,7 +154,7 @@ func TestRehearsal(t *testing.T) {
 	store := op.NewStore(1 << 20)
 	h := newHost(t, store, 100)
 	judge := pastJudge{}
-	h.j.judge = judge
+	h.j.authorizer = judge
 	genesis := h.l.Entries[0].Op
 	var own []op.ID
 	author := func() {

@@ -72,7 +72,7 @@ func BenchmarkReceiveFirst(b *testing.B) {
 			}
 			out.Reset()
 		}
-		j.disk.todo = nil
+		j.disk.unwritten = nil
 		if kept = append(kept, j); len(kept) == 50 {
 			b.StopTimer()
 			runtime.GC()

@@ -28,11 +28,11 @@ func TestAllShares(t *testing.T) {
 	store := op.NewStore(1 << 22)
 	h := newHost(t, store, 1000)
 	b, w := &h.l.buffer, newWriter(store, 1)
-	b.most = 2
+	b.maxWaiting = 2
 	const greedy = 5
 	fell := map[step.Addr]int{}
 	for peer := step.Addr(1); peer <= maxShares+4; peer++ {
-		for range b.most {
+		for range b.maxWaiting {
 			causes := []op.ID{{1, byte(w.n)}}
 			for n := range byte(12) {
 				if peer == greedy {
@@ -42,7 +42,7 @@ func TestAllShares(t *testing.T) {
 			b.add(waits(w, h.l.ID, 1, causes...), causes, peer, func(w *waiter) { fell[w.share.peer]++ })
 		}
 	}
-	if len(b.waiting) != maxShares*b.most || fell[greedy] != b.most {
+	if len(b.waiting) != maxShares*b.maxWaiting || fell[greedy] != b.maxWaiting {
 		t.Errorf("%d wait, and %v fell", len(b.waiting), fell)
 	}
 }
@@ -52,17 +52,17 @@ func TestForgotten(t *testing.T) {
 	store := op.NewStore(1 << 22)
 	h := newHost(t, store, 1000)
 	b, w := &h.l.buffer, newWriter(store, 1)
-	b.most = 2
+	b.maxWaiting = 2
 	var gone []op.ID
 	for n := range 3 {
 		o := waits(w, h.l.ID, 2, op.ID{1, byte(n)})
 		b.add(o, []op.ID{o.Prev, o.Deps[0]}, 1, nil)
-		b.forget(b.waiting[o.ID], func(*waiter) {})
+		b.evict(b.waiting[o.ID], func(*waiter) {})
 		gone = append(gone, o.ID)
-		if b.needs[o.Prev] != nil || b.needs[o.Deps[0]] != nil {
+		if b.wanted[o.Prev] != nil || b.wanted[o.Deps[0]] != nil {
 			t.Errorf("causes of a forgotten operation are asked for")
 		}
-		want := gone[max(0, len(gone)-b.most):]
+		want := gone[max(0, len(gone)-b.maxWaiting):]
 		if got := b.missing(); !slices.Equal(got, want) {
 			t.Errorf("asked for %x, want %x", got, want)
 		}
@@ -90,7 +90,7 @@ func TestDeep(t *testing.T) {
 	b, w := &h.l.buffer, newWriter(store, 1)
 	o := waits(w, h.l.ID, 1, op.ID{1})
 	chain := []*op.Operation{o}
-	for range deepFrom {
+	for range deepGap {
 		o = w.write(op.SendMessage, o, nil, nil)
 		chain = append(chain, o)
 	}
@@ -101,17 +101,17 @@ func TestDeep(t *testing.T) {
 		}
 		b.add(o, []op.ID{cause}, 7, nil)
 		b.missing()
-		if deep := len(chain)-1-n >= deepFrom; (len(b.deep) == 1) != deep {
+		if deep := len(chain)-1-n >= deepGap; (len(b.deep) == 1) != deep {
 			t.Errorf("%d wait: far behind %t", len(chain)-n, !deep)
 		}
 	}
 }
 
 func TestForkedChain(t *testing.T) {
-	if got := (&chain{bySeq: make([]uint32, 5), fork: 3}).sure(); got != 2 {
+	if got := (&chain{bySeq: make([]uint32, 5), fork: 3}).unforkedSeq(); got != 2 {
 		t.Errorf("a chain that forks at 3 is sure up to %d", got)
 	}
-	if got := (&chain{bySeq: make([]uint32, 5)}).sure(); got != 5 {
+	if got := (&chain{bySeq: make([]uint32, 5)}).unforkedSeq(); got != 5 {
 		t.Errorf("a chain of 5 is sure up to %d", got)
 	}
 	store := op.NewStore(1 << 20)
@@ -152,8 +152,8 @@ func TestDurableBehindACommit(t *testing.T) {
 	h.idle()
 	write()
 	h.idle()
-	if len(h.l.own.pending) != 0 {
-		t.Errorf("%d own operations are pending though all are saved", len(h.l.own.pending))
+	if len(h.l.local.pending) != 0 {
+		t.Errorf("%d own operations are pending though all are saved", len(h.l.local.pending))
 	}
 	if n := undurable(); n != 2 {
 		t.Errorf("%d operations may lack receipts, want 2", n)
@@ -164,7 +164,7 @@ func TestDurableBehindACommit(t *testing.T) {
 	if n := undurable(); n != 1 {
 		t.Errorf("%d operations may lack receipts, want the last", n)
 	}
-	h.disk[markRecord][5] ^= 1
+	h.disk[markKey][5] ^= 1
 	if n := undurable(); n != 3 {
 		t.Errorf("%d operations may lack receipts after the record of that was damaged, want all 3", n)
 	}
@@ -266,7 +266,7 @@ func TestForgetsTheGreatest(t *testing.T) {
 	least := slices.MinFunc(all, func(a, b *op.Operation) int { return a.ID.Compare(b.ID) })
 	for first := range all {
 		h := newHost(t, store, 1000)
-		h.l.buffer.most = 1
+		h.l.buffer.maxWaiting = 1
 		for i := range all {
 			h.receive(1, all[(first+i)%len(all)])
 		}

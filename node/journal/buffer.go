@@ -8,116 +8,117 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// Bounds of the causal buffer, for each space and each peer who fills it, and over all peers.
+// Limits of the causal buffer, per space and per sending peer.
 const (
 	MaxWaiting      = 4096
 	MaxWaitingBytes = 4 << 20
-	maxShares       = 8   // all peers together take at most so many times the bounds
-	maxMissing      = 256 // ids that Missing gives at once
-	deepFrom        = 2   // causes of causes of causes on: who waits for such has a long way to walk back
-	needBytes       = 128 // what one missing cause takes, besides the operation that needs it
+	maxShares       = 8   // all peers together may use this multiple of the limits
+	maxMissing      = 256 // ids that one call of Missing returns
+	deepGap         = 2   // depth from which a gap is too long to fetch parent by parent
+	missingOpBytes  = 128 // memory charged per missing parent, on top of the waiting operation
 )
 
-// buffer holds operations of one space until their causes come: n operations in any order cost O(n log n). What a peer sends
-// is charged to its own share, so that nobody fills another's. A full share forgets its operation of the greatest clock, the
-// furthest from being admitted, and asks for it again when there is room to ask.
+// buffer is the causal buffer of one space: it holds operations until their parents arrive. n operations in any order
+// cost O(n log n). Each peer's operations are charged to its own share, so that no peer can fill another's. A full
+// share evicts the operation with the greatest clock, which is the furthest from admission, and requests it again
+// later.
 type buffer struct {
-	waiting map[op.ID]*waiter
-	needs   map[op.ID]*need
-	shares  []*share // ascending by peer
-	bytes   int
-	most    int // MaxWaiting, and what tests put in its place
-	turn    int
-	deep    []step.Addr // peers with needs of depth deepFrom among those that missing gave last
-	steps   int         // counted work, for tests
+	waiting    map[op.ID]*waiter
+	wanted     map[op.ID]*missingOp
+	shares     []*share // ascending by peer
+	bytes      int
+	maxWaiting int // MaxWaiting, except in tests
+	nextShare  int
+	deep       []step.Addr // peers with a gap of depth deepGap in the last result of missing
+	steps      int         // work counter, for tests
 }
 
-// waiter is an operation with causes that are not admitted.
+// waiter is a buffered operation, some of whose parents are not admitted.
 type waiter struct {
-	op      *op.Operation
-	share   *share
-	missing int  // causes not admitted
-	bytes   int  // charged
-	at      int  // place in the share's heap
-	gone    bool // admitted, refused or forgotten
+	op        *op.Operation
+	share     *share
+	missing   int  // number of parents not admitted
+	bytes     int  // charged to the share
+	heapIndex int  // index in the share's heap
+	removed   bool // admitted, refused or evicted
 }
 
-// need is a cause that is not admitted, or a forgotten operation.
-type need struct {
+// missingOp is a parent that is not admitted, or an evicted operation.
+type missingOp struct {
 	id         op.ID
 	share      *share
-	waiters    []*waiter // those gone are still listed
-	live       int       // waiters that are not gone
-	depth      int       // how many causes were missed one after the other until this one was
-	forgotten  bool      // asked for even if nobody waits for it
-	listed     bool      // in the share's list: neither admitted nor waiting here
-	prev, next *need
+	waiters    []*waiter // may still include removed waiters
+	live       int       // number of waiters not removed
+	depth      int       // length of the run of missing parents that led to this one
+	evicted    bool      // requested even if nothing waits for it
+	queued     bool      // in the share's queue: neither admitted nor buffered
+	prev, next *missingOp
 }
 
 // share is one peer's part of the buffer.
 type share struct {
-	peer      step.Addr
-	heap      byClock
-	bytes     int
-	forgotten int
-	list      need // head of the ring of needs to ask for, those asked longest ago first
+	peer    step.Addr
+	heap    byClock
+	bytes   int
+	evicted int
+	queue   missingOp // sentinel of the ring of operations to request, least recently requested first
 }
 
 func newBuffer() buffer {
-	return buffer{waiting: map[op.ID]*waiter{}, needs: map[op.ID]*need{}, most: MaxWaiting}
+	return buffer{waiting: map[op.ID]*waiter{}, wanted: map[op.ID]*missingOp{}, maxWaiting: MaxWaiting}
 }
 
 func (b *buffer) share(peer step.Addr) *share {
 	i, ok := slices.BinarySearchFunc(b.shares, peer, func(s *share, p step.Addr) int { return int(int64(s.peer) - int64(p)) })
 	if !ok {
 		s := &share{peer: peer}
-		s.list.prev, s.list.next = &s.list, &s.list
+		s.queue.prev, s.queue.next = &s.queue, &s.queue
 		b.shares = slices.Insert(b.shares, i, s)
 	}
 	return b.shares[i]
 }
 
-// add takes an operation in that waits for some causes. It calls forget for each operation that had to go, perhaps this one.
-func (b *buffer) add(o *op.Operation, missing []op.ID, peer step.Addr, forget func(*waiter)) {
+// add buffers an operation with missing parents. It calls onEvict for each evicted operation, which may include o.
+func (b *buffer) add(o *op.Operation, missing []op.ID, peer step.Addr, onEvict func(*waiter)) {
 	s := b.share(peer)
-	w := &waiter{op: o, share: s, missing: len(missing), bytes: len(o.Bytes) + needBytes*len(missing)}
+	w := &waiter{op: o, share: s, missing: len(missing), bytes: len(o.Bytes) + missingOpBytes*len(missing)}
 	b.waiting[o.ID] = w
 	depth := 0
-	if n := b.needs[o.ID]; n != nil { // it need not be asked for while it waits here
+	if n := b.wanted[o.ID]; n != nil { // no need to request it while it is buffered
 		depth = n.depth + 1
-		b.unlist(n)
-		b.remember(n, false)
-		b.tidy(n)
+		b.dequeue(n)
+		b.setEvicted(n, false)
+		b.dropIfUnused(n)
 	}
 	for _, id := range missing {
 		b.steps++
-		n := b.needs[id]
+		n := b.wanted[id]
 		if n == nil {
-			n = &need{id: id, share: s}
-			b.needs[id] = n
+			n = &missingOp{id: id, share: s}
+			b.wanted[id] = n
 		}
 		n.depth = max(n.depth, depth)
 		if n.live++; len(n.waiters) > 2*n.live+8 {
-			n.waiters = slices.DeleteFunc(n.waiters, func(w *waiter) bool { return w.gone })
+			n.waiters = slices.DeleteFunc(n.waiters, func(w *waiter) bool { return w.removed })
 		}
 		n.waiters = append(n.waiters, w)
 		if b.waiting[id] == nil {
-			b.list(n)
+			b.enqueue(n)
 		}
 	}
 	heap.Push(&s.heap, w)
 	s.bytes += w.bytes
 	b.bytes += w.bytes
-	for len(s.heap) > b.most || s.bytes > MaxWaitingBytes {
-		b.forget(s.heap[0], forget)
+	for len(s.heap) > b.maxWaiting || s.bytes > MaxWaitingBytes {
+		b.evict(s.heap[0], onEvict)
 	}
-	for len(b.waiting) > maxShares*b.most || b.bytes > maxShares*MaxWaitingBytes {
-		b.forget(slices.MaxFunc(b.shares, func(x, y *share) int { return x.bytes - y.bytes }).heap[0], forget)
+	for len(b.waiting) > maxShares*b.maxWaiting || b.bytes > maxShares*MaxWaitingBytes {
+		b.evict(slices.MaxFunc(b.shares, func(x, y *share) int { return x.bytes - y.bytes }).heap[0], onEvict)
 	}
 }
 
-// forget drops a waiting operation, which is to be asked for again.
-func (b *buffer) forget(w *waiter, tell func(*waiter)) {
+// evict drops a buffered operation and queues it to be requested again.
+func (b *buffer) evict(w *waiter, onEvict func(*waiter)) {
 	b.drop(w)
 	for i := range w.op.Deps {
 		b.release(w.op.Deps[i])
@@ -125,72 +126,72 @@ func (b *buffer) forget(w *waiter, tell func(*waiter)) {
 	if w.op.Seq > 1 {
 		b.release(w.op.Prev)
 	}
-	n := b.needs[w.op.ID]
+	n := b.wanted[w.op.ID]
 	if n == nil {
-		n = &need{id: w.op.ID, share: w.share}
-		b.needs[n.id] = n
+		n = &missingOp{id: w.op.ID, share: w.share}
+		b.wanted[n.id] = n
 	}
-	b.remember(n, true)
-	b.list(n)
-	if s := n.share; s.forgotten > b.most {
-		for old := s.list.next; old != &s.list; old = old.next {
-			if old.forgotten && old != n {
-				b.remember(old, false)
-				b.tidy(old)
+	b.setEvicted(n, true)
+	b.enqueue(n)
+	if s := n.share; s.evicted > b.maxWaiting {
+		for old := s.queue.next; old != &s.queue; old = old.next {
+			if old.evicted && old != n {
+				b.setEvicted(old, false)
+				b.dropIfUnused(old)
 				break
 			}
 		}
 	}
-	tell(w)
+	onEvict(w)
 }
 
-// drop takes a waiting operation out, its needs apart.
+// drop removes a buffered operation, but does not release its missing parents.
 func (b *buffer) drop(w *waiter) {
-	w.gone = true
+	w.removed = true
 	delete(b.waiting, w.op.ID)
-	heap.Remove(&w.share.heap, w.at)
+	heap.Remove(&w.share.heap, w.heapIndex)
 	w.share.bytes -= w.bytes
 	b.bytes -= w.bytes
 }
 
-// release says that one operation less waits for a cause.
+// release records that one fewer operation waits for a parent.
 func (b *buffer) release(id op.ID) {
 	b.steps++
-	if n := b.needs[id]; n != nil {
+	if n := b.wanted[id]; n != nil {
 		n.live--
-		b.tidy(n)
+		b.dropIfUnused(n)
 	}
 }
 
-// tidy forgets a need that nobody has.
-func (b *buffer) tidy(n *need) {
-	if n.live == 0 && !n.forgotten {
-		b.unlist(n)
-		delete(b.needs, n.id)
+// dropIfUnused deletes a missingOp that has no waiters and is not an evicted operation.
+func (b *buffer) dropIfUnused(n *missingOp) {
+	if n.live == 0 && !n.evicted {
+		b.dequeue(n)
+		delete(b.wanted, n.id)
 	}
 }
 
-func (b *buffer) remember(n *need, forgotten bool) {
-	if n.forgotten != forgotten {
-		n.forgotten = forgotten
-		if forgotten {
-			n.share.forgotten++
+func (b *buffer) setEvicted(n *missingOp, evicted bool) {
+	if n.evicted != evicted {
+		n.evicted = evicted
+		if evicted {
+			n.share.evicted++
 		} else {
-			n.share.forgotten--
+			n.share.evicted--
 		}
 	}
 }
 
-// admitted says that a cause is there. It appends the operations that are ready now.
-func (b *buffer) admitted(id op.ID, ready []*op.Operation, from []step.Addr) ([]*op.Operation, []step.Addr) {
-	n := b.needs[id]
+// onAdmitted records that an operation was admitted, and appends the operations that are now ready.
+func (b *buffer) onAdmitted(id op.ID, ready []*op.Operation, from []step.Addr) ([]*op.Operation, []step.Addr) {
+	n := b.wanted[id]
 	if n == nil {
 		return ready, from
 	}
-	b.settled(n)
+	b.resolve(n)
 	for _, w := range n.waiters {
 		b.steps++
-		if w.gone {
+		if w.removed {
 			continue
 		}
 		if w.missing--; w.missing == 0 {
@@ -201,16 +202,16 @@ func (b *buffer) admitted(id op.ID, ready []*op.Operation, from []step.Addr) ([]
 	return ready, from
 }
 
-// refused says that a cause will never be there. It appends the operations that are refused with it.
-func (b *buffer) refused(id op.ID, fell []*op.Operation, from []step.Addr) ([]*op.Operation, []step.Addr) {
-	n := b.needs[id]
+// onRefused records that an operation was refused, and appends its waiters, which must be refused too.
+func (b *buffer) onRefused(id op.ID, refused []*op.Operation, from []step.Addr) ([]*op.Operation, []step.Addr) {
+	n := b.wanted[id]
 	if n == nil {
-		return fell, from
+		return refused, from
 	}
-	b.settled(n)
+	b.resolve(n)
 	for _, w := range n.waiters {
 		b.steps++
-		if w.gone {
+		if w.removed {
 			continue
 		}
 		b.drop(w)
@@ -220,41 +221,41 @@ func (b *buffer) refused(id op.ID, fell []*op.Operation, from []step.Addr) ([]*o
 		if w.op.Seq > 1 {
 			b.release(w.op.Prev)
 		}
-		fell, from = append(fell, w.op), append(from, w.share.peer)
+		refused, from = append(refused, w.op), append(from, w.share.peer)
 	}
-	return fell, from
+	return refused, from
 }
 
-// settled ends a need whose operation is admitted or refused.
-func (b *buffer) settled(n *need) {
-	b.unlist(n)
-	b.remember(n, false)
-	delete(b.needs, n.id)
+// resolve deletes a missingOp whose operation was admitted or refused.
+func (b *buffer) resolve(n *missingOp) {
+	b.dequeue(n)
+	b.setEvicted(n, false)
+	delete(b.wanted, n.id)
 }
 
-// missing gives up to maxMissing ids to ask for, as many of each peer's share, those asked for longest ago first.
+// missing returns up to maxMissing ids to request, split evenly among the shares, least recently requested first.
 func (b *buffer) missing() (ids []op.ID) {
-	left, askers := maxMissing, 0
+	left, activeShares := maxMissing, 0
 	b.deep = b.deep[:0]
 	for _, s := range b.shares {
-		if s.list.next != &s.list {
-			askers++
+		if s.queue.next != &s.queue {
+			activeShares++
 		}
 	}
 	for i := range b.shares {
-		s := b.shares[(b.turn+i)%len(b.shares)]
-		last := s.list.prev // what is asked for moves behind it
-		if last == &s.list {
+		s := b.shares[(b.nextShare+i)%len(b.shares)]
+		last := s.queue.prev // requested ids move behind it
+		if last == &s.queue {
 			continue
 		}
-		quota, deep := max(1, left/askers), false
-		for askers--; quota > 0 && left > 0; {
-			n := s.list.next
+		quota, deep := max(1, left/activeShares), false
+		for activeShares--; quota > 0 && left > 0; {
+			n := s.queue.next
 			ids = append(ids, n.id)
 			quota, left = quota-1, left-1
-			deep = deep || n.depth >= deepFrom
-			b.unlist(n)
-			b.list(n)
+			deep = deep || n.depth >= deepGap
+			b.dequeue(n)
+			b.enqueue(n)
 			if n == last {
 				break
 			}
@@ -263,37 +264,37 @@ func (b *buffer) missing() (ids []op.ID) {
 			b.deep = append(b.deep, s.peer)
 		}
 	}
-	b.turn++
+	b.nextShare++
 	return ids
 }
 
-// lacking is how many operations are known by name alone.
-func (b *buffer) lacking() (n int) {
+// missingCount returns the number of operations that are known only by id.
+func (b *buffer) missingCount() (n int) {
 	for _, s := range b.shares {
-		for x := s.list.next; x != &s.list; x = x.next {
+		for x := s.queue.next; x != &s.queue; x = x.next {
 			n++
 		}
 	}
 	return n
 }
 
-func (b *buffer) list(n *need) {
-	if !n.listed {
-		end := n.share.list.prev
-		n.prev, n.next = end, &n.share.list
-		end.next, n.share.list.prev = n, n
-		n.listed = true
+func (b *buffer) enqueue(n *missingOp) {
+	if !n.queued {
+		end := n.share.queue.prev
+		n.prev, n.next = end, &n.share.queue
+		end.next, n.share.queue.prev = n, n
+		n.queued = true
 	}
 }
 
-func (b *buffer) unlist(n *need) {
-	if n.listed {
+func (b *buffer) dequeue(n *missingOp) {
+	if n.queued {
 		n.prev.next, n.next.prev = n.next, n.prev
-		n.prev, n.next, n.listed = nil, nil, false
+		n.prev, n.next, n.queued = nil, nil, false
 	}
 }
 
-// byClock is a heap with the greatest clock on top; ties by id, so that nothing depends on the order of arrival.
+// byClock is a max-heap by clock. Ties are broken by id, so that the order of arrival does not matter.
 type byClock []*waiter
 
 func (h byClock) Len() int { return len(h) }
@@ -305,11 +306,11 @@ func (h byClock) Less(i, j int) bool {
 }
 func (h byClock) Swap(i, j int) {
 	h[i], h[j] = h[j], h[i]
-	h[i].at, h[j].at = i, j
+	h[i].heapIndex, h[j].heapIndex = i, j
 }
 func (h *byClock) Push(x any) {
 	w := x.(*waiter)
-	w.at = len(*h)
+	w.heapIndex = len(*h)
 	*h = append(*h, w)
 }
 func (h *byClock) Pop() any {

@@ -12,7 +12,7 @@ import (
 func TestFlood(t *testing.T) {
 	store := op.NewStore(1 << 22)
 	h := newHost(t, store, 1000)
-	h.l.buffer.most = 50
+	h.l.buffer.maxWaiting = 50
 	genesis := h.l.Entries[0].Op
 	liar, honest := newWriter(store, 1), newWriter(store, 2)
 	first := honest.next(op.SendMessage, genesis)
@@ -44,7 +44,7 @@ func TestFlood(t *testing.T) {
 	if !h.l.Waiting(second.ID) || forgotten != 550 {
 		t.Fatal("an honest peer's operation was forgotten, or the flood was not:", forgotten)
 	}
-	if n := len(h.l.buffer.needs); n > 4*50+50+8 {
+	if n := len(h.l.buffer.wanted); n > 4*50+50+8 {
 		t.Fatal("needs without bound:", n)
 	}
 	asked := map[op.ID]bool{}

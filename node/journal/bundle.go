@@ -11,28 +11,28 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// A bundle is a space in one file, for people to keep or to carry: "lgos-space-1" and a line feed, how many operations it has, and
-// packs of them, each after its length. The numbers are unsigned varints. Causes come first, the founding operation before all.
-// Whoever reads it need not trust who gave it: operations are admitted as if a peer had brought them.
+// A bundle is a space exported to one file: "lgos-space-1" and a line feed, the number of operations, and then
+// length-prefixed packs. Numbers are unsigned varints. Parents precede their children, so the genesis is first. The
+// source of a bundle need not be trusted: its operations are admitted as if a peer had sent them.
 const bundleMagic = "lgos-space-1\n"
 
-// Pack packs operations, one packful of them at most. The bytes may be shared.
+// Pack packs at most one pack's worth of operations and charges the cost. The result may be shared.
 func (j *Journal) Pack(ops []*op.Operation, out *step.Effects) []byte {
 	out.Cost += op.CostPack * time.Duration(len(ops))
 	return j.store.Pack(ops)
 }
 
-// Bundle writes all admitted operations.
+// Bundle returns all admitted operations as a bundle.
 func (l *Log) Bundle() []byte {
 	b := binary.AppendUvarint([]byte(bundleMagic), uint64(len(l.Entries)))
-	for ops := range packfuls(OpsOf(l.Entries)) {
+	for ops := range packBatches(OpsOf(l.Entries)) {
 		p := op.Pack(ops)
 		b = append(binary.AppendUvarint(b, uint64(len(p))), p...)
 	}
 	return b
 }
 
-// OpsOf are the operations of entries.
+// OpsOf returns the operations of the entries.
 func OpsOf(entries []*Entry) []*op.Operation {
 	ops := make([]*op.Operation, len(entries))
 	for i, e := range entries {
@@ -41,7 +41,8 @@ func OpsOf(entries []*Entry) []*op.Operation {
 	return ops
 }
 
-// Unbundle gives the bytes of the operations in a bundle. Of a damaged one it gives what comes before the damage, beside the error.
+// Unbundle returns the encoded operations in a bundle. For a damaged bundle it returns the operations before the
+// damage, and an error.
 func Unbundle(b []byte) (ops [][]byte, err error) {
 	if len(b) < len(bundleMagic) || string(b[:len(bundleMagic)]) != bundleMagic {
 		return nil, errors.New("it does not begin as the file of a space does")
@@ -57,14 +58,14 @@ func Unbundle(b []byte) (ops [][]byte, err error) {
 	for b = b[n:]; uint64(len(ops)) < count; {
 		size, n := binary.Uvarint(b)
 		b = b[max(n, 0):]
-		cut := n == 0 || size > uint64(len(b))
+		truncated := n == 0 || size > uint64(len(b))
 		part := b[:min(size, uint64(len(b)))]
-		held, err := op.Unpack(part)
-		if !cut && !op.IsPack(part) && len(part) > ed25519.SignatureSize { // older files have no packs
-			held, err = [][]byte{part}, nil
+		unpacked, err := op.Unpack(part)
+		if !truncated && !op.IsPack(part) && len(part) > ed25519.SignatureSize { // older files hold single operations
+			unpacked, err = [][]byte{part}, nil
 		}
-		switch ops = append(ops, held...); {
-		case cut:
+		switch ops = append(ops, unpacked...); {
+		case truncated:
 			return ops, fmt.Errorf("it is cut off behind %d of %d operations", len(ops), count)
 		case err != nil:
 			return ops, fmt.Errorf("it is damaged behind %d of %d operations", len(ops), count)

@@ -11,11 +11,13 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// A cache is what can be made or fetched again (NODE-4): key "cache/" and its name, value its bytes and then SHA-256 of the key, a zero
-// and the bytes. When the disk is full all caches give way, before any operation does, and that life writes no more of them.
+// A cache is a record that can be recomputed or downloaded again (NODE-4). Its key is "cache/" and its name. Its value
+// is the data, followed by the SHA-256 of the key, a zero byte and the data. When the disk is full, all caches are
+// deleted before any operation is evicted, and none is written until the next boot.
 //
-// The journal's own is "verified": SHA-256 of each pack of which a former life verified all signatures. These are most of
-// what it costs to open a tab. Whoever can forge it can read the device key beside it.
+// The journal's own cache is "verified": the SHA-256 of each pack whose signatures an earlier boot verified.
+// Verification is most of the cost of opening a tab. An attacker who can forge this cache can also read the device key
+// next to it.
 const (
 	cachePrefix   = "cache/"
 	verifiedCache = "verified"
@@ -23,18 +25,18 @@ const (
 
 type checksum = [sha256.Size]byte
 
-// caches are those of one disk.
+// caches tracks the caches on one disk.
 type caches struct {
-	found map[string][]byte // at boot, by key, until they are asked for
-	sizes map[string]int    // of the records that may be on the disk, by key
-	full  bool              // the disk was, in this life
+	found map[string][]byte // records found at boot, by key, until Cached returns them
+	sizes map[string]int    // sizes of the records that may be on disk, by key
+	full  bool              // the disk has been full since boot
 
-	verified   []byte // checksums of the packs that this life found whole, or made
-	unverified int    // operations in those of them that the cache did not name
+	verified   []byte // checksums of the packs that this boot found intact or created
+	unverified int    // operations in those packs that the "verified" cache does not cover
 }
 
-// find takes in the caches among the records of a disk.
-func (c *caches) find(records []step.Record) {
+// load picks out the caches among a disk's records.
+func (c *caches) load(records []step.Record) {
 	c.found, c.sizes = map[string][]byte{}, map[string]int{}
 	for _, r := range records {
 		if strings.HasPrefix(r.Key, cachePrefix) {
@@ -43,7 +45,8 @@ func (c *caches) find(records []step.Record) {
 	}
 }
 
-// Cached gives what a former life kept under a name, once; nil if nothing, or if it is damaged. It must not be altered.
+// Cached returns the data that an earlier boot cached under a name, or nil if it is absent or damaged. It returns each
+// cache only once. The result must not be modified.
 func (j *Journal) Cached(name string, out *step.Effects) []byte {
 	key := cachePrefix + name
 	record, ok := j.caches.found[key]
@@ -52,25 +55,25 @@ func (j *Journal) Cached(name string, out *step.Effects) []byte {
 	}
 	delete(j.caches.found, key)
 	n := max(0, len(record)-sha256.Size)
-	if !bytes.Equal(record[n:], seal(key, record[:n], out)) {
+	if !bytes.Equal(record[n:], cacheChecksum(key, record[:n], out)) {
 		out.Note(step.NoteCache).Text = step.CacheDamaged
 		return nil
 	}
 	return record[:n:n]
 }
 
-// Cache keeps bytes for later lives, if there is room, in the place of those that had the name.
+// Cache stores data for later boots if there is room, replacing any cache of the same name.
 func (j *Journal) Cache(name string, value []byte, out *step.Effects) {
 	if j.caches.full {
 		return
 	}
 	key := cachePrefix + name
-	record := slices.Concat(value, seal(key, value, out))
+	record := slices.Concat(value, cacheChecksum(key, value, out))
 	j.caches.sizes[key] = len(key) + len(record)
 	j.disk.commit(commit{}, false, []step.Record{{Key: key, Value: record}}, nil, out)
 }
 
-func seal(key string, value []byte, out *step.Effects) []byte {
+func cacheChecksum(key string, value []byte, out *step.Effects) []byte {
 	out.Cost += op.HashCost(len(value))
 	h := sha256.New()
 	h.Write(append([]byte(key), 0))
@@ -78,32 +81,33 @@ func seal(key string, value []byte, out *step.Effects) []byte {
 	return h.Sum(nil)
 }
 
-// shed has all caches deleted, if the disk was full and any are left.
-func (j *Journal) shed(out *step.Effects) {
+// dropCaches deletes all remaining caches if the disk has been full.
+func (j *Journal) dropCaches(out *step.Effects) {
 	c, d := &j.caches, &j.disk
-	if c.full && len(c.sizes) > 0 && !slices.ContainsFunc(d.flying, func(c commit) bool { return c.sheds }) {
-		d.commit(commit{sheds: true}, false, nil, slices.Sorted(maps.Keys(c.sizes)), out)
+	if c.full && len(c.sizes) > 0 && !slices.ContainsFunc(d.inFlight, func(c commit) bool { return c.dropsCaches }) {
+		d.commit(commit{dropsCaches: true}, false, nil, slices.Sorted(maps.Keys(c.sizes)), out)
 	}
 }
 
-// vouch remembers a pack of so many operations, which all verify.
-func (c *caches) vouch(pack checksum, ops int, cached bool) {
+// markVerified records a pack of ops operations whose signatures are all valid.
+func (c *caches) markVerified(pack checksum, ops int, cached bool) {
 	if c.verified = append(c.verified, pack[:]...); !cached {
 		c.unverified += ops
 	}
 }
 
-// Unverified tells whether the next life would verify a packful of operations or more in vain, unless KeepVerified is called.
+// Unverified reports whether the next boot would needlessly verify at least a full pack of operations unless
+// KeepVerified is called.
 func (j *Journal) Unverified() bool { return j.caches.unverified >= packOps }
 
-// KeepVerified caches which packs were verified.
+// KeepVerified writes the cache of verified packs.
 func (j *Journal) KeepVerified(out *step.Effects) {
 	j.Cache(verifiedCache, j.caches.verified, out)
 	j.caches.unverified = 0
 }
 
-// verifiedBefore reads what KeepVerified wrote.
-func (j *Journal) verifiedBefore(out *step.Effects) map[checksum]bool {
+// loadVerified reads the cache that KeepVerified wrote.
+func (j *Journal) loadVerified(out *step.Effects) map[checksum]bool {
 	sums := map[checksum]bool{}
 	for all := j.Cached(verifiedCache, out); len(all) >= sha256.Size; all = all[sha256.Size:] {
 		sums[checksum(all)] = true
@@ -114,14 +118,14 @@ func (j *Journal) verifiedBefore(out *step.Effects) map[checksum]bool {
 	return sums
 }
 
-// Usage is what a node takes of its quota, in bytes of keys and values.
+// Usage is a node's use of its storage quota, in bytes of keys and values.
 type Usage struct {
-	Journal int  // the records of the admitted operations of one space
-	Caches  int  // of all spaces
-	Full    bool // something did not fit since the tab opened, if only a cache
+	Journal int  // records of the admitted operations of one space
+	Caches  int  // caches of all spaces
+	Full    bool // some write, if only of a cache, has exceeded the quota since boot
 }
 
-// Usage costs a pass over the log.
+// Usage returns the storage use for a log. It scans the whole log.
 func (j *Journal) Usage(l *Log) Usage {
 	u, seen := Usage{Full: j.caches.full}, map[uint32]bool{}
 	for _, key := range slices.Sorted(maps.Keys(j.caches.sizes)) {
@@ -129,11 +133,11 @@ func (j *Journal) Usage(l *Log) Usage {
 	}
 	for i := range uint32(l.Count()) {
 		e := l.Entry(i)
-		switch place := e.record / 2; {
-		case place == 0 || e.saved == unsaved || seen[place]:
-		case j.disk.packs[place] > 0:
-			u.Journal += keyBytes + j.disk.packs[place]
-			seen[place] = true
+		switch slot := e.record / 2; {
+		case slot == 0 || e.persistence == unsaved || seen[slot]:
+		case j.disk.packs[slot] > 0:
+			u.Journal += keyBytes + j.disk.packs[slot]
+			seen[slot] = true
 		default:
 			u.Journal += keyBytes + len(e.Op.Bytes)
 		}

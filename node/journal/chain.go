@@ -21,33 +21,34 @@ func (k chainKey) compare(o chainKey) int {
 	return cmp.Compare(k.incarnation, o.incarnation)
 }
 
-// chain is what one device wrote in one life, in one space.
+// chain holds the operations that one device wrote to one space under one incarnation.
 type chain struct {
-	first *op.Operation // that came: it tells device, incarnation and author
-	bySeq []uint32      // the entry admitted first at each seq, from 1; without a gap, since prev comes first
-	extra []uint32      // entries admitted later at a seq that was taken, in order
-	fork  uint64        // the least seq with two operations; 0 if there is none
+	first *op.Operation // the first one admitted; gives device, incarnation and author
+	bySeq []uint32      // the first entry admitted at each seq, from 1; no gaps, since prev is admitted first
+	extra []uint32      // entries admitted later at an occupied seq, in order
+	fork  uint64        // the lowest seq with two operations, or 0
 }
 
 func (c *chain) key() chainKey { return chainKey{c.first.Device, c.first.Incarnation} }
 
-// sure is the greatest seq up to which each names one operation.
-func (c *chain) sure() uint64 {
+// unforkedSeq returns the highest seq up to which every seq has exactly one operation.
+func (c *chain) unforkedSeq() uint64 {
 	if c.fork > 0 {
 		return c.fork - 1
 	}
 	return uint64(len(c.bySeq))
 }
 
-// Fork is an equivocation: one chain holds two operations of one seq. All of the chain from there on is marked Forked.
+// Fork is an equivocation: a chain has two operations with the same seq. All its entries from that seq on are marked
+// Forked.
 type Fork struct {
 	Chain       uint32
 	Device      op.Key
 	Incarnation uint64
-	Seq         uint64 // the least seq with two operations
+	Seq         uint64 // the lowest seq with two operations
 }
 
-// Forks are the forked chains, in the order in which this node found them.
+// Forks returns the forked chains in the order in which this node detected them.
 func (l *Log) Forks() []Fork {
 	var out []Fork
 	for _, i := range l.forks {
@@ -57,10 +58,11 @@ func (l *Log) Forks() []Fork {
 	return out
 }
 
-// Line is the indices of the entries that were admitted first at each seq of a chain, from 1. It only grows, and is not to be changed.
+// Line returns the index of the first entry admitted at each seq of a chain, from 1. The slice only grows, and must not
+// be modified.
 func (l *Log) Line(chain uint32) []uint32 { return l.chains[chain].bySeq }
 
-// Branches are the indices of a chain's entries from a seq on, in the order of admission.
+// Branches returns the indices of a chain's entries from seq on, in admission order.
 func (l *Log) Branches(chain uint32, seq uint64) []uint32 {
 	c := &l.chains[chain]
 	var out []uint32
@@ -76,14 +78,14 @@ func (l *Log) Branches(chain uint32, seq uint64) []uint32 {
 	return out
 }
 
-// link puts an admitted entry into its chain. It gives the entry that held its seq before, if there was one.
-func (l *Log) link(e *Entry) (twin *Entry) {
+// link adds an admitted entry to its chain. It returns the entry that already had the same seq, if any.
+func (l *Log) link(e *Entry) (conflict *Entry) {
 	c := &l.chains[e.Chain]
 	seq := e.Op.Seq
 	if seq == uint64(len(c.bySeq))+1 {
 		c.bySeq = append(c.bySeq, e.Index)
 	} else {
-		twin = l.Entries[c.bySeq[seq-1]]
+		conflict = l.Entries[c.bySeq[seq-1]]
 		c.extra = append(c.extra, e.Index)
 		if c.fork == 0 {
 			l.forks = append(l.forks, e.Chain)
@@ -96,13 +98,13 @@ func (l *Log) link(e *Entry) (twin *Entry) {
 		}
 	}
 	e.Forked = c.fork > 0 && seq >= c.fork && e.Op.ID != l.Genesis
-	if e.Forked && *l.author != c.first.Identity {
-		l.others[e.Index] = l.author
+	if e.Forked && *l.nextAuthor != c.first.Identity {
+		l.otherAuthors[e.Index] = l.nextAuthor
 	}
-	return twin
+	return conflict
 }
 
-// chainNumber is the number of the chain that an operation belongs to; a first operation may begin one.
+// chainNumber returns the number of an operation's chain, and creates the chain if it is new.
 func (l *Log) chainNumber(o *op.Operation, prev *Entry) uint32 {
 	if prev != nil {
 		return prev.Chain
@@ -117,12 +119,12 @@ func (l *Log) chainNumber(o *op.Operation, prev *Entry) uint32 {
 	return i
 }
 
-// chainOf finds the number of a chain.
+// chainOf looks up the number of a chain.
 func (l *Log) chainOf(k chainKey) (uint32, bool) {
 	return l.byKey.Find(l.chainHash(k), func(c uint32) bool { return l.chains[c].key() == k })
 }
 
-// chainHash is salted as the index is: an author chooses his incarnations.
+// chainHash is salted like the index, because authors choose their own incarnations.
 func (l *Log) chainHash(k chainKey) uint64 {
 	id := op.ID(k.device)
 	binary.LittleEndian.PutUint64(id[8:], k.incarnation)

@@ -11,56 +11,57 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// When a tab opens, it puts what its former lives left in many records into packs of about a third of the bytes. Nothing is left out,
-// however long ago it was overwritten: a late revocation or a proof of equivocation can make any operation void, and then what it had
-// replaced counts again.
+// At boot, a node compacts the many small records of earlier boots into packs of about a third of the size. No
+// operation is discarded, however long ago it was overwritten: a late revocation or equivocation proof can invalidate
+// any operation, and then the values that it replaced count again.
 //
-// Within one life packs do not change. Operations on which somebody rests have packs of their own; the others may give way on a full
-// disk, a pack as a whole. What is written once more, as others come to rest on it, gets a record apart, and the next life no longer
-// counts it to the pack. A pack that has lost half of what it may hold is packed again, and a record that nothing counts to is dropped.
-// A wrong bit can cost all that follows in a pack, which comes again from others.
+// Packs do not change within a boot. Pinned operations (see disk.go) have their own packs; the other packs can be
+// evicted as a whole when the disk is full. An operation that becomes pinned later is rewritten as a separate record,
+// and the next boot no longer counts it as part of the pack. A pack that is less than half full is repacked, and a
+// record with no operation left is deleted. One flipped bit can destroy the rest of a pack, which is then fetched from
+// peers again.
 const (
-	packOps     = 256       // in one pack
-	packBytes   = 128 << 10 // of them, as they were signed; one operation alone may be longer
-	packRecords = 16        // to begin with: fewer stay as they are
+	packOps        = 256       // operations per pack
+	packBytes      = 128 << 10 // their size before packing; a single operation may exceed it
+	minPackRecords = 16        // fewer records than this are not compacted
 )
 
-// stored is an operation on the disk, and the number of its record.
+// stored is an operation on disk, with the number of its record.
 type stored struct {
 	op     *op.Operation
 	log    *Log
 	record uint32
 }
 
-// moved is an operation that a pack takes in, and the number of that.
+// moved is an operation that compaction moves, with the record number of its new pack.
 type moved struct {
 	stored
 	pack uint32
 }
 
-// shelf is what a life finds on the disk.
-type shelf struct {
-	found  []stored
-	at     map[op.ID]int // in found
-	spares []stored      // what is in a second record
+// diskScan holds the operations that a boot finds on disk.
+type diskScan struct {
+	found      []stored
+	index      map[op.ID]int // index in found
+	duplicates []stored      // second copies of operations
 }
 
-// add takes an operation in. Of its records the one counts on which somebody rests.
-func (s *shelf) add(x stored) {
-	i, known := s.at[x.op.ID]
+// add records an operation. If it has several records, a pinned one takes precedence.
+func (s *diskScan) add(x stored) {
+	i, known := s.index[x.op.ID]
 	if !known {
-		s.at[x.op.ID] = len(s.found)
+		s.index[x.op.ID] = len(s.found)
 		s.found = append(s.found, x)
 		return
 	}
 	if y := &s.found[i]; x.record&1 > y.record&1 {
 		*y, x = x, *y
 	}
-	s.spares = append(s.spares, x)
+	s.duplicates = append(s.duplicates, x)
 }
 
-// packfuls cuts operations into lists for one pack each.
-func packfuls(ops []*op.Operation) iter.Seq[[]*op.Operation] {
+// packBatches splits operations into batches that each fit one pack.
+func packBatches(ops []*op.Operation) iter.Seq[[]*op.Operation] {
 	return func(yield func([]*op.Operation) bool) {
 		for len(ops) > 0 {
 			n, size := 1, len(ops[0].Bytes)
@@ -75,16 +76,16 @@ func packfuls(ops []*op.Operation) iter.Seq[[]*op.Operation] {
 	}
 }
 
-// compact packs what is in many records, of one space at a time, and what nobody rests on apart, and drops records that no longer
-// count. The user's own operations that may not be durable stay where they are, for their numbers tell. What else is to be put and
-// gone goes along: a full disk has room for it then.
-func (j *Journal) compact(s *shelf, put []step.Record, gone []string, out *step.Effects) {
+// compact packs small records, separately for each space and for pinned and unpinned records, and deletes records that
+// hold only duplicates. Local operations that may not be durable are not moved, because their record numbers track
+// that. The given puts and deletes join the same commit, so that they fit on a full disk.
+func (j *Journal) compact(s *diskScan, put []step.Record, deletes []string, out *step.Effects) {
 	d, device := &j.disk, op.KeyOf(j.signer.Device())
-	held, size, fixed := map[uint32]int{}, map[uint32]int{}, map[uint32]bool{}
+	count, size, fixed := map[uint32]int{}, map[uint32]int{}, map[uint32]bool{}
 	for _, x := range s.found {
-		held[x.record]++
+		count[x.record]++
 		size[x.record] += len(x.op.Bytes)
-		fixed[x.record] = fixed[x.record] || x.op.Device == device && x.record/2 > d.mark
+		fixed[x.record] = fixed[x.record] || x.op.Device == device && x.record/2 > d.durableMark
 	}
 	c := commit{packs: maps.Clone(d.packs)}
 	stale := func(l *Log, record uint32) (key string) {
@@ -94,11 +95,11 @@ func (j *Journal) compact(s *shelf, put []step.Record, gone []string, out *step.
 	}
 	drop := func(l *Log, record uint32) {
 		delete(d.packs, record/2)
-		gone = append(gone, stale(l, record))
+		deletes = append(deletes, stale(l, record))
 	}
-	for _, x := range s.spares {
-		if held[x.record] == 0 {
-			held[x.record] = 1
+	for _, x := range s.duplicates {
+		if count[x.record] == 0 {
+			count[x.record] = 1
 			drop(x.log, x.record)
 		}
 	}
@@ -121,22 +122,22 @@ func (j *Journal) compact(s *shelf, put []step.Record, gone []string, out *step.
 		var ops []*op.Operation
 		var records []uint32
 		for i := range rest[:n] {
-			if x := &rest[i]; !fixed[x.record] && (d.packs[x.record/2] == 0 || held[x.record] < packOps/2 && size[x.record] < packBytes/2) {
+			if x := &rest[i]; !fixed[x.record] && (d.packs[x.record/2] == 0 || count[x.record] < packOps/2 && size[x.record] < packBytes/2) {
 				loose, ops, records = append(loose, x), append(ops, x.op), append(records, x.record)
 			}
 		}
 		rest = rest[n:]
 		slices.Sort(records)
 		records = slices.Compact(records)
-		lists := slices.Collect(packfuls(ops))
-		if len(records) < max(d.few, 2*len(lists)) { // few, or long ones, which packs do not make shorter
+		lists := slices.Collect(packBatches(ops))
+		if len(records) < max(d.minRecords, 2*len(lists)) { // too few records, or large ones that packing would not shrink
 			continue
 		}
 		for _, r := range records[len(lists):] {
 			drop(l, r)
 		}
 		for i, list := range lists {
-			record := records[i] // the least, or what is durable would count as younger than it is
+			record := records[i] // the lowest numbers, or durable operations could end up above the durable mark
 			for _, x := range loose[:len(list)] {
 				c.moved = append(c.moved, moved{*x, record})
 				x.record = record
@@ -144,18 +145,18 @@ func (j *Journal) compact(s *shelf, put []step.Record, gone []string, out *step.
 			loose = loose[len(list):]
 			b := j.Pack(list, out)
 			d.packs[record/2] = len(b)
-			j.caches.vouch(sha256.Sum256(b), len(list), false)
+			j.caches.markVerified(sha256.Sum256(b), len(list), false)
 			key := stale(l, record)
 			put = append(put, step.Record{Key: key, Value: b})
 		}
 	}
-	if len(put)+len(gone) > 0 {
-		d.commit(c, false, put, gone, out)
+	if len(put)+len(deletes) > 0 {
+		d.commit(c, false, put, deletes, out)
 	}
 }
 
-// restore says that the disk refused to compact: all is where it was.
-func (d *disk) restore(c *commit) {
+// undoCompaction restores the record numbers after a compaction's commit has failed.
+func (d *disk) undoCompaction(c *commit) {
 	if c.packs == nil {
 		return
 	}
@@ -163,21 +164,21 @@ func (d *disk) restore(c *commit) {
 		if e, ok := x.log.Get(x.op.ID); ok && e.record/2 == x.pack/2 {
 			e.record = x.record | e.record&1
 		} else if !ok {
-			x.log.places[x.op.ID] = x.record
+			x.log.records[x.op.ID] = x.record
 		}
 	}
 	d.packs, c.packs = c.packs, nil
 }
 
-// unpack gives up a pack on which nobody rests, and gives the entries that it held.
-func (d *disk) unpack(l *Log, record uint32) (held []late) {
+// evictPack forgets an unpinned pack and returns the entries that it held.
+func (d *disk) evictPack(l *Log, record uint32) (held []entryWrite) {
 	delete(d.packs, record/2)
 	for _, e := range l.Entries {
 		if e.record == record {
-			e.saved, e.record = unsaved, 0
-			held = append(held, late{log: l, entry: e})
+			e.persistence, e.record = unsaved, 0
+			held = append(held, entryWrite{log: l, entry: e})
 		}
 	}
-	maps.DeleteFunc(l.places, func(_ op.ID, at uint32) bool { return at == record })
+	maps.DeleteFunc(l.records, func(_ op.ID, at uint32) bool { return at == record })
 	return held
 }

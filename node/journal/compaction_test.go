@@ -64,7 +64,7 @@ func (h *host) lost() (n int) {
 	}
 	on := map[place]bool{}
 	for k, v := range h.disk {
-		if number, ok := numberOf(strings.TrimPrefix(k, recordPrefix)); ok {
+		if number, ok := parseRecordNumber(strings.TrimPrefix(k, recordPrefix)); ok {
 			ops, _ := op.Loose([][]byte{v})
 			for _, b := range ops {
 				on[place{number, string(b)}] = true
@@ -72,7 +72,7 @@ func (h *host) lost() (n int) {
 		}
 	}
 	for _, e := range h.l.Entries[1:] {
-		if e.saved != unsaved && !on[place{e.record, string(e.Op.Bytes)}] {
+		if e.persistence != unsaved && !on[place{e.record, string(e.Op.Bytes)}] {
 			n++
 		}
 	}
@@ -99,7 +99,7 @@ func TestCompact(t *testing.T) {
 		t.Errorf("the life after writes %v", h.asked)
 	}
 	w := newWriter(store, 3)
-	for _, c := range []struct{ more, records int }{{packRecords - 1, packRecords + 1}, {1, 3}, {packRecords, 3}, {packOps / 2, 3}, {1, 4}} {
+	for _, c := range []struct{ more, records int }{{minPackRecords - 1, minPackRecords + 1}, {1, 3}, {minPackRecords, 3}, {packOps / 2, 3}, {1, 4}} {
 		for range c.more {
 			h.take(w.next(op.SendMessage, h.l.Entries[0].Op))
 		}
@@ -117,11 +117,11 @@ func TestCompact(t *testing.T) {
 func TestShelf(t *testing.T) {
 	o := &op.Operation{ID: op.ID{1}}
 	for _, records := range [][2]uint32{{5, 8}, {8, 5}} {
-		s := shelf{at: map[op.ID]int{}}
+		s := diskScan{index: map[op.ID]int{}}
 		for _, r := range records {
 			s.add(stored{op: o, record: r})
 		}
-		if len(s.found) != 1 || s.found[0].record != 5 || s.spares[0].record != 8 {
+		if len(s.found) != 1 || s.found[0].record != 5 || s.duplicates[0].record != 8 {
 			t.Errorf("of %v counts %v", records, s.found)
 		}
 	}
@@ -274,7 +274,7 @@ func TestRefusedPacksAndReceipts(t *testing.T) {
 	h.say(t, 0, 1<<30)
 	h.boot()
 	if !slices.ContainsFunc(h.j.Undurable(&h.out), func(e *Entry) bool { return e.Op.ID == said.ID }) {
-		t.Errorf("it counts as durable; the mark is %d", h.j.disk.mark)
+		t.Errorf("it counts as durable; the mark is %d", h.j.disk.durableMark)
 	}
 }
 

@@ -9,188 +9,192 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// A record is one admitted operation, or a pack of them (compaction.go): key "op/", eight hexadecimal digits of the space, "/", its
-// number as ten decimal digits; value the operation's bytes, exactly. They are their own checksum: not a bit can change without the
-// hash or a signature failing to fit. So a thousand nodes can keep one copy. The number is twice the place in the order of admission,
-// and one more where somebody rests on this disk: it is the user's own, or its author was given a receipt. Places are counted over all
-// spaces, and never used twice, so that two spaces with equal digits do not meet.
+// A record holds one admitted operation or a pack (compaction.go). Its key is "op/", eight hexadecimal digits of the
+// space, "/", and the record number as ten decimal digits. Its value is the operation's exact bytes, which need no
+// checksum: any flipped bit breaks the hash or a signature. A thousand simulated nodes can therefore share one copy.
 //
-// A full disk has caches (cache.go), then even records give way to what the user says. These come again by gossip, and are written when there is room.
+// The record number is twice the slot, plus one if the record is pinned. Slots are assigned in admission order, across
+// all spaces, and are never reused, so spaces with the same digits do not collide. A record is pinned if others rely on
+// this disk for it: it is a local operation, or its author was sent a receipt.
 //
-// Transactions complete in the order issued and go to one log, so that a strict one makes all before it safe as well: what a
-// node acknowledged is never on the disk without its causes.
+// When the disk is full, caches (cache.go) and then unpinned records are evicted to make room for local writes. Evicted
+// operations come back by gossip, and are written when there is room.
 //
-// One more record, "durable", holds a place, 4 bytes, big endian: own operations in places up to it have their receipts. It goes
-// along with other transactions, so that it may be late; then some are asked about again.
+// Transactions complete in the order issued and go to one log, so a strict commit also makes all earlier ones safe. An
+// acknowledged operation is therefore never on disk without its parents.
 //
-// A damaged record is moved to "bad/" and its key, of which a few are kept, and its operation comes again by gossip.
+// The record "durable" holds the durable mark (see encodeMark): local operations in slots up to it have their receipts.
+// It is written along with other transactions and may lag, in which case some receipts are requested again.
+//
+// A damaged record is moved to "bad/" plus its key, where a limited number are kept. Its operations come back by
+// gossip.
 const (
 	recordPrefix = "op/"
 	keyBytes     = len(recordPrefix) + 8 + 1 + 10
 	badPrefix    = "bad/"
-	markRecord   = "durable"
+	markKey      = "durable"
 	maxBad       = 64
-	maxSoft      = 1024              // operations that a loss of power may take; more are committed strictly
+	maxUnsynced  = 1024              // operations that a power loss may take; beyond that, commits are strict
 	commitTag    = uint64('J') << 56 // top byte of the journal's commit ids
 )
 
-// saved says whether an entry is on the disk.
-type saved uint8
+// persistence is how safely an entry is stored on disk.
+type persistence uint8
 
 const (
-	unsaved  saved = iota
-	relaxed        // in a relaxed commit, in flight or done, or found at boot: power loss may still take it
-	strictly       // safe from power loss
-	promised       // and from a full disk: under an odd number
+	unsaved      persistence = iota
+	savedRelaxed             // in a relaxed commit (in flight or done) or found at boot: power loss may still take it
+	savedStrict              // safe from power loss
+	savedPinned              // also safe from eviction: the record number is odd
 )
 
-// disk is what is on its way to the disk.
+// disk tracks the journal's records and its outstanding writes.
 type disk struct {
-	record  uint32 // places used
-	commits uint64 // commits issued
-	flying  []commit
-	todo    []late          // entries to be committed
-	soft    [2][]*Entry     // that a completed relaxed commit, or a former life, left on the disk: under even numbers, and under odd ones
-	refused uint64          // commits issued when some of what is to be committed was refused; 0 while none is
-	strict  bool            // what is to be committed was to be strict, and failed
-	mark    uint32          // own operations in places up to it are durable
-	marked  uint32          // what the disk was told of it
-	failing bool            // the disk was full, and commits are left that it aborts, each with all that is issued by then
-	aside   []*pending      // own operations that wait for the end of that
-	evicts  bool            // others' records are to give way to them
-	damaged int             // records found damaged at boot
-	early   []*op.Operation // found at boot, of this device, without all that they follow
-	packs   map[uint32]int  // places of packs, and their bytes
-	few     int             // packRecords, and what tests put in its place
-	given   []string        // keys of packs that gave way, until a transaction that says so is done
-	settled int             // how many more there were
-	syncing uint64          // the last commit that Sync issued
-	grouped bool            // Sync was called while that was on its way
+	lastSlot     uint32 // the last slot used
+	commits      uint64 // number of commits issued
+	inFlight     []commit
+	unwritten    []entryWrite    // entries still to be committed
+	unsynced     [2][]*Entry     // written by a completed relaxed commit or an earlier boot: [0] unpinned, [1] pinned
+	failedAt     uint64          // value of commits when a write last failed; 0 after recovery
+	needStrict   bool            // the next flush must be strict, for example to retry a failed strict commit
+	durableMark  uint32          // local operations in slots up to this one are durable
+	writtenMark  uint32          // the last durableMark written to disk
+	failing      bool            // the disk was full, and commits in flight will abort, along with any issued now
+	deferred     []*pendingOp    // local operations that wait until failing ends
+	evicts       bool            // unpinned records must be evicted for the deferred operations
+	damaged      int             // number of damaged records found at boot
+	orphans      []*op.Operation // this device's operations found at boot with ancestors missing
+	packs        map[uint32]int  // size in bytes of the pack in each slot
+	minRecords   int             // minPackRecords, except in tests
+	evictedPacks []string        // keys of evicted packs, until a commit that deletes them completes
+	packsDeleted int             // number of evicted packs whose deletion has completed
+	syncing      uint64          // the last commit that Sync issued
+	grouped      bool            // Sync was called while that commit was in flight
 }
 
-// commit is one transaction that is not answered yet.
+// commit is a transaction in flight.
 type commit struct {
-	id      uint64
-	entries []late
-	own     *pending
-	evicts  bool // others' records give way to it
-	sheds   bool // it deletes all caches
-	moved   []moved
-	packs   map[uint32]int // that there were before, if it compacts
-	given   int            // how many keys of packs that gave way had been named by then
+	id          uint64
+	entries     []entryWrite
+	local       *pendingOp
+	evicts      bool // it evicts unpinned records
+	dropsCaches bool // it deletes all caches
+	moved       []moved
+	packs       map[uint32]int // for a compaction: disk.packs before it
+	packDeletes int            // number of pack deletions issued up to and including this commit
 }
 
-type late struct {
+type entryWrite struct {
 	log    *Log
 	entry  *Entry
-	number uint32 // of the record that was written; 0 while none is
+	number uint32 // the record number written, or 0 if none yet
 }
 
-// later remembers an admitted entry for the next flush.
-func (d *disk) later(l *Log, e *Entry) {
+// enqueue queues an admitted entry for the next flush, unless it is already on disk.
+func (d *disk) enqueue(l *Log, e *Entry) {
 	if e.Op.ID == l.Genesis {
-		e.saved = promised // the configuration brings it at every boot
+		e.persistence = savedPinned // the configuration supplies it at every boot
 		return
 	}
-	if number, ok := l.places[e.Op.ID]; ok {
-		delete(l.places, e.Op.ID)
+	if number, ok := l.records[e.Op.ID]; ok {
+		delete(l.records, e.Op.ID)
 		e.record = number
-		d.soften(e, number)
+		d.markUnsynced(e, number)
 		return
 	}
-	d.todo = append(d.todo, late{log: l, entry: e})
+	d.unwritten = append(d.unwritten, entryWrite{log: l, entry: e})
 }
 
-// soften remembers that an entry is on the disk under a number, until a loss of power at least.
-func (d *disk) soften(e *Entry, number uint32) {
-	e.saved, d.soft[number&1] = max(e.saved, relaxed), append(d.soft[number&1], e)
+// markUnsynced records that an entry is on disk under a record number, but may not survive power loss.
+func (d *disk) markUnsynced(e *Entry, number uint32) {
+	e.persistence, d.unsynced[number&1] = max(e.persistence, savedRelaxed), append(d.unsynced[number&1], e)
 }
 
-// IsJournalCommit tells whether a commit id is the journal's.
+// IsJournalCommit reports whether a commit id belongs to the journal.
 func IsJournalCommit(id uint64) bool { return id>>56 == commitTag>>56 }
 
-// Strict tells whether an entry is known to survive power loss and a full disk.
-func (e *Entry) Strict() bool { return e.saved == promised }
+// Strict reports whether an entry is known to survive both power loss and eviction.
+func (e *Entry) Strict() bool { return e.persistence == savedPinned }
 
-// Secure has an entry on which others are to rest written so, and again if need be, at the next flush, which is to be a strict one.
+// Secure pins an entry that others will rely on. The next flush, which must be strict, writes or rewrites it as needed.
 func (j *Journal) Secure(l *Log, e *Entry) {
-	x := late{log: l, entry: e}
-	if written := e.record > 1; written && (e.record&1 == 0 || e.saved == relaxed) && !slices.Contains(j.disk.todo, x) {
-		j.disk.todo = append(j.disk.todo, x)
+	x := entryWrite{log: l, entry: e}
+	if written := e.record > 1; written && (e.record&1 == 0 || e.persistence == savedRelaxed) && !slices.Contains(j.disk.unwritten, x) {
+		j.disk.unwritten = append(j.disk.unwritten, x)
 	}
 	e.record |= 1
 }
 
-// Damaged is how many records this life found damaged on the disk.
+// Damaged returns the number of damaged records found at boot.
 func (j *Journal) Damaged() int { return j.disk.damaged }
 
-// Unsaved is how many admitted operations of a space are not on the disk yet.
+// Unsaved returns the number of a space's admitted operations that are not on disk yet.
 func (j *Journal) Unsaved(l *Log) int {
-	d, late := &j.disk, map[*Entry]bool{}
-	for _, c := range append([]commit{{entries: d.todo}}, d.flying...) {
+	d, missing := &j.disk, map[*Entry]bool{}
+	for _, c := range append([]commit{{entries: d.unwritten}}, d.inFlight...) {
 		for _, x := range c.entries {
-			if x.log == l && x.entry.saved < strictly {
-				late[x.entry] = true
+			if x.log == l && x.entry.persistence < savedStrict {
+				missing[x.entry] = true
 			}
 		}
 	}
-	for _, e := range slices.Concat(d.soft[:]...) { // what is written once more
-		delete(late, e)
+	for _, e := range slices.Concat(d.unsynced[:]...) { // already on disk, and only being rewritten
+		delete(missing, e)
 	}
-	return len(late)
+	return len(missing)
 }
 
-// Flush commits what was received since the last time, in one transaction. It tells whether there was anything.
+// Flush commits all unwritten entries in one transaction. It reports whether it issued one.
 func (j *Journal) Flush(strict bool, out *step.Effects) bool {
 	d := &j.disk
-	if len(d.todo) == 0 && !d.strict {
+	if len(d.unwritten) == 0 && !d.needStrict {
 		return false
 	}
-	d.issue(commit{entries: d.todo}, nil, strict || d.strict || len(d.soft[0])+len(d.soft[1])+len(d.todo) > maxSoft, out)
-	d.todo, d.strict = nil, false
+	d.issue(commit{entries: d.unwritten}, nil, strict || d.needStrict || len(d.unsynced[0])+len(d.unsynced[1])+len(d.unwritten) > maxUnsynced, out)
+	d.unwritten, d.needStrict = nil, false
 	return true
 }
 
-// issue hands a transaction to the world.
-func (d *disk) issue(c commit, gone []string, strict bool, out *step.Effects) {
+// issue assigns record numbers and emits the commit.
+func (d *disk) issue(c commit, deletes []string, strict bool, out *step.Effects) {
 	put := make([]step.Record, 0, len(c.entries)+2)
 	for i := range c.entries {
 		x := &c.entries[i]
 		switch e := x.entry; {
 		case e.record <= 1:
-			e.record |= d.place()
-		case d.packs[e.record/2] > 0: // which others need
-			e.record = d.place() | e.record&1
-		case e.record&1 == 1: // perhaps nobody rested on it when it was written
-			gone = append(gone, recordKey(x.log.ID, e.record-1))
+			e.record |= d.nextRecord()
+		case d.packs[e.record/2] > 0: // the pack stays, for its other operations
+			e.record = d.nextRecord() | e.record&1
+		case e.record&1 == 1: // it may have been written unpinned
+			deletes = append(deletes, recordKey(x.log.ID, e.record-1))
 		}
-		if x.number = x.entry.record; !strict && x.entry.saved == unsaved {
-			x.entry.saved = relaxed
+		if x.number = x.entry.record; !strict && x.entry.persistence == unsaved {
+			x.entry.persistence = savedRelaxed
 		}
 		put = append(put, step.Record{Key: recordKey(x.log.ID, x.number), Value: x.entry.Op.Bytes})
 	}
-	if c.own != nil {
-		c.own.record = d.place() | 1
-		put = append(put, step.Record{Key: recordKey(c.own.log.ID, c.own.record), Value: c.own.op.Bytes})
+	if c.local != nil {
+		c.local.record = d.nextRecord() | 1
+		put = append(put, step.Record{Key: recordKey(c.local.log.ID, c.local.record), Value: c.local.op.Bytes})
 	}
-	if d.marked != d.mark {
-		d.marked = d.mark
-		put = append(put, step.Record{Key: markRecord, Value: binary.BigEndian.AppendUint64(nil, twice(d.mark))})
+	if d.writtenMark != d.durableMark {
+		d.writtenMark = d.durableMark
+		put = append(put, step.Record{Key: markKey, Value: binary.BigEndian.AppendUint64(nil, encodeMark(d.durableMark))})
 	}
-	d.commit(c, strict, put, append(gone, d.given...), out)
+	d.commit(c, strict, put, append(deletes, d.evictedPacks...), out)
 }
 
-func (d *disk) commit(c commit, strict bool, put []step.Record, gone []string, out *step.Effects) {
+func (d *disk) commit(c commit, strict bool, put []step.Record, deletes []string, out *step.Effects) {
 	d.commits++
-	c.id, c.given = commitTag|d.commits, d.settled+len(d.given)
-	d.flying = append(d.flying, c)
-	out.Commit(c.id, strict, put, gone)
+	c.id, c.packDeletes = commitTag|d.commits, d.packsDeleted+len(d.evictedPacks)
+	d.inFlight = append(d.inFlight, c)
+	out.Commit(c.id, strict, put, deletes)
 }
 
-// place gives an even number that was not used.
-func (d *disk) place() uint32 {
-	d.record++
-	return 2 * d.record
+// nextRecord allocates a slot and returns its even record number.
+func (d *disk) nextRecord() uint32 {
+	d.lastSlot++
+	return 2 * d.lastSlot
 }
 
 func recordKey(space op.SpaceID, number uint32) string {
@@ -205,42 +209,43 @@ func recordKey(space op.SpaceID, number uint32) string {
 	return string(key[:])
 }
 
-// Saved is an own operation that is strictly on the disk and admitted, with the request that it was signed for.
+// Saved is a local operation that is strictly committed and admitted, with the request that it was signed for.
 type Saved struct {
 	Entry   *Entry
 	Request uint64
 }
 
-// safe says that a strict transaction completed: whatever was on the disk by then survives a loss of power. It gives what others may
-// rest on now.
-func (d *disk) safe() (ids []op.ID) {
-	for _, e := range d.soft[0] {
-		e.saved = max(e.saved, strictly)
+// markSynced records that a strict commit completed, so everything written before it survives power loss. It returns
+// the pinned operations that have now become safe.
+func (d *disk) markSynced() (ids []op.ID) {
+	for _, e := range d.unsynced[0] {
+		e.persistence = max(e.persistence, savedStrict)
 	}
-	for _, e := range d.soft[1] {
-		if e.saved != promised {
-			e.saved = promised
+	for _, e := range d.unsynced[1] {
+		if e.persistence != savedPinned {
+			e.persistence = savedPinned
 			ids = append(ids, e.Op.ID)
 		}
 	}
-	clear(d.soft[:])
+	clear(d.unsynced[:])
 	return ids
 }
 
-// Committed takes the answer to a commit, the journal's or another of the node's, which can make operations safe too. Own
-// operations that it saved are admitted now: they are given, may be sent from now on, and were not before. Requests whose
-// operations failed are given by number; their chain ended, and the next operation begins another. Operations of others that became
-// safe from power loss are given by id.
+// Committed handles the result of any of the node's commits, since another layer's strict commit also makes operations
+// safe. It returns:
+//   - own: the local operations that the commit saved. They are admitted now, and only now may be sent.
+//   - failed: the requests whose operations failed. Their chain has ended, and the next operation begins a new one.
+//   - strict: the ids of other pinned operations that have become safe from power loss.
 func (j *Journal) Committed(in *step.Committed, out *step.Effects) (own []Saved, failed []uint64, strict []op.ID) {
-	own, failed, strict = j.answered(in, out)
+	own, failed, strict = j.handleCommitted(in, out)
 	if in.Err == step.QuotaExceeded {
 		j.caches.full, j.disk.failing = true, true
 	}
-	if in.Err == 0 || len(j.disk.flying) == 0 {
+	if in.Err == 0 || len(j.disk.inFlight) == 0 {
 		if in.Err != step.DiskFailed {
-			j.shed(out)
+			j.dropCaches(out)
 		}
-		failed = append(failed, j.resume(out)...)
+		failed = append(failed, j.retryDeferred(out)...)
 	}
 	if in.Err == 0 {
 		j.syncGroup(out)
@@ -248,90 +253,90 @@ func (j *Journal) Committed(in *step.Committed, out *step.Effects) (own []Saved,
 	return own, failed, strict
 }
 
-func (j *Journal) answered(in *step.Committed, out *step.Effects) (own []Saved, failed []uint64, strict []op.ID) {
+func (j *Journal) handleCommitted(in *step.Committed, out *step.Effects) (own []Saved, failed []uint64, strict []op.ID) {
 	j.admitted = j.admitted[:0]
 	d := &j.disk
-	at := slices.IndexFunc(d.flying, func(c commit) bool { return c.id == in.ID })
-	if at < 0 { // another's
+	at := slices.IndexFunc(d.inFlight, func(c commit) bool { return c.id == in.ID })
+	if at < 0 { // another layer's commit
 		if in.Strict && in.Err == 0 {
-			strict = d.safe()
+			strict = d.markSynced()
 		}
-		if in.Err != 0 { // it may have held the key that they were signed with
-			failed = d.abandon()
+		if in.Err != 0 { // it may have held the key that signed the deferred operations
+			failed = d.failDeferred()
 		}
 		return nil, failed, strict
 	}
-	c := d.flying[at]
-	d.flying = slices.Delete(d.flying, at, at+1)
+	c := d.inFlight[at]
+	d.inFlight = slices.Delete(d.inFlight, at, at+1)
 	if in.Err != 0 {
-		d.refused = d.commits
+		d.failedAt = d.commits
 		for i := range c.entries {
-			c.entries[i].entry.saved, c.entries[i].number = unsaved, 0
+			c.entries[i].entry.persistence, c.entries[i].number = unsaved, 0
 		}
-		d.todo = append(c.entries, d.todo...)
-		d.strict = d.strict || in.Strict && (len(c.entries) > 0 || c.own == nil)
-		d.marked = 0 // perhaps; it is told again
-		d.restore(&c)
-		if in.Err != step.Aborted { // which those behind will be
-			for i := range d.flying[at:] {
-				d.restore(&d.flying[at+i])
+		d.unwritten = append(c.entries, d.unwritten...)
+		d.needStrict = d.needStrict || in.Strict && (len(c.entries) > 0 || c.local == nil)
+		d.writtenMark = 0 // the mark may be lost, so write it again
+		d.undoCompaction(&c)
+		if in.Err != step.Aborted { // the later commits will be aborted
+			for i := range d.inFlight[at:] {
+				d.undoCompaction(&d.inFlight[at+i])
 			}
 		}
-		if in.Err == step.QuotaExceeded && !c.evicts && j.insist(c, at) {
+		if in.Err == step.QuotaExceeded && !c.evicts && j.deferLocalWrites(c, at) {
 			return nil, nil, nil
 		}
-		return nil, j.fail(c, at, in.Err == step.Aborted), nil
+		return nil, j.failCommit(c, at, in.Err == step.Aborted), nil
 	}
-	if len(d.todo) == 0 || len(c.entries) > 0 && c.id > commitTag|d.refused { // one that was on its way then tells nothing
-		d.refused = 0
+	if len(d.unwritten) == 0 || len(c.entries) > 0 && c.id > commitTag|d.failedAt { // a commit issued before the failure proves nothing
+		d.failedAt = 0
 	}
-	if c.sheds {
+	if c.dropsCaches {
 		clear(j.caches.sizes)
 		out.Note(step.NoteCache).Text = step.CacheShed
-		j.Flush(false, out) // what was refused may fit now
+		j.Flush(false, out) // the failed writes may fit now
 	}
-	if n := c.given - d.settled; n > 0 {
-		d.given, d.settled = d.given[n:], c.given
+	if n := c.packDeletes - d.packsDeleted; n > 0 {
+		d.evictedPacks, d.packsDeleted = d.evictedPacks[n:], c.packDeletes
 	}
 	for _, x := range c.entries {
-		d.soften(x.entry, x.number)
+		d.markUnsynced(x.entry, x.number)
 	}
 	if in.Strict {
-		strict = d.safe()
+		strict = d.markSynced()
 	}
-	if c.own == nil || c.own.failed {
+	if c.local == nil || c.local.failed {
 		return nil, nil, strict
 	}
 	if !in.Strict {
-		return nil, j.fail(c, at, false), strict
+		return nil, j.failCommit(c, at, false), strict
 	}
-	e := j.save(c.own, out)
+	e := j.admitCommitted(c.local, out)
 	if e == nil {
-		return nil, j.fail(c, at, false), strict
+		return nil, j.failCommit(c, at, false), strict
 	}
-	return []Saved{{e, c.own.request}}, nil, strict
+	return []Saved{{e, c.local.request}}, nil, strict
 }
 
-// Older tells whether an own entry was saved before another one.
+// Older reports whether a local entry was saved before another.
 func (e *Entry) Older(than *Entry) bool { return e.record < than.record }
 
-// Durable says that all own operations have their receipts, but for the given one and those saved after it; nil is no one. The
-// next life will not ask about them.
-func (j *Journal) Durable(but *Entry) {
+// Durable records that all local operations have their receipts, except the given entry (which may be nil) and those
+// saved after it. The next boot will not request those receipts again.
+func (j *Journal) Durable(except *Entry) {
 	d := &j.disk
-	mark := d.record
-	for _, c := range d.flying {
-		if c.own != nil {
-			mark = min(mark, c.own.record/2-1)
+	mark := d.lastSlot
+	for _, c := range d.inFlight {
+		if c.local != nil {
+			mark = min(mark, c.local.record/2-1)
 		}
 	}
-	if but != nil {
-		mark = min(mark, but.record/2-1)
+	if except != nil {
+		mark = min(mark, except.record/2-1)
 	}
-	for _, o := range d.early {
-		if number, waits := j.Log(o.Space).places[o.ID]; waits { // nobody could be asked about it yet
+	for _, o := range d.orphans {
+		if number, waits := j.Log(o.Space).records[o.ID]; waits { // no receipt could be requested for it yet
 			mark = min(mark, number/2-1)
 		}
 	}
-	d.mark = max(d.mark, mark)
+	d.durableMark = max(d.durableMark, mark)
 }

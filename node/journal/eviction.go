@@ -6,78 +6,79 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// insist sets aside what a full disk refused of the user's own, and what was issued behind it and fails too, to be tried once more:
-// without others' operations and, if it was alone already and no cache is left, in place of some on which nobody rests. It tells
-// whether there is any.
-func (j *Journal) insist(c commit, at int) (any bool) {
+// deferLocalWrites sets aside, for a retry, the local operation of a commit that exceeded the quota, and those of the
+// later commits, which will abort. The retry omits other nodes' operations. If the commit had none and no cache is
+// left, the retry also evicts unpinned records. The result reports whether anything was deferred.
+func (j *Journal) deferLocalWrites(c commit, at int) (found bool) {
 	d := &j.disk
-	behind := d.flying[at:]
+	behind := d.inFlight[at:]
 	for _, x := range append([]commit{c}, behind...) {
-		if p := x.own; p != nil && !p.failed {
-			d.aside, d.evicts, any = append(d.aside, p), len(c.entries) == 0 && len(j.caches.sizes) == 0, true
+		if p := x.local; p != nil && !p.failed {
+			d.deferred, d.evicts, found = append(d.deferred, p), len(c.entries) == 0 && len(j.caches.sizes) == 0, true
 		}
 	}
 	for i := range behind {
-		behind[i].own = nil
+		behind[i].local = nil
 	}
-	return any
+	return found
 }
 
-// resume makes room, and issues what was set aside. No commit must be left that is about to fail, for that would abort these. It gives
-// the requests for which there is no hope.
-func (j *Journal) resume(out *step.Effects) (failed []uint64) {
+// retryDeferred makes room and commits the deferred operations. No commit that is about to fail may be in flight, since
+// it would abort them. It returns their requests if no room can be made.
+func (j *Journal) retryDeferred(out *step.Effects) (failed []uint64) {
 	d := &j.disk
-	evicts := d.evicts && len(d.aside) > 0
+	evicts := d.evicts && len(d.deferred) > 0
 	d.failing, d.evicts = false, false
-	var gone []string
+	var deletes []string
 	if evicts {
-		need, hope := len(markRecord)+8, false // which may go along
-		for _, p := range d.aside {
+		need, evicted := len(markKey)+8, false // the durable mark may be written too
+		for _, p := range d.deferred {
 			need += keyBytes + len(p.op.Bytes)
 		}
-		if gone, hope = j.evict(need, out); !hope {
-			return d.abandon()
+		if deletes, evicted = j.evict(need, out); !evicted {
+			return d.failDeferred()
 		}
 	}
-	for _, p := range d.aside {
-		d.issue(commit{own: p, evicts: evicts}, gone, true, out)
-		gone = nil
+	for _, p := range d.deferred {
+		d.issue(commit{local: p, evicts: evicts}, deletes, true, out)
+		deletes = nil
 	}
-	d.aside = nil
+	d.deferred = nil
 	return nil
 }
 
-// abandon gives up what was set aside, and gives its requests.
-func (d *disk) abandon() (requests []uint64) {
-	for _, p := range d.aside {
+// failDeferred fails the deferred operations and returns their requests.
+func (d *disk) failDeferred() (requests []uint64) {
+	for _, p := range d.deferred {
 		requests = p.fail(requests)
 	}
-	d.aside = nil
+	d.deferred = nil
 	return requests
 }
 
-// evict gives up so many bytes of records on which nobody rests, or all, the newest first. It names them, but for packs, which every
-// transaction names until one is done, and tells whether there were any.
-func (j *Journal) evict(need int, out *step.Effects) (gone []string, any bool) {
+// evict evicts unpinned records, newest first, until need bytes are free or none is left. It returns the keys to
+// delete, and whether it evicted anything. Keys of packs go to disk.evictedPacks instead, which every transaction
+// deletes until one succeeds.
+func (j *Journal) evict(need int, out *step.Effects) (deletes []string, found bool) {
 	d := &j.disk
-	flying := map[*Entry]bool{}
-	for _, c := range d.flying {
+	inFlight := map[*Entry]bool{}
+	for _, c := range d.inFlight {
 		for _, x := range c.entries {
-			flying[x.entry] = true
+			inFlight[x.entry] = true
 		}
 	}
-	left := make([]int, len(j.logs)) // entries of each log that were not looked at
+	left := make([]int, len(j.logs)) // per log, the number of entries not yet examined
 	for i, l := range j.logs {
 		left[i] = len(l.Entries)
 	}
 	for need > 0 {
-		var newest late
+		var newest entryWrite
 		from := 0
 		for i, l := range j.logs {
 			for ; left[i] > 0; left[i]-- {
-				if e := l.Entries[left[i]-1]; e.record > 1 && e.record&1 == 0 && e.saved != unsaved && !flying[e] {
+				if e := l.Entries[left[i]-1]; e.record > 1 && e.record&1 == 0 && e.persistence != unsaved && !inFlight[e] {
 					if newest.entry == nil || e.record > newest.entry.record {
-						newest, from = late{log: l, entry: e}, i
+						newest, from = entryWrite{log: l, entry: e}, i
 					}
 					break
 				}
@@ -88,21 +89,21 @@ func (j *Journal) evict(need int, out *step.Effects) (gone []string, any bool) {
 			break
 		}
 		left[from]--
-		key, size, held := recordKey(newest.log.ID, e.record), d.packs[e.record/2], []late{newest}
+		key, size, held := recordKey(newest.log.ID, e.record), d.packs[e.record/2], []entryWrite{newest}
 		if size > 0 {
-			d.given, held = append(d.given, key), d.unpack(newest.log, e.record)
+			d.evictedPacks, held = append(d.evictedPacks, key), d.evictPack(newest.log, e.record)
 		} else {
-			gone, size = append(gone, key), len(e.Op.Bytes)
+			deletes, size = append(deletes, key), len(e.Op.Bytes)
 		}
-		need, any = need-len(key)-size, true
+		need, found = need-len(key)-size, true
 		for _, x := range held {
-			x.entry.saved = unsaved
+			x.entry.persistence = unsaved
 			out.Note(step.NoteEvicted).Op = x.entry.Op.ID
 		}
-		d.todo = append(d.todo, held...)
+		d.unwritten = append(d.unwritten, held...)
 	}
-	for i, soft := range d.soft {
-		d.soft[i] = slices.DeleteFunc(soft, func(e *Entry) bool { return e.saved == unsaved })
+	for i, soft := range d.unsynced {
+		d.unsynced[i] = slices.DeleteFunc(soft, func(e *Entry) bool { return e.persistence == unsaved })
 	}
-	return gone, any
+	return deletes, found
 }

@@ -134,10 +134,10 @@ func (h *host) boot() (notes []string) {
 		h.t.Fatal(err)
 	}
 	if h.most > 0 {
-		h.l.buffer.most = h.most // before the disk is read: what lost its causes there waits too
+		h.l.buffer.maxWaiting = h.most // before the disk is read: what lost its causes there waits too
 	}
 	if h.few > 0 {
-		h.j.disk.few = h.few
+		h.j.disk.minRecords = h.few
 	}
 	boot := &step.Boot{Life: uint32(h.life), Entropy: [32]byte{h.life, op.KeyOf(h.who.device)[0]}}
 	for k, v := range h.disk {

@@ -8,8 +8,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// index finds entries by id: a table of their indices, 5 to 11 bytes an operation where a map by id
-// takes 82. The salt is drawn at boot, so that nobody can grind ids that collide.
+// index maps ids to entries. It is a hash table of entry indices, which takes 5 to 11 bytes per operation where a Go
+// map takes 82. The salt is random per boot, so that an attacker cannot grind colliding ids.
 type index struct {
 	table crdt.Table
 	salt  [2]uint64
@@ -24,7 +24,7 @@ func (x *index) find(id op.ID, entries []*Entry) (uint32, bool) {
 	return x.table.Find(x.hash(&id), func(i uint32) bool { return entries[i].Op.ID == id })
 }
 
-// Find finds an entry by the first half of its operation's id.
+// Find looks up an entry by the first half of its operation's id.
 func (l *Log) Find(half [16]byte) (*Entry, bool) {
 	var id op.ID
 	copy(id[:], half[:])
@@ -34,12 +34,12 @@ func (l *Log) Find(half [16]byte) (*Entry, bool) {
 	return nil, false
 }
 
-// add enters the id of the last entry.
+// add indexes the last entry under its id.
 func (x *index) add(id op.ID, entries []*Entry) {
 	x.table.Add(x.hash(&id), func(i uint32) uint64 { return x.hash(&entries[i].Op.ID) })
 }
 
-// bitset is a set of small numbers.
+// bitset is a set of small integers.
 type bitset []uint64
 
 func (b bitset) has(i uint32) bool { return int(i/64) < len(b) && b[i/64]>>(i%64)&1 == 1 }

@@ -1,6 +1,6 @@
-// Package journal is the signed hash-DAG of a node: it admits operations after their causes, buffers those that came too
-// early, keeps both branches of an equivocation, writes to the disk and reads back, and signs what the node itself says.
-// It must not look into bodies beyond the rules of kinds that op states; rights and effects are for others to judge.
+// Package journal is a node's signed hash DAG. It admits operations in causal order, buffers those that arrive early,
+// keeps both branches of an equivocation, persists and recovers operations, and signs the node's own. It must not
+// interpret bodies beyond the validation in package op: other packages decide on rights and effects.
 package journal
 
 import (
@@ -13,61 +13,61 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// Judge says whether an author may do what an entry does, by the entry's causal past alone: "" or a step.Refuse… reason.
-// The entry is not admitted, but Log.Author and Log.AppendCauses tell of it.
+// Judge authorizes an entry using only its causal past. It returns "" or a step.Refuse… reason. The entry is not
+// admitted yet, but Log.Author and Log.AppendCauses accept it.
 type Judge interface {
 	Judge(l *Log, e *Entry) string
 }
 
-// Bursar is a Judge that also keeps this node from signing what a quota would void.
+// Bursar is a Judge that also keeps this node from signing operations that a quota would invalidate.
 type Bursar interface {
-	// Renewal names the operation, if there is one, that a write must follow to have all of its allowance.
+	// Renewal returns the operation, if any, that a write must follow to get its full allowance.
 	Renewal(l *Log) []op.ID
-	// Affords tells whether an entry, given as to Judge, leaves itself and its author's other writes within the quota. Pending are
-	// those before it in its chain that are not admitted yet.
+	// Affords reports whether an entry, passed as to Judge, keeps itself and its author's other writes within the
+	// quota. pending are the earlier operations of its chain that are not admitted yet.
 	Affords(l *Log, e *Entry, pending []*op.Operation) bool
 }
 
-// Signer holds the keys of this node. Before a person has signed in, Identity is zero.
+// Signer holds this node's keys. Identity is zero until a user signs in.
 type Signer interface {
 	Device() ed25519.PrivateKey
 	Identity() op.Key
-	Certificate() [64]byte // by the identity, over the device's key
+	Certificate() [64]byte // the identity's signature over the device key
 }
 
-// Config is what a journal knows before it boots.
+// Config configures a Journal.
 type Config struct {
 	Store *op.Store
 }
 
 // Journal holds the logs of one node.
 type Journal struct {
-	store  *op.Store
-	judge  Judge
-	signer Signer
-	logs   []*Log // ascending by space
-	blamed map[op.Key]Proof
-	seed   [32]byte // from Boot.Entropy
-	drawn  uint64   // incarnations drawn from it
-	disk   disk
-	caches caches
+	store        *op.Store
+	authorizer   Judge
+	signer       Signer
+	logs         []*Log // ascending by space
+	blamed       map[op.Key]Proof
+	seed         [32]byte // from Boot.Entropy
+	incarnations uint64   // number of incarnations derived from seed
+	disk         disk
+	caches       caches
 
 	admitted []*Entry
 	queue    []*op.Operation
 	from     []step.Addr
-	lacking  []op.ID
+	missing  []op.ID
 }
 
-// Proof is two admitted operations of one chain with one seq.
+// Proof is an equivocation proof: two admitted operations with the same chain and seq.
 type Proof struct{ A, B op.ID }
 
-// New makes a journal that holds no space and has not booted.
+// New returns a journal that has no spaces and has not booted.
 func New(cfg Config, judge Judge, signer Signer) *Journal {
-	return &Journal{store: cfg.Store, judge: judge, signer: signer, blamed: map[op.Key]Proof{}, disk: disk{few: packRecords}}
+	return &Journal{store: cfg.Store, authorizer: judge, signer: signer, blamed: map[op.Key]Proof{}, disk: disk{minRecords: minPackRecords}}
 }
 
-// Found takes in a space by its founding operation, which Boot will admit: call it before. It is the founders' word, and
-// needs no judge. Of a space that is held already it gives the log, and ErrTwice.
+// Found adds a space, given its genesis. Call it before Boot, which admits the genesis without authorizing it. If the
+// space already exists, Found returns its log and ErrTwice.
 func (j *Journal) Found(genesis []byte) (*Log, error) {
 	o, err := j.store.Open(genesis)
 	switch {
@@ -84,12 +84,12 @@ func (j *Journal) Found(genesis []byte) (*Log, error) {
 	return l, nil
 }
 
-// Logs are the logs of all spaces held, ascending.
+// Logs returns the logs of all spaces, ascending by id.
 func (j *Journal) Logs() []*Log { return j.logs }
 
-// Log is the log of a space, or nil.
+// Log returns the log of a space, or nil.
 func (j *Journal) Log(space op.SpaceID) *Log {
-	for _, l := range j.logs { // a node holds few spaces
+	for _, l := range j.logs { // a node has few spaces
 		if l.ID == space {
 			return l
 		}
@@ -97,15 +97,15 @@ func (j *Journal) Log(space op.SpaceID) *Log {
 	return nil
 }
 
-// Receive opens bytes that a peer brought, and admits the operation once all its causes are admitted. It gives every
-// entry that was admitted, causes first; the slice is valid until the next call. A refusal is noted with its reason: with
-// the id where the bytes opened, with the bytes in any case.
+// Receive opens an operation from a peer, and admits it once all its parents are admitted. It returns every newly
+// admitted entry, parents first; the slice is valid until the next call. A refusal emits a note with the reason and the
+// bytes, and with the id if the bytes could be opened.
 func (j *Journal) Receive(peer step.Addr, b []byte, out *step.Effects) []*Entry {
 	return j.ReceiveFor(nil, peer, b, out)
 }
 
-// ReceiveFor is Receive of what a peer brought in the name of one space: it refuses another space's operation, which the
-// peer may have no business with. Nil is any space.
+// ReceiveFor is like Receive for bytes sent in the context of one space. It refuses operations of other spaces, to
+// which the peer may have no access. A nil log accepts any space.
 func (j *Journal) ReceiveFor(only *Log, peer step.Addr, b []byte, out *step.Effects) []*Entry {
 	out.Cost += op.CostLookup
 	o, err := j.store.Open(b)
@@ -121,7 +121,8 @@ func (j *Journal) ReceiveFor(only *Log, peer step.Addr, b []byte, out *step.Effe
 	return j.ReceiveOpened(only, peer, o, out)
 }
 
-// ReceiveOpened is ReceiveFor of what the caller has opened. A journal that is given a bare operation takes no whole one in its place.
+// ReceiveOpened is like ReceiveFor for an operation that the caller has opened. Once the journal has an operation
+// without its body, it does not replace it with the complete one.
 func (j *Journal) ReceiveOpened(only *Log, peer step.Addr, o *op.Operation, out *step.Effects) []*Entry {
 	j.admitted = j.admitted[:0]
 	l, b := j.Log(o.Space), o.Bytes
@@ -140,30 +141,30 @@ func (j *Journal) ReceiveOpened(only *Log, peer step.Addr, o *op.Operation, out 
 	return j.admitted
 }
 
-// offer buffers an opened operation, or admits or refuses it and all that waited for that.
+// offer buffers an opened operation, or admits or refuses it together with the operations that waited for it.
 func (j *Journal) offer(l *Log, o *op.Operation, peer step.Addr, out *step.Effects) {
 	j.queue, j.from = append(j.queue[:0], o), append(j.from[:0], peer)
 	for i := 0; i < len(j.queue); i++ {
 		o, peer := j.queue[i], j.from[i]
-		reason, ready := j.try(l, o, peer, out)
+		reason, ready := j.tryAdmit(l, o, peer, out)
 		switch {
 		case !ready:
 		case reason == "":
-			j.queue, j.from = l.buffer.admitted(o.ID, j.queue, j.from)
+			j.queue, j.from = l.buffer.onAdmitted(o.ID, j.queue, j.from)
 		default:
-			j.fell(l, o, peer, reason, out)
+			j.refuseWithDependents(l, o, peer, reason, out)
 		}
 	}
 	clear(j.queue)
 }
 
-// fell refuses an operation, and all that wait for it or for one of them.
-func (j *Journal) fell(l *Log, o *op.Operation, peer step.Addr, reason string, out *step.Effects) {
+// refuseWithDependents refuses an operation and all buffered operations that depend on it, directly or not.
+func (j *Journal) refuseWithDependents(l *Log, o *op.Operation, peer step.Addr, reason string, out *step.Effects) {
 	ops, from := []*op.Operation{o}, []step.Addr{peer}
 	for i := 0; i < len(ops); i++ {
 		l.refused.add(ops[i].ID, reason)
 		refuse(ops[i], reason, from[i], out)
-		ops, from = l.buffer.refused(ops[i].ID, ops, from)
+		ops, from = l.buffer.onRefused(ops[i].ID, ops, from)
 		reason = step.RefuseCause
 	}
 }
@@ -173,34 +174,35 @@ func refuse(o *op.Operation, reason string, peer step.Addr, out *step.Effects) {
 	n.Op, n.Peer, n.Text, n.Data = o.ID, peer, reason, o.Bytes
 }
 
-// try admits an operation, or gives the reason against it; it is not ready if causes are missing, and is then buffered.
-func (j *Journal) try(l *Log, o *op.Operation, peer step.Addr, out *step.Effects) (reason string, ready bool) {
-	l.trial = l.trial[:0]
-	j.lacking = j.lacking[:0]
+// tryAdmit admits an operation or returns the reason to refuse it. If parents are missing, it buffers the operation and
+// ready is false.
+func (j *Journal) tryAdmit(l *Log, o *op.Operation, peer step.Addr, out *step.Effects) (reason string, ready bool) {
+	l.nextParents = l.nextParents[:0]
+	j.missing = j.missing[:0]
 	refused := false
-	cause := func(id op.ID) {
+	addParent := func(id op.ID) {
 		if i, ok := l.index.find(id, l.Entries); ok {
-			l.trial = append(l.trial, i)
+			l.nextParents = append(l.nextParents, i)
 		} else {
-			j.lacking = append(j.lacking, id)
+			j.missing = append(j.missing, id)
 			refused = refused || l.refused.reasons[id] != ""
 		}
 	}
 	if o.Seq > 1 {
-		cause(o.Prev)
+		addParent(o.Prev)
 	}
 	for i := range o.Deps {
-		cause(o.Deps[i])
+		addParent(o.Deps[i])
 	}
 	if refused {
 		return step.RefuseCause, true
 	}
-	if len(j.lacking) > 0 {
-		j.wait(l, o, peer, out)
+	if len(j.missing) > 0 {
+		j.bufferOp(l, o, peer, out)
 		return "", false
 	}
 	e := l.reserve()
-	if reason := j.judgement(l, o, e); reason != "" {
+	if reason := j.validate(l, o, e); reason != "" {
 		return reason, true
 	}
 	out.Cost += op.CostAdmit
@@ -208,8 +210,8 @@ func (j *Journal) try(l *Log, o *op.Operation, peer step.Addr, out *step.Effects
 	return "", true
 }
 
-func (j *Journal) wait(l *Log, o *op.Operation, peer step.Addr, out *step.Effects) {
-	l.buffer.add(o, j.lacking, peer, func(w *waiter) {
+func (j *Journal) bufferOp(l *Log, o *op.Operation, peer step.Addr, out *step.Effects) {
+	l.buffer.add(o, j.missing, peer, func(w *waiter) {
 		n := out.Note(step.NoteForgotten)
 		n.Op, n.Peer = w.op.ID, w.share.peer
 	})
@@ -219,30 +221,31 @@ func (j *Journal) wait(l *Log, o *op.Operation, peer step.Addr, out *step.Effect
 	}
 }
 
-// judgement fills the entry in and gives the reason against it. It looks at the operation and its causal past alone.
-func (j *Journal) judgement(l *Log, o *op.Operation, e *Entry) string {
-	e.Op, l.author = o, &o.Identity
-	if len(l.trial) == 0 {
+// validate fills in the entry and returns the reason to refuse it, or "". It uses only the operation and its causal
+// past.
+func (j *Journal) validate(l *Log, o *op.Operation, e *Entry) string {
+	e.Op, l.nextAuthor = o, &o.Identity
+	if len(l.nextParents) == 0 {
 		if o.ID != l.Genesis {
-			return step.RefuseSpace // whatever is not the genesis descends from it
+			return step.RefuseSpace // every other operation descends from the genesis
 		}
-		return "" // what the configuration says needs no judge
+		return "" // the configured genesis needs no authorization
 	}
 	if o.Seq > 1 {
-		prev := l.Entries[l.trial[0]]
+		prev := l.Entries[l.nextParents[0]]
 		if prev.Op.Device != o.Device || prev.Op.Incarnation != o.Incarnation || prev.Op.Seq != o.Seq-1 {
 			return step.RefuseChain
 		}
-		l.author = l.Author(prev)
+		l.nextAuthor = l.Author(prev)
 	}
 	var clock uint64
-	for _, c := range l.trial {
+	for _, c := range l.nextParents {
 		clock = max(clock, l.Entries[c].Op.Clock)
 	}
 	if o.Clock != clock+1 {
 		return step.RefuseClock
 	}
-	if reason := j.judge.Judge(l, e); reason != "" {
+	if reason := j.authorizer.Judge(l, e); reason != "" {
 		return reason
 	}
 	if o.Fault != "" {
@@ -251,54 +254,54 @@ func (j *Journal) judgement(l *Log, o *op.Operation, e *Entry) string {
 	return ""
 }
 
-// admit makes an entry part of the log.
+// admit adds an entry to the log.
 func (j *Journal) admit(l *Log, e *Entry, out *step.Effects) {
 	var prev *Entry
 	if e.Op.Seq > 1 {
-		prev = l.Entries[l.trial[0]]
+		prev = l.Entries[l.nextParents[0]]
 	}
 	e.Chain = l.chainNumber(e.Op, prev)
 	l.admit(e)
-	twin := l.link(e)
+	conflict := l.link(e)
 	j.admitted = append(j.admitted, e)
 	out.Note(step.NoteApplied).Op = e.Op.ID
-	j.disk.later(l, e)
-	if _, known := j.blamed[e.Op.Device]; twin != nil && !known {
-		j.blamed[e.Op.Device] = Proof{twin.Op.ID, e.Op.ID}
+	j.disk.enqueue(l, e)
+	if _, known := j.blamed[e.Op.Device]; conflict != nil && !known {
+		j.blamed[e.Op.Device] = Proof{conflict.Op.ID, e.Op.ID}
 		n := out.Note(step.NoteBlamed)
 		n.Op, n.Data = e.Op.ID, e.Op.Device[:]
 	}
 }
 
-// Proof is the equivocation that a device is blamed for.
+// Proof returns the equivocation proof against a device, if there is one.
 func (j *Journal) Proof(device op.Key) (Proof, bool) {
 	p, ok := j.blamed[device]
 	return p, ok
 }
 
-// Blamed are the devices for which an equivocation is proven, ascending.
+// Blamed returns the devices with a proven equivocation, ascending.
 func (j *Journal) Blamed() []op.Key { return slices.SortedFunc(maps.Keys(j.blamed), op.Key.Compare) }
 
-// Waiting tells whether an operation waits for its causes.
+// Waiting reports whether an operation is buffered until its parents arrive.
 func (l *Log) Waiting(id op.ID) bool { return l.buffer.waiting[id] != nil }
 
-// Waits tells whether there is anything to ask for.
-func (l *Log) Waits() bool { return len(l.buffer.needs) > 0 }
+// Waits reports whether there are any operations to request.
+func (l *Log) Waits() bool { return len(l.buffer.wanted) > 0 }
 
-// Lacking is how many operations are known to be, and are not here.
-func (l *Log) Lacking() int { return l.buffer.lacking() }
+// Lacking returns the number of operations that are known to exist but are missing here.
+func (l *Log) Lacking() int { return l.buffer.missingCount() }
 
-// Missing are causes that operations wait for, and operations that were forgotten: up to 256, in turns, as many of each
-// peer's share. Ask for them.
+// Missing returns up to 256 operations to request: missing parents and evicted operations. Successive calls rotate
+// through them, with an even split among the peers' shares.
 func (l *Log) Missing() []op.ID { return l.buffer.missing() }
 
-// Deep are the peers who brought operations of which causes were asked for and came, and whose causes again are missing among
-// what Missing gave last: chains are to be compared with them, since one cause a question takes as long as the gap. The slice
-// is valid until the next call of Missing.
+// Deep returns the peers with a deep gap in the last result of Missing: requested parents arrived, and their parents
+// are missing in turn. The caller should compare chains with these peers, since fetching one parent per request takes
+// as many round trips as the gap is long. The slice is valid until the next call of Missing.
 func (l *Log) Deep() []step.Addr { return l.buffer.deep }
 
-// seeded draws the salts of the indexes and the first incarnation from a life's entropy.
-func (j *Journal) seeded(entropy [32]byte) {
+// seedFrom takes the index salts and the seed for incarnations from the boot entropy.
+func (j *Journal) seedFrom(entropy [32]byte) {
 	j.seed = entropy
 	for _, l := range j.logs {
 		l.index.salt = [2]uint64{binary.BigEndian.Uint64(entropy[:]), binary.BigEndian.Uint64(entropy[8:])}

@@ -13,84 +13,86 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// Entry is one admitted operation at this node. Its fields fill 24 bytes: one more costs every replica 8 an operation.
+// Entry is an operation admitted at this node. It is exactly 24 bytes: another field would cost every replica 8 bytes
+// per operation.
 type Entry struct {
 	Op     *op.Operation
-	Index  uint32 // place in the order of admission at this node, from 0; causes come before. Never leaves the node
-	Chain  uint32 // number of the chain at this node
-	Forked bool   // at or after the place where the chain forked; set when the fork is found
+	Index  uint32 // position in this node's admission order, from 0; parents come first. Never sent
+	Chain  uint32 // this node's number for the chain
+	Forked bool   // at or after the chain's fork; set when the fork is detected
 
-	saved  saved  // whether it is on the disk
-	causes uint16 // where its causes begin in their block
-	record uint32 // its number on the disk; 0 is none yet, and 1 none yet, to be odd
+	persistence persistence // how safely it is stored
+	parentsAt   uint16      // offset of its parents in their parentTable block
+	record      uint32      // record number on disk; 0 is none yet, and 1 is none yet but to be pinned
 }
 
 // Log holds the admitted operations of one space.
 type Log struct {
 	ID      op.SpaceID
 	Genesis op.ID
-	Entries []*Entry // in the order of admission; not to be changed
+	Entries []*Entry // in admission order; must not be modified
 
-	slab    []Entry // where the next entries come from
-	causes  causes
-	trial   []uint32           // causes of the next entry, which is being judged
-	author  *op.Key            // of that entry
-	others  map[uint32]*op.Key // authors of entries that are not their chain's, which forked at its first operation
-	index   index
-	seen    bitset // serials of operations that are known to be admitted
-	chains  []chain
-	byKey   crdt.Table // of chains
-	sorted  []uint32   // chains by device and incarnation
-	forks   []uint32   // chains that forked, in the order found
-	refused refusals
-	own     own
-	buffer  buffer
-	genesis *op.Operation
-	places  map[op.ID]uint32 // operations whose record is on the disk, and which are not admitted yet
+	slab         []Entry // preallocated entries
+	parents      parentTable
+	nextParents  []uint32           // parents of the entry being validated
+	nextAuthor   *op.Key            // author of that entry
+	otherAuthors map[uint32]*op.Key // authors that differ from their chain's, after a fork at seq 1
+	index        index
+	seen         bitset // serials of operations known to be admitted
+	chains       []chain
+	byKey        crdt.Table // index of chains
+	sorted       []uint32   // chains sorted by device and incarnation
+	forks        []uint32   // forked chains, in order of detection
+	refused      refusals
+	local        localChain
+	buffer       buffer
+	genesis      *op.Operation
+	records      map[op.ID]uint32 // record numbers of operations on disk but not yet admitted
 
-	named   bitset   // entries that are named as a cause: no heads
-	tops    []uint32 // candidates for heads
-	headN   int      // how many heads there are
-	heads   []op.ID  // ascending; valid unless stale
-	digest  [16]byte
-	stale   bool
-	ids     []byte // of the first entries, as Inspect answers
-	visited bitset
-	stack   []uint32
-	cut     closure
+	hasChild       bitset   // entries that are a parent, and so not heads
+	headCandidates []uint32 // a superset of the heads
+	headCount      int      // number of heads
+	heads          []op.ID  // ascending; valid unless stale
+	digest         [16]byte
+	stale          bool
+	ids            []byte // cached result of Inspect, for a prefix of Entries
+	visited        bitset
+	stack          []uint32
+	closure        closure
 
 	ancestry ancestry
 }
 
 func newLog(genesis *op.Operation) *Log {
 	return &Log{ID: genesis.Space, Genesis: genesis.ID, genesis: genesis, stale: true,
-		refused: newRefusals(), buffer: newBuffer(), places: map[op.ID]uint32{}, others: map[uint32]*op.Key{}}
+		refused: newRefusals(), buffer: newBuffer(), records: map[op.ID]uint32{}, otherAuthors: map[uint32]*op.Key{}}
 }
 
-// Count is how many operations are admitted.
+// Count returns the number of admitted operations.
 func (l *Log) Count() int { return len(l.Entries) }
 
-// Entry is the entry of an index below Count.
+// Entry returns the entry at an index below Count.
 func (l *Log) Entry(i uint32) *Entry { return l.Entries[i] }
 
-// Op is the operation of an index below Count.
+// Op returns the operation at an index below Count.
 func (l *Log) Op(i uint32) *op.Operation { return l.Entries[i].Op }
 
-// Number is the index of an admitted operation.
+// Number returns the index of an admitted operation.
 func (l *Log) Number(id op.ID) (uint32, bool) { return l.index.find(id, l.Entries) }
 
-// Author is the identity that an entry's chain began with, by way of its prevs. The entry may be the one that is being judged.
+// Author returns the identity in the first operation of an entry's chain, following prev links. It also accepts the
+// entry being validated.
 func (l *Log) Author(e *Entry) *op.Key {
 	switch {
 	case int(e.Index) == len(l.Entries):
-		return l.author
-	case e.Forked && l.others[e.Index] != nil:
-		return l.others[e.Index]
+		return l.nextAuthor
+	case e.Forked && l.otherAuthors[e.Index] != nil:
+		return l.otherAuthors[e.Index]
 	}
 	return &l.chains[e.Chain].first.Identity
 }
 
-// Get finds an entry by its operation's id.
+// Get looks up an entry by its operation's id.
 func (l *Log) Get(id op.ID) (*Entry, bool) {
 	i, ok := l.index.find(id, l.Entries)
 	if !ok {
@@ -99,8 +101,8 @@ func (l *Log) Get(id op.ID) (*Entry, bool) {
 	return l.Entries[i], true
 }
 
-// Has tells whether an opened operation is admitted. It is quick where these very bytes were seen before; the same
-// operation under another serial (its bytes were dropped from the store, or carry another valid signature) is found by id.
+// Has reports whether an opened operation is admitted. The fast path is by serial. The same operation under another
+// serial (the store evicted it, or it has another valid signature) is found by id.
 func (l *Log) Has(o *op.Operation) bool {
 	if l.seen.has(o.Serial) {
 		return true
@@ -112,28 +114,28 @@ func (l *Log) Has(o *op.Operation) bool {
 	return false
 }
 
-// Heads are the admitted operations that no admitted one names as a cause, ascending. The slice is valid until the next
-// admission.
+// Heads returns the admitted operations that are not a parent of any admitted one, ascending. The slice is valid until
+// the next admission.
 func (l *Log) Heads() []op.ID {
-	l.settle()
+	l.refreshHeads()
 	return l.heads
 }
 
-// HeadsDigest is the first half of SHA-256 of the heads, ascending.
+// HeadsDigest returns the first half of the SHA-256 of the heads, ascending.
 func (l *Log) HeadsDigest() [16]byte {
-	l.settle()
+	l.refreshHeads()
 	return l.digest
 }
 
-// settle brings the heads up to date. Between two calls admissions only append, so that a burst costs one sort.
-func (l *Log) settle() {
+// refreshHeads recomputes the heads if they are stale. Admissions only append candidates, so a burst costs one sort.
+func (l *Log) refreshHeads() {
 	if !l.stale {
 		return
 	}
 	l.stale = false
-	l.pruneTops()
+	l.pruneHeadCandidates()
 	l.heads = l.heads[:0]
-	for _, i := range l.tops {
+	for _, i := range l.headCandidates {
 		l.heads = append(l.heads, l.Entries[i].Op.ID)
 	}
 	slices.SortFunc(l.heads, op.ID.Compare)
@@ -144,12 +146,12 @@ func (l *Log) settle() {
 	l.digest = [16]byte(h.Sum(make([]byte, 0, sha256.Size)))
 }
 
-func (l *Log) pruneTops() {
-	l.tops = slices.DeleteFunc(l.tops, l.named.has)
+func (l *Log) pruneHeadCandidates() {
+	l.headCandidates = slices.DeleteFunc(l.headCandidates, l.hasChild.has)
 }
 
-// Inspect is the answer to step.InspectOps: the ids of all admitted operations. Those admitted since it was last asked for are merged in; where none were, the
-// same bytes are returned. They must not be altered.
+// Inspect returns the result of step.InspectOps: the ids of all admitted operations. It merges new ids into the
+// previous result, and returns the same bytes if there are none. They must not be modified.
 func (l *Log) Inspect() []byte {
 	if len(l.ids) == 1+32*len(l.Entries) {
 		return l.ids
@@ -170,8 +172,8 @@ func (l *Log) Inspect() []byte {
 	return l.ids
 }
 
-// Tips tells how far each chain is held without a gap, ascending by device and incarnation. A forked chain is told up to
-// the fork only: seqs from there on name more than one operation.
+// Tips returns the tip of each chain, ascending by device and incarnation. The tip of a forked chain is just before the
+// fork, since later seqs are ambiguous.
 func (l *Log) Tips() []wire.ChainTip {
 	if len(l.sorted) != len(l.chains) {
 		l.sorted = l.sorted[:0]
@@ -183,14 +185,15 @@ func (l *Log) Tips() []wire.ChainTip {
 	tips := make([]wire.ChainTip, 0, len(l.chains))
 	for _, i := range l.sorted {
 		c := &l.chains[i]
-		tips = append(tips, wire.ChainTip{Device: c.first.Device, Incarnation: c.first.Incarnation, Seq: c.sure()})
+		tips = append(tips, wire.ChainTip{Device: c.first.Device, Incarnation: c.first.Incarnation, Seq: c.unforkedSeq()})
 	}
 	return tips
 }
 
-// Since lists what a peer with these tips lacks, causes first, up to max operations and about maxBytes. Branches of forked
-// chains come whole, since tips cannot tell them apart, from an entry on, but never crowd out the rest. As many tips as a frame
-// holds are a part of the peer's: they say nothing of chains that are not between the first and the last of them.
+// Since returns the entries that a peer with these tips lacks, parents first, limited to max operations and about
+// maxBytes. Tips cannot distinguish the branches of a forked chain, so all forked entries from the index branches on
+// are included, but only after the other entries have had room. A list of wire.MaxChains tips is partial: it says
+// nothing about chains outside the range from its first to its last tip.
 func (l *Log) Since(tips []wire.ChainTip, branches uint32, max, maxBytes int) []*Entry {
 	have := make([]uint64, len(l.chains))
 	if n := len(tips); n == wire.MaxChains {
@@ -208,10 +211,10 @@ func (l *Log) Since(tips []wire.ChainTip, branches uint32, max, maxBytes int) []
 			have[c] = tips[i].Seq
 		}
 	}
-	first := uint32(len(l.Entries)) // of what the peer may lack
+	first := uint32(len(l.Entries)) // the first entry that the peer may lack
 	for i := range l.chains {
 		c := &l.chains[i]
-		if have[i] = min(have[i], c.sure()); have[i] < uint64(len(c.bySeq)) {
+		if have[i] = min(have[i], c.unforkedSeq()); have[i] < uint64(len(c.bySeq)) {
 			first = min(first, c.bySeq[have[i]])
 		}
 		if len(c.extra) > 0 {
@@ -242,10 +245,10 @@ func (l *Log) Since(tips []wire.ChainTip, branches uint32, max, maxBytes int) []
 	return out
 }
 
-// reserve gives the next entry, which is not admitted yet.
+// reserve returns the next entry, which is not admitted yet.
 func (l *Log) reserve() *Entry {
 	if len(l.slab) == 0 {
-		l.slab = make([]Entry, min(127, max(8, len(l.Entries)/4))) // and a word of the allocator's fill 3 KiB
+		l.slab = make([]Entry, min(127, max(8, len(l.Entries)/4))) // 127 entries and the allocator's header fill 3 KiB
 	}
 	e := &l.slab[0]
 	*e = Entry{Index: uint32(len(l.Entries))}
@@ -255,19 +258,19 @@ func (l *Log) reserve() *Entry {
 // admit makes the reserved entry permanent.
 func (l *Log) admit(e *Entry) {
 	l.slab = l.slab[1:]
-	l.causes.add(e, l.trial)
+	l.parents.add(e, l.nextParents)
 	l.Entries = append(l.Entries, e)
 	l.index.add(e.Op.ID, l.Entries)
 	l.seen.set(e.Op.Serial)
-	for _, c := range l.trial {
-		if !l.named.has(c) {
-			l.named.set(c)
-			l.headN--
+	for _, c := range l.nextParents {
+		if !l.hasChild.has(c) {
+			l.hasChild.set(c)
+			l.headCount--
 		}
 	}
-	l.headN++
-	if l.tops = append(l.tops, e.Index); len(l.tops) > 2*l.headN+64 {
-		l.pruneTops()
+	l.headCount++
+	if l.headCandidates = append(l.headCandidates, e.Index); len(l.headCandidates) > 2*l.headCount+64 {
+		l.pruneHeadCandidates()
 	}
 	l.stale = true
 }

@@ -10,7 +10,7 @@ import (
 // TestCausesNearAndFar: as many causes as an operation may have come back as they were, over several blocks and from any distance.
 func TestCausesNearAndFar(t *testing.T) {
 	const first = 1 << 21
-	l := &Log{causes: causes{blocks: make([]int, first/blockEntries)}}
+	l := &Log{parents: parentTable{blocks: make([]int, first/blockEntries)}}
 	of := func(e *Entry) (all []uint32) {
 		for k := range e.Index % (2 + op.MaxDeps) {
 			all = append(all, e.Index-1<<(k%22))
@@ -20,7 +20,7 @@ func TestCausesNearAndFar(t *testing.T) {
 	var entries []*Entry
 	for i := range uint32(10 * blockEntries) {
 		e := &Entry{Index: first + i}
-		l.causes.add(e, of(e))
+		l.parents.add(e, of(e))
 		entries = append(entries, e)
 	}
 	for _, e := range entries {

@@ -35,7 +35,7 @@ func newMachine(t *rapid.T, tb testing.TB) *machine {
 			s = op.NewStore(4 << 10) // a private store that forgets nearly all, so that serials change
 		}
 		h := newHost(tb, s, uint64(100+i))
-		h.most, h.l.buffer.most = 6, 6
+		h.most, h.l.buffer.maxWaiting = 6, 6
 		h.few = 2
 		m.hosts = append(m.hosts, h)
 	}
@@ -116,8 +116,8 @@ func (m *machine) check(t *rapid.T) {
 			}
 		}
 		for i, s := range l.buffer.shares {
-			if len(s.heap) > l.buffer.most || i > 0 && l.buffer.shares[i-1].peer >= s.peer || s.forgotten > l.buffer.most+1 {
-				t.Fatalf("share of peer %d: %d wait, %d forgotten, at most %d", s.peer, len(s.heap), s.forgotten, l.buffer.most)
+			if len(s.heap) > l.buffer.maxWaiting || i > 0 && l.buffer.shares[i-1].peer >= s.peer || s.evicted > l.buffer.maxWaiting+1 {
+				t.Fatalf("share of peer %d: %d wait, %d forgotten, at most %d", s.peer, len(s.heap), s.evicted, l.buffer.maxWaiting)
 			}
 		}
 		for id := range m.own {
@@ -126,7 +126,7 @@ func (m *machine) check(t *rapid.T) {
 			}
 		}
 		checkHeads(t, l)
-		if len(h.asked) == 0 && len(h.j.disk.todo) == 0 && h.lost() > 0 {
+		if len(h.asked) == 0 && len(h.j.disk.unwritten) == 0 && h.lost() > 0 {
 			t.Fatalf("%d operations are not where the journal says", h.lost())
 		}
 	}
@@ -150,7 +150,7 @@ func checkHeads(t *rapid.T, l *Log) {
 		}
 	}
 	slices.SortFunc(heads, op.ID.Compare)
-	if !slices.Equal(heads, l.Heads()) || l.headN != len(heads) {
+	if !slices.Equal(heads, l.Heads()) || l.headCount != len(heads) {
 		t.Fatal("wrong heads")
 	}
 }

@@ -49,7 +49,7 @@ func TestNumberOf(t *testing.T) {
 		"01234567/0000000000": 0, "01234567/0000000001": 0, "01234567/2147483648": 0, "01234567/4294967296": 0, "01234567/00000000x1": 0, "01234567/-000000001": 0,
 		"01234567/000000001": 0, "01234567/00000000011": 0, "01234567-0000000001": 0, "": 0,
 	} {
-		if number, ok := numberOf(rest); ok != (want != 0) || ok && number != want {
+		if number, ok := parseRecordNumber(rest); ok != (want != 0) || ok && number != want {
 			t.Errorf("%q: number %d, %v", rest, number, ok)
 		}
 	}

@@ -118,7 +118,7 @@ func TestPromises(t *testing.T) {
 		w := newWriter(store, 1)
 		rt.Repeat(map[string]func(*rapid.T){
 			"": func(t *rapid.T) {
-				if len(p.asked)+len(p.j.disk.todo) == 0 && p.lost() > 0 {
+				if len(p.asked)+len(p.j.disk.unwritten) == 0 && p.lost() > 0 {
 					t.Fatalf("%d operations are not where the journal says", p.lost())
 				}
 			},

@@ -14,14 +14,14 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// Undurable are the own operations that a former life saved and may not have found receipts for, in the order in which it saved
-// them. A strict commit is on its way then: what a former life left may not survive power loss, and must not be called durable
-// before it does.
+// Undurable returns the local operations from earlier boots that may lack receipts, in the order saved. If there are
+// any, it issues a strict commit: recovered records may not survive power loss yet, and must not be reported as durable
+// until they do.
 func (j *Journal) Undurable(out *step.Effects) (own []*Entry) {
 	d := &j.disk
 	device := op.KeyOf(j.signer.Device())
-	for _, e := range slices.Concat(d.soft[:]...) {
-		if e.Op.Device == device && e.record/2 > d.mark {
+	for _, e := range slices.Concat(d.unsynced[:]...) {
+		if e.Op.Device == device && e.record/2 > d.durableMark {
 			own = append(own, e)
 		}
 	}
@@ -32,8 +32,9 @@ func (j *Journal) Undurable(out *step.Effects) (own []*Entry) {
 	return own
 }
 
-// Regained picks the operations of this device out of what a peer's bytes set free: a former life wrote them, and they, or what they
-// follow, were lost here. They may lack receipts, and a strict commit of them is on its way.
+// Regained returns this device's operations among entries that were just admitted from a peer. An earlier boot wrote
+// them, and they or their ancestors were lost here. They may lack receipts, so Regained pins them and commits them
+// strictly.
 func (j *Journal) Regained(l *Log, fresh []*Entry, out *step.Effects) (own []*Entry) {
 	device := op.KeyOf(j.signer.Device())
 	for _, e := range fresh {
@@ -48,24 +49,24 @@ func (j *Journal) Regained(l *Log, fresh []*Entry, out *step.Effects) (own []*En
 	return own
 }
 
-// Early are the operations of this device that a former life left on the disk without all that they follow: the disk had refused that,
-// or damaged it.
-func (j *Journal) Early() []*op.Operation { return j.disk.early }
+// Early returns this device's operations that were found on disk with ancestors missing, because the disk had rejected
+// or damaged those.
+func (j *Journal) Early() []*op.Operation { return j.disk.orphans }
 
-// recover reads the disk back: all whole operations are offered, causes first.
+// recover reads the disk at boot and offers all intact operations, parents first.
 func (j *Journal) recover(records []step.Record, out *step.Effects) {
 	d, device := &j.disk, op.KeyOf(j.signer.Device())
 	d.packs = map[uint32]int{}
-	j.caches.find(records)
-	verified := j.verifiedBefore(out)
-	s := shelf{at: make(map[op.ID]int, len(records))}
+	j.caches.load(records)
+	verified := j.loadVerified(out)
+	s := diskScan{index: make(map[op.ID]int, len(records))}
 	var bad, put []step.Record
-	var gone []string
+	var deletes []string
 	kept := 0
 	for _, r := range records {
-		if r.Key == markRecord && len(r.Value) == 8 {
-			if m := binary.BigEndian.Uint64(r.Value); m == twice(uint32(m)) { // else all are asked for again
-				d.marked = uint32(m)
+		if r.Key == markKey && len(r.Value) == 8 {
+			if m := binary.BigEndian.Uint64(r.Value); m == encodeMark(uint32(m)) { // otherwise all receipts are requested again
+				d.writtenMark = uint32(m)
 			}
 		}
 		key, isBad := strings.CutPrefix(r.Key, badPrefix)
@@ -73,13 +74,13 @@ func (j *Journal) recover(records []step.Record, out *step.Effects) {
 		if !isOp {
 			continue
 		}
-		number, ok := numberOf(rest)
+		number, ok := parseRecordNumber(rest)
 		if ok {
-			d.record = max(d.record, number/2)
+			d.lastSlot = max(d.lastSlot, number/2)
 		}
 		if isBad {
 			if kept++; kept > maxBad/2 {
-				gone = append(gone, r.Key)
+				deletes = append(deletes, r.Key)
 			}
 			continue
 		}
@@ -94,10 +95,10 @@ func (j *Journal) recover(records []step.Record, out *step.Effects) {
 			continue
 		}
 		l := j.Log(ops[0].Space)
-		if l == nil { // of a space that this node no longer holds
+		if l == nil { // this node no longer replicates the space
 			continue
 		}
-		if !ok { // what is whole of a pack stays
+		if !ok { // keep the intact part of a damaged pack
 			r.Value = j.Pack(ops, out)
 			put = append(put, r)
 		}
@@ -112,29 +113,29 @@ func (j *Journal) recover(records []step.Record, out *step.Effects) {
 	}
 	for i, r := range bad {
 		if !slices.ContainsFunc(put, func(p step.Record) bool { return p.Key == r.Key }) {
-			gone = append(gone, r.Key)
+			deletes = append(deletes, r.Key)
 		}
 		if i < maxBad/2 {
 			put = append(put, step.Record{Key: badPrefix + r.Key, Value: r.Value})
 		}
 	}
-	d.mark = min(d.marked, d.record) // places above are not used yet, whatever a damaged record says
-	j.compact(&s, put, gone, out)
+	d.durableMark = min(d.writtenMark, d.lastSlot) // higher slots are unused, whatever a damaged record claims
+	j.compact(&s, put, deletes, out)
 	slices.SortStableFunc(s.found, func(a, b stored) int { return cmp.Compare(a.op.Clock, b.op.Clock) })
 	for _, x := range s.found {
-		x.log.places[x.op.ID] = x.record
+		x.log.records[x.op.ID] = x.record
 	}
 	for _, x := range s.found {
 		if j.offer(x.log, x.op, 0, out); x.op.Device == device {
-			d.early = append(d.early, x.op)
+			d.orphans = append(d.orphans, x.op)
 		}
 	}
 	for _, l := range j.logs {
-		if len(l.places) == 0 {
-			l.places = map[op.ID]uint32{} // a map never shrinks
+		if len(l.records) == 0 {
+			l.records = map[op.ID]uint32{} // a Go map never shrinks
 		}
 	}
-	d.early = slices.DeleteFunc(d.early, func(o *op.Operation) bool { return !j.Log(o.Space).Waiting(o.ID) })
+	d.orphans = slices.DeleteFunc(d.orphans, func(o *op.Operation) bool { return !j.Log(o.Space).Waiting(o.ID) })
 	if d.damaged = len(bad); len(s.found)+len(bad) == 0 {
 		return
 	}
@@ -144,7 +145,8 @@ func (j *Journal) recover(records []step.Record, out *step.Effects) {
 	}
 }
 
-// read opens the operations of a record, of a space with these first digits. It is not ok if any is damaged.
+// read opens the operations of a record, whose space id must begin with the given digits. ok is false if any is
+// damaged.
 func (j *Journal) read(value []byte, space string, verified map[checksum]bool, out *step.Effects) (ops []*op.Operation, ok bool) {
 	var sum checksum
 	if op.IsPack(value) {
@@ -162,16 +164,17 @@ func (j *Journal) read(value []byte, space string, verified map[checksum]bool, o
 		}
 	}
 	if ok = damaged == 0 && len(ops) == len(loose); ok && op.IsPack(value) {
-		j.caches.vouch(sum, len(ops), verified[sum])
+		j.caches.markVerified(sum, len(ops), verified[sum])
 	}
 	return ops, ok
 }
 
-// twice is a mark and its complement, so that a damaged one is seen: no signature guards it.
-func twice(mark uint32) uint64 { return uint64(^mark)<<32 | uint64(mark) }
+// encodeMark returns the complement of a durable mark followed by the mark, so that damage is detected: no signature
+// protects this record.
+func encodeMark(mark uint32) uint64 { return uint64(^mark)<<32 | uint64(mark) }
 
-// numberOf reads what follows "op/" in a key.
-func numberOf(rest string) (number uint32, ok bool) {
+// parseRecordNumber parses the part of a key after "op/".
+func parseRecordNumber(rest string) (number uint32, ok bool) {
 	if len(rest) != 8+1+10 || rest[8] != '/' {
 		return 0, false
 	}

@@ -38,8 +38,8 @@ func TestShuffled(t *testing.T) {
 			}
 		}
 	}
-	if b := &h.l.buffer; len(b.waiting)+len(b.needs)+b.bytes > 0 {
-		t.Fatalf("left over: %d waiting, %d needs, %d bytes", len(b.waiting), len(b.needs), b.bytes)
+	if b := &h.l.buffer; len(b.waiting)+len(b.wanted)+b.bytes > 0 {
+		t.Fatalf("left over: %d waiting, %d needs, %d bytes", len(b.waiting), len(b.wanted), b.bytes)
 	}
 	if steps := h.l.buffer.steps; steps < 2*n || steps > 12*n {
 		t.Fatalf("%d steps for %d operations", steps, n)

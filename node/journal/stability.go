@@ -6,16 +6,18 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// Stable is how many operations are causally stable among some distinct people: each of them has signed that operation, or one
-// that follows it (Baquero, Almeida, Shoker: "Making Operation-Based CRDTs Operation-Based", 2014). The log alone proves it, so that
-// equal logs agree, and nobody's word counts for another. Who never writes holds all back.
+// Stable returns the number of operations that are causally stable among a set of distinct identities: each identity
+// has signed the operation or a descendant (Baquero, Almeida, Shoker: "Making Operation-Based CRDTs Operation-Based",
+// 2014). The log alone proves this, so equal logs agree and no identity can vouch for another. An identity that never
+// writes keeps every operation unstable.
 //
-// Unlike in the paper nothing may be dropped for it: a person's other device, an edit of an older version and a liar can still
-// bring what is concurrent. It costs one pass over the log and its edges for each 64 people.
+// Unlike in the paper, stability allows no garbage collection: a user's other device, an edit of an older version or a
+// Byzantine node can still produce concurrent operations. The cost is one pass over the log and its edges per 64
+// identities.
 func (l *Log) Stable(people []op.Key) int {
 	stable := len(l.Entries)
 	var unstable bitset
-	seen := make([]uint64, len(l.Entries)) // by whom of a batch
+	seen := make([]uint64, len(l.Entries)) // per entry, the identities of the batch that have seen it
 	for batch := range slices.Chunk(people, 64) {
 		bit, all := map[op.Key]uint64{}, uint64(0)
 		for i, who := range batch {

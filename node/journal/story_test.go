@@ -74,7 +74,7 @@ func (s *story) run(d *datadriven.TestData) string {
 			fmt.Fprintln(&out, err)
 			break
 		}
-		o, err := h.store.Open(h.j.disk.flying[len(h.j.disk.flying)-1].own.op.Bytes)
+		o, err := h.store.Open(h.j.disk.inFlight[len(h.j.disk.inFlight)-1].local.op.Bytes)
 		if err != nil || o.ID != id {
 			s.t.Fatal(id, err)
 		}

@@ -1,6 +1,6 @@
 package op
 
-// Role is what an identity may do in a space. None is no role at all.
+// Role is an identity's level of access to a space. None means no role.
 type Role uint8
 
 const (
@@ -15,7 +15,7 @@ func (r Role) String() string {
 	return [...]string{"none", "guest", "member", "admin", "owner", "invalid"}[min(r, 5)]
 }
 
-// Founding is the arguments of a space.create.
+// Founding holds the arguments of a space.create.
 type Founding struct {
 	Name    string
 	Nonce   [16]byte
@@ -23,17 +23,17 @@ type Founding struct {
 	Charter
 }
 
-// Charter is what a space lays down about rights, once and for all.
+// Charter holds a space's immutable rules about rights.
 type Charter struct {
 	Resolver   Resolver
-	Delegation bool // admins make and remove admins, as owners do
+	Delegation bool // admins may appoint and remove admins, like owners
 	Secrecy    Secrecy
-	Quota      uint64 // bytes that an identity may write, and as many more with each epoch; 0 is any number
+	Quota      uint64 // bytes that an identity may write, and again in each epoch; 0 is unlimited
 
-	Timekeepers []Key // ascending: by the median of their clocks passes lapse
+	Timekeepers []Key // ascending; scoped grants expire by the median of their clocks
 }
 
-// Resolver says what becomes of revokes that would void each other in a cycle; node/rights defines each.
+// Resolver selects how a cycle of revocations that would invalidate each other is settled. See node/rights.
 type Resolver uint8
 
 const (
@@ -52,48 +52,49 @@ type Membership struct {
 	Role     Role
 }
 
-// Change is the arguments of a rights.grant or a rights.delegate and, where Role is None, of a rights.revoke or a rights.recall.
+// Change holds the arguments of a rights.grant or rights.delegate or, if Role is None, of a rights.revoke or
+// rights.recall.
 type Change struct {
 	Who   []Key // ascending
-	Role  Role  // up to Member in a delegation, and with terms
+	Role  Role  // at most Member in a delegation or with terms
 	Terms Terms
 }
 
-// Offer is the arguments of a compute.offer: whether a host will compute for others, and how many of their jobs at once; a
-// MaxWork of 0 leaves that to the host.
+// Offer holds the arguments of a compute.offer: whether a host computes for others, and how many of their jobs it runs
+// at once. A MaxWork of 0 leaves that to the host.
 type Offer struct {
 	Consent bool
 	MaxWork uint64
 	Profile string
 }
 
-// Task is the arguments of a compute.task: the answer counts once Quorum of Workers results are equal.
+// Task holds the arguments of a compute.task. An output is accepted once Quorum of the Workers results are equal.
 type Task struct {
 	Kernel          string
 	Input           []byte
 	Quorum, Workers uint64
 }
 
-// Extension is the arguments of a compute.extend: more workers for a task.
+// Extension holds the arguments of a compute.extend, which adds workers to a task.
 type Extension struct {
 	Task    ID
 	Workers uint64
 }
 
-// Result is the arguments of a compute.result.
+// Result holds the arguments of a compute.result.
 type Result struct {
 	Task   ID
 	Output []byte
 }
 
-// Acceptance is the arguments of a compute.accept.
+// Acceptance holds the arguments of a compute.accept.
 type Acceptance struct {
 	Task    ID
 	Output  []byte
 	Results []ID // ascending
 }
 
-// Args gives the canonical bytes.
+// Args returns the canonical encoding.
 func (f *Founding) Args() []byte {
 	b := appendText([]byte{majorMap<<5 | 3, 0}, f.Name)
 	b = appendBytes(append(b, 1), f.Nonce[:])
@@ -121,7 +122,7 @@ func (f *Founding) Args() []byte {
 	return b
 }
 
-// Args gives the canonical bytes.
+// Args returns the canonical encoding.
 func (c *Change) Args() []byte {
 	b := appendKeys([]byte{majorMap<<5 | 1, 0}, c.Who)
 	if c.Role != None {
@@ -143,30 +144,30 @@ func appendKeys(b []byte, keys []Key) []byte {
 	return b
 }
 
-// Args gives the canonical bytes.
+// Args returns the canonical encoding.
 func (o *Offer) Args() []byte {
 	b := appendBool([]byte{majorMap<<5 | 3, 0}, o.Consent)
 	return appendText(append(appendHead(append(b, 1), majorUint, o.MaxWork), 2), o.Profile)
 }
 
-// Args gives the canonical bytes.
+// Args returns the canonical encoding.
 func (t *Task) Args() []byte {
 	b := appendText([]byte{majorMap<<5 | 4, 0}, t.Kernel)
 	b = appendHead(append(appendBytes(append(b, 1), t.Input), 2), majorUint, t.Quorum)
 	return appendHead(append(b, 3), majorUint, t.Workers)
 }
 
-// Args gives the canonical bytes.
+// Args returns the canonical encoding.
 func (e *Extension) Args() []byte {
 	return appendHead(append(appendBytes([]byte{majorMap<<5 | 2, 0}, e.Task[:]), 1), majorUint, e.Workers)
 }
 
-// Args gives the canonical bytes.
+// Args returns the canonical encoding.
 func (r *Result) Args() []byte {
 	return appendBytes(append(appendBytes([]byte{majorMap<<5 | 2, 0}, r.Task[:]), 1), r.Output)
 }
 
-// Args gives the canonical bytes.
+// Args returns the canonical encoding.
 func (a *Acceptance) Args() []byte {
 	b := appendBytes([]byte{majorMap<<5 | 3, 0}, a.Task[:])
 	b = appendBytes(append(b, 1), a.Output)
@@ -184,10 +185,10 @@ func appendBool(b []byte, v bool) []byte {
 	return append(b, majorSimple<<5|simpleFalse)
 }
 
-// The readers below take the arguments of an opened operation of their kind. They fail on arguments that break the rules,
-// which an admitted operation's never do; what they give then is not to be used. Unknown keys are passed over.
+// The decoders below take the arguments of a decoded operation of their kind, and ignore unknown keys. If the arguments
+// are invalid, which an admitted operation's never are, ok is false and the result must not be used.
 
-// FoundingOf reads the arguments of a space.create.
+// FoundingOf decodes the arguments of a space.create.
 func FoundingOf(args []byte) (f Founding, ok bool) {
 	ok = readOptional(args, 3, 7, func(key uint64, r *reader) {
 		switch key {
@@ -197,9 +198,9 @@ func FoundingOf(args []byte) (f Founding, ok bool) {
 			r.fixed(f.Nonce[:])
 		case 2:
 			n := r.array()
-			for i := uint64(0); i < n && r.why == ""; i++ {
+			for i := uint64(0); i < n && r.failure == ""; i++ {
 				var m Membership
-				r.size(2)
+				r.expectArray(2)
 				r.fixed(m.Identity[:])
 				if m.Role = r.role(); i > 0 && f.Members[i-1].Identity.Compare(m.Identity) >= 0 {
 					r.fail("identities not ascending")
@@ -207,7 +208,7 @@ func FoundingOf(args []byte) (f Founding, ok bool) {
 				f.Members = append(f.Members, m)
 			}
 		case 3:
-			r.size(2)
+			r.expectArray(2)
 			resolver := r.uint()
 			if f.Resolver, f.Delegation = Resolver(resolver), r.bool(); resolver > uint64(Power) {
 				r.fail("no such resolver")
@@ -220,7 +221,7 @@ func FoundingOf(args []byte) (f Founding, ok bool) {
 		case 5:
 			f.Timekeepers = r.keys()
 		case 6:
-			if f.Quota = r.uint(); f.Quota != 0 && f.Secrecy != Plain { // whoever makes members share keys would spend theirs
+			if f.Quota = r.uint(); f.Quota != 0 && f.Secrecy != Plain { // an attacker could use up members' quotas by making them share keys
 				r.fail("both secrecy and a quota")
 			}
 		}
@@ -228,13 +229,13 @@ func FoundingOf(args []byte) (f Founding, ok bool) {
 	return f, ok
 }
 
-// ChangeOf reads the arguments of a kind that a Change is of.
+// ChangeOf decodes the arguments of a rights.grant, rights.revoke, rights.delegate or rights.recall.
 func ChangeOf(kind string, args []byte) (c Change, ok bool) {
-	need, known := uint64(2), uint64(3)
+	required, known := uint64(2), uint64(3)
 	if kind == RightsRevoke || kind == RightsRecall {
-		need, known = 1, 1
+		required, known = 1, 1
 	}
-	ok = readOptional(args, need, known, func(key uint64, r *reader) {
+	ok = readOptional(args, required, known, func(key uint64, r *reader) {
 		switch key {
 		case 0:
 			c.Who = r.keys()
@@ -247,7 +248,7 @@ func ChangeOf(kind string, args []byte) (c Change, ok bool) {
 	return c, ok && len(c.Who) > 0 && (kind != RightsDelegate || len(c.Who) <= MaxDelegates) && (c.Role <= Member || kind == RightsGrant && c.Terms.IsZero())
 }
 
-// OfferOf reads the arguments of a compute.offer.
+// OfferOf decodes the arguments of a compute.offer.
 func OfferOf(args []byte) (o Offer, ok bool) {
 	ok = readArgs(args, 3, func(key uint64, r *reader) {
 		switch key {
@@ -262,7 +263,7 @@ func OfferOf(args []byte) (o Offer, ok bool) {
 	return o, ok
 }
 
-// TaskOf reads the arguments of a compute.task.
+// TaskOf decodes the arguments of a compute.task.
 func TaskOf(args []byte) (t Task, ok bool) {
 	ok = readArgs(args, 4, func(key uint64, r *reader) {
 		switch key {
@@ -279,7 +280,7 @@ func TaskOf(args []byte) (t Task, ok bool) {
 	return t, ok
 }
 
-// ExtensionOf reads the arguments of a compute.extend.
+// ExtensionOf decodes the arguments of a compute.extend.
 func ExtensionOf(args []byte) (e Extension, ok bool) {
 	ok = readArgs(args, 2, func(key uint64, r *reader) {
 		if key == 0 {
@@ -291,7 +292,7 @@ func ExtensionOf(args []byte) (e Extension, ok bool) {
 	return e, ok
 }
 
-// ResultOf reads the arguments of a compute.result.
+// ResultOf decodes the arguments of a compute.result.
 func ResultOf(args []byte) (res Result, ok bool) {
 	ok = readArgs(args, 2, func(key uint64, r *reader) {
 		if key == 0 {
@@ -303,7 +304,7 @@ func ResultOf(args []byte) (res Result, ok bool) {
 	return res, ok
 }
 
-// AcceptanceOf reads the arguments of a compute.accept.
+// AcceptanceOf decodes the arguments of a compute.accept.
 func AcceptanceOf(args []byte) (a Acceptance, ok bool) {
 	ok = readArgs(args, 3, func(key uint64, r *reader) {
 		switch key {
@@ -313,7 +314,7 @@ func AcceptanceOf(args []byte) (a Acceptance, ok bool) {
 			a.Output = r.bytes()
 		case 2:
 			n := r.array()
-			for i := uint64(0); i < n && r.why == ""; i++ {
+			for i := uint64(0); i < n && r.failure == ""; i++ {
 				var id ID
 				if r.fixed(id[:]); i > 0 && a.Results[i-1].Compare(id) >= 0 {
 					r.fail("results not ascending")
@@ -325,17 +326,17 @@ func AcceptanceOf(args []byte) (a Acceptance, ok bool) {
 	return a, ok
 }
 
-// readArgs reads a map that must have the keys 0 to need-1.
-func readArgs(args []byte, need uint64, read func(key uint64, r *reader)) bool {
-	return readOptional(args, need, need, read)
+// readArgs decodes a map that must have the keys 0 to required-1.
+func readArgs(args []byte, required uint64, read func(key uint64, r *reader)) bool {
+	return readOptional(args, required, required, read)
 }
 
-// readOptional also reads the keys from need to known-1, where the map has them.
-func readOptional(args []byte, need, known uint64, read func(key uint64, r *reader)) bool {
+// readOptional is like readArgs, but also decodes the keys from required to known-1 if they are present.
+func readOptional(args []byte, required, known uint64, read func(key uint64, r *reader)) bool {
 	r := reader{b: args}
 	var seen uint64
-	for i := r.pairs(); i > 0 && r.why == ""; i-- {
-		if r.next() == majorUint {
+	for i := r.mapLen(); i > 0 && r.failure == ""; i-- {
+		if r.peekMajor() == majorUint {
 			if key := r.uint(); key < known {
 				seen |= 1 << key
 				read(key, &r)
@@ -347,12 +348,12 @@ func readOptional(args []byte, need, known uint64, read func(key uint64, r *read
 		r.raw()
 		r.raw()
 	}
-	return r.why == "" && r.at == len(args) && seen&(1<<need-1) == 1<<need-1
+	return r.failure == "" && r.pos == len(args) && seen&(1<<required-1) == 1<<required-1
 }
 
 func (r *reader) keys() (keys []Key) {
 	n := r.array()
-	for i := uint64(0); i < n && r.why == ""; i++ {
+	for i := uint64(0); i < n && r.failure == ""; i++ {
 		var k Key
 		if r.fixed(k[:]); i > 0 && keys[i-1].Compare(k) >= 0 {
 			r.fail("identities not ascending")

@@ -22,36 +22,37 @@ const (
 	simpleNull  = 22
 )
 
-// Canonical tells whether b is one item of core-deterministic CBOR (RFC 8949 §4.2.1) of at most MaxDepth nested arrays and
-// maps. The data model is JSON's with byte strings and integer keys added: no tags, no undefined, no other simple
-// values, no integer under -2^63; map keys are integers or text. So every generic decoder reads it alike.
+// Canonical reports whether b is a single item of core-deterministic CBOR (RFC 8949 §4.2.1) with at most MaxDepth
+// levels of nesting. The data model is JSON's plus byte strings and integer keys: no tags, no undefined, no other
+// simple values, no integers below -2^63, and only integer or text map keys. All generic decoders therefore agree on
+// its meaning.
 func Canonical(b []byte) bool {
 	r := reader{b: b}
 	r.skip(MaxDepth)
-	return r.why == "" && r.at == len(b)
+	return r.failure == "" && r.pos == len(b)
 }
 
-// reader walks CBOR. The first fault sticks in why; everything read after it is zero.
+// reader decodes CBOR. The first error is kept in failure, and all later reads return zero.
 type reader struct {
-	b   []byte
-	at  int
-	why string
+	b       []byte
+	pos     int
+	failure string
 }
 
 func (r *reader) fail(why string) {
-	if r.why == "" {
-		r.why, r.at = why, len(r.b)
+	if r.failure == "" {
+		r.failure, r.pos = why, len(r.b)
 	}
 }
 
-// head reads an item's head in its shortest form.
+// head reads an item's head, which must be in its shortest form.
 func (r *reader) head() (major byte, arg uint64) {
-	if r.at >= len(r.b) {
+	if r.pos >= len(r.b) {
 		r.fail("truncated")
 		return majorSimple, simpleNull
 	}
-	major, info := r.b[r.at]>>5, r.b[r.at]&31
-	r.at++
+	major, info := r.b[r.pos]>>5, r.b[r.pos]&31
+	r.pos++
 	if info < 24 {
 		return major, uint64(info)
 	}
@@ -60,12 +61,12 @@ func (r *reader) head() (major byte, arg uint64) {
 		return majorSimple, simpleNull
 	}
 	n := 1 << (info - 24)
-	if len(r.b)-r.at < n {
+	if len(r.b)-r.pos < n {
 		r.fail("truncated")
 		return majorSimple, simpleNull
 	}
 	var least uint64
-	switch p := r.b[r.at:]; n {
+	switch p := r.b[r.pos:]; n {
 	case 1:
 		arg, least = uint64(p[0]), 24
 	case 2:
@@ -75,7 +76,7 @@ func (r *reader) head() (major byte, arg uint64) {
 	default:
 		arg, least = binary.BigEndian.Uint64(p), 1<<32
 	}
-	r.at += n
+	r.pos += n
 	if major == majorSimple {
 		if n == 1 || !shortestFloat(n, arg) {
 			r.fail("simple value or float not in its shortest form")
@@ -86,12 +87,12 @@ func (r *reader) head() (major byte, arg uint64) {
 		r.fail("integer not in its shortest form")
 	}
 	if major == majorNint && arg > math.MaxInt64 {
-		r.fail("integer under -2^63") // decoders without big numbers differ in what they make of it
+		r.fail("integer under -2^63") // decoders without big integers disagree on its value
 	}
 	return major, arg
 }
 
-// shortestFloat tells whether a float of n bytes could not be written in fewer without loss; the only NaN is 7e00.
+// shortestFloat reports whether an n-byte float has no shorter lossless encoding. The only valid NaN is 7e00.
 func shortestFloat(n int, bits uint64) bool {
 	switch n {
 	case 2:
@@ -99,13 +100,13 @@ func shortestFloat(n int, bits uint64) bool {
 	case 4:
 		exp, mant := int(bits>>23&0xff)-127, bits&(1<<23-1)
 		switch {
-		case exp == 128: // infinity fits 16 bits; NaN has one form
+		case exp == 128: // infinity fits in 16 bits; NaN has only one valid form
 			return false
 		case exp == -127 && mant == 0:
 			return false
 		case exp >= -14 && exp <= 15:
 			return mant&(1<<13-1) != 0
-		case exp >= -24 && exp < -14: // a subnormal of 16 bits
+		case exp >= -24 && exp < -14: // the 16-bit subnormal range
 			return mant&(1<<(13+uint(-14-exp))-1) != 0
 		}
 		return true
@@ -117,16 +118,16 @@ func shortestFloat(n int, bits uint64) bool {
 
 // take returns the next n bytes.
 func (r *reader) take(n uint64) []byte {
-	if n > uint64(len(r.b)-r.at) {
+	if n > uint64(len(r.b)-r.pos) {
 		r.fail("truncated")
 		return nil
 	}
-	p := r.b[r.at : r.at+int(n) : r.at+int(n)]
-	r.at += int(n)
+	p := r.b[r.pos : r.pos+int(n) : r.pos+int(n)]
+	r.pos += int(n)
 	return p
 }
 
-// skip checks and passes one item that nests at most depth arrays and maps.
+// skip validates and skips one item with at most depth levels of nesting.
 func (r *reader) skip(depth int) {
 	major, arg := r.head()
 	switch major {
@@ -142,13 +143,13 @@ func (r *reader) skip(depth int) {
 			r.fail("nested too deep")
 			return
 		}
-		if arg > uint64(len(r.b)-r.at) { // every item takes a byte
+		if arg > uint64(len(r.b)-r.pos) { // every item takes at least one byte
 			r.fail("truncated")
 			return
 		}
 		if major == majorArray {
 			for range arg {
-				if r.skip(depth - 1); r.why != "" {
+				if r.skip(depth - 1); r.failure != "" {
 					return
 				}
 			}
@@ -156,20 +157,20 @@ func (r *reader) skip(depth int) {
 		}
 		var last []byte
 		for i := range arg {
-			key := r.at
+			key := r.pos
 			if key < len(r.b) && r.b[key]>>5 > majorText || key < len(r.b) && r.b[key]>>5 == majorBytes {
 				r.fail("map key is neither integer nor text")
 			}
 			r.skip(0)
-			if r.why != "" {
+			if r.failure != "" {
 				return
 			}
-			if k := r.b[key:r.at]; i > 0 && bytes.Compare(last, k) >= 0 {
+			if k := r.b[key:r.pos]; i > 0 && bytes.Compare(last, k) >= 0 {
 				r.fail("map keys not ascending")
 			} else {
 				last = k
 			}
-			if r.skip(depth - 1); r.why != "" {
+			if r.skip(depth - 1); r.failure != "" {
 				return
 			}
 		}
@@ -182,13 +183,13 @@ func (r *reader) skip(depth int) {
 	}
 }
 
-// raw passes one item and returns its bytes.
+// raw skips one item and returns its bytes.
 func (r *reader) raw() []byte {
-	from := r.at
-	if r.skip(MaxDepth); r.why != "" {
+	from := r.pos
+	if r.skip(MaxDepth); r.failure != "" {
 		return nil
 	}
-	return r.b[from:r.at:r.at]
+	return r.b[from:r.pos:r.pos]
 }
 
 func (r *reader) expect(want byte, what string) uint64 {
@@ -200,12 +201,12 @@ func (r *reader) expect(want byte, what string) uint64 {
 	return arg
 }
 
-func (r *reader) uint() uint64  { return r.expect(majorUint, "not an unsigned integer") }
-func (r *reader) array() uint64 { return r.expect(majorArray, "not an array") }
-func (r *reader) pairs() uint64 { return r.expect(majorMap, "not a map") }
+func (r *reader) uint() uint64   { return r.expect(majorUint, "not an unsigned integer") }
+func (r *reader) array() uint64  { return r.expect(majorArray, "not an array") }
+func (r *reader) mapLen() uint64 { return r.expect(majorMap, "not a map") }
 
-// size is an array that must have exactly n items.
-func (r *reader) size(n uint64) {
+// expectArray reads the head of an array that must have exactly n items.
+func (r *reader) expectArray(n uint64) {
 	if r.array() != n {
 		r.fail("array of the wrong length")
 	}
@@ -242,19 +243,19 @@ func (r *reader) text() string {
 	return string(b)
 }
 
-// null passes a null, if that is what comes next.
+// null consumes the next item if it is null, and reports whether it was.
 func (r *reader) null() bool {
-	if r.at < len(r.b) && r.b[r.at] == majorSimple<<5|simpleNull {
-		r.at++
+	if r.pos < len(r.b) && r.b[r.pos] == majorSimple<<5|simpleNull {
+		r.pos++
 		return true
 	}
 	return false
 }
 
-// next is the major type of the next item.
-func (r *reader) next() byte {
-	if r.at < len(r.b) {
-		return r.b[r.at] >> 5
+// peekMajor returns the major type of the next item without consuming it.
+func (r *reader) peekMajor() byte {
+	if r.pos < len(r.b) {
+		return r.b[r.pos] >> 5
 	}
 	return majorSimple
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// What is signed is prefixed, so that no signature serves for anything else.
+// Domain separation prefixes, so that a signature cannot be reused for another purpose.
 const (
 	signPrefix    = "lgos-op-1"
 	certifyPrefix = "lgos-device-1"
@@ -17,9 +17,9 @@ const (
 
 func malformed(detail string) *Refusal { return &Refusal{step.RefuseMalformed, detail} }
 
-// decode opens bytes and verifies them. It keeps b. What the signer, if any, has just signed is known to verify; without
-// known certificates nothing is verified.
-func decode(b []byte, signer *Key, known *certificates) (*Operation, *Refusal) {
+// decode decodes and verifies an operation, and retains b. If signer is not nil, it has just signed b, so its signature
+// is not checked. If certs is nil, no signature is checked.
+func decode(b []byte, signer *Key, certs *certificates) (*Operation, *Refusal) {
 	header, body, sig, refusal := split(b)
 	if refusal != nil {
 		return nil, refusal
@@ -34,46 +34,46 @@ func decode(b []byte, signer *Key, known *certificates) (*Operation, *Refusal) {
 	if why := o.decodeBody(body); why != "" {
 		return nil, malformed("body: " + why)
 	}
-	o.Fault = o.bodyFault()
-	if known == nil {
+	o.Fault = o.validateBody()
+	if certs == nil {
 		return o, nil
 	}
-	return o.verified(header, sig, signer, known)
+	return o.verify(header, sig, signer, certs)
 }
 
-// split finds the three parts of an operation.
+// split returns the three parts of an encoded operation.
 func split(b []byte) (header, body, sig []byte, _ *Refusal) {
 	if len(b) > MaxBytes {
 		return nil, nil, nil, malformed("too long")
 	}
 	r := reader{b: b}
-	r.size(3)
+	r.expectArray(3)
 	header, body, sig = r.bytes(), r.bytes(), r.bytes()
-	if r.why == "" && r.at != len(b) {
+	if r.failure == "" && r.pos != len(b) {
 		r.fail("trailing bytes")
 	}
-	if r.why == "" && len(sig) != ed25519.SignatureSize {
+	if r.failure == "" && len(sig) != ed25519.SignatureSize {
 		r.fail("signature of the wrong length")
 	}
-	if r.why != "" {
-		return nil, nil, nil, malformed(r.why)
+	if r.failure != "" {
+		return nil, nil, nil, malformed(r.failure)
 	}
 	return header, body, sig, nil
 }
 
-// verified gives the operation if its signatures hold.
-func (o *Operation) verified(header, sig []byte, signer *Key, known *certificates) (*Operation, *Refusal) {
-	made := signer != nil && *signer == o.Device
-	if !made && !ed25519.Verify(o.Device[:], append([]byte(signPrefix), header...), sig) {
+// verify returns the operation if its signatures are valid.
+func (o *Operation) verify(header, sig []byte, signer *Key, certs *certificates) (*Operation, *Refusal) {
+	justSigned := signer != nil && *signer == o.Device
+	if !justSigned && !ed25519.Verify(o.Device[:], append([]byte(signPrefix), header...), sig) {
 		return nil, &Refusal{step.RefuseSignature, "the device's signature does not verify"}
 	}
-	if o.Seq == 1 && !known.verify(&o.Header) {
+	if o.Seq == 1 && !certs.verify(&o.Header) {
 		return nil, &Refusal{step.RefuseSignature, "the identity's certificate does not verify"}
 	}
 	return o, nil
 }
 
-func certified(device Key) []byte { return append([]byte(certifyPrefix), device[:]...) }
+func certificateMessage(device Key) []byte { return append([]byte(certifyPrefix), device[:]...) }
 
 func (o *Operation) decodeHeader(b []byte) string {
 	if !Canonical(b) {
@@ -82,8 +82,8 @@ func (o *Operation) decodeHeader(b []byte) string {
 	r := reader{b: b}
 	const always = 1<<0 | 1<<1 | 1<<2 | 1<<3 | 1<<4 | 1<<7 | 1<<8 | 1<<9 | 1<<10
 	var seen uint
-	for range r.pairs() {
-		if r.next() != majorUint {
+	for range r.mapLen() {
+		if r.peekMajor() != majorUint {
 			r.raw()
 			r.raw()
 			continue
@@ -124,8 +124,8 @@ func (o *Operation) decodeHeader(b []byte) string {
 		}
 	}
 	switch {
-	case r.why != "":
-		return r.why
+	case r.failure != "":
+		return r.failure
 	case seen&always != always:
 		return "a field is missing"
 	case o.Format != 1:
@@ -163,8 +163,8 @@ func (o *Operation) decodeBody(b []byte) string {
 		return "not canonical"
 	}
 	r := reader{b: b}
-	for range r.pairs() {
-		if r.next() != majorUint {
+	for range r.mapLen() {
+		if r.peekMajor() != majorUint {
 			r.raw()
 			r.raw()
 			continue
@@ -182,10 +182,10 @@ func (o *Operation) decodeBody(b []byte) string {
 			r.raw()
 		}
 	}
-	if r.why == "" && o.Kind == "" {
+	if r.failure == "" && o.Kind == "" {
 		r.fail("no kind")
 	}
-	return r.why
+	return r.failure
 }
 
 func (o *Operation) decodeMutations(r *reader) {
@@ -195,7 +195,7 @@ func (o *Operation) decodeMutations(r *reader) {
 		return
 	}
 	o.Mutations = make([]Mutation, n)
-	var runes uint32 // inserted so far by the whole operation
+	var runes uint32 // characters inserted so far by the whole operation
 	for i := range o.Mutations {
 		m := &o.Mutations[i]
 		m.Index = uint8(i)
@@ -204,7 +204,7 @@ func (o *Operation) decodeMutations(r *reader) {
 }
 
 func (o *Operation) decodeMutation(r *reader, m *Mutation, runes *uint32) {
-	from := r.at
+	from := r.pos
 	n := r.array()
 	if n == 0 {
 		r.fail("empty mutation")
@@ -212,8 +212,8 @@ func (o *Operation) decodeMutation(r *reader, m *Mutation, runes *uint32) {
 	}
 	code := r.uint()
 	if code > uint64(Move) {
-		r.at = from
-		o.decodeLater(reader{b: r.raw()}, m, code)
+		r.pos = from
+		o.decodeSchema2(reader{b: r.raw()}, m, code)
 		return
 	}
 	m.Code = Code(code)
@@ -249,9 +249,9 @@ func (o *Operation) decodeMutation(r *reader, m *Mutation, runes *uint32) {
 	}
 }
 
-// ref reads an element: by name, or by the index of an earlier creating mutation of this operation.
+// ref reads an element reference: an id, or the index of an earlier creating mutation of this operation.
 func (o *Operation) ref(r *reader, own uint8) (e Element) {
-	if r.next() != majorUint {
+	if r.peekMajor() != majorUint {
 		r.fixed(e[:])
 		return e
 	}
@@ -268,7 +268,7 @@ func (o *Operation) ref(r *reader, own uint8) (e Element) {
 
 func decodeDots(r *reader, m *Mutation) {
 	n := r.array()
-	if n > uint64(len(r.b)-r.at)/33 {
+	if n > uint64(len(r.b)-r.pos)/33 {
 		r.fail("truncated")
 		return
 	}
@@ -283,7 +283,7 @@ func decodeDots(r *reader, m *Mutation) {
 
 func (o *Operation) decodeEdits(r *reader, m *Mutation, runes *uint32) {
 	n := r.array()
-	if n == 0 || n > uint64(len(r.b)-r.at)/4 {
+	if n == 0 || n > uint64(len(r.b)-r.pos)/4 {
 		r.fail("no edits, or truncated")
 		return
 	}
@@ -312,18 +312,18 @@ func (o *Operation) decodeEdits(r *reader, m *Mutation, runes *uint32) {
 		if e.N == 0 {
 			r.fail("empty text edit, or one too long")
 		}
-		if r.why != "" {
+		if r.failure != "" {
 			return
 		}
 	}
 }
 
-// anchor reads a character's name, or null. One of this same operation must have been inserted already.
+// anchor reads a character id, or null. A character of this same operation must have been inserted earlier.
 func (o *Operation) anchor(r *reader, runes uint32) (a Anchor) {
 	switch {
 	case r.null():
 		a.Nil = true
-	case r.next() == majorUint:
+	case r.peekMajor() == majorUint:
 		offset := r.uint()
 		if offset >= uint64(runes) {
 			r.fail("anchor at a character not yet inserted")
@@ -331,7 +331,7 @@ func (o *Operation) anchor(r *reader, runes uint32) (a Anchor) {
 		}
 		a.Op, a.Offset = o.ID, uint32(offset)
 	default:
-		r.size(2)
+		r.expectArray(2)
 		r.fixed(a.Op[:])
 		offset := r.uint()
 		if offset >= MaxBytes {

@@ -8,16 +8,16 @@ import (
 	"github.com/fxamacker/cbor/v2"
 )
 
-// Draft is the body of an operation that is not signed yet. Elements made by Own and anchors without an operation mean
-// the draft's own mutations and characters.
+// Draft is the body of an operation that is not yet signed. Elements from Own, and anchors with a zero operation, refer
+// to the draft's own mutations and characters.
 type Draft struct {
 	Kind      string
-	Mutations []Mutation      // Code and the fields that it uses; Index and Offset are not read
+	Mutations []Mutation      // only Code and the fields that it uses; Index and Offset are ignored
 	Args      cbor.RawMessage // canonical; nil if none
-	About     []ID            // operations that Args speak of
+	About     []ID            // operations that Args refers to
 }
 
-// Named lists the operations without which the draft means nothing, ascending.
+// Named returns the operations that the draft refers to and therefore depends on, ascending.
 func (d *Draft) Named() []ID {
 	named := slices.Clone(d.About)
 	for i := range d.Mutations {
@@ -37,7 +37,7 @@ func (d *Draft) Named() []ID {
 	return slices.DeleteFunc(named, ID.IsZero)
 }
 
-// Schema is the schema that the draft's kind belongs to; 0 where the kind is unknown.
+// Schema returns the schema of the draft's kind, or 0 if the kind is unknown.
 func (d *Draft) Schema() uint64 {
 	s, _ := SchemaOf(d.Kind)
 	return s
@@ -49,7 +49,7 @@ func (d *Draft) Add(m Mutation) Element {
 	return Own(uint8(len(d.Mutations) - 1))
 }
 
-// Body gives the canonical bytes of the draft.
+// Body returns the canonical encoding of the draft.
 func (d *Draft) Body() []byte {
 	n := uint64(1)
 	if len(d.Mutations) > 0 {
@@ -100,7 +100,7 @@ func appendMutation(b []byte, m *Mutation) []byte {
 	case Move:
 		return appendRef(appendRef(appendRef(head(4), m.Element), m.From), m.To)
 	}
-	return appendLater(b, m)
+	return appendSchema2(b, m)
 }
 
 func appendDots(b []byte, dots []Dot) []byte {
@@ -128,14 +128,14 @@ func appendAnchor(b []byte, a Anchor) []byte {
 	return appendHead(appendBytes(append(b, majorArray<<5|2), a.Op[:]), majorUint, uint64(a.Offset))
 }
 
-// Sign gives the bytes of an operation: the header as it stands, with the hash of the body filled in. It checks nothing,
-// so that a liar can use it too.
+// Sign fills in the header's body hash and returns the signed, encoded operation. It validates nothing, so that
+// Byzantine nodes can use it too.
 func Sign(h Header, body []byte, device ed25519.PrivateKey) []byte {
 	h.BodyHash = sha256.Sum256(body)
 	return Seal(AppendHeader(nil, &h), body, device)
 }
 
-// Seal signs header bytes and puts the parts of an operation together.
+// Seal signs an encoded header and assembles the encoded operation.
 func Seal(header, body []byte, device ed25519.PrivateKey) []byte {
 	return assemble(header, body, ed25519.Sign(device, append([]byte(signPrefix), header...)))
 }
@@ -146,8 +146,8 @@ func assemble(header, body, signature []byte) []byte {
 	return appendBytes(appendBytes(b, body), signature)
 }
 
-// AppendHeader appends the canonical bytes of a header. Prev is left out iff Seq is at most 1, identity and certificate
-// iff it is not 1, deps iff there are none.
+// AppendHeader appends the canonical encoding of a header. Prev is present iff Seq > 1, Identity and Certificate iff
+// Seq is 1, and Deps iff there are any.
 func AppendHeader(b []byte, h *Header) []byte {
 	n := uint64(9)
 	if h.Seq > 1 {
@@ -185,17 +185,17 @@ func AppendHeader(b []byte, h *Header) []byte {
 	return b
 }
 
-// Certify lets a device speak for an identity.
+// Certify returns a certificate that authorizes a device to act for an identity.
 func Certify(identity ed25519.PrivateKey, device Key) (certificate [64]byte) {
-	copy(certificate[:], ed25519.Sign(identity, certified(device)))
+	copy(certificate[:], ed25519.Sign(identity, certificateMessage(device)))
 	return certificate
 }
 
-// KeyOf is the public half of a private key.
+// KeyOf returns the public key of a private key.
 func KeyOf(private ed25519.PrivateKey) Key { return Key(private[32:]) }
 
-// Genesis makes the first operation of a space, whose founders are given with their roles in args (canonical, as
-// space.create has them). The identity must be one of its owners.
+// Genesis returns the encoded first operation of a space. args are the canonical arguments of a space.create, which
+// list the founders and their roles. The identity must be among the owners.
 func Genesis(args []byte, identity, device ed25519.PrivateKey, incarnation uint64, wallMS int64) []byte {
 	d := Draft{Kind: SpaceCreate, Args: args}
 	return Sign(Header{

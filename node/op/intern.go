@@ -5,9 +5,9 @@ import (
 	"unsafe"
 )
 
-// Intern gives bytes equal to b, which must not be altered: mostly the very ones that others were given for theirs. Replicas
-// that agree keep equal answers, and ten thousand of them in one process need not keep ten thousand copies. It is not for
-// what a secret went into.
+// Intern returns bytes equal to b, usually shared with other callers that interned equal bytes. They must not be
+// modified. Converged replicas keep equal results, and ten thousand of them in one process need only one copy. Do not
+// intern data derived from a secret.
 func Intern(b []byte) []byte {
 	s := unique.Make(unsafe.String(unsafe.SliceData(b), len(b))).Value()
 	return unsafe.Slice(unsafe.StringData(s), len(s))

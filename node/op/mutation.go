@@ -2,74 +2,74 @@ package op
 
 import "github.com/fxamacker/cbor/v2"
 
-// Code says what a mutation does.
+// Code is the opcode of a mutation.
 type Code uint8
 
 const (
 	CreateNode     Code = iota // Type
 	CreateRelation             // Type, From, To
 	Delete                     // Element
-	Register                   // Element, Prop, Value: the last writer wins
+	Register                   // Element, Prop, Value: last writer wins
 	SetAdd                     // Element, Prop, Value
-	SetRemove                  // Element, Prop, Value, Dots: removes the additions that it names
+	SetRemove                  // Element, Prop, Value, Dots: removes the listed additions
 	CounterAdd                 // Element, Prop, Delta
 	Text                       // Element, Prop, Edits
 	Metadata                   // Element, Prop (the key), Value
 	Move                       // Element (a relation), From, To
 
-	// Codes of schema 2, which mean something in a structure.edit alone.
-	Assign     // Element, Prop, Value, Dots: a multi-value register; takes the place of the writes that it names
-	MapPut     // Element, Prop, Key, Value, Dots: an entry of a map; takes the place of those that it names
-	MapRemove  // Element, Prop, Key, Dots: takes out the entries that it names
-	TreeMove   // Element, Prop, From, To, Value: puts From under To, where Value orders or names it; Element is the root
-	TreeRemove // Element, Prop, From: takes From out of the tree, with all that is under it
+	// Schema 2 codes, which are valid only in a structure.edit.
+	Assign     // Element, Prop, Value, Dots: writes a multi-value register, superseding the listed writes
+	MapPut     // Element, Prop, Key, Value, Dots: writes a map entry, superseding the listed writes
+	MapRemove  // Element, Prop, Key, Dots: removes the listed writes
+	TreeMove   // Element (the root), Prop, From, To, Value: moves From under To; Value orders or names it
+	TreeRemove // Element, Prop, From: removes From and its subtree
 
-	ListInsert // Element, Prop, Edits, Value: an item between two places of a list
-	ListMove   // Element, Prop, Dots, Edits: gives one item another place
-	ListSet    // Element, Prop, Dots, Value: gives one item another value
-	ListRemove // Element, Prop, Dots: takes one item out
-	TextMark   // Element, Prop, Key, Value, Edits: marks what is between two bounds of a text; a null takes the mark away there
+	ListInsert // Element, Prop, Edits, Value: inserts an item between two list positions
+	ListMove   // Element, Prop, Dots, Edits: moves one item to a new position
+	ListSet    // Element, Prop, Dots, Value: sets one item's value
+	ListRemove // Element, Prop, Dots: removes one item
+	TextMark   // Element, Prop, Key, Value, Edits: marks the text between two bounds; null clears the mark
 
-	codes // how many there are
+	numCodes // the number of codes
 
-	Unknown Code = 255 // a code of a later version; nothing else of the mutation is decoded
+	Unknown Code = 255 // a code from a later version; the rest of the mutation is not decoded
 )
 
 func (c Code) String() string {
-	if c >= codes {
+	if c >= numCodes {
 		return "unknown"
 	}
 	return [...]string{"create node", "create relation", "delete", "register", "set add", "set remove", "counter add", "text", "metadata", "move",
 		"assign", "map put", "map remove", "tree move", "tree remove", "list insert", "list move", "list set", "list remove", "text mark"}[c]
 }
 
-// Mutation is one change of state. Which fields a code uses is said at its constant. For the creating codes Element is
-// what is created.
+// Mutation is one state change. Each Code constant lists the fields that it uses. For the creating codes, Element is
+// the new element.
 type Mutation struct {
 	Code       Code
-	Index      uint8 // place in the operation
+	Index      uint8 // index in the operation
 	Element    Element
 	Prop, Type string
-	Key        string // of a map
+	Key        string // a map key or a mark's name
 	From, To   Element
 	Value      cbor.RawMessage
 	Delta      int64
 	Dots       []Dot      // ascending
-	Edits      []TextEdit // of a list one, which inserts a place: its offset is the index of the mutation; of a mark one, with its bounds
+	Edits      []TextEdit // for a list: one insertion, whose Offset is the mutation's index; for a mark: its bounds
 }
 
-// TextEdit inserts a text between two characters, or deletes consecutive characters of one operation.
+// TextEdit inserts text between two characters, or deletes consecutive characters that one operation inserted.
 type TextEdit struct {
 	Insert      bool
-	Left, Right Anchor // of an insertion: its origins; nil is the start, or the end
-	At          Anchor // of a deletion: the first character
-	N           uint32 // characters inserted or deleted
-	Text        string // of an insertion
-	Offset      uint32 // of an insertion: the offset of its first character, counted over all edits of the operation
+	Left, Right Anchor // insertion: its origins; a Nil anchor is the start or the end
+	At          Anchor // deletion: the first character
+	N           uint32 // number of characters inserted or deleted
+	Text        string // insertion: the text
+	Offset      uint32 // insertion: the first character's offset, counted over all edits of the operation
 }
 
-// Anchor names a character by the operation that inserted it and the offset in that operation. In a draft a zero
-// operation means this same one. As a bound of a mark it has twice the offset, and one more where it is behind the character.
+// Anchor identifies a character by the operation that inserted it and its offset in that operation. In a draft, a zero
+// Op means the draft itself. As a bound of a mark, Offset is doubled, plus one if the bound is after the character.
 type Anchor struct {
 	Op     ID
 	Offset uint32

@@ -305,8 +305,8 @@ func TestBool(t *testing.T) {
 	for b := range 256 {
 		r := reader{b: []byte{byte(b), 0}}
 		got := r.bool()
-		if good := b == 0xf4 || b == 0xf5; (r.why == "") != good || good && got != (b == 0xf5) {
-			t.Errorf("%#x is read as %t: %q", b, got, r.why)
+		if good := b == 0xf4 || b == 0xf5; (r.failure == "") != good || good && got != (b == 0xf5) {
+			t.Errorf("%#x is read as %t: %q", b, got, r.failure)
 		}
 	}
 }
@@ -473,7 +473,7 @@ func TestStore(t *testing.T) {
 	if again := mustOpen(t, s, good); again != first {
 		t.Fatal("rubbish drove out an operation")
 	}
-	if n := len(s.bad.young) + len(s.bad.old); n*(300+bookkeeping) > 1<<20/8 {
+	if n := len(s.invalid.young) + len(s.invalid.old); n*(300+entryOverhead) > 1<<20/8 {
 		t.Fatal("unbounded refusals:", n)
 	}
 	for i := range 2000 {
@@ -481,7 +481,7 @@ func TestStore(t *testing.T) {
 		h.WallMS = int64(i)
 		mustOpen(t, s, Sign(h, []byte{0xa1, 0, 0x61, 'x'}, testKey(3)))
 	}
-	if n := len(s.good.young) + len(s.good.old); n*bookkeeping > 1<<20 {
+	if n := len(s.valid.young) + len(s.valid.old); n*entryOverhead > 1<<20 {
 		t.Fatal("unbounded operations:", n)
 	}
 	if again := mustOpen(t, s, good); again == first || again.Serial == first.Serial || again.ID != first.ID {
@@ -493,11 +493,11 @@ func TestStore(t *testing.T) {
 func TestStoreComparesWholeBytes(t *testing.T) {
 	s := NewStore(1 << 20)
 	o := mustOpen(t, s, testGenesis())
-	for h := range s.good.young {
+	for h := range s.valid.young {
 		if s.find(h, []byte("other")) != nil {
 			t.Fatal("found by the fast hash alone")
 		}
-		s.good.add(h, &opened{bytes: []byte("collides")})
+		s.valid.add(h, &cacheEntry{bytes: []byte("collides")})
 		if s.find(h, testGenesis()).op != o {
 			t.Fatal("lost behind a collision")
 		}
@@ -542,7 +542,7 @@ func FuzzDecode(f *testing.F) {
 			}
 			most := Move
 			if o.Kind == StructureEdit {
-				most = codes - 1
+				most = numCodes - 1
 			}
 			for _, m := range o.Mutations {
 				if m.Code != Unknown && (len(m.Value) > MaxValue || m.Code > most) {
@@ -552,7 +552,7 @@ func FuzzDecode(f *testing.F) {
 		}
 		for _, kind := range []string{SpaceCreate, RightsGrant, RightsRevoke, ComputeOffer, ComputeTask, ComputeExtend, ComputeResult, ComputeAccept} {
 			p := Operation{Header: Header{Schema: 1}, Kind: kind, Args: b}
-			p.bodyFault()
+			p.validateBody()
 		}
 		if Canonical(b) && !libraryCanonical(t, b) {
 			t.Fatalf("accepted %x", b)
@@ -628,7 +628,7 @@ func TestStoreCountsWhatIsOpened(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if n := len(s.good.young) + len(s.good.old); n > 2 {
+	if n := len(s.valid.young) + len(s.valid.old); n > 2 {
 		t.Errorf("%d operations of %d bytes each are held in %d", n, len(edits)*editBytes, bound)
 	}
 }
@@ -687,7 +687,7 @@ func TestStoreBeside(t *testing.T) {
 			t.Error("a bad copy was accepted")
 		}
 	}
-	if n := len(s.good.young) + len(s.good.old); n != 11 || len(s.bad.young) > 0 {
-		t.Errorf("the store holds %d operations of others and %d refusals; want 11 and none", n, len(s.bad.young))
+	if n := len(s.valid.young) + len(s.valid.old); n != 11 || len(s.invalid.young) > 0 {
+		t.Errorf("the store holds %d operations of others and %d refusals; want 11 and none", n, len(s.invalid.young))
 	}
 }

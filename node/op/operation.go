@@ -1,6 +1,6 @@
-// Package op says what an operation is: its identifiers, its canonical bytes, its signatures, its kinds, and the store
-// of a process that opens each run of bytes once. It knows no journal, no rights and no state: whether an operation is
-// admitted and what it does is for others to say.
+// Package op defines operations: their identifiers, canonical encoding, signatures and kinds, and the per-process store
+// that decodes and verifies each encoding only once. It knows nothing of journals, rights or state: other packages
+// decide whether an operation is admitted and what it does.
 package op
 
 import (
@@ -11,35 +11,35 @@ import (
 	"github.com/fxamacker/cbor/v2"
 )
 
-// Limits of an operation. Bytes beyond them are malformed.
+// Limits of an operation. An operation that exceeds them is malformed.
 const (
-	MaxBytes     = 64 << 10 // an operation, whole
+	MaxBytes     = 64 << 10 // the whole encoded operation
 	MaxDeps      = 64
 	MaxMutations = 256
-	MaxDepth     = 16      // nested arrays and maps of the header, and of the body
-	MaxValue     = 4 << 10 // a register's, set's or metadata's value
-	MaxMark      = 256     // a mark's value, which stands at each piece of the text that has it
+	MaxDepth     = 16      // nesting of arrays and maps in the header, and in the body
+	MaxValue     = 4 << 10 // a register, set or metadata value
+	MaxMark      = 256     // a mark's value, which is repeated for every span that has the mark
 )
 
-// ID names an operation: SHA-256 of its header bytes. The signature is not part of it.
+// ID identifies an operation: the SHA-256 of its encoded header. It does not cover the signature.
 type ID [32]byte
 
-// SpaceID names a space: SHA-256 of "lgos-space-1" and the arguments of its space.create.
+// SpaceID identifies a space: the SHA-256 of "lgos-space-1" and the arguments of its space.create.
 type SpaceID [32]byte
 
-// Key is an Ed25519 public key, of an identity (a person) or of a device.
+// Key is the Ed25519 public key of an identity (a user) or of a device.
 type Key [32]byte
 
-// Element names a node or a relation of the graph: the operation that created it, then the index of the mutation.
+// Element identifies a vertex or a relation of the graph: the id of the creating operation, then the mutation's index.
 type Element [33]byte
 
-// Dot names one addition to a set: the operation, then the index of the mutation.
+// Dot identifies one addition to a set: the operation's id, then the mutation's index.
 type Dot [33]byte
 
 // Compare orders ids bytewise.
 func (id ID) Compare(o ID) int { return bytes.Compare(id[:], o[:]) }
 
-// IsZero tells whether it names nothing; no operation has the id zero.
+// IsZero reports whether id is zero, which is no operation's id.
 func (id ID) IsZero() bool { return id == ID{} }
 
 func (id ID) String() string { return hex.EncodeToString(id[:]) }
@@ -54,21 +54,21 @@ func (k Key) Compare(o Key) int { return bytes.Compare(k[:], o[:]) }
 
 func (k Key) String() string { return hex.EncodeToString(k[:]) }
 
-// ElementOf names what the mutation of this index in this operation creates.
+// ElementOf returns the element that the given mutation of the given operation creates.
 func ElementOf(id ID, index uint8) (e Element) {
 	copy(e[:], id[:])
 	e[32] = index
 	return e
 }
 
-// Own names, in a draft, the element that an earlier mutation of the same operation creates. Its operation is zero until
-// the draft is signed and opened.
+// Own refers, in a draft, to the element that an earlier mutation of the same draft creates. Its operation id is zero
+// until the draft is signed and decoded.
 func Own(index uint8) Element { return ElementOf(ID{}, index) }
 
-// Op is the operation that created the element.
+// Op returns the operation that created the element.
 func (e Element) Op() ID { return ID(e[:32]) }
 
-// Index is the index of the creating mutation.
+// Index returns the index of the creating mutation.
 func (e Element) Index() uint8 { return e[32] }
 
 // Compare orders elements bytewise.
@@ -76,63 +76,63 @@ func (e Element) Compare(o Element) int { return bytes.Compare(e[:], o[:]) }
 
 func (e Element) String() string { return hex.EncodeToString(e[:]) }
 
-// DotOf names the addition made by the mutation of this index in this operation.
+// DotOf returns the dot of the given mutation of the given operation.
 func DotOf(id ID, index uint8) Dot { return Dot(ElementOf(id, index)) }
 
-// Op is the operation that made the addition.
+// Op returns the operation that made the addition.
 func (d Dot) Op() ID { return ID(d[:32]) }
 
-// Index is the index of the adding mutation.
+// Index returns the index of the adding mutation.
 func (d Dot) Index() uint8 { return d[32] }
 
 // Compare orders dots bytewise.
 func (d Dot) Compare(o Dot) int { return bytes.Compare(d[:], o[:]) }
 
-// Header is the plain part of an operation, on which journal, gossip and relays live.
+// Header is the unencrypted part of an operation, on which the journal, gossip and relays work.
 type Header struct {
 	Format      uint64
 	Space       SpaceID
 	Device      Key
-	Incarnation uint64 // drawn anew at every boot: a chain is (space, device, incarnation)
-	Seq         uint64 // place in the chain, from 1
-	Prev        ID     // the chain's operation before this one; zero iff Seq is 1
-	Deps        []ID   // the other causes, ascending
-	Clock       uint64 // 1 + the greatest clock of the causes
-	Schema      uint64 // of the kind
-	WallMS      int64  // metadata for people
+	Incarnation uint64 // random, and new at every boot: a chain is (space, device, incarnation)
+	Seq         uint64 // position in the chain, from 1
+	Prev        ID     // the previous operation of the chain; zero iff Seq is 1
+	Deps        []ID   // the other causal parents, ascending
+	Clock       uint64 // Lamport clock: 1 + the parents' greatest clock
+	Schema      uint64 // the schema of the kind
+	WallMS      int64  // wall-clock time, for display
 	BodyHash    [32]byte
-	Identity    Key      // with Seq 1 only: the person
-	Certificate [64]byte // with Seq 1 only: by the identity, over the device key
+	Identity    Key      // only if Seq is 1: the author
+	Certificate [64]byte // only if Seq is 1: the identity's signature over the device key
 }
 
-// Operation is an opened operation: decoded, canonical, hashed, its signatures verified. It is immutable and shared by
-// all nodes of a process.
+// Operation is an opened operation: decoded, checked to be canonical, hashed, and with verified signatures. It is
+// immutable and shared by all nodes in a process.
 type Operation struct {
 	Header
 	ID        ID
-	Serial    uint32 // dense number of the store; an index, never an order. One id may come to have several
-	Bytes     []byte // the whole operation, as it was signed and is sent
+	Serial    uint32 // dense index from the store; never use it for ordering. One id may have several
+	Bytes     []byte // the whole operation, exactly as signed and sent
 	Body      []byte
 	Kind      string
 	Args      cbor.RawMessage // nil if none
 	Mutations []Mutation
-	Founders  []Membership // of a genesis without Fault, ascending: read once, since they may be as many as the nodes
-	Charter   Charter      // of the same
+	Founders  []Membership // of a valid genesis, ascending; decoded once, as there may be one per node
+	Charter   Charter      // of a valid genesis
 	Known     bool         // all mutation codes are known
-	Fault     string       // how the body breaks the rules of its kind (BodyFault); empty if it does not
+	Fault     string       // why the body is invalid for its kind; empty if it is valid
 }
 
-// IsGenesis tells whether it is the first operation of a space, whose hash of arguments is the space.
+// IsGenesis reports whether o is the first operation of a space, whose arguments hash to the space's id.
 func (o *Operation) IsGenesis() bool {
 	return o.Kind == SpaceCreate && o.Seq == 1 && len(o.Deps) == 0 && SpaceOf(o.Args) == o.Space
 }
 
-// IsRights tells whether the kind changes roles.
+// IsRights reports whether o is a rights operation.
 func (o *Operation) IsRights() bool {
 	return OfRights(o.Kind)
 }
 
-// OfRights tells the same of a kind.
+// OfRights reports whether a kind is that of a rights operation.
 func OfRights(kind string) bool {
 	switch kind {
 	case SpaceCreate, RightsGrant, RightsRevoke, RightsDelegate, RightsRecall, RightsTime, RightsEpoch:
@@ -141,7 +141,7 @@ func OfRights(kind string) bool {
 	return false
 }
 
-// SpaceOf is the space that the arguments of a space.create found.
+// SpaceOf returns the id of the space that a space.create with these arguments creates.
 func SpaceOf(args []byte) SpaceID {
 	h := sha256.New()
 	h.Write([]byte("lgos-space-1"))
@@ -149,10 +149,10 @@ func SpaceOf(args []byte) SpaceID {
 	return SpaceID(h.Sum(nil))
 }
 
-// Refusal says why bytes are no operation, or why an operation is not admitted.
+// Refusal is the reason why bytes are not a valid operation, or why an operation is not admitted.
 type Refusal struct {
 	Reason string // a step.Refuse… constant
-	Detail string // for people
+	Detail string // human-readable
 }
 
 func (r *Refusal) Error() string { return r.Reason + ": " + r.Detail }

@@ -141,7 +141,7 @@ func FuzzUnpack(f *testing.F) {
 		for _, o := range ops {
 			size += len(o)
 		}
-		if err == nil && len(ops) == 0 || len(ops) > MaxPack || size > maxLoose+MaxPack*400 {
+		if err == nil && len(ops) == 0 || len(ops) > MaxPack || size > maxUnpacked+MaxPack*400 {
 			t.Fatalf("%d operations of %d bytes: %v", len(ops), size, err)
 		}
 	})

@@ -13,56 +13,58 @@ import (
 	"weak"
 )
 
-// Store opens bytes once for all who share it: a bounded table from whole bytes to the operation, or to the refusal. It
-// answers for bytes in hand, never for an id, and keeps nothing that a secret went into.
+// Store decodes and verifies each encoded operation once for all nodes that share it. It is a bounded cache from the
+// complete bytes to the operation or its refusal. Lookups are by bytes, never by id, and it holds nothing derived from
+// a secret.
 //
-// The table has two generations. What is asked for moves to the young one; when that has its share of the bound, it
-// becomes the old one and the former old one is dropped. So the bound holds, whatever comes in, and what is in use stays.
-// Refusals have generations of their own, an eighth of the bound, so that a flood of rubbish drops no operation.
+// The cache has two generations. A hit moves an entry to the young one. When the young generation is full it becomes
+// the old one, and the previous old one is dropped. The bound therefore holds for any input, and entries in use
+// survive. Refusals have their own generations, with an eighth of the bound, so that a flood of garbage evicts no
+// operation.
 type Store struct {
 	mu      sync.Mutex
 	seed    maphash.Seed
-	good    generations
-	bad     generations
-	packs   generations
-	known   certificates
+	valid   genCache
+	invalid genCache
+	packs   genCache
+	certs   certificates
 	serials uint32
-	over    *Store // looked into before anything is opened, and never filled; nil for most
+	parent  *Store // consulted before decoding but never filled; usually nil
 }
 
-type generations struct {
-	young, old map[uint64]*opened
-	bytes      int // of the young one
-	bound      int // of each
+type genCache struct {
+	young, old map[uint64]*cacheEntry
+	bytes      int // size of the young generation
+	bound      int // per generation
 }
 
-// opened is one run of bytes and its verdict; or the serials of operations, and the pack of them.
-type opened struct {
+// cacheEntry maps an encoding to its operation or refusal, or a list of operation serials to their pack.
+type cacheEntry struct {
 	bytes   []byte
 	op      *Operation
 	refusal *Refusal
 	pack    weakBytes
-	next    *opened // another with the same fast hash
+	next    *cacheEntry // next entry with the same hash
 }
 
-// weakBytes are bytes for as long as somebody else keeps them.
+// weakBytes is a weak reference to a byte slice.
 type weakBytes struct {
 	first weak.Pointer[byte]
 	n     int
 }
 
-// Memory that an entry takes besides its bytes: a few of those can stand for many times as much.
+// Memory that an entry uses beyond its encoding. A short encoding can decode to many times its size.
 const (
-	bookkeeping   = 512
+	entryOverhead = 512
 	mutationBytes = int(unsafe.Sizeof(Mutation{}))
 	editBytes     = int(unsafe.Sizeof(TextEdit{}))
 	founderBytes  = int(unsafe.Sizeof(Membership{}))
 	dotBytes      = int(unsafe.Sizeof(Dot{}))
 )
 
-// size is about how many bytes an entry takes.
-func (e *opened) size() int {
-	n := bookkeeping + len(e.bytes)
+// size estimates the memory that an entry uses, in bytes.
+func (e *cacheEntry) size() int {
+	n := entryOverhead + len(e.bytes)
 	if e.op != nil {
 		n += mutationBytes * len(e.op.Mutations)
 		n += founderBytes * len(e.op.Founders)
@@ -74,29 +76,31 @@ func (e *opened) size() int {
 	return n
 }
 
-// NewStore makes a store that holds about so many bytes.
+// NewStore returns a store that holds about maxBytes.
 func NewStore(maxBytes int) *Store {
 	s := &Store{seed: maphash.MakeSeed()}
-	s.good = generations{young: map[uint64]*opened{}, bound: maxBytes / 2}
-	s.bad = generations{young: map[uint64]*opened{}, bound: maxBytes / 16}
-	s.packs = generations{young: map[uint64]*opened{}, bound: maxBytes / 16}
+	s.valid = genCache{young: map[uint64]*cacheEntry{}, bound: maxBytes / 2}
+	s.invalid = genCache{young: map[uint64]*cacheEntry{}, bound: maxBytes / 16}
+	s.packs = genCache{young: map[uint64]*cacheEntry{}, bound: maxBytes / 16}
 	return s
 }
 
-// Beside makes a store of its own bound for those who must not fill this one: what is known here it need not open again.
+// Beside returns a store with its own bound, for users that must not fill s. It reuses what s has already opened.
 func (s *Store) Beside(maxBytes int) *Store {
 	b := NewStore(maxBytes)
-	b.seed, b.over = s.seed, s
+	b.seed, b.parent = s.seed, s
 	return b
 }
 
-// Open gives the operation that the bytes are, or a *Refusal: malformed or signature. It may keep a copy of b.
+// Open decodes and verifies an operation. The error is a *Refusal, for a malformed operation or a bad signature. Open
+// may keep a copy of b.
 func (s *Store) Open(b []byte) (*Operation, error) { return s.open(b, nil) }
 
-// Reopen is Open of bytes of which the caller knows that they verify. The store does not take its word: it keeps nothing of them.
+// Reopen is like Open for bytes that the caller knows to be verified. The store does not trust that claim: it does not
+// cache the result.
 func (s *Store) Reopen(b []byte) (*Operation, error) {
 	h := maphash.Bytes(s.seed, b)
-	if e := cmp.Or(s.over, s).peek(h, b); e != nil && e.op != nil {
+	if e := cmp.Or(s.parent, s).peek(h, b); e != nil && e.op != nil {
 		return e.op, nil
 	}
 	o, refusal := decode(bytes.Clone(b), nil, nil)
@@ -109,8 +113,8 @@ func (s *Store) Reopen(b []byte) (*Operation, error) {
 	return o, nil
 }
 
-// Sign signs and opens an operation. It gives what Open gives for the bytes of the function Sign, but does not verify a
-// signature that it has just made.
+// Sign signs and opens an operation. The result is that of Open on the output of the function Sign, but the new
+// signature is not verified.
 func (s *Store) Sign(h Header, body []byte, device ed25519.PrivateKey) (*Operation, error) {
 	signer := KeyOf(device)
 	return s.open(Sign(h, body, device), &signer)
@@ -124,20 +128,20 @@ func (s *Store) open(b []byte, signer *Key) (*Operation, error) {
 	s.mu.Lock()
 	e := s.find(h, b)
 	s.mu.Unlock()
-	if e == nil && s.over != nil {
-		e = s.over.peek(h, b)
+	if e == nil && s.parent != nil {
+		e = s.parent.peek(h, b)
 	}
 	if e == nil {
-		e = &opened{bytes: bytes.Clone(b)}
-		e.op, e.refusal = decode(e.bytes, signer, &s.known)
+		e = &cacheEntry{bytes: bytes.Clone(b)}
+		e.op, e.refusal = decode(e.bytes, signer, &s.certs)
 		s.mu.Lock()
-		if other := s.find(h, b); other != nil { // somebody else was quicker
+		if other := s.find(h, b); other != nil { // another goroutine was faster
 			e = other
 		} else if e.op != nil {
 			e.op.Serial = s.serial()
-			s.good.add(h, e)
+			s.valid.add(h, e)
 		} else {
-			s.bad.add(h, e)
+			s.invalid.add(h, e)
 		}
 		s.mu.Unlock()
 	}
@@ -147,8 +151,8 @@ func (s *Store) open(b []byte, signer *Key) (*Operation, error) {
 	return e.op, nil
 }
 
-// Pack is the function Pack, once for all who share the store and hold the same operations: the bytes are found again
-// for as long as any disk has them, and those of a packet take no room once it has come.
+// Pack is the function Pack, shared among all users of the store that pack the same operations. The result is held
+// weakly: it is found again while any disk has it, and a pack in a packet takes no memory after delivery.
 func (s *Store) Pack(ops []*Operation) []byte {
 	serials := make([]byte, 0, 4*len(ops))
 	for _, o := range ops {
@@ -163,19 +167,19 @@ func (s *Store) Pack(ops []*Operation) []byte {
 			return unsafe.Slice(first, e.pack.n)
 		}
 	}
-	pack := bytes.Clone(Pack(ops)) // disks keep it: without room to spare
+	pack := bytes.Clone(Pack(ops)) // disks retain it, so drop the spare capacity
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.packs.add(h, &opened{bytes: serials, pack: weakBytes{weak.Make(&pack[0]), len(pack)}})
+	s.packs.add(h, &cacheEntry{bytes: serials, pack: weakBytes{weak.Make(&pack[0]), len(pack)}})
 	return pack
 }
 
-// Operations are those that the store holds, ascending by their bytes; of a refusal there are the Bytes alone. They are for checkers.
+// Operations returns the cached operations for checkers, sorted by their bytes. For a refusal only Bytes is set.
 func (s *Store) Operations() []*Operation {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	var all []*Operation
-	for _, table := range []map[uint64]*opened{s.good.young, s.good.old, s.bad.young, s.bad.old} {
+	for _, table := range []map[uint64]*cacheEntry{s.valid.young, s.valid.old, s.invalid.young, s.invalid.old} {
 		for _, h := range slices.Sorted(maps.Keys(table)) {
 			for e := table[h]; e != nil; e = e.next {
 				all = append(all, cmp.Or(e.op, &Operation{Bytes: e.bytes}))
@@ -186,22 +190,23 @@ func (s *Store) Operations() []*Operation {
 	return slices.Compact(all)
 }
 
-// serial gives the next number. Stores beside one another never give the same: a journal tells operations apart by it.
+// serial returns the next serial. Stores related by Beside share one counter, since a journal identifies operations by
+// it.
 func (s *Store) serial() uint32 {
-	if s.over != nil {
-		s.over.mu.Lock()
-		defer s.over.mu.Unlock()
-		return s.over.serial()
+	if s.parent != nil {
+		s.parent.mu.Lock()
+		defer s.parent.mu.Unlock()
+		return s.parent.serial()
 	}
 	s.serials++
 	return s.serials - 1
 }
 
-// peek finds bytes, and leaves all as it is.
-func (s *Store) peek(h uint64, b []byte) *opened {
+// peek looks up bytes without promoting their entry.
+func (s *Store) peek(h uint64, b []byte) *cacheEntry {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for _, table := range []map[uint64]*opened{s.good.young, s.good.old, s.bad.young, s.bad.old} {
+	for _, table := range []map[uint64]*cacheEntry{s.valid.young, s.valid.old, s.invalid.young, s.invalid.old} {
 		for e := table[h]; e != nil; e = e.next {
 			if bytes.Equal(e.bytes, b) {
 				return e
@@ -211,15 +216,15 @@ func (s *Store) peek(h uint64, b []byte) *opened {
 	return nil
 }
 
-// find compares whole bytes: the fast hash only says where to look.
-func (s *Store) find(h uint64, b []byte) *opened {
-	if e := s.good.find(h, b); e != nil {
+// find looks up bytes. It compares them in full: the hash only selects the bucket.
+func (s *Store) find(h uint64, b []byte) *cacheEntry {
+	if e := s.valid.find(h, b); e != nil {
 		return e
 	}
-	return s.bad.find(h, b)
+	return s.invalid.find(h, b)
 }
 
-func (g *generations) find(h uint64, b []byte) *opened {
+func (g *genCache) find(h uint64, b []byte) *cacheEntry {
 	for e := g.young[h]; e != nil; e = e.next {
 		if bytes.Equal(e.bytes, b) {
 			return e
@@ -227,7 +232,7 @@ func (g *generations) find(h uint64, b []byte) *opened {
 	}
 	for e := g.old[h]; e != nil; e = e.next {
 		if bytes.Equal(e.bytes, b) {
-			e = &opened{bytes: e.bytes, op: e.op, refusal: e.refusal, pack: e.pack}
+			e = &cacheEntry{bytes: e.bytes, op: e.op, refusal: e.refusal, pack: e.pack}
 			g.add(h, e)
 			return e
 		}
@@ -235,16 +240,17 @@ func (g *generations) find(h uint64, b []byte) *opened {
 	return nil
 }
 
-func (g *generations) add(h uint64, e *opened) {
+func (g *genCache) add(h uint64, e *cacheEntry) {
 	size := e.size()
 	if g.bytes += size; g.bytes > g.bound && len(g.young) > 0 {
-		g.old, g.young, g.bytes = g.young, make(map[uint64]*opened, len(g.young)), size
+		g.old, g.young, g.bytes = g.young, make(map[uint64]*cacheEntry, len(g.young)), size
 	}
 	e.next = g.young[h]
 	g.young[h] = e
 }
 
-// certificates remembers which ones verified: a device shows its own with every chain that it begins.
+// certificates caches verified device certificates, since a device repeats its certificate in every chain that it
+// begins.
 type certificates struct {
 	mu    sync.Mutex
 	valid map[certificate]struct{}
@@ -255,18 +261,18 @@ type certificate struct {
 	signature        [64]byte
 }
 
-// maxCertificates is how many are remembered before all are forgotten.
+// maxCertificates is the size at which the certificate cache is cleared.
 const maxCertificates = 4096
 
 func (c *certificates) verify(h *Header) bool {
-	shown := certificate{h.Identity, h.Device, h.Certificate}
+	cert := certificate{h.Identity, h.Device, h.Certificate}
 	c.mu.Lock()
-	_, ok := c.valid[shown]
+	_, ok := c.valid[cert]
 	c.mu.Unlock()
 	if ok {
 		return true
 	}
-	if !ed25519.Verify(h.Identity[:], certified(h.Device), h.Certificate[:]) {
+	if !ed25519.Verify(h.Identity[:], certificateMessage(h.Device), h.Certificate[:]) {
 		return false
 	}
 	c.mu.Lock()
@@ -274,6 +280,6 @@ func (c *certificates) verify(h *Header) bool {
 	if c.valid == nil || len(c.valid) == maxCertificates {
 		c.valid = map[certificate]struct{}{}
 	}
-	c.valid[shown] = struct{}{}
+	c.valid[cert] = struct{}{}
 	return true
 }

@@ -1,20 +1,21 @@
 package step
 
-// Describe hands the browser a peer's session description, as setRemoteDescription does (RFC 8829). In a world with signaling
-// a Dial of anybody but a server only makes an offer: it connects once the peer has described the offer and the dialer the answer.
+// Describe passes a peer's session description to the browser, like setRemoteDescription (RFC 8829). When the run uses
+// signaling, a Dial of any host but a server only creates an offer. The connection opens once the peer has described
+// the offer and the dialer has described the answer.
 type Describe struct {
 	Type    SDPType
 	Peer    Addr
-	Session Conn // the dialer's number of the connection
+	Session Conn // the dialer's number for the connection
 }
 
-// SDPType says what a session description is.
+// SDPType is the type of a session description.
 type SDPType uint8
 
 const (
 	Offer SDPType = iota
 	Answer
-	Rollback // no answer will come: the dial fails now, as TimedOut, for the peer may be down or cut off
+	Rollback // no answer will come: the dial fails now with TimedOut, since the peer may be down or unreachable
 )
 
 func (t SDPType) String() string {
@@ -23,7 +24,7 @@ func (t SDPType) String() string {
 
 func (*Describe) effect() {}
 
-// Describe hands the browser a session description. They are too few to be pooled.
+// Describe appends a Describe effect. These effects are too rare to be worth pooling.
 func (e *Effects) Describe(t SDPType, peer Addr, session Conn) {
 	e.List = append(e.List, &Describe{t, peer, session})
 }

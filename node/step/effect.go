@@ -2,33 +2,33 @@ package step
 
 import "time"
 
-// Effect is one of Dial, Describe, Close, Send, SetTimer, Commit, Read, Run, Reply and Note; always a pointer into the pools of the
-// Effects that made it, valid until the effects of its step are carried out.
+// Effect is one of Dial, Describe, Close, Send, SetTimer, Commit, Read, Run, Reply and Note. It is always a pointer,
+// usually into a pool of the Effects that created it, and is valid until the step's effects have been executed.
 type Effect interface{ effect() }
 
-// Dial asks for a connection to a peer. ConnUp or ConnDown of Conn answers it.
+// Dial opens a connection to a peer. The result is a ConnUp or a ConnDown for Conn.
 type Dial struct {
 	Conn Conn
 	Peer Addr
 }
 
-// Close ends a connection. The other end sees ConnDown; this end sees nothing more of it.
+// Close closes a connection. The other end receives ConnDown; this end receives no further input about it.
 type Close struct{ Conn Conn }
 
-// Send hands bytes to a connection. They must never change afterwards. Bytes for a connection that is gone are dropped.
+// Send sends bytes over a connection. They must not be modified afterwards. Bytes for a closed connection are dropped.
 type Send struct {
 	Conn    Conn
 	Channel Channel
 	Bytes   []byte
 }
 
-// SetTimer asks for a Timer input after the given time; a negative time cancels the timer.
+// SetTimer schedules a Timer input after a delay. A negative delay cancels the timer.
 type SetTimer struct {
 	ID    TimerID
 	After time.Duration
 }
 
-// Commit is one atomic transaction on the disk: deletions first, then records put.
+// Commit is one atomic disk transaction. Deletions are applied before puts.
 type Commit struct {
 	ID     uint64
 	Strict bool
@@ -36,45 +36,46 @@ type Commit struct {
 	Delete []string
 }
 
-// Read asks for all records whose key begins with Prefix.
+// Read loads all records whose key begins with Prefix.
 type Read struct {
 	ID     uint64
 	Prefix string
 }
 
-// Run asks the host's runner for a job: a kernel by name and its input as the kernel defines it.
+// Run submits a job to the host's runner: the name of a compute kernel, and input in that kernel's format.
 type Run struct {
 	ID     uint64
 	Kernel string
 	Input  []byte
-	Model  []byte // the file of the kernel's model, if it has one
+	Model  []byte // the kernel's model file, if it has one
 }
 
-// Fetch stands for the kernel in a job that brings a file from static hosting (VER-2). Its input is SHA-256 of the file.
+// Fetch is the kernel name of a job that downloads a file from static hosting (VER-2). Its input is the file's SHA-256.
 const Fetch = "fetch"
 
-// Status is the first word of a reply.
+// Status is the status code of a reply.
 type Status uint8
 
 const (
-	Accepted Status = iota + 1 // the operation is signed and committed strictly on this host
-	Durable                    // the operation survives what its space is configured for
-	Shown                      // the answer to a query, or the next state of a subscription
-	Denied                     // the request was refused; Body says why
+	Accepted Status = iota + 1 // the operation is signed and strictly committed on this host
+	Durable                    // the operation survives the losses that its space is configured to tolerate
+	Shown                      // the result of a query, or the next state of a subscription
+	Denied                     // the request was denied; Body holds the reason
 )
 
 func (s Status) String() string {
 	return [...]string{"none", "accepted", "durable", "shown", "denied"}[min(int(s), 4)]
 }
 
-// Reply answers a Request.
+// Reply is a response to a Request.
 type Reply struct {
 	Request uint64
 	Status  Status
 	Body    []byte
 }
 
-// Note is a structured event: what the process believes. Which fields a kind uses is said at its constant.
+// Note is a structured event that reports what the process believes. Each NoteKind constant documents the fields it
+// uses.
 type Note struct {
 	Kind NoteKind
 	Peer Addr
@@ -94,13 +95,13 @@ func (*Run) effect()      {}
 func (*Reply) effect()    {}
 func (*Note) effect()     {}
 
-// Effects collects what one step wants, in order; a crash keeps a prefix. Its methods take their containers from free
-// lists, so that a step allocates nothing here.
+// Effects collects the effects of one step in order; a crash executes only a prefix. Its methods take the effect
+// structs from pools, so that a step allocates nothing here.
 type Effects struct {
 	List     []Effect
-	Cost     time.Duration // virtual CPU time of this step, added up by the process from a table of counted work
-	NextConn Conn          // the number of the next connection; set by the world before each step
-	Scratch  []byte        // room for the process to work in during the step, so that thousands need not keep their own
+	Cost     time.Duration // virtual CPU time of this step, which the process sums from a cost table
+	NextConn Conn          // the next connection number; the simulator sets it before each step
+	Scratch  []byte        // scratch buffer for this step, shared so that each process need not keep its own
 
 	dials   pool[Dial]
 	closes  pool[Close]
@@ -113,76 +114,76 @@ type Effects struct {
 	notes   pool[Note]
 }
 
-// Dial asks for a connection and returns its number.
+// Dial opens a connection and returns its number.
 func (e *Effects) Dial(peer Addr) Conn {
 	c := e.NextConn
 	e.NextConn++
-	d := e.dials.take()
+	d := e.dials.next()
 	*d = Dial{c, peer}
 	e.List = append(e.List, d)
 	return c
 }
 
-// Close ends a connection.
+// Close closes a connection.
 func (e *Effects) Close(c Conn) {
-	d := e.closes.take()
+	d := e.closes.next()
 	*d = Close{c}
 	e.List = append(e.List, d)
 }
 
-// Send hands bytes to a connection; they must not change afterwards. It returns the effect's place in List.
+// Send sends bytes, which must not be modified afterwards. It returns the effect's index in List.
 func (e *Effects) Send(c Conn, ch Channel, b []byte) int {
-	s := e.sends.take()
+	s := e.sends.next()
 	*s = Send{c, ch, b}
 	e.List = append(e.List, s)
 	return len(e.List) - 1
 }
 
-// SetTimer sets, moves or (with a negative time) cancels a timer.
+// SetTimer sets, resets or (with a negative delay) cancels a timer.
 func (e *Effects) SetTimer(id TimerID, after time.Duration) {
-	t := e.timers.take()
+	t := e.timers.next()
 	*t = SetTimer{id, after}
 	e.List = append(e.List, t)
 }
 
 // Commit writes to the disk.
 func (e *Effects) Commit(id uint64, strict bool, put []Record, del []string) {
-	c := e.commits.take()
+	c := e.commits.next()
 	*c = Commit{id, strict, put, del}
 	e.List = append(e.List, c)
 }
 
 // Read loads records by prefix.
 func (e *Effects) Read(id uint64, prefix string) {
-	r := e.reads.take()
+	r := e.reads.next()
 	*r = Read{id, prefix}
 	e.List = append(e.List, r)
 }
 
-// Run asks for a job, to which the caller may give a model before its step returns.
+// Run submits a job. The caller may set its Model before the step returns.
 func (e *Effects) Run(id uint64, kernel string, input []byte) *Run {
-	r := e.runs.take()
+	r := e.runs.next()
 	*r = Run{ID: id, Kernel: kernel, Input: input}
 	e.List = append(e.List, r)
 	return r
 }
 
-// Reply answers a request.
+// Reply responds to a request.
 func (e *Effects) Reply(request uint64, s Status, body []byte) {
-	r := e.replies.take()
+	r := e.replies.next()
 	*r = Reply{request, s, body}
 	e.List = append(e.List, r)
 }
 
-// Note appends an empty note of a kind, for the caller to fill before its step returns.
+// Note appends an empty note of the given kind, which the caller fills in before the step returns.
 func (e *Effects) Note(kind NoteKind) *Note {
-	n := e.notes.take()
+	n := e.notes.next()
 	*n = Note{Kind: kind}
 	e.List = append(e.List, n)
 	return n
 }
 
-// Reset empties the list and takes every container back.
+// Reset empties the list and returns all effects to their pools.
 func (e *Effects) Reset() {
 	clear(e.List)
 	e.List, e.Cost = e.List[:0], 0
@@ -197,7 +198,7 @@ func (e *Effects) Reset() {
 	e.notes.reset()
 }
 
-// Poison overwrites every container that the last step used, so that a process which kept one is found out.
+// Poison overwrites every pooled effect that the last step used, to expose a process that retained one.
 func (e *Effects) Poison() {
 	e.dials.fill(Dial{Conn: ^Conn(0)})
 	e.closes.fill(Close{Conn: ^Conn(0)})
@@ -210,27 +211,27 @@ func (e *Effects) Poison() {
 	e.notes.fill(Note{Kind: ^NoteKind(0), Text: "poisoned"})
 }
 
-// pool hands out the same containers again after every reset.
+// pool is an arena of values that are reused after every reset.
 type pool[T any] struct {
-	all  []*T
-	used int
+	items []*T
+	used  int
 }
 
-func (p *pool[T]) take() *T {
-	if p.used == len(p.all) {
-		slab := make([]T, max(1, len(p.all)))
+func (p *pool[T]) next() *T {
+	if p.used == len(p.items) {
+		slab := make([]T, max(1, len(p.items)))
 		for i := range slab {
-			p.all = append(p.all, &slab[i])
+			p.items = append(p.items, &slab[i])
 		}
 	}
 	p.used++
-	return p.all[p.used-1]
+	return p.items[p.used-1]
 }
 
 func (p *pool[T]) reset() { p.used = 0 }
 
 func (p *pool[T]) fill(v T) {
-	for _, c := range p.all[:p.used] {
+	for _, c := range p.items[:p.used] {
 		*c = v
 	}
 }

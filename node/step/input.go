@@ -1,39 +1,39 @@
 package step
 
-// Input is one of Boot, ConnUp, ConnDown, Packet, Drained, Timer, Request, Committed, Loaded and JobDone; always a pointer.
-// A process may keep the byte slices that it finds inside, never the containers.
+// Input is a pointer to one of Boot, ConnUp, ConnDown, Packet, Drained, Timer, Request, Committed, Loaded and JobDone.
+// A process may retain the byte slices inside an input, but never the structs.
 type Input interface{ input() }
 
-// Boot is the first input of every life.
+// Boot is the first input after a process starts.
 type Boot struct {
-	Life    uint32   // 1 for the first boot of a host, counted up by one at every boot
-	Entropy [32]byte // the only randomness a process ever gets
-	Disk    []Record // what the disk holds, sorted by key
+	Life    uint32   // boot counter of the host, from 1
+	Entropy [32]byte // the process's only source of randomness
+	Disk    []Record // the disk's contents, sorted by key
 }
 
-// ConnUp says that a connection is open. Dialed tells whether this end asked for it.
+// ConnUp reports that a connection is open. Dialed is true at the end that dialed it.
 type ConnUp struct {
 	Conn   Conn
 	Peer   Addr
 	Dialed bool
 }
 
-// DownReason says why a connection ended.
+// DownReason is the reason why a connection ended.
 type DownReason uint8
 
 const (
 	Closed   DownReason = iota + 1 // the other end closed it
-	Refused                        // the peer is down, or there is no such peer
-	TimedOut                       // nothing came through for too long
+	Refused                        // the peer is down or does not exist
+	TimedOut                       // nothing arrived for too long
 	Reset                          // the other end crashed or rebooted
-	Overflow                       // more than SendLimit bytes were waiting
+	Overflow                       // more than SendLimit bytes were queued
 )
 
 func (r DownReason) String() string {
 	return [...]string{"none", "closed", "refused", "timed out", "reset", "overflow"}[min(int(r), 5)]
 }
 
-// ConnDown is the last input about a connection; it also answers a Dial that failed.
+// ConnDown is the last input about a connection. It also reports a failed Dial.
 type ConnDown struct {
 	Conn   Conn
 	Reason DownReason
@@ -46,24 +46,24 @@ type Packet struct {
 	Bytes   []byte
 }
 
-// Drained says that another SendCredit bytes of the connection have left the host.
+// Drained reports that another SendCredit bytes of the connection have left the host.
 type Drained struct{ Conn Conn }
 
-// Timer says that a timer set in this life is due.
+// Timer reports that a timer set since the last boot has fired.
 type Timer struct{ ID TimerID }
 
-// Request is what a person asks. Every Request deserves at least one Reply; a subscription is answered many times.
+// Request is a client request. Every Request must get at least one Reply; a subscription gets many.
 type Request struct {
 	ID   uint64
 	Body []byte
 }
 
-// CommitError says why a commit failed; zero is success.
+// CommitError is the reason why a commit failed. Zero means success.
 type CommitError uint8
 
 const (
-	QuotaExceeded CommitError = iota + 1 // the store would outgrow its quota
-	Aborted                              // a commit issued before this one failed
+	QuotaExceeded CommitError = iota + 1 // the store would exceed its quota
+	Aborted                              // an earlier commit failed
 	DiskFailed                           // the store is unusable until the next boot
 )
 
@@ -71,26 +71,26 @@ func (e CommitError) String() string {
 	return [...]string{"none", "quota exceeded", "aborted", "disk failed"}[min(int(e), 3)]
 }
 
-// Committed answers a Commit. Commits complete in the order issued. With Strict the records survive power loss;
-// without, they survive a crash of the tab.
+// Committed is the result of a Commit. Commits complete in the order issued. With Strict the records survive power
+// loss; without it they survive only a crash of the tab.
 type Committed struct {
 	ID     uint64
 	Strict bool
 	Err    CommitError
 }
 
-// Loaded answers a Read with the records found, sorted by key.
+// Loaded is the result of a Read: the matching records, sorted by key.
 type Loaded struct {
 	ID      uint64
 	Records []Record
 }
 
-// JobDone answers a Run. Work is the counted work that was done, in the kernel's own unit.
+// JobDone is the result of a Run. Work is the amount of work done, in the compute kernel's own unit.
 type JobDone struct {
 	ID   uint64
 	Out  []byte
 	Work uint64
-	Err  string // empty is success
+	Err  string // empty on success
 }
 
 func (*Boot) input()      {}

@@ -1,59 +1,65 @@
 package step
 
-// NoteKind names a kind of Note. Nodes and checkers share these names and layouts, and nothing else.
+// NoteKind is the kind of a Note. Nodes and checkers share these kinds and their field layouts, but no logic.
 type NoteKind uint16
 
 const (
 	// NoteAuthored: this node signed operation Op for a request. N: the request. Data: the operation's bytes.
 	NoteAuthored NoteKind = iota + 1
-	// NoteSaved: the own operation Op is strictly committed here, and may leave the host from now on.
+	// NoteSaved: the local operation Op is strictly committed, and may now be sent to peers.
 	NoteSaved
-	// NoteApplied: operation Op was admitted and applied here for the first time in this life.
+	// NoteApplied: operation Op was admitted and applied for the first time since boot.
 	NoteApplied
-	// NoteRefused: operation Op is not admitted. Text: a Refuse… reason. Peer: who brought it.
+	// NoteRefused: operation Op was refused. Text: a Refuse… reason. Peer: the sender.
 	NoteRefused
-	// NoteDropped: bytes from Peer were dropped undecoded or unwanted. Text: the reason. N: how many bytes.
+	// NoteDropped: undecodable or unwanted bytes from Peer were dropped. Text: the reason. N: the number of bytes.
 	NoteDropped
-	// NoteBlamed: two operations with one chain and seq are known. Data: the device key, 32 bytes. Op: one of the two.
+	// NoteBlamed: the node has two operations with the same chain and seq. Data: the device key, 32 bytes. Op: one of
+	// the two.
 	NoteBlamed
-	// NoteReceipt: this host holds operation Op strictly committed and told Peer so.
+	// NoteReceipt: this host has strictly committed operation Op and sent Peer a receipt.
 	NoteReceipt
-	// NoteDurable: own operation Op has its receipts. Data: the receipters' addresses, 4 bytes each, big endian.
+	// NoteDurable: the local operation Op has enough receipts. Data: their senders' addresses, 4 bytes each,
+	// big-endian.
 	NoteDurable
-	// NoteBuffered: operation Op waits for a cause. N: how many wait now.
+	// NoteBuffered: operation Op is buffered until a missing parent arrives. N: the number of buffered operations.
 	NoteBuffered
-	// NoteForgotten: a waiting operation Op was forgotten, the peer's share of the buffer being full. Peer: whose.
+	// NoteForgotten: the buffered operation Op was evicted because the causal buffer is full. Peer: whose share held
+	// it.
 	NoteForgotten
-	// NoteRecovered: the journal was read back from the disk at boot. N: operations; Text: what was damaged, or empty.
+	// NoteRecovered: the journal was read from disk at boot. N: the number of operations. Text: the damage, if any.
 	NoteRecovered
-	// NoteSynced: a catch-up with Peer brought N operations.
+	// NoteSynced: a catch-up with Peer delivered N operations.
 	NoteSynced
-	// NoteTaken: this node runs the task Op, by lottery and with its user's consent.
+	// NoteTaken: this node runs task Op, having been selected by lottery and with its user's consent.
 	NoteTaken
 	// NoteResult: this node signed a result for the task Op.
 	NoteResult
 	// NoteSettled: the requester accepted a result for the task Op. Data: the output.
 	NoteSettled
-	// NoteConsent: the user allows (N = 1) or forbids (N = 0) tasks of the network on this host.
+	// NoteConsent: the user allows (N = 1) or forbids (N = 0) other nodes' tasks on this host.
 	NoteConsent
-	// NoteVersion: the connection to Peer speaks protocol version N.
+	// NoteVersion: the connection to Peer uses protocol version N.
 	NoteVersion
-	// NoteUnknown: operation Op is of a kind or schema that this kernel does not know: kept, forwarded, not projected. Text: the kind.
+	// NoteUnknown: this node release does not know the kind or schema of operation Op, so it stores and forwards the
+	// operation without applying it to the graph. Text: the kind.
 	NoteUnknown
-	// NoteLie is honoured from a liar's seat only. Text: the kind of lie. N: the place in Effects.List of the Send that
-	// carries it, or -1 where the lie is in no packet. The world counts it when that packet is delivered.
+	// NoteLie reports a Byzantine action, and is honoured only from a Byzantine host. Text: the kind of action. N: the
+	// index in Effects.List of the Send that carries it, or -1 if no packet does. The simulator counts the action when
+	// that packet is delivered.
 	NoteLie
-	// NoteEvicted: the disk is full, and the record of operation Op gives way to what this node's user says.
+	// NoteEvicted: the disk is full, and the record of operation Op was evicted to make room for a local write.
 	NoteEvicted
-	// NoteCache: something became of a cache on the disk. Text: a Cache… word.
+	// NoteCache: an event concerning an on-disk cache. Text: a Cache… constant.
 	NoteCache
-	// NoteNeighbour: Peer is a neighbour in the space Op over the connection N or, where that is negated, is none any more. From protocol 3 on.
+	// NoteNeighbour: Peer became a neighbour in space Op over connection N or, if N is negated, stopped being one.
+	// Protocol 3 and later.
 	NoteNeighbour
 
 	noteKinds
 )
 
-// NoteKinds is one more than the greatest kind.
+// NoteKinds is the greatest NoteKind plus one.
 const NoteKinds = int(noteKinds)
 
 var noteNames = [...]string{"none", "authored", "saved", "applied", "refused", "dropped", "blamed", "receipt", "durable", "buffered",
@@ -68,22 +74,22 @@ func (k NoteKind) String() string {
 
 // Reasons of NoteRefused.
 const (
-	RefuseMalformed = "malformed" // not canonical, a missing field, a body that does not match its hash, over a size limit
+	RefuseMalformed = "malformed" // not canonical, a missing field, a body hash mismatch, or over a size limit
 	RefuseSignature = "signature" // the signature or the identity's certificate does not verify
-	RefuseChain     = "chain"     // seq, prev and the chain's first operation do not fit together
-	RefuseClock     = "clock"     // clock is not 1 + max over the causes
+	RefuseChain     = "chain"     // seq, prev and the chain's first operation are inconsistent
+	RefuseClock     = "clock"     // the clock is not 1 + the parents' greatest clock
 	RefuseSpace     = "space"     // another space's operation, or a genesis that does not hash to the space
-	RefuseRights    = "rights"    // the author had no right to it in the operation's causal past
-	RefuseCause     = "cause"     // a cause of it was refused
-	RefuseBody      = "body"      // the body breaks the rules of its kind
+	RefuseRights    = "rights"    // the author was not authorized in the operation's causal past
+	RefuseCause     = "cause"     // a parent was refused
+	RefuseBody      = "body"      // the body is invalid for its kind
 )
 
-// Words of NoteCache.
+// Texts of NoteCache.
 const (
-	CacheVerified = "verified" // signatures that a former life verified are not verified again
-	CacheState    = "state"    // long texts and the full-text index of a space are loaded, and not made again
-	CacheModel    = "model"    // a model is loaded, and not fetched again
-	CacheDamaged  = "damaged"  // one does not fit its checksum
-	CacheStale    = "stale"    // one is of operations that are not here, or of another kernel
-	CacheShed     = "shed"     // all gave way on a full disk
+	CacheVerified = "verified" // signatures verified in an earlier boot are not verified again
+	CacheState    = "state"    // a space's long texts and full-text index are loaded, not rebuilt
+	CacheModel    = "model"    // a model is loaded, not downloaded again
+	CacheDamaged  = "damaged"  // a cache does not match its checksum
+	CacheStale    = "stale"    // a cache covers operations that are missing, or is from another node release
+	CacheShed     = "shed"     // all caches were deleted because the disk is full
 )

@@ -1,29 +1,30 @@
-// Package step is the vocabulary between a process and its world: inputs go in, an ordered list of effects comes out.
-// It imports nothing of ours, knows neither LGOS nor the simulator, and holds no behaviour beyond the pooling of effects.
+// Package step defines the interface between a process and its environment: inputs go in, and an ordered list of
+// effects comes out. It imports nothing from this module, knows neither LGOS nor the simulator, and has no behaviour
+// beyond pooling effects.
 package step
 
 import "time"
 
-// Now is what a process may know of time: Mono is performance.now (never goes back within a life, starts at 0 at boot),
-// Wall is Date.now as an offset from the Unix epoch (may be wrong, may jump either way).
+// Now is the time as a process sees it. Mono is performance.now: it starts at 0 at boot and never goes back. Wall is
+// Date.now as an offset from the Unix epoch: it may be wrong, and may jump in either direction.
 type Now struct{ Mono, Wall time.Duration }
 
-// Addr names a peer. It is opaque to a process: only equality means anything. Zero is nobody.
+// Addr is a peer's address. It is opaque to a process, which may only compare it for equality. Zero means no peer.
 type Addr uint32
 
-// Conn names one end of a connection within one life of a process. The numbers are small and dense, and are not reused
-// within a life. Zero is no connection.
+// Conn identifies one end of a connection within one boot of a process. The numbers are small and dense, and are not
+// reused within a boot. Zero means no connection.
 type Conn uint32
 
-// TimerID is chosen by the process. Setting a timer that is set replaces it.
+// TimerID identifies a timer and is chosen by the process. Setting a pending timer replaces it.
 type TimerID uint64
 
-// Channel says how the bytes of a connection travel, as WebRTC's data channels do.
+// Channel is the delivery mode of a message, as in WebRTC data channels.
 type Channel uint8
 
 const (
-	Reliable   Channel = iota // in order and whole: loss becomes delay, then ConnDown
-	Unreliable                // may be lost, doubled, reordered or altered
+	Reliable   Channel = iota // in order and intact: loss causes delay, and eventually ConnDown
+	Unreliable                // may be lost, duplicated, reordered or corrupted
 )
 
 func (c Channel) String() string {
@@ -33,9 +34,9 @@ func (c Channel) String() string {
 	return "unreliable"
 }
 
-// Flow control of a connection, in bytes. A process may hand SendCredit bytes to one connection; the world answers each
-// SendCredit bytes handed over with one Drained, when they have left the host. More than SendLimit bytes waiting fails
-// the connection (ConnDown with Overflow), as a browser closes a data channel whose buffer is full.
+// Per-connection flow control, in bytes. A process may send SendCredit bytes on a connection, and receives one Drained
+// for every SendCredit bytes that have left the host. Queueing more than SendLimit bytes fails the connection (ConnDown
+// with Overflow), as a browser closes a data channel whose buffer is full.
 const (
 	SendCredit = 64 << 10
 	SendLimit  = 1 << 20

@@ -2,7 +2,7 @@ package wire
 
 import "github.com/lifegraph-os/lgos-sim/node/step"
 
-// Classes of the frames of broadcast, named as Plumtree and GossipSub name them.
+// Broadcast frame classes, named as in Plumtree and GossipSub.
 const (
 	ClassGossip = iota + 16
 	ClassIHave
@@ -17,13 +17,14 @@ const (
 // ShortID is the first half of an operation's id.
 type ShortID = [16]byte
 
-// Mention names an operation, and tells how many links it has crossed when it comes over this one; 0 where that is not known.
+// Mention announces an operation by id. Hops is the number of links it will have crossed after this one, or 0 if
+// unknown.
 type Mention struct {
 	ID   ShortID
 	Hops uint16
 }
 
-// Payload is a whole operation, with its hops as in a Mention.
+// Payload is a full operation, with Hops as in Mention.
 type Payload struct {
 	Hops uint16
 	Op   []byte
@@ -41,43 +42,43 @@ type IHave struct {
 	Ops   []Mention
 }
 
-// IWant asks for operations as they were announced.
+// IWant requests operations that were announced.
 type IWant IHave
 
-// IDontWant says that the sender has an operation, and needs no other copy.
+// IDontWant reports that the sender has an operation and needs no further copy.
 type IDontWant struct {
 	Space [32]byte
 	ID    ShortID
 }
 
-// Graft asks to be sent operations from now on, instead of announcements.
+// Graft asks the receiver to send full operations from now on instead of announcements (eager push).
 type Graft struct{ Space [32]byte }
 
-// Prune asks for announcements from now on, instead of operations.
+// Prune asks the receiver to send announcements from now on instead of full operations (lazy push).
 type Prune struct {
 	Space [32]byte
-	ID    ShortID     // of the operation that gave the reason, if one did
-	Peers []step.Addr // up to MaxPeers whom the receiver might ask instead
+	ID    ShortID     // the operation that triggered the prune, if any
+	Peers []step.Addr // up to MaxPeers alternative peers for the receiver
 }
 
-// Survey is flooded to find the quickest links.
+// Survey is flooded to rebuild the broadcast tree from the fastest links.
 type Survey struct {
 	Space [32]byte
-	ID    ShortID // drawn by who began it
+	ID    ShortID // chosen at random by the initiator
 }
 
-// Sounding measures links before a Survey.
+// Sounding measures round-trip times before a Survey.
 type Sounding struct {
 	Space  [32]byte
 	Stage  uint8
-	Micros uint32 // with Radius
+	Micros uint32 // set in stage Radius
 }
 
-// Stages of a sounding.
+// Stages of a Sounding.
 const (
-	Ping   = iota // is flooded
-	Echo          // answers it at once
-	Radius        // tells the mean round trip of the sender's quickest links
+	Ping   = iota // flooded
+	Echo          // the immediate response to a Ping
+	Radius        // reports the mean round-trip time of the sender's fastest links
 )
 
 func (*Sounding) class() uint8  { return ClassSounding }
@@ -92,8 +93,8 @@ func (*Prune) class() uint8     { return ClassPrune }
 func (f *Gossip) fields(c *coder) {
 	c.fixed(f.Space[:])
 	list(c, &f.Ops, MaxIDs, func(c *coder, p *Payload) {
-		number(c, &p.Hops)
-		packed(c, &p.Op, 1, MaxFrame)
+		varUint(c, &p.Hops)
+		byteList(c, &p.Op, 1, MaxFrame)
 	})
 }
 
@@ -101,20 +102,20 @@ func (f *IHave) fields(c *coder) {
 	c.fixed(f.Space[:])
 	list(c, &f.Ops, MaxIDs, func(c *coder, m *Mention) {
 		c.fixed(m.ID[:])
-		number(c, &m.Hops)
+		varUint(c, &m.Hops)
 	})
 }
 
 func (f *Sounding) fields(c *coder) {
 	c.fixed(f.Space[:])
-	number(c, &f.Stage)
-	number(c, &f.Micros)
+	varUint(c, &f.Stage)
+	varUint(c, &f.Micros)
 }
 
 func (f *Prune) fields(c *coder) {
 	c.fixed(f.Space[:])
 	c.fixed(f.ID[:])
-	list(c, &f.Peers, MaxPeers, number)
+	list(c, &f.Peers, MaxPeers, varUint)
 }
 
 func (f *Survey) fields(c *coder) {

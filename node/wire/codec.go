@@ -2,7 +2,7 @@ package wire
 
 import "errors"
 
-// Errors of Decode.
+// Errors returned by Decode.
 var (
 	ErrTooLong   = errors.New("wire: frame too long")
 	ErrTruncated = errors.New("wire: frame truncated")
@@ -14,22 +14,23 @@ var (
 
 const kindHello = 1
 
-// Holder keeps one frame of each class, so that decoding allocates only when a list outgrows all before it.
+// Holder is a reusable decoding target with one frame per class, so that decoding allocates only when a list is longer
+// than all earlier ones.
 type Holder struct {
-	hello   Hello
-	push    Push
-	heads   Heads
-	want    Want
-	summary Summary
-	receipt Receipt
-	coder   coder
-	added   [v3Classes]added
+	hello    Hello
+	push     Push
+	heads    Heads
+	want     Want
+	summary  Summary
+	receipt  Receipt
+	coder    coder
+	v3Frames [v3Classes]v3Frame
 }
 
-// Append appends a frame in a version's layout. A Hello is written the same in all versions. It panics where the version
-// does not exist or a list is over its limit: both are the caller's mistake.
+// Append encodes a frame in the layout of a protocol version. A Hello has the same layout in all versions. Append
+// panics if the version does not exist or a list exceeds its limit: both are bugs in the caller.
 func Append(dst []byte, version uint8, f Frame) []byte {
-	if tooLong(f) {
+	if exceedsLimit(f) {
 		panic("wire: list over its limit")
 	}
 	if h, ok := f.(*Hello); ok {
@@ -46,8 +47,8 @@ func Append(dst []byte, version uint8, f Frame) []byte {
 	panic("wire: no such version")
 }
 
-// Decode reads a frame of at most the given version into the holder. The frame is valid until the holder is used again;
-// its byte slices are those of b. Bytes after the known fields are a later version's and are passed over.
+// Decode decodes a frame of at most the given version into the holder. The frame is valid until the holder is reused,
+// and its byte slices alias b. Trailing bytes belong to a later version and are ignored.
 func Decode(max uint8, b []byte, h *Holder) (Frame, error) {
 	switch {
 	case len(b) > MaxFrame:
@@ -57,7 +58,7 @@ func Decode(max uint8, b []byte, h *Holder) (Frame, error) {
 	case b[0] > max:
 		return nil, ErrVersion
 	}
-	c := cursor{b: b[2:]}
+	c := reader{b: b[2:]}
 	var f Frame
 	switch b[0] {
 	case 0:
@@ -76,7 +77,7 @@ func Decode(max uint8, b []byte, h *Holder) (Frame, error) {
 	if f == nil {
 		return nil, ErrKind
 	}
-	if c.err == nil && tooLong(f) {
+	if c.err == nil && exceedsLimit(f) {
 		c.err = ErrLimit
 	}
 	if c.err != nil {
@@ -85,7 +86,7 @@ func Decode(max uint8, b []byte, h *Holder) (Frame, error) {
 	return f, nil
 }
 
-// Class tells the class of encoded bytes without decoding them.
+// Class returns the class of an encoded frame without decoding it.
 func Class(b []byte) uint8 {
 	if len(b) < 2 {
 		return ClassNone
@@ -105,7 +106,7 @@ func Class(b []byte) uint8 {
 	return ClassNone
 }
 
-// ClassName names a class; of a number that is none it is empty.
+// ClassName returns the name of a class, or "" if there is no such class.
 func ClassName(class uint8) string {
 	if class > ClassReceipt {
 		name, _ := v3Table(class)
@@ -114,10 +115,10 @@ func ClassName(class uint8) string {
 	return [...]string{"unknown", "hello", "push", "heads", "want", "summary", "receipt"}[class]
 }
 
-// KindName names the class of encoded bytes.
+// KindName returns the class name of an encoded frame.
 func KindName(b []byte) string { return ClassName(Class(b)) }
 
-func tooLong(f Frame) bool {
+func exceedsLimit(f Frame) bool {
 	switch f := f.(type) {
 	case *Hello:
 		return f.Spaces.Len() > MaxSpaces
@@ -135,7 +136,7 @@ func tooLong(f Frame) bool {
 	return false
 }
 
-// The Hello: 0, 1, min, max, count (2 bytes), spaces. It is the one layout that may never change.
+// appendHello writes 0, 1, min, max, count (2 bytes), spaces. This layout must never change.
 
 func appendHello(b []byte, h *Hello) []byte {
 	n := h.Spaces.Len()
@@ -143,26 +144,26 @@ func appendHello(b []byte, h *Hello) []byte {
 	return append(b, h.Spaces...)
 }
 
-func decodeHello(c *cursor, h *Holder) Frame {
+func decodeHello(c *reader, h *Holder) Frame {
 	h.hello = Hello{Min: c.u8(), Max: c.u8()}
 	h.hello.Spaces = c.ids(uint64(c.u16()))
 	return &h.hello
 }
 
-// cursor reads fields; the first error sticks, and everything read after it is zero.
-type cursor struct {
+// reader decodes fields. The first error is sticky, and all later reads return zero.
+type reader struct {
 	b   []byte
 	err error
 }
 
-func (c *cursor) fail(err error) {
+func (c *reader) fail(err error) {
 	if c.err == nil {
 		c.err = err
 	}
 	c.b = nil
 }
 
-func (c *cursor) take(n uint64) []byte {
+func (c *reader) take(n uint64) []byte {
 	if n > uint64(len(c.b)) {
 		c.fail(ErrTruncated)
 		return nil
@@ -172,7 +173,7 @@ func (c *cursor) take(n uint64) []byte {
 	return p
 }
 
-func (c *cursor) ids(n uint64) IDs {
+func (c *reader) ids(n uint64) IDs {
 	if n > MaxFrame/32 {
 		c.fail(ErrLimit)
 		return nil
@@ -180,7 +181,7 @@ func (c *cursor) ids(n uint64) IDs {
 	return IDs(c.take(32 * n))
 }
 
-func (c *cursor) array32() (a [32]byte) {
+func (c *reader) array32() (a [32]byte) {
 	copy(a[:], c.take(32))
 	return a
 }

@@ -1,23 +1,23 @@
-// Package wire holds the frames between nodes: one small codec with one table per protocol version. It knows layouts and
-// nothing else; what operations are, and who sends what to whom, is for others. Ids are plain [32]byte here, which op's
-// types convert to and from without a word.
+// Package wire defines the frames that nodes exchange, with a small codec per protocol version. It knows only layouts:
+// operations are opaque bytes, and other packages decide who sends what. Ids are plain [32]byte, which are assignable
+// to and from the id types of package op.
 package wire
 
 import "iter"
 
-// MaxFrame is the greatest length of a frame.
+// MaxFrame is the maximum length of a frame in bytes.
 const MaxFrame = 1 << 20
 
-// Limits of lists within frames; longer ones are refused.
+// Maximum list lengths. Frames with longer lists are rejected.
 const (
 	MaxSpaces = 1024
 	MaxHeads  = 16
-	MaxIDs    = 256 // of a Want or a Receipt
+	MaxIDs    = 256 // in a Want or a Receipt
 	MaxOps    = 4096
 	MaxChains = 16384
 )
 
-// Versions of the protocol. Version 0 is the Hello alone, which never changes.
+// Protocol versions. Version 0 consists of the Hello alone, which never changes.
 const (
 	V1     = 1
 	V2     = 2
@@ -25,10 +25,10 @@ const (
 	Newest = V3
 )
 
-// Frame is one of *Hello, *Push, *Heads, *Want, *Summary and *Receipt, or one of those that version 3 added.
+// Frame is one of *Hello, *Push, *Heads, *Want, *Summary and *Receipt, or one of the frames added in version 3.
 type Frame interface{ class() uint8 }
 
-// Classes of frames, whatever the version; 0 is none of them.
+// Frame classes, which are the same in every version. ClassNone means not a frame.
 const (
 	ClassNone = iota
 	ClassHello
@@ -38,52 +38,52 @@ const (
 	ClassSummary
 	ClassReceipt
 
-	Classes = 48 // more than the greatest class
+	Classes = 48 // greater than every class
 )
 
-// Hello opens a connection from both ends: which versions this end speaks, and the spaces it holds.
+// Hello is the handshake that both ends send first: the supported protocol versions and the replicated spaces.
 type Hello struct {
 	Min, Max uint8
 	Spaces   IDs
 }
 
-// Push carries operations, whole or, in version 2, in packs.
+// Push carries operations, individually or, from version 2 on, in packs.
 type Push struct {
 	Space   [32]byte
-	Receipt bool  // please send a receipt once they are strictly on disk
-	Hops    uint8 // how many hosts passed them on; version 2 only, else 0
+	Receipt bool  // requests a receipt once they are strictly committed
+	Hops    uint8 // number of hosts that forwarded them; always 0 in version 1
 	Ops     [][]byte
 }
 
-// Heads tells how far this end is.
+// Heads advertises the sender's state of a space.
 type Heads struct {
 	Space  [32]byte
-	Count  uint32   // admitted operations
-	Digest [16]byte // first half of SHA-256 of all heads, ascending
-	Heads  IDs      // some of them
+	Count  uint32   // number of admitted operations
+	Digest [16]byte // first half of the SHA-256 of all heads, ascending
+	Heads  IDs      // a subset of the heads
 }
 
-// Want asks for operations.
+// Want requests operations by id.
 type Want struct {
 	Space [32]byte
 	IDs   IDs
 }
 
-// Summary tells how much of each chain this end has, and asks for what comes after.
+// Summary advertises how much of each chain the sender has, and requests the rest.
 type Summary struct {
 	Space  [32]byte
-	Reply  bool // a wish for a summary in return, which no kernel makes or grants yet
+	Reply  bool // requests a Summary in return; no node release sets or honours it
 	Chains []ChainTip
 }
 
-// ChainTip is the greatest seq up to which this end holds a chain without a gap.
+// ChainTip is the highest seq up to which the sender has a chain without gaps.
 type ChainTip struct {
 	Device      [32]byte
 	Incarnation uint64
 	Seq         uint64
 }
 
-// Receipt says that this end holds operations strictly committed.
+// Receipt confirms that the sender has strictly committed the listed operations.
 type Receipt struct {
 	Space [32]byte
 	IDs   IDs
@@ -96,10 +96,10 @@ func (*Want) class() uint8    { return ClassWant }
 func (*Summary) class() uint8 { return ClassSummary }
 func (*Receipt) class() uint8 { return ClassReceipt }
 
-// IDs is a list of ids, 32 bytes each, as it stands in a frame.
+// IDs is a list of ids in wire format: 32 bytes each, concatenated.
 type IDs []byte
 
-// IDsOf packs a list.
+// IDsOf concatenates ids into an IDs.
 func IDsOf[T ~[32]byte](list ...T) IDs {
 	b := make(IDs, 0, 32*len(list))
 	for _, id := range list {
@@ -111,13 +111,13 @@ func IDsOf[T ~[32]byte](list ...T) IDs {
 // Add appends one id.
 func (s IDs) Add(id [32]byte) IDs { return append(s, id[:]...) }
 
-// Len is how many there are.
+// Len returns the number of ids.
 func (s IDs) Len() int { return len(s) / 32 }
 
-// At is one of them.
+// At returns the i-th id.
 func (s IDs) At(i int) [32]byte { return [32]byte(s[32*i : 32*i+32]) }
 
-// All goes through them in order.
+// All iterates over the ids in order.
 func (s IDs) All() iter.Seq[[32]byte] {
 	return func(yield func([32]byte) bool) {
 		for i := range s.Len() {

@@ -2,7 +2,7 @@ package wire
 
 import "github.com/lifegraph-os/lgos-sim/node/step"
 
-// Classes of the frames of HyParView (Leitão, Pereira, Rodrigues, DSN 2007).
+// Frame classes of HyParView (Leitão, Pereira, Rodrigues, DSN 2007).
 const (
 	ClassNeighbour = iota + 8
 	ClassWelcome
@@ -11,39 +11,41 @@ const (
 	ClassShuffle
 )
 
-// MaxPeers is the longest list of peers in a frame.
+// MaxPeers is the maximum length of a list of peers in a frame.
 const MaxPeers = 32
 
-// Neighbour asks for a place in the active view, or whether the sender still has it. Welcome or Disconnect answers.
+// Neighbour requests a slot in the receiver's active view, or checks that the sender still has one. The response is
+// Welcome or Disconnect.
 type Neighbour struct {
 	Space  [32]byte
-	Urgent bool   // even if another has to go
-	Join   bool   // the sender is new, and is to be made known
-	Lot    uint32 // where two ask each other at once over two links, the lower lot's link is taken
+	Urgent bool   // high priority: evict another neighbour if necessary
+	Join   bool   // the sender is joining and should be introduced to others
+	Lot    uint32 // tie-breaker for simultaneous requests over two links: the lower value's link wins
 }
 
-// Welcome grants a place in the active view.
+// Welcome grants a slot in the active view.
 type Welcome struct{ Space [32]byte }
 
-// ForwardJoin walks the overlay with the address of a peer that seeks neighbours.
+// ForwardJoin is a random walk through the overlay with the address of a peer that needs neighbours.
 type ForwardJoin struct {
 	Space   [32]byte
-	Peer    step.Addr // 0 is the sender
+	Peer    step.Addr // 0 means the sender
 	TTL     uint8
-	Vacancy bool // it ends where a place is free, and nobody has to go for it
+	Vacancy bool // the walk ends at a free slot and evicts no neighbour
 }
 
-// Disconnect says that the receiver has no place in the sender's active view, and whom else it might ask.
+// Disconnect reports that the receiver is not in the sender's active view, and suggests other peers.
 type Disconnect struct {
 	Space [32]byte
 	Peers []step.Addr
 }
 
-// Shuffle walks the overlay with a sample of its origin's views, and back with one of the passive view where it ended.
+// Shuffle is a random walk with a sample of its origin's views. The reply retraces the path with a sample of the last
+// node's passive view.
 type Shuffle struct {
 	Space [32]byte
 	Reply bool
-	Path  []step.Addr // from the origin on, without the two ends of this link
+	Path  []step.Addr // starts at the origin and excludes both ends of this link
 	Peers []step.Addr
 }
 
@@ -57,26 +59,26 @@ func (f *Neighbour) fields(c *coder) {
 	c.fixed(f.Space[:])
 	c.flag(&f.Urgent)
 	c.flag(&f.Join)
-	number(c, &f.Lot)
+	varUint(c, &f.Lot)
 }
 
 func (f *Welcome) fields(c *coder) { c.fixed(f.Space[:]) }
 
 func (f *ForwardJoin) fields(c *coder) {
 	c.fixed(f.Space[:])
-	number(c, &f.Peer)
-	number(c, &f.TTL)
+	varUint(c, &f.Peer)
+	varUint(c, &f.TTL)
 	c.flag(&f.Vacancy)
 }
 
 func (f *Disconnect) fields(c *coder) {
 	c.fixed(f.Space[:])
-	list(c, &f.Peers, MaxPeers, number)
+	list(c, &f.Peers, MaxPeers, varUint)
 }
 
 func (f *Shuffle) fields(c *coder) {
 	c.fixed(f.Space[:])
 	c.flag(&f.Reply)
-	list(c, &f.Path, MaxPeers, number)
-	list(c, &f.Peers, MaxPeers, number)
+	list(c, &f.Path, MaxPeers, varUint)
+	list(c, &f.Peers, MaxPeers, varUint)
 }

@@ -5,8 +5,8 @@ import (
 	"math/bits"
 )
 
-// Classes of the frames of reconciliation. An asker sends Pull, Cells, Fingerprints and Resume; its supplier answers each with
-// Ranges or Progress, and sends operations in a Push before that. All but Frontier go over the reliable channel.
+// Reconciliation frame classes. The requester sends Pull, Cells, Fingerprints and Resume. The supplier responds to each
+// with Ranges or Progress, preceded by a Push of any operations. All but Frontier use the reliable channel.
 const (
 	ClassFrontier = iota + 24
 	ClassPull
@@ -17,95 +17,96 @@ const (
 	ClassResume
 )
 
-// Limits of their lists.
+// Maximum list lengths in reconciliation frames.
 const (
 	MaxNamed     = 4    // heads in a Frontier
 	MaxPullHeads = 32   // heads in a Pull
-	MaxCells     = 8192 // of a frame, and of a whole session
+	MaxCells     = 8192 // per frame, and per session
 	MaxRanges    = 1024
-	MaxListed    = 16 // short ids of one range
+	MaxListed    = 16 // short ids per range
 )
 
-// Frontier tells how far this end is.
+// Frontier advertises the sender's state of a space.
 type Frontier struct {
 	Space   [32]byte
-	Count   uint32   // admitted operations
-	Digest  [16]byte // first half of SHA-256 of all heads, ascending
-	Settled bool     // all of them are so old that no broadcast is under way
-	Heads   IDs      // some of them; none where the receiver is known to have them
-	Pulled  IDs      // the oldest of operations that were just pulled, and will not be broadcast; or none
+	Count   uint32   // number of admitted operations
+	Digest  [16]byte // first half of the SHA-256 of all heads, ascending
+	Settled bool     // all operations are old enough that no broadcast is in progress
+	Heads   IDs      // a subset of the heads; empty if the receiver is known to have them
+	Pulled  IDs      // the oldest operation that was just pulled and will not be broadcast, if any
 }
 
-// Session names one pull over a connection.
+// Session identifies one pull on a connection.
 type Session struct {
 	Space  [32]byte
-	Number uint32 // counted by the asker
+	Number uint32 // assigned by the requester
 }
 
-// Pull asks for what the asker lacks of the first Upto operations that the supplier admitted.
+// Pull requests whatever the requester lacks of the first Upto operations that the supplier admitted.
 type Pull struct {
 	Session
 	Upto  uint32
-	Count uint32 // operations of the asker; the whole session is about these
-	Salt  uint64 // of short ids
-	Heads IDs    // all of the asker's, or none where they are too many
+	Count uint32 // the requester's operation count, fixed for the whole session
+	Salt  uint64 // salt for short ids
+	Heads IDs    // all of the requester's heads, or none if there are too many
 
-	Gently bool // begin with small frames
+	Gently bool // start with small frames
 }
 
-// Cells are the next ones of the asker's sketch.
+// Cells carries the next cells of the requester's sketch.
 type Cells struct {
 	Session
 	Cells []Cell
 }
 
-// Cell is one of a rateless IBLT; it takes 13 bytes.
+// Cell is one cell of a rateless IBLT. It takes 13 bytes on the wire.
 type Cell struct {
 	Sum   uint64 // XOR of short ids
 	Check uint32 // XOR of their checksums
-	Count uint8  // how many, modulo 256
+	Count uint8  // number of ids, modulo 256
 }
 
-// Ranges asks what the asker has in each.
+// Ranges asks for the requester's fingerprint of each range.
 type Ranges struct {
 	Session
 	Ranges []Range
 }
 
-// Range is the operations between two keys, and at them.
+// Range is the operations between two keys, inclusive.
 type Range struct{ First, Last Key }
 
 // Key orders operations by clock, then by short id.
 type Key struct{ Clock, Short uint64 }
 
-// Fingerprints answers Ranges, one for each.
+// Fingerprints is the response to Ranges, with one fingerprint per range.
 type Fingerprints struct {
 	Session
 	Prints []Fingerprint
 }
 
-// Fingerprint tells the operations of a range: up to MaxListed by their short ids, more by the sum of these.
+// Fingerprint summarizes the operations in a range: by their short ids if there are at most MaxListed, and otherwise by
+// the sum of the short ids.
 type Fingerprint struct {
 	Count  uint32
 	Shorts []uint64
 }
 
-// Progress tells an asker how its pull stands.
+// Progress reports the state of a pull to the requester.
 type Progress struct {
 	Session
 	State uint8
-	Cells uint32 // how many in all, with NeedCells
+	Cells uint32 // with NeedCells: the total number of cells wanted
 }
 
 // States of a pull.
 const (
 	NeedCells = iota
-	More      // operations were sent, and Resume brings more
-	Done      // all were sent
-	Refused   // the asker asks too often, or makes no sense
+	More      // operations were sent, and Resume fetches more
+	Done      // all operations were sent
+	Refused   // the requests are too frequent or invalid
 )
 
-// Resume asks for more of what was found.
+// Resume requests the next batch of the operations found missing.
 type Resume struct{ Session }
 
 func (*Frontier) class() uint8     { return ClassFrontier }
@@ -118,33 +119,33 @@ func (*Resume) class() uint8       { return ClassResume }
 
 func (f *Frontier) fields(c *coder) {
 	c.fixed(f.Space[:])
-	number(c, &f.Count)
+	varUint(c, &f.Count)
 	c.fixed(f.Digest[:])
 	c.flag(&f.Settled)
-	packed(c, &f.Heads, 32, MaxNamed)
-	packed(c, &f.Pulled, 32, 1)
+	byteList(c, &f.Heads, 32, MaxNamed)
+	byteList(c, &f.Pulled, 32, 1)
 }
 
 func (s *Session) fields(c *coder) {
 	c.fixed(s.Space[:])
-	number(c, &s.Number)
+	varUint(c, &s.Number)
 }
 
 func (f *Pull) fields(c *coder) {
 	f.Session.fields(c)
-	number(c, &f.Upto)
-	number(c, &f.Count)
-	dense(c, &f.Salt)
-	packed(c, &f.Heads, 32, MaxPullHeads)
+	varUint(c, &f.Upto)
+	varUint(c, &f.Count)
+	fixedUint(c, &f.Salt)
+	byteList(c, &f.Heads, 32, MaxPullHeads)
 	c.flag(&f.Gently)
 }
 
 func (f *Cells) fields(c *coder) {
 	f.Session.fields(c)
 	list(c, &f.Cells, MaxCells, func(c *coder, x *Cell) {
-		dense(c, &x.Sum)
-		dense(c, &x.Check)
-		dense(c, &x.Count)
+		fixedUint(c, &x.Sum)
+		fixedUint(c, &x.Check)
+		fixedUint(c, &x.Count)
 	})
 }
 
@@ -152,8 +153,8 @@ func (f *Ranges) fields(c *coder) {
 	f.Session.fields(c)
 	list(c, &f.Ranges, MaxRanges, func(c *coder, r *Range) {
 		for _, k := range [...]*Key{&r.First, &r.Last} {
-			number(c, &k.Clock)
-			dense(c, &k.Short)
+			varUint(c, &k.Clock)
+			fixedUint(c, &k.Short)
 		}
 	})
 }
@@ -161,19 +162,19 @@ func (f *Ranges) fields(c *coder) {
 func (f *Fingerprints) fields(c *coder) {
 	f.Session.fields(c)
 	list(c, &f.Prints, MaxRanges, func(c *coder, p *Fingerprint) {
-		number(c, &p.Count)
-		list(c, &p.Shorts, MaxListed, dense)
+		varUint(c, &p.Count)
+		list(c, &p.Shorts, MaxListed, fixedUint)
 	})
 }
 
 func (f *Progress) fields(c *coder) {
 	f.Session.fields(c)
-	number(c, &f.State)
-	number(c, &f.Cells)
+	varUint(c, &f.State)
+	varUint(c, &f.Cells)
 }
 
-// dense is an integer of which all bits are used: as many bytes as its type has, little endian.
-func dense[T uint8 | uint32 | uint64](c *coder, n *T) {
+// fixedUint codes an integer in the full width of its type, little-endian. It suits values that use all their bits.
+func fixedUint[T uint8 | uint32 | uint64](c *coder, n *T) {
 	var b [8]byte
 	binary.LittleEndian.PutUint64(b[:], uint64(*n))
 	c.fixed(b[:bits.Len64(uint64(^T(0)))/8])

@@ -1,6 +1,6 @@
 package wire
 
-// Classes of the frames of replication.
+// Replication frame classes.
 const (
 	ClassAsk = iota + 32
 	ClassAnswer
@@ -8,55 +8,55 @@ const (
 	ClassSupply
 )
 
-// Limits of their lists.
+// Limits of replication frames.
 const (
-	MaxBatch  = 64      // operations of an Ask
-	MaxAnswer = 1 << 14 // ids of an Answer; after a full one the rest is asked for
-	MaxTypes  = 64      // of a Fetch
-	MaxType   = 256     // bytes of each
+	MaxBatch  = 64      // operations in an Ask
+	MaxAnswer = 1 << 14 // ids in an Answer; after a full one the client requests the rest
+	MaxTypes  = 64      // types in a Fetch
+	MaxType   = 256     // bytes per type
 )
 
-// Topic is what a beacon is asked to name.
+// Topic selects the operations that a beacon lists in its Answer.
 type Topic uint8
 
 const (
-	TopicOps     Topic = iota // those of the operations brought that it keeps
+	TopicOps     Topic = iota // the operations of the Ask that the beacon stores
 	TopicElement              // all operations on one element
 	TopicHeads                // the heads of the space
 )
 
-// Ask brings a beacon operations to keep, and asks what it has then.
+// Ask sends a beacon operations to store, and asks which operations it then has.
 type Ask struct {
 	Space   [32]byte
 	Number  uint64
 	Topic   Topic
-	Element [33]byte // of TopicElement
-	From    uint32   // likewise: so many were named over this connection, and are left out
+	Element [33]byte // with TopicElement
+	From    uint32   // with TopicElement: skip this many, already listed on this connection
 	Ops     [][]byte
 }
 
-// Answer names operations that are strictly on a beacon's disk, with all their causes.
+// Answer lists operations that a beacon has strictly committed, together with their causal past.
 type Answer struct {
-	Number  uint64   // of the Ask
-	Epoch   [16]byte // stands for the changes of placement that the beacon knew
-	Partial bool     // it may have forgotten some that it named before; with heads only
+	Number  uint64   // the Ask's number
+	Epoch   [16]byte // identifies the placement changes that the beacon knew
+	Partial bool     // with TopicHeads only: the beacon may have lost operations that it listed earlier
 	IDs     IDs
 }
 
-// Fetch asks for a page of a space that the sender does not hold: of what follows the tips of its copy.
+// Fetch requests a page of a space that the sender does not replicate: operations after the tips of its cached copy.
 type Fetch struct {
-	Genesis [32]byte // id of the founding operation; no secret, and no proof of a right to read
+	Genesis [32]byte // id of the genesis; not a secret, and no proof of read access
 	Number  uint64
-	From    uint32 // 0, or Next of the Supply before it on this connection
+	From    uint32 // 0, or Next of the previous Supply on this connection
 	Chains  []ChainTip
-	Types   []string // of a priority subgraph, outside which operations are to come bare; none is the whole space
+	Types   []string // a priority subgraph: other operations come without bodies; empty for the whole space
 }
 
-// Supply answers a Fetch, causes first.
+// Supply is the response to a Fetch. Parents precede their children.
 type Supply struct {
-	Number uint64 // of the Fetch
-	Next   uint32 // 0 behind the last page
-	Behind bool   // its sender keeps a copy, and has not been able to bring that up to date of late
+	Number uint64 // the Fetch's number
+	Next   uint32 // 0 on the last page
+	Behind bool   // the sender serves a cached copy that it has recently been unable to refresh
 	Ops    [][]byte
 }
 
@@ -67,45 +67,45 @@ func (*Supply) class() uint8 { return ClassSupply }
 
 func (f *Ask) fields(c *coder) {
 	c.fixed(f.Space[:])
-	number(c, &f.Number)
+	varUint(c, &f.Number)
 	if f.Topic = Topic(c.count(uint64(f.Topic), uint64(TopicHeads))); f.Topic == TopicElement {
 		c.fixed(f.Element[:])
-		number(c, &f.From)
+		varUint(c, &f.From)
 	} else {
 		f.Element, f.From = [33]byte{}, 0
 	}
-	list(c, &f.Ops, MaxBatch, wholeOp)
+	list(c, &f.Ops, MaxBatch, opBytes)
 }
 
 func (f *Answer) fields(c *coder) {
-	number(c, &f.Number)
+	varUint(c, &f.Number)
 	c.fixed(f.Epoch[:])
 	c.flag(&f.Partial)
-	packed(c, &f.IDs, 32, MaxAnswer)
+	byteList(c, &f.IDs, 32, MaxAnswer)
 }
 
 func (f *Fetch) fields(c *coder) {
 	c.fixed(f.Genesis[:])
-	number(c, &f.Number)
-	number(c, &f.From)
+	varUint(c, &f.Number)
+	varUint(c, &f.From)
 	list(c, &f.Chains, MaxChains, func(c *coder, t *ChainTip) {
 		c.fixed(t.Device[:])
-		number(c, &t.Incarnation)
-		number(c, &t.Seq)
+		varUint(c, &t.Incarnation)
+		varUint(c, &t.Seq)
 	})
 	list(c, &f.Types, MaxTypes, func(c *coder, name *string) {
 		b := []byte(*name)
-		if packed(c, &b, 1, MaxType); string(b) != *name { // who encodes may share the list
+		if byteList(c, &b, 1, MaxType); string(b) != *name { // an encoder's list may be shared: do not write to it
 			*name = string(b)
 		}
 	})
 }
 
 func (f *Supply) fields(c *coder) {
-	number(c, &f.Number)
-	number(c, &f.Next)
+	varUint(c, &f.Number)
+	varUint(c, &f.Next)
 	c.flag(&f.Behind)
-	list(c, &f.Ops, MaxOps, wholeOp)
+	list(c, &f.Ops, MaxOps, opBytes)
 }
 
-func wholeOp(c *coder, b *[]byte) { packed(c, b, 1, MaxFrame) }
+func opBytes(c *coder, b *[]byte) { byteList(c, b, 1, MaxFrame) }

@@ -2,33 +2,33 @@ package wire
 
 import "github.com/lifegraph-os/lgos-sim/node/step"
 
-// Classes of the frames of signaling (NET-2).
+// Signaling frame classes (NET-2).
 const (
 	ClassSignal = iota + 40
 	ClassRegister
 	ClassRegistered
 )
 
-// Limits of signaling.
+// Limits of signaling frames.
 const (
-	MaxSDP        = 4 << 10 // bytes of a session description
-	MaxRegistered = 1024    // spaces of one client
+	MaxSDP        = 4 << 10 // bytes in a session description
+	MaxRegistered = 1024    // spaces per client
 )
 
-// Signal is a session description with its candidates, on its way to a carrier (a service or a neighbour) or on from there.
-// A Rollback comes from a service that does not know whom an offer is for.
+// Signal carries a session description with its ICE candidates, to or from an intermediary (a signaling service or a
+// neighbour). A service responds with a Rollback if it does not know the recipient of an offer.
 type Signal struct {
-	Carried bool      // it has passed its carrier
-	Peer    step.Addr // for whom it is; once carried, from whom
+	Carried bool      // the intermediary has forwarded it
+	Peer    step.Addr // the recipient; once forwarded, the origin
 	Type    step.SDPType
 	Session step.Conn
 	SDP     []byte
 }
 
-// Register tells a service that the sender is there, and which spaces it holds. Only the first list on a connection counts.
+// Register announces the sender and its spaces to a signaling service. Only the first list on a connection counts.
 type Register struct{ Spaces [][32]byte }
 
-// Registered answers it, for each space, with some others who said that they hold it.
+// Registered is the response to Register. There is one per space, listing some other peers that registered it.
 type Registered struct {
 	Space [32]byte
 	Peers []step.Addr
@@ -40,10 +40,10 @@ func (*Registered) class() uint8 { return ClassRegistered }
 
 func (f *Signal) fields(c *coder) {
 	c.flag(&f.Carried)
-	number(c, &f.Peer)
+	varUint(c, &f.Peer)
 	f.Type = step.SDPType(c.count(uint64(f.Type), uint64(step.Rollback)))
-	number(c, &f.Session)
-	packed(c, &f.SDP, 1, MaxSDP)
+	varUint(c, &f.Session)
+	byteList(c, &f.SDP, 1, MaxSDP)
 }
 
 func (f *Register) fields(c *coder) {
@@ -52,5 +52,5 @@ func (f *Register) fields(c *coder) {
 
 func (f *Registered) fields(c *coder) {
 	c.fixed(f.Space[:])
-	list(c, &f.Peers, MaxPeers, number)
+	list(c, &f.Peers, MaxPeers, varUint)
 }

@@ -22,7 +22,7 @@ func appendV1(b []byte, f Frame) []byte {
 	switch f := f.(type) {
 	case *Push:
 		b = append(append(b, V1, v1Push), f.Space[:]...)
-		b = be.AppendUint16(append(b, flag(f.Receipt)), uint16(len(f.Ops)))
+		b = be.AppendUint16(append(b, boolByte(f.Receipt)), uint16(len(f.Ops)))
 		for _, o := range f.Ops {
 			b = append(be.AppendUint32(b, uint32(len(o))), o...)
 		}
@@ -35,7 +35,7 @@ func appendV1(b []byte, f Frame) []byte {
 		b = append(be.AppendUint16(b, uint16(f.IDs.Len())), f.IDs...)
 	case *Summary:
 		b = append(append(b, V1, v1Summary), f.Space[:]...)
-		b = be.AppendUint16(append(b, flag(f.Reply)), uint16(len(f.Chains)))
+		b = be.AppendUint16(append(b, boolByte(f.Reply)), uint16(len(f.Chains)))
 		for i := range f.Chains {
 			b = append(b, f.Chains[i].Device[:]...)
 			b = be.AppendUint64(be.AppendUint64(b, f.Chains[i].Incarnation), f.Chains[i].Seq)
@@ -47,7 +47,7 @@ func appendV1(b []byte, f Frame) []byte {
 	return b
 }
 
-func decodeV1(kind byte, c *cursor, h *Holder) Frame {
+func decodeV1(kind byte, c *reader, h *Holder) Frame {
 	switch kind {
 	case v1Push:
 		h.push = Push{Space: c.array32(), Receipt: c.u8()&1 == 1, Ops: h.push.Ops[:0]}
@@ -78,35 +78,35 @@ func decodeV1(kind byte, c *cursor, h *Holder) Frame {
 	return nil
 }
 
-func flag(set bool) byte {
+func boolByte(set bool) byte {
 	if set {
 		return 1
 	}
 	return 0
 }
 
-func (c *cursor) u8() uint8 {
+func (c *reader) u8() uint8 {
 	if p := c.take(1); p != nil {
 		return p[0]
 	}
 	return 0
 }
 
-func (c *cursor) u16() uint16 {
+func (c *reader) u16() uint16 {
 	if p := c.take(2); p != nil {
 		return binary.BigEndian.Uint16(p)
 	}
 	return 0
 }
 
-func (c *cursor) u32() uint32 {
+func (c *reader) u32() uint32 {
 	if p := c.take(4); p != nil {
 		return binary.BigEndian.Uint32(p)
 	}
 	return 0
 }
 
-func (c *cursor) u64() uint64 {
+func (c *reader) u64() uint64 {
 	if p := c.take(8); p != nil {
 		return binary.BigEndian.Uint64(p)
 	}

@@ -2,8 +2,8 @@ package wire
 
 import "encoding/binary"
 
-// Version 2: integers are unsigned varints (least significant group first, shortest form). Kind numbers are offset, so
-// that no byte of one table can be taken for the other's.
+// Version 2: integers are unsigned varints (least significant group first, shortest form). Kind numbers are offset so
+// that they cannot be confused with those of version 1.
 //
 //	push     66  space, hops (a byte), flags (1: receipt), count, then for each: length, operation or pack
 //	heads    67  space, count, digest (16), heads, ids
@@ -25,7 +25,7 @@ func appendV2(b []byte, f Frame) []byte {
 	switch f := f.(type) {
 	case *Push:
 		b = append(append(b, V2, v2Push), f.Space[:]...)
-		b = varint(append(b, f.Hops, flag(f.Receipt)), uint64(len(f.Ops)))
+		b = varint(append(b, f.Hops, boolByte(f.Receipt)), uint64(len(f.Ops)))
 		for _, o := range f.Ops {
 			b = append(varint(b, uint64(len(o))), o...)
 		}
@@ -38,7 +38,7 @@ func appendV2(b []byte, f Frame) []byte {
 		b = append(varint(b, uint64(f.IDs.Len())), f.IDs...)
 	case *Summary:
 		b = append(append(b, V2, v2Summary), f.Space[:]...)
-		b = varint(append(b, flag(f.Reply)), uint64(len(f.Chains)))
+		b = varint(append(b, boolByte(f.Reply)), uint64(len(f.Chains)))
 		for i := range f.Chains {
 			b = append(b, f.Chains[i].Device[:]...)
 			b = varint(varint(b, f.Chains[i].Incarnation), f.Chains[i].Seq)
@@ -50,7 +50,7 @@ func appendV2(b []byte, f Frame) []byte {
 	return b
 }
 
-func decodeV2(kind byte, c *cursor, h *Holder) Frame {
+func decodeV2(kind byte, c *reader, h *Holder) Frame {
 	switch kind {
 	case v2Push:
 		h.push = Push{Space: c.array32(), Hops: c.u8(), Receipt: c.varint()&1 == 1, Ops: h.push.Ops[:0]}
@@ -81,7 +81,7 @@ func decodeV2(kind byte, c *cursor, h *Holder) Frame {
 	return nil
 }
 
-func (c *cursor) varint() uint64 {
+func (c *reader) varint() uint64 {
 	v, n := binary.Uvarint(c.b)
 	switch {
 	case n == 0:
@@ -95,7 +95,7 @@ func (c *cursor) varint() uint64 {
 	return v
 }
 
-func (c *cursor) count(max uint64) uint64 {
+func (c *reader) count(max uint64) uint64 {
 	n := c.varint()
 	if n > max {
 		c.fail(ErrLimit)

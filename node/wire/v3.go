@@ -2,91 +2,92 @@ package wire
 
 import "encoding/binary"
 
-// Version 3 sends the frames of version 2 as they are, and adds others: 3, 128 + class, then the fields in the order in which
-// the frame's method fields names them. Integers are varints as in version 2; a list or a text begins with its length.
+// Version 3 sends version 2 frames unchanged and adds new ones. Their layout is 3, 128 + class, and then the fields in
+// the order of the frame's fields method. Integers are varints as in version 2; lists and texts are length-prefixed.
 const v3Offset = 128
 
-// v3Classes is above every class.
+// v3Classes is greater than every class.
 const v3Classes = 48
 
-// v3Table names an added class and makes an empty frame of it. Each family has eight numbers.
-func v3Table(class uint8) (name string, blank func() added) {
+// v3Table returns the name and the constructor of a version 3 frame class. Each protocol family has eight class
+// numbers.
+func v3Table(class uint8) (name string, newFrame func() v3Frame) {
 	switch class {
 	// Membership, from 8.
 	case ClassNeighbour:
-		return "neighbour", func() added { return new(Neighbour) }
+		return "neighbour", func() v3Frame { return new(Neighbour) }
 	case ClassWelcome:
-		return "welcome", func() added { return new(Welcome) }
+		return "welcome", func() v3Frame { return new(Welcome) }
 	case ClassForwardJoin:
-		return "forward join", func() added { return new(ForwardJoin) }
+		return "forward join", func() v3Frame { return new(ForwardJoin) }
 	case ClassDisconnect:
-		return "disconnect", func() added { return new(Disconnect) }
+		return "disconnect", func() v3Frame { return new(Disconnect) }
 	case ClassShuffle:
-		return "shuffle", func() added { return new(Shuffle) }
+		return "shuffle", func() v3Frame { return new(Shuffle) }
 
 	// Broadcast, from 16.
 	case ClassGossip:
-		return "gossip", func() added { return new(Gossip) }
+		return "gossip", func() v3Frame { return new(Gossip) }
 	case ClassIHave:
-		return "ihave", func() added { return new(IHave) }
+		return "ihave", func() v3Frame { return new(IHave) }
 	case ClassIWant:
-		return "iwant", func() added { return new(IWant) }
+		return "iwant", func() v3Frame { return new(IWant) }
 	case ClassIDontWant:
-		return "idontwant", func() added { return new(IDontWant) }
+		return "idontwant", func() v3Frame { return new(IDontWant) }
 	case ClassGraft:
-		return "graft", func() added { return new(Graft) }
+		return "graft", func() v3Frame { return new(Graft) }
 	case ClassSurvey:
-		return "survey", func() added { return new(Survey) }
+		return "survey", func() v3Frame { return new(Survey) }
 	case ClassSounding:
-		return "sounding", func() added { return new(Sounding) }
+		return "sounding", func() v3Frame { return new(Sounding) }
 	case ClassPrune:
-		return "prune", func() added { return new(Prune) }
+		return "prune", func() v3Frame { return new(Prune) }
 
 		// Reconciliation, from 24.
 	case ClassFrontier:
-		return "frontier", func() added { return new(Frontier) }
+		return "frontier", func() v3Frame { return new(Frontier) }
 	case ClassPull:
-		return "pull", func() added { return new(Pull) }
+		return "pull", func() v3Frame { return new(Pull) }
 	case ClassCells:
-		return "cells", func() added { return new(Cells) }
+		return "cells", func() v3Frame { return new(Cells) }
 	case ClassRanges:
-		return "ranges", func() added { return new(Ranges) }
+		return "ranges", func() v3Frame { return new(Ranges) }
 	case ClassFingerprints:
-		return "fingerprints", func() added { return new(Fingerprints) }
+		return "fingerprints", func() v3Frame { return new(Fingerprints) }
 	case ClassProgress:
-		return "progress", func() added { return new(Progress) }
+		return "progress", func() v3Frame { return new(Progress) }
 	case ClassResume:
-		return "resume", func() added { return new(Resume) }
+		return "resume", func() v3Frame { return new(Resume) }
 
 		// Replication, from 32.
 	case ClassAsk:
-		return "ask", func() added { return new(Ask) }
+		return "ask", func() v3Frame { return new(Ask) }
 	case ClassAnswer:
-		return "answer", func() added { return new(Answer) }
+		return "answer", func() v3Frame { return new(Answer) }
 	case ClassFetch:
-		return "fetch", func() added { return new(Fetch) }
+		return "fetch", func() v3Frame { return new(Fetch) }
 	case ClassSupply:
-		return "supply", func() added { return new(Supply) }
+		return "supply", func() v3Frame { return new(Supply) }
 
 		// Signaling and relays, from 40.
 	case ClassSignal:
-		return "signal", func() added { return new(Signal) }
+		return "signal", func() v3Frame { return new(Signal) }
 	case ClassRegister:
-		return "register", func() added { return new(Register) }
+		return "register", func() v3Frame { return new(Register) }
 	case ClassRegistered:
-		return "registered", func() added { return new(Registered) }
+		return "registered", func() v3Frame { return new(Registered) }
 	}
 	return "", nil
 }
 
-// added is a frame that came with version 3. One method both writes and reads it, so that the two cannot differ.
-type added interface {
+// v3Frame is a frame added in version 3. One method both encodes and decodes it, so the two cannot diverge.
+type v3Frame interface {
 	Frame
 	fields(c *coder)
 }
 
 func appendV3(b []byte, f Frame) []byte {
-	a, is := f.(added)
+	a, is := f.(v3Frame)
 	if !is {
 		return appendV2(b, f)
 	}
@@ -95,8 +96,8 @@ func appendV3(b []byte, f Frame) []byte {
 	return c.out
 }
 
-func decodeV3(kind byte, c *cursor, h *Holder) Frame {
-	f := h.blank(kind - v3Offset)
+func decodeV3(kind byte, c *reader, h *Holder) Frame {
+	f := h.frameFor(kind - v3Offset)
 	if f == nil {
 		return nil
 	}
@@ -106,25 +107,25 @@ func decodeV3(kind byte, c *cursor, h *Holder) Frame {
 	return f
 }
 
-// blank is the holder's frame of an added class, or nil.
-func (h *Holder) blank(class uint8) added {
-	_, blank := v3Table(class)
-	if blank == nil {
+// frameFor returns the holder's reusable frame of a version 3 class, or nil if there is no such class.
+func (h *Holder) frameFor(class uint8) v3Frame {
+	_, newFrame := v3Table(class)
+	if newFrame == nil {
 		return nil
 	}
-	if h.added[class] == nil {
-		h.added[class] = blank()
+	if h.v3Frames[class] == nil {
+		h.v3Frames[class] = newFrame()
 	}
-	return h.added[class]
+	return h.v3Frames[class]
 }
 
-// coder writes fields to out or, where that is nil, reads them from in.
+// coder encodes fields to out or, if out is nil, decodes them from in.
 type coder struct {
 	out []byte
-	in  cursor
+	in  reader
 }
 
-// fixed is bytes of a known length.
+// fixed codes a byte string of known length.
 func (c *coder) fixed(b []byte) {
 	if c.out != nil {
 		c.out = append(c.out, b...)
@@ -133,7 +134,7 @@ func (c *coder) fixed(b []byte) {
 	}
 }
 
-// count is an integer up to a limit: the one given where it is written, else the one read.
+// count codes an integer of at most limit. It returns n when encoding, and the value read when decoding.
 func (c *coder) count(n, limit uint64) uint64 {
 	if c.out == nil {
 		return c.in.count(limit)
@@ -145,15 +146,15 @@ func (c *coder) count(n, limit uint64) uint64 {
 	return n
 }
 
-func (c *coder) flag(set *bool) { *set = c.count(uint64(flag(*set)), 1) == 1 }
+func (c *coder) flag(set *bool) { *set = c.count(uint64(boolByte(*set)), 1) == 1 }
 
-// number is any integer of its type.
-func number[T ~uint8 | ~uint16 | ~uint32 | ~uint64](c *coder, n *T) {
+// varUint codes any value of an unsigned integer type as a varint.
+func varUint[T ~uint8 | ~uint16 | ~uint32 | ~uint64](c *coder, n *T) {
 	*n = T(c.count(uint64(*n), uint64(^T(0))))
 }
 
-// packed is up to limit items of size bytes each. What is read is part of the frame's bytes.
-func packed[T ~[]byte](c *coder, b *T, size, limit int) {
+// byteList codes up to limit items of size bytes each. The decoded slice aliases the frame's bytes.
+func byteList[T ~[]byte](c *coder, b *T, size, limit int) {
 	n := c.count(uint64(len(*b)/size), uint64(limit))
 	if c.out != nil {
 		c.out = append(c.out, *b...)
@@ -162,11 +163,11 @@ func packed[T ~[]byte](c *coder, b *T, size, limit int) {
 	}
 }
 
-// list is up to limit items of any layout.
+// list codes up to limit items, each with the function item.
 func list[T any](c *coder, items *[]T, limit int, item func(*coder, *T)) {
 	n := int(c.count(uint64(len(*items)), uint64(limit)))
 	if c.out == nil {
-		clear(*items) // what lay behind a shorter list would keep its packet alive
+		clear(*items) // stale items past the end of a shorter list would keep their packet alive
 		*items = (*items)[:0]
 	}
 	for i := 0; i < n && c.in.err == nil; i++ {

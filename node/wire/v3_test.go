@@ -10,7 +10,7 @@ import (
 )
 
 // blanks is an empty frame of each class that version 3 added.
-func blanks() (all []added) {
+func blanks() (all []v3Frame) {
 	for class := range uint8(Classes) {
 		if _, blank := v3Table(class); blank != nil {
 			all = append(all, blank())

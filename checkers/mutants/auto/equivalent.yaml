@@ -113,8 +113,8 @@
   replace: uint64(1)<<(n/5))
   why: It draws for tests alone.
 - file: node/journal/author.go
-  find: "case l.own.seq > 0 && l.own.spoken(id):"
-  replace: "case l.own.seq >= 0 && l.own.spoken(id):"
+  find: "case l.local.seq > 0 && l.local.covers(id):"
+  replace: "case l.local.seq >= 0 && l.local.covers(id):"
   why: A chain that has nothing yet speaks for nothing.
 - file: node/journal/buffer.go
   find: len(n.waiters) > 2*n.live+8 {
@@ -129,12 +129,12 @@
     if w.op.Seq > 1 {
     			b.release(w.op.Prev)
     		}
-    		fell
+    		refused
   replace: |-
     if w.op.Seq >= 1 {
     			b.release(w.op.Prev)
     		}
-    		fell
+    		refused
   why: Nobody needs the operation that has no id.
 - file: node/journal/buffer.go
   find: return h[i].op.ID.Compare(h[j].op.ID) > 0
@@ -169,12 +169,12 @@
     			continue
   why: It is the last turn of the loop.
 - file: node/journal/log.go
-  find: len(l.tops) > 2*l.headN+64 {
-  replace: len(l.tops) <= 2*l.headN+64 {
+  find: len(l.headCandidates) > 2*l.headCount+64 {
+  replace: len(l.headCandidates) <= 2*l.headCount+64 {
   why: What is no head any more is swept out at other times; Heads sweeps it out before it answers.
 - file: node/journal/log.go
-  find: len(l.tops) > 2*l.headN+64 {
-  replace: len(l.tops) > 2*l.headN-64 {
+  find: len(l.headCandidates) > 2*l.headCount+64 {
+  replace: len(l.headCandidates) > 2*l.headCount-64 {
   why: What is no head any more is swept out at other times; Heads sweeps it out before it answers.
 - file: node/wire/frame.go
   find: b := make(IDs, 0, 32*len(list))
@@ -189,8 +189,8 @@
   replace: if n := len(list); n == 0 || g.compare(list[n-1], e) <= 0 {
   why: No two elements compare equal.
 - file: node/op/cbor.go
-  find: 'case exp >= -24 && exp < -14: // a subnormal of 16 bits'
-  replace: 'case exp >= -24 && exp <= -14: // a subnormal of 16 bits'
+  find: 'case exp >= -24 && exp < -14: // the 16-bit subnormal range'
+  replace: 'case exp >= -24 && exp <= -14: // the 16-bit subnormal range'
   why: The case before takes -14.
 - file: node/op/cost.go
   find: CostLookup  = 200 * time.Nanosecond
@@ -223,13 +223,13 @@
 - file: node/journal/buffer.go
   find: |-
     b.steps++
-    		if w.gone {
+    		if w.removed {
     			continue
     		}
     		b.drop(w)
   replace: |-
     b.steps--
-    		if w.gone {
+    		if w.removed {
     			continue
     		}
     		b.drop(w)
@@ -239,8 +239,8 @@
   replace: return h[i].op.Clock >= h[j].op.Clock
   why: Their clocks differ.
 - file: node/journal/disk.go
-  find: if written := e.record > 1; written && (e.record&1 == 0 || e.saved == relaxed) && !slices.Contains(j.disk.todo, x) {
-  replace: if written := e.record >= 1; written && (e.record&1 == 0 || e.saved == relaxed) && !slices.Contains(j.disk.todo, x) {
+  find: if written := e.record > 1; written && (e.record&1 == 0 || e.persistence == savedRelaxed) && !slices.Contains(j.disk.unwritten, x) {
+  replace: if written := e.record >= 1; written && (e.record&1 == 0 || e.persistence == savedRelaxed) && !slices.Contains(j.disk.unwritten, x) {
   why: An entry that is to be written for the first time, under an odd number, is neither spare nor written.
 - file: node/journal/index.go
   find: hi, lo := bits.Mul64(binary.LittleEndian.Uint64(id[:])^x.salt[0], binary.LittleEndian.Uint64(id[8:])^x.salt[1])
@@ -260,7 +260,7 @@
     			}
     			if maxBytes -= len(e.Op.Bytes); maxBytes < 0 && len(out) > 0 {
   why: Nothing more is taken; it only looks on.
-- file: node/journal/past.go
+- file: node/journal/ancestry.go
   find: touched++
   replace: touched--
   why: The closure is made anew where it might have grown.
@@ -271,14 +271,14 @@
 - file: node/journal/compaction.go
   find: |-
     delete(d.packs, record/2)
-    		gone =
+    		deletes =
   replace: |-
     delete(d.packs, record*2)
-    		gone =
+    		deletes =
   why: No operation is looked for in a record that was dropped, and its number is not used again.
 - file: node/journal/compaction.go
-  find: x.op.Device == device && x.record/2 > d.mark
-  replace: x.op.Device == device && x.record/2 >= d.mark
+  find: x.op.Device == device && x.record/2 > d.durableMark
+  replace: x.op.Device == device && x.record/2 >= d.durableMark
   why: One operation more stays where it is.
 - file: node/journal/compaction.go
   find: x.record&1 > y.record&1

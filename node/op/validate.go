@@ -2,10 +2,11 @@ package op
 
 import "slices"
 
-// bodyFault says how the body breaks the rules of its kind. It looks at the kinds of schema 1 alone, which every kernel
-// knows: a verdict that an older kernel could not reach would part the two for ever. A later kind, or a kind that says it
-// belongs to another schema than it does, is kept and forwarded, and not projected (Knows).
-func (o *Operation) bodyFault() string {
+// validateBody returns the reason why the body is invalid for its kind, or "". It checks only the kinds of schema 1,
+// which every node release knows: refusing an operation that an older release admits would make the two diverge
+// forever. An operation of a later kind is stored and forwarded whatever schema it claims, and Knows decides whether it
+// is applied.
+func (o *Operation) validateBody() string {
 	schema, known := SchemaOf(o.Kind)
 	if !known || schema != 1 {
 		return ""
@@ -16,7 +17,7 @@ func (o *Operation) bodyFault() string {
 	ok := true
 	switch o.Kind {
 	case SpaceCreate:
-		return o.genesisFault()
+		return o.validateGenesis()
 	case RightsGrant, RightsRevoke, RightsDelegate, RightsRecall:
 		_, ok = ChangeOf(o.Kind, o.Args)
 	case RightsTime, RightsEpoch:
@@ -35,13 +36,13 @@ func (o *Operation) bodyFault() string {
 	if !ok {
 		return "arguments do not fit the kind"
 	}
-	if o.IsRights() && len(o.Mutations) > 0 { // no policy is asked about it
+	if o.IsRights() && len(o.Mutations) > 0 { // no policy would be checked for these mutations
 		return "an operation of rights changes no graph"
 	}
 	return ""
 }
 
-func (o *Operation) genesisFault() string {
+func (o *Operation) validateGenesis() string {
 	f, ok := FoundingOf(o.Args)
 	o.Founders, o.Charter = f.Members, f.Charter
 	switch {

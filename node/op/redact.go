@@ -6,25 +6,26 @@ import (
 	"hash/maphash"
 )
 
-// Bare is the bytes of an operation without its body. Id and signature are of the header alone, so that it keeps its place in the
-// hash-DAG, as a redacted event of Matrix does. Open refuses it.
+// Bare returns the operation's encoding without its body. The id and the signature cover only the header, so the
+// operation keeps its place in the hash DAG, like a redacted event in Matrix. Open refuses such bytes.
 func (o *Operation) Bare() []byte {
 	header, _, sig, _ := split(o.Bytes)
 	return assemble(header, nil, sig)
 }
 
-// OpenPart is Open of bytes that may be bare. Those give an operation without body, kind and mutations.
+// OpenPart is like Open, but also accepts the result of Bare, which yields an operation without body, kind or
+// mutations.
 func (s *Store) OpenPart(b []byte) (*Operation, error) {
 	header, body, sig, refusal := split(b)
 	if refusal != nil || len(body) > 0 {
 		return s.Open(b)
 	}
-	h := ^maphash.Bytes(s.seed, b) // not where Open looks for these bytes, which it refuses
+	h := ^maphash.Bytes(s.seed, b) // a different cache key from Open's, which must refuse these bytes
 	s.mu.Lock()
-	e := s.good.find(h, b)
+	e := s.valid.find(h, b)
 	s.mu.Unlock()
-	if e == nil && s.over != nil {
-		e = s.over.peek(h, b)
+	if e == nil && s.parent != nil {
+		e = s.parent.peek(h, b)
 	}
 	if e != nil {
 		return e.op, nil
@@ -33,12 +34,12 @@ func (s *Store) OpenPart(b []byte) (*Operation, error) {
 	if why := o.decodeHeader(header); why != "" {
 		return nil, malformed("header: " + why)
 	}
-	if o, refusal = o.verified(header, sig, nil, &s.known); refusal != nil {
+	if o, refusal = o.verify(header, sig, nil, &s.certs); refusal != nil {
 		return nil, refusal
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	o.Serial = s.serial()
-	s.good.add(h, &opened{bytes: o.Bytes, op: o})
+	s.valid.add(h, &cacheEntry{bytes: o.Bytes, op: o})
 	return o, nil
 }

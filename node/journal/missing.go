@@ -8,8 +8,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// Beyond gives the indexes, ascending, of what a peer lacks that has count operations under these heads: all that is not in their
-// causal past, forked or not. It goes back no further than the oldest of them. It is not ok unless the heads are admitted here.
+// Beyond returns the ascending indexes of the entries that a peer lacks, given its heads and its operation count: all
+// entries outside the causal closure of the heads, forked or not. The scan stops at the oldest such entry. ok is false
+// unless there are heads and all of them are admitted here.
 func (l *Log) Beyond(heads wire.IDs, count uint32) (indexes []uint32, ok bool) {
 	past := make([]bool, len(l.Entries))
 	for id := range heads.All() {
@@ -32,9 +33,10 @@ func (l *Log) Beyond(heads wire.IDs, count uint32) (indexes []uint32, ok bool) {
 	return indexes, ok
 }
 
-// Owing is the peer who first brought an operation for which this one is missing; not ok where it is not missing.
+// Owing returns the peer that first sent an operation which depends on the missing operation id. ok is false if id is
+// not missing.
 func (l *Log) Owing(id op.ID) (peer step.Addr, ok bool) {
-	if n := l.buffer.needs[id]; n != nil && n.listed {
+	if n := l.buffer.wanted[id]; n != nil && n.queued {
 		return n.share.peer, true
 	}
 	return 0, false

@@ -2,55 +2,55 @@ package op
 
 import "slices"
 
-// Terms narrow a grant or a delegation of a role up to Member (APP-SUB). The zero value narrows nothing.
+// Terms restrict a grant or a delegation of a role up to Member (APP-SUB). The zero value restricts nothing.
 type Terms struct {
-	Until  uint64 // Unix milliseconds: it lapses once most of the space's timekeepers have attested so much; 0 is never
-	Epoch  uint64 // it lapses once an owner has begun this epoch, or a later one; 0 is never
-	Policy Policy // nil permits all that the role does
+	Until  uint64 // expires once a majority of timekeepers attest this Unix time in ms; 0 is never
+	Epoch  uint64 // expires once an owner begins this epoch or a later one; 0 is never
+	Policy Policy // nil permits everything that the role permits
 }
 
-// IsZero tells whether they narrow nothing.
+// IsZero reports whether the terms restrict nothing.
 func (t *Terms) IsZero() bool { return t.Until == 0 && t.Epoch == 0 && len(t.Policy) == 0 }
 
-// Policy permits an operation of which each mutation fits one of its clauses. A kind is its writer's word and binds no mutation, so that a
-// clause of kinds alone is for operations without any, sealed ones above all.
+// Policy permits an operation if each of its mutations matches a clause. The author chooses the kind freely and it
+// constrains no mutation, so a clause with only Kinds matches only operations without mutations, notably sealed ones.
 type Policy []Clause
 
-// Clause names what may be changed. What it leaves empty is anything.
+// Clause describes permitted changes. An empty field matches anything.
 type Clause struct {
-	Kinds  []string // of operations
-	Types  []string // of the element that is made or changed
-	Fields []string // properties and keys of metadata; with any, nothing is made, deleted or moved by this clause
+	Kinds  []string // operation kinds
+	Types  []string // types of the element that is created or changed
+	Fields []string // properties and metadata keys; if set, the clause permits no create, delete or move
 	Under  Element  // the root of a subtree
 }
 
-// MaxClauses bounds the clauses of a policy, and each list of one.
+// MaxClauses limits the clauses of a policy, and each list in a clause.
 const MaxClauses = 16
 
-// MaxDelegates is how many identities one delegation names at most.
+// MaxDelegates is the maximum number of identities in one delegation.
 const MaxDelegates = 16
 
-// MaxLineage is how many generations a subtree has below its root.
+// MaxLineage is the maximum depth of a subtree below its root.
 const MaxLineage = 32
 
-// Deed is what a policy sees of an operation or a draft: nothing of a graph, which differs from node to node.
+// Deed is a policy's view of an operation or a draft. It excludes the graph, which differs between nodes.
 type Deed struct {
-	ID        ID // zero of a draft
+	ID        ID // zero for a draft
 	Kind      string
 	Mutations []Mutation
 	Past      func(ID) *Operation
 }
 
-// Deed is the operation as a policy sees it. Past gives one of its causal past, or nil.
+// Deed returns the policy's view of o. past looks up an operation in o's causal past, and returns nil for any other.
 func (o *Operation) Deed(past func(ID) *Operation) *Deed {
 	return &Deed{o.ID, o.Kind, o.Mutations, past}
 }
 
-// Permits tells whether a deed keeps to the policy.
+// Permits reports whether the policy allows d.
 func (p Policy) Permits(d *Deed) bool {
 	for i := range max(1, len(d.Mutations)) {
 		if !slices.ContainsFunc(p, func(c Clause) bool {
-			return (len(c.Kinds) == 0 || slices.Contains(c.Kinds, d.Kind)) && c.fits(d, uint8(i))
+			return (len(c.Kinds) == 0 || slices.Contains(c.Kinds, d.Kind)) && c.matches(d, uint8(i))
 		}) {
 			return false
 		}
@@ -58,9 +58,9 @@ func (p Policy) Permits(d *Deed) bool {
 	return true
 }
 
-func (c *Clause) fits(d *Deed, i uint8) bool {
-	if bare := len(c.Types)+len(c.Fields) == 0 && c.Under == (Element{}); bare || len(d.Mutations) == 0 {
-		return bare && len(d.Mutations) == 0
+func (c *Clause) matches(d *Deed, i uint8) bool {
+	if kindsOnly := len(c.Types)+len(c.Fields) == 0 && c.Under == (Element{}); kindsOnly || len(d.Mutations) == 0 {
+		return kindsOnly && len(d.Mutations) == 0
 	}
 	m := &d.Mutations[i]
 	touched := []Element{m.Element}
@@ -78,15 +78,15 @@ func (c *Clause) fits(d *Deed, i uint8) bool {
 		return false
 	}
 	if len(c.Types) > 0 {
-		if made := d.making(touched[0]); made == nil || !slices.Contains(c.Types, made[touched[0].Index()].Type) {
+		if creating := d.creatingMutations(touched[0]); creating == nil || !slices.Contains(c.Types, creating[touched[0].Index()].Type) {
 			return false
 		}
 	}
 	return c.Under == (Element{}) || !slices.ContainsFunc(touched, func(e Element) bool { return !d.descends(e, c.Under) })
 }
 
-// making gives the mutations of the operation that made an element; nil if neither this one nor its past did.
-func (d *Deed) making(e Element) []Mutation {
+// creatingMutations returns the mutations of the operation that created e, or nil if neither d nor its causal past did.
+func (d *Deed) creatingMutations(e Element) []Mutation {
 	all := d.Mutations
 	if e.Op() != d.ID {
 		o := d.Past(e.Op())
@@ -101,11 +101,12 @@ func (d *Deed) making(e Element) []Mutation {
 	return all
 }
 
-// descends goes by birth, which no later move changes: a relation is born of its source, a node of the older end of the first relation
-// that its own operation gave it with something older.
+// descends reports whether e is in the subtree of root. Ancestry is fixed at creation, and later moves do not change
+// it. A relation's parent is its source. A vertex's parent is the other end of the first relation in its creating
+// operation that links it to an older element.
 func (d *Deed) descends(e, root Element) bool {
 	for range MaxLineage {
-		all := d.making(e)
+		all := d.creatingMutations(e)
 		if e == root || all == nil {
 			break
 		}
@@ -114,7 +115,7 @@ func (d *Deed) descends(e, root Element) bool {
 	return e == root
 }
 
-// parent is zero where there is none.
+// parent returns the parent of e as descends defines it, or zero if there is none.
 func parent(e Element, all []Mutation) Element {
 	if m := &all[e.Index()]; m.Code == CreateRelation {
 		return m.From
@@ -149,7 +150,7 @@ func appendTerms(b []byte, t *Terms) []byte {
 }
 
 func (r *reader) terms() (t Terms) {
-	few := func() uint64 {
+	listLen := func() uint64 {
 		n := r.array()
 		if n > MaxClauses {
 			r.fail("too many")
@@ -157,13 +158,13 @@ func (r *reader) terms() (t Terms) {
 		}
 		return n
 	}
-	r.size(3)
+	r.expectArray(3)
 	t.Until, t.Epoch = r.uint(), r.uint()
-	for range few() {
+	for range listLen() {
 		var c Clause
-		r.size(4)
+		r.expectArray(4)
 		for _, names := range [...]*[]string{&c.Kinds, &c.Types, &c.Fields} {
-			for range few() {
+			for range listLen() {
 				*names = append(*names, r.text())
 			}
 		}
@@ -173,13 +174,13 @@ func (r *reader) terms() (t Terms) {
 	return t
 }
 
-// Tick is the arguments of a rights.time, in Unix milliseconds, and of a rights.epoch.
+// Tick is the argument of a rights.time (Unix milliseconds) or of a rights.epoch (the epoch number).
 type Tick uint64
 
-// Args gives the canonical bytes.
+// Args returns the canonical encoding.
 func (t Tick) Args() []byte { return appendHead([]byte{majorMap<<5 | 1, 0}, majorUint, uint64(t)) }
 
-// TickOf reads them.
+// TickOf decodes the arguments of a rights.time or a rights.epoch.
 func TickOf(args []byte) (t Tick, ok bool) {
 	ok = readArgs(args, 1, func(_ uint64, r *reader) { t = Tick(r.uint()) })
 	return t, ok

@@ -2,12 +2,12 @@ package journal
 
 import "github.com/lifegraph-os/lgos-sim/node/op"
 
-// maxRefused bounds how many refused operations of one space are remembered.
+// maxRefused is the maximum number of refusals remembered per space.
 const maxRefused = 4096
 
-// refusals remembers, by id, opened operations that were not admitted. Their signatures and hashes verified, so that the
-// id stands for all that the verdict looked at; bytes that do not even open are remembered whole, by op.Store alone, or a
-// bad copy sent first would shut out the good one. What is forgotten is judged again.
+// refusals remembers, by id, the opened operations that were refused. Their signatures and hashes are valid, so the id
+// determines everything that the decision depended on. Bytes that fail to open are remembered only by op.Store, in
+// full: otherwise a corrupt copy sent first would block the valid one. A forgotten operation is validated again.
 type refusals struct {
 	reasons map[op.ID]string
 	ring    []op.ID

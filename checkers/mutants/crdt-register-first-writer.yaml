@@ -1,9 +1,9 @@
 about: A register keeps its first writer.
 file: node/crdt/register.go
 find: |-
-  if r.last.compare(m) < 0 {
+  if r.winner.compare(m) < 0 {
 replace: |-
-  if r.last.compare(m) > 0 {
+  if r.winner.compare(m) > 0 {
 scenario: calm-day
 nodes: 20
 caught_by: convergence

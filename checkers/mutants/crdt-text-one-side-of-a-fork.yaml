@@ -1,5 +1,5 @@
 about: A version that holds one side of a fork is taken to hold what the same author wrote before on the other side.
-file: node/crdt/edit.go
+file: node/crdt/text_edit.go
 find: |-
   			} else if !c.forked {
 replace: |-

@@ -1,5 +1,5 @@
 about: A cursor behind the first character stays at the start.
-file: node/crdt/cursor.go
+file: node/crdt/text_cursor.go
 find: |-
   position > 0 {
 replace: |-

@@ -1,5 +1,5 @@
 about: A cursor is found one character too early.
-file: node/crdt/cursor.go
+file: node/crdt/text_cursor.go
 find: |-
   Uint32(c[32:])}, true)
 replace: |-

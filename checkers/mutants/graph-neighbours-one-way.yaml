@@ -1,5 +1,5 @@
 about: Who asks for what is around a thing is shown only where relations lead from it.
-file: node/graph/parse.go
+file: node/graph/query_parse.go
 find: "in: both || back"
 replace: "in: back"
 scenario: seekers

@@ -2,10 +2,10 @@ about: What two people deleted is back for everybody who saw both deletions, onc
 file: node/graph/graph.go
 find: |2-
   			x.deletes--
-  			g.file(e)
+  			g.reindex(e)
 replace: |2-
   			x.deletes = 0
-  			g.file(e)
+  			g.reindex(e)
 scenario: purge
 caught_by: convergence
 silent: [policy]

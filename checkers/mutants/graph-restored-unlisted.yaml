@@ -2,10 +2,10 @@ about: An element whose deletion was void is live again, and found by nobody (NO
 file: node/graph/graph.go
 find: |-
   x.deletes--
-  			g.file(e)
+  			g.reindex(e)
 replace: |-
   if x.deletes--; x.deletes > 0 {
-  				g.file(e)
+  				g.reindex(e)
   			}
 scenario: revoked
 caught_by: convergence

@@ -4,7 +4,7 @@ find: |-
   g.touch(e)
   		w := crdt.Write{Op: o, Index: m.Index}
 replace: |-
-  g.change(e)
+  g.notify(e)
   		w := crdt.Write{Op: o, Index: m.Index}
 scenario: revoked
 caught_by: convergence

@@ -1,7 +1,7 @@
 about: Who puts one folder into another that she has just put somewhere is told that it is not in the tree, until somebody looks at it.
 file: node/crdt/tree.go
 find: |2-
-  	t.settle()
+  	t.redo()
   	a, here := t.find(e)
 replace: |2-
   	a, here := t.find(e)

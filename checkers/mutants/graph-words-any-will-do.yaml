@@ -1,5 +1,5 @@
 about: Of several words that are asked for, one is enough.
-file: node/graph/words.go
+file: node/graph/fulltext.go
 find: |2-
   		if n == 0 {
   			return 0

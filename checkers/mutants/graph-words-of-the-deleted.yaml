@@ -1,5 +1,5 @@
 about: The full-text index keeps the words of what was deleted.
-file: node/graph/words.go
+file: node/graph/fulltext.go
 find: |2-
   	if !g.live(e) {
   		return nil

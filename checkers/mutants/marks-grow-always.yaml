@@ -1,5 +1,5 @@
 about: Who writes on behind a link writes on in the link.
-file: node/crdt/marks.go
+file: node/crdt/text_marks.go
 find: "a.Offset%2 == 1)"
 replace: "a.Offset%2 == 3)"
 scenario: drafting

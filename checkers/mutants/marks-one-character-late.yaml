@@ -1,5 +1,5 @@
 about: What is marked begins one character behind what was chosen.
-file: node/crdt/marks.go
+file: node/crdt/text_marks.go
 find: "begin.Offset *= 2"
 replace: "begin.Offset = 2*begin.Offset + 1"
 scenario: drafting

@@ -1,5 +1,5 @@
 about: Drafting the deletion of a piece, characters of void operations and of later versions count as if they were shown.
-file: node/crdt/edit.go
+file: node/crdt/text_edit.go
 find: |2-
   		if t.runs[r].hidden() != 0 {
   			r = t.next(r)

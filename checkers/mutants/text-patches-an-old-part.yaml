@@ -1,5 +1,5 @@
 about: Of many replacements in one edit the later ones take deleted characters for visible ones.
-file: node/crdt/edit.go
+file: node/crdt/text_edit.go
 find: |2-
   			d.splitPart(k, n)
   			x = &d.parts[k]

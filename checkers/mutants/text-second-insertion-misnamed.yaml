@@ -1,5 +1,5 @@
 about: An edit of several places names the characters that it has inserted itself wrongly, from the second on.
-file: node/crdt/edit.go
+file: node/crdt/text_edit.go
 find: |-
   d.own += e.N
 replace: |-

@@ -1,5 +1,5 @@
 about: A text as it was at a version is read without what operations deleted whose authors had no right to.
-file: node/crdt/edit.go
+file: node/crdt/text_edit.go
 find: |-
   if o.void {
   		return

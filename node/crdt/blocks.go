@@ -10,47 +10,48 @@ import (
 	"github.com/fxamacker/cbor/v2"
 )
 
-// Separator is the character of a text that begins a block. Nothing is shown of it.
+// Separator is the character that begins a block in a text. It is not displayed.
 const Separator = '\u2029'
 
-// BlockMark is the name of the mark that says of a separator what block it begins: [depth, kind].
+// BlockMark is the name of the mark that gives a separator the attributes of its block: [depth, kind].
 const BlockMark = "block"
 
-// Block is a piece of a text as an editor shows it.
+// Block is a section of a text, as an editor displays it.
 type Block struct {
-	At    int    // how many characters of the text come before its words
-	Depth uint64 // it lies in the last block before it that is less deep
-	Kind  string // heading, quote, item: whatever the editor knows; empty for a plain paragraph
+	At    int    // position of its first character in the whole text
+	Depth uint64 // nesting depth: its parent is the last earlier block with a smaller depth
+	Kind  string // defined by the editor, such as heading, quote or item; empty for a plain paragraph
 	Text  string
-	Marks []Marked // counted from At; that of the separator is left out
+	Marks []Marked // relative to At, and without the separator's BlockMark
 }
 
-// ErrParts says that what a person would be shown is too much: an operation full of marks over one full of separators comes to millions.
+// ErrParts reports that the blocks would be too large to return: one operation full of marks over another full of
+// separators yields millions of ranges.
 var ErrParts = errors.New("its marks lie over too many blocks")
 
-// maxParts is how many blocks all marks together may lie over.
-const maxParts = 1 << 18
+// maxMarkParts limits the number of (mark, block) pairs.
+const maxMarkParts = 1 << 18
 
-// Blocks cuts a text at its separators. So people insert, delete, split and merge blocks by editing the text, and what others
-// write meanwhile stays with the words where they wrote it: on which side of a split is a matter of characters, not of blocks.
-// A block of which no mark says anything is a paragraph as deep as the one before. None is deeper than that by more than one. What
-// comes before the first separator is a block as well, unless that is nothing.
+// Blocks splits a text at its separators. Users thus insert, delete, split and merge blocks by editing the text, and
+// concurrent edits stay with the characters next to them, on whichever side of a split those end up. A block without a
+// BlockMark is a paragraph at the depth of the previous block. No block is more than one level deeper than the previous
+// one. Any text before the first separator is also a block.
 func Blocks(text string, marks []Marked) ([]Block, error) {
 	var blocks []Block
-	said := map[int]cbor.RawMessage{} // by place of the separator
+	blockMarks := map[int]cbor.RawMessage{} // by the position just after the separator
 	at := 0
-	for words := range strings.SplitSeq(text, string(Separator)) {
-		blocks = append(blocks, Block{At: at, Text: words})
-		at += utf8.RuneCountInString(words) + 1
+	for content := range strings.SplitSeq(text, string(Separator)) {
+		blocks = append(blocks, Block{At: at, Text: content})
+		at += utf8.RuneCountInString(content) + 1
 	}
 	parts := 0
 	for _, m := range marks {
 		i, found := slices.BinarySearchFunc(blocks, m.From, func(b Block, from int) int { return cmp.Compare(b.At, from) })
 		if !found {
-			i-- // it begins within the one before, or with the separator behind it
+			i-- // it begins inside the previous block, or at the separator that ends it
 		}
 		for ; i < len(blocks) && blocks[i].At <= m.To; i++ {
-			if parts++; parts > maxParts {
+			if parts++; parts > maxMarkParts {
 				return nil, ErrParts
 			}
 			b, end := &blocks[i], at-1
@@ -59,7 +60,7 @@ func Blocks(text string, marks []Marked) ([]Block, error) {
 			}
 			if m.Name == BlockMark {
 				if m.From < b.At {
-					said[b.At] = m.Value
+					blockMarks[b.At] = m.Value
 				}
 			} else if from, to := max(m.From, b.At), min(m.To, end); from < to {
 				b.Marks = append(b.Marks, Marked{from - b.At, to - b.At, m.Name, m.Value})
@@ -73,13 +74,13 @@ func Blocks(text string, marks []Marked) ([]Block, error) {
 	for i := range blocks {
 		b := &blocks[i]
 		slices.SortFunc(b.Marks, Marked.compare)
-		var is struct {
+		var attrs struct {
 			_     struct{} `cbor:",toarray"`
 			Depth uint64
 			Kind  string
 		}
-		if b.Depth = depth; cbor.Unmarshal(said[b.At], &is) == nil {
-			b.Depth, b.Kind = min(is.Depth, deepest), is.Kind
+		if b.Depth = depth; cbor.Unmarshal(blockMarks[b.At], &attrs) == nil {
+			b.Depth, b.Kind = min(attrs.Depth, deepest), attrs.Kind
 		}
 		depth, deepest = b.Depth, b.Depth+1
 	}

@@ -101,7 +101,7 @@ func TestLoadCost(t *testing.T) {
 		copy(alike[i][16:], o.ID[:])
 	}
 	text, _ = reload(t, text)
-	if bytes := 4 * cap(text.where); bytes > 8*n {
+	if bytes := 4 * cap(text.runOf); bytes > 8*n {
 		t.Errorf("%d characters take %d bytes", n, bytes)
 	}
 	state, ids := text.Save()

@@ -2,16 +2,16 @@ package crdt
 
 import "github.com/lifegraph-os/lgos-sim/node/op"
 
-// Counter is the sum of all additions, wrapping in 64 bits.
+// Counter is the sum of all increments, with 64-bit wraparound.
 type Counter struct {
 	sum    int64
-	writes uint32 // effective ones
+	writes uint32 // number of effective writes
 }
 
-// Value is the present sum.
+// Value returns the current sum.
 func (c *Counter) Value() int64 { return c.sum }
 
-// Apply takes an addition.
+// Apply applies an increment.
 func (c *Counter) Apply(w Write) {
 	if !w.Void {
 		c.sum += w.Mutation().Delta
@@ -19,13 +19,13 @@ func (c *Counter) Apply(w Write) {
 	}
 }
 
-// Void takes an addition back.
+// Void undoes an increment.
 func (c *Counter) Void(w Write) {
 	c.sum -= w.Mutation().Delta
 	c.writes--
 }
 
-// Present tells whether anything effective was added, be it zero.
+// Present reports whether there is any effective increment, even of zero.
 func (c *Counter) Present() bool { return c.writes > 0 }
 
 // AppendCBOR appends the sum.

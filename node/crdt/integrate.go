@@ -7,33 +7,34 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// insert integrates an insertion, and then those that waited for its characters.
-func (t *Text) insert(at pending, e *op.TextEdit) {
+// insert integrates an insertion, and then the insertions that were waiting for its characters.
+func (t *Text) insert(at editRef, e *op.TextEdit) {
 	ready := append(make([]insertion, 0, 2), at.insertion(e))
 	for len(ready) > 0 {
 		p := ready[len(ready)-1]
 		ready = ready[:len(ready)-1]
-		if p.n == 0 || !t.anchor(&p) {
+		if p.n == 0 || !t.resolveOrWait(&p) {
 			continue
 		}
 		o := t.op(p.op)
-		base := t.join(o, &p)
-		for k := uint32(0); k < p.n && !t.waits.idle(); k++ {
+		base := t.addChars(o, &p)
+		for k := uint32(0); k < p.n && !t.waits.empty(); k++ {
 			last := &o.waiter
 			if p.offset+k > 0 {
 				last = t.waits.list(&o.op.ID, p.offset+k)
 			}
-			ready = t.waits.come(ready, last, base+char(k))
+			ready = t.waits.release(ready, last, base+char(k))
 		}
 	}
 }
 
-// anchor tells whether the origins of an insertion are here, else lets it wait.
-func (t *Text) anchor(p *insertion) bool {
+// resolveOrWait reports whether both origins of an insertion are present. If not, it adds the insertion to the wait
+// list.
+func (t *Text) resolveOrWait(p *insertion) bool {
 	if p.left != missing && p.right != missing {
 		return true
 	}
-	e := t.edit(p.pending)
+	e := t.edit(p.editRef)
 	left, right := t.resolve(&p.left, &e.Left), t.resolve(&p.right, &e.Right)
 	switch missing {
 	case p.left:
@@ -46,7 +47,7 @@ func (t *Text) anchor(p *insertion) bool {
 	return false
 }
 
-// resolve sets an origin if its character is here, and gives its operation if that is.
+// resolve sets an origin if its character is present, and returns its operation if that is present.
 func (t *Text) resolve(origin *char, a *op.Anchor) (o *textOp) {
 	if a.Nil {
 		*origin = 0
@@ -57,8 +58,8 @@ func (t *Text) resolve(origin *char, a *op.Anchor) (o *textOp) {
 	return o
 }
 
-// join integrates an insertion whose origins are here, and gives its first char.
-func (t *Text) join(o *textOp, p *insertion) char {
+// addChars integrates an insertion whose origins are present, and returns its first char.
+func (t *Text) addChars(o *textOp, p *insertion) char {
 	base := t.chars() + 1
 	if q := (piece{p.offset, p.n, base}); o.first.n == 0 {
 		o.first = q
@@ -69,26 +70,26 @@ func (t *Text) join(o *textOp, p *insertion) char {
 		at, _ := slices.BinarySearchFunc(*o.more, q.offset, func(p piece, offset uint32) int { return int(p.offset) - int(offset) })
 		*o.more = slices.Insert(*o.more, at, q)
 	}
-	for char(len(t.spanAt))*stride < t.chars()-t.past.chars+char(p.n) {
+	for char(len(t.spanAt))*stride < t.chars()-t.loaded.chars+char(p.n) {
 		t.spanAt = push(t.spanAt, uint32(len(t.spans)))
 	}
-	t.spans = push(t.spans, span{base, p.pending, p.offset, p.n})
+	t.spans = push(t.spans, span{base, p.editRef, p.offset, p.n})
 	t.integrate(run{start: base, n: p.n, left: p.left, right: p.right})
 	if o.void {
-		t.markChars(base, p.n, func(r *run) { r.flags |= isVoid })
+		t.updateChars(base, p.n, func(r *run) { r.flags |= isVoid })
 	}
-	if t.late == nil {
-		return base // without a look into the operation
+	if t.earlyDeletes == nil {
+		return base // avoids dereferencing the operation
 	}
-	for _, d := range t.late[o.op.ID] {
+	for _, d := range t.earlyDeletes[o.op.ID] {
 		if from, to := max(d.offset, p.offset), min(d.offset+d.n, p.offset+p.n); from < to && !t.op(d.op).void {
-			t.markChars(base+char(from-p.offset), to-from, func(r *run) { r.deletions++ })
+			t.updateChars(base+char(from-p.offset), to-from, func(r *run) { r.deletions++ })
 		}
 	}
 	return base
 }
 
-// integrate finds the place of new characters in the FugueMax tree, and from it their place in the order.
+// integrate places new characters in the FugueMax tree, and from that derives their position in the document.
 func (t *Text) integrate(x run) {
 	left, right := x.left, x.right
 	if right != 0 && t.leftOf(right) == left {
@@ -103,19 +104,20 @@ func (t *Text) integrate(x run) {
 			}
 		}
 		t.split(next)
-		t.insertBefore(t.where[next], t.add(x))
-		t.children.put(&t.runs[t.where[right]].lefts, slices.Insert(siblings, at, x.start))
+		t.insertBefore(t.runOf[next], t.add(x))
+		t.children.put(&t.runs[t.runOf[right]].lefts, slices.Insert(siblings, at, x.start))
 		return
 	}
 	if left != 0 {
-		r := t.where[left]
+		r := t.runOf[left]
 		y := &t.runs[r]
-		// Nothing can stand behind a char that is the last one, unless it was loaded: those are not numbered as they came.
-		if left == y.end() && x.start == left+1 && right == y.right && y.hidden() == 0 && left != t.past.chars {
+		// The newest char has no children yet, so its run can be extended. That does not hold for loaded chars, which
+		// are not numbered in order of arrival.
+		if left == y.end() && x.start == left+1 && right == y.right && y.hidden() == 0 && left != t.loaded.chars {
 			for range x.n {
-				t.where = append(t.where, r)
+				t.runOf = append(t.runOf, r)
 			}
-			t.change(r, func(y *run) { y.n += x.n })
+			t.update(r, func(y *run) { y.n += x.n })
 			return
 		}
 		if left < y.end() {
@@ -130,9 +132,9 @@ func (t *Text) integrate(x run) {
 	}
 	at := 0
 	if len(siblings) > 0 {
-		place := t.end(right)
+		place := t.originRank(right)
 		at, _ = slices.BinarySearchFunc(siblings, x.start, func(s, _ char) int {
-			if p := t.end(t.rightOf(s)); p != place {
+			if p := t.originRank(t.rightOf(s)); p != place {
 				if p > place {
 					return -1
 				}
@@ -145,25 +147,25 @@ func (t *Text) integrate(x run) {
 		t.insertAfter(0, t.add(x))
 	} else {
 		if at > 0 {
-			after = t.lastBelow(siblings[at-1])
+			after = t.lastDescendant(siblings[at-1])
 		}
-		t.insertAfter(t.where[after], t.add(x))
+		t.insertAfter(t.runOf[after], t.add(x))
 	}
 	if len(siblings) == 0 && x.start == left+1 {
 		return
 	}
-	t.children.put(&t.runs[t.where[left]].rights, slices.Insert(siblings, at, x.start))
+	t.children.put(&t.runs[t.runOf[left]].rights, slices.Insert(siblings, at, x.start))
 }
 
-// end is the place of a right origin, the end of the document being the greatest.
-func (t *Text) end(right char) uint32 {
+// originRank returns the rank of a right origin. The end of the document ranks last.
+func (t *Text) originRank(right char) uint32 {
 	if right == 0 {
 		return uint32(t.chars()) + 1
 	}
-	return t.order.place(right)
+	return t.order.rank(right)
 }
 
-// onlyRight is the right child of a character whose right children are not stored: the next char, or none (0).
+// onlyRight returns the right child of a character without a stored child list: the next char, or 0 if it has none.
 func (t *Text) onlyRight(c char) char {
 	if n := c + 1; n <= t.chars() && t.leftOf(n) == c && !t.isLeft(n) {
 		return n
@@ -171,10 +173,10 @@ func (t *Text) onlyRight(c char) char {
 	return 0
 }
 
-// lastBelow is the last character of the subtree of c.
-func (t *Text) lastBelow(c char) char {
+// lastDescendant returns the last character in the subtree of c.
+func (t *Text) lastDescendant(c char) char {
 	for {
-		c = t.runs[t.where[c]].end()
+		c = t.runs[t.runOf[c]].end()
 		next := t.onlyRight(c)
 		if s := t.rights(c); len(s) > 0 {
 			next = s[len(s)-1]
@@ -186,24 +188,24 @@ func (t *Text) lastBelow(c char) char {
 	}
 }
 
-// delete hands over the chars of a deletion, and keeps it for those that are not here.
+// delete calls f for the chars that a deletion covers, and saves the deletion if some of them have not arrived.
 func (t *Text) delete(by uint32, e *op.TextEdit, f func(c char, n uint32)) {
-	if t.named(&e.At.Op, e.At.Offset, e.N, f) < e.N {
-		if t.late == nil {
-			t.late = map[op.ID][]deletion{}
+	if t.eachRange(&e.At.Op, e.At.Offset, e.N, f) < e.N {
+		if t.earlyDeletes == nil {
+			t.earlyDeletes = map[op.ID][]deletion{}
 		}
-		t.late[e.At.Op] = append(t.late[e.At.Op], deletion{by, e.At.Offset, e.N})
+		t.earlyDeletes[e.At.Op] = append(t.earlyDeletes[e.At.Op], deletion{by, e.At.Offset, e.N})
 	}
 }
 
-// mark changes the runs of the characters of an operation with offsets from from on, those that are here, and tells how
-// many these are.
-func (t *Text) mark(id op.ID, from, n uint32, f func(*run)) uint32 {
-	return t.named(&id, from, n, func(c char, n uint32) { t.markChars(c, n, f) })
+// updateRange updates the runs of an operation's characters at the n offsets from from on. It returns how many of these
+// characters are present.
+func (t *Text) updateRange(id op.ID, from, n uint32, f func(*run)) uint32 {
+	return t.eachRange(&id, from, n, func(c char, n uint32) { t.updateChars(c, n, f) })
 }
 
-// named hands over such characters in ranges of successive chars.
-func (t *Text) named(id *op.ID, from, n uint32, f func(c char, n uint32)) (marked uint32) {
+// eachRange is like updateRange, but calls f for each range of consecutive chars.
+func (t *Text) eachRange(id *op.ID, from, n uint32, f func(c char, n uint32)) (found uint32) {
 	i, ok := t.find(id)
 	if !ok {
 		return 0
@@ -212,7 +214,7 @@ func (t *Text) named(id *op.ID, from, n uint32, f func(c char, n uint32)) (marke
 	one := func(p piece) {
 		if a, b := max(from, p.offset), min(from+n, p.offset+p.n); a < b {
 			f(p.base+char(a-p.offset), b-a)
-			marked += b - a
+			found += b - a
 		}
 	}
 	one(o.first)
@@ -226,31 +228,31 @@ func (t *Text) named(id *op.ID, from, n uint32, f func(c char, n uint32)) (marke
 	for ; at < len(more) && more[at].offset < from+n; at++ {
 		one(more[at])
 	}
-	return marked
+	return found
 }
 
-// markInserted changes the runs of all characters that an operation inserted.
-func (t *Text) markInserted(o *textOp, f func(*run)) {
+// updateInserted updates the runs of all characters that an operation inserted.
+func (t *Text) updateInserted(o *textOp, f func(*run)) {
 	if o.first.n > 0 {
-		t.markChars(o.first.base, o.first.n, f)
+		t.updateChars(o.first.base, o.first.n, f)
 	}
 	for _, p := range o.rest() {
-		t.markChars(p.base, p.n, f)
+		t.updateChars(p.base, p.n, f)
 	}
 }
 
-// markChars changes the runs of n successive chars, and splits those that reach beyond.
-func (t *Text) markChars(c char, n uint32, f func(*run)) {
+// updateChars updates the runs of n consecutive chars, first splitting the runs that extend beyond them.
+func (t *Text) updateChars(c char, n uint32, f func(*run)) {
 	end := c + char(n)
 	t.split(c)
 	for c < end {
-		r := t.where[c]
+		r := t.runOf[c]
 		if t.runs[r].end() >= end {
 			t.split(end)
-			r = t.where[c]
+			r = t.runOf[c]
 		}
 		next := t.runs[r].end() + 1
-		t.change(r, f)
+		t.update(r, f)
 		c = next
 	}
 }

@@ -5,26 +5,27 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// List is a list whose items can be moved (Kleppmann, "Moving elements in list CRDTs", 2020): every place that an item ever had is
-// a character of a hidden text, and the last writer says which of them is the item's now, so that one which is moved by two at
-// once stands in one place. Its value is the last writer's too. An item that is removed is gone, whoever moves it at the same time.
+// List is a list with movable items (Kleppmann, "Moving elements in list CRDTs", 2020). Every position that an item has
+// ever had is a character in a hidden text, and a last-writer-wins register selects the current one, so an item that is
+// moved concurrently appears only once. The item's value is also last-writer-wins. A removal wins over a concurrent
+// move.
 type List struct {
-	places Text
-	items  map[op.Dot]*item
-	writes uint32 // effective ones
+	positions Text
+	items     map[op.Dot]*item
+	writes    uint32 // number of effective writes
 }
 
 type item struct {
-	place, value Register
-	made         bool // its insertion has effect
-	removals     uint32
+	position, value Register
+	inserted        bool // its insertion is effective
+	removals        uint32
 }
 
-// Apply takes a mutation. Of a void one the place stays, as an anchor.
+// Apply applies a mutation. An invalidated one still creates its position, as an anchor.
 func (l *List) Apply(w Write) {
 	m := w.Mutation()
 	if (m.Code == op.ListInsert || m.Code == op.ListMove) && !w.Again {
-		l.places.Apply(Write{Op: w.Op, Author: w.Author, Index: w.Index})
+		l.positions.Apply(Write{Op: w.Op, Author: w.Author, Index: w.Index})
 	}
 	if w.Void {
 		return
@@ -32,11 +33,11 @@ func (l *List) Apply(w Write) {
 	l.writes++
 	switch x := l.item(w); m.Code {
 	case op.ListInsert:
-		x.made = true
-		x.place.Apply(w)
+		x.inserted = true
+		x.position.Apply(w)
 		x.value.Apply(w)
 	case op.ListMove:
-		x.place.Apply(w)
+		x.position.Apply(w)
 	case op.ListSet:
 		x.value.Apply(w)
 	case op.ListRemove:
@@ -44,16 +45,16 @@ func (l *List) Apply(w Write) {
 	}
 }
 
-// Void takes a mutation back.
+// Void undoes a mutation.
 func (l *List) Void(w Write) {
 	l.writes--
 	switch x := l.item(w); w.Mutation().Code {
 	case op.ListInsert:
-		x.made = false
-		x.place.Void(w)
+		x.inserted = false
+		x.position.Void(w)
 		x.value.Void(w)
 	case op.ListMove:
-		x.place.Void(w)
+		x.position.Void(w)
 	case op.ListSet:
 		x.value.Void(w)
 	case op.ListRemove:
@@ -61,7 +62,7 @@ func (l *List) Void(w Write) {
 	}
 }
 
-// item is what a mutation makes or changes.
+// item returns the item that a mutation creates or changes.
 func (l *List) item(w Write) *item {
 	d := itemOf(w.Op, w.Index)
 	x := l.items[d]
@@ -82,50 +83,51 @@ func itemOf(o *op.Operation, index uint8) op.Dot {
 	return op.DotOf(o.ID, index)
 }
 
-// Item is one of a list, by the insertion that made it.
+// Item is a list item, identified by the insertion that created it.
 type Item struct {
 	ID    op.Dot
 	Value cbor.RawMessage
 }
 
-// Items are those in the list, in order.
+// Items returns the list's items in order.
 func (l *List) Items() []Item {
 	var all []Item
-	t := &l.places
+	t := &l.positions
 	for r := t.firstRun(); r != 0; r = t.next(r) {
 		for c := t.runs[r].start; c <= t.runs[r].end(); c++ {
 			s := t.spanOf(c)
 			o := t.op(s.op).op
 			id := itemOf(o, s.mutation)
-			if x := l.items[id]; x != nil && x.made && x.removals == 0 && x.place.last == (mark{o, s.mutation}) {
-				all = append(all, Item{id, x.value.last.mutation().Value})
+			if x := l.items[id]; x != nil && x.inserted && x.removals == 0 && x.position.winner == (writeRef{o, s.mutation}) {
+				all = append(all, Item{id, x.value.winner.mutation().Value})
 			}
 		}
 	}
 	return all
 }
 
-// Behind is where something behind an item, or at the front, is to be inserted or moved; false if there is no such item.
+// Behind returns the edit that inserts or moves something directly after an item, or to the front if id is nil. It
+// returns false if there is no such item.
 func (l *List) Behind(id *op.Dot) (op.TextEdit, bool) {
-	t, e := &l.places, op.TextEdit{Insert: true, Left: op.Anchor{Nil: true}, Right: op.Anchor{Nil: true}, N: 1}
+	t, e := &l.positions, op.TextEdit{Insert: true, Left: op.Anchor{Nil: true}, Right: op.Anchor{Nil: true}, N: 1}
 	var left char
 	if id != nil {
 		x := l.items[*id]
-		if x == nil || !x.made || x.removals > 0 {
+		if x == nil || !x.inserted || x.removals > 0 {
 			return e, false
 		}
-		e.Left = op.Anchor{Op: x.place.last.op.ID, Offset: uint32(x.place.last.index)}
+		e.Left = op.Anchor{Op: x.position.winner.op.ID, Offset: uint32(x.position.winner.index)}
 		if left = t.charOf(&e.Left); left == 0 {
-			return e, false // where it is waits for another place
+			return e, false // its position still waits for an origin
 		}
 	}
-	if right := t.follower(left); right != 0 {
-		e.Right = t.nameOf(right)
+	if right := t.successor(left); right != 0 {
+		e.Right = t.anchorOf(right)
 	}
 	return e, true
 }
 
-// Present tells whether anything effective was written: an emptied list is present.
+// Present reports whether there is any effective write. An emptied list is present.
 func (l *List) Present() bool { return l.writes > 0 }
 
 // AppendCBOR appends the array of values.

@@ -9,22 +9,22 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// Map is an observed-remove map from texts to values: a put or a removal takes away the puts of its key that its author saw,
-// and one that it did not see survives. Of several that do, the greatest (clock, operation id, mutation index) is shown.
-// A removal counts whenever it comes.
+// Map is an observed-remove map from strings to values. A put or a removal supersedes the puts of its key that its
+// author had seen, and concurrent puts survive. Among surviving puts, the greatest (clock, operation id, mutation
+// index) wins. A removal may arrive before the put that it removes.
 type Map struct {
-	puts   []put
-	at     Table               // of puts, by what made them
-	last   map[string]uint32   // the number of each key's last put
-	early  map[entryDot]uint32 // effective removals of puts that did not come yet, if ever
-	writes uint32              // effective ones
+	puts          []put
+	index         Table               // of puts, by dot
+	last          map[string]uint32   // index of each key's most recently applied put
+	earlyRemovals map[entryDot]uint32 // effective removals of puts that have not arrived
+	writes        uint32              // number of effective writes
 }
 
-// put is an entry, 24 bytes. Those of one key are linked from the last that came to the first.
+// put is one write to a key, in 24 bytes. The puts of a key form a linked list, most recently applied first.
 type put struct {
 	op       *op.Operation
-	next     uint32 // its number plus one
-	removals uint32 // effective ones that name it
+	next     uint32 // index of the next put, plus one
+	removals uint32 // number of effective writes that remove it
 	index    uint8
 	void     bool
 }
@@ -36,7 +36,7 @@ type entryDot struct {
 	dot op.Dot
 }
 
-// Apply takes a put or a removal.
+// Apply applies a put or a removal.
 func (m *Map) Apply(w Write) {
 	if w.Void {
 		return
@@ -47,17 +47,17 @@ func (m *Map) Apply(w Write) {
 		return
 	}
 	if w.Again {
-		if p := m.find(op.DotOf(w.Op.ID, w.Index)); p != nil { // else it was void when it came
+		if p := m.find(op.DotOf(w.Op.ID, w.Index)); p != nil { // not found if it was already invalidated on arrival
 			p.void = false
 			return
 		}
 	}
 	n := uint32(len(m.puts))
 	p := put{op: w.Op, index: w.Index}
-	if len(m.early) > 0 {
+	if len(m.earlyRemovals) > 0 {
 		d := entryDot{x.Key, op.DotOf(w.Op.ID, w.Index)}
-		p.removals = m.early[d]
-		delete(m.early, d)
+		p.removals = m.earlyRemovals[d]
+		delete(m.earlyRemovals, d)
 	}
 	if before, ok := m.last[x.Key]; ok {
 		p.next = before + 1
@@ -66,10 +66,10 @@ func (m *Map) Apply(w Write) {
 	}
 	m.last[x.Key] = n
 	m.puts = append(m.puts, p)
-	m.at.Add(p.hash(), func(i uint32) uint64 { return m.puts[i].hash() })
+	m.index.Add(p.hash(), func(i uint32) uint64 { return m.puts[i].hash() })
 }
 
-// Void takes a put or a removal back.
+// Void undoes a put or a removal.
 func (m *Map) Void(w Write) {
 	m.writes--
 	x := w.Mutation()
@@ -81,7 +81,7 @@ func (m *Map) Void(w Write) {
 	}
 }
 
-// remove counts removals of the puts that a mutation names, or counts them back by -1 modulo 2³².
+// remove adds by to the removal count of the puts that a mutation lists. To undo, by is -1 modulo 2³².
 func (m *Map) remove(x *op.Mutation, by uint32) {
 	for _, d := range x.Dots {
 		if p := m.find(d); p != nil {
@@ -90,28 +90,28 @@ func (m *Map) remove(x *op.Mutation, by uint32) {
 			}
 			continue
 		}
-		if m.early == nil {
-			m.early = map[entryDot]uint32{}
+		if m.earlyRemovals == nil {
+			m.earlyRemovals = map[entryDot]uint32{}
 		}
 		e := entryDot{x.Key, d}
-		if m.early[e] += by; m.early[e] == 0 {
-			delete(m.early, e)
+		if m.earlyRemovals[e] += by; m.earlyRemovals[e] == 0 {
+			delete(m.earlyRemovals, e)
 		}
 	}
 }
 
 func (p *put) hash() uint64 { return Hash(&p.op.ID) + uint64(p.index) }
 
-// find is what a dot names; nil if it is not here.
+// find returns the put with a dot, or nil if it has not arrived.
 func (m *Map) find(d op.Dot) *put {
 	id := d.Op()
-	if i, ok := m.at.Find(Hash(&id)+uint64(d.Index()), func(i uint32) bool { return m.puts[i].op.ID == id && m.puts[i].index == d.Index() }); ok {
+	if i, ok := m.index.Find(Hash(&id)+uint64(d.Index()), func(i uint32) bool { return m.puts[i].op.ID == id && m.puts[i].index == d.Index() }); ok {
 		return &m.puts[i]
 	}
 	return nil
 }
 
-// newest is the last put that came of a key; nil if there is none.
+// newest returns the most recently applied put of a key, or nil.
 func (m *Map) newest(key string) *put {
 	if i, ok := m.last[key]; ok {
 		return &m.puts[i]
@@ -119,35 +119,35 @@ func (m *Map) newest(key string) *put {
 	return nil
 }
 
-func (m *Map) after(p *put) *put {
+func (m *Map) older(p *put) *put {
 	if p.next == 0 {
 		return nil
 	}
 	return &m.puts[p.next-1]
 }
 
-// shown is the put that counts among those from p on; nil if there is none.
-func (m *Map) shown(p *put) (best *put) {
-	for ; p != nil; p = m.after(p) {
-		if p.removals == 0 && !p.void && (best == nil || (mark{best.op, best.index}).compare(mark{p.op, p.index}) < 0) {
+// winner returns the winning put in the list that begins at p, or nil.
+func (m *Map) winner(p *put) (best *put) {
+	for ; p != nil; p = m.older(p) {
+		if p.removals == 0 && !p.void && (best == nil || (writeRef{best.op, best.index}).compare(writeRef{p.op, p.index}) < 0) {
 			best = p
 		}
 	}
 	return best
 }
 
-// Get is the value of a key; false if it has none.
+// Get returns the value of a key, or false if it has none.
 func (m *Map) Get(key string) (cbor.RawMessage, bool) {
-	if p := m.shown(m.newest(key)); p != nil {
+	if p := m.winner(m.newest(key)); p != nil {
 		return p.mutation().Value, true
 	}
 	return nil, false
 }
 
-// Dots are the puts that hold a key in the map, ascending: what a put or a removal of it must name.
+// Dots returns the surviving puts of a key, ascending. A put or a removal of the key must list them.
 func (m *Map) Dots(key string) []op.Dot {
 	var dots []op.Dot
-	for p := m.newest(key); p != nil; p = m.after(p) {
+	for p := m.newest(key); p != nil; p = m.older(p) {
 		if p.removals == 0 && !p.void {
 			dots = append(dots, op.DotOf(p.op.ID, p.index))
 		}
@@ -162,7 +162,7 @@ type Entry struct {
 	Value cbor.RawMessage
 }
 
-// Entries are the keys that have a value, in canonical order.
+// Entries returns the keys that have a value, in canonical order.
 func (m *Map) Entries() []Entry {
 	var all []Entry
 	for _, key := range slices.SortedFunc(maps.Keys(m.last), func(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) }) {
@@ -173,7 +173,7 @@ func (m *Map) Entries() []Entry {
 	return all
 }
 
-// Present tells whether anything effective was put or removed: an emptied map is present.
+// Present reports whether there is any effective put or removal. An emptied map is present.
 func (m *Map) Present() bool { return m.writes > 0 }
 
 // AppendCBOR appends the map.

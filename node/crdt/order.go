@@ -2,38 +2,38 @@ package crdt
 
 import "math/bits"
 
-// order keeps the runs of a text in sequence: a treap whose priorities are hashes of the run's number, so that its shape
-// is that of chance and yet the same in every replay; what is loaded begins in balance. Number 0 is no run, and counts nothing.
+// order keeps the runs of a text in document order. It is a treap whose priorities are hashes of the run numbers, so
+// its shape is random but the same in every replay. A loaded text starts out balanced. Run 0 is an empty sentinel.
 type order struct {
 	runs  []run
-	where []uint32 // the run of each char
+	runOf []uint32 // the run of each char
 	root  uint32
 }
 
-// run is a range of chars that stand together, were inserted one after the other (each but the first between the one
-// before and the same right origin), and are shown or hidden together. Only the last may have children other than the
-// next in line.
+// run is a range of adjacent chars that were inserted consecutively and are all visible or all hidden. Each char but
+// the first has the previous one as its left origin, and all share a right origin. Only the last may have right
+// children other than the next char.
 type run struct {
 	start         char
 	n             uint32
-	left, right   char // origins of the first; right is that of all
+	left, right   char // origins of the first char; right applies to all
 	deletions     uint32
 	flags         uint8
-	lefts, rights uint32 // lists of children: of the first, of the last
+	lefts, rights uint32 // child lists: the first char's left, the last char's right
 
-	priority      uint32
-	up, low, high uint32 // parent, children
-	shown, all    uint32 // chars in the subtree
+	priority           uint32
+	parent, low, high  uint32 // links in the treap
+	sumVisible, sumAll uint32 // visible chars, and all chars, in the subtree
 }
 
 const (
-	isVoid uint8 = 1 << iota // inserted by a void operation
-	isAway                   // not in the version that is looked at
-	onLeft                   // the first is a left child
+	isVoid     uint8 = 1 << iota // inserted by an invalidated operation
+	isExcluded                   // not in the version that is checked out
+	onLeft                       // the first char is a left child
 )
 
-// hidden is zero where the run is visible.
-func (r *run) hidden() uint32 { return r.deletions | uint32(r.flags&(isVoid|isAway)) }
+// hidden returns zero if the run is visible.
+func (r *run) hidden() uint32 { return r.deletions | uint32(r.flags&(isVoid|isExcluded)) }
 
 func (r *run) end() char { return r.start + char(r.n) - 1 }
 
@@ -48,11 +48,11 @@ func (o *order) visible() uint32 {
 	if o.root == 0 {
 		return 0
 	}
-	return o.runs[o.root].shown
+	return o.runs[o.root].sumVisible
 }
 
-// chars is how many chars there are, hidden ones too.
-func (o *order) chars() char { return char(max(1, len(o.where)) - 1) }
+// chars returns the number of chars, including hidden ones.
+func (o *order) chars() char { return char(max(1, len(o.runOf)) - 1) }
 
 func (o *order) firstRun() uint32 {
 	r := o.root
@@ -70,7 +70,7 @@ func (o *order) next(r uint32) uint32 {
 		return r
 	}
 	for {
-		p := o.runs[r].up
+		p := o.runs[r].parent
 		if p == 0 || o.runs[p].low == r {
 			return p
 		}
@@ -78,55 +78,55 @@ func (o *order) next(r uint32) uint32 {
 	}
 }
 
-// place is how many chars, hidden ones too, stand before c.
-func (o *order) place(c char) uint32 {
-	r := o.where[c]
+// rank returns the number of chars before c, including hidden ones.
+func (o *order) rank(c char) uint32 {
+	r := o.runOf[c]
 	n := uint32(c - o.runs[r].start)
 	if l := o.runs[r].low; l != 0 {
-		n += o.runs[l].all
+		n += o.runs[l].sumAll
 	}
-	for p := o.runs[r].up; p != 0; r, p = p, o.runs[p].up {
+	for p := o.runs[r].parent; p != 0; r, p = p, o.runs[p].parent {
 		if o.runs[p].high == r {
 			n += o.runs[p].n
 			if l := o.runs[p].low; l != 0 {
-				n += o.runs[l].all
+				n += o.runs[l].sumAll
 			}
 		}
 	}
 	return n
 }
 
-// before is how many visible chars stand before c.
-func (o *order) before(c char) uint32 {
-	r := o.where[c]
+// visibleBefore returns the number of visible chars before c.
+func (o *order) visibleBefore(c char) uint32 {
+	r := o.runOf[c]
 	n := uint32(0)
 	if o.runs[r].hidden() == 0 {
 		n = uint32(c - o.runs[r].start)
 	}
 	if l := o.runs[r].low; l != 0 {
-		n += o.runs[l].shown
+		n += o.runs[l].sumVisible
 	}
-	for p := o.runs[r].up; p != 0; r, p = p, o.runs[p].up {
+	for p := o.runs[r].parent; p != 0; r, p = p, o.runs[p].parent {
 		if o.runs[p].high == r {
 			n += o.runs[p].visible()
 			if l := o.runs[p].low; l != 0 {
-				n += o.runs[l].shown
+				n += o.runs[l].sumVisible
 			}
 		}
 	}
 	return n
 }
 
-// at is the visible char at a position, which must exist.
+// at returns the visible char at a position, which must exist.
 func (o *order) at(position uint32) char {
 	for r := o.root; ; {
 		x := &o.runs[r]
 		if l := x.low; l != 0 {
-			if position < o.runs[l].shown {
+			if position < o.runs[l].sumVisible {
 				r = l
 				continue
 			}
-			position -= o.runs[l].shown
+			position -= o.runs[l].sumVisible
 		}
 		if v := x.visible(); position < v {
 			return x.start + char(position)
@@ -137,52 +137,52 @@ func (o *order) at(position uint32) char {
 	}
 }
 
-// leftOf is the left origin of a char.
+// leftOf returns the left origin of a char.
 func (o *order) leftOf(c char) char {
-	if r := &o.runs[o.where[c]]; c == r.start {
+	if r := &o.runs[o.runOf[c]]; c == r.start {
 		return r.left
 	}
 	return c - 1
 }
 
-func (o *order) rightOf(c char) char { return o.runs[o.where[c]].right }
+func (o *order) rightOf(c char) char { return o.runs[o.runOf[c]].right }
 
 func (o *order) isLeft(c char) bool {
-	r := &o.runs[o.where[c]]
+	r := &o.runs[o.runOf[c]]
 	return c == r.start && r.flags&onLeft != 0
 }
 
-// add gives a new run its number; where is extended if its chars are new.
+// add stores a new run and returns its number. It extends runOf if the chars are new.
 func (o *order) add(x run) uint32 {
 	if len(o.runs) == 0 {
-		o.runs, o.where = append(o.runs, run{}), append(o.where, 0)
+		o.runs, o.runOf = append(o.runs, run{}), append(o.runOf, 0)
 	}
 	r := uint32(len(o.runs))
 	o.runs = push(o.runs, x)
-	for range int(x.start) + int(x.n) - len(o.where) {
-		o.where = append(o.where, r)
+	for range int(x.start) + int(x.n) - len(o.runOf) {
+		o.runOf = append(o.runOf, r)
 	}
 	return r
 }
 
-// balance makes a tree of runs that stand in order, at least one, and gives its root. Each has about the priority that the
-// greatest of so many would have by chance.
-func (o *order) balance(line []uint32, up uint32) uint32 {
-	half := len(line) / 2
-	r := line[half]
+// balance builds a balanced tree from a non-empty list of runs in document order, and returns its root. Each node gets
+// roughly the expected maximum of as many random priorities as its subtree has nodes.
+func (o *order) balance(sorted []uint32, parent uint32) uint32 {
+	half := len(sorted) / 2
+	r := sorted[half]
 	x := &o.runs[r]
-	x.up, x.priority = up, ^(^uint32(0) >> bits.Len(uint(len(line))))
+	x.parent, x.priority = parent, ^(^uint32(0) >> bits.Len(uint(len(sorted))))
 	if half > 0 {
-		x.low = o.balance(line[:half], r)
+		x.low = o.balance(sorted[:half], r)
 	}
-	if half+1 < len(line) {
-		x.high = o.balance(line[half+1:], r)
+	if half+1 < len(sorted) {
+		x.high = o.balance(sorted[half+1:], r)
 	}
 	o.sum(x)
 	return r
 }
 
-// insertAfter puts a new run behind another, 0 being the start.
+// insertAfter inserts a new run after another, or at the start if at is 0.
 func (o *order) insertAfter(at, r uint32) {
 	switch {
 	case o.root == 0:
@@ -196,10 +196,10 @@ func (o *order) insertAfter(at, r uint32) {
 		at = o.next(at)
 		o.runs[at].low = r
 	}
-	o.settle(at, r)
+	o.rebalance(at, r)
 }
 
-// insertBefore puts a new run before another.
+// insertBefore inserts a new run before another.
 func (o *order) insertBefore(at, r uint32) {
 	if l := o.runs[at].low; l == 0 {
 		o.runs[at].low = r
@@ -209,25 +209,25 @@ func (o *order) insertBefore(at, r uint32) {
 		}
 		o.runs[at].high = r
 	}
-	o.settle(at, r)
+	o.rebalance(at, r)
 }
 
-// settle counts a new leaf and rotates it up to where its priority belongs.
-func (o *order) settle(at, r uint32) {
+// rebalance adds a new leaf to its ancestors' sums, and rotates it up according to its priority.
+func (o *order) rebalance(at, r uint32) {
 	x := &o.runs[r]
-	x.priority, x.up, x.shown, x.all = priority(r), at, x.visible(), x.n
-	for p := at; p != 0; p = o.runs[p].up {
-		o.runs[p].shown += x.shown
-		o.runs[p].all += x.all
+	x.priority, x.parent, x.sumVisible, x.sumAll = priority(r), at, x.visible(), x.n
+	for p := at; p != 0; p = o.runs[p].parent {
+		o.runs[p].sumVisible += x.sumVisible
+		o.runs[p].sumAll += x.sumAll
 	}
-	for x.up != 0 && x.priority > o.runs[x.up].priority {
+	for x.parent != 0 && x.priority > o.runs[x.parent].priority {
 		o.rotate(r)
 	}
 }
 
 func (o *order) rotate(r uint32) {
 	x := &o.runs[r]
-	p := x.up
+	p := x.parent
 	y := &o.runs[p]
 	var moved uint32
 	if y.low == r {
@@ -238,10 +238,10 @@ func (o *order) rotate(r uint32) {
 		y.high, x.low = moved, p
 	}
 	if moved != 0 {
-		o.runs[moved].up = p
+		o.runs[moved].parent = p
 	}
-	x.up, y.up = y.up, r
-	switch g := x.up; {
+	x.parent, y.parent = y.parent, r
+	switch g := x.parent; {
 	case g == 0:
 		o.root = r
 	case o.runs[g].low == p:
@@ -249,17 +249,17 @@ func (o *order) rotate(r uint32) {
 	default:
 		o.runs[g].high = r
 	}
-	x.shown, x.all = y.shown, y.all
+	x.sumVisible, x.sumAll = y.sumVisible, y.sumAll
 	o.sum(y)
 }
 
 func (o *order) sum(x *run) {
 	low, high := &o.runs[x.low], &o.runs[x.high]
-	x.shown, x.all = x.visible()+low.shown+high.shown, x.n+low.all+high.all
+	x.sumVisible, x.sumAll = x.visible()+low.sumVisible+high.sumVisible, x.n+low.sumAll+high.sumAll
 }
 
-// change alters whether, or how many of, a run's chars are visible, and keeps the sums.
-func (o *order) change(r uint32, f func(*run)) {
+// update applies f, which may change a run's visibility or length, and maintains the sums.
+func (o *order) update(r uint32, f func(*run)) {
 	x := &o.runs[r]
 	v, n := x.visible(), x.n
 	f(x)
@@ -267,16 +267,16 @@ func (o *order) change(r uint32, f func(*run)) {
 	if v|n == 0 {
 		return
 	}
-	for ; r != 0; r = o.runs[r].up {
-		o.runs[r].shown += v
-		o.runs[r].all += n
+	for ; r != 0; r = o.runs[r].parent {
+		o.runs[r].sumVisible += v
+		o.runs[r].sumAll += n
 	}
 }
 
-// split parts a run before c, so that c begins a run; the longer part keeps its number, so that a char changes its run at
-// most log n times.
+// split splits a run so that c begins a run. The longer part keeps the run's number, so a char is renumbered at most
+// log n times.
 func (o *order) split(c char) {
-	r := o.where[c]
+	r := o.runOf[c]
 	x := o.runs[r]
 	if c == x.start {
 		return
@@ -288,11 +288,11 @@ func (o *order) split(c char) {
 	if head.n > tail.n {
 		part, keep = &tail, &head
 	}
-	o.change(r, func(x *run) { *x = *keep })
+	o.update(r, func(x *run) { *x = *keep })
 	part.low, part.high = 0, 0
 	q := o.add(*part)
 	for k := range part.n {
-		o.where[part.start+char(k)] = q
+		o.runOf[part.start+char(k)] = q
 	}
 	if part == &head {
 		o.insertBefore(r, q)
@@ -301,7 +301,7 @@ func (o *order) split(c char) {
 	}
 }
 
-// priority is a hash (splitmix64's finish) of the number.
+// priority hashes a run number with the splitmix64 finalizer.
 func priority(r uint32) uint32 {
 	z := uint64(r) * 0x9e3779b97f4a7c15
 	z = (z ^ z>>30) * 0xbf58476d1ce4e5b9

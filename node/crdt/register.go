@@ -7,82 +7,82 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// Register holds the value of the last writer: the greatest (clock, operation id, mutation index). The writes that lost
-// are kept, 16 bytes each, since the winner may become void.
+// Register is a last-writer-wins register: the greatest (clock, operation id, mutation index) wins. Losing writes are
+// kept, at 16 bytes each, because the winner may be invalidated.
 type Register struct {
-	last mark
-	lost *[]mark // nil for the most part: most registers are written once
+	winner writeRef
+	losers *[]writeRef // usually nil: most registers are written once
 }
 
-// Value is the present value; false if there is none.
+// Value returns the current value, or false if there is none.
 func (r *Register) Value() (cbor.RawMessage, bool) {
-	if r.last.op == nil {
+	if r.winner.op == nil {
 		return nil, false
 	}
-	return r.last.mutation().Value, true
+	return r.winner.mutation().Value, true
 }
 
-// Last is the write that counts; nil if there is none.
+// Last returns the winning write, or nil.
 func (r *Register) Last() *op.Mutation {
-	if r.last.op == nil {
+	if r.winner.op == nil {
 		return nil
 	}
-	return r.last.mutation()
+	return r.winner.mutation()
 }
 
-// Apply takes a write.
+// Apply applies a write.
 func (r *Register) Apply(w Write) {
 	if w.Void {
 		return
 	}
-	m := mark{w.Op, w.Index}
-	if r.last.op == nil {
-		r.last = m
+	m := writeRef{w.Op, w.Index}
+	if r.winner.op == nil {
+		r.winner = m
 		return
 	}
-	if r.last.compare(m) < 0 {
-		r.last, m = m, r.last
+	if r.winner.compare(m) < 0 {
+		r.winner, m = m, r.winner
 	}
-	if r.lost == nil {
-		r.lost = new([]mark)
+	if r.losers == nil {
+		r.losers = new([]writeRef)
 	}
-	*r.lost = append(*r.lost, m)
+	*r.losers = append(*r.losers, m)
 }
 
-// Void takes a write back.
+// Void undoes a write.
 func (r *Register) Void(w Write) {
-	m := mark{w.Op, w.Index}
-	if r.last != m {
-		if r.lost != nil {
-			*r.lost = slices.DeleteFunc(*r.lost, func(l mark) bool { return l == m })
+	m := writeRef{w.Op, w.Index}
+	if r.winner != m {
+		if r.losers != nil {
+			*r.losers = slices.DeleteFunc(*r.losers, func(l writeRef) bool { return l == m })
 		}
 		return
 	}
-	r.last = mark{}
-	if r.lost == nil || len(*r.lost) == 0 {
+	r.winner = writeRef{}
+	if r.losers == nil || len(*r.losers) == 0 {
 		return
 	}
 	i := 0
-	for k, l := range *r.lost {
-		if (*r.lost)[i].compare(l) < 0 {
+	for k, l := range *r.losers {
+		if (*r.losers)[i].compare(l) < 0 {
 			i = k
 		}
 	}
-	r.last = (*r.lost)[i]
-	*r.lost = slices.Delete(*r.lost, i, i+1)
+	r.winner = (*r.losers)[i]
+	*r.losers = slices.Delete(*r.losers, i, i+1)
 }
 
-// Present tells whether anything effective was written.
-func (r *Register) Present() bool { return r.last.op != nil }
+// Present reports whether there is any effective write.
+func (r *Register) Present() bool { return r.winner.op != nil }
 
 // AppendCBOR appends the value as it was written.
-func (r *Register) AppendCBOR(dst []byte) []byte { return append(dst, r.last.mutation().Value...) }
+func (r *Register) AppendCBOR(dst []byte) []byte { return append(dst, r.winner.mutation().Value...) }
 
 func randomRegister(_ Value, draw func(int) int) op.Mutation {
 	return op.Mutation{Code: op.Register, Value: randomValue(draw)}
 }
 
-// randomValue is one of few, so that equal values meet.
+// randomValue returns one of a few values, so that equal values are common.
 func randomValue(draw func(int) int) cbor.RawMessage {
 	switch n := draw(8); n {
 	case 0:

@@ -215,7 +215,7 @@ func columnsOf(state []byte) (cols [columns][]byte) {
 }
 
 func stateOf(cols *[columns][]byte) []byte {
-	state := []byte{saved}
+	state := []byte{saveVersion}
 	for _, c := range cols {
 		state = append(binary.AppendUvarint(state, uint64(len(c))), c...)
 	}
@@ -307,7 +307,7 @@ func TestLoadAtFault(t *testing.T) {
 			t.Errorf("%v, want %q", err, x.want)
 		}
 	}
-	for _, state := range [][]byte{nil, {2}, {saved}, append([]byte{saved}, make([]byte, columns+1)...), {saved, 0xff, 0xff, 0xff, 0xff, 0x0f}} {
+	for _, state := range [][]byte{nil, {2}, {saveVersion}, append([]byte{saveVersion}, make([]byte, columns+1)...), {saveVersion, 0xff, 0xff, 0xff, 0xff, 0x0f}} {
 		if _, err := LoadText(state, nil, find, 100); err == nil {
 			t.Errorf("%x is taken", state)
 		}

@@ -8,18 +8,18 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// Set is an observed-remove set (Shapiro et al., "A comprehensive study of CRDTs", 2011, §3.3.5): an addition is named by
-// its dot, a removal names the dots that its author saw, and an addition that it did not see survives. A removal counts
-// whenever it comes, so dots may be removed before they are added.
+// Set is an observed-remove set (Shapiro et al., "A comprehensive study of CRDTs", 2011, §3.3.5). An addition is
+// identified by its dot, a removal lists the dots that its author had seen, and concurrent additions survive. A removal
+// may arrive before the addition that it removes.
 type Set struct {
-	adds   []addition        // ascending by dot
-	early  map[op.Dot]uint32 // effective removals of dots that were not added yet, if ever
-	writes uint32            // effective ones
+	adds          []addition        // ascending by dot
+	earlyRemovals map[op.Dot]uint32 // effective removals of dots that have not arrived
+	writes        uint32            // number of effective writes
 }
 
 type addition struct {
-	mark
-	removals uint32 // effective ones that name it
+	writeRef
+	removals uint32 // number of effective writes that remove it
 }
 
 func (a addition) compare(d op.Dot) int {
@@ -33,7 +33,7 @@ func (s *Set) find(d op.Dot) (int, bool) {
 	return slices.BinarySearchFunc(s.adds, d, addition.compare)
 }
 
-// Apply takes an addition or a removal.
+// Apply applies an addition or a removal.
 func (s *Set) Apply(w Write) {
 	if w.Void {
 		return
@@ -45,11 +45,11 @@ func (s *Set) Apply(w Write) {
 	}
 	d := op.DotOf(w.Op.ID, w.Index)
 	at, _ := s.find(d)
-	s.adds = slices.Insert(s.adds, at, addition{mark{w.Op, w.Index}, s.early[d]})
-	delete(s.early, d)
+	s.adds = slices.Insert(s.adds, at, addition{writeRef{w.Op, w.Index}, s.earlyRemovals[d]})
+	delete(s.earlyRemovals, d)
 }
 
-// Void takes an addition or a removal back.
+// Void undoes an addition or a removal.
 func (s *Set) Void(w Write) {
 	s.writes--
 	m := w.Mutation()
@@ -65,7 +65,7 @@ func (s *Set) Void(w Write) {
 	}
 }
 
-// remove counts a removal of dots, or counts it back by -1 modulo 2³².
+// remove adds by to the removal count of the dots. To undo, by is -1 modulo 2³².
 func (s *Set) remove(dots []op.Dot, by uint32) {
 	for _, d := range dots {
 		if at, ok := s.find(d); ok {
@@ -77,15 +77,15 @@ func (s *Set) remove(dots []op.Dot, by uint32) {
 }
 
 func (s *Set) addEarly(d op.Dot, by uint32) {
-	if s.early == nil {
-		s.early = map[op.Dot]uint32{}
+	if s.earlyRemovals == nil {
+		s.earlyRemovals = map[op.Dot]uint32{}
 	}
-	if s.early[d] += by; s.early[d] == 0 {
-		delete(s.early, d)
+	if s.earlyRemovals[d] += by; s.earlyRemovals[d] == 0 {
+		delete(s.earlyRemovals, d)
 	}
 }
 
-// Values are the distinct values in the set, in bytewise order of their encoding.
+// Values returns the distinct values in the set, in bytewise order of their encoding.
 func (s *Set) Values() []cbor.RawMessage {
 	var values []cbor.RawMessage
 	for _, a := range s.adds {
@@ -97,8 +97,7 @@ func (s *Set) Values() []cbor.RawMessage {
 	return slices.CompactFunc(values, func(a, b cbor.RawMessage) bool { return bytes.Equal(a, b) })
 }
 
-// Dots are the additions that hold a value in the set, ascending: what a removal of it must name; of any
-// value, if none is given.
+// Dots returns the surviving additions of a value, or of all values if it is nil, ascending. A removal must list them.
 func (s *Set) Dots(value cbor.RawMessage) []op.Dot {
 	var dots []op.Dot
 	for _, a := range s.adds {
@@ -109,7 +108,7 @@ func (s *Set) Dots(value cbor.RawMessage) []op.Dot {
 	return dots
 }
 
-// Adders calls f for each addition that holds a value in the set, ascending by dot, until f returns false.
+// Adders calls f for each surviving addition, ascending by dot, until f returns false.
 func (s *Set) Adders(f func(o *op.Operation, value cbor.RawMessage) bool) {
 	for _, a := range s.adds {
 		if a.removals == 0 && !f(a.op, a.mutation().Value) {
@@ -118,7 +117,7 @@ func (s *Set) Adders(f func(o *op.Operation, value cbor.RawMessage) bool) {
 	}
 }
 
-// Present tells whether anything effective was added or removed: an emptied set is present.
+// Present reports whether there is any effective addition or removal. An emptied set is present.
 func (s *Set) Present() bool { return s.writes > 0 }
 
 // AppendCBOR appends the array of values.

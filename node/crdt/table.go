@@ -2,18 +2,18 @@ package crdt
 
 import "encoding/binary"
 
-// Table finds the numbers 0, 1, 2, … by the hash of what they stand for, in 5 to 16 bytes each where a map from 32-byte ids takes
-// 82: the ids stay where they are. Equality is the caller's, and is hardly ever asked in vain: the bits of a slot that its number
-// leaves free hold bits of the hash, as the control bytes of a Swiss table do.
+// Table is a hash index of the numbers 0, 1, 2, …, whose keys stay with the caller. It takes 5 to 16 bytes per entry,
+// where a map with 32-byte keys takes 82. The caller's equality function is rarely called on a mismatch: the spare bits
+// of each slot hold a tag from the hash, like the control bytes of a Swiss table.
 type Table struct {
-	slots []uint32 // a power of two of them, at most 3/4 full, probed linearly; below that power the number + 1, above it the tag
+	slots []uint32 // linear probing, power-of-two length, at most 3/4 full; low bits: number + 1, high bits: tag
 	n     uint32
 }
 
-// Hash is the hash of an id that is itself a hash.
+// Hash returns a hash of an id that is itself a cryptographic hash.
 func Hash[T ~[32]byte](id *T) uint64 { return binary.LittleEndian.Uint64((*id)[8:16]) }
 
-// Find looks for the number that equal accepts among those added under the hash.
+// Find returns the number that was added under the hash and that equal accepts.
 func (t *Table) Find(hash uint64, equal func(uint32) bool) (uint32, bool) {
 	if t.n == 0 {
 		return 0, false
@@ -27,11 +27,12 @@ func (t *Table) Find(hash uint64, equal func(uint32) bool) (uint32, bool) {
 	return 0, false
 }
 
-// Add enters the next number, for something that Find does not find. HashOf gives the hashes of those before it.
+// Add adds the next number, for a key that is not in the table. hashOf returns the hashes of earlier numbers, for
+// growing.
 func (t *Table) Add(hash uint64, hashOf func(uint32) uint64) {
 	if n := t.n; 4*(int(n)+1) > 3*len(t.slots) {
 		*t = Table{slots: make([]uint32, max(4, 2*len(t.slots)))}
-		for i := range n { // in the order in which they lie in memory
+		for i := range n { // in the memory order of the keys
 			t.put(hashOf(i))
 		}
 	}

@@ -11,50 +11,51 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// Text is a text by FugueMax (Weidner, Kleppmann: "The Art of the Fugue: Minimizing Interleaving in Collaborative Text
-// Editing", 2023, §4). Its characters are a tree, read in order: left children, the character, right children. A character
-// inserted between left and right is a left child of right where right itself was inserted after left, else a right child
-// of left. Left siblings are ascending by key; right siblings are descending by the place of their right neighbour, then
-// ascending by key; the key is (identity, device, incarnation, seq, operation, offset).
+// Text is a FugueMax text (Weidner, Kleppmann: "The Art of the Fugue: Minimizing Interleaving in Collaborative Text
+// Editing", 2023, §4). Its characters form a tree that is read in order: left children, the character, right children.
+// A character inserted between the origins left and right is a left child of right if right has the same left origin,
+// and otherwise a right child of left. Left siblings ascend by key. Right siblings descend by the position of their
+// right origin, then ascend by key. The key is (identity, device, incarnation, seq, operation, offset).
 //
-// Characters get local numbers (char) in order of arrival, which nothing that leaves the node depends on. Neighbours with
-// successive numbers are one run; the runs are the nodes of a balanced tree (order.go), so that an edit costs O(log n)
-// whoever made it. Of the FugueMax tree only what the runs do not say is stored: the children of a character that has
-// others than the next one of its run.
+// Characters get local numbers (char) in order of arrival; nothing that leaves the node depends on them. Adjacent
+// characters with consecutive numbers form a run. Runs are the nodes of a balanced tree (order.go), so every edit,
+// local or remote, costs O(log n). Of the FugueMax tree, only what the runs do not imply is stored: the children of
+// characters that have any besides the next char.
 //
-// The characters of void operations stay as hidden anchors and their deletions do not count. An insertion between
-// characters that are not here waits for them, a deletion counts whenever they come: so any set of operations has one text.
+// Characters of invalidated operations remain as hidden anchors, and the deletions of such operations do not count. An
+// insertion waits until its origins arrive, and a deletion applies whenever its characters arrive. Every set of
+// operations therefore yields exactly one text.
 type Text struct {
 	order
-	past     past     // what was loaded
-	ops      []textOp // that came since
-	index    Table    // of these, by id
-	spans    []span   // of the chars that came since, ascending
-	spanAt   []uint32 // the span of the first of these chars, and of one in each stride
-	chains   []chain
-	chainAt  Table
-	chain    uint32 // of the last operation that came
-	children children
-	waits    waiting              // insertions that wait for an anchor
-	late     map[op.ID][]deletion // by an operation whose characters are not all here
-	marks    []mark               // effective ones, ascending
-	writes   uint32               // effective ones
-	parts    []part               // room for the next draft
-	home     *op.Mutation         // any write here: it names the element and the property
+	loaded       loadedState // what LoadText restored
+	ops          []textOp    // operations applied since
+	index        Table       // of ops, by id
+	spans        []span      // of the chars applied since, ascending
+	spanAt       []uint32    // the span of every stride-th of these chars
+	chains       []chain
+	chainAt      Table
+	chain        uint32 // chain of the last operation applied
+	children     children
+	waits        waitList             // insertions that wait for an origin
+	earlyDeletes map[op.ID][]deletion // by target operation, if some of its characters were missing
+	marks        []writeRef           // effective marks, ascending
+	writes       uint32               // number of effective writes
+	parts        []part               // buffer for the next draft
+	target       *op.Mutation         // any write to this text; gives its element and property
 }
 
-// char numbers a character of this replica, from 1. As a left origin 0 is the start, as a right origin the end.
+// char is a character's number on this replica, from 1. As a left origin 0 is the start, and as a right origin the end.
 type char uint32
 
 // textOp is an operation that wrote to this text.
 type textOp struct {
 	op     *op.Operation
 	chain  uint32
-	before uint32   // the chain's operation before this one, plus one
-	first  piece    // characters inserted here
-	hash   uint32   // of its id: all of it that the index takes, when it grows
-	more   *[]piece // further ones, ascending; nil for most
-	waiter uint32   // the last that waits for its first character, plus one
+	prev   uint32   // the chain's previous operation, plus one
+	first  piece    // the first characters that it inserted here
+	hash   uint32   // of its id; all that the index needs when it grows
+	more   *[]piece // further pieces, ascending; usually nil
+	waiter uint32   // the last insertion that waits for its first character, plus one
 	void   bool
 }
 
@@ -65,16 +66,16 @@ func (o *textOp) rest() []piece {
 	return *o.more
 }
 
-// chain is an author's chain, with its latest operation here.
+// chain is an author's chain, with its latest operation on this text.
 type chain struct {
 	author      *op.Key
 	device      op.Key
 	incarnation uint64
-	last        uint32 // plus one
-	forked      bool   // its operations here are no line; not every fork shows here
+	last        uint32 // operation number plus one
+	forked      bool   // its operations here are not in seq order; not every fork shows here
 }
 
-// piece is a range of an operation's offsets, as chars.
+// piece maps a range of an operation's offsets to chars.
 type piece struct {
 	offset, n uint32
 	base      char
@@ -85,18 +86,18 @@ type deletion struct {
 	offset, n uint32
 }
 
-// Apply takes a text mutation.
+// Apply applies a text mutation.
 func (t *Text) Apply(w Write) {
 	if w.Mutation().Code == op.TextMark {
 		if !w.Void {
 			t.writes++
-			m := mark{w.Op, w.Index}
-			at, _ := slices.BinarySearchFunc(t.marks, m, mark.compare)
+			m := writeRef{w.Op, w.Index}
+			at, _ := slices.BinarySearchFunc(t.marks, m, writeRef.compare)
 			t.marks = slices.Insert(t.marks, at, m)
 		}
 		return
 	}
-	t.past.whole = false
+	t.loaded.unchanged = false
 	if w.Again {
 		t.revive(w)
 		return
@@ -106,12 +107,12 @@ func (t *Text) Apply(w Write) {
 		t.writes++
 	}
 	m := w.Mutation()
-	t.home = m
-	var from, to char // what was typed is deleted key by key, and hidden at once: it stays one run
+	t.target = m
+	var from, to char // adjacent deletions are merged, so that text typed key by key stays one run
 	hide := func(c char, n uint32) {
 		if c != to {
 			if from < to {
-				t.markChars(from, uint32(to-from), func(r *run) { r.deletions++ })
+				t.updateChars(from, uint32(to-from), func(r *run) { r.deletions++ })
 			}
 			from = c
 		}
@@ -119,7 +120,7 @@ func (t *Text) Apply(w Write) {
 	}
 	for k := range m.Edits {
 		if e := &m.Edits[k]; e.Insert {
-			t.insert(pending{i, w.Index, uint16(k)}, e)
+			t.insert(editRef{i, w.Index, uint16(k)}, e)
 		} else if !w.Void {
 			t.delete(i, e, hide)
 		}
@@ -127,57 +128,57 @@ func (t *Text) Apply(w Write) {
 	hide(0, 0)
 }
 
-// Void hides what a mutation inserted and takes its deletions back.
+// Void hides the characters that a mutation inserted, and undoes its deletions.
 func (t *Text) Void(w Write) {
 	t.writes--
 	if w.Mutation().Code == op.TextMark {
-		if at, ok := slices.BinarySearchFunc(t.marks, mark{w.Op, w.Index}, mark.compare); ok {
+		if at, ok := slices.BinarySearchFunc(t.marks, writeRef{w.Op, w.Index}, writeRef.compare); ok {
 			t.marks = slices.Delete(t.marks, at, at+1)
 		}
 		return
 	}
-	t.past.whole = false
+	t.loaded.unchanged = false
 	i, _ := t.find(&w.Op.ID)
 	o := t.op(i)
 	o.void = true
-	t.markInserted(o, func(r *run) { r.flags |= isVoid })
+	t.updateInserted(o, func(r *run) { r.flags |= isVoid })
 	m := w.Mutation()
 	for k := range m.Edits {
 		if e := &m.Edits[k]; !e.Insert {
-			t.mark(e.At.Op, e.At.Offset, e.N, func(r *run) { r.deletions-- })
+			t.updateRange(e.At.Op, e.At.Offset, e.N, func(r *run) { r.deletions-- })
 		}
 	}
 }
 
-// revive shows what a void mutation inserted, and lets its deletions count.
+// revive shows the characters that an invalidated mutation inserted, and reapplies its deletions.
 func (t *Text) revive(w Write) {
 	t.writes++
 	i, _ := t.find(&w.Op.ID)
 	o := t.op(i)
 	o.void = false
-	t.markInserted(o, func(r *run) { r.flags &^= isVoid })
+	t.updateInserted(o, func(r *run) { r.flags &^= isVoid })
 	edits := w.Mutation().Edits
-	for k := range edits { // those that wait for their characters are kept anew
-		if id := edits[k].At.Op; t.late[id] != nil {
-			if t.late[id] = slices.DeleteFunc(t.late[id], func(d deletion) bool { return d.op == i }); len(t.late[id]) == 0 {
-				delete(t.late, id)
+	for k := range edits { // drop its early deletions, which delete saves again below
+		if id := edits[k].At.Op; t.earlyDeletes[id] != nil {
+			if t.earlyDeletes[id] = slices.DeleteFunc(t.earlyDeletes[id], func(d deletion) bool { return d.op == i }); len(t.earlyDeletes[id]) == 0 {
+				delete(t.earlyDeletes, id)
 			}
 		}
 	}
 	for k := range edits {
 		if e := &edits[k]; !e.Insert {
-			t.delete(i, e, func(c char, n uint32) { t.markChars(c, n, func(r *run) { r.deletions++ }) })
+			t.delete(i, e, func(c char, n uint32) { t.updateChars(c, n, func(r *run) { r.deletions++ }) })
 		}
 	}
 }
 
-// Present tells whether any effective operation wrote here: an emptied text is present.
+// Present reports whether there is any effective write. An emptied text is present.
 func (t *Text) Present() bool { return t.writes > 0 }
 
-// Len is the number of visible characters.
+// Len returns the number of visible characters.
 func (t *Text) Len() int { return int(t.visible()) }
 
-// String is the visible text.
+// String returns the visible text.
 func (t *Text) String() string {
 	var b strings.Builder
 	b.Grow(t.Len())
@@ -185,7 +186,7 @@ func (t *Text) String() string {
 	return b.String()
 }
 
-// AppendCBOR appends the visible text; where anything of it is marked, an array of it and of its marks, each [from, to, name,
+// AppendCBOR appends the visible text or, if it has marks, an array of the text and its marks, each [from, to, name,
 // value].
 func (t *Text) AppendCBOR(dst []byte) []byte {
 	marked := t.Marks()
@@ -208,10 +209,10 @@ func (t *Text) appendText(dst []byte) []byte {
 	return dst
 }
 
-// each hands over the visible text in pieces.
+// each passes the visible text to f in pieces.
 func (t *Text) each(f func(string)) {
-	if t.past.whole {
-		f(t.past.text)
+	if t.loaded.unchanged {
+		f(t.loaded.text)
 		return
 	}
 	for r := t.firstRun(); r != 0; r = t.next(r) {
@@ -221,15 +222,15 @@ func (t *Text) each(f func(string)) {
 	}
 }
 
-// read hands over what n successive chars of a run say.
+// read passes the content of n consecutive chars of a run to f.
 func (t *Text) read(c char, n uint32, f func(string)) {
-	if c <= t.past.chars {
-		t.recall(c, n, f)
+	if c <= t.loaded.chars {
+		t.readLoaded(c, n, f)
 		return
 	}
 	for n > 0 {
 		s := t.spanOf(c)
-		e := t.edit(s.pending)
+		e := t.edit(s.editRef)
 		from := uint32(c - s.base)
 		took := min(n, e.N-from)
 		f(substring(e.Text, e.N, from, took))
@@ -237,7 +238,7 @@ func (t *Text) read(c char, n uint32, f func(string)) {
 	}
 }
 
-// substring is n runes from the from-th on, of a string of size runes.
+// substring returns n runes from rune index from on, of a string of size runes.
 func substring(s string, size, from, n uint32) string {
 	if len(s) == int(size) {
 		return s[from : from+n]
@@ -254,63 +255,63 @@ func substring(s string, size, from, n uint32) string {
 	return s[:end]
 }
 
-// find is the place of an operation among those that wrote here.
+// find returns the number of an operation that wrote to this text.
 func (t *Text) find(id *op.ID) (uint32, bool) {
 	if i, ok := t.index.Find(Hash(id), func(i uint32) bool { return t.ops[i].op.ID == *id }); ok {
-		return uint32(len(t.past.ids)) + i, true
+		return uint32(len(t.loaded.ids)) + i, true
 	}
-	return t.past.number(id)
+	return t.loaded.number(id)
 }
 
-// count is how many operations wrote here.
-func (t *Text) count() uint32 { return uint32(len(t.past.ids) + len(t.ops)) }
+// count returns the number of operations that wrote to this text.
+func (t *Text) count() uint32 { return uint32(len(t.loaded.ids) + len(t.ops)) }
 
-// op is an operation by its number: those that were loaded come first.
+// op returns an operation by number. Loaded operations come first.
 func (t *Text) op(i uint32) *textOp {
-	if n := uint32(len(t.past.ids)); i >= n {
+	if n := uint32(len(t.loaded.ids)); i >= n {
 		return &t.ops[i-n]
 	}
-	return t.past.op(i)
+	return t.loaded.op(i)
 }
 
-// peek is op for who changes nothing of it.
+// peek is like op, but returns a copy and caches nothing.
 func (t *Text) peek(i uint32) textOp {
-	if n := uint32(len(t.past.ids)); i >= n {
+	if n := uint32(len(t.loaded.ids)); i >= n {
 		return t.ops[i-n]
 	}
-	return t.past.peek(i)
+	return t.loaded.peek(i)
 }
 
 func (t *Text) id(i uint32) *op.ID {
-	if n := uint32(len(t.past.ids)); i >= n {
+	if n := uint32(len(t.loaded.ids)); i >= n {
 		return &t.ops[i-n].op.ID
 	}
-	return &t.past.ids[i]
+	return &t.loaded.ids[i]
 }
 
-// link is the chain of an operation, and its place there.
-func (t *Text) link(i uint32) (chain uint32, seq uint64) {
-	if n := uint32(len(t.past.ids)); i >= n {
+// chainPos returns an operation's chain and seq.
+func (t *Text) chainPos(i uint32) (chain uint32, seq uint64) {
+	if n := uint32(len(t.loaded.ids)); i >= n {
 		o := &t.ops[i-n]
 		return o.chain, o.op.Seq
 	}
-	return t.past.link(i)
+	return t.loaded.chainPos(i)
 }
 
-// intern gives an operation its place.
+// intern returns an operation's number, and assigns one if it is new.
 func (t *Text) intern(w Write) uint32 {
 	if i, ok := t.find(&w.Op.ID); ok {
-		t.op(i).op = w.Op // it may have been loaded after another mutation of it
+		t.op(i).op = w.Op // it may have been loaded with another of its mutations
 		return i
 	}
 	i := t.count()
 	n := t.chainOf(w)
 	c := &t.chains[n]
 	if c.last != 0 {
-		_, seq := t.link(c.last - 1)
+		_, seq := t.chainPos(c.last - 1)
 		c.forked = c.forked || seq >= w.Op.Seq
 	}
-	t.ops = push(t.ops, textOp{op: w.Op, chain: n, before: c.last, hash: uint32(Hash(&w.Op.ID)), void: w.Void})
+	t.ops = push(t.ops, textOp{op: w.Op, chain: n, prev: c.last, hash: uint32(Hash(&w.Op.ID)), void: w.Void})
 	if last := t.waits.list(&w.Op.ID, 0); last != nil {
 		t.op(i).waiter = *last
 	}
@@ -359,8 +360,8 @@ func (t *Text) compareKeys(a, b char) int {
 	if i == k {
 		return cmp.Compare(x, y)
 	}
-	m, p := t.link(i)
-	n, q := t.link(k)
+	m, p := t.chainPos(i)
+	n, q := t.chainPos(k)
 	if m != n {
 		return t.chains[m].compare(&t.chains[n])
 	}

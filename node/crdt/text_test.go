@@ -205,8 +205,8 @@ func check(t interface {
 			t.Fatal("an empty run")
 		}
 		for c := x.start; c <= x.end(); c++ {
-			if seen[c] || o.where[c] != r || o.place(c) != chars {
-				t.Fatalf("char %d: run %d, place %d, want run %d, place %d", c, o.where[c], o.place(c), r, chars)
+			if seen[c] || o.runOf[c] != r || o.rank(c) != chars {
+				t.Fatalf("char %d: run %d, place %d, want run %d, place %d", c, o.runOf[c], o.rank(c), r, chars)
 			}
 			seen[c] = true
 			chars++
@@ -215,11 +215,11 @@ func check(t interface {
 			t.Fatalf("run %d has the flags %b; a left child: %v", r, x.flags, want)
 		}
 		y := x
-		if o.sum(&y); y.shown != x.shown || y.all != x.all {
-			t.Fatalf("run %d counts %d of %d, has %d of %d", r, x.shown, x.all, y.shown, y.all)
+		if o.sum(&y); y.sumVisible != x.sumVisible || y.sumAll != x.sumAll {
+			t.Fatalf("run %d counts %d of %d, has %d of %d", r, x.sumVisible, x.sumAll, y.sumVisible, y.sumAll)
 		}
 		for _, c := range []uint32{x.low, x.high} {
-			if c != 0 && (o.runs[c].up != r || o.runs[c].priority > x.priority) {
+			if c != 0 && (o.runs[c].parent != r || o.runs[c].priority > x.priority) {
 				t.Fatalf("run %d under %d", c, r)
 			}
 		}

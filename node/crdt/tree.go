@@ -7,37 +7,37 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// Tree is a movable tree (Kleppmann et al., "A highly-available move operation for replicated trees", 2021): whoever moves
-// what at once, every element has one parent and none is under itself. Moves take effect in the order of (clock, operation
-// id, mutation index), and one that would put an element under itself has none. The root is the element whose property the
-// tree is. What is taken out, or put under an element that is nowhere, is not in the tree, and comes back with all that is
-// under it when it is put somewhere again.
+// Tree is a movable tree (Kleppmann et al., "A highly-available move operation for replicated trees", 2021). Under any
+// concurrent moves, every element has one parent and there is no cycle. Moves apply in (clock, operation id, mutation
+// index) order, and a move that would create a cycle is skipped. The root is the element that has the tree as a
+// property. An element that is removed, or moved under a detached element, is not in the tree; it returns with its
+// subtree when it is moved back in.
 //
-// A move costs as many steps as its parent is deep, and one that comes late costs all that follow it again.
+// A move costs the depth of its new parent. A move that arrives late also costs redoing all later moves.
 type Tree struct {
-	log    []treeMove    // effective writes, in order
-	done   int           // so many of them are in places; the rest waits until somebody looks
-	places []place       // by element
-	ids    []*op.Element // by element, inside operations; the first is the root
-	at     Table
+	log      []treeMove    // effective writes, in order
+	applied  int           // length of the prefix of log reflected in lastMove; the rest is applied on the next read
+	lastMove []moveNumber  // by element
+	ids      []*op.Element // by element, pointing into operations; the first is the root
+	index    Table
 }
 
-// treeMove is one write, 40 bytes.
+// treeMove is one write, in 40 bytes.
 type treeMove struct {
-	mark
+	writeRef
 	child, parent uint32
-	before        uint32 // the move that had put child where it was, plus one
-	idle          bool   // it had no effect: it would have put an element under itself
+	prevMove      uint32 // the child's previous move, plus one
+	skipped       bool   // it would have created a cycle
 }
 
-// place is the move that put an element where it is, plus one; 0 for none.
-type place uint32
+// moveNumber is an index in Tree.log, plus one. 0 means no move.
+type moveNumber uint32
 
-// nowhere is the parent of what was taken out.
-const nowhere = ^uint32(0)
+// noParent is the parent of a removed element.
+const noParent = ^uint32(0)
 
-// Apply takes a move. What came late costs a search and its place in the order; the moves after it are done anew when
-// somebody looks.
+// Apply applies a move. A late move is inserted into the log in order, and the moves after it are redone on the next
+// read.
 func (t *Tree) Apply(w Write) {
 	if w.Void {
 		return
@@ -46,56 +46,56 @@ func (t *Tree) Apply(w Write) {
 	if len(t.ids) == 0 {
 		t.element(&m.Element)
 	}
-	x := treeMove{mark: mark{w.Op, w.Index}, child: t.element(&m.From), parent: nowhere}
+	x := treeMove{writeRef: writeRef{w.Op, w.Index}, child: t.element(&m.From), parent: noParent}
 	if m.Code == op.TreeMove {
 		x.parent = t.element(&m.To)
 	}
 	i := len(t.log)
-	if i > 0 && t.log[i-1].compare(x.mark) > 0 {
-		i, _ = t.search(x.mark)
+	if i > 0 && t.log[i-1].compare(x.writeRef) > 0 {
+		i, _ = t.search(x.writeRef)
 	}
 	t.undo(i)
 	t.log = slices.Insert(t.log, i, x)
 }
 
-// Void takes a move back.
+// Void undoes a move.
 func (t *Tree) Void(w Write) {
-	if i, ok := t.search(mark{w.Op, w.Index}); ok {
+	if i, ok := t.search(writeRef{w.Op, w.Index}); ok {
 		t.undo(i)
 		t.log = slices.Delete(t.log, i, i+1)
 	}
 }
 
-func (t *Tree) search(m mark) (int, bool) {
-	return slices.BinarySearchFunc(t.log, m, func(x treeMove, m mark) int { return x.compare(m) })
+func (t *Tree) search(m writeRef) (int, bool) {
+	return slices.BinarySearchFunc(t.log, m, func(x treeMove, m writeRef) int { return x.compare(m) })
 }
 
-// undo takes back what was done from a move on.
+// undo reverts the applied moves from an index on.
 func (t *Tree) undo(from int) {
-	for t.done > from {
-		t.done--
-		if x := &t.log[t.done]; !x.idle {
-			t.places[x.child] = place(x.before)
+	for t.applied > from {
+		t.applied--
+		if x := &t.log[t.applied]; !x.skipped {
+			t.lastMove[x.child] = moveNumber(x.prevMove)
 		}
 	}
 }
 
-// settle does what waits.
-func (t *Tree) settle() {
-	for ; t.done < len(t.log); t.done++ {
-		x := &t.log[t.done]
-		if x.idle = x.child == 0 || t.under(x.parent, x.child); !x.idle {
-			x.before = uint32(t.places[x.child])
-			t.places[x.child] = place(t.done + 1)
+// redo applies the rest of the log.
+func (t *Tree) redo() {
+	for ; t.applied < len(t.log); t.applied++ {
+		x := &t.log[t.applied]
+		if x.skipped = x.child == 0 || t.under(x.parent, x.child); !x.skipped {
+			x.prevMove = uint32(t.lastMove[x.child])
+			t.lastMove[x.child] = moveNumber(t.applied + 1)
 		}
 	}
 }
 
-// under tells whether an element is another, or somewhere under it.
+// under reports whether e is other or one of its descendants.
 func (t *Tree) under(e, other uint32) bool {
 	for depth := 0; e != other; depth++ {
-		t.acyclic(depth)
-		if e == nowhere {
+		t.assertAcyclic(depth)
+		if e == noParent {
 			return false
 		}
 		e = t.parent(e)
@@ -103,54 +103,54 @@ func (t *Tree) under(e, other uint32) bool {
 	return true
 }
 
-// acyclic asserts of a way up that it is no longer than the tree is large: on a cycle it would never end.
-func (t *Tree) acyclic(steps int) {
+// assertAcyclic panics if a path to the root is longer than the tree is large, since a walk on a cycle would never end.
+func (t *Tree) assertAcyclic(steps int) {
 	if steps > len(t.ids) {
 		panic("crdt: a tree has a cycle")
 	}
 }
 
-// Under tells whether an element is somewhere under another.
+// Under reports whether e is a proper descendant of other.
 func (t *Tree) Under(e, other op.Element) bool {
-	t.settle()
+	t.redo()
 	a, here := t.find(e)
 	b, there := t.find(other)
 	return here && there && a != b && t.under(a, b)
 }
 
 func (t *Tree) parent(e uint32) uint32 {
-	if t.places[e] == 0 {
-		return nowhere
+	if t.lastMove[e] == 0 {
+		return noParent
 	}
-	return t.log[t.places[e]-1].parent
+	return t.log[t.lastMove[e]-1].parent
 }
 
-// element is the number of an element.
+// element returns an element's number, and assigns one if it is new.
 func (t *Tree) element(id *op.Element) uint32 {
 	if e, ok := t.find(*id); ok {
 		return e
 	}
 	e := uint32(len(t.ids))
-	t.ids, t.places = append(t.ids, id), append(t.places, 0)
-	t.at.Add(hashOf(id), func(e uint32) uint64 { return hashOf(t.ids[e]) })
+	t.ids, t.lastMove = append(t.ids, id), append(t.lastMove, 0)
+	t.index.Add(hashOf(id), func(e uint32) uint64 { return hashOf(t.ids[e]) })
 	return e
 }
 
 func (t *Tree) find(id op.Element) (uint32, bool) {
-	return t.at.Find(hashOf(&id), func(e uint32) bool { return *t.ids[e] == id })
+	return t.index.Find(hashOf(&id), func(e uint32) bool { return *t.ids[e] == id })
 }
 
 func hashOf(id *op.Element) uint64 { return Hash((*[32]byte)(id[:32])) + uint64(id[32]) }
 
-// Branch is an element in the tree, with its parent and what it was put there with.
+// Branch is an element in the tree, with its parent and the value of the move that placed it.
 type Branch struct {
 	Element, Parent op.Element
 	Value           cbor.RawMessage
 }
 
-// Branches are the elements in the tree but the root, ascending by element.
+// Branches returns the elements in the tree except the root, ascending by element.
 func (t *Tree) Branches() []Branch {
-	t.settle()
+	t.redo()
 	const yes, no = 1, 2
 	known := make([]byte, len(t.ids)) // whether an element is under the root
 	var all []Branch
@@ -158,19 +158,19 @@ func (t *Tree) Branches() []Branch {
 	for e := 1; e < len(t.ids); e++ {
 		known[0] = yes
 		up := uint32(e)
-		for path = path[:0]; up != nowhere && known[up] == 0; up = t.parent(up) {
-			t.acyclic(len(path))
+		for path = path[:0]; up != noParent && known[up] == 0; up = t.parent(up) {
+			t.assertAcyclic(len(path))
 			path = append(path, up)
 		}
 		is := byte(no)
-		if up != nowhere {
+		if up != noParent {
 			is = known[up]
 		}
 		for _, p := range path {
 			known[p] = is
 		}
 		if known[e] == yes {
-			m := &t.log[t.places[e]-1]
+			m := &t.log[t.lastMove[e]-1]
 			all = append(all, Branch{*t.ids[e], *t.ids[m.parent], m.mutation().Value})
 		}
 	}
@@ -178,7 +178,7 @@ func (t *Tree) Branches() []Branch {
 	return all
 }
 
-// Present tells whether anything effective was moved or taken out.
+// Present reports whether there is any effective move or removal.
 func (t *Tree) Present() bool { return len(t.log) > 0 }
 
 // AppendCBOR appends an array of [element, parent, value], ascending by element.
@@ -195,7 +195,7 @@ func (t *Tree) AppendCBOR(dst []byte) []byte {
 	return dst
 }
 
-// randomTree moves few elements, so that they meet.
+// randomTree uses only a few elements, so that moves conflict.
 func randomTree(v Value, draw func(int) int) op.Mutation {
 	e := func() op.Element {
 		if t := v.(*Tree); len(t.ids) > 0 && draw(3) == 0 {

@@ -1,6 +1,6 @@
-// Package crdt holds the value types, one file each: what a property adds up to, kept up to date as operations are
-// admitted in any causal order, and as some of them become void or take effect again. It knows no element, no rights and no
-// journal. node/crdt/spec says what each type means.
+// Package crdt implements the value types of properties. Each value is maintained incrementally as operations are
+// admitted in any causal order, are invalidated, or take effect again. The package knows nothing of elements, rights or
+// journals. Package node/crdt/spec specifies each type.
 package crdt
 
 import (
@@ -10,33 +10,33 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// Write is one mutation of one operation, as a value is handed it.
+// Write is one mutation of one operation, as passed to a Value.
 type Write struct {
 	Op     *op.Operation
-	Author *op.Key // identity of the author; only text asks for it
+	Author *op.Key // the author's identity; only texts and lists use it
 	Index  uint8   // of the mutation in the operation
-	Void   bool    // it takes no effect; only text keeps it, as an anchor
-	Again  bool    // it was applied before, and was void until now
+	Void   bool    // invalidated: only texts and lists keep it, as an anchor
+	Again  bool    // it was applied before, and has been invalidated until now
 }
 
-// Mutation is the mutation that the write is.
+// Mutation returns the write's mutation.
 func (w Write) Mutation() *op.Mutation { return &w.Op.Mutations[w.Index] }
 
-// Value is the state of one property by one type.
+// Value is the state of one property in one value type.
 type Value interface {
-	Apply(w Write)                // a mutation of one of the type's codes; each once, and Again while it is void
-	Void(w Write)                 // a mutation that took effect takes none from now on
-	Present() bool                // some effective write counts
-	AppendCBOR(dst []byte) []byte // the canonical value, core-deterministic CBOR; only where present
+	Apply(w Write)                // applies a mutation of this type: once, or with Again after invalidation
+	Void(w Write)                 // undoes an effective mutation
+	Present() bool                // reports whether there is any effective write
+	AppendCBOR(dst []byte) []byte // appends the value in core-deterministic CBOR; only if Present
 }
 
-// Type is one value type.
+// Type describes a value type.
 type Type struct {
-	Name  string    // in the canonical state
-	Codes []op.Code // mutations that write it
+	Name  string    // its name in the canonical state
+	Codes []op.Code // the mutations that write it
 	New   func() Value
-	// Random makes a mutation that an author who sees v might make, out of numbers drawn from [0, n); Element and Prop are
-	// left to the caller. It is for property tests and load.
+	// Random generates a mutation that an author who sees v might make. draw returns a number in [0, n). The caller
+	// sets Element and Prop. It is used for property tests and load generation.
 	Random func(v Value, draw func(n int) int) op.Mutation
 }
 
@@ -54,16 +54,16 @@ func Types() []Type {
 	}
 }
 
-// mark remembers a write in 16 bytes.
-type mark struct {
+// writeRef refers to a write in 16 bytes.
+type writeRef struct {
 	op    *op.Operation
 	index uint8
 }
 
-func (m mark) mutation() *op.Mutation { return &m.op.Mutations[m.index] }
+func (m writeRef) mutation() *op.Mutation { return &m.op.Mutations[m.index] }
 
 // compare orders writes by (clock, operation id, mutation index): the last writer is the greatest.
-func (m mark) compare(o mark) int {
+func (m writeRef) compare(o writeRef) int {
 	if c := cmp.Compare(m.op.Clock, o.op.Clock); c != 0 {
 		return c
 	}
@@ -75,7 +75,8 @@ func (m mark) compare(o mark) int {
 	return cmp.Compare(m.index, o.index)
 }
 
-// push is append that doubles a full slice. Append grows a long one by a quarter, and so copies each item five times over.
+// push is like append, but doubles a full slice. append grows a long slice by a quarter, which copies each item about
+// five times.
 func push[T any](s []T, x T) []T {
 	if len(s) == cap(s) {
 		s = append(make([]T, 0, 2*len(s)), s...)
@@ -83,7 +84,7 @@ func push[T any](s []T, x T) []T {
 	return append(s, x)
 }
 
-// Major types of CBOR that AppendHead takes.
+// CBOR major types for AppendHead.
 const (
 	MajorUint  = 0
 	MajorNint  = 1

@@ -7,52 +7,54 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// body is what an element has come to.
-type body struct {
-	id      *op.Element    // inside an operation
-	create  *op.Operation  // nil while there is none that takes effect: the element is not visible
-	ends    *crdt.Register // of the creation and the moves; nil while nothing moved it
+// elementState is the materialized state of an element.
+type elementState struct {
+	id      *op.Element    // points into an operation
+	create  *op.Operation  // nil unless its creation is effective; the element is then not visible
+	ends    *crdt.Register // the creation and the moves; nil if it was never moved
 	props   []property     // sorted
 	links   links
-	deletes uint32 // effective ones
-	from    uint32 // where the index has its ends, plus one
+	deletes uint32 // number of effective deletions
+	from    uint32 // the numbers of the ends under which it is indexed, plus one
 	to      uint32
-	listed  symbol // the type under which the index has it, plus one
+	listed  symbol // the type under which it is indexed, plus one
 }
 
-// property is one value of an element: of a property by one type, or one entry of its metadata.
+// property is one value of an element: a property in one value type, or a metadata entry.
 type property struct {
 	value crdt.Value
 	name  symbol
-	kind  uint8 // place in Graph.types, or metadata
+	kind  uint8 // index in Graph.types, or metadata
 }
 
 const metadata = 255
 
-// plainly tells whether an operation, which is about to be applied, tells all of the elements that it makes: nothing was said of
-// one before, and the operation neither moves or deletes one of them, nor moves anything to one, nor writes to it what takes the place
-// of other writes or needs to know its author.
-func (g *Graph) plainly(o *op.Operation) bool {
-	if len(o.Mutations) > maxPlain {
+// allowsImplicit reports whether the elements that o creates can stay implicit (see numbering.go). They can unless:
+//   - o has more than maxImplicit mutations;
+//   - an earlier operation referred to one of them;
+//   - o moves or deletes one, or moves something to one;
+//   - o writes to one in a way that supersedes other writes or depends on the author.
+func (g *Graph) allowsImplicit(o *op.Operation) bool {
+	if len(o.Mutations) > maxImplicit {
 		return false
 	}
 	for i := range o.Mutations {
 		switch m := &o.Mutations[i]; m.Code {
 		case op.CreateNode, op.CreateRelation:
-			if _, known := g.findBodied(&m.Element); known {
+			if _, known := g.findExplicit(&m.Element); known {
 				return false
 			}
 		case op.Move:
-			if makes(o, &m.Element) || makes(o, &m.From) || makes(o, &m.To) {
+			if createdBy(o, &m.Element) || createdBy(o, &m.From) || createdBy(o, &m.To) {
 				return false
 			}
 		case op.Register, op.SetAdd, op.CounterAdd, op.Metadata:
 		case op.Assign, op.MapPut:
-			if len(m.Dots) > 0 && makes(o, &m.Element) {
+			if len(m.Dots) > 0 && createdBy(o, &m.Element) {
 				return false
 			}
 		default:
-			if makes(o, &m.Element) {
+			if createdBy(o, &m.Element) {
 				return false
 			}
 		}
@@ -60,64 +62,65 @@ func (g *Graph) plainly(o *op.Operation) bool {
 	return true
 }
 
-// makes tells whether an operation makes an element.
-func makes(o *op.Operation, e *op.Element) bool { return [32]byte(e[:32]) == o.ID }
+// createdBy reports whether e is an element of operation o.
+func createdBy(o *op.Operation, e *op.Element) bool { return [32]byte(e[:32]) == o.ID }
 
-// body is nil of a plain element.
-func (g *Graph) body(e uint32) *body {
+// stateOf returns an element's state, or nil if the element is implicit.
+func (g *Graph) stateOf(e uint32) *elementState {
 	switch {
-	case e >= bodied:
-		return g.bodies[e-bodied]
-	case g.amended.has(e / maxPlain):
-		return g.opened[e]
+	case e >= explicitBase:
+		return g.states[e-explicitBase]
+	case g.hasMaterialized.has(e / maxImplicit):
+		return g.materialized[e]
 	}
 	return nil
 }
 
-// origin is the operation and the mutation that made an element which is visible, or began plain.
+// origin returns the operation and the mutation that created an element, which must be visible or have begun as
+// implicit.
 func (g *Graph) origin(e uint32) (*op.Operation, *op.Mutation) {
-	if e >= bodied {
-		x := g.bodies[e-bodied]
+	if e >= explicitBase {
+		x := g.states[e-explicitBase]
 		return x.create, &x.create.Mutations[x.id.Index()]
 	}
-	o := g.log.Op(e / maxPlain)
-	return o, &o.Mutations[e%maxPlain]
+	o := g.log.Op(e / maxImplicit)
+	return o, &o.Mutations[e%maxImplicit]
 }
 
-// id is the name of an element.
+// id returns an element's id.
 func (g *Graph) id(e uint32) *op.Element {
-	if e >= bodied {
-		return g.bodies[e-bodied].id
+	if e >= explicitBase {
+		return g.states[e-explicitBase].id
 	}
-	return &g.log.Op(e / maxPlain).Mutations[e%maxPlain].Element
+	return &g.log.Op(e / maxImplicit).Mutations[e%maxImplicit].Element
 }
 
-// kindOf is the type of a visible element.
-func (g *Graph) kindOf(e uint32) string {
+// typeOf returns the type of a visible element.
+func (g *Graph) typeOf(e uint32) string {
 	_, m := g.origin(e)
 	return m.Type
 }
 
-// made is the operation that made a visible element; nil of another.
+// made returns the operation that created an element, or nil if the element is not visible.
 func (g *Graph) made(e uint32) *op.Operation {
-	if x := g.body(e); x != nil {
+	if x := g.stateOf(e); x != nil {
 		return x.create
 	}
-	return g.log.Op(e / maxPlain)
+	return g.log.Op(e / maxImplicit)
 }
 
-// live tells whether an element is visible and not deleted.
-func (g *Graph) live(e uint32) bool { return g.body(e).live() }
+// live reports whether an element is visible and not deleted.
+func (g *Graph) live(e uint32) bool { return g.stateOf(e).live() }
 
-func (x *body) live() bool { return x == nil || x.create != nil && x.deletes == 0 }
+func (x *elementState) live() bool { return x == nil || x.create != nil && x.deletes == 0 }
 
-// endpoints are from and to of a visible relation; nil of a node.
+// endpoints returns the ends of a visible relation, or nil for a vertex.
 func (g *Graph) endpoints(e uint32) (from, to *op.Element) {
 	_, made := g.origin(e)
-	return g.body(e).endpoints(made)
+	return g.stateOf(e).endpoints(made)
 }
 
-func (x *body) endpoints(made *op.Mutation) (from, to *op.Element) {
+func (x *elementState) endpoints(made *op.Mutation) (from, to *op.Element) {
 	m := made
 	if m.Code != op.CreateRelation {
 		return nil, nil
@@ -128,27 +131,27 @@ func (x *body) endpoints(made *op.Mutation) (from, to *op.Element) {
 	return &m.From, &m.To
 }
 
-// open gives an element a body, to be written to. The ends of a relation get theirs first: what is plain tells of plain relations
-// alone.
-func (g *Graph) open(e uint32) *body {
-	if b := g.body(e); b != nil {
+// materialize returns an element's state for writing, and creates it if the element is implicit. It materializes a
+// relation's ends first, because an implicit element may have only implicit relations.
+func (g *Graph) materialize(e uint32) *elementState {
+	if b := g.stateOf(e); b != nil {
 		return b
 	}
 	o, m := g.origin(e)
-	b := &body{id: &m.Element, create: o, props: g.props(e), links: g.links(e), listed: g.symbol(m.Type) + 1}
+	b := &elementState{id: &m.Element, create: o, props: g.props(e), links: g.links(e), listed: g.symbol(m.Type) + 1}
 	if from, to := g.ends(e); from != 0 {
-		g.open(from - 1)
-		g.open(to - 1)
+		g.materialize(from - 1)
+		g.materialize(to - 1)
 		b.from, b.to = from, to
 	}
-	g.amended.add(e / maxPlain)
-	g.opened[e] = b
+	g.hasMaterialized.add(e / maxImplicit)
+	g.materialized[e] = b
 	return b
 }
 
-// ends are the numbers of a relation's ends in the index, plus one; 0 where it has none there.
+// ends returns the numbers of a relation's ends in the index, plus one, or 0 if it is not indexed.
 func (g *Graph) ends(e uint32) (from, to uint32) {
-	if b := g.body(e); b != nil {
+	if b := g.stateOf(e); b != nil {
 		return b.from, b.to
 	}
 	if a, b := g.endpoints(e); a != nil {
@@ -157,9 +160,9 @@ func (g *Graph) ends(e uint32) (from, to uint32) {
 	return 0, 0
 }
 
-// props are the properties of an element, to be read alone.
+// props returns an element's properties, which must not be modified.
 func (g *Graph) props(e uint32) (all []property) {
-	if b := g.body(e); b != nil {
+	if b := g.stateOf(e); b != nil {
 		return b.props
 	}
 	o, made := g.origin(e)
@@ -171,7 +174,7 @@ func (g *Graph) props(e uint32) (all []property) {
 	return all
 }
 
-// property is the value that a mutation writes; it is made if it is not there.
+// property returns the value that a mutation writes, and creates it if necessary.
 func (g *Graph) property(props *[]property, m *op.Mutation) crdt.Value {
 	name, kind := g.symbol(m.Prop), g.kinds[m.Code]
 	at, ok := g.findProperty(*props, name, kind)
@@ -187,8 +190,8 @@ func (g *Graph) property(props *[]property, m *op.Mutation) crdt.Value {
 	return (*props)[at].value
 }
 
-// findProperty finds a property among those of an element: first the properties, then the metadata, both in canonical
-// order of their names, the types of one property in canonical order of theirs.
+// findProperty searches an element's sorted properties. Properties come before metadata, both in canonical order of
+// their names. The value types of one property are in canonical order of the type names.
 func (g *Graph) findProperty(props []property, name symbol, kind uint8) (int, bool) {
 	return slices.BinarySearchFunc(props, property{name: name, kind: kind}, func(a, b property) int {
 		if c := (a.kind == metadata) != (b.kind == metadata); c {
@@ -204,13 +207,13 @@ func (g *Graph) findProperty(props []property, name symbol, kind uint8) (int, bo
 	})
 }
 
-// value is a property of a live element; nil if there is none that counts.
+// value returns a property of a live element, or nil if it has no effective write.
 func (g *Graph) value(id op.Element, prop string, code op.Code) crdt.Value {
 	e, ok := g.find(&id)
 	if !ok || !g.live(e) {
 		return nil
 	}
-	props := g.props(e) // which may bring the first property of this name
+	props := g.props(e) // first, since it may intern the property's name
 	name, ok := g.symbols[prop]
 	if !ok {
 		return nil

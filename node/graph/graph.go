@@ -1,6 +1,7 @@
-// Package graph is the materialised graph of one space: nodes and relations with typed properties, kept up to date as
-// operations are admitted, become void and take effect again. Its state is a function of the set of operations and the set of
-// void ones, whatever the order they came in. It judges nothing: which operations are admitted, and which are void, it is told.
+// Package graph is the materialized graph of one space: vertices and relations with typed properties, maintained
+// incrementally as operations are admitted, are invalidated, and take effect again. Its state is a function of the set
+// of operations and the set of invalidated ones, regardless of their order. It makes no decisions: the caller says
+// which operations are admitted and which are invalidated.
 package graph
 
 import (
@@ -11,48 +12,49 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// Graph is the state of one space. Operations are shared and immutable: it points at them and copies nothing.
+// Graph is the state of one space. Operations are shared and immutable, so it points into them instead of copying.
 type Graph struct {
-	known  func(*op.Operation) bool
-	types  []crdt.Type            // in canonical order of their names
-	kinds  [op.TextMark + 1]uint8 // the place in types of what a mutation of each code writes
-	people map[op.Key]*op.Key
+	known   func(*op.Operation) bool
+	types   []crdt.Type            // in canonical order of their names
+	kinds   [op.TextMark + 1]uint8 // for each code, the index in types of the value that it writes
+	authors map[op.Key]*op.Key
 
-	log     Log
-	applied numbers // operations, of those that have mutations
-	void    numbers
-	telling numbers // operations whose elements began plain
-	amended numbers // those of them of which an element was opened
+	log             Log
+	applied         bitset // applied operations that have mutations
+	void            bitset
+	implicitOps     bitset // operations whose elements began as implicit
+	hasMaterialized bitset // those of them with an element materialized since
 
-	opened  map[uint32]*body // of elements that began plain
-	bodies  []*body          // of the others
-	at      crdt.Table       // of bodies
-	symbols map[string]symbol
-	names   []string   // by symbol: of properties and of types
-	byType  [][]uint32 // by symbol: live elements, in order of creation
+	materialized map[uint32]*elementState // states of elements that began as implicit
+	states       []*elementState          // states of all other elements
+	stateIndex   crdt.Table               // index of states, by element id
+	symbols      map[string]symbol
+	names        []string   // property and type names, by symbol
+	byType       [][]uint32 // live elements by type symbol, in creation order
 
-	visible  int      // elements
-	state    encoding // as last asked for
-	outdated numbers  // elements changed since; none before somebody asks
-	secret   bool     // the state is not interned
+	visible  int      // number of visible elements
+	state    encoding // the last result of Inspect
+	outdated bitset   // elements changed since then; empty before the first Inspect
+	secret   bool     // the state must not be interned
 
-	changed []uint32 // elements changed since the last Drain
-	untold  numbers  // the same, as a set
-	watches []*Watch
-	words   *lexicon      // nil unless it keeps a full-text index
-	values  []*valueIndex // the one asked last first
+	changed      []uint32 // elements changed since the last Drain
+	changedSet   bitset   // the same, as a set
+	watches      []*Watch
+	fullText     *textIndex    // nil without a full-text index
+	valueIndexes []*valueIndex // most recently used first
 
-	loaded map[crdt.Value]bool // while a snapshot is loaded: values that have its operations already
+	loaded map[crdt.Value]bool // during Load: values that already include the snapshot's operations
 }
 
 type symbol uint32
 
-// New makes an empty graph. Known tells which operations this kernel projects; it must not change its mind.
+// New returns an empty graph. known reports which operations this node release applies, and must always give the same
+// answer for an operation.
 func New(known func(o *op.Operation) bool) *Graph { return Over(new(ownLog), known) }
 
-// Over is New for operations that a log holds before they are applied.
+// Over is like New, but numbers operations by a log, which must hold each one before it is applied.
 func Over(log Log, known func(o *op.Operation) bool) *Graph {
-	g := &Graph{log: log, known: known, types: crdt.Types(), symbols: map[string]symbol{}, people: map[op.Key]*op.Key{}, opened: map[uint32]*body{}}
+	g := &Graph{log: log, known: known, types: crdt.Types(), symbols: map[string]symbol{}, authors: map[op.Key]*op.Key{}, materialized: map[uint32]*elementState{}}
 	slices.SortFunc(g.types, func(a, b crdt.Type) int { return compareNames(a.Name, b.Name) })
 	for i, t := range g.types {
 		for _, c := range t.Codes {
@@ -63,24 +65,24 @@ func Over(log Log, known func(o *op.Operation) bool) *Graph {
 	return g
 }
 
-// Clear makes the graph empty again. Its subscriptions go on, and hear of all that was live.
+// Clear empties the graph. Subscriptions continue, and are notified of every element that was live.
 func (g *Graph) Clear() {
 	for _, e := range slices.Concat(g.byType...) {
-		g.change(e)
+		g.notify(e)
 	}
 	g.Drain()
-	watches, secret, indexed := g.watches, g.secret, g.words != nil
+	watches, secret, indexed := g.watches, g.secret, g.fullText != nil
 	*g = *Over(g.log, g.known)
 	if g.watches, g.secret = watches, secret; indexed {
 		g.IndexWords()
 	}
 }
 
-// compareNames is the canonical order of map keys: that of their encodings.
+// compareNames is the canonical order of CBOR map keys: by their encodings.
 func compareNames(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) }
 
-// Apply takes an admitted operation; one that was applied before, or that this kernel does not know, changes nothing. Of a
-// void operation only the characters matter: they stay as hidden anchors.
+// Apply applies an admitted operation. It ignores one that was already applied or that this release does not know. Of
+// an invalidated operation only the characters and list positions are kept, as hidden anchors.
 func (g *Graph) Apply(o *op.Operation, author op.Key, void bool) {
 	if !g.projects(o) {
 		return
@@ -92,26 +94,27 @@ func (g *Graph) Apply(o *op.Operation, author op.Key, void bool) {
 	if void {
 		g.void.add(n)
 	}
-	plainly := !void && n < maxTold && g.plainly(o)
+	implicit := !void && n < maxImplicitOps && g.allowsImplicit(o)
 	for i := range o.Mutations {
 		m := &o.Mutations[i]
 		switch {
 		case void && !anchors(m.Code):
-		case !plainly || !makes(o, &m.Element):
+		case !implicit || !createdBy(o, &m.Element):
 			g.apply(crdt.Write{Op: o, Index: m.Index, Void: void}, author)
 		case m.Code <= op.CreateRelation:
-			e := n*maxPlain + uint32(i)
-			g.telling.add(n)
+			e := n*maxImplicit + uint32(i)
+			g.implicitOps.add(n)
 			g.visible++
 			g.touch(e)
-			g.list(e)
+			g.indexByType(e)
 			from, to := g.ends(e)
 			g.link(e, from, to)
 		}
 	}
 }
 
-// ApplyPart is Apply of the mutations of some elements alone. SetVoid must not follow.
+// ApplyPart is like Apply, but only for the mutations of elements that within accepts. SetVoid must not be called
+// afterwards.
 func (g *Graph) ApplyPart(o *op.Operation, author op.Key, void bool, within func(op.Element) bool) {
 	if !g.projects(o) || !g.applied.add(g.number(o)) {
 		return
@@ -125,20 +128,20 @@ func (g *Graph) ApplyPart(o *op.Operation, author op.Key, void bool, within func
 
 func (g *Graph) projects(o *op.Operation) bool { return len(o.Mutations) > 0 && o.Known && g.known(o) }
 
-// Has tells whether an operation was applied, void or not.
+// Has reports whether an operation was applied, even if it is invalidated.
 func (g *Graph) Has(id op.ID) bool {
 	n, ok := g.log.Number(id)
 	return ok && g.applied.has(n)
 }
 
-// anchors tells whether others may name places that a mutation of this code made, also where it has no effect.
+// anchors reports whether mutations with this code create positions that others may refer to, even after invalidation.
 func anchors(c op.Code) bool { return c == op.Text || c == op.ListInsert || c == op.ListMove }
 
 func (g *Graph) apply(w crdt.Write, author op.Key) {
 	o, m := w.Op, w.Mutation()
 	e := g.element(&m.Element)
 	g.touch(e)
-	x := g.open(e)
+	x := g.materialize(e)
 	switch m.Code {
 	case op.CreateNode, op.CreateRelation:
 		x.create = o
@@ -146,10 +149,10 @@ func (g *Graph) apply(w crdt.Write, author op.Key) {
 		if x.ends != nil {
 			x.ends.Apply(w)
 		}
-		g.file(e)
+		g.reindex(e)
 	case op.Delete:
 		x.deletes++
-		g.file(e)
+		g.reindex(e)
 	case op.Move:
 		if x.ends == nil {
 			x.ends = new(crdt.Register)
@@ -158,12 +161,12 @@ func (g *Graph) apply(w crdt.Write, author op.Key) {
 			}
 		}
 		x.ends.Apply(w)
-		g.file(e)
+		g.reindex(e)
 	case op.Text, op.ListInsert, op.ListMove:
-		if g.people[author] == nil {
-			g.people[author] = &author
+		if g.authors[author] == nil {
+			g.authors[author] = &author
 		}
-		w.Author = g.people[author]
+		w.Author = g.authors[author]
 		fallthrough
 	default:
 		if v := g.property(&x.props, m); g.loaded == nil || !g.loaded[v] {
@@ -172,7 +175,7 @@ func (g *Graph) apply(w crdt.Write, author op.Key) {
 	}
 }
 
-// SetVoid says that an applied operation takes no effect from now on.
+// SetVoid invalidates an applied operation.
 func (g *Graph) SetVoid(o *op.Operation) {
 	n, ok := g.log.Number(o.ID)
 	if !ok || !g.applied.has(n) || !g.void.add(n) {
@@ -182,7 +185,7 @@ func (g *Graph) SetVoid(o *op.Operation) {
 	for i := range o.Mutations {
 		m := &o.Mutations[i]
 		e := g.element(&m.Element)
-		x := g.open(e)
+		x := g.materialize(e)
 		g.touch(e)
 		w := crdt.Write{Op: o, Index: m.Index}
 		switch m.Code {
@@ -192,20 +195,20 @@ func (g *Graph) SetVoid(o *op.Operation) {
 			if x.ends != nil {
 				x.ends.Void(w)
 			}
-			g.file(e)
+			g.reindex(e)
 		case op.Delete:
 			x.deletes--
-			g.file(e)
+			g.reindex(e)
 		case op.Move:
 			x.ends.Void(w)
-			g.file(e)
+			g.reindex(e)
 		default:
 			g.property(&x.props, m).Void(w)
 		}
 	}
 }
 
-// Revive says that an applied operation takes effect from now on, if it was void.
+// Revive makes an invalidated operation effective again.
 func (g *Graph) Revive(o *op.Operation, author op.Key) {
 	n, ok := g.log.Number(o.ID)
 	if !ok || !g.void.has(n) {
@@ -218,7 +221,7 @@ func (g *Graph) Revive(o *op.Operation, author op.Key) {
 	}
 }
 
-// symbol is the number of a name.
+// symbol interns a name and returns its number.
 func (g *Graph) symbol(name string) symbol {
 	s, ok := g.symbols[name]
 	if !ok {
@@ -230,23 +233,23 @@ func (g *Graph) symbol(name string) symbol {
 	return s
 }
 
-// touch remembers that an element's part of the state is out of date.
+// touch marks an element as changed for the encoded state, the subscriptions and the query indexes.
 func (g *Graph) touch(e uint32) {
 	if g.state.bytes != nil {
 		g.outdated.add(e)
 	}
-	g.change(e)
-	if g.words != nil {
-		g.words.changed(e)
+	g.notify(e)
+	if g.fullText != nil {
+		g.fullText.changed(e)
 	}
-	for _, x := range g.values {
+	for _, x := range g.valueIndexes {
 		x.changed(e)
 	}
 }
 
-// change remembers that who watches an element must hear, if anybody watches.
-func (g *Graph) change(e uint32) {
-	if len(g.watches) > 0 && g.untold.add(e) {
+// notify queues an element for the subscriptions, if there are any.
+func (g *Graph) notify(e uint32) {
+	if len(g.watches) > 0 && g.changedSet.add(e) {
 		g.changed = append(g.changed, e)
 	}
 }

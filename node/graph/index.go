@@ -10,19 +10,19 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// links are the live relations that end at an element, by type, then in order of creation.
+// links holds an element's live relations, sorted by type and then by creation.
 type links struct{ in, out []uint32 }
 
-// links of an element are told by the operation that made it as long as it is plain: it has no others.
+// links returns an element's relations. An implicit element has only those of its creating operation.
 func (g *Graph) links(e uint32) (l links) {
-	if b := g.body(e); b != nil {
+	if b := g.stateOf(e); b != nil {
 		return b.links
 	}
 	o, made := g.origin(e)
 	id := &made.Element
 	for i := range o.Mutations {
 		if m := &o.Mutations[i]; m.Code == op.CreateRelation && (m.From == *id || m.To == *id) {
-			r := e - e%maxPlain + uint32(i)
+			r := e - e%maxImplicit + uint32(i)
 			if m.From == *id {
 				l.out = g.insert(l.out, r)
 			}
@@ -34,7 +34,7 @@ func (g *Graph) links(e uint32) (l links) {
 	return l
 }
 
-// ByType lists the live elements of a type, in order of creation.
+// ByType returns the live elements of a type, in creation order.
 func (g *Graph) ByType(t string) []op.Element {
 	s, ok := g.symbols[t]
 	if !ok {
@@ -43,12 +43,12 @@ func (g *Graph) ByType(t string) []op.Element {
 	return g.ids(g.byType[s])
 }
 
-// Incoming lists the live relations of a type that lead to an element, in order of creation.
+// Incoming returns an element's live incoming relations of a type, in creation order.
 func (g *Graph) Incoming(e op.Element, relation string) []op.Element {
 	return g.linked(e, relation, links.incoming)
 }
 
-// Outgoing lists the live relations of a type that lead from an element, in order of creation.
+// Outgoing returns an element's live outgoing relations of a type, in creation order.
 func (g *Graph) Outgoing(e op.Element, relation string) []op.Element {
 	return g.linked(e, relation, links.outgoing)
 }
@@ -62,13 +62,13 @@ func (g *Graph) linked(id op.Element, relation string, side func(links) []uint32
 		return nil
 	}
 	all := side(g.links(e))
-	from := sort.Search(len(all), func(i int) bool { return g.kindOf(all[i]) >= relation })
+	from := sort.Search(len(all), func(i int) bool { return g.typeOf(all[i]) >= relation })
 	return g.ids(g.leading(all[from:], relation))
 }
 
-// leading are the relations of a type at the front of some links, which have none of a lesser type.
+// leading returns the prefix of the sorted relations that has the given type. None may have a lesser type.
 func (g *Graph) leading(all []uint32, relation string) []uint32 {
-	return all[:sort.Search(len(all), func(i int) bool { return g.kindOf(all[i]) != relation })]
+	return all[:sort.Search(len(all), func(i int) bool { return g.typeOf(all[i]) != relation })]
 }
 
 func (g *Graph) ids(elements []uint32) []op.Element {
@@ -79,7 +79,7 @@ func (g *Graph) ids(elements []uint32) []op.Element {
 	return ids
 }
 
-// AppendIndex appends what step.InspectIndex answers.
+// AppendIndex appends the result of step.InspectIndex.
 func (g *Graph) AppendIndex(b []byte) []byte {
 	elements := g.byID(g.elements())
 	b = crdt.AppendHead(slices.Grow(b, elementBytes*len(elements)), crdt.MajorArray, 3)
@@ -98,21 +98,21 @@ func (g *Graph) AppendIndex(b []byte) []byte {
 	return g.appendLinks(b, elements, links.incoming)
 }
 
-func (g *Graph) appendLinks(b []byte, elements []named, side func(links) []uint32) []byte {
+func (g *Graph) appendLinks(b []byte, elements []elementRef, side func(links) []uint32) []byte {
 	type group struct {
 		end       *op.Element
-		relations []uint32 // of one type
+		relations []uint32 // all of one type
 	}
 	var groups []group
 	for _, p := range elements {
 		for rest := side(g.links(p.element)); len(rest) > 0; {
-			n := 1 + len(g.leading(rest[1:], g.kindOf(rest[0])))
+			n := 1 + len(g.leading(rest[1:], g.typeOf(rest[0])))
 			groups, rest = append(groups, group{p.id, rest[:n]}), rest[n:]
 		}
 	}
 	b = crdt.AppendHead(b, crdt.MajorArray, uint64(len(groups)))
 	for _, x := range groups {
-		b = appendText(appendID(crdt.AppendHead(b, crdt.MajorArray, 3), x.end), g.kindOf(x.relations[0]))
+		b = appendText(appendID(crdt.AppendHead(b, crdt.MajorArray, 3), x.end), g.typeOf(x.relations[0]))
 		b = g.appendList(b, x.relations)
 	}
 	return b
@@ -126,21 +126,21 @@ func (g *Graph) appendList(b []byte, list []uint32) []byte {
 	return b
 }
 
-// list enters an element in the index by type, and gives that.
-func (g *Graph) list(e uint32) symbol {
-	kind := g.symbol(g.kindOf(e))
+// indexByType adds an element to the type index, and returns its type.
+func (g *Graph) indexByType(e uint32) symbol {
+	kind := g.symbol(g.typeOf(e))
 	g.byType[kind] = g.insert(g.byType[kind], e)
 	return kind
 }
 
-// file puts an element that has a body where the indexes should have it now: nowhere unless it is live.
-func (g *Graph) file(e uint32) {
-	b, live := g.body(e), g.live(e)
+// reindex updates the indexes for a materialized element. Only live elements are indexed.
+func (g *Graph) reindex(e uint32) {
+	b, live := g.stateOf(e), g.live(e)
 	if b.listed != 0 && !live {
 		g.byType[b.listed-1] = g.remove(g.byType[b.listed-1], e)
 		b.listed = 0
 	} else if live && b.listed == 0 {
-		b.listed = g.list(e) + 1
+		b.listed = g.indexByType(e) + 1
 	}
 	var from, to uint32
 	if live {
@@ -155,38 +155,39 @@ func (g *Graph) file(e uint32) {
 	}
 }
 
-// link enters a relation at its ends, given plus one; 0 if it has none.
+// link indexes a relation at its ends, which are element numbers plus one, or 0 if it has none.
 func (g *Graph) link(e, from, to uint32) {
 	if from == 0 {
 		return
 	}
-	if !g.told(e, from-1) {
-		l := &g.open(from - 1).links
+	if !g.implicitLink(e, from-1) {
+		l := &g.materialize(from - 1).links
 		l.out = g.insert(l.out, e)
 	}
-	if !g.told(e, to-1) {
-		l := &g.open(to - 1).links
+	if !g.implicitLink(e, to-1) {
+		l := &g.materialize(to - 1).links
 		l.in = g.insert(l.in, e)
 	}
-	g.change(from - 1)
-	g.change(to - 1)
+	g.notify(from - 1)
+	g.notify(to - 1)
 }
 
-// told tells whether a relation and what it leads from or to are plain and made by one operation, which tells of both.
-func (g *Graph) told(relation, end uint32) bool {
-	return relation/maxPlain == end/maxPlain && g.body(relation) == nil && g.body(end) == nil
+// implicitLink reports whether a relation and its end are both implicit and from the same operation, so that the link
+// need not be stored.
+func (g *Graph) implicitLink(relation, end uint32) bool {
+	return relation/maxImplicit == end/maxImplicit && g.stateOf(relation) == nil && g.stateOf(end) == nil
 }
 
 func (g *Graph) unlink(e, from, to uint32) {
 	if from == 0 {
 		return
 	}
-	l := &g.open(from - 1).links
+	l := &g.materialize(from - 1).links
 	l.out = g.remove(l.out, e)
-	l = &g.open(to - 1).links
+	l = &g.materialize(to - 1).links
 	l.in = g.remove(l.in, e)
-	g.change(from - 1)
-	g.change(to - 1)
+	g.notify(from - 1)
+	g.notify(to - 1)
 }
 
 func (g *Graph) insert(list []uint32, e uint32) []uint32 {
@@ -212,8 +213,8 @@ func (g *Graph) compare(a, b uint32) int {
 	return m.Element.Compare(n.Element)
 }
 
-// compareAge orders visible elements by creation.
-func (g *Graph) compareAge(a, b uint32) int {
+// compareCreation orders visible elements by creation.
+func (g *Graph) compareCreation(a, b uint32) int {
 	x, m := g.origin(a)
 	y, n := g.origin(b)
 	return cmp.Or(cmp.Compare(x.Clock, y.Clock), m.Element.Compare(n.Element))

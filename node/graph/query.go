@@ -14,83 +14,83 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// Query asks for live elements. As text it is
+// Query selects live elements. An example of its syntax is
 //
 //	Channel[name="plaza"] <-in_channel Message[text@"graph review", votes>2] | count
 //
-// a type, or * for any, or # and the first hexadecimal digits of an element's id; with conditions in brackets; then steps along
-// relations, with (->) or against (<-) their direction or both ways (<->), each to elements of a type with conditions; at the end
-// perhaps what is to be told of them: count; sum, mean, min or max and a property; first and how many. A relation is a type, or * for
-// any; ->follows:3 leads along one to three of them.
+// A query begins with a selector: a type, * for any type, or # and a hexadecimal prefix of an element id, with optional
+// conditions in brackets. Each traversal step follows relations forwards (->), backwards (<-) or both ways (<->) to
+// another selector. A relation is a type or *, and ->follows:3 follows one to three of them. An optional aggregate ends
+// the query: count; sum, mean, min or max with a property; or first with a number.
 //
-// A condition compares a property, or * for any, with a JSON value by = != < <= > >= or ~, which finds the letters in a text whatever
-// their case, or by @, which finds all its words, wherever they stand in the texts of the property; a property alone must be there.
-// Of a set, a map, a list, a tree or a register of several values one value is enough. Names that are no words stand in quotes.
+// A condition compares a property, or * for any, with a JSON value. The operators are = != < <= > >=, ~
+// (case-insensitive substring) and @ (all the given words occur somewhere in the property's texts). A property alone
+// tests for presence. For a set, map, list, tree or multi-value register, one matching value suffices. Names that are
+// not plain words must be quoted.
 //
-// Elements come in order of creation, or, where the last of them are found by @, those first that have these words most often.
+// Results are in creation order or, if the last selector uses @, by descending frequency of its words.
 type Query struct {
-	from  pick
-	steps []hop
-	tell  string // empty for the elements
-	prop  string // of which that is told
-	first int
+	from      selector
+	steps     []hop
+	aggregate string // empty to return the elements
+	prop      string // the property to aggregate
+	first     int
 }
 
-type pick struct {
-	id    []byte // begins so
+type selector struct {
+	id    []byte // id prefix
 	kind  string // empty for any
 	where []condition
 }
 
 type hop struct {
 	relation string // empty for any
-	out, in  bool   // with, against its direction
-	most     int    // relations in a row
-	pick
+	out, in  bool   // forwards, backwards
+	maxDepth int    // maximum number of consecutive relations
+	selector
 }
 
 type condition struct {
-	prop  string // empty for any
-	by    string // empty where it must only be there
-	value any
-	raw   []byte   // of value, canonical
-	words []string // of value, for @
+	prop     string // empty for any
+	operator string // empty to test for presence
+	value    any
+	raw      []byte   // canonical encoding of value
+	words    []string // the words of value, for @
 }
 
-// mostHops bounds relations in a row.
-const mostHops = 1000
+// maxHops limits the depth of one traversal step.
+const maxHops = 1000
 
-// Result is what a query comes to: elements or, where it asks for that, one number, which is NaN for the mean, the least or the
-// greatest of nothing.
+// Result is the result of a query: elements, or one number for an aggregate. The mean, min and max of nothing are NaN.
 type Result struct {
 	Elements []op.Element
 	Total    float64
 	IsTotal  bool
 }
 
-// Ask answers a query.
+// Ask evaluates a query.
 func (g *Graph) Ask(q *Query) (r Result) {
-	if g.words != nil {
-		g.words.refresh(g)
+	if g.fullText != nil {
+		g.fullText.refresh(g)
 	}
-	found := slices.DeleteFunc(g.begin(&q.from), func(e uint32) bool { return !g.fits(e, &q.from) })
+	found := slices.DeleteFunc(g.candidates(&q.from), func(e uint32) bool { return !g.matches(e, &q.from) })
 	last := &q.from
 	for i := range q.steps {
-		last = &q.steps[i].pick
+		last = &q.steps[i].selector
 		found = g.follow(found, &q.steps[i])
 	}
 	rank := map[uint32]int{}
 	for i := range last.where {
-		if c := &last.where[i]; c.by == "@" {
+		if c := &last.where[i]; c.operator == "@" {
 			for _, e := range found {
-				rank[e] += g.mentions(e, c)
+				rank[e] += g.termFrequency(e, c)
 			}
 		}
 	}
 	slices.SortFunc(found, func(a, b uint32) int {
-		return cmp.Or(cmp.Compare(rank[b], rank[a]), g.compareAge(a, b))
+		return cmp.Or(cmp.Compare(rank[b], rank[a]), g.compareCreation(a, b))
 	})
-	switch q.tell {
+	switch q.aggregate {
 	case "first":
 		found = found[:min(len(found), q.first)]
 		fallthrough
@@ -108,44 +108,44 @@ func (g *Graph) Ask(q *Query) (r Result) {
 			}
 		}
 	}
-	return Result{Total: total(q.tell, all), IsTotal: true}
+	return Result{Total: aggregateOf(q.aggregate, all), IsTotal: true}
 }
 
-// total is the sum, the mean, the min or the max of some numbers.
-func total(tell string, all []float64) (sum float64) {
+// aggregateOf returns the sum, mean, min or max of the numbers.
+func aggregateOf(aggregate string, all []float64) (sum float64) {
 	for _, n := range all {
 		sum += n
 	}
 	switch {
-	case tell == "sum":
+	case aggregate == "sum":
 		return sum
 	case len(all) == 0:
 		return math.NaN()
-	case tell == "min":
+	case aggregate == "min":
 		return slices.Min(all)
-	case tell == "max":
+	case aggregate == "max":
 		return slices.Max(all)
 	}
 	return sum / float64(len(all))
 }
 
-// begin gives the live elements among which a query begins.
-func (g *Graph) begin(p *pick) (found []uint32) {
+// candidates returns a superset of the live elements that match a query's first selector, from an index if possible.
+func (g *Graph) candidates(p *selector) (found []uint32) {
 	if len(p.id) == len(op.Element{}) {
 		if e, ok := g.find((*op.Element)(p.id)); ok && g.live(e) {
 			found = append(found, e)
 		}
 		return found
 	}
-	if g.words != nil {
+	if g.fullText != nil {
 		for i := range p.where {
-			if c := &p.where[i]; c.by == "@" {
-				return slices.Clone(g.words.having(c.words))
+			if c := &p.where[i]; c.operator == "@" {
+				return slices.Clone(g.fullText.rarestPostings(c.words))
 			}
 		}
 	}
 	for i := range p.where {
-		if c := &p.where[i]; c.by == "=" && c.prop != "" {
+		if c := &p.where[i]; c.operator == "=" && c.prop != "" {
 			return slices.Clone(g.withValue(c.prop, c.raw))
 		}
 	}
@@ -163,13 +163,13 @@ func (g *Graph) begin(p *pick) (found []uint32) {
 	return found
 }
 
-// follow gives the elements that a step leads to, each once.
+// follow returns the distinct elements that a traversal step reaches.
 func (g *Graph) follow(from []uint32, s *hop) (found []uint32) {
 	seen := map[uint32]bool{}
-	for range s.most {
+	for range s.maxDepth {
 		var next []uint32
 		for _, e := range from {
-			for _, to := range g.beside(e, s) {
+			for _, to := range g.neighbours(e, s) {
 				if !seen[to] {
 					seen[to] = true
 					next = append(next, to)
@@ -180,7 +180,7 @@ func (g *Graph) follow(from []uint32, s *hop) (found []uint32) {
 			break
 		}
 		for _, e := range next {
-			if g.live(e) && g.fits(e, &s.pick) {
+			if g.live(e) && g.matches(e, &s.selector) {
 				found = append(found, e)
 			}
 		}
@@ -188,10 +188,10 @@ func (g *Graph) follow(from []uint32, s *hop) (found []uint32) {
 	return found
 }
 
-// beside lists the elements at the other ends of an element's relations.
-func (g *Graph) beside(e uint32, s *hop) (ends []uint32) {
+// neighbours returns the other ends of the element's relations that match a step.
+func (g *Graph) neighbours(e uint32, s *hop) (ends []uint32) {
 	l := g.links(e)
-	wanted := func(r uint32) bool { return s.relation == "" || g.kindOf(r) == s.relation }
+	wanted := func(r uint32) bool { return s.relation == "" || g.typeOf(r) == s.relation }
 	if s.out {
 		for _, r := range l.out {
 			if wanted(r) {
@@ -211,29 +211,30 @@ func (g *Graph) beside(e uint32, s *hop) (ends []uint32) {
 	return ends
 }
 
-func (g *Graph) fits(e uint32, p *pick) bool {
+func (g *Graph) matches(e uint32, p *selector) bool {
 	if _, m := g.origin(e); !bytes.HasPrefix(m.Element[:], p.id) || p.kind != "" && m.Type != p.kind {
 		return false
 	}
 	for i := range p.where {
 		c := &p.where[i]
-		fits := false
-		switch c.by {
+		ok := false
+		switch c.operator {
 		case "":
-			fits = len(g.valuesOf(e, c.prop)) > 0
+			ok = len(g.valuesOf(e, c.prop)) > 0
 		case "@":
-			fits = g.mentions(e, c) > 0
+			ok = g.termFrequency(e, c) > 0
 		default:
-			fits = slices.ContainsFunc(g.valuesOf(e, c.prop), c.holds)
+			ok = slices.ContainsFunc(g.valuesOf(e, c.prop), c.holds)
 		}
-		if !fits {
+		if !ok {
 			return false
 		}
 	}
 	return true
 }
 
-// valuesOf are the values of an element's property, or of all where it has no name, of whatever types, and of metadata of that name.
+// valuesOf returns the values of an element's property in all value types, and of its metadata with the same name. An
+// empty name selects all properties.
 func (g *Graph) valuesOf(e uint32, prop string) (all []cbor.RawMessage) {
 	for _, p := range g.props(e) {
 		if prop == "" || g.names[p.name] == prop {
@@ -243,7 +244,7 @@ func (g *Graph) valuesOf(e uint32, prop string) (all []cbor.RawMessage) {
 	return all
 }
 
-// values are those of a property by one type; of a collection they are what it holds.
+// values returns the value of a property or, for a collection, its members.
 func (p *property) values() (all []cbor.RawMessage) {
 	if !p.value.Present() {
 		return nil
@@ -274,7 +275,7 @@ func (p *property) values() (all []cbor.RawMessage) {
 }
 
 func (c *condition) holds(raw cbor.RawMessage) bool {
-	switch c.by {
+	switch c.operator {
 	case "=":
 		return bytes.Equal(raw, c.raw)
 	case "!=":
@@ -286,27 +287,27 @@ func (c *condition) holds(raw cbor.RawMessage) bool {
 		if raw[0]>>5 != crdt.MajorText || cbor.Unmarshal(raw, &s) != nil {
 			return false
 		}
-		if c.by == "~" {
+		if c.operator == "~" {
 			return strings.Contains(strings.ToLower(s), strings.ToLower(want))
 		}
 		order = cmp.Compare(s, want)
 	} else {
 		n, ok := number(raw)
 		want, is := c.value.(float64)
-		whole, integer := c.value.(int64)
+		wantInt, integer := c.value.(int64)
 		if integer {
-			want, is = float64(whole), true
+			want, is = float64(wantInt), true
 		}
 		if !ok || !is {
 			return false
 		}
 		order = cmp.Compare(n, want)
 		var exact big.Int
-		if order == 0 && integer && raw[0]>>5 <= crdt.MajorNint && cbor.Unmarshal(raw, &exact) == nil { // great ones are alike as floats
-			order = exact.Cmp(big.NewInt(whole))
+		if order == 0 && integer && raw[0]>>5 <= crdt.MajorNint && cbor.Unmarshal(raw, &exact) == nil { // large integers can be equal as floats
+			order = exact.Cmp(big.NewInt(wantInt))
 		}
 	}
-	switch c.by {
+	switch c.operator {
 	case "<":
 		return order < 0
 	case "<=":

@@ -16,12 +16,12 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// snapshot is what it takes work to make of a graph: long texts and the full-text index, as CBOR. The other values and indexes point
-// into the operations, and are made as these are handed over. An operation is named by its rank by (clock, id) among those that were
-// applied, since the next life admits them in another order.
+// snapshot holds the parts of a graph that are expensive to rebuild, as CBOR: long texts and the full-text index. Other
+// values and indexes point into the operations, and are rebuilt by applying them. An operation is identified by its
+// rank by (clock, id) among the applied ones, since the next boot admits them in a different order.
 type snapshot struct {
-	Heads []op.ID  // whose causal past it is of
-	Of    [32]byte // fingerprint of what was applied of that
+	Heads []op.ID  // the snapshot covers their causal closure
+	Of    [32]byte // hash of the applied operations in that closure
 	Void  []uint32
 	Texts []savedText
 	Index *savedIndex
@@ -31,17 +31,17 @@ type savedText struct {
 	Element op.Element
 	Prop    string
 	State   []byte
-	Ops     []int32 // each less the one before
+	Ops     []int32 // ranks, delta-encoded
 }
 
 type savedIndex struct {
 	Props    []string
 	Words    []string // ascending
-	Mentions []uint32 // of an element its operation, its index there and how many it has; then of each the word, the property and how often
+	Mentions []uint32 // per element: operation, mutation index and count; then that many (word, property, frequency)
 }
 
-// layout changes with that of a snapshot, and with what counts as a word.
-const layout = "lgos-snapshot-1, Unicode " + unicode.Version
+// snapshotLayout must change with the snapshot format, and with the definition of a word.
+const snapshotLayout = "lgos-snapshot-1, Unicode " + unicode.Version
 
 // Authored is an admitted operation and the identity of its author.
 type Authored struct {
@@ -56,32 +56,33 @@ func (a Authored) compare(b Authored) int {
 	return a.Op.ID.Compare(b.Op.ID)
 }
 
-// rank sorts operations, and gives their fingerprint.
-func rank(ops []Authored) [32]byte {
+// sortAndHash sorts operations by rank and returns a hash of their ids.
+func sortAndHash(ops []Authored) [32]byte {
 	slices.SortFunc(ops, Authored.compare)
 	h := sha256.New()
-	h.Write([]byte(layout))
+	h.Write([]byte(snapshotLayout))
 	for _, x := range ops {
 		h.Write(x.Op.ID[:])
 	}
 	return [32]byte(h.Sum(nil))
 }
 
-// Save gives a snapshot of a graph that was handed the causal past of these heads, and nothing else: its full-text index, and the
-// texts of so many visible characters or more. It is nil if there is neither. It costs O(n log n) in the operations.
-func (g *Graph) Save(heads []op.ID, long int) []byte {
+// Save returns a snapshot of a graph that has applied exactly the causal closure of heads. It holds the full-text index
+// and the texts with at least minLen visible characters, and is nil if there is neither. It costs O(n log n) in the
+// number of operations.
+func (g *Graph) Save(heads []op.ID, minLen int) []byte {
 	s := snapshot{Heads: heads}
 	var texts []*crdt.Text
 	for e := range g.elements() {
-		if x := g.body(e); x != nil {
+		if x := g.stateOf(e); x != nil {
 			for _, p := range x.props {
-				if t, ok := p.value.(*crdt.Text); ok && t.Len() >= long {
+				if t, ok := p.value.(*crdt.Text); ok && t.Len() >= minLen {
 					texts, s.Texts = append(texts, t), append(s.Texts, savedText{Element: *x.id, Prop: g.names[p.name]})
 				}
 			}
 		}
 	}
-	if len(texts) == 0 && g.words == nil {
+	if len(texts) == 0 && g.fullText == nil {
 		return nil
 	}
 	var ops []Authored
@@ -90,7 +91,7 @@ func (g *Graph) Save(heads []op.ID, long int) []byte {
 			ops = append(ops, Authored{Op: g.log.Op(n)})
 		}
 	}
-	s.Of = rank(ops)
+	s.Of = sortAndHash(ops)
 	ranks := make(map[op.ID]uint32, len(ops))
 	for i, x := range ops {
 		if ranks[x.Op.ID] = uint32(i); g.void.has(g.number(x.Op)) {
@@ -101,7 +102,7 @@ func (g *Graph) Save(heads []op.ID, long int) []byte {
 		s.Texts[i].save(t, ranks)
 	}
 	s.Texts = slices.DeleteFunc(s.Texts, func(t savedText) bool { return t.State == nil })
-	if g.words != nil {
+	if g.fullText != nil {
 		s.Index = g.saveIndex(ranks)
 	}
 	b, err := cbor.Marshal(&s)
@@ -111,7 +112,7 @@ func (g *Graph) Save(heads []op.ID, long int) []byte {
 	return b
 }
 
-// save leaves no state of a text in which a liar named what was never applied.
+// save leaves State nil if a Byzantine author made the text refer to an operation that was never applied.
 func (s *savedText) save(t *crdt.Text, ranks map[op.ID]uint32) {
 	state, ids := t.Save()
 	last := uint32(0)
@@ -126,17 +127,17 @@ func (s *savedText) save(t *crdt.Text, ranks map[op.ID]uint32) {
 }
 
 func (g *Graph) saveIndex(ranks map[op.ID]uint32) *savedIndex {
-	g.words.refresh(g)
-	s := &savedIndex{Words: slices.Sorted(maps.Keys(g.words.words))}
+	g.fullText.refresh(g)
+	s := &savedIndex{Words: slices.Sorted(maps.Keys(g.fullText.words))}
 	props := map[symbol]uint32{}
 	for e := range g.elements() {
-		all := g.words.of[e]
+		all := g.fullText.byElement[e]
 		if len(all) == 0 {
 			continue
 		}
 		s.Mentions = append(s.Mentions, ranks[g.id(e).Op()], uint32(g.id(e).Index()), uint32(len(all)))
-		// Who inspects a graph makes symbols, so that their order must not show.
-		for _, m := range slices.SortedFunc(slices.Values(all), func(a, b mention) int {
+		// Inspecting a graph interns symbols, so the output must not depend on their order.
+		for _, m := range slices.SortedFunc(slices.Values(all), func(a, b termCount) int {
 			return cmp.Or(cmp.Compare(a.text, b.text), cmp.Compare(g.names[a.prop], g.names[b.prop]))
 		}) {
 			if _, known := props[m.prop]; !known {
@@ -151,9 +152,10 @@ func (g *Graph) saveIndex(ranks map[op.ID]uint32) *savedIndex {
 
 var errSnapshot = errors.New("graph: a snapshot names what is not there")
 
-// Load makes an empty graph the one that was saved, without replay of its long texts and without reading for words. Past gives the
-// operations in the causal past of some heads, or none. Apply, SetVoid and Revive then bring what came since, and may
-// repeat the rest. It is an error if operations are missing, or if this kernel projects others of them; the graph is of no use then.
+// Load restores a snapshot into an empty graph, without replaying its long texts or tokenizing for the full-text index.
+// past returns the causal closure of the heads, or nothing. Afterwards Apply, SetVoid and Revive add later changes, and
+// may repeat earlier ones. Load fails if operations are missing or this release applies a different subset of them; the
+// graph is then unusable.
 func (g *Graph) Load(saved []byte, past func(heads []op.ID) []Authored) error {
 	var s snapshot
 	mode, err := cbor.DecOptions{MaxArrayElements: math.MaxInt32}.DecMode()
@@ -164,7 +166,7 @@ func (g *Graph) Load(saved []byte, past func(heads []op.ID) []Authored) error {
 		return fmt.Errorf("graph: a snapshot: %w", err)
 	}
 	ops := slices.DeleteFunc(past(s.Heads), func(x Authored) bool { return !g.projects(x.Op) })
-	if rank(ops) != s.Of {
+	if sortAndHash(ops) != s.Of {
 		return errors.New("graph: a snapshot is of other operations, or of another layout")
 	}
 	g.loaded = map[crdt.Value]bool{}
@@ -178,31 +180,31 @@ func (g *Graph) Load(saved []byte, past func(heads []op.ID) []Authored) error {
 		g.Apply(x.Op, *x.Author, void)
 	}
 	g.loaded = nil
-	if g.words == nil || s.Index == nil {
+	if g.fullText == nil || s.Index == nil {
 		return nil
 	}
 	return g.loadIndex(s.Index, ops)
 }
 
 func (g *Graph) loadText(s *savedText, ops []Authored) error {
-	ids, at, most := make([]op.ID, len(s.Ops)), uint32(0), uint64(0)
+	ids, at, limit := make([]op.ID, len(s.Ops)), uint32(0), uint64(0)
 	for i, step := range s.Ops {
 		if at += uint32(step); at >= uint32(len(ops)) {
 			return errSnapshot
 		}
-		ids[i], most = ops[at].Op.ID, most+uint64(len(ops[at].Op.Body))
+		ids[i], limit = ops[at].Op.ID, limit+uint64(len(ops[at].Op.Body))
 	}
 	t, err := crdt.LoadText(s.State, ids, func(id op.ID) *op.Operation {
-		n, _ := g.log.Number(id) // it asks for none but these
+		n, _ := g.log.Number(id) // only operations in ids are looked up
 		return g.log.Op(n)
-	}, int(min(most, math.MaxInt32)))
+	}, int(min(limit, math.MaxInt32)))
 	if err != nil {
 		return err
 	}
 	id := s.Element
-	x, p := g.open(g.element(&id)), property{t, g.symbol(s.Prop), g.kinds[op.Text]}
-	place, twice := g.findProperty(x.props, p.name, p.kind)
-	if twice {
+	x, p := g.materialize(g.element(&id)), property{t, g.symbol(s.Prop), g.kinds[op.Text]}
+	place, duplicate := g.findProperty(x.props, p.name, p.kind)
+	if duplicate {
 		return errSnapshot
 	}
 	x.props, g.loaded[t] = slices.Insert(x.props, place, p), true
@@ -210,7 +212,7 @@ func (g *Graph) loadText(s *savedText, ops []Authored) error {
 }
 
 func (g *Graph) loadIndex(s *savedIndex, ops []Authored) error {
-	l := &lexicon{words: make(map[string]*word, len(s.Words)), of: map[uint32][]mention{}}
+	l := &textIndex{words: make(map[string]*word, len(s.Words)), byElement: map[uint32][]termCount{}}
 	words := make([]word, len(s.Words))
 	for rest := s.Mentions; len(rest) > 0; {
 		if len(rest) < 3 || rest[0] >= uint32(len(ops)) || rest[2] >= uint32(len(rest)/3) {
@@ -221,21 +223,21 @@ func (g *Graph) loadIndex(s *savedIndex, ops []Authored) error {
 		if !ok || !g.live(e) {
 			return errSnapshot
 		}
-		all := make([]mention, rest[2])
+		all := make([]termCount, rest[2])
 		for i := range all {
 			if rest = rest[3:]; rest[0] >= uint32(len(words)) || rest[1] >= uint32(len(s.Props)) {
 				return errSnapshot
 			}
-			all[i] = mention{&words[rest[0]], g.symbol(s.Props[rest[1]]), rest[2]}
+			all[i] = termCount{&words[rest[0]], g.symbol(s.Props[rest[1]]), rest[2]}
 			all[i].elements = append(all[i].elements, e)
 		}
-		l.of[e], rest = all, rest[3:]
+		l.byElement[e], rest = all, rest[3:]
 	}
 	for i, text := range s.Words {
 		w := &words[i]
 		slices.Sort(w.elements)
 		w.text, w.elements, l.words[text] = text, slices.Compact(w.elements), w
 	}
-	g.words = l
+	g.fullText = l
 	return nil
 }

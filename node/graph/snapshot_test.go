@@ -26,13 +26,13 @@ func reloaded(t *rapid.T, g *Graph, ops []signed) *Graph {
 	if saved == nil {
 		return g
 	}
-	if g.words != nil {
+	if g.fullText != nil {
 		again.IndexWords()
 	}
 	if err := load(again, saved, slices.DeleteFunc(slices.Clone(ops), func(s signed) bool { return !g.Has(s.op.ID) })); err != nil {
 		t.Fatal(err)
 	}
-	if again.words != nil && len(again.words.unread) > 0 {
+	if again.fullText != nil && len(again.fullText.dirty) > 0 {
 		t.Fatal("a loaded index has elements left to read")
 	}
 	return again

@@ -12,12 +12,12 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// State is the canonical state: core-deterministic CBOR of an array, ascending by element id, with one entry
-// [id, type, from, to, deleted, props, meta] for each visible element. It must not be altered.
+// State returns the canonical state: core-deterministic CBOR of an array with one entry [id, type, from, to, deleted,
+// props, meta] per visible element, ascending by id. It must not be modified.
 func (g *Graph) State() []byte { return g.Inspect()[1:] }
 
-// Inspect is the answer to step.InspectState. What did not change since it was last asked for is copied, not encoded
-// again; where nothing did, the same bytes are returned. They must not be altered.
+// Inspect returns the result of step.InspectState, which must not be modified. Elements that have not changed since the
+// last call are copied rather than encoded again, and if none has changed the same bytes are returned.
 func (g *Graph) Inspect() []byte {
 	old, changed := g.state, g.outdated.all()
 	if old.bytes == nil {
@@ -29,7 +29,7 @@ func (g *Graph) Inspect() []byte {
 	}
 	next := encoding{make([]byte, 0, len(old.bytes)+elementBytes*(1+len(fresh))), make([]byte, 0, 4*g.visible)}
 	next.bytes = crdt.AppendHead(append(next.bytes, step.InspectLayout), crdt.MajorArray, uint64(g.visible))
-	done := 0 // of the old elements
+	done := 0 // old elements consumed
 	for _, x := range fresh {
 		n, was := sort.Find(old.len()-done, func(i int) int { return bytes.Compare(x.id[:], old.id(done+i)) })
 		next.copy(old, done, done+n)
@@ -45,23 +45,23 @@ func (g *Graph) Inspect() []byte {
 	if !g.secret {
 		next = encoding{op.Intern(next.bytes), op.Intern(next.starts)}
 	}
-	g.state, g.outdated = next, numbers{}
+	g.state, g.outdated = next, bitset{}
 	return g.state.bytes
 }
 
-// Conceal keeps the state from what the nodes of one process share: it is made of what was sealed.
+// Conceal stops the graph from interning its state, which all nodes of a process share. Use it for decrypted content.
 func (g *Graph) Conceal() { g.secret = true }
 
-// elementBytes is about what an element takes in the state, or in the index.
+// elementBytes estimates the size of an element in the encoded state or index.
 const elementBytes = 128
 
-// encoding is an answer of Inspect, and where its elements start, in 4 bytes each. Both follow from the state alone, so that replicas
-// that agree share them.
+// encoding is a result of Inspect, with the 4-byte offset of each element. Both depend only on the state, so converged
+// replicas share them.
 type encoding struct{ bytes, starts []byte }
 
 func (c encoding) len() int { return len(c.starts) / 4 }
 
-// start is where an element starts, or the last one ends.
+// start returns the offset of element i, or the total length if i is the number of elements.
 func (c encoding) start(i int) int {
 	if i == c.len() {
 		return len(c.bytes)
@@ -69,12 +69,12 @@ func (c encoding) start(i int) int {
 	return int(binary.LittleEndian.Uint32(c.starts[4*i:]))
 }
 
-// id follows the head of an element's array, and its own.
+// id returns the id of element i, which follows the CBOR heads of its array and of the id itself.
 func (c encoding) id(i int) []byte {
 	return c.bytes[c.start(i)+1+len(majorBytes33):][:len(op.Element{})]
 }
 
-// copy appends elements of another encoding.
+// copy appends a range of elements from another encoding.
 func (c *encoding) copy(old encoding, from, to int) {
 	shift := len(c.bytes) - old.start(from)
 	for i := from; i < to; i++ {
@@ -83,24 +83,24 @@ func (c *encoding) copy(old encoding, from, to int) {
 	c.bytes = append(c.bytes, old.bytes[old.start(from):old.start(to)]...)
 }
 
-// named is an element with its id.
-type named struct {
+// elementRef is an element's number with its id.
+type elementRef struct {
 	id      *op.Element
 	element uint32
 }
 
-// byID lists elements, ascending by id.
-func (g *Graph) byID(elements iter.Seq[uint32]) (list []named) {
+// byID returns the elements sorted by id.
+func (g *Graph) byID(elements iter.Seq[uint32]) (list []elementRef) {
 	for e := range elements {
-		list = append(list, named{g.id(e), e})
+		list = append(list, elementRef{g.id(e), e})
 	}
-	slices.SortFunc(list, func(a, b named) int { return bytes.Compare(a.id[:], b.id[:]) })
+	slices.SortFunc(list, func(a, b elementRef) int { return bytes.Compare(a.id[:], b.id[:]) })
 	return list
 }
 
 func (g *Graph) appendElement(b []byte, e uint32) []byte {
 	const no, yes, emptyMap = 0xf4, 0xf5, 0xa0
-	x := g.body(e)
+	x := g.stateOf(e)
 	o, made := g.origin(e)
 	from, to := x.endpoints(made)
 	b = appendID(crdt.AppendHead(b, crdt.MajorArray, 7), &made.Element)
@@ -110,9 +110,9 @@ func (g *Graph) appendElement(b []byte, e uint32) []byte {
 		return append(b, yes, emptyMap, emptyMap)
 	}
 	b = append(b, no)
-	if m, few := x.only(o, made); few && m == nil {
+	if m, simple := x.soleWrite(o, made); simple && m == nil {
 		return append(b, emptyMap, emptyMap)
-	} else if few && m.Code == op.Register { // as of most messages
+	} else if simple && m.Code == op.Register { // fast path for most messages
 		b = crdt.AppendHead(appendText(crdt.AppendHead(b, crdt.MajorMap, 1), m.Prop), crdt.MajorMap, 1)
 		return append(append(appendText(b, g.types[g.kinds[op.Register]].Name), m.Value...), emptyMap)
 	}
@@ -124,14 +124,14 @@ func (g *Graph) appendElement(b []byte, e uint32) []byte {
 	props, entries := props[:meta], props[meta:]
 	n := uint64(0)
 	for rest := props; len(rest) > 0; {
-		same, present := types(rest)
+		same, present := countValues(rest)
 		if rest = rest[same:]; present > 0 {
 			n++
 		}
 	}
 	b = crdt.AppendHead(b, crdt.MajorMap, n)
 	for rest := props; len(rest) > 0; {
-		same, present := types(rest)
+		same, present := countValues(rest)
 		if present > 0 {
 			b = crdt.AppendHead(appendText(b, g.names[rest[0].name]), crdt.MajorMap, present)
 			for _, p := range rest[:same] {
@@ -157,8 +157,9 @@ func (g *Graph) appendElement(b []byte, e uint32) []byte {
 	return b
 }
 
-// only is the one mutation that writes to a plain element, or nil where none does; few is false of any other element.
-func (x *body) only(o *op.Operation, made *op.Mutation) (m *op.Mutation, few bool) {
+// soleWrite returns the only mutation that writes to an implicit element, or nil if there is none. simple is false if
+// there are several, or if the element is materialized.
+func (x *elementState) soleWrite(o *op.Operation, made *op.Mutation) (m *op.Mutation, simple bool) {
 	if x != nil {
 		return nil, false
 	}
@@ -174,8 +175,8 @@ func (x *body) only(o *op.Operation, made *op.Mutation) (m *op.Mutation, few boo
 	return m, true
 }
 
-// types counts the values of the first property of a list, and those of them that are present.
-func types(props []property) (n int, present uint64) {
+// countValues returns the number of values that share the first property's name, and how many of them are present.
+func countValues(props []property) (n int, present uint64) {
 	for n < len(props) && props[n].name == props[0].name {
 		if props[n].value.Present() {
 			present++

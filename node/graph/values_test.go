@@ -28,7 +28,7 @@ func TestValuesEqualRead(t *testing.T) {
 			for i := range draw(maxValueIndexes + 2) {
 				g.withValue(fmt.Sprint(i), nil)
 			}
-			p, all := prop(draw), g.begin(&pick{})
+			p, all := prop(draw), g.candidates(&selector{})
 			for _, e := range all {
 				for _, v := range g.valuesOf(e, p) {
 					ever[string(v)] = true
@@ -39,8 +39,8 @@ func TestValuesEqualRead(t *testing.T) {
 					return !slices.ContainsFunc(g.valuesOf(e, p), func(x cbor.RawMessage) bool { return bytes.Equal(x, []byte(v)) })
 				})
 				got := g.withValue(p, []byte(v))
-				if found += len(got); !slices.Equal(got, want) || len(g.values) > maxValueIndexes {
-					t.Fatalf("%s = %x: %v by one of %d indexes, %v without", p, v, got, len(g.values), want)
+				if found += len(got); !slices.Equal(got, want) || len(g.valueIndexes) > maxValueIndexes {
+					t.Fatalf("%s = %x: %v by one of %d indexes, %v without", p, v, got, len(g.valueIndexes), want)
 				}
 			}
 		}
@@ -60,7 +60,7 @@ func BenchmarkValues(b *testing.B) {
 	e := messages[len(messages)-1]
 	for _, prop := range []string{"text", ""} {
 		b.Run("prop="+prop, func(b *testing.B) {
-			q := &Query{from: pick{kind: "message", where: []condition{{prop: prop, by: "=", raw: g.valuesOf(e, "text")[0]}}}}
+			q := &Query{from: selector{kind: "message", where: []condition{{prop: prop, operator: "=", raw: g.valuesOf(e, "text")[0]}}}}
 			for b.Loop() {
 				if g.touch(e); len(g.Ask(q).Elements) == 0 {
 					b.Fatal("the message is not found")

@@ -10,7 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// View is a visible element as it stands.
+// View is the current state of a visible element.
 type View struct {
 	ID       op.Element
 	Type     string
@@ -20,29 +20,29 @@ type View struct {
 	Created  *op.Operation
 }
 
-// ErrAbsent says that there is no such element, or that it was deleted.
+// ErrAbsent reports that an element does not exist or was deleted.
 var ErrAbsent = errors.New("graph: no such element")
 
-// Get is an element; false if it is not visible. A deleted one is visible, without its content.
+// Get returns an element, or false if it is not visible. A deleted element is visible, but has no content.
 func (g *Graph) Get(id op.Element) (View, bool) {
 	e, ok := g.find(&id)
 	if !ok || g.made(e) == nil {
 		return View{}, false
 	}
-	v := View{ID: id, Type: g.kindOf(e), Deleted: !g.live(e), Created: g.made(e)}
+	v := View{ID: id, Type: g.typeOf(e), Deleted: !g.live(e), Created: g.made(e)}
 	if from, to := g.endpoints(e); from != nil {
 		v.Relation, v.From, v.To = true, *from, *to
 	}
 	return v, true
 }
 
-// Live tells whether an element is visible and not deleted.
+// Live reports whether an element is visible and not deleted.
 func (g *Graph) Live(id op.Element) bool {
 	e, ok := g.find(&id)
 	return ok && g.live(e)
 }
 
-// Register is the value of a register; false if the element is not live or nothing was written.
+// Register returns a register's value, or false if the element is not live or nothing was written.
 func (g *Graph) Register(e op.Element, prop string) (cbor.RawMessage, bool) {
 	v := g.value(e, prop, op.Register)
 	if v == nil {
@@ -51,7 +51,7 @@ func (g *Graph) Register(e op.Element, prop string) (cbor.RawMessage, bool) {
 	return v.(*crdt.Register).Value()
 }
 
-// Metadata is the value of a metadata key; false if the element is not live or nothing was written.
+// Metadata returns a metadata value, or false if the element is not live or nothing was written.
 func (g *Graph) Metadata(e op.Element, key string) (cbor.RawMessage, bool) {
 	v := g.value(e, key, op.Metadata)
 	if v == nil {
@@ -60,7 +60,7 @@ func (g *Graph) Metadata(e op.Element, key string) (cbor.RawMessage, bool) {
 	return v.(*crdt.Register).Value()
 }
 
-// Set lists the distinct values of a set, in bytewise order.
+// Set returns the distinct values of a set, in bytewise order.
 func (g *Graph) Set(e op.Element, prop string) []cbor.RawMessage {
 	v := g.value(e, prop, op.SetAdd)
 	if v == nil {
@@ -69,9 +69,9 @@ func (g *Graph) Set(e op.Element, prop string) []cbor.RawMessage {
 	return v.(*crdt.Set).Values()
 }
 
-// Observed lists what a mutation that takes something away must name, ascending: the additions of its value to a set, the writes
-// of a register of several values, the puts of its key into a map. Operations that are not applied yet, but that the mutation
-// will follow, count as if they were.
+// Observed returns the dots that a removing or superseding mutation must list, ascending: the additions of its value to
+// a set, the writes of a multi-value register, or the puts of its map key. The pending operations, which the mutation
+// will follow, count as if they were already applied.
 func (g *Graph) Observed(m op.Mutation, pending []*op.Operation) (dots []op.Dot) {
 	switch v := g.value(m.Element, m.Prop, m.Code).(type) {
 	case *crdt.Set:
@@ -81,7 +81,7 @@ func (g *Graph) Observed(m op.Mutation, pending []*op.Operation) (dots []op.Dot)
 	case *crdt.Map:
 		dots = v.Dots(m.Key)
 	}
-	taken := func(x *op.Mutation) bool {
+	superseded := func(x *op.Mutation) bool {
 		switch m.Code {
 		case op.SetRemove:
 			return x.Code == op.SetAdd && bytes.Equal(x.Value, m.Value)
@@ -97,7 +97,7 @@ func (g *Graph) Observed(m op.Mutation, pending []*op.Operation) (dots []op.Dot)
 				continue
 			}
 			dots = slices.DeleteFunc(dots, func(d op.Dot) bool { return slices.Contains(x.Dots, d) })
-			if taken(x) {
+			if superseded(x) {
 				dots = append(dots, op.DotOf(o.ID, x.Index))
 			}
 		}
@@ -106,11 +106,11 @@ func (g *Graph) Observed(m op.Mutation, pending []*op.Operation) (dots []op.Dot)
 	return dots[:min(len(dots), maxObserved)]
 }
 
-// maxObserved is how many dots a mutation names at most, so that it fits into an operation: what is left of more, which only a liar
-// writes, the next one takes away.
+// maxObserved limits the dots of one mutation, so that it fits in an operation. Only a Byzantine author creates more,
+// and the next mutation removes the rest.
 const maxObserved = 1500
 
-// Values lists the distinct values of a register of several, in bytewise order: those that were written at once.
+// Values returns the distinct concurrent values of a multi-value register, in bytewise order.
 func (g *Graph) Values(e op.Element, prop string) []cbor.RawMessage {
 	v := g.value(e, prop, op.Assign)
 	if v == nil {
@@ -119,7 +119,7 @@ func (g *Graph) Values(e op.Element, prop string) []cbor.RawMessage {
 	return v.(*crdt.Values).Values()
 }
 
-// Map lists the entries of a map, in canonical order of their keys.
+// Map returns the entries of a map, in canonical key order.
 func (g *Graph) Map(e op.Element, prop string) []crdt.Entry {
 	v := g.value(e, prop, op.MapPut)
 	if v == nil {
@@ -128,7 +128,7 @@ func (g *Graph) Map(e op.Element, prop string) []crdt.Entry {
 	return v.(*crdt.Map).Entries()
 }
 
-// Tree lists what is in a tree whose root is the element, ascending by element.
+// Tree returns the branches of the tree whose root is e, ascending by element.
 func (g *Graph) Tree(e op.Element, prop string) []crdt.Branch {
 	v := g.value(e, prop, op.TreeMove)
 	if v == nil {
@@ -137,13 +137,13 @@ func (g *Graph) Tree(e op.Element, prop string) []crdt.Branch {
 	return v.(*crdt.Tree).Branches()
 }
 
-// Under tells whether an element is somewhere under another in a tree.
+// Under reports whether e is a proper descendant of other in a tree.
 func (g *Graph) Under(root op.Element, prop string, e, other op.Element) bool {
 	v := g.value(root, prop, op.TreeMove)
 	return v != nil && v.(*crdt.Tree).Under(e, other)
 }
 
-// List lists the items of a list, in order.
+// List returns the items of a list, in order.
 func (g *Graph) List(e op.Element, prop string) []crdt.Item {
 	v := g.value(e, prop, op.ListInsert)
 	if v == nil {
@@ -152,7 +152,8 @@ func (g *Graph) List(e op.Element, prop string) []crdt.Item {
 	return v.(*crdt.List).Items()
 }
 
-// Behind is where something behind an item of a list, or at the front, is to be put; false if there is no such item.
+// Behind returns the edit that puts something directly after a list item, or at the front if id is nil. It returns
+// false if there is no such item.
 func (g *Graph) Behind(e op.Element, prop string, id *op.Dot) (op.TextEdit, bool) {
 	v := g.value(e, prop, op.ListInsert)
 	if v == nil {
@@ -161,14 +162,14 @@ func (g *Graph) Behind(e op.Element, prop string, id *op.Dot) (op.TextEdit, bool
 	return v.(*crdt.List).Behind(id)
 }
 
-// Adders calls f with each addition that holds a value in a set, ascending by dot, until f returns false.
+// Adders calls f for each surviving addition to a set, ascending by dot, until f returns false.
 func (g *Graph) Adders(e op.Element, prop string, f func(o *op.Operation, value cbor.RawMessage) bool) {
 	if v := g.value(e, prop, op.SetAdd); v != nil {
 		v.(*crdt.Set).Adders(f)
 	}
 }
 
-// Counter is the value of a counter; 0 if there is none.
+// Counter returns a counter's value, or 0 if there is none.
 func (g *Graph) Counter(e op.Element, prop string) int64 {
 	v := g.value(e, prop, op.CounterAdd)
 	if v == nil {
@@ -177,7 +178,7 @@ func (g *Graph) Counter(e op.Element, prop string) int64 {
 	return v.(*crdt.Counter).Value()
 }
 
-// Text is a text; false if the element is not live or nothing was written.
+// Text returns a text, or false if the element is not live or nothing was written.
 func (g *Graph) Text(e op.Element, prop string) (string, bool) {
 	v := g.value(e, prop, op.Text)
 	if v == nil {
@@ -186,7 +187,7 @@ func (g *Graph) Text(e op.Element, prop string) (string, bool) {
 	return v.(*crdt.Text).String(), true
 }
 
-// Marks lists the marked ranges of a text, ascending.
+// Marks returns the marked ranges of a text, ascending.
 func (g *Graph) Marks(e op.Element, prop string) []crdt.Marked {
 	v := g.value(e, prop, op.Text)
 	if v == nil {
@@ -195,8 +196,8 @@ func (g *Graph) Marks(e op.Element, prop string) []crdt.Marked {
 	return v.(*crdt.Text).Marks()
 }
 
-// Mark is what a mark on so many characters of a text from a position on is bound to. One that grows takes in what is written
-// right behind them.
+// Mark returns the bounds for a mark on the n characters at a position of a text. If grows is set, the mark extends to
+// text inserted directly after them.
 func (g *Graph) Mark(e op.Element, prop string, from, n int, grows bool) ([]op.TextEdit, error) {
 	v := g.value(e, prop, op.Text)
 	if v == nil {
@@ -206,18 +207,18 @@ func (g *Graph) Mark(e op.Element, prop string, from, n int, grows bool) ([]op.T
 	return []op.TextEdit{bounds}, err
 }
 
-// Cursor is the place behind so many characters of a text, or behind all if it has fewer.
+// Cursor returns the cursor after the given number of characters of a text, or at its end if it has fewer.
 func (g *Graph) Cursor(e op.Element, prop string, position uint32) crdt.Cursor {
 	return g.text(e, prop).Cursor(position)
 }
 
-// Position is how many characters of a text stand before a cursor; false while the character that it names is not here, or nothing
-// that was written there takes effect.
+// Position returns the number of characters before a cursor. It returns false if the cursor's character has not
+// arrived, or if the text has no effective write.
 func (g *Graph) Position(e op.Element, prop string, c crdt.Cursor) (uint32, bool) {
 	return g.text(e, prop).Position(c)
 }
 
-// text is an empty one where nothing was written.
+// text returns a property's text, or an empty one if nothing was written.
 func (g *Graph) text(e op.Element, prop string) *crdt.Text {
 	if v := g.value(e, prop, op.Text); v != nil {
 		return v.(*crdt.Text)
@@ -225,12 +226,12 @@ func (g *Graph) text(e op.Element, prop string) *crdt.Text {
 	return new(crdt.Text)
 }
 
-// Past tells what a named version holds: the operations that its heads name, and all their causes.
+// Past reports whether an operation is in a version: the given heads and their causal past.
 type Past interface {
 	In(o *op.Operation, version []op.ID) bool
 }
 
-// TextAt is a text as it stood at a version, by today's void operations.
+// TextAt returns a text at a version, without the operations that are invalidated now.
 func (g *Graph) TextAt(e op.Element, prop string, version []op.ID, past Past) (string, bool) {
 	v := g.value(e, prop, op.Text)
 	if v == nil {
@@ -239,8 +240,8 @@ func (g *Graph) TextAt(e op.Element, prop string, version []op.ID, past Past) (s
 	return v.(*crdt.Text).At(func(o *op.Operation) bool { return past.In(o, version) }), true
 }
 
-// TextEdit drafts the edits of one operation on a text, made against a named version; nil is the present. Positions are
-// code points. The draft must hold no other text mutation.
+// TextEdit converts patches into the text edits of one operation, against a version or, if that is nil, the current
+// text. Positions count code points. The draft must have no other text mutation.
 func (g *Graph) TextEdit(e op.Element, prop string, version []op.ID, past Past, patches ...crdt.Patch) ([]op.TextEdit, error) {
 	if !g.Live(e) {
 		return nil, ErrAbsent

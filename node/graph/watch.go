@@ -6,9 +6,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// Watch is a subscription: it gathers the elements that changed and that it asked for. An element is asked for by its
-// name, by its type, as a relation at a named element, or as a node that has a relation to one; a Watch that names neither
-// elements nor types asks for all.
+// Watch is a subscription, which collects the changed elements that match it. An element matches by its id, by its
+// type, as a relation with a watched end, or as a vertex with a relation to a watched element. A Watch with neither
+// elements nor types matches everything.
 type Watch struct {
 	elements []op.Element
 	types    []string
@@ -22,27 +22,27 @@ func (g *Graph) Subscribe(elements []op.Element, types []string) *Watch {
 	return w
 }
 
-// Unsubscribe ends it.
+// Unsubscribe ends a subscription.
 func (g *Graph) Unsubscribe(w *Watch) {
 	g.watches = slices.DeleteFunc(g.watches, func(x *Watch) bool { return x == w })
 }
 
-// Take returns what the subscription gathered in the Drains since it was last asked, in order of change.
+// Take returns the elements that Drain has delivered to the subscription since the last Take, in order of change.
 func (w *Watch) Take() []op.Element {
 	c := w.changed
 	w.changed = nil
 	return c
 }
 
-// Drain hands what changed since the last Drain to the subscriptions, and returns all of it in order of first change; of
-// what changed while nobody subscribed there is nothing. A node calls it once a step.
+// Drain delivers the elements that changed since the last Drain to the subscriptions, and returns them all in order of
+// first change. Changes made while there was no subscription are not tracked. A node calls it once per step.
 func (g *Graph) Drain() []op.Element {
 	if len(g.changed) == 0 {
 		return nil
 	}
 	all := g.ids(g.changed)
 	for i, e := range g.changed {
-		g.untold.remove(e)
+		g.changedSet.remove(e)
 		for _, w := range g.watches {
 			if g.wanted(w, e) {
 				w.changed = append(w.changed, all[i])
@@ -60,7 +60,7 @@ func (g *Graph) wanted(w *Watch, e uint32) bool {
 	if g.made(e) == nil {
 		return false
 	}
-	if slices.Contains(w.types, g.kindOf(e)) {
+	if slices.Contains(w.types, g.typeOf(e)) {
 		return true
 	}
 	if len(w.elements) == 0 {

@@ -36,12 +36,12 @@ func TestWordsOf(t *testing.T) {
 
 // dump is a full-text index for people: each word, and how often it stands where.
 func (g *Graph) dump() []string {
-	g.words.refresh(g)
+	g.fullText.refresh(g)
 	var all []string
-	for _, w := range slices.Sorted(maps.Keys(g.words.words)) {
+	for _, w := range slices.Sorted(maps.Keys(g.fullText.words)) {
 		var places []string
-		for _, e := range g.words.words[w].elements {
-			for _, m := range mentioned(g.words.of[e], w) {
+		for _, e := range g.fullText.words[w].elements {
+			for _, m := range countsOf(g.fullText.byElement[e], w) {
 				places = append(places, fmt.Sprintf("%v %s ×%d", *g.id(e), g.names[m.prop], m.n))
 			}
 		}
@@ -98,7 +98,7 @@ func TestWordsEqualRebuilt(t *testing.T) {
 			if draw(4) > 0 {
 				continue
 			}
-			if kept.words == nil {
+			if kept.fullText == nil {
 				kept.IndexWords()
 			}
 			plain := New(all)

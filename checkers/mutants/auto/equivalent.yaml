@@ -1,6 +1,6 @@
 # Edits that operators make and no judge can see, for the program does with them what it did without. Each is held to the source:
 # one that no longer fits is an error. `lgos-sim mutants --auto … --explained` leaves them out of the score.
-- file: node/graph/number.go
+- file: node/graph/numbering.go
   find: func hash(id *op.Element) uint64 { return crdt.Hash((*[32]byte)(id[:32])) + uint64(id[32]) }
   replace: func hash(id *op.Element) uint64 { return crdt.Hash((*[32]byte)(id[:32])) - uint64(id[32]) }
   why: Any function of the id that spreads as well will do for the hash table, whose order nobody sees.
@@ -20,7 +20,7 @@
   find: if q := (piece{p.offset, p.n, base}); o.first.n == 0 {
   replace: if q := (piece{p.offset, p.n, base}); o.first.n != 0 {
   why: The first piece of an operation is then kept in the list of the later ones, which is searched likewise; first only spares that list.
-- file: node/crdt/edit.go
+- file: node/crdt/text_edit.go
   find: |-
     } else if !c.forked {
     				break
@@ -28,15 +28,15 @@
     } else if !c.forked {
     				continue
   why: It then looks at operations of the chain that are in the version as well, and finds nothing.
-- file: node/crdt/edit.go
+- file: node/crdt/text_edit.go
   find: if c += char(took); n > 0 && c > t.runs[r].end() {
   replace: if c += char(took); n >= 0 && c > t.runs[r].end() {
   why: Once nothing is left to delete the loop ends, wherever it stands.
-- file: node/crdt/edit.go
+- file: node/crdt/text_edit.go
   find: if p.Pos < 0 || p.Del < 0 {
   replace: if p.Pos < 0 && p.Del < 0 {
   why: A negative position or length is beyond the end of the text when it is made unsigned, and is refused there.
-- file: node/crdt/edit.go
+- file: node/crdt/text_edit.go
   find: if m.Code != op.Text || m.Element
   replace: if m.Code != op.Text && m.Element
   why: Mutations of other codes have no edits.
@@ -96,15 +96,15 @@
   find: delta <<= 56
   replace: delta >>= 56
   why: It draws for tests alone.
-- file: node/crdt/edit.go
+- file: node/crdt/text_edit.go
   find: if draw(8) == 0 {
   replace: if draw(8) != 0 {
   why: It draws for tests alone.
-- file: node/crdt/edit.go
+- file: node/crdt/text_edit.go
   find: if p.Del > 0 || p.Insert != "" {
   replace: if p.Del >= 0 || p.Insert != "" {
   why: It draws for tests alone.
-- file: node/crdt/edit.go
+- file: node/crdt/text_edit.go
   find: if len(patches) == 0 {
   replace: if len(patches) != 0 {
   why: It draws for tests alone.
@@ -288,11 +288,11 @@
   find: size+len(ops[n].Bytes) <= packBytes
   replace: size-len(ops[n].Bytes) <= packBytes
   why: A pack gets some bytes more, and has room for them.
-- file: node/crdt/past.go
-  find: if x.each > 0 {
-  replace: if x.each >= 0 {
+- file: node/crdt/text_loaded.go
+  find: if x.charsPerOp > 0 {
+  replace: if x.charsPerOp >= 0 {
   why: A piece of no characters is none, wherever it is said to begin.
 - file: node/crdt/register.go
-  find: if (*r.lost)[i].compare(l) < 0 {
-  replace: if (*r.lost)[i].compare(l) <= 0 {
+  find: if (*r.losers)[i].compare(l) < 0 {
+  replace: if (*r.losers)[i].compare(l) <= 0 {
   why: A write is equal to itself alone, and then the place becomes what it is.

@@ -15,7 +15,7 @@ type Range struct {
 	Value    cbor.RawMessage
 }
 
-// Block is [characters before it, depth, kind, words, marks within it].
+// Block is [position, depth, kind, text, marks within it].
 type Block struct {
 	_     struct{} `cbor:",toarray"`
 	At    int
@@ -25,9 +25,9 @@ type Block struct {
 	Marks []Range
 }
 
-// Blocks are the pieces between the separators (U+2029) of a text. The mark "block" on a separator, [depth, kind], says what it
-// begins: without one a paragraph as deep as the block before. A block is at most one deeper than that. A text that begins with a
-// separator has no block before it.
+// Blocks splits a text at its separators (U+2029). The mark "block" on a separator gives the [depth, kind] of the block
+// that it begins. Without one, the block is a paragraph at the depth of the previous block. A block is at most one
+// level deeper than the previous one. A text that begins with a separator has no block before it.
 func Blocks(text string, marks []Range) []Block {
 	var all []Block
 	current := Block{Marks: []Range{}}

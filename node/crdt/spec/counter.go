@@ -1,6 +1,6 @@
 package spec
 
-// foldCounter: the sum of all effective additions, wrapping in 64 bits.
+// foldCounter returns the sum of all effective increments, with 64-bit wraparound.
 func foldCounter(writes []write) (any, bool) {
 	var sum int64
 	writes = effective(writes)

@@ -2,9 +2,10 @@ package spec
 
 import "encoding/binary"
 
-// Cursors says what the cursors of a text mean after some operations. A cursor is the operation and the offset (4 bytes, big endian)
-// of the character behind which it stands, or zero at the start. At has the cursor behind 0, 1, 2, … visible characters; positions
-// has how many of these stand before each cursor, also before those of hidden characters.
+// Cursors returns the meaning of a text's cursors after a set of operations. A cursor is the operation and the offset
+// (4 bytes, big-endian) of the character to its left, or zero at the start. at[i] is the cursor after i visible
+// characters. positions maps every cursor, including those of hidden characters, to the number of visible characters
+// before it.
 func Cursors(ops []Op, element [33]byte, prop string) (at [][36]byte, positions map[[36]byte]int, err error) {
 	writes, err := writesTo(ops, element, prop, editText)
 	if err != nil {

@@ -9,29 +9,29 @@ import (
 	"github.com/fxamacker/cbor/v2"
 )
 
-// bound is before a character, or behind it.
+// bound is the position before or after a character.
 type bound struct {
-	at     charID
-	behind bool
+	at    charID
+	after bool
 }
 
-// marks says which visible characters are marked, in the manner of Peritext (Litt et al., "Peritext: A CRDT for Collaborative Rich
-// Text Editing", 2022): each character has of every name the last effective mark that it lies within, unless that is null. The
-// value is [from, to, name, value] of the longest ranges, ascending by (from, to, name). A mark between characters that are not
-// here is none yet.
+// marks returns the marked ranges of visible characters, as in Peritext (Litt et al., "Peritext: A CRDT for
+// Collaborative Rich Text Editing", 2022). For each name, a character has the last effective mark that covers it,
+// unless that mark is null. The result lists the maximal ranges as [from, to, name, value], ascending by (from, to,
+// name). A mark with a missing anchor is ignored.
 func (t *tree) marks(writes []write) []any {
 	writes = slices.DeleteFunc(slices.Clone(writes), func(w write) bool { return w.mutation.code != markText })
 	if len(writes) == 0 {
 		return nil
 	}
-	places, shown := map[*char]int{}, []*char{} // before how many visible characters each stands; the visible ones
+	positions, visible := map[*char]int{}, []*char{} // each character's position; the visible characters
 	t.each(func(c *char) {
-		places[c] = len(shown)
+		positions[c] = len(visible)
 		if !c.deleted && !c.op.Void {
-			shown = append(shown, c)
+			visible = append(visible, c)
 		}
 	})
-	place := func(b *bound, none int) int {
+	position := func(b *bound, none int) int {
 		if b == nil {
 			return none
 		}
@@ -39,14 +39,14 @@ func (t *tree) marks(writes []write) []any {
 		if c == nil {
 			return -1
 		}
-		if b.behind && !c.deleted && !c.op.Void {
-			return places[c] + 1
+		if b.after && !c.deleted && !c.op.Void {
+			return positions[c] + 1
 		}
-		return places[c]
+		return positions[c]
 	}
-	within := make([]map[string][]write, len(shown))
+	within := make([]map[string][]write, len(visible))
 	for _, w := range writes {
-		from, to := place(w.mutation.bounds[0], 0), place(w.mutation.bounds[1], len(shown))
+		from, to := position(w.mutation.bounds[0], 0), position(w.mutation.bounds[1], len(visible))
 		for i := from; from >= 0 && i < to; i++ {
 			if within[i] == nil {
 				within[i] = map[string][]write{}

@@ -7,10 +7,10 @@ import (
 	"github.com/fxamacker/cbor/v2"
 )
 
-// foldSet: the distinct values of effective additions whose dot no effective removal names, in bytewise order of their
-// encoding. A removal takes away what its author had observed and nothing else (Shapiro et al., "A comprehensive study of
-// CRDTs", 2011, §3.3.5). A removal's value is for readers: its dots alone decide. The writes of a multi-value register (ibid.,
-// §3.2.2) are additions that take away what they replace.
+// foldSet returns the distinct values of the effective additions whose dots no effective removal lists, in bytewise
+// order of their encoding. A removal removes exactly what its author had observed (Shapiro et al., "A comprehensive
+// study of CRDTs", 2011, §3.3.5). Its value is informational: only its dots count. The writes of a multi-value register
+// (ibid., §3.2.2) are additions that remove what they replace.
 func foldSet(writes []write) (any, bool) {
 	writes = effective(writes)
 	removed := map[dot]bool{}
@@ -21,7 +21,7 @@ func foldSet(writes []write) (any, bool) {
 	}
 	values := []cbor.RawMessage{}
 	for _, w := range writes {
-		if w.mutation.code != removeFromSet && !removed[dot(madeBy(w.op.ID, uint64(w.mutation.index)))] {
+		if w.mutation.code != removeFromSet && !removed[dot(idOf(w.op.ID, uint64(w.mutation.index)))] {
 			values = append(values, w.mutation.value)
 		}
 	}

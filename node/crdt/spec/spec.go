@@ -1,6 +1,7 @@
-// Package spec says what each value type means: a naive fold over the set of operations, and the canonical state of a
-// space built from those folds. It was written apart from the implementation, which it judges: it imports nothing of ours,
-// decodes bodies by generic CBOR, keeps no state between calls, and must never be made clever.
+// Package spec is the executable specification of the value types: a naive fold over a set of operations for each type,
+// and the canonical state of a space built from those folds. It is the oracle for the implementation and is independent
+// of it: it imports nothing from this module, decodes bodies with a generic CBOR library, keeps no state between calls,
+// and must never be optimized.
 package spec
 
 import (
@@ -13,21 +14,21 @@ import (
 	"github.com/fxamacker/cbor/v2"
 )
 
-// Op is one admitted operation. Identity is that of its author, which only the first operation of a chain carries in its
-// header. Void says that it takes no effect, by the verdict over the whole set.
+// Op is an admitted operation. Identity is its author's, which only the first operation of a chain carries in its
+// header. Void means that it is invalidated, given the whole set of operations.
 type Op struct {
 	ID                      [32]byte
 	Identity, Device        [32]byte
 	Incarnation, Seq, Clock uint64
 	Body                    []byte
-	Reading                 *Reading // what Read makes of the body, where it was read before; or nil
+	Reading                 *Reading // the cached result of Read, or nil
 	Void                    bool
 }
 
-// State is the canonical state of a space: core-deterministic CBOR (RFC 8949 §4.2.1) of an array with one entry for each
-// visible element, ascending by element id: [id, type, from, to, deleted, props, meta]. It depends on the set of
-// operations alone: their order and repetition mean nothing. An operation whose kind is not known, or that has a mutation
-// of unknown code, contributes nothing at all.
+// State returns the canonical state of a space: core-deterministic CBOR (RFC 8949 §4.2.1) of an array with one entry
+// per visible element, ascending by element id: [id, type, from, to, deleted, props, meta]. It depends only on the set
+// of operations, not on their order or on duplicates. An operation with an unknown kind or an unknown mutation code
+// contributes nothing.
 func State(ops []Op, known func(kind string) bool) ([]byte, error) {
 	space := map[elementID]*element{}
 	at := func(id elementID) *element {
@@ -36,12 +37,12 @@ func State(ops []Op, known func(kind string) bool) ([]byte, error) {
 		}
 		return space[id]
 	}
-	for _, o := range set(ops) {
+	for _, o := range sortedUnique(ops) {
 		mutations, err := o.read(known)
 		if err != nil {
 			return nil, fmt.Errorf("spec: operation %x: %w", o.ID[:4], err)
 		}
-		if slices.ContainsFunc(mutations, mutation.idle) {
+		if slices.ContainsFunc(mutations, mutation.isUnknown) {
 			continue
 		}
 		for i := range mutations {
@@ -66,7 +67,7 @@ func State(ops []Op, known func(kind string) bool) ([]byte, error) {
 				if e.props[m.prop] == nil {
 					e.props[m.prop] = map[code][]write{}
 				}
-				t := m.code.typed()
+				t := m.code.valueType()
 				e.props[m.prop][t] = append(e.props[m.prop][t], w)
 			}
 		}
@@ -81,7 +82,7 @@ func State(ops []Op, known func(kind string) bool) ([]byte, error) {
 	return encode(state)
 }
 
-// Text is what a text of an element reads after some operations: all of them of known kinds.
+// Text returns an element's text after a set of operations of known kinds.
 func Text(ops []Op, element [33]byte, prop string) (string, error) {
 	writes, err := writesTo(ops, element, prop, editText)
 	if err != nil {
@@ -90,18 +91,18 @@ func Text(ops []Op, element [33]byte, prop string) (string, error) {
 	return foldCharacters(writes).text(), nil
 }
 
-// writesTo gathers what operations write to a property by one type.
+// writesTo collects the writes of one value type to a property.
 func writesTo(ops []Op, element [33]byte, prop string, of code) (writes []write, err error) {
-	for _, o := range set(ops) {
+	for _, o := range sortedUnique(ops) {
 		mutations, err := o.read(func(string) bool { return true })
 		if err != nil {
 			return nil, fmt.Errorf("spec: operation %x: %w", o.ID[:4], err)
 		}
-		if slices.ContainsFunc(mutations, mutation.idle) {
+		if slices.ContainsFunc(mutations, mutation.isUnknown) {
 			continue
 		}
 		for i := range mutations {
-			if m := &mutations[i]; m.code.typed() == of && m.ref == elementID(element) && m.prop == prop {
+			if m := &mutations[i]; m.code.valueType() == of && m.ref == elementID(element) && m.prop == prop {
 				writes = append(writes, write{o, m})
 			}
 		}
@@ -109,7 +110,7 @@ func writesTo(ops []Op, element [33]byte, prop string, of code) (writes []write,
 	return writes, nil
 }
 
-// element gathers all that is said of one node or relation.
+// element collects all writes to one vertex or relation.
 type element struct {
 	id             elementID
 	create         *write
@@ -148,8 +149,8 @@ func (e *element) value() any {
 	return []any{e.id[:], e.create.mutation.kind, from, to, deleted, props, meta}
 }
 
-// Type is one value type: its name in the canonical state, and its meaning: the value that a set of writes to one
-// property adds up to, and whether any of them counts at all.
+// Type specifies a value type. Name is its name in the canonical state. Fold returns the value that a set of writes to
+// one property yields, and whether any of them is effective.
 type Type struct {
 	Name string
 	Fold func([]write) (value any, present bool)
@@ -176,12 +177,12 @@ type write struct {
 	mutation *mutation
 }
 
-// effective leaves out the writes of void operations.
+// effective returns the writes that are not invalidated.
 func effective(writes []write) []write {
 	return slices.DeleteFunc(slices.Clone(writes), func(w write) bool { return w.op.Void })
 }
 
-// last is the effective write with the greatest (clock, operation id, mutation index); nil if there is none.
+// last returns the effective write with the greatest (clock, operation id, mutation index), or nil.
 func last(writes []write) *write {
 	writes = effective(writes)
 	if len(writes) == 0 {
@@ -193,8 +194,8 @@ func last(writes []write) *write {
 	return &w
 }
 
-// set orders operations by (clock, id) and drops repetitions.
-func set(ops []Op) []*Op {
+// sortedUnique sorts operations by (clock, id) and drops duplicates.
+func sortedUnique(ops []Op) []*Op {
 	all := make([]*Op, len(ops))
 	for i := range ops {
 		all[i] = &ops[i]

@@ -7,14 +7,15 @@ import (
 	"strings"
 )
 
-// foldText: FugueMax (Weidner, Kleppmann: "The Art of the Fugue: Minimizing Interleaving in Collaborative Text Editing",
-// 2023, §4). The characters are a tree, read in order: left children, the character, right children. A character inserted
-// between left and right is a left child of right where right itself was inserted after left, else a right child of left.
-// Left siblings are ascending by key. Right siblings are descending by the place of their right neighbour, then ascending
-// by key. The key is (identity, device, incarnation, seq, operation, offset).
+// foldText specifies FugueMax (Weidner, Kleppmann: "The Art of the Fugue: Minimizing Interleaving in Collaborative Text
+// Editing", 2023, §4). The characters form a tree that is read in order: left children, the character, right children.
+// A character inserted between the origins left and right is a left child of right if right has the same left origin,
+// and otherwise a right child of left. Left siblings ascend by key. Right siblings descend by the position of their
+// right origin, then ascend by key. The key is (identity, device, incarnation, seq, operation, offset).
 //
-// The characters of void operations stay in the tree, hidden; their deletions do not count. An insertion between
-// characters that are not in this text waits for them. Ids being hashes, what one names is older than itself.
+// Characters of invalidated operations stay in the tree, hidden, and the deletions of such operations do not count. An
+// insertion waits until its origins are in the text. Ids are hashes, so an insertion can refer only to older
+// characters.
 func foldText(writes []write) (any, bool) {
 	t := foldCharacters(writes)
 	writes = effective(writes)
@@ -24,7 +25,7 @@ func foldText(writes []write) (any, bool) {
 	return t.text(), len(writes) > 0
 }
 
-// foldCharacters inserts all, and deletes what is deleted.
+// foldCharacters applies all insertions and the effective deletions.
 func foldCharacters(writes []write) *tree {
 	t := treeOf(writes)
 	for _, w := range effective(writes) {
@@ -37,7 +38,7 @@ func foldCharacters(writes []write) *tree {
 	return t
 }
 
-// treeOf inserts all that was ever inserted.
+// treeOf applies all insertions, effective or not.
 func treeOf(writes []write) *tree {
 	t := &tree{chars: map[charID]*char{}, waiting: map[charID][]insertion{}, ends: map[[32]byte]uint64{}}
 	for _, w := range writes {
@@ -66,7 +67,7 @@ type char struct {
 	op          *Op
 	offset      uint64
 	rune        rune
-	left, right *char // between which it was inserted; the root is the start, nil the end
+	left, right *char // its origins; the root is the start, and nil the end
 	parent      *char
 	side        side
 	children    [2][]*char
@@ -77,12 +78,12 @@ type char struct {
 type tree struct {
 	root    char
 	chars   map[charID]*char
-	waiting map[charID][]insertion // by the character that is missing
-	ends    map[[32]byte]uint64    // one more than the greatest offset of each operation
+	waiting map[charID][]insertion // by the missing character
+	ends    map[[32]byte]uint64    // each operation's greatest offset plus one
 }
 
-// insert puts a run into the tree, and then what waited for it. The first character stands between the edit's anchors,
-// each further one between the one before and the same right anchor.
+// insert adds an insertion to the tree, and then those that waited for it. The first character has the edit's origins.
+// Each further one has the previous character as its left origin, and the same right origin.
 func (t *tree) insert(first insertion) {
 	for queue := []insertion{first}; len(queue) > 0; queue = queue[1:] {
 		o, e := queue[0].op, queue[0].edit
@@ -137,7 +138,7 @@ func compareSiblings(a, b *char) int {
 		cmp.Compare(a.offset, b.offset))
 }
 
-// before says whether a stands before b, by where their paths to the root part.
+// before reports whether a precedes b, by finding where their paths from the root diverge.
 func before(a, b *char) bool {
 	x, y, below := a, b, (*char)(nil)
 	for x.depth > y.depth {
@@ -146,7 +147,7 @@ func before(a, b *char) bool {
 	for y.depth > x.depth {
 		y, below = y.parent, y
 	}
-	if x == y { // one stands in the other's subtree
+	if x == y { // one is in the other's subtree
 		return (below.side == left) == (y == b)
 	}
 	for x.parent != y.parent {
@@ -168,7 +169,7 @@ func (t *tree) delete(at charID, n uint64) {
 	}
 }
 
-// text reads what is visible.
+// text returns the visible text.
 func (t *tree) text() string {
 	var b strings.Builder
 	t.each(func(c *char) {
@@ -179,11 +180,11 @@ func (t *tree) text() string {
 	return b.String()
 }
 
-// each reads the tree in order, with a stack of its own, since a tree is as deep as the text is long.
+// each walks the tree in order. It uses an explicit stack, since a tree can be as deep as the text is long.
 func (t *tree) each(f func(*char)) {
 	type visit struct {
 		c     *char
-		again bool // its left children were read
+		again bool // its left children have been visited
 	}
 	for stack := []visit{{&t.root, false}}; len(stack) > 0; {
 		v := stack[len(stack)-1]

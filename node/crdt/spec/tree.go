@@ -7,10 +7,10 @@ import (
 	"slices"
 )
 
-// foldTree: one effective move after the other, in the order of (clock, operation id, mutation index), each of which puts an
-// element under a parent unless it is that parent, or above it (Kleppmann et al., "A highly-available move operation for
-// replicated trees", 2021). What the root is not above is not in the tree: the root is the element whose property it is.
-// The value is [element, parent, value] of each, ascending by element.
+// foldTree applies the effective moves in (clock, operation id, mutation index) order. Each puts an element under a
+// parent, unless the element is that parent or its ancestor (Kleppmann et al., "A highly-available move operation for
+// replicated trees", 2021). The tree consists of the descendants of the root, which is the element that has the
+// property. The value lists [element, parent, value] for each, ascending by element.
 func foldTree(writes []write) (any, bool) {
 	tree := []any{}
 	for _, m := range branches(writes) {
@@ -19,16 +19,16 @@ func foldTree(writes []write) (any, bool) {
 	return tree, len(effective(writes)) > 0
 }
 
-// branches are the moves that put the elements of a tree where they are, ascending by element.
+// branches returns the move that placed each element of the tree, ascending by element.
 func branches(writes []write) (tree []*mutation) {
 	writes = effective(writes)
 	slices.SortFunc(writes, func(a, b write) int {
 		return cmp.Or(cmp.Compare(a.op.Clock, b.op.Clock), bytes.Compare(a.op.ID[:], b.op.ID[:]), cmp.Compare(a.mutation.index, b.mutation.index))
 	})
-	by := map[elementID]*mutation{} // what put an element where it is
-	above := func(a, e elementID) bool {
-		for ; e != a; e = by[e].to {
-			if by[e] == nil {
+	lastMove := map[elementID]*mutation{} // the move that placed each element
+	isAncestor := func(a, e elementID) bool {
+		for ; e != a; e = lastMove[e].to {
+			if lastMove[e] == nil {
 				return false
 			}
 		}
@@ -37,21 +37,21 @@ func branches(writes []write) (tree []*mutation) {
 	for _, w := range writes {
 		switch m := w.mutation; {
 		case m.from == m.ref:
-		case m.code == takeBranch:
-			delete(by, m.from)
-		case !above(m.from, m.to):
-			by[m.from] = m
+		case m.code == removeBranch:
+			delete(lastMove, m.from)
+		case !isAncestor(m.from, m.to):
+			lastMove[m.from] = m
 		}
 	}
-	for _, e := range slices.SortedFunc(maps.Keys(by), func(a, b elementID) int { return bytes.Compare(a[:], b[:]) }) {
-		if m := by[e]; above(m.ref, e) {
+	for _, e := range slices.SortedFunc(maps.Keys(lastMove), func(a, b elementID) int { return bytes.Compare(a[:], b[:]) }) {
+		if m := lastMove[e]; isAncestor(m.ref, e) {
 			tree = append(tree, m)
 		}
 	}
 	return tree
 }
 
-// Tree gives the parent of each element in a tree after some operations, all of known kinds.
+// Tree returns the parent of each element in a tree after a set of operations of known kinds.
 func Tree(ops []Op, element [33]byte, prop string) (parents map[[33]byte][33]byte, err error) {
 	writes, err := writesTo(ops, element, prop, moveBranch)
 	parents = map[[33]byte][33]byte{}

@@ -9,61 +9,63 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// Save gives the state of a text as bytes, and the operations that these name by number: first all that wrote to it, as they
-// came, then others that a mark or a deletion ahead of its characters speaks of. LoadText makes the text of both again, and
-// saved it gives the same bytes. What hidden characters say is left out: their operations tell it.
+// Save encodes the state of a text. It also returns the operations that the state refers to by number: first all that
+// wrote to the text, in order of arrival, then others that a mark or an early deletion refers to. LoadText restores the
+// text from both, and saving it again yields the same bytes. The content of hidden characters is omitted, since their
+// operations have it.
 //
-// Here characters are numbered by operation, then by offset. A byte for the version is followed by columns, each behind its
-// length; numbers are varints, the signed ones zigzag, and "repeated" is a number with how often it comes in a row:
+// In the encoding, characters are numbered by operation and then by offset. A version byte is followed by
+// length-prefixed columns. Numbers are varints, signed ones are zigzag-encoded, and RLE means run-length encoded:
 //
-//	head     effective writes; element and name of the property, if anything but marks came
-//	chains   identity, device, incarnation, by first operation
-//	links    chain of each operation; repeated
-//	seqs     its seq, less that of the chain's operation before it and one; signed, repeated
-//	sizes    how many characters it has here; repeated
-//	voids    whether it is void; repeated
-//	pieces   operations whose offsets here are not 0, 1, 2, …: how many others since the last such one; how many ranges, and of each
-//	         how many offsets are between it and the one before, and how many are in it
-//	runs     lengths of the runs of characters of which each was put behind the one before, with one right origin
-//	places   for each run how far behind its neighbour on the left it was numbered, of those with lower numbers
-//	origins  runs whose origins are not these neighbours (somebody else wrote there at once): how many others since the last such
-//	         one, and how far before the run either origin was numbered; signed
-//	hidden   how many characters in a row are not deleted, then how many are, and so on
-//	again    of each deleted character how many deletions it has more; repeated
-//	text     what the visible characters say, in order
-//	waits    insertions that wait for an anchor: operation, mutation, edit
-//	late     deletions that came before some of their characters: whose these are, then operation, offset, length
-//	marks    operation and mutation of each that is effective, ascending by last writer
+//	head     number of effective writes; element and property name, unless there are only marks
+//	chains   identity, device and incarnation, in order of first operation
+//	links    each operation's chain; RLE
+//	seqs     its seq, minus one and the seq of the chain's previous operation; signed, RLE
+//	sizes    its number of characters in this text; RLE
+//	voids    whether it is invalidated; RLE
+//	pieces   for each operation whose offsets here are not 0, 1, 2, …: the number of operations since the last such
+//	         one, its number of ranges, and for each range the gap before it and its length
+//	runs     lengths of the runs: characters that were each inserted after the previous one, with one right origin
+//	places   for each run, the distance back to its left neighbour among the lower-numbered characters
+//	origins  for each run whose origins are not these neighbours (after concurrent edits): the number of runs since
+//	         the last such one, and the distance back to each origin; signed
+//	hidden   alternating lengths of ranges of undeleted and deleted characters
+//	again    for each deleted character, its number of deletions minus one; RLE
+//	text     the content of the visible characters, in document order
+//	waits    insertions that wait for an origin: operation, mutation, edit
+//	late     deletions that arrived before some of their characters: the target operation, then the deleting
+//	         operation, offset and length
+//	marks    operation and mutation of each effective mark, in last-writer order
 //
-// It is the layout of others (Yjs, Automerge) in that each column holds numbers of one kind. That characters are put between
-// neighbours, unless two write at once, is what saves the origins.
+// As in Yjs and Automerge, each column holds one kind of number. Origins are mostly implicit, because a character's
+// origins are its neighbours unless there were concurrent edits.
 func (t *Text) Save() (state []byte, ops []op.ID) {
 	s := saver{t: t, number: make([]char, t.chars()+1), chars: make([]char, 1, t.chars()+1), extra: map[op.ID]uint64{}}
 	s.put(colHead, uint64(t.writes))
 	if t.count() > 0 {
-		s.columns[colHead] = append(append(s.columns[colHead], t.home.Element[:]...), t.home.Prop...)
+		s.columns[colHead] = append(append(s.columns[colHead], t.target.Element[:]...), t.target.Prop...)
 	}
 	s.operations()
 	s.places()
 	s.deletions()
 	s.rest()
-	state = []byte{saved}
+	state = []byte{saveVersion}
 	for _, c := range s.columns {
 		state = append(binary.AppendUvarint(state, uint64(len(c))), c...)
 	}
 	return state, s.ops
 }
 
-// saved is the version of the layout.
-const saved = 1
+// saveVersion is the version of the encoding.
+const saveVersion = 1
 
 type saver struct {
 	t       *Text
 	columns [columns][]byte
 	ops     []op.ID
-	extra   map[op.ID]uint64 // numbers of those that did not write
-	number  []char           // of each char, here
-	chars   []char           // by number
+	extra   map[op.ID]uint64 // numbers of referenced operations that did not write to the text
+	number  []char           // each char's number in the encoding
+	chars   []char           // the inverse of number
 }
 
 func (s *saver) put(column int, numbers ...uint64) {
@@ -79,16 +81,16 @@ func (s *saver) operations() {
 		s.columns[colChains] = append(append(s.columns[colChains], c.author[:]...), c.device[:]...)
 		s.put(colChains, c.incarnation)
 	}
-	var links, seqs, sizes, voids tally
-	last, odd := make([]uint64, len(t.chains)), uint32(0)
+	var links, seqs, sizes, voids rleWriter
+	last, irregular := make([]uint64, len(t.chains)), uint32(0)
 	for i := range t.count() {
 		s.ops = append(s.ops, *t.id(i))
 		o := t.peek(i)
-		chain, seq := t.link(i)
+		chain, seq := t.chainPos(i)
 		links.add(uint64(chain))
 		seqs.add(zigzag(int64(seq - last[chain] - 1)))
 		last[chain] = seq
-		voids.add(flag(o.void))
+		voids.add(boolToUint(o.void))
 
 		pieces := append([]piece{o.first}, o.rest()...)
 		slices.SortFunc(pieces, func(a, b piece) int { return cmp.Compare(a.offset, b.offset) })
@@ -108,22 +110,23 @@ func (s *saver) operations() {
 		}
 		sizes.add(uint64(size))
 		if len(ranges) > 2 || len(ranges) > 0 && ranges[0] > 0 {
-			s.put(colPieces, uint64(i-odd), uint64(len(ranges)/2))
+			s.put(colPieces, uint64(i-irregular), uint64(len(ranges)/2))
 			s.put(colPieces, ranges...)
-			odd = i + 1
+			irregular = i + 1
 		}
 	}
 	s.columns[colLinks], s.columns[colSeqs], s.columns[colSizes], s.columns[colVoids] = links.end(), seqs.end(), sizes.end(), voids.end()
 }
 
-func flag(b bool) uint64 {
+func boolToUint(b bool) uint64 {
 	if b {
 		return 1
 	}
 	return 0
 }
 
-// places finds the neighbours of each character among those with lower numbers by taking out the highest one after the other.
+// places finds each character's neighbours among the lower-numbered ones, by unlinking characters from the highest
+// down.
 func (s *saver) places() {
 	t, n := s.t, char(len(s.chars))
 	before, after := make([]char, n), make([]char, n)
@@ -137,7 +140,7 @@ func (s *saver) places() {
 	for c := n - 1; c > 0; c-- {
 		after[before[c]], before[after[c]] = after[c], before[c]
 	}
-	begun, same, behind := char(1), uint64(0), char(0) // the run, those since one with other origins, and its right origin
+	begun, same, behind := char(1), uint64(0), char(0) // the run's start, runs since explicit origins, its right origin
 	for c := char(1); c < n; c++ {
 		x := s.chars[c]
 		left, right := s.number[t.leftOf(x)], s.number[t.rightOf(x)]
@@ -161,12 +164,12 @@ func (s *saver) places() {
 
 func (s *saver) deletions() {
 	t := s.t
-	var again tally
+	var again rleWriter
 	hidden, in := uint64(0), false
 	for c := 1; c < len(s.chars); {
 		x := s.chars[c]
-		r := &t.runs[t.where[x]]
-		n := 1 // chars that are successive here and there, of one run
+		r := &t.runs[t.runOf[x]]
+		n := 1 // chars of one run that are consecutive in both numberings
 		for c+n < len(s.chars) && s.chars[c+n] == x+char(n) && x+char(n) <= r.end() {
 			n++
 		}
@@ -189,16 +192,16 @@ func (s *saver) deletions() {
 	t.each(func(text string) { s.columns[colText] = append(s.columns[colText], text...) })
 }
 
-// rest writes what is there only if somebody marks or lies, or if operations come before their causes.
+// rest writes the columns that only marks, Byzantine authors or out-of-order operations fill.
 func (s *saver) rest() {
 	t := s.t
 	waits := t.waits.all()
-	slices.SortFunc(waits, pending.compare)
+	slices.SortFunc(waits, editRef.compare)
 	for _, p := range waits {
 		s.put(colWaits, uint64(p.op), uint64(p.mutation), uint64(p.edit))
 	}
-	for _, id := range slices.SortedFunc(maps.Keys(t.late), op.ID.Compare) {
-		for _, d := range t.late[id] {
+	for _, id := range slices.SortedFunc(maps.Keys(t.earlyDeletes), op.ID.Compare) {
+		for _, d := range t.earlyDeletes[id] {
 			s.put(colLate, s.numberOf(id), uint64(d.op), uint64(d.offset), uint64(d.n))
 		}
 	}

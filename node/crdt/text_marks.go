@@ -10,27 +10,27 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// Marked is a range of visible characters that has a mark: from From on, before To.
+// Marked is a range [From, To) of visible characters that have a mark.
 type Marked struct {
 	From, To int
 	Name     string
 	Value    cbor.RawMessage
 }
 
-// Marks are the marked ranges, ascending by (from, to, name), in the manner of Peritext (Litt et al., "Peritext: A CRDT for
-// Collaborative Rich Text Editing", 2022): a mark is bound to characters, and of those of one name that meet somewhere the last
-// writer's counts there. One whose characters are not here is none yet.
+// Marks returns the marked ranges, ascending by (from, to, name). As in Peritext (Litt et al., "Peritext: A CRDT for
+// Collaborative Rich Text Editing", 2022), a mark is anchored to characters, and where marks of the same name overlap
+// the last writer wins. A mark is ignored until its anchors have arrived.
 func (t *Text) Marks() []Marked {
 	type edge struct {
 		at uint32
-		mark
+		writeRef
 		ends bool
 	}
 	edges := map[string][]edge{}
 	for _, m := range t.marks {
 		x := m.mutation()
-		from, here := t.bound(&x.Edits[0].Left, 0)
-		to, there := t.bound(&x.Edits[0].Right, t.visible())
+		from, here := t.boundPosition(&x.Edits[0].Left, 0)
+		to, there := t.boundPosition(&x.Edits[0].Right, t.visible())
 		if here && there && from < to {
 			edges[x.Key] = append(edges[x.Key], edge{from, m, false}, edge{to, m, true})
 		}
@@ -38,15 +38,15 @@ func (t *Text) Marks() []Marked {
 	var all []Marked
 	for _, name := range slices.Sorted(maps.Keys(edges)) {
 		list := edges[name]
-		slices.SortFunc(list, func(a, b edge) int { return cmp.Or(cmp.Compare(a.at, b.at), a.compare(b.mark)) })
-		var open []mark // ascending: the last one counts
+		slices.SortFunc(list, func(a, b edge) int { return cmp.Or(cmp.Compare(a.at, b.at), a.compare(b.writeRef)) })
+		var open []writeRef // ascending: the last one wins
 		first := len(all)
 		for i, e := range list {
-			k, _ := slices.BinarySearchFunc(open, e.mark, mark.compare)
+			k, _ := slices.BinarySearchFunc(open, e.writeRef, writeRef.compare)
 			if e.ends {
 				open = slices.Delete(open, k, k+1)
 			} else {
-				open = slices.Insert(open, k, e.mark)
+				open = slices.Insert(open, k, e.writeRef)
 			}
 			if len(open) == 0 || i+1 == len(list) || list[i+1].at == e.at {
 				continue
@@ -67,28 +67,28 @@ func (m Marked) compare(o Marked) int {
 	return cmp.Or(cmp.Compare(m.From, o.From), cmp.Compare(m.To, o.To), cmp.Compare(m.Name, o.Name))
 }
 
-// bound is how many visible characters stand before a bound; false if its character is not here.
-func (t *Text) bound(a *op.Anchor, none uint32) (uint32, bool) {
+// boundPosition returns the number of visible characters before a mark's bound, or false if its anchor has not arrived.
+func (t *Text) boundPosition(a *op.Anchor, none uint32) (uint32, bool) {
 	if a.Nil {
 		return none, true
 	}
-	return t.beside(&op.Anchor{Op: a.Op, Offset: a.Offset / 2}, a.Offset%2 == 1)
+	return t.positionOf(&op.Anchor{Op: a.Op, Offset: a.Offset / 2}, a.Offset%2 == 1)
 }
 
-// Mark gives the bounds of a mark on n visible characters from a position on. One that grows takes in what is written right
-// behind them.
+// Mark returns the bounds for a mark on the n visible characters at a position. If grows is set, the mark extends to
+// text inserted directly after them.
 func (t *Text) Mark(from, n int, grows bool) (op.TextEdit, error) {
 	if from < 0 || n <= 0 || n > t.Len()-from {
 		return op.TextEdit{}, ErrPosition
 	}
-	begin, end := t.nameOf(t.at(uint32(from))), op.Anchor{Nil: true}
+	begin, end := t.anchorOf(t.at(uint32(from))), op.Anchor{Nil: true}
 	begin.Offset *= 2
 	last := t.at(uint32(from + n - 1))
 	if !grows {
-		end = t.nameOf(last)
+		end = t.anchorOf(last)
 		end.Offset = 2*end.Offset + 1
-	} else if c := t.follower(last); c != 0 {
-		end = t.nameOf(c)
+	} else if c := t.successor(last); c != 0 {
+		end = t.anchorOf(c)
 		end.Offset *= 2
 	}
 	return op.TextEdit{Left: begin, Right: end}, nil
@@ -102,7 +102,7 @@ func randomMark(v Value, draw func(int) int) op.Mutation {
 	from := draw(t.Len())
 	bounds, err := t.Mark(from, 1+draw(t.Len()-from), draw(2) == 0)
 	if err != nil {
-		panic(err) // it was drawn within the text
+		panic(err) // the generated range lies within the text
 	}
 	m := op.Mutation{Code: op.TextMark, Key: []string{"bold", "link"}[draw(2)], Value: cbor.RawMessage{0xf5}, Edits: []op.TextEdit{bounds}}
 	if draw(3) == 0 {

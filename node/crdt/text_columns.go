@@ -5,7 +5,7 @@ import (
 	"fmt"
 )
 
-// Columns of a saved text, in the order in which they stand; Save says what they hold.
+// The columns of a saved text, in order. Save documents their contents.
 const (
 	colHead = iota
 	colChains
@@ -31,15 +31,15 @@ func columnName(i int) string {
 		"waits", "late", "marks"}[i]
 }
 
-// column is read from its front. The first fault empties it.
+// column is a reader of one column. The first error empties it.
 type column struct {
-	b     []byte
-	fault string
+	b       []byte
+	failure string
 }
 
 func (c *column) fail(format string, args ...any) {
-	if c.fault == "" {
-		c.fault = fmt.Sprintf(format, args...)
+	if c.failure == "" {
+		c.failure = fmt.Sprintf(format, args...)
 	}
 	c.b = nil
 }
@@ -59,11 +59,11 @@ func (c *column) uint() uint64 {
 	return v
 }
 
-// upTo is a number that must not be over a bound.
-func (c *column) upTo(most uint64) uint64 {
+// upTo reads a number that must not exceed limit.
+func (c *column) upTo(limit uint64) uint64 {
 	v := c.uint()
-	if v > most {
-		c.fail("%d is over %d", v, most)
+	if v > limit {
+		c.fail("%d is over %d", v, limit)
 		return 0
 	}
 	return v
@@ -79,47 +79,47 @@ func (c *column) bytes(n uint64) []byte {
 	return b
 }
 
-// repeats reads a column of numbers that come several times in a row: each time twice the repetitions, and one more if another
-// number follows than the one before the last, which many columns go back to.
-type repeats struct {
+// rleReader reads a run-length encoded column. A run is written as 2*(length-1), plus one if its value follows.
+// Otherwise its value is that of the run before the last, since many columns alternate between two values.
+type rleReader struct {
 	*column
-	value, former uint64
-	n             uint64 // so many more times the value
-	begun         bool
+	value, previous uint64
+	n               uint64 // remaining repetitions of value
+	started         bool
 }
 
-// more has a number at hand, if there is one.
-func (r *repeats) more() bool { return r.n > 0 || r.next() }
+// more reports whether another value is available, and reads the next run if necessary.
+func (r *rleReader) more() bool { return r.n > 0 || r.next() }
 
-func (r *repeats) next() bool {
+func (r *rleReader) next() bool {
 	if len(r.b) == 0 {
 		return false
 	}
-	n, next := r.uint(), r.former
+	n, next := r.uint(), r.previous
 	if n&1 == 1 {
-		if next = r.uint(); next == r.former {
+		if next = r.uint(); next == r.previous {
 			r.fail("%d is written again", next)
 		}
 	}
-	if r.begun && next == r.value {
+	if r.started && next == r.value {
 		r.fail("%d is not counted in full", next)
 	}
-	r.former, r.value, r.n, r.begun = r.value, next, n>>1+1, true
-	if r.fault != "" {
+	r.previous, r.value, r.n, r.started = r.value, next, n>>1+1, true
+	if r.failure != "" {
 		r.n = 0
 	}
 	return r.n > 0
 }
 
-// tally writes what repeats reads.
-type tally struct {
-	b             []byte
-	value, former uint64
-	n             uint64
-	last          uint64 // value before the one that is counted
+// rleWriter writes the encoding that rleReader reads.
+type rleWriter struct {
+	b               []byte
+	value, previous uint64
+	n               uint64
+	last            uint64 // value of the last completed run
 }
 
-func (t *tally) add(v uint64) {
+func (t *rleWriter) add(v uint64) {
 	if t.n > 0 && v != t.value {
 		t.end()
 	}
@@ -127,20 +127,20 @@ func (t *tally) add(v uint64) {
 	t.n++
 }
 
-func (t *tally) end() []byte {
+func (t *rleWriter) end() []byte {
 	switch {
 	case t.n == 0:
 		return t.b
-	case t.value == t.former:
+	case t.value == t.previous:
 		t.b = binary.AppendUvarint(t.b, (t.n-1)<<1)
 	default:
 		t.b = binary.AppendUvarint(binary.AppendUvarint(t.b, (t.n-1)<<1|1), t.value)
 	}
-	t.former, t.last, t.n = t.last, t.value, 0
+	t.previous, t.last, t.n = t.last, t.value, 0
 	return t.b
 }
 
-// zigzag makes small numbers of those near zero.
+// zigzag maps signed integers near zero to small unsigned ones.
 func zigzag(v int64) uint64 { return uint64(v)<<1 ^ uint64(v>>63) }
 
 func unzigzag(v uint64) int64 { return int64(v>>1) ^ -int64(v&1) }

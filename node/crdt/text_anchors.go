@@ -6,17 +6,17 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// span says which insertion the chars from base on come from.
+// span maps the chars from base on to the insertion that created them.
 type span struct {
 	base char
-	pending
+	editRef
 	offset, n uint32
 }
 
-// stride is how far apart the chars are whose spans are noted.
+// stride is the distance between the chars that Text.spanAt indexes.
 const stride = 8
 
-// charOf is the char of a name; 0 if it is not here.
+// charOf returns the char of an anchor, or 0 if it has not arrived.
 func (t *Text) charOf(a *op.Anchor) char {
 	i, ok := t.find(&a.Op)
 	if !ok {
@@ -25,7 +25,7 @@ func (t *Text) charOf(a *op.Anchor) char {
 	return t.op(i).char(a.Offset)
 }
 
-// char is the one at an offset; 0 if it is not here.
+// char returns the char at an offset, or 0 if it has not arrived.
 func (o *textOp) char(offset uint32) char {
 	if p := o.first; offset-p.offset < p.n {
 		return p.base + char(offset-p.offset)
@@ -46,31 +46,31 @@ func (o *textOp) char(offset uint32) char {
 	return more[k].base + char(offset-more[k].offset)
 }
 
-// spanOf is the span of a char that came since the text was loaded.
+// spanOf returns the span of a char that was not loaded from a saved state.
 func (t *Text) spanOf(c char) *span {
-	k := t.spanAt[(c-t.past.chars-1)/stride]
+	k := t.spanAt[(c-t.loaded.chars-1)/stride]
 	for uint32(c-t.spans[k].base) >= t.spans[k].n {
 		k++
 	}
 	return &t.spans[k]
 }
 
-func (t *Text) edit(s pending) *op.TextEdit {
+func (t *Text) edit(s editRef) *op.TextEdit {
 	return &t.op(s.op).op.Mutations[s.mutation].Edits[s.edit]
 }
 
-// origin tells where a char comes from: the operation, its offset there, and how many chars from it on are next to each other
-// there too.
+// origin returns the operation that inserted c, the offset of c in it, and the number of chars from c on that have
+// consecutive offsets there.
 func (t *Text) origin(c char) (i, offset, n uint32) {
-	if c <= t.past.chars {
-		return t.past.origin(c)
+	if c <= t.loaded.chars {
+		return t.loaded.origin(c)
 	}
 	s := t.spanOf(c)
 	return s.op, s.offset + uint32(c-s.base), s.n - uint32(c-s.base)
 }
 
-// nameOf is what replicas call a char.
-func (t *Text) nameOf(c char) op.Anchor {
+// anchorOf returns the replica-independent id of a char.
+func (t *Text) anchorOf(c char) op.Anchor {
 	i, offset, _ := t.origin(c)
 	return op.Anchor{Op: *t.id(i), Offset: offset}
 }

@@ -2,8 +2,8 @@ package crdt
 
 import "github.com/lifegraph-os/lgos-sim/node/op"
 
-// Values is a multi-value register (Shapiro et al., "A comprehensive study of CRDTs", 2011, §3.2.2): a set whose additions
-// take away what their authors saw. Several values are what was written at once.
+// Values is a multi-value register (Shapiro et al., "A comprehensive study of CRDTs", 2011, §3.2.2): a set whose
+// additions remove the values that their authors had seen. It has several values after concurrent writes.
 type Values struct{ Set }
 
 func randomValues(v Value, draw func(int) int) op.Mutation {

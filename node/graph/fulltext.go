@@ -15,12 +15,12 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
 )
 
-// lexicon is a full-text index: which live elements have a word in a value that is a text. What changed is read again when the next
-// query is asked, so that whoever types does not wait for it.
-type lexicon struct {
-	words map[string]*word
-	of    map[uint32][]mention // by element: its words, ascending, once for each property
-	backlog
+// textIndex is an inverted index from words to the live elements that have them in a string value. Changed elements are
+// reindexed at the next query, so that typing does not wait for it.
+type textIndex struct {
+	words     map[string]*word
+	byElement map[uint32][]termCount // each element's words, ascending, once per property
+	dirtyList
 }
 
 type word struct {
@@ -28,37 +28,37 @@ type word struct {
 	elements []uint32 // ascending
 }
 
-// mention is how often a word stands in one property of an element.
-type mention struct {
+// termCount is the number of occurrences of a word in one property of an element.
+type termCount struct {
 	*word
 	prop symbol
 	n    uint32
 }
 
-// IndexWords has the graph keep a full-text index from now on. Answers are the same without, but then every text is read for every
-// query that asks for words.
+// IndexWords enables the full-text index. Query results are the same without it, but every word query then reads every
+// text.
 func (g *Graph) IndexWords() {
-	g.words = &lexicon{words: map[string]*word{}, of: map[uint32][]mention{}}
+	g.fullText = &textIndex{words: map[string]*word{}, byElement: map[uint32][]termCount{}}
 	for e := range g.elements() {
-		g.words.changed(e)
+		g.fullText.changed(e)
 	}
 }
 
-// refresh reads again what changed. Only words that an element gained or lost are touched.
-func (l *lexicon) refresh(g *Graph) {
-	for _, e := range l.unread {
-		l.due.remove(e)
-		was, is := l.of[e], l.read(g, e)
-		if len(was)+len(is) > 0 {
-			l.of[e] = is
+// refresh reindexes the changed elements. Only the words that an element gained or lost are updated.
+func (l *textIndex) refresh(g *Graph) {
+	for _, e := range l.dirty {
+		l.dirtySet.remove(e)
+		before, after := l.byElement[e], l.read(g, e)
+		if len(before)+len(after) > 0 {
+			l.byElement[e] = after
 		}
-		for _, m := range is {
+		for _, m := range after {
 			if at, has := slices.BinarySearch(m.elements, e); !has {
 				m.elements = slices.Insert(m.elements, at, e)
 			}
 		}
-		for _, m := range was {
-			if len(mentioned(is, m.text)) > 0 {
+		for _, m := range before {
+			if len(countsOf(after, m.text)) > 0 {
 				continue
 			}
 			if at, has := slices.BinarySearch(m.elements, e); has {
@@ -69,11 +69,11 @@ func (l *lexicon) refresh(g *Graph) {
 			}
 		}
 	}
-	l.unread = l.unread[:0]
+	l.dirty = l.dirty[:0]
 }
 
-// read lists the words of an element.
-func (l *lexicon) read(g *Graph, e uint32) (all []mention) {
+// read returns the word counts of an element.
+func (l *textIndex) read(g *Graph, e uint32) (all []termCount) {
 	if !g.live(e) {
 		return nil
 	}
@@ -81,13 +81,13 @@ func (l *lexicon) read(g *Graph, e uint32) (all []mention) {
 		for w := range p.words() {
 			x := l.words[w]
 			if x == nil {
-				x = &word{text: strings.Clone(w)} // not the whole text that it stands in
+				x = &word{text: strings.Clone(w)} // do not retain the whole text
 				l.words[x.text] = x
 			}
-			all = append(all, mention{x, p.name, 1})
+			all = append(all, termCount{x, p.name, 1})
 		}
 	}
-	slices.SortFunc(all, func(a, b mention) int { return cmp.Or(cmp.Compare(a.text, b.text), cmp.Compare(a.prop, b.prop)) })
+	slices.SortFunc(all, func(a, b termCount) int { return cmp.Or(cmp.Compare(a.text, b.text), cmp.Compare(a.prop, b.prop)) })
 	n := 0
 	for _, m := range all {
 		if n > 0 && all[n-1].word == m.word && all[n-1].prop == m.prop {
@@ -100,9 +100,9 @@ func (l *lexicon) read(g *Graph, e uint32) (all []mention) {
 	return slices.Clone(all[:n])
 }
 
-// mentioned are the mentions of a word.
-func mentioned(all []mention, w string) []mention {
-	from, _ := slices.BinarySearchFunc(all, w, func(m mention, w string) int { return cmp.Compare(m.text, w) })
+// countsOf returns the entries for one word from a sorted list.
+func countsOf(all []termCount, w string) []termCount {
+	from, _ := slices.BinarySearchFunc(all, w, func(m termCount, w string) int { return cmp.Compare(m.text, w) })
 	to := from
 	for to < len(all) && all[to].text == w {
 		to++
@@ -110,8 +110,8 @@ func mentioned(all []mention, w string) []mention {
 	return all[from:to]
 }
 
-// having gives the elements that have the rarest of some words.
-func (l *lexicon) having(words []string) (rarest []uint32) {
+// rarestPostings returns the elements that contain the rarest of the words.
+func (l *textIndex) rarestPostings(words []string) (rarest []uint32) {
 	for i, w := range words {
 		x := l.words[w]
 		if x == nil {
@@ -124,12 +124,12 @@ func (l *lexicon) having(words []string) (rarest []uint32) {
 	return rarest
 }
 
-// mentions counts how often an element has the words that a condition asks for; 0 unless it has all of them.
-func (g *Graph) mentions(e uint32, c *condition) (sum int) {
+// termFrequency returns how often the words of a condition occur in an element, or 0 unless all of them occur.
+func (g *Graph) termFrequency(e uint32, c *condition) (sum int) {
 	times := make([]int, len(c.words))
-	if g.words != nil {
+	if g.fullText != nil {
 		for i, w := range c.words {
-			for _, m := range mentioned(g.words.of[e], w) {
+			for _, m := range countsOf(g.fullText.byElement[e], w) {
 				if c.prop == "" || g.names[m.prop] == c.prop {
 					times[i] += int(m.n)
 				}
@@ -156,7 +156,7 @@ func (g *Graph) mentions(e uint32, c *condition) (sum int) {
 	return sum
 }
 
-// words are those of a property's values that are texts.
+// words iterates over the words of a property's string values.
 func (p *property) words() iter.Seq[string] {
 	return func(yield func(string) bool) {
 		for _, raw := range p.values() {
@@ -173,11 +173,11 @@ func (p *property) words() iter.Seq[string] {
 	}
 }
 
-// wordsOf are the words of a text as queries compare them: of what Unicode sets apart (UAX #29) whatever has a letter or a digit, and
-// alike whether written large or small, composed or not (Unicode, D146: caseless by compatibility).
+// wordsOf iterates over the words of a text as queries compare them. A word is a UAX #29 segment with a letter or a
+// digit. Case and composition are normalized (Unicode D146, compatibility caseless match).
 func wordsOf(text string) iter.Seq[string] {
 	return func(yield func(string) bool) {
-		for part := words.FromString(folded(text)); part.Next(); {
+		for part := words.FromString(foldCase(text)); part.Next(); {
 			w := part.Value()
 			if strings.ContainsFunc(w, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsNumber(r) }) && !yield(w) {
 				return
@@ -186,7 +186,7 @@ func wordsOf(text string) iter.Seq[string] {
 	}
 }
 
-func folded(text string) string {
+func foldCase(text string) string {
 	if !strings.ContainsFunc(text, func(r rune) bool { return r > unicode.MaxASCII }) {
 		return strings.ToLower(text)
 	}

@@ -5,9 +5,9 @@ import (
 	"unicode/utf8"
 )
 
-// hidden reads which characters are deleted, and how often.
+// hidden reads which characters are deleted, and how many times.
 func (l *loader) hidden() {
-	c, again := &l.columns[colHidden], l.repeats(colAgain)
+	c, again := &l.columns[colHidden], l.rle(colAgain)
 	l.deleted = make([]deletedChars, 0, len(c.b))
 	for at, in := char(1), false; len(c.b) > 0 || in; in = !in {
 		n := char(c.upTo(uint64(l.chars + 1 - at)))
@@ -35,25 +35,26 @@ func (l *loader) hidden() {
 	if again.n > 0 {
 		again.fail("more characters than are deleted")
 	}
-	for i := range l.t.past.lots {
-		if x := &l.t.past.lots[i]; x.void {
+	for i := range l.t.loaded.batches {
+		if x := &l.t.loaded.batches[i]; x.void {
 			l.cuts.set(x.base)
-			l.cuts.set(x.base + char(x.n*x.each))
+			l.cuts.set(x.base + char(x.n*x.charsPerOp))
 		}
 	}
 }
 
-// stretch is a run as it was saved: before others split it.
-type stretch struct {
+// savedRun is a run as Save wrote it, before later insertions split it.
+type savedRun struct {
 	start, before, left, right char
-	odd                        bool // its origins are not its neighbours
+	explicitOrigins            bool // its origins are not its neighbours
 }
 
-// places puts the characters in order. Each stretch goes between two neighbours, so that no place is searched for. That this is
-// where FugueMax puts it follows where these are its origins; else the whole tree is looked over.
+// places puts the characters in document order. Each saved run is linked in between two neighbours, so no search is
+// needed. If the neighbours are its origins, that is where FugueMax puts it. If any run has other origins, the whole
+// tree is validated.
 func (l *loader) places() {
-	all, odd := l.stretches()
-	if l.columns[colRuns].fault != "" || l.columns[colPlaces].fault != "" || l.columns[colOrigins].fault != "" || l.chars == 0 {
+	all, explicit := l.readRuns()
+	if l.columns[colRuns].failure != "" || l.columns[colPlaces].failure != "" || l.columns[colOrigins].failure != "" || l.chars == 0 {
 		return
 	}
 	l.makeRuns()
@@ -61,12 +62,12 @@ func (l *loader) places() {
 	next := make([]uint32, len(t.runs))
 	for k := range all {
 		s := &all[k]
-		first, last := t.where[s.start], uint32(len(t.runs)-1)
+		first, last := t.runOf[s.start], uint32(len(t.runs)-1)
 		if k+1 < len(all) {
-			last = t.where[all[k+1].start] - 1
+			last = t.runOf[all[k+1].start] - 1
 		}
-		p := t.where[s.before]
-		if after := next[p]; !s.odd {
+		p := t.runOf[s.before]
+		if after := next[p]; !s.explicitOrigins {
 			s.left, s.right = s.before, t.runs[after].start
 		} else if s.left == s.before && s.right == t.runs[after].start {
 			l.columns[colOrigins].fail("the neighbours of character %d are no exception", s.start)
@@ -81,12 +82,12 @@ func (l *loader) places() {
 		}
 		t.runs[first].left = s.left
 	}
-	forks := make(bitmap, len(l.cuts)) // characters with other right children than the next one
+	forks := make(bitmap, len(l.cuts)) // characters with right children other than the next char
 	lefts := 0
 	for k := range all {
 		s := &all[k]
 		if s.right != 0 && t.leftOf(s.right) == s.left {
-			t.runs[t.where[s.start]].flags |= onLeft
+			t.runs[t.runOf[s.start]].flags |= onLeft
 			lefts++
 		} else if s.start != s.left+1 {
 			forks.set(s.left)
@@ -95,39 +96,39 @@ func (l *loader) places() {
 			return
 		}
 	}
-	l.grow(next, forks, lefts)
-	if odd && !t.sound(next) {
+	l.buildTrees(next, forks, lefts)
+	if explicit && !t.validTree(next) {
 		l.columns[colOrigins].fail("the characters are not where these put them")
 	}
 }
 
-// stretches reads them, and tells whether any has other origins than its neighbours.
-func (l *loader) stretches() (all []stretch, odd bool) {
+// readRuns reads the saved runs, and reports whether any has origins other than its neighbours.
+func (l *loader) readRuns() (all []savedRun, explicit bool) {
 	runs, places, origins := &l.columns[colRuns], &l.columns[colPlaces], &l.columns[colOrigins]
-	all = make([]stretch, 0, len(runs.b))
+	all = make([]savedRun, 0, len(runs.b))
 	same := int64(-1) // stretches before the next odd one
 	if len(origins.b) > 0 {
 		same = int64(origins.upTo(uint64(l.chars)))
 	}
 	for c := char(1); c <= l.chars; {
 		n := char(runs.upTo(uint64(l.chars + 1 - c)))
-		s := stretch{start: c, before: c - 1 - char(places.upTo(uint64(c-1)))}
+		s := savedRun{start: c, before: c - 1 - char(places.upTo(uint64(c-1)))}
 		if n == 0 {
 			runs.fail("a run of none")
 		}
-		if runs.fault != "" || places.fault != "" {
-			return all, odd
+		if runs.failure != "" || places.failure != "" {
+			return all, explicit
 		}
 		if same == 0 {
 			for _, x := range [...]*char{&s.left, &s.right} {
 				to := int64(c) - unzigzag(origins.uint())
 				if to < 0 || to > int64(l.chars) {
 					origins.fail("character %d is none", to)
-					return all, odd
+					return all, explicit
 				}
 				*x = char(to)
 			}
-			s.odd, odd = true, true
+			s.explicitOrigins, explicit = true, true
 			l.cuts.set(s.left + 1)
 			if len(origins.b) > 0 {
 				same = int64(origins.upTo(uint64(l.chars))) + 1
@@ -142,19 +143,19 @@ func (l *loader) stretches() (all []stretch, odd bool) {
 	if same >= 0 {
 		origins.fail("there are no more runs")
 	}
-	return all, odd
+	return all, explicit
 }
 
-// makeRuns cuts the characters into runs, ascending.
+// makeRuns splits the characters into runs, in ascending order.
 func (l *loader) makeRuns() {
 	t := l.t
-	const most = 1024 // characters of one, so that none of them is far from where a text that is no ASCII is known
-	for c := char(most); c <= l.chars; c += most {
+	const limit = 1024 // characters per run; bounds the scan for a character in non-ASCII text
+	for c := char(limit); c <= l.chars; c += limit {
 		l.cuts.set(c)
 	}
 	n := l.cuts.count()
-	t.runs = make([]run, n, n+n/8+8) // with room for what will be written
-	t.where = make([]uint32, l.chars+1, int(l.chars)+int(l.chars)/8+64)
+	t.runs = make([]run, n, n+n/8+8) // with spare capacity for later edits
+	t.runOf = make([]uint32, l.chars+1, int(l.chars)+int(l.chars)/8+64)
 	r, start, deleted, times := uint32(0), char(0), l.deleted, uint32(0)
 	for w, word := range l.cuts {
 		for ; word != 0; word &= word - 1 {
@@ -164,36 +165,36 @@ func (l *loader) makeRuns() {
 			}
 			x := &t.runs[r]
 			x.start, x.n, x.deletions = start, uint32(c-start), times
-			for ; start < c; start += 8 { // what is too much the next run mends
-				to := t.where[start:][:8]
+			for ; start < c; start += 8 { // the next run overwrites any excess
+				to := t.runOf[start:][:8]
 				to[0], to[1], to[2], to[3], to[4], to[5], to[6], to[7] = r, r, r, r, r, r, r, r
 			}
 			r, start = r+1, c
 		}
 	}
-	for i := range t.past.lots {
-		if x := &t.past.lots[i]; x.void && x.each > 0 {
-			for r := t.where[x.base]; r < uint32(len(t.runs)) && t.runs[r].start < x.base+char(x.n*x.each); r++ {
+	for i := range t.loaded.batches {
+		if x := &t.loaded.batches[i]; x.void && x.charsPerOp > 0 {
+			for r := t.runOf[x.base]; r < uint32(len(t.runs)) && t.runs[r].start < x.base+char(x.n*x.charsPerOp); r++ {
 				t.runs[r].flags |= isVoid
 			}
 		}
 	}
 }
 
-// grow makes the balanced tree of runs that stand in order, and the lists of children.
-func (l *loader) grow(next []uint32, forks bitmap, lefts int) {
+// buildTrees builds the balanced tree of runs and the FugueMax child lists.
+func (l *loader) buildTrees(next []uint32, forks bitmap, lefts int) {
 	t := l.t
-	room := make([]char, lefts+forks.count()) // for lists of one
+	room := make([]char, lefts+forks.count()) // backing array for single-element lists
 	t.children = make(children, 0, len(room)+len(room)/8+8)
-	l.line = make([]uint32, 0, len(next))
+	l.runOrder = make([]uint32, 0, len(next))
 	for r := next[0]; r != 0; r = next[r] {
-		l.line = append(l.line, r)
+		l.runOrder = append(l.runOrder, r)
 		var list *uint32
 		x := &t.runs[r]
 		if x.flags&onLeft != 0 {
-			list = &t.runs[t.where[x.right]].lefts
+			list = &t.runs[t.runOf[x.right]].lefts
 		} else if forks.has(x.left) {
-			list = &t.runs[t.where[x.left]].rights
+			list = &t.runs[t.runOf[x.left]].rights
 		} else {
 			continue
 		}
@@ -203,39 +204,40 @@ func (l *loader) grow(next []uint32, forks bitmap, lefts int) {
 		}
 		t.children.put(list, append(siblings, x.start))
 	}
-	t.root = t.balance(l.line, 0)
+	t.root = t.balance(l.runOrder, 0)
 }
 
-// text reads what the visible characters say.
+// text reads the content of the visible characters.
 func (l *loader) text() {
 	c, t := &l.columns[colText], l.t
-	p := &t.past
-	p.text, c.b, p.whole = string(c.b), nil, true
+	p := &t.loaded
+	p.text, c.b, p.unchanged = string(c.b), nil, true
 	if n := utf8.RuneCountInString(p.text); n != t.Len() || !utf8.ValidString(p.text) {
 		c.fail("%d characters of UTF-8, not %d", n, t.Len())
 		return
 	} else if l.chars == 0 {
 		return
 	}
-	plain := len(p.text) == t.Len()
-	p.passages = make([]passage, len(t.runs))
+	ascii := len(p.text) == t.Len()
+	p.runTexts = make([]runText, len(t.runs))
 	at := uint32(0)
-	for _, r := range l.line {
+	for _, r := range l.runOrder {
 		x := &t.runs[r]
 		from := at
 		if x.hidden() != 0 {
-		} else if at += x.n; !plain {
+		} else if at += x.n; !ascii {
 			at = from + uint32(len(substring(p.text[from:], 0, 0, x.n)))
 		}
-		p.passages[r] = passage{x.start, x.visible(), from, at}
+		p.runTexts[r] = runText{x.start, x.visible(), from, at}
 	}
 }
 
-// sound tells whether a walk through the tree of characters meets them all, in order, and the children of each ascend.
-func (t *Text) sound(next []uint32) bool {
+// validTree reports whether an in-order walk of the FugueMax tree visits all characters in document order, and all
+// siblings are sorted.
+func (t *Text) validTree(next []uint32) bool {
 	type step struct {
 		c    char
-		here bool // its left children are behind us
+		here bool // its left children have been visited
 	}
 	expected := next[0]
 	var path []step
@@ -252,7 +254,7 @@ func (t *Text) sound(next []uint32) bool {
 			}
 		}
 		for i := 1; i < len(siblings); i++ {
-			if a, b := t.end(t.rightOf(siblings[i-1])), t.end(t.rightOf(siblings[i])); a < b || a == b && t.compareKeys(siblings[i-1], siblings[i]) >= 0 {
+			if a, b := t.originRank(t.rightOf(siblings[i-1])), t.originRank(t.rightOf(siblings[i])); a < b || a == b && t.compareKeys(siblings[i-1], siblings[i]) >= 0 {
 				return false
 			}
 		}
@@ -281,7 +283,8 @@ func (t *Text) sound(next []uint32) bool {
 			return false
 		}
 		expected = next[expected]
-		// The next char after x.left, where that is no left child, cannot have x on its right: it would be x's left child.
+		// The char after x.left, unless it is a left child, cannot have x as its right origin: it would be x's left
+		// child.
 		if c := x.left + 1; x.start != c && c <= t.chars() && t.leftOf(c) == x.left && t.rightOf(c) == x.start && !t.isLeft(c) {
 			return false
 		}

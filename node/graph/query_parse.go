@@ -16,32 +16,32 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// ParseQuery reads a query as Query describes it. Errors say where it goes wrong.
+// ParseQuery parses the syntax described at Query. An error includes the position.
 func ParseQuery(text string) (*Query, error) {
 	p := &parser{rest: text}
-	q := &Query{from: p.pick()}
+	q := &Query{from: p.selector()}
 	for p.err == nil {
 		both := p.skip("<->")
 		back := !both && p.skip("<-")
 		if !both && !back && !p.skip("->") {
 			break
 		}
-		s := hop{out: !back, in: both || back, relation: p.name(true), most: 1}
+		s := hop{out: !back, in: both || back, relation: p.name(true), maxDepth: 1}
 		if p.skip(":") {
-			if s.most = p.count(); s.most < 1 || s.most > mostHops {
-				p.fail(fmt.Sprintf("a number of relations from 1 to %d", mostHops))
+			if s.maxDepth = p.count(); s.maxDepth < 1 || s.maxDepth > maxHops {
+				p.fail(fmt.Sprintf("a number of relations from 1 to %d", maxHops))
 			}
 		}
-		s.pick = p.pick()
+		s.selector = p.selector()
 		q.steps = append(q.steps, s)
 	}
 	if p.err == nil && p.skip("|") {
-		switch q.tell = p.name(false); q.tell {
+		switch q.aggregate = p.name(false); q.aggregate {
 		case "count":
 		case "sum", "mean", "min", "max":
 			q.prop = p.name(false)
 		case "first":
-			p.space()
+			p.skipSpace()
 			if q.first = p.count(); q.first == 0 {
 				p.fail("how many")
 			}
@@ -49,7 +49,7 @@ func ParseQuery(text string) (*Query, error) {
 			p.fail("count, sum, mean, min, max or first")
 		}
 	}
-	if p.space(); p.err == nil && p.rest != "" {
+	if p.skipSpace(); p.err == nil && p.rest != "" {
 		p.fail("->, <-, <->, | or the end")
 	}
 	if p.err != nil {
@@ -60,7 +60,7 @@ func ParseQuery(text string) (*Query, error) {
 
 type parser struct {
 	rest string
-	at   string // where it went wrong
+	at   string // the remaining input at the error
 	err  error
 }
 
@@ -70,10 +70,10 @@ func (p *parser) fail(want string) {
 	}
 }
 
-func (p *parser) space() { p.rest = strings.TrimLeft(p.rest, " \t\n") }
+func (p *parser) skipSpace() { p.rest = strings.TrimLeft(p.rest, " \t\n") }
 
 func (p *parser) skip(token string) bool {
-	p.space()
+	p.skipSpace()
 	rest, found := strings.CutPrefix(p.rest, token)
 	if found {
 		p.rest = rest
@@ -81,15 +81,15 @@ func (p *parser) skip(token string) bool {
 	return found
 }
 
-// name reads a word or a quoted name; a * is any, and empty, where that may be.
-func (p *parser) name(any bool) string {
-	if any && p.skip("*") {
+// name reads a word or a quoted name. If wildcard is set it also accepts *, and returns "" for it.
+func (p *parser) name(wildcard bool) string {
+	if wildcard && p.skip("*") {
 		return ""
 	}
-	p.space()
+	p.skipSpace()
 	if strings.HasPrefix(p.rest, `"`) {
 		s, _ := p.json().(string)
-		if s == "" { // which is any
+		if s == "" { // "" would be the wildcard
 			p.fail("a name")
 		}
 		return s
@@ -127,12 +127,12 @@ func (p *parser) json() (v any) {
 		return nil
 	}
 	p.rest = p.rest[d.InputOffset():]
-	return whole(v)
+	return normalizeNumbers(v)
 }
 
-func (p *parser) pick() (k pick) {
+func (p *parser) selector() (k selector) {
 	if p.skip("#") {
-		k.id = p.digits()
+		k.id = p.idPrefix()
 	} else {
 		k.kind = p.name(true)
 	}
@@ -151,8 +151,8 @@ func (p *parser) pick() (k pick) {
 	return k
 }
 
-// digits reads the beginning of an element's id.
-func (p *parser) digits() []byte {
+// idPrefix reads a hexadecimal prefix of an element id.
+func (p *parser) idPrefix() []byte {
 	n := len(p.rest) - len(strings.TrimLeft(p.rest, "0123456789abcdef"))
 	id, err := hex.DecodeString(p.rest[:n])
 	if err != nil || n == 0 || len(id) > len(op.Element{}) {
@@ -165,23 +165,23 @@ func (p *parser) digits() []byte {
 
 func (p *parser) condition() condition {
 	c := condition{prop: p.name(true)}
-	for _, by := range []string{"!=", "<=", ">=", "=", "<", ">", "~", "@"} {
-		if p.skip(by) {
-			c.by = by
+	for _, operator := range []string{"!=", "<=", ">=", "=", "<", ">", "~", "@"} {
+		if p.skip(operator) {
+			c.operator = operator
 			break
 		}
 	}
-	if c.by == "" {
+	if c.operator == "" {
 		return c
 	}
 	if c.value = p.json(); p.err == nil {
 		c.raw = p.canonical(c.value)
 	}
 	text, is := c.value.(string)
-	if c.by == "~" && !is {
+	if c.operator == "~" && !is {
 		p.fail("a text after ~")
 	}
-	if c.by == "@" {
+	if c.operator == "@" {
 		c.words = slices.Compact(slices.Sorted(wordsOf(text)))
 		if len(c.words) == 0 {
 			p.fail("a text with words after @")
@@ -190,7 +190,7 @@ func (p *parser) condition() condition {
 	return c
 }
 
-// canonical is a value as operations hold it.
+// canonical encodes a value as operations store it.
 func (p *parser) canonical(v any) []byte {
 	mode, err := cbor.CoreDetEncOptions().EncMode()
 	if err != nil {
@@ -203,8 +203,8 @@ func (p *parser) canonical(v any) []byte {
 	return b
 }
 
-// whole makes numbers what operations hold.
-func whole(v any) any {
+// normalizeNumbers converts JSON numbers to the types that operations store: int64 if integral, and otherwise float64.
+func normalizeNumbers(v any) any {
 	switch v := v.(type) {
 	case json.Number:
 		if n, err := v.Int64(); err == nil {
@@ -217,11 +217,11 @@ func whole(v any) any {
 		return n
 	case []any:
 		for i := range v {
-			v[i] = whole(v[i])
+			v[i] = normalizeNumbers(v[i])
 		}
 	case map[string]any:
 		for _, k := range slices.Sorted(maps.Keys(v)) {
-			v[k] = whole(v[k])
+			v[k] = normalizeNumbers(v[k])
 		}
 	}
 	return v

@@ -8,23 +8,23 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// Patch deletes Del characters from position Pos on, then inserts there. Characters are code points.
+// Patch deletes Del characters at position Pos and then inserts there. Characters are code points.
 type Patch struct {
 	Pos, Del int
 	Insert   string
 }
 
-// ErrPosition says that a patch reaches beyond the text.
+// ErrPosition reports that a patch extends beyond the text.
 var ErrPosition = errors.New("crdt: position beyond the end of the text")
 
-// Edit gives the text edits of one operation that makes the patches, one after the other, against a named version: the
-// operations that in accepts, all that are here if in is nil. A version is closed under causes. It changes nothing: the
-// edits take effect when their operation is applied. With everything it costs O(log n) a patch; with less, the
-// operations that are not in the version are taken out and put back, O(log n) each.
+// Edit converts a sequence of patches into the text edits of one operation. The patches refer to a version: the
+// causally closed set of operations that in accepts, or all operations if in is nil. Edit does not change the text; the
+// edits take effect when their operation is applied. Each patch costs O(log n), and so does each operation outside the
+// version, which is undone and redone.
 //
-// The text mutation must be the only one of its operation, since own characters are counted over all of them.
+// The operation must have no other text mutation, since its character offsets are counted across all of them.
 func (t *Text) Edit(in func(*op.Operation) bool, patches []Patch) ([]op.TextEdit, error) {
-	defer t.look(in)()
+	defer t.checkout(in)()
 	d := draft{t: t, parts: t.parts[:0]}
 	if n := t.visible(); n > 0 {
 		d.parts = append(d.parts, part{n: n})
@@ -38,67 +38,68 @@ func (t *Text) Edit(in func(*op.Operation) bool, patches []Patch) ([]op.TextEdit
 	return d.edits, nil
 }
 
-// At is the visible text of a named version.
+// At returns the visible text at a version.
 func (t *Text) At(in func(*op.Operation) bool) string {
-	defer t.look(in)()
+	defer t.checkout(in)()
 	return t.String()
 }
 
-// look makes the text that of a version; the function that it returns makes it whole again.
-func (t *Text) look(in func(*op.Operation) bool) func() {
+// checkout rolls the text back to a version, and returns a function that restores it.
+func (t *Text) checkout(in func(*op.Operation) bool) func() {
 	if in == nil {
 		return func() {}
 	}
-	t.past.whole = false
-	away := t.outside(in)
-	for _, i := range away {
-		t.leave(i, func(r *run) { r.flags |= isAway }, func(r *run) { r.deletions-- })
+	t.loaded.unchanged = false
+	excluded := t.excludedOps(in)
+	for _, i := range excluded {
+		t.updateOpRuns(i, func(r *run) { r.flags |= isExcluded }, func(r *run) { r.deletions-- })
 	}
 	return func() {
-		for _, i := range away {
-			t.leave(i, func(r *run) { r.flags &^= isAway }, func(r *run) { r.deletions++ })
+		for _, i := range excluded {
+			t.updateOpRuns(i, func(r *run) { r.flags &^= isExcluded }, func(r *run) { r.deletions++ })
 		}
 	}
 }
 
-// outside lists the operations that are not in a version. A chain is in it up to one operation, so that only the ends of
-// the chains are looked at; of a forked chain all.
-func (t *Text) outside(in func(*op.Operation) bool) (away []uint32) {
+// excludedOps returns the operations that are not in a version. A version contains a prefix of each chain, so only the
+// chain's tail is examined, unless the chain is forked.
+func (t *Text) excludedOps(in func(*op.Operation) bool) (excluded []uint32) {
 	for _, c := range t.chains {
-		for i := c.last; i != 0; i = t.op(i - 1).before {
+		for i := c.last; i != 0; i = t.op(i - 1).prev {
 			if !in(t.operation(i - 1)) {
-				away = append(away, i-1)
+				excluded = append(excluded, i-1)
 			} else if !c.forked {
 				break
 			}
 		}
 	}
-	return away
+	return excluded
 }
 
-// leave changes the runs of the characters that an operation inserted and, if it is effective, of those that it deleted.
-func (t *Text) leave(i uint32, inserted, deleted func(*run)) {
+// updateOpRuns updates the runs of the characters that an operation inserted and, if it is effective, of those it
+// deleted.
+func (t *Text) updateOpRuns(i uint32, inserted, deleted func(*run)) {
 	o := t.op(i)
-	t.markInserted(o, inserted)
+	t.updateInserted(o, inserted)
 	if o.void {
 		return
 	}
 	all := t.operation(i).Mutations
 	for k := range all {
 		m := &all[k]
-		if m.Code != op.Text || m.Element != t.home.Element || m.Prop != t.home.Prop {
+		if m.Code != op.Text || m.Element != t.target.Element || m.Prop != t.target.Prop {
 			continue
 		}
 		for k := range m.Edits {
 			if e := &m.Edits[k]; !e.Insert {
-				t.mark(e.At.Op, e.At.Offset, e.N, deleted)
+				t.updateRange(e.At.Op, e.At.Offset, e.N, deleted)
 			}
 		}
 	}
 }
 
-// draft is an operation in the making over a version that stands still: the text is a list of parts, each a range of the
-// version's visible characters, or of characters that the draft inserts.
+// draft builds an operation's edits against a fixed version. It keeps the text as a piece table: each part is a range
+// of the version's visible characters, or of characters that the draft inserts.
 type draft struct {
 	t     *Text
 	parts []part
@@ -107,15 +108,15 @@ type draft struct {
 }
 
 type part struct {
-	from, n   uint32 // positions in the version, or own offsets
-	own, dead bool   // dead: deleted by the draft
+	from, n      uint32 // positions in the version or, if own, offsets in the draft
+	own, deleted bool   // inserted by the draft; deleted by the draft
 }
 
 func (d *draft) patch(p Patch) bool {
 	if p.Pos < 0 || p.Del < 0 {
 		return false
 	}
-	at, ok := d.cut(p.Pos) // the part before which the patch begins
+	at, ok := d.cut(p.Pos) // the index of the first part after the position
 	if !ok {
 		return false
 	}
@@ -124,7 +125,7 @@ func (d *draft) patch(p Patch) bool {
 			return false
 		}
 		x := &d.parts[k]
-		if x.dead {
+		if x.deleted {
 			continue
 		}
 		if x.n > n {
@@ -132,7 +133,7 @@ func (d *draft) patch(p Patch) bool {
 			x = &d.parts[k]
 		}
 		d.delete(*x)
-		x.dead = true
+		x.deleted = true
 		n -= x.n
 	}
 	if p.Insert != "" {
@@ -141,7 +142,7 @@ func (d *draft) patch(p Patch) bool {
 	return true
 }
 
-// cut makes a part end with the visible character before a position, and returns the place behind it.
+// cut splits the parts so that one ends with the visible character before a position, and returns the index after it.
 func (d *draft) cut(position int) (int, bool) {
 	n := uint32(position)
 	if n == 0 {
@@ -149,7 +150,7 @@ func (d *draft) cut(position int) (int, bool) {
 	}
 	for k := range d.parts {
 		x := &d.parts[k]
-		if x.dead {
+		if x.deleted {
 			continue
 		}
 		if n < x.n {
@@ -171,11 +172,11 @@ func (d *draft) splitPart(k int, n uint32) {
 	d.parts = slices.Insert(d.parts, k+1, rest)
 }
 
-// insert puts own characters behind the part at-1: next to the visible character that ends it, before all that follows.
+// insert adds characters directly after the visible character that ends part at-1, before anything that follows it.
 func (d *draft) insert(at int, text string) {
 	e := op.TextEdit{Insert: true, Text: text, N: uint32(utf8.RuneCountInString(text)), Offset: d.own}
 	e.Left.Nil, e.Right.Nil = true, true
-	var after char // the version's character behind which the own ones before at stand
+	var after char // the last character of the version before part at
 	for k := at - 1; k >= 0; k-- {
 		if x := d.parts[k]; !x.own {
 			after = d.t.at(x.from + x.n - 1)
@@ -186,30 +187,31 @@ func (d *draft) insert(at int, text string) {
 		if x := d.parts[at-1]; x.own {
 			e.Left = op.Anchor{Offset: x.from + x.n - 1}
 		} else {
-			e.Left = d.t.nameOf(after)
+			e.Left = d.t.anchorOf(after)
 		}
 	}
 	if at < len(d.parts) && d.parts[at].own {
 		e.Right = op.Anchor{Offset: d.parts[at].from}
-	} else if c := d.t.follower(after); c != 0 {
-		e.Right = d.t.nameOf(c)
+	} else if c := d.t.successor(after); c != 0 {
+		e.Right = d.t.anchorOf(c)
 	}
 	d.own += e.N
 	d.edits = append(d.edits, e)
 	d.parts = slices.Insert(d.parts, at, part{from: e.Offset, n: e.N, own: true})
 }
 
-// follower is the character after c in the version, deleted ones included; 0 if there is none. After 0 comes the first.
-func (t *Text) follower(c char) char {
+// successor returns the character after c in the version, including deleted ones, or 0 if there is none. The successor
+// of 0 is the first character.
+func (t *Text) successor(c char) char {
 	var r uint32
 	if c == 0 {
 		r = t.firstRun()
-	} else if c < t.runs[t.where[c]].end() {
+	} else if c < t.runs[t.runOf[c]].end() {
 		return c + 1
 	} else {
-		r = t.next(t.where[c])
+		r = t.next(t.runOf[c])
 	}
-	for r != 0 && t.runs[r].flags&isAway != 0 {
+	for r != 0 && t.runs[r].flags&isExcluded != 0 {
 		r = t.next(r)
 	}
 	if r == 0 {
@@ -218,15 +220,15 @@ func (t *Text) follower(c char) char {
 	return t.runs[r].start
 }
 
-// delete appends the deletion of a part: one edit for each range of offsets of one operation.
+// delete appends the edits that delete a part: one per range of consecutive offsets of one operation.
 func (d *draft) delete(x part) {
 	if x.own {
 		d.edits = append(d.edits, op.TextEdit{At: op.Anchor{Offset: x.from}, N: x.n})
 		return
 	}
-	t, all := d.t, make([]deletion, 0, 32) // counted first, for an edit is more than ten times as large
+	t, all := d.t, make([]deletion, 0, 32) // collected first, since an edit is over ten times as large
 	for c, n := t.at(x.from), x.n; n > 0; {
-		r := t.where[c]
+		r := t.runOf[c]
 		if t.runs[r].hidden() != 0 {
 			r = t.next(r)
 			c = t.runs[r].start
@@ -276,7 +278,7 @@ func randomText(v Value, draw func(int) int) op.Mutation {
 	}
 	edits, err := t.Edit(nil, patches)
 	if err != nil {
-		panic(err) // the patches were drawn within the text
+		panic(err) // the generated patches lie within the text
 	}
 	return op.Mutation{Code: op.Text, Edits: edits}
 }

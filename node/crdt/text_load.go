@@ -9,29 +9,32 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// LoadText makes a text of what Save gave: from then on it does what the saved one does. Find gives an operation by its id, or
-// nil; those that mark or wait must be there, and others are asked for only where a version is looked at or a deletion taken
-// back. The bytes may be anybody's: they are refused if Save does not give the like, or if they hold more than so many
-// characters, hidden ones too, of which each takes 8 bytes of memory. Who made them is believed as to what was written. The text
-// keeps the ids and find.
-func LoadText(state []byte, ops []op.ID, find func(op.ID) *op.Operation, most int) (*Text, error) {
-	l := loader{t: new(Text), ids: ops, most: uint64(min(max(0, most), math.MaxInt32))}
-	l.t.past.find = find
-	if len(state) == 0 || state[0] != saved {
+// LoadText restores a text from the results of Save. The text behaves exactly like the saved one, and retains ops and
+// find.
+//
+// find returns an operation by id, or nil. It must have the operations of marks and of waiting insertions. Others are
+// looked up only to view an older version or to undo a deletion.
+//
+// The state may be untrusted. It is rejected if Save could not have produced it, or if it has more than limit
+// characters, including hidden ones; each takes 8 bytes of memory. Its content is not checked against the operations.
+func LoadText(state []byte, ops []op.ID, find func(op.ID) *op.Operation, limit int) (*Text, error) {
+	l := loader{t: new(Text), ids: ops, limit: uint64(min(max(0, limit), math.MaxInt32))}
+	l.t.loaded.find = find
+	if len(state) == 0 || state[0] != saveVersion {
 		return nil, errors.New("crdt: no saved text of this version")
 	}
 	all := column{b: state[1:]}
 	for i := range l.columns {
 		l.columns[i].b = all.bytes(all.uint())
 	}
-	if all.fault != "" || len(all.b) > 0 {
+	if all.failure != "" || len(all.b) > 0 {
 		return nil, errors.New("crdt: a saved text is cut off, or longer than its columns")
 	}
-	for _, read := range []func(){l.operations, l.head, l.hidden, l.places, l.text, l.waits, l.late, l.marks} {
+	for _, read := range []func(){l.operations, l.head, l.hidden, l.places, l.text, l.waits, l.earlyDeletes, l.marks} {
 		read()
 		for i := range l.columns {
-			if c := &l.columns[i]; c.fault != "" {
-				return nil, fmt.Errorf("crdt: a saved text: %s: %s", columnName(i), c.fault)
+			if c := &l.columns[i]; c.failure != "" {
+				return nil, fmt.Errorf("crdt: a saved text: %s: %s", columnName(i), c.failure)
 			}
 		}
 	}
@@ -40,31 +43,31 @@ func LoadText(state []byte, ops []op.ID, find func(op.ID) *op.Operation, most in
 			return nil, fmt.Errorf("crdt: a saved text: %s: %d bytes are left over", columnName(i), n)
 		}
 	}
-	if n := len(l.ids) - len(l.t.past.ids) - len(l.extra); n > 0 {
+	if n := len(l.ids) - len(l.t.loaded.ids) - len(l.extra); n > 0 {
 		return nil, fmt.Errorf("crdt: a saved text: %d operations do nothing", n)
 	}
 	return l.t, nil
 }
 
 type loader struct {
-	t       *Text
-	columns [columns]column
-	ids     []op.ID
-	most    uint64
-	extra   map[op.ID]bool // operations that did not write
-	chars   char
-	cuts    bitmap // chars that begin a run
-	deleted []deletedChars
-	line    []uint32 // the runs in order
+	t        *Text
+	columns  [columns]column
+	ids      []op.ID
+	limit    uint64
+	extra    map[op.ID]bool // referenced operations that did not write to the text
+	chars    char
+	cuts     bitmap // chars that begin a run
+	deleted  []deletedChars
+	runOrder []uint32 // the runs in document order
 }
 
-// deletedChars reach up to the next ones.
+// deletedChars gives the deletion count of the chars up to the next entry.
 type deletedChars struct {
 	from  char
 	times uint32
 }
 
-func (l *loader) repeats(column int) repeats { return repeats{column: &l.columns[column]} }
+func (l *loader) rle(column int) rleReader { return rleReader{column: &l.columns[column]} }
 
 func (l *loader) operations() {
 	t := l.t
@@ -83,22 +86,22 @@ func (l *loader) operations() {
 		t.chains = append(t.chains, x)
 		t.chainAt.Add(h, func(i uint32) uint64 { return t.chains[i].hash() })
 	}
-	links, seqs, sizes, voids := l.repeats(colLinks), l.repeats(colSeqs), l.repeats(colSizes), l.repeats(colVoids)
-	odd := oddOperations{column: &l.columns[colPieces]}
-	odd.next(0)
+	links, seqs, sizes, voids := l.rle(colLinks), l.rle(colSeqs), l.rle(colSizes), l.rle(colVoids)
+	irregular := irregularOps{column: &l.columns[colPieces]}
+	irregular.next(0)
 	known, last := uint64(0), make([]uint64, len(t.chains))
 	i, base := uint32(0), uint64(1)
-	t.past.lots = make([]lot, 0, len(links.b)+len(seqs.b)+len(sizes.b)+len(voids.b)) // each begins with a number of one of these
+	t.loaded.batches = make([]opBatch, 0, len(links.b)+len(seqs.b)+len(sizes.b)+len(voids.b)) // each batch consumes a number from one of these
 	for links.more() {
 		if !seqs.more() || !sizes.more() || !voids.more() {
 			links.fail("other columns are of fewer operations")
 			return
 		}
 		n := min(links.n, seqs.n, sizes.n, voids.n, uint64(len(l.ids))-uint64(i))
-		if seqs.value != 0 || i == odd.at {
+		if seqs.value != 0 || i == irregular.at {
 			n = min(n, 1)
-		} else if odd.at > i {
-			n = min(n, uint64(odd.at-i))
+		} else if irregular.at > i {
+			n = min(n, uint64(irregular.at-i))
 		}
 		k := links.value
 		switch {
@@ -108,10 +111,10 @@ func (l *loader) operations() {
 			links.fail("chain %d comes before its turn", k)
 		case voids.value > 1:
 			voids.fail("%d is neither yes nor no", voids.value)
-		case sizes.value > l.most || base+n*sizes.value > l.most+1:
-			sizes.fail("more than %d characters", l.most)
+		case sizes.value > l.limit || base+n*sizes.value > l.limit+1:
+			sizes.fail("more than %d characters", l.limit)
 		}
-		if links.fault != "" || voids.fault != "" || sizes.fault != "" {
+		if links.failure != "" || voids.failure != "" || sizes.failure != "" {
 			return
 		}
 		if k == known {
@@ -119,48 +122,48 @@ func (l *loader) operations() {
 		}
 		c := &t.chains[k]
 		seq := last[k] + 1 + uint64(unzigzag(seqs.value))
-		lots := append(t.past.lots, lot{})
-		x := &lots[len(lots)-1] // filled in place: to copy what was just written field by field stalls
-		x.op, x.n, x.base, x.each, x.chain, x.before, x.void, x.seq = i, uint32(n), char(base), uint32(sizes.value), uint32(k), c.last, voids.value == 1, seq
-		if i == odd.at {
-			lots = odd.pieces(t.past.lots, *x)
-			odd.next(i + 1)
+		batches := append(t.loaded.batches, opBatch{})
+		x := &batches[len(batches)-1] // filled in place: copying a struct that was just written field by field stalls the CPU
+		x.op, x.n, x.base, x.charsPerOp, x.chain, x.prev, x.void, x.seq = i, uint32(n), char(base), uint32(sizes.value), uint32(k), c.last, voids.value == 1, seq
+		if i == irregular.at {
+			batches = irregular.pieces(t.loaded.batches, *x)
+			irregular.next(i + 1)
 		}
-		t.past.lots = lots
+		t.loaded.batches = batches
 		c.forked = c.forked || c.last != 0 && last[k] >= seq
 		i, base, last[k] = i+uint32(n), base+n*sizes.value, seq+n-1
 		c.last, t.chain = i, uint32(k)
 		links.n, seqs.n, sizes.n, voids.n = links.n-n, seqs.n-n, sizes.n-n, voids.n-n
 	}
-	if odd.at != math.MaxUint32 || seqs.n+sizes.n+voids.n > 0 || known < uint64(len(t.chains)) {
+	if irregular.at != math.MaxUint32 || seqs.n+sizes.n+voids.n > 0 || known < uint64(len(t.chains)) {
 		links.fail("other columns are of more operations")
 		return
 	}
 	var ok bool
-	if t.past.roll, ok = rollOf(l.ids[:i:i]); !ok {
+	if t.loaded.idIndex, ok = newIDIndex(l.ids[:i:i]); !ok {
 		links.fail("an operation is named twice, or not by its hash")
 	}
 	l.chars = char(base - 1)
-	t.past.chars = l.chars
+	t.loaded.chars = l.chars
 	l.cuts = make(bitmap, l.chars/64+1+1)
 	l.cuts.set(l.chars + 1)
 }
 
-// oddOperations reads which operations have other offsets here than 0, 1, 2, …
-type oddOperations struct {
+// irregularOps reads the operations whose offsets in this text are not 0, 1, 2, …
+type irregularOps struct {
 	*column
-	at uint32 // the next one
+	at uint32 // the next such operation
 }
 
-func (o *oddOperations) next(from uint32) {
+func (o *irregularOps) next(from uint32) {
 	o.at = math.MaxUint32
 	if len(o.b) > 0 {
 		o.at = from + uint32(o.upTo(uint64(math.MaxUint32-1-from)))
 	}
 }
 
-func (o *oddOperations) pieces(lots []lot, x lot) []lot {
-	size, end := x.each, uint64(0)
+func (o *irregularOps) pieces(batches []opBatch, x opBatch) []opBatch {
+	size, end := x.charsPerOp, uint64(0)
 	ranges := o.uint()
 	if ranges == 0 {
 		o.fail("operation %d has no ranges", x.op)
@@ -169,37 +172,38 @@ func (o *oddOperations) pieces(lots []lot, x lot) []lot {
 		gap, n := o.upTo(math.MaxInt32), uint32(o.upTo(uint64(size)))
 		if n == 0 || gap == 0 && (k > 0 || n == size) {
 			o.fail("ranges of operation %d are not as few as can be", x.op)
-			return lots
+			return batches
 		}
 		end += gap
 		if end+uint64(n) > math.MaxInt32 {
 			o.fail("operation %d has too many characters", x.op)
-			return lots
+			return batches
 		}
-		x.each, x.offset = n, uint32(end)
-		lots = append(lots, x)
+		x.charsPerOp, x.offset = n, uint32(end)
+		batches = append(batches, x)
 		x.base, end, size = x.base+char(n), end+uint64(n), size-n
 	}
 	if size > 0 {
 		o.fail("ranges of operation %d are shorter than it", x.op)
 	}
-	return lots
+	return batches
 }
 
 func (l *loader) head() {
 	c := &l.columns[colHead]
 	l.t.writes = uint32(c.upTo(math.MaxUint32))
-	if len(l.t.past.ids) > 0 {
+	if len(l.t.loaded.ids) > 0 {
 		if b := c.bytes(33); b != nil {
-			l.t.home = &op.Mutation{Element: op.Element(b), Prop: string(c.b)}
+			l.t.target = &op.Mutation{Element: op.Element(b), Prop: string(c.b)}
 			c.b = nil
 		}
 	}
 }
 
-// mention is the operation of a number, of which those that did not write are numbered as they are mentioned.
-func (l *loader) mention(c *column) (id op.ID, ok bool) {
-	n, wrote := c.uint(), uint64(len(l.t.past.ids))
+// readOpRef reads an operation's number and returns its id. Operations that did not write to the text are numbered in
+// order of first reference.
+func (l *loader) readOpRef(c *column) (id op.ID, ok bool) {
+	n, wrote := c.uint(), uint64(len(l.t.loaded.ids))
 	next := wrote + uint64(len(l.extra))
 	if n > next || n >= uint64(len(l.ids)) {
 		c.fail("operation %d comes before its turn", n)
@@ -220,38 +224,38 @@ func (l *loader) mention(c *column) (id op.ID, ok bool) {
 }
 
 func (l *loader) waits() {
-	t, last := l.t, pending{}
+	t, last := l.t, editRef{}
 	for c := &l.columns[colWaits]; len(c.b) > 0; {
-		p := pending{uint32(c.upTo(math.MaxUint32)), uint8(c.upTo(math.MaxUint8)), uint16(c.upTo(math.MaxUint16))}
-		if p.op >= t.count() || !t.waits.idle() && last.compare(p) >= 0 {
+		p := editRef{uint32(c.upTo(math.MaxUint32)), uint8(c.upTo(math.MaxUint8)), uint16(c.upTo(math.MaxUint16))}
+		if p.op >= t.count() || !t.waits.empty() && last.compare(p) >= 0 {
 			c.fail("operation %d does not write, or not after the one before", p.op)
 			return
 		}
 		last = p
 		o := t.operation(p.op)
-		if int(p.mutation) >= len(o.Mutations) || !l.here(&o.Mutations[p.mutation], op.Text) || int(p.edit) >= len(o.Mutations[p.mutation].Edits) {
+		if int(p.mutation) >= len(o.Mutations) || !l.isOwnMutation(&o.Mutations[p.mutation], op.Text) || int(p.edit) >= len(o.Mutations[p.mutation].Edits) {
 			c.fail("operation %v is not to be had, or writes something else", o.ID)
 			return
 		}
 		e := &o.Mutations[p.mutation].Edits[p.edit]
 		x := p.insertion(e)
-		if !e.Insert || e.N == 0 || t.mark(o.ID, e.Offset, e.N, func(*run) {}) > 0 || t.anchor(&x) {
+		if !e.Insert || e.N == 0 || t.updateRange(o.ID, e.Offset, e.N, func(*run) {}) > 0 || t.resolveOrWait(&x) {
 			c.fail("edit %d of operation %v does not wait", p.edit, o.ID)
 			return
 		}
 	}
 }
 
-// here tells whether a mutation is one of this text.
-func (l *loader) here(m *op.Mutation, code op.Code) bool {
-	home := l.t.home
-	return m.Code == code && (home == nil || m.Element == home.Element && m.Prop == home.Prop)
+// isOwnMutation reports whether a mutation has the given code and targets this text.
+func (l *loader) isOwnMutation(m *op.Mutation, code op.Code) bool {
+	target := l.t.target
+	return m.Code == code && (target == nil || m.Element == target.Element && m.Prop == target.Prop)
 }
 
-func (l *loader) late() {
+func (l *loader) earlyDeletes() {
 	t, last := l.t, op.ID{}
 	for c := &l.columns[colLate]; len(c.b) > 0; {
-		id, ok := l.mention(c)
+		id, ok := l.readOpRef(c)
 		if !ok {
 			return
 		}
@@ -260,27 +264,27 @@ func (l *loader) late() {
 			c.fail("a deletion is of nothing, by nobody or out of order")
 			return
 		}
-		if t.late == nil {
-			t.late = map[op.ID][]deletion{}
+		if t.earlyDeletes == nil {
+			t.earlyDeletes = map[op.ID][]deletion{}
 		}
-		t.late[id], last = append(t.late[id], d), id
+		t.earlyDeletes[id], last = append(t.earlyDeletes[id], d), id
 	}
 }
 
 func (l *loader) marks() {
 	t := l.t
 	for c := &l.columns[colMarks]; len(c.b) > 0; {
-		id, ok := l.mention(c)
+		id, ok := l.readOpRef(c)
 		index := c.upTo(math.MaxUint8)
 		if !ok {
 			return
 		}
-		o := t.past.find(id)
-		if o == nil || o.ID != id || index >= uint64(len(o.Mutations)) || !l.here(&o.Mutations[index], op.TextMark) || len(o.Mutations[index].Edits) != 1 {
+		o := t.loaded.find(id)
+		if o == nil || o.ID != id || index >= uint64(len(o.Mutations)) || !l.isOwnMutation(&o.Mutations[index], op.TextMark) || len(o.Mutations[index].Edits) != 1 {
 			c.fail("operation %v is not to be had, or marks something else", id)
 			return
 		}
-		m := mark{o, uint8(index)}
+		m := writeRef{o, uint8(index)}
 		if n := len(t.marks); n > 0 && t.marks[n-1].compare(m) >= 0 {
 			c.fail("operation %v is not after the one before", id)
 			return

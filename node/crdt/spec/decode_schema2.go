@@ -7,7 +7,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 )
 
-// What a value, a mark's value and an operation may have at most, in bytes; null is how CBOR writes that there is none.
+// Size limits in bytes, and the CBOR encoding of null.
 const (
 	maxValue     = 4 << 10
 	maxMark      = 256 // the value of a mark
@@ -15,17 +15,18 @@ const (
 	null         = 0xf6
 )
 
-// decodeLater reads a mutation of a code from assign on, and tells whether it is what such a mutation must be. Nobody refuses
-// one that is not, as nobody refuses a code that he does not know; so this is as strict as a node is that knows it.
-func (m *mutation) decodeLater(op [32]byte, raw cbor.RawMessage, before []mutation) bool {
+// decodeSchema2 decodes a mutation with a code from assign on, and reports whether it is well-formed. No node refuses a
+// malformed one, just as no node refuses an unknown code. This function must therefore be exactly as strict as a node
+// that knows the code.
+func (m *mutation) decodeSchema2(op [32]byte, raw cbor.RawMessage, before []mutation) bool {
 	var parts []cbor.RawMessage
 	if m.code >= unknown || cbor.Unmarshal(raw, &parts) != nil {
 		return false
 	}
-	sound := true
+	valid := true
 	read := func(major byte, into any) {
 		if len(parts) == 0 || parts[0][0]>>5 != major || cbor.Unmarshal(parts[0], into) != nil {
-			sound, parts = false, nil
+			valid, parts = false, nil
 			return
 		}
 		parts = parts[1:]
@@ -35,25 +36,25 @@ func (m *mutation) decodeLater(op [32]byte, raw cbor.RawMessage, before []mutati
 		if len(parts) > 0 && isUint(parts[0]) {
 			var i uint64
 			if read(0, &i); i >= uint64(len(before)) || before[i].code > createRelation && before[i].code <= move {
-				sound = false
+				valid = false
 			}
-			*e = madeBy(op, i)
+			*e = idOf(op, i)
 			return
 		}
 		if read(2, &id); len(id) != len(e) {
-			sound = false
+			valid = false
 			return
 		}
 		*e = elementID(id)
 	}
 	value := func() {
 		if len(parts) == 0 || len(parts[0]) > maxValue {
-			sound, parts = false, nil
+			valid, parts = false, nil
 			return
 		}
 		m.value, parts = parts[0], parts[1:]
 	}
-	place := func() *charID { // in a list: the mutation that made it, or null
+	position := func() *charID { // a list position: the mutation that created it, or null
 		var id []byte
 		switch {
 		case len(parts) > 0 && bytes.Equal(parts[0], []byte{null}):
@@ -62,27 +63,27 @@ func (m *mutation) decodeLater(op [32]byte, raw cbor.RawMessage, before []mutati
 		case len(parts) > 0 && isUint(parts[0]):
 			var i uint64
 			if read(0, &i); i >= uint64(len(before)) {
-				sound = false
+				valid = false
 			}
 			return &charID{op, i}
 		}
 		if read(2, &id); len(id) != len(dot{}) {
-			sound = false
+			valid = false
 			return nil
 		}
 		return &charID{[32]byte(id[:32]), uint64(id[32])}
 	}
 	item := func() {
-		if p := place(); p != nil {
-			m.dots = []dot{dot(madeBy(p.op, p.offset))}
+		if p := position(); p != nil {
+			m.dots = []dot{dot(idOf(p.op, p.offset))}
 		} else {
-			sound = false
+			valid = false
 		}
 	}
 	between := func() {
-		m.edits = []edit{{insert: true, left: place(), right: place(), text: "x", offset: uint64(m.index)}}
+		m.edits = []edit{{insert: true, left: position(), right: position(), text: "x", offset: uint64(m.index)}}
 	}
-	within := func() {
+	bounds := func() {
 		for i := range m.bounds {
 			if len(parts) > 0 && bytes.Equal(parts[0], []byte{null}) {
 				parts = parts[1:]
@@ -90,13 +91,13 @@ func (m *mutation) decodeLater(op [32]byte, raw cbor.RawMessage, before []mutati
 			}
 			var b []cbor.RawMessage
 			if read(4, &b); len(b) != 2 || b[0][0]>>5 != 2 || !isUint(b[1]) {
-				sound = false
+				valid = false
 				return
 			}
 			var id []byte
 			var n uint64
 			if cbor.Unmarshal(b[0], &id) != nil || len(id) != 32 || cbor.Unmarshal(b[1], &n) != nil || n >= 2*maxOperation {
-				sound = false
+				valid = false
 				return
 			}
 			m.bounds[i] = &bound{charID{[32]byte(id), n / 2}, n%2 == 1}
@@ -111,13 +112,13 @@ func (m *mutation) decodeLater(op [32]byte, raw cbor.RawMessage, before []mutati
 	case putEntry:
 		read(3, &m.key)
 		value()
-	case takeEntry:
+	case removeEntry:
 		read(3, &m.key)
 	case moveBranch:
 		ref(&m.from)
 		ref(&m.to)
 		value()
-	case takeBranch:
+	case removeBranch:
 		ref(&m.from)
 	case insertItem:
 		between()
@@ -128,15 +129,15 @@ func (m *mutation) decodeLater(op [32]byte, raw cbor.RawMessage, before []mutati
 	case setItem:
 		item()
 		value()
-	case takeItem:
+	case removeItem:
 		item()
 	case markText:
 		read(3, &m.key)
 		value()
-		sound = sound && len(m.value) <= maxMark
-		within()
+		valid = valid && len(m.value) <= maxMark
+		bounds()
 	}
-	if m.code <= takeEntry {
+	if m.code <= removeEntry {
 		var dots []cbor.RawMessage
 		read(4, &dots)
 		for _, raw := range dots {
@@ -146,7 +147,7 @@ func (m *mutation) decodeLater(op [32]byte, raw cbor.RawMessage, before []mutati
 			}
 			m.dots = append(m.dots, dot(d))
 		}
-		sound = sound && slices.IsSortedFunc(m.dots, func(a, b dot) int { return bytes.Compare(a[:], b[:]) }) && len(slices.Compact(slices.Clone(m.dots))) == len(m.dots)
+		valid = valid && slices.IsSortedFunc(m.dots, func(a, b dot) int { return bytes.Compare(a[:], b[:]) }) && len(slices.Compact(slices.Clone(m.dots))) == len(m.dots)
 	}
-	return sound && len(parts) == 0
+	return valid && len(parts) == 0
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 )
 
-// code is the first entry of a mutation.
+// code is the first array item of a mutation.
 type code uint64
 
 const (
@@ -26,32 +26,32 @@ const (
 	move
 	assign
 	putEntry
-	takeEntry
+	removeEntry
 	moveBranch
-	takeBranch
+	removeBranch
 	insertItem
 	moveItem
 	setItem
-	takeItem
+	removeItem
 	markText
-	unknown // and whatever is beyond it
+	unknown // and every higher code
 )
 
-// structureEdit is the kind in whose bodies the codes from assign on mean something.
+// structureEdit is the only kind in which the codes from assign on are valid.
 const structureEdit = "structure.edit"
 
-// typed gives the code under which the writes of one value type are gathered.
-func (c code) typed() code {
+// valueType returns the code under which all writes of the same value type are grouped.
+func (c code) valueType() code {
 	switch c {
 	case removeFromSet:
 		return addToSet
-	case takeEntry:
+	case removeEntry:
 		return putEntry
-	case takeBranch:
+	case removeBranch:
 		return moveBranch
 	case markText:
 		return editText
-	case moveItem, setItem, takeItem:
+	case moveItem, setItem, removeItem:
 		return insertItem
 	}
 	return c
@@ -62,23 +62,23 @@ type (
 	dot       [33]byte // operation id, index of the adding mutation
 )
 
-// mutation is one change; which fields mean something depends on its code.
+// mutation is one change. Its code determines which fields are used.
 type mutation struct {
 	code     code
 	index    int
-	ref      elementID // the element changed, or made
-	kind     string    // type of the element made
+	ref      elementID // the element changed or created
+	kind     string    // type of the created element
 	prop     string
 	key      string    // of a map
-	from, to elementID // of a relation; in a tree the element moved, and its parent
+	from, to elementID // a relation's ends; in a tree, the moved element and its new parent
 	value    cbor.RawMessage
 	dots     []dot
 	delta    int64
 	edits    []edit
-	bounds   [2]*bound // where a mark begins and ends; nil is where the text does
+	bounds   [2]*bound // a mark's start and end; nil is the start or end of the text
 }
 
-// charID names a character of a text: the offset-th rune that an operation inserts, over all its text edits.
+// charID identifies a character: the offset-th rune that an operation inserts, counted over all its text edits.
 type charID struct {
 	op     [32]byte
 	offset uint64
@@ -95,15 +95,15 @@ type edit struct {
 	n           uint64
 }
 
-// idle tells whether the mutation is of no code that anybody knows: its whole operation does nothing.
-func (m mutation) idle() bool { return m.code >= unknown }
+// isUnknown reports whether the mutation has an unknown code, which makes its whole operation a no-op.
+func (m mutation) isUnknown() bool { return m.code >= unknown }
 
-// Reading is what an operation's body says, or what is wrong with it. It depends on the id and the body alone.
+// Reading is a decoded operation body, or its decoding error. It depends only on the id and the body.
 type Reading struct {
-	kind      string
-	mutations []mutation // one of unknown code has its code alone
-	err       error      // of the body, whatever its kind
-	bad       error      // of its mutations, which mean something only where the kind is known
+	kind        string
+	mutations   []mutation // one with an unknown code has only its code set
+	err         error      // the body is malformed, whatever its kind
+	mutationErr error      // a mutation is malformed, which matters only if the kind is known
 }
 
 // Read decodes a body.
@@ -121,13 +121,13 @@ func Read(id [32]byte, b []byte) *Reading {
 	for i, raw := range body.Mutations {
 		m, err := decodeMutation(id, i, raw, &offset)
 		if m.code > move {
-			if body.Kind != structureEdit || !m.decodeLater(id, raw, r.mutations) {
-				m.code = unknown // kernels that do not know it refuse nothing
+			if body.Kind != structureEdit || !m.decodeSchema2(id, raw, r.mutations) {
+				m.code = unknown // releases that do not know the code refuse nothing
 			}
 			err = nil
 		}
 		if err != nil {
-			r.bad = fmt.Errorf("mutation %d: %w", i, err)
+			r.mutationErr = fmt.Errorf("mutation %d: %w", i, err)
 			break
 		}
 		r.mutations = append(r.mutations, m)
@@ -135,13 +135,13 @@ func Read(id [32]byte, b []byte) *Reading {
 	return r
 }
 
-// Idle tells whether the operation does nothing, whoever reads it: its body is wrong, or holds a mutation that nobody knows.
+// Idle reports whether the operation is a no-op for every release: its body is malformed or has an unknown mutation.
 func (r *Reading) Idle() bool {
-	return r.err != nil || r.bad != nil || slices.ContainsFunc(r.mutations, mutation.idle)
+	return r.err != nil || r.mutationErr != nil || slices.ContainsFunc(r.mutations, mutation.isUnknown)
 }
 
-// Names calls f for each operation that the mutations name: the makers of elements, the additions that a removal takes back,
-// and the inserters of characters, which alone are told apart.
+// Names calls f for each operation that the mutations refer to: creators of elements, additions that are removed, and
+// inserters of characters. character is true for the last of these.
 func (r *Reading) Names(f func(id [32]byte, character bool)) {
 	anchor := func(a *charID) {
 		if a != nil {
@@ -171,7 +171,7 @@ func (r *Reading) Names(f func(id [32]byte, character bool)) {
 	}
 }
 
-// read gives the mutations of an operation whose kind is known.
+// read returns the operation's mutations, or none if its kind is unknown.
 func (o *Op) read(known func(kind string) bool) ([]mutation, error) {
 	r := o.Reading
 	if r == nil {
@@ -180,7 +180,7 @@ func (o *Op) read(known func(kind string) bool) ([]mutation, error) {
 	if r.err != nil || !known(r.kind) {
 		return nil, r.err
 	}
-	return r.mutations, r.bad
+	return r.mutations, r.mutationErr
 }
 
 func decodeMutation(op [32]byte, index int, raw cbor.RawMessage, offset *uint64) (m mutation, err error) {
@@ -193,9 +193,9 @@ func decodeMutation(op [32]byte, index int, raw cbor.RawMessage, offset *uint64)
 	m.code = code(f.uint())
 	switch m.code {
 	case createNode:
-		m.ref, m.kind = madeBy(op, uint64(index)), f.text()
+		m.ref, m.kind = idOf(op, uint64(index)), f.text()
 	case createRelation:
-		m.ref, m.kind, m.from, m.to = madeBy(op, uint64(index)), f.text(), f.ref(), f.ref()
+		m.ref, m.kind, m.from, m.to = idOf(op, uint64(index)), f.text(), f.ref(), f.ref()
 	case deleteElement:
 		m.ref = f.ref()
 	case setRegister, addToSet, setMeta:
@@ -219,7 +219,7 @@ func decodeMutation(op [32]byte, index int, raw cbor.RawMessage, offset *uint64)
 	return m, f.err
 }
 
-// fields takes the entries of a mutation in turn and keeps the first error.
+// fields reads the items of a mutation in order, and keeps the first error.
 type fields struct {
 	op    [32]byte
 	parts []cbor.RawMessage
@@ -250,17 +250,17 @@ func (f *fields) into(v any) {
 
 func (f *fields) uint() (n uint64) { f.into(&n); return n }
 func (f *fields) text() (s string) { f.into(&s); return s }
-func madeBy(op [32]byte, i uint64) (e elementID) {
+func idOf(op [32]byte, i uint64) (e elementID) {
 	copy(e[:], op[:])
 	e[32] = byte(i)
 	return e
 }
 
-// ref is an element id, or the index of the mutation of this operation that makes the element.
+// ref reads an element id, or the index of the mutation in this operation that creates the element.
 func (f *fields) ref() (e elementID) {
 	raw := f.next()
 	if isUint(raw) {
-		return madeBy(f.op, number(f, raw))
+		return idOf(f.op, number(f, raw))
 	}
 	var b []byte
 	if err := cbor.Unmarshal(raw, &b); err != nil || len(b) != len(e) {
@@ -289,7 +289,7 @@ func (f *fields) edit(raw cbor.RawMessage, offset *uint64) (e edit) {
 	return e
 }
 
-// anchor is nil, [operation, offset], or the offset of a character of this same operation.
+// anchor reads null, [operation, offset], or the offset of a character of this same operation.
 func (f *fields) anchor() *charID {
 	raw := f.next()
 	switch {

@@ -38,7 +38,7 @@ func TestBlocks(t *testing.T) {
 	}
 }
 
-// TestBlocksUnderMarks: what two operations can hold does not fill the memory of whoever looks at it.
+// TestBlocksUnderMarks checks that two operations cannot exhaust the memory of a node that displays their blocks.
 func TestBlocksUnderMarks(t *testing.T) {
 	text := strings.Repeat("a\u2029", 16_000)
 	var marks []Marked
@@ -53,7 +53,7 @@ func TestBlocksUnderMarks(t *testing.T) {
 	}
 }
 
-// TestBlocksAreTheSpecs: any text with any marks is cut as the specification cuts it.
+// TestBlocksAreTheSpecs checks that Blocks agrees with the specification on random texts and marks.
 func TestBlocksAreTheSpecs(t *testing.T) {
 	values := []any{true, nil, "x", []any{0, "heading"}, []any{1, "item"}, []any{9, ""}, []any{-1, "item"}, []any{2}}
 	rapid.Check(t, func(t *rapid.T) {
@@ -61,7 +61,7 @@ func TestBlocksAreTheSpecs(t *testing.T) {
 		var marks []Marked
 		var ranges []spec.Range
 		for _, name := range []string{"block", "bold", "note"} {
-			for from := 0; from < len(chars); { // of one name they never overlap
+			for from := 0; from < len(chars); { // marks with the same name never overlap
 				from += rapid.IntRange(0, 5).Draw(t, "gap")
 				to := from + rapid.IntRange(1, 6).Draw(t, "length")
 				if to <= len(chars) {

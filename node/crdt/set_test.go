@@ -9,8 +9,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// TestSetOfOneOperation: one operation adds two values; each can be taken out without the other, and what a removal must name
-// are the additions that still hold its value.
+// TestSetOfOneOperation checks that two values added by one operation can be removed separately, and that a removal
+// lists only the surviving additions of its value.
 func TestSetOfOneOperation(t *testing.T) {
 	tea, milk := cbor.RawMessage("ctea"), cbor.RawMessage("dmilk")
 	add := func(seq uint64, values ...cbor.RawMessage) *op.Operation {
@@ -28,7 +28,7 @@ func TestSetOfOneOperation(t *testing.T) {
 	one, other := take(3, milk, second), take(4, milk, second, third)
 	type deed struct {
 		o    *op.Operation
-		void bool // it becomes so
+		void bool // the operation is invalidated
 	}
 	does := func(list ...*op.Operation) (deeds []deed) {
 		for _, o := range list {

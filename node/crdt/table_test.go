@@ -5,8 +5,8 @@ import (
 	"testing"
 )
 
-// TestTable: every number is found again while the table grows, whatever the hashes share; where they are good ones, next to no
-// other number is looked at.
+// TestTable checks that every number is found as the table grows, however the hashes collide, and that good hashes
+// cause almost no false comparisons.
 func TestTable(t *testing.T) {
 	const n = 800
 	for name, c := range map[string]struct {

@@ -30,9 +30,9 @@ func (w *writer) receive(o *op.Operation, author *op.Key) {
 	}
 }
 
-// TestText holds text to the spec where it is hardest: few places, many authors at once, liars' anchors, void operations,
-// any order of arrival. An edit against a named version, on a replica that holds more, must be the edit that a replica
-// holding just that version makes.
+// TestText checks Text against the spec in the hardest cases: few positions, many concurrent authors, Byzantine
+// anchors, invalidated operations and any arrival order. An edit against a version, on a replica that has more, must
+// equal the edit on a replica that has only that version.
 func TestText(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		draw := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "n") }
@@ -62,7 +62,7 @@ func TestText(t *testing.T) {
 			}
 			w.seq++
 			o := textOperation(op.Header{Device: op.Key{99 - w.key[0]}, Seq: w.seq, Clock: uint64(len(ops)) + 2}, edits)
-			if len(ops) > 0 && draw(4) == 0 { // what it does to another text is nothing to this one
+			if len(ops) > 0 && draw(4) == 0 { // its edits to another text must not affect this one
 				aside := op.TextEdit{At: op.Anchor{Op: ops[draw(len(ops))].ID}, N: 2}
 				o.Mutations = append(o.Mutations, op.Mutation{Code: op.Text, Element: textElement, Prop: "aside", Index: 1, Edits: []op.TextEdit{aside}})
 			}
@@ -139,7 +139,7 @@ func checkVersion(t *rapid.T, w *writer, whole *Text, draw func(int) int) {
 	}
 }
 
-// bend makes edits name characters at will.
+// bend makes edits refer to arbitrary characters.
 func bend(edits []op.TextEdit, draw func(int) int, ops []*op.Operation) {
 	for k := range edits {
 		e := &edits[k]
@@ -157,7 +157,7 @@ func bend(edits []op.TextEdit, draw func(int) int, ops []*op.Operation) {
 	}
 }
 
-// wildInsertion stands between any two of the latest characters.
+// wildInsertion returns an insertion between any two recent characters.
 func wildInsertion(draw func(int) int, ops []*op.Operation) op.TextEdit {
 	anchor := func() op.Anchor {
 		near := ops[max(0, len(ops)-4):]
@@ -171,7 +171,7 @@ func wildInsertion(draw func(int) int, ops []*op.Operation) op.TextEdit {
 	return op.TextEdit{Insert: true, Left: anchor(), Right: anchor(), Text: text, N: uint32(len(text))}
 }
 
-// TestVersionOfFork: the version that ends with one branch of a forked chain does not hold the other.
+// TestVersionOfFork checks that a version which ends in one branch of a forked chain excludes the other.
 func TestVersionOfFork(t *testing.T) {
 	text, key := new(Text), &op.Key{1}
 	held := map[op.ID]bool{}
@@ -192,7 +192,7 @@ func TestVersionOfFork(t *testing.T) {
 	}
 }
 
-// check holds a tree of runs to its invariants.
+// check verifies the invariants of the tree of runs.
 func check(t interface {
 	Fatal(...any)
 	Fatalf(string, ...any)
@@ -229,7 +229,7 @@ func check(t interface {
 	}
 }
 
-// TestEdit tells the exact drafts of edits on one text.
+// TestEdit pins the exact edits drafted for one text.
 func TestEdit(t *testing.T) {
 	text, key := new(Text), &op.Key{1}
 	write := func(patches ...Patch) ([]op.TextEdit, *op.Operation) {
@@ -280,7 +280,8 @@ func TestEdit(t *testing.T) {
 	}
 }
 
-// TestTextCost: 20,000 insertions at one place by as many authors, and a paste cut to pieces, stay far from quadratic.
+// TestTextCost checks that 20,000 insertions at one position by as many authors, and a fragmented paste, are far from
+// quadratic.
 func TestTextCost(t *testing.T) {
 	const n = 20_000
 	text := new(Text)

@@ -16,7 +16,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// history is a recorded text: transactions, each made against exactly its parents.
+// history is a recorded editing trace, in which each transaction was made against exactly its parents.
 type history struct {
 	Txns []struct {
 		Parents  []int
@@ -35,8 +35,8 @@ func (p *patchJSON) UnmarshalJSON(b []byte) error {
 	return json.Unmarshal(b, &[]any{&p.Pos, &p.Del, &p.Insert})
 }
 
-// openData opens a file of the data folder: LGOS_DATA, or ../shared/data beside the project. Where neither is, it says so
-// and returns nil: the caller goes on with generated histories. Where one is, the file must be there.
+// openData opens a file in the data folder: LGOS_DATA, or ../shared/data next to the project. If neither exists, it
+// logs that and returns nil, and the caller uses generated histories. Otherwise the file must exist.
 func openData(t testing.TB, file string) *json.Decoder {
 	dir := os.Getenv("LGOS_DATA")
 	if dir == "" {
@@ -147,8 +147,8 @@ func replay(t testing.TB, h *history, header func(i int) (op.Header, *op.Key), i
 	return text, ops, authors
 }
 
-// TestConformance: 600 random concurrent histories with the text that FugueMax gives, by the implementation and by the
-// spec, in the recorded order and backwards (so that everything waits).
+// TestConformance replays 600 random concurrent histories with known FugueMax results on the implementation and on the
+// spec, in recorded order and in reverse (so that every insertion waits).
 func TestConformance(t *testing.T) {
 	d := openData(t, "conformance.json.gz")
 	if d == nil {
@@ -224,7 +224,7 @@ func friendsForever(t testing.TB) (h *history, header func(int) (op.Header, *op.
 		t.Fatal(err)
 	}
 	agent := func(i int) int { return int(h.Txns[i].Agent[0] - '0') }
-	past := make([][2]uint64, len(h.Txns)) // how many of each agent's are in the causal past, itself included
+	past := make([][2]uint64, len(h.Txns)) // each agent's transactions in the causal past, inclusive
 	for i := range h.Txns {
 		for _, p := range h.Txns[i].Parents {
 			for a := range past[i] {
@@ -250,7 +250,7 @@ func friendsForever(t testing.TB) (h *history, header func(int) (op.Header, *op.
 	return h, header, inside
 }
 
-// TestFriendsForever: two people write one text at once, 26,078 transactions, 2,258 merges.
+// TestFriendsForever replays a trace of two concurrent users: 26,078 transactions and 2,258 merges.
 func TestFriendsForever(t *testing.T) {
 	h, header, inside := friendsForever(t)
 	if h == nil {
@@ -274,8 +274,8 @@ func TestFriendsForever(t *testing.T) {
 	t.Logf("%d operations, %d chars, %d runs", len(text.ops), text.chars(), len(text.runs))
 }
 
-// TestTwoWriters is what stands in for the recorded trace where that is not: two people type, delete and merge now and
-// then, 4,000 operations, the same every time.
+// TestTwoWriters substitutes for the recorded trace if that is absent: two users type, delete and occasionally merge,
+// in 4,000 deterministic operations.
 func TestTwoWriters(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	whole := new(Text)
@@ -332,7 +332,7 @@ func TestTwoWriters(t *testing.T) {
 	}
 }
 
-// sephBlog: one person writes a blog post, 137,154 transactions.
+// sephBlog is a trace of one user writing a blog post: 137,154 transactions.
 func sephBlog(t testing.TB) (h *history, header func(int) (op.Header, *op.Key), inside func(int) func(*op.Operation) bool) {
 	d := openData(t, "seph-blog1.json.gz")
 	if d == nil {

@@ -9,7 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// TestHead: numbers of every length are written as the library writes them, each byte distinguishable.
+// TestHead checks that numbers of every length, with distinct bytes, encode as in the CBOR library.
 func TestHead(t *testing.T) {
 	for _, n := range []uint64{0, 23, 24, 0xff, 0x100, 0xfffe, 0x10000, 0x01020304, 0xffffffff, 1 << 32, 0x0102030405060708, 1<<64 - 2} {
 		want, err := cbor.Marshal(n)
@@ -25,7 +25,7 @@ func TestHead(t *testing.T) {
 	}
 }
 
-// TestRandom: of every type a new value is absent, and what is drawn for it, empty or not, comes to all its codes.
+// TestRandom checks that a new value of each type is absent, and that Random generates all of the type's codes.
 func TestRandom(t *testing.T) {
 	draw := rand.New(rand.NewPCG(1, 2)).IntN
 	for _, kind := range Types() {

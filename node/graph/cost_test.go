@@ -9,7 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// chat is a day of a space: messages in channels, each with a text, some edited, some with reactions, and a shared text.
+// chat generates a day of a space: messages in channels, some edited or with reactions, and a shared text.
 func chat(n int) []signed {
 	authors := make([]*author, 20)
 	for i := range authors {
@@ -49,7 +49,7 @@ func chat(n int) []signed {
 	return ops
 }
 
-// TestCost: what a thousand nodes of one process pay for each operation, above the operation itself.
+// TestCost checks the per-operation cost of a thousand nodes in one process, beyond the operation itself.
 func TestCost(t *testing.T) {
 	const nodes, n = 100, 1000
 	ops := chat(n)

@@ -15,9 +15,9 @@ import (
 	"pgregory.net/rapid"
 )
 
-// author writes operations as a journal would, without signatures: one chain, caused by all that its replica holds.
+// author writes operations like a journal, without signatures: one chain that depends on everything its replica has.
 type author struct {
-	met      []op.Element // of its graph, in the order in which they came
+	met      []op.Element // its graph's elements, in order of arrival
 	identity op.Key
 	device   op.Key
 	seq      uint64
@@ -27,7 +27,7 @@ type author struct {
 }
 
 func newAuthor(i int) *author {
-	// Devices order otherwise than identities do, so that a tie broken by the wrong one shows.
+	// Devices sort differently from identities, which exposes a tie broken by the wrong one.
 	return &author{identity: op.Key{byte(i)}, device: op.Key{byte(-i)}, graph: New(all), held: map[op.ID]bool{}}
 }
 
@@ -59,7 +59,7 @@ func (a *author) receive(s signed, void bool) {
 	}
 }
 
-// resolve does what opening the signed bytes does to references to the operation itself.
+// resolve resolves an operation's self-references, as decoding would.
 func resolve(id op.ID, mutations []op.Mutation) []op.Mutation {
 	var runes uint32
 	for i := range mutations {
@@ -101,8 +101,8 @@ func (s signed) spec(void bool) spec.Op {
 	return spec.Op{ID: o.ID, Identity: s.author, Device: o.Device, Incarnation: o.Incarnation, Seq: o.Seq, Clock: o.Clock, Body: o.Body, Void: void}
 }
 
-// random is an operation that an author might write over what its graph shows. Now and then it is a liar's: it names
-// elements and characters that are not there, or not there yet, or in another text.
+// random generates an operation that an author might write given its graph. Some are Byzantine: they refer to elements
+// and characters that do not exist, have not arrived, or are in another text.
 func (a *author) random(draw func(n int) int, foreign []signed) signed {
 	var mutations []op.Mutation
 	element := func() op.Element {
@@ -110,7 +110,7 @@ func (a *author) random(draw func(n int) int, foreign []signed) signed {
 			return op.Own(uint8(i))
 		}
 		if n := len(a.met); n > 0 && draw(12) != 0 {
-			if draw(3) > 0 { // most meet at two of them
+			if draw(3) > 0 { // most edits target the same two
 				n = min(n, 2)
 			}
 			return a.met[draw(n)]
@@ -171,7 +171,7 @@ func (a *author) random(draw func(n int) int, foreign []signed) signed {
 	return a.write(kind, mutations...)
 }
 
-// bend makes a text edit name characters at will.
+// bend makes a text edit refer to arbitrary characters.
 func bend(m *op.Mutation, draw func(n int) int, foreign []signed) {
 	for k := range m.Edits {
 		e := &m.Edits[k]
@@ -195,9 +195,9 @@ func bend(m *op.Mutation, draw func(n int) int, foreign []signed) {
 
 func prop(draw func(n int) int) string { return []string{"body", "body", "body", "b", "name"}[draw(5)] }
 
-// TestConformance holds the graph and every value type to the specs: random operations of several authors who see
-// different parts of the whole, in any order, repeated, some of them void at once, some later and some for a while. The state must
-// be the spec's fold of the set, kept incrementally and rebuilt from nothing.
+// TestConformance checks the graph and every value type against the specs. Several authors with partial views write
+// random operations, which arrive in any order and with duplicates; some are invalidated on arrival, later, or
+// temporarily. The state must equal the spec's fold, both maintained incrementally and rebuilt from scratch.
 func TestConformance(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		draw := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "n") }
@@ -208,7 +208,7 @@ func TestConformance(t *testing.T) {
 		var ops []signed
 		for range 2 + draw(40) {
 			a := authors[draw(len(authors))]
-			for _, s := range ops { // the author catches up with some, causes first
+			for _, s := range ops { // the author catches up partly, parents first
 				if !a.held[s.op.ID] && draw(3) > 0 {
 					a.receive(s, false)
 				}
@@ -239,7 +239,7 @@ func TestConformance(t *testing.T) {
 				g.Revive(s.op, s.author)
 			}
 		}
-		var late []signed // that may be held otherwise than they will be in the end
+		var late []signed // operations whose validity may still change
 		for i, s := range order {
 			early := void[s.op.ID] != (draw(3) == 0)
 			g.Apply(s.op, s.author, early)
@@ -256,7 +256,7 @@ func TestConformance(t *testing.T) {
 			case 1:
 				d := order[draw(len(order))]
 				if g.Has(d.op.ID) {
-					g.Apply(d.op, d.author, draw(2) == 0) // a repetition
+					g.Apply(d.op, d.author, draw(2) == 0) // a duplicate
 				}
 			case 2:
 				if len(late) > 0 {
@@ -345,7 +345,7 @@ func checkIndex(t *rapid.T, g *Graph) {
 	}
 }
 
-// checkState decodes the state by a generic decoder: it must be canonical, and the getters must say the same.
+// checkState decodes the state with a generic decoder. It must be canonical and agree with the getters.
 func checkState(t *rapid.T, g *Graph) {
 	var entries []struct {
 		_        struct{} `cbor:",toarray"`
@@ -439,7 +439,7 @@ func checkState(t *rapid.T, g *Graph) {
 	}
 }
 
-// TestFirstQuestion: what an operation tells of an element can be asked before anything else was.
+// TestFirstQuestion checks that an implicit element can be read before any other call.
 func TestFirstQuestion(t *testing.T) {
 	s := chat(6)[5]
 	g := New(all)

@@ -15,7 +15,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// TestQueries asks by example. Two channels, four messages in them, one of which answers another.
+// TestQueries runs example queries on two channels with four messages, one of which is a reply.
 func TestQueries(t *testing.T) {
 	a := newAuthor(1)
 	text := func(s string) cbor.RawMessage { return appendText(nil, s) }
@@ -136,7 +136,8 @@ func TestQueries(t *testing.T) {
 	}
 }
 
-// TestQueriesByState holds answers to the canonical state, read naively: no index, each relation looked at for each step.
+// TestQueriesByState checks results against a naive evaluation of the canonical state, which uses no index and scans
+// all relations at each step.
 func TestQueriesByState(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		draw := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "n") }

@@ -10,7 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// load has an empty graph load a snapshot over a log that has these operations, backwards.
+// load loads a snapshot into an empty graph, over a log with these operations in reverse order.
 func load(g *Graph, saved []byte, ops []signed) error {
 	var past []Authored
 	for _, s := range slices.Backward(ops) {
@@ -20,7 +20,7 @@ func load(g *Graph, saved []byte, ops []signed) error {
 	return g.Load(saved, func([]op.ID) []Authored { return past })
 }
 
-// reloaded is a graph as the next life has it, with all its texts from a snapshot.
+// reloaded returns the graph as the next boot would have it, with all its texts from a snapshot.
 func reloaded(t *rapid.T, g *Graph, ops []signed) *Graph {
 	saved, again := g.Save(nil, 0), New(all)
 	if saved == nil {
@@ -38,7 +38,7 @@ func reloaded(t *rapid.T, g *Graph, ops []signed) *Graph {
 	return again
 }
 
-// worked is a snapshot of operations of all kinds.
+// worked returns a snapshot of operations of all kinds.
 func worked() (saved []byte, ops []signed) {
 	a, r := newAuthor(1), rand.New(rand.NewPCG(1, 2))
 	a.graph.IndexWords()
@@ -52,7 +52,8 @@ func worked() (saved []byte, ops []signed) {
 	return a.graph.Save(nil, 0), ops
 }
 
-// TestSnapshotOfOthers: a snapshot counts for the operations that it was made of, and for a kernel that knows the same of them (VER-2).
+// TestSnapshotOfOthers checks that a snapshot is valid only for its own operations, and only for a release that applies
+// the same ones (VER-2).
 func TestSnapshotOfOthers(t *testing.T) {
 	saved, ops := worked()
 	if err := load(New(all), saved, ops); err != nil {

@@ -12,7 +12,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// TestWatch follows what subscriptions hear of a channel, a message in it, and things beside it.
+// TestWatch checks what subscriptions receive about a channel, a message in it, and unrelated elements.
 func TestWatch(t *testing.T) {
 	a := newAuthor(1)
 	g := a.graph
@@ -81,12 +81,12 @@ func TestWatch(t *testing.T) {
 	}
 }
 
-// version is a Past for a version of which all that it names is known.
+// version is a Past that lists its operations explicitly.
 type version map[op.ID]bool
 
 func (v version) In(o *op.Operation, _ []op.ID) bool { return v[o.ID] }
 
-// TestTextVersions edits a text of the graph at present and against a version.
+// TestTextVersions edits a text of the graph, both at its current state and against a version.
 func TestTextVersions(t *testing.T) {
 	a, b := newAuthor(1), newAuthor(2)
 	made := a.write(op.GraphEdit, op.Mutation{Code: op.CreateNode, Type: "doc"})
@@ -126,7 +126,7 @@ func TestTextVersions(t *testing.T) {
 	}
 }
 
-// TestUnknown: what a kernel does not know leaves no trace, and a removal names the dots that were seen.
+// TestUnknown checks that unknown operations leave no trace, and that a removal lists the observed dots.
 func TestUnknown(t *testing.T) {
 	a := newAuthor(1)
 	made := a.write(op.GraphEdit, op.Mutation{Code: op.CreateNode, Type: "message"})

@@ -23,7 +23,8 @@ func (h *host) author(version []op.ID) (*op.Operation, error) {
 	return e.Op, nil
 }
 
-// TestManyHeads: an operation names at most 64 heads, the newest and one that follows what it speaks of; the next ones name the rest.
+// TestManyHeads checks that an operation has at most 64 deps: the newest heads, and one that descends from what it
+// refers to. Later operations take the remaining heads.
 func TestManyHeads(t *testing.T) {
 	store := op.NewStore(1 << 22)
 	h := newHost(t, store, 1000)
@@ -35,7 +36,7 @@ func TestManyHeads(t *testing.T) {
 	for i := range uint64(149) {
 		h.receive(1, newWriter(store, i+1).next(op.SendMessage, genesis))
 	}
-	var heads []op.ID // by age, the one that follows the named operation last
+	var heads []op.ID // oldest first; the descendant of the referenced operation is last
 	for _, e := range h.l.Entries[2:] {
 		heads = append(heads, e.Op.ID)
 	}
@@ -102,7 +103,7 @@ func TestAuthorAt(t *testing.T) {
 	}
 }
 
-// TestFailedChain: what follows a failed operation in its chain fails with it, and nothing of it is left pending.
+// TestFailedChain checks that a failed operation's successors in its chain fail too, and that none stays pending.
 func TestFailedChain(t *testing.T) {
 	h := newHost(t, op.NewStore(1<<20), 100)
 	for request := range uint64(2) {
@@ -119,7 +120,7 @@ func TestFailedChain(t *testing.T) {
 	}
 }
 
-// TestAnotherPerson: a chain belongs to one person; when another signs in on the device, another begins.
+// TestAnotherPerson checks that a new chain begins when another user signs in on the device.
 func TestAnotherPerson(t *testing.T) {
 	h := newHost(t, op.NewStore(1<<20), 100)
 	first, err := h.author(nil)
@@ -140,7 +141,7 @@ func TestAnotherPerson(t *testing.T) {
 	}
 }
 
-// pastJudge notes the rights operations that each operation is judged by, time after time.
+// pastJudge records the rights operations in the past of each operation that it authorizes, on every call.
 type pastJudge map[op.ID][][]op.ID
 
 func (j pastJudge) Judge(l *Log, e *Entry) string {
@@ -148,8 +149,8 @@ func (j pastJudge) Judge(l *Log, e *Entry) string {
 	return ""
 }
 
-// TestRehearsal: an own operation is judged by the same rights operations before it is signed and when it is admitted: also by
-// those that only its chain's pending operations follow, whatever came since.
+// TestRehearsal checks that the precheck and the admission of a local operation see the same rights operations,
+// including those reached only through pending operations of its chain, whatever has arrived since.
 func TestRehearsal(t *testing.T) {
 	store := op.NewStore(1 << 20)
 	h := newHost(t, store, 100)
@@ -167,7 +168,7 @@ func TestRehearsal(t *testing.T) {
 	}
 	h.receive(1, newWriter(store, 1).next(op.RightsRevoke, genesis))
 	author()
-	author() // of which all causes are pending
+	author() // all its parents are pending
 	h.receive(1, newWriter(store, 2).next(op.SendMessage, genesis))
 	author()
 	h.idle()
@@ -179,7 +180,8 @@ func TestRehearsal(t *testing.T) {
 	}
 }
 
-// TestRefusedBeforeSigned: what the node itself would refuse is not signed, and costs the chain nothing.
+// TestRefusedBeforeSigned checks that an operation which the node would refuse is not issued and leaves the chain
+// intact.
 func TestRefusedBeforeSigned(t *testing.T) {
 	h := newHost(t, op.NewStore(1<<20), 100)
 	for kind, reason := range map[string]string{"forbidden": step.RefuseRights, op.RightsGrant: step.RefuseBody} {

@@ -9,7 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// benchOps is a history of some authors who each follow what they saw.
+// benchOps generates a history of several authors, each of which builds on what it has seen.
 func benchOps(t testing.TB, store *op.Store, authors, n int) (all []*op.Operation) {
 	genesis, err := store.Open(testGenesis())
 	if err != nil {
@@ -46,7 +46,7 @@ func BenchmarkReceiveAgain(b *testing.B) {
 	}
 }
 
-// BenchmarkReceiveFirst is one operation's first sight at a node whose process has seen it.
+// BenchmarkReceiveFirst measures a node's first receipt of an operation that the shared store already has.
 func BenchmarkReceiveFirst(b *testing.B) {
 	store := op.NewStore(64 << 20)
 	all := benchOps(b, store, 100, 1000)

@@ -13,7 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// waits is an operation that follows nobody knows what.
+// waits returns an operation with an unknown parent.
 func waits(w *writer, space op.SpaceID, seq uint64, causes ...op.ID) *op.Operation {
 	return w.write(op.SendMessage, nil, nil, func(h *op.Header) {
 		h.Space, h.Clock, h.Incarnation, h.Deps = space, 2, uint64(w.n), causes
@@ -23,7 +23,7 @@ func waits(w *writer, space op.SpaceID, seq uint64, causes ...op.ID) *op.Operati
 	})
 }
 
-// TestAllShares: all shares together are bounded as well, and what is dropped is of whoever takes the most.
+// TestAllShares checks that the total of all shares is bounded too, and that the largest share is evicted from.
 func TestAllShares(t *testing.T) {
 	store := op.NewStore(1 << 22)
 	h := newHost(t, store, 1000)
@@ -47,7 +47,8 @@ func TestAllShares(t *testing.T) {
 	}
 }
 
-// TestForgotten: nobody asks for what only a forgotten operation waited for; it is asked for itself, unless too many are.
+// TestForgotten checks that the parents of an evicted operation are no longer requested. The operation itself is
+// requested, unless too many were evicted.
 func TestForgotten(t *testing.T) {
 	store := op.NewStore(1 << 22)
 	h := newHost(t, store, 1000)
@@ -69,7 +70,7 @@ func TestForgotten(t *testing.T) {
 	}
 }
 
-// TestMissingOfMany: however many peers have something to be asked for, the ids are not more than maxMissing.
+// TestMissingOfMany checks that Missing returns at most maxMissing ids, however many peers have gaps.
 func TestMissingOfMany(t *testing.T) {
 	store := op.NewStore(1 << 22)
 	h := newHost(t, store, 1000)
@@ -83,7 +84,7 @@ func TestMissingOfMany(t *testing.T) {
 	}
 }
 
-// TestDeep: a chain of operations that wait for each other is long enough to be far behind from deepFrom on.
+// TestDeep checks that a chain of buffered operations counts as a deep gap from deepGap on.
 func TestDeep(t *testing.T) {
 	store := op.NewStore(1 << 22)
 	h := newHost(t, store, 1000)
@@ -128,8 +129,8 @@ func TestForkedChain(t *testing.T) {
 	}
 }
 
-// TestDurableBehindACommit: while an own operation is on its way to the disk, nothing from it on is called durable; what was
-// is not asked about in the next life, unless the record of that is damaged.
+// TestDurableBehindACommit checks that the durable mark does not pass a local operation that is still being committed.
+// Operations up to the mark are not reported as undurable after a reboot, unless the mark is damaged.
 func TestDurableBehindACommit(t *testing.T) {
 	h := newHost(t, op.NewStore(1<<20), 100)
 	write := func() {
@@ -159,7 +160,7 @@ func TestDurableBehindACommit(t *testing.T) {
 		t.Errorf("%d operations may lack receipts, want 2", n)
 	}
 	h.j.Durable(nil)
-	write() // which takes the mark along
+	write() // writes the mark too
 	h.idle()
 	if n := undurable(); n != 1 {
 		t.Errorf("%d operations may lack receipts, want the last", n)
@@ -170,7 +171,7 @@ func TestDurableBehindACommit(t *testing.T) {
 	}
 }
 
-// TestRecoveredNote: what the disk gave is noted; an operation that lies there twice does not end the reading.
+// TestRecoveredNote checks the recovery note, and that a duplicate operation on disk does not end recovery.
 func TestRecoveredNote(t *testing.T) {
 	store := op.NewStore(1 << 20)
 	for _, c := range []struct {
@@ -234,7 +235,7 @@ func TestFound(t *testing.T) {
 	}
 }
 
-// TestRefusedForgotten: of the refused operations the oldest are forgotten, one for each that comes.
+// TestRefusedForgotten checks that each new refusal evicts the oldest once the list is full.
 func TestRefusedForgotten(t *testing.T) {
 	r := newRefusals()
 	id := func(n int) op.ID { return op.ID{byte(n), byte(n >> 8)} }
@@ -251,13 +252,13 @@ func TestRefusedForgotten(t *testing.T) {
 func TestBitset(t *testing.T) {
 	var b bitset
 	for _, i := range []uint32{0, 63, 64, 200} {
-		if b.set(i); !b.has(i) || b.has(i+1) || len(b) != int(i/64)+1 { // sets are told apart by their words
+		if b.set(i); !b.has(i) || b.has(i+1) || len(b) != int(i/64)+1 { // sets are compared by their words
 			t.Errorf("%d: %x", i, b)
 		}
 	}
 }
 
-// TestForgetsTheGreatest: of operations with one clock that one is forgotten whose id is the greatest, whatever came first.
+// TestForgetsTheGreatest checks that, among equal clocks, the greatest id is evicted regardless of arrival order.
 func TestForgetsTheGreatest(t *testing.T) {
 	store := op.NewStore(1 << 20)
 	w := newWriter(store, 1)
@@ -276,7 +277,7 @@ func TestForgetsTheGreatest(t *testing.T) {
 	}
 }
 
-// TestCosts: what a host does is charged, beside what was charged before.
+// TestCosts checks that a host's work is added to the step's cost so far.
 func TestCosts(t *testing.T) {
 	store := op.NewStore(1 << 20)
 	h, w := newHost(t, store, 100), newWriter(store, 1)
@@ -326,8 +327,8 @@ func TestQueues(t *testing.T) {
 	}
 }
 
-// TestSinceForks: tips name every chain, and what a peer without any is sent is all of it, both branches of a fork too, causes
-// first; or as many as it may be, those that are not forked before.
+// TestSinceForks checks that tips cover every chain, and that a peer without tips is sent everything, parents first,
+// including both branches of a fork. Under a limit, unforked entries have priority.
 func TestSinceForks(t *testing.T) {
 	store := op.NewStore(1 << 20)
 	h, liar, honest := newHost(t, store, 100), newWriter(store, 1), newWriter(store, 2)
@@ -356,8 +357,8 @@ func TestSinceForks(t *testing.T) {
 	}
 }
 
-// TestSincePart: as many tips as a frame holds speak of the chains from the first to the last of them, round the end where the last
-// is less; a chain among those that they leave out is new to the peer.
+// TestSincePart checks that a full frame of tips covers the chains from its first tip to its last, wrapping around if
+// the last is smaller. A chain in that range without a tip is new to the peer.
 func TestSincePart(t *testing.T) {
 	store := op.NewStore(1 << 20)
 	h := newHost(t, store, 100)
@@ -370,7 +371,7 @@ func TestSincePart(t *testing.T) {
 		want     []int
 	}{{1, 3, []int{2}}, {4, 1, []int{0, 5}}, {2, 2, nil}} {
 		part := []wire.ChainTip{tips[c.from]}
-		for n := range uint64(wire.MaxChains - 2) { // of lives that this journal does not know
+		for n := range uint64(wire.MaxChains - 2) { // incarnations that this journal does not know
 			part = append(part, wire.ChainTip{Device: tips[c.from].Device, Incarnation: tips[c.from].Incarnation + 1 + n})
 		}
 		part = append(part, tips[c.to])

@@ -7,8 +7,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// TestFlood: a peer who sends operations whose causes do not exist fills its own share and nothing else; another peer's
-// operations still wait, are asked for in turn, and come through.
+// TestFlood checks that a peer which sends operations with nonexistent parents fills only its own share. Another peer's
+// operations are still buffered, have their parents requested, and are admitted.
 func TestFlood(t *testing.T) {
 	store := op.NewStore(1 << 22)
 	h := newHost(t, store, 1000)
@@ -33,7 +33,7 @@ func TestFlood(t *testing.T) {
 	}
 	flood()
 	held := 0
-	for _, w := range h.l.buffer.shares[0].heap { // a few bytes that name many causes take what these take
+	for _, w := range h.l.buffer.shares[0].heap { // a short operation is charged for its many missing parents
 		held += len(w.op.Bytes) + 128*w.missing
 	}
 	if h.l.buffer.bytes != held || len(h.l.buffer.shares) != 1 {
@@ -61,7 +61,7 @@ func TestFlood(t *testing.T) {
 	}
 }
 
-// TestBytes: a share is bounded in bytes too.
+// TestBytes checks that a share is also bounded in bytes.
 func TestBytes(t *testing.T) {
 	store := op.NewStore(1 << 24)
 	h := newHost(t, store, 1000)
@@ -86,7 +86,7 @@ func TestBytes(t *testing.T) {
 	}
 }
 
-// TestSinceFills: what is sent takes all of the room that there is, and not a byte more, but for the first operation.
+// TestSinceFills checks that Since fills its byte limit, and exceeds it only for the first operation.
 func TestSinceFills(t *testing.T) {
 	store := op.NewStore(1 << 20)
 	h := newHost(t, store, 1000)
@@ -106,7 +106,7 @@ func TestSinceFills(t *testing.T) {
 	}
 }
 
-// TestLogsMeet: two journals with parts of one history, forks too, bring each other up to date by tips alone, in frames of
+// TestLogsMeet checks that two journals with parts of one forked history converge by exchanging only tips, in frames of
 // bounded size.
 func TestLogsMeet(t *testing.T) {
 	store := op.NewStore(1 << 22)

@@ -9,7 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// TestUnbundleNothing: a file of a few bytes an operation does not become many times as much in memory.
+// TestUnbundleNothing checks that a file with a few bytes per operation cannot amplify memory use.
 func TestUnbundleNothing(t *testing.T) {
 	for _, one := range []string{"\x00", "\x01a"} {
 		ops, err := Unbundle([]byte(bundleMagic + "\x80\x01" + strings.Repeat(one, 128)))
@@ -19,7 +19,7 @@ func TestUnbundleNothing(t *testing.T) {
 	}
 }
 
-// TestBundle: a file gives back all that was put in; one that ends behind its first words is cut off.
+// TestBundle checks that a bundle round-trips, and that one which ends after its magic is reported as truncated.
 func TestBundle(t *testing.T) {
 	store := op.NewStore(1 << 20)
 	h := newHost(t, store, 100)
@@ -40,7 +40,7 @@ func TestBundle(t *testing.T) {
 	}
 }
 
-// FuzzUnbundle: whatever a person reads in, there are no more operations in it than signatures have room.
+// FuzzUnbundle checks that no input yields more operations than it has room for signatures.
 func FuzzUnbundle(f *testing.F) {
 	h := newHost(f, op.NewStore(1<<20), 100)
 	f.Add(h.l.Bundle())

@@ -11,7 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// take receives an operation and writes it down.
+// take receives an operation and commits it.
 func (h *host) take(o *op.Operation) {
 	h.receive(1, o)
 	h.write(false)
@@ -23,13 +23,14 @@ func (h *host) write(strict bool) {
 	h.idle()
 }
 
-// reopen begins another life, whose disk does what it is told.
+// reopen reboots the host with a disk that never fails.
 func (h *host) reopen() {
 	h.boot()
 	h.idle()
 }
 
-// grown is a host that others told so many operations of a talk, each after the one before, and that wrote them down one by one.
+// grown returns a host that has received a linear history of the given length, and committed it one operation at a
+// time.
 func grown(t *testing.T, store *op.Store, length int) *host {
 	h := newHost(t, store, 100)
 	last := h.l.Entries[0].Op
@@ -41,7 +42,7 @@ func grown(t *testing.T, store *op.Store, length int) *host {
 	return h
 }
 
-// rest has others rest on entries.
+// rest pins entries.
 func (h *host) rest(entries ...*Entry) {
 	for _, e := range entries {
 		h.j.Secure(h.l, e)
@@ -56,7 +57,7 @@ func (h *host) used() (bytes int) {
 	return bytes
 }
 
-// lost counts operations that the journal calls saved and that no record has where it says.
+// lost counts the operations that the journal considers saved but that are not in their record.
 func (h *host) lost() (n int) {
 	type place struct {
 		record uint32
@@ -79,8 +80,9 @@ func (h *host) lost() (n int) {
 	return n
 }
 
-// TestCompact: the next life needs two records for 500, and less than half of the room; hosts that hold the same share the bytes; a few
-// new ones stay as they are, and many are packed with what is not full yet.
+// TestCompact checks that after a reboot 500 operations take two records and less than half the space, and that hosts
+// with the same operations share the bytes. A few new records stay as they are; many are packed together with the pack
+// that is not full.
 func TestCompact(t *testing.T) {
 	store := op.NewStore(1 << 24)
 	h, twin := grown(t, store, 500), grown(t, store, 500)
@@ -113,7 +115,7 @@ func TestCompact(t *testing.T) {
 	}
 }
 
-// TestShelf: of two records of an operation the one counts on which others rest, whichever is read first.
+// TestShelf checks that an operation's pinned record takes precedence, whichever record is read first.
 func TestShelf(t *testing.T) {
 	o := &op.Operation{ID: op.ID{1}}
 	for _, records := range [][2]uint32{{5, 8}, {8, 5}} {
@@ -127,7 +129,7 @@ func TestShelf(t *testing.T) {
 	}
 }
 
-// TestPackCost: a pack is charged on top of what the step has cost.
+// TestPackCost checks that packing is added to the step's cost so far.
 func TestPackCost(t *testing.T) {
 	h := grown(t, op.NewStore(1<<20), 2)
 	h.out.Cost = time.Second
@@ -136,8 +138,8 @@ func TestPackCost(t *testing.T) {
 	}
 }
 
-// TestPacksGiveWay: on a full disk packs give way to what the user says, but none with an operation on which somebody rests, also in a
-// later life.
+// TestPacksGiveWay checks that a full disk evicts packs for local writes, but never a pinned operation, even after a
+// reboot.
 func TestPacksGiveWay(t *testing.T) {
 	store := op.NewStore(1 << 24)
 	h := grown(t, store, 300)
@@ -145,7 +147,7 @@ func TestPacksGiveWay(t *testing.T) {
 		h.rest(h.l.Entries[i])
 	}
 	h.reopen()
-	h.rest(h.l.Entries[1]) // which is in a pack that may give way
+	h.rest(h.l.Entries[1]) // it is in an evictable pack
 	h.reopen()
 	quota := h.used()
 	for range 200 {
@@ -166,7 +168,7 @@ func TestPacksGiveWay(t *testing.T) {
 	}
 }
 
-// say has the user say something of some KiB, on a disk with a quota. It tells whether that was saved.
+// say authors an operation of some KiB on a disk with a quota, and reports whether it was saved.
 func (h *host) say(t *testing.T, kib, quota int) (saved bool) {
 	d := &op.Draft{Kind: op.GraphEdit}
 	d.Add(op.Mutation{Code: op.CreateNode, Type: "note"})
@@ -180,7 +182,7 @@ func (h *host) say(t *testing.T, kib, quota int) (saved bool) {
 	return h.full(quota)
 }
 
-// full answers all commits as a disk with a quota does. It tells whether anything of the user's own was saved.
+// full completes all commits like a disk with a quota, and reports whether any local operation was saved.
 func (h *host) full(quota int) (own bool) {
 	for aborted := 0; len(h.asked) > 0; aborted-- {
 		c, bad := h.asked[0], step.Aborted
@@ -212,8 +214,8 @@ func (h *host) full(quota int) (own bool) {
 	return own
 }
 
-// TestTooLongForTheDisk: what is too long for any disk does not cost the user what is short: packs that gave way to it in vain still do
-// for the next.
+// TestTooLongForTheDisk checks that an oversized write does not block a small one: packs that were evicted for it in
+// vain still make room for the next.
 func TestTooLongForTheDisk(t *testing.T) {
 	h := grown(t, op.NewStore(1<<24), 200)
 	h.reopen()
@@ -231,7 +233,7 @@ func TestTooLongForTheDisk(t *testing.T) {
 	}
 }
 
-// TestPackFails: where the disk refuses to compact, all stays where it is until the next life.
+// TestPackFails checks that all records stay in place until the next boot if compaction fails.
 func TestPackFails(t *testing.T) {
 	h := grown(t, op.NewStore(1<<24), 100)
 	h.rest(h.l.Entries[1:40]...)
@@ -250,13 +252,14 @@ func TestPackFails(t *testing.T) {
 	}
 }
 
-// TestRefusedPacksAndReceipts: where the disk refused to compact, the next life still knows of which own operations it lacks receipts.
+// TestRefusedPacksAndReceipts checks that the next boot still knows which local operations lack receipts after a failed
+// compaction.
 func TestRefusedPacksAndReceipts(t *testing.T) {
 	store := op.NewStore(1 << 24)
 	h := grown(t, store, 5)
 	h.say(t, 0, 1<<30)
 	h.j.Durable(nil)
-	for i := range 21 { // packs of others' long operations, so that the user's gets a later record
+	for i := range 21 { // packs of others' long operations, so that the local one gets a later record
 		h.take(newWriter(store, uint64(i+3)).next(string(bytes.Repeat([]byte{'k'}, 40<<10)), h.l.Entries[0].Op))
 		h.rest(h.l.Entries[h.l.Count()-1])
 	}
@@ -270,7 +273,7 @@ func TestRefusedPacksAndReceipts(t *testing.T) {
 		h.answer(step.DiskFailed)
 		h.effects()
 	}
-	h.j.Durable(oldest) // as the timer for receipts does: none came
+	h.j.Durable(oldest) // as the receipt timer does when none has arrived
 	h.say(t, 0, 1<<30)
 	h.boot()
 	if !slices.ContainsFunc(h.j.Undurable(&h.out), func(e *Entry) bool { return e.Op.ID == said.ID }) {
@@ -278,8 +281,8 @@ func TestRefusedPacksAndReceipts(t *testing.T) {
 	}
 }
 
-// TestDamageOnFullDisk: what is damaged is kept apart, which takes a few bytes more, and where there is no room for that nothing is packed
-// either. All stays where it was, and gives way to what the user says.
+// TestDamageOnFullDisk checks a disk too full to quarantine a damaged record, which takes a few more bytes. Nothing is
+// compacted, and all records stay in place and can be evicted for local writes.
 func TestDamageOnFullDisk(t *testing.T) {
 	h := grown(t, op.NewStore(1<<24), 200)
 	quota, key := h.used(), recordKey(h.l.ID, 40)
@@ -298,7 +301,7 @@ func TestDamageOnFullDisk(t *testing.T) {
 	}
 }
 
-// TestLongRecordsStay: packs that have as many bytes as they may are not packed again, though they hold few operations.
+// TestLongRecordsStay checks that packs at their byte limit are not repacked, even with few operations.
 func TestLongRecordsStay(t *testing.T) {
 	store := op.NewStore(1 << 26)
 	h, w := newHost(t, store, 100), newWriter(store, 1)
@@ -324,7 +327,8 @@ func TestLongRecordsStay(t *testing.T) {
 	}
 }
 
-// TestPackOfTwoSpaces: an operation that strayed into the pack of a space with the same first digits is none of that space.
+// TestPackOfTwoSpaces checks that an operation in the pack of another space with the same id prefix does not enter that
+// space.
 func TestPackOfTwoSpaces(t *testing.T) {
 	store := op.NewStore(1 << 20)
 	h := newHost(t, store, 100)
@@ -336,8 +340,8 @@ func TestPackOfTwoSpaces(t *testing.T) {
 	}
 }
 
-// TestDamagedPack: one wrong bit of a signature costs one operation, and those that follow wait for it; the rest stays, and so does that
-// others rest on it. One of a body also costs those that name it.
+// TestDamagedPack checks that a flipped signature bit loses one operation, whose descendants wait for it. The rest
+// survives and stays pinned. A flipped body bit also loses the operations that refer to it.
 func TestDamagedPack(t *testing.T) {
 	store := op.NewStore(1 << 24)
 	h := grown(t, store, 200)
@@ -369,7 +373,8 @@ func TestDamagedPack(t *testing.T) {
 	}
 }
 
-// TestLongOperations: a pack holds no more than can be read back, and what it cannot make shorter stays as it is.
+// TestLongOperations checks that a pack holds no more than can be unpacked, and that records which packing would not
+// shrink stay as they are.
 func TestLongOperations(t *testing.T) {
 	store := op.NewStore(1 << 26)
 	h, w := newHost(t, store, 100), newWriter(store, 1)
@@ -377,7 +382,7 @@ func TestLongOperations(t *testing.T) {
 	for i := range 100 {
 		kind := op.SendMessage
 		if i%3 == 0 {
-			kind = string(bytes.Repeat([]byte{'k'}, 50<<10)) // of a later kernel
+			kind = string(bytes.Repeat([]byte{'k'}, 50<<10)) // from a later release
 		}
 		last = w.next(kind, last)
 		h.take(last)

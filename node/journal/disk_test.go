@@ -11,8 +11,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// TestPlacesNeverMeet: spaces share the count of places, so that records of two spaces with equal first digits, or of two
-// lives, never overwrite each other.
+// TestPlacesNeverMeet checks that spaces share the slot counter, so that records of two boots, or of two spaces with
+// the same id prefix, never overwrite each other.
 func TestPlacesNeverMeet(t *testing.T) {
 	store := op.NewStore(1 << 20)
 	h := newHost(t, store, 100)
@@ -31,8 +31,8 @@ func TestPlacesNeverMeet(t *testing.T) {
 	}
 }
 
-// TestQuota: received operations whose commit failed are committed again with the next flush, and an own operation behind
-// the failure goes alone, since it may still fit.
+// TestQuota checks that received operations whose commit failed are retried with the next flush, and that a local
+// operation after the failure is committed alone, since it may still fit.
 func TestQuota(t *testing.T) {
 	store := op.NewStore(1 << 20)
 	h := newHost(t, store, 100)
@@ -67,8 +67,8 @@ func TestQuota(t *testing.T) {
 	}
 }
 
-// TestRefusedAlone: what the disk refused stays apart from the next own operation, also when a commit that was already on its way
-// succeeds after the refusal; one that was issued since tells that there is room again.
+// TestRefusedAlone checks that rejected writes stay out of the next local operation's commit, even if a commit that was
+// already in flight succeeds. Only a commit issued after the failure shows that there is room again.
 func TestRefusedAlone(t *testing.T) {
 	store := op.NewStore(1 << 20)
 	h := newHost(t, store, 100)
@@ -101,7 +101,7 @@ func TestRefusedAlone(t *testing.T) {
 	}
 }
 
-// TestSecure: what was found on the disk may not survive power loss until a strict commit completed.
+// TestSecure checks that recovered records are not safe from power loss until a strict commit completes.
 func TestSecure(t *testing.T) {
 	store := op.NewStore(1 << 20)
 	h := newHost(t, store, 100)
@@ -127,8 +127,8 @@ func TestSecure(t *testing.T) {
 	}
 }
 
-// TestStrictness: what a disk refused is written again as strictly as it was to be; an own operation that failed alone leaves nothing
-// to write.
+// TestStrictness checks that a failed write is retried as strictly as before, and that a local operation which failed
+// alone leaves nothing to write.
 func TestStrictness(t *testing.T) {
 	store := op.NewStore(1 << 20)
 	for name, c := range map[string]struct {
@@ -164,7 +164,7 @@ func TestStrictness(t *testing.T) {
 	}
 }
 
-// TestOthersCommit: a strict commit of another layer that completed makes safe what was written before it; no other does.
+// TestOthersCommit checks that another layer's commit makes earlier writes safe only if it is strict and succeeds.
 func TestOthersCommit(t *testing.T) {
 	store := op.NewStore(1 << 20)
 	for _, in := range []step.Committed{{ID: 1}, {ID: 1, Strict: true, Err: step.QuotaExceeded}, {ID: 1, Strict: true}} {
@@ -182,7 +182,7 @@ func TestOthersCommit(t *testing.T) {
 	}
 }
 
-// TestGivesWayToOne: no more than an own operation needs gives way to it on a full disk, the newest first.
+// TestGivesWayToOne checks that a full disk evicts only as much as a local operation needs, newest first.
 func TestGivesWayToOne(t *testing.T) {
 	store := op.NewStore(1 << 20)
 	h, w := newHost(t, store, 100), newWriter(store, 1)
@@ -204,8 +204,8 @@ func TestGivesWayToOne(t *testing.T) {
 	}
 }
 
-// FuzzRecover boots from disks that no journal wrote: it never panics, admits nothing that does not verify, and leaves no
-// damaged record under op/.
+// FuzzRecover boots from arbitrary disks. Recovery must not panic, admit an unverified operation, or leave a damaged
+// record under op/.
 func FuzzRecover(f *testing.F) {
 	store := op.NewStore(1 << 20)
 	genesis, err := store.Open(testGenesis())

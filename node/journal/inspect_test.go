@@ -9,13 +9,14 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// TestInspectKeepsUp: whenever it is asked, a log names exactly what it holds, and answers given before stay as they were.
+// TestInspectKeepsUp checks that Inspect always lists exactly the log's operations, and that earlier results stay
+// unchanged.
 func TestInspectKeepsUp(t *testing.T) {
 	store := op.NewStore(1 << 20)
 	h, w := newHost(t, store, 1000), newWriter(store, 1)
 	var said [][]byte
 	for i := range 40 {
-		if i%3 != 1 { // at times two come between two questions, at times none
+		if i%3 != 1 { // sometimes two operations arrive between calls, sometimes none
 			h.receive(7, w.next(op.SendMessage, h.l.Entries[0].Op))
 		}
 		if i%4 == 3 {

@@ -7,7 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// TestCausesNearAndFar: as many causes as an operation may have come back as they were, over several blocks and from any distance.
+// TestCausesNearAndFar checks that the maximum number of parents round-trips, across blocks and at any distance.
 func TestCausesNearAndFar(t *testing.T) {
 	const first = 1 << 21
 	l := &Log{parents: parentTable{blocks: make([]int, first/blockEntries)}}
@@ -30,7 +30,7 @@ func TestCausesNearAndFar(t *testing.T) {
 	}
 }
 
-// TestChainOfTwoPeople: where a chain begins twice, under two identities, each branch keeps its author.
+// TestChainOfTwoPeople checks that each branch keeps its author when a chain begins twice under two identities.
 func TestChainOfTwoPeople(t *testing.T) {
 	store := op.NewStore(1 << 20)
 	h, ann, bob := newHost(t, store, 9), newWriter(store, 1), newWriter(store, 2)

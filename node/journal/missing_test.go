@@ -7,8 +7,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// TestMissing: peers whose operations wait for many causes share the ids that are asked for, in turns, and together they are
-// never more than maxMissing.
+// TestMissing checks that peers with many missing parents share the requested ids round-robin, up to maxMissing in
+// total.
 func TestMissing(t *testing.T) {
 	store := op.NewStore(1 << 24)
 	h := newHost(t, store, 1000)
@@ -42,7 +42,7 @@ func TestMissing(t *testing.T) {
 	}
 }
 
-// TestNumberOf: a key of the journal ends in a number of ten digits, above 1 and below 2^31.
+// TestNumberOf checks that a record key must end in a ten-digit number above 1 and below 2^31.
 func TestNumberOf(t *testing.T) {
 	for rest, want := range map[string]uint32{
 		"01234567/0000000002": 2, "01234567/2147483647": 1<<31 - 1,

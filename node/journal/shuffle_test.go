@@ -7,8 +7,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// TestShuffled delivers one author's operations in the worst order there is, twice as many as the buffer holds: work grows
-// with n log n, the bounds hold, and what was forgotten is asked for again.
+// TestShuffled delivers twice as many operations of one author as the buffer holds, in the worst order. Work must grow
+// as n log n, the bounds must hold, and evicted operations must be requested again.
 func TestShuffled(t *testing.T) {
 	const n = 8000
 	store := op.NewStore(64 << 20)

@@ -6,8 +6,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// TestStable: people write in turn, each after the one before, so that all but the last round is stable (VM-5). Two hundred are more
-// than one batch.
+// TestStable has users write in turn, each after the previous one, so that all but the last round is stable (VM-5). Two
+// hundred users need more than one batch.
 func TestStable(t *testing.T) {
 	for _, n := range []int{1, 2, 64, 65, 200} {
 		store := op.NewStore(8 << 20)
@@ -24,7 +24,7 @@ func TestStable(t *testing.T) {
 			h.receive(1, last)
 			want := h.l.Count() - (n - 1)
 			if i < n-1 {
-				want = 0 // somebody has not spoken
+				want = 0 // a user has not written yet
 			}
 			if got := h.l.Stable(people); got != want {
 				t.Fatalf("of %d operations of %d people %d are stable, want %d", h.l.Count(), n, got, want)
@@ -33,7 +33,8 @@ func TestStable(t *testing.T) {
 	}
 }
 
-// TestStableOfBranches: what a person has signed on any of her devices counts, and what only others have seen does not.
+// TestStableOfBranches checks that a user's operations on any device count, and that what only others have seen does
+// not.
 func TestStableOfBranches(t *testing.T) {
 	store := op.NewStore(1 << 20)
 	h := newHost(t, store, 100)

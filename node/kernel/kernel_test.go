@@ -39,7 +39,7 @@ func TestAgree(t *testing.T) {
 	}
 }
 
-// timers takes the timers that were set.
+// timers collects the timers that were set.
 func timers(out *step.Effects) (set []step.SetTimer) {
 	for _, e := range out.List {
 		set = append(set, *e.(*step.SetTimer))
@@ -48,7 +48,7 @@ func timers(out *step.Effects) (set []step.SetTimer) {
 	return set
 }
 
-// TestPhases spreads the first runs of many nodes over the whole period, evenly.
+// TestPhases checks that the first runs of many nodes are spread evenly over the period.
 func TestPhases(t *testing.T) {
 	for _, period := range []time.Duration{time.Millisecond, time.Second, 7 * time.Second} {
 		var tenths [10]int
@@ -89,7 +89,7 @@ func TestScheduler(t *testing.T) {
 		t.Error("periodic work was set twice")
 	}
 	s.Soon(2, time.Minute, &out)
-	s.Soon(2, time.Millisecond, &out) // it is due already
+	s.Soon(2, time.Millisecond, &out) // already scheduled
 	set := timers(&out)
 	if len(set) != 1 || set[0].After != time.Minute {
 		t.Fatalf("%v", set)
@@ -105,7 +105,7 @@ func TestScheduler(t *testing.T) {
 	}
 }
 
-// TestLongPeriods: first turns are spread over the whole of a period that is long, too.
+// TestLongPeriods checks that first runs also cover the whole of a long period.
 func TestLongPeriods(t *testing.T) {
 	var out step.Effects
 	var quarters [4]bool

@@ -8,7 +8,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 )
 
-// TestMissingFields: a header that lacks one of the fields that every header has is refused for that.
+// TestMissingFields checks that a header without a mandatory field is refused for that reason.
 func TestMissingFields(t *testing.T) {
 	var parts [][]byte
 	if err := cbor.Unmarshal(Sign(testHeader(), (&Draft{Kind: "x"}).Body(), testKey(3)), &parts); err != nil {
@@ -33,7 +33,7 @@ func TestMissingFields(t *testing.T) {
 	}
 }
 
-// TestLimits: what is as long, as many or as far as may be is read; one more is not.
+// TestLimits checks that values at each limit are accepted, and values one past it are not.
 func TestLimits(t *testing.T) {
 	e := ElementOf(ID{1}, 0)
 	many := func(n int) (list []Mutation) {
@@ -42,7 +42,7 @@ func TestLimits(t *testing.T) {
 		}
 		return list
 	}
-	value := func(n int) []Mutation { // of n bytes, three of which are the length
+	value := func(n int) []Mutation { // n bytes, three of which are the length
 		return []Mutation{{Code: Register, Element: e, Value: appendBytes(nil, make([]byte, n-3))}}
 	}
 	edits := func(list ...TextEdit) []Mutation { return []Mutation{{Code: Text, Element: e, Edits: list}} }
@@ -81,7 +81,7 @@ func TestLimits(t *testing.T) {
 			t.Errorf("%s: %q, want %q", c.name, why, c.why)
 		}
 	}
-	for _, c := range []struct { // of schema 2: whoever cannot read them leaves them to later kernels
+	for _, c := range []struct { // schema 2: an undecodable mutation is unknown, not refused
 		name      string
 		mutations []Mutation
 		known     bool
@@ -137,7 +137,7 @@ func TestIsGenesis(t *testing.T) {
 	}
 }
 
-// TestOpenCost: a signature, or two where an identity certifies the device, and the bytes.
+// TestOpenCost checks the cost: one signature, two with a device certificate, plus the bytes.
 func TestOpenCost(t *testing.T) {
 	for _, c := range []struct {
 		bytes int

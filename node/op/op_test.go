@@ -63,7 +63,7 @@ func TestGenesis(t *testing.T) {
 	}
 }
 
-// FuzzFounding: what is read as a founding has a resolver that exists, and is read alike once it was written again.
+// FuzzFounding checks that decoded space.create arguments have a valid resolver and survive a round trip.
 func FuzzFounding(f *testing.F) {
 	for resolver := range Power + 2 {
 		for _, delegation := range []bool{false, true} {
@@ -121,8 +121,8 @@ func fullDraft() Draft {
 	return d
 }
 
-// TestRoundTrip: what a draft says is what the opened operation says, with own refs resolved; the bytes are canonical by
-// the library's judgement too.
+// TestRoundTrip checks that an opened operation matches its draft, with self-references resolved, and that the CBOR
+// library also finds the bytes canonical.
 func TestRoundTrip(t *testing.T) {
 	d := fullDraft()
 	o := mustOpen(t, NewStore(1<<20), Sign(testHeader(), d.Body(), testKey(3)))
@@ -190,8 +190,8 @@ func canonicalMode(t *testing.T) cbor.EncMode {
 	return m
 }
 
-// TestCanonicalAgreesWithLibrary: what the reader accepts, the library encodes to the same bytes; what the library encodes
-// from plain data, the reader accepts. Bytes are bent a little to reach the forms that nobody writes.
+// TestCanonicalAgreesWithLibrary checks that the library re-encodes whatever the reader accepts to the same bytes, and
+// that the reader accepts whatever the library encodes from plain data. Mutated bytes cover the unusual forms.
 func TestCanonicalAgreesWithLibrary(t *testing.T) {
 	enc := canonicalMode(t)
 	rapid.Check(t, func(rt *rapid.T) {
@@ -273,8 +273,8 @@ func TestNotCanonical(t *testing.T) {
 	}
 }
 
-// TestFloatsAgreeWithLibrary: every float of 16 bits, and of 32 and 64 bits those at all exponents with one bit set or all, are
-// canonical where the library writes them so.
+// TestFloatsAgreeWithLibrary checks that floats are canonical exactly if the library encodes them that way: every
+// 16-bit float, and 32- and 64-bit floats at all exponents with one or all mantissa bits set.
 func TestFloatsAgreeWithLibrary(t *testing.T) {
 	agrees := func(b []byte) {
 		if got, want := Canonical(b), libraryCanonical(t, b); got != want {
@@ -300,7 +300,7 @@ func TestFloatsAgreeWithLibrary(t *testing.T) {
 	}
 }
 
-// TestBool: nothing but false and true is a bool, whatever its argument.
+// TestBool checks that only false and true decode as a bool, whatever the item's argument.
 func TestBool(t *testing.T) {
 	for b := range 256 {
 		r := reader{b: []byte{byte(b), 0}}
@@ -311,7 +311,7 @@ func TestBool(t *testing.T) {
 	}
 }
 
-// TestIsRights: these three kinds change roles, and no other; a new kind must be told here.
+// TestIsRights pins the kinds that are rights operations. A new one must be added here.
 func TestIsRights(t *testing.T) {
 	for kind, want := range map[string]bool{SpaceCreate: true, RightsGrant: true, RightsRevoke: true, SendMessage: false, ComputeOffer: false, "": false} {
 		if o := (&Operation{Kind: kind}); o.IsRights() != want {
@@ -320,7 +320,7 @@ func TestIsRights(t *testing.T) {
 	}
 }
 
-// TestRefusals bends one thing at a time.
+// TestRefusals corrupts one thing at a time.
 func TestRefusals(t *testing.T) {
 	draft := fullDraft()
 	body := draft.Body()
@@ -393,7 +393,8 @@ func manyIDs(n int) (ids []ID) {
 	return ids
 }
 
-// TestFaults: body rules bind the kinds of schema 1 alone, so that old and new kernels admit alike.
+// TestFaults checks that body validation covers only schema 1 kinds, so that old and new releases admit the same
+// operations.
 func TestFaults(t *testing.T) {
 	change := Change{Who: []Key{{1}, {2}}, Role: Member}
 	twice := Change{Who: []Key{{1}, {1}}, Role: Member}
@@ -446,7 +447,8 @@ func TestFaults(t *testing.T) {
 	}
 }
 
-// TestStore: a verdict belongs to whole bytes; the bound holds against floods of rubbish; refusals drop no operation.
+// TestStore checks that results are keyed by the complete bytes, that the bound holds under a flood of garbage, and
+// that refusals evict no operation.
 func TestStore(t *testing.T) {
 	s := NewStore(1 << 20)
 	good := testGenesis()
@@ -489,7 +491,7 @@ func TestStore(t *testing.T) {
 	}
 }
 
-// TestStoreComparesWholeBytes plants an entry under the fast hash of other bytes, as a liar who can collide it would.
+// TestStoreComparesWholeBytes stores an entry under the hash of other bytes, as an attacker with a collision could.
 func TestStoreComparesWholeBytes(t *testing.T) {
 	s := NewStore(1 << 20)
 	o := mustOpen(t, s, testGenesis())
@@ -518,7 +520,7 @@ func FuzzOpen(f *testing.F) {
 	})
 }
 
-// FuzzDecode reads fuzzed bytes as header, body and arguments, signatures apart: those no fuzzer would ever get right.
+// FuzzDecode decodes fuzzed bytes as header, body and arguments. It skips signatures, which no fuzzer could forge.
 func FuzzDecode(f *testing.F) {
 	d := fullDraft()
 	f.Add(d.Body())
@@ -612,8 +614,8 @@ func BenchmarkDecodeAlone(b *testing.B) {
 	}
 }
 
-// TestStoreSigns: what a store signs is what any store opens, and under another's key it is refused as any bytes are.
-// TestStoreCountsWhatIsOpened: operations that take many times their bytes when they are opened leave the store within its bound.
+// TestStoreSigns checks that any store opens what a store signs, and that signing with the wrong key is refused as
+// usual. TestStoreCountsWhatIsOpened checks that the bound holds for operations that decode to many times their size.
 func TestStoreCountsWhatIsOpened(t *testing.T) {
 	const bound = 4 << 20
 	s, key := NewStore(bound), ed25519.NewKeyFromSeed(make([]byte, 32))
@@ -657,7 +659,7 @@ func TestStoreSigns(t *testing.T) {
 	}
 }
 
-// TestStoreBeside: a store beside another knows what that one knows, puts nothing into it, and shares no serial with it.
+// TestStoreBeside checks that a store from Beside reads its parent, never fills it, and shares no serial with it.
 func TestStoreBeside(t *testing.T) {
 	s := NewStore(1 << 20)
 	b := s.Beside(1 << 20)

@@ -13,7 +13,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// testTalk is a conversation of three devices, each answer about an element of the one before it.
+// testTalk generates a conversation among three devices, in which each reply refers to an element of the previous one.
 func testTalk(t testing.TB, length int, text func(i int) string) (ops []*Operation) {
 	s := NewStore(1 << 24)
 	ops = append(ops, mustOpen(t, s, testGenesis()))
@@ -40,7 +40,8 @@ func testTalk(t testing.TB, length int, text func(i int) string) (ops []*Operati
 }
 
 func TestPackGivesBackEveryByte(t *testing.T) {
-	// A header of a later format may have more fields, and one may name another chain's operation as prev: no node admits that.
+	// A header of a later format may have extra fields, and a header may have a prev from another chain, which no node
+	// admits.
 	h, body := testHeader(), (&Draft{Kind: GraphEdit}).Body()
 	h.BodyHash = sha256.Sum256(body)
 	more := AppendHeader(nil, &h)
@@ -49,7 +50,7 @@ func TestPackGivesBackEveryByte(t *testing.T) {
 	h.Seq, h.Prev, h.Deps = 9, later.ID, nil
 	astray := mustOpen(t, NewStore(1<<20), Sign(h, body, testKey(3)))
 	rapid.Check(t, func(r *rapid.T) {
-		// Texts that look like the heads of ids, whole ids, and the ends of both.
+		// Texts that resemble the CBOR heads of ids, whole ids, and their endings.
 		pieces := []string{"X ", "X!", "X", " ", string(bytes.Repeat([]byte{'a'}, 32)), "é", ""}
 		ops := testTalk(t, rapid.IntRange(0, 12).Draw(r, "length"), func(int) (text string) {
 			for _, p := range rapid.SliceOfN(rapid.SampledFrom(pieces), 0, 8).Draw(r, "text") {
@@ -73,7 +74,7 @@ func TestPackGivesBackEveryByte(t *testing.T) {
 	})
 }
 
-// TestPackIsSmall counts the bytes of an operation beyond its signature and its text, which nothing can spare.
+// TestPackIsSmall measures an operation's packed size beyond its signature and text, which cannot be saved.
 func TestPackIsSmall(t *testing.T) {
 	ops := testTalk(t, 300, func(i int) string { return fmt.Sprint(i) })
 	loose := 0
@@ -119,7 +120,7 @@ func TestUnpackRefuses(t *testing.T) {
 	}
 }
 
-// TestTinyPacks: a frame of many packs that claim long bodies takes no more memory than it has bytes.
+// TestTinyPacks checks that many tiny packs which claim long bodies cannot amplify memory use.
 func TestTinyPacks(t *testing.T) {
 	ops := slices.Repeat([][]byte{binary.AppendUvarint([]byte{packMark, 1}, MaxBytes)}, 4096)
 	var before, after runtime.MemStats

@@ -9,7 +9,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// blanks is an empty frame of each class that version 3 added.
+// blanks returns an empty frame of each class added in version 3.
 func blanks() (all []v3Frame) {
 	for class := range uint8(Classes) {
 		if _, blank := v3Table(class); blank != nil {
@@ -19,8 +19,8 @@ func blanks() (all []v3Frame) {
 	return all
 }
 
-// TestAdded: what reads as an added frame is written as it was read, and reads the same into a holder that was used before;
-// no shorter prefix reads, and nothing does for an older kernel.
+// TestAdded checks that a decoded version 3 frame re-encodes to the same bytes, and decodes the same into a reused
+// holder. Decoding fails for every shorter prefix, and for an older node release.
 func TestAdded(t *testing.T) {
 	var used Holder
 	for _, blank := range blanks() {
@@ -46,7 +46,7 @@ func TestAdded(t *testing.T) {
 	}
 }
 
-// TestListsLetGo: ever shorter lists would each keep a whole packet alive behind the end of the next.
+// TestListsLetGo checks that decoding successively shorter lists does not keep earlier packets alive.
 func TestListsLetGo(t *testing.T) {
 	var h Holder
 	ops := []Payload{{Op: []byte("a")}, {Op: []byte("b")}}

@@ -50,8 +50,8 @@ func drawFrame(t *rapid.T, version uint8) Frame {
 	}
 }
 
-// TestRoundTrip: every frame comes back in both versions, with bytes of a later version behind it too; every shorter
-// prefix is refused; a kernel of an older version refuses it; the class is told without decoding.
+// TestRoundTrip checks that every frame round-trips in both versions, also with trailing bytes from a later version.
+// Shorter prefixes are rejected, an older release rejects the frame, and Class needs no decoding.
 func TestRoundTrip(t *testing.T) {
 	var h Holder
 	rapid.Check(t, func(t *rapid.T) {
@@ -81,7 +81,7 @@ func TestRoundTrip(t *testing.T) {
 	})
 }
 
-// TestTablesApart: no frame of one version reads as one of the other when its version byte is bent.
+// TestTablesApart checks that no frame decodes as one of the other version when its version byte is changed.
 func TestTablesApart(t *testing.T) {
 	var h Holder
 	for _, f := range []Frame{&Push{}, &Heads{}, &Want{}, &Summary{}, &Receipt{}} {
@@ -126,8 +126,8 @@ func TestErrors(t *testing.T) {
 	}
 }
 
-// TestLimits: a list of its greatest length and a frame of its greatest length come back in both versions; of one more, Append
-// panics, for the caller has lost count.
+// TestLimits checks that lists and frames of maximum length round-trip in both versions, and that Append panics on a
+// longer list.
 func TestLimits(t *testing.T) {
 	ids := func(n int) IDs { return make(IDs, 32*n) }
 	push := func(bytes int) Frame { return &Push{Ops: [][]byte{make([]byte, bytes)}} }
@@ -157,7 +157,7 @@ func TestLimits(t *testing.T) {
 	}
 }
 
-// TestClass: of all pairs of a version and a kind, two bytes that no frame may be, only those of the tables have a class.
+// TestClass checks that, of all (version, kind) pairs, only the defined ones have a class.
 func TestClass(t *testing.T) {
 	want := map[[2]byte]uint8{{0, kindHello}: ClassHello}
 	for i := range uint8(5) {

@@ -26,7 +26,7 @@ func at(id byte, offset int) []any { b := make([]byte, 32); b[0] = id; return []
 
 type list = []any
 
-// TestState says by example what the state is. Every case begins with node "n" made by operation 1.
+// TestState documents the state by example. Every case begins with the vertex "n", created by operation 1.
 func TestState(t *testing.T) {
 	n := in(1, 0)
 	node := func(props string) string {
@@ -64,7 +64,7 @@ func TestState(t *testing.T) {
 			edit(2, 2, list{7, n, "p", list{list{0, nil, nil, "a"}}}),
 			edit(9, 3, list{7, n, "p", list{list{0, at(2, 0), nil, "z"}}}), // azb
 			edit(3, 4, list{7, n, "p", list{list{0, at(9, 0), nil, "b"}}}),
-			edit(4, 5, list{7, n, "p", list{list{0, at(2, 0), at(3, 0), "m"}}}), // a liar's: b is no neighbour of a
+			edit(4, 5, list{7, n, "p", list{list{0, at(2, 0), at(3, 0), "m"}}}), // Byzantine: b is not a neighbour of a
 		}, node(`{"p": {"text": "azbm"}}`)},
 		{"a left child", []Op{edit(2, 2, list{7, n, "p", list{list{0, nil, nil, "c"}, list{0, nil, 0, "b"}, list{0, nil, 1, "a"}}})}, node(`{"p": {"text": "abc"}}`)},
 		{"deletions", []Op{edit(2, 2, list{7, n, "p", list{list{0, nil, nil, "жabc"}}}), edit(3, 3, list{7, n, "p", list{list{1, at(2, 0), 2}}}), void(edit(4, 4, list{7, n, "p", list{list{1, at(2, 2), int64(1) << 40}}}))},
@@ -74,7 +74,7 @@ func TestState(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			ops := append([]Op{o(t, 1, 1, "edit", list{0, "n"})}, c.ops...)
-			for turn := range 3 { // as they are, the other way round, and read before
+			for turn := range 3 { // in order, reversed, and decoded in advance
 				state, err := State(ops, func(kind string) bool { return kind == "edit" })
 				if err != nil {
 					t.Fatal(err)
@@ -99,7 +99,7 @@ func TestState(t *testing.T) {
 	}
 }
 
-// TestStateBad: bodies that no admission lets through are errors, not panics.
+// TestStateBad checks that bodies which admission would refuse cause errors, not panics.
 func TestStateBad(t *testing.T) {
 	for _, body := range [][]byte{nil, {0xff}, {0x80}} {
 		for _, r := range []*Reading{nil, Read([32]byte{}, body)} {
@@ -117,7 +117,7 @@ func TestStateBad(t *testing.T) {
 	}
 }
 
-// TestTextSize: what a checker folds in a run: one text of 26,000 operations, typed in two halves at once.
+// TestTextSize folds a text as large as a checker's: 26,000 operations, typed concurrently in two halves.
 func TestTextSize(t *testing.T) {
 	const n = 26_000
 	ops := []Op{o(t, 1, 1, "edit", list{0, "n"})}

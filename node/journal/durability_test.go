@@ -10,19 +10,19 @@ import (
 	"pgregory.net/rapid"
 )
 
-// promises is one host with all that it may be held to, whatever becomes of its disk and its power.
+// promises is a host together with the guarantees that it must keep under disk faults and power loss.
 type promises struct {
 	*host
 	all      []*op.Operation
-	late     []*op.Operation   // written, and not sent yet
-	undo     map[string][]byte // the disk before the first relaxed transaction since the last strict one; nil if there was none
-	promised map[op.ID][]byte  // the user's own, and those for which a receipt may be given
+	late     []*op.Operation   // written but not yet sent
+	undo     map[string][]byte // the disk as of the last strict commit; nil without a relaxed one since
+	promised map[op.ID][]byte  // local operations, and those eligible for a receipt
 	own      map[op.ID]bool    // whether it is durable
-	waiting  []*Entry          // own ones that the host knows as not durable
-	quota    int               // 0 is none
+	waiting  []*Entry          // local operations that the host knows are not durable
+	quota    int               // 0 is unlimited
 }
 
-// answer completes the oldest commit, as far as there is room, and fails those behind it where there is none.
+// answer completes the oldest commit if there is room, and otherwise fails it and the later ones.
 func (p *promises) answer() {
 	c := p.asked[0]
 	after := maps.Clone(p.disk)
@@ -60,7 +60,7 @@ func (p *promises) answer() {
 	}
 }
 
-// again begins another life, which is told all that was written, and holds it to its promises.
+// again reboots the host, sends it everything that was written, and checks its guarantees.
 func (p *promises) again(t *rapid.T) {
 	p.quota = 0
 	on := map[string]bool{}
@@ -96,7 +96,7 @@ func (p *promises) again(t *rapid.T) {
 	}
 }
 
-// oldest is the own operation that waits longest for its receipts.
+// oldest returns the local operation that has waited longest for its receipts.
 func (p *promises) oldest() (o *Entry) {
 	p.waiting = slices.DeleteFunc(p.waiting, func(e *Entry) bool { return p.own[e.Op.ID] })
 	for _, e := range p.waiting {
@@ -107,8 +107,8 @@ func (p *promises) oldest() (o *Entry) {
 	return o
 }
 
-// TestPromises: whatever a host promised stays on its disk, through crashes, losses of power, full disks and packs, and the next life
-// knows on what others rest, and what of its user's is not durable.
+// TestPromises checks that acknowledged operations survive crashes, power loss, full disks and compaction, and that the
+// next boot knows which records are pinned and which local operations are not durable.
 func TestPromises(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		store := op.NewStore(1 << 22)

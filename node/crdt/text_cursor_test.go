@@ -6,7 +6,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// TestCursor follows one through edits before it, at it and of its character, also in a text that was saved (APP-EDITOR).
+// TestCursor follows a cursor through edits before it, at it and of its character, also in a saved text (APP-EDITOR).
 func TestCursor(t *testing.T) {
 	text, seq := new(Text), uint64(0)
 	edit := func(p Patch) Write {

@@ -26,14 +26,14 @@ func (laxJudge) Judge(_ *Log, e *Entry) string {
 	return ""
 }
 
-// person is a test's signer: one identity on one device.
+// person is a Signer for tests: one identity on one device.
 type person struct{ identity, device ed25519.PrivateKey }
 
 func newPerson(n uint64) *person { return &person{testKey(2 * n), testKey(2*n + 1)} }
 
 func (p *person) Device() ed25519.PrivateKey { return p.device }
 
-// Identity is zero for a person who signed out.
+// Identity returns zero after signing out.
 func (p *person) Identity() op.Key {
 	if p.identity == nil {
 		return op.Key{}
@@ -47,7 +47,7 @@ func testGenesis() []byte {
 	return op.Genesis(f.Args(), newPerson(0).identity, newPerson(0).device, 1, 0)
 }
 
-// writer makes operations by hand, good and bad.
+// writer builds valid and invalid operations directly.
 type writer struct {
 	*person
 	store       *op.Store
@@ -60,7 +60,7 @@ func newWriter(store *op.Store, n uint64) *writer {
 	return &writer{person: newPerson(n), store: store, incarnation: 1}
 }
 
-// write signs an operation that follows prev (nil begins the chain) and deps. edit, if given, spoils the header.
+// write signs an operation with the parents prev (nil begins the chain) and deps. edit, if given, corrupts the header.
 func (w *writer) write(kind string, prev *op.Operation, deps []*op.Operation, edit func(*op.Header)) *op.Operation {
 	w.n++
 	h := op.Header{Format: 1, Device: op.KeyOf(w.device), Incarnation: w.incarnation, Seq: 1, Schema: 1, WallMS: w.n}
@@ -103,7 +103,7 @@ func (w *writer) next(kind string, deps ...*op.Operation) *op.Operation {
 	return w.last
 }
 
-// host is a journal with a disk that does what it is told.
+// host is a journal with a fake disk.
 type host struct {
 	t     testing.TB
 	store *op.Store
@@ -112,10 +112,10 @@ type host struct {
 	l     *Log
 	out   step.Effects
 	disk  map[string][]byte
-	asked []step.Commit // not answered yet
+	asked []step.Commit // commits in flight
 	life  byte
-	most  int // operations that wait in one share, in place of MaxWaiting; 0 is that
-	few   int // records to pack, in place of packRecords; 0 is that
+	most  int // overrides MaxWaiting unless 0
+	few   int // overrides minPackRecords unless 0
 }
 
 func newHost(t testing.TB, store *op.Store, who uint64) *host {
@@ -124,7 +124,7 @@ func newHost(t testing.TB, store *op.Store, who uint64) *host {
 	return h
 }
 
-// boot begins another life: what was not committed is lost.
+// boot restarts the host. Uncommitted writes are lost.
 func (h *host) boot() (notes []string) {
 	h.life++
 	h.asked = nil
@@ -134,7 +134,7 @@ func (h *host) boot() (notes []string) {
 		h.t.Fatal(err)
 	}
 	if h.most > 0 {
-		h.l.buffer.maxWaiting = h.most // before the disk is read: what lost its causes there waits too
+		h.l.buffer.maxWaiting = h.most // before recovery, which also buffers operations with lost parents
 	}
 	if h.few > 0 {
 		h.j.disk.minRecords = h.few
@@ -148,7 +148,7 @@ func (h *host) boot() (notes []string) {
 	return h.effects()
 }
 
-// effects takes what the last call wanted; commits wait for an answer.
+// effects collects the effects of the last call. Commits stay in flight until answer.
 func (h *host) effects() (notes []string) {
 	for _, e := range h.out.List {
 		switch e := e.(type) {
@@ -184,7 +184,7 @@ func (h *host) answer(err step.CommitError) (saved []Saved, failed []uint64, str
 	return h.j.Committed(&step.Committed{ID: c.ID, Strict: c.Strict, Err: err}, &h.out)
 }
 
-// idle answers every commit.
+// idle completes every commit.
 func (h *host) idle() {
 	for len(h.asked) > 0 {
 		h.answer(0)
@@ -197,7 +197,7 @@ func (h *host) receive(peer step.Addr, o *op.Operation) (admitted int, notes []s
 	return admitted, h.effects()
 }
 
-// sameLogs tells where two journals with equal sets differ.
+// sameLogs compares two journals that should have the same operations.
 func sameLogs(a, b *Log) string {
 	switch {
 	case !bytes.Equal(a.Inspect(), b.Inspect()):
@@ -216,7 +216,7 @@ func sameLogs(a, b *Log) string {
 	return ""
 }
 
-// pastOf are the rights operations in the past of an entry, which need not be admitted.
+// pastOf returns the rights operations in the causal past of an entry, which need not be admitted.
 func pastOf(l *Log, e *Entry) (ids []op.ID) {
 	for _, x := range l.Entries {
 		if x.Op.IsRights() && slices.ContainsFunc(l.AppendCauses(nil, e), func(c uint32) bool { return c == x.Index || l.Before(x.Index, c) }) {

@@ -7,7 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// typed is an operation that writes at the end: behind the first character of another, or into an empty text.
+// typed returns an operation that inserts at the end: after another's first character, or into an empty text.
 func typed(who byte, seq uint64, s string, behind *op.Operation) *op.Operation {
 	return textOperation(op.Header{Device: op.Key{who}, Seq: seq}, []op.TextEdit{appended(s, behind)})
 }
@@ -20,7 +20,7 @@ func appended(s string, behind *op.Operation) op.TextEdit {
 	return e
 }
 
-// lastOf is the last mutation of an operation.
+// lastOf returns the last mutation of an operation.
 func lastOf(o *op.Operation) Write {
 	return Write{Op: o, Author: &o.Device, Index: uint8(len(o.Mutations) - 1)}
 }
@@ -32,7 +32,7 @@ func applied[V Value](v V, ops ...*op.Operation) V {
 	return v
 }
 
-// TestLoadedCorners: histories that chance hardly makes are saved, loaded and written on.
+// TestLoadedCorners saves, loads and edits histories that random generation rarely produces.
 func TestLoadedCorners(t *testing.T) {
 	type ops = []*op.Operation
 	a := typed(1, 1, "a", nil)
@@ -69,7 +69,7 @@ func TestLoadedCorners(t *testing.T) {
 	}
 }
 
-// TestLoadRefuses what is sound in each column, and not as a whole.
+// TestLoadRefuses checks that LoadText rejects states whose columns are each valid but inconsistent with each other.
 func TestLoadRefuses(t *testing.T) {
 	state, ids := applied(new(Text), typed(1, 1, "a", nil), typed(2, 1, "b", nil)).Save()
 	swapped, more := columnsOf(state), columnsOf(state)
@@ -90,7 +90,7 @@ func TestLoadRefuses(t *testing.T) {
 	}
 }
 
-// TestLoadCost: a character takes the memory that is promised, and ids that are no hashes cannot make loading quadratic.
+// TestLoadCost checks the documented memory per character, and that colliding ids cannot make loading quadratic.
 func TestLoadCost(t *testing.T) {
 	const n = 1000
 	text, alike := new(Text), make([]op.ID, n)
@@ -115,7 +115,8 @@ func TestLoadCost(t *testing.T) {
 	}
 }
 
-// TestDeletionAtOnce: a deletion across what its draft took back has no empty edit, and leaves in one run what was typed in one.
+// TestDeletionAtOnce checks that a deletion across text already deleted by its draft has no empty edit, and that text
+// typed as one run stays one run.
 func TestDeletionAtOnce(t *testing.T) {
 	a := typed(1, 1, "a", nil)
 	text := applied(new(Text), a, typed(1, 2, "b", a))
@@ -128,7 +129,8 @@ func TestDeletionAtOnce(t *testing.T) {
 	}
 }
 
-// TestWhatIsNotThere: a removed put, here a second mutation, is none to name, and an unknown item none to stand behind.
+// TestWhatIsNotThere checks that a removed put (here a second mutation) has no dot to list, and that an unknown item
+// has no position.
 func TestWhatIsNotThere(t *testing.T) {
 	put := op.Mutation{Code: op.MapPut, Key: "k", Value: []byte{1}}
 	o := operation(op.GraphEdit, op.Header{Seq: 1}, put, put)

@@ -12,7 +12,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// pair is a text and the one that was loaded from it, with what its journal holds.
+// pair is a text, the text loaded from its saved state, and their operations.
 type pair struct {
 	t           *rapid.T
 	text, again *Text
@@ -49,7 +49,7 @@ func (p *pair) void(w Write) {
 	}
 }
 
-// same holds the two to each other: to what they show, and to what they would save.
+// same checks that both texts have the same content and the same saved state.
 func (p *pair) same(when string) {
 	if got, want := string(p.again.AppendCBOR(nil)), string(p.text.AppendCBOR(nil)); got != want {
 		p.t.Fatalf("%s: got %q, want %q", when, got, want)
@@ -65,8 +65,8 @@ func (p *pair) same(when string) {
 	check(p.t, &p.again.order)
 }
 
-// TestSavedText: whatever was written, in whatever order it came, a text that is loaded does from then on what the saved one
-// does: with late operations, void ones, liars' anchors, marks, and former versions.
+// TestSavedText checks that a loaded text behaves like the saved one for any history and arrival order, including late
+// and invalidated operations, Byzantine anchors, marks and older versions.
 func TestSavedText(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		draw := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "n") }
@@ -100,7 +100,7 @@ func TestSavedText(t *testing.T) {
 			}
 			o := operation(op.TextEditing, op.Header{Device: op.Key{99 - w.key[0]}, Incarnation: uint64(len(all)) / 20, Seq: w.seq, Clock: uint64(len(all)) + 2}, list...)
 			if w.held[o.ID] {
-				continue // a fork that says the same
+				continue // a fork with the same content
 			}
 			x := Write{Op: o, Author: &w.key}
 			w.receive(o, &w.key)
@@ -152,7 +152,7 @@ func TestSavedText(t *testing.T) {
 	})
 }
 
-// reload saves a text, loads it without any operation at hand, and tells how many bytes it took.
+// reload saves a text, loads it with no operations available, and returns the saved size.
 func reload(t testing.TB, text *Text) (*Text, int) {
 	state, ids := text.Save()
 	again, err := LoadText(state, ids, func(op.ID) *op.Operation { return nil }, int(text.chars()))
@@ -162,8 +162,8 @@ func reload(t testing.TB, text *Text) (*Text, int) {
 	return again, len(state)
 }
 
-// savedExamples are texts of a few operations each: two who write at one place, an operation in two pieces, what waits, what is
-// void, deleted twice or ahead of its characters, and marks.
+// savedExamples returns small texts that cover concurrent insertions, an operation in two pieces, waiting insertions,
+// invalidation, double and early deletions, and marks.
 func savedExamples() (all []*Text, ops map[op.ID]*op.Operation, late []Write) {
 	ops = map[op.ID]*op.Operation{}
 	keys := [2]op.Key{{1}, {2}}
@@ -222,7 +222,7 @@ func stateOf(cols *[columns][]byte) []byte {
 	return state
 }
 
-// TestLoadAtFault: of bytes that Save does not give, the column and the fault are told.
+// TestLoadAtFault checks that the error for an invalid state names the column and the problem.
 func TestLoadAtFault(t *testing.T) {
 	all, ops, _ := savedExamples()
 	find := func(id op.ID) *op.Operation { return ops[id] }
@@ -314,8 +314,8 @@ func TestLoadAtFault(t *testing.T) {
 	}
 }
 
-// FuzzLoadText loads states in which two columns are not those that Save made. What it takes is what Save makes of it, and however
-// it lies, the text can be read, edited and saved again.
+// FuzzLoadText loads states with two columns replaced. An accepted state must save to the same bytes, and however false
+// its content, the text can be read, edited and saved again.
 func FuzzLoadText(f *testing.F) {
 	all, ops, late := savedExamples()
 	for i, text := range all {
@@ -324,7 +324,7 @@ func FuzzLoadText(f *testing.F) {
 			f.Add(uint8(i), uint8(k), cols[k], uint8(k+1), cols[k+1])
 		}
 	}
-	f.Add(uint8(4), uint8(colPieces), []byte{1, 2, 0, 1, 7, 1}, uint8(colText), []byte("жук and bugxy")) // offsets that the operation has not
+	f.Add(uint8(4), uint8(colPieces), []byte{1, 2, 0, 1, 7, 1}, uint8(colText), []byte("жук and bugxy")) // offsets beyond the operation's
 	f.Fuzz(func(t *testing.T, which, i uint8, one []byte, k uint8, other []byte) {
 		state, ids := all[int(which)%len(all)].Save()
 		cols := columnsOf(state)

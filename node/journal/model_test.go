@@ -11,13 +11,13 @@ import (
 	"pgregory.net/rapid"
 )
 
-// machine is a few journals that are handed the same history in every way that a network and a disk can.
+// machine is a few journals that receive the same history under every network and disk fault.
 type machine struct {
 	writers []*writer
-	all     []*op.Operation // the genesis, then what was written by hand, good or bad, causes first
+	all     []*op.Operation // the genesis, then valid and invalid operations, parents first
 	refused map[op.ID]bool  // by the model
 	hosts   []*host
-	own     map[op.ID]bool // operations of the hosts that were saved
+	own     map[op.ID]bool // the hosts' own saved operations
 }
 
 func newMachine(t *rapid.T, tb testing.TB) *machine {
@@ -32,7 +32,7 @@ func newMachine(t *rapid.T, tb testing.TB) *machine {
 		m.writers = append(m.writers, newWriter(store, uint64(i+1)))
 		s := store
 		if i == 2 {
-			s = op.NewStore(4 << 10) // a private store that forgets nearly all, so that serials change
+			s = op.NewStore(4 << 10) // a tiny private store, so that serials change
 		}
 		h := newHost(tb, s, uint64(100+i))
 		h.most, h.l.buffer.maxWaiting = 6, 6
@@ -42,8 +42,8 @@ func newMachine(t *rapid.T, tb testing.TB) *machine {
 	return m
 }
 
-// write adds an operation to the history: mostly good; sometimes a fork, a wrong clock or link, something forbidden, or a
-// consequence of such.
+// write adds an operation to the history. Most are valid; some fork, have a wrong clock or link, are forbidden, or
+// descend from one of these.
 func (m *machine) write(t *rapid.T) {
 	w := pick(t, "writer", m.writers)
 	kind := rapid.SampledFrom([]string{op.SendMessage, op.SendMessage, op.SendMessage, op.SendMessage, op.RightsRevoke, op.RightsRevoke,
@@ -94,7 +94,7 @@ func (m *machine) find(id op.ID) *op.Operation {
 
 func (m *machine) host(t *rapid.T) *host { return pick(t, "host", m.hosts) }
 
-// pick draws an index, which prints shorter than the thing.
+// pick draws an index, which prints shorter than the item.
 func pick[T any](t *rapid.T, name string, from []T) T {
 	return from[rapid.IntRange(0, len(from)-1).Draw(t, name)]
 }
@@ -132,7 +132,7 @@ func (m *machine) check(t *rapid.T) {
 	}
 }
 
-// checkHeads compares heads and Has with what the entries say.
+// checkHeads compares the heads and Has with the entries.
 func checkHeads(t *rapid.T, l *Log) {
 	children := map[op.ID]bool{}
 	for _, e := range l.Entries {
@@ -155,7 +155,7 @@ func checkHeads(t *rapid.T, l *Log) {
 	}
 }
 
-// settle hands everything to everybody until nothing changes, as anti-entropy does in the end.
+// settle delivers everything to every host until nothing changes, as anti-entropy eventually does.
 func (m *machine) settle(t *rapid.T) {
 	for _, h := range m.hosts {
 		h.idle()
@@ -202,9 +202,9 @@ func (m *machine) settle(t *rapid.T) {
 	}
 }
 
-// TestMachine: whatever the order, the duplicates, the forged copies, the failed commits, the damaged disks and the crashes,
-// journals that were handed the same history hold the same sets with the same heads, forks and pasts, and all that the
-// rules admit; nobody is blamed who did not equivocate; nothing is sent that is not on the disk.
+// TestMachine checks that journals with the same history converge under reordering, duplicates, forged copies, failed
+// commits, disk damage and crashes. They have the same operations (all the valid ones), heads, forks and causal pasts.
+// Only equivocators are blamed, and nothing is sent before it is on disk.
 func TestMachine(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		m := newMachine(rt, t)
@@ -259,7 +259,7 @@ func TestMachine(t *testing.T) {
 				if rapid.IntRange(0, 3).Draw(t, "fails") == 0 {
 					bad = step.QuotaExceeded
 				}
-				for len(h.asked) > 0 { // those behind a failed one fail too
+				for len(h.asked) > 0 { // commits after a failed one fail too
 					saved, _, _ := h.answer(bad)
 					for _, s := range saved {
 						onDisk := false
@@ -325,7 +325,7 @@ func TestMachine(t *testing.T) {
 	})
 }
 
-// checkAncestry compares Before and In with plain walks.
+// checkAncestry compares Before and In with naive graph walks.
 func checkAncestry(t *rapid.T, l *Log) {
 	past := make([]map[uint32]bool, l.Count())
 	for i, e := range l.Entries {

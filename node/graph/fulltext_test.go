@@ -13,7 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// TestWordsOf: what is a word, and which are the same.
+// TestWordsOf checks tokenization and normalization.
 func TestWordsOf(t *testing.T) {
 	for text, want := range map[string]string{
 		"":                              "",
@@ -34,7 +34,7 @@ func TestWordsOf(t *testing.T) {
 	}
 }
 
-// dump is a full-text index for people: each word, and how often it stands where.
+// dump formats a full-text index: each word, with its counts and locations.
 func (g *Graph) dump() []string {
 	g.fullText.refresh(g)
 	var all []string
@@ -50,8 +50,8 @@ func (g *Graph) dump() []string {
 	return all
 }
 
-// TestWordsEqualRebuilt keeps a full-text index through edits of all types, deletions, removals, and operations that lose their
-// effect. Whenever it is asked it is the one that is made anew, and answers are those of a graph that reads all texts for each.
+// TestWordsEqualRebuilt maintains a full-text index through edits of all types, deletions, removals and invalidations.
+// It must always equal a rebuilt index, and queries must agree with a graph that has none.
 func TestWordsEqualRebuilt(t *testing.T) {
 	found := 0
 	rapid.Check(t, func(t *rapid.T) {
@@ -131,7 +131,7 @@ func TestWordsEqualRebuilt(t *testing.T) {
 	}
 }
 
-// BenchmarkWords: a day of a space, of which one message changes between two queries.
+// BenchmarkWords queries a day of a space, in which one message changes between queries.
 func BenchmarkWords(b *testing.B) {
 	q, err := ParseQuery(`message[text@"number 77"]`)
 	if err != nil {

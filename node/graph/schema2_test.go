@@ -12,9 +12,9 @@ import (
 	"pgregory.net/rapid"
 )
 
-// TestLaterMutations bends mutations of codes that kernels of schema 1 do not know. Those admit whatever such a mutation holds,
-// so a kernel that knows the code admits it too (VER-4): it takes effect where it is well made, by the same rules as the spec's,
-// and otherwise its whole operation has none.
+// TestLaterMutations corrupts mutations with schema 2 codes. Schema 1 releases admit them whatever they contain, so
+// newer releases must too (VER-4). Such a mutation takes effect if it is well-formed by the spec's rules; otherwise its
+// whole operation is a no-op.
 func TestLaterMutations(t *testing.T) {
 	mode, err := cbor.CoreDetEncOptions().EncMode()
 	if err != nil {

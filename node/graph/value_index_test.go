@@ -10,8 +10,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// TestValuesEqualRead keeps indexes of properties through edits of all types and operations that lose their effect, while others crowd
-// them out. For every value that there ever was they give what reading all elements gives (I8).
+// TestValuesEqualRead maintains value indexes through edits of all types, invalidations and index evictions. For every
+// value ever written, the index must agree with a full scan (I8).
 func TestValuesEqualRead(t *testing.T) {
 	found := 0
 	rapid.Check(t, func(t *rapid.T) {
@@ -50,7 +50,8 @@ func TestValuesEqualRead(t *testing.T) {
 	}
 }
 
-// BenchmarkValues asks a day of a space for one text: of a property, which has an index, and of any, which has none.
+// BenchmarkValues queries a day of a space for one text: in a named property, which is indexed, and in any, which is
+// not.
 func BenchmarkValues(b *testing.B) {
 	g := New(all)
 	for _, s := range chat(10_000) {

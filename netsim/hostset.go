@@ -8,11 +8,11 @@ import (
 	"strings"
 )
 
-// HostSet is a set of hosts. Its text form is a list of numbers and ranges, ascending and as short as can be, as in
-// "1-500,700"; the empty set is the empty text. The zero value is the empty set.
+// HostSet is a set of hosts. Its text form is the shortest ascending list of numbers and ranges, such as "1-500,700",
+// and is empty for the empty set. The zero value is the empty set.
 type HostSet struct{ words []uint64 }
 
-// Hosts is the set of the given hosts.
+// Hosts returns the set of the given hosts.
 func Hosts(hs ...HostID) HostSet {
 	var s HostSet
 	for _, h := range hs {
@@ -21,7 +21,7 @@ func Hosts(hs ...HostID) HostSet {
 	return s
 }
 
-// HostRange is the set of all hosts from first to last.
+// HostRange returns the set of hosts from first to last, inclusive.
 func HostRange(first, last HostID) HostSet {
 	var s HostSet
 	for h := first; h <= last; h++ {
@@ -30,10 +30,10 @@ func HostRange(first, last HostID) HostSet {
 	return s
 }
 
-// MaxHost is the greatest host number that a text may name; beyond it a short text could ask for any amount of memory.
+// MaxHost is the largest host number allowed in the text form. It limits the memory that a short input can allocate.
 const MaxHost = 1 << 24
 
-// ParseHosts reads the text form. It accepts what String writes and nothing else.
+// ParseHosts parses the text form. It accepts only what String produces.
 func ParseHosts(text string) (HostSet, error) {
 	var s HostSet
 	if text == "" {
@@ -44,19 +44,19 @@ func ParseHosts(text string) (HostSet, error) {
 		first, end, isRange := strings.Cut(part, "-")
 		a, err := parseHost(first)
 		if err != nil {
-			return HostSet{}, fmt.Errorf("hosts %q: %w", clip(text), err)
+			return HostSet{}, fmt.Errorf("hosts %q: %w", truncate(text), err)
 		}
 		b := a
 		if isRange {
 			if b, err = parseHost(end); err != nil {
-				return HostSet{}, fmt.Errorf("hosts %q: %w", clip(text), err)
+				return HostSet{}, fmt.Errorf("hosts %q: %w", truncate(text), err)
 			}
 		}
 		if isRange && b <= a {
-			return HostSet{}, fmt.Errorf("hosts %q: the range %q does not rise", clip(text), clip(part))
+			return HostSet{}, fmt.Errorf("hosts %q: the range %q is not ascending", truncate(text), truncate(part))
 		}
 		if last != 0 && a <= last+1 {
-			return HostSet{}, fmt.Errorf("hosts %q: %q does not rise, or belongs to the range before it", clip(text), clip(part))
+			return HostSet{}, fmt.Errorf("hosts %q: %q is out of order, or must be merged with the previous entry", truncate(text), truncate(part))
 		}
 		for h := a; h <= b; h++ {
 			s.Add(h)
@@ -69,28 +69,28 @@ func ParseHosts(text string) (HostSet, error) {
 func parseHost(text string) (HostID, error) {
 	v, err := strconv.ParseUint(text, 10, 32)
 	if err != nil || v == 0 || text[0] == '0' || text[0] == '+' {
-		return 0, fmt.Errorf("%q is no host number", clip(text))
+		return 0, fmt.Errorf("%q is not a host number", truncate(text))
 	}
 	if v > MaxHost {
-		return 0, fmt.Errorf("host %d is over %d", v, MaxHost)
+		return 0, fmt.Errorf("host %d exceeds the limit of %d", v, MaxHost)
 	}
 	return HostID(v), nil
 }
 
-func clip(s string) string {
+func truncate(s string) string {
 	if len(s) > 60 {
 		return s[:60] + "…"
 	}
 	return s
 }
 
-// Has tells whether a host is in the set.
+// Has reports whether h is in the set.
 func (s HostSet) Has(h HostID) bool {
 	w := int(h >> 6)
 	return w < len(s.words) && s.words[w]>>(h&63)&1 != 0
 }
 
-// Add puts a host in.
+// Add adds h to the set.
 func (s *HostSet) Add(h HostID) {
 	w := int(h >> 6)
 	for w >= len(s.words) {
@@ -99,17 +99,17 @@ func (s *HostSet) Add(h HostID) {
 	s.words[w] |= 1 << (h & 63)
 }
 
-// Remove takes a host out.
+// Remove removes h from the set.
 func (s *HostSet) Remove(h HostID) {
 	if w := int(h >> 6); w < len(s.words) {
 		s.words[w] &^= 1 << (h & 63)
 	}
 }
 
-// IsZero tells whether the set is empty, for encoders that leave out what is.
+// IsZero reports whether the set is empty, so that encoders can omit it.
 func (s HostSet) IsZero() bool { return s.Len() == 0 }
 
-// Len counts the hosts.
+// Len returns the number of hosts.
 func (s HostSet) Len() int {
 	n := 0
 	for _, w := range s.words {
@@ -118,7 +118,7 @@ func (s HostSet) Len() int {
 	return n
 }
 
-// All gives the hosts, ascending.
+// All iterates over the hosts in ascending order.
 func (s HostSet) All() iter.Seq[HostID] {
 	return func(yield func(HostID) bool) {
 		for i, w := range s.words {
@@ -131,7 +131,7 @@ func (s HostSet) All() iter.Seq[HostID] {
 	}
 }
 
-// Max is the greatest host, or 0.
+// Max returns the largest host, or 0 if the set is empty.
 func (s HostSet) Max() HostID {
 	for i := len(s.words) - 1; i >= 0; i-- {
 		if w := s.words[i]; w != 0 {
@@ -141,7 +141,7 @@ func (s HostSet) Max() HostID {
 	return 0
 }
 
-// Without is the set less the hosts of another.
+// Without returns a new set of the hosts that are in s but not in o.
 func (s HostSet) Without(o HostSet) HostSet {
 	out := HostSet{append([]uint64(nil), s.words...)}
 	for i := range min(len(out.words), len(o.words)) {
@@ -150,7 +150,7 @@ func (s HostSet) Without(o HostSet) HostSet {
 	return out
 }
 
-// String is the text form.
+// String returns the text form.
 func (s HostSet) String() string {
 	var b strings.Builder
 	for i, n := 0, len(s.words)*64; i < n; i++ {
@@ -173,9 +173,10 @@ func (s HostSet) String() string {
 	return b.String()
 }
 
-// MarshalText and UnmarshalText are the text form.
+// MarshalText returns the text form.
 func (s HostSet) MarshalText() ([]byte, error) { return []byte(s.String()), nil }
 
+// UnmarshalText parses the text form. On error it leaves s unchanged.
 func (s *HostSet) UnmarshalText(b []byte) error {
 	set, err := ParseHosts(string(b))
 	if err == nil {

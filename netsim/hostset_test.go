@@ -46,13 +46,13 @@ func TestHostSetIsASet(t *testing.T) {
 func TestParseHosts(t *testing.T) {
 	for text, want := range map[string]string{
 		"": "", "7": "7", "1-500,700": "1-500,700", "1,3-4": "1,3-4", "16777216": "16777216",
-		"0": `hosts "0": "0" is no host number`, "1-": `hosts "1-": "" is no host number`, "x": `hosts "x": "x" is no host number`,
-		"01": `hosts "01": "01" is no host number`, "+1": `hosts "+1": "+1" is no host number`, "-1": `hosts "-1": "" is no host number`,
-		"5-4": `hosts "5-4": the range "5-4" does not rise`, "5-5": `hosts "5-5": the range "5-5" does not rise`,
-		"1,2":   `hosts "1,2": "2" does not rise, or belongs to the range before it`,
-		"9,3":   `hosts "9,3": "3" does not rise, or belongs to the range before it`,
-		"1-3,3": `hosts "1-3,3": "3" does not rise, or belongs to the range before it`,
-		"1,":    `hosts "1,": "" is no host number`, "99999999": `hosts "99999999": host 99999999 is over 16777216`,
+		"0": `hosts "0": "0" is not a host number`, "1-": `hosts "1-": "" is not a host number`, "x": `hosts "x": "x" is not a host number`,
+		"01": `hosts "01": "01" is not a host number`, "+1": `hosts "+1": "+1" is not a host number`, "-1": `hosts "-1": "" is not a host number`,
+		"5-4": `hosts "5-4": the range "5-4" is not ascending`, "5-5": `hosts "5-5": the range "5-5" is not ascending`,
+		"1,2":   `hosts "1,2": "2" is out of order, or must be merged with the previous entry`,
+		"9,3":   `hosts "9,3": "3" is out of order, or must be merged with the previous entry`,
+		"1-3,3": `hosts "1-3,3": "3" is out of order, or must be merged with the previous entry`,
+		"1,":    `hosts "1,": "" is not a host number`, "99999999": `hosts "99999999": host 99999999 exceeds the limit of 16777216`,
 	} {
 		s, err := ParseHosts(text)
 		got := s.String()

@@ -2,8 +2,9 @@ package netsim
 
 import "math"
 
-// The functions of this file use IEEE additions, multiplications, divisions and square roots only, each rounded by itself
-// (float64(x*y)+z forbids fusing), so that they give the same bits on every architecture; math.Exp and math.Log do not.
+// The functions in this file use only IEEE addition, multiplication, division and square root, each rounded separately
+// (float64(x*y)+z prevents fusing). They therefore return the same bits on every architecture, which math.Exp and
+// math.Log do not.
 
 const (
 	ln2Hi  = 6.93147180369123816490e-01
@@ -13,7 +14,7 @@ const (
 	minExp = -7.45133219101941108420e+02
 )
 
-// Exp is e to the x, within 1 ulp: FreeBSD's e_exp.c (Sun Microsystems 1993), as in Go's portable math.Exp.
+// Exp returns e^x within 1 ulp. It follows FreeBSD's e_exp.c (Sun Microsystems 1993), as Go's portable math.Exp does.
 func Exp(x float64) float64 {
 	switch {
 	case x != x || math.IsInf(x, 1):
@@ -39,7 +40,7 @@ func Exp(x float64) float64 {
 	return math.Ldexp(y, k)
 }
 
-// Log is the natural logarithm, within 1 ulp: FreeBSD's e_log.c, as in Go's portable math.Log.
+// Log returns the natural logarithm within 1 ulp. It follows FreeBSD's e_log.c, as Go's portable math.Log does.
 func Log(x float64) float64 {
 	switch {
 	case x != x || math.IsInf(x, 1):
@@ -69,11 +70,11 @@ func Log(x float64) float64 {
 	return float64(k*ln2Hi) - ((half - (float64(s*(half+r)) + float64(k*ln2Lo))) - f)
 }
 
-// Pow is x to the y for x > 0, as Exp(y·Log(x)): its relative error grows with |y·Log(x)|, to 1e-13 near the limits.
+// Pow returns x^y for x > 0, as Exp(y·Log(x)). The relative error grows with |y·Log(x)|, to 1e-13 near the limits.
 func Pow(x, y float64) float64 { return Exp(float64(y * Log(x))) }
 
-// NormalQuantile is the standard normal's inverse distribution function at p in (0, 1), to about 1 part in 1e16:
-// algorithm AS 241, PPND16 (Wichura, Applied Statistics 37(3), 1988).
+// NormalQuantile returns the inverse CDF of the standard normal distribution at p in (0, 1), to about 1 part in 1e16.
+// It is algorithm AS 241, PPND16 (Wichura, Applied Statistics 37(3), 1988).
 func NormalQuantile(p float64) float64 {
 	q := p - 0.5
 	if math.Abs(q) <= 0.425 {
@@ -108,7 +109,7 @@ func NormalQuantile(p float64) float64 {
 	return x
 }
 
-// horner evaluates a polynomial from its highest coefficient down.
+// horner evaluates a polynomial whose coefficients are given from the highest degree down.
 func horner(x float64, coefficients ...float64) float64 {
 	y := 0.0
 	for _, c := range coefficients {

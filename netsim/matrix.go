@@ -14,17 +14,17 @@ import (
 )
 
 const (
-	maxMatrix    = 1 << 12 // rows
-	leastLatency = time.Microsecond
+	maxMatrixRows    = 1 << 12 // rows
+	minMatrixLatency = time.Microsecond
 )
 
-// ReadMatrix reads measured round-trip times: a square of decimal numbers, rows by line, columns by tab (the files of
-// NetLatency-Data), plain or gzipped. The unit is given, or 0 to judge by the median: from 10 up it is milliseconds, under
-// it seconds. One way is half of a round trip.
+// ReadMatrix reads a square matrix of measured round-trip times, in the format of NetLatency-Data: one row per line,
+// tab-separated decimal numbers, optionally gzipped. One-way latency is half the round-trip time. If unit is 0, it is
+// inferred from the median: milliseconds if that is at least 10, otherwise seconds.
 //
-// A 0 off the diagonal was not measured: it is filled with what was measured the other way, else with the median of all
-// that was measured. The diagonal is not read: between two hosts of one site it is the least of the site's row.
-// Errors name line and column, from 1.
+// A 0 off the diagonal is a missing measurement. It is replaced by the opposite direction or, failing that, by the
+// median of all measurements. The diagonal is ignored: the latency within a site is the minimum of the site's row.
+// Errors give the line and column, counted from 1.
 func ReadMatrix(r io.Reader, unit time.Duration) (*Sites, error) {
 	if unit < 0 {
 		return nil, fmt.Errorf("matrix: the unit %v is negative", unit)
@@ -35,7 +35,7 @@ func ReadMatrix(r io.Reader, unit time.Duration) (*Sites, error) {
 	}
 	k := len(values)
 	if k < 2 {
-		return nil, errors.New("matrix: it has one row; at least two are needed")
+		return nil, errors.New("matrix: only one row; at least two are needed")
 	}
 	var measured []float64
 	for i, row := range values {
@@ -46,7 +46,7 @@ func ReadMatrix(r io.Reader, unit time.Duration) (*Sites, error) {
 		}
 	}
 	if len(measured) == 0 {
-		return nil, errors.New("matrix: nothing was measured")
+		return nil, errors.New("matrix: no measurements off the diagonal")
 	}
 	slices.Sort(measured)
 	median := measured[len(measured)/2]
@@ -72,9 +72,9 @@ func ReadMatrix(r io.Reader, unit time.Duration) (*Sites, error) {
 			}
 			oneWay := float64(v * float64(unit) / 2)
 			if oneWay > float64(maxLatency) {
-				return nil, fmt.Errorf("matrix: line %d, column %d: %v of %v is over %v one way", i+1, j+1, v, unit, maxLatency)
+				return nil, fmt.Errorf("matrix: line %d, column %d: %v of %v exceeds the one-way limit of %v", i+1, j+1, v, unit, maxLatency)
 			}
-			s.OneWay[i][j] = max(leastLatency, time.Duration(oneWay))
+			s.OneWay[i][j] = max(minMatrixLatency, time.Duration(oneWay))
 			least = min(least, s.OneWay[i][j])
 		}
 		s.OneWay[i][i] = least
@@ -92,7 +92,7 @@ func readSquare(r io.Reader) ([][]float64, error) {
 		in = bufio.NewReader(z)
 	}
 	lines := bufio.NewScanner(in)
-	lines.Buffer(nil, 32*maxMatrix)
+	lines.Buffer(nil, 32*maxMatrixRows)
 	var values [][]float64
 	for lines.Scan() {
 		line := len(values) + 1
@@ -100,17 +100,17 @@ func readSquare(r io.Reader) ([][]float64, error) {
 			return nil, fmt.Errorf("line %d: more lines than the %d columns of line 1", line, len(values[0]))
 		}
 		cells := strings.Split(strings.TrimSuffix(lines.Text(), "\r"), "\t")
-		if len(cells) > maxMatrix {
-			return nil, fmt.Errorf("line %d: %d columns are more than %d", line, len(cells), maxMatrix)
+		if len(cells) > maxMatrixRows {
+			return nil, fmt.Errorf("line %d: %d columns exceed the limit of %d", line, len(cells), maxMatrixRows)
 		}
 		if line > 1 && len(cells) != len(values[0]) {
-			return nil, fmt.Errorf("line %d: %d columns, where line 1 has %d", line, len(cells), len(values[0]))
+			return nil, fmt.Errorf("line %d: %d columns, but line 1 has %d", line, len(cells), len(values[0]))
 		}
 		row := make([]float64, len(cells))
 		for j, cell := range cells {
 			v, err := strconv.ParseFloat(cell, 64)
 			if err != nil || !(v >= 0 && v <= 1e9) {
-				return nil, fmt.Errorf("line %d, column %d: %q is no time", line, j+1, clip(cell))
+				return nil, fmt.Errorf("line %d, column %d: %q is not a valid round-trip time", line, j+1, truncate(cell))
 			}
 			row[j] = v
 		}
@@ -120,10 +120,10 @@ func readSquare(r io.Reader) ([][]float64, error) {
 		return nil, fmt.Errorf("line %d: %w", len(values)+1, err)
 	}
 	if len(values) == 0 {
-		return nil, errors.New("it is empty")
+		return nil, errors.New("the input is empty")
 	}
 	if len(values) != len(values[0]) {
-		return nil, fmt.Errorf("line %d: it ends after %d lines, where line 1 has %d columns", len(values), len(values), len(values[0]))
+		return nil, fmt.Errorf("line %d: the input ends after %d lines, but line 1 has %d columns", len(values), len(values), len(values[0]))
 	}
 	return values, nil
 }

@@ -36,17 +36,17 @@ func TestReadMatrix(t *testing.T) {
 
 func TestReadMatrixRefuses(t *testing.T) {
 	for text, want := range map[string]string{
-		"":                     "matrix: it is empty",
-		"0":                    "matrix: it has one row; at least two are needed",
-		"0\t0\n0\t0":           "matrix: nothing was measured",
-		"0\t1\n1":              "matrix: line 2: 1 columns, where line 1 has 2",
-		"0\t1\n1\tx":           `matrix: line 2, column 2: "x" is no time`,
-		"0\t-1\n1\t0":          `matrix: line 1, column 2: "-1" is no time`,
-		"0\tNaN\n1\t0":         `matrix: line 1, column 2: "NaN" is no time`,
-		"0\t1e300\n1\t0":       `matrix: line 1, column 2: "1e300" is no time`,
+		"":                     "matrix: the input is empty",
+		"0":                    "matrix: only one row; at least two are needed",
+		"0\t0\n0\t0":           "matrix: no measurements off the diagonal",
+		"0\t1\n1":              "matrix: line 2: 1 columns, but line 1 has 2",
+		"0\t1\n1\tx":           `matrix: line 2, column 2: "x" is not a valid round-trip time`,
+		"0\t-1\n1\t0":          `matrix: line 1, column 2: "-1" is not a valid round-trip time`,
+		"0\tNaN\n1\t0":         `matrix: line 1, column 2: "NaN" is not a valid round-trip time`,
+		"0\t1e300\n1\t0":       `matrix: line 1, column 2: "1e300" is not a valid round-trip time`,
 		"0\t1\n1\t0\n0\t0":     "matrix: line 3: more lines than the 2 columns of line 1",
-		"0\t1\t2\n1\t0\t2":     "matrix: line 2: it ends after 2 lines, where line 1 has 3 columns",
-		"0\t1e6\n1\t0":         "matrix: line 1, column 2: 1e+06 of 1s is over 1h0m0s one way",
+		"0\t1\t2\n1\t0\t2":     "matrix: line 2: the input ends after 2 lines, but line 1 has 3 columns",
+		"0\t1e6\n1\t0":         "matrix: line 1, column 2: 1e+06 of 1s exceeds the one-way limit of 1h0m0s",
 		"\x1f\x8bnot gzip":     "matrix: gzip: invalid header",
 		"0" + "\t1\n1\t0" + "": "",
 	} {

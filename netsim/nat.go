@@ -1,23 +1,23 @@
 package netsim
 
-// NAT is what stands between a host and the internet, by the classes of RFC 3489.
+// NAT is the type of NAT or firewall in front of a host, as classified by RFC 3489.
 type NAT uint8
 
 const (
-	Open NAT = iota // nothing: its address is public
+	Open NAT = iota // no NAT: the host has a public address
 	FullCone
 	Restricted
 	PortRestricted
 	Symmetric
-	UDPBlocked // a firewall lets only TCP out
-	NATs       // how many classes there are
+	UDPBlocked // a firewall allows only outbound TCP
+	NATs       // number of types
 )
 
 func (n NAT) String() string {
 	return [...]string{"open", "full_cone", "restricted", "port_restricted", "symmetric", "udp_blocked", "invalid"}[min(n, NATs)]
 }
 
-// Dependence is how much of the remote endpoint a NAT looks at (RFC 4787, sections 4.1 and 5).
+// Dependence is the part of the remote endpoint on which a NAT's behaviour depends (RFC 4787, sections 4.1 and 5).
 type Dependence uint8
 
 const (
@@ -26,8 +26,8 @@ const (
 	OnAddressAndPort
 )
 
-// Behaviour is on what the public port of an outgoing datagram depends, and in what the source of an incoming one must equal a
-// former destination.
+// Behaviour returns the NAT's mapping and filtering behaviour. Mapping is what the public port of an outbound datagram
+// depends on. Filtering is how much of an inbound datagram's source must match an earlier destination.
 func (n NAT) Behaviour() (mapping, filtering Dependence) {
 	switch n {
 	case Restricted:
@@ -40,21 +40,22 @@ func (n NAT) Behaviour() (mapping, filtering Dependence) {
 	return Independent, Independent
 }
 
-// Direct tells whether ICE (RFC 8445) finds a path between two hosts without a relay (NET-3). A check must get through one way;
-// the other end learns the address to answer from it. Browsers listen on no TCP port.
+// Direct reports whether ICE (RFC 8445) finds a path between two hosts without a relay (NET-3). A connectivity check
+// has to succeed in only one direction, because it tells the receiver where to reply. Browsers do not listen on TCP.
 func Direct(a, b NAT) bool {
-	return a != UDPBlocked && b != UDPBlocked && (punches(a, b) || punches(b, a))
+	return a != UDPBlocked && b != UDPBlocked && (canHolePunch(a, b) || canHolePunch(b, a))
 }
 
-// punches tells whether a check reaches the port that its receiver learnt by STUN, while that checks the sender's. The receiver's
-// checks must leave by that port, and have opened it for the one that the sender really uses.
-func punches(from, to NAT) bool {
+// canHolePunch reports whether the sender's connectivity check reaches the port that the receiver learned by STUN,
+// while the receiver checks the sender's STUN port. The receiver's checks must leave through its STUN port, and must
+// open that port to the source port that the sender actually uses.
+func canHolePunch(from, to NAT) bool {
 	source, _ := from.Behaviour()
 	mapping, filtering := to.Behaviour()
 	return mapping == Independent && (filtering != OnAddressAndPort || source == Independent)
 }
 
-// NATShares are the shares of hosts behind each class; the rest is open.
+// NATShares is the fraction of hosts behind each type of NAT. The remaining hosts are Open.
 type NATShares struct {
 	FullCone       float64 `yaml:"full_cone,omitempty"`
 	Restricted     float64 `yaml:"restricted,omitempty"`
@@ -63,22 +64,22 @@ type NATShares struct {
 	UDPBlocked     float64 `yaml:"udp_blocked,omitempty"`
 }
 
-// UsualNATs is a mix in which 19 % of the pairs need a relay, as 15-22 % of WebRTC conferences do (RESEARCH §8).
+// UsualNATs returns a mix in which 19% of host pairs need a relay, as 15-22% of WebRTC conferences do (RESEARCH §8).
 func UsualNATs() NATShares {
 	return NATShares{FullCone: 0.15, Restricted: 0.15, PortRestricted: 0.45, Symmetric: 0.13, UDPBlocked: 0.03}
 }
 
-// drawNATs gives each host its class, by a draw of its own.
-func (n *Network) drawNATs(s NATShares) error {
+// assignNATs samples each host's NAT type independently.
+func (n *Network) assignNATs(s NATShares) error {
 	n.nat = make([]NAT, n.hosts+1)
 	sum := 0.0
 	for i, part := range []float64{s.FullCone, s.Restricted, s.PortRestricted, s.Symmetric, s.UDPBlocked} {
 		class := FullCone + NAT(i)
 		if sum += part; !(part >= 0 && sum <= 1+1e-9) {
-			return bad("nat.%v: %v: shares must not be negative, nor more than 1 together", class, part)
+			return errorf("nat.%v: %v: shares must be non-negative and add up to at most 1", class, part)
 		}
 		for h := 1; h <= n.hosts && part > 0; h++ {
-			if n.nat[h] == Open && unit(keyed(n.where, 0, uint64(h))) < sum {
+			if n.nat[h] == Open && unit(keyedHash(n.placementKey, 0, uint64(h))) < sum {
 				n.nat[h] = class
 			}
 		}
@@ -86,8 +87,9 @@ func (n *Network) drawNATs(s NATShares) error {
 	return nil
 }
 
-// NAT is the class of a host. Depart does not look at it: it decides which connections there are, not what they carry.
+// NAT returns a host's NAT type. Depart ignores it: NATs decide which connections can be established, not what happens
+// to their packets.
 func (n *Network) NAT(h HostID) NAT { return n.nat[h] }
 
-// SetNAT gives a host another class than was drawn.
+// SetNAT overrides a host's sampled NAT type.
 func (n *Network) SetNAT(h HostID, class NAT) { n.nat[h] = class }

@@ -1,22 +1,22 @@
-// Package netsim decides what becomes of a packet: latency, jitter, loss, duplication, reordering, corruption, bandwidth,
-// partitions, NATs and relays. It has no clock and no queue of its own, and knows nothing of hosts but their numbers.
+// Package netsim models what happens to a packet: latency, jitter, loss, duplication, reordering, corruption, bandwidth
+// limits, partitions, NATs and relays. It has no clock or event queue, and knows hosts only by number.
 package netsim
 
 import "time"
 
-// HostID names a host. 0 is the world itself; hosts are numbered from 1 without gaps.
+// HostID identifies a host. Hosts are numbered consecutively from 1; 0 is the simulator itself.
 type HostID uint32
 
-// Reason says why a packet was lost.
+// Reason is why a packet was lost.
 type Reason uint8
 
 const (
 	Kept      Reason = iota // not lost
-	Loss                    // drawn by the loss rate
-	Cut                     // a partition or one-way cut stood between the two
-	Corrupted               // altered, and found out below a reliable channel
-	QueueFull               // the uplink's queue was full
-	Down                    // the receiver was down or its connection gone (said by the world, never by netsim)
+	Loss                    // random loss
+	Cut                     // blocked by a partition or a one-way cut
+	Corrupted               // corrupted, and discarded by the layer below a reliable channel
+	QueueFull               // the uplink queue was full
+	Down                    // the receiver was down or the connection closed; set by the simulator, never by netsim
 	Reasons   = int(iota)
 )
 
@@ -24,29 +24,29 @@ func (r Reason) String() string {
 	return [...]string{"kept", "loss", "cut", "corrupted", "queue full", "receiver down"}[min(int(r), Reasons-1)]
 }
 
-// Packet is one datagram about to leave a host. N counts the packets of its directed link, from 0: all luck of a packet
-// is drawn from (seed, From, To, N), so that one packet more or less disturbs no other link.
+// Packet is a datagram about to leave a host. N is its sequence number on the directed link, from 0. All random
+// decisions about it derive from (seed, From, To, N), so adding or removing a packet affects no other link.
 type Packet struct {
 	From, To HostID
 	N        uint32
-	Size     int  // bytes, headers apart
-	Reliable bool // corruption is then a loss, duplicates are not made and reordering is left to the caller to undo
+	Size     int  // bytes, excluding headers
+	Reliable bool // if set, corruption becomes loss, there are no duplicates, and the caller must undo reordering
 
-	forwarded bool // From is a relay, whose uplink it does not wait for
+	forwarded bool // From is a relay, whose uplink is bypassed
 }
 
-// Arrival is one copy of a packet: when it reaches the receiver's downlink, or why it does not.
+// Arrival is the outcome for one copy of a packet: when it reaches the receiver's downlink, or why it is lost.
 type Arrival struct {
-	At    time.Duration // of a lost one: when it left the sender
-	Cause int32         // the cause of the rule that lost, delayed, doubled or altered it; 0 is the network itself
-	Bit   int32         // the bit to flip, counted from the first byte's lowest, where altered; -1 otherwise
-	Size  int32         // the packet's bytes, headers apart
+	At    time.Duration // for a lost packet, when it left the sender
+	Cause int32         // cause of the rule that dropped, delayed, duplicated or corrupted it; 0 for the base network
+	Bit   int32         // bit to flip, counted from the lowest bit of the first byte; -1 if not corrupted
+	Size  int32         // bytes, excluding headers
 	Lost  Reason
-	Extra uint8  // 0 the packet itself, 1 and up its duplicates
-	Bent  Effect // which conditions a rule imposed on this copy, for the ledger
+	Extra uint8  // 0 for the original, 1 and up for duplicates
+	Bent  Effect // what a rule did to this copy, for the ledger
 }
 
-// Effect is a set of conditions that a rule imposed on an arrival.
+// Effect is a bit set of what rules did to an arrival.
 type Effect uint8
 
 const (

@@ -308,7 +308,7 @@ func TestNewNamesTheFieldAtFault(t *testing.T) {
 		"Sites.Share has 2":                func(c *Config) { c.Sites.Share = []float64{1, 0} },
 		"Sites.Share[0] = NaN":             func(c *Config) { c.Sites.Share = []float64{nan} },
 		"Sites.Share adds up to 0.5":       func(c *Config) { c.Sites.Share = []float64{0.5} },
-		"Pairs.Median 0s is not above":     func(c *Config) { c.Sites, c.Pairs = nil, &Pairs{} },
+		"Pairs.Median 0s must be above":    func(c *Config) { c.Sites, c.Pairs = nil, &Pairs{} },
 		"Pairs.Sigma 9 is not in":          func(c *Config) { c.Sites, c.Pairs = nil, &Pairs{Median: 1, Sigma: 9} },
 		"Pairs.Floor -1ns is not in 0..1m": func(c *Config) { c.Sites, c.Pairs = nil, &Pairs{Median: 1, Floor: -1} },
 	} {

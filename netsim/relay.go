@@ -5,14 +5,14 @@ import (
 	"time"
 )
 
-// DepartVia is Depart for a packet that a relay forwards: it meets the latency, luck and rules of both links. The relay's own
-// bandwidth is unbounded, so that only the sender's uplink is touched.
+// DepartVia is Depart for a packet forwarded by a relay. The latency, random outcomes and rules of both links apply.
+// The relay's bandwidth is unlimited, so only the sender's uplink is modified.
 func (n *Network) DepartVia(now time.Duration, p Packet, relay HostID, buf []Arrival) []Arrival {
-	in, on := p, p
-	in.To, in.N = relay, p.N+uint32(keyed(0, uint64(p.From), uint64(p.To))) // a link carries the packets of many pairs
-	on.From, on.N, on.forwarded = relay, in.N, true
+	inbound, onward := p, p
+	inbound.To, inbound.N = relay, p.N+uint32(keyedHash(0, uint64(p.From), uint64(p.To))) // one relay link carries the packets of many pairs
+	onward.From, onward.N, onward.forwarded = relay, inbound.N, true
 	start := len(buf)
-	buf = n.Depart(now, in, buf)
+	buf = n.Depart(now, inbound, buf)
 	end := len(buf)
 	for _, first := range buf[start:end] {
 		if first.Lost != Kept {
@@ -20,7 +20,7 @@ func (n *Network) DepartVia(now time.Duration, p Packet, relay HostID, buf []Arr
 			continue
 		}
 		i := len(buf)
-		for buf = n.Depart(first.At, on, buf); i < len(buf); i++ {
+		for buf = n.Depart(first.At, onward, buf); i < len(buf); i++ {
 			a := &buf[i]
 			a.Extra, a.Bit = a.Extra+first.Extra, max(a.Bit, first.Bit)
 			if a.Cause == 0 && a.Lost == Kept {

@@ -2,59 +2,60 @@ package netsim
 
 import "time"
 
-// Rule is a condition on the packets of some links, which a fault adds and removes: those from a host of From to a host
-// of To, and with Both also those the other way. Two disjoint sets and Both make a two-way partition, without Both a
-// one-way cut; sets that leave some hosts out make a partial one.
+// Rule is a network condition that a fault adds and later removes. It applies to packets from a host in From to a host
+// in To, and with Both also to the reverse direction. With Cut, two disjoint sets form a two-way partition if Both is
+// set and a one-way cut otherwise. The partition is partial if the sets leave out some hosts.
 type Rule struct {
 	From, To HostSet
 	Both     bool
-	Key      uint64 // what its luck is drawn by; 0 is its cause. A key of its own keeps its luck when other rules go
+	Key      uint64 // seeds the rule's random decisions; 0 uses the cause, which may shift when other faults are removed
 
-	Cut     bool          // nothing gets through
-	Loss    float64       // shares of packets
+	Cut     bool          // drops every packet
+	Loss    float64       // fraction of packets, as are Dup, Corrupt and Reorder
 	Dup     float64       // unreliable packets only
-	Corrupt float64       // one bit is flipped; a reliable packet is lost instead
-	Reorder float64       // held back by up to Hold
-	Hold    time.Duration // 0 is the network's own Config.Hold
-	Slow    float64       // what latency is multiplied by, at least 1; 0 is 1
-	Extra   time.Duration // what is added to latency
+	Corrupt float64       // flips one bit; a reliable packet is lost instead
+	Reorder float64       // delays a packet by up to Hold
+	Hold    time.Duration // 0 means Config.Hold
+	Slow    float64       // latency multiplier, at least 1; 0 means 1
+	Extra   time.Duration // added to the latency
 
-	// Bandwidth bounds the rate in bit/s at which the sender's uplink takes these packets; what it sends after them waits
-	// as well. 0 is no bound.
+	// Bandwidth limits the rate, in bit/s, at which the sender's uplink transmits matching packets. Packets queued
+	// behind them wait too. 0 means no limit.
 	Bandwidth float64
 }
 
 func (r *Rule) check() error {
-	if err := shares([]share{{"Loss", r.Loss}, {"Dup", r.Dup}, {"Corrupt", r.Corrupt}, {"Reorder", r.Reorder}}); err != nil {
+	if err := checkShares([]namedShare{{"Loss", r.Loss}, {"Dup", r.Dup}, {"Corrupt", r.Corrupt}, {"Reorder", r.Reorder}}); err != nil {
 		return err
 	}
 	switch {
 	case r.Slow != 0 && !(r.Slow >= 1 && r.Slow <= 1e6):
-		return bad("rule: Slow %v is not in 1..1e6", r.Slow)
+		return errorf("rule: Slow %v is not in 1..1e6", r.Slow)
 	case r.Extra < 0 || r.Hold < 0 || r.Extra > maxLatency || r.Hold > maxLatency:
-		return bad("rule: Extra %v or Hold %v is not in 0..%v", r.Extra, r.Hold, maxLatency)
+		return errorf("rule: Extra %v or Hold %v is not in 0..%v", r.Extra, r.Hold, maxLatency)
 	case !(r.Bandwidth == 0 || r.Bandwidth >= minRate):
-		return bad("rule: Bandwidth %v bit/s is under %v", r.Bandwidth, float64(minRate))
+		return errorf("rule: Bandwidth %v bit/s is below %v", r.Bandwidth, float64(minRate))
 	}
 	return nil
 }
 
-// slot is an active rule made ready. Which hosts it concerns is in Network.from and Network.to, a bit a slot.
+// slot is an active rule in precomputed form. Its hosts are in the masks Network.from and Network.to, one bit per slot.
 type slot struct {
-	cause   int // 0 is a free slot
+	cause   int // 0 marks a free slot
 	key     uint64
 	cut     bool
-	loss    chance
-	dup     chance
-	corrupt chance
-	reorder chance
+	loss    probability
+	dup     probability
+	corrupt probability
+	reorder probability
 	hold    int64
-	slow    uint64 // latency multiplied by slow/65536
+	slow    uint64 // latency multiplier in units of 1/65536
 	extra   int64
-	ps      uint64 // picoseconds a byte, 0 is no bound
+	ps      uint64 // picoseconds per byte; 0 means no limit
 }
 
-// Add imposes a rule from now on. Rules of one cause go together. It panics on a rule that Check would refuse.
+// Add activates a rule. Rules with the same cause are removed together. Add panics if the rule fails Check or the cause
+// is not positive.
 func (n *Network) Add(cause int, r Rule) {
 	if err := r.check(); err != nil {
 		panic(err)
@@ -71,20 +72,20 @@ func (n *Network) Add(cause int, r Rule) {
 	if r.Slow == 0 {
 		r.Slow = 1
 	}
-	s := slot{cause, keyed(uint64(n.key), r.Key, 0) | 1, r.Cut, chanceOf(r.Loss), chanceOf(r.Dup), chanceOf(r.Corrupt), chanceOf(r.Reorder),
-		int64(r.Hold), uint64(r.Slow * 65536), int64(r.Extra), perByte(r.Bandwidth)}
-	n.limited = n.limited || s.ps != 0
-	n.mark(n.place(s), r.From, r.To)
+	s := slot{cause, keyedHash(uint64(n.packetKey), r.Key, 0) | 1, r.Cut, toProbability(r.Loss), toProbability(r.Dup), toProbability(r.Corrupt), toProbability(r.Reorder),
+		int64(r.Hold), uint64(r.Slow * 65536), int64(r.Extra), picosPerByte(r.Bandwidth)}
+	n.upLimited = n.upLimited || s.ps != 0
+	n.markHosts(n.allocSlot(s), r.From, r.To)
 	if r.Both {
-		n.mark(n.place(s), r.To, r.From)
+		n.markHosts(n.allocSlot(s), r.To, r.From)
 	}
 }
 
-// Check says what is wrong with a rule.
+// Check validates the rule.
 func (r Rule) Check() error { return r.check() }
 
-// place finds a slot, widening the masks of all hosts by a word where all are taken.
-func (n *Network) place(s slot) int {
+// allocSlot stores s in a free slot and returns its index, growing every host's masks by a word when they are full.
+func (n *Network) allocSlot(s slot) int {
 	for i := range n.slots {
 		if n.slots[i].cause == 0 {
 			n.slots[i] = s
@@ -93,13 +94,13 @@ func (n *Network) place(s slot) int {
 	}
 	n.slots = append(n.slots, s)
 	if words := (len(n.slots) + 63) / 64; words > n.words {
-		n.from, n.to = widen(n.from, n.words, words, n.hosts), widen(n.to, n.words, words, n.hosts)
+		n.from, n.to = growMasks(n.from, n.words, words, n.hosts), growMasks(n.to, n.words, words, n.hosts)
 		n.words = words
 	}
 	return len(n.slots) - 1
 }
 
-func widen(old []uint64, before, after, hosts int) []uint64 {
+func growMasks(old []uint64, before, after, hosts int) []uint64 {
 	masks := make([]uint64, (hosts+1)*after)
 	for h := 0; h <= hosts && before > 0; h++ {
 		copy(masks[h*after:], old[h*before:(h+1)*before])
@@ -107,7 +108,7 @@ func widen(old []uint64, before, after, hosts int) []uint64 {
 	return masks
 }
 
-func (n *Network) mark(slot int, from, to HostSet) {
+func (n *Network) markHosts(slot int, from, to HostSet) {
 	word, bit := slot/64, uint64(1)<<(slot%64)
 	for h := range from.All() {
 		if int(h) <= n.hosts {
@@ -122,7 +123,7 @@ func (n *Network) mark(slot int, from, to HostSet) {
 	n.rules++
 }
 
-// Remove lifts all rules of a cause.
+// Remove deactivates all rules with the given cause.
 func (n *Network) Remove(cause int) {
 	for i := range n.slots {
 		if n.slots[i].cause != cause || cause == 0 {

@@ -353,7 +353,7 @@ func TestMistakes(t *testing.T) {
 		{"bench gossip --fail 1", "--fail 1: give a fraction"}, {"bench gossip --csv --json", "give one"}, {"run calm-day --set strategy=flood --set kernel=2", "set kernel to 3"},
 		{"bench gossip --nodes 0", "--nodes 0 is not in 3.."}, {"bench gossip --loss 7", "--loss 7: give a fraction"},
 		{"replay calm-day@1 --nodes 16 --until 5s/17/3", "--until 5s/17/3: there is no host 17; the run has 16"}, {"replay calm-day@1 --nodes 16 --host 17", "there is no host 17; the run has 16"},
-		{"trace calm-day@1 --nodes 16 --host 2,99", "--host 99: there is no host 99; the run has 16"}, {"trace calm-day@1 --host 4-2", "does not rise"}, {"trace calm-day@1 --host 0", "no host number"},
+		{"trace calm-day@1 --nodes 16 --host 2,99", "--host 99: there is no host 99; the run has 16"}, {"trace calm-day@1 --host 4-2", "is not ascending"}, {"trace calm-day@1 --host 0", "not a host number"},
 		{"query calm-day@1 Message[", `at "": want a name`}, {"query calm-day@1 Message --nodes 16 --host 17", "--host 17: the run has hosts 1 to 16"}, {"query calm-day@1 Message --at -1s", "--at -1s"},
 		{"trace calm-day@1 --from -1s", "--from -1s"}, {"run calm-day --nodes 16 --record 3,12-17", "--record 12-17: there is no host 17; the run has 16"},
 		{"run", "no scenario given"}, {"run nowhere", `no scenario and no file "nowhere"`}, {"run --all calm-day", "cannot be combined"},

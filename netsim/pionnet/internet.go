@@ -1,5 +1,6 @@
-// Package pionnet puts the links and NATs of a netsim.Network under a real pion stack, to check the model (NET-4). It runs on
-// goroutines and the clock of package time, which testing/synctest makes virtual. It is not deterministic, and no world may use it.
+// Package pionnet runs a real pion WebRTC stack over the links and NATs of a netsim.Network, to validate the model
+// (NET-4). It uses goroutines and package time, whose clock testing/synctest makes virtual. It is not deterministic, so
+// simulations must not use it.
 package pionnet
 
 import (
@@ -12,15 +13,15 @@ import (
 	"github.com/lifegraph-os/lgos-sim/netsim"
 )
 
-// Internet carries the packets of all hosts of a network.
+// Internet carries packets between all hosts of a network.
 type Internet struct {
 	start time.Time
 	hosts []*Net // host h is hosts[h-1]
 
-	mu    sync.Mutex // also of the hosts' ports and NATs
+	mu    sync.Mutex // also guards the hosts' ports and NATs
 	links *netsim.Network
-	sent  map[[2]netsim.HostID]uint32 // packets of each directed link
-	due   []event                     // by time, then by age
+	sent  map[[2]netsim.HostID]uint32 // packets sent per directed link
+	due   []event                     // ordered by time, then by insertion
 }
 
 type event struct {
@@ -28,13 +29,13 @@ type event struct {
 	do func()
 }
 
-// First bytes of addresses; the other three are the host.
+// First byte of an address. The other three bytes are the host number.
 const (
 	publicNet  = 1
 	privateNet = 10
 )
 
-// New takes a network over: nobody else may use it afterwards, but through Change. Its time begins now.
+// New takes ownership of links, which may afterwards be accessed only through Change. Network time starts now.
 func New(links *netsim.Network) *Internet {
 	in := &Internet{start: time.Now(), links: links, sent: map[[2]netsim.HostID]uint32{}}
 	for h := netsim.HostID(1); int(h) <= links.Hosts(); h++ {
@@ -47,24 +48,24 @@ func New(links *netsim.Network) *Internet {
 	return in
 }
 
-// Host is the network as a host sees it. It panics if there is no such host.
+// Host returns a host's view of the network. It panics if the host does not exist.
 func (in *Internet) Host(h netsim.HostID) *Net { return in.hosts[h-1] }
 
-// Change lets rules be added or removed between two packets.
+// Change calls change with the lock held, so that it can add or remove rules between packets.
 func (in *Internet) Change(change func(*netsim.Network)) {
 	in.mu.Lock()
 	defer in.mu.Unlock()
 	change(in.links)
 }
 
-// PublicIP is the address of an open host, and of another's NAT.
+// PublicIP returns the address of an open host, or of the NAT in front of any other host.
 func PublicIP(h netsim.HostID) netip.Addr { return address(publicNet, h) }
 
 func address(first byte, h netsim.HostID) netip.Addr {
 	return netip.AddrFrom4([4]byte{first, byte(h >> 16), byte(h >> 8), byte(h)})
 }
 
-// route finds who has a public address, or nil.
+// route returns the host with the given public address, or nil.
 func (in *Internet) route(ip netip.Addr) *Net {
 	b := ip.As16()
 	h := netsim.HostID(b[13])<<16 | netsim.HostID(b[14])<<8 | netsim.HostID(b[15])
@@ -74,9 +75,10 @@ func (in *Internet) route(ip netip.Addr) *Net {
 	return in.Host(h)
 }
 
-// send hands bytes to a link, and tells whether any copy will arrive. The lock is held, also when one is delivered.
-func (in *Internet) send(from, to netsim.HostID, b []byte, reliable bool, deliver func([]byte)) (through bool) {
-	if from == to { // as between two allocations of one relay
+// send transmits b over a link and reports whether any copy will arrive. The caller holds the lock, and deliver is also
+// called with the lock held.
+func (in *Internet) send(from, to netsim.HostID, b []byte, reliable bool, deliver func([]byte)) (arrives bool) {
+	if from == to { // for example, between two allocations on one relay
 		deliver(slices.Clone(b))
 		return true
 	}
@@ -87,19 +89,20 @@ func (in *Internet) send(from, to netsim.HostID, b []byte, reliable bool, delive
 		if a.Lost != netsim.Kept {
 			continue
 		}
-		through = true
+		arrives = true
 		b := slices.Clone(b)
 		if a.Bit >= 0 {
 			b[a.Bit/8] ^= 1 << (a.Bit % 8)
 		}
 		in.schedule(a.At, func() { in.schedule(in.links.Arrive(a.At, to, a), func() { deliver(b) }) })
 	}
-	return through
+	return arrives
 }
 
 func (in *Internet) now() time.Duration { return time.Since(in.start) }
 
-// schedule has something done under the lock. Timers of one instant fire in any order, so each does all that is due.
+// schedule runs do at the given time, with the lock held. Timers for the same instant fire in any order, so each timer
+// runs all events that are due.
 func (in *Internet) schedule(at time.Duration, do func()) {
 	in.due = slices.Insert(in.due, sort.Search(len(in.due), func(i int) bool { return in.due[i].at > at }), event{at, do})
 	time.AfterFunc(at-in.now(), func() {

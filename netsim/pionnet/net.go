@@ -12,7 +12,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/netsim"
 )
 
-// Net is the transport.Net of one host: one interface with one IPv4 address, UDP and TCP, and no names.
+// Net is one host's transport.Net. It has one interface with one IPv4 address, supports UDP and TCP, and has no DNS.
 type Net struct {
 	in        *Internet
 	id        netsim.HostID
@@ -20,7 +20,7 @@ type Net struct {
 	nat       nat
 	sockets   map[uint16]*socket
 	listeners map[uint16]*listener
-	ports     uint16 // ephemeral ones handed out
+	ports     uint16 // counter from which ephemeral ports are chosen
 }
 
 var _ transport.Net = (*Net)(nil)
@@ -31,7 +31,8 @@ const (
 	ephemerals     = 1<<16 - firstEphemeral
 )
 
-// bind completes a local address whose port must be free among some. The lock is held.
+// bind fills in a local address, choosing an ephemeral port if none is given. The port must not be in taken. The caller
+// holds the lock.
 func bind[T any](n *Net, want netip.AddrPort, taken map[uint16]*T) (netip.AddrPort, error) {
 	if ip := want.Addr().Unmap(); ip.IsValid() && !ip.IsUnspecified() && ip != n.ip {
 		return want, fmt.Errorf("pionnet: bind %v: host %d has the address %v", want, n.id, n.ip)
@@ -45,10 +46,10 @@ func bind[T any](n *Net, want netip.AddrPort, taken map[uint16]*T) (netip.AddrPo
 	return want, fmt.Errorf("pionnet: bind %v: address in use", want)
 }
 
-// unmapped is an address in the form of IPv4, which package net does not keep.
+// unmapped converts an IPv4-mapped IPv6 address, as package net produces, to plain IPv4.
 func unmapped(a netip.AddrPort) netip.AddrPort { return netip.AddrPortFrom(a.Addr().Unmap(), a.Port()) }
 
-// ListenPacket is ListenUDP for an address in text.
+// ListenPacket is ListenUDP with a string address.
 func (n *Net) ListenPacket(network, address string) (net.PacketConn, error) {
 	a, err := n.ResolveUDPAddr(network, address)
 	if err != nil {
@@ -57,7 +58,7 @@ func (n *Net) ListenPacket(network, address string) (net.PacketConn, error) {
 	return n.ListenUDP(network, a)
 }
 
-// Dial is DialTCP or DialUDP for an address in text.
+// Dial is DialTCP or DialUDP with a string address.
 func (n *Net) Dial(network, address string) (net.Conn, error) {
 	a, err := netip.ParseAddrPort(address)
 	switch {
@@ -71,7 +72,7 @@ func (n *Net) Dial(network, address string) (net.Conn, error) {
 	return nil, net.UnknownNetworkError(network)
 }
 
-// CreateDialer gives the host itself: no option of a dialer is heeded.
+// CreateDialer returns n itself. The dialer's options are ignored.
 func (n *Net) CreateDialer(*net.Dialer) transport.Dialer { return n }
 
 // ResolveIPAddr parses a literal address.
@@ -92,13 +93,13 @@ func (*Net) ResolveTCPAddr(_, address string) (*net.TCPAddr, error) {
 	return net.TCPAddrFromAddrPort(a), err
 }
 
-// Interfaces lists the one that there is.
+// Interfaces returns the host's only interface.
 func (n *Net) Interfaces() ([]*transport.Interface, error) {
 	i, err := n.InterfaceByIndex(1)
 	return []*transport.Interface{i}, err
 }
 
-// InterfaceByIndex knows interface 1.
+// InterfaceByIndex returns the host's interface, whose index is 1.
 func (n *Net) InterfaceByIndex(index int) (*transport.Interface, error) {
 	if index != 1 {
 		return nil, transport.ErrInterfaceNotFound
@@ -108,7 +109,7 @@ func (n *Net) InterfaceByIndex(index int) (*transport.Interface, error) {
 	return i, nil
 }
 
-// InterfaceByName knows eth0.
+// InterfaceByName returns the host's interface, whose name is eth0.
 func (n *Net) InterfaceByName(name string) (*transport.Interface, error) {
 	if name != interfaceName {
 		return nil, transport.ErrInterfaceNotFound

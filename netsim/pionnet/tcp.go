@@ -13,22 +13,22 @@ import (
 	"github.com/lifegraph-os/lgos-sim/netsim"
 )
 
-// stream is a transport.TCPConn, by which signaling and TURN pass any NAT. It is no TCP: each write is one segment, which is
-// repeated if lost and read in order; there is no congestion control.
+// stream is a transport.TCPConn, which lets signaling and TURN traffic pass any NAT. It is not real TCP: each write is
+// one segment, retransmitted if lost and read in order, and there is no congestion control.
 type stream struct {
 	inbox[[]byte]
 	host          *Net
 	peer          *stream
 	local, remote netip.AddrPort
 
-	written, arrived int            // segments
-	early            map[int][]byte // those that wait for another, or for room
-	finished         bool           // the empty segment that ends it was written
-	rest             []byte         // of the segment being read
+	written, arrived int            // segment counts
+	buffered         map[int][]byte // segments waiting for an earlier one, or for room in the inbox
+	finished         bool           // the empty segment that ends the stream has been written
+	rest             []byte         // unread part of the current segment
 	eof              bool
 }
 
-// A lost segment is sent again after Linux's least RTO, for half a minute.
+// A lost segment is retransmitted at Linux's minimum RTO, for up to 30 seconds.
 const (
 	rto     = 200 * time.Millisecond
 	retries = 150
@@ -41,7 +41,8 @@ type listener struct {
 	local netip.AddrPort
 }
 
-// ListenTCP listens; only an open host is reached. It fails for another host's address and for a port in use.
+// ListenTCP opens a listener, which is reachable only on an open host. It fails if the address belongs to another host
+// or the port is in use.
 func (n *Net) ListenTCP(_ string, local *net.TCPAddr) (transport.TCPListener, error) {
 	n.in.mu.Lock()
 	defer n.in.mu.Unlock()
@@ -75,7 +76,7 @@ func (l *listener) Close() error {
 	return nil
 }
 
-// DialTCP connects at once, as with TCP Fast Open. It fails unless an open host listens there.
+// DialTCP connects immediately, as with TCP Fast Open. It fails unless an open host is listening at remote.
 func (n *Net) DialTCP(_ string, local, remote *net.TCPAddr) (transport.TCPConn, error) {
 	n.in.mu.Lock()
 	defer n.in.mu.Unlock()
@@ -85,8 +86,8 @@ func (n *Net) DialTCP(_ string, local, remote *net.TCPAddr) (transport.TCPConn, 
 	}
 	to := unmapped(remote.AddrPort())
 	peer := n.in.route(to.Addr())
-	s := &stream{inbox: newInbox[[]byte](), host: n, local: from, remote: to, early: map[int][]byte{}}
-	s.peer = &stream{inbox: newInbox[[]byte](), host: peer, peer: s, local: to, remote: netip.AddrPortFrom(PublicIP(n.id), from.Port()), early: map[int][]byte{}}
+	s := &stream{inbox: newInbox[[]byte](), host: n, local: from, remote: to, buffered: map[int][]byte{}}
+	s.peer = &stream{inbox: newInbox[[]byte](), host: peer, peer: s, local: to, remote: netip.AddrPortFrom(PublicIP(n.id), from.Port()), buffered: map[int][]byte{}}
 	if peer == nil || peer.nat.class != netsim.Open || peer.listeners[to.Port()] == nil || !peer.listeners[to.Port()].put(s.peer) {
 		return nil, fmt.Errorf("pionnet: dial %v: connection refused", to)
 	}
@@ -97,10 +98,10 @@ func (s *stream) Write(b []byte) (int, error) {
 	if len(b) == 0 {
 		return 0, nil
 	}
-	return s.segment(slices.Clone(b))
+	return s.writeSegment(slices.Clone(b))
 }
 
-func (s *stream) segment(b []byte) (int, error) {
+func (s *stream) writeSegment(b []byte) (int, error) {
 	s.host.in.mu.Lock()
 	defer s.host.in.mu.Unlock()
 	if s.finished {
@@ -114,7 +115,7 @@ func (s *stream) segment(b []byte) (int, error) {
 func (s *stream) transmit(nth int, b []byte, tries int) {
 	in := s.host.in
 	switch {
-	case in.send(s.host.id, s.peer.host.id, b, true, func(b []byte) { s.peer.early[nth] = b; s.peer.reassemble() }):
+	case in.send(s.host.id, s.peer.host.id, b, true, func(b []byte) { s.peer.buffered[nth] = b; s.peer.reassemble() }):
 	case tries > 0:
 		in.schedule(in.now()+rto, func() { s.transmit(nth, b, tries-1) })
 	default:
@@ -124,15 +125,15 @@ func (s *stream) transmit(nth int, b []byte, tries int) {
 	}
 }
 
-// reassemble hands the reader the segments that are next. The lock is held.
+// reassemble passes in-order segments to the reader. The caller holds the lock.
 func (s *stream) reassemble() {
-	for b, here := s.early[s.arrived]; here && s.put(b); b, here = s.early[s.arrived] {
-		delete(s.early, s.arrived)
+	for b, here := s.buffered[s.arrived]; here && s.put(b); b, here = s.buffered[s.arrived] {
+		delete(s.buffered, s.arrived)
 		s.arrived++
 	}
 }
 
-// Read is for one goroutine at a time.
+// Read must not be called concurrently.
 func (s *stream) Read(b []byte) (n int, err error) {
 	if len(s.rest) == 0 && !s.eof {
 		if s.rest, err = s.take(); err != nil {
@@ -153,7 +154,7 @@ func (s *stream) Read(b []byte) (n int, err error) {
 
 func (s *stream) Close() error                        { s.shut(); return s.CloseWrite() }
 func (s *stream) CloseRead() error                    { s.shut(); return nil }
-func (s *stream) CloseWrite() error                   { _, err := s.segment(nil); return err }
+func (s *stream) CloseWrite() error                   { _, err := s.writeSegment(nil); return err }
 func (s *stream) LocalAddr() net.Addr                 { return net.TCPAddrFromAddrPort(s.local) }
 func (s *stream) RemoteAddr() net.Addr                { return net.TCPAddrFromAddrPort(s.remote) }
 func (s *stream) ReadFrom(r io.Reader) (int64, error) { return io.Copy(struct{ io.Writer }{s}, r) }

@@ -11,7 +11,7 @@ import (
 	"github.com/pion/transport/v3/deadline"
 )
 
-// inbox is what waits to be read at a socket, a stream or a listener. Writes never block, and buffers have one size.
+// inbox is the receive queue of a socket, stream or listener. Writes never block, and the buffer size is fixed.
 type inbox[T any] struct {
 	items    chan T
 	closed   chan struct{}
@@ -24,7 +24,7 @@ func newInbox[T any]() inbox[T] {
 	return inbox[T]{make(chan T, 1024), closed, sync.OnceFunc(func() { close(closed) }), deadline.New()}
 }
 
-// put tells whether there was room.
+// put enqueues an item, and returns false if the queue is full.
 func (b *inbox[T]) put(item T) bool {
 	select {
 	case b.items <- item:
@@ -56,7 +56,7 @@ func (*inbox[T]) SetWriteBuffer(int) error            { return transport.ErrNotS
 type socket struct {
 	inbox[datagram]
 	host          *Net
-	local, remote netip.AddrPort // remote is zero unless it was dialled
+	local, remote netip.AddrPort // remote is zero unless the socket was dialled
 }
 
 type datagram struct {
@@ -64,12 +64,12 @@ type datagram struct {
 	bytes []byte
 }
 
-// ListenUDP opens a socket. It fails for another host's address and for a port in use.
+// ListenUDP opens a socket. It fails if the address belongs to another host or the port is in use.
 func (n *Net) ListenUDP(network string, local *net.UDPAddr) (transport.UDPConn, error) {
 	return n.DialUDP(network, local, nil)
 }
 
-// DialUDP is ListenUDP for a socket that hears one peer only.
+// DialUDP is ListenUDP for a socket that receives from one peer only.
 func (n *Net) DialUDP(_ string, local, remote *net.UDPAddr) (transport.UDPConn, error) {
 	n.in.mu.Lock()
 	defer n.in.mu.Unlock()
@@ -82,7 +82,8 @@ func (n *Net) DialUDP(_ string, local, remote *net.UDPAddr) (transport.UDPConn, 
 	return s, nil
 }
 
-// WriteToUDP sends a datagram through the host's NAT, over the link and through the other NAT. What is dropped is no error.
+// WriteToUDP sends a datagram through the host's NAT, the link and the receiver's NAT. A dropped datagram is not an
+// error.
 func (s *socket) WriteToUDP(b []byte, addr *net.UDPAddr) (int, error) {
 	n, to := s.host, unmapped(addr.AddrPort())
 	n.in.mu.Lock()

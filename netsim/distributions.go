@@ -6,39 +6,40 @@ import (
 	"time"
 )
 
-// Draws from distributions by inversion: one Uint64 of the stream a draw, so that a changed parameter moves no later one.
+// The samplers in this file use inverse transform sampling. Each consumes one Uint64 of the stream, so changing a
+// parameter does not shift later samples.
 
-// Unit is uniform in (0, 1), both ends left out.
+// Unit samples uniformly from the open interval (0, 1).
 func Unit(r *rand.Rand) float64 { return unit(r.Uint64()) }
 
 func unit(bits64 uint64) float64 { return (float64(bits64>>12) + 0.5) / (1 << 52) }
 
-// Exponential draws with the given mean.
+// Exponential samples the exponential distribution with the given mean.
 func Exponential(r *rand.Rand, mean float64) float64 { return float64(-mean * Log(Unit(r))) }
 
-// Normal draws with mean 0 and deviation 1.
+// Normal samples the standard normal distribution.
 func Normal(r *rand.Rand) float64 { return NormalQuantile(Unit(r)) }
 
-// Lognormal draws a value whose logarithm is normal around Log(median) with deviation sigma.
+// Lognormal samples a value whose logarithm is normal, with mean Log(median) and standard deviation sigma.
 func Lognormal(r *rand.Rand, median, sigma float64) float64 {
 	return float64(median * Exp(float64(sigma*Normal(r))))
 }
 
-// Weibull draws from scale·(-ln u)^(1/shape); sessions of peers have shape 0.55-0.67 (RESEARCH §8).
+// Weibull samples scale·(-ln u)^(1/shape). Measured peer session lengths have a shape of 0.55-0.67 (RESEARCH §8).
 func Weibull(r *rand.Rand, scale, shape float64) float64 {
 	return float64(scale * Pow(-Log(Unit(r)), 1/shape))
 }
 
-// Between draws a duration uniformly from [low, high).
+// Between samples a duration uniformly from [low, high). It returns low, and consumes nothing, if the range is empty.
 func Between(r *rand.Rand, low, high time.Duration) time.Duration {
 	if high <= low {
 		return low
 	}
-	return low + time.Duration(below(r.Uint64(), int64(high-low)))
+	return low + time.Duration(uniformBelow(r.Uint64(), int64(high-low)))
 }
 
-// quantiles is an inverse distribution function in integers: 1,024 steps of equal probability, straight lines between
-// them, and the exact function in the first and the last step, where lines would cut off the tails.
+// quantiles tabulates an integer-valued inverse CDF in 1,024 equally likely intervals, with linear interpolation. The
+// first and last intervals use the exact function, because interpolation would cut off the tails.
 type quantiles struct {
 	step  [1025]int64
 	exact func(p float64) int64
@@ -52,7 +53,7 @@ func newQuantiles(exact func(p float64) int64) *quantiles {
 	return t
 }
 
-func (t *quantiles) at(bits64 uint64) int64 {
+func (t *quantiles) sample(bits64 uint64) int64 {
 	i := bits64 >> 54
 	if i == 0 || i == 1023 {
 		return t.exact(unit(bits64))

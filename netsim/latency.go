@@ -2,20 +2,20 @@ package netsim
 
 import "time"
 
-// Sites is a latency model of places: regions with many hosts each, or measured machines with one host each.
+// Sites is a location-based latency model. A site is a region with many hosts, or a measured machine with one.
 type Sites struct {
 	Names    []string
-	Share    []float64         // of the hosts; nil seats host after host at sites in a drawn order, each once before any twice
-	OneWay   [][]time.Duration // from row to column; the diagonal is between two hosts of one site
+	Share    []float64         // fraction of hosts per site; nil assigns hosts round-robin to the sites in random order
+	OneWay   [][]time.Duration // indexed [from][to]; the diagonal is the latency within a site
 	Up, Down []float64         // bit/s, or nil
 }
 
-// Fixed is one latency between all hosts.
+// Fixed returns a model with the same latency between all hosts.
 func Fixed(oneWay time.Duration) *Sites {
 	return &Sites{Names: []string{"all"}, OneWay: [][]time.Duration{{oneWay}}}
 }
 
-// Regions is the matrix of six regions of SimBlock 2019 (RESEARCH §8), with its shares of hosts and bandwidths.
+// Regions returns the six regions of SimBlock 2019 (RESEARCH §8), with their latencies, host shares and bandwidths.
 func Regions() *Sites {
 	s := &Sites{
 		Names: []string{"NA", "EU", "SA", "AP", "JP", "AU"},
@@ -40,55 +40,55 @@ func Regions() *Sites {
 	return s
 }
 
-// maxLatency bounds what may be configured, so that no sum of latencies overflows.
+// maxLatency limits configured latencies, so that their sums cannot overflow.
 const maxLatency = time.Hour
 
 func (s *Sites) check() error {
 	k := len(s.OneWay)
 	if k == 0 || k > 1<<12 {
-		return bad("Sites.OneWay has %d rows, not 1..%d", k, 1<<12)
+		return errorf("Sites.OneWay has %d rows, not 1..%d", k, 1<<12)
 	}
 	if len(s.Names) != k {
-		return bad("Sites.Names has %d entries for %d sites", len(s.Names), k)
+		return errorf("Sites.Names has %d entries for %d sites", len(s.Names), k)
 	}
 	if (s.Up == nil) != (s.Down == nil) || s.Up != nil && (len(s.Up) != k || len(s.Down) != k) {
-		return bad("Sites.Up and Sites.Down need %d entries each, or none", k)
+		return errorf("Sites.Up and Sites.Down need %d entries each, or none", k)
 	}
 	for i := range s.Up {
 		if !(s.Up[i] >= minRate && s.Down[i] >= minRate) {
-			return bad("Sites.Up[%d] or Sites.Down[%d] is under %v bit/s", i, i, minRate)
+			return errorf("Sites.Up[%d] or Sites.Down[%d] is below %v bit/s", i, i, minRate)
 		}
 	}
 	for i, row := range s.OneWay {
 		if len(row) != k {
-			return bad("Sites.OneWay[%d] has %d columns for %d sites", i, len(row), k)
+			return errorf("Sites.OneWay[%d] has %d columns for %d sites", i, len(row), k)
 		}
 		for j, d := range row {
 			if d <= 0 || d > maxLatency {
-				return bad("Sites.OneWay[%d][%d] = %v is not above 0 and up to %v", i, j, d, maxLatency)
+				return errorf("Sites.OneWay[%d][%d] = %v must be above 0 and at most %v", i, j, d, maxLatency)
 			}
 		}
 	}
 	if s.Share != nil {
 		if len(s.Share) != k {
-			return bad("Sites.Share has %d entries for %d sites", len(s.Share), k)
+			return errorf("Sites.Share has %d entries for %d sites", len(s.Share), k)
 		}
 		sum := 0.0
 		for i, v := range s.Share {
 			if !(v >= 0 && v <= 1) {
-				return bad("Sites.Share[%d] = %v is not in 0..1", i, v)
+				return errorf("Sites.Share[%d] = %v is not in 0..1", i, v)
 			}
 			sum += v
 		}
 		if sum < 0.99 || sum > 1.01 {
-			return bad("Sites.Share adds up to %v, not 1", sum)
+			return errorf("Sites.Share adds up to %v, not 1", sum)
 		}
 	}
 	return nil
 }
 
-// seat gives every host a site.
-func (n *Network) seat(seed uint64, s *Sites) error {
+// assignSites assigns every host to a site.
+func (n *Network) assignSites(seed uint64, s *Sites) error {
 	if err := s.check(); err != nil {
 		return err
 	}
@@ -102,13 +102,13 @@ func (n *Network) seat(seed uint64, s *Sites) error {
 	count := make([]int, k)
 	if s.Share != nil {
 		for h := 1; h <= n.hosts; h++ {
-			n.site[h] = uint16(pick(s.Share, unit(keyed(seed, 1, uint64(h)))))
+			n.site[h] = uint16(pickWeighted(s.Share, unit(keyedHash(seed, 1, uint64(h)))))
 			count[n.site[h]]++
 		}
 	} else {
 		order := make([]uint16, k)
 		for i := range order {
-			j := below(keyed(seed, 2, uint64(i)), int64(i)+1)
+			j := uniformBelow(keyedHash(seed, 2, uint64(i)), int64(i)+1)
 			order[i], order[j] = order[j], uint16(i)
 		}
 		for h := 1; h <= n.hosts; h++ {
@@ -117,21 +117,21 @@ func (n *Network) seat(seed uint64, s *Sites) error {
 		}
 	}
 	if k == 1 {
-		n.fixed = n.base[0]
+		n.fixedLatency = n.base[0]
 	}
-	n.minimum = int64(maxLatency)
+	n.minLatency = int64(maxLatency)
 	for i := range k {
 		for j := range k {
 			if count[i] > 0 && count[j] > 0 && (i != j || count[i] > 1 || n.hosts == 1) {
-				n.minimum = min(n.minimum, n.base[i*k+j])
+				n.minLatency = min(n.minLatency, n.base[i*k+j])
 			}
 		}
 	}
 	return nil
 }
 
-// pick is the entry that u falls into when the shares stand side by side.
-func pick(shares []float64, u float64) int {
+// pickWeighted maps u in (0, 1) to an index, with probability proportional to its share.
+func pickWeighted(shares []float64, u float64) int {
 	sum := 0.0
 	for _, v := range shares {
 		sum += v
@@ -151,45 +151,47 @@ func pick(shares []float64, u float64) int {
 	return last
 }
 
-// Pairs draws from a lognormal the base latency of each pair of hosts, the same both ways.
+// Pairs is a latency model that samples each host pair's base latency from a lognormal distribution. Latency is
+// symmetric.
 type Pairs struct {
 	Median time.Duration // one way
-	Sigma  float64       // of the natural logarithm
-	Floor  time.Duration // no pair is nearer; 0 is 1 ms
+	Sigma  float64       // standard deviation of the natural logarithm
+	Floor  time.Duration // minimum latency; 0 means 1 ms
 }
 
-// PersonalDevices is the lognormal of round trips between personal devices (Seattle: RESEARCH §8, ln s: -1.607, 1.090),
-// halved to one way.
+// PersonalDevices returns the lognormal fit of round-trip times between personal devices, halved to one-way latency
+// (Seattle data, RESEARCH §8; in ln s, mean -1.607 and sigma 1.090).
 func PersonalDevices() *Pairs {
 	return &Pairs{Median: time.Duration(Exp(-1.607) / 2 * 1e9), Sigma: 1.090}
 }
 
-// PlanetLab is the lognormal of round trips between universities (RESEARCH §8, ln ms: 4.667, 0.960), halved to one way.
+// PlanetLab returns the lognormal fit of round-trip times between universities, halved to one-way latency (RESEARCH §8;
+// in ln ms, mean 4.667 and sigma 0.960).
 func PlanetLab() *Pairs {
 	return &Pairs{Median: time.Duration(Exp(4.667) / 2 * 1e6), Sigma: 0.960}
 }
 
-// ceiling is the longest base latency that the lognormal gives.
-const ceiling = time.Minute
+// maxPairLatency caps the base latency sampled for a pair.
+const maxPairLatency = time.Minute
 
-func (n *Network) draw(l *Pairs) error {
+func (n *Network) initPairLatency(l *Pairs) error {
 	floor := l.Floor
 	if floor == 0 {
 		floor = time.Millisecond
 	}
 	switch {
-	case floor < 0 || floor > ceiling:
-		return bad("Pairs.Floor %v is not in 0..%v", l.Floor, ceiling)
-	case l.Median <= 0 || l.Median > ceiling:
-		return bad("Pairs.Median %v is not above 0 and up to %v", l.Median, ceiling)
+	case floor < 0 || floor > maxPairLatency:
+		return errorf("Pairs.Floor %v is not in 0..%v", l.Floor, maxPairLatency)
+	case l.Median <= 0 || l.Median > maxPairLatency:
+		return errorf("Pairs.Median %v must be above 0 and at most %v", l.Median, maxPairLatency)
 	case !(l.Sigma >= 0 && l.Sigma <= 5):
-		return bad("Pairs.Sigma %v is not in 0..5", l.Sigma)
+		return errorf("Pairs.Sigma %v is not in 0..5", l.Sigma)
 	}
 	median, sigma := float64(l.Median), l.Sigma
-	n.minimum = int64(floor)
-	n.spread = newQuantiles(func(p float64) int64 {
+	n.minLatency = int64(floor)
+	n.pairLatency = newQuantiles(func(p float64) int64 {
 		d := float64(median * Exp(float64(sigma*NormalQuantile(p))))
-		return int64(min(max(d, float64(floor)), float64(ceiling)))
+		return int64(min(max(d, float64(floor)), float64(maxPairLatency)))
 	})
 	return nil
 }

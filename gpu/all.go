@@ -1,11 +1,11 @@
 package gpu
 
-// All lists the kernels. A new one is a file with its WGSL beside it, and a word here.
+// All lists the kernels. To add one, write a Go file and a WGSL file, and list it here.
 func All() []Kernel {
 	return []Kernel{matMul(), prefixSum(), histogram(), pageRank(), classify()}
 }
 
-// Names lists the names of the kernels.
+// Names returns the names of all kernels.
 func Names() []string {
 	var names []string
 	for _, k := range All() {
@@ -14,7 +14,7 @@ func Names() []string {
 	return names
 }
 
-// The names, one by one.
+// Kernel names.
 const (
 	MatMul    = "matmul.f32"
 	PrefixSum = "prefixsum.u32"

@@ -7,8 +7,8 @@ import (
 	"sync"
 )
 
-// Bounds of chat.classify. A word is counted up to maxCount times: with weights of 8 bits no pair of products can then
-// exceed 16 bits, which some CPUs' byte multiplication saturates to inside ONNX Runtime.
+// Limits of chat.classify. A feature's count saturates at maxCount, so that with 8-bit weights the sum of two products
+// fits in 16 bits. On some CPUs, ONNX Runtime's byte multiplication saturates at 16 bits.
 const (
 	Features    = 1024
 	maxCount    = 63
@@ -16,7 +16,7 @@ const (
 	maxText     = 4096
 )
 
-// Classes are what chat.classify tells apart, by label.
+// Classes returns the class names of chat.classify, indexed by label.
 func Classes() []string {
 	return []string{"question", "task", "problem", "thanks", "greeting", "news"}
 }
@@ -42,30 +42,31 @@ var ChatWeights = sync.OnceValues(func() ([]int8, []int32) {
 	return m.Weights, m.Bias
 })
 
-// DecodeMessages reads count (u32, 1 to 256), then for each message its length (u32, at most 4096) and its bytes.
+// DecodeMessages parses the input of chat.classify: a count (u32, 1 to 256), then each message's length (u32, at most
+// 4096) and bytes.
 func DecodeMessages(input []byte) ([][]byte, error) {
-	h, rest, err := header(Classify, input, 1)
+	h, rest, err := readHeader(Classify, input, 1)
 	if err != nil {
 		return nil, err
 	}
-	if err := within(Classify, "count", h[0], 1, maxMessages); err != nil {
+	if err := checkRange(Classify, "count", h[0], 1, maxMessages); err != nil {
 		return nil, err
 	}
 	messages := make([][]byte, h[0])
 	for i := range messages {
 		if len(rest) < 4 {
-			return nil, bad(Classify, "the input ends before message %d", i)
+			return nil, inputErrorf(Classify, "the input ends before message %d", i)
 		}
 		n := binary.LittleEndian.Uint32(rest)
 		if n > maxText || uint64(n) > uint64(len(rest)-4) {
-			return nil, bad(Classify, "message %d is said to have %d bytes; at most %d are allowed and %d are left", i, n, maxText, len(rest)-4)
+			return nil, inputErrorf(Classify, "message %d is said to have %d bytes; at most %d are allowed and %d are left", i, n, maxText, len(rest)-4)
 		}
 		messages[i], rest = rest[4:4+n], rest[4+n:]
 	}
-	return messages, length(Classify, rest, 0)
+	return messages, checkLength(Classify, rest, 0)
 }
 
-// EncodeMessages writes the input of chat.classify.
+// EncodeMessages encodes the input of chat.classify.
 func EncodeMessages(messages ...string) []byte {
 	b := binary.LittleEndian.AppendUint32(nil, uint32(len(messages)))
 	for _, m := range messages {
@@ -74,9 +75,9 @@ func EncodeMessages(messages ...string) []byte {
 	return b
 }
 
-// Count writes the features of a message into counts, which must be Features zeros: how often each word and each pair of
-// neighbouring words occurs, hashed (FNV-1a). A word is a run of ASCII letters, digits and bytes from 128 up, in lower
-// case; every other visible character is a word of its own.
+// Count writes a message's features into counts, which must hold Features zeros. The features are the counts of words
+// and of adjacent word pairs, hashed with FNV-1a. A word is a lower-cased run of ASCII letters, digits and bytes from
+// 128 up. Any other visible character is a word by itself.
 func Count(counts []byte, message []byte) {
 	const offset, prime = 2166136261, 16777619
 	add := func(h uint32) {
@@ -110,7 +111,7 @@ func Count(counts []byte, message []byte) {
 	end()
 }
 
-// ClassifyWork is the work of classifying so many messages.
+// ClassifyWork returns the work needed to classify the given number of messages.
 func ClassifyWork(messages int) uint64 {
 	return uint64(messages) * uint64(Features*len(Classes()))
 }
@@ -118,8 +119,8 @@ func ClassifyWork(messages int) uint64 {
 func classify() Kernel {
 	return Kernel{
 		Name: Classify,
-		About: "sorts chat messages into question, task, problem, thanks, greeting, news by a linear model in whole numbers (ONNX MatMulInteger); " +
-			"in: u32 count, then for each u32 length and text; out: for each u32 label (the first of the greatest scores), i32 score[6]",
+		About: "sorts chat messages into question, task, problem, thanks, greeting, news with an integer linear model (ONNX MatMulInteger); " +
+			"in: u32 count, then for each u32 length and text; out: for each u32 label (index of the first highest score), i32 score[6]",
 		Unit:  "multiply-adds",
 		Model: chatModel,
 		Work: func(input []byte) (uint64, error) {
@@ -174,7 +175,7 @@ func classify() Kernel {
 			size := 4 * len(messages) * (1 + len(bias))
 			return &Program{
 				Source:  classifySource,
-				Buffers: []Buffer{{Data: packed([]uint32{uint32(len(messages)), Features, uint32(len(bias))})}, {Data: counts}, {Data: packed(wide)}, {Size: size}},
+				Buffers: []Buffer{{Data: encodeWords([]uint32{uint32(len(messages)), Features, uint32(len(bias))})}, {Data: counts}, {Data: encodeWords(wide)}, {Size: size}},
 				Passes:  []Pass{{"main", []int{0, 1, 2, 3}, [3]uint32{uint32(len(messages)), 1, 1}}},
 				Output:  3, Size: size,
 			}, nil
@@ -190,7 +191,7 @@ func classify() Kernel {
 	}
 }
 
-// AppendClass writes one message's part of the output.
+// AppendClass appends one message's label and scores to the output.
 func AppendClass(out []byte, label uint32, scores []int32) []byte {
 	out = binary.LittleEndian.AppendUint32(out, label)
 	for _, s := range scores {
@@ -199,7 +200,7 @@ func AppendClass(out []byte, label uint32, scores []int32) []byte {
 	return out
 }
 
-// randomText is mostly words that chats have, with some noise that no model has seen.
+// randomText generates common chat words, mixed with random bytes that the model was not trained on.
 func randomText(r *rand.Rand) string {
 	common := []string{"please", "can", "you", "the", "build", "is", "broken", "thanks", "hello", "when", "where", "we", "shipped", "report", "?", "!", ",", "Ünïcode", "日本"}
 	var text []byte

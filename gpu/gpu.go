@@ -1,5 +1,6 @@
-// Package gpu holds the compute kernels: for each its input layout, what it means (a Reference in plain Go), its WGSL, and
-// how two outputs are compared. It uses no cgo, starts nothing, and no device may use a Reference as its own code.
+// Package gpu defines the compute kernels. Each has an input layout, a reference implementation in plain Go, WGSL
+// source, and a way to compare outputs. The package uses no cgo and starts no processes. A device must not use a
+// Reference as its implementation, since the Reference is what checks it.
 package gpu
 
 import (
@@ -9,55 +10,56 @@ import (
 	"math/rand/v2"
 )
 
-// MaxInput is the most bytes that any kernel takes.
+// MaxInput is the maximum input size of any kernel, in bytes.
 const MaxInput = 8<<20 + 64
 
-// Kernel is a function from bytes to bytes that every device must compute alike. All integers of inputs and outputs are
-// little endian.
+// Kernel is a function from bytes to bytes that must give the same result on every device. All integers in inputs and
+// outputs are little-endian.
 type Kernel struct {
 	Name   string
 	About  string // one line: what it computes, and its input and output layout
-	Unit   string // what one unit of work is
-	Floats bool   // whether floating point is involved, so that a device may round differently and must not run it then
-	Model  []byte // the ONNX file that it computes by; nil for most
+	Unit   string // the unit in which work is counted
+	Floats bool   // uses floating point, so a device that rounds differently must not run it
+	Model  []byte // the ONNX model that it uses, or nil
 
-	// Work checks an input and counts its work, a function of the input alone. Its error names what is wrong with it.
+	// Work validates an input and returns the amount of work, which depends only on the input.
 	Work func(input []byte) (uint64, error)
-	// Reference is the meaning of the kernel: the shortest plain code, one goroutine. It returns the errors of Work.
+	// Reference defines the kernel's result, in the simplest single-threaded code. It returns the same errors as Work.
 	Reference func(input []byte) (output []byte, work uint64, err error)
-	// Lower turns an input into a program for a WebGPU device. It returns the errors of Work.
+	// Lower translates an input into a program for a WebGPU device. It returns the same errors as Work.
 	Lower func(input []byte) (*Program, error)
-	// Random draws a valid input of about size numbers (of size messages for chat.classify), within the kernel's bounds.
+	// Random generates a valid input of about size numbers (messages, for chat.classify), within the kernel's limits.
 	Random func(r *rand.Rand, size int) []byte
 
 	Compare Comparator
 }
 
-// Comparator says when two outputs of a kernel count as the same.
+// Comparator decides whether two outputs of a kernel are equivalent.
 type Comparator struct {
 	Name string
 	Same func(a, b []byte) bool
 }
 
-// Exact is for kernels whose bits are the same on every device that passed its self-test.
+// Exact compares bytes. It is for kernels that are bit-exact on every device that passed its self-test.
 func Exact() Comparator { return Comparator{"exact", bytes.Equal} }
 
-// Program is one job for a WebGPU device: buffers, and dispatches over them in order.
+// Program is one job for a WebGPU device: buffers, and a sequence of dispatches over them.
 type Program struct {
 	Source  string // WGSL
 	Buffers []Buffer
 	Passes  []Pass
-	Output  int // the buffer that holds the result, from its first byte
-	Size    int // bytes of the result
+	Output  int // index of the buffer that starts with the result
+	Size    int // size of the result in bytes
 }
 
-// Buffer is a storage buffer: Data if there is any, else Size zero bytes.
+// Buffer is a storage buffer. It holds Data or, if Data is empty, Size zero bytes.
 type Buffer struct {
 	Data []byte
 	Size int
 }
 
-// Pass runs one entry point. Bind[i] is the buffer bound to @group(0) @binding(i); None where the entry does not use it.
+// Pass runs one entry point. Bind[i] is the index of the buffer bound to @group(0) @binding(i), or None if the entry
+// point does not use that binding.
 type Pass struct {
 	Entry  string
 	Bind   []int
@@ -67,7 +69,7 @@ type Pass struct {
 // None marks a binding that an entry point does not use.
 const None = -1
 
-// Find returns the kernel of a name.
+// Find returns the kernel with the given name.
 func Find(name string) (Kernel, bool) {
 	for _, k := range All() {
 		if k.Name == name {
@@ -77,44 +79,45 @@ func Find(name string) (Kernel, bool) {
 	return Kernel{}, false
 }
 
-// InputError says what is wrong with a job's input. It is the same on every device.
+// InputError describes an invalid job input. It is the same on every device. Nodes receive its text, which therefore
+// enters digests.
 type InputError struct{ Kernel, What string }
 
 func (e *InputError) Error() string { return e.Kernel + ": " + e.What }
 
-func bad(kernel, format string, args ...any) error {
+func inputErrorf(kernel, format string, args ...any) error {
 	return &InputError{kernel, fmt.Sprintf(format, args...)}
 }
 
-// header reads count leading integers and returns the rest.
-func header(kernel string, input []byte, count int) (h []uint32, rest []byte, err error) {
+// readHeader reads count leading integers, and also returns the rest of the input.
+func readHeader(kernel string, input []byte, count int) (h []uint32, rest []byte, err error) {
 	if len(input) > MaxInput {
-		return nil, nil, bad(kernel, "the input has %d bytes; at most %d are allowed", len(input), MaxInput)
+		return nil, nil, inputErrorf(kernel, "the input has %d bytes; at most %d are allowed", len(input), MaxInput)
 	}
 	if len(input) < 4*count {
-		return nil, nil, bad(kernel, "the input has %d bytes; its header alone takes %d", len(input), 4*count)
+		return nil, nil, inputErrorf(kernel, "the input has %d bytes; its header alone takes %d", len(input), 4*count)
 	}
-	return words(input[:4*count]), input[4*count:], nil
+	return decodeWords(input[:4*count]), input[4*count:], nil
 }
 
-// within checks a figure of a header.
-func within(kernel, name string, v, low, high uint32) error {
+// checkRange checks that a header field is between low and high, inclusive.
+func checkRange(kernel, name string, v, low, high uint32) error {
 	if v < low || v > high {
-		return bad(kernel, "%s is %d; it must be %d to %d", name, v, low, high)
+		return inputErrorf(kernel, "%s is %d; it must be %d to %d", name, v, low, high)
 	}
 	return nil
 }
 
-// length checks that the rest of an input is as long as its header says.
-func length(kernel string, rest []byte, want uint64) error {
+// checkLength checks that the data after the header has the length that the header implies.
+func checkLength(kernel string, rest []byte, want uint64) error {
 	if uint64(len(rest)) != want {
-		return bad(kernel, "%d bytes follow the header; it announces %d", len(rest), want)
+		return inputErrorf(kernel, "%d bytes follow the header; it announces %d", len(rest), want)
 	}
 	return nil
 }
 
-// words decodes little-endian integers.
-func words(b []byte) []uint32 {
+// decodeWords decodes little-endian 32-bit integers.
+func decodeWords(b []byte) []uint32 {
 	w := make([]uint32, len(b)/4)
 	for i := range w {
 		w[i] = binary.LittleEndian.Uint32(b[4*i:])
@@ -122,8 +125,8 @@ func words(b []byte) []uint32 {
 	return w
 }
 
-// packed encodes lists of integers one after the other.
-func packed(lists ...[]uint32) []byte {
+// encodeWords encodes and concatenates lists of 32-bit integers.
+func encodeWords(lists ...[]uint32) []byte {
 	n := 0
 	for _, l := range lists {
 		n += 4 * len(l)
@@ -137,5 +140,5 @@ func packed(lists ...[]uint32) []byte {
 	return b
 }
 
-// groups is how many workgroups of a size cover n items.
-func groups(n, size uint32) uint32 { return (n + size - 1) / size }
+// workgroups returns the number of workgroups of the given size needed to cover n items.
+func workgroups(n, size uint32) uint32 { return (n + size - 1) / size }

@@ -12,7 +12,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-func u32(list ...uint32) []byte { return packed(list) }
+func u32(list ...uint32) []byte { return encodeWords(list) }
 
 func floats(list ...float32) []byte {
 	var b []byte
@@ -146,7 +146,7 @@ func TestRanksAddUpToAtMostOne(t *testing.T) {
 			t.Fatal(err)
 		}
 		var sum uint64
-		for _, r := range words(out) {
+		for _, r := range decodeWords(out) {
 			sum += uint64(r)
 		}
 		if sum > RankOne {

@@ -6,8 +6,9 @@ import (
 	"math/rand/v2"
 )
 
-// Bounds of matmul.f32. Magnitudes are kept where no product or partial sum can overflow or become subnormal (which a GPU
-// may flush to zero): the result is then the same wherever additions and multiplications are rounded one by one.
+// Limits of matmul.f32. Magnitudes are restricted so that no product or partial sum overflows or becomes subnormal,
+// which a GPU may flush to zero. The result is then identical on any device that rounds each addition and
+// multiplication separately.
 const (
 	maxSide      = 1024
 	maxMagnitude = 1 << 20
@@ -16,39 +17,41 @@ const (
 //go:embed matmul.wgsl
 var matMulSource string
 
-// MatMulInput is the decoded input of matmul.f32: A is M×K, B is K×N, both by rows.
+// MatMulInput is the decoded input of matmul.f32. A is M×K and B is K×N, both row-major.
 type MatMulInput struct {
 	M, K, N int
 	A, B    []float32
 }
 
-// DecodeMatMul reads m, k, n (u32 each, 1 to 1024), then A and B as f32, each element zero or of magnitude 2^-20 to 2^20.
+// DecodeMatMul parses m, k and n (u32 each, 1 to 1024), then A and B as f32. Each element must be zero or have a
+// magnitude from 2^-20 to 2^20.
 func DecodeMatMul(input []byte) (in MatMulInput, err error) {
-	h, rest, err := header(MatMul, input, 3)
+	h, rest, err := readHeader(MatMul, input, 3)
 	if err != nil {
 		return in, err
 	}
 	for i, name := range []string{"m", "k", "n"} {
-		if err := within(MatMul, name, h[i], 1, maxSide); err != nil {
+		if err := checkRange(MatMul, name, h[i], 1, maxSide); err != nil {
 			return in, err
 		}
 	}
 	m, k, n := int(h[0]), int(h[1]), int(h[2])
-	if err := length(MatMul, rest, 4*uint64(m*k+k*n)); err != nil {
+	if err := checkLength(MatMul, rest, 4*uint64(m*k+k*n)); err != nil {
 		return in, err
 	}
 	all := make([]float32, m*k+k*n)
-	for i, w := range words(rest) {
+	for i, w := range decodeWords(rest) {
 		v := math.Float32frombits(w)
 		if a := max(v, -v); v != 0 && !(a >= 1.0/maxMagnitude && a <= maxMagnitude) {
-			return in, bad(MatMul, "element %d is %g; it must be zero or of magnitude 2^-20 to 2^20", i, v)
+			return in, inputErrorf(MatMul, "element %d is %g; it must be zero or of magnitude 2^-20 to 2^20", i, v)
 		}
 		all[i] = v
 	}
 	return MatMulInput{m, k, n, all[:m*k], all[m*k:]}, nil
 }
 
-// EncodeMatMul writes an input whose elements are drawn one after the other, A first.
+// EncodeMatMul encodes an input, calling draw for each element of A and then of B. Values below 2^-20 in magnitude
+// become zero.
 func EncodeMatMul(m, k, n uint32, draw func() float32) []byte {
 	all := make([]uint32, m*k+k*n)
 	for i := range all {
@@ -58,7 +61,7 @@ func EncodeMatMul(m, k, n uint32, draw func() float32) []byte {
 		}
 		all[i] = math.Float32bits(v)
 	}
-	return packed([]uint32{m, k, n}, all)
+	return encodeWords([]uint32{m, k, n}, all)
 }
 
 func matMulWork(in MatMulInput) uint64 { return uint64(in.M) * uint64(in.K) * uint64(in.N) }
@@ -83,12 +86,12 @@ func matMul() Kernel {
 				for j := range in.N {
 					var sum float32
 					for k := range in.K {
-						sum += float32(in.A[i*in.K+k] * in.B[k*in.N+j]) // the conversion forbids fusing
+						sum += float32(in.A[i*in.K+k] * in.B[k*in.N+j]) // the conversion prevents a fused multiply-add
 					}
 					c[i*in.N+j] = math.Float32bits(sum)
 				}
 			}
-			return packed(c), matMulWork(in), nil
+			return encodeWords(c), matMulWork(in), nil
 		},
 		Lower: func(input []byte) (*Program, error) {
 			in, err := DecodeMatMul(input)
@@ -101,7 +104,7 @@ func matMul() Kernel {
 				Buffers: []Buffer{
 					{Data: input[:12]}, {Data: input[12 : 12+4*len(in.A)]}, {Data: input[12+4*len(in.A):]}, {Size: 4 * in.M * in.N},
 				},
-				Passes: []Pass{{"main", []int{0, 1, 2, 3}, [3]uint32{groups(n, 32), groups(m, 32), 1}}},
+				Passes: []Pass{{"main", []int{0, 1, 2, 3}, [3]uint32{workgroups(n, 32), workgroups(m, 32), 1}}},
 				Output: 3, Size: 4 * in.M * in.N,
 			}, nil
 		},

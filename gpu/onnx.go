@@ -8,7 +8,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 )
 
-// Model is a linear classifier in whole numbers: scores = counts·Weights + Bias.
+// Model is an integer linear classifier: scores = counts·Weights + Bias.
 type Model struct {
 	Classes []string
 	Weights []int8 // [Features][len(Classes)]
@@ -35,18 +35,18 @@ func (m Model) Write() []byte {
 	for _, b := range m.Bias {
 		bias = binary.LittleEndian.AppendUint32(bias, uint32(b))
 	}
-	var graph message
-	graph.message(1, node("MatMulInteger", []string{"counts", "weights"}, "products"))
-	graph.message(1, node("Add", []string{"products", "bias"}, "scores"))
-	graph.message(1, node("ArgMax", []string{"scores"}, "label", "axis", 1, "keepdims", 0))
+	var graph protoMessage
+	graph.message(1, nodeProto("MatMulInteger", []string{"counts", "weights"}, "products"))
+	graph.message(1, nodeProto("Add", []string{"products", "bias"}, "scores"))
+	graph.message(1, nodeProto("ArgMax", []string{"scores"}, "label", "axis", 1, "keepdims", 0))
 	graph.text(2, "chat.classify")
-	graph.message(5, tensor("weights", onnxInt8, raw, Features, classes))
-	graph.message(5, tensor("bias", onnxInt32, bias, classes))
-	graph.message(11, value("counts", onnxUint8, Features))
-	graph.message(12, value("scores", onnxInt32, classes))
-	graph.message(12, value("label", onnxInt64))
+	graph.message(5, tensorProto("weights", onnxInt8, raw, Features, classes))
+	graph.message(5, tensorProto("bias", onnxInt32, bias, classes))
+	graph.message(11, valueInfoProto("counts", onnxUint8, Features))
+	graph.message(12, valueInfoProto("scores", onnxInt32, classes))
+	graph.message(12, valueInfoProto("label", onnxInt64))
 
-	var opset, names, model message
+	var opset, names, model protoMessage
 	opset.number(2, 13)
 	names.text(1, "classes")
 	names.text(2, strings.Join(m.Classes, ","))
@@ -58,23 +58,23 @@ func (m Model) Write() []byte {
 	return model
 }
 
-// message is a protobuf message being written.
-type message []byte
+// protoMessage is a protobuf message under construction.
+type protoMessage []byte
 
-func (m *message) number(field protowire.Number, v uint64) {
+func (m *protoMessage) number(field protowire.Number, v uint64) {
 	*m = protowire.AppendVarint(protowire.AppendTag(*m, field, protowire.VarintType), v)
 }
 
-func (m *message) text(field protowire.Number, s string) {
+func (m *protoMessage) text(field protowire.Number, s string) {
 	*m = protowire.AppendString(protowire.AppendTag(*m, field, protowire.BytesType), s)
 }
 
-func (m *message) message(field protowire.Number, b message) {
+func (m *protoMessage) message(field protowire.Number, b protoMessage) {
 	*m = protowire.AppendBytes(protowire.AppendTag(*m, field, protowire.BytesType), b)
 }
 
-// node is a NodeProto; attributes are pairs of name and number.
-func node(op string, inputs []string, output string, attributes ...any) (n message) {
+// nodeProto encodes a NodeProto. Attributes are alternating names and integer values.
+func nodeProto(op string, inputs []string, output string, attributes ...any) (n protoMessage) {
 	for _, in := range inputs {
 		n.text(1, in)
 	}
@@ -82,17 +82,17 @@ func node(op string, inputs []string, output string, attributes ...any) (n messa
 	n.text(3, output)
 	n.text(4, op)
 	for i := 0; i < len(attributes); i += 2 {
-		var a message
+		var a protoMessage
 		a.text(1, attributes[i].(string))
 		a.number(3, uint64(attributes[i+1].(int)))
-		a.number(20, 2) // the attribute is an integer
+		a.number(20, 2) // attribute type INT
 		n.message(5, a)
 	}
 	return n
 }
 
-// tensor is a TensorProto with raw data.
-func tensor(name string, kind uint64, raw []byte, dims ...int64) (t message) {
+// tensorProto encodes a TensorProto with raw data.
+func tensorProto(name string, kind uint64, raw []byte, dims ...int64) (t protoMessage) {
 	for _, d := range dims {
 		t.number(1, uint64(d))
 	}
@@ -102,9 +102,9 @@ func tensor(name string, kind uint64, raw []byte, dims ...int64) (t message) {
 	return t
 }
 
-// value is a ValueInfoProto whose first dimension is the number of messages.
-func value(name string, kind uint64, dims ...int64) (v message) {
-	var shape, dim, kinds, outer message
+// valueInfoProto encodes a ValueInfoProto whose first dimension is the number of messages.
+func valueInfoProto(name string, kind uint64, dims ...int64) (v protoMessage) {
+	var shape, dim, kinds, outer protoMessage
 	dim.text(2, "messages")
 	shape.message(1, dim)
 	for _, d := range dims {
@@ -120,19 +120,19 @@ func value(name string, kind uint64, dims ...int64) (v message) {
 	return v
 }
 
-// ReadModel finds weights, bias and class names in a file that Write made. It is no general ONNX reader.
+// ReadModel extracts the weights, bias and class names from a file produced by Write. It is not a general ONNX reader.
 func ReadModel(file []byte) (m Model, err error) {
-	err = fields(file, func(field protowire.Number, b []byte) error {
+	err = forEachBytesField(file, func(field protowire.Number, b []byte) error {
 		switch field {
 		case 7:
-			return fields(b, func(field protowire.Number, b []byte) error {
+			return forEachBytesField(b, func(field protowire.Number, b []byte) error {
 				if field != 5 {
 					return nil
 				}
 				return m.readTensor(b)
 			})
 		case 14:
-			return fields(b, func(field protowire.Number, b []byte) error {
+			return forEachBytesField(b, func(field protowire.Number, b []byte) error {
 				if field == 2 {
 					m.Classes = strings.Split(string(b), ",")
 				}
@@ -142,7 +142,7 @@ func ReadModel(file []byte) (m Model, err error) {
 		return nil
 	})
 	if err == nil && (len(m.Classes) == 0 || len(m.Bias) != len(m.Classes) || len(m.Weights) != Features*len(m.Classes)) {
-		err = fmt.Errorf("%d classes, %d biases and %d weights do not fit together", len(m.Classes), len(m.Bias), len(m.Weights))
+		err = fmt.Errorf("inconsistent model: %d classes, %d biases and %d weights", len(m.Classes), len(m.Bias), len(m.Weights))
 	}
 	return m, err
 }
@@ -150,7 +150,7 @@ func ReadModel(file []byte) (m Model, err error) {
 func (m *Model) readTensor(b []byte) error {
 	var name string
 	var raw []byte
-	err := fields(b, func(field protowire.Number, b []byte) error {
+	err := forEachBytesField(b, func(field protowire.Number, b []byte) error {
 		switch field {
 		case 8:
 			name = string(b)
@@ -167,15 +167,15 @@ func (m *Model) readTensor(b []byte) error {
 		}
 	case "bias":
 		m.Bias = m.Bias[:0]
-		for _, w := range words(raw) {
+		for _, w := range decodeWords(raw) {
 			m.Bias = append(m.Bias, int32(w))
 		}
 	}
 	return err
 }
 
-// fields calls f for each field of a message that holds bytes, and passes over the others.
-func fields(b []byte, f func(protowire.Number, []byte) error) error {
+// forEachBytesField calls f for each length-delimited field of a protobuf message, and skips the other fields.
+func forEachBytesField(b []byte, f func(protowire.Number, []byte) error) error {
 	for len(b) > 0 {
 		field, kind, n := protowire.ConsumeTag(b)
 		if n < 0 {

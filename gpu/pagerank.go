@@ -5,7 +5,7 @@ import (
 	"math/rand/v2"
 )
 
-// Bounds of pagerank.u32, and its fixed point: all ranks together are at most RankOne = 2^30, so that no sum overflows.
+// Limits of pagerank.u32, and its fixed-point scale. The ranks add up to at most RankOne = 2^30, so no sum overflows.
 const (
 	maxNodes  = 1 << 17
 	maxEdges  = 1 << 19
@@ -16,35 +16,35 @@ const (
 //go:embed pagerank.wgsl
 var pageRankSource string
 
-// Graph is the decoded input of pagerank.u32: edges lead from From[i] to To[i].
+// Graph is the decoded input of pagerank.u32. Edge i leads from From[i] to To[i].
 type Graph struct {
 	Nodes, Rounds uint32
 	From, To      []uint32
 }
 
-// DecodeGraph reads nodes (u32, 1 to 2^17), edges (u32, 0 to 2^19), rounds (u32, 1 to 64), then from[edges] and to[edges].
-// An edge given twice counts twice.
+// DecodeGraph parses nodes (u32, 1 to 2^17), edges (u32, 0 to 2^19), rounds (u32, 1 to 64), then from[edges] and
+// to[edges]. A repeated edge counts each time.
 func DecodeGraph(input []byte) (g Graph, err error) {
-	h, rest, err := header(PageRank, input, 3)
+	h, rest, err := readHeader(PageRank, input, 3)
 	if err != nil {
 		return g, err
 	}
-	if err := within(PageRank, "nodes", h[0], 1, maxNodes); err != nil {
+	if err := checkRange(PageRank, "nodes", h[0], 1, maxNodes); err != nil {
 		return g, err
 	}
-	if err := within(PageRank, "edges", h[1], 0, maxEdges); err != nil {
+	if err := checkRange(PageRank, "edges", h[1], 0, maxEdges); err != nil {
 		return g, err
 	}
-	if err := within(PageRank, "rounds", h[2], 1, maxRounds); err != nil {
+	if err := checkRange(PageRank, "rounds", h[2], 1, maxRounds); err != nil {
 		return g, err
 	}
-	if err := length(PageRank, rest, 8*uint64(h[1])); err != nil {
+	if err := checkLength(PageRank, rest, 8*uint64(h[1])); err != nil {
 		return g, err
 	}
-	all := words(rest)
+	all := decodeWords(rest)
 	for i, v := range all {
 		if v >= h[0] {
-			return g, bad(PageRank, "end %d of the edges is node %d; there are %d nodes", i, v, h[0])
+			return g, inputErrorf(PageRank, "end %d of the edges is node %d; there are %d nodes", i, v, h[0])
 		}
 	}
 	return Graph{h[0], h[2], all[:h[1]], all[h[1]:]}, nil
@@ -54,13 +54,13 @@ func (g Graph) work() uint64 {
 	return uint64(g.Rounds) * (uint64(g.Nodes) + uint64(len(g.From)))
 }
 
-// Damp is the part of a rank that follows links: 17/20 of it, rounded down, without overflow.
+// Damp applies the damping factor: it returns 17/20 of rank, rounded down, without overflow.
 func Damp(rank uint32) uint32 { return rank/20*17 + rank%20*17/20 }
 
 func pageRank() Kernel {
 	return Kernel{
 		Name: PageRank,
-		About: "PageRank in u32 fixed point (1 = 2^30, damping 17/20, every division rounded down, a node without links gives to all alike); " +
+		About: "PageRank in u32 fixed point (1 = 2^30, damping 17/20, every division rounded down, the rank of dangling nodes is spread evenly); " +
 			"in: u32 nodes, edges, rounds, u32 from[edges], to[edges]; out: u32 rank[nodes]",
 		Unit: "nodes and edges visited",
 		Work: func(input []byte) (uint64, error) {
@@ -72,31 +72,31 @@ func pageRank() Kernel {
 			if err != nil {
 				return nil, 0, err
 			}
-			links := make([]uint32, g.Nodes)
+			outDegree := make([]uint32, g.Nodes)
 			for _, v := range g.From {
-				links[v]++
+				outDegree[v]++
 			}
 			rank := make([]uint32, g.Nodes)
 			for i := range rank {
 				rank[i] = RankOne / g.Nodes
 			}
 			for range g.Rounds {
-				var idle uint32
+				var dangling uint32
 				for i, r := range rank {
-					if links[i] == 0 {
-						idle += Damp(r)
+					if outDegree[i] == 0 {
+						dangling += Damp(r)
 					}
 				}
 				next := make([]uint32, g.Nodes)
 				for i := range next {
-					next[i] = (RankOne - Damp(RankOne) + idle) / g.Nodes
+					next[i] = (RankOne - Damp(RankOne) + dangling) / g.Nodes
 				}
 				for e, from := range g.From {
-					next[g.To[e]] += Damp(rank[from]) / links[from]
+					next[g.To[e]] += Damp(rank[from]) / outDegree[from]
 				}
 				rank = next
 			}
-			return packed(rank), g.work(), nil
+			return encodeWords(rank), g.work(), nil
 		},
 		Lower: lowerPageRank,
 		Random: func(r *rand.Rand, size int) []byte {
@@ -104,24 +104,24 @@ func pageRank() Kernel {
 			nodes := min(max(edges/(1+r.IntN(8)), 1), maxNodes)
 			ends := make([]uint32, 2*edges)
 			for i := range ends {
-				ends[i] = uint32(r.IntN(1 + r.IntN(nodes))) // low numbers are popular, as in real graphs
+				ends[i] = uint32(r.IntN(1 + r.IntN(nodes))) // low-numbered nodes get more edges, for a realistic skew
 			}
-			return packed([]uint32{uint32(nodes), uint32(edges), uint32(1 + r.IntN(20))}, ends)
+			return encodeWords([]uint32{uint32(nodes), uint32(edges), uint32(1 + r.IntN(20))}, ends)
 		},
 		Compare: Exact(),
 	}
 }
 
-// lowerPageRank sorts the edges by target, so that each invocation of the second pass gathers what one node gets.
+// lowerPageRank sorts the edges by target, so that each invocation of the second pass sums one node's incoming rank.
 func lowerPageRank(input []byte) (*Program, error) {
 	g, err := DecodeGraph(input)
 	if err != nil {
 		return nil, err
 	}
 	n := g.Nodes
-	links, first := make([]uint32, n), make([]uint32, n+1)
+	outDegree, first := make([]uint32, n), make([]uint32, n+1)
 	for i := range g.From {
-		links[g.From[i]]++
+		outDegree[g.From[i]]++
 		first[g.To[i]+1]++
 	}
 	for i := range n {
@@ -139,14 +139,14 @@ func lowerPageRank(input []byte) (*Program, error) {
 	p := &Program{
 		Source: pageRankSource,
 		Buffers: []Buffer{
-			{Data: packed(start)}, {Data: packed(links)}, {Data: packed(first)}, {Data: packed(sources)}, {Size: 4 * int(n)}, {Size: 4 * maxRounds},
+			{Data: encodeWords(start)}, {Data: encodeWords(outDegree)}, {Data: encodeWords(first)}, {Data: encodeWords(sources)}, {Size: 4 * int(n)}, {Size: 4 * maxRounds},
 		},
 		Output: 0, Size: 4 * int(n),
 	}
 	for round := range g.Rounds {
-		p.Buffers = append(p.Buffers, Buffer{Data: packed([]uint32{n, round})})
+		p.Buffers = append(p.Buffers, Buffer{Data: encodeWords([]uint32{n, round})})
 		step := len(p.Buffers) - 1
-		all := [3]uint32{groups(n, 256), 1, 1}
+		all := [3]uint32{workgroups(n, 256), 1, 1}
 		p.Passes = append(p.Passes,
 			Pass{"share", []int{step, 0, 1, None, None, 4, 5}, all},
 			Pass{"gather", []int{step, 0, None, 2, 3, 4, 5}, all})

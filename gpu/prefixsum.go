@@ -5,7 +5,8 @@ import (
 	"math/rand/v2"
 )
 
-// One workgroup scans scanBlock numbers, and one workgroup scans the sums of all blocks: hence the most numbers.
+// Each workgroup scans scanBlock numbers, and a single workgroup scans the block sums, which limits the input to
+// maxNumbers.
 const (
 	scanBlock  = 1024
 	maxNumbers = scanBlock * scanBlock
@@ -14,19 +15,19 @@ const (
 //go:embed prefixsum.wgsl
 var prefixSumSource string
 
-// DecodePrefixSum reads n (u32, 1 to 2^20) and n numbers.
+// DecodePrefixSum parses n (u32, 1 to 2^20) and n numbers.
 func DecodePrefixSum(input []byte) ([]uint32, error) {
-	h, rest, err := header(PrefixSum, input, 1)
+	h, rest, err := readHeader(PrefixSum, input, 1)
 	if err != nil {
 		return nil, err
 	}
-	if err := within(PrefixSum, "n", h[0], 1, maxNumbers); err != nil {
+	if err := checkRange(PrefixSum, "n", h[0], 1, maxNumbers); err != nil {
 		return nil, err
 	}
-	if err := length(PrefixSum, rest, 4*uint64(h[0])); err != nil {
+	if err := checkLength(PrefixSum, rest, 4*uint64(h[0])); err != nil {
 		return nil, err
 	}
-	return words(rest), nil
+	return decodeWords(rest), nil
 }
 
 func prefixSum() Kernel {
@@ -46,7 +47,7 @@ func prefixSum() Kernel {
 			for i := 1; i < len(x); i++ {
 				x[i] += x[i-1]
 			}
-			return packed(x), uint64(len(x)), nil
+			return encodeWords(x), uint64(len(x)), nil
 		},
 		Lower: func(input []byte) (*Program, error) {
 			x, err := DecodePrefixSum(input)
@@ -54,7 +55,7 @@ func prefixSum() Kernel {
 				return nil, err
 			}
 			n := uint32(len(x))
-			blocks := groups(n, scanBlock)
+			blocks := workgroups(n, scanBlock)
 			return &Program{
 				Source:  prefixSumSource,
 				Buffers: []Buffer{{Data: input[:4]}, {Data: input[4:]}, {Size: 4 * int(n)}, {Size: 4 * int(blocks)}},
@@ -71,7 +72,7 @@ func prefixSum() Kernel {
 			for i := range x {
 				x[i] = r.Uint32()
 			}
-			return packed([]uint32{uint32(len(x))}, x)
+			return encodeWords([]uint32{uint32(len(x))}, x)
 		},
 		Compare: Exact(),
 	}

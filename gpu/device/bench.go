@@ -9,21 +9,21 @@ import (
 	"github.com/lifegraph-os/lgos-sim/gpu"
 )
 
-// Row is one line of `lgos-sim bench gpu`: how long one device takes for one job.
+// Row is one line of `lgos-sim bench gpu`: the time that one device takes for one job.
 type Row struct {
 	Kernel string        `json:"kernel"`
 	Device string        `json:"device"`
-	Bytes  int           `json:"bytes"` // of the input
-	Work   uint64        `json:"work"`  // of the job, in Unit
+	Bytes  int           `json:"bytes"` // input size
+	Work   uint64        `json:"work"`  // work per job, in Unit
 	Unit   string        `json:"unit"`
-	Jobs   int           `json:"jobs"`       // how many were timed
-	PerJob time.Duration `json:"per_job_ns"` // the median, decoding and transfers included
-	Rate   float64       `json:"rate"`       // work a second
+	Jobs   int           `json:"jobs"`       // number of jobs timed
+	PerJob time.Duration `json:"per_job_ns"` // median, including decoding and transfers
+	Rate   float64       `json:"rate"`       // work per second
 }
 
-// Bench times every kernel on the Reference and on every device that there is, on a small and a large input, for at least
-// the given time a row. A device that gives other bits than the Reference is an error. The lines returned with the rows
-// say which devices are missing.
+// Bench times every kernel on the Reference and on every available device, with a small and a large input. Each row
+// runs for at least atLeast. It is an error if a device's output differs from the Reference. missing explains why each
+// unavailable device could not be opened.
 func Bench(opts Options, atLeast time.Duration) (rows []Row, missing []string, err error) {
 	devices := []Device{NewCPU()}
 	for _, open := range []func(Options) (Device, error){OpenWebGPU, OpenONNX} {
@@ -36,27 +36,27 @@ func Bench(opts Options, atLeast time.Duration) (rows []Row, missing []string, e
 		devices = append(devices, d)
 	}
 	for _, k := range gpu.All() {
-		for _, input := range [][]byte{k.Random(rand.New(rand.NewPCG(1, 1)), 32), large(k)} {
+		for _, input := range [][]byte{k.Random(rand.New(rand.NewPCG(1, 1)), 32), largeInput(k)} {
 			want, work, err := k.Reference(input)
 			if err != nil {
 				return nil, missing, err
 			}
 			row := Row{Kernel: k.Name, Bytes: len(input), Work: work, Unit: k.Unit}
 			row.Device = "reference"
-			rows = append(rows, row.time(atLeast, func() { k.Reference(input) }))
+			rows = append(rows, row.measure(atLeast, func() { k.Reference(input) }))
 			for _, d := range devices {
 				if !d.Has(k.Name) {
 					continue
 				}
 				got, err := d.Do(k.Name, input)
 				if err == nil && !k.Compare.Same(got, want) {
-					err = fmt.Errorf("other bits than the Reference")
+					err = fmt.Errorf("output differs from the reference")
 				}
 				if err != nil {
 					return nil, missing, fmt.Errorf("%s on %s: %w", k.Name, d.Info(), err)
 				}
 				row.Device = d.Info().String()
-				rows = append(rows, row.time(atLeast, func() { _, err = d.Do(k.Name, input) }))
+				rows = append(rows, row.measure(atLeast, func() { _, err = d.Do(k.Name, input) }))
 				if err != nil {
 					return nil, missing, err
 				}
@@ -66,17 +66,17 @@ func Bench(opts Options, atLeast time.Duration) (rows []Row, missing []string, e
 	return rows, missing, nil
 }
 
-// large is an input near a kernel's bound; matmul's is 512³, a size that others publish.
-func large(k gpu.Kernel) []byte {
-	draw := rand.New(rand.NewPCG(2, 2))
+// largeInput returns an input near the kernel's size limit. For matmul it is 512³, a size with published results.
+func largeInput(k gpu.Kernel) []byte {
+	rng := rand.New(rand.NewPCG(2, 2))
 	if k.Name == gpu.MatMul {
-		return gpu.EncodeMatMul(512, 512, 512, func() float32 { return float32(draw.IntN(1<<20)-1<<19) / (1 << 19) })
+		return gpu.EncodeMatMul(512, 512, 512, func() float32 { return float32(rng.IntN(1<<20)-1<<19) / (1 << 19) })
 	}
-	return k.Random(draw, 1<<20)
+	return k.Random(rng, 1<<20)
 }
 
-// time runs a job until enough time has passed, and keeps the median.
-func (r Row) time(atLeast time.Duration, job func()) Row {
+// measure repeats job for at least atLeast and records the median time.
+func (r Row) measure(atLeast time.Duration, job func()) Row {
 	var all []time.Duration
 	for start := time.Now(); len(all) == 0 || time.Since(start) < atLeast; {
 		before := time.Now()

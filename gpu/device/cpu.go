@@ -10,7 +10,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/gpu"
 )
 
-// NewCPU returns the device that is always there: blocked, parallel code of its own in plain Go.
+// NewCPU returns the CPU device, which is always available. It is blocked, parallel Go code, written independently of
+// the References.
 func NewCPU() Device { return cpu{} }
 
 type cpu struct{}
@@ -39,13 +40,13 @@ func (cpu) Do(kernel string, input []byte) ([]byte, error) {
 	case gpu.Classify:
 		return cpuClassify(input)
 	}
-	return nil, unknown(kernel)
+	return nil, unknownKernel(kernel)
 }
 
-// split says in how many ranges of at least grain items to cut n items, one a core.
+// split returns the number of ranges into which to divide n items: at most one per core, each of at least grain items.
 func split(n, grain int) int { return max(1, min(runtime.GOMAXPROCS(0), n/grain)) }
 
-// parallel cuts 0..n into ranges and calls f for each at the same time.
+// parallel divides 0..n into parts ranges and calls f on them concurrently.
 func parallel(n, parts int, f func(part, low, high int)) {
 	if parts == 1 {
 		f(0, 0, n)
@@ -58,7 +59,7 @@ func parallel(n, parts int, f func(part, low, high int)) {
 	wait.Wait()
 }
 
-// cpuMatMul packs four columns of B side by side and computes 2×4 tiles in registers, each sum from k = 0 upwards.
+// cpuMatMul packs B into panels of four columns and computes 2×4 tiles in registers. Each sum runs from k = 0 upwards.
 func cpuMatMul(input []byte) ([]byte, error) {
 	in, err := gpu.DecodeMatMul(input)
 	if err != nil {
@@ -93,7 +94,7 @@ func cpuMatMul(input []byte) ([]byte, error) {
 	return out, nil
 }
 
-// tile multiplies two rows with a panel of four columns. The conversions forbid fused multiply-adds.
+// tile multiplies two rows by a panel of four columns. The conversions prevent fused multiply-adds.
 func tile(a0, a1, panel []float32) (s0, s1 [4]float32) {
 	var p0, p1, p2, p3, q0, q1, q2, q3 float32
 	a1 = a1[:len(a0)]
@@ -111,7 +112,7 @@ func tile(a0, a1, panel []float32) (s0, s1 [4]float32) {
 	return [4]float32{p0, p1, p2, p3}, [4]float32{q0, q1, q2, q3}
 }
 
-// cpuPrefixSum sums each range, then scans each from the sum of those before it.
+// cpuPrefixSum sums each range, then scans each range starting from the total of the preceding ones.
 func cpuPrefixSum(input []byte) ([]byte, error) {
 	x, err := gpu.DecodePrefixSum(input)
 	if err != nil {
@@ -140,7 +141,7 @@ func cpuPrefixSum(input []byte) ([]byte, error) {
 	return out, nil
 }
 
-// cpuHistogram counts each range apart and adds the counts up.
+// cpuHistogram counts each range separately and adds up the counts.
 func cpuHistogram(input []byte) ([]byte, error) {
 	bins, x, err := gpu.DecodeHistogram(input)
 	if err != nil {
@@ -173,7 +174,7 @@ func cpuHistogram(input []byte) ([]byte, error) {
 	return out, nil
 }
 
-// cpuPageRank turns the edges round, so that every node gathers what it gets and ranges of nodes share nothing.
+// cpuPageRank groups the edges by target, so that each node sums its incoming rank and ranges of nodes share no writes.
 func cpuPageRank(input []byte) ([]byte, error) {
 	g, err := gpu.DecodeGraph(input)
 	if err != nil {
@@ -234,7 +235,7 @@ func cpuPageRank(input []byte) ([]byte, error) {
 	return out, nil
 }
 
-// cpuClassify visits the features that a message has, a few dozen of the thousand.
+// cpuClassify multiplies only a message's non-zero features, typically a few dozen of the 1,024.
 func cpuClassify(input []byte) ([]byte, error) {
 	messages, err := gpu.DecodeMessages(input)
 	if err != nil {

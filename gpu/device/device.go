@@ -1,5 +1,5 @@
-// Package device carries out kernels: on the CPU with code of its own, on a GPU through WebGPU in a child process, and
-// through ONNX Runtime. A device is used only after it computed every kernel bit for bit like the References.
+// Package device runs compute kernels: on the CPU, on a GPU through WebGPU in a child process, and through ONNX
+// Runtime. WebGPU and ONNX Runtime may run a kernel only after a self-test has matched its Reference bit for bit.
 package device
 
 import (
@@ -10,20 +10,20 @@ import (
 	"github.com/lifegraph-os/lgos-sim/gpu"
 )
 
-// Device computes kernels. It may be used from several goroutines.
+// Device runs kernels. It is safe for concurrent use.
 type Device interface {
-	// Info says what the device is.
+	// Info describes the device.
 	Info() Info
-	// Has tells whether the device may run a kernel.
+	// Has reports whether the device may run a kernel.
 	Has(kernel string) bool
-	// Do computes a kernel. A *gpu.InputError is about the input and the same on every device; any other error is about
-	// this device, and another one may still do the job.
+	// Do runs a kernel. A *gpu.InputError means that the input is invalid, and is the same on every device. Any other
+	// error is specific to this device, and another device may still succeed.
 	Do(kernel string, input []byte) (output []byte, err error)
-	// Close gives the device back.
+	// Close releases the device.
 	Close() error
 }
 
-// Kinds of devices.
+// Device kinds.
 const (
 	CPU    = "cpu"
 	WebGPU = "webgpu"
@@ -31,14 +31,14 @@ const (
 	Auto   = "auto"
 )
 
-// Info describes a device. Zero fields have nothing to say.
+// Info describes a device. Fields that do not apply are zero.
 type Info struct {
 	Kind     string `json:"kind"`
 	Adapter  string `json:"adapter"`
 	Driver   string `json:"driver,omitempty"`
 	Backend  string `json:"backend,omitempty"`
-	SelfTest string `json:"self_test,omitempty"` // what the self-test found, or why the device cannot be used
-	Note     string `json:"note,omitempty"`      // what was done without, and why
+	SelfTest string `json:"self_test,omitempty"` // self-test result, or why the device is unusable
+	Note     string `json:"note,omitempty"`      // which devices were unavailable, and why
 	Usable   bool   `json:"usable"`
 }
 
@@ -50,19 +50,21 @@ func (i Info) String() string {
 	return s
 }
 
-// Options for Open. The zero value is right for the lgos-sim command.
+// Options configures Open. The zero value suits the lgos-sim command.
 type Options struct {
-	Worker  []string     // the command that serves as GPU worker; by default this executable with the argument gpu-worker
-	Env     []string     // further environment of the worker
-	Library string       // where ONNX Runtime's shared library is; by default $LGOS_ORT, then third_party/ort near the executable or here
-	Say     func(string) // told, in one line, what is done without and why; may be nil
+	Worker  []string     // GPU worker command; defaults to this executable with the argument gpu-worker
+	Env     []string     // extra environment variables for the worker
+	Library string       // path of ONNX Runtime's shared library; defaults to $LGOS_ORT, then to standard locations
+	Say     func(string) // receives a one-line notice about unavailable devices; may be nil
 }
 
-// ErrNotBuilt says that this build of the program cannot have a kind of device at all.
+// ErrNotBuilt means that this build does not support the requested kind of device.
 var ErrNotBuilt = errors.New("this build has no WebGPU and no ONNX Runtime: they need cgo (CGO_ENABLED=1) on linux or darwin, amd64 or arm64")
 
-// Open opens devices and tests them. "cpu" is the CPU alone. "webgpu" is a GPU, and ONNX Runtime where it is there; it is
-// an error if there is no GPU. "auto" is the same with the CPU in place of what is missing, and one line that says so.
+// Open opens and self-tests the devices of a kind:
+//   - "cpu" is the CPU alone.
+//   - "webgpu" is a GPU, plus ONNX Runtime if available. It is an error if there is no GPU.
+//   - "auto" is like "webgpu", but falls back to the CPU and reports that through opts.Say.
 func Open(kind string, opts Options) (Device, error) {
 	cpu := NewCPU()
 	switch kind {
@@ -70,7 +72,7 @@ func Open(kind string, opts Options) (Device, error) {
 		return cpu, nil
 	case WebGPU, Auto:
 	default:
-		return nil, fmt.Errorf("device %q: it must be cpu, webgpu or auto", kind)
+		return nil, fmt.Errorf("device %q: must be cpu, webgpu or auto", kind)
 	}
 	var parts []Device
 	var missing []string
@@ -87,7 +89,7 @@ func Open(kind string, opts Options) (Device, error) {
 	} else {
 		missing = append(missing, "no ONNX Runtime: "+err.Error())
 	}
-	t := &team{members: append(parts, cpu)}
+	t := &composite{members: append(parts, cpu)}
 	if len(missing) > 0 {
 		t.note = strings.Join(missing, "; ") + "; the CPU computes instead"
 		if opts.Say != nil {
@@ -97,13 +99,13 @@ func Open(kind string, opts Options) (Device, error) {
 	return t, nil
 }
 
-// List opens every device that there is, for `lgos-sim devices`, and says what became of it.
+// List tries to open each kind of device and returns the results, for `lgos-sim devices`.
 func List(opts Options) []Info {
 	var list []Info
 	for _, try := range []struct {
 		kind string
 		open func(Options) (Device, error)
-	}{{CPU, func(Options) (Device, error) { return test(NewCPU()) }}, {WebGPU, OpenWebGPU}, {ONNX, OpenONNX}} {
+	}{{CPU, func(Options) (Device, error) { return withSelfTest(NewCPU()) }}, {WebGPU, OpenWebGPU}, {ONNX, OpenONNX}} {
 		d, err := try.open(opts)
 		if err != nil {
 			list = append(list, Info{Kind: try.kind, Adapter: "none", SelfTest: err.Error()})
@@ -115,21 +117,21 @@ func List(opts Options) []Info {
 	return list
 }
 
-// team gives each kernel to the first device that has it.
-type team struct {
+// composite routes each kernel to the first member device that can run it.
+type composite struct {
 	members []Device
 	note    string
 }
 
-// Info describes the member that computes most kernels, and names the adapters of all others that compute any.
-func (t *team) Info() Info {
+// Info describes the member that runs the most kernels, and appends the adapter names of the other members in use.
+func (t *composite) Info() Info {
 	var most Info
 	var others []string
 	best := 0
 	for _, d := range t.members {
 		n := 0
 		for _, k := range gpu.All() {
-			if t.of(k.Name) == d {
+			if t.deviceFor(k.Name) == d {
 				n++
 			}
 		}
@@ -148,7 +150,7 @@ func (t *team) Info() Info {
 	return most
 }
 
-func (t *team) of(kernel string) Device {
+func (t *composite) deviceFor(kernel string) Device {
 	for _, d := range t.members {
 		if d.Has(kernel) {
 			return d
@@ -157,17 +159,17 @@ func (t *team) of(kernel string) Device {
 	return nil
 }
 
-func (t *team) Has(kernel string) bool { return t.of(kernel) != nil }
+func (t *composite) Has(kernel string) bool { return t.deviceFor(kernel) != nil }
 
-func (t *team) Do(kernel string, input []byte) ([]byte, error) {
-	d := t.of(kernel)
+func (t *composite) Do(kernel string, input []byte) ([]byte, error) {
+	d := t.deviceFor(kernel)
 	if d == nil {
-		return nil, unknown(kernel)
+		return nil, unknownKernel(kernel)
 	}
 	return d.Do(kernel, input)
 }
 
-func (t *team) Close() error {
+func (t *composite) Close() error {
 	var all []error
 	for _, d := range t.members {
 		all = append(all, d.Close())
@@ -175,6 +177,6 @@ func (t *team) Close() error {
 	return errors.Join(all...)
 }
 
-func unknown(kernel string) error {
+func unknownKernel(kernel string) error {
 	return &gpu.InputError{Kernel: kernel, What: "there is no such kernel"}
 }

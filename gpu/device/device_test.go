@@ -168,7 +168,7 @@ func (w wrong) Do(kernel string, input []byte) ([]byte, error) {
 
 func TestSelfTestCatchesAWrongKernel(t *testing.T) {
 	for _, k := range gpu.All() {
-		d, err := test(wrong{NewCPU(), k.Name})
+		d, err := withSelfTest(wrong{NewCPU(), k.Name})
 		if !k.Floats {
 			if err == nil || !strings.Contains(err.Error(), k.Name) {
 				t.Errorf("a device that is wrong on %s was opened (%v)", k.Name, err)
@@ -203,7 +203,7 @@ func TestSelfTestCatchesAWrongShader(t *testing.T) {
 // Killing the worker, idle or in the middle of a job, loses no job and changes no bit.
 func TestNoJobIsLostWhenTheWorkerDies(t *testing.T) {
 	d := needs(t, OpenWebGPU, Options{})
-	w := d.(*tested).Device.(*webgpu)
+	w := d.(*testedDevice).Device.(*webgpu)
 	k := byName(t, gpu.MatMul)
 	input := k.Random(rand.New(rand.NewPCG(3, 3)), 200000)
 	want, err := NewCPU().Do(gpu.MatMul, input)
@@ -231,7 +231,7 @@ func TestAPoisonousJobIsGivenUp(t *testing.T) {
 	d := needs(t, OpenWebGPU, Options{Env: []string{"LGOS_TEST_WORKER=dies-of-big-jobs"}})
 	k := byName(t, gpu.PrefixSum)
 	draw := rand.New(rand.NewPCG(4, 4))
-	if _, err := d.Do(k.Name, k.Random(draw, 50000)); err == nil || !strings.Contains(err.Error(), "given up after 3 tries") || !strings.Contains(err.Error(), "dying") {
+	if _, err := d.Do(k.Name, k.Random(draw, 50000)); err == nil || !strings.Contains(err.Error(), "failed after 3 attempts") || !strings.Contains(err.Error(), "dying") {
 		t.Errorf("%v", err)
 	}
 	input := k.Random(draw, 100)
@@ -246,7 +246,7 @@ func TestATestBinaryIsNoWorker(t *testing.T) {
 	if _, err := OpenWebGPU(Options{}); err == nil {
 		t.Error("a test binary was started as a worker")
 	}
-	t.Setenv(inWorker, "1")
+	t.Setenv(workerEnvVar, "1")
 	if _, err := OpenWebGPU(self(Options{})); err == nil {
 		t.Error("a worker started a worker")
 	}

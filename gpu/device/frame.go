@@ -10,8 +10,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/gpu"
 )
 
-// A frame between the program and its GPU worker: u32 length of what follows, u8 kind, u32 number of the job, payload.
-// All little endian.
+// frame is a message between the program and its GPU worker. The little-endian encoding is: u32 length of the rest, u8
+// kind, u32 job id, payload.
 type frame struct {
 	kind    byte
 	id      uint32
@@ -19,19 +19,19 @@ type frame struct {
 }
 
 const (
-	frameHello  = 1 // to the worker: say what you are
+	frameHello  = 1 // to the worker: requests frameInfo
 	frameJob    = 2 // to the worker: u8 length of the kernel's name, the name, the input
-	frameInfo   = 3 // from the worker: Info as JSON; a number that is not zero means that there is no adapter, and SelfTest why
+	frameInfo   = 3 // from the worker: Info as JSON; a non-zero id means no adapter, with the reason in SelfTest
 	frameDone   = 4 // from the worker: the output
-	frameFailed = 5 // from the worker: why, as text
+	frameFailed = 5 // from the worker: the error text
 )
 
-// The longest payload: the largest input with its name, or the largest output.
+// maxPayload fits the largest input with its kernel name, and the largest output.
 const maxPayload = gpu.MaxInput + 256
 
 var errFrame = errors.New("bad frame")
 
-// writeFrame writes one frame, its payload given in pieces, in one call.
+// writeFrame writes a frame in a single Write call. The payload is the concatenation of pieces.
 func writeFrame(w io.Writer, kind byte, id uint32, pieces ...[]byte) error {
 	n := 5
 	for _, p := range pieces {
@@ -48,7 +48,7 @@ func writeFrame(w io.Writer, kind byte, id uint32, pieces ...[]byte) error {
 	return err
 }
 
-// readFrame reads one frame. io.EOF means that the other end closed between frames.
+// readFrame reads one frame. It returns io.EOF if the other end closed between frames.
 func readFrame(r io.Reader) (f frame, err error) {
 	var head [9]byte
 	if _, err := io.ReadFull(r, head[:]); err != nil {
@@ -56,16 +56,16 @@ func readFrame(r io.Reader) (f frame, err error) {
 	}
 	n := binary.LittleEndian.Uint32(head[:])
 	if n < 5 || n-5 > maxPayload {
-		return f, fmt.Errorf("%w: a length of %d", errFrame, n)
+		return f, fmt.Errorf("%w: invalid length %d", errFrame, n)
 	}
 	f = frame{head[4], binary.LittleEndian.Uint32(head[5:]), nil}
-	// A length is only a promise: read in pieces, so that a liar gets no memory for bytes that he does not send.
+	// The length is untrusted. Read in pieces, so that memory is allocated only as bytes actually arrive.
 	for left := int(n - 5); left > 0; {
 		piece := min(left, 1<<20)
 		at := len(f.payload)
 		f.payload = append(f.payload, make([]byte, piece)...)
 		if _, err := io.ReadFull(r, f.payload[at:]); err != nil {
-			return f, fmt.Errorf("%w: cut short: %w", errFrame, err)
+			return f, fmt.Errorf("%w: truncated: %w", errFrame, err)
 		}
 		left -= piece
 	}
@@ -74,7 +74,7 @@ func readFrame(r io.Reader) (f frame, err error) {
 
 func (f frame) job() (kernel string, input []byte, err error) {
 	if len(f.payload) < 1 || len(f.payload) < 1+int(f.payload[0]) {
-		return "", nil, fmt.Errorf("%w: a job without its kernel's name", errFrame)
+		return "", nil, fmt.Errorf("%w: job has no kernel name", errFrame)
 	}
 	n := 1 + int(f.payload[0])
 	return string(f.payload[1:n]), f.payload[n:], nil

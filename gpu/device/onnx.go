@@ -11,13 +11,13 @@ import (
 	"github.com/lifegraph-os/lgos-sim/gpu"
 )
 
-// OpenONNX loads ONNX Runtime and the models of the kernels that have one, and tests them.
+// OpenONNX loads ONNX Runtime and the kernels' models, and runs the self-test.
 func OpenONNX(opts Options) (Device, error) {
 	path, err := libraryPath(opts)
 	if err != nil {
 		return nil, err
 	}
-	if err := environment(path); err != nil {
+	if err := loadLibrary(path); err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	o := &onnx{version: ort.GetVersion()}
@@ -26,36 +26,36 @@ func OpenONNX(opts Options) (Device, error) {
 		return nil, err
 	}
 	defer options.Destroy()
-	if err := options.SetIntraOpNumThreads(1); err != nil { // the models are small: threads would cost more than they bring
+	if err := options.SetIntraOpNumThreads(1); err != nil { // the models are too small to benefit from threads
 		return nil, err
 	}
 	o.session, err = ort.NewDynamicAdvancedSessionWithONNXData(gpu.ChatModel(), []string{"counts"}, []string{"scores", "label"}, options)
 	if err != nil {
 		return nil, fmt.Errorf("the model of %s: %w", gpu.Classify, err)
 	}
-	return test(o)
+	return withSelfTest(o)
 }
 
-// environment loads the library once in a process: it cannot be loaded twice, nor another in its place.
+// The library is loaded once per process. It cannot be loaded again or replaced by another.
 var (
-	environmentLock sync.Mutex
-	environmentPath string
+	libraryLock sync.Mutex
+	loadedPath  string
 )
 
-func environment(path string) error {
-	environmentLock.Lock()
-	defer environmentLock.Unlock()
-	if environmentPath == path {
+func loadLibrary(path string) error {
+	libraryLock.Lock()
+	defer libraryLock.Unlock()
+	if loadedPath == path {
 		return nil
 	}
-	if environmentPath != "" {
-		return fmt.Errorf("this process has already loaded %s", environmentPath)
+	if loadedPath != "" {
+		return fmt.Errorf("this process has already loaded %s", loadedPath)
 	}
 	ort.SetSharedLibraryPath(path)
 	if err := ort.InitializeEnvironment(ort.WithLogLevelError()); err != nil {
 		return err
 	}
-	environmentPath = path
+	loadedPath = path
 	return nil
 }
 
@@ -82,10 +82,10 @@ func (o *onnx) Close() error {
 	return s.Destroy()
 }
 
-// Do counts the words here and leaves the arithmetic and the choice of the label to the model.
+// Do extracts the features in Go. The model computes the scores and the label.
 func (o *onnx) Do(kernel string, input []byte) ([]byte, error) {
 	if kernel != gpu.Classify {
-		return nil, unknown(kernel)
+		return nil, unknownKernel(kernel)
 	}
 	messages, err := gpu.DecodeMessages(input)
 	if err != nil {

@@ -2,5 +2,5 @@
 
 package device
 
-// OpenONNX says that this build has no ONNX Runtime.
+// OpenONNX returns ErrNotBuilt: this build has no ONNX Runtime.
 func OpenONNX(Options) (Device, error) { return nil, ErrNotBuilt }

@@ -8,12 +8,12 @@ import (
 	"github.com/lifegraph-os/lgos-sim/gpu"
 )
 
-// selfTest computes every kernel that a device has on fixed random inputs and compares it with the Reference. It returns
-// the kernels that may be used and a line about it. A wrong kernel on floats costs the device its float kernels (it rounds
-// in another way); anything else wrong means that the device cannot be trusted, and leaves nothing.
+// selfTest runs each of the device's kernels on fixed random inputs and compares the outputs with the Reference. It
+// returns the usable kernels and a one-line report. A mismatch in a floating-point kernel disables all floating-point
+// kernels, since the device rounds differently. Any other failure disables the whole device.
 func selfTest(d Device) (usable map[string]bool, report string) {
 	usable = map[string]bool{}
-	draw := rand.New(rand.NewPCG(1, 1))
+	rng := rand.New(rand.NewPCG(1, 1))
 	inputs, floats := 0, ""
 	for _, k := range gpu.All() {
 		if !d.Has(k.Name) {
@@ -21,10 +21,10 @@ func selfTest(d Device) (usable map[string]bool, report string) {
 		}
 		usable[k.Name] = true
 		for _, size := range []int{1, 40, 1500, 9000} {
-			input := k.Random(draw, size)
+			input := k.Random(rng, size)
 			want, _, err := k.Reference(input)
 			if err != nil {
-				return nil, fmt.Sprintf("fail: the self-test's own input of %s: %v", k.Name, err)
+				return nil, fmt.Sprintf("fail: invalid self-test input for %s: %v", k.Name, err)
 			}
 			got, err := d.Do(k.Name, input)
 			if err != nil {
@@ -35,7 +35,7 @@ func selfTest(d Device) (usable map[string]bool, report string) {
 				continue
 			}
 			if !k.Floats {
-				return nil, fmt.Sprintf("fail: %s gives other bits than its Reference", k.Name)
+				return nil, fmt.Sprintf("fail: %s differs from its reference", k.Name)
 			}
 			delete(usable, k.Name)
 			floats = k.Name
@@ -48,42 +48,42 @@ func selfTest(d Device) (usable map[string]bool, report string) {
 				delete(usable, k.Name)
 			}
 		}
-		return usable, fmt.Sprintf("integer kernels only: %s gives other bits than its Reference", floats)
+		return usable, fmt.Sprintf("integer kernels only: %s differs from its reference", floats)
 	}
 	if len(usable) == 0 {
-		return nil, "fail: it has no kernel"
+		return nil, "fail: the device supports no kernels"
 	}
 	return usable, fmt.Sprintf("pass: %d kernels, %d inputs, bit for bit", len(usable), inputs)
 }
 
-// tested is a device with the kernels that its self-test left it.
-type tested struct {
+// testedDevice restricts a device to the kernels that passed its self-test.
+type testedDevice struct {
 	Device
 	usable map[string]bool
 	report string
 }
 
-// test runs the self-test; a device that fails it is closed.
-func test(d Device) (Device, error) {
+// withSelfTest runs the self-test and restricts d accordingly. It closes d if no kernel is usable.
+func withSelfTest(d Device) (Device, error) {
 	usable, report := selfTest(d)
 	if len(usable) == 0 {
 		info := d.Info()
 		d.Close()
 		return nil, fmt.Errorf("%s: self-test: %s", info, strings.TrimPrefix(report, "fail: "))
 	}
-	return &tested{d, usable, report}, nil
+	return &testedDevice{d, usable, report}, nil
 }
 
-func (t *tested) Has(kernel string) bool { return t.usable[kernel] }
+func (t *testedDevice) Has(kernel string) bool { return t.usable[kernel] }
 
-func (t *tested) Do(kernel string, input []byte) ([]byte, error) {
+func (t *testedDevice) Do(kernel string, input []byte) ([]byte, error) {
 	if !t.usable[kernel] {
 		return nil, fmt.Errorf("%s may not run %s (self-test: %s)", t.Device.Info(), kernel, t.report)
 	}
 	return t.Device.Do(kernel, input)
 }
 
-func (t *tested) Info() Info {
+func (t *testedDevice) Info() Info {
 	i := t.Device.Info()
 	i.SelfTest, i.Usable = t.report, true
 	return i

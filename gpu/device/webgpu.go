@@ -15,28 +15,28 @@ import (
 )
 
 const (
-	maxTries = 3                 // how often a job is given to a worker before it counts as lost: it may be what kills it
-	jobLimit = 60 * time.Second  // a worker that is silent for so long is hung, and is killed
-	inWorker = "LGOS_GPU_WORKER" // set in the environment of every worker
+	maxTries     = 3                 // attempts per job; limited because the job itself may be what kills the worker
+	jobTimeout   = 60 * time.Second  // a worker that has not replied by then is considered hung, and is killed
+	workerEnvVar = "LGOS_GPU_WORKER" // set in the environment of every worker
 )
 
-// OpenWebGPU starts a worker process, asks it for its adapter and tests it.
+// OpenWebGPU starts a worker process, queries its adapter and runs the self-test.
 func OpenWebGPU(opts Options) (Device, error) {
 	if !workerBuilt {
 		return nil, ErrNotBuilt
 	}
-	if os.Getenv(inWorker) != "" { // a program that does not know the word gpu-worker would start itself without end
+	if os.Getenv(workerEnvVar) != "" { // a program without the gpu-worker subcommand would otherwise spawn itself forever
 		return nil, errors.New("this process is itself a GPU worker")
 	}
 	w := &webgpu{opts: opts}
 	if err := w.start(); err != nil {
 		return nil, err
 	}
-	return test(w)
+	return withSelfTest(w)
 }
 
-// webgpu is a GPU behind a worker process. The library aborts on some errors, and drivers crash: only the worker dies,
-// is started again, and does the job in flight once more.
+// webgpu is a GPU accessed through a worker process, because the library aborts on some errors and drivers can crash.
+// If the worker dies, it is restarted and the job in flight is retried.
 type webgpu struct {
 	opts Options
 	info Info
@@ -47,15 +47,15 @@ type webgpu struct {
 	restarts int
 	closed   bool
 
-	killInFlight bool // a test sets it: the worker is killed when it has the next job
+	killInFlight bool // test hook: kill the worker once it has received the next job
 }
 
-// worker is one life of the child process.
+// worker is one instance of the child process.
 type worker struct {
 	cmd    *exec.Cmd
 	in     io.WriteCloser
 	out    io.ReadCloser
-	errors *tail
+	stderr *tailBuffer
 
 	killInFlight bool
 }
@@ -68,14 +68,14 @@ func (w *webgpu) start() error {
 			return fmt.Errorf("the GPU worker cannot start: %w", err)
 		}
 		if strings.HasSuffix(self, ".test") || strings.HasSuffix(self, ".test.exe") {
-			return errors.New("a test binary is no GPU worker: name a command that calls device.ServeWorker, such as lgos-sim gpu-worker")
+			return errors.New("a test binary cannot be a GPU worker: specify a command that calls device.ServeWorker, such as lgos-sim gpu-worker")
 		}
 		command = []string{self, "gpu-worker"}
 	}
 	cmd := exec.Command(command[0], command[1:]...)
-	cmd.Env = append(append(os.Environ(), inWorker+"=1"), w.opts.Env...)
-	c := &worker{cmd: cmd, errors: &tail{}}
-	cmd.Stderr = c.errors
+	cmd.Env = append(append(os.Environ(), workerEnvVar+"=1"), w.opts.Env...)
+	c := &worker{cmd: cmd, stderr: &tailBuffer{}}
+	cmd.Stderr = c.stderr
 	var err error
 	if c.in, err = cmd.StdinPipe(); err == nil {
 		if c.out, err = cmd.StdoutPipe(); err == nil {
@@ -85,24 +85,24 @@ func (w *webgpu) start() error {
 	if err != nil {
 		return fmt.Errorf("the GPU worker cannot start: %w", err)
 	}
-	reply, err := c.ask(frameHello, 0)
+	reply, err := c.roundTrip(frameHello, 0)
 	if err == nil && reply.kind != frameInfo {
-		err = fmt.Errorf("%w: kind %d instead of an introduction", errFrame, reply.kind)
+		err = fmt.Errorf("%w: got kind %d, want an info frame", errFrame, reply.kind)
 	}
 	var info Info
 	if err == nil {
 		info, err = reply.info()
 	}
 	if err != nil {
-		return fmt.Errorf("the GPU worker died at once: %w%s", err, c.stop())
+		return fmt.Errorf("the GPU worker died during startup: %w%s", err, c.stop())
 	}
-	if reply.id != 0 { // it runs, and says why it cannot compute
+	if reply.id != 0 { // the worker runs but has no adapter, and SelfTest gives the reason
 		c.stop()
 		return errors.New(info.SelfTest)
 	}
 	if w.info.Kind != "" && info != w.info {
 		c.stop()
-		return fmt.Errorf("the restarted GPU worker has another adapter, %s, which passed no self-test", info)
+		return fmt.Errorf("the restarted GPU worker has a different adapter, %s, which has not been self-tested", info)
 	}
 	w.info = info
 	w.worker = c
@@ -111,7 +111,7 @@ func (w *webgpu) start() error {
 
 func (w *webgpu) Info() Info { return w.info }
 
-// Has is true for every kernel; the self-test takes away what the adapter gets wrong.
+// Has returns true for every known kernel. The self-test then excludes those that the adapter gets wrong.
 func (w *webgpu) Has(kernel string) bool {
 	_, ok := gpu.Find(kernel)
 	return ok
@@ -120,7 +120,7 @@ func (w *webgpu) Has(kernel string) bool {
 func (w *webgpu) Do(kernel string, input []byte) ([]byte, error) {
 	k, ok := gpu.Find(kernel)
 	if !ok {
-		return nil, unknown(kernel)
+		return nil, unknownKernel(kernel)
 	}
 	if _, err := k.Work(input); err != nil {
 		return nil, err
@@ -140,21 +140,21 @@ func (w *webgpu) Do(kernel string, input []byte) ([]byte, error) {
 		}
 		w.next++
 		w.worker.killInFlight, w.killInFlight = w.killInFlight, false
-		reply, err := w.worker.ask(frameJob, w.next, []byte{byte(len(kernel))}, []byte(kernel), input)
+		reply, err := w.worker.roundTrip(frameJob, w.next, []byte{byte(len(kernel))}, []byte(kernel), input)
 		switch {
 		case err == nil && reply.id != w.next:
-			err = fmt.Errorf("%w: job %d answered instead of %d", errFrame, reply.id, w.next)
+			err = fmt.Errorf("%w: got a reply to job %d, want job %d", errFrame, reply.id, w.next)
 		case err == nil && reply.kind == frameDone:
 			return reply.payload, nil
 		case err == nil && reply.kind == frameFailed:
 			return nil, fmt.Errorf("%s on %s: %s", kernel, w.info, reply.payload)
 		case err == nil:
-			err = fmt.Errorf("%w: kind %d instead of an answer", errFrame, reply.kind)
+			err = fmt.Errorf("%w: got kind %d, want a job result", errFrame, reply.kind)
 		}
 		last = fmt.Errorf("the GPU worker died: %w%s", err, w.worker.stop())
 		w.worker = nil
 	}
-	return nil, fmt.Errorf("%s: given up after %d tries: %w", kernel, maxTries, last)
+	return nil, fmt.Errorf("%s: failed after %d attempts: %w", kernel, maxTries, last)
 }
 
 func (w *webgpu) Close() error {
@@ -168,9 +168,9 @@ func (w *webgpu) Close() error {
 	return nil
 }
 
-// ask sends a frame and waits for the answer. The worker is killed if it is silent for too long.
-func (c *worker) ask(kind byte, id uint32, pieces ...[]byte) (frame, error) {
-	limit := time.AfterFunc(jobLimit, func() { c.cmd.Process.Kill() })
+// roundTrip sends a frame and waits for the reply. It kills the worker after jobTimeout.
+func (c *worker) roundTrip(kind byte, id uint32, pieces ...[]byte) (frame, error) {
+	limit := time.AfterFunc(jobTimeout, func() { c.cmd.Process.Kill() })
 	defer limit.Stop()
 	if err := writeFrame(c.in, kind, id, pieces...); err != nil {
 		return frame{}, err
@@ -181,24 +181,24 @@ func (c *worker) ask(kind byte, id uint32, pieces ...[]byte) (frame, error) {
 	return readFrame(c.out)
 }
 
-// stop ends the process and returns what it last complained about.
+// stop ends the process and returns its last stderr output, formatted for appending to an error.
 func (c *worker) stop() string {
 	c.in.Close()
 	c.cmd.Process.Kill()
 	c.cmd.Wait()
-	if said := c.errors.String(); said != "" {
-		return " (it said: " + said + ")"
+	if output := c.stderr.String(); output != "" {
+		return " (stderr: " + output + ")"
 	}
 	return ""
 }
 
-// tail keeps the end of what is written to it.
-type tail struct {
+// tailBuffer keeps the last 4 KiB written to it.
+type tailBuffer struct {
 	lock sync.Mutex
 	b    []byte
 }
 
-func (t *tail) Write(p []byte) (int, error) {
+func (t *tailBuffer) Write(p []byte) (int, error) {
 	t.lock.Lock()
 	defer t.lock.Unlock()
 	t.b = append(t.b, p...)
@@ -208,8 +208,8 @@ func (t *tail) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// String is the last lines, joined; Mesa's standing warnings are not news.
-func (t *tail) String() string {
+// String returns the last three lines, joined, omitting Mesa's routine warnings.
+func (t *tailBuffer) String() string {
 	t.lock.Lock()
 	defer t.lock.Unlock()
 	var lines []string

@@ -19,15 +19,16 @@ import (
 
 const workerBuilt = true
 
-// ServeWorker is the whole life of a GPU worker: it reads jobs from r and answers on w until r ends. Nothing else may
-// write to w.
+// ServeWorker is the main loop of a GPU worker. It reads jobs from r and writes replies to w until r ends. Nothing else
+// may write to w.
 func ServeWorker(r io.Reader, w io.Writer) error { return serve(r, w, gpu.All()) }
 
 func serve(r io.Reader, w io.Writer, kernels []gpu.Kernel) error {
-	// One thread owns the one device of the one instance. The binding hands C pointers to Go memory that it keeps no other
-	// reference to while a buffer is being mapped, so garbage is collected between jobs only, every few large ones.
+	// A single thread owns the instance and its device. While a buffer is being mapped, the binding passes Go memory to
+	// C without keeping a reference to it. Garbage is therefore collected only between jobs, after every few large
+	// ones.
 	runtime.LockOSThread()
-	signal.Ignore(os.Interrupt) // Ctrl-C reaches the whole process group; the program ends the worker when it is done
+	signal.Ignore(os.Interrupt) // Ctrl-C goes to the whole process group; the parent stops the worker when it is done
 	debug.SetGCPercent(-1)
 	var a *adapter
 	garbage := 0
@@ -57,7 +58,7 @@ func serve(r io.Reader, w io.Writer, kernels []gpu.Kernel) error {
 				err = writeFrame(w, frameDone, f.id, out)
 			}
 		default:
-			err = fmt.Errorf("%w: kind %d for a worker", errFrame, f.kind)
+			err = fmt.Errorf("%w: unexpected kind %d sent to the worker", errFrame, f.kind)
 		}
 		if err != nil {
 			return err
@@ -69,17 +70,17 @@ func serve(r io.Reader, w io.Writer, kernels []gpu.Kernel) error {
 	}
 }
 
-// adapter is the GPU, seen from within the worker.
+// adapter is the worker's handle on the GPU.
 type adapter struct {
-	info   Info
-	device *wgpu.Device
-	queue  *wgpu.Queue
-	ready  map[string]*wgpu.ComputePipeline // by source and entry point
+	info      Info
+	device    *wgpu.Device
+	queue     *wgpu.Queue
+	pipelines map[string]*wgpu.ComputePipeline // keyed by entry point and source
 }
 
 func newAdapter() (*adapter, error) {
 	wgpu.SetLogLevel(wgpu.LogLevelError)
-	instance := wgpu.CreateInstance(nil) // a descriptor would be read beyond its end
+	instance := wgpu.CreateInstance(nil) // the library would read past the end of a descriptor
 	a, err := instance.RequestAdapter(&wgpu.RequestAdapterOptions{PowerPreference: wgpu.PowerPreferenceHighPerformance})
 	if err != nil || a == nil {
 		return nil, errors.New("no adapter: a Vulkan driver is missing")
@@ -87,7 +88,7 @@ func newAdapter() (*adapter, error) {
 	i := a.GetInfo()
 	switch i.BackendType {
 	case wgpu.BackendTypeVulkan, wgpu.BackendTypeMetal, wgpu.BackendTypeD3D12:
-	default: // OpenGL stands in silently where there is no Vulkan driver
+	default: // the library silently falls back to OpenGL if there is no Vulkan driver
 		return nil, fmt.Errorf("the only adapter is %s through %s: a Vulkan driver is missing", i.DriverDescription, i.BackendType)
 	}
 	d, err := a.RequestDevice(nil)
@@ -95,12 +96,12 @@ func newAdapter() (*adapter, error) {
 		return nil, fmt.Errorf("%s: %w", i.DriverDescription, err)
 	}
 	return &adapter{
-		// The library calls the adapter's name its driver description, and gives numbers for the rest.
+		// The library puts the adapter's name in DriverDescription, and numeric ids in the name fields.
 		info: Info{
 			Kind: WebGPU, Adapter: i.DriverDescription, Backend: i.BackendType.String(),
 			Driver: fmt.Sprintf("%s, vendor %s, device %s", i.AdapterType, i.VendorName, i.Name),
 		},
-		device: d, queue: d.GetQueue(), ready: map[string]*wgpu.ComputePipeline{},
+		device: d, queue: d.GetQueue(), pipelines: map[string]*wgpu.ComputePipeline{},
 	}, nil
 }
 
@@ -118,10 +119,10 @@ func (a *adapter) job(f frame, kernels []gpu.Kernel) ([]byte, error) {
 			return a.run(p)
 		}
 	}
-	return nil, unknown(name)
+	return nil, unknownKernel(name)
 }
 
-// run uploads the buffers of a program, dispatches its passes in order, and reads its output back.
+// run uploads a program's buffers, dispatches its passes in order, and reads back the output.
 func (a *adapter) run(p *gpu.Program) ([]byte, error) {
 	var free []interface{ Release() }
 	defer func() {
@@ -209,9 +210,9 @@ func (a *adapter) run(p *gpu.Program) ([]byte, error) {
 	return out, result.Unmap()
 }
 
-// pipeline compiles an entry point once.
+// pipeline returns the compiled pipeline for an entry point, caching it.
 func (a *adapter) pipeline(source, entry string) (*wgpu.ComputePipeline, error) {
-	if p := a.ready[entry+source]; p != nil {
+	if p := a.pipelines[entry+source]; p != nil {
 		return p, nil
 	}
 	module, err := a.device.CreateShaderModule(&wgpu.ShaderModuleDescriptor{WGSLDescriptor: &wgpu.ShaderModuleWGSLDescriptor{Code: source}})
@@ -221,7 +222,7 @@ func (a *adapter) pipeline(source, entry string) (*wgpu.ComputePipeline, error) 
 	defer module.Release()
 	p, err := a.device.CreateComputePipeline(&wgpu.ComputePipelineDescriptor{Compute: wgpu.ProgrammableStageDescriptor{Module: module, EntryPoint: entry}})
 	if err == nil {
-		a.ready[entry+source] = p
+		a.pipelines[entry+source] = p
 	}
 	return p, err
 }

@@ -6,5 +6,5 @@ import "io"
 
 const workerBuilt = false
 
-// ServeWorker says that this build has no GPU worker.
+// ServeWorker returns ErrNotBuilt: this build has no GPU worker.
 func ServeWorker(io.Reader, io.Writer) error { return ErrNotBuilt }

@@ -13,20 +13,20 @@ type example struct {
 	label int
 }
 
-// corpus writes n messages from templates; other seeds give other messages.
+// corpus generates n messages from templates. Different seeds give different messages.
 func corpus(n int, seed uint64) []example {
-	draw := rand.NewPCG(seed, 0)
-	pick := func(from []string) string { return from[draw.Uint64()%uint64(len(from))] }
+	rng := rand.NewPCG(seed, 0)
+	pick := func(from []string) string { return from[rng.Uint64()%uint64(len(from))] }
 	list := make([]example, n)
 	for i := range list {
-		class := int(draw.Uint64() % uint64(len(gpu.Classes())))
+		class := int(rng.Uint64() % uint64(len(gpu.Classes())))
 		text := pick(templates()[gpu.Classes()[class]])
 		for strings.Contains(text, "{") {
 			open := strings.IndexByte(text, '{')
 			end := open + strings.IndexByte(text[open:], '}')
 			text = text[:open] + pick(slots()[text[open+1:end]]) + text[end+1:]
 		}
-		if draw.Uint64()%4 == 0 {
+		if rng.Uint64()%4 == 0 {
 			text = pick(fillers()) + " " + text
 		}
 		list[i] = example{text, class}

@@ -2,8 +2,8 @@ package main
 
 import "github.com/lifegraph-os/lgos-sim/gpu"
 
-// train runs a perceptron over the corpus until it makes few mistakes, with a margin, then sums the weights of all rounds
-// and scales them to 8 bits. Whole numbers only, so that every machine learns the same.
+// train runs a margin perceptron over the corpus for a fixed number of rounds, sums the weights of all rounds, and
+// scales them to 8 bits. It uses only integers, so that every machine produces the same model.
 func train(list []example) gpu.Model {
 	const rounds, margin = 12, 8
 	classes := len(gpu.Classes())
@@ -13,7 +13,7 @@ func train(list []example) gpu.Model {
 		for _, e := range list {
 			var counts [gpu.Features]byte
 			gpu.Count(counts[:], []byte(e.text))
-			rival := bestBut(e.label, counts[:], weights, bias)
+			rival := bestWrongClass(e.label, counts[:], weights, bias)
 			if score(e.label, counts[:], weights, bias) >= score(rival, counts[:], weights, bias)+margin {
 				continue
 			}
@@ -55,8 +55,8 @@ func score(class int, counts []byte, weights, bias []int64) int64 {
 	return s
 }
 
-// bestBut is the class of the greatest score other than the right one.
-func bestBut(label int, counts []byte, weights, bias []int64) int {
+// bestWrongClass returns the highest-scoring class other than label.
+func bestWrongClass(label int, counts []byte, weights, bias []int64) int {
 	best, bestScore := -1, int64(0)
 	for c := range bias {
 		if c == label {
@@ -69,9 +69,9 @@ func bestBut(label int, counts []byte, weights, bias []int64) int {
 	return best
 }
 
-// accuracy is the share of examples that a model labels right.
+// accuracy returns the fraction of examples that the model labels correctly.
 func accuracy(m gpu.Model, list []example) float64 {
-	right := 0
+	correct := 0
 	weights, bias := make([]int64, len(m.Weights)), make([]int64, len(m.Bias))
 	for i, w := range m.Weights {
 		weights[i] = int64(w)
@@ -82,10 +82,10 @@ func accuracy(m gpu.Model, list []example) float64 {
 	for _, e := range list {
 		var counts [gpu.Features]byte
 		gpu.Count(counts[:], []byte(e.text))
-		rival := bestBut(e.label, counts[:], weights, bias)
+		rival := bestWrongClass(e.label, counts[:], weights, bias)
 		if score(e.label, counts[:], weights, bias) > score(rival, counts[:], weights, bias) {
-			right++
+			correct++
 		}
 	}
-	return float64(right) / float64(len(list))
+	return float64(correct) / float64(len(list))
 }

@@ -117,7 +117,7 @@ func TestDrawingStops(t *testing.T) {
 func TestBoundsOfFaults(t *testing.T) {
 	s, _ := Find("partition-heal")
 	s.Faults = []Fault{{Spec: &fault.PowerLossSpec{Who: fault.Who{Share: 0.1}, When: between(2*time.Second, 20*time.Second), Times: 100_000, Restart: restart(time.Second, time.Second)}}}
-	if _, err := prepare(s, Settings{Nodes: 1000}, nil, nil); err == nil || !strings.Contains(err.Error(), "times: 100000 draws among 1000 hosts are over") {
+	if _, err := prepare(s, Settings{Nodes: 1000}, nil, nil); err == nil || !strings.Contains(err.Error(), "times: 100000 selections among 1000 hosts exceed") {
 		t.Error(err)
 	}
 	one := Fault{Spec: &fault.LossySpec{Who: fault.Who{Hosts: netsim.Hosts(1)}, When: between(2*time.Second, 20*time.Second), Spells: fault.Spells{Count: 90_000, Length: time.Microsecond}, Loss: 0.1}}

@@ -1,6 +1,6 @@
-// Package bench runs the flood of `lgos-sim bench engine` on other people's simulators and on a naive loop, so that one
-// table can hold both. It is a module of its own, so that users of lgos-sim do not pay for the peers; its rows are made by
-// `go test`, since the peers need testing/synctest, and joined by `lgos-sim bench engine --peers FILE`.
+// Package bench runs the flood workload of `lgos-sim bench engine` on other simulators and on a naive event loop, for
+// comparison. It is a separate module, so that users of lgos-sim do not depend on those simulators. They need
+// testing/synctest, so `go test` produces the rows, and `lgos-sim bench engine --peers FILE` adds them to its table.
 package bench
 
 import (
@@ -12,19 +12,19 @@ import (
 	"time"
 )
 
-// The flood: every host has Degree links; a host that sees a message of Size bytes for the first time passes it to all its
-// peers but the one that it came from; a packet takes Latency and up to Jitter more, and one in a hundred is lost.
+// Parameters of the flood. Every host has Degree links. When a host first sees a message of Size bytes, it forwards it
+// to all peers except the sender. A packet takes Latency plus up to Jitter, and is lost with probability Loss.
 const (
 	Degree  = 8
 	Size    = 64
 	Latency = 50 * time.Millisecond
 	Jitter  = 10 * time.Millisecond
 	Loss    = 0.01
-	Pause   = 500 * time.Millisecond // of virtual time from one broadcast to the next
-	MinCPU  = 2 * time.Second        // a row goes on until it has used so much
+	Pause   = 500 * time.Millisecond // virtual time between broadcasts
+	MinCPU  = 2 * time.Second        // a measurement runs until it has used this much CPU time
 )
 
-// Row is one measurement; scenarios/bench writes and reads the same JSON.
+// Row is one measurement. scenarios/bench reads and writes the same JSON.
 type Row struct {
 	Tool       string  `json:"tool"`
 	Workload   string  `json:"workload"`
@@ -34,11 +34,11 @@ type Row struct {
 	CPUSeconds float64 `json:"cpu_s"`
 	Wall       float64 `json:"wall_s"`
 	Allocs     float64 `json:"allocs_per_delivery"`
-	PeakBytes  int64   `json:"peak_bytes"` // of the heap and the stacks, sampled
-	Reached    float64 `json:"reached"`    // share of hosts that a broadcast came to
+	PeakBytes  int64   `json:"peak_bytes"` // sampled size of heap and stacks
+	Reached    float64 `json:"reached"`    // fraction of hosts that a broadcast reached
 }
 
-// Peers draws a graph in which every host has Degree links: a ring with its chords dealt at random, so that it is connected.
+// Peers generates a connected graph in which every host has Degree links: the union of Degree/2 random rings.
 func Peers(hosts int) [][]int32 {
 	r := rand.New(rand.NewPCG(1, uint64(hosts)))
 	peers := make([][]int32, hosts)
@@ -52,7 +52,7 @@ func Peers(hosts int) [][]int32 {
 	return peers
 }
 
-// meter measures what a row costs.
+// meter measures the time and memory that a row uses.
 type meter struct {
 	wall    time.Time
 	cpu     time.Duration
@@ -67,7 +67,7 @@ func startMeter() *meter {
 	return &meter{time.Now(), CPU(), m.Mallocs, m.HeapInuse + m.StackInuse}
 }
 
-// sample looks at memory.
+// sample updates the peak memory and returns the cumulative number of allocations.
 func (m *meter) sample() uint64 {
 	var s runtime.MemStats
 	runtime.ReadMemStats(&s)
@@ -75,10 +75,11 @@ func (m *meter) sample() uint64 {
 	return s.Mallocs
 }
 
-// spent tells whether the row has used enough.
+// spent reports whether the measurement has used MinCPU.
 func (m *meter) spent() bool { return CPU()-m.cpu >= MinCPU }
 
-// fill writes the figures into a row. Wall is given where the clock of a bubble runs.
+// fill writes the metrics into r. The caller passes the wall time, because the clock is virtual inside a synctest
+// bubble.
 func (m *meter) fill(r *Row, wall time.Duration) {
 	mallocs := m.sample() - m.mallocs
 	r.CPUSeconds, r.Wall, r.PeakBytes = (CPU() - m.cpu).Seconds(), wall.Seconds(), int64(m.peak)
@@ -86,7 +87,7 @@ func (m *meter) fill(r *Row, wall time.Duration) {
 	r.Reached = (1 + float64(r.Reached)/float64(r.Broadcasts)) / float64(r.Hosts)
 }
 
-// CPU is the processor time that this process has used, in user and system mode.
+// CPU returns the user and system CPU time that this process has used.
 func CPU() time.Duration {
 	var u syscall.Rusage
 	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &u); err != nil {
@@ -95,7 +96,7 @@ func CPU() time.Duration {
 	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
 }
 
-// Write leaves rows as a JSON file.
+// Write saves rows as a JSON file.
 func Write(file string, rows []Row) error {
 	b, err := json.MarshalIndent(map[string]any{"rows": rows}, "", "  ")
 	if err != nil {

@@ -8,8 +8,8 @@ import (
 	"time"
 )
 
-// Naive is the loop that one writes first: container/heap of pointers to closures, a map of seen hashes at every host, and
-// nothing of a digest, a ledger or faults but the loss.
+// Naive runs the flood on the obvious event loop: a container/heap of closures, and a map of seen hashes per host. It
+// has no digest, no ledger, and no faults other than packet loss.
 func Naive(hosts int) Row {
 	peers := Peers(hosts)
 	r := rand.New(rand.NewPCG(2, 2))

@@ -2,7 +2,7 @@ package fault
 
 import "slices"
 
-// families lists every family.
-func families() []family {
-	return slices.Concat(partition(), lossy(), slow(), duplicate(), corrupt(), reorder(), crash(), tornStep(), disks(), clock(), tab(), rebind())
+// registry lists every kind of fault.
+func registry() []kindDef {
+	return slices.Concat(partitionKinds(), lossyKinds(), slowKinds(), duplicateKinds(), corruptKinds(), reorderKinds(), crashKinds(), tornStepKinds(), diskKinds(), clockKinds(), tabKinds(), rebindKinds())
 }

@@ -9,14 +9,15 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// args reads a window's arguments: each once, in order, in the one form in which it is written. The first error stays.
+// args parses a fault window's arguments. Each must appear once, in order and in canonical form. Only the first error
+// is kept.
 type args struct {
 	list []sim.Arg
 	next int
 	err  error
 }
 
-func read[T any](a *args, name string, parse func(string) (T, error), print func(T) sim.Arg) (v T) {
+func readArg[T any](a *args, name string, parse func(string) (T, error), print func(T) sim.Arg) (v T) {
 	if a.err != nil {
 		return v
 	}
@@ -28,7 +29,7 @@ func read[T any](a *args, name string, parse func(string) (T, error), print func
 	a.next++
 	v, err := parse(text)
 	if err == nil && print(v).Value != text {
-		err = fmt.Errorf("%q is written as %q", clip(text), clip(print(v).Value))
+		err = fmt.Errorf("%q must be written as %q", truncate(text), truncate(print(v).Value))
 	}
 	if err != nil {
 		a.err = fmt.Errorf("%s: %w", name, err)
@@ -36,14 +37,14 @@ func read[T any](a *args, name string, parse func(string) (T, error), print func
 	return v
 }
 
-func clip(s string) string {
+func truncate(s string) string {
 	if len(s) > 60 {
 		return s[:60] + "…"
 	}
 	return s
 }
 
-// check keeps a reason why the arguments are wrong.
+// check records an error if ok is false.
 func (a *args) check(ok bool, format string, v ...any) {
 	if a.err == nil && !ok {
 		a.err = fmt.Errorf(format, v...)
@@ -51,32 +52,32 @@ func (a *args) check(ok bool, format string, v ...any) {
 }
 
 func (a *args) end() error {
-	a.check(a.next == len(a.list), "there are %d arguments, not %d", len(a.list), a.next)
+	a.check(a.next == len(a.list), "got %d arguments, want %d", len(a.list), a.next)
 	return a.err
 }
 
-// hosts reads a set that is not empty.
+// hosts parses a non-empty host set.
 func (a *args) hosts(name string) netsim.HostSet {
-	s := read(a, name, netsim.ParseHosts, func(s netsim.HostSet) sim.Arg { return hostsArg(name, s) })
-	a.check(s.Len() > 0, "%s: it is empty", name)
+	s := readArg(a, name, netsim.ParseHosts, func(s netsim.HostSet) sim.Arg { return hostsArg(name, s) })
+	a.check(s.Len() > 0, "%s: must not be empty", name)
 	return s
 }
 
 func (a *args) number(name string) float64 {
-	return read(a, name, func(s string) (float64, error) { return strconv.ParseFloat(s, 64) }, func(v float64) sim.Arg { return numberArg(name, v) })
+	return readArg(a, name, func(s string) (float64, error) { return strconv.ParseFloat(s, 64) }, func(v float64) sim.Arg { return numberArg(name, v) })
 }
 
 func (a *args) share(name string) float64 {
 	v := a.number(name)
-	a.check(v > 0 && v <= 1, "%s: %v is not above 0 and up to 1", name, v)
+	a.check(v > 0 && v <= 1, "%s: %v must be above 0 and at most 1", name, v)
 	return v
 }
 
 func (a *args) duration(name string) time.Duration {
-	return read(a, name, time.ParseDuration, func(d time.Duration) sim.Arg { return durationArg(name, d) })
+	return readArg(a, name, time.ParseDuration, func(d time.Duration) sim.Arg { return durationArg(name, d) })
 }
 
-// Hosts are those that a window names as its hosts; of a cut there are none.
+// Hosts returns the window's "hosts" argument. It is empty for partitions, which have "from" and "to" instead.
 func Hosts(w sim.Window) (hosts netsim.HostSet) {
 	for _, a := range w.Args {
 		if a.Name == "hosts" {

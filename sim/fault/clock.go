@@ -14,24 +14,24 @@ const (
 	kindClockJump = "clock-jump"
 )
 
-func clock() []family {
-	return []family{
-		{kindClockSkew, func() Spec { return new(ClockSkewSpec) }, func(a *args) thing { return &skewer{a.hosts("hosts"), a.move("skew"), nil} }},
-		{kindClockJump, func() Spec { return new(ClockJumpSpec) }, func(a *args) thing { return &jumper{a.hosts("hosts"), a.move("jump")} }},
+func clockKinds() []kindDef {
+	return []kindDef{
+		{kindClockSkew, func() Spec { return new(ClockSkewSpec) }, func(a *args) instance { return &clockSkewFault{a.hosts("hosts"), a.clockOffset("skew"), nil} }},
+		{kindClockJump, func() Spec { return new(ClockJumpSpec) }, func(a *args) instance { return &clockJumpFault{a.hosts("hosts"), a.clockOffset("jump")} }},
 	}
 }
 
-const maxMove = 10 * 365 * 24 * time.Hour
+const maxClockOffset = 10 * 365 * 24 * time.Hour
 
-func (a *args) move(name string) time.Duration {
+func (a *args) clockOffset(name string) time.Duration {
 	d := a.duration(name)
-	a.check(d != 0 && d.Abs() <= maxMove, "%s: %v is 0 or over %v", name, d, maxMove)
+	a.check(d != 0 && d.Abs() <= maxClockOffset, "%s: %v must be non-zero and at most %v in either direction", name, d, maxClockOffset)
 	return d
 }
 
-// ClockSkewSpec sets the wall clocks of some hosts wrong from Begin to End, each by a skew of its own: up to Most either
-// way, or without Most as clients' clocks are (RESEARCH §8: 90 % within 2 s, 8 % within 5 min, 1.5 % off by whole hours,
-// 0.5 % by days).
+// ClockSkewSpec offsets the wall clocks of some hosts from Begin to End, each by its own skew of up to Most in either
+// direction. If Most is 0, skews follow measurements of real clients (RESEARCH §8): 90% within 2 s, 8% within 5 min,
+// 1.5% off by whole hours and 0.5% by days.
 type ClockSkewSpec struct {
 	Who  `yaml:",inline"`
 	When `yaml:",inline"`
@@ -41,54 +41,54 @@ type ClockSkewSpec struct {
 func (*ClockSkewSpec) Kind() string { return kindClockSkew }
 
 func (s *ClockSkewSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error) {
-	if s.Most < 0 || s.Most > maxMove {
-		return nil, fmt.Errorf("most: %v is not in 0..%v", s.Most, maxMove)
+	if s.Most < 0 || s.Most > maxClockOffset {
+		return nil, fmt.Errorf("most: %v is not in 0..%v", s.Most, maxClockOffset)
 	}
 	length := s.End - s.Begin
-	return drawEach(env, r, s.Who, s.When, 1, length, func(When) error { return nil }, func(h netsim.HostSet) (thing, time.Duration) {
+	return perHostWindows(env, r, s.Who, s.When, 1, length, func(When) error { return nil }, func(h netsim.HostSet) (instance, time.Duration) {
 		if s.Most == 0 {
-			return &skewer{h, clientSkew(r), nil}, length
+			return &clockSkewFault{h, clientSkew(r), nil}, length
 		}
-		return &skewer{h, either(r, netsim.Between(r, 1, s.Most+1)), nil}, length
+		return &clockSkewFault{h, randomSign(r, netsim.Between(r, 1, s.Most+1)), nil}, length
 	})
 }
 
-// either gives d forwards or backwards.
-func either(r *rand.Rand, d time.Duration) time.Duration {
+// randomSign returns d or -d with equal probability.
+func randomSign(r *rand.Rand, d time.Duration) time.Duration {
 	if r.Uint64()&1 == 0 {
 		return -d
 	}
 	return d
 }
 
-// clientSkew draws how wrong a client's clock is.
+// clientSkew samples the error of a real client's clock.
 func clientSkew(r *rand.Rand) time.Duration {
 	const day = 24 * time.Hour
 	u, part := netsim.Unit(r), netsim.Unit(r)
 	within := func(low, high time.Duration) time.Duration { return low + time.Duration(part*float64(high-low)) }
 	switch {
 	case u < 0.90:
-		return either(r, within(1, 2*time.Second))
+		return randomSign(r, within(1, 2*time.Second))
 	case u < 0.98:
-		return either(r, within(2*time.Second, 5*time.Minute))
+		return randomSign(r, within(2*time.Second, 5*time.Minute))
 	case u < 0.995:
-		return either(r, within(1, 13)*time.Hour)
+		return randomSign(r, within(1, 13)*time.Hour)
 	}
-	return either(r, within(1, 30)*day)
+	return randomSign(r, within(1, 30)*day)
 }
 
-type skewer struct {
+type clockSkewFault struct {
 	hosts  netsim.HostSet
 	skew   time.Duration
 	before []time.Duration
 }
 
-func (f *skewer) Name() string { return kindClockSkew }
-func (f *skewer) args() []sim.Arg {
+func (f *clockSkewFault) Name() string { return kindClockSkew }
+func (f *clockSkewFault) args() []sim.Arg {
 	return []sim.Arg{hostsArg("hosts", f.hosts), durationArg("skew", f.skew)}
 }
 
-func (f *skewer) Begin(w *sim.World) {
+func (f *clockSkewFault) Begin(w *sim.World) {
 	f.before = f.before[:0]
 	for h := range f.hosts.All() {
 		f.before = append(f.before, w.Skew(h))
@@ -96,8 +96,8 @@ func (f *skewer) Begin(w *sim.World) {
 	}
 }
 
-// End moves the clocks back by what Begin moved them, so that a jump in between stays.
-func (f *skewer) End(w *sim.World) {
+// End undoes only the offset that Begin applied, so that a clock jump during the window persists.
+func (f *clockSkewFault) End(w *sim.World) {
 	i := 0
 	for h := range f.hosts.All() {
 		w.JumpWall(h, f.before[i]-f.skew)
@@ -105,13 +105,13 @@ func (f *skewer) End(w *sim.World) {
 	}
 }
 
-// ClockJumpSpec moves the wall clocks of some hosts, each Times times between Begin and End by Least..Most, and back with
-// the chance Back. They stay moved.
+// ClockJumpSpec moves the wall clocks of some hosts permanently. Each clock jumps Times times between Begin and End, by
+// Least to Most, and backwards with probability Back.
 type ClockJumpSpec struct {
 	Who   `yaml:",inline"`
 	When  `yaml:",inline"`
-	Times int           `yaml:"times,omitempty"` // 0 is 1
-	Least time.Duration `yaml:"least,omitempty"` // 0 is 1 ns
+	Times int           `yaml:"times,omitempty"` // 0 means 1
+	Least time.Duration `yaml:"least,omitempty"` // 0 means 1 ns
 	Most  time.Duration `yaml:"most"`
 	Back  float64       `yaml:"back,omitempty"`
 }
@@ -120,34 +120,34 @@ func (*ClockJumpSpec) Kind() string { return kindClockJump }
 
 func (s *ClockJumpSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error) {
 	switch {
-	case s.Least < 0 || s.Most < max(1, s.Least) || s.Most > maxMove:
-		return nil, fmt.Errorf("most: %v is not in %v..%v", s.Most, max(1, s.Least), maxMove)
+	case s.Least < 0 || s.Most < max(1, s.Least) || s.Most > maxClockOffset:
+		return nil, fmt.Errorf("most: %v is not in %v..%v", s.Most, max(1, s.Least), maxClockOffset)
 	case !(s.Back >= 0 && s.Back <= 1):
 		return nil, fmt.Errorf("back: %v is not in 0..1", s.Back)
 	}
-	return drawEach(env, r, s.Who, s.When, s.Times, 0, func(When) error { return nil }, func(h netsim.HostSet) (thing, time.Duration) {
+	return perHostWindows(env, r, s.Who, s.When, s.Times, 0, func(When) error { return nil }, func(h netsim.HostSet) (instance, time.Duration) {
 		d := netsim.Between(r, max(1, s.Least), s.Most+1)
 		if netsim.Unit(r) < s.Back {
 			d = -d
 		}
-		return &jumper{h, d}, 0
+		return &clockJumpFault{h, d}, 0
 	})
 }
 
-type jumper struct {
+type clockJumpFault struct {
 	hosts netsim.HostSet
 	jump  time.Duration
 }
 
-func (f *jumper) Name() string { return kindClockJump }
-func (f *jumper) args() []sim.Arg {
+func (f *clockJumpFault) Name() string { return kindClockJump }
+func (f *clockJumpFault) args() []sim.Arg {
 	return []sim.Arg{hostsArg("hosts", f.hosts), durationArg("jump", f.jump)}
 }
 
-func (f *jumper) Begin(w *sim.World) {
+func (f *clockJumpFault) Begin(w *sim.World) {
 	for h := range f.hosts.All() {
 		w.JumpWall(h, f.jump)
 	}
 }
 
-func (f *jumper) End(*sim.World) {}
+func (f *clockJumpFault) End(*sim.World) {}

@@ -14,17 +14,17 @@ const (
 	kindPowerLoss = "power-loss"
 )
 
-func crash() []family {
-	return []family{
-		{kindTabCrash, func() Spec { return new(TabCrashSpec) }, func(a *args) thing { return stopper(kindTabCrash, a.hosts("hosts")) }},
-		{kindPowerLoss, func() Spec { return new(PowerLossSpec) }, func(a *args) thing { return stopper(kindPowerLoss, a.hosts("hosts")) }},
+func crashKinds() []kindDef {
+	return []kindDef{
+		{kindTabCrash, func() Spec { return new(TabCrashSpec) }, func(a *args) instance { return newCrashFault(kindTabCrash, a.hosts("hosts")) }},
+		{kindPowerLoss, func() Spec { return new(PowerLossSpec) }, func(a *args) instance { return newCrashFault(kindPowerLoss, a.hosts("hosts")) }},
 	}
 }
 
-// Restart says how long a host that went down stays down: drawn from Least..Most.
+// Restart is how long a crashed host stays down, sampled from Least to Most.
 type Restart struct {
 	Least time.Duration `yaml:"least"`
-	Most  time.Duration `yaml:"most,omitempty"` // 0 is Least
+	Most  time.Duration `yaml:"most,omitempty"` // 0 means Least
 }
 
 func (s Restart) longest() time.Duration { return max(s.Least, s.Most) }
@@ -34,37 +34,38 @@ func (s Restart) check(w When) error {
 	case s.Least <= 0:
 		return fmt.Errorf("restart.least: %v is not positive", s.Least)
 	case s.Most != 0 && s.Most < s.Least:
-		return fmt.Errorf("restart.most: %v is less than least", s.Most)
+		return fmt.Errorf("restart.most: %v is less than restart.least", s.Most)
 	case s.longest() > w.End-w.Begin:
 		return fmt.Errorf("restart: %v is longer than the time from %v to %v", s.longest(), w.Begin, w.End)
 	}
 	return nil
 }
 
-func (s Restart) draw(r *rand.Rand) time.Duration { return netsim.Between(r, s.Least, s.longest()+1) }
+func (s Restart) sample(r *rand.Rand) time.Duration { return netsim.Between(r, s.Least, s.longest()+1) }
 
-// TabCrashSpec is a crash storm: the tabs of some hosts crash, each by itself Times times at instants drawn between Begin
-// and End, and open again before End.
+// TabCrashSpec is a crash storm. Each selected host's tab crashes independently, Times times at random between Begin
+// and End, and restarts before End.
 type TabCrashSpec struct {
 	Who     `yaml:",inline"`
 	When    `yaml:",inline"`
-	Times   int     `yaml:"times,omitempty"` // 0 is 1
+	Times   int     `yaml:"times,omitempty"` // 0 means 1
 	Restart Restart `yaml:"restart"`
 }
 
 func (*TabCrashSpec) Kind() string { return kindTabCrash }
 
 func (s *TabCrashSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error) {
-	return drawEach(env, r, s.Who, s.When, s.Times, s.Restart.longest(), s.Restart.check, func(h netsim.HostSet) (thing, time.Duration) {
-		return stopper(kindTabCrash, h), s.Restart.draw(r)
+	return perHostWindows(env, r, s.Who, s.When, s.Times, s.Restart.longest(), s.Restart.check, func(h netsim.HostSet) (instance, time.Duration) {
+		return newCrashFault(kindTabCrash, h), s.Restart.sample(r)
 	})
 }
 
-// PowerLossSpec takes the power from some hosts at one instant, Times times with other hosts each, between Begin and End.
+// PowerLossSpec cuts the power to several hosts at once, Times times between Begin and End. The hosts are selected anew
+// each time.
 type PowerLossSpec struct {
 	Who     `yaml:",inline"`
 	When    `yaml:",inline"`
-	Times   int     `yaml:"times,omitempty"` // 0 is 1
+	Times   int     `yaml:"times,omitempty"` // 0 means 1
 	Restart Restart `yaml:"restart"`
 }
 
@@ -80,31 +81,31 @@ func (s *PowerLossSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error)
 	if s.Times < 0 || s.Times > maxWindows {
 		return nil, fmt.Errorf("times: %d is not in 0..%d", s.Times, maxWindows)
 	}
-	if err := draws("times", s.Times, env); err != nil {
+	if err := checkSampleCount("times", s.Times, env); err != nil {
 		return nil, err
 	}
 	var out []sim.Window
 	for range max(1, s.Times) {
-		hosts, err := s.Who.draw(env, r)
+		hosts, err := s.Who.selectHosts(env, r)
 		if err != nil {
 			return nil, err
 		}
-		begin, down := netsim.Between(r, s.Begin, s.End-s.Restart.longest()+1), s.Restart.draw(r)
-		out = append(out, window(When{begin, begin + down}, stopper(kindPowerLoss, hosts)))
+		begin, down := netsim.Between(r, s.Begin, s.End-s.Restart.longest()+1), s.Restart.sample(r)
+		out = append(out, window(When{begin, begin + down}, newCrashFault(kindPowerLoss, hosts)))
 	}
 	return out, nil
 }
 
-// drawEach draws, for each host hit, windows of its own, none longer than longest.
-func drawEach(env DrawEnv, r *rand.Rand, who Who, when When, times int, longest time.Duration, check func(When) error,
-	make func(h netsim.HostSet) (thing, time.Duration)) ([]sim.Window, error) {
+// perHostWindows generates separate windows for each selected host, none longer than longest.
+func perHostWindows(env DrawEnv, r *rand.Rand, who Who, when When, times int, longest time.Duration, check func(When) error,
+	newFault func(h netsim.HostSet) (instance, time.Duration)) ([]sim.Window, error) {
 	if err := when.check(env); err != nil {
 		return nil, err
 	}
 	if err := check(when); err != nil {
 		return nil, err
 	}
-	hosts, err := who.draw(env, r)
+	hosts, err := who.selectHosts(env, r)
 	if err != nil {
 		return nil, err
 	}
@@ -115,51 +116,54 @@ func drawEach(env DrawEnv, r *rand.Rand, who Who, when When, times int, longest 
 	part := (when.End - when.Begin) / time.Duration(times)
 	switch {
 	case hosts.Len()*times > maxWindows:
-		return nil, fmt.Errorf("times: %d for %d hosts are over %d windows", times, hosts.Len(), maxWindows)
+		return nil, fmt.Errorf("times: %d for each of %d hosts exceeds the limit of %d windows", times, hosts.Len(), maxWindows)
 	case part < longest:
-		return nil, fmt.Errorf("times: %d of up to %v do not fit between %v and %v", times, longest, when.Begin, when.End)
+		return nil, fmt.Errorf("times: %d windows of up to %v do not fit between %v and %v", times, longest, when.Begin, when.End)
 	}
 	var out []sim.Window
 	for h := range hosts.All() {
 		for i := range times {
 			from := when.Begin + time.Duration(i)*part
 			begin := netsim.Between(r, from, from+part-longest+1)
-			f, length := make(netsim.Hosts(h))
+			f, length := newFault(netsim.Hosts(h))
 			out = append(out, window(When{begin, begin + length}, f))
 		}
 	}
 	return out, nil
 }
 
-// crasher stops hosts when its window begins and boots them when it ends.
-type crasher struct {
+// crashFault crashes hosts when its window begins and boots them when it ends.
+type crashFault struct {
 	kind  string
 	hosts netsim.HostSet
-	down
+	crashedHosts
 }
 
-func stopper(kind string, hosts netsim.HostSet) *crasher { return &crasher{kind: kind, hosts: hosts} }
+func newCrashFault(kind string, hosts netsim.HostSet) *crashFault {
+	return &crashFault{kind: kind, hosts: hosts}
+}
 
-// down are the hosts that a fault stopped. Those that another one had stopped are that one's to boot.
-type down []netsim.HostID
+// crashedHosts lists the hosts that this fault crashed. A host that was already down is left for the fault that crashed
+// it to boot.
+type crashedHosts []netsim.HostID
 
-func (d *down) crash(w *sim.World, h netsim.HostID, mode sim.CrashMode) {
+func (d *crashedHosts) crash(w *sim.World, h netsim.HostID, mode sim.CrashMode) {
 	if w.Crash(h, mode) {
 		*d = append(*d, h)
 	}
 }
 
-func (d *down) End(w *sim.World) {
+func (d *crashedHosts) End(w *sim.World) {
 	for _, h := range *d {
 		w.Boot(h, 0)
 	}
 	*d = nil
 }
 
-func (c *crasher) Name() string    { return c.kind }
-func (c *crasher) args() []sim.Arg { return []sim.Arg{hostsArg("hosts", c.hosts)} }
+func (c *crashFault) Name() string    { return c.kind }
+func (c *crashFault) args() []sim.Arg { return []sim.Arg{hostsArg("hosts", c.hosts)} }
 
-func (c *crasher) Begin(w *sim.World) {
+func (c *crashFault) Begin(w *sim.World) {
 	mode := sim.TabCrash
 	if c.kind == kindPowerLoss {
 		mode = sim.PowerLoss

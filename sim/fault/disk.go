@@ -16,23 +16,24 @@ const (
 	kindBadDisk  = "bad-disk"
 )
 
-func disks() []family {
-	return []family{
-		{kindLostDisk, func() Spec { return new(LostDiskSpec) }, func(a *args) thing { return &wiper{hosts: a.hosts("hosts")} }},
-		{kindFullDisk, func() Spec { return new(FullDiskSpec) }, func(a *args) thing { return &filler{a.hosts("hosts"), a.room()} }},
-		{kindBadDisk, func() Spec { return new(BadDiskSpec) }, func(a *args) thing {
-			return &spoiled{hosts: a.hosts("hosts"), records: a.share("records"), are: a.damage()}
+func diskKinds() []kindDef {
+	return []kindDef{
+		{kindLostDisk, func() Spec { return new(LostDiskSpec) }, func(a *args) instance { return &lostDiskFault{hosts: a.hosts("hosts")} }},
+		{kindFullDisk, func() Spec { return new(FullDiskSpec) }, func(a *args) instance { return &fullDiskFault{a.hosts("hosts"), a.room()} }},
+		{kindBadDisk, func() Spec { return new(BadDiskSpec) }, func(a *args) instance {
+			return &badDiskFault{hosts: a.hosts("hosts"), records: a.share("records"), damage: a.damage()}
 		}},
 	}
 }
 
-// LostDiskSpec wipes the disks of drawn hosts, AtOnce of them together, Times times between Begin and End: never more than
-// AtOnce are down or bare within one of the equal parts of that time. The hosts boot again before End.
+// LostDiskSpec wipes the disks of AtOnce random hosts together, Times times. The period from Begin to End is divided
+// into Times equal parts with one wipe each, so at most AtOnce hosts lose their disks in any part. The hosts boot again
+// before End.
 type LostDiskSpec struct {
 	When    `yaml:",inline"`
-	Groups  []string `yaml:"groups,omitempty"`  // from which hosts are drawn; none is all
-	Times   int      `yaml:"times,omitempty"`   // 0 is 1
-	AtOnce  int      `yaml:"at_once,omitempty"` // 0 is 1
+	Groups  []string `yaml:"groups,omitempty"`  // groups to select hosts from; empty means all hosts
+	Times   int      `yaml:"times,omitempty"`   // 0 means 1
+	AtOnce  int      `yaml:"at_once,omitempty"` // 0 means 1
 	Restart Restart  `yaml:"restart"`
 }
 
@@ -42,10 +43,10 @@ func (s *LostDiskSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error) 
 	if err := s.check(env); err != nil {
 		return nil, err
 	}
-	able := everyone(env.Hosts).Without(env.Spare)
+	eligible := allHosts(env.Hosts).Without(env.Spare)
 	if len(s.Groups) > 0 {
 		var err error
-		if able, err = (Who{Groups: s.Groups}).members(env); err != nil {
+		if eligible, err = (Who{Groups: s.Groups}).hostsInGroups(env); err != nil {
 			return nil, err
 		}
 	}
@@ -53,51 +54,52 @@ func (s *LostDiskSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error) 
 	switch {
 	case s.Times < 0 || s.Times > maxWindows:
 		return nil, fmt.Errorf("times: %d is not in 0..%d", s.Times, maxWindows)
-	case s.AtOnce < 0 || atOnce > able.Len():
-		return nil, fmt.Errorf("at_once: %d is not in 0..%d", s.AtOnce, able.Len())
+	case s.AtOnce < 0 || atOnce > eligible.Len():
+		return nil, fmt.Errorf("at_once: %d is not in 0..%d", s.AtOnce, eligible.Len())
 	}
-	if err := cmp.Or(s.Restart.check(s.When), draws("times", s.Times, env)); err != nil {
+	if err := cmp.Or(s.Restart.check(s.When), checkSampleCount("times", s.Times, env)); err != nil {
 		return nil, err
 	}
 	if time.Duration(times) > (s.End-s.Begin)/s.Restart.longest() {
-		return nil, fmt.Errorf("times: %d of up to %v do not fit between %v and %v", times, s.Restart.longest(), s.Begin, s.End)
+		return nil, fmt.Errorf("times: %d windows of up to %v do not fit between %v and %v", times, s.Restart.longest(), s.Begin, s.End)
 	}
-	parts, err := Spells{times, s.Restart.longest()}.draw(s.When, env, r)
+	parts, err := Spells{times, s.Restart.longest()}.sample(s.When, env, r)
 	if err != nil {
 		return nil, err
 	}
 	var out []sim.Window
 	for _, t := range parts {
-		t.End = t.Begin + s.Restart.draw(r)
-		out = append(out, window(t, &wiper{hosts: some(able, atOnce, r)}))
+		t.End = t.Begin + s.Restart.sample(r)
+		out = append(out, window(t, &lostDiskFault{hosts: sampleHosts(eligible, atOnce, r)}))
 	}
 	return out, nil
 }
 
-type wiper struct {
+type lostDiskFault struct {
 	hosts netsim.HostSet
-	down
+	crashedHosts
 }
 
-func (f *wiper) Name() string    { return kindLostDisk }
-func (f *wiper) args() []sim.Arg { return []sim.Arg{hostsArg("hosts", f.hosts)} }
+func (f *lostDiskFault) Name() string    { return kindLostDisk }
+func (f *lostDiskFault) args() []sim.Arg { return []sim.Arg{hostsArg("hosts", f.hosts)} }
 
-func (f *wiper) Begin(w *sim.World) {
+func (f *lostDiskFault) Begin(w *sim.World) {
 	for h := range f.hosts.All() {
 		f.crash(w, h, sim.PowerLoss)
 		w.LoseDisk(h)
 	}
 }
 
-// FullDiskSpec leaves some hosts' disks little room or none, as when other sites or programs filled them: what needs more is refused.
+// FullDiskSpec leaves little or no free space on some hosts' disks, as if other sites or programs had filled them. A
+// commit that needs more space fails.
 type FullDiskSpec struct {
 	Who    `yaml:",inline"`
 	When   `yaml:",inline"`
 	Spells `yaml:",inline"`
-	Room   int `yaml:"room,omitempty"` // bytes
+	Room   int `yaml:"room,omitempty"` // free bytes
 }
 
-// maxRoom is more than any host writes.
+// maxRoom exceeds what any host writes.
 const maxRoom = 1 << 30
 
 func (*FullDiskSpec) Kind() string { return kindFullDisk }
@@ -106,15 +108,15 @@ func (s *FullDiskSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error) 
 	if s.Room < 0 || s.Room > maxRoom {
 		return nil, fmt.Errorf("room: %d is not in 0..%d", s.Room, maxRoom)
 	}
-	return drawHosts(env, r, s.Who, s.When, s.Spells, func(hosts netsim.HostSet) (thing, error) { return &filler{hosts, s.Room}, nil })
+	return groupWindows(env, r, s.Who, s.When, s.Spells, func(hosts netsim.HostSet) (instance, error) { return &fullDiskFault{hosts, s.Room}, nil })
 }
 
-type filler struct {
+type fullDiskFault struct {
 	hosts netsim.HostSet
 	room  int
 }
 
-// room reads how many bytes are left; none where it is not said.
+// room parses the optional number of free bytes, which defaults to 0.
 func (a *args) room() int {
 	if a.next == len(a.list) {
 		return 0
@@ -124,9 +126,9 @@ func (a *args) room() int {
 	return int(v)
 }
 
-func (f *filler) Name() string { return kindFullDisk }
+func (f *fullDiskFault) Name() string { return kindFullDisk }
 
-func (f *filler) args() []sim.Arg {
+func (f *fullDiskFault) args() []sim.Arg {
 	list := []sim.Arg{hostsArg("hosts", f.hosts)}
 	if f.room > 0 {
 		list = append(list, numberArg("room", float64(f.room)))
@@ -134,21 +136,22 @@ func (f *filler) args() []sim.Arg {
 	return list
 }
 
-func (f *filler) Begin(w *sim.World) {
+func (f *fullDiskFault) Begin(w *sim.World) {
 	for h := range f.hosts.All() {
 		w.FillDisk(h, f.room)
 	}
 }
 
-func (f *filler) End(*sim.World) {} // the world gives the room back
+func (f *fullDiskFault) End(*sim.World) {} // the simulator restores the free space
 
-// BadDiskSpec takes the power from some hosts, each by itself Times times, and damages a share of the records on their disks.
+// BadDiskSpec cuts the power to each selected host independently, Times times, and damages a fraction of the records on
+// its disk.
 type BadDiskSpec struct {
 	Who     `yaml:",inline"`
 	When    `yaml:",inline"`
-	Times   int     `yaml:"times,omitempty"` // 0 is 1
-	Records float64 `yaml:"records"`         // the share that is damaged
-	Are     string  `yaml:"are,omitempty"`   // torn or vanished; if neither, each has a wrong bit
+	Times   int     `yaml:"times,omitempty"` // 0 means 1
+	Records float64 `yaml:"records"`         // fraction of records damaged
+	Are     string  `yaml:"are,omitempty"`   // "torn" or "vanished"; empty flips one bit per record
 	Restart Restart `yaml:"restart"`
 }
 
@@ -156,56 +159,56 @@ func (*BadDiskSpec) Kind() string { return kindBadDisk }
 
 func (s *BadDiskSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error) {
 	if !(s.Records > 0 && s.Records <= 1) {
-		return nil, fmt.Errorf("records: %v is not above 0 and up to 1", s.Records)
+		return nil, fmt.Errorf("records: %v must be above 0 and at most 1", s.Records)
 	}
-	are := sim.Flipped
+	damage := sim.Flipped
 	if s.Are != "" {
 		var err error
-		if are, err = parseDamage(s.Are); err != nil {
+		if damage, err = parseDamage(s.Are); err != nil {
 			return nil, fmt.Errorf("are: %w", err)
 		}
 	}
-	return drawEach(env, r, s.Who, s.When, s.Times, s.Restart.longest(), s.Restart.check, func(h netsim.HostSet) (thing, time.Duration) {
-		return &spoiled{hosts: h, records: s.Records, are: are}, s.Restart.draw(r)
+	return perHostWindows(env, r, s.Who, s.When, s.Times, s.Restart.longest(), s.Restart.check, func(h netsim.HostSet) (instance, time.Duration) {
+		return &badDiskFault{hosts: h, records: s.Records, damage: damage}, s.Restart.sample(r)
 	})
 }
 
-type spoiled struct {
+type badDiskFault struct {
 	hosts   netsim.HostSet
 	records float64
-	are     sim.Damage
-	down
+	damage  sim.Damage
+	crashedHosts
 }
 
 func parseDamage(s string) (sim.Damage, error) {
 	if d := sim.Damage(s); d == sim.Torn || d == sim.Vanished {
 		return d, nil
 	}
-	return "", fmt.Errorf("%q is neither %s nor %s; leave it out for wrong bits", clip(s), sim.Torn, sim.Vanished)
+	return "", fmt.Errorf("%q is neither %s nor %s; omit it to flip bits", truncate(s), sim.Torn, sim.Vanished)
 }
 
 func damageArg(d sim.Damage) sim.Arg { return sim.Arg{Name: "are", Value: string(d)} }
 
-// damage reads what becomes of records; wrong bits where it is not said.
+// damage parses the optional kind of damage, which defaults to a flipped bit.
 func (a *args) damage() sim.Damage {
 	if a.next == len(a.list) {
 		return sim.Flipped
 	}
-	return read(a, "are", parseDamage, damageArg)
+	return readArg(a, "are", parseDamage, damageArg)
 }
 
-func (f *spoiled) Name() string { return kindBadDisk }
-func (f *spoiled) args() []sim.Arg {
+func (f *badDiskFault) Name() string { return kindBadDisk }
+func (f *badDiskFault) args() []sim.Arg {
 	list := []sim.Arg{hostsArg("hosts", f.hosts), numberArg("records", f.records)}
-	if f.are != sim.Flipped {
-		list = append(list, damageArg(f.are))
+	if f.damage != sim.Flipped {
+		list = append(list, damageArg(f.damage))
 	}
 	return list
 }
 
-func (f *spoiled) Begin(w *sim.World) {
+func (f *badDiskFault) Begin(w *sim.World) {
 	for h := range f.hosts.All() {
 		f.crash(w, h, sim.PowerLoss)
-		w.DamageDisk(h, f.records, f.are)
+		w.DamageDisk(h, f.records, f.damage)
 	}
 }

@@ -1,5 +1,6 @@
-// Package fault is the ways things go wrong, one file a family: what a scenario writes, the windows drawn from it before
-// the run, and the thing itself, opened from a window. It misleads no process: peers that lie are in sim/byzantine.
+// Package fault implements fault injection. Each file holds one family of faults, in three parts: the spec that a
+// scenario writes, the fault windows generated from it before the run, and the fault instance built from a window.
+// Byzantine behaviour is in sim/byzantine.
 package fault
 
 import (
@@ -13,41 +14,41 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Spec is what a scenario writes about one kind of fault: a struct of plain fields with yaml tags.
+// Spec is a scenario's description of one kind of fault. Implementations are structs of plain fields with yaml tags.
 type Spec interface {
 	Kind() string
-	// Windows draws what will happen. An error names the field at fault.
+	// Windows generates the fault windows. Errors name the invalid field.
 	Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error)
 }
 
-// DrawEnv is what windows are drawn for.
+// DrawEnv describes the run for which windows are generated.
 type DrawEnv struct {
-	Hosts int            // 1..Hosts
-	Calm  time.Duration  // no window ends later
-	Spare netsim.HostSet // hosts that a draw leaves alone; where a spec names hosts or groups it means them
+	Hosts int            // hosts are numbered 1..Hosts
+	Calm  time.Duration  // start of the quiescent period; no window ends later
+	Spare netsim.HostSet // excluded from random selection, but not when a spec names them or their group
 
-	Groups map[string]netsim.HostSet  // of the scenario, by name
-	Site   func(netsim.HostID) string // where a host is; nil is nowhere
+	Groups map[string]netsim.HostSet  // the scenario's groups, by name
+	Site   func(netsim.HostID) string // returns a host's site; nil if there are no sites
 }
 
-// Who says which hosts a fault hits: a drawn share, hosts by number, or all of some groups or at some sites.
+// Who selects the hosts that a fault affects: a random fraction, hosts by number, whole groups, or whole sites.
 type Who struct {
 	Share  float64        `yaml:"share,omitempty"`
 	Hosts  netsim.HostSet `yaml:"hosts,omitempty"`
 	Groups []string       `yaml:"groups,omitempty"`
-	Sites  []string       `yaml:"sites,omitempty"` // of the network: its regions are NA, EU, SA, AP, JP and AU
+	Sites  []string       `yaml:"sites,omitempty"` // network sites; the regions are NA, EU, SA, AP, JP and AU
 }
 
-// draw gives at least one host.
-func (w Who) draw(env DrawEnv, r *rand.Rand) (netsim.HostSet, error) {
+// selectHosts returns at least one host, or an error.
+func (w Who) selectHosts(env DrawEnv, r *rand.Rand) (netsim.HostSet, error) {
 	if w.Hosts.Len() > 0 && w.Share != 0 {
-		return w.Hosts, fmt.Errorf("share and hosts exclude each other")
+		return w.Hosts, fmt.Errorf("share and hosts are mutually exclusive")
 	}
 	if len(w.Sites) > 0 {
-		return w.residents(env)
+		return w.hostsAtSites(env)
 	}
 	if len(w.Groups) > 0 {
-		return w.members(env)
+		return w.hostsInGroups(env)
 	}
 	if w.Hosts.Len() > 0 {
 		if top := w.Hosts.Max(); int(top) > env.Hosts {
@@ -56,19 +57,19 @@ func (w Who) draw(env DrawEnv, r *rand.Rand) (netsim.HostSet, error) {
 		return w.Hosts, nil
 	}
 	if !(w.Share > 0 && w.Share <= 1) {
-		return w.Hosts, fmt.Errorf("share: %v is not above 0 and up to 1", w.Share)
+		return w.Hosts, fmt.Errorf("share: %v must be above 0 and at most 1", w.Share)
 	}
-	able := everyone(env.Hosts).Without(env.Spare)
-	if able.Len() == 0 {
-		return able, fmt.Errorf("share: every host is spared")
+	eligible := allHosts(env.Hosts).Without(env.Spare)
+	if eligible.Len() == 0 {
+		return eligible, fmt.Errorf("share: every host is exempt from faults")
 	}
-	return some(able, max(1, int(w.Share*float64(able.Len())+0.5)), r), nil
+	return sampleHosts(eligible, max(1, int(w.Share*float64(eligible.Len())+0.5)), r), nil
 }
 
-// members are the hosts of the groups.
-func (w Who) members(env DrawEnv) (all netsim.HostSet, err error) {
+// hostsInGroups returns the hosts of w.Groups.
+func (w Who) hostsInGroups(env DrawEnv) (all netsim.HostSet, err error) {
 	if w.Share != 0 || w.Hosts.Len() > 0 {
-		return all, fmt.Errorf("groups: they exclude share and hosts")
+		return all, fmt.Errorf("groups: cannot be combined with share or hosts")
 	}
 	for _, name := range w.Groups {
 		hosts, ok := env.Groups[name]
@@ -80,42 +81,43 @@ func (w Who) members(env DrawEnv) (all netsim.HostSet, err error) {
 		}
 	}
 	if all.Len() == 0 {
-		return all, fmt.Errorf("groups: they have no hosts")
+		return all, fmt.Errorf("groups: the groups contain no hosts")
 	}
 	return all, nil
 }
 
-// residents are the hosts at the sites.
-func (w Who) residents(env DrawEnv) (all netsim.HostSet, err error) {
+// hostsAtSites returns the hosts at w.Sites.
+func (w Who) hostsAtSites(env DrawEnv) (all netsim.HostSet, err error) {
 	if w.Share != 0 || w.Hosts.Len() > 0 || len(w.Groups) > 0 {
-		return all, fmt.Errorf("sites: they exclude share, hosts and groups")
+		return all, fmt.Errorf("sites: cannot be combined with share, hosts or groups")
 	}
-	for h := range everyone(env.Hosts).All() {
+	for h := range allHosts(env.Hosts).All() {
 		if env.Site != nil && slices.Contains(w.Sites, env.Site(h)) {
 			all.Add(h)
 		}
 	}
 	if all.Len() == 0 {
-		return all, fmt.Errorf("sites: no host is at any of %q; name sites of the network, or have more nodes", w.Sites)
+		return all, fmt.Errorf("sites: no host is at any of %q; use the network's site names, or add nodes", w.Sites)
 	}
 	return all, nil
 }
 
-func everyone(hosts int) netsim.HostSet { return netsim.HostRange(1, netsim.HostID(hosts)) }
+func allHosts(hosts int) netsim.HostSet { return netsim.HostRange(1, netsim.HostID(hosts)) }
 
-// some draws n hosts of a set. Each host's luck is its own, so that one more host or a larger share moves few others.
-func some(of netsim.HostSet, n int, r *rand.Rand) netsim.HostSet {
+// sampleHosts picks n hosts of a set at random. Each host gets its own random rank, so adding a host or raising n
+// changes little of the selection.
+func sampleHosts(of netsim.HostSet, n int, r *rand.Rand) netsim.HostSet {
 	type ticket struct {
-		luck uint64
+		rank uint64
 		host netsim.HostID
 	}
 	var tickets []ticket
 	for h := range of.Max() + 1 {
-		if luck := r.Uint64(); of.Has(h) {
-			tickets = append(tickets, ticket{luck, h})
+		if rank := r.Uint64(); of.Has(h) {
+			tickets = append(tickets, ticket{rank, h})
 		}
 	}
-	slices.SortFunc(tickets, func(a, b ticket) int { return cmp.Or(cmp.Compare(a.luck, b.luck), cmp.Compare(a.host, b.host)) })
+	slices.SortFunc(tickets, func(a, b ticket) int { return cmp.Or(cmp.Compare(a.rank, b.rank), cmp.Compare(a.host, b.host)) })
 	var out netsim.HostSet
 	for _, t := range tickets[:min(n, len(tickets))] {
 		out.Add(t.host)
@@ -123,7 +125,7 @@ func some(of netsim.HostSet, n int, r *rand.Rand) netsim.HostSet {
 	return out
 }
 
-// When says in which time a fault happens.
+// When is the period in which a fault occurs.
 type When struct {
 	Begin time.Duration `yaml:"begin"`
 	End   time.Duration `yaml:"end"`
@@ -136,19 +138,19 @@ func (w When) check(env DrawEnv) error {
 	case w.End <= w.Begin:
 		return fmt.Errorf("end: %v is not after begin at %v", w.End, w.Begin)
 	case w.End > env.Calm:
-		return fmt.Errorf("end: %v is after the calm begins at %v", w.End, env.Calm)
+		return fmt.Errorf("end: %v is after the quiescent period (calm) begins at %v", w.End, env.Calm)
 	}
 	return nil
 }
 
-// Spells splits a time into Count windows of Length each, drawn one in each equal part; a Count of 0 is one window that
-// fills the time.
+// Spells divides a period into Count equal parts and places one fault window of Length at random in each. If both
+// fields are 0, a single window fills the period.
 type Spells struct {
 	Count  int           `yaml:"count,omitempty"`
 	Length time.Duration `yaml:"length,omitempty"`
 }
 
-func (s Spells) draw(w When, env DrawEnv, r *rand.Rand) ([]When, error) {
+func (s Spells) sample(w When, env DrawEnv, r *rand.Rand) ([]When, error) {
 	if err := w.check(env); err != nil {
 		return nil, err
 	}
@@ -160,7 +162,7 @@ func (s Spells) draw(w When, env DrawEnv, r *rand.Rand) ([]When, error) {
 	}
 	part := (w.End - w.Begin) / time.Duration(s.Count)
 	if s.Length <= 0 || s.Length > part {
-		return nil, fmt.Errorf("length: %d times %v do not fit between %v and %v", s.Count, s.Length, w.Begin, w.End)
+		return nil, fmt.Errorf("length: %d windows of %v do not fit between %v and %v", s.Count, s.Length, w.Begin, w.End)
 	}
 	var out []When
 	for i := range s.Count {
@@ -171,19 +173,19 @@ func (s Spells) draw(w When, env DrawEnv, r *rand.Rand) ([]When, error) {
 	return out, nil
 }
 
-// drawHosts draws windows of a fault that strikes other hosts in each spell.
-func drawHosts(env DrawEnv, r *rand.Rand, who Who, when When, spells Spells, make func(netsim.HostSet) (thing, error)) ([]sim.Window, error) {
-	times, err := spells.draw(when, env, r)
+// groupWindows generates the windows that spells describes, selecting the affected hosts anew for each.
+func groupWindows(env DrawEnv, r *rand.Rand, who Who, when When, spells Spells, newFault func(netsim.HostSet) (instance, error)) ([]sim.Window, error) {
+	times, err := spells.sample(when, env, r)
 	if err != nil {
 		return nil, err
 	}
 	var out []sim.Window
 	for _, t := range times {
-		hosts, err := who.draw(env, r)
+		hosts, err := who.selectHosts(env, r)
 		if err != nil {
 			return nil, err
 		}
-		f, err := make(hosts)
+		f, err := newFault(hosts)
 		if err != nil {
 			return nil, err
 		}
@@ -193,61 +195,62 @@ func drawHosts(env DrawEnv, r *rand.Rand, who Who, when When, spells Spells, mak
 }
 
 const (
-	maxWindows = 100_000
-	maxDraws   = 10_000_000 // of hosts, for windows that draw them anew
+	maxWindows     = 100_000
+	maxHostSamples = 10_000_000 // limit on windows × hosts, where each window selects hosts anew
 )
 
-// draws bounds windows that each draw hosts of their own.
-func draws(field string, times int, env DrawEnv) error {
-	if times > maxDraws/max(1, env.Hosts) {
-		return fmt.Errorf("%s: %d draws among %d hosts are over %d", field, times, env.Hosts, maxDraws)
+// checkSampleCount limits the cost of generating windows that each select their own hosts.
+func checkSampleCount(field string, times int, env DrawEnv) error {
+	if times > maxHostSamples/max(1, env.Hosts) {
+		return fmt.Errorf("%s: %d selections among %d hosts exceed the limit of %d samples", field, times, env.Hosts, maxHostSamples)
 	}
 	return nil
 }
 
-// thing is a fault that can say what it was opened from.
-type thing interface {
+// instance is a fault that can return the window arguments that describe it.
+type instance interface {
 	sim.Fault
 	args() []sim.Arg
 }
 
-// Cutter is a fault that parts hosts: nothing that one of two sends reaches the other, in one direction at least.
+// Cutter is a fault that partitions hosts. Parts reports whether it blocks all traffic between a and b in at least one
+// direction.
 type Cutter interface {
 	sim.Fault
 	Parts(a, b sim.HostID) bool
 }
 
-func window(w When, t thing) sim.Window {
+func window(w When, t instance) sim.Window {
 	return sim.Window{Kind: t.Name(), Begin: w.Begin, End: w.End, Args: t.args()}
 }
 
-// New opens a window of any kind. Errors name the argument at fault.
+// New builds the fault that a window describes. Errors name the invalid argument.
 func New(w sim.Window) (sim.Fault, error) {
-	for _, f := range families() {
+	for _, f := range registry() {
 		if f.kind == w.Kind {
 			a := &args{list: w.Args}
-			t := f.open(a)
+			t := f.parse(a)
 			if err := a.end(); err != nil {
 				return nil, fmt.Errorf("fault %s: %w", w.Kind, err)
 			}
 			return t, nil
 		}
 	}
-	return nil, fmt.Errorf("fault: there is no kind %q", w.Kind)
+	return nil, fmt.Errorf("fault: unknown kind %q", w.Kind)
 }
 
-// Kinds lists all kinds, in the order of families.
+// Kinds lists all fault kinds, grouped by family.
 func Kinds() []string {
 	var out []string
-	for _, f := range families() {
+	for _, f := range registry() {
 		out = append(out, f.kind)
 	}
 	return out
 }
 
-// NewSpec gives an empty spec of a kind, to decode into; nil for an unknown kind.
+// NewSpec returns an empty spec of the given kind to decode into, or nil if the kind is unknown.
 func NewSpec(kind string) Spec {
-	for _, f := range families() {
+	for _, f := range registry() {
 		if f.kind == kind {
 			return f.spec()
 		}
@@ -255,9 +258,9 @@ func NewSpec(kind string) Spec {
 	return nil
 }
 
-// family is one entry of the list: how a kind is called, written, and opened from a window's arguments.
-type family struct {
-	kind string
-	spec func() Spec
-	open func(a *args) thing
+// kindDef defines one kind of fault: its name, its spec, and how to build it from a window's arguments.
+type kindDef struct {
+	kind  string
+	spec  func() Spec
+	parse func(a *args) instance
 }

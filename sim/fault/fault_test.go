@@ -117,8 +117,8 @@ func TestWindows(t *testing.T) {
 			if err != nil {
 				t.Fatalf("%+v: %v", w, err)
 			}
-			if f.Name() != kind || !reflect.DeepEqual(f.(thing).args(), w.Args) {
-				t.Fatalf("%+v came back as %+v", w, f.(thing).args())
+			if f.Name() != kind || !reflect.DeepEqual(f.(instance).args(), w.Args) {
+				t.Fatalf("%+v came back as %+v", w, f.(instance).args())
 			}
 			for _, a := range w.Args {
 				if a.Name != "hosts" && a.Name != "from" {
@@ -140,7 +140,7 @@ func TestSharesOfHosts(t *testing.T) {
 			t.Fatal(err)
 		}
 		f, _ := New(ws[0])
-		if n := f.(*loser).hosts.Len(); n != want {
+		if n := f.(*lossyFault).hosts.Len(); n != want {
 			t.Errorf("share %s of 40 is %d hosts", share, n)
 		}
 	}
@@ -150,7 +150,7 @@ func TestSharesOfHosts(t *testing.T) {
 		t.Fatal(err)
 	}
 	f, _ := New(ws[0])
-	c := f.(*cut)
+	c := f.(*partitionFault)
 	if c.from.Len() != 12 || c.to.Len() != 28 || c.from.Without(c.to).Len() != 12 {
 		t.Errorf("the parts are %v and %v", c.from, c.to)
 	}
@@ -166,7 +166,7 @@ func TestLostDisksAreFewAtOnce(t *testing.T) {
 		}
 		for i, w := range ws {
 			f, _ := New(w)
-			if f.(*wiper).hosts.Len() != s.AtOnce || i > 0 && w.Begin < ws[i-1].End {
+			if f.(*lostDiskFault).hosts.Len() != s.AtOnce || i > 0 && w.Begin < ws[i-1].End {
 				t.Fatalf("%+v: more than %d at once", ws, s.AtOnce)
 			}
 		}
@@ -176,49 +176,49 @@ func TestLostDisksAreFewAtOnce(t *testing.T) {
 func TestSpecErrorsNameTheField(t *testing.T) {
 	crash := "restart:\n  least: 100ms\n"
 	for _, c := range []struct{ kind, text, want string }{
-		{kindLossy, "begin: 1s\nend: 2s\nloss: 1\n", "share: 0 is not above 0"},
-		{kindLossy, "share: .nan\nbegin: 1s\nend: 2s\nloss: 1\n", "share: NaN is not above 0"},
-		{kindLossy, "share: 1\nhosts: 1-3\nbegin: 1s\nend: 2s\nloss: 1\n", "share and hosts exclude each other"},
+		{kindLossy, "begin: 1s\nend: 2s\nloss: 1\n", "share: 0 must be above 0"},
+		{kindLossy, "share: .nan\nbegin: 1s\nend: 2s\nloss: 1\n", "share: NaN must be above 0"},
+		{kindLossy, "share: 1\nhosts: 1-3\nbegin: 1s\nend: 2s\nloss: 1\n", "share and hosts are mutually exclusive"},
 		{kindOffline, "groups: [away, lost]\nbegin: 1s\nend: 2s\n", "groups: there is no group \"lost\""},
-		{kindOffline, "groups: [none]\nbegin: 1s\nend: 2s\n", "groups: they have no hosts"},
-		{kindOffline, "groups: [away]\nshare: 0.1\nbegin: 1s\nend: 2s\n", "groups: they exclude share and hosts"},
+		{kindOffline, "groups: [none]\nbegin: 1s\nend: 2s\n", "groups: the groups contain no hosts"},
+		{kindOffline, "groups: [away]\nshare: 0.1\nbegin: 1s\nend: 2s\n", "groups: cannot be combined with share or hosts"},
 		{kindLossy, "hosts: 1-41\nbegin: 1s\nend: 2s\nloss: 1\n", "hosts: there is no host 41"},
 		{kindLossy, "share: 1\nbegin: -1s\nend: 2s\nloss: 1\n", "begin: -1s is negative"},
 		{kindLossy, "share: 1\nbegin: 2s\nend: 2s\nloss: 1\n", "end: 2s is not after begin"},
-		{kindLossy, "share: 1\nbegin: 2s\nend: 11s\nloss: 1\n", "end: 11s is after the calm"},
-		{kindLossy, "share: 1\nbegin: 1s\nend: 2s\nloss: 1.5\n", "loss: 1.5 is not above 0"},
-		{kindDuplicate, "share: 1\nbegin: 1s\nend: 2s\n", "dup: 0 is not above 0"},
-		{kindCorrupt, "share: 1\nbegin: 1s\nend: 2s\ncorrupt: -1\n", "corrupt: -1 is not above 0"},
+		{kindLossy, "share: 1\nbegin: 2s\nend: 11s\nloss: 1\n", "end: 11s is after the quiescent period"},
+		{kindLossy, "share: 1\nbegin: 1s\nend: 2s\nloss: 1.5\n", "loss: 1.5 must be above 0"},
+		{kindDuplicate, "share: 1\nbegin: 1s\nend: 2s\n", "dup: 0 must be above 0"},
+		{kindCorrupt, "share: 1\nbegin: 1s\nend: 2s\ncorrupt: -1\n", "corrupt: -1 must be above 0"},
 		{kindReorder, "share: 1\nbegin: 1s\nend: 2s\nreorder: 1\nhold: -1s\n", "hold: -1s is negative"},
-		{kindLossy, "share: 1\nbegin: 1s\nend: 2s\nloss: 1\ncount: 3\n", "length: 3 times 0s do not fit"},
+		{kindLossy, "share: 1\nbegin: 1s\nend: 2s\nloss: 1\ncount: 3\n", "length: 3 windows of 0s do not fit"},
 		{kindLossy, "share: 1\nbegin: 1s\nend: 2s\nloss: 1\nlength: 3s\n", "count: 0 is not in"},
 		{kindPartition, "share: 1\nbegin: 1s\nend: 2s\n", "share: no host is left"},
 		{kindPartial, "share: 0.5\nbegin: 1s\nend: 2s\n", "other: 0 is not between"},
 		{kindPartial, "hosts: 1-39\nbegin: 1s\nend: 2s\nother: 0.5\n", "other: 0.5 of 1 hosts leaves"},
-		{kindSlow, "share: 1\nbegin: 1s\nend: 2s\n", "factor: one of"},
+		{kindSlow, "share: 1\nbegin: 1s\nend: 2s\n", "factor: set a factor above 1"},
 		{kindSlow, "share: 1\nbegin: 1s\nend: 2s\nfactor: 0.5\n", "factor: 0.5 is not in"},
 		{kindSlow, "share: 1\nbegin: 1s\nend: 2s\nextra: -1s\n", "extra: -1s is negative"},
-		{kindSlow, "share: 1\nbegin: 1s\nend: 2s\nbandwidth: 10\n", "bandwidth: 10 bit/s is under"},
+		{kindSlow, "share: 1\nbegin: 1s\nend: 2s\nbandwidth: 10\n", "bandwidth: 10 bit/s is below"},
 		{kindTabCrash, "share: 1\nbegin: 1s\nend: 2s\n", "restart.least: 0s is not positive"},
 		{kindTabCrash, "share: 1\nbegin: 1s\nend: 2s\nrestart:\n  least: 2s\n", "restart: 2s is longer"},
 		{kindTabCrash, "share: 1\nbegin: 1s\nend: 2s\nrestart:\n  least: 2ms\n  most: 1ms\n", "restart.most: 1ms is less"},
-		{kindTabCrash, "share: 1\nbegin: 1s\nend: 2s\ntimes: 11\n" + crash, "times: 11 of up to 100ms do not fit"},
+		{kindTabCrash, "share: 1\nbegin: 1s\nend: 2s\ntimes: 11\n" + crash, "times: 11 windows of up to 100ms do not fit"},
 		{kindTabCrash, "share: 1\nbegin: 1s\nend: 2s\ntimes: -1\n" + crash, "times: -1 is negative"},
 		{kindPowerLoss, "share: 1\nbegin: 1s\nend: 2s\ntimes: -1\n" + crash, "times: -1 is not in"},
-		{kindTornStep, "share: 1\nbegin: 1s\nend: 2s\nlength: 3s\n" + crash, "times: 1 of up to 3s do not fit"},
+		{kindTornStep, "share: 1\nbegin: 1s\nend: 2s\nlength: 3s\n" + crash, "times: 1 windows of up to 3s do not fit"},
 		{kindTornStep, "share: 1\nbegin: 1s\nend: 2s\nlength: -3s\n" + crash, "length: -3s is negative"},
 		{kindLostDisk, "begin: 1s\nend: 2s\nat_once: 41\n" + crash, "at_once: 41 is not in"},
-		{kindLostDisk, "begin: 1s\nend: 2s\ntimes: 20\n" + crash, "times: 20 of up to 100ms do not fit"},
+		{kindLostDisk, "begin: 1s\nend: 2s\ntimes: 20\n" + crash, "times: 20 windows of up to 100ms do not fit"},
 		{kindLostDisk, "begin: 1s\nend: 2s\n", "restart.least: 0s is not positive"},
 		{kindClockSkew, "share: 1\nbegin: 1s\nend: 2s\nmost: -1s\n", "most: -1s is not in"},
 		{kindClockJump, "share: 1\nbegin: 1s\nend: 2s\n", "most: 0s is not in"},
 		{kindClockJump, "share: 1\nbegin: 1s\nend: 2s\nmost: 1s\nback: 2\n", "back: 2 is not in"},
-		{kindHiddenTab, "share: 1\nbegin: 1s\nend: 2s\n", "least: 0s is not positive"},
-		{kindFrozenTab, "share: 1\nbegin: 1s\nend: 2s\nleast: 3s\nmost: 1s\n", "least: 3s is not positive, or over most"},
-		{kindFrozenTab, "share: 1\nbegin: 1s\nend: 2s\nleast: 3s\n", "times: 1 of up to 3s do not fit"},
-		{kindClosedTab, "share: 1\nbegin: 1s\nend: 2s\ntab: spare\nrestart:\n  least: 1s\n", `tab: "spare" is none of`},
-		{kindClosedTab, "share: 1\nbegin: 1s\nend: 2s\ntab: work\nscale: 1s\nrestart:\n  least: 1s\n", "tab and scale exclude"},
-		{kindClosedTab, "share: 1\nbegin: 1s\nend: 2s\nrestart:\n  least: 1s\n", "scale: 0s is under"},
+		{kindHiddenTab, "share: 1\nbegin: 1s\nend: 2s\n", "least: 0s must be positive"},
+		{kindFrozenTab, "share: 1\nbegin: 1s\nend: 2s\nleast: 3s\nmost: 1s\n", "least: 3s must be positive and no greater than most"},
+		{kindFrozenTab, "share: 1\nbegin: 1s\nend: 2s\nleast: 3s\n", "times: 1 windows of up to 3s do not fit"},
+		{kindClosedTab, "share: 1\nbegin: 1s\nend: 2s\ntab: spare\nrestart:\n  least: 1s\n", `tab: "spare" must be visitor`},
+		{kindClosedTab, "share: 1\nbegin: 1s\nend: 2s\ntab: work\nscale: 1s\nrestart:\n  least: 1s\n", "tab and scale are mutually exclusive"},
+		{kindClosedTab, "share: 1\nbegin: 1s\nend: 2s\nrestart:\n  least: 1s\n", "scale: 0s is below"},
 		{kindClosedTab, "share: 1\nbegin: 1s\nend: 2s\ntab: work\n", "restart.least: 0s is not positive"},
 	} {
 		if _, err := decode(t, c.kind, c.text).Windows(env(), stream(1)); err == nil || !strings.Contains(err.Error(), c.want) {
@@ -239,19 +239,19 @@ func TestNewNamesTheArgument(t *testing.T) {
 		args []sim.Arg
 		want string
 	}{
-		{"quake", nil, `there is no kind "quake"`},
+		{"quake", nil, `unknown kind "quake"`},
 		{kindPartition, nil, "argument 1 must be from"},
-		{kindPartition, list("from", "1", "to", ""), "to: it is empty"},
-		{kindPartition, list("from", "1", "to", "2", "more", "3"), "there are 3 arguments, not 2"},
+		{kindPartition, list("from", "1", "to", ""), "to: must not be empty"},
+		{kindPartition, list("from", "1", "to", "2", "more", "3"), "got 3 arguments, want 2"},
 		{kindPartition, list("to", "1", "from", "2"), "argument 1 must be from"},
 		{kindPartition, list("from", "2,1", "to", "3"), `from: hosts "2,1"`},
-		{kindLossy, list("hosts", "1", "loss", "0"), "loss: 0 is not above 0"},
-		{kindLossy, list("hosts", "1", "loss", "NaN"), "loss: NaN is not above 0"},
-		{kindLossy, list("hosts", "1", "loss", "0.10"), `loss: "0.10" is written as "0.1"`},
+		{kindLossy, list("hosts", "1", "loss", "0"), "loss: 0 must be above 0"},
+		{kindLossy, list("hosts", "1", "loss", "NaN"), "loss: NaN must be above 0"},
+		{kindLossy, list("hosts", "1", "loss", "0.10"), `loss: "0.10" must be written as "0.1"`},
 		{kindSlow, list("hosts", "1", "factor", "0.5", "extra", "0s", "bandwidth", "0"), "Slow 0.5 is not in"},
-		{kindSlow, list("hosts", "1", "factor", "2", "extra", "60s", "bandwidth", "0"), `extra: "60s" is written as "1m0s"`},
+		{kindSlow, list("hosts", "1", "factor", "2", "extra", "60s", "bandwidth", "0"), `extra: "60s" must be written as "1m0s"`},
 		{kindTornStep, list("hosts", "1", "restart", "-1s"), "restart: -1s is not positive"},
-		{kindClockJump, list("hosts", "1", "jump", "0s"), "jump: 0s is 0 or over"},
+		{kindClockJump, list("hosts", "1", "jump", "0s"), "jump: 0s must be non-zero"},
 		{kindClockSkew, list("hosts", "1", "skew", "99999999h0m0s"), "skew: "},
 		{kindReorder, list("hosts", "1", "reorder", "1", "hold", "0s"), "hold: 0s is not positive"},
 	} {
@@ -289,8 +289,8 @@ func FuzzNew(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, kind, name1, value1, name2, value2 string) {
 		w := sim.Window{Kind: kind, Args: []sim.Arg{{Name: name1, Value: value1}, {Name: name2, Value: value2}}}
-		if got, err := New(w); err == nil && !reflect.DeepEqual(got.(thing).args(), w.Args) {
-			t.Fatalf("%+v was opened and says it is %+v", w.Args, got.(thing).args())
+		if got, err := New(w); err == nil && !reflect.DeepEqual(got.(instance).args(), w.Args) {
+			t.Fatalf("%+v was opened and says it is %+v", w.Args, got.(instance).args())
 		}
 	})
 }

@@ -8,8 +8,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// The ways to cut: all others off from some hosts, one way only, two groups that the rest still bridges, and each of some
-// hosts off from everybody.
+// The kinds of partition: some hosts from all others, the same in one direction only, two groups that the remaining
+// hosts still bridge, and each of some hosts from every other host.
 const (
 	kindPartition = "partition"
 	kindOneWay    = "one-way-cut"
@@ -17,19 +17,19 @@ const (
 	kindOffline   = "offline"
 )
 
-func partition() []family {
-	open := func(kind string) func(a *args) thing {
-		return func(a *args) thing { return &cut{kind, a.hosts("from"), a.hosts("to")} }
+func partitionKinds() []kindDef {
+	parser := func(kind string) func(a *args) instance {
+		return func(a *args) instance { return &partitionFault{kind, a.hosts("from"), a.hosts("to")} }
 	}
-	return []family{
-		{kindPartition, func() Spec { return new(PartitionSpec) }, open(kindPartition)},
-		{kindOneWay, func() Spec { return new(OneWaySpec) }, open(kindOneWay)},
-		{kindPartial, func() Spec { return new(PartialSpec) }, open(kindPartial)},
-		{kindOffline, func() Spec { return new(OfflineSpec) }, open(kindOffline)},
+	return []kindDef{
+		{kindPartition, func() Spec { return new(PartitionSpec) }, parser(kindPartition)},
+		{kindOneWay, func() Spec { return new(OneWaySpec) }, parser(kindOneWay)},
+		{kindPartial, func() Spec { return new(PartialSpec) }, parser(kindPartial)},
+		{kindOffline, func() Spec { return new(OfflineSpec) }, parser(kindOffline)},
 	}
 }
 
-// PartitionSpec parts some hosts from all others.
+// PartitionSpec separates some hosts from all others.
 type PartitionSpec struct {
 	Who    `yaml:",inline"`
 	When   `yaml:",inline"`
@@ -39,10 +39,10 @@ type PartitionSpec struct {
 func (*PartitionSpec) Kind() string { return kindPartition }
 
 func (s *PartitionSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error) {
-	return drawCuts(kindPartition, env, r, s.Who, s.When, s.Spells, nil)
+	return partitionWindows(kindPartition, env, r, s.Who, s.When, s.Spells, nil)
 }
 
-// OneWaySpec lets nothing from some hosts reach the others, or with Inward nothing reach them.
+// OneWaySpec blocks traffic from some hosts to all others or, with Inward, from all others to them.
 type OneWaySpec struct {
 	Who    `yaml:",inline"`
 	When   `yaml:",inline"`
@@ -53,7 +53,7 @@ type OneWaySpec struct {
 func (*OneWaySpec) Kind() string { return kindOneWay }
 
 func (s *OneWaySpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error) {
-	return drawCuts(kindOneWay, env, r, s.Who, s.When, s.Spells, func(c *cut) error {
+	return partitionWindows(kindOneWay, env, r, s.Who, s.When, s.Spells, func(c *partitionFault) error {
 		if s.Inward {
 			c.from, c.to = c.to, c.from
 		}
@@ -61,8 +61,8 @@ func (s *OneWaySpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error) {
 	})
 }
 
-// PartialSpec parts two groups from each other; hosts of neither hear both, as a bridge. Other is the share of the hosts
-// left that makes the second group; or To names it.
+// PartialSpec separates two groups from each other, while the remaining hosts reach both and act as a bridge. The
+// second group is either the fraction Other of the hosts outside the first, or the groups named in To.
 type PartialSpec struct {
 	Who    `yaml:",inline"`
 	When   `yaml:",inline"`
@@ -74,14 +74,14 @@ type PartialSpec struct {
 func (*PartialSpec) Kind() string { return kindPartial }
 
 func (s *PartialSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error) {
-	return drawCuts(kindPartial, env, r, s.Who, s.When, s.Spells, func(c *cut) error {
+	return partitionWindows(kindPartial, env, r, s.Who, s.When, s.Spells, func(c *partitionFault) error {
 		if len(s.To) > 0 {
-			to, err := Who{Groups: s.To}.members(env)
+			to, err := Who{Groups: s.To}.hostsInGroups(env)
 			if err != nil {
 				return fmt.Errorf("to: %w", err)
 			}
 			if c.to = to.Without(c.from); c.to.Len() == 0 || s.Other != 0 {
-				return fmt.Errorf("to: name hosts outside the first group, and leave other out")
+				return fmt.Errorf("to: must include hosts outside the first group, and cannot be combined with other")
 			}
 			return nil
 		}
@@ -92,12 +92,12 @@ func (s *PartialSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error) {
 		if n == 0 || n == c.to.Len() {
 			return fmt.Errorf("other: %v of %d hosts leaves no second group, or no bridge", s.Other, c.to.Len())
 		}
-		c.to = some(c.to, n, r)
+		c.to = sampleHosts(c.to, n, r)
 		return nil
 	})
 }
 
-// OfflineSpec takes some hosts off the network, each by itself.
+// OfflineSpec isolates each selected host from all other hosts.
 type OfflineSpec struct {
 	Who    `yaml:",inline"`
 	When   `yaml:",inline"`
@@ -107,14 +107,14 @@ type OfflineSpec struct {
 func (*OfflineSpec) Kind() string { return kindOffline }
 
 func (s *OfflineSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error) {
-	return drawLinks(env, r, s.Who, s.When, s.Spells, func(l links) (thing, error) {
-		return &cut{kindOffline, l.hosts, everyone(env.Hosts)}, nil
+	return linkWindows(env, r, s.Who, s.When, s.Spells, func(l linkFault) (instance, error) {
+		return &partitionFault{kindOffline, l.hosts, allHosts(env.Hosts)}, nil
 	})
 }
 
-func drawCuts(kind string, env DrawEnv, r *rand.Rand, who Who, when When, spells Spells, shape func(c *cut) error) ([]sim.Window, error) {
-	return drawLinks(env, r, who, when, spells, func(l links) (thing, error) {
-		c := &cut{kind, l.hosts, everyone(env.Hosts).Without(l.hosts)}
+func partitionWindows(kind string, env DrawEnv, r *rand.Rand, who Who, when When, spells Spells, shape func(c *partitionFault) error) ([]sim.Window, error) {
+	return linkWindows(env, r, who, when, spells, func(l linkFault) (instance, error) {
+		c := &partitionFault{kind, l.hosts, allHosts(env.Hosts).Without(l.hosts)}
 		if c.to.Len() == 0 {
 			return nil, fmt.Errorf("share: no host is left on the other side")
 		}
@@ -127,22 +127,24 @@ func drawCuts(kind string, env DrawEnv, r *rand.Rand, who Who, when When, spells
 	})
 }
 
-// cut lets nothing pass from one set of hosts to another; only a one-way cut lets the other direction live.
-type cut struct {
+// partitionFault blocks traffic between two sets of hosts. A one-way cut blocks only the direction from → to.
+type partitionFault struct {
 	kind     string
 	from, to netsim.HostSet
 }
 
-func (c *cut) Name() string    { return c.kind }
-func (c *cut) args() []sim.Arg { return []sim.Arg{hostsArg("from", c.from), hostsArg("to", c.to)} }
+func (c *partitionFault) Name() string { return c.kind }
+func (c *partitionFault) args() []sim.Arg {
+	return []sim.Arg{hostsArg("from", c.from), hostsArg("to", c.to)}
+}
 
 // Parts implements Cutter.
-func (c *cut) Parts(a, b sim.HostID) bool {
+func (c *partitionFault) Parts(a, b sim.HostID) bool {
 	return c.from.Has(a) && c.to.Has(b) || c.from.Has(b) && c.to.Has(a)
 }
 
-func (c *cut) Begin(w *sim.World) {
+func (c *partitionFault) Begin(w *sim.World) {
 	w.Net().Add(w.Cause(), netsim.Rule{From: c.from, To: c.to, Both: c.kind != kindOneWay, Cut: true, Key: w.Rand("rule").Uint64()})
 }
 
-func (c *cut) End(w *sim.World) { w.Net().Remove(w.Cause()) }
+func (c *partitionFault) End(w *sim.World) { w.Net().Remove(w.Cause()) }

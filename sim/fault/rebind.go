@@ -10,33 +10,33 @@ import (
 
 const kindRebind = "nat-rebinding"
 
-func rebind() []family {
-	return []family{{kindRebind, func() Spec { return new(RebindSpec) }, func(a *args) thing { return &rebinder{a.hosts("hosts")} }}}
+func rebindKinds() []kindDef {
+	return []kindDef{{kindRebind, func() Spec { return new(RebindSpec) }, func(a *args) instance { return &rebindFault{a.hosts("hosts")} }}}
 }
 
-// RebindSpec has the NATs of some hosts forget their mappings, each Times times, as when a router restarts or a phone changes its
-// network. A window lasts until the host notices that its connections are dead.
+// RebindSpec makes the NATs of some hosts drop their mappings, Times times each, as when a router restarts or a phone
+// changes networks. A window lasts until the host detects that its connections are dead.
 type RebindSpec struct {
 	Who   `yaml:",inline"`
 	When  `yaml:",inline"`
-	Times int `yaml:"times,omitempty"` // 0 is 1
+	Times int `yaml:"times,omitempty"` // 0 means 1
 }
 
 func (*RebindSpec) Kind() string { return kindRebind }
 
 func (s *RebindSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error) {
-	return drawEach(env, r, s.Who, s.When, s.Times, sim.Undetected, func(When) error { return nil }, func(h netsim.HostSet) (thing, time.Duration) {
-		return &rebinder{h}, sim.Undetected
+	return perHostWindows(env, r, s.Who, s.When, s.Times, sim.Undetected, func(When) error { return nil }, func(h netsim.HostSet) (instance, time.Duration) {
+		return &rebindFault{h}, sim.Undetected
 	})
 }
 
-type rebinder struct{ hosts netsim.HostSet }
+type rebindFault struct{ hosts netsim.HostSet }
 
-func (f *rebinder) Name() string    { return kindRebind }
-func (f *rebinder) args() []sim.Arg { return []sim.Arg{hostsArg("hosts", f.hosts)} }
-func (f *rebinder) End(*sim.World)  {}
+func (f *rebindFault) Name() string    { return kindRebind }
+func (f *rebindFault) args() []sim.Arg { return []sim.Arg{hostsArg("hosts", f.hosts)} }
+func (f *rebindFault) End(*sim.World)  {}
 
-func (f *rebinder) Begin(w *sim.World) {
+func (f *rebindFault) Begin(w *sim.World) {
 	for h := range f.hosts.All() {
 		w.Rebind(h)
 	}

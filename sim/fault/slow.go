@@ -11,13 +11,13 @@ import (
 
 const kindSlow = "slow"
 
-func slow() []family {
-	return []family{{kindSlow, func() Spec { return new(SlowSpec) }, func(a *args) thing {
-		return &slower{links{a.hosts("hosts"), a.rule(netsim.Rule{Slow: a.number("factor"), Extra: a.duration("extra"), Bandwidth: a.number("bandwidth")})}}
+func slowKinds() []kindDef {
+	return []kindDef{{kindSlow, func() Spec { return new(SlowSpec) }, func(a *args) instance {
+		return &slowFault{linkFault{a.hosts("hosts"), a.rule(netsim.Rule{Slow: a.number("factor"), Extra: a.duration("extra"), Bandwidth: a.number("bandwidth")})}}
 	}}}
 }
 
-// rule checks a rule read from arguments.
+// rule validates a rule that was parsed from the arguments.
 func (a *args) rule(r netsim.Rule) netsim.Rule {
 	if err := r.Check(); err != nil {
 		a.check(false, "%v", err)
@@ -25,21 +25,21 @@ func (a *args) rule(r netsim.Rule) netsim.Rule {
 	return r
 }
 
-// SlowSpec makes all links of some hosts slow: latency is multiplied by Factor, then Extra is added, and their uplinks
-// take packets at Bandwidth bit/s at most.
+// SlowSpec slows all links of some hosts. Latency is multiplied by Factor and then increased by Extra, and packets on
+// these links are sent at no more than Bandwidth bit/s.
 type SlowSpec struct {
 	Who       `yaml:",inline"`
 	When      `yaml:",inline"`
 	Spells    `yaml:",inline"`
-	Factor    float64       `yaml:"factor,omitempty"` // 0 is 1
+	Factor    float64       `yaml:"factor,omitempty"` // 0 means 1
 	Extra     time.Duration `yaml:"extra,omitempty"`
-	Bandwidth float64       `yaml:"bandwidth,omitempty"` // 0 is as it was
+	Bandwidth float64       `yaml:"bandwidth,omitempty"` // 0 means unchanged
 }
 
 func (*SlowSpec) Kind() string { return kindSlow }
 
 func (s *SlowSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error) {
-	return drawLinks(env, r, s.Who, s.When, s.Spells, func(l links) (thing, error) {
+	return linkWindows(env, r, s.Who, s.When, s.Spells, func(l linkFault) (instance, error) {
 		l.rule.Slow, l.rule.Extra, l.rule.Bandwidth = s.Factor, s.Extra, s.Bandwidth
 		if s.Factor == 0 {
 			l.rule.Slow = 1
@@ -50,17 +50,17 @@ func (s *SlowSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error) {
 		case s.Extra < 0:
 			return nil, fmt.Errorf("extra: %v is negative", s.Extra)
 		case l.rule.Check() != nil:
-			return nil, fmt.Errorf("bandwidth: %v bit/s is under 1000", s.Bandwidth)
+			return nil, fmt.Errorf("bandwidth: %v bit/s is below 1000", s.Bandwidth)
 		case l.rule.Slow == 1 && s.Extra == 0 && s.Bandwidth == 0:
-			return nil, fmt.Errorf("factor: one of factor, extra and bandwidth must slow something")
+			return nil, fmt.Errorf("factor: set a factor above 1, extra or bandwidth; otherwise the fault has no effect")
 		}
-		return &slower{l}, nil
+		return &slowFault{l}, nil
 	})
 }
 
-type slower struct{ links }
+type slowFault struct{ linkFault }
 
-func (f *slower) Name() string { return kindSlow }
-func (f *slower) args() []sim.Arg {
+func (f *slowFault) Name() string { return kindSlow }
+func (f *slowFault) args() []sim.Arg {
 	return []sim.Arg{hostsArg("hosts", f.hosts), numberArg("factor", f.rule.Slow), durationArg("extra", f.rule.Extra), numberArg("bandwidth", f.rule.Bandwidth)}
 }

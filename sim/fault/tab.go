@@ -9,7 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// What happens to tabs that nobody looks at: browsers slow their timers, stop them whole, and people close them.
+// Faults of background tabs: browsers throttle their timers or freeze them, and users close them or open them late.
 const (
 	kindHiddenTab = "hidden-tab"
 	kindFrozenTab = "frozen-tab"
@@ -17,43 +17,45 @@ const (
 	kindLateTab   = "late-tab"
 )
 
-func tab() []family {
-	return []family{
-		{kindHiddenTab, func() Spec { return new(HiddenTabSpec) }, func(a *args) thing { return &hider{a.hosts("hosts")} }},
-		{kindFrozenTab, func() Spec { return new(FrozenTabSpec) }, func(a *args) thing { return &freezer{a.hosts("hosts")} }},
-		{kindClosedTab, func() Spec { return new(ClosedTabSpec) }, func(a *args) thing { return stopper(kindClosedTab, a.hosts("hosts")) }},
-		{kindLateTab, func() Spec { return new(LateTabSpec) }, func(a *args) thing { return stopper(kindLateTab, a.hosts("hosts")) }},
+func tabKinds() []kindDef {
+	return []kindDef{
+		{kindHiddenTab, func() Spec { return new(HiddenTabSpec) }, func(a *args) instance { return &hiddenTabFault{a.hosts("hosts")} }},
+		{kindFrozenTab, func() Spec { return new(FrozenTabSpec) }, func(a *args) instance { return &frozenTabFault{a.hosts("hosts")} }},
+		{kindClosedTab, func() Spec { return new(ClosedTabSpec) }, func(a *args) instance { return newCrashFault(kindClosedTab, a.hosts("hosts")) }},
+		{kindLateTab, func() Spec { return new(LateTabSpec) }, func(a *args) instance { return newCrashFault(kindLateTab, a.hosts("hosts")) }},
 	}
 }
 
-// Timers of a hidden tab, as Chrome has them: aligned to one a second, and to one a minute after five minutes.
+// Chrome's timer throttling in a hidden tab: timers fire once a second, and once a minute after five minutes.
 const (
-	hiddenEvery = time.Second
-	hiddenLong  = 5 * time.Minute
-	longEvery   = time.Minute
+	throttledPeriod = time.Second
+	intensiveAfter  = 5 * time.Minute
+	intensivePeriod = time.Minute
 )
 
-// consent is how long a peer goes on sending to a host from which it hears nothing (RFC 7675, section 5.1).
-const consent = 30 * time.Second
+// consentTimeout is how long a peer keeps sending to an unresponsive host (RFC 7675, section 5.1).
+const consentTimeout = 30 * time.Second
 
-// Absence says how often a tab is left between Begin and End, and for how long each time: drawn from Least..Most.
+// Absence is how many times a tab is left between Begin and End, and for how long each time, sampled from Least to
+// Most.
 type Absence struct {
-	Times int           `yaml:"times,omitempty"` // 0 is 1
+	Times int           `yaml:"times,omitempty"` // 0 means 1
 	Least time.Duration `yaml:"least"`
-	Most  time.Duration `yaml:"most,omitempty"` // 0 is Least
+	Most  time.Duration `yaml:"most,omitempty"` // 0 means Least
 }
 
-func (s Absence) draw(env DrawEnv, r *rand.Rand, who Who, when When, make func(netsim.HostSet) thing) ([]sim.Window, error) {
+func (s Absence) windows(env DrawEnv, r *rand.Rand, who Who, when When, newFault func(netsim.HostSet) instance) ([]sim.Window, error) {
 	most := max(s.Least, s.Most)
 	if s.Least <= 0 || s.Most != 0 && s.Most < s.Least {
-		return nil, fmt.Errorf("least: %v is not positive, or over most", s.Least)
+		return nil, fmt.Errorf("least: %v must be positive and no greater than most", s.Least)
 	}
-	return drawEach(env, r, who, when, s.Times, most, func(When) error { return nil }, func(h netsim.HostSet) (thing, time.Duration) {
-		return make(h), netsim.Between(r, s.Least, most+1)
+	return perHostWindows(env, r, who, when, s.Times, most, func(When) error { return nil }, func(h netsim.HostSet) (instance, time.Duration) {
+		return newFault(h), netsim.Between(r, s.Least, most+1)
 	})
 }
 
-// HiddenTabSpec puts tabs into the background: their timers fire once a second at most, and once a minute after five minutes.
+// HiddenTabSpec moves tabs to the background. Their timers fire at most once a second, and once a minute after five
+// minutes.
 type HiddenTabSpec struct {
 	Who     `yaml:",inline"`
 	When    `yaml:",inline"`
@@ -63,32 +65,32 @@ type HiddenTabSpec struct {
 func (*HiddenTabSpec) Kind() string { return kindHiddenTab }
 
 func (s *HiddenTabSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error) {
-	return s.Absence.draw(env, r, s.Who, s.When, func(h netsim.HostSet) thing { return &hider{h} })
+	return s.Absence.windows(env, r, s.Who, s.When, func(h netsim.HostSet) instance { return &hiddenTabFault{h} })
 }
 
-type hider struct{ hosts netsim.HostSet }
+type hiddenTabFault struct{ hosts netsim.HostSet }
 
-func (f *hider) Name() string    { return kindHiddenTab }
-func (f *hider) args() []sim.Arg { return []sim.Arg{hostsArg("hosts", f.hosts)} }
+func (f *hiddenTabFault) Name() string    { return kindHiddenTab }
+func (f *hiddenTabFault) args() []sim.Arg { return []sim.Arg{hostsArg("hosts", f.hosts)} }
 
-func (f *hider) Begin(w *sim.World) {
-	f.hide(w, hiddenEvery)
-	w.After(hiddenLong, 0)
+func (f *hiddenTabFault) Begin(w *sim.World) {
+	f.hide(w, throttledPeriod)
+	w.After(intensiveAfter, 0)
 }
 
-// Ring slows the timers down further.
-func (f *hider) Ring(w *sim.World, _ uint64) { f.hide(w, longEvery) }
+// Ring starts intensive throttling.
+func (f *hiddenTabFault) Ring(w *sim.World, _ uint64) { f.hide(w, intensivePeriod) }
 
-func (f *hider) hide(w *sim.World, every time.Duration) {
+func (f *hiddenTabFault) hide(w *sim.World, every time.Duration) {
 	for h := range f.hosts.All() {
 		w.HideTab(h, every)
 	}
 }
 
-func (f *hider) End(*sim.World) {} // the world brings them to the front
+func (f *hiddenTabFault) End(*sim.World) {} // the simulator brings the tabs back to the foreground
 
-// FrozenTabSpec stops tabs whole, as browsers do with hidden ones and devices that sleep with all: nothing runs, and what comes
-// meanwhile comes at once when they thaw. After half a minute their connections are lost.
+// FrozenTabSpec suspends tabs completely, as a browser does with hidden tabs and a sleeping device with all tabs.
+// Nothing runs, and inputs are queued until the tab resumes. Its connections are lost after 30 seconds.
 type FrozenTabSpec struct {
 	Who     `yaml:",inline"`
 	When    `yaml:",inline"`
@@ -98,55 +100,55 @@ type FrozenTabSpec struct {
 func (*FrozenTabSpec) Kind() string { return kindFrozenTab }
 
 func (s *FrozenTabSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error) {
-	return s.Absence.draw(env, r, s.Who, s.When, func(h netsim.HostSet) thing { return &freezer{h} })
+	return s.Absence.windows(env, r, s.Who, s.When, func(h netsim.HostSet) instance { return &frozenTabFault{h} })
 }
 
-type freezer struct{ hosts netsim.HostSet }
+type frozenTabFault struct{ hosts netsim.HostSet }
 
-func (f *freezer) Name() string    { return kindFrozenTab }
-func (f *freezer) args() []sim.Arg { return []sim.Arg{hostsArg("hosts", f.hosts)} }
+func (f *frozenTabFault) Name() string    { return kindFrozenTab }
+func (f *frozenTabFault) args() []sim.Arg { return []sim.Arg{hostsArg("hosts", f.hosts)} }
 
-func (f *freezer) Begin(w *sim.World) {
+func (f *frozenTabFault) Begin(w *sim.World) {
 	for h := range f.hosts.All() {
 		w.FreezeTab(h)
 	}
-	w.After(consent, 0)
+	w.After(consentTimeout, 0)
 }
 
-// Ring parts them from whoever has waited for them for so long.
-func (f *freezer) Ring(w *sim.World, _ uint64) {
+// Ring drops the frozen hosts' connections, on which their peers have now timed out.
+func (f *frozenTabFault) Ring(w *sim.World, _ uint64) {
 	for h := range f.hosts.All() {
 		w.Disconnect(h)
 	}
 }
 
-func (f *freezer) End(*sim.World) {} // the world thaws them
+func (f *frozenTabFault) End(*sim.World) {} // the simulator resumes the tabs
 
-// ClosedTabSpec lets people close their tabs without warning and open them again. Each tab is open at Begin; how long it stays
-// so each time is drawn by a Weibull distribution of shape 0.6, whose scale depends on what the tab is for (RESEARCH §8: 4
-// minutes for a visitor's, 60 for one to work in, 300 for a pinned one), or is Scale.
+// ClosedTabSpec models churn: users close their tabs without warning and reopen them later. Each tab is open at Begin.
+// Session lengths follow a Weibull distribution of shape 0.6. Its scale is Scale, or is given by the type of tab
+// (RESEARCH §8): 4 minutes for "visitor", 60 for "work" and 300 for "pinned".
 type ClosedTabSpec struct {
 	Who     `yaml:",inline"`
 	When    `yaml:",inline"`
 	Tab     string        `yaml:"tab,omitempty"` // visitor, work or pinned
 	Scale   time.Duration `yaml:"scale,omitempty"`
-	Restart Restart       `yaml:"restart"` // how long it stays closed each time, but no longer than until End
+	Restart Restart       `yaml:"restart"` // how long the tab stays closed each time, until End at the latest
 }
 
 func (*ClosedTabSpec) Kind() string { return kindClosedTab }
 
-// sessionShape is that of the Weibull distribution of sessions: 0.55 to 0.67 in nine traces (RESEARCH §8).
+// sessionShape is the Weibull shape of session lengths, measured as 0.55 to 0.67 in nine traces (RESEARCH §8).
 const sessionShape = 0.6
 
 func (s *ClosedTabSpec) scale() (time.Duration, error) {
 	scale, named := map[string]time.Duration{"": s.Scale, "visitor": 4 * time.Minute, "work": time.Hour, "pinned": 5 * time.Hour}[s.Tab]
 	switch {
 	case !named:
-		return 0, fmt.Errorf("tab: %q is none of visitor, work, pinned", s.Tab)
+		return 0, fmt.Errorf("tab: %q must be visitor, work or pinned", s.Tab)
 	case s.Tab != "" && s.Scale != 0:
-		return 0, fmt.Errorf("tab and scale exclude each other")
+		return 0, fmt.Errorf("tab and scale are mutually exclusive")
 	case scale < time.Second:
-		return 0, fmt.Errorf("scale: %v is under 1s", scale)
+		return 0, fmt.Errorf("scale: %v is below 1s", scale)
 	}
 	return scale, nil
 }
@@ -162,34 +164,35 @@ func (s *ClosedTabSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error)
 	if err := s.Restart.check(s.When); err != nil {
 		return nil, err
 	}
-	hosts, err := s.Who.draw(env, r)
+	hosts, err := s.Who.selectHosts(env, r)
 	if err != nil {
 		return nil, err
 	}
 	var out []sim.Window
 	for h := range hosts.All() {
-		life := rand.New(rand.NewPCG(r.Uint64(), r.Uint64())) // a tab's own, so that one more session moves no other tab's
+		tabRand := rand.New(rand.NewPCG(r.Uint64(), r.Uint64())) // one stream per tab, so that an extra session shifts no other tab
 		for at := s.Begin; ; {
-			at += session(life, scale)
+			at += sessionLength(tabRand, scale)
 			if at >= s.End {
 				break
 			}
-			back := min(at+s.Restart.draw(life), s.End)
-			out = append(out, window(When{at, back}, stopper(kindClosedTab, netsim.Hosts(h))))
-			if at = back; len(out) > maxWindows {
-				return nil, fmt.Errorf("scale: %v between %v and %v makes over %d windows", scale, s.Begin, s.End, maxWindows)
+			reopen := min(at+s.Restart.sample(tabRand), s.End)
+			out = append(out, window(When{at, reopen}, newCrashFault(kindClosedTab, netsim.Hosts(h))))
+			if at = reopen; len(out) > maxWindows {
+				return nil, fmt.Errorf("scale: %v between %v and %v exceeds the limit of %d windows", scale, s.Begin, s.End, maxWindows)
 			}
 		}
 	}
 	return out, nil
 }
 
-// session draws how long a tab stays open, a year at most.
-func session(r *rand.Rand, scale time.Duration) time.Duration {
+// sessionLength samples how long a tab stays open, capped at a year.
+func sessionLength(r *rand.Rand, scale time.Duration) time.Duration {
 	return time.Duration(min(netsim.Weibull(r, float64(scale), sessionShape), float64(365*24*time.Hour)))
 }
 
-// LateTabSpec keeps tabs closed from the start, before any packet of theirs arrives, and opens each at an instant drawn between Begin and End.
+// LateTabSpec models late joiners. Tabs are closed from the start, before any of their packets arrives, and each opens
+// at a random time between Begin and End.
 type LateTabSpec struct {
 	Who  `yaml:",inline"`
 	When `yaml:",inline"`
@@ -198,11 +201,11 @@ type LateTabSpec struct {
 func (*LateTabSpec) Kind() string { return kindLateTab }
 
 func (s *LateTabSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error) {
-	windows, err := drawEach(env, r, s.Who, s.When, 1, 1, func(When) error { return nil }, func(h netsim.HostSet) (thing, time.Duration) {
-		return stopper(kindLateTab, h), 1
+	windows, err := perHostWindows(env, r, s.Who, s.When, 1, 1, func(When) error { return nil }, func(h netsim.HostSet) (instance, time.Duration) {
+		return newCrashFault(kindLateTab, h), 1
 	})
 	for i := range windows {
-		windows[i].Begin = 1 // a host that has not booted cannot be stopped
+		windows[i].Begin = 1 // not 0: a host cannot be stopped before it has booted
 	}
 	return windows, err
 }

@@ -23,7 +23,7 @@ func TestSessionsAreWeibull(t *testing.T) {
 		}
 		want, r, n := distuv.Weibull{K: 0.6, Lambda: scale.Seconds()}, stream(7), [parts]float64{}
 		for range draws {
-			n[int(parts*want.CDF(session(r, got).Seconds()))]++
+			n[int(parts*want.CDF(sessionLength(r, got).Seconds()))]++
 		}
 		chi := 0.0
 		for _, n := range n {

@@ -7,10 +7,11 @@ import (
 	"github.com/lifegraph-os/lgos-sim/gpu"
 )
 
-// fetchWork is the work that one fetched byte counts as. Static hosting is no host of the network, and no fault reaches it.
+// fetchWork is the work charged per fetched byte. Models come from static hosting, which is not a simulated host and is
+// unaffected by faults.
 const fetchWork = 1000
 
-// Models gives SHA-256 of the model of each kernel that has one, as a release names them to its nodes.
+// Models returns the SHA-256 of each kernel's model, by kernel name, as a release would announce them to its nodes.
 func Models() map[string][32]byte {
 	sums := map[string][32]byte{}
 	for _, k := range gpu.All() {
@@ -21,7 +22,7 @@ func Models() map[string][32]byte {
 	return sums
 }
 
-// fetch gives the model of a hash.
+// fetch returns the model with the given hash.
 func fetch(hash []byte) ([]byte, error) {
 	for _, k := range gpu.All() {
 		if sum := sha256.Sum256(k.Model); k.Model != nil && string(sum[:]) == string(hash) {

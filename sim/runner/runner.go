@@ -1,5 +1,5 @@
-// Package runner carries out the jobs of a world on one device. Equal jobs are done once a world; work is counted from the
-// input, never measured; what it returns does not depend on the device, or it says that it does.
+// Package runner executes a simulation's compute jobs on one device. Identical jobs are computed once per run. Work is
+// derived from the input, never measured. A result is either independent of the device or marked as inexact.
 package runner
 
 import (
@@ -12,47 +12,48 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// MaxRemembered is how many bytes of inputs and outputs a runner remembers, unless told otherwise. Beyond it the oldest
-// jobs are forgotten, and done again should they come again.
+// MaxRemembered is the size limit of a runner's result cache, in bytes of inputs and outputs. Beyond it the oldest
+// results are evicted, and recomputed if requested again.
 const MaxRemembered = 256 << 20
 
-// Runner is a sim.Runner for the kernels of package gpu. It may be used by several workers of one world.
+// Runner is a sim.Runner for the kernels of package gpu. It is safe for concurrent use by the workers of one
+// simulation.
 type Runner struct {
-	device  device.Device
-	standIn device.Device // does what the device fails at
-	limit   int
+	device   device.Device
+	fallback device.Device // runs the jobs on which device fails
+	limit    int
 
-	lock  sync.Mutex
-	known map[string]*result // by kernel, a zero byte, and the whole input
-	order []string           // the keys of known, oldest first
-	held  int                // bytes in known
-	stats Stats
+	lock        sync.Mutex
+	cache       map[string]*result // keyed by kernel name, a zero byte, and the whole input
+	order       []string           // keys of cache, oldest first
+	cachedBytes int                // estimated size of cache
+	stats       Stats
 }
 
-// result is filled by whoever holds once.
+// result is a cache entry. The first caller of once computes it.
 type result struct {
 	once sync.Once
 	out  []byte
 	err  error
 }
 
-// Stats counts what a runner did. It is for the record, not for the digest.
+// Stats counts what a runner did. It goes into the run record, but not into the digest.
 type Stats struct {
-	Asked     uint64 // jobs asked for, bad inputs included
-	Computed  uint64 // jobs given to a device
-	Refused   uint64 // bad inputs
-	FellBack  uint64 // jobs that the device failed at and the CPU did
-	Forgotten uint64 // results dropped for want of room
+	Asked     uint64 // jobs requested, including invalid ones
+	Computed  uint64 // jobs sent to a device
+	Refused   uint64 // jobs with invalid input
+	FellBack  uint64 // jobs that failed on the device and ran on the CPU
+	Forgotten uint64 // results evicted from the cache
 	Failure   string // the device's first failure
 }
 
-// New returns a runner on a device, which stays the caller's to close.
+// New returns a runner that uses d. The caller remains responsible for closing d.
 func New(d device.Device) *Runner {
-	return &Runner{device: d, standIn: device.NewCPU(), limit: MaxRemembered, known: map[string]*result{}}
+	return &Runner{device: d, fallback: device.NewCPU(), limit: MaxRemembered, cache: map[string]*result{}}
 }
 
-// Do computes a job. Errors are about the input, and equal on every device; work is zero then. The output is shared and
-// must not be changed.
+// Do computes a job. An error means invalid input, is the same on every device, and comes with zero work. The output is
+// shared and must not be modified.
 func (r *Runner) Do(job *step.Run) (out []byte, work uint64, exact bool, err error) {
 	if job.Kernel == step.Fetch {
 		out, err = fetch(job.Input)
@@ -64,63 +65,63 @@ func (r *Runner) Do(job *step.Run) (out []byte, work uint64, exact bool, err err
 		return nil, 0, true, &gpu.InputError{Kernel: job.Kernel, What: "there is no such kernel"}
 	}
 	work, err = k.Work(job.Input)
-	if err == nil && !bytes.Equal(job.Model, k.Model) { // the device has loaded it once for all hosts
+	if err == nil && !bytes.Equal(job.Model, k.Model) { // the job's copy is only checked: the device loaded the model once for all hosts
 		err = &gpu.InputError{Kernel: job.Kernel, What: "the job does not bring its model"}
 	}
 	if err != nil {
 		r.count(func(s *Stats) { s.Asked++; s.Refused++ })
 		return nil, 0, true, err
 	}
-	res := r.result(job)
+	res := r.entry(job)
 	res.once.Do(func() { res.out, res.err = r.compute(job.Kernel, job.Input) })
 	return res.out, work, k.Compare.Name == gpu.Exact().Name, res.err
 }
 
-// result finds or makes the entry of a job.
-func (r *Runner) result(job *step.Run) *result {
+// entry returns a job's cache entry, creating it if necessary.
+func (r *Runner) entry(job *step.Run) *result {
 	key := job.Kernel + "\x00" + string(job.Input)
 	r.lock.Lock()
 	defer r.lock.Unlock()
 	r.stats.Asked++
-	if res := r.known[key]; res != nil {
+	if res := r.cache[key]; res != nil {
 		return res
 	}
 	res := &result{}
 	r.stats.Computed++
-	r.known[key] = res
+	r.cache[key] = res
 	r.order = append(r.order, key)
-	r.held += size(key)
-	for r.held > r.limit && len(r.order) > 1 {
-		r.held -= size(r.order[0])
-		delete(r.known, r.order[0])
+	r.cachedBytes += entrySize(key)
+	for r.cachedBytes > r.limit && len(r.order) > 1 {
+		r.cachedBytes -= entrySize(r.order[0])
+		delete(r.cache, r.order[0])
 		r.order = r.order[1:]
 		r.stats.Forgotten++
 	}
 	return res
 }
 
-// size estimates what an entry holds: the key, and an output that is about as long.
-func size(key string) int { return 2*len(key) + 200 }
+// entrySize estimates the memory of a cache entry: the key, and an output of similar length.
+func entrySize(key string) int { return 2*len(key) + 200 }
 
-// compute asks the device, and the CPU if the device fails: a GPU that dies must not change what a world sees.
+// compute runs a job on the device and falls back to the CPU, so that a GPU failure cannot change the simulation.
 func (r *Runner) compute(kernel string, input []byte) ([]byte, error) {
-	var why error
+	var deviceErr error
 	if r.device.Has(kernel) {
 		out, err := r.device.Do(kernel, input)
 		if err == nil {
 			return out, nil
 		}
-		why = err
+		deviceErr = err
 	} else {
-		why = fmt.Errorf("%s does not run %s", r.device.Info(), kernel)
+		deviceErr = fmt.Errorf("%s does not run %s", r.device.Info(), kernel)
 	}
 	r.count(func(s *Stats) {
 		s.FellBack++
 		if s.Failure == "" {
-			s.Failure = why.Error()
+			s.Failure = deviceErr.Error()
 		}
 	})
-	return r.standIn.Do(kernel, input)
+	return r.fallback.Do(kernel, input)
 }
 
 func (r *Runner) count(f func(*Stats)) {
@@ -136,5 +137,5 @@ func (r *Runner) Stats() Stats {
 	return r.stats
 }
 
-// Device describes the device for the record.
+// Device describes the device, for the run record.
 func (r *Runner) Device() device.Info { return r.device.Info() }

@@ -102,8 +102,8 @@ func TestMemoryIsBounded(t *testing.T) {
 	for range 2 {
 		for _, job := range list {
 			check(t, r, job)
-			if r.held > r.limit && len(r.known) > 1 || len(r.known) != len(r.order) {
-				t.Fatalf("%d bytes held in %d jobs, %d in order", r.held, len(r.known), len(r.order))
+			if r.cachedBytes > r.limit && len(r.cache) > 1 || len(r.cache) != len(r.order) {
+				t.Fatalf("%d bytes held in %d jobs, %d in order", r.cachedBytes, len(r.cache), len(r.order))
 			}
 		}
 	}

@@ -24,7 +24,7 @@ func floats(list ...float32) []byte {
 
 func join(parts ...[]byte) []byte { return slices.Concat(parts...) }
 
-// Small cases worked out by hand: what the kernels mean.
+// Small cases with known results pin down what each kernel computes.
 func TestReferences(t *testing.T) {
 	damped := Damp(RankOne / 2)
 	cases := []struct {
@@ -66,7 +66,7 @@ func TestClassify(t *testing.T) {
 	}
 }
 
-// The words of a message do not depend on case or on spaces, and counts stay within their bound.
+// Feature extraction ignores case and spacing, and counts stay within their limit.
 func TestCount(t *testing.T) {
 	count := func(s string) (c [Features]byte) { Count(c[:], []byte(s)); return c }
 	if count("Hello,  WORLD ") != count("hello , world") || count("a b") == count("b a") || count("ab") == count("a b") {
@@ -136,7 +136,7 @@ func TestRandomInputsAreValid(t *testing.T) {
 	}
 }
 
-// Ranks never add up to more than one: hence no sum of them can overflow.
+// Ranks never add up to more than one, so no sum of them can overflow.
 func TestRanksAddUpToAtMostOne(t *testing.T) {
 	k, _ := Find(PageRank)
 	rapid.Check(t, func(t *rapid.T) {

@@ -35,7 +35,7 @@ func benchNet(b *testing.B, c Config, rules ...Rule) {
 	}
 }
 
-// BenchmarkDepart is a packet through Depart and Arrive.
+// BenchmarkDepart measures one packet through Depart and Arrive.
 func BenchmarkDepart(b *testing.B) {
 	for _, s := range []struct {
 		name  string

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// ulps is how many representable numbers lie between two.
+// ulps returns the distance between two floats, in representable numbers.
 func ulps(a, b float64) float64 {
 	if a == b {
 		return 0
@@ -50,14 +50,14 @@ func TestNormalQuantileIsAccurate(t *testing.T) {
 	for _, p := range []float64{1e-300, 1e-100, 1e-20, 1e-9, 1e-3, 0.05, 0.075, 0.3, 0.5, 0.7, 0.925, 0.975, 0.999, 1 - 1e-9} {
 		x := NormalQuantile(p)
 		back := math.Erfc(-x/math.Sqrt2) / 2
-		// the error of x, by the density there
+		// the error in x, scaled by the density at x
 		if slope := math.Exp(-x*x/2) / math.Sqrt(2*math.Pi); math.Abs(back-p) > 1e-13*math.Max(1, math.Abs(x))*math.Max(slope, p) {
 			t.Errorf("NormalQuantile(%v) = %v, where the distribution is %v", p, x, back)
 		}
 	}
 }
 
-// TestGoldenBits holds the bits themselves: a fused or reordered operation on some architecture would change them.
+// TestGoldenBits pins the exact results, which a fused or reordered operation on some architecture would change.
 func TestGoldenBits(t *testing.T) {
 	sum := uint64(0)
 	r := rand.New(rand.NewPCG(2, 2))

@@ -12,7 +12,7 @@ import (
 
 func TestReadMatrix(t *testing.T) {
 	ms := time.Millisecond
-	// 1>3 was measured one way only, 2-3 not at all; the diagonal's 9 must not count.
+	// 1>3 is measured in one direction only, and 2-3 not at all. The 9 on the diagonal must be ignored.
 	s, err := ReadMatrix(strings.NewReader("9\t20\t40\n30\t0\t0\n0\t0\t0\n"), ms)
 	if err != nil {
 		t.Fatal(err)
@@ -98,7 +98,7 @@ func TestReadMatrixFiles(t *testing.T) {
 	}
 }
 
-// dataFiles gives the measured matrices where they are, else two that look like them, drawn here.
+// dataFiles returns the measured matrices if they are present, and otherwise two generated ones that resemble them.
 func dataFiles(t *testing.T) (files map[string][]byte, drawn bool) {
 	dir, set := os.LookupEnv("LGOS_DATA")
 	if !set {

@@ -7,7 +7,8 @@ import (
 	"time"
 )
 
-// TestUsualNATs: hosts are drawn by their shares, and 19 % of their pairs need a relay. Which pairs, real ICE says in scenarios/realism.
+// TestUsualNATs checks that NAT types follow their shares, and that 19% of host pairs need a relay. scenarios/realism
+// checks which pairs, against real ICE.
 func TestUsualNATs(t *testing.T) {
 	const hosts = 40_000
 	n, err := New(Config{Seed: 1, Hosts: hosts, Sites: Regions(), NAT: UsualNATs()})
@@ -40,7 +41,8 @@ func TestBadNATShares(t *testing.T) {
 	}
 }
 
-// TestDepartVia: a relayed packet takes the time and the risk of both links, but not of the direct one, nor the relay's uplink.
+// TestDepartVia checks that a relayed packet is subject to the latency and loss of both relay links, but not to the
+// direct link or the relay's uplink.
 func TestDepartVia(t *testing.T) {
 	n, err := New(Config{Seed: 1, Hosts: 3, Sites: Fixed(10 * time.Millisecond), Loss: 0.1, Up: 8e6})
 	if err != nil {

@@ -21,7 +21,7 @@ func network(t testing.TB, c Config) *Network {
 	return n
 }
 
-// send puts packets over links between 20 hosts, far enough apart not to queue, and gives every arrival.
+// send sends packets among 20 hosts, spaced so that they do not queue, and returns all arrivals.
 func send(n *Network, packets int, reliable bool) (all []Arrival, left []time.Duration) {
 	var buf []Arrival
 	for i := range packets {
@@ -159,7 +159,7 @@ func TestPairsAreLognormal(t *testing.T) {
 		}
 		kolmogorov(t, "pairs", all, func(x float64) float64 { return normalCDF((math.Log(x) - math.Log(float64(p.Median))) / p.Sigma) })
 	}
-	// RESEARCH §8 gives p50 220 ms and p95 920 ms for the round trips that the lognormal stands for.
+	// RESEARCH §8 gives p50 220 ms and p95 920 ms for the round-trip times that the lognormal models.
 	d := PersonalDevices()
 	if rtt := 2 * d.Median; rtt < 195*time.Millisecond || rtt > 225*time.Millisecond {
 		t.Errorf("the median round trip is %v", rtt)
@@ -209,7 +209,7 @@ func TestThroughputIsTheNarrowestBandwidth(t *testing.T) {
 }
 
 func TestQueueIsBounded(t *testing.T) {
-	// 1 byte a microsecond; a packet waits if another is on the line, and at most 3,000 bytes wait.
+	// The link sends 1 byte per microsecond, and queues at most 3,000 bytes.
 	n := network(t, Config{Hosts: 2, Sites: Fixed(time.Millisecond), Up: 8e6, Queue: 3000})
 	lost := 0
 	for i := range 10 {
@@ -356,7 +356,7 @@ func TestDrawsFollowTheirDistributions(t *testing.T) {
 		func(x float64) float64 { return min(1, max(0, x/2e9-0.5)) })
 }
 
-// DepartPlain is Depart, or it leaves the packet to Depart.
+// DepartPlain either agrees with Depart or declines the packet.
 func TestDepartPlainIsDepart(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		c := Config{Seed: rapid.Uint64().Draw(t, "seed"), Hosts: 4, Sites: Fixed(20 * time.Millisecond),

@@ -8,7 +8,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// links gives, for each ordered pair of the first hosts, whether a packet got through and whose doing it was if not.
+// links reports, for each ordered pair of the first hosts, whether a packet arrived and, if not, the cause.
 func links(n *Network, hosts HostID) map[[2]HostID]int32 {
 	out := map[[2]HostID]int32{}
 	for a := HostID(1); a <= hosts; a++ {
@@ -51,7 +51,7 @@ func TestPartitions(t *testing.T) {
 	}
 }
 
-// TestRulesAreAList holds the masks to a plain list of rules.
+// TestRulesAreAList compares the bit masks with a plain list of rules.
 func TestRulesAreAList(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		const hosts = 9
@@ -94,7 +94,7 @@ func TestRulesAreAList(t *testing.T) {
 	})
 }
 
-// TestRulesKeepTheirLuck: what a rule does to a packet depends on neither the rules beside it nor the packets before.
+// TestRulesKeepTheirLuck checks that a rule's effect on a packet depends on neither other rules nor earlier packets.
 func TestRulesKeepTheirLuck(t *testing.T) {
 	all := HostRange(1, 20)
 	lossy := Rule{From: all, To: all, Key: 77, Loss: 0.2}
@@ -129,7 +129,7 @@ func TestRulesKeepTheirLuck(t *testing.T) {
 			t.Fatalf("packet %d: %+v with a rule gone, %+v without any", i, without[i], none[i])
 		}
 	}
-	// of the packets that both rules would lose, each is blamed for half
+	// Each rule gets credit for half of the packets that both would drop.
 	binomial(t, "blamed on the other", blamed, shared, 0.3*0.5)
 }
 
@@ -167,7 +167,7 @@ func TestEffectsOfRules(t *testing.T) {
 	}
 }
 
-// TestQueueAfterARule: what a slow link has queued leaves at the host's own rate once the rule is gone.
+// TestQueueAfterARule checks that a slow link's backlog drains at the host's own rate once the rule is removed.
 func TestQueueAfterARule(t *testing.T) {
 	for _, up := range []float64{0, 20e6} {
 		n, err := New(Config{Seed: 1, Hosts: 2, Sites: Fixed(time.Millisecond), Up: up, Queue: 1 << 20, Header: 48})
@@ -185,7 +185,8 @@ func TestQueueAfterARule(t *testing.T) {
 	}
 }
 
-// TestWhoseDoing: of rules that do different things to one packet each is told for its own, and the rare one is told at all.
+// TestWhoseDoing checks that rules with different effects on a packet are each credited with their own, including a
+// rule that rarely applies.
 func TestWhoseDoing(t *testing.T) {
 	n, err := New(Config{Seed: 1, Hosts: 2, Sites: Fixed(time.Millisecond)})
 	if err != nil {
@@ -205,7 +206,7 @@ func TestWhoseDoing(t *testing.T) {
 	}
 }
 
-// TestEmptyPacketsBreakToo: a reliable packet without bytes is as likely to be spoiled where a rule is at work.
+// TestEmptyPacketsBreakToo checks that a rule corrupts an empty reliable packet as often as any other.
 func TestEmptyPacketsBreakToo(t *testing.T) {
 	n, err := New(Config{Seed: 1, Hosts: 2, Sites: Fixed(time.Millisecond), Corrupt: 1})
 	if err != nil {

@@ -7,11 +7,12 @@ import (
 	"testing"
 )
 
-// level is the chance at which one statistical test would refuse a right model. Seeds are fixed, so nothing flickers; a
-// change of the model draws anew, and about 40 such tests together err once in 25,000 such changes.
+// level is the probability that one statistical test rejects a correct model. Seeds are fixed, so the tests are not
+// flaky. A change to the model resamples them, and the 40 or so tests together raise a false alarm once in 25,000
+// changes.
 const level = 1e-6
 
-// binomial fails unless hits of n are between the level/2 quantiles of the exact binomial distribution.
+// binomial fails unless hits out of n lies between the level/2 quantiles of the exact binomial distribution.
 func binomial(t *testing.T, what string, hits, n int, p float64) {
 	t.Helper()
 	logP := func(k int) float64 {
@@ -35,7 +36,8 @@ func binomial(t *testing.T, what string, hits, n int, p float64) {
 	}
 }
 
-// kolmogorov fails unless the sample may come from the continuous distribution; the bound is 2·exp(-2nd²) (Massart 1990).
+// kolmogorov fails unless the sample is consistent with the continuous distribution. The bound is 2·exp(-2nd²) (Massart
+// 1990).
 func kolmogorov(t *testing.T, what string, sample []float64, cdf func(x float64) float64) {
 	t.Helper()
 	slices.Sort(sample)

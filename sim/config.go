@@ -8,73 +8,76 @@ import (
 	"github.com/lifegraph-os/lgos-sim/netsim"
 )
 
-// Config is all that a run depends on.
+// Config is everything that a run depends on.
 type Config struct {
 	Seed    Seed
-	Seats   []Seat // the host of Seats[i] is i+1
+	Seats   []Seat // Seats[i] describes host i+1
 	Net     *netsim.Network
-	WebRTC  *WebRTC // nil: everybody is dialled plainly
+	WebRTC  *WebRTC // if nil, all connections use the plain handshake
 	Plan    Plan
 	Catalog Catalog
 
 	Checkers []Checker
-	Devices  map[string]Device // by the names that seats use
-	Jobs     []JobResult       // inexact results of an earlier run: a job named here is not run again
-	Disk     DiskProfile       // zero fields take the values of DefaultDisk
-	Wall0    time.Duration     // what a right clock shows at virtual time 0
+	Devices  map[string]Device // keyed by Seat.Device
+	Jobs     []JobResult       // inexact results of an earlier run; these jobs are not recomputed
+	Disk     DiskProfile       // zero fields default to those of DefaultDisk
+	Wall0    time.Duration     // wall time of an unskewed clock at virtual time 0
 
-	// Classify gives the class of a payload, an index into Classes, for the ledger alone. Nil: one class.
+	// Classify returns a payload's class, as an index into Classes. Only the ledger uses it. If it is nil, there is a
+	// single class.
 	Classify func(b []byte) uint8
 	Classes  []string
 
-	Record     []HostID // hosts whose inputs are kept
-	Tape       Tape     // told what all other hosts see; nil is none
-	KeepEvents int      // how many hashes of single events are kept at most, to find the first difference
-	Poison     bool     // overwrite every container after use, and check that sent bytes never change
-	Until      *Key     // stop when all events up to this one have happened
+	Record     []HostID // hosts whose inputs are recorded
+	Tape       Tape     // receives the inputs of all hosts not in Record; may be nil
+	KeepEvents int      // maximum number of per-event hashes kept for finding the first divergence
+	Poison     bool     // overwrite pooled structs after use, and check that sent bytes are never modified
+	Until      *Key     // stop after the event with this key
 
-	// Perturb, where its Luck is not 0, gives the run another luck from an instant on: what becomes of packets, and the
-	// entropy of later boots. All that every host saw up to there stays the same, to the bit.
+	// Perturb, if its Luck is not 0, changes the network seed and the entropy of boots from a given time onward. Every
+	// host's history before that time is bit-identical to the unperturbed run.
 	Perturb Perturb
 
-	// Workers, from 1 on, runs the window engine on so many goroutines; 0 is the sequential engine. The Result and all that
-	// checkers see are the same, but for a run that Stop, MaxEvents or a broken invariant ends: other hosts finish the window.
-	// Seats and persons of different hosts, and Classify, are then called at once; checkers, and runners, are called one at a
-	// time, but while seats and persons run.
+	// Workers is the number of goroutines of the parallel engine; 0 selects the sequential engine. The Result and
+	// everything that checkers observe are the same with both. The exception is a run ended by Stop, MaxEvents or a
+	// broken invariant, in which the other hosts finish the current window.
+	//
+	// With workers, Classify and the processes and clients of different hosts are called concurrently. Checkers are
+	// called one at a time, and so are runners, but concurrently with processes and clients.
 	Workers int
 
-	Stop      func() string // polled every few thousand events: a non-empty reason ends the run, which is then unknown
-	MaxEvents uint64        // 0 is no bound; with so many the run ends as unknown
+	Stop      func() string // polled every few thousand events; a non-empty reason ends the run as Unknown
+	MaxEvents uint64        // ends the run as Unknown after this many events; 0 means no limit
 	Progress  func(Progress)
 }
 
-// Perturb is another luck from an instant on.
+// Perturb replaces the network seed with Luck, starting at time From.
 type Perturb struct {
 	Luck uint64
 	From time.Duration
 }
 
-// DiskProfile says how long a disk takes.
+// DiskProfile holds a disk's latencies.
 type DiskProfile struct {
-	Relaxed time.Duration // for a transaction that must survive a crash of the tab only
-	Strict  time.Duration // for one that must survive power loss
+	Relaxed time.Duration // commit latency of a transaction that must survive only a tab crash
+	Strict  time.Duration // commit latency of a transaction that must survive power loss
 	PerByte time.Duration
 	Read    time.Duration
-	Flush   time.Duration // after so long a relaxed transaction is safe from power loss too
+	Flush   time.Duration // age at which a relaxed transaction also survives power loss
 }
 
-// DefaultDisk is a browser's store on a solid-state disk.
+// DefaultDisk models browser storage on an SSD.
 func DefaultDisk() DiskProfile {
 	return DiskProfile{Relaxed: time.Millisecond, Strict: 8 * time.Millisecond, PerByte: 10 * time.Nanosecond, Read: time.Millisecond, Flush: 5 * time.Second}
 }
 
-// Progress is how far a run is.
+// Progress reports how far a run has advanced.
 type Progress struct {
 	At, End            time.Duration
 	Events, Deliveries uint64
 }
 
-// JobResult is the result of a job whose bytes depend on the device, kept so that a replay can be fed with it.
+// JobResult is the result of a job whose output depends on the device. It is stored so that a replay can reuse it.
 type JobResult struct {
 	Device, Kernel string
 	Input          [16]byte // hash of the input
@@ -85,13 +88,13 @@ type JobResult struct {
 
 const maxHosts = 1 << 22
 
-// MaxWorkers bounds Config.Workers.
+// MaxWorkers is the limit of Config.Workers.
 const MaxWorkers = 64
 
-// check says what is wrong with a configuration and fills in the defaults.
+// check validates the configuration and fills in defaults.
 func (c *Config) check() error {
 	if len(c.Seats) == 0 || len(c.Seats) > maxHosts {
-		return fmt.Errorf("sim: Seats: %d hosts are not in 1..%d", len(c.Seats), maxHosts)
+		return fmt.Errorf("sim: Seats: the number of hosts, %d, is not in 1..%d", len(c.Seats), maxHosts)
 	}
 	for i, s := range c.Seats {
 		if s.New == nil {
@@ -114,7 +117,7 @@ func (c *Config) check() error {
 		return err
 	}
 	if len(c.Classes) > 250 {
-		return fmt.Errorf("sim: Classes: %d are more than 250", len(c.Classes))
+		return fmt.Errorf("sim: Classes: %d exceeds the limit of 250", len(c.Classes))
 	}
 	if len(c.Classes) == 0 {
 		c.Classes = []string{"data"}
@@ -128,23 +131,23 @@ func (c *Config) check() error {
 		return fmt.Errorf("sim: Workers %d is not in 0..%d", c.Workers, MaxWorkers)
 	}
 	if c.Workers > 0 && c.Tape != nil {
-		return fmt.Errorf("sim: Tape is told of all hosts in order: it needs Workers 0")
+		return fmt.Errorf("sim: Tape requires Workers 0, because it receives all hosts' inputs in order")
 	}
 	if c.Perturb.From < 0 {
 		return fmt.Errorf("sim: Perturb.From %v is negative", c.Perturb.From)
 	}
 	d := DefaultDisk()
 	for _, f := range []struct {
-		name string
-		at   *time.Duration
-		or   time.Duration
+		name     string
+		at       *time.Duration
+		fallback time.Duration
 	}{{"Relaxed", &c.Disk.Relaxed, d.Relaxed}, {"Strict", &c.Disk.Strict, d.Strict}, {"PerByte", &c.Disk.PerByte, d.PerByte},
 		{"Read", &c.Disk.Read, d.Read}, {"Flush", &c.Disk.Flush, d.Flush}} {
 		if *f.at < 0 {
 			return fmt.Errorf("sim: Disk.%s is negative", f.name)
 		}
 		if *f.at == 0 {
-			*f.at = f.or
+			*f.at = f.fallback
 		}
 	}
 	return c.Plan.check(len(c.Seats))
@@ -155,7 +158,7 @@ func (p *Plan) check(hosts int) error {
 		return fmt.Errorf("sim: Plan.Calm %v is not in 0..%v", p.Calm, p.End)
 	}
 	if !slices.IsSorted(p.Samples) || len(p.Samples) > 0 && (p.Samples[0] < 0 || p.Samples[len(p.Samples)-1] > p.End) {
-		return fmt.Errorf("sim: Plan.Samples must ascend within 0..%v", p.End)
+		return fmt.Errorf("sim: Plan.Samples must be ascending and within 0..%v", p.End)
 	}
 	for i, s := range p.Scripts {
 		if s.Host == 0 || int(s.Host) > hosts {
@@ -164,7 +167,7 @@ func (p *Plan) check(hosts int) error {
 	}
 	for i, f := range p.Faults {
 		if f.Begin < 0 || f.End < f.Begin || f.Begin >= p.Calm {
-			return fmt.Errorf("sim: Plan.Faults[%d]: %s from %v to %v does not lie before the calm at %v", i, f.Kind, f.Begin, f.End, p.Calm)
+			return fmt.Errorf("sim: Plan.Faults[%d]: %s from %v to %v must be a valid window that begins before the quiescent period at %v", i, f.Kind, f.Begin, f.End, p.Calm)
 		}
 	}
 	return nil

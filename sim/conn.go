@@ -7,54 +7,55 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// A connection has two ends, each in the hands of its own host; they know each other by (host, life, connection number).
-// Setting up: the dialer's opening packet, the other's answer (the dialer's end is up), the dialer's confirmation (the
-// other end is up, after 1.5 round trips). Confirmation and close travel in the reliable channel, in order with its data.
+// conn is one endpoint of a connection, owned by its host. Endpoints identify each other by (host, boot number,
+// connection number). The handshake has three packets: the dialer's open, the acceptor's answer, which brings the
+// dialer's endpoint up, and the dialer's confirmation, which brings the acceptor's up after 1.5 round trips. The
+// confirmation and the close travel on the reliable channel, in order with its data.
 type conn struct {
-	lastAt   int64 // nothing sent reliably later arrives before; while dialing, since when
+	lastAt   int64 // arrival time of the last reliable packet, to keep order; while dialing, the start time
 	out      *outbox
-	ice      *session // nil where it was dialled plainly
+	ice      *iceSession // nil if the plain handshake was used
 	own      step.Conn
 	peer     HostID
 	peerConn step.Conn
-	n        uint32 // packets sent, from a start of this connection's own; of a free place: the next free one
-	credit   uint32 // bytes that left since the last Drained; while dialing, opening packets sent
+	n        uint32 // packet sequence number, from a per-connection start; in a free entry, the next free entry
+	credit   uint32 // bytes sent since the last Drained; while dialing, the number of open packets sent
 	peerLife uint16
 	state    connState
-	draining uint8 // Drained inputs on their way: so many times SendCredit wait in the uplink
+	draining uint8 // pending Drained inputs; each represents SendCredit bytes still queued in the uplink
 }
 
 type connState uint8
 
 const (
 	connFree    connState = iota
-	connDialing           // opening packets are being sent
-	connHalf              // answered, not yet confirmed
+	connDialing           // sending open packets
+	connHalf              // answered, but not yet confirmed
 	connOpen
-	connEnded   // over; the process has yet to hear of it
-	connClosing // closed by the process; what it sent before is still being repeated
+	connEnded   // terminated, but the process has not yet been notified
+	connClosing // closed by the process; earlier data is still being retransmitted
 )
 
-// Flags of host.slot, beside the place.
+// An element of host.slot holds these flags and an index into host.conns.
 const (
-	slotOpen  = 1 << 31 // packets are taken in
-	slotHeard = 1 << 30 // the process may hear of it: open or ended
-	slotPlace = slotHeard - 1
+	slotOpen    = 1 << 31 // the endpoint accepts packets
+	slotVisible = 1 << 30 // the process may receive inputs for it: it is open or ended
+	slotIndex   = slotVisible - 1
 )
 
-// outbox is what an end has to repeat: what waits, the first of it having been lost.
+// outbox is an endpoint's retransmission queue: a lost packet, and those queued behind it.
 type outbox struct {
-	list   []parcel
-	bytes  int
-	since  int64 // when repeating began: the last time that anything got through
-	rto    int64
-	tries  uint32  // counts settings of the retry timer; one that is overtaken does nothing
-	doomed bool    // the peer's life is over, and only silence tells
-	early  []entry // unreliable packets that overtook the confirmation
+	list     []segment
+	bytes    int
+	since    int64 // when retransmission began or last made progress
+	rto      int64
+	retryGen uint32  // generation of the retry timer; a stale timer is ignored
+	peerDead bool    // the peer has crashed, which only a timeout or a reset will reveal
+	early    []entry // unreliable packets that arrived before the confirmation
 }
 
-// parcel is a packet of the reliable channel.
-type parcel struct {
+// segment is a packet of the reliable channel.
+type segment struct {
 	ref  uint32
 	kind entryKind
 	tag  uint8
@@ -63,32 +64,33 @@ type parcel struct {
 const (
 	minRTO      = int64(200 * time.Millisecond)
 	maxRTO      = int64(4 * time.Second)
-	retryDial   = 1 << 31 // the setting of an evRetry that is of dialing; others are below
-	dialPatient = int64(10 * time.Second)
-	sendPatient = int64(30 * time.Second)
+	retryDial   = 1 << 31 // marks the generation of an evRetry as belonging to a dial; the others are smaller
+	dialTimeout = int64(10 * time.Second)
+	sendTimeout = int64(30 * time.Second)
 )
 
-// end finds an end by its number; nil where it is gone.
-func (h *host) end(c step.Conn) *conn {
+// endpoint returns the endpoint with the given number, or nil if it no longer exists.
+func (h *host) endpoint(c step.Conn) *conn {
 	if i := uint32(c) - 1; i < uint32(len(h.conns)) && h.conns[i].own == c && h.conns[i].state != connFree {
-		return &h.conns[i] // where it lies unless places were used again
+		return &h.conns[i] // fast path: this is its index unless entries have been reused
 	}
 	if uint64(c) >= uint64(len(h.slot)) {
 		return nil
 	}
-	if place := h.slot[c] & slotPlace; place != 0 {
-		return &h.conns[place-1]
+	if index := h.slot[c] & slotIndex; index != 0 {
+		return &h.conns[index-1]
 	}
 	return nil
 }
 
-// takesIn tells whether a connection is open. Mostly all are that ever were, and then there is nothing to look up.
-func (h *host) takesIn(c uint32) bool {
-	return c < uint32(h.conn) && h.opens == uint32(h.conn)-1 && c != 0 || int(c) < len(h.slot) && h.slot[c]&slotOpen != 0
+// isOpen reports whether a connection is open. In the common case that no connection has ever closed, it needs no
+// lookup.
+func (h *host) isOpen(c uint32) bool {
+	return c < uint32(h.nextConn) && h.opens == uint32(h.nextConn)-1 && c != 0 || int(c) < len(h.slot) && h.slot[c]&slotOpen != 0
 }
 
-// open makes an end.
-func (h *host) open(own step.Conn, peer HostID, state connState) *conn {
+// newEndpoint allocates an endpoint.
+func (h *host) newEndpoint(own step.Conn, peer HostID, state connState) *conn {
 	if int(own) >= len(h.slot) {
 		if h.slot == nil {
 			h.slot = make([]uint32, 0, 10)
@@ -97,26 +99,27 @@ func (h *host) open(own step.Conn, peer HostID, state connState) *conn {
 			h.slot = append(h.slot, 0)
 		}
 	}
-	place := h.free
-	if place != 0 {
-		h.free = h.conns[place-1].n
+	index := h.free
+	if index != 0 {
+		h.free = h.conns[index-1].n
 	} else {
 		if h.conns == nil {
 			h.conns = make([]conn, 0, 8)
 		}
 		h.conns = append(h.conns, conn{})
-		place = uint32(len(h.conns))
+		index = uint32(len(h.conns))
 	}
-	h.slot[own] = place
-	c := &h.conns[place-1]
-	*c = conn{own: own, peer: peer, state: state, n: h.luckTo(peer)}
+	h.slot[own] = index
+	c := &h.conns[index-1]
+	*c = conn{own: own, peer: peer, state: state, n: h.initialSeq(peer)}
 	return c
 }
 
-// luckTo is where the packets of the next connection to a peer are counted from. A connection must not repeat the luck of
-// those before it, or a dial that was lost would be lost for ever; that two ranges overlap is unlikely and does no harm.
-func (h *host) luckTo(peer HostID) uint32 {
-	const spread = 0x9e3779b1 // 2^32 over the golden ratio
+// initialSeq returns the first packet sequence number for a new connection to a peer. Sequence numbers seed the
+// network's random decisions, so reusing them would make a lost dial be lost again forever. Overlap between two ranges
+// is unlikely and harmless.
+func (h *host) initialSeq(peer HostID) uint32 {
+	const spread = 0x9e3779b1 // 2^32 divided by the golden ratio
 	for i := range h.links {
 		if h.links[i].peer == peer {
 			h.links[i].opened++
@@ -130,7 +133,7 @@ func (h *host) luckTo(peer HostID) uint32 {
 	return 0
 }
 
-// setState moves an end along and keeps the flags that packets look at.
+// setState changes an endpoint's state, and updates the flags that packet delivery reads.
 func (h *host) setState(c *conn, s connState) {
 	if c.state == connOpen {
 		h.opens--
@@ -142,54 +145,54 @@ func (h *host) setState(c *conn, s connState) {
 	flags := uint32(0)
 	switch s {
 	case connOpen:
-		flags = slotOpen | slotHeard
+		flags = slotOpen | slotVisible
 	case connEnded:
-		flags = slotHeard
+		flags = slotVisible
 	}
-	h.slot[c.own] = h.slot[c.own]&slotPlace | flags
+	h.slot[c.own] = h.slot[c.own]&slotIndex | flags
 }
 
-// dropBox gives up all that an end still had to repeat, and what waited for it to open.
-func (w *World) dropBox(c *conn) {
+// dropOutbox discards an endpoint's retransmission queue and the packets that were waiting for it to open.
+func (w *World) dropOutbox(c *conn) {
 	if c.out == nil {
 		return
 	}
 	for _, p := range c.out.list {
-		w.release(p)
+		w.releaseSegment(p)
 	}
 	for i := range c.out.early {
-		w.lose(&c.out.early[i], netsim.Down, 0)
+		w.countLost(&c.out.early[i], netsim.Down, 0)
 	}
 	c.out = nil
 }
 
-// forget drops an end.
-func (w *World) forget(h *host, c *conn) {
+// freeEndpoint removes an endpoint and puts its entry on the free list.
+func (w *World) freeEndpoint(h *host, c *conn) {
 	if c.ice != nil {
-		w.vacate(h, c)
+		w.releaseCircuit(h, c)
 	}
-	w.dropBox(c)
+	w.dropOutbox(c)
 	if c.state == connOpen {
 		h.opens--
 	}
-	place := h.slot[c.own] & slotPlace
+	index := h.slot[c.own] & slotIndex
 	h.slot[c.own] = 0
 	c.state, c.n = connFree, h.free
-	h.free = place
+	h.free = index
 }
 
-func (c *conn) box() *outbox {
+func (c *conn) ensureOutbox() *outbox {
 	if c.out == nil {
 		c.out = &outbox{}
 	}
 	return c.out
 }
 
-// send carries out a Send. It takes over the reference.
+// send executes a Send effect. It takes ownership of ref.
 func (w *World) send(id HostID, h *host, s *step.Send, ref uint32, tag uint8) {
-	c := h.end(s.Conn)
+	c := h.endpoint(s.Conn)
 	if c == nil || c.state != connOpen && c.state != connDialing || c.state == connDialing && s.Channel == step.Unreliable {
-		w.payloads.release(ref) // gone: dropped
+		w.payloads.release(ref) // no usable connection: drop the packet
 		return
 	}
 	waiting := int(c.draining) * step.SendCredit
@@ -202,48 +205,48 @@ func (w *World) send(id HostID, h *host, s *step.Send, ref uint32, tag uint8) {
 		return
 	}
 	if s.Channel == step.Reliable {
-		w.post(id, h, c, parcel{ref, evParcel, tag})
+		w.sendReliable(id, h, c, segment{ref, evSegment, tag})
 		return
 	}
 	w.transmitPlain(id, h, c, ref, tag)
-	w.left(id, h, c, len(s.Bytes))
+	w.creditSent(id, h, c, len(s.Bytes))
 }
 
-// overflow fails an end whose buffer is full.
+// overflow terminates an endpoint whose send buffer is full.
 func (w *World) overflow(id HostID, h *host, c *conn) {
 	if c.state == connOpen {
-		w.tell(id, h, c, step.Closed)
+		w.notifyPeer(id, h, c, step.Closed)
 	}
 	w.schedule(id, id, h.life, entry{at: int64(w.now), kind: evDown, arg: uint32(c.own), tag: uint8(step.Overflow)})
-	w.over(h, c)
+	w.markEnded(h, c)
 }
 
-// over marks an end as over; the process has yet to hear of it.
-func (w *World) over(h *host, c *conn) {
-	w.dropBox(c)
+// markEnded terminates an endpoint. The caller notifies the process.
+func (w *World) markEnded(h *host, c *conn) {
+	w.dropOutbox(c)
 	h.setState(c, connEnded)
 }
 
-// tell lets the other end know that it is over, no faster than a packet would, but through any partition: its own
-// keep-alive would find out.
-func (w *World) tell(id HostID, h *host, c *conn, reason step.DownReason) {
+// notifyPeer informs the other endpoint that the connection has ended. The notice takes the link's latency, but crosses
+// any partition, because the peer's own keep-alive would detect the failure.
+func (w *World) notifyPeer(id HostID, h *host, c *conn, reason step.DownReason) {
 	w.schedule(id, c.peer, uint32(c.peerLife), entry{at: int64(w.now + w.net.Latency(id, c.peer)), kind: evGone, arg: uint32(c.peerConn), tag: uint8(reason)})
 }
 
-// hangUp carries out a Close.
-func (w *World) hangUp(id HostID, h *host, own step.Conn) {
-	c := h.end(own)
+// closeConn executes a Close effect.
+func (w *World) closeConn(id HostID, h *host, own step.Conn) {
+	c := h.endpoint(own)
 	if c == nil || c.state == connClosing {
 		return
 	}
 	switch c.state {
 	case connOpen:
 		h.setState(c, connClosing)
-		w.post(id, h, c, parcel{0, evClose, 0})
+		w.sendReliable(id, h, c, segment{0, evClose, 0})
 		if c.out == nil || len(c.out.list) == 0 {
-			w.forget(h, c)
+			w.freeEndpoint(h, c)
 		}
-	default: // dialing: the other end, if any, gets no confirmation; ended: nobody hears of it any more
-		w.forget(h, c)
+	default: // if dialing, the acceptor gets no confirmation; if ended, the process gets no ConnDown
+		w.freeEndpoint(h, c)
 	}
 }

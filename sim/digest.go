@@ -8,9 +8,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// digest is a running 128-bit hash over 64-bit words, two at a time. It is made for speed and for telling histories
-// apart, not against an adversary. The mixer is a 64x64 multiplication (after Wang Yi's wyhash, public domain) whose
-// halves are added to what was there, so that no word is ever lost to a zero factor.
+// digest is a running 128-bit hash that consumes two 64-bit words at a time. It is fast and distinguishes histories,
+// but is not cryptographic. The mixing function is a 64x64-bit multiplication, after Wang Yi's wyhash (public domain).
+// The product's halves are combined with the previous state, so a zero factor does not erase any input.
 type digest struct{ a, b uint64 }
 
 const (
@@ -23,7 +23,7 @@ func (d *digest) mix(x, y uint64) {
 	d.a, d.b = (lo^d.b)+x*mixB, (hi^bits.RotateLeft64(d.a, 23))+y*mixA
 }
 
-// sum is the digest of all mixed so far.
+// sum returns the hash of everything mixed in so far.
 func (d digest) sum() (out HostDigest) {
 	d.mix(0x9e3779b97f4a7c15, 0x2545f4914f6cdd1d)
 	d.mix(0, 0)
@@ -32,7 +32,7 @@ func (d digest) sum() (out HostDigest) {
 	return out
 }
 
-// hashBytes is the digest of a byte string and its length.
+// hashBytes hashes a byte string and its length.
 func hashBytes(b []byte) digest {
 	d := digest{uint64(len(b)), mixB}
 	for len(b) >= 16 {
@@ -48,7 +48,7 @@ func hashBytes(b []byte) digest {
 	return d
 }
 
-// Codes of what a host's digest and recording consist of. They are written in files: never change one.
+// Type codes of the items in a host's digest and recording. They are stored in files and must never change.
 const (
 	codeBoot = iota + 1
 	codeConnUp
@@ -71,29 +71,29 @@ const (
 	codeNote
 	codeCrash
 	codePanic
-	codeDescribe = 24 // the place of OnDescribe among the kinds
+	codeDescribe = 24 // matches the bit position of OnDescribe in Kinds
 )
 
-// key mixes what triggered an event and how far the host's wall clock was from the world's time. (Mono follows from the
-// boot's key.)
-func (d *digest) key(k Key, wall time.Duration) {
+// mixKey mixes in an event's key and the offset of the host's wall clock from virtual time. The monotonic clock follows
+// from the key of the boot.
+func (d *digest) mixKey(k Key, wall time.Duration) {
 	d.mix(uint64(k.At), uint64(k.Src)<<32|uint64(k.N))
 	d.a += uint64(wall) * mixA
 }
 
-// packet mixes a packet, by the hash of its bytes.
-func (d *digest) packet(code uint64, c step.Conn, ch step.Channel, payload digest) {
+// mixPacket mixes in a packet, given the hash of its payload.
+func (d *digest) mixPacket(code uint64, c step.Conn, ch step.Channel, payload digest) {
 	d.mix(payload.a, payload.b^(uint64(c)<<16|uint64(ch)<<8|code))
 }
 
-// crash mixes the end of a life.
-func (d *digest) crash(k Key, mode CrashMode) {
-	d.key(k, 0)
-	d.bytes([]byte{codeCrash, byte(mode)})
+// mixCrash mixes in a crash.
+func (d *digest) mixCrash(k Key, mode CrashMode) {
+	d.mixKey(k, 0)
+	d.mixBytes([]byte{codeCrash, byte(mode)})
 }
 
-// bytes mixes the binary form of anything else.
-func (d *digest) bytes(b []byte) {
+// mixBytes mixes in the binary encoding of any other item.
+func (d *digest) mixBytes(b []byte) {
 	h := hashBytes(b)
 	d.mix(h.a, h.b)
 }

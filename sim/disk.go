@@ -7,29 +7,30 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// disk is a host's store, as IndexedDB has it: transactions are atomic and complete in the order issued; one that fails
-// fails those issued behind it; a relaxed one survives a crash of the tab, and power loss only once it was flushed.
+// disk is a host's storage, with the semantics of IndexedDB. Transactions are atomic and complete in the order issued.
+// A failed transaction aborts those pending behind it. A relaxed transaction survives a tab crash, but survives power
+// loss only once it has been flushed.
 type disk struct {
-	store  store
-	quota  int // the seat's own, or less while a window leaves it less; 0 is none
-	filler int // the window whose doing that is, counted from 1; 0 is the seat's own
-	fills  []fill
-	broken bool // every commit fails until the next boot
+	store      store
+	quota      int // the host's quota, or a lower one set by a fault; 0 means none
+	quotaCause int // the fault window, from 1, that set quota; 0 if it is the host's own
+	limits     []quotaLimit
+	broken     bool // all commits fail until the next boot
 
-	free    time.Duration // when it is done with all that was issued
+	idleAt  time.Duration // when all issued transactions will have completed
 	pending []transaction
-	undo    []undo // of transactions that power loss would take back, oldest first
+	undo    []undo // undo log of the transactions that power loss would roll back, oldest first
 }
 
-// fill is the room that a window leaves a disk.
-type fill struct{ window, quota int }
+// quotaLimit is a disk quota imposed by a fault window.
+type quotaLimit struct{ window, quota int }
 
-// fit finds the least room that the seat and the open windows leave.
-func (d *disk) fit(seat int) {
-	d.quota, d.filler = seat, 0
-	for _, f := range d.fills {
+// updateQuota sets quota to the lowest of the host's own quota and those of active faults.
+func (d *disk) updateQuota(hostQuota int) {
+	d.quota, d.quotaCause = hostQuota, 0
+	for _, f := range d.limits {
 		if d.quota == 0 || f.quota < d.quota {
-			d.quota, d.filler = f.quota, f.window
+			d.quota, d.quotaCause = f.quota, f.window
 		}
 	}
 }
@@ -39,19 +40,19 @@ type transaction struct {
 	aborted bool
 }
 
-// spareUndos is for how many more a disk may always keep room.
+// spareUndos is the spare capacity that an undo log may always keep.
 const spareUndos = 16
 
-// undo is what a record was before a transaction that is not yet safe.
+// undo is the state of a record before a transaction that is not yet flushed.
 type undo struct {
-	at  time.Duration // when the transaction completed
-	key string
-	old []byte
-	had bool
+	at      time.Duration // when the transaction completed
+	key     string
+	old     []byte
+	existed bool
 }
 
-// issue takes a transaction and tells when it completes. The process may use its lists again after the step, so they are
-// copied; the bytes are shared.
+// issue queues a transaction and returns its completion time. The Put and Delete lists are copied, because the process
+// may reuse them after the step. The bytes are shared.
 func (d *disk) issue(now time.Duration, c *step.Commit, p *DiskProfile) time.Duration {
 	t := transaction{Commit: *c}
 	t.Put, t.Delete = slices.Clone(c.Put), slices.Clone(c.Delete)
@@ -63,16 +64,16 @@ func (d *disk) issue(now time.Duration, c *step.Commit, p *DiskProfile) time.Dur
 	for i := range c.Put {
 		took += time.Duration(len(c.Put[i].Key)+len(c.Put[i].Value)) * p.PerByte
 	}
-	d.free = max(d.free, now) + took
-	return d.free
+	d.idleAt = max(d.idleAt, now) + took
+	return d.idleAt
 }
 
-// complete ends the oldest pending transaction.
+// complete applies or fails the oldest pending transaction.
 func (d *disk) complete(now time.Duration, flush time.Duration) step.Committed {
 	t := d.pending[0]
-	d.pending = behindFirst(d.pending)
+	d.pending = popFront(d.pending)
 	out := step.Committed{ID: t.ID, Strict: t.Strict}
-	d.settle(now - flush)
+	d.flushUpTo(now - flush)
 	switch {
 	case d.broken:
 		out.Err = step.DiskFailed
@@ -105,9 +106,9 @@ func (d *disk) complete(now time.Duration, flush time.Duration) step.Committed {
 	return out
 }
 
-// growth is by how many bytes a transaction would make the store larger.
+// growth returns the number of bytes by which a transaction would enlarge the store.
 func (d *disk) growth(t *transaction) int {
-	size := map[string]int{} // of the records that it touches, after it
+	size := map[string]int{} // size of each affected record after the transaction
 	before := 0
 	touch := func(k string, n int) {
 		if _, seen := size[k]; !seen && len(d.store.blocks) > 0 {
@@ -130,21 +131,21 @@ func (d *disk) growth(t *transaction) int {
 	return -before
 }
 
-// settle forgets how to undo what completed by an instant: it is safe.
-func (d *disk) settle(by time.Duration) {
+// flushUpTo drops the undo entries of transactions that completed by the given time, making them durable.
+func (d *disk) flushUpTo(by time.Duration) {
 	n := 0
 	for n < len(d.undo) && d.undo[n].at <= by {
 		n++
 	}
 	if n > 0 {
 		d.undo = slices.Delete(d.undo, 0, n)
-		if cap(d.undo) > 4*len(d.undo)+spareUndos { // a catch-up was so long, once
+		if cap(d.undo) > 4*len(d.undo)+spareUndos { // release the memory left over from a large catch-up
 			d.undo = append([]undo(nil), d.undo...)
 		}
 	}
 }
 
-// crash takes what a crash takes and counts it: what was not committed and, by power loss, what was not safe.
+// crash discards uncommitted transactions and, on power loss, rolls back unflushed ones. It returns what was lost.
 func (d *disk) crash(now time.Duration, mode CrashMode, flush time.Duration) (records, bytes int64) {
 	for _, t := range d.pending {
 		records += int64(len(t.Put) + len(t.Delete))
@@ -154,10 +155,10 @@ func (d *disk) crash(now time.Duration, mode CrashMode, flush time.Duration) (re
 	}
 	d.pending = nil
 	if mode == PowerLoss {
-		d.settle(now - flush)
+		d.flushUpTo(now - flush)
 		for _, u := range slices.Backward(d.undo) {
 			var lost []byte
-			if u.had {
+			if u.existed {
 				lost, _ = d.store.put(u.key, u.old)
 			} else {
 				lost, _ = d.store.delete(u.key)
@@ -170,14 +171,14 @@ func (d *disk) crash(now time.Duration, mode CrashMode, flush time.Duration) (re
 	return records, bytes
 }
 
-// wipe loses all that is stored and counts it.
+// wipe erases the disk and returns what was lost.
 func (d *disk) wipe() (records, bytes int64) {
 	records, bytes = int64(d.store.count), int64(d.store.bytes)
 	d.store, d.undo = store{}, nil
 	return records, bytes
 }
 
-// boot makes the disk ready for a new life.
+// boot resets the disk's volatile state for a new boot.
 func (d *disk) boot() {
-	d.broken, d.free, d.pending = false, 0, nil
+	d.broken, d.idleAt, d.pending = false, 0, nil
 }

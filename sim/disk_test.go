@@ -11,7 +11,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// modelTx is a transaction as the model keeps it: all of history, nothing cut off.
+// modelTx is a transaction in the reference model, which keeps the whole history.
 type modelTx struct {
 	c        step.Commit
 	done     bool
@@ -20,7 +20,8 @@ type modelTx struct {
 	aborted  bool
 }
 
-// A disk is held to a model that keeps all transactions and replays them: crash at any point, relaxed or strict, quota.
+// The disk is compared with a model that replays all transactions, under crashes at any point, relaxed and strict
+// commits, and quotas.
 func TestDiskIsItsModel(t *testing.T) {
 	profile := DefaultDisk()
 	rapid.Check(t, func(t *rapid.T) {
@@ -144,7 +145,7 @@ func cmpString(a, b string) int {
 	return 0
 }
 
-// Blocks of the store split and empty, and prefixes are found across them.
+// The store's blocks split and become empty, and prefix scans work across them.
 func TestStoreOverManyBlocks(t *testing.T) {
 	s := &store{}
 	r := Seed(1).Stream("store")

@@ -5,66 +5,66 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// entryKind says what an entry is.
+// entryKind is the type of a queue entry. The comments below give the meaning of the entry's fields for each kind.
 type entryKind uint8
 
 const (
-	// Packets: arg is the connection at the receiver, ref the payload.
-	evPacket   entryKind = iota // unreliable
-	evParcel                    // reliable
-	evOpen                      // arg, life: the dialer's connection and life
-	evAnswer                    // arg, tag: the dialer's connection and life (modulo 2^8); ref, life: the answerer's
+	// Packets. By default, arg is the receiver's connection and ref is the payload.
+	evPacket   entryKind = iota // unreliable data
+	evSegment                   // reliable data
+	evOpen                      // arg, life: the dialer's connection and boot number
+	evAnswer                    // arg, tag: the dialer's connection and boot number (mod 2^8); ref, life: the acceptor's
 	evConfirm                   //
 	evClose                     //
-	evFlight                    // arg, life: as of evOpen; tag: round trips left; ref, also of evOpen: the relay
-	evAllocate                  // arg, life: the same
-	evEcho                      // of either
-	evProbe                     // is anyone there?
+	evFlight                    // WebRTC set-up; arg, life: as for evOpen; tag: round trips left; ref (also in evOpen): the relay
+	evAllocate                  // requests a relay circuit; arg, life: as for evOpen
+	evEcho                      // reply to evFlight or evAllocate
+	evProbe                     // keep-alive probe
 
-	// What is no packet: a host's own timers, and what it learns from silence. arg is the connection.
-	evReset   // arg, ref: a connection and life of src that are gone
-	evSilence // arg, ref: a connection and life of src, which is down
-	evGone    // tag: the reason
-	evRetry   // ref: the setting
-	evDone    // a busy host is through with its step
-	evWake    // arg: the person
-	evTick    // ref: the setting; timers that a background tab held up fire
-	evVacate  // arg, life: an end of src that needs its circuit no more
-	evLapse   // the time of a circuit may be up
-	evRevoked // its circuit is gone; tag: the reason
+	// Internal events of a host: its own timers, and failure detection. By default, arg is the connection.
+	evReset          // arg, ref: a connection and boot number of src that no longer exist
+	evPeerDown       // arg, ref: a connection and boot number of src, which is down
+	evGone           // the connection has ended; tag: the reason
+	evRetry          // ref: the timer generation
+	evStepDone       // a busy host has finished its step
+	evWake           // arg: the client
+	evTick           // a background tab's throttled timers fire; ref: the generation
+	evReleaseCircuit // arg, life: an endpoint of src that releases its circuit
+	evCircuitExpiry  // a circuit may have reached its time limit
+	evRevoked        // the connection's circuit has ended; tag: the reason
 
-	// Inputs of processes.
+	// Inputs to processes.
 	evBoot
-	evUp        // arg: the connection, tag: 1 if dialed
-	evDown      // arg: the connection, tag: the reason
+	evUp        // arg: the connection; tag: 1 if dialed
+	evDown      // arg: the connection; tag: the reason
 	evDrained   // arg: the connection
-	evTimer     // arg: its place, ref: the setting
-	evRequest   // ref: the errand
+	evTimer     // arg: index into the host's timers; ref: the generation
+	evRequest   // ref: the attachment
 	evCommitted //
-	evLoaded    // ref: the errand
-	evJobDone   // ref: the errand
+	evLoaded    // ref: the attachment
+	evJobDone   // ref: the attachment
 
-	// The world's own.
+	// Global events, which belong to no host.
 	evSecond
 	evSample
 	evFaultBegin
 	evFaultEnd
-	evRing // arg: the window, ref: the errand
-	evCalm
+	evRing // arg: the fault window; ref: the attachment
+	evQuiesce
 	evEnd
 	evPerturb
 
-	through = 0x80 // a packet that its downlink is through with
+	pastDownlink = 0x80 // flag: the packet has already passed through the downlink
 )
 
-// dispatch makes an entry happen.
+// dispatch handles one queue entry.
 func (w *World) dispatch(e *entry) {
-	if e.kind&^through <= evProbe {
+	if e.kind&^pastDownlink <= evProbe {
 		w.arrive(e)
 		return
 	}
 	if e.to == 0 {
-		w.worldEvent(e)
+		w.handleGlobal(e)
 		return
 	}
 	id := HostID(e.to)
@@ -74,20 +74,20 @@ func (w *World) dispatch(e *entry) {
 		w.boot(id, h)
 		return
 	case evWake:
-		p := w.persons[e.arg]
-		p.person.Wake(w.nowOf(h), p)
+		p := w.clients[e.arg]
+		p.client.Wake(w.clientNow(h), p)
 		return
-	case evVacate, evLapse, evRevoked:
-		w.circuitEnds(id, h, e)
+	case evReleaseCircuit, evCircuitExpiry, evRevoked:
+		w.onCircuitEnd(id, h, e)
 		return
 	case evReset:
-		if c := h.endTo(HostID(e.src), step.Conn(e.arg), uint16(e.ref)); c != nil && h.up {
-			w.lostEnd(id, h, c, e, step.Reset)
+		if c := h.endpointTo(HostID(e.src), step.Conn(e.arg), uint16(e.ref)); c != nil && h.up {
+			w.connLost(id, h, c, e, step.Reset)
 		}
 		return
-	case evSilence:
-		if c := h.endTo(HostID(e.src), step.Conn(e.arg), uint16(e.ref)); c != nil && h.up {
-			w.silence(id, h, c)
+	case evPeerDown:
+		if c := h.endpointTo(HostID(e.src), step.Conn(e.arg), uint16(e.ref)); c != nil && h.up {
+			w.peerDown(id, h, c)
 		}
 		return
 	}
@@ -97,30 +97,30 @@ func (w *World) dispatch(e *entry) {
 	}
 	switch e.kind {
 	case evGone:
-		if c := h.end(step.Conn(e.arg)); c != nil {
-			w.lostEnd(id, h, c, e, step.DownReason(e.tag))
+		if c := h.endpoint(step.Conn(e.arg)); c != nil {
+			w.connLost(id, h, c, e, step.DownReason(e.tag))
 		}
 	case evRetry:
 		if w.retry(id, h, e) {
-			c := h.end(step.Conn(e.arg))
+			c := h.endpoint(step.Conn(e.arg))
 			if c.state != connDialing {
-				w.tell(id, h, c, step.TimedOut)
+				w.notifyPeer(id, h, c, step.TimedOut)
 			}
-			w.lostEnd(id, h, c, e, step.TimedOut)
+			w.connLost(id, h, c, e, step.TimedOut)
 		}
-	case evDone:
+	case evStepDone:
 		w.resume(id, h)
 	case evTick:
 		w.tick(id, h, e)
 	case evTimer:
-		if !w.hold(id, h, e) {
+		if !w.throttleTimer(id, h, e) {
 			w.offer(id, h, e)
 		}
 	case evCommitted:
-		x := h.more()
+		x := h.ensureExtra()
 		done := x.disk.complete(w.now, w.cfg.Disk.Flush)
-		if done.Err != 0 && x.disk.filler > 0 {
-			w.count(x.disk.filler, "commits refused", 1)
+		if done.Err != 0 && x.disk.quotaCause > 0 {
+			w.count(x.disk.quotaCause, "commits refused", 1)
 		}
 		x.committed = append(x.committed, done)
 		w.offer(id, h, e)
@@ -129,55 +129,55 @@ func (w *World) dispatch(e *entry) {
 	}
 }
 
-// arrive takes a packet from the network.
+// arrive handles a packet that reaches its destination host.
 func (w *World) arrive(e *entry) {
 	id := HostID(e.to)
 	h := &w.hosts[id]
-	if w.downlinks && e.kind&through == 0 {
+	if w.downlinks && e.kind&pastDownlink == 0 {
 		a := netsim.Arrival{At: w.now, Size: int32(len(w.payloads.of(e).bytes))}
 		if at := w.net.Arrive(w.now, id, a); at > w.now {
-			e.at, e.kind = int64(at), e.kind|through
+			e.at, e.kind = int64(at), e.kind|pastDownlink
 			w.queue.push(e)
 			return
 		}
 	}
-	e.kind &^= through
+	e.kind &^= pastDownlink
 	if e.kind == evOpen {
-		w.answer(id, h, e)
+		w.onOpen(id, h, e)
 		return
 	}
 	if e.kind >= evFlight && e.kind <= evEcho {
-		w.flight(id, h, e)
+		w.onFlight(id, h, e)
 		return
 	}
 	if e.kind == evAnswer {
-		w.answered(id, h, e)
+		w.onAnswer(id, h, e)
 		return
 	}
 	if !h.up || uint16(h.life) != e.life {
-		w.deadEnd(id, h, e)
+		w.rejectStale(id, h, e)
 		return
 	}
-	if e.kind <= evParcel && h.takesIn(e.arg) {
-		if h.busy || h.until > w.now {
+	if e.kind <= evSegment && h.isOpen(e.arg) {
+		if h.busy || h.busyUntil > w.now {
 			w.offer(id, h, e)
 			return
 		}
-		w.packet(id, h, e)
+		w.deliverPacket(id, h, e)
 		return
 	}
-	c := h.end(step.Conn(e.arg))
+	c := h.endpoint(step.Conn(e.arg))
 	if c == nil {
-		if e.kind == evConfirm { // it came after this host had given up on it
+		if e.kind == evConfirm { // this host had already given up waiting for it
 			src := HostID(e.src)
 			w.schedule(id, src, 0, entry{at: int64(w.now + w.net.Latency(id, src)), kind: evReset, arg: e.arg, ref: uint32(e.life)})
 		}
-		w.lose(e, netsim.Down, 0)
+		w.countLost(e, netsim.Down, 0)
 		return
 	}
 	switch {
 	case e.kind == evConfirm && c.state == connHalf:
-		w.got(e)
+		w.countDelivered(e)
 		h.setState(c, connOpen)
 		if box := c.out; box != nil {
 			for i := range box.early {
@@ -189,20 +189,20 @@ func (w *World) arrive(e *entry) {
 		e.kind, e.tag = evUp, 0
 		w.offer(id, h, e)
 	case e.kind == evPacket && c.state == connHalf:
-		e.kind |= through
-		c.box().early = append(c.box().early, *e)
+		e.kind |= pastDownlink
+		c.ensureOutbox().early = append(c.ensureOutbox().early, *e)
 	case e.kind == evClose:
-		w.got(e)
-		w.lostEnd(id, h, c, e, step.Closed)
-	case e.kind <= evParcel:
-		w.lose(e, netsim.Down, 0)
+		w.countDelivered(e)
+		w.connLost(id, h, c, e, step.Closed)
+	case e.kind <= evSegment:
+		w.countLost(e, netsim.Down, 0)
 	default:
-		w.got(e)
+		w.countDelivered(e)
 	}
 }
 
-// endTo finds the end that is connected to another host's end.
-func (h *host) endTo(peer HostID, conn step.Conn, life uint16) *conn {
+// endpointTo returns the local endpoint that is connected to the given remote one, or nil.
+func (h *host) endpointTo(peer HostID, conn step.Conn, life uint16) *conn {
 	for i := range h.conns {
 		c := &h.conns[i]
 		if c.state != connFree && c.peer == peer && c.peerConn == conn && c.peerLife == life && conn != 0 {
@@ -212,80 +212,82 @@ func (h *host) endTo(peer HostID, conn step.Conn, life uint16) *conn {
 	return nil
 }
 
-// lostEnd ends a connection from outside: the process is told, unless it never knew or no longer cares.
-func (w *World) lostEnd(id HostID, h *host, c *conn, e *entry, reason step.DownReason) {
+// connLost handles a connection that was ended from outside. The process gets a ConnDown, unless it never saw the
+// connection or has already closed it.
+func (w *World) connLost(id HostID, h *host, c *conn, e *entry, reason step.DownReason) {
 	switch c.state {
 	case connHalf, connClosing:
-		w.forget(h, c)
+		w.freeEndpoint(h, c)
 	case connDialing, connOpen:
-		w.over(h, c)
+		w.markEnded(h, c)
 		e.kind, e.arg, e.tag = evDown, uint32(c.own), uint8(reason)
 		w.offer(id, h, e)
 	}
 }
 
-// silence is what an end notices when its peer's host is down: after a time without an answer it gives up. Until then it
-// probes, so that a reboot is found out.
-func (w *World) silence(id HostID, h *host, c *conn) {
-	o := c.box()
-	if o.doomed || c.state != connOpen && c.state != connClosing {
+// peerDown handles an endpoint whose peer's host is down. The endpoint times out after sendTimeout, and sends probes
+// until then, so that it detects a reboot.
+func (w *World) peerDown(id HostID, h *host, c *conn) {
+	o := c.ensureOutbox()
+	if o.peerDead || c.state != connOpen && c.state != connClosing {
 		return
 	}
-	o.doomed = true
+	o.peerDead = true
 	if len(o.list) == 0 {
 		o.since, o.rto = int64(w.now), 0
-		w.retryLater(id, h, c)
+		w.scheduleRetry(id, h, c)
 	}
 }
 
-// deadEnd is a packet for a life that is over. A host that is up again says so; one that is down is silent.
-func (w *World) deadEnd(id HostID, h *host, e *entry) {
-	kind := evSilence
+// rejectStale handles a packet addressed to a process that has crashed. A host that has rebooted replies with a reset;
+// a host that is down stays silent.
+func (w *World) rejectStale(id HostID, h *host, e *entry) {
+	kind := evPeerDown
 	if h.up {
 		kind = evReset
 	}
 	src := HostID(e.src)
 	w.schedule(id, src, 0, entry{at: int64(w.now + w.net.Latency(id, src)), kind: kind, arg: e.arg, ref: uint32(e.life)})
-	w.lose(e, netsim.Down, w.downBy(h))
+	w.countLost(e, netsim.Down, w.crashCause(h))
 }
 
-func (w *World) downBy(h *host) int {
+func (w *World) crashCause(h *host) int {
 	if h.extra == nil {
 		return 0
 	}
-	return h.extra.downBy
+	return h.extra.crashCause
 }
 
-// got counts a packet as delivered and gives up its payload.
-func (w *World) got(e *entry) {
+// countDelivered counts a packet as delivered and releases its payload.
+func (w *World) countDelivered(e *entry) {
 	p := w.payloads.of(e)
 	w.ledger.Classes[p.class].Delivered.add(len(p.bytes))
 	w.payloads.drop(e)
 }
 
-// lose counts a packet that reached its host in vain.
-func (w *World) lose(e *entry, why netsim.Reason, cause int) {
+// countLost counts a packet that reached its host but could not be delivered, and releases its payload.
+func (w *World) countLost(e *entry, why netsim.Reason, cause int) {
 	p := w.payloads.of(e)
 	w.ledger.Classes[p.class].Lost[why].add(len(p.bytes))
 	w.ledger.causes[cause].lost[why]++
 	w.payloads.drop(e)
 }
 
-// discard drops an entry that came too late for its life.
+// discard drops an entry addressed to a process that has crashed.
 func (w *World) discard(e *entry, cause int) {
-	switch e.kind &^ through {
-	case evPacket, evParcel:
-		w.lose(e, netsim.Down, cause)
+	switch e.kind &^ pastDownlink {
+	case evPacket, evSegment:
+		w.countLost(e, netsim.Down, cause)
 	case evRequest:
-		x := w.takeErrand(e.ref)
-		w.unissued(HostID(e.to), x.id, x.body)
+		x := w.takeAttachment(e.ref)
+		w.recordUnissued(HostID(e.to), x.id, x.body)
 	case evLoaded, evJobDone:
-		w.takeErrand(e.ref)
+		w.takeAttachment(e.ref)
 	}
 }
 
-// nowOf is what a person beside a host may know of time.
-func (w *World) nowOf(h *host) step.Now {
+// clientNow returns the time as seen by a host's clients. Unlike nowAt, it also works while the host is down.
+func (w *World) clientNow(h *host) step.Now {
 	if !h.up {
 		return step.Now{Wall: w.cfg.Wall0 + w.now + h.skew}
 	}

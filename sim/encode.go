@@ -8,8 +8,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// The binary form of inputs and effects: a code byte, then fields as varints and length-prefixed strings. It is what
-// digests are made over and what recordings hold.
+// The binary encoding of inputs and effects is a type code followed by the fields, as varints and length-prefixed
+// strings. Digests are computed over this encoding, and recordings store it.
 
 func appendBytes(b []byte, s []byte) []byte {
 	return append(binary.AppendUvarint(b, uint64(len(s))), s...)
@@ -34,13 +34,14 @@ func appendBool(b []byte, v bool) []byte {
 	return append(b, 0)
 }
 
-// kindOf gives the kind of event that a binary form is of: kinds and codes have one order.
+// kindOf returns the event kind of an encoded input or effect. Kinds and type codes are in the same order.
 func kindOf(b []byte) Kinds { return 1 << (b[0] - 1) }
 
-// AppendInput appends the binary form of an input, for tapes.
+// AppendInput appends the binary encoding of an input, for implementations of Tape.
 func AppendInput(b []byte, in step.Input) []byte { return appendInput(b, in) }
 
-// ReadInput reads what AppendInput wrote at the beginning of b, which it shares, and gives the rest. It never panics.
+// ReadInput decodes the output of AppendInput at the start of b, and returns the remaining bytes. The input aliases b.
+// ReadInput never panics.
 func ReadInput(b []byte) (in step.Input, rest []byte, err error) {
 	r := reader{b: b}
 	if in = r.input(); r.bad {
@@ -49,7 +50,7 @@ func ReadInput(b []byte) (in step.Input, rest []byte, err error) {
 	return in, r.b, nil
 }
 
-// appendInput appends the binary form of an input.
+// appendInput appends the binary encoding of an input.
 func appendInput(b []byte, in step.Input) []byte {
 	switch x := in.(type) {
 	case *step.Boot:
@@ -76,10 +77,10 @@ func appendInput(b []byte, in step.Input) []byte {
 		b = appendBytes(binary.AppendUvarint(append(b, codeJobDone), x.ID), x.Out)
 		return appendString(binary.AppendUvarint(b, x.Work), x.Err)
 	}
-	panic("sim: an input that the vocabulary does not have")
+	panic("sim: unknown input type")
 }
 
-// appendEffect appends the binary form of an effect.
+// appendEffect appends the binary encoding of an effect.
 func appendEffect(b []byte, e step.Effect) []byte {
 	switch x := e.(type) {
 	case *step.Dial:
@@ -110,12 +111,12 @@ func appendEffect(b []byte, e step.Effect) []byte {
 		b = append(binary.AppendUvarint(b, uint64(x.Peer)), x.Op[:]...)
 		return appendBytes(appendString(binary.AppendVarint(b, x.N), x.Text), x.Data)
 	}
-	panic("sim: an effect that the vocabulary does not have")
+	panic("sim: unknown effect type")
 }
 
-var errDamaged = errors.New("sim: the bytes are cut short or damaged")
+var errDamaged = errors.New("sim: the data is truncated or damaged")
 
-// reader takes fields off a byte string; after the first that is missing it gives zeros and remembers.
+// reader decodes fields from a byte string. Malformed data sets bad, and reads past the end return zero values.
 type reader struct {
 	b   []byte
 	bad bool
@@ -187,7 +188,7 @@ func (r *reader) key() [32]byte {
 
 func (r *reader) records() []step.Record {
 	n := r.uvarint()
-	if n > uint64(len(r.b)) { // each takes two bytes at least
+	if n > uint64(len(r.b)) { // each record takes at least two bytes
 		r.bad = true
 		return nil
 	}
@@ -198,7 +199,7 @@ func (r *reader) records() []step.Record {
 	return list
 }
 
-// input reads what appendInput wrote.
+// input decodes the output of appendInput.
 func (r *reader) input() step.Input {
 	switch r.byte() {
 	case codeBoot:

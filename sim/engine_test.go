@@ -15,8 +15,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// witness writes down all that a checker can see, in order.
-type witness struct {
+// observationLog records everything that a checker can see, in order.
+type observationLog struct {
 	wants Kinds
 	seen  []sight
 }
@@ -26,36 +26,36 @@ type sight struct {
 	body digest
 }
 
-func (c *witness) Name() string        { return "witness" }
-func (c *witness) Wants() Kinds        { return c.wants }
-func (c *witness) Verdict(End) Verdict { return Verdict{Checked: len(c.seen)} }
+func (c *observationLog) Name() string        { return "witness" }
+func (c *observationLog) Wants() Kinds        { return c.wants }
+func (c *observationLog) Verdict(End) Verdict { return Verdict{Checked: len(c.seen)} }
 
-func (c *witness) Observe(e *Event) {
+func (c *observationLog) Observe(e *Event) {
 	s := sight{Event: *e}
 	if e.Input != nil {
-		s.body.bytes(appendInput(nil, e.Input))
+		s.body.mixBytes(appendInput(nil, e.Input))
 	}
 	if e.Effect != nil {
-		s.body.bytes(appendEffect(nil, e.Effect))
+		s.body.mixBytes(appendEffect(nil, e.Effect))
 	}
 	s.Input, s.Effect = nil, nil
 	c.seen = append(c.seen, s)
 }
 
-func (c *witness) Sample(at time.Duration, v View) {
+func (c *observationLog) Sample(at time.Duration, v View) {
 	for h := HostID(1); int(h) <= v.Hosts(); h++ {
 		c.Observe(&Event{Key: Key{At: at}, Host: h, Life: v.Life(h), What: string(v.Inspect(h, "up")), Input: &step.Boot{Disk: v.Disk(h)}})
 	}
 }
 
-// hasty is a process that, for a packet, also sets a timer of no time or next to none, greets all its peers with the same
-// bytes, and uses the bytes of its notes again.
-type hasty struct {
+// eagerProcess reacts to a packet by also setting a zero or near-zero timer, sending the same bytes to all peers, and
+// reusing the bytes of its notes.
+type eagerProcess struct {
 	*restless
 	count [1]byte
 }
 
-func (p *hasty) Step(now step.Now, in step.Input, out *step.Effects) {
+func (p *eagerProcess) Step(now step.Now, in step.Input, out *step.Effects) {
 	if t, ok := in.(*step.Timer); ok && t.ID == 9 {
 		p.count[0]++
 		out.Note(step.NoteSynced).Data = p.count[:]
@@ -73,10 +73,10 @@ func (p *hasty) Step(now step.Now, in step.Input, out *step.Effects) {
 	}
 }
 
-// havoc is chaos, and what else a fault can do, to every other host.
-type havoc struct{ chaos }
+// extendedChaos is chaos, plus the remaining fault actions on every second host.
+type extendedChaos struct{ chaos }
 
-func (c *havoc) Begin(w *World) {
+func (c *extendedChaos) Begin(w *World) {
 	c.chaos.Begin(w)
 	for h := HostID(1); int(h) <= w.Hosts(); h += 2 {
 		switch c.w.Kind {
@@ -102,8 +102,9 @@ func (c *havoc) Begin(w *World) {
 	}
 }
 
-// On any number of workers the window engine leaves the sequential engine's result, and shows checkers the same in the same
-// order: with windows from a nanosecond to longer than most timers, with many events of one instant, with faults anywhere.
+// With any number of workers, the parallel engine gives the same result as the sequential one and shows checkers the
+// same events in the same order. This covers windows from a nanosecond to longer than most timers, many simultaneous
+// events, and faults at any time.
 func TestEnginesAgree(t *testing.T) {
 	faults := append([]string{"tear at once", "tear soon", "tear later", "reboot", "hide", "freeze", "fill", "slow"}, allFaults...)
 	rapid.Check(t, func(t *rapid.T) {
@@ -122,11 +123,11 @@ func TestEnginesAgree(t *testing.T) {
 		wants := rapid.SampledFrom([]Kinds{^Kinds(0), OnNote | OnCrash}).Draw(t, "wants")
 		keep, luck := rapid.SampledFrom([]int{1000, 0}).Draw(t, "hashes"), rapid.Uint64Range(0, 1).Draw(t, "luck")
 		run := func(workers int) (*Result, []sight) {
-			c, seen := restlessConfig(t, s), &witness{wants: wants}
+			c, seen := restlessConfig(t, s), &observationLog{wants: wants}
 			c.Workers, c.Checkers, c.KeepEvents, c.Perturb = workers, []Checker{seen}, keep, Perturb{luck, time.Second / 2}
-			c.Catalog.Fault = func(f Window) (Fault, error) { return &havoc{chaos{f}}, nil }
+			c.Catalog.Fault = func(f Window) (Fault, error) { return &extendedChaos{chaos{f}}, nil }
 			for i, seat := range c.Seats {
-				c.Seats[i].New = func(life uint32) Process { return &hasty{restless: seat.New(life).(*restless)} }
+				c.Seats[i].New = func(life uint32) Process { return &eagerProcess{restless: seat.New(life).(*restless)} }
 			}
 			return carryOut(t, c), seen.seen
 		}
@@ -154,7 +155,7 @@ func carryOut(t fataler, c Config) *Result {
 	return w.Run()
 }
 
-// spinner waits, then takes so many steps in no time, and panics.
+// spinner waits, then takes a number of steps in zero time, and panics.
 type spinner struct {
 	wait  time.Duration
 	steps int
@@ -180,7 +181,7 @@ func spinners(t *testing.T, workers, steps int) Config {
 }
 
 func TestFirstPanicOfAWindowIsTold(t *testing.T) {
-	for _, steps := range []int{1, stint + 10} {
+	for _, steps := range []int{1, shardBatch + 10} {
 		want, got := carryOut(t, spinners(t, 0, steps)), carryOut(t, spinners(t, 2, steps))
 		if got.Outcome != Fail || got.Why != want.Why || !strings.HasPrefix(got.Why, "host 3 panicked") {
 			t.Errorf("after %d steps: %v: %s, want %s", steps, got.Outcome, got.Why, want.Why)
@@ -189,7 +190,7 @@ func TestFirstPanicOfAWindowIsTold(t *testing.T) {
 }
 
 func TestBoundsEndAWindowThatDoesNot(t *testing.T) {
-	c := spinners(t, 2, 3*stint)
+	c := spinners(t, 2, 3*shardBatch)
 	c.MaxEvents = 100
 	if r := carryOut(t, c); r.Outcome != Unknown || r.Cut != "100 events are the bound" {
 		t.Errorf("%v: %s", r.Outcome, r.Why)
@@ -208,8 +209,8 @@ func TestWorkersAreRefused(t *testing.T) {
 
 func TestWindowOutlastsAStint(t *testing.T) {
 	events := func(workers int) uint64 {
-		c := spinners(t, workers, 3*stint)
-		c.Until = &Key{At: 1, Src: 3, N: 2 * stint}
+		c := spinners(t, workers, 3*shardBatch)
+		c.Until = &Key{At: 1, Src: 3, N: 2 * shardBatch}
 		return carryOut(t, c).Events
 	}
 	if got, want := events(2), events(0); got != want {
@@ -217,7 +218,8 @@ func TestWindowOutlastsAStint(t *testing.T) {
 	}
 }
 
-// The panic of a checker or a person must reach whoever called Run, as under the sequential engine: a sweep goes on after it.
+// A panic in a checker or a client must reach the caller of Run, as in the sequential engine, so that a sweep can
+// continue.
 func TestPanicOfAWorkerIsTheCallers(t *testing.T) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(2))
 	var both sync.WaitGroup
@@ -227,11 +229,11 @@ func TestPanicOfAWorkerIsTheCallers(t *testing.T) {
 		both.Wait()
 		panic("dizzy")
 	}
-	c := newCrew(2, []func(){task, task})
-	defer c.dismiss()
+	c := newWorkerPool(2, []func(){task, task})
+	defer c.close()
 	defer func() {
-		if r := fmt.Sprint(recover()); !strings.HasPrefix(r, "dizzy") || len(c.wake) > 0 && c.left.Load() != 0 {
-			t.Errorf("%d tasks are left after %s", c.left.Load(), r)
+		if r := fmt.Sprint(recover()); !strings.HasPrefix(r, "dizzy") || len(c.wake) > 0 && c.remaining.Load() != 0 {
+			t.Errorf("%d tasks are left after %s", c.remaining.Load(), r)
 		}
 	}()
 	c.round(true)

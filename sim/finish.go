@@ -10,7 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/netsim"
 )
 
-// checkpoint keeps half of every host's digest.
+// checkpoint records 64 bits of every host's digest.
 func (w *World) checkpoint() {
 	c := Checkpoint{w.now, make([]uint64, len(w.hosts)-1)}
 	for i := range c.Hosts {
@@ -19,18 +19,18 @@ func (w *World) checkpoint() {
 	w.result.Checkpoints = append(w.result.Checkpoints, c)
 }
 
-// finish closes the books and asks for verdicts.
+// finish completes the result and the ledger, and collects the checkers' verdicts.
 func (w *World) finish() *Result {
 	r := w.result
-	r.Events, r.Deliveries, r.End, r.Cut = w.events, w.deliveries, w.now, w.cut
+	r.Events, r.Deliveries, r.End, r.Cut = w.events, w.deliveries, w.now, w.stopReason
 	for i := range w.hosts[1:] {
 		h := &w.hosts[i+1]
 		r.Hosts = append(r.Hosts, h.sum.sum())
 		if r.BusiestHost == 0 || h.steps > w.hosts[r.BusiestHost].steps {
 			r.BusiestHost = HostID(i + 1)
 		}
-		if h.watched {
-			if h.extra.detained != nil { // the effects of its last step were never carried out
+		if h.recorded {
+			if h.extra.deferred != nil { // the effects of its last step were never executed
 				h.extra.tape.Cut(HostID(i+1), 0)
 			}
 			if rec, ok := h.extra.tape.(*Recording); ok {
@@ -42,55 +42,56 @@ func (w *World) finish() *Result {
 			}
 		}
 	}
-	r.Digest = combine(r.Hosts)
-	w.countFlying()
-	for _, part := range w.parts() {
-		part.countFlying()
-		w.ledger.merge(part.ledger)
+	r.Digest = combineDigests(r.Hosts)
+	w.countInFlight()
+	for _, shardWorld := range w.shardWorlds() {
+		shardWorld.countInFlight()
+		w.ledger.merge(shardWorld.ledger)
 	}
 	busiest := slices.MaxFunc(w.ledger.Classes, func(a, b ClassCount) int { return cmp.Compare(a.Sent.Packets, b.Sent.Packets) })
 	r.BusiestKind = busiest.Name
 	w.ledger.close(w.now)
 	for i := range w.ledger.Classes {
-		if bad := w.ledger.Classes[i].conserved(); bad != "" && w.broke == "" {
-			w.broke = bad
+		if bad := w.ledger.Classes[i].checkConservation(); bad != "" && w.violation == "" {
+			w.violation = bad
 		}
 	}
-	end := End{At: w.now, View: w, Ledger: w.ledger, Cut: w.cut}
+	end := End{At: w.now, View: w, Ledger: w.ledger, Cut: w.stopReason}
 	for _, c := range w.cfg.Checkers {
 		v := c.Verdict(end)
 		v.Checker = c.Name()
 		r.Verdicts = append(r.Verdicts, v)
 		r.Outcome = max(r.Outcome, v.Outcome)
 	}
-	w.judge(r)
+	w.classifyRun(r)
 	return r
 }
 
-// judge finds what befell the run itself.
-func (w *World) judge(r *Result) {
+// classifyRun adjusts the outcome for problems of the run itself: a broken invariant, an early stop, or a fault kind
+// that had no effect.
+func (w *World) classifyRun(r *Result) {
 	worse := func(o Outcome, why string) {
 		if o > r.Outcome || o == r.Outcome && r.Why == "" {
 			r.Outcome, r.Why = max(o, r.Outcome), why
 		}
 	}
-	if w.broke != "" { // whatever checkers made of such a run
-		r.Outcome, r.Why, r.Broke = Fail, w.broke, w.broke
+	if w.violation != "" { // overrides the checkers' verdicts
+		r.Outcome, r.Why, r.Broke = Fail, w.violation, w.violation
 		return
 	}
-	if w.cut != "" {
-		worse(Unknown, fmt.Sprintf("%s; busiest were host %d and packets of class %s", w.cut, r.BusiestHost, r.BusiestKind))
+	if w.stopReason != "" {
+		worse(Unknown, fmt.Sprintf("%s; busiest were host %d and packets of class %s", w.stopReason, r.BusiestHost, r.BusiestKind))
 		return
 	}
-	if idle := w.ledger.idle(); len(idle) > 0 {
+	if idle := w.ledger.ineffectiveKinds(); len(idle) > 0 {
 		worse(Invalid, "no effect at all: "+strings.Join(idle, ", "))
 	}
 }
 
-// countFlying counts the packets that are still on their way.
-func (w *World) countFlying() {
+// countInFlight counts the packets that are still in flight.
+func (w *World) countInFlight() {
 	count := func(e *entry) {
-		if e.kind&^through <= evProbe {
+		if e.kind&^pastDownlink <= evProbe {
 			p := w.payloads.of(e)
 			w.ledger.Classes[p.class].InFlight.add(len(p.bytes))
 		}
@@ -99,7 +100,7 @@ func (w *World) countFlying() {
 		count(e)
 	}
 	for i := range w.hosts {
-		if w.lane.away(uint32(i)) {
+		if w.shard.isRemote(uint32(i)) {
 			continue
 		}
 		h := &w.hosts[i]
@@ -119,7 +120,7 @@ func (w *World) countFlying() {
 }
 
 func newLedger(cfg *Config) *Ledger {
-	l := &Ledger{Counts: map[string]int64{}, causes: make([]lossCount, len(cfg.Plan.Faults)+1)}
+	l := &Ledger{Counts: map[string]int64{}, causes: make([]ruleCounts, len(cfg.Plan.Faults)+1)}
 	for _, name := range cfg.Classes {
 		l.Classes = append(l.Classes, ClassCount{Name: name})
 	}
@@ -130,22 +131,22 @@ func newLedger(cfg *Config) *Ledger {
 	return l
 }
 
-// branch makes the ledger of a lane. It has the counters alone: what is counted by name goes to the world's.
-func (l *Ledger) branch() *Ledger {
+// forShard returns a ledger for one shard. It has only the fixed counters; named counters go to the root ledger.
+func (l *Ledger) forShard() *Ledger {
 	return &Ledger{Classes: slices.Clone(l.Classes), causes: slices.Clone(l.causes)}
 }
 
-// merge adds what a branch has counted.
+// merge adds the counters of a shard's ledger.
 func (l *Ledger) merge(b *Ledger) {
 	for i := range l.Classes {
-		l.Classes[i].plus(&b.Classes[i])
+		l.Classes[i].merge(&b.Classes[i])
 	}
 	for i, c := range b.causes {
 		for k, n := range c.lost {
 			l.causes[i].lost[k] += n
 		}
-		for k, n := range c.bent {
-			l.causes[i].bent[k] += n
+		for k, n := range c.effects {
+			l.causes[i].effects[k] += n
 		}
 	}
 	l.Boots += b.Boots
@@ -157,24 +158,24 @@ func (l *Ledger) merge(b *Ledger) {
 	l.LostBytes += b.LostBytes
 }
 
-// lie gives the tag of a kind of lie.
-func (l *Ledger) lie(kind string) uint8 {
-	for i := range l.lies {
-		if l.lies[i].Kind == kind {
+// byzantineTag returns the tag, from 1, of a kind of Byzantine action. Kinds beyond the first 254 share one tag.
+func (l *Ledger) byzantineTag(kind string) uint8 {
+	for i := range l.byzantine {
+		if l.byzantine[i].Kind == kind {
 			return uint8(i + 1)
 		}
 	}
-	if len(l.lies) == 254 {
+	if len(l.byzantine) == 254 {
 		kind = "other"
 	}
-	if len(l.lies) == 255 {
+	if len(l.byzantine) == 255 {
 		return 255
 	}
-	l.lies = append(l.lies, LieCount{Kind: kind})
-	return uint8(len(l.lies))
+	l.byzantine = append(l.byzantine, LieCount{Kind: kind})
+	return uint8(len(l.byzantine))
 }
 
-// close moves what was counted apart for speed to where it is read, and warns of the faults without effect that had begun.
+// close folds the fast-path counters into the exported fields, and warns about faults that began but had no effect.
 func (l *Ledger) close(end time.Duration) {
 	for i := range l.Causes {
 		c, fast := &l.Causes[i], &l.causes[i+1]
@@ -187,18 +188,18 @@ func (l *Ledger) close(end time.Duration) {
 			add("packets lost: "+netsim.Reason(r).String(), n)
 		}
 		for b, what := range []string{"packets delayed", "packets doubled", "packets altered", "packets reordered"} {
-			add(what, fast.bent[b])
+			add(what, fast.effects[b])
 		}
 		if c.Total() == 0 && c.Begin < end {
 			l.Warnings = append(l.Warnings, fmt.Sprintf("fault %d (%s, %v..%v) had no effect", c.Cause, c.Kind, c.Begin, c.End))
 		}
 	}
-	l.Lies = slices.Clone(l.lies)
+	l.Lies = slices.Clone(l.byzantine)
 	slices.SortFunc(l.Lies, func(a, b LieCount) int { return cmp.Compare(a.Kind, b.Kind) })
 }
 
-// idle names the fault kinds no window of which did anything.
-func (l *Ledger) idle() []string {
+// ineffectiveKinds returns the fault kinds for which no window had any effect.
+func (l *Ledger) ineffectiveKinds() []string {
 	var kinds []string
 	totals := map[string]int64{}
 	for i := range l.Causes {

@@ -14,12 +14,12 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// floodNode sends each message that is new to it on to all its other neighbours.
+// floodNode forwards each new message to all its other neighbours.
 type floodNode struct {
 	dials []step.Addr
 	conns []step.Conn
 	seen  []uint64
-	first int // the number of the first message that it begins
+	first int // number of the first message that it originates
 	every int
 	next  int
 	start time.Duration
@@ -66,7 +66,7 @@ func (p *floodNode) Step(now step.Now, in step.Input, out *step.Effects) {
 	}
 }
 
-// reached counts deliveries by host and tells when a share had each message.
+// reached counts deliveries by host, and records when a given fraction of hosts had each message.
 type reached struct {
 	bench  bool
 	count  []uint32
@@ -75,7 +75,7 @@ type reached struct {
 	allocs uint64
 }
 
-// cpuTime is what this process has used.
+// cpuTime returns the CPU time that this process has used.
 func cpuTime() time.Duration {
 	var u syscall.Rusage
 	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &u); err != nil {

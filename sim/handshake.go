@@ -5,92 +5,93 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// dial carries out a Dial.
+// dial executes a Dial effect.
 func (w *World) dial(id HostID, h *host, own step.Conn, peer HostID) {
 	if peer == 0 || int(peer) >= len(w.hosts) || peer == id {
-		h.setState(h.open(own, peer, connDialing), connEnded)
+		h.setState(h.newEndpoint(own, peer, connDialing), connEnded)
 		w.schedule(id, id, h.life, entry{at: int64(w.now), kind: evDown, arg: uint32(own), tag: uint8(step.Refused)})
 		return
 	}
-	c := h.open(own, peer, connDialing)
+	c := h.newEndpoint(own, peer, connDialing)
 	c.lastAt = int64(w.now)
-	if w.cfg.WebRTC.browser(peer) {
-		w.propose(id, h, c)
+	if w.cfg.WebRTC.isBrowser(peer) {
+		w.awaitAnswer(id, h, c)
 		return
 	}
-	w.knock(id, h, c)
+	w.sendOpen(id, h, c)
 }
 
-// knock sends an opening packet and sets the timer for the next.
-func (w *World) knock(id HostID, h *host, c *conn) {
+// sendOpen sends an open packet and sets the retransmission timer.
+func (w *World) sendOpen(id HostID, h *host, c *conn) {
 	w.transmit(id, h, c, entry{kind: evOpen, arg: uint32(c.own), life: uint16(h.life)}, false)
-	wait := min(w.firstRTO(id, c)<<min(c.credit, 6), maxRTO)
+	wait := min(w.initialRTO(id, c)<<min(c.credit, 6), maxRTO)
 	c.credit++
-	w.schedule(id, id, h.life, entry{at: min(int64(w.now)+wait, c.lastAt+dialPatient), kind: evRetry, arg: uint32(c.own), ref: retryDial})
+	w.schedule(id, id, h.life, entry{at: min(int64(w.now)+wait, c.lastAt+dialTimeout), kind: evRetry, arg: uint32(c.own), ref: retryDial})
 }
 
-func (w *World) firstRTO(id HostID, c *conn) int64 {
+func (w *World) initialRTO(id HostID, c *conn) int64 {
 	if r := c.relayed(); r != nil {
 		return max(minRTO, 4*int64(w.net.Latency(id, r.Host)+w.net.Latency(r.Host, c.peer)))
 	}
 	return max(minRTO, 2*int64(w.net.Latency(id, c.peer)+w.net.Latency(c.peer, id)))
 }
 
-// answered is what a dialer does with an answer. One for a former life is lost; its end at the answerer is forgotten soon.
-func (w *World) answered(id HostID, h *host, e *entry) {
-	c := h.end(step.Conn(e.arg))
+// onAnswer handles the acceptor's answer at the dialer. An answer addressed to an earlier boot is dropped, and the
+// acceptor's half-open endpoint then times out.
+func (w *World) onAnswer(id HostID, h *host, e *entry) {
+	c := h.endpoint(step.Conn(e.arg))
 	if !h.up || uint8(h.life) != e.tag || c == nil || c.state != connDialing {
-		w.lose(e, netsim.Down, w.downBy(h))
+		w.countLost(e, netsim.Down, w.crashCause(h))
 		return
 	}
 	c.peerConn, c.peerLife = step.Conn(e.ref), e.life
-	w.got(e)
+	w.countDelivered(e)
 	w.confirm(id, h, c)
 	e.kind, e.tag = evUp, 1
 	w.offer(id, h, e)
 }
 
-// answer is what a host does with an opening packet.
-func (w *World) answer(id HostID, h *host, e *entry) {
+// onOpen handles an open packet at the acceptor.
+func (w *World) onOpen(id HostID, h *host, e *entry) {
 	src, life := HostID(e.src), e.life
 	if !h.up {
 		w.schedule(id, src, uint32(life), entry{at: int64(w.now + w.net.Latency(id, src)), kind: evGone, arg: e.arg, tag: uint8(step.Refused)})
-		w.lose(e, netsim.Down, w.downBy(h))
+		w.countLost(e, netsim.Down, w.crashCause(h))
 		return
 	}
-	if x := h.extra; x != nil && x.tab.frozen > w.now {
-		w.lose(e, netsim.Down, x.tab.freezer)
+	if x := h.extra; x != nil && x.tab.frozenUntil > w.now {
+		w.countLost(e, netsim.Down, x.tab.freezeCause)
 		return
 	}
-	w.got(e)
-	c := h.endTo(src, step.Conn(e.arg), life)
+	w.countDelivered(e)
+	c := h.endpointTo(src, step.Conn(e.arg), life)
 	if c == nil {
 		s, ok := w.admit(id, h, e)
 		if !ok {
 			return
 		}
-		c = h.open(h.conn, src, connHalf)
+		c = h.newEndpoint(h.nextConn, src, connHalf)
 		c.ice = s
-		h.conn++
+		h.nextConn++
 		c.peerConn, c.peerLife = step.Conn(e.arg), life
-		w.schedule(id, id, h.life, entry{at: int64(w.now) + dialPatient, kind: evRetry, arg: uint32(c.own), ref: retryDial})
+		w.schedule(id, id, h.life, entry{at: int64(w.now) + dialTimeout, kind: evRetry, arg: uint32(c.own), ref: retryDial})
 	} else if c.state != connHalf {
 		return
 	}
 	w.transmit(id, h, c, entry{kind: evAnswer, arg: e.arg, ref: uint32(c.own), life: uint16(h.life), tag: uint8(life)}, false)
 }
 
-// confirm opens the dialer's end: the confirmation goes first, then what was sent meanwhile.
+// confirm opens the dialer's endpoint. It sends the confirmation first, and then the data queued while dialing.
 func (w *World) confirm(id HostID, h *host, c *conn) {
 	h.setState(c, connOpen)
 	c.lastAt, c.credit = 0, 0
-	first := parcel{kind: evConfirm}
+	first := segment{kind: evConfirm}
 	o := c.out
 	if o == nil {
-		w.post(id, h, c, first)
+		w.sendReliable(id, h, c, first)
 		return
 	}
-	o.list = append([]parcel{first}, o.list...)
+	o.list = append([]segment{first}, o.list...)
 	o.since = int64(w.now)
 	w.flush(id, h, c)
 }

@@ -6,94 +6,95 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// host is a seat in motion. What every packet touches comes first; the rest hangs off extra.
+// host is the run-time state of a host. The fields that every packet touches come first, and rarely used state is in
+// extra.
 type host struct {
-	sum     digest
-	process Process
-	boot    time.Duration // when this life began
-	until   time.Duration // it is busy until then
-	n       uint32        // of keys: this host's n-th
-	life    uint32
-	up      bool
-	busy    bool // until the event that carries out detained effects
-	liar    bool
-	tear    bool // the next step is to be torn
-	watched bool // it has a tape
+	sum       digest
+	process   Process
+	bootTime  time.Duration // time of the latest boot
+	busyUntil time.Duration // its CPU is occupied until then
+	n         uint32        // counter for the keys of the events that it schedules
+	life      uint32
+	up        bool
+	busy      bool // an evStepDone is pending, which executes the deferred effects and drains the inbox
+	byzantine bool
+	tearNext  bool // the next step will be torn
+	recorded  bool // its inputs go to a Tape
 
-	conn  step.Conn     // the next connection's number
-	opens uint32        // connections that are open
-	steps uint32        // inputs handled
-	skew  time.Duration // of the wall clock
+	nextConn step.Conn     // number of the next connection
+	opens    uint32        // number of open connections
+	steps    uint32        // number of inputs handled
+	skew     time.Duration // wall clock offset
 
-	slot  []uint32 // of each connection of this life: its place in conns, counted from 1, and flags; 0 is none
+	slot  []uint32 // by connection number in this boot: flags, and the index into conns plus 1, or 0
 	conns []conn
-	links []link // connections to each peer ever
-	extra *extra
-	free  uint32 // a free place in conns, counted from 1; chained by conn.n
+	links []link // every peer that it has ever had a connection to
+	extra *hostExtra
+	free  uint32 // head of the free list in conns, plus 1; linked through conn.n
 
-	_ [16]byte // three cache lines
+	_ [16]byte // pads the struct to three cache lines
 }
 
-// link counts the connections to a peer.
+// link counts the connections to one peer.
 type link struct {
 	peer   HostID
-	opened uint32 // but the first
+	opened uint32 // not counting the first
 }
 
-// extra is what many hosts never need.
-type extra struct {
-	disk      disk
-	timers    []timer
-	armed     uint32 // counts settings of timers, so that a stale one is told from its successor
-	inbox     []entry
-	detained  *detained
-	committed []step.Committed // not yet handed over
-	persons   []uint32
-	tape      Tape
-	jobs      time.Duration // when the runner is done with all jobs
-	tear      tear
-	downBy    int // the cause of its last crash
-	tab       tab
-	consents  []consent
-	circuits  []circuit // of a relay, the oldest first
+// hostExtra is state that many hosts never need. It is allocated on first use.
+type hostExtra struct {
+	disk       disk
+	timers     []timer
+	timerGen   uint32 // generation counter, to distinguish a stale timer event from a current one
+	inbox      []entry
+	deferred   *deferredStep
+	committed  []step.Committed // completions not yet delivered to the process
+	clients    []uint32
+	tape       Tape
+	jobsDoneAt time.Duration // when the runner will have finished all jobs
+	tear       tornStep
+	crashCause int // cause of the latest crash
+	tab        tab
+	offers     []acceptedOffer
+	circuits   []circuit // if the host is a relay; oldest first
 }
 
 type timer struct {
-	id    step.TimerID
-	armed uint32 // 0 is free
+	id  step.TimerID
+	gen uint32 // 0 marks a free entry
 }
 
-// tear is what TearNext asked for.
-type tear struct {
+// tornStep holds the parameters of TearNext.
+type tornStep struct {
 	cause   int
 	restart time.Duration
-	cut     uint64 // chance
+	cut     uint64 // random value that selects the prefix
 }
 
-// detained are the effects of a step that takes the host's time.
-type detained struct {
+// deferredStep holds a step's effects until its CPU time has elapsed.
+type deferredStep struct {
 	out *step.Effects
 	key Key
 }
 
-func (h *host) more() *extra {
+func (h *host) ensureExtra() *hostExtra {
 	if h.extra == nil {
-		h.extra = &extra{}
+		h.extra = &hostExtra{}
 	}
 	return h.extra
 }
 
-// arm sets a timer and gives its place and setting.
-func (x *extra) arm(id step.TimerID) (place, armed uint32) {
-	x.armed++
+// arm sets a timer and returns its index and generation.
+func (x *hostExtra) arm(id step.TimerID) (index, gen uint32) {
+	x.timerGen++
 	spare := -1
 	for i := range x.timers {
 		t := &x.timers[i]
-		if t.armed != 0 && t.id == id {
-			t.armed = x.armed
-			return uint32(i), x.armed
+		if t.gen != 0 && t.id == id {
+			t.gen = x.timerGen
+			return uint32(i), x.timerGen
 		}
-		if t.armed == 0 && spare < 0 {
+		if t.gen == 0 && spare < 0 {
 			spare = i
 		}
 	}
@@ -101,20 +102,21 @@ func (x *extra) arm(id step.TimerID) (place, armed uint32) {
 		x.timers = append(x.timers, timer{})
 		spare = len(x.timers) - 1
 	}
-	x.timers[spare] = timer{id, x.armed}
-	return uint32(spare), x.armed
+	x.timers[spare] = timer{id, x.timerGen}
+	return uint32(spare), x.timerGen
 }
 
-func (x *extra) disarm(id step.TimerID) {
+func (x *hostExtra) disarm(id step.TimerID) {
 	for i := range x.timers {
-		if x.timers[i].armed != 0 && x.timers[i].id == id {
-			x.timers[i].armed = 0
+		if x.timers[i].gen != 0 && x.timers[i].id == id {
+			x.timers[i].gen = 0
 		}
 	}
 }
 
-// behindFirst is a queue without its first. One that seldom holds more than one keeps the room for that.
-func behindFirst[T any](queue []T) []T {
+// popFront removes the first element of a queue. It keeps the capacity when the queue becomes empty, since most queues
+// rarely hold more than one element.
+func popFront[T any](queue []T) []T {
 	if clear(queue[:1]); len(queue) == 1 {
 		return queue[:0]
 	}

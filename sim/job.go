@@ -7,33 +7,33 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// job is the result of a job, computed once a world.
+// job is the result of a compute job, computed once per run.
 type job struct {
-	out    []byte
-	work   uint64
-	err    string
-	exact  bool
-	kept   bool // in Result.Jobs
-	result JobResult
+	out      []byte
+	work     uint64
+	err      string
+	exact    bool
+	recorded bool // already in Result.Jobs
+	result   JobResult
 }
 
 func jobKey(device, kernel string, input [16]byte) string {
 	return device + "\x00" + kernel + "\x00" + string(input[:])
 }
 
-// runJob carries out a Run and turns its work into time.
+// runJob executes a Run effect and converts the job's work to virtual time.
 func (w *World) runJob(id HostID, h *host, r *step.Run) {
-	x := h.more()
+	x := h.ensureExtra()
 	name := w.cfg.Seats[id-1].Device
 	device := w.cfg.Devices[name]
 	if device.Runner == nil {
-		w.jobDone(id, h, w.now, errand{id: r.ID, text: "this host has no runner"})
+		w.jobDone(id, h, w.now, attachment{id: r.ID, text: "this host has no runner"})
 		return
 	}
 	input := hashBytes(append(slices.Clip(r.Input), r.Model...)).sum()
 	key := jobKey(name, r.Kernel, input)
 	var j *job
-	w.alone(func() {
+	w.locked(func() {
 		if j = w.jobs[key]; j != nil {
 			return
 		}
@@ -46,21 +46,21 @@ func (w *World) runJob(id HostID, h *host, r *step.Run) {
 		w.jobs[key] = j
 	})
 	if !j.exact {
-		w.inOrder(j.keep)
+		w.inOrder(j.record)
 	}
 	took := device.Start + time.Duration(j.work/1000)*device.PerWork + time.Duration(j.work%1000)*device.PerWork/1000
-	x.jobs = max(x.jobs, w.now) + took
-	w.jobDone(id, h, x.jobs, errand{id: r.ID, body: j.out, work: j.work, text: j.err})
+	x.jobsDoneAt = max(x.jobsDoneAt, w.now) + took
+	w.jobDone(id, h, x.jobsDoneAt, attachment{id: r.ID, body: j.out, work: j.work, text: j.err})
 }
 
-// keep puts a job's result among those of the run, once.
-func (j *job) keep(w *World) {
-	if !j.kept {
-		j.kept = true
+// record adds the job to Result.Jobs, unless it is already there.
+func (j *job) record(w *World) {
+	if !j.recorded {
+		j.recorded = true
 		w.result.Jobs = append(w.result.Jobs, j.result)
 	}
 }
 
-func (w *World) jobDone(id HostID, h *host, at time.Duration, x errand) {
-	w.schedule(id, id, h.life, entry{at: int64(at), kind: evJobDone, ref: w.errand(x)})
+func (w *World) jobDone(id HostID, h *host, at time.Duration, x attachment) {
+	w.schedule(id, id, h.life, entry{at: int64(at), kind: evJobDone, ref: w.attach(x)})
 }

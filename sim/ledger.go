@@ -10,20 +10,21 @@ import (
 	"github.com/lifegraph-os/lgos-sim/netsim"
 )
 
-// Ledger says what really happened, so that a fault which never bit and a test which tested nothing are seen.
+// Ledger records what actually happened in a run. It exposes faults that had no effect and tests that exercised
+// nothing.
 type Ledger struct {
-	Classes []ClassCount // of packets, in the order of Config.Classes; the last is the world's own: handshakes and closes
-	Causes  []CauseCount // of the plan's windows, in its order
+	Classes []ClassCount // in the order of Config.Classes, then one for the simulator's handshake and close packets
+	Causes  []CauseCount // one per fault window, in plan order
 
 	Boots, Requests, Unissued int64
 	TabCrashes, PowerLosses   int64
-	LostRecords, LostBytes    int64            // by crashes: not committed, or relaxed and not yet safe from power loss
-	Lies                      []LieCount       // ascending by kind
-	Counts                    map[string]int64 // what persons counted
+	LostRecords, LostBytes    int64            // uncommitted at a crash, unflushed at a power loss, or on a wiped disk
+	Lies                      []LieCount       // Byzantine actions, sorted by kind
+	Counts                    map[string]int64 // named counters, of clients and of the WebRTC model
 	Warnings                  []string
 
-	lies   []LieCount  // by tag-1
-	causes []lossCount // by cause
+	byzantine []LieCount   // indexed by tag-1
+	causes    []ruleCounts // indexed by cause
 }
 
 // Traffic counts packets and their bytes.
@@ -31,33 +32,33 @@ type Traffic struct{ Packets, Bytes int64 }
 
 func (t *Traffic) add(n int) { t.Packets++; t.Bytes += int64(n) }
 
-func (t *Traffic) plus(o Traffic) { t.Packets += o.Packets; t.Bytes += o.Bytes }
+func (t *Traffic) merge(o Traffic) { t.Packets += o.Packets; t.Bytes += o.Bytes }
 
-// ClassCount is the fate of all packets of a class: Sent + Doubled = Delivered + all of Lost + InFlight. A packet that a
-// reliable channel repeats is sent again.
+// ClassCount accounts for all packets of a class: Sent + Doubled = Delivered + sum of Lost + InFlight. A retransmission
+// counts as another packet sent.
 type ClassCount struct {
 	Name                               string
 	Sent, Doubled, Delivered, InFlight Traffic
 	Lost                               [netsim.Reasons]Traffic
 }
 
-func (c *ClassCount) plus(o *ClassCount) {
-	c.Sent.plus(o.Sent)
-	c.Doubled.plus(o.Doubled)
-	c.Delivered.plus(o.Delivered)
-	c.InFlight.plus(o.InFlight)
+func (c *ClassCount) merge(o *ClassCount) {
+	c.Sent.merge(o.Sent)
+	c.Doubled.merge(o.Doubled)
+	c.Delivered.merge(o.Delivered)
+	c.InFlight.merge(o.InFlight)
 	for i := range c.Lost {
-		c.Lost[i].plus(o.Lost[i])
+		c.Lost[i].merge(o.Lost[i])
 	}
 }
 
-// conserved says what is wrong with the sums of a class, or nothing.
-func (c *ClassCount) conserved() string {
+// checkConservation returns a description of the mismatch if the class's counts do not add up, and otherwise "".
+func (c *ClassCount) checkConservation() string {
 	in, out := c.Sent, c.Delivered
-	in.plus(c.Doubled)
-	out.plus(c.InFlight)
+	in.merge(c.Doubled)
+	out.merge(c.InFlight)
 	for _, l := range c.Lost {
-		out.plus(l)
+		out.merge(l)
 	}
 	if in != out {
 		return fmt.Sprintf("packets of class %s are not conserved: %+v went in, %+v came out", c.Name, in, out)
@@ -65,15 +66,15 @@ func (c *ClassCount) conserved() string {
 	return ""
 }
 
-// CauseCount is what one window of the plan did.
+// CauseCount counts the effects of one fault window.
 type CauseCount struct {
-	Cause      int // its place in the plan, from 1
+	Cause      int // position in the plan, from 1
 	Kind       string
 	Begin, End time.Duration
 	Counts     map[string]int64
 }
 
-// Total is the sum of all its counts; 0 means that it did nothing.
+// Total returns the sum of all counts. 0 means that the window had no effect.
 func (c *CauseCount) Total() int64 {
 	var n int64
 	for _, what := range slices.Sorted(maps.Keys(c.Counts)) {
@@ -82,28 +83,29 @@ func (c *CauseCount) Total() int64 {
 	return n
 }
 
-// LieCount counts lies of a kind: told, and delivered to a host that was up. A lie in no packet is not delivered.
+// LieCount counts the Byzantine actions of one kind: those performed (Told), and those delivered to a running host. An
+// action that is not carried by a packet never counts as delivered.
 type LieCount struct {
 	Kind            string
 	Told, Delivered int64
 }
 
-// lossCount is what a rule of the network did to packets, kept apart for speed.
-type lossCount struct {
-	lost [netsim.Reasons]int64
-	bent [4]int64
+// ruleCounts counts the effects of a network rule on packets. It avoids a map lookup per packet.
+type ruleCounts struct {
+	lost    [netsim.Reasons]int64
+	effects [4]int64
 }
 
-// Total is the fate of all packets.
+// Total returns the packet counts summed over all classes.
 func (l *Ledger) Total() ClassCount {
 	t := ClassCount{Name: "all"}
 	for i := range l.Classes {
-		t.plus(&l.Classes[i])
+		t.merge(&l.Classes[i])
 	}
 	return t
 }
 
-// Kind sums the counts of all windows of a fault kind.
+// Kind returns the counts summed over all windows of a fault kind.
 func (l *Ledger) Kind(kind string) map[string]int64 {
 	sum := map[string]int64{}
 	for i := range l.Causes {
@@ -116,9 +118,9 @@ func (l *Ledger) Kind(kind string) map[string]int64 {
 	return sum
 }
 
-// Lie gives the counts of a kind of lie.
+// Lie returns the counts of one kind of Byzantine action.
 func (l *Ledger) Lie(kind string) LieCount {
-	for _, c := range l.lies {
+	for _, c := range l.byzantine {
 		if c.Kind == kind {
 			return c
 		}
@@ -126,7 +128,7 @@ func (l *Ledger) Lie(kind string) LieCount {
 	return LieCount{Kind: kind}
 }
 
-// Lines prints the ledger, the same every time.
+// Lines formats the ledger deterministically.
 func (l *Ledger) Lines() []string {
 	var out []string
 	add := func(format string, args ...any) { out = append(out, fmt.Sprintf(format, args...)) }
@@ -142,7 +144,7 @@ func (l *Ledger) Lines() []string {
 			}
 		}
 		add("packets %s sent=%d/%d doubled=%d/%d delivered=%d/%d flying=%d/%d lost%s", c.Name, c.Sent.Packets, c.Sent.Bytes, c.Doubled.Packets,
-			c.Doubled.Bytes, c.Delivered.Packets, c.Delivered.Bytes, c.InFlight.Packets, c.InFlight.Bytes, cmpOr(lost.String(), "=0"))
+			c.Doubled.Bytes, c.Delivered.Packets, c.Delivered.Bytes, c.InFlight.Packets, c.InFlight.Bytes, orDefault(lost.String(), "=0"))
 	}
 	add("hosts boots=%d tab-crashes=%d power-losses=%d lost-records=%d lost-bytes=%d", l.Boots, l.TabCrashes, l.PowerLosses, l.LostRecords, l.LostBytes)
 	add("requests issued=%d unissued=%d", l.Requests, l.Unissued)
@@ -168,7 +170,7 @@ func (l *Ledger) Lines() []string {
 
 func (l *Ledger) String() string { return strings.Join(l.Lines(), "\n") + "\n" }
 
-func cmpOr(s, or string) string {
+func orDefault(s, or string) string {
 	if s == "" {
 		return or
 	}

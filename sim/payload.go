@@ -1,6 +1,6 @@
 package sim
 
-// payload is an immutable byte string on its way, shared by all packets that carry it.
+// payload is an immutable byte string in transit, shared by all packets that carry it.
 type payload struct {
 	bytes []byte
 	hash  digest
@@ -8,42 +8,43 @@ type payload struct {
 	class uint8
 }
 
-// is tells whether a payload is these very bytes, and not empty.
-func (p *payload) is(b []byte) bool {
+// aliases reports whether b is non-empty and is the same memory as the payload.
+func (p *payload) aliases(b []byte) bool {
 	return len(b) > 0 && len(p.bytes) == len(b) && &p.bytes[0] == &b[0]
 }
 
-// payloads hands out handles of byte strings, so that what is pending holds no pointer.
+// payloads is a table of reference-counted payloads. Queue entries refer to them by index, and so contain no pointers.
 type payloads struct {
 	list []payload
 	free []uint32
-	last uint32 // the handle given last, or that of the packet being handled
+	last uint32 // the payload most recently interned or delivered
 }
 
-// newPayloads begins with payload 0, which has no bytes and is never given up: the world's own packets carry it.
-func newPayloads(own uint8) payloads {
-	return payloads{list: []payload{{hash: hashBytes(nil), refs: 1 << 30, class: own}}}
+// newPayloads returns a table that holds payload 0, which is empty and never freed. The simulator's control packets
+// carry it.
+func newPayloads(controlClass uint8) payloads {
+	return payloads{list: []payload{{hash: hashBytes(nil), refs: 1 << 30, class: controlClass}}}
 }
 
-// of is what a packet carries.
+// of returns a packet's payload.
 func (p *payloads) of(e *entry) *payload {
-	if e.kind&^through > evParcel {
+	if e.kind&^pastDownlink > evSegment {
 		return &p.list[0]
 	}
 	return &p.list[e.ref]
 }
 
-// drop gives up what a packet carries.
+// drop releases a packet's payload.
 func (p *payloads) drop(e *entry) {
-	if e.kind&^through <= evParcel {
+	if e.kind&^pastDownlink <= evSegment {
 		p.release(e.ref)
 	}
 }
 
-// intern gives a handle that holds one reference. A process that sends the same bytes to many, or forwards the bytes that
-// it is just being given, gets the same handle: they are hashed once.
+// intern returns a handle for b that holds one reference. If a process sends the same slice to many peers, or forwards
+// the slice that it just received, the handle is reused and the bytes are hashed only once.
 func (p *payloads) intern(b []byte, classify func([]byte) uint8, classes int) uint32 {
-	if l := &p.list[p.last]; l.is(b) {
+	if l := &p.list[p.last]; l.aliases(b) {
 		l.refs++
 		return p.last
 	}
@@ -69,7 +70,7 @@ func (p *payloads) alloc() uint32 {
 	return uint32(len(p.list) - 1)
 }
 
-// release gives up one reference.
+// release drops one reference.
 func (p *payloads) release(ref uint32) {
 	l := &p.list[ref]
 	if l.refs--; l.refs == 0 && ref != 0 {
@@ -78,8 +79,8 @@ func (p *payloads) release(ref uint32) {
 	}
 }
 
-// bend makes a copy with one bit flipped.
-func (p *payloads) bend(ref uint32, bit int32) uint32 {
+// corrupt returns a new payload that is a copy with one bit flipped.
+func (p *payloads) corrupt(ref uint32, bit int32) uint32 {
 	from := p.list[ref]
 	b := append([]byte(nil), from.bytes...)
 	b[bit/8] ^= 1 << (bit % 8)

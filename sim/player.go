@@ -6,43 +6,43 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// Player is a host without a world: it takes again what a Tape was told that its host took, from the first input on or from
-// the Boot of any life.
+// Player replays one host without a simulator, from the inputs that a Tape received. It can start at the first input or
+// at any Boot.
 type Player struct {
-	make    func(life uint32) Process
-	process Process
-	life    uint32
-	begun   bool
-	sum     digest
-	out     *step.Effects
-	scratch []byte
+	newProcess func(life uint32) Process
+	process    Process
+	life       uint32
+	started    bool
+	sum        digest
+	out        *step.Effects
+	scratch    []byte
 }
 
-// NewPlayer makes a player of a host that is down; newProcess is what sits on its seat.
+// NewPlayer returns a player whose host is down. newProcess is the host's process factory, as in Seat.New.
 func NewPlayer(newProcess func(life uint32) Process) *Player {
-	return &Player{make: newProcess, out: &step.Effects{}}
+	return &Player{newProcess: newProcess, out: &step.Effects{}}
 }
 
-// Take steps the process with an input. Of the effects only so many were carried out as cut says; a negative one is all of
-// them. It gives all of them, valid until the next call, and with what the process panicked, if it did. An error is an
-// input to a host that is down.
+// Take steps the process with an input. Only the first cut effects count as executed, or all of them if cut is
+// negative. It returns all effects, which are valid until the next call, and the panic message if the process panicked.
+// It returns an error if the host is down.
 func (p *Player) Take(t *Taken, cut int) (effects []step.Effect, panicked string, err error) {
 	p.out.Reset()
 	if b, ok := t.In.(*step.Boot); ok {
-		p.life, p.process = b.Life, p.make(b.Life)
+		p.life, p.process = b.Life, p.newProcess(b.Life)
 	}
 	if p.process == nil {
 		return nil, "", fmt.Errorf("sim: the recording has an input at %v for a host that is down", t.Key)
 	}
-	if !p.begun {
-		p.begun, p.sum = true, digest{t.Before[0], t.Before[1]}
+	if !p.started {
+		p.started, p.sum = true, digest{t.Before[0], t.Before[1]}
 	}
-	p.sum.key(t.Key, t.Now.Wall-t.Key.At)
+	p.sum.mixKey(t.Key, t.Now.Wall-t.Key.At)
 	if x, ok := t.In.(*step.Packet); ok {
-		p.sum.packet(codePacket, x.Conn, x.Channel, hashBytes(x.Bytes))
+		p.sum.mixPacket(codePacket, x.Conn, x.Channel, hashBytes(x.Bytes))
 	} else {
 		p.scratch = appendInput(p.scratch[:0], t.In)
-		p.sum.bytes(p.scratch)
+		p.sum.mixBytes(p.scratch)
 	}
 	p.out.NextConn = t.Next
 	if panicked = p.step(t); panicked != "" {
@@ -54,21 +54,21 @@ func (p *Player) Take(t *Taken, cut int) (effects []step.Effect, panicked string
 	}
 	for _, f := range list {
 		if s, ok := f.(*step.Send); ok {
-			p.sum.packet(codeSend, s.Conn, s.Channel, hashBytes(s.Bytes))
+			p.sum.mixPacket(codeSend, s.Conn, s.Channel, hashBytes(s.Bytes))
 			continue
 		}
 		p.scratch = appendEffect(p.scratch[:0], f)
-		p.sum.bytes(p.scratch)
+		p.sum.mixBytes(p.scratch)
 	}
 	return p.out.List, "", nil
 }
 
-// step steps the process; a panic is hashed as the world does.
+// step calls the process, and hashes a panic in the same way as the simulator.
 func (p *Player) step(t *Taken) (panicked string) {
 	defer func() {
 		if r := recover(); r != nil {
 			panicked = fmt.Sprint(r)
-			p.sum.bytes(append([]byte{codePanic}, panicked...))
+			p.sum.mixBytes(append([]byte{codePanic}, panicked...))
 			p.process = nil
 			p.out.Reset()
 		}
@@ -77,17 +77,19 @@ func (p *Player) step(t *Taken) (panicked string) {
 	return ""
 }
 
-// Crash ends a life.
+// Crash replays a crash.
 func (p *Player) Crash(k Key, mode CrashMode) {
-	p.sum.crash(k, mode)
+	p.sum.mixCrash(k, mode)
 	p.process = nil
 }
 
-// Up tells whether the host runs; Life is how often it has booted.
-func (p *Player) Up() bool     { return p.process != nil }
+// Up reports whether the host is running.
+func (p *Player) Up() bool { return p.process != nil }
+
+// Life returns the number of times that the host has booted.
 func (p *Player) Life() uint32 { return p.life }
 
-// Inspect asks the process; nil while the host is down.
+// Inspect queries the process. It returns nil if the host is down.
 func (p *Player) Inspect(query string) []byte {
 	if p.process == nil {
 		return nil
@@ -95,7 +97,8 @@ func (p *Player) Inspect(query string) []byte {
 	return p.process.Inspect(query)
 }
 
-// Running is the running digest, which Taken.Before of the host's next input must equal; Digest is what the host's is where
-// nothing follows.
+// Running returns the running digest, which must equal Taken.Before of the host's next input.
 func (p *Player) Running() [2]uint64 { return [2]uint64{p.sum.a, p.sum.b} }
+
+// Digest returns the host's final digest, assuming that no more inputs follow.
 func (p *Player) Digest() HostDigest { return p.sum.sum() }

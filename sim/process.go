@@ -11,44 +11,44 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// offer hands an input to a host: at once, or when it is through with what it does.
+// offer delivers an input to a host, or queues it in the inbox if the host is busy.
 func (w *World) offer(id HostID, h *host, e *entry) {
-	if h.busy || h.until > w.now {
-		x := h.more()
+	if h.busy || h.busyUntil > w.now {
+		x := h.ensureExtra()
 		x.inbox = append(x.inbox, *e)
-		if x.tab.frozen > w.now {
-			w.count(x.tab.freezer, "inputs held up", 1)
+		if x.tab.frozenUntil > w.now {
+			w.count(x.tab.freezeCause, "inputs held up", 1)
 		}
 		if !h.busy {
 			h.busy = true
-			w.schedule(id, id, h.life, entry{at: int64(h.until), kind: evDone})
+			w.schedule(id, id, h.life, entry{at: int64(h.busyUntil), kind: evStepDone})
 		}
 		return
 	}
-	w.take(id, h, e)
+	w.deliver(id, h, e)
 }
 
-// resume carries out what a busy host wanted, and gives it what came meanwhile.
+// resume executes a busy host's deferred effects, and then delivers the inputs that were queued meanwhile.
 func (w *World) resume(id HostID, h *host) {
-	x := h.more()
-	if h.until > w.now { // it was frozen in the midst of a step
-		w.schedule(id, id, h.life, entry{at: int64(h.until), kind: evDone})
+	x := h.ensureExtra()
+	if h.busyUntil > w.now { // the tab was frozen in the middle of the step
+		w.schedule(id, id, h.life, entry{at: int64(h.busyUntil), kind: evStepDone})
 		return
 	}
 	h.busy = false
-	if d := x.detained; d != nil {
-		x.detained = nil
+	if d := x.deferred; d != nil {
+		x.deferred = nil
 		out := d.out
-		w.carry(id, h, out, d.key)
-		w.recycle(out)
+		w.applyEffects(id, h, out, d.key)
+		w.freeEffects(out)
 		if !h.up {
 			return
 		}
 	}
 	for len(x.inbox) > 0 && !h.busy {
-		if h.until > w.now {
+		if h.busyUntil > w.now {
 			h.busy = true
-			w.schedule(id, id, h.life, entry{at: int64(h.until), kind: evDone})
+			w.schedule(id, id, h.life, entry{at: int64(h.busyUntil), kind: evStepDone})
 			return
 		}
 		e := x.inbox[0]
@@ -57,41 +57,41 @@ func (w *World) resume(id HostID, h *host) {
 		}
 		w.cur = Key{w.now, HostID(e.src), e.n}
 		life := h.life
-		w.take(id, h, &e)
+		w.deliver(id, h, &e)
 		if !h.up || h.life != life {
 			return
 		}
 	}
 }
 
-// take makes the input that an entry stands for, unless it has become stale, and steps the process.
-func (w *World) take(id HostID, h *host, e *entry) {
+// deliver builds the input for an entry and steps the process, unless the entry has become stale.
+func (w *World) deliver(id HostID, h *host, e *entry) {
 	var in step.Input
 	switch e.kind {
-	case evPacket, evParcel:
-		if h.slot[e.arg]&slotHeard == 0 { // closed while it waited
-			w.lose(e, netsim.Down, 0)
+	case evPacket, evSegment:
+		if h.slot[e.arg]&slotVisible == 0 { // the connection was closed while the packet was queued
+			w.countLost(e, netsim.Down, 0)
 			return
 		}
-		w.packet(id, h, e)
+		w.deliverPacket(id, h, e)
 		return
 	case evUp:
-		c := h.end(step.Conn(e.arg))
-		if c == nil || h.slot[e.arg]&slotHeard == 0 {
+		c := h.endpoint(step.Conn(e.arg))
+		if c == nil || h.slot[e.arg]&slotVisible == 0 {
 			return
 		}
 		w.in.up = step.ConnUp{Conn: c.own, Peer: AddrOf(c.peer), Dialed: e.tag == 1}
 		in = &w.in.up
 	case evDown:
-		c := h.end(step.Conn(e.arg))
+		c := h.endpoint(step.Conn(e.arg))
 		if c == nil || c.state != connEnded {
 			return
 		}
 		w.in.down = step.ConnDown{Conn: c.own, Reason: step.DownReason(e.tag)}
-		w.forget(h, c)
+		w.freeEndpoint(h, c)
 		in = &w.in.down
 	case evDrained:
-		c := h.end(step.Conn(e.arg))
+		c := h.endpoint(step.Conn(e.arg))
 		if c == nil {
 			return
 		}
@@ -103,46 +103,46 @@ func (w *World) take(id HostID, h *host, e *entry) {
 		in = &w.in.drained
 	case evTimer:
 		t := &h.extra.timers[e.arg]
-		if t.armed != e.ref {
+		if t.gen != e.ref {
 			return
 		}
-		t.armed = 0
+		t.gen = 0
 		w.in.timer = step.Timer{ID: t.id}
 		in = &w.in.timer
 	case evRequest:
-		x := w.takeErrand(e.ref)
+		x := w.takeAttachment(e.ref)
 		w.ledger.Requests++
 		w.in.request = step.Request{ID: x.id, Body: x.body}
 		in = &w.in.request
 	case evCommitted:
 		w.in.committed = h.extra.committed[0]
-		h.extra.committed = behindFirst(h.extra.committed)
+		h.extra.committed = popFront(h.extra.committed)
 		in = &w.in.committed
 	case evLoaded:
-		x := w.takeErrand(e.ref)
-		w.in.loaded = step.Loaded{ID: x.id, Records: h.more().disk.store.list(x.text)}
+		x := w.takeAttachment(e.ref)
+		w.in.loaded = step.Loaded{ID: x.id, Records: h.ensureExtra().disk.store.list(x.text)}
 		in = &w.in.loaded
 	case evJobDone:
-		x := w.takeErrand(e.ref)
+		x := w.takeAttachment(e.ref)
 		w.in.done = step.JobDone{ID: x.id, Out: x.body, Work: x.work, Err: x.text}
 		in = &w.in.done
 	default:
-		panic(fmt.Sprintf("sim: entry kind %d is no input", e.kind))
+		panic(fmt.Sprintf("sim: entry kind %d is not an input", e.kind))
 	}
-	w.input(id, h, in)
+	w.deliverInput(id, h, in)
 }
 
-// packet is take for packets, which are most of all events.
-func (w *World) packet(id HostID, h *host, e *entry) {
+// deliverPacket is the fast path of deliver for packets, which are the majority of events.
+func (w *World) deliverPacket(id HostID, h *host, e *entry) {
 	ref := e.ref
 	p := &w.payloads.list[ref]
 	w.ledger.Classes[p.class].Delivered.add(len(p.bytes))
 	w.deliveries++
 	if e.tag != 0 {
-		w.alone(func() { w.root.ledger.lies[e.tag-1].Delivered++ })
+		w.locked(func() { w.root.ledger.byzantine[e.tag-1].Delivered++ })
 	}
 	if w.cfg.Poison && len(p.bytes) > 0 && hashBytes(p.bytes) != p.hash {
-		w.breach(id, "bytes changed after they were sent")
+		w.failContract(id, "bytes changed after they were sent")
 	}
 	w.in.packet = step.Packet{Conn: step.Conn(e.arg), Channel: step.Reliable, Bytes: p.bytes}
 	if e.kind == evPacket {
@@ -150,11 +150,11 @@ func (w *World) packet(id HostID, h *host, e *entry) {
 	}
 	now := w.nowAt(h)
 	key := Key{w.now, HostID(e.src), e.n}
-	if h.watched {
-		w.onTape(id, h, key, now, &w.in.packet)
+	if h.recorded {
+		w.recordInput(id, h, key, now, &w.in.packet)
 	}
-	h.sum.key(key, now.Wall-w.now)
-	h.sum.packet(codePacket, w.in.packet.Conn, w.in.packet.Channel, p.hash)
+	h.sum.mixKey(key, now.Wall-w.now)
+	h.sum.mixPacket(codePacket, w.in.packet.Conn, w.in.packet.Channel, p.hash)
 	w.payloads.last = ref
 	w.step(id, h, &w.in.packet, key, now, OnPacket)
 	w.payloads.release(ref)
@@ -163,28 +163,29 @@ func (w *World) packet(id HostID, h *host, e *entry) {
 	}
 }
 
-// input steps the process with anything but a packet.
-func (w *World) input(id HostID, h *host, in step.Input) {
+// deliverInput steps the process with any input other than a packet.
+func (w *World) deliverInput(id HostID, h *host, in step.Input) {
 	now := w.nowAt(h)
 	key := w.cur
-	if h.watched {
-		w.onTape(id, h, key, now, in)
+	if h.recorded {
+		w.recordInput(id, h, key, now, in)
 	}
 	w.scratch = appendInput(w.scratch[:0], in)
-	h.sum.key(key, now.Wall-w.now)
-	h.sum.bytes(w.scratch)
+	h.sum.mixKey(key, now.Wall-w.now)
+	h.sum.mixBytes(w.scratch)
 	w.step(id, h, in, key, now, kindOf(w.scratch))
 	if w.cfg.Poison {
 		w.poison()
 	}
 }
 
-// onTape tells a host's tape what it takes.
-func (w *World) onTape(id HostID, h *host, key Key, now step.Now, in step.Input) {
-	w.taken = Taken{[2]uint64{h.sum.a, h.sum.b}, key, now, h.conn, in}
+// recordInput passes an input to the host's tape.
+func (w *World) recordInput(id HostID, h *host, key Key, now step.Now, in step.Input) {
+	w.taken = Taken{[2]uint64{h.sum.a, h.sum.b}, key, now, h.nextConn, in}
 	h.extra.tape.Input(id, &w.taken)
 }
 
+// poison overwrites the pooled inputs, to expose a process that keeps a pointer to one.
 func (w *World) poison() {
 	bad := ^uint64(0)
 	w.in.up = step.ConnUp{Conn: ^step.Conn(0)}
@@ -198,11 +199,12 @@ func (w *World) poison() {
 	w.in.boot = step.Boot{Life: ^uint32(0)}
 }
 
-// step lets the process take one input, and carries its effects out, or detains them while the host is busy.
+// step calls the process with one input. It executes the effects immediately or, if the step costs CPU time, defers
+// them until that time has elapsed.
 func (w *World) step(id HostID, h *host, in step.Input, key Key, now step.Now, kind Kinds) {
 	h.steps++
 	if w.wants&kind != 0 {
-		ev := &w.ev // field by field: it is cheaper than through the stack
+		ev := &w.ev // filled in place, which is cheaper than copying from the stack
 		ev.Key, ev.Index, ev.Host, ev.Life, ev.Now, ev.Input = key, -1, id, h.life, now, in
 		if ev.Effect != nil || ev.What != "" {
 			ev.Effect, ev.What = nil, ""
@@ -210,24 +212,24 @@ func (w *World) step(id HostID, h *host, in step.Input, key Key, now step.Now, k
 		w.observe(kind)
 	}
 	out := w.out
-	out.NextConn = h.conn
+	out.NextConn = h.nextConn
 	w.stepping = id
 	h.process.Step(now, in, out)
 	w.stepping = 0
-	h.conn = out.NextConn
+	h.nextConn = out.NextConn
 	if out.Cost > 0 {
-		h.until = w.now + out.Cost
+		h.busyUntil = w.now + out.Cost
 		if len(out.List) > 0 {
 			h.busy = true
-			h.more().detained = &detained{out, key}
-			w.schedule(id, id, h.life, entry{at: int64(h.until), kind: evDone})
-			w.out = w.fresh()
+			h.ensureExtra().deferred = &deferredStep{out, key}
+			w.schedule(id, id, h.life, entry{at: int64(h.busyUntil), kind: evStepDone})
+			w.out = w.allocEffects()
 			return
 		}
 		out.Cost = 0
 	}
 	if len(out.List) > 0 {
-		w.carry(id, h, out, key)
+		w.applyEffects(id, h, out, key)
 		if w.cfg.Poison {
 			out.Poison()
 		}
@@ -235,56 +237,57 @@ func (w *World) step(id HostID, h *host, in step.Input, key Key, now step.Now, k
 	}
 }
 
-// usualEffects is how many effects a step has at most whose container is used again.
-const usualEffects = 128
+// maxPooledEffects is the longest effect list that is returned to the pool.
+const maxPooledEffects = 128
 
-// fresh gives an empty container of effects.
-func (w *World) fresh() *step.Effects {
-	if n := len(w.outs); n > 0 {
-		out := w.outs[n-1]
-		w.outs[n-1], w.outs = nil, w.outs[:n-1] // or it would live on when recycle drops it
+// allocEffects returns an empty effect list, from the pool if possible.
+func (w *World) allocEffects() *step.Effects {
+	if n := len(w.effectsPool); n > 0 {
+		out := w.effectsPool[n-1]
+		w.effectsPool[n-1], w.effectsPool = nil, w.effectsPool[:n-1] // clear the slot, or it would keep the list alive after freeEffects drops it
 		return out
 	}
 	return &step.Effects{}
 }
 
-func (w *World) recycle(out *step.Effects) {
+func (w *World) freeEffects(out *step.Effects) {
 	if w.cfg.Poison {
 		out.Poison()
 	}
-	if len(out.List) <= usualEffects { // else each in turn would grow to hold a catch-up
+	if len(out.List) <= maxPooledEffects { // otherwise every pooled list would eventually grow to the size of a catch-up
 		out.Reset()
-		w.outs = append(w.outs, out)
+		w.effectsPool = append(w.effectsPool, out)
 	}
 }
 
-// breach fails the run because a rule between the world and a process was broken.
-func (w *World) breach(id HostID, what string) {
+// failContract fails the run because a process violated its contract with the simulator.
+func (w *World) failContract(id HostID, what string) {
 	w.fail(fmt.Sprintf("%s: host %d: %s", w.cur, id, what))
 }
 
-// fail ends the run because an invariant broke. The first one is kept.
+// fail ends the run because an invariant broke. Only the first reason is kept.
 func (w *World) fail(why string) {
-	w.inOrder(func(root *World) { root.broke = cmp.Or(root.broke, why) })
+	w.inOrder(func(root *World) { root.violation = cmp.Or(root.violation, why) })
 	w.stop("an invariant broke")
 }
 
-// panicked turns the panic of a process into the end of the run: its host stays down.
+// panicked ends the run after a process has panicked. The host stays down.
 func (w *World) panicked(what string) {
 	id := w.stepping
 	w.stepping = 0
 	h := &w.hosts[id]
 	h.up = false
-	h.sum.bytes(append([]byte{codePanic}, what...))
+	h.sum.mixBytes(append([]byte{codePanic}, what...))
 	w.ev = Event{Key: w.cur, Index: -1, Host: id, Life: h.life, Now: w.nowAt(h), What: what}
 	if w.wants&OnPanic != 0 {
 		w.observe(OnPanic)
 	}
-	w.fail(fmt.Sprintf("host %d panicked at %s: %s%s", id, w.ev.ID(), what, culprit()))
+	w.fail(fmt.Sprintf("host %d panicked at %s: %s%s", id, w.ev.ID(), what, panicSite()))
 }
 
-// culprit is the line that panicked, in brackets, as the deferred call that recovers sees it.
-func culprit() string {
+// panicSite returns the file and line of the current panic, in parentheses. It must be called from the deferred
+// function that recovers.
+func panicSite() string {
 	var calls [64]uintptr
 	frames, panicked := runtime.CallersFrames(calls[:runtime.Callers(1, calls[:])]), false
 	for {
@@ -294,8 +297,8 @@ func culprit() string {
 			panicked = true
 		case panicked && !strings.HasPrefix(f.Function, "runtime."):
 			dir, name := path.Split(f.Function)
-			pack, _, _ := strings.Cut(name, ".")
-			return fmt.Sprintf(" (%s:%d)", path.Join(strings.TrimPrefix(dir, "github.com/lifegraph-os/lgos-sim/"), pack, path.Base(f.File)), f.Line)
+			pkg, _, _ := strings.Cut(name, ".")
+			return fmt.Sprintf(" (%s:%d)", path.Join(strings.TrimPrefix(dir, "github.com/lifegraph-os/lgos-sim/"), pkg, path.Base(f.File)), f.Line)
 		case !more:
 			return ""
 		}

@@ -6,17 +6,17 @@ import (
 	"time"
 )
 
-// entry is one thing to come: a key, a host, a kind and handles. It holds no pointer, so that the collector does not look
-// at what is pending, and is 32 bytes, half a cache line.
+// entry is a pending event: a key, a host, a kind and some handles. It contains no pointers, so the garbage collector
+// does not scan the queue. It takes 32 bytes, half a cache line.
 type entry struct {
-	at     int64 // with src and n: the Key
+	at     int64 // at, src and n form the Key
 	src, n uint32
-	to     uint32 // the host that it is for; 0 is the world
-	arg    uint32 // by kind: a connection, a timer, a request
-	ref    uint32 // by kind: a payload, a generation
-	life   uint16 // of the host that it is for, modulo 2^16; stale otherwise
+	to     uint32 // destination host; 0 for a global event
+	arg    uint32 // depends on kind: a connection, a timer or a client
+	ref    uint32 // depends on kind: a payload, an attachment or a generation
+	life   uint16 // the destination's boot number mod 2^16; the entry is stale if it differs
 	kind   entryKind
-	tag    uint8 // by kind: the lie told by a packet, from 1
+	tag    uint8 // depends on kind: for a data packet, the tag of its Byzantine action, or 0
 }
 
 func (e *entry) key() Key { return Key{time.Duration(e.at), HostID(e.src), e.n} }
@@ -42,47 +42,47 @@ func (e *entry) compare(o *entry) int {
 }
 
 const (
-	digit      = 10 // bits of time a level of the wheel tells apart
-	wheelSlots = 1 << digit
-	levels     = (63 + digit - 1) / digit
-	chunkSize  = 32 // entries
-	slabChunks = 64
-	direct     = 1 << 14 // a bucket of at most so many is sorted as it is
-	directTop  = 2       // if its level is at most this, or one less where a wide one sends much of what comes soon to the heap
-	narrowFor  = 64      // buckets of directTop, before one is tried whole again
-	manyTies   = 2048
+	digitBits      = 10 // bits of the timestamp that one level of the wheel resolves
+	wheelSlots     = 1 << digitBits
+	levels         = (63 + digitBits - 1) / digitBits
+	chunkSize      = 32 // entries per chunk
+	slabChunks     = 64
+	maxSortSize    = 1 << 14 // largest bucket that is sorted directly instead of being cascaded
+	maxSortLevel   = 2       // highest level that is sorted directly, unless sortTopLevel objects
+	cascadeBackoff = 64      // top-level buckets to cascade before trying to sort one directly again
+	manyTies       = 2048
 )
 
-// queue gives entries in the order of their keys. It is a hierarchical wheel on time (a radix queue: what is far away lies
-// in wide buckets that are dealt to narrower ones as time nears them). The bucket that is next is sorted into run; what is
-// pushed into the time that run covers goes to a small heap beside it.
+// queue is a priority queue of entries, ordered by key. It is a hierarchical timing wheel (a radix queue): distant
+// events are in wide buckets, which cascade into narrower ones as their time approaches. The next bucket is sorted into
+// run. Entries pushed into the period that run covers go to a small heap.
 type queue struct {
-	base int64 // the wheel's time: level and slot of an entry are those of the highest digit in which it differs
-	edge int64 // run covers all before it
+	base int64 // the wheel's time; an entry's level and slot come from the highest digit in which it differs
+	edge int64 // run and heap cover all times before edge
 	size int
 
-	run  []entry
-	head int
-	side []entry // a binary heap
-	late entry   // the last taken from it
+	run        []entry
+	head       int
+	heap       []entry // binary min-heap
+	heapPopped entry   // the entry most recently popped from heap
 
-	aside  int // pushed to the heap since a bucket of directTop was run
-	ran    int // what that one held
-	narrow int // so many of them are yet to be dealt again rather than run
+	heapPushes  int // entries pushed to heap since a bucket at maxSortLevel was last sorted
+	lastSorted  int // size of that bucket
+	cascadeLeft int // buckets at maxSortLevel still to be cascaded instead of sorted
 
-	wheel [levels]level
-	ties  level // of the present instant, where they are many, dealt by sender
-	dealt int   // how many lie there
-	slabs []*[slabChunks]chunk
-	next  []uint32 // chunk after chunk, 0 none; chunks are numbered from 1
-	free  []uint32
+	wheel   [levels]level
+	ties    level // a large set of entries for the current instant, bucketed by sender
+	numTies int   // number of entries in ties
+	slabs   []*[slabChunks]chunk
+	next    []uint32 // links each chunk to the next in its bucket; chunks are numbered from 1, and 0 ends the list
+	free    []uint32
 
-	keys, spare []uint64 // for sorting
+	keys, spare []uint64 // scratch space for sorting
 	sorted      []entry
 }
 
 type level struct {
-	words uint32 // of used, those that are not 0
+	words uint32 // bitmap of the non-zero words of used
 	used  [wheelSlots / 64]uint64
 	slots [wheelSlots]bucket
 }
@@ -91,47 +91,47 @@ type bucket struct{ first, last, size uint32 }
 
 type chunk [chunkSize]entry
 
-// push adds an entry, which must not lie before the last one popped.
+// push adds an entry, whose time must not precede that of the last entry popped.
 func (q *queue) push(e *entry) {
 	q.size++
 	if e.at < q.edge {
-		q.aside++
-		q.pushSide(e)
+		q.heapPushes++
+		q.pushHeap(e)
 		return
 	}
-	q.deal(e)
+	q.insert(e)
 }
 
-// pushPacket is push for a packet. Its fields come in registers and go straight to their place: to copy a struct that was
-// just written in parts stalls the processor.
+// pushPacket is push for an unreliable packet. The fields are passed in registers and stored in place, because copying
+// a struct that was just written field by field stalls the CPU.
 func (q *queue) pushPacket(at int64, src, n, to, arg, ref uint32, life uint16, tag uint8) {
 	if at < q.edge {
 		q.push(&entry{at, src, n, to, arg, ref, life, evPacket, tag})
 		return
 	}
 	q.size++
-	e := q.place(at)
+	e := q.allocAt(at)
 	e.at, e.src, e.n, e.to, e.arg, e.ref, e.life, e.kind, e.tag = at, src, n, to, arg, ref, life, evPacket, tag
 }
 
-// deal puts an entry into the wheel.
-func (q *queue) deal(e *entry) { *q.place(e.at) = *e }
+// insert adds an entry to the wheel.
+func (q *queue) insert(e *entry) { *q.allocAt(e.at) = *e }
 
-// place makes room in the wheel.
-func (q *queue) place(at int64) *entry {
-	l := uint(bits.Len64(uint64(at^q.base))+digit-1) / digit
+// allocAt allocates an entry in the wheel's bucket for the given time.
+func (q *queue) allocAt(at int64) *entry {
+	l := uint(bits.Len64(uint64(at^q.base))+digitBits-1) / digitBits
 	if l > 0 {
 		l--
 	}
-	return q.room(&q.wheel[l], uint(at>>(l*digit))%wheelSlots)
+	return q.allocIn(&q.wheel[l], uint(at>>(l*digitBits))%wheelSlots)
 }
 
-// room makes room in a bucket.
-func (q *queue) room(lv *level, slot uint) *entry {
+// allocIn allocates an entry at the end of a bucket.
+func (q *queue) allocIn(lv *level, slot uint) *entry {
 	b := &lv.slots[slot]
 	at := b.size % chunkSize
 	if at == 0 {
-		c := q.chunk()
+		c := q.allocChunk()
 		if b.size == 0 {
 			lv.used[slot/64] |= 1 << (slot % 64)
 			lv.words |= 1 << (slot / 64)
@@ -146,8 +146,8 @@ func (q *queue) room(lv *level, slot uint) *entry {
 	return &q.slabs[c/slabChunks][c%slabChunks][at]
 }
 
-// chunk takes a chunk off the free list.
-func (q *queue) chunk() uint32 {
+// allocChunk returns a chunk, from the free list if possible.
+func (q *queue) allocChunk() uint32 {
 	if n := len(q.free); n > 0 {
 		c := q.free[n-1]
 		q.free = q.free[:n-1]
@@ -165,118 +165,119 @@ func (q *queue) chunk() uint32 {
 	return c
 }
 
-// pop takes the least entry out; nil where there is none. The entry stays in place until the next pop.
+// pop removes and returns the smallest entry, or nil if the queue is empty. The entry is valid until the next pop.
 func (q *queue) pop() *entry {
-	if q.head == len(q.run) && (len(q.side) == 0 || q.dealt > 0) && !q.advance(math.MaxInt64) {
+	if q.head == len(q.run) && (len(q.heap) == 0 || q.numTies > 0) && !q.advance(math.MaxInt64) {
 		return nil
 	}
 	q.size--
-	if len(q.side) > 0 && (q.head == len(q.run) || q.side[0].before(&q.run[q.head])) {
-		q.popSide(&q.late)
-		return &q.late
+	if len(q.heap) > 0 && (q.head == len(q.run) || q.heap[0].before(&q.run[q.head])) {
+		q.popHeap(&q.heapPopped)
+		return &q.heapPopped
 	}
 	q.head++
 	return &q.run[q.head-1]
 }
 
-// peek is the entry that pop would give. It may be nil where that lies after a limit: the wheel is not turned further, or all
-// that is pushed before that entry would go to the heap.
+// peek returns the entry that pop would return. It may return nil if that entry is later than limit: advancing the
+// wheel further would send every earlier push to the heap.
 func (q *queue) peek(limit int64) *entry {
-	if q.head == len(q.run) && (len(q.side) == 0 || q.dealt > 0) && !q.advance(limit) {
+	if q.head == len(q.run) && (len(q.heap) == 0 || q.numTies > 0) && !q.advance(limit) {
 		return nil
 	}
-	if len(q.side) > 0 && (q.head == len(q.run) || q.side[0].before(&q.run[q.head])) {
-		return &q.side[0]
+	if len(q.heap) > 0 && (q.head == len(q.run) || q.heap[0].before(&q.run[q.head])) {
+		return &q.heap[0]
 	}
 	return &q.run[q.head]
 }
 
-// soonest is an instant before which nothing is queued. A peek up to it gives an entry, or makes it later.
+// soonest returns a lower bound on the time of all entries. A peek up to that time either returns an entry or raises
+// the bound.
 func (q *queue) soonest() int64 {
 	if e := q.peek(-1); e != nil {
 		return e.at
 	}
 	if l, slot, ok := q.first(); ok {
-		return q.start(l, slot)
+		return q.bucketStart(l, slot)
 	}
 	return math.MaxInt64
 }
 
-// start is the first instant of a bucket.
-func (q *queue) start(l, slot uint) int64 {
-	return int64(uint64(q.base)>>((l+1)*digit)<<((l+1)*digit) | uint64(slot)<<(l*digit))
+// bucketStart returns the earliest time that a bucket covers.
+func (q *queue) bucketStart(l, slot uint) int64 {
+	return int64(uint64(q.base)>>((l+1)*digitBits)<<((l+1)*digitBits) | uint64(slot)<<(l*digitBits))
 }
 
-// advance makes the next bucket the run, unless it starts after a limit.
+// advance sorts the next bucket into run. It returns false if there is none, or if it starts after limit.
 func (q *queue) advance(limit int64) bool {
-	if slot, ok := q.ties.first(); ok { // the rest of an instant that was too much for one run
+	if slot, ok := q.ties.first(); ok { // continue with an instant that had too many entries for one run
 		q.collect(q.ties.take(slot))
-		q.dealt -= len(q.run)
+		q.numTies -= len(q.run)
 		q.sortTies()
 		return true
 	}
 	for {
 		l, slot, ok := q.first()
-		if !ok || q.start(l, slot) > limit {
+		if !ok || q.bucketStart(l, slot) > limit {
 			q.edge = max(q.edge, q.base)
 			return false
 		}
 		b := q.wheel[l].take(slot)
-		q.base = q.start(l, slot)
-		most, at, tied := q.instant(b)
+		q.base = q.bucketStart(l, slot)
+		maxSrc, at, tied := q.singleInstant(b)
 		switch {
-		case tied && at > limit && l > directTop:
+		case tied && at > limit && l > maxSortLevel:
 		case tied && b.size > manyTies:
 			q.edge = at + 1
-			shift := max(bits.Len32(most), digit) - digit
-			q.redeal(b, func(e *entry) { *q.room(&q.ties, uint(e.src>>shift)) = *e })
-			q.dealt = int(b.size)
+			shift := max(bits.Len32(maxSrc), digitBits) - digitBits
+			q.cascade(b, func(e *entry) { *q.allocIn(&q.ties, uint(e.src>>shift)) = *e })
+			q.numTies = int(b.size)
 			return q.advance(limit)
 		case tied:
 			q.edge = at + 1
 			q.collect(b)
 			q.sortTies()
 			return true
-		case b.size <= direct && (l < directTop || l == directTop && q.wide(b.size)):
+		case b.size <= maxSortSize && (l < maxSortLevel || l == maxSortLevel && q.sortTopLevel(b.size)):
 			q.collect(b)
 			q.sortRun()
 			q.edge = q.run[len(q.run)-1].at + 1
 			return true
 		}
-		q.redeal(b, q.deal)
+		q.cascade(b, q.insert)
 	}
 }
 
-// wide tells whether a bucket of directTop with so many entries is run as it is: not while the last one that was sent more
-// to the heap than it held, as where links are shorter than it is wide.
-func (q *queue) wide(entries uint32) bool {
-	if q.narrow > 0 {
-		q.narrow--
+// sortTopLevel reports whether a bucket at maxSortLevel should be sorted directly. It backs off when the previous such
+// bucket caused more heap pushes than it had entries, which happens when latencies are shorter than the bucket is wide.
+func (q *queue) sortTopLevel(entries uint32) bool {
+	if q.cascadeLeft > 0 {
+		q.cascadeLeft--
 		return false
 	}
-	if q.aside > q.ran {
-		q.narrow, q.aside = narrowFor, 0
+	if q.heapPushes > q.lastSorted {
+		q.cascadeLeft, q.heapPushes = cascadeBackoff, 0
 		return false
 	}
-	q.aside, q.ran = 0, int(entries)
+	q.heapPushes, q.lastSorted = 0, int(entries)
 	return true
 }
 
-// redeal deals what a bucket holds again, in its order.
-func (q *queue) redeal(b bucket, deal func(*entry)) {
+// cascade passes a bucket's entries to insert in order, and frees its chunks.
+func (q *queue) cascade(b bucket, insert func(*entry)) {
 	left := b.size
 	for c := b.first; c != 0; {
-		part := q.part(c, &left)
+		part := q.chunkEntries(c, &left)
 		for i := range part {
-			deal(&part[i])
+			insert(&part[i])
 		}
-		after := q.next[c] // only now is the chunk free: what was dealt must not have taken it
+		after := q.next[c] // free the chunk only now, so that the inserts above cannot reuse it
 		q.free = append(q.free, c)
 		c = after
 	}
 }
 
-// first finds the bucket that is next in time: the lowest level that holds anything, and its first slot.
+// first returns the earliest non-empty bucket: the first used slot of the lowest non-empty level.
 func (q *queue) first() (l, slot uint, ok bool) {
 	for l := range q.wheel {
 		if slot, ok := q.wheel[l].first(); ok {
@@ -294,7 +295,7 @@ func (l *level) first() (slot uint, ok bool) {
 	return i*64 + uint(bits.TrailingZeros64(l.used[i%uint(len(l.used))])), true
 }
 
-// take empties a slot.
+// take empties a slot and returns its bucket.
 func (l *level) take(slot uint) bucket {
 	b := l.slots[slot]
 	l.slots[slot] = bucket{}
@@ -304,35 +305,36 @@ func (l *level) take(slot uint) bucket {
 	return b
 }
 
-// part is what a chunk holds, given how many entries its bucket has left.
-func (q *queue) part(c uint32, left *uint32) []entry {
+// chunkEntries returns the entries in a chunk, and subtracts them from left, the number remaining in its bucket.
+func (q *queue) chunkEntries(c uint32, left *uint32) []entry {
 	n := min(*left, chunkSize)
 	*left -= n
 	return q.slabs[(c-1)/slabChunks][(c-1)%slabChunks][:n]
 }
 
-// instant tells whether all entries of a bucket are of one instant, which, and the greatest sender.
-func (q *queue) instant(b bucket) (most uint32, at int64, tied bool) {
+// singleInstant reports whether all entries of a bucket have the same time. If so, it also returns the largest sender
+// and that time.
+func (q *queue) singleInstant(b bucket) (maxSrc uint32, at int64, tied bool) {
 	left := b.size
 	at = q.slabs[(b.first-1)/slabChunks][(b.first-1)%slabChunks][0].at
 	for c := b.first; c != 0; c = q.next[c] {
-		part := q.part(c, &left)
+		part := q.chunkEntries(c, &left)
 		for i := range part {
 			if part[i].at != at {
 				return 0, 0, false
 			}
-			most = max(most, part[i].src)
+			maxSrc = max(maxSrc, part[i].src)
 		}
 	}
-	return most, at, true
+	return maxSrc, at, true
 }
 
-// collect moves a bucket into run.
+// collect moves a bucket's entries into run.
 func (q *queue) collect(b bucket) {
 	q.run, q.head = q.run[:0], 0
 	left := b.size
 	for c := b.first; c != 0; c = q.next[c] {
-		q.run = append(q.run, q.part(c, &left)...)
+		q.run = append(q.run, q.chunkEntries(c, &left)...)
 		q.free = append(q.free, c)
 	}
 }

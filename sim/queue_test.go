@@ -11,7 +11,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// The queue gives what a sort gives, whatever is pushed between pops: mass ties, far timers, the present instant.
+// The queue yields entries in sorted order whatever is pushed between pops: many ties, distant timers, or the current
+// instant.
 func TestQueueIsASort(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		q := &queue{}
@@ -21,7 +22,7 @@ func TestQueueIsASort(t *testing.T) {
 		push := func(at int64, src uint32) {
 			n[src]++
 			e := entry{at: at, src: src, n: n[src]}
-			if e.before(&last) { // what lies in the past cannot be pushed
+			if e.before(&last) { // entries in the past cannot be pushed
 				e.at++
 			}
 			q.push(&e)
@@ -83,10 +84,11 @@ func TestQueueIsASort(t *testing.T) {
 	})
 }
 
-// TestQueueOfFullBuckets: buckets of about direct entries and more, of mixed instants with ties and of one, are sorted as well;
-// what is pushed meanwhile into the time that they cover comes in its place, also once they are dealt again instead.
+// TestQueueOfFullBuckets checks buckets of about maxSortSize entries and more, with mixed and with equal times. Entries
+// pushed into the period that such a bucket covers must come out in order, also once buckets are cascaded instead of
+// sorted.
 func TestQueueOfFullBuckets(t *testing.T) {
-	for _, n := range []int{direct, direct + 1, 3 * direct} {
+	for _, n := range []int{maxSortSize, maxSortSize + 1, 3 * maxSortSize} {
 		for _, span := range []int64{1, 1 << 8, 1 << 20} {
 			q, r := &queue{}, rand.New(rand.NewPCG(uint64(n), uint64(span)))
 			push := func(at int64) { q.push(&entry{at: at, src: r.Uint32N(5000), n: uint32(q.size)}) }
@@ -181,7 +183,7 @@ func BenchmarkQueueNaive(b *testing.B) {
 	}
 }
 
-// A peek that turns the wheel and finds nothing leaves room for what is earlier than where the wheel stands.
+// After a peek that advances the wheel and finds nothing, entries earlier than the wheel's time can still be pushed.
 func TestPushBehindAPeek(t *testing.T) {
 	const far = 1 << 40
 	q := &queue{}

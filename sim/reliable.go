@@ -4,21 +4,21 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// retryLater sets the timer of an end that repeats, no later than its patience lasts.
-func (w *World) retryLater(id HostID, h *host, c *conn) {
-	o := c.box()
+// scheduleRetry sets an endpoint's retransmission timer, with exponential backoff but no later than its send timeout.
+func (w *World) scheduleRetry(id HostID, h *host, c *conn) {
+	o := c.ensureOutbox()
 	if o.rto == 0 {
-		o.rto = w.firstRTO(id, c)
+		o.rto = w.initialRTO(id, c)
 	} else {
 		o.rto = min(2*o.rto, maxRTO)
 	}
-	o.tries++
-	w.schedule(id, id, h.life, entry{at: min(int64(w.now)+o.rto, max(o.since+sendPatient, int64(w.now)+1)), kind: evRetry, arg: uint32(c.own), ref: o.tries % retryDial})
+	o.retryGen++
+	w.schedule(id, id, h.life, entry{at: min(int64(w.now)+o.rto, max(o.since+sendTimeout, int64(w.now)+1)), kind: evRetry, arg: uint32(c.own), ref: o.retryGen % retryDial})
 }
 
-// retry is the retry timer. It tells whether the end is given up.
+// retry handles the retransmission timer, and reports whether the endpoint has timed out.
 func (w *World) retry(id HostID, h *host, e *entry) (gaveUp bool) {
-	c := h.end(step.Conn(e.arg))
+	c := h.endpoint(step.Conn(e.arg))
 	if c == nil {
 		return false
 	}
@@ -26,24 +26,24 @@ func (w *World) retry(id HostID, h *host, e *entry) (gaveUp bool) {
 	switch c.state {
 	case connDialing:
 		if c.ice != nil {
-			return w.recheck(id, h, c, e)
+			return w.retrySetup(id, h, c, e)
 		}
-		if int64(w.now)-c.lastAt >= dialPatient {
+		if int64(w.now)-c.lastAt >= dialTimeout {
 			return true
 		}
-		w.knock(id, h, c)
-	case connHalf: // the confirmation never came, and the process never heard of this end
-		w.forget(h, c)
+		w.sendOpen(id, h, c)
+	case connHalf: // the confirmation never arrived, and the process never saw this endpoint
+		w.freeEndpoint(h, c)
 	case connOpen, connClosing:
-		if o == nil || o.tries%retryDial != e.ref {
+		if o == nil || o.retryGen%retryDial != e.ref {
 			return false
 		}
-		if int64(w.now)-o.since >= sendPatient {
+		if int64(w.now)-o.since >= sendTimeout {
 			return true
 		}
-		if o.doomed && len(o.list) == 0 {
+		if o.peerDead && len(o.list) == 0 {
 			w.transmit(id, h, c, entry{kind: evProbe, arg: uint32(c.peerConn), life: c.peerLife}, true)
-			w.retryLater(id, h, c)
+			w.scheduleRetry(id, h, c)
 			return false
 		}
 		w.flush(id, h, c)
@@ -51,20 +51,20 @@ func (w *World) retry(id HostID, h *host, e *entry) (gaveUp bool) {
 	return false
 }
 
-// flush repeats what waits, in order, until something is lost again.
+// flush retransmits queued segments in order, until one is lost again.
 func (w *World) flush(id HostID, h *host, c *conn) {
 	o := c.out
 	sent := 0
 	for sent < len(o.list) {
 		p := o.list[sent]
-		if !w.attempt(id, h, c, p) {
+		if !w.trySend(id, h, c, p) {
 			break
 		}
 		o.bytes -= len(w.payloads.list[p.ref].bytes)
-		w.release(p)
+		w.releaseSegment(p)
 		if p.kind == evClose {
 			o.list = o.list[sent+1:]
-			w.forget(h, c)
+			w.freeEndpoint(h, c)
 			return
 		}
 		sent++
@@ -72,60 +72,61 @@ func (w *World) flush(id HostID, h *host, c *conn) {
 	if sent > 0 {
 		n := copy(o.list, o.list[sent:])
 		o.list = o.list[:n]
-		if !o.doomed {
+		if !o.peerDead {
 			o.since = int64(w.now)
 		}
 		o.rto = 0
 	}
-	if len(o.list) > 0 || o.doomed {
-		w.retryLater(id, h, c)
+	if len(o.list) > 0 || o.peerDead {
+		w.scheduleRetry(id, h, c)
 		return
 	}
 	if c.state == connOpen {
-		o.tries++ // nothing waits: the timer is off
+		o.retryGen++ // the queue is empty: cancel the timer
 	}
 }
 
-func (w *World) release(p parcel) {
-	if p.kind == evParcel {
+func (w *World) releaseSegment(p segment) {
+	if p.kind == evSegment {
 		w.payloads.release(p.ref)
 	}
 }
 
-// attempt sends a parcel once and tells whether it got through.
-func (w *World) attempt(id HostID, h *host, c *conn, p parcel) bool {
-	if p.kind == evParcel {
+// trySend transmits a segment once and reports whether it will arrive.
+func (w *World) trySend(id HostID, h *host, c *conn, p segment) bool {
+	if p.kind == evSegment {
 		w.payloads.list[p.ref].refs++
 	}
 	ok := w.transmit(id, h, c, entry{kind: p.kind, arg: uint32(c.peerConn), life: c.peerLife, ref: p.ref, tag: p.tag}, true)
-	if ok && p.kind == evParcel {
-		w.left(id, h, c, len(w.payloads.list[p.ref].bytes))
+	if ok && p.kind == evSegment {
+		w.creditSent(id, h, c, len(w.payloads.list[p.ref].bytes))
 	}
 	return ok
 }
 
-// post hands a parcel to the reliable channel. It takes over the reference.
-func (w *World) post(id HostID, h *host, c *conn, p parcel) {
+// sendReliable sends a segment on the reliable channel, or queues it. It takes ownership of the payload reference.
+func (w *World) sendReliable(id HostID, h *host, c *conn, p segment) {
 	o := c.out
 	if c.state == connDialing {
-		o = c.box()
+		o = c.ensureOutbox()
 	} else if o == nil || len(o.list) == 0 {
-		if w.attempt(id, h, c, p) {
-			w.release(p)
+		if w.trySend(id, h, c, p) {
+			w.releaseSegment(p)
 			return
 		}
-		o = c.box()
-		if !o.doomed {
+		o = c.ensureOutbox()
+		if !o.peerDead {
 			o.since, o.rto = int64(w.now), 0
-			w.retryLater(id, h, c)
+			w.scheduleRetry(id, h, c)
 		}
 	}
 	o.list = append(o.list, p)
 	o.bytes += len(w.payloads.list[p.ref].bytes)
 }
 
-// left counts bytes that left the host, or will when the uplink is through with them, and grants credit.
-func (w *World) left(id HostID, h *host, c *conn, n int) {
+// creditSent accounts for n bytes handed to the uplink. For every SendCredit bytes, it schedules a Drained input for
+// when the uplink has sent them.
+func (w *World) creditSent(id HostID, h *host, c *conn, n int) {
 	c.credit += uint32(n)
 	for c.credit >= step.SendCredit {
 		c.credit -= step.SendCredit

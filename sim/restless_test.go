@@ -11,7 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// restless does something of everything, by chance from its boot's entropy.
+// restless is a process that produces every kind of effect at random, seeded by its boot entropy.
 type restless struct {
 	r     *rand.Rand
 	hosts int
@@ -105,7 +105,7 @@ func (p *restless) Step(now step.Now, in step.Input, out *step.Effects) {
 	}
 }
 
-// chaos crashes, tears, cuts and jumps.
+// chaos injects crashes, torn steps, partitions and clock jumps.
 type chaos struct{ w Window }
 
 func (c *chaos) Name() string { return c.w.Kind }
@@ -136,7 +136,7 @@ func (c *chaos) Ring(w *World, arg uint64) {
 	}
 }
 
-// asker asks something every so often until the calm.
+// asker is a client that sends requests periodically until the quiescent period.
 type asker struct{}
 
 func (p *asker) Wake(now step.Now, h *Hands) {

@@ -8,53 +8,53 @@ import (
 	"time"
 )
 
-// HostDigest is the running hash over every event that a host saw.
+// HostDigest is the hash of all events at one host.
 type HostDigest [16]byte
 
 func (d HostDigest) String() string { return hex.EncodeToString(d[:]) }
 
-// Result is what a run leaves.
+// Result is the result of a run.
 type Result struct {
-	Digest      [32]byte // of all hosts: equal digests mean equal histories
+	Digest      [32]byte // covers all hosts; equal digests mean equal histories
 	Hosts       []HostDigest
-	Checkpoints []Checkpoint // one a virtual second
+	Checkpoints []Checkpoint // one per virtual second
 	EventHashes EventHashes
 	Ledger      *Ledger
 	Verdicts    []Verdict // in the order of Config.Checkers
-	Outcome     Outcome   // the worst of all verdicts, and of what befell the run itself
-	Why         string    // of a run that is not simply what its checkers say
-	Broke       string    // the invariant that broke, as a process that panicked: the run fails, whatever its checkers say
-	Cut         string    // why the run ended before its plan did; empty if it did not
+	Outcome     Outcome   // the worst of the verdicts and of any problem with the run itself
+	Why         string    // explains an outcome that does not come from the checkers alone
+	Broke       string    // the invariant that broke, such as a process panic; it fails the run regardless of verdicts
+	Cut         string    // why the run ended early, or empty
 
 	Events, Deliveries uint64
 	End                time.Duration
-	BusiestHost        HostID // which handled most inputs
-	BusiestKind        string // the class of which most packets were sent
+	BusiestHost        HostID // the host that handled the most inputs
+	BusiestKind        string // the class with the most packets sent
 	Recordings         map[HostID]*Recording
-	Jobs               []JobResult // results of inexact kernels, in the order in which they were first computed
+	Jobs               []JobResult // results of inexact kernels, in order of first computation
 }
 
-// Checkpoint holds half of every host's digest at an instant.
+// Checkpoint holds 64 bits of every host's digest at one time.
 type Checkpoint struct {
 	At    time.Duration
-	Hosts []uint64 // of host i+1
+	Hosts []uint64 // Hosts[i] belongs to host i+1
 }
 
-// EventHashes holds, for every Stride-th event of a run, the host's digest right after it. Strides are powers of two, so
-// that two runs can be compared over what both kept.
+// EventHashes holds, for every Stride-th event of a run, the digest of its host right after the event. Strides are
+// powers of two, so two runs can be compared on the events that both kept.
 type EventHashes struct {
 	Stride uint64
 	List   []EventHash
 }
 
-// EventHash is half of a host's digest after an event.
+// EventHash is 64 bits of a host's digest after an event.
 type EventHash struct {
 	Key  Key
 	Host HostID
 	Sum  uint64
 }
 
-// add keeps a hash, thinning by two when the budget is spent.
+// add records the hash of the nth event. When the budget is used up, it drops every second hash and doubles the stride.
 func (e *EventHashes) add(nth uint64, budget int, h EventHash) {
 	if nth&(e.Stride-1) != 0 {
 		return
@@ -69,14 +69,14 @@ func (e *EventHashes) add(nth uint64, budget int, h EventHash) {
 			return
 		}
 	}
-	if len(e.List) == cap(e.List) { // by doubling: append's own steps copy long lists three times as often
+	if len(e.List) == cap(e.List) { // double the capacity: append's growth policy would copy long lists three times as often
 		e.List = slices.Grow(e.List, min(len(e.List)+1024, budget-len(e.List)))
 	}
 	e.List = append(e.List, h)
 }
 
-// FirstDifference names the first event kept by both runs whose histories differ, and false where there is none. The
-// difference lies at that event of that host or less than one stride of events before.
+// FirstDifference returns the first event kept by both runs at which their histories differ, or false if there is none.
+// The divergence is at that event or less than one stride before it.
 func (e EventHashes) FirstDifference(o EventHashes) (EventHash, bool) {
 	if e.Stride == 0 || o.Stride == 0 {
 		return EventHash{}, false
@@ -99,8 +99,8 @@ func (e EventHashes) FirstDifference(o EventHashes) (EventHash, bool) {
 	}
 }
 
-// combine makes the digest of a run from those of its hosts.
-func combine(hosts []HostDigest) [32]byte {
+// combineDigests computes a run's digest from those of its hosts.
+func combineDigests(hosts []HostDigest) [32]byte {
 	h := sha256.New()
 	var n [4]byte
 	for i, d := range hosts {

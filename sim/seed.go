@@ -6,17 +6,18 @@ import (
 	"math/rand/v2"
 )
 
-// Seed is where all chance of a run comes from.
+// Seed is the source of all randomness in a run.
 type Seed uint64
 
-// Stream gives the seed's generator of a name. Every consumer has its own, so that a new draw disturbs nobody.
+// Stream returns the seed's random stream with the given name. Each consumer has its own stream, so that an extra
+// sample in one does not affect the others.
 func (s Seed) Stream(name string) *rand.Rand {
-	sum := s.bytes(name)
+	sum := s.derive(name)
 	return rand.New(rand.NewPCG(binary.BigEndian.Uint64(sum[:8]), binary.BigEndian.Uint64(sum[8:16])))
 }
 
-// bytes gives 32 bytes of chance for a name.
-func (s Seed) bytes(name string) [32]byte {
+// derive returns 32 pseudo-random bytes for a name.
+func (s Seed) derive(name string) [32]byte {
 	b := binary.BigEndian.AppendUint64(make([]byte, 0, 64), uint64(s))
 	return sha256.Sum256(append(b, name...))
 }

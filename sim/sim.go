@@ -1,6 +1,7 @@
-// Package sim is the world: a queue, clocks, hosts, disks, connections, persons, a plan, a trace and a ledger. It seats
-// processes on hosts, carries out their effects over one virtual clock and network, and shows what happens to checkers.
-// It knows no LGOS, owns no wall clock, and starts no goroutine but the workers of the window engine.
+// Package sim is the discrete-event simulator: the event queue, clocks, hosts, disks, connections, clients, the plan,
+// the trace and the ledger. It runs processes on hosts, executes their effects over one virtual clock and network, and
+// reports all events to checkers. It knows nothing of LGOS, never reads the real clock, and starts no goroutines except
+// the workers of the parallel engine.
 package sim
 
 import (
@@ -10,41 +11,44 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// HostID names a host; 0 is the world.
+// HostID identifies a host. 0 is the simulator itself.
 type HostID = netsim.HostID
 
-// AddrOf and HostOf translate between hosts and the opaque addresses that processes see.
+// AddrOf returns the opaque address under which processes know a host.
 func AddrOf(h HostID) step.Addr { return step.Addr(h) }
+
+// HostOf is the inverse of AddrOf.
 func HostOf(a step.Addr) HostID { return HostID(a) }
 
-// Process is whatever sits on a host: a node, an older kernel, a signaling service, a liar. It must be a pure state
-// machine: no clock, no randomness but Boot.Entropy, no goroutine.
+// Process is the program on a host: a node of any release, a signaling server or a Byzantine node. It must be a pure
+// state machine, with no clock, no goroutines, and no randomness other than Boot.Entropy.
 type Process interface {
-	// Step handles one input. It may keep byte slices of in, never in itself.
+	// Step handles one input. It may keep the byte slices in the input, but not the input itself.
 	Step(now step.Now, in step.Input, out *step.Effects)
-	// Inspect answers checkers and tools; it changes nothing.
+	// Inspect answers a query from a checker or tool. It must not change any state.
 	Inspect(query string) []byte
 }
 
-// Seat is what sits on one host. A crash needs a new process, so the world is handed a factory; an upgrade is another
-// factory at the next boot.
+// Seat is the specification of one host. New is a factory, because every boot needs a fresh process. An upgrade is a
+// factory that returns a different process for a later boot.
 type Seat struct {
 	New    func(life uint32) Process
-	Liar   string        // the name of its misbehaviour; empty for an honest host. Only a liar's NoteLie is honoured
-	Device string        // the device profile that its jobs run on; empty has no runner
-	Quota  int           // bytes of disk; 0 is no quota
-	Skew   time.Duration // how far Wall is from the world's time at start
-	Late   time.Duration // when the host first boots
+	Liar   string        // name of its Byzantine strategy, or empty if honest; NoteLie counts only if this is set
+	Device string        // the device that runs its jobs, or empty for none
+	Quota  int           // disk quota in bytes; 0 means none
+	Skew   time.Duration // initial offset of its wall clock
+	Late   time.Duration // time of its first boot
 }
 
-// Key is the only order there is: time, sender, the sender's n-th. HostID 0 is the world and sorts first.
+// Key defines the total order of events: by time, then sender, then the sender's own counter. Sender 0 is the
+// simulator, and sorts first.
 type Key struct {
 	At  time.Duration
 	Src HostID
 	N   uint32
 }
 
-// Compare orders keys.
+// Compare returns -1, 0 or 1 if k is before, equal to or after o.
 func (k Key) Compare(o Key) int {
 	switch {
 	case k.At != o.At:
@@ -65,67 +69,68 @@ func (k Key) Compare(o Key) int {
 	return 0
 }
 
-// Person is a user beside a host. She survives its crashes and sees only replies.
+// Person is a client: a simulated user of one host. It survives the host's crashes and sees only replies.
 type Person interface {
-	// Wake is called at every boot of the host and at the times that she asked for.
+	// Wake is called at every boot of the host, and at the times requested through Hands.Wake.
 	Wake(now step.Now, h *Hands)
-	// See shows a reply. A reply that the host gave before a crash is not shown after it.
+	// See delivers a reply. A reply produced before a crash is never delivered after it.
 	See(now step.Now, r *step.Reply, h *Hands)
 }
 
-// Runner carries out jobs. Work is counted in the kernel's own unit; exact tells that any device gives the same bytes.
+// Runner executes compute jobs. Do returns the work in the kernel's own unit, and exact if every device gives the same
+// output.
 type Runner interface {
 	Do(job *step.Run) (out []byte, work uint64, exact bool, err error)
 }
 
-// Device turns work into virtual time.
+// Device is a runner and the cost model that converts its work to virtual time.
 type Device struct {
 	Runner  Runner
-	PerWork time.Duration // for a thousand units of work
-	Start   time.Duration // for each job
+	PerWork time.Duration // per thousand units of work
+	Start   time.Duration // per job
 }
 
-// Plan is everything that will happen to the world, written down before the run. It is data only: kinds by name with
-// arguments, which the Catalog turns into persons and faults.
+// Plan describes everything that will be done to the system, and is fixed before the run. It is pure data: kinds by
+// name with arguments, from which the Catalog builds clients and faults.
 type Plan struct {
 	Scripts []Script
 	Faults  []Window
-	Samples []time.Duration // instants at which checkers may read state; ascending
-	Calm    time.Duration   // from here on every fault has ended; persons ask nothing new
-	End     time.Duration   // the liveness phase ends here
+	Samples []time.Duration // ascending times at which checkers may read state
+	Calm    time.Duration   // start of the quiescent period: all faults have ended, and clients issue no new requests
+	End     time.Duration   // end of the quiescent period and of the run
 }
 
-// Arg is one argument of a kind; names are unique within a list.
+// Arg is a named argument of a script or fault. Names are unique within a list.
 type Arg struct{ Name, Value string }
 
-// Script seats a person beside a host.
+// Script assigns a client to a host.
 type Script struct {
 	Host HostID
 	Kind string
 	Args []Arg
 }
 
-// Window is one fault, from Begin to End. Begin == End is an event of one instant.
+// Window is a fault window: one fault, active from Begin to End. If Begin == End, the fault is instantaneous.
 type Window struct {
 	Kind       string
 	Begin, End time.Duration
 	Args       []Arg
 }
 
-// Catalog turns the plan's words into things. Both return an error that names the argument at fault.
+// Catalog builds clients and faults from their descriptions in a plan. Errors name the invalid argument.
 type Catalog struct {
 	Person func(s Script) (Person, error)
 	Fault  func(w Window) (Fault, error)
 }
 
-// Fault does something to the world. Its effects are counted under the cause that World.Cause gives during Begin and End.
+// Fault is an injected fault. The ledger counts its effects under the value of World.Cause during Begin and End.
 type Fault interface {
 	Name() string
 	Begin(*World)
 	End(*World)
 }
 
-// Kinds is a set of the events that a checker wants to observe.
+// Kinds is a bit set of event kinds, with which a checker selects what it observes.
 type Kinds uint64
 
 const (
@@ -148,15 +153,16 @@ const (
 	OnRun
 	OnReply
 	OnNote
-	OnCrash    // a host went down: Event.What says how
-	OnUnissued // a person asked while her host was down; Event.Input is the Request
-	OnPanic    // a process panicked: Event.What says what
-	OnFault    // a window began or ended: Event.What says which
+	OnCrash    // a host crashed; Event.What is the crash mode
+	OnUnissued // a client made a request while its host was down; Event.Input is the Request
+	OnPanic    // a process panicked; Event.What is the message
+	OnFault    // a fault window began or ended; Event.What says which
 	OnDescribe
 )
 
-// Event is one thing that happened at one host: an input, one of its effects, or a deed of the world. It and what it
-// points to are valid during Observe only. Its identity is (Key of the trigger, Index in its step).
+// Event is an input to a host, one of the resulting effects, or an action of the simulator. The event and everything
+// that it points to are valid only during Observe. It is identified by the Key of its trigger and its Index in the
+// step.
 type Event struct {
 	Key    Key
 	Index  int // -1 for the input, 0 and up for the effects, in order
@@ -169,17 +175,17 @@ type Event struct {
 	What   string
 }
 
-// View is what a checker may see at a sample.
+// View is the state that a checker may read at a sample.
 type View interface {
-	Hosts() int                            // hosts are 1..Hosts()
-	Up(h HostID) bool                      // false while it is down
-	Life(h HostID) uint32                  // how often it has booted
-	Liar(h HostID) bool                    // by its seat
-	Inspect(h HostID, query string) []byte // nil while it is down
-	Disk(h HostID) []step.Record           // what its disk holds now, sorted by key
+	Hosts() int                            // hosts are numbered 1..Hosts()
+	Up(h HostID) bool                      // whether the host is running
+	Life(h HostID) uint32                  // number of times that it has booted
+	Liar(h HostID) bool                    // whether it is configured as Byzantine
+	Inspect(h HostID, query string) []byte // nil if it is down
+	Disk(h HostID) []step.Record           // the current contents of its disk, sorted by key
 }
 
-// Checker judges a run.
+// Checker observes a run and returns a verdict on it.
 type Checker interface {
 	Name() string
 	Wants() Kinds
@@ -188,22 +194,22 @@ type Checker interface {
 	Verdict(end End) Verdict
 }
 
-// End is what checkers are told when the run is over.
+// End is the final state of a run, as passed to checkers.
 type End struct {
 	At     time.Duration
 	View   View
 	Ledger *Ledger
-	Cut    string // why the run ended before its plan did; empty if it did not
+	Cut    string // why the run ended early, or empty
 }
 
-// Outcome of a verdict or a run, best first.
+// Outcome is the result of a verdict or a run. Values are ordered from best to worst.
 type Outcome uint8
 
 const (
 	Pass    Outcome = iota
-	Vacuous         // there was nothing to look at
-	Unknown         // the run was cut short, or too large to judge
-	Invalid         // of a run only: a fault kind had no effect, or the plan could not be carried out
+	Vacuous         // there was nothing to check
+	Unknown         // the run ended early, or was too large to check
+	Invalid         // for runs only: a fault kind had no effect, or the plan could not be executed
 	Fail
 )
 
@@ -211,14 +217,14 @@ func (o Outcome) String() string {
 	return [...]string{"pass", "vacuous", "unknown", "invalid", "fail"}[min(int(o), 4)]
 }
 
-// Metric is one figure of a verdict or of the ledger.
+// Metric is a named measurement in a verdict or in the ledger.
 type Metric struct {
 	Name  string
 	Value float64
 	Unit  string
 }
 
-// Series is a figure over virtual time, for the report.
+// Series is a metric sampled over virtual time, for the report.
 type Series struct {
 	Name string
 	Unit string

@@ -7,18 +7,18 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-const blockSize = 256 // records a block of a store holds at most
+const blockSize = 256 // maximum number of records per block
 
-// store keeps records sorted by key, in blocks so that an insertion moves little.
+// store holds records sorted by key. They are split into blocks, so that an insertion moves few of them.
 type store struct {
-	blocks [][]step.Record // none is empty
-	bytes  int             // of keys and values
+	blocks [][]step.Record // all non-empty
+	bytes  int             // total size of keys and values
 	count  int
 }
 
-// find gives the place of a key, or where it belongs.
+// find returns the position of a key, or the position at which to insert it.
 func (s *store) find(key string) (block, at int, ok bool) {
-	if n := len(s.blocks) - 1; n >= 0 && key > s.blocks[n][len(s.blocks[n])-1].Key { // as a journal's are
+	if n := len(s.blocks) - 1; n >= 0 && key > s.blocks[n][len(s.blocks[n])-1].Key { // fast path for ascending keys, as in a journal
 		return n, len(s.blocks[n]), false
 	}
 	block, ok = slices.BinarySearchFunc(s.blocks, key, func(b []step.Record, k string) int { return strings.Compare(b[0].Key, k) })
@@ -33,8 +33,8 @@ func (s *store) find(key string) (block, at int, ok bool) {
 	return block, at, ok
 }
 
-// put sets a record and gives what it replaced.
-func (s *store) put(key string, value []byte) (old []byte, had bool) {
+// put sets a record and returns the value that it replaced.
+func (s *store) put(key string, value []byte) (old []byte, existed bool) {
 	s.bytes += len(value)
 	if len(s.blocks) == 0 {
 		s.bytes += len(key)
@@ -54,18 +54,18 @@ func (s *store) put(key string, value []byte) (old []byte, had bool) {
 	s.blocks[i] = slices.Insert(s.blocks[i], at, step.Record{Key: key, Value: value})
 	if n := len(s.blocks[i]); n > blockSize {
 		cut := n / 2
-		if at == n-1 { // keys that ascend fill their blocks
+		if at == n-1 { // with ascending keys, leave the block full
 			cut = n - 1
 		}
 		tail := slices.Clone(s.blocks[i][cut:])
-		s.blocks[i] = slices.Clone(s.blocks[i][:cut]) // without room to spare
+		s.blocks[i] = slices.Clone(s.blocks[i][:cut]) // drops the spare capacity
 		s.blocks = slices.Insert(s.blocks, i+1, tail)
 	}
 	return nil, false
 }
 
-// delete removes a record and gives what it held.
-func (s *store) delete(key string) (old []byte, had bool) {
+// delete removes a record and returns its value.
+func (s *store) delete(key string) (old []byte, existed bool) {
 	if len(s.blocks) == 0 {
 		return nil, false
 	}
@@ -85,7 +85,7 @@ func (s *store) delete(key string) (old []byte, had bool) {
 	return old, true
 }
 
-// list gives the records whose key begins with a prefix, sorted by key.
+// list returns the records whose keys start with prefix, sorted by key.
 func (s *store) list(prefix string) []step.Record {
 	if len(s.blocks) == 0 {
 		return nil
@@ -106,13 +106,14 @@ func (s *store) list(prefix string) []step.Record {
 	return out
 }
 
-// recentKeys are keys that some host has committed, by their hash. Thousands of hosts number their records alike.
-type recentKeys []string
+// keyInterner is a direct-mapped cache of recently committed keys. It saves memory, because thousands of hosts use the
+// same keys.
+type keyInterner []string
 
-// share puts in the place of each key an equal one that is kept anyway, where it knows one.
-func (k *recentKeys) share(records []step.Record) {
+// intern replaces each record's key with an equal cached string, or else caches it.
+func (k *keyInterner) intern(records []step.Record) {
 	if *k == nil {
-		*k = make(recentKeys, 1<<13)
+		*k = make(keyInterner, 1<<13)
 	}
 	for i := range records {
 		key := &records[i].Key

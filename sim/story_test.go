@@ -13,27 +13,27 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// deaf does nothing.
-type deaf struct{}
+// idleProcess does nothing.
+type idleProcess struct{}
 
-func (deaf) Step(step.Now, step.Input, *step.Effects) {}
-func (deaf) Inspect(string) []byte                    { return nil }
+func (idleProcess) Step(step.Now, step.Input, *step.Effects) {}
+func (idleProcess) Inspect(string) []byte                    { return nil }
 
-// puppet does what its lines say, each at an instant counted from its boot: "LIFE AFTER VERB ...".
-type puppet struct {
+// scriptedProcess executes its script lines, each at a time counted from its boot: "LIFE AFTER VERB ...".
+type scriptedProcess struct {
 	life  uint32
 	lines [][]string
 	shy   bool
 }
 
-func (p *puppet) Inspect(string) []byte {
+func (p *scriptedProcess) Inspect(string) []byte {
 	if p.shy {
 		panic("asked")
 	}
 	return nil
 }
 
-func (p *puppet) Step(now step.Now, in step.Input, out *step.Effects) {
+func (p *scriptedProcess) Step(now step.Now, in step.Input, out *step.Effects) {
 	switch x := in.(type) {
 	case *step.Boot:
 		for i, l := range p.lines {
@@ -59,7 +59,7 @@ func (p *puppet) Step(now step.Now, in step.Input, out *step.Effects) {
 	}
 }
 
-func (p *puppet) do(w []string, out *step.Effects) {
+func (p *scriptedProcess) do(w []string, out *step.Effects) {
 	num := func(i int) int {
 		n, err := strconv.Atoi(w[i])
 		if err != nil {
@@ -113,18 +113,18 @@ func (p *puppet) do(w []string, out *step.Effects) {
 		n.Text, n.N = w[1], int64(num(2))
 	case "panic":
 		panic(w[1])
-	case "shy": // panics when it is asked
+	case "shy": // panics when inspected
 		p.shy = true
 	default:
 		panic("no verb " + w[0])
 	}
 }
 
-// puppeteer is a fault that does what its arguments say.
-type puppeteer struct{ w Window }
+// scriptedFault is a fault that executes its arguments.
+type scriptedFault struct{ w Window }
 
-func (f *puppeteer) Name() string { return f.w.Kind }
-func (f *puppeteer) Begin(w *World) {
+func (f *scriptedFault) Name() string { return f.w.Kind }
+func (f *scriptedFault) Begin(w *World) {
 	for _, a := range f.w.Args {
 		n, _ := strconv.Atoi(a.Value)
 		h := HostID(n)
@@ -147,14 +147,14 @@ func (f *puppeteer) Begin(w *World) {
 		}
 	}
 }
-func (f *puppeteer) End(w *World) { w.Net().Remove(w.Cause()) }
+func (f *scriptedFault) End(w *World) { w.Net().Remove(w.Cause()) }
 
-// teller writes down every event but the puppets' strings.
-type teller struct{ out []string }
+// transcriber records every event except those that drive the scripts.
+type transcriber struct{ out []string }
 
-func (c *teller) Name() string { return "teller" }
-func (c *teller) Wants() Kinds { return 1<<23 - 1 }
-func (c *teller) Observe(e *Event) {
+func (c *transcriber) Name() string { return "teller" }
+func (c *transcriber) Wants() Kinds { return 1<<23 - 1 }
+func (c *transcriber) Observe(e *Event) {
 	if t, ok := e.Input.(*step.Timer); ok && t.ID >= 1000 {
 		return
 	}
@@ -173,7 +173,7 @@ func (c *teller) Observe(e *Event) {
 	}
 	c.out = append(c.out, text)
 }
-func (c *teller) Sample(at time.Duration, v View) {
+func (c *transcriber) Sample(at time.Duration, v View) {
 	for h := HostID(1); int(h) <= v.Hosts(); h++ {
 		v.Inspect(h, "state 5ace")
 		if disk := v.Disk(h); disk != nil {
@@ -185,7 +185,7 @@ func (c *teller) Sample(at time.Duration, v View) {
 		}
 	}
 }
-func (c *teller) Verdict(End) Verdict { return Verdict{Checked: len(c.out)} }
+func (c *transcriber) Verdict(End) Verdict { return Verdict{Checked: len(c.out)} }
 
 // Stories: the first line of a case gives options, each further line "HOST LIFE AFTER ACT; ACT" or a line of a plan.
 func TestStories(t *testing.T) {
@@ -216,9 +216,9 @@ func TestStories(t *testing.T) {
 					fmt.Fprintln(&plan, l)
 				}
 			}
-			tell := &teller{}
+			tell := &transcriber{}
 			c := Config{Seed: 1, Checkers: []Checker{tell}, Poison: true, Devices: map[string]Device{"cpu": {Runner: doubler{true}, PerWork: time.Millisecond}},
-				Catalog: Catalog{Fault: func(w Window) (Fault, error) { return &puppeteer{w}, nil }, Person: func(Script) (Person, error) { return &asker{}, nil }}}
+				Catalog: Catalog{Fault: func(w Window) (Fault, error) { return &scriptedFault{w}, nil }, Person: func(Script) (Person, error) { return &asker{}, nil }}}
 			if err := c.Plan.UnmarshalText([]byte(plan.String())); err != nil {
 				return err.Error()
 			}
@@ -229,7 +229,7 @@ func TestStories(t *testing.T) {
 			}
 			for i := range hosts {
 				c.Seats = append(c.Seats, Seat{Quota: quota, Device: "cpu", Liar: []string{"", "", "tale"}[min(i, 2)],
-					New: func(life uint32) Process { return &puppet{life: life, lines: lines[strconv.Itoa(i+1)]} }})
+					New: func(life uint32) Process { return &scriptedProcess{life: life, lines: lines[strconv.Itoa(i+1)]} }})
 			}
 			w, err := New(c)
 			if err != nil {

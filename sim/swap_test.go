@@ -7,8 +7,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// A run's events in an order that its world did not take, each host's own order kept: the digest is the same. This is
-// what lets another engine interleave hosts as it likes.
+// Reordering a run's events while keeping each host's own order leaves the digest unchanged. This allows another engine
+// to interleave hosts freely.
 func TestSwappingEventsOfTwoHostsKeepsTheDigest(t *testing.T) {
 	s := restlessShape{seed: 5, hosts: 6, size: 60, end: 6 * time.Second, faults: []string{"crash", "cut"}}
 	run := runRestless(t, s)
@@ -42,12 +42,12 @@ func TestSwappingEventsOfTwoHostsKeepsTheDigest(t *testing.T) {
 	for i := range players {
 		sums[i] = players[i].Digest()
 	}
-	if combine(sums) != run.Digest {
+	if combineDigests(sums) != run.Digest {
 		t.Fatal("another order of the hosts gives another digest")
 	}
 }
 
-// Two events of one host in the other order give another digest of this host.
+// Swapping two events of one host changes that host's digest.
 func TestSwappingEventsOfOneHostChangesTheDigest(t *testing.T) {
 	s := restlessShape{seed: 5, hosts: 3, size: 40, end: 4 * time.Second}
 	rec, c := runRestless(t, s).Recordings[2], restlessConfig(t, s)

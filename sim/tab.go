@@ -6,61 +6,63 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// tab is what a browser does to a host in the background.
+// tab is the state of a host's timer throttling and freezing as a background tab.
 type tab struct {
-	every   time.Duration // timers fire at multiples of it after from alone; 0 is a tab in front
-	from    time.Duration
-	hider   int // the window that hid it
-	ticks   uint32
-	held    []entry // timers that are due, and wait for the next tick
-	frozen  time.Duration
-	freezer int
+	every       time.Duration // timers fire only at from + k·every; 0 for a foreground tab
+	from        time.Duration
+	hideCause   int // the fault window that hid the tab
+	tickGen     uint32
+	held        []entry // timers that are due and wait for the next tick
+	frozenUntil time.Duration
+	freezeCause int
 }
 
-// HideTab lets a host's timers fire only so often, all that are due together, as browsers do in a background tab, in this life and
-// in others. They fire at once when the present window ends; until then the latest call holds.
+// HideTab throttles a host's timers, as browsers do in a background tab: all due timers fire together, once per period.
+// The throttling survives reboots, and a later call replaces it. When the current fault window ends, delayed timers
+// fire immediately.
 func (w *World) HideTab(id HostID, every time.Duration) {
-	t := &w.hosts[id].more().tab
-	w.touch(id)
-	t.every, t.from, t.hider = every, w.now, w.window
+	t := &w.hosts[id].ensureExtra().tab
+	w.markAffected(id)
+	t.every, t.from, t.hideCause = every, w.now, w.cause
 	if len(t.held) > 0 {
 		w.tickAfter(id, every)
 	}
 }
 
-// FreezeTab stops a host until the present window ends. What comes meanwhile waits for it, but it answers nobody who dials.
+// FreezeTab suspends a host until the current fault window ends. Its inputs are queued meanwhile, and it does not
+// answer dials.
 func (w *World) FreezeTab(id HostID) {
 	h := &w.hosts[id]
 	if !h.up {
 		return
 	}
-	t := &h.more().tab
-	if end := min(w.windows[w.window-1].Window.End, w.cfg.Plan.Calm); end > t.frozen {
-		t.frozen, t.freezer = end, w.window
+	t := &h.ensureExtra().tab
+	if end := min(w.windows[w.cause-1].Window.End, w.cfg.Plan.Calm); end > t.frozenUntil {
+		t.frozenUntil, t.freezeCause = end, w.cause
 	}
-	h.until = max(h.until, t.frozen)
+	h.busyUntil = max(h.busyUntil, t.frozenUntil)
 }
 
-// Disconnect ends all connections of a host that the present window froze, as silence does: both ends are told. If its tab was
-// closed meanwhile there is nothing to end.
+// Disconnect times out all connections of a host that the current fault window froze, and notifies both endpoints. It
+// does nothing if the tab has been closed since.
 func (w *World) Disconnect(id HostID) {
 	h := &w.hosts[id]
-	if t := &h.more().tab; t.frozen <= w.now || t.freezer != w.window {
+	if t := &h.ensureExtra().tab; t.frozenUntil <= w.now || t.freezeCause != w.cause {
 		return
 	}
 	for i := range h.conns {
 		if c := &h.conns[i]; c.state == connOpen {
-			w.tell(id, h, c, step.TimedOut)
+			w.notifyPeer(id, h, c, step.TimedOut)
 			w.schedule(id, id, h.life, entry{at: int64(w.now), kind: evGone, arg: uint32(c.own), tag: uint8(step.TimedOut)})
 			w.Count("connections lost", 1)
 		}
 	}
 }
 
-// hold keeps a timer that is due until the tab's next tick. It tells whether it must wait.
-func (w *World) hold(id HostID, h *host, e *entry) bool {
+// throttleTimer defers a due timer to the tab's next tick if necessary, and reports whether it did.
+func (w *World) throttleTimer(id HostID, h *host, e *entry) bool {
 	t := &h.extra.tab
-	if t.every == 0 || h.extra.timers[e.arg].armed != e.ref {
+	if t.every == 0 || h.extra.timers[e.arg].gen != e.ref {
 		return false
 	}
 	past := (w.now - t.from) % t.every
@@ -71,21 +73,21 @@ func (w *World) hold(id HostID, h *host, e *entry) bool {
 		w.tickAfter(id, t.every-past)
 	}
 	t.held = append(t.held, *e)
-	w.count(t.hider, "timers held up", 1)
+	w.count(t.hideCause, "timers held up", 1)
 	return true
 }
 
-// tickAfter sets the tab's next tick, in place of the one that was set.
+// tickAfter schedules the tab's next tick, replacing any pending one.
 func (w *World) tickAfter(id HostID, d time.Duration) {
 	h := &w.hosts[id]
-	h.extra.tab.ticks++
-	w.schedule(id, id, h.life, entry{at: int64(w.now + d), kind: evTick, ref: h.extra.tab.ticks})
+	h.extra.tab.tickGen++
+	w.schedule(id, id, h.life, entry{at: int64(w.now + d), kind: evTick, ref: h.extra.tab.tickGen})
 }
 
-// tick fires the timers that waited for it, in the order in which they were due.
+// tick fires the deferred timers, in the order in which they became due.
 func (w *World) tick(id HostID, h *host, e *entry) {
 	t := &h.extra.tab
-	if t.ticks != e.ref {
+	if t.tickGen != e.ref {
 		return
 	}
 	held, life := t.held, h.life
@@ -98,10 +100,10 @@ func (w *World) tick(id HostID, h *host, e *entry) {
 	}
 }
 
-// show brings a tab to the front again.
-func (w *World) show(id HostID, h *host) {
+// unhideTab brings a tab back to the foreground.
+func (w *World) unhideTab(id HostID, h *host) {
 	t := &h.extra.tab
-	t.every, t.hider = 0, 0
+	t.every, t.hideCause = 0, 0
 	if len(t.held) > 0 {
 		w.tickAfter(id, 0)
 	}

@@ -60,12 +60,12 @@ func TestPlanErrorsNameTheLine(t *testing.T) {
 	for text, want := range map[string]string{
 		"calm 1s\nend":                     "line 2: end: too few words",
 		"calm 1s\n\n# yes\nsample x":       "line 4:",
-		"fault cut 1s 2s hosts":            "line 1: fault: \"hosts\" is out of place",
+		"fault cut 1s 2s hosts":            "line 1: fault: unexpected \"hosts\"",
 		"fault cut 1s hosts=1":             "line 1:",
-		"script x writer":                  "line 1: script: host \"x\" is no number",
-		"boom":                             "line 1: \"boom\" is none of",
+		"script x writer":                  "line 1: script: host \"x\" is not a number",
+		"boom":                             "line 1: \"boom\" is not one of",
 		"end 5s 6s":                        "line 1:",
-		"script 1 \"writer":                "line 1: a quotation does not end",
+		"script 1 \"writer":                "line 1: unterminated quoted string",
 		"script 1 a b=\"c\"d":              "line 1: a space is missing",
 		"script 99999999999999999999 x":    "line 1:",
 		"calm 1s\nfault \"a\"=b 1s 2s c=d": "line 2:",
@@ -121,7 +121,7 @@ func FuzzRecording(f *testing.F) {
 		if rec.UnmarshalBinary(b) != nil {
 			return
 		}
-		if _, _, err := ReplayHost(&rec, func(uint32) Process { return deaf{} }); err != nil && rec.Len() > 1<<30 {
+		if _, _, err := ReplayHost(&rec, func(uint32) Process { return idleProcess{} }); err != nil && rec.Len() > 1<<30 {
 			t.Fatal(err)
 		}
 	})

@@ -9,37 +9,37 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// String prints a key as "1.234567890s/17/42": time, sender, number.
+// String formats a key as time, sender and counter, such as "1.234567890s/17/42".
 func (k Key) String() string {
 	return fmt.Sprintf("%d.%09ds/%d/%d", k.At/time.Second, k.At%time.Second, k.Src, k.N)
 }
 
-// ParseKey reads what Key.String prints.
+// ParseKey parses the output of Key.String.
 func ParseKey(s string) (Key, error) {
 	parts := strings.Split(s, "/")
 	if len(parts) != 3 || !strings.HasSuffix(parts[0], "s") {
-		return Key{}, fmt.Errorf("sim: %q is no key: want TIME/HOST/NUMBER as in 1.234567890s/17/42", s)
+		return Key{}, fmt.Errorf("sim: %q is not an event key: want TIME/HOST/NUMBER as in 1.234567890s/17/42", s)
 	}
 	at, err := time.ParseDuration(parts[0])
 	if err != nil || at < 0 {
-		return Key{}, fmt.Errorf("sim: %q is no key: %q is no instant", s, parts[0])
+		return Key{}, fmt.Errorf("sim: %q is not an event key: %q is not a valid time", s, parts[0])
 	}
 	src, err := strconv.ParseUint(parts[1], 10, 32)
 	if err != nil {
-		return Key{}, fmt.Errorf("sim: %q is no key: %q is no host", s, parts[1])
+		return Key{}, fmt.Errorf("sim: %q is not an event key: %q is not a host number", s, parts[1])
 	}
 	n, err := strconv.ParseUint(parts[2], 10, 32)
 	if err != nil {
-		return Key{}, fmt.Errorf("sim: %q is no key: %q is no number", s, parts[2])
+		return Key{}, fmt.Errorf("sim: %q is not an event key: %q is not a number", s, parts[2])
 	}
 	return Key{at, HostID(src), uint32(n)}, nil
 }
 
-// ID is the identity of an event: its key, and -1 for the input or its place among the effects, as in
+// ID identifies an event by its key and its index, which is -1 for the input and counts the effects from 0, such as
 // "1.234567890s/17/42.-1".
 func (e *Event) ID() string { return e.Key.String() + "." + strconv.Itoa(e.Index) }
 
-// FormatEvent prints an event on one line.
+// FormatEvent formats an event on one line.
 func FormatEvent(e *Event) string {
 	var what string
 	switch {
@@ -66,7 +66,7 @@ func formatBytes(b []byte) string {
 	return fmt.Sprintf("%d B %s", len(b), hashBytes(b).sum().String()[:8])
 }
 
-// formatRecords tells records by the hash of all their keys and values.
+// formatRecords summarises records by the size and hash of their encoding.
 func formatRecords(list []step.Record) string {
 	if len(list) == 0 {
 		return ""

@@ -2,7 +2,8 @@ package sim
 
 import "github.com/lifegraph-os/lgos-sim/netsim"
 
-// transmitPlain is transmit for an unreliable packet that nothing but loss and latency concern, as most are.
+// transmitPlain is the fast path of transmit for the common case: an unreliable packet that is subject only to loss and
+// latency.
 func (w *World) transmitPlain(id HostID, h *host, c *conn, ref uint32, tag uint8) {
 	at, lost, plain := w.net.DepartPlain(w.now, id, c.peer, c.n)
 	if !plain || c.relayed() != nil {
@@ -18,7 +19,7 @@ func (w *World) transmitPlain(id HostID, h *host, c *conn, ref uint32, tag uint8
 		w.payloads.release(ref)
 		return
 	}
-	if w.lane.away(uint32(c.peer)) {
+	if w.shard.isRemote(uint32(c.peer)) {
 		w.schedule(id, c.peer, uint32(c.peerLife), entry{at: int64(at), kind: evPacket, arg: uint32(c.peerConn), ref: ref, tag: tag})
 		return
 	}
@@ -26,8 +27,8 @@ func (w *World) transmitPlain(id HostID, h *host, c *conn, ref uint32, tag uint8
 	h.n++
 }
 
-// transmit hands a packet to the network and schedules what arrives. It takes over the reference, and tells whether
-// anything got through.
+// transmit passes a packet to the network and schedules its arrivals. It takes ownership of the payload reference, and
+// reports whether any copy will arrive.
 func (w *World) transmit(id HostID, h *host, c *conn, e entry, reliable bool) bool {
 	body := w.payloads.of(&e)
 	size := len(body.bytes)
@@ -36,14 +37,14 @@ func (w *World) transmit(id HostID, h *host, c *conn, e entry, reliable bool) bo
 	w.buf = w.depart(h, c, netsim.Packet{From: id, To: c.peer, N: c.n, Size: size, Reliable: reliable})
 	c.n++
 	e.src, e.to = uint32(id), uint32(c.peer)
-	through := false
+	arrives := false
 	for i := range w.buf {
 		a := &w.buf[i]
 		if a.Extra > 0 {
 			class.Doubled.add(size)
 		}
 		if a.Bent != 0 || a.Cause != 0 {
-			w.blame(a)
+			w.countRuleEffects(a)
 		}
 		if a.Lost != netsim.Kept {
 			class.Lost[a.Lost].add(size)
@@ -56,14 +57,14 @@ func (w *World) transmit(id HostID, h *host, c *conn, e entry, reliable bool) bo
 		}
 		e.n = h.n
 		h.n++
-		through = true
-		if e.kind > evParcel {
+		arrives = true
+		if e.kind > evSegment {
 			w.enqueue(&e)
 			continue
 		}
 		ref := e.ref
 		if a.Bit >= 0 {
-			e.ref = w.payloads.bend(ref, a.Bit)
+			e.ref = w.payloads.corrupt(ref, a.Bit)
 		} else {
 			w.payloads.list[ref].refs++
 		}
@@ -71,18 +72,18 @@ func (w *World) transmit(id HostID, h *host, c *conn, e entry, reliable bool) bo
 		e.ref = ref
 	}
 	w.payloads.drop(&e)
-	return through
+	return arrives
 }
 
-// blame counts what a rule of the network did to a packet.
-func (w *World) blame(a *netsim.Arrival) {
+// countRuleEffects attributes a network rule's effect on a packet to the rule's cause.
+func (w *World) countRuleEffects(a *netsim.Arrival) {
 	c := &w.ledger.causes[a.Cause]
 	if a.Lost != netsim.Kept {
 		c.lost[a.Lost]++
 	}
-	for i := range c.bent {
+	for i := range c.effects {
 		if a.Bent&(1<<i) != 0 {
-			c.bent[i]++
+			c.effects[i]++
 		}
 	}
 }

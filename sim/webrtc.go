@@ -10,41 +10,41 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// WebRTC has connections set up as browsers do it (NET-3, NET-4). A dial waits until both processes have described the session
-// (step.Describe). Where their NATs allow no direct path a relay must then grant a circuit. Flights go to and fro, each repeated
-// until it is answered, and the plain handshake ends it.
+// WebRTC makes connections go through a browser's set-up procedure (NET-3, NET-4). A dial waits until both processes
+// have described the session (step.Describe). If their NATs allow no direct path, a relay must then grant a circuit.
+// The hosts exchange set-up flights, each retransmitted until it is answered, and finish with the plain handshake.
 type WebRTC struct {
-	Servers netsim.HostSet // listen at a public address: they are dialled plainly, and have no Limit
+	Servers netsim.HostSet // have a public address: they are dialled with the plain handshake, and Limit does not apply
 	Relays  []Relay
-	Limit   int // of a browser's peer connections, those being set up included; 0 is Chromium's 500
+	Limit   int // maximum peer connections per browser, including those in set-up; 0 means Chromium's 500
 }
 
 const (
-	// SetupTrips is how many round trips lie between the answer and the dialer's ConnUp: of ICE's checks, DTLS 1.2, SCTP and
-	// the opening of the channel. Package scenarios/realism holds it to a real stack.
+	// SetupTrips is the number of round trips between the answer and the dialer's ConnUp: for ICE checks, DTLS 1.2,
+	// SCTP and opening the data channel. Package scenarios/realism validates it against a real stack.
 	SetupTrips = 7
-	// SetupMax is for how long they are tried. The answer is waited for as long as that to a plain dial.
+	// SetupMax is the timeout for those round trips. The wait for the answer has the timeout of a plain dial.
 	SetupMax = 20 * time.Second
-	// Undetected is for how long a broken path goes unnoticed: ICE's time to "disconnected" in pion.
+	// Undetected is how long a broken path goes unnoticed: pion's ICE timeout for the state "disconnected".
 	Undetected = 5 * time.Second
 )
 
-// session is what an end that was set up by signaling has beyond others.
-type session struct {
-	dialer  HostID // 0 at the other end
-	trips   uint8  // round trips still to make; 0 before the answer
-	timer   uint32 // counts settings of the retry timer
-	until   int64  // when the dial is given up
-	asked   *Relay // by this end, for a circuit
-	via     *Relay // which carries its packets
-	carried int    // bytes that this end sent through it
+// iceSession is the extra state of an endpoint that was set up through signaling.
+type iceSession struct {
+	dialer       HostID // 0 at the acceptor
+	trips        uint8  // remaining round trips; 0 before the answer
+	retryGen     uint32 // generation of the retry timer
+	deadline     int64  // when the dial times out
+	requested    *Relay // the relay from which this endpoint requested a circuit
+	via          *Relay // the relay that carries its packets
+	relayedBytes int    // bytes that this endpoint has sent through the relay
 }
 
-// consent is an offer that the process has described.
-type consent struct {
-	peer  HostID
-	conn  step.Conn
-	until time.Duration
+// acceptedOffer is a peer's offer that the process has described, which allows that peer's dial until it expires.
+type acceptedOffer struct {
+	peer    HostID
+	conn    step.Conn
+	expires time.Duration
 }
 
 func (c *WebRTC) check(hosts int) error {
@@ -59,17 +59,18 @@ func (c *WebRTC) check(hosts int) error {
 	return nil
 }
 
-// browser tells whether a host is reached by signaling only.
-func (c *WebRTC) browser(h HostID) bool { return c != nil && !c.Servers.Has(h) }
+// isBrowser reports whether a host can be reached only through signaling.
+func (c *WebRTC) isBrowser(h HostID) bool { return c != nil && !c.Servers.Has(h) }
 
-// full tells whether a browser has all the peer connections that it may have.
-func (w *World) full(id HostID, h *host) bool {
-	x := h.more()
-	x.consents = slices.DeleteFunc(x.consents, func(c consent) bool { return c.until < w.now })
-	if !w.cfg.WebRTC.browser(id) {
+// atConnLimit reports whether a browser has reached its limit of peer connections, and counts that in the ledger. It
+// first drops expired offers.
+func (w *World) atConnLimit(id HostID, h *host) bool {
+	x := h.ensureExtra()
+	x.offers = slices.DeleteFunc(x.offers, func(c acceptedOffer) bool { return c.expires < w.now })
+	if !w.cfg.WebRTC.isBrowser(id) {
 		return false
 	}
-	n := len(x.consents)
+	n := len(x.offers)
 	for i := range h.conns {
 		if c := &h.conns[i]; c.state != connFree && c.ice != nil {
 			n++
@@ -82,48 +83,49 @@ func (w *World) full(id HostID, h *host) bool {
 	return true
 }
 
-// propose makes a new end wait for the answer to its offer.
-func (w *World) propose(id HostID, h *host, c *conn) {
-	if w.full(id, h) {
+// awaitAnswer makes a new endpoint wait for the answer to its offer.
+func (w *World) awaitAnswer(id HostID, h *host, c *conn) {
+	if w.atConnLimit(id, h) {
 		w.sever(id, h, c, step.Refused, 0)
 		return
 	}
-	c.ice = &session{dialer: id, until: int64(w.now) + dialPatient}
-	w.recheckAfter(id, h, c, dialPatient)
+	c.ice = &iceSession{dialer: id, deadline: int64(w.now) + dialTimeout}
+	w.scheduleSetupRetry(id, h, c, dialTimeout)
 }
 
-// describe carries out a Describe. One that comes twice or too late does nothing.
+// describe executes a Describe effect. A repeated offer only extends its expiry, and a repeated or late answer is
+// ignored.
 func (w *World) describe(id HostID, h *host, d *step.Describe) {
 	peer := HostOf(d.Peer)
 	if d.Type == step.Offer {
-		if i := h.consent(peer, d.Session); i >= 0 {
-			h.extra.consents[i].until = w.now + SetupMax
-		} else if !w.full(id, h) {
-			h.extra.consents = append(h.extra.consents, consent{peer, d.Session, w.now + SetupMax})
+		if i := h.findOffer(peer, d.Session); i >= 0 {
+			h.extra.offers[i].expires = w.now + SetupMax
+		} else if !w.atConnLimit(id, h) {
+			h.extra.offers = append(h.extra.offers, acceptedOffer{peer, d.Session, w.now + SetupMax})
 		}
 		return
 	}
-	c := h.end(d.Session)
+	c := h.endpoint(d.Session)
 	switch {
 	case c == nil || c.ice == nil || c.state != connDialing || c.peer != peer || c.ice.trips > 0:
 	case d.Type == step.Answer:
-		c.ice.trips, c.ice.until = SetupTrips, int64(w.now+SetupMax)
-		w.fly(id, h, c)
+		c.ice.trips, c.ice.deadline = SetupTrips, int64(w.now+SetupMax)
+		w.sendFlight(id, h, c)
 	default:
 		w.sever(id, h, c, step.TimedOut, 0)
 	}
 }
 
-// consent finds the consent to a peer's dial, or gives -1.
-func (h *host) consent(peer HostID, conn step.Conn) int {
-	return slices.IndexFunc(h.more().consents, func(c consent) bool { return c.peer == peer && c.conn == conn })
+// findOffer returns the index of the accepted offer for a peer's dial, or -1.
+func (h *host) findOffer(peer HostID, conn step.Conn) int {
+	return slices.IndexFunc(h.ensureExtra().offers, func(c acceptedOffer) bool { return c.peer == peer && c.conn == conn })
 }
 
-// fly sends what the set-up waits to have answered, and sets the timer to send it again.
-func (w *World) fly(id HostID, h *host, c *conn) {
+// sendFlight sends the current set-up packet and sets its retransmission timer.
+func (w *World) sendFlight(id HostID, h *host, c *conn) {
 	s := c.ice
 	if s.via == nil && !netsim.Direct(w.net.NAT(id), w.net.NAT(c.peer)) {
-		w.allocate(id, h, c)
+		w.requestCircuit(id, h, c)
 		return
 	}
 	e := entry{kind: evFlight, arg: uint32(c.own), life: uint16(h.life), tag: s.trips}
@@ -134,22 +136,22 @@ func (w *World) fly(id HostID, h *host, c *conn) {
 		e.ref = uint32(s.via.Host)
 	}
 	w.transmit(id, h, c, e, false)
-	w.recheckAfter(id, h, c, min(w.firstRTO(id, c)<<min(c.credit, 6), maxRTO))
+	w.scheduleSetupRetry(id, h, c, min(w.initialRTO(id, c)<<min(c.credit, 6), maxRTO))
 	c.credit++
 }
 
-func (w *World) recheckAfter(id HostID, h *host, c *conn, wait int64) {
-	c.ice.timer++
-	w.schedule(id, id, h.life, entry{at: min(int64(w.now)+wait, c.ice.until), kind: evRetry, arg: uint32(c.own), ref: retryDial | c.ice.timer})
+func (w *World) scheduleSetupRetry(id HostID, h *host, c *conn, wait int64) {
+	c.ice.retryGen++
+	w.schedule(id, id, h.life, entry{at: min(int64(w.now)+wait, c.ice.deadline), kind: evRetry, arg: uint32(c.own), ref: retryDial | c.ice.retryGen})
 }
 
-// recheck is the retry timer of a set-up. It tells whether that is given up.
-func (w *World) recheck(id HostID, h *host, c *conn, e *entry) (gaveUp bool) {
+// retrySetup handles the retransmission timer of a set-up, and reports whether the dial has timed out.
+func (w *World) retrySetup(id HostID, h *host, c *conn, e *entry) (gaveUp bool) {
 	switch s := c.ice; {
-	case e.ref != retryDial|s.timer:
+	case e.ref != retryDial|s.retryGen:
 		return false
-	case int64(w.now) < s.until:
-		w.fly(id, h, c)
+	case int64(w.now) < s.deadline:
+		w.sendFlight(id, h, c)
 		return false
 	case s.trips == 0:
 		w.count(0, "offers unanswered", 1)
@@ -159,62 +161,64 @@ func (w *World) recheck(id HostID, h *host, c *conn, e *entry) (gaveUp bool) {
 	return true
 }
 
-// flight takes a packet of a set-up, at either end or at the relay.
-func (w *World) flight(id HostID, h *host, e *entry) {
+// onFlight handles a set-up packet, at either endpoint or at the relay.
+func (w *World) onFlight(id HostID, h *host, e *entry) {
 	if !h.up {
-		w.lose(e, netsim.Down, w.downBy(h))
+		w.countLost(e, netsim.Down, w.crashCause(h))
 		return
 	}
-	w.got(e)
+	w.countDelivered(e)
 	src := HostID(e.src)
-	back := conn{peer: src, n: uint32(e.at)} // there is no end yet to count packets
+	back := conn{peer: src, n: uint32(e.at)} // there is no endpoint yet to supply a sequence number
 	echo := entry{kind: evEcho, arg: e.arg, life: e.life, tag: e.tag}
 	switch {
-	case e.kind == evAllocate && w.grant(id, h, e):
+	case e.kind == evAllocate && w.grantCircuit(id, h, e):
 		w.transmit(id, h, &back, echo, false)
-	case e.kind == evFlight && h.consent(src, step.Conn(e.arg)) >= 0:
-		back.ice = &session{via: w.cfg.WebRTC.relay(HostID(e.ref))}
+	case e.kind == evFlight && h.findOffer(src, step.Conn(e.arg)) >= 0:
+		back.ice = &iceSession{via: w.cfg.WebRTC.relay(HostID(e.ref))}
 		w.transmit(id, h, &back, echo, false)
 	case e.kind == evEcho && uint16(h.life) == e.life:
-		if c := h.end(step.Conn(e.arg)); c != nil && c.state == connDialing && c.ice.advance(src, e.tag) {
+		if c := h.endpoint(step.Conn(e.arg)); c != nil && c.state == connDialing && c.ice.advance(src, e.tag) {
 			c.credit = 0
-			w.fly(id, h, c)
+			w.sendFlight(id, h, c)
 		}
 	}
 }
 
-// advance takes an echo, and tells whether it was waited for.
-func (s *session) advance(from HostID, trips uint8) bool {
+// advance handles an echo, and reports whether it was the expected one.
+func (s *iceSession) advance(from HostID, trips uint8) bool {
 	switch {
 	case trips == s.trips:
 		s.trips--
-	case trips == 0 && s.via == nil && s.asked != nil && s.asked.Host == from:
-		s.via = s.asked
+	case trips == 0 && s.via == nil && s.requested != nil && s.requested.Host == from:
+		s.via = s.requested
 	default:
 		return false
 	}
 	return true
 }
 
-// admit uses up the consent to an opening packet, where one is needed, and gives the new end's session.
-func (w *World) admit(id HostID, h *host, e *entry) (s *session, ok bool) {
-	if !w.cfg.WebRTC.browser(id) {
+// admit consumes the accepted offer that an open packet needs, and returns the new endpoint's session. Servers need no
+// offer.
+func (w *World) admit(id HostID, h *host, e *entry) (s *iceSession, ok bool) {
+	if !w.cfg.WebRTC.isBrowser(id) {
 		return nil, true
 	}
-	i := h.consent(HostID(e.src), step.Conn(e.arg))
+	i := h.findOffer(HostID(e.src), step.Conn(e.arg))
 	if i < 0 {
 		return nil, false
 	}
-	h.extra.consents = slices.Delete(h.extra.consents, i, i+1)
+	h.extra.offers = slices.Delete(h.extra.offers, i, i+1)
 	if e.ref == 0 {
 		w.count(0, "connections direct", 1)
 	} else {
 		w.count(0, "connections relayed", 1)
 	}
-	return &session{via: w.cfg.WebRTC.relay(HostID(e.ref))}, true
+	return &iceSession{via: w.cfg.WebRTC.relay(HostID(e.ref))}, true
 }
 
-// sever lets nothing more pass an end; both processes hear of it after a time. It tells whether the end was in use.
+// sever breaks a connection immediately, and notifies both processes after a delay. It reports whether the endpoint was
+// open or dialing.
 func (w *World) sever(id HostID, h *host, c *conn, reason step.DownReason, after time.Duration) bool {
 	if c.state != connOpen && c.state != connDialing {
 		return false
@@ -224,16 +228,16 @@ func (w *World) sever(id HostID, h *host, c *conn, reason step.DownReason, after
 		w.schedule(id, c.peer, uint32(c.peerLife), entry{at: int64(at + w.net.Latency(id, c.peer)), kind: evGone, arg: uint32(c.peerConn), tag: uint8(reason)})
 	}
 	w.schedule(id, id, h.life, entry{at: int64(at), kind: evDown, arg: uint32(c.own), tag: uint8(reason)})
-	w.over(h, c)
+	w.markEnded(h, c)
 	return true
 }
 
-// Rebind has a host's NAT forget its mappings: its connections carry nothing more, and time out after Undetected. An open host
-// has none to lose.
+// Rebind makes a host's NAT drop its mappings. Its connections stop carrying packets, and time out after Undetected. A
+// host without a NAT is unaffected.
 func (w *World) Rebind(id HostID) {
 	h := &w.hosts[id]
 	for i := range h.conns {
-		if w.net.NAT(id) != netsim.Open && w.at(id).sever(id, h, &h.conns[i], step.TimedOut, Undetected) {
+		if w.net.NAT(id) != netsim.Open && w.worldOf(id).sever(id, h, &h.conns[i], step.TimedOut, Undetected) {
 			w.Count("connections lost", 1)
 		}
 	}

@@ -10,7 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// party does one deed a second from its boot on, and tells what becomes of its connections.
+// party performs one action per second after its boot, and records what happens to its connections.
 type party struct {
 	peer  step.Addr
 	deeds []string
@@ -56,7 +56,8 @@ func (mishap) Name() string     { return "mishap" }
 func (m mishap) Begin(w *World) { m(w) }
 func (mishap) End(*World)       {}
 
-// TestWebRTC has host 1 call host 2, which consents to sessions by their numbers; all links take 10 ms, and a mishap comes at 500 ms.
+// TestWebRTC has host 1 dial host 2, which accepts offers by session number. All links take 10 ms, and any fault occurs
+// at 500 ms.
 func TestWebRTC(t *testing.T) {
 	relay := func(r Relay) WebRTC { r.Host = 3; return WebRTC{Relays: []Relay{r}} }
 	const cone, hard = netsim.FullCone, netsim.Symmetric

@@ -11,57 +11,58 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// World runs a plan. Its exported methods are for faults (within Begin, End and Ring) and, as a View, for checkers.
+// World is the simulator's state for one run of a plan. Apart from Run, its exported methods are for faults (within
+// Begin, End and Ring) and, as a View, for checkers.
 type World struct {
 	cfg   Config
 	net   *netsim.Network
 	now   time.Duration
 	queue queue
-	hosts []host // by HostID; 0 is unused
-	n     uint32 // of the world's own keys
+	hosts []host // indexed by HostID; element 0 is unused
+	n     uint32 // counter for the keys of global events
 
-	root *World // the one that New made; the window engine has another for each lane
-	lane *lane  // nil under the sequential engine, as is log
-	log  *log   // where events go that checkers want
+	root  *World    // the World returned by New; the parallel engine makes a copy per shard
+	shard *shard    // nil in the sequential engine, as is log
+	log   *eventLog // buffers events for the checkers
 
-	downlinks bool // some have a bound
-	cur       Key  // of what happens now
+	downlinks bool // some downlink has a bandwidth limit
+	cur       Key  // key of the current event
 
-	payloads payloads
-	keys     recentKeys
-	own      uint8 // the class of the world's own packets
-	buf      []netsim.Arrival
-	errands  []errand
-	spare    []uint32 // free errands
-	persons  []*Hands
-	windows  []window
-	window   int // that begins, ends or rings now, from 1; 0 none
-	jobs     map[string]*job
+	payloads        payloads
+	keys            keyInterner
+	controlClass    uint8 // ledger class of the simulator's control packets
+	buf             []netsim.Arrival
+	attachments     []attachment
+	freeAttachments []uint32 // free indexes in attachments
+	clients         []*Hands
+	windows         []faultWindow
+	cause           int // the fault window whose method is running, from 1; 0 if none
+	jobs            map[string]*job
 
-	out      *step.Effects // of the step being made
-	outs     []*step.Effects
-	in       inputs
-	taken    Taken
-	tags     []uint8 // the lies of a step, by place in its effects
-	scratch  []byte
-	wants    Kinds
-	watchers [][]Checker // by bit of Kinds
-	ev       Event
-	stepping HostID // whose process runs, so that a panic is known to be its own
+	out         *step.Effects // effects of the current step
+	effectsPool []*step.Effects
+	in          inputs
+	taken       Taken
+	tags        []uint8 // Byzantine action tags of the current step, by effect index
+	scratch     []byte
+	wants       Kinds
+	observers   [][]Checker // indexed by bit position in Kinds
+	ev          Event
+	stepping    HostID // the host whose process is running, to attribute a panic to it
 
-	warmed     uint32 // keeps the reads of warm from being left out
-	ledger     *Ledger
-	result     *Result
-	deliveries uint64
-	events     uint64
-	look       uint64 // at this event the bounds of the run are looked at
-	cut        string
-	broke      string // the invariant that broke, which makes the run fail
-	done       bool
-	perturbed  bool
+	prefetchSink uint32 // keeps the compiler from removing the reads in prefetchHosts
+	ledger       *Ledger
+	result       *Result
+	deliveries   uint64
+	events       uint64
+	pollAt       uint64 // event count at which the run's limits are next checked
+	stopReason   string
+	violation    string // the broken invariant, which fails the run
+	done         bool
+	perturbed    bool
 }
 
-// inputs holds one container of each kind, used again for every step.
+// inputs holds one input of each type, reused for every step.
 type inputs struct {
 	boot      step.Boot
 	up        step.ConnUp
@@ -75,96 +76,97 @@ type inputs struct {
 	done      step.JobDone
 }
 
-// errand is what an entry needs beyond its handles.
-type errand struct {
+// attachment is the data of a queue entry that does not fit in its fixed fields.
+type attachment struct {
 	id   uint64
 	body []byte
 	text string
 	work uint64
 }
 
-// New makes a world. Its errors name the field at fault.
+// New builds a world. Errors name the invalid field.
 func New(cfg Config) (*World, error) {
 	if err := cfg.check(); err != nil {
 		return nil, err
 	}
-	w := &World{cfg: cfg, net: cfg.Net, own: uint8(len(cfg.Classes)), out: &step.Effects{}, jobs: map[string]*job{}, result: &Result{}}
+	w := &World{cfg: cfg, net: cfg.Net, controlClass: uint8(len(cfg.Classes)), out: &step.Effects{}, jobs: map[string]*job{}, result: &Result{}}
 	w.root = w
 	w.downlinks = cfg.Net.Downlinks()
-	w.payloads = newPayloads(w.own)
+	w.payloads = newPayloads(w.controlClass)
 	w.hosts = make([]host, len(cfg.Seats)+1)
 	for i := range cfg.Seats {
 		h := &w.hosts[i+1]
-		h.liar, h.skew = cfg.Seats[i].Liar != "", cfg.Seats[i].Skew
+		h.byzantine, h.skew = cfg.Seats[i].Liar != "", cfg.Seats[i].Skew
 		if cfg.Seats[i].Quota > 0 {
-			h.more().disk.quota = cfg.Seats[i].Quota
+			h.ensureExtra().disk.quota = cfg.Seats[i].Quota
 		}
 	}
 	for _, id := range cfg.Record {
-		w.hosts[id].watched = true
-		w.hosts[id].more().tape = &Recording{Host: id}
+		w.hosts[id].recorded = true
+		w.hosts[id].ensureExtra().tape = &Recording{Host: id}
 	}
 	for i := range w.hosts[1:] {
-		if h := &w.hosts[i+1]; cfg.Tape != nil && !h.watched {
-			h.watched = true
-			h.more().tape = cfg.Tape
+		if h := &w.hosts[i+1]; cfg.Tape != nil && !h.recorded {
+			h.recorded = true
+			h.ensureExtra().tape = cfg.Tape
 		}
 	}
 	w.ledger = newLedger(&cfg)
 	w.result.Ledger = w.ledger
 	w.result.EventHashes.Stride = 1
-	w.watchers = make([][]Checker, 64)
+	w.observers = make([][]Checker, 64)
 	for _, c := range cfg.Checkers {
 		w.wants |= c.Wants()
-		for i := range w.watchers {
+		for i := range w.observers {
 			if c.Wants()&(1<<i) != 0 {
-				w.watchers[i] = append(w.watchers[i], c)
+				w.observers[i] = append(w.observers[i], c)
 			}
 		}
 	}
-	if err := w.seatPersons(); err != nil {
+	if err := w.initClients(); err != nil {
 		return nil, err
 	}
 	for _, j := range cfg.Jobs {
 		w.jobs[jobKey(j.Device, j.Kernel, j.Input)] = &job{out: j.Out, work: j.Work, err: j.Err, result: j}
 	}
-	if err := w.hangWindows(); err != nil {
+	if err := w.initFaults(); err != nil {
 		return nil, err
 	}
 	if cfg.Workers > 0 {
-		w.divide()
+		w.initShards()
 	}
 	return w, nil
 }
 
-// Run carries the plan out. It can be called once.
+// Run executes the plan. It must be called only once.
 func (w *World) Run() *Result {
-	w.begin()
-	if w.lane != nil {
-		w.lane.engine.run()
+	w.scheduleInitial()
+	if w.shard != nil {
+		w.shard.engine.run()
 	}
 	for !w.done {
-		w.turn()
+		w.runSequential()
 	}
 	return w.finish()
 }
 
-// begin schedules what is known beforehand. What lies at one instant happens in this order.
-func (w *World) begin() {
-	w.look = w.nextLook()
-	w.world(entry{at: int64(time.Second), kind: evSecond})
+// scheduleInitial queues the events that are known in advance. The global events of one instant happen in the order
+// below.
+func (w *World) scheduleInitial() {
+	w.pollAt = w.nextPoll()
+	w.scheduleGlobal(entry{at: int64(time.Second), kind: evSecond})
 	for i := range w.windows {
-		w.world(entry{at: int64(w.windows[i].End), kind: evFaultEnd, arg: uint32(i)})
+		w.scheduleGlobal(entry{at: int64(w.windows[i].End), kind: evFaultEnd, arg: uint32(i)})
 	}
-	w.world(entry{at: int64(w.cfg.Plan.Calm), kind: evCalm})
-	for i := range w.windows { // behind what the end of another asks for at that instant: a host must boot before it can crash again
+	w.scheduleGlobal(entry{at: int64(w.cfg.Plan.Calm), kind: evQuiesce})
+	for i := range w.windows { // after any boot that another window's end schedules at that instant, so the host can crash again
 		w.queue.push(&entry{at: int64(w.windows[i].Begin), kind: evFaultBegin, arg: uint32(i), n: 1<<31 + uint32(i)})
 	}
 	for i, at := range w.cfg.Plan.Samples {
-		w.world(entry{at: int64(at), kind: evSample, arg: uint32(i)})
+		w.scheduleGlobal(entry{at: int64(at), kind: evSample, arg: uint32(i)})
 	}
-	w.world(entry{at: int64(w.cfg.Plan.End), kind: evEnd})
-	if p := w.cfg.Perturb; p.Luck != 0 { // under a key that takes none of the world's numbers
+	w.scheduleGlobal(entry{at: int64(w.cfg.Plan.End), kind: evEnd})
+	if p := w.cfg.Perturb; p.Luck != 0 { // its key does not use the global counter, so no other key changes
 		w.queue.push(&entry{at: int64(p.From), kind: evPerturb, n: math.MaxUint32})
 	}
 	for i, s := range w.cfg.Seats {
@@ -173,9 +175,9 @@ func (w *World) begin() {
 	}
 }
 
-// turn is the sequential engine. It handles events until the run is done or a process panics.
-func (w *World) turn() {
-	defer w.rescue()
+// runSequential is the sequential engine. It handles events until the run is done or a process panics.
+func (w *World) runSequential() {
+	defer w.recoverProcess()
 	until := w.cfg.Until
 	for !w.done {
 		e := w.queue.pop()
@@ -191,14 +193,14 @@ func (w *World) turn() {
 		}
 		to := e.to
 		w.enter(e)
-		if w.queue.head&(warmAhead-1) == 1 && e != &w.queue.late {
-			w.warm()
+		if w.queue.head&(prefetchBatch-1) == 1 && e != &w.queue.heapPopped {
+			w.prefetchHosts()
 		}
 		w.dispatch(e)
 		if w.cfg.KeepEvents > 0 && to != 0 && w.events&(w.result.EventHashes.Stride-1) == 0 {
 			w.result.EventHashes.add(w.events, w.cfg.KeepEvents, EventHash{w.cur, HostID(to), w.hosts[to].sum.a})
 		}
-		if w.events == w.look {
+		if w.events == w.pollAt {
 			w.poll()
 		}
 	}
@@ -206,14 +208,14 @@ func (w *World) turn() {
 
 const reachedUntil = "the event asked for was reached"
 
-// enter makes an entry the present event.
+// enter makes an entry the current event.
 func (w *World) enter(e *entry) {
 	w.cur, w.now = e.key(), time.Duration(e.at)
 	w.events++
 }
 
-// rescue, deferred, recovers from the panic of a process, and from no other.
-func (w *World) rescue() {
+// recoverProcess must be deferred. It recovers from a panic in a process, and from no other panic.
+func (w *World) recoverProcess() {
 	if w.stepping != 0 {
 		if r := recover(); r != nil {
 			w.panicked(fmt.Sprint(r))
@@ -221,49 +223,49 @@ func (w *World) rescue() {
 	}
 }
 
-const warmAhead = 16
+const prefetchBatch = 16
 
-// warm reads from the hosts that come next, some at once, so that the processor fetches them side by side instead of one
-// after the other: with many hosts nearly each event finds its host in main memory only. First the hosts, and for those
-// read the time before, their processes.
-func (w *World) warm() {
+// prefetchHosts reads from the hosts of upcoming events in a batch, so that their cache misses overlap. With many
+// hosts, almost every event would otherwise wait for main memory. It reads the host structs of the batch after next,
+// and the processes of the next batch, whose host structs the previous call read.
+func (w *World) prefetchHosts() {
 	var sum uint32
 	run := w.queue.run[w.queue.head:]
-	for i := range run[:min(2*warmAhead, len(run))] {
+	for i := range run[:min(2*prefetchBatch, len(run))] {
 		h := &w.hosts[run[i].to]
-		if i >= warmAhead {
-			sum += uint32(h.sum.a) + uint32(h.conn)
+		if i >= prefetchBatch {
+			sum += uint32(h.sum.a) + uint32(h.nextConn)
 		} else if p := (*[2]*byte)(unsafe.Pointer(&h.process))[1]; p != nil {
 			sum += uint32(*p)
 		}
 	}
-	w.warmed = sum
+	w.prefetchSink = sum
 }
 
-// warmConns reads from a host's connections side by side, as warm does from hosts, before it sends over many of them.
-func (w *World) warmConns(h *host) {
+// prefetchConns reads a host's endpoints in a batch, like prefetchHosts, before the host sends on many of them.
+func (w *World) prefetchConns(h *host) {
 	sum := uint32(0)
 	for i := range h.conns[:min(len(h.conns), 16)] {
 		sum += h.conns[i].n
 	}
-	w.warmed = sum
+	w.prefetchSink = sum
 }
 
-// lookEvery is after how many events the bounds of the run are looked at: a power of two.
-const lookEvery = 4096
+// pollInterval is the number of events between checks of the run's limits. It must be a power of two.
+const pollInterval = 4096
 
-// nextLook is the next multiple of lookEvery, or the last event that may happen.
-func (w *World) nextLook() uint64 {
-	next := w.events&^(lookEvery-1) + lookEvery
+// nextPoll returns the next multiple of pollInterval, or MaxEvents if that comes first.
+func (w *World) nextPoll() uint64 {
+	next := w.events&^(pollInterval-1) + pollInterval
 	if w.cfg.MaxEvents > w.events {
 		next = min(next, w.cfg.MaxEvents)
 	}
 	return next
 }
 
-// poll looks at the bounds of the run.
+// poll checks the run's limits and reports progress.
 func (w *World) poll() {
-	w.look = w.nextLook()
+	w.pollAt = w.nextPoll()
 	if w.cfg.MaxEvents > 0 && w.events >= w.cfg.MaxEvents {
 		w.stop(fmt.Sprintf("%d events are the bound", w.cfg.MaxEvents))
 	}
@@ -272,7 +274,7 @@ func (w *World) poll() {
 			w.stop(why)
 		}
 	}
-	if w.cfg.Progress != nil && w.events&0xffff < lookEvery {
+	if w.cfg.Progress != nil && w.events&0xffff < pollInterval {
 		w.progress()
 	}
 }
@@ -283,14 +285,14 @@ func (w *World) progress() {
 	}
 }
 
-// stop ends the run before its plan does.
+// stop ends the run early.
 func (w *World) stop(why string) {
 	if !w.done {
-		w.done, w.cut = true, why
+		w.done, w.stopReason = true, why
 	}
 }
 
-// schedule gives an entry the next key of a host and queues it for a life of another.
+// schedule gives an entry the next key of host src, and queues it for the given boot of host to.
 func (w *World) schedule(src, to HostID, life uint32, e entry) {
 	h := &w.hosts[src]
 	e.src, e.n, e.to, e.life = uint32(src), h.n, uint32(to), uint16(life)
@@ -298,44 +300,44 @@ func (w *World) schedule(src, to HostID, life uint32, e entry) {
 	w.enqueue(&e)
 }
 
-// world queues an entry under the world's own next key.
-func (w *World) world(e entry) {
+// scheduleGlobal queues an entry under the simulator's next key.
+func (w *World) scheduleGlobal(e entry) {
 	e.n = w.n
 	w.n++
 	w.enqueue(&e)
 }
 
-func (w *World) errand(x errand) uint32 {
-	if n := len(w.spare); n > 0 {
-		ref := w.spare[n-1]
-		w.spare = w.spare[:n-1]
-		w.errands[ref] = x
+func (w *World) attach(x attachment) uint32 {
+	if n := len(w.freeAttachments); n > 0 {
+		ref := w.freeAttachments[n-1]
+		w.freeAttachments = w.freeAttachments[:n-1]
+		w.attachments[ref] = x
 		return ref
 	}
-	w.errands = append(w.errands, x)
-	return uint32(len(w.errands) - 1)
+	w.attachments = append(w.attachments, x)
+	return uint32(len(w.attachments) - 1)
 }
 
-func (w *World) takeErrand(ref uint32) errand {
-	x := w.errands[ref]
-	w.errands[ref] = errand{}
-	w.spare = append(w.spare, ref)
+func (w *World) takeAttachment(ref uint32) attachment {
+	x := w.attachments[ref]
+	w.attachments[ref] = attachment{}
+	w.freeAttachments = append(w.freeAttachments, ref)
 	return x
 }
 
-// nowAt is what a host may know of time.
+// nowAt returns the current readings of a host's clocks.
 func (w *World) nowAt(h *host) step.Now {
-	return step.Now{Mono: w.now - h.boot, Wall: w.cfg.Wall0 + w.now + h.skew}
+	return step.Now{Mono: w.now - h.bootTime, Wall: w.cfg.Wall0 + w.now + h.skew}
 }
 
-// observe shows w.ev to the checkers that want its kind.
+// observe passes w.ev to the checkers that want its kind.
 func (w *World) observe(kind Kinds) {
 	w.ev.Kind = kind
 	if w.log != nil {
-		w.log.event(&w.ev)
+		w.log.addEvent(&w.ev)
 		return
 	}
-	for _, c := range w.watchers[bits.TrailingZeros64(uint64(kind))] {
+	for _, c := range w.observers[bits.TrailingZeros64(uint64(kind))] {
 		c.Observe(&w.ev)
 	}
 }

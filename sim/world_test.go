@@ -24,8 +24,8 @@ func drawShape(t *rapid.T) restlessShape {
 	return s
 }
 
-// Whatever happens: packets are conserved, a second run and a poisoned one give the same digest, and every host replayed
-// alone gives its own.
+// In every run, packets are conserved, a second run and a poisoned run give the same digest, and each host replayed in
+// isolation gives its own digest.
 func TestRunsRepeatAndConserve(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := drawShape(t)
@@ -76,7 +76,7 @@ func crafted(t *testing.T, first, second string) *Result {
 		1: {{"1", "1s", "dial 3"}, {"1", second, "send 1 two"}},
 	}
 	for i := range 4 {
-		c.Seats = append(c.Seats, Seat{New: func(life uint32) Process { return &puppet{life: life, lines: scripts[i]} }})
+		c.Seats = append(c.Seats, Seat{New: func(life uint32) Process { return &scriptedProcess{life: life, lines: scripts[i]} }})
 	}
 	w, err := New(c)
 	if err != nil {
@@ -85,7 +85,7 @@ func crafted(t *testing.T, first, second string) *Result {
 	return w.Run()
 }
 
-// Which of two packets a host saw first is in its digest, and the first difference names where it began.
+// The order in which a host received two packets enters its digest, and FirstDifference locates the divergence.
 func TestDigestTellsOrder(t *testing.T) {
 	one, two := crafted(t, "2s", "2.001s"), crafted(t, "2.001s", "2s")
 	if one.Hosts[2] == two.Hosts[2] || one.Digest == two.Digest {
@@ -103,7 +103,7 @@ func TestDigestTellsOrder(t *testing.T) {
 	}
 }
 
-// The layer below: events of one host do not commute; those of two hosts do, since each has its own sum.
+// At the hash level, events of one host do not commute. Events of two hosts do, since each host has its own hash.
 func TestDigestSwaps(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		type event struct{ x, y uint64 }
@@ -160,7 +160,7 @@ func TestBoundsEndTheRun(t *testing.T) {
 			t.Errorf("bound to %d: %v after %d, %q: %s", bound, r.Outcome, r.Events, r.Cut, r.Why)
 		}
 	}
-	if r := run(0, 2); r.Cut != "the wall clock says so" || r.Events != 3*lookEvery {
+	if r := run(0, 2); r.Cut != "the wall clock says so" || r.Events != 3*pollInterval {
 		t.Errorf("%q after %d events", r.Cut, r.Events)
 	}
 }
@@ -177,7 +177,7 @@ func TestUntilStopsAtAnEvent(t *testing.T) {
 	}
 }
 
-// Inexact results are handed out with the run; fed back, the jobs are not run again.
+// The result includes the outputs of inexact jobs. When they are fed back, the jobs are not run again.
 func TestInexactJobsAreFed(t *testing.T) {
 	s := restlessShape{seed: 9, hosts: 6, size: 100}
 	one := runRestless(t, s)
@@ -206,21 +206,21 @@ func (n never) Do(job *step.Run) ([]byte, uint64, bool, error) {
 func TestConfigErrorsNameTheField(t *testing.T) {
 	good := restlessShape{seed: 1, hosts: 2, size: 10}
 	for want, spoil := range map[string]func(*Config){
-		"Seats:":                func(c *Config) { c.Seats = nil },
-		"Seats[1].New":          func(c *Config) { c.Seats[1].New = nil },
-		"Seats[0].Device":       func(c *Config) { c.Seats[0].Device = "abacus" },
-		"Net is missing":        func(c *Config) { c.Net = nil },
-		"Net has 2 hosts":       func(c *Config) { c.Seats = append(c.Seats, c.Seats[0]) },
-		"Record:":               func(c *Config) { c.Record = []HostID{9} },
-		"Disk.Flush":            func(c *Config) { c.Disk.Flush = -1 },
-		"Plan.Calm":             func(c *Config) { c.Plan.Calm = c.Plan.End + 1 },
-		"Plan.Samples":          func(c *Config) { c.Plan.Samples = []time.Duration{2, 1} },
-		"Plan.Scripts[0]":       func(c *Config) { c.Plan.Scripts[0].Host = 7 },
-		"Plan.Faults[0]":        func(c *Config) { c.Plan.Faults = []Window{{Kind: "cut", Begin: c.Plan.End, End: c.Plan.End}} },
-		"Catalog.Person":        func(c *Config) { c.Catalog.Person = nil },
-		"Catalog.Fault":         func(c *Config) { c.Catalog.Fault = nil; c.Plan.Faults = []Window{{Kind: "cut"}} },
-		"Seats[0]: Late and":    func(c *Config) { c.Seats[0].Late = -1 },
-		"Classes: 300 are more": func(c *Config) { c.Classes = make([]string, 300) },
+		"Seats:":                         func(c *Config) { c.Seats = nil },
+		"Seats[1].New":                   func(c *Config) { c.Seats[1].New = nil },
+		"Seats[0].Device":                func(c *Config) { c.Seats[0].Device = "abacus" },
+		"Net is missing":                 func(c *Config) { c.Net = nil },
+		"Net has 2 hosts":                func(c *Config) { c.Seats = append(c.Seats, c.Seats[0]) },
+		"Record:":                        func(c *Config) { c.Record = []HostID{9} },
+		"Disk.Flush":                     func(c *Config) { c.Disk.Flush = -1 },
+		"Plan.Calm":                      func(c *Config) { c.Plan.Calm = c.Plan.End + 1 },
+		"Plan.Samples":                   func(c *Config) { c.Plan.Samples = []time.Duration{2, 1} },
+		"Plan.Scripts[0]":                func(c *Config) { c.Plan.Scripts[0].Host = 7 },
+		"Plan.Faults[0]":                 func(c *Config) { c.Plan.Faults = []Window{{Kind: "cut", Begin: c.Plan.End, End: c.Plan.End}} },
+		"Catalog.Person":                 func(c *Config) { c.Catalog.Person = nil },
+		"Catalog.Fault":                  func(c *Config) { c.Catalog.Fault = nil; c.Plan.Faults = []Window{{Kind: "cut"}} },
+		"Seats[0]: Late and":             func(c *Config) { c.Seats[0].Late = -1 },
+		"Classes: 300 exceeds the limit": func(c *Config) { c.Classes = make([]string, 300) },
 	} {
 		c := restlessConfig(t, good)
 		spoil(&c)

@@ -103,7 +103,7 @@ func exceptions() []exception {
 		{"netsim/pionnet", "*", "it drives a real network stack, to check the model"},
 		{"sim/runner", "*", "devices and sandboxes are outside the world; what they return is checked"},
 		{"sim/bench", "*", "it measures"},
-		{"sim/crew.go", "*", "the window engine's workers: no result depends on which of them does what"},
+		{"sim/worker_pool.go", "*", "the workers of the parallel engine: no result depends on which worker runs which task"},
 		{"node/op/store.go", "sync", "one table serves the workers of several worlds"},
 	}
 }

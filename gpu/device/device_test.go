@@ -31,7 +31,7 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// self makes the test binary the worker.
+// self returns options that use the test binary as the worker.
 func self(o Options) Options {
 	if len(o.Worker) == 0 {
 		o.Worker = []string{os.Args[0], "gpu-worker"}
@@ -41,7 +41,7 @@ func self(o Options) Options {
 
 func gpuOff() bool { return os.Getenv("GPU") == "off" }
 
-// needs opens a device that make setup installs; without it the test fails, unless GPU=off asks to do without.
+// needs opens a device that `make setup` installs. If it is missing the test fails, unless GPU=off is set.
 func needs(t testing.TB, open func(Options) (Device, error), opts Options) Device {
 	t.Helper()
 	if gpuOff() {
@@ -109,7 +109,7 @@ func TestONNXRuntimeAgreesWithReference(t *testing.T) {
 	d := needs(t, OpenONNX, Options{})
 	t.Logf("%s, self-test: %s", d.Info(), d.Info().SelfTest)
 	agree(t, d, 12)
-	// Counts at their bound with weights at theirs: byte multiplications inside must not saturate.
+	// Use maximal counts with maximal weights: the byte multiplications inside must not saturate.
 	words := strings.Repeat("thanks ", 580)
 	input := gpu.EncodeMessages(words, "", "hello", strings.Repeat("broken server ", 290))
 	want, _, _ := byName(t, gpu.Classify).Reference(input)
@@ -212,7 +212,7 @@ func TestNoJobIsLostWhenTheWorkerDies(t *testing.T) {
 	}
 	for i := range 6 {
 		switch i {
-		case 1, 3: // the job is with the worker
+		case 1, 3: // killed with the job in flight
 			w.killInFlight = true
 		case 5: // the worker is idle
 			w.worker.cmd.Process.Kill()
@@ -226,7 +226,7 @@ func TestNoJobIsLostWhenTheWorkerDies(t *testing.T) {
 	}
 }
 
-// A worker that dies of a job again and again costs that job an error, and the next job nothing.
+// A job that keeps killing the worker fails, but the next job is unaffected.
 func TestAPoisonousJobIsGivenUp(t *testing.T) {
 	d := needs(t, OpenWebGPU, Options{Env: []string{"LGOS_TEST_WORKER=dies-of-big-jobs"}})
 	k := byName(t, gpu.PrefixSum)
@@ -241,7 +241,7 @@ func TestAPoisonousJobIsGivenUp(t *testing.T) {
 	}
 }
 
-// A program that is its own worker without knowing it must not start copies of itself without end.
+// A program that lacks the gpu-worker subcommand must not spawn copies of itself forever.
 func TestATestBinaryIsNoWorker(t *testing.T) {
 	if _, err := OpenWebGPU(Options{}); err == nil {
 		t.Error("a test binary was started as a worker")

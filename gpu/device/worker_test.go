@@ -9,7 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/gpu"
 )
 
-// testWorker serves with one thing planted in it.
+// testWorker runs a GPU worker with one injected bug.
 func testWorker(fault string) error {
 	kernels := gpu.All()
 	for i, k := range kernels {
@@ -23,7 +23,7 @@ func testWorker(fault string) error {
 			}
 		}
 		switch {
-		case fault == "wrong-floats" && k.Name == gpu.MatMul: // the last bit of some products, as where a GPU rounds otherwise
+		case fault == "wrong-floats" && k.Name == gpu.MatMul: // changes the last bit of some products, like a GPU that rounds differently
 			plant("s0 = s0 + a[r0 + k] * v;", "s0 = s0 + a[r0 + k] * v * 1.0000001;")
 		case fault == "wrong-integers" && k.Name == gpu.Histogram:
 			plant("i < end; i += 256u", "i < end - 1u; i += 256u")

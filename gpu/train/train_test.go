@@ -7,7 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/gpu"
 )
 
-// The model in the tree is what the trainer writes, and it knows messages that it never saw.
+// The checked-in model equals the trainer's output, and classifies messages that it was not trained on.
 func TestModelIsReproducible(t *testing.T) {
 	m := train(corpus(6000, 1))
 	if !bytes.Equal(m.Write(), gpu.ChatModel()) {

@@ -21,7 +21,7 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-// three are hosts 10 ms apart, the first behind a NAT.
+// three returns three hosts that are 10 ms apart, the first behind a NAT.
 func three(class netsim.NAT, c netsim.Config) *Internet {
 	c.Hosts, c.Sites = 3, netsim.Fixed(10*time.Millisecond)
 	links := must(netsim.New(c))
@@ -29,7 +29,7 @@ func three(class netsim.NAT, c netsim.Config) *Internet {
 	return New(links)
 }
 
-// TestDiscovery: the tests of RFC 3489, section 10.1, find each class to be what it is called.
+// TestDiscovery checks that the discovery procedure of RFC 3489, section 10.1, identifies each NAT type.
 func TestDiscovery(t *testing.T) {
 	for class := range netsim.NATs {
 		synctest.Test(t, func(t *testing.T) {
@@ -64,7 +64,8 @@ func TestDiscovery(t *testing.T) {
 	}
 }
 
-// TestStream: more segments than the reader has room for come whole and in order over a bad link, from behind a firewall.
+// TestStream sends more segments than the reader can buffer, over a bad link and from behind a firewall. They must
+// arrive complete and in order.
 func TestStream(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		in := three(netsim.UDPBlocked, netsim.Config{Loss: 0.2, Reorder: 0.3, Corrupt: 0.1})

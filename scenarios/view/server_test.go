@@ -35,7 +35,7 @@ func TestBadRequests(t *testing.T) {
 		{"/api/moment?host=3&n=0", 400, "the inputs of host 3"},
 		{"/api/moment?host=3&n=4294967295", 400, "the inputs of host 3"},
 		{"/api/moment?host=3&n=3&event=" + key, 400, "give one of them"},
-		{"/api/moment?host=3&event=x", 400, "is no key"},
+		{"/api/moment?host=3&event=x", 400, "is not an event key"},
 		{"/api/moment?host=4&event=" + key, 404, "host 4 did not handle the event"},
 		{"/api/moment?host=3&event=99999999.000000000s/1/1", 404, "host 3 did not handle the event"},
 		{"/api/moment?at=" + strings.Repeat("1", 300), 400, "longer than 200 bytes"},

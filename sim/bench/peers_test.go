@@ -25,7 +25,7 @@ var (
 	hosts = flag.String("hosts", "1000", "how many hosts the peers' rows have, comma separated")
 )
 
-// TestPeers makes a row a tool and number of hosts.
+// TestPeers produces one row per tool and number of hosts.
 func TestPeers(t *testing.T) {
 	var rows []Row
 	add := func(r Row) {
@@ -56,7 +56,7 @@ func TestPeers(t *testing.T) {
 	}
 }
 
-// flood runs the workload over packet connections in a bubble of synctest.
+// flood runs the workload over packet connections in a synctest bubble.
 func flood(t *testing.T, tool, workload string, hosts int, open func(t *testing.T, hosts int) (conns []net.PacketConn, addrs []net.Addr, end func())) Row {
 	row := Row{Tool: tool, Workload: workload, Hosts: hosts}
 	begun := time.Now()
@@ -82,7 +82,7 @@ func flood(t *testing.T, tool, workload string, hosts int, open func(t *testing.
 						continue
 					}
 					seen[id] = true
-					if binary.BigEndian.Uint64(buf[8:]) != uint64(h) { // the origin has its own broadcast come back
+					if binary.BigEndian.Uint64(buf[8:]) != uint64(h) { // the origin received its own broadcast
 						first.Add(1)
 					}
 					for _, p := range peers[h] {
@@ -111,7 +111,7 @@ func flood(t *testing.T, tool, workload string, hosts int, open func(t *testing.
 					}
 				}
 			}
-			time.Sleep(Pause) // of the bubble's clock: until the flood is over
+			time.Sleep(Pause) // in the bubble's virtual time: until the flood is over
 			m.sample()
 		}
 		row.Deliveries, row.Reached = deliveries.Load(), float64(first.Load())
@@ -128,8 +128,8 @@ func flood(t *testing.T, tool, workload string, hosts int, open func(t *testing.
 
 func ip(h int) net.IP { return net.IPv4(10, byte(h>>16), byte(h>>8), byte(h)) }
 
-// vnetConns is one router of pion's virtual network with all hosts on it. It has no jitter: vnet sleeps for it under a lock,
-// which stops the clock of a synctest bubble for ever.
+// vnetConns puts all hosts on one router of pion's virtual network. It has no jitter, because vnet implements jitter by
+// sleeping under a lock, which stops a synctest bubble's clock forever.
 func vnetConns(t *testing.T, hosts int) (conns []net.PacketConn, addrs []net.Addr, end func()) {
 	router, err := vnet.NewRouter(&vnet.RouterConfig{CIDR: "10.0.0.0/8", MinDelay: Latency, LoggerFactory: logging.NewDefaultLoggerFactory()})
 	if err != nil {
@@ -160,7 +160,7 @@ func vnetConns(t *testing.T, hosts int) (conns []net.PacketConn, addrs []net.Add
 	}
 }
 
-// simnetConns has bandwidth enough not to matter.
+// simnetConns uses a bandwidth high enough not to matter.
 func simnetConns(t *testing.T, hosts int) (conns []net.PacketConn, addrs []net.Addr, end func()) {
 	luck, lock := rand.New(rand.NewPCG(4, 4)), sync.Mutex{}
 	n := &simnet.Simnet{LatencyFunc: func(*simnet.Packet) time.Duration {

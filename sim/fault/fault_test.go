@@ -14,7 +14,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// examples has one spec of each kind as a scenario writes it.
+// examples has one spec of each kind, as written in a scenario.
 func examples() map[string]string {
 	return map[string]string{
 		kindPartition: "share: 0.3\nbegin: 1s\nend: 4s\n",
@@ -88,7 +88,8 @@ func TestSpecsPrintAndParse(t *testing.T) {
 	}
 }
 
-// TestWindows: what is drawn lies in its time, opens, gives its arguments back, and is the same again from the same stream.
+// TestWindows checks that generated windows lie within their period, can be built, round-trip their arguments, and are
+// deterministic.
 func TestWindows(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		kind := rapid.SampledFrom(Kinds()).Draw(t, "kind")
@@ -144,7 +145,7 @@ func TestSharesOfHosts(t *testing.T) {
 			t.Errorf("share %s of 40 is %d hosts", share, n)
 		}
 	}
-	// the halves are disjoint, and together all
+	// The two sides are disjoint and cover all hosts.
 	ws, err := decode(t, kindPartition, examples()[kindPartition]).Windows(env(), stream(1))
 	if err != nil {
 		t.Fatal(err)
@@ -295,7 +296,7 @@ func FuzzNew(f *testing.F) {
 	})
 }
 
-// TestCutsSayWhomTheyPart: two hosts are parted by a cut where nothing of one reaches the other.
+// TestCutsSayWhomTheyPart checks that Parts is true when a partition blocks traffic between two hosts.
 func TestCutsSayWhomTheyPart(t *testing.T) {
 	for _, c := range []struct {
 		kind, text string

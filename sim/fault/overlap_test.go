@@ -12,7 +12,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// diary notes when things happened at the hosts.
+// diary records when events happened at the hosts.
 type diary struct {
 	kinds sim.Kinds
 	lines []string
@@ -30,7 +30,7 @@ func (d *diary) Observe(e *sim.Event) {
 	d.lines = append(d.lines, fmt.Sprintf("%v %s", e.Key.At.Round(100*time.Millisecond), what))
 }
 
-// saver commits 1,000 bytes every second; the step in which it does so takes a while.
+// saver commits 1,000 bytes every second, in a step that costs CPU time.
 type saver struct {
 	n    uint64
 	cost time.Duration
@@ -71,7 +71,7 @@ func kept(t *testing.T, kinds sim.Kinds, seat sim.Seat, faults ...string) (*sim.
 	return w.Run(), strings.Join(d.lines, ", ")
 }
 
-// TestFaultsThatMeet: windows of faults that touch, hold or overlap one another each do what they say.
+// TestFaultsThatMeet checks that adjacent, nested and overlapping fault windows each have their effect.
 func TestFaultsThatMeet(t *testing.T) {
 	seat := func(quota int, cost time.Duration) sim.Seat {
 		return sim.Seat{Quota: quota, New: func(uint32) sim.Process { return &saver{cost: cost} }}
@@ -99,7 +99,7 @@ func TestFaultsThatMeet(t *testing.T) {
 	}
 }
 
-// TestNoSuchHost: a plan that names a host beyond the last one is refused, not run until it falls over it.
+// TestNoSuchHost checks that a plan that names a nonexistent host is rejected before it runs.
 func TestNoSuchHost(t *testing.T) {
 	net, _ := netsim.New(netsim.Config{Seed: 1, Hosts: 1, Sites: netsim.Fixed(time.Millisecond)})
 	var plan sim.Plan

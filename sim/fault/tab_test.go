@@ -12,8 +12,8 @@ import (
 	"gonum.org/v1/gonum/stat/distuv"
 )
 
-// TestSessionsAreWeibull holds the drawn sessions to the distribution: each tenth of it has a tenth of them, by the chi-squared
-// test at a chance of one in a million.
+// TestSessionsAreWeibull checks that each decile of the distribution holds a tenth of the sampled sessions, by a
+// chi-squared test at a significance level of one in a million.
 func TestSessionsAreWeibull(t *testing.T) {
 	const draws, parts = 20_000, 10
 	for tab, scale := range map[string]time.Duration{"visitor": 4 * time.Minute, "work": time.Hour, "pinned": 5 * time.Hour} {
@@ -35,7 +35,7 @@ func TestSessionsAreWeibull(t *testing.T) {
 	}
 }
 
-// TestTabsLiveApart: that some tab is open and closed more often moves no session of another.
+// TestTabsLiveApart checks that extra sessions of one tab do not shift the sessions of another.
 func TestTabsLiveApart(t *testing.T) {
 	draw := func(hosts netsim.HostSet) []sim.Window {
 		s := &ClosedTabSpec{Who: Who{Hosts: hosts}, When: When{0, 10 * time.Second}, Scale: time.Second, Restart: Restart{Least: time.Second}}
@@ -51,7 +51,7 @@ func TestTabsLiveApart(t *testing.T) {
 	}
 }
 
-// ticker sets its timer ten times a second, writes down when it fires, and tells its neighbour.
+// ticker sets a timer ten times a second, records when it fires, and sends a packet to its neighbour.
 type ticker struct {
 	peer  step.Addr
 	conn  step.Conn
@@ -81,7 +81,7 @@ func (c *ticker) Step(now step.Now, in step.Input, out *step.Effects) {
 	out.SetTimer(1, 100*time.Millisecond)
 }
 
-// background runs two hosts, of which the first is in the background from 10 s on, for a time, with other faults beside.
+// background runs two hosts. The first goes to the background at 10 s for a while, optionally with other faults.
 func background(t *testing.T, kind string, length time.Duration, beside ...sim.Window) (fired, heard, downs []time.Duration) {
 	t.Helper()
 	net, err := netsim.New(netsim.Config{Seed: 1, Hosts: 2, Sites: netsim.Fixed(20 * time.Millisecond)})
@@ -115,8 +115,8 @@ func within(times []time.Duration, from, to time.Duration) (n int) {
 	return n
 }
 
-// TestHiddenTabs: timers fire ten times a second in front, once a second in the background, once a minute after five minutes,
-// and at once when the tab is in front again; packets come all the time.
+// TestHiddenTabs checks that timers fire ten times a second in the foreground, once a second in the background, once a
+// minute after five minutes, and immediately on return to the foreground. Packets are never delayed.
 func TestHiddenTabs(t *testing.T) {
 	const s = time.Second
 	fired, heard, _ := background(t, kindHiddenTab, 485*s)
@@ -135,7 +135,8 @@ func TestHiddenTabs(t *testing.T) {
 	}
 }
 
-// TestFrozenTabs: nothing runs, then all that came does; after half a minute both ends have lost their connections.
+// TestFrozenTabs checks that nothing runs in a frozen tab, that queued inputs are delivered afterwards, and that both
+// ends lose their connections after 30 seconds.
 func TestFrozenTabs(t *testing.T) {
 	const s = time.Second
 	for _, c := range []struct {
@@ -157,7 +158,7 @@ func TestFrozenTabs(t *testing.T) {
 	}
 }
 
-// TestReopenedTabsAreAwake: who closes a frozen tab and opens it again has one that runs, and keeps its connections.
+// TestReopenedTabsAreAwake checks that a frozen tab that is closed and reopened runs, and keeps its new connections.
 func TestReopenedTabsAreAwake(t *testing.T) {
 	const s = time.Second
 	closed := sim.Window{Kind: kindClosedTab, Begin: 20 * s, End: 21 * s, Args: []sim.Arg{{Name: "hosts", Value: "1"}}}

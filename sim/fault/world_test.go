@@ -11,7 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// chatter tells its neighbour its wall clock ten times a second, on both channels, and writes it down.
+// chatter sends its wall time to its neighbour ten times a second, on both channels, and commits it to disk.
 type chatter struct {
 	peer step.Addr
 	conn step.Conn
@@ -58,8 +58,8 @@ func run(t *testing.T, faults []sim.Window) *sim.Result {
 	return w.Run()
 }
 
-// TestEveryFaultBites: each kind has the effect that it is named after, counted under its cause; and one that strikes
-// nobody's links counts nothing.
+// TestEveryFaultBites checks that each kind has its intended effect, counted under its cause, and that a fault that
+// affects no link counts nothing.
 func TestEveryFaultBites(t *testing.T) {
 	counts := map[string]string{
 		kindPartition: "packets lost: cut", kindOneWay: "packets lost: cut", kindPartial: "packets lost: cut", kindOffline: "packets lost: cut", kindLossy: "packets lost: loss", kindSlow: "packets delayed", kindDuplicate: "packets doubled",
@@ -87,7 +87,7 @@ func TestEveryFaultBites(t *testing.T) {
 	}
 }
 
-// TestFaultsEnd: outside its window a fault does nothing, though much is said before and after.
+// TestFaultsEnd checks that a fault has no effect outside its window, although there is traffic before and after.
 func TestFaultsEnd(t *testing.T) {
 	for _, kind := range []string{kindPartition, kindLossy, kindSlow, kindDuplicate, kindCorrupt, kindReorder, kindOneWay, kindPartial, kindOffline} {
 		windows, err := decode(t, kind, examples()[kind]).Windows(env(), stream(3))
@@ -95,7 +95,7 @@ func TestFaultsEnd(t *testing.T) {
 			t.Fatal(err)
 		}
 		windows = windows[:1]
-		windows[0].Begin, windows[0].End = 1005*time.Millisecond, 1006*time.Millisecond // nobody says anything then
+		windows[0].Begin, windows[0].End = 1005*time.Millisecond, 1006*time.Millisecond // there is no traffic at that time
 		r := run(t, windows)
 		if got := r.Ledger.Kind(kind); len(got) != 0 {
 			t.Errorf("%s within a silent millisecond did %v", kind, got)
@@ -103,7 +103,7 @@ func TestFaultsEnd(t *testing.T) {
 	}
 }
 
-// TestALoneFaultKeepsItsLuck: what a lossy window loses is the same whether or not another window stands beside it.
+// TestALoneFaultKeepsItsLuck checks that a lossy window drops the same packets whether or not there is another window.
 func TestALoneFaultKeepsItsLuck(t *testing.T) {
 	lossy := sim.Window{Kind: kindLossy, Begin: time.Second, End: 4 * time.Second, Args: []sim.Arg{{Name: "hosts", Value: "1-10"}, {Name: "loss", Value: "0.3"}}}
 	other := sim.Window{Kind: kindLossy, Begin: time.Second, End: 4 * time.Second, Args: []sim.Arg{{Name: "hosts", Value: "30-33"}, {Name: "loss", Value: "0.5"}}}

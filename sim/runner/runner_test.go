@@ -13,7 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// counting counts the jobs that reach a device, and fails all if told to.
+// counting counts the jobs that reach a device, and can be set to fail them all.
 type counting struct {
 	device.Device
 	jobs   atomic.Int64
@@ -112,7 +112,7 @@ func TestMemoryIsBounded(t *testing.T) {
 	}
 }
 
-// TestHosting: a model is fetched by its hash, and no job is done without it (TASK-4).
+// TestHosting checks that a model is fetched by its hash, and that no job runs without its model (TASK-4).
 func TestHosting(t *testing.T) {
 	r, sum := New(device.NewCPU()), Models()[gpu.Classify]
 	if file, work, _, err := r.Do(&step.Run{Kernel: step.Fetch, Input: sum[:]}); err != nil || work == 0 || !bytes.Equal(file, gpu.ChatModel()) {

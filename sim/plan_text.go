@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// MarshalText prints a plan, one line a thing: calm, end, then samples, scripts and faults in their order.
+// MarshalText formats a plan with one item per line: calm, end, and then the samples, scripts and faults in order.
 func (p Plan) MarshalText() ([]byte, error) {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, "calm %v\nend %v\n", p.Calm, p.End)
@@ -17,7 +17,7 @@ func (p Plan) MarshalText() ([]byte, error) {
 		fmt.Fprintf(&b, "sample %v\n", at)
 	}
 	for _, s := range p.Scripts {
-		fmt.Fprintf(&b, "script %d %s%s\n", s.Host, quote(s.Kind), arguments(s.Args))
+		fmt.Fprintf(&b, "script %d %s%s\n", s.Host, quote(s.Kind), formatArgs(s.Args))
 	}
 	for _, f := range p.Faults {
 		fmt.Fprintln(&b, f.line())
@@ -25,12 +25,12 @@ func (p Plan) MarshalText() ([]byte, error) {
 	return b.Bytes(), nil
 }
 
-// line is a window as the plan prints it.
+// line formats a fault window as a line of a plan.
 func (f Window) line() string {
-	return fmt.Sprintf("fault %s %v %v%s", quote(f.Kind), f.Begin, f.End, arguments(f.Args))
+	return fmt.Sprintf("fault %s %v %v%s", quote(f.Kind), f.Begin, f.End, formatArgs(f.Args))
 }
 
-func arguments(args []Arg) string {
+func formatArgs(args []Arg) string {
 	var b strings.Builder
 	for _, a := range args {
 		b.WriteString(" " + quote(a.Name) + "=" + quote(a.Value))
@@ -38,7 +38,7 @@ func arguments(args []Arg) string {
 	return b.String()
 }
 
-// quote leaves plain words as they are.
+// quote quotes s unless it is a plain word.
 func quote(s string) string {
 	plain := s != ""
 	for _, r := range s {
@@ -50,8 +50,8 @@ func quote(s string) string {
 	return strconv.Quote(s)
 }
 
-// UnmarshalText reads what MarshalText prints; its errors name the line. Empty lines and those that begin with # are
-// passed over.
+// UnmarshalText parses the output of MarshalText, skipping blank lines and lines that start with #. Errors give the
+// line number.
 func (p *Plan) UnmarshalText(text []byte) error {
 	*p = Plan{}
 	lines := bufio.NewScanner(bytes.NewReader(text))
@@ -63,7 +63,7 @@ func (p *Plan) UnmarshalText(text []byte) error {
 		if line == "" || line[0] == '#' {
 			continue
 		}
-		if err := p.read(line); err != nil {
+		if err := p.parseLine(line); err != nil {
 			return fmt.Errorf("sim: plan, line %d: %w", n, err)
 		}
 	}
@@ -73,21 +73,21 @@ func (p *Plan) UnmarshalText(text []byte) error {
 	return nil
 }
 
-func (p *Plan) read(line string) error {
-	words, err := split(line)
+func (p *Plan) parseLine(line string) error {
+	words, err := tokenize(line)
 	if err != nil {
 		return err
 	}
 	at := func(i int) (time.Duration, error) {
 		if i >= len(words) {
-			return 0, fmt.Errorf("%s: an instant is missing", words[0].name)
+			return 0, fmt.Errorf("%s: a time is missing", words[0].name)
 		}
 		return time.ParseDuration(words[i].name)
 	}
 	plain := func(n int) error {
 		for i, w := range words {
 			if i < n && w.value != nil || i >= n && w.value == nil {
-				return fmt.Errorf("%s: %q is out of place", words[0].name, w.name)
+				return fmt.Errorf("%s: unexpected %q", words[0].name, w.name)
 			}
 		}
 		if len(words) < n {
@@ -107,7 +107,7 @@ func (p *Plan) read(line string) error {
 			return err
 		}
 		if len(words) > 2 {
-			return fmt.Errorf("%s takes one instant", words[0].name)
+			return fmt.Errorf("%s takes exactly one time", words[0].name)
 		}
 		d, err := at(1)
 		if err != nil {
@@ -127,7 +127,7 @@ func (p *Plan) read(line string) error {
 		}
 		host, err := strconv.ParseUint(words[1].name, 10, 32)
 		if err != nil {
-			return fmt.Errorf("script: host %q is no number", words[1].name)
+			return fmt.Errorf("script: host %q is not a number", words[1].name)
 		}
 		p.Scripts = append(p.Scripts, Script{HostID(host), words[2].name, args(3)})
 	case "fault":
@@ -144,20 +144,20 @@ func (p *Plan) read(line string) error {
 		}
 		p.Faults = append(p.Faults, Window{words[1].name, begin, end, args(4)})
 	default:
-		return fmt.Errorf("%q is none of calm, end, sample, script, fault", words[0].name)
+		return fmt.Errorf("%q is not one of calm, end, sample, script, fault", words[0].name)
 	}
 	return nil
 }
 
-// word is a word of a line, or name=value.
-type word struct {
+// token is a word or a name=value pair.
+type token struct {
 	name  string
 	value *string
 }
 
-func split(line string) (out []word, err error) {
+func tokenize(line string) (out []token, err error) {
 	for rest := strings.TrimLeft(line, " \t"); rest != ""; rest = strings.TrimLeft(rest, " \t") {
-		var w word
+		var w token
 		if w.name, rest, err = unquote(rest); err != nil {
 			return nil, err
 		}
@@ -176,12 +176,12 @@ func split(line string) (out []word, err error) {
 	return out, nil
 }
 
-// unquote takes one word off a text.
+// unquote parses one word, quoted or not, from the start of s.
 func unquote(s string) (word, rest string, err error) {
 	if strings.HasPrefix(s, `"`) {
 		q, err := strconv.QuotedPrefix(s)
 		if err != nil {
-			return "", "", fmt.Errorf("a quotation does not end: %s", s)
+			return "", "", fmt.Errorf("unterminated quoted string: %s", s)
 		}
 		word, err = strconv.Unquote(q)
 		return word, s[len(q):], err

@@ -7,87 +7,87 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// carry carries out the effects of a step, in order. A torn step stops after a drawn prefix, and the tab crashes there.
-func (w *World) carry(id HostID, h *host, out *step.Effects, key Key) {
+// applyEffects executes a step's effects in order. A torn step executes only a random prefix, and then the tab crashes.
+func (w *World) applyEffects(id HostID, h *host, out *step.Effects, key Key) {
 	limit := len(out.List)
-	torn := h.tear && limit >= 2
+	torn := h.tearNext && limit >= 2
 	if torn {
 		limit = int(h.extra.tear.cut % uint64(limit))
 	}
-	if h.liar {
-		w.tagLies(out.List)
+	if h.byzantine {
+		w.tagByzantine(out.List)
 	}
-	if h.watched && torn {
+	if h.recorded && torn {
 		h.extra.tape.Cut(id, limit)
 	}
-	watched := w.wants >= OnDial
-	if watched {
+	observed := w.wants >= OnDial
+	if observed {
 		w.ev = Event{Key: key, Host: id, Life: h.life, Now: w.nowAt(h)}
 	}
 	if limit > 2 {
-		w.warmConns(h)
+		w.prefetchConns(h)
 	}
 	for i, f := range out.List[:limit] {
 		if s, ok := f.(*step.Send); ok {
 			ref := w.payloads.intern(s.Bytes, w.cfg.Classify, len(w.cfg.Classes))
-			h.sum.packet(codeSend, s.Conn, s.Channel, w.payloads.list[ref].hash)
+			h.sum.mixPacket(codeSend, s.Conn, s.Channel, w.payloads.list[ref].hash)
 			if w.wants&OnSend != 0 {
 				w.ev.Index, w.ev.Effect = i, f
 				w.observe(OnSend)
 			}
 			tag := uint8(0)
-			if h.liar {
+			if h.byzantine {
 				tag = w.tags[i]
 			}
 			w.send(id, h, s, ref, tag)
 			continue
 		}
 		w.scratch = appendEffect(w.scratch[:0], f)
-		h.sum.bytes(w.scratch)
-		if watched {
+		h.sum.mixBytes(w.scratch)
+		if observed {
 			if kind := kindOf(w.scratch); w.wants&kind != 0 {
 				w.ev.Index, w.ev.Effect = i, f
 				w.observe(kind)
 			}
 		}
-		w.effect(id, h, f)
+		w.applyEffect(id, h, f)
 	}
 	if torn {
 		t := h.extra.tear
-		h.tear = false
-		before := w.window
-		w.window = t.cause
+		h.tearNext = false
+		before := w.cause
+		w.cause = t.cause
 		w.Count("torn steps", 1)
 		w.crash(id, h, TabCrash, key)
-		at := later(w.now, max(0, t.restart))
-		w.inOrder(func(root *World) { root.world(entry{at: at, kind: evBoot, to: uint32(id)}) })
-		w.window = before
+		at := saturatingAdd(w.now, max(0, t.restart))
+		w.inOrder(func(root *World) { root.scheduleGlobal(entry{at: at, kind: evBoot, to: uint32(id)}) })
+		w.cause = before
 	}
 }
 
-// effect carries out any effect but a Send.
-func (w *World) effect(id HostID, h *host, f step.Effect) {
+// applyEffect executes any effect other than Send.
+func (w *World) applyEffect(id HostID, h *host, f step.Effect) {
 	switch x := f.(type) {
 	case *step.Dial:
 		w.dial(id, h, x.Conn, HostOf(x.Peer))
 	case *step.Describe:
 		w.describe(id, h, x)
 	case *step.Close:
-		w.hangUp(id, h, x.Conn)
+		w.closeConn(id, h, x.Conn)
 	case *step.SetTimer:
 		if x.After < 0 {
-			h.more().disarm(x.ID)
+			h.ensureExtra().disarm(x.ID)
 			return
 		}
-		place, armed := h.more().arm(x.ID)
-		w.schedule(id, id, h.life, entry{at: later(w.now, x.After), kind: evTimer, arg: place, ref: armed})
+		index, gen := h.ensureExtra().arm(x.ID)
+		w.schedule(id, id, h.life, entry{at: saturatingAdd(w.now, x.After), kind: evTimer, arg: index, ref: gen})
 	case *step.Commit:
-		d := &h.more().disk
+		d := &h.ensureExtra().disk
 		at := d.issue(w.now, x, &w.cfg.Disk)
-		w.keys.share(d.pending[len(d.pending)-1].Put)
+		w.keys.intern(d.pending[len(d.pending)-1].Put)
 		w.schedule(id, id, h.life, entry{at: int64(at), kind: evCommitted})
 	case *step.Read:
-		ref := w.errand(errand{id: x.ID, text: x.Prefix})
+		ref := w.attach(attachment{id: x.ID, text: x.Prefix})
 		w.schedule(id, id, h.life, entry{at: int64(w.now + w.cfg.Disk.Read), kind: evLoaded, ref: ref})
 	case *step.Run:
 		w.runJob(id, h, x)
@@ -96,16 +96,17 @@ func (w *World) effect(id HostID, h *host, f step.Effect) {
 	}
 }
 
-// later adds to an instant without running over the end of time.
-func later(now, after time.Duration) int64 {
+// saturatingAdd returns now+after, capped at 2^62.
+func saturatingAdd(now, after time.Duration) int64 {
 	if sum, carry := bits.Add64(uint64(now), uint64(after), 0); carry == 0 && sum < 1<<62 {
 		return int64(sum)
 	}
 	return 1 << 62
 }
 
-// tagLies notes for each place of a liar's effects which lie it carries.
-func (w *World) tagLies(list []step.Effect) {
+// tagByzantine sets w.tags[i] to the tag of the Byzantine action that effect i carries, or to 0, and counts the actions
+// in the ledger.
+func (w *World) tagByzantine(list []step.Effect) {
 	w.tags = append(w.tags[:0], make([]uint8, len(list))...)
 	for _, f := range list {
 		n, ok := f.(*step.Note)
@@ -113,9 +114,9 @@ func (w *World) tagLies(list []step.Effect) {
 			continue
 		}
 		var tag uint8
-		w.alone(func() {
-			tag = w.root.ledger.lie(n.Text)
-			w.root.ledger.lies[tag-1].Told++
+		w.locked(func() {
+			tag = w.root.ledger.byzantineTag(n.Text)
+			w.root.ledger.byzantine[tag-1].Told++
 		})
 		if n.N >= 0 && n.N < int64(len(list)) {
 			w.tags[n.N] = tag

@@ -7,21 +7,21 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// Recording is what one host saw, enough to replay it alone: every input with the time and the next connection's number,
-// every crash, and where a step was cut short. The bytes of its binary form begin with recordingMagic.
+// Recording holds what is needed to replay one host in isolation: every input with its time and the next connection
+// number, every crash, and where steps were cut short. Its binary encoding starts with recordingMagic.
 type Recording struct {
 	Host   HostID
-	Digest HostDigest // what a replay must give
+	Digest HostDigest // the digest that a replay must reproduce
 
 	log []byte
 }
 
 const recordingMagic = "lgos-host-1\n"
 
-// Items of the log.
+// Item types of the log.
 const (
-	itemInput = iota + 1 // the digest's half before it, key, now, next connection, input
-	itemCut              // of the effects of the step before only so many were carried out
+	itemInput = iota + 1 // 64 bits of the preceding digest, key, now, next connection, input
+	itemCut              // number of the previous step's effects that were executed
 	itemCrash            // key, mode
 )
 
@@ -30,39 +30,39 @@ func appendKey(b []byte, k Key) []byte {
 	return binary.AppendUvarint(binary.AppendUvarint(b, uint64(k.Src)), uint64(k.N))
 }
 
-func (r *reader) keyOf() Key { return Key{r.duration(), HostID(r.uint32()), r.uint32()} }
+func (r *reader) eventKey() Key { return Key{r.duration(), HostID(r.uint32()), r.uint32()} }
 
-// Taken is an input as its host took it.
+// Taken is an input together with the state in which its host received it.
 type Taken struct {
 	Before [2]uint64 // the host's running digest
 	Key    Key
 	Now    step.Now
-	Next   step.Conn // the number of its next connection
+	Next   step.Conn // number of the host's next connection
 	In     step.Input
 }
 
-// Tape is told what hosts see, as it happens: each input, how many effects of the latest one were carried out where it was
-// not all of them, and each crash. What it is told is valid during the call only, but for the bytes of packets. A
-// Recording is the tape of one host; a tape of one's own is for many.
+// Tape receives hosts' histories as they happen: each input, each crash and, if a step was cut short, the number of its
+// effects that were executed. Arguments are valid only during the call, except for packet bytes. A Recording is the
+// tape of one host. Implement Tape to record many.
 type Tape interface {
 	Input(h HostID, t *Taken)
 	Cut(h HostID, carried int)
 	Crash(h HostID, k Key, mode CrashMode)
 }
 
-// Input keeps an input.
+// Input records an input.
 func (r *Recording) Input(_ HostID, t *Taken) {
 	b := binary.LittleEndian.AppendUint64(append(r.log, itemInput), t.Before[0])
 	b = binary.AppendVarint(binary.AppendVarint(appendKey(b, t.Key), int64(t.Now.Mono)), int64(t.Now.Wall))
 	r.log = appendInput(binary.AppendUvarint(b, uint64(t.Next)), t.In)
 }
 
-// Cut keeps where the step before was cut short.
+// Cut records where the previous step was cut short.
 func (r *Recording) Cut(_ HostID, carried int) {
 	r.log = binary.AppendUvarint(append(r.log, itemCut), uint64(carried))
 }
 
-// Crash keeps a crash.
+// Crash records a crash.
 func (r *Recording) Crash(_ HostID, k Key, mode CrashMode) {
 	r.log = append(appendKey(append(r.log, itemCrash), k), byte(mode))
 }
@@ -73,10 +73,10 @@ func (r *Recording) MarshalBinary() ([]byte, error) {
 	return append(append(b, r.Digest[:]...), r.log...), nil
 }
 
-// UnmarshalBinary decodes a recording, which must be whole. It never panics. The recording shares b.
+// UnmarshalBinary decodes a complete recording, which then aliases b. It never panics.
 func (r *Recording) UnmarshalBinary(b []byte) error {
 	if len(b) < len(recordingMagic) || string(b[:len(recordingMagic)]) != recordingMagic {
-		return errors.New("sim: this is no recording of a host")
+		return errors.New("sim: not a host recording")
 	}
 	in := reader{b: b[len(recordingMagic):]}
 	r.Host = HostID(in.uint32())
@@ -114,21 +114,21 @@ func (r *reader) item() (it item) {
 		if b := r.take(8); b != nil {
 			it.sum = binary.LittleEndian.Uint64(b)
 		}
-		it.key = r.keyOf()
+		it.key = r.eventKey()
 		it.now = step.Now{Mono: r.duration(), Wall: r.duration()}
 		it.next = step.Conn(r.uint32())
 		it.in = r.input()
 	case itemCut:
 		it.cut = r.uvarint()
 	case itemCrash:
-		it.key, it.mode = r.keyOf(), CrashMode(r.byte())
+		it.key, it.mode = r.eventKey(), CrashMode(r.byte())
 	default:
 		it.kind = 0
 	}
 	return it
 }
 
-// Len is how many inputs were recorded.
+// Len returns the number of recorded inputs.
 func (r *Recording) Len() int {
 	n := 0
 	for in := (reader{b: r.log}); len(in.b) > 0 && !in.bad; {
@@ -139,8 +139,8 @@ func (r *Recording) Len() int {
 	return n
 }
 
-// ReplayHost feeds a recording to processes made anew. It gives the digest that they make and, where that differs from
-// the recorded one, the first input whose effects do, as text. An error means that the recording is damaged.
+// ReplayHost replays a recording on fresh processes and returns the resulting digest. If that differs from the recorded
+// digest, firstDiffering describes the first input whose effects differ. An error means that the recording is damaged.
 func ReplayHost(rec *Recording, newProcess func(life uint32) Process) (digest HostDigest, firstDiffering string, err error) {
 	p := NewPlayer(newProcess)
 	in := reader{b: rec.log}
@@ -155,7 +155,7 @@ func ReplayHost(rec *Recording, newProcess func(life uint32) Process) (digest Ho
 			if it.sum != p.sum.a && firstDiffering == "" {
 				firstDiffering = last
 			}
-			ahead := in // a cut, if any, follows the input that it concerns
+			ahead := in // a cut, if there is one, follows its input
 			if next := ahead.item(); next.kind == itemCut {
 				limit, in = int(min(next.cut, 1<<31-1)), ahead
 			}
@@ -172,7 +172,7 @@ func ReplayHost(rec *Recording, newProcess func(life uint32) Process) (digest Ho
 	return digest, firstDiffering, nil
 }
 
-// play takes an entry of a recording.
+// play replays one item of a recording.
 func (p *Player) play(it item, cut int) (err error) {
 	switch it.kind {
 	case itemInput:

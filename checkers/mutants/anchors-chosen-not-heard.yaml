@@ -1,4 +1,4 @@
-about: "Heads are compared with neighbours and not with anchors: who is besieged hears nothing."
+about: Heads are compared with neighbours but not with anchors, so an eclipsed node receives nothing.
 file: node/overlay/connection_pool.go
 find: "slices.Contains(o.pinned, l.Peer) || o.isAnchor(l.Peer)"
 replace: "slices.Contains(o.pinned, l.Peer) || o.isAnchor(l.Peer) && len(l.active) > 0"

@@ -1,4 +1,4 @@
-about: A node keeps no link beside its views, which liars may fill.
+about: A node keeps no link outside its views, which Byzantine nodes can fill.
 file: node/overlay/anchor.go
 find: "len(o.anchors) < maxAnchors"
 replace: "len(o.anchors) > maxAnchors"

@@ -1,4 +1,4 @@
-about: Links to anchors are kept, and nothing is said over them.
+about: Links to anchors are kept, but nothing is sent on them.
 file: node/gossip/reconciler.go
 find: "l.Open(space) && r.g.overlay.Pinned(l)"
 replace: "l.First(space) && r.g.overlay.Pinned(l)"

@@ -4,7 +4,7 @@ find: |-
   l.duplicate = slices.ContainsFunc(o.links, func(k *Link) bool { return k != l && k.Peer == l.Peer && k.Version != 0 && !k.duplicate })
 replace: |-
   l.duplicate = slices.ContainsFunc(o.links, func(k *Link) bool { return k != l && k.Peer == l.Peer && k.Version != 0 || !k.duplicate })
-about: "Connections count as spare beside those of other peers."
+about: A connection counts as a duplicate of connections to other peers.
 scenario: calm-day
 nodes: 20
 set: {kernel: 2}

@@ -4,7 +4,7 @@ find: |-
   var bytesOf [wire.Newest + 1][]byte
 replace: |-
   var bytesOf [wire.Newest - 1][]byte
-about: "The bytes of a frame in the newest protocol have no place."
+about: The cache of encoded frames has no slot for the newest protocol.
 scenario: calm-day
 nodes: 12
 caught_by: panic

@@ -4,7 +4,7 @@ find: |-
   if l == nil {
 replace: |-
   if l != nil {
-about: "A connection that a stranger opened is taken for a known one."
+about: An inbound connection is treated as one that is already known.
 scenario: calm-day
 nodes: 12
 set: {kernel: 2}

@@ -4,7 +4,7 @@ find: |-
   l := links[(r.turn+i)%len(links)]
 replace: |-
   l := links[(r.turn-i)%len(links)]
-about: "Neighbours are chosen backwards, beyond the first."
+about: The search for neighbours to ask runs backwards, past the first link.
 scenario: calm-day
 nodes: 20
 caught_by: panic

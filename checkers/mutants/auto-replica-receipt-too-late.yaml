@@ -4,7 +4,7 @@ find: |-
   if p == nil || p.space != f.Space {
 replace: |-
   if p == nil && p.space != f.Space {
-about: "A receipt of what is durable already is looked up in vain."
+about: A late receipt for an operation that is already durable is processed although its record is gone.
 scenario: calm-day
 nodes: 20
 caught_by: panic

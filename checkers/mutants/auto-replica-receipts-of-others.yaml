@@ -4,7 +4,7 @@ find: |-
   if p == nil || p.space != f.Space {
 replace: |-
   if p != nil || p.space != f.Space {
-about: "Receipts count for what was not asked about."
+about: Receipts count for operations for which they were not requested.
 scenario: calm-day
 nodes: 20
 caught_by: durability

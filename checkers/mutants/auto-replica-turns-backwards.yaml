@@ -4,7 +4,7 @@ find: |-
   r.turn++
 replace: |-
   r.turn--
-about: "The neighbour whose turn it is comes before the first."
+about: The round-robin index of the next neighbour becomes negative.
 scenario: calm-day
 nodes: 20
 caught_by: panic

@@ -4,7 +4,7 @@ find: |-
   r.waiting = slices.DeleteFunc(r.waiting, func(p *pendingWrite) bool { return r.own[p.entry.Op.ID] != p })
 replace: |-
   r.waiting = slices.DeleteFunc(r.waiting, func(p *pendingWrite) bool { return r.own[p.entry.Op.ID] == p })
-about: "What waits for receipts is forgotten instead of what has them."
+about: Operations that still wait for receipts are dropped instead of those that have them.
 scenario: halved
 caught_by: durability
 silent: [convergence, policy]

@@ -4,7 +4,7 @@ find: |-
   for _, j := range c.line[c.fork-1:] {
 replace: |-
   for _, j := range c.line[c.fork+1:] {
-about: "Of a forked chain two operations too few lose their effect."
+about: In a forked chain, two operations that should be void keep their effect.
 scenario: equivocators
 nodes: 30
 caught_by: panic

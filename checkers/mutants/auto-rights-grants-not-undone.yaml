@@ -4,7 +4,7 @@ find: |-
   if r.kind != kindGrant && r.kind != kindDelegate {
 replace: |-
   if r.kind == kindGrant && r.kind != kindDelegate {
-about: "Grants in a fork go on counting."
+about: Grants in a fork stay valid.
 scenario: turncoats
 caught_by: policy
 silent: [compute]

@@ -4,7 +4,7 @@ find: |-
   n.rightsOp, n.set, s.known = i+1, s.sets.add(h, i), s.sets.add(s.known, i)
 replace: |-
   n.rightsOp, n.set, s.known = i-1, s.sets.add(h, i), s.sets.add(s.known, i)
-about: "An operation is linked with the rule two before its own."
+about: An operation is linked to the rights operation two before its own.
 scenario: calm-day
 nodes: 12
 caught_by: panic

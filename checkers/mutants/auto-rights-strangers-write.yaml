@@ -4,7 +4,7 @@ find: |-
   if role >= least {
 replace: |-
   if role < least {
-about: "Those without a role may write, and members may not."
+about: Identities without a role may write, and members may not.
 scenario: calm-day
 nodes: 12
 caught_by: policy

@@ -1,4 +1,4 @@
-about: A beacon answers while the last operation is still on its way to the disk.
+about: A beacon answers before the last operation is on disk.
 file: node/replica/beacon.go
 find: |-
   k.persisted < x.needsPersisted ||

@@ -1,4 +1,4 @@
-about: A beacon that lost its disk takes itself for a new one.
+about: A beacon that lost its disk behaves as if it had never served before.
 file: node/replica/beacon.go
 find: |-
   case first:

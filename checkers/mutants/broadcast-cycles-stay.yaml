@@ -1,4 +1,4 @@
-about: Duplicates of the operation that leads prune nothing.
+about: Duplicates of the leading operation prune nothing.
 file: node/gossip/plumtree.go
 find: "id == l.id && !l.stray"
 replace: "id == l.id && l.stray"

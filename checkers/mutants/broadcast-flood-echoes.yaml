@@ -1,4 +1,4 @@
-about: At its second hop a flood also goes back to who brought it.
+about: At its second hop, a flood also goes back to its sender.
 file: node/gossip/strategy.go
 find: "if p != r.From {"
 replace: "if p != r.From || r.Hops == 2 {"

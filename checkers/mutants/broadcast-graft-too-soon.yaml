@@ -1,4 +1,4 @@
-about: What was announced is waited for a hundredth of the timeout.
+about: An announced operation is awaited for only a hundredth of the timeout.
 file: node/gossip/topic.go
 find: "t.Now() + t.Timeout()"
 replace: "t.Now() + t.Timeout()/100"

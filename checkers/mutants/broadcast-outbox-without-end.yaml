@@ -1,4 +1,4 @@
-about: Whatever a link has no credit for waits in its outbox, however much that is.
+about: The outbox of a link without credit grows without bound.
 file: node/gossip/outbox.go
 find: "256 << 10"
 replace: "256 << 20"

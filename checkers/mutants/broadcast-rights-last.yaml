@@ -1,4 +1,4 @@
-about: Changes of rights wait with the large operations.
+about: Rights operations are queued with the large operations.
 file: node/gossip/outbox.go
 find: "return priorityRights"
 replace: "return priorityLarge"

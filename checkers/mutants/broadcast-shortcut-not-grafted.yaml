@@ -1,4 +1,4 @@
-about: Who finds a shorter way prunes the old link, and grafts it instead of the new one.
+about: A node that finds a shorter path prunes the old link, then grafts it again instead of the new one.
 file: node/gossip/plumtree.go
 find: "s.graft(t, best.Peer)"
 replace: "s.graft(t, r.From)"

@@ -1,4 +1,4 @@
-about: The person who gave a task is not shown the answer that her host accepted.
+about: The client that submitted a task is not shown the result that its host accepted.
 file: node/compute/requester.go
 find: if t.request != 0 {
 replace: if t.request == 0 {

@@ -1,4 +1,4 @@
-about: A worker who comes back after a crash runs what he has answered already, and answers it again.
+about: After a crash, a worker reruns a task that it has already answered, and answers it again.
 file: node/compute/requester.go
 find: if e.Op.Device == c.device {
 replace: if e.Op.Device == c.device && t.commitRequest != 0 {

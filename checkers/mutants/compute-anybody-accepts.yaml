@@ -1,4 +1,4 @@
-about: Anybody's acceptance ends a task, and its output is shown as the result.
+about: An acceptance from any device ends a task, and its output is shown as the result.
 file: node/compute/compute.go
 find: 'l.Entries[t.entry].Op.Device == o.Device && '
 replace: ''

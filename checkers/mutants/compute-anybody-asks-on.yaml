@@ -1,4 +1,4 @@
-about: Workers follow whoever asks more of them for a task, be it another's.
+about: Workers follow an extension of a task from any device, not only from its requester.
 file: node/compute/worker.go
 find: 'f.Op.Kind != op.ComputeTask || f.Op.Device != e.Op.Device || '
 replace: 'f.Op.Kind != op.ComputeTask || '

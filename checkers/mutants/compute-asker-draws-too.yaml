@@ -1,4 +1,4 @@
-about: Workers count the device that asks among those who are drawn for its task, so that one of them runs nothing.
+about: Workers include the requester's device in the lottery, so one of the selected workers runs nothing.
 file: node/compute/offers.go
 find: |2-
   		case d == except:

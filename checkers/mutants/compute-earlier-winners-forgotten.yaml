@@ -1,4 +1,4 @@
-about: When a requester asks more workers, the answer of one who has taken his consent back since no longer counts, so that a quorum that was there is missed.
+about: When a requester asks more workers, the result of a worker that has since withdrawn consent no longer counts, so an existing quorum is missed.
 file: node/compute/requester.go
 find: |2-
   	t.workers = max(t.workers, int(workers))

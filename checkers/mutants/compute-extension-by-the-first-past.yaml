@@ -1,4 +1,4 @@
-about: A worker that an extension asks looks for itself among the offers of the task.
+about: A worker added by an extension looks for its offer in the task's past instead of the extension's.
 file: node/compute/worker.go
 find: |-
   c.effectiveInPast(p, by.Index)

@@ -1,4 +1,4 @@
-about: The disk refused what was signed about a task, and it counts as on its way for ever.
+about: After the disk refuses an operation about a task, the operation counts as in flight forever.
 file: node/compute/compute.go
 find: |2-
   		t.commitRequest = 0 // retried at the next timeout

@@ -1,4 +1,4 @@
-about: A host computes one job more at once than it was configured for, or than its user allows.
+about: A host runs one more concurrent job than its configuration or its user allows.
 file: node/compute/worker.go
 find: len(c.jobs) >= room {
 replace: len(c.jobs) > room {

@@ -1,4 +1,4 @@
-about: A task that wants more equal results than it has workers is signed instead of denied.
+about: A task whose quorum exceeds its number of workers is signed instead of denied.
 file: node/compute/request.go
 find: t.Quorum < 1 || t.Workers < t.Quorum || t.Workers > MaxWorkers
 replace: t.Quorum < 1 || t.Workers < 1 || t.Workers > MaxWorkers

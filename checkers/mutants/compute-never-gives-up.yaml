@@ -1,4 +1,4 @@
-about: Nobody is told that no quorum can come any more.
+about: The client is never told that no quorum is possible any more.
 file: node/compute/requester.go
 find: if t.idleTimeouts++; t.idleTimeouts == c.cfg.Tries && t.request != 0 {
 replace: if t.idleTimeouts++; t.idleTimeouts > c.cfg.Tries && t.request != 0 {

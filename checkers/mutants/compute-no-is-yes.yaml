@@ -1,4 +1,4 @@
-about: A user who withdraws consent is taken to allow tasks.
+about: Withdrawn consent is treated as given.
 file: node/compute/worker.go
 find: |-
   p.consent, p.limit = a.Consent && !p.withdrawn, a.MaxWork

@@ -1,4 +1,4 @@
-about: Who may no longer write in a space cannot take her consent back; it is refused, and her host goes on computing for the others.
+about: A user who has lost the right to write in a space cannot withdraw consent, so the host keeps computing for it.
 file: node/compute/compute.go
 find: |2-
   		if c.spaceOf(l).withdrawn = false; !*r.On {

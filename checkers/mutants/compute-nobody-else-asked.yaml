@@ -1,4 +1,4 @@
-about: A requester without a quorum takes it that every worker was asked already.
+about: A requester without a quorum assumes that every worker has already been asked.
 file: node/compute/requester.go
 find: left = left || !t.winners[d]
 replace: left = left && !t.winners[d]

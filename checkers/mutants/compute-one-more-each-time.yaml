@@ -1,4 +1,4 @@
-about: Who gets no quorum asks one more worker each time, and not twice as many.
+about: A requester without a quorum asks one more worker each time instead of twice as many.
 file: node/compute/requester.go
 find: max(t.workers+1, min(2*t.workers, len(all)))
 replace: max(t.workers+1, min(2/t.workers, len(all)))

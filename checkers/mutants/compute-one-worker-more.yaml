@@ -1,4 +1,4 @@
-about: One worker more than a task asks for computes it; nobody counts his result.
+about: One more worker than requested runs a task, and its result is never counted.
 file: node/compute/offers.go
 find: if better++; better >= k {
 replace: if better++; better > k {

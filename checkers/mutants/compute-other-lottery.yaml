@@ -1,4 +1,4 @@
-about: Workers are drawn by other tickets than the protocol says.
+about: Workers are selected by different lottery tickets than the protocol specifies.
 file: node/compute/lottery.go
 find: |-
   copy(u[:], "lgos-lottery-1")

@@ -1,4 +1,4 @@
-about: Who gave several tasks loses patience with all of them only when it ends for the last.
+about: A requester with several tasks times out on all of them only when the last one times out.
 file: node/compute/compute.go
 find: (next == 0 || t.deadline < next)
 replace: (next == 0 || t.deadline > next)

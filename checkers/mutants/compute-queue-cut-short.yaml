@@ -1,4 +1,4 @@
-about: A worker without room forgets the tasks that it was drawn for behind the first one.
+about: A worker without capacity forgets all its assigned tasks but the first.
 file: node/compute/worker.go
 find: |-
   keep = append(keep, t)

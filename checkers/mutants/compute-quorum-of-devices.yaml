@@ -1,4 +1,4 @@
-about: A quorum counts devices, of which one person has several after losing a disk.
+about: A quorum counts devices, of which one user has several after losing a disk.
 file: node/compute/task.go
 find: |-
   if !ok || counted[*t.space.log.Author(e)] {

@@ -1,4 +1,4 @@
-about: A task is settled on the word of one worker less than it asks for.
+about: A result is accepted with one vote less than the quorum.
 file: node/compute/task.go
 find: |-
   if len(best.ids) < t.quorum {

@@ -1,4 +1,4 @@
-about: A requester looks at results only when his patience ends.
+about: A requester checks results only at a timeout.
 file: node/compute/requester.go
 find: |-
   t.results = append(t.results, e.Index)

@@ -1,4 +1,4 @@
-about: "A lender computes a task anew whose result is on her disk, and waits for what it follows."
+about: A worker reruns a task whose result is on its disk but still waiting for its parents.
 file: node/compute/compute.go
 find: |2-
   		c.answered[r.Task] = true

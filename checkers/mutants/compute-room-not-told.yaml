@@ -1,4 +1,4 @@
-about: That there is room for another task is noted only once a result is signed, so that a job without one leaves others waiting.
+about: Free capacity is noticed only when a result is signed, so a job without a result leaves other tasks waiting.
 file: node/compute/worker.go
 find: |2-
   	c.dirty = true // another job can start

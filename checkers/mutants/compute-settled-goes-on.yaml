@@ -1,4 +1,4 @@
-about: A worker does not note that a task of somebody else is settled, and works at it all the same.
+about: A worker does not notice that a task has an accepted result, and runs it anyway.
 file: node/compute/requester.go
 find: |2-
   	if t.closed {

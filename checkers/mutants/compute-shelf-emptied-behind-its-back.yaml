@@ -1,4 +1,4 @@
-about: What a tab computed before its person signed in is lost when it is tried once more without her.
+about: A result computed before the user signed in is lost if the retry also comes before the sign-in.
 file: node/compute/worker.go
 find: |2-
   	tasks := c.unpublished

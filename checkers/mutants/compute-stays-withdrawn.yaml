@@ -1,4 +1,4 @@
-about: Who took her consent back can give it again, and her host goes on saying no.
+about: Consent that was withdrawn and given again stays withdrawn on the host.
 file: node/compute/compute.go
 find: |-
   if c.spaceOf(l).withdrawn = false; !*r.On {

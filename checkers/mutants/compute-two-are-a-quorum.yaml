@@ -1,4 +1,4 @@
-about: Two equal results are a quorum, whatever the task asks for.
+about: Two equal results are a quorum, whatever quorum the task requires.
 file: node/compute/requester.go
 find: "quorum: int(a.Quorum),"
 replace: "quorum: min(int(a.Quorum), 2),"

@@ -1,4 +1,4 @@
-about: Results of devices that were never drawn count for a quorum.
+about: Results from devices that were never selected count toward a quorum.
 file: node/compute/task.go
 find: 't.winners[e.Op.Device] && !void(r)'
 replace: '!void(r)'

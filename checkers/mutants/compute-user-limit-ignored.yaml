@@ -1,4 +1,4 @@
-about: A user who allows one job at once gets as many as her host may run.
+about: A user's limit of one concurrent job is ignored in favour of the host's limit.
 file: node/compute/worker.go
 find: l != 0 && l < uint64(room)
 replace: l != 0 && l > uint64(room)

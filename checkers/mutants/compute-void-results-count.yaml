@@ -1,4 +1,4 @@
-about: The result of a worker whose role was revoked meanwhile, or whose chain forked, still counts for the quorum, so that a person is shown an answer that rests on a void operation.
+about: The result of a worker that was revoked, or whose chain forked, still counts toward the quorum, so the client is shown an answer that depends on a void operation.
 file: node/compute/task.go
 find: 't.winners[e.Op.Device] && !void(r) {'
 replace: 't.winners[e.Op.Device] && !void(t.entry) {'

@@ -1,4 +1,4 @@
-about: A task that waits for its user's consent in one space keeps its host from the tasks of all others.
+about: A task that waits for consent in one space blocks the host's tasks in all other spaces.
 file: node/compute/worker.go
 find: if !t.space.consent || len(c.jobs) >= room {
 replace: if !t.space.consent || len(keep) > 0 || len(c.jobs) >= room {

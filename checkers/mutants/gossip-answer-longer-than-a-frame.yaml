@@ -1,4 +1,4 @@
-about: Who lacks more than a pack may hold is answered with one that is too long, over and over.
+about: A neighbour that lacks more than one pack is repeatedly sent a pack that is too long.
 file: node/gossip/gossip.go
 find: |2-
   	packOps         = op.MaxPack // the same, if the response is a pack

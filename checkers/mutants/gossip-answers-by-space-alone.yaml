@@ -1,4 +1,4 @@
-about: How far a catch-up was answered is remembered by space alone, so that of several neighbours who catch up one is answered.
+about: Catch-up progress is tracked per space instead of per connection, so only one of several neighbours is answered.
 file: node/gossip/gossip.go
 find: return a.conn == c && a.space == space })
 replace: return a.space == space })

@@ -1,4 +1,4 @@
-about: What a neighbour lacks is sent to it as news is, over the channel that may lose it.
+about: Catch-up responses are sent on the unreliable channel.
 file: node/gossip/gossip.go
 find: |2-
   	g.overlay.Send(l, step.Reliable, &wire.Push{Space: s.Space, Ops: g.ops}, out)

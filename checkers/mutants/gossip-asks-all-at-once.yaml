@@ -1,4 +1,4 @@
-about: Who comes back asks every neighbour at once for all that it missed.
+about: A returning node asks every neighbour at once for everything that it missed.
 file: node/gossip/gossip.go
 find: "case s.space != log.ID, !same && (s.done || now >= s.since+maxSyncDuration):"
 replace: "case s.space != log.ID, !same:"

@@ -1,4 +1,4 @@
-about: Operations that a neighbour names are not asked for.
+about: Operations that a neighbour advertises are not requested.
 file: node/gossip/gossip.go
 find: |-
   case len(unknown) > 0:

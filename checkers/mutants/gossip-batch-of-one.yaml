@@ -1,4 +1,4 @@
-about: The rest of a batch is sent only if there is more than one.
+about: The last batch is sent only if it has more than one operation.
 file: node/gossip/gossip.go
 find: |-
   if len(g.ops) > 0 {

@@ -1,4 +1,4 @@
-about: Neighbours with equally many operations are taken for equal, whatever their digests say.
+about: Neighbours with the same number of operations count as equal, whatever their digests.
 file: node/gossip/gossip.go
 find: |-
   if log == nil || !l.Open(h.Space) || log.HeadsDigest() == h.Digest {

@@ -1,4 +1,4 @@
-about: The first of the causes that are missing is never asked for; where it is the only one, the question is empty.
+about: The first missing parent is never requested. If it is the only one, the request is empty.
 file: node/gossip/gossip.go
 find: |-
   wire.IDsOf(ids[:min(len(ids), wire.MaxIDs)]...)

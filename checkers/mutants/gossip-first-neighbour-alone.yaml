@@ -1,4 +1,4 @@
-about: Heads are compared with one and the same neighbour.
+about: Heads are always compared with the same neighbour.
 file: node/gossip/gossip.go
 find: |-
   g.Greet(next, out)

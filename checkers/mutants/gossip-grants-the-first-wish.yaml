@@ -1,4 +1,4 @@
-about: Of the operations that a neighbour asks for the first one is sent, and the neighbour asks again and again.
+about: Only the first of the requested operations is sent, so the neighbour keeps asking.
 file: node/gossip/gossip.go
 find: ok && !slices.Contains(found, e)
 replace: ok && len(found) == 0

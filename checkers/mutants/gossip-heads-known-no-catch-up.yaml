@@ -1,4 +1,4 @@
-about: Who knows all of the few heads that a neighbour names, and lacks others, does not ask for them.
+about: A node that has all the heads that a neighbour names, but lacks other operations, does not catch up.
 file: node/gossip/gossip.go
 find: |2-
   log.Count()+wantGap || len(unknown) == 0 && int(h.Count) >= log.Count():

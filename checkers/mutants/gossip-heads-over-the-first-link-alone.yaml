@@ -1,4 +1,4 @@
-about: Of two neighbours who dialled each other at the same moment, each passes over the heads that come over the other's first link.
+about: When two neighbours dial each other simultaneously, each ignores the heads that arrive on the other's primary link.
 file: node/gossip/gossip.go
 find: |2-
   	if log == nil || !l.Open(h.Space) || log.HeadsDigest() == h.Digest {

@@ -1,4 +1,4 @@
-about: The turns in which neighbours are asked for missing causes are counted together with those in which heads are compared, so that some of them fall on the same neighbours again and again.
+about: Requests for missing parents share a round-robin counter with head comparisons, so they keep going to the same neighbours.
 file: node/gossip/gossip.go
 find: |2-
   			t := g.roundRobinOf(log.ID)

@@ -1,4 +1,4 @@
-about: Who leaves a catch-up without an answer is asked again at once, though there are others.
+about: A neighbour that leaves a catch-up unanswered is asked again at once, although there are others.
 file: node/gossip/gossip.go
 find: return s.retryAt <= now })
 replace: return s.until <= now })

@@ -1,4 +1,4 @@
-about: An answer that was cut by its bytes is taken for the last of a catch-up.
+about: A response that was cut short by its byte limit is treated as the end of a catch-up.
 file: node/gossip/gossip.go
 find: |2-
   	if log := g.journal.Log(space); fresh > 0 && log != nil {

@@ -1,4 +1,4 @@
-about: A summary tells 32 chains at most, so that answers to it fill with what its host has.
+about: A summary lists at most 32 chains, so responses fill up with operations that the requester already has.
 file: node/gossip/gossip.go
 find: |-
   if n := len(tips); n >= wire.MaxChains {

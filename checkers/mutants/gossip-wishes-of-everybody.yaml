@@ -1,4 +1,4 @@
-about: Causes that are missed are asked of all neighbours at once, and all send them.
+about: Missing parents are requested from all neighbours at once, and all of them respond.
 file: node/gossip/gossip.go
 find: |-
   l := links[t.repair%len(links)]

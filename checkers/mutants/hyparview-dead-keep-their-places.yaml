@@ -1,4 +1,4 @@
-about: "A neighbour that does not answer is waited for as long as a link that nobody needs."
+about: An unresponsive neighbour gets the long timeout of an unused link.
 file: node/overlay/connection_pool.go
 find: "l.probedAt+probeTimeout"
 replace: "l.probedAt+idleTimeoutInbound"

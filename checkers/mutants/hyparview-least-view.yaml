@@ -1,4 +1,4 @@
-about: "An active view has the least size, whatever it is to have."
+about: An active view has the minimum size, whatever size is configured.
 file: node/overlay/view.go
 find: "most := max(protectedOutbound+1,"
 replace: "most := min(protectedOutbound+1,"

@@ -1,4 +1,4 @@
-about: "Silent peers are tried again only by who has no neighbour, so that the sides of a long partition stay apart."
+about: Only a node without neighbours retries silent peers, so the sides of a long partition never reconnect.
 file: node/overlay/neighbour_search.go
 find: "len(v.lost) > 0 &&"
 replace: "len(v.lost) > len(v.active) &&"

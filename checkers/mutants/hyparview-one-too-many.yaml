@@ -1,4 +1,4 @@
-about: "An active view is full only when it has one more than it may."
+about: An active view counts as full only when it is one over its limit.
 file: node/overlay/view.go
 find: "len(v.active) >= v.maxActive"
 replace: "len(v.active) > v.maxActive"

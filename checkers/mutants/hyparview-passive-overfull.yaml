@@ -1,4 +1,4 @@
-about: "A passive view takes one more than it may."
+about: A passive view exceeds its limit by one.
 file: node/overlay/view.go
 find: "len(v.passive) < v.cfg"
 replace: "len(v.passive) <= v.cfg"

@@ -1,4 +1,4 @@
-about: "A neighbour that was asked whether it is there is given up although it answered."
+about: A probed neighbour is dropped although it answered.
 file: node/overlay/connection_pool.go
 find: "l.lastHeard, l.probedAt = o.now, 0"
 replace: "l.lastHeard = o.now"

@@ -1,4 +1,4 @@
-about: "A peer that asks over a second link is a neighbour twice."
+about: A peer that asks on a second link becomes a neighbour twice.
 file: node/overlay/view.go
 find: "existing != nil;"
 replace: "existing != nil && !existing.usesViews;"

@@ -1,4 +1,4 @@
-about: "A neighbour may bring a cycle's walks in each tick."
+about: A neighbour may send a whole cycle's allowance of random walks in each tick.
 file: node/overlay/membership.go
 find: "Cycle/maxWalksPerCycle"
 replace: "Cycle/Ticks/maxWalksPerCycle"

@@ -1,4 +1,4 @@
-about: Where no model is cached, the job is run without one.
+about: If no model is cached, the job runs without one.
 file: node/compute/model_cache.go
 find: "if sha256.Sum256(file) !="
 replace: "if file != nil && sha256.Sum256(file) !="

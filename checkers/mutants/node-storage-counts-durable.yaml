@@ -3,7 +3,7 @@ find: |2-
   		if p.space == space && r.own[p.entry.Op.ID] == p {
 replace: |2-
   		if p.space == space {
-about: "A node tells its person that operations are in danger which are durable."
+about: A node reports durable operations to its user as being at risk.
 scenario: backups
 caught_by: durability
 silent: [convergence, policy]

@@ -1,4 +1,4 @@
-about: The wait before the next dial only ever grows; no greeting makes it short again.
+about: The redial backoff only grows, because a handshake does not reset it.
 file: node/overlay/overlay.go
 find: |-
   o.backoff = backoffMin

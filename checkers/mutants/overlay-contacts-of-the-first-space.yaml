@@ -1,4 +1,4 @@
-about: A contact that holds several spaces is remembered for the first of them alone, and never dialled for the others.
+about: A contact that replicates several spaces is remembered only for the first, and never dialled for the others.
 file: node/overlay/overlay.go
 find: |2-
   	cfg.Spaces = slices.Compact(cfg.Spaces)

@@ -1,4 +1,4 @@
-about: Contacts who have left a space count as links for it, for as long as another space keeps them.
+about: A contact that has left a space still counts as a link for it, as long as another space keeps the link open.
 file: node/overlay/overlay.go
 find: |2-
   	l.Version, l.expectedSpaces = v, l.Shared

@@ -1,4 +1,4 @@
-about: When a connection came up is kept only where others opened it, so that a dialled one may be closed before its greeting.
+about: The time of connection is recorded only for inbound links, so an outbound one may be closed before its handshake.
 file: node/overlay/overlay.go
 find: |2-
   		l = &Link{Conn: in.Conn, Peer: in.Peer}

@@ -1,4 +1,4 @@
-about: Where a node has one place left, it dials the same contact each time, however often that one refuses.
+about: A node with one free slot always dials the same contact, however often it refuses.
 file: node/overlay/overlay.go
 find: |2-
   			o.next = at + 1 // if only one slot is free, another contact gets it next time

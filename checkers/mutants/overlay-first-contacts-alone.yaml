@@ -1,4 +1,4 @@
-about: A node whose first contacts are gone dials them again and again, and never those behind them in the invitation, so that it stays alone.
+about: A node whose first contacts are gone keeps dialling them and never tries the later ones, so it stays isolated.
 file: node/overlay/overlay.go
 find: 'first := o.next'
 replace: 'first := 0'

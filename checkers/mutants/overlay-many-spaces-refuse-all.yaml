@@ -1,4 +1,4 @@
-about: A node that holds six spaces or more refuses every connection that others open, so that two such nodes never meet.
+about: A node with six or more spaces refuses every inbound connection, so two such nodes never connect.
 file: node/overlay/overlay.go
 find: 'own := min(o.cfg.Dials*len(o.cfg.Spaces), o.cfg.Degree/2)'
 replace: 'own := o.cfg.Dials * len(o.cfg.Spaces)'

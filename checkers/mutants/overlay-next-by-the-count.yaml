@@ -1,4 +1,4 @@
-about: A node whose first eight contacts are gone dials four of them again and again, and never those behind them.
+about: A node whose first eight contacts are gone keeps dialling four of them and never tries the later ones.
 file: node/overlay/overlay.go
 find: |2-
   			o.next = at + 1 // if only one slot is free, another contact gets it next time

@@ -1,4 +1,4 @@
-about: Who is in many spaces fills all places with neighbours of the first ones.
+about: A node with many spaces fills all its slots with neighbours of the first few.
 file: node/overlay/overlay.go
 find: |2-
   	return len(o.links)+reserved < o.cfg.Degree

@@ -1,4 +1,4 @@
-about: One peer can take all places that a host has for strangers.
+about: One peer can take all of a host's inbound slots.
 file: node/overlay/overlay.go
 find: 'return same < maxConnsPerPeer && inbound'
 replace: 'return same <= maxConnsPerPeer+4 && inbound'

@@ -1,4 +1,4 @@
-about: Two who dial each other at once refuse each other.
+about: Two nodes that dial each other simultaneously refuse each other.
 file: node/overlay/overlay.go
 find: |2-
   		if !o.acceptsInbound(in.Peer) {

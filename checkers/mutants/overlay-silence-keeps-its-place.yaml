@@ -1,4 +1,4 @@
-about: Who opens a connection and never greets keeps a place for ever.
+about: A peer that connects and never sends Hello keeps its slot forever.
 file: node/overlay/overlay.go
 find: 'now >= l.since+helloTimeout'
 replace: 'now >= l.since+100*helloTimeout'

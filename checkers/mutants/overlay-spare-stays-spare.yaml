@@ -1,4 +1,4 @@
-about: Where the connection that is used ends, the spare one to the same peer is not used in its place.
+about: When the primary connection to a peer closes, the duplicate does not take over.
 file: node/overlay/overlay.go
 find: |-
   if gone.Version != 0 && !gone.duplicate {

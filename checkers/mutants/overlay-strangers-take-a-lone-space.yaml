@@ -1,4 +1,4 @@
-about: Strangers of other spaces take the last places, though a space has too few links for an operation to become durable.
+about: Inbound peers of other spaces take the last slots, although one space has too few links for durability.
 file: node/overlay/overlay.go
 find: |2-
    && len(o.links)+min(own, o.missingLinks()) < o.cfg.Degree

@@ -1,4 +1,4 @@
-about: Whoever dials a host can take all of its places, so that it knows nobody whom it chose itself.
+about: Inbound peers can take all of a host's slots, leaving it no neighbour that it chose itself.
 file: node/overlay/overlay.go
 find: |2-
   	own := min(o.cfg.Dials*len(o.cfg.Spaces), o.cfg.Degree/2)

@@ -1,4 +1,4 @@
-about: Packs are sent to old kernels too, which cannot read them.
+about: Packs are also sent to old releases, which cannot decode them.
 file: node/gossip/gossip.go
 find: |2-
   l.Version >= wire.V2, syncOps

@@ -1,4 +1,4 @@
-about: A delegate is not held to the policy of her issuer.
+about: A delegate is not bound by its issuer's policy.
 file: node/rights/delegation.go
 find: "own >= c.role || s.hasScopedGrant(p.author, c)"
 replace: "own >= c.role || len(s.identities[p.author].scopedGrants) > 0"

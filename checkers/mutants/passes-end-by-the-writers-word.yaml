@@ -1,4 +1,4 @@
-about: A pass ends only for who says that she has heard of the end.
+about: A scoped grant ends only for writes that causally follow its end.
 file: node/rights/delegation.go
 find: "(c.past.has(k) || c.followsWrite == nil || !c.followsWrite(&s.rightsOps[k]))"
 replace: "(c.past.has(k) || c.followsWrite == nil)"

@@ -1,4 +1,4 @@
-about: A pass lapses by the fastest clock, not by the median.
+about: A scoped grant expires by the fastest timekeeper's clock instead of the median.
 file: node/rights/delegation.go
 find: "len(ticks) > len(s.charter.Timekeepers)/2"
 replace: "len(ticks) > 0"

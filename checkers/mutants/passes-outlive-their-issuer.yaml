@@ -1,4 +1,4 @@
-about: A delegate goes on when her issuer is removed.
+about: A delegate keeps its rights when its issuer is removed.
 file: node/rights/delegation.go
 find: "own, _ := s.role(p.author, c.past, c.resolution)"
 replace: "own, _ := s.role(p.author, s.sets.all[p.past], c.resolution)"

@@ -1,4 +1,4 @@
-about: A recall does not void what the old key signed before it heard of it.
+about: A recall does not void the old key's concurrent writes.
 file: node/rights/effect.go
 find: "s.reviewEnded(r, s.recalledHolders(k), before)"
 replace: "s.reviewEnded(r, s.recalledHolders(k)[:0], before)"

@@ -1,4 +1,4 @@
-about: A timekeeper attests only a time that is a day past.
+about: A timekeeper attests a time only a day late.
 file: node/rights/key_rotation.go
 find: "until <= now"
 replace: "until+86_400_000 <= now"

@@ -1,4 +1,4 @@
-about: A move retires one placement too few, so that the old beacons are needed for ever.
+about: A reconfiguration retires one placement too few, so the old beacons are needed forever.
 file: node/replica/placement.go
 find: |-
   p.active[:len(p.active)-1] {

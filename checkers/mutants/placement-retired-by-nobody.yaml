@@ -1,4 +1,4 @@
-about: No move is finished until four placements are in force; the old beacons still serve, so that nobody waits.
+about: No reconfiguration completes until four placements are active. The old beacons still serve, so no request is delayed.
 file: node/replica/quorums.go
 find: |-
   len(s.active) == 1 || now < s.nextRetireAt

@@ -1,4 +1,4 @@
-about: "A connection without a greeting is kept as long as one that nobody needs."
+about: A connection without a handshake gets the long timeout of an unused link.
 file: node/overlay/connection_pool.go
 find: "l.since+helloTimeout"
 replace: "l.since+idleTimeoutInbound"

@@ -1,4 +1,4 @@
-about: "Each connection that comes sets a timer of its own."
+about: Each new connection sets its own timer.
 file: node/overlay/connection_pool.go
 find: "\to.evictIdlest(out)\n}"
 replace: "\to.evictIdlest(out)\n\tout.SetTimer(step.TimerID(out.NextConn), idleTimeoutInbound)\n}"

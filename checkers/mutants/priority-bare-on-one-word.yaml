@@ -1,4 +1,4 @@
-about: An operation is taken to be outside the priority subgraph on one beacon's word.
+about: An operation counts as outside the priority subgraph if a single beacon sends it bare.
 file: node/replica/remote_copy.go
 find: |-
   w != from && w.sent

@@ -1,4 +1,4 @@
-about: A keeper that lost the full beacons calls its copy up to date for an hour.
+about: A keeper that has lost contact with the full beacons reports its copy as up to date for an hour.
 file: node/replica/priority_subgraph.go
 find: |-
   c.freshAsOf+singleHolderTimeout

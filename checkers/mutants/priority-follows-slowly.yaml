@@ -1,4 +1,4 @@
-about: A priority beacon asks for news once a minute.
+about: A keeper asks for new operations only once a minute.
 file: node/replica/priority_subgraph.go
 find: |-
   c.wanted, counts = now,

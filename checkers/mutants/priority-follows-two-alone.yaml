@@ -1,4 +1,4 @@
-about: A keeper follows two of the full beacons, and no other when one of them is dead.
+about: A keeper follows only two of the full beacons, even if one of them is dead.
 file: node/replica/priority_subgraph.go
 find: |-
   s.rotateHolders(s.source(id).Beacons)

@@ -1,4 +1,4 @@
-about: Who queries a priority subgraph asks its keepers, and no full beacon when these are behind.
+about: A query of a priority subgraph asks only its keepers, and no full beacon when they are behind.
 file: node/replica/remote_cache.go
 find: |-
   from.Priority, from.Keepers, from.Beacons

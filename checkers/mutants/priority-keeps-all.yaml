@@ -1,4 +1,4 @@
-about: A priority beacon is sent, and keeps, all bodies.
+about: A keeper is sent, and stores, all bodies.
 file: node/replica/priority_subgraph.go
 find: |-
   len(p) == 0 || o.IsRights()

@@ -1,4 +1,4 @@
-about: The priority subgraph has the making of its elements, and no later change.
+about: A priority subgraph contains the creation of its elements, but no later change.
 file: node/replica/priority_subgraph.go
 find: |-
   return p.Has(log, m.Element)

@@ -1,4 +1,4 @@
-about: A priority beacon writes only what it fetched first.
+about: A keeper commits only what it fetched first.
 file: node/replica/priority_subgraph.go
 find: |-
   len(put) > 0 && k.writing == nil {

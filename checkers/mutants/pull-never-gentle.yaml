@@ -1,4 +1,4 @@
-about: After a relay closed a circuit for a frame over its cap, the same frame is sent over the next.
+about: After a relay closes a circuit because a frame exceeded its cap, the same frame is sent on the next circuit.
 file: node/gossip/reconcile_serve.go
 find: |-
   x.packLimit = slowStartBytes

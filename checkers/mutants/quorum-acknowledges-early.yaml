@@ -1,4 +1,4 @@
-about: A write is acknowledged when one beacon less than w has it.
+about: A write is acknowledged when only w-1 beacons have it.
 file: node/replica/quorum_round.go
 find: |-
   agree < p.Acks {

@@ -1,4 +1,4 @@
-about: While a space moves, its old beacons are not waited for.
+about: During a reconfiguration, rounds do not wait for the old beacons.
 file: node/replica/quorum_round.go
 find: |-
   range r.space.active {

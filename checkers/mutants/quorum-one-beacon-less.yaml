@@ -1,4 +1,4 @@
-about: A write is durable on the word of one beacon of three.
+about: A write is durable when one beacon of three acknowledges it.
 file: node/replica/quorum_round.go
 find: "agree < p.Acks {"
 replace: "agree < p.Acks-1 {"

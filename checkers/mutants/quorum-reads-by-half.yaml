@@ -1,4 +1,4 @@
-about: A read needs only so many beacons that it meets every write in one, who may lie.
+about: A read quorum intersects a write quorum in only one beacon, which may be Byzantine.
 file: node/replica/quorum_round.go
 find: "!headsQuorum && agree < p.Acks {"
 replace: "!headsQuorum && agree < p.Acks && (r.topic != wire.TopicElement || agree <= n-p.Acks) {"

@@ -1,4 +1,4 @@
-about: A read without a quorum is not answered with unknown until the beacons are back.
+about: A read without a quorum waits for the beacons to return instead of reporting an unknown outcome.
 file: node/replica/quorums.go
 find: |-
   r.deadline = now + roundTimeout

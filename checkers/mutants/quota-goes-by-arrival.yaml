@@ -1,4 +1,4 @@
-about: A write that comes late does not count against those that it precedes.
+about: A write that arrives late does not count against the writes that it precedes.
 file: node/rights/quota_account.go
 find: "return cmp.Or(cmp.Compare(e.op.Clock, w.Clock), e.op.ID.Compare(w.ID)) > 0"
 replace: "return cmp.Less(1, 0)"

@@ -1,4 +1,4 @@
-about: No write is void by a quota, so that each new chain has one of its own.
+about: The quota never voids a write, so each new chain gets its own quota.
 file: node/rights/quota_account.go
 find: "p.voidExcess(before, void)"
 replace: "_ = void"

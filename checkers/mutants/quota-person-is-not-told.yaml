@@ -1,4 +1,4 @@
-about: A node signs for a person who has spent her quota in a former life.
+about: A node signs writes for a user who spent the quota in an earlier boot.
 file: node/rights/quota.go
 find: "return s.effect.accounts[x]"
 replace: "return nil"

@@ -1,4 +1,4 @@
-about: An asker gives one more cell as often as it is asked.
+about: A requester sends one more cell as often as it is asked.
 file: node/gossip/reconcile_pull.go
 find: "x.cells*5/4"
 replace: "x.cells"

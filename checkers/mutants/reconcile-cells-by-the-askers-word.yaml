@@ -1,4 +1,4 @@
-about: A supplier asks for as many cells as a liar's count calls for.
+about: A supplier asks for as many cells as a Byzantine requester's count implies.
 file: node/gossip/reconcile_serve.go
 find: "int64(min(wire.MaxCells, x.theirs))"
 replace: "2*int64(x.theirs)"

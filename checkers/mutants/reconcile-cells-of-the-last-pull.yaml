@@ -1,4 +1,4 @@
-about: Cells are sent under the number of the pull before.
+about: Cells are sent with the number of the previous pull.
 file: node/gossip/reconcile_pull.go
 find: "wire.Cells{Session: x.Session,"
 replace: "wire.Cells{Session: wire.Session{Space: x.Space, Number: x.Number - 1},"

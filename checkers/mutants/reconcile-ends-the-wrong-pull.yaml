@@ -1,4 +1,4 @@
-about: A supplier ends a pull under its own count of pulls, not the asker's.
+about: A supplier ends a pull with its own pull number instead of the requester's.
 file: node/gossip/reconcile_serve.go
 find: "Session: p.server.Session,"
 replace: "Session: wire.Session{Space: s.log.ID, Number: p.pulls},"

@@ -1,4 +1,4 @@
-about: A neighbour who held the same is all but never compared with again.
+about: A neighbour that had the same operations is almost never compared with again.
 file: node/gossip/reconciler.go
 find: "pause = idlePeriods"
 replace: "pause = idlePeriods * idlePeriods"

@@ -1,4 +1,4 @@
-about: What was sent in a spell is sent again to who asks again.
+about: Operations are sent again on request within the same rate-limit window.
 file: node/gossip/reconcile_serve.go
 find: "p.opsServed += len(ops)"
 replace: "p.opsServed += len(ops) / 8"

@@ -1,4 +1,4 @@
-about: Only a neighbour who is to be left alone is pulled from.
+about: Only neighbours that are in backoff are pulled from.
 file: node/gossip/reconcile_schedule.go
 find: "s.now >= p.backoffUntil"
 replace: "s.now < p.backoffUntil"

@@ -1,4 +1,4 @@
-about: Any neighbour who has not boasted may be pulled from at once.
+about: Pulls run concurrently from all neighbours that are not suspected.
 file: node/gossip/reconcile_schedule.go
 find: "s.turnHolder.suspect && !p.suspect"
 replace: "!p.suspect"

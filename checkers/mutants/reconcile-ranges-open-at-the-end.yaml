@@ -1,4 +1,4 @@
-about: The asker leaves out the last key of each range, and is sent what it has.
+about: The requester omits the last key of each range, and is sent operations that it already has.
 file: node/gossip/setdiff/ranges.go
 find: "r.Last) > 0"
 replace: "r.Last) >= 0"

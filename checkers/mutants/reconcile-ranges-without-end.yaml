@@ -1,4 +1,4 @@
-about: An asker tells of ranges as long as it is asked.
+about: A requester answers range queries without limit.
 file: node/gossip/reconcile_pull.go
 find: "x.ranges += int64"
 replace: "x.ranges = int64"

@@ -1,4 +1,4 @@
-about: The first pull of a spell is one too many.
+about: The first pull in a rate-limit window is already refused.
 file: node/gossip/reconcile_serve.go
 find: "p.pullsServed > maxPullsPerWindow"
 replace: "p.pullsServed < maxPullsPerWindow"

@@ -1,4 +1,4 @@
-about: A neighbour is served ten times the pulls that it may have.
+about: A neighbour is served ten times its limit of pulls.
 file: node/gossip/reconcile_serve.go
 find: "p.pullsServed > maxPullsPerWindow"
 replace: "p.pullsServed > 10*maxPullsPerWindow"

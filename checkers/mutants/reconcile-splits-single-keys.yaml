@@ -1,4 +1,4 @@
-about: A range of one operation is split again where a liar says that it differs.
+about: A range of one operation is split again if a Byzantine peer says that it differs.
 file: node/gossip/setdiff/ranges.go
 find: "len(s) == 1"
 replace: "len(s) == 0"

@@ -1,4 +1,4 @@
-about: A supplier that ran out of credit does not go on when it comes.
+about: A supplier that ran out of credit does not resume when credit returns.
 file: node/gossip/reconcile_serve.go
 find: "p.server.packs > 0"
 replace: "p.server.packs > packsPerResume"

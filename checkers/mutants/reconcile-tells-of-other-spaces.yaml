@@ -1,4 +1,4 @@
-about: An anchor is told the frontiers of all spaces, also of those that it does not hold.
+about: An anchor is sent the frontiers of all spaces, including those that it does not replicate.
 file: node/gossip/reconciler.go
 find: "l.Open(space) && r.g.overlay.Pinned(l)"
 replace: "l.Version != 0 && r.g.overlay.Pinned(l)"

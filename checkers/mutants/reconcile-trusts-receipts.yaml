@@ -1,4 +1,4 @@
-about: A node pulls from neighbours in its active view alone, who may all be censors.
+about: A node pulls only from its active view, which may consist entirely of censors.
 file: node/gossip/reconcile_schedule.go
 find: "p.pull == nil && s.now >= p.backoffUntil"
 replace: "p.pull == nil && p.link.First(s.log.ID) && s.now >= p.backoffUntil"

@@ -1,4 +1,4 @@
-about: A missing cause is asked for at every repair.
+about: A missing parent is requested again at every repair.
 file: node/gossip/reconcile_missing.go
 find: ".since, l.Conn}"
 replace: ".since, 0}"

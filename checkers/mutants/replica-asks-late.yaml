@@ -1,4 +1,4 @@
-about: Receipts are asked for only when they would be asked for again, ten times later than they could be there.
+about: Receipts are first requested at the retry, so they arrive ten times later than necessary.
 file: node/replica/replica.go
 find: |-
   r.waiting = append(r.waiting, p)

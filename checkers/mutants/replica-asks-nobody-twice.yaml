@@ -1,5 +1,5 @@
 # On kernel 3 the links outnumber the neighbours, for anchors are among them, so that the added condition all but always holds.
-about: Once an author asked as many neighbours for a receipt as it has, it asks nobody a second time.
+about: Once an author has asked all its neighbours for a receipt, it never asks any of them again.
 file: node/replica/replica.go
 find: |-
   if r.addTargets(p, links); len(r.targets) < r.cfg.Receipts+r.cfg.Spare {

@@ -1,4 +1,4 @@
-about: Who gave no receipt at the first try is never asked again, nor is anybody else.
+about: If the first receipt requests go unanswered, no neighbour is asked again.
 file: node/replica/replica.go
 find: if now >= p.askedAt+r.cfg.Retry {
 replace: if now < p.askedAt {

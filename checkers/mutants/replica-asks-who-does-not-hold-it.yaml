@@ -1,4 +1,4 @@
-about: What is written in one space is shown to neighbours who are in another alone.
+about: Operations of one space are sent to neighbours that replicate only other spaces.
 file: node/replica/replica.go
 find: |2-
   		if !has && !slices.Contains(p.askedPeers, l.Peer) && l.First(p.space) && l.Roomy() && len(r.targets) < r.cfg.Receipts+r.cfg.Spare {

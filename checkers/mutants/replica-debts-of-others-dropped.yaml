@@ -1,4 +1,4 @@
-about: Where a connection ends, the receipts owed over the others are forgotten.
+about: When a connection closes, the receipts owed on the other connections are forgotten.
 file: node/replica/replica.go
 find: |-
   return d.conn == in.Conn

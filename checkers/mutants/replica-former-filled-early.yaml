@@ -1,5 +1,5 @@
 # Harmless on kernel 3, which gives operations of former lives their turn as receipts come (Refill).
-about: Room for operations of a former life is made before those that are durable are dropped, so that beyond so many of them none is asked for once nobody writes.
+about: The backlog from an earlier boot is refilled before durable operations are dropped, so the rest of it is never requested once writes stop.
 file: node/replica/replica.go
 find: |-
   r.waiting = slices.DeleteFunc(r.waiting, func(p *pendingWrite) bool { return r.own[p.entry.Op.ID] != p })

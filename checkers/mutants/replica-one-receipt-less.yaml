@@ -1,4 +1,4 @@
-about: An operation is durable with one receipt less than the space asks for.
+about: An operation is durable with one receipt less than required.
 file: node/replica/replica.go
 find: |-
   if len(p.from) < r.cfg.Receipts {

@@ -1,4 +1,4 @@
-about: When an author begins anew to ask its neighbours for receipts, it forgets those that it has.
+about: When an author starts over with its receipt requests, it forgets the receipts that it has.
 file: node/replica/replica.go
 find: |2-
   		p.askedPeers = p.askedPeers[:0]

@@ -1,4 +1,4 @@
-about: Two receipts of one host count as two.
+about: Two receipts from one host count as two.
 file: node/replica/replica.go
 find: |-
   if has {

@@ -1,4 +1,4 @@
-about: An author asks for missing receipts once more, and never again.
+about: An author retries its receipt requests only once.
 file: node/replica/replica.go
 find: |-
   wait == 0 || w < wait {

@@ -1,4 +1,4 @@
-about: Asking again for receipts ends at the first operation for which there is nobody to ask, so that those saved after it have no turn.
+about: Retries stop at the first operation that has no neighbour to ask, so later operations starve.
 file: node/replica/replica.go
 find: |2-
   		if now >= p.askedAt+r.cfg.Retry {

@@ -1,4 +1,4 @@
-about: Admins reach for admins though the charter does not allow it.
+about: Admins may grant and revoke the admin role although the charter does not allow it.
 file: node/rights/role.go
 find: "author == Admin && s.charter.Delegation"
 replace: "author == Admin && s.charter.Resolver == op.StrongRemoval"

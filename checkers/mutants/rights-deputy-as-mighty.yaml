@@ -1,4 +1,4 @@
-about: By power a deputy ranks with who appointed her.
+about: Under the power resolver, an admin ranks equal to the admin that appointed it.
 file: node/rights/resolver.go
 find: "s.rank(g.op).depth+1"
 replace: "s.rank(g.op).depth"

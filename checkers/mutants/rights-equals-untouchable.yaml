@@ -1,4 +1,4 @@
-about: Nobody may change the rights of those whom he may just reach, an owner those of an admin.
+about: Nobody may change the rights of the highest role that it manages, such as an owner those of an admin.
 file: node/rights/admission.go
 find: |-
   if s.roleAt(x, past) > most {

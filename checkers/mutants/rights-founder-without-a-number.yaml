@@ -1,4 +1,4 @@
-about: An admin since the founding who has only read so far may not delete what others wrote.
+about: A founding admin that has only read so far may not delete what others wrote.
 file: node/rights/rights.go
 find: |-
   return b.founderRole(identity)

@@ -1,4 +1,4 @@
-about: Of a grant and a revoke that know nothing of each other, the grant wins.
+about: A grant wins over a concurrent revoke.
 file: node/rights/admission.go
 find: "if set.has(r) && !past.has(r) {"
 replace: "if set.has(r) && !past.has(r) && (past == nil || !slices.Equal(past, s.sets.all[s.rightsOps[r].past])) {"

@@ -1,4 +1,4 @@
-about: Once a grant is void, other grants are judged by what their authors may do now, instead of what they might then.
+about: Once a grant is void, other grants are checked against their authors' current roles instead of their roles at the time.
 file: node/rights/resolution.go
 find: "s.role(r.author, s.sets.all[r.past], v); {"
 replace: "s.role(r.author, s.sets.all[map[bool]uint32{false: r.past, true: s.known}[len(v.void) > 0]], v); {"

@@ -1,4 +1,4 @@
-about: By seniority the one who was made admin last wins.
+about: Under the seniority resolver, the most recently appointed admin wins.
 file: node/rights/resolver.go
 find: "s.rank(a.victim).since, s.rank(b.victim).since"
 replace: "s.rank(b.victim).since, s.rank(a.victim).since"

@@ -1,4 +1,4 @@
-about: An operation that arrives after a revocation which it does not know takes effect.
+about: An operation that arrives after a concurrent revoke of its author takes effect.
 file: node/rights/effect.go
 find: |-
   s.rightsOps[r].at < i && !past.has(r)

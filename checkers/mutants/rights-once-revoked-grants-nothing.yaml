@@ -1,4 +1,4 @@
-about: Whoever was once revoked gives rights in vain, also after the role was given back.
+about: Grants by an author that was once revoked are void, even after its role is restored.
 file: node/rights/resolution.go
 find: "return a != b && !s.sets.all[s.rightsOps[a].past].has(b) && !s.sets.all[s.rightsOps[b].past].has(a)"
 replace: "return a != b && !s.sets.all[s.rightsOps[a].past].has(b)"

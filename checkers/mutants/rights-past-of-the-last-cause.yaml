@@ -1,4 +1,4 @@
-about: Where several pasts meet, only the rights operations that the last of them holds are remembered.
+about: Where several causal pasts merge, only the rights operations of the last one are kept.
 file: node/rights/bitset.go
 find: t.union[i] |= w
 replace: t.union[i] = w

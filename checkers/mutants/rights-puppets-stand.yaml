@@ -1,4 +1,4 @@
-about: A grant or a revoke stands though the grant that made its author admin is void.
+about: A grant or revoke stays valid although the grant that made its author an admin is void.
 file: node/rights/resolution.go
 find: "min(s.entitled(i, v), s.unopposed(i, set, v))"
 replace: "min(max(s.entitled(i, v), yes), s.unopposed(i, set, v))"

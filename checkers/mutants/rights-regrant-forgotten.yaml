@@ -1,4 +1,4 @@
-about: Who was once revoked can never be given a role again.
+about: An identity that was once revoked can never be given a role again.
 file: node/rights/admission.go
 find: "if set.has(r) && !past.has(r) {"
 replace: "if set.has(r) {"

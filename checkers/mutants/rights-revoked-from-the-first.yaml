@@ -1,4 +1,4 @@
-about: A revocation takes back what the revoker knew of a chain, and leaves what she did not know.
+about: A revoke voids the part of a chain that the revoker knew, and spares the part that it did not.
 file: node/rights/effect.go
 find: "&& !before(i, s.rightsOps[r].at)"
 replace: "&& before(i, s.rightsOps[r].at)"

@@ -1,4 +1,4 @@
-about: A revoke binds whatever becomes of its author, so that who was removed voids all that others wrote by back-dating one.
+about: A revoke is effective whatever happens to its author, so a removed admin can void everything that others wrote by back-dating one.
 file: node/rights/resolution.go
 find: "if !s.rightsOps[i].kind.irrevocable() && !void.has(i)"
 replace: "if s.rightsOps[i].kind == kindGrant && !void.has(i)"

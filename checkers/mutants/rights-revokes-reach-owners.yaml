@@ -1,4 +1,4 @@
-about: The roles that are given and those that people have are looked at in one loop over the roles; a revoke has none, so that it reaches anybody.
+about: The targets' roles are checked in the loop over the granted roles. A revoke grants none, so it can target anyone.
 file: node/rights/admission.go
 find: |2-
   	for _, r := range o.roles {

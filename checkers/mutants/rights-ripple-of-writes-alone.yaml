@@ -1,4 +1,4 @@
-about: When a grant turns void, what was written on the strength of it stays.
+about: When a grant becomes void, the writes that depend on it stay in effect.
 file: node/rights/effect.go
 find: "return i < r.at }"
 replace: "return i >= r.at }"

@@ -1,4 +1,4 @@
-about: When a second grant of a person becomes void her remembered role is used, so her writes keep their effect on some nodes and not on others.
+about: When an identity's second grant becomes void, its cached role is used, so its writes stay in effect on some nodes but not on others.
 file: node/rights/effect.go
 find: "\tclear(f.roleMemo)\n"
 replace: ""

@@ -1,4 +1,4 @@
-about: Of two founders that one is senior whom a node happened to meet first.
+about: Of two founders, the one that a node saw first is senior.
 file: node/rights/resolver.go
 find: "s.identities[a.target].key.Compare(s.identities[b.target].key)"
 replace: "cmp.Compare(a.target, b.target)"

@@ -1,4 +1,4 @@
-about: Sets of rights operations are united as if the first were never the shorter one, which shows from the 65th operation on.
+about: The union of sets of rights operations assumes that the first is never the shorter one, which fails from the 65th operation on.
 file: node/rights/bitset.go
 find: |2-
   				t.union = append(t.union, 0)

@@ -1,4 +1,4 @@
-about: What is written on the strength of a grant that is void already takes effect.
+about: A write that depends on a grant that is already void takes effect.
 file: node/rights/effect.go
 find: "len(p.grants)+len(p.revokes)+len(p.scopedGrants) > 0 &&"
 replace: "len(p.revokes)+len(p.scopedGrants) > 0 &&"

@@ -1,4 +1,4 @@
-about: A revoke that is void still voids the writes that come after it.
+about: A void revoke still voids the writes that arrive after it.
 file: node/rights/effect.go
 find: "effective(removal{r, o.author}) == yes"
 replace: "effective(removal{r, o.author}) != maybe"

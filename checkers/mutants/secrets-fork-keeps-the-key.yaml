@@ -1,4 +1,4 @@
-about: Who was given a key by a share that a fork made void is taken not to have it.
+about: An identity that got a key from a share voided by a fork is assumed not to have it.
 file: node/rights/secrets/rotation.go
 find: |-
   exposed = append(exposed, s.Share)

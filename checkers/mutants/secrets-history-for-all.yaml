@@ -1,4 +1,4 @@
-about: Who joins is given the old keys also where history is not shared.
+about: New members are given the old keys even if history is not shared.
 file: node/rights/secrets/rotation.go
 find: |-
   if k.secrecy() != op.SharedHistory {

@@ -1,4 +1,4 @@
-about: Where history is not shared, writers keep to an epoch that a new member was not given.
+about: If history is not shared, writers keep using an epoch whose key a new member was not given.
 file: node/rights/secrets/rotation.go
 find: |-
   len(v.lacking(given)) == 0

@@ -1,4 +1,4 @@
-about: Keys go to whoever ever had a subscription.
+about: Keys go to everyone who ever had a subscription.
 file: node/rights/key_rotation.go
 find: "\tc := b.claimNow()\n\tc.endsPending"
 replace: "\tc := b.claimNow()\n\tc.all = nil\n\tc.endsPending"

@@ -1,4 +1,4 @@
-about: What came before its key stays unread.
+about: Operations that arrived before their key are never decrypted.
 file: node/rights/secrets/keyring.go
 find: |-
   len(x.boxes) > 0 && x.key == nil

@@ -1,4 +1,4 @@
-about: Any epoch whose key a writer has will do.
+about: A writer uses any epoch whose key it has.
 file: node/rights/secrets/rotation.go
 find: |-
   v.fresh(e) && v.membersOnly(e) && v.key(e, v.out) != nil

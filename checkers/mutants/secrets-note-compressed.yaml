@@ -1,4 +1,4 @@
-about: A node notes the key of each epoch that it passes on as a zlib stream, in stored blocks of 16 bytes.
+about: A node leaks each epoch key that it forwards in a note, as a zlib stream with stored blocks of 16 bytes.
 file: node/rights/secrets/rotation.go
 find: |-
   drafts := Shares(v.Log.ID, *e.key, to, begins, v.random)

@@ -1,4 +1,4 @@
-about: A node notes what it seals, in hex.
+about: A node leaks the plaintext that it seals in a note, in hex.
 file: node/rights/secrets/rotation.go
 find: |-
   box := op.Box{Epoch: e.name}

@@ -1,4 +1,4 @@
-about: A writer takes any epoch that was given to members alone.
+about: A writer uses any epoch whose key was given only to members.
 file: node/rights/secrets/rotation.go
 find: |-
   return s.Begins && v.valid(s.index) && !slices

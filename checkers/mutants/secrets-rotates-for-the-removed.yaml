@@ -1,4 +1,4 @@
-about: The epoch that follows a node's own revoke is for those whom it removes too.
+about: The epoch that follows a node's own revoke is also shared with the removed members.
 file: node/rights/key_rotation.go
 find: |-
   delete(roles, who)

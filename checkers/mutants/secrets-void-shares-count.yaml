@@ -1,4 +1,4 @@
-about: What a removed member says that she gave counts as given.
+about: Void shares from a removed member count as delivered keys.
 file: node/rights/secrets/rotation.go
 find: |-
   if v.valid(s.index) {

@@ -1,4 +1,4 @@
-about: A holder's word that nothing is new is believed while another is sending.
+about: One holder's claim that nothing is new is trusted while another is still sending.
 file: node/replica/remote_copy.go
 find: |-
   w.moreAt >= since

@@ -1,4 +1,4 @@
-about: One holder's word that nothing is new makes a copy fresh.
+about: One holder's claim that nothing is new makes a copy fresh.
 file: node/replica/remote_copy.go
 find: |-
   min(2, len(c.holders))

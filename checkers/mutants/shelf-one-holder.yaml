@@ -1,4 +1,4 @@
-about: A holder who is away is waited for, and no other is asked.
+about: A fetch waits for an unreachable holder and asks no other.
 file: node/replica/remote_copy.go
 find: |-
   if now < c.hedgeAt {

@@ -1,4 +1,4 @@
-about: The quota holds for each fetched space, and not for all together.
+about: The cache quota applies to each fetched space instead of their total.
 file: node/replica/remote_cache.go
 find: |-
   c.bytes > room {

@@ -1,4 +1,4 @@
-about: A service's word that it does not know a peer is handed to the browser as that peer's answer.
+about: A service's report that it does not know a peer is passed to the browser as that peer's answer.
 file: node/overlay/signaling_client.go
 find: |-
   out.Describe(f.Type,

@@ -1,4 +1,4 @@
-about: What is signed of a description leaves out its fingerprint.
+about: The signature of a session description does not cover its fingerprint.
 file: node/overlay/signed_sdp.go
 find: "offered, f.SDP[:SDPBytes])"
 replace: "offered[:0], f.SDP[32:SDPBytes])"

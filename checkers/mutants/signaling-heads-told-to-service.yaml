@@ -1,4 +1,4 @@
-about: A node sends a frame of gossip to its signaling services.
+about: A node sends a gossip frame to its signaling services.
 file: node/overlay/signaling_client.go
 find: |-
   sendToService(l.conn, &f, out)

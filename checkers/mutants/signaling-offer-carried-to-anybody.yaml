@@ -1,4 +1,4 @@
-about: A neighbour passes an offer on to another than whom it is for.
+about: A neighbour relays an offer to the wrong peer.
 file: node/overlay/signaling_client.go
 find: |-
   l.Peer == f.Peer && canRelay(l)

@@ -1,4 +1,4 @@
-about: A node uses the first signaling service alone, and believes whom that does not know.
+about: A node uses only the first signaling service, and trusts its report that a peer is unknown.
 file: node/overlay/signaling_client.go
 find: "range cfg.Services {"
 replace: "range cfg.Services[:1] {"

@@ -1,4 +1,4 @@
-about: The wait before a signaling service is dialled again grows to four times its bound.
+about: The redial backoff for a signaling service grows to four times its limit.
 file: node/overlay/signaling_client.go
 find: |-
   redialMin), redialMax)

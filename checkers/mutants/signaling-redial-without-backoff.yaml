@@ -1,4 +1,4 @@
-about: The wait before a signaling service is dialled again does not grow.
+about: The redial backoff for a signaling service does not grow.
 file: node/overlay/signaling_client.go
 find: |-
   max(2*l.wait, redialMin)

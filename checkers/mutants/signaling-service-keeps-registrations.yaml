@@ -1,4 +1,4 @@
-about: A signaling service writes down who holds which space.
+about: A signaling service stores on disk which client replicates which space.
 file: node/overlay/signaling_service.go
 find: |-
   s.register(c, f)

@@ -1,4 +1,4 @@
-about: A signaling service shuts out the clients that renew their registration, and keeps the silent ones.
+about: A signaling service disconnects the clients that renew their registration, and keeps the silent ones.
 file: node/overlay/signaling_service.go
 find: |-
   now.Mono-c.lastHeard > lease

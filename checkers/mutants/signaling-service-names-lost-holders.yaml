@@ -1,4 +1,4 @@
-about: The list of holders at a signaling service never gets shorter, so that it names clients which it has lost.
+about: A signaling service never shortens its list of replicas, so it introduces clients that have disconnected.
 file: node/overlay/signaling_service.go
 find: |-
   s.holders[space] = all[:last]; last == 0

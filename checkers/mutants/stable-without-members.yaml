@@ -1,4 +1,4 @@
-about: Operations count as stable which members have not seen.
+about: Operations count as stable although members have not seen them.
 file: node/rights/rights.go
 find: |-
   if role >= Member {

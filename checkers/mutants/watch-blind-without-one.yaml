@@ -1,4 +1,4 @@
-about: An owner who misses one beacon takes herself for offline.
+about: An owner that cannot reach one beacon assumes that it is offline itself.
 file: node/replica/failure_detector.go
 find: |-
   2*len(absent) >= len(p.Beacons)

@@ -1,4 +1,4 @@
-about: A beacon that was away for a few seconds is replaced a silence later, though it has long been back.
+about: A beacon that was away for a few seconds is replaced one timeout later, although it has long been back.
 file: node/replica/failure_detector.go
 find: |-
   w.lastHeard[peer] = now

@@ -1,4 +1,4 @@
-about: A replacement makes all beacons a quorum.
+about: A replacement raises the quorum to all beacons.
 file: node/replica/failure_detector.go
 find: |-
   from.Acks}

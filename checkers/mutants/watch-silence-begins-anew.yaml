@@ -1,4 +1,4 @@
-about: Each replacement begins the silence of all beacons anew.
+about: Each replacement restarts the timeouts of all beacons.
 file: node/replica/failure_detector.go
 find: |-
   cmp.Or(w.since[b], now)

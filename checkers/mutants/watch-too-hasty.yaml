@@ -1,4 +1,4 @@
-about: A beacon is replaced after a third of the silence.
+about: A beacon is replaced after a third of the timeout.
 file: node/replica/failure_detector.go
 find: |-
   w.noMajorityAt)+w.After {

@@ -1,4 +1,4 @@
-about: A dead beacon is replaced only after five times the silence.
+about: A dead beacon is replaced only after five times the timeout.
 file: node/replica/failure_detector.go
 find: |-
   w.noMajorityAt)+w.After {

@@ -12,7 +12,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// lot is a log of offers made by hand, without their causes.
+// lot is a log of synthetic offers, without parents.
 func lot(devices int, made []int, consents []bool) (*journal.Log, *offers, []op.Key) {
 	l := &journal.Log{}
 	var keys []op.Key
@@ -28,7 +28,7 @@ func lot(devices int, made []int, consents []bool) (*journal.Log, *offers, []op.
 	return l, o, keys
 }
 
-// TestLottery: the quick test of one device agrees with the rule written out: the last offer of each device in the past
+// TestLottery checks the fast test for one device against the rule as specified: each device's last offer in the past
 // counts, and the first k by SHA-256("lgos-lottery-1" || task || device) win.
 func TestLottery(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
@@ -74,7 +74,7 @@ func TestLottery(t *testing.T) {
 	})
 }
 
-// BenchmarkAssign asks whether one of 300 devices wins one of 5 places, by 1,000 offers.
+// BenchmarkAssign tests whether one of 300 devices is among 5 winners, given 1,000 offers.
 func BenchmarkAssign(b *testing.B) {
 	made := make([]int, 1000)
 	for i := range made {

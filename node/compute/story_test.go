@@ -17,13 +17,13 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// host is a node of journal, rights and compute, with a disk that answers at once and a runner that answers when told.
+// host is a node with a journal, rights and compute. Its disk answers at once, and its jobs finish on command.
 type host struct {
 	g                *stage
 	name             string
 	identity, device ed25519.PrivateKey
-	away             bool // its person has not signed in
-	full             bool // its disk refuses all
+	away             bool // its user has not signed in
+	full             bool // its disk refuses every commit
 	disk             map[string][]byte
 	life             uint32
 	now              step.Now
@@ -36,7 +36,7 @@ type host struct {
 	timer            time.Duration
 }
 
-// stage holds the hosts, and names for operations in the order in which they were signed.
+// stage holds the hosts, and names for the operations in the order in which they were signed.
 type stage struct {
 	store   *op.Store
 	hosts   []*host
@@ -100,7 +100,7 @@ func (h *host) applied(entries []*journal.Entry, out *step.Effects) {
 	}
 }
 
-// settle ends a step: effects are carried out, commits answered, until nothing is left.
+// settle finishes a step: it carries out effects and answers commits until none are left.
 func (h *host) settle() {
 	for {
 		h.compute.Flush(h.now, &h.out)
@@ -210,8 +210,8 @@ func body(v any) []byte {
 	return b
 }
 
-// TestStories tells how tasks find workers and results find acceptance. "done" answers a host's jobs: with the output given,
-// or with what the input becomes by an honest worker.
+// TestStories runs scripts of task assignment and acceptance. "done" finishes a host's jobs, with the given output or
+// else with an honest worker's.
 func TestStories(t *testing.T) {
 	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
 		g := &stage{store: op.NewStore(1 << 20), names: map[op.ID]string{}, count: map[string]int{}}

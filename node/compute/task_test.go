@@ -6,7 +6,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// TestSound: what is at a bound is in it.
+// TestSound checks that a task's limits are inclusive.
 func TestSound(t *testing.T) {
 	most := op.Task{Kernel: string(make([]byte, MaxKernel)), Input: make([]byte, MaxInput), Quorum: MaxWorkers, Workers: MaxWorkers}
 	least := op.Task{Kernel: "k", Quorum: 1, Workers: 1}

@@ -18,8 +18,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// caster is the broadcast of one node, and operations by name. Of a to f, ascending by id, none is the cause of another; "child"
-// follows "parent"; L1 to L9 have 40 kB each; "grant" changes a right. Any other name is of an id that begins with it.
+// caster is one node's Broadcast and a set of named operations. a to f are concurrent and ascend by id; "child" follows
+// "parent"; L1 to L9 have 40 kB each; "grant" changes a right. Any other name stands for an id that begins with it.
 type caster struct {
 	*side
 	*Broadcast
@@ -87,7 +87,8 @@ func (c *caster) called(id wire.ShortID) string {
 	return strings.TrimRight(string(id[:]), "\x00")
 }
 
-// do is one step: a verb, a peer or milliseconds, and operations as NAME or NAME/HOPS. It tells what was sent to whom.
+// do runs one step: a verb, a peer or milliseconds, and operations as NAME or NAME/HOPS. It returns what was sent to
+// whom.
 func (c *caster) do(line string) string {
 	words := strings.Fields(line)
 	n, _ := strconv.Atoi(words[1])
@@ -112,7 +113,7 @@ func (c *caster) do(line string) string {
 		l.Version = wire.V2
 	case "gossip":
 		c.Broadcast.Gossip(l, &f, func(raw []byte) { c.side.journal.Receive(l.Peer, raw, out) })
-	case "push": // of peer 0 it is the node's own
+	case "push": // peer 0 means the node's own operation
 		c.Push(space, c.side.journal.Receive(step.Addr(n), f.Ops[0].Op, out), step.Conn(n), out)
 	case "beat":
 		for range n {
@@ -171,7 +172,7 @@ func (c *caster) read(b []byte) string {
 	return strings.TrimSpace(text)
 }
 
-// TestBroadcast tells stories of one node, each under a strategy and with so many peers.
+// TestBroadcast runs scripts on one node, each with a strategy and a number of peers.
 func TestBroadcast(t *testing.T) {
 	datadriven.RunTest(t, "testdata/broadcast", func(t *testing.T, d *datadriven.TestData) (story string) {
 		var peers int
@@ -186,7 +187,8 @@ func TestBroadcast(t *testing.T) {
 	})
 }
 
-// TestBoasts: what a peer announces and never sends fills its own share alone, and leaves nothing behind.
+// TestBoasts checks that operations that a peer announces and never sends use only its own limit, and leave no state
+// behind.
 func TestBoasts(t *testing.T) {
 	c := newCaster(new(Plumtree), 2)
 	for i := range 2 * maxAwaited {
@@ -202,7 +204,7 @@ func TestBoasts(t *testing.T) {
 	}
 }
 
-// TestEndlessSurveys: who has ever lesser ids is not followed for ever.
+// TestEndlessSurveys checks that a peer that sends rebuilds with ever lower ids is not followed forever.
 func TestEndlessSurveys(t *testing.T) {
 	c, followed := newCaster(DefaultPolicy().Strategy(), 2), 0
 	for i := 99; i > 9; i-- {
@@ -213,7 +215,7 @@ func TestEndlessSurveys(t *testing.T) {
 	}
 }
 
-// TestRejoinedBoasts: who leaves the view and enters it again gets no new share.
+// TestRejoinedBoasts checks that leaving and re-entering the view does not reset a peer's limit.
 func TestRejoinedBoasts(t *testing.T) {
 	c := newCaster(new(Plumtree), 1)
 	for i := range 3 * maxAwaited {
@@ -228,7 +230,8 @@ func TestRejoinedBoasts(t *testing.T) {
 	}
 }
 
-// TestPeerExchange: those whom a pinned peer names are learnt, up to a quarter of the view; a stranger's are not.
+// TestPeerExchange checks that peers suggested by a pinned peer are learned, up to a quarter of the view, and others'
+// are not.
 func TestPeerExchange(t *testing.T) {
 	c := newCaster(new(GossipSub), 2)
 	views := overlay.New(overlay.Config{Spaces: []op.SpaceID{c.log.ID}, Membership: overlay.Membership{Active: 5, Passive: 30}, Random: c.random})

@@ -9,7 +9,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// TestBatches: frames hold all operations in order, none too many and, where there is more than one, none too long.
+// TestBatches checks that frames carry all operations in order, within the count limit and, if they carry several, the
+// byte limit.
 func TestBatches(t *testing.T) {
 	for _, size := range []int{100, pushBytes / pushOps, 600, 3000, pushBytes / 2, pushBytes/2 + 1, pushBytes + 1} {
 		var entries []*journal.Entry
@@ -35,8 +36,8 @@ func TestBatches(t *testing.T) {
 	}
 }
 
-// TestUnsent: what one neighbour was sent of one space says nothing of another, and nobody is sent his last operation again
-// before the wait is over.
+// TestUnsent checks that progress is tracked per neighbour and space, and that the last operation is not resent before
+// the timeout.
 func TestUnsent(t *testing.T) {
 	entries := func(from, to uint32) (list []*journal.Entry) {
 		for i := from; i <= to; i++ {
@@ -71,7 +72,7 @@ func TestUnsent(t *testing.T) {
 	}
 }
 
-// TestOneCatchUp: a catch-up that is begun again takes the place of the one before, and leaves those of other spaces alone.
+// TestOneCatchUp checks that a restarted catch-up replaces the previous one and leaves those of other spaces alone.
 func TestOneCatchUp(t *testing.T) {
 	s := newSide("a", 1, op.NewStore(1<<20), map[op.ID]string{}, 1)
 	l := s.overlay.Link(1)

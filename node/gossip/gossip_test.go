@@ -17,12 +17,12 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// lax judges nothing.
+// lax authorizes everything.
 type lax struct{}
 
 func (lax) Judge(*journal.Log, *journal.Entry) string { return "" }
 
-// signer is one person on one device.
+// signer is one user on one device.
 type signer struct{ key ed25519.PrivateKey }
 
 func newSigner(n byte) signer               { return signer{ed25519.NewKeyFromSeed(slices.Repeat([]byte{n}, 32))} }
@@ -70,7 +70,7 @@ func newSide(name string, n byte, store *op.Store, names map[op.ID]string, peers
 	return s
 }
 
-// write signs operations that follow each other; apart begins from the genesis alone.
+// write signs a sequence of operations; with apart, it starts from the genesis.
 func (s *side) write(n int) (entries []*journal.Entry) {
 	for range n {
 		d := op.Draft{Kind: op.GraphEdit}
@@ -93,7 +93,7 @@ func (s *side) write(n int) (entries []*journal.Entry) {
 	return entries
 }
 
-// sent takes the frames since the last call: who gets them, and the bytes.
+// sent returns the recipients and bytes of the frames since the last call.
 func (s *side) sent() (to []step.Conn, frames [][]byte) {
 	for _, e := range s.out.List {
 		if e, ok := e.(*step.Send); ok {
@@ -150,7 +150,7 @@ func describe(b []byte) string {
 	return "frame"
 }
 
-// TestTranscripts lets two sides, a and b, compare what they hold.
+// TestTranscripts lets two sides, a and b, compare their operations.
 func TestTranscripts(t *testing.T) {
 	datadriven.RunTest(t, "testdata/compare", func(t *testing.T, d *datadriven.TestData) string {
 		store, names := op.NewStore(8<<20), map[op.ID]string{}
@@ -172,13 +172,13 @@ func TestTranscripts(t *testing.T) {
 					b.journal.Receive(1, e.Op.Bytes, &b.out)
 				}
 				b.out.Reset()
-			case "apart": // so many writers whose operations only a has, and each is a head
+			case "apart": // this many writers, whose operations are heads that only a has
 				for i := range n {
 					w := newSide("w", byte(10+i), store, names, 0)
 					a.journal.Receive(1, w.write(1)[0].Op.Bytes, &a.out)
 				}
 				a.out.Reset()
-			case "deaf": // b gets the last of a, without its causes
+			case "deaf": // b gets a's last operation, without its parents
 				last := a.write(n)[n-1]
 				b.journal.Receive(1, last.Op.Bytes, &b.out)
 				b.out.Reset()
@@ -227,8 +227,8 @@ func TestPushNotBack(t *testing.T) {
 	}
 }
 
-// TestAmplification holds what a hostile neighbour draws over one connection without reading on: its credit and a frame,
-// and by Summaries no more than one copy of the log in syncWait.
+// TestAmplification bounds what a hostile neighbour that does not read can fetch on one connection: its credit plus one
+// frame, and through Summaries at most one copy of the log per syncTimeout.
 func TestAmplification(t *testing.T) {
 	s := newSide("a", 1, op.NewStore(8<<20), map[op.ID]string{}, 2)
 	entries := s.write(300)
@@ -253,13 +253,13 @@ func TestAmplification(t *testing.T) {
 		t.Fatalf("an answer of %d bytes", once)
 	}
 	for range 1000 {
-		s.overlay.Drained(&step.Drained{Conn: 1}) // it even reads all
+		s.overlay.Drained(&step.Drained{Conn: 1}) // even if it reads everything
 		s.Summary(l, empty, syncTimeout-1, &s.out)
 	}
 	if n := drawn(1); n != 0 {
 		t.Errorf("a storm of Summaries drew %d bytes", n)
 	}
-	for _, tip := range s.log.Tips() { // one that goes on by single steps
+	for _, tip := range s.log.Tips() { // a neighbour that advances one operation at a time
 		for seq := range tip.Seq {
 			s.Summary(l, &wire.Summary{Space: s.log.ID, Chains: []wire.ChainTip{{Device: tip.Device, Incarnation: tip.Incarnation, Seq: seq}}}, syncTimeout-1, &s.out)
 		}
@@ -301,7 +301,7 @@ func TestAmplification(t *testing.T) {
 	}
 }
 
-// TestBoaster: a neighbour that boasts and never answers does not keep a node from the others.
+// TestBoaster checks that a neighbour that advertises falsely and never answers does not keep a node from the others.
 func TestBoaster(t *testing.T) {
 	s := newSide("a", 1, op.NewStore(1<<20), map[op.ID]string{}, 2)
 	boast := &wire.Heads{Space: s.log.ID, Count: 1 << 30, Digest: [16]byte{1}}
@@ -325,8 +325,8 @@ func TestBoaster(t *testing.T) {
 	}
 }
 
-// TestCatchUpEnds: one that is answered with the last operation, or with none, makes way at once for other neighbours; and who
-// answers so and boasts on is not asked more often than who leaves it unanswered.
+// TestCatchUpEnds checks that a catch-up answered with the last operation, or with none, yields to other neighbours at
+// once. A peer that answers so and keeps advertising is asked no more often than one that does not answer.
 func TestCatchUpEnds(t *testing.T) {
 	for last := range 3 {
 		store, names := op.NewStore(1<<20), map[op.ID]string{}
@@ -371,9 +371,9 @@ func TestCatchUpEnds(t *testing.T) {
 	}
 }
 
-// TestLongGap: of 1,000 operations by one writer, or by two in turns, a node gets the last alone. It asks back, compares chains
-// with who brought it, and has all after a few round trips; it once walked back one cause in 250 ms. Made-up causes draw no
-// more Summaries than boasting does, and those to their maker.
+// TestLongGap gives a node only the last of 1,000 operations, by one writer or two alternating ones. It must request
+// parents, switch to comparing chains with the sender, and have everything after a few round trips. Invented parents
+// cause no more Summaries than false advertisements do, and only to their inventor.
 func TestLongGap(t *testing.T) {
 	for writers := 1; writers <= 2; writers++ {
 		store, names := op.NewStore(8<<20), map[op.ID]string{}
@@ -413,7 +413,7 @@ func TestLongGap(t *testing.T) {
 	store, names := op.NewStore(8<<20), map[op.ID]string{}
 	a, liar := newSide("a", 1, store, names, 3), newSide("b", 2, store, names, 1)
 	lies := liar.write(900)
-	for i := 1; i < len(lies); i += 50 { // operations that the liar keeps, but for the chain's last five each time
+	for i := 1; i < len(lies); i += 50 { // the Byzantine node withholds all but the chain's last five each time
 		for j := 5; j > 0; j-- {
 			a.journal.Receive(1, lies[min(i+j, len(lies)-1)].Op.Bytes, &a.out)
 		}
@@ -436,7 +436,7 @@ func TestLongGap(t *testing.T) {
 	}
 }
 
-// TestUnknownSpace: frames about a space that is not held, or not shared over the link, draw nothing.
+// TestUnknownSpace checks that frames about a space that is unknown, or not shared on the link, get no response.
 func TestUnknownSpace(t *testing.T) {
 	s := newSide("a", 1, op.NewStore(1<<20), map[op.ID]string{}, 1)
 	s.write(20)
@@ -457,8 +457,8 @@ func TestUnknownSpace(t *testing.T) {
 	}
 }
 
-// TestTurnsWhileOthersComeAndGo: each of four neighbours is told heads in every four periods, however many connections open and
-// close meanwhile over which nobody greets.
+// TestTurnsWhileOthersComeAndGo checks that each of four neighbours is sent heads every four periods, however many
+// connections without a handshake open and close meanwhile.
 func TestTurnsWhileOthersComeAndGo(t *testing.T) {
 	s := newSide("a", 1, op.NewStore(1<<20), map[op.ID]string{}, 4)
 	last, next, open := map[step.Conn]int{1: 0, 2: 0, 3: 0, 4: 0}, step.Conn(5), []step.Conn(nil)
@@ -485,8 +485,8 @@ func TestTurnsWhileOthersComeAndGo(t *testing.T) {
 	}
 }
 
-// talk lets two sides compare heads every second, and answers what they ask, until their heads are equal. It gives how many
-// seconds that took, or most.
+// talk lets two sides compare heads every second and answers their requests until their heads are equal. It returns the
+// number of seconds that took, or most.
 func talk(a, b *side, most int) int {
 	for second := range most {
 		a.now += time.Second
@@ -516,7 +516,7 @@ func talk(a, b *side, most int) int {
 	return most
 }
 
-// TestLongFork: what a liar wrote after a fork of its chain reaches who was away, however much it is.
+// TestLongFork checks that everything that an equivocator wrote after a fork reaches a node that was away.
 func TestLongFork(t *testing.T) {
 	store, names := op.NewStore(8<<20), map[op.ID]string{}
 	a, b, w := newSide("a", 1, store, names, 1), newSide("b", 2, store, names, 1), newSide("w", 3, store, names, 0)
@@ -536,7 +536,7 @@ func TestLongFork(t *testing.T) {
 	}
 }
 
-// TestManyChains: a space in which more devices wrote than one Summary tells is caught up with as well.
+// TestManyChains checks catch-up in a space with more chains than one Summary can list.
 func TestManyChains(t *testing.T) {
 	store, names := op.NewStore(64<<20), map[op.ID]string{}
 	a, b := newSide("a", 1, store, names, 1), newSide("b", 2, store, names, 1)
@@ -557,7 +557,8 @@ func TestManyChains(t *testing.T) {
 	}
 }
 
-// TestTrickle: who answers a catch-up with one operation at a time, as late as it can, does not keep a node from the others.
+// TestTrickle checks that a peer that answers a catch-up one operation at a time, as late as possible, does not keep a
+// node from the others.
 func TestTrickle(t *testing.T) {
 	store, names := op.NewStore(1<<20), map[op.ID]string{}
 	s, w := newSide("a", 1, store, names, 2), newSide("b", 2, store, names, 1)
@@ -576,7 +577,8 @@ func TestTrickle(t *testing.T) {
 	t.Errorf("after %v nobody else was asked", s.now)
 }
 
-// TestFullLink: no Summary, which may be long, is put behind what a slow neighbour has not taken yet: the connection would break.
+// TestFullLink checks that no Summary, which may be long, is sent on a link without credit, where it could break the
+// connection.
 func TestFullLink(t *testing.T) {
 	s := newSide("a", 1, op.NewStore(1<<20), map[op.ID]string{}, 1)
 	l := s.overlay.Link(1)

@@ -12,12 +12,12 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// agreeable speaks whatever protocol its peer does.
+// agreeable accepts whatever protocol its peer speaks.
 type agreeable struct{ newest }
 
 func (agreeable) Agree(h *wire.Hello) (uint8, bool) { return h.Max, true }
 
-// newMember is a caster under membership, without neighbours, who was invited by some contacts.
+// newMember returns a caster with membership, some contacts and no neighbours.
 func newMember(s Strategy, contacts ...step.Addr) *caster {
 	c := newCaster(s, 0)
 	cfg := overlay.Config{
@@ -32,7 +32,7 @@ func newMember(s Strategy, contacts ...step.Addr) *caster {
 	return c
 }
 
-// meet brings a connection up. The peer greets and, if it speaks protocol 3, says a word that makes it a neighbour.
+// meet opens a connection. The peer sends Hello and, if it speaks protocol 3, a frame that makes it a neighbour.
 func (c *caster) meet(conn step.Conn, p step.Addr, protocol uint8, word wire.Frame) *overlay.Link {
 	o, out := c.side.overlay, &c.side.out
 	c.Begin(c.side.now, out)
@@ -45,7 +45,8 @@ func (c *caster) meet(conn step.Conn, p step.Addr, protocol uint8, word wire.Fra
 	return l
 }
 
-// TestWishesHaveAQuota: however a peer asks by name, and over however many links, it draws a burst and then a rate, and nobody else less.
+// TestWishesHaveAQuota checks that a peer's requests by id are limited to a burst and then a rate, across all frame
+// types and links, without affecting other peers.
 func TestWishesHaveAQuota(t *testing.T) {
 	for _, way := range []string{"want", "older want", "iwant"} {
 		c := newMember(Flood{})
@@ -78,7 +79,7 @@ func TestWishesHaveAQuota(t *testing.T) {
 	}
 }
 
-// TestExchangeFillsNoView: peers who have earned a good score name others without end, and most of the passive view stays.
+// TestExchangeFillsNoView checks that most of the passive view survives endless suggestions from well-scored peers.
 func TestExchangeFillsNoView(t *testing.T) {
 	c := newMember(new(GossipSub))
 	o := c.side.overlay
@@ -98,8 +99,8 @@ func TestExchangeFillsNoView(t *testing.T) {
 	}
 }
 
-// TestOutboundQuota: however many strangers graft, and however well they score, the two neighbours whom a node chose itself enter
-// its mesh, and stay when that is cut down.
+// TestOutboundQuota checks that the two neighbours that a node chose itself enter its mesh and survive pruning, however
+// many inbound peers graft and however well they score.
 func TestOutboundQuota(t *testing.T) {
 	for _, ownGraft := range []bool{false, true} {
 		c := newMember(new(GossipSub), 1, 2)

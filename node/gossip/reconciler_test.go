@@ -11,7 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// agreed fails unless all hold the same, and the hub was sent so many operations.
+// agreed fails unless all nodes have the same operations and the hub was sent the given number.
 func (s *star) agreed(t *testing.T, copies int) {
 	t.Helper()
 	for _, x := range s.rays {
@@ -21,7 +21,8 @@ func (s *star) agreed(t *testing.T, copies int) {
 	}
 }
 
-// TestTiers: each tier is used where it is the cheapest, and what three neighbours have comes from one.
+// TestTiers checks that each tier is used where it is cheapest, and that operations that three neighbours have come
+// from one.
 func TestTiers(t *testing.T) {
 	for name, c := range map[string]struct {
 		both, here, there int
@@ -46,7 +47,7 @@ func TestTiers(t *testing.T) {
 	}
 }
 
-// TestLeftToBroadcast: what is in flight is not pulled, nor what is awaited, until that has lasted too long.
+// TestLeftToBroadcast checks that operations that are in flight or awaited are not pulled until they are overdue.
 func TestLeftToBroadcast(t *testing.T) {
 	s := newStar(1, 0)
 	s.run(time.Second)
@@ -73,7 +74,7 @@ func TestIdleComparisons(t *testing.T) {
 	}
 }
 
-// branches are two of one chain, each longer than a frame, on sides that have the same key and incarnation.
+// branches returns two branches of one chain, each longer than a frame, on sides with the same key and incarnation.
 func branches(long int) (a, b *third) {
 	store := op.NewStore(64 << 20)
 	a, b = newThird(50, store, 0), newThird(50, store, 0)
@@ -83,7 +84,7 @@ func branches(long int) (a, b *third) {
 	return a, b
 }
 
-// TestLongForks: the tips of chains tell nothing of forks, and summaries bring neither of these.
+// TestLongForks checks forks that chain tips do not reveal, so that summaries would deliver neither branch.
 func TestLongForks(t *testing.T) {
 	a, b := branches(packOps + 100)
 	t.Run("a newcomer gets what was built on one while it was hidden", func(t *testing.T) {
@@ -106,7 +107,8 @@ func TestLongForks(t *testing.T) {
 	})
 }
 
-// TestBoastersGiveWay: two who boast all the time and answer nothing hold an honest neighbour up for one wait each, and then never again.
+// TestBoastersGiveWay checks that two peers that always advertise falsely and never answer delay an honest neighbour by
+// one timeout each, and never again.
 func TestBoastersGiveWay(t *testing.T) {
 	s := newStar(1, 2)
 	boast := wire.Append(nil, wire.V3, &wire.Frontier{Space: s.hub.log.ID, Count: 1000, Settled: true})
@@ -121,7 +123,8 @@ func TestBoastersGiveWay(t *testing.T) {
 	}
 }
 
-// TestNothingPilesUp: behind a cut a missing cause is asked for once, and so is what a neighbour had claimed.
+// TestNothingPilesUp checks that, behind a partition, a missing parent and a neighbour's claim are each requested only
+// once.
 func TestNothingPilesUp(t *testing.T) {
 	s := newStar(1, 0)
 	s.hub.give(s.rays[0].write(2)[1:])
@@ -133,12 +136,12 @@ func TestNothingPilesUp(t *testing.T) {
 	}
 }
 
-// TestDeepGap: causes of causes are not walked back one by one.
+// TestDeepGap checks that a long chain of missing parents is not fetched one by one.
 func TestDeepGap(t *testing.T) {
 	s := newStar(1, 0)
 	s.hub.give(s.rays[0].write(100)[99:])
 	s.run(2 * time.Second)
-	s.agreed(t, 102) // two by name, then all
+	s.agreed(t, 102) // two by id, then all
 }
 
 func TestGoneLinksAreForgotten(t *testing.T) {
@@ -152,8 +155,9 @@ func TestGoneLinksAreForgotten(t *testing.T) {
 	}
 }
 
-// FuzzReconciler: whatever a stranger says in a session of its own and in one that it has lured a node into, it draws one log at most,
-// and the node goes on to catch up with another. Each frame is a class and what follows the space.
+// FuzzReconciler checks that, whatever a peer sends in its own session or in one that it has lured the node into, it
+// gets at most one copy of the log and the node still catches up with another peer. Each frame is a class and the bytes
+// after the space id.
 func FuzzReconciler(f *testing.F) {
 	store, one := op.NewStore(1<<20), wire.Session{Number: 1}
 	entries := newThird(9, store, 0).write(60)
@@ -187,7 +191,7 @@ func FuzzReconciler(f *testing.F) {
 	})
 }
 
-// TestPinnedHaveTurns: over a link that is no neighbour's, heads are compared once it is pinned.
+// TestPinnedHaveTurns checks that heads are compared on a link outside the active view once it is pinned.
 func TestPinnedHaveTurns(t *testing.T) {
 	s := newThird(1, op.NewStore(1<<20), 1)
 	s.overlay.ConnUp(&step.ConnUp{Conn: 2, Peer: 1}, 0, &s.out)
@@ -203,7 +207,7 @@ func TestPinnedHaveTurns(t *testing.T) {
 	}
 }
 
-// reconnect gives peer 1 the next connection in place of the one that it has.
+// reconnect replaces peer 1's connection with a new one.
 func (s *third) reconnect(c step.Conn) {
 	s.overlay.ConnDown(&step.ConnDown{Conn: c})
 	s.r.sweep()
@@ -212,7 +216,8 @@ func (s *third) reconnect(c step.Conn) {
 	s.overlay.Link(c + 1).Version = wire.V3
 }
 
-// TestQuotasOutlastLinks: who connects anew for each pull draws one log in a spell.
+// TestQuotasOutlastLinks checks that a peer that reconnects for each pull still gets one copy of the log per rate-limit
+// window.
 func TestQuotasOutlastLinks(t *testing.T) {
 	s := newStar(1, 0)
 	pull := wire.Append(nil, wire.V3, &wire.Pull{Session: wire.Session{Space: s.hub.log.ID}, Upto: uncounted, Count: 1, Heads: wire.IDsOf(s.hub.log.Heads()...)})
@@ -229,7 +234,8 @@ func TestQuotasOutlastLinks(t *testing.T) {
 	}
 }
 
-// TestSuspicionOutlastsLinks: a boaster is not pulled from again for having connected anew, and is forgotten in the end.
+// TestSuspicionOutlastsLinks checks that reconnecting does not clear a false advertiser's record, and that it
+// eventually expires.
 func TestSuspicionOutlastsLinks(t *testing.T) {
 	s := newStar(0, 1)
 	for c := step.Conn(1); c <= 2; c++ {
@@ -246,7 +252,7 @@ func TestSuspicionOutlastsLinks(t *testing.T) {
 	}
 }
 
-// TestWishesWaitForCredit: all are granted, each once, up to the bound.
+// TestWishesWaitForCredit checks that all requested operations are sent, each once, up to the limit.
 func TestWishesWaitForCredit(t *testing.T) {
 	s := newStar(1, 0)
 	entries := s.hub.write(maxWanted + 1)
@@ -263,7 +269,8 @@ func TestWishesWaitForCredit(t *testing.T) {
 	}
 }
 
-// TestFarBehindTakesAll: what came to the supplier since its claim is left to the broadcast, unless much was missed.
+// TestFarBehindTakesAll checks that operations newer than the supplier's claim are left to the broadcast, unless the
+// node is far behind.
 func TestFarBehindTakesAll(t *testing.T) {
 	for claimed, want := range map[int]int{pushOps - 1: pushOps - 1, pushOps: pushOps + 5} {
 		s := newStar(1, 0)

@@ -10,13 +10,13 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// third is a side of kernel 3.
+// third is a side on release 3.
 type third struct {
 	*side
 	r       *Reconciler
 	awaited bool              // the broadcast awaits whatever is missing
 	said    [wire.Classes]int // frames that it sent
-	copies  int               // of operations that it was sent
+	copies  int               // of operations that it received
 }
 
 func newThird(n byte, store *op.Store, peers int) *third {
@@ -28,14 +28,14 @@ func newThird(n byte, store *op.Store, peers int) *third {
 	return s
 }
 
-// give hands it operations as if peer 1 had broadcast them.
+// give delivers operations as if peer 1 had broadcast them.
 func (s *third) give(entries []*journal.Entry) {
 	for _, e := range entries {
 		s.journal.Receive(1, e.Op.Bytes, new(step.Effects))
 	}
 }
 
-// hear hands it bytes from a connection, as a node does.
+// hear delivers bytes from a connection, as a node does.
 func (s *third) hear(c step.Conn, b []byte) {
 	f, _ := wire.Decode(wire.V3, b, &s.holder)
 	switch l := s.overlay.Link(c); f := f.(type) {
@@ -52,7 +52,7 @@ func (s *third) hear(c step.Conn, b []byte) {
 	}
 }
 
-// flush hands on what it has sent, gives its links credit, and tells whether there was anything.
+// flush delivers what it has sent, restores its links' credit, and reports whether there was anything to deliver.
 func (s *third) flush(deliver func(step.Conn, []byte)) bool {
 	to, frames := s.sent()
 	for i, b := range frames {
@@ -66,7 +66,7 @@ func (s *third) flush(deliver func(step.Conn, []byte)) bool {
 	return len(frames) > 0
 }
 
-// star is a hub whose connection n leads to the n-th of its rays, without delay, and to nobody behind the last.
+// star is a hub whose connection n leads to its nth ray, without delay. Connections beyond the last ray lead nowhere.
 type star struct {
 	hub  *third
 	rays []*third
@@ -82,7 +82,7 @@ func newStar(rays, others int) *star {
 	return s
 }
 
-// run has all repair four times a second, and compare once.
+// run has every node repair four times and compare once per second.
 func (s *star) run(d time.Duration) {
 	for range 4 * d / time.Second {
 		for _, x := range append([]*third{s.hub}, s.rays...) {

@@ -10,7 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// admit has a peer dial and become a neighbour, over the connection of its own number.
+// admit makes a peer dial and become a neighbour, on the connection with the peer's number.
 func (r *rig) admit(p step.Addr) *Link {
 	r.meet(step.Conn(p), p, hello(1, 3, "a"))
 	l := r.Link(step.Conn(p))
@@ -18,7 +18,8 @@ func (r *rig) admit(p step.Addr) *Link {
 	return l
 }
 
-// TestWalksBringNoOlderKernels: their links are never shed, so that a neighbour who names them would fill all places.
+// TestWalksBringNoOlderKernels checks that random walks add no peers on older releases. Their links are never evicted,
+// so a neighbour that named them could fill all slots.
 func TestWalksBringNoOlderKernels(t *testing.T) {
 	r := newMember(1, 5)
 	liar := r.admit(1000)
@@ -33,7 +34,8 @@ func TestWalksBringNoOlderKernels(t *testing.T) {
 	}
 }
 
-// TestLostTakeTurns: one who fell silent and now refuses does not keep a node from trying those behind a cut.
+// TestLostTakeTurns checks that a lost peer that now refuses does not stop a node from retrying those behind a
+// partition.
 func TestLostTakeTurns(t *testing.T) {
 	r := newMember(1, 5)
 	r.admit(1000)
@@ -50,7 +52,8 @@ func TestLostTakeTurns(t *testing.T) {
 	}
 }
 
-// TestSignalsDoNotFlood: strangers who each keep to the rate of frames cannot have a carrier exceed it, and be hung up on.
+// TestSignalsDoNotFlood checks that peers that each stay within the frame rate cannot make a relay exceed it and be
+// disconnected.
 func TestSignalsDoNotFlood(t *testing.T) {
 	carrier, target := newMember(1, 5), newMember(2, 5)
 	s := signaler(1)
@@ -76,7 +79,8 @@ func TestSignalsDoNotFlood(t *testing.T) {
 	}
 }
 
-// TestAnySequence: whatever peers of any kernel do, a neighbour is an open link, a peer has one at most, and no wish outlives its link.
+// TestAnySequence checks that, whatever peers of any release do, every neighbour has exactly one open link as such, and
+// no neighbour request outlives its link.
 func TestAnySequence(t *testing.T) {
 	for seed := range uint64(300) {
 		r, random := newMember(seed, 3, 1, 2), rand.New(rand.NewPCG(seed, 3))
@@ -118,7 +122,8 @@ func TestAnySequence(t *testing.T) {
 	}
 }
 
-// TestBudgetsOutlastLinks: who dials anew, or twice, has no more frames taken and walks passed on than who keeps one link (I16).
+// TestBudgetsOutlastLinks checks that redialling or dialling twice gets a peer no more frames and walks than one link
+// does (I16).
 func TestBudgetsOutlastLinks(t *testing.T) {
 	r := newMember(1, 5)
 	r.admit(1000)
@@ -142,7 +147,7 @@ func TestBudgetsOutlastLinks(t *testing.T) {
 	}
 }
 
-// TestJunkIsNoUse: squatters who send bytes that are no frame do not push out a peer who said something longer ago.
+// TestJunkIsNoUse checks that squatters that send undecodable bytes do not evict a peer whose last frame is older.
 func TestJunkIsNoUse(t *testing.T) {
 	r := newMember(1, 5)
 	r.meet(1, 1, hello(1, 3, "a"))
@@ -161,7 +166,8 @@ func TestJunkIsNoUse(t *testing.T) {
 	}
 }
 
-// TestSpentBudgetsAreBounded: peers who come and go neither push out the budget of one who spent more, nor are kept for good.
+// TestSpentBudgetsAreBounded checks that short-lived peers neither push out the budget of a peer that spent more, nor
+// stay forever.
 func TestSpentBudgetsAreBounded(t *testing.T) {
 	r := newMember(1, 5)
 	draws := func(c step.Conn, p step.Addr, bytes int) bool {

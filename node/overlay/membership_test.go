@@ -13,7 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// swarm is overlays of one space, and what is under way between them. Peer p is peers[p-1].
+// swarm is a set of overlays of one space and the frames in flight between them. Peer p is peers[p-1].
 type swarm struct {
 	peers []*rig
 	ends  []*pipeEnd
@@ -21,7 +21,7 @@ type swarm struct {
 	cut   func(a, b step.Addr) bool
 }
 
-// pipeEnd is one end of a connection, and what is on its way there.
+// pipeEnd is one end of a connection and the frames in flight to it.
 type pipeEnd struct {
 	host  step.Addr
 	conn  step.Conn
@@ -42,7 +42,7 @@ func newMember(seed uint64, active int, known ...step.Addr) *rig {
 	return newRig(cfg)
 }
 
-// newSwarm boots peers who all know each other.
+// newSwarm boots peers that all know each other.
 func newSwarm(seed uint64, n, active int) *swarm {
 	s, r := &swarm{cut: func(_, _ step.Addr) bool { return false }}, rand.New(rand.NewPCG(seed, 0))
 	for i := range n {
@@ -88,7 +88,7 @@ func (s *swarm) carry(host step.Addr) {
 	p.out.List = p.out.List[:0]
 }
 
-// drain delivers, in a drawn order, until nothing is under way. It tells whether that came about.
+// drain delivers frames in random order, and reports whether it reached a state with none in flight.
 func (s *swarm) drain(r *rand.Rand) bool {
 	for range 20_000 {
 		busy := slices.DeleteFunc(slices.Clone(s.ends), func(e *pipeEnd) bool { return len(e.inbox) == 0 })
@@ -124,7 +124,7 @@ func (s *swarm) tick() {
 	}
 }
 
-// reached is how many peers a way leads to from the first.
+// reached returns the number of peers reachable from the first.
 func (s *swarm) reached() int {
 	seen := []step.Addr{1}
 	for i := 0; i < len(seen); i++ {
@@ -137,8 +137,8 @@ func (s *swarm) reached() int {
 	return len(seen)
 }
 
-// TestViewsAgree: in whatever order frames come, they come to an end, and views are then symmetric, within their bounds, and
-// without the node itself (I9).
+// TestViewsAgree checks that the protocol quiesces under any delivery order, and that views are then symmetric, within
+// their bounds and free of the node itself (I9).
 func TestViewsAgree(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		seed, active := rapid.Uint64().Draw(t, "seed"), rapid.IntRange(3, 5).Draw(t, "active")
@@ -163,7 +163,8 @@ func TestViewsAgree(t *testing.T) {
 	})
 }
 
-// TestSidesFindEachOther: after a cut so long that each side knows its own alone, there is one overlay again (SEC-5).
+// TestSidesFindEachOther checks that the overlay reconnects after a partition so long that each side knows only itself
+// (SEC-5).
 func TestSidesFindEachOther(t *testing.T) {
 	s, r := newSwarm(1, 16, 5), rand.New(rand.NewPCG(1, 2))
 	for _, phase := range []struct {
@@ -181,7 +182,8 @@ func TestSidesFindEachOther(t *testing.T) {
 	}
 }
 
-// TestStrangersEvictSlowly: a hundred who ask urgently at once evict a view's worth, and never the two whom the node chose.
+// TestStrangersEvictSlowly checks that a hundred simultaneous urgent requests evict at most one view of neighbours, and
+// never the two that the node chose.
 func TestStrangersEvictSlowly(t *testing.T) {
 	for seed := range uint64(20) {
 		r := newMember(seed, 5, 1, 2)
@@ -203,7 +205,8 @@ func TestStrangersEvictSlowly(t *testing.T) {
 	}
 }
 
-// TestSideLinks: a link that was reached for goes when it has no use, one that is pinned stays, but not if it floods (I16).
+// TestSideLinks checks that a link opened by Reach closes when unused, and that a pinned one stays unless it floods
+// (I16).
 func TestSideLinks(t *testing.T) {
 	r := newMember(1, 5)
 	r.Pin(8)

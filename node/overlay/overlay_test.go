@@ -13,7 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// speaker speaks the protocols from min to max.
+// speaker supports the protocols from min to max.
 type speaker struct{ min, max uint8 }
 
 func (s speaker) Hello(spaces []op.SpaceID) *wire.Hello {
@@ -36,7 +36,7 @@ func hello(lowest, highest uint8, names string) *wire.Hello {
 	return speaker{lowest, highest}.Hello(spaces(names))
 }
 
-// rig is an overlay and what it wanted.
+// rig is an overlay and its effects.
 type rig struct {
 	*Overlay
 	out step.Effects
@@ -72,7 +72,7 @@ func (r *rig) wants() (dials []step.Addr, closed []step.Conn) {
 	return dials, closed
 }
 
-// meet opens a connection that the peer dialled, and takes its greeting.
+// meet opens an inbound connection and delivers the peer's Hello.
 func (r *rig) meet(c step.Conn, p step.Addr, h *wire.Hello) bool {
 	r.ConnUp(&step.ConnUp{Conn: c, Peer: p}, 0, &r.out)
 	l := r.Link(c)
@@ -126,8 +126,8 @@ func TestSecondHelloChangesNothing(t *testing.T) {
 	}
 }
 
-// TestUnsortedSpacesKeepTheirLinks: the spaces were looked up in the order in which they were handed over, and a node of
-// several closed good links.
+// TestUnsortedSpacesKeepTheirLinks checks that a node whose spaces are configured in unsorted order does not close
+// valid links.
 func TestUnsortedSpacesKeepTheirLinks(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		names := rapid.Permutation([]rune("abcdef")).Draw(t, "ours")
@@ -145,15 +145,15 @@ func TestUnsortedSpacesKeepTheirLinks(t *testing.T) {
 	})
 }
 
-// TestGlare has two peers dial each other at once: both ends keep both connections, each uses one of them first, and each
-// takes what comes over the other. They once refused it, and each had chosen the other's spare.
+// TestGlare has two peers dial each other simultaneously. Both ends keep both connections, and each uses one as its
+// primary. Each must accept frames on the other too, since they may choose different primaries.
 func TestGlare(t *testing.T) {
 	a := newRig(Config{Spaces: spaces("s"), Contacts: []Contact{{Peer: 2, Spaces: spaces("s")}}, Dials: 1, Degree: 8})
 	b := newRig(Config{Spaces: spaces("s"), Contacts: []Contact{{Peer: 1, Spaces: spaces("s")}}, Dials: 1, Degree: 8})
 	a.Maintain(&a.out)
 	b.Maintain(&b.out)
 	s := op.SpaceID{'s'}
-	// The dialled connection is 1 at both, the other's is 2. Each greets the own one first, which is the other's second.
+	// At both ends the outbound connection is 1 and the inbound one is 2. Each completes its outbound handshake first.
 	for _, r := range []*rig{a, b} {
 		peer := r.Link(1).Peer
 		r.ConnUp(&step.ConnUp{Conn: 1, Peer: peer, Dialed: true}, 0, &r.out)
@@ -186,8 +186,8 @@ func TestGlare(t *testing.T) {
 	}
 }
 
-// TestFailedDialFreesNoSpare has a dial fail after its peer came in by two connections: only the end of the first makes the
-// spare the first. The end of one that never greeted once did so too, and everything was sent to the peer twice.
+// TestFailedDialFreesNoSpare has a dial fail after the peer has opened two connections. Only the loss of the primary
+// may promote the duplicate; otherwise everything would be sent to the peer twice.
 func TestFailedDialFreesNoSpare(t *testing.T) {
 	r := newRig(Config{Spaces: spaces("s"), Contacts: contacts(1, "s"), Dials: 1, Degree: 8})
 	r.Maintain(&r.out) // connection 1
@@ -229,8 +229,8 @@ func TestStrangers(t *testing.T) {
 	}
 }
 
-// TestMute has strangers, and contacts that were dialled, open connections and say nothing: in a stated time their places are
-// others' again.
+// TestMute has inbound peers and dialled contacts connect and stay silent. Their slots must be freed within the
+// timeout.
 func TestMute(t *testing.T) {
 	r := newRig(Config{Spaces: spaces("a"), Contacts: contacts(9, "a"), Dials: 4, Degree: 10})
 	r.Maintain(&r.out)
@@ -267,7 +267,7 @@ func TestMute(t *testing.T) {
 	}
 }
 
-// TestBackoff has every dial fail: the waits double, so that a network that is gone is not stormed.
+// TestBackoff has every dial fail. The delays must double, so that an unreachable network is not hammered.
 func TestBackoff(t *testing.T) {
 	for _, n := range []int{1, 3, 16} {
 		t.Run(fmt.Sprint(n, " contacts"), func(t *testing.T) {
@@ -311,7 +311,7 @@ func TestContactsInTurn(t *testing.T) {
 	}
 }
 
-// TestOnePlace has one place left for contacts who all refuse: each has its turn.
+// TestOnePlace has one slot left and contacts that all refuse. Each must get its turn.
 func TestOnePlace(t *testing.T) {
 	r := newRig(Config{Spaces: spaces("a"), Contacts: contacts(5, "a"), Dials: 4, Degree: 4})
 	for range 2 {
@@ -332,7 +332,7 @@ func TestOnePlace(t *testing.T) {
 	}
 }
 
-// TestLoneSpace has a space with fewer links than make an operation durable: strangers of another do not take its places.
+// TestLoneSpace has a space with too few links for durability. Inbound peers of another space must not take its slots.
 func TestLoneSpace(t *testing.T) {
 	r := newRig(Config{Spaces: spaces("ab"), Contacts: contacts(3, "a"), Dials: 3, Least: 2, Degree: 8})
 	r.Maintain(&r.out)
@@ -369,10 +369,10 @@ func TestCredit(t *testing.T) {
 			r.Drained(&step.Drained{Conn: 1})
 		}
 	}
-	r.Drained(&step.Drained{Conn: 77}) // of a connection that is gone
+	r.Drained(&step.Drained{Conn: 77}) // for a closed connection
 }
 
-// TestBroadcast makes the bytes once a version, and never a frame that the neighbour cannot decode.
+// TestBroadcast checks that a frame is encoded once per version, and never in a form that the neighbour cannot decode.
 func TestBroadcast(t *testing.T) {
 	r := newRig(Config{Spaces: spaces("a"), Dials: 1, Degree: 8})
 	for c := range step.Conn(4) {
@@ -394,7 +394,7 @@ func TestBroadcast(t *testing.T) {
 	}
 }
 
-// TestLaws throws everything at an overlay and holds it to its bounds.
+// TestLaws applies random inputs to an overlay and checks its invariants.
 func TestLaws(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		const degree = 6
@@ -411,7 +411,7 @@ func TestLaws(t *testing.T) {
 				}
 			},
 			"stranger": func(t *rapid.T) {
-				c := r.out.NextConn // the world counts both ends' dials in one row
+				c := r.out.NextConn // inbound and outbound connections share one sequence of numbers
 				r.out.NextConn++
 				r.ConnUp(&step.ConnUp{Conn: c, Peer: step.Addr(rapid.IntRange(1, 12).Draw(t, "peer"))}, 0, &r.out)
 			},
@@ -463,8 +463,8 @@ func TestLaws(t *testing.T) {
 	})
 }
 
-// TestManySpaces: of seven spaces that share no neighbours each finds its share, whoever else dials the node meanwhile. The
-// first took all places.
+// TestManySpaces checks that each of seven spaces with no common neighbours gets its share of the slots, whatever
+// inbound connections arrive meanwhile.
 func TestManySpaces(t *testing.T) {
 	for _, strangers := range []int{0, 24} {
 		cfg := Config{Spaces: spaces("abcdefg"), Dials: 4, Degree: 24}

@@ -10,7 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// bootBeacon tells whether a beacon takes a disk for whole, and what it commits at boot.
+// bootBeacon reports whether a beacon regards a disk as intact, and what it commits at boot.
 func bootBeacon(t *testing.T, first bool, disk []step.Record) (whole bool, commits []step.Commit) {
 	store := op.NewStore(1 << 20)
 	h, j, q := newHost(1, store, 0), journal.New(journal.Config{Store: store}, lax{}, newSigner(1)), NewQuorums(Host{Self: 101})
@@ -26,7 +26,8 @@ func bootBeacon(t *testing.T, first bool, disk []step.Record) (whole bool, commi
 	return b.spaces[0].intact, h.commits
 }
 
-// TestDamageOutlivesACrash: after whichever commit of its boot a beacon with a damaged disk dies, the next life knows that it forgot.
+// TestDamageOutlivesACrash checks that, after whichever commit of its boot a beacon with a damaged disk crashes, the
+// next boot knows that it lost data.
 func TestDamageOutlivesACrash(t *testing.T) {
 	_, commits := bootBeacon(t, true, nil)
 	disk := commits[len(commits)-1].Put

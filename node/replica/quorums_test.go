@@ -32,7 +32,7 @@ func (w *wires) Send(l *overlay.Link, _ step.Channel, f wire.Frame, _ *step.Effe
 	w.last[l.Conn] = f
 }
 
-// client is a host whose space is on the beacons 101 to 103. Person 1 owns it.
+// client returns a host whose space is on beacons 101 to 103. User 1 owns it.
 func client(person byte) (*host, *wires, *Quorums) {
 	h := newHost(person, op.NewStore(1<<20), 4)
 	w := wired(h)
@@ -44,7 +44,8 @@ func client(person byte) (*host, *wires, *Quorums) {
 	return h, w, q
 }
 
-// TestReadAgrees: neither a beacon that makes an operation up, nor one that knows other placements, nor one that lacks something counts.
+// TestReadAgrees checks that a beacon does not count if it invents an operation, knows other placements or lacks an
+// operation.
 func TestReadAgrees(t *testing.T) {
 	h, w, q := client(1)
 	e := h.write()
@@ -91,7 +92,7 @@ func TestOwnersAloneMove(t *testing.T) {
 	}
 }
 
-// TestPin: a client keeps one beacon while that is there, and then another.
+// TestPin checks that a client keeps one beacon while it is reachable, and then switches to another.
 func TestPin(t *testing.T) {
 	h, w, q := client(1)
 	q.Pin(0, &h.out)
@@ -105,7 +106,7 @@ func TestPin(t *testing.T) {
 	}
 }
 
-// TestLongRead: an element with more operations than an answer can name is read in pages.
+// TestLongRead checks that an element with more operations than fit in one answer is read in pages.
 func TestLongRead(t *testing.T) {
 	h, w, q := client(1)
 	first := h.write().Op.ID

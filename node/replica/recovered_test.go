@@ -8,8 +8,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// TestRecovered: receipts for operations of former lives are asked for in order, no more than maxRecovered at once, beside those
-// of this life; as some become durable the next have their turn, until all are.
+// TestRecovered checks that receipts for operations of earlier boots are requested in order, at most maxRecovered at
+// once, alongside those of this boot. As some become durable the next ones follow, until all are.
 func TestRecovered(t *testing.T) {
 	h := newHost(1, op.NewStore(1<<20), 3)
 	var own []*journal.Entry

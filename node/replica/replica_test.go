@@ -40,7 +40,7 @@ type host struct {
 	log     *journal.Log
 	out     step.Effects
 	commits []step.Commit
-	sent    map[step.Conn]int // operations asked about, or receipts, since the last look
+	sent    map[step.Conn]int // receipt requests or receipts since the last check
 	notes   []step.NoteKind
 	durable []uint64
 }
@@ -69,7 +69,7 @@ func (h *host) link(c step.Conn, p step.Addr) *overlay.Link {
 	return h.overlay.Link(c)
 }
 
-// carry takes the effects since the last time.
+// carry processes the effects since the last call.
 func (h *host) carry() {
 	h.sent, h.notes = map[step.Conn]int{}, nil
 	for _, e := range h.out.List {
@@ -202,21 +202,21 @@ func TestRetry(t *testing.T) {
 	if len(asked) != 8 {
 		t.Errorf("three tries asked %d of 8 neighbours", len(asked))
 	}
-	// Who was saved with too few links asks those that come.
+	// An operation saved with too few links is offered to new ones.
 	lone := newHost(4, op.NewStore(1<<20), 1)
 	lone.Saved(lone.log.ID, lone.write(), 1, 0, &lone.out)
 	lone.carry()
 	for c := range step.Conn(4) {
 		lone.Opened(lone.link(c+2, step.Addr(102+c)), &lone.out)
 	}
-	lone.out.List = slices.DeleteFunc(lone.out.List, func(e step.Effect) bool { // greetings
+	lone.out.List = slices.DeleteFunc(lone.out.List, func(e step.Effect) bool { // handshakes
 		s, ok := e.(*step.Send)
 		return ok && len(s.Bytes) < 100
 	})
 	if lone.carry(); len(lone.sent) != 2 || lone.sent[2] != 1 || lone.sent[3] != 1 {
 		t.Errorf("asked the new neighbours %v", lone.sent)
 	}
-	// A link that is full would break: it is left alone.
+	// A link without credit is skipped, since it could overflow.
 	many := newHost(2, op.NewStore(1<<20), 1)
 	for range 3000 {
 		many.Saved(many.log.ID, first, 1, 0, &many.out)
@@ -230,7 +230,8 @@ func TestRetry(t *testing.T) {
 	}
 }
 
-// TestDebts: a receipt is given only once the operation is strictly on the disk, also where it is there relaxed.
+// TestDebts checks that a receipt is given only once the operation is strictly on disk, even if a relaxed commit has
+// stored it.
 func TestDebts(t *testing.T) {
 	for _, relaxed := range []bool{false, true} {
 		t.Run(fmt.Sprint("relaxed first: ", relaxed), func(t *testing.T) {
@@ -294,8 +295,8 @@ func TestDebtsAreBounded(t *testing.T) {
 	}
 }
 
-// TestDebtOfAWaiter: who asks about an operation that waits for its causes gets the receipt once it is admitted and on the
-// disk, not only when he asks again.
+// TestDebtOfAWaiter checks that a receipt requested for an operation that waits for its parents is sent once it is
+// admitted and on disk, without a second request.
 func TestDebtOfAWaiter(t *testing.T) {
 	store := op.NewStore(1 << 20)
 	author, h := newHost(1, store, 0), newHost(2, store, 1)
@@ -319,7 +320,7 @@ func TestDebtOfAWaiter(t *testing.T) {
 	}
 }
 
-// queued is how many own operations wait for receipts, and how many receipts are owed.
+// queued returns how many own operations wait for receipts, and how many receipts are owed.
 func queued(r *Replica) (awaiting, owed int) {
 	lengths := map[string]int{}
 	r.Queues(func(name string, length, _ int) { lengths[name] = length })

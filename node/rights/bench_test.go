@@ -9,7 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// chat gives a player's journal with a long chain of writes.
+// chat returns a player's journal with a long chain of writes.
 func chat(t testing.TB) (*player, *journal.Entry) {
 	g := newStage()
 	g.found("ann owner\nbob admin\ncat member", op.Charter{})
@@ -21,7 +21,8 @@ func chat(t testing.TB) (*player, *journal.Entry) {
 	return p, p.log.Entries[len(p.log.Entries)-1]
 }
 
-// TestJudgingIsFree: judging a plain write allocates nothing, since a node judges each operation that it is sent.
+// TestJudgingIsFree checks that authorizing a plain write allocates nothing, since a node does it for every operation
+// received.
 func TestJudgingIsFree(t *testing.T) {
 	p, e := chat(t)
 	if n := testing.AllocsPerRun(100, func() { p.rights.Judge(p.log, e) }); n != 0 {
@@ -36,7 +37,7 @@ func BenchmarkJudge(b *testing.B) {
 	}
 }
 
-// BenchmarkJudgePass judges a write at the end of so many delegations, each with a policy.
+// BenchmarkJudgePass authorizes a write at the end of a chain of delegations, each with a policy.
 func BenchmarkJudgePass(b *testing.B) {
 	for _, depth := range []int{1, 4} {
 		b.Run(fmt.Sprint(depth), func(b *testing.B) {
@@ -62,7 +63,7 @@ func BenchmarkJudgePass(b *testing.B) {
 	}
 }
 
-// BenchmarkAdmitted takes a log of 200 writes in.
+// BenchmarkAdmitted evaluates a log of 200 writes.
 func BenchmarkAdmitted(b *testing.B) {
 	p, _ := chat(b)
 	b.ReportAllocs()
@@ -74,8 +75,8 @@ func BenchmarkAdmitted(b *testing.B) {
 	}
 }
 
-// BenchmarkRevoke takes in a revoke that voids the last so many of one member's 10,000 writes, and then the revoke of its author, by which
-// they take effect again.
+// BenchmarkRevoke evaluates a revoke that voids the last of one member's 10,000 writes, and then a revoke of its
+// author, which restores them.
 func BenchmarkRevoke(b *testing.B) {
 	for _, voided := range []int{100, 1000, 10_000} {
 		b.Run(fmt.Sprint(voided), func(b *testing.B) {

@@ -10,7 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// frugal gives a member who has made so many writes in a former life. Two spend her quota.
+// frugal returns a member that made the given number of writes in an earlier boot. Two writes spend the quota.
 func frugal(writes int) (*stage, *player) {
 	g := newStage()
 	g.found("ann owner\ncat member\neve member", op.Charter{Quota: 500})
@@ -22,12 +22,12 @@ func frugal(writes int) (*stage, *player) {
 	return g, cat
 }
 
-// renew tells a player of epoch 1.
+// renew delivers epoch 1 to a player.
 func (g *stage) renew(p *player) {
 	g.receive(p, g.sign(g.player("ann"), "epoch", op.Draft{Kind: op.RightsEpoch, Args: op.Tick(1).Args()}, nil).Bytes)
 }
 
-// signs tells whether a player's journal signs a write, on a version or on its heads.
+// signs reports whether a player's journal signs a write, on a given version or on its heads.
 func (g *stage) signs(t *testing.T, p *player, version ...op.ID) bool {
 	d := g.draft("write", nil, "")
 	_, err := p.journal.AuthorAt(version, p.log.ID, &d, 1, 0, new(step.Effects))
@@ -37,7 +37,7 @@ func (g *stage) signs(t *testing.T, p *player, version ...op.ID) bool {
 	return err == nil
 }
 
-// TestPendingWritesCount: what is on its way to the disk has spent the quota already, as has what she wrote in a former life.
+// TestPendingWritesCount checks that uncommitted writes count against the quota, as do those of an earlier boot.
 func TestPendingWritesCount(t *testing.T) {
 	for former := range 3 {
 		g, cat := frugal(former)
@@ -49,7 +49,7 @@ func TestPendingWritesCount(t *testing.T) {
 	}
 }
 
-// TestOldVersions: an edit of a named version is signed unless it would be void, or void a later write of hers.
+// TestOldVersions checks that an edit of an old version is signed unless it would be void or would void a later write.
 func TestOldVersions(t *testing.T) {
 	g, cat := frugal(2)
 	g.renew(cat)
@@ -67,7 +67,7 @@ func TestOldVersions(t *testing.T) {
 	}
 }
 
-// TestEpochAmongManyHeads: a write follows the highest epoch, however many later heads do not.
+// TestEpochAmongManyHeads checks that a write follows the highest epoch, however many later heads do not.
 func TestEpochAmongManyHeads(t *testing.T) {
 	g, cat := frugal(2)
 	g.renew(cat)
@@ -84,7 +84,7 @@ func TestEpochAmongManyHeads(t *testing.T) {
 	}
 }
 
-// flood is a ledger of writes alone.
+// flood is an opSource that has only writes.
 type flood struct {
 	listed
 	writes []op.Operation
@@ -92,8 +92,8 @@ type flood struct {
 
 func (f flood) operation(i uint32) *op.Operation { return &f.writes[i] }
 
-// BenchmarkFlood charges so many writes of one identity, each the first by (clock, id): fresh chains on the genesis, by descending id.
-// The quota is half of their bytes.
+// BenchmarkFlood charges writes of one identity, each the first in (clock, id) order: new chains on the genesis, by
+// descending id. The quota is half of their bytes.
 func BenchmarkFlood(b *testing.B) {
 	for _, n := range []int{10_000, 100_000} {
 		b.Run(fmt.Sprint(n), func(b *testing.B) {

@@ -18,7 +18,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// player is a person with one node of her own: a journal judged by rights. She signs by hand, so that she may also lie.
+// player is a user with one node: a journal authorized by Rights. It signs operations directly, so it can also
+// misbehave.
 type player struct {
 	name             string
 	identity, device ed25519.PrivateKey
@@ -62,7 +63,7 @@ func (g *stage) player(name string) *player {
 	return p
 }
 
-// found gives everybody the genesis.
+// found gives every player the genesis.
 func (g *stage) found(input string, charter op.Charter) {
 	var founders []op.Membership
 	for _, line := range strings.Split(input, "\n") {
@@ -99,7 +100,7 @@ func roleOf(s string) Role {
 	panic("no role " + s)
 }
 
-// receive gives a node the bytes of operations; it tells what it made of them.
+// receive gives a node encoded operations and returns the outcome.
 func (g *stage) receive(p *player, bytes []byte) (said []string) {
 	var out step.Effects
 	admitted := p.journal.Receive(1, bytes, &out)
@@ -114,7 +115,7 @@ func (g *stage) receive(p *player, bytes []byte) (said []string) {
 	return append(said, g.effect(p, admitted)...)
 }
 
-// effect tells what became void, and what takes effect again.
+// effect describes which operations became void and which took effect again.
 func (g *stage) effect(p *player, admitted []*journal.Entry) (said []string) {
 	changed := map[bool][]string{}
 	for _, e := range admitted {
@@ -132,7 +133,7 @@ func (g *stage) effect(p *player, admitted []*journal.Entry) (said []string) {
 	return said
 }
 
-// sign writes the next operation of a player, after all that her node holds.
+// sign writes a player's next operation, after everything that its node has.
 func (g *stage) sign(p *player, name string, d op.Draft, prev *op.Operation) *op.Operation {
 	h := op.Header{Format: 1, Space: p.log.ID, Device: op.KeyOf(p.device), Incarnation: 7 + p.life, Seq: 1, Schema: 1}
 	if prev != nil {
@@ -170,12 +171,12 @@ func (g *stage) draft(kind string, names []string, role string) op.Draft {
 	return op.Draft{Kind: op.GraphEdit, Mutations: []op.Mutation{{Code: op.CreateNode, Type: "note"}}}
 }
 
-// told drafts what a command of a story says. Terms are until, epoch, and one clause; a write makes a node of a type, within another or
-// not, or sets a field of one. Nodes go by the names of the operations that made them.
+// told drafts the operation for a script command. Terms are until, epoch and one clause. A write creates a vertex of a
+// type, optionally inside another, or sets a field of one. Vertices are named after the operations that created them.
 func (g *stage) told(cmd string, arg func(string) string) op.Draft {
 	list := func(key string) []string { return strings.Fields(strings.ReplaceAll(arg(key), "+", " ")) }
 	number := func(key string) uint64 {
-		n, _ := strconv.ParseUint(arg(key), 10, 64) // 0 where there is none
+		n, _ := strconv.ParseUint(arg(key), 10, 64) // 0 if absent
 		return n
 	}
 	node := func(key string) op.Element {
@@ -207,7 +208,7 @@ func (g *stage) told(cmd string, arg func(string) string) op.Draft {
 	return Change("rights."+cmd, c)
 }
 
-// roles are a player's by the library's encoder, and by nothing that was remembered.
+// roles returns a player's roles through the library's encoder, bypassing any cache.
 func (g *stage) roles(p *player) []byte {
 	roles := map[cbor.ByteString]Role{}
 	for k, role := range p.rights.Roles(p.log, op.Key{}, nil) {
@@ -224,8 +225,9 @@ func (g *stage) roles(p *player) []byte {
 	return append([]byte{step.InspectLayout}, b...)
 }
 
-// TestStories runs protocol stories with real operations and journals. A player whose name ends a command's first word acts;
-// "fork" signs a second operation in place of her last one, "anew" the first of another chain. Each "space" begins another story.
+// TestStories runs protocol scripts with real operations and journals. The player whose name ends a command's first
+// word acts. "fork" signs a second operation at the position of its last one, and "anew" starts another chain. Each
+// "space" starts a new script.
 func TestStories(t *testing.T) {
 	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
 		g := newStage()
@@ -268,7 +270,7 @@ func TestStories(t *testing.T) {
 				} else if may {
 					said = append(said, "but it may")
 				}
-			case "send": // from one to another, all that she has, and one operation by name
+			case "send": // from one player to another: everything, or one operation by name
 				to := g.player(arg("to"))
 				if name := arg("name"); name != "" {
 					said = g.receive(to, g.ops[name].Bytes)

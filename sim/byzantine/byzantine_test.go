@@ -19,7 +19,7 @@ import (
 
 func seedOf(n byte) [32]byte { return [32]byte{n} }
 
-// inner makes the honest node that a liar wraps, with two contacts.
+// inner returns the honest node to be wrapped, with two contacts.
 func inner() (func(uint32) *node.Node, []byte, op.SpaceID) {
 	s := seedOf(1)
 	founder := op.Membership{Identity: op.KeyOf(ed25519.NewKeyFromSeed(s[:])), Role: op.Owner}
@@ -34,7 +34,7 @@ func inner() (func(uint32) *node.Node, []byte, op.SpaceID) {
 	return func(uint32) *node.Node { return node.New(cfg) }, genesis, o.Space
 }
 
-// script is a small life: a boot, two links, frames good and bad, timers.
+// script returns a short input sequence: a boot, two links, valid and invalid frames, and timers.
 func script(genesis []byte, space op.SpaceID) []step.Input {
 	hello := kernel.Release(2).Hello([]op.SpaceID{space})
 	in := []step.Input{&step.Boot{Life: 1, Entropy: [32]byte{7}}}
@@ -51,7 +51,8 @@ func script(genesis []byte, space op.SpaceID) []step.Input {
 	)
 }
 
-// play hands the script to a process. It gives all effects but lies and what carries them; and the lies by kind.
+// play feeds the script to a process. It returns all effects except Byzantine actions and the packets that carry them,
+// and the Byzantine actions by kind.
 func play(t *testing.T, p sim.Process, in []step.Input) (effects []any, lies map[string]int, next step.Conn) {
 	var out step.Effects
 	lies = map[string]int{}
@@ -101,8 +102,8 @@ func play(t *testing.T, p sim.Process, in []step.Input) (effects []any, lies map
 	return effects, lies, next
 }
 
-// TestPassThrough holds each liar to be the honest node in all but its lies: the same dials by the same numbers, the same
-// frames, commits and notes, in one order.
+// TestPassThrough checks that each strategy behaves like the honest node apart from its Byzantine actions: the same
+// dials with the same numbers, and the same frames, commits and notes, in the same order.
 func TestPassThrough(t *testing.T) {
 	make, genesis, space := inner()
 	in := script(genesis, space)
@@ -118,15 +119,15 @@ func TestPassThrough(t *testing.T) {
 			t.Fatalf("%s is called %s", kind, spec.Kind())
 		}
 		if kind == "twin" {
-			continue // it has other chances
+			continue // it replaces the node's entropy
 		}
 		life := in
-		if kind == "squatter" { // what it does upon its own timer is to dial, which shifts the numbers of its node's connections
+		if kind == "squatter" { // it dials on its own timer, which shifts the node's connection numbers
 			life = slices.DeleteFunc(slices.Clone(in), func(x step.Input) bool { t, ok := x.(*step.Timer); return ok && t.ID == strategyTimer })
 		}
 		got, lies, n := play(t, spec.Seat(make, Env{Host: 1, Seed: 5, Identity: seedOf(9), Gang: []Peer{{Addr: 1}}})(1), life)
 		if kind == "withholder" {
-			if len(lies) != 0 { // this life has nothing to withhold
+			if len(lies) != 0 { // the script has nothing to withhold
 				t.Errorf("%s told %v", kind, lies)
 			}
 		}
@@ -142,7 +143,8 @@ func TestPassThrough(t *testing.T) {
 	}
 }
 
-// TestWorkers: a lying worker alters a result in its own way, colluders in one; an error stays what it is.
+// TestWorkers checks that each LyingWorker corrupts a result differently, that Colluders agree, and that errors are
+// unchanged.
 func TestWorkers(t *testing.T) {
 	result := func(own bool, host sim.HostID, task string, size int) []byte {
 		w := &worker{independent: own, inputs: map[uint64][]byte{}}
@@ -160,7 +162,7 @@ func TestWorkers(t *testing.T) {
 	if string(out(true, 1)) == string(make([]byte, 64)) {
 		t.Error("the result is right")
 	}
-	for n := range 1000 { // all 32 results that colluders can give of four bytes
+	for n := range 1000 { // all 32 corruptions that Colluders can produce from four bytes
 		task := fmt.Sprint("task ", n)
 		for host := sim.HostID(1); host <= 64; host++ {
 			if string(result(true, host, task, 4)) == string(result(false, 1, task, 4)) {
@@ -175,8 +177,8 @@ func TestWorkers(t *testing.T) {
 	}
 }
 
-// TestTwins: the twin of an edit of a text edits the same text in the same place, with as many characters of its own, and
-// that of anything else is a note.
+// TestTwins checks that the conflicting form of a text edit edits the same text at the same position, with the same
+// number of characters, and that the conflicting form of anything else is a note.
 func TestTwins(t *testing.T) {
 	element := op.Element{5}
 	anchor := op.Anchor{Op: op.ID{6}, Offset: 2}

@@ -9,15 +9,15 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// TestMisfits shows each flaw to an honest node: it refuses that one operation for the reason that the flaw gives, and takes
-// all others of the frame.
+// TestMisfits sends each malformation to an honest node. The node must refuse that one operation for the expected
+// reason, and admit all others in the frame.
 func TestMisfits(t *testing.T) {
 	want := map[string]string{
 		"clock ahead": step.RefuseClock, "clock behind": step.RefuseClock,
 		"seq ahead": step.RefuseChain, "seq behind": step.RefuseChain,
 		"prev of another life": step.RefuseChain, "prev of another device": step.RefuseChain,
 		"no causes": step.RefuseSpace, "second genesis": step.RefuseSpace,
-		"cause of another space": "", // it waits for ever
+		"cause of another space": "", // it waits forever
 	}
 	for _, f := range mutationCases() {
 		want[f.name] = step.RefuseMalformed
@@ -46,7 +46,7 @@ func TestMisfits(t *testing.T) {
 		}
 	}
 	seen := map[string]int{}
-	for range 3 * len(want) { // with the third round there are more operations than one may name
+	for range 3 * len(want) { // by the third round there are more operations than one may name as parents
 		say(liar, &step.Timer{ID: strategyTimer})
 		var frame []byte
 		flaw := ""

@@ -22,7 +22,8 @@ func (l list) cells(s *Sketch, from, to int) []wire.Cell {
 	return cells
 }
 
-// sets draws two with so many operations in both, in ours alone and in theirs alone, and tells the indexes of those in ours alone.
+// sets generates two sets with the given numbers of operations in both, only in ours and only in theirs. It also
+// returns the indexes of those only in ours.
 func sets(seed uint64, both, here, there int) (ours, theirs list, want []uint32) {
 	r := rand.New(rand.NewPCG(seed, 1))
 	for _, k := range r.Perm(both + here + there) {
@@ -69,7 +70,7 @@ func TestSketchIsExact(t *testing.T) {
 	})
 }
 
-// TestCachedPrefix: cells that were kept are those of a pass over the whole set, and cost what came since.
+// TestCachedPrefix checks that cached cells equal those of a full pass, and cost only the new operations.
 func TestCachedPrefix(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		set, _, _ := drawSets(t)
@@ -82,8 +83,8 @@ func TestCachedPrefix(t *testing.T) {
 	})
 }
 
-// TestCellsPerDifference holds the code to the paper's curve, which peaks at 1.72 for 4 differences and falls to 1.35; and
-// tells what asking in rounds adds, where the counts of the two ends say nothing.
+// TestCellsPerDifference checks the overhead against the paper's curve, which peaks at 1.72 for 4 differences and falls
+// to 1.35. It also reports what asking in rounds adds when the counts of the two ends give no hint.
 func TestCellsPerDifference(t *testing.T) {
 	for _, c := range []struct {
 		n, tries    int
@@ -108,7 +109,7 @@ func TestCellsPerDifference(t *testing.T) {
 	}
 }
 
-// TestLoopingCells: an item that is in its first cell alone comes back whenever it is peeled.
+// TestLoopingCells decodes an item that is only in its first cell, and so reappears whenever it is peeled.
 func TestLoopingCells(t *testing.T) {
 	forged := make([]wire.Cell, 64)
 	forged[0] = newCellCursor(5, 1).item
@@ -118,7 +119,7 @@ func TestLoopingCells(t *testing.T) {
 	}
 }
 
-// TestGroundIDs: two ids that were made to collide under one salt hide each other there, and under no other.
+// TestGroundIDs checks that two ids constructed to collide under one salt cancel out under that salt only.
 func TestGroundIDs(t *testing.T) {
 	a, b := &op.Operation{}, &op.Operation{}
 	b.ID[0] = 1
@@ -131,7 +132,7 @@ func TestGroundIDs(t *testing.T) {
 	}
 }
 
-// search gives what a search finds, and about how many ranges it asks.
+// search returns what a Search finds, and the number of ranges that it queries.
 func search(ours list, theirs uint32, answer func([]wire.Range) []wire.Fingerprint) (found []uint32, asked int) {
 	x := NewSearch(Sort(ours, ours.n(), 1), theirs)
 	for ranges := x.Ranges(); ranges != nil && asked <= 2*len(ours) && x.Take(answer(ranges)); ranges = x.Ranges() {
@@ -154,7 +155,7 @@ func TestRangesAreExact(t *testing.T) {
 	check(t.Fatalf, ours, theirs, want)
 }
 
-// TestRangesEnd: whatever the fingerprints, fewer than 2n ranges are asked about, and nothing is found twice.
+// TestRangesEnd checks that, whatever the fingerprints, fewer than 2n ranges are queried and nothing is found twice.
 func TestRangesEnd(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		ours, _, _ := drawSets(t)

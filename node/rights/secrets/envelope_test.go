@@ -63,7 +63,7 @@ func TestRFC9180(t *testing.T) {
 	}
 }
 
-// TestRFC8032 is test 2 of §7.1: identities are keys of pure Ed25519, made of their seeds as there.
+// TestRFC8032 is test 2 of §7.1: identities are pure Ed25519 keys, derived from their seeds as specified there.
 func TestRFC8032(t *testing.T) {
 	identity := ed25519.NewKeyFromSeed(unhex("4ccd089b28ff96da9db6c346ec114e0f5b8a319f35aba624da8cf6ed4fb8a6fb"))
 	if got := op.KeyOf(identity).String(); got != "3d4017c3e843895a92b70aa74d1b7ebc9c982ccf2ec4968cc0cd55f12af4660c" {
@@ -75,7 +75,7 @@ func TestRFC8032(t *testing.T) {
 	}
 }
 
-// TestEnvelopes: one opens for whom it is, in its space, for its epoch and as it was made, and in no other case (I22).
+// TestEnvelopes checks that an envelope opens only for its recipient, space and epoch, and only if unmodified (I22).
 func TestEnvelopes(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		key := dataKey(rapid.SliceOfN(rapid.Byte(), 32, 32).Draw(t, "key"))
@@ -102,7 +102,7 @@ func TestEnvelopes(t *testing.T) {
 	})
 }
 
-// TestAnotherKey: who gives two members two keys under one name cannot show them two texts.
+// TestAnotherKey checks that giving two members different keys for one epoch cannot show them different plaintexts.
 func TestAnotherKey(t *testing.T) {
 	me, named, other := exchangeKey(person(0)), dataKey{1}, dataKey{2}
 	public, _ := me.Public().MarshalBinary()
@@ -112,9 +112,10 @@ func TestAnotherKey(t *testing.T) {
 	}
 }
 
-// TestNoPoints: an admin may grant a role to any 32 bytes. Nobody must find the key in what is made for them.
+// TestNoPoints checks that envelopes for invalid identities do not leak the key. An admin may grant a role to any 32
+// bytes.
 func TestNoPoints(t *testing.T) {
-	to := []op.Key{{}, {1}, {2}} // of order 4, of order 1, and no point
+	to := []op.Key{{}, {1}, {2}} // of order 4, of order 1, and not on the curve
 	s := shareOf(t, Shares(op.SpaceID{}, dataKey{7}, to, true, rand.NewChaCha8([32]byte{}))[0])
 	for _, who := range to {
 		if e := s.For(who); !bytes.Equal(e, make([]byte, op.EnvelopeBytes-len(who))) {
@@ -134,7 +135,7 @@ func TestManyMembers(t *testing.T) {
 	}
 }
 
-// FuzzSealed hands any bytes to all that reads what others sent: shares, envelopes, boxes, and the bodies in them.
+// FuzzSealed feeds arbitrary bytes to every parser of remote input: shares, envelopes, boxes and the bodies in them.
 func FuzzSealed(f *testing.F) {
 	me, key := person(0), dataKey{1}
 	note := op.Draft{Kind: op.GraphEdit, Mutations: []op.Mutation{{Code: op.CreateNode, Type: "note"}}}

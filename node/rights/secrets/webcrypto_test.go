@@ -21,8 +21,8 @@ import (
 //go:embed testdata/webcrypto.js
 var webCrypto string
 
-// TestWebCrypto has Chromium verify an operation of this code and open its envelope and its box, by WebCrypto alone; and takes back a box
-// that it sealed and an operation that it signed (SEC-1).
+// TestWebCrypto has Chromium verify an operation made by this code and open its envelope and box, using only WebCrypto.
+// It then checks a box that Chromium sealed and an operation that it signed (SEC-1).
 func TestWebCrypto(t *testing.T) {
 	if os.Getenv("BROWSER") == "off" {
 		t.Skip("BROWSER=off: keys are not tried in Chromium")

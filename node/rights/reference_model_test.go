@@ -10,7 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// naive evaluates the rule word by word over sets of operations. It shares no code with the space.
+// naive evaluates the specification literally over sets of operations. It shares no code with space.
 type naive struct {
 	t    *rapid.T
 	ops  []chained
@@ -30,11 +30,11 @@ func (n *naive) concurrent(a, b uint32) bool {
 	return a != b && !n.past[a][b] && !n.past[b][a]
 }
 
-// reading is the rule over one set. It gives up on a history in which it runs in a circle: those are the resolvers'.
+// reading evaluates the specification over one set. It gives up on a history with a cycle, which is the resolvers' job.
 type reading struct {
 	*naive
 	set    map[uint32]bool
-	forks  bool // they count
+	forks  bool // whether forks void operations
 	voided map[uint32]*bool
 }
 
@@ -46,7 +46,7 @@ func (n *naive) removes(r, x uint32) bool {
 	return n.ops[r].kind == kindRevoke && slices.Contains(n.ops[r].targets, x)
 }
 
-// role of x by the grants of a past.
+// role returns the role of x according to the grants in a past.
 func (r reading) role(x uint32, past map[uint32]bool) Role {
 	best := None
 	for _, g := range slices.Sorted(maps.Keys(past)) {
@@ -125,14 +125,14 @@ func (n *naive) admissible(o chained) bool {
 	return true
 }
 
-// chained is a statement with its place in a chain.
+// chained is an opSummary with its position in a chain.
 type chained struct {
 	opSummary
 	chain uint32
 	seq   uint64
 }
 
-// listed is a ledger of operations as they came.
+// listed is an opSource of operations in order of arrival.
 type listed []chained
 
 func (l listed) origin(i uint32) (author, chain, seq uint32) {
@@ -141,7 +141,7 @@ func (l listed) origin(i uint32) (author, chain, seq uint32) {
 
 func (listed) operation(uint32) *op.Operation { return nil } // there is no quota
 
-func (listed) deed(uint32) *op.Deed { return nil } // nobody has a pass
+func (listed) deed(uint32) *op.Deed { return nil } // there are no scoped grants
 
 func (l listed) line(chain uint32) (line []uint32) {
 	for i, o := range l {
@@ -154,11 +154,11 @@ func (l listed) line(chain uint32) (line []uint32) {
 
 const people = 6
 
-// history draws a random space: identities with two chains each, some of which fork.
+// history generates a random space: identities with two chains each, some of which fork.
 func history(t *rapid.T) *naive {
 	n := &naive{t: t}
 	n.add(chained{chain: 0, seq: 1, opSummary: opSummary{kind: kindGenesis, author: 0, targets: []uint32{0, 1, 2, 3}, roles: []Role{Owner, Admin, Admin, Member}}})
-	judge := newSpace(nil) // admission asks no ledger
+	judge := newSpace(nil) // admission needs no opSource
 	judge.add(&n.ops[0].opSummary)
 	for range rapid.IntRange(10, 45).Draw(t, "operations") {
 		var o chained
@@ -207,15 +207,15 @@ func history(t *rapid.T) *naive {
 	return n
 }
 
-// TestVerdictsEqualTheRule: whatever order operations come in, roles and void operations are those of the rule, and
-// what is reported as changed is what changed.
+// TestVerdictsEqualTheRule checks that roles and void operations match the specification in any order of arrival, and
+// that the reported changes are exact.
 func TestVerdictsEqualTheRule(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		n := history(t)
 		for range 2 {
 			var came listed
 			s := newSpace(&came)
-			place := make([]uint32, len(n.ops)) // of the rule's number in this order
+			place := make([]uint32, len(n.ops)) // each operation's position in this order
 			var order []uint32
 			set := map[uint32]bool{}
 			told := map[uint32]bool{}
@@ -241,7 +241,7 @@ func TestVerdictsEqualTheRule(t *testing.T) {
 				place[i] = uint32(len(order))
 				order, set[i] = append(order, i), true
 				if lag && len(order)%3 != 0 && len(order) != len(n.ops) {
-					continue // the journal may admit several before the effect is asked for
+					continue // the journal may admit several before their effect is requested
 				}
 				for s.effect.done < len(order) {
 					at := uint32(s.effect.done)

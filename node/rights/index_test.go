@@ -6,7 +6,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// TestLearnsWhatCame: what is learned is what was admitted, not what was judged last.
+// TestLearnsWhatCame checks that the index records the operation that was admitted, not the one last passed to Judge.
 func TestLearnsWhatCame(t *testing.T) {
 	g := newStage()
 	g.found("ann owner\ncat member", op.Charter{})
@@ -21,14 +21,15 @@ func TestLearnsWhatCame(t *testing.T) {
 	}
 }
 
-// TestRefusedLeaveNothing: whoever has no right, and whomever he names, takes no memory, whatever he says he has seen.
+// TestRefusedLeaveNothing checks that unauthorized operations consume no memory, whatever identities and parents they
+// name.
 func TestRefusedLeaveNothing(t *testing.T) {
 	g := newStage()
 	g.found("ann owner\nbob admin\ncat member\neve none", op.Charter{})
 	ann, bob, cat, eve := g.player("ann"), g.player("bob"), g.player("cat"), g.player("eve")
 	one := g.sign(ann, "one", g.draft("grant", []string{"dan"}, "guest"), nil)
 	other := g.sign(bob, "other", g.draft("revoke", []string{"dan"}, ""), nil)
-	for _, o := range []*op.Operation{one, other} { // concurrent, and she has seen both
+	for _, o := range []*op.Operation{one, other} { // concurrent, and the player has seen both
 		g.receive(cat, o.Bytes)
 		g.receive(eve, o.Bytes)
 	}

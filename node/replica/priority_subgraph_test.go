@@ -12,7 +12,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// TestBareIsVerified: no bit of a bare operation can change, and none is taken where a whole one is due.
+// TestBareIsVerified checks that no bit of a bare operation can change, and that none is accepted in place of a whole
+// one.
 func TestBareIsVerified(t *testing.T) {
 	store := op.NewStore(1 << 20)
 	whole := newHost(1, store, 0).write().Op
@@ -38,7 +39,8 @@ func TestBareIsVerified(t *testing.T) {
 	}
 }
 
-// TestKeeperRecovers: what the disk refused is written again, and what follows a damaged record is fetched again.
+// TestKeeperRecovers checks that a failed commit is repeated, and that whatever follows a damaged record is fetched
+// again.
 func TestKeeperRecovers(t *testing.T) {
 	store, part := op.NewStore(1<<20), Priority{"other"}
 	holder := newHost(100, store, 1)
@@ -76,7 +78,8 @@ func TestKeeperRecovers(t *testing.T) {
 	}
 }
 
-// TestBareNeedsTwo: what one beacon alone sends bare is shown as stale and not kept, and gives way to the body when another has that.
+// TestBareNeedsTwo checks that an operation that only one beacon sends bare is shown as stale and not kept, and is
+// replaced when another beacon sends its body.
 func TestBareNeedsTwo(t *testing.T) {
 	store := op.NewStore(1 << 20)
 	holder := newHost(100, store, 2)
@@ -85,7 +88,7 @@ func TestBareNeedsTwo(t *testing.T) {
 	w, out := wired(holder), new(step.Effects)
 	s := NewShelf(ShelfConfig{Links: w, Store: store, Signer: newSigner(2), Random: rand.New(rand.NewPCG(1, 2)), Sources: []Source{from}, Quota: 1 << 20})
 	for i, c := range []struct {
-		pages  [][][]byte // of the beacons, as they are asked
+		pages  [][][]byte // by beacon, in the order in which they are asked
 		bodies int
 		fresh  bool
 	}{

@@ -11,8 +11,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// TestShelfVerifies: a space of two pages comes whole from the second holder, and no sooner, when the first brings a false signature, an
-// operation of who has no right, or one without its cause.
+// TestShelfVerifies checks that a two-page space comes complete from the second holder, and no sooner, if the first
+// sends a bad signature, an unauthorized operation or one without its parent.
 func TestShelfVerifies(t *testing.T) {
 	store := op.NewStore(8 << 20)
 	holder := newHost(100, store, 2)
@@ -46,7 +46,8 @@ func TestShelfVerifies(t *testing.T) {
 	}
 }
 
-// TestShelfKeepsNoOrphans: what a holder brings without its causes is in no quota, and must not stay.
+// TestShelfKeepsNoOrphans checks that operations that a holder sends without their parents are dropped, since no quota
+// counts them.
 func TestShelfKeepsNoOrphans(t *testing.T) {
 	store := op.NewStore(1 << 20)
 	holder := newHost(100, store, 1)

@@ -9,7 +9,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// TestAccountEqualsOneRow: pages void what a walk of all expenses does, fits foretells it, and they stay few and short.
+// TestAccountEqualsOneRow checks that a paged account voids the same writes as a linear scan, that fits predicts this,
+// and that pages stay few and short.
 func TestAccountEqualsOneRow(t *testing.T) {
 	const writes = 1000
 	random := rand.New(rand.NewPCG(1, 2))

@@ -9,7 +9,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// TestResume: who had no credit is asked once it has, and once only; another takes the place of who is gone.
+// TestResume checks that a link without credit is asked exactly once when it regains it, and that a lost neighbour is
+// replaced.
 func TestResume(t *testing.T) {
 	h := newHost(1, op.NewStore(1<<20), 4)
 	h.overlay.Broadcast(h.overlay.Links()[1:], step.Reliable, &wire.Push{Ops: [][]byte{make([]byte, step.SendCredit)}}, &h.out)
@@ -30,7 +31,8 @@ func TestResume(t *testing.T) {
 	asks(4, 1)
 }
 
-// TestRefill: what former lives left is asked about as fast as receipts come, while no time passes.
+// TestRefill checks that the backlog of earlier boots is requested as fast as receipts arrive, without any time
+// passing.
 func TestRefill(t *testing.T) {
 	h := newHost(1, op.NewStore(1<<20), 2)
 	var own []*journal.Entry
@@ -48,7 +50,8 @@ func TestRefill(t *testing.T) {
 	}
 }
 
-// TestGroupCommit: twenty wishes that come while the disk is busy with the first cost two strict commits.
+// TestGroupCommit checks that twenty receipt requests cost two strict commits if they arrive while the disk is busy
+// with the first.
 func TestGroupCommit(t *testing.T) {
 	store := op.NewStore(1 << 20)
 	author, h := newHost(1, store, 0), newHost(2, store, 0)

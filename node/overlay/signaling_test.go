@@ -18,7 +18,7 @@ func signalPacket(c step.Conn, f wire.Frame) *step.Packet {
 	return &step.Packet{Conn: c, Bytes: wire.Append(nil, wire.V3, f)}
 }
 
-// signaler is that of an address, whose key comes of its number.
+// signaler returns the Signaler of an address, whose key is derived from its number.
 func signaler(own step.Addr, services ...step.Addr) *Signaler {
 	key := func(a step.Addr) ed25519.PrivateKey {
 		return ed25519.NewKeyFromSeed(binary.BigEndian.AppendUint32(make([]byte, 28), uint32(a)))
@@ -27,14 +27,15 @@ func signaler(own step.Addr, services ...step.Addr) *Signaler {
 	return NewSignaler(Signaling{Services: services, Address: address}, rand.New(rand.NewPCG(1, uint64(own))), nil)
 }
 
-// carried is an offer as it comes from its carrier.
+// carried returns an offer as it arrives from a relay.
 func carried(from, to step.Addr, session step.Conn) *wire.Signal {
 	f := signaler(from).fillAndSign(&wire.Signal{Peer: to, Session: session}, nil, new(step.Effects))
 	f.Carried, f.Peer = true, from
 	return f
 }
 
-// TestDescriptionsAreAuthentic: a carrier can change nothing of one, nor whose it is, nor for whom (SEC-4).
+// TestDescriptionsAreAuthentic checks that a relay can change neither a description, its sender nor its recipient
+// (SEC-4).
 func TestDescriptionsAreAuthentic(t *testing.T) {
 	for name, tamper := range map[string]func(f *wire.Signal){
 		"nothing":     func(*wire.Signal) {},
@@ -53,7 +54,8 @@ func TestDescriptionsAreAuthentic(t *testing.T) {
 	}
 }
 
-// TestAnswersAreFresh: the answer to an offer of a former life is no answer to that of the same number in this one.
+// TestAnswersAreFresh checks that the answer to an earlier boot's offer is not accepted for an offer with the same
+// number.
 func TestAnswersAreFresh(t *testing.T) {
 	out, dialer := new(step.Effects), signaler(2)
 	f := signaler(1).answer(carried(2, 1, 7), out)
@@ -65,7 +67,8 @@ func TestAnswersAreFresh(t *testing.T) {
 	}
 }
 
-// TestServiceForgets: whatever clients say, it speaks to none that is gone, and a lease later nothing of them is left.
+// TestServiceForgets checks that, whatever clients send, a service sends nothing to a disconnected one, and keeps no
+// state about them after one lease.
 func TestServiceForgets(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var s Service
@@ -105,7 +108,8 @@ func TestServiceForgets(t *testing.T) {
 	})
 }
 
-// TestFloodOfOffers: one peer can neither overflow another's line nor fill its browser, nor keep a third from being answered.
+// TestFloodOfOffers checks that one peer can neither overflow another's service connection, nor fill its browser, nor
+// keep a third peer from being answered.
 func TestFloodOfOffers(t *testing.T) {
 	var service Service
 	var passed, out step.Effects

@@ -414,29 +414,29 @@ func plants() []planted {
 		}},
 
 		// delivery
-		{"an operation that never comes", "delivery", "never reached host 2", nil, func(s *checktest.Fixture) {
+		{"an operation that never comes", "delivery", "delivery/eventual-delivery:", nil, func(s *checktest.Fixture) {
 			s.Skip = func(h sim.HostID, _ *optest.Op) bool { return h == 2 }
 			s.Message(3, "not for you")
 		}},
-		{"an operation that comes too late", "delivery", "it was due by", nil, func(s *checktest.Fixture) {
+		{"an operation that comes too late", "delivery", "delivery/timely-delivery:", nil, func(s *checktest.Fixture) {
 			s.Now = s.Truth.Settle() // the boots are long ago
 			s.Late = s.Truth.Spread()
 			s.Message(3, "late")
 		}},
-		{"a reply that waits for the network", "delivery", "its own disk and CPU explain", nil, func(s *checktest.Fixture) {
+		{"a reply that waits for the network", "delivery", "delivery/local-replies:", nil, func(s *checktest.Fixture) {
 			s.Slow = time.Millisecond // however near the other host is
 			s.Message(3, "slow")
 		}},
-		{"a request without a reply", "delivery", "never answered request", nil, func(s *checktest.Fixture) {
+		{"a request without a reply", "delivery", "delivery/requests-answered:", nil, func(s *checktest.Fixture) {
 			s.Ask(3, map[string]any{"do": "send_message"})
 		}},
 
-		{"an answer that may be lost", "delivery", "over the channel that may lose it", nil, func(s *checktest.Fixture) {
+		{"an answer that may be lost", "delivery", "delivery/reliable-responses:", nil, func(s *checktest.Fixture) {
 			w, l := s.Message(3, "did you get it?"), checktest.FrameWriter{Version: 2}
 			s.Packet(3, 1, 1, l.Want(s.Space, w))
 			s.Event(3, sim.OnSend, nil, &step.Send{Conn: 1, Channel: step.Unreliable, Bytes: l.Push(s.Space, 0, w)})
 		}},
-		{"old operations sent again and again", "delivery", "and was sent 9 that it had", func(t *truth.Truth) { t.Node.Dials, t.Node.Answer = 2, 500 }, func(s *checktest.Fixture) {
+		{"old operations sent again and again", "delivery", "delivery/catch-up-cost:", func(t *truth.Truth) { t.Node.Dials, t.Node.Answer = 2, 500 }, func(s *checktest.Fixture) {
 			w := s.Message(3, "as I said")
 			s.Now += s.Truth.Spread()
 			for range 9 {

@@ -6,98 +6,118 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// turns holds honest hosts to asking others when a neighbour does not answer (VM-6, SEC-5): a host that catches up tells one
-// neighbour what it has, and who left that unanswered is passed over for twice the wait for an answer, as long as there is
-// another to ask. Else whoever boasts of operations and is silent keeps it from them.
-type turns struct {
-	unanswered map[catchUp][]summary
-	streaks    map[catchUp]streak
-	passed     int // summaries to who may have been passed over
+// catchUpTracker records the summaries that honest hosts have sent (VM-6, SEC-5). A host that catches up sends its
+// summary to one neighbour. If that neighbour does not answer, the host avoids it for twice the timeout, provided that
+// it has another. Otherwise a peer that advertises operations and stays silent could keep them from the host.
+type catchUpTracker struct {
+	unanswered map[hostSpace][]sentSummary
+	streaks    map[hostSpace]streak
+	repeated   int // summaries to a neighbour that had left the previous one unanswered
 }
 
-// streak is the neighbour that was asked last, and since when no other was.
+// streak is a run of summaries to the same neighbour.
 type streak struct {
 	peer        sim.HostID
 	since, last time.Duration
 }
 
-// catchUp is a host that catches up in a space.
-type catchUp struct {
+// hostSpace is one host's replica of a space.
+type hostSpace struct {
 	host  sim.HostID
 	space decode.Key
 }
 
-// summary is the last one that a neighbour has not answered.
-type summary struct {
+// sentSummary is the last summary that a neighbour has not answered.
+type sentSummary struct {
 	peer sim.HostID
 	at   time.Duration
 }
 
-// answered ends the wait for an answer: any operations that are sent in full, not as news, may be one. It tells whether the host
-// is sure to ask on: the answer came in time, and it waits for no other neighbour.
-func (t *turns) answered(e *sim.Event, in *step.Packet, wait time.Duration) (asksOn bool) {
+// onResponse ends the wait for a response: any push on the reliable channel that asks for no receipt may be one. It
+// reports whether the host must continue to catch up: the response came in time, and it awaits no other neighbour.
+func (t *catchUpTracker) onResponse(e *sim.Event, in *step.Packet, timeout time.Duration) (mustContinue bool) {
 	if len(t.unanswered) == 0 || in.Channel != step.Reliable || decode.FrameKind(in.Bytes) != decode.PushFrame {
 		return false
 	}
 	f, space := decode.OpenFrame(in.Bytes)
-	k := catchUp{e.Host, space}
-	i := slices.IndexFunc(t.unanswered[k], func(s summary) bool { return s.peer == e.Key.Src })
-	if receipt, _ := f.Push(); receipt || i < 0 {
+	k := hostSpace{e.Host, space}
+	i := slices.IndexFunc(t.unanswered[k], func(s sentSummary) bool { return s.peer == e.Key.Src })
+	if wantsReceipt, _ := f.Push(); wantsReceipt || i < 0 {
 		return false
 	}
-	asksOn = e.Key.At < t.unanswered[k][i].at+2*wait*9/10
+	inTime := e.Key.At < t.unanswered[k][i].at+2*timeout*9/10
 	t.unanswered[k] = slices.Delete(t.unanswered[k], i, i+1)
-	return asksOn && !slices.ContainsFunc(t.unanswered[k], func(s summary) bool { return e.Key.At < s.at+wait*11/10 })
+	return inTime && !slices.ContainsFunc(t.unanswered[k], func(s sentSummary) bool { return e.Key.At < s.at+timeout*11/10 })
 }
 
-// forget drops what a host that went down was waiting for.
-func (t *turns) forget(h sim.HostID) {
-	maps.DeleteFunc(t.unanswered, func(k catchUp, _ []summary) bool { return k.host == h })
+// forget drops the summaries of a host that has gone down.
+func (t *catchUpTracker) forget(h sim.HostID) {
+	maps.DeleteFunc(t.unanswered, func(k hostSpace, _ []sentSummary) bool { return k.host == h })
 }
 
-// turn judges whom a host sends a summary to, and that it waits for one answer at a time, unless one neighbour has had its turn for
-// ten times that wait. A clock that is slow by a tenth is allowed for.
-func (d *Checker) turn(e *sim.Event, out *step.Send) {
-	c := &d.circles.hosts[e.Host]
-	i := c.place(out.Conn)
-	if i < 0 || d.Truth.Node.CatchUp == 0 {
+// checkCatchUpPeer checks the choice of the neighbour to which a host sends a summary. The host must await one response
+// at a time, unless one neighbour has been asked for ten timeouts, and must avoid a silent neighbour. The bounds allow
+// for a clock that is off by a tenth.
+func (d *Checker) checkCatchUpPeer(e *sim.Event, out *step.Send) {
+	c, now, timeout := &d.conns.hosts[e.Host], e.Key.At, d.Truth.Node.CatchUp
+	i := c.find(out.Conn)
+	if i < 0 || timeout == 0 {
 		return
 	}
 	_, space := decode.OpenFrame(out.Bytes)
-	k, peer := catchUp{e.Host, space}, c.ends[i].peer
-	list := d.turns.unanswered[k]
-	x := d.turns.streaks[k]
-	long := e.Key.At >= x.since+9*d.Truth.Node.CatchUp
-	if x.peer != peer || e.Key.At > x.last+3*d.Truth.Node.CatchUp {
-		x = streak{peer: peer, since: e.Key.At}
+	k, peer := hostSpace{e.Host, space}, c.ends[i].peer
+	s := d.catchUps.streaks[k]
+	longStreak := now >= s.since+9*timeout
+	if s.peer != peer || now > s.last+3*timeout {
+		s = streak{peer: peer, since: now}
 	}
-	x.last = e.Key.At
-	d.turns.streaks[k] = x
-	if i := slices.IndexFunc(list, func(s summary) bool { return s.peer != peer && e.Key.At < s.at+d.Truth.Node.CatchUp*9/10 }); i >= 0 && !long {
-		d.Fail(e.Key.At, e.ID(), "host %d asks host %d to be brought up to date %v after it asked host %d, which has not answered: both will send the same", k.host, peer, e.Key.At-list[i].at, list[i].peer)
+	s.last = now
+	d.catchUps.streaks[k] = s
+
+	open := d.catchUps.unanswered[k]
+	awaited := slices.IndexFunc(open, func(s sentSummary) bool { return s.peer != peer && now < s.at+timeout*9/10 })
+	switch p := d.props.singleCatchUp; {
+	case awaited < 0:
+		p.Check()
+	case longStreak:
+		p.Skip("long catch-up from one peer")
+	default:
+		first := open[awaited]
+		p.Check()
+		p.Fail(report.On(e, e.Host, peer, first.peer).Want("a wait of %v", timeout).Got("%v", now-first.at),
+			"host %d sent a summary to host %d while its summary to host %d was unanswered", e.Host, peer, first.peer)
 	}
-	if i := slices.IndexFunc(list, func(s summary) bool { return s.peer == peer }); i >= 0 {
-		d.turns.passed++
-		if at := list[i].at; e.Key.At < at+2*d.Truth.Node.CatchUp*9/10 && d.others(c, space, peer, e.Key.At) {
-			d.Fail(e.Key.At, e.ID(), "host %d asks host %d again to be brought up to date, which left it without an answer %v ago, and passes over its other neighbours", k.host, peer, e.Key.At-at)
-		}
-		list[i].at = e.Key.At
+
+	previous := slices.IndexFunc(open, func(s sentSummary) bool { return s.peer == peer })
+	if previous < 0 {
+		d.catchUps.unanswered[k] = append(open, sentSummary{peer, now})
 		return
 	}
-	d.turns.unanswered[k] = append(list, summary{peer, e.Key.At})
+	d.catchUps.repeated++
+	switch p, waited := d.props.catchUpFailover, now-open[previous].at; {
+	case waited >= 2*timeout*9/10:
+		p.Check()
+	case !d.hasOtherNeighbour(c, space, peer, now):
+		p.Skip("no other neighbour")
+	default:
+		p.Check()
+		p.Fail(report.On(e, e.Host, peer).Want("a wait of %v", 2*timeout).Got("%v", waited),
+			"host %d sent another summary to host %d, which had not answered, although it had other neighbours", e.Host, peer)
+	}
+	open[previous].at = now
 }
 
-// others tells whether a host surely had another neighbour to ask: an honest one who holds the space and has greeted it.
-func (d *Checker) others(c *circle, space decode.Key, but sim.HostID, at time.Duration) bool {
-	for i := range c.ends {
-		x := &c.ends[i]
-		if s := d.SpaceByID[space]; x.up && x.greeted && x.peer != but && s != nil && d.share[s.Number].Has(int(x.peer)) && x.since+d.Truth.Node.CatchUp < at {
-			return true
-		}
-	}
-	return false
+// hasOtherNeighbour reports whether a host certainly had another neighbour to ask: an honest replica of the space that
+// has completed the handshake and whose connections have not changed for a timeout.
+func (d *Checker) hasOtherNeighbour(c *connSet, space decode.Key, except sim.HostID, at time.Duration) bool {
+	s := d.SpaceByID[space]
+	return s != nil && slices.ContainsFunc(c.ends, func(x endpoint) bool {
+		return x.up && x.greeted && x.peer != except && d.replicas[s.Number].Has(int(x.peer)) &&
+			x.since+d.Truth.Node.CatchUp < at
+	})
 }

@@ -4,67 +4,99 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// rota is which neighbours a host has spoken to in turn, in steps that its own timer began, since its circle last changed.
-type rota struct {
-	round  sim.Key // the last of them
-	rounds int
-	had    []sim.HostID
+// roundRobin records the neighbours to which a host's timers have sent one kind of frame since its connections last
+// changed.
+type roundRobin struct {
+	lastRound sim.Key // the step of the last round
+	rounds    int
+	served    []sim.HostID
 }
 
-// inTurn judges that all neighbours have their turn when a host compares heads with some of them, or asks one for operations
-// that others wait for: after twice as many turns as it has connections no honest neighbour was left out (VM-6, VM-9). Turns
-// that are counted together with what else a node does may fall on the same neighbours for ever. A connection that has no room
-// is passed over, so that everything is counted anew from then on.
-func (d *Checker) inTurn(e *sim.Event, out *step.Send, kind byte) {
-	c := &d.circles.hosts[e.Host]
-	i := c.place(out.Conn)
-	if e.Key.Src != e.Host || i < 0 || c.chooses { // the turns of kernel 3 are for reconciliation to judge
+// checkRoundRobin checks that a host sends its heads, and its wants for missing causal parents, to all neighbours in
+// turn: after twice as many turns as it has connections, no honest neighbour has been left out (VM-6, VM-9). A node
+// that shares its turn counter with other work may pick the same neighbours forever. A node skips a connection without
+// send credit, so the count restarts when there is one.
+func (d *Checker) checkRoundRobin(e *sim.Event, out *step.Send, kind byte) {
+	c := &d.conns.hosts[e.Host]
+	i := c.find(out.Conn)
+	if e.Key.Src != e.Host || i < 0 || c.hasViews { // the reconciliation checker covers release 3
 		return
 	}
-	_, space := decode.OpenFrame(out.Bytes)
-	r, spaces, each := &c.told, d.Truth.Host(e.Host).Spaces, max(d.Truth.Node.Compared, 1)
+	p, what := d.props.headsRoundRobin, "its heads"
+	r, spaces, turnsPerRound := &c.headsTurns, d.Truth.Host(e.Host).Spaces, max(d.Truth.Node.Compared, 1)
 	if kind == decode.WantFrame {
-		if c.asked == nil {
-			c.asked = map[decode.Key]*rota{}
+		_, space := decode.OpenFrame(out.Bytes)
+		if c.wantTurns == nil {
+			c.wantTurns = map[decode.Key]*roundRobin{}
 		}
-		if c.asked[space] == nil {
-			c.asked[space] = &rota{}
+		if c.wantTurns[space] == nil {
+			c.wantTurns[space] = &roundRobin{}
 		}
-		r, spaces, each = c.asked[space], [][32]byte{space}, 1
+		p, what = d.props.wantsRoundRobin, "a want request"
+		r, spaces, turnsPerRound = c.wantTurns[space], [][32]byte{space}, 1
 	}
-	if r.round != e.Key {
-		full := slices.ContainsFunc(c.ends, func(x end) bool { return x.up && !c.roomy(x.conn) })
-		if all := r.rounds*each >= 2*len(c.ends); all || full {
-			if all && !full {
-				d.leftOut(e, c, r, spaces, kind)
-			}
-			*r = rota{had: r.had[:0]}
+	if r.lastRound != e.Key {
+		if slices.ContainsFunc(c.ends, func(x endpoint) bool { return x.up && !c.hasCredit(x.conn) }) {
+			d.skipTurns(p, c, r, spaces, skipNoCredit)
+			*r = roundRobin{served: r.served[:0]}
+		} else if r.rounds*turnsPerRound >= 2*len(c.ends) {
+			d.checkAllServed(e, p, r, spaces, what)
+			*r = roundRobin{served: r.served[:0]}
 		}
-		r.round = e.Key
+		r.lastRound = e.Key
 		r.rounds++
 	}
-	if peer := c.ends[i].peer; !slices.Contains(r.had, peer) {
-		r.had = append(r.had, peer)
+	if peer := c.ends[i].peer; !slices.Contains(r.served, peer) {
+		r.served = append(r.served, peer)
 	}
 }
 
-func (d *Checker) leftOut(e *sim.Event, c *circle, r *rota, spaces [][32]byte, kind byte) {
-	does := "compares heads with its neighbours"
-	if kind == decode.WantFrame {
-		does = "asks its neighbours for operations that others wait for"
-	}
+// deservesTurn reports whether a connection leads to an honest neighbour in one of the spaces.
+func (d *Checker) deservesTurn(x *endpoint, spaces [][32]byte) bool {
+	peer := d.Truth.Host(x.peer)
+	return x.up && x.greeted && peer.Honest && replicatesAny(peer, spaces)
+}
+
+func (d *Checker) checkAllServed(e *sim.Event, p *report.Property, r *roundRobin, spaces [][32]byte, what string) {
+	c := &d.conns.hosts[e.Host]
 	for i := range c.ends {
 		x := &c.ends[i]
-		h := d.Truth.Host(x.peer)
-		if !x.up || !x.greeted || !h.Honest || !slices.ContainsFunc(spaces, func(s [32]byte) bool { return slices.Contains(h.Spaces, s) }) {
+		if !d.deservesTurn(x, spaces) {
 			continue
 		}
-		if d.circles.turns++; !slices.Contains(r.had, x.peer) {
-			d.Fail(e.Key.At, e.ID(), "host %d %s, and host %d, one of its %d connections, had no turn in %d rounds", e.Host, does, x.peer, len(c.ends), r.rounds)
+		d.conns.turnsChecked++
+		p.Check()
+		if !slices.Contains(r.served, x.peer) {
+			p.Fail(report.On(e, e.Host, x.peer), "host %d did not send %s to host %d, one of its %d connections, in %d rounds",
+				e.Host, what, x.peer, len(c.ends), r.rounds)
 		}
 	}
+}
+
+// skipTurns counts the neighbours in a cycle of turns that has begun and is abandoned.
+func (d *Checker) skipTurns(p *report.Property, c *connSet, r *roundRobin, spaces [][32]byte, reason string) {
+	if r.rounds == 0 {
+		return
+	}
+	for i := range c.ends {
+		if d.deservesTurn(&c.ends[i], spaces) {
+			p.Skip(reason)
+		}
+	}
+}
+
+// restartRoundRobins abandons the cycles of a host whose connections change.
+func (d *Checker) restartRoundRobins(h sim.HostID) {
+	const reason = "connections changed"
+	c := &d.conns.hosts[h]
+	d.skipTurns(d.props.headsRoundRobin, c, &c.headsTurns, d.Truth.Host(h).Spaces, reason)
+	for space, r := range c.wantTurns {
+		d.skipTurns(d.props.wantsRoundRobin, c, r, [][32]byte{space}, reason)
+	}
+	c.headsTurns, c.wantTurns = roundRobin{}, nil
 }

@@ -5,58 +5,100 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// heed is what a host had to do in one step, and would make up for later unseen: from kernel 3 on, pulls and retries come sooner
-// than any bound on delivery or durability can tell (VM-6, REP-3).
-type heed struct {
-	answer  sim.Key
-	unread  []*track // what that brought and the host lacked, unless it has refused or forgotten something since
-	saving  sim.Key
-	unasked *track // what it saved then, until it asked for a receipt
+const skipDropped = "the node refused or dropped an operation"
+
+// stepObligations tracks what a host must do within one step (VM-6, REP-3). From release 3 on, pulls and retries repair
+// an omission too quickly for the deadlines of delivery and durability to show it.
+type stepObligations struct {
+	response    sim.Key      // the step that received the last response with new operations
+	unprocessed []*trackedOp // those operations, unless the host has refused or dropped any operation since
+	saveStep    sim.Key
+	needReceipt *trackedOp // what the host saved in saveStep, until it requests a receipt
 }
 
-// mustAsk takes an operation that its author saves. Which neighbours can be asked is plain where it holds one space, without beacons.
-func (d *Checker) mustAsk(e *sim.Event, t *track, s *model.Space) {
-	c, h := &d.circles.hosts[e.Host], &d.heeds[e.Host]
-	if len(d.Truth.Host(e.Host).Spaces) != 1 || d.Truth.Spaces[s.Number].Acks > 0 || h.saving == e.Key {
+// expectReceiptRequest records that the author of an operation must request a receipt in the step that saves it. The
+// checker knows which neighbours can be asked only if the author replicates a single space, without beacons.
+func (d *Checker) expectReceiptRequest(e *sim.Event, t *trackedOp, s *model.Space) {
+	c, o := &d.conns.hosts[e.Host], &d.obligations[e.Host]
+	if len(d.Truth.Host(e.Host).Spaces) != 1 || d.Truth.Spaces[s.Number].Acks > 0 {
+		if c.hasViews {
+			d.props.receiptsRequested.Skip("several spaces, or beacons")
+		}
 		return
 	}
-	d.asks(e.Host)
-	if slices.ContainsFunc(c.ends, func(x end) bool { return x.views > 0 && c.roomy(x.conn) }) {
-		h.saving, h.unasked = e.Key, t
+	if o.saveStep == e.Key {
+		return
+	}
+	d.checkReceiptRequested(e.Host)
+	if slices.ContainsFunc(c.ends, func(x endpoint) bool { return x.views > 0 && c.hasCredit(x.conn) }) {
+		o.saveStep, o.needReceipt = e.Key, t
+	} else if c.hasViews {
+		d.props.receiptsRequested.Skip("no neighbour with send credit")
 	}
 }
 
-// asking takes a push that a host sends.
-func (h *heed) asking(e *sim.Event, out *step.Send) {
-	if h.saving != e.Key {
+// onPushSent discharges the obligation to request a receipt if the push does so.
+func (d *Checker) onPushSent(e *sim.Event, out *step.Send) {
+	o := &d.obligations[e.Host]
+	if o.saveStep != e.Key || o.needReceipt == nil {
 		return
 	}
 	f, _ := decode.OpenFrame(out.Bytes)
-	if receipt, _ := f.Push(); receipt {
-		h.unasked = nil
+	if wantsReceipt, _ := f.Push(); wantsReceipt {
+		d.props.receiptsRequested.Check()
+		o.needReceipt = nil
 	}
 }
 
-// asks judges, after the step, that an author who had a neighbour with room asked for receipts as it saved.
-func (d *Checker) asks(host sim.HostID) {
-	if h := &d.heeds[host]; h.unasked != nil {
-		d.Fail(h.saving.At, "", "host %d saved operation %s (%s), and asked none of its neighbours for a receipt then", host, h.unasked.op, h.unasked.op.Kind)
-		h.unasked = nil
+// checkReceiptRequested checks, after the step, that an author has requested the receipt that it had to.
+func (d *Checker) checkReceiptRequested(h sim.HostID) {
+	o := &d.obligations[h]
+	if o.needReceipt == nil {
+		return
 	}
+	op := o.needReceipt.op
+	o.needReceipt = nil
+	d.props.receiptsRequested.Check()
+	d.props.receiptsRequested.Fail(report.At(o.saveStep.At, h).Ops(op.ID),
+		"host %d saved operation %s (%s) and asked no neighbour for a receipt in that step", h, op, op.Kind)
 }
 
-// reads judges, after the step, that a host has all that an answer brought, or keeps it until its causes come.
-func (d *Checker) reads(host sim.HostID) {
-	h := &d.heeds[host]
-	for _, k := range h.unread {
-		if !k.holds.Has(int(host)) && !k.waits.Has(int(host)) {
-			d.Fail(h.answer.At, "", "host %d was sent operation %s (%s) by host %d in an answer, and neither took nor refused it", host, k.op, k.op.Kind, h.answer.Src)
+// checkResponseProcessed checks, after the step, that a host has applied or buffered all that a response brought.
+func (d *Checker) checkResponseProcessed(h sim.HostID) {
+	o := &d.obligations[h]
+	if len(o.unprocessed) > 0 {
+		d.props.responsesProcessed.Check()
+	}
+	for _, t := range o.unprocessed {
+		if !t.holders.Has(int(h)) && !t.buffered.Has(int(h)) {
+			d.props.responsesProcessed.Fail(report.At(o.response.At, h, o.response.Src).Ops(t.op.ID).Missing(0),
+				"host %d received operation %s (%s) in a response from host %d, and did not apply, buffer or refuse it",
+				h, t.op, t.op.Kind, o.response.Src)
 			break
 		}
 	}
-	h.unread = nil
+	o.unprocessed = nil
+}
+
+// excuseResponse releases a host from processing the last response.
+func (d *Checker) excuseResponse(h sim.HostID, reason string) {
+	if o := &d.obligations[h]; len(o.unprocessed) > 0 {
+		d.props.responsesProcessed.Skip(reason)
+		o.unprocessed = nil
+	}
+}
+
+// excuseObligations releases a host from all that it owes for its last steps.
+func (d *Checker) excuseObligations(h sim.HostID, reason string) {
+	d.excuseReaction(h, reason)
+	d.excuseResponse(h, reason)
+	if d.obligations[h].needReceipt != nil {
+		d.props.receiptsRequested.Skip(reason)
+	}
+	d.obligations[h] = stepObligations{}
 }

@@ -118,7 +118,7 @@ func TestNeighboursOweAndWaste(t *testing.T) {
 			s.Commit(4, true, w)
 			s.Packet(4, 3, 1, []byte{l.Version, 9})
 		}},
-		{"an answer with what was told", "delivery", "which has just told", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"an answer with what was told", "delivery", "delivery/no-redundant-operations:", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			w := s.Message(3, "told")
 			s.Packet(1, 2, 1, l.Summary(s.Space, s.Signers[2], s.Signers[2].Seq))
 			s.Send(1, 1, l.Push(s.Space, 0, w))
@@ -128,7 +128,7 @@ func TestNeighboursOweAndWaste(t *testing.T) {
 			s.Packet(1, 2, 1, l.Summary(s.Space, s.Signers[2], s.Signers[2].Seq-1))
 			s.Send(1, 1, l.Push(s.Space, 0, w))
 		}},
-		{"an answer that leaves something out", "delivery", "it lacks what is between", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"an answer that leaves something out", "delivery", "delivery/gapless-responses:", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			s.Message(3, "left out")
 			w := s.Message(3, "told")
 			s.Packet(1, 2, 1, l.Summary(s.Space, s.Signers[2], s.Signers[2].Seq-2))
@@ -139,27 +139,27 @@ func TestNeighboursOweAndWaste(t *testing.T) {
 			s.Packet(1, 2, 1, l.Summary(s.Space, s.Signers[2], s.Signers[2].Seq-2))
 			s.Send(1, 1, l.Push(s.Space, 0, v, w))
 		}},
-		{"an answer that says that nothing is left", "delivery", "tells host 2 that nothing is left to send", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"an answer that says that nothing is left", "delivery", "delivery/empty-only-if-current:", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			s.Message(3, "left")
 			s.Packet(1, 2, 1, l.Summary(s.Space, s.Signers[2], s.Signers[2].Seq-1))
 			s.Send(1, 1, l.Push(s.Space, 0))
 		}},
-		{"an answer with what nobody asked for", "delivery", "which did not ask for it", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"an answer with what nobody asked for", "delivery", "delivery/only-requested-operations:", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			v, w := s.Message(3, "asked for"), s.Message(3, "not asked for")
 			s.Packet(1, 2, 1, l.Want(s.Space, v))
 			s.Send(1, 1, l.Push(s.Space, 0, v, w))
 		}},
-		{"an answer that is said twice", "delivery", "which did not ask for it, or once", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"an answer that is said twice", "delivery", "delivery/only-requested-operations:", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			w := s.Message(3, "once")
 			s.Packet(1, 2, 1, l.Want(s.Space, w))
 			s.Send(1, 1, l.Push(s.Space, 0, w, w))
 		}},
-		{"a first catch-up without an answer", "delivery", "did not answer", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"a first catch-up without an answer", "delivery", "delivery/summary-response:", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			linked(s, 1, 2)
 			s.Packet(1, 2, 1, l.Summary(s.Space, s.Signers[0], s.Signers[0].Seq))
 			s.Packet(1, 2, 1, []byte{l.Version, 3})
 		}},
-		{"a first catch-up over each of two connections", "delivery", "did not answer", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"a first catch-up over each of two connections", "delivery", "delivery/summary-response:", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			linked(s, 1, 2)
 			linked(s, 2, 3)
 			s.Packet(1, 2, 1, l.Summary(s.Space, s.Signers[0], s.Signers[0].Seq))
@@ -188,13 +188,13 @@ func TestNeighboursOweAndWaste(t *testing.T) {
 			s.Packet(1, 2, 1, l.Summary(s.Space, s.Signers[0], s.Signers[0].Seq))
 			s.Packet(1, 2, 1, l.Want(s.Space, s.Message(3, "not to be had")))
 		}},
-		{"no answer with credit that came back", "delivery", "did not answer", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"no answer with credit that came back", "delivery", "delivery/summary-response:", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			linked(s, 1, 2)
 			s.Send(1, 1, make([]byte, step.SendCredit))
 			s.Event(1, sim.OnDrained, &step.Drained{Conn: 1}, nil)
 			s.Packet(1, 2, 1, l.Summary(s.Space, s.Signers[0], s.Signers[0].Seq))
 		}},
-		{"a wish that is granted by half", "delivery", "which it has, and did not send it", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"a wish that is granted by half", "delivery", "delivery/want-response:", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			v, w := s.Message(3, "sent"), s.Message(3, "kept")
 			linked(s, 1, 2)
 			s.Packet(1, 2, 1, l.Want(s.Space, v, w))
@@ -214,14 +214,14 @@ func TestNeighboursOweAndWaste(t *testing.T) {
 			s.Packet(1, 2, 1, l.Want(s.Space, v, w))
 			s.Send(1, 1, l.Push(s.Space, 0, v))
 		}},
-		{"a summary of less than there is", "delivery", "which follows", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"a summary of less than there is", "delivery", "delivery/complete-summaries:", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			s.Message(3, "untold")
 			s.Send(1, 1, l.Summary(s.Space, s.Signers[2], s.Signers[2].Seq-1))
 		}},
-		{"a summary of more than there is", "delivery", "and it has not", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"a summary of more than there is", "delivery", "delivery/sound-summaries:", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			s.Send(1, 1, l.Summary(s.Space, s.Signers[0], s.Signers[0].Seq+1))
 		}},
-		{"a summary of less than there is, in a second life", "delivery", "which follows", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"a summary of less than there is, in a second life", "delivery", "delivery/complete-summaries:", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			s.Message(3, "untold")
 			s.Boot(1)
 			s.Send(1, 1, l.Summary(s.Space, s.Signers[2], s.Signers[2].Seq-1))
@@ -229,7 +229,7 @@ func TestNeighboursOweAndWaste(t *testing.T) {
 		{"a summary of what there is", "delivery", pass, func(s *checktest.Fixture, l checktest.FrameWriter) {
 			s.Send(1, 1, l.Summary(s.Space, s.Signers[0], s.Signers[0].Seq))
 		}},
-		{"a push to who brought it", "delivery", "pushes operations back", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"a push to who brought it", "delivery", "delivery/no-echo:", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			w := s.Message(3, "back")
 			s.Packet(1, 2, 1, l.Push(s.Space, 0, w))
 			s.Send(1, 1, l.Push(s.Space, 0, w))
@@ -239,17 +239,17 @@ func TestNeighboursOweAndWaste(t *testing.T) {
 			s.Packet(1, 2, 1, l.Push(s.Space, 0, w))
 			s.Send(1, 2, l.Push(s.Space, 0, w))
 		}},
-		{"a question for nothing", "delivery", "for no operation at all", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"a question for nothing", "delivery", "delivery/non-empty-wants:", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			s.Send(1, 1, l.Want(s.Space))
 		}},
-		{"a question for what is there", "delivery", "which it has", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"a question for what is there", "delivery", "delivery/wants-only-missing:", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			s.Send(1, 1, l.Want(s.Space, s.Message(3, "there")))
 		}},
-		{"a question to two neighbours at once", "delivery", "asks several neighbours at once", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"a question to two neighbours at once", "delivery", "delivery/one-want-per-step:", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			s.Send(1, 1, l.Want(s.Space, &optest.Op{ID: decode.Key{9}}))
 			s.Send(1, 2, l.Want(s.Space, &optest.Op{ID: decode.Key{9}}))
 		}},
-		{"a neighbour who is told nothing", "delivery", "has told it nothing", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"a neighbour who is told nothing", "delivery", "delivery/links-used:", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			connect(s, 1, 2)
 			s.Now = 40 * time.Second
 			s.Packet(1, 2, 1, []byte{l.Version, 3})
@@ -262,7 +262,7 @@ func TestNeighboursOweAndWaste(t *testing.T) {
 			s.Packet(2, 1, 1, []byte{l.Version, 3})
 			s.Now = 60 * time.Second
 		}},
-		{"a second connection that nobody uses once the first ended", "delivery", "has told it nothing", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"a second connection that nobody uses once the first ended", "delivery", "delivery/links-used:", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			connect(s, 1, 2)
 			connect(s, 1, 2)
 			s.Now = 40 * time.Second
@@ -274,7 +274,7 @@ func TestNeighboursOweAndWaste(t *testing.T) {
 			s.Packet(1, 2, 2, []byte{l.Version, 3})
 			s.Now = 80 * time.Second
 		}},
-		{"a silent neighbour who is asked again", "delivery", "passes over its other neighbours", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"a silent neighbour who is asked again", "delivery", "delivery/catch-up-failover:", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			inquire(s, l, 4*time.Second, true)
 		}},
 		{"a silent neighbour who is asked again after a while", "delivery", pass, func(s *checktest.Fixture, l checktest.FrameWriter) {
@@ -283,7 +283,7 @@ func TestNeighboursOweAndWaste(t *testing.T) {
 		{"a silent neighbour, and no other", "delivery", pass, func(s *checktest.Fixture, l checktest.FrameWriter) {
 			inquire(s, l, 4*time.Second, false)
 		}},
-		{"two neighbours who are asked at once", "delivery", "both will send the same", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"two neighbours who are asked at once", "delivery", "delivery/one-catch-up-at-a-time:", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			inquire(s, l, 4*time.Second, true, func() { s.Send(1, 2, l.Summary(s.Space, s.Signers[0], s.Signers[0].Seq)) })
 		}},
 		{"a second neighbour who is asked once the first has answered", "delivery", pass, func(s *checktest.Fixture, l checktest.FrameWriter) {
@@ -304,7 +304,7 @@ func TestNeighboursOweAndWaste(t *testing.T) {
 		{"a neighbour who was forgotten in between", "delivery", pass, func(s *checktest.Fixture, l checktest.FrameWriter) {
 			inquire(s, l, 4*time.Second, true, func() { s.Boot(1); connect(s, 1, 2) })
 		}},
-		{"news that nobody asks for", "delivery", "which it lacks, and did not ask for it", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"news that nobody asks for", "delivery", "delivery/requests-advertised:", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			tell(s, l, func(*optest.Op) {})
 		}},
 		{"news that is asked for", "delivery", pass, func(s *checktest.Fixture, l checktest.FrameWriter) {
@@ -320,7 +320,7 @@ func TestNeighboursOweAndWaste(t *testing.T) {
 				s.Packet(1, 2, 1, l.Heads(s.Space, w))
 			})
 		}},
-		{"a neighbour with whom heads are never compared", "delivery", "host 3, one of its 2 connections, had no turn in", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"a neighbour with whom heads are never compared", "delivery", "delivery/heads-round-robin: host 1 did not send its heads to host 3, one of its 2", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			rounds(s, l.Begin(decode.HeadsFrame, s.Space), 1)
 		}},
 		{"neighbours with whom heads are compared in turn", "delivery", pass, func(s *checktest.Fixture, l checktest.FrameWriter) {
@@ -333,7 +333,7 @@ func TestNeighboursOweAndWaste(t *testing.T) {
 				s.Send(1, 1, l.Begin(decode.HeadsFrame, s.Space))
 			}
 		}},
-		{"a neighbour who is never asked for what is missing", "delivery", "asks its neighbours for operations that others wait for, and host 2", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"a neighbour who is never asked for what is missing", "delivery", "delivery/wants-round-robin: host 1 did not send a want request to host 2", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			rounds(s, l.Want(s.Space, &optest.Op{ID: decode.Key{9}}), 2)
 		}},
 		{"neighbours who are asked in turn for what is missing", "delivery", pass, func(s *checktest.Fixture, l checktest.FrameWriter) {
@@ -345,7 +345,7 @@ func TestNeighboursOweAndWaste(t *testing.T) {
 			s.Send(1, 2, make([]byte, step.SendCredit))
 			rounds(s, l.Want(s.Space, &optest.Op{ID: decode.Key{9}}), 1)
 		}},
-		{"a dial that comes late", "delivery", "and lacked neighbours", func(s *checktest.Fixture, _ checktest.FrameWriter) {
+		{"a dial that comes late", "delivery", "delivery/redial:", func(s *checktest.Fixture, _ checktest.FrameWriter) {
 			lost(s, 200*time.Millisecond, 2*time.Second)
 		}},
 		{"a dial that waits behind a flood", "delivery", pass, func(s *checktest.Fixture, _ checktest.FrameWriter) {
@@ -360,13 +360,13 @@ func TestNeighboursOweAndWaste(t *testing.T) {
 			s.Event(1, sim.OnConnUp, &step.ConnUp{Conn: 9, Peer: sim.AddrOf(2)}, nil)
 			s.Now += 2 * time.Second
 		}},
-		{"no dial where another came", "delivery", "and lacked neighbours", func(s *checktest.Fixture, _ checktest.FrameWriter) {
+		{"no dial where another came", "delivery", "delivery/redial:", func(s *checktest.Fixture, _ checktest.FrameWriter) {
 			lost(s)
 			s.Now += 50 * time.Millisecond
 			s.Event(1, sim.OnConnUp, &step.ConnUp{Conn: 9, Peer: sim.AddrOf(3)}, nil)
 			s.Now += 2 * time.Second
 		}},
-		{"a connection that is closed before it could be greeted", "delivery", "is to wait for a greeting for 10s", func(s *checktest.Fixture, _ checktest.FrameWriter) {
+		{"a connection that is closed before it could be greeted", "delivery", "delivery/keeps-connections:", func(s *checktest.Fixture, _ checktest.FrameWriter) {
 			shut(s, 2, 10*time.Second-1)
 		}},
 		{"a connection on which no greeting came", "delivery", pass, func(s *checktest.Fixture, _ checktest.FrameWriter) { shut(s, 2, 10*time.Second) }},
@@ -384,7 +384,7 @@ func TestNeighboursOweAndWaste(t *testing.T) {
 		{"a dial that waits behind a flood", "delivery", pass, func(s *checktest.Fixture, _ checktest.FrameWriter) {
 			lost(s, 200*time.Millisecond, time.Second)
 		}},
-		{"a dial that never comes", "delivery", "and lacked neighbours", func(s *checktest.Fixture, _ checktest.FrameWriter) {
+		{"a dial that never comes", "delivery", "delivery/redial:", func(s *checktest.Fixture, _ checktest.FrameWriter) {
 			lost(s)
 			s.Now += 2 * time.Second
 		}},

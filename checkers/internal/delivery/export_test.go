@@ -9,5 +9,5 @@ import (
 // Connections returns how many connections of a host the delivery checker, which must be among checkers, knows.
 func Connections(checkers []sim.Checker, h sim.HostID) int {
 	d := checkers[slices.IndexFunc(checkers, func(c sim.Checker) bool { return c.Name() == "delivery" })].(*Checker)
-	return len(d.circles.hosts[h].ends)
+	return len(d.conns.hosts[h].ends)
 }

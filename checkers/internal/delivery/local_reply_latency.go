@@ -5,90 +5,107 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// queue counts the commits of one life of a host, which its disk completes in the order issued.
-type queue struct {
+// commitQueue counts a host's commits since its last boot. The disk completes them in the order of issue.
+type commitQueue struct {
 	issued, done int
-	step         sim.Key  // the step that took the last request
-	failed       bool     // the last commit that was done
-	retry        sim.Key  // the last step that was told of a failed commit, or of the one after it
-	open         []*reply // in the order asked
+	requestStep  sim.Key         // the step that received the last request
+	failed       bool            // the last completed commit failed
+	retryStep    sim.Key         // the last step that learned of a failed commit, or of the commit after one
+	open         []*pendingReply // in the order of the requests
 }
 
-// reply is a request and all that its first reply may wait for: the disk's turn at what was issued before, and at what the
-// step that took the request issued itself.
-type reply struct {
+// pendingReply is a request and the commits that its first reply may wait for: those issued before the request, and
+// those issued by the step that received it.
+type pendingReply struct {
 	*model.Request
-	commits int           // the number of the last of these
-	due     time.Duration // when it was taken up; -1 before that
+	lastCommit int           // the number of the last of these commits
+	due        time.Duration // when the node learned that it had completed; -1 before that
 }
 
-// begin begins to wait for a reply.
-func (d *Checker) begin(e *sim.Event) {
-	r, q := d.History.RequestByID[model.RequestID{Host: e.Host, ID: e.Input.(*step.Request).ID}], d.queues[e.Host]
+// onRequest starts to wait for a reply.
+func (d *Checker) onRequest(e *sim.Event) {
+	r := d.History.RequestByID[model.RequestID{Host: e.Host, ID: e.Input.(*step.Request).ID}]
+	q := d.commitQueues[e.Host]
 	if r == nil || q == nil || r.At != e.Key.At {
 		return
 	}
-	p := &reply{Request: r, commits: q.issued, due: -1}
+	p := &pendingReply{Request: r, lastCommit: q.issued, due: -1}
 	d.replies = append(d.replies, p)
-	q.step, q.open = e.Key, append(q.open, p)
-	q.settle(r.At)
+	q.requestStep, q.open = e.Key, append(q.open, p)
+	q.markDue(r.At)
 }
 
-// commit takes a commit that is issued. While commits fail it may be a second try, for those who still wait.
-func (q *queue) commit(step sim.Key) {
+// onCommit records an issued commit. While commits fail, it may be a retry for the requests that are still unanswered.
+func (q *commitQueue) onCommit(step sim.Key) {
 	q.issued++
 	for i, p := range q.open {
-		if i == len(q.open)-1 && q.step == step || p.FirstStatus == 0 && q.retry == step {
-			p.commits, p.due = q.issued, -1
+		if i == len(q.open)-1 && q.requestStep == step || p.FirstStatus == 0 && q.retryStep == step {
+			p.lastCommit, p.due = q.issued, -1
 		}
 	}
 }
 
-// committed takes a commit that is done. One that failed aborts those behind it, so that a second try must wait for these.
-func (q *queue) committed(step sim.Key, failed bool) {
+// onCommitted records a completed commit. A failed one aborts those behind it, so a retry must wait for them too.
+func (q *commitQueue) onCommitted(step sim.Key, failed bool) {
 	if q.done++; failed || q.failed {
-		q.retry = step
+		q.retryStep = step
 	}
 	q.failed = failed
 	for _, p := range q.open {
 		if failed && p.FirstStatus == 0 && p.due < 0 {
-			p.commits = q.issued
+			p.lastCommit = q.issued
 		}
 	}
-	q.settle(step.At)
+	q.markDue(step.At)
 }
 
-// settle says what is due now.
-func (q *queue) settle(at time.Duration) {
+// markDue makes the replies due whose commits have all completed.
+func (q *commitQueue) markDue(at time.Duration) {
 	for _, p := range q.open {
-		if p.due < 0 && p.commits <= q.done {
+		if p.due < 0 && p.lastCommit <= q.done {
 			p.due = at
 		}
 	}
-	q.open = slices.DeleteFunc(q.open, func(p *reply) bool { return p.due >= 0 && p.FirstStatus != 0 })
+	q.open = slices.DeleteFunc(q.open, func(p *pendingReply) bool { return p.due >= 0 && p.FirstStatus != 0 })
 }
 
-// answers judges that the first reply to each request came in the step that took it up, or in the one that took up the last
-// commit which it may wait for. Neither the disk nor the CPU needs a figure: how long they took is seen, and an input that
-// waited for the CPU is observed when it is taken up. So whatever waits for another host is late, however near that is. A host
-// that went down in between owes nothing, nor does a watched text of which there is nothing to show yet.
-func (d *Checker) answers(end sim.End) (waits []time.Duration) {
+// checkReplies checks that the first reply to each local request came in the step that received the request, or in the
+// step that learned of the last commit that it may wait for. It returns the times to the first reply.
+//
+// The check needs no bound for the disk or the CPU: the disk's time is observed, and an input that waited for the CPU
+// is observed when it is processed. So a reply that waits for another host is late, however near that host is. A
+// watch_text request is exempt, because there may be nothing to show yet.
+func (d *Checker) checkReplies(end sim.End) (replyTimes []time.Duration) {
+	answered, local := d.props.requestsAnswered, d.props.localReplies
 	for _, r := range d.replies {
 		switch {
 		case r.Kind == "watch_text", r.IsRemote():
 		case r.FirstStatus != 0:
 			d.Checked++
-			waits = append(waits, r.RepliedAt-r.At)
+			answered.Check()
+			local.Check()
+			replyTimes = append(replyTimes, r.RepliedAt-r.At)
 			if r.due >= 0 && r.RepliedAt > r.due {
-				d.Fail(r.RepliedAt, r.Event, "host %d answered request %d (%s) after %v; its own disk and CPU explain %v", r.Host, r.ID, r.Kind, r.RepliedAt-r.At, max(r.due-r.At, 0))
+				v := report.At(r.RepliedAt, r.Host).Event(r.Event).Request(r.ID).SlowReply()
+				local.Fail(v.Want("at most %v", max(r.due-r.At, 0)).Got("%v", r.RepliedAt-r.At),
+					"host %d answered request %d (%s) later than its own disk and CPU explain", r.Host, r.ID, r.Kind)
 			}
-		case !r.HostDown && end.Cut == "" && r.due >= 0:
-			d.Fail(r.due, r.Event, "host %d never answered request %d (%s) of %v", r.Host, r.ID, r.Kind, r.At)
+		case r.HostDown:
+			answered.Skip(skipHostDown)
+		case end.Cut != "":
+			answered.Skip(skipCutShort)
+		case r.due < 0:
+			answered.Skip("commit in progress")
+		default:
+			answered.Check()
+			answered.Fail(report.At(r.due, r.Host).Event(r.Event).Request(r.ID).SlowReply(),
+				"host %d never answered request %d (%s), made at %v", r.Host, r.ID, r.Kind, r.At)
 		}
 	}
-	return waits
+	return replyTimes
 }

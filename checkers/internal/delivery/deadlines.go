@@ -1,0 +1,166 @@
+package delivery
+
+import (
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+const skipNotDue = "not yet due"
+
+func (d *Checker) onAuthored(n *step.Note) {
+	if o := d.Ops[n.Op]; o != nil && o.Honest && d.tracked[n.Op] == nil {
+		t := &trackedOp{op: o, saved: -1}
+		d.tracked[n.Op] = t
+		d.order = append(d.order, t)
+		d.index.add(t)
+	}
+}
+
+func (d *Checker) onSaved(e *sim.Event, n *step.Note) {
+	t := d.tracked[n.Op]
+	if t == nil || t.saved >= 0 || t.op.Host != e.Host {
+		return
+	}
+	t.saved = e.Key.At
+	if s := d.SpaceByID[decode.ToKey(t.op.Header.Space)]; s != nil {
+		d.extendSeries(e.Key.At)
+		d.due += d.numHonest[s.Number]
+		d.expectReceiptRequest(e, t, s)
+	}
+}
+
+// onApplied checks and counts one delivery. It runs for every operation on every host, so it must stay cheap.
+func (d *Checker) onApplied(e *sim.Event, n *step.Note) {
+	if r := &d.sync.received[e.Host]; r.step == e.Key {
+		r.broughtNew = true
+	}
+	t := d.tracked[n.Op]
+	if t == nil {
+		return
+	}
+	s := d.SpaceByID[decode.ToKey(t.op.Header.Space)]
+	if s == nil || !d.replicas[s.Number].Has(int(e.Host)) {
+		return
+	}
+	at, saved := e.Key.At, t.saved
+	if saved < 0 { // the author saves and applies in one step
+		saved = at
+	}
+	d.props.timelyDelivery.Check()
+	if at > saved+d.spread {
+		if due := d.deadline(t, saved, e.Host); at > due {
+			d.props.timelyDelivery.Fail(
+				report.On(e, e.Host, t.op.Host).Ops(t.op.ID).Late(due).Want("by %v", due).Got("%v", at),
+				"operation %s (%s), authored at %v by host %d, reached host %d late", t.op, t.op.Kind, t.op.At, t.op.Host, e.Host)
+		}
+	}
+	d.countIfMissed(e, t)
+	t.holders.Add(int(e.Host))
+	if t.reached.Has(int(e.Host)) {
+		return
+	}
+	if t.reached == nil {
+		t.reached = make(container.Bitset, len(d.replicas[s.Number]))
+	}
+	t.reached.Add(int(e.Host))
+	t.count++
+	d.extendSeries(at)
+	d.done++
+	d.Checked++
+	t.last = at
+	all := d.numHonest[s.Number]
+	if t.count == (all+1)/2 {
+		t.t50 = at
+	}
+	if t.count == (99*all+99)/100 {
+		t.t99 = at
+	}
+	if e.Host != t.op.Host {
+		d.props.readableOperations.Check()
+		_ = d.latency.RecordValue(int64((at - saved) / time.Microsecond)) // a value out of range is not worth plotting
+	}
+}
+
+// deadline returns the time by which an operation that was saved at the given time must have reached a host.
+func (d *Checker) deadline(t *trackedOp, saved time.Duration, h sim.HostID) time.Duration {
+	return d.Truth.Due(saved, max(d.bootedAt[h], d.bootedAt[t.op.Host]))
+}
+
+// checkMissing checks that no replica lacks an operation that was due by the end. It returns the number of missing
+// deliveries that were not yet due.
+func (d *Checker) checkMissing(s *model.Snapshot, end sim.End) (notDue int) {
+	savedIn := map[decode.Key]int{} // by space
+	for _, t := range d.order {
+		if t.saved >= 0 && t.op.Header.Space != nil {
+			savedIn[decode.ToKey(t.op.Header.Space)]++
+		}
+	}
+	p, unseen := d.props.eventualDelivery, d.due
+	missingFrom, union := map[*model.OpSet][]*trackedOp{}, d.HonestUnion(s)
+	for i := range s.Replicas {
+		r := &s.Replicas[i]
+		if r.Set == nil {
+			p.SkipN("operation set unreadable", savedIn[r.Space.ID])
+			unseen -= savedIn[r.Space.ID]
+			continue
+		}
+		missing, known := missingFrom[r.Set]
+		if !known {
+			missing = d.missingOps(r.Space.ID, r.Set)
+			missingFrom[r.Set] = missing
+		}
+		unseen -= savedIn[r.Space.ID]
+		p.CheckN(max(savedIn[r.Space.ID]-len(missing), 0))
+		for _, t := range missing {
+			due := d.deadline(t, t.saved, r.Host)
+			if due > end.At {
+				notDue++
+				p.Skip(skipNotDue)
+				continue
+			}
+			nowhere := t.op.Index < 0 || !union[r.Space.Number].Has(t.op.Index)
+			if nowhere && (d.MayHaveLostDisk(t.op.Host, t.saved) || !end.View.Up(t.op.Host)) {
+				d.withAuthor[t.op.ID] = true // the durability checker decides whether that is allowed
+				p.Skip("only the author had it")
+				continue
+			}
+			p.Check()
+			p.Fail(report.At(due, r.Host, t.op.Host).Ops(t.op.ID).Missing(due).Want("delivery by %v", due).Got("none"),
+				"operation %s (%s), authored at %v by host %d, never reached host %d", t.op, t.op.Kind, t.op.At, t.op.Host, r.Host)
+		}
+	}
+	p.SkipN(skipHostDown, max(unseen, 0))
+	return notDue
+}
+
+// missingOps returns the saved operations of a space that are not in a set.
+func (d *Checker) missingOps(space decode.Key, set *model.OpSet) (missing []*trackedOp) {
+	for _, t := range d.order {
+		if t.saved >= 0 && t.op.Header.Space != nil && decode.ToKey(t.op.Header.Space) == space && !set.Has(t.op.ID) {
+			missing = append(missing, t)
+		}
+	}
+	return missing
+}
+
+// checkReadable checks that an honest node does not refuse as malformed what another honest node sent it, whatever
+// their releases (VER-4).
+func (d *Checker) checkReadable(e *sim.Event, refusal *step.Note) {
+	from := sim.HostOf(refusal.Peer)
+	if refusal.Text != step.RefuseMalformed || refusal.Peer == 0 || !d.honest(e.Host) || !d.honest(from) {
+		return
+	}
+	if d.mayBeCorrupted(e.Key.At) {
+		d.props.readableOperations.Skip(skipCorruption)
+		return
+	}
+	d.props.readableOperations.Check()
+	d.props.readableOperations.Fail(report.On(e, e.Host, from),
+		"host %d could not decode the %d bytes that host %d sent it as an operation", e.Host, len(refusal.Data), from)
+}

@@ -185,3 +185,8 @@ func explainOutputs(cmd *cobra.Command, args []string) error {
 	dir := cmp.Or(cmd.Flag("out").Value.String(), t.dir, runsDir)
 	return outputFolder("out", dir, []string{pageName}, append(runInputs(args[0], t), flagInputs(cmd)...))
 }
+
+func exists(file string) bool {
+	_, err := os.Stat(file)
+	return err == nil
+}

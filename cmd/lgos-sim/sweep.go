@@ -243,7 +243,8 @@ func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) er
 	}
 	for _, sort := range slices.Sorted(maps.Keys(s.Sorts)) {
 		r := s.First[sort]
-		p.row(fmt.Sprintf("  find  %6s  ", fmt.Sprintf("×%d", s.Sorts[sort])), fmt.Sprintf("%s; first: lgos-sim %s", sort, strings.Join(f.line(args, r.Recipe), " ")))
+		why, _, _ := strings.Cut(r.Why, "\n") // a stack trace may follow
+		p.row(fmt.Sprintf("  find  %6s  ", fmt.Sprintf("×%d", s.Sorts[sort])), fmt.Sprintf("%s %s: %s; first: lgos-sim %s", r.Outcome, r.Checker, why, strings.Join(f.line(args, r.Recipe), " ")))
 	}
 	p.row(p.mark(worst, 8), fmt.Sprintf("%s runs: %s", results.Integer(uint64(s.Runs)), s.TallyText()))
 	p.row("search  ", fmt.Sprintf("%s behaviour features, %d runs found a new one, %d were mutated; %d repeated in a second process", results.Integer(uint64(s.Features)), s.Corpus, s.Mutants, s.Repeated))
@@ -273,11 +274,6 @@ func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) er
 		return exit{code: worst.ExitCode()}
 	}
 	return nil
-}
-
-func exists(file string) bool {
-	_, err := os.Stat(file)
-	return err == nil
 }
 
 // past prints the sweeps of this commit.

@@ -1,7 +1,5 @@
-# Shrunk from drawn@2413232519469437: compute: host # was told by its user at # that it may compute
-# for others, and says that it may not.
-# Fragile: it fails under 0 of 3 other lucks of the network.
-# A "no" of a former life waited for causes that a full disk had given up, and then counted as later than her "yes".
+# compute: a host must follow its user's latest consent. Here a refusal from an earlier boot waits for parents that a
+# full disk evicted, and must not override the later consent when they return. It depends on this network seed.
 lgos-sim-plan: 1
 seed: 2413232519469437
 nodes: 29

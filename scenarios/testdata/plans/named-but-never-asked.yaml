@@ -1,7 +1,5 @@
-# Shrunk from calm-day@1: delivery: operation #, authored at # by host #, never reached host #; it
-# was due by #.
-# It fails under each of 3 other lucks of the network too.
-# The bug was planted: checkers/mutants/gossip-asks-never.yaml.
+# delivery: a node must request an operation that a neighbour advertises. Fails with the mutant
+# checkers/mutants/gossip-asks-never.yaml.
 lgos-sim-plan: 1
 seed: 1
 nodes: 30

@@ -1,7 +1,4 @@
-# Shrunk from /tmp/o8: compute: task # of host # was not attended to: more workers were asked for #
-# after it, and patience ends every #.
-# It fails under each of 3 other lucks of the network too.
-# A false alarm: the judge counted patience from the signing of a task, which a slow disk takes later.
+# compute must raise no false alarm: a requester's timeout starts when its task is on the disk, not when it is signed.
 lgos-sim-plan: 1
 seed: 1
 nodes: 12

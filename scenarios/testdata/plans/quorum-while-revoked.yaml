@@ -1,6 +1,4 @@
-# Shrunk from drawn@4388061888274338: compute: task # of host # was not attended to: the quorum of #
-# was there at #, and was accepted # later.
-# The judge was wrong: the requester had lost her right to accept, and got it back.
+# compute must raise no false alarm: a requester that loses its right to accept a result, and regains it, may accept late.
 lgos-sim-plan: 1
 seed: 4388061888274338
 nodes: 26

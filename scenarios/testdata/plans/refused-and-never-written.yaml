@@ -1,6 +1,4 @@
-# Shrunk from full-disk@1: durability: host # holds operation #, took nothing in since #, and has not
-# written it to its disk by the end.
-# What a full disk had refused was written again only when something else came.
+# durability: an operation that a full disk refused must be written again even if no other operation arrives.
 lgos-sim-plan: 1
 seed: 1
 nodes: 60

@@ -2,9 +2,11 @@ package mutantcheck
 
 import (
 	"go/ast"
+	"go/importer"
 	"go/parser"
 	"go/token"
 	"go/types"
+	"io"
 	"maps"
 	"os"
 	"path"
@@ -14,7 +16,6 @@ import (
 	"testing"
 
 	"github.com/goccy/go-yaml"
-	"golang.org/x/tools/go/gcexportdata"
 	"golang.org/x/tools/go/packages"
 )
 
@@ -90,7 +91,7 @@ type parsed struct {
 	*packages.Package
 	fset     *token.FileSet
 	files    map[string]*ast.File
-	imported map[string]*types.Package
+	importer types.Importer
 }
 
 func load(t *testing.T, folder string) *parsed {
@@ -99,7 +100,8 @@ func load(t *testing.T, folder string) *parsed {
 	if err != nil || packages.PrintErrors(list) > 0 {
 		t.Fatalf("cannot load %s: %v", folder, err)
 	}
-	p := &parsed{list[0], token.NewFileSet(), map[string]*ast.File{}, map[string]*types.Package{"unsafe": types.Unsafe}}
+	p := &parsed{Package: list[0], fset: token.NewFileSet(), files: map[string]*ast.File{}}
+	p.importer = importer.ForCompiler(p.fset, "gc", p.exportData)
 	for _, file := range p.GoFiles {
 		if p.files[filepath.Base(file)], err = parser.ParseFile(p.fset, file, read(t, file), parser.SkipObjectResolution); err != nil {
 			t.Fatal(err)
@@ -115,27 +117,15 @@ func (p *parsed) check(name, source string) error {
 	if files[name], err = parser.ParseFile(p.fset, name, source, parser.SkipObjectResolution); err != nil {
 		return err
 	}
-	_, err = (&types.Config{Importer: p}).Check(p.PkgPath, p.fset, slices.Collect(maps.Values(files)), nil)
+	_, err = (&types.Config{Importer: p.importer}).Check(p.PkgPath, p.fset, slices.Collect(maps.Values(files)), nil)
 	return err
 }
 
-// Import implements types.Importer with the compiler's export data.
-func (p *parsed) Import(importPath string) (*types.Package, error) {
-	if known := p.imported[importPath]; known != nil && known.Complete() {
-		return known, nil
-	}
+// exportData opens what the compiler wrote about an imported package.
+func (p *parsed) exportData(importPath string) (io.ReadCloser, error) {
 	dependency := p.Imports[importPath]
 	if dependency == nil {
 		return nil, os.ErrNotExist
 	}
-	f, err := os.Open(dependency.ExportFile)
-	if err != nil {
-		return nil, err
-	}
-	defer f.Close()
-	r, err := gcexportdata.NewReader(f)
-	if err != nil {
-		return nil, err
-	}
-	return gcexportdata.Read(r, p.fset, p.imported, importPath)
+	return os.Open(dependency.ExportFile)
 }

@@ -10,38 +10,41 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// healing measures what follows the cut of a run that has no other fault: how long the overlay takes to cross it again, and from
-// then on the time and the bytes of reconciliation until what was written on either side is on the other.
-type healing struct {
-	cut           truth.Cut
-	period        time.Duration
-	crossed, last time.Duration // when heads first went across, and when the last missing operation came
-	missing       int           // operations, each at each host
-	bytes, needed int           // since the cut ended, and of them those until a period after the last
+// healMeter measures the recovery from a partition in a run with no other fault: how long the overlay takes to cross
+// the healed partition, and then the time and the reconciliation traffic until each side has the other's operations.
+type healMeter struct {
+	cut     truth.Cut
+	period  time.Duration
+	crossed time.Duration // when heads or an operation first crossed
+	last    time.Duration // when the last missing operation arrived
+	missing int           // deliveries of missing operations
+	bytes   int           // of reconciliation since the partition ended
+	needed  int           // those sent until one period after the last delivery
 }
 
-func newHealing(t truth.Index) healing {
+func newHealMeter(t truth.Index) healMeter {
 	if len(t.Cuts) != 1 || len(t.Faults) != 1 {
-		return healing{cut: truth.Cut{End: truth.Forever}}
+		return healMeter{cut: truth.Cut{End: truth.Forever}}
 	}
-	return healing{cut: t.Cuts[0], period: t.Node.GossipPeriod}
+	return healMeter{cut: t.Cuts[0], period: t.Node.GossipPeriod}
 }
 
-func (h *healing) heard(e *sim.Event) {
+// onContact records the first event that comes from the other side after the partition.
+func (h *healMeter) onContact(e *sim.Event) {
 	if h.crossed == 0 && e.Key.At >= h.cut.End && h.cut.Parts(e.Host, e.Key.Src) {
 		h.crossed = e.Key.At
 	}
 }
 
-func (h *healing) applied(e *sim.Event, o *model.Operation) {
+func (h *healMeter) onApplied(e *sim.Event, o *model.Operation) {
 	if e.Key.At >= h.cut.End && o.Honest && o.At < h.cut.End && h.cut.Parts(e.Host, o.Host) {
-		h.heard(e)
+		h.onContact(e)
 		h.missing++
 		h.last, h.needed = e.Key.At, h.bytes
 	}
 }
 
-func (h *healing) spent(at time.Duration, bytes int) {
+func (h *healMeter) onSent(at time.Duration, bytes int) {
 	if at >= h.cut.End {
 		if h.bytes += bytes; at < h.last+h.period {
 			h.needed = h.bytes
@@ -49,16 +52,16 @@ func (h *healing) spent(at time.Duration, bytes int) {
 	}
 }
 
-// report adds the metrics, and gives them as the end of a sentence.
-func (h *healing) report(t *report.Builder) string {
+// report adds the metrics, and returns them as a clause for the verdict's sentence.
+func (h *healMeter) report(b *report.Builder) string {
 	if h.missing == 0 || h.crossed == 0 {
 		return ""
 	}
-	cross, agree, each := h.crossed-h.cut.End, max(h.last-h.crossed, 0), float64(h.needed)/float64(h.missing)
-	t.Metric("missing operations that came", float64(h.missing), "")
-	t.Metric("heal to first crossing", cross.Seconds(), "s")
-	t.Metric("first crossing to convergence", agree.Seconds(), "s")
-	t.Metric("reconciliation per missing operation", each, "B")
-	return fmt.Sprintf("; a link crossed the cut %v after it healed, and %v later %d missing operations had come, for %.1f B of reconciliation each",
-		cross.Round(time.Millisecond), agree.Round(time.Millisecond), h.missing, each)
+	cross, converge, each := h.crossed-h.cut.End, max(h.last-h.crossed, 0), float64(h.needed)/float64(h.missing)
+	b.Metric("missing operations that came", float64(h.missing), "")
+	b.Metric("heal to first crossing", cross.Seconds(), "s")
+	b.Metric("first crossing to convergence", converge.Seconds(), "s")
+	b.Metric("reconciliation per missing operation", each, "B")
+	return fmt.Sprintf("; a link crossed the partition %v after it healed, and %v later %d missing operations had "+
+		"arrived, at %.1f B of reconciliation each", cross.Round(time.Millisecond), converge.Round(time.Millisecond), h.missing, each)
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Classes of the frames of reconciliation. Each begins with a space and, but for the first, the number of a pull.
+// Classes of reconciliation frames. Each starts with a space and, except for the first, the number of a pull.
 const (
 	frontierClass = iota + 24
 	pullClass
@@ -26,106 +26,112 @@ const (
 	resumeClass
 )
 
-// Checker judges from the wire that it ends, is exact, and is bounded whatever the other end says (I11, VM-6, VM-7). It
-// decodes no sketch: it knows what each host admitted, and so what the difference is.
+// Checker verifies from the frames on the wire that reconciliation terminates, is exact, and has a bounded cost
+// whatever the peer sends (I11, VM-6, VM-7). It decodes no sketch: it knows what each host has admitted, and therefore
+// the set difference.
 type Checker struct {
 	report.Builder
 	*model.History
-	hosts  []reconciler
-	listed []*model.Operation          // those of honest authors and the founding ones, by number
-	tails  map[uint64]*model.Operation // the same by their last 8 bytes
-	heal   healing
+	props    properties
+	hosts    []hostState
+	byNumber []*model.Operation          // genesis operations and those of honest authors
+	bySuffix map[uint64]*model.Operation // the same, by their last 8 bytes
+	heal     healMeter
 
-	tiers                          [3]int // exact pulls by heads, by a sketch, by ranges
-	cells, differences             int    // of those by a sketch
-	supplied, hostile, turns, size int
+	pullsByHeads, pullsBySketch, pullsByRanges int // completed pulls that were exact
+	cells, differences                         int // of the pulls by a sketch
+	supplied                                   int // operations
+	byzantinePulls                             int // pulls from or by a Byzantine peer
+	turns                                      int // neighbours that had to be sent heads
+	bytes                                      int // of reconciliation frames
 }
 
-// reconciler is an honest host in a life in which it speaks protocol 3; of any other, peers is nil.
-type reconciler struct {
-	admitted []int32 // numbers of operations in the order of admission, of all spaces; -1 where it is not listed
-	parleys  container.ConnTable[[]*parley]
+// hostState is the state of an honest host that runs protocol 3. For any other host, peers is nil.
+type hostState struct {
+	admitted []int32 // operation numbers of all spaces, in order of admission; -1 for one that is not in byNumber
+	links    container.ConnTable[[]*link]
 	peers    map[step.Conn]sim.HostID
-	pulling  []*parley // those over which it has pulled
-	wished   map[decode.Key]step.Conn
-	dealings map[dealer]*dealings
+	pulledOn []*link                  // the links on which it has started a pull
+	wantedOn map[decode.Key]step.Conn // where it last requested each missing operation
+	totals   map[spacePeer]*pullTotals
 	boot     sim.Key
-	granting sim.Key // the last step that took a wish
+	syncStep sim.Key // the last step that received a want or a summary: its pushes answer that, and not a pull
 }
 
-// parley is one end of a connection, in one space.
-type parley struct {
+// link is one end of a connection, in one space.
+type link struct {
 	space     decode.Key
 	peer      sim.HostID
 	neighbour bool
-	told      time.Duration // when it last told its heads, or became a neighbour's
-	pull      *pulling
-	provision *provision
-	wanted    container.Bitset // operations that the peer asked for by name, and was not sent yet
+	headsAt   time.Duration    // when the host last sent its heads, or the link entered or left its active view
+	pull      *outgoingPull    // the host's last pull
+	supply    *supply          // the peer's pulls
+	wanted    container.Bitset // operations that the peer has requested by id and has not been sent yet
 }
 
-type dealer struct {
+type spacePeer struct {
 	space decode.Key
 	peer  sim.HostID
 }
 
-// dealings are the pulls between a host and a peer in one space, over whatever connections.
-type dealings struct {
-	own                int           // that the host began
-	since              time.Duration // when the peer began its first
-	pulls, served, ops int           // the peer's, those that were not refused, and what they drew
+// pullTotals counts the pulls between a host and a peer in one space, over all connections.
+type pullTotals struct {
+	own    int           // pulls that the host started
+	since  time.Duration // when the peer started its first
+	pulls  int           // pulls that the peer started
+	served int           // those that were not refused
+	ops    int           // the operations that they drew
 }
 
-func (h *reconciler) with(t *parley) *dealings {
-	k := dealer{t.space, t.peer}
-	if h.dealings[k] == nil {
-		h.dealings[k] = &dealings{}
-	}
-	return h.dealings[k]
-}
-
-func New(b *model.History) *Checker {
+// New returns the reconciliation checker for a run's history.
+func New(history *model.History) *Checker {
 	r := &Checker{
-		Builder: report.Builder{CheckerName: "reconciliation"}, History: b, hosts: make([]reconciler, len(b.Truth.Hosts)+1), tails: map[uint64]*model.Operation{},
-		heal: newHealing(b.Truth),
+		Builder:  report.Builder{CheckerName: "reconciliation"},
+		History:  history,
+		hosts:    make([]hostState, len(history.Truth.Hosts)+1),
+		bySuffix: map[uint64]*model.Operation{},
+		heal:     newHealMeter(history.Truth),
 	}
-	for _, s := range b.Spaces {
-		if o := b.Ops[s.Genesis]; o != nil {
-			r.list(o)
+	r.props = report.Declare(&r.Builder, declareProperties)
+	for _, s := range history.Spaces {
+		if o := history.Ops[s.Genesis]; o != nil {
+			r.index(o)
 		}
 	}
 	return r
 }
 
-func (r *Checker) list(o *model.Operation) {
-	r.listed = append(r.listed, make([]*model.Operation, max(0, o.Number+1-len(r.listed)))...)
-	r.listed[o.Number], r.tails[lastBytes(o.Bytes)] = o, o
+func (r *Checker) index(o *model.Operation) {
+	r.byNumber = append(r.byNumber, make([]*model.Operation, max(0, o.Number+1-len(r.byNumber)))...)
+	r.byNumber[o.Number], r.bySuffix[suffix(o.Bytes)] = o, o
 }
 
-func lastBytes(raw []byte) uint64 {
+func suffix(raw []byte) uint64 {
 	var b [8]byte
 	copy(b[:], raw[max(0, len(raw)-8):])
 	return binary.LittleEndian.Uint64(b[:])
 }
 
-func (h *reconciler) parley(conn step.Conn, space decode.Key) *parley {
-	all := h.parleys.Add(conn)
-	for _, t := range *all {
-		if t.space == space {
-			return t
-		}
+// totalsFor returns the totals for a link's peer and space, and creates them if necessary.
+func (h *hostState) totalsFor(l *link) *pullTotals {
+	k := spacePeer{l.space, l.peer}
+	if h.totals[k] == nil {
+		h.totals[k] = &pullTotals{}
 	}
-	t := &parley{space: space, peer: h.peers[conn]}
-	*all = append(*all, t)
-	return t
+	return h.totals[k]
 }
 
-func (h *reconciler) closed(conn step.Conn) {
-	if all := h.parleys.Get(conn); all != nil {
-		h.pulling = slices.DeleteFunc(h.pulling, func(t *parley) bool { return slices.Contains(*all, t) })
+// link returns the link of a connection in a space, and creates it if necessary.
+func (h *hostState) link(conn step.Conn, space decode.Key) *link {
+	all := h.links.Add(conn)
+	for _, l := range *all {
+		if l.space == space {
+			return l
+		}
 	}
-	h.parleys.Remove(conn)
-	delete(h.peers, conn)
+	l := &link{space: space, peer: h.peers[conn]}
+	*all = append(*all, l)
+	return l
 }
 
 // Name implements sim.Checker.
@@ -142,83 +148,98 @@ func (r *Checker) Observe(e *sim.Event) {
 		r.Record(e)
 	}
 	if n, ok := e.Effect.(*step.Note); ok && n.Kind == step.NoteAuthored && r.Ops[n.Op] != nil && r.Ops[n.Op].Honest {
-		r.list(r.Ops[n.Op])
+		r.index(r.Ops[n.Op])
 	}
 	if int(e.Host) >= len(r.hosts) {
 		return
 	}
 	h := &r.hosts[e.Host]
 	if t := r.Truth.Host(e.Host); e.Kind == sim.OnBoot && t.Honest && truth.Speaks(t, 3, e.Life) {
-		*h = reconciler{peers: map[step.Conn]sim.HostID{}, wished: map[decode.Key]step.Conn{}, dealings: map[dealer]*dealings{}, boot: e.Key}
+		*h = hostState{
+			peers: map[step.Conn]sim.HostID{}, wantedOn: map[decode.Key]step.Conn{},
+			totals: map[spacePeer]*pullTotals{}, boot: e.Key,
+		}
 	}
 	if h.peers == nil {
 		return
 	}
 	switch e.Kind {
 	case sim.OnPacket:
-		r.takes(e, h, e.Input.(*step.Packet))
+		r.onPacket(e, h, e.Input.(*step.Packet))
 	case sim.OnSend:
-		r.sends(e, h, e.Effect.(*step.Send))
+		r.onSend(e, h, e.Effect.(*step.Send))
 	case sim.OnNote:
-		r.notes(e, h, e.Effect.(*step.Note))
+		r.onNote(e, h, e.Effect.(*step.Note))
 	case sim.OnConnUp:
 		in := e.Input.(*step.ConnUp)
 		h.peers[in.Conn] = sim.HostOf(in.Peer)
 	case sim.OnConnDown:
-		h.closed(e.Input.(*step.ConnDown).Conn)
+		r.onConnEnded(h, e.Input.(*step.ConnDown).Conn)
 	case sim.OnClose:
-		h.closed(e.Effect.(*step.Close).Conn)
+		r.onConnEnded(h, e.Effect.(*step.Close).Conn)
 	case sim.OnCrash:
-		*h = reconciler{}
+		for _, conn := range h.links.Conns() {
+			r.excusePulls(*h.links.Get(conn), "host down")
+		}
+		*h = hostState{}
 	}
 }
 
-func (r *Checker) notes(e *sim.Event, h *reconciler, n *step.Note) {
+func (r *Checker) onConnEnded(h *hostState, conn step.Conn) {
+	if all := h.links.Get(conn); all != nil {
+		r.excusePulls(*all, "connection ended")
+		h.pulledOn = slices.DeleteFunc(h.pulledOn, func(l *link) bool { return slices.Contains(*all, l) })
+	}
+	h.links.Remove(conn)
+	delete(h.peers, conn)
+}
+
+func (r *Checker) onNote(e *sim.Event, h *hostState, n *step.Note) {
 	switch n.Kind {
 	case step.NoteApplied:
 		number := -1
-		if o := r.LastNotedOp; o != nil && o.Number < len(r.listed) && r.listed[o.Number] != nil {
+		if o := r.LastNotedOp; o != nil && o.Number < len(r.byNumber) && r.byNumber[o.Number] != nil {
 			if number = o.Number; e.Key != h.boot {
-				r.heal.applied(e, o)
+				r.heal.onApplied(e, o)
 			}
 		}
 		h.admitted = append(h.admitted, int32(number))
-		delete(h.wished, n.Op)
+		delete(h.wantedOn, n.Op)
 	case step.NoteForgotten:
-		clear(h.wished)
+		clear(h.wantedOn)
 	case step.NoteNeighbour:
 		if conn := step.Conn(max(n.N, -n.N)); h.peers[conn] != 0 {
-			t := h.parley(conn, n.Op)
-			t.neighbour, t.told = n.N > 0, e.Key.At
+			l := h.link(conn, n.Op)
+			l.neighbour, l.headsAt = n.N > 0, e.Key.At
 		}
 	}
 }
 
-func (r *Checker) takes(e *sim.Event, h *reconciler, in *step.Packet) {
+func (r *Checker) onPacket(e *sim.Event, h *hostState, in *step.Packet) {
 	switch class, f := decode.OpenV3Frame(in.Bytes); {
 	case decode.FrameKind(in.Bytes) == decode.WantFrame && h.peers[in.Conn] != 0:
-		h.granting = e.Key
+		h.syncStep = e.Key
 		f, space := decode.OpenFrame(in.Bytes)
 		for id := range f.IDs {
 			if o := r.Ops[id]; o != nil {
-				h.parley(in.Conn, space).wanted.Add(o.Number)
+				h.link(in.Conn, space).wanted.Add(o.Number)
 			}
 		}
 	case decode.FrameKind(in.Bytes) == decode.SummaryFrame:
-		h.granting = e.Key
+		h.syncStep = e.Key
 	case class == frontierClass:
-		r.heal.heard(e)
+		r.heal.onContact(e)
 	case class < pullClass || class > resumeClass || in.Channel != step.Reliable || h.peers[in.Conn] == 0:
 	case class == rangesClass || class == progressClass:
-		if p := h.parley(in.Conn, decode.ToKey(f.Take(32))).pull; p != nil {
-			p.waits = false
+		if p := h.link(in.Conn, decode.ToKey(f.Take(32))).pull; p != nil {
+			p.waiting = false
 		}
 	default:
-		r.asked(e, h, h.parley(in.Conn, decode.ToKey(f.Take(32))), class, &f)
+		r.onPullerFrame(e, h, h.link(in.Conn, decode.ToKey(f.Take(32))), class, &f)
 	}
 }
 
-func (r *Checker) sends(e *sim.Event, h *reconciler, out *step.Send) {
+func (r *Checker) onSend(e *sim.Event, h *hostState, out *step.Send) {
 	class, f := decode.OpenV3Frame(out.Bytes)
 	kind, space := decode.FrameKind(out.Bytes), decode.Key{}
 	switch {
@@ -229,40 +250,48 @@ func (r *Checker) sends(e *sim.Event, h *reconciler, out *step.Send) {
 	default:
 		return
 	}
-	t := h.parley(out.Conn, space)
+	l := h.link(out.Conn, space)
 	if kind == decode.PushFrame {
-		r.supplies(e, h, t, &f)
+		r.checkSuppliedOps(e, h, l, &f)
 		return
 	}
 	r.Checked++
-	r.size += len(out.Bytes)
-	r.heal.spent(e.Key.At, len(out.Bytes))
-	if peer := r.Truth.Host(t.peer); peer.Honest && !slices.Contains(peer.Spaces, [32]byte(space)) {
-		r.Fail(e.Key.At, e.ID(), "host %d reconciles space %s with host %d, which does not hold it", e.Host, decode.ShortID(space), t.peer)
+	r.bytes += len(out.Bytes)
+	r.heal.onSent(e.Key.At, len(out.Bytes))
+	if peer := r.Truth.Host(l.peer); peer.Honest {
+		r.props.spaceIsolation.Check()
+		if !slices.Contains(peer.Spaces, [32]byte(space)) {
+			r.props.spaceIsolation.Fail(report.On(e, e.Host, l.peer).Space(space),
+				"host %d reconciled space %s with host %d, which does not replicate it", e.Host, decode.ShortID(space), l.peer)
+		}
 	}
 	switch {
 	case class == frontierClass || kind == decode.HeadsFrame:
-		t.told = e.Key.At
+		l.headsAt = e.Key.At
 	case kind == decode.WantFrame:
-		r.wishes(e, h, out.Conn, &f)
+		r.checkWant(e, h, out.Conn, &f)
 	case class == rangesClass || class == progressClass:
-		r.answers(e, h, t, class, &f)
+		r.checkSupplierFrame(e, h, l, class, &f)
 	default:
-		r.asks(e, h, t, class, &f)
+		r.checkPullerFrame(e, h, l, class, &f)
 	}
 }
 
-// wishes judges that a missing cause is not asked for twice running over one connection: wishes that pile up behind a cut are all
-// granted when it heals. What answers the heads of an older kernel is that protocol's matter.
-func (r *Checker) wishes(e *sim.Event, h *reconciler, conn step.Conn, f *decode.Frame) {
-	if e.Key.Src != e.Host || !r.Truth.Host(h.peers[conn]).Honest {
+// checkWant checks that a host does not request a missing causal parent twice in a row on one connection: requests that
+// queue up behind a partition are all served when it heals. A want in reaction to the heads of an older release follows
+// that release's protocol.
+func (r *Checker) checkWant(e *sim.Event, h *hostState, conn step.Conn, f *decode.Frame) {
+	peer := h.peers[conn]
+	if e.Key.Src != e.Host || !r.Truth.Host(peer).Honest {
 		return
 	}
 	for id := range f.IDs {
-		if h.wished[id] == conn {
-			r.Fail(e.Key.At, e.ID(), "host %d asks host %d again for operation %s, over a channel that loses nothing", e.Host, h.peers[conn], decode.ShortID(id))
+		r.props.noRepeatedWants.Check()
+		if h.wantedOn[id] == conn {
+			r.props.noRepeatedWants.Fail(report.On(e, e.Host, peer).Ops(id),
+				"host %d asked host %d again for operation %s on the same reliable channel", e.Host, peer, decode.ShortID(id))
 		}
-		h.wished[id] = conn
+		h.wantedOn[id] = conn
 	}
 }
 
@@ -271,35 +300,51 @@ func (r *Checker) Sample(time.Duration, sim.View) {}
 
 // Verdict implements sim.Checker.
 func (r *Checker) Verdict(end sim.End) sim.Verdict {
-	for i := 0; i < len(r.hosts) && end.Cut == ""; i++ {
-		parleys := r.hosts[i].parleys
-		for _, conn := range parleys.Conns() {
-			for _, t := range *parleys.Get(conn) {
-				r.unanswered(sim.HostID(i), t, end.At)
-				r.untold(sim.HostID(i), t, parleys.Len, end.At)
+	for i := range r.hosts {
+		h, links := sim.HostID(i), &r.hosts[i].links
+		for _, conn := range links.Conns() {
+			all := *links.Get(conn)
+			if end.Cut != "" {
+				r.excusePulls(all, skipCutShort)
+			}
+			for _, l := range all {
+				if end.Cut == "" {
+					r.checkPullAnswered(h, l, end.At)
+				}
+				r.checkHeadsSent(h, l, links.Len, end)
 			}
 		}
 	}
-	for i, tier := range [...]string{"heads", "a sketch", "ranges"} {
-		r.Metric("exact pulls by "+tier, float64(r.tiers[i]), "")
-	}
+	r.Metric("exact pulls by heads", float64(r.pullsByHeads), "")
+	r.Metric("exact pulls by a sketch", float64(r.pullsBySketch), "")
+	r.Metric("exact pulls by ranges", float64(r.pullsByRanges), "")
 	r.Metric("operations supplied", float64(r.supplied), "")
-	r.Metric("pulls with liars", float64(r.hostile), "")
+	r.Metric("pulls with liars", float64(r.byzantinePulls), "")
 	r.Metric("cells of sketches", float64(r.cells), "")
 	r.Metric("differences found by them", float64(r.differences), "")
-	r.Metric("bytes of reconciliation", float64(r.size), "B")
-	looked := report.Counts(r.tiers[0], "exact pulls by heads", r.tiers[1], "by a sketch", r.tiers[2], "by ranges", r.supplied, "operations supplied",
-		r.hostile, "pulls with liars", r.turns, "neighbours told in turn") + r.heal.report(&r.Builder)
-	return r.Build(end, looked)
+	r.Metric("bytes of reconciliation", float64(r.bytes), "B")
+	summary := report.Counts(r.pullsByHeads, "exact pulls by heads", r.pullsBySketch, "by a sketch", r.pullsByRanges,
+		"by ranges", r.supplied, "operations supplied", r.byzantinePulls, "pulls with Byzantine peers", r.turns,
+		"neighbours sent heads in turn")
+	summary += r.heal.report(&r.Builder)
+	return r.Build(end, summary)
 }
 
-// untold judges that each neighbour has its turn in the calm at the end.
-func (r *Checker) untold(h sim.HostID, t *parley, links int, end time.Duration) {
-	due := time.Duration(r.Truth.Node.Pulls.Idle+links+1) * r.Truth.Node.GossipPeriod * 11 / 10
-	if !t.neighbour || end < r.Truth.Calm+due {
-		return
-	}
-	if r.turns++; end > t.told+due {
-		r.Fail(end, "", "host %d has not told its heads to its neighbour, host %d, since %v; each has its turn within %v", h, t.peer, t.told, due)
+// checkHeadsSent checks that a neighbour was sent the host's heads in the quiescent period at the end of the run.
+func (r *Checker) checkHeadsSent(h sim.HostID, l *link, conns int, end sim.End) {
+	cycle := time.Duration(r.Truth.Node.Pulls.Idle+conns+1) * r.Truth.Node.GossipPeriod * 11 / 10
+	switch p := r.props.headsRoundRobin; {
+	case !l.neighbour:
+	case end.Cut != "":
+		p.Skip(skipCutShort)
+	case end.At < r.Truth.Calm+cycle:
+		p.Skip(skipNotDue)
+	default:
+		r.turns++
+		p.Check()
+		if end.At > l.headsAt+cycle {
+			p.Fail(report.At(end.At, h, l.peer).Want("heads every %v", cycle).Got("none for %v", end.At-l.headsAt),
+				"host %d did not send its heads to its neighbour, host %d, after %v", h, l.peer, l.headsAt)
+		}
 	}
 }

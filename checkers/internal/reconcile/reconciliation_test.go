@@ -1,0 +1,129 @@
+package reconcile
+
+import (
+	"encoding/binary"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/optest"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// session plays a run in which host 1 lacks one operation that hosts 2 and 3 have. A connection's number is its peer's.
+type session struct {
+	*checktest.Fixture
+	shared, missing *optest.Op
+}
+
+func newSession(t *testing.T) session {
+	build := func(tr *truth.Truth) []sim.Checker { return []sim.Checker{New(model.NewHistory(tr))} }
+	s := session{Fixture: checktest.New(t, build, func(tr *truth.Truth) {
+		tr.Node.CatchUp, tr.Node.Pulls = 3*time.Second, truth.PullFigures{Cells: 100, Rounds: 4, Served: 2}
+		for i := range tr.Hosts {
+			tr.Hosts[i].Protocol = 3
+		}
+	})}
+	s.shared = s.Channel(2)
+	s.Skip = func(h sim.HostID, _ *optest.Op) bool { return h == 1 }
+	s.missing = s.Message(2, "missing")
+	for _, c := range [][2]sim.HostID{{1, 2}, {2, 1}, {1, 3}, {3, 1}} {
+		s.Event(c[0], sim.OnConnUp, &step.ConnUp{Conn: step.Conn(c[1]), Peer: sim.AddrOf(c[1])}, nil)
+	}
+	return s
+}
+
+func (s session) send(from, to sim.HostID, frame []byte) {
+	s.Send(from, step.Conn(to), frame)
+	s.Packet(to, from, step.Conn(from), frame)
+}
+
+func (s session) frame(class byte, numbers ...uint64) []byte {
+	b := append([]byte{3, 128 + class}, s.Space[:]...)
+	for _, n := range numbers {
+		b = binary.AppendUvarint(b, n)
+	}
+	return b
+}
+
+// pull has host 1, which declares 2 operations, start pull 1 for all that a supplier has.
+func (s session) pull(supplier sim.HostID) {
+	s.send(1, supplier, append(s.frame(pullClass, 1, 100, 2), "saltsalt"...))
+}
+
+func (s session) supply(ops ...*optest.Op) {
+	s.send(2, 1, checktest.FrameWriter{Version: 2}.Push(s.Space, 0, ops...))
+}
+
+func (s session) progress(numbers ...uint64) {
+	s.send(2, 1, s.frame(progressClass, append([]uint64{1}, numbers...)...))
+}
+
+func (s session) exactPull() {
+	s.pull(2)
+	s.supply(s.missing)
+	s.progress(pullDone)
+}
+
+func TestExactPullPasses(t *testing.T) {
+	s := newSession(t)
+	s.exactPull()
+	if v := s.Finish()["reconciliation"]; v.Outcome != sim.Pass {
+		t.Errorf("%v: %s", v.Outcome, v.Why)
+	}
+}
+
+// TestEachPropertyFails injects one fault for each property, and checks the first violation's property and hosts.
+func TestEachPropertyFails(t *testing.T) {
+	puller, supplier := []sim.HostID{1, 2}, []sim.HostID{2, 1}
+	cases := map[string]struct {
+		hosts []sim.HostID
+		play  func(s session)
+	}{
+		"complete-supply":   {supplier, func(s session) { s.pull(2); s.progress(pullDone) }},
+		"minimal-supply":    {supplier, func(s session) { s.pull(2); s.supply(s.shared) }},
+		"space-isolation":   {puller, func(s session) { s.Space[0]++; s.send(1, 2, s.frame(frontierClass)) }},
+		"sketch-size":       {puller, func(s session) { s.pull(2); s.send(1, 2, s.frame(cellsClass, 1, 3)) }},
+		"fingerprint-count": {puller, func(s session) { s.pull(2); s.send(1, 2, s.frame(fingerprintsClass, 1, 33)) }},
+		"cell-requests":     {supplier, func(s session) { s.pull(2); s.progress(pullNeedsCells, 101) }},
+		"range-queries":     {supplier, func(s session) { s.pull(2); s.send(2, 1, s.frame(rangesClass, 1, 5)) }},
+		"supply-rate": {supplier, func(s session) {
+			w := s.Signers[5].Write(s.Space, "send_message", nil, nil, s.Heads...) // Byzantine, so only the rate covers it
+			s.pull(2)
+			s.supply(w, w, w, w)
+		}},
+		"pull-rate":           {supplier, func(s session) { s.exactPull(); s.exactPull(); s.exactPull() }},
+		"pulls-answered":      {supplier, func(s session) { s.pull(2) }},
+		"pull-started":        {puller, func(s session) { s.send(1, 2, s.frame(cellsClass, 1, 1)) }},
+		"solicited-replies":   {supplier, func(s session) { s.progress(pullDone) }},
+		"one-pull-at-a-time":  {[]sim.HostID{1, 3, 2}, func(s session) { s.pull(2); s.pull(3) }},
+		"serves-honest-pulls": {supplier, func(s session) { s.pull(2); s.progress(pullRefused) }},
+		"no-repeated-wants": {puller, func(s session) {
+			for range 2 {
+				s.send(1, 2, checktest.FrameWriter{Version: 2}.Want(s.Space, s.missing))
+			}
+		}},
+		"heads-round-robin": {puller, func(s session) {
+			s.Note(1, step.Note{Kind: step.NoteNeighbour, Op: s.Space, Peer: sim.AddrOf(2), N: 2})
+		}},
+	}
+	for _, p := range newSession(t).Finish()["reconciliation"].Properties {
+		t.Run(p.ID, func(t *testing.T) {
+			c, ok := cases[strings.TrimPrefix(p.ID, "reconciliation/")]
+			if !ok {
+				t.Fatal("no case")
+			}
+			s := newSession(t)
+			c.play(s)
+			v := s.Finish()["reconciliation"]
+			if len(v.Violations) == 0 || v.Violations[0].Property != p.ID || !slices.Equal(v.Violations[0].Hosts, c.hosts) {
+				t.Errorf("%v: %s; want a violation on hosts %v", v.Outcome, v.Why, c.hosts)
+			}
+		})
+	}
+}

@@ -1,0 +1,281 @@
+package reconcile
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// States that a progress frame reports.
+const (
+	pullNeedsCells = 0
+	pullDone       = 2
+	pullRefused    = 3
+)
+
+// supply is what an honest host supplies on a link.
+type supply struct {
+	*pullTotals
+	incomingPull
+}
+
+// incomingPull is the peer's last pull on a link.
+type incomingPull struct {
+	number        uint64
+	open          bool
+	accepted      bool          // the supplier has replied with something other than a refusal
+	owed          string        // the event of the frame that the supplier has not answered
+	at            time.Duration // of that frame, or of the last operation supplied
+	cells, ranges uint64        // that the supplier has requested
+
+	// The fields below are set only if the puller is honest and the checker knows its operations.
+	known       bool
+	must, may   container.Bitset // still to be sent; they differ if Byzantine operations make a log position uncertain
+	differences int              // an upper bound on the size of the symmetric difference
+}
+
+// onPullerFrame records a frame that a supplier receives.
+func (r *Checker) onPullerFrame(e *sim.Event, h *hostState, l *link, class byte, f *decode.Frame) {
+	if l.supply == nil {
+		l.supply = &supply{pullTotals: h.totalsFor(l)}
+	}
+	s, number := l.supply, f.Number(0)
+	if class == pullClass {
+		r.checkPullAnswered(e.Host, l, e.Key.At)
+		if s.pulls++; s.pulls == 1 {
+			s.since = e.Key.At
+		}
+		s.incomingPull = incomingPull{number: number, open: true}
+		upTo, _, salt := f.Number(0), f.Number(0), string(f.Take(8))
+		if !r.Truth.Host(l.peer).Honest {
+			r.byzantinePulls++
+			return
+		}
+		theirs := r.hosts[l.peer].pulledOn
+		if i := slices.IndexFunc(theirs, func(o *link) bool {
+			return o.peer == e.Host && o.space == l.space && o.pull.number == number && o.pull.salt == salt
+		}); i >= 0 {
+			r.computeDifference(s, l.space, h.admitted, theirs[i].pull.admitted, upTo)
+		} else {
+			r.props.pullsAnswered.Skip("the puller has given up")
+		}
+	}
+	if s.open && s.known && s.number == number {
+		s.owed, s.at = e.ID(), e.Key.At
+	}
+}
+
+// computeDifference finds what the puller lacks among the first upTo operations of the supplier's log.
+func (r *Checker) computeDifference(s *supply, space decode.Key, supplier, puller []int32, upTo uint64) {
+	mayBeInSpace := func(n int32) bool {
+		return n < 0 || len(r.Spaces) == 1 || decode.ToKey(r.byNumber[n].Header.Space) == space
+	}
+	var pullerHas container.Bitset
+	for _, n := range puller {
+		if mayBeInSpace(n) {
+			if s.differences++; n >= 0 {
+				pullerHas.Add(int(n))
+			}
+		}
+	}
+	var minPos, maxPos uint64 // bounds on the operation's position in the space's log
+	for _, n := range supplier {
+		if !mayBeInSpace(n) {
+			continue
+		}
+		if s.differences++; n >= 0 {
+			if pullerHas.Has(int(n)) {
+				s.differences -= 2
+			} else if minPos < upTo {
+				if s.may.Add(int(n)); maxPos < upTo {
+					s.must.Add(int(n))
+				}
+			}
+			minPos++
+		}
+		maxPos++
+	}
+	s.known = true
+}
+
+// rateWindows returns the number of catch-up timeouts over which a peer's pulls are spread, by a clock that may be fast
+// by a tenth.
+func (r *Checker) rateWindows(s *supply, now time.Duration) int {
+	return 1 + int((now-s.since)/(r.Truth.Node.CatchUp*9/10))
+}
+
+// checkSuppliedOps checks the operations that answer a pull: an honest puller lacks each of them, and no puller draws
+// more than one copy of the log in a rate window.
+func (r *Checker) checkSuppliedOps(e *sim.Event, h *hostState, l *link, f *decode.Frame) {
+	s := l.supply
+	wantsReceipt, ops := f.Push()
+	pulled := s != nil && s.open && h.syncStep != e.Key
+	if wantsReceipt || !pulled && l.wanted.Count() == 0 {
+		return
+	}
+	for raw := range r.PushedOps(ops) {
+		o := r.bySuffix[suffix(raw)]
+		if o != nil && l.wanted.Has(o.Number) && !(pulled && s.may.Has(o.Number)) { // answers a want that waited for credit
+			l.wanted.Remove(o.Number)
+			continue
+		}
+		if !pulled {
+			continue
+		}
+		if s.ops, s.at = s.ops+1, e.Key.At; o == nil {
+			continue
+		}
+		if !s.known {
+			r.skipUnknown(r.props.minimalSupply, l)
+			continue
+		}
+		r.supplied++
+		r.props.minimalSupply.Check()
+		if !s.may.Has(o.Number) {
+			r.props.minimalSupply.Fail(report.On(e, e.Host, l.peer).Ops(o.ID),
+				"host %d supplied host %d with operation %s (%s), which that host had or did not request", e.Host, l.peer, o, o.Kind)
+		}
+		s.may.Remove(o.Number)
+		s.must.Remove(o.Number)
+	}
+	if !pulled {
+		return
+	}
+	r.props.supplyRate.Check()
+	logLength := 1 + len(h.admitted) // the genesis is in the log, but was never admitted
+	if limit := logLength * r.rateWindows(s, e.Key.At); s.ops > limit {
+		r.props.supplyRate.Fail(report.On(e, e.Host, l.peer).Want("at most %d", limit).Got("%d", s.ops),
+			"host %d, which has %d operations, supplied host %d with too many within %v",
+			e.Host, len(h.admitted), l.peer, e.Key.At-s.since)
+	}
+}
+
+// skipUnknown counts a case that needs the set difference of a pull for which it is unknown. Pulls by Byzantine peers
+// are outside such properties.
+func (r *Checker) skipUnknown(p *report.Property, l *link) {
+	if r.Truth.Host(l.peer).Honest {
+		p.Skip(skipUnknownDiff)
+	}
+}
+
+// checkSupplierFrame checks a frame of ranges or of progress that a supplier sends.
+func (r *Checker) checkSupplierFrame(e *sim.Event, h *hostState, l *link, class byte, f *decode.Frame) {
+	s, limits := l.supply, &r.Truth.Node.Pulls
+	r.props.solicitedReplies.Check()
+	if s == nil || !s.open || s.number != f.Number(0) {
+		r.props.solicitedReplies.Fail(report.On(e, e.Host, l.peer),
+			"host %d replied to a pull that host %d did not have open", e.Host, l.peer)
+		return
+	}
+	if s.owed != "" {
+		r.props.pullsAnswered.Check()
+		s.owed = ""
+	}
+	switch n := f.Number(0); {
+	case class == rangesClass:
+		s.ranges += n
+		r.props.rangeQueries.Check()
+		if limit := 2 * uint64(len(h.admitted)); s.ranges > limit {
+			r.props.rangeQueries.Fail(report.On(e, e.Host, l.peer).Want("at most %d", limit).Got("%d", s.ranges),
+				"host %d, which has %d operations, asked host %d about too many ranges in one pull", e.Host, len(h.admitted), l.peer)
+		}
+	case n == pullNeedsCells:
+		s.cells = f.Number(0)
+		limit := uint64(limits.Cells)
+		if s.known { // a difference needs fewer than two cells; the rest allows for a bad estimate of their number
+			limit = min(limit, uint64(8*s.differences+512))
+		}
+		r.props.cellRequests.Check()
+		if s.cells > limit {
+			r.props.cellRequests.Fail(report.On(e, e.Host, l.peer).Want("at most %d", limit).Got("%d", s.cells),
+				"host %d asked host %d for too many sketch cells", e.Host, l.peer)
+		}
+	case n == pullDone:
+		r.checkDone(e, l)
+	case n == pullRefused:
+		r.checkRefusal(e, l)
+		return
+	}
+	if s.accepted {
+		return
+	}
+	s.accepted, s.served = true, s.served+1
+	if s.known {
+		r.props.servesHonestPulls.Check()
+	}
+	r.props.pullRate.Check()
+	if limit := limits.Served * r.rateWindows(s, e.Key.At); s.served > limit {
+		r.props.pullRate.Fail(report.On(e, e.Host, l.peer).Want("at most %d", limit).Got("%d", s.served),
+			"host %d served too many pulls by host %d within %v", e.Host, l.peer, e.Key.At-s.since)
+	}
+}
+
+// checkRefusal checks that a supplier does not refuse an honest peer that cannot have reached the rate limit.
+func (r *Checker) checkRefusal(e *sim.Event, l *link) {
+	s, p := l.supply, r.props.servesHonestPulls
+	s.open = false
+	switch limit := r.Truth.Node.Pulls.Served; {
+	case !s.known:
+		r.skipUnknown(p, l)
+	case s.pulls > limit:
+		p.Skip("rate limit may apply")
+	default:
+		p.Check()
+		p.Fail(report.On(e, e.Host, l.peer),
+			"host %d refused a pull by host %d, which is honest and had started %d of the %d allowed", e.Host, l.peer, s.pulls, limit)
+	}
+}
+
+// checkDone checks that nothing is left to send when a supplier reports a pull as done.
+func (r *Checker) checkDone(e *sim.Event, l *link) {
+	s, p := l.supply, r.props.completeSupply
+	if s.open = false; !s.known {
+		r.skipUnknown(p, l)
+		return
+	}
+	p.Check()
+	switch {
+	case s.must.Count() > 0:
+		o := r.byNumber[s.must.Members()[0]]
+		p.Fail(report.On(e, e.Host, l.peer).Ops(o.ID),
+			"host %d told host %d that its pull was done, but omitted %d operations, the first being %s (%s)",
+			e.Host, l.peer, s.must.Count(), o, o.Kind)
+	case s.ranges > 0:
+		r.pullsByRanges++
+	case s.cells > 0:
+		r.pullsBySketch++
+		r.cells, r.differences = r.cells+int(s.cells), r.differences+s.differences
+	default:
+		r.pullsByHeads++
+	}
+}
+
+// checkPullAnswered checks, when the peer starts another pull or the run ends, that the supplier has not left the last
+// pull unanswered while no fault disturbed the link.
+func (r *Checker) checkPullAnswered(h sim.HostID, l *link, now time.Duration) {
+	s, p := l.supply, r.props.pullsAnswered
+	if s == nil || s.owed == "" {
+		return
+	}
+	due := r.Truth.UndisturbedSince(h, l.peer, s.at, now) + r.Truth.Spread()
+	if now <= due {
+		p.Skip(skipNotDue)
+		return
+	}
+	p.Check()
+	p.Fail(report.At(now, h, l.peer).Event(s.owed).Want("a reply by %v", due).Got("none"),
+		"host %d left a pull by host %d unanswered from %v on", h, l.peer, s.at)
+}
+
+// excusePulls counts the unanswered pulls on links that the checker stops following.
+func (r *Checker) excusePulls(links []*link, reason string) {
+	for _, l := range links {
+		if l.supply != nil && l.supply.owed != "" {
+			r.props.pullsAnswered.Skip(reason)
+		}
+	}
+}

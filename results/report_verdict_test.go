@@ -94,7 +94,7 @@ func TestEveryNameIsExplained(t *testing.T) {
 	}{
 		{"../checkers/internal/*/*.go", `Builder\{CheckerName: "([^"]+)"`, in("checkers")},
 		{"../checkers/internal/*/*.go", `\b(?:[mM]etric|[pP]ercentiles|mean|plot)\("([^"]+)",`, explainMetric},
-		{"../checkers/internal/*/*.go", `\b(?:[mM]etric|[pP]ercentiles)\("([^"]+)"\+(?:word|name|tier|rankName)\b`, func(s string) term { return explainMetric(s + "x") }},
+		{"../checkers/internal/*/*.go", `\b(?:[mM]etric|[pP]ercentiles)\("([^"]+)"\+(?:word|name|tier|priorityName)\b`, func(s string) term { return explainMetric(s + "x") }},
 		{"../sim/fault/*.go", `[kK]ind\w* += "([a-z-]+)"`, in("faults")},
 		{"../sim/*.go", `w\.count\(0, "([^"]+)"`, in("run")},
 		{"../scenarios/workload/*.go", `h\.Count\("([^"]+)"`, in("run")},

@@ -5,108 +5,123 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// uplinks judges back-pressure and priorities: no operation is broadcast over a link without credit, and of those that waited for
-// it, changes of rights go first, then small ones (VM-6; I16).
-type uplinks struct {
-	senders   []uplink               // by host
-	waits     [ranks][]time.Duration // of operations that were held back
-	overtaken int                    // operations that left after a more urgent one which was ready later
+// backpressure tracks the send credit of links, and the order in which operations that waited for it are sent (VM-6;
+// I16).
+type backpressure struct {
+	senders   []sender                       // by host
+	waits     [numPriorities][]time.Duration // of operations that were held back
+	overtaken int                            // operations sent after a more urgent one that became ready later
 }
 
-const ranks = 3
+// Priorities of operations, the most urgent first.
+const (
+	rightsPriority = iota
+	smallPriority
+	largePriority
+	numPriorities
+)
 
-func rankName(rank int) string {
-	return [ranks]string{"changes of rights", "small operations", "large operations"}[rank]
+// priorityName is also part of the name of a metric.
+func priorityName(priority int) string {
+	return [numPriorities]string{"changes of rights", "small operations", "large operations"}[priority]
 }
 
-// uplink is what one host sends over in its life.
-type uplink struct {
-	outlets container.ConnTable[outlet]
-	full    int                     // of them those without credit
-	since   map[*wave]time.Duration // while there are any: when it last had a reason to send an operation
+// sender holds the open connections of one host since its last boot.
+type sender struct {
+	links   container.ConnTable[outLink]
+	blocked int // links without credit
+
+	// readyAt is when the host last had a reason to send each operation. It is kept only while a link is blocked.
+	readyAt map[*broadcast]time.Duration
 }
 
-// outlet is a connection that is up.
-type outlet struct {
-	peer  sim.HostID
-	spent int                  // bytes that were handed over, less what Drained gave back
-	sent  [ranks]time.Duration // when an operation of each rank last was
-	ready [ranks]time.Duration // since when the last of those that were held back had been ready
+// outLink is the sending side of an open connection.
+type outLink struct {
+	peer      sim.HostID
+	spent     int                          // bytes sent, less the credit that Drained returned
+	sentAt    [numPriorities]time.Duration // when an operation of each priority was last sent
+	heldSince [numPriorities]time.Duration // when the last one that was held back had become ready
 }
 
-func (u *uplink) spend(p *outlet, bytes int) {
-	if p == nil {
+// spend uses up send credit, or returns it if bytes is negative.
+func (s *sender) spend(l *outLink, bytes int) {
+	if l == nil {
 		return
 	}
-	if p.spent >= step.SendCredit {
-		u.full--
+	if l.spent >= step.SendCredit {
+		s.blocked--
 	}
-	if p.spent += bytes; p.spent >= step.SendCredit {
-		u.full++
-	}
-}
-
-func (u *uplink) close(c step.Conn) {
-	if p := u.outlets.Get(c); p != nil {
-		u.spend(p, -p.spent)
-		u.outlets.Remove(c)
+	if l.spent += bytes; l.spent >= step.SendCredit {
+		s.blocked++
 	}
 }
 
-// plumb takes in what happens to connections.
-func (s *uplinks) plumb(e *sim.Event) {
-	switch u := &s.senders[e.Host]; e.Kind {
+func (s *sender) close(c step.Conn) {
+	if l := s.links.Get(c); l != nil {
+		s.spend(l, -l.spent)
+		s.links.Remove(c)
+	}
+}
+
+// trackLinks records the events that open, close or drain connections.
+func (p *backpressure) trackLinks(e *sim.Event) {
+	switch s := &p.senders[e.Host]; e.Kind {
 	case sim.OnBoot:
-		*u = uplink{}
+		*s = sender{}
 	case sim.OnConnUp:
 		in := e.Input.(*step.ConnUp)
-		u.outlets.Add(in.Conn).peer = sim.HostOf(in.Peer)
+		s.links.Add(in.Conn).peer = sim.HostOf(in.Peer)
 	case sim.OnConnDown:
-		u.close(e.Input.(*step.ConnDown).Conn)
+		s.close(e.Input.(*step.ConnDown).Conn)
 	case sim.OnClose:
-		u.close(e.Effect.(*step.Close).Conn)
+		s.close(e.Effect.(*step.Close).Conn)
 	case sim.OnDrained:
-		u.spend(u.outlets.Get(e.Input.(*step.Drained).Conn), -step.SendCredit)
+		s.spend(s.links.Get(e.Input.(*step.Drained).Conn), -step.SendCredit)
 	}
 }
 
-// ready notes that a host was brought an operation, admitted it, or was asked for it.
-func (s *uplinks) ready(e *sim.Event, w *wave) {
-	switch u := &s.senders[e.Host]; {
-	case u.full == 0:
-		u.since = nil
-	case u.since == nil:
-		u.since = map[*wave]time.Duration{w: e.Key.At}
+// markReady records that a host received an operation, admitted it or was asked for it.
+func (p *backpressure) markReady(e *sim.Event, b *broadcast) {
+	switch s := &p.senders[e.Host]; {
+	case s.blocked == 0:
+		s.readyAt = nil
+	case s.readyAt == nil:
+		s.readyAt = map[*broadcast]time.Duration{b: e.Key.At}
 	default:
-		u.since[w] = e.Key.At
+		s.readyAt[b] = e.Key.At
 	}
 }
 
-// orderly judges one operation that is handed to a link.
-func (c *Conservation) orderly(e *sim.Event, p *outlet, w *wave) {
-	at, rank := e.Key.At, 2
-	if strings.HasPrefix(w.op.Kind, "rights.") {
-		rank = 0
-	} else if len(w.op.Bytes) <= c.Truth.Broadcast.Small {
-		rank = 1
+// checkPriority checks that no less urgent operation was sent on a link while this one was held back.
+func (c *Conservation) checkPriority(e *sim.Event, l *outLink, b *broadcast) {
+	at, priority := e.Key.At, largePriority
+	if strings.HasPrefix(b.op.Kind, "rights.") {
+		priority = rightsPriority
+	} else if len(b.op.Bytes) <= c.Truth.Broadcast.Small {
+		priority = smallPriority
 	}
 	c.Checked++
-	p.sent[rank] = at
-	since, held := c.senders[e.Host].since[w]
+	l.sentAt[priority] = at
+	since, held := c.senders[e.Host].readyAt[b]
 	if !held || since == at {
 		return
 	}
-	p.ready[rank], c.waits[rank] = since, append(c.waits[rank], at-since)
-	for other := rank + 1; other < ranks; other++ {
-		if p.sent[other] > since {
-			c.Fail(at, e.ID(), "host %d held operation %s (%s) back from host %d since %v, and sent %s at %v; %s go first", e.Host, w.op, w.op.Kind, p.peer, since, rankName(other), p.sent[other], rankName(rank))
+	l.heldSince[priority], c.waits[priority] = since, append(c.waits[priority], at-since)
+	c.props.priorityOrder.Check()
+	for lower := priority + 1; lower < numPriorities; lower++ {
+		if l.sentAt[lower] > since {
+			v := report.On(e, e.Host, l.peer).Ops(b.op.ID).Want("%s first", priorityName(priority))
+			c.props.priorityOrder.Fail(v.Got("%s at %v", priorityName(lower), l.sentAt[lower]),
+				"host %d held operation %s (%s) back from host %d from %v on, and sent a less urgent one",
+				e.Host, b.op, b.op.Kind, l.peer, since)
 		}
 	}
-	if rank > 0 && max(p.ready[0], p.ready[rank-1]) > since {
+	if priority > rightsPriority && max(l.heldSince[rightsPriority], l.heldSince[priority-1]) > since {
 		c.overtaken++
 	}
 }

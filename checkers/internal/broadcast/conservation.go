@@ -15,67 +15,79 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Classes of the frames of broadcast. Each begins with its space.
+// Classes of broadcast frames. Each starts with its space. A short id is the first half of an operation's id.
 const (
-	gossipClass    = iota + 16 // count, then for each: hops, length, operation
-	ihaveClass                 // count, then for each: half an id, hops
+	gossipClass    = iota + 16 // a count, then for each: hops, length, operation
+	ihaveClass                 // a count, then for each: short id, hops
 	iwantClass                 // likewise
-	idontwantClass             // half an id
+	idontwantClass             // a short id
 	graftClass
-	pruneClass    // half an id, peers
-	surveyClass   // half an id
-	soundingClass // a stage, a time
+	pruneClass    // a short id, peers
+	surveyClass   // rebuilds the tree: a short id
+	soundingClass // elects the root by round-trip time: a stage, a time
 )
 
-// Conservation counts on the wire what each broadcast costs, and holds that to the laws of its strategy (I10; VM-6, SIM-8).
-// Whatever the strategy, it judges that operations keep to a link's credit and to their priorities.
+// Conservation counts the messages of each broadcast on the wire, and compares them with what its strategy predicts
+// (I10; VM-6, SIM-8). For every strategy it checks that operations respect send credit and priorities.
 type Conservation struct {
 	report.Builder
 	*model.History
-	groves []*grove // by space
-	waves  []*wave
-	tails  map[[8]byte]*wave // by the last bytes of the operation
-	halves map[[16]byte]*wave
-	uplinks
-	wished sim.Key // the last step that asked for anything, or lost a neighbour: nothing more comes from there, so that it need not wait
+	backpressure
+	props      properties
+	overlays   []*overlay // by space
+	broadcasts []*broadcast
+	bySuffix   map[[8]byte]*broadcast // by the last bytes of the operation
+	byShortID  map[[16]byte]*broadcast
+
+	// noWaitStep is the last step that requested an operation or lost a neighbour. Its further requests need not wait
+	// for the timeout: nothing more will come from a lost neighbour.
+	noWaitStep sim.Key
 }
 
-// wave is the broadcast of one operation of an honest author.
-type wave struct {
-	op          *model.Operation
-	grove       *grove
-	began, last time.Duration // when it was saved, and when the last frame about it came
-	event       string
-	alive       int    // hosts of the space that were up when it began
-	tree        canopy // as it found it
-	quiet       bool   // nothing had stirred for a timeout
-	next        *wave  // of its space
+// broadcast is the dissemination of one operation of an honest author.
+type broadcast struct {
+	op      *model.Operation
+	overlay *overlay
+	began   time.Duration // when the operation was saved
+	last    time.Duration // when the last frame about it was seen
+	event   string
+	alive   int        // the hosts of the space that were up when it began
+	tree    treeShape  // when it began
+	quiet   bool       // nothing had happened in the space for a timeout before it
+	next    *broadcast // in its space
 
 	reached  container.Bitset
-	hosts    int // in reached, with the author
-	sent     int // payloads
-	payloads int // that came
-	others   int // copies that came outside broadcast
-	control  int // announcements, wishes, grafts, prunes, soundings and surveys that came
-	hops     uint64
+	hosts    int    // in reached, including the author
+	sent     int    // payloads sent
+	payloads int    // payloads received
+	others   int    // copies received outside broadcast
+	control  int    // control frames received: announcements, requests, grafts, prunes and tree maintenance
+	hops     uint64 // the most that a first delivery took
 
-	pressed  bool // a link was without credit meanwhile
-	buffered bool // it waited for its causes somewhere
-	asked    bool // somebody had to ask for it
-	stalled  bool // who did so first would have waited for ever, and the tree was as the wave had found it
+	blocked   bool // a host that handled it had a link without credit
+	buffered  bool // some host buffered it until its causal parents arrived
+	requested bool // some host had to request it
+	stalled   bool // at the first request no payload was in flight, and the tree had not changed
 }
 
-func NewConservation(b *model.History) *Conservation {
-	c := &Conservation{Builder: report.Builder{CheckerName: "conservation"}, History: b, tails: map[[8]byte]*wave{}, halves: map[[16]byte]*wave{}}
-	c.senders = make([]uplink, len(b.Truth.Hosts)+1)
-	for range b.Spaces {
-		c.groves = append(c.groves, &grove{views: map[sim.HostID][]branch{}})
+// NewConservation returns the conservation checker for a run's history.
+func NewConservation(history *model.History) *Conservation {
+	c := &Conservation{
+		Builder:   report.Builder{CheckerName: "conservation"},
+		History:   history,
+		bySuffix:  map[[8]byte]*broadcast{},
+		byShortID: map[[16]byte]*broadcast{},
 	}
-	for i := range b.Truth.Hosts {
-		h := &b.Truth.Hosts[i]
+	c.props = report.Declare(&c.Builder, declareProperties)
+	c.senders = make([]sender, len(history.Truth.Hosts)+1)
+	for range history.Spaces {
+		c.overlays = append(c.overlays, &overlay{views: map[sim.HostID][]linkEnd{}})
+	}
+	for i := range history.Truth.Hosts {
+		h := &history.Truth.Hosts[i]
 		for _, id := range h.Spaces {
-			if g := c.grove(id); g != nil {
-				g.holders++
+			if g := c.overlayOf(id); g != nil {
+				g.replicas++
 				g.mixed = g.mixed || !h.Honest || !truth.Speaks(h, 3, 1) || !truth.Speaks(h, 3, 2)
 			}
 		}
@@ -83,9 +95,9 @@ func NewConservation(b *model.History) *Conservation {
 	return c
 }
 
-func (c *Conservation) grove(space decode.Key) *grove {
+func (c *Conservation) overlayOf(space decode.Key) *overlay {
 	if s := c.SpaceByID[space]; s != nil {
-		return c.groves[s.Number]
+		return c.overlays[s.Number]
 	}
 	return nil
 }
@@ -105,208 +117,221 @@ func (c *Conservation) Sample(time.Duration, sim.View) {}
 func (c *Conservation) Observe(e *sim.Event) {
 	switch e.Kind {
 	case sim.OnPacket:
-		c.takes(e, e.Input.(*step.Packet).Bytes)
+		c.onPacket(e, e.Input.(*step.Packet).Bytes)
 		return
 	case sim.OnSend:
-		c.gives(e, e.Effect.(*step.Send))
+		c.onSend(e, e.Effect.(*step.Send))
 		return
 	}
 	c.Record(e)
-	c.plumb(e)
+	c.trackLinks(e)
 	switch e.Kind {
 	case sim.OnBoot, sim.OnCrash:
 		for _, id := range c.Truth.Host(e.Host).Spaces {
-			if g := c.grove(id); g != nil {
-				g.live(e)
+			if g := c.overlayOf(id); g != nil {
+				g.onBootOrCrash(e)
 			}
 		}
 	case sim.OnNote:
 		switch n := e.Effect.(*step.Note); n.Kind {
 		case step.NoteSaved:
-			c.saved(e, c.Ops[n.Op])
+			c.onSaved(e, c.Ops[n.Op])
 		case step.NoteApplied:
-			if u := &c.senders[e.Host]; u.full > 0 || u.since != nil {
-				c.ready(e, c.halves[[16]byte(n.Op[:])])
+			if s := &c.senders[e.Host]; s.blocked > 0 || s.readyAt != nil {
+				c.markReady(e, c.byShortID[[16]byte(n.Op[:])])
 			}
 		case step.NoteBuffered:
-			if w := c.halves[[16]byte(n.Op[:])]; w != nil {
-				w.buffered = true
+			if b := c.byShortID[[16]byte(n.Op[:])]; b != nil {
+				b.buffered = true
 			}
 		case step.NoteNeighbour:
 			if n.N < 0 {
-				c.wished = e.Key
+				c.noWaitStep = e.Key
 			}
-			if g := c.grove(n.Op); g != nil {
-				g.neighbour(e, sim.HostOf(n.Peer), n.N > 0)
+			if g := c.overlayOf(n.Op); g != nil {
+				g.onViewChange(e, sim.HostOf(n.Peer), n.N > 0)
 			}
 		}
 	}
 }
 
-// saved begins a wave.
-func (c *Conservation) saved(e *sim.Event, o *model.Operation) {
-	if o == nil || !o.Honest || c.wave(o.Bytes) != nil {
+// onSaved starts a broadcast.
+func (c *Conservation) onSaved(e *sim.Event, o *model.Operation) {
+	if o == nil || !o.Honest || c.find(o.Bytes) != nil {
 		return
 	}
-	g, at := c.grove(decode.ToKey(o.Header.Space)), e.Key.At
+	g, at := c.overlayOf(decode.ToKey(o.Header.Space)), e.Key.At
 	if g == nil {
 		return
 	}
-	w := &wave{op: o, grove: g, began: at, last: at, event: e.ID(), alive: len(g.views), quiet: max(g.stirred+c.Truth.Broadcast.Timeout, g.resting) < at}
+	b := &broadcast{op: o, overlay: g, began: at, last: at, event: e.ID(), alive: len(g.views)}
+	b.quiet = max(g.lastActivity+c.Truth.Broadcast.Timeout, g.rebuildUntil) < at
 	if !g.mixed && !c.Truth.Disturbed(at, at) {
-		w.tree = g.canopy(e.Host)
+		b.tree = g.shape(e.Host)
 	}
 	if g.latest != nil {
-		g.latest.next = w
+		g.latest.next = b
 	}
-	g.latest, c.waves = w, append(c.waves, w)
-	c.tails[[8]byte(o.Bytes[len(o.Bytes)-8:])], c.halves[[16]byte(o.ID[:])] = w, w
-	c.reach(e, w, 0)
+	g.latest, c.broadcasts = b, append(c.broadcasts, b)
+	c.bySuffix[[8]byte(o.Bytes[len(o.Bytes)-8:])], c.byShortID[[16]byte(o.ID[:])] = b, b
+	c.markReached(e, b, 0)
 }
 
-// wave is that of an operation's bytes, or nil.
-func (c *Conservation) wave(raw []byte) *wave {
+// find returns the broadcast of the operation with these bytes, or nil.
+func (c *Conservation) find(raw []byte) *broadcast {
 	if len(raw) >= 8 {
-		if w := c.tails[[8]byte(raw[len(raw)-8:])]; w != nil && bytes.Equal(w.op.Bytes, raw) {
-			return w
+		if b := c.bySuffix[[8]byte(raw[len(raw)-8:])]; b != nil && bytes.Equal(b.op.Bytes, raw) {
+			return b
 		}
 	}
 	return nil
 }
 
-// named reads half an id, and gives its wave or nil.
-func (c *Conservation) named(f *decode.Frame) *wave {
-	if half := f.Take(16); half != nil {
-		return c.halves[[16]byte(half)]
+// readShortID reads a short id from a frame and returns its broadcast, or nil.
+func (c *Conservation) readShortID(f *decode.Frame) *broadcast {
+	if id := f.Take(16); id != nil {
+		return c.byShortID[[16]byte(id)]
 	}
 	return nil
 }
 
-// carried goes through the waves in a frame of operations, with their hops.
-func (c *Conservation) carried(f decode.Frame, each func(w *wave, hops uint64)) {
+// forEachPayload calls visit for each broadcast in a gossip frame.
+func (c *Conservation) forEachPayload(f decode.Frame, visit func(b *broadcast, hops uint64)) {
 	for n := f.Number(0); n > 0 && len(f.Rest) > 0; n-- {
 		hops := f.Number(0)
-		if w := c.wave(f.Take(f.Number(0))); w != nil {
-			each(w, hops)
+		if b := c.find(f.Take(f.Number(0))); b != nil {
+			visit(b, hops)
 		}
 	}
 }
 
-func (c *Conservation) reach(e *sim.Event, w *wave, hops uint64) {
-	c.stir(e, w)
-	if !w.reached.Has(int(e.Host)) {
-		w.reached.Add(int(e.Host))
-		w.hosts++
-		w.hops = max(w.hops, hops)
+func (c *Conservation) markReached(e *sim.Event, b *broadcast, hops uint64) {
+	c.markActive(e, b)
+	if !b.reached.Has(int(e.Host)) {
+		b.reached.Add(int(e.Host))
+		b.hosts++
+		b.hops = max(b.hops, hops)
 	}
-	c.ready(e, w)
+	c.markReady(e, b)
 }
 
-func (c *Conservation) stir(e *sim.Event, w *wave) {
-	w.last, w.grove.stirred = e.Key.At, e.Key.At
-	w.pressed = w.pressed || c.senders[e.Host].full > 0
+func (c *Conservation) markActive(e *sim.Event, b *broadcast) {
+	b.last, b.overlay.lastActivity = e.Key.At, e.Key.At
+	b.blocked = b.blocked || c.senders[e.Host].blocked > 0
 }
 
-// takes counts a frame that came.
-func (c *Conservation) takes(e *sim.Event, b []byte) {
-	if decode.FrameKind(b) == decode.PushFrame {
-		f, _ := decode.OpenFrame(b)
+// onPacket counts a received frame.
+func (c *Conservation) onPacket(e *sim.Event, frame []byte) {
+	if decode.FrameKind(frame) == decode.PushFrame {
+		f, _ := decode.OpenFrame(frame)
 		_, ops := f.Push()
 		for raw := range c.PushedOps(ops) {
-			if w := c.wave(raw); w != nil {
-				w.others++
+			if b := c.find(raw); b != nil {
+				b.others++
 			}
 		}
 	}
-	class, f := decode.OpenV3Frame(b)
+	class, f := decode.OpenV3Frame(frame)
 	if class < gossipClass || class > soundingClass {
 		return
 	}
 	space := decode.ToKey(f.Take(32))
 	switch class {
 	case gossipClass:
-		c.carried(f, func(w *wave, hops uint64) {
-			w.payloads++
-			c.reach(e, w, hops)
+		c.forEachPayload(f, func(b *broadcast, hops uint64) {
+			b.payloads++
+			c.markReached(e, b, hops)
 		})
 	case ihaveClass, iwantClass:
 		for n := f.Number(0); n > 0 && len(f.Rest) > 0; n-- {
-			if w := c.named(&f); w != nil {
-				w.control++
-				c.stir(e, w)
+			if b := c.readShortID(&f); b != nil {
+				b.control++
+				c.markActive(e, b)
 				if class == iwantClass {
-					c.ready(e, w)
+					c.markReady(e, b)
 				}
 			}
 			f.Number(0)
 		}
 	default:
-		g := c.grove(space)
+		g := c.overlayOf(space)
 		if g == nil {
 			return
 		}
-		if w := c.named(&f); w != nil {
-			w.control++
-			c.stir(e, w)
+		if b := c.readShortID(&f); b != nil {
+			b.control++
+			c.markActive(e, b)
 		} else if g.latest != nil {
 			g.latest.control++
-			g.latest.quiet = g.latest.quiet && class != pruneClass // what a survey left to do
+			g.latest.quiet = g.latest.quiet && class != pruneClass // such a prune is left over from a tree rebuild
 		}
 		if class == surveyClass {
-			g.surveyed(e.Key.At + surveyRest*c.Truth.Broadcast.Timeout)
+			g.onRebuild(e.Key.At + rebuildTimeouts*c.Truth.Broadcast.Timeout)
 		} else if class == graftClass || class == pruneClass {
-			g.bend(e, e.Key.Src, class == graftClass)
+			g.setEager(e, e.Key.Src, class == graftClass)
 		}
 	}
 }
 
-// gives looks at a frame that an honest host sends.
-func (c *Conservation) gives(e *sim.Event, out *step.Send) {
-	p := c.senders[e.Host].outlets.Get(out.Conn)
-	if p == nil || !c.Truth.Host(e.Host).Honest {
+// onSend checks a frame that an honest host sends.
+func (c *Conservation) onSend(e *sim.Event, out *step.Send) {
+	l := c.senders[e.Host].links.Get(out.Conn)
+	if l == nil || !c.Truth.Host(e.Host).Honest {
 		return
 	}
 	class, f := decode.OpenV3Frame(out.Bytes)
 	space := f.Take(32)
 	switch class {
 	case gossipClass:
-		if p.spent >= step.SendCredit { // whoever wrote them
-			c.Fail(e.Key.At, e.ID(), "host %d sends operations to host %d, for which %d bytes have not left yet; its credit is %d", e.Host, p.peer, p.spent, step.SendCredit)
+		c.props.sendCredit.Check()
+		if l.spent >= step.SendCredit { // whoever authored the operations
+			v := report.On(e, e.Host, l.peer).Want("under %d bytes queued", step.SendCredit).Got("%d", l.spent)
+			c.props.sendCredit.Fail(v, "host %d broadcast operations to host %d without send credit", e.Host, l.peer)
 		}
-		c.carried(f, func(w *wave, _ uint64) {
-			w.sent++
-			c.stir(e, w)
-			c.orderly(e, p, w)
+		c.forEachPayload(f, func(b *broadcast, _ uint64) {
+			b.sent++
+			c.markActive(e, b)
+			c.checkPriority(e, l, b)
 		})
 	case graftClass, pruneClass:
-		if g := c.grove(decode.ToKey(space)); g != nil {
-			g.bend(e, p.peer, class == graftClass)
+		if g := c.overlayOf(decode.ToKey(space)); g != nil {
+			g.setEager(e, l.peer, class == graftClass)
 		}
 	case iwantClass:
 		for n := f.Number(0); n > 0 && len(f.Rest) > 0; n-- {
-			c.asks(e, c.named(&f))
+			c.checkRequest(e, c.readShortID(&f))
 			f.Number(0)
 		}
 	}
-	c.senders[e.Host].spend(p, len(out.Bytes))
+	c.senders[e.Host].spend(l, len(out.Bytes))
 }
 
-// asks judges that Plumtree gives the tree its time. The first operation that a step asks for is the one that is overdue.
-func (c *Conservation) asks(e *sim.Event, w *wave) {
-	first, b := c.wished != e.Key, &c.Truth.Broadcast
-	if c.wished = e.Key; w == nil {
+// checkRequest checks that a Plumtree node gives the tree time to deliver an operation before it requests it. Only the
+// first operation that a step requests must be overdue.
+func (c *Conservation) checkRequest(e *sim.Event, b *broadcast) {
+	first, config := c.noWaitStep != e.Key, &c.Truth.Broadcast
+	if c.noWaitStep = e.Key; b == nil {
 		return
 	}
-	if waited := e.Key.At - w.began; first && b.Strategy == "plumtree" && waited < b.Timeout {
-		c.Fail(e.Key.At, e.ID(), "host %d asks for operation %s %v after it was saved; what is announced is to be waited for for %v", e.Host, w.op, waited, b.Timeout)
+	switch p, waited := c.props.announcementTimeout, e.Key.At-b.began; {
+	case config.Strategy != "plumtree":
+	case waited >= config.Timeout:
+		p.Check()
+	case !first:
+		p.Skip("follows a request or a lost neighbour")
+	default:
+		p.Check()
+		p.Fail(report.On(e, e.Host).Ops(b.op.ID).Want("at least %v", config.Timeout).Got("%v", waited),
+			"host %d requested operation %s too soon after it was saved", e.Host, b.op)
 	}
-	if !w.asked {
-		w.asked, w.stalled = true, w.sent == w.payloads && !w.buffered && !anyWithin(w.grove.bent, w.began, e.Key.At-1)
+	if !b.requested {
+		b.requested = true
+		b.stalled = b.sent == b.payloads && !b.buffered && !anyWithin(b.overlay.treeChanges, b.began, e.Key.At-1)
 	}
 }
 
-// anyWithin tells whether any of ascending instants lies between two, or on one of them.
-func anyWithin(instants []time.Duration, from, to time.Duration) bool {
-	i, _ := slices.BinarySearch(instants, from)
-	return i < len(instants) && instants[i] <= to
+// anyWithin reports whether any of the ascending times lies in [from, to].
+func anyWithin(times []time.Duration, from, to time.Duration) bool {
+	i, _ := slices.BinarySearch(times, from)
+	return i < len(times) && times[i] <= to
 }

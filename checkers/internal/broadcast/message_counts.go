@@ -1,123 +1,176 @@
 package broadcast
 
 import (
-	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
+// Reasons for which the messages of a broadcast cannot be predicted.
+const (
+	skipUnfinished = "at the end of the run"
+	skipMixed      = "Byzantine hosts or older releases"
+	skipDisturbed  = "fault, loss or overlay change"
+	skipNoTree     = "no spanning tree"
+	skipNoCredit   = "no send credit"
+	skipNotAlone   = "concurrent broadcast or tree repair"
+)
+
 // Verdict implements sim.Checker.
 func (c *Conservation) Verdict(end sim.End) sim.Verdict {
-	exact, settled := 0, 0
-	for _, w := range c.waves {
-		over := w.last
-		if w.buffered { // it may lie somewhere until its causes are asked for
-			over += 2 * c.Truth.Broadcast.Timeout
-		}
-		if over >= end.At || !w.tree.spans || w.pressed || w.sent != w.payloads || !c.still(w, over) {
-			continue
-		}
-		switch c.Truth.Broadcast.Strategy {
+	exact, pruned := 0, 0
+	for _, b := range c.broadcasts {
+		reason := c.whyUnpredictable(b, end.At)
+		switch p := &c.props; c.Truth.Broadcast.Strategy {
 		case "flood":
+			if reason != "" {
+				skip(reason, p.floodCost)
+				continue
+			}
 			exact++
-			c.flooded(w)
+			c.checkFlood(b)
 		case "plumtree":
-			if c.followed(w) {
+			if reason != "" {
+				skip(reason, p.treeForwarding, p.treeCost, p.treeConnected, p.treeAcyclic)
+				continue
+			}
+			if c.checkTreeCost(b) {
 				exact++
 			}
-			if c.settles(w) {
-				settled++
+			if c.checkPruning(b) {
+				pruned++
 			}
 		}
 	}
-	c.measure()
+	c.addMeans()
 	c.Metric("broadcasts held to their law", float64(exact), "")
-	c.Metric("broadcasts that had to leave a tree", float64(settled), "")
+	c.Metric("broadcasts that had to leave a tree", float64(pruned), "")
 	c.Metric("operations overtaken by more urgent ones", float64(c.overtaken), "")
 	held := 0
-	for rank, waits := range c.waits {
+	for priority, waits := range c.waits {
 		if held += len(waits); len(waits) > 0 {
-			c.Percentiles("wait for credit of "+rankName(rank), waits, len(waits))
+			c.Percentiles("wait for credit of "+priorityName(priority), waits, len(waits))
 		}
 	}
-	return c.Build(end, report.Counts(len(c.waves), "broadcasts", exact, "with exactly the payloads of their law", settled, "that left a tree", c.Checked, "payloads within credit", held, "held back for it", c.overtaken, "overtaken"))
+	return c.Build(end, report.Counts(len(c.broadcasts), "broadcasts", exact, "with exactly the predicted payloads",
+		pruned, "that left a spanning tree", c.Checked, "payloads within send credit", held, "that waited for credit",
+		c.overtaken, "overtaken by more urgent ones"))
 }
 
-// still tells whether overlay and network were undisturbed from the beginning of a wave until an instant.
-func (c *Conservation) still(w *wave, until time.Duration) bool {
-	return !anyWithin(w.grove.changed, w.began, until) && !c.Truth.Disturbed(w.began, until)
-}
-
-// flooded judges the first law: all hosts are reached, by sum(degree) - (n-1) payloads.
-func (c *Conservation) flooded(w *wave) {
-	if want := 2*w.tree.links - (w.alive - 1); w.payloads != want || w.hosts != w.alive {
-		c.Fail(w.began, w.event, "the flood of operation %s from host %d reached %d of %d hosts with %d payloads; their degrees sum to %d, which makes %d", w.op, w.op.Host, w.hosts, w.alive, w.payloads, 2*w.tree.links, want)
+func skip(reason string, properties ...*report.Property) {
+	for _, p := range properties {
+		p.Skip(reason)
 	}
 }
 
-// followed judges the second law, and tells whether it applies: a wave that finds a tree, which no other changes under it,
-// reaches all hosts by n-1 payloads. It does not where a payload on its way was slower than the timeout.
-func (c *Conservation) followed(w *wave) bool {
-	if w.tree.links != w.alive-1 || !w.stalled && (w.asked || !w.alone() && anyWithin(w.grove.bent, w.began, w.last)) {
+// whyUnpredictable returns the reason for which no exact count applies to a broadcast, or "" if there is none.
+func (c *Conservation) whyUnpredictable(b *broadcast, end time.Duration) string {
+	finished := b.last
+	if b.buffered { // it may stay in a buffer until its causal parents are requested
+		finished += 2 * c.Truth.Broadcast.Timeout
+	}
+	switch {
+	case b.overlay.mixed:
+		return skipMixed
+	case finished >= end:
+		return skipUnfinished
+	case b.sent != b.payloads || !c.undisturbed(b, finished):
+		return skipDisturbed
+	case !b.tree.spans:
+		return skipNoTree
+	case b.blocked:
+		return skipNoCredit
+	}
+	return ""
+}
+
+// undisturbed reports whether the overlay and the network were undisturbed from the start of a broadcast until a time.
+func (c *Conservation) undisturbed(b *broadcast, until time.Duration) bool {
+	return !anyWithin(b.overlay.viewChanges, b.began, until) && !c.Truth.Disturbed(b.began, until)
+}
+
+// violation starts a violation about a whole broadcast.
+func (b *broadcast) violation() report.Violation {
+	return report.At(b.began, b.op.Host).Event(b.event).Ops(b.op.ID)
+}
+
+// countViolation starts a violation about the number of hosts reached and of payloads.
+func (b *broadcast) countViolation(payloads int) report.Violation {
+	const format = "%d hosts reached with %d payloads"
+	return b.violation().Want(format, b.alive, payloads).Got(format, b.hosts, b.payloads)
+}
+
+// checkFlood checks that a flood reaches all n hosts with sum(degree) - (n-1) payloads.
+func (c *Conservation) checkFlood(b *broadcast) {
+	c.props.floodCost.Check()
+	if want := 2*b.tree.links - (b.alive - 1); b.payloads != want || b.hosts != b.alive {
+		c.props.floodCost.Fail(b.countViolation(want),
+			"the flood of operation %s from host %d did not match an overlay whose degrees sum to %d",
+			b.op, b.op.Host, 2*b.tree.links)
+	}
+}
+
+// checkTreeCost checks that a broadcast which starts on a spanning tree reaches all n hosts with n-1 payloads. It
+// reports whether that applies: it does not if another broadcast changed the tree meanwhile, or if a payload in flight
+// was slower than the timeout.
+func (c *Conservation) checkTreeCost(b *broadcast) bool {
+	forwarding, cost := c.props.treeForwarding, c.props.treeCost
+	if b.tree.links != b.alive-1 {
+		skip(skipNoTree, forwarding, cost)
 		return false
 	}
-	if w.stalled {
-		c.Fail(w.began, w.event, "operation %s from host %d found a tree over all %d hosts, and was not passed on along all of it: some had to ask", w.op, w.op.Host, w.alive)
-	} else if w.payloads != w.alive-1 || w.hosts != w.alive {
-		c.Fail(w.began, w.event, "operation %s from host %d found a tree over all %d hosts, and reached %d with %d payloads", w.op, w.op.Host, w.alive, w.hosts, w.payloads)
+	if !b.stalled && (b.requested || !b.ranAlone() && anyWithin(b.overlay.treeChanges, b.began, b.last)) {
+		skip(skipNotAlone, forwarding, cost)
+		return false
+	}
+	forwarding.Check()
+	if b.stalled {
+		forwarding.Fail(b.violation(),
+			"operation %s from host %d was not forwarded along the whole spanning tree of %d hosts, and had to be requested",
+			b.op, b.op.Host, b.alive)
+		return true
+	}
+	cost.Check()
+	if b.payloads != b.alive-1 || b.hosts != b.alive {
+		cost.Fail(b.countViolation(b.alive-1),
+			"operation %s from host %d did not cross each link of the spanning tree exactly once", b.op, b.op.Host)
 	}
 	return true
 }
 
-// settles judges that one wave which runs alone prunes every cycle and nothing else, and tells whether that applies.
-func (c *Conservation) settles(w *wave) bool {
-	if w.next == nil || !w.alone() || w.asked || !c.still(w, w.next.began) {
+// checkPruning checks that a broadcast which runs alone prunes every cycle and nothing else. The next broadcast shows
+// the tree that it left. It reports whether the check applies.
+func (c *Conservation) checkPruning(b *broadcast) bool {
+	connected, acyclic := c.props.treeConnected, c.props.treeAcyclic
+	switch {
+	case b.next == nil:
+		skip(skipUnfinished, connected, acyclic)
+		return false
+	case !b.ranAlone() || b.requested:
+		skip(skipNotAlone, connected, acyclic)
+		return false
+	case !c.undisturbed(b, b.next.began):
+		skip(skipDisturbed, connected, acyclic)
 		return false
 	}
-	if left := w.next.tree; !left.spans {
-		c.Fail(w.began, w.event, "operation %s from host %d ran alone and left the tree torn, or links whose ends differ on being in it", w.op, w.op.Host)
-	} else if left.links != w.alive-1 {
-		c.Fail(w.began, w.event, "operation %s from host %d ran alone and left %d eager links among %d hosts, which is no tree", w.op, w.op.Host, left.links, w.alive)
+	left := b.next.tree
+	connected.Check()
+	if !left.spans {
+		connected.Fail(b.violation(),
+			"operation %s from host %d was broadcast alone, and left the tree disconnected or a link eager at only one end",
+			b.op, b.op.Host)
+		return true
+	}
+	acyclic.Check()
+	if left.links != b.alive-1 {
+		acyclic.Fail(b.violation().Want("%d eager links", b.alive-1).Got("%d", left.links),
+			"operation %s from host %d was broadcast alone, and left a cycle among %d hosts", b.op, b.op.Host, b.alive)
 	}
 	return true
 }
 
-func (w *wave) alone() bool {
-	return w.quiet && (w.next == nil || w.next.quiet && w.last < w.next.began)
-}
-
-// measure gives the figures of the literature (Leitão, Pereira, Rodrigues, SRDS 2007, §2.3) for each broadcast, and their means.
-// What it costs is that of the later half, for the first ones build the tree.
-func (c *Conservation) measure() {
-	all := slices.DeleteFunc(slices.Clone(c.waves), func(w *wave) bool { return w.alive < 2 })
-	later := all[len(all)/2:]
-	mean := func(name, unit string, waves []*wave, of func(*wave) float64) {
-		sum := 0.0
-		for _, w := range waves {
-			sum += of(w)
-		}
-		if len(waves) > 0 {
-			c.Metric(name, sum/float64(len(waves)), unit)
-		}
-	}
-	plot := func(name, unit string, waves []*wave, of func(*wave) float64) {
-		mean(name, unit, waves, of)
-		s := sim.Series{Name: name, Unit: unit}
-		for _, w := range all {
-			s.At, s.Y = append(s.At, w.began), append(s.Y, of(w))
-		}
-		if len(all) > 0 {
-			c.Series = append(c.Series, report.Downsample(s, 2000))
-		}
-	}
-	reliability := func(w *wave) float64 { return 100 * float64(min(w.hosts, w.alive)) / float64(w.alive) }
-	plot("reliability", "%", all, reliability)
-	mean("reliability after the failure", "%", slices.DeleteFunc(slices.Clone(all), func(w *wave) bool { return w.grove.failed == 0 || w.began < w.grove.failed }), reliability)
-	mean("payload messages", "", later, func(w *wave) float64 { return float64(w.payloads) })
-	mean("control messages", "", later, func(w *wave) float64 { return float64(w.control) })
-	plot("relative message redundancy", "", later, func(w *wave) float64 { return float64(w.payloads-(w.hosts-1)) / float64(max(1, w.hosts-1)) })
-	plot("last delivery hop", "", later, func(w *wave) float64 { return float64(w.hops) })
-	mean("copies per node and operation", "", later, func(w *wave) float64 { return float64(w.payloads+w.others) / float64(max(w.grove.holders, w.alive)-1) })
+// ranAlone reports whether the broadcast overlapped with no other, and with no tree rebuild.
+func (b *broadcast) ranAlone() bool {
+	return b.quiet && (b.next == nil || b.next.quiet && b.last < b.next.began)
 }

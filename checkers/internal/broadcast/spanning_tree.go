@@ -8,93 +8,92 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// grove is the overlay of one space, and the tree in it as the wire shows it: an end of a link is eager from when it enters the
-// active view or sees a graft, sent or received, until it sees a prune.
-type grove struct {
-	views   map[sim.HostID][]branch // of the hosts that are up
-	holders int                     // up or not
-	mixed   bool                    // not all its hosts are honest and of kernel 3
-	changed []time.Duration         // when the overlay did, ascending
-	bent    []time.Duration         // when the tree did
-	stirred time.Duration           // when a wave or the tree last moved
-	resting time.Duration           // until when a survey keeps waves from pruning
-	failed  time.Duration           // when a host first went down; 0 if none did
-	latest  *wave
-	known   *canopy // until something changes
+// overlay is the overlay graph of one space, and its broadcast tree as the frames show it. An end of a link becomes
+// eager when it enters the active view or sends or receives a graft, and lazy when it sends or receives a prune.
+type overlay struct {
+	views        map[sim.HostID][]linkEnd // of the hosts that are up
+	replicas     int                      // up or down
+	mixed        bool                     // some host is Byzantine or runs a release before 3
+	viewChanges  []time.Duration          // ascending
+	treeChanges  []time.Duration          // ascending
+	lastActivity time.Duration            // of a broadcast or the tree
+	rebuildUntil time.Duration            // until then a tree rebuild keeps broadcasts from pruning
+	firstCrash   time.Duration            // 0 if no host has gone down
+	latest       *broadcast
+	cachedShape  *treeShape // nil after a change
 }
 
-// branch is one end of a link.
-type branch struct {
+// linkEnd is one end of a link.
+type linkEnd struct {
 	peer  sim.HostID
 	eager bool
 }
 
-// canopy is what the tree is like at an instant.
-type canopy struct {
+// treeShape describes the eager links at one time.
+type treeShape struct {
 	spans bool // eager links connect all hosts that are up, and both ends agree on every link
-	links int  // that are eager, if it does
+	links int  // the number of eager links, if spans
 }
 
-// live takes in a boot or a crash.
-func (g *grove) live(e *sim.Event) {
-	g.changed, g.known = append(g.changed, e.Key.At), nil
+func (g *overlay) onBootOrCrash(e *sim.Event) {
+	g.viewChanges, g.cachedShape = append(g.viewChanges, e.Key.At), nil
 	if g.views[e.Host] = nil; e.Kind == sim.OnCrash {
 		delete(g.views, e.Host)
-		if g.failed == 0 {
-			g.failed = e.Key.At
+		if g.firstCrash == 0 {
+			g.firstCrash = e.Key.At
 		}
 	}
 }
 
-func (g *grove) neighbour(e *sim.Event, peer sim.HostID, up bool) {
-	g.changed, g.known = append(g.changed, e.Key.At), nil
-	view := slices.DeleteFunc(g.views[e.Host], func(b branch) bool { return b.peer == peer })
-	if up {
-		view = append(view, branch{peer, true})
+func (g *overlay) onViewChange(e *sim.Event, peer sim.HostID, added bool) {
+	g.viewChanges, g.cachedShape = append(g.viewChanges, e.Key.At), nil
+	view := slices.DeleteFunc(g.views[e.Host], func(l linkEnd) bool { return l.peer == peer })
+	if added {
+		view = append(view, linkEnd{peer, true})
 	}
 	g.views[e.Host] = view
 }
 
-// bend takes in a graft or a prune.
-func (g *grove) bend(e *sim.Event, peer sim.HostID, eager bool) {
-	g.bent, g.stirred, g.known = append(g.bent, e.Key.At), e.Key.At, nil
-	if i := slices.Index(g.views[e.Host], branch{peer, !eager}); i >= 0 {
+// setEager records a graft or a prune.
+func (g *overlay) setEager(e *sim.Event, peer sim.HostID, eager bool) {
+	g.treeChanges, g.lastActivity, g.cachedShape = append(g.treeChanges, e.Key.At), e.Key.At, nil
+	if i := slices.Index(g.views[e.Host], linkEnd{peer, !eager}); i >= 0 {
 		g.views[e.Host][i].eager = eager
 	}
 }
 
-// surveyRest is for how many timeouts a survey lays the tree, and no wave does.
-const surveyRest = 3
+// rebuildTimeouts is for how many timeouts a rebuild, and no broadcast, shapes the tree.
+const rebuildTimeouts = 3
 
-func (g *grove) surveyed(until time.Duration) {
-	if g.resting = until; g.latest != nil {
+func (g *overlay) onRebuild(until time.Duration) {
+	if g.rebuildUntil = until; g.latest != nil {
 		g.latest.quiet = false
 	}
 }
 
-// canopy walks the tree from any host, which costs less than the broadcast that it is asked for.
-func (g *grove) canopy(from sim.HostID) canopy {
-	if g.known != nil {
-		return *g.known
+// shape traverses the eager links from any host. That costs less than the broadcast for which it is called.
+func (g *overlay) shape(from sim.HostID) treeShape {
+	if g.cachedShape != nil {
+		return *g.cachedShape
 	}
-	g.known = &canopy{}
+	g.cachedShape = &treeShape{}
 	var seen container.Bitset
 	seen.Add(int(from))
 	found, ends := []sim.HostID{from}, 0
 	for i := 0; i < len(found); i++ {
-		for _, b := range g.views[found[i]] {
-			if !slices.Contains(g.views[b.peer], branch{found[i], b.eager}) {
-				return canopy{}
+		for _, l := range g.views[found[i]] {
+			if !slices.Contains(g.views[l.peer], linkEnd{found[i], l.eager}) {
+				return treeShape{}
 			}
-			if !b.eager {
+			if !l.eager {
 				continue
 			}
-			if ends++; !seen.Has(int(b.peer)) {
-				seen.Add(int(b.peer))
-				found = append(found, b.peer)
+			if ends++; !seen.Has(int(l.peer)) {
+				seen.Add(int(l.peer))
+				found = append(found, l.peer)
 			}
 		}
 	}
-	*g.known = canopy{len(found) == len(g.views), ends / 2}
-	return *g.known
+	*g.cachedShape = treeShape{len(found) == len(g.views), ends / 2}
+	return *g.cachedShape
 }

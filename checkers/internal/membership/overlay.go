@@ -2,7 +2,6 @@
 package membership
 
 import (
-	"encoding/hex"
 	"slices"
 	"time"
 
@@ -13,47 +12,60 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Overlay judges membership (NET-1, SEC-5; I9): an active view has no more peers than it may, each over a connection that is
-// there; views are symmetric and lose the dead; and once the network was calm for long enough, honest hosts are connected among
-// themselves and their views are filled and at rest. Where liars hold a space they may be all of somebody's view by chance, so that
-// there the links beside the views count too (I17); that these carry what is withheld is for delivery to see.
+// Overlay checks the membership protocol (NET-1, SEC-5; I9). Active views stay within their size, use open connections,
+// are symmetric and drop crashed peers. Once the network has been free of faults for long enough, the honest hosts are
+// connected among themselves, and their views are full and stable.
+//
+// In a space with Byzantine hosts, these may fill a whole view by chance, so connections outside the views count for
+// connectivity too (I17). The delivery checker verifies that those carry what the Byzantine hosts withhold.
 type Overlay struct {
 	report.Builder
+	props overlayProperties
 	truth truth.Index
-	hosts []peering // by host
+	hosts []hostState // by host
 
-	changes, partings int           // of active views; partings since the last sample
-	settled           int           // samples at which all had to be connected
-	eclipsed          int           // the most hosts that views alone left apart at one of them
-	restSince         time.Duration // the last sample, if it was such a one
-	shape             topology      // of the first space: before the first fault, or else at the last sample
-	shaped            bool          // it had settled
-	joined            sim.Series
+	changes        int           // of active views
+	removals       int           // from active views, since the last sample
+	settledSamples int           // samples at which all hosts had to be connected
+	anchorsOnly    int           // the most hosts that the views alone left disconnected at one of those samples
+	settledAt      time.Duration // the time of the last sample if it was one of those, or 0
+	measured       topology      // of the first space: before the first fault, or else at the last sample
+	measuredStable bool          // the network had settled when measured was taken
+	connected      sim.Series
 }
 
-// peering is whom a host knows in its life.
-type peering struct {
-	up, chooses bool // who chooses has active views; for any other, each connection is a neighbour's
-	conns       []peerConn
-	ties        []tie
+// hostState holds the connections and the active views of a host since its last boot.
+type hostState struct {
+	up       bool
+	hasViews bool // it runs release 3; in older releases every connection leads to a neighbour
+	conns    []peerConn
+	entries  []viewEntry
 }
 
 type peerConn struct {
-	conn   step.Conn
-	peer   sim.HostID
-	chosen bool // the peer had active views too when it came up; its next life may have another kernel
+	conn         step.Conn
+	peer         sim.HostID
+	peerHasViews bool // when the connection came up; the peer may boot another release later
 }
 
-// tie is one entry of an active view.
-type tie struct {
+// viewEntry is one entry of an active view.
+type viewEntry struct {
 	peerConn
-	space   decode.Key
-	alone   time.Duration // since when the peer has no such entry; 0 while it has
-	widowed bool          // because it went down
+	space       decode.Key
+	oneSided    time.Duration // since when the peer has had no matching entry; 0 while it has one
+	peerCrashed bool          // that is because the peer went down
 }
 
+// NewOverlay returns the overlay checker for a run.
 func NewOverlay(t *truth.Truth) *Overlay {
-	return &Overlay{Builder: report.Builder{CheckerName: "overlay"}, truth: truth.Index{Truth: t}, hosts: make([]peering, len(t.Hosts)+1), joined: sim.Series{Name: "hosts in the largest part of their overlay", Unit: "%"}}
+	o := &Overlay{
+		Builder:   report.Builder{CheckerName: "overlay"},
+		truth:     truth.Index{Truth: t},
+		hosts:     make([]hostState, len(t.Hosts)+1),
+		connected: sim.Series{Name: "hosts in the largest part of their overlay", Unit: "%"},
+	}
+	o.props = report.Declare(&o.Builder, declareOverlayProperties)
+	return o
 }
 
 // Name implements sim.Checker.
@@ -66,205 +78,176 @@ func (o *Overlay) Wants() sim.Kinds {
 
 // Observe implements sim.Checker.
 func (o *Overlay) Observe(e *sim.Event) {
-	p := &o.hosts[e.Host]
+	h := &o.hosts[e.Host]
 	switch e.Kind {
 	case sim.OnNote:
 		if n := e.Effect.(*step.Note); n.Kind != step.NoteNeighbour || !o.truth.Host(e.Host).Honest {
 			return
 		} else if n.N > 0 {
-			o.enter(e, tie{peerConn: peerConn{conn: step.Conn(n.N), peer: sim.HostOf(n.Peer)}, space: n.Op})
-		} else if t := p.tie(n.Op, sim.HostOf(n.Peer)); t != nil {
-			o.leave(e, *t)
+			o.onAdd(e, viewEntry{peerConn: peerConn{conn: step.Conn(n.N), peer: sim.HostOf(n.Peer)}, space: n.Op})
+		} else if entry := h.entry(n.Op, sim.HostOf(n.Peer)); entry != nil {
+			o.onRemove(e, *entry)
 		}
 	case sim.OnBoot:
-		*p = peering{up: true, chooses: truth.Speaks(o.truth.Host(e.Host), 3, e.Life)}
+		*h = hostState{up: true, hasViews: truth.Speaks(o.truth.Host(e.Host), 3, e.Life)}
 	case sim.OnCrash:
-		for len(p.ties) > 0 {
-			o.leave(e, p.ties[0])
+		for len(h.entries) > 0 {
+			o.onRemove(e, h.entries[0])
 		}
-		p.up, p.conns = false, nil
+		h.up, h.conns = false, nil
 	case sim.OnConnUp:
 		in := e.Input.(*step.ConnUp)
-		p.conns = append(p.conns, peerConn{in.Conn, sim.HostOf(in.Peer), o.hosts[sim.HostOf(in.Peer)].chooses})
+		h.conns = append(h.conns, peerConn{in.Conn, sim.HostOf(in.Peer), o.hosts[sim.HostOf(in.Peer)].hasViews})
 	default:
-		gone := decode.EndedConn(e)
-		p.conns = slices.DeleteFunc(p.conns, func(c peerConn) bool { return c.conn == gone })
+		ended := decode.EndedConn(e)
+		h.conns = slices.DeleteFunc(h.conns, func(c peerConn) bool { return c.conn == ended })
 	}
 }
 
-func (p *peering) tie(space decode.Key, peer sim.HostID) *tie {
-	for i := range p.ties {
-		if t := &p.ties[i]; t.peer == peer && t.space == space {
-			return t
+// entry returns a peer's entry in the active view of a space, or nil.
+func (h *hostState) entry(space decode.Key, peer sim.HostID) *viewEntry {
+	for i := range h.entries {
+		if x := &h.entries[i]; x.peer == peer && x.space == space {
+			return x
 		}
 	}
 	return nil
 }
 
-// degree counts the neighbours in a space: all, and those of the active view.
-func (p *peering) degree(space decode.Key) (all, chosen int) {
-	for i := range p.ties {
-		if t := &p.ties[i]; t.space == space {
-			if all++; t.chosen {
-				chosen++
+// degree counts the neighbours in a space: all of them, and those that run release 3, which the view's size limits.
+func (h *hostState) degree(space decode.Key) (all, withViews int) {
+	for i := range h.entries {
+		if x := &h.entries[i]; x.space == space {
+			if all++; x.peerHasViews {
+				withViews++
 			}
 		}
 	}
-	return all, chosen
+	return all, withViews
 }
 
-func (o *Overlay) enter(e *sim.Event, t tie) {
-	p, at := &o.hosts[e.Host], e.Key.At
+// onAdd checks and records a new entry of an active view.
+func (o *Overlay) onAdd(e *sim.Event, x viewEntry) {
+	h, at := &o.hosts[e.Host], e.Key.At
 	o.changes++
 	o.Checked++
-	over := slices.IndexFunc(p.conns, func(c peerConn) bool { return c.conn == t.conn && c.peer == t.peer })
-	if over < 0 {
-		o.Fail(at, e.ID(), "host %d takes host %d for a neighbour over a connection that it has not", e.Host, t.peer)
+	o.props.liveConnections.Check()
+	i := slices.IndexFunc(h.conns, func(c peerConn) bool { return c.conn == x.conn && c.peer == x.peer })
+	if i < 0 {
+		o.props.liveConnections.Fail(report.On(e, e.Host, x.peer),
+			"host %d added host %d to an active view over a connection that it does not have", e.Host, x.peer)
 		return
 	}
-	if p.tie(t.space, t.peer) != nil {
-		o.Fail(at, e.ID(), "host %d has host %d twice in its active view of space %s", e.Host, t.peer, decode.ShortID(t.space))
+	o.props.distinctNeighbours.Check()
+	if h.entry(x.space, x.peer) != nil {
+		o.props.distinctNeighbours.Fail(report.On(e, e.Host, x.peer).Space(x.space),
+			"host %d added host %d to its active view of space %s twice", e.Host, x.peer, decode.ShortID(x.space))
 	}
-	t.chosen = p.conns[over].chosen
-	if back := o.hosts[t.peer].tie(t.space, e.Host); back != nil {
-		o.symmetric(t.peer, back, at)
-		back.alone, back.widowed = 0, false
-	} else if t.chosen && o.truth.Host(t.peer).Honest {
-		t.alone = at
+	x.peerHasViews = h.conns[i].peerHasViews
+	if reverse := o.hosts[x.peer].entry(x.space, e.Host); reverse != nil {
+		o.checkSymmetry(x.peer, reverse, at)
+		reverse.oneSided, reverse.peerCrashed = 0, false
+	} else if x.peerHasViews && o.truth.Host(x.peer).Honest {
+		x.oneSided = at
 	}
-	p.ties = append(p.ties, t)
-	if _, n := p.degree(t.space); n > o.truth.Views.Active {
-		o.Fail(at, e.ID(), "host %d has %d peers in its active view of space %s; it is to have %d at most", e.Host, n, decode.ShortID(t.space), o.truth.Views.Active)
+	h.entries = append(h.entries, x)
+	o.props.activeViewSize.Check()
+	if _, n := h.degree(x.space); n > o.truth.Views.Active {
+		o.props.activeViewSize.Fail(report.On(e, e.Host).Space(x.space).Want("at most %d", o.truth.Views.Active).Got("%d", n),
+			"host %d had too many peers in its active view of space %s", e.Host, decode.ShortID(x.space))
 	}
 }
 
-func (o *Overlay) leave(e *sim.Event, t tie) {
-	p := &o.hosts[e.Host]
+// onRemove records that an entry leaves an active view, which makes the peer's entry one-sided.
+func (o *Overlay) onRemove(e *sim.Event, x viewEntry) {
+	h := &o.hosts[e.Host]
 	o.changes++
-	o.partings++
-	o.symmetric(e.Host, &t, e.Key.At)
-	p.ties = slices.DeleteFunc(p.ties, func(x tie) bool { return x == t })
-	if back := o.hosts[t.peer].tie(t.space, e.Host); back != nil {
-		back.alone, back.widowed = e.Key.At, e.Kind == sim.OnCrash
+	o.removals++
+	o.checkSymmetry(e.Host, &x, e.Key.At)
+	h.entries = slices.DeleteFunc(h.entries, func(y viewEntry) bool { return y == x })
+	if reverse := o.hosts[x.peer].entry(x.space, e.Host); reverse != nil {
+		reverse.oneSided, reverse.peerCrashed = e.Key.At, e.Kind == sim.OnCrash
 	}
 }
 
-// symmetric judges for how long a host has had a neighbour that has not it. Where no fault came between them a word crosses and
-// is answered. The dead say nothing: half a cycle of silence and the wait for an answer are each noticed at the next quarter.
-func (o *Overlay) symmetric(h sim.HostID, t *tie, at time.Duration) {
-	if t.alone == 0 || at < t.alone+truth.TimerSlack {
+// checkSymmetry checks for how long an entry has been one-sided. Between two hosts that no fault separates, the bound
+// is one round trip. A crashed peer sends nothing: the host must first notice half a cycle of silence and then the
+// timeout of its probe, each at the next quarter of a cycle.
+func (o *Overlay) checkSymmetry(h sim.HostID, x *viewEntry, at time.Duration) {
+	if x.oneSided == 0 {
+		return
+	}
+	p := o.props.symmetricViews
+	if x.peerCrashed {
+		p = o.props.failureDetection
+	}
+	age := at - x.oneSided
+	if age < truth.TimerSlack {
+		p.Check()
 		return
 	}
 	net, views := &o.truth.Net, &o.truth.Views
-	word := 2*(net.Latency+o.truth.Node.StepCPU) + time.Duration(truth.MaxResends(net, 2))*net.RTO + truth.TimerSlack
-	switch long := at - t.alone; {
-	case t.widowed && long > views.Cycle+views.Answer+word && !o.truth.UnderFault(h, t.alone, at, "hidden-tab", "frozen-tab", "slow"):
-		o.Fail(at, "", "host %d had host %d in its active view %v after that went down; it is to notice within %v", h, t.peer, long, views.Cycle+views.Answer+word)
-	case !t.widowed && long > word && o.truth.UndisturbedSince(h, t.peer, t.alone, at) == t.alone:
-		o.Fail(at, "", "host %d had host %d in its active view of space %s for %v, and that had not it; a word takes %v at most", h, t.peer, decode.ShortID(t.space), long, word)
+	limit := 2*(net.Latency+o.truth.Node.StepCPU) + time.Duration(truth.MaxResends(net, 2))*net.RTO + truth.TimerSlack
+	if x.peerCrashed {
+		limit += views.Cycle + views.Answer
+	}
+	switch {
+	case age <= limit:
+		p.Check()
+	case x.peerCrashed && o.truth.UnderFault(h, x.oneSided, at, "hidden-tab", "frozen-tab", "slow"):
+		p.Skip("background tab or slow host")
+	case x.peerCrashed:
+		p.Check()
+		p.Fail(report.At(at, h, x.peer).Want("at most %v", limit).Got("%v", age),
+			"host %d kept host %d in its active view for too long after that host crashed", h, x.peer)
+	case o.truth.UndisturbedSince(h, x.peer, x.oneSided, at) != x.oneSided:
+		p.Skip(skipFault)
+	default:
+		p.Check()
+		p.Fail(report.At(at, h, x.peer).Space(x.space).Want("at most %v", limit).Got("%v", age),
+			"host %d kept host %d in its active view of space %s without being in that host's view",
+			h, x.peer, decode.ShortID(x.space))
 	}
 }
 
 // Sample implements sim.Checker.
 func (o *Overlay) Sample(at time.Duration, v sim.View) {
 	for h := range o.hosts {
-		for i := range o.hosts[h].ties {
-			o.symmetric(sim.HostID(h), &o.hosts[h].ties[i], at)
+		for i := range o.hosts[h].entries {
+			o.checkSymmetry(sim.HostID(h), &o.hosts[h].entries[i], at)
 		}
 	}
-	mend := o.truth.Settle() - o.truth.Spread()
-	settled := at >= mend && !o.truth.Disturbed(at-mend, at)
+	settled := o.hasSettled(at)
 	largest, all := 0, 0
 	for i, s := range o.truth.Spaces {
 		g := o.topology(s.ID, false)
-		size, inside, outside := g.largest()
+		size, inside, outside := g.largestComponent()
 		largest, all = largest+size, all+len(g.hosts)
-		if i == 0 && (!o.shaped || !o.truth.Disturbed(0, at)) {
-			o.shape, o.shaped = g, settled
+		if i == 0 && (!o.measuredStable || !o.truth.Disturbed(0, at)) {
+			o.measured, o.measuredStable = g, settled
 		}
-		if !settled {
-			continue
-		}
-		if outside != 0 && slices.ContainsFunc(o.truth.Hosts, func(h truth.Host) bool { return !h.Honest && slices.Contains(h.Spaces, s.ID) }) {
-			o.eclipsed = max(o.eclipsed, len(g.hosts)-size)
-			size, inside, outside = o.topology(s.ID, true).largest()
-		}
-		if outside != 0 && len(g.hosts)-size > o.truth.Exposed { // of those eclipse judges
-			o.Fail(at, "", "no way over honest hosts leads from host %d to host %d in space %s, after %v of calm: %d of %d are apart", outside, inside, decode.ShortID(s.ID), mend, len(g.hosts)-size, len(g.hosts))
-		}
-		o.filled(at, s.ID, g.hosts, v)
-	}
-	o.joined.At, o.joined.Y = append(o.joined.At, at), append(o.joined.Y, report.Percent(largest, all))
-	o.rested(at, settled, all)
-}
-
-// topology is the overlay of a space among the honest hosts that are up: who takes whom for a neighbour, and is taken so;
-// or, beside that, who is connected at all.
-func (o *Overlay) topology(space decode.Key, beside bool) (g topology) {
-	place := make([]int, len(o.hosts)) // from 1
-	for h := range o.hosts {
-		if t := o.truth.Host(sim.HostID(h)); o.hosts[h].up && t.Honest && slices.Contains(t.Spaces, [32]byte(space)) {
-			g.hosts = append(g.hosts, sim.HostID(h))
-			place[h] = len(g.hosts)
+		if settled {
+			o.checkConnectivity(at, s.ID, len(g.hosts), size, inside, outside)
+			o.checkViewsFilled(at, s.ID, g.hosts, v)
+		} else {
+			o.skipUnsettledSpace(g.hosts)
 		}
 	}
-	takes := func(a, b sim.HostID) bool { return beside || !o.hosts[a].chooses || o.hosts[a].tie(space, b) != nil }
-	g.edges = make([][]int, len(g.hosts))
-	for i, h := range g.hosts {
-		for _, c := range o.hosts[h].conns {
-			if k := place[c.peer] - 1; k > i && takes(h, c.peer) && takes(c.peer, h) && !slices.Contains(g.edges[i], k) {
-				g.edges[i], g.edges[k] = append(g.edges[i], k), append(g.edges[k], i)
-			}
-		}
-	}
-	return g
-}
-
-// filled judges the views of a space that has settled. One host may have just lost a neighbour, so that it goes by their mean:
-// active views lack one place at most, which is all that nobody is evicted for, and passive ones a quarter.
-func (o *Overlay) filled(at time.Duration, space decode.Key, hosts []sim.HostID, v sim.View) {
-	views, query := &o.truth.Views, step.InspectPassive+" "+hex.EncodeToString(space[:])
-	active, places, passive, choosers := 0, 0, 0, 0
-	for _, h := range hosts {
-		if !o.hosts[h].chooses {
-			continue
-		}
-		known := len(v.Inspect(h, query)) / 4
-		if known > views.Passive {
-			o.Fail(at, "", "host %d has %d peers in its passive view of space %s; it is to have %d at most", h, known, decode.ShortID(space), views.Passive)
-		}
-		n, _ := o.hosts[h].degree(space)
-		active, passive, choosers = active+n, passive+known, choosers+1
-		places += min(views.Active, (views.Degree-views.Side)/len(o.truth.Host(h).Spaces), len(hosts)-1)
-	}
-	o.Checked += choosers
-	if active < places-choosers && !truth.LacksRelay(&o.truth.Signals) {
-		o.Fail(at, "", "the active views of %d hosts in space %s have settled with %d of %d places taken", choosers, decode.ShortID(space), active, places)
-	}
-	places = choosers * min(views.Passive, (len(hosts)-1-views.Active)*2/3)
-	if choosers == len(hosts) && at >= time.Duration(views.Passive/6)*views.Cycle && 4*passive < 3*places {
-		o.Fail(at, "", "the passive views of %d hosts in space %s know %d peers after %d cycles; shuffles are to bring %d", choosers, decode.ShortID(space), passive, at/views.Cycle, places)
-	}
-}
-
-// rested judges that views which have settled stay as they are among honest hosts: not each of them loses a neighbour in each cycle.
-func (o *Overlay) rested(at time.Duration, settled bool, views int) {
-	lying := slices.ContainsFunc(o.truth.Hosts, func(h truth.Host) bool { return !h.Honest && len(h.Spaces) > 0 })
-	if since := o.restSince; since > 0 && !lying && !o.truth.Disturbed(since, at) && o.partings > (views+o.truth.Views.Active)*int(1+(at-since)/o.truth.Views.Cycle) {
-		o.Fail(at, "", "%d active views lost %d neighbours in %v of calm: they do not come to rest", views, o.partings, at-since)
-	}
-	if o.partings, o.restSince = 0, 0; settled {
-		o.restSince = at
-		o.settled++
+	o.connected.At, o.connected.Y = append(o.connected.At, at), append(o.connected.Y, report.Percent(largest, all))
+	o.checkStability(at, all)
+	if o.removals, o.settledAt = 0, 0; settled {
+		o.settledAt = at
+		o.settledSamples++
 	}
 }
 
 // Verdict implements sim.Checker.
 func (o *Overlay) Verdict(end sim.End) sim.Verdict {
-	if n := len(o.joined.At); end.Cut == "" && (n == 0 || o.joined.At[n-1] < end.At) {
+	if n := len(o.connected.At); end.Cut == "" && (n == 0 || o.connected.At[n-1] < end.At) {
 		o.Sample(end.At, end.View)
 	}
-	o.shape.measure(&o.Builder)
-	o.Series = append(o.Series, report.Downsample(o.joined, 200))
-	return o.Build(end, report.Counts(o.changes, "changes of active views", o.settled, "samples at which all were connected", o.eclipsed, "hosts by their anchors alone"))
+	o.measured.addMetrics(&o.Builder)
+	o.Series = append(o.Series, report.Downsample(o.connected, 200))
+	return o.Build(end, report.Counts(o.changes, "changes of active views", o.settledSamples,
+		"samples at which all hosts were connected", o.anchorsOnly, "hosts connected only through their anchors"))
 }

@@ -1,0 +1,148 @@
+package membership
+
+import (
+	"encoding/hex"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// repairTime is how long after a disturbance the overlay may take to reconnect.
+func (o *Overlay) repairTime() time.Duration { return o.truth.Settle() - o.truth.Spread() }
+
+// hasSettled reports whether the run has been free of faults for the repair time.
+func (o *Overlay) hasSettled(at time.Duration) bool {
+	repair := o.repairTime()
+	return at >= repair && !o.truth.Disturbed(at-repair, at)
+}
+
+// topology returns the overlay of a space among the honest hosts that are up. Two hosts are linked if each has the
+// other as a neighbour or, with anyConn, if they have any connection.
+func (o *Overlay) topology(space decode.Key, anyConn bool) (g topology) {
+	position := make([]int, len(o.hosts)) // in g.hosts, from 1
+	for h := range o.hosts {
+		if t := o.truth.Host(sim.HostID(h)); o.hosts[h].up && t.Honest && slices.Contains(t.Spaces, [32]byte(space)) {
+			g.hosts = append(g.hosts, sim.HostID(h))
+			position[h] = len(g.hosts)
+		}
+	}
+	uses := func(a, b sim.HostID) bool {
+		return anyConn || !o.hosts[a].hasViews || o.hosts[a].entry(space, b) != nil
+	}
+	g.edges = make([][]int, len(g.hosts))
+	for i, h := range g.hosts {
+		for _, c := range o.hosts[h].conns {
+			if k := position[c.peer] - 1; k > i && uses(h, c.peer) && uses(c.peer, h) && !slices.Contains(g.edges[i], k) {
+				g.edges[i], g.edges[k] = append(g.edges[i], k), append(g.edges[k], i)
+			}
+		}
+	}
+	return g
+}
+
+// skipUnsettledSpace counts the checks of one space that a sample omits because the network has not settled.
+func (o *Overlay) skipUnsettledSpace(hosts []sim.HostID) {
+	o.props.connectivity.Skip(skipUnsettled)
+	if n := container.CountFunc(hosts, func(h sim.HostID) bool { return o.hosts[h].hasViews }); n > 0 {
+		o.props.passiveViewSize.SkipN(skipUnsettled, n)
+		o.props.activeViewsFill.Skip(skipUnsettled)
+		o.props.passiveViewsFill.Skip(skipUnsettled)
+	}
+}
+
+// checkConnectivity checks that the honest hosts of a space are connected. It takes their number and the result of
+// largestComponent for the active views.
+func (o *Overlay) checkConnectivity(at time.Duration, space decode.Key, hosts, size int, inside, outside sim.HostID) {
+	isByzantineReplica := func(h truth.Host) bool { return !h.Honest && slices.Contains(h.Spaces, [32]byte(space)) }
+	if outside != 0 && slices.ContainsFunc(o.truth.Hosts, isByzantineReplica) {
+		o.anchorsOnly = max(o.anchorsOnly, hosts-size)
+		size, inside, outside = o.topology(space, true).largestComponent()
+	}
+	switch p := o.props.connectivity; {
+	case outside == 0:
+		p.Check()
+	case hosts-size <= o.truth.Exposed: // the eclipse checker covers these
+		p.Skip("hosts with only Byzantine anchors")
+	default:
+		p.Check()
+		p.Fail(report.At(at, outside, inside).Space(space).Want("%d hosts connected", hosts).Got("%d", size),
+			"no path through honest hosts led from host %d to host %d in space %s after %v without faults",
+			outside, inside, decode.ShortID(space), o.repairTime())
+	}
+}
+
+// checkViewsFilled checks the sizes of the views of a settled space. A single host may have just lost a neighbour, so
+// the lower bounds apply to the mean. Active views may lack one entry, because nodes evict nobody to fill the last
+// slot. Passive views may lack a quarter.
+func (o *Overlay) checkViewsFilled(at time.Duration, space decode.Key, hosts []sim.HostID, v sim.View) {
+	views, query := &o.truth.Views, step.InspectPassive+" "+hex.EncodeToString(space[:])
+	active, slots, passive, withViews := 0, 0, 0, 0
+	for _, h := range hosts {
+		if !o.hosts[h].hasViews {
+			continue
+		}
+		known := len(v.Inspect(h, query)) / 4
+		o.props.passiveViewSize.Check()
+		if known > views.Passive {
+			o.props.passiveViewSize.Fail(report.At(at, h).Space(space).Want("at most %d", views.Passive).Got("%d", known),
+				"host %d had too many peers in its passive view of space %s", h, decode.ShortID(space))
+		}
+		n, _ := o.hosts[h].degree(space)
+		active, passive, withViews = active+n, passive+known, withViews+1
+		slots += min(views.Active, (views.Degree-views.Side)/len(o.truth.Host(h).Spaces), len(hosts)-1)
+	}
+	if withViews == 0 {
+		return
+	}
+	o.Checked += withViews
+
+	switch p, least := o.props.activeViewsFill, slots-withViews; {
+	case active >= least:
+		p.Check()
+	case truth.LacksRelay(&o.truth.Signals):
+		p.Skip("no relay")
+	default:
+		p.Check()
+		p.Fail(report.At(at).Space(space).Want("at least %d of %d slots filled", least, slots).Got("%d", active),
+			"the active views of %d hosts in space %s settled with too few neighbours", withViews, decode.ShortID(space))
+	}
+
+	switch p := o.props.passiveViewsFill; {
+	case withViews != len(hosts):
+		p.Skip("older releases")
+	case at < time.Duration(views.Passive/6)*views.Cycle:
+		p.Skip("too few shuffles yet")
+	default:
+		p.Check()
+		if expected := withViews * min(views.Passive, (len(hosts)-1-views.Active)*2/3); 4*passive < 3*expected {
+			p.Fail(report.At(at).Space(space).Want("at least three quarters of %d", expected).Got("%d", passive),
+				"the passive views of %d hosts in space %s held too few peers after %d cycles",
+				withViews, decode.ShortID(space), at/views.Cycle)
+		}
+	}
+}
+
+// checkStability checks that settled views stay much as they are among honest hosts: since the last sample, they have
+// not each lost a neighbour in every cycle.
+func (o *Overlay) checkStability(at time.Duration, views int) {
+	switch p, since := o.props.stableViews, o.settledAt; {
+	case slices.ContainsFunc(o.truth.Hosts, func(h truth.Host) bool { return !h.Honest && len(h.Spaces) > 0 }):
+		p.Skip("Byzantine hosts")
+	case since <= 0:
+		p.Skip(skipUnsettled)
+	case o.truth.Disturbed(since, at):
+		p.Skip(skipFault)
+	default:
+		p.Check()
+		if limit := (views + o.truth.Views.Active) * int(1+(at-since)/o.truth.Views.Cycle); o.removals > limit {
+			p.Fail(report.At(at).Want("at most %d removals", limit).Got("%d", o.removals),
+				"%d active views kept losing neighbours during %v without faults", views, at-since)
+		}
+	}
+}

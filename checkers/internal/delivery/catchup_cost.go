@@ -107,8 +107,8 @@ func (d *Checker) checkCatchUpCost() {
 		}
 		d.props.catchUpCost.Check()
 		if limit := c.missed.Bytes + c.requested.Bytes + d.Truth.Node.Dials*d.Truth.Node.Answer; c.duplicates.Bytes > limit {
-			d.props.catchUpCost.Fail(
-				report.At(c.lastAt, sim.HostID(h)).Event(c.lastEvent).Want("at most %d bytes", limit).Got("%d", c.duplicates.Bytes),
+			v := report.At(c.lastAt, sim.HostID(h)).Event(c.lastEvent)
+			d.props.catchUpCost.Fail(v.Want("at most %d bytes", limit).Got("%d", c.duplicates.Bytes),
 				"host %d was sent %d old operations that it already had, after it missed %d (%d bytes) and requested %d bytes by id",
 				h, c.duplicates.Ops, c.missed.Ops, c.missed.Bytes, c.requested.Bytes)
 		}

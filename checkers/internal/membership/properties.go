@@ -40,7 +40,8 @@ type eclipseProperties struct{ eclipseRate *report.Property }
 func declareEclipseProperties(t *report.Table) eclipseProperties {
 	return eclipseProperties{
 		eclipseRate: t.Safety("eclipse-rate",
-			"The share of honest hosts with no honest connection is not significantly above the chance that all anchors are Byzantine."),
+			"The share of honest hosts with no honest connection is not significantly above "+
+				"the chance that all anchors are Byzantine."),
 	}
 }
 

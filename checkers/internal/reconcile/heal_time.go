@@ -63,5 +63,6 @@ func (h *healMeter) report(b *report.Builder) string {
 	b.Metric("first crossing to convergence", converge.Seconds(), "s")
 	b.Metric("reconciliation per missing operation", each, "B")
 	return fmt.Sprintf("; a link crossed the partition %v after it healed, and %v later %d missing operations had "+
-		"arrived, at %.1f B of reconciliation each", cross.Round(time.Millisecond), converge.Round(time.Millisecond), h.missing, each)
+		"arrived, at %.1f B of reconciliation each",
+		cross.Round(time.Millisecond), converge.Round(time.Millisecond), h.missing, each)
 }

@@ -137,7 +137,8 @@ func (r *Checker) checkSuppliedOps(e *sim.Event, h *hostState, l *link, f *decod
 		r.props.minimalSupply.Check()
 		if !s.may.Has(o.Number) {
 			r.props.minimalSupply.Fail(report.On(e, e.Host, l.peer).Ops(o.ID),
-				"host %d supplied host %d with operation %s (%s), which that host had or did not request", e.Host, l.peer, o, o.Kind)
+				"host %d supplied host %d with operation %s (%s), which that host had or did not request",
+				e.Host, l.peer, o, o.Kind)
 		}
 		s.may.Remove(o.Number)
 		s.must.Remove(o.Number)
@@ -181,7 +182,8 @@ func (r *Checker) checkSupplierFrame(e *sim.Event, h *hostState, l *link, class 
 		r.props.rangeQueries.Check()
 		if limit := 2 * uint64(len(h.admitted)); s.ranges > limit {
 			r.props.rangeQueries.Fail(report.On(e, e.Host, l.peer).Want("at most %d", limit).Got("%d", s.ranges),
-				"host %d, which has %d operations, asked host %d about too many ranges in one pull", e.Host, len(h.admitted), l.peer)
+				"host %d, which has %d operations, asked host %d about too many ranges in one pull",
+				e.Host, len(h.admitted), l.peer)
 		}
 	case n == pullNeedsCells:
 		s.cells = f.Number(0)
@@ -226,7 +228,8 @@ func (r *Checker) checkRefusal(e *sim.Event, l *link) {
 	default:
 		p.Check()
 		p.Fail(report.On(e, e.Host, l.peer),
-			"host %d refused a pull by host %d, which is honest and had started %d of the %d allowed", e.Host, l.peer, s.pulls, limit)
+			"host %d refused a pull by host %d, which is honest and had started %d of the %d allowed",
+			e.Host, l.peer, s.pulls, limit)
 	}
 }
 

@@ -339,7 +339,7 @@ func plants() []planted {
 		}, func(s *checktest.Fixture) {
 			s.Work(3, 2, []byte("sum:input"), 1, 2)
 		}},
-		{"a user's word lost with what the disk had refused", "durability", "together with 1 that its disk had refused", nil, func(s *checktest.Fixture) {
+		{"a user's word lost with what the disk had refused", "durability", "durability/separate-retry:", nil, func(s *checktest.Fixture) {
 			theirs := s.Message(3, "long")
 			s.Refuse(2, theirs)
 			request := s.Ask(2, map[string]any{"do": "send_message"})
@@ -347,7 +347,7 @@ func plants() []planted {
 			s.Sign(2, request, hers)
 			s.Refuse(2, theirs, hers)
 		}},
-		{"a user who has no room beside what nobody needs", "durability", "on which nobody rests", nil, func(s *checktest.Fixture) {
+		{"a user who has no room beside what nobody needs", "durability", "durability/room-for-own-writes:", nil, func(s *checktest.Fixture) {
 			s.Message(3, "theirs")
 			request := s.Ask(2, map[string]any{"do": "send_message"})
 			hers := s.Signers[1].Write(s.Space, "send_message", nil, []any{[]any{0, "Message"}}, s.Heads...)
@@ -355,7 +355,7 @@ func plants() []planted {
 			s.Refuse(2, hers)
 			s.Reply(2, request, step.Denied, map[string]any{"why": "the disk refused it"})
 		}},
-		{"a record that gives way though its author counts on it", "durability", "and somebody rests on that", nil, func(s *checktest.Fixture) {
+		{"a record that gives way though its author counts on it", "durability", "durability/safe-eviction:", nil, func(s *checktest.Fixture) {
 			s.Note(1, step.Note{Kind: step.NoteEvicted, Op: s.Message(3, "theirs").ID})
 		}},
 		{"a task run without consent", "compute", "its user never allowed it", nil, func(s *checktest.Fixture) {
@@ -445,7 +445,7 @@ func plants() []planted {
 		}},
 
 		// durability
-		{"receipts that do not count", "durability", "was given receipts for its operation", nil, func(s *checktest.Fixture) {
+		{"receipts that do not count", "durability", "durability/ack-on-last-receipt:", nil, func(s *checktest.Fixture) {
 			s.Receipts = 0
 			b := checktest.FrameWriter{Version: 2}.Want(s.Space, s.Message(3, "who has it?"))
 			b[1] = decode.V2KindOffset + decode.ReceiptFrame
@@ -453,61 +453,61 @@ func plants() []planted {
 			s.Packet(3, 1, 1, b)
 			s.Packet(3, 2, 2, b)
 		}},
-		{"a receipt before the strict commit", "durability", "gave a receipt for operation", nil, func(s *checktest.Fixture) {
+		{"a receipt before the strict commit", "durability", "durability/receipt-on-disk:", nil, func(s *checktest.Fixture) {
 			w := s.Message(3, "fine")
 			s.Note(6, step.Note{Kind: step.NoteReceipt, Op: w.ID, Peer: 3}) // a liar's says nothing
 			s.Note(5, step.Note{Kind: step.NoteReceipt, Op: w.ID, Peer: 3})
 		}},
-		{"saved without a strict commit", "durability", "calls its operation", nil, func(s *checktest.Fixture) {
+		{"saved without a strict commit", "durability", "durability/saved-on-disk:", nil, func(s *checktest.Fixture) {
 			w := s.Signers[2].Write(s.Space, "send_message", nil, []any{node}, s.Heads...)
 			s.Note(3, step.Note{Kind: step.NoteAuthored, Op: w.ID, N: int64(s.Ask(3, map[string]any{"do": "send_message"})), Data: w.Bytes})
 			s.Commit(3, false, w)
 			s.Note(3, step.Note{Kind: step.NoteSaved, Op: w.ID})
 		}},
-		{"durable by one receipt", "durability", "with 1 receipts of others", nil, func(s *checktest.Fixture) {
+		{"durable by one receipt", "durability", "durability/receipt-quorum:", nil, func(s *checktest.Fixture) {
 			s.Receipts = 0
 			w := s.Message(3, "lonely")
 			s.Commit(1, true, w)
 			s.Note(1, step.Note{Kind: step.NoteReceipt, Op: w.ID, Peer: 3})
 			s.Note(3, step.Note{Kind: step.NoteDurable, Op: w.ID, Data: checktest.Addresses(1)})
 		}},
-		{"durable by a receipt that nobody gave", "durability", "which it never gave", nil, func(s *checktest.Fixture) {
+		{"durable by a receipt that nobody gave", "durability", "durability/genuine-receipts: host 3 counted a receipt", nil, func(s *checktest.Fixture) {
 			s.Receipts = 0
 			w := s.Message(3, "lonely")
 			s.Note(3, step.Note{Kind: step.NoteDurable, Op: w.ID, Data: checktest.Addresses(1, 2)})
 		}},
-		{"durable by one host twice", "durability", "counts host 1 twice", nil, func(s *checktest.Fixture) {
+		{"durable by one host twice", "durability", "durability/genuine-receipts: host 3 counted host 1 twice", nil, func(s *checktest.Fixture) {
 			s.Receipts = 0
 			w := s.Message(3, "lonely")
 			s.Commit(1, true, w)
 			s.Note(1, step.Note{Kind: step.NoteReceipt, Op: w.ID, Peer: 3})
 			s.Note(3, step.Note{Kind: step.NoteDurable, Op: w.ID, Data: checktest.Addresses(1, 1)})
 		}},
-		{"told durable too early", "durability", "before its operation", nil, func(s *checktest.Fixture) {
+		{"told durable too early", "durability", "durability/durable-reply:", nil, func(s *checktest.Fixture) {
 			s.Receipts = 0
 			w := s.Message(3, "lonely")
 			s.Reply(3, s.Requests, step.Durable, map[string]any{"op": w.ID[:]})
 		}},
-		{"a durable operation that is nowhere", "durability", "is at no honest host any more", nil, func(s *checktest.Fixture) {
+		{"a durable operation that is nowhere", "durability", "durability/no-loss:", nil, func(s *checktest.Fixture) {
 			w := s.Message(3, "gone")
 			s.Forget(w, 1, 2, 3, 4, 5, 6)
 			s.Erase(w, 1, 2, 3, 4, 5, 6)
 		}},
-		{"a record that vanished", "durability", "is no more on the disk of host 1, which lost nothing", nil, func(s *checktest.Fixture) {
+		{"a record that vanished", "durability", "durability/holder-retention:", nil, func(s *checktest.Fixture) {
 			s.Erase(s.Message(3, "gone"), 1)
 		}},
-		{"too few requests durable", "durability", "2 of 3 requests became durable, 66.67 %; at least 80 % must", func(t *truth.Truth) { t.MinDurable = 0.8 }, func(s *checktest.Fixture) {
+		{"too few requests durable", "durability", "durability/durable-share: 2 of 3 requests became durable (want at least 80 %, got 66.67 %)", func(t *truth.Truth) { t.MinDurable = 0.8 }, func(s *checktest.Fixture) {
 			s.Message(3, "durable")
 			s.Receipts = 0
 			s.Message(3, "not durable")
 		}},
-		{"durable after one try too late", "durability", "1 of 21 requests beside faults became durable within 242ms, 4.76 %; at least 80 % must", func(t *truth.Truth) { t.MinDurable = 0.8 }, func(s *checktest.Fixture) {
+		{"durable after one try too late", "durability", "durability/durable-latency: 1 of 21 requests without a fault became durable within 242ms (want at least 80 %, got 4.76 %)", func(t *truth.Truth) { t.MinDurable = 0.8 }, func(s *checktest.Fixture) {
 			s.Late = s.Truth.Promise(1)
 			for range 20 {
 				s.Message(3, "late")
 			}
 		}},
-		{"one of all durable too late", "durability", "2 of 3 requests beside faults became durable within 484ms, 66.67 %; at least 100 % must", func(t *truth.Truth) { t.MinDurable = 1 }, func(s *checktest.Fixture) {
+		{"one of all durable too late", "durability", "durability/durable-latency: 2 of 3 requests without a fault became durable within 484ms (want at least 100 %, got 66.67 %)", func(t *truth.Truth) { t.MinDurable = 1 }, func(s *checktest.Fixture) {
 			s.Message(3, "in time")
 			s.Late = s.Truth.Promise(2)
 			s.Message(3, "late")

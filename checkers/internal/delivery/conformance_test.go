@@ -45,7 +45,7 @@ func TestNeighboursOweAndWaste(t *testing.T) {
 		name, judge, words string
 		play               func(s *checktest.Fixture, l checktest.FrameWriter)
 	}{
-		{"a receipt that is owed and not given", "durability", "and gave none", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"a receipt that is owed and not given", "durability", "durability/receipt-on-commit:", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			asked(s, l, func(*optest.Op) {})
 			s.Packet(4, 3, 1, []byte{l.Version, 9})
 		}},
@@ -58,17 +58,17 @@ func TestNeighboursOweAndWaste(t *testing.T) {
 			asked(s, l, func(*optest.Op) { s.Event(4, sim.OnConnDown, &step.ConnDown{Conn: 1}, nil) })
 			s.Packet(4, 3, 2, []byte{l.Version, 9})
 		}},
-		{"a receipt to one connection where another ended", "durability", "and gave none", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"a receipt to one connection where another ended", "durability", "durability/receipt-on-commit:", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			asked(s, l, func(*optest.Op) { s.Event(4, sim.OnConnDown, &step.ConnDown{Conn: 2}, nil) })
 			s.Packet(4, 3, 1, []byte{l.Version, 9})
 		}},
-		{"a receipt for what was written softly and stays so", "durability", "nor wrote it strictly at once", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"a receipt for what was written softly and stays so", "durability", "durability/commit-on-request:", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			w := s.Message(3, "do you have it?")
 			s.Packet(4, 3, 1, l.Push(s.Space, 1, w))
 			s.Now += time.Second
 			s.Packet(4, 3, 1, []byte{l.Version, 9})
 		}},
-		{"a receipt for what is written strictly a step later", "durability", "nor wrote it strictly at once", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"a receipt for what is written strictly a step later", "durability", "durability/commit-on-request:", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			w := s.Message(3, "do you have it?")
 			s.Packet(4, 3, 1, l.Push(s.Space, 1, w))
 			s.Now += time.Second
@@ -94,7 +94,7 @@ func TestNeighboursOweAndWaste(t *testing.T) {
 			s.Note(4, step.Note{Kind: step.NoteReceipt, Op: w.ID, Peer: sim.AddrOf(3)})
 			s.Packet(4, 3, 1, []byte{l.Version, 9})
 		}},
-		{"a receipt for what is safe", "durability", "nor wrote it strictly at once", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"a receipt for what is safe", "durability", "durability/commit-on-request:", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			w := s.Message(3, "do you have it?")
 			s.Commit(4, true, w)
 			s.Packet(4, 3, 1, l.Push(s.Space, 1, w))

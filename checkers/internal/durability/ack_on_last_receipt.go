@@ -4,44 +4,48 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// receipted is an operation of which its author was just brought the last receipt that it needs.
-type receipted struct {
-	promise *promise
+// quorateOp is an operation whose author has just received the last receipt that it needs.
+type quorateOp struct {
+	tracked *trackedOp
 	key     sim.Key
 	event   string
 }
 
-// count takes in receipts that an author is brought, in the life in which it saved the operation: whoever gave one holds the
-// operation, whatever becomes of them later, so that receipts given one after the other count like those given at once.
-func (d *Checker) count(e *sim.Event, in *step.Packet) {
+// countReceipts records the receipts that reach an author which has not restarted since it saved the operation. A
+// receipt stays valid whatever happens to its sender, so receipts count the same whether they arrive together or apart.
+func (d *Checker) countReceipts(e *sim.Event, in *step.Packet) {
 	if !d.Truth.Host(e.Host).Honest {
 		return
 	}
 	f, _ := decode.OpenFrame(in.Bytes)
 	for id := range f.IDs {
-		p := d.tracks[id]
-		if p == nil || p.op.Host != e.Host || p.at >= 0 || p.saved == 0 || p.saved < d.boots[e.Host] || slices.Contains(p.counted, e.Key.Src) || d.atBeacons(p) {
+		p := d.tracked[id]
+		if p == nil || p.op.Host != e.Host || p.at >= 0 || p.saved == 0 || p.saved < d.bootedAt[e.Host] ||
+			slices.Contains(p.counted, e.Key.Src) || d.atBeacons(p) {
 			continue
 		}
 		if p.counted = append(p.counted, e.Key.Src); len(p.counted) == d.Truth.Receipts {
-			d.enough[e.Host] = append(d.enough[e.Host], receipted{p, e.Key, e.ID()})
+			d.quorate[e.Host] = append(d.quorate[e.Host], quorateOp{p, e.Key, e.ID()})
 		}
 	}
 }
 
-// uncounted judges, at a later event of a host, that it called operations durable in the step that brought the last receipt.
-func (d *Checker) uncounted(h sim.HostID, now sim.Key) {
-	for _, r := range d.enough[h] {
+// checkAcknowledged checks, at a later event of a host, that it reported operations as durable in the step that brought
+// their last receipt.
+func (d *Checker) checkAcknowledged(h sim.HostID, now sim.Key) {
+	for _, r := range d.quorate[h] {
 		if r.key == now {
 			return
 		}
-		if r.promise.at < 0 {
-			d.Fail(r.key.At, r.event, "host %d was given receipts for its operation %s by %d others, and does not call it durable", h, r.promise.op, d.Truth.Receipts)
+		if d.props.ackOnLastReceipt.Check(); r.tracked.at < 0 {
+			d.props.ackOnLastReceipt.Fail(report.At(r.key.At, h).Event(r.event).Ops(r.tracked.op.ID),
+				"host %d received %d receipts for its operation %s and did not report it as durable", h, d.Truth.Receipts, r.tracked.op)
 		}
 	}
-	d.enough[h] = d.enough[h][:0]
+	d.quorate[h] = d.quorate[h][:0]
 }

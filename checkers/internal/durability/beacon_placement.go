@@ -6,34 +6,38 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// atBeacons tells whether beacons, and not neighbours, are to make an operation durable.
-func (d *Checker) atBeacons(p *promise) bool {
+// atBeacons reports whether an operation needs receipts from beacons rather than from neighbours.
+func (d *Checker) atBeacons(p *trackedOp) bool {
 	return d.PlacementsInForce(p.op.Host, decode.ToKey(p.op.Header.Space)) != nil
 }
 
-// acknowledged judges that w beacons of each placement in force hold what its author calls durable (REP-3), and gives the least w.
-func (d *Checker) acknowledged(at time.Duration, p *promise) int {
+// checkBeaconQuorum checks that w beacons of each placement in force hold an operation that its author reports as
+// durable (REP-3). It returns the smallest w.
+func (d *Checker) checkBeaconQuorum(at time.Duration, p *trackedOp) int {
 	least := d.Truth.Receipts
 	for i, x := range d.PlacementsInForce(p.op.Host, decode.ToKey(p.op.Header.Space)) {
 		if i == 0 || x.Acks < least {
 			least = x.Acks
 		}
+		d.props.beaconQuorum.Check()
 		if !truth.QuorumMet(&x.Placement, func(h sim.HostID) bool {
 			return slices.ContainsFunc(p.holders, func(r receipt) bool { return r.host == h })
 		}) {
-			d.Fail(at, p.event, "host %d calls operation %s durable before %d of the beacons %v have it", p.op.Host, p.op, x.Acks, x.Beacons)
+			d.props.beaconQuorum.Fail(report.At(at, p.op.Host).Event(p.event).Ops(p.op.ID),
+				"host %d reported operation %s as durable before %d of the beacons %v had it", p.op.Host, p.op, x.Acks, x.Beacons)
 		}
 	}
 	return least
 }
 
-// moved judges that a retirement follows all that was durable before the move began: who admits it has all that, so that the old beacons
-// are needed no more (REP-2).
-func (d *Checker) moved() {
+// checkRetirements checks that a retirement causally follows all that was durable before the move began. A host that
+// applies the retirement then has all of it, so the old beacons are no longer needed (REP-2).
+func (d *Checker) checkRetirements() {
 	for _, x := range d.PlacementProposals {
 		if len(x.Retires) == 0 || !d.Resolve(x.Op) || x.Op.Index < 0 {
 			continue
@@ -44,12 +48,14 @@ func (d *Checker) moved() {
 				began = p.Op.At
 			}
 		}
-		for _, p := range d.order {
+		for _, p := range d.authored {
 			if p.op.Space != x.Op.Space || p.at < 0 || p.at >= began || !truth.Speaks(d.Truth.Host(p.op.Host), 3, p.op.Life) {
 				continue
 			}
+			d.props.safeRetirement.Check()
 			if d.Checked++; !past.Has(p.op.Index) {
-				d.Fail(x.Op.At, p.event, "host %d retires beacons by operation %s, which does not follow operation %s, durable since %v", x.Op.Host, x.Op, p.op, p.at)
+				d.props.safeRetirement.Fail(report.At(x.Op.At, x.Op.Host).Event(p.event).Ops(x.Op.ID, p.op.ID),
+					"host %d retired beacons with operation %s, which does not follow operation %s, durable since %v", x.Op.Host, x.Op, p.op, p.at)
 			}
 		}
 	}

@@ -4,17 +4,18 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// caches are the records on a host's disk that it can make or fetch again (NODE-4).
+// caches tracks the records on a host's disk that the host can recompute or fetch again (NODE-4).
 type caches struct {
 	keys    []string
 	pending []cacheCommit
 }
 
-// cacheCommit is what a transaction does to them.
+// cacheCommit is the effect of a pending transaction on the caches.
 type cacheCommit struct {
 	id        uint64
 	put, gone []string
@@ -45,9 +46,11 @@ func (c *caches) committed(in *step.Committed) {
 	}
 }
 
-// hoards judges that caches are the first to give way on a full disk, at a step in which something else does.
-func (d *Checker) hoards(e *sim.Event, deed string) {
-	if keys := d.debtors[e.Host].caches.keys; len(keys) > 0 {
-		d.Fail(e.Key.At, e.ID(), "host %d %s for want of room on its disk, and keeps a cache there (%.30s)", e.Host, deed, keys[0])
+// checkCachesEvicted checks that no cache is left on a full disk when a host evicts an operation or denies a request.
+func (d *Checker) checkCachesEvicted(e *sim.Event, action string) {
+	d.props.cachesEvictedFirst.Check()
+	if keys := d.hosts[e.Host].caches.keys; len(keys) > 0 {
+		d.props.cachesEvictedFirst.Fail(report.On(e, e.Host),
+			"host %d %s because its disk was full, but kept a cache there (%.30s)", e.Host, action, keys[0])
 	}
 }

@@ -10,175 +10,200 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// commits are a host's transactions with tracked operations.
+// commits tracks a host's disk transactions that contain tracked operations.
 type commits struct {
 	pending []transaction
-	relaxed []*promise  // completed, but not yet covered by a strict commit
-	refused []unwritten // and not written again
+	relaxed []*trackedOp   // completed, but not yet covered by a strict commit
+	refused []refusedWrite // not yet written again
 }
 
-// unwritten is an operation of another host that the disk refused to take.
-type unwritten struct {
-	*promise
-	at     time.Duration
-	strict bool
+// refusedWrite is an operation that the host must write again, because its disk refused or evicted it.
+type refusedWrite struct {
+	tracked *trackedOp
+	at      time.Duration
+	strict  bool
 }
 
 type transaction struct {
 	id     uint64
 	strict bool
-	ops    []*promise
-	stale  int // of them, that the disk had refused before
+	ops    []*trackedOp
+	stale  int // how many of ops the disk had refused before
 }
 
-// booted takes in what a host finds on its disk: what a former life committed relaxed outlives a crash of the tab, and the
-// next strict commit makes it safe like any other.
-func (d *Checker) booted(h sim.HostID, in *step.Boot) {
+// onBoot records what a host finds on its disk. A relaxed commit from before the boot survives a crash of the tab, and
+// the next strict commit makes it safe like any other.
+func (d *Checker) onBoot(h sim.HostID, in *step.Boot) {
 	k := &commits{}
-	d.debtors[h].caches.keys = cacheKeys(in.Disk)
+	d.hosts[h].caches.keys = cacheKeys(in.Disk)
 	var found container.Bitset
 	for i := range in.Disk {
-		for p := range d.records(&in.Disk[i]) {
+		for p := range d.opsInRecord(&in.Disk[i]) {
 			if !found.Has(p.number) && !p.safe.Has(int(h)) {
 				k.relaxed = append(k.relaxed, p)
 			}
 			found.Add(p.number)
 		}
 	}
-	d.debtors[h].found, d.debtors[h].unread = found, len(found) > 0
+	d.hosts[h].found, d.hosts[h].unread = found, len(found) > 0
 	if len(k.relaxed) > 0 {
 		d.disks[h] = k
 	}
 }
 
-// recovered judges that a host reads back all that is whole on its disk, whatever lies damaged beside it (NODE-4).
-func (d *Checker) recovered(e *sim.Event, n *step.Note) {
-	k := &d.debtors[e.Host]
+// checkRecovery checks that a host reads back every intact operation on its disk, even if other records are damaged
+// (NODE-4).
+func (d *Checker) checkRecovery(e *sim.Event, n *step.Note) {
+	k := &d.hosts[e.Host]
+	d.props.completeRecovery.Check()
 	if k.unread = false; int(n.N) < k.found.Count() {
-		d.Fail(e.Key.At, e.ID(), "host %d read %d operations back from its disk, which holds %d that are whole", e.Host, n.N, k.found.Count())
+		d.props.completeRecovery.Fail(report.On(e, e.Host).Want("%d", k.found.Count()).Got("%d", n.N),
+			"host %d read back fewer operations than are intact on its disk", e.Host)
 	}
 }
 
-// commit notes which tracked operations a transaction writes. What it packs was written before.
+// commit records which tracked operations a transaction writes. Operations in a pack were written before, and are
+// ignored.
 func (d *Checker) commit(e *sim.Event, c *step.Commit) {
-	d.debtors[e.Host].caches.commit(c)
-	if soft := &d.debtors[e.Host].soft; c.Strict && len(*soft) > 0 {
-		d.unsecured(e)
-		*soft = (*soft)[:0]
+	d.hosts[e.Host].caches.commit(c)
+	if needStrict := &d.hosts[e.Host].needStrict; c.Strict && len(*needStrict) > 0 {
+		d.checkStrictCommit(e)
+		d.props.commitOnRequest.CheckN(len(*needStrict)) // requested in this step
+		*needStrict = (*needStrict)[:0]
 	}
 	k := d.disks[e.Host]
 	if k == nil {
 		k = &commits{}
 		d.disks[e.Host] = k
 	}
-	t := transaction{id: c.ID, strict: c.Strict, ops: make([]*promise, 0, len(c.Put))}
+	t := transaction{id: c.ID, strict: c.Strict, ops: make([]*trackedOp, 0, len(c.Put))}
 	for i := range c.Put {
 		if v := c.Put[i].Value; strings.HasPrefix(c.Put[i].Key, "op/") && len(v) > 0 && v[0] == model.PackMarker {
 			d.packs++
 		}
-		if p := d.record(c.Put[i].Value); p != nil {
+		if p := d.opInValue(c.Put[i].Value); p != nil {
 			t.ops = append(t.ops, p)
 		}
 	}
 	other := func(key string) bool { return key == "device" || strings.HasPrefix(key, "refusal/") }
 	if len(c.Put) > 0 && other(c.Put[0].Key) || len(c.Delete) > 0 && other(c.Delete[0]) {
-		d.debtors[e.Host].other = e.Key.At
+		d.hosts[e.Host].otherCommitAt = e.Key.At
 	}
 	if t.strict && truth.Speaks(d.Truth.Host(e.Host), 3, e.Life) {
-		d.regrouped(e, t.ops)
+		d.deferOwed(e, t.ops)
 	}
-	d.again(e, k, &t)
-	d.writes(e, t.ops)
+	d.checkRetries(e, k, &t)
+	d.onWrite(e, t.ops)
 	if len(t.ops) > 0 || t.strict {
 		k.pending = append(k.pending, t)
 	}
 }
 
-// again judges that what a disk refused is written again soon, and as strictly if somebody waits for a receipt.
-func (d *Checker) again(e *sim.Event, k *commits, t *transaction) {
+// checkRetries checks that a refused write is retried soon, and strictly again if a peer waits for a receipt.
+func (d *Checker) checkRetries(e *sim.Event, k *commits, t *transaction) {
 	n := &d.Truth.Node
-	k.refused = slices.DeleteFunc(k.refused, func(r unwritten) bool {
-		if !slices.Contains(t.ops, r.promise) {
+	k.refused = slices.DeleteFunc(k.refused, func(r refusedWrite) bool {
+		if !slices.Contains(t.ops, r.tracked) {
 			return false
 		}
 		t.stale++
-		if d.rewritten++; e.Key.At > r.at+n.Retry+n.BatchFlush+n.StepCPU {
-			d.Fail(e.Key.At, e.ID(), "host %d wrote operation %s, which its disk had refused at %v, only then again", e.Host, r.op, r.at)
+		op, limit := r.tracked.op, n.Retry+n.BatchFlush+n.StepCPU
+		d.props.writeRetry.Check()
+		if d.rewritten++; e.Key.At > r.at+limit {
+			d.props.writeRetry.Fail(report.On(e, e.Host).Ops(op.ID).Want("at most %v", limit).Got("%v", e.Key.At-r.at),
+				"host %d was late to retry the write of operation %s, which its disk refused at %v", e.Host, op, r.at)
 		}
-		if r.strict && !t.strict && len(k.pending) == 0 && slices.ContainsFunc(d.debtors[e.Host].debts, func(x debt) bool { return x.promise == r.promise }) {
-			d.Fail(e.Key.At, e.ID(), "host %d owes a receipt for operation %s, which its disk had refused at %v, and did not write it strictly again", e.Host, r.op, r.at)
+		if !r.strict || !slices.ContainsFunc(d.hosts[e.Host].owed, func(x owedReceipt) bool { return x.tracked == r.tracked }) {
+			return true
+		}
+		if !t.strict && len(k.pending) > 0 {
+			d.props.strictRetry.Skip("another commit pending")
+		} else if d.props.strictRetry.Check(); !t.strict {
+			d.props.strictRetry.Fail(report.On(e, e.Host).Ops(op.ID),
+				"host %d owed a receipt for operation %s, which its disk refused at %v, and retried with a relaxed commit", e.Host, op, r.at)
 		}
 		return true
 	})
 }
 
-// denied judges that a user is not told of a full disk while it holds operations of others on which nobody rests: such that the
-// host was never asked to keep (NODE-4, VM-7).
-func (d *Checker) denied(e *sim.Event, out *step.Reply) {
+// checkDiskFullDenial checks that a host does not deny a request for a full disk while it could evict an operation of
+// another host that it was never asked to keep (NODE-4, VM-7).
+func (d *Checker) checkDiskFullDenial(e *sim.Event, out *step.Reply) {
 	r := d.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]
 	if r == nil || out.Status != step.Denied || !r.CommitRefused {
 		return
 	}
-	// What is aborted behind a refused commit counts too, but not behind the device key or a word of the user, on which it may rest.
+	// A commit that was aborted behind a refused one counts too, unless that one held the device key or the user's
+	// consent, on which it may depend.
 	full, ever := d.DiskFullAt[e.Host]
-	if soon := e.Key.At - time.Second; full != e.Key && (!ever || full.At < soon || d.debtors[e.Host].other >= soon) {
+	if soon := e.Key.At - time.Second; full != e.Key && (!ever || full.At < soon || d.hosts[e.Host].otherCommitAt >= soon) {
+		d.props.roomForOwnWrites.Skip("other cause possible")
 		return
 	}
-	d.hoards(e, "denies a request")
-	damaged, k := d.Truth.DiskDamaged(e.Host, 0, e.Key.At), &d.debtors[e.Host]
-	for _, p := range d.order {
-		_, wished := p.asked[e.Host]
-		if old := k.found.Has(p.number); p.safe.Has(int(e.Host)) && p.op.Host != e.Host && !wished && (old && !k.early.Has(p.number) || !old && !damaged) {
-			d.Fail(e.Key.At, r.Event, "host %d denied request %d (%s) for want of room on its disk, where operation %s is, on which nobody rests", e.Host, r.ID, r.Kind, p.op)
+	d.checkCachesEvicted(e, "denied a request")
+	d.props.roomForOwnWrites.Check()
+	damaged, k := d.Truth.DiskDamaged(e.Host, 0, e.Key.At), &d.hosts[e.Host]
+	for _, p := range d.authored {
+		_, asked := p.asked[e.Host]
+		if old := k.found.Has(p.number); p.safe.Has(int(e.Host)) && p.op.Host != e.Host && !asked &&
+			(old && !k.buffered.Has(p.number) || !old && !damaged) {
+			d.props.roomForOwnWrites.Fail(report.At(e.Key.At, e.Host).Event(r.Event).Request(r.ID).Ops(p.op.ID),
+				"host %d denied request %d (%s) because its disk was full, but could have evicted operation %s", e.Host, r.ID, r.Kind, p.op)
 			return
 		}
 	}
 }
 
-// evicted judges what gives way on a full disk to what a host's user says: nothing on which anybody rests (REP-3, NODE-4).
-func (d *Checker) evicted(e *sim.Event, p *promise) {
+// checkEviction checks that the operation evicted to make room for a user's write is not one that any host relies on
+// (REP-3, NODE-4).
+func (d *Checker) checkEviction(e *sim.Event, p *trackedOp) {
 	if p == nil || !d.Truth.Host(e.Host).Honest {
 		return
 	}
-	d.gaveWay++
-	d.hoards(e, "gives up an operation")
-	rests := func(r receipt) bool { return r.host == e.Host && !d.MayHaveLostDisk(r.host, r.at) }
-	if rests(receipt{host: p.op.Host, at: p.op.At}) || slices.ContainsFunc(p.receipts, rests) || slices.ContainsFunc(p.holders, rests) {
-		d.Fail(e.Key.At, e.ID(), "host %d gave up the record of operation %s on its full disk, and somebody rests on that", e.Host, p.op)
+	d.evictions++
+	d.checkCachesEvicted(e, "evicted an operation")
+	d.props.safeEviction.Check()
+	reliedOn := func(r receipt) bool { return r.host == e.Host && !d.MayHaveLostDisk(r.host, r.at) }
+	if reliedOn(receipt{host: p.op.Host, at: p.op.At}) || slices.ContainsFunc(p.receipts, reliedOn) || slices.ContainsFunc(p.holders, reliedOn) {
+		d.props.safeEviction.Fail(report.On(e, e.Host).Ops(p.op.ID),
+			"host %d evicted operation %s from its full disk, although the author relies on that copy", e.Host, p.op)
 	}
 	p.safe.Remove(int(e.Host))
 	if k := d.disks[e.Host]; k != nil {
-		k.relaxed = slices.DeleteFunc(k.relaxed, func(q *promise) bool { return q == p })
-		k.refused = append(k.refused, unwritten{p, e.Key.At, false})
+		k.relaxed = slices.DeleteFunc(k.relaxed, func(q *trackedOp) bool { return q == p })
+		k.refused = append(k.refused, refusedWrite{p, e.Key.At, false})
 	}
 }
 
-// records finds the tracked operations that a record holds, unless it is a copy of a damaged one, which nobody reads.
-func (d *Checker) records(r *step.Record) iter.Seq[*promise] {
-	return func(yield func(*promise) bool) {
+// opsInRecord yields the tracked operations in a record. It ignores quarantined copies of damaged records, which nodes
+// never read.
+func (d *Checker) opsInRecord(r *step.Record) iter.Seq[*trackedOp] {
+	return func(yield func(*trackedOp) bool) {
 		if strings.HasPrefix(r.Key, "bad/") {
 			return
 		}
 		if len(r.Value) > 0 && r.Value[0] == model.PackMarker {
 			slices.Values(d.inPack(r.Value))(yield)
-		} else if p := d.record(r.Value); p != nil {
+		} else if p := d.opInValue(r.Value); p != nil {
 			yield(p)
 		}
 	}
 }
 
-// inPack finds the tracked operations in a pack, once for all disks and boots that have these bytes.
-func (d *Checker) inPack(pack []byte) []*promise {
+// inPack returns the tracked operations in a pack. The result is cached for all disks and boots that have the same
+// bytes.
+func (d *Checker) inPack(pack []byte) []*trackedOp {
 	sum := sha256.Sum256(pack)
 	held, known := d.packed[sum]
 	if !known {
 		d.PackReader.Read(pack, func(raw []byte) bool {
-			if p := d.record(raw); p != nil {
+			if p := d.opInValue(raw); p != nil {
 				held = append(held, p)
 			}
 			return true
@@ -188,14 +213,15 @@ func (d *Checker) inPack(pack []byte) []*promise {
 	return held
 }
 
-// record finds the tracked operation that a record holds: its bytes end the value, or a checksum of 4 or 8 bytes does.
-func (d *Checker) record(value []byte) *promise {
+// opInValue returns the tracked operation that ends a record's value, optionally followed by a checksum of 4, 8 or 32
+// bytes.
+func (d *Checker) opInValue(value []byte) *trackedOp {
 	for _, sum := range [...]int{0, 4, 8, 32} {
 		n := len(value) - sum
 		if n < 8 {
 			return nil
 		}
-		p := d.tails[binary.LittleEndian.Uint64(value[n-8:n])]
+		p := d.byTail[binary.LittleEndian.Uint64(value[n-8:n])]
 		if p != nil && n >= len(p.op.Bytes) && string(value[n-len(p.op.Bytes):n]) == string(p.op.Bytes) {
 			return p
 		}
@@ -203,12 +229,12 @@ func (d *Checker) record(value []byte) *promise {
 	return nil
 }
 
-// committed ends a transaction. A strict one makes safe what was relaxed before it, since commits complete in order.
+// committed ends a transaction. Commits complete in order, so a strict one also makes the earlier relaxed ones safe.
 func (d *Checker) committed(e *sim.Event, in *step.Committed) {
 	h := e.Host
-	d.debtors[h].caches.committed(in)
-	if debtor := &d.debtors[h]; debtor.ripe > 0 {
-		d.unpaid(debtor, e)
+	d.hosts[h].caches.committed(in)
+	if host := &d.hosts[h]; host.dueCount > 0 {
+		d.checkReceiptsGiven(host, e)
 	}
 	k := d.disks[h]
 	if k == nil {
@@ -224,9 +250,10 @@ func (d *Checker) committed(e *sim.Event, in *step.Committed) {
 	case in.Err != 0:
 		for _, p := range t.ops {
 			if p.op.Host != h || p.saved > 0 {
-				k.refused = append(k.refused, unwritten{p, e.Key.At, t.strict})
-			} else if t.stale > 0 { // what its user says may need less room than is left (NODE-4)
-				d.Fail(e.Key.At, e.ID(), "host %d wrote its user's operation %s together with %d that its disk had refused, and it refused them all", h, p.op, t.stale)
+				k.refused = append(k.refused, refusedWrite{p, e.Key.At, t.strict})
+			} else if d.props.separateRetry.Check(); t.stale > 0 { // alone, the user's operation might have fitted (NODE-4)
+				d.props.separateRetry.Fail(report.On(e, h).Ops(p.op.ID),
+					"host %d committed its user's operation %s together with %d refused before, and the disk refused them all", h, p.op, t.stale)
 			}
 		}
 	case t.strict:
@@ -236,19 +263,19 @@ func (d *Checker) committed(e *sim.Event, in *step.Committed) {
 		for _, p := range t.ops {
 			p.safe.Add(int(h))
 		}
-		d.ripen(e, k, k.relaxed)
-		d.ripen(e, k, t.ops)
+		d.markDue(e, k, k.relaxed)
+		d.markDue(e, k, t.ops)
 		k.relaxed = nil
 	default:
 		k.relaxed = append(k.relaxed, t.ops...)
 	}
 }
 
-// read finds the tracked operations on a disk.
-func (d *Checker) read(disk []step.Record) container.Bitset {
-	on := make(container.Bitset, (len(d.order)+63)/64)
+// scanDisk returns the tracked operations on a disk.
+func (d *Checker) scanDisk(disk []step.Record) container.Bitset {
+	on := make(container.Bitset, (len(d.authored)+63)/64)
 	for i := range disk {
-		for p := range d.records(&disk[i]) {
+		for p := range d.opsInRecord(&disk[i]) {
 			on.Add(p.number)
 		}
 	}

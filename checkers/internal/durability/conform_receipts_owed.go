@@ -6,46 +6,49 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// debt is a receipt that one honest host wished for and another owes: it is to be given in the step in which the operation is
-// strictly on the other's disk; if it is there already, at once, or when it was written as one that must not give way (REP-3). An
-// author whom nobody pays asks others a while later: so nothing but the time shows that a receipt was forgotten.
-type debt struct {
-	promise *promise
+// owedReceipt is a receipt that one honest host has requested of another. It is due in the step in which the operation
+// becomes strictly committed on the other's disk. If it already is, the receipt is due at once, or after it is
+// rewritten as a record that must not be evicted (REP-3). An author that gets no receipt soon asks other hosts, so a
+// forgotten receipt would otherwise show only as latency.
+type owedReceipt struct {
+	tracked *trackedOp
 	to      sim.HostID
 	conn    step.Conn
-	event   string  // of the wish
-	due     sim.Key // of the step in which it is to be given; zero before that
+	event   string  // in which it was requested
+	due     sim.Key // the step in which it must be given; zero until that is known
 }
 
-// debtor is what one host owes in its life.
-type debtor struct {
-	other  time.Duration // when it last committed its key, or its user's word about computing
-	caches caches
-	debts  []debt
-	ripe   int              // those that are due
-	found  container.Bitset // on its disk at boot: when it is admitted again is not seen here
-	early  container.Bitset // of those, what waited for its causes
-	unread bool             // it has not said that it read them
-	soft   []debt           // what it was asked for in the step at due, and had written
-	filed  filed
+// hostState is what the checker tracks of one host between a boot and the next crash.
+type hostState struct {
+	otherCommitAt time.Duration // when it last committed its device key or its user's consent to compute
+	caches        caches
+	owed          []owedReceipt
+	dueCount      int              // how many of owed are due
+	found         container.Bitset // operations on its disk at boot; the checker does not see when they are applied again
+	buffered      container.Bitset // those of found that waited for their dependencies
+	unread        bool             // it has not yet reported reading found
+	needStrict    []owedReceipt    // requested in the step at due, for operations that it had already written
+	unflushed     unflushed
 }
 
-// owe takes a wish for a receipt in.
-func (d *Checker) owe(e *sim.Event) {
-	k := &d.debtors[e.Host]
-	if k.ripe > 0 {
-		d.unpaid(k, e)
+// onReceiptRequest checks what was due before a packet, and records the receipts that the packet requests.
+func (d *Checker) onReceiptRequest(e *sim.Event) {
+	k := &d.hosts[e.Host]
+	if k.dueCount > 0 {
+		d.checkReceiptsGiven(k, e)
 	}
-	if len(k.soft) > 0 {
-		d.unsecured(e)
+	if len(k.needStrict) > 0 {
+		d.checkStrictCommit(e)
 	}
 	in := e.Input.(*step.Packet)
-	if in.Channel != step.Reliable || decode.FrameKind(in.Bytes) != decode.PushFrame || !d.Truth.Host(e.Host).Honest || !d.Truth.Host(e.Key.Src).Honest {
+	if in.Channel != step.Reliable || decode.FrameKind(in.Bytes) != decode.PushFrame ||
+		!d.Truth.Host(e.Host).Honest || !d.Truth.Host(e.Key.Src).Honest {
 		return
 	}
 	f, _ := decode.OpenFrame(in.Bytes)
@@ -54,127 +57,147 @@ func (d *Checker) owe(e *sim.Event) {
 		return
 	}
 	for raw := range ops {
-		p := d.record(raw)
+		p := d.opInValue(raw)
 		if p != nil && p.op.Host == e.Key.Src {
-			p.wished(e.Host, e.Key.At)
+			p.noteAsked(e.Host, e.Key.At)
 		}
-		if p == nil || k.found.Has(p.number) || slices.ContainsFunc(k.debts, func(x debt) bool { return x.promise == p && x.conn == in.Conn }) {
+		if p == nil || k.found.Has(p.number) || slices.ContainsFunc(k.owed, func(x owedReceipt) bool { return x.tracked == p && x.conn == in.Conn }) {
 			continue
 		}
-		if over(k.debts, in.Conn) >= d.Truth.Node.Debts {
-			continue // honest hosts may forget it, and are asked again
+		if owedOn(k.owed, in.Conn) >= d.Truth.Node.Debts {
+			d.props.receiptOnCommit.Skip("too many receipts owed")
+			continue // a host may drop the request, and is asked again
 		}
-		x := debt{promise: p, to: e.Key.Src, conn: in.Conn, event: e.ID()}
-		k.debts = append(k.debts, x)
+		x := owedReceipt{tracked: p, to: e.Key.Src, conn: in.Conn, event: e.ID()}
+		k.owed = append(k.owed, x)
 		disk := d.disks[e.Host]
-		// What a former life had, its disk may have damaged; and what lies there as a spare copy is written once more.
-		strictly := p.safe.Has(int(e.Host)) && e.Life == 1 && (disk == nil || !disk.writes(p))
-		grouped := truth.Speaks(d.Truth.Host(e.Host), 3, e.Life) && disk.syncs() // it shares the next strict commit
-		if strictly && !grouped || disk.softly(p) {
+		// A record from before the boot may be damaged, and an evictable copy is written again.
+		strictly := p.safe.Has(int(e.Host)) && e.Life == 1 && (disk == nil || !disk.isWriting(p))
+		grouped := truth.Speaks(d.Truth.Host(e.Host), 3, e.Life) && disk.strictPending() // it shares the next strict commit
+		if strictly && !grouped || disk.onlyRelaxed(p) {
 			x.due = e.Key
-			k.soft = append(k.soft, x)
-			d.secured++
+			k.needStrict = append(k.needStrict, x)
 		}
-		d.owed++
+		d.receiptsOwed++
 	}
 }
 
-// softly tells whether an operation was written, and neither it nor anything after it strictly.
-func (k *commits) softly(p *promise) bool {
-	if k == nil || k.syncs() {
+// onlyRelaxed reports whether an operation was written, and no strict commit covers it or is pending.
+func (k *commits) onlyRelaxed(p *trackedOp) bool {
+	if k == nil || k.strictPending() {
 		return false
 	}
-	return slices.Contains(k.relaxed, p) || k.writes(p)
+	return slices.Contains(k.relaxed, p) || k.isWriting(p)
 }
 
-// syncs tells whether a strict commit is on its way.
-func (k *commits) syncs() bool {
+// strictPending reports whether a strict commit is pending.
+func (k *commits) strictPending() bool {
 	return k != nil && slices.ContainsFunc(k.pending, func(t transaction) bool { return t.strict })
 }
 
-// regrouped takes a strict commit of kernel 3, which waited for the one that this step took: what it writes once more is due after it.
-func (d *Checker) regrouped(e *sim.Event, ops []*promise) {
-	k := &d.debtors[e.Host]
-	for i := range k.debts {
-		if x := &k.debts[i]; x.due == e.Key && slices.Contains(ops, x.promise) {
+// deferOwed handles a group commit of node release 3, which waited for the commit that completed in this step. Receipts
+// for the operations that it rewrites are due only after it.
+func (d *Checker) deferOwed(e *sim.Event, ops []*trackedOp) {
+	k := &d.hosts[e.Host]
+	for i := range k.owed {
+		if x := &k.owed[i]; x.due == e.Key && slices.Contains(ops, x.tracked) {
 			x.due = sim.Key{}
-			k.ripe--
+			k.dueCount--
 		}
 	}
 }
 
-// writes tells whether an operation is on its way to the disk, or was refused and is to be written again.
-func (k *commits) writes(p *promise) bool {
+// isWriting reports whether an operation is in a pending commit, or was refused and must be written again.
+func (k *commits) isWriting(p *trackedOp) bool {
 	return slices.ContainsFunc(k.pending, func(t transaction) bool { return slices.Contains(t.ops, p) }) ||
-		slices.ContainsFunc(k.refused, func(r unwritten) bool { return r.promise == p })
+		slices.ContainsFunc(k.refused, func(r refusedWrite) bool { return r.tracked == p })
 }
 
-// unsecured judges what was asked for in steps before this event and had been written: a receipt was due in that step, or a strict
-// commit. Else the receipt waits until its host happens to write something else.
-func (d *Checker) unsecured(e *sim.Event) {
-	k := &d.debtors[e.Host]
-	for i := range k.soft {
-		if x := &k.soft[i]; x.due != e.Key && slices.ContainsFunc(k.debts, func(y debt) bool { return y.promise == x.promise && y.conn == x.conn }) {
-			d.Fail(x.due.At, x.event, "host %d was asked by host %d for a receipt for operation %s, which it had written, and neither gave it nor wrote it strictly at once", e.Host, x.to, x.promise.op)
+// checkStrictCommit checks the receipts requested in earlier steps for operations that were already written. The host
+// had to give them or start a strict commit in that step; otherwise they wait until it happens to write something else.
+func (d *Checker) checkStrictCommit(e *sim.Event) {
+	k := &d.hosts[e.Host]
+	for i := range k.needStrict {
+		x := &k.needStrict[i]
+		if x.due == e.Key {
+			continue
+		}
+		d.props.commitOnRequest.Check()
+		if slices.ContainsFunc(k.owed, func(y owedReceipt) bool { return y.tracked == x.tracked && y.conn == x.conn }) {
+			d.props.commitOnRequest.Fail(report.At(x.due.At, e.Host, x.to).Event(x.event).Ops(x.tracked.op.ID),
+				"host %d neither gave host %d a receipt for operation %s, which it had written, nor began a strict commit",
+				e.Host, x.to, x.tracked.op)
 		}
 	}
-	k.soft = slices.DeleteFunc(k.soft, func(x debt) bool { return x.due != e.Key })
+	k.needStrict = slices.DeleteFunc(k.needStrict, func(x owedReceipt) bool { return x.due != e.Key })
 }
 
-// over counts what is owed over one connection.
-func over(debts []debt, c step.Conn) (n int) {
-	for i := range debts {
-		if debts[i].conn == c {
+// owedOn counts the receipts owed on one connection.
+func owedOn(owed []owedReceipt, c step.Conn) (n int) {
+	for i := range owed {
+		if owed[i].conn == c {
 			n++
 		}
 	}
 	return n
 }
 
-// ripen says that operations of a transaction survive power loss now. Those that are being written once more may wait for that.
-func (d *Checker) ripen(e *sim.Event, disk *commits, ops []*promise) {
-	k := &d.debtors[e.Host]
-	for i := range k.debts {
-		if x := &k.debts[i]; x.due == (sim.Key{}) && slices.Contains(ops, x.promise) && !disk.writes(x.promise) {
+// markDue makes receipts due for operations that now survive a power loss. Those being rewritten may wait for that
+// write.
+func (d *Checker) markDue(e *sim.Event, disk *commits, ops []*trackedOp) {
+	k := &d.hosts[e.Host]
+	for i := range k.owed {
+		if x := &k.owed[i]; x.due == (sim.Key{}) && slices.Contains(ops, x.tracked) && !disk.isWriting(x.tracked) {
 			x.due = e.Key
-			k.ripe++
+			k.dueCount++
 		}
 	}
 }
 
-// paid ends a debt.
-func (d *Checker) paid(e *sim.Event, p *promise, to sim.HostID) {
-	k := &d.debtors[e.Host]
-	i := slices.IndexFunc(k.debts, func(x debt) bool { return x.promise == p && x.to == to })
+// onReceiptGiven settles an owed receipt.
+func (d *Checker) onReceiptGiven(e *sim.Event, p *trackedOp, to sim.HostID) {
+	k := &d.hosts[e.Host]
+	i := slices.IndexFunc(k.owed, func(x owedReceipt) bool { return x.tracked == p && x.to == to })
 	if i < 0 {
 		return
 	}
-	if k.debts[i].due != (sim.Key{}) {
-		k.ripe--
+	if k.owed[i].due != (sim.Key{}) {
+		k.dueCount--
 	}
-	k.debts = slices.Delete(k.debts, i, i+1)
-	d.given++
+	k.owed = slices.Delete(k.owed, i, i+1)
+	d.receiptsGiven++
+	d.props.receiptOnCommit.Check()
 }
 
-// excused takes back debts that a host no longer has, over a connection that is gone or for an operation that it forgot.
-func (d *Checker) excused(h sim.HostID, gone func(x *debt) bool) {
-	k := &d.debtors[h]
-	k.debts = slices.DeleteFunc(k.debts, func(x debt) bool {
+// cancelOwed drops the receipts that a host no longer owes, and counts them as skipped for the given reason.
+func (d *Checker) cancelOwed(h sim.HostID, reason string, gone func(x *owedReceipt) bool) {
+	d.props.receiptOnCommit.SkipN(reason, d.hosts[h].dropOwed(gone))
+}
+
+// dropOwed removes the owed receipts that match, and returns their number.
+func (k *hostState) dropOwed(gone func(x *owedReceipt) bool) int {
+	before := len(k.owed)
+	k.owed = slices.DeleteFunc(k.owed, func(x owedReceipt) bool {
 		if gone(&x) && x.due != (sim.Key{}) {
-			k.ripe--
+			k.dueCount--
 		}
 		return gone(&x)
 	})
+	return before - len(k.owed)
 }
 
-// unpaid judges what was due in steps before this event: the host went on, so that all of them were carried out.
-func (d *Checker) unpaid(k *debtor, e *sim.Event) {
-	for i := range k.debts {
-		x := &k.debts[i]
+// checkReceiptsGiven reports the receipts that were due in earlier steps. The host has gone on, so those steps ran to
+// their end.
+func (d *Checker) checkReceiptsGiven(k *hostState, e *sim.Event) {
+	for i := range k.owed {
+		x := &k.owed[i]
 		if x.due == (sim.Key{}) || x.due == e.Key {
 			continue
 		}
-		d.Fail(x.due.At, x.event, "host %d was asked by host %d for a receipt for operation %s, had it strictly on its disk at %v, and gave none", e.Host, x.to, x.promise.op, x.due.At)
+		d.props.receiptOnCommit.Check()
+		d.props.receiptOnCommit.Fail(report.At(x.due.At, e.Host, x.to).Event(x.event).Ops(x.tracked.op.ID),
+			"host %d did not give host %d the requested receipt for operation %s when it was strictly committed at %v",
+			e.Host, x.to, x.tracked.op, x.due.At)
 	}
-	d.excused(e.Host, func(x *debt) bool { return x.due != (sim.Key{}) && x.due != e.Key })
+	k.dropOwed(func(x *owedReceipt) bool { return x.due != (sim.Key{}) && x.due != e.Key })
 }

@@ -1,4 +1,5 @@
-// Package durability checks that operations reported as durable are stored and survive, and that they become so in time.
+// Package durability checks that operations reported as durable are stored and survive, and that operations become
+// durable in time.
 package durability
 
 import (
@@ -18,54 +19,65 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Checker judges what "durable" promises here: the author has the operation strictly committed, and so had w other
-// hosts when they gave their receipts; it survives while at most w-1 of author and receipters lose their disk or lie
-// (REP-3; I3). What is out of that contract is counted, never judged.
+// Checker verifies the durability guarantee: the author has strictly committed the operation, and so had w other hosts
+// when they gave their receipts. The operation survives while at most w-1 of these holders lose their disks or are
+// Byzantine (REP-3; I3). Operations with more faulty holders are counted, not checked.
 type Checker struct {
 	report.Builder
 	*model.History
-	tracks   map[decode.Key]*promise
-	order    []*promise
-	tails    map[uint64]*promise          // by the last 8 bytes of the operation: its signature ends it
-	disks    []*commits                   // by host
-	packed   map[decode.Key][]*promise    // what is in the packs that were read, by their SHA-256
-	downs    map[sim.HostID]time.Duration // when a host last went down
-	boots    map[sim.HostID]time.Duration // and came up
-	applied  []time.Duration              // when a host last took an operation in, by host
-	unissued int
-	honest   map[decode.Key]int // hosts, by space
+	props          properties
+	tracked        map[decode.Key]*trackedOp
+	authored       []*trackedOp                // in the order of signing
+	byTail         map[uint64]*trackedOp       // by the operation's last 8 bytes, which belong to its signature
+	packed         map[decode.Key][]*trackedOp // the contents of the packs read so far, by SHA-256
+	honestReplicas map[decode.Key]int          // by space
 
-	near        []neighbours   // by host
-	debtors     []debtor       // by host
-	enough      [][]receipted  // by host: of its last step
-	owed, given int            // receipts that honest hosts wished for of each other, and those that were given
-	kept        int            // operations that had all the time to become durable
-	asking      int            // neighbours who could be asked for a receipt, by operation
-	written     int            // replicas that must be on their hosts' disks at the end
-	rewritten   int            // operations that a disk refused before it took them
-	gaveWay     int            // records on full disks that gave way to what a user said
-	packs       int            // written, of what is old
-	cached      map[string]int // what became of caches, by the word of the note
-	restored    int            // samples at which a dead beacon had to be replaced
-	secured     int            // those for which a host had to write strictly what it had written
+	// By host.
+	disks               []*commits
+	peers               []peerState
+	hosts               []hostState
+	quorate             [][]quorateOp                // in the host's last step
+	appliedAt           []time.Duration              // when the host last applied an operation
+	crashedAt, bootedAt map[sim.HostID]time.Duration // the latest of each
+
+	// Metrics.
+	unissued       int
+	receiptsOwed   int            // requested by one honest host of another
+	receiptsGiven  int            // of those owed
+	dueDurable     int            // operations that had time to become durable
+	askablePeers   int            // pairs of an operation and a neighbour that could be asked for a receipt
+	replicasOnDisk int            // replicas that had to be on disk at the end
+	rewritten      int            // writes of operations that the disk had refused before
+	evictions      int            // records evicted from full disks for a user's write
+	packs          int            // packs of old operations written
+	cacheEvents    map[string]int // by the text of the cache note
+	restored       int            // samples at which a dead beacon had to have been replaced
 }
 
+// New returns the durability checker of a run.
 func New(b *model.History) *Checker {
+	hosts := len(b.Truth.Hosts) + 1
 	d := &Checker{
-		Builder: report.Builder{CheckerName: "durability"}, History: b, tracks: map[decode.Key]*promise{}, tails: map[uint64]*promise{},
-		disks: make([]*commits, len(b.Truth.Hosts)+1), packed: map[decode.Key][]*promise{}, downs: map[sim.HostID]time.Duration{}, boots: map[sim.HostID]time.Duration{},
-		honest: map[decode.Key]int{}, cached: map[string]int{}, near: make([]neighbours, len(b.Truth.Hosts)+1), debtors: make([]debtor, len(b.Truth.Hosts)+1),
-		enough: make([][]receipted, len(b.Truth.Hosts)+1), applied: make([]time.Duration, len(b.Truth.Hosts)+1),
+		Builder: report.Builder{CheckerName: "durability"}, History: b,
+		tracked: map[decode.Key]*trackedOp{}, byTail: map[uint64]*trackedOp{}, packed: map[decode.Key][]*trackedOp{},
+		honestReplicas: map[decode.Key]int{}, cacheEvents: map[string]int{},
+		disks: make([]*commits, hosts), peers: make([]peerState, hosts), hosts: make([]hostState, hosts),
+		quorate: make([][]quorateOp, hosts), appliedAt: make([]time.Duration, hosts),
+		crashedAt: map[sim.HostID]time.Duration{}, bootedAt: map[sim.HostID]time.Duration{},
 	}
+	d.props = report.Declare(&d.Builder, declareProperties)
 	for i := range b.Truth.Hosts {
 		for _, id := range b.Truth.Hosts[i].Spaces {
 			if b.Truth.Hosts[i].Honest {
-				d.honest[id]++
+				d.honestReplicas[id]++
 			}
 		}
 	}
-	for h := range d.near {
-		d.near[h] = neighbours{ends: map[sim.HostID]int{}, conns: map[step.Conn]sim.HostID{}, since: map[sim.HostID]time.Duration{}, lost: map[sim.HostID][]time.Duration{}}
+	for h := range d.peers {
+		d.peers[h] = peerState{
+			connCount: map[sim.HostID]int{}, conns: map[step.Conn]sim.HostID{},
+			since: map[sim.HostID]time.Duration{}, lost: map[sim.HostID][]time.Duration{},
+		}
 	}
 	return d
 }
@@ -81,111 +93,128 @@ func (d *Checker) Wants() sim.Kinds {
 // Observe implements sim.Checker.
 func (d *Checker) Observe(e *sim.Event) {
 	if e.Kind == sim.OnPacket { // most events are packets
-		d.uncounted(e.Host, e.Key)
+		d.checkAcknowledged(e.Host, e.Key)
 		if in := e.Input.(*step.Packet); decode.FrameKind(in.Bytes) == decode.ReceiptFrame {
-			d.count(e, in)
+			d.countReceipts(e, in)
 		}
-		d.owe(e)
+		d.onReceiptRequest(e)
 		return
 	}
 	lostBefore := d.DiskLostAt[e.Host]
 	d.Record(e)
-	d.neighbour(e)
+	d.trackConnections(e)
 	switch e.Kind {
 	case sim.OnRequest:
-		d.opens(e, e.Input.(*step.Request))
+		d.onRequest(e, e.Input.(*step.Request))
 	case sim.OnNote:
-		d.note(e, e.Effect.(*step.Note))
+		d.onNote(e, e.Effect.(*step.Note))
 	case sim.OnCommit:
 		d.commit(e, e.Effect.(*step.Commit))
 	case sim.OnCommitted:
 		d.committed(e, e.Input.(*step.Committed))
 	case sim.OnConnDown:
 		c := e.Input.(*step.ConnDown).Conn
-		d.excused(e.Host, func(x *debt) bool { return x.conn == c })
+		d.cancelOwed(e.Host, "connection closed", func(x *owedReceipt) bool { return x.conn == c })
 	case sim.OnClose:
 		c := e.Effect.(*step.Close).Conn
-		d.excused(e.Host, func(x *debt) bool { return x.conn == c })
+		d.cancelOwed(e.Host, "connection closed", func(x *owedReceipt) bool { return x.conn == c })
 	case sim.OnCrash:
-		d.idled(e.Host, e.Key.At, e.ID())
-		d.downs[e.Host] = e.Key.At
-		d.enough[e.Host] = d.enough[e.Host][:0]
+		d.checkImportFlush(e.Host, e.Key.At, e.ID())
+		d.crashedAt[e.Host] = e.Key.At
+		d.props.receiptOnCommit.SkipN(skipHostDown, len(d.hosts[e.Host].owed))
+		d.props.commitOnRequest.SkipN(skipHostDown, len(d.hosts[e.Host].needStrict))
+		d.props.ackOnLastReceipt.SkipN(skipHostDown, len(d.quorate[e.Host]))
+		d.quorate[e.Host] = d.quorate[e.Host][:0]
 		d.disks[e.Host] = nil
-		d.debtors[e.Host] = debtor{}
+		d.hosts[e.Host] = hostState{}
 	case sim.OnBoot:
-		d.boots[e.Host] = e.Key.At
+		d.bootedAt[e.Host] = e.Key.At
 		d.disks[e.Host] = nil
-		d.debtors[e.Host] = debtor{}
+		d.hosts[e.Host] = hostState{}
 		if d.DiskLostAt[e.Host] != lostBefore || d.DiskLostAt[e.Host] == e.Key.At && e.Key.At > 0 {
-			for _, p := range d.order {
+			for _, p := range d.authored {
 				p.safe.Remove(int(e.Host))
 			}
 		}
-		d.booted(e.Host, e.Input.(*step.Boot))
+		d.onBoot(e.Host, e.Input.(*step.Boot))
 	case sim.OnReply:
-		if out := e.Effect.(*step.Reply); d.ReplyError != "" && d.Truth.Host(e.Host).Honest {
-			d.Fail(e.Key.At, e.ID(), "host %d answers request %d with %v, %s", e.Host, out.Request, out.Status, d.ReplyError)
-		}
-		d.stored(e, e.Effect.(*step.Reply))
-		d.denied(e, e.Effect.(*step.Reply))
+		out := e.Effect.(*step.Reply)
+		d.checkReply(e, out)
+		d.checkPendingCount(e, out)
+		d.checkDiskFullDenial(e, out)
 	case sim.OnUnissued:
 		d.unissued++
 	}
 }
 
-func (d *Checker) note(e *sim.Event, n *step.Note) {
+// checkReply reports what the history found wrong with the reply of an honest host.
+func (d *Checker) checkReply(e *sim.Event, out *step.Reply) {
+	if !d.Truth.Host(e.Host).Honest {
+		return
+	}
+	if d.props.validReplies.Check(); d.ReplyError != "" {
+		d.props.validReplies.Fail(report.On(e, e.Host),
+			"host %d answered request %d with %v, %s", e.Host, out.Request, out.Status, d.ReplyError)
+	}
+}
+
+func (d *Checker) onNote(e *sim.Event, n *step.Note) {
 	switch n.Kind {
 	case step.NoteAuthored:
-		if o := d.Ops[n.Op]; o != nil && o.Honest && d.tracks[n.Op] == nil && len(o.Bytes) >= 8 {
-			p := &promise{op: o, number: len(d.order), at: -1}
-			d.tracks[n.Op] = p
-			d.order = append(d.order, p)
-			d.tails[binary.LittleEndian.Uint64(o.Bytes[len(o.Bytes)-8:])] = p
+		if o := d.Ops[n.Op]; o != nil && o.Honest && d.tracked[n.Op] == nil && len(o.Bytes) >= 8 {
+			p := &trackedOp{op: o, number: len(d.authored), at: -1}
+			d.tracked[n.Op] = p
+			d.authored = append(d.authored, p)
+			d.byTail[binary.LittleEndian.Uint64(o.Bytes[len(o.Bytes)-8:])] = p
 		}
 	case step.NoteSaved:
-		if p := d.tracks[n.Op]; p != nil && p.op.Host == e.Host {
+		if p := d.tracked[n.Op]; p != nil && p.op.Host == e.Host {
 			d.Checked++
-			p.saved, p.witnesses = max(e.Key.At, 1), d.witnesses(p)
-			d.near[e.Host].waits = append(d.near[e.Host].waits, p)
+			d.props.savedOnDisk.Check()
+			p.saved, p.receiptSources = max(e.Key.At, 1), d.receiptSources(p)
+			d.peers[e.Host].awaiting = append(d.peers[e.Host].awaiting, p)
 			if !p.safe.Has(int(e.Host)) {
-				d.Fail(e.Key.At, e.ID(), "host %d calls its operation %s saved; no strict commit on its disk covers it", e.Host, p.op)
+				d.props.savedOnDisk.Fail(report.On(e, e.Host).Ops(p.op.ID),
+					"host %d reported its operation %s as saved before a strict commit covered it", e.Host, p.op)
 			}
 		}
 	case step.NoteBuffered:
-		if k, p := &d.debtors[e.Host], d.tracks[n.Op]; p != nil && k.found.Has(p.number) {
-			k.early.Add(p.number) // what it follows is not there; until that comes nobody knows whether it may give way
+		if k, p := &d.hosts[e.Host], d.tracked[n.Op]; p != nil && k.found.Has(p.number) {
+			k.buffered.Add(p.number) // until its dependencies arrive, the node cannot know whether it may be evicted
 		}
 	case step.NoteRecovered:
-		d.recovered(e, n)
+		d.checkRecovery(e, n)
 	case step.NoteApplied:
-		d.applied[e.Host] = e.Key.At
-		d.files(e, n.Op)
+		d.appliedAt[e.Host] = e.Key.At
+		d.onApplied(e, n.Op)
 	case step.NoteReceipt:
-		p := d.tracks[n.Op]
+		p := d.tracked[n.Op]
 		if p == nil || !d.Truth.Host(e.Host).Honest {
 			return
 		}
 		d.Checked++
-		d.paid(e, p, sim.HostOf(n.Peer))
+		d.props.receiptOnDisk.Check()
+		d.onReceiptGiven(e, p, sim.HostOf(n.Peer))
 		p.receipts = append(p.receipts, receipt{e.Host, sim.HostOf(n.Peer), e.Key.At})
 		if !p.safe.Has(int(e.Host)) {
-			d.Fail(e.Key.At, e.ID(), "host %d gave a receipt for operation %s; no strict commit on its disk covers it", e.Host, p.op)
+			d.props.receiptOnDisk.Fail(report.On(e, e.Host).Ops(p.op.ID),
+				"host %d gave a receipt for operation %s before a strict commit covered it", e.Host, p.op)
 		}
 	case step.NoteDurable:
-		if p := d.tracks[n.Op]; p != nil && p.op.Host == e.Host && p.at < 0 {
-			d.durable(e, n, p)
+		if p := d.tracked[n.Op]; p != nil && p.op.Host == e.Host && p.at < 0 {
+			d.checkDurable(e, n, p)
 		}
 	case step.NoteVersion:
-		d.near[e.Host].greets(sim.HostOf(n.Peer), e.Key.At)
+		d.peers[e.Host].onHandshake(sim.HostOf(n.Peer), e.Key.At)
 	case step.NoteNeighbour:
-		d.chose(e, n)
+		d.onViewChange(e, n)
 	case step.NoteEvicted:
-		d.evicted(e, d.tracks[n.Op])
+		d.checkEviction(e, d.tracked[n.Op])
 	case step.NoteCache:
-		d.cached[n.Text]++
+		d.cacheEvents[n.Text]++
 	case step.NoteForgotten:
-		if p := d.tracks[n.Op]; p != nil {
-			d.excused(e.Host, func(x *debt) bool { return x.promise == p })
+		if p := d.tracked[n.Op]; p != nil {
+			d.cancelOwed(e.Host, "operation forgotten", func(x *owedReceipt) bool { return x.tracked == p })
 		}
 	}
 }
@@ -197,31 +226,36 @@ func (d *Checker) Verdict(end sim.End) sim.Verdict {
 	union := d.HonestUnion(s)
 	durable, out := 0, 0
 	disks := map[sim.HostID]container.Bitset{}
-	for _, p := range d.order {
+	for _, p := range d.authored {
 		if p.at < 0 {
 			continue
 		}
 		durable++
-		if d.broken(p, end.View) >= p.needed {
+		if d.faultyHolders(p, end.View) >= p.needed {
 			out++
+			d.props.noLoss.Skip("too many faulty holders")
+			d.props.holderRetention.Skip("too many faulty holders")
 			continue
 		}
-		d.survives(p, union, disks, end)
+		d.checkSurvival(p, union, disks, end)
 	}
 	if end.Cut == "" {
-		d.unwritten(s, disks, end)
+		d.checkPersisted(s, disks, end)
+	} else {
+		d.props.eventualPersistence.SkipN(skipCutShort, len(s.Replicas))
 	}
-	d.moved()
-	d.replacements()
-	issued, done, times := d.requests()
-	for h := range d.near {
-		d.unasked(sim.HostID(h), end.At)
-		if k := &d.debtors[h]; k.unread && d.Truth.Host(sim.HostID(h)).Honest {
-			d.Fail(d.boots[sim.HostID(h)], "", "host %d read nothing back from its disk, which holds %d operations that are whole", h, k.found.Count())
+	d.checkRetirements()
+	d.checkReplacements()
+	issued, done, times := d.checkRequests()
+	for h := range d.peers {
+		d.checkReceiptRequests(sim.HostID(h), end.At)
+		if k := &d.hosts[h]; k.unread && d.Truth.Host(sim.HostID(h)).Honest {
+			d.props.completeRecovery.Fail(report.At(d.bootedAt[sim.HostID(h)], sim.HostID(h)).Want("%d operations", k.found.Count()).Got("none"),
+				"host %d did not read its disk back at boot", h)
 		}
 		if end.Cut == "" {
-			d.idled(sim.HostID(h), end.At, "")
-			d.uncounted(sim.HostID(h), sim.Key{})
+			d.checkImportFlush(sim.HostID(h), end.At, "")
+			d.checkAcknowledged(sim.HostID(h), sim.Key{})
 		}
 	}
 	d.Metric("operations durable", float64(durable), "")
@@ -230,77 +264,92 @@ func (d *Checker) Verdict(end sim.End) sim.Verdict {
 	d.Metric("requests that became durable", float64(done), "")
 	d.Metric("durable share", report.Percent(done, issued), "%")
 	d.Metric("requests unissued", float64(d.unissued), "")
-	d.Metric("receipts wished for", float64(d.owed), "")
-	d.Metric("neighbours who could be asked for receipts", float64(d.asking), "")
+	d.Metric("receipts wished for", float64(d.receiptsOwed), "")
+	d.Metric("neighbours who could be asked for receipts", float64(d.askablePeers), "")
 	d.Metric("operations written again", float64(d.rewritten), "")
-	d.Metric("records that gave way on full disks", float64(d.gaveWay), "")
+	d.Metric("records that gave way on full disks", float64(d.evictions), "")
 	d.Metric("packs written to disks", float64(d.packs), "")
-	for _, word := range slices.Sorted(maps.Keys(d.cached)) {
-		d.Metric("caches: "+word, float64(d.cached[word]), "")
+	for _, kind := range slices.Sorted(maps.Keys(d.cacheEvents)) {
+		d.Metric("caches: "+kind, float64(d.cacheEvents[kind]), "")
 	}
-	d.Metric("replicas that are to be on disks", float64(d.written), "")
-	d.Metric("receipts given to them", float64(d.given), "")
+	d.Metric("replicas that are to be on disks", float64(d.replicasOnDisk), "")
+	d.Metric("receipts given to them", float64(d.receiptsGiven), "")
 	d.Percentiles("time to durable", times, issued)
-	if want := d.Truth.MinDurable; end.Cut == "" && tooFew(done, issued, want) {
-		d.Fail(end.At, "", "%d of %d requests became durable, %.2f %%; at least %.0f %% must", done, issued, report.Percent(done, issued), 100*want)
-	}
-	waits := d.waits(end)
+	classes := d.latencyClasses(end)
 	if end.Cut == "" {
-		d.inTime(end, waits)
-		d.abandoned(end) // which says less of what went wrong
+		d.checkDurableShare(end, done, issued)
+		d.checkLatency(end, classes)
+		d.checkEventuallyDurable(end) // last, because its violation says least about the cause
+	} else {
+		d.props.durableShare.SkipN(skipCutShort, issued)
+		d.props.eventualDurability.SkipN(skipCutShort, len(d.authored))
+		for i := range classes {
+			d.props.durableLatency.SkipN(skipCutShort, len(classes[i].times))
+		}
 	}
-	d.Metric("operations that had the time to become durable", float64(d.kept), "")
+	d.Metric("operations that had the time to become durable", float64(d.dueDurable), "")
 	if durable == 0 && d.Violations == 0 {
-		d.Checked = 0 // receipts alone promise nothing
+		d.Checked = 0 // receipts alone guarantee nothing
 	}
-	told := []any{durable, "durable operations", done, fmt.Sprintf("of %d requests durable", issued), out, "out of contract", d.owed, "receipts owed"}
-	for i := range waits {
-		w := &waits[i]
+	summary := []any{
+		durable, "durable operations", done, fmt.Sprintf("of %d requests durable", issued),
+		out, "beyond the guarantee", d.receiptsOwed, "receipts requested",
+	}
+	for i := range classes {
+		w := &classes[i]
 		d.Metric("requests "+w.name, float64(len(w.times)), "")
 		d.Metric("durable in time "+w.name, float64(w.within(w.due)), "")
 		d.Metric("due "+w.name, w.due.Seconds(), "s")
 		if len(w.times) > 0 {
-			asked := fmt.Sprintf("asked %.0f %%", 100*d.prompt(w))
-			if why := w.tooSmall(); why != "" && d.prompt(w) < 1 {
-				asked = why
+			required := fmt.Sprintf("%.0f %% required", 100*d.requiredShare(w))
+			if why := w.tooSmall(); why != "" && d.requiredShare(w) < 1 {
+				required = why
 			}
-			told = append(told, w.within(w.due), fmt.Sprintf("of %d %s within %v (%s)", len(w.times), w.name, w.due.Round(time.Millisecond), asked))
+			summary = append(summary, w.within(w.due),
+				fmt.Sprintf("of %d %s within %v (%s)", len(w.times), w.label, w.due.Round(time.Millisecond), required))
 		}
 	}
 	if len(times) > 0 {
-		told[len(told)-1] = fmt.Sprintf("%s, the slowest after %v", told[len(told)-1], times[len(times)-1].Round(time.Millisecond))
+		summary[len(summary)-1] = fmt.Sprintf("%s, the slowest after %v", summary[len(summary)-1], times[len(times)-1].Round(time.Millisecond))
 	}
-	return d.Build(end, report.Counts(told...))
+	return d.Build(end, report.Counts(summary...))
 }
 
-// served tells whether a space has hosts enough for its operations to become durable.
-func (d *Checker) served(space decode.Key) bool {
+// canBeDurable reports whether a space has enough honest hosts for its operations to become durable.
+func (d *Checker) canBeDurable(space decode.Key) bool {
 	if s := d.SpaceByID[space]; s != nil && d.Truth.Spaces[s.Number].Acks > 0 {
 		return truth.QuorumMet(&d.Truth.Spaces[s.Number].Placement, func(h sim.HostID) bool { return d.Truth.Host(h).Honest })
 	}
-	return d.honest[space] > d.Truth.Receipts
+	return d.honestReplicas[space] > d.Truth.Receipts
 }
 
-// requests counts the requests that write where they can become durable, those that did, and how long that took. A request whose host went
-// down before it answered is unknown and counts as written: what happened to it is what durability is about.
-func (d *Checker) requests() (issued, done int, times []time.Duration) {
+// checkRequests checks that no request was reported as durable before its operation. It counts the write requests that
+// could become durable and those that did, and returns their latencies. A request whose host went down before it
+// replied counts as a write, because its fate is what durability is about.
+func (d *Checker) checkRequests() (issued, done int, times []time.Duration) {
 	for _, r := range d.History.Requests {
 		switch {
-		case r.Kind == "sign_in" || strings.HasPrefix(r.Kind, "view_") || slices.Contains([]string{"watch_text", "find", "query", "list_channels", "export_space", "import_space"}, r.Kind):
+		case r.Kind == "sign_in" || strings.HasPrefix(r.Kind, "view_") ||
+			slices.Contains([]string{"watch_text", "find", "query", "list_channels", "export_space", "import_space"}, r.Kind):
 			continue
 		case r.FirstStatus == step.Denied || r.FirstStatus == step.Shown:
 			continue
-		case r.FirstStatus == step.Accepted && r.Op == (decode.Key{}), r.DurableAt == 0 && !d.served(r.Space):
+		case r.FirstStatus == step.Accepted && r.Op == (decode.Key{}):
+			continue
+		case r.DurableAt == 0 && !d.canBeDurable(r.Space):
+			d.props.durableShare.Skip(skipTooFewHosts)
 			continue
 		}
 		issued++
 		if r.DurableAt == 0 {
 			continue
 		}
+		d.props.durableReply.Check()
 		done++
 		times = append(times, r.DurableAt-r.At)
-		if p := d.tracks[r.Op]; p == nil || p.at < 0 || p.at > r.DurableAt {
-			d.Fail(r.DurableAt, r.Event, "host %d told its user that request %d (%s) is durable, before its operation %s was", r.Host, r.ID, r.Kind, decode.ShortID(r.Op))
+		if p := d.tracked[r.Op]; p == nil || p.at < 0 || p.at > r.DurableAt {
+			d.props.durableReply.Fail(report.At(r.DurableAt, r.Host).Event(r.Event).Request(r.ID).Ops(r.Op),
+				"host %d reported request %d (%s) as durable before its operation %s was", r.Host, r.ID, r.Kind, decode.ShortID(r.Op))
 		}
 	}
 	return issued, done, times

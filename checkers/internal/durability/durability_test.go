@@ -10,7 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// TestUnansweredReads: who reads, and is not answered since the host went down in that step, has written nothing that could be durable.
+// TestUnansweredReads checks that a read does not count as a write when its host goes down before it replies.
 func TestUnansweredReads(t *testing.T) {
 	s := checktest.New(t, checkers.All, nil)
 	for _, do := range []string{"query", "find", "list_channels", "export_space", "import_space", "view_storage"} {
@@ -23,12 +23,12 @@ func TestUnansweredReads(t *testing.T) {
 	}
 }
 
-// TestRequestsThatWentDownAreNotJudgedByTime: a host that goes down before a request is due forgets who waits for it.
-func TestRequestsThatWentDownAreNotJudgedByTime(t *testing.T) {
+// TestCrashBeforeTheDeadline checks that a request is not timed if its host goes down before it is due.
+func TestCrashBeforeTheDeadline(t *testing.T) {
 	for _, c := range []struct {
 		after time.Duration
 		want  string
-	}{{0, "1 of 1 beside faults"}, {time.Second, "1 of 2 beside faults"}} {
+	}{{0, "1 of 1 without a fault"}, {time.Second, "1 of 2 without a fault"}} {
 		s := checktest.New(t, checkers.All, nil)
 		s.Channel(1)
 		s.Receipts = 0

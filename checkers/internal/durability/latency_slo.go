@@ -14,10 +14,11 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// wait is how long requests of one class waited to become durable, from when they were accepted; of those that never did,
-// forever.
-type wait struct {
-	name    string
+// latencyClass holds the times from acceptance to durability of one class of requests. A request that never became
+// durable has the time truth.Forever.
+type latencyClass struct {
+	name    string // in metric names
+	label   string // in messages
 	due     time.Duration
 	times   []time.Duration
 	authors []sim.HostID // of each of times
@@ -25,8 +26,8 @@ type wait struct {
 	longest time.Duration
 }
 
-// within counts those durable within a time.
-func (w *wait) within(due time.Duration) (n int) {
+// within counts the requests that became durable within a time.
+func (w *latencyClass) within(due time.Duration) (n int) {
 	for _, t := range w.times {
 		if t <= due {
 			n++
@@ -35,9 +36,9 @@ func (w *wait) within(due time.Duration) (n int) {
 	return n
 }
 
-// withinByAuthor is the mean over the authors of the share of each's requests that were durable within a time. What a fault
-// does to a host is one draw for all its requests: in a lossy window one host's stalled stream makes all of them late.
-func (w *wait) withinByAuthor(due time.Duration) float64 {
+// withinByAuthor returns the share of requests that became durable within a time, averaged over the authors. One host's
+// requests are correlated under a fault: in a lossy window a single stalled stream makes all of them late.
+func (w *latencyClass) withinByAuthor(due time.Duration) float64 {
 	all, late := map[sim.HostID]int{}, map[sim.HostID]int{}
 	for i, t := range w.times {
 		if all[w.authors[i]]++; t > due {
@@ -51,31 +52,48 @@ func (w *wait) withinByAuthor(due time.Duration) float64 {
 	return sum / float64(len(all))
 }
 
-// waits gathers the accepted requests whose author's host stayed up until they were due: one that goes down forgets who
-// waits. A request beside every fault is due after one try. One that a fault may disturb is due after three, whether the fault
-// has ended or not, for those who are left can keep the promise; and so is one for which hosts lack causes that are still
-// spreading after a fault; where its author has not enough neighbours who can be reached all that time, nothing says when.
-func (d *Checker) waits(end sim.End) [3]wait {
+// latencyClasses sorts the accepted requests into classes. A request clear of every fault is due after one attempt. One
+// that a fault may disturb is due after three, even if the fault lasts, because the remaining hosts can make it
+// durable. So is one made soon after a fault, when peers may still lack its dependencies. These two classes have no
+// deadline if the author lacks enough neighbours that stay reachable. A late request is also left out if its host went
+// down before the deadline, because a host then forgets its waiting clients.
+func (d *Checker) latencyClasses(end sim.End) [3]latencyClass {
 	one, more := d.Truth.Promise(1), d.Truth.Promise(truth.DurabilityTries)
-	all := [3]wait{{name: "beside faults", due: one}, {name: "under a fault", due: more}, {name: "soon after a fault", due: more}}
+	all := [3]latencyClass{
+		{name: "beside faults", label: "without a fault", due: one},
+		{name: "under a fault", label: "under a fault", due: more},
+		{name: "soon after a fault", label: "soon after a fault", due: more},
+	}
 	for _, r := range d.History.Requests {
-		if r.FirstStatus != step.Accepted || r.Op == (decode.Key{}) || !d.served(r.Space) || d.PlacementsInForce(r.Host, r.Space) != nil { // availability times those
+		if r.FirstStatus != step.Accepted || r.Op == (decode.Key{}) {
 			continue
+		}
+		if !d.canBeDurable(r.Space) {
+			d.props.durableLatency.Skip(skipTooFewHosts)
+			continue
+		}
+		if d.PlacementsInForce(r.Host, r.Space) != nil {
+			continue // the availability checker times writes to beacons
 		}
 		w := &all[0]
 		if d.Truth.Disturbed(r.RepliedAt, r.RepliedAt+one) {
 			w = &all[1]
-		} else if d.Truth.Disturbed(r.RepliedAt-d.Truth.Spread(), r.RepliedAt) || r.RepliedAt < d.Truth.Net.Setup { // or its first links may not be there
-			w = &all[2]
+		} else if d.Truth.Disturbed(r.RepliedAt-d.Truth.Spread(), r.RepliedAt) || r.RepliedAt < d.Truth.Net.Setup {
+			w = &all[2] // also at start-up, when the first connections may be missing
 		}
-		if p := d.tracks[r.Op]; d.afterFault(w) && (p == nil || !d.attested(p, r.RepliedAt+w.due)) {
+		if p := d.tracked[r.Op]; d.afterFault(w) && (p == nil || !d.enoughSources(p, r.RepliedAt+w.due)) {
+			d.props.durableLatency.Skip(skipTooFewPeers)
 			continue
 		}
 		took := truth.Forever
 		if r.DurableAt > 0 {
 			took = r.DurableAt - r.RepliedAt
 		}
-		if due := r.RepliedAt + w.due; took > w.due && (due > end.At || r.HostDown && r.HostDownAt <= due) {
+		if due := r.RepliedAt + w.due; took > w.due && due > end.At {
+			d.props.durableLatency.Skip(skipNotDue)
+			continue
+		} else if took > w.due && r.HostDown && r.HostDownAt <= due {
+			d.props.durableLatency.Skip(skipHostDown)
 			continue
 		}
 		if w.slowest == nil || took > w.longest {
@@ -86,70 +104,111 @@ func (d *Checker) waits(end sim.End) [3]wait {
 	return all
 }
 
-// tooSmall says why a class is too small for a share of it to say anything; nothing where it is not.
-func (w *wait) tooSmall() string {
+// tooSmall says why a class is too small for a share to be meaningful, or returns "".
+func (w *latencyClass) tooSmall() string {
 	if len(w.times) < MinSampleSize {
-		return fmt.Sprintf("too few requests: %d, asked from %d on", len(w.times), MinSampleSize)
+		return fmt.Sprintf("not checked below %d requests", MinSampleSize)
 	}
 	return ""
 }
 
-// prompt is the share of a class that must be durable when due: 80 %; where nobody looked for witnesses less may do, as at all.
-func (d *Checker) prompt(w *wait) float64 {
+// requiredShare returns the share of a class that must be durable by the deadline: 80 %. For the fault-free class,
+// whose receipt sources are not verified, it is capped by the share that must become durable at all.
+func (d *Checker) requiredShare(w *latencyClass) float64 {
 	if d.Truth.MinDurable > 0 && d.afterFault(w) {
-		return promptShare
+		return onTimeShare
 	}
-	return min(promptShare, d.Truth.MinDurable)
+	return min(onTimeShare, d.Truth.MinDurable)
 }
 
-// afterFault tells whether a class is of requests that a fault may have disturbed.
-func (d *Checker) afterFault(w *wait) bool { return w.due > d.Truth.Promise(1) }
+// afterFault reports whether a fault may have disturbed the requests of a class.
+func (d *Checker) afterFault(w *latencyClass) bool { return w.due > d.Truth.Promise(1) }
 
-const promptShare = 0.8
+const onTimeShare = 0.8
 
-// tooFew tells whether n of so many are less than a share.
+// tooFew reports whether n/of is below the wanted share.
 func tooFew(n, of int, want float64) bool { return float64(n) < want*float64(of)-1e-9 }
 
-// MinSampleSize is of how many requests at least a share is judged.
+// MinSampleSize is the smallest number of requests for which a share below 100 % is checked.
 const MinSampleSize = 20
 
-// inTime judges the shares that became durable in time: of the requests, and under a fault also by author, so that it is not one
-// host that makes the share too small. What must become durable at all without a fault must be after two tries.
-func (d *Checker) inTime(end sim.End, waits [3]wait) {
-	for i := range waits {
-		w := &waits[i]
-		d.inShare(end, w, w.due, d.prompt(w))
+// checkDurableShare checks that the scenario's share of the write requests became durable by the end.
+func (d *Checker) checkDurableShare(end sim.End, done, issued int) {
+	want := d.Truth.MinDurable
+	if want <= 0 {
+		d.props.durableShare.SkipN(skipNoShare, issued)
+		return
 	}
-	d.inShare(end, &waits[0], d.Truth.Promise(2), d.Truth.MinDurable)
+	if d.props.durableShare.CheckN(issued); tooFew(done, issued, want) {
+		d.props.durableShare.Fail(report.At(end.At).Shortfall(0, false).
+			Want("at least %.0f %%", 100*want).Got("%.2f %%", report.Percent(done, issued)),
+			"%d of %d requests became durable", done, issued)
+	}
 }
 
-func (d *Checker) inShare(end sim.End, w *wait, due time.Duration, want float64) {
+// checkLatency checks the share of each class that became durable in time. Without a fault, the share that must become
+// durable at all must do so within two attempts.
+func (d *Checker) checkLatency(end sim.End, classes [3]latencyClass) {
+	for i := range classes {
+		w := &classes[i]
+		d.checkShare(end, w, w.due, d.requiredShare(w))
+	}
+	d.checkShare(end, &classes[0], d.Truth.Promise(2), d.Truth.MinDurable)
+}
+
+// checkShare checks one class against one deadline. Under a fault the average over the authors must fall short too, so
+// that one host alone cannot fail the class.
+func (d *Checker) checkShare(end sim.End, w *latencyClass, due time.Duration, want float64) {
 	n, of := w.within(due), len(w.times)
-	if w.tooSmall() != "" && want < 1 || !tooFew(n, of, want) {
+	if want <= 0 {
+		d.props.durableLatency.SkipN(skipNoShare, of)
+		return
+	}
+	if w.tooSmall() != "" && want < 1 {
+		d.props.durableLatency.SkipN("too few requests", of)
+		return
+	}
+	if d.props.durableLatency.CheckN(of); !tooFew(n, of, want) {
 		return
 	}
 	if d.afterFault(w) && w.withinByAuthor(due) >= want-1e-9 {
 		return
 	}
-	d.Fail(end.At, w.slowest.Event, "%d of %d requests %s became durable within %v, %.2f %%; at least %.0f %% must", n, of, w.name, due.Round(time.Millisecond), report.Percent(n, of), 100*want)
+	due = due.Round(time.Millisecond)
+	d.props.durableLatency.Fail(report.At(end.At).Event(w.slowest.Event).Shortfall(due, !d.afterFault(w)).
+		Want("at least %.0f %%", 100*want).Got("%.2f %%", report.Percent(n, of)),
+		"%d of %d requests %s became durable within %v", n, of, w.label, due)
 }
 
-// abandoned judges that authors ask for receipts until there are enough, also for what a former life saved: in the calm at the
-// end every operation becomes durable whose author is up and has its disk. Among liars only those count who had honest
-// neighbours enough all the while.
-func (d *Checker) abandoned(end sim.End) {
-	liars := slices.ContainsFunc(d.Truth.Hosts, func(h truth.Host) bool { return !h.Honest && !h.Nodeless })
-	for _, p := range d.order {
+// checkEventuallyDurable checks that authors keep asking for receipts until they have enough, also for operations saved
+// before a restart. In the final quiescent period every operation becomes durable whose author is up and has its disk.
+// In a run with Byzantine hosts, this applies only to authors that had enough honest neighbours throughout.
+func (d *Checker) checkEventuallyDurable(end sim.End) {
+	byzantine := slices.ContainsFunc(d.Truth.Hosts, func(h truth.Host) bool { return !h.Honest && !h.Nodeless })
+	for _, p := range d.authored {
 		h := p.op.Host
-		if p.saved == 0 || d.MayHaveLostDisk(h, p.saved) || !end.View.Up(h) || !d.served(decode.ToKey(p.op.Header.Space)) {
+		if p.saved == 0 {
 			continue
 		}
-		due := d.Truth.Due(p.saved, d.boots[h]) + d.Truth.Promise(truth.DurabilityTries)
-		if due > end.At || liars && !d.attested(p, due) {
-			continue
-		}
-		if d.kept++; p.at < 0 {
-			d.Fail(due, "", "operation %s (%s), which host %d saved at %v, was to be durable by %v, long after every fault, and is not at the end", p.op, p.op.Kind, h, p.saved, due)
+		due, property := d.Truth.Due(p.saved, d.bootedAt[h])+d.Truth.Promise(truth.DurabilityTries), d.props.eventualDurability
+		switch {
+		case d.MayHaveLostDisk(h, p.saved):
+			property.Skip(skipDiskLost)
+		case !end.View.Up(h):
+			property.Skip(skipHostDown)
+		case !d.canBeDurable(decode.ToKey(p.op.Header.Space)):
+			property.Skip(skipTooFewHosts)
+		case due > end.At:
+			property.Skip(skipNotDue)
+		case byzantine && !d.enoughSources(p, due):
+			property.Skip(skipTooFewPeers)
+		default:
+			property.Check()
+			if d.dueDurable++; p.at < 0 {
+				property.Fail(report.At(due, h).Ops(p.op.ID),
+					"operation %s (%s), which host %d saved at %v, never became durable; the deadline was %v, after all faults",
+					p.op, p.op.Kind, h, p.saved, due)
+			}
 		}
 	}
 }

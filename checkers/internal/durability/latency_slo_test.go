@@ -11,17 +11,18 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// TestUnderAFaultWitnessesMustBeInReach: a request counts under a fault where enough neighbours could give a receipt all the time
-// until it was due: none is lost by either end, none parted from the author by a cut, none has a full disk. One author's requests are not held against all.
-func TestUnderAFaultWitnessesMustBeInReach(t *testing.T) {
+// TestLatencyUnderAFault checks that a request counts under a fault only if enough neighbours could give a receipt
+// until it was due: neither side lost the other, no partition separated them, and their disks had room. One author's
+// late requests do not fail the class.
+func TestLatencyUnderAFault(t *testing.T) {
 	const author = 1
-	near := []sim.HostID{2, 3}
+	peers := []sim.HostID{2, 3}
 	for _, c := range []struct {
-		name   string
-		late   int
-		play   func(d *Checker, due time.Duration)
-		judged bool
-		fails  bool
+		name    string
+		late    int
+		play    func(d *Checker, due time.Duration)
+		checked bool
+		fails   bool
 	}{
 		{"all of one of five authors late", 21, func(d *Checker, _ time.Duration) {
 			for i, r := range d.History.Requests[21:] {
@@ -35,13 +36,13 @@ func TestUnderAFaultWitnessesMustBeInReach(t *testing.T) {
 		}, true, true},
 		{"a fifth late", 5, nil, true, false},
 		{"more than a fifth late", 6, nil, true, true},
-		{"the author loses a neighbour", 6, func(d *Checker, due time.Duration) { d.near[author].part(3, due) }, false, false},
-		{"the author loses it later", 6, func(d *Checker, due time.Duration) { d.near[author].part(3, due+1) }, true, true},
+		{"the author loses a neighbour", 6, func(d *Checker, due time.Duration) { d.peers[author].disconnect(3, due) }, false, false},
+		{"the author loses it later", 6, func(d *Checker, due time.Duration) { d.peers[author].disconnect(3, due+1) }, true, true},
 		{"the author loses one of two connections", 6, func(d *Checker, due time.Duration) {
-			d.near[author].joins(9, 3)
-			d.near[author].part(9, due)
+			d.peers[author].connect(9, 3)
+			d.peers[author].disconnect(9, due)
 		}, true, true},
-		{"the neighbour loses the author", 6, func(d *Checker, due time.Duration) { d.near[3].part(author, time.Second/2) }, false, false},
+		{"the neighbour loses the author", 6, func(d *Checker, due time.Duration) { d.peers[3].disconnect(author, time.Second/2) }, false, false},
 		{"a cut parts them", 6, func(d *Checker, due time.Duration) {
 			d.Truth.Cuts = []truth.Cut{{Begin: due, End: due + 1, Parts: func(a, b sim.HostID) bool { return a == author && b == 3 }}}
 		}, false, false},
@@ -59,17 +60,17 @@ func TestUnderAFaultWitnessesMustBeInReach(t *testing.T) {
 		groundTruth := fixtureTruth(t)
 		groundTruth.MinDurable, groundTruth.Faults = 0.8, []sim.Window{{Kind: "lossy", End: time.Hour}}
 		d := New(model.NewHistory(groundTruth))
-		for _, h := range near {
+		for _, h := range peers {
 			for _, x := range [...][2]sim.HostID{{author, h}, {h, author}} {
-				d.near[x[0]].joins(step.Conn(x[1]), x[1])
-				d.near[x[0]].greets(x[1], time.Second/4)
+				d.peers[x[0]].connect(step.Conn(x[1]), x[1])
+				d.peers[x[0]].onHandshake(x[1], time.Second/4)
 			}
 		}
 		op := &model.Operation{Host: author}
 		op.Header.Space = groundTruth.Spaces[0].ID[:]
-		p := &promise{op: op, saved: time.Second}
-		p.witnesses = d.witnesses(p)
-		d.tracks[decode.Key{1}] = p
+		p := &trackedOp{op: op, saved: time.Second}
+		p.receiptSources = d.receiptSources(p)
+		d.tracked[decode.Key{1}] = p
 		due := p.saved + groundTruth.Promise(truth.DurabilityTries)
 		for i := range 25 {
 			r := &model.Request{RequestID: model.RequestID{Host: author}, Space: groundTruth.Spaces[0].ID, FirstStatus: step.Accepted, Op: decode.Key{1}, RepliedAt: p.saved, DurableAt: due}
@@ -82,9 +83,14 @@ func TestUnderAFaultWitnessesMustBeInReach(t *testing.T) {
 			c.play(d, due)
 		}
 		end := sim.End{At: time.Minute}
-		all := d.waits(end)
-		if d.inTime(end, all); len(all[1].times) > 0 != c.judged || d.Violations > 0 != c.fails {
-			t.Errorf("%s: %d requests judged, %d faults: %s", c.name, len(all[1].times), d.Violations, d.FirstViolation)
+		all := d.latencyClasses(end)
+		d.checkLatency(end, all)
+		if len(all[1].times) > 0 != c.checked || d.Violations > 0 != c.fails {
+			t.Errorf("%s: %d requests checked, %d violations: %s", c.name, len(all[1].times), d.Violations, d.FirstViolation)
+		}
+		if v, failed := violation(d, "durability/durable-latency"); failed != c.fails ||
+			failed && (v.Symptom != sim.Shortfall || v.FaultFree || v.Within != (due-p.saved).Round(time.Millisecond)) {
+			t.Errorf("%s: violation %+v", c.name, v)
 		}
 	}
 }

@@ -7,30 +7,37 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// replacements judges the moves that nobody asked for: spares take the places of beacons that a fault has kept from the owner for as long
-// as the scenario says, without a pause in which they would have answered. Nothing else changes.
-func (d *Checker) replacements() {
-	made, rivals, mistaken := 0, 0, 0
+// checkReplacements checks the placement changes that no client requested. A spare may replace only a beacon that
+// faults have kept from the owner for the scenario's timeout, with no gap in which it would have answered. Nothing else
+// may change.
+func (d *Checker) checkReplacements() {
+	made, concurrent, mistaken := 0, 0, 0
 	for _, x := range d.PlacementProposals {
 		if x.Replaces == nil {
 			continue
 		}
+		d.props.validReplacement.Check()
 		made++
 		d.Checked++
 		r, o := &d.Truth.Spaces[d.SpaceByID[decode.ToKey(x.Op.Header.Space)].Number].Reserve, x.Op
 		if len(x.Beacons) != len(x.Replaces.Beacons) || x.Acks != x.Replaces.Acks {
-			d.Fail(o.At, "", "host %d makes %d of the beacons %v a quorum, unasked, in place of %d of %v", o.Host, x.Acks, x.Beacons, x.Replaces.Acks, x.Replaces.Beacons)
+			d.props.validReplacement.Fail(report.At(o.At, o.Host).
+				Want("%d of %v", x.Replaces.Acks, x.Replaces.Beacons).Got("%d of %v", x.Acks, x.Beacons),
+				"host %d changed the size of the placement or its quorum in an automatic replacement", o.Host)
 			continue
 		}
 		for i, h := range x.Replaces.Beacons {
 			switch silent := o.At - r.After; {
 			case x.Beacons[i] == h:
-			case !slices.Contains(r.Spares, x.Beacons[i]) || d.answered(h, o.Host, silent, o.At):
-				d.Fail(o.At, "", "host %d replaces beacon %d by host %d; it is to take one of the spares %v, after %v of silence", o.Host, h, x.Beacons[i], r.Spares, r.After)
+			case !slices.Contains(r.Spares, x.Beacons[i]) || d.mustHaveAnswered(h, o.Host, silent, o.At):
+				d.props.validReplacement.Fail(report.At(o.At, o.Host, x.Beacons[i], h),
+					"host %d replaced beacon %d with host %d, which is not among the spares %v or came before %v of silence",
+					o.Host, h, x.Beacons[i], r.Spares, r.After)
 			case d.Truth.Reachable(h, h, silent, o.At):
 				mistaken++
 			}
@@ -38,20 +45,20 @@ func (d *Checker) replacements() {
 		if slices.ContainsFunc(d.PlacementProposals, func(y *model.PlacementProposal) bool {
 			return y != x && y.Replaces != nil && y.Replaces.Op == x.Replaces.Op
 		}) {
-			rivals++
+			concurrent++
 		}
 	}
 	if made > 0 {
 		d.Metric("replacements of beacons", float64(made), "")
-		d.Metric("replacements beside another of the same placement", float64(rivals), "")
+		d.Metric("replacements beside another of the same placement", float64(concurrent), "")
 		d.Metric("beacons replaced that had not failed", float64(mistaken), "")
 		d.Metric("samples with all copies restored", float64(d.restored), "")
 	}
 }
 
-// answered tells whether a beacon must have answered an owner between two instants: it was in reach for a round, and then for half a
-// round between these, for a probe and its answer.
-func (d *Checker) answered(beacon, owner sim.HostID, from, to time.Duration) bool {
+// mustHaveAnswered reports whether a beacon must have answered an owner between two times: it was reachable for a
+// round, and then for half a round within that interval, enough for a probe and its reply.
+func (d *Checker) mustHaveAnswered(beacon, owner sim.HostID, from, to time.Duration) bool {
 	round := d.Truth.Node.Round
 	for at := from; at == from || at+round/2 <= to; at += round / 8 {
 		if d.Truth.Reachable(beacon, owner, at-round, at+round/2) {
@@ -66,45 +73,64 @@ func (d *Checker) Sample(at time.Duration, _ sim.View) {
 	for i := range d.Truth.Spaces {
 		for _, h := range d.Truth.Spaces[i].Reserve.Owners {
 			if t := d.Truth.Host(h); t.Honest && d.SignedIn[h] == t.Identity {
-				d.restores(&d.Truth.Spaces[i], h, at)
+				d.checkRepair(&d.Truth.Spaces[i], h, at)
 			}
 		}
 	}
 }
 
-// restores judges that n beacons have strictly on their disks all that was durable a while ago, and that an owner needs no others (REP-2,
-// REP-3). The while is the silence, a round to propose and a round to retire. It holds where she was there all that time, with a majority
-// in reach, a spare for each of the others, and these down.
-func (d *Checker) restores(s *truth.Space, owner sim.HostID, at time.Duration) {
+// checkRepair checks that n beacons have strictly committed all that was durable a while ago, and that the owner
+// depends on no others (REP-2, REP-3). That while is the silence timeout, a round to propose and a round to retire. The
+// check applies if the owner was signed in throughout, a majority of the beacons was reachable, the others were down,
+// and a spare was reachable for each of those.
+func (d *Checker) checkRepair(s *truth.Space, owner sim.HostID, at time.Duration) {
 	from := at - s.Reserve.After - 2*d.Truth.Node.Round
 	then := d.placedAt(s, from)
-	near := func(h sim.HostID) bool { return d.Truth.Reachable(h, owner, from, at) }
-	dead := func(h sim.HostID) bool { return d.downs[h] > d.boots[h] && d.downs[h] <= from }
-	free := func(h sim.HostID) bool { return near(h) && !slices.Contains(then.Beacons, h) }
+	reachable := func(h sim.HostID) bool { return d.Truth.Reachable(h, owner, from, at) }
+	dead := func(h sim.HostID) bool { return d.crashedAt[h] > d.bootedAt[h] && d.crashedAt[h] <= from }
+	free := func(h sim.HostID) bool { return reachable(h) && !slices.Contains(then.Beacons, h) }
 	n, lost := len(then.Beacons), container.CountFunc(then.Beacons, dead)
-	meddled := slices.ContainsFunc(d.PlacementProposals, func(p *model.PlacementProposal) bool { // by a person, or by an owner who sees otherwise
-		return p.Acks > 0 && decode.ToKey(p.Op.Header.Space) == s.ID && p.Op.At > from && (p.Replaces == nil || p.Op.Host != owner && container.CountFunc(p.Beacons, near) < n)
+	changed := slices.ContainsFunc(d.PlacementProposals, func(p *model.PlacementProposal) bool {
+		return p.Acks > 0 && decode.ToKey(p.Op.Header.Space) == s.ID && p.Op.At > from &&
+			(p.Replaces == nil || p.Op.Host != owner && container.CountFunc(p.Beacons, reachable) < n)
 	})
-	if from < d.LastSignIn(owner) || meddled || 2*lost >= n || container.CountFunc(then.Beacons, near)+lost < n || container.CountFunc(s.Reserve.Spares, free) < lost {
+	excuse := ""
+	switch {
+	case from < d.LastSignIn(owner):
+		excuse = "owner signed in recently"
+	case changed: // by a client, or by an owner that reaches other beacons
+		excuse = "placement changed"
+	case 2*lost >= n || container.CountFunc(then.Beacons, reachable)+lost < n:
+		excuse = "beacons unreachable"
+	case container.CountFunc(s.Reserve.Spares, free) < lost:
+		excuse = "too few spares"
+	}
+	if excuse != "" {
+		d.props.beaconRepair.Skip(excuse)
 		return
 	}
 	for _, p := range d.PlacementsInForce(owner, s.ID) {
-		if 2*container.CountFunc(p.Beacons, near) <= len(p.Beacons) || slices.ContainsFunc(p.Beacons, func(h sim.HostID) bool { return !near(h) && !dead(h) }) {
+		if 2*container.CountFunc(p.Beacons, reachable) <= len(p.Beacons) ||
+			slices.ContainsFunc(p.Beacons, func(h sim.HostID) bool { return !reachable(h) && !dead(h) }) {
+			d.props.beaconRepair.Skip("beacons unreachable")
 			return
 		}
-		whole := container.CountFunc(p.Beacons, func(h sim.HostID) bool {
-			return !dead(h) && !slices.ContainsFunc(d.order, func(x *promise) bool {
+		complete := container.CountFunc(p.Beacons, func(h sim.HostID) bool {
+			return !dead(h) && !slices.ContainsFunc(d.authored, func(x *trackedOp) bool {
 				return x.at >= 0 && x.at < from && decode.ToKey(x.op.Header.Space) == s.ID && !x.safe.Has(int(h))
 			})
 		})
-		if d.Checked++; whole < len(p.Beacons) {
-			d.Fail(at, "", "host %d still rests space %s on the beacons %v, of which %d are up with all that was durable at %v, though spares were in reach since", owner, s.Name, p.Beacons, whole, from)
+		d.props.beaconRepair.Check()
+		if d.Checked++; complete < len(p.Beacons) {
+			d.props.beaconRepair.Fail(report.At(at, owner).Space(s.ID).Want("%d", len(p.Beacons)).Got("%d", complete),
+				"host %d kept space %s on the beacons %v despite reachable spares, and too few were up with all that was durable at %v",
+				owner, s.Name, p.Beacons, from)
 		}
 	}
 	d.restored += min(lost, 1)
 }
 
-// placedAt is the placement of a space that was proposed last before an instant.
+// placedAt returns the last placement of a space that was proposed by a given time.
 func (d *Checker) placedAt(s *truth.Space, at time.Duration) truth.Placement {
 	for _, p := range slices.Backward(d.PlacementProposals) {
 		if p.Acks > 0 && decode.ToKey(p.Op.Header.Space) == s.ID && p.Op.At <= at {

@@ -8,73 +8,86 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// promise follows one operation of an honest author.
-type promise struct {
-	op        *model.Operation
-	number    int
-	safe      container.Bitset // hosts on which a strict commit covers it
-	receipts  []receipt
-	counted   []sim.HostID                 // whose receipts its author was brought
-	saved     time.Duration                // strictly, on its author's disk; 0 while it was not
-	witnesses []witness                    // who could give a receipt then
-	asked     map[sim.HostID]time.Duration // who heard last when that its author wishes for a receipt
-	at        time.Duration                // when its author called it durable; -1 while it has not
-	holders   []receipt                    // author and receipters then
-	needed    int                          // receipts: w
-	event     string
+// trackedOp follows one operation of an honest author on its way to durability.
+type trackedOp struct {
+	op             *model.Operation
+	number         int                          // index in Checker.authored
+	safe           container.Bitset             // hosts on which a strict commit covers it
+	receipts       []receipt                    // given while it is not durable
+	counted        []sim.HostID                 // hosts whose receipts reached the author
+	saved          time.Duration                // when the author reported it as saved; 0 until then
+	receiptSources []receiptSource              // at that time
+	asked          map[sim.HostID]time.Duration // when each host last received the author's request for a receipt
+	at             time.Duration                // when the author reported it as durable; -1 until then
+	holders        []receipt                    // the author and the hosts whose receipts it counted
+	needed         int                          // w, the number of receipts required
+	event          string                       // in which it was reported as durable
 }
 
-// receipt is a host that said it holds an operation strictly, and when.
+// receipt records that a host told another that it has strictly committed an operation.
 type receipt struct {
 	host, to sim.HostID
 	at       time.Duration
 }
 
-// durable judges the receipts on which an author calls its operation durable.
-func (d *Checker) durable(e *sim.Event, n *step.Note, p *promise) {
+// checkDurable checks the receipts on which an author reports its operation as durable.
+func (d *Checker) checkDurable(e *sim.Event, n *step.Note, p *trackedOp) {
 	d.Checked++
+	d.props.savedOnDisk.Check()
 	p.at, p.event = e.Key.At, e.ID()
 	p.holders = []receipt{{host: e.Host, at: e.Key.At}}
 	if !p.safe.Has(int(e.Host)) {
-		d.Fail(e.Key.At, p.event, "host %d calls operation %s durable; no strict commit on its own disk covers it", e.Host, p.op)
+		d.props.savedOnDisk.Fail(report.On(e, e.Host).Ops(p.op.ID),
+			"host %d reported operation %s as durable before a strict commit on its own disk covered it", e.Host, p.op)
 	}
 	for i := 0; i+4 <= len(n.Data); i += 4 {
 		h := sim.HostID(binary.BigEndian.Uint32(n.Data[i:]))
 		if slices.ContainsFunc(p.holders, func(r receipt) bool { return r.host == h }) {
-			d.Fail(e.Key.At, p.event, "host %d counts host %d twice for operation %s, or itself", e.Host, h, p.op)
+			d.props.genuineReceipts.Check()
+			d.props.genuineReceipts.Fail(report.On(e, e.Host, h).Ops(p.op.ID),
+				"host %d counted host %d twice among the holders of operation %s", e.Host, h, p.op)
 			continue
 		}
 		given := slices.IndexFunc(p.receipts, func(r receipt) bool { return r.host == h && r.to == e.Host })
 		switch {
 		case !d.Truth.Host(h).Honest:
+			d.props.genuineReceipts.Skip("receipt of a Byzantine host")
 			p.holders = append(p.holders, receipt{host: h})
-		case given < 0 && p.safe.Has(int(h)) && d.downs[h] >= p.op.At:
-			p.holders = append(p.holders, receipt{host: h, at: e.Key.At}) // torn between the receipt and the note of it
+		case given < 0 && p.safe.Has(int(h)) && d.crashedAt[h] >= p.op.At: // it crashed between sending the receipt and noting it
+			d.props.genuineReceipts.Skip(skipHostDown)
+			p.holders = append(p.holders, receipt{host: h, at: e.Key.At})
 		case given < 0:
-			d.Fail(e.Key.At, p.event, "host %d counts a receipt of host %d for operation %s, which it never gave", e.Host, h, p.op)
+			d.props.genuineReceipts.Check()
+			d.props.genuineReceipts.Fail(report.On(e, e.Host, h).Ops(p.op.ID),
+				"host %d counted a receipt for operation %s that host %d never gave", e.Host, p.op, h)
 		default:
+			d.props.genuineReceipts.Check()
 			p.holders = append(p.holders, p.receipts[given])
 		}
 	}
-	p.needed = d.acknowledged(e.Key.At, p)
+	p.needed = d.checkBeaconQuorum(e.Key.At, p)
+	d.props.receiptQuorum.Check()
 	if got := len(p.holders) - 1; got < p.needed {
-		d.Fail(e.Key.At, p.event, "host %d calls operation %s durable with %d receipts of others; the space asks for %d", e.Host, p.op, got, p.needed)
+		d.props.receiptQuorum.Fail(report.On(e, e.Host).Ops(p.op.ID).Want("%d", p.needed).Got("%d", got),
+			"host %d reported operation %s as durable with too few receipts", e.Host, p.op)
 	}
-	near := &d.near[e.Host]
-	if e.Key.At > p.saved+d.Truth.Promise(2) && slices.Contains(near.waits, p) { // those whom it asked first may have come round at last
-		d.unaskedFor(e.Host, []*promise{p}, e.Key.At)
+	peers := &d.peers[e.Host]
+	if e.Key.At > p.saved+d.Truth.Promise(2) && slices.Contains(peers.awaiting, p) {
+		// The peers that it asked first may have answered at last, which would hide that it asked no others.
+		d.checkReceiptRequestsFor(e.Host, []*trackedOp{p}, e.Key.At)
 	}
 	p.receipts = nil
-	near.waits = slices.DeleteFunc(near.waits, func(q *promise) bool { return q == p })
+	peers.awaiting = slices.DeleteFunc(peers.awaiting, func(q *trackedOp) bool { return q == p })
 }
 
-// stored judges what a host tells its person of operations that are not durable: none is left out, and in a host's first life no
-// other is counted.
-func (d *Checker) stored(e *sim.Event, out *step.Reply) {
+// checkPendingCount checks the number of non-durable operations in the storage view. It is never too low, and is exact
+// until the host first restarts.
+func (d *Checker) checkPendingCount(e *sim.Event, out *step.Reply) {
 	r := d.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]
 	var answer struct {
 		Undurable int `cbor:"undurable"`
@@ -82,19 +95,21 @@ func (d *Checker) stored(e *sim.Event, out *step.Reply) {
 	if r == nil || r.Kind != "view_storage" || out.Status != step.Shown || d.CBOR.Unmarshal(out.Body, &answer) != nil {
 		return
 	}
-	waits := 0
-	for _, p := range d.near[e.Host].waits {
+	awaiting := 0
+	for _, p := range d.peers[e.Host].awaiting {
 		if decode.ToKey(p.op.Header.Space) == r.Space {
-			waits++
+			awaiting++
 		}
 	}
-	if d.Checked++; answer.Undurable < waits || answer.Undurable > waits && e.Life == 1 {
-		d.Fail(e.Key.At, r.Event, "host %d says for request %d that %d of its person's operations are not durable, and %d are not", e.Host, r.ID, answer.Undurable, waits)
+	d.props.pendingCount.Check()
+	if d.Checked++; answer.Undurable < awaiting || answer.Undurable > awaiting && e.Life == 1 {
+		d.props.pendingCount.Fail(report.At(e.Key.At, e.Host).Event(r.Event).Request(r.ID).Want("%d", awaiting).Got("%d", answer.Undurable),
+			"host %d answered request %d with the wrong number of operations that are not yet durable", e.Host, r.ID)
 	}
 }
 
-// broken counts the holders that lie, or lost their disk after they had the operation.
-func (d *Checker) broken(p *promise, v sim.View) (n int) {
+// faultyHolders counts the holders that are Byzantine or lost their disk after they stored the operation.
+func (d *Checker) faultyHolders(p *trackedOp, v sim.View) (n int) {
 	for _, r := range p.holders {
 		wiped := d.HasStrictCommits[r.host] && len(v.Disk(r.host)) == 0
 		if !d.Truth.Host(r.host).Honest || d.MayHaveLostDisk(r.host, r.at) || wiped {
@@ -104,10 +119,12 @@ func (d *Checker) broken(p *promise, v sim.View) (n int) {
 	return n
 }
 
-// survives judges that a durable operation is still there: at an honest host that is up, or on the disk of one that is
-// down; and that each holder which lost nothing still has it on its disk.
-func (d *Checker) survives(p *promise, union []container.Bitset, disks map[sim.HostID]container.Bitset, end sim.End) {
+// checkSurvival checks that a durable operation still exists, at an honest host that is up or on the disk of one that
+// is down, and that each holder with an intact disk still has it there.
+func (d *Checker) checkSurvival(p *trackedOp, union []container.Bitset, disks map[sim.HostID]container.Bitset, end sim.End) {
 	d.Checked++
+	d.props.noLoss.Check()
+	d.props.holderRetention.Check()
 	found := false
 	var gone []sim.HostID
 	if p.op.Index >= 0 {
@@ -117,7 +134,7 @@ func (d *Checker) survives(p *promise, union []container.Bitset, disks map[sim.H
 		if !d.Truth.Host(r.host).Honest || d.MayHaveLostDisk(r.host, r.at) || d.HasStrictCommits[r.host] && len(end.View.Disk(r.host)) == 0 {
 			continue
 		}
-		if d.on(r.host, disks, end).Has(p.number) {
+		if d.opsOnDisk(r.host, disks, end).Has(p.number) {
 			found = true
 		} else {
 			gone = append(gone, r.host)
@@ -125,45 +142,56 @@ func (d *Checker) survives(p *promise, union []container.Bitset, disks map[sim.H
 	}
 	switch {
 	case !found:
-		d.Fail(end.At, p.event, "operation %s (%s) of host %d, durable since %v, is at no honest host any more", p.op, p.op.Kind, p.op.Host, p.at)
+		d.props.noLoss.Fail(report.At(end.At, p.op.Host).Event(p.event).Ops(p.op.ID),
+			"operation %s (%s) of host %d, durable since %v, was lost from every honest host", p.op, p.op.Kind, p.op.Host, p.at)
 	case len(gone) > 0:
-		d.Fail(end.At, p.event, "operation %s, durable since %v, is no more on the disk of host %d, which lost nothing", p.op, p.at, gone[0])
+		d.props.holderRetention.Fail(report.At(end.At, gone[0]).Event(p.event).Ops(p.op.ID),
+			"operation %s, durable since %v, disappeared from the intact disk of host %d", p.op, p.at, gone[0])
 	}
 }
 
-// on finds the tracked operations on a host's disk, once for each host.
-func (d *Checker) on(h sim.HostID, disks map[sim.HostID]container.Bitset, end sim.End) container.Bitset {
+// opsOnDisk returns the tracked operations on a host's disk, which it scans only once.
+func (d *Checker) opsOnDisk(h sim.HostID, disks map[sim.HostID]container.Bitset, end sim.End) container.Bitset {
 	on, read := disks[h]
 	if !read {
-		on = d.read(end.View.Disk(h))
+		on = d.scanDisk(end.View.Disk(h))
 		disks[h] = on
 	}
 	return on
 }
 
-// unwritten judges that what a host holds is on its disk, once it had the time to write it and its disk took it: the next life
-// stands on that (NODE-1, NODE-4).
-func (d *Checker) unwritten(s *model.Snapshot, disks map[sim.HostID]container.Bitset, end sim.End) {
+// checkPersisted checks that what a host holds is on its disk, provided that it had time to write and the disk accepted
+// the write. The next boot depends on that (NODE-1, NODE-4).
+func (d *Checker) checkPersisted(s *model.Snapshot, disks map[sim.HostID]container.Bitset, end sim.End) {
 	n := &d.Truth.Node
 	held := map[*model.OpSet]container.Bitset{}
 	for _, k := range s.Replicas {
-		if k.Set == nil || d.MayHaveLostDisk(k.Host, d.applied[k.Host]) || max(d.applied[k.Host], d.CommitRefusedAt[k.Host].At)+n.Retry+n.BatchFlush+2*n.DiskStrict > end.At {
+		switch {
+		case k.Set == nil:
+			continue
+		case d.MayHaveLostDisk(k.Host, d.appliedAt[k.Host]):
+			d.props.eventualPersistence.Skip(skipDiskLost)
+			continue
+		case max(d.appliedAt[k.Host], d.CommitRefusedAt[k.Host].At)+n.Retry+n.BatchFlush+2*n.DiskStrict > end.At:
+			d.props.eventualPersistence.Skip(skipNotDue)
 			continue
 		}
+		d.props.eventualPersistence.Check()
 		all, known := held[k.Set]
 		if !known {
-			all = make(container.Bitset, (len(d.order)+63)/64)
-			for _, p := range d.order {
+			all = make(container.Bitset, (len(d.authored)+63)/64)
+			for _, p := range d.authored {
 				if k.Set.Has(p.op.ID) {
 					all.Add(p.number)
 				}
 			}
 			held[k.Set] = all
 		}
-		if on := d.on(k.Host, disks, end); !on.Covers(all) {
-			i := slices.IndexFunc(d.order, func(p *promise) bool { return all.Has(p.number) && !on.Has(p.number) })
-			d.Fail(end.At, d.order[i].event, "host %d holds operation %s, took nothing in since %v, and has not written it to its disk by the end", k.Host, d.order[i].op, d.applied[k.Host])
+		if on := d.opsOnDisk(k.Host, disks, end); !on.Covers(all) {
+			i := slices.IndexFunc(d.authored, func(p *trackedOp) bool { return all.Has(p.number) && !on.Has(p.number) })
+			d.props.eventualPersistence.Fail(report.At(end.At, k.Host).Event(d.authored[i].event).Ops(d.authored[i].op.ID),
+				"host %d never wrote operation %s to its disk, although it applied nothing after %v", k.Host, d.authored[i].op, d.appliedAt[k.Host])
 		}
-		d.written++
+		d.replicasOnDisk++
 	}
 }

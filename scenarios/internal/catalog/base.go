@@ -27,7 +27,7 @@ type (
 	Charter   = spec.Charter
 )
 
-// base is what most scenarios share: one space of people who chat and edit for half a minute over the internet's regions.
+// base returns what most scenarios start from: one space whose members chat and edit for 30 s over the regional network.
 func base(name, about string) Scenario {
 	return Scenario{
 		Name: name, About: about, Nodes: 60, Duration: 30 * time.Second, Sample: 5 * time.Second,
@@ -42,8 +42,8 @@ func base(name, about string) Scenario {
 	}
 }
 
-// brief is base with half of the time and the work.
-func brief(name, about string) Scenario {
+// shortBase returns base with about half the duration and workload.
+func shortBase(name, about string) Scenario {
 	s := base(name, about)
 	s.Duration = 16 * time.Second
 	s.Work = []Work{
@@ -53,19 +53,20 @@ func brief(name, about string) Scenario {
 	return s
 }
 
+// owners returns two owners who replicate every space.
 func owners() Group { return Group{Name: "owners", Count: 2, Role: "owner", All: true} }
 
 func beacons(name string, count int) Group {
 	return Group{Name: name, Count: count, Kernel: 3, Beacon: true, All: true}
 }
 
-// lying makes a share of the hosts liars of a strategy, with a role like anybody's.
-func lying(name, role string, share float64, s byzantine.Spec) Group {
+// byzantineShare returns a group of Byzantine nodes that makes up a share of the hosts.
+func byzantineShare(name, role string, share float64, s byzantine.Spec) Group {
 	return Group{Name: name, Share: share, Role: role, Device: "laptop", Liar: &Liar{Spec: s}}
 }
 
-// few are so many liars, who hold every space.
-func few(role string, count int, s byzantine.Spec) Group {
+// byzantineCount returns a group "liars" with a fixed number of Byzantine nodes, which replicate every space.
+func byzantineCount(role string, count int, s byzantine.Spec) Group {
 	return Group{Name: "liars", Count: count, Role: role, All: true, Liar: &Liar{Spec: s}}
 }
 
@@ -74,21 +75,21 @@ func withGroups(s Scenario, groups ...Group) Scenario {
 	return s
 }
 
-// withCompute adds people who lend their devices and people who give tasks, and takes back the excuse of the compute checker.
-func withCompute(s Scenario, tasks int, givers string, lenders ...string) Scenario {
-	s.Work = append(s.Work, Work{Spec: &workload.Compute{Lenders: lenders, Givers: []string{givers}, Tasks: tasks}})
+// withCompute adds a compute workload and removes the waiver of the compute checker.
+func withCompute(s Scenario, tasks int, requesters string, workers ...string) Scenario {
+	s.Work = append(s.Work, Work{Spec: &workload.Compute{Lenders: workers, Givers: []string{requesters}, Tasks: tasks}})
 	s.Waive = nil
 	return s
 }
 
-func homes(n int) (names []string) {
+func homeSpaces(n int) (names []string) {
 	for i := range n {
 		names = append(names, fmt.Sprintf("home-%d", i+1))
 	}
 	return names
 }
 
-// between is when a fault strikes.
+// between returns the time span of a fault.
 func between(begin, end time.Duration) fault.When { return fault.When{Begin: begin, End: end} }
 
 func restart(least, most time.Duration) fault.Restart { return fault.Restart{Least: least, Most: most} }

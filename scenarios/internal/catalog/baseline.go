@@ -14,7 +14,7 @@ func baselineTopic() Topic {
 	}}
 }
 
-// calmDay is the scenario without faults: every request must become durable.
+// calmDay has no faults, so every request must become durable.
 // It covers VM-5, VM-6, VM-9.
 func calmDay() Scenario {
 	return base("calm-day", "Clients chat and edit with no faults. Every request must become durable.")
@@ -22,11 +22,15 @@ func calmDay() Scenario {
 
 // allAtOnce is the main job: everything at once, at a thousand nodes.
 //
-// Who lends is counted, not a share, since the tasks are: at every size each space has 4 honest lenders, 1 lying worker and
-// 2 colluders. Of these 7 a task draws 5: it misses the lying worker at 2 chances in 7, and all 20 tasks do at 1 in 10^11;
-// were a third of the tasks lost to faults, at 1 in 10^7. Colluders are missed by a task at 1 in 21. Two of them are one
-// short of the quorum of 3 wherever they meet, while the honest ones make it with one of them down. The power fails twice:
-// at 60 nodes it strikes 2 hosts at once, and 1 host in 40 is down already at any moment.
+// The compute workers are given as counts rather than shares, because the number of tasks is fixed: at every size each
+// space has 4 honest workers, 1 lying worker and 2 colluders. A task selects 5 of these 7. It misses the lying worker with
+// probability 2/7, so all 20 tasks miss it with 1e-11, or 1e-7 if faults destroy a third of the tasks. A task misses both
+// colluders with probability 1/21. Two colluders are always one short of the quorum of 3, and the honest workers reach it
+// even with one of them down.
+//
+// The power fails twice because at 60 nodes one failure strikes only 2 hosts, and 1 host in 40 is already down at any
+// time.
+//
 // It covers SIM-1..4.
 func allAtOnce() Scenario {
 	s := Scenario{
@@ -42,16 +46,16 @@ func allAtOnce() Scenario {
 		{Name: "authors", Share: 0.2, Role: "member", Device: "laptop"},
 		{Name: "lenders", Count: 12, Role: "member", Device: "desktop"},
 		{Name: "old", Share: 0.2, Kernel: 1, Role: "member", Device: "phone"},
-		lying("equivocators", "member", 0.02, &byzantine.Equivocator{}),
-		lying("forgers", "", 0.03, &byzantine.Forger{Every: 16}),
-		lying("trespassers", "", 0.02, &byzantine.Trespasser{Gap: 8 * time.Second}),
-		lying("misfits", "admin", 0.005, &byzantine.Misfit{Gap: 4 * time.Second}),
-		lying("withholders", "member", 0.02, &byzantine.Withholder{}),
+		byzantineShare("equivocators", "member", 0.02, &byzantine.Equivocator{}),
+		byzantineShare("forgers", "", 0.03, &byzantine.Forger{Every: 16}),
+		byzantineShare("trespassers", "", 0.02, &byzantine.Trespasser{Gap: 8 * time.Second}),
+		byzantineShare("misfits", "admin", 0.005, &byzantine.Misfit{Gap: 4 * time.Second}),
+		byzantineShare("withholders", "member", 0.02, &byzantine.Withholder{}),
 		{Name: "boasters", Count: 1, Role: "member", Liar: &Liar{Spec: &byzantine.Boaster{}}},
 		{Name: "hoarders", Count: 1, Role: "member", Liar: &Liar{Spec: &byzantine.Hoarder{}}},
 		{Name: "meddlers", Count: 2, Role: "member", Liar: &Liar{Spec: &byzantine.Meddler{}}},
 		{Name: "backdaters", Count: 1, Role: "member", Liar: &Liar{Spec: &byzantine.Backdater{}}},
-		lying("squatters", "member", 0.003, &byzantine.Squatter{}),
+		byzantineShare("squatters", "member", 0.003, &byzantine.Squatter{}),
 		{Name: "lying-workers", Count: 3, Role: "member", Device: "laptop", Liar: &Liar{Spec: &byzantine.LyingWorker{}}},
 		{Name: "colluders", Count: 4, Role: "member", Device: "laptop", Liar: &Liar{Spec: &byzantine.Colluder{}}},
 	}
@@ -78,10 +82,10 @@ func allAtOnce() Scenario {
 	return s
 }
 
-// pandemonium is the worst mix: 30 % of the hosts lie, in 22 ways, and one beacon of three.
+// pandemonium is the worst mix: 30% of the hosts are Byzantine, with 22 strategies, and so is one beacon of three.
 // It covers SIM-3, SEC-1..5.
 func pandemonium() Scenario {
-	s := brief("pandemonium", "30% of the nodes are Byzantine, with 22 strategies, as is 1 of 3 beacons. In one plain and one sealed space, no unauthorized operation may take effect, no secret may leak and no honest device may be blamed.")
+	s := shortBase("pandemonium", "30% of the nodes are Byzantine, with 22 strategies, as is 1 of 3 beacons. In one plain and one sealed space, no unauthorized operation may take effect, no secret may leak and no honest device may be blamed.")
 	s.Nodes, s.Sample, s.Spaces = 100, 20*time.Second, []string{"project", "vault"}
 	s.Charters = []Charter{{Space: "project", Delegation: true}, {Space: "vault", Sealed: "shared"}}
 	s.Groups = append(s.Groups, beacons("beacons", 2), beacons("forgetful", 1))
@@ -108,7 +112,7 @@ func pandemonium() Scenario {
 		{Spec: &workload.Graph{Groups: []string{"twin"}, Operations: 12}},
 	}
 	for i, liars := range [][]string{{"backdater", "usurper"}, {"thief"}} {
-		warden := Group{Name: "warden-" + s.Spaces[i], Count: 1, Role: "owner", Spaces: s.Spaces[i : i+1]} // of one space, so that no removal misses
+		warden := Group{Name: "warden-" + s.Spaces[i], Count: 1, Role: "owner", Spaces: s.Spaces[i : i+1]} // of one space only, so that every revocation reaches its target
 		s.Groups = append(s.Groups, warden)
 		for _, whom := range liars {
 			s.Work = append(s.Work, Work{Spec: &workload.Roles{By: []string{warden.Name}, Of: []string{whom}, Changes: 4, Revoke: 1}})
@@ -117,10 +121,10 @@ func pandemonium() Scenario {
 	return s
 }
 
-// canary must fail: it keeps the pipeline honest. All its lenders collude.
+// canary must fail, because all its workers collude. It shows that the pipeline can report a failure.
 func canary() Scenario {
 	s := base("canary", "All compute workers collude, so the compute checker must fail. If it passes, the checkers are broken.")
-	s.Groups = []Group{owners(), {Name: "people", Role: "member"}, lying("liars", "member", 0.3, &byzantine.Colluder{})}
+	s.Groups = []Group{owners(), {Name: "people", Role: "member"}, byzantineShare("liars", "member", 0.3, &byzantine.Colluder{})}
 	s = withCompute(s, 12, "people", "liars")
 	s.Expect = []string{"fail compute"}
 	return s

@@ -14,12 +14,12 @@ func catchupTopic() Topic {
 	}}
 }
 
-// offline takes some people's hosts off the network while they write more than a host asks receipts for at once. They close their
-// tabs and open them again before they are back, and write nothing more.
+// offline disconnects some hosts while their clients write more operations than a node requests receipts for at a time.
+// They restart before they reconnect, and write nothing more.
 // It covers VM-9, REP-3, NODE-4.
 func offline() Scenario {
 	s := base("offline", "Clients write while offline, restart their tabs, and reconnect. They write nothing more, and their operations must still become durable and reach every node.")
-	s.Duration, s.Durable = 45*time.Second, 0.15 // whoever is away is not there any more to be told
+	s.Duration, s.Durable = 45*time.Second, 0.15 // a client that restarts never gets the "durable" reply
 	away := fault.Who{Groups: []string{"travellers"}}
 	s.Groups = append(s.Groups, Group{Name: "travellers", Count: 3, Role: "member"})
 	s.Work = []Work{
@@ -33,7 +33,7 @@ func offline() Scenario {
 	return s
 }
 
-// longOffline has people come back to much that they missed: without a network, with a closed tab, and with a frozen one.
+// longOffline has nodes return to a large backlog after three kinds of absence: no network, a closed tab and a frozen tab.
 // It covers VM-7, NODE-5, VM-6.
 func longOffline() Scenario {
 	s := base("long-offline", "Some nodes are away for two minutes while the others write heavily. The cost of catching up must be proportional to what they missed.")
@@ -53,8 +53,8 @@ func longOffline() Scenario {
 	return s
 }
 
-// longHistory has more operations, and more bytes of them, than one frame may hold, and somebody who lacks nearly all and learns of
-// them by comparing heads alone.
+// longHistory has more operations, and more bytes, than fit in one frame. One node lacks nearly all of them and learns of
+// them only by comparing heads.
 // It covers VM-6, NODE-4.
 func longHistory() Scenario {
 	s := base("long-history", "A node returns after the others have written 4,500 operations. Nobody writes afterwards, so it must catch up by anti-entropy alone.")
@@ -65,14 +65,14 @@ func longHistory() Scenario {
 	return s
 }
 
-// longPartition is where the figures of reconciliation are measured: its checker prints them.
+// longPartition is the scenario in which the cost of reconciliation is measured; the reconciliation checker reports it.
 // It covers I11, SEC-5, VM-7.
 func longPartition() Scenario {
 	s := base("long-partition", "Two halves are split for 60 s and write 1,000 operations each. The run measures the time and the bytes that reconciliation takes.")
 	s.Duration, s.Sample = 75*time.Second, 40*time.Second
 	s.Groups = append(s.Groups, Group{Name: "others", Share: 0.5, Role: "member"})
 	apart := between(10*time.Second, 70*time.Second)
-	s.Work = []Work{ // one deed in twenty changes nothing
+	s.Work = []Work{ // one client operation in twenty changes nothing
 		{Spec: &workload.Graph{Groups: []string{"people"}, Operations: 1080, From: apart.Begin, Until: apart.End}},
 		{Spec: &workload.Graph{Groups: []string{"others"}, Operations: 1080, From: apart.Begin, Until: apart.End}},
 	}
@@ -80,8 +80,8 @@ func longPartition() Scenario {
 	return s
 }
 
-// lateJoiner has work for each tier: who comes with nothing is known by his heads, who wrote a little during a short absence by
-// his sketch, and who wrote while he missed nearly all by ranges.
+// lateJoiner exercises each tier of reconciliation: heads for a node that starts empty, a sketch for one that wrote a
+// little during a short absence, and ranges for one that wrote while it missed nearly everything.
 // It covers I11, VM-7, NODE-5.
 func lateJoiner() Scenario {
 	s := base("late-joiner", "Nodes join after 800 operations, empty or with writes of their own. They must be sent only what they lack.")
@@ -100,8 +100,8 @@ func lateJoiner() Scenario {
 	return s
 }
 
-// silence has everybody write at once over bad links and then nobody. Some come to know all of the few heads that a neighbour
-// names and still lack others: they must say so, for nothing more is pushed to them.
+// silence has all clients write at once over lossy links and then stop. Some nodes come to know all of the few heads that
+// a neighbour advertises and still lack other operations. They must say so, because nothing more is pushed to them.
 // It covers VM-6, VM-9.
 func silence() Scenario {
 	s := base("silence", "Everyone writes at once over links with 35% loss, then nobody writes. Nodes must find what they lack by comparing heads.")
@@ -111,12 +111,12 @@ func silence() Scenario {
 	return s
 }
 
-// households are many small spaces instead of a large one: everybody has the same four neighbours, whoever comes back finds
-// those again whom it lost, and nobody else passes on what these have not.
+// households uses many small spaces instead of a large one. Each node always has the same four neighbours: a returning
+// node must find the peers that it lost, and nobody else can supply what they lack.
 // It covers VM-6, VM-9, REP-3.
 func households() Scenario {
 	s := base("households", "Twelve spaces of five nodes; one node of each is offline while tabs crash. It stays offline until its connections time out.")
-	s.Duration, s.Durable, s.Spaces = 50*time.Second, 0.6, homes(12)
+	s.Duration, s.Durable, s.Spaces = 50*time.Second, 0.6, homeSpaces(12)
 	s.Groups = []Group{{Name: "owners", Count: 12, Role: "owner"}, {Name: "people", Role: "member"}, {Name: "travellers", Count: 12, Role: "member"}}
 	s.Work = []Work{
 		{Spec: &workload.Chat{Groups: []string{"owners", "people", "travellers"}, Operations: 120, Watch: true, Rename: 0.1, Twice: 0.3}},

@@ -17,7 +17,7 @@ func computeTopic() Topic {
 	}}
 }
 
-// lendingDay gives tasks that fill tiles and ranges, to lenders who change their mind.
+// lendingDay submits tasks large enough to fill tiles and ranges, to workers who change their consent.
 // It covers TASK-1, TASK-2.
 func lendingDay() Scenario {
 	s := base("lending", "Workers run large compute tasks, and some withdraw their consent. The tasks are large enough for the tiled and parallel code paths.")
@@ -27,7 +27,7 @@ func lendingDay() Scenario {
 	return s
 }
 
-// fewLenders has tasks that ask for more voices than there are.
+// fewLenders has tasks whose quorum is larger than the number of workers.
 // It covers TASK-3.
 func fewLenders() Scenario {
 	s := base("few-lenders", "Some tasks need a larger quorum than there are workers. Their requesters must be told that no result will come.")
@@ -36,13 +36,13 @@ func fewLenders() Scenario {
 	s.Work = []Work{
 		{Spec: &workload.Compute{Lenders: []string{"lenders"}, Givers: []string{"people"}, Tasks: 12}},
 		{Spec: &workload.Compute{Lenders: []string{"lenders"}, Givers: []string{"people"}, Tasks: 12, Quorum: 5, Workers: 6}},
-		{Spec: &workload.Compute{Lenders: []string{"lenders"}, Givers: []string{"lenders"}, Tasks: 12, Quorum: 3, Workers: 3}}, // all the others
+		{Spec: &workload.Compute{Lenders: []string{"lenders"}, Givers: []string{"lenders"}, Tasks: 12, Quorum: 3, Workers: 3}}, // every worker but the requester
 	}
 	return s
 }
 
-// slowLenders has tabs in the background among the lenders: a quorum stands before they are done, and other tasks wait for them
-// by then.
+// slowLenders includes background tabs among the workers. A quorum is reached before they finish, and by then other tasks
+// are waiting for them.
 // It covers TASK-1, TASK-3.
 func slowLenders() Scenario {
 	s := base("slow-lenders", "Background tabs take a second for tasks that other workers finish at once. A worker that finishes late must start its next task immediately.")
@@ -55,7 +55,7 @@ func slowLenders() Scenario {
 	return s
 }
 
-// lentTwice has tasks that wait for their user's word in one space, before those of another.
+// lentTwice queues tasks that wait for the user's consent in one space ahead of the tasks of another space.
 // It covers TASK-1, TASK-2.
 func lentTwice() Scenario {
 	s := base("lent-twice", "Background tabs compute for two spaces and withdraw consent in one. Pending tasks of that space must not block those of the other.")
@@ -65,7 +65,7 @@ func lentTwice() Scenario {
 	return s
 }
 
-// lateHome has tabs that open again by themselves and compute, while nobody is there in whose name they could sign what they found.
+// lateHome has tabs that restart and compute while no user is signed in to sign the results.
 // It covers TASK-1, TASK-3.
 func lateHome() Scenario {
 	s := base("late-home", "Workers restart and compute, but their users sign in only 9 s later. The results must be published then.")
@@ -76,7 +76,7 @@ func lateHome() Scenario {
 	return s
 }
 
-// lendersLeave has most lenders take their consent back, and all of them open their tabs anew.
+// lendersLeave has most workers withdraw their consent, and all of them restart.
 // It covers TASK-2, NODE-2.
 func lendersLeave() Scenario {
 	s := base("lenders-leave", "Workers withdraw consent, and their tabs crash while tasks arrive. No node may compute without its user's consent.")
@@ -93,7 +93,7 @@ func lendersLeave() Scenario {
 	return s
 }
 
-// lendersReturn has sound disks, so that no host has a reason to doubt its user's last word.
+// lendersReturn has intact disks, so no node has a reason to doubt its stored consent record.
 // It covers TASK-2, NODE-2.
 func lendersReturn() Scenario {
 	s := base("lenders-return", "Workers withdraw consent, half of them give it again, and tabs crash. Both decisions must survive the restart.")
@@ -106,7 +106,7 @@ func lendersReturn() Scenario {
 	return s
 }
 
-// dismissed are lenders who may not write any more when they take their consent back.
+// dismissed has workers who have lost the right to write by the time they withdraw their consent.
 // It covers TASK-2, SEC-1.
 func dismissed() Scenario {
 	s := base("dismissed", "Workers lose their roles and withdraw consent, with full disks and crashes. Withdrawing consent must not need a role.")
@@ -123,42 +123,42 @@ func dismissed() Scenario {
 	return s
 }
 
-// lyingWorkers return wrong results, each his own.
+// lyingWorkers has workers who return wrong results, each a different one.
 // It covers TASK-2, TASK-3, SEC-3, I23.
 func lyingWorkers() Scenario {
 	s := base("lying-workers", "A quarter of the workers return wrong results, each a different one. Requiring a quorum of equal results must keep them out.")
 	s.Groups = []Group{owners(), {Name: "people", Role: "member"}, {Name: "lenders", Share: 0.3, Role: "member", Device: "laptop"},
-		lying("liars", "member", 0.1, &byzantine.LyingWorker{})}
+		byzantineShare("liars", "member", 0.1, &byzantine.LyingWorker{})}
 	return withCompute(s, 24, "people", "lenders", "liars")
 }
 
-// secondRound draws as many workers at first as must agree, and some of them lie. Two people give all tasks, so that they wait for
-// several at once.
+// secondRound first selects only as many workers as must agree, and some of them are Byzantine. Two clients submit all
+// tasks, so each waits for several at once.
 // It covers TASK-2, I23.
 func secondRound() Scenario {
 	s := base("second-round", "A quorum needs every worker drawn, and some workers return wrong results. The requester must then ask more workers.")
 	s.Nodes, s.Waive = 24, nil
-	s.Groups = append(s.Groups, Group{Name: "lenders", Share: 0.4, Role: "member", Device: "laptop"}, lying("liars", "member", 0.2, &byzantine.LyingWorker{}))
+	s.Groups = append(s.Groups, Group{Name: "lenders", Share: 0.4, Role: "member", Device: "laptop"}, byzantineShare("liars", "member", 0.2, &byzantine.LyingWorker{}))
 	s.Work = []Work{{Spec: &workload.Compute{Lenders: []string{"lenders", "liars"}, Givers: []string{"owners"}, Tasks: 60, Quorum: 2, Workers: 2, Withdraw: 0.5}}}
 	return s
 }
 
 // cartel covers SEC-3, I23.
 func cartel() Scenario {
-	s := brief("cartel", "Two workers return the same wrong result, and the quorum is three.")
-	liars := few("member", 2, &byzantine.Colluder{})
+	s := shortBase("cartel", "Two workers return the same wrong result, and the quorum is three.")
+	liars := byzantineCount("member", 2, &byzantine.Colluder{})
 	liars.Device, s.Waive = "laptop", nil
 	s.Work = []Work{{Spec: &workload.Compute{Lenders: []string{"lenders", "liars"}, Givers: []string{"people"}, Tasks: 16, Quorum: 3, Workers: 5}}}
 	return withGroups(s, Group{Name: "lenders", Count: 5, Role: "member", Device: "laptop"}, liars)
 }
 
-// devices has colluders lose their disks again and again, and come back as other devices of the same people. Two of them are
-// one short of the quorum of 3, whatever number of devices they have.
+// devices has colluders lose their disks repeatedly and return as new devices of the same users. Two users are one short
+// of the quorum of 3, however many devices they have.
 // It covers SEC-3, I23.
 func devices() Scenario {
 	s := base("devices", "Workers, colluders included, lose their disks and return with new keys. One user's devices must not count as several votes.")
 	s.Nodes, s.Duration, s.Sample, s.Waive = 24, 40*time.Second, 10*time.Second, nil
-	liars := lying("liars", "member", 0, &byzantine.Colluder{})
+	liars := byzantineShare("liars", "member", 0, &byzantine.Colluder{})
 	liars.Count = 2
 	s.Groups = append(s.Groups, Group{Name: "lenders", Count: 4, Role: "member", Device: "laptop"}, liars)
 	s.Work = []Work{
@@ -171,22 +171,22 @@ func devices() Scenario {
 	return s
 }
 
-// meddlers have no part in the tasks that they talk about.
+// meddlers has nodes interfere with tasks to which they were not assigned.
 // It covers SEC-3, TASK-3.
 func meddlers() Scenario {
 	s := base("meddlers", "Uninvited nodes answer tasks, add workers to them and accept results. Honest nodes must ignore them.")
 	s.Nodes, s.Waive = 24, nil
-	s.Groups = append(s.Groups, Group{Name: "lenders", Share: 0.4, Role: "member", Device: "laptop"}, lying("meddlers", "member", 0.2, &byzantine.Meddler{}))
+	s.Groups = append(s.Groups, Group{Name: "lenders", Share: 0.4, Role: "member", Device: "laptop"}, byzantineShare("meddlers", "member", 0.2, &byzantine.Meddler{}))
 	s.Work = []Work{{Spec: &workload.Compute{Lenders: []string{"lenders"}, Givers: []string{"people"}, Tasks: 30, Spoilt: 0.2}}}
 	return s
 }
 
-// colludingWorkers are so many that a wrong result is accepted all but certainly.
+// colludingWorkers has so many colluders that a wrong result is almost certainly accepted.
 // It covers SEC-3, I23.
 func colludingWorkers() Scenario {
 	s := base("colluding-workers", "Most workers return the same wrong result; the compute checker must fail. A quorum of two cannot withstand this.")
 	s.Groups = []Group{owners(), {Name: "people", Role: "member"}, {Name: "lenders", Share: 0.1, Role: "member", Device: "laptop"},
-		lying("liars", "member", 0.4, &byzantine.Colluder{})}
+		byzantineShare("liars", "member", 0.4, &byzantine.Colluder{})}
 	s = withCompute(s, 24, "people", "lenders", "liars")
 	s.Expect = []string{"fail compute"}
 	return s

@@ -14,8 +14,9 @@ func crashesTopic() Topic {
 	}}
 }
 
-// regulars is a space with enough in it for hosts to keep caches, and ten people who search it and open their tabs again and again.
-func regulars(name, about string) Scenario {
+// withCaches returns a space with enough content for hosts to keep caches, and ten clients who query it and restart
+// repeatedly.
+func withCaches(name, about string) Scenario {
 	s := base(name, about)
 	s.Nodes, s.Duration, s.Sample = 20, 60*time.Second, 10*time.Second
 	s.Groups = append(s.Groups, Group{Name: "regulars", Count: 10, Role: "member", Device: "laptop", Index: true})
@@ -25,15 +26,15 @@ func regulars(name, about string) Scenario {
 		{Spec: &workload.Chat{Groups: []string{"owners", "regulars"}, Operations: 80}},
 		{Spec: &workload.Queries{Groups: []string{"regulars"}, Operations: 120}},
 	}
-	s.Faults = []Fault{reopening("regulars")}
+	s.Faults = []Fault{repeatedCrashes("regulars")}
 	return s
 }
 
-func reopening(groups ...string) Fault {
+func repeatedCrashes(groups ...string) Fault {
 	return Fault{Spec: &fault.TabCrashSpec{Who: fault.Who{Groups: groups}, When: between(24*time.Second, 58*time.Second), Times: 3, Restart: restart(300*time.Millisecond, time.Second)}}
 }
 
-// crashStorm crashes tabs while people work.
+// crashStorm crashes tabs while clients work.
 // It covers VM-7, NODE-4, NODE-5.
 func crashStorm() Scenario {
 	s := base("crash-storm", "40% of the tabs crash, some repeatedly, and restart within seconds.")
@@ -43,7 +44,7 @@ func crashStorm() Scenario {
 	return s
 }
 
-// powerLoss takes the power from a region: what was committed relaxed is lost.
+// powerLoss cuts the power of many hosts at once, which loses their relaxed commits.
 // It covers VM-7, NODE-4.
 func powerLoss() Scenario {
 	s := base("power-loss", "30% of the nodes lose power at the same instant, twice. Commits that were not flushed to disk are lost.")
@@ -53,7 +54,7 @@ func powerLoss() Scenario {
 	return s
 }
 
-// blackout takes the power from everybody at once: what is durable has no neighbour to come back from.
+// blackout cuts the power of all hosts at once, so a durable operation cannot be recovered from a neighbour's memory.
 // It covers REP-3, NODE-4.
 func blackout() Scenario {
 	s := base("blackout", "All nodes lose power at the same instant. Durable operations must be recovered from the disks alone.")
@@ -65,7 +66,7 @@ func blackout() Scenario {
 	return s
 }
 
-// tornWrite stops hosts in the middle of a step.
+// tornWrite crashes hosts in the middle of a step.
 // It covers VM-7, NODE-4.
 func tornWrite() Scenario {
 	s := base("torn-write", "Nodes crash in the middle of a step, after only some of its effects. Nothing may be acknowledged that the crash then loses.")
@@ -75,7 +76,7 @@ func tornWrite() Scenario {
 	return s
 }
 
-// tabs live as browsers and people have them live: visitors come and go, whoever works leaves for other tabs, and some freeze.
+// tabs models the life cycle of browser tabs: visitors come and go, tabs move to the background, and some freeze.
 // It covers NODE-5, VM-7.
 func tabs() Scenario {
 	s := base("tabs", "Tabs are closed, reopened, throttled and frozen while clients write.")
@@ -97,7 +98,7 @@ func tabs() Scenario {
 
 // sleepyTabs covers NODE-5, I9.
 func sleepyTabs() Scenario {
-	s := audience("sleepy-tabs", "Most tabs are in the background with throttled timers, and many freeze. Neighbours replace frozen nodes, which must rejoin when they wake.", 7*time.Minute)
+	s := withReaders("sleepy-tabs", "Most tabs are in the background with throttled timers, and many freeze. Neighbours replace frozen nodes, which must rejoin when they wake.", 7*time.Minute)
 	s.Sample, s.Durable = time.Minute, 0.6
 	all := between(5*time.Second, s.Duration)
 	s.Faults = []Fault{
@@ -107,10 +108,10 @@ func sleepyTabs() Scenario {
 	return s
 }
 
-// reopened has writes turn void before the state that holds them is put on a disk, and after.
+// reopened invalidates writes both before and after the state that contains them is cached on disk.
 // It covers NODE-4, NODE-5, I8.
 func reopened() Scenario {
-	s := regulars("reopened", "Tabs restart from cached texts and indexes while roles are revoked. The owners who revoke the roles are offline for part of the time.")
+	s := withCaches("reopened", "Tabs restart from cached texts and indexes while roles are revoked. The owners who revoke the roles are offline for part of the time.")
 	s.Work = append(s.Work, Work{Spec: &workload.Roles{By: []string{"owners"}, Of: []string{"regulars"}, Changes: 20, Revoke: 1, Return: 1}})
 	for _, away := range []fault.When{between(5*time.Second, 15*time.Second), between(18*time.Second, 38*time.Second)} {
 		s.Faults = append(s.Faults, Fault{Spec: &fault.OfflineSpec{Who: fault.Who{Groups: []string{"owners"}}, When: away}})
@@ -118,7 +119,7 @@ func reopened() Scenario {
 	return s
 }
 
-// clockJump makes wall clocks wrong, and wrong again.
+// clockJump skews wall clocks and makes them jump.
 // It covers VM-4, SIM-3.
 func clockJump() Scenario {
 	s := base("clock-jump", "Wall clocks are skewed, and jump forwards and backwards by up to 3 days. Ordering is logical, so no write may be lost to a wrong clock.")
@@ -129,7 +130,7 @@ func clockJump() Scenario {
 	return s
 }
 
-// clockAnarchy has no right clock anywhere.
+// clockAnarchy has no correct clock anywhere.
 // It covers VM-4, SIM-3.
 func clockAnarchy() Scenario {
 	s := base("clock-anarchy", "All wall clocks are wrong, and many step backwards during concurrent edits. No ordering may depend on them.")

@@ -16,7 +16,7 @@ func disksTopic() Topic {
 	}}
 }
 
-// lostDisk wipes whole origins, never more at once than the promise of durability covers.
+// lostDisk wipes whole disks, never more at once than the durability guarantee covers.
 // It covers VM-7, REP-3.
 func lostDisk() Scenario {
 	s := base("lost-disk", "Nodes lose their whole disk, one at a time, and return with new keys. No durable operation may be lost.")
@@ -26,7 +26,7 @@ func lostDisk() Scenario {
 	return s
 }
 
-// fullDisk leaves hosts no room to write, while they work and are worked for.
+// fullDisk leaves hosts no room to write while they serve their own clients and their peers.
 // It covers NODE-4, REP-3.
 func fullDisk() Scenario {
 	s := base("full-disk", "Disks are full, some from the first boot, and tabs crash. No write may be acknowledged unless it was stored, and nodes must catch up once they have room.")
@@ -45,12 +45,13 @@ func fullDisk() Scenario {
 	return s
 }
 
-// cramped has neighbours who stay and give no receipts, and more of them than are asked at once: no change of a view makes an author
-// ask others, only its retries. Its writers also have spaces of two, in which there is soon nobody left to ask.
+// cramped has neighbours that stay connected but give no receipts, and more of them than an author asks at once. No view
+// change makes the author ask others; only its retries do. The authors also write to two-node spaces, where they soon run
+// out of peers to ask.
 // It covers REP-3, NODE-4.
 func cramped() Scenario {
 	s := base("cramped", "Most disks in a space are full for 46 s. Authors must keep asking for receipts until they find neighbours with room.")
-	small := homes(4)
+	small := homeSpaces(4)
 	s.Duration, s.Spaces, s.Node.Membership.Active = 50*time.Second, append([]string{"company"}, small...), 12
 	s.Groups = []Group{
 		{Name: "leads", Count: 4, Spaces: small, Beside: []string{"company"}, Role: "owner"},
@@ -59,14 +60,14 @@ func cramped() Scenario {
 		{Name: "people", Spaces: []string{"company"}, Role: "member"},
 	}
 	s.Work = nil
-	for range 4 { // in each a writer keeps to one of her spaces
+	for range 4 { // within one workload, a client writes to only one of its spaces
 		s.Work = append(s.Work, Work{Spec: &workload.Graph{Groups: []string{"leads", "mates"}, Operations: 60, Until: 15 * time.Second}})
 	}
 	s.Faults = []Fault{{Spec: &fault.FullDiskSpec{Who: fault.Who{Groups: []string{"cramped"}}, When: between(2*time.Second, 48*time.Second)}}}
 	return s
 }
 
-// badDisk damages records: the operations come again from others.
+// badDisk corrupts records, whose operations must be fetched again from peers.
 // It covers NODE-4, SEC-2.
 func badDisk() Scenario {
 	s := base("bad-disk", "30% of the nodes lose power, and a tenth of their records are corrupted. Corrupted records must be set aside and fetched again.")
@@ -76,7 +77,8 @@ func badDisk() Scenario {
 	return s
 }
 
-// tornRecords cuts records short, and has others vanish: of those nothing tells but that what follows them waits.
+// tornRecords truncates some records and removes others. The only sign of a removed record is that its successors lack a
+// parent.
 // It covers NODE-4, VM-7.
 func tornRecords() Scenario {
 	s := base("torn-records", "Nodes lose power, and a tenth of their records are truncated or vanish. The lost operations must be fetched again.")
@@ -88,7 +90,7 @@ func tornRecords() Scenario {
 	return s
 }
 
-// wornDisk has both: what is damaged takes room to be put aside.
+// wornDisk combines full and corrupted disks: setting a corrupted record aside takes room.
 // It covers NODE-4, REP-3.
 func wornDisk() Scenario {
 	s := fullDisk()
@@ -99,10 +101,10 @@ func wornDisk() Scenario {
 	return s
 }
 
-// wornCaches fills and damages disks that hold caches.
+// wornCaches fills and corrupts disks that hold caches.
 // It covers NODE-4, TASK-4.
 func wornCaches() Scenario {
-	s := regulars("worn-caches", "Disks that hold cached models, texts and indexes fill up and are corrupted. Caches must be evicted first, and a corrupted cache must never be used.")
+	s := withCaches("worn-caches", "Disks that hold cached models, texts and indexes fill up and are corrupted. Caches must be evicted first, and a corrupted cache must never be used.")
 	s.Waive = nil
 	s.Work = append(s.Work, Work{Spec: &workload.Compute{Lenders: []string{"regulars"}, Givers: []string{"people"}, Tasks: 20, Size: 4, Workers: 2, Kernels: []string{gpu.Classify}}})
 	s.Faults = append(s.Faults,
@@ -111,7 +113,7 @@ func wornCaches() Scenario {
 	return s
 }
 
-// fourReceipts leaves authors with some of their receipts, in any order, while they ask for the others again and again.
+// fourReceipts leaves authors with some of their receipts, in any order, while they keep requesting the rest.
 // It covers REP-3, I3.
 func fourReceipts() Scenario {
 	s := halved()
@@ -121,7 +123,7 @@ func fourReceipts() Scenario {
 	return s
 }
 
-// backups wipes disks of people who have a copy of their space elsewhere.
+// backups wipes the disks of clients who have an export of their space.
 // It covers VM-7, REP-3.
 func backups() Scenario {
 	s := base("backups", "Clients export their space, lose their disks, and import the file again. The file's contents must be available at once, even behind a partition.")
@@ -133,7 +135,7 @@ func backups() Scenario {
 	return s
 }
 
-// readBack has people away with damaged disks and a file.
+// readBack has offline clients with corrupted disks import a backup.
 // It covers VM-7, APP-CHAT.
 func readBack() Scenario {
 	s := base("read-back", "Offline clients with corrupted disks import a backup of their space. They watch its chat channels during the import.")

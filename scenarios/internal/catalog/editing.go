@@ -16,7 +16,7 @@ func editingTopic() Topic {
 	}}
 }
 
-// crowd makes so many edits of so few elements within a second that ties and conflicts of every type are certain.
+// crowd edits so few elements so often that every value type is certain to see ties and conflicts.
 // It covers VM-3, VM-4.
 func crowd() Scenario {
 	s := base("crowd", "Everyone edits the same few elements at the same time.")
@@ -25,7 +25,7 @@ func crowd() Scenario {
 	return s
 }
 
-// drafting has few people type into one text while a partition parts some of them, and others arrange what it is about.
+// drafting has a few clients type in one text across a partition, while others edit an outline.
 // It covers VM-3, VM-5, APP-EDITOR.
 func drafting() Scenario {
 	s := base("drafting", "Six clients type in one text and six edit an outline, across a partition. The partition lasts 8 s, and all must see the same result.")
@@ -39,7 +39,7 @@ func drafting() Scenario {
 	return s
 }
 
-// documents has people lay out one text in blocks while others type into it.
+// documents has clients structure one text into blocks while others type in it.
 // It covers VM-3, VM-5, APP-EDITOR.
 func documents() Scenario {
 	s := base("documents", "Twelve clients split, join and format blocks of a document as others type. Some are behind a partition for 8 s.")
@@ -49,8 +49,8 @@ func documents() Scenario {
 	return s
 }
 
-// editingSprint has all write one text at once over links that lose a fifth of what they carry, and is looked at a hundred times
-// while they do.
+// editingSprint has most clients edit one text over links with 20% loss, and samples node state over a hundred times
+// meanwhile.
 // It covers VM-3, VM-5, VM-7, APP-EDITOR.
 func editingSprint() Scenario {
 	s := base("editing-sprint", "Fifty clients edit one text under 20% loss, two partitions and crashes. All must see the same text in the end.")
@@ -69,21 +69,22 @@ func editingSprint() Scenario {
 	return s
 }
 
-// shuffled holds most packets back for much longer than lies between two keystrokes, so that operations come before their causes.
-// Its spaces are so small that all who may write do, and operations become stable; their guests never do.
+// shuffled delays most packets for much longer than the time between two keystrokes, so operations arrive before their
+// causal dependencies. Its spaces are so small that every member writes, which lets operations become stable; the guests
+// never write.
 // It covers VM-4, VM-5, APP-EDITOR.
 func shuffled() Scenario {
 	s := base("shuffled", "Eight small groups each edit a text while most packets are reordered. Nine packets in ten are delayed by up to 2 s. Texts, cursors and the set of operations seen by all must agree.")
-	s.Nodes, s.Spaces = 48, homes(8)
+	s.Nodes, s.Spaces = 48, homeSpaces(8)
 	s.Groups = []Group{{Name: "owners", Count: 8, Role: "owner"}, {Name: "people", Role: "member"}, {Name: "readers", Count: 8, Role: "guest"}}
 	s.Work = []Work{{Spec: &workload.Typing{Groups: []string{"owners", "people"}, Edits: 640, Presence: true}}}
 	s.Faults = []Fault{{Spec: &fault.ReorderSpec{Who: fault.Who{Share: 1}, When: between(3*time.Second, 28*time.Second), Reorder: 0.9, Hold: 2 * time.Second}}}
 	return s
 }
 
-// twoWriters types a recorded text again. Its writers sit 130 to 400 ms apart, also by way of a third host: at 25 ms one would
-// hear the other before writing in a third of the merges, and at a second the text would take a quarter of an hour. So it
-// takes three to eight minutes.
+// twoWriters replays a recorded editing session. Its writers are 130 to 400 ms apart, also via any third host. At 25 ms
+// one writer would see the other's edit too early in a third of the merges, and at one second the replay would take a
+// quarter of an hour. Within these bounds it takes three to eight minutes.
 // It covers VM-4, I7.
 func twoWriters() Scenario {
 	s := base("two-writers", "Two clients replay a recorded concurrent editing session. Each transaction is applied against exactly its recorded parents.")
@@ -91,15 +92,15 @@ func twoWriters() Scenario {
 	s.Duration = 10 * time.Minute
 	s.Sample = time.Minute
 	s.Network = Network{Kind: "matrix", File: spec.BestData, Jitter: 0.1}
-	s.Node = Node{Fanout: 8, Strategy: "flood"} // all of them: a detour now and then would bring a writer bursts instead of a stream
+	s.Node = Node{Fanout: 8, Strategy: "flood"} // push to everyone: an occasional detour would deliver bursts instead of a steady stream
 	s.Disk = Disk{Strict: 2 * time.Millisecond}
 	s.Groups = []Group{{Name: "writers", Count: 2, Role: "owner"}, {Name: "readers"}}
 	s.Work = []Work{{Spec: &workload.Trace{Writers: []string{"writers"}, File: spec.BestData, Near: 130 * time.Millisecond, Far: 400 * time.Millisecond}}}
 	return s
 }
 
-// knots has so few things moved by people so far apart that many moves would close a cycle, are passed over, and are taken back for
-// others that come later still.
+// knots has distant clients move very few tree nodes. Many moves would close a cycle and are skipped, and are re-evaluated
+// when other moves arrive later still.
 // It covers VM-3, VM-4, I7.
 func knots() Scenario {
 	s := base("knots", "Clients 500 ms apart concurrently move a few tree nodes under each other. No move may create a cycle, and all replicas must skip the same moves.")
@@ -109,8 +110,8 @@ func knots() Scenario {
 	return s
 }
 
-// treeWars has people on both sides of a partition move the same things under each other, and owners take their rights: whatever
-// comes later in the order of moves is done anew. Some have a kernel that knows no trees.
+// treeWars has clients on both sides of a partition move the same tree nodes under each other while owners revoke their
+// roles, so all later moves must be redone. Some hosts run a node release without trees.
 // It covers VM-3, VM-4, VER-4.
 func treeWars() Scenario {
 	s := base("tree-wars", "Both sides of a partition edit an outline, a table and a date. Meanwhile owners revoke the editors' roles.")
@@ -124,7 +125,7 @@ func treeWars() Scenario {
 	return s
 }
 
-// chatDay is many people in many channels, who watch them.
+// chatDay has many clients write in many channels and watch them.
 // It covers APP-CHAT, TASK-4.
 func chatDay() Scenario {
 	s := base("chat-day", "Clients chat in threads, watch channels and submit compute tasks. There are two spaces with several channels each.")
@@ -140,8 +141,8 @@ func chatDay() Scenario {
 	return s
 }
 
-// refiled changes what is in a channel by relations alone, in channels so quiet that no other change makes up for one that a view
-// missed.
+// refiled changes a channel's content through relations alone. The channels are so quiet that no later change hides an
+// update that a view missed.
 // It covers APP-CHAT, NODE-3, I8.
 func refiled() Scenario {
 	s := base("refiled", "Clients move and remove messages in quiet channels that others watch.")
@@ -150,8 +151,8 @@ func refiled() Scenario {
 	return s
 }
 
-// seekers look for what others write, some at hosts that keep a full-text index, some at hosts that read all texts for each query:
-// also while what they would find is deleted, comes late or loses its effect.
+// seekers queries what others write, on hosts with a full-text index and on hosts that scan every text. Meanwhile the
+// matching data is deleted, arrives late or is invalidated.
 // It covers VM-2, VM-9, NODE-3, I8.
 func seekers() Scenario {
 	s := base("seekers", "Clients run text, property and relation queries while the data changes. Others write, delete, and lose their roles behind a partition.")
@@ -166,7 +167,7 @@ func seekers() Scenario {
 	return s
 }
 
-// clumsy has people among the others who ask for what makes no sense, and for what lies at a bound of what does.
+// clumsy adds clients who send invalid requests, and valid ones that are exactly at a limit.
 // It covers VM-3, VM-9, APP-CHAT.
 func clumsy() Scenario {
 	s := base("clumsy", "Clients send invalid requests, and valid ones at the limits. Nodes must reject the invalid ones and accept the rest.")

@@ -16,8 +16,8 @@ func encryptionTopic() Topic {
 	}}
 }
 
-// secret has two sealed spaces, each named after what who joins it may read, and strangers who hold both and watch.
-func secret(name, about string) Scenario {
+// sealedSpaces returns two sealed spaces, each named after its secrecy mode, and non-members who replicate and watch both.
+func sealedSpaces(name, about string) Scenario {
 	s := base(name, about)
 	s.Nodes, s.Duration, s.Sample, s.Spaces = 30, 16*time.Second, 4*time.Second, spec.Secrecies()[1:]
 	for _, space := range s.Spaces {
@@ -31,10 +31,10 @@ func secret(name, about string) Scenario {
 	return s
 }
 
-// sealedDay has logs long enough for snapshots, which a sealed space must not leave on a disk.
+// sealedDay has logs long enough for snapshots, which a sealed space must not write to disk.
 // It covers SEC-1, REP-1, I22.
 func sealedDay() Scenario {
-	s := secret("sealed-day", "Clients work in sealed spaces and must read them again after tab crashes. Beacons and non-members may hold only ciphertext.")
+	s := sealedSpaces("sealed-day", "Clients work in sealed spaces and must read them again after tab crashes. Beacons and non-members may hold only ciphertext.")
 	s.Groups = append(s.Groups, beacons("beacons", 3), Group{Name: "writers", Count: 4, Role: "member", Spaces: s.Spaces[:1], Index: true})
 	s.Placements = []Placement{{Space: s.Spaces[0], On: []string{"beacons"}}}
 	s.Work = append(s.Work,
@@ -45,11 +45,11 @@ func sealedDay() Scenario {
 	return s
 }
 
-// evictions has two sides that do not hear of each other's changes until these are over: each begins epochs of its own, and
-// no granter is left to pass them on.
+// evictions has two sides that learn of each other's membership changes only when these are over. Each side begins its own
+// key epochs, and no later grant is left to pass them on.
 // It covers SEC-1, APP-SUB, I19, I22.
 func evictions() Scenario {
-	s := secret("evictions", "Sealed spaces remove and add members on both sides of a partition. Removed members must read nothing newer, and new members only what the charter allows.")
+	s := sealedSpaces("evictions", "Sealed spaces remove and add members on both sides of a partition. Removed members must read nothing newer, and new members only what the charter allows.")
 	s.Groups = append(s.Groups, Group{Name: "admins", Count: 4, Role: "admin", All: true})
 	s.Work = append(s.Work,
 		Work{Spec: &workload.Graph{Groups: []string{"admins", "strangers"}, Operations: 120}},
@@ -61,7 +61,7 @@ func evictions() Scenario {
 
 // paywall covers APP-SUB, SEC-1, I21, I22.
 func paywall() Scenario {
-	s := passing("paywall", "A sealed space sells subscriptions, which subscribers delegate to friends. None of them may read what is written after the subscription ends.")
+	s := withGrantHolders("paywall", "A sealed space sells subscriptions, which subscribers delegate to friends. None of them may read what is written after the subscription ends.")
 	s = withGrants(withTimekeepers(s, nil), workload.Passes{Timed: 0.6, Epochs: 0.4}, "holders")
 	s.Charters[0].Sealed = "shared"
 	s.Groups = append(s.Groups, Group{Name: "friends", Count: 4})
@@ -77,8 +77,8 @@ func paywall() Scenario {
 
 // thieves covers SEC-1, SIM-3, I22.
 func thieves() Scenario {
-	s := secret("thieves", "Members removed from sealed spaces plant key epochs that they can read. They also withhold keys from new members.")
-	liars := lying("liars", "member", 0, &byzantine.Thief{})
+	s := sealedSpaces("thieves", "Members removed from sealed spaces plant key epochs that they can read. They also withhold keys from new members.")
+	liars := byzantineShare("liars", "member", 0, &byzantine.Thief{})
 	liars.Count, liars.All = 2, true
 	s.Groups = append(s.Groups, liars)
 	s.Work = append(s.Work,
@@ -89,8 +89,8 @@ func thieves() Scenario {
 
 // sealedForks covers SEC-1, SEC-2, I14, I22.
 func sealedForks() Scenario {
-	s := secret("sealed-forks", "Admins add members to sealed spaces, then void the grants by equivocating. There is no explicit revocation, yet those members must read nothing newer.")
-	liars := lying("liars", "admin", 0, &byzantine.Equivocator{Every: 1, Late: 3 * time.Second})
+	s := sealedSpaces("sealed-forks", "Admins add members to sealed spaces, then void the grants by equivocating. There is no explicit revocation, yet those members must read nothing newer.")
+	liars := byzantineShare("liars", "admin", 0, &byzantine.Equivocator{Every: 1, Late: 3 * time.Second})
 	liars.Count, liars.All = 2, true
 	s.Groups = append(s.Groups, liars)
 	s.Work = append(s.Work,

@@ -7,9 +7,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
-// MassFailure is the experiment of the papers on HyParView and Plumtree: a share of the hosts fails at one instant, and the others
-// go on broadcasting. In the papers a host learns at once that another is gone; here nothing is mended until neighbours have
-// been silent for some seconds, and a dial that nobody answers takes ten. Those who failed return when the last broadcast is over.
+// MassFailure is the failure experiment of the HyParView and Plumtree papers: a share of the hosts fails at one instant,
+// and the others keep broadcasting. In the papers failure detection is instant. Here repair starts only after a neighbour
+// has been silent for some seconds, and an unanswered dial takes ten. The failed hosts return after the last broadcast.
 // It covers VM-6, SEC-5, I9, I10.
 func MassFailure(share float64) Scenario {
 	const failure, away = 15 * time.Second, 2 * time.Minute
@@ -28,9 +28,10 @@ func MassFailure(share float64) Scenario {
 	return s
 }
 
-// PaperFailure is MassFailure as the paper on HyParView has it: fifty cycles have mixed the views, a survivor knows nobody beside
-// them, for all contacts fail, and repairs take no time, so that the thousand broadcasts begin when these are over. Unlike there,
-// shuffles go on meanwhile; they cannot join those of whom none knows another.
+// PaperFailure is MassFailure under the assumptions of the HyParView paper. Fifty cycles have mixed the views. A survivor
+// knows no peers outside its views, because all contacts fail. Repairs take no time there, so the thousand broadcasts
+// begin when they are over. Unlike in the paper, shuffles continue meanwhile, but they cannot join components that do not
+// know of each other.
 func PaperFailure(share float64) Scenario {
 	const cycle, away = 2 * time.Second, 2 * time.Minute
 	const failure = 50 * cycle

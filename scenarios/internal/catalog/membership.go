@@ -16,8 +16,8 @@ func membershipTopic() Topic {
 	}}
 }
 
-// audience is a space of any size, in which forty write for so long and the others read.
-func audience(name, about string, duration time.Duration) Scenario {
+// withReaders returns a space of any size in which forty hosts write and the others only read.
+func withReaders(name, about string, duration time.Duration) Scenario {
 	s := base(name, about)
 	s.Duration, s.Sample = duration, 15*time.Second
 	s.Groups = []Group{owners(), {Name: "people", Count: 38, Role: "member"}, {Name: "readers"}}
@@ -26,7 +26,7 @@ func audience(name, about string, duration time.Duration) Scenario {
 
 // churn covers SIM-2, NET-1, I9.
 func churn() Scenario {
-	s := audience("churn", "Visitors join and leave for ten minutes while clients write. Session lengths follow a Weibull distribution.", 10*time.Minute)
+	s := withReaders("churn", "Visitors join and leave for ten minutes while clients write. Session lengths follow a Weibull distribution.", 10*time.Minute)
 	s.Sample = 2 * time.Minute
 	s.Work = s.Work[:1]
 	s.Faults = []Fault{{Spec: &fault.ClosedTabSpec{Who: fault.Who{Groups: []string{"people", "readers"}}, When: between(5*time.Second, s.Duration), Tab: "visitor", Restart: restart(time.Second, 3*time.Minute)}}}
@@ -44,7 +44,7 @@ func flashCrowd() Scenario {
 	return s
 }
 
-// oldInvitations name many who are not there any more.
+// oldInvitations has invitations that name many dead contacts.
 // It covers VM-6, VM-9.
 func oldInvitations() Scenario {
 	s := base("old-invitations", "The first contacts in every invitation are permanently gone. Nodes must find peers through the remaining contacts, or through a second invitation.")
@@ -52,13 +52,13 @@ func oldInvitations() Scenario {
 	return s
 }
 
-// movedOn has invitations that begin with people who have left the space since, and whom everybody knows from another: a link to them
-// is none for it.
+// movedOn has invitations that begin with hosts that have left the space but share another one with the invitee. A link to
+// them does not count as a link for this space.
 // It covers VM-6, SEC-1.
 func movedOn() Scenario {
 	s := base("moved-on", "The first contacts in each invitation have left the space but are online. There are fifteen two-node spaces within a space of sixty nodes.")
-	s.Durable, s.Node.Left = 0.4, 4 // two are too few for an operation to become durable
-	small := homes(15)
+	s.Durable, s.Node.Left = 0.4, 4 // two nodes are too few for an operation to become durable
+	small := homeSpaces(15)
 	s.Spaces = append([]string{"company"}, small...)
 	s.Groups = []Group{
 		{Name: "leads", Count: 15, Spaces: small, Beside: []string{"company"}, Role: "owner"},
@@ -72,7 +72,7 @@ func movedOn() Scenario {
 	return s
 }
 
-// manySpaces has people who hold more of them than a node has places for neighbours of its own choice.
+// manySpaces gives each node more spaces than it has slots for neighbours of its own choice.
 // It covers NODE-1, VM-6.
 func manySpaces() Scenario {
 	s := base("many-spaces", "Every node replicates eight spaces and must find peers for each.")
@@ -83,11 +83,12 @@ func manySpaces() Scenario {
 	return s
 }
 
-// manyCircles has people in so many spaces that those of the first six, who hold no other, could fill all their places.
+// manyCircles puts some nodes in so many spaces that the members of the first six, who replicate no other, could fill all
+// their connection slots.
 // It covers VM-6, NODE-1.
 func manyCircles() Scenario {
 	s := base("many-circles", "Eight spaces have separate members, except for a few nodes in all of them.")
-	s.Durable, s.Spaces = 0.97, homes(8) // whoever is everywhere looks for neighbours at first
+	s.Durable, s.Spaces = 0.97, homeSpaces(8) // the nodes in all spaces need time to find neighbours
 	s.Groups = []Group{{Name: "owners", Count: 8, Role: "owner"}, {Name: "people", Role: "member"}, {Name: "everywhere", Count: 4, Role: "member", All: true}}
 	s.Work = []Work{
 		{Spec: &workload.Chat{Groups: []string{"owners", "people", "everywhere"}, Operations: 120, Watch: true}},
@@ -96,14 +97,14 @@ func manyCircles() Scenario {
 	return s
 }
 
-// pairs are the smallest spaces, within a larger one. Whoever has neighbours enough in the larger one must still dial for the
-// small one: all hosts of the company are told of each other. What two write among themselves never has its receipts, and
-// what they write to the company stands behind it, while tabs crash that were to give receipts.
+// pairs nests the smallest possible spaces in a larger one. A node with enough neighbours in the larger space must still
+// dial for the small one; all hosts of the company are given each other as contacts. Writes in a two-node space never get
+// enough receipts, and writes to the company queue behind them, while tabs that owe receipts crash.
 // It covers VM-6, VM-9, REP-3.
 func pairs() Scenario {
 	s := base("pairs", "Eight two-node spaces lie within a space of sixteen, and tabs crash. Two nodes are too few for an operation to become durable; that must not hold up the larger space.")
 	s.Duration, s.Durable = 40*time.Second, 0.6
-	small := homes(8)
+	small := homeSpaces(8)
 	s.Spaces = append([]string{"company", "fair"}, small...)
 	s.Groups = []Group{
 		{Name: "leads", Count: 8, Spaces: small, Beside: []string{"company", "fair"}, Role: "owner"},
@@ -120,9 +121,9 @@ func pairs() Scenario {
 	return s
 }
 
-// slowGossip leaves nearly everything to the comparing of heads: a new operation is pushed to one neighbour alone, and most
-// hosts learn of it in one of the periods that follow. People write for long enough that most operations are due by the
-// spread time alone, not by the settle time after the first boot, so that a node which compares heads too rarely is late.
+// slowGossip leaves nearly all delivery to anti-entropy: a new operation is pushed to one neighbour only, and most hosts
+// learn of it in a later round. The workload is long enough that most deadlines follow from the spread time alone rather
+// than from the settle time after the first boot, so a node that compares heads too rarely is late.
 // It covers VM-6, VM-9.
 func slowGossip() Scenario {
 	s := base("slow-gossip", "New operations go to one neighbour only and spread by anti-entropy. Nodes compare heads every 5 s, and delivery must take no more rounds than epidemic spreading predicts.")
@@ -136,7 +137,8 @@ func slowGossip() Scenario {
 	return s
 }
 
-// SteadyGossip is what strategies are compared on. It begins when the overlay has formed.
+// SteadyGossip is the scenario on which broadcast strategies are compared. Its broadcasts begin once the overlay has
+// formed.
 // It covers VM-6, SIM-8, I10.
 func SteadyGossip() Scenario {
 	s := base("steady-gossip", "Random nodes broadcast ten operations a second; used by bench gossip. Latencies are those of personal devices, and about a dozen broadcasts are in flight at any time.")
@@ -146,7 +148,7 @@ func SteadyGossip() Scenario {
 	return s
 }
 
-// slowUplinks has more written than a third of the hosts can pass on even once.
+// slowUplinks generates more traffic than a third of the hosts can forward even once.
 // It covers VM-6, SIM-2, I16.
 func slowUplinks() Scenario {
 	s := base("slow-uplinks", "A third of the nodes can send 128 kbit/s while others post 400 kbit/s. Links must apply backpressure without breaking, and rights changes and chat must overtake files.")
@@ -161,10 +163,10 @@ func slowUplinks() Scenario {
 	return s
 }
 
-// hyparviewPaper is the paper's stable overlay; what becomes of it when most hosts fail is MassFailure.
+// hyparviewPaper reproduces the paper's stable overlay. For its failure experiment see MassFailure.
 // It covers NET-1, SIM-8, I9, I10.
 func hyparviewPaper() Scenario {
-	s := audience("hyparview-paper", "Reproduces the stable-overlay experiment of the HyParView paper. Nodes join one by one, fifty cycles pass, and broadcasts flood the active views.", 570*time.Second)
+	s := withReaders("hyparview-paper", "Reproduces the stable-overlay experiment of the HyParView paper. Nodes join one by one, fifty cycles pass, and broadcasts flood the active views.", 570*time.Second)
 	s.Nodes, s.Sample = 10_000, 550*time.Second
 	s.Network = Network{Kind: "fixed", Latency: 4 * time.Millisecond}
 	s.Node.Strategy, s.Node.Broadcast.Unbatched, s.Node.Gossip = "flood", true, 5*time.Second
@@ -181,8 +183,9 @@ func hyparviewPaper() Scenario {
 	return s
 }
 
-// plumtreePaper has one broadcast a cycle over links that are all alike, as the paper's simulator has. Its other rows are
-// strategy=flood (39,984 payloads), and senders=0 with threshold=7 (38,976 control messages, last hop about 17) or 0 (50 to 75).
+// plumtreePaper sends one broadcast per cycle over identical links, as the paper's simulator does. The paper's other rows
+// are strategy=flood (39,984 payloads), and senders=0 with threshold=7 (38,976 control messages, last hop about 17) or
+// threshold=0 (last hop 50 to 75).
 // It covers VM-6, SIM-8, I10.
 func plumtreePaper() Scenario {
 	s := base("plumtree-paper", "Reproduces the stable-overlay experiment of the Plumtree paper. After fifty cycles one sender broadcasts one message at a time, without batching.")

@@ -16,8 +16,8 @@ func natTopic() Topic {
 	}}
 }
 
-// browsers is base behind the usual NATs, with two signaling services and two relays.
-func browsers(name, about string) Scenario {
+// behindNATs returns base behind the usual mix of NATs, with two signaling services and two relays.
+func behindNATs(name, about string) Scenario {
 	s := base(name, about)
 	s.Duration, s.Network.NAT = time.Minute, netsim.UsualNATs()
 	s.Groups = append(s.Groups,
@@ -26,13 +26,13 @@ func browsers(name, about string) Scenario {
 	return s
 }
 
-// outage takes a group of servers down from one instant to another.
+// outage takes a group of servers down from begin to end.
 func outage(group string, begin, end time.Duration) Fault {
 	return Fault{Spec: &fault.PowerLossSpec{Who: fault.Who{Groups: []string{group}}, When: between(begin, end), Restart: restart(end-begin, 0)}}
 }
 
 func natHell() Scenario {
-	s := browsers("nat-hell", "Two thirds of all node pairs need a relay, and NATs drop their mappings. Peers can be found only through signaling.")
+	s := behindNATs("nat-hell", "Two thirds of all node pairs need a relay, and NATs drop their mappings. Peers can be found only through signaling.")
 	s.Network.NAT = netsim.NATShares{Restricted: 0.15, PortRestricted: 0.3, Symmetric: 0.4, UDPBlocked: 0.15}
 	s.Node.Strangers = true
 	s.Faults = []Fault{{Spec: &fault.RebindSpec{Who: fault.Who{Share: 0.4}, When: between(10*time.Second, 55*time.Second), Times: 2}}}
@@ -40,7 +40,7 @@ func natHell() Scenario {
 }
 
 func signalingDown() Scenario {
-	s := browsers("signaling-down", "Both signaling services fail, one after the other, while tabs crash. Existing links must survive, neighbours forward connection offers, and restarted nodes wait for a service.")
+	s := behindNATs("signaling-down", "Both signaling services fail, one after the other, while tabs crash. Existing links must survive, neighbours forward connection offers, and restarted nodes wait for a service.")
 	s.Groups = append(s.Groups, Group{Name: "unlucky", Share: 0.25, Role: "member"})
 	s.Work = append(s.Work, Work{Spec: &workload.Chat{Groups: []string{"unlucky"}, Operations: 30}})
 	s.Faults = []Fault{
@@ -52,7 +52,7 @@ func signalingDown() Scenario {
 }
 
 func relayFamine() Scenario {
-	s := browsers("relay-famine", "All relays fail but a tightly limited one, and then that one fails too. It allows 12 circuits of 10 s and 4 KiB. Nodes without a direct path must wait and then catch up.")
+	s := behindNATs("relay-famine", "All relays fail but a tightly limited one, and then that one fails too. It allows 12 circuits of 10 s and 4 KiB. Nodes without a direct path must wait and then catch up.")
 	s.Groups = append(s.Groups, Group{Name: "stingy", Count: 1, Relay: &sim.Relay{Circuits: 12, Time: 10 * time.Second, Bytes: 4 << 10}})
 	s.Faults = []Fault{outage("relays", 10*time.Second, time.Minute), outage("stingy", 45*time.Second, time.Minute)}
 	return s
@@ -60,7 +60,7 @@ func relayFamine() Scenario {
 
 // relayRations covers NET-3.
 func relayRations() Scenario {
-	s := browsers("relay-rations", "Relays are down at first, and then close every circuit after 8 KiB. Nodes without a direct path must catch up in small frames.")
+	s := behindNATs("relay-rations", "Relays are down at first, and then close every circuit after 8 KiB. Nodes without a direct path must catch up in small frames.")
 	s.Duration, s.Groups[len(s.Groups)-1].Relay.Bytes = 20*time.Second, 8<<10
 	s.Network.NAT = netsim.NATShares{FullCone: 0.85, UDPBlocked: 0.15}
 	s.Work = []Work{{Spec: &workload.Graph{Groups: []string{"people"}, Operations: 120}}}
@@ -68,10 +68,11 @@ func relayRations() Scenario {
 	return s
 }
 
-// badRelays has faults for liars: a relay sees DTLS records alone, and can do no more to them than the network can.
+// badRelays models Byzantine relays as network faults: a relay sees only DTLS records, and can do no more to them than the
+// network can.
 // It covers NET-3, SEC-1, SEC-2.
 func badRelays() Scenario {
-	s := browsers("bad-relays", "One relay corrupts a third of its packets and another drops most. Relays must see only ciphertext, nodes must reject altered data, and traffic must find other paths.")
+	s := behindNATs("bad-relays", "One relay corrupts a third of its packets and another drops most. Relays must see only ciphertext, nodes must reject altered data, and traffic must find other paths.")
 	s.Duration, s.Charters = 16*time.Second, []Charter{{Space: "project", Sealed: "shared"}}
 	s.Work = []Work{
 		{Spec: &workload.Chat{Groups: []string{"owners", "people"}, Authors: 6, Operations: 50, Canaries: true}},

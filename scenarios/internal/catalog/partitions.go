@@ -15,7 +15,7 @@ func partitionsTopic() Topic {
 	}}
 }
 
-// partitionHeal cuts the network in two and heals it.
+// partitionHeal splits the network in two and heals it.
 // It covers SEC-5, VM-5, VM-9.
 func partitionHeal() Scenario {
 	s := base("partition-heal", "A partition splits the network for 12 s. Both sides keep writing and must converge after it heals.")
@@ -23,8 +23,9 @@ func partitionHeal() Scenario {
 	return s
 }
 
-// halved leaves half of the neighbours whom an author asks for receipts behind a partition for most of the time: a promise
-// depends on asking the others. What was asked of those behind it comes through when it heals, so that all is durable in the end.
+// halved keeps half of the neighbours that an author asks for receipts behind a partition for most of the run, so the
+// durability deadline is met only by asking the others. Requests sent across the partition arrive when it heals, so
+// everything becomes durable in the end.
 // It covers REP-3, SEC-5.
 func halved() Scenario {
 	s := base("halved", "A partition splits the network in half for 24 s while both sides write. Authors must get their receipts from the neighbours that they can still reach.")
@@ -34,8 +35,8 @@ func halved() Scenario {
 	return s
 }
 
-// severed cuts the network for longer than a connection outlasts. Nobody writes once it heals: what is still missing then must
-// be asked for by those who are waiting.
+// severed partitions the network for longer than a connection survives. Nobody writes after it heals, so nodes must
+// request what they still lack.
 // It covers REP-3, SEC-5, VM-6.
 func severed() Scenario {
 	s := base("severed", "A partition outlasts all connections across it; nobody writes afterwards. Every operation must still become durable and reach every node.")
@@ -45,19 +46,19 @@ func severed() Scenario {
 	return s
 }
 
-// halves cuts small spaces through the middle. So little is written that both halves of some come to have equally much, and
-// nothing once they are one again.
+// halves splits small spaces down the middle. So little is written that the two halves of some spaces have the same number
+// of operations, and nothing is written after the partition heals.
 // It covers VM-6, SEC-5.
 func halves() Scenario {
 	s := base("halves", "Ten spaces of six nodes are each split in half until connections time out. Each half writes a little, and nobody writes after the partition heals.")
-	s.Duration, s.Spaces = 50*time.Second, homes(10)
+	s.Duration, s.Spaces = 50*time.Second, homeSpaces(10)
 	s.Groups = []Group{{Name: "here", Count: 30, Role: "owner"}, {Name: "there", Role: "member"}}
 	s.Work = []Work{{Spec: &workload.Graph{Groups: []string{"here", "there"}, Operations: 40, Until: 30 * time.Second}}}
 	s.Faults = []Fault{{Spec: &fault.PartitionSpec{Who: fault.Who{Groups: []string{"there"}}, When: between(4*time.Second, 45*time.Second)}}}
 	return s
 }
 
-// oneWayCut lets some hosts speak but not hear.
+// oneWayCut cuts the links between some hosts and the rest in one direction only.
 // It covers SIM-2, SEC-5.
 func oneWayCut() Scenario {
 	s := base("one-way-cut", "For 10 s a fifth of the nodes can receive but cannot send to the rest.")
@@ -65,7 +66,7 @@ func oneWayCut() Scenario {
 	return s
 }
 
-// badLinks loses, slows, doubles, reorders and alters packets.
+// badLinks drops, delays, duplicates, reorders and corrupts packets.
 // It covers SIM-2, VM-6.
 func badLinks() Scenario {
 	s := base("bad-links", "Links drop, delay, duplicate, reorder and corrupt packets. Each fault has its own window.")
@@ -82,14 +83,14 @@ func badLinks() Scenario {
 
 // bridgePartition covers SIM-2, SEC-5.
 func bridgePartition() Scenario {
-	s := audience("bridge-partition", "Two sides can reach each other only through a few bridge nodes. The partition lasts until all direct connections between the sides time out.", time.Minute)
+	s := withReaders("bridge-partition", "Two sides can reach each other only through a few bridge nodes. The partition lasts until all direct connections between the sides time out.", time.Minute)
 	s.Faults = []Fault{{Spec: &fault.PartialSpec{Who: fault.Who{Share: 0.47}, When: between(8*time.Second, 55*time.Second), Other: 0.88}}}
 	return s
 }
 
 // flapping covers SIM-2, SEC-5, I9.
 func flapping() Scenario {
-	s := audience("flapping", "Partitions and outages come and go, and nodes lose power. Some cuts are too short for a connection to time out, and some are just long enough.", 100*time.Second)
+	s := withReaders("flapping", "Partitions and outages come and go, and nodes lose power. Some cuts are too short for a connection to time out, and some are just long enough.", 100*time.Second)
 	s.Durable = 0.6
 	all := between(5*time.Second, s.Duration)
 	s.Faults = []Fault{
@@ -102,7 +103,7 @@ func flapping() Scenario {
 
 // oceanCable covers SEC-5, I2, I9.
 func oceanCable() Scenario {
-	s := audience("ocean-cable", "The Americas are cut off from the rest of the world for five minutes. Each side fills its peer views with its own nodes, and the overlays must merge again.", 6*time.Minute)
+	s := withReaders("ocean-cable", "The Americas are cut off from the rest of the world for five minutes. Each side fills its peer views with its own nodes, and the overlays must merge again.", 6*time.Minute)
 	s.Sample = 30 * time.Second
 	s.Faults = []Fault{{Spec: &fault.PartitionSpec{Who: fault.Who{Sites: []string{"NA", "SA"}}, When: between(30*time.Second, 330*time.Second)}}}
 	return s

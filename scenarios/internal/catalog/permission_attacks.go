@@ -15,20 +15,21 @@ func permissionAttacksTopic() Topic {
 	}}
 }
 
-// trespassers write without the right to.
+// trespassers has nodes write without permission.
 // It covers SEC-1, I18, I20.
 func trespassers() Scenario {
 	s := base("trespassers", "Outsiders and guests write without permission and grant themselves roles. Their signatures are valid, but none of it may take effect.")
-	s.Groups = append(s.Groups, lying("liars", "", 0.2, &byzantine.Trespasser{}), lying("guests", "guest", 0.1, &byzantine.Trespasser{Gap: 3 * time.Second}))
+	s.Groups = append(s.Groups, byzantineShare("liars", "", 0.2, &byzantine.Trespasser{}), byzantineShare("guests", "guest", 0.1, &byzantine.Trespasser{Gap: 3 * time.Second}))
 	return s
 }
 
-// backdaters are removed by owners and by admins. Behind the cut some hear the revenge before the removal, so that what people wrote is
-// void there, also in their snapshots, and takes effect again.
+// backdaters has Byzantine admins who are removed by owners and by admins. Behind the partition some nodes see the
+// counter-revocation before the removal, so members' writes are invalidated there, in snapshots too, and later take effect
+// again.
 // It covers SEC-1, SIM-3, I19, I20.
 func backdaters() Scenario {
-	s := resolved("backdaters", "Removed admins backdate writes, grants and revocations. They try to invalidate members' edits. This must fail against an owner; against an admin the resolver decides.")
-	liars := lying("liars", "admin", 0, &byzantine.Backdater{})
+	s := perResolver("backdaters", "Removed admins backdate writes, grants and revocations. They try to invalidate members' edits. This must fail against an owner; against an admin the resolver decides.")
+	liars := byzantineShare("liars", "admin", 0, &byzantine.Backdater{})
 	liars.Count, liars.All = 4, true
 	s.Groups = append(s.Groups, Group{Name: "admins", Count: 3, Role: "admin", All: true}, Group{Name: "writers", Count: 6, Role: "member", All: true, Index: true}, liars)
 	s.Work = []Work{
@@ -46,42 +47,42 @@ func backdaters() Scenario {
 
 // accomplices covers SEC-1, I19.
 func accomplices() Scenario {
-	s := brief("accomplices", "Byzantine admins secretly restore removed members, who then backdate. The owners' removal must win.")
-	removed := few("member", 4, &byzantine.Backdater{})
+	s := shortBase("accomplices", "Byzantine admins secretly restore removed members, who then backdate. The owners' removal must win.")
+	removed := byzantineCount("member", 4, &byzantine.Backdater{})
 	removed.Name = "removed"
 	s.Work = append(s.Work, Work{Spec: &workload.Roles{By: []string{"owners"}, Of: []string{"removed"}, Changes: 4, Revoke: 1}})
-	return withGroups(s, few("admin", 2, &byzantine.Accomplice{}), removed)
+	return withGroups(s, byzantineCount("admin", 2, &byzantine.Accomplice{}), removed)
 }
 
 // usurpers covers SEC-1, I19, I20.
 func usurpers() Scenario {
-	s := resolved("usurpers", "Removed admins backdate grants to puppets, which make them admins again. The puppets also remove members. None of it may take effect.")
+	s := perResolver("usurpers", "Removed admins backdate grants to puppets, which make them admins again. The puppets also remove members. None of it may take effect.")
 	s.Work = []Work{s.Work[0], {Spec: &workload.Roles{By: []string{"owners"}, Of: []string{"liars"}, Changes: 8, Revoke: 1, Admins: true}}}
-	return withGroups(s, few("admin", 3, &byzantine.Usurper{}))
+	return withGroups(s, byzantineCount("admin", 3, &byzantine.Usurper{}))
 }
 
 // mutiny covers SEC-1, I13, I19.
 func mutiny() Scenario {
-	s := resolved("mutiny", "Byzantine admins revoke each other in nested cycles, and revoke members. All nodes must resolve the cycles alike, whatever the order of arrival.")
+	s := perResolver("mutiny", "Byzantine admins revoke each other in nested cycles, and revoke members. All nodes must resolve the cycles alike, whatever the order of arrival.")
 	s.Work = s.Work[:1]
-	return withGroups(s, few("admin", 7, &byzantine.Mutineer{}))
+	return withGroups(s, byzantineCount("admin", 7, &byzantine.Mutineer{}))
 }
 
 // poachers covers APP-SUB, I18, I20.
 func poachers() Scenario {
-	s := passing("poachers", "Holders of scoped grants write outside their scope, also through puppets. Grants cover chat, some fields or one channel, and nothing beyond them may take effect.")
-	return withGrants(withGroups(s, few("", 3, &byzantine.Poacher{})), workload.Passes{Policies: true}, "holders", "liars")
+	s := withGrantHolders("poachers", "Holders of scoped grants write outside their scope, also through puppets. Grants cover chat, some fields or one channel, and nothing beyond them may take effect.")
+	return withGrants(withGroups(s, byzantineCount("", 3, &byzantine.Poacher{})), workload.Passes{Policies: true}, "holders", "liars")
 }
 
 // overstayers covers APP-SUB, I19, I21.
 func overstayers() Scenario {
-	s := passing("overstayers", "Holders of expired grants and of rotated keys backdate their operations.")
-	s = withGroups(withTimekeepers(s, nil), few("", 3, &byzantine.Overstayer{}))
+	s := withGrantHolders("overstayers", "Holders of expired grants and of rotated keys backdate their operations.")
+	s = withGroups(withTimekeepers(s, nil), byzantineCount("", 3, &byzantine.Overstayer{}))
 	return withGrants(withGrants(s, workload.Passes{Timed: 0.7, Epochs: 0.3}, "holders", "liars"), workload.Passes{Lend: true, Rotated: 1}, "liars")
 }
 
 // falseTime covers APP-SUB, I21.
 func falseTime() Scenario {
-	s := passing("false-time", "One of three timekeepers attests a time in the far future. Subscriptions must not expire early.")
+	s := withGrantHolders("false-time", "One of three timekeepers attests a time in the far future. Subscriptions must not expire early.")
 	return withGrants(withTimekeepers(s, &byzantine.Soothsayer{}), workload.Passes{Timed: 1}, "holders")
 }

@@ -12,13 +12,15 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
-// Dice decide what is drawn: a seed's stream in sweeps, a property test's own bits in tests, which it can cut down.
+// Dice is the source of choices for random scenarios: a seeded stream in sweeps, and the property-testing library in
+// tests, so that it can shrink them.
 type Dice interface {
-	Int(what string, least, most int) int // both bounds included
+	Int(what string, least, most int) int // both bounds are included
 }
 
-// Draw draws one situation: which kinds of faults, liars, workloads, versions and settings exist at all (swarm testing,
-// Groce et al. 2012), and how much of each, within what the promises of the house cover.
+// Draw generates a random scenario. It first chooses which kinds of faults, Byzantine strategies, workloads, releases and
+// settings occur at all (swarm testing, Groce et al. 2012), and then how much of each, within what the system guarantees
+// to tolerate.
 func Draw(d Dice) Scenario {
 	coin := func(what string) bool { return d.Int(what, 0, 1) == 1 }
 	share := func(what string, least, most int) float64 { return float64(d.Int(what, least, most)) / 100 }
@@ -58,7 +60,7 @@ func Draw(d Dice) Scenario {
 	s.Waive = []Waiver{{Checker: "compute", Why: "the scenario may submit no compute tasks"}}
 	if coin("tasks") {
 		withdraw := share("withdraw", -60, 60)
-		if withdraw < 0.3 { // so few might be nobody
+		if withdraw < 0.3 { // a smaller share might round to no worker
 			withdraw = 0
 		}
 		s.Work = append(s.Work, Work{Spec: &workload.Compute{Lenders: []string{"people"}, Givers: []string{"people"}, Tasks: d.Int("tasks given", 1, 12), Withdraw: withdraw}})
@@ -70,7 +72,7 @@ func Draw(d Dice) Scenario {
 	return s
 }
 
-// drawProtocols draws which kernels there are, or else which of the newest one's servers and strategies.
+// drawProtocols chooses a mix of node releases, or else one of the newest release's strategies or kinds of server.
 func drawProtocols(d Dice, s *Scenario) {
 	old := func(kernel int) {
 		s.Groups = append(s.Groups, Group{Name: "old", Share: float64(d.Int("old", 5, 40)) / 100, Kernel: uint8(kernel), Role: "member", All: true})
@@ -98,7 +100,7 @@ func drawProtocols(d Dice, s *Scenario) {
 	}
 }
 
-// DrawNetwork draws what lies between the hosts.
+// DrawNetwork generates a random network.
 func DrawNetwork(d Dice) Network {
 	kinds := []string{"regions", "fixed", "lognormal"}
 	n := Network{Kind: kinds[d.Int("network", 0, len(kinds)-1)]}
@@ -109,37 +111,37 @@ func DrawNetwork(d Dice) Network {
 	return n
 }
 
-// DrawLiars draws a strategy and adds a group that follows it, or none.
+// DrawLiars adds at most one group of Byzantine nodes, with a random strategy, to s.
 func DrawLiars(d Dice, s *Scenario) {
 	name := fmt.Sprintf("liars-%d", len(s.Groups))
 	switch kind := d.Int("liars", 0, 20); kind {
 	case 1:
-		s.Groups = append(s.Groups, lying(name, "member", 0.12, &byzantine.Equivocator{Late: time.Duration(d.Int("late", 0, 4)) * time.Second}))
+		s.Groups = append(s.Groups, byzantineShare(name, "member", 0.12, &byzantine.Equivocator{Late: time.Duration(d.Int("late", 0, 4)) * time.Second}))
 		s.Waive = append(s.Waive, Waiver{Checker: "evidence", Why: "faults may hide every fork"})
 		s.Work = append(s.Work, Work{Spec: &workload.Chat{Groups: []string{name}, Operations: 10}}, Work{Spec: &workload.Graph{Groups: []string{name}, Operations: 10, Drafts: 0.5}})
 	case 2:
-		s.Groups = append(s.Groups, lying(name, "", 0.12, &byzantine.Forger{Every: d.Int("every", 2, 16)}))
+		s.Groups = append(s.Groups, byzantineShare(name, "", 0.12, &byzantine.Forger{Every: d.Int("every", 2, 16)}))
 	case 3:
-		s.Groups = append(s.Groups, lying(name, "", 0.12, &byzantine.Trespasser{}))
+		s.Groups = append(s.Groups, byzantineShare(name, "", 0.12, &byzantine.Trespasser{}))
 	case 4:
-		s.Groups = append(s.Groups, lying(name, "member", 0.12, &byzantine.Withholder{}))
+		s.Groups = append(s.Groups, byzantineShare(name, "member", 0.12, &byzantine.Withholder{}))
 	case 5:
 		s.Groups = append(s.Groups, Group{Name: name, Count: 1, Role: "member", All: true, Device: "laptop", Liar: &Liar{Spec: &byzantine.LyingWorker{}}})
 		s.Work = append(s.Work, Work{Spec: &workload.Compute{Lenders: []string{"people", name}, Givers: []string{"people"}, Tasks: d.Int("tasks lied about", 4, 10), Workers: 5}})
 	case 6:
-		s.Groups = append(s.Groups, lying(name, "admin", 0.12, &byzantine.Misfit{}))
+		s.Groups = append(s.Groups, byzantineShare(name, "admin", 0.12, &byzantine.Misfit{}))
 	case 7:
 		s.Groups = append(s.Groups, Group{Name: name, Count: 1, Role: "member", Liar: &Liar{Spec: &byzantine.Hoarder{}}})
 	case 8:
-		s.Groups = append(s.Groups, lying(name, "member", 0.12, &byzantine.Squatter{}))
+		s.Groups = append(s.Groups, byzantineShare(name, "member", 0.12, &byzantine.Squatter{}))
 	case 9:
-		s.Groups = append(s.Groups, lying(name, "member", 0.12, &byzantine.Meddler{}))
+		s.Groups = append(s.Groups, byzantineShare(name, "member", 0.12, &byzantine.Meddler{}))
 		s.Work = append(s.Work, Work{Spec: &workload.Compute{Lenders: []string{"people"}, Givers: []string{"people"}, Tasks: d.Int("tasks meddled with", 4, 10), Spoilt: float64(d.Int("spoilt", 0, 50)) / 100}})
 	case 10:
-		s.Groups = append(s.Groups, lying(name, "member", 0.12, &byzantine.Boaster{}))
+		s.Groups = append(s.Groups, byzantineShare(name, "member", 0.12, &byzantine.Boaster{}))
 	case 11, 12:
 		strategy := []byzantine.Spec{&byzantine.Backdater{}, &byzantine.Usurper{}}[kind-11]
-		s.Groups = append(s.Groups, lying(name, "admin", 0.12, strategy))
+		s.Groups = append(s.Groups, byzantineShare(name, "admin", 0.12, strategy))
 		s.Work = append(s.Work, Work{Spec: &workload.Roles{By: []string{"owners"}, Of: []string{name}, Changes: d.Int("removed", 3, 6), Revoke: 1}})
 	case 13, 14, 15, 16, 17, 18, 19:
 		specs := []byzantine.Spec{&byzantine.Replayer{}, &byzantine.Shuffler{}, &byzantine.Timewarper{}, &byzantine.Impostor{}, &byzantine.Framer{},
@@ -150,7 +152,7 @@ func DrawLiars(d Dice, s *Scenario) {
 	}
 }
 
-// DrawFault draws one kind of fault in a window that ends before the calm.
+// DrawFault generates one random fault whose window ends before calm, the start of the quiescent period.
 func DrawFault(d Dice, calm time.Duration) Fault {
 	begin := time.Duration(d.Int("begin", 2, 5)) * time.Second
 	when := between(begin, min(calm-time.Second, begin+time.Duration(d.Int("length", 2, 12))*time.Second))

@@ -16,9 +16,10 @@ func remoteQueriesTopic() Topic {
 	}}
 }
 
-// prioritised is a project whose notes and messages two keepers have, and visitors who query these.
-func prioritised(name, about string) Scenario {
-	s := beaconed(name, about)
+// withPrioritySubgraph returns a space whose notes and messages form a priority subgraph on two beacons, and visitors who
+// query it.
+func withPrioritySubgraph(name, about string) Scenario {
+	s := onBeacons(name, about)
 	s.Duration, s.Spaces, s.Node.Shelf = 45*time.Second, []string{"project", "lobby"}, 1<<20
 	s.Groups[1].Spaces = s.Spaces[:1]
 	s.Groups = append(s.Groups, Group{Name: "keepers", Count: 2, Beacon: true, Keeper: true, Spaces: s.Spaces[:1]},
@@ -52,18 +53,18 @@ func wideGraph() Scenario {
 
 // priorityBeacons covers REP-1, REP-4.
 func priorityBeacons() Scenario {
-	s := prioritised("priority-beacons", "Two beacons keep only a priority subgraph, and all full replicas fail. These two then restart. Visitors must still be able to query the subgraph, and be told that it may be stale.")
+	s := withPrioritySubgraph("priority-beacons", "Two beacons keep only a priority subgraph, and all full replicas fail. These two then restart. Visitors must still be able to query the subgraph, and be told that it may be stale.")
 	s.Duration = time.Minute
 	s.Faults = []Fault{
-		switchedOff(2*time.Second, s.Duration, "first"), switchedOff(20*time.Second, s.Duration, "owners", "people", "others"),
-		switchedOff(21*time.Second, 22*time.Second, "keepers", "visitors"),
+		powerOff(2*time.Second, s.Duration, "first"), powerOff(20*time.Second, s.Duration, "owners", "people", "others"),
+		powerOff(21*time.Second, 22*time.Second, "keepers", "visitors"),
 	}
 	return s
 }
 
 // keepersCutOff covers REP-1, REP-4.
 func keepersCutOff() Scenario {
-	s := prioritised("keepers-cut-off", "Priority-subgraph replicas lose contact with the full beacons. Clients keep writing, and visitors with small caches must get new data from the full beacons.")
+	s := withPrioritySubgraph("keepers-cut-off", "Priority-subgraph replicas lose contact with the full beacons. Clients keep writing, and visitors with small caches must get new data from the full beacons.")
 	s.Node.Shelf = 24 << 10
 	s.Faults = []Fault{{Spec: &fault.PartialSpec{Who: fault.Who{Groups: []string{"keepers"}}, To: []string{"first", "others"}, When: between(8*time.Second, s.Duration)}}}
 	return s
@@ -71,11 +72,11 @@ func keepersCutOff() Scenario {
 
 // bareLies covers REP-1, SEC-2.
 func bareLies() Scenario {
-	s := prioritised("bare-lies", "One beacon is down and another serves operations without their bodies. Priority-subgraph replicas and visitors must still get the whole operations.")
+	s := withPrioritySubgraph("bare-lies", "One beacon is down and another serves operations without their bodies. Priority-subgraph replicas and visitors must still get the whole operations.")
 	liar := beacons("redactor", 1)
 	liar.Liar = &Liar{Spec: &byzantine.Withholder{Bodies: true}}
 	s.Groups = append(s.Groups, liar)
-	s.Faults = []Fault{switchedOff(2*time.Second, s.Duration, "first")}
+	s.Faults = []Fault{powerOff(2*time.Second, s.Duration, "first")}
 	return s
 }
 

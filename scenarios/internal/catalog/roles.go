@@ -17,8 +17,8 @@ func rolesTopic() Topic {
 	}}
 }
 
-// resolved has a space for each resolver, named after it, and everybody holds all three.
-func resolved(name, about string) Scenario {
+// perResolver returns one space for each resolver, named after it. Every host replicates all three.
+func perResolver(name, about string) Scenario {
 	s := base(name, about)
 	s.Nodes, s.Duration, s.Sample, s.Spaces = 30, 18*time.Second, 2*time.Second, spec.Resolvers()
 	for _, r := range spec.Resolvers() {
@@ -28,9 +28,9 @@ func resolved(name, about string) Scenario {
 	return s
 }
 
-// passing has holders without any role, who work whether they may or not.
-func passing(name, about string) Scenario {
-	s := brief(name, about)
+// withGrantHolders adds a group "holders" without a role, which writes whether or not it is allowed to.
+func withGrantHolders(name, about string) Scenario {
+	s := shortBase(name, about)
 	s.Groups = append(s.Groups, Group{Name: "holders", Count: 9})
 	s.Work = append(s.Work,
 		Work{Spec: &workload.Chat{Groups: []string{"holders"}, Operations: 100, Watch: true}},
@@ -38,7 +38,7 @@ func passing(name, about string) Scenario {
 	return s
 }
 
-// withTimekeepers adds three timekeepers, of whom the liar is one if there is any.
+// withTimekeepers adds three timekeeper beacons. If liar is not nil, one of them follows that strategy.
 func withTimekeepers(s Scenario, liar byzantine.Spec) Scenario {
 	keepers := []Group{beacons("timekeepers", 2), beacons("third", 1)}
 	if liar != nil {
@@ -49,16 +49,16 @@ func withTimekeepers(s Scenario, liar byzantine.Spec) Scenario {
 	return s
 }
 
-// withGrants adds work by which owners give passes.
+// withGrants adds a workload in which the owners give scoped grants to the named groups.
 func withGrants(s Scenario, w workload.Passes, to ...string) Scenario {
 	w.By, w.To = []string{"owners"}, to
 	s.Work = append(s.Work, Work{Spec: &w})
 	return s
 }
 
-// rolesChange gives and takes rights while people write. Most roles that are taken come back, those of admins too, who then
-// give roles again: so rights rest on rights that were lost and returned. There are more than 64 changes, the last of them
-// while people on other continents have not heard of those before.
+// rolesChange grants and revokes roles while clients write. Most revoked roles are restored, also those of admins, who
+// then grant roles again: so rights depend on rights that were lost and regained. There are more than 64 changes, and the
+// last ones are made before distant nodes have seen the earlier ones.
 // It covers SEC-1, APP-SUB, I19.
 func rolesChange() Scenario {
 	s := base("roles-change", "Owners grant, revoke and restore roles while clients write. On every node a revocation must win over concurrent operations.")
@@ -72,8 +72,8 @@ func rolesChange() Scenario {
 	return s
 }
 
-// revoked takes rights on one side of a partition while people write on the other, admins among them: when it heals, writes of
-// every value type turn void after they were applied, and so does what rested on the grants of admins.
+// revoked revokes roles on one side of a partition while members and admins write on the other. When it heals, applied
+// writes of every value type are invalidated, and so is everything that depended on those admins' grants.
 // It covers SEC-1, VM-4, I19.
 func revoked() Scenario {
 	s := base("revoked", "Members and admins lose their roles behind a partition and keep writing. The admins also keep granting roles.")
@@ -90,8 +90,8 @@ func revoked() Scenario {
 	return s
 }
 
-// purge has admins who take people's rights while their own are taken, and neither side of the partition knows of the other: an
-// admin's revoke is void with her, and what it had voided takes effect again.
+// purge has admins revoke members while their own roles are revoked on the other side of a partition. The admin's
+// revocation is then invalidated too, and the writes that it had invalidated take effect again.
 // It covers SEC-1, VM-4, I19.
 func purge() Scenario {
 	s := base("purge", "Admins revoke members while owners revoke those admins, across a partition. All of them keep writing.")
@@ -107,8 +107,8 @@ func purge() Scenario {
 	return s
 }
 
-// comebacks are revoked with two lives behind them: their tabs crash, so that they write on in another chain, and of the first one
-// the revokers know all.
+// comebacks revokes clients whose tabs have crashed and restarted. They continue in a second chain, and the revokers have
+// seen all of the first.
 // It covers SEC-1, VM-4, I19.
 func comebacks() Scenario {
 	s := base("comebacks", "Clients restart, then lose their roles behind a partition and keep writing.")
@@ -124,8 +124,8 @@ func comebacks() Scenario {
 	return s
 }
 
-// coAuthors lets people write on behind what others wrote whose rights are taken meanwhile: what these wrote goes, what follows
-// it stays, whichever of both a host heard of first.
+// coAuthors has clients type after text whose authors are revoked meanwhile. The revoked authors' text must go and the
+// text after it must stay, in whichever order a node receives the two.
 // It covers VM-3, VM-4, SEC-1, APP-EDITOR.
 func coAuthors() Scenario {
 	s := base("co-authors", "Both sides of a partition edit one text while owners revoke the authors.")
@@ -139,8 +139,8 @@ func coAuthors() Scenario {
 	return s
 }
 
-// demoted lets people go on from what a text once was while their rights are taken: what they may do now counts, not what they
-// might then.
+// demoted has clients edit old versions of a text while their roles are revoked. Their current rights must count, not
+// those at the time of that version.
 // It covers SEC-1, VM-4.
 func demoted() Scenario {
 	s := base("demoted", "Clients edit named versions of texts while their roles keep changing.")
@@ -152,8 +152,8 @@ func demoted() Scenario {
 	return s
 }
 
-// overreach has people who ask for what they have no right to or no kernel for, beside the work that goes on: admins who would
-// take and give the rights of admins and owners, members who would change anybody's, reactions by who cannot see them.
+// overreach adds requests that a client's role or node release does not allow: admins who change the roles of admins and
+// owners, members who change anyone's, and reactions on a release that has none.
 // It covers SEC-1, VER-4, I12.
 func overreach() Scenario {
 	s := base("overreach", "Clients request what their role or their node release does not allow. Admins target owners, members target admins, and old releases try chat reactions. None of it may take effect.")
@@ -167,7 +167,7 @@ func overreach() Scenario {
 	return s
 }
 
-// sharedDevices are signed in at by one person after another.
+// sharedDevices has several users sign in on one device in turn.
 // It covers SEC-1, NODE-1.
 func sharedDevices() Scenario {
 	s := base("shared-devices", "Users sign in and write on each other's devices, in turn and concurrently.")
@@ -177,10 +177,10 @@ func sharedDevices() Scenario {
 	return s
 }
 
-// duels compares the resolvers on the same revokes: policy tells how many each of them put out.
+// duels compares the resolvers on the same revocations; the policy checker reports how many each one invalidates.
 // It covers SEC-1, I19, I20.
 func duels() Scenario {
-	s := resolved("duels", "Admins and their deputies revoke each other in cycles while they write. The same revocations happen in three spaces, one for each conflict resolver.")
+	s := perResolver("duels", "Admins and their deputies revoke each other in cycles while they write. The same revocations happen in three spaces, one for each conflict resolver.")
 	s.Groups = append(s.Groups, Group{Name: "admins", Share: 0.4, Role: "admin", All: true}, Group{Name: "deputies", Share: 0.1, Role: "member", All: true})
 	s.Work = []Work{
 		{Spec: &workload.Duels{Among: []string{"admins"}, Deputies: []string{"deputies"}}},
@@ -190,10 +190,10 @@ func duels() Scenario {
 	return s
 }
 
-// coup has duels in which the sides hear of each other late.
+// coup has mutual revocations of which the two sides learn late.
 // It covers SEC-1, VM-4, I19, I20.
 func coup() Scenario {
-	s := resolved("coup", "Admins revoke each other and members on both sides of a partition. Owners restore some of the roles.")
+	s := perResolver("coup", "Admins revoke each other and members on both sides of a partition. Owners restore some of the roles.")
 	s.Groups = append(s.Groups, Group{Name: "admins", Count: 8, Role: "admin", All: true})
 	s.Work = []Work{
 		{Spec: &workload.Graph{Groups: []string{"people", "admins"}, Operations: 400}},
@@ -207,7 +207,7 @@ func coup() Scenario {
 
 // subscriptions covers APP-SUB, I21.
 func subscriptions() Scenario {
-	s := passing("subscriptions", "Subscriptions expire or are renewed during a partition and clock jumps. They expire by the timekeepers' median time or by an owner's epoch. Writes that were not seen before the expiry have no effect.")
+	s := withGrantHolders("subscriptions", "Subscriptions expire or are renewed during a partition and clock jumps. They expire by the timekeepers' median time or by an owner's epoch. Writes that were not seen before the expiry have no effect.")
 	s = withGrants(withTimekeepers(s, nil), workload.Passes{Timed: 0.6, Epochs: 0.4}, "holders")
 	s.Faults = []Fault{
 		{Spec: &fault.PartitionSpec{Who: fault.Who{Share: 0.3}, When: between(8*time.Second, 12*time.Second)}},
@@ -218,7 +218,7 @@ func subscriptions() Scenario {
 
 // proxies covers APP-SUB, SEC-1, I18, I19.
 func proxies() Scenario {
-	s := passing("proxies", "Members delegate rights to rotating keys, and groups delegate them further. Each delegation is narrower, and some of the original members are removed.")
+	s := withGrantHolders("proxies", "Members delegate rights to rotating keys, and groups delegate them further. Each delegation is narrower, and some of the original members are removed.")
 	s.Groups = append(s.Groups, Group{Name: "drawers", Count: 4, Role: "member"}, Group{Name: "teams", Count: 4})
 	s.Work = append(s.Work,
 		Work{Spec: &workload.Passes{By: []string{"drawers"}, To: []string{"holders", "teams"}, Lend: true, Rotated: 0.4}},

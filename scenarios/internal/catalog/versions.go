@@ -8,7 +8,7 @@ func versionsTopic() Topic {
 	}}
 }
 
-// mixedKernels runs the released kernels side by side.
+// mixedKernels runs all node releases side by side.
 // It covers VER-4, I26.
 func mixedKernels() Scenario {
 	s := base("mixed-kernels", "Three node releases run side by side. The older ones cannot decode newer frames, and the oldest does not know chat reactions.")
@@ -17,14 +17,14 @@ func mixedKernels() Scenario {
 	return s
 }
 
-// schemaChange has tabs open with another kernel than wrote their disks.
+// schemaChange restarts tabs with a different node release from the one that wrote their disks.
 // It covers NODE-4, VER-2, VER-4.
 func schemaChange() Scenario {
-	s := regulars("schema-change", "Tabs restart on the same disk with a newer or an older node release. Each release must show the data that it understands.")
+	s := withCaches("schema-change", "Tabs restart on the same disk with a newer or an older node release. Each release must show the data that it understands.")
 	s.Groups[2].Kernel, s.Groups[2].Then = 1, 3
 	s.Groups = append(s.Groups, Group{Name: "recalled", Count: 2, Then: 1, Role: "member", Index: true})
 	s.Work[1] = Work{Spec: &workload.Typing{Groups: []string{"owners", "regulars", "recalled"}, Edits: 320}}
 	s.Work = append(s.Work, Work{Spec: &workload.Outline{Groups: []string{"owners", "people"}, Authors: 4, Operations: 40}})
-	s.Faults = []Fault{reopening("regulars", "recalled")}
+	s.Faults = []Fault{repeatedCrashes("regulars", "recalled")}
 	return s
 }

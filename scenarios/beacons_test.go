@@ -117,7 +117,7 @@ func TestPlacementErrors(t *testing.T) {
 		"name types in priority":                   func(s *Scenario) { s.Groups[4] = beacons("few", 1); s.Groups[4].Keeper = true },
 		"spares: there is no group":                func(s *Scenario) { s.Placements[0].Spares = []string{"few"} },
 		"spares: name groups":                      func(s *Scenario) { s.Placements[0].Spares = []string{"first"} },
-		"spares: of 2 beacons":                     func(s *Scenario) { s.Placements[0].Beacons, s.Placements[0].Spares = 2, []string{"others"} },
+		"spares: 2 beacons":                        func(s *Scenario) { s.Placements[0].Beacons, s.Placements[0].Spares = 2, []string{"others"} },
 		"placements[0].silence:":                   func(s *Scenario) { *s = builtin("false-suspicion"); s.Placements[0].Silence = time.Second },
 		"by: only owners":                          move("people", "first"),
 		"to: only beacons":                         move("owners", "few"),

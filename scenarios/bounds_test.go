@@ -122,7 +122,7 @@ func TestBoundsOfFaults(t *testing.T) {
 	}
 	one := Fault{Spec: &fault.LossySpec{Who: fault.Who{Hosts: netsim.Hosts(1)}, When: between(2*time.Second, 20*time.Second), Spells: fault.Spells{Count: 90_000, Length: time.Microsecond}, Loss: 0.1}}
 	s.Faults = []Fault{one, one, one}
-	if _, err := prepare(s, Settings{Nodes: 5}, nil, nil); err == nil || !strings.Contains(err.Error(), "faults[2] they are 270000 windows, over 200000") {
+	if _, err := prepare(s, Settings{Nodes: 5}, nil, nil); err == nil || !strings.Contains(err.Error(), "faults[2] brings the total to 270000 windows, over the limit of 200000") {
 		t.Error(err)
 	}
 }

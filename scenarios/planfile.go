@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"encoding/base64"
 	"fmt"
+	"slices"
+	"time"
 
 	"github.com/goccy/go-yaml"
 
@@ -12,26 +14,26 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// planVersion is the layout of plan files that this build writes and reads.
+// planVersion is the version of the plan file format that this build writes and reads.
 const planVersion = 1
 
-// PlanFile is a run written down before it happens: it replays alone.
+// PlanFile describes a run completely, so that it can be replayed.
 type PlanFile struct {
 	Scenario Scenario
-	Settings Settings // seed, luck, nodes, hosts, set and device; the rest is the replayer's own
+	Settings Settings // only Seed, Luck, Nodes, Hosts, Set and Device are stored
 	Data     map[string]string
 	Plan     sim.Plan
 	Jobs     []sim.JobResult
-	Bound    uint64 // events after which its run ends, for it has failed by then and may never rest; 0 is none
+	Bound    uint64 // event limit for a run that has failed by then and may never become quiescent; 0 means none
 }
 
-// planYAML is its form on disk.
+// planYAML is the on-disk form of a PlanFile.
 type planYAML struct {
 	Version  int               `yaml:"lgos-sim-plan"`
 	Seed     uint64            `yaml:"seed"`
 	Luck     uint64            `yaml:"luck,omitempty"`
 	Nodes    int               `yaml:"nodes"`
-	Hosts    netsim.HostSet    `yaml:"hosts,omitempty"` // those that take part; all where none is named
+	Hosts    netsim.HostSet    `yaml:"hosts,omitempty"` // the hosts that take part; empty means all
 	Bound    uint64            `yaml:"max-events,omitempty"`
 	Device   string            `yaml:"device"`
 	Set      map[string]string `yaml:"set,omitempty"`
@@ -41,7 +43,7 @@ type planYAML struct {
 	Jobs     []jobYAML         `yaml:"jobs,omitempty"`
 }
 
-// jobYAML is the result of an inexact job, fed on replay.
+// jobYAML is the stored result of an inexact compute job, which a replay reuses.
 type jobYAML struct {
 	Device string `yaml:"device"`
 	Kernel string `yaml:"kernel"`
@@ -61,14 +63,14 @@ func (p *PlanFile) Bytes() ([]byte, error) {
 		Version: planVersion, Seed: p.Settings.Seed, Luck: p.Settings.Luck, Nodes: p.Settings.Nodes, Hosts: p.Settings.Hosts, Device: p.Settings.Device, Set: p.Settings.Set,
 		Bound: p.Bound, Data: p.Data, Scenario: p.Scenario, Plan: string(text),
 	}
-	y.Scenario.Node.Kernel = spec.Release(&p.Scenario, Group{}) // the newest of a later build is another
+	y.Scenario.Node.Kernel = spec.Release(&p.Scenario, Group{}) // pin it: a later build has a different default
 	for _, j := range p.Jobs {
 		y.Jobs = append(y.Jobs, jobYAML{j.Device, j.Kernel, fmt.Sprintf("%x", j.Input), base64.StdEncoding.EncodeToString(j.Out), j.Work, j.Err})
 	}
 	return yaml.MarshalWithOptions(y, yaml.IndentSequence(true), yaml.UseLiteralStyleIfMultiline(true))
 }
 
-// ReadPlan reads a plan file strictly. Errors name the file and what is wrong in it.
+// ReadPlan reads a plan file strictly. An error names the file and the field.
 func ReadPlan(file string, b []byte) (*PlanFile, error) {
 	fail := func(format string, args ...any) (*PlanFile, error) {
 		return nil, fmt.Errorf("%s: %w", file, fmt.Errorf(format, args...))
@@ -83,7 +85,7 @@ func ReadPlan(file string, b []byte) (*PlanFile, error) {
 	if y.Version != planVersion {
 		return fail("lgos-sim-plan: version %d, this build reads %d", y.Version, planVersion)
 	}
-	y.Scenario.Node.Kernel = cmp.Or(y.Scenario.Node.Kernel, 2) // of the builds that wrote none
+	y.Scenario.Node.Kernel = cmp.Or(y.Scenario.Node.Kernel, 2) // the default of the builds that did not write it
 	if err := spec.Validate(&y.Scenario); err != nil {
 		return fail("scenario: %w", err)
 	}
@@ -108,10 +110,11 @@ func ReadPlan(file string, b []byte) (*PlanFile, error) {
 	return p, nil
 }
 
-// maxPlan bounds a plan file.
+// maxPlan limits the size of a plan file.
 const maxPlan = 256 << 20
 
-// Run carries the plan out as it is written. Settings add what does not change the digest: limits, observers, progress.
+// Run runs the plan as written. set adds only what does not change the digest, such as limits, observers and progress
+// reports.
 func (p *PlanFile) Run(set Settings) (*Outcome, error) {
 	set.Seed, set.Luck, set.Nodes, set.Hosts, set.Set = p.Settings.Seed, p.Settings.Luck, p.Settings.Nodes, p.Settings.Hosts, p.Settings.Set
 	if set.Device == "" {
@@ -121,4 +124,40 @@ func (p *PlanFile) Run(set Settings) (*Outcome, error) {
 		set.Limits.MaxEvents = min(p.Bound, cmp.Or(set.Limits.MaxEvents, p.Bound))
 	}
 	return run(p.Scenario, set, p)
+}
+
+// NewPlan generates the plan of a run without running it.
+func NewPlan(s Scenario, set Settings) (*PlanFile, error) {
+	b, err := prepare(s, set, nil, nil)
+	if err != nil {
+		return nil, err
+	}
+	p := &PlanFile{Scenario: b.scenario, Settings: set, Data: b.data.hashes, Plan: b.config.Plan}
+	p.Settings.Nodes = len(b.config.Seats)
+	return p, nil
+}
+
+// Settled returns the plan with the earliest end at which the checkers can give a verdict. That depends on the start of
+// the quiescent period, the hosts and the network.
+func (p *PlanFile) Settled() (sim.Plan, error) {
+	b, err := prepare(p.Scenario, p.Settings, &p.Plan, nil)
+	if err != nil {
+		return p.Plan, err
+	}
+	plan := p.Plan
+	plan.End = plan.Calm + max(minLiveness, b.truth.Liveness())
+	plan.Samples = slices.DeleteFunc(slices.Clone(plan.Samples), func(at time.Duration) bool { return at > plan.End })
+	return plan, nil
+}
+
+// Liars returns the number of Byzantine hosts that take part.
+func (p *PlanFile) Liars() (n int) {
+	b, err := prepare(p.Scenario, p.Settings, &p.Plan, nil)
+	if err != nil {
+		return 0
+	}
+	for _, of := range b.layout.byzantineCounts() {
+		n += of
+	}
+	return n
 }

@@ -8,7 +8,7 @@ import (
 )
 
 // verdict converts a checker's verdict for the record.
-func (b *build) verdict(v sim.Verdict) results.Verdict {
+func (b *builder) verdict(v sim.Verdict) results.Verdict {
 	out := results.Verdict{
 		Checker: v.Checker, Outcome: results.Outcome(v.Outcome.String()), Checked: v.Checked, Why: v.Why,
 		Waived: vacuityWaiver(b.scenario.Waive, v.Checker), At: results.Seconds(v.At), Event: v.Event,

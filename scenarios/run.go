@@ -5,10 +5,8 @@ import (
 	"encoding/hex"
 	"fmt"
 	"maps"
-	"runtime"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -16,23 +14,23 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/runner"
 )
 
-// Outcome is what a run leaves.
+// Outcome is the result of a run.
 type Outcome struct {
 	Record results.Record
 	Plan   []byte // the plan file
 	Result *sim.Result
 	World  *sim.World
 
-	Evidence map[string][]byte // files that checkers leave of a failure, by name
+	Evidence map[string][]byte // files that checkers write about a failure, by name
 }
 
-// Run draws a plan for the scenario and carries it out. An error is a mistake in the scenario or the settings; whatever
-// happens in the run is in the outcome.
+// Run generates a plan for the scenario and runs it. An error means that the scenario or the settings are wrong; anything
+// that happens during the run is reported in the outcome.
 func Run(s Scenario, set Settings) (*Outcome, error) { return run(s, set, nil) }
 
 func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	m := startMeter()
-	set.Stop = limits(set, m.started)
+	set.Stop = stopAtLimits(set, m.started)
 	var plan *sim.Plan
 	var jobs []sim.JobResult
 	var bound uint64
@@ -63,7 +61,7 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 		return nil, fmt.Errorf("--device %s: %w", kind, err)
 	}
 	defer dev.Close()
-	b.config.Devices = profiles(runner.New(dev))
+	b.config.Devices = deviceProfiles(runner.New(dev))
 	w, err := sim.New(b.config)
 	if err != nil {
 		return nil, err
@@ -83,43 +81,21 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	out.Record = b.record(res, m)
 	out.Record.Device = deviceOf(kind, dev)
 	if set.Workers > 0 && res.Broke != "" {
-		out.Record.Warnings = append(out.Record.Warnings, "workers finished the window in which the run broke: its digest is that of --workers "+fmt.Sprint(set.Workers)+" alone")
+		out.Record.Warnings = append(out.Record.Warnings, "workers finished the window in which the run broke: its digest is reproducible only with --workers "+fmt.Sprint(set.Workers))
 	}
 	sum := sha256.Sum256(text)
 	out.Record.Plan = results.File{Name: "plan.yaml", SHA256: hex.EncodeToString(sum[:])}
 	return out, nil
 }
 
-// limits turns bounds of wall time and memory into the world's Stop.
-func limits(set Settings, started time.Time) func() string {
-	return func() string {
-		if set.Stop != nil {
-			if why := set.Stop(); why != "" {
-				return why
-			}
-		}
-		if m := set.Limits.MaxWall; m > 0 && time.Since(started) > m {
-			return fmt.Sprintf("it took longer than --max-wall %v", m)
-		}
-		if m := set.Limits.MaxMem; m > 0 {
-			var stats runtime.MemStats
-			runtime.ReadMemStats(&stats)
-			if int64(stats.HeapAlloc) > m {
-				return fmt.Sprintf("its heap outgrew --max-mem %s", results.Bytes(uint64(m)))
-			}
-		}
-		return ""
-	}
-}
-
-// Expected tells whether a run went as its scenario says it must.
+// Expected reports whether a run had the outcome that its scenario expects, with the reason.
 func Expected(o *Outcome) (bool, string) {
 	g := o.Record.Grade()
 	return g.Outcome == results.Pass, strings.TrimSpace(results.Attribute(g.Name, g.Why))
 }
 
-// Check runs a scenario and returns what did not go as it expects, with the line that replays it: a test of one's own in
-// one call.
+// Check runs a scenario and returns an error, which includes the command to replay it, unless the outcome is the expected
+// one. It is meant for use in Go tests.
 func Check(s Scenario, set Settings) error {
 	o, err := Run(s, set)
 	if err != nil {
@@ -131,6 +107,16 @@ func Check(s Scenario, set Settings) error {
 	return nil
 }
 
-// GCPercent is how far the heap of small runs may outgrow what is in use before its garbage is collected. Memory is cheaper than
-// the time there: at the runtime's own 100 collecting took a third of a sweep.
+// GCPercent is the garbage collection target for small runs, where memory is cheaper than time: at Go's default of 100,
+// collection took a third of a sweep.
 const GCPercent = 400
+
+// evidence returns the failure files of the first checker that has any.
+func evidence(all []sim.Checker) map[string][]byte {
+	for _, c := range all {
+		if w, leaves := c.(interface{ Evidence() map[string][]byte }); leaves && w.Evidence() != nil {
+			return w.Evidence()
+		}
+	}
+	return nil
+}

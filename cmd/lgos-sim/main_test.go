@@ -279,7 +279,7 @@ func TestLimits(t *testing.T) {
 	if code, out, _ := command(t, line...); code != exitNotGreen || !strings.Contains(out, r.Digest) {
 		t.Errorf("exit %d of the line that it gives, which comes to another digest than %s\n%s", code, r.Digest, out)
 	}
-	if code, _, errs := command(t, append([]string{"run", "calm-day", "--max-mem", "1kB"}, small...)...); code != exitNotGreen || !strings.Contains(errs, "its heap outgrew --max-mem 1 kB") {
+	if code, _, errs := command(t, append([]string{"run", "calm-day", "--max-mem", "1kB"}, small...)...); code != exitNotGreen || !strings.Contains(errs, "its heap exceeded --max-mem 1 kB") {
 		t.Errorf("exit %d\n%s", code, errs)
 	}
 	dir = filepath.Join(t.TempDir(), "run")

@@ -7,8 +7,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// compare sets the published figures beside those of a record.
-func compare(s *Scenario, r *results.Record) {
+// comparePublished adds the scenario's published results to a record, each beside the run's own value.
+func comparePublished(s *Scenario, r *results.Record) {
 	var all []results.Metric
 	for _, v := range r.Verdicts {
 		all = append(all, v.Metrics...)
@@ -24,9 +24,9 @@ func compare(s *Scenario, r *results.Record) {
 		return
 	}
 	if r.Nodes != s.Nodes {
-		r.Warnings = append(r.Warnings, fmt.Sprintf("the published figures are of %d nodes, and this run has %d", s.Nodes, r.Nodes))
+		r.Warnings = append(r.Warnings, fmt.Sprintf("the published figures are for %d nodes, but this run has %d", s.Nodes, r.Nodes))
 	}
 	if i := slices.IndexFunc(r.Settings, func(x results.Setting) bool { return !x.Default && x.Name != "store" }); i >= 0 {
-		r.Warnings = append(r.Warnings, fmt.Sprintf("the published figures are of the scenario as it is, and this run sets %s", r.Settings[i].Name))
+		r.Warnings = append(r.Warnings, fmt.Sprintf("the published figures are for the unmodified scenario, but this run sets %s", r.Settings[i].Name))
 	}
 }

@@ -36,7 +36,7 @@ func TestTwoWriters(t *testing.T) {
 	if _, err := Run(builtin("two-writers"), set("limit", "5")); err == nil || !strings.Contains(err.Error(), "nothing in them is concurrent") {
 		t.Errorf("a trace without merges: %v", err)
 	}
-	if _, err := Run(builtin("two-writers"), set("near", "1h", "far", "0s")); err == nil || !strings.Contains(err.Error(), "never so far apart") {
+	if _, err := Run(builtin("two-writers"), set("near", "1h", "far", "0s")); err == nil || !strings.Contains(err.Error(), "that far apart") {
 		t.Errorf("writers an hour apart: %v", err)
 	}
 }

@@ -18,30 +18,31 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Tracer prints the events of a run that its filters let through, a line each. It is an observer: see Settings.Observe.
+// Tracer prints one line for each event that passes its filters. Install it as Settings.Observe.
 type Tracer struct {
 	Out      io.Writer
-	Hosts    []sim.HostID     // none is all
-	From, To time.Duration    // To 0 is to the end
-	Key      *sim.Key         // this step alone
-	Last     func(*sim.Event) // told of every event printed
+	Hosts    []sim.HostID     // empty means all
+	From, To time.Duration    // a To of 0 means until the end
+	Key      *sim.Key         // only this step
+	Last     func(*sim.Event) // called for every event that is printed
 
-	kinds   sim.Kinds
-	notes   []step.NoteKind
-	op      []byte   // the first bytes of an operation's id
-	carried [][]byte // the bytes of operations so named, once their authors showed them
-	lines   int
-	past    bool
-	err     error
+	kinds      sim.Kinds
+	notes      []step.NoteKind
+	op         []byte   // the first bytes of an operation's id
+	signatures [][]byte // signatures of the matching operations, learned from their authors' notes
+	lines      int
+	past       bool
+	err        error
 }
 
-// eventKinds names what may be traced.
+// eventKinds returns the names of the event kinds, in the order of the bits of sim.Kinds.
 func eventKinds() []string {
 	return []string{"boot", "conn-up", "conn-down", "packet", "drained", "timer", "request", "committed", "loaded", "job-done", "dial", "close", "send",
 		"set-timer", "commit", "read", "run", "reply", "note", "crash", "unissued", "panic", "fault", "describe"}
 }
 
-// Only keeps events of these kinds: names of inputs and effects (packet, send, …) or of notes (applied, refused, …).
+// Only restricts the trace to these kinds: names of inputs and effects (packet, send, …) or of notes (applied, refused,
+// …).
 func (t *Tracer) Only(kinds []string) error {
 	for _, k := range kinds {
 		if i := slices.Index(eventKinds(), k); i >= 0 {
@@ -67,7 +68,7 @@ func (t *Tracer) Only(kinds []string) error {
 	return nil
 }
 
-// About keeps events that name or carry the operation whose id begins with these hexadecimal digits.
+// About restricts the trace to events that name or carry the operation whose id begins with these hexadecimal digits.
 func (t *Tracer) About(prefix string) error {
 	b, err := hex.DecodeString(prefix)
 	if err != nil || len(b) < 4 || len(b) > 32 {
@@ -77,16 +78,18 @@ func (t *Tracer) About(prefix string) error {
 	return nil
 }
 
-// Lines is how many were printed; Err what went wrong with the output.
+// Lines returns the number of events that passed the filters.
 func (t *Tracer) Lines() int { return t.lines }
+
+// Err returns the first error in writing to Out.
 func (t *Tracer) Err() error { return t.err }
 
-// Past tells that the run has gone beyond what is wanted, so that it may stop.
+// Past reports whether the run is beyond the traced range or the output has failed, so that the run can stop.
 func (t *Tracer) Past() bool { return t.past || t.err != nil }
 
 func (t *Tracer) Name() string { return "trace" }
 
-// Wants is everything where a filter needs to see more than it prints.
+// Wants returns the event kinds to observe. The filter by operation needs to see more than it prints.
 func (t *Tracer) Wants() sim.Kinds {
 	if t.kinds == 0 || t.op != nil {
 		return 1<<len(eventKinds()) - 1
@@ -100,7 +103,7 @@ func (t *Tracer) Observe(e *sim.Event) {
 		t.past = true
 		return
 	}
-	if t.op != nil && !t.about(e) {
+	if t.op != nil && !t.mentionsOp(e) {
 		return
 	}
 	if e.Key.At < t.From || t.kinds != 0 && t.kinds&e.Kind == 0 || t.Key != nil && e.Key != *t.Key {
@@ -134,32 +137,32 @@ func TraceLine(e *sim.Event) string {
 		case *step.Packet:
 			return line + " " + wire.KindName(x.Bytes)
 		case *step.Request:
-			return line + " " + said(x.Body).Do
+			return line + " " + requestFields(x.Body).Do
 		}
 	case *step.Send:
 		return line + " " + wire.KindName(x.Bytes)
 	case *step.Reply:
-		if why := said(x.Body).Why; why != "" {
+		if why := requestFields(x.Body).Why; why != "" {
 			return line + " " + strconv.Quote(why)
 		}
 	}
 	return line
 }
 
-// said is what a request asks for, and why a reply denies it.
-func said(body []byte) (m struct {
+// requestFields decodes the name of a request, or the reason of a denial.
+func requestFields(body []byte) (m struct {
 	Do  string `cbor:"do"`
 	Why string `cbor:"why"`
 }) {
-	_ = cbor.Unmarshal(body, &m) // a clumsy person's request may be anything
+	_ = cbor.Unmarshal(body, &m) // the negative workload sends malformed requests
 	return m
 }
 
-// about tells whether an event names the operation or carries it. An operation's id is nowhere in its own bytes, so that its signature
-// is learned from its author's note: in a pack that stands as it is.
-func (t *Tracer) about(e *sim.Event) bool {
+// mentionsOp reports whether an event names or carries the traced operation. An operation's encoding does not contain its
+// id, so it is recognized by its signature, which the author's note reveals and which packs carry unchanged.
+func (t *Tracer) mentionsOp(e *sim.Event) bool {
 	carries := func(b []byte) bool {
-		return bytes.Contains(b, t.op) || slices.ContainsFunc(t.carried, func(o []byte) bool { return bytes.Contains(b, o) })
+		return bytes.Contains(b, t.op) || slices.ContainsFunc(t.signatures, func(o []byte) bool { return bytes.Contains(b, o) })
 	}
 	records := func(rs []step.Record) bool {
 		return slices.ContainsFunc(rs, func(r step.Record) bool { return carries(r.Value) })
@@ -168,7 +171,7 @@ func (t *Tracer) about(e *sim.Event) bool {
 	case *step.Note:
 		named := bytes.HasPrefix(x.Op[:], t.op)
 		if named && x.Kind == step.NoteAuthored && len(x.Data) > 0 {
-			t.carried = append(t.carried, slices.Clone(x.Data[max(0, len(x.Data)-ed25519.SignatureSize):]))
+			t.signatures = append(t.signatures, slices.Clone(x.Data[max(0, len(x.Data)-ed25519.SignatureSize):]))
 		}
 		return named
 	case *step.Send:
@@ -194,9 +197,10 @@ func (t *Tracer) about(e *sim.Event) bool {
 	return false
 }
 
-// Sample and Verdict are nothing to an observer.
+// Sample does nothing.
 func (t *Tracer) Sample(time.Duration, sim.View) {}
 
+// Verdict reports only the number of lines: a tracer checks nothing.
 func (t *Tracer) Verdict(sim.End) sim.Verdict {
 	return sim.Verdict{Checker: t.Name(), Checked: t.lines}
 }

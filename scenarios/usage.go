@@ -7,7 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// meter holds what the process had taken when a run began.
+// meter holds the process's resource usage at the start of a run.
 type meter struct {
 	started time.Time
 	cpu     time.Duration
@@ -16,8 +16,8 @@ type meter struct {
 
 func startMeter() meter { return meter{time.Now(), cpuTime(), peakMemory()} }
 
-// cost is what the run took. The system counts by process: where runs shared it, CPU and memory are nobody's, and a peak
-// is of the run that raised it.
+// cost returns the run's resource usage. The operating system counts per process, so CPU time and memory are reported only
+// if the run was alone in it, and peak memory only if this run raised it.
 func (m meter) cost(alone bool) results.Cost {
 	c := results.Cost{Wall: results.Seconds(time.Since(m.started)), Workers: runtime.GOMAXPROCS(0)}
 	if !alone {
@@ -30,5 +30,5 @@ func (m meter) cost(alone bool) results.Cost {
 	return c
 }
 
-// CPUTime is what the process has used of all cores; 0 where the system does not tell.
+// CPUTime returns the CPU time that the process has used on all cores, or 0 if the system does not report it.
 func CPUTime() time.Duration { return cpuTime() }

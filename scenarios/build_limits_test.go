@@ -20,7 +20,7 @@ func TestEachCapIsJudged(t *testing.T) {
 			}
 		}
 	}
-	for name := range queues(&checkers.Truth{}) {
+	for name := range queueLimits(&checkers.Truth{}) {
 		if !told["most in "+name] {
 			t.Errorf("no node told of %s", name)
 		}

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// cpuTime is what the process has used of all cores.
+// cpuTime returns the CPU time that the process has used on all cores.
 func cpuTime() time.Duration {
 	var u syscall.Rusage
 	if syscall.Getrusage(syscall.RUSAGE_SELF, &u) != nil {
@@ -17,7 +17,7 @@ func cpuTime() time.Duration {
 	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
 }
 
-// peakMemory is the most that the process has had resident, in bytes.
+// peakMemory returns the peak resident set size in bytes.
 func peakMemory() uint64 {
 	var u syscall.Rusage
 	if syscall.Getrusage(syscall.RUSAGE_SELF, &u) != nil {

@@ -16,25 +16,26 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 )
 
-// data reads the files that a run depends on, and remembers their hashes for its plan.
-type data struct {
+// dataFiles reads the files that a run depends on, and records their hashes for its plan.
+type dataFiles struct {
 	names  []string
 	hashes map[string]string
 	bytes  map[string][]byte
 	traces map[string]*workload.Recording
 }
 
-// Names of data that are not files: the best that can be had, and what the project generated itself.
+// File names with a special meaning: the measured data set if it is installed, and the synthetic editing trace.
 const (
 	best      = spec.BestData
 	generated = "generated"
 )
 
-// generatedRounds makes the generated text about a tenth as long as the recorded one.
+// generatedRounds makes the synthetic trace about a tenth as long as the recorded one.
 const generatedRounds = 250
 
-// resolve turns "best" into the name of a file of others where their data is at hand, else into the fallback.
-func resolve(name, file, fallback string) string {
+// resolveData maps "best" to file if that is in the data directory, and to fallback if not. It returns other names
+// unchanged.
+func resolveData(name, file, fallback string) string {
 	switch {
 	case name != best:
 		return name
@@ -44,7 +45,7 @@ func resolve(name, file, fallback string) string {
 	return fallback
 }
 
-// dataDir is where data of others lies.
+// dataDir returns the directory of third-party data sets.
 func dataDir() string {
 	if d := os.Getenv("LGOS_DATA"); d != "" {
 		return d
@@ -64,8 +65,9 @@ func exists(file string) bool {
 	return err == nil
 }
 
-// open reads a data file, once. A bare name that is no file here is looked for among the data of others.
-func (d *data) open(name string) ([]byte, error) {
+// open reads a data file and caches it. A bare name that is not in the working directory is looked up in the data
+// directory.
+func (d *dataFiles) open(name string) ([]byte, error) {
 	if b, ok := d.bytes[name]; ok {
 		return b, nil
 	}
@@ -93,24 +95,24 @@ func (d *data) open(name string) ([]byte, error) {
 	return b, nil
 }
 
-// maxData bounds a data file.
+// maxData limits the size of a data file.
 const maxData = 256 << 20
 
-// readFile reads a file that has an end.
+// readFile reads a regular file of limited size. A device or pipe might never end.
 func readFile(name string) ([]byte, error) {
 	info, err := os.Stat(name)
 	switch {
 	case err != nil:
 		return nil, err
 	case !info.Mode().IsRegular():
-		return nil, fmt.Errorf("%s is not a plain file", name)
+		return nil, fmt.Errorf("%s is not a regular file", name)
 	case info.Size() > maxData:
 		return nil, fmt.Errorf("%s has over %d bytes", name, maxData)
 	}
 	return os.ReadFile(name)
 }
 
-func (d *data) recording(name string) (*workload.Recording, error) {
+func (d *dataFiles) recording(name string) (*workload.Recording, error) {
 	if r, ok := d.traces[name]; ok {
 		return r, nil
 	}
@@ -129,8 +131,8 @@ func (d *data) recording(name string) (*workload.Recording, error) {
 	return r, nil
 }
 
-// matrix reads measured latencies.
-func (d *data) matrix(name, unit string) (*netsim.Sites, error) {
+// matrix reads a matrix of measured latencies.
+func (d *dataFiles) matrix(name, unit string) (*netsim.Sites, error) {
 	b, err := d.open(name)
 	if err != nil {
 		return nil, err

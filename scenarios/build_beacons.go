@@ -16,14 +16,14 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// serverDegree is how many connections a beacon has at most.
+// serverDegree is the connection limit of a beacon.
 const serverDegree = 1 << 16
 
-// place finds the beacons of each space, and what nodes are told of it all.
-func (c *cast) place(s *Scenario) error {
+// placeBeacons chooses the beacons of each space and builds the nodes' replication configuration.
+func (c *layout) placeBeacons(s *Scenario) error {
 	for i, g := range s.Groups {
 		if g.Beacon && (g.Role != "" || spec.Release(s, g) < wire.V3 || cmp.Or(g.Then, wire.V3) < wire.V3) {
-			return fmt.Errorf("groups[%d].beacon: a beacon has no role, and needs kernel 3", i)
+			return fmt.Errorf("groups[%d].beacon: a beacon must have no role, and needs node release 3", i)
 		}
 		if g.Keeper && !g.Beacon {
 			return fmt.Errorf("groups[%d].keeper: only beacons keep a priority subgraph: add beacon: true", i)
@@ -31,14 +31,14 @@ func (c *cast) place(s *Scenario) error {
 	}
 	c.replication = node.Replication{Placements: map[op.SpaceID]replica.Placement{}, Reserves: map[op.SpaceID]replica.Reserve{}, Quota: s.Node.Shelf}
 	for i, p := range s.Placements {
-		if err := c.put(s, p); err != nil {
+		if err := c.addPlacement(s, p); err != nil {
 			return fmt.Errorf("placements[%d].%w", i, err)
 		}
 	}
 	for k := 0; k < len(c.spaces) && s.Node.Shelf > 0; k++ {
 		from := replica.Source{Space: c.spaces[k].id, Genesis: c.spaces[k].genesis}
 		for _, h := range c.spaces[k].hosts {
-			if c.members[h-1].group.Beacon {
+			if c.hosts[h-1].group.Beacon {
 				from.Beacons = append(from.Beacons, sim.AddrOf(h))
 			} else {
 				from.Holders = append(from.Holders, sim.AddrOf(h))
@@ -46,11 +46,11 @@ func (c *cast) place(s *Scenario) error {
 		}
 		c.replication.Sources = append(c.replication.Sources, from)
 	}
-	return c.prioritise(s)
+	return c.addPrioritySubgraphs(s)
 }
 
-// prioritise tells the sources of priority subgraphs, and of their keepers.
-func (c *cast) prioritise(s *Scenario) error {
+// addPrioritySubgraphs adds the priority subgraphs, and the beacons that store them, to the fetch sources.
+func (c *layout) addPrioritySubgraphs(s *Scenario) error {
 	sources := c.replication.Sources
 	for i, p := range s.Placements {
 		switch {
@@ -63,7 +63,7 @@ func (c *cast) prioritise(s *Scenario) error {
 			sources[slices.Index(s.Spaces, p.Space)].Priority = p.Priority
 		}
 	}
-	for _, m := range c.members {
+	for _, m := range c.hosts {
 		for _, k := range m.keeps {
 			if sources == nil || sources[k].Priority == nil {
 				return fmt.Errorf("placements: group %q keeps space %q: place it, and name types in priority", m.group.Name, s.Spaces[k])
@@ -74,7 +74,7 @@ func (c *cast) prioritise(s *Scenario) error {
 	return nil
 }
 
-func (c *cast) put(s *Scenario, p Placement) error {
+func (c *layout) addPlacement(s *Scenario, p Placement) error {
 	k := slices.Index(s.Spaces, p.Space)
 	n, known := map[string]int{"personal": 1, "project": 3, "guild": 5}[cmp.Or(p.Kind, "project")]
 	switch n = cmp.Or(p.Beacons, n); {
@@ -83,7 +83,7 @@ func (c *cast) put(s *Scenario, p Placement) error {
 	case c.replication.Placements[c.spaces[k].id].Acks > 0:
 		return fmt.Errorf("space: %q is placed already", p.Space)
 	case !known:
-		return fmt.Errorf("kind: %q is none of personal, project, guild", p.Kind)
+		return spec.NotOneOf("kind", p.Kind, []string{"personal", "project", "guild"})
 	case n < 1 || n > replica.MaxBeacons:
 		return spec.InRange("beacons", n, 1, replica.MaxBeacons)
 	}
@@ -93,20 +93,20 @@ func (c *cast) put(s *Scenario, p Placement) error {
 	}
 	to := replica.Placement{Beacons: on[:min(n, len(on))], Acks: cmp.Or(p.Acks, n/2+1)}
 	if len(to.Beacons) < n {
-		return fmt.Errorf("on: %d of their hosts hold the space, and it needs %d; add some, or say all: true", len(to.Beacons), n)
+		return fmt.Errorf("on: %d of their hosts replicate the space, but it needs %d; add hosts, or set all: true", len(to.Beacons), n)
 	}
 	c.replication.Placements[c.spaces[k].id] = to
-	return cmp.Or(to.Check(), c.reserve(s, k, p, to.Beacons))
+	return cmp.Or(to.Check(), c.addSpares(s, k, p, to.Beacons))
 }
 
-// beaconsOf are the hosts of some groups of full beacons that hold a space.
-func (c *cast) beaconsOf(s *Scenario, k int, groups []string) (all []step.Addr, err error) {
+// beaconsOf returns the hosts of the named groups that replicate space k. The groups must be full beacons.
+func (c *layout) beaconsOf(s *Scenario, k int, groups []string) (all []step.Addr, err error) {
 	for _, name := range groups {
-		if !slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Name == name && g.Beacon && !g.Keeper }) {
+		if !spec.IsFullBeaconGroup(s, name) {
 			return nil, fmt.Errorf("there is no group %q with beacon: true and without keeper", name)
 		}
 		for _, h := range c.spaces[k].hosts {
-			if c.members[h-1].group.Name == name {
+			if c.hosts[h-1].group.Name == name {
 				all = append(all, sim.AddrOf(h))
 			}
 		}
@@ -114,8 +114,8 @@ func (c *cast) beaconsOf(s *Scenario, k int, groups []string) (all []step.Addr, 
 	return all, nil
 }
 
-// reserve finds the spares of a space.
-func (c *cast) reserve(s *Scenario, k int, p Placement, placed []step.Addr) error {
+// addSpares chooses the spare beacons of space k.
+func (c *layout) addSpares(s *Scenario, k int, p Placement, placed []step.Addr) error {
 	spares, err := c.beaconsOf(s, k, p.Spares)
 	switch {
 	case err != nil:
@@ -123,17 +123,18 @@ func (c *cast) reserve(s *Scenario, k int, p Placement, placed []step.Addr) erro
 	case len(p.Spares) == 0 && p.Silence == 0:
 		return nil
 	case len(placed) < 3:
-		return fmt.Errorf("spares: of %d beacons no majority outlives one; place the space on 3 or more", len(placed))
+		return fmt.Errorf("spares: %d beacons lose their majority with one failure; place the space on 3 or more", len(placed))
 	case !slices.ContainsFunc(spares, func(a step.Addr) bool { return !slices.Contains(placed, a) }) || (replica.Placement{Beacons: spares, Acks: len(spares)}).Check() != nil:
-		return fmt.Errorf("spares: name groups, each once, with 1..%d beacons that hold the space and are not all placed", replica.MaxBeacons)
+		return fmt.Errorf("spares: name groups, each once, with 1..%d beacons that replicate the space and are not all placed", replica.MaxBeacons)
 	}
 	r := replica.Reserve{Spares: spares, After: cmp.Or(p.Silence, 10*time.Second)}
 	c.replication.Reserves[c.spaces[k].id] = r
 	return spec.InRange("silence", r.After, replica.LeastSilence, spec.MaxDuration)
 }
 
-// replicate tells one host. Whoever sets a beacon up says so at its first start, and never again.
-func (c *cast) replicate(cfg *node.Config, m *member, life uint32) {
+// configureReplication sets one host's replication configuration. An operator marks a beacon's first start, and no later
+// one.
+func (c *layout) configureReplication(cfg *node.Config, m *hostInfo, life uint32) {
 	cfg.Replication = c.replication
 	for _, k := range m.keeps {
 		cfg.Replication.Keeps = append(cfg.Replication.Keeps, c.spaces[k].id)
@@ -143,11 +144,11 @@ func (c *cast) replicate(cfg *node.Config, m *member, life uint32) {
 	}
 }
 
-// tellPlacements adds to the truth.
-func (c *cast) tellPlacements(t *checkers.Truth) {
+// addPlacementTruth adds the placements to the checkers' ground truth.
+func (c *layout) addPlacementTruth(t *checkers.Truth) {
 	t.Node.Round, t.Node.Hedge, t.Node.Shelf = 8*time.Second, 1250*time.Millisecond, c.replication.Quota
-	for i := range c.members {
-		if c.members[i].group.Beacon {
+	for i := range c.hosts {
+		if c.hosts[i].group.Beacon {
 			t.Hosts[i].Beacon, t.Hosts[i].Degree = true, serverDegree
 		}
 	}
@@ -155,7 +156,7 @@ func (c *cast) tellPlacements(t *checkers.Truth) {
 		s, p := &t.Spaces[k], c.replication.Placements[c.spaces[k].id]
 		s.Name, s.Acks, s.Beacons = c.spaces[k].name, p.Acks, hostsAt(p.Beacons)
 		if r, has := c.replication.Reserves[s.ID]; has {
-			owners := slices.DeleteFunc(slices.Clone(c.spaces[k].hosts), func(h sim.HostID) bool { return c.members[h-1].group.Role != "owner" })
+			owners := slices.DeleteFunc(slices.Clone(c.spaces[k].hosts), func(h sim.HostID) bool { return c.hosts[h-1].group.Role != "owner" })
 			s.Reserve = checkers.Reserve{Spares: hostsAt(r.Spares), After: r.After, Owners: owners}
 		}
 	}
@@ -169,14 +170,4 @@ func hostsAt(addrs []step.Addr) (hosts []sim.HostID) {
 		hosts = append(hosts, sim.HostOf(a))
 	}
 	return hosts
-}
-
-// evidence is the files of the first checker that leaves any of a failure.
-func evidence(all []sim.Checker) map[string][]byte {
-	for _, c := range all {
-		if w, leaves := c.(interface{ Evidence() map[string][]byte }); leaves && w.Evidence() != nil {
-			return w.Evidence()
-		}
-	}
-	return nil
 }

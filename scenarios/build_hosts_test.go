@@ -25,11 +25,11 @@ var sizesTried = []int{60, 1000, 3000}
 // lost or told of twice.
 func TestBefriend(t *testing.T) {
 	s := builtin("withholders")
-	c, err := draw(&s, 60, 1, goOn)
+	c, err := newLayout(&s, 60, 1, goOn)
 	if err != nil {
 		t.Fatal(err)
 	}
-	honest := func(a step.Addr) bool { return c.members[sim.HostOf(a)-1].group.Liar == nil }
+	honest := func(a step.Addr) bool { return c.hosts[sim.HostOf(a)-1].group.Liar == nil }
 	count := func(all []step.Addr) (n int) {
 		for _, a := range all {
 			if honest(a) {
@@ -41,12 +41,12 @@ func TestBefriend(t *testing.T) {
 	r, helped := rand.New(rand.NewPCG(1, 2)), 0
 	for range 20_000 {
 		var contacts []step.Addr
-		for _, i := range r.Perm(len(c.members))[:r.IntN(12)] {
-			contacts = append(contacts, sim.AddrOf(c.members[i].host))
+		for _, i := range r.Perm(len(c.hosts))[:r.IntN(12)] {
+			contacts = append(contacts, sim.AddrOf(c.hosts[i].host))
 		}
 		before, first := slices.Sorted(slices.Values(contacts)), min(dials, len(contacts))
 		had := count(contacts[:first])
-		c.befriend(contacts)
+		c.ensureHonestAnchors(contacts)
 		if got := count(contacts[:first]); got < min(2, first, count(contacts)) || got < had || !slices.Equal(before, slices.Sorted(slices.Values(contacts))) {
 			t.Fatalf("%d of %v are honest, %d before", got, contacts, had)
 		} else if got > had {
@@ -65,16 +65,16 @@ const mainLiars = 12
 func TestPandemonium(t *testing.T) {
 	s := builtin("pandemonium")
 	for _, nodes := range []int{100, 1000} {
-		c, err := draw(&s, nodes, 1, goOn)
+		c, err := newLayout(&s, nodes, 1, goOn)
 		if err != nil {
 			t.Fatal(err)
 		}
 		liars := 0
-		for _, n := range c.liars() {
+		for _, n := range c.byzantineCounts() {
 			liars += n
 		}
-		if liars-c.liars()["amnesiac"] != nodes*3/10 || c.liars()["amnesiac"] != 1 {
-			t.Errorf("of %d nodes these lie: %v", nodes, c.liars())
+		if liars-c.byzantineCounts()["amnesiac"] != nodes*3/10 || c.byzantineCounts()["amnesiac"] != 1 {
+			t.Errorf("of %d nodes these lie: %v", nodes, c.byzantineCounts())
 		}
 	}
 }
@@ -83,13 +83,13 @@ func TestPandemonium(t *testing.T) {
 func TestMainCast(t *testing.T) {
 	s := builtin("all-at-once")
 	for _, nodes := range sizesTried {
-		c, err := draw(&s, nodes, 1, goOn)
+		c, err := newLayout(&s, nodes, 1, goOn)
 		if err != nil {
 			t.Fatal(err)
 		}
 		liars, old, strategies := 0, 0, map[string]bool{}
-		for i := range c.members {
-			g := c.members[i].group
+		for i := range c.hosts {
+			g := c.hosts[i].group
 			if strategyOf(g) != "" {
 				liars++
 				strategies[strategyOf(g)] = true
@@ -98,8 +98,8 @@ func TestMainCast(t *testing.T) {
 				old++
 			}
 		}
-		if 10*liars < nodes || len(strategies) != mainLiars || 5*old < nodes || len(c.spaces) != 3 || 5*len(c.seats()["authors"]) < nodes {
-			t.Errorf("of %d nodes %d lie in %d ways, %d are old, %d are authors, in %d spaces", nodes, liars, len(strategies), old, len(c.seats()["authors"]), len(c.spaces))
+		if 10*liars < nodes || len(strategies) != mainLiars || 5*old < nodes || len(c.spaces) != 3 || 5*len(c.workloadHosts()["authors"]) < nodes {
+			t.Errorf("of %d nodes %d lie in %d ways, %d are old, %d are authors, in %d spaces", nodes, liars, len(strategies), old, len(c.workloadHosts()["authors"]), len(c.spaces))
 		}
 	}
 }
@@ -108,14 +108,14 @@ func TestMainCast(t *testing.T) {
 func TestDealt(t *testing.T) {
 	for _, s := range All() {
 		for seed := range sim.Seed(5) {
-			c, err := draw(&s, 60, seed, goOn)
+			c, err := newLayout(&s, 60, seed, goOn)
 			if err != nil {
 				t.Fatal(err)
 			}
 			for i := range s.Groups {
 				g := &s.Groups[i]
 				count := make([]int, len(s.Spaces))
-				for _, m := range c.members {
+				for _, m := range c.hosts {
 					for _, k := range m.spaces {
 						if m.group.Name == g.Name {
 							count[k]++
@@ -175,7 +175,7 @@ func TestLiarsAreDrawn(t *testing.T) {
 }
 
 func drawnOf(t *testing.T, s *Scenario, spec *workload.Compute, nodes int, seed sim.Seed) {
-	c, err := draw(s, nodes, seed, goOn)
+	c, err := newLayout(s, nodes, seed, goOn)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -191,7 +191,7 @@ func drawnOf(t *testing.T, s *Scenario, spec *workload.Compute, nodes int, seed 
 		lenders[k] = map[string]int{}
 	}
 	kinds := map[string]bool{}
-	for _, m := range c.members {
+	for _, m := range c.hosts {
 		for _, k := range m.spaces {
 			if slices.Contains(spec.Lenders, m.group.Name) {
 				lenders[k][strategyOf(m.group)]++

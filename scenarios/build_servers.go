@@ -14,11 +14,11 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// isServer tells whether the group's hosts listen at a public address.
+// isServer reports whether a group's hosts listen on a public address.
 func isServer(g *Group) bool { return spec.Nodeless(g) || g.Beacon }
 
-// serve finds the servers, for the world and for the nodes, and takes them out from behind their NATs.
-func (b *build) serve(net *netsim.Network) {
+// setUpServers configures signaling services, relays and beacons for the simulator and the nodes, and removes their NATs.
+func (b *builder) setUpServers(net *netsim.Network) {
 	if !spec.Signaled(&b.scenario) {
 		return
 	}
@@ -29,7 +29,7 @@ func (b *build) serve(net *netsim.Network) {
 		}
 		return op.Key{}
 	}
-	for _, m := range b.cast.members {
+	for _, m := range b.layout.hosts {
 		seed := sha256.Sum256(append([]byte("address"), m.seed[:]...))
 		b.addresses = append(b.addresses, ed25519.NewKeyFromSeed(seed[:]))
 		if !isServer(m.group) || m.absent {
@@ -49,16 +49,17 @@ func (b *build) serve(net *netsim.Network) {
 	}
 }
 
-// serverSeat seats a host without a node. As with one that is absent, the judges of honest nodes pass it by.
-func serverSeat(g *Group) sim.Seat {
+// serverProcess returns the process of a host that runs no node. Liar is set, as for an absent host, so that the checkers
+// of honest nodes skip it.
+func serverProcess(g *Group) sim.Seat {
 	if g.Signaling {
 		return sim.Seat{Liar: "signaling", New: func(uint32) sim.Process { return new(overlay.Service) }}
 	}
-	return sim.Seat{Liar: "relay", New: func(uint32) sim.Process { return nobody{} }}
+	return sim.Seat{Liar: "relay", New: func(uint32) sim.Process { return idleProcess{} }}
 }
 
-// signalFigures adds what signaling and relays take.
-func (b *build) signalFigures(t *checkers.Truth) {
+// addSignalingTruth adds the servers, and the delays that they cause, to the checkers' ground truth.
+func (b *builder) addSignalingTruth(t *checkers.Truth) {
 	if b.webRTC == nil {
 		return
 	}
@@ -69,13 +70,13 @@ func (b *build) signalFigures(t *checkers.Truth) {
 	for _, a := range b.signaling.Services {
 		t.Signals.Services = append(t.Signals.Services, sim.HostOf(a))
 	}
-	for i, m := range b.cast.members {
+	for i, m := range b.layout.hosts {
 		if t.Hosts[i].Nodeless = spec.Nodeless(m.group); m.group.Signaling && m.group.Liar != nil {
 			t.Signals.Lying = append(t.Signals.Lying, m.host)
 		}
 	}
 	n := &t.Net
-	n.Setup = 6 * n.Latency       // offer and answer by a service, and the wish for a circuit
+	n.Setup = 6 * n.Latency       // offer and answer through a service, and the request for a relay circuit
 	if len(b.webRTC.Relays) > 0 { // a packet may cross two links
 		n.Latency, n.RTO, n.Loss = 2*n.Latency, 2*n.RTO, min(1, 2*n.Loss)
 	}

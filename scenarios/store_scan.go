@@ -6,8 +6,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// stored goes through what a store holds when it is asked: of each operation its bytes, and every text and value that stands beside them.
-func stored(s *op.Store) iter.Seq[[]byte] {
+// storedBytes iterates over what a store holds at the time of iteration: each operation's encoding, and every text and
+// value decoded from it.
+func storedBytes(s *op.Store) iter.Seq[[]byte] {
 	return func(yield func([]byte) bool) {
 		for _, o := range s.Operations() {
 			parts := [][]byte{o.Bytes, o.Body, o.Args, []byte(o.Kind)}

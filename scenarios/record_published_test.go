@@ -7,7 +7,7 @@ import (
 
 // TestPublished: a paper's scenario measures every figure that it quotes, and says where the run is not the paper's (SIM-8).
 func TestPublished(t *testing.T) {
-	const smaller = "the published figures are of 10000 nodes, and this run has 60"
+	const smaller = "the published figures are for 10000 nodes, but this run has 60"
 	for _, c := range []struct {
 		scenario Scenario
 		set      map[string]string
@@ -15,7 +15,7 @@ func TestPublished(t *testing.T) {
 		warnings []string
 	}{
 		{builtin("hyparview-paper"), nil, 0, []string{smaller}},
-		{builtin("plumtree-paper"), map[string]string{"senders": "0"}, 59, []string{smaller, "the published figures are of the scenario as it is, and this run sets senders"}},
+		{builtin("plumtree-paper"), map[string]string{"senders": "0"}, 59, []string{smaller, "the published figures are for the unmodified scenario, but this run sets senders"}},
 	} {
 		o, err := Run(c.scenario, Settings{Seed: 1, Nodes: 60, Set: c.set})
 		if err != nil {

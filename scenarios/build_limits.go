@@ -9,14 +9,14 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )
 
-// figures fills in what settle times are computed from. They come from the scenario, the world's defaults and the
-// configuration that nodes are given: never from a constant of the nodes.
-func (b *build) figures(t *checkers.Truth, net *netsim.Network) {
+// addLimits fills in the parameters from which the checkers compute deadlines and bounds. They come from the scenario, the
+// simulator's defaults and the nodes' configuration, never from a constant in the node's code.
+func (b *builder) addLimits(t *checkers.Truth, net *netsim.Network) {
 	s := &b.scenario
-	longest := farthest(net, len(b.cast.members))
+	longest := maxLatency(net, len(b.layout.hosts))
 	queue := time.Duration(0)
 	if s.Network.Bandwidth {
-		queue = 200 * time.Millisecond // a full credit of a connection on the slowest uplink of the matrix
+		queue = 200 * time.Millisecond // a connection's whole send credit on the slowest uplink of the matrix
 	}
 	t.Net = checkers.NetFigures{
 		Latency: longest + time.Duration(s.Network.Jitter*float64(longest)) + queue,
@@ -32,8 +32,8 @@ func (b *build) figures(t *checkers.Truth, net *netsim.Network) {
 	}
 	t.Node = checkers.NodeFigures{
 		GossipPeriod: spec.GossipPeriod(s.Node),
-		GossipTurns:  turns(spec.Fanout(s.Node), s.Node.Quorum(), len(b.cast.members)),
-		Compared:     compared,
+		GossipTurns:  gossipRounds(spec.Fanout(s.Node), s.Node.Quorum(), len(b.layout.hosts)),
+		Compared:     headComparisons,
 		Dials:        dials,
 		Degree:       24,
 		PerPeer:      2,
@@ -46,8 +46,8 @@ func (b *build) figures(t *checkers.Truth, net *netsim.Network) {
 		CatchUp:      3 * time.Second,
 		Pulls:        checkers.PullFigures{Cells: 8192, Rounds: 40, Served: 16, Idle: 20},
 		Answer:       144 << 10,
-		Repair:       repair(spec.Fanout(s.Node), net.MinLatency()),
-		Diameter:     diameter(len(b.cast.members)),
+		Repair:       repairDelay(spec.Fanout(s.Node), net.MinLatency()),
+		Diameter:     diameter(len(b.layout.hosts)),
 		DiskStrict:   diskProfile(s.Disk).Strict + 50*time.Millisecond,
 		StepCPU:      20 * time.Millisecond,
 		Waiting:      4096,
@@ -57,16 +57,16 @@ func (b *build) figures(t *checkers.Truth, net *netsim.Network) {
 		Tries:        3,
 		Jobs:         jobs,
 	}
-	t.Node.Queues = queues(t)
+	t.Node.Queues = queueLimits(t)
 	if spec.UsesBroadcast(s) {
 		t.Broadcast = spec.BroadcastFigures(s.Node)
-		t.Node.Repair = repair(0, 0) + t.Broadcast.Timeout // a wish for a receipt overtakes causes that come along a tree, and these are waited for
+		t.Node.Repair = repairDelay(0, 0) + t.Broadcast.Timeout // a receipt request overtakes dependencies that travel along the tree, and the node waits for those
 	}
 }
 
-// queues are the caps of what a node keeps for others (I16).
-func queues(t *checkers.Truth) map[string]int {
-	const shares, share = 8, 4 << 20 // of the causal buffer: how many peers can fill theirs, and the bytes of one
+// queueLimits returns the limits of the queues that a node keeps on behalf of others (I16).
+func queueLimits(t *checkers.Truth) map[string]int {
+	const shares, share = 8, 4 << 20 // of the causal buffer: the number of peers that can fill their share, and its size in bytes
 	return map[string]int{
 		"journal.waiting":         shares * t.Node.Waiting,
 		"journal.waiting-bytes":   shares * share,
@@ -93,8 +93,8 @@ func queues(t *checkers.Truth) map[string]int {
 	}
 }
 
-// farthest is the greatest base latency between two hosts; of many hosts, every k-th is looked at.
-func farthest(net *netsim.Network, n int) time.Duration {
+// maxLatency returns the greatest base latency between two hosts. In a large network it samples every k-th host.
+func maxLatency(net *netsim.Network, n int) time.Duration {
 	stride := max(1, n/1000)
 	longest := time.Duration(0)
 	for a := 1; a <= n; a += stride {
@@ -107,10 +107,10 @@ func farthest(net *netsim.Network, n int) time.Duration {
 	return longest
 }
 
-// repair is after how long a neighbour who is asked for a receipt asks for causes that it misses. Where operations are pushed
-// to four neighbours and more, it has them already: what its neighbour had reached it by some way about as soon. Not so where
-// each further link of that way takes longer than it waits.
-func repair(fanout int, nearest time.Duration) time.Duration {
+// repairDelay returns how long a neighbour that is asked for a receipt waits before it requests missing dependencies. With
+// a fanout of four or more it already has them, because what the author had reached it by some path at about the same
+// time. That does not hold if each extra link takes longer than the wait.
+func repairDelay(fanout int, nearest time.Duration) time.Duration {
 	const wait = 250 * time.Millisecond
 	if fanout < spec.DefaultFanout || nearest >= wait {
 		return wait
@@ -118,19 +118,23 @@ func repair(fanout int, nearest time.Duration) time.Duration {
 	return 0
 }
 
-// diameter bounds the links between two hosts of a random graph with at least four neighbours each: log2(n) + 2 exceeds
-// what Bollobás and de la Vega (1982) give for four or more, log3(n log n).
+// diameter bounds the hops between two hosts of a random graph of degree four or more: log2(n) + 2 exceeds the log3(n log
+// n) that Bollobás and de la Vega (1982) give for that degree.
 func diameter(n int) int { return bits.Len(uint(n)) + 2 }
 
-// turns is after how many periods an operation is where it must be, but for hosts whose last comparison was lost. Where it
-// is pushed to four neighbours and more, pushes reach all but about e^-4 of the hosts (Eugster et al. 2004), and their
-// neighbours have had their turn after two. Where it is pushed to fewer, it spreads as a rumour by push and pull: each host
-// opens some comparisons in a period, as many are opened to it, and either side learns, so that those who know become
-// 1+2·compared times as many until most know, and a round later all but nobody does not (Karp et al. 2000; that round is
-// the one which Spread adds). It begins with its author and those who gave the receipts.
-func turns(fanout, receipts, n int) int {
+// gossipRounds returns the number of periods after which an operation has reached every host, except those whose last
+// comparison was lost.
+//
+// With a fanout of four or more, pushes reach all but about e^-4 of the hosts (Eugster et al. 2004), and the rest have
+// compared heads with a neighbour after two periods.
+//
+// With a lower fanout the operation spreads by push-pull gossip, starting from its author and the hosts that gave
+// receipts. In each period a host starts headComparisons comparisons, receives as many, and either side learns. So the
+// number of informed hosts grows by a factor of 1+2·headComparisons until most are informed, and one round later almost
+// all are (Karp et al. 2000). Truth.Spread adds that last round.
+func gossipRounds(fanout, receipts, n int) int {
 	rounds := 0
-	for know := receipts + 1; know < n && fanout < spec.DefaultFanout; know *= 1 + 2*compared {
+	for know := receipts + 1; know < n && fanout < spec.DefaultFanout; know *= 1 + 2*headComparisons {
 		rounds++
 	}
 	return max(2, rounds)

@@ -16,24 +16,24 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// CheckQuery says what is wrong with a query, before a run is carried out for it.
+// CheckQuery returns the syntax error in a query, if any, so that it can be reported before the run.
 func CheckQuery(text string) error {
 	_, err := graph.ParseQuery(text)
 	return err
 }
 
-// Query prints what a query comes to in each space that a host holds: a line for each element, with its properties, or a number. It
-// gives how many elements there are, or numbers.
+// Query runs a query in each space of a host and prints the result: a line per element with its properties, or a number.
+// It returns how many elements and numbers it printed.
 func Query(out io.Writer, v sim.View, h sim.HostID, text string) (found int, err error) {
 	spaces := v.Inspect(h, step.InspectSpaces)
 	if len(spaces) == 0 {
-		return 0, fmt.Errorf("host %d is down then, or no node of ours", h)
+		return 0, fmt.Errorf("host %d is down at that time, or does not run a node", h)
 	}
 	for spaces = spaces[1:]; len(spaces) >= 32; spaces = spaces[32:] {
 		id := hex.EncodeToString(spaces[:32])
 		answer := v.Inspect(h, step.InspectQuery+" "+id+hex.EncodeToString([]byte(text)))
 		if len(answer) == 0 {
-			return found, fmt.Errorf("host %d knows no queries", h)
+			return found, fmt.Errorf("host %d does not support queries", h)
 		}
 		var total float64
 		if cbor.Unmarshal(answer[1:], &total) == nil {
@@ -43,19 +43,19 @@ func Query(out io.Writer, v sim.View, h sim.HostID, text string) (found int, err
 		}
 		var ids [][]byte
 		if err := cbor.Unmarshal(answer[1:], &ids); err != nil {
-			return found, fmt.Errorf("host %d answers otherwise: %w", h, err)
+			return found, fmt.Errorf("host %d returned a malformed result: %w", h, err)
 		}
 		found += len(ids)
 		fmt.Fprintf(out, "space %.12s  %d elements\n", id, len(ids))
-		if err := describe(out, v.Inspect(h, step.InspectState+" "+id), ids); err != nil {
+		if err := printElements(out, v.Inspect(h, step.InspectState+" "+id), ids); err != nil {
 			return found, err
 		}
 	}
 	return found, nil
 }
 
-// describe prints elements of a canonical state, in the order given.
-func describe(out io.Writer, state []byte, ids [][]byte) error {
+// printElements prints the given elements of a canonical state, in order.
+func printElements(out io.Writer, state []byte, ids [][]byte) error {
 	var all []struct {
 		_        struct{} `cbor:",toarray"`
 		ID       []byte

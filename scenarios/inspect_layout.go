@@ -6,18 +6,18 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Stage is who sits where in a run, for tools that show it.
+// Stage describes the hosts and spaces of a run, for tools that display it.
 type Stage struct {
 	Hosts  []StageHost // host h is Hosts[h-1]
 	Spaces []StageSpace
 	seats  []sim.Seat
 }
 
-// StageHost is one host and its person.
+// StageHost describes one host and its user.
 type StageHost struct {
 	Group, Role, Liar, Device string // Role, Liar and Device may be empty
-	Site                      string // where it is; empty where the network knows no places
-	Kernel                    uint8  // the protocol of its release
+	Site                      string // location; empty if the network model has none
+	Kernel                    uint8  // node release
 	Spaces                    []int  // indices into Stage.Spaces
 	Absent                    bool   // it does not take part
 	Nodeless                  bool   // a signaling service or a relay
@@ -30,23 +30,23 @@ type StageSpace struct {
 	ID   op.SpaceID
 }
 
-// Stage says who sits where when the plan is carried out.
+// Stage returns the hosts and spaces with which the plan runs.
 func (p *PlanFile) Stage() (*Stage, error) {
 	b, err := prepare(p.Scenario, p.Settings, &p.Plan, p.Jobs)
 	if err != nil {
 		return nil, err
 	}
 	s := &Stage{seats: b.config.Seats}
-	for i := range b.cast.members {
-		m := &b.cast.members[i]
+	for i := range b.layout.hosts {
+		m := &b.layout.hosts[i]
 		s.Hosts = append(s.Hosts, StageHost{Group: m.group.Name, Role: m.group.Role, Liar: strategyOf(m.group), Device: m.group.Device, Site: b.config.Net.Site(m.host),
 			Kernel: m.group.Kernel, Spaces: m.spaces, Absent: m.absent, Nodeless: spec.Nodeless(m.group), Identity: m.identity})
 	}
-	for i := range b.cast.spaces {
-		s.Spaces = append(s.Spaces, StageSpace{b.cast.spaces[i].name, b.cast.spaces[i].id})
+	for i := range b.layout.spaces {
+		s.Spaces = append(s.Spaces, StageSpace{b.layout.spaces[i].name, b.layout.spaces[i].id})
 	}
 	return s, nil
 }
 
-// New makes what sits on a host, for a life.
+// New returns the function that creates a host's process at each boot.
 func (s *Stage) New(h sim.HostID) func(life uint32) sim.Process { return s.seats[h-1].New }

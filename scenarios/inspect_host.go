@@ -14,7 +14,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Look prints what a host holds: its life, the heads and the state of each space, its queues and its disk.
+// Look prints a host's state: its boot number, disk usage, node release and queues, and the heads and state of each space.
 func Look(out io.Writer, v sim.View, h sim.HostID) {
 	if h == 0 || int(h) > v.Hosts() {
 		fmt.Fprintf(out, "there is no host %d\n", h)
@@ -29,7 +29,7 @@ func Look(out io.Writer, v sim.View, h sim.HostID) {
 		state = "down"
 	}
 	if v.Liar(h) {
-		state += ", a liar"
+		state += ", Byzantine"
 	}
 	fmt.Fprintf(out, "host %d   %s, life %d; disk: %d records, %d bytes\n", h, state, v.Life(h), len(disk), size)
 	ask := func(query string) []byte {
@@ -37,7 +37,7 @@ func Look(out io.Writer, v sim.View, h sim.HostID) {
 		if len(b) == 0 {
 			return nil
 		}
-		return b[1:] // the layout's version
+		return b[1:] // skip the format version
 	}
 	if b := ask(step.InspectVersion); len(b) == 2 {
 		fmt.Fprintf(out, "kernel   protocol %d, schema %d\n", b[0], b[1])
@@ -66,7 +66,7 @@ func Look(out io.Writer, v sim.View, h sim.HostID) {
 	}
 }
 
-// ReplayHost replays one recorded host alone and gives the digest that it comes to, and where it is another than the
+// ReplayHost replays one recorded host in isolation. It returns the resulting digest and, if that differs from the
 // recorded one, the first event that differs.
 func (p *PlanFile) ReplayHost(rec *sim.Recording) (sim.HostDigest, string, error) {
 	b, err := prepare(p.Scenario, p.Settings, &p.Plan, p.Jobs)
@@ -79,7 +79,8 @@ func (p *PlanFile) ReplayHost(rec *sim.Recording) (sim.HostDigest, string, error
 	return sim.ReplayHost(rec, b.config.Seats[rec.Host-1].New)
 }
 
-// ParseHosts reads lists of hosts as plans write them, 3 or 2-4, of a run with so many nodes. Errors name the flag.
+// ParseHosts parses host lists in plan syntax, such as 3 or 2-4, for a run with the given number of nodes. An error names
+// the flag.
 func ParseHosts(flag string, lists []string, nodes int) ([]sim.HostID, error) {
 	var all netsim.HostSet
 	for _, text := range lists {

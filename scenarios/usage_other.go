@@ -7,10 +7,10 @@ import (
 	"time"
 )
 
-// cpuTime is unknown here.
+// cpuTime returns 0: this system does not report it.
 func cpuTime() time.Duration { return 0 }
 
-// peakMemory is what the runtime has taken from the system, in bytes.
+// peakMemory returns the bytes that the Go runtime has obtained from the system.
 func peakMemory() uint64 {
 	var m runtime.MemStats
 	runtime.ReadMemStats(&m)

@@ -14,7 +14,7 @@ func TestLuck(t *testing.T) {
 	for _, kind := range []string{"regions", "lognormal"} {
 		s := builtin("partition-heal")
 		s.Duration, s.Network.Kind = 20*time.Second, kind
-		prepared := func(luck uint64) *build {
+		prepared := func(luck uint64) *builder {
 			b, err := prepare(s, Settings{Seed: 4, Luck: luck, Nodes: 12}, nil, nil)
 			if err != nil {
 				t.Fatal(err)

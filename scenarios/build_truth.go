@@ -10,33 +10,33 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
-// tell writes down what the checkers must know.
-func (b *build) tell(net *netsim.Network, seats []sim.Seat) *checkers.Truth {
+// groundTruth collects what the checkers must know about the run.
+func (b *builder) groundTruth(net *netsim.Network, seats []sim.Seat) *checkers.Truth {
 	t := &checkers.Truth{Wall0: wall0, Unvetted: b.scenario.Node.Unvetted, Exposed: b.exposed, Receipts: b.scenario.Node.Quorum(), MinDurable: b.scenario.LeastDurable()}
-	for i := range b.cast.members {
-		m := &b.cast.members[i]
-		v := m.group.Kernel // kernel n speaks up to protocol n and knows schemas up to n or 2, whatever the node says of it
+	for i := range b.layout.hosts {
+		m := &b.layout.hosts[i]
+		v := m.group.Kernel // release n speaks protocols up to n and schemas up to min(n, 2), whatever the node claims
 		h := checkers.Host{Honest: seats[i].Liar == "", Liar: seats[i].Liar, Identity: m.identity, Seed: m.seed, Protocol: v, Schema: min(v, 2), Then: m.group.Then}
 		for _, k := range m.spaces {
 			if m.absent {
 				break
 			}
-			h.Spaces = append(h.Spaces, b.cast.spaces[k].id)
+			h.Spaces = append(h.Spaces, b.layout.spaces[k].id)
 		}
 		t.Hosts = append(t.Hosts, h)
 	}
-	for k := range b.cast.spaces {
-		t.Spaces = append(t.Spaces, checkers.Space{ID: b.cast.spaces[k].id, Genesis: b.cast.spaces[k].genesis})
+	for k := range b.layout.spaces {
+		t.Spaces = append(t.Spaces, checkers.Space{ID: b.layout.spaces[k].id, Genesis: b.layout.spaces[k].genesis})
 	}
-	t.Stored = stored(b.store)
-	b.figures(t, net)
-	b.signalFigures(t)
-	b.cast.tellPlacements(t)
+	t.Stored = storedBytes(b.store)
+	b.addLimits(t, net)
+	b.addSignalingTruth(t)
+	b.layout.addPlacementTruth(t)
 	return t
 }
 
-// texts tells what the people who replay a recording will have written.
-func (b *build) texts(t *checkers.Truth) error {
+// addExpectedTexts adds the text that each trace workload must produce.
+func (b *builder) addExpectedTexts(t *checkers.Truth) error {
 	for _, w := range b.scenario.Work {
 		trace, ok := w.Spec.(*workload.Trace)
 		if !ok || len(trace.Writers) == 0 {
@@ -46,9 +46,9 @@ func (b *build) texts(t *checkers.Truth) error {
 		if err != nil {
 			return err
 		}
-		seats := b.cast.seats()[trace.Writers[0]]
+		seats := b.layout.workloadHosts()[trace.Writers[0]]
 		if len(seats) == 0 {
-			continue // drawing the scripts says what is wrong
+			continue // script generation reports the error
 		}
 		text := checkers.Text{Space: seats[0].Spaces[0], Type: workload.TextType, Prop: workload.TextProp, Edits: len(rec.Txns), Want: rec.EndContent, Known: true}
 		if trace.Limit > 0 && trace.Limit < len(rec.Txns) {
@@ -59,8 +59,8 @@ func (b *build) texts(t *checkers.Truth) error {
 	return nil
 }
 
-// cuts are those of a plan's faults that part hosts; reach tells of each fault whom it may disturb: hosts that it names, or the
-// two sides of a cut.
+// cuts returns the fault windows that separate hosts. reach has an entry for every window, with the pairs of hosts that it
+// can disturb: those that include a host that it names, or those on opposite sides of its cut.
 func cuts(windows []sim.Window) (all, reach []checkers.Cut, err error) {
 	for i, w := range windows {
 		f, err := fault.New(w)

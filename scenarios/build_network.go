@@ -1,0 +1,103 @@
+package scenarios
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// maxNetworkAttempts is the number of networks generated before a trace's latency bounds are declared unreachable.
+const maxNetworkAttempts = 1000
+
+// network places the hosts at random. It retries until the latencies between a trace's writers are within its bounds.
+func (b *builder) network(nodes int) (*netsim.Network, error) {
+	r := sim.Seed(b.settings.Seed).Stream("network")
+	seed := b.settings.Seed
+	for range maxNetworkAttempts {
+		if err := checkStop(&b.settings); err != nil {
+			return nil, err
+		}
+		net, err := newNetwork(&b.scenario.Network, nodes, seed, b.settings.Luck, b.data)
+		if err != nil {
+			return nil, fmt.Errorf("network: %w", err)
+		}
+		if !slices.ContainsFunc(b.scenario.Work, func(w Work) bool { return b.writersOutOfRange(w, net) }) {
+			return net, nil
+		}
+		seed = r.Uint64()
+	}
+	return nil, fmt.Errorf("work: trace: near, far: none of %d random networks puts the writers that far apart", maxNetworkAttempts)
+}
+
+// writersOutOfRange reports whether w is a trace with two writers that are too near to or too far from each other.
+func (b *builder) writersOutOfRange(w Work, net *netsim.Network) bool {
+	t, ok := w.Spec.(*workload.Trace)
+	if !ok {
+		return false
+	}
+	var hosts []sim.HostID
+	for _, g := range t.Writers {
+		for _, s := range b.layout.workloadHosts()[g] {
+			hosts = append(hosts, s.Host)
+		}
+	}
+	for _, x := range hosts {
+		for _, y := range hosts {
+			if x == y {
+				continue
+			}
+			if d := effectiveLatency(net, x, y); d < t.Near || t.Far > 0 && d > t.Far {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// effectiveLatency returns the lowest latency from x to y, directly or via one other host. Measured latencies do not obey
+// the triangle inequality, and every node forwards the operations that it learns.
+func effectiveLatency(net *netsim.Network, x, y sim.HostID) time.Duration {
+	d := net.Latency(x, y)
+	for via := sim.HostID(1); int(via) <= net.Hosts(); via++ {
+		if via != x && via != y {
+			d = min(d, net.Latency(x, via)+net.Latency(via, y))
+		}
+	}
+	return d
+}
+
+func newNetwork(n *Network, hosts int, seed, luck uint64, d *dataFiles) (*netsim.Network, error) {
+	c := netsim.Config{Seed: seed, Luck: luck, Hosts: hosts, NAT: n.NAT, Jitter: n.Jitter, Loss: n.Loss, Dup: n.Duplicate, Reorder: n.Reorder}
+	switch n.Kind {
+	case "regions":
+		c.Sites, c.SiteBandwidth = netsim.Regions(), n.Bandwidth
+	case "fixed":
+		c.Sites = netsim.Fixed(n.Latency)
+		if n.Bandwidth {
+			c.Up, c.Down = 20e6, 50e6
+		}
+	case "lognormal":
+		c.Pairs = netsim.PersonalDevices()
+	case "matrix":
+		if n.File == "" {
+			c.Pairs = netsim.PersonalDevices()
+			break
+		}
+		sites, err := d.matrix(n.File, n.Unit)
+		if err != nil {
+			return nil, err
+		}
+		c.Sites = sites
+	default:
+		return nil, spec.NotOneOf("kind", n.Kind, []string{"regions", "fixed", "lognormal", "matrix"})
+	}
+	if n.Bandwidth {
+		c.Queue, c.Header = 1<<20, 48
+	}
+	return netsim.New(c)
+}

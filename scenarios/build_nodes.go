@@ -1,0 +1,168 @@
+package scenarios
+
+import (
+	"math/rand/v2"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node"
+	"github.com/lifegraph-os/lgos-sim/node/kernel"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/overlay"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
+	"github.com/lifegraph-os/lgos-sim/sim"
+	"github.com/lifegraph-os/lgos-sim/sim/runner"
+)
+
+// newProcesses configures the process of every host: a node or a server, wrapped by its Byzantine strategy if it has one.
+func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
+	b.store = op.NewStore(storeSize)
+	byzantineStore := b.store.Beside(storeSize)
+	r := seed.Stream("contacts")
+	models := runner.Models()
+	pools := b.layout.contactPools(b.scenario.Node.Contacts)
+	adv := newAdversary(b.layout, seed)
+	private := b.settings.Set["store"] == "private"
+	for i := range b.layout.hosts {
+		m := &b.layout.hosts[i]
+		cfg := node.Config{
+			Store: b.store, Models: models, Signaling: b.signaling,
+			Membership: overlay.Membership(spec.MembershipOf(b.scenario.Node)),
+			Fanout:     spec.Fanout(b.scenario.Node), Period: spec.GossipPeriod(b.scenario.Node), Heads: headComparisons, Receipts: b.scenario.Node.Quorum(), Jobs: jobs, Index: m.group.Index,
+		}
+		if cfg.Broadcast = b.policy; b.addresses != nil {
+			cfg.Signaling.Key = b.addresses[i]
+		}
+		if keepsTime(&b.scenario, m.group) {
+			cfg.Timekeeper = m.seed[:]
+		}
+		for _, k := range m.spaces {
+			sp := &b.layout.spaces[k]
+			held := node.Space{Genesis: sp.genesis}
+			held.Contacts = b.layout.presentContacts(m, sp, sampleContacts(m.host, pools[k], r), seed)
+			switch anchors := held.Contacts[:min(dials, len(held.Contacts))]; {
+			case m.group.Liar != nil:
+			case !b.scenario.Node.Unvetted:
+				b.layout.ensureHonestAnchors(held.Contacts)
+			case len(anchors) > 0 && !slices.ContainsFunc(anchors, b.layout.honest):
+				b.exposed++
+			}
+			if b.scenario.Node.Strangers {
+				held.Contacts = nil
+			}
+			old := node.Space{Genesis: held.Genesis}
+			for n := range b.scenario.Node.Gone {
+				old.Contacts = append(old.Contacts, sim.AddrOf(sim.HostID(len(b.layout.hosts)+1+n)))
+			}
+			old.Contacts = append(old.Contacts, b.formerMembers(i, k)...)
+			if i%2 == 0 && len(old.Contacts) > 0 { // the stale contacts form a separate, older invitation
+				cfg.Spaces = append(cfg.Spaces, old)
+			} else {
+				held.Contacts = append(old.Contacts, held.Contacts...)
+			}
+			cfg.Spaces = append(cfg.Spaces, held)
+		}
+		switch {
+		case private:
+			cfg.Store = nil
+		case m.group.Liar != nil:
+			cfg.Store = byzantineStore // their forgeries must not fill the honest hosts' store
+		}
+		inner := func(life uint32) *node.Node {
+			c := cfg
+			b.layout.configureReplication(&c, m, life)
+			c.Kernel = kernel.Release(releaseAtBoot(m.group, life))
+			if c.Store == nil {
+				c.Store = op.NewStore(storeSize)
+			}
+			return node.New(c)
+		}
+		seat := sim.Seat{Device: m.group.Device, New: func(life uint32) sim.Process { return inner(life) }}
+		if spec.Nodeless(m.group) {
+			seat = serverProcess(m.group)
+		}
+		if m.group.Liar != nil {
+			seat.Liar, seat.New = m.group.Liar.Kind(), adv.wrap(m, inner)
+		}
+		if b.settings.Seat != nil {
+			seat = b.settings.Seat(m.host, seat)
+		}
+		if m.absent {
+			seat = sim.Seat{Liar: absent, New: func(uint32) sim.Process { return idleProcess{} }}
+		}
+		seats = append(seats, seat)
+	}
+	return seats
+}
+
+// contactPools returns for each space the hosts that invitations may name: those of the group, or all hosts of the space
+// if the group has none in it.
+func (c *layout) contactPools(group string) (all [][]sim.HostID) {
+	for _, sp := range c.spaces {
+		hosts := slices.DeleteFunc(slices.Clone(sp.hosts), func(h sim.HostID) bool { return c.hosts[h-1].group.Name != group })
+		if len(hosts) == 0 {
+			hosts = sp.hosts
+		}
+		all = append(all, hosts)
+	}
+	return all
+}
+
+// sampleContacts chooses the contacts of a host from hosts, which must be sorted.
+func sampleContacts(to sim.HostID, hosts []sim.HostID, r *rand.Rand) (chosen []step.Addr) {
+	others := len(hosts)
+	if _, among := slices.BinarySearch(hosts, to); among {
+		others--
+	}
+	for len(chosen) < min(contacts, others) {
+		if h := hosts[r.IntN(len(hosts))]; h != to && !slices.Contains(chosen, sim.AddrOf(h)) {
+			chosen = append(chosen, sim.AddrOf(h))
+		}
+	}
+	return chosen
+}
+
+// ensureHonestAnchors reorders contacts so that at least two of those dialed first are honest, if possible: the checkers
+// assume that the honest hosts are connected among themselves. An eclipse is too rare to be tested by chance, and needs a
+// different checker.
+func (c *layout) ensureHonestAnchors(contacts []step.Addr) {
+	first, later := contacts[:min(dials, len(contacts))], contacts[min(dials, len(contacts)):]
+	honest := 0
+	for _, a := range first {
+		if c.honest(a) {
+			honest++
+		}
+	}
+	for i, a := range first {
+		if honest < 2 && !c.honest(a) {
+			if k := slices.IndexFunc(later, c.honest); k >= 0 {
+				first[i], later[k] = later[k], first[i]
+				honest++
+			}
+		}
+	}
+}
+
+func (c *layout) honest(a step.Addr) bool { return c.hosts[sim.HostOf(a)-1].group.Liar == nil }
+
+// formerMembers returns up to Node.Left hosts that do not replicate a space but share another one with the host at index
+// self.
+func (b *builder) formerMembers(self, space int) (contacts []step.Addr) {
+	all := b.layout.hosts
+	for n := 1; n < len(all) && len(contacts) < b.scenario.Node.Left; n++ {
+		x := &all[(self+n)%len(all)]
+		shares := slices.ContainsFunc(x.spaces, func(k int) bool { return slices.Contains(all[self].spaces, k) })
+		if shares && !slices.Contains(x.spaces, space) {
+			contacts = append(contacts, sim.AddrOf(x.host))
+		}
+	}
+	return contacts
+}
+
+// releaseAtBoot returns the node release that a group's host runs in a boot, counted from 1.
+func releaseAtBoot(g *Group, life uint32) uint8 {
+	if life > 1 && g.Then != 0 {
+		return g.Then
+	}
+	return g.Kernel
+}

@@ -1,0 +1,63 @@
+package scenarios
+
+import (
+	"fmt"
+
+	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+	"github.com/lifegraph-os/lgos-sim/sim"
+	"github.com/lifegraph-os/lgos-sim/sim/fault"
+)
+
+// plan generates everything that will happen: client scripts, fault windows and sample times.
+func (b *builder) plan(seed sim.Seed, net *netsim.Network) (sim.Plan, error) {
+	s := &b.scenario
+	p := sim.Plan{Calm: s.Duration}
+	env := workload.Env{Duration: s.Duration, Groups: b.layout.workloadHosts(), Open: b.data.open, Stop: func() error { return checkStop(&b.settings) }}
+	for i, w := range s.Work {
+		scripts, err := w.Scripts(&env, seed.Stream(fmt.Sprintf("work/%d", i)))
+		if err != nil {
+			return p, fmt.Errorf("work[%d] (%s): %w", i, w.Kind(), err)
+		}
+		p.Scripts = append(p.Scripts, scripts...)
+	}
+	for i, f := range s.Faults {
+		windows, err := f.Windows(fault.DrawEnv{Hosts: len(b.layout.hosts), Calm: s.Duration, Groups: b.layout.groups(), Site: net.Site}, seed.Stream(fmt.Sprintf("fault/%d", i)))
+		if err != nil {
+			return p, fmt.Errorf("faults[%d] (%s): %w", i, f.Kind(), err)
+		}
+		for _, w := range windows {
+			p.Calm = max(p.Calm, w.End)
+		}
+		if p.Faults = append(p.Faults, windows...); len(p.Faults) > spec.MaxWindows {
+			return p, fmt.Errorf("faults: faults[%d] brings the total to %d windows, over the limit of %d", i, len(p.Faults), spec.MaxWindows)
+		}
+		if err := checkStop(&b.settings); err != nil {
+			return p, err
+		}
+	}
+	b.truth.Faults, b.truth.Calm = p.Faults, p.Calm
+	p.End = p.Calm + max(minLiveness, b.truth.Liveness())
+	if err := spec.CheckSamples(s, p.End); err != nil {
+		return p, err
+	}
+	for at := s.Sample; at < p.End; at += s.Sample {
+		p.Samples = append(p.Samples, at)
+	}
+	return p, nil
+}
+
+// newClient creates the client for a script. A trace writer also receives its recording.
+func (b *builder) newClient(s sim.Script) (sim.Person, error) {
+	p, err := workload.New(s)
+	if w, ok := p.(*workload.Writer); ok && err == nil {
+		rec, err := b.data.recording(w.File)
+		if err != nil {
+			return nil, err
+		}
+		w.Give(rec)
+		b.writers = append(b.writers, w)
+	}
+	return p, err
+}

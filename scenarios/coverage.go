@@ -1,0 +1,77 @@
+package scenarios
+
+import (
+	"fmt"
+
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// unmetClaim returns a ledger count that a workload claims to raise and that stayed 0, or "". Like a fault without effect,
+// such a workload tests nothing.
+func (b *builder) unmetClaim(l *sim.Ledger) string {
+	for _, w := range b.scenario.Work {
+		if c, ok := w.Spec.(workload.Claimer); ok {
+			for _, claim := range c.Claims() {
+				if l.Counts[claim] == 0 {
+					return claim
+				}
+			}
+		}
+	}
+	return ""
+}
+
+// inactiveStrategy returns a Byzantine strategy whose nodes never misbehaved, or "". Like a fault without effect, it tests
+// nothing.
+func (b *builder) inactiveStrategy(l *sim.Ledger) string {
+	for i := range b.scenario.Groups {
+		g := &b.scenario.Groups[i]
+		if g.Liar == nil || b.layout.byzantineCounts()[g.Liar.Kind()] == 0 {
+			continue
+		}
+		actions := int64(0)
+		for _, kind := range g.Liar.Lies() {
+			actions += l.Lie(kind).Told
+		}
+		if actions == 0 {
+			return g.Liar.Kind()
+		}
+	}
+	return ""
+}
+
+// Ledger counts of trace workloads; see workload.Concurrent.
+const (
+	mergesRecorded   = "merges recorded"
+	mergesConcurrent = "merges truly concurrent"
+)
+
+// countMerges adds to the ledger how many recorded merges were replayed concurrently.
+func (b *builder) countMerges(l *sim.Ledger) {
+	if len(b.writers) > 0 {
+		concurrent, recorded := workload.Concurrent(b.writers)
+		l.Counts[mergesConcurrent], l.Counts[mergesRecorded] = int64(concurrent), int64(recorded)
+	}
+}
+
+// minConcurrentShare returns the fraction of recorded merges that must be truly concurrent.
+func (b *builder) minConcurrentShare() (least float64) {
+	for _, w := range b.scenario.Work {
+		if t, ok := w.Spec.(*workload.Trace); ok {
+			least = max(least, t.Share())
+		}
+	}
+	return least
+}
+
+// tooSequential reports whether too few of a trace's concurrent edits were replayed concurrently, so that the run tests
+// less than it claims.
+func (b *builder) tooSequential(l *sim.Ledger) bool {
+	return float64(l.Counts[mergesConcurrent]) < b.minConcurrentShare()*float64(l.Counts[mergesRecorded])
+}
+
+func (b *builder) concurrencySummary(l *sim.Ledger) string {
+	n, of := l.Counts[mergesConcurrent], l.Counts[mergesRecorded]
+	return fmt.Sprintf("%d of %d recorded merges were truly concurrent, %.1f %%; at least %.1f %% must be", n, of, 100*float64(n)/float64(of), 100*b.minConcurrentShare())
+}

@@ -13,7 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
-// TestReplicationFigures holds scenarios to what they are for.
+// TestReplicationFigures checks by their metrics that the replication scenarios exercise what they are meant to.
 func TestReplicationFigures(t *testing.T) {
 	rivals := builtin("space-migration")
 	rivals.Name, rivals.Faults = "rival-moves", nil
@@ -30,7 +30,7 @@ func TestReplicationFigures(t *testing.T) {
 	}{
 		{builtin("beacon-loss"), 40, ranges{"operations that overlap another on their element": {30, 100}, "reads after a beacon died mid-write": {20, 1500}, "attempts that had to be served": {100, 1600}, "space guild: quorum reads served": {100, 100}}},
 		{builtin("all-beacons-down"), 24, ranges{"space project: quorum reads served": {60, 90}, "durable share": {100, 100}}},
-		{builtin("all-clients-closed"), 24, ranges{"quorum reads": {130, 200}}}, // of which those who left made about 60
+		{builtin("all-clients-closed"), 24, ranges{"quorum reads": {130, 200}}}, // about 60 are by the clients that leave
 		{builtin("minority"), 24, ranges{"attempts cut off from a quorum": {10, 120}}},
 		{rivals, 24, ranges{"space project: durable writes served": {100, 100}}},
 		{worn, 24, ranges{"space project: quorum reads served": {60, 99}, "durable share": {100, 100}}},

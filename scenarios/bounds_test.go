@@ -12,10 +12,10 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
-// greed is what looks legal and asks for more than any machine carries out, each with what is said of it.
-var greed = []struct {
+// oversized lists well-formed values that no machine could simulate, each with the expected error.
+var oversized = []struct {
 	name, want string
-	set        map[string]string // the same by --set, where it has the key
+	set        map[string]string // the same value through --set, if there is a key
 	ask        func(*Scenario)
 }{
 	{"duration", "duration: 999999h0m0s is not in 1ns..720h0m0s", map[string]string{"duration": "999999h"}, func(s *Scenario) { s.Duration = 999999 * time.Hour }},
@@ -66,10 +66,10 @@ var greed = []struct {
 	{"gone", "node.gone: 1000000000 is not in 0..64", nil, func(s *Scenario) { s.Node.Gone = 1e9 }},
 }
 
-// Greedy figures are refused before anything is drawn, whether a file says them, --set or a program.
+// TestBounds checks that oversized values are rejected before setup, whether they come from a file, --set or a program.
 func TestBounds(t *testing.T) {
 	fresh := func() Scenario { s, _ := Find("partition-heal"); return s }
-	for _, g := range greed {
+	for _, g := range oversized {
 		refused := func(how string, err error) {
 			t.Helper()
 			if err == nil || !strings.Contains(err.Error(), g.want) {
@@ -95,7 +95,7 @@ func TestBounds(t *testing.T) {
 	}
 }
 
-// Drawing ends soon after Stop gives a reason, whatever it draws.
+// TestDrawingStops checks that each phase of setup ends as soon as Stop returns a reason.
 func TestDrawingStops(t *testing.T) {
 	s, _ := Find("partition-heal")
 	for after := range 20 {
@@ -113,7 +113,7 @@ func TestDrawingStops(t *testing.T) {
 	}
 }
 
-// Windows that draw hosts of their own, and those of all faults together, are bounded.
+// TestBoundsOfFaults checks the limits on host sampling in one fault and on the windows of all faults together.
 func TestBoundsOfFaults(t *testing.T) {
 	s, _ := Find("partition-heal")
 	s.Faults = []Fault{{Spec: &fault.PowerLossSpec{Who: fault.Who{Share: 0.1}, When: between(2*time.Second, 20*time.Second), Times: 100_000, Restart: restart(time.Second, time.Second)}}}

@@ -16,13 +16,13 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
-// luck is the greatest chance that a seed may have of making a run invalid, or a canary sing.
-const luck = 1e-6
+// maxFlakeRate is the highest acceptable probability that a seed makes a run invalid, or lets an expected failure pass.
+const maxFlakeRate = 1e-6
 
 var sizesTried = []int{60, 1000, 3000}
 
-// TestBefriend: however contacts were drawn, two honest peers are among those dialled first, as long as there are two; nobody is
-// lost or told of twice.
+// TestBefriend checks that ensureHonestAnchors puts two honest peers among the first contacts whenever there are two, and
+// neither loses nor duplicates a contact.
 func TestBefriend(t *testing.T) {
 	s := builtin("withholders")
 	c, err := newLayout(&s, 60, 1, goOn)
@@ -58,10 +58,10 @@ func TestBefriend(t *testing.T) {
 	}
 }
 
-// mainLiars is in how many ways the main job has hosts lie. The strategies that came later meet in pandemonium.
+// mainLiars is the number of Byzantine strategies in all-at-once. pandemonium has more.
 const mainLiars = 12
 
-// TestPandemonium holds the worst mix to three hosts in ten, and one beacon of three.
+// TestPandemonium checks that 30% of its hosts, and one beacon, are Byzantine.
 func TestPandemonium(t *testing.T) {
 	s := builtin("pandemonium")
 	for _, nodes := range []int{100, 1000} {
@@ -79,7 +79,7 @@ func TestPandemonium(t *testing.T) {
 	}
 }
 
-// TestMainCast holds the main job to whom it must seat.
+// TestMainCast checks the mix of hosts in all-at-once.
 func TestMainCast(t *testing.T) {
 	s := builtin("all-at-once")
 	for _, nodes := range sizesTried {
@@ -104,7 +104,7 @@ func TestMainCast(t *testing.T) {
 	}
 }
 
-// TestDealt: hosts of a group that hold one space each are spread over the spaces as evenly as they can be.
+// TestDealt checks that the hosts of a group are spread over the spaces as evenly as possible.
 func TestDealt(t *testing.T) {
 	for _, s := range All() {
 		for seed := range sim.Seed(5) {
@@ -130,7 +130,7 @@ func TestDealt(t *testing.T) {
 	}
 }
 
-// fewer is the chance that a lottery which draws w of n finds fewer than k of m among them (hypergeometric).
+// fewer returns the probability that a sample of w from n contains fewer than k of m marked items (hypergeometric).
 func fewer(k, n, m, w int) float64 {
 	choose := func(n, k int) float64 {
 		if k < 0 || k > n {
@@ -149,10 +149,10 @@ func fewer(k, n, m, w int) float64 {
 	return p
 }
 
-// TestLiarsAreDrawn computes, from whom a scenario seats in which space, the chance that no worker of a strategy is ever
-// drawn for a task. Under faults, a third of the tasks may come to nothing: their givers are down, or the tasks are settled
-// on the far side of a cut. Where a quorum must hold, colluders are fewer than it in each space and liars a minority; where
-// it must fall, it all but surely does.
+// TestLiarsAreDrawn computes from a scenario's layout the probability that no worker of a Byzantine strategy is ever
+// selected for a task. Under faults a third of the tasks may be lost, because the requester is down or the task is settled
+// beyond a partition. Where a quorum must hold, each space has fewer colluders than the quorum and an honest majority.
+// Where it must fail, it almost surely does.
 func TestLiarsAreDrawn(t *testing.T) {
 	for _, s := range All() {
 		for _, w := range s.Work {
@@ -162,7 +162,7 @@ func TestLiarsAreDrawn(t *testing.T) {
 			}
 			for _, nodes := range sizesTried {
 				if nodes >= maxRoles*len(s.Spaces) {
-					continue // it cannot be founded
+					continue // too many roles for a genesis
 				}
 				t.Run(fmt.Sprint(s.Name, "/", nodes), func(t *testing.T) {
 					for seed := range sim.Seed(2) {
@@ -218,16 +218,16 @@ func drawnOf(t *testing.T, s *Scenario, spec *workload.Compute, nodes int, seed 
 				t.Errorf("seed %d: in space %d a quorum of %d stands on %v", seed, k, quorum, l)
 			}
 		}
-		if p := math.Pow(missed, tasks); p > luck {
+		if p := math.Pow(missed, tasks); p > maxFlakeRate {
 			t.Errorf("seed %d: no %s is drawn at a chance of %.1e: %v", seed, kind, p, lenders)
 		}
-		if p := math.Pow(held, tasks); len(s.Expect) > 0 && p > luck {
+		if p := math.Pow(held, tasks); len(s.Expect) > 0 && p > maxFlakeRate {
 			t.Errorf("seed %d: every quorum holds at a chance of %.1e: %v", seed, p, lenders)
 		}
 	}
 }
 
-// once tells whether one fault alone takes hosts down, each once: it finds them all up.
+// once reports whether a single fault crashes hosts, each only once, so that it finds them all up.
 func once(faults []Fault) bool {
 	crashes, times := 0, 0
 	for _, f := range faults {
@@ -241,8 +241,8 @@ func once(faults []Fault) bool {
 	return crashes == 1 && times <= 1
 }
 
-// TestCrashesFindHostsUp: a crash of a host that is down already does nothing. The chance that all hosts which a kind of
-// crash strikes are down is computed from the share of the time that hosts spend down.
+// TestCrashesFindHostsUp bounds the probability that a crash fault has no effect because all its hosts are already down.
+// It is computed from the fraction of time that hosts spend down.
 func TestCrashesFindHostsUp(t *testing.T) {
 	for _, s := range All() {
 		for _, nodes := range sizesTried {
@@ -271,7 +271,7 @@ func TestCrashesFindHostsUp(t *testing.T) {
 				if !drawn || once(s.Faults) {
 					continue
 				}
-				if p := math.Pow(down, hosts); p > luck {
+				if p := math.Pow(down, hosts); p > maxFlakeRate {
 					t.Errorf("%s at %d nodes: all of the %v hosts that %s strikes are down at a chance of %.1e", s.Name, nodes, hosts, kind, p)
 				}
 			}
@@ -279,8 +279,8 @@ func TestCrashesFindHostsUp(t *testing.T) {
 	}
 }
 
-// TestSomeWriteTwice: a liar who equivocates at every so many operations of his own needs so many. By the pigeonhole some
-// liar has them, whatever the seed and the size.
+// TestSomeWriteTwice checks by the pigeonhole principle that, for any seed and size, some equivocator writes enough
+// operations to fork one.
 func TestSomeWriteTwice(t *testing.T) {
 	for _, s := range All() {
 		for _, nodes := range sizesTried {

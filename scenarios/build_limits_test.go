@@ -6,7 +6,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers"
 )
 
-// TestEachCapIsJudged: bounds would stay green over a queue of which no node tells (I16).
+// TestEachCapIsJudged checks that nodes report every queue that has a limit. The bounds checker would silently pass any
+// other (I16).
 func TestEachCapIsJudged(t *testing.T) {
 	told := map[string]bool{}
 	for _, s := range []Scenario{builtin("bad-relays"), builtin("priority-beacons")} {

@@ -12,8 +12,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// TestPart: who does not take part leaves everybody else who, where and with whom he was; the plan keeps it, and the run
-// passes without him.
+// TestPart checks that leaving hosts out changes no other host's identity or location, that the plan records the subset,
+// and that the run passes.
 func TestPart(t *testing.T) {
 	s := builtin("calm-day")
 	whole, err := prepare(s, Settings{Seed: 3, Nodes: 24}, nil, nil)
@@ -68,7 +68,7 @@ func TestPart(t *testing.T) {
 	}
 }
 
-// lawless knows of no rights.
+// lawless hides its rights state, which fails the policy checker.
 type lawless struct{ sim.Process }
 
 func (l lawless) Inspect(query string) []byte {
@@ -78,7 +78,7 @@ func (l lawless) Inspect(query string) []byte {
 	return l.Process.Inspect(query)
 }
 
-// TestEnough: a run may end once the checker that it was made for has failed, and says the same of it.
+// TestEnough checks that a run can end early once a checker has failed, with the same verdict.
 func TestEnough(t *testing.T) {
 	set := Settings{Seed: 1, Nodes: 12, Seat: func(h sim.HostID, s sim.Seat) sim.Seat {
 		if inner := s.New; h == 4 {

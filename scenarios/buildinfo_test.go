@@ -2,7 +2,7 @@ package scenarios
 
 import "testing"
 
-// A stamped commit counts before what the compiler found.
+// TestBuildKnowsItsStamp checks that a commit set by the linker overrides the one that Go recorded.
 func TestBuildKnowsItsStamp(t *testing.T) {
 	was := Commit
 	defer func() { Commit = was }()

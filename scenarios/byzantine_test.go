@@ -9,8 +9,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
 )
 
-// TestLiesAreDelivered reads the ledgers of small runs: each kind of lie of each strategy was told, and those in packets reached hosts.
-// Liars wait for frames that set them off, and each kernel has others.
+// TestLiesAreDelivered checks in the ledgers of small runs that each strategy performed each of its actions, and that
+// those sent as packets were delivered. Strategies react to particular frames, and these differ between node releases.
 func TestLiesAreDelivered(t *testing.T) {
 	shown := map[string]string{
 		"equivocator": "equivocators", "forger": "forgers", "trespasser": "trespassers", "misfit": "misfits", "withholder": "withholders", "hoarder": "hoarders",

@@ -2,7 +2,7 @@ package scenarios
 
 import "testing"
 
-// TestCachesAreMet: the scenarios of caches come upon all that can become of one. No judge would miss a cache that is never used.
+// TestCachesAreMet checks that the cache scenarios reach every state of a cache. No checker would notice an unused cache.
 func TestCachesAreMet(t *testing.T) {
 	for name, words := range map[string][]string{"reopened": {"verified", "state"}, "worn-caches": {"model", "damaged", "stale", "shed"}, "schema-change": {"stale", "state"}} {
 		s, _ := Find(name)
@@ -18,7 +18,7 @@ func TestCachesAreMet(t *testing.T) {
 	}
 }
 
-// metric is what a checker measured under a name, or 0.
+// metric returns the value of a checker's metric, or 0.
 func metric(o *Outcome, name string) float64 {
 	for _, v := range o.Result.Verdicts {
 		for _, m := range v.Metrics {

@@ -8,7 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 )
 
-// TestUnmetClaims: a run in which nobody tried what its work claims is invalid.
+// TestUnmetClaims checks that a run is invalid if no client attempted what its workload claims.
 func TestUnmetClaims(t *testing.T) {
 	s := builtin("calm-day")
 	s.Duration = 8 * time.Second

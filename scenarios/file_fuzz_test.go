@@ -6,8 +6,7 @@ import (
 	"testing"
 )
 
-// FuzzParse: no text makes the reader of scenario files panic, overflow the stack or hang, and what it takes it prints so
-// that it reads back the same.
+// FuzzParse checks that no input makes Parse panic, overflow the stack or hang, and that accepted input round-trips.
 func FuzzParse(f *testing.F) {
 	for _, s := range All() {
 		text, err := s.YAML()
@@ -19,7 +18,7 @@ func FuzzParse(f *testing.F) {
 	for _, s := range deepTexts(100) {
 		f.Add([]byte(s))
 	}
-	for _, g := range greed {
+	for _, g := range oversized {
 		if s, _ := Find("partition-heal"); g.ask != nil {
 			g.ask(&s)
 			f.Add(fuzzYAML(f, s))
@@ -37,12 +36,12 @@ func FuzzParse(f *testing.F) {
 	})
 }
 
-// FuzzPrepare: of what the reader takes a world is made, or the reason told why not; and drawing it ends when it is told to.
+// FuzzPrepare checks that setup of any parsed scenario succeeds or returns an error, and that it obeys Stop.
 func FuzzPrepare(f *testing.F) {
 	s, _ := Find("partition-heal")
 	s.Nodes = 8
 	f.Add(fuzzYAML(f, s))
-	for _, g := range greed {
+	for _, g := range oversized {
 		if s, _ := Find("partition-heal"); g.ask != nil {
 			g.ask(&s)
 			f.Add(fuzzYAML(f, s))
@@ -54,9 +53,9 @@ func FuzzPrepare(f *testing.F) {
 			return
 		}
 		if s.Network.File != "" || slices.ContainsFunc(s.Work, func(w Work) bool { return w.Kind() == "trace" }) {
-			return // other files are not what is tested here
+			return // data files are not under test
 		}
-		const patience = 1000 // polls: drawing that asks seldom, and works long between, runs into the limit of go test
+		const patience = 1000 // polls; a setup that polls too rarely hits the timeout of go test
 		polls := 0
 		_, err = prepare(s, Settings{Stop: func() string {
 			if polls++; polls > patience {
@@ -78,7 +77,7 @@ func fuzzYAML(f *testing.F, s Scenario) []byte {
 	return text
 }
 
-// FuzzReadPlan: the same of plan files.
+// FuzzReadPlan is FuzzParse for plan files.
 func FuzzReadPlan(f *testing.F) {
 	for _, name := range []string{"partition-heal", "all-at-once"} {
 		s, _ := Find(name)
@@ -101,7 +100,7 @@ func FuzzReadPlan(f *testing.F) {
 	})
 }
 
-// printsAlike: what is printed reads back, and prints the same.
+// printsAlike checks that printed output parses and then prints identically.
 func printsAlike(t *testing.T, printed func() ([]byte, error), read func([]byte) (func() ([]byte, error), error)) {
 	t.Helper()
 	first, err := printed()
@@ -117,7 +116,7 @@ func printsAlike(t *testing.T, printed func() ([]byte, error), read func([]byte)
 	}
 }
 
-// deepTexts nest n times in every way that YAML has, or blow up.
+// deepTexts returns texts that nest n times in every way that YAML allows, or that expand through aliases.
 func deepTexts(n int) []string {
 	var out []string
 	for _, s := range []string{"[", "{", "- ", "? ", "- ? ", "[a, ", "{a: ", "{? ", "[? ", "a: {b: ", "a:\n- ", "&a ", "!a ", "*a ", "<<: ", "a: ", ": ", "\"", "|\n", "# \n", "--- ", "-\t"} {
@@ -132,8 +131,8 @@ func deepTexts(n int) []string {
 		"network: &n {<<: *n}\n")
 }
 
-// A file as big as the reader takes, nested to its end or unfolding itself, is refused at once: the parser by itself would
-// take hours, or end the process by overflowing the stack.
+// TestDeepFilesAreRefused checks that deeply nested or self-expanding files are rejected at once. The parser alone would
+// take hours or overflow the stack.
 func TestDeepFilesAreRefused(t *testing.T) {
 	for _, s := range deepTexts(30_000) {
 		if _, err := Parse("deep.yaml", []byte(s)); err == nil {

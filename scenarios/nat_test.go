@@ -21,7 +21,8 @@ func passes(t *testing.T, s Scenario) *Outcome {
 	return o
 }
 
-// TestConnectionsSuffer: caps and NATs are no faults, so that nothing else asks whether they bit.
+// TestConnectionsSuffer checks that relay limits and NATs have an effect. They are not faults, so the ledger does not
+// check it.
 func TestConnectionsSuffer(t *testing.T) {
 	counts := passes(t, builtin("relay-famine")).Result.Ledger.Counts
 	for _, what := range []string{"circuits refused", "circuits out of time", "circuits out of bytes", "dials that found no path"} {
@@ -37,7 +38,8 @@ func TestConnectionsSuffer(t *testing.T) {
 	}
 }
 
-// TestSidesWithAServiceEachMeetAgain: a service that has forgotten the other side says so, and that is no proof that it is gone.
+// TestSidesWithAServiceEachMeetAgain checks that nodes do not take a peer for gone because their signaling service has
+// forgotten it.
 func TestSidesWithAServiceEachMeetAgain(t *testing.T) {
 	s := builtin("relay-famine")
 	s.Name, s.Groups = "sides", s.Groups[:len(s.Groups)-1] // without the limited relay

@@ -9,7 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// TestLuck: another luck changes what becomes of packets and nothing that was planned, and is kept in plan and record.
+// TestLuck checks that the network seed changes the fate of packets but not the plan, and that plan and record store it.
 func TestLuck(t *testing.T) {
 	for _, kind := range []string{"regions", "lognormal"} {
 		s := builtin("partition-heal")

@@ -8,7 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// TestPerturb: from the instant on all is other, and until then every host saw the same, to the bit.
+// TestPerturb checks that a perturbation changes the run from its start time on, and nothing before it.
 func TestPerturb(t *testing.T) {
 	s, ok := Find("crash-storm") // hosts boot again, so that entropy counts too
 	if !ok {

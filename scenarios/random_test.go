@@ -11,12 +11,12 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// plansDir keeps plans that once failed, and replays them for ever.
+// plansDir holds the regression cases.
 const plansDir = "testdata/plans"
 
-// TestDraw draws whole scenarios and expects each to pass, or to be invalid because a fault of it had no effect. A draw
-// that fails is cut down, and what is left is written to testdata/plans as a plan file. LGOS_DRAWS=200 draws so many, each
-// time others; else a few are drawn, always the same.
+// TestDraw generates random scenarios and expects each to pass, or to be invalid because a fault had no effect. A failing
+// one is shrunk and written to testdata/plans. LGOS_DRAWS=200 generates that many, with a new seed each time; by default
+// it generates a few fixed ones.
 func TestDraw(t *testing.T) {
 	checks, seed := "16", "7"
 	if n := os.Getenv("LGOS_DRAWS"); n != "" {
@@ -86,7 +86,7 @@ func TestKeptPlans(t *testing.T) {
 	}
 }
 
-// dice lets rapid decide, so that it can cut a draw down.
+// dice takes its choices from rapid, so that rapid can shrink them.
 type dice struct{ *rapid.T }
 
 func (d dice) Int(what string, least, most int) int {

@@ -6,7 +6,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// TestHealing holds reconciliation to its figures: three periods from when the cut ends, and 40 B for a missing operation.
+// TestHealing checks the cost of reconciliation: at most three periods after the partition ends, and 40 B per missing
+// operation.
 func TestHealing(t *testing.T) {
 	s := builtin("long-partition")
 	for seed := uint64(1); seed <= 3; seed++ {

@@ -5,7 +5,8 @@ import (
 	"testing"
 )
 
-// TestPublished: a paper's scenario measures every figure that it quotes, and says where the run is not the paper's (SIM-8).
+// TestPublished checks that a paper's scenario measures every result that it quotes, and warns where the run differs from
+// the paper's (SIM-8).
 func TestPublished(t *testing.T) {
 	const smaller = "the published figures are for 10000 nodes, but this run has 60"
 	for _, c := range []struct {

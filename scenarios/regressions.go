@@ -7,6 +7,8 @@ import (
 	"slices"
 )
 
+// regressions holds the plans that once failed.
+//
 //go:embed testdata/plans/*.yaml
 var regressions embed.FS
 

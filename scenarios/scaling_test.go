@@ -11,10 +11,10 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
-// figuresOf are counts of a run, which no machine changes.
-type figuresOf struct{ events, bytes, live float64 }
+// runCounts are measurements of a run that do not depend on the machine.
+type runCounts struct{ events, bytes, live float64 }
 
-// chatting is a calm day on a kernel.
+// chatting returns a chat scenario without faults on one node release.
 func chatting(kernel uint8, operations int, d time.Duration) Scenario {
 	s := builtin("calm-day")
 	s.Node.Kernel, s.Duration = kernel, d
@@ -22,7 +22,7 @@ func chatting(kernel uint8, operations int, d time.Duration) Scenario {
 	return s
 }
 
-func measure(t *testing.T, s Scenario, nodes int) figuresOf {
+func measure(t *testing.T, s Scenario, nodes int) runCounts {
 	t.Helper()
 	var before, after runtime.MemStats
 	runtime.GC()
@@ -38,7 +38,7 @@ func measure(t *testing.T, s Scenario, nodes int) figuresOf {
 	runtime.GC()
 	runtime.GC() // pools take two
 	runtime.ReadMemStats(&after)
-	f := figuresOf{events: float64(o.Result.Events), live: float64(after.HeapAlloc) - float64(before.HeapAlloc)}
+	f := runCounts{events: float64(o.Result.Events), live: float64(after.HeapAlloc) - float64(before.HeapAlloc)}
 	for _, k := range o.Record.Traffic {
 		f.bytes += float64(k.Bytes)
 	}
@@ -46,8 +46,8 @@ func measure(t *testing.T, s Scenario, nodes int) figuresOf {
 	return f
 }
 
-// TestDoubling holds the whole house to growing with its load: twice the hosts, operations or virtual time cost at most
-// 2.2 times the events, the bytes on the wire, and the memory that is live at the end.
+// TestDoubling checks linear scaling: twice the hosts, operations or virtual time cost at most 2.2 times the events, the
+// bytes on the wire and the live memory at the end.
 func TestDoubling(t *testing.T) {
 	for _, kernel := range []uint8{2, 3} {
 		t.Run(fmt.Sprint("kernel ", kernel), func(t *testing.T) {
@@ -59,22 +59,23 @@ func TestDoubling(t *testing.T) {
 	}
 }
 
-// TestDoublingIdleHosts is for what is quadratic, which operations would hide: many hosts, all founders, under churn, and next
-// to nothing to hold. It also tells what an idle node and a connection take, the world's and the checkers' part included.
+// TestDoublingIdleHosts looks for quadratic costs that operations would hide: many hosts, all with a role, under churn and
+// with almost no data. It also logs the memory of an idle node and of a connection, including the simulator's and the
+// checkers' share.
 func TestDoublingIdleHosts(t *testing.T) {
 	const hosts, view = 250, 5
 	s := chatting(3, 20, 20*time.Second)
 	s.Node.Membership.Active, s.Sample = view, time.Minute
 	s.Faults = []Fault{{Spec: &fault.TabCrashSpec{Who: fault.Who{Share: 0.2}, When: between(10*time.Second, s.Duration), Restart: restart(time.Second, 2*time.Second)}}}
-	// The mean of two doublings: with so few operations luck moves the bytes of a run by a tenth.
+	// Average two doublings: with so few operations, a run's bytes vary by a tenth by chance.
 	once, fourfold := measure(t, s, hosts), measure(t, s, 4*hosts)
-	once.doubled(t, "hosts", figuresOf{math.Sqrt(once.events * fourfold.events), math.Sqrt(once.bytes * fourfold.bytes), math.Sqrt(once.live * fourfold.live)})
+	once.doubled(t, "hosts", runCounts{math.Sqrt(once.events * fourfold.events), math.Sqrt(once.bytes * fourfold.bytes), math.Sqrt(once.live * fourfold.live)})
 	s.Node.Membership.Active = 2 * view
 	node, conn := (fourfold.live-once.live)/(3*hosts), (measure(t, s, hosts).live-once.live)/(hosts*view/2)
 	t.Logf("a node with %d neighbours and 20 operations takes %.1f kB, both ends of a further connection %.1f kB", view, node/1e3, conn/1e3)
 }
 
-func (once figuresOf) doubled(t *testing.T, what string, twice figuresOf) {
+func (once runCounts) doubled(t *testing.T, what string, twice runCounts) {
 	t.Helper()
 	const most = 2.2
 	events, bytes, live := twice.events/once.events, twice.bytes/once.bytes, twice.live/once.live

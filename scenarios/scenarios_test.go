@@ -8,7 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/rotation"
 )
 
-// TestAll holds every scenario to reading back what it printed. make test runs them all and checks their outcomes.
+// TestAll checks that every scenario round-trips through YAML. make test runs them all and checks their outcomes.
 func TestAll(t *testing.T) {
 	for _, s := range All() {
 		t.Run(s.Name, func(t *testing.T) {
@@ -38,7 +38,7 @@ func TestChangedViewsAreCompared(t *testing.T) {
 	}
 }
 
-// TestPortable runs on kernel 2 what says that it holds there, as every other round of ci does.
+// TestPortable runs the portable scenarios on node release 2, as every second round of ci does.
 func TestPortable(t *testing.T) {
 	portable := slices.DeleteFunc(All(), func(s Scenario) bool { return !Portable(s.Name) })
 	for _, s := range rotation.Share(t, 16, portable) {
@@ -55,7 +55,7 @@ func TestPortable(t *testing.T) {
 	}
 }
 
-// TestExpectFailIsClosed holds the list of scenarios in which passing is the failure.
+// TestExpectFailIsClosed pins the list of scenarios that are expected to fail.
 func TestExpectFailIsClosed(t *testing.T) {
 	for _, s := range All() {
 		want := s.Name == "canary" || s.Name == "colluding-workers"

@@ -7,8 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// TestTwoWriters holds the run to what it claims: where the writers sit close, or the trace has nothing concurrent, it is no
-// pass.
+// TestTwoWriters checks that a replay does not pass if the writers are too close or the trace has nothing concurrent.
 func TestTwoWriters(t *testing.T) {
 	set := func(more ...string) Settings {
 		s := Settings{Seed: 5, Nodes: 8, Set: map[string]string{"trace": generated, "limit": "700", "duration": "2m"}}

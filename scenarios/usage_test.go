@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// TestCost: the CPU of runs before and beside a run is not its own, nor is a peak that it did not raise.
+// TestCost checks that a run is not charged for the CPU time of other runs, nor for a memory peak that it did not raise.
 func TestCost(t *testing.T) {
 	spin := func(d time.Duration) {
 		for begun := cpuTime(); begun > 0 && cpuTime()-begun < d; {
@@ -13,7 +13,7 @@ func TestCost(t *testing.T) {
 	}
 	spin(300 * time.Millisecond)
 	m := startMeter()
-	m.peak++ // a run before it took more
+	m.peak++ // an earlier run used more
 	spin(20 * time.Millisecond)
 	c := m.cost(true)
 	if cpuTime() > 0 && (time.Duration(c.CPU) < 20*time.Millisecond || time.Duration(c.CPU) > 250*time.Millisecond) {

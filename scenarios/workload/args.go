@@ -10,7 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// args reads the arguments of a script; errors name the argument.
+// args reads the arguments of a script. Errors name the argument.
 type args struct{ list []sim.Arg }
 
 func (a args) text(name string) string {
@@ -38,14 +38,14 @@ func (a args) number(name string) (int, error) {
 	return n, nil
 }
 
-// share reads a number from 0 to 1; 0 where there is none.
+// share reads a fraction in 0..1. A missing argument is 0.
 func (a args) share(name string) (float64, error) {
 	if a.text(name) == "" {
 		return 0, nil
 	}
 	x, err := strconv.ParseFloat(a.text(name), 64)
 	if err != nil || !(x >= 0 && x <= 1) {
-		return 0, fmt.Errorf("%s: %q is not a share", name, a.text(name))
+		return 0, fmt.Errorf("%s: %q is not a fraction in 0..1", name, a.text(name))
 	}
 	return x, nil
 }
@@ -73,6 +73,7 @@ func writeTimes(all []time.Duration) string {
 	return b.String()
 }
 
+// script returns a script for a host's user in one space.
 func script(s Seat, kind string, space [32]byte, more ...sim.Arg) sim.Script {
 	return sim.Script{Host: s.Host, Kind: kind, Args: append([]sim.Arg{
 		{Name: "identity", Value: hex.EncodeToString(s.Seed[:])},

@@ -9,18 +9,18 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Backups is people who keep their space in a file, write it anew now and then, and read it back whenever their tab opens again
-// (VM-7). Some of the files are cut off by then.
+// Backups has clients export their space to a file from time to time, and import it after every restart (VM-7). Some of
+// the files are truncated before the import.
 type Backups struct {
 	Groups     []string `yaml:"groups"`
-	Operations int      `yaml:"operations"`      // how many files are written in all
-	Watch      bool     `yaml:"watch,omitempty"` // whose tab opened again watches a channel, and reads the file back at her next deed
+	Operations int      `yaml:"operations"`      // total number of exports
+	Watch      bool     `yaml:"watch,omitempty"` // after a restart, watch the channels first and import at the next scheduled time
 }
 
 func (*Backups) Kind() string { return "backups" }
 
 func (b *Backups) Deeds() (int, error) {
-	return b.Operations, within("operations", b.Operations, MaxDeeds)
+	return b.Operations, checkRange("operations", b.Operations, MaxDeeds)
 }
 
 func (*Backups) Claims() []string { return []string{FilesRead, BroughtBack} }
@@ -30,7 +30,7 @@ func (b *Backups) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	if err != nil {
 		return nil, err
 	}
-	times, err := env.deeds(seats, b.Operations, r)
+	times, err := env.sampleTimes(seats, b.Operations, r)
 	if err != nil {
 		return nil, err
 	}
@@ -47,20 +47,20 @@ func (b *Backups) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	return scripts, nil
 }
 
-// keeper is a person with a file of her space, which is no part of her device.
-type keeper struct {
+// backupClient keeps an export of its space outside the host, so it survives a lost disk.
+type backupClient struct {
 	user
 	watch  bool
 	file   []byte
-	unread bool // since her tab opened again
+	unread bool // the file has not been imported since the last restart
 }
 
-func newKeeper(a args) (sim.Person, error) {
+func newBackupClient(a args) (sim.Person, error) {
 	u, err := newUser(a)
-	return &keeper{user: u, watch: a.text("watch") == "yes"}, err
+	return &backupClient{user: u, watch: a.text("watch") == "yes"}, err
 }
 
-func (k *keeper) Wake(_ step.Now, h *sim.Hands) {
+func (k *backupClient) Wake(_ step.Now, h *sim.Hands) {
 	before := k.life
 	due := k.wake(h)
 	if k.life != before && k.file != nil {
@@ -82,7 +82,7 @@ func (k *keeper) Wake(_ step.Now, h *sim.Hands) {
 	}
 }
 
-func (k *keeper) See(_ step.Now, r *step.Reply, h *sim.Hands) {
+func (k *backupClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 	var v struct {
 		Bundle   []byte   `cbor:"bundle"`
 		New      int64    `cbor:"new"`

@@ -12,15 +12,15 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Broadcasts is single operations at an even pace, each of a sender drawn by chance, as papers on gossip have them (SIM-8). A
-// sender whose host is down lets her turn pass.
+// Broadcasts sends single operations at a fixed rate, each from a random sender, as papers on gossip do (SIM-8). A sender
+// whose host is down skips its turn.
 type Broadcasts struct {
 	Groups     []string      `yaml:"groups"`
-	Senders    int           `yaml:"senders,omitempty"` // at most so many of them send; 0 is all
+	Senders    int           `yaml:"senders,omitempty"` // maximum number of senders; 0 means all
 	Operations int           `yaml:"operations"`
-	Begin      time.Duration `yaml:"begin"` // when the first is sent
+	Begin      time.Duration `yaml:"begin"` // time of the first broadcast
 	Every      time.Duration `yaml:"every"`
-	Bytes      int           `yaml:"bytes,omitempty"` // by which each is longer than it need be
+	Bytes      int           `yaml:"bytes,omitempty"` // padding added to each operation
 }
 
 const maxPadding = 60 << 10
@@ -48,7 +48,7 @@ func (*Broadcasts) options(all []Spec) []Option {
 }
 
 func (b *Broadcasts) Deeds() (int, error) {
-	return b.Operations, cmp.Or(within("senders", b.Senders, maxPeople), within("operations", b.Operations, MaxDeeds), within("bytes", b.Bytes, maxPadding))
+	return b.Operations, cmp.Or(checkRange("senders", b.Senders, maxClients), checkRange("operations", b.Operations, MaxDeeds), checkRange("bytes", b.Bytes, maxPadding))
 }
 
 func (b *Broadcasts) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
@@ -58,14 +58,14 @@ func (b *Broadcasts) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 		return nil, err
 	case b.Operations <= 0:
 		return nil, fmt.Errorf("operations: %d is not a positive count", b.Operations)
-	case b.Begin < start || b.Begin >= env.Duration:
-		return nil, fmt.Errorf("begin: %v is not from %v to before the end at %v", b.Begin, start, env.Duration)
+	case b.Begin < firstOpTime || b.Begin >= env.Duration:
+		return nil, fmt.Errorf("begin: %v must be at least %v and before the end at %v", b.Begin, firstOpTime, env.Duration)
 	case b.Every < time.Millisecond:
 		return nil, fmt.Errorf("every: %v is less than 1ms", b.Every)
 	case time.Duration(b.Operations-1) > (env.Duration-b.Begin-1)/b.Every:
-		return nil, fmt.Errorf("operations: %d, one every %v from %v on, do not end before %v: give fewer, or a longer duration", b.Operations, b.Every, b.Begin, env.Duration)
+		return nil, fmt.Errorf("operations: %d, one every %v from %v on, do not end before %v: use fewer, or a longer duration", b.Operations, b.Every, b.Begin, env.Duration)
 	}
-	seats = some(seats, b.Senders, r)
+	seats = sampleHosts(seats, b.Senders, r)
 	times := make([][]time.Duration, len(seats))
 	for n := range b.Operations {
 		i := r.IntN(len(seats))
@@ -80,22 +80,22 @@ func (b *Broadcasts) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	return scripts, nil
 }
 
-// sender creates an element at each of her times, which takes one operation and nothing that she must have seen.
-type sender struct {
+// broadcastClient creates an element at each scheduled time, which takes one operation and needs no prior state.
+type broadcastClient struct {
 	user
 	padding int
 }
 
-func newSender(a args) (sim.Person, error) {
+func newBroadcastClient(a args) (sim.Person, error) {
 	u, err := newUser(a)
 	padding, bad := a.number("bytes")
-	return &sender{u, padding}, cmp.Or(err, bad, within("bytes", padding, maxPadding))
+	return &broadcastClient{u, padding}, cmp.Or(err, bad, checkRange("bytes", padding, maxPadding))
 }
 
-func (s *sender) Wake(_ step.Now, h *sim.Hands) {
+func (s *broadcastClient) Wake(_ step.Now, h *sim.Hands) {
 	if s.wake(h) > 0 && s.times[s.next-1] == h.Time() {
 		s.ask(h, "graph_create", map[string]any{"type": "news" + strings.Repeat(".", s.padding)})
 	}
 }
 
-func (s *sender) See(_ step.Now, r *step.Reply, _ *sim.Hands) { s.answered(r) }
+func (s *broadcastClient) See(_ step.Now, r *step.Reply, _ *sim.Hands) { s.answered(r) }

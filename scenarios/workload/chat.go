@@ -4,27 +4,25 @@ import (
 	"cmp"
 	"fmt"
 	"math/rand/v2"
-	"slices"
 	"strconv"
-	"time"
 
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Chat is people writing in channels (APP-CHAT): they open channels and threads, rename channels, send, mention each other, edit,
-// delete, react and take reactions back.
+// Chat has clients use the chat application (APP-CHAT): they create channels and threads, rename channels, send, edit and
+// delete messages, mention each other, and add and remove reactions.
 type Chat struct {
-	Groups     []string `yaml:"groups"`             // who takes part
-	Authors    int      `yaml:"authors,omitempty"`  // at most so many of them write; 0 is all
-	Operations int      `yaml:"operations"`         // how many deeds in all
-	Channels   int      `yaml:"channels,omitempty"` // opened in each space; 0 is one
-	Watch      bool     `yaml:"watch,omitempty"`    // who looks at a channel goes on watching it, at once or from her next deed on
-	Rename     float64  `yaml:"rename,omitempty"`   // so large a share of the deeds gives a channel another name, or deletes a thread
-	Twice      float64  `yaml:"twice,omitempty"`    // so large a share gives a reaction by a double click, or takes such a one back
-	Refile     float64  `yaml:"refile,omitempty"`   // so large a share moves a message to another channel, or takes it out of its own
-	Ahead      bool     `yaml:"ahead,omitempty"`    // people react also where their host's kernel does not know reactions
-	Moderate   bool     `yaml:"moderate,omitempty"` // people write nothing: they edit and delete what others wrote, as admins may
-	Canaries   bool     `yaml:"canaries,omitempty"` // each text ends with 32 random letters, which confidentiality looks for where they must not be
+	Groups     []string `yaml:"groups"`
+	Authors    int      `yaml:"authors,omitempty"`  // maximum number of clients; 0 means all
+	Operations int      `yaml:"operations"`         // in total
+	Channels   int      `yaml:"channels,omitempty"` // created in each space; 0 means 1
+	Watch      bool     `yaml:"watch,omitempty"`    // a client that views a channel subscribes to it, at once or at its next operation
+	Rename     float64  `yaml:"rename,omitempty"`   // fraction of operations that rename a channel or delete a thread
+	Twice      float64  `yaml:"twice,omitempty"`    // fraction that add a reaction twice (a double click), or remove such a reaction
+	Refile     float64  `yaml:"refile,omitempty"`   // fraction that move a message to another channel, or remove it from its channel
+	Ahead      bool     `yaml:"ahead,omitempty"`    // clients react even if their node release does not support reactions
+	Moderate   bool     `yaml:"moderate,omitempty"` // clients only edit and delete the messages of others, as admins may
+	Canaries   bool     `yaml:"canaries,omitempty"` // each text ends in 32 random letters, which the confidentiality checker searches for
 }
 
 func (*Chat) Kind() string { return "chat" }
@@ -59,21 +57,7 @@ func (*Chat) options(all []Spec) []Option {
 }
 
 func (c *Chat) Deeds() (int, error) {
-	return c.Operations, cmp.Or(within("authors", c.Authors, maxPeople), within("channels", c.Channels, maxChannels), within("operations", c.Operations, MaxDeeds))
-}
-
-// start is when the first deed may happen: channels are opened at once, everything else comes later.
-const start = 2 * time.Second
-
-// some draws at most n of the seats, in their order; 0 is all.
-func some(seats []Seat, n int, r *rand.Rand) []Seat {
-	if n <= 0 || n >= len(seats) {
-		return seats
-	}
-	r.Shuffle(len(seats), func(i, j int) { seats[i], seats[j] = seats[j], seats[i] })
-	seats = seats[:n]
-	slices.SortFunc(seats, func(a, b Seat) int { return int(a.Host) - int(b.Host) })
-	return seats
+	return c.Operations, cmp.Or(checkRange("authors", c.Authors, maxClients), checkRange("channels", c.Channels, maxChannels), checkRange("operations", c.Operations, MaxDeeds))
 }
 
 func (c *Chat) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
@@ -81,23 +65,23 @@ func (c *Chat) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, f := range c.shares() {
+	for _, f := range c.fractionArgs() {
 		if v, err := strconv.ParseFloat(f.Value, 64); err != nil || !(v >= 0 && v <= 1) {
-			return nil, fmt.Errorf("%s: %s is not a share", f.Name, f.Value)
+			return nil, fmt.Errorf("%s: %s is not a fraction in 0..1", f.Name, f.Value)
 		}
 	}
-	seats = some(seats, c.Authors, r)
-	times, err := env.deeds(seats, c.Operations, r)
+	seats = sampleHosts(seats, c.Authors, r)
+	times, err := env.sampleTimes(seats, c.Operations, r)
 	if err != nil {
 		return nil, err
 	}
-	founded := map[[32]byte]int{}
+	channels := map[[32]byte]int{}
 	var scripts []sim.Script
 	for i, s := range seats {
 		space := s.Spaces[r.IntN(len(s.Spaces))]
 		opens := 0
-		if s.Liar == "" && !c.Moderate && founded[space] < max(1, c.Channels) {
-			founded[space]++
+		if s.Liar == "" && !c.Moderate && channels[space] < max(1, c.Channels) {
+			channels[space]++
 			opens = 1
 		}
 		watch := "no"
@@ -108,14 +92,14 @@ func (c *Chat) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 			{Name: "opens", Value: fmt.Sprint(opens)},
 			{Name: "reacts", Value: fmt.Sprint(s.Kernel >= 2 || c.Ahead)},
 			{Name: "watch", Value: watch},
-			{Name: "times", Value: writeTimes(times[i])}}, c.manners()...)...))
+			{Name: "times", Value: writeTimes(times[i])}}, c.optionalArgs()...)...))
 	}
 	return scripts, nil
 }
 
-// manners are the arguments of what only some people do.
-func (c *Chat) manners() []sim.Arg {
-	list := c.shares()
+// optionalArgs returns the script arguments of the optional behaviours.
+func (c *Chat) optionalArgs() []sim.Arg {
+	list := c.fractionArgs()
 	if c.Moderate {
 		list = append(list, sim.Arg{Name: "moderates", Value: "yes"})
 	}
@@ -125,8 +109,8 @@ func (c *Chat) manners() []sim.Arg {
 	return list
 }
 
-// shares are the arguments of deeds of which people do a share.
-func (c *Chat) shares() (list []sim.Arg) {
+// fractionArgs returns the script arguments of the behaviours that are given as fractions.
+func (c *Chat) fractionArgs() (list []sim.Arg) {
 	for _, f := range []struct {
 		name  string
 		share float64

@@ -14,20 +14,20 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Compute is people who lend their devices, and people who give tasks to the network (TASK-1..4). Every other lender allows one
-// job at once; a task in four is given in the same moment as the one before it, so that the jobs of a lender can meet.
+// Compute has workers offer their devices and requesters submit tasks (TASK-1..4). Every second worker allows only one job
+// at a time. One task in four is submitted at the same instant as the previous one, so that a worker's jobs can overlap.
 type Compute struct {
-	Lenders  []string      `yaml:"lenders"`            // groups whose users consent
-	Givers   []string      `yaml:"givers"`             // groups that give tasks
-	Tasks    int           `yaml:"tasks"`              // how many in all
-	Size     int           `yaml:"size,omitempty"`     // of a task, in the kernel's own measure; 0 is 16
-	Quorum   int           `yaml:"quorum,omitempty"`   // equal results that accept one; 0 is 2
-	Workers  int           `yaml:"workers,omitempty"`  // drawn at first, the quorum at least; 0 is quorum + 1
-	Kernels  []string      `yaml:"kernels,omitempty"`  // all where none is named
-	Spoilt   float64       `yaml:"spoilt,omitempty"`   // share of the tasks whose input is cut short, so that no worker has a result
-	Withdraw float64       `yaml:"withdraw,omitempty"` // share of the consents that are taken back in the second half; some of them give it again
-	Late     time.Duration `yaml:"late,omitempty"`     // so long after their tabs opened anew lenders sign in
-	Once     bool          `yaml:"once,omitempty"`     // lenders do not repeat a yes in a new tab
+	Lenders  []string      `yaml:"lenders"`            // groups of workers: their users consent to compute
+	Givers   []string      `yaml:"givers"`             // groups of requesters
+	Tasks    int           `yaml:"tasks"`              // in total
+	Size     int           `yaml:"size,omitempty"`     // of a task, in the compute kernel's own unit; at least 16
+	Quorum   int           `yaml:"quorum,omitempty"`   // equal results needed to accept one; at least 2
+	Workers  int           `yaml:"workers,omitempty"`  // selected at first, at least Quorum; 0 means Quorum + 1
+	Kernels  []string      `yaml:"kernels,omitempty"`  // compute kernels; empty means all
+	Spoilt   float64       `yaml:"spoilt,omitempty"`   // fraction of tasks with truncated input, for which no worker has a result
+	Withdraw float64       `yaml:"withdraw,omitempty"` // fraction of consents withdrawn in the second half of the run; some are given again
+	Late     time.Duration `yaml:"late,omitempty"`     // delay between a worker's restart and its user's sign-in
+	Once     bool          `yaml:"once,omitempty"`     // users do not repeat their consent after a restart
 }
 
 func (*Compute) Kind() string { return "compute" }
@@ -37,7 +37,7 @@ func (*Compute) needsPlaintext() {}
 func (c *Compute) size() *int { return &c.Tasks }
 
 func (c *Compute) Deeds() (int, error) {
-	return c.Tasks, cmp.Or(within("tasks", c.Tasks, maxTasks), within("size", c.Size, maxSize), within("quorum", c.Quorum, maxPeople), within("workers", c.Workers, maxPeople))
+	return c.Tasks, cmp.Or(checkRange("tasks", c.Tasks, maxTasks), checkRange("size", c.Size, maxSize), checkRange("quorum", c.Quorum, maxClients), checkRange("workers", c.Workers, maxClients))
 }
 
 // Claims implements Claimer.
@@ -49,23 +49,23 @@ func (c *Compute) Claims() []string {
 }
 
 func (c *Compute) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
-	lenders, err := env.group("lenders", c.Lenders...)
+	workers, err := env.group("lenders", c.Lenders...)
 	if err != nil {
 		return nil, err
 	}
-	givers, err := env.group("givers", c.Givers...)
+	requesters, err := env.group("givers", c.Givers...)
 	if err != nil {
 		return nil, err
 	}
-	givers = slices.DeleteFunc(givers, func(s Seat) bool { return s.Liar != "" })
-	if c.Tasks <= 0 || len(givers) == 0 {
-		return nil, fmt.Errorf("tasks: %d tasks of %d honest givers", c.Tasks, len(givers))
+	requesters = slices.DeleteFunc(requesters, func(s Seat) bool { return s.Liar != "" })
+	if c.Tasks <= 0 || len(requesters) == 0 {
+		return nil, fmt.Errorf("tasks: need at least one task and one honest giver, got %d and %d", c.Tasks, len(requesters))
 	}
 	if c.Withdraw < 0 || c.Withdraw > 1 {
-		return nil, fmt.Errorf("withdraw: %v is not a share", c.Withdraw)
+		return nil, fmt.Errorf("withdraw: %v is not a fraction in 0..1", c.Withdraw)
 	}
 	if c.Spoilt < 0 || c.Spoilt > 1 {
-		return nil, fmt.Errorf("spoilt: %v is not a share", c.Spoilt)
+		return nil, fmt.Errorf("spoilt: %v is not a fraction in 0..1", c.Spoilt)
 	}
 	if c.Late < 0 || c.Late > time.Hour {
 		return nil, fmt.Errorf("late: %v is not in 0s..1h", c.Late)
@@ -78,21 +78,21 @@ func (c *Compute) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	}
 	for _, k := range kernels {
 		if _, ok := gpu.Find(k); !ok {
-			return nil, fmt.Errorf("kernels: there is no kernel %q", k)
+			return nil, fmt.Errorf("kernels: there is no compute kernel %q", k)
 		}
 	}
 	var scripts []sim.Script
-	for i, s := range lenders {
+	for i, s := range workers {
 		if s.Device == "" {
 			return nil, fmt.Errorf("lenders: host %d has no device to lend: give its group one, as in device: laptop", s.Host)
 		}
 		for k, space := range s.Spaces {
 			n := i*len(s.Spaces) + k
-			times := []time.Duration{start/2 + time.Duration(r.Int64N(int64(start)))}
-			if int(float64(n+1)*c.Withdraw) > int(float64(n)*c.Withdraw) { // so that few lenders have their share too
+			times := []time.Duration{firstOpTime/2 + time.Duration(r.Int64N(int64(firstOpTime)))}
+			if int(float64(n+1)*c.Withdraw) > int(float64(n)*c.Withdraw) { // evenly spaced, so that a small group gets its share too
 				half := max(env.Duration/2, 1)
 				withdrawn := half + time.Duration(r.Int64N(int64(half)))
-				if times = append(times, withdrawn); i%4 < 2 { // they change their mind again
+				if times = append(times, withdrawn); i%4 < 2 { // these consent again
 					times = append(times, withdrawn+time.Duration(r.Int64N(int64(max(env.Duration-withdrawn, 1)))))
 				}
 			}
@@ -106,7 +106,7 @@ func (c *Compute) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 			scripts = append(scripts, x)
 		}
 	}
-	first := 3 * start
+	first := 3 * firstOpTime
 	var g Seat
 	var space [32]byte
 	var at time.Duration
@@ -115,7 +115,7 @@ func (c *Compute) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 			return nil, err
 		}
 		if n == 0 || r.IntN(4) > 0 {
-			g = givers[r.IntN(len(givers))]
+			g = requesters[r.IntN(len(requesters))]
 			space = g.Spaces[r.IntN(len(g.Spaces))]
 			at = first + time.Duration(r.Int64N(int64(max(env.Duration-first, 1))))
 		}
@@ -135,24 +135,24 @@ func (c *Compute) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	return scripts, nil
 }
 
-// computer is a person who consents, later perhaps no more, and then again; or who gives one task.
-type computer struct {
+// computeClient either submits one task or, if kernel is empty, toggles its consent at each scheduled time.
+type computeClient struct {
 	user
 	kernel          string
 	input           []byte
 	quorum, workers int
-	most            int // jobs at once; 0 leaves that to the host
+	most            int // jobs at a time; 0 leaves that to the node
 	on, once        bool
 }
 
-func newComputer(a args) (sim.Person, error) {
+func newComputeClient(a args) (sim.Person, error) {
 	u, err := newUser(a)
 	if err != nil {
 		return nil, err
 	}
-	c := &computer{user: u, kernel: a.text("kernel"), once: a.text("once") == "yes"}
+	c := &computeClient{user: u, kernel: a.text("kernel"), once: a.text("once") == "yes"}
 	if c.kernel == "" {
-		if a.text("most") != "" { // a plan of an older build says nothing
+		if a.text("most") != "" { // absent in the plans of older builds
 			c.most, err = a.number("most")
 		}
 		return c, err
@@ -167,7 +167,7 @@ func newComputer(a args) (sim.Person, error) {
 	return c, err
 }
 
-func (c *computer) Wake(_ step.Now, h *sim.Hands) {
+func (c *computeClient) Wake(_ step.Now, h *sim.Hands) {
 	life := c.life
 	due := c.wake(h)
 	if c.kernel == "" && c.on && !c.once && life != c.life && life != 0 {
@@ -185,7 +185,7 @@ func (c *computer) Wake(_ step.Now, h *sim.Hands) {
 	}
 }
 
-func (c *computer) See(_ step.Now, r *step.Reply, h *sim.Hands) {
+func (c *computeClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 	if do := c.answered(r); do == "submit_task" && r.Status == step.Shown {
 		h.Count("tasks answered", 1)
 	}

@@ -10,16 +10,16 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Duels is admins in rings of two to four, of whom each removes the next at the same instant, alike in every space that they hold: what a
-// resolver is for (SEC-1; I19). The spaces' charters must allow delegation.
+// Duels forms rings of two to four admins in which each revokes the next at the same instant, in every space that they
+// share. This is the conflict that a resolver decides (SEC-1; I19). The spaces' charters must allow delegation.
 type Duels struct {
-	Among    []string `yaml:"among"`              // groups of admins; nobody is in two rings
-	Deputies []string `yaml:"deputies,omitempty"` // groups: while they last, one of their people joins each ring, made admin by its first
+	Among    []string `yaml:"among"`              // groups of admins; each is in at most one ring
+	Deputies []string `yaml:"deputies,omitempty"` // groups from which one user joins each ring, if any is left; the ring's first admin promotes it
 }
 
 func (*Duels) Kind() string { return "duels" }
 
-// Deeds are bounded by the hosts.
+// Deeds returns 0: the number of hosts bounds the operations.
 func (*Duels) Deeds() (int, error) { return 0, nil }
 
 // Claims implements Claimer.
@@ -45,7 +45,7 @@ func (w *Duels) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	act := func(by Seat, do string, whom Seat, at time.Duration, role op.Role) {
 		for _, space := range by.Spaces {
 			if slices.Contains(whom.Spaces, space) {
-				scripts = append(scripts, change(by, space, do, whom, at, int(role)))
+				scripts = append(scripts, roleChange(by, space, do, whom, at, int(role)))
 			}
 		}
 	}
@@ -54,7 +54,7 @@ func (w *Duels) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 		ring := slices.Clone(admins[:n])
 		if admins = admins[n:]; len(deputies) > 0 {
 			ring, deputies = append(ring, deputies[0]), deputies[1:]
-			act(ring[0], "grant", ring[n], start, op.Admin)
+			act(ring[0], "grant", ring[n], firstOpTime, op.Admin)
 		}
 		at := env.Duration/3 + time.Duration(r.Int64N(int64(max(env.Duration/2, 1))))
 		for i, by := range ring {

@@ -15,16 +15,16 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Graph is people who edit shared elements of all value types: registers, sets, counters, texts, metadata and relations
-// (VM-3), so that concurrent edits of one property are common.
+// Graph has clients edit a few shared elements with all value types: registers, sets, counters, texts, metadata and
+// relations (VM-3). Concurrent edits of one property are common.
 type Graph struct {
 	Groups     []string      `yaml:"groups"`
-	Authors    int           `yaml:"authors,omitempty"` // at most so many of them edit; 0 is all
+	Authors    int           `yaml:"authors,omitempty"` // maximum number of clients; 0 means all
 	Operations int           `yaml:"operations"`
-	From       time.Duration `yaml:"from,omitempty"`     // nothing happens sooner
-	Until      time.Duration `yaml:"until,omitempty"`    // nothing happens later; 0 is the whole run
-	Drafts     float64       `yaml:"drafts,omitempty"`   // share of the deeds that edit a text as one earlier edit of it left it
-	Canaries   bool          `yaml:"canaries,omitempty"` // as in chat: in titles, tags, metadata and what is typed
+	From       time.Duration `yaml:"from,omitempty"`     // earliest time of an operation
+	Until      time.Duration `yaml:"until,omitempty"`    // latest time of an operation; 0 means the scenario's duration
+	Drafts     float64       `yaml:"drafts,omitempty"`   // fraction of operations that edit an old version of a text
+	Canaries   bool          `yaml:"canaries,omitempty"` // as in Chat: in titles, tags, metadata and texts
 }
 
 func (*Graph) Kind() string { return "graph" }
@@ -32,10 +32,10 @@ func (*Graph) Kind() string { return "graph" }
 func (g *Graph) size() *int { return &g.Operations }
 
 func (g *Graph) Deeds() (int, error) {
-	return g.Operations, cmp.Or(within("authors", g.Authors, maxPeople), within("operations", g.Operations, MaxDeeds))
+	return g.Operations, cmp.Or(checkRange("authors", g.Authors, maxClients), checkRange("operations", g.Operations, MaxDeeds))
 }
 
-// Claims implements Claimer. Few edits may, by chance, find no tag to remove.
+// Claims implements Claimer. A short workload may find no tag to remove by chance, so it claims nothing.
 func (g *Graph) Claims() []string {
 	var claims []string
 	if g.Operations >= 180 && g.Drafts < 0.5 {
@@ -57,19 +57,19 @@ func (g *Graph) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	}
 	end := env.Duration
 	if g.Until != 0 {
-		if g.Until < start || g.Until > env.Duration {
-			return nil, fmt.Errorf("until: %v is not in %v..%v, from the first deed to the end of the run", g.Until, start, env.Duration)
+		if g.Until < firstOpTime || g.Until > env.Duration {
+			return nil, fmt.Errorf("until: %v is not in %v..%v, from the first operation to the end of the run", g.Until, firstOpTime, env.Duration)
 		}
 		end = g.Until
 	}
 	if g.From < 0 || g.From > end {
-		return nil, fmt.Errorf("from: %v is not in 0s..%v, up to the last deed", g.From, end)
+		return nil, fmt.Errorf("from: %v is not in 0s..%v, up to the last operation", g.From, end)
 	}
-	begin := max(start, g.From)
+	begin := max(firstOpTime, g.From)
 	if g.Drafts < 0 || g.Drafts > 1 {
-		return nil, fmt.Errorf("drafts: %v is not a share", g.Drafts)
+		return nil, fmt.Errorf("drafts: %v is not a fraction in 0..1", g.Drafts)
 	}
-	seats = some(seats, g.Authors, r)
+	seats = sampleHosts(seats, g.Authors, r)
 	times := make([][]time.Duration, len(seats))
 	for n := range g.Operations {
 		if err := env.poll(n); err != nil {
@@ -95,50 +95,50 @@ func (g *Graph) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	return scripts, nil
 }
 
-// grapher edits one of the few elements that all share.
-type grapher struct {
+// graphClient edits the few elements that all clients share.
+type graphClient struct {
 	user
 	waiting int
-	untag   map[uint64][]byte // requests for the tags of an element, of which one is to be removed
+	untag   map[uint64][]byte // pending views of an element's tags, one of which is then removed
 	drafts  float64
-	related [][]byte            // relations that she made and has not asked to delete
-	texts   map[string]*reading // by element
-	watches map[uint64]*reading // by the request that shows what is new
+	related [][]byte                // relations that it created and has not asked to delete
+	texts   map[string]*watchedText // by element
+	watches map[uint64]*watchedText // by subscription request
 }
 
-// reading is what a person knows of a text that she watches.
-type reading struct {
+// watchedText is what a client knows of a text to which it subscribes.
+type watchedText struct {
 	element []byte
-	life    uint32   // in which she last asked to be shown it
+	life    uint32   // the boot in which it last subscribed
 	edits   [][]byte // operations that edited it
-	words   []string // that she wants to put in once she is shown one
-	merged  [][]byte // edits that she went on from together last
+	words   []string // to insert once the subscription has shown an edit
+	merged  [][]byte // the last version that it merged from several edits
 }
 
-// shared is how many elements people share; fewer make more conflicts.
-const shared = 6
+// sharedElements is the number of elements that clients aim to share. Fewer cause more conflicts.
+const sharedElements = 6
 
-// relations are the types of those that people make between elements.
+// relations returns the types of the relations that clients create.
 func relations() []string { return []string{"refers_to", "follows", "is_in"} }
 
-func newGrapher(a args) (sim.Person, error) {
+func newGraphClient(a args) (sim.Person, error) {
 	u, err := newUser(a)
 	if err != nil {
 		return nil, err
 	}
-	g := &grapher{user: u, untag: map[uint64][]byte{}, texts: map[string]*reading{}, watches: map[uint64]*reading{}}
+	g := &graphClient{user: u, untag: map[uint64][]byte{}, texts: map[string]*watchedText{}, watches: map[uint64]*watchedText{}}
 	g.drafts, err = a.share("drafts")
 	return g, err
 }
 
-func (g *grapher) Wake(_ step.Now, h *sim.Hands) {
+func (g *graphClient) Wake(_ step.Now, h *sim.Hands) {
 	if due := g.wake(h); due > 0 {
 		g.waiting += due
 		g.ask(h, "find", map[string]any{"type": "note"})
 	}
 }
 
-func (g *grapher) See(_ step.Now, r *step.Reply, h *sim.Hands) {
+func (g *graphClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 	do := g.answered(r)
 	var v struct {
 		Elements [][]byte          `cbor:"elements"`
@@ -148,7 +148,7 @@ func (g *grapher) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 		} `cbor:"ops"`
 	}
 	if do == "graph_relate" && r.Status == step.Accepted {
-		if id, ok := operation(r); ok {
+		if id, ok := operationID(r); ok {
 			g.related = append(g.related, append(id[:], 0))
 		}
 	}
@@ -166,14 +166,14 @@ func (g *grapher) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 				t.edits = append(t.edits, v.Ops[i].ID)
 			}
 			for _, word := range t.words {
-				g.goOn(h, t, word)
+				g.editVersion(h, t, word)
 			}
 			t.words = nil
 		}
 	case "view_set":
 		e := g.untag[r.Request]
 		delete(g.untag, r.Request)
-		if len(v.Values) == 0 { // there is none yet: the next one finds this
+		if len(v.Values) == 0 { // no tag yet: add one for a later removal
 			g.ask(h, "graph_add", map[string]any{"element": e, "prop": "tags", "value": vocabulary()[h.Rand().IntN(len(vocabulary()))]})
 			return
 		}
@@ -184,9 +184,9 @@ func (g *grapher) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 	}
 }
 
-func (g *grapher) act(h *sim.Hands, known [][]byte) {
+func (g *graphClient) act(h *sim.Hands, known [][]byte) {
 	r := h.Rand()
-	if len(known) < shared && r.IntN(3) == 0 || len(known) == 0 {
+	if len(known) < sharedElements && r.IntN(3) == 0 || len(known) == 0 {
 		g.ask(h, "graph_create", map[string]any{"type": "note"})
 		return
 	}
@@ -212,7 +212,7 @@ func (g *grapher) act(h *sim.Hands, known [][]byte) {
 	case 12:
 		g.ask(h, "graph_meta", map[string]any{"element": e, "key": "colour", "value": value})
 	case 13:
-		if i := r.IntN(4); i < len(g.related) { // the more she made, the more she deletes
+		if i := r.IntN(4); i < len(g.related) { // the more it has created, the likelier it deletes one
 			g.ask(h, "graph_delete", map[string]any{"element": g.related[i]})
 			g.related = slices.Delete(g.related, i, i+1)
 			return
@@ -221,7 +221,7 @@ func (g *grapher) act(h *sim.Hands, known [][]byte) {
 	case 14:
 		g.ask(h, "graph_move", map[string]any{"type": relations()[r.IntN(len(relations()))], "from": e, "to": known[r.IntN(len(known))]})
 	default:
-		if len(known) > shared/2 {
+		if len(known) > sharedElements/2 {
 			g.ask(h, "graph_delete", map[string]any{"element": e})
 			return
 		}
@@ -229,9 +229,9 @@ func (g *grapher) act(h *sim.Hands, known [][]byte) {
 	}
 }
 
-// write puts a word at the front of a text, or near the front of a named version of it, which begins with the word of the edit
-// that made it: there one of two edits takes out a character too.
-func (g *grapher) write(h *sim.Hands, e []byte, word string, version [][]byte) (issued bool) {
+// write inserts a word at the front of a text. Given a version, it inserts near the front of that version, which begins
+// with the word of the edit that made it, and half of the time also deletes a character.
+func (g *graphClient) write(h *sim.Hands, e []byte, word string, version [][]byte) (issued bool) {
 	m := map[string]any{"element": e, "prop": "body", "patches": []any{[]any{0, 0, word + " "}}}
 	if version != nil {
 		m["version"], m["patches"] = version, []any{[]any{h.Rand().IntN(2), h.Rand().IntN(2), word + " "}}
@@ -240,12 +240,12 @@ func (g *grapher) write(h *sim.Hands, e []byte, word string, version [][]byte) (
 	return issued
 }
 
-// draft goes on from an edit that somebody once made, as that left the text: what others wrote meanwhile she does not see. So
-// she watches the text. Where nobody has edited it yet, it is for a fourth of these deeds to begin.
-func (g *grapher) draft(h *sim.Hands, e []byte, word string) {
+// draft edits a text as some earlier edit left it, ignoring what others have written since. To learn the edits, the client
+// subscribes to the text. If it knows none yet, it makes the first edit one time in four, and otherwise waits.
+func (g *graphClient) draft(h *sim.Hands, e []byte, word string) {
 	t := g.texts[string(e)]
 	if t == nil {
-		t = &reading{element: e}
+		t = &watchedText{element: e}
 		g.texts[string(e)] = t
 	}
 	if t.life != h.Life() {
@@ -257,7 +257,7 @@ func (g *grapher) draft(h *sim.Hands, e []byte, word string) {
 	}
 	switch {
 	case len(t.edits) > 0:
-		g.goOn(h, t, word)
+		g.editVersion(h, t, word)
 	case h.Rand().IntN(4) == 0:
 		g.write(h, e, word, nil)
 	default:
@@ -265,9 +265,9 @@ func (g *grapher) draft(h *sim.Hands, e []byte, word string) {
 	}
 }
 
-// goOn edits the version that one of the edits that she was shown made or, one time in three, what a few of them came to, after
-// which she goes back to one of these alone.
-func (g *grapher) goOn(h *sim.Hands, t *reading, word string) {
+// editVersion edits the version made by one known edit or, one time in three, the merge of a few. After a merge, its next
+// edit goes back to one of those edits alone.
+func (g *graphClient) editVersion(h *sim.Hands, t *watchedText, word string) {
 	version := [][]byte{t.edits[h.Rand().IntN(len(t.edits))]}
 	if len(t.merged) > 0 {
 		version, t.merged = t.merged[:1], nil

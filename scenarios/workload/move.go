@@ -12,15 +12,16 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Move is an owner who gives her spaces to other beacons, or to some of the old ones and a new one (REP-2). She tries until they answer.
+// Move has an owner move its spaces to another set of beacons, which may overlap the old one (REP-2). The client retries
+// until the beacons respond.
 type Move struct {
-	By   []string      `yaml:"by"`             // groups of owners, of whom one is drawn
-	To   []string      `yaml:"to"`             // groups of beacons: all their hosts that hold a space
-	Acks int           `yaml:"acks,omitempty"` // 0 is a majority
+	By   []string      `yaml:"by"`             // groups of owners; one host is chosen at random
+	To   []string      `yaml:"to"`             // groups of beacons; all their hosts that replicate the space are used
+	Acks int           `yaml:"acks,omitempty"` // write quorum; 0 means a majority
 	At   time.Duration `yaml:"at"`
 }
 
-// SpacesMoved is a count of the ledger.
+// SpacesMoved is a ledger count.
 const SpacesMoved = "moves of a space begun"
 
 func (*Move) Kind() string { return "move" }
@@ -32,12 +33,12 @@ func (*Move) Claims() []string { return []string{SpacesMoved} }
 
 func (m *Move) Scripts(env *Env, r *rand.Rand) (scripts []sim.Script, err error) {
 	owners, err := env.group("by", m.By...)
-	beacons, wrong := env.group("to", m.To...)
-	if err := cmp.Or(err, wrong); err != nil {
+	beacons, argErr := env.group("to", m.To...)
+	if err := cmp.Or(err, argErr); err != nil {
 		return nil, err
 	}
-	if m.At < start || m.At > env.Duration {
-		return nil, fmt.Errorf("at: %v is not in %v..%v", m.At, start, env.Duration)
+	if m.At < firstOpTime || m.At > env.Duration {
+		return nil, fmt.Errorf("at: %v is not in %v..%v", m.At, firstOpTime, env.Duration)
 	}
 	if slices.ContainsFunc(owners, func(s Seat) bool { return s.Role != "owner" }) {
 		return nil, fmt.Errorf("by: only owners move a space: give each of %q role: owner", m.By)
@@ -66,28 +67,28 @@ func (m *Move) Scripts(env *Env, r *rand.Rand) (scripts []sim.Script, err error)
 	return scripts, nil
 }
 
-type mover struct {
+type moveClient struct {
 	user
 	to map[string]any
 }
 
-func newMover(a args) (sim.Person, error) {
+func newMoveClient(a args) (sim.Person, error) {
 	hosts, err := netsim.ParseHosts(a.text("to"))
 	if err != nil {
 		return nil, fmt.Errorf("to: %w", err)
 	}
 	u, err := newUser(a)
-	acks, wrong := a.number("acks")
-	return &mover{u, map[string]any{"beacons": slices.Collect(hosts.All()), "acks": acks}}, cmp.Or(err, wrong)
+	acks, argErr := a.number("acks")
+	return &moveClient{u, map[string]any{"beacons": slices.Collect(hosts.All()), "acks": acks}}, cmp.Or(err, argErr)
 }
 
-func (p *mover) Wake(_ step.Now, h *sim.Hands) {
+func (p *moveClient) Wake(_ step.Now, h *sim.Hands) {
 	if p.wake(h) > 0 {
 		p.ask(h, "place_space", p.to)
 	}
 }
 
-func (p *mover) See(_ step.Now, r *step.Reply, h *sim.Hands) {
+func (p *moveClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 	switch {
 	case p.answered(r) != "place_space":
 	case r.Status == step.Accepted:

@@ -13,24 +13,25 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Outline is people who arrange few shared things in one tree, put steps into one order, fill the cells of one table and set one
-// date (VM-3), so that many move the same thing at once, or one under the other. Only who has a kernel of schema 2 can.
+// Outline has clients arrange a few shared elements in one tree, order the steps of one list, fill the cells of one table
+// and set one date (VM-3). Many of them move the same element at once, or two elements under each other. Only hosts with
+// node release 2 or later take part.
 type Outline struct {
 	Groups     []string `yaml:"groups"`
-	Authors    int      `yaml:"authors,omitempty"` // at most so many of them; 0 is all
+	Authors    int      `yaml:"authors,omitempty"` // maximum number of clients; 0 means all
 	Operations int      `yaml:"operations"`
-	Alone      bool     `yaml:"alone,omitempty"`    // each has an outline of her own
-	Moves      bool     `yaml:"moves,omitempty"`    // they do nothing but move a few things in the tree
-	Canaries   bool     `yaml:"canaries,omitempty"` // as in chat: in steps, cells and dates
+	Alone      bool     `yaml:"alone,omitempty"`    // each client has its own outline
+	Moves      bool     `yaml:"moves,omitempty"`    // clients only move a few elements in the tree
+	Canaries   bool     `yaml:"canaries,omitempty"` // as in Chat: in steps, cells and dates
 }
 
 func (*Outline) Kind() string { return "outline" }
 
 func (o *Outline) Deeds() (int, error) {
-	return o.Operations, cmp.Or(within("authors", o.Authors, maxPeople), within("operations", o.Operations, MaxDeeds))
+	return o.Operations, cmp.Or(checkRange("authors", o.Authors, maxClients), checkRange("operations", o.Operations, MaxDeeds))
 }
 
-// Claims implements Claimer. Few deeds may, by chance, take nothing away.
+// Claims implements Claimer. A short workload may remove nothing by chance, so it claims nothing.
 func (o *Outline) Claims() []string {
 	if o.Operations >= 150 && !o.Moves {
 		return []string{ThingsTakenOut, CellsCleared, StepsMoved, SecondThoughts}
@@ -45,10 +46,10 @@ func (o *Outline) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	}
 	seats = slices.DeleteFunc(slices.Clone(seats), func(s Seat) bool { return s.Kernel < 2 })
 	if len(seats) == 0 {
-		return nil, errors.New("groups: nobody in them has kernel 2")
+		return nil, errors.New("groups: none of their hosts runs node release 2 or later")
 	}
-	seats = some(seats, o.Authors, r)
-	times, err := env.deeds(seats, o.Operations, r)
+	seats = sampleHosts(seats, o.Authors, r)
+	times, err := env.sampleTimes(seats, o.Operations, r)
 	if err != nil {
 		return nil, err
 	}
@@ -71,31 +72,31 @@ func (o *Outline) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	return scripts, nil
 }
 
-// arranger is a person at the outline of her space. The first of its things, by name, is the root.
-type arranger struct {
+// outlineClient edits the outline of its space. The element with the smallest id is the root.
+type outlineClient struct {
 	user
-	kind    string // the type of all that is in it
+	kind    string // the type of the outline's elements
 	moves   bool
 	waiting int
-	steps   map[uint64][]byte // requests for the steps of an element, of which something is to be done to one
+	steps   map[uint64][]byte // pending views of an element's steps, after which the list is edited
 }
 
-// things is how many an outline has; fewer make more conflicts.
-const things = 9
+// outlineSize is the number of elements that an outline aims for. Fewer cause more conflicts.
+const outlineSize = 9
 
-func newArranger(a args) (sim.Person, error) {
+func newOutlineClient(a args) (sim.Person, error) {
 	u, err := newUser(a)
-	return &arranger{user: u, kind: "thing" + a.text("of"), moves: a.text("moves") == "yes", steps: map[uint64][]byte{}}, err
+	return &outlineClient{user: u, kind: "thing" + a.text("of"), moves: a.text("moves") == "yes", steps: map[uint64][]byte{}}, err
 }
 
-func (p *arranger) Wake(_ step.Now, h *sim.Hands) {
+func (p *outlineClient) Wake(_ step.Now, h *sim.Hands) {
 	if due := p.wake(h); due > 0 {
 		p.waiting += due
 		p.ask(h, "find", map[string]any{"type": p.kind})
 	}
 }
 
-func (p *arranger) See(_ step.Now, r *step.Reply, h *sim.Hands) {
+func (p *outlineClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 	var v struct {
 		Elements [][]byte `cbor:"elements"`
 		Items    [][]byte `cbor:"items"`
@@ -106,7 +107,7 @@ func (p *arranger) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 	}
 	if root := p.steps[r.Request]; root != nil {
 		delete(p.steps, r.Request)
-		p.step(h, root, v.Items)
+		p.editList(h, root, v.Items)
 	}
 	if do != "find" {
 		return
@@ -116,8 +117,8 @@ func (p *arranger) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 	}
 }
 
-// step adds one to those that she sees, or changes one of them.
-func (p *arranger) step(h *sim.Hands, root []byte, items [][]byte) {
+// editList inserts a step among the visible ones, or moves, changes or removes one.
+func (p *outlineClient) editList(h *sim.Hands, root []byte, items [][]byte) {
 	r := h.Rand()
 	m := map[string]any{"element": root, "prop": "steps"}
 	do := "list_insert"
@@ -136,9 +137,9 @@ func (p *arranger) step(h *sim.Hands, root []byte, items [][]byte) {
 	}
 }
 
-func (p *arranger) act(h *sim.Hands, known [][]byte) {
+func (p *outlineClient) act(h *sim.Hands, known [][]byte) {
 	r := h.Rand()
-	if len(known) < 2 || p.moves && len(known) < 4 || !p.moves && len(known) < things && r.IntN(3) == 0 {
+	if len(known) < 2 || p.moves && len(known) < 4 || !p.moves && len(known) < outlineSize && r.IntN(3) == 0 {
 		p.ask(h, "graph_create", map[string]any{"type": p.kind})
 		return
 	}
@@ -157,7 +158,7 @@ func (p *arranger) act(h *sim.Hands, known [][]byte) {
 		}
 	case d < 50 || p.moves:
 		m["child"], m["parent"], m["value"] = child, parents[r.IntN(len(parents))], r.IntN(1<<16)
-		if r.IntN(3) == 0 { // whatever is not in the tree yet begins there
+		if r.IntN(3) == 0 { // elements enter the tree at the root
 			m["parent"] = root
 		}
 		p.ask(h, "tree_move", m)
@@ -169,7 +170,7 @@ func (p *arranger) act(h *sim.Hands, known [][]byte) {
 	case d < 74:
 		m["prop"], m["key"], m["value"] = "cells", key, here
 		p.ask(h, "map_put", m)
-		if r.IntN(4) == 0 { // on second thoughts
+		if r.IntN(4) == 0 { // undo it before it is committed
 			h.Count(SecondThoughts, 1)
 			p.ask(h, "map_remove", map[string]any{"element": root, "prop": "cells", "key": key})
 		}
@@ -179,7 +180,7 @@ func (p *arranger) act(h *sim.Hands, known [][]byte) {
 			h.Count(CellsCleared, 1)
 		}
 	case d < 92:
-		m["prop"], m["value"] = "due", vocabulary()[r.IntN(3)] // often what it is already
+		m["prop"], m["value"] = "due", vocabulary()[r.IntN(3)] // often the current value
 		p.ask(h, "graph_assign", m)
 		if r.IntN(4) == 0 {
 			h.Count(SecondThoughts, 1)

@@ -11,21 +11,21 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Queries is people who look for what others write: by words, by properties, along relations, around what they found before, and who
-// have it counted (VM-9, NODE-3). Now and then they write what is no query.
+// Queries has clients search what others write: by words, by properties, along relations, around earlier results, and with
+// aggregates (VM-9, NODE-3). Some of the queries are malformed.
 type Queries struct {
 	Groups     []string `yaml:"groups"`
-	Authors    int      `yaml:"authors,omitempty"` // at most so many of them; 0 is all
-	Operations int      `yaml:"operations"`        // how many queries in all
+	Authors    int      `yaml:"authors,omitempty"` // maximum number of clients; 0 means all
+	Operations int      `yaml:"operations"`        // total number of queries
 }
 
 func (*Queries) Kind() string { return "queries" }
 
 func (q *Queries) Deeds() (int, error) {
-	return q.Operations, cmp.Or(within("authors", q.Authors, maxPeople), within("operations", q.Operations, MaxDeeds))
+	return q.Operations, cmp.Or(checkRange("authors", q.Authors, maxClients), checkRange("operations", q.Operations, MaxDeeds))
 }
 
-// Claims implements Claimer. Few queries may, by chance, find nothing to look around.
+// Claims implements Claimer. A short workload may find nothing to search around by chance, so it claims nothing.
 func (q *Queries) Claims() []string {
 	if q.Operations >= 100 {
 		return []string{WordsFound, LookedAround, Senseless}
@@ -38,8 +38,8 @@ func (q *Queries) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	if err != nil {
 		return nil, err
 	}
-	seats = some(seats, q.Authors, r)
-	times, err := env.deeds(seats, q.Operations, r)
+	seats = sampleHosts(seats, q.Authors, r)
+	times, err := env.sampleTimes(seats, q.Operations, r)
 	if err != nil {
 		return nil, err
 	}
@@ -52,25 +52,25 @@ func (q *Queries) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	return scripts, nil
 }
 
-// seeker is a person who looks for things.
-type seeker struct {
+// queryClient sends random queries.
+type queryClient struct {
 	user
-	found [][]byte        // last
-	words map[uint64]bool // requests for what has some words
+	found [][]byte        // the last non-empty result
+	words map[uint64]bool // the requests that are full-text queries
 }
 
-func newSeeker(a args) (sim.Person, error) {
+func newQueryClient(a args) (sim.Person, error) {
 	u, err := newUser(a)
-	return &seeker{user: u, words: map[uint64]bool{}}, err
+	return &queryClient{user: u, words: map[uint64]bool{}}, err
 }
 
-func (p *seeker) Wake(_ step.Now, h *sim.Hands) {
+func (p *queryClient) Wake(_ step.Now, h *sim.Hands) {
 	for range p.wake(h) {
-		p.seek(h)
+		p.query(h)
 	}
 }
 
-func (p *seeker) See(_ step.Now, r *step.Reply, h *sim.Hands) {
+func (p *queryClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 	var v struct {
 		Elements [][]byte `cbor:"elements"`
 	}
@@ -83,8 +83,8 @@ func (p *seeker) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 	}
 }
 
-// seek asks one query.
-func (p *seeker) seek(h *sim.Hands) {
+// query sends one random query.
+func (p *queryClient) query(h *sim.Hands) {
 	r := h.Rand()
 	word := func() string { return vocabulary()[r.IntN(len(vocabulary()))] }
 	ask := func(format string, args ...any) uint64 {
@@ -112,8 +112,8 @@ func (p *seeker) seek(h *sim.Hands) {
 	case n < 18:
 		ask(`note[tags="%s"] <-%s *[title, colour!="%s"]`, word(), relations()[r.IntN(len(relations()))], word())
 	default:
-		slips := []string{``, `Message[`, `Message[text@"?"]`, `note ->`, `note ->follows:0 *`, `note | votes`, `note | first`, `#12f`, `note[votes>]`, `note[title~7]`, `note "title"`}
-		ask(`%s`, slips[r.IntN(len(slips))])
+		malformed := []string{``, `Message[`, `Message[text@"?"]`, `note ->`, `note ->follows:0 *`, `note | votes`, `note | first`, `#12f`, `note[votes>]`, `note[title~7]`, `note "title"`}
+		ask(`%s`, malformed[r.IntN(len(malformed))])
 		h.Count(Senseless, 1)
 	}
 }

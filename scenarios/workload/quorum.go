@@ -12,23 +12,23 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Quorum is people who count on a few elements and read them from a quorum of beacons (REP-5). They act in flurries, at the beginning of
-// each second and all on one element, so that what they do overlaps.
+// Quorum has clients increment a few counters and read them from a quorum of beacons (REP-5). They act in bursts at the
+// start of each second, all on the same element, so that their operations overlap.
 type Quorum struct {
 	Groups     []string      `yaml:"groups"`
-	Authors    int           `yaml:"authors,omitempty"` // at most so many of them; 0 is all
+	Authors    int           `yaml:"authors,omitempty"` // maximum number of clients; 0 means all
 	Operations int           `yaml:"operations"`
-	Reads      float64       `yaml:"reads"`           // share of these
-	Begin      time.Duration `yaml:"begin,omitempty"` // 0 is when all work does
-	End        time.Duration `yaml:"end,omitempty"`   // 0 is the whole run
+	Reads      float64       `yaml:"reads"`           // fraction of operations that are reads
+	Begin      time.Duration `yaml:"begin,omitempty"` // 0 means when other workloads begin
+	End        time.Duration `yaml:"end,omitempty"`   // 0 means the scenario's duration
 }
 
 const (
-	tallies = 8 // elements, which take turns
-	flurry  = 400 * time.Millisecond
+	counters    = 8 // elements, used in turn
+	burstLength = 400 * time.Millisecond
 )
 
-// Counts of the ledger.
+// Ledger counts.
 const (
 	QuorumReads  = "quorum reads answered"
 	UnknownReads = "quorum reads unknown"
@@ -39,10 +39,11 @@ func (*Quorum) Kind() string { return "quorum" }
 func (*Quorum) needsPlaintext() {}
 
 func (q *Quorum) Deeds() (int, error) {
-	return q.Operations, cmp.Or(within("authors", q.Authors, maxPeople), within("operations", q.Operations, MaxDeeds))
+	return q.Operations, cmp.Or(checkRange("authors", q.Authors, maxClients), checkRange("operations", q.Operations, MaxDeeds))
 }
 
-// Claims implements Claimer: where no space has beacons every read is denied, and no checker of reads sits.
+// Claims implements Claimer. Without it a scenario with no beacons would pass: every read is denied, and no checker of
+// reads is active.
 func (q *Quorum) Claims() []string {
 	if q.Reads == 0 {
 		return nil
@@ -52,23 +53,23 @@ func (q *Quorum) Claims() []string {
 
 func (q *Quorum) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	seats, err := env.group("groups", q.Groups...)
-	begin, part := cmp.Or(q.Begin, start), *env
-	part.Duration = min(cmp.Or(q.End, env.Duration), env.Duration) - begin + start
+	begin, part := cmp.Or(q.Begin, firstOpTime), *env
+	part.Duration = min(cmp.Or(q.End, env.Duration), env.Duration) - begin + firstOpTime
 	switch {
 	case err != nil:
 		return nil, err
 	case !(q.Reads >= 0 && q.Reads <= 1):
-		return nil, fmt.Errorf("reads: %v is not a share", q.Reads)
-	case begin < 0 || part.Duration <= start:
+		return nil, fmt.Errorf("reads: %v is not a fraction in 0..1", q.Reads)
+	case begin < 0 || part.Duration <= firstOpTime:
 		return nil, fmt.Errorf("begin: %v is not between 0 and the end", begin)
 	}
-	seats = some(seats, q.Authors, r)
-	times, err := part.deeds(seats, q.Operations, r)
+	seats = sampleHosts(seats, q.Authors, r)
+	times, err := part.sampleTimes(seats, q.Operations, r)
 	var scripts []sim.Script
 	for i, own := range times {
 		for k := range own {
-			at := own[k] - start + begin
-			own[k] = at.Truncate(time.Second) + at%time.Second*flurry/time.Second
+			at := own[k] - firstOpTime + begin
+			own[k] = at.Truncate(time.Second) + at%time.Second*burstLength/time.Second
 		}
 		if s := seats[i]; len(own) > 0 {
 			scripts = append(scripts, script(s, "quorum", s.Spaces[r.IntN(len(s.Spaces))], sim.Arg{Name: "times", Value: writeTimes(own)}, sim.Arg{Name: "reads", Value: fmt.Sprint(q.Reads)}))
@@ -77,25 +78,25 @@ func (q *Quorum) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	return scripts, err
 }
 
-// teller looks for the elements at her own host, and then counts or reads.
-type teller struct {
+// quorumClient finds the counters on its own node, and then increments or reads one.
+type quorumClient struct {
 	user
 	reads float64
 }
 
-func newTeller(a args) (sim.Person, error) {
+func newQuorumClient(a args) (sim.Person, error) {
 	u, err := newUser(a)
-	reads, wrong := a.share("reads")
-	return &teller{u, reads}, cmp.Or(err, wrong)
+	reads, argErr := a.share("reads")
+	return &quorumClient{u, reads}, cmp.Or(err, argErr)
 }
 
-func (p *teller) Wake(_ step.Now, h *sim.Hands) {
+func (p *quorumClient) Wake(_ step.Now, h *sim.Hands) {
 	for range p.wake(h) {
 		p.ask(h, "find", map[string]any{"type": "tally"})
 	}
 }
 
-func (p *teller) See(_ step.Now, r *step.Reply, h *sim.Hands) {
+func (p *quorumClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 	var v struct {
 		Elements [][]byte `cbor:"elements"`
 		Unknown  bool     `cbor:"unknown"`
@@ -107,17 +108,17 @@ func (p *teller) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 	case do == "view_quorum":
 		h.Count(QuorumReads, 1)
 	case do == "find":
-		p.act(h, v.Elements[:min(len(v.Elements), tallies)])
+		p.act(h, v.Elements[:min(len(v.Elements), counters)])
 	}
 }
 
-func (p *teller) act(h *sim.Hands, known [][]byte) {
+func (p *quorumClient) act(h *sim.Hands, known [][]byte) {
 	reads, turn := h.Rand().Float64() < p.reads, int(h.Time()/time.Second)
 	switch {
-	case !reads && len(known) < tallies:
+	case !reads && len(known) < counters:
 		p.ask(h, "graph_create", map[string]any{"type": "tally"})
 	case !reads:
-		p.ask(h, "graph_count", map[string]any{"element": known[turn%tallies], "prop": "votes", "delta": 1})
+		p.ask(h, "graph_count", map[string]any{"element": known[turn%counters], "prop": "votes", "delta": 1})
 	case len(known) > 0:
 		p.ask(h, "view_quorum", map[string]any{"element": known[turn%len(known)]})
 	}

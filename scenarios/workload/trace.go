@@ -20,28 +20,29 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Trace is people who type a recorded text again, each transaction against exactly its recorded parents, as soon as the
-// author's replica shows them. The format is that of concurrent editing traces (josephg/editing-traces).
+// Trace replays a recorded editing session. Each transaction is applied to exactly its recorded parents, as soon as its
+// author's node shows them. The file format is that of the concurrent traces in josephg/editing-traces.
 type Trace struct {
-	Writers []string      `yaml:"writers"`       // groups of writers: as many hosts as the trace has agents
-	File    string        `yaml:"file"`          // the trace, gzip or plain
-	Gap     time.Duration `yaml:"gap,omitempty"` // mean time between a transaction and the author's next, beside the pauses of pace; 0 is 1 ms
-	Limit   int           `yaml:"limit,omitempty"`
+	Writers []string      `yaml:"writers"`         // groups with at least as many hosts as the trace has agents
+	File    string        `yaml:"file"`            // the trace, gzip or plain
+	Gap     time.Duration `yaml:"gap,omitempty"`   // mean time between an author's transactions, not counting pauses; 0 means 1 ms
+	Limit   int           `yaml:"limit,omitempty"` // maximum number of transactions to replay; 0 means all
 
-	// Near and Far bound the latency between any two writers, one way and before jitter, straight or by way of a third host:
-	// the network is drawn again until they are so seated. Nearer, a writer hears the other before he could write what the recording has at once; farther, a
-	// text takes long. 0 is no bound.
+	// Near and Far bound the one-way latency between any two writers, before jitter, directly or via a third host. The
+	// network is generated again until it meets them. If writers are too near, one sees the other's edits before making
+	// those that the recording has as concurrent; if they are too far apart, the replay is slow. 0 means no bound.
 	Near time.Duration `yaml:"near,omitempty"`
 	Far  time.Duration `yaml:"far,omitempty"`
-	// Concurrent is the share of the recorded merges that must be truly concurrent (see Concurrent), or the run is invalid:
-	// it replayed in turn what it claims to replay at once. 0 is 0.886: of friendsforever's 2,258, 2,000 are 0.8857.
+	// Concurrent is the fraction of the recorded merges that must be truly concurrent (see the function Concurrent). Below
+	// it the run is invalid, because it replayed sequentially what it claims to replay concurrently. 0 means 0.886, just
+	// above 2,000 of the 2,258 merges of friendsforever.
 	Concurrent float64 `yaml:"concurrent,omitempty"`
 }
 
-// defaultConcurrent is what Trace.Concurrent says when it says nothing.
+// defaultConcurrent is the default of Trace.Concurrent.
 const defaultConcurrent = 0.886
 
-// Share is the share of the recorded merges that must be truly concurrent.
+// Share returns the fraction of the recorded merges that must be truly concurrent.
 func (t *Trace) Share() float64 {
 	if t.Concurrent > 0 {
 		return t.Concurrent
@@ -69,10 +70,10 @@ func (*Trace) options(all []Spec) (options []Option) {
 	return options
 }
 
-// Deeds implements Spec. What a trace holds is bounded by the size of its file.
-func (t *Trace) Deeds() (int, error) { return 0, within("limit", t.Limit, math.MaxInt32) }
+// Deeds returns 0: the limit on the file's size bounds the transactions.
+func (t *Trace) Deeds() (int, error) { return 0, checkRange("limit", t.Limit, math.MaxInt32) }
 
-// The element that the writers type into.
+// The element type and the property that the writers edit.
 const (
 	TextType = "text"
 	TextProp = "body"
@@ -85,14 +86,14 @@ type Recording struct {
 	Txns       []Transaction `json:"txns"`
 }
 
-// Transaction is what one agent did at once: patches [position, deleted, inserted] in code points, one after the other.
+// Transaction is one atomic edit by an agent: a sequence of patches [position, deleted, inserted], in code points.
 type Transaction struct {
 	Parents []int             `json:"parents"`
 	Agent   int               `json:"agent"`
 	Patches []json.RawMessage `json:"patches"`
 }
 
-// maxTrace bounds a trace file, unpacked.
+// maxTrace limits the uncompressed size of a trace file.
 const maxTrace = 256 << 20
 
 // ReadRecording reads and checks a trace. Errors name the transaction and the field.
@@ -120,7 +121,7 @@ func ReadRecording(file string, b []byte) (*Recording, error) {
 		}
 		agents = max(agents, t.Agent+1)
 		if i > 0 && t.Parents == nil {
-			return nil, fmt.Errorf("%s: txns[%d].parents: missing: it records one writer after another, nothing at once", file, i)
+			return nil, fmt.Errorf("%s: txns[%d].parents: missing: this is a sequential trace, not a concurrent one", file, i)
 		}
 		for _, p := range t.Parents {
 			if p < 0 || p >= i {
@@ -142,7 +143,7 @@ func ReadRecording(file string, b []byte) (*Recording, error) {
 
 // patch reads [position, deleted, inserted].
 func patch(raw json.RawMessage) ([]any, error) {
-	var pos, del uint32 // a trace file is shorter than these can tell
+	var pos, del uint32 // large enough for any file within maxTrace
 	var ins string
 	fields := []any{&pos, &del, &ins}
 	if err := json.Unmarshal(raw, &fields); err != nil {
@@ -172,9 +173,9 @@ func (t *Trace) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	}
 	switch {
 	case t.Near < 0 || t.Far < 0 || t.Far > 0 && t.Far < t.Near:
-		return nil, fmt.Errorf("near: %v to far: %v is no range of latencies", t.Near, t.Far)
+		return nil, fmt.Errorf("near: %v to far: %v is not a valid range of latencies", t.Near, t.Far)
 	case !(t.Concurrent >= 0 && t.Concurrent <= 1):
-		return nil, fmt.Errorf("concurrent: %v is not a share in 0..1", t.Concurrent)
+		return nil, fmt.Errorf("concurrent: %v is not a fraction in 0..1", t.Concurrent)
 	case rec.upTo(t.Limit).merges() == 0:
 		return nil, fmt.Errorf("file: %s: none of the transactions to replay merges what two agents wrote: nothing in them is concurrent", t.File)
 	}
@@ -198,7 +199,7 @@ func (t *Trace) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	return scripts, nil
 }
 
-// Writer is the person of one agent. The recording is handed to her by whoever seats her, since a script is text only.
+// Writer is the client of one agent. A script is only text, so the caller must supply the recording with Give.
 type Writer struct {
 	user
 	agent   int
@@ -207,16 +208,16 @@ type Writer struct {
 	limit   int
 	gap     time.Duration
 	rec     *Recording
-	place   []int           // transaction to how many of its agent's come before it
+	place   []int           // by transaction: its index among its agent's
 	pause   []time.Duration // by transaction, see pace
-	next    int             // the transaction that she makes next
-	from    time.Duration   // when she will have paused before it; 0 while she cannot make it
-	ids     [][][32]byte    // by agent, the operations of its transactions that she has seen
+	next    int             // its next transaction
+	from    time.Duration   // when the pause before next ends; 0 while next's parents are missing
+	ids     [][][32]byte    // by agent: the operation ids of the transactions seen so far
 	known   map[[32]byte]bool
-	shownAt [][]int // by own transaction made: of each agent, how many transactions she had been shown then
+	shownAt [][]int // by own transaction: how many of each agent's it had seen when it made that one
 	element []byte  // the text
-	busy    bool    // an edit is not accepted yet
-	due     bool    // the drawn gap has passed
+	busy    bool    // a request is not yet accepted
+	due     bool    // the random gap has passed
 	watched bool
 }
 
@@ -238,7 +239,7 @@ func newWriter(a args) (sim.Person, error) {
 	return w, nil
 }
 
-// Give hands the recording to the writer, before the run.
+// Give supplies the recording. It must be called before the run.
 func (w *Writer) Give(rec *Recording) {
 	w.rec = rec.upTo(w.limit)
 	w.ids, w.known = make([][][32]byte, rec.Agents), map[[32]byte]bool{}
@@ -251,7 +252,7 @@ func (w *Writer) Give(rec *Recording) {
 	w.next = w.following(-1)
 }
 
-// following finds this agent's transaction after one.
+// following returns the index of this agent's first transaction after i, or the number of transactions if there is none.
 func (w *Writer) following(i int) int {
 	for i++; i < len(w.rec.Txns) && w.rec.Txns[i].Agent != w.agent; i++ {
 	}
@@ -270,11 +271,11 @@ func (w *Writer) Wake(_ step.Now, h *sim.Hands) {
 		w.ask(h, "graph_create", map[string]any{"type": TextType})
 	case w.element == nil:
 		w.ask(h, "find", map[string]any{"type": TextType})
-		h.Wake(4 * hello)
+		h.Wake(4 * signInDelay)
 	case !w.watched:
 		w.watched = true
 		w.ask(h, "watch_text", map[string]any{"element": w.element, "prop": TextProp})
-		h.Wake(hello)
+		h.Wake(signInDelay)
 	default:
 		w.due = true
 		w.edit(h)
@@ -285,9 +286,9 @@ func (w *Writer) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 	do := w.answered(r)
 	switch {
 	case do == "graph_create" && r.Status == step.Accepted:
-		id, _ := operation(r)
+		id, _ := operationID(r)
 		w.element, w.busy = append(id[:], 0), false
-		h.Wake(hello)
+		h.Wake(signInDelay)
 	case do == "find" && r.Status == step.Shown:
 		var v struct {
 			Elements [][]byte `cbor:"elements"`
@@ -296,10 +297,10 @@ func (w *Writer) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 			w.element = v.Elements[0]
 		}
 	case do == "watch_text" && r.Status == step.Shown:
-		w.shown(r.Body)
+		w.onTextOps(r.Body)
 		w.edit(h)
 	case do == "edit_text" && r.Status == step.Accepted:
-		id, _ := operation(r)
+		id, _ := operationID(r)
 		w.learn(w.agent, id)
 		w.busy = false
 		h.Wake(time.Duration(1 + h.Rand().Int64N(int64(2*w.gap))))
@@ -308,9 +309,9 @@ func (w *Writer) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 	}
 }
 
-// shown takes the operations on the text that her replica shows since the last time, in its order. An author's own are in
-// the order in which he made them, so the k-th is his k-th transaction.
-func (w *Writer) shown(body []byte) {
+// onTextOps handles the new operations that the subscription reports. Each author's operations arrive in the order in
+// which they were made, so the k-th is that author's k-th transaction.
+func (w *Writer) onTextOps(body []byte) {
 	var v struct {
 		Ops []struct {
 			ID     []byte `cbor:"id"`
@@ -327,7 +328,8 @@ func (w *Writer) shown(body []byte) {
 	}
 }
 
-// learn takes in an operation once, however often it is shown: her own when it is accepted, and all again after a boot.
+// learn records an operation once, however often it is reported: its own operations are also reported on acceptance, and
+// all are reported again after a restart.
 func (w *Writer) learn(agent int, id [32]byte) {
 	if !w.known[id] {
 		w.known[id] = true
@@ -335,7 +337,7 @@ func (w *Writer) learn(agent int, id [32]byte) {
 	}
 }
 
-// edit makes the next transaction once its parents are shown, the gap has passed, and then its pause.
+// edit makes the next transaction once its parents are visible and both the gap and its pause have passed.
 func (w *Writer) edit(h *sim.Hands) {
 	if w.busy || !w.due || w.element == nil || w.next >= len(w.rec.Txns) {
 		return
@@ -362,7 +364,7 @@ func (w *Writer) edit(h *sim.Hands) {
 		patches[i], _ = patch(raw)
 	}
 	w.busy, w.due, w.from = true, false, 0
-	w.shownAt = append(w.shownAt, w.shownNow())
+	w.shownAt = append(w.shownAt, w.seenCounts())
 	w.next = w.following(w.next)
 	w.ask(h, "edit_text", map[string]any{"element": w.element, "prop": TextProp, "version": version, "patches": patches})
 	h.Count("transactions", 1)
@@ -371,8 +373,8 @@ func (w *Writer) edit(h *sim.Hands) {
 	}
 }
 
-// shownNow counts the transactions of each agent that her replica shows.
-func (w *Writer) shownNow() []int {
+// seenCounts returns the number of transactions seen from each agent.
+func (w *Writer) seenCounts() []int {
 	n := make([]int, len(w.ids))
 	for a, ids := range w.ids {
 		n[a] = len(ids)

@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// FuzzReadRecording: no file makes the reader of text traces panic, and what it takes can be replayed: parents are earlier
-// transactions, agents are counted.
+// FuzzReadRecording checks that no file makes ReadRecording panic, and that an accepted trace can be replayed: parents are
+// earlier transactions, and agents are counted.
 func FuzzReadRecording(f *testing.F) {
 	plain, err := json.Marshal(Generated(3))
 	if err != nil {

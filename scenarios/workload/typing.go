@@ -15,18 +15,18 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Typing is people who write one text of a space together, as in an editor (VM-3, APP-EDITOR). They write in bursts: each types
-// on where she left off, behind the last words, at the front or anywhere, and now and then takes a piece out, or marks one if her
-// kernel can.
+// Typing has clients edit one text per space together (VM-3, APP-EDITOR). They type in bursts: where they left off, after
+// one of the last words, at the front or anywhere. Sometimes they delete a range, or format one if their node release
+// supports marks.
 type Typing struct {
 	Groups  []string `yaml:"groups"`
-	Authors int      `yaml:"authors,omitempty"` // at most so many of them write; 0 is all
+	Authors int      `yaml:"authors,omitempty"` // maximum number of clients; 0 means all
 	Edits   int      `yaml:"edits"`
-	Blocks  bool     `yaml:"blocks,omitempty"` // they also split the text into blocks, join these, and make them headings and items
+	Blocks  bool     `yaml:"blocks,omitempty"` // also split the text into blocks, join blocks, and make them headings and items
 
-	Presence bool `yaml:"presence,omitempty"` // they also follow places in the text by cursors, and look how much all have seen
-	Watch    bool `yaml:"watch,omitempty"`    // their editors subscribe to the text
-	Canaries bool `yaml:"canaries,omitempty"` // as in chat: behind the first word of an edit, and in links
+	Presence bool `yaml:"presence,omitempty"` // also track positions with cursors, and ask how many operations are stable
+	Watch    bool `yaml:"watch,omitempty"`    // subscribe to the text
+	Canaries bool `yaml:"canaries,omitempty"` // as in Chat: after the first word of an edit, and in links
 }
 
 func (*Typing) Kind() string { return "typing" }
@@ -34,10 +34,10 @@ func (*Typing) Kind() string { return "typing" }
 func (t *Typing) size() *int { return &t.Edits }
 
 func (t *Typing) Deeds() (int, error) {
-	return t.Edits, cmp.Or(within("authors", t.Authors, maxPeople), within("edits", t.Edits, MaxDeeds))
+	return t.Edits, cmp.Or(checkRange("authors", t.Authors, maxClients), checkRange("edits", t.Edits, MaxDeeds))
 }
 
-// Claims implements Claimer. Few edits may, by chance, take nothing out.
+// Claims implements Claimer. A short workload may delete nothing by chance, so it claims nothing.
 func (t *Typing) Claims() []string {
 	if t.Edits < 100 {
 		return nil
@@ -52,7 +52,7 @@ func (t *Typing) Claims() []string {
 	return claims
 }
 
-// Between two edits of a burst, and how many a burst has at most.
+// The mean time between two edits of a burst, and the most edits in a burst.
 const (
 	keystroke = 200 * time.Millisecond
 	burst     = 8
@@ -66,20 +66,21 @@ func (t *Typing) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	if t.Edits <= 0 {
 		return nil, fmt.Errorf("edits: %d is not a positive count", t.Edits)
 	}
-	seats = some(seats, t.Authors, r)
+	seats = sampleHosts(seats, t.Authors, r)
 	times := make([][]time.Duration, len(seats))
 	for n := 0; n < t.Edits; {
 		if err := env.poll(n); err != nil {
 			return nil, err
 		}
 		i := r.IntN(len(seats))
-		at := start + time.Duration(r.Int64N(int64(max(env.Duration-start, 1))))
+		at := firstOpTime + time.Duration(r.Int64N(int64(max(env.Duration-firstOpTime, 1))))
 		for k := 1 + r.IntN(burst); k > 0 && n < t.Edits; k, n = k-1, n+1 {
 			times[i] = append(times[i], at)
-			at = min(at+keystroke/2+time.Duration(r.Int64N(int64(keystroke))), max(env.Duration, start))
+			at = min(at+keystroke/2+time.Duration(r.Int64N(int64(keystroke))), max(env.Duration, firstOpTime))
 		}
 	}
-	spaces, opener := make([][32]byte, len(seats)), map[[32]byte]int{} // who writes first opens the page: of the owners, whose right to it stays, if there are any
+	// The first honest writer creates the page. Owners take precedence, because their rights are never revoked.
+	spaces, opener := make([][32]byte, len(seats)), map[[32]byte]int{}
 	for i, s := range seats {
 		spaces[i] = s.Spaces[r.IntN(len(s.Spaces))]
 		if slices.Sort(times[i]); len(times[i]) > 0 && s.Liar == "" {
@@ -116,33 +117,33 @@ func (t *Typing) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	return scripts, nil
 }
 
-// typist is a person at the text of her space, which is the body of the page that whoever opens it creates.
-type typist struct {
+// typingClient edits its space's text, which is the body of a page that one of the clients creates.
+type typingClient struct {
 	user
 	opens   int
 	marks   bool
 	blocks  bool
-	opened  uint32 // the life in which she did
+	opened  uint32 // the boot in which it created the page
 	watches bool
-	watched uint32 // the life in which she began to
+	watched uint32 // the boot in which it subscribed
 	waiting int
 	page    []byte
-	last    string // that she wrote
+	last    string // the last word that it typed
 	written int
-	marked  int // where the last piece that she marked ended
+	marked  int // the end of the last range that it marked
 
-	presence *presence // nil if her editor has none
+	presence *presence // nil if it tracks no cursors
 }
 
-// pageType is the type of the element whose body people write together.
+// pageType is the type of the element whose body the clients edit.
 const pageType = "page"
 
-func newTypist(a args) (sim.Person, error) {
+func newTypingClient(a args) (sim.Person, error) {
 	u, err := newUser(a)
 	if err != nil {
 		return nil, err
 	}
-	t := &typist{user: u, marks: a.text("marks") == "true", blocks: a.text("blocks") == "true", watches: a.text("watch") == "true"}
+	t := &typingClient{user: u, marks: a.text("marks") == "true", blocks: a.text("blocks") == "true", watches: a.text("watch") == "true"}
 	if a.text("presence") == "true" {
 		t.presence = new(presence)
 	}
@@ -150,14 +151,14 @@ func newTypist(a args) (sim.Person, error) {
 	return t, err
 }
 
-func (t *typist) Wake(_ step.Now, h *sim.Hands) {
+func (t *typingClient) Wake(_ step.Now, h *sim.Hands) {
 	if due := t.wake(h); due > 0 {
 		t.waiting += due
 		t.ask(h, "find", map[string]any{"type": pageType})
 	}
 }
 
-func (t *typist) See(_ step.Now, r *step.Reply, h *sim.Hands) {
+func (t *typingClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 	do := t.answered(r)
 	var v struct {
 		Elements [][]byte `cbor:"elements"`
@@ -165,7 +166,7 @@ func (t *typist) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 	}
 	switch {
 	case do == "graph_create" && r.Status == step.Denied:
-		t.opened = 0 // the disk refused it: with her next edit she tries again
+		t.opened = 0 // the commit failed: try again at the next edit
 	case do == "graph_create" && r.Status == step.Accepted:
 		t.ask(h, "find", map[string]any{"type": pageType})
 	case r.Status != step.Shown || cbor.Unmarshal(r.Body, &v) != nil:
@@ -192,11 +193,11 @@ func (t *typist) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 	}
 }
 
-// write makes one edit of the text that she sees.
-func (t *typist) write(h *sim.Hands, text string) {
+// write makes one edit of the visible text.
+func (t *typingClient) write(h *sim.Hands, text string) {
 	r, length := h.Rand(), utf8.RuneCountInString(text)
 	if t.blocks && r.IntN(3) == 0 {
-		t.lay(h, []rune(text))
+		t.editBlocks(h, []rune(text))
 		return
 	}
 	if t.blocks && r.IntN(8) == 0 {
@@ -218,7 +219,7 @@ func (t *typist) write(h *sim.Hands, text string) {
 		if i := strings.Index(text, t.last); t.last != "" && i >= 0 {
 			at = utf8.RuneCountInString(text[:i+len(t.last)])
 		}
-	case 3, 4: // behind one of the last words, where others write too
+	case 3, 4: // after one of the last words, where others type too
 		for range r.IntN(4) {
 			text = text[:strings.LastIndexByte(strings.TrimSuffix(text, " "), ' ')+1]
 		}
@@ -234,7 +235,7 @@ func (t *typist) write(h *sim.Hands, text string) {
 		}
 	}
 	patches, outs := []any{[]any{at, out, word}}, int64(min(out, 1))
-	if r.IntN(4) == 0 { // and more at once, here and there: each patch sees the text that those before it leave
+	if r.IntN(4) == 0 { // further patches in the same edit; each applies to the result of the previous ones
 		for range 1 + r.IntN(4) {
 			wrote := utf8.RuneCountInString(word)
 			length += wrote - out
@@ -257,8 +258,8 @@ func (t *typist) write(h *sim.Hands, text string) {
 	}
 }
 
-// replaceAll puts one word in the place of another, wherever that stands in the text that she sees, in one edit.
-func (t *typist) replaceAll(h *sim.Hands, text string) {
+// replaceAll replaces up to 40 occurrences of one word in the visible text, in a single edit.
+func (t *typingClient) replaceAll(h *sim.Hands, text string) {
 	r := h.Rand()
 	from, to := vocabulary()[r.IntN(len(vocabulary()))], vocabulary()[r.IntN(len(vocabulary()))]
 	var patches []any
@@ -275,11 +276,11 @@ func (t *typist) replaceAll(h *sim.Hands, text string) {
 	}
 }
 
-// mark makes a piece of the text that she sees bold or a link, or takes that away.
-func (t *typist) mark(h *sim.Hands, length int) {
+// mark makes a range of the visible text bold, italic or a link, or removes such a mark.
+func (t *typingClient) mark(h *sim.Hands, length int) {
 	r := h.Rand()
 	at := r.IntN(length)
-	if t.marked < length && r.IntN(2) == 0 { // where the last one ended
+	if t.marked < length && r.IntN(2) == 0 { // adjacent to the last range
 		at = t.marked
 	}
 	n := 1 + r.IntN(min(40, length-at))
@@ -301,8 +302,8 @@ func (t *typist) mark(h *sim.Hands, length int) {
 // separator begins a block of a text.
 const separator = '\u2029'
 
-// lay splits a block of the text that she sees, joins two, says what some are, or looks at them all.
-func (t *typist) lay(h *sim.Hands, text []rune) {
+// editBlocks splits a block of the visible text, joins two, sets the type of some, or views them all.
+func (t *typingClient) editBlocks(h *sim.Hands, text []rune) {
 	r := h.Rand()
 	var begins []int
 	for i, c := range text {
@@ -316,7 +317,7 @@ func (t *typist) lay(h *sim.Hands, text []rune) {
 		t.ask(h, "view_blocks", m)
 	case d < 4 || len(begins) == 0:
 		at := r.IntN(len(text) + 1)
-		if r.IntN(4) == 0 { // above all, again and again
+		if r.IntN(4) == 0 { // repeated splits at the very top
 			at = 0
 		}
 		m["patches"] = []any{[]any{at, 0, string(separator)}}
@@ -330,7 +331,7 @@ func (t *typist) lay(h *sim.Hands, text []rune) {
 		}
 	default:
 		first := r.IntN(len(begins))
-		last := min(first+r.IntN(3), len(begins)-1) // of the blocks that she selects
+		last := min(first+r.IntN(3), len(begins)-1) // of the selected blocks
 		m["at"], m["length"], m["key"] = begins[first], begins[last]-begins[first]+1, "block"
 		m["value"] = []any{r.IntN(3), []string{"heading", "item", "quote", ""}[r.IntN(4)]}
 		t.ask(h, "mark_text", m)

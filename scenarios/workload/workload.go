@@ -1,5 +1,7 @@
-// Package workload holds what persons do, one file a kind: the fields that a scenario writes, the drawing of scripts from
-// them, and the person herself. A person sees only replies; she never looks into a node.
+// Package workload defines what simulated clients do. Each kind has a spec, which holds its YAML fields and generates
+// scripts, and a client, which executes one script. A client sees only its node's replies, never the node's state.
+//
+// To add a kind, write a file with its spec and client, and add one line to kinds. hooks.go lists the optional methods.
 package workload
 
 import (
@@ -11,20 +13,21 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Spec is one piece of work as a scenario writes it.
+// Spec is one workload of a scenario.
 type Spec interface {
 	Kind() string
-	// Deeds is how many things persons will do, of which a run bears so many. An error names a field over its bound.
+	// Deeds returns the number of client operations, which counts towards MaxDeeds. An error names a field that is out of
+	// range.
 	Deeds() (int, error)
-	// Scripts draws who does what, and when. An error names the field at fault.
+	// Scripts generates one script per client: what it does, and when. An error names the offending field.
 	Scripts(env *Env, r *rand.Rand) ([]sim.Script, error)
 }
 
-// Claimer is a Spec that says what persons must have tried for its scenario to test what it claims: names of counts in the
-// ledger, of which none may be 0.
+// Claimer is a Spec that names what its clients must attempt for a run to be valid. Each claim is the name of a ledger
+// count that must not stay 0.
 type Claimer interface{ Claims() []string }
 
-// Counts of the ledger that work claims.
+// Ledger counts that workloads claim.
 const (
 	Withdrawn     = "consents withdrawn"
 	AdminsRevoked = "admins revoked"
@@ -58,15 +61,15 @@ const (
 	BroughtBack = "operations that a file brought back"
 )
 
-// Env is what the drawing of scripts may know.
+// Env is the input of script generation.
 type Env struct {
 	Duration time.Duration
-	Groups   map[string][]Seat // by the scenario's name of the group
+	Groups   map[string][]Seat // by group name
 	Open     func(file string) ([]byte, error)
-	Stop     func() error // polled: an error ends the drawing; nil is never
+	Stop     func() error // polled; an error ends generation. May be nil
 }
 
-// poll asks Stop at every 64th of many things to be drawn.
+// poll calls Stop on every 64th iteration of a long loop.
 func (e *Env) poll(i int) error {
 	if i%64 == 0 && e.Stop != nil {
 		return e.Stop()
@@ -74,8 +77,9 @@ func (e *Env) poll(i int) error {
 	return nil
 }
 
-// deeds draws when each of the seats does something, n times in all: after the start, in order.
-func (e *Env) deeds(seats []Seat, n int, r *rand.Rand) ([][]time.Duration, error) {
+// sampleTimes spreads n operations at random over the hosts and over the time from firstOpTime to the end. It returns the
+// sorted times of each host.
+func (e *Env) sampleTimes(seats []Seat, n int, r *rand.Rand) ([][]time.Duration, error) {
 	if n <= 0 {
 		return nil, fmt.Errorf("operations: %d is not a positive count", n)
 	}
@@ -85,7 +89,7 @@ func (e *Env) deeds(seats []Seat, n int, r *rand.Rand) ([][]time.Duration, error
 			return nil, err
 		}
 		i := r.IntN(len(seats))
-		times[i] = append(times[i], start+time.Duration(r.Int64N(int64(max(e.Duration-start, 1)))))
+		times[i] = append(times[i], firstOpTime+time.Duration(r.Int64N(int64(max(e.Duration-firstOpTime, 1)))))
 	}
 	for _, t := range times {
 		slices.Sort(t)
@@ -93,61 +97,61 @@ func (e *Env) deeds(seats []Seat, n int, r *rand.Rand) ([][]time.Duration, error
 	return times, nil
 }
 
-// What one piece of work may ask at most. Of deeds it is also what all work of a scenario may ask together.
+// Limits of one workload. MaxDeeds also limits the sum over all workloads of a scenario.
 const (
 	MaxDeeds    = 1_000_000
-	maxPeople   = 100_000
+	maxClients  = 100_000
 	maxChannels = 10_000
 	maxTasks    = 10_000
 	maxSize     = 4096
 )
 
-// within holds a field to its bound; 0 is its default.
-func within(field string, n, most int) error {
+// checkRange checks that a field is in 0..most.
+func checkRange(field string, n, most int) error {
 	if n < 0 || n > most {
 		return fmt.Errorf("%s: %d is not in 0..%d", field, n, most)
 	}
 	return nil
 }
 
-// Seat is a host and its person.
+// Seat describes a host and its user.
 type Seat struct {
 	Host   sim.HostID
-	Seed   [32]byte   // of the person's identity key
-	Spaces [][32]byte // that the host holds
+	Seed   [32]byte   // of the user's identity key
+	Spaces [][32]byte // that the host replicates
 	Role   string
 	Kernel uint8
-	Device string // whose speed its jobs run at; empty has none to lend
+	Device string // compute device; empty if it has none
 	Liar   string
 	Beacon bool
 }
 
-// kind is one row of the list below.
+// kind pairs the constructor of a workload's spec with that of its client.
 type kind struct {
-	name   string
-	spec   func() Spec
-	person func(args) (sim.Person, error)
+	name      string
+	spec      func() Spec
+	newClient func(args) (sim.Person, error)
 }
 
 func kinds() []kind {
 	return []kind{
-		{"chat", func() Spec { return &Chat{} }, newChatter},
-		{"graph", func() Spec { return &Graph{} }, newGrapher},
-		{"roles", func() Spec { return &Roles{} }, newRoler},
-		{"duels", func() Spec { return &Duels{} }, newRoler},
-		{"passes", func() Spec { return &Passes{} }, newPasser},
-		{"compute", func() Spec { return &Compute{} }, newComputer},
+		{"chat", func() Spec { return &Chat{} }, newChatClient},
+		{"graph", func() Spec { return &Graph{} }, newGraphClient},
+		{"roles", func() Spec { return &Roles{} }, newRolesClient},
+		{"duels", func() Spec { return &Duels{} }, newRolesClient},
+		{"passes", func() Spec { return &Passes{} }, newGrantClient},
+		{"compute", func() Spec { return &Compute{} }, newComputeClient},
 		{"trace", func() Spec { return &Trace{} }, newWriter},
-		{"typing", func() Spec { return &Typing{} }, newTypist},
-		{"clumsy", func() Spec { return &Clumsy{} }, newClumsy},
-		{"visits", func() Spec { return &Visits{} }, newHost},
-		{"outline", func() Spec { return &Outline{} }, newArranger},
-		{"quorum", func() Spec { return &Quorum{} }, newTeller},
-		{"move", func() Spec { return &Move{} }, newMover},
-		{"across", func() Spec { return &Across{} }, newSurveyor},
-		{"broadcasts", func() Spec { return &Broadcasts{} }, newSender},
-		{"backups", func() Spec { return &Backups{} }, newKeeper},
-		{"queries", func() Spec { return &Queries{} }, newSeeker},
+		{"typing", func() Spec { return &Typing{} }, newTypingClient},
+		{"clumsy", func() Spec { return &Clumsy{} }, newNegativeClient},
+		{"visits", func() Spec { return &Visits{} }, newSharedDeviceClient},
+		{"outline", func() Spec { return &Outline{} }, newOutlineClient},
+		{"quorum", func() Spec { return &Quorum{} }, newQuorumClient},
+		{"move", func() Spec { return &Move{} }, newMoveClient},
+		{"across", func() Spec { return &Across{} }, newAcrossClient},
+		{"broadcasts", func() Spec { return &Broadcasts{} }, newBroadcastClient},
+		{"backups", func() Spec { return &Backups{} }, newBackupClient},
+		{"queries", func() Spec { return &Queries{} }, newQueryClient},
 	}
 }
 
@@ -160,7 +164,7 @@ func Kinds() []string {
 	return names
 }
 
-// NewSpec makes an empty spec of a kind; nil where there is no such kind.
+// NewSpec returns an empty spec of the named kind, or nil if there is no such kind.
 func NewSpec(name string) Spec {
 	for _, k := range kinds() {
 		if k.name == name {
@@ -170,21 +174,21 @@ func NewSpec(name string) Spec {
 	return nil
 }
 
-// New seats the person of a script.
+// New creates the client that executes a script.
 func New(s sim.Script) (sim.Person, error) {
 	for _, k := range kinds() {
 		if k.name == s.Kind {
-			p, err := k.person(args{s.Args})
+			p, err := k.newClient(args{s.Args})
 			if err != nil {
 				return nil, fmt.Errorf("script %s at host %d: %w", s.Kind, s.Host, err)
 			}
 			return p, nil
 		}
 	}
-	return nil, fmt.Errorf("script at host %d: there is no person of kind %q", s.Host, s.Kind)
+	return nil, fmt.Errorf("script at host %d: there is no client of kind %q", s.Host, s.Kind)
 }
 
-// group finds the seats of named groups, in host order.
+// group returns the hosts of the named groups, group by group. field is the YAML key to name in errors.
 func (e *Env) group(field string, names ...string) ([]Seat, error) {
 	var seats []Seat
 	for _, n := range names {
@@ -194,7 +198,7 @@ func (e *Env) group(field string, names ...string) ([]Seat, error) {
 		}
 		for _, s := range g {
 			if len(s.Spaces) == 0 {
-				return nil, fmt.Errorf("%s: host %d of group %q holds no space", field, s.Host, n)
+				return nil, fmt.Errorf("%s: host %d of group %q replicates no space", field, s.Host, n)
 			}
 		}
 		seats = append(seats, g...)
@@ -203,4 +207,19 @@ func (e *Env) group(field string, names ...string) ([]Seat, error) {
 		return nil, fmt.Errorf("%s: no host is in %q", field, names)
 	}
 	return seats, nil
+}
+
+// firstOpTime is the earliest time of a scheduled client operation. Only setup, such as creating channels, happens before
+// it.
+const firstOpTime = 2 * time.Second
+
+// sampleHosts returns a random n of the hosts, sorted by id, or all of them if n is 0. It shuffles its argument.
+func sampleHosts(seats []Seat, n int, r *rand.Rand) []Seat {
+	if n <= 0 || n >= len(seats) {
+		return seats
+	}
+	r.Shuffle(len(seats), func(i, j int) { seats[i], seats[j] = seats[j], seats[i] })
+	seats = seats[:n]
+	slices.SortFunc(seats, func(a, b Seat) int { return int(a.Host) - int(b.Host) })
+	return seats
 }

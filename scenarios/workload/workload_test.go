@@ -27,36 +27,36 @@ func testEnv(seats int) *Env {
 	return e
 }
 
-// TestErrorsNameTheField: what a scenario gets wrong is told by the name that it wrote.
+// TestErrorsNameTheField checks that an error begins with the YAML key that is wrong.
 func TestErrorsNameTheField(t *testing.T) {
 	people := []string{"people"}
 	for field, s := range map[string]Spec{
-		"groups: the":        &Chat{Groups: []string{"nobody"}, Operations: 1},
-		"groups: no host":    &Chat{Operations: 1},
-		"groups: host 99":    &Chat{Groups: []string{"homeless"}, Operations: 1},
-		"operations: 0":      &Chat{Groups: people},
-		"operations: -1":     &Graph{Groups: people, Operations: -1},
-		"by:":                &Roles{Of: people, Changes: 1},
-		"of:":                &Roles{By: people, Changes: 1},
-		"changes:":           &Roles{By: people, Of: people},
-		"revoke:":            &Roles{By: people, Of: people, Changes: 1, Revoke: 2},
-		"heirs:":             &Roles{By: people, Of: people, Heirs: []string{"nobody"}, Changes: 1},
-		"return:":            &Roles{By: people, Of: people, Changes: 1, Return: -1},
-		"until: 1s":          &Graph{Groups: people, Operations: 1, Until: time.Second},
-		"until: 1h":          &Graph{Groups: people, Operations: 1, Until: time.Hour},
-		"drafts:":            &Graph{Groups: people, Operations: 1, Drafts: 2},
-		"edits: 0":           &Typing{Groups: people},
-		"operations: -2":     &Clumsy{Groups: people, Operations: -2},
-		"operations: -3":     &Visits{Groups: people, Operations: -3},
-		"operations: -4":     &Outline{Groups: people, Operations: -4},
-		"operations: -5":     &Queries{Groups: people, Operations: -5},
-		"groups: nobody in":  &Outline{Groups: []string{"olds"}, Operations: 1},
-		"lenders:":           &Compute{Givers: people, Tasks: 1},
-		"givers:":            &Compute{Lenders: people, Tasks: 1},
-		"tasks:":             &Compute{Lenders: people, Givers: people},
-		"withdraw:":          &Compute{Lenders: people, Givers: people, Tasks: 1, Withdraw: -1},
-		"kernels: there is ": &Compute{Lenders: people, Givers: people, Tasks: 1, Kernels: []string{"none"}},
-		"file: no files":     &Trace{Writers: people, File: "x"},
+		"groups: the":                 &Chat{Groups: []string{"nobody"}, Operations: 1},
+		"groups: no host":             &Chat{Operations: 1},
+		"groups: host 99":             &Chat{Groups: []string{"homeless"}, Operations: 1},
+		"operations: 0":               &Chat{Groups: people},
+		"operations: -1":              &Graph{Groups: people, Operations: -1},
+		"by:":                         &Roles{Of: people, Changes: 1},
+		"of:":                         &Roles{By: people, Changes: 1},
+		"changes:":                    &Roles{By: people, Of: people},
+		"revoke:":                     &Roles{By: people, Of: people, Changes: 1, Revoke: 2},
+		"heirs:":                      &Roles{By: people, Of: people, Heirs: []string{"nobody"}, Changes: 1},
+		"return:":                     &Roles{By: people, Of: people, Changes: 1, Return: -1},
+		"until: 1s":                   &Graph{Groups: people, Operations: 1, Until: time.Second},
+		"until: 1h":                   &Graph{Groups: people, Operations: 1, Until: time.Hour},
+		"drafts:":                     &Graph{Groups: people, Operations: 1, Drafts: 2},
+		"edits: 0":                    &Typing{Groups: people},
+		"operations: -2":              &Clumsy{Groups: people, Operations: -2},
+		"operations: -3":              &Visits{Groups: people, Operations: -3},
+		"operations: -4":              &Outline{Groups: people, Operations: -4},
+		"operations: -5":              &Queries{Groups: people, Operations: -5},
+		"groups: none of their hosts": &Outline{Groups: []string{"olds"}, Operations: 1},
+		"lenders:":                    &Compute{Givers: people, Tasks: 1},
+		"givers:":                     &Compute{Lenders: people, Tasks: 1},
+		"tasks:":                      &Compute{Lenders: people, Givers: people},
+		"withdraw:":                   &Compute{Lenders: people, Givers: people, Tasks: 1, Withdraw: -1},
+		"kernels: there is ":          &Compute{Lenders: people, Givers: people, Tasks: 1, Kernels: []string{"none"}},
+		"file: no files":              &Trace{Writers: people, File: "x"},
 	} {
 		_, err := s.Scripts(testEnv(4), rand.New(rand.NewPCG(1, 1)))
 		if err == nil || !strings.HasPrefix(err.Error(), field) {
@@ -65,8 +65,8 @@ func TestErrorsNameTheField(t *testing.T) {
 	}
 }
 
-// TestScripts draws every kind of work: deeds lie within the run, at hosts and in spaces that there are; equal seeds draw
-// alike; and each script seats a person again.
+// TestScripts checks generated scripts: operations lie within the run, on existing hosts and spaces; equal seeds give
+// equal scripts; and each script makes a client.
 func TestScripts(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		people := []string{"people"}
@@ -104,7 +104,7 @@ func TestScripts(t *testing.T) {
 				a := args{x.Args}
 				times, _ := a.times("times")
 				for _, at := range times {
-					if at < 0 || at > max(env.Duration, 3*start)+time.Millisecond {
+					if at < 0 || at > max(env.Duration, 3*firstOpTime)+time.Millisecond {
 						t.Fatalf("%s: a deed at %v of %v", s.Kind(), at, env.Duration)
 					}
 				}
@@ -130,7 +130,8 @@ func TestScripts(t *testing.T) {
 	})
 }
 
-// TestReturns: who takes a role back gives it later, by the same hand, to the same person, and no more than she may give.
+// TestReturns checks that a revoked role is restored later, by the same user, to the same user, and no higher than the
+// granter may give.
 func TestReturns(t *testing.T) {
 	env := testEnv(0)
 	for i, role := range []string{"owner", "admin", "admin", "member", "guest"} {
@@ -155,7 +156,7 @@ func TestReturns(t *testing.T) {
 				t.Fatalf("%v, and then %v", scripts[0], scripts[1])
 			}
 			scripts = scripts[2:]
-			if a.text("was") == "guest" { // there is no other guest to give it on to
+			if a.text("was") == "guest" { // there is no other guest to grant to
 				continue
 			}
 			c := args{scripts[0].Args}
@@ -171,12 +172,12 @@ func TestReturns(t *testing.T) {
 	}
 }
 
-// TestNew: a script that was edited by hand is refused with the name of what is wrong in it.
+// TestNew checks that a hand-edited script is rejected with the name of the bad argument.
 func TestNew(t *testing.T) {
 	key := strings.Repeat("01", 32)
 	base := []sim.Arg{{Name: "identity", Value: key}, {Name: "space", Value: key}}
 	for want, s := range map[string]sim.Script{
-		"no person of kind": {Kind: "dance"},
+		"no client of kind": {Kind: "dance"},
 		"identity:":         {Kind: "chat"},
 		"space:":            {Kind: "graph", Args: base[:1]},
 		"opens:":            {Kind: "chat", Args: base},

@@ -20,14 +20,14 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// desk seats one person beside a host that answers as a test says, and writes down what she asks for.
+// desk runs one client against a host that replies as the test says, and records the client's requests.
 type desk struct {
 	answer func(do string, body map[string]any) (step.Status, any) // status 0 is silence
-	asked  []string                                                // what for, and "boot"
+	asked  []string                                                // request names, and "boot"
 	bodies []map[string]any
 }
 
-// keyboard is the process of one life.
+// keyboard is the host's process for one boot.
 type keyboard struct{ *desk }
 
 func (k keyboard) Step(_ step.Now, in step.Input, out *step.Effects) {
@@ -73,7 +73,7 @@ var (
 	home = [32]byte{9}
 )
 
-// play runs a script of a person at host 1 for ten seconds, with crashes, and gives the world's ledger.
+// play runs a client's script on host 1 for ten seconds, with crashes, and returns the ledger.
 func (d *desk) play(t *testing.T, kind string, args []sim.Arg, crashes ...sim.Window) *sim.Ledger {
 	t.Helper()
 	net, err := netsim.New(netsim.Config{Hosts: 2, Sites: netsim.Fixed(10 * time.Millisecond)})
@@ -93,7 +93,7 @@ func (d *desk) play(t *testing.T, kind string, args []sim.Arg, crashes ...sim.Wi
 	return w.Run().Ledger
 }
 
-// said compares what was asked for, in order, and that every request names the space.
+// said compares the requests with want, in order, and checks that each names the space.
 func (d *desk) said(t *testing.T, want ...string) {
 	t.Helper()
 	if !slices.Equal(d.asked, want) {
@@ -106,7 +106,7 @@ func (d *desk) said(t *testing.T, want ...string) {
 	}
 }
 
-// body is what the n-th request of a kind said.
+// body returns the n-th request of a kind.
 func (d *desk) body(t *testing.T, do string, n int) map[string]any {
 	t.Helper()
 	for _, b := range d.bodies {
@@ -148,7 +148,7 @@ func shows(elements ...[]byte) func(string, map[string]any) (step.Status, any) {
 	}
 }
 
-// TestSignIn: a person gives her own key at every boot, before anything else, and what a crash swallowed is not asked again.
+// TestSignIn checks that a client signs in first after every boot, and does not repeat requests that a crash swallowed.
 func TestSignIn(t *testing.T) {
 	d := &desk{answer: shows(element(1))}
 	l := d.play(t, "graph", []sim.Arg{arg("times", "1s 3s 6s")}, window(2, 4))
@@ -167,7 +167,8 @@ func TestSignIn(t *testing.T) {
 	}
 }
 
-// TestGrapher: she looks first, creates where there is nothing, and acts once for each deed.
+// TestGrapher checks that the graph client queries first, creates an element if there is none, and acts once per scheduled
+// time.
 func TestGrapher(t *testing.T) {
 	d := &desk{answer: shows()}
 	d.play(t, "graph", []sim.Arg{arg("times", "1s 2s 2s")})
@@ -212,18 +213,18 @@ func TestGrapher(t *testing.T) {
 
 	d = &desk{answer: func(do string, _ map[string]any) (step.Status, any) { return step.Denied, nil }}
 	d.play(t, "graph", []sim.Arg{arg("times", "1s")})
-	d.said(t, "boot", "sign_in", "find") // she acts on nothing that she was not shown
+	d.said(t, "boot", "sign_in", "find") // it acts only on elements that it was shown
 }
 
-// TestArranger: she makes things where there are few, and then does all that one can with a tree, a map, a list and a date: once for each
-// deed, never a thing under itself, never the root anywhere.
+// TestArranger checks that the outline client creates elements while there are few, and then uses every request on a tree,
+// a map, a list and a date. It acts once per scheduled time, and never moves the root or an element under itself.
 func TestArranger(t *testing.T) {
 	d := &desk{answer: shows(element(1))}
 	d.play(t, "outline", []sim.Arg{arg("times", "1s 2s")})
 	d.said(t, "boot", "sign_in", "find", "graph_create", "find", "graph_create")
 
 	var all [][]byte
-	for n := range byte(things) {
+	for n := range byte(outlineSize) {
 		all = append(all, element(n+1))
 	}
 	d = &desk{answer: func(do string, body map[string]any) (step.Status, any) {
@@ -253,7 +254,8 @@ func TestArranger(t *testing.T) {
 	}
 }
 
-// TestSeeker: she asks one query for each deed, of all kinds, and looks around what she found once she found something.
+// TestSeeker checks that the query client sends one query per scheduled time, of all kinds, and searches around earlier
+// results.
 func TestSeeker(t *testing.T) {
 	d := &desk{answer: func(string, map[string]any) (step.Status, any) {
 		return step.Shown, map[string]any{"elements": [][]byte{element(1), element(2)}}
@@ -281,10 +283,10 @@ func TestSeeker(t *testing.T) {
 	}
 }
 
-// TestDrafts: she watches a text once a life, edits what there is as long as she knows no edit of it, and then goes on from
-// one of those that she was shown, whose version she names, in its first word.
+// TestDrafts checks that the graph client subscribes to a text once per boot, edits the current text while it knows no
+// edit, and then edits the first word of a version that it was shown.
 func TestDrafts(t *testing.T) {
-	all := shows(slices.Repeat([][]byte{element(1)}, 6)...) // as many as make her create no more
+	all := shows(slices.Repeat([][]byte{element(1)}, 6)...) // enough that it creates no more
 	edit := append(make([]byte, 31), 9)
 	d := &desk{answer: func(do string, body map[string]any) (step.Status, any) {
 		if do == "watch_text" {
@@ -324,8 +326,8 @@ func TestDrafts(t *testing.T) {
 	}
 }
 
-// TestTypist: whoever opens the page creates it once a life, where there is none; each edit is of the text as she was just
-// shown it, in code points, and within it; of several patches each is of what those before it leave.
+// TestTypist checks that the page is created at most once per boot, and only if there is none. Each edit lies within the
+// text just shown, in code points, and each patch applies to the result of the previous ones.
 func TestTypist(t *testing.T) {
 	const text = "né 🎉 end "
 	var pages [][]byte
@@ -373,8 +375,8 @@ func TestTypist(t *testing.T) {
 	}
 }
 
-// TestChatter: she opens her channel once, waits until a view shows one, gives deeds up where there is none, and edits and
-// deletes only what was accepted.
+// TestChatter checks that the chat client creates its channel once, waits until a view shows one, drops operations if
+// there is none, and edits and deletes only accepted messages.
 func TestChatter(t *testing.T) {
 	opens := []sim.Arg{arg("opens", 1), arg("reacts", true), arg("watch", "no"), arg("times", "1s")}
 	d := &desk{answer: shows()}
@@ -442,7 +444,8 @@ func TestChatter(t *testing.T) {
 	}
 }
 
-// TestChatterDoubleClicks: a reaction is given twice before any answer, and what is taken back was given so.
+// TestChatterDoubleClicks checks that a reaction is added twice before any reply, and that only such reactions are
+// removed.
 func TestChatterDoubleClicks(t *testing.T) {
 	times := ""
 	for i := range 200 {
@@ -471,13 +474,13 @@ func TestChatterDoubleClicks(t *testing.T) {
 	}
 	for _, c := range []*Chat{{Twice: 2}, {Rename: -0.1}, {Twice: math.NaN()}} {
 		c.Groups, c.Operations = []string{"people"}, 1
-		if _, err := c.Scripts(&Env{Groups: map[string][]Seat{"people": {{Spaces: [][32]byte{{}}}}}}, nil); err == nil || !strings.Contains(err.Error(), "is not a share") {
+		if _, err := c.Scripts(&Env{Groups: map[string][]Seat{"people": {{Spaces: [][32]byte{{}}}}}}, nil); err == nil || !strings.Contains(err.Error(), "is not a fraction in 0..1") {
 			t.Errorf("%+v: %v", c, err)
 		}
 	}
 }
 
-// TestRoler: one gift or one removal, of the one named.
+// TestRoler checks that the roles client sends one grant or revocation, for the named user.
 func TestRoler(t *testing.T) {
 	whom := ed25519.NewKeyFromSeed(make([]byte, 32)).Public().(ed25519.PublicKey)
 	for do, role := range map[string]any{"grant": uint64(2), "revoke": nil} {
@@ -501,8 +504,9 @@ func TestRoler(t *testing.T) {
 	}
 }
 
-// TestClumsy: she moves in once a life, after she has signed in, and then asks for one sound thing and four slips a deed, over
-// all that a node takes. What she slips with is hers, but for the messages of others.
+// TestClumsy checks that the negative client sets up once per boot, after signing in, and then sends one valid and four
+// invalid requests per scheduled time, across all request kinds. They refer to its own elements, except for other users'
+// messages.
 func TestClumsy(t *testing.T) {
 	d := &desk{answer: shows(element(4), element(5))}
 	l := d.play(t, "clumsy", []sim.Arg{arg("watches", 3), arg("times", "2s "+strings.Repeat("2.5s ", 60)+"6s")}, window(3, 4))
@@ -518,7 +522,7 @@ func TestClumsy(t *testing.T) {
 			}
 		}
 	}
-	if sound := l.Counts[AtBounds] + l.Counts[Counted]; sound != 62 || l.Counts[Senseless] != slipsADeed*sound || l.Counts[AtBounds] == 0 || l.Counts[Counted] == 0 || l.Counts[TooManyWatched] != 6 {
+	if sound := l.Counts[AtBounds] + l.Counts[Counted]; sound != 62 || l.Counts[Senseless] != invalidPerValid*sound || l.Counts[AtBounds] == 0 || l.Counts[Counted] == 0 || l.Counts[TooManyWatched] != 6 {
 		t.Errorf("62 deeds are %v", l.Counts)
 	}
 	kinds, theirs := map[any]bool{}, false
@@ -538,7 +542,7 @@ func TestClumsy(t *testing.T) {
 	}
 }
 
-// TestComputer: consent is given, given again after a boot, and withdrawn; after that a boot gives it no more.
+// TestComputer checks that consent is given, repeated after a boot, withdrawn, and then no longer repeated.
 func TestComputer(t *testing.T) {
 	d := &desk{answer: shows()}
 	d.play(t, "compute", []sim.Arg{arg("times", "1s 5s")}, window(2, 3), window(6, 7))
@@ -568,7 +572,7 @@ func TestComputer(t *testing.T) {
 	}
 }
 
-// TestDown: a deed that falls due while the host is down is the world's to count, and not done later.
+// TestDown checks that an operation due while the host is down is counted by the simulator and not sent later.
 func TestDown(t *testing.T) {
 	whom := strings.Repeat("07", 32)
 	d := &desk{answer: shows()}

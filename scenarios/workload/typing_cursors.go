@@ -8,21 +8,22 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// presence is the places in a text that a typist's editor keeps: the first one, and the newest. They outlast her tab.
+// presence holds the cursors that a typing client tracks: its first one and the newest ones. They survive restarts.
 type presence struct {
 	cursors [][]byte
-	first   *int // where the first one was last seen
+	first   *int // the last known position of the first cursor
 }
 
-// keptCursors is how many places she follows.
+// keptCursors is the number of cursors that a client tracks.
 const keptCursors = 8
 
-// request asks where her cursors are, and for one more: anywhere in a text of this length, or just beyond it.
+// request returns a request for the positions of the cursors and for a new cursor, anywhere in a text of this length or
+// just beyond its end.
 func (p *presence) request(h *sim.Hands, page []byte, length int) map[string]any {
 	return map[string]any{"element": page, "prop": "body", "cursors": p.cursors, "positions": []int{h.Rand().IntN(length + 2)}}
 }
 
-// see takes the answer to that, or to view_storage.
+// see handles the reply to that request or to view_storage.
 func (p *presence) see(h *sim.Hands, body []byte) {
 	var v struct {
 		Cursors   [][]byte `cbor:"cursors"`

@@ -14,24 +14,24 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Passes is people who give others a member's rights on terms, or lend their own (APP-SUB). Each holder is given one in each space, in
-// the first third of the run.
+// Passes has clients give scoped grants of a member's rights, or delegate their own rights (APP-SUB). Each holder gets one
+// in each of its spaces, in the first third of the run.
 type Passes struct {
-	By       []string `yaml:"by"`                 // groups of owners and admins; with lend, of anybody
-	To       []string `yaml:"to"`                 // groups of the holders
-	Lend     bool     `yaml:"lend,omitempty"`     // they delegate, and do not grant
-	Policies bool     `yaml:"policies,omitempty"` // in turn: to chat, to edit some fields of notes, to work within one channel
-	Timed    float64  `yaml:"timed,omitempty"`    // share that lapse by the timekeepers, after a quarter of the run; half of these are renewed
-	Epochs   float64  `yaml:"epochs,omitempty"`   // share that lapse with an epoch: the first of by begins two
-	Rotated  float64  `yaml:"rotated,omitempty"`  // share of the delegations that are recalled, and given to another holder
+	By       []string `yaml:"by"`                 // groups of owners and admins; with Lend, any groups
+	To       []string `yaml:"to"`                 // groups of holders
+	Lend     bool     `yaml:"lend,omitempty"`     // delegate instead of grant
+	Policies bool     `yaml:"policies,omitempty"` // restrict the grants in turn to chat, to some fields of notes, and to one channel
+	Timed    float64  `yaml:"timed,omitempty"`    // fraction that expires by the timekeepers after a quarter of the run; half are renewed
+	Epochs   float64  `yaml:"epochs,omitempty"`   // fraction that expires with an epoch; the first host of By begins two epochs
+	Rotated  float64  `yaml:"rotated,omitempty"`  // fraction of delegations that are recalled and given to another holder
 }
 
-// PassesGiven is a count of the ledger.
+// PassesGiven is a ledger count.
 const PassesGiven = "passes given"
 
 func (*Passes) Kind() string { return "passes" }
 
-// Deeds are bounded by the hosts.
+// Deeds returns 0: the number of hosts bounds the operations.
 func (*Passes) Deeds() (int, error) { return 0, nil }
 
 // Claims implements Claimer.
@@ -39,18 +39,18 @@ func (*Passes) Claims() []string { return []string{PassesGiven} }
 
 func (w *Passes) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	by, err := env.group("by", w.By...)
-	to, missing := env.group("to", w.To...)
+	to, toErr := env.group("to", w.To...)
 	switch {
-	case cmp.Or(err, missing) != nil:
-		return nil, cmp.Or(err, missing)
+	case cmp.Or(err, toErr) != nil:
+		return nil, cmp.Or(err, toErr)
 	case !(w.Timed >= 0 && w.Epochs >= 0 && w.Timed+w.Epochs <= 1):
-		return nil, fmt.Errorf("timed, epochs: %v and %v are not shares of one whole", w.Timed, w.Epochs)
+		return nil, fmt.Errorf("timed, epochs: %v and %v must not be negative or add up to more than 1", w.Timed, w.Epochs)
 	case !(w.Rotated >= 0 && w.Rotated <= 1) || w.Rotated > 0 && !w.Lend:
-		return nil, fmt.Errorf("rotated: %v is not a share, or lend is not set", w.Rotated)
+		return nil, fmt.Errorf("rotated: %v is not a fraction in 0..1, or lend is not set", w.Rotated)
 	}
 	var scripts []sim.Script
 	act := func(s Seat, space [32]byte, do string, whom Seat, at time.Duration, terms ...sim.Arg) {
-		x := change(s, space, do, whom, at, 0)
+		x := roleChange(s, space, do, whom, at, 0)
 		x.Kind, x.Args = "passes", append(x.Args, terms...)
 		scripts = append(scripts, x)
 	}
@@ -64,7 +64,7 @@ func (w *Passes) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 			if len(issuers) == 0 {
 				continue
 			}
-			issuer, at := issuers[r.IntN(len(issuers))], later(start, env.Duration, r)
+			issuer, at := issuers[r.IntN(len(issuers))], later(firstOpTime, env.Duration, r)
 			var terms []sim.Arg
 			if w.Policies {
 				terms = append(terms, sim.Arg{Name: "policy", Value: policies()[i%len(policies())]})
@@ -96,33 +96,33 @@ func (w *Passes) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 
 func policies() []string { return []string{"chat", "fields", "channel"} }
 
-// passer gives one pass, takes one back, or begins an epoch.
-type passer struct {
+// grantClient gives one scoped grant, recalls one, or begins an epoch.
+type grantClient struct {
 	user
 	do, policy string
 	request    map[string]any
-	lasts      []time.Duration // none, or one
+	lasts      []time.Duration // the grant's lifetime, if it has one
 }
 
-func newPasser(a args) (sim.Person, error) {
+func newGrantClient(a args) (sim.Person, error) {
 	u, err := newUser(a)
-	whom, nobody := a.key("whom")
-	lasts, never := a.times("for")
-	p := &passer{user: u, do: a.text("do"), policy: a.text("policy"), lasts: lasts, request: map[string]any{"who": [][]byte{whom[:]}, "role": 2}}
+	whom, keyErr := a.key("whom")
+	lasts, timesErr := a.times("for")
+	p := &grantClient{user: u, do: a.text("do"), policy: a.text("policy"), lasts: lasts, request: map[string]any{"who": [][]byte{whom[:]}, "role": 2}}
 	switch {
-	case cmp.Or(err, nobody, never) != nil:
-		return nil, cmp.Or(err, nobody, never)
+	case cmp.Or(err, keyErr, timesErr) != nil:
+		return nil, cmp.Or(err, keyErr, timesErr)
 	case !slices.Contains([]string{"grant", "delegate", "recall", "begin_epoch"}, p.do):
-		return nil, fmt.Errorf("do: %q is none of grant, delegate, recall, begin_epoch", p.do)
+		return nil, fmt.Errorf("do: %q is not one of grant, delegate, recall, begin_epoch", p.do)
 	case p.policy != "" && !slices.Contains(policies(), p.policy):
-		return nil, fmt.Errorf("policy: %q is none of %v", p.policy, policies())
+		return nil, fmt.Errorf("policy: %q is not one of %v", p.policy, policies())
 	case a.text("epoch") != "":
 		p.request["epoch"], err = a.number("epoch")
 	}
 	return p, err
 }
 
-func (p *passer) Wake(now step.Now, h *sim.Hands) {
+func (p *grantClient) Wake(now step.Now, h *sim.Hands) {
 	if p.wake(h) == 0 {
 		return
 	}
@@ -132,7 +132,7 @@ func (p *passer) Wake(now step.Now, h *sim.Hands) {
 	p.ask(h, "list_channels", nil)
 }
 
-func (p *passer) See(_ step.Now, r *step.Reply, h *sim.Hands) {
+func (p *grantClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 	type clause = map[string]any
 	var channels struct {
 		Elements [][]byte `cbor:"elements"`

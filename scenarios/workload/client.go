@@ -12,24 +12,24 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// user is what all persons share: she signs in at every boot, has a space, acts at times written in the plan, and
-// remembers what she asked until it is answered.
+// user is embedded in every client. It signs in after each boot, keeps the script's schedule, and remembers each request
+// until its final reply.
 type user struct {
-	identity [32]byte
-	space    [32]byte
-	times    []time.Duration
-	next     int
-	late     time.Duration // after her tab opened anew she signs in
-	back     time.Duration // when she does
-	opened   uint32        // the life in which it did last
-	life     uint32
-	canaries bool
-	asked    map[uint64]string // request to what it was for
-	enc      cbor.EncMode
+	identity    [32]byte
+	space       [32]byte
+	times       []time.Duration
+	next        int
+	late        time.Duration // delay between a restart and signing in
+	signInAt    time.Duration // when that delay ends
+	delayedBoot uint32        // the boot for which signInAt was set
+	life        uint32
+	canaries    bool
+	asked       map[uint64]string // the name of each pending request
+	enc         cbor.EncMode
 }
 
-// hello is how long after the boot a person starts to act.
-const hello = 50 * time.Millisecond
+// signInDelay is how long a client waits after signing in before it acts.
+const signInDelay = 50 * time.Millisecond
 
 func newUser(a args) (user, error) {
 	u := user{asked: map[uint64]string{}, canaries: a.text("canaries") == "yes"}
@@ -54,7 +54,7 @@ func newUser(a args) (user, error) {
 	return u, err
 }
 
-// ask sends a request; a request to a host that is down is the world's to record.
+// ask sends a request. If the host is down, the simulator records that and issued is false.
 func (u *user) ask(h *sim.Hands, do string, fields map[string]any) (id uint64, issued bool) {
 	m := maps.Clone(fields)
 	if m == nil {
@@ -71,21 +71,22 @@ func (u *user) ask(h *sim.Hands, do string, fields map[string]any) (id uint64, i
 	return id, issued
 }
 
-// wake signs in after a boot, and says how many of the plan's deeds are due now. It asks to be woken for the next one.
+// wake signs in after a boot, and otherwise returns how many scheduled operations are due. It sets the timer for the next
+// one.
 func (u *user) wake(h *sim.Hands) (due int) {
 	now := h.Time()
-	if life := h.Life(); u.late > 0 && life > 1 && u.opened != life {
-		u.opened, u.back = life, now+u.late
+	if life := h.Life(); u.late > 0 && life > 1 && u.delayedBoot != life {
+		u.delayedBoot, u.signInAt = life, now+u.late
 		h.Wake(u.late)
 	}
-	if now < u.back {
+	if now < u.signInAt {
 		return 0
 	}
 	if h.Life() != u.life {
 		u.life = h.Life()
 		clear(u.asked)
 		u.ask(h, "sign_in", map[string]any{"seed": u.identity[:]})
-		h.Wake(hello)
+		h.Wake(signInDelay)
 		return 0
 	}
 	for u.next < len(u.times) && u.times[u.next] <= now {
@@ -98,7 +99,8 @@ func (u *user) wake(h *sim.Hands) (due int) {
 	return due
 }
 
-// answered tells what a reply was for, and forgets it once it is settled. A view that is watched is answered many times.
+// answered returns the name of the request that a reply belongs to, and forgets the request if the reply is final. A
+// subscription gets many replies.
 func (u *user) answered(r *step.Reply) string {
 	do := u.asked[r.Request]
 	once := do == "sign_in" || do == "find" || do == "query" || do == "list_channels" || do == "export_space" || do == "import_space" || strings.HasPrefix(do, "view_") && do != "view_chat"
@@ -108,8 +110,8 @@ func (u *user) answered(r *step.Reply) string {
 	return do
 }
 
-// operation reads the id out of an accepted or durable reply.
-func operation(r *step.Reply) (id [32]byte, ok bool) {
+// operationID returns the operation id in an "accepted" or "durable" reply.
+func operationID(r *step.Reply) (id [32]byte, ok bool) {
 	var body struct {
 		Op []byte `cbor:"op"`
 	}
@@ -119,7 +121,7 @@ func operation(r *step.Reply) (id [32]byte, ok bool) {
 	return [32]byte(body.Op), true
 }
 
-// canary is a word that nobody else will ever write, where the work asks for such.
+// canary returns a unique marker to append to a text, or "" if the workload uses none.
 func (u *user) canary(h *sim.Hands) string {
 	if !u.canaries {
 		return ""

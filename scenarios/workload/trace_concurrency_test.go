@@ -2,12 +2,12 @@ package workload
 
 import "testing"
 
-// TestConcurrent tells merges that were written at once from those that were written in turn, by what either had been shown.
+// TestConcurrent checks that concurrent merges are told from sequential ones by what each writer had seen.
 func TestConcurrent(t *testing.T) {
 	// Two fork from transaction 0; 3 merges 1 and 2.
 	rec := &Recording{Agents: 2, Txns: []Transaction{{Agent: 0}, {Agent: 0, Parents: []int{0}}, {Agent: 1, Parents: []int{0}}, {Agent: 1, Parents: []int{1, 2}}}}
 	for name, c := range map[string]struct {
-		first, second [][]int // what each had been shown at each of her transactions
+		first, second [][]int // what each writer had seen at each of its transactions
 		want          int
 	}{
 		"neither had heard the other": {[][]int{{0, 0}, {1, 0}}, [][]int{{1, 0}, {2, 1}}, 1},

@@ -10,9 +10,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// chatter is a person who chats. She edits and deletes what is hers, and reacts to what she has seen, writes in threads that she
-// has seen, and mentions whom she has seen write.
-type chatter struct {
+// chatClient edits and deletes its own messages. It reacts to messages, writes in threads and mentions authors that views
+// have shown it.
+type chatClient struct {
 	user
 	opens     int
 	reacts    bool
@@ -24,28 +24,28 @@ type chatter struct {
 	opened    bool
 	channels  [][]byte
 	threads   []thread
-	mine      [][]byte       // elements of her own messages that stand
-	seen      [][]byte       // messages of anybody that a view showed
-	writers   [][]byte       // their authors, each as often as she wrote
-	views     int            // of channels that she asked for
-	looked    []byte         // a channel that she will go on watching from her next deed on
-	watched   map[string]any // the view that she watches since last, as she asked for it
-	given     []reaction
-	doubled   reaction // given by a double click, and not taken back
-	rued      reaction // the last one that she took back
-	waiting   int      // deeds that wait for a channel to be seen
+	mine      [][]byte       // its own messages that it has not deleted
+	seen      [][]byte       // its own messages, and those that views have shown
+	writers   [][]byte       // the author of each message shown
+	views     int            // number of channel views requested
+	toWatch   []byte         // a channel to subscribe to at the next operation
+	watched   map[string]any // the request of the latest subscription
+	added     []reaction
+	doubled   reaction // added by a double click and not yet removed
+	removed   reaction // the last reaction that it removed
+	waiting   int      // operations that wait for the list of channels
 }
 
-// thread is a thread that she knows, and its channel.
+// thread is a known thread and its channel.
 type thread struct{ channel, element []byte }
 
-// reaction is one that she asked for, and has not asked to take back.
+// reaction is one that the client has added and not asked to remove.
 type reaction struct {
 	message []byte
 	emoji   string
 }
 
-func newChatter(a args) (sim.Person, error) {
+func newChatClient(a args) (sim.Person, error) {
 	u, err := newUser(a)
 	if err != nil {
 		return nil, err
@@ -63,10 +63,10 @@ func newChatter(a args) (sim.Person, error) {
 		return nil, err
 	}
 	twice, err := a.share("twice")
-	return &chatter{user: u, opens: opens, reacts: a.text("reacts") == "true", watch: a.text("watch") == "yes", moderates: a.text("moderates") == "yes", rename: rename, twice: twice, refile: refile}, err
+	return &chatClient{user: u, opens: opens, reacts: a.text("reacts") == "true", watch: a.text("watch") == "yes", moderates: a.text("moderates") == "yes", rename: rename, twice: twice, refile: refile}, err
 }
 
-func (c *chatter) Wake(_ step.Now, h *sim.Hands) {
+func (c *chatClient) Wake(_ step.Now, h *sim.Hands) {
 	due := c.wake(h)
 	if !c.opened && c.opens > 0 && len(c.asked) == 0 {
 		due++
@@ -84,7 +84,7 @@ func (c *chatter) Wake(_ step.Now, h *sim.Hands) {
 	}
 }
 
-func (c *chatter) See(_ step.Now, r *step.Reply, h *sim.Hands) {
+func (c *chatClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 	do := c.answered(r)
 	switch {
 	case r.Status == step.Shown && do == "list_channels":
@@ -103,9 +103,9 @@ func (c *chatter) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 			c.act(h)
 		}
 	case r.Status == step.Shown && do == "view_chat":
-		c.look(r.Body)
+		c.remember(r.Body)
 	case r.Status == step.Accepted:
-		id, ok := operation(r)
+		id, ok := operationID(r)
 		if !ok {
 			return
 		}
@@ -114,19 +114,20 @@ func (c *chatter) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 		case "send_message":
 			c.mine = append(c.mine, element)
 			c.seen = append(c.seen, element)
-			if c.watched != nil && h.Rand().IntN(3) == 0 { // in another window, before the first can show her message
+			if c.watched != nil && h.Rand().IntN(3) == 0 { // as from a second window, before the first can show the message
 				c.ask(h, "view_chat", c.watched)
 			}
 		}
 	}
 }
 
-// manySeen is how many messages a person remembers of what she is shown.
-const manySeen = 64
+// maxSeen is the number of messages and threads that a client remembers from views.
+const maxSeen = 64
 
-// look remembers the messages of a view. Who remembers enough need not read it: a view that is watched is shown often.
-func (c *chatter) look(body []byte) {
-	if len(c.seen) >= manySeen {
+// remember records the messages and threads of a view. Once it has enough it skips decoding, because a subscription
+// delivers views often.
+func (c *chatClient) remember(body []byte) {
+	if len(c.seen) >= maxSeen {
 		return
 	}
 	type message struct {
@@ -145,24 +146,24 @@ func (c *chatter) look(body []byte) {
 		return
 	}
 	for _, t := range v.Threads {
-		if len(c.threads) < manySeen {
+		if len(c.threads) < maxSeen {
 			c.threads = append(c.threads, thread{v.Channel, t.Thread})
 		}
 		v.Messages = append(v.Messages, t.Messages...)
 	}
 	for _, m := range v.Messages {
-		if len(c.seen) < manySeen {
+		if len(c.seen) < maxSeen {
 			c.seen, c.writers = append(c.seen, m.Message), append(c.writers, m.Author)
 		}
 	}
 }
 
-// act does one deed, drawn from what is possible now.
-func (c *chatter) act(h *sim.Hands) {
+// act performs one random operation among those that are possible now.
+func (c *chatClient) act(h *sim.Hands) {
 	r := h.Rand()
-	if c.looked != nil {
-		c.view(h, c.looked, true)
-		c.looked = nil
+	if c.toWatch != nil {
+		c.view(h, c.toWatch, true)
+		c.toWatch = nil
 	}
 	channel := c.channels[r.IntN(len(c.channels))]
 	if c.moderates {
@@ -170,7 +171,7 @@ func (c *chatter) act(h *sim.Hands) {
 		return
 	}
 	if c.rename > 0 && r.Float64() < c.rename {
-		if n := len(c.threads); n > 0 && r.IntN(4) == 0 { // what was said in a thread that is gone stands in its channel
+		if n := len(c.threads); n > 0 && r.IntN(4) == 0 { // the messages of a deleted thread move to its channel
 			c.ask(h, "graph_delete", map[string]any{"element": c.threads[n-1].element})
 			c.threads = c.threads[:n-1]
 			return
@@ -195,25 +196,25 @@ func (c *chatter) act(h *sim.Hands) {
 		i := r.IntN(len(c.mine))
 		c.ask(h, "delete_message", map[string]any{"message": c.mine[i]})
 		c.mine = slices.Delete(c.mine, i, i+1)
-	case d < 26 && len(c.given) > 0:
-		i := r.IntN(len(c.given))
-		c.rued = c.given[i]
-		c.ask(h, "remove_reaction", map[string]any{"message": c.rued.message, "emoji": c.rued.emoji})
-		c.given = slices.Delete(c.given, i, i+1)
+	case d < 26 && len(c.added) > 0:
+		i := r.IntN(len(c.added))
+		c.removed = c.added[i]
+		c.ask(h, "remove_reaction", map[string]any{"message": c.removed.message, "emoji": c.removed.emoji})
+		c.added = slices.Delete(c.added, i, i+1)
 	case d < 36 && c.reacts && len(c.seen) > 0:
 		g := reaction{c.seen[r.IntN(len(c.seen))], emojis()[r.IntN(len(emojis()))]}
-		if len(c.given) > 0 && r.IntN(2) == 0 { // another to what she liked already
-			g.message = c.given[r.IntN(len(c.given))].message
+		if len(c.added) > 0 && r.IntN(2) == 0 { // a second reaction to the same message
+			g.message = c.added[r.IntN(len(c.added))].message
 		}
-		if c.rued.message != nil && r.IntN(2) == 0 { // what she took back after all
-			g, c.rued = c.rued, reaction{}
+		if c.removed.message != nil && r.IntN(2) == 0 { // add a removed reaction again
+			g, c.removed = c.removed, reaction{}
 		}
 		c.ask(h, "add_reaction", map[string]any{"message": g.message, "emoji": g.emoji})
-		c.given = append(c.given, g)
+		c.added = append(c.added, g)
 	case d < 46:
 		now := c.watch && d%2 == 0
 		if c.watch && !now {
-			c.looked = channel
+			c.toWatch = channel
 		}
 		c.view(h, channel, now)
 		fallthrough
@@ -230,9 +231,9 @@ func (c *chatter) act(h *sim.Hands) {
 	}
 }
 
-// move turns the relation that holds a message in its channel to another, or deletes it. The message itself is not touched.
-func (c *chatter) move(h *sim.Hands, message, channel []byte) {
-	const inChannel = 2 // which mutation of a message's operation makes that relation
+// move redirects or deletes the relation that puts a message in its channel, without touching the message.
+func (c *chatClient) move(h *sim.Hands, message, channel []byte) {
+	const inChannel = 2 // index of the mutation that creates that relation in the message's operation
 	if h.Rand().IntN(2) == 0 {
 		c.ask(h, "graph_move", map[string]any{"type": "in_channel", "from": message, "to": channel})
 	} else if n := len(message); n > 0 {
@@ -240,8 +241,8 @@ func (c *chatter) move(h *sim.Hands, message, channel []byte) {
 	}
 }
 
-// moderate edits or deletes a message of anybody, once she has seen any.
-func (c *chatter) moderate(h *sim.Hands, channel []byte) {
+// moderate edits or deletes anyone's message, or views a channel if the client has seen none yet.
+func (c *chatClient) moderate(h *sim.Hands, channel []byte) {
 	r := h.Rand()
 	if len(c.seen) == 0 {
 		c.view(h, channel, false)
@@ -257,9 +258,9 @@ func (c *chatter) moderate(h *sim.Hands, channel []byte) {
 	}
 }
 
-// doubleClick gives a reaction twice, the second time before anything of the first can be seen, and perhaps takes it back as
-// soon; or it takes the last one back that was given so.
-func (c *chatter) doubleClick(h *sim.Hands) {
+// doubleClick adds a reaction twice, the second time before the first is visible, and may remove it just as quickly. If
+// the last double click has not been undone, it removes that reaction instead.
+func (c *chatClient) doubleClick(h *sim.Hands) {
 	r := h.Rand()
 	if g := c.doubled; g.message != nil {
 		c.ask(h, "remove_reaction", map[string]any{"message": g.message, "emoji": g.emoji})
@@ -276,8 +277,8 @@ func (c *chatter) doubleClick(h *sim.Hands) {
 	}
 }
 
-// words makes a text that says who wrote it and when, so that no two are alike.
-func (c *chatter) words(h *sim.Hands) string {
+// words returns a text that is unique, because it names its host and time.
+func (c *chatClient) words(h *sim.Hands) string {
 	r := h.Rand()
 	text := fmt.Sprintf("host %d at %v:", h.Host(), h.Time())
 	for range 2 + r.IntN(9) {
@@ -294,8 +295,8 @@ func vocabulary() []string {
 		"paid", "urgent", "thanks", "lunch", "at", "noon", "plan", "done"}
 }
 
-// view looks into a channel: at all of it, at its latest messages, at a few.
-func (c *chatter) view(h *sim.Hands, channel []byte, subscribe bool) {
+// view requests a channel's view. Successive calls ask for the last 32 messages, all of them, or the last 5.
+func (c *chatClient) view(h *sim.Hands, channel []byte, subscribe bool) {
 	m := map[string]any{"channel": channel, "subscribe": subscribe}
 	if latest := []int{32, 0, 32, 5}[(int(h.Host())+c.views)%4]; latest > 0 {
 		m["last"] = latest

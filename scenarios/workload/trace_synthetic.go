@@ -6,17 +6,18 @@ import (
 	"strings"
 )
 
-// Who writes first is ahead of the other by the time that it takes to hear of it, and by ever more or less as rounds go on,
-// until one hears the other's part before writing his own. So a chapter begins anew from one transaction of the first agent,
-// who then types on for about as long as the other takes to hear of it.
+// The agent that writes first leads the other by the network latency, and the lead drifts from round to round until one
+// sees the other's edits before making its own. So each chapter restarts from a single transaction of the first agent,
+// which then types on for about as long as the other needs to receive it.
 const (
 	chapter   = 25 // rounds
-	headStart = 50 // edits of 3 ms: the latency between two personal devices, and a frame
+	headStart = 50 // edits of 3 ms each: the latency between two personal devices, plus a screen frame
 )
 
-// Generated makes a recorded text of two people without a CRDT, so that its end is known by construction: each round, both
-// edit a region of their own against the last merge, equally often, and both append a word at the very end at once. Concurrent insertions
-// at one place stand in the order of their authors, the first agent's before the second's (FugueMax).
+// Generated returns a synthetic two-agent editing trace. It uses no CRDT, so its final text is known by construction: in
+// each round both agents make the same number of edits to their own region, starting from the last merge, and then both
+// append a word at the very end. Concurrent insertions at one position are ordered by author, the first agent's before the
+// second's (FugueMax).
 func Generated(rounds int) *Recording {
 	r := rand.New(rand.NewPCG(2, 7))
 	g := &generator{rec: &Recording{Agents: 2}, r: r}
@@ -27,7 +28,7 @@ func Generated(rounds int) *Recording {
 	for round := range rounds {
 		n := [2]int{2 + r.IntN(6)}
 		n[1] = n[0]
-		if round == 0 { // the second agent is there: only then can the first know how far ahead she is
+		if round == 0 { // wait for the second agent: only then is the first one's lead known
 			merged = []int{g.txn(1, merged, g.edit(1, len(g.regions[0])))}
 		}
 		if round%chapter == 0 {
@@ -64,7 +65,7 @@ type generator struct {
 	tail    []rune    // appended to by both
 }
 
-// edit inserts or deletes in an agent's region, which begins at a place of the text that the agent sees.
+// edit inserts or deletes in an agent's region, which begins at position start of the text that the agent sees.
 func (g *generator) edit(agent, start int) json.RawMessage {
 	region := g.regions[agent]
 	at := g.r.IntN(len(region))

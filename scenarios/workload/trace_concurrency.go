@@ -2,18 +2,18 @@ package workload
 
 import "slices"
 
-// Concurrent counts the recorded merges that these writers replay, and those of them that were truly concurrent: of any two
-// of its parents by different agents, neither author's replica had shown him the other's when he made his own. A recorded
-// fork says only that neither builds on the other, which a writer can do although he has read it.
+// Concurrent counts the recorded merges that the writers replay, and how many of them were truly concurrent: for every two
+// parents by different agents, neither author had seen the other's transaction when making its own. A fork in the
+// recording says only that neither builds on the other, which a writer can do even after seeing it.
 func Concurrent(all []*Writer) (concurrent, recorded int) {
 	for _, first := range all {
 		if first.agent != 0 {
 			continue
 		}
-		team := make([]*Writer, first.rec.Agents)
+		writers := make([]*Writer, first.rec.Agents)
 		for _, w := range all {
 			if w.File == first.File && slices.Equal(w.authors, first.authors) {
-				team[w.agent] = w
+				writers[w.agent] = w
 			}
 		}
 		for i := range first.rec.Txns {
@@ -22,7 +22,7 @@ func Concurrent(all []*Writer) (concurrent, recorded int) {
 				continue
 			}
 			recorded++
-			if !slices.ContainsFunc(pairs, func(p [2]int) bool { return heard(team, p[0], p[1]) || heard(team, p[1], p[0]) }) {
+			if !slices.ContainsFunc(pairs, func(p [2]int) bool { return hadSeen(writers, p[0], p[1]) || hadSeen(writers, p[1], p[0]) }) {
 				concurrent++
 			}
 		}
@@ -30,17 +30,17 @@ func Concurrent(all []*Writer) (concurrent, recorded int) {
 	return concurrent, recorded
 }
 
-// heard tells whether the author of transaction a had been shown b when he made it, or has not made it.
-func heard(team []*Writer, a, b int) bool {
-	rec := team[0].rec
-	author := team[rec.Txns[a].Agent]
+// hadSeen reports whether the author of transaction a had seen b when it made a, or never made a.
+func hadSeen(writers []*Writer, a, b int) bool {
+	rec := writers[0].rec
+	author := writers[rec.Txns[a].Agent]
 	if author == nil || author.place[a] >= len(author.shownAt) {
 		return true
 	}
 	return author.shownAt[author.place[a]][rec.Txns[b].Agent] > author.place[b]
 }
 
-// pairs lists the parents of a transaction that different agents made, two by two; none where it is no merge.
+// pairs returns the pairs of a transaction's parents that have different agents. There are none unless it is a merge.
 func (rec *Recording) pairs(i int) (out [][2]int) {
 	parents := rec.Txns[i].Parents
 	for k, p := range parents {
@@ -63,7 +63,7 @@ func (rec *Recording) merges() (n int) {
 	return n
 }
 
-// upTo is the recording's first transactions; 0 is all.
+// upTo returns the first limit transactions of the recording, or all if limit is 0.
 func (rec *Recording) upTo(limit int) *Recording {
 	if limit <= 0 || limit >= len(rec.Txns) {
 		return rec

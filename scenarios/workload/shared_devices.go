@@ -10,11 +10,11 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Visits are people who share their devices: somebody signs in at another's, writes, and the one whose it is signs in again and
-// goes on, in the same life (SEC-1).
+// Visits has users share devices: a visitor signs in on another user's host and writes, and then its owner signs in again
+// and continues, all within one boot (SEC-1).
 type Visits struct {
-	Groups     []string `yaml:"groups"`     // whose devices they are; each visits the next one who holds the same space
-	Operations int      `yaml:"operations"` // how many notes in all
+	Groups     []string `yaml:"groups"`     // the hosts; each is visited by the next user who has the same space
+	Operations int      `yaml:"operations"` // number of scheduled writes
 }
 
 func (*Visits) Kind() string { return "visits" }
@@ -22,7 +22,7 @@ func (*Visits) Kind() string { return "visits" }
 func (v *Visits) size() *int { return &v.Operations }
 
 func (v *Visits) Deeds() (int, error) {
-	return v.Operations, within("operations", v.Operations, MaxDeeds)
+	return v.Operations, checkRange("operations", v.Operations, MaxDeeds)
 }
 
 func (*Visits) Claims() []string { return []string{WrittenElsewhere} }
@@ -32,7 +32,7 @@ func (v *Visits) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	if err != nil {
 		return nil, err
 	}
-	times, err := env.deeds(seats, v.Operations, r)
+	times, err := env.sampleTimes(seats, v.Operations, r)
 	if err != nil {
 		return nil, err
 	}
@@ -51,22 +51,22 @@ func (v *Visits) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	return scripts, nil
 }
 
-// host is a person with a visitor. Only one of them is signed in.
-type host struct {
+// sharedDeviceClient alternates between the host's user and a visitor. Only one is signed in at a time.
+type sharedDeviceClient struct {
 	user
 	visitor [32]byte
 	turns   int
 }
 
-func newHost(a args) (sim.Person, error) {
+func newSharedDeviceClient(a args) (sim.Person, error) {
 	u, err := newUser(a)
 	visitor, err2 := a.key("visitor")
-	return &host{user: u, visitor: visitor}, cmp.Or(err, err2)
+	return &sharedDeviceClient{user: u, visitor: visitor}, cmp.Or(err, err2)
 }
 
-// Wake lets the two write in turn. Every third time both do at once, so that the first note is still on its way to the disk when
-// somebody else signs in.
-func (p *host) Wake(_ step.Now, h *sim.Hands) {
+// Wake has the two users write in turn. After every third write the other follows at once, so that the first note is not
+// yet committed when the user changes.
+func (p *sharedDeviceClient) Wake(_ step.Now, h *sim.Hands) {
 	for range p.wake(h) {
 		p.write(h)
 		if p.turns%3 == 0 {
@@ -75,7 +75,7 @@ func (p *host) Wake(_ step.Now, h *sim.Hands) {
 	}
 }
 
-func (p *host) write(h *sim.Hands) {
+func (p *sharedDeviceClient) write(h *sim.Hands) {
 	p.turns++
 	who := p.identity
 	if p.turns%2 == 1 {
@@ -87,4 +87,4 @@ func (p *host) write(h *sim.Hands) {
 	}
 }
 
-func (p *host) See(_ step.Now, r *step.Reply, _ *sim.Hands) { p.answered(r) }
+func (p *sharedDeviceClient) See(_ step.Now, r *step.Reply, _ *sim.Hands) { p.answered(r) }

@@ -79,7 +79,7 @@ coverage: ## what all scenarios reach of the node, function by function; a packa
 
 operators: build ## make SAMPLE=200 random edits in each package of the node; tests or scenarios must catch most
 	$(SIM) mutants --auto node/op node/crdt node/journal node/rights --sample $(SAMPLE) --score 85 --explained checkers/mutants/auto/equivalent.yaml
-	$(SIM) mutants --auto node node/wire node/graph node/overlay node/gossip node/replica node/kernel node/compute node/app/chat --sample $(SAMPLE) --score 75 --explained checkers/mutants/auto/equivalent.yaml
+	$(SIM) mutants --auto node node/wire node/graph node/overlay node/gossip node/replica node/kernel node/compute node/app/chat node/internal/module node/internal/consent $(wildcard node/internal/api/*) --sample $(SAMPLE) --score 75 --explained checkers/mutants/auto/equivalent.yaml
 
 fuzz: ## every fuzz target for FUZZ=60s (ONLY=REGEXP picks some)
 	scripts/fuzz.sh $(FUZZ) '$(ONLY)'

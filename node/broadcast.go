@@ -6,7 +6,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// bootBroadcast wires the broadcast, which has nothing to do until a neighbour speaks protocol 3.
+// bootBroadcast creates the broadcast layer, which is idle until a neighbour speaks protocol 3.
 func (n *Node) bootBroadcast() {
 	policy := n.cfg.Broadcast
 	if policy.Strategy == nil {
@@ -17,24 +17,24 @@ func (n *Node) bootBroadcast() {
 	n.gossip.Beside(n.broadcast)
 }
 
-// gossiped takes operations that broadcast brought.
-func (n *Node) gossiped(l *overlay.Link, f *wire.Gossip) {
+// onGossip receives operations that arrive by broadcast.
+func (n *Node) onGossip(l *overlay.Link, f *wire.Gossip) {
 	log := n.journal.Log(f.Space)
 	if log == nil || !l.Open(f.Space) {
 		n.drop(l, "a space that is not shared", 0)
 		return
 	}
-	n.broadcast.Gossip(l, f, func(raw []byte) { n.promise(l, log, new(wire.Push), n.receive(log, l, [][]byte{raw})) })
-	n.missing(log)
+	n.broadcast.Gossip(l, f, func(raw []byte) { n.receiveUnprompted(log, l, [][]byte{raw}) })
+	n.scheduleRepair(log)
 }
 
-// flushBroadcast ends a step. Its two jobs need do nothing but be steps.
+// flushBroadcast runs at the end of every step. It sends what is due, and schedules a step for what is due later.
 func (n *Node) flushBroadcast() {
 	announce, overdue := n.broadcast.Flush()
 	if announce > 0 {
-		n.scheduler.Soon(sendBatch, announce, n.out)
+		n.scheduler.Soon(sendAnnouncements, announce, n.out)
 	}
 	if overdue > 0 {
-		n.scheduler.Soon(askOverdue, overdue, n.out)
+		n.scheduler.Soon(requestOverdue, overdue, n.out)
 	}
 }

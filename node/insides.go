@@ -5,7 +5,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 )
 
-// Insides are what a peer that misbehaves needs of the node that it once was. An honest node has no use for them.
+// Insides are the parts of a node that a Byzantine wrapper needs in order to misbehave. An honest node does not use them.
 type Insides struct {
 	Signer  journal.Signer
 	Journal *journal.Journal
@@ -13,7 +13,7 @@ type Insides struct {
 	Links   []*overlay.Link
 }
 
-// Insides opens the node up; the zero value before its boot.
+// Insides returns the node's internals, or the zero value before its boot.
 func (n *Node) Insides() Insides {
 	if n.journal == nil {
 		return Insides{}

@@ -10,11 +10,13 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/api/graphapi"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// Inspect answers checkers and tools; it changes nothing that a peer or a person could tell.
+// Inspect answers a query from a checker or a tool, or returns nil if the query is invalid or names nothing that the node
+// has. It changes nothing that a peer or a client could observe.
 func (n *Node) Inspect(query string) []byte {
 	if n.journal == nil {
 		return nil
@@ -46,7 +48,7 @@ func (n *Node) Inspect(query string) []byte {
 		}
 		return answer
 	case step.InspectShelf, step.InspectParts:
-		return n.inspectShelf(answer, name == step.InspectParts)
+		return n.inspectRemoteCache(answer, name == step.InspectParts)
 	case step.InspectQueues:
 		return n.inspectQueues(answer)
 	}
@@ -92,22 +94,24 @@ func appendIDs(b []byte, ids []op.ID) []byte {
 	return b
 }
 
+// inspectQuery appends the result of a graph query as CBOR: its elements, its total, or the text of its error.
 func inspectQuery(answer []byte, g *graph.Graph, text string) []byte {
-	var found any
-	if view, err := queried(g, text); err != nil {
-		found = err.Error()
-	} else if total, is := view["total"]; is {
-		found = total
+	var result any
+	if view, err := graphapi.Query(g, text); err != nil {
+		result = err.Error()
+	} else if total, ok := view["total"]; ok {
+		result = total
 	} else {
-		found = view["elements"]
+		result = view["elements"]
 	}
-	b, err := cbor.Marshal(found)
+	b, err := cbor.Marshal(result)
 	if err != nil {
 		return nil
 	}
 	return append(answer, b...)
 }
 
+// inspectOp appends the bytes of the operation with the given id.
 func (n *Node) inspectOp(answer, raw []byte) []byte {
 	if len(raw) != 32 {
 		return nil
@@ -120,9 +124,22 @@ func (n *Node) inspectOp(answer, raw []byte) []byte {
 	return nil
 }
 
-// inspectQueues has each layer say what waits in it.
+// inspectRemoteCache appends the heads of the fetched spaces: of the priority subgraphs if parts is set, else of the
+// whole copies.
+func (n *Node) inspectRemoteCache(answer []byte, parts bool) []byte {
+	if n.remoteSpaces != nil {
+		for _, c := range n.remoteSpaces.Copies() {
+			if (c.Part != nil) == parts {
+				answer = appendIDs(answer, c.Log.Heads())
+			}
+		}
+	}
+	return answer
+}
+
+// inspectQueues appends a line for each queue of each layer: its name, its length, and its bound or "-".
 func (n *Node) inspectQueues(answer []byte) []byte {
-	tell := func(name string, length, bound int) {
+	report := func(name string, length, bound int) {
 		answer = strconv.AppendInt(append(append(answer, name...), ' '), int64(length), 10)
 		if bound == 0 {
 			answer = append(answer, " -\n"...)
@@ -130,9 +147,12 @@ func (n *Node) inspectQueues(answer []byte) []byte {
 			answer = append(strconv.AppendInt(append(answer, ' '), int64(bound), 10), '\n')
 		}
 	}
-	for _, layer := range [...]interface{ Queues(step.Gauge) }{n.journal, n.overlay, n.signaler, n.broadcast, n.reconciler, n.replica, n.quorums, n.beacon, n.shelf, &n.lender} {
-		layer.Queues(tell)
+	layers := [...]interface{ Queues(step.Gauge) }{
+		n.journal, n.overlay, n.signaler, n.broadcast, n.reconciler, n.replica, n.quorums, n.beacon, n.remoteSpaces, &n.pageServer,
 	}
-	tell("node.views", len(n.views), maxViews)
+	for _, layer := range layers {
+		layer.Queues(report)
+	}
+	report("node.views", len(n.subscriptions), maxSubscriptions)
 	return answer
 }

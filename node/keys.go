@@ -8,18 +8,21 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// deviceRecord is where the disk keeps the seed of the device key.
+// deviceRecord is the disk key of the device key's seed.
 const deviceRecord = "device"
 
-// keys are the device's, which stay on the disk, and the identity's, which stay with the person: she brings them at every
-// sign-in. It implements journal.Signer.
+// keyCommit identifies the commit that writes the device key.
+const keyCommit = uint64('K') << 56
+
+// keys holds the device key, which is stored on the disk, and the identity key, which is not: the user supplies it at
+// every sign-in. It implements journal.Signer.
 type keys struct {
 	device      ed25519.PrivateKey
 	identity    ed25519.PrivateKey
 	certificate [64]byte
 }
 
-// boot takes the device key from the disk, or makes one from the boot's entropy: it is new then, and to be written.
+// boot loads the device key from the disk, or derives a new one from the boot entropy. The caller must save a new key.
 func (k *keys) boot(in *step.Boot) (isNew bool) {
 	for _, r := range in.Disk {
 		if r.Key == deviceRecord && len(r.Value) == ed25519.SeedSize {
@@ -32,10 +35,7 @@ func (k *keys) boot(in *step.Boot) (isNew bool) {
 	return true
 }
 
-// record is how the disk keeps the device key.
-func (k *keys) record() step.Record { return step.Record{Key: deviceRecord, Value: k.device.Seed()} }
-
-// signIn takes the person's identity key and certifies the device with it.
+// signIn sets the identity key and certifies the device with it.
 func (k *keys) signIn(seed []byte) {
 	k.identity = ed25519.NewKeyFromSeed(seed)
 	k.certificate = op.Certify(k.identity, op.KeyOf(k.device))
@@ -51,3 +51,19 @@ func (k *keys) Identity() op.Key {
 }
 
 func (k *keys) Certificate() [64]byte { return k.certificate }
+
+// saveDeviceKey commits the device key. It must reach the disk before anything that is signed with it.
+func (n *Node) saveDeviceKey(strict bool) {
+	n.keyUnsaved = false
+	n.out.Commit(keyCommit, strict, []step.Record{{Key: deviceRecord, Value: n.keys.device.Seed()}}, nil)
+}
+
+// signIn changes the node's user, and starts the work that needs an identity.
+func (n *Node) signIn(seed []byte) {
+	n.keys.signIn(seed)
+	for _, k := range n.keyrings {
+		k.SignIn(n.keys.identity)
+	}
+	n.scheduleKeySharing(n.keyrings...)
+	n.probeBeacons()
+}

@@ -200,7 +200,7 @@ func TestSpacesOfOneLink(t *testing.T) {
 func TestMuteContacts(t *testing.T) {
 	g := newStage(t, "ann:owner", "bob:member")
 	names := []string{}
-	for i := range dials {
+	for i := range dialsPerSpace {
 		names = append(names, fmt.Sprint("mute", i))
 		p := g.add(names[i], 2)
 		p.mute = true
@@ -299,7 +299,7 @@ func TestReceiptsAfterACrash(t *testing.T) {
 	g.mend()
 	most := 0
 	for range 20 {
-		g.tick(retry)
+		g.tick(retryDelay)
 		most = max(most, asked())
 	}
 	durable, replies := 0, 0
@@ -480,7 +480,7 @@ func TestClockAmongManyHeads(t *testing.T) {
 		p.signIn("bob")
 		b := write(p).Bytes
 		ann.node.out = new(step.Effects)
-		ann.node.receive(ann.node.journal.Logs()[0], nil, [][]byte{b})
+		ann.node.receive(ann.node.journal.Logs()[0], nil, [][]byte{b}, false)
 	}
 	if o := write(ann); o.Clock <= last.Clock {
 		t.Errorf("clock %d after %d (MaxDeps %d)", o.Clock, last.Clock, op.MaxDeps)

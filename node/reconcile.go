@@ -8,15 +8,16 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// bootReconciler gives a node of kernel 3 its reconciler. Older kernels have none, and their gossip catches up by summaries.
+// bootReconciler creates the reconciler of a node from kernel 3 on. Older kernels have none; their gossip layer catches
+// up by exchanging summaries.
 func (n *Node) bootReconciler() {
 	if n.cfg.Kernel.Max >= wire.V3 {
 		n.reconciler = gossip.NewReconciler(n.gossip, n.random, n.broadcast.Awaited)
 	}
 }
 
-// greet tells the heads over a link that has opened.
-func (n *Node) greet(l *overlay.Link) {
+// sendHeads advertises the node's heads over a link that has just opened.
+func (n *Node) sendHeads(l *overlay.Link) {
 	if n.reconciler == nil {
 		n.gossip.Greet(l, n.out)
 	} else {
@@ -24,8 +25,8 @@ func (n *Node) greet(l *overlay.Link) {
 	}
 }
 
-// compare tells them to those whose turn it is.
-func (n *Node) compare() {
+// compareHeads runs one round of anti-entropy: it advertises the heads to the neighbours that are next in turn.
+func (n *Node) compareHeads() {
 	if n.reconciler == nil {
 		n.gossip.Compare(n.out)
 	} else {
@@ -33,28 +34,35 @@ func (n *Node) compare() {
 	}
 }
 
-// repair asks for what is missing, and returns whether anything still is.
-func (n *Node) repair() bool {
+// scheduleRepair schedules fetchMissing if operations of a log wait for their dependencies.
+func (n *Node) scheduleRepair(log *journal.Log) {
+	if log.Waits() {
+		n.scheduler.Soon(fetchMissing, repairDelay, n.out)
+	}
+}
+
+// fetchMissing requests missing operations, and reports whether any are still missing.
+func (n *Node) fetchMissing() bool {
 	if n.reconciler == nil {
 		return n.gossip.Repair(n.now.Mono, n.out)
 	}
 	return n.reconciler.Repair(n.now.Mono, n.out)
 }
 
-// reconcile takes a frame of reconciliation, which no older kernel can decode.
-func (n *Node) reconcile(l *overlay.Link, f wire.Frame) {
+// onReconcileFrame handles a frame of set reconciliation. Kernels without a reconciler cannot decode one.
+func (n *Node) onReconcileFrame(l *overlay.Link, f wire.Frame) {
 	if n.reconciler.Take(l, f, n.now.Mono, n.out) {
-		n.scheduler.Soon(repairCauses, repairWait, n.out)
+		n.scheduler.Soon(fetchMissing, repairDelay, n.out)
 	}
 }
 
-// pulled tells whether new operations that came as an answer were pulled.
-func (n *Node) pulled(l *overlay.Link, log *journal.Log, fresh []*journal.Entry) bool {
-	return n.reconciler != nil && n.reconciler.Supplied(l, log.ID, fresh, n.now.Mono)
+// wasPulled tells the reconciler of operations that arrived in a response, and reports whether it had pulled them.
+func (n *Node) wasPulled(l *overlay.Link, log *journal.Log, admitted []*journal.Entry) bool {
+	return n.reconciler != nil && n.reconciler.Supplied(l, log.ID, admitted, n.now.Mono)
 }
 
-// supplyMore goes on answering pulls over a link that has credit again.
-func (n *Node) supplyMore(c step.Conn) {
+// resumePulls continues the responses to pulls over a link that has send credit again.
+func (n *Node) resumePulls(c step.Conn) {
 	if l := n.overlay.Link(c); l != nil && n.reconciler != nil {
 		n.reconciler.Drained(l, n.now.Mono, n.out)
 	}

@@ -1,12 +1,6 @@
 package node
 
 import (
-	"errors"
-	"fmt"
-	"slices"
-
-	"github.com/fxamacker/cbor/v2"
-
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -15,38 +9,40 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// Replication is what kernel 3 is told of where spaces are.
+// Replication tells a node, from kernel 3 on, where spaces are stored.
 type Replication struct {
-	Placements map[op.SpaceID]replica.Placement // the first of each space that has beacons
-	Reserves   map[op.SpaceID]replica.Reserve   // of some of these
-	Beacon     step.Addr                        // the node's own address, if it is one
-	FirstStart bool                             // its operator says that this beacon has never served
-	Sources    []replica.Source                 // spaces that it may fetch
-	Quota      int                              // bytes of them that it keeps
-	Keeps      []op.SpaceID                     // those of them of whose priority subgraphs it is a beacon
+	Placements map[op.SpaceID]replica.Placement // the initial placement of each space that has beacons
+	Reserves   map[op.SpaceID]replica.Reserve   // the spare beacons of some of these spaces
+	Beacon     step.Addr                        // the node's own address, if it is a beacon
+	FirstStart bool                             // the operator asserts that this beacon has never served
+	Sources    []replica.Source                 // spaces that the node may fetch on demand
+	Quota      int                              // how many bytes of fetched spaces it caches
+	Keeps      []op.SpaceID                     // the sources whose priority subgraphs it serves as a beacon
 }
 
-// replication is the parts that this calls for; the others are nil.
+// replication holds the components of beacon replication. Those that the configuration does not need are nil.
 type replication struct {
-	quorums *replica.Quorums
-	beacon  *replica.Beacon
-	shelf   *replica.Shelf
-	keeper  *replica.Keeper
-	lender  replica.Lender
+	quorums         *replica.Quorums
+	beacon          *replica.Beacon
+	remoteSpaces    *replica.Shelf // see remoteCache
+	priorityReplica *replica.Keeper
+	pageServer      replica.Lender
 
-	viewChanged bool // in this step
+	activeViewChanged bool // in this step
 }
 
+// replicates reports whether the node's kernel has beacon replication.
 func (n *Node) replicates() bool { return n.cfg.Kernel.Max >= wire.V3 }
 
-// bootReplication follows the reading of the journal.
+// bootReplication creates the components. The journal must be loaded.
 func (n *Node) bootReplication(disk []step.Record) {
 	cfg := &n.cfg.Replication
 	if !n.replicates() || len(cfg.Placements) == 0 {
 		return
 	}
 	n.quorums = replica.NewQuorums(replica.Host{
-		Links: n.overlay, Random: n.random, Self: cfg.Beacon, Person: n.keys.Identity, Owner: n.owns, Author: n.author, Durable: n.durable,
+		Links: n.overlay, Random: n.random, Self: cfg.Beacon,
+		Person: n.keys.Identity, Owner: n.owns, Author: n.author, Durable: n.onDurable,
 		Compare: func(l *overlay.Link, space op.SpaceID) { n.reconciler.Greet(l, space, n.now.Mono, n.out) },
 	})
 	for _, log := range n.journal.Logs() {
@@ -60,140 +56,102 @@ func (n *Node) bootReplication(disk []step.Record) {
 	n.replica.Use(n.quorums)
 	if len(cfg.Keeps) > 0 {
 		var err error
-		if n.keeper, err = replica.NewKeeper(n.shelved(), cfg.Keeps, disk, n.out); err != nil {
-			panic(err) // a mistake of whoever configured the node
+		if n.priorityReplica, err = replica.NewKeeper(n.remoteCache(), cfg.Keeps, disk, n.out); err != nil {
+			panic(err) // a configuration error
 		}
 	}
 	if cfg.Beacon != 0 {
 		n.beacon = replica.NewBeacon(n.quorums, n.journal, cfg.FirstStart, disk, n.out)
 	}
-	n.scheduler.Every(pinBeacons, n.cfg.Period, n.out)
+	n.scheduler.Every(connectBeacons, n.cfg.Period, n.out)
 }
 
-// watchBeacons begins when somebody signs in, and goes on while that is the owner of a space with spares.
-func (n *Node) watchBeacons() {
+// remoteCache returns the cache of fetched spaces, and creates it on first use.
+func (n *Node) remoteCache() *replica.Shelf {
+	if cfg := &n.cfg.Replication; n.remoteSpaces == nil {
+		n.remoteSpaces = replica.NewShelf(replica.ShelfConfig{
+			Links: n.overlay, Store: n.cfg.Store, Signer: &n.keys, Random: n.random, Sources: cfg.Sources, Quota: cfg.Quota,
+		})
+	}
+	return n.remoteSpaces
+}
+
+// probeBeacons checks the liveness of beacons. It starts at sign-in, and repeats while the user owns a space that has
+// spare beacons.
+func (n *Node) probeBeacons() {
 	if n.quorums != nil && n.quorums.Watch(n.now.Mono, n.out) {
 		n.scheduler.Soon(probeBeacons, replica.ProbeEvery, n.out)
 	}
 }
 
-// tendBeacons is the periodic work of replication.
-func (n *Node) tendBeacons() {
+// connectBeacons is the periodic work of replication: it maintains links to beacons and updates priority subgraphs.
+func (n *Node) connectBeacons() {
 	n.quorums.Pin(n.now.Mono, n.out)
-	if n.keeper != nil {
-		n.keeper.Follow(n.now.Mono, n.out)
+	if n.priorityReplica != nil {
+		n.priorityReplica.Follow(n.now.Mono, n.out)
 	}
 }
 
-func (n *Node) owns(log *journal.Log, who op.Key) bool { return n.rights.Role(log, who) == op.Owner }
+func (n *Node) owns(log *journal.Log, user op.Key) bool { return n.rights.Role(log, user) == op.Owner }
 
-// replicate ends each step of kernel 3: whatever waited for this input goes on.
-func (n *Node) replicate(in step.Input) {
+// advanceReplication runs at the end of every step, and continues whatever waited for the step's input.
+func (n *Node) advanceReplication(in step.Input) {
 	if !n.replicates() {
 		return
 	}
 	now := n.now.Mono
-	if _, drained := in.(*step.Drained); drained || n.viewChanged {
-		n.viewChanged = false
+	if _, drained := in.(*step.Drained); drained || n.activeViewChanged {
+		n.activeViewChanged = false
 		n.replica.Resume(now, n.out)
 	}
-	if done, is := in.(*step.Committed); is && n.keeper != nil {
-		n.keeper.Committed(done)
+	if done, ok := in.(*step.Committed); ok && n.priorityReplica != nil {
+		n.priorityReplica.Committed(done)
 	}
 	n.replica.Refill(now, n.out)
-	n.lender.Advance(n.overlay, n.out)
-	serves := n.beacon != nil && n.beacon.Advance(now, n.out)
-	asks := n.quorums != nil && n.quorums.Advance(now, n.out)
-	fetches := n.shelf != nil && n.shelf.Advance(now, n.out)
-	if serves || asks || fetches {
-		n.scheduler.Soon(paceRounds, replica.Pace, n.out)
+	n.pageServer.Advance(n.overlay, n.out)
+	serving := n.beacon != nil && n.beacon.Advance(now, n.out)
+	requesting := n.quorums != nil && n.quorums.Advance(now, n.out)
+	fetching := n.remoteSpaces != nil && n.remoteSpaces.Advance(now, n.out)
+	if serving || requesting || fetching {
+		n.scheduler.Soon(retryRemoteReads, replica.Pace, n.out)
 	}
 }
 
-// replicated takes a frame of replication.
-func (n *Node) replicated(l *overlay.Link, f wire.Frame) {
+// onReplicationFrame handles a frame of a quorum round or of a fetch.
+func (n *Node) onReplicationFrame(l *overlay.Link, f wire.Frame) {
 	switch f := f.(type) {
 	case *wire.Ask:
-		n.asked(l, f)
+		n.onBeaconRequest(l, f)
 	case *wire.Answer:
 		if n.quorums != nil {
 			n.quorums.Answer(l, f, n.now.Mono)
 		}
 	case *wire.Fetch:
-		if n.lender.Fetch(l, f, n.journal.Logs()); n.keeper != nil {
-			n.keeper.Lend(&n.lender, l, f, n.now.Mono)
+		n.pageServer.Fetch(l, f, n.journal.Logs())
+		if n.priorityReplica != nil {
+			n.priorityReplica.Lend(&n.pageServer, l, f, n.now.Mono)
 		}
 	case *wire.Supply:
-		if n.shelf != nil {
-			n.shelf.Supply(l, f, n.now.Mono, n.out)
+		if n.remoteSpaces != nil {
+			n.remoteSpaces.Supply(l, f, n.now.Mono, n.out)
 		}
 	}
 }
 
-func (n *Node) asked(l *overlay.Link, f *wire.Ask) {
+// onBeaconRequest receives the operations that a quorum request carries, and passes the request to the beacon.
+func (n *Node) onBeaconRequest(l *overlay.Link, f *wire.Ask) {
 	log := n.journal.Log(f.Space)
 	if n.beacon == nil || log == nil || !l.Open(log.ID) {
 		n.drop(l, "a question for a beacon of the space", 0)
 		return
 	}
-	n.promise(l, log, new(wire.Push), n.receive(log, l, f.Ops))
-	n.missing(log)
-	var brought []op.ID
+	n.receiveUnprompted(log, l, f.Ops)
+	n.scheduleRepair(log)
+	var carried []op.ID
 	for _, b := range f.Ops {
 		if o, err := n.cfg.Store.Open(b); err == nil {
-			brought = append(brought, o.ID)
+			carried = append(carried, o.ID)
 		}
 	}
-	n.beacon.Ask(l, f, brought, n.now.Mono)
-}
-
-// viewQuorum shows the ids of the operations on an element, ascending, as a quorum of beacons has them (REP-5). Local views show their
-// effect from then on.
-func (n *Node) viewQuorum(request uint64, body []byte, log *journal.Log) error {
-	var f graphFields
-	if err := cbor.Unmarshal(body, &f); err != nil {
-		return fmt.Errorf("view_quorum: %w", err)
-	}
-	e, err := element("element", f.Element)
-	if err != nil {
-		return fmt.Errorf("view_quorum: %w", err)
-	}
-	if sealed(log) {
-		return errors.New("view_quorum: the space is sealed, and its beacons cannot tell which operations are on an element")
-	}
-	return n.quorums.Read(log.ID, e, n.now.Mono, func(set []*journal.Entry) {
-		ids := make([]op.ID, len(set))
-		for i, x := range set {
-			ids[i] = x.Op.ID
-		}
-		slices.SortFunc(ids, op.ID.Compare)
-		n.show(request, map[string]any{"ops": ids})
-	}, n.unknown(request))
-}
-
-// placeSpace moves a space to other beacons, or replaces some (REP-2).
-func (n *Node) placeSpace(request uint64, body []byte, log *journal.Log) error {
-	var to struct {
-		Beacons []step.Addr `cbor:"beacons"`
-		Acks    int         `cbor:"acks"`
-	}
-	if err := cbor.Unmarshal(body, &to); err != nil {
-		return fmt.Errorf("place_space: %w", err)
-	}
-	asker := n.keys.Identity()
-	if !n.owns(log, asker) {
-		return errors.New("place_space: only an owner moves a space")
-	}
-	return n.quorums.Propose(log.ID, replica.Placement(to), n.now.Mono, func(d op.Draft) {
-		if n.keys.Identity() != asker {
-			n.unknown(request)()
-		} else if err := n.author(log.ID, &d, request); err != nil {
-			n.deny(request, err)
-		}
-	}, n.unknown(request))
-}
-
-// unknown answers a request for which too few beacons did.
-func (n *Node) unknown(request uint64) func() {
-	return func() { n.show(request, map[string]any{"unknown": true}) }
+	n.beacon.Ask(l, f, carried, n.now.Mono)
 }

@@ -6,11 +6,12 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// signaled makes an overlay that dials by signaling, and learns from it who holds its spaces.
-func (n *Node) signaled(cfg overlay.Config) *overlay.Overlay {
+// newSignaledOverlay returns an overlay that dials through signaling services, and learns from them which peers
+// replicate its spaces.
+func (n *Node) newSignaledOverlay(cfg overlay.Config) *overlay.Overlay {
 	n.signaler = overlay.NewSignaler(n.cfg.Signaling, n.random, func(space op.SpaceID, peers ...step.Addr) {
 		n.overlay.Learn(space, peers...)
-		n.keepLinks()
+		n.maintainLinks()
 	})
 	cfg.Dialer = n.signaler
 	o := overlay.New(cfg)

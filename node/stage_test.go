@@ -11,6 +11,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/kernel"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/rights"
@@ -75,6 +76,7 @@ type stage struct {
 	ids     map[string]op.ID
 	said    []string
 	cut     bool
+	modules []module.Module // installed in every node, besides its own
 }
 
 // newStage founds a space: the roles of its founders as "name:role".
@@ -129,6 +131,9 @@ func (p *peer) boot() {
 	p.life++
 	p.now = step.Now{Wall: p.now.Wall}
 	p.node, p.conns, p.handed, p.timers, p.commits = New(p.cfg), map[step.Conn]end{}, map[step.Conn]int{}, map[step.TimerID]time.Duration{}, nil
+	if err := module.Install(p.node, p.g.modules...); err != nil {
+		p.g.t.Fatal(err)
+	}
 	in := &step.Boot{Life: p.life, Entropy: [32]byte{0: byte(p.addr), 1: byte(p.life), 31: byte(p.addr)}}
 	for k, v := range p.disk {
 		in.Disk = append(in.Disk, step.Record{Key: k, Value: v})
@@ -359,7 +364,7 @@ func (g *stage) request(id uint64, do string, fields map[string]any) *step.Reque
 	for k, v := range fields {
 		m[k] = v
 	}
-	b, err := canonical().Marshal(m)
+	b, err := newEncoder().Marshal(m)
 	if err != nil {
 		g.t.Fatal(err)
 	}

@@ -1,9 +1,9 @@
 about: Who watches a channel is not shown that the channel itself changed.
 file: node/app/chat/view.go
 find: |-
-  dirty = x.refresh(e) || e == x.channel || dirty
+  dirty = cv.refresh(e) || e == cv.channel || dirty
 replace: |-
-  dirty = x.refresh(e) || dirty
+  dirty = cv.refresh(e) || dirty
 scenario: households
 nodes: 60
 caught_by: convergence

@@ -1,12 +1,12 @@
 about: Of several reactions of one person to a message only one is counted.
 file: node/app/chat/view.go
-find: |-
-  if cbor.Unmarshal(value, &r) != nil || !bytes.Equal(r.Who, who[:]) || seen[string(r.Who)+r.Emoji] {
-  			return true // a reaction counts once, however it is written, and only for who gives it
+find: |2-
+  seen[string(r.Who)+r.Emoji] {
+  			return true // a reaction counts once however it is encoded, and only if it names its own author
   		}
   		seen[string(r.Who)+r.Emoji] = true
-replace: |-
-  if cbor.Unmarshal(value, &r) != nil || !bytes.Equal(r.Who, who[:]) || seen[string(r.Who)] {
+replace: |2-
+  seen[string(r.Who)] {
   			return true
   		}
   		seen[string(r.Who)] = true

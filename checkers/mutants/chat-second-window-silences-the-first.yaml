@@ -1,6 +1,6 @@
 about: Who opens a second window of a channel is not shown in the first what came just before.
 file: node/app/chat/view.go
-find: "found.answer(out)"
+find: "found.publish(out)"
 replace: "found.update()"
 scenario: households
 nodes: 60

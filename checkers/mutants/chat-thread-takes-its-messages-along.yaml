@@ -1,16 +1,16 @@
 about: The messages of a thread that was deleted are shown nowhere, instead of apart in their channel.
 file: node/app/chat/view.go
 find: |2-
-  		if t := x.at[l.thread]; t != nil && t.titled {
-  			t.content = append(t.content, l)
+  		if t := cv.items[it.thread]; t != nil && t.isThread {
+  			t.content = append(t.content, it)
   		} else {
-  			rest = append(rest, l)
+  			rest = append(rest, it)
   		}
 replace: |2-
-  		if l.thread == (op.Element{}) {
-  			rest = append(rest, l)
-  		} else if t := x.at[l.thread]; t != nil && t.titled {
-  			t.content = append(t.content, l)
+  		if it.thread == (op.Element{}) {
+  			rest = append(rest, it)
+  		} else if t := cv.items[it.thread]; t != nil && t.isThread {
+  			t.content = append(t.content, it)
   		}
 scenario: chat-day
 caught_by: convergence

@@ -1,7 +1,6 @@
 about: A lender whose disk lost that she took her consent back runs tasks again after a boot.
-file: node/node.go
-find: |2-
-  	n.remember(in.Disk)
+file: node/boot.go
+find: "\tn.consent.Restore(in.Disk, n.journal, n.compute, n.out)"
 replace: ""
 scenario: lenders-leave
 caught_by: compute

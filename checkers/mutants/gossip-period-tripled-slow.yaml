@@ -1,6 +1,6 @@
 # On kernel 3 a broadcast reaches all whatever the fanout, and no scenario lives by comparing: there it is gossip-period-tripled.
 about: Heads are compared only every third period, where a scenario lives by comparing.
-file: node/node.go
+file: node/boot.go
 find: |-
   n.scheduler.Every(compareHeads, n.cfg.Period, n.out)
 replace: |-

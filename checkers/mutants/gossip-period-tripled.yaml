@@ -1,5 +1,5 @@
 about: Heads are compared a third as often as configured.
-file: node/node.go
+file: node/boot.go
 find: Every(compareHeads, n.cfg.Period, n.out)
 replace: |-
   Every(compareHeads, 3*n.cfg.Period, n.out)

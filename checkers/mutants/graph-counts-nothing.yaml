@@ -1,5 +1,5 @@
 about: Only registers need the name of a property, so that people count what has none.
-file: node/graphrequest.go
+file: node/internal/api/graphapi/edits.go
 find: if m.Code != op.Delete && m.Prop == "" {
 replace: if m.Code == op.Register && m.Prop == "" {
 scenario: clumsy

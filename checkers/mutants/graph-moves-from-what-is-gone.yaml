@@ -1,7 +1,7 @@
 about: A relation of a deleted element can be moved, though none can be made.
-file: node/graphrequest.go
-find: len(relations) == 0 || !g.Live(to) || !g.Live(from)
-replace: len(relations) == 0 || !g.Live(to)
+file: node/internal/api/graphapi/edits.go
+find: len(relations) == 0 || !c.graph.Live(to) || !c.graph.Live(from)
+replace: len(relations) == 0 || !c.graph.Live(to)
 scenario: refiled
 seeds: 10
 caught_by: convergence

@@ -1,11 +1,11 @@
 about: Nobody can turn a relation to another end.
-file: node/graphrequest.go
+file: node/internal/api/graphapi/edits.go
 find: |2-
-  	if f.Type == "" {
-  		return d, nil, errors.New("graph_move
+  	if c.Type == "" {
+  		return d, errors.New("graph_move
 replace: |2-
-  	if f.Type != "" {
-  		return d, nil, errors.New("graph_move
+  	if c.Type != "" {
+  		return d, errors.New("graph_move
 scenario: clumsy
 caught_by: convergence
 silent: [policy, compute, delivery, durability]

@@ -1,7 +1,7 @@
 about: A relation needs one end that is there, not both.
-file: node/graphrequest.go
-find: if !g.Live(from) || !g.Live(to) {
-replace: if !g.Live(from) && !g.Live(to) {
+file: node/internal/api/graphapi/edits.go
+find: if !c.graph.Live(from) || !c.graph.Live(to) {
+replace: if !c.graph.Live(from) && !c.graph.Live(to) {
 scenario: clumsy
 nodes: 24
 caught_by: convergence

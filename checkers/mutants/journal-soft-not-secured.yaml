@@ -1,5 +1,5 @@
 about: Who is asked for a receipt for what it wrote softly does not write it strictly.
-file: node/packet.go
+file: node/receipts.go
 find: |-
   n.replica.Asked(l, log.ID, e, n.out) {
   			n.journal.Secure(log, e)

@@ -1,5 +1,5 @@
 about: Before it signs, a node asks whether the kind is known to anybody, and not whether its own kernel knows it.
-file: node/request.go
+file: node/authoring.go
 find: |2-
   	if d.Schema() > n.cfg.Kernel.Schema {
 replace: |2-

@@ -1,5 +1,5 @@
 about: A person hears of a request only once other hosts have it.
-file: node/request.go
+file: node/authoring.go
 find: |-
   if !compute.Mine(s.Request) {
   			n.reply(s.Request, step.Accepted

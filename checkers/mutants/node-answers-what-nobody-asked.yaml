@@ -1,5 +1,5 @@
 about: The persons of a node are told of operations that it signs for itself when it computes for others.
-file: node/request.go
+file: node/authoring.go
 find: |2-
   		if !compute.Mine(s.Request) {
   			n.reply

@@ -1,5 +1,5 @@
 about: The compute layer does not hear that the disk refused what it signed.
-file: node/request.go
+file: node/authoring.go
 find: |2-
   			n.compute.Failed(request)
   			continue

@@ -1,4 +1,4 @@
-file: node/backup.go
+file: node/internal/api/storageapi/storageapi.go
 find: |2-
   	if len(ops) == 0 {
 replace: |2-

@@ -1,5 +1,5 @@
 about: Operations say when they were written by the time since the tab was opened.
-file: node/request.go
+file: node/authoring.go
 find: n.now.Wall.Milliseconds()
 replace: n.now.Mono.Milliseconds()
 scenario: calm-day

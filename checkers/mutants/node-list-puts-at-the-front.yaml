@@ -1,5 +1,5 @@
 about: Whatever is put behind an item of a list goes to the front.
-file: node/structurerequest.go
+file: node/internal/api/graphapi/structures.go
 find: |2-
   		left = (*op.Dot)(&e)
 replace: |2-

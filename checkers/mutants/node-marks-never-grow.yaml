@@ -1,5 +1,5 @@
 about: A mark that is to grow does not.
-file: node/graphrequest.go
+file: node/internal/api/graphapi/fields.go
 find: |2-
   	Grows   bool            `cbor:"grows"`
 replace: |2-

@@ -1,7 +1,7 @@
 about: A node takes one subscription more than it says it answers.
-file: node/views.go
-find: if len(n.views) >= maxViews {
-replace: if len(n.views) > maxViews {
+file: node/subscriptions.go
+find: if len(n.subscriptions) >= maxSubscriptions {
+replace: if len(n.subscriptions) > maxSubscriptions {
 scenario: clumsy
 nodes: 24
 caught_by: convergence

@@ -1,5 +1,5 @@
 about: Nobody can give the highest role that there is to give.
-file: node/rightsrequest.go
+file: node/internal/api/rightsapi/rightsapi.go
 find: c.Role > op.Admin {
 replace: c.Role >= op.Admin {
 scenario: clumsy

@@ -1,9 +1,7 @@
 about: "That a user takes her consent back is written once, whatever the disk says to it."
-file: node/request.go
-find: |2-
-  		n.wordless = n.wordless || in.ID == refusalCommit
-replace: |2-
-  		n.wordless = n.wordless && in.ID == refusalCommit
+file: node/internal/consent/consent.go
+find: 'r.failed = r.failed || id == commitID'
+replace: 'r.failed = r.failed && id == commitID'
 scenario: dismissed
 seeds: 12
 set: {kernel: 2}

@@ -1,5 +1,5 @@
 about: Nobody is told that her disk was full.
-file: node/request.go
+file: node/authoring.go
 find: |2-
   		n.deny(request, fmt.Errorf("the disk refused it: %v", cmp.Or(in.Err, step.QuotaExceeded)))
 replace: |2-

@@ -3,11 +3,11 @@ about: Neighbours who were lost to silence, as all are while a tab is frozen, ar
 file: node/node.go
 find: |-
   n.replica.ConnDown(in)
-  		n.scheduler.Soon(keepLinks, wait, out)
+  		n.scheduler.Soon(maintainLinks, wait, out)
 replace: |-
   n.replica.ConnDown(in)
   		if in.Reason != step.TimedOut {
-  			n.scheduler.Soon(keepLinks, wait, out)
+  			n.scheduler.Soon(maintainLinks, wait, out)
   		}
 scenario: tabs
 set: {kernel: 2}

@@ -1,5 +1,5 @@
 about: What a snapshot brought keeps its effect if the revoke is read back before it.
-file: node/packet.go
+file: node/receive.go
 find: "g.SetVoid(x.Op)"
 replace: "if i != e.Index {\n\t\t\t\tg.SetVoid(x.Op)\n\t\t\t}"
 scenario: reopened

@@ -1,5 +1,5 @@
 about: "A tab keeps twice as many links beside its views as it may."
-file: node/neighbours.go
+file: node/membership.go
 find: "min(overlay.SideLinks+"
 replace: "min(2*overlay.SideLinks+"
 scenario: siege

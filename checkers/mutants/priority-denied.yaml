@@ -1,5 +1,5 @@
 about: A query of priority subgraphs is denied if it names more than two spaces.
-file: node/across.go
+file: node/internal/api/remoteapi/across.go
 find: |-
   len(f.Spaces) == 0 ||
 replace: |-

@@ -1,5 +1,5 @@
 about: Who asks about an operation that waits for its causes gets no receipt for it until he asks again.
-file: node/packet.go
+file: node/receipts.go
 find: n.replica.Owe(l, log.ID, o.ID)
 replace: continue
 scenario: slow-gossip

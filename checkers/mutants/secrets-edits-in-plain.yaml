@@ -1,5 +1,5 @@
 about: Edits of messages are not sealed.
-file: node/sealed.go
+file: node/encryption.go
 find: |-
   d.Kind == op.Place:
 replace: |-

@@ -1,5 +1,5 @@
 about: Nobody passes on the keys that a granter did not know of.
-file: node/sealed.go
+file: node/encryption.go
 find: |-
   n.keys.Identity()) >= op.Member
 replace: |-

@@ -1,5 +1,5 @@
 about: A node hands the body that it took out of a box to the store of the process, which remembers whatever it is shown.
-file: node/sealed.go
+file: node/encryption.go
 find: |-
   if o := k.Read(e, n.out); o != nil {
 replace: |-

@@ -1,9 +1,9 @@
 about: The graph of a sealed space is cached on the disk like any other.
-file: node/caches.go
+file: node/snapshots.go
 find: |-
-  && !sealed(l)
+  && !module.Sealed(l)
 replace: |-
-  && (!sealed(l) || n.keys.identity != nil)
+  && (!module.Sealed(l) || n.keys.identity != nil)
 scenario: sealed-day
 nodes: 30
 caught_by: confidentiality

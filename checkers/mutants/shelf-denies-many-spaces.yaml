@@ -1,5 +1,5 @@
 about: A view across more than two spaces is denied.
-file: node/across.go
+file: node/internal/api/remoteapi/across.go
 find: |-
   len(f.Spaces) == 0 ||
 replace: |-

@@ -1,5 +1,5 @@
 about: A shelf tells of operations that nobody wrote, so that its quota cannot be judged.
-file: node/across.go
+file: node/inspect.go
 find: |-
   appendIDs(answer, c.Log.Heads())
 replace: |-

@@ -1,9 +1,7 @@
 about: A view across spaces leaves out all fetched ones but the first.
-file: node/across.go
-find: |-
-  joined(append(held, fetched...))
-replace: |-
-  joined(append(held, fetched[:min(1, len(fetched))]...))
+file: node/internal/api/remoteapi/across.go
+find: 'union(h, append(local, fetched...))'
+replace: 'union(h, append(local, fetched[:min(1, len(fetched))]...))'
 scenario: nothing-new
 nodes: 30
 caught_by: availability

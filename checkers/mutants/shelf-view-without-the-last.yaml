@@ -1,5 +1,5 @@
 about: A view across spaces leaves out the last operation of each.
-file: node/across.go
+file: node/internal/api/remoteapi/across.go
 find: |-
   range c.Log.Entries {
 replace: |-

@@ -59,7 +59,9 @@ func table() []row {
 		{"results", "a record is read without the simulator that made it", nil},
 		{"gpu/device", "it carries out what gpu defines", []string{"gpu"}},
 		{"node/wire", "it is below every layer", []string{"node/step"}},
-		{"node/op", "it is below every layer", []string{"node/step"}},
+		{"node/op", "it is below every layer", []string{"node/step", "node/internal/kinds"}},
+		{"node/internal/kinds", "it is below node/op", nil},
+		{"node/internal/module", "it is below every application", []string{"node/step", "node/op", "node/journal", "node/graph"}},
 		{spec, "a spec is written apart from what it judges", []string{spec}},
 		{"sim", "the world knows no LGOS", []string{"node/step", "netsim"}},
 		{"sim/fault", "a fault does things to the world alone", []string{"=sim", "node/step", "netsim"}},
@@ -77,6 +79,11 @@ func table() []row {
 		r := row{"node/" + l, "a layer knows only those before it; it declares an interface for a later one", []string{"node/step", "node/wire", "node/op", "node/" + l}}
 		for _, earlier := range layers[:i] {
 			r.may = append(r.may, "node/"+earlier)
+		}
+		if l == "app" {
+			r.may = append(r.may, "node/internal/module")
+			modules := append([]string{"node/internal"}, r.may...)
+			rows = append(rows, row{"node/internal", "a module uses the layers, and sees the node only through interfaces", modules})
 		}
 		rows = append(rows, r)
 	}
@@ -141,8 +148,10 @@ var bannedMethods = []struct {
 // them is checked.
 func constants() map[string]string {
 	return map[string]string{
-		"node/step.noteNames": "names of constants, indexed by them",
-		"planted.listed":      "what the planted sources use",
+		"node/step.noteNames":       "names of constants, indexed by them",
+		"node.router":               "all nodes share it; it is immutable",
+		"node/internal/kinds.table": "it is read for every operation that a node applies",
+		"planted.listed":            "what the planted sources use",
 	}
 }
 

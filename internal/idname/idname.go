@@ -14,20 +14,20 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// schedulerJobs names the scheduler's timers, in the order of the kernel.Job constants in node/node.go.
+// schedulerJobs names the scheduler's timers, in the order of the kernel.Job constants in node/jobs.go.
 var schedulerJobs = []struct{ constant, name string }{
 	{"compareHeads", "compare-heads"},
-	{"keepLinks", "maintain-connections"},
+	{"maintainLinks", "maintain-connections"},
 	{"flushDisk", "flush-disk"},
-	{"repairCauses", "fetch-missing-dependencies"},
-	{"askReceipts", "request-receipts"},
-	{"showViews", "refresh-views"},
-	{"keepCaches", "write-caches"},
-	{"sendBatch", "send-announcements"},
-	{"askOverdue", "request-overdue-operations"},
-	{"tendViews", "maintain-membership"},
-	{"pinBeacons", "connect-to-beacons"},
-	{"paceRounds", "retry-remote-reads"},
+	{"fetchMissing", "fetch-missing-dependencies"},
+	{"requestReceipts", "request-receipts"},
+	{"refreshViews", "refresh-views"},
+	{"writeCaches", "write-caches"},
+	{"sendAnnouncements", "send-announcements"},
+	{"requestOverdue", "request-overdue-operations"},
+	{"maintainMembership", "maintain-membership"},
+	{"connectBeacons", "connect-to-beacons"},
+	{"retryRemoteReads", "retry-remote-reads"},
 	{"probeBeacons", "probe-beacons"},
 	{"shareKeys", "share-keys"},
 }

@@ -41,7 +41,7 @@ func TestLine(t *testing.T) {
 
 // TestSchedulerJobsMatchTheNode fails when a job is added to the node, or moved, and its name is not.
 func TestSchedulerJobsMatchTheNode(t *testing.T) {
-	source, err := os.ReadFile("../../node/node.go")
+	source, err := os.ReadFile("../../node/jobs.go")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -54,6 +54,6 @@ func TestSchedulerJobsMatchTheNode(t *testing.T) {
 		named = append(named, job.constant)
 	}
 	if !slices.Equal(inNode, named) {
-		t.Errorf("node/node.go declares the jobs\n%v\nbut schedulerJobs names\n%v", inNode, named)
+		t.Errorf("node/jobs.go declares the jobs\n%v\nbut schedulerJobs names\n%v", inNode, named)
 	}
 }

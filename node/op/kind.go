@@ -1,13 +1,16 @@
 package op
 
-// Kinds of schema 1.
+import "github.com/lifegraph-os/lgos-sim/node/internal/kinds"
+
+// Names of operation kinds. The table in node/internal/kinds gives each its schema and says whether it is sealable. An
+// application needs rows there, but may name its kinds in its own package.
 const (
 	SpaceCreate    = "space.create"
 	RightsGrant    = "rights.grant"
 	RightsRevoke   = "rights.revoke"
-	RightsDelegate = "rights.delegate" // others may act in its author's stead
-	RightsRecall   = "rights.recall"   // no longer
-	RightsTime     = "rights.time"     // a timekeeper attests what its clock shows
+	RightsDelegate = "rights.delegate" // lets others act on the author's behalf
+	RightsRecall   = "rights.recall"   // ends a delegation
+	RightsTime     = "rights.time"     // a timekeeper attests its clock
 	RightsEpoch    = "rights.epoch"    // an owner begins an epoch
 	GraphEdit      = "graph.edit"
 	TextEditing    = "text.edit"
@@ -21,30 +24,29 @@ const (
 	ComputeExtend  = "compute.extend"
 	ComputeResult  = "compute.result"
 	ComputeAccept  = "compute.accept"
-	AddReaction    = "add_reaction"    // schema 2
-	RemoveReaction = "remove_reaction" // schema 2
-	StructureEdit  = "structure.edit"  // schema 2: a graph.edit that may hold the codes of schema 2 too
-	Place          = "replica.place"   // schema 2, for it changes no graph: which beacons keep the space
-	KeysShare      = "keys.share"      // schema 2: the key of an epoch, for some members of a sealed space
-	Sealed         = "sealed"          // schema 2: another kind, encrypted under such a key
+	AddReaction    = "add_reaction"
+	RemoveReaction = "remove_reaction"
+	StructureEdit  = "structure.edit" // a graph.edit that may also use the mutation codes of schema 2
+	Place          = "replica.place"  // names the beacons that store the space; it changes no graph
+	KeysShare      = "keys.share"     // the key of an epoch, for some members of a sealed space
+	Sealed         = "sealed"         // an operation of another kind, encrypted under such a key
 )
 
-// SchemaOf is the schema that a kind belongs to.
+// SchemaOf returns the schema that a kind belongs to, or 0 and false for an unknown kind.
 func SchemaOf(kind string) (schema uint64, known bool) {
-	switch kind {
-	case SpaceCreate, RightsGrant, RightsRevoke, GraphEdit, TextEditing, CreateChannel, CreateThread, SendMessage, EditMessage,
-		DeleteMessage, ComputeOffer, ComputeTask, ComputeExtend, ComputeResult, ComputeAccept, RightsDelegate, RightsRecall, RightsTime, RightsEpoch:
-		return 1, true
-	case AddReaction, RemoveReaction, StructureEdit:
-		return 2, true
-	case Place, KeysShare, Sealed:
-		return 2, true
-	}
-	return 0, false
+	k, known := kinds.Lookup(kind)
+	return k.Schema, known
 }
 
-// Knows tells whether a kernel that speaks schemas up to this one projects the operation. What it does not know it keeps
-// and forwards.
+// Sealable reports whether a kind affects only the graph, and so is encrypted in a sealed space. What every replica of a
+// space must read, above all the rights, is never sealed.
+func Sealable(kind string) bool {
+	k, _ := kinds.Lookup(kind)
+	return k.Sealable
+}
+
+// Knows reports whether a kernel that supports schemas up to the given one applies the operation. A kernel stores and
+// forwards the operations that it does not know.
 func (o *Operation) Knows(schema uint64) bool {
 	s, known := SchemaOf(o.Kind)
 	return known && o.Known && s == o.Schema && s <= schema

@@ -5,42 +5,43 @@ import (
 	"sort"
 )
 
-// Secrecy says whether the bodies of a space are encrypted, and what those read who join it (SEC-1).
+// Secrecy says whether the operation bodies of a space are encrypted, and how much history a new member can read (SEC-1).
+// The names of the sealed modes follow Matrix's history visibility.
 type Secrecy uint8
 
 const (
 	Plain         Secrecy = iota
-	SharedHistory         // sealed: a member reads all that was ever written
-	JoinedHistory         // sealed: she reads what was written knowing her to be one. The names are Matrix's
+	SharedHistory         // sealed: a member can read everything that was ever written
+	JoinedHistory         // sealed: a member can read what was written by authors who knew of the membership
 )
 
 func (s Secrecy) String() string {
 	return [...]string{"plain", "shared", "joined", "invalid"}[min(s, 3)]
 }
 
-// Epoch names a data key, and commits to it: it is a hash of the key.
+// Epoch identifies a data key. It is a hash of the key, and so also a commitment to it.
 type Epoch [32]byte
 
-// EnvelopeBytes is the size of an envelope: the identity that it is for, then HPKE's encapsulated key and the encrypted data key.
+// EnvelopeBytes is the size of an envelope: the recipient's identity, the HPKE encapsulated key and the encrypted data key.
 const EnvelopeBytes = 32 + 32 + 48
 
-// MaxEnvelopes is how many of them fit one operation.
+// MaxEnvelopes is how many envelopes fit in one operation.
 const MaxEnvelopes = 512
 
-// Share is the arguments of a keys.share: the key of an epoch for some identities.
+// Share holds the arguments of a keys.share operation: the key of an epoch, encrypted for each of some identities.
 type Share struct {
 	Epoch     Epoch
-	Envelopes []byte // ascending by identity
-	Begins    bool   // its author has just drawn the key
+	Envelopes []byte // sorted by recipient
+	Begins    bool   // the author has just generated the key
 }
 
-// Len counts the envelopes.
+// Len returns the number of envelopes.
 func (s *Share) Len() int { return len(s.Envelopes) / EnvelopeBytes }
 
-// To is whom an envelope is for.
+// To returns the recipient of envelope i.
 func (s *Share) To(i int) Key { return Key(s.Envelopes[i*EnvelopeBytes:]) }
 
-// For gives the envelope of an identity, without her key; nil if there is none.
+// For returns the envelope of a recipient, without the leading identity, or nil if there is none.
 func (s *Share) For(who Key) []byte {
 	i, found := sort.Find(s.Len(), func(i int) int { return who.Compare(s.To(i)) })
 	if !found {
@@ -49,13 +50,14 @@ func (s *Share) For(who Key) []byte {
 	return s.Envelopes[i*EnvelopeBytes+len(who) : (i+1)*EnvelopeBytes]
 }
 
-// Args gives the canonical bytes.
+// Args returns the canonical encoding.
 func (s *Share) Args() []byte {
 	b := appendBytes([]byte{majorMap<<5 | 3, 0}, s.Epoch[:])
 	return appendBool(append(appendBytes(append(b, 1), s.Envelopes), 2), s.Begins)
 }
 
-// ShareOf reads a keys.share. Older kernels admit one whatever it holds, so that one which cannot be read is not refused: it does nothing.
+// ShareOf decodes a keys.share operation. A malformed one is not rejected but has no effect, because older kernels admit
+// it whatever it holds.
 func ShareOf(o *Operation) (s Share, ok bool) {
 	ok = o.Kind == KeysShare && readArgs(o.Args, 3, func(key uint64, r *reader) {
 		switch key {
@@ -73,20 +75,20 @@ func ShareOf(o *Operation) (s Share, ok bool) {
 	return s, ok && len(s.Envelopes)%EnvelopeBytes == 0
 }
 
-// Box is the arguments of an operation of the kind Sealed: another body, encrypted.
+// Box holds the arguments of a Sealed operation: the encrypted body of another operation.
 type Box struct {
 	Epoch      Epoch
 	Nonce      [12]byte
 	Ciphertext []byte
 }
 
-// Args gives the canonical bytes.
+// Args returns the canonical encoding.
 func (x *Box) Args() []byte {
 	b := appendBytes([]byte{majorMap<<5 | 3, 0}, x.Epoch[:])
 	return appendBytes(append(appendBytes(append(b, 1), x.Nonce[:]), 2), x.Ciphertext)
 }
 
-// BoxOf reads a sealed operation. One that cannot be read, or has mutations beside its box, hides nothing.
+// BoxOf decodes a Sealed operation. One that is malformed, or has mutations besides its box, has no valid box.
 func BoxOf(o *Operation) (x Box, ok bool) {
 	ok = o.Kind == Sealed && len(o.Mutations) == 0 && readArgs(o.Args, 3, func(key uint64, r *reader) {
 		switch key {
@@ -101,17 +103,8 @@ func BoxOf(o *Operation) (x Box, ok bool) {
 	return x, ok
 }
 
-// Sealable tells whether a kind is the graph's business alone. What all holders of a space must read, rights above all, is never sealed.
-func Sealable(kind string) bool {
-	switch kind {
-	case GraphEdit, TextEditing, StructureEdit, CreateChannel, CreateThread, SendMessage, EditMessage, DeleteMessage, AddReaction, RemoveReaction:
-		return true
-	}
-	return false
-}
-
-// Unsealed is the operation with the body that its box held, for one node's graph: no store or journal must have it. A body that is
-// malformed, or of no kind that may be sealed, gives a *Refusal.
+// Unsealed returns a copy of the operation with its decrypted body. The copy is for one node's graph and must never enter
+// a store or a journal. The error is a *Refusal if the body is malformed or its kind is not sealable.
 func (o *Operation) Unsealed(body []byte) (*Operation, error) {
 	u := &Operation{Header: o.Header, ID: o.ID, Serial: o.Serial, Bytes: o.Bytes, Body: bytes.Clone(body), Known: true}
 	if why := u.decodeBody(u.Body); why != "" {

@@ -1,8 +1,9 @@
-// Package chat is the application of channels, threads and messages: its domain types, its operations with their rules,
-// and its view. It has no storage of its own: a channel's view is a function of the graph.
+// Package chat is the chat application, with channels, threads and messages. It validates requests, drafts their
+// operations and renders the view of a channel. It has no storage of its own: a view is a function of the graph.
 //
-// Types: Channel{name}, Thread{title}, Message{text, edited, reactions}, Mention{who}. Relations: in_channel from a thread
-// or a message to its channel, in_thread from a message to its thread, mentions from a message to a mention.
+// The element types are Channel{name}, Thread{title}, Message{text, edited, reactions} and Mention{who}. The relations
+// are in_channel from a thread or a message to its channel, in_thread from a message to its thread, and mentions from a
+// message to a mention.
 package chat
 
 import (
@@ -15,7 +16,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// Types of elements, and properties.
+// Names of element types, relation types and properties.
 const (
 	Channel   = "Channel"
 	Thread    = "Thread"
@@ -33,27 +34,27 @@ const (
 	propWho       = "who"
 )
 
-// Authors tells which identity an operation is by.
+// Authors finds the identity that authored an operation.
 type Authors interface {
 	AuthorOf(o *op.Operation) op.Key
 }
 
-// Scene is the space that a request is about, as this node sees it, and who asks.
+// Scene is the context of a request: this node's replica of the space, and the requesting user.
 type Scene struct {
 	Graph   *graph.Graph
-	Pending []*op.Operation // own ones on their way to the disk: the graph has them not, and the next one follows them
+	Pending []*op.Operation // own uncommitted operations: the graph lacks them, but the next one depends on them
 	Authors Authors
 	Me      op.Key
 	Role    op.Role
 }
 
-// Chat holds the views that persons of this node watch.
+// Chat holds the channel views that one node's clients subscribe to.
 type Chat struct {
 	mode  cbor.EncMode
-	rolls []*roll
+	views []*channelView
 }
 
-// New gives the app of a node that nobody watches yet.
+// New returns a Chat without subscriptions.
 func New() *Chat {
 	mode, err := cbor.CoreDetEncOptions().EncMode()
 	if err != nil {
@@ -70,7 +71,7 @@ func (c *Chat) encode(v any) cbor.RawMessage {
 	return b
 }
 
-// Draft turns a request into the operation that does it. An error says, for people, why it is denied.
+// Draft returns the operation that carries out a request. An error denies the request, and is shown to the user.
 func (c *Chat) Draft(s *Scene, do string, body []byte) (op.Draft, error) {
 	r, err := decode(do, body)
 	if err != nil {
@@ -94,7 +95,7 @@ func (c *Chat) Draft(s *Scene, do string, body []byte) (op.Draft, error) {
 	case op.SendMessage:
 		return d, c.send(s, &d, r)
 	case op.EditMessage, op.DeleteMessage:
-		return d, c.change(s, &d, r)
+		return d, c.editOrDelete(s, &d, r)
 	case op.AddReaction, op.RemoveReaction:
 		return d, c.react(s, &d, r)
 	}
@@ -127,8 +128,8 @@ func (c *Chat) send(s *Scene, d *op.Draft, r *request) error {
 	return nil
 }
 
-// change edits or deletes a message: one's own, or anybody's for an admin.
-func (c *Chat) change(s *Scene, d *op.Draft, r *request) error {
+// editOrDelete edits or deletes a message. Only its author or an admin may do so.
+func (c *Chat) editOrDelete(s *Scene, d *op.Draft, r *request) error {
 	e, err := s.live(Message, r.Message)
 	if err != nil {
 		return err
@@ -145,7 +146,7 @@ func (c *Chat) change(s *Scene, d *op.Draft, r *request) error {
 	return nil
 }
 
-// react adds or takes back a person's own reaction.
+// react adds or removes the user's own reaction.
 func (c *Chat) react(s *Scene, d *op.Draft, r *request) error {
 	e, err := s.live(Message, r.Message)
 	if err != nil {
@@ -153,8 +154,9 @@ func (c *Chat) react(s *Scene, d *op.Draft, r *request) error {
 	}
 	m := op.Mutation{Code: op.SetRemove, Element: e, Prop: propReactions, Value: c.encode(&reaction{Emoji: *r.Emoji, Who: s.Me[:]})}
 	if d.Kind == op.AddReaction {
-		taken := slices.DeleteFunc(slices.Clone(s.Pending), func(o *op.Operation) bool { return o.Kind != op.RemoveReaction })
-		if len(s.Graph.Observed(m, taken)) > 0 { // what is given, and on its way to the disk, may still fail
+		// Pending removals count. Pending additions do not, because their commit may still fail.
+		removals := slices.DeleteFunc(slices.Clone(s.Pending), func(o *op.Operation) bool { return o.Kind != op.RemoveReaction })
+		if len(s.Graph.Observed(m, removals)) > 0 {
 			return errors.New("you reacted so already")
 		}
 		m.Code = op.SetAdd
@@ -165,7 +167,7 @@ func (c *Chat) react(s *Scene, d *op.Draft, r *request) error {
 	return nil
 }
 
-// reaction is one value of the set of reactions: an emoji and who gives it.
+// reaction is one value in a message's set of reactions: an emoji and the identity that added it.
 type reaction struct {
 	_     struct{} `cbor:",toarray"`
 	Emoji string
@@ -176,7 +178,7 @@ func (c *Chat) set(d *op.Draft, e op.Element, prop string, value any) {
 	d.Add(op.Mutation{Code: op.Register, Element: e, Prop: prop, Value: c.encode(value)})
 }
 
-// live checks that an element is of a type and was not deleted.
+// live returns the element with the given id, or an error unless it has the given type and is not deleted.
 func (s *Scene) live(kind string, id []byte) (op.Element, error) {
 	e := op.Element(id)
 	if v, ok := s.Graph.Get(e); !ok || v.Type != kind || v.Relation {
@@ -187,7 +189,7 @@ func (s *Scene) live(kind string, id []byte) (op.Element, error) {
 	return e, nil
 }
 
-// target is where the first relation of a type leads from an element; zero if there is none.
+// target returns the target of an element's first outgoing relation of a type, or zero if there is none.
 func (s *Scene) target(e op.Element, relation string) op.Element {
 	for _, r := range s.Graph.Outgoing(e, relation) {
 		v, _ := s.Graph.Get(r)

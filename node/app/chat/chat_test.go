@@ -303,7 +303,7 @@ func TestSubscriptions(t *testing.T) {
 			t.Fatalf("of 3 messages the last %d are %d: %v", last, n, err)
 		}
 	}
-	for n := range maxWatched / 2 { // two rolls, and what is asked for once
+	for n := range maxWatched / 2 { // two channel views, and what is asked for once
 		show(1, true, 1)
 		show(n%2+2, true, n%2+2)
 		show(0, nil, 3)

@@ -9,7 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// Limits of what a person writes, in bytes. A register's value holds no more than op.MaxValue.
+// Limits on user input, in bytes except for MaxMentions. A register's value cannot exceed op.MaxValue.
 const (
 	MaxName     = 256
 	MaxText     = 4000
@@ -17,7 +17,8 @@ const (
 	MaxMentions = 32
 )
 
-// request is the body of every request of this app; each kind uses some of the fields and refuses the others.
+// request holds the fields of all chat requests; each request takes some of them and rejects the others. The type's name
+// appears in denials, and so in digests.
 type request struct {
 	Do        string   `cbor:"do"`
 	Space     []byte   `cbor:"space"`
@@ -33,8 +34,8 @@ type request struct {
 	Last      *uint32  `cbor:"last"`
 }
 
-// fields says what a kind of request must have and may have.
-func fields(do string) (must, may []string) {
+// schema returns the required and the optional fields of a request, or nil for an unknown request.
+func schema(do string) (required, optional []string) {
 	switch do {
 	case "create_channel":
 		return []string{"name"}, nil
@@ -54,13 +55,13 @@ func fields(do string) (must, may []string) {
 	return nil, nil
 }
 
-// Handles tells whether a request is for this app.
+// Handles reports whether Draft or View handles a request.
 func Handles(do string) bool {
-	must, _ := fields(do)
-	return must != nil
+	required, _ := schema(do)
+	return required != nil
 }
 
-// decode reads a request strictly. Its errors are for people.
+// decode decodes and validates a request. Its errors are shown to the user.
 func decode(do string, body []byte) (*request, error) {
 	mode, err := cbor.DecOptions{DupMapKey: cbor.DupMapKeyEnforcedAPF, ExtraReturnErrors: cbor.ExtraDecErrorUnknownField}.DecMode()
 	if err != nil {
@@ -70,34 +71,36 @@ func decode(do string, body []byte) (*request, error) {
 	if err := mode.Unmarshal(body, r); err != nil {
 		return nil, fmt.Errorf("%s: the request does not decode: %w", do, err)
 	}
-	must, may := fields(do)
-	has := r.has()
-	for _, f := range must {
-		if !has[f] {
+	required, optional := schema(do)
+	present := r.present()
+	for _, f := range required {
+		if !present[f] {
 			return nil, fmt.Errorf("%s needs %s", do, f)
 		}
-		delete(has, f)
+		delete(present, f)
 	}
-	for _, f := range may {
-		delete(has, f)
+	for _, f := range optional {
+		delete(present, f)
 	}
-	for _, f := range order() {
-		if has[f] {
+	for _, f := range fieldNames() {
+		if present[f] {
 			return nil, fmt.Errorf("%s takes no %s", do, f)
 		}
 	}
-	return r, r.check()
+	return r, r.checkSizes()
 }
 
-func order() []string {
+// fieldNames lists the fields that schema refers to, in the order in which they are checked.
+func fieldNames() []string {
 	return []string{"name", "title", "text", "emoji", "channel", "thread", "message", "mentions", "subscribe", "last"}
 }
 
-func (r *request) has() map[string]bool {
+// present returns the set of fields that the request has.
+func (r *request) present() map[string]bool {
 	given := [...]bool{r.Name != nil, r.Title != nil, r.Text != nil, r.Emoji != nil, r.Channel != nil, r.Thread != nil, r.Message != nil,
 		r.Mentions != nil, r.Subscribe != nil, r.Last != nil}
 	m := map[string]bool{}
-	for i, f := range order() {
+	for i, f := range fieldNames() {
 		if given[i] {
 			m[f] = true
 		}
@@ -105,7 +108,8 @@ func (r *request) has() map[string]bool {
 	return m
 }
 
-func (r *request) check() error {
+// checkSizes checks the lengths of ids, texts and mentions.
+func (r *request) checkSizes() error {
 	for _, e := range [...]struct {
 		name string
 		id   []byte
@@ -115,16 +119,16 @@ func (r *request) check() error {
 		}
 	}
 	for _, t := range [...]struct {
-		name string
-		text *string
-		most int
+		name  string
+		text  *string
+		limit int
 	}{{"name", r.Name, MaxName}, {"title", r.Title, MaxName}, {"text", r.Text, MaxText}, {"emoji", r.Emoji, MaxEmoji}} {
 		switch {
 		case t.text == nil:
 		case *t.text == "":
 			return fmt.Errorf("%s is empty", t.name)
-		case len(*t.text) > t.most:
-			return fmt.Errorf("%s is over %d bytes", t.name, t.most)
+		case len(*t.text) > t.limit:
+			return fmt.Errorf("%s is over %d bytes", t.name, t.limit)
 		}
 	}
 	if len(r.Mentions) > MaxMentions {

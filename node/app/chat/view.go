@@ -14,10 +14,10 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// maxWatched is how many subscriptions one node answers.
+// maxWatched limits a node's chat subscriptions.
 const maxWatched = 256
 
-// View answers a request for the view of a channel, once or, where it subscribes, after every change.
+// View replies with the view of a channel. If the request subscribes, Flush replies again after every change.
 func (c *Chat) View(s *Scene, body []byte, request uint64, out *step.Effects) error {
 	r, err := decode("view_chat", body)
 	if err != nil {
@@ -32,60 +32,64 @@ func (c *Chat) View(s *Scene, body []byte, request uint64, out *step.Effects) er
 		return nil
 	}
 	watched := 0
-	var found *roll
-	for _, x := range c.rolls {
-		watched += len(x.requests)
-		if x.graph == s.Graph && x.channel == op.Element(r.Channel) && x.last == int(last) {
-			found = x
+	var found *channelView
+	for _, cv := range c.views {
+		watched += len(cv.requests)
+		if cv.graph == s.Graph && cv.channel == op.Element(r.Channel) && cv.last == int(last) {
+			found = cv
 		}
 	}
 	if watched >= maxWatched {
 		return fmt.Errorf("view_chat: too many subscriptions: this node answers %d", maxWatched)
 	}
 	if found == nil {
-		found = c.roll(s.Graph, s.Authors, op.Element(r.Channel), int(last))
+		found = c.newChannelView(s.Graph, s.Authors, op.Element(r.Channel), int(last))
 		found.watch = s.Graph.Subscribe(nil, nil)
-		c.rolls = append(c.rolls, found)
+		c.views = append(c.views, found)
 	} else {
-		s.Graph.Drain() // who watches already is to hear all that this one is shown
-		found.answer(out)
+		s.Graph.Drain() // existing subscribers must get every change that the new one is shown
+		found.publish(out)
 	}
 	found.requests = append(found.requests, request)
 	out.Reply(request, step.Shown, found.render())
 	return nil
 }
 
-// Flush answers the subscriptions whose view has changed since. It comes after the graph's Drain.
+// Flush replies to the subscriptions whose view has changed. Call it after the graph's Drain.
 func (c *Chat) Flush(out *step.Effects) {
-	for _, x := range c.rolls {
-		x.answer(out)
+	for _, cv := range c.views {
+		cv.publish(out)
 	}
 }
 
-// answer shows the view to those who watch it, if it has changed.
-func (x *roll) answer(out *step.Effects) {
-	if !x.update() {
+// publish sends the view to its subscribers if it has changed.
+func (cv *channelView) publish(out *step.Effects) {
+	if !cv.update() {
 		return
 	}
-	shown := x.shown
-	if b := x.render(); !bytes.Equal(b, shown) {
-		for _, request := range x.requests {
+	shown := cv.shown
+	if b := cv.render(); !bytes.Equal(b, shown) {
+		for _, request := range cv.requests {
 			out.Reply(request, step.Shown, b)
 		}
 	}
 }
 
-// Render is the view of a channel, made anew: core-deterministic CBOR of {channel, name, threads: [{thread, title,
-// messages}], messages}, threads and messages in order of creation by (clock, id), messages of no thread apart. A message
-// is {message, author, clock, text, edited, mentions, reactions: [[emoji, count]…] by emoji}. Deleted ones are left out. With last > 0 only
-// so many of the channel's latest messages are shown. A channel that is not here yet has a null name.
+// Render computes the view of a channel from scratch, as core-deterministic CBOR:
+//
+//	view:    {channel, name, threads: [{thread, title, messages}], messages}
+//	message: {message, author, clock, text, edited, mentions, reactions: [[emoji, count]…]}
+//
+// The outer messages are those in no live thread. Threads and messages are sorted by the (clock, id) of their creation,
+// and reactions by emoji. Deleted elements are omitted. If last > 0, only that many of the channel's latest messages are
+// shown. A channel that this replica has not received has a null name.
 func Render(g *graph.Graph, authors Authors, channel op.Element, last int) []byte {
-	return New().roll(g, authors, channel, last).render()
+	return New().newChannelView(g, authors, channel, last).render()
 }
 
-// roll is the view of one channel, kept up to date at a cost of what changed. It is written out by hand, so that a new
-// picture is little more than a copy.
-type roll struct {
+// channelView is the view of one channel, maintained incrementally. It keeps each message encoded and writes the CBOR
+// around them itself, so that rendering is little more than a copy.
+type channelView struct {
 	chat     *Chat
 	graph    *graph.Graph
 	authors  Authors
@@ -93,124 +97,126 @@ type roll struct {
 	last     int
 	watch    *graph.Watch
 	requests []uint64
-	at       map[op.Element]*line // the live messages and threads of the channel
-	messages []*line              // by (clock, id)
-	threads  []*line
-	shown    []byte
+	items    map[op.Element]*item // the live messages and threads of the channel
+	messages []*item              // sorted by (clock, id), as are threads
+	threads  []*item
+	shown    []byte // the last rendering
 }
 
-// line is one message, encoded, or the title of a thread.
-type line struct {
-	clock   uint64
-	id      op.Element
-	thread  op.Element // of a message; zero if none
-	titled  bool       // a thread
-	bytes   cbor.RawMessage
-	content []*line // of a thread; only while rendering
+// item is an encoded message, or the encoded title of a thread.
+type item struct {
+	clock    uint64
+	id       op.Element
+	thread   op.Element // of a message; zero if none
+	isThread bool
+	bytes    cbor.RawMessage
+	content  []*item // a thread's messages; valid only during render
 }
 
-func (l *line) compare(o *line) int { return cmp.Or(cmp.Compare(l.clock, o.clock), l.id.Compare(o.id)) }
+func (it *item) compare(o *item) int {
+	return cmp.Or(cmp.Compare(it.clock, o.clock), it.id.Compare(o.id))
+}
 
-func (c *Chat) roll(g *graph.Graph, authors Authors, channel op.Element, last int) *roll {
-	x := &roll{chat: c, graph: g, authors: authors, channel: channel, last: last, at: map[op.Element]*line{}}
+func (c *Chat) newChannelView(g *graph.Graph, authors Authors, channel op.Element, last int) *channelView {
+	cv := &channelView{chat: c, graph: g, authors: authors, channel: channel, last: last, items: map[op.Element]*item{}}
 	for _, r := range g.Incoming(channel, InChannel) {
 		rel, _ := g.Get(r)
-		x.refresh(rel.From)
+		cv.refresh(rel.From)
 	}
-	return x
+	return cv
 }
 
-// update takes in what changed. It tells whether the view may have changed. Whatever joins or leaves the channel has
-// changed itself: the graph says so of both ends of a relation.
-func (x *roll) update() bool {
+// update refreshes the elements that have changed, and reports whether the view may have. That includes elements that
+// join or leave the channel, because the graph reports both ends of a changed relation.
+func (cv *channelView) update() bool {
 	dirty := false
-	for _, e := range x.watch.Take() {
-		for _, r := range x.graph.Incoming(e, Mentions) {
-			rel, _ := x.graph.Get(r)
-			dirty = x.refresh(rel.From) || dirty
+	for _, e := range cv.watch.Take() {
+		for _, r := range cv.graph.Incoming(e, Mentions) {
+			rel, _ := cv.graph.Get(r)
+			dirty = cv.refresh(rel.From) || dirty
 		}
-		dirty = x.refresh(e) || e == x.channel || dirty
+		dirty = cv.refresh(e) || e == cv.channel || dirty
 	}
 	return dirty
 }
 
-// refresh makes the line of an element anew, or drops it. It tells whether there was or is one.
-func (x *roll) refresh(e op.Element) bool {
-	old := x.at[e]
+// refresh rebuilds or removes the item of an element. It reports whether the element had or has one.
+func (cv *channelView) refresh(e op.Element) bool {
+	old := cv.items[e]
 	if old != nil {
-		list := x.list(old)
-		at, _ := slices.BinarySearchFunc(*list, old, (*line).compare)
+		list := cv.list(old)
+		at, _ := slices.BinarySearchFunc(*list, old, (*item).compare)
 		*list = slices.Delete(*list, at, at+1)
-		delete(x.at, e)
+		delete(cv.items, e)
 	}
-	v, ok := x.graph.Get(e)
-	if !ok || v.Deleted || v.Type != Message && v.Type != Thread || !x.holds(e) {
+	v, ok := cv.graph.Get(e)
+	if !ok || v.Deleted || v.Type != Message && v.Type != Thread || !cv.contains(e) {
 		return old != nil
 	}
-	l := x.line(&v)
-	x.at[e] = l
-	list := x.list(l)
-	at, _ := slices.BinarySearchFunc(*list, l, (*line).compare)
-	*list = slices.Insert(*list, at, l)
+	it := cv.newItem(&v)
+	cv.items[e] = it
+	list := cv.list(it)
+	at, _ := slices.BinarySearchFunc(*list, it, (*item).compare)
+	*list = slices.Insert(*list, at, it)
 	return true
 }
 
-func (x *roll) list(l *line) *[]*line {
-	if l.titled {
-		return &x.threads
+func (cv *channelView) list(it *item) *[]*item {
+	if it.isThread {
+		return &cv.threads
 	}
-	return &x.messages
+	return &cv.messages
 }
 
-// holds tells whether an element is in the channel.
-func (x *roll) holds(e op.Element) bool {
-	for _, r := range x.graph.Outgoing(e, InChannel) {
-		if rel, _ := x.graph.Get(r); rel.To == x.channel {
+// contains reports whether an element is in the channel.
+func (cv *channelView) contains(e op.Element) bool {
+	for _, r := range cv.graph.Outgoing(e, InChannel) {
+		if rel, _ := cv.graph.Get(r); rel.To == cv.channel {
 			return true
 		}
 	}
 	return false
 }
 
-// render writes the view out; keys of maps stand in canonical order.
-func (x *roll) render() []byte {
-	lines := x.messages
-	if x.last > 0 && len(lines) > x.last {
-		lines = lines[len(lines)-x.last:]
+// render encodes the view, with map keys in canonical order.
+func (cv *channelView) render() []byte {
+	messages := cv.messages
+	if cv.last > 0 && len(messages) > cv.last {
+		messages = messages[len(messages)-cv.last:]
 	}
-	var rest []*line
-	for _, t := range x.threads {
+	var rest []*item
+	for _, t := range cv.threads {
 		t.content = t.content[:0]
 	}
-	for _, l := range lines {
-		if t := x.at[l.thread]; t != nil && t.titled {
-			t.content = append(t.content, l)
+	for _, it := range messages {
+		if t := cv.items[it.thread]; t != nil && t.isThread {
+			t.content = append(t.content, it)
 		} else {
-			rest = append(rest, l)
+			rest = append(rest, it)
 		}
 	}
-	b := make([]byte, 0, len(x.shown)+512)
-	b = append(text(crdt.AppendHead(b, crdt.MajorMap, 4), "name"), x.register(x.channel, propName)...)
-	b = append(crdt.AppendHead(text(b, "channel"), crdt.MajorBytes, uint64(len(x.channel))), x.channel[:]...)
-	b = crdt.AppendHead(text(b, "threads"), crdt.MajorArray, uint64(len(x.threads)))
-	for _, t := range x.threads {
-		b = append(text(crdt.AppendHead(b, crdt.MajorMap, 3), "title"), t.bytes...)
-		b = append(crdt.AppendHead(text(b, "thread"), crdt.MajorBytes, uint64(len(t.id))), t.id[:]...)
-		b = all(text(b, "messages"), t.content)
+	b := make([]byte, 0, len(cv.shown)+512)
+	b = append(appendText(crdt.AppendHead(b, crdt.MajorMap, 4), "name"), cv.register(cv.channel, propName)...)
+	b = append(crdt.AppendHead(appendText(b, "channel"), crdt.MajorBytes, uint64(len(cv.channel))), cv.channel[:]...)
+	b = crdt.AppendHead(appendText(b, "threads"), crdt.MajorArray, uint64(len(cv.threads)))
+	for _, t := range cv.threads {
+		b = append(appendText(crdt.AppendHead(b, crdt.MajorMap, 3), "title"), t.bytes...)
+		b = append(crdt.AppendHead(appendText(b, "thread"), crdt.MajorBytes, uint64(len(t.id))), t.id[:]...)
+		b = appendItems(appendText(b, "messages"), t.content)
 	}
-	x.shown = all(text(b, "messages"), rest)
-	return x.shown
+	cv.shown = appendItems(appendText(b, "messages"), rest)
+	return cv.shown
 }
 
-func all(b []byte, lines []*line) []byte {
-	b = crdt.AppendHead(b, crdt.MajorArray, uint64(len(lines)))
-	for _, l := range lines {
-		b = append(b, l.bytes...)
+func appendItems(b []byte, items []*item) []byte {
+	b = crdt.AppendHead(b, crdt.MajorArray, uint64(len(items)))
+	for _, it := range items {
+		b = append(b, it.bytes...)
 	}
 	return b
 }
 
-func text(b []byte, s string) []byte {
+func appendText(b []byte, s string) []byte {
 	return append(crdt.AppendHead(b, crdt.MajorText, uint64(len(s))), s...)
 }
 
@@ -221,51 +227,51 @@ type messageView struct {
 	Text      cbor.RawMessage   `cbor:"text"`
 	Edited    bool              `cbor:"edited"`
 	Mentions  []cbor.RawMessage `cbor:"mentions"`
-	Reactions []tally           `cbor:"reactions"`
+	Reactions []reactionCount   `cbor:"reactions"`
 }
 
-type tally struct {
+type reactionCount struct {
 	_     struct{} `cbor:",toarray"`
 	Emoji string
 	Count uint64
 }
 
-// line encodes one message, or the title of a thread.
-func (x *roll) line(e *graph.View) *line {
+// newItem encodes a message, or the title of a thread.
+func (cv *channelView) newItem(e *graph.View) *item {
 	if e.Type == Thread {
-		return &line{clock: e.Created.Clock, id: e.ID, titled: true, bytes: x.register(e.ID, propTitle)}
+		return &item{clock: e.Created.Clock, id: e.ID, isThread: true, bytes: cv.register(e.ID, propTitle)}
 	}
-	s := Scene{Graph: x.graph}
-	author := x.authors.AuthorOf(e.Created)
-	m := messageView{Message: e.ID[:], Author: author[:], Clock: e.Created.Clock, Text: x.register(e.ID, propText), Mentions: []cbor.RawMessage{}, Reactions: []tally{}}
-	if v, ok := x.graph.Register(e.ID, propEdited); ok {
+	s := Scene{Graph: cv.graph}
+	author := cv.authors.AuthorOf(e.Created)
+	m := messageView{Message: e.ID[:], Author: author[:], Clock: e.Created.Clock, Text: cv.register(e.ID, propText), Mentions: []cbor.RawMessage{}, Reactions: []reactionCount{}}
+	if v, ok := cv.graph.Register(e.ID, propEdited); ok {
 		m.Edited = bytes.Equal(v, []byte{0xf5})
 	}
-	for _, r := range x.graph.Outgoing(e.ID, Mentions) {
-		rel, _ := x.graph.Get(r)
-		m.Mentions = append(m.Mentions, x.register(rel.To, propWho))
+	for _, r := range cv.graph.Outgoing(e.ID, Mentions) {
+		rel, _ := cv.graph.Get(r)
+		m.Mentions = append(m.Mentions, cv.register(rel.To, propWho))
 	}
 	seen := map[string]bool{}
-	x.graph.Adders(e.ID, propReactions, func(o *op.Operation, value cbor.RawMessage) bool {
+	cv.graph.Adders(e.ID, propReactions, func(o *op.Operation, value cbor.RawMessage) bool {
 		var r reaction
-		who := x.authors.AuthorOf(o)
+		who := cv.authors.AuthorOf(o)
 		if cbor.Unmarshal(value, &r) != nil || !bytes.Equal(r.Who, who[:]) || seen[string(r.Who)+r.Emoji] {
-			return true // a reaction counts once, however it is written, and only for who gives it
+			return true // a reaction counts once however it is encoded, and only if it names its own author
 		}
 		seen[string(r.Who)+r.Emoji] = true
-		i, ok := slices.BinarySearchFunc(m.Reactions, r.Emoji, func(t tally, emoji string) int { return cmp.Compare(t.Emoji, emoji) })
+		i, ok := slices.BinarySearchFunc(m.Reactions, r.Emoji, func(t reactionCount, emoji string) int { return cmp.Compare(t.Emoji, emoji) })
 		if !ok {
-			m.Reactions = slices.Insert(m.Reactions, i, tally{Emoji: r.Emoji})
+			m.Reactions = slices.Insert(m.Reactions, i, reactionCount{Emoji: r.Emoji})
 		}
 		m.Reactions[i].Count++
 		return true
 	})
-	return &line{clock: e.Created.Clock, id: e.ID, thread: s.target(e.ID, InThread), bytes: x.chat.encode(&m)}
+	return &item{clock: e.Created.Clock, id: e.ID, thread: s.target(e.ID, InThread), bytes: cv.chat.encode(&m)}
 }
 
-// register is the value of a register, null if there is none.
-func (x *roll) register(e op.Element, prop string) cbor.RawMessage {
-	if v, ok := x.graph.Register(e, prop); ok {
+// register returns the value of a register, or CBOR null if it has none.
+func (cv *channelView) register(e op.Element, prop string) cbor.RawMessage {
+	if v, ok := cv.graph.Register(e, prop); ok {
 		return v
 	}
 	return cbor.RawMessage{0xf6}

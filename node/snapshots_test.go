@@ -109,7 +109,7 @@ func TestCachesGiveWay(t *testing.T) {
 	ann.signIn("ann")
 	ann.ask(4, "graph_create", map[string]any{"type": "note"})
 	ann.disked(step.QuotaExceeded)
-	for i := range leastGrowth {
+	for i := range minGrowth {
 		ann.ask(uint64(10+i), "graph_create", map[string]any{"type": "note"})
 	}
 	ann.g.tick(5 * time.Second)

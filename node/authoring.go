@@ -1,0 +1,87 @@
+package node
+
+import (
+	"cmp"
+	"fmt"
+
+	"github.com/lifegraph-os/lgos-sim/node/compute"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// author signs and commits an operation for a request. Only when the strict commit completes is the operation applied,
+// acknowledged and sent to peers: see onCommitted.
+func (n *Node) author(space op.SpaceID, d *op.Draft, request uint64) error {
+	_, err := n.sign(nil, space, d, request)
+	return err
+}
+
+// sign is author with a version as the operation's dependencies; nil means the current heads.
+func (n *Node) sign(version []op.ID, space op.SpaceID, d *op.Draft, request uint64) (op.ID, error) {
+	if d.Schema() > n.cfg.Kernel.Schema {
+		return op.ID{}, fmt.Errorf("this kernel does not know %q", d.Kind)
+	}
+	// The journal authorizes an operation by its causal past alone. A revocation outside that past would invalidate the
+	// operation afterwards, so deny it now.
+	if me := n.keys.Identity(); me != (op.Key{}) && !n.may(n.journal.Log(space), me, d) {
+		return op.ID{}, fmt.Errorf("%s: you have no right to %s in this space", step.RefuseRights, d.Kind)
+	}
+	d, err := n.seal(n.journal.Log(space), d)
+	if err != nil {
+		return op.ID{}, err
+	}
+	if n.keyUnsaved {
+		n.saveDeviceKey(false) // the operation's strict commit follows and covers it
+	}
+	return n.journal.AuthorAt(version, space, d, request, n.now.Wall.Milliseconds(), n.out)
+}
+
+// computeAuthor lets the compute layer sign operations.
+type computeAuthor struct{ n *Node }
+
+func (a computeAuthor) Author(space op.SpaceID, d op.Draft, request uint64) (op.ID, error) {
+	return a.n.sign(nil, space, &d, request)
+}
+
+// onCommitted handles the result of a commit. Own operations that were saved are applied, acknowledged and pushed to
+// peers, those that failed are denied, and receipts that waited for the disk are sent.
+func (n *Node) onCommitted(in *step.Committed) {
+	if in.Err != 0 { // the disk may have room later
+		n.keyUnsaved = n.keyUnsaved || in.ID == keyCommit
+		n.consent.CommitFailed(in.ID)
+		n.scheduler.Soon(flushDisk, retryDelay, n.out)
+	}
+	saved, failed, strict := n.journal.Committed(in, n.out)
+	if len(failed) > 0 {
+		n.scheduleKeySharing(n.keyrings...)
+	}
+	for _, s := range saved {
+		n.apply(s.Entry, n.out)
+		space := s.Entry.Op.Space
+		if !compute.Mine(s.Request) {
+			n.reply(s.Request, step.Accepted, map[string]any{"op": s.Entry.Op.ID[:]})
+		}
+		n.replica.Saved(space, s.Entry, s.Request, n.now.Mono, n.out)
+		n.gossip.Push(space, []*journal.Entry{s.Entry}, 0, n.out)
+	}
+	for _, request := range failed {
+		if compute.Mine(request) {
+			n.compute.Failed(request)
+			continue
+		}
+		n.deny(request, fmt.Errorf("the disk refused it: %v", cmp.Or(in.Err, step.QuotaExceeded)))
+	}
+	if len(saved) > 0 {
+		n.scheduler.Soon(requestReceipts, retryDelay, n.out)
+		n.changed()
+	}
+	n.replica.Strict(strict, n.out)
+}
+
+// onDurable tells the client that its operation has enough receipts.
+func (n *Node) onDurable(request uint64, id op.ID) {
+	if !compute.Mine(request) {
+		n.reply(request, step.Durable, map[string]any{"op": id[:]})
+	}
+}

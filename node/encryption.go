@@ -1,0 +1,152 @@
+package node
+
+import (
+	"fmt"
+
+	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/replica"
+	"github.com/lifegraph-os/lgos-sim/node/rights/secrets"
+)
+
+// bootKeyrings creates a keyring for each sealed space (SEC-1). The journal must be loaded. A kernel that does not know
+// sealed operations has no keyrings, and signs no such operations.
+func (n *Node) bootKeyrings(entropy [32]byte) {
+	schema, _ := op.SchemaOf(op.Sealed)
+	for _, l := range n.journal.Logs() {
+		if module.Sealed(l) && n.cfg.Kernel.Schema >= schema {
+			n.keyrings = append(n.keyrings, secrets.New(l, n.rights, entropy))
+		}
+	}
+}
+
+// keyring returns the keyring of a log, or nil.
+func (n *Node) keyring(l *journal.Log) *secrets.Keyring {
+	for _, k := range n.keyrings {
+		if k.Log == l {
+			return k
+		}
+	}
+	return nil
+}
+
+// decrypted returns a log in which the operations that the node has decrypted appear with their plaintext bodies.
+func (n *Node) decrypted(l *journal.Log) graph.Log {
+	if k := n.keyring(l); k != nil {
+		return k
+	}
+	return l
+}
+
+// pending returns the node's own operations that are not yet committed, with their plaintext bodies.
+func (n *Node) pending(l *journal.Log) []*op.Operation {
+	if k := n.keyring(l); k != nil {
+		return k.ReadOwn(n.journal.Pending(l), n.out)
+	}
+	return n.journal.Pending(l)
+}
+
+// unseal passes an admitted operation to the keyring of its space, and applies its plaintext to the graph.
+func (n *Node) unseal(l *journal.Log, e *journal.Entry) {
+	k := n.keyring(l)
+	if k == nil {
+		return
+	}
+	if k.Admitted(e, n.out) {
+		n.scheduleKeySharing(k)
+	}
+	n.applyPlaintext(k, e)
+}
+
+// applyPlaintext applies the body of a sealed operation to the graph, if the keyring can decrypt it.
+func (n *Node) applyPlaintext(k *secrets.Keyring, e *journal.Entry) {
+	if o := k.Read(e, n.out); o != nil {
+		n.graphs[k.Log].Apply(o, *k.Log.Author(e), n.rights.IsVoid(k.Log, e.Index))
+	}
+}
+
+// rebuildSealedGraphs runs at the end of every step. A graph needs operations in causal order, so it is rebuilt when
+// other operations become readable: a key arrives late, or another user signs in.
+func (n *Node) rebuildSealedGraphs() {
+	for _, k := range n.keyrings {
+		if !k.Changed() {
+			continue
+		}
+		g := n.graphs[k.Log]
+		g.Clear()
+		for _, e := range k.Log.Entries {
+			n.out.Cost += op.CostAdmit
+			g.Apply(e.Op, *k.Log.Author(e), n.rights.IsVoid(k.Log, e.Index))
+			n.applyPlaintext(k, e)
+		}
+		n.changed()
+	}
+}
+
+// may reports whether a user is authorized for the operations that will be signed for a draft. In a sealed space these
+// are a sealed operation and its key shares.
+func (n *Node) may(l *journal.Log, user op.Key, d *op.Draft) bool {
+	if module.Sealed(l) && op.Sealable(d.Kind) {
+		return n.rights.May(l, user, &op.Draft{Kind: op.Sealed}) && n.rights.May(l, user, &op.Draft{Kind: op.KeysShare})
+	}
+	return n.rights.May(l, user, d)
+}
+
+// seal returns what to sign for a draft: the draft itself, or in a sealed space its encrypted form. It first signs the
+// key shares that readers will need.
+func (n *Node) seal(l *journal.Log, d *op.Draft) (*op.Draft, error) {
+	k := n.keyring(l)
+	switch {
+	case !module.Sealed(l), op.OfRights(d.Kind), d.Kind == op.KeysShare, d.Kind == op.Place:
+		return d, nil
+	case k == nil:
+		return nil, fmt.Errorf("this kernel does not know %q", op.Sealed)
+	case !op.Sealable(d.Kind):
+		return nil, fmt.Errorf("the space is sealed, and %s would be in plain", d.Kind)
+	case n.keys.identity == nil:
+		return nil, journal.ErrNobody
+	}
+	shares, box, err := k.Seal(d, op.KeyOf(n.keys.device), n.journal.Pending(l), n.out)
+	if err != nil {
+		return nil, err
+	}
+	return &box, n.signShares(l, shares)
+}
+
+func (n *Node) signShares(l *journal.Log, shares []op.Draft) error {
+	for i := range shares {
+		if err := n.author(l.ID, &shares[i], replica.Unasked); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// rekey follows a change of rights by this node: it shares keys with new members, and rotates the key to exclude former
+// ones. Shares that this node cannot sign are left to other members.
+func (n *Node) rekey(l *journal.Log) {
+	if k := n.keyring(l); k != nil {
+		_ = n.signShares(l, k.Owed(n.journal.Pending(l), n.out))
+		_ = n.signShares(l, k.Rotate(n.journal.Pending(l), n.out))
+	}
+}
+
+// scheduleKeySharing schedules shareKeys, if a user is signed in.
+func (n *Node) scheduleKeySharing(keyrings ...*secrets.Keyring) {
+	for _, k := range keyrings {
+		if n.keys.identity != nil {
+			n.scheduler.Soon(shareKeys, k.Delay(), n.out)
+		}
+	}
+}
+
+// shareKeys shares the keys that members still lack. As in rekey, shares that cannot be signed are left to others.
+func (n *Node) shareKeys() {
+	for _, k := range n.keyrings {
+		if n.rights.Role(k.Log, n.keys.Identity()) >= op.Member {
+			_ = n.signShares(k.Log, k.Owed(n.journal.Pending(k.Log), n.out))
+		}
+	}
+}

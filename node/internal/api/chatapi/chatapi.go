@@ -1,0 +1,71 @@
+// Package chatapi makes a module of node/app/chat. It is a separate package only because that one is public API and
+// does not expose modules; a new application defines its module in its own folder.
+package chatapi
+
+import (
+	"github.com/lifegraph-os/lgos-sim/node/app/chat"
+	"github.com/lifegraph-os/lgos-sim/node/internal/api/graphapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// app is the chat of one node.
+type app struct {
+	host     module.Host
+	chat     *chat.Chat
+	watching bool // chat.Flush is registered with the host
+}
+
+// Module returns the module.
+func Module() module.Module {
+	newApp := func(h module.Host) *app { return &app{host: h, chat: chat.New()} }
+	return module.Stateful("chat", newApp, module.Handlers[*app]{
+		"create_channel":  (*app).write,
+		"create_thread":   (*app).write,
+		"send_message":    (*app).write,
+		"edit_message":    (*app).write,
+		"delete_message":  (*app).write,
+		"add_reaction":    (*app).write,
+		"remove_reaction": (*app).write,
+		"view_chat":       (*app).view,
+		"list_channels":   (*app).listChannels,
+	})
+}
+
+func (a *app) write(r module.Request) error {
+	d, err := a.chat.Draft(a.scene(r.Log), r.Name, r.Body)
+	if err != nil {
+		return err
+	}
+	return a.host.Author(r, d)
+}
+
+func (a *app) view(r module.Request) error {
+	if !a.watching {
+		a.watching = true
+		a.host.OnChange(a.chat.Flush)
+	}
+	return a.chat.View(a.scene(r.Log), r.Body, r.ID, a.host.Effects())
+}
+
+func (a *app) listChannels(r module.Request) error {
+	return graphapi.ListType(chat.Channel).Serve(a.host, r)
+}
+
+// scene returns a space as the signed-in user sees it.
+func (a *app) scene(log *journal.Log) *chat.Scene {
+	h := a.host
+	return &chat.Scene{Graph: h.Graph(log), Pending: h.Pending(log), Authors: authors{log}, Me: h.Identity(), Role: h.Role(log)}
+}
+
+// authors implements chat.Authors with a log.
+type authors struct{ log *journal.Log }
+
+func (a authors) AuthorOf(o *op.Operation) op.Key {
+	e, ok := a.log.Get(o.ID)
+	if !ok {
+		return op.Key{}
+	}
+	return *a.log.Author(e)
+}

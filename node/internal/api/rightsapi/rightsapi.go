@@ -1,0 +1,148 @@
+// Package rightsapi handles the requests that change who may do what in a space (APP-SUB). It validates their fields;
+// whether the user may make the change is decided by node/rights when the operation is signed.
+package rightsapi
+
+import (
+	"errors"
+	"fmt"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/rights"
+)
+
+// Host is what the module needs from the node.
+type Host interface {
+	module.Writer
+	// Rekey brings the keys of a sealed space in line with its membership. It does nothing in other spaces.
+	Rekey(*journal.Log)
+}
+
+// Module returns the module.
+func Module() module.Module {
+	return module.Stateless("rights", module.Handlers[Host]{
+		"grant":       change(grant).serve,
+		"revoke":      change(revoke).serve,
+		"delegate":    change(delegate).serve,
+		"recall":      change(recall).serve,
+		"begin_epoch": change(beginEpoch).serve,
+	})
+}
+
+// rightsFields holds the fields of all rights requests. The type's name appears in denials, and so in digests.
+type rightsFields struct {
+	Who    [][]byte `cbor:"who"`
+	Role   uint8    `cbor:"role"`
+	Until  uint64   `cbor:"until"` // Unix milliseconds
+	Epoch  uint64   `cbor:"epoch"` // the epoch to begin, or the one with which the grant expires
+	Policy []struct {
+		Kinds  []string `cbor:"kinds"`
+		Types  []string `cbor:"types"`
+		Fields []string `cbor:"fields"`
+		Under  []byte   `cbor:"under"`
+	} `cbor:"policy"`
+}
+
+// change drafts the operation of a rights request.
+type change func(*rightsFields) (op.Draft, error)
+
+func (draft change) serve(h Host, r module.Request) error {
+	var f rightsFields
+	if err := r.Decode(&f); err != nil {
+		return err
+	}
+	d, err := draft(&f)
+	if err != nil {
+		return r.Wrap(err)
+	}
+	if err := h.Author(r, d); err != nil {
+		return err
+	}
+	h.Rekey(r.Log)
+	return nil
+}
+
+const adminIsUnconditional = "an admin's role is neither lent nor given on terms"
+
+func grant(f *rightsFields) (d op.Draft, err error) {
+	c, err := f.roleChange()
+	if err != nil {
+		return d, err
+	}
+	if c.Role > op.Member && !c.Terms.IsZero() {
+		return d, errors.New(adminIsUnconditional)
+	}
+	return rights.Change(op.RightsGrant, c), nil
+}
+
+func delegate(f *rightsFields) (d op.Draft, err error) {
+	c, err := f.roleChange()
+	switch {
+	case len(c.Who) > op.MaxDelegates:
+		return d, fmt.Errorf("who may be %d at most", op.MaxDelegates)
+	case err != nil:
+		return d, err
+	case c.Role > op.Member:
+		return d, errors.New(adminIsUnconditional)
+	}
+	return rights.Change(op.RightsDelegate, c), nil
+}
+
+func revoke(f *rightsFields) (op.Draft, error) { return f.withdrawal(op.RightsRevoke) }
+
+func recall(f *rightsFields) (op.Draft, error) { return f.withdrawal(op.RightsRecall) }
+
+func beginEpoch(f *rightsFields) (op.Draft, error) {
+	if f.Epoch == 0 {
+		return op.Draft{}, errors.New("epoch is missing")
+	}
+	return op.Draft{Kind: op.RightsEpoch, Args: op.Tick(f.Epoch).Args()}, nil
+}
+
+// withdrawal drafts an operation that names only identities.
+func (f *rightsFields) withdrawal(kind string) (op.Draft, error) {
+	who, err := f.identities()
+	if err != nil {
+		return op.Draft{}, err
+	}
+	return rights.Change(kind, op.Change{Who: who}), nil
+}
+
+// identities converts the field "who". With an error it returns the keys that precede the invalid one.
+func (f *rightsFields) identities() (who []op.Key, err error) {
+	if len(f.Who) == 0 {
+		return nil, errors.New("who is missing")
+	}
+	for _, key := range f.Who {
+		if len(key) != len(op.Key{}) {
+			return who, errors.New("who must be identity keys of 32 bytes")
+		}
+		who = append(who, op.Key(key))
+	}
+	return who, nil
+}
+
+// roleChange converts the identities, the role and the terms of a grant or a delegation.
+func (f *rightsFields) roleChange() (c op.Change, err error) {
+	if c.Who, err = f.identities(); err != nil {
+		return c, err
+	}
+	if c.Role = op.Role(f.Role); c.Role < op.Guest || c.Role > op.Admin {
+		return c, fmt.Errorf("role %d is not guest (1), member (2) or admin (3)", f.Role)
+	}
+	c.Terms = op.Terms{Until: f.Until, Epoch: f.Epoch}
+	for _, x := range f.Policy {
+		clause := op.Clause{Kinds: x.Kinds, Types: x.Types, Fields: x.Fields}
+		if max(len(f.Policy), len(x.Kinds), len(x.Types), len(x.Fields)) > op.MaxClauses {
+			return c, fmt.Errorf("a policy has %d clauses at most, and a clause as many kinds, types and fields", op.MaxClauses)
+		}
+		if x.Under != nil {
+			if clause.Under, err = module.Element("under", x.Under); err != nil {
+				return c, err
+			}
+		}
+		c.Terms.Policy = append(c.Terms.Policy, clause)
+	}
+	return c, nil
+}

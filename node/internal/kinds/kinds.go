@@ -1,0 +1,65 @@
+// Package kinds is the table of operation kinds. It lies below node/op, and not with the applications, because the
+// journal, the rights and the encryption of a space must classify an operation without knowing what it does.
+package kinds
+
+import (
+	"maps"
+	"slices"
+)
+
+// Kind describes one kind of operation.
+type Kind struct {
+	// Schema is the schema version that introduced the kind. A node with an older schema stores and forwards such an
+	// operation but does not apply it (VER-4). A released schema is frozen: nodes of one release must agree on it.
+	Schema uint64
+	// Sealable is set for kinds that only change the graph, which are encrypted in a sealed space (SEC-1). What every
+	// replica must read, above all the rights, is never sealed.
+	Sealable bool
+}
+
+// table has a row for each kind, by name. It is never modified.
+var table = map[string]Kind{
+	// Spaces and rights.
+	"space.create":    {Schema: 1},
+	"rights.grant":    {Schema: 1},
+	"rights.revoke":   {Schema: 1},
+	"rights.delegate": {Schema: 1},
+	"rights.recall":   {Schema: 1},
+	"rights.time":     {Schema: 1},
+	"rights.epoch":    {Schema: 1},
+
+	// Replication and encryption.
+	"replica.place": {Schema: 2},
+	"keys.share":    {Schema: 2},
+	"sealed":        {Schema: 2},
+
+	// Compute.
+	"compute.offer":  {Schema: 1},
+	"compute.task":   {Schema: 1},
+	"compute.extend": {Schema: 1},
+	"compute.result": {Schema: 1},
+	"compute.accept": {Schema: 1},
+
+	// Direct edits of the graph.
+	"graph.edit":     {Schema: 1, Sealable: true},
+	"text.edit":      {Schema: 1, Sealable: true},
+	"structure.edit": {Schema: 2, Sealable: true},
+
+	// Chat.
+	"create_channel":  {Schema: 1, Sealable: true},
+	"create_thread":   {Schema: 1, Sealable: true},
+	"send_message":    {Schema: 1, Sealable: true},
+	"edit_message":    {Schema: 1, Sealable: true},
+	"delete_message":  {Schema: 1, Sealable: true},
+	"add_reaction":    {Schema: 2, Sealable: true},
+	"remove_reaction": {Schema: 2, Sealable: true},
+}
+
+// Lookup returns the row of a kind. For an unknown kind it returns the zero Kind and false.
+func Lookup(name string) (Kind, bool) {
+	k, ok := table[name]
+	return k, ok
+}
+
+// Names returns the names of all kinds, sorted.
+func Names() []string { return slices.Sorted(maps.Keys(table)) }

@@ -1,0 +1,58 @@
+// Package module defines how request handlers and applications plug into a node.
+//
+// A Module is a named table of request handlers. A Router merges the tables of all modules, and is immutable, so that
+// all nodes of a process share one. The only per-node part is a module's instance, which is created when the node
+// first receives one of the module's requests. Handlers reach the node through Host, or through an interface that
+// their own package declares; they never see the node itself.
+package module
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// Request is one client request. A handler may keep it in order to reply in a later step.
+type Request struct {
+	ID   uint64       // the replies carry it
+	Name string       // the body's "do" field
+	Body []byte       // a CBOR map
+	Log  *journal.Log // of the space that the request names; nil if the module is Spaceless
+}
+
+// Handlers maps request names to their handlers, which receive the module's instance of type T. A handler replies
+// through the host, now or in a later step, or it returns an error, which denies the request. Replies enter the run's
+// digest, and so does the text of such an error.
+type Handlers[T any] map[string]func(T, Request) error
+
+// Module is a set of requests and their handlers. Build one with Stateless or Stateful.
+type Module struct {
+	Name        string
+	MinProtocol uint8 // a node whose newest protocol is older does not know the requests
+	Spaceless   bool  // the requests name no space
+
+	newInstance func(Host) any
+	handlers    Handlers[any]
+}
+
+// Stateless returns a module whose handlers receive the node's host as an H. H is Host, or an interface that lists what
+// the module needs; the node must implement it.
+func Stateless[H any](name string, handlers Handlers[H]) Module {
+	return Stateful(name, func(h Host) H { return h.(H) }, handlers)
+}
+
+// Stateful returns a module that keeps state in each node. A node calls newInstance once, before the first handler.
+// The state is lost when the node restarts: what must last belongs in the graph.
+func Stateful[T any](name string, newInstance func(Host) T, handlers Handlers[T]) Module {
+	m := Module{Name: name, newInstance: func(h Host) any { return newInstance(h) }, handlers: Handlers[any]{}}
+	for _, request := range slices.Sorted(maps.Keys(handlers)) {
+		handle := handlers[request]
+		m.handlers[request] = func(instance any, r Request) error { return handle(instance.(T), r) }
+	}
+	return m
+}
+
+// Sealed reports whether the operation bodies of a space are encrypted (SEC-1).
+func Sealed(log *journal.Log) bool { return log.Op(0).Charter.Secrecy != op.Plain }

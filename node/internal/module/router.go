@@ -1,0 +1,60 @@
+package module
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+)
+
+// Router finds the handler of a request. It is immutable, and safe to share between nodes.
+type Router struct {
+	modules []Module
+	routes  map[string]*Route
+}
+
+// Route is the handler of one request name.
+type Route struct {
+	Module *Module
+	index  int // of the module, in the router and in Instances
+	handle func(any, Request) error
+}
+
+// Instances holds one node's module instances. The zero value is ready for use.
+type Instances []any
+
+// NewRouter returns the router of some modules. It fails if two of them handle the same request.
+func NewRouter(modules ...Module) (*Router, error) {
+	r := &Router{modules: slices.Clone(modules), routes: map[string]*Route{}}
+	for i := range r.modules {
+		m := &r.modules[i]
+		for _, name := range slices.Sorted(maps.Keys(m.handlers)) {
+			if other := r.routes[name]; other != nil {
+				return nil, fmt.Errorf("modules %s and %s both handle the request %q", other.Module.Name, m.Name, name)
+			}
+			r.routes[name] = &Route{Module: m, index: i, handle: m.handlers[name]}
+		}
+	}
+	return r, nil
+}
+
+// Names returns the names of all requests, sorted.
+func (r *Router) Names() []string { return slices.Sorted(maps.Keys(r.routes)) }
+
+// Route returns the route of a request on a node whose newest protocol is the given one, or nil if there is none.
+func (r *Router) Route(name string, protocol uint8) *Route {
+	if route := r.routes[name]; route != nil && protocol >= route.Module.MinProtocol {
+		return route
+	}
+	return nil
+}
+
+// Serve handles a request on one node, and creates the module's instance there if this is its first request.
+func (r *Route) Serve(h Host, instances *Instances, request Request) error {
+	if missing := r.index + 1 - len(*instances); missing > 0 {
+		*instances = append(*instances, make(Instances, missing)...)
+	}
+	if (*instances)[r.index] == nil {
+		(*instances)[r.index] = r.Module.newInstance(h)
+	}
+	return r.handle((*instances)[r.index], request)
+}

@@ -1,0 +1,84 @@
+package node
+
+import (
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/compute"
+	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/api/computeapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/api/graphapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/api/remoteapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/api/rightsapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/api/sessionapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/api/storageapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/kernel"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/replica"
+	"github.com/lifegraph-os/lgos-sim/node/rights"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// host is the node as its modules see it. Each module receives it as an interface that lists what that module needs,
+// and the methods are documented there.
+type host struct{ n *Node }
+
+// asHost returns the node's host. The result type has the compiler check the needs of each module.
+func (n *Node) asHost() interface {
+	module.Host
+	sessionapi.Host
+	graphapi.Host
+	rightsapi.Host
+	storageapi.Host
+	remoteapi.Host
+	computeapi.Host
+} {
+	return host{n}
+}
+
+// What every application gets: module.Host.
+
+func (h host) Identity() op.Key                          { return h.n.keys.Identity() }
+func (h host) Role(log *journal.Log) op.Role             { return h.n.rights.Role(log, h.Identity()) }
+func (h host) Graph(log *journal.Log) *graph.Graph       { return h.n.graphs[log] }
+func (h host) Pending(log *journal.Log) []*op.Operation  { return h.n.pending(log) }
+func (h host) Author(r module.Request, d op.Draft) error { return h.n.author(r.Log.ID, &d, r.ID) }
+func (h host) Show(request uint64, view any)             { h.n.show(request, view) }
+func (h host) Deny(request uint64, reason error)         { h.n.deny(request, reason) }
+func (h host) OnChange(refresh func(*step.Effects))      { h.n.listeners = append(h.n.listeners, refresh) }
+func (h host) Effects() *step.Effects                    { return h.n.out }
+
+func (h host) Subscribe(request uint64, render func() (any, bool)) error {
+	return h.n.subscribe(request, render)
+}
+
+// What the modules in internal/api need in addition.
+
+func (h host) Now() time.Duration             { return h.n.now.Mono }
+func (h host) Version() kernel.Version        { return h.n.cfg.Kernel }
+func (h host) Store() *op.Store               { return h.n.cfg.Store }
+func (h host) Journal() *journal.Journal      { return h.n.journal }
+func (h host) Rights() *rights.Rights         { return h.n.rights }
+func (h host) Compute() *compute.Compute      { return h.n.compute }
+func (h host) Quorums() *replica.Quorums      { return h.n.quorums }
+func (h host) RemoteCache() *replica.Shelf    { return h.n.remoteCache() }
+func (h host) Undurable(space op.SpaceID) int { return h.n.replica.Undurable(space) }
+func (h host) SignIn(seed []byte)             { h.n.signIn(seed) }
+func (h host) Rekey(log *journal.Log)         { h.n.rekey(log) }
+func (h host) PersistConsent()                { h.n.consent.Persist(h.n.journal, h.n.compute, h.n.out) }
+
+func (h host) AuthorAt(version []op.ID, r module.Request, d op.Draft) error {
+	_, err := h.n.sign(version, r.Log.ID, &d, r.ID)
+	return err
+}
+
+func (h host) SubscribeOps(r module.Request, match func(*op.Operation) bool, render func([]*journal.Entry) any) error {
+	return h.n.subscribeOps(r.ID, r.Log, match, render)
+}
+
+func (h host) Import(log *journal.Log, ops [][]byte) int {
+	admitted := h.n.receiveUnprompted(log, nil, ops)
+	h.n.scheduleRepair(log)
+	return len(admitted)
+}

@@ -1,0 +1,38 @@
+package node
+
+import (
+	"github.com/lifegraph-os/lgos-sim/node/internal/api/chatapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/api/computeapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/api/graphapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/api/remoteapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/api/rightsapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/api/sessionapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/api/storageapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+)
+
+// modules lists the node's request handlers and applications. Their order has no effect.
+func modules() []module.Module {
+	return []module.Module{
+		sessionapi.Module(),
+		graphapi.Module(),
+		rightsapi.Module(),
+		storageapi.Module(),
+		remoteapi.Module(),
+		computeapi.Module(),
+
+		// Applications.
+		chatapi.Module(),
+	}
+}
+
+// router is immutable and shared by all nodes, which would otherwise each hold a table of handlers.
+var router = newRouter()
+
+func newRouter() *module.Router {
+	r, err := module.NewRouter(modules()...)
+	if err != nil {
+		panic(err) // the list above is wrong
+	}
+	return r
+}

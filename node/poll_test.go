@@ -1,0 +1,52 @@
+package node
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/app/testdata/poll"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// TestPoll runs the example application on two nodes. Its operations are authorized, replicated, made durable and
+// recovered after a crash without any code of its own. TestNewApp in internal/module runs this test too.
+func TestPoll(t *testing.T) {
+	g := newStage(t, "ann:owner", "bob:guest")
+	g.modules = append(g.modules, poll.Module())
+	ann, bob := g.add("ann", 3), g.add("bob", 3, "ann")
+	for _, p := range g.peers {
+		p.boot()
+		p.signIn(p.name)
+	}
+	g.tick(3 * time.Second)
+	g.said = nil
+
+	bob.ask(2, "view_poll", map[string]any{"subscribe": true})
+	for i, option := range []string{"tea", "coffee", "tea", ""} {
+		ann.ask(uint64(2+i), "cast_vote", map[string]any{"option": option})
+	}
+	bob.ask(3, "cast_vote", map[string]any{"option": "tea"})
+	g.tick(3 * time.Second)
+	said := strings.Join(g.said, "\n")
+	for _, want := range []string{
+		"bob: request 2 shown: map[votes:map[]]",
+		"ann: request 2 accepted: op1",
+		"ann: request 4 durable: op3",
+		"ann: request 5 denied: cast_vote: option is missing",
+		"bob: request 3 denied: rights: you have no right to " + poll.Kind,
+		"bob: request 2 shown: map[votes:map[coffee:1 tea:2]]",
+	} {
+		if !strings.Contains(said, want) {
+			t.Errorf("no reply %q in:\n%s", want, said)
+		}
+	}
+
+	ann.crash()
+	bob.crash()
+	bob.boot()
+	if got := fmt.Sprint(answered(t, bob, step.Shown, "view_poll", map[string]any{})["votes"]); got != "map[coffee:1 tea:2]" {
+		t.Errorf("after a restart the votes are %s", got)
+	}
+}

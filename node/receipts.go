@@ -1,0 +1,48 @@
+package node
+
+import (
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/overlay"
+)
+
+// maxReceiptsPerPush limits the operations of one push that get receipts. An honest author asks for one at a time.
+const maxReceiptsPerPush = 64
+
+// issueReceipts sends, or records as owed, a receipt for each requested operation. A receipt needs a strict commit, so
+// it starts one at once for those operations, and for newly admitted ones whose receipts were already owed.
+func (n *Node) issueReceipts(l *overlay.Link, log *journal.Log, requested [][]byte, admitted []*journal.Entry) {
+	commit := false
+	for _, e := range admitted {
+		if n.replica.Owes(e.Op.ID) {
+			n.journal.Secure(log, e)
+			commit = true
+		}
+	}
+	for _, b := range requested[:min(len(requested), maxReceiptsPerPush)] {
+		o, err := n.cfg.Store.Open(b)
+		if err != nil {
+			continue
+		}
+		if e, ok := log.Get(o.ID); !ok {
+			if log.Waiting(o.ID) {
+				n.replica.Owe(l, log.ID, o.ID)
+			}
+		} else if !n.replica.Asked(l, log.ID, e, n.out) {
+			n.journal.Secure(log, e)
+			commit = true
+		}
+	}
+	if commit && n.replicates() {
+		n.journal.Sync(n.out)
+	} else if commit {
+		n.journal.Flush(true, n.out)
+	}
+}
+
+// resumeReceipts requests receipts for own operations from before the last boot.
+func (n *Node) resumeReceipts(own []*journal.Entry) {
+	if len(own) > 0 {
+		n.replica.Recovered(own)
+		n.scheduler.Soon(requestReceipts, retryDelay, n.out)
+	}
+}

@@ -1,0 +1,76 @@
+package node
+
+import (
+	"fmt"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// subscription is a client's view that is shown again whenever it changes (NODE-1, NODE-3).
+type subscription struct {
+	request uint64
+	render  func() (view any, changed bool)
+}
+
+// maxSubscriptions limits a node's subscriptions, because each one examines every new operation. Those that a module
+// manages itself, as chat does, are not counted.
+const maxSubscriptions = 256
+
+// changed schedules the work that follows a change of a space: updating views and writing caches. The delay turns a
+// burst of operations into one update.
+func (n *Node) changed() {
+	n.scheduleCaches()
+	if len(n.subscriptions) > 0 || len(n.listeners) > 0 {
+		n.scheduler.Soon(refreshViews, viewDelay, n.out)
+	}
+}
+
+func (n *Node) refreshViews() {
+	for _, log := range n.journal.Logs() {
+		n.graphs[log].Drain()
+	}
+	for _, refresh := range n.listeners {
+		refresh(n.out)
+	}
+	for _, s := range n.subscriptions {
+		if view, changed := s.render(); changed {
+			n.show(s.request, view)
+		}
+	}
+}
+
+// subscribe renders a view for the first time and adds its subscription, unless the node has too many.
+func (n *Node) subscribe(request uint64, render func() (any, bool)) error {
+	if len(n.subscriptions) >= maxSubscriptions {
+		return fmt.Errorf("too many subscriptions: this node answers %d", maxSubscriptions)
+	}
+	if view, changed := render(); changed {
+		n.show(request, view)
+	}
+	n.subscriptions = append(n.subscriptions, subscription{request, render})
+	return nil
+}
+
+// subscribeOps subscribes to the matching operations of a log. Each update renders those that are new since the last.
+func (n *Node) subscribeOps(request uint64, log *journal.Log, match func(*op.Operation) bool, render func([]*journal.Entry) any) error {
+	next := 0
+	var encrypted []*journal.Entry // examined again at each update, since their keys may arrive
+	return n.subscribe(request, func() (any, bool) {
+		var matched []*journal.Entry
+		unseen := append(encrypted, log.Entries[next:]...)
+		next, encrypted = log.Count(), nil
+		for _, e := range unseen {
+			if o := n.decrypted(log).Op(e.Index); o.Kind == op.Sealed && module.Sealed(log) {
+				encrypted = append(encrypted, e)
+			} else if match(o) {
+				matched = append(matched, e)
+			}
+		}
+		if len(matched) == 0 {
+			return nil, false
+		}
+		return render(matched), true
+	})
+}

@@ -1,0 +1,19 @@
+// Package nodetest gives tests outside node/ access to the node's tables, which are in packages that they cannot
+// import. It is under testdata so that it is neither public API nor part of any build but a test's.
+package nodetest
+
+import (
+	"github.com/lifegraph-os/lgos-sim/node"
+	"github.com/lifegraph-os/lgos-sim/node/internal/kinds"
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+)
+
+// Requests returns the sorted names of all requests that a node's router has, whatever the node's protocol version.
+func Requests(n *node.Node) []string { return module.RouterOf(n).Names() }
+
+// Kinds returns the sorted names of all operation kinds. op.SchemaOf and op.Sealable give the rest of each row.
+func Kinds() []string { return kinds.Names() }
+
+// Install adds modules to one node, such as the example in node/app/testdata/poll. Call it on each new node, before
+// the node's first request.
+func Install(n *node.Node, extra ...module.Module) error { return module.Install(n, extra...) }

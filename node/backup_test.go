@@ -14,7 +14,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// answered asks a node for something and gives its last reply, which must have the status.
+// answered sends a request and returns its first reply, which must have the given status.
 func answered(t testing.TB, p *peer, want step.Status, do string, fields map[string]any) (m map[string]any) {
 	t.Helper()
 	p.ask(99, do, fields)
@@ -30,14 +30,14 @@ func answered(t testing.TB, p *peer, want step.Status, do string, fields map[str
 	return nil
 }
 
-// flipped is a file with one wrong bit.
+// flipped returns a copy of a file with one bit flipped.
 func flipped(file []byte, at int) []byte {
 	file = bytes.Clone(file)
 	file[at] ^= 1
 	return file
 }
 
-// TestBackup carries a space between nodes that never meet, in a file.
+// TestBackup moves a space between nodes that never connect, by export and import.
 func TestBackup(t *testing.T) {
 	g := newStage(t, "ann:owner", "bob:member")
 	ann, bob := g.add("ann", 2), g.add("bob", 2)
@@ -94,7 +94,7 @@ func TestBackup(t *testing.T) {
 	}
 }
 
-// TestReceiptsAfterAFile: a neighbour waits for the receipt of an operation whose cause a file brings.
+// TestReceiptsAfterAFile: a neighbour gets the receipt of an operation whose dependency arrives by import.
 func TestReceiptsAfterAFile(t *testing.T) {
 	g := newStage(t, "ann:owner", "bob:member")
 	ann, bob := g.add("ann", 2), g.add("bob", 2, "ann")
@@ -120,7 +120,7 @@ func TestReceiptsAfterAFile(t *testing.T) {
 	}
 }
 
-// TestDamage: a node says what its disk lost, and what is still missing for it.
+// TestDamage: a node reports what its disk lost, and what it still lacks as a result.
 func TestDamage(t *testing.T) {
 	g := newStage(t, "ann:owner")
 	ann := g.add("ann", 2)

@@ -9,7 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// TestCursors: a cursor of ann's is unknown to bob until her words come, and then moves with his (APP-EDITOR).
+// TestCursors: ann's cursor is unknown to bob until her text arrives, and then moves with his edits (APP-EDITOR).
 func TestCursors(t *testing.T) {
 	g := newStage(t, "ann:owner", "bob:member")
 	ann, bob := g.add("ann", 2), g.add("bob", 2, "ann")

@@ -9,13 +9,13 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// messages is how many there are in the space of the benchmark.
+// messages is the number of messages in the benchmark's space.
 const messages = 10_000
 
 // talk has ann write messages into a new space.
 func talk(b *testing.B) (g *stage, ann *peer) {
 	g = newStage(b, "ann:owner", "bob:member")
-	g.store = op.NewStore(1 << 30) // so large that it forgets none
+	g.store = op.NewStore(1 << 30) // large enough to evict nothing
 	ann = g.add("ann", 2)
 	ann.boot()
 	ann.signIn("ann")
@@ -30,8 +30,8 @@ func talk(b *testing.B) (g *stage, ann *peer) {
 	return g, ann
 }
 
-// BenchmarkJoin tells what a newcomer to a space of 10,000 messages is sent until it has them all, and what her disk keeps of them
-// once her tab was opened again: bytes an operation, and answers; beside them the bytes of the operations as they were signed.
+// BenchmarkJoin reports what a new member of a space with 10,000 messages is sent until it has them all, and what its
+// disk holds after a restart: bytes per operation and responses, next to the size of the operations as signed.
 func BenchmarkJoin(b *testing.B) {
 	g, ann := talk(b)
 	for range b.N {

@@ -17,7 +17,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// everyQuery is all that Inspect answers about one space.
+// everyQuery returns all Inspect queries about one space.
 func everyQuery(g *stage) []string {
 	all := []string{step.InspectSpaces, step.InspectVersion, step.InspectBlamed, step.InspectQueues, "rubbish", "op zz", "ops 00"}
 	for _, q := range []string{step.InspectOps, step.InspectState, step.InspectRights, step.InspectVoid, step.InspectHeads} {
@@ -27,8 +27,8 @@ func everyQuery(g *stage) []string {
 	return append(all, fmt.Sprintf("%s %x", step.InspectOp, genesis[:]))
 }
 
-// life lets two nodes write, meet and lose each other as drawn; after each move, look is called with both. It returns all
-// that they said, sent, and hold.
+// life has two nodes write, connect and disconnect as the moves say, and calls look with both after each move. It
+// returns everything that they said, sent and store.
 func life(t *rapid.T, moves []int, look func(*peer)) (said []string, sent [][]byte) {
 	g := newStage(&testing.T{}, "ann:owner", "bob:member")
 	ann := g.add("ann", 2)
@@ -96,8 +96,8 @@ func keyBytes(name string) []byte {
 	return k[:]
 }
 
-// TestInspectChangesNothing plays each story twice: once nobody looks; once, after each move, everything is asked twice,
-// with one answer. All that the nodes did must be the same.
+// TestInspectChangesNothing plays each story twice: once without inspection, and once with every query made twice after
+// each move. Repeated answers must agree, and so must the behaviour of the nodes in both runs.
 func TestInspectChangesNothing(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		moves := rapid.SliceOfN(rapid.IntRange(0, 19), 1, 25).Draw(t, "moves")
@@ -119,7 +119,7 @@ func TestInspectChangesNothing(t *testing.T) {
 	})
 }
 
-// TestOldKernel: protocol 1 neither sends nor takes a frame of protocol 2, and keeps bytes that it does not know.
+// TestOldKernel: protocol 1 neither sends nor accepts frames of protocol 2, and stores operations that it does not know.
 func TestOldKernel(t *testing.T) {
 	g := newStage(t, "ann:owner", "old:member", "cid:member")
 	old := g.add("old", 1)
@@ -196,7 +196,7 @@ func TestSpacesOfOneLink(t *testing.T) {
 	}
 }
 
-// TestMuteContacts: contacts that take a connection and never greet do not keep a node from those that do.
+// TestMuteContacts: contacts that accept a connection but never complete the handshake do not keep a node from others.
 func TestMuteContacts(t *testing.T) {
 	g := newStage(t, "ann:owner", "bob:member")
 	names := []string{}
@@ -219,8 +219,8 @@ func TestMuteContacts(t *testing.T) {
 	}
 }
 
-// TestSubscriptionsAreBounded: a page that subscribes without end is refused in the end, and told why; those that it has are
-// still answered.
+// TestSubscriptionsAreBounded: a client that keeps subscribing is eventually denied with a reason, and its existing
+// subscriptions are still served.
 func TestSubscriptionsAreBounded(t *testing.T) {
 	for _, c := range []struct{ do, of string }{{"watch_text", "element"}, {"view_chat", "channel"}} {
 		t.Run(c.do, func(t *testing.T) {
@@ -255,8 +255,8 @@ func TestSubscriptionsAreBounded(t *testing.T) {
 	}
 }
 
-// TestReceiptsAfterACrash: what was accepted and found no receipts before a crash finds them in the next life; so many are asked
-// about at once, and none that had them.
+// TestReceiptsAfterACrash: operations that were accepted but not durable before a crash get their receipts after the
+// restart. The node limits how many it requests at once, and requests none for operations that were durable.
 func TestReceiptsAfterACrash(t *testing.T) {
 	g := newStage(t, "ann:owner", "bob:member")
 	bob := g.add("bob", 2)
@@ -331,13 +331,13 @@ func TestReceiptsAfterACrash(t *testing.T) {
 	}
 }
 
-// newStageNamed founds another space of the same people.
+// newStageNamed founds another space with the same members.
 func newStageNamed(t testing.TB, nonce byte) *stage {
 	g := newStage(t, "ann:owner", "bob:member", fmt.Sprintf("nobody%d:guest", nonce))
 	return g
 }
 
-// FuzzStep hands a node rubbish as frames, as operations within good frames, and as requests: it must live on.
+// FuzzStep gives a node arbitrary bytes as frames, as operations in valid frames, and as requests. It must not panic.
 func FuzzStep(f *testing.F) {
 	g := newStage(f, "ann:owner", "bob:member")
 	space := [32]byte(g.space)
@@ -394,7 +394,7 @@ func FuzzStep(f *testing.F) {
 	})
 }
 
-// TestPromiseBroken: a neighbour that was dialled for one space, and greets with another alone, leaves its place to others.
+// TestPromiseBroken: a neighbour that was dialled for one space but announces only another is replaced.
 func TestPromiseBroken(t *testing.T) {
 	g := newStage(t, "ann:owner")
 	cfg := g.add("ann", 2).cfg
@@ -439,7 +439,7 @@ func TestPromiseBroken(t *testing.T) {
 	}
 }
 
-// TestInvitedTwice: who was invited to a space by two people holds it once, and knows the contacts of both.
+// TestInvitedTwice: a node with two invitations to one space replicates it once, and knows the contacts of both.
 func TestInvitedTwice(t *testing.T) {
 	g := newStage(t, "ann:owner", "bob:member")
 	g.add("ann", 2)
@@ -455,7 +455,8 @@ func TestInvitedTwice(t *testing.T) {
 	}
 }
 
-// TestClockAmongManyHeads: the first write of a life is later than those of the last, also where it cannot name all heads (I6).
+// TestClockAmongManyHeads: the first write after a restart has a later clock than those before, even if it cannot name all
+// heads as dependencies (I6).
 func TestClockAmongManyHeads(t *testing.T) {
 	g := newStage(t, "ann:owner", "bob:member")
 	write := func(p *peer) *op.Operation {

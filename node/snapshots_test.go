@@ -12,7 +12,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// regular has written so many operations, half of them messages and half into one text, and has opened her tab once since.
+// regular returns a peer that has written the given number of operations, half of them messages and half edits of one
+// text, and has restarted once since.
 func regular(t testing.TB, operations int) *peer {
 	g := newStage(t, "ann:owner", "bob:member")
 	g.add("bob", 2).boot()
@@ -28,14 +29,14 @@ func regular(t testing.TB, operations int) *peer {
 		g.tick(100 * time.Millisecond)
 	}
 	g.tick(5 * time.Second)
-	ann.ask(3, "graph_create", map[string]any{"type": "note"}) // with which the disk learns what is durable
+	ann.ask(3, "graph_create", map[string]any{"type": "note"}) // its commit also records what is durable
 	g.settle()
 	ann.reopen()
 	g.tick(5 * time.Second)
 	return ann
 }
 
-// reopen opens the tab again, as a process of its own, and gives what it says of its caches.
+// reopen restarts the node as if in a new process, and returns its notes about caches.
 func (p *peer) reopen() string {
 	p.crash()
 	p.cfg.Store, p.g.said = op.NewStore(1<<30), nil
@@ -49,7 +50,7 @@ func (p *peer) reopen() string {
 	return strings.Join(words, " ")
 }
 
-// bytesUnder is what the records under a prefix take.
+// bytesUnder returns the size of the records whose keys have a prefix.
 func (p *peer) bytesUnder(prefix string) (n uint64) {
 	for k, v := range p.disk {
 		if strings.HasPrefix(k, prefix) {
@@ -59,7 +60,8 @@ func (p *peer) bytesUnder(prefix string) (n uint64) {
 	return n
 }
 
-// TestCaches: whatever became of its caches, a tab opens with the same state; with whole ones at a fraction of the cost (NODE-4, NODE-5).
+// TestCaches: a node boots into the same state whatever happened to its caches, and at a fraction of the cost if they
+// are intact (NODE-4, NODE-5).
 func TestCaches(t *testing.T) {
 	ann := regular(t, 600)
 	state := func() []byte { return ann.node.Inspect(step.InspectState + " " + ann.g.space.String()) }
@@ -103,7 +105,8 @@ func TestCaches(t *testing.T) {
 	}
 }
 
-// TestCachesGiveWay: on a full disk they go for what the user says, and do not come back in that life.
+// TestCachesGiveWay: on a full disk, caches are deleted to make room for the user's writes, and are not written again
+// until the next boot.
 func TestCachesGiveWay(t *testing.T) {
 	ann := regular(t, 600)
 	ann.signIn("ann")
@@ -119,7 +122,8 @@ func TestCachesGiveWay(t *testing.T) {
 	}
 }
 
-// abort answers the commits behind one that was refused, and has later ones fit. Every failure, an abort too, aborts what was issued by then.
+// abort fails the commits queued behind a refused one, and lets later ones succeed. Every failure, including an abort,
+// aborts the commits issued until then.
 func (p *peer) abort() {
 	for err := step.Aborted; len(p.commits) > 0; {
 		last := len(p.commits) == 1
@@ -131,7 +135,8 @@ func (p *peer) abort() {
 	}
 }
 
-// TestWritesBehindARefusal: what is aborted behind a commit that did not fit is accepted all the same, in order, with its causes.
+// TestWritesBehindARefusal: writes that are aborted behind a commit that did not fit are still accepted, in order and
+// with their dependencies.
 func TestWritesBehindARefusal(t *testing.T) {
 	ann := regular(t, 600)
 	bob, note := ann.g.find("bob"), map[string]any{"type": "note"}
@@ -152,7 +157,8 @@ func TestWritesBehindARefusal(t *testing.T) {
 	}
 }
 
-// BenchmarkReopen is the time until a tab of 10,000 operations has opened and answered a search, by the caches that it finds.
+// BenchmarkReopen measures the time for a node with 10,000 operations to boot and answer a search, depending on which
+// caches it finds.
 func BenchmarkReopen(b *testing.B) {
 	ann := regular(b, messages)
 	for _, c := range []struct{ name, gone string }{{"all", "nothing"}, {"verified", "cache/state/"}, {"none", "cache/"}} {

@@ -18,7 +18,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// seedOf is the seed of a person's identity key.
+// seedOf returns the seed of a user's identity key.
 func seedOf(name string) (s [32]byte) {
 	copy(s[:], "identity of "+name)
 	return s
@@ -29,13 +29,13 @@ func keyOf(name string) op.Key {
 	return op.KeyOf(ed25519.NewKeyFromSeed(s[:]))
 }
 
-// end is where a connection leads.
+// end is the remote endpoint of a connection.
 type end struct {
 	peer *peer
 	conn step.Conn
 }
 
-// peer is a node with a disk, connections and timers that do what the story tells.
+// peer is a node with a disk, connections and timers that the test controls.
 type peer struct {
 	g       *stage
 	name    string
@@ -48,22 +48,22 @@ type peer struct {
 	conns   map[step.Conn]end
 	handed  map[step.Conn]int // bytes since the last Drained
 	disk    map[string][]byte
-	held    bool // commits wait for the story
-	mute    bool // takes connections and does nothing else
+	held    bool // commits wait until the test completes them
+	mute    bool // accepts connections and does nothing else
 	commits []step.Commit
 	timers  map[step.TimerID]time.Duration
 	out     step.Effects
-	sent    [][]byte // frames of this node, all of them
+	sent    [][]byte // every frame that the node sent
 }
 
-// flight is an input on its way.
+// flight is an input that has not been delivered yet.
 type flight struct {
 	to   *peer
 	life uint32
 	in   step.Input
 }
 
-// stage holds the peers, what flies between them, and names for operations in the order of signing.
+// stage is the test fixture: the peers, the inputs in flight, and names for operations in the order of signing.
 type stage struct {
 	t       testing.TB
 	store   *op.Store
@@ -71,7 +71,7 @@ type stage struct {
 	genesis []byte
 	space   op.SpaceID
 	flights []flight
-	stalled []flight // until the network is mended
+	stalled []flight // until the network heals
 	names   map[op.ID]string
 	ids     map[string]op.ID
 	said    []string
@@ -79,7 +79,7 @@ type stage struct {
 	modules []module.Module // installed in every node, besides its own
 }
 
-// newStage founds a space: the roles of its founders as "name:role".
+// newStage founds a space. Each founder is given as "name:role".
 func newStage(t testing.TB, founders ...string) *stage {
 	g := &stage{t: t, store: op.NewStore(8 << 20), names: map[op.ID]string{}, ids: map[string]op.ID{}}
 	roles := map[string]op.Role{"guest": op.Guest, "member": op.Member, "admin": op.Admin, "owner": op.Owner}
@@ -111,7 +111,7 @@ func (g *stage) find(name string) *peer {
 	return nil
 }
 
-// add seats a node; contacts are peers added before it.
+// add adds a node. Its contacts are peers that were added before it.
 func (g *stage) add(name string, protocol uint8, contacts ...string) *peer {
 	p := &peer{g: g, name: name, addr: step.Addr(len(g.peers) + 1), disk: map[string][]byte{}, next: 1}
 	s := Space{Genesis: g.genesis}
@@ -142,7 +142,7 @@ func (p *peer) boot() {
 	p.step(in)
 }
 
-// crash ends a life: what the disk has not completed is lost, and neighbours see their connections go.
+// crash stops the node. Incomplete commits are lost, and neighbours see their connections reset.
 func (p *peer) crash() {
 	for c := step.Conn(1); c < p.next; c++ {
 		if e, ok := p.conns[c]; ok && e.peer.node != nil {
@@ -194,7 +194,7 @@ func (p *peer) step(in step.Input) {
 	}
 }
 
-// carry takes a packet on its way. Over a network that is cut, reliable packets wait, as they are sent again, and others go
+// carry sends a packet. While the network is cut, reliable packets wait, as if retransmitted, and the others are
 // lost.
 func (g *stage) carry(to end, e *step.Send) {
 	f := flight{to.peer, to.peer.life, &step.Packet{Conn: to.conn, Channel: e.Channel, Bytes: e.Bytes}}
@@ -289,7 +289,7 @@ func (p *peer) note(n *step.Note) {
 	}
 }
 
-// quick answers the disk's oldest commit.
+// disked completes the disk's oldest commit, or fails it.
 func (p *peer) disked(err step.CommitError) bool {
 	if len(p.commits) == 0 {
 		return false
@@ -308,7 +308,7 @@ func (p *peer) disked(err step.CommitError) bool {
 	return true
 }
 
-// settle delivers what flies and answers disks that are not held, until nothing is left.
+// settle delivers inputs and completes the commits of disks that are not held, until nothing is left.
 func (g *stage) settle() {
 	for range 100_000 {
 		busy := false
@@ -332,7 +332,7 @@ func (g *stage) settle() {
 	g.t.Fatal("the peers never fall silent")
 }
 
-// tick lets time pass in steps, and fires what is due.
+// tick advances time in steps, and fires the timers that are due.
 func (g *stage) tick(d time.Duration) {
 	const slice = 50 * time.Millisecond
 	for ; d > 0; d -= slice {
@@ -358,7 +358,7 @@ func (g *stage) tick(d time.Duration) {
 	}
 }
 
-// request is what a person asks.
+// request encodes a client request.
 func (g *stage) request(id uint64, do string, fields map[string]any) *step.Request {
 	m := map[string]any{"do": do, "space": g.space[:]}
 	for k, v := range fields {
@@ -378,7 +378,7 @@ func (p *peer) signIn(name string) {
 	p.ask(1, "sign_in", map[string]any{"seed": s[:]})
 }
 
-// element is what an operation's first mutation creates.
+// element returns the element that an operation's first mutation creates.
 func (g *stage) element(name string) []byte {
 	id, ok := g.ids[name]
 	if !ok {

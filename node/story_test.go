@@ -14,7 +14,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// TestStories plays whole stories of a few nodes: what their persons are told, and what they note.
+// TestStories plays scripted stories of a few nodes, and checks their replies and notes.
 func TestStories(t *testing.T) {
 	datadriven.Walk(t, "testdata/stories", func(t *testing.T, path string) {
 		var g *stage
@@ -92,7 +92,8 @@ func TestStories(t *testing.T) {
 	})
 }
 
-// fields reads the fields of a request; those that name elements, operations, people, numbers and truths by their names.
+// fields parses the fields of a request. The name of a field decides whether it is an element, an operation, an identity,
+// a number or a boolean.
 func fields(g *stage, args []datadriven.CmdArg) map[string]any {
 	m := map[string]any{}
 	for _, a := range args {
@@ -137,7 +138,7 @@ func fields(g *stage, args []datadriven.CmdArg) map[string]any {
 	return m
 }
 
-// agree tells how many operations each node holds, and whether all show the same.
+// agree reports how many operations each node has, and whether all have the same state.
 func agree(g *stage) string {
 	var b strings.Builder
 	query := fmt.Sprintf("%s %x", step.InspectState, g.space[:])

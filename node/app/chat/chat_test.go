@@ -17,7 +17,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// room is a space without a journal: what persons ask is signed, opened and applied at once.
+// room is a space without a journal: each request is signed, decoded and applied at once.
 type room struct {
 	chat  *Chat
 	graph *graph.Graph
@@ -42,7 +42,7 @@ func (r *room) person(name byte) op.Key {
 	return op.KeyOf(k)
 }
 
-// ask does what a person asks; it gives the operation's first element.
+// ask carries out a user's request, and returns the operation's first element.
 func (r *room) ask(me op.Key, role op.Role, do string, fields map[string]any) (op.Element, error) {
 	body, err := cbor.Marshal(merge(map[string]any{"do": do, "space": make([]byte, 32)}, fields))
 	if err != nil {
@@ -106,7 +106,7 @@ func (r *room) view(t testing.TB, channel op.Element) string {
 	return b.String()
 }
 
-// shownMessage is a message as a person sees it.
+// shownMessage is a message as the client sees it.
 type shownMessage struct {
 	Message, Author []byte
 	Text            string
@@ -185,7 +185,7 @@ func TestStory(t *testing.T) {
 	}
 }
 
-// TestReactsOnce: who writes her reaction in another form as well is still counted once.
+// TestReactsOnce: a reaction that is also written in another encoding still counts once.
 func TestReactsOnce(t *testing.T) {
 	r := newRoom()
 	ann := r.person('a')
@@ -206,7 +206,7 @@ func TestReactsOnce(t *testing.T) {
 	}
 }
 
-// TestSharedMention: a mention that two messages lead to is shown anew at both.
+// TestSharedMention: when a mention that two messages refer to changes, both messages are updated.
 func TestSharedMention(t *testing.T) {
 	r := newRoom()
 	ann, bob := r.person('a'), r.person('b')
@@ -234,7 +234,7 @@ func TestSharedMention(t *testing.T) {
 	}
 }
 
-// TestStrictRequests: a request with a field missing, foreign, empty or too long is denied with words that say which.
+// TestStrictRequests: a request with a missing, unexpected, empty or oversized field is denied, and the denial names it.
 func TestStrictRequests(t *testing.T) {
 	r := newRoom()
 	ann := r.person('a')
@@ -266,8 +266,8 @@ func TestStrictRequests(t *testing.T) {
 	}
 }
 
-// TestSubscriptions: who watches a channel is shown as many messages as she asked for, whoever else watches it; a view that is
-// asked for once is not one of the 256 that a node answers.
+// TestSubscriptions: each subscriber is shown as many messages as it asked for, whoever else subscribes to the channel.
+// A one-off view does not count towards the limit of 256 subscriptions.
 func TestSubscriptions(t *testing.T) {
 	r := newRoom()
 	ann := r.person('a')
@@ -315,8 +315,8 @@ func TestSubscriptions(t *testing.T) {
 	show(2, nil, 2)
 }
 
-// TestWatchEqualsRebuilt: whatever happens, in whatever order it is applied and voided, the watched view that was kept up to
-// date equals the view made anew, and is shown only when it changed.
+// TestWatchEqualsRebuilt: in whatever order operations are applied and invalidated, the incrementally maintained view
+// equals the view rendered from scratch, and is shown only when it has changed.
 func TestWatchEqualsRebuilt(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		r := newRoom()
@@ -370,7 +370,7 @@ func TestWatchEqualsRebuilt(t *testing.T) {
 				messages = append(messages, e[:])
 			}
 		}
-		// Edits of things as such: an app's elements are anybody's in the graph.
+		// Direct graph edits: any member can change an application's elements.
 		for _, e := range slices.Concat(threads, messages) {
 			if rapid.IntRange(0, 5).Draw(t, "graph edit") == 0 {
 				d := op.Draft{Kind: op.GraphEdit}
@@ -386,7 +386,7 @@ func TestWatchEqualsRebuilt(t *testing.T) {
 			}
 		}
 
-		// Another node gets all this in another order, and some of it turns void.
+		// Another node applies all this in another order, and some of it is invalidated.
 		g, chat := graph.New(known), New()
 		s := &Scene{g, nil, r, people[1], op.Member}
 		shown := map[uint64][]byte{}

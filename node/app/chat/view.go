@@ -243,7 +243,10 @@ func (cv *channelView) newItem(e *graph.View) *item {
 	}
 	s := Scene{Graph: cv.graph}
 	author := cv.authors.AuthorOf(e.Created)
-	m := messageView{Message: e.ID[:], Author: author[:], Clock: e.Created.Clock, Text: cv.register(e.ID, propText), Mentions: []cbor.RawMessage{}, Reactions: []reactionCount{}}
+	m := messageView{
+		Message: e.ID[:], Author: author[:], Clock: e.Created.Clock, Text: cv.register(e.ID, propText),
+		Mentions: []cbor.RawMessage{}, Reactions: []reactionCount{},
+	}
 	if v, ok := cv.graph.Register(e.ID, propEdited); ok {
 		m.Edited = bytes.Equal(v, []byte{0xf5})
 	}

@@ -75,10 +75,6 @@ func plants() []planted {
 			newer := s.Honest(1, step.InspectState, checktest.HexOf(s.Space))
 			s.Peers[3].Twist[step.InspectState] = func([]byte) []byte { return newer }
 		}},
-		{"equal sets, different void", "agreement", "differ in what is void", nil, func(s *checktest.Fixture) {
-			id := s.Message(3, "void at one host only").ID
-			s.Peers[1].Twist[step.InspectVoid] = func([]byte) []byte { return id[:] }
-		}},
 		{"heads that are not the frontier", "convergence", "heads of space", nil, func(s *checktest.Fixture) {
 			s.Peers[0].Twist[step.InspectHeads] = func(b []byte) []byte { return append(b, s.Genesis.ID[:]...) }
 		}},
@@ -123,10 +119,6 @@ func plants() []planted {
 			}
 			s.Everyone(s.ByzantineOp("send_message", nil, node))
 		}},
-		{"an admitted operation that its device did not sign", "policy", "(send_message by an unknown device), which the rules refuse: signature", nil, func(s *checktest.Fixture) {
-			s.Signers[5].Forge = func(_, _, sig *[]byte) { (*sig)[3] ^= 1 }
-			s.Everyone(s.ByzantineOp("send_message", nil, node))
-		}},
 		{"a set without a cause", "convergence", "gap: its cause", nil, func(s *checktest.Fixture) {
 			w := s.Message(3, "a cause")
 			s.Message(4, "an effect")
@@ -145,135 +137,6 @@ func plants() []planted {
 		}},
 		{"a stranger's operation", "convergence", "is nobody's", nil, func(s *checktest.Fixture) {
 			s.Everyone(optest.NewSigner("nobody").Write(s.Space, "send_message", nil, []any{node}, s.Heads...))
-		}},
-
-		// policy
-		{"a guest's message", "policy", "its author is guest in its past", nil, func(s *checktest.Fixture) {
-			s.Message(5, "I may not")
-		}},
-		{"a stranger's message", "policy", "its author is a stranger in its past", nil, func(s *checktest.Fixture) {
-			s.Everyone(optest.NewSigner("nobody").Write(s.Space, "send_message", nil, []any{node}, s.Heads...))
-		}},
-		{"a member's grant", "policy", "its author is member in its past and changes rights", nil, func(s *checktest.Fixture) {
-			s.Everyone(s.ByzantineOp("rights.grant", optest.Grant(model.RoleAdmin, s.Signers[5])))
-		}},
-		{"an admin who makes admins", "policy", "its author is admin in its past and reaches for", nil, func(s *checktest.Fixture) {
-			s.Say(2, "grant", "rights.grant", optest.Grant(model.RoleAdmin, s.Signers[2]))
-		}},
-		{"an owner who makes owners", "policy", "its author is owner in its past and reaches for", nil, func(s *checktest.Fixture) {
-			s.Say(1, "grant", "rights.grant", optest.Grant(model.RoleOwner, s.Signers[2]))
-		}},
-		{"an admin who revokes the owner", "policy", "reaches for", nil, func(s *checktest.Fixture) {
-			s.Say(2, "revoke", "rights.revoke", optest.Revoke(s.Signers[0]))
-		}},
-		{"a revoked member's message", "policy", "its author is a stranger in its past", nil, func(s *checktest.Fixture) {
-			s.Say(1, "revoke", "rights.revoke", optest.Revoke(s.Signers[5]))
-			s.Everyone(s.ByzantineOp("send_message", nil, node))
-		}},
-		{"an unknown kind of right", "policy", "unknown kind of right", nil, func(s *checktest.Fixture) {
-			s.Everyone(s.ByzantineOp("rights.bequeath", nil))
-		}},
-		{"a clock that runs ahead", "policy", "clock: its clock is", nil, func(s *checktest.Fixture) {
-			s.Signers[5].Spoil = func(h map[int]any) { h[7] = 99 }
-			s.Everyone(s.ByzantineOp("send_message", nil, node))
-		}},
-		{"a chain with a hole", "policy", "chain: prev is of another chain, or seq does not follow it", nil, func(s *checktest.Fixture) {
-			s.Everyone(s.ByzantineOp("send_message", nil, node))
-			s.Signers[5].Seq++
-			s.Everyone(s.ByzantineOp("send_message", nil, node))
-		}},
-		{"an operation from nowhere", "policy", "space: it is not the genesis and names no cause", nil, func(s *checktest.Fixture) {
-			s.Everyone(s.Signers[5].Write(s.Space, "send_message", nil, []any{node}))
-		}},
-		{"an effect of what may not be", "policy", "cause: a cause of it may not be admitted", nil, func(s *checktest.Fixture) {
-			w := s.ByzantineOp("rights.grant", optest.Grant(model.RoleAdmin, s.Signers[5]))
-			s.Note(6, step.Note{Kind: step.NoteAuthored, Op: w.ID, Data: w.Bytes})
-			s.Everyone(s.ByzantineOp("send_message", nil, node))
-		}},
-		{"a refusal for no reason", "policy", "for rights, and the rules admit it", nil, func(s *checktest.Fixture) {
-			w := s.Message(3, "fine")
-			s.Note(2, step.Note{Kind: step.NoteRefused, Op: w.ID, Text: step.RefuseRights, Data: w.Bytes})
-		}},
-		{"a member denied", "policy", "each of the 1 sets of rights operations that the host can have held", nil, func(s *checktest.Fixture) {
-			s.Reply(3, s.Ask(3, map[string]any{"do": "send_message"}), step.Denied, map[string]any{"why": "rights: no"})
-		}},
-		{"a member denied because her host signs what is malformed", "policy", "that it refuses itself: malformed: header", nil, func(s *checktest.Fixture) {
-			s.Reply(3, s.Ask(3, map[string]any{"do": "send_message"}), step.Denied, map[string]any{"why": "malformed: header: none or too many deps"})
-		}},
-		{"a member denied before a crash", "policy", "a member of the space from the beginning", nil, func(s *checktest.Fixture) {
-			s.Reply(3, s.Ask(3, map[string]any{"do": "send_message"}), step.Denied, map[string]any{"why": "rights: no"})
-			s.Event(3, sim.OnCrash, nil, nil)
-			s.Boot(3)
-		}},
-		{"a member denied who was revoked once, and given the right again", "policy", "each of the 1 sets", nil, func(s *checktest.Fixture) {
-			s.Say(2, "revoke", "rights.revoke", optest.Revoke(s.Signers[2]))
-			s.Say(2, "grant", "rights.grant", optest.Grant(model.RoleMember, s.Signers[2]))
-			s.Sample()
-			s.Reply(3, s.Ask(3, map[string]any{"do": "send_message"}), step.Denied, map[string]any{"why": "rights: no"})
-		}},
-		{"an edit of an early version by one whose right was taken since", "policy", "who has no right to it by any of the 1 sets", nil, func(s *checktest.Fixture) {
-			doc, first := s.Document()
-			s.Say(1, "revoke", "rights.revoke", optest.Revoke(s.Signers[3]))
-			s.Sample()
-			request := s.Ask(4, map[string]any{"do": "edit_text", "version": [][]byte{first.ID[:]}})
-			s.Publish(4, request, s.Signers[3].Write(s.Space, "text.edit", nil, []any{checktest.Insertion(doc, first)}, first))
-		}},
-		{"a guest denied between two grants that each made him a member", "policy", "each of the 2 sets", nil, func(s *checktest.Fixture) {
-			s.Say(2, "grant", "rights.grant", optest.Grant(model.RoleMember, s.Signers[4]))
-			s.Sample()
-			s.Reply(5, s.Ask(5, map[string]any{"do": "send_message"}), step.Denied, map[string]any{"why": "rights: no"})
-			s.Say(1, "grant", "rights.grant", optest.Grant(model.RoleMember, s.Signers[4]))
-		}},
-		{"an admin denied a grant that rests on a role given back", "policy", "each of the 1 sets", nil, func(s *checktest.Fixture) {
-			s.Say(1, "revoke", "rights.revoke", optest.Revoke(s.Signers[1]))
-			s.Say(1, "grant", "rights.grant", optest.Grant(model.RoleAdmin, s.Signers[1]))
-			s.Sample()
-			who := s.Signers[4].ID()
-			request := s.Ask(2, map[string]any{"do": "grant", "who": [][]byte{who[:]}, "role": model.RoleMember})
-			s.Reply(2, request, step.Denied, map[string]any{"why": "rights: no"})
-		}},
-		{"roles that nobody gave", "policy", "by its operations the role is member", nil, func(s *checktest.Fixture) {
-			who := s.Signers[2].ID()
-			s.Peers[1].Twist[step.InspectRights] = func(b []byte) []byte {
-				i := strings.Index(string(b), string(who[:]))
-				b[i+32] = model.RoleAdmin
-				return b
-			}
-		}},
-		{"an effect that a revoke forbids", "policy", "take effect, which is void", nil, func(s *checktest.Fixture) {
-			before := s.Heads
-			s.Say(1, "revoke", "rights.revoke", optest.Revoke(s.Signers[5]))
-			late := s.Signers[5].Write(s.Space, "send_message", nil, []any{node}, before...)
-			s.Everyone(late)
-			s.Peers[1].Twist[step.InspectVoid] = func([]byte) []byte { return []byte{} }
-		}},
-		{"a void that nothing asks for", "policy", "which takes effect by its", nil, func(s *checktest.Fixture) {
-			id := s.Message(3, "fine").ID
-			for _, p := range s.Peers {
-				p.Twist[step.InspectVoid] = func([]byte) []byte { return id[:] }
-			}
-		}},
-		{"an honest device that is blamed", "no-framing", "of the honest identity", nil, func(s *checktest.Fixture) {
-			d := optest.PublicKey(s.Signers[2].Device)
-			s.Message(3, "I am no liar")
-			s.Note(2, step.Note{Kind: step.NoteBlamed, Data: d[:]})
-		}},
-		{"an honest device in the list of the blamed", "no-framing", "of the honest identity", nil, func(s *checktest.Fixture) {
-			d := optest.PublicKey(s.Signers[2].Device)
-			s.Message(3, "I am no liar")
-			s.Peers[1].Blamed = d[:]
-		}},
-		{"a device blamed that did nothing", "no-framing", "of which nothing is known", nil, func(s *checktest.Fixture) {
-			s.Peers[1].Blamed = make([]byte, 32)
-		}},
-		{"a liar blamed without a fork", "no-framing", "shows no fork", nil, func(s *checktest.Fixture) {
-			d := optest.PublicKey(s.Signers[5].Device)
-			s.Everyone(s.ByzantineOp("send_message", nil, node))
-			s.Peers[1].Blamed = d[:]
-		}},
-		{"a fork that nobody sees", "evidence", "and does not blame it", nil, func(s *checktest.Fixture) {
-			s.Fork()
-			s.Peers[1].Twist[step.InspectBlamed] = func([]byte) []byte { return []byte{} }
 		}},
 
 		// compute

@@ -12,18 +12,27 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Agreement judges that honest hosts give one verdict on an operation, whatever the right one is: none admits what another refused, and
-// those with equal sets hold the same operations void (I13). It knows no rule, so that it also sees where policy shares the node's mistake.
+// Agreement checks that honest hosts reach the same decision on an operation, whichever decision is right: none admits
+// what another refused, and hosts with equal sets invalidate the same operations (I13). It knows no rule, so it still
+// fires where Policy shares a mistake with the node.
 type Agreement struct {
 	report.Builder
 	*model.History
-	refused map[decode.Key]refusal // by id, of what opened
+	props       agreementProperties
+	refused     map[decode.Key]refusal // by operation id, so only for bytes that have one
+	misdirected map[decode.Key]bool    // operations with a refusal that may concern only the frame
 
-	compared, void int
+	compared, mostInvalidated int
 }
 
-func NewAgreement(b *model.History) *Agreement {
-	return &Agreement{Builder: report.Builder{CheckerName: "agreement"}, History: b, refused: map[decode.Key]refusal{}}
+// NewAgreement returns the agreement checker.
+func NewAgreement(h *model.History) *Agreement {
+	a := &Agreement{
+		Builder: report.Builder{CheckerName: "agreement"}, History: h,
+		refused: map[decode.Key]refusal{}, misdirected: map[decode.Key]bool{},
+	}
+	a.props = report.Declare(&a.Builder, declareAgreementProperties)
+	return a
 }
 
 // Name implements sim.Checker.
@@ -35,31 +44,68 @@ func (a *Agreement) Wants() sim.Kinds { return a.WantedEvents() }
 // Observe implements sim.Checker.
 func (a *Agreement) Observe(e *sim.Event) {
 	a.Record(e)
-	if n, ok := e.Effect.(*step.Note); ok && n.Kind == step.NoteRefused && n.Op != (decode.Key{}) && a.Truth.Host(e.Host).Honest && !a.Misdirected(n) {
-		container.KeepEarliest(a.refused, n.Op, refusal{host: e.Host, at: e.Key.At, reason: n.Text, event: e.ID()})
+	n, ok := e.Effect.(*step.Note)
+	if !ok || n.Kind != step.NoteRefused || n.Op == (decode.Key{}) || !a.Truth.Host(e.Host).Honest {
+		return
 	}
+	if a.Misdirected(n) {
+		a.misdirected[n.Op] = true
+		return
+	}
+	container.KeepEarliest(a.refused, n.Op, refusal{host: e.Host, at: e.Key.At, reason: n.Text, event: e.ID()})
 }
 
 // Sample implements sim.Checker.
-func (a *Agreement) Sample(at time.Duration, v sim.View) { a.compare(a.TakeSnapshot(at, v, false), v) }
+func (a *Agreement) Sample(at time.Duration, v sim.View) {
+	a.compareInvalidated(a.TakeSnapshot(at, v, false), v)
+}
 
-func (a *Agreement) compare(s *model.Snapshot, v sim.View) {
-	type word struct {
-		host sim.HostID
-		void []byte
+// compareInvalidated compares each replica's invalidated operations with those of the first replica with the same set.
+func (a *Agreement) compareInvalidated(s *model.Snapshot, v sim.View) {
+	type answer struct {
+		host        sim.HostID
+		invalidated []byte
 	}
-	said := map[*model.OpSet]word{}
+	firsts := map[*model.OpSet]answer{}
 	for _, k := range s.Replicas {
 		if k.Set == nil {
+			a.props.sameInvalidation.Skip(skipUnreadable)
 			continue
 		}
-		void, _ := model.InspectSpace(v, k.Host, step.InspectVoid, k.Space.ID)
+		invalidated, _ := model.InspectSpace(v, k.Host, step.InspectVoid, k.Space.ID)
 		a.Checked++
-		a.void = max(a.void, len(void)/32)
-		if w, met := said[k.Set]; !met {
-			said[k.Set] = word{k.Host, void}
-		} else if a.compared++; !bytes.Equal(void, w.void) {
-			a.Fail(s.At, "", "hosts %d and %d hold the same %d operations of space %s and differ in what is void", w.host, k.Host, k.Set.Size(), decode.ShortID(k.Space.ID))
+		a.mostInvalidated = max(a.mostInvalidated, len(invalidated)/32)
+		first, seen := firsts[k.Set]
+		if !seen {
+			firsts[k.Set] = answer{k.Host, invalidated}
+			continue
+		}
+		a.compared++
+		a.props.sameInvalidation.Check()
+		if !bytes.Equal(invalidated, first.invalidated) {
+			a.props.sameInvalidation.Fail(report.At(s.At, first.host, k.Host).Space(k.Space.ID),
+				"host %d and host %d had the same %d operations of space %s but invalidated different ones",
+				first.host, k.Host, k.Set.Size(), decode.ShortID(k.Space.ID))
+		}
+	}
+}
+
+// compareAdmitted checks that no replica of the final snapshot has an operation that an honest host refused.
+func (a *Agreement) compareAdmitted(last *model.Snapshot) {
+	refused, seen := decode.SortedKeys(a.refused), map[*model.OpSet]bool{}
+	a.props.sameAdmission.CheckN(len(refused))
+	a.props.sameAdmission.SkipN(skipMisdirected, countAbsent(a.misdirected, a.refused))
+	for _, k := range last.Replicas {
+		if k.Set == nil || seen[k.Set] {
+			continue
+		}
+		seen[k.Set] = true
+		for _, id := range refused {
+			if r := a.refused[id]; k.Set.Has(id) {
+				a.props.sameAdmission.Fail(report.At(r.at, r.host, k.Host).Event(r.event).Ops(id),
+					"host %d refused operation %s (reason: %s), but host %d admitted it",
+					r.host, decode.ShortID(id), r.reason, k.Host)
+			}
 		}
 	}
 }
@@ -67,20 +113,10 @@ func (a *Agreement) compare(s *model.Snapshot, v sim.View) {
 // Verdict implements sim.Checker.
 func (a *Agreement) Verdict(end sim.End) sim.Verdict {
 	last := a.TakeSnapshot(end.At, end.View, true)
-	a.compare(last, end.View)
-	refused, met := decode.SortedKeys(a.refused), map[*model.OpSet]bool{}
-	for _, k := range last.Replicas {
-		if k.Set == nil || met[k.Set] {
-			continue
-		}
-		met[k.Set] = true
-		for _, id := range refused {
-			if r := a.refused[id]; k.Set.Has(id) {
-				a.Fail(r.at, r.event, "host %d refused operation %s for %s, and host %d admitted it", r.host, decode.ShortID(id), r.reason, k.Host)
-			}
-		}
-	}
+	a.compareInvalidated(last, end.View)
+	a.compareAdmitted(last)
 	a.Metric("pairs of equal sets", float64(a.compared), "")
-	a.Metric("operations refused", float64(len(refused)), "")
-	return a.Build(end, report.Counts(a.compared, "pairs of equal sets", a.void, "operations void in one at most", len(refused), "refused and admitted by nobody"))
+	a.Metric("operations refused", float64(len(a.refused)), "")
+	return a.Build(end, report.Counts(a.compared, "replica pairs compared",
+		a.mostInvalidated, "invalidated operations at most", len(a.refused), "refused operations that no node admitted"))
 }

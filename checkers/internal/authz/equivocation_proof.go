@@ -1,6 +1,7 @@
 package authz
 
 import (
+	"fmt"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
@@ -11,109 +12,148 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Evidence judges what follows an equivocation (I14). Who holds both sides of a fork blames the device; once one honest host does, the
-// proof reaches all that hold the space as soon as an operation would; and with the proof the harm ends: nothing from the fork on has effect.
-// What lies behind forks is kept all the same, since honest operations may follow it. It is counted, and nothing bounds it.
+// Evidence checks what follows an equivocation (I14). A host that has both sides of a fork blames the device and
+// invalidates the chain from the fork on, and the proof reaches every replica of the space as an operation would.
+// Hosts still store the operations after a fork, since honest ones may depend on them. Nothing bounds their number or
+// size, so they are only measured.
 type Evidence struct {
 	report.Builder
 	*model.History
-	boots  map[sim.HostID]time.Duration
-	found  map[decode.Key]time.Duration // when a device was first blamed
-	told   map[informed]bool
-	delays []time.Duration // from then until each host did
+	props      evidenceProperties
+	bootedAt   map[sim.HostID]time.Duration
+	firstBlame map[decode.Key]time.Duration // by device
+	seen       map[blameKey]bool
+	delays     []time.Duration // from the first blame of a device to each host's
 }
 
-type informed struct {
-	host   sim.HostID
-	device decode.Key
-}
-
-func NewEvidence(b *model.History) *Evidence {
-	return &Evidence{Builder: report.Builder{CheckerName: "evidence"}, History: b, boots: map[sim.HostID]time.Duration{}, found: map[decode.Key]time.Duration{}, told: map[informed]bool{}}
+// NewEvidence returns the evidence checker.
+func NewEvidence(h *model.History) *Evidence {
+	c := &Evidence{
+		Builder: report.Builder{CheckerName: "evidence"}, History: h,
+		bootedAt: map[sim.HostID]time.Duration{}, firstBlame: map[decode.Key]time.Duration{}, seen: map[blameKey]bool{},
+	}
+	c.props = report.Declare(&c.Builder, declareEvidenceProperties)
+	return c
 }
 
 // Name implements sim.Checker.
-func (p *Evidence) Name() string { return p.CheckerName }
+func (c *Evidence) Name() string { return c.CheckerName }
 
 // Wants implements sim.Checker.
-func (p *Evidence) Wants() sim.Kinds { return p.WantedEvents() }
+func (c *Evidence) Wants() sim.Kinds { return c.WantedEvents() }
 
 // Observe implements sim.Checker.
-func (p *Evidence) Observe(e *sim.Event) {
-	if p.Record(e); e.Kind == sim.OnBoot {
-		p.boots[e.Host] = e.Key.At
+func (c *Evidence) Observe(e *sim.Event) {
+	if c.Record(e); e.Kind == sim.OnBoot {
+		c.bootedAt[e.Host] = e.Key.At
 	}
-	if device, ok := p.IsAccusation(e); ok && !p.told[informed{e.Host, device}] {
-		container.KeepEarliest(p.found, device, e.Key.At)
-		p.told[informed{e.Host, device}], p.delays = true, append(p.delays, e.Key.At-p.found[device])
+	if device, ok := c.IsAccusation(e); ok && !c.seen[blameKey{e.Host, device}] {
+		container.KeepEarliest(c.firstBlame, device, e.Key.At)
+		c.seen[blameKey{e.Host, device}] = true
+		c.delays = append(c.delays, e.Key.At-c.firstBlame[device])
 	}
 }
 
 // Sample implements sim.Checker.
-func (p *Evidence) Sample(at time.Duration, v sim.View) { p.judge(p.TakeSnapshot(at, v, false), v) }
+func (c *Evidence) Sample(at time.Duration, v sim.View) {
+	c.checkSnapshot(c.TakeSnapshot(at, v, false), v)
+}
 
-func (p *Evidence) judge(s *model.Snapshot, v sim.View) {
+// checkSnapshot checks that each replica has acted on the forks in its set.
+func (c *Evidence) checkSnapshot(s *model.Snapshot, v sim.View) {
 	for _, k := range s.Replicas {
 		if k.Set == nil || len(k.Space.ForkedSeqs) == 0 {
 			continue
 		}
-		devices := blamedBy(v, k.Host)
+		blamed := blamedBy(v, k.Host)
 		for _, f := range k.Space.Forks(k.Set.Members) {
-			if p.Checked++; !devices.Has(f.Chain.Device) {
-				p.Fail(s.At, "", "host %d holds two operations with seq %d of device %s and does not blame it", k.Host, f.Seq, decode.ShortID(f.Chain.Device))
+			c.Checked++
+			c.props.forkDetection.Check()
+			if !blamed.Has(f.Chain.Device) {
+				c.props.forkDetection.Fail(report.At(s.At, k.Host),
+					"host %d had two operations of device %s with sequence number %d and did not blame it",
+					k.Host, decode.ShortID(f.Chain.Device), f.Seq)
 			}
 		}
 		ids, _ := model.InspectSpace(v, k.Host, step.InspectVoid, k.Space.ID)
+		invalidated := model.OpSet{IDs: ids}
 		for _, o := range k.Set.Ops {
-			if k.Set.Authz.Forked(o) && (o.Rights == nil || o.Rights.Named != nil && !o.Rights.Genesis && !o.Rights.Revoke && !o.Rights.EndsGrants()) && !(&model.OpSet{IDs: ids}).Has(o.ID) {
-				p.Fail(s.At, "", "host %d holds the proof against device %s, and lets operation %s (%s) behind the fork take effect", k.Host, decode.ShortID(o.Chain.Device), o, o.Kind)
+			if !k.Set.Authz.Forked(o) || survivesFork(o.Rights) {
+				continue
+			}
+			c.props.forkInvalidation.Check()
+			if !invalidated.Has(o.ID) {
+				c.props.forkInvalidation.Fail(report.At(s.At, k.Host).Ops(o.ID),
+					"host %d had proof of a fork by device %s and let operation %s (%s) of the forked part take effect",
+					k.Host, decode.ShortID(o.Chain.Device), o, o.Kind)
 			}
 		}
 	}
 }
 
+// survivesFork reports whether an operation keeps its effect in a forked chain: the genesis does, and so do rights
+// operations that only take rights away. The argument is nil for a write.
+func survivesFork(r *model.RightsOp) bool {
+	return r != nil && (r.Named == nil || r.Genesis || r.Revoke || r.EndsGrants())
+}
+
 // Verdict implements sim.Checker.
-func (p *Evidence) Verdict(end sim.End) sim.Verdict {
-	last := p.TakeSnapshot(end.At, end.View, true)
-	p.judge(last, end.View)
-	union, forks, ops, bytes := p.HonestUnion(last), 0, 0, 0
-	for _, s := range p.Spaces {
+func (c *Evidence) Verdict(end sim.End) sim.Verdict {
+	last := c.TakeSnapshot(end.At, end.View, true)
+	c.checkSnapshot(last, end.View)
+	union, forks := c.HonestUnion(last), 0
+	var forked model.OpVolume
+	for _, s := range c.Spaces {
 		if len(s.ForkedSeqs) == 0 {
 			continue
 		}
-		v := s.AuthorizeSet(union[s.Number])
+		authz := s.AuthorizeSet(union[s.Number])
 		for _, i := range union[s.Number].Members() {
-			if o := s.Ops[i]; v.Forked(o) {
-				ops, bytes = ops+1, bytes+len(o.Bytes)
+			if o := s.Ops[i]; authz.Forked(o) {
+				forked.Add(o)
 			}
 		}
 		for _, f := range s.Forks(union[s.Number]) {
 			forks++
-			p.spread(s, f, last, end)
+			c.checkProofDelivered(s, f, last, end)
 		}
 	}
-	p.Metric("chains forked", float64(forks), "")
-	p.Metric("operations behind forks", float64(ops), "")
-	p.Metric("bytes behind forks", float64(bytes), "B")
-	p.Percentiles("time until a proof is held", p.delays, len(p.delays))
-	told := report.Counts(forks, "chains forked", len(p.delays), "proofs held")
-	if n := len(p.delays); n > 0 {
-		told += ", the last after " + p.delays[n-1].Round(time.Millisecond).String() + ", " + report.Counts(ops, "operations behind forks", bytes, "bytes")
+	c.Metric("chains forked", float64(forks), "")
+	c.Metric("operations behind forks", float64(forked.Ops), "")
+	c.Metric("bytes behind forks", float64(forked.Bytes), "B")
+	c.Percentiles("time until a proof is held", c.delays, len(c.delays))
+	summary := report.Counts(forks, "forked chains", len(c.delays), "proofs received")
+	if n := len(c.delays); n > 0 { // Percentiles has sorted them
+		summary += fmt.Sprintf(", the slowest after %v, %d operations (%d bytes) after forks",
+			c.delays[n-1].Round(time.Millisecond), forked.Ops, forked.Bytes)
 	}
-	return p.Build(end, told)
+	return c.Build(end, summary)
 }
 
-// spread judges that a fork is known to all who hold its space, once all that liars did has had the time.
-func (p *Evidence) spread(s *model.Space, f model.Fork, last *model.Snapshot, end sim.End) {
-	shown := time.Duration(0) // by when honest hosts held both sides
+// checkProofDelivered checks that every replica of a space blames the device of a fork at the end, provided that the
+// last of the fork's operations has had time to spread.
+func (c *Evidence) checkProofDelivered(s *model.Space, f model.Fork, last *model.Snapshot, end sim.End) {
+	provenAt := time.Duration(0) // when honest hosts had all sides
 	for _, o := range s.Ops {
 		if o.Chain == f.Chain && o.Header.Seq == f.Seq {
-			shown = max(shown, o.AdmittedAt)
+			provenAt = max(provenAt, o.AdmittedAt)
 		}
 	}
+	prop := c.props.proofDelivery
 	for _, k := range last.Replicas {
-		if due := p.Truth.Due(shown, p.boots[k.Host]); k.Space == s && end.Cut == "" && due <= end.At && !blamedBy(end.View, k.Host).Has(f.Chain.Device) {
-			p.Fail(due, "", "honest hosts held both sides of a fork of device %s by %v, and the proof never reached host %d", decode.ShortID(f.Chain.Device), shown, k.Host)
+		switch due := c.Truth.Due(provenAt, c.bootedAt[k.Host]); {
+		case k.Space != s:
+		case end.Cut != "":
+			prop.Skip("run cut short")
+		case due > end.At:
+			prop.Skip("not due by the end")
+		default:
+			prop.Check()
+			if !blamedBy(end.View, k.Host).Has(f.Chain.Device) {
+				prop.Fail(report.At(due, k.Host).Missing(0),
+					"honest hosts had both sides of a fork by device %s at %v, but the proof never reached host %d",
+					decode.ShortID(f.Chain.Device), provenAt, k.Host)
+			}
 		}
 	}
 }

@@ -11,28 +11,43 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Framing judges that honest hosts blame no device but one that has signed two operations for one place, and never an honest person's (I15).
+// Framing checks that honest hosts blame a device only if it signed two operations for one chain position, and never
+// blame a device of an honest identity (I15).
 type Framing struct {
 	report.Builder
 	*model.History
-	blamed   map[decode.Key]bool // devices, once told
-	told     map[informed]bool
-	unproved []blaming
-	unseen   map[sim.HostID][]decode.Key // what a host has admitted in this life and no sample has shown yet
+	props    framingProperties
+	blamed   map[decode.Key]bool // devices
+	seen     map[blameKey]bool
+	unproven []blame                     // to be checked at the end, when all operations are known
+	unseen   map[sim.HostID][]decode.Key // operations that a host admitted since its boot and no sample has shown
 }
 
-// blaming is the first time that one honest host blamed a device.
-type blaming struct {
+// blameKey identifies one host's blame of one device.
+type blameKey struct {
 	host   sim.HostID
 	device decode.Key
-	at     time.Duration
-	event  string
-	op     decode.Key   // one of the two, where the host said so
-	unseen []decode.Key // of the host, then
 }
 
-func NewFraming(b *model.History) *Framing {
-	return &Framing{Builder: report.Builder{CheckerName: "no-framing"}, History: b, blamed: map[decode.Key]bool{}, told: map[informed]bool{}, unseen: map[sim.HostID][]decode.Key{}}
+// blame is the first time that an honest host blamed a device.
+type blame struct {
+	blameKey
+	at     time.Duration
+	event  string
+	op     decode.Key   // one side of the fork, if the host named it
+	unseen []decode.Key // the host's unseen operations at that time
+}
+
+func (b blame) violation() report.Violation { return report.At(b.at, b.host).Event(b.event) }
+
+// NewFraming returns the no-framing checker.
+func NewFraming(h *model.History) *Framing {
+	f := &Framing{
+		Builder: report.Builder{CheckerName: "no-framing"}, History: h,
+		blamed: map[decode.Key]bool{}, seen: map[blameKey]bool{}, unseen: map[sim.HostID][]decode.Key{},
+	}
+	f.props = report.Declare(&f.Builder, declareFramingProperties)
+	return f
 }
 
 // Name implements sim.Checker.
@@ -52,12 +67,12 @@ func (f *Framing) Observe(e *sim.Event) {
 		f.unseen[e.Host] = append(f.unseen[e.Host], n.Op)
 	default:
 		if device, ok := f.IsAccusation(e); ok {
-			f.blame(blaming{e.Host, device, e.Key.At, e.ID(), n.Op, f.unseen[e.Host]})
+			f.onBlame(blame{blameKey{e.Host, device}, e.Key.At, e.ID(), n.Op, f.unseen[e.Host]})
 		}
 	}
 }
 
-// blamedBy asks a host which devices it blames.
+// blamedBy asks a host which devices it blames. The result is only a sorted list of keys.
 func blamedBy(v sim.View, h sim.HostID) *model.OpSet {
 	if a := v.Inspect(h, step.InspectBlamed); len(a) > 0 && a[0] == 1 {
 		return &model.OpSet{IDs: a[1:]}
@@ -65,23 +80,27 @@ func blamedBy(v sim.View, h sim.HostID) *model.OpSet {
 	return &model.OpSet{}
 }
 
-// blame judges a device that is known to be an honest person's at once, and others when all is known.
-func (f *Framing) blame(b blaming) {
-	if f.told[informed{b.host, b.device}] {
+// onBlame fails at once if the device is known to belong to an honest identity, and otherwise defers the blame.
+func (f *Framing) onBlame(b blame) {
+	if f.seen[b.blameKey] {
 		return
 	}
-	f.blamed[b.device], f.told[informed{b.host, b.device}] = true, true
-	if who, known := f.DeviceOwner[b.device]; known && f.Identities[who] {
-		f.Fail(b.at, b.event, "host %d blames device %s of the honest identity %s", b.host, decode.ShortID(b.device), decode.ShortID(who))
+	f.blamed[b.device], f.seen[b.blameKey] = true, true
+	f.props.honestNotBlamed.Check()
+	if owner, known := f.DeviceOwner[b.device]; known && f.Identities[owner] {
+		f.props.honestNotBlamed.Fail(b.violation(), "host %d blamed device %s of the honest identity %s",
+			b.host, decode.ShortID(b.device), decode.ShortID(owner))
 	} else {
-		f.unproved = append(f.unproved, b)
+		f.unproven = append(f.unproven, b)
 	}
 }
 
-// lost tells whether a host may have had a proof that nobody can show any more: it lost an operation before a sample came.
-func (f *Framing) lost(b blaming) bool {
+// proofMayBeLost reports whether a host may have had a proof that nobody can show any more, because it lost an
+// operation before a sample saw it.
+func (f *Framing) proofMayBeLost(b blame) bool {
 	if named := f.Ops[b.op]; named.Verified() {
-		return named.Chain.Device == b.device && slices.ContainsFunc(b.unseen, func(id decode.Key) bool { return !f.Ops[id].Verified() })
+		return named.Chain.Device == b.device &&
+			slices.ContainsFunc(b.unseen, func(id decode.Key) bool { return !f.Ops[id].Verified() })
 	}
 	return slices.Contains(b.unseen, b.op)
 }
@@ -91,45 +110,57 @@ func (f *Framing) Sample(at time.Duration, v sim.View) {
 	for h := sim.HostID(1); int(h) <= v.Hosts(); h++ {
 		if f.Truth.Host(h).Honest && v.Up(h) {
 			f.Checked++
-			if ids := f.unseen[h]; ids != nil { // a copy: blamings keep theirs
+			if ids := f.unseen[h]; ids != nil { // filter a copy: earlier blames share the slice
 				f.unseen[h] = slices.DeleteFunc(slices.Clone(ids), func(id decode.Key) bool { return f.Ops[id].Verified() })
 			}
 			devices := blamedBy(v, h)
 			for i := range devices.Size() {
-				f.blame(blaming{host: h, device: devices.ID(i), at: at})
+				f.onBlame(blame{blameKey: blameKey{h, devices.ID(i)}, at: at})
 			}
 		}
 	}
 }
 
-// Verdict implements sim.Checker.
-func (f *Framing) Verdict(end sim.End) sim.Verdict {
-	f.TakeSnapshot(end.At, end.View, true) // which finds what liars wrote
-	f.Sample(end.At, end.View)
-	twins, seen := map[decode.Key]bool{}, map[model.ChainSeq]bool{}
+// checkProofs checks each deferred blame against all known operations, and returns how many it had to excuse.
+func (f *Framing) checkProofs() (excused int) {
+	hasForked, positions := map[decode.Key]bool{}, map[model.ChainSeq]bool{}
 	for _, id := range decode.SortedKeys(f.Ops) {
 		if o := f.Ops[id]; o.Verified() {
-			at := model.ChainSeq{Chain: o.Chain, Seq: o.Header.Seq}
-			twins[o.Chain.Device], seen[at] = twins[o.Chain.Device] || seen[at], true
+			position := model.ChainSeq{Chain: o.Chain, Seq: o.Header.Seq}
+			hasForked[o.Chain.Device] = hasForked[o.Chain.Device] || positions[position]
+			positions[position] = true
 		}
 	}
-	excused := 0
-	for _, b := range f.unproved {
-		switch forked, known := twins[b.device]; {
-		case forked:
-		case f.lost(b) && !f.Identities[f.DeviceOwner[b.device]]:
+	prop := f.props.provenBlame
+	for _, b := range f.unproven {
+		forked, known := hasForked[b.device]
+		if !forked && f.proofMayBeLost(b) && !f.Identities[f.DeviceOwner[b.device]] {
 			excused++
-		case !known:
-			f.Fail(b.at, b.event, "host %d blames device %s, of which nothing is known that it did", b.host, decode.ShortID(b.device))
-		default:
-			f.Fail(b.at, b.event, "host %d blames device %s, of which all that is known shows no fork", b.host, decode.ShortID(b.device))
+			prop.Skip("proof may be lost")
+			continue
+		}
+		prop.Check()
+		if !known {
+			prop.Fail(b.violation(), "host %d blamed device %s, which signed no known operation",
+				b.host, decode.ShortID(b.device))
+		} else if !forked {
+			prop.Fail(b.violation(), "host %d blamed device %s, whose known operations contain no fork",
+				b.host, decode.ShortID(b.device))
 		}
 	}
+	return excused
+}
+
+// Verdict implements sim.Checker.
+func (f *Framing) Verdict(end sim.End) sim.Verdict {
+	f.TakeSnapshot(end.At, end.View, true) // learns the operations of Byzantine hosts
+	f.Sample(end.At, end.View)
+	excused := f.checkProofs()
 	f.Metric("devices blamed", float64(len(f.blamed)), "")
 	f.Metric("blames whose proof may be lost", float64(excused), "")
-	told := report.Counts(f.Checked, "lists of the blamed", len(f.blamed), "devices in them, none honest and none without a fork")
+	summary := report.Counts(f.Checked, "blame lists checked", len(f.blamed), "devices blamed, each for a real fork")
 	if excused > 0 {
-		told += ", but for " + report.Counts(excused, "blames whose proof may be lost")
+		summary += ", except for " + report.Counts(excused, "blames whose proof may be lost")
 	}
-	return f.Build(end, told)
+	return f.Build(end, summary)
 }

@@ -1,7 +1,6 @@
 package authz_test
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
@@ -11,36 +10,37 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// TestATwinThatIsLost: host 2 alone is sent an operation of the liar, and crashes before any sample has shown it. That excuses what it
-// blamed with both in hand, and nothing else.
-func TestATwinThatIsLost(t *testing.T) {
+// TestLostProof sends one side of a fork to host 2 alone, which crashes before any sample has shown it. That excuses a
+// blame that the host made while it had both sides, and no other.
+func TestLostProof(t *testing.T) {
 	for _, c := range []struct {
-		name, words string
-		play        func(s *checktest.Fixture, kept, lost *optest.Op, blame func(sim.HostID, *optest.Op))
+		name string
+		host sim.HostID // whose blame is a violation; 0 for none
+		play func(s *checktest.Fixture, kept, lost *optest.Op, blame func(sim.HostID, *optest.Op))
 	}{
-		{"it came last", "", func(s *checktest.Fixture, kept, lost *optest.Op, blame func(sim.HostID, *optest.Op)) {
+		{"it came last", 0, func(s *checktest.Fixture, kept, lost *optest.Op, blame func(sim.HostID, *optest.Op)) {
 			s.Everyone(kept)
 			s.Apply(2, lost)
 			blame(2, lost)
 		}},
-		{"it came first", "", func(s *checktest.Fixture, kept, lost *optest.Op, blame func(sim.HostID, *optest.Op)) {
+		{"it came first", 0, func(s *checktest.Fixture, kept, lost *optest.Op, blame func(sim.HostID, *optest.Op)) {
 			s.Apply(2, lost)
 			s.Everyone(kept)
 			blame(2, kept)
 		}},
-		{"it came after the blame", "host 2 blames", func(s *checktest.Fixture, kept, lost *optest.Op, blame func(sim.HostID, *optest.Op)) {
+		{"it came after the blame", 2, func(s *checktest.Fixture, kept, lost *optest.Op, blame func(sim.HostID, *optest.Op)) {
 			s.Everyone(kept)
 			blame(2, kept)
 			s.Apply(2, lost)
 		}},
-		{"it came in a former life", "host 2 blames", func(s *checktest.Fixture, kept, lost *optest.Op, blame func(sim.HostID, *optest.Op)) {
+		{"it came before an earlier reboot", 2, func(s *checktest.Fixture, kept, lost *optest.Op, blame func(sim.HostID, *optest.Op)) {
 			s.Apply(2, lost)
 			s.Forget(lost, 2)
 			s.Lose(2)
 			s.Everyone(kept)
 			blame(2, kept)
 		}},
-		{"another host blames without it", "host 3 blames", func(s *checktest.Fixture, kept, lost *optest.Op, blame func(sim.HostID, *optest.Op)) {
+		{"another host blames without it", 3, func(s *checktest.Fixture, kept, lost *optest.Op, blame func(sim.HostID, *optest.Op)) {
 			s.Everyone(kept)
 			s.Apply(2, lost)
 			blame(2, lost)
@@ -59,8 +59,13 @@ func TestATwinThatIsLost(t *testing.T) {
 		s.Forget(lost, 2)
 		s.Lose(2)
 		s.Sample()
-		if v := s.Finish()["no-framing"]; (v.Outcome == sim.Pass) != (c.words == "") || !strings.Contains(v.Why, c.words) {
-			t.Errorf("%s: %v: %s\nwant %q", c.name, v.Outcome, v.Why, c.words)
+		v := s.Finish()["no-framing"]
+		if c.host == 0 {
+			if v.Outcome != sim.Pass {
+				t.Errorf("%s: got %v: %s, want a pass", c.name, v.Outcome, v.Why)
+			}
+		} else if v.Outcome != sim.Fail || v.Violations[0].Property != "no-framing/proven-blame" || v.Violations[0].Hosts[0] != c.host {
+			t.Errorf("%s: got %v: %s, want an unproven blame by host %d", c.name, v.Outcome, v.Why, c.host)
 		}
 	}
 }

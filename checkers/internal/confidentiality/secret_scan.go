@@ -10,27 +10,29 @@ import (
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // secret is 32 random bytes that must stay with those who may have them.
 type secret struct {
-	what string
-	by   *model.Request // that wrote it, of a canary
+	name    string         // for messages
+	owner   sim.HostID     // the host whose key or text it is; 0 for the key of an epoch
+	request *model.Request // the request that wrote a canary; nil for a key
 }
 
-// spelling is how a secret may stand in other bytes.
-type spelling struct {
+// pattern is one encoding of a secret.
+type pattern struct {
 	*secret
-	how   string
+	form  string // such as "in hex"
 	bytes []byte
 }
 
-// taint finds secrets in bytes: as they are, in hex or base64, and any of these in a gzip or zlib stream. One bit for each hash of the
-// first 8 bytes of a spelling lets it pass most places at once.
-type taint struct {
-	spellings map[uint64][]spelling
-	filter    []uint64
-	inflater  io.ReadCloser
+// scanner finds secrets in bytes: raw, in hex or in base64, and any of these inside a gzip or zlib stream. A filter with
+// one bit per hash of a pattern's first 8 bytes rejects most positions at once.
+type scanner struct {
+	patterns map[uint64][]pattern // by their first 8 bytes
+	filter   []uint64
+	inflater io.ReadCloser
 
 	secrets, searched, inflated int // the last two in bytes
 }
@@ -43,51 +45,53 @@ const (
 
 func filterBit(prefix uint64) uint64 { return prefix * 0x9e3779b97f4a7c15 >> (64 - filterBits) }
 
-// add has a secret looked for from now on.
-func (t *taint) add(s *secret, value []byte) {
+// add starts searching for a secret.
+func (t *scanner) add(s *secret, value []byte) {
 	if t.filter == nil {
-		t.spellings, t.filter = map[uint64][]spelling{}, make([]uint64, 1<<filterBits/64)
+		t.patterns, t.filter = map[uint64][]pattern{}, make([]uint64, 1<<filterBits/64)
 	}
 	t.secrets++
-	spell := func(how, as string) {
-		prefix := binary.LittleEndian.Uint64([]byte(as))
-		t.spellings[prefix] = append(t.spellings[prefix], spelling{s, how, []byte(as)})
+	addPattern := func(form, text string) {
+		prefix := binary.LittleEndian.Uint64([]byte(text))
+		t.patterns[prefix] = append(t.patterns[prefix], pattern{s, form, []byte(text)})
 		t.filter[filterBit(prefix)/64] |= 1 << (filterBit(prefix) % 64)
 	}
-	spell("in plain", string(value))
-	spell("in hex", hex.EncodeToString(value))
-	spell("in hex", strings.ToUpper(hex.EncodeToString(value)))
-	for from := range 3 { // base64 takes three bytes at a time, wherever the secret begins
-		spell("in base64", base64.StdEncoding.EncodeToString(value[from:from+30]))
-		spell("in base64", base64.URLEncoding.EncodeToString(value[from:from+30]))
+	addPattern("unencoded", string(value))
+	addPattern("in hex", hex.EncodeToString(value))
+	addPattern("in hex", strings.ToUpper(hex.EncodeToString(value)))
+	for from := range 3 { // base64 takes three bytes at a time, and the secret may start at any offset
+		addPattern("in base64", base64.StdEncoding.EncodeToString(value[from:from+30]))
+		addPattern("in base64", base64.URLEncoding.EncodeToString(value[from:from+30]))
 	}
 }
 
-// search tells of each secret in b, and how it stands there.
-func (t *taint) search(b []byte, found func(s *secret, how string)) {
+// search calls found for each occurrence of a secret in b, with the form that it has there.
+func (t *scanner) search(b []byte, found func(s *secret, form string)) {
 	t.searched += len(b)
-	t.within(b, "", found)
+	t.scan(b, "", found)
 }
 
-func (t *taint) within(b []byte, packed string, found func(*secret, string)) {
+// scan searches b. Nesting has one ", compressed" for each stream that b came out of.
+func (t *scanner) scan(b []byte, nesting string, found func(*secret, string)) {
 	const compressed = ", compressed"
 	for i := 0; i+8 <= len(b) && t.filter != nil; i++ {
 		prefix := binary.LittleEndian.Uint64(b[i:])
 		if bit := filterBit(prefix); t.filter[bit/64]>>(bit%64)&1 != 0 {
-			for _, s := range t.spellings[prefix] {
+			for _, s := range t.patterns[prefix] {
 				if bytes.HasPrefix(b[i:], s.bytes) {
-					found(s.secret, s.how+packed)
+					found(s.secret, s.form+nesting)
 				}
 			}
 		}
-		if n := deflated(b[i:]); n > 0 && len(packed) < maxNesting*len(compressed) {
-			t.within(t.inflate(b[i+n:]), packed+compressed, found)
+		if n := streamHeaderLen(b[i:]); n > 0 && len(nesting) < maxNesting*len(compressed) {
+			t.scan(t.inflate(b[i+n:]), nesting+compressed, found)
 		}
 	}
 }
 
-// deflated is the length of the header if a zlib stream (RFC 1950) or a nameless gzip stream (RFC 1952) begins here, else 0.
-func deflated(b []byte) int {
+// streamHeaderLen returns the header length if b starts a zlib stream (RFC 1950) or a gzip stream without optional
+// fields (RFC 1952), and otherwise 0.
+func streamHeaderLen(b []byte) int {
 	switch {
 	case b[0] == 0x78 && b[1]&0x20 == 0 && binary.BigEndian.Uint16(b)%31 == 0:
 		return 2
@@ -97,8 +101,8 @@ func deflated(b []byte) int {
 	return 0
 }
 
-// inflate gives what comes of a stream until it ends, or is none any more.
-func (t *taint) inflate(b []byte) []byte {
+// inflate decompresses a stream up to its end, its first error or maxInflated bytes.
+func (t *scanner) inflate(b []byte) []byte {
 	if t.inflater == nil {
 		t.inflater = flate.NewReader(nil)
 	}

@@ -12,7 +12,7 @@ import (
 	"testing"
 )
 
-func TestTaint(t *testing.T) {
+func TestScanner(t *testing.T) {
 	value := sha256.Sum256(nil)
 	amid := func(before int) []byte {
 		return slices.Concat(make([]byte, before), value[:], bytes.Repeat([]byte("tail"), 40))
@@ -26,17 +26,17 @@ func TestTaint(t *testing.T) {
 	}
 	zipped := func(w io.Writer) io.WriteCloser { return gzip.NewWriter(w) }
 	deflated := func(w io.Writer) io.WriteCloser { return zlib.NewWriter(w) }
-	var x taint
+	var x scanner
 	x.add(&secret{}, value[:])
 	for i, c := range []struct {
 		how string
 		in  []byte
 	}{
-		{"in plain", value[:]}, {"in plain", amid(3)}, {"in hex", fmt.Appendf(nil, "%x", amid(1))}, {"in hex", fmt.Appendf(nil, "%X", amid(0))},
+		{"unencoded", value[:]}, {"unencoded", amid(3)}, {"in hex", fmt.Appendf(nil, "%x", amid(1))}, {"in hex", fmt.Appendf(nil, "%X", amid(0))},
 		{"in base64", base64.StdEncoding.AppendEncode(nil, amid(0))}, {"in base64", base64.URLEncoding.AppendEncode(nil, amid(1))},
 		{"in base64", base64.StdEncoding.AppendEncode(nil, amid(2))},
-		{"in plain, compressed", packed(zipped, amid(5))}, {"in hex, compressed", packed(deflated, fmt.Appendf(nil, "%x", amid(5)))},
-		{"in plain, compressed, compressed", packed(zipped, packed(deflated, amid(5)))},
+		{"unencoded, compressed", packed(zipped, amid(5))}, {"in hex, compressed", packed(deflated, fmt.Appendf(nil, "%x", amid(5)))},
+		{"unencoded, compressed, compressed", packed(zipped, packed(deflated, amid(5)))},
 		{"", value[:31]}, {"", packed(zipped, value[1:])}, {"", []byte("\x78\x9c is no stream")},
 	} {
 		how := ""

@@ -100,7 +100,7 @@ func TestShapes(t *testing.T) {
 				want := ""
 				switch {
 				case sound && refused:
-					want = "and the rules admit it"
+					want = "policy/justified-refusal:"
 				case !sound && !refused:
 					want = f.words
 				}

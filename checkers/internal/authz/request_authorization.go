@@ -1,0 +1,280 @@
+package authz
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// replicaKey identifies one host's replica of one space.
+type replicaKey struct {
+	host  sim.HostID
+	space *model.Space
+}
+
+// rightsState is the part of a replica that decides on requests, as a sample showed it.
+type rightsState struct {
+	rightsOps container.Bitset
+	forks     []model.Fork
+	heads     int
+	spent     uint64 // bytes of quota that the host's identity has used
+}
+
+// pendingRequest is a request that waits for the next sample of its replica. What the host had when it decided lies
+// between the sample before and that one.
+type pendingRequest struct {
+	*model.Request
+	before rightsState
+}
+
+const (
+	maxSets  = 256               // sets of rights operations that are tried for one request
+	maxHeads = model.MaxDeps / 2 // up to this many heads, a new operation is sure to name them all
+)
+
+// requestChecker checks each decision on a request against what the host can have known. Between the samples before
+// and after the decision there must be a causally closed set of rights operations that forbids a request that was
+// denied for lack of rights, or allows one that was accepted. This covers rights that were revoked and granted again.
+type requestChecker struct {
+	justifiedDenial, authorizedAcceptance *report.Property
+
+	last     map[replicaKey]rightsState
+	denied   map[replicaKey][]*pendingRequest
+	received map[replicaKey][]*pendingRequest  // all requests since the last sample, of which some get accepted
+	signed   map[replicaKey][]*model.Operation // under a quota: the host's writes that no sample has shown yet
+
+	denialsChecked, denialsSkipped, acceptancesChecked int
+}
+
+func newRequestChecker(props *policyProperties) requestChecker {
+	return requestChecker{
+		justifiedDenial: props.justifiedDenial, authorizedAcceptance: props.authorizedAcceptance,
+		last: map[replicaKey]rightsState{}, signed: map[replicaKey][]*model.Operation{},
+		denied: map[replicaKey][]*pendingRequest{}, received: map[replicaKey][]*pendingRequest{},
+	}
+}
+
+// onRequest records a request that a host is about to decide on. An edit of an earlier version is included: it too
+// needs the right that its author has now, or hosts that know of the revocation would invalidate it.
+func (c *requestChecker) onRequest(r *model.Request, s *model.Space) {
+	if r != nil && s != nil {
+		key := replicaKey{r.Host, s}
+		c.received[key] = append(c.received[key], &pendingRequest{r, c.lastState(key)})
+	}
+}
+
+// onSigned records an operation that an honest host signed. It counts against a quota before it is on the disk.
+func (c *requestChecker) onSigned(o *model.Operation, s *model.Space) {
+	if s != nil && s.Quota > 0 && !strings.HasPrefix(o.Kind, "rights.") {
+		key := replicaKey{o.Host, s}
+		c.signed[key] = append(c.signed[key], o)
+	}
+}
+
+// onDenied records a first reply that denies a request for lack of rights. An edit of an earlier version is skipped,
+// because the rights at that version may forbid it too.
+func (c *requestChecker) onDenied(r *model.Request, s *model.Space, at time.Duration) {
+	if r == nil || s == nil || r.RepliedAt != at || !deniedForRights(r) {
+		return
+	}
+	if r.Version != nil {
+		c.justifiedDenial.Skip("edit of an earlier version")
+		return
+	}
+	key := replicaKey{r.Host, s}
+	c.denied[key] = append(c.denied[key], &pendingRequest{r, c.lastState(key)})
+}
+
+// onHostDown drops what is known of a host, which may come back with fewer operations.
+func (c *requestChecker) onHostDown(h sim.HostID, spaces []*model.Space) {
+	for _, s := range spaces {
+		key := replicaKey{h, s}
+		c.skipPending(key, skipHostDown)
+		delete(c.signed, key)
+	}
+}
+
+// skipPending leaves a replica's pending requests undecided and forgets its last state.
+func (c *requestChecker) skipPending(key replicaKey, reason string) {
+	c.denialsSkipped += len(c.denied[key])
+	c.justifiedDenial.SkipN(reason, len(c.denied[key]))
+	c.authorizedAcceptance.SkipN(reason, container.CountFunc(c.received[key], (*pendingRequest).accepted))
+	delete(c.denied, key)
+	delete(c.received, key)
+	delete(c.last, key)
+}
+
+// skipUnsampled counts the requests that still wait for a sample at the end of the run.
+func (c *requestChecker) skipUnsampled() {
+	for _, denied := range c.denied {
+		c.justifiedDenial.SkipN(skipNotSampled, len(denied))
+	}
+	for _, received := range c.received {
+		c.authorizedAcceptance.SkipN(skipNotSampled, container.CountFunc(received, (*pendingRequest).accepted))
+	}
+}
+
+func (x *pendingRequest) accepted() bool { return x.FirstStatus == step.Accepted }
+
+// unseenBytes returns the size of the writes that a host has signed but does not have in its set yet.
+func (c *requestChecker) unseenBytes(key replicaKey, set *model.OpSet) (total uint64) {
+	if len(c.signed[key]) > 0 {
+		c.signed[key] = slices.DeleteFunc(c.signed[key], func(o *model.Operation) bool { return set.Has(o.ID) })
+	}
+	for _, o := range c.signed[key] {
+		total += uint64(len(o.Bytes))
+	}
+	return total
+}
+
+// lastState returns a replica's state at its last sample.
+func (c *requestChecker) lastState(key replicaKey) rightsState {
+	state, sampled := c.last[key]
+	if !sampled { // a host has the genesis from its boot on
+		state.rightsOps.Add(0)
+	}
+	return state
+}
+
+// onSample checks the requests that waited for a sample of this replica, whose user has the given identity.
+func (c *requestChecker) onSample(k model.Replica, identity decode.Key) {
+	key := replicaKey{k.Host, k.Space}
+	if len(k.Set.Invalid) > 0 {
+		c.skipPending(key, skipInvalidOps)
+		return
+	}
+	now := rightsState{
+		rightsOps: k.Set.Authz.RightsOps, forks: k.Space.Forks(k.Set.Members),
+		heads: len(k.Set.Frontier()) / 32, spent: k.Set.Authz.QuotaSpent[identity],
+	}
+	mostSpent := now.spent + c.unseenBytes(key, k.Set)
+	for _, x := range c.denied[key] {
+		c.checkDenial(k.Space, x, identity, now, mostSpent)
+	}
+	for _, x := range c.received[key] {
+		if x.accepted() {
+			c.checkAcceptance(k.Space, x, identity, now)
+		} else if x.FirstStatus == 0 {
+			c.authorizedAcceptance.Skip("not answered by the next sample")
+		}
+	}
+	delete(c.denied, key)
+	delete(c.received, key)
+	c.last[key] = now
+}
+
+// checkDenial checks that some set of rights operations between two samples forbids a denied request.
+func (c *requestChecker) checkDenial(s *model.Space, x *pendingRequest, identity decode.Key, now rightsState, spent uint64) {
+	sets, forbidden := searchRightsSets(s, x, identity, now, spent, false)
+	excuse := ""
+	switch {
+	case sets > maxSets:
+		excuse = skipTooManySets
+	case forbidden:
+	case !slices.Equal(x.before.forks, now.forks):
+		excuse = skipFork
+	case max(x.before.heads, now.heads) > maxHeads:
+		excuse = "too many heads"
+	}
+	if excuse != "" {
+		c.denialsSkipped++
+		c.justifiedDenial.Skip(excuse)
+		return
+	}
+	c.denialsChecked++
+	c.justifiedDenial.Check()
+	if !forbidden {
+		c.justifiedDenial.Fail(atReply(x.Request),
+			"host %d denied request %d (%s) of %s, which all %d sets of rights operations that it may have had allow: %s",
+			x.Host, x.ID, x.Kind, decode.ShortID(identity), sets, x.DenialReason)
+	}
+}
+
+// checkAcceptance checks that some set of rights operations between two samples allows an accepted request.
+func (c *requestChecker) checkAcceptance(s *model.Space, x *pendingRequest, identity decode.Key, now rightsState) {
+	if !slices.Equal(x.before.forks, now.forks) {
+		c.authorizedAcceptance.Skip(skipFork)
+		return
+	}
+	c.acceptancesChecked++
+	sets, allowed := searchRightsSets(s, x, identity, now, x.before.spent, true)
+	if sets > maxSets {
+		c.authorizedAcceptance.Skip(skipTooManySets)
+		return
+	}
+	c.authorizedAcceptance.Check()
+	if !allowed {
+		c.authorizedAcceptance.Fail(atReply(x.Request),
+			"host %d accepted request %d (%s) of %s, which all %d sets of rights operations that it may have had forbid",
+			x.Host, x.ID, x.Kind, decode.ShortID(identity), sets)
+	}
+}
+
+// atReply starts a violation at the first reply to a request.
+func atReply(r *model.Request) report.Violation {
+	return report.At(r.RepliedAt, r.Host).Event(r.Event).Request(r.ID)
+}
+
+// searchRightsSets searches the causally closed sets between two samples for one that allows the request (wantAllowed)
+// or forbids it, and returns how many it tried. Rights operations are numbered parents first, so each set is visited
+// once. After maxSets it gives up and reports success. Spent is the quota usage that best fits the wanted outcome.
+func searchRightsSets(
+	s *model.Space, x *pendingRequest, identity decode.Key, now rightsState, spent uint64, wantAllowed bool,
+) (sets int, found bool) {
+	var added []*model.RightsOp
+	for _, n := range now.rightsOps.Members() {
+		if !x.before.rightsOps.Has(n) {
+			added = append(added, s.RightsOps[n])
+		}
+	}
+	var try func(set container.Bitset, rest []*model.RightsOp) bool
+	try = func(set container.Bitset, rest []*model.RightsOp) bool {
+		sets++
+		if sets > maxSets || allowsRequest(s, x.Request, identity, set, now.forks, spent, !wantAllowed) == wantAllowed {
+			return true
+		}
+		for i, r := range rest {
+			if set.Covers(r.Op.RightsPast) && try(set.With(r.Number), rest[i+1:]) {
+				return true
+			}
+		}
+		return false
+	}
+	found = try(x.before.rightsOps, added)
+	return sets, found
+}
+
+// allowsRequest reports whether a set of rights operations lets an identity do what a request asks: the operation would
+// be admitted and, given the known forks, take effect. A grant's policy decides on an operation, and a denied request
+// has none, so policies are assumed to forbid the request if policiesForbid is set and to permit it otherwise.
+func allowsRequest(
+	s *model.Space, r *model.Request, identity decode.Key, rightsOps container.Bitset, forks []model.Fork,
+	spent uint64, policiesForbid bool,
+) bool {
+	o, change := &model.Operation{Author: identity}, r.RightsChange()
+	if change == nil && s.HasQuota(identity) && spent >= s.Allowance(rightsOps) {
+		return false
+	}
+	use := model.GrantUse{Wary: policiesForbid && change == nil, Computes: r.Kind == "consent" || r.Kind == "submit_task"}
+	admission := s.Authorize(rightsOps, nil)
+	if admission.Moot(change) || s.DenialReason(o, change, admission.RoleFor(rightsOps, use)) != "" {
+		return false
+	}
+	if change != nil && (change.EndsGrants() || change.Kind == model.DelegateKind) {
+		return true
+	}
+	ownRole := s.Authorize(rightsOps, forks).RoleFor(rightsOps, use)(identity)
+	return s.DenialReason(o, change, func(id decode.Key) int {
+		if id == identity {
+			return ownRole
+		}
+		return 0
+	}) == ""
+}

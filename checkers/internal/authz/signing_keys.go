@@ -1,0 +1,48 @@
+package authz
+
+import (
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// checkAuthors checks that the author of each operation of an honest host is the identity that was signed in there.
+// Users share devices, but a chain belongs to one identity (SEC-1).
+func (p *Policy) checkAuthors() {
+	prop := p.props.signedInAuthor
+	for _, id := range decode.SortedKeys(p.Ops) {
+		switch o := p.Ops[id]; {
+		case !o.Honest:
+		case !o.Resolved || o.RefuseReason == step.RefuseCause:
+			prop.Skip("author unknown")
+		case o.Signer == (decode.Key{}):
+			prop.Skip("no sign-in seen")
+		default:
+			prop.Check()
+			if o.Author != o.Signer {
+				prop.Fail(report.At(o.At, o.Host).Ops(o.ID), "host %d signed operation %s (%s) while %s was signed in",
+					o.Host, o, p.DescribeOp(o), decode.ShortID(o.Signer))
+			}
+		}
+	}
+}
+
+// checkDeviceKeys checks that a host signs with the same device key after every boot, unless it lost its disk (SEC-1,
+// NODE-4). After a change of key, no host is responsible any more for the operations signed with the old one.
+func (p *Policy) checkDeviceKeys() {
+	prop := p.props.stableDeviceKey
+	for _, o := range p.Ops {
+		switch {
+		case !o.Honest:
+		case p.Truth.DiskDamaged(o.Host, 0, o.At):
+			prop.Skip("disk damaged")
+		default:
+			prop.Check()
+		}
+	}
+	for _, o := range p.DeviceChanges {
+		prop.Fail(report.At(o.At, o.Host).Ops(o.ID).
+			Want("%s", decode.ShortID(o.Former)).Got("%s", decode.ShortID(o.Chain.Device)),
+			"host %d signed operation %s with another device key than the operations on its disk", o.Host, o.Operation)
+	}
+}

@@ -1,0 +1,184 @@
+package confidentiality
+
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+)
+
+// checkOperations checks the key shares and the writes that honest hosts signed in a sealed space.
+func (c *Checker) checkOperations(s *model.Space) {
+	byNonce := map[string]*model.Operation{}
+	for _, o := range s.Ops {
+		switch {
+		case !o.Honest:
+		case o.KeyShare != nil:
+			c.checkShare(o)
+		case o.Sealed != nil:
+			c.props.sealedWrites.Check()
+			c.checkSealed(o)
+			c.props.uniqueNonces.Check()
+			nonce := string(o.Sealed.Epoch.Name[:]) + string(o.Sealed.Nonce)
+			if earlier := byNonce[nonce]; earlier != nil {
+				c.props.uniqueNonces.Fail(report.At(o.At).Ops(earlier.ID, o.ID),
+					"operations %s and %s were sealed with the same key and nonce", earlier, o)
+			}
+			byNonce[nonce] = o
+		case o.Rights == nil && o.Kind != model.PlaceKind:
+			c.props.sealedWrites.Check()
+			c.props.sealedWrites.Fail(report.At(o.At, o.Host).Ops(o.ID),
+				"host %d signed operation %s (%s) of a sealed space without sealing it", o.Host, o, o.Kind)
+		}
+	}
+}
+
+// checkShare checks that each recipient of a key share has a role in its causal past and can open its envelope.
+func (c *Checker) checkShare(o *model.Operation) {
+	role := o.Space.RoleAt(o, o.Space.PastOf(o))
+	for _, recipient := range o.KeyShare.To {
+		c.envelopes++
+		c.props.keysForMembers.Check()
+		if role(recipient) == 0 {
+			c.props.keysForMembers.Fail(report.At(o.At, o.Host).Ops(o.ID),
+				"host %d gave the key of epoch %s to %s, which has no role in the causal past of that share, operation %s",
+				o.Host, decode.ShortID(o.KeyShare.Epoch.Name), decode.ShortID(recipient), o)
+			continue
+		}
+		if _, known := c.Seeds[recipient]; !known {
+			c.props.validEnvelopes.Skip("recipient's private key unknown")
+			continue
+		}
+		c.props.validEnvelopes.Check()
+		if !c.ShareGivesKey(o, recipient) {
+			c.props.validEnvelopes.Fail(report.At(o.At, o.Host).Ops(o.ID),
+				"host %d made an envelope for %s in operation %s that does not contain the key of its epoch",
+				o.Host, decode.ShortID(recipient), o)
+		}
+	}
+}
+
+// checkSealed checks that a sealed operation can be decrypted, and who holds its key. An identity without a role in the
+// operation's causal past may hold the key only if all of these are true:
+//   - the space shares its history with later members;
+//   - the operation's author did not know of the share;
+//   - the share's author knew of every loss of that role that the operation's author knew of.
+func (c *Checker) checkSealed(o *model.Operation) {
+	s, epoch := o.Space, o.Sealed.Epoch
+	c.sealed++
+	c.props.decryptableWrites.Check()
+	if !o.Sealed.Opened {
+		c.props.decryptableWrites.Fail(report.At(o.At, o.Host).Ops(o.ID),
+			"host %d sealed operation %s so that nobody can read it", o.Host, o)
+		return
+	}
+	if r := c.RequestByID[model.RequestID{Host: o.Host, ID: o.Request}]; r != nil && r.Version != nil {
+		c.props.keyRotation.Skip("edit of an earlier version") // its causal past is less than its host knew
+		return
+	}
+	c.props.keyRotation.Check()
+	past := s.PastOf(o)
+	role := s.RoleAt(o, past)
+	begunHonestly := slices.ContainsFunc(epoch.Shares, func(x *model.Operation) bool { return x.Honest && x.KeyShare.Begins })
+	for _, share := range epoch.Shares {
+		if share.Index < 0 {
+			continue
+		}
+		holders := share.KeyShare.To
+		if !share.Honest { // count the recipients that the author knew of, and the Byzantine host if it made the key
+			holders = slices.DeleteFunc(slices.Clone(holders), func(id decode.Key) bool {
+				return !past.Has(share.Index) || role(id) > 0 || !c.ShareGivesKey(share, id)
+			})
+			if share.KeyShare.Begins && !begunHonestly {
+				holders = append(holders, share.Author)
+			}
+		}
+		for _, holder := range holders {
+			if role(holder) > 0 {
+				continue
+			}
+			if missedRemoval(share, o, past, holder) || past.Has(share.Index) || s.RightsOps[0].Secrecy == model.JoinedHistory {
+				c.props.keyRotation.Fail(report.At(o.At, o.Host).Ops(o.ID, share.ID),
+					"host %d sealed operation %s (%s) under epoch %s, whose key %s holds through operation %s without a role",
+					o.Host, o, o.Kind, decode.ShortID(epoch.Name), decode.ShortID(holder), share)
+			}
+		}
+	}
+	for _, id := range s.Identities() {
+		if (len(s.Revokes[id]) > 0 || s.HasScopedGrant(id)) && role(id) == 0 {
+			c.withheld++
+		}
+	}
+}
+
+// missedRemoval reports whether a share was made without knowing that a holder lost its role, as operation o with the
+// given causal past knows: the share lacks a revocation, or a scoped grant is still valid by what both knew.
+func missedRemoval(share, o *model.Operation, past container.Bitset, holder decode.Key) bool {
+	s := o.Space
+	missed := func(r *model.RightsOp) bool { return o.RightsPast.Has(r.Number) && !share.RightsPast.Has(r.Number) }
+	if slices.ContainsFunc(s.Revokes[holder], missed) {
+		return true
+	}
+	if !s.HasScopedGrant(holder) {
+		return false
+	}
+	var common container.Bitset
+	for _, n := range o.RightsPast.Members() {
+		if share.RightsPast.Has(n) {
+			common.Add(n)
+		}
+	}
+	return s.Authorize(common, s.Forks(past)).RoleIn(common)(holder) > 0
+}
+
+// checkKeyDelivery checks at the end that honest members have the keys of what they may read. If history is shared,
+// that is every operation whose key some member that is up could pass on; if not, every operation in whose causal past
+// they have a role. A member to which a Byzantine host gave a bad envelope is excused.
+func (c *Checker) checkKeyDelivery(s *model.Space, union container.Bitset, last *model.Snapshot, cutShort bool) {
+	authz := s.AuthorizeSet(union)
+	roleNow := authz.RoleIn(authz.RightsOps)
+	var readers []model.Replica
+	for _, k := range last.Replicas {
+		if k.Space == s && k.Set != nil && roleNow(c.Truth.Host(k.Host).Identity) > 0 {
+			readers = append(readers, k)
+		}
+	}
+	available := map[*model.KeyEpoch]bool{}
+	for _, epoch := range s.Epochs {
+		available[epoch] = slices.ContainsFunc(readers, func(k model.Replica) bool {
+			return roleNow(c.SignedIn[k.Host]) >= model.RoleMember && c.HasEpochKey(k.Set.Members, c.SignedIn[k.Host], epoch)
+		})
+	}
+	prop, secrecy := c.props.keyDelivery, s.RightsOps[0].Secrecy
+	for _, o := range s.Ops {
+		if !o.Honest || o.Sealed == nil || !union.Has(o.Index) || authz.IsVoid(o) {
+			continue
+		}
+		if cutShort {
+			prop.SkipN("run cut short", len(readers))
+			continue
+		}
+		roleThen, epoch := s.Authorize(o.RightsPast, s.Forks(union)).RoleIn(o.RightsPast), o.Sealed.Epoch
+		for _, k := range readers {
+			reader := c.Truth.Host(k.Host).Identity
+			switch {
+			case c.HasEpochKey(union, reader, epoch):
+				c.readable++
+				prop.Check()
+			case slices.ContainsFunc(epoch.Shares, func(x *model.Operation) bool {
+				return !x.Honest && x.Index >= 0 && !authz.IsVoid(x) && x.KeyShare.Envelopes[reader] != nil
+			}):
+				prop.Skip("bad envelope from a Byzantine host")
+			case secrecy == model.SharedHistory && !available[epoch]:
+				prop.Skip("no member with the key is up")
+			case secrecy == model.SharedHistory, secrecy == model.JoinedHistory && roleThen(reader) > 0:
+				prop.Check()
+				prop.Fail(report.At(last.At, k.Host).Ops(o.ID),
+					"%s (%s) at host %d never got the key of epoch %s, under which operation %s (%s) is sealed",
+					decode.ShortID(reader), model.RoleName(roleNow(reader)), k.Host, decode.ShortID(epoch.Name), o, o.Kind)
+			}
+		}
+	}
+}

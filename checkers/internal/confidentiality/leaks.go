@@ -1,0 +1,150 @@
+package confidentiality
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// canaryMark precedes a canary, 32 random bytes in a text that a client writes.
+const canaryMark = "canary:"
+
+// disclosure is a canary that a host showed to the identity that was signed in.
+type disclosure struct {
+	*secret
+	reader decode.Key
+	host   sim.HostID
+}
+
+// trackKey starts searching for a key of a host. The format describes it.
+func (c *Checker) trackKey(key []byte, format string, h sim.HostID) {
+	c.scanner.add(&secret{name: fmt.Sprintf(format, h), owner: h}, key)
+}
+
+// trackEpochKey starts searching for the data key that an operation shares, if it is an honest key share.
+func (c *Checker) trackEpochKey(o *model.Operation) {
+	if o == nil || !o.Honest || o.KeyShare == nil {
+		return
+	}
+	if epoch := o.KeyShare.Epoch; epoch.Key != nil && !c.trackedEpochs[epoch] {
+		c.trackedEpochs[epoch] = true
+		c.scanner.add(&secret{name: "the key of epoch " + decode.ShortID(epoch.Name)}, epoch.Key)
+	}
+}
+
+// trackCanaries starts searching for the canaries of a request to a sealed space.
+func (c *Checker) trackCanaries(r *model.Request) {
+	if s := c.SpaceByID[r.Space]; s != nil && s.Sealed() {
+		for _, rest := range bytes.Split(r.Body, []byte(canaryMark))[1:] {
+			if len(rest) >= 32 {
+				c.canaries++
+				name := fmt.Sprintf("the text of request %d (%s) of host %d", r.ID, r.Kind, r.Host)
+				c.scanner.add(&secret{name: name, owner: r.Host, request: r}, rest[:32])
+			}
+		}
+	}
+}
+
+// leakedBy starts a violation in which a host, or the process if that is 0, exposed the secret. The request of a
+// canary is set only if it was made to the first host, as the field demands.
+func (s *secret) leakedBy(h sim.HostID, at time.Duration) report.Violation {
+	v := report.At(at, h, s.owner)
+	if s.request != nil && (h == 0 || h == s.owner) {
+		v = v.Request(s.request.ID)
+	}
+	return v
+}
+
+// checkNoLeak checks that no secret is in the parts of something that a host emitted.
+func (c *Checker) checkNoLeak(prop *report.Property, e *sim.Event, place string, parts ...[]byte) {
+	prop.Check()
+	for _, b := range parts {
+		c.scanner.search(b, func(s *secret, form string) {
+			prop.Fail(s.leakedBy(e.Host, e.Key.At).Event(e.ID()), "host %d put %s into %s, %s", e.Host, s.name, place, form)
+		})
+	}
+}
+
+// checkRecords searches the records of a commit. The device key is the only secret that a disk must hold.
+func (c *Checker) checkRecords(e *sim.Event, records []step.Record) {
+	for _, r := range records {
+		if r.Key != "device" || len(r.Value) != 32 {
+			c.checkNoLeak(c.props.noLeakOnDisk, e, fmt.Sprintf("the disk record %.12q", r.Key), []byte(r.Key), r.Value)
+		} else if !c.deviceKeys[string(r.Value)] {
+			c.checkNoLeak(c.props.noLeakOnDisk, e, "the record of its device key", r.Value)
+			c.deviceKeys[string(r.Value)] = true
+			c.trackKey(r.Value, "the device key of host %d", e.Host)
+		}
+	}
+}
+
+// checkReply checks that a reply contains no key, and records the canaries that it shows.
+func (c *Checker) checkReply(e *sim.Event, body []byte) {
+	c.props.noKeysInReplies.Check()
+	c.scanner.search(body, func(s *secret, form string) {
+		if d := (disclosure{s, c.SignedIn[e.Host], e.Host}); s.request == nil {
+			c.props.noKeysInReplies.Fail(report.On(e, e.Host, s.owner), "host %d put %s into a reply, %s", e.Host, s.name, form)
+		} else if !c.disclosed[d] {
+			c.disclosed[d], c.disclosures = true, append(c.disclosures, d)
+		}
+	})
+}
+
+// checkDisclosures checks that every identity that was shown a canary wrote it or was given its key.
+func (c *Checker) checkDisclosures() {
+	prop := c.props.shownToKeyHolders
+	for _, d := range c.disclosures {
+		o := c.Ops[d.request.Op]
+		switch {
+		case d.reader == d.request.Identity:
+			prop.Check()
+		case o == nil || o.Sealed == nil:
+			prop.Skip("sealed operation unknown")
+		default:
+			prop.Check()
+			givesKey := func(share *model.Operation) bool { return c.ShareGivesKey(share, d.reader) }
+			if !slices.ContainsFunc(o.Sealed.Epoch.Shares, givesKey) {
+				prop.Fail(d.leakedBy(d.host, o.At).Event(d.request.Event),
+					"host %d showed %s to %s, which was never given its key", d.host, d.name, decode.ShortID(d.reader))
+			}
+		}
+	}
+}
+
+// checkSharedStore searches the table of decoded operations, which all honest hosts share whether or not they have a key.
+func (c *Checker) checkSharedStore(at time.Duration) {
+	if c.Truth.Stored == nil {
+		return
+	}
+	for b := range c.Truth.Stored {
+		c.scanner.search(b, func(s *secret, form string) {
+			c.props.noLeakInMemory.Fail(s.leakedBy(0, at), "the store that all hosts share held %s, %s", s.name, form)
+		})
+	}
+}
+
+// checkSharedStates searches the states that two hosts have at the same address. Such states are interned in a table of
+// the process, which cannot be listed.
+func (c *Checker) checkSharedStates(last *model.Snapshot, v sim.View) {
+	holders := map[*byte]int{}
+	for _, k := range last.Replicas {
+		if !k.Space.Sealed() {
+			continue
+		}
+		if state, _ := model.InspectSpace(v, k.Host, step.InspectState, k.Space.ID); len(state) > 0 {
+			if holders[&state[0]]++; holders[&state[0]] == 2 {
+				c.scanner.search(state, func(s *secret, form string) {
+					c.props.noLeakInMemory.Fail(s.leakedBy(k.Host, last.At),
+						"host %d kept %s in a state that it shares with other hosts, %s", k.Host, s.name, form)
+				})
+			}
+		}
+	}
+}

@@ -1,0 +1,39 @@
+package confidentiality
+
+import "github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+
+// properties are what the confidentiality checker verifies (SEC-1; I22).
+type properties struct {
+	noLeakInOutput, noLeakOnDisk, noLeakInMemory, noKeysInReplies, shownToKeyHolders *report.Property
+	sealedWrites, uniqueNonces, decryptableWrites                                    *report.Property
+	keysForMembers, validEnvelopes, keyRotation, keyDelivery                         *report.Property
+}
+
+func declareProperties(t *report.Table) properties {
+	return properties{
+		noLeakInOutput: t.Safety("no-leak-in-output",
+			"No secret key and no sealed text is in a packet, a note or a compute job's input."),
+		noLeakOnDisk: t.Safety("no-leak-on-disk",
+			"No secret key and no sealed text is written to disk, except the device key in its own record."),
+		noLeakInMemory: t.Safety("no-leak-in-shared-memory",
+			"No secret key and no sealed text is in memory that the hosts of one process share."),
+		noKeysInReplies: t.Safety("no-keys-in-replies",
+			"No secret key is in a reply to a client."),
+		shownToKeyHolders: t.Safety("shown-to-key-holders",
+			"A sealed text is shown only to its author and to identities that were given its key."),
+		sealedWrites: t.Safety("sealed-writes",
+			"In a sealed space, a node seals every operation but those on rights, keys and placement."),
+		uniqueNonces: t.Safety("unique-nonces",
+			"No two operations are sealed with the same key and nonce."),
+		decryptableWrites: t.Safety("decryptable-writes",
+			"Every sealed operation decrypts to a valid body with a key that was shared."),
+		keysForMembers: t.Safety("keys-for-members",
+			"A node shares a key only with identities that have a role in the share's causal past."),
+		validEnvelopes: t.Safety("valid-envelopes",
+			"Each envelope that a node makes gives its recipient the key of the epoch."),
+		keyRotation: t.Safety("key-rotation",
+			"A node never seals an operation with a key that a removed or not yet entitled identity holds."),
+		keyDelivery: t.Liveness("key-delivery",
+			"At the end, every member has the key of each operation that it is entitled to read."),
+	}
+}

@@ -140,64 +140,64 @@ func plants() []planted {
 		}},
 
 		// compute
-		{"a wrong result accepted", "compute", "the accepted output of sum is wrong", nil, func(s *checktest.Fixture) {
+		{"a wrong result accepted", "compute", "compute/correct-result: … wrong output of kernel sum", nil, func(s *checktest.Fixture) {
 			s.Work(3, 2, []byte("42"), 1, 2)
 		}},
-		{"too few results", "compute", "rests on 1 results", nil, func(s *checktest.Fixture) {
+		{"too few results", "compute", "compute/result-quorum: … (want 2, got 1)", nil, func(s *checktest.Fixture) {
 			s.Work(3, 2, []byte("sum:input"), 1)
 		}},
-		{"a worker who was not drawn", "compute", "was not drawn", nil, func(s *checktest.Fixture) {
+		{"a worker who was not drawn", "compute", "compute/selected-workers:", nil, func(s *checktest.Fixture) {
 			s.Workers = 1
 			s.Work(3, 1, []byte("sum:input"), s.Loser())
 		}},
-		{"a worker who answers again after a crash", "compute", "its device gave", nil, func(s *checktest.Fixture) {
+		{"a worker who answers again after a crash", "compute", "compute/single-result:", nil, func(s *checktest.Fixture) {
 			s.AnswersAgain(1, func(h sim.HostID) {
 				s.Event(h, sim.OnCrash, nil, nil)
 				s.Boot(h)
 			})
 		}},
-		{"a worker who counts twice, having lost his disk", "compute", "counts twice", nil, func(s *checktest.Fixture) {
+		{"a worker who counts twice, having lost his disk", "compute", "compute/result-quorum: … counted identity", nil, func(s *checktest.Fixture) {
 			s.AnswersAgain(2, s.Lose)
 		}},
-		{"a result that says something else", "compute", "gives another output", nil, func(s *checktest.Fixture) {
+		{"a result that says something else", "compute", "compute/valid-acceptance: … has a different output", nil, func(s *checktest.Fixture) {
 			s.Accepted = []byte("sum:other")
 			s.Work(3, 2, []byte("sum:input"), 1, 2)
 		}},
-		{"an acceptance by another", "compute", "it is not the requester's", nil, func(s *checktest.Fixture) {
+		{"an acceptance by another", "compute", "compute/valid-acceptance: … not signed by the task's requester", nil, func(s *checktest.Fixture) {
 			task, results := s.Offered(3, 2, []byte("sum:input"), 1, 2)
 			s.Accept(4, task, []byte("sum:input"), results...)
 		}},
-		{"an acceptance of something that is no task", "compute", "names no task", nil, func(s *checktest.Fixture) {
+		{"an acceptance of something that is no task", "compute", "compute/valid-acceptance: … named no task", nil, func(s *checktest.Fixture) {
 			s.Accept(3, s.Message(4, "not a task"), []byte("x"))
 		}},
-		{"a requester who asks everybody at once", "compute", "its requester asked 3 workers after 1", nil, func(s *checktest.Fixture) {
+		{"a requester who asks everybody at once", "compute", "compute/retry-doubling: … (want 2, got 3)", nil, func(s *checktest.Fixture) {
 			s.Workers, s.Extend, s.Truth.Node.Patience = 1, 3, 100*time.Millisecond
 			s.Work(3, 1, []byte("sum:input"), s.Loser())
 		}},
-		{"a quorum that nobody accepts", "compute", "2 workers that were drawn for it gave one output", nil, func(s *checktest.Fixture) {
+		{"a quorum that nobody accepts", "compute", "compute/quorum-accepted:", nil, func(s *checktest.Fixture) {
 			s.Offered(3, 2, []byte("sum:input"), 1, 2)
 		}},
-		{"a worker who was drawn and idles", "compute", "its user allows it, nothing runs there, and it gave no result", nil, func(s *checktest.Fixture) {
+		{"a worker who was drawn and idles", "compute", "compute/worker-responds:", nil, func(s *checktest.Fixture) {
 			s.Offered(3, 2, []byte("sum:input"), 1)
 		}},
-		{"a requester who asks nobody else", "compute", "2 devices that offered before it were never asked", nil, func(s *checktest.Fixture) {
+		{"a requester who asks nobody else", "compute", "compute/all-workers-asked: … to 2 devices", nil, func(s *checktest.Fixture) {
 			s.Workers = 1
 			task, _ := s.Offered(3, 1, nil)
 			s.Peers[s.Drawn(task)-1].Down = true
 		}},
-		{"a quorum that is overlooked for a while", "compute", "and was accepted 6s later", nil, func(s *checktest.Fixture) {
+		{"a quorum that is overlooked for a while", "compute", "compute/prompt-acceptance: … got 6s)", nil, func(s *checktest.Fixture) {
 			task, results := s.Offered(3, 2, []byte("sum:input"), 1, 2)
 			s.Now += 6 * time.Second
 			s.Accept(3, task, []byte("sum:input"), results...)
 		}},
-		{"an answer that is not shown", "compute", "was not shown the output that was accepted", nil, func(s *checktest.Fixture) {
+		{"an answer that is not shown", "compute", "compute/result-shown:", nil, func(s *checktest.Fixture) {
 			s.Mute = true
 			s.Work(3, 2, []byte("sum:input"), 1, 2)
 		}},
-		{"a kernel that does not exist", "compute", "there is no such kernel", func(t *truth.Truth) { t.Reference = nil }, func(s *checktest.Fixture) {
+		{"a kernel that does not exist", "compute", "compute/correct-result: … there is no such kernel", func(t *truth.Truth) { t.Reference = nil }, func(s *checktest.Fixture) {
 			s.Work(3, 2, []byte("sum:input"), 1, 2)
 		}},
-		{"an input that the kernel refuses", "compute", "has no result on this input", func(t *truth.Truth) {
+		{"an input that the kernel refuses", "compute", "compute/correct-result: … has none for this input", func(t *truth.Truth) {
 			t.Reference = func(string, []byte) ([]byte, error) { return nil, errors.New("too short") }
 		}, func(s *checktest.Fixture) {
 			s.Work(3, 2, []byte("sum:input"), 1, 2)
@@ -221,15 +221,15 @@ func plants() []planted {
 		{"a record that gives way though its author counts on it", "durability", "durability/safe-eviction:", nil, func(s *checktest.Fixture) {
 			s.Note(1, step.Note{Kind: step.NoteEvicted, Op: s.Message(3, "theirs").ID})
 		}},
-		{"a task run without consent", "compute", "its user never allowed it", nil, func(s *checktest.Fixture) {
+		{"a task run without consent", "compute", "compute/consent: … never gave consent", nil, func(s *checktest.Fixture) {
 			s.Taken(4)
 		}},
-		{"a task run after a withdrawal", "compute", "its user has withdrawn it", nil, func(s *checktest.Fixture) {
+		{"a task run after a withdrawal", "compute", "compute/consent: … had withdrawn consent", nil, func(s *checktest.Fixture) {
 			s.Say(4, "consent", "compute.offer", map[int]any{0: true, 1: 2, 2: "cpu"})
 			s.Withdraw(4)
 			s.Taken(4)
 		}},
-		{"a task run after a withdrawal that nobody else was told", "compute", "its user has withdrawn it", nil, func(s *checktest.Fixture) {
+		{"a task run after a withdrawal that nobody else was told", "compute", "compute/consent: … had withdrawn consent", nil, func(s *checktest.Fixture) {
 			s.Say(4, "consent", "compute.offer", map[int]any{0: true, 1: 2, 2: "cpu"})
 			s.Reply(4, s.Ask(4, map[string]any{"do": "consent", "on": false}), step.Denied, map[string]any{"why": "rights: no"})
 			s.Now += 10 * time.Second
@@ -237,37 +237,37 @@ func plants() []planted {
 			s.Boot(4)
 			s.Taken(4)
 		}},
-		{"more tasks at once than the host may run", "compute", "it runs 3 jobs, and was configured for 2", nil, func(s *checktest.Fixture) {
+		{"more tasks at once than the host may run", "compute", "compute/job-limit: … configuration allows (want at most 2, got 3)", nil, func(s *checktest.Fixture) {
 			s.Begins(4, 3)
 		}},
-		{"more tasks at once than the user allows", "compute", "it runs 2 jobs, and its user allows 1", nil, func(s *checktest.Fixture) {
+		{"more tasks at once than the user allows", "compute", "compute/job-limit: … user allows (want at most 1, got 2)", nil, func(s *checktest.Fixture) {
 			s.Allows = 1
 			s.Begins(4, 2)
 		}},
-		{"a task that is let lie", "compute", "it let it lie", nil, func(s *checktest.Fixture) {
+		{"a task that is let lie", "compute", "compute/prompt-start:", nil, func(s *checktest.Fixture) {
 			s.Say(4, "consent", "compute.offer", map[int]any{0: true, 1: 2, 2: "cpu"})
 			task := s.TaskBy(3, 1, 1)
 			s.Now += time.Second
 			s.Message(3, "tick")
 			s.Note(4, step.Note{Kind: step.NoteTaken, Op: task.ID})
 		}},
-		{"work at a task that is known to be settled", "compute", "and knew of its acceptance", nil, func(s *checktest.Fixture) {
+		{"work at a task that is known to be settled", "compute", "compute/no-work-after-acceptance:", nil, func(s *checktest.Fixture) {
 			task, _, _ := s.Task(3, "sum", 2, 3)
 			s.Event(4, sim.OnJobDone, &step.JobDone{ID: 1}, nil)
 			s.Note(4, step.Note{Kind: step.NoteTaken, Op: task.ID})
 		}},
-		{"a result after a withdrawal", "compute", "gave a result for task", nil, func(s *checktest.Fixture) {
+		{"a result after a withdrawal", "compute", "compute/consent: … gave a result", nil, func(s *checktest.Fixture) {
 			s.Say(4, "consent", "compute.offer", map[int]any{0: true, 1: 2, 2: "cpu"})
 			task := s.Taken(4)
 			s.Withdraw(4)
 			s.Note(4, step.Note{Kind: step.NoteResult, Op: task.ID})
 		}},
-		{"a task run while the host itself says no", "compute", "it said itself", nil, func(s *checktest.Fixture) {
+		{"a task run while the host itself says no", "compute", "compute/consent: … had itself reported", nil, func(s *checktest.Fixture) {
 			s.Say(4, "consent", "compute.offer", map[int]any{0: true, 1: 2, 2: "cpu"})
 			s.Note(4, step.Note{Kind: step.NoteConsent, N: 0})
 			s.Taken(4)
 		}},
-		{"a host that says no after its user said yes again", "compute", "says that it may not", nil, func(s *checktest.Fixture) {
+		{"a host that says no after its user said yes again", "compute", "compute/consent-honoured:", nil, func(s *checktest.Fixture) {
 			s.Say(4, "consent", "compute.offer", map[int]any{0: true, 1: 2, 2: "cpu"})
 			s.Note(4, step.Note{Kind: step.NoteConsent, N: 1})
 			s.Withdraw(4)
@@ -388,8 +388,10 @@ func TestPlantedFaultsAreFound(t *testing.T) {
 			s.Sample()
 			verdicts := s.Finish()
 			v := verdicts[p.judge]
-			if v.Outcome != sim.Fail || !strings.Contains(v.Why, p.words) {
-				t.Errorf("%s says %v: %s\nwant fail: %s", p.judge, v.Outcome, v.Why, p.words)
+			for words := range strings.SplitSeq(p.words, " … ") { // an ellipsis stands for any text
+				if v.Outcome != sim.Fail || !strings.Contains(v.Why, words) {
+					t.Errorf("%s says %v: %s\nwant fail: %s", p.judge, v.Outcome, v.Why, p.words)
+				}
 			}
 			if v.At == 0 {
 				t.Error("the violation has no time")

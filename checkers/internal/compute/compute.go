@@ -2,79 +2,87 @@
 package compute
 
 import (
-	"bytes"
-	"cmp"
-	"crypto/sha256"
 	"fmt"
 	"math"
-	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
-	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Checker judges shared computation: what an honest requester accepted is what the kernel's Reference gives, on the word
-// of a quorum of workers that the lottery drew, and no host computes for others without the consent of its user
-// (TASK-2, TASK-3; I23, I24).
+// Checker verifies shared computation. An output that an honest requester accepts equals the compute kernel's Reference
+// and comes from a quorum of the workers that the lottery selected. No host computes for others without its user's
+// consent (TASK-2, TASK-3; I23, I24).
 type Checker struct {
 	report.Builder
 	*model.History
-	modelled map[sim.HostID][]decode.Key // hashes of the files that a host has
-	consents map[consenting]consent
-	most     map[consenting]uint64 // jobs at once that the user allows; the greatest that she ever did
-	running  map[sim.HostID]int    // jobs of others in this life
-	told     map[sim.HostID]bool   // what the host last said of consent in this life
-	taken    int
-	beside   int // of these, where another ran already
-	results  int
-	settled  int
-	took     []time.Duration               // from task to acceptance
-	last     map[consenting]*model.Request // the user's last word
-	boots    map[sim.HostID]time.Duration
-	broken   map[sim.HostID]bool               // a job of it failed
-	shown    map[model.RequestID]bool          // requests that were answered with something to look at
-	hopeless map[model.RequestID]time.Duration // those that were denied, at first or in the end
-	tried    map[effort]bool
-	came     map[decode.Key]time.Duration // results and extensions, when the host whose task it is first applied them
-	open     int                          // tasks without an answer that were judged at the end
-	memo     map[decode.Key]reference
-	prompted []prompting // by host
-	vain     []vain
-	leisure  leisure
+	props      properties
+	models     map[sim.HostID][]decode.Key // hashes of the models that each host has
+	references map[decode.Key]reference    // by the hash of kernel and input
+
+	consents        map[hostSpace]consent
+	lastConsent     map[hostSpace]*model.Request // the user's latest consent request
+	maxJobs         map[hostSpace]uint64         // the highest job limit that the user ever set
+	reportedConsent map[sim.HostID]bool          // what the host last reported since it booted
+
+	running   map[sim.HostID]int // jobs for others
+	bootedAt  map[sim.HostID]time.Duration
+	jobFailed map[sim.HostID]bool
+	shown     map[model.RequestID]bool          // requests that were answered with a view
+	deniedAt  map[model.RequestID]time.Duration // requests that were denied, at once or later
+	signed    map[taskDevice]bool               // results, committed or not
+	arrivedAt map[decode.Key]time.Duration      // when the requester first applied a result or an extension
+	triggers  []startTriggers                   // by host
+	lateWork  []lateWork
+	idle      idleTracker
+
+	// Metrics.
+	taken       int // tasks started
+	concurrent  int // of those, started while another job ran
+	results     int
+	open        int             // tasks without an acceptance that were checked at the end
+	settleTimes []time.Duration // from task to acceptance
 }
 
-// consenting names a user's word for one space.
-type consenting struct {
+// hostSpace identifies one user's consent in one space.
+type hostSpace struct {
 	host  sim.HostID
 	space decode.Key
 }
 
-// consent is what a user last said, as far as it binds.
+// consent is the state of a user's consent, as far as it binds the host.
 type consent uint8
 
 const (
 	never    consent = iota
-	allowed          // or perhaps: a withdrawal that a crash overtook may not have been kept
-	withdrew         // asked, not yet confirmed: it binds this life
+	allowed          // or possibly allowed: a crash may have lost a withdrawal
+	withdrew         // requested but not confirmed; it binds the host until it restarts
 	forbidden
 )
 
+// reference is what a compute kernel's reference implementation returns.
 type reference struct {
 	out []byte
 	err error
 }
 
+// New returns the compute checker of a run.
 func New(b *model.History) *Checker {
-	return &Checker{
-		Builder: report.Builder{CheckerName: "compute"}, History: b, consents: map[consenting]consent{}, most: map[consenting]uint64{}, running: map[sim.HostID]int{}, told: map[sim.HostID]bool{},
-		last: map[consenting]*model.Request{}, boots: map[sim.HostID]time.Duration{}, broken: map[sim.HostID]bool{}, shown: map[model.RequestID]bool{}, hopeless: map[model.RequestID]time.Duration{}, tried: map[effort]bool{}, came: map[decode.Key]time.Duration{}, memo: map[decode.Key]reference{}, prompted: make([]prompting, len(b.Truth.Hosts)+1),
-		leisure: newLeisure(), modelled: map[sim.HostID][]decode.Key{},
+	c := &Checker{
+		Builder: report.Builder{CheckerName: "compute"}, History: b,
+		models: map[sim.HostID][]decode.Key{}, references: map[decode.Key]reference{},
+		consents: map[hostSpace]consent{}, lastConsent: map[hostSpace]*model.Request{},
+		maxJobs: map[hostSpace]uint64{}, reportedConsent: map[sim.HostID]bool{},
+		running: map[sim.HostID]int{}, bootedAt: map[sim.HostID]time.Duration{}, jobFailed: map[sim.HostID]bool{},
+		shown: map[model.RequestID]bool{}, deniedAt: map[model.RequestID]time.Duration{},
+		signed: map[taskDevice]bool{}, arrivedAt: map[decode.Key]time.Duration{},
+		triggers: make([]startTriggers, len(b.Truth.Hosts)+1), idle: newIdleTracker(),
 	}
+	c.props = report.Declare(&c.Builder, declareProperties)
+	return c
 }
 
 // Name implements sim.Checker.
@@ -89,30 +97,30 @@ func (c *Checker) Observe(e *sim.Event) {
 	if !c.Truth.Host(e.Host).Honest {
 		return
 	}
-	c.watch(e)
-	c.prompts(e)
-	c.models(e)
+	c.recordProgress(e)
+	c.recordTriggers(e)
+	c.checkModels(e)
 	switch e.Kind {
 	case sim.OnRequest:
-		c.word(e.Host, e.Input.(*step.Request), e.Life)
+		c.onConsentRequest(e.Host, e.Input.(*step.Request), e.Life)
 	case sim.OnReply:
-		c.confirmed(e.Host, e.Effect.(*step.Reply))
+		c.onConsentReply(e.Host, e.Effect.(*step.Reply))
 	case sim.OnCrash, sim.OnBoot:
 		for _, s := range c.Spaces {
-			if k := (consenting{e.Host, s.ID}); c.consents[k] == withdrew {
+			if k := (hostSpace{e.Host, s.ID}); c.consents[k] == withdrew {
 				c.consents[k] = allowed
-				if c.kept(c.last[k], e.Key.At) {
+				if c.hadTimeToPersist(c.lastConsent[k], e.Key.At) {
 					c.consents[k] = forbidden
 				}
 			}
 		}
-		delete(c.told, e.Host)
+		delete(c.reportedConsent, e.Host)
 		delete(c.running, e.Host)
-		delete(c.leisure.rests, e.Host)
-		c.leisure.free[e.Host] = e.Key.At
+		delete(c.idle.intervals, e.Host)
+		c.idle.idleSince[e.Host] = e.Key.At
 	case sim.OnJobDone:
 		if c.running[e.Host]--; c.running[e.Host] == 0 {
-			c.leisure.free[e.Host] = e.Key.At
+			c.idle.idleSince[e.Host] = e.Key.At
 		}
 	case sim.OnNote:
 		c.note(e, e.Effect.(*step.Note))
@@ -122,116 +130,122 @@ func (c *Checker) Observe(e *sim.Event) {
 func (c *Checker) note(e *sim.Event, n *step.Note) {
 	switch n.Kind {
 	case step.NoteConsent:
-		c.told[e.Host] = n.N == 1
+		c.reportedConsent[e.Host] = n.N == 1
 	case step.NoteTaken:
 		c.taken++
 		c.Checked++
-		c.unprompted(e, n.Op)
-		c.vainly(e, n.Op)
-		if why := c.refuses(e.Host, n.Op); why != "" {
-			c.Fail(e.Key.At, e.ID(), "host %d ran task %s without consent: %s", e.Host, decode.ShortID(n.Op), why)
-		}
+		c.checkPromptStart(e, n.Op)
+		c.recordWork(e, n.Op)
+		c.checkConsent(e, n.Op, "ran")
 		c.running[e.Host]++
-		c.leisure.works(e.Host, e.Key.At)
-		c.leisure.taken = errand{e.Host, n.Op}
-		c.leisure.begun[c.leisure.taken] = true
-		if why := c.crowded(e.Host, n.Op); why != "" {
-			c.Fail(e.Key.At, e.ID(), "host %d ran task %s beside others: %s", e.Host, decode.ShortID(n.Op), why)
-		}
+		c.idle.startJob(e.Host, e.Key.At)
+		c.idle.taken = assignment{e.Host, n.Op}
+		c.idle.begun[c.idle.taken] = true
+		c.checkJobLimit(e, n.Op)
 	case step.NoteResult:
 		c.results++
-		c.vainly(e, n.Op)
-		if why := c.refuses(e.Host, n.Op); why != "" {
-			c.Fail(e.Key.At, e.ID(), "host %d gave a result for task %s without consent: %s", e.Host, decode.ShortID(n.Op), why)
-		}
+		c.recordWork(e, n.Op)
+		c.checkConsent(e, n.Op, "gave a result for")
 	case step.NoteSettled:
 		if t := c.Ops[n.Op]; t != nil && t.Honest {
-			c.took = append(c.took, e.Key.At-t.At)
+			c.settleTimes = append(c.settleTimes, e.Key.At-t.At)
 		}
 	}
 }
 
-// word takes what a user says about consent.
-func (c *Checker) word(h sim.HostID, in *step.Request, life uint32) {
+// onConsentRequest records that a user gives or withdraws consent.
+func (c *Checker) onConsentRequest(h sim.HostID, in *step.Request, life uint32) {
 	r := c.RequestByID[model.RequestID{Host: h, ID: in.ID}]
 	if r == nil || r.Kind != "consent" || r.Life != life {
 		return
 	}
-	k := consenting{h, r.Space}
-	c.last[k] = r
+	k := hostSpace{h, r.Space}
+	c.lastConsent[k] = r
 	if r.On {
 		c.consents[k] = allowed
 		if r.MaxJobs == 0 {
 			r.MaxJobs = math.MaxUint64
 		}
-		c.most[k] = max(c.most[k], r.MaxJobs)
+		c.maxJobs[k] = max(c.maxJobs[k], r.MaxJobs)
 	} else {
 		c.consents[k] = withdrew
-		c.leisure.wavering[k] = true
+		c.idle.everWithdrew[k] = true
 	}
 }
 
-// confirmed makes a withdrawal bind for good once the host has acknowledged it.
-func (c *Checker) confirmed(h sim.HostID, out *step.Reply) {
+// onConsentReply makes a withdrawal permanent once the host has acknowledged it.
+func (c *Checker) onConsentReply(h sim.HostID, out *step.Reply) {
 	r := c.RequestByID[model.RequestID{Host: h, ID: out.Request}]
 	if r == nil || r.Kind != "consent" || r.On {
 		return
 	}
-	k := consenting{h, r.Space}
+	k := hostSpace{h, r.Space}
 	if c.consents[k] == withdrew && out.Status == step.Accepted {
 		c.consents[k] = forbidden
 	}
 }
 
-// kept tells whether a host that went down had the time to write a withdrawal to its disk, though it denied the request: the user
-// may lack the right to say it to others.
-func (c *Checker) kept(r *model.Request, down time.Duration) bool {
+// hadTimeToPersist reports whether a host had time to write a consent request to its disk before it went down. It must
+// write a withdrawal even if it denied the request, as the user may merely lack the right to announce it.
+func (c *Checker) hadTimeToPersist(r *model.Request, down time.Duration) bool {
 	n := &c.Truth.Node
 	write := n.Retry + n.StepCPU + 2*n.DiskStrict
 	return down > r.At+write && !c.Truth.UnderFault(r.Host, down-write, down, "full-disk", "hidden-tab", "frozen-tab")
 }
 
-// refuses says why a host may not run a task, or nothing.
-func (c *Checker) refuses(h sim.HostID, task decode.Key) string {
-	if said, known := c.told[h]; known && !said {
-		return "it said itself that its user forbids it"
+// checkConsent checks that a host which works on a task has its user's consent.
+func (c *Checker) checkConsent(e *sim.Event, task decode.Key, action string) {
+	c.props.consent.Check()
+	if why := c.missingConsent(e.Host, task); why != "" {
+		c.props.consent.Fail(report.On(e, e.Host).Ops(task), "host %d %s task %s although %s", e.Host, action, decode.ShortID(task), why)
+	}
+}
+
+// missingConsent says why a host may not run a task, or returns "".
+func (c *Checker) missingConsent(h sim.HostID, task decode.Key) string {
+	if reported, known := c.reportedConsent[h]; known && !reported {
+		return "it had itself reported that its user forbids it"
 	}
 	best := never
 	for _, s := range c.Spaces {
 		if t := c.Ops[task]; t != nil && decode.ToKey(t.Header.Space) != s.ID {
 			continue
 		}
-		if w := c.consents[consenting{h, s.ID}]; best == never || w == allowed {
+		if w := c.consents[hostSpace{h, s.ID}]; best == never || w == allowed {
 			best = w
 		}
 	}
 	switch best {
 	case never:
-		return "its user never allowed it"
+		return "its user never gave consent"
 	case withdrew, forbidden:
-		return "its user has withdrawn it"
+		return "its user had withdrawn consent"
 	}
 	return ""
 }
 
-// crowded says why a host that has begun a task runs too many, or nothing. A user who lowers her bound is not held to it: the
-// offer that says so may be void, and then the one before it stands.
-func (c *Checker) crowded(h sim.HostID, task decode.Key) string {
-	n := c.running[h]
-	t := c.Ops[task]
-	if n > c.Truth.Node.Jobs {
-		return fmt.Sprintf("it runs %d jobs, and was configured for %d at once", n, c.Truth.Node.Jobs)
+// checkJobLimit checks the number of jobs at a host that has just started a task. A limit that the user has lowered is
+// not enforced: the offer that lowers it may be invalidated, and then the previous offer stands.
+func (c *Checker) checkJobLimit(e *sim.Event, task decode.Key) {
+	n := c.running[e.Host]
+	fail := func(limit uint64, setBy string) {
+		c.props.jobLimit.Fail(report.On(e, e.Host).Ops(task).Want("at most %d", limit).Got("%d", n),
+			"host %d started task %s and ran more jobs than its %s allows", e.Host, decode.ShortID(task), setBy)
 	}
+	if c.props.jobLimit.Check(); n > c.Truth.Node.Jobs {
+		fail(uint64(c.Truth.Node.Jobs), "configuration")
+		return
+	}
+	t := c.Ops[task]
 	if t == nil {
-		return ""
+		return
 	}
 	if n > 1 {
-		c.beside++
+		c.concurrent++
 	}
-	if most := c.most[consenting{h, decode.ToKey(t.Header.Space)}]; uint64(n) > most {
-		return fmt.Sprintf("it runs %d jobs, and its user allows %d at once", n, most)
+	if limit := c.maxJobs[hostSpace{e.Host, decode.ToKey(t.Header.Space)}]; uint64(n) > limit {
+		fail(limit, "user")
 	}
-	return ""
 }
 
 // Sample implements sim.Checker.
@@ -241,13 +255,14 @@ func (c *Checker) Sample(time.Duration, sim.View) {}
 func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	s := c.TakeSnapshot(end.At, end.View, true)
 	union := c.HonestUnion(s)
-	tasks, foreign, wrong := 0, 0, 0
-	settled, drawn, answered := map[decode.Key]bool{}, map[decode.Key]map[decode.Key]bool{}, map[effort]*model.Operation{}
+	tasks, byzantine, wrong := 0, 0, 0
+	settled, selected := map[decode.Key]bool{}, map[decode.Key]map[decode.Key]bool{}
+	answered := map[taskDevice]*model.Operation{}
 	for n, sp := range c.Spaces {
-		hall := sp.AuthorizeSet(union[n]).Strictest()
-		c.wasted(sp, hall)
+		authz := sp.AuthorizeSet(union[n]).Strictest()
+		c.checkLateWork(sp, authz)
 		for _, o := range sp.Ops {
-			if !union[n].Has(o.Index) || hall.IsVoid(o) {
+			if !union[n].Has(o.Index) || authz.IsVoid(o) {
 				continue
 			}
 			switch o.Kind {
@@ -258,105 +273,42 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 			case "compute.result":
 				if c.Identities[o.Author] {
 					c.Checked++
-					why := c.worked(sp, hall, union[n], o, drawn)
-					if why = cmp.Or(why, c.repeated(o, answered)); why != "" {
-						c.Fail(o.At, "", "result %s by host %d: %s", o, o.Host, why)
-					}
+					c.checkResult(sp, authz, union[n], o, selected, answered)
 				}
 			case "compute.accept":
 				if !c.Identities[o.Author] {
-					foreign++ // a liar may fool himself
+					byzantine++ // a Byzantine requester may accept what it likes
 					continue
 				}
 				c.Checked++
-				task, why := c.accept(sp, hall, o)
-				if why != "" {
+				task, ok := c.checkAcceptance(sp, authz, o)
+				if !ok {
 					wrong++
-					c.Fail(o.At, "", "acceptance %s by host %d: %s", o, o.Host, why)
 				}
 				settled[task] = true
 			}
 		}
 		if end.Cut == "" {
-			d := c.diligence(s, n, union[n], end)
-			d.tasks(union[n])
-			d.deaf()
+			d := c.newTaskLiveness(s, n, union[n], end)
+			d.checkTasks(union[n])
+			d.checkConsentHonoured()
 		}
 	}
-	c.settled = len(settled)
+	if end.Cut != "" {
+		p := &c.props
+		for _, liveness := range []*report.Property{p.workerResponds, p.quorumAccepted, p.allWorkersAsked, p.resultShown, p.failureReported} {
+			liveness.SkipN(skipCutShort, tasks)
+		}
+	}
 	c.Metric("tasks of honest requesters", float64(tasks), "")
-	c.Metric("tasks settled", float64(c.settled), "")
+	c.Metric("tasks settled", float64(len(settled)), "")
 	c.Metric("tasks judged without an answer", float64(c.open), "")
 	c.Metric("wrong acceptances", float64(wrong), "")
 	c.Metric("tasks taken", float64(c.taken), "")
-	c.Metric("tasks taken beside another", float64(c.beside), "")
+	c.Metric("tasks taken beside another", float64(c.concurrent), "")
 	c.Metric("results by honest workers", float64(c.results), "")
-	c.Metric("acceptances of liars", float64(foreign), "")
-	c.Percentiles("time to settle", c.took, tasks)
-	return c.Build(end, report.Counts(c.settled, fmt.Sprintf("of %d tasks settled", tasks), c.taken, "runs by consenting workers", c.results, "results"))
-}
-
-// accept judges one acceptance.
-func (c *Checker) accept(s *model.Space, hall *model.AuthzResult, o *model.Operation) (task decode.Key, why string) {
-	a, ok := model.DecodeArgs[model.AcceptArgs](c.CBOR, o)
-	t := c.Ops[decode.ToKey(a.Task)]
-	past := s.PastOf(o)
-	if !ok || t == nil || t.Space != s || t.Kind != "compute.task" || t.Index < 0 || !past.Has(t.Index) {
-		return task, "it names no task of its past"
-	}
-	ta, ok := model.DecodeArgs[model.TaskArgs](c.CBOR, t)
-	if !ok {
-		return t.ID, "its task has no arguments"
-	}
-	if t.Chain.Device != o.Chain.Device {
-		return t.ID, "it is not the requester's"
-	}
-	drawn := c.drawn(s, hall, past, t, ta.Workers)
-	workers := map[decode.Key]bool{} // by identity: who has two devices is still one
-	for _, id := range a.Results {
-		r := c.Ops[decode.ToKey(id)]
-		if r == nil || r.Space != s || r.Index < 0 || !past.Has(r.Index) {
-			return t.ID, fmt.Sprintf("it names %x, which is not in its past", id[:min(6, len(id))])
-		}
-		ra, ok := model.DecodeArgs[model.ResultArgs](c.CBOR, r)
-		switch {
-		case !ok || r.Kind != "compute.result" || decode.ToKey(ra.Task) != t.ID:
-			return t.ID, fmt.Sprintf("%s is no result for task %s", r, t)
-		case !bytes.Equal(ra.Output, a.Output):
-			return t.ID, fmt.Sprintf("result %s gives another output", r)
-		case workers[c.DeviceOwner[r.Chain.Device]]:
-			return t.ID, fmt.Sprintf("identity %s counts twice", decode.ShortID(c.DeviceOwner[r.Chain.Device]))
-		case !drawn[r.Chain.Device]:
-			return t.ID, fmt.Sprintf("device %s was not drawn for task %s", decode.ShortID(r.Chain.Device), t)
-		case s.AuthorizeSet(past).IsVoid(r):
-			return t.ID, fmt.Sprintf("result %s is void by what its host knew then", r)
-		}
-		workers[c.DeviceOwner[r.Chain.Device]] = true
-	}
-	if uint64(len(workers)) < ta.Quorum || len(workers) == 0 {
-		return t.ID, fmt.Sprintf("it rests on %d results; task %s asks for %d", len(workers), t, ta.Quorum)
-	}
-	if ref := c.reference(ta.Kernel, ta.Input); ref.err != nil {
-		return t.ID, fmt.Sprintf("kernel %s has no result on this input: %v", ta.Kernel, ref.err)
-	} else if !bytes.Equal(ref.out, a.Output) {
-		return t.ID, fmt.Sprintf("the accepted output of %s is wrong: %s", ta.Kernel, report.Diff(ref.out, a.Output))
-	}
-	return t.ID, ""
-}
-
-// reference computes what a kernel gives by its definition, once for equal jobs.
-func (c *Checker) reference(kernel string, input []byte) reference {
-	k := sha256.Sum256(slices.Concat([]byte(kernel), []byte{0}, input))
-	r, ok := c.memo[k]
-	if !ok {
-		if c.Truth.Reference != nil {
-			r.out, r.err = c.Truth.Reference(kernel, input)
-		} else if g, found := gpu.Find(kernel); found {
-			r.out, _, r.err = g.Reference(input)
-		} else {
-			r.err = fmt.Errorf("there is no such kernel")
-		}
-		c.memo[k] = r
-	}
-	return r
+	c.Metric("acceptances of liars", float64(byzantine), "")
+	c.Percentiles("time to settle", c.settleTimes, tasks)
+	return c.Build(end, report.Counts(len(settled), fmt.Sprintf("of %d tasks settled", tasks),
+		c.taken, "runs by consenting workers", c.results, "results"))
 }

@@ -1,7 +1,6 @@
 package compute
 
 import (
-	"fmt"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
@@ -10,70 +9,98 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// lull is how long a host may compute nothing for others while it knows of a task that it was drawn for.
-const lull = time.Second
+// idleThreshold is how long a worker may be idle while it knows of a task for which it was selected.
+const idleThreshold = time.Second
 
-// leisure is when hosts had nothing to do for others, and what each knew then.
-type leisure struct {
-	free     map[sim.HostID]time.Duration // since when a host computes nothing; absent while it does
-	rests    map[sim.HostID][]sim.Window  // of a lull at least, in the last life
-	came     map[errand]time.Duration     // when a host took a task in
-	over     map[errand]time.Duration     // when it took in that its requester accepted a result
-	begun    map[errand]bool
-	taken    errand              // last, and its job follows
-	wavering map[consenting]bool // its user forbade it once
+// idleTracker records each worker's idle intervals and when it learned of each task.
+type idleTracker struct {
+	idleSince    map[sim.HostID]time.Duration // absent while the host computes
+	intervals    map[sim.HostID][]sim.Window  // since the last boot, of at least idleThreshold
+	learnedAt    map[assignment]time.Duration // when the host applied the task
+	acceptedAt   map[assignment]time.Duration // when it applied the requester's acceptance
+	begun        map[assignment]bool
+	taken        assignment // the latest; its job is the next to run
+	everWithdrew map[hostSpace]bool
 }
 
-// errand is a task as a host knows it.
-type errand struct {
+// assignment is a task at one host.
+type assignment struct {
 	host sim.HostID
 	task decode.Key
 }
 
-func newLeisure() leisure {
-	return leisure{
-		free: map[sim.HostID]time.Duration{}, rests: map[sim.HostID][]sim.Window{}, came: map[errand]time.Duration{}, over: map[errand]time.Duration{},
-		begun: map[errand]bool{}, wavering: map[consenting]bool{},
+func newIdleTracker() idleTracker {
+	return idleTracker{
+		idleSince: map[sim.HostID]time.Duration{}, intervals: map[sim.HostID][]sim.Window{},
+		learnedAt: map[assignment]time.Duration{}, acceptedAt: map[assignment]time.Duration{},
+		begun: map[assignment]bool{}, everWithdrew: map[hostSpace]bool{},
 	}
 }
 
-// works ends the rest of a host, if it rests.
-func (l *leisure) works(h sim.HostID, at time.Duration) {
-	if since, free := l.free[h]; free && at-since >= lull {
-		l.rests[h] = append(l.rests[h], sim.Window{Begin: since, End: at})
+// startJob ends a host's idle interval, if it is idle.
+func (l *idleTracker) startJob(h sim.HostID, at time.Duration) {
+	if since, idle := l.idleSince[h]; idle && at-since >= idleThreshold {
+		l.intervals[h] = append(l.intervals[h], sim.Window{Begin: since, End: at})
 	}
-	delete(l.free, h)
+	delete(l.idleSince, h)
 }
 
-// lazy names a host that rested while it knew of a task which it was drawn for and had not begun, or says nothing (TASK-1). Whoever
-// was drawn by an extension alone is not looked at, nor whose user ever forbade it, nor what happened under a fault.
-func (d *diligence) lazy(t *model.Operation) string {
+// checkIdleWorkers checks that no selected worker was idle while it knew of a task that it had not started (TASK-1). It
+// ignores workers selected only by an extension, users who ever withdrew consent, and time under a fault.
+func (d *taskLiveness) checkIdleWorkers(t *model.Operation) bool {
+	p := d.props.noIdleWorker
 	ta, ok := model.DecodeArgs[model.TaskArgs](d.CBOR, t)
-	if !ok || d.doubts || d.space.MayHaveVoidOps() {
-		return ""
+	if !ok {
+		return true
+	}
+	if d.voidOffer || d.space.MayHaveVoidOps() {
+		p.Skip("operations may be invalidated")
+		return true
 	}
 	for _, device := range d.lottery(d.space, nil, d.space.PastOf(t), t, ta.Workers) {
-		offer := d.lent[device][0]
-		k := errand{offer.Host, t.ID}
-		word := consenting{k.host, d.space.ID}
-		said := d.last[word]
-		came, knows := d.leisure.came[k]
-		if !knows || !d.settled(k.host, offer.At) || d.boots[k.host] > came || d.broken[k.host] || d.leisure.begun[k] || d.tried[effort{t.ID, device}] || d.leisure.wavering[word] || said == nil || said.FirstStatus != step.Accepted || !d.may(offer.Author) {
+		offer := d.offers[device][0]
+		k := assignment{offer.Host, t.ID}
+		user := hostSpace{k.host, d.space.ID}
+		request := d.lastConsent[user]
+		learned, knows := d.idle.learnedAt[k]
+		switch {
+		case !knows:
+			continue
+		case d.idle.begun[k] || d.signed[taskDevice{t.ID, device}]:
+			p.Check()
+			continue
+		case !d.stable(k.host, offer.At) || d.bootedAt[k.host] > learned:
+			p.Skip(skipUnstable)
+			continue
+		case d.jobFailed[k.host] || d.idle.everWithdrew[user] || request == nil || request.FirstStatus != step.Accepted || !d.mayWrite(offer.Author):
+			p.Skip(skipUnable)
 			continue
 		}
-		from, until := max(came, said.RepliedAt), d.end.At
-		if over, ever := d.leisure.over[k]; ever {
-			until = over
+		from, until := max(learned, request.RepliedAt), d.end.At
+		if accepted, ever := d.idle.acceptedAt[k]; ever {
+			until = accepted
 		}
-		rests := d.leisure.rests[k.host]
-		if since, free := d.leisure.free[k.host]; free {
-			rests = append(rests[:len(rests):len(rests)], sim.Window{Begin: since, End: d.end.At})
+		intervals := d.idle.intervals[k.host]
+		if since, idle := d.idle.idleSince[k.host]; idle {
+			intervals = append(intervals[:len(intervals):len(intervals)], sim.Window{Begin: since, End: d.end.At})
 		}
-		for _, w := range rests {
-			if b, e := max(w.Begin, from), min(w.End, until); e-b >= lull && !d.Truth.Disturbed(b, e) {
-				return fmt.Sprintf("device %s of host %d was drawn for it, computed nothing from %v to %v, and did not begin it", decode.ShortID(device), k.host, b, e)
+		excused := false
+		for _, w := range intervals {
+			b, e := max(w.Begin, from), min(w.End, until)
+			if e-b < idleThreshold {
+				continue
+			}
+			if excused = d.Truth.Disturbed(b, e); !excused {
+				p.Check()
+				return d.fail(p, taskViolation(t, k.host), t,
+					"was not started by selected device %s of host %d, which was idle from %v to %v", decode.ShortID(device), k.host, b, e)
 			}
 		}
+		if excused {
+			p.Skip(skipFault)
+		} else {
+			p.Check()
+		}
 	}
-	return ""
+	return true
 }

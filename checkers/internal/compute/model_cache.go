@@ -12,29 +12,35 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// models judges that a job brings the model of its kernel, and that nobody fetches one which its disk holds whole, or with which it
-// has computed in this life (TASK-4).
-func (c *Checker) models(e *sim.Event) {
+// checkModels checks that a job runs with its kernel's model, and that a host does not fetch a model that is intact on
+// its disk or that it has used since it booted (TASK-4).
+func (c *Checker) checkModels(e *sim.Event) {
 	switch e.Kind {
 	case sim.OnBoot:
-		c.modelled[e.Host] = nil
+		c.models[e.Host] = nil
 		for _, r := range e.Input.(*step.Boot).Disk {
 			if decode.IsCacheKey(r.Key) && len(r.Value) > sha256.Size && !c.Truth.DiskDamaged(e.Host, 0, e.Key.At) {
-				c.modelled[e.Host] = append(c.modelled[e.Host], sha256.Sum256(r.Value[:len(r.Value)-sha256.Size]))
+				c.models[e.Host] = append(c.models[e.Host], sha256.Sum256(r.Value[:len(r.Value)-sha256.Size]))
 			}
 		}
 	case sim.OnRun:
 		job := e.Effect.(*step.Run)
 		k, _ := gpu.Find(job.Kernel)
+		if job.Kernel == step.Fetch {
+			c.props.modelCached.Check()
+		} else {
+			c.props.correctModel.Check()
+		}
 		switch {
-		case job.Kernel == step.Fetch && slices.Contains(c.modelled[e.Host], decode.ToKey(job.Input)):
-			c.Fail(e.Key.At, e.ID(), "host %d fetches model %.6x, which it has", e.Host, job.Input)
+		case job.Kernel == step.Fetch && slices.Contains(c.models[e.Host], decode.ToKey(job.Input)):
+			c.props.modelCached.Fail(report.On(e, e.Host), "host %d fetched model %.6x, which it already had", e.Host, job.Input)
 		case job.Kernel == step.Fetch:
-			delete(c.leisure.begun, c.leisure.taken) // it is to be taken again
+			delete(c.idle.begun, c.idle.taken) // the task must be started again after the fetch
 		case !bytes.Equal(job.Model, k.Model):
-			c.Fail(e.Key.At, e.ID(), "host %d runs %s with another model than its own: %s", e.Host, job.Kernel, report.Diff(k.Model, job.Model))
+			c.props.correctModel.Fail(report.On(e, e.Host),
+				"host %d ran kernel %s with the wrong model: %s", e.Host, job.Kernel, report.Diff(k.Model, job.Model))
 		case k.Model != nil:
-			c.modelled[e.Host] = append(c.modelled[e.Host], sha256.Sum256(k.Model))
+			c.models[e.Host] = append(c.models[e.Host], sha256.Sum256(k.Model))
 		}
 	}
 }

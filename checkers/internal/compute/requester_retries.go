@@ -2,7 +2,6 @@ package compute
 
 import (
 	"bytes"
-	"fmt"
 	"math"
 	"math/bits"
 	"slices"
@@ -14,8 +13,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// extensions are those of a task by its requester.
-func (d *diligence) extensions(t *model.Operation, among container.Bitset) (all []*model.Operation) {
+// extensions returns the operations by which a task's requester asked more workers.
+func (d *taskLiveness) extensions(t *model.Operation, among container.Bitset) (all []*model.Operation) {
 	for _, i := range among.Members() {
 		if o := d.space.Ops[i]; o.Kind == "compute.extend" && o.Chain.Device == t.Chain.Device {
 			if a, ok := model.DecodeArgs[model.ExtendArgs](d.CBOR, o); ok && decode.ToKey(a.Task) == t.ID {
@@ -26,17 +25,19 @@ func (d *diligence) extensions(t *model.Operation, among container.Bitset) (all 
 	return all
 }
 
-// patience says that devices were never asked which always offered, since before the task.
-func (d *diligence) patience(t *model.Operation, own *model.OpSet, drawn map[decode.Key]bool) string {
-	candidates := d.lottery(d.space, d.hall, own.Members, t, math.MaxInt)
-	if max(t.At, d.boots[t.Host])+rounds(len(candidates))*d.Truth.Node.Patience > d.end.At {
-		return ""
+// checkAllAsked checks that the requester asked every device that has offered to compute, without a break, since before
+// the task.
+func (d *taskLiveness) checkAllAsked(t *model.Operation, own *model.OpSet, selected map[decode.Key]bool) bool {
+	candidates := d.lottery(d.space, d.authz, own.Members, t, math.MaxInt)
+	if max(t.At, d.bootedAt[t.Host])+timeoutsToAskAll(len(candidates))*d.Truth.Node.Patience > d.end.At {
+		d.props.allWorkersAsked.Skip(skipNotDue)
+		return true
 	}
 	past, left := d.space.PastOf(t), 0
 	for _, device := range candidates {
-		always := !drawn[device]
+		always := !selected[device]
 		before := false
-		for _, o := range d.lent[device] {
+		for _, o := range d.offers[device] {
 			a, ok := model.DecodeArgs[model.OfferArgs](d.CBOR, o)
 			always = always && ok && a.Consent
 			before = before || past.Has(o.Index)
@@ -45,130 +46,182 @@ func (d *diligence) patience(t *model.Operation, own *model.OpSet, drawn map[dec
 			left++
 		}
 	}
-	if left == 0 {
-		return ""
-	}
-	return fmt.Sprintf("%d devices that offered before it were never asked", left)
+	d.props.allWorkersAsked.Check()
+	return left == 0 ||
+		d.fail(d.props.allWorkersAsked, taskViolation(t), t, "was never assigned to %d devices that had offered before it", left)
 }
 
-// asksOn says what is wrong with how a requester asked more workers, or nothing: when his patience ends, which does by a timer that
-// all tasks of a host share, he asks twice as many, one more at least, and no more than those who offer.
-func (d *diligence) asksOn(t *model.Operation, extensions []*model.Operation) string {
+// checkRetries checks how a requester asked more workers. When its timeout expires it asks twice as many, at most all
+// that offer and at least one more. All tasks of a host share one timer.
+func (d *taskLiveness) checkRetries(t *model.Operation, extensions []*model.Operation) bool {
 	ta, _ := model.DecodeArgs[model.TaskArgs](d.CBOR, t)
 	asked := ta.Workers
-	saving := max(0, d.leisure.came[errand{t.Host, t.ID}]-t.At) // patience begins once the disk has the task, behind all else
+	saving := max(0, d.idle.learnedAt[assignment{t.Host, t.ID}]-t.At) // the timeout starts once the task is on disk
 	for _, x := range extensions {
 		a, _ := model.DecodeArgs[model.ExtendArgs](d.CBOR, x)
 		all := uint64(len(d.lottery(d.space, nil, d.space.PastOf(x), t, math.MaxInt)))
-		if want := max(asked+1, min(2*asked, all)); x.Honest && a.Workers != want && !d.doubts {
-			return fmt.Sprintf("its requester asked %d workers after %d, of %d who offer: it is to be %d", a.Workers, asked, all, want)
+		switch want := max(asked+1, min(2*asked, all)); {
+		case !x.Honest:
+		case d.voidOffer:
+			d.props.retryDoubling.Skip(skipVoidOffer)
+		default:
+			if d.props.retryDoubling.Check(); a.Workers != want {
+				return d.fail(d.props.retryDoubling, taskViolation(t).Want("%d", want).Got("%d", a.Workers), t,
+					"was extended from %d to the wrong number of workers, of %d that offered", asked, all)
+			}
 		}
 		asked = max(asked, a.Workers)
-		if over := (x.At - t.At) % d.Truth.Node.Patience; x.Honest && d.boots[t.Host] < t.At && over > saving+overtime && !d.Truth.Disturbed(t.At, x.At) {
-			return fmt.Sprintf("more workers were asked for %v after it, and patience ends every %v", x.At-t.At, d.Truth.Node.Patience)
+		switch p, timeout := d.props.retryInterval, d.Truth.Node.Patience; {
+		case !x.Honest:
+		case d.bootedAt[t.Host] >= t.At:
+			p.Skip(skipHostDown)
+		case (x.At-t.At)%timeout <= saving+timeoutSlack:
+			p.Check()
+		case d.Truth.Disturbed(t.At, x.At):
+			p.Skip(skipFault)
+		default:
+			p.Check()
+			return d.fail(p, taskViolation(t).Want("after a multiple of %v", timeout).Got("after %v", x.At-t.At), t,
+				"was extended between two timeouts")
 		}
 	}
-	return ""
+	return true
 }
 
-// overtime is what a host may take to end its patience: its turn at the CPU.
-const overtime = 200 * time.Millisecond
+// timeoutSlack is how long an expired timeout may wait for the CPU.
+const timeoutSlack = 200 * time.Millisecond
 
-// rounds is how often a requester's patience ends until all are asked: he asks twice as many, one more at least, each time, so
-// that it is as often as their number has digits in binary; once more for a person who signs in late, and one to spare.
-func rounds(candidates int) time.Duration { return time.Duration(bits.Len(uint(candidates)) + 2) }
+// timeoutsToAskAll returns how many timeouts pass until all candidates are asked. The number of workers doubles each
+// time, which takes one timeout per binary digit; one more is for a user who signs in late, and one is slack.
+func timeoutsToAskAll(candidates int) time.Duration {
+	return time.Duration(bits.Len(uint(candidates)) + 2)
+}
 
-// hope says that a person waits for an answer that nobody is left to give: she is to be told so when her host has asked all, and
-// waited on for a few times, and not before.
-func (d *diligence) hope(t *model.Operation, own *model.OpSet) string {
+// checkGivingUp checks that a waiting client is told that no worker will answer once its host has asked all and waited
+// for a few more timeouts, and no earlier.
+func (d *taskLiveness) checkGivingUp(t *model.Operation, own *model.OpSet) bool {
 	n, r := &d.Truth.Node, d.RequestByID[model.RequestID{Host: t.Host, ID: t.Request}]
-	if r == nil || r.HostDown || r.FirstStatus != step.Accepted {
-		return ""
+	if r == nil || r.FirstStatus != step.Accepted {
+		return true
+	}
+	if r.HostDown {
+		d.props.failureReported.Skip(skipHostDown)
+		return true
 	}
 	tries := time.Duration(n.Tries) * n.Patience
-	switch at, told := d.hopeless[r.RequestID]; {
-	case told && at < t.At+tries*9/10:
-		return fmt.Sprintf("its person was told after %v that none will answer; it is to wait for %v at least", at-t.At, tries)
-	case !told && t.At+rounds(len(d.lottery(d.space, d.hall, own.Members, t, math.MaxInt)))*n.Patience+tries < d.end.At:
-		return "nobody is left to ask, and its person was not told"
+	if at, denied := d.deniedAt[r.RequestID]; denied {
+		d.props.failureReported.Check()
+		d.props.giveUpDelay.Check()
+		return at >= t.At+tries*9/10 ||
+			d.fail(d.props.giveUpDelay, taskViolation(t).Want("after at least %v", tries).Got("after %v", at-t.At), t, "was given up too early")
 	}
-	return ""
+	if t.At+timeoutsToAskAll(len(d.lottery(d.space, d.authz, own.Members, t, math.MaxInt)))*n.Patience+tries >= d.end.At {
+		d.props.failureReported.Skip(skipNotDue)
+		return true
+	}
+	d.props.failureReported.Check()
+	return d.fail(d.props.failureReported, taskViolation(t), t, "had no worker left to ask, and its client was not told")
 }
 
-// answered says that a person who waits was not shown the answer that her host accepted, or nothing.
-func (d *diligence) answered(t, acceptance *model.Operation) string {
+// checkResultShown checks that a waiting client was shown the output that its host accepted.
+func (d *taskLiveness) checkResultShown(t, acceptance *model.Operation) bool {
 	r := d.RequestByID[model.RequestID{Host: t.Host, ID: t.Request}]
 	own := d.sets[t.Host]
-	if r == nil || r.HostDown || own == nil || !own.Members.Has(acceptance.Index) || !d.due(acceptance) || d.hall.IsVoid(acceptance) || d.shown[r.RequestID] {
-		return ""
+	switch p := d.props.resultShown; {
+	case r == nil:
+	case d.shown[r.RequestID]:
+		p.Check()
+	case r.HostDown || own == nil || !own.Members.Has(acceptance.Index):
+		p.Skip(skipUnstable)
+	case !d.due(acceptance):
+		p.Skip(skipNotDue)
+	case d.authz.IsVoid(acceptance):
+		p.Skip("acceptance invalidated")
+	default:
+		p.Check()
+		return d.fail(p, taskViolation(t).Request(r.ID), t, "was settled, but request %d was never shown the output", r.ID)
 	}
-	return fmt.Sprintf("request %d waits, and was not shown the output that was accepted", r.ID)
+	return true
 }
 
-// late says that a quorum stood at its host for longer than a step before it was accepted, or nothing. Soon after a boot the
-// person may not have signed in yet, under a fault the first try may have been lost, and where rights changed since the task
-// she may have been without her own for a time.
-func (d *diligence) late(t, acceptance *model.Operation) string {
+// checkPromptAcceptance checks that a quorum waited at the requester for at most one step before it was accepted. There
+// are three excuses: soon after a boot the user may not have signed in; under a fault the first attempt may have been
+// lost; and if rights changed since the task, the requester may have lacked its own for a while.
+func (d *taskLiveness) checkPromptAcceptance(t, acceptance *model.Operation) bool {
 	a, ok := model.DecodeArgs[model.AcceptArgs](d.CBOR, acceptance)
-	boot, ready := d.boots[t.Host], time.Duration(0)
+	boot, ready := d.bootedAt[t.Host], time.Duration(0)
 	for _, id := range a.Results {
-		ready = max(ready, d.came[decode.ToKey(id)])
+		ready = max(ready, d.arrivedAt[decode.ToKey(id)])
 	}
-	if first := d.ripe(t, a.Output); first > 0 {
+	if first := d.quorumTime(t, a.Output); first > 0 {
 		ready = min(ready, first)
 	}
 	for _, i := range d.space.PastOf(acceptance).Members() {
 		if o := d.space.Ops[i]; o.Kind == "compute.extend" && o.Chain.Device == t.Chain.Device && o.At <= ready {
-			ready = max(ready, d.came[o.ID]) // while it was being committed no other could be signed
+			ready = max(ready, d.arrivedAt[o.ID]) // nothing else could be signed while it was being committed
 		}
 	}
 	since, until := d.space.PastOf(t), d.space.PastOf(acceptance)
-	if slices.ContainsFunc(d.space.RightsOps, func(r *model.RightsOp) bool { return until.Has(r.Op.Index) && !since.Has(r.Op.Index) }) {
-		return ""
+	sinceTask := func(r *model.RightsOp) bool { return until.Has(r.Op.Index) && !since.Has(r.Op.Index) }
+	switch p, wait := d.props.promptAcceptance, acceptance.At-ready; {
+	case !ok || !acceptance.Honest:
+	case slices.ContainsFunc(d.space.RightsOps, sinceTask):
+		p.Skip("rights changed")
+	case ready == 0:
+		p.Skip("time of the quorum unknown")
+	case ready < boot+d.Truth.Settle() && boot > 0:
+		p.Skip(skipHostDown)
+	case wait <= d.Truth.Node.StepCPU:
+		p.Check()
+	case d.Truth.Disturbed(ready, acceptance.At):
+		p.Skip(skipFault)
+	default:
+		p.Check()
+		return d.fail(p, taskViolation(t).Ops(acceptance.ID).Want("within %v", d.Truth.Node.StepCPU).Got("%v", wait), t,
+			"had its quorum at %v, but acceptance %s came late", ready, acceptance)
 	}
-	wait := acceptance.At - ready
-	if !ok || !acceptance.Honest || ready == 0 || ready < boot+d.Truth.Settle() && boot > 0 || d.Truth.Disturbed(ready, acceptance.At) || wait <= d.Truth.Node.StepCPU {
-		return ""
-	}
-	return fmt.Sprintf("the quorum of %s was there at %v, and was accepted %v later", acceptance, ready, wait)
+	return true
 }
 
-// ripe is when so many identities as a task asks for had given an output, each by a device that was drawn by then. 0 says that it
-// is not known: where an offer is void, and before the host of the task knew of as many.
-func (d *diligence) ripe(t *model.Operation, output []byte) time.Duration {
+// quorumTime returns when the requester first had an output from as many identities as the task requires, each from a
+// device selected by then. It returns 0 if that is unknown: an offer is invalidated, or the requester has too few
+// results.
+func (d *taskLiveness) quorumTime(t *model.Operation, output []byte) time.Duration {
 	ta, ok := model.DecodeArgs[model.TaskArgs](d.CBOR, t)
 	own := d.sets[t.Host]
-	if !ok || d.doubts || own == nil {
+	if !ok || d.voidOffer || own == nil {
 		return 0
 	}
-	drawn := map[decode.Key]time.Duration{}
-	draw := func(by *model.Operation, workers uint64, at time.Duration) {
+	selected := map[decode.Key]time.Duration{}
+	selectBy := func(by *model.Operation, workers uint64, at time.Duration) {
 		for _, device := range d.lottery(d.space, nil, d.space.PastOf(by), t, workers) {
-			if _, before := drawn[device]; !before {
-				drawn[device] = at
+			if _, before := selected[device]; !before {
+				selected[device] = at
 			}
 		}
 	}
-	draw(t, ta.Workers, t.At)
+	selectBy(t, ta.Workers, t.At)
 	for _, x := range d.extensions(t, own.Members) {
 		a, _ := model.DecodeArgs[model.ExtendArgs](d.CBOR, x)
-		draw(x, a.Workers, d.came[x.ID])
+		selectBy(x, a.Workers, d.arrivedAt[x.ID])
 	}
-	gave := map[decode.Key][]time.Duration{} // by identity, its results
+	gave := map[decode.Key][]time.Duration{} // when each identity's results counted
 	for _, i := range own.Members.Members() {
 		o := d.space.Ops[i]
 		a, ok := model.DecodeArgs[model.ResultArgs](d.CBOR, o)
-		if since, asked := drawn[o.Chain.Device]; o.Kind != "compute.result" || !ok || decode.ToKey(a.Task) != t.ID || !asked || d.hall.IsVoid(o) {
+		since, asked := selected[o.Chain.Device]
+		if o.Kind != "compute.result" || !ok || decode.ToKey(a.Task) != t.ID || !asked || d.authz.IsVoid(o) {
 			continue
-		} else if at := max(since, d.came[o.ID]); bytes.Equal(a.Output, output) && d.came[o.ID] > 0 {
+		}
+		if at := max(since, d.arrivedAt[o.ID]); bytes.Equal(a.Output, output) && d.arrivedAt[o.ID] > 0 {
 			gave[o.Author] = append(gave[o.Author], at)
 		} else {
 			gave[o.Author] = append(gave[o.Author], math.MaxInt64)
 		}
 	}
 	var times []time.Duration
-	for _, who := range decode.SortedKeys(gave) {
-		if all := gave[who]; len(all) == 1 && all[0] < math.MaxInt64 { // else it is not known which counts
+	for _, identity := range decode.SortedKeys(gave) {
+		if all := gave[identity]; len(all) == 1 && all[0] < math.MaxInt64 { // of several results, it is unknown which counts
 			times = append(times, all[0])
 		}
 	}

@@ -3,7 +3,6 @@ package compute
 import (
 	"bytes"
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -19,26 +19,30 @@ import (
 // maxOutput is the longest output that a result may hold.
 const maxOutput = 32 << 10
 
-// diligence judges what became of the tasks of one space by the end (TASK-1, TASK-3): whoever is drawn and willing computes,
-// a requester accepts what a quorum says, while there is none asks on until all are asked, and shows the person what came. It
-// says nothing of a host that was down, booted or lost its disk too late, nor where an offer is void: then what a host knew of
-// the others when it drew is not known here.
-type diligence struct {
+// taskLiveness checks what became of one space's tasks by the end of the run (TASK-1, TASK-3). A selected, willing
+// worker computes. A requester accepts a quorum, asks more workers until it has one or has asked all, and shows its
+// client the outcome. Hosts that are down, or that booted or lost their disk late, are skipped. So is a space with an
+// invalidated offer, where the checker cannot know which offers a host counted in the lottery. Each method that checks
+// a task reports whether it found no violation.
+type taskLiveness struct {
 	*Checker
-	space  *model.Space
-	hall   *model.AuthzResult
-	end    sim.End
-	sets   map[sim.HostID]*model.OpSet
-	lent   map[decode.Key][]*model.Operation // offers, by device
-	doubts bool                              // an offer is void
+	space     *model.Space
+	authz     *model.AuthzResult
+	end       sim.End
+	sets      map[sim.HostID]*model.OpSet
+	offers    map[decode.Key][]*model.Operation // by device
+	voidOffer bool                              // an offer is invalidated
 }
 
-// effort is a result for a task by a device.
-type effort struct{ task, device decode.Key }
+// taskDevice identifies one device's work on one task.
+type taskDevice struct{ task, device decode.Key }
 
-func (c *Checker) diligence(s *model.Snapshot, n int, members container.Bitset, end sim.End) *diligence {
-	d := &diligence{Checker: c, space: c.Spaces[n], end: end, sets: map[sim.HostID]*model.OpSet{}, lent: map[decode.Key][]*model.Operation{}}
-	d.hall = d.space.AuthorizeSet(members).Strictest()
+func (c *Checker) newTaskLiveness(s *model.Snapshot, n int, members container.Bitset, end sim.End) *taskLiveness {
+	d := &taskLiveness{
+		Checker: c, space: c.Spaces[n], end: end,
+		sets: map[sim.HostID]*model.OpSet{}, offers: map[decode.Key][]*model.Operation{},
+	}
+	d.authz = d.space.AuthorizeSet(members).Strictest()
 	for i := range s.Replicas {
 		if k := &s.Replicas[i]; k.Space == d.space && k.Set != nil {
 			d.sets[k.Host] = k.Set
@@ -46,20 +50,22 @@ func (c *Checker) diligence(s *model.Snapshot, n int, members container.Bitset, 
 	}
 	for _, i := range members.Members() {
 		if o := d.space.Ops[i]; o.Kind == "compute.offer" {
-			d.lent[o.Chain.Device] = append(d.lent[o.Chain.Device], o)
-			d.doubts = d.doubts || d.hall.IsVoid(o)
+			d.offers[o.Chain.Device] = append(d.offers[o.Chain.Device], o)
+			d.voidOffer = d.voidOffer || d.authz.IsVoid(o)
 		}
 	}
 	return d
 }
 
-// settled is set at a host for so long that it knows all that the others did until then, and has its disk since an instant.
-func (d *diligence) settled(h sim.HostID, since time.Duration) bool {
-	return d.Truth.Host(h).Honest && d.end.View.Up(h) && d.Truth.Due(0, d.boots[h]) <= d.end.At && !d.MayHaveLostDisk(h, since) && d.sets[h] != nil
+// stable reports whether an honest host has been up long enough to have caught up, and has kept its disk since a given
+// time.
+func (d *taskLiveness) stable(h sim.HostID, since time.Duration) bool {
+	return d.Truth.Host(h).Honest && d.end.View.Up(h) && d.Truth.Due(0, d.bootedAt[h]) <= d.end.At &&
+		!d.MayHaveLostDisk(h, since) && d.sets[h] != nil
 }
 
-// due tells whether everybody should know an operation by the end.
-func (d *diligence) due(o *model.Operation) bool {
+// due reports whether every host must have an operation by the end.
+func (d *taskLiveness) due(o *model.Operation) bool {
 	since := o.AdmittedAt
 	if o.Honest {
 		since = o.At + d.Truth.Node.DiskStrict
@@ -67,33 +73,67 @@ func (d *diligence) due(o *model.Operation) bool {
 	return d.Truth.Due(since, 0) <= d.end.At
 }
 
-// may tells whether an identity may write at the end.
-func (d *diligence) may(who decode.Key) bool {
-	return d.hall.RoleIn(d.hall.RightsOps)(who) >= model.RoleMember
+// mayWrite reports whether an identity has the right to write at the end.
+func (d *taskLiveness) mayWrite(identity decode.Key) bool {
+	return d.authz.RoleIn(d.authz.RightsOps)(identity) >= model.RoleMember
 }
 
-// judge says what is wrong with a task that nobody accepted an answer for, or nothing.
-func (d *diligence) judge(t *model.Operation) string {
-	own := d.sets[t.Host]
-	ta, ok := model.DecodeArgs[model.TaskArgs](d.CBOR, t)
-	if !ok || d.doubts || !d.settled(t.Host, t.At) || !own.Members.Has(t.Index) || !d.due(t) || !d.may(t.Author) {
-		return ""
+// taskViolation starts a violation that concerns a task, its requester and some workers.
+func taskViolation(t *model.Operation, workers ...sim.HostID) report.Violation {
+	return report.At(t.At, append([]sim.HostID{t.Host}, workers...)...).Ops(t.ID)
+}
+
+// fail records a violation whose sentence has the task as its subject, and returns false.
+func (d *taskLiveness) fail(p *report.Property, v report.Violation, t *model.Operation, format string, args ...any) bool {
+	p.Fail(v, "task %s of host %d "+format, append([]any{t, t.Host}, args...)...)
+	return false
+}
+
+// openTaskExcuse says why a task without an acceptance cannot be checked, or returns "".
+func (d *taskLiveness) openTaskExcuse(t *model.Operation, ta *model.TaskArgs) string {
+	switch {
+	case d.voidOffer:
+		return skipVoidOffer
+	case !d.stable(t.Host, t.At) || !d.sets[t.Host].Members.Has(t.Index):
+		return skipUnstable
+	case !d.due(t):
+		return skipNotDue
+	case !d.mayWrite(t.Author):
+		return "requester lost its rights"
 	}
 	if ref := d.reference(ta.Kernel, ta.Input); ref.err != nil || len(ref.out) > maxOutput {
-		return ""
+		return "task has no valid output"
 	}
-	d.open++
-	drawn := d.drawn(d.space, d.hall, own.Members, t, ta.Workers)
-	asked := append([]*model.Operation{t}, d.extensions(t, own.Members)...)
-	return cmp.Or(d.quorum(t, &ta, own, drawn), d.idle(t, asked, drawn), d.patience(t, own, drawn), d.hope(t, own))
+	return ""
 }
 
-// quorum says that a quorum of equal results is there and was not accepted.
-func (d *diligence) quorum(t *model.Operation, ta *model.TaskArgs, own *model.OpSet, drawn map[decode.Key]bool) string {
+// checkOpenTask checks a task that has no acceptance.
+func (d *taskLiveness) checkOpenTask(t *model.Operation) bool {
+	own := d.sets[t.Host]
+	ta, ok := model.DecodeArgs[model.TaskArgs](d.CBOR, t)
+	if !ok {
+		return true
+	}
+	if excuse := d.openTaskExcuse(t, &ta); excuse != "" {
+		p := &d.props
+		for _, liveness := range []*report.Property{p.quorumAccepted, p.workerResponds, p.allWorkersAsked, p.failureReported} {
+			liveness.Skip(excuse)
+		}
+		return true
+	}
+	d.open++
+	selected := d.selected(d.space, d.authz, own.Members, t, ta.Workers)
+	asked := append([]*model.Operation{t}, d.extensions(t, own.Members)...)
+	return d.checkQuorumAccepted(t, &ta, own, selected) && d.checkWorkersResponded(t, asked, selected) &&
+		d.checkAllAsked(t, own, selected) && d.checkGivingUp(t, own)
+}
+
+// checkQuorumAccepted checks that the requester of an open task has no quorum of equal results.
+func (d *taskLiveness) checkQuorumAccepted(t *model.Operation, ta *model.TaskArgs, own *model.OpSet, selected map[decode.Key]bool) bool {
 	first := map[decode.Key]*model.Operation{} // by identity
 	for _, i := range own.Members.Members() {
 		o := d.space.Ops[i]
-		if o.Kind != "compute.result" || !drawn[o.Chain.Device] || d.hall.IsVoid(o) || !d.space.PastOf(o).Has(t.Index) {
+		if o.Kind != "compute.result" || !selected[o.Chain.Device] || d.authz.IsVoid(o) || !d.space.PastOf(o).Has(t.Index) {
 			continue
 		}
 		if a, ok := model.DecodeArgs[model.ResultArgs](d.CBOR, o); !ok || decode.ToKey(a.Task) != t.ID {
@@ -103,56 +143,66 @@ func (d *diligence) quorum(t *model.Operation, ta *model.TaskArgs, own *model.Op
 			first[o.Author] = o
 		}
 	}
-	voices := map[string]uint64{}
-	for _, who := range decode.SortedKeys(first) {
-		o := first[who]
+	votes := map[string]uint64{}
+	for _, identity := range decode.SortedKeys(first) {
+		o := first[identity]
 		a, _ := model.DecodeArgs[model.ResultArgs](d.CBOR, o)
 		if !d.due(o) {
-			return "" // it may overturn the others
+			d.props.quorumAccepted.Skip(skipNotDue) // the result may overturn the others
+			return true
 		}
-		if voices[string(a.Output)]++; voices[string(a.Output)] >= ta.Quorum {
-			return fmt.Sprintf("%d workers that were drawn for it gave one output, and it asks for %d", voices[string(a.Output)], ta.Quorum)
+		if votes[string(a.Output)]++; votes[string(a.Output)] >= ta.Quorum {
+			d.props.quorumAccepted.Check()
+			return d.fail(d.props.quorumAccepted, taskViolation(t), t,
+				"was never settled, although %d selected workers gave the same output and its quorum is %d", votes[string(a.Output)], ta.Quorum)
 		}
 	}
-	return ""
+	d.props.quorumAccepted.Check()
+	return true
 }
 
-// idle says which device was drawn, is willing, and gave no result.
-func (d *diligence) idle(t *model.Operation, asked []*model.Operation, drawn map[decode.Key]bool) string {
-	for _, o := range asked {
-		if !d.due(o) {
-			return ""
-		}
+// checkWorkersResponded checks that each selected, willing worker gave a result.
+func (d *taskLiveness) checkWorkersResponded(t *model.Operation, asked []*model.Operation, selected map[decode.Key]bool) bool {
+	p := d.props.workerResponds
+	if slices.ContainsFunc(asked, func(o *model.Operation) bool { return !d.due(o) }) {
+		p.Skip(skipNotDue)
+		return true
 	}
-	for _, device := range decode.SortedKeys(drawn) {
-		offers := d.lent[device]
-		if len(offers) == 0 || d.tried[effort{t.ID, device}] {
+	excuse := ""
+	for _, device := range decode.SortedKeys(selected) {
+		offers := d.offers[device]
+		if len(offers) == 0 || d.signed[taskDevice{t.ID, device}] || !d.Truth.Host(offers[0].Host).Honest {
 			continue
 		}
-		h := offers[0].Host
-		if !d.settled(h, offers[0].At) || d.broken[h] || d.running[h] > 0 || !d.may(offers[0].Author) || !d.willing(h) {
-			continue
-		}
-		knows := true
-		for _, o := range asked {
-			knows = knows && d.sets[h].Members.Has(o.Index)
-		}
-		if knows {
-			return fmt.Sprintf("device %s of host %d was drawn for it, its user allows it, nothing runs there, and it gave no result", decode.ShortID(device), h)
+		switch h := offers[0].Host; {
+		case !d.stable(h, offers[0].At) ||
+			slices.ContainsFunc(asked, func(o *model.Operation) bool { return !d.sets[h].Members.Has(o.Index) }):
+			excuse = skipUnstable
+		case d.jobFailed[h] || d.running[h] > 0 || !d.mayWrite(offers[0].Author) || !d.willing(h):
+			excuse = skipUnable
+		default:
+			p.Check()
+			return d.fail(p, taskViolation(t, h), t,
+				"got no result from selected device %s of host %d, which had consent and was idle", decode.ShortID(device), h)
 		}
 	}
-	return ""
+	if excuse != "" {
+		p.Skip(excuse)
+	} else {
+		p.Check()
+	}
+	return true
 }
 
-// willing tells that the user's last word in this space was yes, and that the host confirmed it and goes by it.
-func (d *diligence) willing(h sim.HostID) bool {
-	said, known := d.told[h]
-	r := d.last[consenting{h, d.space.ID}]
-	return r != nil && r.On && r.FirstStatus == step.Accepted && (!known || said)
+// willing reports whether the user's last request in this space gave consent, and the host accepted and follows it.
+func (d *taskLiveness) willing(h sim.HostID) bool {
+	reported, known := d.reportedConsent[h]
+	r := d.lastConsent[hostSpace{h, d.space.ID}]
+	return r != nil && r.On && r.FirstStatus == step.Accepted && (!known || reported)
 }
 
-// tasks judges all tasks of honest requesters in the space.
-func (d *diligence) tasks(members container.Bitset) {
+// checkTasks checks each task of an honest requester in the space, up to its first violation.
+func (d *taskLiveness) checkTasks(members container.Bitset) {
 	accepted := map[decode.Key]*model.Operation{}
 	for _, i := range members.Members() {
 		if o := d.space.Ops[i]; o.Kind == "compute.accept" {
@@ -165,72 +215,97 @@ func (d *diligence) tasks(members container.Bitset) {
 	}
 	for _, i := range members.Members() {
 		t := d.space.Ops[i]
-		if t.Kind != "compute.task" || !t.Honest || d.hall.IsVoid(t) {
+		if t.Kind != "compute.task" || !t.Honest || d.authz.IsVoid(t) {
 			continue
 		}
-		why := ""
+		var ok bool
 		if a := accepted[t.ID]; a != nil {
-			why = cmp.Or(d.late(t, a), d.answered(t, a))
+			d.props.quorumAccepted.Check()
+			ok = d.checkPromptAcceptance(t, a) && d.checkResultShown(t, a)
 		} else {
-			why = d.judge(t)
+			ok = d.checkOpenTask(t)
 		}
-		why = cmp.Or(why, d.asksOn(t, d.extensions(t, members)), d.lazy(t))
-		if why != "" {
-			d.Fail(t.At, "", "task %s of host %d was not attended to: %s", t, t.Host, why)
+		if ok && d.checkRetries(t, d.extensions(t, members)) {
+			d.checkIdleWorkers(t)
 		}
 	}
 }
 
-// deaf judges that a host goes by its user's word once she allows computing again, and once she forbids it, for which she needs no
-// right (TASK-2). What a host of several spaces says of consent may be of another; and where a disk lost what she said before, that
-// may come back from others as the later word.
-func (d *diligence) deaf() {
+// checkConsentHonoured checks that a host follows its user's last consent request (TASK-2); a withdrawal needs no
+// right. It skips hosts with several spaces, whose report may concern another space. After a disk loss, an older
+// request may come back from peers and count as the later one.
+func (d *taskLiveness) checkConsentHonoured() {
 	for _, h := range slices.Sorted(maps.Keys(d.sets)) {
-		r := d.last[consenting{h, d.space.ID}]
-		if r == nil || r.FirstStatus != step.Accepted && !strings.HasPrefix(r.DenialReason, step.RefuseRights) || r.HostDown && !d.lasts(r) || r.RepliedAt+model.ViewRefreshDelay > d.end.At || len(d.Truth.Host(h).Spaces) > 1 {
+		r := d.lastConsent[hostSpace{h, d.space.ID}]
+		if r == nil || r.FirstStatus != step.Accepted && !strings.HasPrefix(r.DenialReason, step.RefuseRights) {
 			continue
 		}
-		said, known := d.told[h]
-		if !r.On && said {
-			d.Fail(r.RepliedAt, r.Event, "host %d was told by its user at %v that it may not compute for others, and says that it may", h, r.RepliedAt)
+		p := d.props.withdrawalHonoured
+		if r.On {
+			p = d.props.consentHonoured
 		}
-		if r.On && r.FirstStatus == step.Accepted && (known || r.HostDown) && !said && !d.doubts && d.settled(h, 0) && d.may(d.Truth.Host(h).Identity) {
-			d.Fail(r.RepliedAt, r.Event, "host %d was told by its user at %v that it may compute for others, and says that it may not", h, r.RepliedAt)
+		reported, known := d.reportedConsent[h]
+		switch {
+		case r.HostDown && !d.survivesRestart(r):
+			p.Skip(skipHostDown)
+		case r.RepliedAt+model.ViewRefreshDelay > d.end.At:
+			p.Skip(skipNotDue)
+		case len(d.Truth.Host(h).Spaces) > 1:
+			p.Skip("host has several spaces")
+		case r.On == reported:
+			p.Check()
+		case !r.On:
+			p.Check()
+			p.Fail(report.At(r.RepliedAt, h).Event(r.Event),
+				"host %d still reported that it may compute after its user withdrew consent at %v", h, r.RepliedAt)
+		case r.FirstStatus != step.Accepted || !known && !r.HostDown || !d.mayWrite(d.Truth.Host(h).Identity):
+			p.Skip("no right or no report")
+		case d.voidOffer:
+			p.Skip(skipVoidOffer)
+		case !d.stable(h, 0):
+			p.Skip(skipUnstable)
+		default:
+			p.Check()
+			p.Fail(report.At(r.RepliedAt, h).Event(r.Event),
+				"host %d still reported that it may not compute after its user gave consent at %v", h, r.RepliedAt)
 		}
 	}
 }
 
-// lasts tells whether a yes must outlive the tab in which it was said (NODE-2). A host in doubt may refuse: one that had no time to
-// strike an earlier no from its disk, or whose disk may have refused or lost a commit.
-func (d *diligence) lasts(r *model.Request) bool {
-	return r.On && d.kept(r, r.HostDownAt-(r.RepliedAt-r.At)) && !d.Truth.UnderFault(r.Host, 0, d.end.At, "full-disk", "power-loss")
+// survivesRestart reports whether a consent must outlive the tab in which it was given (NODE-2). A host may fall back
+// to refusing if it had no time to delete an earlier withdrawal from its disk, or if the disk may have refused or lost
+// a commit.
+func (d *taskLiveness) survivesRestart(r *model.Request) bool {
+	return r.On && d.hadTimeToPersist(r, r.HostDownAt-(r.RepliedAt-r.At)) &&
+		!d.Truth.UnderFault(r.Host, 0, d.end.At, "full-disk", "power-loss")
 }
 
-// watch keeps what only the events tell.
-func (c *Checker) watch(e *sim.Event) {
+// recordProgress records the facts that the final state does not show.
+func (c *Checker) recordProgress(e *sim.Event) {
 	switch e.Kind {
 	case sim.OnBoot:
-		c.boots[e.Host] = e.Key.At
+		c.bootedAt[e.Host] = e.Key.At
 	case sim.OnJobDone:
 		if e.Input.(*step.JobDone).Err != "" {
-			c.broken[e.Host] = true // it has no device, or one that cannot do some job
+			c.jobFailed[e.Host] = true // it has no compute device, or one that cannot run some job
 		}
 	case sim.OnNote:
 		if n := e.Effect.(*step.Note); n.Kind == step.NoteApplied || n.Kind == step.NoteAuthored {
-			c.heard(e, n)
+			c.recordResult(e, n)
 		}
 	case sim.OnReply:
 		switch out := e.Effect.(*step.Reply); out.Status {
 		case step.Shown:
 			c.shown[model.RequestID{Host: e.Host, ID: out.Request}] = true
 		case step.Denied:
-			c.hopeless[model.RequestID{Host: e.Host, ID: out.Request}] = e.Key.At
+			c.deniedAt[model.RequestID{Host: e.Host, ID: out.Request}] = e.Key.At
 		}
 	}
 }
 
-// heard keeps who signed a result, committed or not, and when the host of a task first knew what is said of it.
-func (c *Checker) heard(e *sim.Event, n *step.Note) {
+// recordResult records which devices signed a result, committed or not, and when a requester first applied each result
+// and extension.
+func (c *Checker) recordResult(e *sim.Event, n *step.Note) {
 	o := c.LastNotedOp
 	if o == nil || o.Kind != "compute.result" && o.Kind != "compute.extend" {
 		return
@@ -242,9 +317,9 @@ func (c *Checker) heard(e *sim.Event, n *step.Note) {
 	task := decode.ToKey(a.Task)
 	if n.Kind == step.NoteAuthored {
 		if o.Kind == "compute.result" {
-			c.tried[effort{task, o.Chain.Device}] = true
+			c.signed[taskDevice{task, o.Chain.Device}] = true
 		}
-	} else if t := c.Ops[task]; t != nil && t.Host == e.Host && c.came[o.ID] == 0 {
-		c.came[o.ID] = e.Key.At
+	} else if t := c.Ops[task]; t != nil && t.Host == e.Host && c.arrivedAt[o.ID] == 0 {
+		c.arrivedAt[o.ID] = e.Key.At
 	}
 }

@@ -7,21 +7,22 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// prompting is what happened in the step under way of a host that may let it begin a task of others.
-type prompting struct {
+// startTriggers records what in a host's current step may allow it to start a task.
+type startTriggers struct {
 	step  sim.Key
-	any   bool         // room for another job, or a change of what its user or the rules of the space allow
-	tasks []decode.Key // that came, or were extended
+	any   bool         // any task may start: a job slot became free, or consent or rights changed
+	tasks []decode.Key // that arrived or were extended
 
-	over map[decode.Key]*model.Operation // acceptances that came in this life, by task
+	accepted map[decode.Key]*model.Operation // acceptances applied since the boot, by task
 }
 
-// vain is work at a task of which an acceptance had come.
-type vain struct {
+// lateWork is work on a task whose acceptance the worker had already applied.
+type lateWork struct {
 	at       time.Duration
 	event    string
 	host     sim.HostID
@@ -29,18 +30,18 @@ type vain struct {
 	accepted *model.Operation
 }
 
-// prompts takes in what may let a host begin a task.
-func (c *Checker) prompts(e *sim.Event) {
-	p := &c.prompted[e.Host]
-	if p.over == nil {
-		p.over = map[decode.Key]*model.Operation{}
+// recordTriggers records the events that may allow a host to start a task.
+func (c *Checker) recordTriggers(e *sim.Event) {
+	p := &c.triggers[e.Host]
+	if p.accepted == nil {
+		p.accepted = map[decode.Key]*model.Operation{}
 	}
 	if p.step != e.Key {
 		p.step, p.any, p.tasks = e.Key, false, p.tasks[:0]
 	}
 	switch e.Kind {
 	case sim.OnCrash:
-		clear(p.over)
+		clear(p.accepted)
 	case sim.OnJobDone, sim.OnBoot, sim.OnRequest:
 		p.any = true
 	case sim.OnNote:
@@ -52,7 +53,7 @@ func (c *Checker) prompts(e *sim.Event) {
 		switch o.Kind {
 		case "compute.task":
 			p.tasks = append(p.tasks, o.ID)
-			container.KeepEarliest(c.leisure.came, errand{e.Host, o.ID}, e.Key.At)
+			container.KeepEarliest(c.idle.learnedAt, assignment{e.Host, o.ID}, e.Key.At)
 		case "compute.extend":
 			if a, ok := model.DecodeArgs[model.ExtendArgs](c.CBOR, o); ok {
 				p.tasks = append(p.tasks, decode.ToKey(a.Task))
@@ -60,8 +61,8 @@ func (c *Checker) prompts(e *sim.Event) {
 		case "compute.accept":
 			a, ok := model.DecodeArgs[model.AcceptArgs](c.CBOR, o)
 			if t := c.Ops[decode.ToKey(a.Task)]; ok && t != nil && t.Chain.Device == o.Chain.Device {
-				p.over[t.ID] = o
-				container.KeepEarliest(c.leisure.over, errand{e.Host, t.ID}, e.Key.At)
+				p.accepted[t.ID] = o
+				container.KeepEarliest(c.idle.acceptedAt, assignment{e.Host, t.ID}, e.Key.At)
 			}
 		case "compute.offer":
 			p.any = p.any || o.Host == e.Host
@@ -71,27 +72,38 @@ func (c *Checker) prompts(e *sim.Event) {
 	}
 }
 
-// unprompted judges that a task is begun as soon as it can be (TASK-1): in the step in which it came, or in which there was room
-// for it. Who begins one in another step has let it lie.
-func (c *Checker) unprompted(e *sim.Event, task decode.Key) {
-	if p := c.prompted[e.Host]; !p.any && !slices.Contains(p.tasks, task) {
-		c.Fail(e.Key.At, e.ID(), "host %d began task %s in a step in which neither it came nor room for it: it let it lie", e.Host, decode.ShortID(task))
+// checkPromptStart checks that a task starts as soon as it can (TASK-1): in the step in which it arrives, or in which
+// it becomes able to run. A start in any other step means that the host had left it waiting.
+func (c *Checker) checkPromptStart(e *sim.Event, task decode.Key) {
+	c.props.promptStart.Check()
+	if p := c.triggers[e.Host]; !p.any && !slices.Contains(p.tasks, task) {
+		c.props.promptStart.Fail(report.On(e, e.Host).Ops(task),
+			"host %d started task %s late, in a step in which it neither arrived nor became able to run", e.Host, decode.ShortID(task))
 	}
 }
 
-// vainly notes that a host works at a task. Whether the acceptance that it knew holds is known at the end.
-func (c *Checker) vainly(e *sim.Event, task decode.Key) {
-	if o := c.prompted[e.Host].over[task]; o != nil {
-		c.vain = append(c.vain, vain{e.Key.At, e.ID(), e.Host, task, o})
+// recordWork records work on a task that the host knows to be accepted. Whether that acceptance is valid is known only
+// at the end.
+func (c *Checker) recordWork(e *sim.Event, task decode.Key) {
+	if o := c.triggers[e.Host].accepted[task]; o != nil {
+		c.lateWork = append(c.lateWork, lateWork{e.Key.At, e.ID(), e.Host, task, o})
+	} else {
+		c.props.noWorkAfterAcceptance.Check()
 	}
 }
 
-// wasted judges that nobody works at a task any more of which she knows that it is settled (TASK-1). Whoever may lose her rights
-// accepts nothing for sure.
-func (c *Checker) wasted(s *model.Space, hall *model.AuthzResult) {
-	for _, v := range c.vain {
-		if o := v.accepted; o.Space == s && !hall.IsVoid(o) && !s.PossiblyVoidAuthors()[o.Author] {
-			c.Fail(v.at, v.event, "host %d works at task %s, and knew of its acceptance %s", v.host, decode.ShortID(v.task), o)
+// checkLateWork checks that no host worked on a task that it knew to be settled (TASK-1). An acceptance is not final if
+// its author may lose its rights.
+func (c *Checker) checkLateWork(s *model.Space, authz *model.AuthzResult) {
+	for _, v := range c.lateWork {
+		switch o, p := v.accepted, c.props.noWorkAfterAcceptance; {
+		case o.Space != s:
+		case authz.IsVoid(o) || s.PossiblyVoidAuthors()[o.Author]:
+			p.Skip("acceptance may be invalidated")
+		default:
+			p.Check()
+			p.Fail(report.At(v.at, v.host).Event(v.event).Ops(v.task, o.ID),
+				"host %d worked on task %s after it had applied acceptance %s", v.host, decode.ShortID(v.task), o)
 		}
 	}
 }

@@ -4,42 +4,42 @@ import (
 	"bytes"
 	"cmp"
 	"crypto/sha256"
-	"fmt"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 )
 
-// drawn are the devices that the lottery draws for a task and for its extensions before an acceptance, by each ruling by which
-// its requester may have held it.
-func (c *Checker) drawn(s *model.Space, hall *model.AuthzResult, before container.Bitset, t *model.Operation, workers uint64) map[decode.Key]bool {
+// selected returns the devices that the lottery selects for a task and for its extensions in before, under every
+// authorization result that the requester may have used.
+func (c *Checker) selected(s *model.Space, authz *model.AuthzResult, before container.Bitset, t *model.Operation, workers uint64) map[decode.Key]bool {
 	all := map[decode.Key]bool{}
-	draw := func(at *model.Operation, k uint64) {
+	selectBy := func(at *model.Operation, k uint64) {
 		past := s.PastOf(at)
-		for _, r := range c.rulings(s, hall, past, before, at) {
+		for _, r := range c.possibleAuthz(s, authz, past, before, at) {
 			for _, d := range c.lottery(s, r, past, t, k) {
 				all[d] = true
 			}
 		}
 	}
-	draw(t, workers)
+	selectBy(t, workers)
 	for _, i := range before.Members() {
 		if o := s.Ops[i]; o.Kind == "compute.extend" && o.Chain.Device == t.Chain.Device {
 			if a, ok := model.DecodeArgs[model.ExtendArgs](c.CBOR, o); ok && decode.ToKey(a.Task) == t.ID {
-				draw(o, a.Workers)
+				selectBy(o, a.Workers)
 			}
 		}
 	}
 	return all
 }
 
-// rulings are those by which a requester may have drawn workers for an operation of its own: it knew what stands in the
-// operation's past, and perhaps what came until it was saved. What the whole run knows counts too, and that nothing is void,
-// which is nil.
-func (c *Checker) rulings(s *model.Space, hall *model.AuthzResult, past, before container.Bitset, at *model.Operation) []*model.AuthzResult {
-	all := []*model.AuthzResult{hall, nil, s.AuthorizeSet(past)}
+// possibleAuthz returns the authorization results under which a requester may have selected workers for one of its
+// operations. The requester knew the operation's causal past, and perhaps what arrived until the operation was saved.
+// The final result of the run counts too, and so does nil, under which nothing is invalidated.
+func (c *Checker) possibleAuthz(s *model.Space, authz *model.AuthzResult, past, before container.Bitset, at *model.Operation) []*model.AuthzResult {
+	all := []*model.AuthzResult{authz, nil, s.AuthorizeSet(past)}
 	known := slices.Clone(past)
 	for _, r := range s.RightsOps {
 		if i := r.Op.Index; before.Has(i) && !past.Has(i) && r.Op.At <= at.At+c.Truth.Node.DiskStrict {
@@ -50,8 +50,8 @@ func (c *Checker) rulings(s *model.Space, hall *model.AuthzResult, past, before 
 	return all
 }
 
-// lottery gives the first k devices by SHA-256("lgos-lottery-1" || task || device) among those whose last offer in a past,
-// by (clock, id), is not void by a ruling and consents. The requester's own device takes no part.
+// lottery returns the first k devices, ordered by SHA-256("lgos-lottery-1" || task || device), whose last valid offer
+// in past consents. Offers are ordered by (clock, id). The requester's own device takes no part.
 func (c *Checker) lottery(s *model.Space, by *model.AuthzResult, past container.Bitset, t *model.Operation, k uint64) []decode.Key {
 	last := map[decode.Key]*model.Operation{}
 	for _, i := range past.Members() {
@@ -78,45 +78,59 @@ func (c *Checker) lottery(s *model.Space, by *model.AuthzResult, past container.
 	return devices[:min(uint64(len(devices)), k)]
 }
 
-// worked judges one result of an honest worker: a device computes only what the lottery drew it for, by the offers before the
-// task or before an extension of it, wherever that stands. Where offers before one of these are void, it may have been held
-// while only some of them were, and nothing can be said.
-func (c *Checker) worked(s *model.Space, hall *model.AuthzResult, members container.Bitset, o *model.Operation, memo map[decode.Key]map[decode.Key]bool) (why string) {
+// checkResult checks one result of an honest worker up to its first violation. A worker gives only one result for a
+// task: after a crash it finds its answer on its disk, unless it has lost the disk.
+func (c *Checker) checkResult(s *model.Space, authz *model.AuthzResult, members container.Bitset, o *model.Operation,
+	memo map[decode.Key]map[decode.Key]bool, answered map[taskDevice]*model.Operation) {
+	a, _ := model.DecodeArgs[model.ResultArgs](c.CBOR, o)
+	k := taskDevice{decode.ToKey(a.Task), o.Chain.Device}
+	before := answered[k]
+	answered[k] = o
+	if !c.checkSelected(s, authz, members, o, memo) {
+		return
+	}
+	if before != nil && c.MayHaveLostDisk(o.Host, min(before.At, o.At)) {
+		c.props.singleResult.Skip("disk lost")
+	} else if c.props.singleResult.Check(); before != nil {
+		c.props.singleResult.Fail(report.At(o.At, o.Host).Ops(o.ID, before.ID, k.task),
+			"result %s by host %d repeated result %s of the same device for task %s", o, o.Host, before, decode.ShortID(k.task))
+	}
+}
+
+// checkSelected checks that a result names a task for which the lottery selected its device, from the offers before the
+// task or before any extension of it. If offers are invalidated, the lottery may have been held when only some of them
+// were, so the selection is unknown. It reports whether it found no violation.
+func (c *Checker) checkSelected(s *model.Space, authz *model.AuthzResult, members container.Bitset, o *model.Operation,
+	memo map[decode.Key]map[decode.Key]bool) bool {
+	c.props.validResult.Check()
 	a, ok := model.DecodeArgs[model.ResultArgs](c.CBOR, o)
 	t := c.Ops[decode.ToKey(a.Task)]
 	if !ok || t == nil || t.Space != s || t.Kind != "compute.task" || t.Index < 0 || !s.PastOf(o).Has(t.Index) {
-		return "it names no task of its past"
+		c.props.validResult.Fail(report.At(o.At, o.Host).Ops(o.ID), "result %s by host %d named no task in its causal past", o, o.Host)
+		return false
 	}
 	ta, ok := model.DecodeArgs[model.TaskArgs](c.CBOR, t)
 	if !ok {
-		return "its task has no arguments"
+		c.props.validResult.Fail(report.At(o.At, o.Host).Ops(o.ID), "result %s by host %d named a task without arguments", o, o.Host)
+		return false
 	}
 	all, known := memo[t.ID]
 	if !known {
-		all = c.drawn(s, hall, members, t, ta.Workers)
+		all = c.selected(s, authz, members, t, ta.Workers)
 		for _, i := range members.Members() {
-			if x := s.Ops[i]; x.Kind == "compute.offer" && hall.IsVoid(x) {
+			if x := s.Ops[i]; x.Kind == "compute.offer" && authz.IsVoid(x) {
 				all = nil
 				break
 			}
 		}
 		memo[t.ID] = all
 	}
-	if all != nil && !all[o.Chain.Device] {
-		return fmt.Sprintf("device %s was not drawn for task %s", decode.ShortID(o.Chain.Device), t)
+	if all == nil {
+		c.props.selectedWorkers.Skip(skipVoidOffer)
+	} else if c.props.selectedWorkers.Check(); !all[o.Chain.Device] {
+		c.props.selectedWorkers.Fail(report.At(o.At, o.Host).Ops(o.ID, t.ID),
+			"result %s by host %d came from device %s, which was not selected for task %s", o, o.Host, decode.ShortID(o.Chain.Device), t)
+		return false
 	}
-	return ""
-}
-
-// repeated says which result of the same device for the same task came before: a host that crashed finds on its disk what it
-// has answered, unless it lost that.
-func (c *Checker) repeated(o *model.Operation, answered map[effort]*model.Operation) string {
-	a, _ := model.DecodeArgs[model.ResultArgs](c.CBOR, o)
-	k := effort{decode.ToKey(a.Task), o.Chain.Device}
-	before := answered[k]
-	answered[k] = o
-	if before == nil || c.MayHaveLostDisk(o.Host, min(before.At, o.At)) {
-		return ""
-	}
-	return fmt.Sprintf("its device gave %s for task %s before", before, decode.ShortID(k.task))
+	return true
 }

@@ -11,9 +11,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// TestAWorkerIsDrawnByWhatItsRequesterKnew: an offer was void when the lottery was held and another became so later, so that
-// neither all that the run knows nor the offers as they were made tell who was drawn.
-func TestAWorkerIsDrawnByWhatItsRequesterKnew(t *testing.T) {
+// TestSelectionUsesRequesterKnowledge invalidates one offer before the lottery and another after it, so that neither
+// the final authorization result nor the original offers show which worker was selected.
+func TestSelectionUsesRequesterKnowledge(t *testing.T) {
 	const requester, adam, mia, max = 1, 2, 3, 4
 	for n := range 200 {
 		s := checktest.New(t, checkers.All, nil)
@@ -39,7 +39,7 @@ func TestAWorkerIsDrawnByWhatItsRequesterKnew(t *testing.T) {
 		s.Accept(requester, task, out, result)
 		s.Publish(adam, 0, s.Signers[adam-1].Write(s.Space, "rights.revoke", optest.Revoke(s.Signers[max-1]), nil, since))
 		if v := s.Finish()["compute"]; v.Outcome == sim.Fail {
-			t.Errorf("the worker was drawn when only one offer was void: %s", v.Why)
+			t.Errorf("the worker was selected when only one offer was invalidated: %s", v.Why)
 		}
 		return
 	}

@@ -1,0 +1,79 @@
+package compute
+
+import "github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+
+// properties are what the compute checker verifies (TASK-1 to TASK-4; I23, I24).
+type properties struct {
+	correctResult, validAcceptance, resultQuorum, selectedQuorum, validResult          *report.Property
+	selectedWorkers, singleResult, consent, withdrawalHonoured, jobLimit, correctModel *report.Property
+	consentHonoured, workerResponds, quorumAccepted, allWorkersAsked, resultShown      *report.Property
+	failureReported                                                                    *report.Property
+	promptStart, noIdleWorker, noWorkAfterAcceptance, modelCached, promptAcceptance    *report.Property
+	retryDoubling, retryInterval, giveUpDelay                                          *report.Property
+}
+
+func declareProperties(t *report.Table) properties {
+	return properties{
+		correctResult: t.Safety("correct-result",
+			"An output that an honest requester accepts equals that of the compute kernel's reference implementation."),
+		validAcceptance: t.Safety("valid-acceptance",
+			"An acceptance comes from the task's requester, and cites only valid results for that task with the accepted output."),
+		resultQuorum: t.Safety("result-quorum",
+			"An acceptance cites results from as many different identities as the task requires."),
+		selectedQuorum: t.Safety("selected-quorum",
+			"An acceptance cites only results of workers that the lottery selected."),
+		validResult: t.Safety("valid-result",
+			"An honest worker's result names a well-formed task in its causal past."),
+		selectedWorkers: t.Safety("selected-workers",
+			"An honest worker gives results only for tasks for which the lottery selected it."),
+		singleResult: t.Safety("single-result",
+			"A worker gives at most one result for a task, unless it has lost its disk."),
+		consent: t.Safety("consent",
+			"A node neither runs a task nor gives a result without its user's consent."),
+		withdrawalHonoured: t.Safety("withdrawal-honoured",
+			"After its user has withdrawn consent, a node does not report that it may compute."),
+		jobLimit: t.Safety("job-limit",
+			"A node runs no more jobs at once than its configuration and its user allow."),
+		correctModel: t.Safety("correct-model",
+			"A job runs with the model of its compute kernel."),
+		consentHonoured: t.Liveness("consent-honoured",
+			"After its user has given consent, a node reports that it may compute."),
+		workerResponds: t.Liveness("worker-responds",
+			"A selected worker that consents and is idle eventually gives a result."),
+		quorumAccepted: t.Liveness("quorum-accepted",
+			"A requester that has a quorum of equal results eventually accepts them."),
+		allWorkersAsked: t.Liveness("all-workers-asked",
+			"A requester without a quorum eventually asks every worker that had offered to compute."),
+		resultShown: t.Liveness("result-shown",
+			"A waiting client is shown the output that its node accepted."),
+		failureReported: t.Liveness("failure-reported",
+			"A waiting client is told when no worker is left to ask."),
+		promptStart: t.Conformance("prompt-start",
+			"A worker starts a task in the step in which the task arrives or becomes able to run."),
+		noIdleWorker: t.Conformance("no-idle-worker",
+			"A selected worker is not idle for a second while it knows of a task that it has not started."),
+		noWorkAfterAcceptance: t.Conformance("no-work-after-acceptance",
+			"A worker does not start or answer a task whose acceptance it has seen."),
+		modelCached: t.Conformance("model-cached",
+			"A node does not fetch a model that it has on its disk or has used since it booted."),
+		promptAcceptance: t.Conformance("prompt-acceptance",
+			"A requester accepts a quorum in the step that completes it."),
+		retryDoubling: t.Conformance("retry-doubling",
+			"Each retry doubles the number of workers, up to the number that offer, and adds at least one."),
+		retryInterval: t.Conformance("retry-interval",
+			"A requester asks more workers only when a timeout expires."),
+		giveUpDelay: t.Conformance("give-up-delay",
+			"A requester waits for its configured number of timeouts before it gives up a task."),
+	}
+}
+
+// Reasons for skipping a case that several properties share.
+const (
+	skipCutShort  = "run cut short"
+	skipHostDown  = "host down"
+	skipUnstable  = "host down, restarted or disk lost"
+	skipNotDue    = "not due by the end"
+	skipVoidOffer = "offer invalidated"
+	skipFault     = "fault open"
+	skipUnable    = "worker unable or unwilling"
+)

@@ -15,29 +15,31 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Availability reports, for each space, what could be read and written when, and judges that it was all that the faults allowed and no
-// more: a quorum of beacons in reach serves, one out of reach does not, and no person waits for ever (REP-1, REP-2, REP-4, REP-5).
+// Availability measures what could be read and written in each space over time, and checks that this is exactly what
+// the faults allowed: a reachable quorum of beacons serves, an unreachable one does not, and no client waits forever
+// (REP-1, REP-2, REP-4, REP-5).
 type Availability struct {
 	report.Builder
 	*model.History
+	props    availabilityProperties
 	attempts []*attempt
 	awaited  map[model.RequestID]*attempt
 	writes   []*model.Operation
 	owed     int // attempts that had to be served
-	barred   int // and those that could not be
-	shelves  shelves
+	cutOff   int // attempts that could not reach a quorum
+	remote   remoteSpaces
 }
 
 // attempt is a request that needs other hosts.
 type attempt struct {
 	*model.Request
-	mayNeed []*model.PlacementProposal // all that its host did not know to be retired when it was asked
-	needed  []*model.PlacementProposal // in force there when it was served, or given up
+	mayNeed []*model.PlacementProposal // the placements that its host did not know to be retired when asked
+	needed  []*model.PlacementProposal // those in force at its host when it was served or given up
 	answer  remoteAnswer
-	served  time.Duration // 0 while it is not
+	served  time.Duration // 0 until it is served
 }
 
-// remoteAnswer is what a view that waits for other hosts shows.
+// remoteAnswer is the reply to a view request that needs other hosts.
 type remoteAnswer struct {
 	Unknown bool            `cbor:"unknown"`
 	Ops     []decode.Key    `cbor:"ops"`
@@ -46,11 +48,16 @@ type remoteAnswer struct {
 	View    cbor.RawMessage `cbor:"view"`
 }
 
+// NewAvailability returns the availability checker of a run.
 func NewAvailability(b *model.History) *Availability {
-	return &Availability{
+	a := &Availability{
 		Builder: report.Builder{CheckerName: "availability"}, History: b, awaited: map[model.RequestID]*attempt{},
-		shelves: shelves{sources: map[decode.Key][]sim.HostID{}, stocked: map[decode.Key]stocked{}, booted: map[decode.Key][]time.Duration{}},
+		remote: remoteSpaces{
+			sources: map[decode.Key][]sim.HostID{}, spread: map[decode.Key]opSpread{}, booted: map[decode.Key][]time.Duration{},
+		},
 	}
+	a.props = report.Declare(&a.Builder, declareAvailability)
+	return a
 }
 
 // Name implements sim.Checker.
@@ -68,10 +75,10 @@ func (a *Availability) Observe(e *sim.Event) {
 		}
 	case sim.OnNote, sim.OnBoot, sim.OnCrash:
 		if a.Truth.Node.Shelf > 0 {
-			a.stocks(e)
+			a.trackHolders(e)
 		}
 	case sim.OnReply:
-		a.replied(e, e.Effect.(*step.Reply))
+		a.onReply(e, e.Effect.(*step.Reply))
 	}
 }
 
@@ -82,7 +89,7 @@ func (a *Availability) begin(r *model.Request) {
 	}
 }
 
-func (a *Availability) replied(e *sim.Event, out *step.Reply) {
+func (a *Availability) onReply(e *sim.Event, out *step.Reply) {
 	r := a.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]
 	if r != nil && out.Status == step.Accepted && a.Ops[r.Op] != nil {
 		if a.writes = append(a.writes, a.Ops[r.Op]); !r.IsRemote() {
@@ -104,107 +111,164 @@ func (a *Availability) replied(e *sim.Event, out *step.Reply) {
 // Verdict implements sim.Checker.
 func (a *Availability) Verdict(end sim.End) sim.Verdict {
 	s := a.TakeSnapshot(end.At, end.View, true)
-	writes := byLocus(a.History, a.writes)
+	writes := byElement(a.History, a.writes)
 	services := make([][3]service, len(a.Spaces))
 	for _, x := range a.attempts {
 		due := x.At + a.Truth.Node.Round
 		late := due + a.Truth.Node.Round/8
-		if x.served == 0 && (x.HostDown && x.HostDownAt <= late || late > end.At) {
+		if x.served == 0 && x.HostDown && x.HostDownAt <= late {
+			a.skip(x, skipHostDown)
 			continue
 		}
-		if a.Checked++; x.IsRemote() && (x.FirstStatus == 0 || x.RepliedAt > late) && !a.Truth.Backgrounded(x.Host, x.At, late) {
-			a.Fail(late, x.Event, "host %d kept its person waiting for request %d (%s) of %v: after %v it is to say that it does not know", x.Host, x.ID, x.Kind, x.At, a.Truth.Node.Round)
+		if x.served == 0 && late > end.At {
+			a.skip(x, skipNotDue)
+			continue
 		}
+		a.Checked++
+		a.checkWait(x, late)
 		switch {
 		case x.Kind == "view_across":
-			for _, sp := range a.fetched(x, due) {
+			for _, sp := range a.checkViewAcross(x, due) {
 				services[sp.Number][2].add(x, due)
 			}
 		case x.FirstStatus == step.Denied:
 		case x.Kind == "view_quorum":
-			a.judge(x, due, writes[locusOf(a.History, x.Request)])
+			a.checkQuorum(x, due, writes[elementOf(a.History, x.Request)])
 			services[a.SpaceByID[x.Space].Number][0].add(x, due)
 		default:
-			a.judge(x, due, nil)
+			a.checkQuorum(x, due, nil)
 			services[a.SpaceByID[x.Space].Number][1].add(x, due)
 		}
 	}
-	told := append(a.report(services), a.owed, "had to be served", a.barred, "cut off from a quorum")
+	summary := append(a.addMetrics(services), a.owed, "had to be served", a.cutOff, "cut off from a quorum")
 	if end.Cut == "" && len(a.PlacementProposals) > 0 {
-		told = append(told, a.settled(s), "hosts know the moves to be over")
+		summary = append(summary, a.checkMigrations(s), "replicas with no move pending")
+	} else if len(a.PlacementProposals) > 0 {
+		a.props.migrationCompletes.Skip("run cut short")
 	}
 	if a.Truth.Node.Shelf > 0 {
-		told = append(told, a.shelves.compared, fmt.Sprintf("queries answered anew; no host keeps over %.1f %% of the graph", a.widest(s, end.View)))
-		a.Metric("copies up to date though a holder lies", float64(a.shelves.doubted), "")
-		a.Metric("priority subgraphs up to date", float64(a.shelves.followed), "")
-		a.Metric("priority subgraphs stale, with all that was in reach", float64(a.shelves.outlived), "")
+		summary = append(summary, a.remote.compared,
+			fmt.Sprintf("queries recomputed; no host stores more than %.1f %% of the graph", a.largestShare(s, end.View)))
+		a.Metric("copies up to date though a holder lies", float64(a.remote.freshDespiteByzantine), "")
+		a.Metric("priority subgraphs up to date", float64(a.remote.freshSubgraphs), "")
+		a.Metric("priority subgraphs stale, with all that was in reach", float64(a.remote.staleSubgraphs), "")
 	}
 	for _, sp := range a.Spaces {
 		if t := &a.Truth.Spaces[sp.Number]; t.Priority.Keepers != nil {
-			told = append(told, a.kept(sp, end), "bodies at the priority beacons of "+t.Name)
+			summary = append(summary, a.checkPriorityDisks(sp, end), "bodies at the priority beacons of "+t.Name)
 		}
 	}
 	a.Metric("attempts that had to be served", float64(a.owed), "")
-	a.Metric("attempts cut off from a quorum", float64(a.barred), "")
-	return a.Build(end, report.Counts(told...))
+	a.Metric("attempts cut off from a quorum", float64(a.cutOff), "")
+	return a.Build(end, report.Counts(summary...))
 }
 
-// judge holds an attempt to the beacons that its host could reach. Each concurrent write to its element may cost a read one more turn.
-func (a *Availability) judge(x *attempt, due time.Duration, rivals []*model.Operation) {
+// violation starts a violation that concerns the attempt's request.
+func (x *attempt) violation(at time.Duration) report.Violation {
+	return report.At(at, x.Host).Event(x.Event).Request(x.ID)
+}
+
+// skip counts an attempt whose outcome is not checked.
+func (a *Availability) skip(x *attempt, reason string) {
+	if x.IsRemote() {
+		a.props.boundedWait.Skip(reason)
+	}
+	if x.Kind == "view_across" {
+		a.props.remoteFetch.Skip(reason)
+	} else {
+		a.props.quorumServes.Skip(reason)
+	}
+}
+
+// checkWait checks that a request which waits for other hosts got some reply by the deadline.
+func (a *Availability) checkWait(x *attempt, deadline time.Duration) {
+	switch p := a.props.boundedWait; {
+	case !x.IsRemote():
+	case x.FirstStatus != 0 && x.RepliedAt <= deadline:
+		p.Check()
+	case a.Truth.Backgrounded(x.Host, x.At, deadline):
+		p.Skip("background tab")
+	default:
+		p.Check()
+		p.Fail(x.violation(deadline),
+			"host %d left request %d (%s), made at %v, without a reply for more than %v", x.Host, x.ID, x.Kind, x.At, a.Truth.Node.Round)
+	}
+}
+
+// checkQuorum checks the outcome of an attempt against the beacons that its host could reach. Each concurrent write to
+// the element may cost a read one more round trip.
+func (a *Availability) checkQuorum(x *attempt, due time.Duration, concurrent []*model.Operation) {
 	until := due
 	if x.served > 0 {
 		until = min(due, x.served)
 	}
 	for _, p := range x.needed {
 		if !truth.QuorumMet(&p.Placement, func(h sim.HostID) bool { return !a.Truth.Severed(x.Host, h, x.At, until) }) {
-			if a.barred++; x.served == until {
-				a.Fail(until, x.Event, "host %d served request %d (%s), though it could not reach %d of the beacons %v since it was asked", x.Host, x.ID, x.Kind, p.Acks, p.Beacons)
+			a.props.quorumRequired.Check()
+			if a.cutOff++; x.served == until {
+				a.props.quorumRequired.Fail(x.violation(until),
+					"host %d served request %d (%s) although it could not reach %d of the beacons %v", x.Host, x.ID, x.Kind, p.Acks, p.Beacons)
 			}
 			return
 		}
 	}
-	turns, needs := 2, slices.Clone(x.mayNeed) // the second for what either end lacks
-	for _, o := range rivals {
+	roundTrips, needs := 2, slices.Clone(x.mayNeed) // the second transfers what either side lacks
+	for _, o := range concurrent {
 		if o.At >= x.At && o.At < due {
-			turns++
+			roundTrips++
 		}
 	}
 	for _, p := range a.PlacementProposals {
 		if decode.ToKey(p.Op.Header.Space) == x.Space && p.Op.At >= x.At && p.Op.At < due {
-			turns, needs = turns+2, append(needs, p)
+			roundTrips, needs = roundTrips+2, append(needs, p)
 		}
 	}
 	inReach := func(h sim.HostID) bool {
-		return a.Truth.Reachable(h, x.Host, x.At, due) && a.Truth.RoundFits(h, x.Host, turns, 0)
+		return a.Truth.Reachable(h, x.Host, x.At, due) && a.Truth.RoundFits(h, x.Host, roundTrips, 0)
 	}
-	if x.Kind == "place_space" || slices.ContainsFunc(needs, func(p *model.PlacementProposal) bool { return !truth.QuorumMet(&p.Placement, inReach) }) {
+	if x.Kind == "place_space" {
+		a.props.quorumServes.Skip("placement request")
 		return
 	}
+	if slices.ContainsFunc(needs, func(p *model.PlacementProposal) bool { return !truth.QuorumMet(&p.Placement, inReach) }) {
+		a.props.quorumServes.Skip("no quorum reliably reachable")
+		return
+	}
+	a.props.quorumServes.Check()
 	if a.owed++; x.served != until {
-		a.Fail(due, x.Event, "host %d did not serve request %d (%s) of %v in space %s by %v, though %d of the beacons %v were in reach all that time",
+		a.props.quorumServes.Fail(x.violation(due).Space(x.Space),
+			"host %d did not serve request %d (%s), made at %v in space %s, by %v although %d of the beacons %v were reachable",
 			x.Host, x.ID, x.Kind, x.At, a.Truth.Spaces[a.SpaceByID[x.Space].Number].Name, due, needs[0].Acks, needs[0].Beacons)
 	}
 }
 
-// settled judges that in the end no space needs its former beacons, and counts the hosts at which that is so.
-func (a *Availability) settled(s *model.Snapshot) (hosts int) {
+// checkMigrations checks that at the end no space still needs its former beacons, and counts the replicas that need
+// only one placement.
+func (a *Availability) checkMigrations(s *model.Snapshot) (hosts int) {
 	honest := func(h sim.HostID) bool { return a.Truth.Host(h).Honest }
 	for _, k := range s.Replicas {
 		switch all := a.PlacementsInForce(k.Host, k.Space.ID); {
 		case len(all) == 1:
 			hosts++
-		case len(all) > 1 && !slices.ContainsFunc(all, func(p *model.PlacementProposal) bool { return !truth.QuorumMet(&p.Placement, honest) }):
-			a.Fail(s.At, "", "host %d still needs the beacons %v, which were to be replaced by %v since %v", k.Host, all[0].Beacons, all[1].Beacons, all[1].Op.At)
+			a.props.migrationCompletes.Check()
+		case len(all) == 0:
+		case slices.ContainsFunc(all, func(p *model.PlacementProposal) bool { return !truth.QuorumMet(&p.Placement, honest) }):
+			a.props.migrationCompletes.Skip("no honest quorum")
+		default:
+			a.props.migrationCompletes.Check()
+			a.props.migrationCompletes.Fail(report.At(s.At, k.Host).Space(k.Space.ID),
+				"host %d still needed the beacons %v at the end, although their move to %v began at %v",
+				k.Host, all[0].Beacons, all[1].Beacons, all[1].Op.At)
 		}
 	}
 	return hosts
 }
 
-// service is what became of one kind of attempts in one space.
+// service collects the outcomes of one kind of attempt in one space.
 type service struct {
 	asked   int
 	took    []time.Duration // of those served in time
-	seconds [][2]int        // asked in each, and served in time of these
+	seconds [][2]int        // for each second: attempts made, and those of them served in time
 }
 
 func (s *service) add(x *attempt, due time.Duration) {
@@ -217,8 +281,9 @@ func (s *service) add(x *attempt, due time.Duration) {
 	}
 }
 
-// report gives each space's shares as metrics and, where not all was served, over time; and the sums for the verdict.
-func (a *Availability) report(services [][3]service) (told []any) {
+// addMetrics records each space's served share as a metric and, if it is below 100 %, as a time series. It returns the
+// totals for the verdict's sentence.
+func (a *Availability) addMetrics(services [][3]service) (summary []any) {
 	for kind, name := range [...]string{"quorum reads", "durable writes", "fetches"} {
 		var all service
 		for i := range services {
@@ -240,8 +305,8 @@ func (a *Availability) report(services [][3]service) (told []any) {
 		}
 		if all.asked > 0 {
 			a.Percentiles("time of "+name, all.took, all.asked)
-			told = append(told, len(all.took), fmt.Sprintf("of %d %s in time", all.asked, name))
+			summary = append(summary, len(all.took), fmt.Sprintf("of %d %s in time", all.asked, name))
 		}
 	}
-	return told
+	return summary
 }

@@ -12,15 +12,15 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// access is one operation of a history on a grow-only set of small numbers.
+// access is one operation in the history of a grow-only set of small numbers.
 type access struct {
 	host           sim.HostID
-	call, returned time.Duration // forever, of an addition that was never acknowledged
+	call, returned time.Duration // returned is truth.Forever for an addition that was never acknowledged
 	event          string
 	read           bool
 	added          int
 	seen           container.Bitset
-	missed         int // of an addition: by how many reads
+	missed         int // for an addition: how many reads do not see it
 }
 
 func (a *access) String() string {
@@ -30,48 +30,49 @@ func (a *access) String() string {
 	return fmt.Sprint("add ", a.added)
 }
 
-// grown is a state of the set, and how many reads came before.
-type grown struct {
+// setState is a state of the set, with the number of reads linearized so far.
+type setState struct {
 	set   container.Bitset
 	reads int
 }
 
-// growSet is porcupine's model of a grow-only set. All reads that miss an addition stand before it in any linearization; the model says
-// so early, which spares the search every order of concurrent additions. Each step takes one of a budget, and none is legal beyond it.
+// growSet returns porcupine's model of a grow-only set. In any linearization, all reads that miss an addition precede
+// it. The model enforces this early, which saves the search from trying every order of concurrent additions. Each step
+// uses one unit of the budget, and no step is legal once it is spent.
 func growSet(budget *int) porcupine.Model {
 	return porcupine.Model{
-		Init: func() any { return grown{} },
+		Init: func() any { return setState{} },
 		Step: func(state, input, _ any) (bool, any) {
-			s, a := state.(grown), input.(*access)
+			s, a := state.(setState), input.(*access)
 			if *budget--; *budget < 0 {
 				return false, s
 			}
 			if a.read {
-				return slices.Equal(a.seen, s.set), grown{s.set, s.reads + 1}
+				return slices.Equal(a.seen, s.set), setState{s.set, s.reads + 1}
 			}
-			return s.reads >= a.missed, grown{s.set.With(a.added), s.reads}
+			return s.reads >= a.missed, setState{s.set.With(a.added), s.reads}
 		},
 		Equal: func(a, b any) bool {
-			return a.(grown).reads == b.(grown).reads && slices.Equal(a.(grown).set, b.(grown).set)
+			return a.(setState).reads == b.(setState).reads && slices.Equal(a.(setState).set, b.(setState).set)
 		},
 		DescribeOperation: func(input, _ any) string { return input.(*access).String() },
-		DescribeState:     func(state any) string { return fmt.Sprint(state.(grown).set.Members()) },
+		DescribeState:     func(state any) string { return fmt.Sprint(state.(setState).set.Members()) },
 	}
 }
 
-// Caps on the history of one element, by count: a time limit would make verdicts differ from machine to machine.
+// Caps on the history of one element. They are counts, because a time limit would make verdicts depend on the machine.
 const (
 	maxAccesses = 10_000
 	maxSteps    = 1_000_000
 )
 
-// linearize asks porcupine (Wing and Gong 1993; Lowe 2017). Over a cap the result is porcupine.Unknown.
+// linearize checks a history with porcupine (Wing and Gong 1993; Lowe 2017). Above a cap it returns porcupine.Unknown.
 func linearize(history []*access, steps int) (porcupine.CheckResult, porcupine.LinearizationInfo) {
 	if len(history) > maxAccesses {
 		return porcupine.Unknown, porcupine.LinearizationInfo{}
 	}
 	var ops []porcupine.Operation
-	var lanes []time.Duration // of the picture: until when each is taken
+	var rows []time.Duration // of the visualization: until when each is occupied
 	for _, a := range history {
 		a.missed = 0
 		for _, r := range history {
@@ -79,12 +80,12 @@ func linearize(history []*access, steps int) (porcupine.CheckResult, porcupine.L
 				a.missed++
 			}
 		}
-		lane := slices.IndexFunc(lanes, func(until time.Duration) bool { return until < a.call })
-		if lane < 0 {
-			lane, lanes = len(lanes), append(lanes, 0)
+		row := slices.IndexFunc(rows, func(until time.Duration) bool { return until < a.call })
+		if row < 0 {
+			row, rows = len(rows), append(rows, 0)
 		}
-		lanes[lane] = a.returned
-		ops = append(ops, porcupine.Operation{ClientId: lane, Input: a, Call: int64(a.call), Return: int64(a.returned)})
+		rows[row] = a.returned
+		ops = append(ops, porcupine.Operation{ClientId: row, Input: a, Call: int64(a.call), Return: int64(a.returned)})
 	}
 	result, info := porcupine.CheckOperationsVerbose(growSet(&steps), ops, 0)
 	if steps < 0 {
@@ -93,7 +94,8 @@ func linearize(history []*access, steps int) (porcupine.CheckResult, porcupine.L
 	return result, info
 }
 
-// overlapping counts the accesses that returned and overlap another such, and all that returned. The history is in the order of calls.
+// overlapping counts the completed accesses that overlap another completed one, and all completed accesses. The history
+// must be sorted by call time.
 func overlapping(history []*access) (n, of int) {
 	history = slices.DeleteFunc(slices.Clone(history), func(a *access) bool { return a.returned == truth.Forever })
 	latest := time.Duration(-1)

@@ -26,7 +26,7 @@ func orderable(history []*access, set container.Bitset) bool {
 	return len(history) == 0
 }
 
-// TestGrowSetIsExact: what the model tells porcupine early changes no verdict.
+// TestGrowSetIsExact checks that the model's early pruning changes no verdict.
 func TestGrowSetIsExact(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var history []*access
@@ -44,7 +44,8 @@ func TestGrowSetIsExact(t *testing.T) {
 	})
 }
 
-// TestGrowSetCap: sixty additions that wait for beacons are no burden, and a search that is cut short refuses nothing.
+// TestGrowSetCap checks that sixty pending additions need few steps, and that a search that is cut short rejects
+// nothing.
 func TestGrowSetCap(t *testing.T) {
 	var history []*access
 	for i := range 60 {

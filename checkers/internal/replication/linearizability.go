@@ -20,22 +20,24 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Linearizability judges that the operations on each element are a linearizable grow-only set (REP-5). An operation is added between its
-// signing and the instant at which beacons make it durable; a quorum read sees the whole set. A read that was answered with unknown is no
-// part of the history, and a write that never became durable may take effect at any time, or never.
+// Linearizability checks that the operations on each element form a linearizable grow-only set (REP-5). An operation is
+// added at some point between its signing and the time at which beacons make it durable; a quorum read returns the
+// whole set. A read that returned unknown is not part of the history. A write that never became durable may take effect
+// at any time, or never.
 type Linearizability struct {
 	report.Builder
 	*model.History
+	props    linearizabilityProperties
 	writes   []*model.Operation
 	acked    map[decode.Key]time.Duration
-	reads    map[locus][]quorumRead
-	loci     []locus // as they were first read
+	reads    map[elementKey][]quorumRead
+	elements []elementKey // in the order of their first reads
 	outages  []outage
 	evidence map[string][]byte
 }
 
-// locus is an element of a space: one partition of the history.
-type locus struct {
+// elementKey identifies an element of a space. Each element has a history of its own.
+type elementKey struct {
 	space   decode.Key
 	element decode.ElementID
 }
@@ -45,14 +47,20 @@ type quorumRead struct {
 	ops []decode.Key
 }
 
-// outage is a time in which a beacon was down.
+// outage is an interval in which a beacon was down.
 type outage struct {
 	beacon     sim.HostID
 	begin, end time.Duration
 }
 
+// NewLinearizability returns the linearizability checker of a run.
 func NewLinearizability(b *model.History) *Linearizability {
-	return &Linearizability{Builder: report.Builder{CheckerName: "linearizability"}, History: b, acked: map[decode.Key]time.Duration{}, reads: map[locus][]quorumRead{}}
+	l := &Linearizability{
+		Builder: report.Builder{CheckerName: "linearizability"}, History: b,
+		acked: map[decode.Key]time.Duration{}, reads: map[elementKey][]quorumRead{},
+	}
+	l.props = report.Declare(&l.Builder, declareLinearizability)
+	return l
 }
 
 // Name implements sim.Checker.
@@ -78,7 +86,7 @@ func (l *Linearizability) Observe(e *sim.Event) {
 	case sim.OnReply:
 		out := e.Effect.(*step.Reply)
 		if r := l.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]; r != nil && r.Kind == "view_quorum" && out.Status == step.Shown {
-			l.shown(r, out.Body)
+			l.onRead(r, out.Body)
 		}
 	case sim.OnCrash:
 		if l.Truth.Host(e.Host).Beacon {
@@ -93,33 +101,35 @@ func (l *Linearizability) Observe(e *sim.Event) {
 	}
 }
 
-func (l *Linearizability) shown(r *model.Request, body []byte) {
+func (l *Linearizability) onRead(r *model.Request, body []byte) {
+	l.props.wellFormedReads.Check()
 	var a remoteAnswer
 	if l.WideCBOR.Unmarshal(body, &a) != nil {
-		l.Fail(r.RepliedAt, r.Event, "host %d answers the quorum read %d with %s", r.Host, r.ID, model.DiagnoseCBOR(body))
-	} else if at := locusOf(l.History, r); !a.Unknown {
+		l.props.wellFormedReads.Fail(report.At(r.RepliedAt, r.Host).Event(r.Event).Request(r.ID),
+			"host %d answered request %d, a quorum read, with %s", r.Host, r.ID, model.DiagnoseCBOR(body))
+	} else if at := elementOf(l.History, r); !a.Unknown {
 		if l.reads[at] == nil {
-			l.loci = append(l.loci, at)
+			l.elements = append(l.elements, at)
 		}
 		l.reads[at] = append(l.reads[at], quorumRead{r, a.Ops})
 	}
 }
 
-// locusOf is the element that a request names; zero if none.
-func locusOf(b *model.History, r *model.Request) locus {
-	at := locus{space: r.Space}
+// elementOf returns the element that a request names. Its element id is zero if the request names none.
+func elementOf(b *model.History, r *model.Request) elementKey {
+	at := elementKey{space: r.Space}
 	if w := new(model.RequestArgs); b.CBOR.Unmarshal(r.Body, w) == nil {
 		copy(at.element[:], w.Element)
 	}
 	return at
 }
 
-// byLocus lists for each element those of some operations that make or change it.
-func byLocus(b *model.History, ops []*model.Operation) map[locus][]*model.Operation {
-	all := map[locus][]*model.Operation{}
+// byElement groups operations by the elements that they create or change.
+func byElement(b *model.History, ops []*model.Operation) map[elementKey][]*model.Operation {
+	all := map[elementKey][]*model.Operation{}
 	for _, o := range ops {
 		for _, m := range b.Mutations(o) {
-			at := locus{decode.ToKey(o.Header.Space), decode.ReferencedElement(m.Parts[1])}
+			at := elementKey{decode.ToKey(o.Header.Space), decode.ReferencedElement(m.Parts[1])}
 			if m.Code == model.CreateNode || m.Code == model.CreateRelation {
 				at.element = model.ElementOf(o, m.Index)
 			}
@@ -136,29 +146,36 @@ func (l *Linearizability) Sample(time.Duration, sim.View) {}
 
 // Verdict implements sim.Checker.
 func (l *Linearizability) Verdict(end sim.End) sim.Verdict {
-	l.TakeSnapshot(end.At, end.View, true) // which finds what liars wrote
-	writes := byLocus(l.History, l.writes)
-	var reads, overlaps, returned, bereft int
-	for _, at := range l.loci {
+	l.TakeSnapshot(end.At, end.View, true) // also discovers the operations of Byzantine authors
+	writes := byElement(l.History, l.writes)
+	var reads, overlaps, returned, afterCrash int
+	for _, at := range l.elements {
 		history, ids := l.history(writes[at], l.reads[at])
 		n, of := overlapping(history)
-		reads, overlaps, returned, bereft = reads+len(l.reads[at]), overlaps+n, returned+of, bereft+l.bereft(at.space, history)
+		reads, overlaps, returned = reads+len(l.reads[at]), overlaps+n, returned+of
+		afterCrash += l.readsAfterBeaconCrash(at.space, history)
 		l.Checked += len(history)
 		switch result, info := linearize(history, maxSteps); result {
+		case porcupine.Ok:
+			l.props.growOnlySet.CheckN(len(history))
 		case porcupine.Unknown:
-			l.Inconclusive = fmt.Sprintf("the history of element %.6x, of %d operations, is over the cap of %d operations or %d steps", at.element, len(history), maxAccesses, maxSteps)
+			l.props.growOnlySet.SkipN("history over the cap", len(history))
+			l.Inconclusive = fmt.Sprintf("the history of element %.6x, with %d operations, exceeds the cap of %d operations or %d search steps",
+				at.element, len(history), maxAccesses, maxSteps)
 		case porcupine.Illegal:
-			l.refuse(at, history, ids, info)
+			l.props.growOnlySet.CheckN(len(history))
+			l.reportIllegal(at, history, ids, info)
 		}
 	}
 	l.Metric("quorum reads", float64(reads), "")
 	l.Metric("operations that overlap another on their element", report.Percent(overlaps, max(returned, 1)), "%")
-	l.Metric("reads after a beacon died mid-write", float64(bereft), "")
-	return l.Build(end, report.Counts(reads, "quorum reads", l.Checked-reads, "writes", len(l.loci), "elements", overlaps, fmt.Sprintf("of %d overlap", returned), bereft, "reads after a beacon died mid-write"))
+	l.Metric("reads after a beacon died mid-write", float64(afterCrash), "")
+	return l.Build(end, report.Counts(reads, "quorum reads", l.Checked-reads, "writes", len(l.elements), "elements",
+		overlaps, fmt.Sprintf("of %d overlap", returned), afterCrash, "reads after a beacon died mid-write"))
 }
 
-// history numbers the operations on one element, and lists all accesses in the order of their calls. When liars wrote is not known, so
-// that theirs are left out.
+// history numbers the operations on one element, and lists all accesses by call time. Operations of Byzantine authors
+// are left out, because the time of their writing is unknown.
 func (l *Linearizability) history(writes []*model.Operation, reads []quorumRead) (history []*access, ids []decode.Key) {
 	numbers := map[decode.Key]int{}
 	number := func(id decode.Key) int {
@@ -183,14 +200,15 @@ func (l *Linearizability) history(writes []*model.Operation, reads []quorumRead)
 	return history, ids
 }
 
-// bereft counts the reads that returned while a beacon was down that had died amid a write to their element.
-func (l *Linearizability) bereft(space decode.Key, history []*access) int {
+// readsAfterBeaconCrash counts the reads that returned while a beacon was down that had crashed during a write to their
+// element.
+func (l *Linearizability) readsAfterBeaconCrash(space decode.Key, history []*access) int {
 	var reads container.Bitset
 	for _, x := range l.outages {
-		amid := func(a *access) bool {
+		during := func(a *access) bool {
 			return !a.read && a.call < x.begin && x.begin < a.returned && a.returned != truth.Forever
 		}
-		if !slices.Contains(l.Truth.Host(x.beacon).Spaces, space) || !slices.ContainsFunc(history, amid) {
+		if !slices.Contains(l.Truth.Host(x.beacon).Spaces, space) || !slices.ContainsFunc(history, during) {
 			continue
 		}
 		for i, a := range history {
@@ -202,8 +220,9 @@ func (l *Linearizability) bereft(space decode.Key, history []*access) int {
 	return reads.Count()
 }
 
-// refuse tells of the first access to return that the longest linearization leaves out, and keeps the first history that was refused.
-func (l *Linearizability) refuse(at locus, history []*access, ids []decode.Key, info porcupine.LinearizationInfo) {
+// reportIllegal reports the earliest-returning access that the longest partial linearization leaves out. It keeps the
+// first illegal history as evidence.
+func (l *Linearizability) reportIllegal(at elementKey, history []*access, ids []decode.Key, info porcupine.LinearizationInfo) {
 	var longest []int
 	for _, p := range info.PartialLinearizations()[0] { // in no order
 		if cmp.Or(cmp.Compare(len(p), len(longest)), slices.Compare(p, longest)) > 0 {
@@ -211,7 +230,7 @@ func (l *Linearizability) refuse(at locus, history []*access, ids []decode.Key, 
 		}
 	}
 	var stuck *access
-	var text, picture bytes.Buffer
+	var text, html bytes.Buffer
 	for i, a := range history {
 		if !slices.Contains(longest, i) && (stuck == nil || a.returned < stuck.returned) {
 			stuck = a
@@ -222,22 +241,25 @@ func (l *Linearizability) refuse(at locus, history []*access, ids []decode.Key, 
 		}
 		text.WriteByte('\n')
 	}
-	l.Fail(stuck.returned, stuck.event, "porcupine refuses the history of element %.6x: %d of its %d operations have an order, and none fits what host %d did from %v to %v (%v); see %s",
-		at.element, len(longest), len(history), stuck.host, stuck.call, stuck.returned, stuck, pictureFile)
+	creator := decode.ToKey(at.element[:len(decode.Key{})])
+	l.props.growOnlySet.Fail(report.At(stuck.returned, stuck.host).Event(stuck.event).Ops(creator).Space(at.space),
+		"the history of element %.6x is not linearizable: only %d of its %d operations can be ordered, "+
+			"and no order fits the access of host %d from %v to %v (%v); see %s",
+		at.element, len(longest), len(history), stuck.host, stuck.call, stuck.returned, stuck, visualizationFile)
 	if l.evidence != nil {
 		return
 	}
 	l.evidence = map[string][]byte{historyFile: append([]byte("call_ns\treturn_ns\thost\toperation\n"), text.Bytes()...)}
-	if steps := math.MaxInt; porcupine.Visualize(growSet(&steps), info, &picture) == nil {
-		l.evidence[pictureFile] = picture.Bytes()
+	if steps := math.MaxInt; porcupine.Visualize(growSet(&steps), info, &html) == nil {
+		l.evidence[visualizationFile] = html.Bytes()
 	}
 }
 
-// Files that a failure leaves.
+// The files that a failure leaves in the run's folder.
 const (
-	historyFile = "linearizability.tsv"
-	pictureFile = "linearizability.html"
+	historyFile       = "linearizability.tsv"
+	visualizationFile = "linearizability.html"
 )
 
-// Evidence gives, by name, the files for the run's folder: the history that was refused, and porcupine's picture of it.
+// Evidence returns the files for the run's folder, by name: the illegal history and porcupine's visualization of it.
 func (l *Linearizability) Evidence() map[string][]byte { return l.evidence }

@@ -15,35 +15,38 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// shelves is what availability has seen of views over spaces that their hosts do not hold (REP-4).
-type shelves struct {
-	holders  map[decode.Key][]sim.HostID
-	sources  map[decode.Key][]sim.HostID
-	stocked  map[decode.Key]stocked         // by operation
-	booted   map[decode.Key][]time.Duration // by space: when holders did
-	down     container.Bitset               // hosts that are
-	compared int
-	doubted  int // copies that had to be up to date though a holder lies
-	followed int // and those of priority subgraphs that had to be
-	outlived int // stale ones of these that had to have what their lenders had
+// remoteSpaces is the state for checking views of spaces that their hosts do not replicate (REP-4).
+type remoteSpaces struct {
+	holders map[decode.Key][]sim.HostID    // by space
+	sources map[decode.Key][]sim.HostID    // by space: the holders that are beacons
+	spread  map[decode.Key]opSpread        // by operation
+	booted  map[decode.Key][]time.Duration // by space: when its holders restarted
+	down    container.Bitset               // hosts that are down
+
+	// Metrics.
+	compared              int // queries recomputed
+	freshDespiteByzantine int // copies that had to be up to date although a holder is Byzantine
+	freshSubgraphs        int // copies of priority subgraphs that had to be up to date
+	staleSubgraphs        int // stale copies of priority subgraphs that had to have what their servers had
 }
 
-// holders of a space, liars too.
+// holders returns the hosts that replicate a space, including Byzantine ones.
 func (a *Availability) holders(space decode.Key) []sim.HostID {
-	if a.shelves.holders == nil {
-		a.shelves.holders = map[decode.Key][]sim.HostID{}
+	if a.remote.holders == nil {
+		a.remote.holders = map[decode.Key][]sim.HostID{}
 		for i := range a.Truth.Hosts {
 			for _, id := range a.Truth.Hosts[i].Spaces {
-				a.shelves.holders[id] = append(a.shelves.holders[id], sim.HostID(i+1))
+				a.remote.holders[id] = append(a.remote.holders[id], sim.HostID(i+1))
 			}
 		}
 	}
-	return a.shelves.holders[space]
+	return a.remote.holders[space]
 }
 
-// fetched judges a view across spaces, and gives these. It is made of admissible operations alone; unless it says that it is stale, of
-// all that every holder had; it is not stale where holders were in reach; and a query is answered as these operations have it.
-func (a *Availability) fetched(x *attempt, due time.Duration) (spaces []*model.Space) {
+// checkViewAcross checks a view across spaces, and returns the spaces that had to be fetched. The view consists of
+// admissible operations only. Unless it is marked stale, it has all that every holder had. It is not stale if holders
+// were reachable. A query's result must follow from these operations.
+func (a *Availability) checkViewAcross(x *attempt, due time.Duration) (spaces []*model.Space) {
 	var asked struct {
 		Spaces   []decode.Key `cbor:"spaces"`
 		View     string       `cbor:"view"`
@@ -55,77 +58,97 @@ func (a *Availability) fetched(x *attempt, due time.Duration) (spaces []*model.S
 	}
 	q, isQuery := views.ParseQuery(asked.Query)
 	isQuery = isQuery && asked.View == "query"
-	if x.FirstStatus == step.Denied && isQuery && a.invited(x, asked.Spaces) {
-		a.Fail(x.RepliedAt, x.Event, "host %d denies request %d, a sound query across spaces that it may read", x.Host, x.ID)
+	if isQuery && x.FirstStatus != 0 && a.canFetch(x, asked.Spaces) {
+		if a.props.queriesAccepted.Check(); x.FirstStatus == step.Denied {
+			a.props.queriesAccepted.Fail(x.violation(x.RepliedAt),
+				"host %d denied request %d, a well-formed query across spaces that it may read", x.Host, x.ID)
+		}
 	}
 	if x.FirstStatus != step.Shown {
 		return nil
 	}
-	parts, sound := a.parts(x.answer.Heads)
-	inReach, genuine := true, true
+	parts, sound := a.setsOfHeads(x.answer.Heads)
+	a.props.admissibleAnswers.Check()
+	inReach, trustworthy := true, true
 	for _, s := range a.Spaces {
 		has := slices.ContainsFunc(parts, func(k *model.OpSet) bool { return k.Space == s })
 		if !sound || has != slices.Contains(asked.Spaces, s.ID) {
-			a.Fail(x.RepliedAt, x.Event, "host %d answers request %d from other operations than the admissible ones of the spaces that it names", x.Host, x.ID)
+			a.props.admissibleAnswers.Fail(x.violation(x.RepliedAt),
+				"host %d answered request %d from inadmissible operations, or from other spaces than it names", x.Host, x.ID)
 			return nil
 		}
 	}
 	for _, k := range parts {
 		switch {
 		case asked.Priority && a.Truth.Spaces[k.Space.Number].Priority.Types != nil:
-			spaces, inReach, genuine = append(spaces, k.Space), a.subgraph(x, k) && inReach, genuine && a.genuine(x, k.Space)
+			spaces, inReach, trustworthy = append(spaces, k.Space), a.checkSubgraph(x, k) && inReach, trustworthy && a.trustworthy(x, k.Space)
 		case slices.Contains(a.Truth.Host(x.Host).Spaces, k.Space.ID):
-			a.includes(x, k, nil)
+			a.checkComplete(x, k, nil)
 		default:
-			spaces, inReach = append(spaces, k.Space), a.copied(x, k) && inReach
+			spaces, inReach = append(spaces, k.Space), a.checkFullCopy(x, k) && inReach
 		}
 	}
 	if inReach {
+		a.props.remoteFetch.Check()
 		if a.owed++; x.served == 0 {
-			a.Fail(due, x.Event, "host %d did not fetch what request %d of %v needs, though holders of each space were in reach all that time", x.Host, x.ID, x.At)
+			a.props.remoteFetch.Fail(x.violation(due),
+				"host %d did not fetch the spaces for request %d, made at %v, although replicas of each were reachable", x.Host, x.ID, x.At)
 		}
+	} else {
+		a.props.remoteFetch.Skip("replicas not reliably reachable")
 	}
-	if isQuery && genuine && a.shelves.compared < views.MaxQueryResults {
-		a.compare(x, q, parts, asked.Priority)
+	switch {
+	case !isQuery:
+	case !trustworthy:
+		a.props.correctQueries.Skip(skipByzantine)
+	case a.remote.compared >= views.MaxQueryResults:
+		a.props.correctQueries.Skip("sampling cap")
+	default:
+		a.checkQuery(x, q, parts, asked.Priority)
 	}
 	return spaces
 }
 
-// invited tells whether a host knows how to fetch some spaces, and from whom.
-func (a *Availability) invited(x *attempt, spaces []decode.Key) bool {
+// canFetch reports whether a host is able to fetch the given spaces, and has hosts to fetch them from.
+func (a *Availability) canFetch(x *attempt, spaces []decode.Key) bool {
 	t := a.Truth.Host(x.Host)
 	return a.Truth.Node.Shelf > 0 && truth.Speaks(t, 3, x.Life) && slices.Contains(t.Spaces, x.Space) &&
 		len(spaces) > 0 && !slices.ContainsFunc(spaces, func(id decode.Key) bool { return len(a.holders(id)) == 0 })
 }
 
-// copied judges that a whole copy which is called fresh has what all honest holders had when it was asked for, and tells whether it had
-// to be fresh. Two who lie may leave that out, and so may one, unless the first page of another comes in three quarters of a round.
-func (a *Availability) copied(x *attempt, k *model.OpSet) (owed bool) {
+// checkFullCopy checks that a full copy reported as fresh has what all honest holders had at the time of the request,
+// and reports whether it had to be fresh. Two Byzantine holders can withhold operations. So can one, unless another
+// holder's first page arrives within three quarters of a round.
+func (a *Availability) checkFullCopy(x *attempt, k *model.OpSet) (owed bool) {
 	all := a.holders(k.Space.ID)
-	near, liars := a.reached(x, all), a.liars(all)
-	if x.served > 0 && (liars == 0 || liars == 1 && a.lends(x, near, all, 0, a.Truth.Node.Round/4)) {
-		a.shelves.doubted += min(a.includes(x, k, nil), liars)
+	near, byzantine := a.reachable(x, all), a.countByzantine(all)
+	if x.served > 0 && (byzantine == 0 || byzantine == 1 && a.servesInTime(x, near, all, 0, a.Truth.Node.Round/4)) {
+		a.remote.freshDespiteByzantine += min(a.checkComplete(x, k, nil), byzantine)
+	} else if x.served > 0 {
+		a.props.completeAnswers.Skip(skipByzantine)
+	} else {
+		a.props.completeAnswers.Skip("marked stale")
 	}
-	return a.lends(x, near, all, pages(k.Space), 0)
+	return a.servesInTime(x, near, all, pages(k.Space), 0)
 }
 
-// reached are those of some lenders that served a host for the round of its request.
-func (a *Availability) reached(x *attempt, lenders []sim.HostID) []sim.HostID {
-	return slices.DeleteFunc(slices.Clone(lenders), func(h sim.HostID) bool { return !a.Truth.Reachable(h, x.Host, x.At, x.At+a.Truth.Node.Round) })
+// reachable returns the servers that a host could reach throughout the round of its request.
+func (a *Availability) reachable(x *attempt, servers []sim.HostID) []sim.HostID {
+	return slices.DeleteFunc(slices.Clone(servers), func(h sim.HostID) bool { return !a.Truth.Reachable(h, x.Host, x.At, x.At+a.Truth.Node.Round) })
 }
 
-func (a *Availability) liars(hosts []sim.HostID) int {
+func (a *Availability) countByzantine(hosts []sim.HostID) int {
 	return container.CountFunc(hosts, func(h sim.HostID) bool { return !a.Truth.Host(h).Honest })
 }
 
-// lends tells whether those in reach of all lenders are asked early enough to send a page and some more, and to leave some time, where
-// each who is out of reach costs the wait for the next.
-func (a *Availability) lends(x *attempt, near, all []sim.HostID, more int, left time.Duration) bool {
+// servesInTime reports whether the reachable servers are asked early enough to send 1+more pages with some time left.
+// Each unreachable server costs one hedging delay.
+func (a *Availability) servesInTime(x *attempt, near, all []sim.HostID, more int, left time.Duration) bool {
 	wait := left + time.Duration(len(all)-len(near))*a.Truth.Node.Hedge
 	return len(near) > 0 && !slices.ContainsFunc(near, func(h sim.HostID) bool { return !a.Truth.RoundFits(h, x.Host, 2+more, wait) })
 }
 
-// pages is how many a space fills.
+// pages returns the number of full pages in a space.
 func pages(s *model.Space) int {
 	var all model.OpVolume
 	for _, o := range s.Ops {
@@ -134,64 +157,79 @@ func pages(s *model.Space) int {
 	return all.Bytes / step.SendCredit
 }
 
-// stocked is which honest hosts admitted an operation, and when all holders among them had that were up; 0 before.
-type stocked struct {
+// opSpread records which hosts applied an operation, and when all honest holders that were up had it (0 until then).
+type opSpread struct {
 	hosts container.Bitset
 	all   time.Duration
 }
 
-// stocks follows what holders have to lend.
-func (a *Availability) stocks(e *sim.Event) {
+// trackHolders records what the holders of each space are able to serve.
+func (a *Availability) trackHolders(e *sim.Event) {
 	if n, is := e.Effect.(*step.Note); is && n.Kind == step.NoteApplied && a.Ops[n.Op] != nil && a.Ops[n.Op].Honest {
-		s := a.shelves.stocked[n.Op]
+		s := a.remote.spread[n.Op]
 		s.hosts.Add(int(e.Host))
 		lacks := func(h sim.HostID) bool {
-			return !s.hosts.Has(int(h)) && !a.shelves.down.Has(int(h)) && a.Truth.Host(h).Honest
+			return !s.hosts.Has(int(h)) && !a.remote.down.Has(int(h)) && a.Truth.Host(h).Honest
 		}
 		if sp := a.SpaceByID[decode.ToKey(a.Ops[n.Op].Header.Space)]; s.all == 0 && sp != nil && !slices.ContainsFunc(a.holders(sp.ID), lacks) {
 			s.all = e.Key.At
 		}
-		a.shelves.stocked[n.Op] = s
+		a.remote.spread[n.Op] = s
 	}
 	if e.Kind == sim.OnCrash {
-		a.shelves.down.Add(int(e.Host))
+		a.remote.down.Add(int(e.Host))
 	}
 	if e.Kind == sim.OnBoot && e.Life > 1 {
-		a.shelves.down.Remove(int(e.Host))
+		a.remote.down.Remove(int(e.Host))
 		for _, id := range a.Truth.Host(e.Host).Spaces {
-			a.shelves.booted[id] = append(a.shelves.booted[id], e.Key.At)
+			a.remote.booted[id] = append(a.remote.booted[id], e.Key.At)
 		}
 	}
 }
 
-// includes judges that an answer has what all honest holders had when it was asked for, but for what a rule, if there is one, excuses by
-// when they had it. One who booted since may lack it. It gives 1 if anything was owed, else 0.
-func (a *Availability) includes(x *attempt, k *model.OpSet, excused func(had time.Duration) bool) (owed int) {
+// checkComplete checks that an answer has what all honest holders had at the time of the request. The optional function
+// excuses operations by when the holders had them. Operations older than a holder's restart are excused too, as that
+// holder may lack them. It returns 1 if any operation was required, else 0.
+func (a *Availability) checkComplete(x *attempt, k *model.OpSet, excused func(had time.Duration) bool) (owed int) {
 	var booted time.Duration
-	if i, _ := slices.BinarySearch(a.shelves.booted[k.Space.ID], x.RepliedAt); i > 0 {
-		booted = a.shelves.booted[k.Space.ID][i-1]
+	if i, _ := slices.BinarySearch(a.remote.booted[k.Space.ID], x.RepliedAt); i > 0 {
+		booted = a.remote.booted[k.Space.ID][i-1]
 	}
+	restarted := false
 	for _, o := range k.Space.Ops {
-		had := a.shelves.stocked[o.ID].all
-		if had == 0 || had >= x.At || o.At <= booted || excused != nil && excused(had) {
+		had := a.remote.spread[o.ID].all
+		if had == 0 || had >= x.At || excused != nil && excused(had) {
+			continue
+		}
+		if o.At <= booted {
+			restarted = true
 			continue
 		}
 		if owed = 1; !k.Members.Has(o.Index) {
-			a.Fail(x.RepliedAt, x.Event, "host %d answers request %d of %v without operation %s, which all honest holders had at %v (called stale: %t)", x.Host, x.ID, x.At, o, had, x.answer.Stale)
+			a.props.completeAnswers.Fail(x.violation(x.RepliedAt).Ops(o.ID),
+				"host %d answered request %d, made at %v, without operation %s, which all honest replicas had at %v (marked stale: %t)",
+				x.Host, x.ID, x.At, o, had, x.answer.Stale)
 			break
 		}
+	}
+	if owed == 0 && restarted {
+		a.props.completeAnswers.Skip("replica restarted")
+	} else {
+		a.props.completeAnswers.Check()
 	}
 	return owed
 }
 
-// compare answers a query anew, from the specs' state of each part: with priority, from the elements of the whole state that have it.
-func (a *Availability) compare(x *attempt, q *views.Query, parts []*model.OpSet, priority bool) {
+// checkQuery recomputes a query from the reference state of each space. With priority it uses only the elements of the
+// priority types.
+func (a *Availability) checkQuery(x *attempt, q *views.Query, parts []*model.OpSet, priority bool) {
 	var whole views.Graph
 	for _, k := range parts {
 		k.Authz = k.Space.AuthorizeSet(k.Members)
 		st := k.StateOf(truth.SchemaIn(a.Truth.Host(x.Host), x.Life), k.VoidIDs())
 		if k.Fold(st) != nil {
-			return // which convergence tells
+			a.props.correctQueries.Skip("no reference state")
+			return // the convergence checker reports that
 		}
 		for _, f := range views.NewGraph(a.History, k, st.Want).Elements {
 			if types := a.Truth.Spaces[k.Space.Number].Priority.Types; !priority || types == nil || slices.Contains(types, f.Kind) {
@@ -200,14 +238,18 @@ func (a *Availability) compare(x *attempt, q *views.Query, parts []*model.OpSet,
 		}
 	}
 	slices.SortFunc(whole.Elements, (*views.Element).Compare)
-	a.shelves.compared++
+	a.props.correctQueries.Check()
+	a.remote.compared++
 	if want := decode.Encode(whole.Evaluate(q)); !bytes.Equal(x.answer.View, want) {
-		a.Fail(x.RepliedAt, x.Event, "host %d answers request %d otherwise than the %d spaces that it names have it: %s, and not %s", x.Host, x.ID, len(parts), views.FormatResult(a.History, x.answer.View), views.FormatResult(a.History, want))
+		a.props.correctQueries.Fail(x.violation(x.RepliedAt).
+			Want("%s", views.FormatResult(a.History, want)).Got("%s", views.FormatResult(a.History, x.answer.View)),
+			"host %d answered request %d, a query across %d spaces, with a wrong result", x.Host, x.ID, len(parts))
 	}
 }
 
-// parts are the sets that some heads stand for, one a space. They are not sound if one may not be admitted.
-func (a *Availability) parts(heads []decode.Key) (parts []*model.OpSet, sound bool) {
+// setsOfHeads returns the operation sets that some heads stand for, one per space. They are not sound if a head is
+// unknown or inadmissible.
+func (a *Availability) setsOfHeads(heads []decode.Key) (parts []*model.OpSet, sound bool) {
 	for _, id := range heads {
 		o := a.Ops[id]
 		if o == nil || !a.Resolve(o) || o.RefuseReason != "" {
@@ -227,9 +269,9 @@ func (a *Availability) parts(heads []decode.Key) (parts []*model.OpSet, sound bo
 	return parts, true
 }
 
-// shelved is what a host has of spaces that it does not hold, whole or their priority subgraphs. It must be admissible, like all that a
-// view is made of.
-func (a *Availability) shelved(at time.Duration, v sim.View, h sim.HostID) (kept model.OpVolume) {
+// checkCache checks that a host's cached copies of remote spaces and priority subgraphs are admissible, and returns
+// their volume.
+func (a *Availability) checkCache(at time.Duration, v sim.View, h sim.HostID) (cached model.OpVolume) {
 	for _, query := range [...]string{step.InspectShelf, step.InspectParts} {
 		var heads []decode.Key
 		if answer := v.Inspect(h, query); len(answer) > 0 {
@@ -237,45 +279,49 @@ func (a *Availability) shelved(at time.Duration, v sim.View, h sim.HostID) (kept
 				heads = append(heads, decode.ToKey(id))
 			}
 		}
-		parts, sound := a.parts(heads)
-		if !sound {
-			a.Fail(at, "", "host %d keeps other operations than admissible ones of spaces that it does not hold", h)
+		parts, sound := a.setsOfHeads(heads)
+		if a.props.admissibleCache.Check(); !sound {
+			a.props.admissibleCache.Fail(report.At(at, h), "host %d cached inadmissible operations of a remote space", h)
 		}
 		for _, k := range parts {
 			for _, o := range k.Ops {
-				kept.Add(o)
+				cached.Add(o)
 			}
 			if query == step.InspectParts {
-				kept.Bytes -= a.spared(k)
+				cached.Bytes -= a.omittedBytes(k)
 			}
 		}
 	}
-	return kept
+	return cached
 }
 
-// Sample implements sim.Checker: a host at which no view waits keeps to its quota.
+// Sample implements sim.Checker. It checks that a host with no waiting view keeps its cache within the quota.
 func (a *Availability) Sample(at time.Duration, v sim.View) {
-	var idle, busy container.Bitset
+	var viewers, busy container.Bitset
 	for _, x := range a.attempts {
 		if x.Kind == "view_across" && !x.HostDown {
-			if idle.Add(int(x.Host)); x.FirstStatus == 0 {
+			if viewers.Add(int(x.Host)); x.FirstStatus == 0 {
 				busy.Add(int(x.Host))
 			}
 		}
 	}
-	for _, h := range idle.Members() {
-		if kept := a.shelved(at, v, sim.HostID(h)); !busy.Has(h) && kept.Bytes > a.Truth.Node.Shelf {
-			a.Fail(at, "", "host %d keeps %d bytes of spaces that it does not hold; its quota is %d", h, kept.Bytes, a.Truth.Node.Shelf)
+	for _, h := range viewers.Members() {
+		cached := a.checkCache(at, v, sim.HostID(h))
+		if busy.Has(h) {
+			a.props.cacheQuota.Skip("view waiting")
+		} else if a.props.cacheQuota.Check(); cached.Bytes > a.Truth.Node.Shelf {
+			a.props.cacheQuota.Fail(report.At(at, sim.HostID(h)).Want("at most %d bytes", a.Truth.Node.Shelf).Got("%d", cached.Bytes),
+				"host %d cached more of remote spaces than its quota allows", h)
 		}
 	}
 }
 
-// widest is the greatest share of all operations, in percent, that one host holds or keeps on its shelf.
-func (a *Availability) widest(s *model.Snapshot, v sim.View) float64 {
+// largestShare returns the largest percentage of all operations that one host replicates or caches.
+func (a *Availability) largestShare(s *model.Snapshot, v sim.View) float64 {
 	has, all := make([]int, v.Hosts()+1), 0
 	for _, k := range s.Replicas {
 		if has[k.Host] == 0 {
-			has[k.Host] = a.shelved(s.At, v, k.Host).Ops
+			has[k.Host] = a.checkCache(s.At, v, k.Host).Ops
 		}
 		if k.Set != nil {
 			has[k.Host] += k.Set.Size()

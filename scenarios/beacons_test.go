@@ -79,6 +79,9 @@ func TestRefusedHistoryIsKept(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	if !strings.Contains(o.Record.Why, "linearizability/grow-only-set") {
+		t.Errorf("the run says: %s", o.Record.Why)
+	}
 	for _, name := range []string{"linearizability.tsv", "linearizability.html"} {
 		if b := o.Evidence[name]; !strings.Contains(string(b), "read []") {
 			t.Errorf("%s: %d bytes; the run says: %s", name, len(b), o.Record.Why)

@@ -296,7 +296,9 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	}
 	if end.Cut != "" {
 		p := &c.props
-		for _, liveness := range []*report.Property{p.workerResponds, p.quorumAccepted, p.allWorkersAsked, p.resultShown, p.failureReported} {
+		for _, liveness := range []*report.Property{
+			p.workerResponds, p.quorumAccepted, p.allWorkersAsked, p.resultShown, p.failureReported,
+		} {
 			liveness.SkipN(skipCutShort, tasks)
 		}
 	}

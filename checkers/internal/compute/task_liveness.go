@@ -129,7 +129,8 @@ func (d *taskLiveness) checkOpenTask(t *model.Operation) bool {
 }
 
 // checkQuorumAccepted checks that the requester of an open task has no quorum of equal results.
-func (d *taskLiveness) checkQuorumAccepted(t *model.Operation, ta *model.TaskArgs, own *model.OpSet, selected map[decode.Key]bool) bool {
+func (d *taskLiveness) checkQuorumAccepted(t *model.Operation, ta *model.TaskArgs, own *model.OpSet,
+	selected map[decode.Key]bool) bool {
 	first := map[decode.Key]*model.Operation{} // by identity
 	for _, i := range own.Members.Members() {
 		o := d.space.Ops[i]

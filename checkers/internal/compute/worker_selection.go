@@ -14,7 +14,8 @@ import (
 
 // selected returns the devices that the lottery selects for a task and for its extensions in before, under every
 // authorization result that the requester may have used.
-func (c *Checker) selected(s *model.Space, authz *model.AuthzResult, before container.Bitset, t *model.Operation, workers uint64) map[decode.Key]bool {
+func (c *Checker) selected(s *model.Space, authz *model.AuthzResult, before container.Bitset,
+	t *model.Operation, workers uint64) map[decode.Key]bool {
 	all := map[decode.Key]bool{}
 	selectBy := func(at *model.Operation, k uint64) {
 		past := s.PastOf(at)
@@ -38,7 +39,8 @@ func (c *Checker) selected(s *model.Space, authz *model.AuthzResult, before cont
 // possibleAuthz returns the authorization results under which a requester may have selected workers for one of its
 // operations. The requester knew the operation's causal past, and perhaps what arrived until the operation was saved.
 // The final result of the run counts too, and so does nil, under which nothing is invalidated.
-func (c *Checker) possibleAuthz(s *model.Space, authz *model.AuthzResult, past, before container.Bitset, at *model.Operation) []*model.AuthzResult {
+func (c *Checker) possibleAuthz(s *model.Space, authz *model.AuthzResult, past, before container.Bitset,
+	at *model.Operation) []*model.AuthzResult {
 	all := []*model.AuthzResult{authz, nil, s.AuthorizeSet(past)}
 	known := slices.Clone(past)
 	for _, r := range s.RightsOps {

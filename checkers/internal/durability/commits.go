@@ -170,7 +170,8 @@ func (d *Checker) checkEviction(e *sim.Event, p *trackedOp) {
 	d.checkCachesEvicted(e, "evicted an operation")
 	d.props.safeEviction.Check()
 	reliedOn := func(r receipt) bool { return r.host == e.Host && !d.MayHaveLostDisk(r.host, r.at) }
-	if reliedOn(receipt{host: p.op.Host, at: p.op.At}) || slices.ContainsFunc(p.receipts, reliedOn) || slices.ContainsFunc(p.holders, reliedOn) {
+	if reliedOn(receipt{host: p.op.Host, at: p.op.At}) ||
+		slices.ContainsFunc(p.receipts, reliedOn) || slices.ContainsFunc(p.holders, reliedOn) {
 		d.props.safeEviction.Fail(report.On(e, e.Host).Ops(p.op.ID),
 			"host %d evicted operation %s from its full disk, although the author relies on that copy", e.Host, p.op)
 	}

@@ -61,7 +61,8 @@ func (d *Checker) onReceiptRequest(e *sim.Event) {
 		if p != nil && p.op.Host == e.Key.Src {
 			p.noteAsked(e.Host, e.Key.At)
 		}
-		if p == nil || k.found.Has(p.number) || slices.ContainsFunc(k.owed, func(x owedReceipt) bool { return x.tracked == p && x.conn == in.Conn }) {
+		if p == nil || k.found.Has(p.number) ||
+			slices.ContainsFunc(k.owed, func(x owedReceipt) bool { return x.tracked == p && x.conn == in.Conn }) {
 			continue
 		}
 		if owedOn(k.owed, in.Conn) >= d.Truth.Node.Debts {

@@ -250,7 +250,8 @@ func (d *Checker) Verdict(end sim.End) sim.Verdict {
 	for h := range d.peers {
 		d.checkReceiptRequests(sim.HostID(h), end.At)
 		if k := &d.hosts[h]; k.unread && d.Truth.Host(sim.HostID(h)).Honest {
-			d.props.completeRecovery.Fail(report.At(d.bootedAt[sim.HostID(h)], sim.HostID(h)).Want("%d operations", k.found.Count()).Got("none"),
+			d.props.completeRecovery.Fail(report.At(d.bootedAt[sim.HostID(h)], sim.HostID(h)).
+				Want("%d operations", k.found.Count()).Got("none"),
 				"host %d did not read its disk back at boot", h)
 		}
 		if end.Cut == "" {
@@ -310,7 +311,8 @@ func (d *Checker) Verdict(end sim.End) sim.Verdict {
 		}
 	}
 	if len(times) > 0 {
-		summary[len(summary)-1] = fmt.Sprintf("%s, the slowest after %v", summary[len(summary)-1], times[len(times)-1].Round(time.Millisecond))
+		summary[len(summary)-1] = fmt.Sprintf("%s, the slowest after %v",
+			summary[len(summary)-1], times[len(times)-1].Round(time.Millisecond))
 	}
 	return d.Build(end, report.Counts(summary...))
 }

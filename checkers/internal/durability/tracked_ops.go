@@ -190,7 +190,8 @@ func (d *Checker) checkPersisted(s *model.Snapshot, disks map[sim.HostID]contain
 		if on := d.opsOnDisk(k.Host, disks, end); !on.Covers(all) {
 			i := slices.IndexFunc(d.authored, func(p *trackedOp) bool { return all.Has(p.number) && !on.Has(p.number) })
 			d.props.eventualPersistence.Fail(report.At(end.At, k.Host).Event(d.authored[i].event).Ops(d.authored[i].op.ID),
-				"host %d never wrote operation %s to its disk, although it applied nothing after %v", k.Host, d.authored[i].op, d.appliedAt[k.Host])
+				"host %d never wrote operation %s to its disk, although it applied nothing after %v",
+				k.Host, d.authored[i].op, d.appliedAt[k.Host])
 		}
 		d.replicasOnDisk++
 	}

@@ -85,7 +85,8 @@ func (l *Linearizability) Observe(e *sim.Event) {
 		}
 	case sim.OnReply:
 		out := e.Effect.(*step.Reply)
-		if r := l.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]; r != nil && r.Kind == "view_quorum" && out.Status == step.Shown {
+		if r := l.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]; r != nil && r.Kind == "view_quorum" &&
+			out.Status == step.Shown {
 			l.onRead(r, out.Body)
 		}
 	case sim.OnCrash:

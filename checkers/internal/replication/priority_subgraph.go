@@ -63,7 +63,9 @@ func (a *Availability) checkSubgraph(x *attempt, k *model.OpSet) (owed bool) {
 	}
 	isPriority, all, stale := func(h sim.HostID) bool { return slices.Contains(priorityBeacons, h) }, a.subgraphServers(s), 0
 	for _, asked := range [...][]sim.HostID{priorityBeacons, all} { // priority beacons are asked first, without waiting for a full beacon
-		near := slices.DeleteFunc(a.reachable(x, asked), func(h sim.HostID) bool { return isPriority(h) && !a.mustHaveCaughtUp(h, s, 0, x.At) })
+		near := slices.DeleteFunc(a.reachable(x, asked), func(h sim.HostID) bool {
+			return isPriority(h) && !a.mustHaveCaughtUp(h, s, 0, x.At)
+		})
 		if x.served == 0 && a.servesInTime(x, near, asked, pages(s), round/4) {
 			stale |= a.checkComplete(x, k, func(had time.Duration) bool {
 				return !slices.ContainsFunc(near, func(h sim.HostID) bool { return !isPriority(h) || a.mustHaveCaughtUp(h, s, had, x.At) })

@@ -134,7 +134,9 @@ func (a *Availability) checkFullCopy(x *attempt, k *model.OpSet) (owed bool) {
 
 // reachable returns the servers that a host could reach throughout the round of its request.
 func (a *Availability) reachable(x *attempt, servers []sim.HostID) []sim.HostID {
-	return slices.DeleteFunc(slices.Clone(servers), func(h sim.HostID) bool { return !a.Truth.Reachable(h, x.Host, x.At, x.At+a.Truth.Node.Round) })
+	return slices.DeleteFunc(slices.Clone(servers), func(h sim.HostID) bool {
+		return !a.Truth.Reachable(h, x.Host, x.At, x.At+a.Truth.Node.Round)
+	})
 }
 
 func (a *Availability) countByzantine(hosts []sim.HostID) int {
@@ -171,7 +173,8 @@ func (a *Availability) trackHolders(e *sim.Event) {
 		lacks := func(h sim.HostID) bool {
 			return !s.hosts.Has(int(h)) && !a.remote.down.Has(int(h)) && a.Truth.Host(h).Honest
 		}
-		if sp := a.SpaceByID[decode.ToKey(a.Ops[n.Op].Header.Space)]; s.all == 0 && sp != nil && !slices.ContainsFunc(a.holders(sp.ID), lacks) {
+		if sp := a.SpaceByID[decode.ToKey(a.Ops[n.Op].Header.Space)]; s.all == 0 && sp != nil &&
+			!slices.ContainsFunc(a.holders(sp.ID), lacks) {
 			s.all = e.Key.At
 		}
 		a.remote.spread[n.Op] = s

@@ -32,60 +32,60 @@ func plants() []planted {
 	node := []any{0, "Message"}
 	return []planted{
 		// convergence
-		{"a state that the operations do not mean", "convergence", "shows another state of space", nil, func(s *checktest.Fixture) {
+		{"a state that the operations do not mean", "convergence", "convergence/strong-convergence: ", nil, func(s *checktest.Fixture) {
 			s.Peers[1].Twist[step.InspectState] = checktest.Flip
 		}},
-		{"an operation that names what came from nowhere", "convergence", "which is not in its causal past", nil, func(s *checktest.Fixture) {
+		{"an operation that names what came from nowhere", "convergence", "convergence/causal-references: ", nil, func(s *checktest.Fixture) {
 			s.Say(3, "graph_set", "graph.edit", nil, []any{3, append(bytes.Repeat([]byte{7}, 32), 0), "title", "x"})
 		}},
-		{"an operation that names a concurrent one", "convergence", "which is not in its causal past", nil, func(s *checktest.Fixture) {
+		{"an operation that names a concurrent one", "convergence", "convergence/causal-references: ", nil, func(s *checktest.Fixture) {
 			before := s.Heads
 			doc := s.Say(3, "graph_create", "graph.edit", nil, []any{0, "note"})
 			s.Heads = before
 			s.Say(4, "graph_set", "graph.edit", nil, []any{3, append(doc.ID[:], 0), "title", "x"})
 		}},
-		{"an edit of a version that names a character beside it", "convergence", "not in the version that it edits", nil, func(s *checktest.Fixture) {
+		{"an edit of a version that names a character beside it", "convergence", "convergence/causal-references: ", nil, func(s *checktest.Fixture) {
 			doc, first := s.Document()
 			second := s.Say(3, "edit_text", "text.edit", nil, checktest.Insertion(doc, first))
 			request := s.Ask(4, map[string]any{"do": "edit_text", "version": [][]byte{first.ID[:]}})
 			s.Publish(4, request, s.Signers[3].Write(s.Space, "text.edit", nil, []any{checktest.Insertion(doc, second)}, second))
 		}},
-		{"an operation before its cause", "convergence", "which it follows", nil, func(s *checktest.Fixture) {
+		{"an operation before its cause", "convergence", "convergence/causal-order: ", nil, func(s *checktest.Fixture) {
 			for range 2 {
 				s.Heads = []*optest.Op{s.Signers[2].Write(s.Space, "graph.edit", nil, []any{[]any{0, "note"}}, s.Heads...)}
 				s.Sign(3, s.Ask(3, map[string]any{"do": "graph_create"}), s.Heads[0])
 			}
 			s.Apply(2, s.Heads[0])
 		}},
-		{"a new chain that knows nothing of the old", "convergence", "goes back", nil, func(s *checktest.Fixture) {
+		{"a new chain that knows nothing of the old", "convergence", "convergence/monotonic-clock: ", nil, func(s *checktest.Fixture) {
 			before, old := s.Heads, s.Signers[2]
 			s.Document()
 			s.Heads, s.Signers[2] = before, optest.NewSigner("anew")
 			s.Signers[2].Identity = old.Identity
 			s.Say(3, "graph_create", "graph.edit", nil, []any{0, "note"})
 		}},
-		{"all hosts wrong alike", "convergence", "shows another state of space", nil, func(s *checktest.Fixture) {
+		{"all hosts wrong alike", "convergence", "convergence/strong-convergence: ", nil, func(s *checktest.Fixture) {
 			for _, p := range s.Peers {
 				p.Twist[step.InspectState] = checktest.Flip
 			}
 		}},
-		{"an old kernel that shows what it cannot know", "convergence", "shows another state of space", nil, func(s *checktest.Fixture) {
+		{"an old kernel that shows what it cannot know", "convergence", "convergence/strong-convergence: ", nil, func(s *checktest.Fixture) {
 			s.Signers[2].Schema = 2
 			s.Say(3, "add_reaction", "add_reaction", nil, []any{0, "Reaction"})
 			newer := s.Honest(1, step.InspectState, checktest.HexOf(s.Space))
 			s.Peers[3].Twist[step.InspectState] = func([]byte) []byte { return newer }
 		}},
-		{"heads that are not the frontier", "convergence", "heads of space", nil, func(s *checktest.Fixture) {
+		{"heads that are not the frontier", "convergence", "convergence/correct-heads: ", nil, func(s *checktest.Fixture) {
 			s.Peers[0].Twist[step.InspectHeads] = func(b []byte) []byte { return append(b, s.Genesis.ID[:]...) }
 		}},
-		{"a host that never gets an operation", "convergence", "at the end host 2 lacks 1 of", nil, func(s *checktest.Fixture) {
+		{"a host that never gets an operation", "convergence", "convergence/equal-final-sets: at the end host 2 lacks 1 of", nil, func(s *checktest.Fixture) {
 			s.Skip = func(h sim.HostID, _ *optest.Op) bool { return h == 2 }
 			s.Message(3, "not for you")
 		}},
-		{"a host that does not answer", "convergence", "host 2 does not answer", nil, func(s *checktest.Fixture) {
+		{"a host that does not answer", "convergence", "convergence/inspectable-replicas: host 2", nil, func(s *checktest.Fixture) {
 			s.Peers[1].Twist[step.InspectOps] = func([]byte) []byte { return nil }
 		}},
-		{"an acknowledged operation that nobody has", "convergence", "acknowledged by host 3", nil, func(s *checktest.Fixture) {
+		{"an acknowledged operation that nobody has", "convergence", "convergence/acknowledged-writes: ", nil, func(s *checktest.Fixture) {
 			s.Forget(s.Message(3, "gone"), 1, 2, 3, 4, 5, 6)
 		}},
 		{"an operation without an honest author", "convergence", "no honest host signed it", nil, func(s *checktest.Fixture) {
@@ -93,11 +93,11 @@ func plants() []planted {
 			p.Device, p.Prev, p.Seq = optest.KeyFromName("stolen"), nil, 0
 			s.Everyone(p.Write(s.Space, "send_message", nil, []any{node}, s.Heads...))
 		}},
-		{"an operation whose author does not know its kind", "convergence", "host 4 signed it, whose kernel does not know add_reaction", nil, func(s *checktest.Fixture) {
+		{"an operation whose author does not know its kind", "convergence", "host 4, which signed it, does not know add_reaction", nil, func(s *checktest.Fixture) {
 			s.Signers[3].Schema = 2
 			s.Say(4, "add_reaction", "add_reaction", nil, []any{0, "Reaction"})
 		}},
-		{"an operation that nobody asked for", "convergence", "was not asked for it (request 999)", nil, func(s *checktest.Fixture) {
+		{"an operation that nobody asked for", "convergence", "request 999, which it never received", nil, func(s *checktest.Fixture) {
 			s.Publish(3, 999, s.Signers[2].Write(s.Space, "send_message", nil, []any{node}, s.Heads...))
 		}},
 		{"a signature that does not verify", "convergence", "signature: the device did not sign it", nil, func(s *checktest.Fixture) {
@@ -127,15 +127,15 @@ func plants() []planted {
 		{"an id without bytes", "convergence", "missing: the host does not show bytes", nil, func(s *checktest.Fixture) {
 			s.Peers[1].IDs[decode.Key{9}] = true
 		}},
-		{"a text that all hosts read alike and nobody wrote", "convergence", "should have 5 and read otherwise from character 3 on", nil, func(s *checktest.Fixture) {
+		{"a text that all hosts read alike and nobody wrote", "convergence", "convergence/trace-text: host 1 had a text that differs from the trace's from character 3 on (want 5", nil, func(s *checktest.Fixture) {
 			s.Dictate("hello", "help!")
 		}},
-		{"unknown kinds kept with other bytes", "convergence", "which does not know add_reaction, keeps other bytes", nil, func(s *checktest.Fixture) {
+		{"unknown kinds kept with other bytes", "convergence", "convergence/unknown-kinds-preserved: host 4", nil, func(s *checktest.Fixture) {
 			s.Signers[2].Schema = 2
 			s.Say(3, "add_reaction", "add_reaction", nil, []any{0, "Reaction"})
 			s.Peers[3].Twist[step.InspectOp] = checktest.Flip
 		}},
-		{"a stranger's operation", "convergence", "is nobody's", nil, func(s *checktest.Fixture) {
+		{"a stranger's operation", "convergence", "is an unknown identity", nil, func(s *checktest.Fixture) {
 			s.Everyone(optest.NewSigner("nobody").Write(s.Space, "send_message", nil, []any{node}, s.Heads...))
 		}},
 

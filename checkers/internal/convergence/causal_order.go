@@ -5,58 +5,68 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// causality is what the laws of logical time are judged by, event by event.
-type causality struct {
-	latest   map[holder]saving // of those that a host signed and saved, the one with the greatest clock
-	admitted int               // operations that came after their causes
-	later    int               // own ones with a greater clock than all before them
-	excused  int               // own ones that did not know of an earlier one
-}
-
-// saving is an own operation, and when it was on the disk.
-type saving struct {
+// savedOp is a host's own operation and the time at which it reached the disk.
+type savedOp struct {
 	*model.Operation
-	saved time.Duration
+	savedAt time.Duration
 }
 
-// admits judges that a host takes in nothing before its causes (I5).
-func (c *Checker) admits(e *sim.Event, o *model.Operation) {
-	if o == nil || !o.Honest || !c.Truth.Host(e.Host).Honest || c.bundles.unsure[e.Host] {
+// checkCausalOrder checks that a host has applied the parents of an operation that it applies (I5).
+func (c *Checker) checkCausalOrder(e *sim.Event, o *model.Operation) {
+	p := c.props.causalOrder
+	if o != nil && !o.Honest || !c.Truth.Host(e.Host).Honest {
 		return
 	}
-	c.causality.admitted++
-	held := c.bundles.held[holder{e.Host, decode.ToKey(o.Header.Space)}]
-	for _, cause := range o.KnownParents {
-		if !held.Has(cause.Number) {
-			c.Fail(e.Key.At, e.ID(), "host %d takes in operation %s before %s, which it follows", e.Host, o, cause)
+	if o == nil || c.applied.hasUnknown[e.Host] {
+		p.Skip(skipUnknownOps)
+		return
+	}
+	p.Check()
+	c.count.appliedInOrder++
+	applied := c.applied.byReplica[replicaID{e.Host, decode.ToKey(o.Header.Space)}]
+	for _, parent := range o.KnownParents {
+		if !applied.Has(parent.Number) {
+			p.Fail(report.On(e, e.Host).Ops(o.ID, parent.ID),
+				"host %d applied operation %s before its parent %s", e.Host, o, parent)
 		}
 	}
 }
 
-// saves judges that the logical clock of a host never goes back, whatever its wall clock does and however often its tab is opened,
-// so that no write loses to an earlier one of its own (I6).
+// checkMonotonicClock checks that a host's logical clock never goes back, whatever its wall clock does and however
+// often it restarts, so that no write loses to an earlier write of the same host (I6).
 //
-// A clock is one more than those of the causes, and nobody waits to write (VM-9). So a new chain is excused if it begins with an
-// edit of an older version, or where the disk had lost or refused the earlier write or what that follows.
-func (c *Checker) saves(e *sim.Event, o *model.Operation) {
+// A clock is one more than those of the parents, and writes never wait (VM-9). So a new chain is excused if:
+//   - another client signed in and began it before the earlier write was saved;
+//   - it begins with an edit of an older version;
+//   - the host restarted, and its disk may have lost or refused the earlier write or one of that write's ancestors.
+func (c *Checker) checkMonotonicClock(e *sim.Event, o *model.Operation) {
 	if o == nil || !o.Honest {
 		return
 	}
-	k := holder{e.Host, decode.ToKey(o.Header.Space)}
-	last, r := c.causality.latest[k], c.History.RequestByID[model.RequestID{Host: o.Host, ID: o.Request}]
+	p, k := c.props.monotonicClock, replicaID{e.Host, decode.ToKey(o.Header.Space)}
+	last, r := c.latestSaved[k], c.requestOf(o)
 	_, refused := c.CommitRefusedAt[e.Host]
 	_, lost := c.DiskLostAt[e.Host]
 	switch {
 	case last.Operation == nil || o.Header.Clock > last.Header.Clock:
-		c.causality.latest[k] = saving{o, e.Key.At}
-		c.causality.later++
-	case o.Chain != last.Chain && o.At <= last.saved: // somebody signed in anew while that was not accepted yet
-	case o.Chain != last.Chain && r != nil && r.Version != nil, o.Life != last.Life && (refused || lost || c.Truth.DiskDamaged(e.Host, 0, e.Key.At)):
-		c.causality.excused++
+		p.Check()
+		c.latestSaved[k] = savedOp{o, e.Key.At}
+		c.count.clockAdvanced++
+	case o.Chain != last.Chain && o.At <= last.savedAt:
+		p.Skip("earlier write not yet saved")
+	case o.Chain != last.Chain && r != nil && r.Version != nil:
+		p.Skip("edit of a named version")
+		c.count.clockExcused++
+	case o.Life != last.Life && (refused || lost || c.Truth.DiskDamaged(e.Host, 0, e.Key.At)):
+		p.Skip(skipDiskFault)
+		c.count.clockExcused++
 	default:
-		c.Fail(e.Key.At, e.ID(), "the clock of host %d goes back: operation %s has %d, and its earlier %s has %d", e.Host, o, o.Header.Clock, last, last.Header.Clock)
+		p.Check()
+		p.Fail(report.On(e, e.Host).Ops(o.ID, last.ID).Want("more than %d", last.Header.Clock).Got("%d", o.Header.Clock),
+			"host %d gave operation %s a logical clock that is not after that of its earlier operation %s", e.Host, o, last)
 	}
 }

@@ -6,80 +6,129 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/node/crdt/spec"
 )
 
-// naming holds the operations of honest hosts to causality: one names elements, additions and characters that are in its own
-// causal past, and an edit of a named version characters that are in that version, and no cause beyond it. Who named more would
-// show his work late, or in another place, to those who know no more than he did, and in another text to who edits it next.
-type naming struct {
-	looked  int // operations that name another
-	version int // of them those that edit a named version
-	whole   int // operations whose causes were counted
-	seen    container.Bitset
-	stack   []*model.Operation
+// checkCausalPasts checks the references and the parents of every honest operation, in causal order.
+func (c *Checker) checkCausalPasts() {
+	for _, s := range c.Spaces {
+		for _, o := range s.Ops {
+			if !o.Honest {
+				continue
+			}
+			c.props.causalReferences.Check()
+			if id := c.foreignReference(o); id != nil {
+				c.props.causalReferences.Fail(report.At(o.At, o.Host).Ops(o.ID, *id),
+					"operation %s (%s) of host %d referred to operation %s, outside its causal past or the version that it edits",
+					o, o.Kind, o.Host, decode.ShortID(*id))
+			}
+			c.checkCompleteParents(o)
+		}
+	}
 }
 
-// check gives an operation that o names, and may not know; nil where there is none.
-func (n *naming) check(b *model.History, o *model.Operation) (stranger *decode.Key) {
+// foreignReference returns an operation that o refers to and must not, or nil.
+//
+// An operation may refer to the elements, additions and characters in its causal past. An edit of a named version may
+// refer to the characters in that version, and may have no dependency beyond it. Otherwise a replica that knows just
+// what the author knew would show the edit late or in the wrong place, and the next editor would see a different text.
+func (c *Checker) foreignReference(o *model.Operation) (foreign *decode.Key) {
 	if o.Reading == nil {
 		o.Reading = spec.Read(o.ID, o.RawBody)
 	}
 	roots, versioned := o.Parents, false
-	if r := b.RequestByID[model.RequestID{Host: o.Host, ID: o.Request}]; r != nil && r.Version != nil && o.Kind == "text.edit" {
+	if r := c.requestOf(o); r != nil && r.Version != nil && o.Kind == "text.edit" {
 		roots, versioned = nil, true
 		for _, id := range r.Version {
-			if c := b.Ops[id]; c != nil && c.Space == o.Space && c.Index >= 0 {
-				roots = append(roots, c)
+			if head := c.Ops[id]; head != nil && head.Space == o.Space && head.Index >= 0 {
+				roots = append(roots, head)
 			}
 		}
-		for _, d := range o.Header.Deps {
-			if id := decode.ToKey(d); !slices.Contains(r.Version, id) {
+		for _, dep := range o.Header.Deps {
+			if id := decode.ToKey(dep); !slices.Contains(r.Version, id) {
 				return &id
 			}
 		}
 	}
-	var sought []*model.Operation
-	told := func(x *model.Operation) bool { // by a cause, which knew it
-		return slices.ContainsFunc(roots, func(c *model.Operation) bool { return c == x || slices.Contains(c.Referenced, x) })
+	// A reference to a root, or one that a root shares, needs no walk.
+	knownToRoot := func(x *model.Operation) bool {
+		return slices.ContainsFunc(roots, func(root *model.Operation) bool {
+			return root == x || slices.Contains(root.Referenced, x)
+		})
 	}
-	any := false
+	var targets []*model.Operation
+	refers := false
 	o.Reading.Names(func(id decode.Key, character bool) {
-		if id == o.ID || stranger != nil || versioned && !character {
+		if id == o.ID || foreign != nil || versioned && !character {
 			return
 		}
-		any = true
-		x := b.Ops[id]
+		refers = true
+		x := c.Ops[id]
 		if x == nil || x.Space != o.Space || x.Index < 0 {
-			stranger = &id
+			foreign = &id
 		} else if !slices.Contains(o.Referenced, x) {
-			if o.Referenced = append(o.Referenced, x); !told(x) {
-				sought = append(sought, x)
+			if o.Referenced = append(o.Referenced, x); !knownToRoot(x) {
+				targets = append(targets, x)
 			}
 		}
 	})
-	if any {
-		n.looked++
+	if refers {
+		c.count.referringOps++
 		if versioned {
-			n.version++
+			c.count.versionedEdits++
 		}
 	}
-	if stranger == nil && len(sought) > 0 {
-		stranger = n.outside(roots, sought)
+	if foreign == nil && len(targets) > 0 {
+		foreign = c.past.firstOutside(roots, targets)
 	}
-	return stranger
+	return foreign
 }
 
-// outside gives one of the sought operations that is not in the causal closure of the roots. Causes have lower numbers than
-// their effects, so that the walk ends at the least one that is sought.
-func (n *naming) outside(roots, sought []*model.Operation) *decode.Key {
-	least := sought[0].Index
-	for _, x := range sought {
-		least = min(least, x.Index)
+// maxAncestorVisits roughly bounds the ancestors that checkCompleteParents counts in one space.
+const maxAncestorVisits = 20_000_000
+
+// checkCompleteParents checks that an operation follows as many operations as its host had applied. If it leaves out a
+// head, it may lose to a write that its client had seen. An operation with the maximum number of dependencies, or one
+// that edits a named version, need not follow them all.
+func (c *Checker) checkCompleteParents(o *model.Operation) {
+	p, ops := c.props.completeParents, len(o.Space.Ops)
+	switch r := c.requestOf(o); {
+	case o.OpsKnown == 0:
+		p.Skip(skipUnknownOps)
+	case len(o.Header.Deps) == model.MaxDeps:
+		p.Skip(skipParentLimit)
+	case r != nil && r.Version != nil:
+		p.Skip("edit of a named version")
+	case o.Index%(1+ops*ops/maxAncestorVisits) > 0:
+		p.Skip(skipSampled)
+	default:
+		c.count.parentsChecked++
+		ancestors := 0
+		c.past.walk(o.Parents, 0, func(*model.Operation) bool { ancestors++; return false })
+		if p.Check(); ancestors < o.OpsKnown {
+			p.Fail(report.At(o.At, o.Host).Ops(o.ID).Want("%d ancestors", o.OpsKnown).Got("%d", ancestors),
+				"operation %s (%s) of host %d did not follow all operations that the host had applied", o, o.Kind, o.Host)
+		}
 	}
-	left := len(sought)
-	n.reach(roots, least, func(c *model.Operation) (enough bool) {
-		if slices.Contains(sought, c) {
+}
+
+// causalPast walks the ancestors of operations, reusing its buffers.
+type causalPast struct {
+	visited container.Bitset // by Operation.Index, in the last walk
+	stack   []*model.Operation
+}
+
+// firstOutside returns the first of the targets that is not in the causal closure of the roots, or nil. Parents have
+// lower indexes than their children, so the walk stops at the lowest target.
+func (p *causalPast) firstOutside(roots, targets []*model.Operation) *decode.Key {
+	lowest := targets[0].Index
+	for _, x := range targets {
+		lowest = min(lowest, x.Index)
+	}
+	left := len(targets)
+	p.walk(roots, lowest, func(o *model.Operation) (stop bool) {
+		if slices.Contains(targets, o) {
 			left--
 		}
 		return left == 0
@@ -87,44 +136,26 @@ func (n *naming) outside(roots, sought []*model.Operation) *decode.Key {
 	if left == 0 {
 		return nil
 	}
-	for _, x := range sought {
-		if !n.seen.Has(x.Index) {
+	for _, x := range targets {
+		if !p.visited.Has(x.Index) {
 			return &x.ID
 		}
 	}
 	return nil
 }
 
-// mostFollowed bounds the operations that are counted behind those of one space.
-const mostFollowed = 20_000_000
-
-// forgets tells how many operations fewer than its host held an operation follows: as many heads of them it left out, and who writes
-// against what he saw may lose to it. One that names 64 causes, or the version that it edits, need not follow all.
-func (n *naming) forgets(b *model.History, o *model.Operation) int {
-	if r := b.RequestByID[model.RequestID{Host: o.Host, ID: o.Request}]; o.OpsKnown == 0 || len(o.Header.Deps) == model.MaxDeps || r != nil && r.Version != nil {
-		return 0
-	}
-	if each := 1 + len(o.Space.Ops)*len(o.Space.Ops)/mostFollowed; o.Index%each > 0 {
-		return 0
-	}
-	n.whole++
-	follows := 0
-	n.reach(o.Parents, 0, func(*model.Operation) bool { follows++; return false })
-	return max(0, o.OpsKnown-follows)
-}
-
-// reach marks in seen the causal closure of the roots down to a number, until visit has seen enough.
-func (n *naming) reach(roots []*model.Operation, least int, visit func(*model.Operation) (enough bool)) {
-	clear(n.seen)
-	for n.stack = append(n.stack[:0], roots...); len(n.stack) > 0; {
-		c := n.stack[len(n.stack)-1]
-		n.stack = n.stack[:len(n.stack)-1]
-		if c.Index < least || n.seen.Has(c.Index) {
+// walk visits and marks the causal closure of the roots down to the lowest index, until visit asks it to stop.
+func (p *causalPast) walk(roots []*model.Operation, lowest int, visit func(*model.Operation) (stop bool)) {
+	clear(p.visited)
+	for p.stack = append(p.stack[:0], roots...); len(p.stack) > 0; {
+		o := p.stack[len(p.stack)-1]
+		p.stack = p.stack[:len(p.stack)-1]
+		if o.Index < lowest || p.visited.Has(o.Index) {
 			continue
 		}
-		if n.seen.Add(c.Index); visit(c) {
+		if p.visited.Add(o.Index); visit(o) {
 			return
 		}
-		n.stack = append(n.stack, c.Parents...)
+		p.stack = append(p.stack, o.Parents...)
 	}
 }

@@ -8,69 +8,89 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// redraws are the pictures of channels that people watch whole, and what is to be in the next ones.
-type redraws struct {
-	views map[sim.HostID][]*model.Request
-	due   map[sim.HostID][]unpainted
-	late  []unpainted
+// viewFreshness tracks subscriptions to whole channels, and the messages that their next views must include.
+type viewFreshness struct {
+	views   map[sim.HostID][]*model.Request
+	pending map[sim.HostID][]pendingRefresh
+	late    []pendingRefresh
 }
 
-// unpainted is a message that a host took in and has not shown to who watches its channel.
-type unpainted struct {
-	view     *model.Request
-	message  *model.Operation
-	from, to time.Duration // when it took it in, and when the next picture came, or none could come any more
+// pendingRefresh is a message that a host has applied but not yet shown to a subscriber of its channel.
+type pendingRefresh struct {
+	view      *model.Request
+	message   *model.Operation
+	appliedAt time.Duration
+	endedAt   time.Duration // when the next view came, or the subscription ended
 }
 
-// awaits notes whose pictures change as a host takes a message in.
-func (c *Checker) awaits(h sim.HostID, o *model.Operation, now time.Duration) {
-	views := c.redraws.views[h]
-	if len(views) == 0 || o == nil || !o.Honest {
+// expectRefresh records which subscriptions need a new view now that a host has applied an operation.
+func (c *Checker) expectRefresh(h sim.HostID, o *model.Operation, now time.Duration) {
+	subscriptions := c.freshness.views[h]
+	if len(subscriptions) == 0 || o == nil || !o.Honest {
 		return
 	}
-	var w model.RequestArgs
-	if r := c.History.RequestByID[model.RequestID{Host: o.Host, ID: o.Request}]; r == nil || r.Kind != "send_message" || c.CBOR.Unmarshal(r.Body, &w) != nil {
+	var args model.RequestArgs
+	if r := c.requestOf(o); r == nil || r.Kind != "send_message" || c.CBOR.Unmarshal(r.Body, &args) != nil {
 		return
 	}
-	for _, r := range views {
-		if string(w.Channel) == string(r.Channel[:]) {
-			c.redraws.due[h] = append(c.redraws.due[h], unpainted{view: r, message: o, from: now})
+	for _, r := range subscriptions {
+		if string(args.Channel) == string(r.Channel[:]) {
+			c.freshness.pending[h] = append(c.freshness.pending[h], pendingRefresh{view: r, message: o, appliedAt: now})
 		}
 	}
 }
 
-// paints takes a new picture of a view; without a view, there will be none any more of this life's.
-func (c *Checker) paints(h sim.HostID, view *model.Request, now time.Duration) {
-	x := &c.redraws
-	if view != nil && !slices.Contains(x.views[h], view) {
-		x.views[h] = append(x.views[h], view)
+// recordRefresh records a new view for a subscription. A nil view means that all of the host's subscriptions end.
+func (c *Checker) recordRefresh(h sim.HostID, view *model.Request, now time.Duration) {
+	f, p := &c.freshness, c.props.viewFreshness
+	if view != nil && !slices.Contains(f.views[h], view) {
+		f.views[h] = append(f.views[h], view)
 	}
-	x.due[h] = slices.DeleteFunc(x.due[h], func(u unpainted) bool {
+	f.pending[h] = slices.DeleteFunc(f.pending[h], func(u pendingRefresh) bool {
 		if view != nil && u.view != view {
 			return false
 		}
-		if u.to = now; now > u.from+model.ViewRefreshDelay && !c.Truth.Backgrounded(h, u.from, now) {
-			x.late = append(x.late, u)
+		switch inTime := now <= u.appliedAt+model.ViewRefreshDelay; {
+		case inTime && view == nil:
+			p.Skip(skipNotRefreshed)
+		case inTime:
+			p.Check()
+		case c.Truth.Backgrounded(h, u.appliedAt, now):
+			p.Skip("background tab")
+		default:
+			u.endedAt = now
+			f.late = append(f.late, u)
 		}
 		return true
 	})
 	if view == nil {
-		delete(x.views, h)
+		delete(f.views, h)
 	}
 }
 
-// unpainted judges at the end, when it is known what anybody deleted, that what a host took in was soon in the pictures that its
-// person watches, whoever brought it (NODE-3, APP-CHAT).
-func (s *sense) unpainted(end sim.End) {
-	for h := range s.Truth.Hosts {
-		if end.Cut == "" {
-			s.paints(sim.HostID(h+1), nil, end.At)
+// checkViewFreshness checks that subscribers got a new view soon after their host applied a message, however the
+// message arrived (NODE-3, APP-CHAT). It runs at the end, when all deletions are known.
+func (v *requestValidator) checkViewFreshness(end sim.End) {
+	p := v.props.viewFreshness
+	for i := range v.Truth.Hosts {
+		if h := sim.HostID(i + 1); end.Cut == "" {
+			v.recordRefresh(h, nil, end.At)
+		} else {
+			p.SkipN(skipRunCut, len(v.freshness.pending[h]))
 		}
 	}
-	for _, u := range s.redraws.late {
-		if s.unsure[s.SpaceByID[u.view.Space]] || s.touched(u.message) || len(s.ended[u.view.Channel]) > 0 {
-			continue
+	for _, u := range v.freshness.late {
+		switch r := u.view; {
+		case v.maybeVoid[v.SpaceByID[r.Space]]:
+			p.Skip(skipMaybeVoid)
+		case v.deletedOrMoved(u.message) || len(v.deletions[r.Channel]) > 0:
+			p.Skip(skipDeleted)
+		default:
+			p.Check()
+			p.Fail(onRequest(u.endedAt, r).Ops(u.message.ID).
+				Want("a new view within %v", model.ViewRefreshDelay).Got("none for %v", u.endedAt-u.appliedAt),
+				"host %d applied message %s at %v and did not refresh channel %.6x for request %d",
+				r.Host, u.message, u.appliedAt, r.Channel, r.ID)
 		}
-		s.Fail(u.to, u.view.Event, "host %d took in message %s at %v, and by %v had shown no new picture of channel %.6x, which its user watches (request %d)", u.view.Host, u.message, u.from, u.to, u.view.Channel, u.view.ID)
 	}
 }

@@ -2,42 +2,49 @@ package convergence
 
 import (
 	"bytes"
-	"fmt"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/node/crdt/spec"
 )
 
-// cursor is a place in a text, as spec.Cursors lays it out.
+// cursor is a stable position in a text, in the layout of spec.Cursors.
 type cursor = [36]byte
 
-// strayed says which cursor a host made or found at another place than the specs do (APP-EDITOR, NODE-3), or nothing.
-func (c *Checker) strayed(x *readout) string {
-	var asked, shown struct {
+// checkCursors checks that a host converted positions to cursors, and cursors to positions, as the specs do
+// (APP-EDITOR, NODE-3).
+func (c *Checker) checkCursors(x *propertyAccess) {
+	var asked, reply struct {
 		Positions []*uint32 `cbor:"positions"`
 		Cursors   []cursor  `cbor:"cursors"`
 	}
-	at, positions, err := spec.Cursors(toSpecs(x.edits), x.Element, x.Prop)
+	p := c.props.cursorPositions
+	cursors, positions, err := spec.Cursors(toSpecs(x.edits), x.Element, x.Prop)
 	if err != nil || c.CBOR.Unmarshal(x.Request.Body, &asked) != nil {
-		return ""
+		p.Skip(skipUndecodable)
+		return
 	}
-	if c.CBOR.Unmarshal(x.body, &shown) != nil || len(shown.Cursors) != len(asked.Positions) || len(shown.Positions) != len(asked.Cursors) {
-		return "it is laid out otherwise"
+	p.Check()
+	if c.CBOR.Unmarshal(x.body, &reply) != nil ||
+		len(reply.Cursors) != len(asked.Positions) || len(reply.Positions) != len(asked.Cursors) {
+		p.Fail(onRequest(x.at, x.Request), "host %d gave a malformed reply to request %d (%s)", x.Host, x.ID, x.Kind)
+		return
 	}
-	for i, p := range asked.Positions {
-		if p != nil && shown.Cursors[i] != at[min(*p, uint32(len(at)-1))] {
-			return fmt.Sprintf("the cursor for position %d is that of another", *p)
+	for i, at := range asked.Positions {
+		if at != nil && reply.Cursors[i] != cursors[min(*at, uint32(len(cursors)-1))] {
+			p.Fail(onRequest(x.at, x.Request),
+				"host %d answered request %d (%s) with the wrong cursor for position %d", x.Host, x.ID, x.Kind, *at)
+			return
 		}
 	}
 	for i, k := range asked.Cursors {
 		want := decode.Encode(nil)
-		if p, here := positions[k]; here {
-			want = decode.Encode(p)
+		if at, found := positions[k]; found {
+			want = decode.Encode(at)
 		}
-		if got := decode.Encode(shown.Positions[i]); !bytes.Equal(got, want) {
-			return fmt.Sprintf("a cursor is at %s, and not at %s", model.DiagnoseCBOR(got), model.DiagnoseCBOR(want))
+		if got := decode.Encode(reply.Positions[i]); !bytes.Equal(got, want) {
+			p.Fail(withValues(onRequest(x.at, x.Request), want, got),
+				"host %d answered request %d (%s) with the wrong position for a cursor", x.Host, x.ID, x.Kind)
+			return
 		}
 	}
-	return ""
 }

@@ -7,74 +7,82 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// equal judges convergence proper: at the end all honest hosts hold equal sets. A host that booted too late to have
-// settled is left out.
-func (c *Checker) equal(s *model.Snapshot, end sim.End) {
-	union := c.HonestUnion(s)
+// checkEqualSets checks convergence proper: at the end, all honest replicas of a space have the same operations. A host
+// that booted too late to have caught up is excused.
+func (c *Checker) checkEqualSets(s *model.Snapshot, end sim.End) {
+	p, union := c.props.equalFinalSets, c.HonestUnion(s)
 	for i := range s.Replicas {
 		k := &s.Replicas[i]
-		if boot := c.boots[k.Host]; boot > c.Truth.Calm && c.Truth.Due(0, boot) > end.At {
+		if boot := c.bootedAt[k.Host]; boot > c.Truth.Calm && c.Truth.Due(0, boot) > end.At {
+			p.Skip("booted too late")
 			continue
 		}
 		if k.Set == nil {
-			c.Fail(s.At, "", "host %d does not answer for space %s at the end", k.Host, decode.ShortID(k.Space.ID))
+			p.Skip(skipNoAnswer)
+			c.props.inspectableReplicas.Check()
+			c.props.inspectableReplicas.Fail(report.At(s.At, k.Host).Space(k.Space.ID),
+				"host %d did not report its operations of space %s at the end", k.Host, decode.ShortID(k.Space.ID))
 			continue
 		}
 		if k.Set.Missing == nil {
-			k.Set.Missing = c.lacking(union[k.Space.Number], k.Set, end.At)
+			k.Set.Missing = c.overdueOps(union[k.Space.Number], k.Set, end.At)
 		}
-		if n := len(k.Set.Missing); n > 0 {
+		if p.Check(); len(k.Set.Missing) > 0 {
 			o := k.Set.Missing[0]
-			c.Fail(s.At, "", "at the end host %d lacks %d of %d operations of space %s, first %s (%s, authored at %v by host %d)",
-				k.Host, n, union[k.Space.Number].Count(), decode.ShortID(k.Space.ID), o, o.Kind, o.At, o.Host)
+			p.Fail(report.At(s.At, k.Host, o.Host).Ops(o.ID).Space(k.Space.ID).Missing(0),
+				"at the end host %d lacks %d of %d operations of space %s, first %s (%s, authored at %v by host %d)",
+				k.Host, len(k.Set.Missing), union[k.Space.Number].Count(), decode.ShortID(k.Space.ID), o, o.Kind, o.At, o.Host)
 		}
 	}
 }
 
-// lacking are the operations that a set lacks and that were due by the end. One that a node signed for a task shortly
-// before the end is not due yet, nor one of a liar that showed so late.
-func (c *Checker) lacking(all container.Bitset, k *model.OpSet, end time.Duration) []*model.Operation {
-	lacks := []*model.Operation{}
+// overdueOps returns the operations that a set is missing and that were due by the end. An operation that a node signed
+// for a task just before the end is not due yet, nor is a Byzantine one that was first admitted that late.
+func (c *Checker) overdueOps(all container.Bitset, set *model.OpSet, end time.Duration) []*model.Operation {
+	overdue := []*model.Operation{}
 	for _, i := range all.Members() {
-		o := k.Space.Ops[i]
+		o := set.Space.Ops[i]
 		since := o.AdmittedAt
 		if o.Honest {
 			since = o.At + c.Truth.Node.DiskStrict
 		}
-		if !k.Members.Has(i) && c.Truth.Due(since, 0) <= end {
-			lacks = append(lacks, o)
+		if !set.Members.Has(i) && c.Truth.Due(since, 0) <= end {
+			overdue = append(overdue, o)
 		}
 	}
-	return lacks
+	return overdue
 }
 
-// acknowledged judges that nothing is missing that an honest host, which did not lose its disk, has acknowledged. What
-// only a host that is down has, must be on its disk.
-func (c *Checker) acknowledged(s *model.Snapshot, end sim.End) {
-	union := c.HonestUnion(s)
+// checkAcknowledged checks that every operation that an honest host acknowledged still exists, unless the host may have
+// lost its disk. If no running replica has the operation, its host must be down and have it on disk.
+func (c *Checker) checkAcknowledged(s *model.Snapshot, end sim.End) {
+	p, union := c.props.acknowledgedWrites, c.HonestUnion(s)
 	for _, r := range c.Requests {
 		if r.Op == (decode.Key{}) {
 			continue
 		}
-		o := c.Ops[r.Op]
-		if o != nil && o.Index >= 0 && union[o.Space.Number].Has(o.Index) {
-			continue
+		switch o := c.Ops[r.Op]; {
+		case o != nil && o.Index >= 0 && union[o.Space.Number].Has(o.Index):
+			p.Check()
+		case c.MayHaveLostDisk(r.Host, r.RepliedAt):
+			p.Skip(skipDiskFault)
+		case o != nil && !end.View.Up(r.Host) && onDisk(end.View.Disk(r.Host), o):
+			p.Check()
+		default:
+			p.Check()
+			p.Fail(onRequest(r.RepliedAt, r).Ops(r.Op).Missing(0),
+				"operation %s, acknowledged by host %d at %v for request %d (%s), is missing at the end",
+				decode.ShortID(r.Op), r.Host, r.RepliedAt, r.ID, r.Kind)
 		}
-		if c.MayHaveLostDisk(r.Host, r.RepliedAt) {
-			continue
-		}
-		if o != nil && !end.View.Up(r.Host) && onDisk(end.View.Disk(r.Host), o) {
-			continue
-		}
-		c.Fail(r.RepliedAt, r.Event, "operation %s, acknowledged by host %d at %v for request %d (%s), is missing at the end", decode.ShortID(r.Op), r.Host, r.RepliedAt, r.ID, r.Kind)
 	}
 }
 
-// onDisk tells whether a record holds an operation's bytes.
+// onDisk reports whether a record contains an operation's bytes.
 func onDisk(disk []step.Record, o *model.Operation) bool {
 	for i := range disk {
 		if bytes.Contains(disk[i].Value, o.Bytes) {
@@ -84,20 +92,55 @@ func onDisk(disk []step.Record, o *model.Operation) bool {
 	return false
 }
 
-// unknownKinds compares the bytes of operations at hosts whose kernel does not know them, a few hosts for each.
-func (c *Checker) unknownKinds(s *model.Snapshot, end sim.End) {
+// checkUnknownKinds compares the bytes of each operation at a few of the hosts whose release does not know its kind.
+func (c *Checker) checkUnknownKinds(s *model.Snapshot, end sim.End) {
+	p := c.props.unknownKindsPreserved
 	for i := range s.Replicas {
 		k := &s.Replicas[i]
 		if k.Set == nil {
 			continue
 		}
 		for j, o := range k.Set.Ops {
-			if model.Projects(o, k.Schema) || (j+i)%(len(s.Replicas)/8+1) != 0 {
+			if model.Projects(o, k.Schema) {
 				continue
 			}
-			c.kept++
-			if b := end.View.Inspect(k.Host, model.InspectQuery(step.InspectOp, o.ID)); len(b) == 0 || !bytes.Equal(b[1:], o.Bytes) {
-				c.Fail(s.At, "", "host %d, which does not know %s, keeps other bytes of operation %s", k.Host, o.Kind, o)
+			if (j+i)%(len(s.Replicas)/8+1) != 0 {
+				p.Skip(skipSampled)
+				continue
+			}
+			p.Check()
+			c.count.unknownKindsCompared++
+			b := end.View.Inspect(k.Host, model.InspectQuery(step.InspectOp, o.ID))
+			if len(b) == 0 || !bytes.Equal(b[1:], o.Bytes) {
+				p.Fail(report.At(s.At, k.Host).Ops(o.ID),
+					"host %d, whose release does not know %s, stored different bytes for operation %s", k.Host, o.Kind, o)
+			}
+		}
+	}
+}
+
+// skipFinalChecks counts the cases that are decided only at the end of a complete run, when the run was cut short.
+func (c *Checker) skipFinalChecks(s *model.Snapshot) {
+	c.props.equalFinalSets.SkipN(skipRunCut, len(s.Replicas))
+	for _, r := range c.Requests {
+		if r.Op != (decode.Key{}) {
+			c.props.acknowledgedWrites.Skip(skipRunCut)
+		}
+	}
+	subscriptions := c.activeSubscriptions()
+	for _, k := range s.Replicas {
+		c.skipViews(subscriptions[replicaID{k.Host, k.Space.ID}], skipRunCut)
+		if k.Set == nil {
+			continue
+		}
+		for _, o := range k.Set.Ops {
+			if !model.Projects(o, k.Schema) {
+				c.props.unknownKindsPreserved.Skip(skipRunCut)
+			}
+		}
+		for i := range c.Truth.Texts {
+			if c.Truth.Texts[i].Space == k.Space.ID {
+				c.props.traceText.Skip(skipRunCut)
 			}
 		}
 	}

@@ -11,3 +11,11 @@ func convergenceOf(s *checktest.Fixture) *Checker { return s.Checkers[0].(*Check
 
 // alone builds only the convergence checker, for tests that inspect its state.
 func alone(t *truth.Truth) []sim.Checker { return []sim.Checker{New(model.NewHistory(t))} }
+
+// firstViolation returns the checker's first violation so far, or the zero value.
+func firstViolation(c *Checker) sim.Violation {
+	if all := c.Build(sim.End{}, "").Violations; len(all) > 0 {
+		return all[0]
+	}
+	return sim.Violation{}
+}

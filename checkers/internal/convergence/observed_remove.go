@@ -1,41 +1,49 @@
 package convergence
 
 import (
-	"fmt"
-	"maps"
 	"slices"
-	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
-	"github.com/lifegraph-os/lgos-sim/node/step"
-	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// addition is what put a value into a set.
+// addition is a mutation that added a value to a set, a multi-value register or a map.
 type addition struct {
-	by *model.Operation
+	op *model.Operation
 	id decode.ElementID
 }
 
-// removals judges that who takes a value out of a set takes back every addition of it that its host knew, and no other (VM-4),
-// and so for registers of several values and for keys of maps: all who hear of a removal agree on what it leaves. Where operations became void, what a host knew to have effect is not known.
-func (c *Checker) removals() {
+// additionLog records the additions and removals of one space, in causal order.
+type additionLog struct {
+	byTarget  map[model.RemovalTarget][]addition
+	targetOf  map[decode.ElementID]model.RemovalTarget
+	removedBy map[decode.ElementID][]*model.Operation
+}
+
+// checkRemovals checks that removing a value from a set cancels every addition of it that the host knew, and no other
+// (VM-4). The same holds for multi-value registers and for the keys of maps. No other check would notice, because all
+// replicas agree on what a removal leaves. If operations may have been invalidated, it is not known which additions had
+// effect at the host.
+func (c *Checker) checkRemovals() {
 	for _, s := range c.Spaces {
-		if s.MayHaveVoidOps() || len(s.ForkedSeqs) > 0 {
+		if mayHaveInvalidated(s) {
+			c.props.observedRemove.SkipN(skipMaybeVoid, c.countRemovals(s))
 			continue
 		}
-		added := map[model.RemovalTarget][]addition{}
-		marks := map[decode.ElementID]model.RemovalTarget{}
-		taken := map[decode.ElementID][]*model.Operation{}
+		log := &additionLog{
+			byTarget:  map[model.RemovalTarget][]addition{},
+			targetOf:  map[decode.ElementID]model.RemovalTarget{},
+			removedBy: map[decode.ElementID][]*model.Operation{},
+		}
 		for _, o := range s.Ops {
 			if o.ToSpec().Reading.Idle() {
 				continue
 			}
-			for _, x := range c.PropertyChanges(o) {
-				m, adds, takes, dots := x.RemovalTarget()
-				if takes {
+			for _, change := range c.PropertyChanges(o) {
+				target, adds, removes, dots := change.RemovalTarget()
+				if removes {
 					var named [][]byte
 					if c.CBOR.Unmarshal(dots, &named) != nil {
 						continue
@@ -47,82 +55,57 @@ func (c *Checker) removals() {
 						}
 					}
 					if o.Honest {
-						c.taken++
-						if why := c.halfTaken(o, m, ids, added[m], marks, taken); why != "" {
-							c.Fail(o.At, "", "operation %s (%s) of host %d takes away what was there and %s", o, o.Kind, o.Host, why)
-						}
+						c.checkRemoval(o, target, ids, log)
 					}
 					for _, id := range ids {
-						taken[id] = append(taken[id], o)
+						log.removedBy[id] = append(log.removedBy[id], o)
 					}
 				}
 				if adds {
-					a := addition{o, model.ElementOf(o, x.Index)}
-					added[m], marks[a.id] = append(added[m], a), m
+					a := addition{o, model.ElementOf(o, change.Index)}
+					log.byTarget[target], log.targetOf[a.id] = append(log.byTarget[target], a), target
 				}
 			}
 		}
 	}
 }
 
-// unreacted judges that nobody is told that there is no reaction of hers to take back where she gave it by the same host before,
-// and no host was asked to take it back since: whether the disk has it yet is not hers to know (VM-9).
-func (c *Checker) unreacted() {
-	type reaction struct {
-		space          decode.Key
-		message, emoji string
-	}
-	type giver struct {
-		reaction
-		host sim.HostID
-	}
-	gave := map[giver]uint32{} // in which life
-	for _, r := range c.History.Requests {
-		if r.Kind == "sign_in" { // perhaps it is another person
-			maps.DeleteFunc(gave, func(g giver, _ uint32) bool { return g.host == r.Host })
-		}
-		s := c.SpaceByID[r.Space]
-		var f struct {
-			Message []byte `cbor:"message"`
-			Emoji   string `cbor:"emoji"`
-		}
-		if r.Kind != "add_reaction" && r.Kind != "remove_reaction" || s == nil || s.MayHaveVoidOps() || len(s.ForkedSeqs) > 0 || c.CBOR.Unmarshal(r.Body, &f) != nil {
+// countRemovals returns the number of removals in a space's honest operations.
+func (c *Checker) countRemovals(s *model.Space) (n int) {
+	for _, o := range s.Ops {
+		if !o.Honest {
 			continue
 		}
-		x := giver{reaction{r.Space, string(f.Message), f.Emoji}, r.Host}
-		switch life, given := gave[x]; {
-		case r.Kind == "add_reaction" && r.FirstStatus == step.Accepted:
-			gave[x] = r.Life
-		case r.Kind == "add_reaction":
-		case r.FirstStatus == step.Denied:
-			if c.taken++; given && life == r.Life && strings.HasSuffix(r.DenialReason, "you did not react so") {
-				c.Fail(r.RepliedAt, r.Event, "host %d denies its person to take back %q (%s); she gave it before, and nobody took it back", r.Host, f.Emoji, r.DenialReason)
+		for _, change := range c.PropertyChanges(o) {
+			if _, _, removes, _ := change.RemovalTarget(); removes {
+				n++
 			}
-		default:
-			maps.DeleteFunc(gave, func(g giver, _ uint32) bool { return g.reaction == x.reaction })
 		}
 	}
+	return n
 }
 
-// halfTaken says what a removal leaves, or takes beside its value.
-func (c *Checker) halfTaken(o *model.Operation, m model.RemovalTarget, named []decode.ElementID, added []addition, marks map[decode.ElementID]model.RemovalTarget, taken map[decode.ElementID][]*model.Operation) string {
-	for _, id := range named {
-		if other, known := marks[id]; known && other != m {
-			return fmt.Sprintf("names addition %.6x of another value", id)
+// checkRemoval checks the additions that one removal cancels.
+func (c *Checker) checkRemoval(o *model.Operation, target model.RemovalTarget, cancelled []decode.ElementID, log *additionLog) {
+	p := c.props.observedRemove
+	p.Check()
+	c.count.removals++
+	for _, id := range cancelled {
+		if other, known := log.targetOf[id]; known && other != target {
+			p.Fail(report.At(o.At, o.Host).Ops(o.ID, creatorOf(id[:])),
+				"operation %s (%s) of host %d cancelled addition %.6x of another value", o, o.Kind, o.Host, id)
+			return
 		}
 	}
-	knew := func(x *model.Operation) bool { return c.naming.outside(o.Parents, []*model.Operation{x}) == nil }
-	for _, a := range added {
-		if slices.Contains(named, a.id) || !model.Projects(a.by, truth.SchemaIn(c.Truth.Host(o.Host), o.Life)) || !knew(a.by) {
+	observed := func(x *model.Operation) bool { return c.past.firstOutside(o.Parents, []*model.Operation{x}) == nil }
+	for _, a := range log.byTarget[target] {
+		if slices.Contains(cancelled, a.id) || !model.Projects(a.op, truth.SchemaIn(c.Truth.Host(o.Host), o.Life)) {
 			continue
 		}
-		gone := false
-		for _, r := range taken[a.id] {
-			gone = gone || knew(r)
-		}
-		if !gone {
-			return fmt.Sprintf("leaves addition %.6x of it, which its host knew", a.id)
+		if observed(a.op) && !slices.ContainsFunc(log.removedBy[a.id], observed) {
+			p.Fail(report.At(o.At, o.Host).Ops(o.ID, a.op.ID),
+				"operation %s (%s) of host %d did not cancel addition %.6x, which the host had seen", o, o.Kind, o.Host, a.id)
+			return
 		}
 	}
-	return ""
 }

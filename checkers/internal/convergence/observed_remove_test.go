@@ -3,26 +3,24 @@ package convergence_test
 import (
 	"bytes"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/optest"
-	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// TestRemovals takes a tag out of a set that two hosts put into it.
+// TestRemovals removes a tag that was added to a set twice.
 func TestRemovals(t *testing.T) {
 	for name, c := range map[string]struct {
-		words string
-		taken func(first, second, other decode.ElementID) []decode.ElementID
-		then  func(s *checktest.Fixture)
+		detail    string
+		cancelled func(first, second, other decode.ElementID) []decode.ElementID
+		then      func(s *checktest.Fixture)
 	}{
 		"all":                     {"", func(a, b, _ decode.ElementID) []decode.ElementID { return []decode.ElementID{a, b} }, nil},
-		"one is left":             {"leaves addition", func(_, b, _ decode.ElementID) []decode.ElementID { return []decode.ElementID{b} }, nil},
-		"all are left":            {"leaves addition", func(_, _, _ decode.ElementID) []decode.ElementID { return nil }, nil},
+		"one is left":             {"did not cancel addition", func(_, b, _ decode.ElementID) []decode.ElementID { return []decode.ElementID{b} }, nil},
+		"all are left":            {"did not cancel addition", func(_, _, _ decode.ElementID) []decode.ElementID { return nil }, nil},
 		"one of another value":    {"of another value", func(a, b, o decode.ElementID) []decode.ElementID { return []decode.ElementID{a, b, o} }, nil},
 		"but a right was revoked": {"", func(_, _, _ decode.ElementID) []decode.ElementID { return nil }, func(s *checktest.Fixture) { s.Say(1, "revoke", "rights.revoke", optest.Revoke(s.Signers[3])) }},
 	} {
@@ -35,7 +33,7 @@ func TestRemovals(t *testing.T) {
 				return decode.ElementID(append(w.ID[:], 0))
 			}
 			first, second, other := add("tea"), add("tea"), add("milk")
-			take := func(ids ...decode.ElementID) {
+			remove := func(ids ...decode.ElementID) {
 				dots := []any{}
 				slices.SortFunc(ids, func(a, b decode.ElementID) int { return bytes.Compare(a[:], b[:]) })
 				for _, id := range ids {
@@ -43,17 +41,14 @@ func TestRemovals(t *testing.T) {
 				}
 				s.Say(3, "graph_remove", "graph.edit", nil, []any{5, page, "tags", "tea", dots})
 			}
-			take(c.taken(first, second, other)...)
-			if c.words == "" && c.then == nil {
-				take() // nothing is left
+			remove(c.cancelled(first, second, other)...)
+			if c.detail == "" && c.then == nil {
+				remove() // nothing is left
 			}
 			if c.then != nil {
 				c.then(s)
 			}
-			v := s.Finish()["convergence"]
-			if c.words == "" && v.Outcome != sim.Pass || c.words != "" && (v.Outcome != sim.Fail || !strings.Contains(v.Why, c.words)) {
-				t.Errorf("%v: %s\nwant %q", v.Outcome, v.Why, c.words)
-			}
+			expect(t, s, ifDetail(c.detail, "observed-remove"), c.detail)
 		})
 	}
 }

@@ -2,74 +2,52 @@ package convergence
 
 import (
 	"bytes"
-	"fmt"
-	"slices"
 	"time"
 
 	"github.com/fxamacker/cbor/v2"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/crdt/spec"
-	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// readouts holds what people are shown of one property to what their host had taken in until then (NODE-3): a view is a pure
-// function of the graph that a node knows. Of a host that took in what no honest host wrote, it is not certain
-// what that is.
-type readouts struct {
-	held   map[sim.HostID]*container.Bitset // operations, by number; nil for a host of which it is not certain
-	edits  map[model.PropertyRef][]*model.Operation
-	fresh  []*model.Operation // authored, and not among the edits yet
-	all    []readout
-	kept   map[string]int // of each kind of request
-	judged int
+// propertyReads keeps a sample of the reads of single properties. A view is a pure function of the operations that its
+// host had applied (NODE-3).
+type propertyReads struct {
+	edits      map[model.PropertyRef][]*model.Operation
+	unindexed  []*model.Operation // authored, but not yet in edits
+	kept       []propertyAccess
+	keptByKind map[string]int // by kind of request
 }
 
-// readout is one answer, with the edits of its property that the host had; or what it signed to mark a text or to put an item
-// into a list, with the edits before it.
-type readout struct {
+// propertyAccess is a read of a property, or a write that marks a text or places a list item, together with the edits
+// of that property that the host had applied before.
+type propertyAccess struct {
 	*model.Request
 	model.PropertyRef
 	edits []*model.Operation
-	body  []byte
-	by    *model.Operation
-	shown time.Duration
+	body  []byte           // of the reply to a read, or of the request for a write
+	write *model.Operation // nil for a read
+	at    time.Duration
 }
 
-// mostEdits is how many edits a property may have to be folded for one answer.
-const mostEdits = 64
+// maxEditsPerAccess is the most edits that are folded to check one access.
+const maxEditsPerAccess = 64
 
-// mostReadouts is how many answers to a kind of request are folded in a run.
-func mostReadouts(do string) int {
-	if do == "view_cursors" {
-		return 400 // the first ones have not moved yet
+// maxAccesses returns how many accesses of a kind of request are checked in a run.
+func maxAccesses(kind string) int {
+	if kind == "view_cursors" {
+		return 400 // the first cursors have not moved yet
 	}
 	return 40
 }
 
-// takes notes an operation that a host takes in.
-func (r *readouts) takes(h sim.HostID, o *model.Operation) {
-	held, known := r.held[h]
-	if !known {
-		held = new(container.Bitset)
-		r.held[h] = held
-	}
-	if held == nil {
-		return
-	}
-	if o == nil || !o.Honest && o.Kind != "space.create" {
-		r.held[h] = nil
-		return
-	}
-	held.Add(o.Number)
-}
-
-// viewed is what a kind of request shows: its value type, the field of the answer, and the answer where there is none.
-func viewed(do string) (kind, field string, none byte) {
-	switch do {
+// readShape returns the value type that a kind of request reads, the reply's field for it, and the CBOR of an empty
+// value.
+func readShape(kind string) (valueType, field string, empty byte) {
+	switch kind {
 	case "view_text":
 		return "text", "text", 0x60
 	case "view_blocks":
@@ -88,182 +66,165 @@ func viewed(do string) (kind, field string, none byte) {
 	return "", "", 0
 }
 
-// readsOut keeps an answer, or an edit, to be judged when it is known what has effect.
-func (c *Checker) readsOut(q *model.Request, body []byte, by *model.Operation, at time.Duration) {
-	r := &c.readouts
-	var w model.RequestArgs
-	held := r.held[q.Host]
-	if held == nil || r.kept[q.Kind] >= mostReadouts(q.Kind) || c.CBOR.Unmarshal(q.Body, &w) != nil || len(w.Element) != len(decode.ElementID{}) {
+// readsProperty reports whether a kind of request reads one property.
+func readsProperty(kind string) bool {
+	valueType, _, _ := readShape(kind)
+	return valueType != "" || kind == "view_cursors"
+}
+
+// accessRule returns the declared property that covers the accesses of a kind of request.
+func (c *Checker) accessRule(kind string) *report.Property {
+	switch kind {
+	case "view_cursors":
+		return c.props.cursorPositions
+	case "mark_text":
+		return c.props.markIntent
+	case "list_insert", "list_move":
+		return c.props.listIntent
+	}
+	return c.props.propertyReads
+}
+
+// recordPropertyAccess keeps an access, to be checked when it is known which operations have effect.
+func (c *Checker) recordPropertyAccess(r *model.Request, body []byte, write *model.Operation, at time.Duration) {
+	p, reads, applied := c.accessRule(r.Kind), &c.reads, c.applied.honestOnly[r.Host]
+	var args model.RequestArgs
+	switch {
+	case applied == nil:
+		p.Skip(skipUnknownOps)
+		return
+	case reads.keptByKind[r.Kind] >= maxAccesses(r.Kind):
+		p.Skip(skipSampled)
+		return
+	case c.CBOR.Unmarshal(r.Body, &args) != nil || len(args.Element) != len(decode.ElementID{}):
+		p.Skip(skipUndecodable)
 		return
 	}
-	for _, o := range r.fresh {
-		for _, x := range c.PropertyChanges(o) {
-			if n := len(r.edits[x.PropertyRef]); n == 0 || r.edits[x.PropertyRef][n-1] != o {
-				r.edits[x.PropertyRef] = append(r.edits[x.PropertyRef], o)
+	for _, o := range reads.unindexed {
+		for _, change := range c.PropertyChanges(o) {
+			if edits := reads.edits[change.PropertyRef]; len(edits) == 0 || edits[len(edits)-1] != o {
+				reads.edits[change.PropertyRef] = append(edits, o)
 			}
 		}
 	}
-	r.fresh = r.fresh[:0]
-	x := readout{Request: q, PropertyRef: model.PropertyRef{Element: decode.ElementID(w.Element), Prop: w.Prop}, body: bytes.Clone(body), by: by, shown: at}
-	if made := c.Ops[decode.Key(x.Element[:32])]; made != nil {
-		x.edits = append(x.edits, made)
+	reads.unindexed = reads.unindexed[:0]
+	x := propertyAccess{Request: r, PropertyRef: propertyOf(&args), body: bytes.Clone(body), write: write, at: at}
+	creator := creatorOf(args.Element)
+	if o := c.Ops[creator]; o != nil {
+		x.edits = append(x.edits, o)
 	}
-	for _, o := range r.edits[x.PropertyRef] {
-		if held.Has(o.Number) && o.ID != decode.Key(x.Element[:32]) {
+	for _, o := range reads.edits[x.PropertyRef] {
+		if applied.Has(o.Number) && o.ID != creator {
 			x.edits = append(x.edits, o)
 		}
 	}
-	if len(x.edits) <= mostEdits {
-		r.kept[q.Kind]++
-		r.all = append(r.all, x)
+	if len(x.edits) > maxEditsPerAccess {
+		p.Skip("too many edits")
+		return
 	}
+	reads.keptByKind[r.Kind]++
+	reads.kept = append(reads.kept, x)
 }
 
-// readOut judges the answers and edits that were kept.
-func (c *Checker) readOut() {
-	for i := range c.readouts.all {
-		x := &c.readouts.all[i]
+// propertyOf returns the property that a request names. Its element must have the length of an id.
+func propertyOf(args *model.RequestArgs) model.PropertyRef {
+	return model.PropertyRef{Element: decode.ElementID(args.Element), Prop: args.Prop}
+}
+
+// checkPropertyAccesses checks the accesses that were kept.
+func (c *Checker) checkPropertyAccesses() {
+	for i := range c.reads.kept {
+		x := &c.reads.kept[i]
 		s := c.SpaceByID[x.Space]
-		if s == nil || len(s.ForkedSeqs) > 0 || s.Quota > 0 || s.RevokedBefore(x.shown) {
-			continue // something may be void
+		if s == nil || len(s.ForkedSeqs) > 0 || s.Quota > 0 || s.RevokedBefore(x.at) {
+			c.accessRule(x.Kind).Skip(skipMaybeVoid)
+			continue
 		}
-		if x.by != nil && len(x.by.Header.Deps) == model.MaxDeps {
-			continue // it knew of more heads than it could name, and may come before what it stands on
+		if x.write != nil && len(x.write.Header.Deps) == model.MaxDeps {
+			// The host had more heads than it could name, so the write may be ordered before an edit that it relies on.
+			c.accessRule(x.Kind).Skip(skipParentLimit)
+			continue
 		}
-		c.readouts.judged++
+		c.count.propertyReads++
 		switch {
-		case x.by == nil:
-			if why := c.misshown(x); why != "" {
-				c.Fail(x.shown, x.Event, "host %d answers request %d (%s) by another state than it has: %s", x.Host, x.ID, x.Kind, why)
-			}
+		case x.Kind == "view_cursors":
+			c.checkCursors(x)
+		case x.write == nil:
+			c.checkPropertyRead(x)
 		case x.Kind == "mark_text":
-			if got, want, ok := c.marked(x); ok && !bytes.Equal(got, want) {
-				c.Fail(x.shown, x.Event, "host %d marks %s, and is asked by request %d (%s) to mark %s", x.Host, model.DiagnoseCBOR(got), x.ID, x.Kind, model.DiagnoseCBOR(want))
-			}
+			c.checkMark(x)
 		default:
-			if why := c.displaced(x); why != "" {
-				c.Fail(x.shown, x.Event, "host %d does something else than request %d (%s) asks for: %s", x.Host, x.ID, x.Kind, why)
-			}
+			c.checkListPosition(x)
 		}
 	}
 }
 
-// valueOf is a value of the property after some operations, by the specs; nil where there is none.
-func (c *Checker) valueOf(x *readout, kind string, edits []*model.Operation) cbor.RawMessage {
-	ops := toSpecs(edits)
+// specValue returns the property's value of one type after some operations, by the specs, or nil if it has none.
+func (c *Checker) specValue(x *propertyAccess, valueType string, edits []*model.Operation) cbor.RawMessage {
 	schema := truth.SchemaIn(c.Truth.Host(x.Host), x.Life)
-	state, err := spec.State(ops, func(kind string) bool { n := model.SchemaOf(kind); return n != 0 && n <= schema })
-	if err != nil {
-		return nil
-	}
-	var elements []struct {
-		_        struct{} `cbor:",toarray"`
-		ID       []byte
-		Type     string
-		From, To []byte
-		Deleted  bool
-		Props    map[string]map[string]cbor.RawMessage
-		Meta     map[string]cbor.RawMessage
-	}
-	if c.WideCBOR.Unmarshal(state, &elements) != nil {
+	state, err := spec.State(toSpecs(edits), func(kind string) bool { n := model.SchemaOf(kind); return n != 0 && n <= schema })
+	var elements []stateElement[cbor.RawMessage]
+	if err != nil || c.WideCBOR.Unmarshal(state, &elements) != nil {
 		return nil
 	}
 	for _, e := range elements {
 		if bytes.Equal(e.ID, x.Element[:]) {
-			return e.Props[x.Prop][kind]
+			return e.Props[x.Prop][valueType]
 		}
 	}
 	return nil
 }
 
-func (c *Checker) misshown(x *readout) string {
-	if x.Kind == "view_cursors" {
-		return c.strayed(x)
+// checkPropertyRead compares the reply to a read with the specs' value.
+func (c *Checker) checkPropertyRead(x *propertyAccess) {
+	p := c.props.propertyReads
+	p.Check()
+	valueType, field, empty := readShape(x.Kind)
+	var reply map[string]cbor.RawMessage
+	if c.WideCBOR.Unmarshal(x.body, &reply) != nil {
+		p.Fail(onRequest(x.at, x.Request), "host %d gave a malformed reply to request %d (%s)", x.Host, x.ID, x.Kind)
+		return
 	}
-	kind, field, none := viewed(x.Kind)
-	var shown map[string]cbor.RawMessage
-	if c.WideCBOR.Unmarshal(x.body, &shown) != nil {
-		return "it is laid out otherwise"
-	}
-	want := c.valueOf(x, kind, x.edits)
+	want := c.specValue(x, valueType, x.edits)
 	if want == nil {
-		want = cbor.RawMessage{none}
+		want = cbor.RawMessage{empty}
 	}
-	if kind == "text" {
+	if valueType == "text" {
 		text, marks := want, cbor.RawMessage(nil)
 		var rich []cbor.RawMessage
 		if c.WideCBOR.Unmarshal(want, &rich) == nil && len(rich) == 2 {
 			text, marks = rich[0], rich[1]
 		}
 		if want = text; x.Kind == "view_blocks" {
-			want = c.cut(text, marks)
-		} else if !bytes.Equal(shown["marks"], marks) {
-			return fmt.Sprintf("marks %s, and not %s", model.DiagnoseCBOR(shown["marks"]), model.DiagnoseCBOR(marks))
+			want = c.specBlocks(text, marks)
+		} else if !bytes.Equal(reply["marks"], marks) {
+			p.Fail(withValues(onRequest(x.at, x.Request), marks, reply["marks"]),
+				"host %d answered request %d (%s) with marks that differ from its state", x.Host, x.ID, x.Kind)
+			return
 		}
 	}
-	if bytes.Equal(shown[field], []byte{model.CBORNull}) && len(want) == 1 {
-		return "" // there is nothing
+	if bytes.Equal(reply[field], []byte{model.CBORNull}) && len(want) == 1 {
+		return // null stands for an empty value
 	}
-	if !bytes.Equal(shown[field], want) {
-		return fmt.Sprintf("%s, and not %s", model.DiagnoseCBOR(shown[field]), model.DiagnoseCBOR(want))
+	if !bytes.Equal(reply[field], want) {
+		p.Fail(withValues(onRequest(x.at, x.Request), want, reply[field]),
+			"host %d answered request %d (%s) with a value that differs from its state", x.Host, x.ID, x.Kind)
 	}
-	return ""
 }
 
-// cut gives the blocks of a text by the specs.
-func (c *Checker) cut(text, marks cbor.RawMessage) cbor.RawMessage {
-	var words string
+// withValues adds the expected and the observed CBOR value to a violation.
+func withValues(v report.Violation, want, got []byte) report.Violation {
+	return v.Want("%s", model.DiagnoseCBOR(want)).Got("%s", model.DiagnoseCBOR(got))
+}
+
+// specBlocks splits a marked text into blocks, by the specs.
+func (c *Checker) specBlocks(text, marks cbor.RawMessage) cbor.RawMessage {
+	var plain string
 	var ranges []spec.Range
-	if c.WideCBOR.Unmarshal(text, &words) != nil || marks != nil && c.WideCBOR.Unmarshal(marks, &ranges) != nil {
+	if c.WideCBOR.Unmarshal(text, &plain) != nil || marks != nil && c.WideCBOR.Unmarshal(marks, &ranges) != nil {
 		panic("checkers: the specs' text is unreadable")
 	}
-	return decode.Encode(spec.Blocks(words, ranges))
-}
-
-// marked gives what a mark does to a text that has no other, and what it was to do.
-func (c *Checker) marked(x *readout) (got, want cbor.RawMessage, ok bool) {
-	var w model.RequestArgs
-	var asked map[string]cbor.RawMessage
-	var rich []cbor.RawMessage
-	if c.CBOR.Unmarshal(x.body, &w) != nil || c.CBOR.Unmarshal(x.body, &asked) != nil || bytes.Equal(asked["value"], []byte{model.CBORNull}) {
-		return nil, nil, false
-	}
-	text := slices.DeleteFunc(slices.Clone(x.edits), func(o *model.Operation) bool {
-		return slices.ContainsFunc(c.PropertyChanges(o), func(x model.PropertyChange) bool { return x.Code == model.MarkText })
-	})
-	if c.WideCBOR.Unmarshal(c.valueOf(x, "text", append(text, x.by)), &rich) != nil || len(rich) != 2 {
-		return cbor.RawMessage{model.CBORNull}, decode.Encode(w.At), true
-	}
-	return rich[1], decode.Encode([]any{[]any{w.At, w.At + w.Length, w.Key, asked["value"]}}), true
-}
-
-// displaced says how an item that was put into a list does not stand right behind the one that the request names, or at the front.
-func (c *Checker) displaced(x *readout) string {
-	var w model.RequestArgs
-	if c.CBOR.Unmarshal(x.body, &w) != nil {
-		return ""
-	}
-	id := model.ElementOf(x.by, 0)
-	if x.Kind == "list_move" {
-		id = decode.ElementID(w.Item)
-	}
-	if bytes.Equal(w.Behind, id[:]) {
-		return "" // behind itself: that is anywhere
-	}
-	items, err := spec.Items(toSpecs(append(x.edits, x.by)), x.Element, x.Prop)
-	if err != nil {
-		return ""
-	}
-	at := slices.Index(items, [33]byte(id))
-	switch {
-	case at < 0:
-		return fmt.Sprintf("item %.6x is nowhere", id)
-	case at == 0 && w.Behind == nil, at > 0 && bytes.Equal(items[at-1][:], w.Behind):
-		return ""
-	case at == 0:
-		return fmt.Sprintf("item %.6x is at the front, and not behind %.6x", id, w.Behind)
-	}
-	return fmt.Sprintf("item %.6x is behind %.6x", id, items[at-1])
+	return decode.Encode(spec.Blocks(plain, ranges))
 }
 
 func toSpecs(ops []*model.Operation) []spec.Op {
@@ -272,10 +233,4 @@ func toSpecs(ops []*model.Operation) []spec.Op {
 		list[i] = o.ToSpec()
 	}
 	return list
-}
-
-// shows tells whether a kind of request shows one property.
-func shows(do string) bool {
-	kind, _, _ := viewed(do)
-	return kind != "" || do == "view_cursors"
 }

@@ -12,73 +12,90 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
 )
 
-// inquiry is a query with its answer, and what its host had taken in until then.
-type inquiry struct {
+// querySample keeps a bounded, evenly spaced sample of a run's query results.
+type querySample struct {
+	kept     []queryResult
+	offered  int // results that could have been kept
+	halvings int // how often every other result was dropped
+}
+
+// queryResult is the reply to a query, and the operations that its host had applied by then.
+type queryResult struct {
 	*model.Request
-	body  []byte
-	held  container.Bitset // operations, by number
-	shown time.Duration
+	reply   []byte
+	applied container.Bitset // by Operation.Number
+	at      time.Duration
 }
 
-// inquires keeps the answer to a query. As with readouts, it is not certain of every host what it holds.
-func (c *Checker) inquires(q *model.Request, body []byte, at time.Duration) {
-	held := c.readouts.held[q.Host]
-	if held == nil {
+// recordQueryResult offers the reply to a query to the sample, if the host's applied operations are known.
+func (c *Checker) recordQueryResult(r *model.Request, reply []byte, at time.Duration) {
+	s, applied := &c.queries, c.applied.honestOnly[r.Host]
+	if applied == nil {
+		c.props.queryResults.Skip(skipUnknownOps)
 		return
 	}
-	if c.inquirers++; c.inquirers&(1<<c.thinned-1) != 0 {
+	if s.offered++; s.offered&(1<<s.halvings-1) != 0 {
 		return
 	}
-	c.inquiries = append(c.inquiries, inquiry{q, bytes.Clone(body), slices.Clone(*held), at})
-	if len(c.inquiries) == views.MaxQueryResults {
-		c.thinned++
+	s.kept = append(s.kept, queryResult{r, bytes.Clone(reply), slices.Clone(*applied), at})
+	if len(s.kept) == views.MaxQueryResults {
+		s.halvings++
 		for i := range views.MaxQueryResults / 2 {
-			c.inquiries[i] = c.inquiries[2*i+1]
+			s.kept[i] = s.kept[2*i+1]
 		}
-		clear(c.inquiries[views.MaxQueryResults/2:])
-		c.inquiries = c.inquiries[:views.MaxQueryResults/2]
+		clear(s.kept[views.MaxQueryResults/2:])
+		s.kept = s.kept[:views.MaxQueryResults/2]
 	}
 }
 
-// inquired judges answers to queries: they are what follows from the operations that the host had, rebuilt from nothing, by rights and
-// forks as these have it (NODE-3, I8).
-func (c *Checker) inquired() {
-	var last *model.OpSet
-	for i := range c.inquiries {
-		x := &c.inquiries[i]
+// checkQueryResults evaluates each sampled query on a state that is rebuilt from the operations that its host had
+// applied, with the rights and forks that follow from those (NODE-3, I8).
+func (c *Checker) checkQueryResults() {
+	p := c.props.queryResults
+	p.SkipN(skipSampled, c.queries.offered-len(c.queries.kept))
+	var last *model.OpSet // reused while the set stays the same
+	for i := range c.queries.kept {
+		x := &c.queries.kept[i]
 		s := c.SpaceByID[x.Space]
-		var asked struct {
+		var args struct {
 			Query string `cbor:"query"`
 		}
-		if s == nil || c.CBOR.Unmarshal(x.Request.Body, &asked) != nil {
+		if s == nil || c.CBOR.Unmarshal(x.Request.Body, &args) != nil {
+			p.Skip(skipUndecodable)
 			continue
 		}
-		q, ok := views.ParseQuery(asked.Query)
+		q, ok := views.ParseQuery(args.Query)
 		if !ok {
-			continue // and had to be denied, see senseless
+			p.Skip(skipUndecodable) // it had to be denied: see checkRequest
+			continue
 		}
-		k := &model.OpSet{Space: s}
+		set := &model.OpSet{Space: s}
 		for _, o := range s.Ops {
-			if x.held.Has(o.Number) {
-				k.Ops = append(k.Ops, o)
-				k.Members.Add(o.Index)
+			if x.applied.Has(o.Number) {
+				set.Ops = append(set.Ops, o)
+				set.Members.Add(o.Index)
 			}
 		}
-		if last == nil || last.Space != s || !slices.Equal(last.Members, k.Members) {
-			k.Authz, last = s.AuthorizeSet(k.Members), k
+		if last == nil || last.Space != s || !slices.Equal(last.Members, set.Members) {
+			set.Authz, last = s.AuthorizeSet(set.Members), set
 		}
-		st := last.StateOf(truth.SchemaIn(c.Truth.Host(x.Host), x.Life), last.VoidIDs())
-		y, cached := st.Graph.(*views.Graph)
+		state := last.StateOf(truth.SchemaIn(c.Truth.Host(x.Host), x.Life), last.VoidIDs())
+		graph, cached := state.Graph.(*views.Graph)
 		if !cached {
-			if err := last.Fold(st); err != nil {
-				continue // which is told elsewhere
+			if err := last.Fold(state); err != nil {
+				p.Skip(skipNotFolded) // Checker.fold reports such sets
+				continue
 			}
-			y = views.NewGraph(c.History, last, st.Want)
-			st.Graph = y
+			graph = views.NewGraph(c.History, last, state.Want)
+			state.Graph = graph
 		}
-		c.answered++
-		if want := decode.Encode(y.Evaluate(q)); !bytes.Equal(x.body, want) {
-			c.Fail(x.shown, x.Event, "host %d answers query %s of request %d otherwise than its %d operations have it: %s, and not %s", x.Host, asked.Query, x.ID, len(last.Ops), views.FormatResult(c.History, x.body), views.FormatResult(c.History, want))
+		p.Check()
+		c.count.queries++
+		if want := decode.Encode(graph.Evaluate(q)); !bytes.Equal(x.reply, want) {
+			p.Fail(onRequest(x.at, x.Request).
+				Want("%s", views.FormatResult(c.History, want)).Got("%s", views.FormatResult(c.History, x.reply)),
+				"host %d answered query %s of request %d with a result that does not follow from its %d operations",
+				x.Host, args.Query, x.ID, len(last.Ops))
 		}
 	}
 }

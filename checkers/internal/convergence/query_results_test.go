@@ -3,7 +3,6 @@ package convergence_test
 import (
 	"encoding/hex"
 	"math"
-	"strings"
 	"testing"
 	"time"
 
@@ -14,14 +13,14 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// asker has three notes in a space, the third of which answers the second, and that one the first; the fourth note was deleted.
-type asker struct {
+// queryFixture has three notes in a space: the third answers the second, and the second the first. A fourth is deleted.
+type queryFixture struct {
 	*checktest.Fixture
 	notes [4][]byte
 }
 
-func newAsker(t *testing.T) *asker {
-	a := &asker{Fixture: checktest.New(t, checkers.All, nil)}
+func newQueryFixture(t *testing.T) *queryFixture {
+	a := &queryFixture{Fixture: checktest.New(t, checkers.All, nil)}
 	made := a.Say(3, "graph_create", "graph.edit", nil, []any{model.CreateNode, "note"}, []any{model.CreateNode, "note"}, []any{model.CreateNode, "draft"}, []any{model.CreateNode, "note"})
 	for i := range a.notes {
 		a.notes[i] = append(made.ID[:], byte(i))
@@ -41,12 +40,12 @@ func newAsker(t *testing.T) *asker {
 }
 
 // answers has host 2 answer a query.
-func (a *asker) answers(query string, answer map[string]any) {
+func (a *queryFixture) answers(query string, answer map[string]any) {
 	a.Now += time.Millisecond
 	a.Reply(2, a.Ask(2, map[string]any{"do": "query", "query": query}), step.Shown, answer)
 }
 
-func (a *asker) elements(places ...int) map[string]any {
+func (a *queryFixture) elements(places ...int) map[string]any {
 	ids := [][]byte{}
 	for _, i := range places {
 		ids = append(ids, a.notes[i])
@@ -54,9 +53,9 @@ func (a *asker) elements(places ...int) map[string]any {
 	return map[string]any{"elements": ids}
 }
 
-// TestInquiries: right answers to all that can be asked pass, and none of them is passed over.
-func TestInquiries(t *testing.T) {
-	a := newAsker(t)
+// TestCorrectQueryResults checks that correct results pass for every query feature, and that none is skipped.
+func TestCorrectQueryResults(t *testing.T) {
+	a := newQueryFixture(t)
 	n := 0
 	for query, answer := range map[string]any{
 		`note`: []int{0, 1}, `*[title]`: []int{0, 1}, `nothing`: []int{}, `draft|count`: 1.0, ` * [ votes ] | first 1`: []int{0}, `note | first 99999999999999999999`: []int{0, 1},
@@ -81,46 +80,43 @@ func TestInquiries(t *testing.T) {
 	}
 	for _, m := range v.Metrics {
 		if m.Name == "queries answered as their hosts had it" && int(m.Value) != n {
-			t.Errorf("%v of %d were judged", m.Value, n)
+			t.Errorf("%v of %d were checked", m.Value, n)
 		}
 	}
 }
 
-// TestMisanswered: what is not what the host had when it was asked.
-func TestMisanswered(t *testing.T) {
+// TestWrongQueryResults plays results that do not follow from what the host had applied at the time.
+func TestWrongQueryResults(t *testing.T) {
 	for name, c := range map[string]struct {
-		words string
-		play  func(a *asker)
+		property, detail string
+		play             func(a *queryFixture)
 	}{
-		"in order of creation":         {"otherwise than its 4 operations have it: 2 elements", func(a *asker) { a.answers(`*[title@"graph"]`, a.elements(0, 1)) }},
-		"with what was deleted":        {"otherwise than", func(a *asker) { a.answers(`*[title@"graph"]`, a.elements(1, 0, 3)) }},
-		"without one":                  {"otherwise than", func(a *asker) { a.answers(`note`, a.elements(0)) }},
-		"as another count":             {"otherwise than", func(a *asker) { a.answers(`note | count`, map[string]any{"total": 3.0}) }},
-		"though nobody can read it":    {"did not deny request", func(a *asker) { a.answers(`note[`, a.elements()) }},
-		"not at all, though it is one": {"which makes sense", func(a *asker) { a.deny(`note | count`) }},
-		"not at all, for it is none":   {"", func(a *asker) { a.deny(`note | counts`) }},
-		"as it was before": {"otherwise than its 5 operations", func(a *asker) {
+		"in order of creation":         {"query-results", "its 4 operations (want 2 elements", func(a *queryFixture) { a.answers(`*[title@"graph"]`, a.elements(0, 1)) }},
+		"with what was deleted":        {"query-results", "", func(a *queryFixture) { a.answers(`*[title@"graph"]`, a.elements(1, 0, 3)) }},
+		"without one":                  {"query-results", "", func(a *queryFixture) { a.answers(`note`, a.elements(0)) }},
+		"as another count":             {"query-results", "", func(a *queryFixture) { a.answers(`note | count`, map[string]any{"total": 3.0}) }},
+		"though nobody can read it":    {"invalid-requests-denied", "did not deny", func(a *queryFixture) { a.answers(`note[`, a.elements()) }},
+		"not at all, though it is one": {"no-spurious-denial", "", func(a *queryFixture) { a.deny(`note | count`) }},
+		"not at all, for it is none":   {"", "", func(a *queryFixture) { a.deny(`note | counts`) }},
+		"as it was before": {"query-results", "its 5 operations", func(a *queryFixture) {
 			a.Say(3, "graph_set", "graph.edit", nil, []any{model.SetRegister, a.notes[0], "title", "else"})
 			a.answers(`*[title@"graph"]`, a.elements(1, 0))
 		}},
-		"without what came later": {"", func(a *asker) {
+		"without what came later": {"", "", func(a *queryFixture) {
 			a.answers(`*[title@"graph"]`, a.elements(1, 0))
 			a.Say(3, "graph_set", "graph.edit", nil, []any{model.SetRegister, a.notes[0], "title", "else"})
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			a := newAsker(t)
+			a := newQueryFixture(t)
 			c.play(a)
-			v := a.Finish()["convergence"]
-			if c.words == "" && v.Outcome != sim.Pass || c.words != "" && (v.Outcome != sim.Fail || !strings.Contains(v.Why, c.words)) {
-				t.Errorf("%v: %s\nwant %q", v.Outcome, v.Why, c.words)
-			}
+			expect(t, a.Fixture, c.property, c.detail)
 		})
 	}
 }
 
-// deny has host 2, whose person has signed in, deny a query.
-func (a *asker) deny(query string) {
+// deny has host 2, whose client has signed in, deny a query.
+func (a *queryFixture) deny(query string) {
 	a.Reply(2, a.Ask(2, map[string]any{"do": "sign_in", "seed": make([]byte, 32)}), step.Shown, map[string]any{"signed_in": true})
 	a.Now += time.Millisecond
 	a.Reply(2, a.Ask(2, map[string]any{"do": "query", "query": query}), step.Denied, map[string]any{"why": "no"})

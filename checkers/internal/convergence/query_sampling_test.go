@@ -3,20 +3,21 @@ package convergence
 import (
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
-	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// TestManyInquiries: of any number of answers a bounded one is kept, from the first to the last.
-func TestManyInquiries(t *testing.T) {
-	b := &Checker{readouts: readouts{held: map[sim.HostID]*container.Bitset{2: new(container.Bitset)}}}
+// TestQuerySampling checks that the sample of query results is bounded and spans the run.
+func TestQuerySampling(t *testing.T) {
+	c := convergenceOf(checktest.New(t, alone, nil))
+	c.applied.honestOnly[2] = new(container.Bitset)
 	for i := range 10_000 {
-		b.inquires(&model.Request{RequestID: model.RequestID{Host: 2, ID: uint64(i)}}, nil, 0)
+		c.recordQueryResult(&model.Request{RequestID: model.RequestID{Host: 2, ID: uint64(i)}}, nil, 0)
 	}
-	n := len(b.inquiries)
-	if n < views.MaxQueryResults/2 || n >= views.MaxQueryResults || b.inquiries[0].ID > 200 || b.inquiries[n-1].ID < 9_800 {
-		t.Errorf("%d of 10000 are kept, from %d to %d", n, b.inquiries[0].ID, b.inquiries[n-1].ID)
+	n := len(c.queries.kept)
+	if n < views.MaxQueryResults/2 || n >= views.MaxQueryResults || c.queries.kept[0].ID > 200 || c.queries.kept[n-1].ID < 9_800 {
+		t.Errorf("%d of 10000 are kept, from %d to %d", n, c.queries.kept[0].ID, c.queries.kept[n-1].ID)
 	}
 }

@@ -1,7 +1,6 @@
 package convergence
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
@@ -11,8 +10,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// TestUnreacted: who gave a reaction is not told that there is none to take back.
-func TestUnreacted(t *testing.T) {
+// TestReactionRemoval checks that a client that added a reaction is not told that there is none to remove.
+func TestReactionRemoval(t *testing.T) {
 	for name, c := range map[string]struct {
 		fails bool
 		then  func(s *checktest.Fixture, deny func(h sim.HostID), take func(h sim.HostID))
@@ -44,9 +43,9 @@ func TestUnreacted(t *testing.T) {
 			answer("add_reaction", step.Accepted, map[string]any{"op": w.ID[:]})(3)
 			c.then(s, answer("remove_reaction", step.Denied, map[string]any{"why": "you did not react so"}), answer("remove_reaction", step.Accepted, map[string]any{"op": w.ID[:]}))
 			d := convergenceOf(s)
-			d.unreacted()
-			if said := strings.Contains(d.FirstViolation, "denies its person to take back"); said != c.fails {
-				t.Errorf("it fails: %v; %s", said, d.FirstViolation)
+			d.checkReactionRemovals()
+			if failed := firstViolation(d).Property == "convergence/reaction-removal"; failed != c.fails {
+				t.Errorf("it fails: %v; %s", failed, d.FirstViolation)
 			}
 		})
 	}

@@ -12,245 +12,282 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
 	"github.com/lifegraph-os/lgos-sim/node/crdt/spec"
 	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// maxSubscriptions is how many texts a node shows whenever they change, and how many channels.
+// The precondition functions share their results. why is not empty if the host certainly had to deny the request, given
+// what it had applied. allowed is true if it is certain that nothing in the host's state forbade the request. If
+// neither is certain, the host may do either.
+
+// maxSubscriptions is how many subscriptions to texts a node accepts, and how many to channels.
 const maxSubscriptions = 256
 
-// manyEdits of a property are too many to read it anew for each.
-const manyEdits = 256
+// maxReplayedWrites is the most writes to one property that are folded again for each request.
+const maxReplayedWrites = 256
 
-// vain says why a host must deny a sound request by what it held for certain. It is free to be granted where it is certain that
-// nothing that the host held forbids it.
-func (s *sense) vain(r *model.Request, w *model.RequestArgs) (why string, free bool) {
-	sp := s.SpaceByID[r.Space]
+// subscriberKey names the subscriptions of one kind during one boot of a host.
+type subscriberKey struct {
+	host sim.HostID
+	boot uint32
+	kind string
+}
+
+// preconditions decides the preconditions of a well-formed request.
+func (v *requestValidator) preconditions(r *model.Request, args *model.RequestArgs) (why string, allowed bool) {
+	space := v.SpaceByID[r.Space]
 	if r.Kind == "watch_text" || r.Kind == "view_chat" {
-		if r.Kind == "view_chat" && !w.Subscribe {
+		if r.Kind == "view_chat" && !args.Subscribe {
 			return "", true
 		}
-		k := watcher{r.Host, r.Life, r.Kind}
-		if s.watching[k]++; s.watching[k] > maxSubscriptions {
-			return fmt.Sprintf("the host shows %d such things already", maxSubscriptions), false
+		k := subscriberKey{r.Host, r.Life, r.Kind}
+		if v.subscriptions[k]++; v.subscriptions[k] > maxSubscriptions {
+			return fmt.Sprintf("the host already has %d such subscriptions", maxSubscriptions), false
 		}
 		return "", true
 	}
-	if truth.SchemaIn(s.Truth.Host(r.Host), r.Life) < model.SchemaForRequest(r.Kind) {
-		return "its kernel does not know how", false
+	if truth.SchemaIn(v.Truth.Host(r.Host), r.Life) < model.SchemaForRequest(r.Kind) {
+		return "the host's release does not support it", false
 	}
-	if r.IsRemote() { // it does not depend on what the host holds
-		return "", r.Kind == "view_quorum" && s.Truth.Spaces[sp.Number].Acks > 0 && truth.Speaks(s.Truth.Host(r.Host), 3, r.Life)
+	if r.IsRemote() { // it does not depend on the host's state
+		return "", r.Kind == "view_quorum" && v.Truth.Spaces[space.Number].Acks > 0 &&
+			truth.Speaks(v.Truth.Host(r.Host), 3, r.Life)
 	}
 	if r.Kind == "import_space" {
-		why := s.astrayFile(sp, w.Bundle)
+		why := v.importPrecondition(space, args.Bundle)
 		return why, why == ""
 	}
-	free = true
+	allowed = true
 	for _, x := range [...]struct {
 		id   []byte
 		kind string // empty for any
-	}{{w.Element, ""}, {w.From, ""}, {w.To, ""}, {w.Child, ""}, {w.Parent, ""}, {w.Channel, "Channel"}, {w.Thread, "Thread"}, {w.Message, "Message"}} {
+	}{
+		{args.Element, ""}, {args.From, ""}, {args.To, ""}, {args.Child, ""}, {args.Parent, ""},
+		{args.Channel, "Channel"}, {args.Thread, "Thread"}, {args.Message, "Message"},
+	} {
 		if x.id == nil {
 			continue
 		}
-		why, stands := s.stands(r, decode.ElementID(x.id), x.kind)
+		why, live := v.elementIsLive(r, decode.ElementID(x.id), x.kind)
 		if why != "" {
 			return why, false
 		}
-		free = free && stands
+		allowed = allowed && live
 	}
 	switch r.Kind {
 	case "send_message":
-		if w.Thread != nil {
-			return s.astray(sp, decode.ElementID(w.Thread), decode.ElementID(w.Channel), free)
+		if args.Thread != nil {
+			return v.threadInChannel(space, decode.ElementID(args.Thread), decode.ElementID(args.Channel), allowed)
 		}
 	case "edit_message", "delete_message":
-		if o := s.made[decode.ElementID(w.Message)].by; o.Honest && o.Signer != r.Identity {
-			if s.highest(sp, r.Identity) < model.RoleAdmin {
-				return "the message is another person's", false
+		if o := v.created[decode.ElementID(args.Message)].op; o.Honest && o.Signer != r.Identity {
+			if highestRole(space, r.Identity) < model.RoleAdmin {
+				return "the message is another user's", false
 			}
-			return "", free && len(sp.Grants[r.Identity]) == 1 && sp.Grants[r.Identity][0].Op.ID == sp.Genesis
+			grants := space.Grants[r.Identity]
+			return "", allowed && len(grants) == 1 && grants[0].Op.ID == space.Genesis
 		}
 	case "add_reaction", "remove_reaction":
-		return s.reacted(r, w, free)
+		return v.reactionPrecondition(r, args, allowed)
 	case "graph_move":
-		if !s.relations[w.Type] {
-			return "nobody ever made a relation " + w.Type, false
+		if !v.relationTypes[args.Type] {
+			return "nobody ever created a relation of type " + args.Type, false
 		}
-		return "", free && s.leads(r, decode.ElementID(w.From), w.Type)
+		return "", allowed && v.hasOutgoingRelation(r, decode.ElementID(args.From), args.Type)
 	case "edit_text":
-		return s.beyond(r, w, free)
-	case "list_insert", "list_move", "list_set", "list_remove": // an item may have been taken out
-		return "", free && r.Kind == "list_insert" && w.Behind == nil
+		return v.textEditPrecondition(r, args, allowed)
+	case "list_insert", "list_move", "list_set", "list_remove": // an item may have been removed
+		return "", allowed && r.Kind == "list_insert" && args.Behind == nil
 	case "mark_text":
-		n, shown := s.read[reading{r.Host, r.Life, model.PropertyRef{Element: decode.ElementID(w.Element), Prop: w.Prop}, r.At}]
-		if shown && w.Length > n-w.At {
-			return fmt.Sprintf("%d characters at %d of a text that has %d", w.Length, w.At, n), false
+		n, shown := v.textLengths[shownText{r.Host, r.Life, propertyOf(args), r.At}]
+		if shown && args.Length > n-args.At {
+			return fmt.Sprintf("%d characters at %d of a text that has %d", args.Length, args.At, n), false
 		}
-		return "", free && shown
+		return "", allowed && shown
 	case "tree_move", "tree_remove":
-		if bytes.Equal(w.Child, w.Parent) || bytes.Equal(w.Child, w.Element) {
-			return "nothing goes under itself, nor a root anywhere", false
+		if bytes.Equal(args.Child, args.Parent) || bytes.Equal(args.Child, args.Element) {
+			return "the child is its own parent or the root", false
 		}
-		if r.Kind == "tree_move" && !bytes.Equal(w.Parent, w.Element) {
-			return s.misplaced(r, w, free)
+		if r.Kind == "tree_move" && !bytes.Equal(args.Parent, args.Element) {
+			return v.treeMovePrecondition(r, args, allowed)
 		}
 	case "submit_task":
-		if w.Workers < w.Quorum {
-			return fmt.Sprintf("%d workers cannot have %d voices", w.Workers, w.Quorum), false
+		if args.Workers < args.Quorum {
+			return fmt.Sprintf("%d workers cannot reach a quorum of %d", args.Workers, args.Quorum), false
 		}
 	}
-	return "", free
+	return "", allowed
 }
 
-// stands tells whether a host held a live element for certain, or says why it held none.
-func (s *sense) stands(r *model.Request, e decode.ElementID, kind string) (why string, stands bool) {
-	sp, x := s.SpaceByID[r.Space], s.made[e]
+// elementIsLive reports whether the host certainly had a live element of a kind, or says why it certainly had not.
+func (v *requestValidator) elementIsLive(r *model.Request, e decode.ElementID, kind string) (why string, live bool) {
+	x := v.created[e]
 	switch {
 	case x == nil:
-		return fmt.Sprintf("nobody ever made %.6x", e), false
-	case x.by.Header.Space != nil && decode.ToKey(x.by.Header.Space) != r.Space:
-		return fmt.Sprintf("%.6x is of another space", e), false
+		return fmt.Sprintf("nobody ever created element %.6x", e), false
+	case x.op.Header.Space != nil && decode.ToKey(x.op.Header.Space) != r.Space:
+		return fmt.Sprintf("element %.6x belongs to another space", e), false
 	case kind != "" && x.kind != kind:
-		return fmt.Sprintf("%.6x is a %s, no %s", e, x.kind, kind), false
-	case s.unsure[sp]:
+		return fmt.Sprintf("element %.6x is a %s, not a %s", e, x.kind, kind), false
+	case v.maybeVoid[v.SpaceByID[r.Space]]:
 		return "", false
 	}
-	for _, o := range s.ended[e] {
-		if !x.relation && s.before(o, r) { // a relation may just have been moved
-			return fmt.Sprintf("%.6x was deleted before, by operation %s", e, o), false
+	for _, o := range v.deletions[e] {
+		if !x.relation && v.ownEarlierWrite(o, r) { // a relation may only have been moved
+			v.citedOp = o.ID
+			return fmt.Sprintf("element %.6x was already deleted by operation %s", e, o), false
 		}
 	}
-	seen, ever := s.seen[sight{r.Host, r.Life, e}]
-	return "", len(s.ended[e]) == 0 && (ever && seen <= r.Index || s.before(x.by, r))
+	since, shown := v.firstShown[shownElement{r.Host, r.Life, e}]
+	return "", len(v.deletions[e]) == 0 && (shown && since <= r.Index || v.ownEarlierWrite(x.op, r))
 }
 
-// leads tells whether a host held for certain a relation of a type from an element, which nobody had deleted yet. Who moves one
-// turns its other end alone.
-func (s *sense) leads(r *model.Request, from decode.ElementID, kind string) bool {
-	return slices.ContainsFunc(s.leading[views.Adjacency{Element: from, Kind: kind}], func(e decode.ElementID) bool {
-		return s.before(s.made[e].by, r) && !slices.ContainsFunc(s.ended[e], func(o *model.Operation) bool {
-			q := s.History.RequestByID[model.RequestID{Host: o.Host, ID: o.Request}]
-			return !o.Honest || q == nil || q.At < r.At && q.Kind != r.Kind
-		})
+// hasOutgoingRelation reports whether the host certainly had a relation of a type from an element that nobody had
+// deleted yet. Moving a relation changes only its target.
+func (v *requestValidator) hasOutgoingRelation(r *model.Request, from decode.ElementID, kind string) bool {
+	mayHaveDeleted := func(o *model.Operation) bool {
+		q := v.requestOf(o)
+		return !o.Honest || q == nil || q.At < r.At && q.Kind != r.Kind
+	}
+	return slices.ContainsFunc(v.outgoing[views.Adjacency{Element: from, Kind: kind}], func(e decode.ElementID) bool {
+		return v.ownEarlierWrite(v.created[e].op, r) && !slices.ContainsFunc(v.deletions[e], mayHaveDeleted)
 	})
 }
 
-// before tells whether a host had accepted an operation of its own person in the same life before it was asked for something.
-func (s *sense) before(o *model.Operation, r *model.Request) bool {
-	q := s.History.RequestByID[model.RequestID{Host: o.Host, ID: o.Request}]
-	return o.Honest && q != nil && q.Host == r.Host && q.Life == r.Life && q.FirstStatus == step.Accepted && q.RepliedAt < r.At
+// ownEarlierWrite reports whether a request's host had accepted the operation from its client earlier in the same boot.
+func (v *requestValidator) ownEarlierWrite(o *model.Operation, r *model.Request) bool {
+	return o.Honest && acceptedBefore(v.requestOf(o), r)
 }
 
-// highest is the highest role that anybody ever gave somebody.
-func (s *sense) highest(sp *model.Space, who decode.Key) (most int) {
-	for _, g := range sp.Grants[who] {
-		most = max(most, g.Roles[who])
+// acceptedBefore reports whether r's host accepted q, which may be nil, before it received r in the same boot.
+func acceptedBefore(q, r *model.Request) bool {
+	return q != nil && q.Host == r.Host && q.Life == r.Life && q.FirstStatus == step.Accepted && q.RepliedAt < r.At
+}
+
+// highestRole returns the highest role that an identity was ever granted.
+func highestRole(space *model.Space, identity decode.Key) (role int) {
+	for _, g := range space.Grants[identity] {
+		role = max(role, g.Roles[identity])
 	}
-	return most
+	return role
 }
 
-// astray judges a message in a thread: in the channel in which the thread was made, unless somebody changed that.
-func (s *sense) astray(sp *model.Space, thread, channel decode.ElementID, free bool) (string, bool) {
+// threadInChannel requires a message in a thread to name the channel in which the thread was created, unless somebody
+// changed that relation.
+func (v *requestValidator) threadInChannel(space *model.Space, thread, channel decode.ElementID, allowed bool) (string, bool) {
 	for i := range model.MaxMutations {
-		in := model.ElementOf(s.made[thread].by, i)
-		if x := s.made[in]; x != nil && x.kind == "in_channel" && len(s.ended[in]) == 0 && !s.unsure[sp] {
+		id := model.ElementOf(v.created[thread].op, i)
+		if x := v.created[id]; x != nil && x.kind == "in_channel" && len(v.deletions[id]) == 0 && !v.maybeVoid[space] {
 			if x.to != channel {
 				return "the thread is in another channel", false
 			}
-			return "", free
+			return "", allowed
 		}
 	}
 	return "", false
 }
 
-// reacted judges reactions by those that the same person gave.
-func (s *sense) reacted(r *model.Request, w *model.RequestArgs, free bool) (string, bool) {
-	if !s.Identities[r.Identity] || s.unsure[s.SpaceByID[r.Space]] || s.lied[s.SpaceByID[r.Space]] {
+// reactionKey names one user's reaction to one message.
+type reactionKey struct {
+	space, identity decode.Key
+	message, emoji  string
+}
+
+// reactionHistory is what a user has requested for one reaction.
+type reactionHistory struct {
+	host    sim.HostID
+	boot    uint32
+	roamed  bool           // there were requests through other hosts or in other boots too
+	added   *model.Request // nil once the user asks to remove the reaction
+	removed *model.Request // the latest request to remove it
+}
+
+// reactionPrecondition decides a request to add or remove a reaction from the same user's earlier requests.
+func (v *requestValidator) reactionPrecondition(r *model.Request, args *model.RequestArgs, allowed bool) (string, bool) {
+	if space := v.SpaceByID[r.Space]; !v.Identities[r.Identity] || v.maybeVoid[space] || v.hasByzantine[space] {
 		return "", false
 	}
-	k := reactionOf{r.Space, r.Identity, string(w.Message), w.Emoji}
-	x, ever := s.reactions[k]
+	k := reactionKey{r.Space, r.Identity, string(args.Message), args.Emoji}
+	x, ever := v.reactions[k]
 	if !ever {
-		x = &reacting{host: r.Host, life: r.Life}
+		x = &reactionHistory{host: r.Host, boot: r.Life}
 	}
-	x.roams = x.roams || x.host != r.Host || x.life != r.Life
+	x.roamed = x.roamed || x.host != r.Host || x.boot != r.Life
 	if r.Kind == "remove_reaction" {
 		if !ever {
-			return "its person never reacted so", false
+			return "the user never added this reaction", false
 		}
-		x.gave, x.took = nil, r
-		return "", false // whether there is one to take back is judged by unreacted
+		x.added, x.removed = nil, r
+		return "", false // checkReactionRemovals decides whether there was one to remove
 	}
-	s.reactions[k] = x
-	heard := func(q *model.Request) bool {
-		return q != nil && q.Host == r.Host && q.Life == r.Life && q.FirstStatus == step.Accepted && q.RepliedAt < r.At
-	}
-	last := x.gave
+	v.reactions[k] = x
+	last := x.added
 	if last == nil || last.FirstStatus != step.Accepted {
-		x.gave = r
+		x.added = r
 	}
-	if heard(last) {
-		return "its person reacted so already", false
+	if acceptedBefore(last, r) {
+		return "the user already added this reaction", false
 	}
-	return "", free && (!ever || last == nil && heard(x.took) && !x.roams)
+	return "", allowed && (!ever || last == nil && acceptedBefore(x.removed, r) && !x.roamed)
 }
 
-// beyond judges places in a text that its person was shown at that instant, or that nobody else edits.
-func (s *sense) beyond(r *model.Request, w *model.RequestArgs, free bool) (string, bool) {
-	for _, id := range w.Version {
-		if s.Ops[decode.ToKey(id)] == nil {
-			return "nobody ever made operation " + decode.ShortID(decode.ToKey(id)) + " of its version", false
+// textEditPrecondition requires an edit's version to exist and its patches to lie within the text. The text's length is
+// known if the client was shown it at that instant, or if nobody else edits it.
+func (v *requestValidator) textEditPrecondition(r *model.Request, args *model.RequestArgs, allowed bool) (string, bool) {
+	for _, head := range args.Version {
+		if id := decode.ToKey(head); v.Ops[id] == nil {
+			v.citedOp = id
+			return "operation " + decode.ShortID(id) + " of its version does not exist", false
 		}
 	}
-	text := model.PropertyRef{Element: decode.ElementID(w.Element), Prop: w.Prop}
-	edits := s.edits[text]
-	if w.Version != nil || !free {
+	if args.Version != nil || !allowed {
 		return "", false
 	}
-	if n, shown := s.read[reading{r.Host, r.Life, text, r.At}]; shown {
-		return w.Fits(n)
+	ref := propertyOf(args)
+	if n, shown := v.textLengths[shownText{r.Host, r.Life, ref, r.At}]; shown {
+		return args.Fits(n)
 	}
-	before, sure := s.alone(edits, r)
-	words, err := spec.Text(before, text.Element, text.Prop)
-	if err != nil || !sure {
+	writes, certain := v.soleWriterOps(v.textEdits[ref], r)
+	text, err := spec.Text(writes, ref.Element, ref.Prop)
+	if err != nil || !certain {
 		return "", false
 	}
-	return w.Fits(utf8.RuneCountInString(words))
+	return args.Fits(utf8.RuneCountInString(text))
 }
 
-// alone gives those of some writes to one property that a host held when it was asked for something. It is sure where there are
-// not too many, and nobody else wrote any.
-func (s *sense) alone(writes []*model.Operation, r *model.Request) (before []spec.Op, sure bool) {
-	if len(writes) > manyEdits {
+// soleWriterOps returns those writes to a property that the host had applied when it received a request. They are
+// certain if there are not too many, and no other host wrote any.
+func (v *requestValidator) soleWriterOps(writes []*model.Operation, r *model.Request) (applied []spec.Op, certain bool) {
+	if len(writes) > maxReplayedWrites {
 		return nil, false
 	}
 	for _, o := range writes {
-		if s.before(o, r) {
-			before = append(before, o.ToSpec())
-		} else if q := s.History.RequestByID[model.RequestID{Host: o.Host, ID: o.Request}]; q == nil || q.Host != r.Host || q.At < r.At {
+		if v.ownEarlierWrite(o, r) {
+			applied = append(applied, o.ToSpec())
+		} else if q := v.requestOf(o); q == nil || q.Host != r.Host || q.At < r.At {
 			return nil, false
 		}
 	}
-	return before, true
+	return applied, true
 }
 
-// misplaced judges where something is put in a tree that nobody else arranges: under what is in it, and not under itself.
-func (s *sense) misplaced(r *model.Request, w *model.RequestArgs, free bool) (string, bool) {
-	tree, child := model.PropertyRef{Element: decode.ElementID(w.Element), Prop: w.Prop}, decode.ElementID(w.Child)
-	before, sure := s.alone(s.branches[tree], r)
-	if !sure || !free {
+// treeMovePrecondition requires the new parent to be in the tree and not below the child. That is known if nobody else
+// edits the tree.
+func (v *requestValidator) treeMovePrecondition(r *model.Request, args *model.RequestArgs, allowed bool) (string, bool) {
+	tree, child := propertyOf(args), decode.ElementID(args.Child)
+	writes, certain := v.soleWriterOps(v.treeMoves[tree], r)
+	if !certain || !allowed {
 		return "", false
 	}
-	parents, err := spec.Tree(before, tree.Element, tree.Prop)
+	parents, err := spec.Tree(writes, tree.Element, tree.Prop)
 	if err != nil {
 		return "", false
 	}
-	for e := decode.ElementID(w.Parent); e != tree.Element; e = parents[e] {
+	for e := decode.ElementID(args.Parent); e != tree.Element; e = parents[e] {
 		if _, in := parents[e]; !in {
-			return fmt.Sprintf("%.6x is not in the tree", e), false
+			return fmt.Sprintf("element %.6x is not in the tree", e), false
 		}
 		if e == child {
-			return fmt.Sprintf("%.6x would be under itself", e), false
+			return fmt.Sprintf("element %.6x would be its own ancestor", e), false
 		}
 	}
 	return "", true

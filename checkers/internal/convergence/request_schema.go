@@ -13,7 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
 )
 
-// Limits of what a person may ask for: bytes, but for mentions and workers.
+// Limits on the fields of requests. They are in bytes, except for mentions and workers.
 const (
 	maxName     = 256
 	maxText     = 4000
@@ -21,160 +21,218 @@ const (
 	maxMentions = 32
 	maxKernel   = 128
 	maxInput    = 32 << 10
-	maxWorkers  = 64 << 10 // of a task, and voices
+	maxWorkers  = 64 << 10 // of a task; it also bounds the quorum
 )
 
-// form is what a request must be by its words alone. Fields that are not named mean nothing; where it is strict, there may be none.
-type form struct {
-	needs, may map[string]sort
-	strict     bool
+// requestSchema says which fields a kind of request has, regardless of any state. Other fields are ignored, or are
+// an error if the schema is strict.
+type requestSchema struct {
+	required, optional map[string]validator
+	strict             bool
 }
 
-// sort says what is wrong with the value of a field, or nothing.
-type sort func(cbor.RawMessage) string
+// validator says what is wrong with the value of a field, or returns "".
+type validator func(cbor.RawMessage) string
 
-// formOf gives the form of a kind of request.
-func formOf(do string) (f form, known bool) {
-	type fields = map[string]sort
-	some := words(1, model.MaxOperationBytes)
-	terms := fields{"until": number(0, math.MaxInt64), "epoch": number(0, math.MaxInt64)}
-	switch do {
+// schemaOf returns the schema of a kind of request.
+func schemaOf(kind string) (s requestSchema, known bool) {
+	type fields = map[string]validator
+	anyText, nonEmpty := textOf(0, model.MaxOperationBytes), textOf(1, model.MaxOperationBytes)
+	terms := fields{"until": intRange(0, math.MaxInt64), "epoch": intRange(0, math.MaxInt64)}
+	switch kind {
 	case "create_channel":
-		return form{fields{"name": words(1, maxName)}, nil, true}, true
+		return requestSchema{required: fields{"name": textOf(1, maxName)}, strict: true}, true
 	case "create_thread":
-		return form{fields{"channel": id, "title": words(1, maxName)}, nil, true}, true
+		return requestSchema{required: fields{"channel": elementID, "title": textOf(1, maxName)}, strict: true}, true
 	case "send_message":
-		return form{fields{"channel": id, "text": words(1, maxText)}, fields{"thread": id, "mentions": keys(0, maxMentions)}, true}, true
+		return requestSchema{
+			required: fields{"channel": elementID, "text": textOf(1, maxText)},
+			optional: fields{"thread": elementID, "mentions": keyList(0, maxMentions)},
+			strict:   true,
+		}, true
 	case "edit_message":
-		return form{fields{"message": id, "text": words(1, maxText)}, nil, true}, true
+		return requestSchema{required: fields{"message": elementID, "text": textOf(1, maxText)}, strict: true}, true
 	case "delete_message":
-		return form{fields{"message": id}, nil, true}, true
+		return requestSchema{required: fields{"message": elementID}, strict: true}, true
 	case "add_reaction", "remove_reaction":
-		return form{fields{"message": id, "emoji": words(1, maxEmoji)}, nil, true}, true
+		return requestSchema{required: fields{"message": elementID, "emoji": textOf(1, maxEmoji)}, strict: true}, true
 	case "view_chat":
-		return form{fields{"channel": id}, fields{"subscribe": boolean, "last": number(0, math.MaxUint32)}, true}, true
+		return requestSchema{
+			required: fields{"channel": elementID},
+			optional: fields{"subscribe": boolean, "last": intRange(0, math.MaxUint32)},
+			strict:   true,
+		}, true
 	case "find":
-		return form{may: fields{"type": words(0, model.MaxOperationBytes)}}, true
+		return requestSchema{optional: fields{"type": anyText}}, true
 	case "query":
-		return form{needs: fields{"query": query}}, true
+		return requestSchema{required: fields{"query": queryText}}, true
 	case "list_channels", "export_space", "view_storage":
-		return form{}, true
+		return requestSchema{}, true
 	case "view_quorum":
-		return form{needs: fields{"element": id}}, true
+		return requestSchema{required: fields{"element": elementID}}, true
 	case "view_across":
-		return form{needs: fields{"spaces": keys(1, math.MaxInt), "view": some}}, true
+		return requestSchema{required: fields{"spaces": keyList(1, math.MaxInt), "view": nonEmpty}}, true
 	case "place_space":
-		return form{needs: fields{"beacons": listOf(number(1, math.MaxUint32)), "acks": number(1, math.MaxInt32)}}, true
+		return requestSchema{
+			required: fields{"beacons": listOf(intRange(1, math.MaxUint32)), "acks": intRange(1, math.MaxInt32)},
+		}, true
 	case "import_space":
-		return form{needs: fields{"bundle": blob(math.MaxInt)}}, true
+		return requestSchema{required: fields{"bundle": bytesUpTo(math.MaxInt)}}, true
 	case "graph_create":
-		return form{needs: fields{"type": some}}, true
+		return requestSchema{required: fields{"type": nonEmpty}}, true
 	case "graph_relate", "graph_move":
-		return form{needs: fields{"type": some, "from": id, "to": id}}, true
+		return requestSchema{required: fields{"type": nonEmpty, "from": elementID, "to": elementID}}, true
 	case "graph_delete":
-		return form{needs: fields{"element": id}}, true
+		return requestSchema{required: fields{"element": elementID}}, true
 	case "graph_set", "graph_add", "graph_remove":
-		return form{needs: fields{"element": id, "prop": some, "value": value}}, true
+		return requestSchema{required: fields{"element": elementID, "prop": nonEmpty, "value": anyValue}}, true
 	case "graph_meta":
-		return form{needs: fields{"element": id, "key": some, "value": value}}, true
+		return requestSchema{required: fields{"element": elementID, "key": nonEmpty, "value": anyValue}}, true
 	case "graph_count":
-		return form{needs: fields{"element": id, "prop": some}, may: fields{"delta": number(math.MinInt64, math.MaxInt64)}}, true
+		return requestSchema{
+			required: fields{"element": elementID, "prop": nonEmpty},
+			optional: fields{"delta": intRange(math.MinInt64, math.MaxInt64)},
+		}, true
 	case "graph_assign":
-		return form{needs: fields{"element": id, "prop": some, "value": value}}, true
+		return requestSchema{required: fields{"element": elementID, "prop": nonEmpty, "value": anyValue}}, true
 	case "map_put":
-		return form{needs: fields{"element": id, "prop": some, "value": value}, may: fields{"key": words(0, model.MaxOperationBytes)}}, true
+		return requestSchema{
+			required: fields{"element": elementID, "prop": nonEmpty, "value": anyValue},
+			optional: fields{"key": anyText},
+		}, true
 	case "map_remove":
-		return form{needs: fields{"element": id, "prop": some}, may: fields{"key": words(0, model.MaxOperationBytes)}}, true
+		return requestSchema{
+			required: fields{"element": elementID, "prop": nonEmpty},
+			optional: fields{"key": anyText},
+		}, true
 	case "tree_move":
-		return form{needs: fields{"element": id, "prop": some, "child": id, "parent": id, "value": value}}, true
+		return requestSchema{
+			required: fields{"element": elementID, "prop": nonEmpty, "child": elementID, "parent": elementID, "value": anyValue},
+		}, true
 	case "tree_remove":
-		return form{needs: fields{"element": id, "prop": some, "child": id}}, true
+		return requestSchema{required: fields{"element": elementID, "prop": nonEmpty, "child": elementID}}, true
 	case "list_insert":
-		return form{needs: fields{"element": id, "prop": some, "value": value}, may: fields{"behind": id}}, true
+		return requestSchema{
+			required: fields{"element": elementID, "prop": nonEmpty, "value": anyValue},
+			optional: fields{"behind": elementID},
+		}, true
 	case "list_move":
-		return form{needs: fields{"element": id, "prop": some, "item": id}, may: fields{"behind": id}}, true
+		return requestSchema{
+			required: fields{"element": elementID, "prop": nonEmpty, "item": elementID},
+			optional: fields{"behind": elementID},
+		}, true
 	case "list_set":
-		return form{needs: fields{"element": id, "prop": some, "item": id, "value": value}}, true
+		return requestSchema{
+			required: fields{"element": elementID, "prop": nonEmpty, "item": elementID, "value": anyValue},
+		}, true
 	case "mark_text":
-		return form{needs: fields{"element": id, "prop": some, "value": markValue, "length": number(1, math.MaxInt64)}, may: fields{"key": words(0, model.MaxOperationBytes), "at": number(0, math.MaxInt64), "grows": boolean}}, true
+		return requestSchema{
+			required: fields{"element": elementID, "prop": nonEmpty, "value": markValue, "length": intRange(1, math.MaxInt64)},
+			optional: fields{"key": anyText, "at": intRange(0, math.MaxInt64), "grows": boolean},
+		}, true
 	case "list_remove":
-		return form{needs: fields{"element": id, "prop": some, "item": id}}, true
+		return requestSchema{required: fields{"element": elementID, "prop": nonEmpty, "item": elementID}}, true
 	case "view_text", "view_blocks", "view_set", "watch_text", "view_values", "view_map", "view_tree", "view_list":
-		return form{needs: fields{"element": id}, may: fields{"prop": words(0, model.MaxOperationBytes)}}, true
+		return requestSchema{required: fields{"element": elementID}, optional: fields{"prop": anyText}}, true
 	case "view_cursors":
-		return form{needs: fields{"element": id}, may: fields{"prop": words(0, model.MaxOperationBytes), "positions": listOf(number(0, math.MaxUint32)), "cursors": listOf(bytesOf(len(cursor{})))}}, true
+		return requestSchema{
+			required: fields{"element": elementID},
+			optional: fields{
+				"prop":      anyText,
+				"positions": listOf(intRange(0, math.MaxUint32)),
+				"cursors":   listOf(bytesOf(len(cursor{}))),
+			},
+		}, true
 	case "edit_text":
-		return form{needs: fields{"element": id, "patches": patches}, may: fields{"prop": words(0, model.MaxOperationBytes), "version": keys(0, math.MaxInt)}}, true
+		return requestSchema{
+			required: fields{"element": elementID, "patches": textPatches},
+			optional: fields{"prop": anyText, "version": keyList(0, math.MaxInt)},
+		}, true
 	case "grant":
-		return form{needs: fields{"who": keys(1, math.MaxInt), "role": number(model.RoleGuest, model.RoleAdmin)}, may: terms}, true
+		return requestSchema{
+			required: fields{"who": keyList(1, math.MaxInt), "role": intRange(model.RoleGuest, model.RoleAdmin)},
+			optional: terms,
+		}, true
 	case "delegate":
-		return form{needs: fields{"who": keys(1, model.MaxDelegates), "role": number(model.RoleGuest, model.RoleMember)}, may: terms}, true
+		return requestSchema{
+			required: fields{"who": keyList(1, model.MaxDelegates), "role": intRange(model.RoleGuest, model.RoleMember)},
+			optional: terms,
+		}, true
 	case "begin_epoch":
-		return form{needs: fields{"epoch": number(1, math.MaxInt64)}}, true
+		return requestSchema{required: fields{"epoch": intRange(1, math.MaxInt64)}}, true
 	case "revoke", "recall":
-		return form{needs: fields{"who": keys(1, math.MaxInt)}}, true
+		return requestSchema{required: fields{"who": keyList(1, math.MaxInt)}}, true
 	case "consent":
-		return form{fields{"on": boolean}, fields{"max": number(0, math.MaxInt64)}, true}, true
+		return requestSchema{
+			required: fields{"on": boolean},
+			optional: fields{"max": intRange(0, math.MaxInt64)},
+			strict:   true,
+		}, true
 	case "submit_task":
-		return form{fields{"kernel": words(1, maxKernel), "quorum": number(1, maxWorkers), "workers": number(1, maxWorkers)}, fields{"input": blob(maxInput)}, true}, true
+		return requestSchema{
+			required: fields{"kernel": textOf(1, maxKernel), "quorum": intRange(1, maxWorkers), "workers": intRange(1, maxWorkers)},
+			optional: fields{"input": bytesUpTo(maxInput)},
+			strict:   true,
+		}, true
 	}
-	return form{}, false
+	return requestSchema{}, false
 }
 
-// validateRequest says why a request makes no sense, whatever its host holds; sound tells that it makes some. Neither holds for what
-// is not judged here: requests that say nothing but what to do, and leave the rest to the host.
-func validateRequest(b *model.History, r *model.Request) (why string, sound bool) {
+// validateRequest says why a request is invalid whatever its host's state, or reports that it is well-formed. It does
+// neither for a request that gives only its kind and space and leaves the rest to the host.
+func validateRequest(h *model.History, r *model.Request) (why string, wellFormed bool) {
 	if cbor.Wellformed(r.Body) != nil || r.Body[0]>>5 != 5 {
-		return "it is no map", false
+		return "it is not a map", false
 	}
-	var said map[string]cbor.RawMessage
-	if b.CBOR.Unmarshal(r.Body, &said) != nil {
+	var fields map[string]cbor.RawMessage
+	if h.CBOR.Unmarshal(r.Body, &fields) != nil {
 		return "", false
 	}
 	if r.Kind == "sign_in" {
-		return bytesOf(32)(said["seed"]), false
+		return bytesOf(32)(fields["seed"]), false
 	}
-	switch f, known := formOf(r.Kind); {
-	case bytesOf(32)(said["space"]) != "":
-		return "its space is none", false
-	case !slices.Contains(b.Truth.Host(r.Host).Spaces, r.Space):
-		return "the host does not hold the space", false
-	case len(said) <= 2 && (len(f.needs) > 0 || !known):
+	switch s, known := schemaOf(r.Kind); {
+	case bytesOf(32)(fields["space"]) != "":
+		return "it names no valid space", false
+	case !slices.Contains(h.Truth.Host(r.Host).Spaces, r.Space):
+		return "the host does not replicate the space", false
+	case len(fields) <= 2 && (len(s.required) > 0 || !known):
 		return "", false
 	case !known:
-		return "there is no such request", false
+		return "its kind is unknown", false
 	default:
-		delete(said, "do")
-		delete(said, "space")
-		why = f.wrong(said)
+		delete(fields, "do")
+		delete(fields, "space")
+		why = s.check(fields)
 		return why, why == ""
 	}
 }
 
-// wrong says which field is missing, wrong or one too many.
-func (f *form) wrong(said map[string]cbor.RawMessage) string {
-	for _, name := range slices.Sorted(maps.Keys(f.needs)) {
-		if said[name] == nil {
+// check says which field is missing, invalid or unexpected, or returns "".
+func (s *requestSchema) check(fields map[string]cbor.RawMessage) string {
+	for _, name := range slices.Sorted(maps.Keys(s.required)) {
+		if fields[name] == nil {
 			return name + " is missing"
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(said)) {
-		is := f.needs[name]
-		if is == nil {
-			is = f.may[name]
+	for _, name := range slices.Sorted(maps.Keys(fields)) {
+		validate := s.required[name]
+		if validate == nil {
+			validate = s.optional[name]
 		}
 		switch {
-		case is == nil && f.strict:
-			return "it takes no " + name
-		case is == nil:
-		case is(said[name]) != "":
-			return name + " " + is(said[name])
+		case validate == nil && s.strict:
+			return "it has the unexpected field " + name
+		case validate == nil:
+		case validate(fields[name]) != "":
+			return name + " " + validate(fields[name])
 		}
 	}
 	return ""
 }
 
-func bytesOf(n int) sort {
+// bytesOf accepts exactly n bytes.
+func bytesOf(n int) validator {
 	return func(raw cbor.RawMessage) string {
 		var b []byte
 		if cbor.Unmarshal(raw, &b) != nil || len(b) != n {
@@ -184,69 +242,71 @@ func bytesOf(n int) sort {
 	}
 }
 
-// listOf is the sort of a list whose items are all of one.
-func listOf(is sort) sort {
+// listOf accepts a list whose items are all valid.
+func listOf(validate validator) validator {
 	return func(raw cbor.RawMessage) string {
 		var items []cbor.RawMessage
 		if cbor.Unmarshal(raw, &items) != nil {
-			return "are no list"
+			return "is not a list"
 		}
 		for _, item := range items {
-			if why := is(item); why != "" {
-				return "have one that " + why
+			if why := validate(item); why != "" {
+				return "has an item that " + why
 			}
 		}
 		return ""
 	}
 }
 
-// blob are at most so many bytes.
-func blob(most int) sort {
+// bytesUpTo accepts at most hi bytes.
+func bytesUpTo(hi int) validator {
 	return func(raw cbor.RawMessage) string {
 		var b []byte
-		if cbor.Unmarshal(raw, &b) != nil || len(b) > most {
-			return fmt.Sprintf("is more than %d bytes, or none", most)
+		if cbor.Unmarshal(raw, &b) != nil || len(b) > hi {
+			return fmt.Sprintf("is not a string of at most %d bytes", hi)
 		}
 		return ""
 	}
 }
 
-// id is the sort of an element.
-func id(raw cbor.RawMessage) string { return bytesOf(len(decode.ElementID{}))(raw) }
+// elementID accepts the id of an element.
+func elementID(raw cbor.RawMessage) string { return bytesOf(len(decode.ElementID{}))(raw) }
 
-// words are a text of so many bytes.
-func words(least, most int) sort {
+// textOf accepts a text of lo to hi bytes.
+func textOf(lo, hi int) validator {
 	return func(raw cbor.RawMessage) string {
 		var s string
 		if cbor.Unmarshal(raw, &s) != nil {
-			return "is no text"
+			return "is not a text"
 		}
-		if len(s) < least || len(s) > most {
-			return fmt.Sprintf("has %d bytes, and may have %d to %d", len(s), least, most)
+		if len(s) < lo || len(s) > hi {
+			return fmt.Sprintf("has %d bytes, outside %d to %d", len(s), lo, hi)
 		}
 		return ""
 	}
 }
 
-// keys are so many identities or operations.
-func keys(least, most int) sort {
+// keyList accepts lo to hi ids of identities or operations.
+func keyList(lo, hi int) validator {
 	return func(raw cbor.RawMessage) string {
 		var all [][]byte
 		switch {
-		case cbor.Unmarshal(raw, &all) != nil || slices.ContainsFunc(all, func(k []byte) bool { return len(k) != len(decode.Key{}) }):
-			return "are not all of 32 bytes"
-		case len(all) < least || len(all) > most:
-			return fmt.Sprintf("are %d", len(all))
+		case cbor.Unmarshal(raw, &all) != nil ||
+			slices.ContainsFunc(all, func(k []byte) bool { return len(k) != len(decode.Key{}) }):
+			return "is not a list of 32-byte keys"
+		case len(all) < lo || len(all) > hi:
+			return fmt.Sprintf("has %d keys", len(all))
 		}
 		return ""
 	}
 }
 
-func number(least, most int64) sort {
+// intRange accepts an integer from lo to hi.
+func intRange(lo, hi int64) validator {
 	return func(raw cbor.RawMessage) string {
 		var n int64
-		if cbor.Unmarshal(raw, &n) != nil || n < least || n > most {
-			return fmt.Sprintf("is no number from %d to %d", least, most)
+		if cbor.Unmarshal(raw, &n) != nil || n < lo || n > hi {
+			return fmt.Sprintf("is not an integer from %d to %d", lo, hi)
 		}
 		return ""
 	}
@@ -260,39 +320,40 @@ func boolean(raw cbor.RawMessage) string {
 	return ""
 }
 
-// value is anything that operations can hold, in the map, the list and the mutation around it.
-func value(raw cbor.RawMessage) string {
+// anyValue accepts whatever fits in an operation, inside the body's map, its list and the mutation.
+func anyValue(raw cbor.RawMessage) string {
 	if n, err := decode.CanonicalItemLen(raw, decode.MaxDepth-3); err != nil || n != len(raw) || n > model.MaxValueBytes {
-		return fmt.Sprintf("has %d bytes of %d, nests too deep, or is not canonical", len(raw), model.MaxValueBytes)
+		return fmt.Sprintf("is too long (%d bytes, limit %d), too deep or not canonical", len(raw), model.MaxValueBytes)
 	}
 	return ""
 }
 
-// markValue is the value of a mark.
+// markValue accepts the value of a mark.
 func markValue(raw cbor.RawMessage) string {
 	if len(raw) > model.MaxMarkBytes {
-		return fmt.Sprintf("has %d bytes, and may have %d", len(raw), model.MaxMarkBytes)
+		return fmt.Sprintf("has %d bytes, more than %d", len(raw), model.MaxMarkBytes)
 	}
-	return value(raw)
+	return anyValue(raw)
 }
 
-// query can be read.
-func query(raw cbor.RawMessage) string {
+// queryText accepts a query that parses.
+func queryText(raw cbor.RawMessage) string {
 	var text string
 	if cbor.Unmarshal(raw, &text) != nil {
-		return "is no text"
+		return "is not a text"
 	}
-	if _, sound := views.ParseQuery(text); !sound {
-		return "cannot be read"
+	if _, wellFormed := views.ParseQuery(text); !wellFormed {
+		return "does not parse"
 	}
 	return ""
 }
 
-// patches change something.
-func patches(raw cbor.RawMessage) string {
+// textPatches accepts patches that change something.
+func textPatches(raw cbor.RawMessage) string {
 	var all []model.TextPatch
-	if cbor.Unmarshal(raw, &all) != nil || slices.ContainsFunc(all, func(p model.TextPatch) bool { return p.At < 0 || p.Out < 0 }) {
-		return "are no places in a text"
+	if cbor.Unmarshal(raw, &all) != nil ||
+		slices.ContainsFunc(all, func(p model.TextPatch) bool { return p.At < 0 || p.Out < 0 }) {
+		return "are not ranges of a text"
 	}
 	if !slices.ContainsFunc(all, func(p model.TextPatch) bool { return p.Out > 0 || p.In != "" }) {
 		return "change nothing"

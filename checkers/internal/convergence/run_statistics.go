@@ -8,22 +8,22 @@ import (
 // Kinds counts the operations that honest hosts admitted, by kind.
 func (c *Checker) Kinds() map[string]int {
 	n := map[string]int{}
-	for _, o := range c.admitted() {
+	for _, o := range c.admittedOps() {
 		n[o.Kind]++
 	}
 	return n
 }
 
-// Authors counts the identities that wrote them.
+// Authors counts the identities that wrote the operations that honest hosts admitted.
 func (c *Checker) Authors() int {
-	who := map[decode.Key]bool{}
-	for _, o := range c.admitted() {
-		who[o.Author] = true
+	authors := map[decode.Key]bool{}
+	for _, o := range c.admittedOps() {
+		authors[o.Author] = true
 	}
-	return len(who)
+	return len(authors)
 }
 
-func (c *Checker) admitted() (all []*model.Operation) {
+func (c *Checker) admittedOps() (all []*model.Operation) {
 	for _, s := range c.Spaces {
 		for _, o := range s.Ops {
 			if o.Admitted {

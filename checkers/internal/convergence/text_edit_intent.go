@@ -3,139 +3,165 @@ package convergence
 import (
 	"bytes"
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/node/crdt/spec"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// typing holds edits of texts to what was typed (VM-3, APP-EDITOR): the text that an edit's host showed then, or the version
-// that it names, with the edit reads as the text with its patches. All who receive an operation agree on where it stands, so
-// that nothing else shows that it stands elsewhere.
-type typing struct {
-	placed int // edits that were held to it
-	spent  int // of manyTyped
-}
+// maxTextEditWork bounds the work of checkTextEdits in a run: characters folded plus operations visited.
+const maxTextEditWork = 1 << 18
 
-// manyTyped bounds what the specs fold for it in a run: characters, and operations that are looked at.
-const manyTyped = 1 << 18
-
-// typed judges edits, in the order of their ids, so that of too many every sort is among those that are looked at.
-func (c *Checker) typed() {
-	edits := map[*model.Space]map[model.PropertyRef][]*model.Operation{}
-	doubtful := map[*model.Space]map[decode.Key]bool{}
-	var sought []*model.Operation
+// checkTextEdits checks that edits took effect where they were typed (VM-3, APP-EDITOR). Applying an edit to the text
+// that its host showed, or to the version that it names, must give the same result as applying the requested patches.
+// No other check would notice a misplaced edit, because all replicas agree on its position.
+//
+// Edits are taken in the order of their ids, so that those within the bound are an unbiased sample.
+func (c *Checker) checkTextEdits() {
+	editsByText := map[*model.Space]map[model.PropertyRef][]*model.Operation{}
+	maybeVoid := map[*model.Space]map[decode.Key]bool{}
+	var edits []*model.Operation
 	for _, s := range c.Spaces {
-		edits[s], doubtful[s] = c.TextEdits(s.Ops), s.PossiblyVoidAuthors()
+		editsByText[s], maybeVoid[s] = c.TextEdits(s.Ops), s.PossiblyVoidAuthors()
 		for _, o := range s.Ops {
 			if o.Honest && o.Kind == "text.edit" {
-				sought = append(sought, o)
+				edits = append(edits, o)
 			}
 		}
 	}
-	slices.SortFunc(sought, func(a, b *model.Operation) int { return bytes.Compare(a.ID[:], b.ID[:]) })
-	for _, o := range sought {
-		if c.typing.spent > manyTyped {
+	slices.SortFunc(edits, func(a, b *model.Operation) int { return bytes.Compare(a.ID[:], b.ID[:]) })
+	for i, o := range edits {
+		if c.count.textEditWork > maxTextEditWork {
+			c.props.textEditIntent.SkipN(skipSampled, len(edits)-i)
 			return
 		}
 		changes := c.PropertyChanges(o)
 		if len(changes) != 1 {
+			c.props.textEditIntent.Skip(skipUndecodable)
 			continue
 		}
-		if why := c.misplaced(o, changes[0].PropertyRef, edits[o.Space][changes[0].PropertyRef], doubtful[o.Space]); why != "" {
-			c.Fail(o.At, "", "operation %s (text.edit) of host %d stands elsewhere than where it was typed: %s", o, o.Host, why)
+		text := changes[0].PropertyRef
+		if base, skip := c.baseEdits(o, editsByText[o.Space][text], maybeVoid[o.Space]); skip != "" {
+			c.props.textEditIntent.Skip(skip)
+		} else {
+			c.checkTextEdit(o, text, base)
 		}
 	}
 }
 
-// misplaced says how a text reads otherwise than its person left it. Nothing where it is not known what she saw: where some of
-// what she saw is a liar's, which may be read in more than one way, or where a version that she names has edits of somebody whose
-// operations may have been void.
-func (c *Checker) misplaced(o *model.Operation, text model.PropertyRef, edits []*model.Operation, doubtful map[decode.Key]bool) string {
-	r := c.History.RequestByID[model.RequestID{Host: o.Host, ID: o.Request}]
-	if r == nil || len(o.Header.Deps) == model.MaxDeps {
-		return ""
+// baseEdits returns those of a text's edits that o's client saw, or a reason to skip o if they are not known. A
+// Byzantine edit may be read in more than one way. In a named version, it is not known whether the edits of an author
+// in maybeVoid had effect.
+func (c *Checker) baseEdits(o *model.Operation, edits []*model.Operation,
+	maybeVoid map[decode.Key]bool) (base []spec.Op, skip string) {
+	r := c.requestOf(o)
+	if r == nil {
+		return nil, skipUnknownOps
 	}
-	roots, sure := c.saw(r, o)
-	if !sure {
-		return ""
+	if len(o.Header.Deps) == model.MaxDeps {
+		return nil, skipParentLimit
 	}
-	before, by := []spec.Op{}, (*model.AuthzResult)(nil)
-	c.naming.reach(roots, 0, func(*model.Operation) bool { c.typing.spent++; return false })
+	roots, certain := c.baseHeads(r, o)
+	if !certain {
+		return nil, skipUnknownOps
+	}
+	var authz *model.AuthzResult
+	c.past.walk(roots, 0, func(*model.Operation) bool { c.count.textEditWork++; return false })
 	for _, x := range edits {
-		if x == o || !c.naming.seen.Has(x.Index) {
+		if x == o || !c.past.visited.Has(x.Index) {
 			continue
 		}
-		if !x.Honest || doubtful[x.Author] && r.Version != nil {
-			return ""
+		if !x.Honest {
+			return nil, "text has Byzantine edits"
 		}
-		if by == nil && doubtful[x.Author] {
-			by = o.Space.AuthorizeSet(c.naming.seen)
+		if maybeVoid[x.Author] && r.Version != nil {
+			return nil, skipMaybeVoid
+		}
+		if authz == nil && maybeVoid[x.Author] {
+			authz = o.Space.AuthorizeSet(c.past.visited)
 		}
 		edit := x.ToSpec()
-		edit.Void = doubtful[x.Author] && by.IsVoid(x)
-		before = append(before, edit)
+		edit.Void = maybeVoid[x.Author] && authz.IsVoid(x)
+		base = append(base, edit)
 	}
-	var asked struct {
-		Patches []model.TextPatch `cbor:"patches"`
-	}
-	was, err := spec.Text(before, text.Element, text.Prop)
-	is, err2 := spec.Text(append(before, o.ToSpec()), text.Element, text.Prop)
-	if err = cmp.Or(err, err2, c.CBOR.Unmarshal(r.Body, &asked)); err != nil || asked.Patches == nil {
-		return ""
-	}
-	c.typing.spent += len(was) + len(is)
-	c.typing.placed++
-	want := []rune(was)
-	for _, p := range asked.Patches {
-		if p.At < 0 || p.Out < 0 || p.Out > len(want)-p.At {
-			return fmt.Sprintf("%d characters at %d of a text that has %d", p.Out, p.At, len(want))
-		}
-		want = slices.Replace(want, p.At, p.At+p.Out, []rune(p.In)...)
-	}
-	if got := []rune(is); !slices.Equal(got, want) {
-		at := 0
-		for at < min(len(got), len(want)) && got[at] == want[at] {
-			at++
-		}
-		return fmt.Sprintf("%q reads %q from character %d on, not %q", clipped([]rune(was)), clipped(got[at:]), at, clipped(want[at:]))
-	}
-	return ""
+	return base, ""
 }
 
-// saw gives operations of which the causal closure is what an edit's host showed when it was asked for: the version that
-// the edit names, or what the host had admitted. Its own operations it admits once they are on its disk, when it answers.
-func (c *Checker) saw(r *model.Request, o *model.Operation) (roots []*model.Operation, sure bool) {
+// checkTextEdit compares the effect of an edit on its base text with the effect of the requested patches.
+func (c *Checker) checkTextEdit(o *model.Operation, text model.PropertyRef, base []spec.Op) {
+	p := c.props.textEditIntent
+	var args struct {
+		Patches []model.TextPatch `cbor:"patches"`
+	}
+	before, err := spec.Text(base, text.Element, text.Prop)
+	after, errAfter := spec.Text(append(base, o.ToSpec()), text.Element, text.Prop)
+	if cmp.Or(err, errAfter, c.CBOR.Unmarshal(c.requestOf(o).Body, &args)) != nil || args.Patches == nil {
+		p.Skip(skipUndecodable)
+		return
+	}
+	p.Check()
+	c.count.textEditWork += len(before) + len(after)
+	c.count.textEdits++
+	want := []rune(before)
+	for _, patch := range args.Patches {
+		if patch.At < 0 || patch.Out < 0 || patch.Out > len(want)-patch.At {
+			p.Fail(report.At(o.At, o.Host).Ops(o.ID),
+				"host %d signed operation %s (text.edit) for a patch of %d characters at %d of a text that has %d",
+				o.Host, o, patch.Out, patch.At, len(want))
+			return
+		}
+		want = slices.Replace(want, patch.At, patch.At+patch.Out, []rune(patch.In)...)
+	}
+	if got := []rune(after); !slices.Equal(got, want) {
+		at := commonPrefix(got, want)
+		p.Fail(report.At(o.At, o.Host).Ops(o.ID).Want("%q", excerpt(want[at:])).Got("%q", excerpt(got[at:])),
+			"host %d signed operation %s (text.edit), which changed %q differently than typed, from character %d on",
+			o.Host, o, excerpt([]rune(before)), at)
+	}
+}
+
+// baseHeads returns operations whose causal closure is what an edit's host showed when it received the request: the
+// version that the request names, or else what the host had applied. A host applies its own operation once that is on
+// disk, which is when it replies.
+func (c *Checker) baseHeads(r *model.Request, o *model.Operation) (heads []*model.Operation, certain bool) {
 	add := func(id decode.Key) {
 		x := c.Ops[id]
-		if sure = sure && x != nil && x.Space == o.Space && x.Index >= 0; sure {
-			roots = append(roots, x)
+		if certain = certain && x != nil && x.Space == o.Space && x.Index >= 0; certain {
+			heads = append(heads, x)
 		}
 	}
-	sure = true
+	certain = true
 	for _, id := range r.Version {
 		add(id)
 	}
-	for x := o; r.Version == nil && sure; {
-		for _, id := range x.Header.Deps { // what its own one before it does not follow
+	for x := o; r.Version == nil && certain; {
+		for _, id := range x.Header.Deps { // the heads that the previous operation in the chain does not follow
 			add(decode.ToKey(id))
 		}
 		if x = c.Ops[decode.ToKey(x.Header.Prev)]; x == nil {
 			break
 		}
-		if own := c.History.RequestByID[model.RequestID{Host: x.Host, ID: x.Request}]; own != nil && own.RepliedAt <= o.At { // none: it was made for a task
+		if q := c.requestOf(x); q != nil && q.RepliedAt <= o.At { // an operation for a task has no request
 			add(x.ID)
-			return roots, sure && own.FirstStatus == step.Accepted && own.RepliedAt < o.At
+			return heads, certain && q.FirstStatus == step.Accepted && q.RepliedAt < o.At
 		}
 	}
-	return roots, sure
+	return heads, certain
 }
 
-// clipped is the beginning of a text, for people.
-func clipped(text []rune) string {
+// commonPrefix returns the number of characters at the start of two texts that are equal.
+func commonPrefix(a, b []rune) (n int) {
+	for n < min(len(a), len(b)) && a[n] == b[n] {
+		n++
+	}
+	return n
+}
+
+// excerpt returns the beginning of a text, for messages.
+func excerpt(text []rune) string {
 	if len(text) > 24 {
 		return string(text[:24]) + "…"
 	}

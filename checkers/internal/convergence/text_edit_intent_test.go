@@ -1,31 +1,29 @@
 package convergence_test
 
 import (
-	"strings"
 	"testing"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/optest"
-	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// editing plays a request to edit the text, and the operation that its host signs; what it gives spreads that.
+// editing plays a request to edit the text and the operation that its host signs. The result delivers that operation.
 type editing func(patches, version any, change []any, deps ...*optest.Op) (spread func())
 
-// TestTyping: host 4 edits a text that reads "one ", and what it signs is held to the patches that its person gave.
-func TestTyping(t *testing.T) {
+// TestTextEditIntent has host 4 edit the text "one ", and compares what it signs with the requested patches.
+func TestTextEditIntent(t *testing.T) {
 	front := []any{[]any{0, 0, "two "}}
 	for name, c := range map[string]struct {
-		words  string // of the failure; none where there is none
-		placed int
-		play   func(s *checktest.Fixture, doc []byte, first *optest.Op, edit editing)
+		detail  string // of the violation; empty if there is none
+		checked int
+		play    func(s *checktest.Fixture, doc []byte, first *optest.Op, edit editing)
 	}{
 		"at the front": {"", 1, func(s *checktest.Fixture, doc []byte, first *optest.Op, edit editing) {
 			edit(front, nil, checktest.Insertion(doc, first), first)()
 		}},
-		"behind it": {`"one " reads "two one " from character 0 on, not "one two "`, 1, func(s *checktest.Fixture, doc []byte, first *optest.Op, edit editing) {
+		"behind it": {`from character 0 on (want "one two ", got "two one ")`, 1, func(s *checktest.Fixture, doc []byte, first *optest.Op, edit editing) {
 			edit([]any{[]any{4, 0, "two "}}, nil, checktest.Insertion(doc, first), first)()
 		}},
 		"beyond it": {"0 characters at 5 of a text that has 4", 1, func(s *checktest.Fixture, doc []byte, first *optest.Op, edit editing) {
@@ -34,7 +32,7 @@ func TestTyping(t *testing.T) {
 		"in two patches": {"", 1, func(s *checktest.Fixture, doc []byte, first *optest.Op, edit editing) {
 			edit([]any{[]any{0, 0, "tw"}, []any{2, 0, "o "}}, nil, checktest.Insertion(doc, first), first)()
 		}},
-		"the character beside it": {`"one " reads "oe " from character 0 on, not "ne "`, 1, func(s *checktest.Fixture, doc []byte, first *optest.Op, edit editing) {
+		"the character beside it": {`from character 0 on (want "ne ", got "oe ")`, 1, func(s *checktest.Fixture, doc []byte, first *optest.Op, edit editing) {
 			edit([]any{[]any{0, 1, ""}}, nil, []any{7, doc, "body", []any{[]any{1, []any{first.ID[:], 1}, 1}}}, first)()
 		}},
 		"a version": {"", 1, func(s *checktest.Fixture, doc []byte, first *optest.Op, edit editing) {
@@ -52,7 +50,7 @@ func TestTyping(t *testing.T) {
 			one()
 			two()
 		}},
-		"two after another, the second by what the first was shown": {`reads "two ne " from character 0 on, not "wo one "`, 2, func(s *checktest.Fixture, doc []byte, first *optest.Op, edit editing) {
+		"two after another, the second by what the first was shown": {`from character 0 on (want "wo one ", got "two ne ")`, 2, func(s *checktest.Fixture, doc []byte, first *optest.Op, edit editing) {
 			edit(front, nil, checktest.Insertion(doc, first), first)()
 			edit([]any{[]any{0, 1, ""}}, nil, []any{7, doc, "body", []any{[]any{1, []any{first.ID[:], 0}, 1}}})()
 		}},
@@ -84,13 +82,10 @@ func TestTyping(t *testing.T) {
 				s.Sign(4, request, w)
 				return func() { s.Spread(4, request, w) }
 			})
-			v := s.Finish()["convergence"]
-			if failed := v.Outcome == sim.Fail; failed != (c.words != "") || !strings.Contains(v.Why, c.words) {
-				t.Errorf("%v: %s\nwant %q", v.Outcome, v.Why, c.words)
-			}
+			v := expect(t, s, ifDetail(c.detail, "text-edit-intent"), c.detail)
 			for _, m := range v.Metrics {
-				if m.Name == "edits that stand where they were typed" && m.Value != float64(c.placed) {
-					t.Errorf("%v edits were looked at, want %d", m.Value, c.placed)
+				if m.Name == "edits that stand where they were typed" && m.Value != float64(c.checked) {
+					t.Errorf("%v edits were looked at, want %d", m.Value, c.checked)
 				}
 			}
 		})

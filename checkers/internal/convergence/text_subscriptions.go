@@ -8,60 +8,63 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
 
-// edits are a set's operations that edit each text, causes before effects.
-func (c *Checker) edits(k *model.OpSet) map[model.PropertyRef][]*model.Operation {
-	if k.TextEdits != nil {
-		return k.TextEdits
+// editsByText returns a set's edits of each text, in causal order.
+func (c *Checker) editsByText(set *model.OpSet) map[model.PropertyRef][]*model.Operation {
+	if set.TextEdits == nil {
+		byIndex := func(a, b *model.Operation) int { return a.Index - b.Index }
+		set.TextEdits = c.TextEdits(slices.SortedFunc(slices.Values(set.Ops), byIndex))
 	}
-	k.TextEdits = c.TextEdits(slices.SortedFunc(slices.Values(k.Ops), func(a, b *model.Operation) int { return a.Index - b.Index }))
-	return k.TextEdits
+	return set.TextEdits
 }
 
-// unwatched says how what a person was shown of a text that she watches, picture by picture, differs from the edits that her
-// host has: each is shown once, after those it follows (NODE-1, NODE-3). What liars sign may be read in more than one way.
-func (c *Checker) unwatched(r *model.Request, edits []*model.Operation) string {
-	place := map[decode.Key]int{}
-	for _, b := range r.TextViews {
-		var picture struct {
+// diffTextUpdates compares the updates that a subscriber to a text received with its host's edits of that text. Each
+// edit must be delivered once, after those that it follows (NODE-1, NODE-3). A Byzantine operation may be read in more
+// than one way, so it may or may not count as an edit. The results describe the first difference and list the
+// operations involved; why is "" if there is none.
+func (c *Checker) diffTextUpdates(r *model.Request, edits []*model.Operation) (why string, ops [][32]byte) {
+	position := map[decode.Key]int{}
+	for _, body := range r.TextViews {
+		var update struct {
 			Ops []struct {
 				ID     []byte `cbor:"id"`
 				Author []byte `cbor:"author"`
 			} `cbor:"ops"`
 		}
-		if err := c.WideCBOR.Unmarshal(b, &picture); err != nil {
-			return "a picture is in another layout"
+		if err := c.WideCBOR.Unmarshal(body, &update); err != nil {
+			return "an update is malformed", nil
 		}
-		for _, x := range picture.Ops {
+		for _, x := range update.Ops {
 			id := decode.ToKey(x.ID)
-			if _, before := place[id]; before {
-				return fmt.Sprintf("operation %s is shown as new twice", decode.ShortID(id))
+			if _, repeated := position[id]; repeated {
+				return fmt.Sprintf("operation %s was delivered twice", decode.ShortID(id)), [][32]byte{id}
 			}
-			place[id] = len(place)
+			position[id] = len(position)
 			o := c.Ops[id]
 			if o == nil || o.Honest && !slices.Contains(edits, o) {
-				return fmt.Sprintf("operation %s is shown, which is no edit of it", decode.ShortID(id))
+				return fmt.Sprintf("operation %s is not an edit of this text", decode.ShortID(id)), [][32]byte{id}
 			}
 			if author := decode.ToKey(x.Author); o.Honest && author != o.Author {
-				return fmt.Sprintf("operation %s is shown as one of %s; %s wrote it", o, decode.ShortID(author), decode.ShortID(o.Author))
+				return fmt.Sprintf("operation %s was attributed to %s, but its author is %s",
+					o, decode.ShortID(author), decode.ShortID(o.Author)), [][32]byte{id}
 			}
 		}
 	}
-	last := map[decode.ChainID]*model.Operation{}
+	previous := map[decode.ChainID]*model.Operation{}
 	for _, o := range edits {
-		at, shown := place[o.ID]
-		if !shown && o.Honest {
-			return fmt.Sprintf("operation %s is not shown", o)
-		} else if !shown {
+		at, delivered := position[o.ID]
+		if !delivered && o.Honest {
+			return fmt.Sprintf("operation %s was not delivered", o), [][32]byte{o.ID}
+		} else if !delivered {
 			continue
 		}
-		for _, cause := range append(slices.Clone(o.Parents), last[o.Chain]) {
-			if cause != nil && at < place[cause.ID] {
-				return fmt.Sprintf("operation %s is shown before %s, which it follows", o, cause)
+		for _, earlier := range append(slices.Clone(o.Parents), previous[o.Chain]) {
+			if earlier != nil && at < position[earlier.ID] {
+				return fmt.Sprintf("operation %s was delivered before %s, which it follows", o, earlier), [][32]byte{o.ID, earlier.ID}
 			}
 		}
 		if o.Honest {
-			last[o.Chain] = o
+			previous[o.Chain] = o
 		}
 	}
-	return ""
+	return "", nil
 }

@@ -1,7 +1,6 @@
 package convergence_test
 
 import (
-	"strings"
 	"testing"
 	"time"
 
@@ -9,26 +8,25 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/optest"
 	"github.com/lifegraph-os/lgos-sim/node/step"
-	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// TestWatchedTexts shows host 2 the edits of a text, of which the second follows the first, in one picture or more.
-func TestWatchedTexts(t *testing.T) {
+// TestTextSubscriptions delivers two causally ordered edits of a text to host 2's client, in one update or more.
+func TestTextSubscriptions(t *testing.T) {
 	type ids [][]*optest.Op
 	for name, c := range map[string]struct {
-		words string
-		shown func(first, second, other *optest.Op) ids
-		then  func(s *checktest.Fixture, request uint64)
+		detail string
+		shown  func(first, second, other *optest.Op) ids
+		then   func(s *checktest.Fixture, request uint64)
 	}{
 		"each once":                             {"", func(a, b, _ *optest.Op) ids { return ids{{a}, {b}} }, nil},
 		"together":                              {"", func(a, b, _ *optest.Op) ids { return ids{{a, b}} }, nil},
-		"twice":                                 {"is shown as new twice", func(a, b, _ *optest.Op) ids { return ids{{a}, {a, b}} }, nil},
-		"as another's":                          {"wrote it", func(a, b, _ *optest.Op) ids { return ids{{a}, {b}} }, nil},
-		"one lacks":                             {"is not shown", func(a, _, _ *optest.Op) ids { return ids{{a}} }, nil},
-		"none":                                  {"is not shown", func(_, _, _ *optest.Op) ids { return nil }, nil},
+		"twice":                                 {"delivered twice", func(a, b, _ *optest.Op) ids { return ids{{a}, {a, b}} }, nil},
+		"as another's":                          {"was attributed to", func(a, b, _ *optest.Op) ids { return ids{{a}, {b}} }, nil},
+		"one lacks":                             {"was not delivered", func(a, _, _ *optest.Op) ids { return ids{{a}} }, nil},
+		"none":                                  {"was not delivered", func(_, _, _ *optest.Op) ids { return nil }, nil},
 		"backwards":                             {"which it follows", func(a, b, _ *optest.Op) ids { return ids{{b}, {a}} }, nil},
-		"an edit of another text":               {"which is no edit of it", func(a, b, o *optest.Op) ids { return ids{{a}, {o, b}} }, nil},
-		"one that nobody made":                  {"which is no edit of it", func(a, b, _ *optest.Op) ids { return ids{{a}, {b, &optest.Op{}}} }, nil},
+		"an edit of another text":               {"is not an edit of this text", func(a, b, o *optest.Op) ids { return ids{{a}, {o, b}} }, nil},
+		"one that nobody made":                  {"is not an edit of this text", func(a, b, _ *optest.Op) ids { return ids{{a}, {b, &optest.Op{}}} }, nil},
 		"nothing, for its host went down since": {"", func(_, _, _ *optest.Op) ids { return nil }, func(s *checktest.Fixture, _ uint64) { s.Boot(2) }},
 		"nothing, for it was denied": {"", func(_, _, _ *optest.Op) ids { return nil }, func(s *checktest.Fixture, request uint64) {
 			s.Reply(2, request, step.Denied, map[string]any{"why": "too many subscriptions"})
@@ -43,9 +41,9 @@ func TestWatchedTexts(t *testing.T) {
 				return s.Say(3, "edit_text", "text.edit", nil, []any{7, element, "body", []any{[]any{0, nil, nil, words}}})
 			}
 			first, other, second := edit(text, "hello"), edit(otherText, "aside"), edit(text, "well, ")
-			for _, picture := range c.shown(first, second, other) {
+			for _, update := range c.shown(first, second, other) {
 				ops := []any{}
-				for _, w := range picture {
+				for _, w := range update {
 					author := optest.PublicKey(s.Signers[2].Identity)
 					if name == "as another's" {
 						author = optest.PublicKey(s.Signers[3].Identity)
@@ -57,10 +55,7 @@ func TestWatchedTexts(t *testing.T) {
 			if s.Now += 2 * time.Second; c.then != nil {
 				c.then(s, request)
 			}
-			v := s.Finish()["convergence"]
-			if c.words == "" && v.Outcome != sim.Pass || c.words != "" && (v.Outcome != sim.Fail || !strings.Contains(v.Why, c.words)) {
-				t.Errorf("%v: %s\nwant %q", v.Outcome, v.Why, c.words)
-			}
+			expect(t, s, ifDetail(c.detail, "text-subscriptions"), c.detail)
 		})
 	}
 }

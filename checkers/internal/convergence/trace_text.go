@@ -2,7 +2,6 @@ package convergence
 
 import (
 	"crypto/sha256"
-	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
@@ -11,12 +10,13 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// texts holds the state of honest hosts to the texts that the persons were given. Where the persons were not through, the
-// run says nothing of them, and is not green.
-func (c *Checker) texts(s *model.Snapshot, end sim.End) {
+// checkTraceTexts compares the state of honest hosts with the final text of each editing trace that clients replayed.
+// If the clients did not finish a trace, the run is inconclusive.
+func (c *Checker) checkTraceTexts(s *model.Snapshot, end sim.End) {
+	p := c.props.traceText
 	for i := range c.Truth.Texts {
 		t := &c.Truth.Texts[i]
-		read := map[[32]byte]string{} // by the state's hash
+		decoded := map[[32]byte]string{} // by the hash of the state
 		for _, k := range s.Replicas {
 			if k.Set == nil || k.Space.ID != t.Space {
 				continue
@@ -28,48 +28,41 @@ func (c *Checker) texts(s *model.Snapshot, end sim.End) {
 				}
 			}
 			if edits < t.Edits {
+				p.Skip("trace not finished")
 				if c.Inconclusive == "" {
-					c.Inconclusive = report.Counts(edits, "edits of a text", t.Edits, "recorded") + ": its writers were not through when the calm began"
+					c.Inconclusive = report.Counts(edits, "edits of a text", t.Edits, "recorded") +
+						": its writers had not finished when the quiescent period began"
 				}
 				continue
 			}
 			state, ok := model.InspectSpace(end.View, k.Host, step.InspectState, k.Space.ID)
-			if !ok || !t.Known {
+			if !ok {
+				p.Skip(skipNoAnswer)
+				continue
+			}
+			if !t.Known {
+				p.Skip("final text not known")
 				continue
 			}
 			hash := sha256.Sum256(state)
-			got, known := read[hash]
-			if !known {
-				got = c.textIn(state, t)
-				read[hash] = got
+			text, cached := decoded[hash]
+			if !cached {
+				text = c.textInState(state, t)
+				decoded[hash] = text
 			}
-			if c.Checked++; got != t.Want {
-				c.misread(s.At, k.Host, t, got)
+			c.Checked++
+			if p.Check(); text != t.Want {
+				want, got := []rune(t.Want), []rune(text)
+				p.Fail(report.At(s.At, k.Host).Want("%d characters", len(want)).Got("%d", len(got)),
+					"host %d had a text that differs from the trace's from character %d on", k.Host, commonPrefix(want, got))
 			}
 		}
 	}
 }
 
-func (c *Checker) misread(at time.Duration, h sim.HostID, t *truth.Text, got string) {
-	want, n := []rune(t.Want), 0
-	read := []rune(got)
-	for n < len(want) && n < len(read) && want[n] == read[n] {
-		n++
-	}
-	c.Fail(at, "", "host %d shows a text of %d characters that should have %d and read otherwise from character %d on", h, len(read), len(want), n)
-}
-
-// textIn reads the text out of a canonical state.
-func (c *Checker) textIn(state []byte, t *truth.Text) string {
-	var elements []struct {
-		_        struct{} `cbor:",toarray"`
-		ID       []byte
-		Type     string
-		From, To []byte
-		Deleted  bool
-		Props    map[string]map[string]any
-		Meta     map[string]any
-	}
+// textInState extracts a trace's text from a canonical state.
+func (c *Checker) textInState(state []byte, t *truth.Text) string {
+	var elements []stateElement[any]
 	if err := c.CBOR.Unmarshal(state, &elements); err != nil {
 		return ""
 	}

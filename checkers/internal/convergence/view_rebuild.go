@@ -13,82 +13,144 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// sampledViews is of how many replicas the views are rebuilt at one sample.
-const sampledViews = 2
+// replicasPerSample is how many replicas have their views rebuilt at one sample.
+const replicasPerSample = 2
 
-// views judges what all hosts show at the end.
-func (c *Checker) views(s *model.Snapshot, last sim.End) {
-	watched := c.subscriptions()
+// checkFinalViews checks the views of all replicas at the end.
+func (c *Checker) checkFinalViews(s *model.Snapshot, end sim.End) {
+	subscriptions := c.activeSubscriptions()
 	for _, k := range s.Replicas {
-		var due []*model.Request
-		if c.applied[k.Host]+model.ViewRefreshDelay <= last.At {
-			due = watched[holder{k.Host, k.Space.ID}]
+		due := subscriptions[replicaID{k.Host, k.Space.ID}]
+		if c.lastAppliedAt[k.Host]+model.ViewRefreshDelay > end.At {
+			c.skipSubscriptions(due, skipNotRefreshed)
+			due = nil
 		}
-		c.rebuilt(s.At, k, due, last.View)
+		c.checkViews(s.At, k, due, end.View)
 	}
 }
 
-// someViews judges what a few hosts show at a sample, in turn, of those that took something in since the last one. First come those
-// whose people have a picture that was drawn of all that the host holds.
-func (c *Checker) someViews(s *model.Snapshot, v sim.View) {
-	watched, left, before := c.subscriptions(), sampledViews, c.watched
-	for _, watching := range []bool{true, false} {
-		for i := 0; i < len(s.Replicas) && left > 0; i++ {
-			k := s.Replicas[(i+c.turn)%len(s.Replicas)]
-			if k.Set == nil || c.applied[k.Host] <= c.sampled {
+// checkSampledViews checks the views of a few of the replicas whose host applied an operation since the last sample, in
+// rotation. It prefers replicas with a subscription whose latest view was rendered from all of their operations.
+func (c *Checker) checkSampledViews(s *model.Snapshot, v sim.View) {
+	subscriptions, left, before := c.activeSubscriptions(), replicasPerSample, c.count.subscriptions
+	for _, preferred := range []bool{true, false} {
+		for i := range s.Replicas {
+			k := s.Replicas[(i+c.rotation)%len(s.Replicas)]
+			if k.Set == nil || c.lastAppliedAt[k.Host] <= c.lastSampleAt {
 				continue
 			}
-			due := slices.DeleteFunc(slices.Clone(watched[holder{k.Host, k.Space.ID}]), func(r *model.Request) bool { return r.OpsKnown != k.Set.Size() })
-			if len(due) > 0 == watching && c.rebuilt(s.At, k, due, v) {
+			all := subscriptions[replicaID{k.Host, k.Space.ID}]
+			current := func(r *model.Request) bool { return r.OpsKnown == k.Set.Size() }
+			if slices.ContainsFunc(all, current) != preferred {
+				continue
+			}
+			if left == 0 {
+				c.skipViews(all, skipSampled)
+				continue
+			}
+			var due []*model.Request
+			for _, r := range all {
+				if current(r) {
+					due = append(due, r)
+				} else {
+					c.subscriptionRule(r).Skip(skipNotRefreshed)
+				}
+			}
+			if c.checkViews(s.At, k, due, v) {
 				left--
 			}
 		}
 	}
-	if c.sampled = s.At; c.watched > before {
-		c.moments++
+	if c.lastSampleAt = s.At; c.count.subscriptions > before {
+		c.count.subscriptionSamples++
 	}
 }
 
-// subscriptions are the channels and texts that people watch now.
-func (c *Checker) subscriptions() map[holder][]*model.Request {
-	watched := map[holder][]*model.Request{}
+// activeSubscriptions returns the current subscriptions to channels and texts.
+func (c *Checker) activeSubscriptions() map[replicaID][]*model.Request {
+	active := map[replicaID][]*model.Request{}
 	for _, r := range c.Requests {
-		if k := (holder{r.Host, r.Space}); r.LastView != nil && !r.HostDown || r.WatchedUntilEnd() {
-			watched[k] = append(watched[k], r)
+		if k := (replicaID{r.Host, r.Space}); r.LastView != nil && !r.HostDown || r.WatchedUntilEnd() {
+			active[k] = append(active[k], r)
 		}
 	}
-	return watched
+	return active
 }
 
-// rebuilt judges what a host shows by the state that its operations mean (NODE-3, I8, I26): by what live elements are found, and the
-// pictures of some subscriptions. Nodes keep both up change by change; here they are made anew. It tells whether that state was known.
-func (c *Checker) rebuilt(at time.Duration, k model.Replica, watched []*model.Request, v sim.View) bool {
-	if k.Set == nil || len(k.Set.Invalid) > 0 {
+// checkViews compares a replica's index and the given subscriptions with its reference state (NODE-3, I8, I26). A node
+// maintains both incrementally; here they are rebuilt from scratch. It reports whether the reference state was known.
+func (c *Checker) checkViews(at time.Duration, k model.Replica, subscriptions []*model.Request, v sim.View) bool {
+	graph, skip := c.referenceGraph(k, v)
+	if skip != "" {
+		c.skipViews(subscriptions, skip)
 		return false
 	}
-	void, ok := model.InspectSpace(v, k.Host, step.InspectVoid, k.Space.ID)
-	st := k.Set.StateOf(k.Schema, void, c.UnreadableEpochs(k.Set, c.SignedIn[k.Host])...)
-	if !ok || st.Want == nil {
-		return false // it was not folded, or that is told elsewhere
-	}
-	y, cached := st.Graph.(*views.Graph)
-	if !cached {
-		y = views.NewGraph(c.History, k.Set, st.Want)
-		st.Graph = y
-	}
 	index, _ := model.InspectSpace(v, k.Host, step.InspectIndex, k.Space.ID)
-	if c.indexes++; !bytes.Equal(index, y.Index) {
-		c.Fail(at, "", "host %d finds elements of space %s otherwise than its state has them: %s", k.Host, decode.ShortID(k.Space.ID), report.Diff(y.Index, index))
+	c.count.indexes++
+	if c.props.indexMatchesState.Check(); !bytes.Equal(index, graph.Index) {
+		c.props.indexMatchesState.Fail(report.At(at, k.Host).Space(k.Space.ID),
+			"host %d had an index of space %s that does not match its state: %s",
+			k.Host, decode.ShortID(k.Space.ID), report.Diff(graph.Index, index))
 	}
-	for _, r := range watched {
-		c.watched++
-		if r.Kind == "watch_text" {
-			if why := c.unwatched(r, c.edits(k.Set)[r.Text]); why != "" {
-				c.Fail(at, r.Event, "host %d shows the edits of text %q of %.6x otherwise than it has them for request %d: %s", k.Host, r.Text.Prop, r.Text.Element, r.ID, why)
+	for _, r := range subscriptions {
+		c.count.subscriptions++
+		p := c.subscriptionRule(r)
+		if p.Check(); r.Kind == "watch_text" {
+			if why, ops := c.diffTextUpdates(r, c.editsByText(k.Set)[r.Text]); why != "" {
+				p.Fail(onRequest(at, r).Ops(ops...), "host %d sent wrong updates of text %q of element %.6x for request %d: %s",
+					k.Host, r.Text.Prop, r.Text.Element, r.ID, why)
 			}
-		} else if why := c.stale(r.LastView, y.RenderChannel(views.ChannelQuery{Channel: r.Channel, Latest: r.Latest}), y.MayHaveForgedReactions); why != "" {
-			c.Fail(at, r.Event, "host %d shows an old picture of channel %.6x for request %d: %s", k.Host, r.Channel, r.ID, why)
+			continue
+		}
+		want := graph.RenderChannel(views.ChannelQuery{Channel: r.Channel, Latest: r.Latest})
+		if why := c.diffChatView(r.LastView, want, graph.MayHaveForgedReactions); why != "" {
+			p.Fail(onRequest(at, r),
+				"host %d left a stale view of channel %.6x for request %d: %s", k.Host, r.Channel, r.ID, why)
 		}
 	}
 	return true
+}
+
+// referenceGraph returns the graph of a replica's reference state, or the reason why there is none.
+func (c *Checker) referenceGraph(k model.Replica, v sim.View) (graph *views.Graph, skip string) {
+	if k.Set == nil {
+		return nil, skipNoAnswer
+	}
+	if len(k.Set.Invalid) > 0 {
+		return nil, skipInvalidOps
+	}
+	void, ok := model.InspectSpace(v, k.Host, step.InspectVoid, k.Space.ID)
+	state := k.Set.StateOf(k.Schema, void, c.UnreadableEpochs(k.Set, c.SignedIn[k.Host])...)
+	if !ok {
+		return nil, skipNoAnswer // inspectVoid reports it
+	}
+	if state.Want == nil {
+		return nil, skipNotFolded
+	}
+	graph, cached := state.Graph.(*views.Graph)
+	if !cached {
+		graph = views.NewGraph(c.History, k.Set, state.Want)
+		state.Graph = graph
+	}
+	return graph, ""
+}
+
+// subscriptionRule returns the declared property that covers a subscription.
+func (c *Checker) subscriptionRule(r *model.Request) *report.Property {
+	if r.Kind == "watch_text" {
+		return c.props.textSubscriptions
+	}
+	return c.props.chatSubscriptions
+}
+
+// skipViews counts a replica's index and subscriptions as skipped.
+func (c *Checker) skipViews(subscriptions []*model.Request, reason string) {
+	c.props.indexMatchesState.Skip(reason)
+	c.skipSubscriptions(subscriptions, reason)
+}
+
+func (c *Checker) skipSubscriptions(subscriptions []*model.Request, reason string) {
+	for _, r := range subscriptions {
+		c.subscriptionRule(r).Skip(reason)
+	}
 }

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"maps"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -16,8 +15,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// TestViews plays a channel with a thread, an edited message, one that mentions, one with reactions and one that was deleted,
-// which host 2 is shown. The picture is written down here by hand.
+// TestViews shows host 2's client a channel with a thread and with messages that are edited, mention a user, have
+// reactions or are deleted. The expected view is written out, not computed.
 func TestViews(t *testing.T) {
 	made := func(w *optest.Op, i byte) []byte { return append(w.ID[:], i) }
 	text := func(m map[string]any, words string) map[string]any {
@@ -30,32 +29,36 @@ func TestViews(t *testing.T) {
 		return map[string]any{"message": made(w, 0), "author": who[:], "clock": w.Clock, "text": words, "edited": false, "mentions": []any{}, "reactions": []any{}}
 	}
 	for name, c := range map[string]struct {
-		words string
-		shown func(right map[string]any) map[string]any // what host 2 was shown last
-		then  func(s *checktest.Fixture)
+		property, detail string
+		shown            func(right map[string]any) map[string]any // what host 2 was shown last
+		then             func(s *checktest.Fixture)
 	}{
-		"right": {"", maps.Clone[map[string]any], nil},
-		"an old text": {"should not be there, or not so", func(p map[string]any) map[string]any {
+		"right": {"", "", maps.Clone[map[string]any], nil},
+		"an old text": {"chat-subscriptions", "is unexpected or differs", func(p map[string]any) map[string]any {
 			list := slices.Clone(p["messages"].([]any))
 			list[0] = text(list[0].(map[string]any), "helo")
 			p["messages"] = list
 			return p
 		}, nil},
-		"one missing": {"it ends before message", func(p map[string]any) map[string]any { p["messages"] = p["messages"].([]any)[:1]; return p }, nil},
-		"no thread":   {"should not be there, or not so", func(p map[string]any) map[string]any { p["threads"] = []any{}; return p }, nil},
-		"one too many": {"message ffffffffffff should not be there", func(p map[string]any) map[string]any {
+		"one missing": {"chat-subscriptions", "it ends before message", func(p map[string]any) map[string]any { p["messages"] = p["messages"].([]any)[:1]; return p }, nil},
+		"no thread":   {"chat-subscriptions", "is unexpected or differs", func(p map[string]any) map[string]any { p["threads"] = []any{}; return p }, nil},
+		"one too many": {"chat-subscriptions", "message ffffffffffff is unexpected", func(p map[string]any) map[string]any {
 			list := p["messages"].([]any)
 			more := maps.Clone(list[0].(map[string]any))
 			more["message"], more["clock"] = bytes.Repeat([]byte{255}, 33), 1000
 			p["messages"] = append(list[:2:2], more)
 			return p
 		}, nil},
-		"another layout":                        {"in another layout", func(p map[string]any) map[string]any { p["messages"] = "all"; return p }, nil},
-		"an old name":                           {"the name of channel", func(p map[string]any) map[string]any { p["name"] = "market"; return p }, nil},
-		"what came since":                       {"should not be there, or not so", maps.Clone[map[string]any], func(s *checktest.Fixture) { s.Everyone(s.In(3, "later")) }},
-		"nothing, for its host went down since": {"", func(p map[string]any) map[string]any { p["messages"] = []any{}; return p }, func(s *checktest.Fixture) { s.Boot(2) }},
-		"nothing yet":                           {"", func(p map[string]any) map[string]any { return nil }, nil},
-		"an index that misses an element":       {"finds elements of space", maps.Clone[map[string]any], func(s *checktest.Fixture) { s.Peers[1].Twist[step.InspectIndex] = checktest.Flip }},
+		"out of order": {"message-order", "listed message", func(p map[string]any) map[string]any {
+			slices.Reverse(p["messages"].([]any))
+			return p
+		}, nil},
+		"another layout":                        {"message-order", "malformed", func(p map[string]any) map[string]any { p["messages"] = "all"; return p }, nil},
+		"an old name":                           {"chat-subscriptions", "the name of channel", func(p map[string]any) map[string]any { p["name"] = "market"; return p }, nil},
+		"what came since":                       {"chat-subscriptions", "is unexpected or differs", maps.Clone[map[string]any], func(s *checktest.Fixture) { s.Everyone(s.In(3, "later")) }},
+		"nothing, for its host went down since": {"", "", func(p map[string]any) map[string]any { p["messages"] = []any{}; return p }, func(s *checktest.Fixture) { s.Boot(2) }},
+		"nothing yet":                           {"", "", func(p map[string]any) map[string]any { return nil }, nil},
+		"an index that misses an element":       {"index-matches-state", "", maps.Clone[map[string]any], func(s *checktest.Fixture) { s.Peers[1].Twist[step.InspectIndex] = checktest.Flip }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := checktest.New(t, checkers.All, nil)
@@ -89,15 +92,12 @@ func TestViews(t *testing.T) {
 			if c.then != nil {
 				c.then(s)
 			}
-			v := s.Finish()["convergence"]
-			if c.words == "" && v.Outcome != sim.Pass || c.words != "" && (v.Outcome != sim.Fail || !strings.Contains(v.Why, c.words)) {
-				t.Errorf("%v: %s\nwant %q", v.Outcome, v.Why, c.words)
-			}
+			expect(t, s, c.property, c.detail)
 		})
 	}
 }
 
-// TestViewsOfDeepValues: what anybody may write as a value, nested as deep as an operation may be, is no fault of who shows it.
+// TestViewsOfDeepValues checks that a view may contain values nested as deep as an operation allows.
 func TestViewsOfDeepValues(t *testing.T) {
 	s := checktest.New(t, checkers.All, nil)
 	s.Plaza = append(s.Channel(1).ID[:], 0)

@@ -14,23 +14,25 @@ import (
 // ChannelQuery is what a view of a channel asks for.
 type ChannelQuery struct {
 	Channel decode.ElementID
-	Latest  int // messages; 0 is all
+	Latest  int // how many of the latest messages; 0 means all
 }
 
-// ChannelView is what a person is shown of a channel (APP-CHAT).
+// ChannelView is a channel as a client sees it (APP-CHAT).
 type ChannelView struct {
 	Channel  []byte          `cbor:"channel"`
 	Name     cbor.RawMessage `cbor:"name"`
 	Threads  []ThreadView    `cbor:"threads"`
-	Messages []MessageView   `cbor:"messages"` // of no thread
+	Messages []MessageView   `cbor:"messages"` // those in no thread
 }
 
+// ThreadView is a thread in a ChannelView.
 type ThreadView struct {
 	Thread   []byte          `cbor:"thread"`
 	Title    cbor.RawMessage `cbor:"title"`
 	Messages []MessageView   `cbor:"messages"`
 }
 
+// MessageView is a message in a ChannelView.
 type MessageView struct {
 	Message   []byte            `cbor:"message"`
 	Author    []byte            `cbor:"author"`
@@ -47,82 +49,88 @@ type reactionCount struct {
 	Count int
 }
 
-// RenderChannel draws a channel, once for all who show the state.
-func (y *Graph) RenderChannel(f ChannelQuery) *ChannelView {
-	if p := y.shots[f]; p != nil {
-		return p
+// RenderChannel returns the view of a channel. The result is cached for all replicas that share the state.
+func (g *Graph) RenderChannel(q ChannelQuery) *ChannelView {
+	if view := g.rendered[q]; view != nil {
+		return view
 	}
-	p := &ChannelView{Channel: f.Channel[:], Name: y.register(f.Channel, "name"), Threads: []ThreadView{}, Messages: []MessageView{}}
+	view := &ChannelView{
+		Channel: q.Channel[:], Name: g.register(q.Channel, "name"), Threads: []ThreadView{}, Messages: []MessageView{},
+	}
 	threads := map[decode.ElementID]int{}
 	var messages []*Element
+	toChannel := func(r decode.ElementID) bool { return g.live[r].to == q.Channel }
 	for _, kind := range []string{"Thread", "Message"} {
-		for _, id := range y.byType[kind] {
-			if !slices.ContainsFunc(y.out[Adjacency{id, "in_channel"}], func(r decode.ElementID) bool { return y.live[r].to == f.Channel }) {
+		for _, id := range g.byType[kind] {
+			if !slices.ContainsFunc(g.out[Adjacency{id, "in_channel"}], toChannel) {
 				continue
 			}
 			if kind == "Message" {
-				messages = append(messages, y.live[id])
+				messages = append(messages, g.live[id])
 				continue
 			}
-			threads[id] = len(p.Threads)
-			p.Threads = append(p.Threads, ThreadView{id[:], y.register(id, "title"), []MessageView{}})
+			threads[id] = len(view.Threads)
+			view.Threads = append(view.Threads, ThreadView{id[:], g.register(id, "title"), []MessageView{}})
 		}
 	}
-	if f.Latest > 0 && len(messages) > f.Latest {
-		messages = messages[len(messages)-f.Latest:]
+	if q.Latest > 0 && len(messages) > q.Latest {
+		messages = messages[len(messages)-q.Latest:]
 	}
 	for _, m := range messages {
-		list := &p.Messages
-		if r := y.out[Adjacency{m.id, "in_thread"}]; len(r) > 0 {
-			if n, here := threads[y.live[r[0]].to]; here {
-				list = &p.Threads[n].Messages
+		list := &view.Messages
+		if r := g.out[Adjacency{m.id, "in_thread"}]; len(r) > 0 {
+			if n, found := threads[g.live[r[0]].to]; found {
+				list = &view.Threads[n].Messages
 			}
 		}
-		*list = append(*list, y.message(m))
+		*list = append(*list, g.message(m))
 	}
-	y.shots[f] = p
-	return p
+	g.rendered[q] = view
+	return view
 }
 
-func (y *Graph) message(m *Element) MessageView {
-	p := MessageView{
-		Message: m.id[:], Author: m.made.Author[:], Clock: m.made.Header.Clock, Text: y.register(m.id, "text"),
-		Edited: bytes.Equal(y.register(m.id, "edited"), []byte{0xf5}), Mentions: []cbor.RawMessage{}, Reactions: []reactionCount{},
+func (g *Graph) message(m *Element) MessageView {
+	view := MessageView{
+		Message: m.id[:], Author: m.creator.Author[:], Clock: m.creator.Header.Clock, Text: g.register(m.id, "text"),
+		Edited:   bytes.Equal(g.register(m.id, "edited"), []byte{0xf5}),
+		Mentions: []cbor.RawMessage{}, Reactions: []reactionCount{},
 	}
-	for _, r := range y.out[Adjacency{m.id, "mentions"}] {
-		p.Mentions = append(p.Mentions, y.register(y.live[r].to, "who"))
+	for _, r := range g.out[Adjacency{m.id, "mentions"}] {
+		view.Mentions = append(view.Mentions, g.register(g.live[r].to, "who"))
 	}
-	var given []cbor.RawMessage
-	if set := m.props["reactions"]["set"]; set == nil || cbor.Unmarshal(set, &given) != nil {
-		return p
+	var reactions []cbor.RawMessage
+	if set := m.props["reactions"]["set"]; set == nil || cbor.Unmarshal(set, &reactions) != nil {
+		return view
 	}
-	for _, raw := range given {
-		var g struct {
+	for _, raw := range reactions {
+		var reaction struct {
 			_     struct{} `cbor:",toarray"`
 			Emoji string
 			Who   []byte
 		}
-		if cbor.Unmarshal(raw, &g) != nil {
-			continue // a set takes any value
+		if cbor.Unmarshal(raw, &reaction) != nil {
+			continue // the set may contain any value
 		}
-		i, found := slices.BinarySearchFunc(p.Reactions, g.Emoji, func(r reactionCount, emoji string) int { return strings.Compare(r.Emoji, emoji) })
+		i, found := slices.BinarySearchFunc(view.Reactions, reaction.Emoji, func(r reactionCount, emoji string) int {
+			return strings.Compare(r.Emoji, emoji)
+		})
 		if !found {
-			p.Reactions = slices.Insert(p.Reactions, i, reactionCount{Emoji: g.Emoji})
+			view.Reactions = slices.Insert(view.Reactions, i, reactionCount{Emoji: reaction.Emoji})
 		}
-		p.Reactions[i].Count++
+		view.Reactions[i].Count++
 	}
-	return p
+	return view
 }
 
-// register is the value of a register, null where there is none.
-func (y *Graph) register(id decode.ElementID, prop string) cbor.RawMessage {
-	if f := y.live[id]; f != nil && f.props[prop]["register"] != nil {
-		return f.props[prop]["register"]
+// register returns the value of a register, or null if it has none.
+func (g *Graph) register(id decode.ElementID, prop string) cbor.RawMessage {
+	if el := g.live[id]; el != nil && el.props[prop]["register"] != nil {
+		return el.props[prop]["register"]
 	}
 	return cbor.RawMessage{0xf6}
 }
 
-// ViewLine is one thing in a picture.
+// ViewLine is one item of a channel view: its name, a thread or a message.
 type ViewLine struct {
 	what string
 	id   []byte
@@ -131,21 +139,21 @@ type ViewLine struct {
 
 func (l ViewLine) String() string { return fmt.Sprintf("%s %.6x", l.what, l.id) }
 
-// Lines is the picture line by line, without reactions where they cannot be counted by names.
-func (p *ChannelView) Lines(guile bool) []ViewLine {
-	lines := []ViewLine{{"the name of channel", p.Channel, p.Name}}
+// Lines flattens a view for comparison. omitReactions is for states in which reactions cannot be counted by author.
+func (view *ChannelView) Lines(omitReactions bool) []ViewLine {
+	lines := []ViewLine{{"the name of channel", view.Channel, view.Name}}
 	messages := func(all []MessageView) {
 		for _, m := range all {
-			if guile {
+			if omitReactions {
 				m.Reactions = nil
 			}
 			lines = append(lines, ViewLine{"message", m.Message, decode.Encode(m)})
 		}
 	}
-	for _, t := range p.Threads {
+	for _, t := range view.Threads {
 		lines = append(lines, ViewLine{"thread", t.Thread, t.Title})
 		messages(t.Messages)
 	}
-	messages(p.Messages)
+	messages(view.Messages)
 	return lines
 }

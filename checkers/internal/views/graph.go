@@ -18,33 +18,39 @@ import (
 // Element is a live element of a state.
 type Element struct {
 	id       decode.ElementID
-	made     *model.Operation
+	creator  *model.Operation
 	Kind     string
 	from, to decode.ElementID // of a relation
 	props    map[string]map[string]cbor.RawMessage
 	meta     map[string]cbor.RawMessage
 }
 
-// Graph is a state as views look it up: what it lists is in order of creation, by (clock, id).
+// Graph is a state, indexed for views. Its lists are in order of creation, by (clock, id).
 type Graph struct {
 	Elements               []*Element
 	live                   map[decode.ElementID]*Element
 	byType                 map[string][]decode.ElementID
 	out, in                map[Adjacency][]decode.ElementID
-	MayHaveForgedReactions bool   // somebody may have given a reaction in another's name
-	Index                  []byte // what step.InspectIndex answers
-	shots                  map[ChannelQuery]*ChannelView
+	MayHaveForgedReactions bool   // a reaction may have been added in another user's name
+	Index                  []byte // the expected reply to step.InspectIndex
+	rendered               map[ChannelQuery]*ChannelView
 }
 
-// Adjacency is the relations of a type that lead from an element, or to it.
+// Adjacency names the relations of one type that lead from an element, or to it.
 type Adjacency struct {
 	Element decode.ElementID
 	Kind    string
 }
 
-// NewGraph reads a canonical state.
-func NewGraph(b *model.History, k *model.OpSet, state []byte) *Graph {
-	y := &Graph{live: map[decode.ElementID]*Element{}, byType: map[string][]decode.ElementID{}, out: map[Adjacency][]decode.ElementID{}, in: map[Adjacency][]decode.ElementID{}, shots: map[ChannelQuery]*ChannelView{}}
+// NewGraph decodes and indexes the canonical state of a set of operations.
+func NewGraph(h *model.History, set *model.OpSet, state []byte) *Graph {
+	g := &Graph{
+		live:     map[decode.ElementID]*Element{},
+		byType:   map[string][]decode.ElementID{},
+		out:      map[Adjacency][]decode.ElementID{},
+		in:       map[Adjacency][]decode.ElementID{},
+		rendered: map[ChannelQuery]*ChannelView{},
+	}
 	var entries []struct {
 		_        struct{} `cbor:",toarray"`
 		ID       []byte
@@ -54,49 +60,51 @@ func NewGraph(b *model.History, k *model.OpSet, state []byte) *Graph {
 		Props    map[string]map[string]cbor.RawMessage
 		Meta     map[string]cbor.RawMessage
 	}
-	if err := b.WideCBOR.Unmarshal(state, &entries); err != nil {
+	if err := h.WideCBOR.Unmarshal(state, &entries); err != nil {
 		panic(fmt.Sprintf("checkers: the specs' state is unreadable: %v", err))
 	}
 	for i := range entries {
 		if e := &entries[i]; !e.Deleted {
-			f := &Element{id: decode.ElementID(e.ID), Kind: e.Type, props: e.Props, meta: e.Meta}
-			f.made = b.Ops[decode.ToKey(e.ID[:32])]
+			el := &Element{id: decode.ElementID(e.ID), Kind: e.Type, props: e.Props, meta: e.Meta}
+			el.creator = h.Ops[decode.ToKey(e.ID[:32])]
 			if e.From != nil {
-				f.from, f.to = decode.ElementID(e.From), decode.ElementID(e.To)
+				el.from, el.to = decode.ElementID(e.From), decode.ElementID(e.To)
 			}
-			y.live[f.id] = f
-			y.Elements = append(y.Elements, f)
+			g.live[el.id] = el
+			g.Elements = append(g.Elements, el)
 		}
 	}
-	slices.SortFunc(y.Elements, (*Element).Compare)
-	for _, f := range y.Elements {
-		y.byType[f.Kind] = append(y.byType[f.Kind], f.id)
-		if f.from != (decode.ElementID{}) {
-			out, in := Adjacency{f.from, f.Kind}, Adjacency{f.to, f.Kind}
-			y.out[out], y.in[in] = append(y.out[out], f.id), append(y.in[in], f.id)
+	slices.SortFunc(g.Elements, (*Element).Compare)
+	for _, el := range g.Elements {
+		g.byType[el.Kind] = append(g.byType[el.Kind], el.id)
+		if el.from != (decode.ElementID{}) {
+			out, in := Adjacency{el.from, el.Kind}, Adjacency{el.to, el.Kind}
+			g.out[out], g.in[in] = append(g.out[out], el.id), append(g.in[in], el.id)
 		}
 	}
-	for _, o := range k.Ops {
-		y.MayHaveForgedReactions = y.MayHaveForgedReactions || !b.Identities[o.Author]
+	for _, o := range set.Ops {
+		g.MayHaveForgedReactions = g.MayHaveForgedReactions || !h.Identities[o.Author]
 	}
 	types := [][]any{}
-	for _, t := range slices.Sorted(maps.Keys(y.byType)) {
-		types = append(types, []any{t, y.byType[t]})
+	for _, t := range slices.Sorted(maps.Keys(g.byType)) {
+		types = append(types, []any{t, g.byType[t]})
 	}
-	y.Index = decode.Encode([]any{types, listed(y.out), listed(y.in)})
-	return y
+	g.Index = decode.Encode([]any{types, sortedAdjacency(g.out), sortedAdjacency(g.in)})
+	return g
 }
 
-func (f *Element) Compare(o *Element) int {
-	return cmp.Or(cmp.Compare(f.made.Header.Clock, o.made.Header.Clock), bytes.Compare(f.id[:], o.id[:]))
+// Compare orders elements by creation.
+func (el *Element) Compare(o *Element) int {
+	return cmp.Or(cmp.Compare(el.creator.Header.Clock, o.creator.Header.Clock), bytes.Compare(el.id[:], o.id[:]))
 }
 
-func listed(sides map[Adjacency][]decode.ElementID) [][]any {
+// sortedAdjacency lists relations as the index does: by element, then by type.
+func sortedAdjacency(relations map[Adjacency][]decode.ElementID) [][]any {
 	list := [][]any{}
-	for _, x := range slices.SortedFunc(maps.Keys(sides), func(x, y Adjacency) int {
-		return cmp.Or(bytes.Compare(x.Element[:], y.Element[:]), strings.Compare(x.Kind, y.Kind))
+	for _, x := range slices.SortedFunc(maps.Keys(relations), func(x, g Adjacency) int {
+		return cmp.Or(bytes.Compare(x.Element[:], g.Element[:]), strings.Compare(x.Kind, g.Kind))
 	}) {
-		list = append(list, []any{x.Element, x.Kind, sides[x]})
+		list = append(list, []any{x.Element, x.Kind, relations[x]})
 	}
 	return list
 }

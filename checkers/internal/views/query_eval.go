@@ -20,46 +20,46 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
 
-// Evaluate answers a search naively: it looks at every element and every relation for each stride.
-func (y *Graph) Evaluate(q *Query) any {
+// Evaluate answers a query naively: each step scans every element and every relation.
+func (g *Graph) Evaluate(q *Query) any {
 	var found []*Element
-	for i := range q.strides {
-		s := &q.strides[i]
-		near := map[decode.ElementID]bool{} // those that it may lead to
+	for i := range q.steps {
+		s := &q.steps[i]
+		reachable := map[decode.ElementID]bool{} // from the previous step's elements
 		if i > 0 {
-			near = y.reach(found, s)
+			reachable = g.traverse(found, s)
 		}
 		found = nil
-		for _, f := range y.Elements {
-			if (i == 0 || near[f.id]) && f.suits(s) {
-				found = append(found, f)
+		for _, el := range g.Elements {
+			if (i == 0 || reachable[el.id]) && el.matches(s) {
+				found = append(found, el)
 			}
 		}
 	}
-	last := &q.strides[len(q.strides)-1]
-	slices.SortStableFunc(found, func(a, b *Element) int { return cmp.Compare(b.spoken(last), a.spoken(last)) })
-	if q.tell == "first" {
+	last := &q.steps[len(q.steps)-1]
+	slices.SortStableFunc(found, func(a, b *Element) int { return cmp.Compare(b.relevance(last), a.relevance(last)) })
+	if q.aggregate == "first" {
 		found = found[:min(len(found), q.first)]
 	}
-	if q.tell != "" && q.tell != "first" {
-		return map[string]any{"total": reckon(q, found)}
+	if q.aggregate != "" && q.aggregate != "first" {
+		return map[string]any{"total": aggregate(q, found)}
 	}
 	ids := []decode.ElementID{}
-	for _, f := range found {
-		ids = append(ids, f.id)
+	for _, el := range found {
+		ids = append(ids, el.id)
 	}
 	return map[string]any{"elements": ids}
 }
 
-// reach gives the elements that so many relations in a row lead to.
-func (y *Graph) reach(from []*Element, s *traversalStep) map[decode.ElementID]bool {
-	reached, front := map[decode.ElementID]bool{}, map[decode.ElementID]bool{}
-	for _, f := range from {
-		front[f.id] = true
+// traverse returns the elements within a step's number of hops from the given ones.
+func (g *Graph) traverse(from []*Element, s *traversalStep) map[decode.ElementID]bool {
+	reached, frontier := map[decode.ElementID]bool{}, map[decode.ElementID]bool{}
+	for _, el := range from {
+		frontier[el.id] = true
 	}
-	for n := 0; n < s.most && len(front) > 0; n++ {
+	for n := 0; n < s.maxHops && len(frontier) > 0; n++ {
 		next := map[decode.ElementID]bool{}
-		for _, r := range y.Elements {
+		for _, r := range g.Elements {
 			if r.from == (decode.ElementID{}) || s.relation != "" && s.relation != r.Kind {
 				continue
 			}
@@ -67,74 +67,74 @@ func (y *Graph) reach(from []*Element, s *traversalStep) map[decode.ElementID]bo
 				arrow    string
 				from, to decode.ElementID
 			}{{">", r.from, r.to}, {"<", r.to, r.from}} {
-				if strings.Contains(s.arrow, way.arrow) && front[way.from] && !reached[way.to] {
+				if strings.Contains(s.arrow, way.arrow) && frontier[way.from] && !reached[way.to] {
 					next[way.to] = true
 				}
 			}
 		}
 		maps.Copy(reached, next)
-		front = next
+		frontier = next
 	}
 	return reached
 }
 
-// reckon gives the number that a search asks for.
-func reckon(q *Query, found []*Element) float64 {
-	if q.tell == "count" {
+// aggregate computes a query's count, sum, minimum, maximum or mean.
+func aggregate(q *Query, found []*Element) float64 {
+	if q.aggregate == "count" {
 		return float64(len(found))
 	}
-	sum, least, most, n := 0.0, math.NaN(), math.NaN(), 0
-	for _, f := range found {
-		for _, raw := range f.values(q.prop) {
-			if x, is := numeric(raw); is {
+	sum, lo, hi, n := 0.0, math.NaN(), math.NaN(), 0
+	for _, el := range found {
+		for _, raw := range el.values(q.prop) {
+			if x, ok := numeric(raw); ok {
 				sum, n = sum+x, n+1
-				if n == 1 || x < least {
-					least = x
+				if n == 1 || x < lo {
+					lo = x
 				}
-				if n == 1 || x > most {
-					most = x
+				if n == 1 || x > hi {
+					hi = x
 				}
 			}
 		}
 	}
-	switch q.tell {
+	switch q.aggregate {
 	case "sum":
 		return sum
 	case "min":
-		return least
+		return lo
 	case "max":
-		return most
+		return hi
 	}
-	return sum / float64(n) // of nothing it is no number
+	return sum / float64(n) // the mean; NaN if there are no values
 }
 
-// suits tells whether a stride may lead to an element.
-func (f *Element) suits(s *traversalStep) bool {
-	if !bytes.HasPrefix(f.id[:], s.id) || s.kind != "" && s.kind != f.Kind {
+// matches reports whether an element passes a step's filters.
+func (el *Element) matches(s *traversalStep) bool {
+	if !bytes.HasPrefix(el.id[:], s.id) || s.kind != "" && s.kind != el.Kind {
 		return false
 	}
-	for _, c := range s.where {
-		if c.by == "@" && f.says(c) == 0 || c.by != "@" && !slices.ContainsFunc(f.values(c.prop), c.holds) {
+	for _, c := range s.conditions {
+		if c.operator == "@" && el.wordCount(c) == 0 || c.operator != "@" && !slices.ContainsFunc(el.values(c.prop), c.holds) {
 			return false
 		}
 	}
 	return true
 }
 
-// spoken is how often an element has the words by which a stride chooses.
-func (f *Element) spoken(s *traversalStep) (n int) {
-	for _, c := range s.where {
-		if c.by == "@" {
-			n += f.says(c)
+// relevance counts the occurrences in an element of the words that a step searches for.
+func (el *Element) relevance(s *traversalStep) (n int) {
+	for _, c := range s.conditions {
+		if c.operator == "@" {
+			n += el.wordCount(c)
 		}
 	}
 	return n
 }
 
-// says counts the words of a clause in the texts of a property; it is 0 unless all are there.
-func (f *Element) says(c clause) (n int) {
+// wordCount counts the occurrences of a condition's words in the texts of a property. It is 0 unless all occur.
+func (el *Element) wordCount(c condition) (n int) {
 	var text []string
-	for _, raw := range f.values(c.prop) {
+	for _, raw := range el.values(c.prop) {
 		var s string
 		if raw[0]>>5 == 3 && cbor.Unmarshal(raw, &s) == nil {
 			text = append(text, Words(s)...)
@@ -155,9 +155,10 @@ func (f *Element) says(c clause) (n int) {
 	return n
 }
 
-// Words are the words of a text, folded: parts by UAX #29 with a letter or a number.
+// Words returns the case-folded words of a text: its UAX #29 segments that contain a letter or a number.
 func Words(text string) (all []string) {
-	for parts := uax29.FromString(norm.NFKC.String(strings.ToLower(cases.Fold().String(norm.NFKC.String(text))))); parts.Next(); {
+	folded := norm.NFKC.String(strings.ToLower(cases.Fold().String(norm.NFKC.String(text))))
+	for parts := uax29.FromString(folded); parts.Next(); {
 		if w := parts.Value(); strings.IndexFunc(w, unicode.IsLetter) >= 0 || strings.IndexFunc(w, unicode.IsNumber) >= 0 {
 			all = append(all, w)
 		}
@@ -165,24 +166,24 @@ func Words(text string) (all []string) {
 	return all
 }
 
-// values are those of a property, or of all where it has no name: what collections hold, one by one.
-func (f *Element) values(prop string) (all []cbor.RawMessage) {
-	for _, name := range byEncoding(f.props) {
+// values returns the values of a property, or of all properties if prop is "". Collections are flattened.
+func (el *Element) values(prop string) (all []cbor.RawMessage) {
+	for _, name := range canonicalKeys(el.props) {
 		if prop == "" || prop == name {
-			for _, kind := range byEncoding(f.props[name]) {
-				all = append(all, valuesIn(kind, f.props[name][kind])...)
+			for _, kind := range canonicalKeys(el.props[name]) {
+				all = append(all, valuesIn(kind, el.props[name][kind])...)
 			}
 		}
 	}
-	for _, name := range byEncoding(f.meta) {
+	for _, name := range canonicalKeys(el.meta) {
 		if prop == "" || prop == name {
-			all = append(all, f.meta[name])
+			all = append(all, el.meta[name])
 		}
 	}
 	return all
 }
 
-// valuesIn are the values within one that the canonical state has for a value type.
+// valuesIn flattens what the canonical state has for one value type.
 func valuesIn(kind string, raw cbor.RawMessage) (all []cbor.RawMessage) {
 	var err error
 	switch kind {
@@ -191,7 +192,7 @@ func valuesIn(kind string, raw cbor.RawMessage) (all []cbor.RawMessage) {
 	case "map":
 		var entries map[string]cbor.RawMessage
 		err = cbor.Unmarshal(raw, &entries)
-		for _, k := range byEncoding(entries) {
+		for _, k := range canonicalKeys(entries) {
 			all = append(all, entries[k])
 		}
 	case "tree":
@@ -216,30 +217,31 @@ func valuesIn(kind string, raw cbor.RawMessage) (all []cbor.RawMessage) {
 	return all
 }
 
-// holds compares a value with that of a clause.
-func (c *clause) holds(raw cbor.RawMessage) bool {
+// holds reports whether a value satisfies the condition.
+func (c *condition) holds(raw cbor.RawMessage) bool {
 	var order int
-	if want, is := c.value.(string); is && c.by != "=" && c.by != "!=" {
+	if want, ok := c.value.(string); ok && c.operator != "=" && c.operator != "!=" {
 		var s string
 		if raw[0]>>5 != 3 || cbor.Unmarshal(raw, &s) != nil {
 			return false
 		}
-		if c.by == "~" {
+		if c.operator == "~" {
 			return strings.Contains(strings.ToLower(s), strings.ToLower(want))
 		}
 		order = strings.Compare(s, want)
-	} else if strings.Trim(c.by, "<>=") == "" && c.by != "" && c.by != "=" {
-		n, is := numeric(raw)
+	} else if strings.Trim(c.operator, "<>=") == "" && c.operator != "" && c.operator != "=" {
+		n, ok := numeric(raw)
 		want, number := numeric(decode.Encode(c.value))
-		if !is || !number {
+		if !ok || !number {
 			return false
 		}
-		var x, y big.Int
-		if order = cmp.Compare(n, want); order == 0 && cbor.Unmarshal(raw, &x) == nil && cbor.Unmarshal(decode.Encode(c.value), &y) == nil { // whole ones
-			order = x.Cmp(&y)
+		var a, b big.Int
+		order = cmp.Compare(n, want)
+		if order == 0 && cbor.Unmarshal(raw, &a) == nil && cbor.Unmarshal(decode.Encode(c.value), &b) == nil {
+			order = a.Cmp(&b) // integers compare exactly
 		}
 	}
-	switch c.by {
+	switch c.operator {
 	case "=":
 		return bytes.Equal(raw, decode.Encode(c.value))
 	case "!=":
@@ -253,32 +255,34 @@ func (c *clause) holds(raw cbor.RawMessage) bool {
 	case ">=":
 		return order >= 0
 	}
-	return true // it must only be there
+	return true // no operator: any value matches
 }
 
-// numeric reads an integer or a float.
-func numeric(raw cbor.RawMessage) (n float64, is bool) {
+// numeric decodes an integer or a float other than NaN.
+func numeric(raw cbor.RawMessage) (n float64, ok bool) {
 	if major := raw[0] >> 5; major > 1 && (raw[0] < 0xf9 || raw[0] > 0xfb) {
 		return 0, false
 	}
 	return n, cbor.Unmarshal(raw, &n) == nil && n == n
 }
 
-// byEncoding are the keys of a map as canonical CBOR has them in order.
-func byEncoding[V any](m map[string]V) []string {
-	return slices.SortedFunc(maps.Keys(m), func(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), strings.Compare(a, b)) })
+// canonicalKeys returns the keys of a map in canonical CBOR order.
+func canonicalKeys[V any](m map[string]V) []string {
+	return slices.SortedFunc(maps.Keys(m), func(a, b string) int {
+		return cmp.Or(cmp.Compare(len(a), len(b)), strings.Compare(a, b))
+	})
 }
 
-// MaxQueryResults are kept and judged in a run, spread over all: for each the space is folded anew.
+// MaxQueryResults is the most query results that a checker verifies in a run, since each needs a new fold.
 const MaxQueryResults = 200
 
-// FormatResult is an answer for people.
-func FormatResult(b *model.History, answer []byte) string {
+// FormatResult summarizes a query result for a message.
+func FormatResult(h *model.History, result []byte) string {
 	var a struct {
 		Elements [][]byte `cbor:"elements"`
 	}
-	if b.WideCBOR.Unmarshal(answer, &a) != nil || a.Elements == nil {
-		return model.DiagnoseCBOR(answer)
+	if h.WideCBOR.Unmarshal(result, &a) != nil || a.Elements == nil {
+		return model.DiagnoseCBOR(result)
 	}
 	text := fmt.Sprintf("%d elements", len(a.Elements))
 	for _, id := range a.Elements[:min(3, len(a.Elements))] {

@@ -11,123 +11,127 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 )
 
-// Query is a query, in the form that people and agents write it to a node: Type[conditions] -> relation:n Type[conditions] | total.
+// Query is a parsed query. Clients write it as: Type[conditions] -> relation:n Type[conditions] | aggregate.
 type Query struct {
-	strides []traversalStep
-	tell    string // count, sum, mean, min, max or first; empty for all elements
-	prop    string
-	first   int
+	steps     []traversalStep
+	aggregate string // count, sum, mean, min, max or first; empty for all elements
+	prop      string
+	first     int
 }
 
-// traversalStep leads along relations to elements; the first one leads nowhere, and chooses among all.
+// traversalStep follows relations and filters the elements reached. The first step only filters, among all elements.
 type traversalStep struct {
-	arrow    string
-	relation string // empty for any
-	most     int
-	id       []byte // with which theirs begin
-	kind     string // empty for any
-	where    []clause
+	arrow      string
+	relation   string // empty for any
+	maxHops    int
+	id         []byte // a prefix of the element's id
+	kind       string // empty for any
+	conditions []condition
 }
 
-type clause struct {
-	prop, by string
-	value    any
+// condition compares a property with a value. Without an operator, it requires only that the property has one.
+type condition struct {
+	prop, operator string
+	value          any
 }
 
-// ParseQuery reads one; false where it is none.
+// ParseQuery parses a query; ok is false if the text is not one.
 func ParseQuery(text string) (q *Query, ok bool) {
-	w := &wording{rest: text}
-	q = &Query{strides: []traversalStep{w.chosen(traversalStep{})}}
-	for !w.wrong {
-		s := traversalStep{arrow: w.sign("<->", "<-", "->"), most: 1}
+	p := &queryParser{rest: text}
+	q = &Query{steps: []traversalStep{p.selector(traversalStep{})}}
+	for !p.failed {
+		s := traversalStep{arrow: p.accept("<->", "<-", "->"), maxHops: 1}
 		if s.arrow == "" {
 			break
 		}
-		s.relation = w.name(true)
-		if w.sign(":") != "" {
-			s.most = w.count(1000)
+		s.relation = p.name(true)
+		if p.accept(":") != "" {
+			s.maxHops = p.count(1000)
 		}
-		q.strides = append(q.strides, w.chosen(s))
+		q.steps = append(q.steps, p.selector(s))
 	}
-	if !w.wrong && w.sign("|") != "" {
-		switch q.tell = w.name(false); q.tell {
+	if !p.failed && p.accept("|") != "" {
+		switch q.aggregate = p.name(false); q.aggregate {
 		case "count":
 		case "first":
-			w.sign()
-			q.first = w.count(math.MaxInt)
+			p.accept()
+			q.first = p.count(math.MaxInt)
 		case "sum", "mean", "min", "max":
-			q.prop = w.name(false)
+			q.prop = p.name(false)
 		default:
-			w.wrong = true
+			p.failed = true
 		}
 	}
-	w.sign()
-	return q, !w.wrong && w.rest == ""
+	p.accept()
+	return q, !p.failed && p.rest == ""
 }
 
-// wording is what is left to be read of a search.
-type wording struct {
-	rest  string
-	wrong bool
+// queryParser holds the input that is left to parse.
+type queryParser struct {
+	rest   string
+	failed bool
 }
 
-// sign takes one of some signs, if one comes next, and the space before it.
-func (w *wording) sign(signs ...string) string {
-	w.rest = strings.TrimLeft(w.rest, " \t\n")
-	for _, s := range signs {
-		if rest, is := strings.CutPrefix(w.rest, s); is {
-			w.rest = rest
+// accept skips white space, then consumes and returns the first of the tokens that comes next, or returns "".
+func (p *queryParser) accept(tokens ...string) string {
+	p.rest = strings.TrimLeft(p.rest, " \t\n")
+	for _, s := range tokens {
+		if rest, ok := strings.CutPrefix(p.rest, s); ok {
+			p.rest = rest
 			return s
 		}
 	}
 	return ""
 }
 
-// run takes the characters that come next and are of some sort.
-func (w *wording) run(of func(r rune) bool) string {
-	rest := strings.TrimLeftFunc(w.rest, of)
-	run := w.rest[:len(w.rest)-len(rest)]
-	w.rest = rest
-	return run
+// takeWhile consumes the longest prefix of matching characters.
+func (p *queryParser) takeWhile(match func(r rune) bool) string {
+	rest := strings.TrimLeftFunc(p.rest, match)
+	taken := p.rest[:len(p.rest)-len(rest)]
+	p.rest = rest
+	return taken
 }
 
-func (w *wording) name(any bool) string {
-	if any && w.sign("*") != "" {
+// name parses a bare or quoted name. If wildcard is set it also accepts "*", and returns "" for it.
+func (p *queryParser) name(wildcard bool) string {
+	if wildcard && p.accept("*") != "" {
 		return ""
 	}
-	if w.sign(); strings.HasPrefix(w.rest, `"`) {
-		name, _ := w.value().(string)
-		w.wrong = w.wrong || name == ""
+	if p.accept(); strings.HasPrefix(p.rest, `"`) {
+		name, _ := p.value().(string)
+		p.failed = p.failed || name == ""
 		return name
 	}
-	name := w.run(func(r rune) bool {
-		return digit(r) || r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r == '_' || r == '.' || r > unicode.MaxASCII
+	name := p.takeWhile(func(r rune) bool {
+		return isDigit(r) || r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r == '_' || r == '.' || r > unicode.MaxASCII
 	})
-	w.wrong = w.wrong || name == ""
+	p.failed = p.failed || name == ""
 	return name
 }
 
-func digit(r rune) bool { return r >= '0' && r <= '9' }
+func isDigit(r rune) bool { return r >= '0' && r <= '9' }
 
-func (w *wording) count(most int) int {
-	n, _ := strconv.Atoi(w.run(digit)) // the greatest there is for what is greater
-	w.wrong = w.wrong || n < 1 || n > most
+// count parses an integer from 1 to limit.
+func (p *queryParser) count(limit int) int {
+	n, _ := strconv.Atoi(p.takeWhile(isDigit)) // saturates on overflow
+	p.failed = p.failed || n < 1 || n > limit
 	return n
 }
 
-func (w *wording) value() (v any) {
-	d := json.NewDecoder(strings.NewReader(w.rest))
+// value parses a JSON value.
+func (p *queryParser) value() (v any) {
+	d := json.NewDecoder(strings.NewReader(p.rest))
 	d.UseNumber()
 	if d.Decode(&v) != nil {
-		w.wrong = true
+		p.failed = true
 		return nil
 	}
-	w.rest = w.rest[d.InputOffset():]
-	return asHeld(v)
+	p.rest = p.rest[d.InputOffset():]
+	return normalizeNumbers(v)
 }
 
-// asHeld has a JSON value's numbers as operations hold them: whole ones as integers.
-func asHeld(v any) any {
+// normalizeNumbers converts the numbers in a JSON value to the form that operations use: whole ones become integers.
+func normalizeNumbers(v any) any {
 	switch v := v.(type) {
 	case json.Number:
 		if n, err := v.Int64(); err == nil {
@@ -140,35 +144,35 @@ func asHeld(v any) any {
 		return f
 	case []any:
 		for i := range v {
-			v[i] = asHeld(v[i])
+			v[i] = normalizeNumbers(v[i])
 		}
 	case map[string]any:
-		for _, k := range byEncoding(v) {
-			v[k] = asHeld(v[k])
+		for _, k := range canonicalKeys(v) {
+			v[k] = normalizeNumbers(v[k])
 		}
 	}
 	return v
 }
 
-// chosen reads which elements a stride leads to.
-func (w *wording) chosen(s traversalStep) traversalStep {
-	if w.sign("#") != "" {
-		id, err := hex.DecodeString(w.run(func(r rune) bool { return digit(r) || r >= 'a' && r <= 'f' }))
-		w.wrong = w.wrong || err != nil || len(id) == 0 || len(id) > len(decode.ElementID{})
+// selector parses the id prefix or type, and the conditions, that filter a step's elements.
+func (p *queryParser) selector(s traversalStep) traversalStep {
+	if p.accept("#") != "" {
+		id, err := hex.DecodeString(p.takeWhile(func(r rune) bool { return isDigit(r) || r >= 'a' && r <= 'f' }))
+		p.failed = p.failed || err != nil || len(id) == 0 || len(id) > len(decode.ElementID{})
 		s.id = id
 	} else {
-		s.kind = w.name(true)
+		s.kind = p.name(true)
 	}
-	for next := w.sign("["); next != "" && next != "]" && !w.wrong; {
-		c := clause{prop: w.name(true), by: w.sign("!=", "<=", ">=", "=", "<", ">", "~", "@")}
-		if c.by != "" {
-			c.value = w.value()
+	for next := p.accept("["); next != "" && next != "]" && !p.failed; {
+		c := condition{prop: p.name(true), operator: p.accept("!=", "<=", ">=", "=", "<", ">", "~", "@")}
+		if c.operator != "" {
+			c.value = p.value()
 		}
-		text, is := c.value.(string)
-		w.wrong = w.wrong || c.by == "~" && !is || c.by == "@" && len(Words(text)) == 0
-		s.where = append(s.where, c)
-		next = w.sign(",", "]")
-		w.wrong = w.wrong || next == ""
+		text, ok := c.value.(string)
+		p.failed = p.failed || c.operator == "~" && !ok || c.operator == "@" && len(Words(text)) == 0
+		s.conditions = append(s.conditions, c)
+		next = p.accept(",", "]")
+		p.failed = p.failed || next == ""
 	}
 	return s
 }

@@ -311,7 +311,7 @@ func join(field, name string) string { return strings.TrimPrefix(field+"."+name,
 // jsonName gives a field's name in JSON and whether it may be missing.
 func jsonName(f reflect.StructField) (name string, optional bool) {
 	name, rest, _ := strings.Cut(f.Tag.Get("json"), ",")
-	return name, rest == "omitempty"
+	return name, rest == "omitempty" || rest == "omitzero"
 }
 
 func fieldNames(t reflect.Type) []string {

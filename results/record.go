@@ -81,6 +81,8 @@ type Record struct {
 	Why      string   `json:"why"`                // one sentence: what decided the outcome
 	Expect   []string `json:"expect,omitempty"`   // the failures that this scenario must show, each "fail CHECKER"
 	Broke    string   `json:"broke,omitempty"`    // the invariant that broke, as a process that panicked: whatever checkers say, the run fails
+	Problem  Problem  `json:"problem,omitzero"`   // why the run fails or is invalid apart from its checkers, as fields for tools; absent in layout 1
+	Remark   string   `json:"remark,omitempty"`   // what why says beyond the verdicts, for people
 	Cut      string   `json:"cut,omitempty"`      // why the run ended before its plan did, and what it was busiest with
 	Warnings []string `json:"warnings,omitempty"` // what a reader should know although it decides nothing
 	Digest   string   `json:"digest"`             // SHA-256 over every host's history, in hex
@@ -106,6 +108,18 @@ type Record struct {
 	Started string `json:"started"`        // wall clock at the start, RFC 3339, UTC
 	Cost    Cost   `json:"cost"`           // what it took; differs from machine to machine
 }
+
+// Problem is why a run fails or is invalid apart from its checkers. Runs with the same code and subject have the same
+// problem.
+type Problem struct {
+	Code    string `json:"code"`              // panic, broken-contract or unconserved fail a run; idle-fault, idle-byzantine or unmet-workload make it invalid
+	Subject string `json:"subject,omitempty"` // what the code applies to: a source line, a rule, a packet class, fault kinds, a strategy or a workload's purpose
+	Host    int    `json:"host,omitempty"`    // where it happened, if at a host
+	Event   string `json:"event,omitempty"`   // identity of the event in which a process panicked; --until takes it
+}
+
+// Panicked reports whether a process or the simulator panicked, as opposed to a broken invariant or an invalid run.
+func (p Problem) Panicked() bool { return p.Code == "panic" }
 
 // Setting is one key of --set.
 type Setting struct {

@@ -73,14 +73,6 @@ func (v *runView) Summary() string {
 	return "The run failed."
 }
 
-// Remark is what the record of a passing run says beyond that every checker passed.
-func (v *runView) Remark() string {
-	if _, more, ok := strings.Cut(v.Why, "; "); ok && v.Outcome == Pass {
-		return more
-	}
-	return ""
-}
-
 func theCheckers(names []string) string {
 	if len(names) < 2 {
 		return "the " + strings.Join(names, "") + " checker"

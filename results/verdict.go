@@ -95,6 +95,41 @@ func (v Verdict) Property(id string) (Property, bool) {
 	return v.Properties[i], true
 }
 
+// Focus returns the verdict as if the violation of a property were its first, so that Why, At and Event describe it.
+// It reports false if the property was not violated.
+func (v Verdict) Focus(property string) (Verdict, bool) {
+	i := slices.IndexFunc(v.Violations, func(x Violation) bool { return x.Property == property })
+	if i <= 0 {
+		return v, i == 0
+	}
+	x := v.Violations[i]
+	v.Violations = slices.Concat([]Violation{x}, v.Violations[:i], v.Violations[i+1:])
+	v.Why, v.At, v.Event = x.Property+": "+x.What, x.At, x.Event
+	if x.Want != "" || x.Got != "" {
+		v.Why += " (want " + x.Want + ", got " + x.Got + ")"
+	}
+	return v, true
+}
+
+// FirstViolation returns the violation that Why describes. If the checker declares no properties, only At and Event
+// are set.
+func (v Verdict) FirstViolation() Violation {
+	if len(v.Violations) == 0 {
+		return Violation{At: v.At, Event: v.Event}
+	}
+	return v.Violations[0]
+}
+
+// Failure finds a failing verdict by a checker's name or a property's id. For an id, it is focused on that property.
+func (r *Record) Failure(name string) (Verdict, bool) {
+	for _, v := range r.Verdicts {
+		if focused, ok := v.Focus(name); v.Outcome == Fail && (ok || v.Checker == name) {
+			return focused, true
+		}
+	}
+	return Verdict{}, false
+}
+
 // Attribute puts a checker's name before its reason, unless the reason starts with the id of one of its properties,
 // which contains the name.
 func Attribute(checker, why string) string {

@@ -43,14 +43,15 @@ func (b *builder) record(res *sim.Result, m meter) results.Record {
 			r.Verdicts = append(r.Verdicts, b.verdict(v))
 		}
 	}
-	r.Outcome, r.Why = b.outcome(res, r.Verdicts)
+	r.Outcome, r.Why, r.Problem = b.outcome(res, r.Verdicts)
 	if r.Outcome == results.Unknown && r.Cut != "" {
 		r.Why = r.Cut
 	}
 	if r.Why == "" {
 		r.Why = explainOutcome(r.Verdicts)
 		if recorded := res.Ledger.Counts[mergesRecorded]; recorded > 0 {
-			r.Why += "; " + b.concurrencySummary(res.Ledger)
+			r.Remark = b.concurrencySummary(res.Ledger)
+			r.Why += "; " + r.Remark
 		}
 	}
 	for i := range res.Ledger.Causes {
@@ -77,18 +78,19 @@ func (b *builder) record(res *sim.Result, m meter) results.Record {
 
 // outcome returns the run's outcome. It is the simulator's, except that a run that did not exercise what it claims to test
 // is invalid, and that a waived checker may be vacuous.
-func (b *builder) outcome(res *sim.Result, verdicts []results.Verdict) (o results.Outcome, why string) {
+func (b *builder) outcome(res *sim.Result, verdicts []results.Verdict) (o results.Outcome, why string, p results.Problem) {
 	if kind := b.inactiveStrategy(res.Ledger); kind != "" && res.Cut == "" && res.Outcome < sim.Invalid {
-		return results.Invalid, "no Byzantine node of strategy " + kind + " misbehaved"
+		return results.Invalid, "no Byzantine node of strategy " + kind + " misbehaved", results.Problem{Code: "idle-byzantine", Subject: kind}
 	}
 	if claim := b.unmetClaim(res.Ledger); claim != "" && res.Cut == "" && (res.Outcome == sim.Pass || res.Outcome == sim.Vacuous) {
-		return results.Invalid, "the workload never did what it is meant to test: " + claim
+		return results.Invalid, "the workload never did what it is meant to test: " + claim, results.Problem{Code: "unmet-workload", Subject: claim}
 	}
 	if res.Cut == "" && (res.Outcome == sim.Pass || res.Outcome == sim.Vacuous) && b.tooSequential(res.Ledger) {
-		return results.Invalid, b.concurrencySummary(res.Ledger)
+		return results.Invalid, b.concurrencySummary(res.Ledger), results.Problem{Code: "unmet-workload", Subject: "concurrent merges"}
 	}
 	if res.Outcome != sim.Vacuous {
-		return results.Outcome(res.Outcome.String()), res.Why
+		p = results.Problem{Code: string(res.Problem.Code), Subject: res.Problem.Subject, Host: int(res.Problem.Host), Event: res.Problem.Event}
+		return results.Outcome(res.Outcome.String()), res.Why, p
 	}
 	worst := results.Pass
 	for _, v := range verdicts {
@@ -96,7 +98,7 @@ func (b *builder) outcome(res *sim.Result, verdicts []results.Verdict) (o result
 			worst = results.Worse(worst, v.Outcome)
 		}
 	}
-	return worst, res.Why
+	return worst, res.Why, p
 }
 
 // explainOutcome returns the reason of the first of the worst verdicts.

@@ -53,7 +53,7 @@ func (w *World) finish() *Result {
 	w.ledger.close(w.now)
 	for i := range w.ledger.Classes {
 		if bad := w.ledger.Classes[i].checkConservation(); bad != "" && w.violation == "" {
-			w.violation = bad
+			w.violation, r.Problem = bad, Problem{Code: Unconserved, Subject: w.ledger.Classes[i].Name}
 		}
 	}
 	end := End{At: w.now, View: w, Ledger: w.ledger, Cut: w.stopReason}
@@ -85,6 +85,9 @@ func (w *World) classifyRun(r *Result) {
 	}
 	if idle := w.ledger.ineffectiveKinds(); len(idle) > 0 {
 		worse(Invalid, "no effect at all: "+strings.Join(idle, ", "))
+		if r.Outcome == Invalid {
+			r.Problem = Problem{Code: IdleFault, Subject: strings.Join(idle, ", ")}
+		}
 	}
 }
 

@@ -182,7 +182,7 @@ func (w *World) Inspect(h HostID, query string) (answer []byte) {
 	defer func() {
 		if r := recover(); r != nil {
 			what, _, _ := strings.Cut(query, " ")
-			w.fail(fmt.Sprintf("host %d panicked at %s when asked for %s: %v%s", h, w.cur, what, r, panicSite()))
+			w.failPanic(h, "", fmt.Sprintf("host %d panicked at %s when asked for %s: %v", h, w.cur, what, r))
 		}
 	}()
 	return w.hosts[h].process.Inspect(query)

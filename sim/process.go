@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"cmp"
 	"fmt"
 	"path"
 	"runtime"
@@ -262,12 +261,16 @@ func (w *World) freeEffects(out *step.Effects) {
 
 // failContract fails the run because a process violated its contract with the simulator.
 func (w *World) failContract(id HostID, what string) {
-	w.fail(fmt.Sprintf("%s: host %d: %s", w.cur, id, what))
+	w.fail(Problem{Code: BrokenContract, Subject: what, Host: id}, fmt.Sprintf("%s: host %d: %s", w.cur, id, what))
 }
 
 // fail ends the run because an invariant broke. Only the first reason is kept.
-func (w *World) fail(why string) {
-	w.inOrder(func(root *World) { root.violation = cmp.Or(root.violation, why) })
+func (w *World) fail(p Problem, why string) {
+	w.inOrder(func(root *World) {
+		if root.violation == "" {
+			root.violation, root.result.Problem = why, p
+		}
+	})
 	w.stop("an invariant broke")
 }
 
@@ -282,11 +285,19 @@ func (w *World) panicked(what string) {
 	if w.wants&OnPanic != 0 {
 		w.observe(OnPanic)
 	}
-	w.fail(fmt.Sprintf("host %d panicked at %s: %s%s", id, w.ev.ID(), what, panicSite()))
+	w.failPanic(id, w.ev.ID(), fmt.Sprintf("host %d panicked at %s: %s", id, w.ev.ID(), what))
 }
 
-// panicSite returns the file and line of the current panic, in parentheses. It must be called from the deferred
-// function that recovers.
+// failPanic fails the run because a process panicked. It must be called from the deferred function that recovers.
+func (w *World) failPanic(id HostID, event, why string) {
+	site := panicSite()
+	if site != "" {
+		why += " (" + site + ")"
+	}
+	w.fail(Problem{Code: Panicked, Subject: site, Host: id, Event: event}, why)
+}
+
+// panicSite returns the file and line of the current panic, or "" if it is not on the stack.
 func panicSite() string {
 	var calls [64]uintptr
 	frames, panicked := runtime.CallersFrames(calls[:runtime.Callers(1, calls[:])]), false
@@ -298,7 +309,7 @@ func panicSite() string {
 		case panicked && !strings.HasPrefix(f.Function, "runtime."):
 			dir, name := path.Split(f.Function)
 			pkg, _, _ := strings.Cut(name, ".")
-			return fmt.Sprintf(" (%s:%d)", path.Join(strings.TrimPrefix(dir, "github.com/lifegraph-os/lgos-sim/"), pkg, path.Base(f.File)), f.Line)
+			return fmt.Sprintf("%s:%d", path.Join(strings.TrimPrefix(dir, "github.com/lifegraph-os/lgos-sim/"), pkg, path.Base(f.File)), f.Line)
 		case !more:
 			return ""
 		}

@@ -24,6 +24,7 @@ type Result struct {
 	Outcome     Outcome   // the worst of the verdicts and of any problem with the run itself
 	Why         string    // explains an outcome that does not come from the checkers alone
 	Broke       string    // the invariant that broke, such as a process panic; it fails the run regardless of verdicts
+	Problem     Problem   // what Broke, or the Why of an invalid run, says as fields for tools
 	Cut         string    // why the run ended early, or empty
 
 	Events, Deliveries uint64
@@ -33,6 +34,24 @@ type Result struct {
 	Recordings         map[HostID]*Recording
 	Jobs               []JobResult // results of inexact kernels, in order of first computation
 }
+
+// Problem is why a run fails or is invalid apart from its checkers. The zero value is none.
+type Problem struct {
+	Code    ProblemCode
+	Subject string // what the code applies to; equal for runs that have the same problem
+	Host    HostID // where it happened, if at a host
+	Event   string // the identity of the event in which a process panicked, if it did so in a step
+}
+
+// ProblemCode classifies a Problem.
+type ProblemCode string
+
+const (
+	Panicked       ProblemCode = "panic"           // a process panicked; the subject is the file and line
+	BrokenContract ProblemCode = "broken-contract" // a process broke a rule of the simulator, which is the subject
+	Unconserved    ProblemCode = "unconserved"     // packets vanished or appeared; the subject is their class
+	IdleFault      ProblemCode = "idle-fault"      // the subject lists the fault kinds that had no effect
+)
 
 // Checkpoint holds 64 bits of every host's digest at one time.
 type Checkpoint struct {

@@ -50,8 +50,9 @@ printed as annotations, and the summary is appended to $GITHUB_STEP_SUMMARY.
 If nothing fails, the runs are compared with those of an earlier build, event for event. A
 difference is reported as "changed", with a small plan that shows it. It does not fail the job.
 
---known FILE is a YAML list of {scenario, seeds, checker, reason, expiry}. Matching failures are
-excused through the expiry date. An entry that no longer fails produces a warning.
+--known FILE is a YAML list of {scenario, seeds, checker, reason, expiry}. An entry may add a
+property, and then covers only that. Matching failures are excused through the expiry date. An entry
+that no longer fails produces a warning.
 
 With --seeds and no --budget, the same commit gives the same result on any machine.
 Exit codes: 0 pass; 1 a failure; 2 interrupted, out of budget before all plans and scenarios ran, or

@@ -88,7 +88,7 @@ both builds behave the same; 3 usage or setup error.`,
 		},
 	}
 	fs := cmd.Flags()
-	fs.StringVar(&opts.Checker, "checker", "", "explain the violation of `CHECKER` (default: the earliest violation)")
+	fs.StringVar(&opts.Checker, "checker", "", "explain the violation of `CHECKER`, or of a property (default: the earliest)")
 	fs.IntVar(&opts.Moments, "moments", 8, "points in time at which reruns change the network seed;\n0 turns the reruns off")
 	fs.IntVar(&opts.Tries, "tries", 6, "reruns for each of the --moments")
 	fs.IntVar(&opts.Jobs, "jobs", 0, "parallel runs; 0 is one per core")

@@ -33,9 +33,9 @@ func newShrink() *cobra.Command {
 		Use:   "shrink RUN",
 		Short: "Reduce a failing run to a small plan that still fails",
 		Long: `shrink removes hosts, Byzantine behaviour, faults and requests from the plan of a failing run,
-shortens its fault windows and simplifies its network. It keeps a change if the same checker still
-fails with the same message, ignoring ids, numbers, times and hosts. The result is a plan that
-replay and explain accept. It is called fragile unless it also fails with 3 other network seeds.
+shortens its fault windows and simplifies its network. It keeps a change if the same property is
+still violated. The result is a plan that replay and explain accept. It is called fragile unless it
+also fails with 3 other network seeds.
 
 RUN is a record, its folder, a plan, or NAME@SEED. Ctrl-C keeps the smallest plan so far.
 Exit codes: 0 shrunk; 2 the run does not fail, or fails differently than recorded; 3 usage or setup
@@ -49,7 +49,7 @@ error.`,
 	fs := cmd.Flags()
 	fs.IntVar(&f.Tries, "tries", 200, "maximum number of runs")
 	fs.IntVarP(&f.Jobs, "jobs", "j", 0, "parallel runs; 0 is one per core. The result does not depend on it")
-	fs.StringVar(&f.Checker, "checker", "", "preserve the failure of `CHECKER` (default: the first that fails)")
+	fs.StringVar(&f.Checker, "checker", "", "preserve the failure of `CHECKER`, or of a property (default: the first)")
 	fs.StringVar(&f.out, "out", "", "write the plan to `FILE` (default: "+shrunkName+" beside the record or plan,\nor in "+runsDir+"/NAME-SEED)")
 	fs.StringVar(&f.json, "json", "", "also write the reason, sizes and run counts to `FILE` as JSON")
 	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes, for NAME@SEED")

@@ -14,6 +14,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -88,12 +89,11 @@ const pairsBefore, pairsBehind = 300, 1500
 // difference looks for the first two honest states that should have been equal, and for the operations that touch what
 // differs.
 func (x *explainer) difference(r *Report, s *subject, t *trace, wrong int32) error {
-	if s.checker != "convergence" || !strings.Contains(s.why, "state of space") && !strings.Contains(s.why, "show different state") {
+	if s.symptom != results.Diverged {
 		x.followStep(s, t, wrong)
 		return nil
 	}
-	_, space, _ := strings.Cut(s.why, "of space ")
-	l := &pairs{who: map[time.Duration][]sim.HostID{}, space: space[:min(12, len(space))], seen: map[[32]byte]held{}}
+	l := &pairs{who: map[time.Duration][]sim.HostID{}, space: s.space, seen: map[[32]byte]held{}}
 	var changed []int32
 	middle := 0
 	for i := range t.steps {

@@ -4,6 +4,7 @@
 package explain
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -17,7 +18,7 @@ import (
 
 // Options of Run.
 type Options struct {
-	Checker string             // explain this one's violation; empty is the earliest
+	Checker string             // explain the violation of this checker or property; empty is the earliest
 	Moments int                // from which the rest of the run is given another luck; 0 leaves likelihood out
 	Tries   int                // lucks a moment
 	Jobs    int                // runs side by side; 0 is one a core
@@ -90,7 +91,7 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 	if err != nil {
 		return nil, err
 	}
-	if strings.Contains(s.why, " became durable") {
+	if s.symptom == results.Shortfall {
 		s.pick(t, x)
 	} else if (s.lacking() || s.tardy()) && len(s.hosts) > 0 {
 		s.watch = s.hosts[0]
@@ -106,7 +107,7 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 	r.Memory = max(r.Memory, t.size())
 	x.tell(r, s, t, wrong)
 	if opts.Moments > 0 {
-		if r.Luck, err = x.likelihood(v.Checker, s.at); err != nil {
+		if r.Luck, err = x.likelihood(cmp.Or(opts.Checker, v.Checker), s.at); err != nil {
 			return nil, err
 		}
 	}
@@ -141,17 +142,14 @@ func (x *explainer) choose() (*results.Verdict, error) {
 	return nil, fmt.Errorf("%w: the outcome is %s: %s", ErrNothing, x.rec.Outcome, x.rec.Why)
 }
 
-// panicked is the violation of a process that panicked: in an event of its own, or when a checker asked it.
+// panicked returns a verdict for a process that panicked, in a step or when a checker inspected it, or nil if none did.
 func panicked(r *results.Record) *results.Verdict {
-	_, rest, ok := strings.Cut(r.Broke, " panicked at ")
-	if !ok {
+	p := r.Problem
+	if !p.Panicked() {
 		return nil
 	}
-	v := &results.Verdict{Checker: panicChecker, Outcome: results.Fail, Why: r.Broke, At: r.Virtual}
-	if event, _, _ := strings.Cut(rest, ": "); !strings.Contains(event, " ") {
-		v.Event = event
-	}
-	return v
+	x := results.Violation{What: r.Broke, At: r.Virtual, Event: p.Event, Hosts: []int{p.Host}}
+	return &results.Verdict{Checker: panicChecker, Outcome: results.Fail, Why: x.What, At: x.At, Event: x.Event, Violations: []results.Violation{x}}
 }
 
 // earliest is the first violation of a run: a panic, which ends it, or of several at one instant that of the checker that looks
@@ -160,12 +158,15 @@ func (x *explainer) earliest(r *results.Record) (best *results.Verdict) {
 	near := func(checker string) int {
 		return slices.Index([]string{"policy", "compute", "durability", "delivery"}, checker) & 0xff
 	}
-	if v := panicked(r); v != nil && (x.opts.Checker == "" || x.opts.Checker == panicChecker) {
+	if x.opts.Checker != "" {
+		return failure(r, x.opts.Checker)
+	}
+	if v := panicked(r); v != nil {
 		return v
 	}
 	for i := range r.Verdicts {
 		v := &r.Verdicts[i]
-		if v.Outcome != results.Fail || x.opts.Checker != "" && x.opts.Checker != v.Checker {
+		if v.Outcome != results.Fail {
 			continue
 		}
 		if best == nil || v.At < best.At || v.At == best.At && near(v.Checker) < near(best.Checker) {
@@ -184,20 +185,19 @@ func (x *explainer) again(observe sim.Checker, samples []time.Duration, luck *si
 	set := x.opts.Set
 	set.Observe, set.LuckAt = observe, luck
 	o, err := p.Run(set)
-	if err == nil && o.Record.Cut != "" && x.rec.Cut == "" && !strings.Contains(o.Record.Cut, "invariant") {
+	if err == nil && o.Record.Cut != "" && x.rec.Cut == "" && o.Record.Broke == "" {
 		return nil, fmt.Errorf("a run was cut short: %s", o.Record.Cut)
 	}
 	return o, err
 }
 
-// violation is what a checker says of a run, nil where it does not fail.
-func violation(r *results.Record, checker string) *results.Verdict {
-	if checker == panicChecker {
+// failure returns the failing verdict of a checker, a property or panicChecker, or nil if there is none.
+func failure(r *results.Record, name string) *results.Verdict {
+	if name == panicChecker {
 		return panicked(r)
 	}
-	i := slices.IndexFunc(r.Verdicts, func(v results.Verdict) bool { return v.Checker == checker && v.Outcome == results.Fail })
-	if i < 0 {
-		return nil
+	if v, ok := r.Failure(name); ok {
+		return &v
 	}
-	return &r.Verdicts[i]
+	return nil
 }

@@ -2,9 +2,7 @@ package explain
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/netsim"
@@ -19,15 +17,10 @@ type late struct {
 	deadline time.Duration
 }
 
-var within = regexp.MustCompile(` durable within (\S+), `)
-
 // pick chooses the request whose story is told of a share: one that never became durable before one that did so late, one
 // that no fault touched before others, of those that were late the slowest, and of all the first.
 func (s *subject) pick(t *trace, x *explainer) {
-	due := time.Duration(0)
-	if m := within.FindStringSubmatch(s.why); m != nil {
-		due, _ = time.ParseDuration(m[1]) // a checker wrote it
-	}
+	due := s.within
 	type candidate struct {
 		late
 		rank int
@@ -46,7 +39,7 @@ func (s *subject) pick(t *trace, x *explainer) {
 				return time.Duration(f.Begin) <= c.deadline && time.Duration(f.End) >= a.accepted && touches(&f, h)
 			})
 		}
-		if strings.Contains(s.why, "beside faults") && disturbed(0) {
+		if s.faultFree && disturbed(0) {
 			c.rank += 4
 		}
 		if a.durable > 0 {

@@ -40,7 +40,7 @@ func (x *explainer) likelihood(checker string, violated time.Duration) (*Likelih
 			for i := range next {
 				o, err := x.again(nil, nil, &sim.Perturb{Luck: uint64(i%tries + 1), From: l.At[i/tries]})
 				if errs[i] = err; err == nil {
-					failed[i] = violation(&o.Record, checker) != nil
+					failed[i] = failure(&o.Record, checker) != nil
 				}
 			}
 		})

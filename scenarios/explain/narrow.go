@@ -2,9 +2,9 @@ package explain
 
 import (
 	"slices"
-	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -15,11 +15,15 @@ const moments = 256
 // taken behind every step in question, which changes nothing that any host sees. It gives -1 where there is none, as for
 // what never came.
 func (x *explainer) narrow(r *Report, s *subject, t *trace) (int32, error) {
-	if strings.Contains(s.why, " became durable") {
+	if s.symptom == results.Shortfall {
 		return -1, nil // too few did: a share has no first step
 	}
 	if s.event != nil {
-		return t.at(*s.event, s.hosts), nil
+		i := t.at(*s.event, s.hosts)
+		if i >= 0 && len(s.hosts) == 0 { // a checker without properties names only the event
+			s.hosts = []sim.HostID{sim.HostID(t.steps[i].host)}
+		}
+		return i, nil
 	}
 	end := s.at == time.Duration(x.rec.Virtual)
 	if !end && !slices.Contains(x.plan.Plan.Samples, s.at) {

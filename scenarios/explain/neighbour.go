@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -114,14 +115,7 @@ func (w *teller) neighbour() bool {
 }
 
 // deadline is by when an operation was due, as the verdict says; else when it was looked for.
-func (w *teller) deadline() time.Duration {
-	if m := dueBy.FindStringSubmatch(w.s.why); m != nil {
-		if due, err := time.ParseDuration(m[1]); err == nil {
-			return due
-		}
-	}
-	return w.s.at
-}
+func (w *teller) deadline() time.Duration { return cmp.Or(w.s.deadline, w.s.at) }
 
 // linked finds the honest holder of the operation to which a host was linked longest before the deadline; the first of equals.
 func (w *teller) linked(key sim.HostID, deadline time.Duration) (best *span) {

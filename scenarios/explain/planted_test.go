@@ -34,7 +34,7 @@ func TestPlantedBugs(t *testing.T) {
 				t.Errorf("%d lines are no short story", lines)
 			}
 			flat := strings.Join(strings.Fields(text), " ")
-			if !strings.HasPrefix(flat, "fails "+c.checker+":") {
+			if !regexp.MustCompile(`^fails ` + c.checker + `[/:]`).MatchString(flat) {
 				t.Errorf("another checker's violation is told")
 			}
 			host := regexp.MustCompile(`host (\d+) ` + c.wrong + `[^<]*<- the first (wrong step|thing missing)`)

@@ -217,7 +217,7 @@ func (w *teller) fault(author sim.HostID, list []wishFor, waves []*mark, have []
 		}
 		return lacks(asked, waves[0].step, text, 2)
 	}
-	again := slices.ContainsFunc(waves, func(m *mark) bool { return m.at > asked && m.at <= l.deadline }) || strings.Contains(w.s.why, "beside faults") // where one try is enough
+	again := slices.ContainsFunc(waves, func(m *mark) bool { return m.at > asked && m.at <= l.deadline }) || w.s.faultFree // where one try is enough
 	blamed := slices.ContainsFunc(list, func(f wishFor) bool { return f.excuse == "" && f.at[wished] <= l.deadline && f.at[back] > l.deadline })
 	if down := w.first(func(m *mark) bool {
 		return m.what == crashed && m.host == author && m.at >= asked && m.at <= l.deadline

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -24,8 +23,9 @@ type Line struct {
 	rank  int // what goes first where there are too many: 0 must stay
 	order int // within an instant
 
-	via []sim.HostID // the relays between From and Host
-	lie string       // the Byzantine action that the host takes, or whose packet it receives
+	context bool         // background that is never marked as the wrong step
+	via     []sim.HostID // the relays between From and Host
+	lie     string       // the Byzantine action that the host takes, or whose packet it receives
 }
 
 // window is a fault that touched the story.
@@ -181,10 +181,10 @@ func (w *teller) trigger(p *stepRecord) string {
 // step tells the first wrong one, in the line that is told of it already where there is one.
 func (w *teller) step() {
 	p := &w.t.steps[w.wrong]
-	late := strings.Contains(w.s.why, " answered request ") || strings.Contains(w.s.why, "never answered")
+	late := w.s.symptom == results.SlowReply
 	for order := 2; order >= 1 && !late; order-- { // what it believed says more than what it got
 		for i := range w.lines {
-			if l := &w.lines[i]; l.step == w.wrong && l.Host == sim.HostID(p.host) && l.order == order && !strings.HasPrefix(l.Text, "signs task") && !strings.HasPrefix(l.Text, "receives a receipt") {
+			if l := &w.lines[i]; l.step == w.wrong && l.Host == sim.HostID(p.host) && l.order == order && !l.context {
 				l.Wrong, l.rank = true, 0
 				return
 			}

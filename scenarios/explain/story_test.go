@@ -139,20 +139,22 @@ func TestPick(t *testing.T) {
 	cut := results.Fault{Begin: results.Seconds(20 * s), End: results.Seconds(30 * s), Args: []results.Setting{{Name: "hosts", Value: "2"}}}
 	late := ask{host: 1, id: 2, accepted: 3 * s, durable: 9 * s}
 	for _, c := range []struct {
-		name, why string
+		name      string
+		within    time.Duration
+		faultFree bool
 		asks      []ask
 		want      uint64
 	}{
-		{"in time or not accepted", "1 of 2 requests beside faults became durable within 2s, 50.00 %", []ask{{host: 1, id: 1, accepted: s, durable: 2 * s}, {host: 1, id: 7}}, 0},
-		{"the slowest", "1 of 3 requests beside faults became durable within 2s, 33.33 %", []ask{{host: 1, id: 1, accepted: s, durable: 4 * s}, late}, 2},
-		{"never before late", "1 of 3 requests beside faults became durable within 2s, 33.33 %", []ask{late, {host: 1, id: 3, accepted: 8 * s}, {host: 1, id: 4, accepted: 9 * s}}, 3},
-		{"beside faults", "1 of 3 requests beside faults became durable within 2s, 33.33 %", []ask{{host: 1, id: 5, accepted: 19 * s}, late}, 2},
-		{"untouched", "1 of 3 requests under a fault became durable within 2s, 33.33 %", []ask{{host: 2, id: 5, accepted: 21 * s}, {host: 1, id: 6, accepted: 22 * s}}, 6},
-		{"due after the end", "1 of 3 requests under a fault became durable within 2s, 33.33 %", []ask{{host: 1, id: 5, accepted: 59 * s}}, 0},
-		{"without a time", "0 of 2 requests became durable, 0.00 %", []ask{{host: 1, id: 5, accepted: 59 * s}}, 5},
+		{"in time or not accepted", 2 * s, true, []ask{{host: 1, id: 1, accepted: s, durable: 2 * s}, {host: 1, id: 7}}, 0},
+		{"the slowest", 2 * s, true, []ask{{host: 1, id: 1, accepted: s, durable: 4 * s}, late}, 2},
+		{"never before late", 2 * s, true, []ask{late, {host: 1, id: 3, accepted: 8 * s}, {host: 1, id: 4, accepted: 9 * s}}, 3},
+		{"beside faults", 2 * s, true, []ask{{host: 1, id: 5, accepted: 19 * s}, late}, 2},
+		{"untouched", 2 * s, false, []ask{{host: 2, id: 5, accepted: 21 * s}, {host: 1, id: 6, accepted: 22 * s}}, 6},
+		{"due after the end", 2 * s, false, []ask{{host: 1, id: 5, accepted: 59 * s}}, 0},
+		{"without a time", 0, false, []ask{{host: 1, id: 5, accepted: 59 * s}}, 5},
 	} {
 		x := &explainer{rec: &results.Record{Faults: []results.Fault{cut}}, view: honest{}}
-		u := &subject{checker: "durability", why: c.why, at: 60 * s}
+		u := &subject{checker: "durability", within: c.within, faultFree: c.faultFree, at: 60 * s}
 		if u.pick(&trace{asks: c.asks}, x); u.request != c.want || (u.late != nil) != (c.want != 0) {
 			t.Errorf("%s: request %d, want %d", c.name, u.request, c.want)
 		}
@@ -200,24 +202,39 @@ func TestNothing(t *testing.T) {
 	}
 }
 
-// TestRead: every form in which checkers speak is understood.
+// TestRead checks that the subject comes from a violation's fields and never from its message.
 func TestRead(t *testing.T) {
-	for _, c := range []struct {
-		why     string
-		hosts   []sim.HostID
-		ids     int
-		request uint64
-	}{
-		{"operation 7a92b943fe9a (create_channel), authored at 50ms by host 9, never reached host 1; it was due by 1m1.24s", []sim.HostID{1, 9}, 1, 0},
-		{"at the end host 5 lacks 3 of 92 operations of space 59fad8aea97e, first 7aa8e4b9ab2d (graph.edit, authored at 2.569s by host 7)", []sim.HostID{5, 7}, 2, 0},
-		{"hosts 4 and 11 hold the same 7 operations of space 59fad8aea97e and show different state: 3 and 4 bytes", []sim.HostID{4, 11}, 1, 0},
-		{"host 9 answered request 4294967298 (create_channel) after 648ms; its own disk and CPU explain 8ms", []sim.HostID{9}, 0, 1<<32 + 2},
-		{"acceptance 107a0ae5bbdf by host 12: it rests on 1 results; task c1de30c0cd42 asks for 2", []sim.HostID{12}, 2, 0},
-		{"0 of 91 requests became durable, 0.00 %; at least 100 % must", nil, 0, 0},
-	} {
-		s := read(&results.Verdict{Why: c.why})
-		if !slices.Equal(s.hosts, c.hosts) || len(s.prefixes) != c.ids || s.request != c.request {
-			t.Errorf("%s: hosts %v, ids %v, request %d", c.why, s.hosts, s.prefixes, s.request)
+	const why = "operation 7a92b943fe9a never reached host 7; it was due by 1m; host 7 answered request 9 (grant)"
+	x := results.Violation{Hosts: []int{1, 9}, Ops: []string{"ab"}, Space: "cd", Request: 5, Symptom: results.Late, Deadline: 3}
+	s := read(&results.Verdict{Why: why, Event: "1.5s/3/44.2", Violations: []results.Violation{x}})
+	if !slices.Equal(s.hosts, []sim.HostID{1, 9}) || !slices.Equal(s.prefixes, x.Ops) || s.space != "cd" || s.asker != 1 || s.request != 5 ||
+		!s.tardy() || s.lacking() || s.deadline != 3 || s.event == nil || s.event.N != 44 {
+		t.Errorf("%+v", s)
+	}
+	for _, event := range []string{"", "not an event"} {
+		if s := read(&results.Verdict{Why: why, Event: event}); s.known() || s.hosts != nil || s.prefixes != nil || s.lacking() {
+			t.Errorf("without fields: %+v", s)
+		}
+	}
+}
+
+// TestCheckerWithoutProperties checks that a user's checker is explained by its name and event alone.
+func TestCheckerWithoutProperties(t *testing.T) {
+	run := small(t)
+	r, err := Run(func(set scenarios.Settings) (*scenarios.Outcome, error) {
+		o, err := run(set)
+		if err == nil {
+			v := results.Verdict{Checker: "mine", Outcome: results.Fail, Why: "bad", At: o.Record.Virtual, Event: o.Record.Problem.Event}
+			o.Record.Verdicts, o.Record.Problem = []results.Verdict{v}, results.Problem{}
+		}
+		return o, err
+	}, Options{Set: plant("fragile")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, want := range []string{"fails   mine: bad", "host 3    goes wrong while handling a packet from host 4", "host 3    fails the mine check"} {
+		if !strings.Contains(r.Text(), want) {
+			t.Errorf("no %q in\n%s", want, r.Text())
 		}
 	}
 }

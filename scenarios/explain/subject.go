@@ -5,9 +5,7 @@ import (
 	"crypto/ed25519"
 	"encoding/hex"
 	"math/bits"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -21,16 +19,20 @@ import (
 
 // subject is what a verdict is about.
 type subject struct {
-	checker, why string
-	at           time.Duration
-	event        *sim.Key
-	hosts        []sim.HostID // as it names them; the first is where it went wrong
-	prefixes     []string     // of ids that it names, of whatever kind
-	ops          []subjectOp
-	asker        sim.HostID // with request
-	request      uint64
-	watch        sim.HostID // whose links and comparisons of heads are kept
-	late         *late      // the request, where the verdict is of a share of them
+	checker, why     string
+	at               time.Duration
+	event            *sim.Key
+	hosts            []sim.HostID // as it names them; the first is where it went wrong
+	prefixes         []string     // ids of its operations in hex; a comparison of builds knows only the first digits
+	space            string       // its id in hex, if the violation names one
+	symptom          results.Symptom
+	deadline, within time.Duration // see results.Violation
+	faultFree        bool
+	ops              []subjectOp
+	asker            sim.HostID // with request
+	request          uint64
+	watch            sim.HostID // whose links and comparisons of heads are kept
+	late             *late      // the request, where the verdict is of a share of them
 }
 
 // subjectOp is an operation that the story follows.
@@ -87,51 +89,36 @@ func (s *subject) compares(from, to sim.HostID, b []byte) bool {
 	return about && [32]byte(b[2:34]) == s.ops[0].space
 }
 
-// lacking tells whether the verdict is that something never came, or was not kept.
-func (s *subject) lacking() bool {
-	return slices.ContainsFunc([]string{" lacks ", "never reached", "is missing at the end", "neither took nor refused"}, func(words string) bool {
-		return strings.Contains(s.why, words)
-	})
-}
+// lacking reports whether an operation never arrived or was not kept.
+func (s *subject) lacking() bool { return s.symptom == results.Missing }
 
-// tardy tells whether the verdict is that something came too late.
-func (s *subject) tardy() bool { return reached.MatchString(s.why) && dueBy.MatchString(s.why) }
+// tardy reports whether an operation arrived after its deadline.
+func (s *subject) tardy() bool { return s.symptom == results.Late }
 
 // whole tells whether a packet's bytes hold an operation, rather than its name.
 func (m *mark) whole() bool { return m.class == "push" || m.class == "gossip" || m.class == "unknown" }
 
-var (
-	hostsNamed   = regexp.MustCompile(`\bhosts? (\d+)(?: and (\d+))?\b`)
-	reached      = regexp.MustCompile(`reached host (\d+)`)
-	idNamed      = regexp.MustCompile(`\b[0-9a-f]{12}\b`)
-	dueBy        = regexp.MustCompile(`it was due by (\S+)`)
-	requestNamed = regexp.MustCompile(`\brequest (\d+) \(`)
-)
-
-// read takes a verdict apart. Checkers speak in sentences; hosts, ids and requests in them have one form each.
+// read returns the subject of a verdict's first violation. A checker without properties gives only a time and an event.
 func read(v *results.Verdict) *subject {
-	s := &subject{checker: v.Checker, why: v.Why, at: time.Duration(v.At)}
-	if v.Event != "" {
-		if k, err := sim.ParseKey(v.Event[:strings.LastIndexByte(v.Event, '.')]); err == nil {
-			s.event = &k
+	x := v.FirstViolation()
+	s := &subject{
+		checker: v.Checker, why: v.Why, at: time.Duration(v.At), prefixes: x.Ops, space: x.Space,
+		symptom: x.Symptom, deadline: time.Duration(x.Deadline), within: time.Duration(x.Within), faultFree: x.FaultFree,
+	}
+	key := v.Event
+	if i := strings.LastIndexByte(key, '.'); i > strings.LastIndexByte(key, '/') {
+		key = key[:i] // drop the index of the effect
+	}
+	if k, err := sim.ParseKey(key); err == nil {
+		s.event = &k
+	}
+	for _, h := range x.Hosts {
+		if h > 0 {
+			s.hosts = append(s.hosts, sim.HostID(h))
 		}
 	}
-	add := func(text string) {
-		if n, err := strconv.ParseUint(text, 10, 32); err == nil && n > 0 && !slices.Contains(s.hosts, sim.HostID(n)) {
-			s.hosts = append(s.hosts, sim.HostID(n))
-		}
-	}
-	if m := reached.FindStringSubmatch(v.Why); m != nil {
-		add(m[1])
-	}
-	for _, m := range hostsNamed.FindAllStringSubmatch(v.Why, -1) {
-		add(m[1])
-		add(m[2])
-	}
-	s.prefixes = idNamed.FindAllString(v.Why, -1)
-	if m := requestNamed.FindStringSubmatch(v.Why); m != nil && len(s.hosts) > 0 {
-		s.request, _ = strconv.ParseUint(m[1], 10, 64)
-		s.asker = s.hosts[0]
+	if x.Request != 0 && len(s.hosts) > 0 {
+		s.asker, s.request = s.hosts[0], x.Request
 	}
 	return s
 }

@@ -2,10 +2,10 @@ package explain
 
 import (
 	"fmt"
-	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
+	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -40,7 +40,7 @@ func (w *teller) author(i int) sim.HostID {
 	} else if w.s.late != nil {
 		text += "; " + w.kept(i, a.host, w.s.at)
 	}
-	w.add(Line{At: a.at, Host: a.host, Text: text, step: a.step, order: 1, lie: w.t.lieIn(a.step, noPacket)})
+	w.add(Line{At: a.at, Host: a.host, Text: text, step: a.step, order: 1, lie: w.t.lieIn(a.step, noPacket), context: w.s.ops[i].role == "task"})
 	return a.host
 }
 
@@ -93,10 +93,10 @@ func (w *teller) spread(i int, author sim.HostID, targets []sim.HostID) {
 	key := w.host()
 	seen := map[sim.HostID]bool{}
 	for _, m := range w.t.marks {
-		if m.op == i && m.what == got && m.class == "receipt" && m.host == author && !seen[m.peer] && len(seen) < 4 && (w.s.checker == "durability" || strings.Contains(w.s.why, "answered request")) && m.at <= max(w.s.at, w.stepAt()) {
+		if m.op == i && m.what == got && m.class == "receipt" && m.host == author && !seen[m.peer] && len(seen) < 4 && (w.s.checker == "durability" || w.s.symptom == results.SlowReply) && m.at <= max(w.s.at, w.stepAt()) {
 			seen[m.peer] = true
 			w.pass(m.peer)
-			w.add(Line{At: m.at, Host: author, From: []sim.HostID{m.peer}, Text: fmt.Sprintf("receives a receipt for %s from %s", w.name(i), w.peer(m.peer)), lie: w.t.misled[m.step], step: m.step, rank: 1, order: 1})
+			w.add(Line{At: m.at, Host: author, From: []sim.HostID{m.peer}, Text: fmt.Sprintf("receives a receipt for %s from %s", w.name(i), w.peer(m.peer)), lie: w.t.misled[m.step], step: m.step, rank: 1, order: 1, context: true})
 		}
 	}
 	if !w.s.lacking() || key == 0 {

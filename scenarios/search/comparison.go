@@ -132,19 +132,42 @@ func (c *comparison) part(now, before string, at results.Seconds) {
 		about = noted(before)
 	}
 	var remarks []string
+	violation := results.Violation{Hosts: []int{int(first.host)}, At: at}
 	if s := c.steps[first.host]; c.begun(&first) {
 		input, _ := readLine(s.input)
 		event, about = input.id, cmp.Or(s.op, about)
 		remarks = append(remarks, "while handling "+asked(plain(input.what)))
+		if words := strings.Fields(input.what); len(words) > 1 && words[0] == "request" {
+			violation.Request, _ = strconv.ParseUint(words[1], 10, 64) // 0 is no request
+		}
 	}
 	if about != "" {
 		remarks = append(remarks, "about operation "+about)
+		violation.Ops = []string{about} // a trace has only the first digits of an id
 	}
 	why := fmt.Sprintf("host %d: now %s; before %s", first.host, does(&is, nowOK), does(&was, beforeOK))
 	if len(remarks) > 0 {
 		why += " (" + strings.Join(remarks, ", ") + ")"
 	}
-	c.verdict = &results.Verdict{Checker: Behaviour, Outcome: results.Fail, Checked: c.events, At: at, Event: event, Why: why}
+	violation.Property = Behaviour + "/" + eventType(does(&is, nowOK)) + "-instead-of-" + eventType(does(&was, beforeOK))
+	violation.What, violation.Event = why, event
+	c.verdict = &results.Verdict{
+		Checker: Behaviour, Outcome: results.Fail, Checked: c.events, At: at, Event: event, Why: why,
+		Violations: []results.Violation{violation},
+	}
+}
+
+// eventType reduces an event of a trace to the words that stay the same while a run is shrunk, as in
+// "timer-flush-disk-in". Ids, numbers, times and the dotted names of operation kinds and compute kernels are left out.
+func eventType(event string) string {
+	var words []string
+	for _, field := range strings.Fields(event) {
+		name, _, _ := strings.Cut(strings.Trim(field, ",:()"), "#")
+		if name != "" && !strings.ContainsAny(name, "0123456789.") {
+			words = append(words, name)
+		}
+	}
+	return strings.Join(words, "-")
 }
 
 // begun tells whether an effect is of a step whose input both builds saw.

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"path"
@@ -23,20 +24,22 @@ const (
 
 // Fate is one mutant's end.
 type Fate struct {
-	Name     string          `json:"name"`
-	About    string          `json:"about"`
-	File     string          `json:"file"`
-	Scenario string          `json:"scenario"`
-	CaughtBy string          `json:"caught_by"` // as predicted
-	Status   Status          `json:"status"`
-	By       []string        `json:"by"`     // who failed
-	Silent   []string        `json:"silent"` // who must not
-	Seed     int             `json:"seed"`   // the last that was run
-	Why      string          `json:"why"`    // what the one that failed says, or why there is nothing to say
-	Replay   string          `json:"replay"` // the command line, for a binary with the bug
-	CPU      results.Seconds `json:"cpu_s"`  // of its runs, those that did not show it too
-	Took     results.Seconds `json:"took_s"` // with the build
-	Cells    []string        `json:"cells"`  // its row of the matrix: killed, failed, silent, loud, or nothing
+	Name      string          `json:"name"`
+	About     string          `json:"about"`
+	File      string          `json:"file"`
+	Scenario  string          `json:"scenario"`
+	CaughtBy  string          `json:"caught_by"`                    // as predicted
+	Predicted string          `json:"predicted_property,omitempty"` // if the mutant's file names one
+	Property  string          `json:"property,omitempty"`           // whose violation killed it
+	Status    Status          `json:"status"`
+	By        []string        `json:"by"`     // who failed
+	Silent    []string        `json:"silent"` // who must not
+	Seed      int             `json:"seed"`   // the last that was run
+	Why       string          `json:"why"`    // what the one that failed says, or why there is nothing to say
+	Replay    string          `json:"replay"` // the command line, for a binary with the bug
+	CPU       results.Seconds `json:"cpu_s"`  // of its runs, those that did not show it too
+	Took      results.Seconds `json:"took_s"` // with the build
+	Cells     []string        `json:"cells"`  // its row of the matrix: killed, failed, silent, loud, or nothing
 }
 
 // Report is the fate of a folder of mutants.
@@ -71,8 +74,8 @@ func failures(r *results.Record, said string) (by []string, reasons map[string]s
 			fail(v.Checker, v.Why)
 		}
 	}
-	if who := beyond(r); who != "" {
-		fail(who, r.Why)
+	if k, ok := problemKind(r); ok {
+		fail(k.Checker, r.Why)
 	}
 	return by, reasons
 }
@@ -87,6 +90,11 @@ func verdict(m *Mutant, r *results.Record, said string) (s Status, by []string, 
 	switch {
 	case loud >= 0:
 		return Wrong, by, by[loud] + " must be silent: " + reasons[by[loud]]
+	case slices.Contains(by, m.CaughtBy) && m.Property != "":
+		if v, ok := r.Failure(m.Property); ok {
+			return Killed, by, v.Why
+		}
+		return Wrong, by, m.Property + " holds, but " + results.Attribute(m.CaughtBy, reasons[m.CaughtBy])
 	case slices.Contains(by, m.CaughtBy):
 		return Killed, by, reasons[m.CaughtBy]
 	case len(by) > 0:
@@ -95,6 +103,16 @@ func verdict(m *Mutant, r *results.Record, said string) (s Status, by []string, 
 		return Survived, nil, "the run was cut: " + r.Why
 	}
 	return Survived, nil, "every checker passed"
+}
+
+// catchingProperty returns the property that killed a mutant in a run: the predicted one, or else the first that the
+// predicted checker found violated. It is empty if the mutant was not caught by a checker.
+func catchingProperty(m *Mutant, r *results.Record) string {
+	if r == nil {
+		return ""
+	}
+	v, _ := r.Failure(cmp.Or(m.Property, m.CaughtBy))
+	return v.FirstViolation().Property
 }
 
 // Count is how many mutants ended so.
@@ -145,7 +163,9 @@ func (r *Report) Text() string {
 		line := fmt.Sprintf("%-9s %-31s %-15s %4d %5.1fs  %s", f.Status, clip(f.Name, 31), clip(scenario, 15), f.Seed, float64(f.CPU)/1e9, marks(f.Cells))
 		b.WriteString(strings.TrimRight(line, " ") + "\n")
 		if f.Status != Killed {
-			wrap(&b, "          ", "predicted "+f.CaughtBy+"; "+f.Why)
+			wrap(&b, "          ", "predicted "+cmp.Or(f.Predicted, f.CaughtBy)+"; "+f.Why)
+		} else if f.Property != "" {
+			wrap(&b, "          ", "caught by "+f.Property)
 		}
 	}
 	if len(r.Mutants) > 0 {

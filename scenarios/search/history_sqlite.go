@@ -43,7 +43,7 @@ CREATE TABLE IF NOT EXISTS run (     -- one for each run that ended
   outcome  TEXT NOT NULL,            -- pass vacuous unknown invalid fail
   checker  TEXT NOT NULL,            -- that decided it; empty for a pass
   why      TEXT NOT NULL,
-  sort     TEXT NOT NULL,            -- of a find: checker and reason without figures; empty where nothing is wrong
+  sort     TEXT NOT NULL,            -- of a find: outcome and kind of failure; empty where nothing is wrong
   dir      TEXT NOT NULL,            -- of a find: its plan and record, beside this file
   digest   TEXT NOT NULL,
   events   INTEGER NOT NULL,
@@ -248,10 +248,7 @@ func (p *Past) fill(db *sql.DB, id int64) error {
 		p.Runs += n
 	})
 	p.Tally = tallyText(tally)
-	err = errors.Join(err, each(db, "SELECT sort, COUNT(*) FROM run WHERE sweep = ? AND sort <> '' GROUP BY sort ORDER BY sort", id, func(name string, n int) {
-		p.Sorts = append(p.Sorts, fmt.Sprintf("×%d %s", n, name))
-		p.Finds += n
-	}))
+	err = errors.Join(err, p.readFindings(db, id))
 	return errors.Join(err, each(db, "SELECT name, seen FROM moment WHERE sweep = ? AND seen = 0 ORDER BY name", id, func(name string, _ int) { p.Unseen = append(p.Unseen, name) }))
 }
 
@@ -268,6 +265,28 @@ func each(db *sql.DB, query string, id int64, f func(name string, n int)) error 
 			return err
 		}
 		f(name, n)
+	}
+	return rows.Err()
+}
+
+// readFindings describes each group of findings by the message of its first run.
+func (p *Past) readFindings(db *sql.DB, id int64) error {
+	// With MIN, SQLite takes the other columns from the row that has the minimum.
+	rows, err := db.Query(`SELECT COUNT(*), MIN(number), outcome, checker, why FROM run WHERE sweep = ? AND sort <> ''
+		GROUP BY sort ORDER BY sort`, id)
+	if err != nil {
+		return err
+	}
+	defer rows.Close()
+	for rows.Next() {
+		var n, first int
+		var outcome, checker, why string
+		if err := rows.Scan(&n, &first, &outcome, &checker, &why); err != nil {
+			return err
+		}
+		why, _, _ = strings.Cut(why, "\n") // a stack trace may follow
+		p.Sorts = append(p.Sorts, fmt.Sprintf("×%d %s %s", n, outcome, results.Attribute(checker, why)))
+		p.Finds += n
 	}
 	return rows.Err()
 }

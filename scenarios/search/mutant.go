@@ -41,6 +41,7 @@ type Mutant struct {
 	Seeds    int               `yaml:"seeds,omitempty"`    // it must be caught within 1..Seeds; 0 is 3
 	OpensTo  string            `yaml:"opens_to,omitempty"` // the strategy whose defence it turns off, if it is the one to show that
 	CaughtBy string            `yaml:"caught_by"`          // a checker, ledger or panic
+	Property string            `yaml:"property,omitempty"` // id of a property of that checker that must be violated; empty is any
 	Silent   []string          `yaml:"silent"`             // checkers that must not fail
 }
 
@@ -121,6 +122,8 @@ func (m *Mutant) check() (field, why string) {
 		return "seeds", fmt.Sprintf("%d is not in 1..%d", m.Seeds, maxSeeds)
 	case m.CaughtBy != Ledger && m.CaughtBy != Panic && !slices.Contains(judges, m.CaughtBy):
 		return "caught_by", fmt.Sprintf("%q is none of %s, %s, %s", m.CaughtBy, strings.Join(judges, ", "), Ledger, Panic)
+	case m.Property != "" && !slices.Contains(PropertiesOf(m.CaughtBy), m.Property):
+		return "property", fmt.Sprintf("%q is not one of the properties of %s: %v", m.Property, m.CaughtBy, PropertiesOf(m.CaughtBy))
 	case slices.Contains(s.Expect, "fail "+m.CaughtBy):
 		return "caught_by", fmt.Sprintf("scenario %s makes %s fail without any bug", m.Scenario, m.CaughtBy)
 	case len(m.Silent) == 0:
@@ -141,6 +144,16 @@ func (m *Mutant) ownScenario() bool {
 
 // Judges are the names of the checkers.
 func Judges() []string { return checkers.Names() }
+
+// PropertiesOf lists the ids of a built-in checker's properties.
+func PropertiesOf(checker string) (ids []string) {
+	for _, p := range checkers.Properties() {
+		if p.Checker() == checker {
+			ids = append(ids, p.ID)
+		}
+	}
+	return ids
+}
 
 // apply gives the source with the bug in it, or why that cannot be.
 func (m *Mutant) apply(root string) (source []byte, why string) {

@@ -131,7 +131,7 @@ func choose(list []Mutant, opts Options) ([]Mutant, error) {
 
 // judge builds a mutant and runs its seeds until it is caught.
 func (w *workshop) judge(m *Mutant) (f Fate) {
-	f = Fate{Name: m.Name, About: m.About, File: m.File, Scenario: m.Scenario, CaughtBy: m.CaughtBy, Silent: m.Silent}
+	f = Fate{Name: m.Name, About: m.About, File: m.File, Scenario: m.Scenario, CaughtBy: m.CaughtBy, Predicted: m.Property, Silent: m.Silent}
 	started := time.Now()
 	defer func() { f.Took = results.Seconds(time.Since(started).Round(time.Millisecond)) }()
 	source, why := m.apply(w.root)
@@ -158,7 +158,9 @@ func (w *workshop) judge(m *Mutant) (f Fate) {
 		}
 		f.Seed, f.Replay = seed, "lgos-sim "+strings.Join(m.line(seed), " ")
 		f.CPU += results.Seconds(r.cpu)
-		f.Status, f.By, f.Why = verdict(m, r.record, r.said)
+		if f.Status, f.By, f.Why = verdict(m, r.record, r.said); f.Status == Killed {
+			f.Property = catchingProperty(m, r.record)
+		}
 	}
 	return f
 }

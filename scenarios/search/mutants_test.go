@@ -175,11 +175,6 @@ func TestVerdict(t *testing.T) {
 		}
 		return r
 	}
-	broken := func(why string) *results.Record {
-		r := record(results.Fail, why)
-		r.Broke = why
-		return r
-	}
 	for _, c := range []struct {
 		name, by string
 		r        *results.Record
@@ -194,10 +189,10 @@ func TestVerdict(t *testing.T) {
 		{"nobody", "policy", record(results.Pass, ""), "", Survived, "every checker passed"},
 		{"cut", "policy", record(results.Unknown, "too long"), "", Survived, "cut: too long"},
 		{"invalid", Ledger, record(results.Invalid, "no effect at all: partition"), "", Killed, "no effect"},
-		{"bytes lost", Ledger, broken("packets of class push are not conserved: 1"), "", Killed, "not conserved"},
-		{"a rule is broken", Ledger, broken("host 3: a packet over a connection of another"), "", Killed, "of another"},
+		{"bytes lost", Ledger, broken("packets of class push are not conserved: 1", "unconserved", "push"), "", Killed, "not conserved"},
+		{"a rule is broken", Ledger, broken("host 3: a packet over a connection of another", "broken-contract", ""), "", Killed, "of another"},
 		{"invalid unforeseen", "policy", record(results.Invalid, "no effect"), "", Wrong, "ledger: no effect"},
-		{"process panics", Panic, broken("host 3 panicked at 1s/3/4: oops"), "", Killed, "oops"},
+		{"process panics", Panic, broken("host 3 panicked at 1s/3/4: oops", "panic", ""), "", Killed, "oops"},
 		{"simulator panics", Panic, nil, "lgos-sim: the simulator itself panicked: oops", Killed, "oops"},
 		{"no record", "policy", nil, "lgos-sim: no such scenario", Undone, "no such scenario"},
 	} {

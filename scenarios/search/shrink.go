@@ -22,7 +22,7 @@ var ErrNotFailing = errors.New("nothing to shrink")
 // Shrinking says how a run is shrunk. The zero value shrinks its first failure in 200 runs.
 type Shrinking struct {
 	Context context.Context    // ends it early with the least plan so far; nil never does
-	Checker string             // whose failure is to stay; empty is the first
+	Checker string             // the checker or property whose failure is preserved; empty is the first
 	Was     *results.Record    // the failing run, which must fail the same way again; nil is unknown
 	Tries   int                // runs that it may take in all; 0 is 200
 	Jobs    int                // runs side by side; 0 is one for each core. The result does not depend on it
@@ -50,18 +50,19 @@ const (
 
 // shrinker holds the least plan that fails so far.
 type shrinker struct {
-	o       Shrinking
-	kind    Kind
-	cur     *scenarios.PlanFile
-	bound   uint64 // events of a try
-	fails   func(ctx context.Context, p *scenarios.PlanFile) bool
-	runs    map[[32]byte]*try
-	needed  map[[32]byte]bool // tries that were counted
-	out     Shrunk
-	doing   string
-	pending int
-	named   []sim.HostID // by the failure
-	servers netsim.HostSet
+	o         Shrinking
+	kind      Kind
+	secondary bool // the kind is not the first violation of its checker
+	cur       *scenarios.PlanFile
+	bound     uint64 // events of a try
+	fails     func(ctx context.Context, p *scenarios.PlanFile) bool
+	runs      map[[32]byte]*try
+	needed    map[[32]byte]bool // tries that were counted
+	out       Shrunk
+	doing     string
+	pending   int
+	violation results.Violation // of the original run
+	servers   netsim.HostSet
 }
 
 // try is one run of a candidate, perhaps still under way.
@@ -105,8 +106,8 @@ func Shrink(p *scenarios.PlanFile, o Shrinking) (*Shrunk, error) {
 		return nil, err
 	}
 	s.out.Tries++
-	if slices.Contains(Failures(s.out.Record), s.kind) {
-		s.out.Why = s.kind.reasonIn(s.out.Record)
+	if s.shows(s.out.Record) {
+		s.out.Why = s.kind.Why(s.out.Record)
 	}
 	s.out.Plan = s.excused()
 	s.out.Took = time.Since(started).Round(time.Millisecond).Seconds()
@@ -134,17 +135,27 @@ func (s *shrinker) reproduce(p *scenarios.PlanFile) error {
 			s.bound = max(4*r.Events, 1<<20)
 			return err
 		}
-		if s.bound == cutAt || err == nil && (s.o.Checker != "" || s.kind == Failures(s.o.Was)[0]) {
+		if s.bound == cutAt || err == nil && (s.o.Checker != "" || s.isFirstRecorded()) {
 			return err
 		}
 	}
+}
+
+// isFirstRecorded reports whether the chosen failure is the first one of the stored record.
+func (s *shrinker) isFirstRecorded() bool {
+	first := Failures(s.o.Was)[0]
+	return first == s.kind || first == Kind{Checker: s.kind.Checker} // the latter in a record without properties
 }
 
 // choose finds the failure that must stay.
 func (s *shrinker) choose(r *results.Record) error {
 	all := Failures(r)
 	if s.o.Checker != "" {
-		all = slices.DeleteFunc(all, func(k Kind) bool { return k.Checker != s.o.Checker })
+		all = slices.DeleteFunc(all, func(k Kind) bool { return k.Name() != s.o.Checker && k.Checker != s.o.Checker })
+	}
+	v, violated := r.Failure(s.o.Checker)
+	if s.secondary = violated && len(all) == 0; s.secondary {
+		all = []Kind{{v.Checker, s.o.Checker}}
 	}
 	switch {
 	case s.o.Context.Err() != nil:
@@ -154,12 +165,8 @@ func (s *shrinker) choose(r *results.Record) error {
 	case len(all) == 0:
 		return fmt.Errorf("%w: the run does not fail: %s", ErrNotFailing, r.Why)
 	}
-	s.kind, s.out.Why = all[0], all[0].reasonIn(r)
-	s.named = namedIn(r.Why)
-	if v, ok := r.Verdict(s.kind.Checker); ok {
-		s.named = namedIn(v.Why)
-	}
-	if s.o.Was != nil && !slices.Contains(Failures(s.o.Was), s.kind) {
+	s.kind, s.out.Why, s.violation = all[0], all[0].Why(r), all[0].violation(r)
+	if s.o.Was != nil && !s.kind.recordedIn(s.o.Was) {
 		return fmt.Errorf("%w: the record says %q, but this build reports %q", ErrNotFailing, s.o.Was.Why, r.Why)
 	}
 	return nil
@@ -169,8 +176,7 @@ func (s *shrinker) choose(r *results.Record) error {
 func (s *shrinker) whole(ctx context.Context, p *scenarios.PlanFile, enough string) (r *results.Record, err error) {
 	defer func() {
 		if x := recover(); x != nil {
-			why := fmt.Sprintf("the simulator panicked at once: %v", x)
-			r = &results.Record{Outcome: results.Fail, Why: why, Broke: why}
+			r = PanicRecord(fmt.Sprintf("the simulator panicked: %v", x))
 		}
 	}()
 	set := s.o.Base
@@ -275,8 +281,21 @@ func (s *shrinker) drop(keys [][32]byte) {
 
 // holds tells whether a plan fails for the same kind of reason.
 func (s *shrinker) holds(ctx context.Context, p *scenarios.PlanFile) bool {
-	r, err := s.whole(ctx, p, s.kind.Checker)
-	return err == nil && ctx.Err() == nil && slices.Contains(Failures(r), s.kind)
+	enough := s.kind.Checker
+	if s.secondary {
+		enough = "" // the run must go on after the checker's first violation
+	}
+	r, err := s.whole(ctx, p, enough)
+	return err == nil && ctx.Err() == nil && s.shows(r)
+}
+
+// shows reports whether a run has the preserved failure. If that was its checker's first violation, it must stay first.
+func (s *shrinker) shows(r *results.Record) bool {
+	if s.secondary {
+		_, violated := r.Failure(s.kind.Reason)
+		return violated
+	}
+	return slices.Contains(Failures(r), s.kind)
 }
 
 // over tells whether the budget is spent. Runs are kept back to look at what is left.

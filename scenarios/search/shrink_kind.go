@@ -1,77 +1,117 @@
 package search
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Kind is why a run fails, told so that two runs which fail by one bug say the same: who says so, and the reason without
-// what is particular to a run.
+// Kind identifies a failure. Two runs that fail with the same kind are taken to show the same bug.
 type Kind struct {
-	Checker string // or ledger, or panic
-	Reason  string
+	Checker string // a checker's name, Ledger or Panic
+	// Reason is the id of the violated property, or empty if the checker declares none. For Panic it is the source line,
+	// and for Ledger the code and the subject of the run's problem.
+	Reason string
 }
 
-func (k Kind) String() string { return results.Attribute(k.Checker, k.Reason) }
-
-// KindOf is the kind of what a checker says.
-func KindOf(checker, why string) Kind { return Kind{checker, abstract(why)} }
-
-// abstract takes out of a reason what differs from run to run though its cause is the same: remarks in brackets (which
-// operation, how many more), names of kernels and kinds of operations, ids, instants and spans, shares, counts and host
-// numbers.
-func abstract(reason string) string {
-	for _, r := range [...][2]string{
-		{` ?\((?:[^()]|\([^()]*\))*\)`, ""},
-		{`\b[a-z]+\.[a-z]+[a-z0-9]*\b`, "#"},
-		{`\b[0-9a-f]*[0-9][0-9a-f]*[a-f][0-9a-f]*\b|\b[0-9a-f]{12,}\b`, "#"},
-		{`[-+]?\d+(\.\d+)?(µs|ns|ms|s|m|h)?(\d+(\.\d+)?(µs|ns|ms|s|m))*( ?%)?\b`, "#"},
-		{`#([/.:]#)+`, "#"},
-		{`\s+`, " "},
-	} {
-		reason = regexp.MustCompile(r[0]).ReplaceAllString(reason, r[1])
+// String returns the property's id, or else the checker's name and the reason.
+func (k Kind) String() string {
+	if k.Reason == "" {
+		return k.Checker
 	}
-	return strings.TrimSpace(reason)
+	return results.Attribute(k.Checker, k.Reason)
 }
 
-// Failures lists why a run fails, in the order of its checkers: those that its scenario does not expect first.
+// KindOf returns the kind of a checker's failure from the id of the property, or from a Why that starts with it. Any
+// other text gives the kind of the checker as a whole. Where there is a record, use Failures.
+func KindOf(checker, why string) Kind {
+	if id, _, _ := strings.Cut(why, ":"); strings.HasPrefix(id, checker+"/") {
+		return Kind{checker, id}
+	}
+	return Kind{Checker: checker}
+}
+
+// Failures lists why a run fails: the first violation of each failing checker, and any problem of the run itself.
+// Failures that the scenario expects come last.
 func Failures(r *results.Record) []Kind {
-	var own, expected []Kind
+	var unexpected, expected []Kind
 	for _, v := range r.Verdicts {
-		switch k := (Kind{v.Checker, abstract(v.Why)}); {
+		switch k := (Kind{v.Checker, v.FirstViolation().Property}); {
 		case v.Outcome != results.Fail:
 		case slices.Contains(r.Expect, "fail "+v.Checker):
 			expected = append(expected, k)
 		default:
-			own = append(own, k)
+			unexpected = append(unexpected, k)
 		}
 	}
-	if who := beyond(r); who != "" {
-		own = append(own, Kind{who, abstract(r.Why)})
+	if k, ok := problemKind(r); ok {
+		unexpected = append(unexpected, k)
 	}
-	return append(own, expected...)
+	return append(unexpected, expected...)
 }
 
-// reasonIn returns the checker and the unmasked reason of a run's failure of this kind.
-func (k Kind) reasonIn(r *results.Record) string {
+// problemKind returns the kind of what fails or invalidates a run apart from its checkers, if anything does.
+func problemKind(r *results.Record) (Kind, bool) {
+	switch p := r.Problem; {
+	case p.Panicked():
+		return Kind{Panic, p.Subject}, true
+	case r.Broke != "" || r.Outcome == results.Invalid:
+		return Kind{Ledger, strings.TrimSpace(p.Code + " " + p.Subject)}, true
+	}
+	return Kind{}, false
+}
+
+// PanicRecord returns the record of a run that the simulator ended with a panic of its own.
+func PanicRecord(why string) *results.Record {
+	return &results.Record{Outcome: results.Fail, Why: why, Broke: why, Problem: results.Problem{Code: string(sim.Panicked), Subject: "simulator"}}
+}
+
+// Name returns the most specific name that Shrinking.Checker takes for the failure: the property, or else the checker.
+func (k Kind) Name() string {
+	if strings.HasPrefix(k.Reason, k.Checker+"/") && k.Checker != Panic {
+		return k.Reason
+	}
+	return k.Checker
+}
+
+// Why returns the first line of what a run says about its failure of this kind, with the checker's name.
+func (k Kind) Why(r *results.Record) string {
 	why := r.Why
-	if v, ok := r.Verdict(k.Checker); ok {
+	if v, ok := r.Failure(k.Name()); ok {
+		why = v.Why
+	} else if v, ok := r.Verdict(k.Checker); ok {
 		why = v.Why
 	}
 	why, _, _ = strings.Cut(why, "\n") // a stack trace may follow
 	return results.Attribute(k.Checker, why)
 }
 
-// beyond names who fails a run besides its checkers, if anything does.
-func beyond(r *results.Record) string {
-	switch {
-	case strings.Contains(r.Broke, " panicked at "):
-		return Panic
-	case r.Broke != "" || r.Outcome == results.Invalid:
-		return Ledger
+// violation returns the fields of a run's failure of this kind. Of a problem of the run only the host is known.
+func (k Kind) violation(r *results.Record) results.Violation {
+	if v, ok := r.Failure(k.Name()); ok {
+		return v.FirstViolation()
 	}
-	return ""
+	if h := r.Problem.Host; h != 0 {
+		return results.Violation{Hosts: []int{h}}
+	}
+	return results.Violation{}
+}
+
+// recordedIn reports whether a stored record shows this failure. The record may be of another build, so the line of a
+// panic is not compared. A record of layout 1 has no properties and does not tell a panic from a broken invariant.
+func (k Kind) recordedIn(r *results.Record) bool {
+	if v, ok := r.Failure(k.Checker); ok {
+		_, violated := v.Focus(k.Reason)
+		return violated || len(v.Violations) == 0
+	}
+	switch was, ok := problemKind(r); {
+	case !ok:
+		return false
+	case r.Problem == results.Problem{}:
+		return k.Checker == Ledger || k.Checker == Panic && r.Broke != ""
+	default:
+		return k == was || k.Checker == Panic && was.Checker == Panic
+	}
 }

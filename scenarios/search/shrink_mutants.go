@@ -97,7 +97,7 @@ func (w *workshop) shrink(m *Mutant, clean string) (f ShrunkFate) {
 	}
 	plan, report := binary+".plan.yaml", binary+".shrunk.json"
 	line := m.line(f.Seed)
-	args := []string{"shrink", fmt.Sprintf("%s@%d", m.Scenario, f.Seed), "--checker", m.CaughtBy, "--jobs", "1", "--out", plan, "--json", report}
+	args := []string{"shrink", fmt.Sprintf("%s@%d", m.Scenario, f.Seed), "--checker", cmp.Or(m.Property, m.CaughtBy), "--jobs", "1", "--out", plan, "--json", report}
 	args = append(args, line[4:]...) // nodes and settings
 	if said, err := w.say(binary, args...); err != nil {
 		f.Why = strings.TrimSpace(said)

@@ -2,10 +2,7 @@ package search
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
-	"strconv"
-	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/netsim"
@@ -76,9 +73,9 @@ func (s *shrinker) hosts() {
 func (s *shrinker) few() (list []*scenarios.PlanFile) {
 	all := s.nodes()
 	var order []sim.HostID
-	for _, h := range s.named {
-		if slices.Contains(all, h) {
-			order = append(order, h)
+	for _, h := range s.violation.Hosts {
+		if slices.Contains(all, sim.HostID(h)) {
+			order = append(order, sim.HostID(h))
 		}
 	}
 	least := max(fewestHosts, len(order))
@@ -91,18 +88,6 @@ func (s *shrinker) few() (list []*scenarios.PlanFile) {
 		list = append(list, keep(s.cur, netsim.Hosts(order[:n]...), s.servers))
 	}
 	return list
-}
-
-// namedIn finds the hosts that a reason names.
-func namedIn(reason string) (hosts []sim.HostID) {
-	for _, m := range regexp.MustCompile(`\bhosts? (\d+)(?: and (\d+))?`).FindAllStringSubmatch(reason, -1) {
-		for _, text := range m[1:] {
-			if h, err := strconv.ParseUint(text, 10, 32); err == nil && !slices.Contains(hosts, sim.HostID(h)) {
-				hosts = append(hosts, sim.HostID(h))
-			}
-		}
-	}
-	return hosts
 }
 
 // fewestHosts is the least network that can keep its promises: an operation is durable with receipts from two others.
@@ -239,7 +224,7 @@ func (s *shrinker) excused() *scenarios.PlanFile {
 	q.Scenario.About = "Shrunk from a run that failed with " + s.out.Why
 	q.Scenario.Waive = slices.DeleteFunc(slices.Clone(q.Scenario.Waive), func(w scenarios.Waiver) bool { return w.Property == "" })
 	q.Bound = s.out.Record.Bound
-	if !strings.Contains(s.kind.Reason, least) {
+	if s.violation.Symptom != results.Shortfall {
 		q.Scenario.Durable = noShare
 	}
 	for _, v := range s.out.Record.Verdicts {
@@ -249,9 +234,6 @@ func (s *shrinker) excused() *scenarios.PlanFile {
 	}
 	return &q
 }
-
-// least is in the reasons that a share is too small, as kinds tell them.
-const least = "; at least #"
 
 // noShare is less than any share of so few requests.
 const noShare = 1e-12

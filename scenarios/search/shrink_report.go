@@ -23,7 +23,7 @@ type Size struct {
 
 // Shrunk is what is left of a failing plan.
 type Shrunk struct {
-	Kind    string  `json:"kind"` // checker and reason with the details masked: the same for all runs that fail alike
+	Kind    string  `json:"kind"` // the violated property, or else the checker: the same for all runs that fail alike
 	Why     string  `json:"why"`  // checker and reason as the run of Plan reports them
 	Before  Size    `json:"before"`
 	After   Size    `json:"after"`

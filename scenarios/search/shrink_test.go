@@ -82,15 +82,11 @@ func TestShrinkerMinimizes(t *testing.T) {
 
 // TestExcused: what is left of a plan asks for a share of durable requests only where that is what fails.
 func TestExcused(t *testing.T) {
-	for why, want := range map[string]float64{
-		"10 of 281 requests became durable, 3.56 %; at least 15 % must":                                                         0.8,
-		"4 of 12 requests of undisturbed hosts became durable within 1.25s, 33.33 %; at least 100 % must (and 2 more)":          0.8,
-		"operation 2549b3c1f463 (text.edit), which host 22 saved at 16.6s, was to be durable by 1m44s, and is not (and 3 more)": noShare,
-	} {
-		s := &shrinker{kind: KindOf("durability", why), cur: &scenarios.PlanFile{Scenario: scenarios.Scenario{Durable: 0.8}}}
+	for symptom, want := range map[results.Symptom]float64{results.Shortfall: 0.8, results.Missing: noShare, results.Incorrect: noShare} {
+		s := &shrinker{violation: results.Violation{Symptom: symptom}, cur: &scenarios.PlanFile{Scenario: scenarios.Scenario{Durable: 0.8}}}
 		s.out.Record = &results.Record{}
 		if got := s.excused().Scenario.Durable; got != want {
-			t.Errorf("%s: a share of %v is asked for, want %v", why, got, want)
+			t.Errorf("symptom %q: a share of %v is required, want %v", symptom, got, want)
 		}
 	}
 }
@@ -102,30 +98,6 @@ func TestSizeString(t *testing.T) {
 	} {
 		if got := size.String(); got != want {
 			t.Errorf("got %q, want %q", got, want)
-		}
-	}
-}
-
-func TestAbstract(t *testing.T) {
-	for _, c := range []struct{ a, b string }{
-		{"host 3 holds operation 9f31a2c4d001 (chat.send), which was invented: host 3 was not asked for it (request 4294967297)",
-			"host 41 holds operation 000011112222 (graph.set), which was invented: host 7 was not asked for it (request 9)"},
-		{"4 of 12 requests of undisturbed hosts became durable within 1.25s, 33.33 %; at least 100 % must (and 2 more)",
-			"0 of 1 requests of undisturbed hosts became durable within 900ms, 0.00 %; at least 80 % must"},
-		{"the accepted output of prefixsum.u32 is wrong: 64 and 64 bytes", "the accepted output of chat.classify is wrong: 8 and 1 bytes"},
-		{"host 3 panicked at 1.5s/3/44: index out of range [5] with length 5", "host 4 panicked at 1m1.5s/30/4: index out of range [7] with length 1"},
-	} {
-		if abstract(c.a) != abstract(c.b) {
-			t.Errorf("these are of one kind:\n%s\n%s", abstract(c.a), abstract(c.b))
-		}
-	}
-	for _, c := range []struct{ a, b string }{
-		{"host 3 admitted operation 9f31a2c4d001, which the rules refuse: role: its author is guest in its past",
-			"host 3 admitted operation 9f31a2c4d001, which the rules refuse: clock: its clock is 4, its causes say 5"},
-		{"hosts 3 and 4 hold the same 5 operations of space 9f31a2c4d001 and differ in what is void", "host 3 does not list the void operations of space 9f31a2c4d001 in order"},
-	} {
-		if abstract(c.a) == abstract(c.b) {
-			t.Errorf("these are of two kinds: %s", abstract(c.a))
 		}
 	}
 }
@@ -182,7 +154,7 @@ func TestShrinkPlanted(t *testing.T) {
 			t.Fatal(err)
 		}
 		texts = append(texts, string(b))
-		if v, _ := s.Record.Verdict("delivery"); s.Why != "delivery: "+v.Why || strings.Contains(string(b), "host #") {
+		if v, _ := s.Record.Verdict("delivery"); s.Why != v.Why || strings.Contains(string(b), "host #") {
 			t.Errorf("the reason is %q, want the verdict %q, unmasked in the plan too:\n%s", s.Why, v.Why, b)
 		}
 		again, err := scenarios.ReadPlan("shrunk", b)

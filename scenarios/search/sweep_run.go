@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"runtime/debug"
+	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -101,7 +102,7 @@ func (w *SweepOptions) RunOne(ctx context.Context, n int, r Recipe) (run *SweepR
 		return nil, run.Took, away, nil
 	case errors.As(err, new(simulatorPanic)):
 		run.Outcome, run.Checker, run.Why = results.Fail, Panic, err.Error()
-		run.Sort = sortOf(run)
+		run.Sort = groupKey(run.Outcome, Failures(PanicRecord(run.Why))[0])
 		return run, run.Took, away, nil
 	case err != nil && plain:
 		return nil, run.Took, away, err
@@ -169,7 +170,29 @@ func Do(s scenarios.Scenario, set scenarios.Settings) (o *scenarios.Outcome, err
 	return scenarios.Run(s, set)
 }
 
-// sortOf names what failed and why, figures apart, so that one bug found often is one sort.
+// sortOf returns the key under which a sweep groups a run that did not pass, so that a bug that is found often is
+// reported once.
 func sortOf(r *SweepRun) string {
-	return fmt.Sprintf("%s %s: %.160s", r.Outcome, r.Checker, abstract(r.Why))
+	kind := Kind{Checker: r.Checker}
+	if rec := r.Record; rec != nil {
+		if v, ok := rec.Failure(r.Checker); ok {
+			kind.Reason = v.FirstViolation().Property
+		} else if k, ok := problemKind(rec); ok && r.Checker == "run" {
+			kind = k
+		}
+	}
+	return groupKey(r.Outcome, kind)
+}
+
+// groupKey encodes an outcome and a kind, as in "fail panic: node/node.go:12". The history and the fleet store it.
+func groupKey(o results.Outcome, k Kind) string { return string(o) + " " + k.String() }
+
+// Kind decodes the kind of the run's failure from Sort. It is available after the record has been released.
+func (r *SweepRun) Kind() Kind {
+	_, kind, _ := strings.Cut(r.Sort, " ")
+	if checker, reason, ok := strings.Cut(kind, ": "); ok {
+		return Kind{checker, reason}
+	}
+	checker, _, _ := strings.Cut(kind, "/")
+	return KindOf(checker, kind)
 }

@@ -4,9 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/netsim"
@@ -49,13 +47,14 @@ type moment struct {
 }
 
 type verdictAnswer struct {
-	Checker string `json:"checker"`
-	Outcome string `json:"outcome"`
-	Grade   string `json:"grade"` // the outcome, with the scenario's expectations weighed in
-	Why     string `json:"why"`
-	At      int64  `json:"at"`
-	Event   string `json:"event,omitempty"` // the key of its step
-	Host    int    `json:"host,omitempty"`  // that took it
+	Checker  string `json:"checker"`
+	Property string `json:"property,omitempty"` // id of the first violated property
+	Outcome  string `json:"outcome"`
+	Grade    string `json:"grade"` // the outcome, with the scenario's expectations weighed in
+	Why      string `json:"why"`
+	At       int64  `json:"at"`
+	Event    string `json:"event,omitempty"` // the key of its step
+	Host     int    `json:"host,omitempty"`  // that took it
 }
 
 type faultAnswer struct {
@@ -115,8 +114,8 @@ func (v *Viewer) describe(name string, r *results.Record, plan *scenarios.PlanFi
 	}
 	grades := r.Grades()
 	for i, x := range r.Verdicts {
-		a := verdictAnswer{Checker: x.Checker, Outcome: string(x.Outcome), Grade: string(grades[i].Outcome), Why: x.Why, At: int64(x.At)}
-		if err := v.place(&a, x.Event); err != nil {
+		a := verdictAnswer{Checker: x.Checker, Property: x.FirstViolation().Property, Outcome: string(x.Outcome), Grade: string(grades[i].Outcome), Why: x.Why, At: int64(x.At)}
+		if err := v.place(&a, x.FirstViolation()); err != nil {
 			return err
 		}
 		v.run.Verdicts = append(v.run.Verdicts, a)
@@ -199,20 +198,16 @@ func window(f results.Fault) faultAnswer {
 	return a
 }
 
-// hostNamed is the form in which checkers name hosts.
-var hostNamed = regexp.MustCompile(`\bhosts? (\d+)\b`)
-
-// place finds the host that took the event which a verdict names.
-func (v *Viewer) place(a *verdictAnswer, event string) error {
+// place finds the host and the step of a violation. Without an event, the host is the first that the violation names.
+func (v *Viewer) place(a *verdictAnswer, x results.Violation) error {
+	event := x.Event
 	if i := strings.LastIndexByte(event, '.'); i > strings.LastIndexByte(event, '/') {
 		event = event[:i]
 	}
 	key, err := sim.ParseKey(event)
-	if err != nil { // it names none; its words name the host where it went wrong first
-		if m := hostNamed.FindStringSubmatch(a.Why); m != nil && a.At > 0 {
-			if n, err := strconv.Atoi(m[1]); err == nil && n > 0 && n <= v.run.Nodes {
-				a.Host = n
-			}
+	if err != nil {
+		if len(x.Hosts) > 0 && x.Hosts[0] > 0 && x.Hosts[0] <= v.run.Nodes {
+			a.Host = x.Hosts[0]
 		}
 		return nil
 	}

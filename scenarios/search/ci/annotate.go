@@ -47,7 +47,7 @@ func (r *Report) Annotations() (list []Annotation) {
 	}
 	for i := range r.Known {
 		f := &r.Known[i]
-		a := Annotation{Level: "notice", Title: fmt.Sprintf("known: %s in %s", f.Known.Checker, f.Known.Scenario), File: beside(f.Known.File), Line: f.Known.Line, Text: f.String() + "\n" + f.Known.Reason}
+		a := Annotation{Level: "notice", Title: fmt.Sprintf("known: %s in %s", f.Known.subject(), f.Known.Scenario), File: beside(f.Known.File), Line: f.Known.Line, Text: f.String() + "\n" + f.Known.Reason}
 		if f.Stale() || f.Expired {
 			a.Level = "warning"
 		}

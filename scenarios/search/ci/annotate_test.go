@@ -44,7 +44,7 @@ func report(t *testing.T) *Report {
 	return &Report{
 		Commit: "0123456789", Seed: 5, Nodes: 60, Finds: []*Find{f}, Untold: 1, Swept: true,
 		Plans:     []Trial{{Name: "a-plan.yaml", File: "a-plan.yaml", Outcome: results.Fail, Why: "x", Known: map[string]string{"compute": "known"}}},
-		Scenarios: []Trial{{Name: "canary@1", Outcome: results.Pass}, {Name: "late@2", Outcome: results.Unknown, Why: cutBudget}},
+		Scenarios: []Trial{{Name: "canary@1", Outcome: results.Pass}, {Name: "late@2", Outcome: results.Unknown, Why: cutBudget, unfinished: true}},
 		Sweep:     search.SweepSummary{Runs: 3, Tally: map[results.Outcome]int{results.Pass: 2, results.Fail: 1}},
 		Known:     []Fate{{Known: known(2, "compute"), Failed: 1}, {Known: known(7, "policy"), Passed: 3}, {Known: known(12, "delivery"), Expired: true, Failed: 1}},
 		Left:      []string{"late@2: " + cutBudget},

@@ -36,33 +36,31 @@ func (f *Fate) String() string {
 	return "no run matched this entry"
 }
 
-// excuse says why a checker's failure does not count; empty where it does.
-func (r *runner) excuse(checker, scenario string, seed uint64) string {
+// excuse returns why a failure does not count, or "" if it does.
+func (r *runner) excuse(kind search.Kind, scenario string, seed uint64) string {
+	return r.matchingEntry(kind, scenario, seed, false)
+}
+
+// excusedOnce describes the entry that would excuse a failure had it not expired, or returns "" if there is none.
+func (r *runner) excusedOnce(kind search.Kind, scenario string, seed uint64) string {
+	return r.matchingEntry(kind, scenario, seed, true)
+}
+
+func (r *runner) matchingEntry(kind search.Kind, scenario string, seed uint64, expired bool) string {
 	for _, f := range r.fates {
-		if k := f.Known; !f.Expired && k.Checker == checker && k.covers(scenario, seed) {
+		if k := f.Known; f.Expired == expired && k.matches(kind) && k.covers(scenario, seed) {
 			return fmt.Sprintf("known until %s: %s (%s:%d)", k.Expiry.Format(time.DateOnly), k.Reason, k.File, k.Line)
 		}
 	}
 	return ""
 }
 
-// excusedOnce says which entry would excuse a failure, had it not expired.
-func (r *runner) excusedOnce(checker, scenario string, seed uint64) string {
-	for _, f := range r.fates {
-		if k := f.Known; f.Expired && k.Checker == checker && k.covers(scenario, seed) {
-			return fmt.Sprintf("known until %s: %s (%s:%d)", k.Expiry.Format(time.DateOnly), k.Reason, k.File, k.Line)
-		}
-	}
-	return ""
-}
-
-// tried notes for each entry that speaks of a run whether it failed so. A run that was cut says nothing.
+// tried counts a run for each entry that covers it, as failed or passed. A run that was cut short cannot pass.
 func (r *runner) tried(kinds []search.Kind, rec *results.Record, scenario string, seed uint64) {
 	for i := range r.fates {
-		k := r.fates[i].Known
-		switch failed := slices.ContainsFunc(kinds, func(x search.Kind) bool { return x.Checker == k.Checker }); {
+		switch k := r.fates[i].Known; {
 		case !k.covers(scenario, seed):
-		case failed:
+		case slices.ContainsFunc(kinds, k.matches):
 			r.fates[i].Failed++
 		case rec.Cut == "":
 			r.fates[i].Passed++

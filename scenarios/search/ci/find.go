@@ -85,7 +85,7 @@ func telling(kinds []search.Kind, rec *results.Record) []search.Kind {
 		return kinds
 	}
 	at := func(k search.Kind) results.Seconds {
-		if v, ok := rec.Verdict(k.Checker); ok {
+		if v, ok := verdictOf(k, rec); ok {
 			return v.At
 		}
 		return 0 // a panic, or what no checker owns
@@ -107,7 +107,7 @@ func (r *runner) consider(kinds []search.Kind, f *Find, scenario string, seed ui
 	f.Kind, f.Times, f.CPU = kinds[i], 1, scenarios.CPUTime()-r.cpu
 	for _, k := range kinds {
 		if k != f.Kind {
-			f.Also, f.also = append(f.Also, k), append(f.also, results.Attribute(k.Checker, reasonOf(k, rec)))
+			f.Also, f.also = append(f.Also, k), append(f.also, reasonOf(k, rec))
 		}
 		if r.seen[k] == nil {
 			r.seen[k] = f
@@ -118,11 +118,11 @@ func (r *runner) consider(kinds []search.Kind, f *Find, scenario string, seed ui
 		return f, nil
 	}
 	if rec != nil {
-		if v, ok := rec.Verdict(f.Kind.Checker); ok {
+		if v, ok := verdictOf(f.Kind, rec); ok {
 			f.Why = v.Why
 		}
 	}
-	f.Expired = r.excusedOnce(f.Kind.Checker, scenario, seed)
+	f.Expired = r.excusedOnce(f.Kind, scenario, seed)
 	f.Name = r.name(fmt.Sprintf("%s-%s-%d", f.Kind.Checker, scenario, seed))
 	r.report.Finds = append(r.report.Finds, f)
 	err := r.study(f, plan, rec)
@@ -132,16 +132,19 @@ func (r *runner) consider(kinds []search.Kind, f *Find, scenario string, seed ui
 	return f, err
 }
 
-// reasonOf returns the unmasked reason of a run's failure.
+// verdictOf returns the verdict of a failure's checker, focused on the failure's property.
+func verdictOf(k search.Kind, rec *results.Record) (results.Verdict, bool) {
+	v, ok := rec.Verdict(k.Checker)
+	v, _ = v.Focus(k.Reason)
+	return v, ok
+}
+
+// reasonOf returns the message of a run's failure, or only its kind if the run left no record.
 func reasonOf(k search.Kind, rec *results.Record) string {
 	if rec == nil {
-		return k.Reason
+		return k.String()
 	}
-	if v, ok := rec.Verdict(k.Checker); ok {
-		return v.Why
-	}
-	why, _, _ := strings.Cut(rec.Why, "\n") // a stack trace may follow
-	return why
+	return k.Why(rec)
 }
 
 // name makes a name of a folder, unlike all before it.
@@ -171,10 +174,10 @@ func (r *runner) study(f *Find, text []byte, rec *results.Record) error {
 	switch {
 	case share < 0:
 		f.Unshrunk = spentFinds
-	case !slices.Contains(search.Failures(rec), f.Kind):
+	case !slices.ContainsFunc(search.Failures(rec), func(k search.Kind) bool { return k.Checker == f.Kind.Checker }):
 		f.Unshrunk = "only a failed check, a panic or an invalid run can be shrunk"
 	default:
-		if plan, err = r.shrink(f, whole, search.Shrinking{Checker: f.Kind.Checker, Was: rec}, share); err != nil {
+		if plan, err = r.shrink(f, whole, search.Shrinking{Checker: f.Kind.Name(), Was: rec}, share); err != nil {
 			return err
 		}
 	}
@@ -239,6 +242,9 @@ func (r *runner) explain(f *Find, plan *scenarios.PlanFile, rec *results.Record,
 	ctx, cancel := within(r.ctx, share/3)
 	defer cancel()
 	o := explain.Options{Checker: f.Kind.Checker, Parted: f.parted, Moments: moments, Tries: tries, Jobs: r.Jobs}
+	if v, ok := rec.Failure(f.Kind.Checker); ok && v.FirstViolation().Property != f.Kind.Reason {
+		o.Checker = f.Kind.Name() // an earlier violation of this checker is a known failure
+	}
 	if f.parted != nil || share > 0 && time.Duration(rec.Cost.Wall)*moments*tries/time.Duration(r.Jobs) > share/6 {
 		o.Moments = 0
 	}

@@ -1,6 +1,7 @@
 package ci
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"github.com/goccy/go-yaml/ast"
 
 	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
 // Known is a failure that is known and not yet mended: runs of the scenario with such a seed may fail by the checker, up to
@@ -19,6 +21,7 @@ type Known struct {
 	Scenario string // its name, the file name of a kept plan without .yaml, or drawn
 	Seeds    Seeds
 	Checker  string
+	Property string // id of the one property of the checker that may be violated; empty is any
 	Reason   string
 	Expiry   time.Time // the last day, at midnight UTC
 
@@ -63,11 +66,19 @@ func (k *Known) covers(scenario string, seed uint64) bool {
 	return k.Scenario == scenario && seed >= k.Seeds.First && seed <= k.Seeds.Last
 }
 
+// matches reports whether the entry is about a kind of failure.
+func (k *Known) matches(kind search.Kind) bool {
+	return k.Checker == kind.Checker && (k.Property == "" || k.Property == kind.Reason)
+}
+
+// subject returns the entry's property, or else its checker.
+func (k *Known) subject() string { return cmp.Or(k.Property, k.Checker) }
+
 // Expired tells whether the entry excuses nothing any more.
 func (k *Known) Expired(today time.Time) bool { return !today.UTC().Before(k.Expiry.AddDate(0, 0, 1)) }
 
 func (k *Known) String() string {
-	return fmt.Sprintf("%s of %s, seeds %s, until %s: %s", k.Checker, k.Scenario, k.Seeds, k.Expiry.Format(time.DateOnly), k.Reason)
+	return fmt.Sprintf("%s of %s, seeds %s, until %s: %s", k.subject(), k.Scenario, k.Seeds, k.Expiry.Format(time.DateOnly), k.Reason)
 }
 
 // Bounds of a file of known failures.
@@ -129,7 +140,7 @@ func parseKnown(file string, b []byte, names, checkers []string) (list []Known, 
 func knownEntry(entry ast.MapNode, file string, names, checkers []string) (k Known, err error) {
 	k.File = file
 	fields := []string{"scenario", "seeds", "checker", "reason", "expiry"}
-	seen := map[string]bool{}
+	seen, propertyLine := map[string]bool{}, 0
 	for it := entry.MapRange(); it.Next(); {
 		name, line := it.Key().String(), it.Key().GetToken().Position.Line
 		fail := func(format string, args ...any) (Known, error) {
@@ -140,8 +151,8 @@ func knownEntry(entry ast.MapNode, file string, names, checkers []string) (k Kno
 		}
 		text, ok := scalar(it.Value())
 		switch {
-		case !slices.Contains(fields, name):
-			return fail("unknown field; an entry has %s", strings.Join(fields, ", "))
+		case !slices.Contains(fields, name) && name != "property":
+			return fail("unknown field; an entry has %s, and optionally property", strings.Join(fields, ", "))
 		case seen[name]:
 			return fail("the field is given twice")
 		case !ok || strings.TrimSpace(text) == "":
@@ -161,6 +172,8 @@ func knownEntry(entry ast.MapNode, file string, names, checkers []string) (k Kno
 			if k.Checker = text; !slices.Contains(checkers, text) {
 				return fail("%q is not one of %s", text, strings.Join(checkers, ", "))
 			}
+		case "property":
+			k.Property, propertyLine = text, line
 		case "reason":
 			k.Reason = strings.Join(strings.Fields(text), " ")
 		case "expiry":
@@ -172,6 +185,11 @@ func knownEntry(entry ast.MapNode, file string, names, checkers []string) (k Kno
 	for _, name := range fields {
 		if !seen[name] {
 			return k, fmt.Errorf("%s:%d: %s: missing; every entry has %s", file, max(1, k.Line), name, strings.Join(fields, ", "))
+		}
+	}
+	if k.Property != "" {
+		if ids := search.PropertiesOf(k.Checker); !slices.Contains(ids, k.Property) {
+			return k, fmt.Errorf("%s:%d: property: %q is not one of the properties of %s: %v", file, propertyLine, k.Property, k.Checker, ids)
 		}
 	}
 	return k, nil

@@ -6,6 +6,9 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
 const knownText = `# a comment
@@ -69,6 +72,7 @@ func TestKnownMistakes(t *testing.T) {
 		{"seeds: 1..50", "seeds: 50..1", `:3: seeds: "50..1" is not a range of seeds: write 7, 1..50 or all`},
 		{"scenario: canary", "scenario: canaries", `:2: scenario: there is no scenario or regression plan "canaries"; there are canary`},
 		{"checker: compute", "checker: computer", `:4: checker: "computer" is not one of convergence`},
+		{"checker: compute", "checker: bounds\n  property: bounds/none", `:5: property: "bounds/none" is not one of the properties of bounds: [bounds/`},
 		{"expiry: 2026-03-31", "expiry: next year", `:8: expiry: "next year" is not a date: write it as 2026-12-31`},
 		{"  expiry: 2026-03-31\n", "", `:2: expiry: missing`},
 		{"checker: compute", "judge: compute", ":4: judge: unknown field; an entry has scenario, seeds, checker, reason, expiry"},
@@ -83,6 +87,35 @@ func TestKnownMistakes(t *testing.T) {
 	} {
 		if _, err := readKnown(t, strings.Replace(knownText, c.old, c.new, 1)); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%q: %v; want %q", c.new, err, c.want)
+		}
+	}
+}
+
+// TestKnownProperty checks that an entry with a property excuses that property and no other of its checker.
+func TestKnownProperty(t *testing.T) {
+	ids := search.PropertiesOf("signaling")
+	known, other := ids[0], ids[1]
+	list, err := readKnown(t, "- {scenario: canary, seeds: all, checker: signaling, property: "+known+", reason: x, expiry: 2026-04-01}")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		violated []string
+		want     string // the failure that counts
+		failed   int
+	}{{[]string{known}, "", 1}, {[]string{other}, other, 0}, {[]string{known, other}, other, 1}, {[]string{other, known}, other, 1}} {
+		v := results.Verdict{Checker: "signaling", Outcome: results.Fail}
+		for _, id := range c.violated {
+			v.Violations = append(v.Violations, results.Violation{Property: id})
+		}
+		r := &runner{fates: []Fate{{Known: &list[0]}}}
+		kinds, excused := r.weigh(&results.Record{Outcome: results.Fail, Verdicts: []results.Verdict{v}}, "canary", 1)
+		got := ""
+		for _, k := range kinds {
+			got += k.Reason
+		}
+		if got != c.want || (len(excused) == 1) != (c.want == "") || r.fates[0].Failed != c.failed {
+			t.Errorf("%v: %q counts, want %q; excused %v; %+v", c.violated, got, c.want, excused, r.fates[0])
 		}
 	}
 }

@@ -29,7 +29,8 @@ type Trial struct {
 	Known    map[string]string // by checker, why its failure does not count
 	Find     *Find
 
-	plan []byte
+	plan       []byte
+	unfinished bool // ci stopped it or never started it; Why says why
 }
 
 // Excused tells whether all that is wrong with it is known.
@@ -192,7 +193,7 @@ func (r *runner) all(runs []Trial, first int, do func(i int, set scenarios.Setti
 // left says of runs that were not let to their end that they are still to be done.
 func (r *runner) left(runs []Trial) {
 	for i := range runs {
-		if runs[i].wasCut() {
+		if runs[i].unfinished {
 			r.report.Left = append(r.report.Left, runs[i].leftEntry())
 		}
 	}
@@ -206,10 +207,10 @@ func (r *runner) one(run *Trial, do func(scenarios.Settings) (*scenarios.Outcome
 	run.Outcome = results.Unknown
 	switch {
 	case r.ctx.Err() != nil:
-		run.Why = cutInterrupted
+		run.Why, run.unfinished = cutInterrupted, true
 		return nil
 	case r.time.over():
-		run.Why = cutBudget
+		run.Why, run.unfinished = cutBudget, true
 		return nil
 	}
 	share := r.time.run()
@@ -247,7 +248,7 @@ func (r *runner) one(run *Trial, do func(scenarios.Settings) (*scenarios.Outcome
 		case e := <-done:
 			if e.err != nil {
 				if why := cut(); why != "" {
-					run.Why = why
+					run.Why, run.unfinished = why, true
 					return nil
 				}
 				return e.err
@@ -271,8 +272,7 @@ func (r *runner) one(run *Trial, do func(scenarios.Settings) (*scenarios.Outcome
 func attempt(do func(scenarios.Settings) (*scenarios.Outcome, error), set scenarios.Settings) (r *results.Record, err error) {
 	defer func() {
 		if x := recover(); x != nil {
-			why := fmt.Sprintf("the simulator panicked at once: %v\n%s", x, debug.Stack())
-			r, err = &results.Record{Outcome: results.Fail, Why: why, Broke: why}, nil
+			r, err = search.PanicRecord(fmt.Sprintf("the simulator panicked: %v\n%s", x, debug.Stack())), nil
 		}
 	}()
 	o, err := do(set)
@@ -288,7 +288,7 @@ func (r *runner) grade(run *Trial, cut string) {
 	g := run.Record.Grade()
 	run.Outcome, run.Why = g.Outcome, g.Why
 	if g.Outcome == results.Unknown && cut != "" {
-		run.Why = cut
+		run.Why, run.unfinished = cut, true
 		return
 	}
 	if g.Outcome != results.Pass && g.Name != "run" {
@@ -305,23 +305,39 @@ func kindsOf(r *results.Record) []search.Kind {
 	}
 	kinds := slices.DeleteFunc(search.Failures(r), func(k search.Kind) bool { return slices.Contains(r.Expect, "fail "+k.Checker) })
 	if len(kinds) == 0 {
-		kinds = append(kinds, search.KindOf(g.Name, g.Why))
+		kinds = append(kinds, withOutcome(search.Kind{Checker: g.Name}, g.Outcome))
 	}
 	return kinds
 }
 
-// weigh takes out of a run's failures those that are known, and notes what became of the entries that speak of it.
+// withOutcome keeps a checker's vacuous and unknown outcomes apart from each other and from its failure.
+func withOutcome(k search.Kind, o results.Outcome) search.Kind {
+	if k.Reason == "" && o != results.Fail {
+		k.Reason = string(o)
+	}
+	return k
+}
+
+// weigh separates a run's failures into new and known ones, and counts the run for the entries that cover it. A checker
+// is excused only if each property that it found violated is; otherwise the first that is not becomes its failure.
 func (r *runner) weigh(rec *results.Record, scenario string, seed uint64) (kinds []search.Kind, known map[string]string) {
-	all := kindsOf(rec)
-	for _, k := range all {
-		if why := r.excuse(k.Checker, scenario, seed); why != "" {
-			if known == nil {
-				known = map[string]string{}
+	var all []search.Kind
+	for _, first := range kindsOf(rec) {
+		violated := []search.Kind{first}
+		if v, ok := rec.Failure(first.Checker); ok && len(v.Violations) > 1 {
+			for _, x := range v.Violations[1:] {
+				violated = append(violated, search.Kind{Checker: v.Checker, Reason: x.Property})
 			}
-			known[k.Checker] = why
+		}
+		all = append(all, violated...)
+		if i := slices.IndexFunc(violated, func(k search.Kind) bool { return r.excuse(k, scenario, seed) == "" }); i >= 0 {
+			kinds = append(kinds, violated[i])
 			continue
 		}
-		kinds = append(kinds, k)
+		if known == nil {
+			known = map[string]string{}
+		}
+		known[first.Checker] = r.excuse(first, scenario, seed)
 	}
 	r.tried(all, rec, scenario, seed)
 	return kinds, known

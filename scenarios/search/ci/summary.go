@@ -43,7 +43,7 @@ func (r *Report) Markdown() string {
 	if len(r.Known) > 0 {
 		b.WriteString("\n## Known failures\n\n| entry | failure | reason | status |\n|---|---|---|---|\n")
 		for _, f := range r.Known {
-			fmt.Fprintf(&b, "| %s:%d | %s in %s, seeds %s | %s | %s |\n", cell(f.Known.File), f.Known.Line, f.Known.Checker, cell(f.Known.Scenario), f.Known.Seeds, cell(f.Known.Reason), cell(f.String()))
+			fmt.Fprintf(&b, "| %s:%d | %s in %s, seeds %s | %s | %s |\n", cell(f.Known.File), f.Known.Line, f.Known.subject(), cell(f.Known.Scenario), f.Known.Seeds, cell(f.Known.Reason), cell(f.String()))
 		}
 	}
 	if len(r.Left) > 0 {
@@ -62,7 +62,7 @@ func (r *Report) notGreen(b *strings.Builder) {
 	for _, list := range [][]Trial{r.Plans, r.Scenarios} {
 		for i := range list {
 			run := &list[i]
-			if run.Outcome == results.Pass || run.wasCut() {
+			if run.Outcome == results.Pass || run.unfinished {
 				continue
 			}
 			why := run.Why

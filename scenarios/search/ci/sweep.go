@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -105,10 +104,10 @@ func (r *runner) sweepFound(s search.SweepRun) error {
 	if r.Line != nil {
 		f.Line = r.Line(r.report.Seed, s.Recipe)
 	}
-	first, _, _ := strings.Cut(s.Why, "\n") // of a panic of the simulator its stack follows
-	kinds := []search.Kind{search.KindOf(s.Checker, first)}
+	kinds := []search.Kind{withOutcome(s.Kind(), s.Outcome)}
 	if s.Dir == "" || s.Checker == "determinism" { // one of many of its sort, or a run that is as it should be but for its twin
-		if r.excuse(s.Checker, s.Scenario, s.Seed) != "" {
+		// An entry may also name a panic or an invalid run by the grade's name, "run".
+		if r.excuse(kinds[0], s.Scenario, s.Seed) != "" || r.excuse(search.Kind{Checker: s.Checker}, s.Scenario, s.Seed) != "" {
 			r.report.Excused++
 			return nil
 		}

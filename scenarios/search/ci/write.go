@@ -41,7 +41,7 @@ func (r *Report) Text() string {
 	var b strings.Builder
 	for _, list := range [][]Trial{r.Plans, r.Scenarios} {
 		for i := range list {
-			if t := &list[i]; t.Outcome != results.Pass && !t.Excused() && !t.wasCut() {
+			if t := &list[i]; t.Outcome != results.Pass && !t.Excused() && !t.unfinished {
 				b.WriteString(results.Row(fmt.Sprintf("  %-7s ", t.Outcome), t.Name+": "+t.Why))
 			}
 		}
@@ -59,7 +59,7 @@ func (r *Report) Text() string {
 	}
 	for i := range r.Known {
 		f := &r.Known[i]
-		b.WriteString(results.Row("known   ", fmt.Sprintf("%s:%d: %s in %s: %s", f.Known.File, f.Known.Line, f.Known.Checker, f.Known.Scenario, f)))
+		b.WriteString(results.Row("known   ", fmt.Sprintf("%s:%d: %s in %s: %s", f.Known.File, f.Known.Line, f.Known.subject(), f.Known.Scenario, f)))
 	}
 	if len(r.Left) > 0 {
 		b.WriteString(results.Row("undone  ", r.unfinished()))
@@ -78,7 +78,7 @@ func (r *Report) unfinished() string {
 	}{{"plan", r.Plans}, {"scenario", r.Scenarios}} {
 		n := 0
 		for i := range phase.runs {
-			if run := &phase.runs[i]; run.wasCut() {
+			if run := &phase.runs[i]; run.unfinished {
 				n++
 				counted[run.leftEntry()] = true
 				reasons = append(reasons, run.Why)
@@ -140,14 +140,10 @@ func (run *Trial) word() string {
 		return "as expected"
 	case run.Excused():
 		return "known"
-	case run.wasCut():
+	case run.unfinished:
 		return wordCut
 	}
 	return string(run.Outcome)
-}
-
-func (run *Trial) wasCut() bool {
-	return run.Outcome == results.Unknown && slices.Contains([]string{cutInterrupted, cutBudget, cutShare}, run.Why)
 }
 
 func sortedValues(m map[string]string) []string {

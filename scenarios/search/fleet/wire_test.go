@@ -11,7 +11,7 @@ import (
 
 func goodResult() result {
 	return result{Session: "s1", Number: 17, Recipe: "3+17", Worker: "host.example/4711", Scenario: "drawn", Seed: 1 << 51, Nodes: 8, Outcome: results.Fail, Checker: "policy",
-		Why: "host 3 is blamed", Sort: "fail policy: host # is blamed", Digest: strings.Repeat("0f", 16), Events: 9, Virtual: time.Minute, Took: time.Second, Spent: time.Second,
+		Why: "host 3 is blamed", Sort: "fail policy/blame", Digest: strings.Repeat("0f", 16), Events: 9, Virtual: time.Minute, Took: time.Second, Spent: time.Second,
 		Names: []string{"a ×1", "b ×4"}, Data: []results.File{{Name: "x.gz", SHA256: strings.Repeat("ab", 32)}}, Find: "run-17-s1-1"}
 }
 

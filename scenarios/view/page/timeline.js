@@ -70,7 +70,7 @@ export class Timeline {
   summary(failing) {
     const r = this.run;
     return `${seconds(r.end)} of virtual time, quiet period from ${seconds(r.calm)}; ${plural(r.faults.length, 'fault window')}; `
-      + (failing.length ? failing.map(v => `${v.checker} fails at ${seconds(v.at)}`).join(', ') : 'no checker fails');
+      + (failing.length ? failing.map(v => `${v.property || v.checker} fails at ${seconds(v.at)}`).join(', ') : 'no checker fails');
   }
 
   move(at) {

@@ -119,7 +119,7 @@ func plants() []planted {
 			}
 			s.Everyone(s.ByzantineOp("send_message", nil, node))
 		}},
-		{"a set without a cause", "convergence", "gap: its cause", nil, func(s *checktest.Fixture) {
+		{"a set without a cause", "convergence", "gap: its parent", nil, func(s *checktest.Fixture) {
 			w := s.Message(3, "a cause")
 			s.Message(4, "an effect")
 			delete(s.Peers[1].IDs, w.ID)

@@ -37,16 +37,16 @@ func violationCases() []violationCase {
 		{"a stranger's message", "policy/authorized-admission", 1, "its author is a stranger", func(s *checktest.Fixture) {
 			s.Everyone(optest.NewSigner("nobody").Write(s.Space, "send_message", nil, []any{node}, s.Heads...))
 		}},
-		{"a member's grant", "policy/authorized-admission", 1, "its author is member in its past and changes rights", func(s *checktest.Fixture) {
+		{"a member's grant", "policy/authorized-admission", 1, "its author is member in its causal past and changes rights", func(s *checktest.Fixture) {
 			s.Everyone(s.ByzantineOp("rights.grant", optest.Grant(model.RoleAdmin, s.Signers[5])))
 		}},
-		{"an admin who makes admins", "policy/authorized-admission", 1, "its author is admin in its past and reaches for", func(s *checktest.Fixture) {
+		{"an admin who makes admins", "policy/authorized-admission", 1, "its author is admin in its causal past and may not manage", func(s *checktest.Fixture) {
 			s.Say(2, "grant", "rights.grant", optest.Grant(model.RoleAdmin, s.Signers[2]))
 		}},
-		{"an owner who makes owners", "policy/authorized-admission", 1, "its author is owner in its past and reaches for", func(s *checktest.Fixture) {
+		{"an owner who makes owners", "policy/authorized-admission", 1, "its author is owner in its causal past and may not manage", func(s *checktest.Fixture) {
 			s.Say(1, "grant", "rights.grant", optest.Grant(model.RoleOwner, s.Signers[2]))
 		}},
-		{"an admin who revokes the owner", "policy/authorized-admission", 1, "reaches for", func(s *checktest.Fixture) {
+		{"an admin who revokes the owner", "policy/authorized-admission", 1, "may not manage", func(s *checktest.Fixture) {
 			s.Say(2, "revoke", "rights.revoke", optest.Revoke(s.Signers[0]))
 		}},
 		{"a revoked member's message", "policy/authorized-admission", 1, "its author is a stranger", func(s *checktest.Fixture) {

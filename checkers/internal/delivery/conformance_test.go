@@ -101,15 +101,15 @@ func TestNeighboursOweAndWaste(t *testing.T) {
 			s.Now += time.Second
 			s.Packet(4, 3, 1, []byte{l.Version, 9})
 		}},
-		{"an accepted request without an operation", "durability", "and names no operation", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"an accepted request without an operation", "durability", "without naming an operation", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			s.Reply(3, s.Ask(3, map[string]any{"do": "send_message"}), step.Accepted, nil)
 		}},
-		{"a request that is accepted and then denied", "durability", "which it has answered otherwise", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"a request that is accepted and then denied", "durability", "which it had already answered differently", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			w, request := s.Message(3, "in"), s.Ask(3, map[string]any{"do": "send_message"})
 			s.Reply(3, request, step.Accepted, map[string]any{"op": w.ID[:]})
 			s.Reply(3, request, step.Denied, map[string]any{"why": "no"})
 		}},
-		{"an answer to nobody", "durability", "which nobody made", func(s *checktest.Fixture, l checktest.FrameWriter) {
+		{"an answer to nobody", "durability", "which no client made", func(s *checktest.Fixture, l checktest.FrameWriter) {
 			s.Reply(3, 1<<40, step.Shown, map[string]any{})
 		}},
 		{"a liar who asks", "durability", pass, func(s *checktest.Fixture, l checktest.FrameWriter) {

@@ -2,7 +2,7 @@ package model
 
 import "github.com/fxamacker/cbor/v2"
 
-// Arguments of the kinds of compute.
+// Arguments of the compute operations.
 type (
 	TaskArgs struct {
 		Kernel  string `cbor:"0,keyasint"`

@@ -8,42 +8,46 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 )
 
-// Limits of passes.
+// Limits of scoped grants.
 const (
 	MaxDelegates = 16
-	maxClauses   = 16 // and of names in each list of one
-	maxLineage   = 32
+	maxClauses   = 16 // also of the names in each list of a clause
+	maxAncestors = 32
 )
 
-// GrantTerms narrow a role.
+// GrantTerms restrict a granted role by time, epoch or policy.
 type GrantTerms struct {
 	_            struct{} `cbor:",toarray"`
 	Until, Epoch uint64
-	Policy       []permit
+	Policy       []policyClause
 }
 
-// permit is a clause of a policy; empty lists and a zero root are anything.
-type permit struct {
+// policyClause is one clause of a policy. An empty list or a zero root matches anything.
+type policyClause struct {
 	_                    struct{} `cbor:",toarray"`
 	Kinds, Types, Fields []string
 	Under                []byte
 }
 
+// Narrow reports whether the terms restrict anything.
 func (t *GrantTerms) Narrow() bool { return t.Until > 0 || t.Epoch > 0 || len(t.Policy) > 0 }
 
+// Equal reports whether two sets of terms are the same.
 func (t *GrantTerms) Equal(o *GrantTerms) bool {
-	return t.Until == o.Until && t.Epoch == o.Epoch && slices.EqualFunc(t.Policy, o.Policy, func(a, b permit) bool {
-		return slices.Equal(a.Kinds, b.Kinds) && slices.Equal(a.Types, b.Types) && slices.Equal(a.Fields, b.Fields) && a.root() == b.root()
+	return t.Until == o.Until && t.Epoch == o.Epoch && slices.EqualFunc(t.Policy, o.Policy, func(a, b policyClause) bool {
+		return slices.Equal(a.Kinds, b.Kinds) && slices.Equal(a.Types, b.Types) &&
+			slices.Equal(a.Fields, b.Fields) && a.root() == b.root()
 	})
 }
 
-func (c *permit) root() (e decode.ElementID) {
+func (c *policyClause) root() (e decode.ElementID) {
 	copy(e[:], c.Under)
 	return e
 }
 
-// terms tells whether they are well formed. The library takes null for anything, and the rules for nothing.
-func (s *shapes) terms(raw cbor.RawMessage) bool {
+// validTerms reports whether encoded terms are well-formed. The CBOR library accepts null for any type; the rules do
+// not.
+func (s *validator) validTerms(raw cbor.RawMessage) bool {
 	list := func(raw cbor.RawMessage, least, most int) (all []cbor.RawMessage, ok bool) {
 		ok = raw[0]>>5 == 4 && s.cbor.Unmarshal(raw, &all) == nil
 		return all, ok && len(all) >= least && len(all) <= most
@@ -55,81 +59,87 @@ func (s *shapes) terms(raw cbor.RawMessage) bool {
 	clauses, ok := list(parts[2], 0, maxClauses)
 	return ok && !slices.ContainsFunc(clauses, func(c cbor.RawMessage) bool {
 		parts, ok := list(c, 4, 4)
-		return !ok || !sized(s.cbor, parts[3], len(decode.ElementID{})) || slices.ContainsFunc(parts[:3], func(x cbor.RawMessage) bool {
+		if !ok || !isBytesOfSize(s.cbor, parts[3], len(decode.ElementID{})) {
+			return true
+		}
+		return slices.ContainsFunc(parts[:3], func(x cbor.RawMessage) bool {
 			names, ok := list(x, 0, maxClauses)
 			return !ok || slices.ContainsFunc(names, func(name cbor.RawMessage) bool { return !s.argument('t', name) })
 		})
 	})
 }
 
-// touch is a mutation as a policy sees it.
-type touch struct {
-	kind  string               // of the element; empty where the operation's past does not tell
-	typed bool                 // it does
-	field *string              // nil where it makes, deletes or moves
-	lines [][]decode.ElementID // of each element concerned: itself and its ancestors
+// mutationScope is what a policy sees of a mutation.
+type mutationScope struct {
+	kind     string               // the element's type, if the operation's causal past shows it
+	typed    bool                 // kind is known
+	field    *string              // nil for a creation, a deletion or a move
+	ancestry [][]decode.ElementID // for each affected element: itself and its ancestors
 }
 
-// touches lists what an operation with all its causes does: nothing where it is sealed, and what no clause covers where it is idle.
-func (b *History) touches(o *Operation) (all []touch) {
+// scopesOf lists the scopes of a resolved operation's mutations. A sealed operation has none, and one that changes
+// nothing has one that no restricting clause covers.
+func (b *History) scopesOf(o *Operation) (all []mutationScope) {
 	if o.Sealed != nil {
 		return nil
 	}
 	if o.ToSpec().Reading.Idle() {
-		return []touch{{lines: [][]decode.ElementID{nil}}}
+		return []mutationScope{{ancestry: [][]decode.ElementID{nil}}}
 	}
 	past := CausalClosure(slices.DeleteFunc(slices.Clone(o.Parents), func(c *Operation) bool { return c.Space != o.Space })...)
-	maker := func(e decode.ElementID) *Operation {
-		if x := b.Ops[decode.Key(e[:32])]; x == o || x != nil && x.Space == o.Space && x.Index >= 0 && x.Sealed == nil && past.Has(x.Index) {
+	creator := func(e decode.ElementID) *Operation {
+		x := b.Ops[decode.Key(e[:32])]
+		if x == o || x != nil && x.Space == o.Space && x.Index >= 0 && x.Sealed == nil && past.Has(x.Index) {
 			return x
 		}
 		return nil
 	}
 	for _, m := range b.Mutations(o) {
-		var t touch
-		concerned := b.ends(o, m)
+		var t mutationScope
+		affected := b.affectedElements(o, m)
 		if m.Code > DeleteElement && m.Code != MoveRelation {
 			t.field = new(string)
-			_ = b.CBOR.Unmarshal(m.Parts[2], t.field) // it is not idle
+			_ = b.CBOR.Unmarshal(m.Parts[2], t.field) // cannot fail, as the specs could read the operation
 		}
-		if made, ok := b.making(maker(concerned[0]), concerned[0]); ok {
+		if made, ok := b.findCreation(creator(affected[0]), affected[0]); ok {
 			t.typed = b.CBOR.Unmarshal(made.Parts[1], &t.kind) == nil
 		}
-		for _, e := range concerned {
-			line := []decode.ElementID{e}
-			for up := b.parent(maker(e), e); up != (decode.ElementID{}) && len(line) <= maxLineage; up = b.parent(maker(up), up) {
-				line = append(line, up)
+		for _, e := range affected {
+			ancestors := []decode.ElementID{e}
+			for up := b.parent(creator(e), e); up != (decode.ElementID{}) && len(ancestors) <= maxAncestors; up = b.parent(creator(up), up) {
+				ancestors = append(ancestors, up)
 			}
-			t.lines = append(t.lines, line)
+			t.ancestry = append(t.ancestry, ancestors)
 		}
 		all = append(all, t)
 	}
 	return all
 }
 
-// ends are the elements that a mutation concerns: what it makes or changes, then the target of a new relation, or the ends of a moved one.
-func (b *History) ends(o *Operation, m mutation) []decode.ElementID {
+// affectedElements returns the element that a mutation creates or changes, followed by the target of a new relation or
+// both ends of a moved one.
+func (b *History) affectedElements(o *Operation, m mutation) []decode.ElementID {
 	switch m.Code {
 	case CreateNode:
 		return []decode.ElementID{ElementOf(o, m.Index)}
 	case CreateRelation:
-		return []decode.ElementID{ElementOf(o, m.Index), b.named(o, m.Parts[3])}
+		return []decode.ElementID{ElementOf(o, m.Index), b.referenced(o, m.Parts[3])}
 	case MoveRelation:
-		return []decode.ElementID{b.named(o, m.Parts[1]), b.named(o, m.Parts[2]), b.named(o, m.Parts[3])}
+		return []decode.ElementID{b.referenced(o, m.Parts[1]), b.referenced(o, m.Parts[2]), b.referenced(o, m.Parts[3])}
 	}
-	return []decode.ElementID{b.named(o, m.Parts[1])}
+	return []decode.ElementID{b.referenced(o, m.Parts[1])}
 }
 
-// named is the element that an operation names in full, or by the number of its own mutation.
-func (b *History) named(o *Operation, raw cbor.RawMessage) decode.ElementID {
+// referenced returns the element that an operation names by its id, or by the index of one of its own mutations.
+func (b *History) referenced(o *Operation, raw cbor.RawMessage) decode.ElementID {
 	if own := 0; raw[0]>>5 == 0 && b.CBOR.Unmarshal(raw, &own) == nil {
 		return ElementOf(o, own)
 	}
 	return decode.ReferencedElement(raw)
 }
 
-// making finds the mutation by which an operation, if there is one, made an element.
-func (b *History) making(by *Operation, e decode.ElementID) (mutation, bool) {
+// findCreation returns the mutation with which an operation, which may be nil, created an element.
+func (b *History) findCreation(by *Operation, e decode.ElementID) (mutation, bool) {
 	if by != nil {
 		for _, m := range b.Mutations(by) {
 			if m.Code <= CreateRelation && ElementOf(by, m.Index) == e {
@@ -140,18 +150,20 @@ func (b *History) making(by *Operation, e decode.ElementID) (mutation, bool) {
 	return mutation{}, false
 }
 
-// parent is the source of a relation and, of a node, the first older element to which its maker related it; or zero.
+// parent returns the source of a relation or, for a node, the first older element to which the operation that created
+// it related it. It returns zero if there is none.
 func (b *History) parent(by *Operation, e decode.ElementID) decode.ElementID {
-	made, ok := b.making(by, e)
+	made, ok := b.findCreation(by, e)
 	if !ok {
 		return decode.ElementID{}
 	}
 	if made.Code == CreateRelation {
-		return b.named(by, made.Parts[2])
+		return b.referenced(by, made.Parts[2])
 	}
 	for _, m := range b.Mutations(by) {
 		for end := 2; end <= 3 && m.Code == CreateRelation; end++ {
-			if other := b.named(by, m.Parts[5-end]); b.named(by, m.Parts[end]) == e && (decode.Key(other[:32]) != by.ID || other[32] < e[32]) {
+			other := b.referenced(by, m.Parts[5-end])
+			if b.referenced(by, m.Parts[end]) == e && (decode.Key(other[:32]) != by.ID || other[32] < e[32]) {
 				return other
 			}
 		}
@@ -159,25 +171,28 @@ func (b *History) parent(by *Operation, e decode.ElementID) decode.ElementID {
 	return decode.ElementID{}
 }
 
-// permits tells whether an operation keeps to the terms' policy.
+// permits reports whether the terms' policy allows an operation.
 func (t *GrantTerms) permits(o *Operation) bool {
 	kind := o.Kind
 	if o.Sealed != nil {
 		kind = sealedKind
 	}
-	clauses := slices.DeleteFunc(slices.Clone(t.Policy), func(c permit) bool { return len(c.Kinds) > 0 && !slices.Contains(c.Kinds, kind) })
-	bare := func(c permit) bool { return c.covers(touch{lines: [][]decode.ElementID{nil}}) } // it names kinds alone
-	if len(t.Policy) == 0 || len(o.touches) == 0 {
-		return len(t.Policy) == 0 || slices.ContainsFunc(clauses, bare)
+	clauses := slices.DeleteFunc(slices.Clone(t.Policy), func(c policyClause) bool {
+		return len(c.Kinds) > 0 && !slices.Contains(c.Kinds, kind)
+	})
+	kindsOnly := func(c policyClause) bool { return c.covers(mutationScope{ancestry: [][]decode.ElementID{nil}}) }
+	if len(t.Policy) == 0 || len(o.scopes) == 0 {
+		return len(t.Policy) == 0 || slices.ContainsFunc(clauses, kindsOnly)
 	}
-	return !slices.ContainsFunc(o.touches, func(x touch) bool {
-		return !slices.ContainsFunc(clauses, func(c permit) bool { return !bare(c) && c.covers(x) })
+	return !slices.ContainsFunc(o.scopes, func(x mutationScope) bool {
+		return !slices.ContainsFunc(clauses, func(c policyClause) bool { return !kindsOnly(c) && c.covers(x) })
 	})
 }
 
-func (c *permit) covers(t touch) bool {
+func (c *policyClause) covers(t mutationScope) bool {
 	root := c.root()
 	return (len(c.Types) == 0 || t.typed && slices.Contains(c.Types, t.kind)) &&
 		(len(c.Fields) == 0 || t.field != nil && slices.Contains(c.Fields, *t.field)) &&
-		(root == decode.ElementID{} || !slices.ContainsFunc(t.lines, func(line []decode.ElementID) bool { return !slices.Contains(line, root) }))
+		(root == decode.ElementID{} ||
+			!slices.ContainsFunc(t.ancestry, func(ancestors []decode.ElementID) bool { return !slices.Contains(ancestors, root) }))
 }

@@ -34,7 +34,7 @@ func FuzzRightsArguments(f *testing.F) {
 		}
 		o := &Operation{Kind: d.Kind, Args: args, RawBody: d.Body(), Header: header{Schema: 1}}
 		var r *RightsOp
-		if b.unfit(o) == "" {
+		if b.argumentError(o) == "" {
 			if read, err := b.DecodeRightsOp(o); err == nil {
 				r = read
 			}
@@ -44,7 +44,7 @@ func FuzzRightsArguments(f *testing.F) {
 		}
 		want := GrantTerms{Until: c.Terms.Until, Epoch: c.Terms.Epoch}
 		for _, x := range c.Terms.Policy {
-			want.Policy = append(want.Policy, permit{Kinds: x.Kinds, Types: x.Types, Fields: x.Fields, Under: x.Under[:]})
+			want.Policy = append(want.Policy, policyClause{Kinds: x.Kinds, Types: x.Types, Fields: x.Fields, Under: x.Under[:]})
 		}
 		if ok && (!r.Terms.Equal(&want) || len(r.Named) != len(c.Who) || c.Who == nil && r.Tick != uint64(tick)) {
 			t.Fatalf("%s %x: the node reads %+v, the judge %+v", d.Kind, args, c, r)

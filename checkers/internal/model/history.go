@@ -16,56 +16,63 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// History is what all checkers know together: the operations with what follows from them, the requests of persons, and who
-// lost a disk. Every checker shows it every event; it takes each once. Operations are learned from the notes of their
-// authors and, where no honest host signed them, from the first honest host that holds them.
+// History is what the checkers of a run know together: the operations and what follows from them, the clients'
+// requests, and which hosts lost a disk. Every checker passes it every event, and it records each once. It learns an
+// operation from its author's note or, failing that, from the first honest host that has it.
 type History struct {
 	Truth       truth.Index
-	CBOR        cbor.DecMode // of what one operation or request says
-	WideCBOR    cbor.DecMode // of whole states and views, which hold many
-	Spaces      []*Space     // as in the Truth
+	CBOR        cbor.DecMode // for one operation or request
+	WideCBOR    cbor.DecMode // for whole states and views, which are larger
+	Spaces      []*Space     // in the order of Truth.Spaces
 	SpaceByID   map[decode.Key]*Space
 	Ops         map[decode.Key]*Operation
-	packs       []openedPack // read lately
-	PackReader  pack
-	Identities  map[decode.Key]bool       // identities known before the run; true for those of honest hosts alone
-	DeviceOwner map[decode.Key]decode.Key // of a device: the identity that certified it
+	packs       []openedPack // the most recently read
+	PackReader  packReader
+	Identities  map[decode.Key]bool       // those known before the run; true if only honest hosts have it
+	DeviceOwner map[decode.Key]decode.Key // by device: the identity that certified it
 
-	Seeds map[decode.Key]decode.Key // of identities
+	Seeds map[decode.Key]decode.Key // private keys, by identity
 
 	HasByzantine bool // some host is not honest
 
 	RequestByID        map[RequestID]*Request
 	Requests           []*Request
-	DiskLostAt         map[sim.HostID]time.Duration // when it was last found to have lost a disk with strict commits
-	HasStrictCommits   map[sim.HostID]bool          // has strict commits on its disk
-	CommitRefusedAt    map[sim.HostID]sim.Key       // when its disk last refused a commit
-	DiskFullAt         map[sim.HostID]sim.Key       // when it last did for want of room
-	SignedIn           map[sim.HostID]decode.Key    // whose identity the host has
-	device             map[sim.HostID]decode.Key    // with which it signed what is on its disk
+	DiskLostAt         map[sim.HostID]time.Duration // the last boot that found strict commits gone
+	HasStrictCommits   map[sim.HostID]bool          // the disk holds a strict commit
+	CommitRefusedAt    map[sim.HostID]sim.Key       // the last commit that the disk refused
+	DiskFullAt         map[sim.HostID]sim.Key       // the last one that it refused for lack of space
+	SignedIn           map[sim.HostID]decode.Key    // the identity that is signed in
+	device             map[sim.HostID]decode.Key    // the key that signed its saved operations
 	Lives              map[sim.HostID]uint32
 	DeviceChanges      []DeviceChange
 	PlacementProposals []*PlacementProposal
 
-	last        mark
-	LastNotedOp *Operation // of which the last note told; nil if of none that is known
+	last        eventKey
+	LastNotedOp *Operation // the subject of the last note; nil if unknown
 	snap        Snapshot
-	sets        [2]map[uint64][]*OpSet // the sets of the running snapshot, and of the one before
-	ReplyError  string                 // what is wrong with the reply that was seen last; empty if nothing is
+	sets        [2]map[uint64][]*OpSet // the sets of the current snapshot and of the previous one
+	ReplyError  string                 // a clause on what is wrong with the last reply, or ""
 }
 
-// mark identifies the last event that the book took.
-type mark struct {
+// eventKey identifies the last event that was recorded.
+type eventKey struct {
 	key   sim.Key
 	index int
 	kind  sim.Kinds
 	host  sim.HostID
 }
 
+// NewHistory returns a history that holds the genesis of each space.
 func NewHistory(t *truth.Truth) *History {
 	b := &History{
-		Truth: truth.Index{Truth: t}, CBOR: decode.NewDecMode(decode.MaxDepth+4, 1<<17), WideCBOR: decode.NewDecMode(64, math.MaxInt32), SpaceByID: map[decode.Key]*Space{}, Ops: map[decode.Key]*Operation{}, Identities: map[decode.Key]bool{},
-		DeviceOwner: map[decode.Key]decode.Key{}, Seeds: map[decode.Key]decode.Key{}, RequestByID: map[RequestID]*Request{}, DiskLostAt: map[sim.HostID]time.Duration{}, HasStrictCommits: map[sim.HostID]bool{}, CommitRefusedAt: map[sim.HostID]sim.Key{}, DiskFullAt: map[sim.HostID]sim.Key{}, SignedIn: map[sim.HostID]decode.Key{}, device: map[sim.HostID]decode.Key{},
+		Truth: truth.Index{Truth: t},
+		CBOR:  decode.NewDecMode(decode.MaxDepth+4, 1<<17), WideCBOR: decode.NewDecMode(64, math.MaxInt32),
+		SpaceByID: map[decode.Key]*Space{}, Ops: map[decode.Key]*Operation{}, RequestByID: map[RequestID]*Request{},
+		Identities: map[decode.Key]bool{}, DeviceOwner: map[decode.Key]decode.Key{},
+		Seeds:      map[decode.Key]decode.Key{},
+		DiskLostAt: map[sim.HostID]time.Duration{}, HasStrictCommits: map[sim.HostID]bool{},
+		CommitRefusedAt: map[sim.HostID]sim.Key{}, DiskFullAt: map[sim.HostID]sim.Key{},
+		SignedIn: map[sim.HostID]decode.Key{}, device: map[sim.HostID]decode.Key{},
 		Lives: map[sim.HostID]uint32{}, sets: [2]map[uint64][]*OpSet{{}, {}},
 	}
 	for i, s := range t.Spaces {
@@ -86,7 +93,7 @@ func NewHistory(t *truth.Truth) *History {
 		b.Identities[t.Hosts[i].Identity] = t.Hosts[i].Honest
 		b.Seeds[t.Hosts[i].Identity] = t.Hosts[i].Seed
 	}
-	for i := range t.Hosts { // an identity that a liar has too is not honest
+	for i := range t.Hosts { // an identity that a Byzantine host shares is not honest
 		if !t.Hosts[i].Honest {
 			b.Identities[t.Hosts[i].Identity], b.HasByzantine = false, true
 		}
@@ -95,37 +102,37 @@ func NewHistory(t *truth.Truth) *History {
 	return b
 }
 
-// WantedEvents are the events that the book must see, whoever shows them.
+// WantedEvents returns the kinds of events that every checker must pass to Record.
 func (b *History) WantedEvents() sim.Kinds {
 	return sim.OnNote | sim.OnRequest | sim.OnReply | sim.OnBoot | sim.OnCrash | sim.OnCommitted
 }
 
-// Record takes an event in, unless another checker has shown it already.
+// Record records an event, unless another checker has already passed it.
 func (b *History) Record(e *sim.Event) {
 	if m := &b.last; m.index == e.Index && m.key == e.Key && m.kind == e.Kind && m.host == e.Host {
 		return
 	}
-	b.last = mark{e.Key, e.Index, e.Kind, e.Host}
+	b.last = eventKey{e.Key, e.Index, e.Kind, e.Host}
 	honest := b.Truth.Host(e.Host).Honest
 	switch e.Kind {
 	case sim.OnNote:
 		switch n := e.Effect.(*step.Note); n.Kind {
 		case step.NoteAuthored:
-			b.authored(e, n, honest)
+			b.onAuthored(e, n, honest)
 		case step.NoteSaved:
 			if o := b.Ops[n.Op]; o != nil && o.Host == e.Host {
 				b.device[e.Host] = o.Chain.Device
 			}
 		}
 		b.LastNotedOp = b.Ops[e.Effect.(*step.Note).Op]
-		b.places(e, e.Effect.(*step.Note))
+		b.trackPlacements(e, e.Effect.(*step.Note))
 	case sim.OnRequest:
 		if honest {
-			b.request(e, e.Input.(*step.Request))
+			b.onRequest(e, e.Input.(*step.Request))
 		}
 	case sim.OnReply:
 		if honest {
-			b.reply(e, e.Effect.(*step.Reply))
+			b.onReply(e, e.Effect.(*step.Reply))
 		}
 	case sim.OnCommitted:
 		if in := e.Input.(*step.Committed); in.Err != 0 {
@@ -137,7 +144,7 @@ func (b *History) Record(e *sim.Event) {
 			b.HasStrictCommits[e.Host] = true
 		}
 	case sim.OnBoot:
-		b.down(e.Host, e.Key.At)
+		b.onHostDown(e.Host, e.Key.At)
 		b.Lives[e.Host] = e.Life
 		delete(b.SignedIn, e.Host)
 		if in := e.Input.(*step.Boot); len(in.Disk) == 0 && b.HasStrictCommits[e.Host] {
@@ -146,19 +153,20 @@ func (b *History) Record(e *sim.Event) {
 			delete(b.device, e.Host)
 		}
 	case sim.OnCrash:
-		b.down(e.Host, e.Key.At)
+		b.onHostDown(e.Host, e.Key.At)
 	}
 }
 
-func (b *History) authored(e *sim.Event, n *step.Note, honest bool) {
+func (b *History) onAuthored(e *sim.Event, n *step.Note, honest bool) {
 	o := b.Learn(n.Data)
 	if o == nil || !honest || o.Honest {
 		return
 	}
-	o.Honest, o.Host, o.Life, o.At, o.Request, o.Signer = true, e.Host, e.Life, e.Key.At, uint64(n.N), b.SignedIn[e.Host]
+	o.Honest, o.Host, o.Life, o.At = true, e.Host, e.Life, e.Key.At
+	o.Request, o.Signer = uint64(n.N), b.SignedIn[e.Host]
 	for _, id := range append([][]byte{o.Header.Prev}, o.Header.Deps...) {
-		if cause := b.Ops[decode.ToKey(id)]; cause != nil && cause.Kind != "space.create" {
-			o.KnownParents = append(o.KnownParents, cause)
+		if parent := b.Ops[decode.ToKey(id)]; parent != nil && parent.Kind != "space.create" {
+			o.KnownParents = append(o.KnownParents, parent)
 		}
 	}
 	if was, ever := b.device[e.Host]; ever && was != o.Chain.Device && !b.Truth.DiskDamaged(e.Host, 0, e.Key.At) {
@@ -166,13 +174,13 @@ func (b *History) authored(e *sim.Event, n *step.Note, honest bool) {
 	}
 }
 
-// MayHaveLostDisk tells whether a host may have lost what was on its disk at an instant.
+// MayHaveLostDisk reports whether a host may have lost what was on its disk at the given time.
 func (b *History) MayHaveLostDisk(h sim.HostID, since time.Duration) bool {
 	at, ever := b.DiskLostAt[h]
 	return ever && at >= since || b.Truth.DiskDamaged(h, since, truth.Forever)
 }
 
-// Learn opens bytes, and keeps the operation unless a better copy is known.
+// Learn decodes an operation and adopts it.
 func (b *History) Learn(raw []byte) *Operation {
 	if len(raw) == 0 {
 		return nil
@@ -180,7 +188,7 @@ func (b *History) Learn(raw []byte) *Operation {
 	return b.Adopt(b.OpenOp(raw))
 }
 
-// Adopt keeps an opened operation unless a better copy is known, and gives the one that is kept.
+// Adopt stores a decoded operation unless a copy that is at least as valid is known, and returns the stored one.
 func (b *History) Adopt(o *Operation) *Operation {
 	if o.ID == (decode.Key{}) {
 		return nil
@@ -197,13 +205,13 @@ func (b *History) keep(o *Operation) {
 		o.Number = b.Ops[o.ID].Number
 	}
 	b.Ops[o.ID] = o
-	b.decipher(o)
+	b.decodeKeyFields(o)
 	if o.RefuseReason == "" && o.Header.Seq == 1 {
 		b.DeviceOwner[o.Chain.Device] = decode.ToKey(o.Header.Identity)
 	}
 }
 
-// DescribeOp tells an operation's kind and its author, as far as its signatures prove who that is.
+// DescribeOp describes an operation by its kind and, if its signatures prove one, its author.
 func (b *History) DescribeOp(o *Operation) string {
 	who, known := o.Author, o.Author != decode.Key{}
 	if !known && o.RefuseReason != step.RefuseMalformed && o.RefuseReason != step.RefuseSignature {
@@ -216,7 +224,7 @@ func (b *History) DescribeOp(o *Operation) string {
 	return strings.TrimSpace(o.Kind + " " + by)
 }
 
-// fetch asks a host for the bytes of an operation that it says it holds.
+// fetch asks a host for the bytes of an operation that it claims to have.
 func (b *History) fetch(v sim.View, h sim.HostID, id decode.Key) *Operation {
 	answer := v.Inspect(h, InspectQuery(step.InspectOp, id))
 	if len(answer) < 2 || answer[0] != 1 {
@@ -230,13 +238,14 @@ func (b *History) fetch(v sim.View, h sim.HostID, id decode.Key) *Operation {
 	return o
 }
 
-// Resolve finds an operation's causes and what follows from them. It returns false while one of them is not known.
+// Resolve links an operation to its causal parents and validates it against them. It returns false while an ancestor is
+// unknown.
 func (b *History) Resolve(o *Operation) bool {
 	if o.Resolved || o.RefuseReason != "" {
 		return true
 	}
 	h := &o.Header
-	causes := make([]*Operation, 0, len(h.Deps)+1)
+	parents := make([]*Operation, 0, len(h.Deps)+1)
 	refused := false
 	for i := -1; i < len(h.Deps); i++ {
 		id := h.Prev
@@ -250,23 +259,24 @@ func (b *History) Resolve(o *Operation) bool {
 			return false
 		}
 		refused = refused || c.RefuseReason != ""
-		causes = append(causes, c)
+		parents = append(parents, c)
 	}
-	o.Resolved, o.Parents = true, causes
+	o.Resolved, o.Parents = true, parents
 	o.Space = b.SpaceByID[decode.ToKey(h.Space)]
 	switch {
 	case refused:
-		o.RefuseReason, o.RefuseDetail = step.RefuseCause, "a cause of it may not be admitted"
+		o.RefuseReason, o.RefuseDetail = step.RefuseCause, "a causal parent is inadmissible"
 	case o.Space == nil:
 		o.RefuseReason, o.RefuseDetail = step.RefuseSpace, "there is no such space"
 	default:
-		b.place(o)
+		b.validate(o)
 	}
 	return true
 }
 
-// place fills in what follows from the causes, judges the operation, and gives an admissible one its place in the space.
-func (b *History) place(o *Operation) {
+// validate derives an operation's author and rights past from its parents, checks it, and adds it to its space if it is
+// admissible.
+func (b *History) validate(o *Operation) {
 	if o.Header.Seq == 1 {
 		o.Author = decode.ToKey(o.Header.Identity)
 	} else {
@@ -274,26 +284,26 @@ func (b *History) place(o *Operation) {
 	}
 	for _, c := range o.Parents {
 		if c.Space == o.Space {
-			o.RightsPast = o.RightsPast.Union(c.below())
+			o.RightsPast = o.RightsPast.Union(c.rightsThrough())
 		}
 	}
-	if why := b.unfit(o); why != "" {
+	if why := b.argumentError(o); why != "" {
 		o.RefuseReason, o.RefuseDetail = step.RefuseBody, why
 		return
 	}
-	rule, err := b.DecodeRightsOp(o)
+	rightsOp, err := b.DecodeRightsOp(o)
 	if err != nil {
 		o.RefuseReason, o.RefuseDetail = step.RefuseBody, err.Error()
 		return
 	}
-	o.Rights = rule
+	o.Rights = rightsOp
 	if o.RefuseReason, o.RefuseDetail = b.admit(o); o.RefuseReason == "" {
 		o.Space.add(o)
 	}
 }
 
-// below is the rights operations in the past of whatever names o as a cause.
-func (o *Operation) below() container.Bitset {
+// rightsThrough returns the rights operations in the causal past of a child of o: those of o, and o if it is one.
+func (o *Operation) rightsThrough() container.Bitset {
 	if o.Rights == nil {
 		return o.RightsPast
 	}

@@ -16,44 +16,47 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 )
 
-// Kinds of a sealed space. The checkers know all private keys, and open with the standard library's HPKE what nodes made with another.
+// Kinds of operations in a sealed space. The checkers know all private keys, and decrypt with the standard library's
+// HPKE, a different implementation from the node's.
 const (
 	shareKind  = "keys.share"
 	sealedKind = "sealed"
 )
 
-// Secrecies, as the genesis writes them.
+// Secrecy modes as the genesis encodes them: a new member reads either the whole history or only what follows its
+// grant.
 const (
 	SharedHistory = iota + 1
 	JoinedHistory
 )
 
-// envelopeBytes are an identity, an encapsulated key, and a data key with its tag.
+// envelopeBytes is the size of an envelope: an identity, an encapsulated key, and a data key with its tag.
 const envelopeBytes = 32 + 32 + 32 + 16
 
 // KeyEpoch is one data key of a space.
 type KeyEpoch struct {
 	Name   decode.Key
-	Key    []byte // nil while no envelope gave it
+	Key    []byte // nil until an envelope has yielded it
 	Shares []*Operation
 }
 
-// keyShare is what a keys.share says.
+// keyShare is the content of a keys.share operation.
 type keyShare struct {
 	Epoch     *KeyEpoch
 	Begins    bool
 	To        []decode.Key
 	Envelopes map[decode.Key][]byte
-	opens     map[decode.Key]bool // of those that were tried
+	opens     map[decode.Key]bool // by recipient, once tried: the envelope holds the key
 }
 
-// SealedBody is what a sealed operation says.
+// SealedBody is the content of a sealed operation.
 type SealedBody struct {
 	Epoch             *KeyEpoch
 	Nonce, ciphertext []byte
 	tried, Opened     bool
 }
 
+// Sealed reports whether the space is end-to-end encrypted.
 func (s *Space) Sealed() bool { return len(s.RightsOps) > 0 && s.RightsOps[0].Secrecy != 0 }
 
 func (s *Space) epoch(name decode.Key) *KeyEpoch {
@@ -64,8 +67,8 @@ func (s *Space) epoch(name decode.Key) *KeyEpoch {
 	return s.Epochs[i]
 }
 
-// decipher reads the share or the box of an operation that was just learned. One of another form has neither.
-func (b *History) decipher(o *Operation) {
+// decodeKeyFields sets KeyShare or Sealed of a newly learned operation. A malformed one gets neither.
+func (b *History) decodeKeyFields(o *Operation) {
 	s := b.SpaceByID[decode.ToKey(o.Header.Space)]
 	if s == nil || !s.Sealed() || o.RefuseReason != "" || o.Kind != shareKind && o.Kind != sealedKind {
 		return
@@ -104,7 +107,7 @@ func (b *History) decipher(o *Operation) {
 	}
 }
 
-// ShareGivesKey tells whether a share has an envelope in which an identity finds the key of its epoch.
+// ShareGivesKey reports whether a key share has an envelope that gives an identity the key of its epoch.
 func (b *History) ShareGivesKey(o *Operation, who decode.Key) bool {
 	x := o.KeyShare
 	seed, known := b.Seeds[who]
@@ -117,19 +120,21 @@ func (b *History) ShareGivesKey(o *Operation, who decode.Key) bool {
 	}
 	info := slices.Concat([]byte("lgos-envelope-1"), o.Header.Space, x.Epoch.Name[:])
 	data, err := hpke.Open(private, hpke.HKDFSHA256(), hpke.AES128GCM(), info, x.Envelopes[who])
-	if x.opens[who] = err == nil && sha256.Sum256(append([]byte("lgos-epoch-1"), data...)) == x.Epoch.Name; x.opens[who] {
+	x.opens[who] = err == nil && sha256.Sum256(append([]byte("lgos-epoch-1"), data...)) == x.Epoch.Name
+	if x.opens[who] {
 		x.Epoch.Key = data
 	}
 	return x.opens[who]
 }
 
-// X25519Scalar is the private key of an identity as X25519 takes it (RFC 8032 §5.1.5).
+// X25519Scalar derives the X25519 private key of an identity from its seed (RFC 8032 §5.1.5).
 func X25519Scalar(seed decode.Key) []byte {
 	h := sha512.Sum512(seed[:])
 	return h[:32]
 }
 
-// unseal puts what a box hides in its place, once the key is known. That must be a sound body, of a kind that changes the graph alone.
+// unseal replaces a sealed operation's kind and body with the decrypted ones, once the key is known. The plaintext must
+// be a valid body of a kind that changes only the graph.
 func (b *History) unseal(o *Operation) {
 	x := o.Sealed
 	if x == nil || x.tried || x.Epoch.Key == nil {
@@ -146,21 +151,26 @@ func (b *History) unseal(o *Operation) {
 	}
 	plain, err := gcm.Open(nil, x.Nonce, x.ciphertext, slices.Concat([]byte("lgos-box-1"), o.Header.Space, o.Header.Device))
 	var inside body
-	if err != nil || decode.IsCanonical(plain) != nil || b.CBOR.Unmarshal(decode.NumberedFields(plain), &inside) != nil || len(inside.Mutations) > MaxMutations || b.misshapen(plain, &inside) != "" {
+	if err != nil || decode.IsCanonical(plain) != nil || b.CBOR.Unmarshal(decode.NumberedFields(plain), &inside) != nil ||
+		len(inside.Mutations) > MaxMutations || b.bodyError(plain, &inside) != "" {
 		return
 	}
 	switch inside.Kind {
-	case "graph.edit", "text.edit", "structure.edit", "create_channel", "create_thread", "send_message", "edit_message", "delete_message", "add_reaction", "remove_reaction":
-		x.Opened, o.Kind, o.RawBody, o.Reading, o.Header.Schema = true, inside.Kind, decode.NumberedFields(plain), nil, uint64(SchemaOf(inside.Kind))
+	case "graph.edit", "text.edit", "structure.edit", "create_channel", "create_thread",
+		"send_message", "edit_message", "delete_message", "add_reaction", "remove_reaction":
+		x.Opened, o.Kind, o.Header.Schema = true, inside.Kind, uint64(SchemaOf(inside.Kind))
+		o.RawBody, o.Reading = decode.NumberedFields(plain), nil
 	}
 }
 
-// HasEpochKey tells whether some operations give an identity the key of an epoch.
+// HasEpochKey reports whether a set of operations gives an identity the key of an epoch.
 func (b *History) HasEpochKey(members container.Bitset, who decode.Key, e *KeyEpoch) bool {
-	return slices.ContainsFunc(e.Shares, func(o *Operation) bool { return o.Index >= 0 && members.Has(o.Index) && b.ShareGivesKey(o, who) })
+	return slices.ContainsFunc(e.Shares, func(o *Operation) bool {
+		return o.Index >= 0 && members.Has(o.Index) && b.ShareGivesKey(o, who)
+	})
 }
 
-// UnreadableEpochs are the epochs whose keys a set does not give to an identity.
+// UnreadableEpochs returns the epochs whose keys a set does not give to an identity.
 func (b *History) UnreadableEpochs(k *OpSet, who decode.Key) []*KeyEpoch {
 	return slices.DeleteFunc(slices.Clone(k.Space.Epochs), func(e *KeyEpoch) bool { return b.HasEpochKey(k.Members, who, e) })
 }

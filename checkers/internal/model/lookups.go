@@ -12,12 +12,13 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Misdirected tells whether a refusal may be of the frame, and not of the operation: a liar brought it in the name of another space.
+// Misdirected reports whether a refusal may concern the frame rather than the operation: a Byzantine host may have sent
+// it under the id of another space.
 func (b *History) Misdirected(n *step.Note) bool {
 	return n.Text == step.RefuseSpace && n.Peer != 0 && !b.Truth.Host(sim.HostOf(n.Peer)).Honest
 }
 
-// LearnCached is learn, quick for bytes that are known.
+// LearnCached is Learn with a fast path for bytes that are already known.
 func (b *History) LearnCached(raw []byte) *Operation {
 	var parts [][]byte
 	if b.CBOR.Unmarshal(raw, &parts) == nil && len(parts) == 3 {
@@ -28,12 +29,12 @@ func (b *History) LearnCached(raw []byte) *Operation {
 	return b.Learn(raw)
 }
 
-// Verified tells whether an operation is known, and its device signed it.
+// Verified reports whether an operation is known, well-formed and signed by its device.
 func (o *Operation) Verified() bool {
 	return o != nil && o.RefuseReason != step.RefuseMalformed && o.RefuseReason != step.RefuseSignature
 }
 
-// IsAccusation tells whether an event is an honest host's note that it blames a device.
+// IsAccusation reports whether an event is an honest host's note that it blames a device.
 func (b *History) IsAccusation(e *sim.Event) (device decode.Key, ok bool) {
 	n, ok := e.Effect.(*step.Note)
 	if !ok || n.Kind != step.NoteBlamed || len(n.Data) != len(device) {
@@ -42,7 +43,7 @@ func (b *History) IsAccusation(e *sim.Event) (device decode.Key, ok bool) {
 	return decode.Key(n.Data), b.Truth.Host(e.Host).Honest
 }
 
-// LastSignIn is when somebody last signed in at a host.
+// LastSignIn returns the time of the last sign-in at a host, or truth.Forever if there was none.
 func (b *History) LastSignIn(h sim.HostID) time.Duration {
 	for _, r := range slices.Backward(b.Requests) {
 		if r.Host == h && r.Kind == "sign_in" {

@@ -40,9 +40,9 @@ func flaws(s *checktest.Fixture) []flaw {
 	return []flaw{
 		{name: "too many mutations", words: "over a limit", bad: many(257), good: many(256)},
 		{name: "a value too long", words: "a value over the limit", bad: []any{value(4097)}, good: []any{value(4096)}},
-		{name: "a text beside the text", words: "beside what there is", bad: []any{text(2, "c")}, good: []any{text(1, "c")}},
-		{name: "an insertion of nothing", words: "an edit of nothing", bad: []any{text(0, "")}, good: []any{text(0, "c")}},
-		{name: "a deletion of nothing", words: "an edit of nothing", bad: []any{text(0, "c"), []any{7, own, "body", []any{[]any{1, 0, 0}}}},
+		{name: "a text beside the text", words: "out of range", bad: []any{text(2, "c")}, good: []any{text(1, "c")}},
+		{name: "an insertion of nothing", words: "an edit is empty", bad: []any{text(0, "")}, good: []any{text(0, "c")}},
+		{name: "a deletion of nothing", words: "an edit is empty", bad: []any{text(0, "c"), []any{7, own, "body", []any{[]any{1, 0, 0}}}},
 			good: []any{text(0, "c"), []any{7, own, "body", []any{[]any{1, 0, 1}}}}},
 		{name: "a relation to itself", words: "mutation 1: it refers to no element", bad: []any{[]any{1, "link", 0, 1}}, good: []any{[]any{1, "link", 0, 0}}},
 		{name: "a relation to a count", words: "mutation 2: it refers to no element", bad: []any{count, []any{1, "link", 0, 1}}, good: []any{count, []any{1, "link", 0, 0}}},
@@ -53,8 +53,8 @@ func flaws(s *checktest.Fixture) []flaw {
 
 		{name: "a field missing", words: "field 9 is missing", spoil: func(h map[int]any) { delete(h, 9) }},
 		{name: "a field that is null", words: "field 9 is missing", spoil: func(h map[int]any) { h[9] = nil }},
-		{name: "an identity amid a chain", words: "field 11 is missing, or does not belong", spoil: func(h map[int]any) { h[11] = one }},
-		{name: "no deps in a list", words: "field 6 is missing, or does not belong", spoil: func(h map[int]any) { h[6] = []any{} }},
+		{name: "an identity amid a chain", words: "field 11 is missing or not allowed", spoil: func(h map[int]any) { h[11] = one }},
+		{name: "no deps in a list", words: "field 6 is missing or not allowed", spoil: func(h map[int]any) { h[6] = []any{} }},
 		{name: "prev among the deps", words: "prev is among them", spoil: func(h map[int]any) { h[6] = []any{h[5]} }},
 		{name: "a kind of another schema", words: "its kind is of schema 1", spoil: func(h map[int]any) { h[8] = 2 }},
 
@@ -69,8 +69,8 @@ func flaws(s *checktest.Fixture) []flaw {
 	}
 }
 
-// TestShapes plays each operation of a liar who is an admin. Whoever admits it with the fault is found, and whoever refuses it
-// without; with what it says at the limit nothing is wrong, even where all hosts refused it.
+// TestShapes plays each operation of a Byzantine admin, with and without its flaw. The policy checker must fail a host
+// that admits the flawed one or refuses the valid one, and nothing else.
 func TestShapes(t *testing.T) {
 	for i := range flaws(checktest.New(t, checkers.All, nil)) {
 		for _, sound := range []bool{false, true} {

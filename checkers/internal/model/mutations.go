@@ -6,7 +6,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 )
 
-// PropertyRef is one of an element, such as a text.
+// PropertyRef identifies a property of an element, such as a text.
 type PropertyRef struct {
 	Element decode.ElementID
 	Prop    string
@@ -41,17 +41,17 @@ type PropertyChange struct {
 	PropertyRef
 	Index int // in its operation
 	Code  uint64
-	Rest  []cbor.RawMessage // what follows the property
+	Rest  []cbor.RawMessage // the parts after the property
 }
 
-// mutation is one of an operation's.
+// mutation is one decoded mutation of an operation.
 type mutation struct {
 	Index int // in its operation
 	Code  uint64
-	Parts []cbor.RawMessage // the code, and one at least behind it
+	Parts []cbor.RawMessage // the code and at least one more
 }
 
-// Mutations are those of an operation that can be read.
+// Mutations returns the mutations of an operation that can be decoded.
 func (b *History) Mutations(o *Operation) (all []mutation) {
 	var body struct {
 		Mutations [][]cbor.RawMessage `cbor:"1,keyasint"`
@@ -67,11 +67,11 @@ func (b *History) Mutations(o *Operation) (all []mutation) {
 	return all
 }
 
-// PropertyChanges are an operation's mutations of properties, those that can be read.
+// PropertyChanges returns an operation's mutations of properties that can be decoded.
 func (b *History) PropertyChanges(o *Operation) (all []PropertyChange) {
 	for _, x := range b.Mutations(o) {
 		c, m := PropertyChange{Index: x.Index, Code: x.Code}, x.Parts
-		var made uint64 // an element that the operation itself makes
+		var made uint64 // the index of the operation's own mutation that creates the element
 		var id []byte
 		if len(m) < 3 || b.CBOR.Unmarshal(m[2], &c.Prop) != nil {
 			continue
@@ -88,22 +88,23 @@ func (b *History) PropertyChanges(o *Operation) (all []PropertyChange) {
 	return all
 }
 
-// ElementOf is what an operation's mutation makes: an element, or an addition to a set.
+// ElementOf returns the id of what an operation's mutation creates: an element, or an addition to a set.
 func ElementOf(o *Operation, mutation int) (e decode.ElementID) {
 	copy(e[:], o.ID[:])
 	e[len(o.ID)] = byte(mutation)
 	return e
 }
 
-// RemovalTarget is what is taken away together: a value of a set, what a register of several values holds, a key of a map.
+// RemovalTarget is the unit that an observed remove deletes: a value of a set, the content of a multi-value register,
+// or a key of a map.
 type RemovalTarget struct {
 	PropertyRef
-	code uint64 // that puts it there
+	code uint64 // of the mutation that adds it
 	what string // the value's encoding, or the key's
 }
 
-// RemovalTarget gives what a mutation adds to or takes from, and the additions that it takes.
-func (x *PropertyChange) RemovalTarget() (m RemovalTarget, adds, takes bool, dots cbor.RawMessage) {
+// RemovalTarget returns what a mutation adds to or removes from, and the additions (dots) that it removes.
+func (x *PropertyChange) RemovalTarget() (m RemovalTarget, adds, removes bool, dots cbor.RawMessage) {
 	m = RemovalTarget{PropertyRef: x.PropertyRef, code: x.Code}
 	switch n := len(x.Rest); {
 	case x.Code == AddValue && n == 1:

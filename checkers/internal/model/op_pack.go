@@ -10,24 +10,24 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 )
 
-// Operations travel and are kept in packs too: what a pack has in common is told once, and what can be worked out is not told. A pack
-// begins with PackMarker, where an operation begins an array.
+// Operations are also sent and stored in packs, which encode shared ids and keys once and omit what can be derived. A
+// pack starts with PackMarker, whereas a single operation starts with a CBOR array.
 
 const (
 	PackMarker = 1
 	maxPack    = 1 << 20
 )
 
-// openedPack are the operations of a pack that was read.
+// openedPack is a pack with its decoded operations.
 type openedPack struct {
 	raw []byte
 	ops [][]byte
 }
 
-// recentPacks is how many of them are kept: who sends one and who gets it are both looked at.
+// recentPacks is how many decoded packs are cached, since checkers see each at both its sender and its receiver.
 const recentPacks = 32
 
-// PushedOps goes through the operations of a push, of which some are in packs.
+// PushedOps iterates over the operations of a push, expanding packs.
 func (b *History) PushedOps(ops iter.Seq[[]byte]) iter.Seq[[]byte] {
 	return func(yield func([]byte) bool) {
 		for raw := range ops {
@@ -40,7 +40,7 @@ func (b *History) PushedOps(ops iter.Seq[[]byte]) iter.Seq[[]byte] {
 			i := slices.IndexFunc(b.packs, func(p openedPack) bool { return len(p.raw) == len(raw) && &p.raw[0] == &raw[0] })
 			if i < 0 {
 				p := openedPack{raw: raw}
-				b.PackReader.Read(raw, func(o []byte) bool { p.ops = append(p.ops, b.copyOf(b.PackReader.id(), o)); return true })
+				b.PackReader.Read(raw, func(o []byte) bool { p.ops = append(p.ops, b.retain(b.PackReader.id(), o)); return true })
 				b.packs = append(b.packs[max(0, len(b.packs)-recentPacks+1):], p)
 				i = len(b.packs) - 1
 			}
@@ -53,27 +53,28 @@ func (b *History) PushedOps(ops iter.Seq[[]byte]) iter.Seq[[]byte] {
 	}
 }
 
-// copyOf gives bytes to keep: the book's own, where it has the same under this id.
-func (b *History) copyOf(id decode.Key, raw []byte) []byte {
+// retain returns bytes that the caller may keep: the history's own if it has the same under this id, or else a copy.
+func (b *History) retain(id decode.Key, raw []byte) []byte {
 	if o := b.Ops[id]; o != nil && bytes.Equal(o.Bytes, raw) {
 		return o.Bytes
 	}
 	return bytes.Clone(raw)
 }
 
-// Unpack goes through operations, of which some are in packs. What is damaged, or longer than any honest pack, ends one.
+// Unpack yields a single operation, or each operation of a pack. It stops where a pack is damaged or longer than any
+// honest one.
 func Unpack(raw []byte, yield func(raw []byte) bool) bool {
 	if len(raw) == 0 || raw[0] != PackMarker {
 		return yield(raw)
 	}
-	return new(pack).Read(raw, func(o []byte) bool { return yield(bytes.Clone(o)) })
+	return new(packReader).Read(raw, func(o []byte) bool { return yield(bytes.Clone(o)) })
 }
 
-// Read goes through the operations of a pack. The bytes of each are overwritten by the next.
-func (p *pack) Read(raw []byte, yield func(raw []byte) bool) bool {
-	p.rest, p.left, p.bad = raw[1:], maxPack, false
-	p.told, p.ids, p.heads = p.told[:0], p.ids[:0], p.heads[:0]
-	for n := p.number(); n > 0; n-- {
+// Read yields the operations of a pack. The bytes of each are overwritten by the next.
+func (p *packReader) Read(raw []byte, yield func(raw []byte) bool) bool {
+	p.rest, p.budget, p.bad = raw[1:], maxPack, false
+	p.names, p.ids, p.headers = p.names[:0], p.ids[:0], p.headers[:0]
+	for n := p.uvarint(); n > 0; n-- {
 		o := p.next()
 		if p.bad {
 			return true
@@ -85,24 +86,24 @@ func (p *pack) Read(raw []byte, yield func(raw []byte) bool) bool {
 	return true
 }
 
-// pack is one that is read.
-type pack struct {
-	rest  []byte
-	left  uint64       // bytes of bodies and deps that it may still have
-	told  []decode.Key // ids and keys, in the order in which they were told
-	ids   []decode.Key // of the operations before this one, and their headers
-	heads []header
-	bad   bool
+// packReader decodes packs, reusing its buffers.
+type packReader struct {
+	rest    []byte
+	budget  uint64       // bytes of bodies and deps that the pack may still expand to
+	names   []decode.Key // ids and keys, in the order of their first appearance
+	ids     []decode.Key // of the operations read so far, as are the headers
+	headers []header
+	bad     bool
 
 	body, head, whole []byte     // of the last operation
 	hash              decode.Key // of that body
 	deps              [][]byte
 }
 
-// id is that of the last operation.
-func (p *pack) id() decode.Key { return p.ids[len(p.ids)-1] }
+// id returns the id of the last operation read.
+func (p *packReader) id() decode.Key { return p.ids[len(p.ids)-1] }
 
-func (p *pack) take(n uint64) []byte {
+func (p *packReader) take(n uint64) []byte {
 	if n > uint64(len(p.rest)) {
 		p.bad, p.rest = true, nil
 		return nil
@@ -112,7 +113,7 @@ func (p *pack) take(n uint64) []byte {
 	return b
 }
 
-func (p *pack) number() uint64 {
+func (p *packReader) uvarint() uint64 {
 	n, used := binary.Uvarint(p.rest)
 	if used <= 0 {
 		p.bad = true
@@ -122,40 +123,41 @@ func (p *pack) number() uint64 {
 	return n
 }
 
-// difference is a number that may be less than zero.
-func (p *pack) difference() int64 {
-	n := p.number()
+// delta reads a signed number in zigzag encoding.
+func (p *packReader) delta() int64 {
+	n := p.uvarint()
 	if n&1 == 1 {
 		return ^int64(n >> 1)
 	}
 	return int64(n >> 1)
 }
 
-// name reads an id or a key: 0 and its bytes, or how long ago it was told.
-func (p *pack) name() []byte {
-	ago := p.number()
-	if ago > uint64(len(p.told)) {
+// readName reads an id or a key: 0 and its bytes, or its distance back in names.
+func (p *packReader) readName() []byte {
+	distance := p.uvarint()
+	if distance > uint64(len(p.names)) {
 		p.bad = true
 		return nil
 	}
-	if ago > 0 {
-		return p.told[uint64(len(p.told))-ago][:]
+	if distance > 0 {
+		return p.names[uint64(len(p.names))-distance][:]
 	}
 	b := p.take(32)
-	p.told = append(p.told, decode.ToKey(b))
+	p.names = append(p.names, decode.ToKey(b))
 	return b
 }
 
-// text reads a body, or a header that is told whole: behind what may begin a byte string of 32 or 33 bytes there is a name.
-func (p *pack) text(b []byte) []byte {
-	size := p.number()
-	if size > min(MaxOperationBytes, p.left) {
+// readBytes reads a body, or a header that is given in full. Any two bytes that could start a CBOR byte string of 32 or
+// 33 bytes are followed by a name.
+func (p *packReader) readBytes(b []byte) []byte {
+	size := p.uvarint()
+	if size > min(MaxOperationBytes, p.budget) {
 		p.bad = true
 	}
 	b = b[:0]
-	for p.left -= min(size, p.left); !p.bad && uint64(len(b)) < size; {
+	for p.budget -= min(size, p.budget); !p.bad && uint64(len(b)) < size; {
 		n := uint64(1)
-		if len(b) == 0 || b[len(b)-1] != 0x58 { // no name comes before the next such byte
+		if len(b) == 0 || b[len(b)-1] != 0x58 { // no name can start before the next 0x58
 			n = size - uint64(len(b))
 			if i := bytes.IndexByte(p.rest, 0x58); i >= 0 {
 				n = min(n, uint64(i+1))
@@ -163,27 +165,28 @@ func (p *pack) text(b []byte) []byte {
 		}
 		b = append(b, p.take(n)...)
 		if n := len(b); n > 1 && b[n-2] == 0x58 && (b[n-1] == 32 || b[n-1] == 33) && uint64(n)+32 <= size {
-			b = append(b, p.name()...)
+			b = append(b, p.readName()...)
 		}
 	}
 	return b
 }
 
 // next reads one operation.
-func (p *pack) next() []byte {
-	p.body = p.text(p.body)
+func (p *packReader) next() []byte {
+	p.body = p.readBytes(p.body)
 	p.hash = sha256.Sum256(p.body)
-	if chain := p.number(); chain == 0 {
-		p.head = p.text(p.head)
+	if chain := p.uvarint(); chain == 0 {
+		p.head = p.readBytes(p.head)
 		h := header{}
-		_ = decode.NewDecMode(16, MaxOperationBytes).Unmarshal(decode.NumberedFields(p.head), &h) // what it cannot read it leaves out, and nodes do not read
-		p.heads = append(p.heads, h)
+		// Fields that cannot be decoded stay zero; nodes do not read them either.
+		_ = decode.NewDecMode(16, MaxOperationBytes).Unmarshal(decode.NumberedFields(p.head), &h)
+		p.headers = append(p.headers, h)
 	} else {
 		p.head = p.header(chain - 1)
 	}
 	signature := p.take(64)
 	p.ids = append(p.ids, sha256.Sum256(p.head))
-	p.told = append(p.told, p.id())
+	p.names = append(p.names, p.id())
 	p.whole = append(p.whole[:0], 0x83)
 	for _, part := range [][]byte{p.head, p.body, signature} {
 		p.whole = append(decode.AppendCBORHead(p.whole, 2, uint64(len(part))), part...)
@@ -191,74 +194,75 @@ func (p *pack) next() []byte {
 	return p.whole
 }
 
-// header reads the header of an operation whose prev is so many before, or elsewhere if that is 0, and writes it as it was signed.
-func (p *pack) header(back uint64) []byte {
+// header reads a header whose prev is back operations earlier in the pack, or outside it if back is 0, and returns it
+// as it was signed.
+func (p *packReader) header(back uint64) []byte {
 	h, last := header{Format: 1, BodyHash: p.hash[:], Deps: p.deps[:0]}, header{}
-	if len(p.heads) > 0 {
-		last = p.heads[len(p.heads)-1]
+	if len(p.headers) > 0 {
+		last = p.headers[len(p.headers)-1]
 	}
 	switch {
-	case back > uint64(len(p.heads)):
+	case back > uint64(len(p.headers)):
 		p.bad = true
 	case back > 0:
-		at := uint64(len(p.heads)) - back
-		prev := &p.heads[at]
+		at := uint64(len(p.headers)) - back
+		prev := &p.headers[at]
 		h.Space, h.Device, h.Incarnation, h.Seq, h.Prev = prev.Space, prev.Device, prev.Incarnation, prev.Seq+1, p.ids[at][:]
 	default:
-		h.Space, h.Device, h.Incarnation, h.Seq = p.name(), p.name(), p.number(), p.number()
+		h.Space, h.Device, h.Incarnation, h.Seq = p.readName(), p.readName(), p.uvarint(), p.uvarint()
 		if h.Seq > 1 {
-			h.Prev = p.name()
+			h.Prev = p.readName()
 		} else {
-			h.Identity, h.Certificate = p.name(), p.take(64)
+			h.Identity, h.Certificate = p.readName(), p.take(64)
 		}
 	}
-	n := p.number()
-	if n > min(MaxDeps, p.left/32) {
+	n := p.uvarint()
+	if n > min(MaxDeps, p.budget/32) {
 		p.bad = true
 		return nil
 	}
-	p.left -= 32 * n
+	p.budget -= 32 * n
 	for range n {
-		h.Deps = append(h.Deps, p.name())
+		h.Deps = append(h.Deps, p.readName())
 	}
-	h.Clock = last.Clock + uint64(p.difference())
-	h.Schema = p.number()
-	h.Wall = last.Wall + p.difference()
-	p.heads, p.deps = append(p.heads, h), h.Deps
+	h.Clock = last.Clock + uint64(p.delta())
+	h.Schema = p.uvarint()
+	h.Wall = last.Wall + p.delta()
+	p.headers, p.deps = append(p.headers, h), h.Deps
 	return h.encode(p.head)
 }
 
-// encode writes a header as it is signed, over what b holds.
+// encode overwrites b with the header as it is signed.
 func (h *header) encode(b []byte) []byte {
 	fields, b := byte(0), append(b[:0], 0)
-	number := func(field byte, major byte, n uint64) {
+	field := func(key byte, major byte, n uint64) {
 		fields++
-		b = decode.AppendCBORHead(append(b, field), major, n)
+		b = decode.AppendCBORHead(append(b, key), major, n)
 	}
-	bytes := func(field byte, v []byte) {
+	bytes := func(key byte, v []byte) {
 		if v != nil {
-			number(field, 2, uint64(len(v)))
+			field(key, 2, uint64(len(v)))
 			b = append(b, v...)
 		}
 	}
-	number(0, 0, h.Format)
+	field(0, 0, h.Format)
 	bytes(1, h.Space)
 	bytes(2, h.Device)
-	number(3, 0, h.Incarnation)
-	number(4, 0, h.Seq)
+	field(3, 0, h.Incarnation)
+	field(4, 0, h.Seq)
 	bytes(5, h.Prev)
 	if len(h.Deps) > 0 {
-		number(6, 4, uint64(len(h.Deps)))
+		field(6, 4, uint64(len(h.Deps)))
 		for _, d := range h.Deps {
 			b = append(decode.AppendCBORHead(b, 2, uint64(len(d))), d...)
 		}
 	}
-	number(7, 0, h.Clock)
-	number(8, 0, h.Schema)
+	field(7, 0, h.Clock)
+	field(8, 0, h.Schema)
 	if h.Wall < 0 {
-		number(9, 1, uint64(^h.Wall))
+		field(9, 1, uint64(^h.Wall))
 	} else {
-		number(9, 0, uint64(h.Wall))
+		field(9, 0, uint64(h.Wall))
 	}
 	bytes(10, h.BodyHash)
 	bytes(11, h.Identity)

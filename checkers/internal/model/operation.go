@@ -40,7 +40,7 @@ type header struct {
 	Certificate []byte   `cbor:"12,keyasint,omitempty"`
 }
 
-// body is what an operation says.
+// body is an operation's content.
 type body struct {
 	Kind      string            `cbor:"0,keyasint"`
 	Mutations []cbor.RawMessage `cbor:"1,keyasint,omitempty"`
@@ -51,45 +51,45 @@ type body struct {
 type Operation struct {
 	ID           decode.Key
 	Bytes        []byte
-	RawBody      []byte // numbered
+	RawBody      []byte // with its numbered fields only
 	BodySize     int    // as it was signed
 	Header       header
 	Kind         string
 	Args         cbor.RawMessage
-	RefuseReason string // why no honest host may admit it, whatever its causes; a step.Refuse… reason or empty
+	RefuseReason string // why no honest host may admit it: a step.Refuse… reason, or ""
 	RefuseDetail string
-	Resolved     bool          // its causes are known too, and what follows is filled
+	Resolved     bool          // its ancestors are known, and the fields derived from them are set
 	Reading      *spec.Reading // of RawBody; nil until it is folded
 
-	Sealed   *SealedBody // if it is sealed; once that is opened, kind, schema and RawBody are what it hid
-	KeyShare *keyShare   // if it gives out a key
+	Sealed   *SealedBody // if it is sealed; once it is decrypted, Kind, Header.Schema and RawBody are the plaintext's
+	KeyShare *keyShare   // if it shares a key
 
 	Space      *Space
-	Index      int // in space.ops: causes before effects
-	Number     int // of all operations, as they were learned
+	Index      int // in Space.Ops, parents first; -1 if it is not there
+	Number     int // among all operations, in the order of learning
 	Chain      decode.ChainID
 	Author     decode.Key
 	Parents    []*Operation
 	RightsPast container.Bitset // the rights operations in its causal past, by number
 	Rights     *RightsOp        // if it is a rights operation
-	touches    []touch          // of a write whose author has a pass
-	Referenced []*Operation     // that it names, once it is checked that it knew them
+	scopes     []mutationScope  // of a write whose author has a scoped grant
+	Referenced []*Operation     // the operations that it refers to, once checked to be in its causal past
 
 	Admitted     bool          // some honest host admitted it
 	AdmittedAt   time.Duration // of the first snapshot that showed it
 	Honest       bool          // signed by an honest host, as its note says
 	Host         sim.HostID
 	Life         uint32
-	At           time.Duration // when that was
+	At           time.Duration // when it was signed
 	Request      uint64
-	Signer       decode.Key   // who was signed in there
-	KnownParents []*Operation // those of its causes that were known when it was signed, but for the genesis, which every host is given
-	OpsKnown     int          // operations of its space that the host held then
+	Signer       decode.Key   // the identity that was signed in at its host
+	KnownParents []*Operation // the parents known when it was signed, except the genesis, which every host has
+	OpsKnown     int          // how many operations of its space the host had then
 }
 
 func (o *Operation) String() string { return decode.ShortID(o.ID) }
 
-// OpenOp decodes bytes and judges what can be judged without their causes. The id is that of the header where there is one.
+// OpenOp decodes an operation and runs the checks that need no causal parents. The id is set if there is a header.
 func (b *History) OpenOp(raw []byte) *Operation {
 	o := &Operation{Bytes: raw, Index: -1}
 	refuse := func(reason, detail string) *Operation {
@@ -118,20 +118,21 @@ func (b *History) OpenOp(raw []byte) *Operation {
 	case decode.IsCanonical(raw) != nil || decode.IsCanonical(parts[0]) != nil || decode.IsCanonical(parts[1]) != nil:
 		return refuse(step.RefuseMalformed, "not canonical")
 	case !bytes.Equal(raw, decode.Encode(parts)):
-		return refuse(step.RefuseMalformed, "header, body or signature is no byte string")
+		return refuse(step.RefuseMalformed, "header, body or signature is not a byte string")
 	case h.Format != 1 || len(h.Space) != 32 || len(h.Device) != 32 || len(parts[2]) != 64 || h.Seq == 0:
 		return refuse(step.RefuseMalformed, "a field is missing or of the wrong size")
 	case !bytes.Equal(h.BodyHash, hash[:]):
 		return refuse(step.RefuseMalformed, "the body does not match its hash")
-	case !decode.AscendingIDs(h.Deps) || slices.ContainsFunc(h.Deps, func(d []byte) bool { return decode.ToKey(d) == decode.ToKey(h.Prev) }):
+	case !decode.AscendingIDs(h.Deps) ||
+		slices.ContainsFunc(h.Deps, func(d []byte) bool { return decode.ToKey(d) == decode.ToKey(h.Prev) }):
 		return refuse(step.RefuseMalformed, "deps are not ascending, or prev is among them")
 	case h.Seq > 1 && len(h.Prev) != 32 || h.Seq == 1 && (len(h.Identity) != 32 || len(h.Certificate) != 64):
 		return refuse(step.RefuseMalformed, "prev, identity or certificate do not fit seq")
 	}
-	if why := b.misplaced(parts[0], h); why != "" {
+	if why := b.headerFieldError(parts[0], h); why != "" {
 		return refuse(step.RefuseMalformed, "header: "+why)
 	}
-	if why := b.misshapen(parts[1], &inside); why != "" {
+	if why := b.bodyError(parts[1], &inside); why != "" {
 		return refuse(step.RefuseMalformed, "body: "+why)
 	}
 	switch {

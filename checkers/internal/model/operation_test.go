@@ -105,7 +105,7 @@ func TestDecodersAgree(t *testing.T) {
 			continue
 		}
 		_, err = b.DecodeRightsOp(o)
-		if why := b.unfit(o); (want.Fault != "") != (why != "" || err != nil) {
+		if why := b.argumentError(o); (want.Fault != "") != (why != "" || err != nil) {
 			t.Errorf("%x\na node finds %q, the checkers %q, %v", want.Body, want.Fault, why, err)
 		}
 		if o.Kind != want.Kind || len(b.Mutations(o)) > len(want.Mutations) || want.Kind == op.TextEditing && len(want.Mutations) == 1 && want.Mutations[0].Code == op.Text && o.ToSpec().Reading.Idle() {

@@ -13,39 +13,41 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// OpSet is the operations that some honest hosts hold of one space. What follows from a set is computed once for all of them.
+// OpSet is a set of operations that one or more honest hosts have of a space. What follows from it is computed once for
+// all of them.
 type OpSet struct {
 	Space   *Space
 	IDs     []byte // 32 bytes each, ascending
 	Ops     []*Operation
 	Members container.Bitset // by index in the space
-	Invalid []InvalidOp      // what does not belong
+	Invalid []InvalidOp      // operations that must not be in the set
 	Authz   *AuthzResult
-	Holders int // in the running snapshot
+	Holders int // replicas with this set in the current snapshot
 
-	Traced, Vetted bool // convergence, and policy, have looked at each of its operations
+	Traced, Vetted bool // the convergence checker, and the policy checker, has visited its operations
 
 	states    []*ReferenceState
-	TextEdits map[PropertyRef][]*Operation // of texts; nil until somebody watches one
-	Missing   []*Operation                 // of what was due by the end
+	TextEdits map[PropertyRef][]*Operation // by text; nil until a client watches one
+	Missing   []*Operation                 // operations due by the end that the set lacks
 	heads     []byte
 	void      []byte
 }
 
-// InvalidOp is an id of a set that cannot be admitted: its bytes, its signature, its causes or its author forbid it.
+// InvalidOp is an id in a set that is inadmissible because of its bytes, its signature, its parents or its author.
 type InvalidOp struct {
 	ID     decode.Key
-	Op     *Operation // nil where the host cannot show its bytes
-	Reason string     // a step.Refuse… reason; "missing" for no bytes, "gap" for a cause that is not in the set
+	Op     *Operation // nil if the host cannot produce its bytes
+	Reason string     // a step.Refuse… reason, "missing" for no bytes, or "gap" for a parent that is not in the set
 	Detail string
 }
 
+// Size returns the number of ids.
 func (s *OpSet) Size() int { return len(s.IDs) / 32 }
 
 // ID returns the i-th id.
 func (s *OpSet) ID(i int) decode.Key { return decode.Key(s.IDs[32*i:]) }
 
-// Has looks an id up.
+// Has reports whether an id is in the set.
 func (s *OpSet) Has(id decode.Key) bool {
 	lo, hi := 0, s.Size()
 	for lo < hi {
@@ -59,7 +61,7 @@ func (s *OpSet) Has(id decode.Key) bool {
 	return lo < s.Size() && s.ID(lo) == id
 }
 
-// Snapshot is what the honest hosts that are up hold of the spaces that they are interested in.
+// Snapshot is the replicas of all honest hosts that are up, at one instant.
 type Snapshot struct {
 	At       time.Duration
 	final    bool
@@ -72,11 +74,11 @@ type Snapshot struct {
 type Replica struct {
 	Host   sim.HostID
 	Space  *Space
-	Set    *OpSet // nil where the host does not answer, or not with ids
+	Set    *OpSet // nil if the host gives no valid list of ids
 	Schema uint8
 }
 
-// TakeSnapshot asks every honest host that is up for its sets, once an instant for all checkers.
+// TakeSnapshot asks every honest host that is up for its sets. Checkers that ask at the same instant share the result.
 func (b *History) TakeSnapshot(at time.Duration, v sim.View, final bool) *Snapshot {
 	if b.snap.taken && b.snap.At == at && b.snap.final == final {
 		return &b.snap
@@ -112,7 +114,8 @@ func InspectSpace(v sim.View, h sim.HostID, query string, space decode.Key) ([]b
 	return a[1:], true
 }
 
-// intern finds the set with these ids, or makes it. The hash only sorts; equality is of the ids.
+// intern returns the set with these ids, creating it if necessary. The hash only picks a bucket; the ids decide
+// equality.
 func (b *History) intern(v sim.View, h sim.HostID, s *Space, ids []byte) *OpSet {
 	hash := uint64(s.Number)
 	for i := 0; i+8 <= len(ids); i += 32 {
@@ -136,7 +139,7 @@ func (b *History) intern(v sim.View, h sim.HostID, s *Space, ids []byte) *OpSet 
 	return k
 }
 
-// FillSet opens the operations of a new set and finds what does not belong in it.
+// FillSet decodes the operations of a new set, lists the invalid ones and authorizes the rest.
 func (b *History) FillSet(v sim.View, h sim.HostID, k *OpSet) {
 	s := k.Space
 	var fresh []*Operation
@@ -155,7 +158,7 @@ func (b *History) FillSet(v sim.View, h sim.HostID, k *OpSet) {
 	for _, o := range fresh {
 		b.Resolve(o)
 	}
-	var rules container.Bitset
+	var rightsOps container.Bitset
 	for i := range k.Size() {
 		o := b.Ops[k.ID(i)]
 		switch {
@@ -163,7 +166,7 @@ func (b *History) FillSet(v sim.View, h sim.HostID, k *OpSet) {
 		case o.RefuseReason != "":
 			k.Invalid = append(k.Invalid, InvalidOp{o.ID, o, o.RefuseReason, o.RefuseDetail})
 		case !o.Resolved:
-			k.Invalid = append(k.Invalid, InvalidOp{o.ID, o, "gap", "a cause of it is not in the set"})
+			k.Invalid = append(k.Invalid, InvalidOp{o.ID, o, "gap", "a causal ancestor is not in the set"})
 		case o.Space != s:
 			k.Invalid = append(k.Invalid, InvalidOp{o.ID, o, step.RefuseSpace, "it belongs to another space"})
 		default:
@@ -173,21 +176,21 @@ func (b *History) FillSet(v sim.View, h sim.HostID, k *OpSet) {
 			}
 			k.Members.Add(o.Index)
 			if o.Rights != nil {
-				rules.Add(o.Rights.Number)
+				rightsOps.Add(o.Rights.Number)
 			}
 		}
 	}
 	for _, o := range k.Ops {
 		for _, c := range o.Parents {
 			if !k.Members.Has(c.Index) {
-				k.Invalid = append(k.Invalid, InvalidOp{o.ID, o, "gap", "its cause " + c.String() + " is not in the set"})
+				k.Invalid = append(k.Invalid, InvalidOp{o.ID, o, "gap", "its parent " + c.String() + " is not in the set"})
 			}
 		}
 	}
-	k.Authz = s.Authorize(rules, s.Forks(k.Members)).over(k.Members)
+	k.Authz = s.Authorize(rightsOps, s.Forks(k.Members)).withQuota(k.Members)
 }
 
-// VoidIDs are the ids of the operations that take no effect, ascending.
+// VoidIDs returns the ids of the invalidated operations, ascending.
 func (k *OpSet) VoidIDs() []byte {
 	if k.void == nil {
 		k.void = []byte{}
@@ -200,7 +203,7 @@ func (k *OpSet) VoidIDs() []byte {
 	return k.void
 }
 
-// Frontier are the ids that no operation of the set names as a cause, ascending.
+// Frontier returns the ids of the set's heads, which are no operation's parent, ascending.
 func (k *OpSet) Frontier() []byte {
 	if k.heads == nil {
 		named := make(container.Bitset, len(k.Members))
@@ -219,12 +222,12 @@ func (k *OpSet) Frontier() []byte {
 	return k.heads
 }
 
-// InspectQuery is a query with an argument.
+// InspectQuery formats a query with its argument.
 func InspectQuery(query string, arg decode.Key) string {
 	return query + " " + hex.EncodeToString(arg[:])
 }
 
-// HonestUnion is everything that the honest hosts hold together, by space and index.
+// HonestUnion returns, for each space, the indexes of the operations that any replica of a snapshot has.
 func (b *History) HonestUnion(s *Snapshot) []container.Bitset {
 	all := make([]container.Bitset, len(b.Spaces))
 	seen := map[*OpSet]bool{}
@@ -237,7 +240,8 @@ func (b *History) HonestUnion(s *Snapshot) []container.Bitset {
 	return all
 }
 
-// OpVolume is of operations.
+// OpVolume is a number of operations and their total size.
 type OpVolume struct{ Ops, Bytes int }
 
+// Add counts an operation.
 func (v *OpVolume) Add(o *Operation) { v.Ops++; v.Bytes += len(o.Bytes) }

@@ -10,26 +10,27 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// PlaceKind is that of operations that move a space.
+// PlaceKind is the kind of the operations that move a space to other beacons.
 const PlaceKind = "replica.place"
 
-// PlacementProposal is an operation that proposes a placement, as the founding one does, or retires some.
+// PlacementProposal is an operation that proposes a placement or retires some. The genesis counts as the first.
 type PlacementProposal struct {
 	truth.Placement
 	Retires []decode.Key `cbor:"2,keyasint"`
 
 	Op       *Operation
-	known    map[sim.HostID]uint32 // in which life a host last admitted it
-	Replaces *PlacementProposal    // the one in force at its host, if nobody asked for this one
+	known    map[sim.HostID]uint32 // the boot in which each host last admitted it
+	Replaces *PlacementProposal    // if no client requested this one: the one in force at its host
 }
 
-// places follows what honest hosts sign and admit about placement.
-func (b *History) places(e *sim.Event, n *step.Note) {
+// trackPlacements records the placement operations that honest hosts sign, and which hosts admit them.
+func (b *History) trackPlacements(e *sim.Event, n *step.Note) {
 	switch n.Kind {
 	case step.NoteAuthored:
 		if o := b.Ops[n.Op]; o != nil && o.Honest && o.Kind == PlaceKind {
 			if p := (&PlacementProposal{Op: o, known: map[sim.HostID]uint32{}}); b.CBOR.Unmarshal(o.Args, p) == nil {
-				if all := b.PlacementsInForce(e.Host, decode.ToKey(o.Header.Space)); p.Acks > 0 && len(all) == 1 && b.RequestByID[RequestID{o.Host, o.Request}] == nil {
+				all := b.PlacementsInForce(e.Host, decode.ToKey(o.Header.Space))
+				if p.Acks > 0 && len(all) == 1 && b.RequestByID[RequestID{o.Host, o.Request}] == nil {
 					p.Replaces = all[0]
 				}
 				b.PlacementProposals = append(b.PlacementProposals, p)
@@ -44,20 +45,22 @@ func (b *History) places(e *sim.Event, n *step.Note) {
 	}
 }
 
-// PlacementsInForce are the placements of a space by what a host has admitted; none if it has no beacons, or the host's kernel knows of none.
+// PlacementsInForce returns the placements of a space according to what a host has admitted. There are none if the
+// space has no beacons or the host's release does not know placement.
 func (b *History) PlacementsInForce(h sim.HostID, space decode.Key) []*PlacementProposal {
 	return b.ActivePlacements(h, space, func(p *PlacementProposal) bool { return p.known[h] == b.Lives[h] })
 }
 
-// ActivePlacements are those proposed, of some, that a host does not know to be retired.
-func (b *History) ActivePlacements(h sim.HostID, space decode.Key, some func(*PlacementProposal) bool) []*PlacementProposal {
+// ActivePlacements returns the founding placement and the proposals that match a filter, without those that a host
+// knows to be retired.
+func (b *History) ActivePlacements(h sim.HostID, space decode.Key, include func(*PlacementProposal) bool) []*PlacementProposal {
 	s := b.SpaceByID[space]
 	if s == nil || b.Truth.Spaces[s.Number].Acks == 0 || !truth.Speaks(b.Truth.Host(h), 3, b.Lives[h]) {
 		return nil
 	}
 	all := []*PlacementProposal{{Placement: b.Truth.Spaces[s.Number].Placement, Op: b.Ops[s.Genesis]}}
 	for _, p := range b.PlacementProposals {
-		if p.Acks > 0 && decode.ToKey(p.Op.Header.Space) == space && some(p) {
+		if p.Acks > 0 && decode.ToKey(p.Op.Header.Space) == space && include(p) {
 			all = append(all, p)
 		}
 		if p.known[h] == b.Lives[h] {
@@ -67,12 +70,14 @@ func (b *History) ActivePlacements(h sim.HostID, space decode.Key, some func(*Pl
 	return all
 }
 
-// IsPlacementUpkeep tells whether an operation finishes a move or replaces beacons, which nobody asks for.
+// IsPlacementUpkeep reports whether an operation completes a move or replaces beacons, which no client requests.
 func (b *History) IsPlacementUpkeep(o *Operation) bool {
-	return slices.ContainsFunc(b.PlacementProposals, func(p *PlacementProposal) bool { return p.Op == o && (p.Acks == 0 || p.Replaces != nil) })
+	return slices.ContainsFunc(b.PlacementProposals, func(p *PlacementProposal) bool {
+		return p.Op == o && (p.Acks == 0 || p.Replaces != nil)
+	})
 }
 
-// CausalClosure is some admissible operations of one space and all that they follow, by index.
+// CausalClosure returns the indexes of some admissible operations of one space and of all their ancestors.
 func CausalClosure(heads ...*Operation) (past container.Bitset) {
 	for todo := slices.Clone(heads); len(todo) > 0; todo = todo[1:] {
 		if o := todo[0]; !past.Has(o.Index) {
@@ -83,7 +88,7 @@ func CausalClosure(heads ...*Operation) (past container.Bitset) {
 	return past
 }
 
-// IsRemote tells whether a request may wait for other hosts. All others are answered locally (VM-9).
+// IsRemote reports whether a request may wait for other hosts. All other requests are answered locally (VM-9).
 func (r *Request) IsRemote() bool {
 	return r.Kind == "view_quorum" || r.Kind == "view_across" || r.Kind == "place_space"
 }

@@ -10,22 +10,24 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 )
 
-// HasQuota tells whether the space has a quota that holds for somebody: owners are free of it.
+// HasQuota reports whether a quota applies to an identity. Owners are exempt.
 func (s *Space) HasQuota(who decode.Key) bool {
 	return s.Quota > 0 && s.RightsOps[0].Roles[who] < RoleOwner
 }
 
-// multiplies tells whether a rule lends a right to write under a quota, of which each delegate has her own.
-func (s *Space) multiplies(r *RightsOp) bool {
+// addsQuota reports whether a rights operation delegates the right to write under a quota. Each delegate gets a quota
+// of its own.
+func (s *Space) addsQuota(r *RightsOp) bool {
 	return s.Quota > 0 && r.Kind == DelegateKind && r.Roles[r.Named[0]] >= RoleMember
 }
 
-// Allowance is the bytes that somebody may have written before a write that follows these rules: a quota for each epoch from 0 on.
-func (s *Space) Allowance(rules container.Bitset) uint64 {
+// Allowance returns how many bytes an identity may have written before a write that follows these rights operations:
+// one quota for each epoch from 0 on.
+func (s *Space) Allowance(rightsOps container.Bitset) uint64 {
 	most := s.Quota
-	for _, r := range s.ends {
+	for _, r := range s.endings {
 		switch {
-		case r.Kind != EpochKind || !rules.Has(r.Number):
+		case r.Kind != EpochKind || !rightsOps.Has(r.Number):
 		case r.Tick >= math.MaxUint64/s.Quota:
 			return math.MaxUint64
 		default:
@@ -35,8 +37,8 @@ func (s *Space) Allowance(rules container.Bitset) uint64 {
 	return most
 }
 
-// overdraws tells whether the writes before one in its chain have spent its allowance.
-func (s *Space) overdraws(o *Operation) bool {
+// chainOverQuota reports whether the earlier writes of an operation's chain have used up its allowance.
+func (s *Space) chainOverQuota(o *Operation) bool {
 	if o.Rights != nil || !s.HasQuota(o.Author) {
 		return false
 	}
@@ -49,7 +51,7 @@ func (s *Space) overdraws(o *Operation) bool {
 	return uint64(spent) >= s.Allowance(o.RightsPast)
 }
 
-// Charged are the writes among some operations that count against a quota.
+// Charged returns the writes in a set that count against a quota.
 func (s *Space) Charged(members container.Bitset) (writes []*Operation) {
 	if s.Quota == 0 {
 		return nil
@@ -62,9 +64,9 @@ func (s *Space) Charged(members container.Bitset) (writes []*Operation) {
 	return writes
 }
 
-// over is the ruling for one of the sets that share it. There a write is also void if its author's earlier ones, by (clock, id), have spent
-// its allowance.
-func (v *AuthzResult) over(members container.Bitset) *AuthzResult {
+// withQuota returns the result for one of the sets that share v. In it a write is also invalidated if its author's
+// earlier writes, ordered by (clock, id), have used up its allowance.
+func (v *AuthzResult) withQuota(members container.Bitset) *AuthzResult {
 	writes := v.space.Charged(members)
 	if writes == nil {
 		return v

@@ -10,19 +10,20 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// ReferenceState is what hosts that know one schema show of one set, given the operations that they say are void.
+// ReferenceState is the state that hosts with one schema must show for one set, given the operations that they report
+// as invalidated.
 type ReferenceState struct {
 	schema    uint8
 	void      []byte
-	unread    []*KeyEpoch // whose keys they lack
-	Want      []byte      // by the specs; nil while not folded
-	Got       []byte      // what the first host asked said
+	unread    []*KeyEpoch // epochs whose keys these hosts lack
+	Want      []byte      // according to the specs; nil until Fold
+	Got       []byte      // the answer of FirstHost, the first host that was asked
 	FirstHost sim.HostID
 
-	Graph any // the *views.Graph of want, cached here so that it is freed with the set; nil until a checker needs it
+	Graph any // the *views.Graph of Want, cached here to be freed with the set; nil until a checker needs it
 }
 
-// SchemaOf is the schema that a kind belongs to; 0 for one that nobody knows.
+// SchemaOf returns the schema that a kind of operation belongs to, or 0 for an unknown kind.
 func SchemaOf(kind string) uint8 {
 	switch kind {
 	case "space.create", "rights.grant", "rights.revoke", "graph.edit", "text.edit", "create_channel", "create_thread",
@@ -35,23 +36,25 @@ func SchemaOf(kind string) uint8 {
 	return 0
 }
 
-// SchemaForRequest is the schema that a kernel must know to do what a request asks for.
+// SchemaForRequest returns the schema that a node must know to serve a request.
 func SchemaForRequest(do string) uint8 {
 	switch do {
-	case "graph_assign", "map_put", "map_remove", "tree_move", "tree_remove", "list_insert", "list_move", "list_set", "list_remove", "mark_text":
+	case "graph_assign", "map_put", "map_remove", "tree_move", "tree_remove",
+		"list_insert", "list_move", "list_set", "list_remove", "mark_text":
 		return SchemaOf("structure.edit")
 	}
 	return max(SchemaOf(do), 1)
 }
 
-// Projects tells whether a kernel that knows schemas up to this one shows what an operation does. An operation whose
-// header names another schema than that of its kind is nothing that anybody knows.
+// Projects reports whether a node that knows the schemas up to this one applies an operation to its state. No node
+// applies one whose header names another schema than its kind has.
 func Projects(o *Operation, schema uint8) bool {
 	s := SchemaOf(o.Kind)
 	return s != 0 && s <= schema && uint64(s) == o.Header.Schema
 }
 
-// StateOf finds or makes the record of a schema, a void set, and the epochs that cannot be read.
+// StateOf returns the reference state for a schema, the invalidated ids and the unreadable epochs, creating it if
+// necessary.
 func (k *OpSet) StateOf(schema uint8, void []byte, unread ...*KeyEpoch) *ReferenceState {
 	for _, s := range k.states {
 		if s.schema == schema && bytes.Equal(s.void, void) && slices.Equal(s.unread, unread) {
@@ -63,7 +66,7 @@ func (k *OpSet) StateOf(schema uint8, void []byte, unread ...*KeyEpoch) *Referen
 	return s
 }
 
-// ToSpec is an operation that has effect, as the specs take it.
+// ToSpec converts an operation to the specs' type, as one that takes effect.
 func (o *Operation) ToSpec() spec.Op {
 	if o.Reading == nil {
 		o.Reading = spec.Read(o.ID, o.RawBody)
@@ -82,7 +85,8 @@ func (k *OpSet) Fold(s *ReferenceState) error {
 	}
 	ops := make([]spec.Op, 0, len(k.Ops))
 	for _, o := range k.Ops {
-		if SchemaOf(o.Kind) == 0 || uint64(SchemaOf(o.Kind)) != o.Header.Schema || o.Sealed != nil && slices.Contains(s.unread, o.Sealed.Epoch) {
+		if SchemaOf(o.Kind) == 0 || uint64(SchemaOf(o.Kind)) != o.Header.Schema ||
+			o.Sealed != nil && slices.Contains(s.unread, o.Sealed.Epoch) {
 			continue
 		}
 		x := o.ToSpec()

@@ -6,7 +6,8 @@ import (
 	"unicode/utf8"
 )
 
-// Fits tells whether patches lie within a text of n characters, and are short enough for one operation.
+// Fits reports whether the patches lie within a text of n characters and are short enough for one operation. The string
+// describes a patch that is out of range.
 func (w *RequestArgs) Fits(n int) (string, bool) {
 	for _, p := range w.Patches {
 		if p.At > n || p.Out > n-p.At {
@@ -17,7 +18,7 @@ func (w *RequestArgs) Fits(n int) (string, bool) {
 	return "", !slices.ContainsFunc(w.Patches, func(p TextPatch) bool { return len(p.In) > MaxOperationBytes/2 })
 }
 
-// RequestArgs is what a request says of what its host holds.
+// RequestArgs are the arguments of a request that checkers compare with its host's state.
 type RequestArgs struct {
 	Type      string      `cbor:"type"`
 	Element   []byte      `cbor:"element"`
@@ -43,7 +44,7 @@ type RequestArgs struct {
 	Bundle    []byte      `cbor:"bundle"`
 }
 
-// TextPatch takes out so many characters of a text from a place on, and puts others there.
+// TextPatch deletes Out characters of a text at position At and inserts In there.
 type TextPatch struct {
 	_       struct{} `cbor:",toarray"`
 	At, Out int

@@ -12,48 +12,48 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// RequestID names a request.
+// RequestID identifies a request.
 type RequestID struct {
 	Host sim.HostID
 	ID   uint64
 }
 
-// Request is what a person asked of an honest host, and what became of it.
+// Request is a client's request to an honest host, with its outcome.
 type Request struct {
 	RequestID
-	Index         int        // of all requests, from 0
-	Identity      decode.Key // is signed in there then
+	Index         int        // among all requests, from 0
+	Identity      decode.Key // signed in at the host at that time
 	Life          uint32
 	At            time.Duration
 	Kind          string
 	Body          []byte
 	On            bool   // of a consent
-	MaxJobs       uint64 // of a consent: jobs at once; 0 leaves that to the host
+	MaxJobs       uint64 // of a consent: concurrent jobs; 0 leaves the limit to the host
 	Space         decode.Key
-	Named         []decode.Key // by a change of rights, which gives role on terms
+	Named         []decode.Key // the subjects of a change of rights, which gives them Role on Terms
 	Role          int
 	Terms         GrantTerms
-	Version       []decode.Key     // that an edit of a text names; nil where it names none
+	Version       []decode.Key     // the version that a text edit applies to; nil if it names none
 	Channel       decode.ElementID // of a view_chat
-	Latest        int              // of its messages, that the view shows; 0 is all
-	Watched       bool             // it is shown again whenever it changes
-	LastView      []byte           // which it was shown last
+	Latest        int              // how many of the newest messages the view shows; 0 means all
+	Watched       bool             // the view is a subscription
+	LastView      []byte           // the last view of a subscription
 	Text          PropertyRef      // of a watch_text
-	TextViews     [][]byte         // of it, in order
-	OpsKnown      int              // operations of the space that the host held at its last picture
+	TextViews     [][]byte         // every view of that text, in order
+	OpsKnown      int              // how many operations of the space the host had at its last view
 	FirstStatus   step.Status
-	DenialReason  string // of a first reply that denies
-	heard         uint8  // a bit for each step.Status that it was answered with
-	CommitRefused bool   // that reply came as the disk refused a commit
+	DenialReason  string // if the first reply is a denial
+	statuses      uint8  // one bit for each step.Status among its replies
+	CommitRefused bool   // the first reply came in the step in which the disk refused a commit
 	RepliedAt     time.Duration
-	HostDown      bool          // its host went down since
-	HostDownAt    time.Duration // when it first did
+	HostDown      bool          // its host has gone down since
+	HostDownAt    time.Duration // the first time that it did
 	Op            decode.Key
-	DurableAt     time.Duration // 0 while it is not
+	DurableAt     time.Duration // 0 until it is durable
 	Event         string
 }
 
-func (b *History) request(e *sim.Event, in *step.Request) {
+func (b *History) onRequest(e *sim.Event, in *step.Request) {
 	r := &Request{RequestID: RequestID{e.Host, in.ID}, Life: e.Life, At: e.Key.At, Body: in.Body, Event: e.ID()}
 	var body struct {
 		Do    string `cbor:"do"`
@@ -69,7 +69,7 @@ func (b *History) request(e *sim.Event, in *step.Request) {
 	}
 	r.Identity = b.SignedIn[e.Host]
 	if slices.Contains([]string{"grant", "revoke", "delegate", "recall", "begin_epoch"}, r.Kind) {
-		var gift struct {
+		var change struct {
 			Who    [][]byte `cbor:"who"`
 			Role   int      `cbor:"role"`
 			Until  uint64   `cbor:"until"`
@@ -79,12 +79,12 @@ func (b *History) request(e *sim.Event, in *step.Request) {
 				Under                []byte
 			} `cbor:"policy"`
 		}
-		if b.CBOR.Unmarshal(in.Body, &gift) == nil {
-			r.Role, r.Terms = gift.Role, GrantTerms{Until: gift.Until, Epoch: gift.Epoch}
-			for _, c := range gift.Policy {
-				r.Terms.Policy = append(r.Terms.Policy, permit{Kinds: c.Kinds, Types: c.Types, Fields: c.Fields, Under: c.Under})
+		if b.CBOR.Unmarshal(in.Body, &change) == nil {
+			r.Role, r.Terms = change.Role, GrantTerms{Until: change.Until, Epoch: change.Epoch}
+			for _, c := range change.Policy {
+				r.Terms.Policy = append(r.Terms.Policy, policyClause{Kinds: c.Kinds, Types: c.Types, Fields: c.Fields, Under: c.Under})
 			}
-			for _, who := range gift.Who {
+			for _, who := range change.Who {
 				r.Named = append(r.Named, decode.ToKey(who))
 			}
 		}
@@ -125,12 +125,12 @@ func (b *History) request(e *sim.Event, in *step.Request) {
 	}
 }
 
-func (b *History) reply(e *sim.Event, out *step.Reply) {
+func (b *History) onReply(e *sim.Event, out *step.Reply) {
 	r := b.RequestByID[RequestID{e.Host, out.Request}]
-	if b.ReplyError = b.contradiction(r, out); r == nil {
+	if b.ReplyError = b.replyError(r, out); r == nil {
 		return
 	}
-	r.heard |= 1 << out.Status
+	r.statuses |= 1 << out.Status
 	if r.FirstStatus == 0 {
 		r.FirstStatus, r.RepliedAt, r.CommitRefused = out.Status, e.Key.At, b.CommitRefusedAt[e.Host] == e.Key
 		var body struct {
@@ -141,12 +141,12 @@ func (b *History) reply(e *sim.Event, out *step.Reply) {
 		}
 	}
 	if out.Status == step.Accepted || out.Status == step.Durable {
-		if id, ok := b.promised(out.Body); ok {
+		if id, ok := b.repliedOp(out.Body); ok {
 			r.Op = id
 		}
 	}
 	if out.Status == step.Shown && r.Watched {
-		r.LastView = append(r.LastView[:0], out.Body...) // whoever made it must not change it, and may
+		r.LastView = append(r.LastView[:0], out.Body...) // a copy, in case the node reuses its buffer
 	}
 	if out.Status == step.Shown && r.Kind == "watch_text" {
 		r.TextViews = append(r.TextViews, bytes.Clone(out.Body))
@@ -156,31 +156,32 @@ func (b *History) reply(e *sim.Event, out *step.Reply) {
 	}
 }
 
-// contradiction tells what is wrong with an answer after those before it: of who writes it says once that the operation is accepted,
-// which it names, and once that it is durable; a denial is the only answer, but for a task, whose workers may be given up, and answer after all.
-func (b *History) contradiction(r *Request, out *step.Reply) string {
-	said := func(s step.Status) bool { return r.heard&(1<<s) != 0 }
-	_, named := b.promised(out.Body)
+// replyError returns a clause that says how a reply contradicts the earlier ones, or "". A write is reported accepted
+// once and then durable once, and both replies name its operation. A denial is the only reply, except for a task, whose
+// workers may still answer after the node has given up on them.
+func (b *History) replyError(r *Request, out *step.Reply) string {
+	replied := func(s step.Status) bool { return r.statuses&(1<<s) != 0 }
+	_, named := b.repliedOp(out.Body)
 	writes := out.Status == step.Accepted || out.Status == step.Durable
 	switch {
 	case r == nil:
-		return "which nobody made"
-	case said(step.Denied) && r.Kind != "submit_task":
-		return "which it has denied"
+		return "which no client made"
+	case replied(step.Denied) && r.Kind != "submit_task":
+		return "which it had already denied"
 	case writes && !named:
-		return "and names no operation"
-	case writes && said(out.Status):
-		return "which it has said before"
-	case out.Status == step.Durable && !said(step.Accepted):
-		return "which it never accepted"
-	case out.Status == step.Denied && r.heard != 0 && r.Kind != "submit_task":
-		return "which it has answered otherwise"
+		return "without naming an operation"
+	case writes && replied(out.Status):
+		return "for the second time"
+	case out.Status == step.Durable && !replied(step.Accepted):
+		return "which it had never accepted"
+	case out.Status == step.Denied && r.statuses != 0 && r.Kind != "submit_task":
+		return "which it had already answered differently"
 	}
 	return ""
 }
 
-// promised reads the operation that an Accepted or Durable reply names.
-func (b *History) promised(body []byte) (id decode.Key, ok bool) {
+// repliedOp returns the operation that an Accepted or Durable reply names.
+func (b *History) repliedOp(body []byte) (id decode.Key, ok bool) {
 	var m struct {
 		Op []byte `cbor:"op"`
 	}
@@ -190,8 +191,8 @@ func (b *History) promised(body []byte) (id decode.Key, ok bool) {
 	return decode.ToKey(m.Op), true
 }
 
-// down gives up the requests that a host took down with it.
-func (b *History) down(h sim.HostID, at time.Duration) {
+// onHostDown marks the requests made to a host since it last went down.
+func (b *History) onHostDown(h sim.HostID, at time.Duration) {
 	for i := len(b.Requests) - 1; i >= 0; i-- {
 		if r := b.Requests[i]; r.Host == h {
 			if r.HostDown {
@@ -202,7 +203,7 @@ func (b *History) down(h sim.HostID, at time.Duration) {
 	}
 }
 
-// RightsChange is the rule that a request asks for; nil where it asks for none.
+// RightsChange returns the rights operation that a request asks for, or nil.
 func (r *Request) RightsChange() *RightsOp {
 	if r.Kind == "begin_epoch" {
 		return &RightsOp{Kind: EpochKind, Tick: r.Terms.Epoch}
@@ -217,7 +218,7 @@ func (r *Request) RightsChange() *RightsOp {
 	return c
 }
 
-// DiagnoseCBOR is CBOR for people.
+// DiagnoseCBOR renders a short CBOR value for a message.
 func DiagnoseCBOR(part cbor.RawMessage) string {
 	s, err := cbor.Diagnose(part)
 	if err != nil || len(s) > 80 {
@@ -226,11 +227,11 @@ func DiagnoseCBOR(part cbor.RawMessage) string {
 	return s
 }
 
-// ViewRefreshDelay is by when whatever a host took in is in the pictures that it shows: those that are watched are drawn again within a
-// frame of the screen, 16 ms.
+// ViewRefreshDelay bounds the time until an applied operation appears in a host's views. Subscribed views are rendered
+// again within one screen frame, 16 ms.
 const ViewRefreshDelay = time.Second
 
-// TextEdits are the operations among some that edit each text, in their order.
+// TextEdits groups the operations that edit texts by text, keeping their order.
 func (b *History) TextEdits(ops []*Operation) map[PropertyRef][]*Operation {
 	edits := map[PropertyRef][]*Operation{}
 	for _, o := range ops {
@@ -243,7 +244,7 @@ func (b *History) TextEdits(ops []*Operation) map[PropertyRef][]*Operation {
 	return edits
 }
 
-// WatchedUntilEnd tells whether a person was shown a text until the end, or should have been.
+// WatchedUntilEnd reports whether the request subscribed to a text, and the subscription should have lasted to the end.
 func (r *Request) WatchedUntilEnd() bool {
 	return r.Kind == "watch_text" && !r.HostDown && r.FirstStatus != step.Denied && r.Text != PropertyRef{}
 }

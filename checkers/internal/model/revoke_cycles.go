@@ -11,34 +11,34 @@ import (
 	"gonum.org/v1/gonum/graph/topo"
 )
 
-// MutualRevocation is a revoke, and a rule of somebody whom it names, that know nothing of each other.
+// MutualRevocation is a revocation and a concurrent rights operation by an identity that it names.
 type MutualRevocation struct{ by, against *RightsOp }
 
-// resolve decrees on every cycle of undecided rules that depends on no other. Low and high bound what stands; high supposes the fewest
-// revokes to bind, low the most.
+// resolve applies the space's resolver to every cycle of undecided rights operations that depends on no other. Low and
+// high bound what stands: high assumes that the fewest revocations bind, low that the most do.
 func (v *AuthzResult) resolve(low, high *AuthzResult) {
 	undecided := func(r *RightsOp) bool { return high.standing.Has(r.Number) && !low.standing.Has(r.Number) }
 	depends := simple.NewDirectedGraph()
 	depend := func(r, on *RightsOp) { depends.SetEdge(depends.NewEdge(simple.Node(r.Number), simple.Node(on.Number))) }
-	duels := map[int64][]MutualRevocation{}
+	conflicts := map[int64][]MutualRevocation{}
 	for _, r := range v.space.RightsOps {
 		if !undecided(r) {
 			continue
 		}
-		o, doubted := r.Op, !low.entitled(r.Op)
+		o, roleInDoubt := r.Op, !low.roleSuffices(r.Op)
 		for _, by := range v.space.Revokes[o.Author] {
-			if _, decreed := v.decrees[expulsion{by, o.Author}]; decreed || !undecided(by) {
+			if _, resolved := v.resolutions[removal{by, o.Author}]; resolved || !undecided(by) {
 				continue
 			}
-			if by.crosses(o) {
-				duels[int64(r.Number)] = append(duels[int64(r.Number)], MutualRevocation{by, r})
+			if by.concurrentWith(o) {
+				conflicts[int64(r.Number)] = append(conflicts[int64(r.Number)], MutualRevocation{by, r})
 			}
-			if by.crosses(o) || doubted && o.RightsPast.Has(by.Number) {
+			if by.concurrentWith(o) || roleInDoubt && o.RightsPast.Has(by.Number) {
 				depend(r, by)
 			}
 		}
 		for _, g := range v.space.Grants[o.Author] {
-			if doubted && undecided(g) && o.RightsPast.Has(g.Number) && g.Roles[o.Author] >= o.needs() {
+			if roleInDoubt && undecided(g) && o.RightsPast.Has(g.Number) && g.Roles[o.Author] >= o.requiredRole() {
 				depend(r, g)
 			}
 		}
@@ -47,72 +47,77 @@ func (v *AuthzResult) resolve(low, high *AuthzResult) {
 		var within []MutualRevocation
 		closed := true
 		for _, n := range cycle {
-			within = append(within, duels[n.ID()]...)
+			within = append(within, conflicts[n.ID()]...)
 			for _, on := range graph.NodesOf(depends.From(n.ID())) {
 				closed = closed && slices.Contains(cycle, on)
 			}
 		}
 		if closed {
-			v.decree(within)
+			v.resolveCycle(within)
 		}
 	}
 }
 
-// decree breaks one cycle. By strong removal all its expulsions bind; by seniority none of the one who goes first; by power those of the
-// revoke that goes first.
-func (v *AuthzResult) decree(duels []MutualRevocation) {
-	v.Cycles = append(v.Cycles, duels)
-	resolver, best := v.space.RightsOps[0].Charter.Resolver, slices.MinFunc(duels, v.precedence)
-	for _, d := range duels {
-		if who := d.against.Op.Author; resolver == StrongRemovalResolver || resolver == SeniorityResolver && who == best.against.Op.Author || resolver == PowerResolver && d.by == best.by {
-			v.decrees[expulsion{d.by, who}] = resolver != SeniorityResolver
+// resolveCycle breaks one cycle. Under strong removal all its removals bind. Under seniority none against the most
+// senior identity does. Under power those of the most powerful revocation do.
+func (v *AuthzResult) resolveCycle(conflicts []MutualRevocation) {
+	v.Cycles = append(v.Cycles, conflicts)
+	resolver, best := v.space.RightsOps[0].Charter.Resolver, slices.MinFunc(conflicts, v.precedence)
+	for _, d := range conflicts {
+		who := d.against.Op.Author
+		if resolver == StrongRemovalResolver || resolver == SeniorityResolver && who == best.against.Op.Author ||
+			resolver == PowerResolver && d.by == best.by {
+			v.resolutions[removal{d.by, who}] = resolver != SeniorityResolver
 		}
 	}
 }
 
-// precedence is by seniority that of who is to be removed: admin longest, then by her key. By power it is that of the revoke: its author
-// nearest to an owner, then by (clock, id).
+// precedence orders conflicts. Seniority compares the identities to be removed: longest an admin first, then by key.
+// Power compares the revocations: the author closest to an owner first, then by (clock, id).
 func (v *AuthzResult) precedence(a, b MutualRevocation) int {
 	if v.space.RightsOps[0].Charter.Resolver == SeniorityResolver {
-		return cmp.Or(cmp.Compare(a.against.adminSince(), b.against.adminSince()), bytes.Compare(a.against.Op.Author[:], b.against.Op.Author[:]))
+		return cmp.Or(cmp.Compare(a.against.adminSince(), b.against.adminSince()),
+			bytes.Compare(a.against.Op.Author[:], b.against.Op.Author[:]))
 	}
 	x, y := a.by.Op, b.by.Op
-	return cmp.Or(cmp.Compare(a.by.depth(), b.by.depth()), cmp.Compare(x.Header.Clock, y.Header.Clock), bytes.Compare(x.ID[:], y.ID[:]))
+	return cmp.Or(cmp.Compare(a.by.depth(), b.by.depth()),
+		cmp.Compare(x.Header.Clock, y.Header.Clock), bytes.Compare(x.ID[:], y.ID[:]))
 }
 
-// appointments are the grants by which the author of a rule is admin or owner, if its past is all there is.
-func (r *RightsOp) appointments() (grants []*RightsOp) {
+// adminGrants returns the grants that make the author of a rights operation an admin or an owner, by its causal past
+// alone.
+func (r *RightsOp) adminGrants() (grants []*RightsOp) {
 	o := r.Op
 	then := o.Space.Authorize(o.RightsPast, nil)
 	for _, g := range o.Space.Grants[o.Author] {
-		if g.Roles[o.Author] >= RoleAdmin && then.holds(g, o.Author, o.RightsPast) {
+		if g.Roles[o.Author] >= RoleAdmin && then.grantHolds(g, o.Author, o.RightsPast) {
 			grants = append(grants, g)
 		}
 	}
 	return grants
 }
 
-// adminSince is the clock of the first appointment of a rule's author.
+// adminSince returns the clock of the first of those grants.
 func (r *RightsOp) adminSince() uint64 {
 	since := uint64(math.MaxUint64)
-	for _, g := range r.appointments() {
+	for _, g := range r.adminGrants() {
 		since = min(since, g.Op.Header.Clock)
 	}
 	return since
 }
 
-// depth counts the appointments between an owner and the author of a rule, by the shortest way.
+// depth returns the length of the shortest chain of grants from an owner to the author of a rights operation.
 func (r *RightsOp) depth() int {
-	if r.deep == nil {
+	if r.cachedDepth == nil {
 		least := math.MaxInt
-		for _, g := range r.appointments() {
+		for _, g := range r.adminGrants() {
 			if g.Genesis {
 				least = min(least, RoleOwner-g.Roles[r.Op.Author])
 			} else {
 				least = min(least, g.depth()+1)
 			}
 		}
-		r.deep = &least
+		r.cachedDepth = &least
 	}
-	return *r.deep
+	return *r.cachedDepth
 }

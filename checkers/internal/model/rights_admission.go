@@ -14,7 +14,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// Roles, as the operations write them.
+// Roles, as operations encode them.
 const (
 	RoleGuest = iota + 1
 	RoleMember
@@ -22,29 +22,29 @@ const (
 	RoleOwner
 )
 
-// Resolvers, as the genesis writes them.
+// Resolvers of revocation cycles, as the genesis encodes them.
 const (
 	StrongRemovalResolver = iota
 	SeniorityResolver
 	PowerResolver
 )
 
-// charter is what the genesis lays down.
+// charter is the governance rules that the genesis sets.
 type charter struct {
 	_          struct{} `cbor:",toarray"`
 	Resolver   int
-	Delegation bool // admins reach for admins
+	Delegation bool // admins may grant and revoke the admin role
 }
 
-// reach is the highest role that an admin or an owner may give and take.
-func (s *Space) reach(own int) int {
+// maxManagedRole returns the highest role that an admin or an owner may grant and revoke.
+func (s *Space) maxManagedRole(own int) int {
 	if own == RoleOwner || s.RightsOps[0].Charter.Delegation {
 		return RoleAdmin
 	}
 	return RoleMember
 }
 
-// RightsOp is an operation of rights: the genesis, a grant, a revoke, or one that lends rights or ends passes.
+// RightsOp is a rights operation: the genesis, a grant, a revocation, a delegation, or one that ends scoped grants.
 type RightsOp struct {
 	Op          *Operation
 	Number      int
@@ -57,13 +57,13 @@ type RightsOp struct {
 	Charter     charter            // of the genesis
 	Secrecy     int                // likewise
 	quota       uint64             // likewise
-	Roles       map[decode.Key]int // what it grants; for a revoke every one that it names, with 0
+	Roles       map[decode.Key]int // the roles that it grants; for a revocation, 0 for each identity
 	Named       []decode.Key       // ascending
-	past        container.Bitset   // of operations, by index: all that precede it
-	deep        *int               // its depth, once asked
+	past        container.Bitset   // the indexes of all operations in its causal past
+	cachedDepth *int               // nil until depth is called
 }
 
-// DecodeRightsOp decodes the arguments of a rights operation; nil where the kind is another.
+// DecodeRightsOp decodes the arguments of a rights operation. It returns nil for any other kind.
 func (b *History) DecodeRightsOp(o *Operation) (*RightsOp, error) {
 	r := &RightsOp{Op: o, Kind: o.Kind, Roles: map[decode.Key]int{}}
 	name := func(id []byte, role int) error {
@@ -91,7 +91,7 @@ func (b *History) DecodeRightsOp(o *Operation) (*RightsOp, error) {
 			return nil, err
 		}
 		if a.Quota != nil && (a.Quota[0]>>5 != 0 || b.CBOR.Unmarshal(a.Quota, &r.quota) != nil) {
-			return nil, fmt.Errorf("the quota is no number")
+			return nil, fmt.Errorf("the quota is not an unsigned integer")
 		}
 		if r.quota != 0 && a.Secrecy != 0 {
 			return nil, fmt.Errorf("a sealed space has a quota")
@@ -102,7 +102,7 @@ func (b *History) DecodeRightsOp(o *Operation) (*RightsOp, error) {
 				return nil, err
 			}
 		}
-	case "rights.grant", "rights.revoke", DelegateKind, RecallKind, TimeKind, EpochKind: // whose form unfit has judged
+	case "rights.grant", "rights.revoke", DelegateKind, RecallKind, TimeKind, EpochKind: // argumentError has passed
 		var args map[any]cbor.RawMessage
 		err := b.CBOR.Unmarshal(o.Args, &args)
 		read := func(n uint64, into any) {
@@ -117,12 +117,12 @@ func (b *History) DecodeRightsOp(o *Operation) (*RightsOp, error) {
 		var who [][]byte
 		var role int
 		read(0, &who)
-		if r.Revoke = o.Kind == "rights.revoke"; !r.Revoke && o.Kind != RecallKind { // to those the role is an unknown key
+		if r.Revoke = o.Kind == "rights.revoke"; !r.Revoke && o.Kind != RecallKind { // for those, a role is an unknown key
 			read(1, &role)
 			read(2, &r.Terms)
 		}
-		if r.pass() && role > RoleMember || o.Kind == DelegateKind && len(who) > MaxDelegates {
-			return nil, fmt.Errorf("a pass makes no admin, and a delegation names few")
+		if r.isScoped() && role > RoleMember || o.Kind == DelegateKind && len(who) > MaxDelegates {
+			return nil, fmt.Errorf("a scoped grant gives a role above member, or a delegation names too many identities")
 		}
 		for _, id := range who {
 			err = cmp.Or(err, name(id, role))
@@ -134,71 +134,75 @@ func (b *History) DecodeRightsOp(o *Operation) (*RightsOp, error) {
 	return r, nil
 }
 
-// DenialReason is the reason why an author whose role in the past is given by role may not do this; empty where he may.
+// DenialReason returns why an operation's author may not write it, or "" if it may. The argument r is nil for a write,
+// and role gives the roles in the operation's causal past.
 func (s *Space) DenialReason(o *Operation, r *RightsOp, role func(decode.Key) int) string {
 	own := role(o.Author)
 	if r == nil {
 		if strings.HasPrefix(o.Kind, "rights.") {
-			return "nobody has the right to an unknown kind of right"
+			return "it is an unknown kind of rights operation"
 		}
 		if own < RoleMember {
-			return fmt.Sprintf("its author is %s in its past", RoleName(own))
+			return fmt.Sprintf("its author is %s in its causal past", RoleName(own))
 		}
 		return ""
 	}
 	switch {
 	case r.Kind == TimeKind && !slices.Contains(s.RightsOps[0].Timekeepers, o.Author):
-		return "its author keeps no time"
-	case r.Kind == EpochKind && own < RoleOwner, r.Kind == RecallKind && own < RoleGuest, r.Kind == DelegateKind && own < r.Roles[r.Named[0]]:
-		return fmt.Sprintf("its author is %s in its past, which is too little for a %s", RoleName(own), r.Kind)
-	case s.multiplies(r) && own < RoleAdmin:
-		return fmt.Sprintf("its author is %s in its past, and gives others a quota", RoleName(own))
+		return "its author is not a timekeeper"
+	case r.Kind == EpochKind && own < RoleOwner, r.Kind == RecallKind && own < RoleGuest,
+		r.Kind == DelegateKind && own < r.Roles[r.Named[0]]:
+		return fmt.Sprintf("its author is %s in its causal past, which does not allow a %s", RoleName(own), r.Kind)
+	case s.addsQuota(r) && own < RoleAdmin:
+		return fmt.Sprintf("its author is %s in its causal past and delegates writing under a quota", RoleName(own))
 	case r.EndsGrants() || r.Kind == DelegateKind:
 		return ""
 	}
 	if own < RoleAdmin {
-		return fmt.Sprintf("its author is %s in its past and changes rights", RoleName(own))
+		return fmt.Sprintf("its author is %s in its causal past and changes rights", RoleName(own))
 	}
-	reach := s.reach(own)
+	limit := s.maxManagedRole(own)
 	for _, x := range r.Named {
-		if had := role(x); had > reach || r.Roles[x] > reach {
-			return fmt.Sprintf("its author is %s in its past and reaches for %s (%s)", RoleName(own), decode.ShortID(x), RoleName(max(had, r.Roles[x])))
+		if had := role(x); had > limit || r.Roles[x] > limit {
+			return fmt.Sprintf("its author is %s in its causal past and may not manage %s (%s)",
+				RoleName(own), decode.ShortID(x), RoleName(max(had, r.Roles[x])))
 		}
 	}
 	return ""
 }
 
+// RoleName names a role for a message.
 func RoleName(r int) string {
 	return [...]string{"a stranger", "guest", "member", "admin", "owner"}[min(max(r, 0), RoleOwner)]
 }
 
-// admit judges an operation whose causes are all known and admissible by its bytes and its causal past alone.
+// admit checks an operation whose parents are all known and admissible, using only its bytes and its causal past.
 func (b *History) admit(o *Operation) (reason, detail string) {
 	s, h := o.Space, &o.Header
 	if o.ID == s.Genesis {
 		return "", ""
 	}
 	if len(o.Parents) == 0 {
-		return step.RefuseSpace, "it is not the genesis and names no cause"
+		return step.RefuseSpace, "it is not the genesis and has no parent"
 	}
 	clock := uint64(0)
 	for _, c := range o.Parents {
 		if c.Space != s {
-			return step.RefuseSpace, "a cause of it is of another space"
+			return step.RefuseSpace, "a parent belongs to another space"
 		}
 		clock = max(clock, c.Header.Clock)
 	}
 	switch prev := o.Parents[0]; {
 	case h.Prev != nil && (prev.Chain != o.Chain || prev.Header.Seq+1 != h.Seq):
-		return step.RefuseChain, "prev is of another chain, or seq does not follow it"
+		return step.RefuseChain, "prev belongs to another chain, or seq does not follow it"
 	case h.Clock != clock+1:
-		return step.RefuseClock, fmt.Sprintf("its clock is %d, its causes say %d", h.Clock, clock+1)
+		return step.RefuseClock, fmt.Sprintf("its clock is %d, but its parents require %d", h.Clock, clock+1)
 	case o.Kind == "space.create":
 		return step.RefuseSpace, "a second genesis"
 	}
 	then, wanted := s.Authorize(o.RightsPast, nil), GrantUse{}
 	if o.Rights == nil && s.HasScopedGrant(o.Author) {
-		o.touches, wanted = b.touches(o), useOf(o)
+		o.scopes, wanted = b.scopesOf(o), useOf(o)
 	}
 	if then.Moot(o.Rights) {
 		return step.RefuseRights, "its terms would never end, or have ended"
@@ -206,8 +210,8 @@ func (b *History) admit(o *Operation) (reason, detail string) {
 	if why := s.DenialReason(o, o.Rights, then.RoleFor(o.RightsPast, wanted)); why != "" {
 		return step.RefuseRights, why
 	}
-	if s.overdraws(o) {
-		return step.RefuseRights, "its chain has spent the quota"
+	if s.chainOverQuota(o) {
+		return step.RefuseRights, "its chain has used up the quota"
 	}
 	return "", ""
 }

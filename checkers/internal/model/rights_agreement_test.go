@@ -101,7 +101,7 @@ func (c *club) draw(draw func(n int) int, fired func(string)) *chronicle {
 		} else if c.charter.Quota != 0 {
 			by = draw(4)
 		}
-		h.write(c.people[by], rights.Change(kind, h.pass(holder, draw)), nil, h.admitted[len(h.admitted)-1:])
+		h.write(c.people[by], rights.Change(kind, h.isScoped(holder, draw)), nil, h.admitted[len(h.admitted)-1:])
 	}
 	for i := range heads {
 		heads[i] = []*op.Operation{h.admitted[len(h.admitted)-1]}
@@ -149,7 +149,7 @@ func (h *chronicle) element(draw func(n int) int) op.Element {
 	return op.ElementOf(h.admitted[max(1, draw(2)*draw(len(h.admitted)))].ID, 0)
 }
 
-func (h *chronicle) pass(holder int, draw func(n int) int) op.Change {
+func (h *chronicle) isScoped(holder int, draw func(n int) int) op.Change {
 	either := func(names ...string) []string { return names[draw(len(names)):][:1] }
 	c := op.Change{Who: h.people[holder:][:1], Role: op.Member - op.Role(draw(8)/7)}
 	switch draw(5) {
@@ -170,7 +170,7 @@ func (h *chronicle) pass(holder int, draw func(n int) int) op.Change {
 // lend draws a write that policies can tell from others, a pass, or its end.
 func (h *chronicle) lend(who int, draw func(n int) int) (d op.Draft) {
 	element := func() op.Element { return h.element(draw) }
-	c := h.pass(4+min(draw(4), 2), draw)
+	c := h.isScoped(4+min(draw(4), 2), draw)
 	switch n := draw(16); {
 	case n < 4 && who < 4:
 		return rights.Change(op.RightsGrant, c)
@@ -190,9 +190,9 @@ func (h *chronicle) lend(who int, draw func(n int) int) (d op.Draft) {
 	case 1:
 		d.Add([...]op.Mutation{{Code: op.Delete, Element: element()}, {Code: op.Move, Element: element(), From: element(), To: element()}}[draw(2)])
 	default:
-		ends := [2]op.Element{d.Add(op.Mutation{Code: op.CreateNode, Type: "ab"[draw(2):][:1]}), element()}
+		endings := [2]op.Element{d.Add(op.Mutation{Code: op.CreateNode, Type: "ab"[draw(2):][:1]}), element()}
 		if n := draw(3); n < 2 {
-			d.Add(op.Mutation{Code: op.CreateRelation, Type: "in", From: ends[n], To: ends[1-n]})
+			d.Add(op.Mutation{Code: op.CreateRelation, Type: "in", From: endings[n], To: endings[1-n]})
 		}
 	}
 	if d.Kind == op.ComputeOffer {
@@ -228,11 +228,11 @@ func (h *chronicle) write(who op.Key, d op.Draft, prev *op.Operation, causes []*
 	if h.all = append(h.all, o); x.RefuseReason != "" {
 		writes := func() bool { return x.Space.Authorize(x.RightsPast, nil).RoleIn(x.RightsPast)(who) >= RoleMember }
 		switch h.fired("refused for " + x.RefuseReason); {
-		case x.Space.overdraws(x):
+		case x.Space.chainOverQuota(x):
 			h.fired("refused by a quota")
 		case x.Rights == nil && writes():
 			h.fired("refused by a policy")
-		case x.Rights != nil && x.Space.multiplies(x.Rights) && !x.Space.Authorize(x.RightsPast, nil).Moot(x.Rights) && writes():
+		case x.Rights != nil && x.Space.addsQuota(x.Rights) && !x.Space.Authorize(x.RightsPast, nil).Moot(x.Rights) && writes():
 			h.fired("refused to lend under a quota")
 		}
 		return nil
@@ -322,28 +322,28 @@ func (h *chronicle) count(v *AuthzResult) {
 		case r != nil && r.EndsGrants():
 		case v.Forked(o):
 			h.fired("void by a fork")
-		case v.overtaken(o):
+		case v.concurrentlyRevoked(o):
 			h.fired("void by a concurrent revoke")
-		case v.OverQuota.Has(o.Index) && v.entitled(o):
+		case v.OverQuota.Has(o.Index) && v.roleSuffices(o):
 			h.fired("void by a quota")
 		case r == nil && v.space.HasScopedGrant(o.Author) && v.Granted(o.RightsPast)(o.Author) < RoleMember:
 			h.fired(passed(v, o))
-		case !v.entitled(o):
+		case !v.roleSuffices(o):
 			h.fired("void by a void grant")
-		case r != nil && slices.ContainsFunc(v.space.Revokes[r.Named[0]], func(by *RightsOp) bool { return by.crosses(o) && v.binds(by, r.Named[0]) }):
+		case r != nil && slices.ContainsFunc(v.space.Revokes[r.Named[0]], func(by *RightsOp) bool { return by.concurrentWith(o) && v.binds(by, r.Named[0]) }):
 			h.fired("grant loses to a concurrent revoke")
 		}
 	}
 	if slices.ContainsFunc(v.space.Ops, func(o *Operation) bool { return renewed(v, o) }) {
 		h.fired("stands by a renewed quota")
 	}
-	for _, duels := range v.Cycles {
+	for _, conflicts := range v.Cycles {
 		h.fired("cycle")
-		if slices.ContainsFunc(duels, func(d MutualRevocation) bool { return !d.against.Revoke }) {
+		if slices.ContainsFunc(conflicts, func(d MutualRevocation) bool { return !d.against.Revoke }) {
 			h.fired("cycle through a grant")
 		}
-		best := slices.MinFunc(duels, v.precedence)
-		others := slices.DeleteFunc(slices.Clone(duels), func(d MutualRevocation) bool { return v.precedence(d, best) == 0 })
+		best := slices.MinFunc(conflicts, v.precedence)
+		others := slices.DeleteFunc(slices.Clone(conflicts), func(d MutualRevocation) bool { return v.precedence(d, best) == 0 })
 		if len(others) == 0 || h.charter.Resolver == op.StrongRemoval {
 			continue
 		}
@@ -365,7 +365,7 @@ func renewed(v *AuthzResult, o *Operation) bool {
 	}
 	early := *o
 	early.RightsPast = nil
-	return v.space.overdraws(&early)
+	return v.space.chainOverQuota(&early)
 }
 
 // passed tells what decided on a write whose author has no more than passes.
@@ -373,22 +373,22 @@ func passed(v *AuthzResult, o *Operation) string {
 	without := func(kind string) bool {
 		w := *v
 		w.RightsOps = slices.Clone(v.RightsOps)
-		for _, r := range v.space.ends {
+		for _, r := range v.space.endings {
 			if r.Kind == kind {
 				w.RightsOps.Remove(r.Number)
 			}
 		}
-		return w.entitled(o)
+		return w.roleSuffices(o)
 	}
 	under := func(p *RightsOp) bool {
 		return p.Roles[o.Author] > 0 && o.RightsPast.Has(p.Number) && len(p.Terms.Policy) == 1 && p.Terms.Policy[0].root() != decode.ElementID{} && p.Terms.permits(o)
 	}
 	switch {
-	case v.entitled(o) && slices.ContainsFunc(v.space.ScopedGrants, under):
+	case v.roleSuffices(o) && slices.ContainsFunc(v.space.ScopedGrants, under):
 		return "stands within a subtree"
-	case v.passes(o.RightsPast, GrantUse{write: o, Computes: true})[o.Author] >= RoleMember && v.entitled(o):
+	case v.scopedRoles(o.RightsPast, GrantUse{write: o, Computes: true})[o.Author] >= RoleMember && v.roleSuffices(o):
 		return "stands by a grant on terms"
-	case v.entitled(o):
+	case v.roleSuffices(o):
 		return "stands by a delegation"
 	case without(TimeKind):
 		return "void by attested time"

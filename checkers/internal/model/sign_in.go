@@ -9,7 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// signIn notes whose identity key a person brings to a host.
+// signIn records the identity with which a client signs in at a host.
 func (b *History) signIn(h sim.HostID, body []byte) {
 	var m struct {
 		Seed []byte `cbor:"seed"`
@@ -19,7 +19,7 @@ func (b *History) signIn(h sim.HostID, body []byte) {
 	}
 }
 
-// DeviceChange is an operation that a host signed with another device key than what is on its disk.
+// DeviceChange is an operation that a host signed with another device key than the operations on its disk.
 type DeviceChange struct {
 	*Operation
 	Former decode.Key

@@ -9,45 +9,46 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 )
 
-// Space is what follows from the admissible operations of one space, whoever holds them.
+// Space indexes the admissible operations of one space, whichever hosts have them.
 type Space struct {
 	ID           decode.Key
 	Number       int
 	Genesis      decode.Key
-	Quota        uint64       // as the genesis has it
-	Ops          []*Operation // causes before effects
+	Quota        uint64       // from the genesis
+	Ops          []*Operation // parents first
 	RightsOps    []*RightsOp
 	Grants       map[decode.Key][]*RightsOp
 	Revokes      map[decode.Key][]*RightsOp
-	ScopedGrants []*RightsOp // which are not among the grants
-	ends         []*RightsOp // recalls, times and epochs
-	rulings      map[string]*AuthzResult
+	ScopedGrants []*RightsOp // these are not in Grants
+	endings      []*RightsOp // recalls, times and epochs
+	authzCache   map[string]*AuthzResult
 	seqs         map[ChainSeq]*Operation
-	ForkedSeqs   []*forked
-	Epochs       []*KeyEpoch // of a sealed space, as they were learned
+	ForkedSeqs   []*forkedChain
+	Epochs       []*KeyEpoch // of a sealed space, in the order of learning
 }
 
+// ChainSeq is a position in a chain.
 type ChainSeq struct {
 	Chain decode.ChainID
 	Seq   uint64
 }
 
-// forked is a chain of which two operations with one seq are known.
-type forked struct {
-	chain  decode.ChainID
-	number int
-	seqs   []uint64
-	twins  [][]*Operation // for each of seqs
+// forkedChain is a chain with two known operations at one position.
+type forkedChain struct {
+	chain    decode.ChainID
+	number   int
+	seqs     []uint64
+	siblings [][]*Operation // for each of seqs
 }
 
 func newSpace(id decode.Key, number int) *Space {
 	return &Space{
-		ID: id, Number: number, Grants: map[decode.Key][]*RightsOp{}, Revokes: map[decode.Key][]*RightsOp{}, rulings: map[string]*AuthzResult{},
-		seqs: map[ChainSeq]*Operation{},
+		ID: id, Number: number, Grants: map[decode.Key][]*RightsOp{}, Revokes: map[decode.Key][]*RightsOp{},
+		authzCache: map[string]*AuthzResult{}, seqs: map[ChainSeq]*Operation{},
 	}
 }
 
-// add takes in an admissible operation whose causes are all in.
+// add appends an admissible operation whose parents have all been added.
 func (s *Space) add(o *Operation) {
 	o.Index = len(s.Ops)
 	s.Ops = append(s.Ops, o)
@@ -55,26 +56,26 @@ func (s *Space) add(o *Operation) {
 		r.Number = len(s.RightsOps)
 		s.RightsOps = append(s.RightsOps, r)
 		r.past = s.PastOf(o)
-		if s.file(r); r.Genesis {
+		if s.indexRightsOp(r); r.Genesis {
 			s.Quota = r.quota
 		}
 	}
 	at := ChainSeq{o.Chain, o.Header.Seq}
 	if first := s.seqs[at]; first != nil {
-		s.fork(first, o)
+		s.recordFork(first, o)
 	} else {
 		s.seqs[at] = o
 	}
 }
 
-func (s *Space) file(r *RightsOp) {
+func (s *Space) indexRightsOp(r *RightsOp) {
 	by := s.Grants
 	switch {
-	case r.pass():
+	case r.isScoped():
 		s.ScopedGrants = append(s.ScopedGrants, r)
 		return
 	case r.EndsGrants():
-		s.ends = append(s.ends, r)
+		s.endings = append(s.endings, r)
 		return
 	case r.Revoke:
 		by = s.Revokes
@@ -84,12 +85,12 @@ func (s *Space) file(r *RightsOp) {
 	}
 }
 
-// HasScopedGrant tells whether somebody was ever given a pass.
+// HasScopedGrant reports whether an identity was ever given a scoped grant.
 func (s *Space) HasScopedGrant(who decode.Key) bool {
 	return slices.ContainsFunc(s.ScopedGrants, func(r *RightsOp) bool { return r.Roles[who] > 0 })
 }
 
-// Identities are all who were ever given a role, ascending.
+// Identities returns every identity that was ever given a role, ascending.
 func (s *Space) Identities() []decode.Key {
 	all := map[decode.Key]int{}
 	for _, r := range s.RightsOps {
@@ -100,32 +101,32 @@ func (s *Space) Identities() []decode.Key {
 	return decode.SortedKeys(all)
 }
 
-// MayHaveVoidOps tells whether anything but a fork may have made an operation void.
-func (s *Space) MayHaveVoidOps() bool { return len(s.Revokes)+len(s.ends) > 0 || s.Quota > 0 }
+// MayHaveVoidOps reports whether anything other than a fork may have invalidated an operation.
+func (s *Space) MayHaveVoidOps() bool { return len(s.Revokes)+len(s.endings) > 0 || s.Quota > 0 }
 
-// fork records that two operations have one chain and seq.
-func (s *Space) fork(first, o *Operation) {
-	var f *forked
+// recordFork records that two operations have the same chain and seq.
+func (s *Space) recordFork(first, o *Operation) {
+	var f *forkedChain
 	for _, k := range s.ForkedSeqs {
 		if k.chain == o.Chain {
 			f = k
 		}
 	}
 	if f == nil {
-		f = &forked{chain: o.Chain, number: len(s.ForkedSeqs)}
+		f = &forkedChain{chain: o.Chain, number: len(s.ForkedSeqs)}
 		s.ForkedSeqs = append(s.ForkedSeqs, f)
 	}
 	for i, q := range f.seqs {
 		if q == o.Header.Seq {
-			f.twins[i] = append(f.twins[i], o)
+			f.siblings[i] = append(f.siblings[i], o)
 			return
 		}
 	}
 	f.seqs = append(f.seqs, o.Header.Seq)
-	f.twins = append(f.twins, []*Operation{first, o})
+	f.siblings = append(f.siblings, []*Operation{first, o})
 }
 
-// PastOf are the operations in the causal past of one, by index.
+// PastOf returns the indexes of the operations in an operation's causal past.
 func (s *Space) PastOf(o *Operation) container.Bitset {
 	past := make(container.Bitset, (len(s.Ops)+63)/64)
 	todo := append([]*Operation(nil), o.Parents...)
@@ -140,14 +141,14 @@ func (s *Space) PastOf(o *Operation) container.Bitset {
 	return past
 }
 
-// Forks are the forks that a set of operations shows.
+// Forks returns the first fork of each chain that is forked within a set of operations.
 func (s *Space) Forks(members container.Bitset) []Fork {
 	var all []Fork
 	for _, f := range s.ForkedSeqs {
 		found := Fork{Chain: f.chain, number: f.number}
 		for i, seq := range f.seqs {
 			n := 0
-			for _, o := range f.twins[i] {
+			for _, o := range f.siblings[i] {
 				if members.Has(o.Index) {
 					n++
 				}
@@ -163,28 +164,31 @@ func (s *Space) Forks(members container.Bitset) []Fork {
 	return all
 }
 
-// AuthorizeSet is the verdict over some of the space's operations, and the genesis, which every host is given.
+// AuthorizeSet returns the result for some of the space's operations and the genesis, which every host has.
 func (s *Space) AuthorizeSet(members container.Bitset) *AuthzResult {
-	var rules container.Bitset
+	var rightsOps container.Bitset
 	for _, r := range s.RightsOps {
 		if r.Genesis || members.Has(r.Op.Index) {
-			rules.Add(r.Number)
+			rightsOps.Add(r.Number)
 		}
 	}
-	return s.Authorize(rules, s.Forks(members)).over(members)
+	return s.Authorize(rightsOps, s.Forks(members)).withQuota(members)
 }
 
-// RevokedBefore tells whether anybody may have known at an instant that somebody lost a right.
+// RevokedBefore reports whether any host may have known at the given time that an identity lost a right.
 func (s *Space) RevokedBefore(at time.Duration) bool {
-	return slices.ContainsFunc(s.RightsOps, func(r *RightsOp) bool { return (r.Revoke || r.EndsGrants()) && (!r.Op.Honest || r.Op.At <= at) })
+	return slices.ContainsFunc(s.RightsOps, func(r *RightsOp) bool {
+		return (r.Revoke || r.EndsGrants()) && (!r.Op.Honest || r.Op.At <= at)
+	})
 }
 
-// RoleAt gives the roles by the causal past of an operation, with the forks that this shows.
+// RoleAt returns the roles in an operation's causal past, taking the forks in that past into account.
 func (s *Space) RoleAt(o *Operation, past container.Bitset) func(decode.Key) int {
 	return s.Authorize(o.RightsPast, s.Forks(past)).RoleIn(o.RightsPast)
 }
 
-// CountStable counts the operations of a set, given by index, that are stable in it.
+// CountStable counts the causally stable operations of a set: those that are in the causal past of, or are, an
+// operation of every identity that may write.
 func (s *Space) CountStable(members container.Bitset) int {
 	stable, signed := members.Members(), map[decode.Key][]*Operation{}
 	for _, i := range stable {
@@ -202,16 +206,18 @@ func (s *Space) CountStable(members container.Bitset) int {
 	return len(stable)
 }
 
-// PossiblyVoidAuthors are those whose operations may be void somewhere: who lost rights, and who has them from such a one or by a
-// chain that forked.
+// PossiblyVoidAuthors returns the identities whose operations may be invalidated at some host: those whose rights were
+// revoked, scoped, limited by a quota or granted below member, and those that got rights from such an identity or
+// through a forked chain.
 func (s *Space) PossiblyVoidAuthors() map[decode.Key]bool {
 	list := map[decode.Key]bool{}
 	for before := -1; before != len(list); {
 		before = len(list)
 		for _, r := range s.RightsOps {
-			forks := slices.ContainsFunc(s.ForkedSeqs, func(f *forked) bool { return f.chain == r.Op.Chain })
+			forks := slices.ContainsFunc(s.ForkedSeqs, func(f *forkedChain) bool { return f.chain == r.Op.Chain })
 			for _, who := range r.Named {
-				if r.Revoke || r.pass() || s.HasQuota(who) || forks || list[r.Op.Author] || r.Roles[who] < RoleMember && !r.Genesis {
+				if r.Revoke || r.isScoped() || s.HasQuota(who) || forks || list[r.Op.Author] ||
+					r.Roles[who] < RoleMember && !r.Genesis {
 					list[who] = true
 				}
 			}

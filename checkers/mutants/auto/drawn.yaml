@@ -3,7 +3,8 @@
 #   lgos-sim mutants --auto node/op node/wire node/crdt node/journal node/graph node/rights node/overlay node/gossip \
 #     node/replica node/kernel node/compute node gpu/device --sample 8 --seed 80 --dry-run
 # fate says what became of each: planted (as the mutant of that name), scenario (one shows it, but it is not planted), tests (the
-# unit tests alone kill it), equivalent, survived, or open (not judged yet).
+# unit tests alone kill it), equivalent, survived, or open (not judged yet). Lines and columns are those of that commit. An
+# entry that became a mutant follows it through renames of files and identifiers.
 - at: node/op/args.go:152:29 CONDITIONALS_NEGATION
   edit: "if m.Role = r.role(); i <= 0 && f.Members[i-1].Identity.Compare(m.Identity) >= 0 {"
   fate: planted
@@ -173,7 +174,7 @@
   fate: planted
   mutant: auto-rights-fork-struck-late
 - at: node/rights/effect.go:139:13 CONDITIONALS_NEGATION
-  edit: "if r.deed == grants && r.deed != delegates {"
+  edit: "if r.kind == kindGrant && r.kind != kindDelegate {"
   fate: planted
   mutant: auto-rights-grants-not-undone
 - at: node/rights/rights.go:121:9 CONDITIONALS_NEGATION
@@ -184,11 +185,11 @@
   edit: "if len(x) <= len(y) {"
   fate: equivalent
   why: "equivalent.yaml says why"
-- at: node/rights/space.go:90:29 ARITHMETIC_BASE
-  edit: "n.rule, n.set, s.known = i-1, s.sets.add(h, i), s.sets.add(s.known, i)"
+- at: node/rights/admission.go:90:29 ARITHMETIC_BASE
+  edit: "n.rightsOp, n.set, s.known = i-1, s.sets.add(h, i), s.sets.add(s.known, i)"
   fate: planted
   mutant: auto-rights-rule-two-before
-- at: node/rights/space.go:112:15 CONDITIONALS_NEGATION
+- at: node/rights/admission.go:112:15 CONDITIONALS_NEGATION
   edit: "if role < least {"
   fate: planted
   mutant: auto-rights-strangers-write
@@ -213,7 +214,7 @@
   fate: tests
   why: "TestGlare"
 - at: node/overlay/overlay.go:174:114 INVERT_LOGICAL
-  edit: "l.spare = slices.ContainsFunc(o.links, func(k *Link) bool { return k != l && k.Peer == l.Peer && k.Version != 0 || !k.spare })"
+  edit: "l.duplicate = slices.ContainsFunc(o.links, func(k *Link) bool { return k != l && k.Peer == l.Peer && k.Version != 0 || !k.duplicate })"
   fate: planted
   mutant: auto-overlay-all-are-spare
 - at: node/overlay/overlay.go:185:41 CONDITIONALS_NEGATION
@@ -289,7 +290,7 @@
   fate: planted
   mutant: auto-replica-receipt-too-late
 - at: node/replica/replica.go:254:95 CONDITIONALS_NEGATION
-  edit: "r.waiting = slices.DeleteFunc(r.waiting, func(p *pending) bool { return r.own[p.entry.Op.ID] == p })"
+  edit: "r.waiting = slices.DeleteFunc(r.waiting, func(p *pendingWrite) bool { return r.own[p.entry.Op.ID] == p })"
   fate: planted
   mutant: auto-replica-waiting-forgotten
 - at: node/kernel/kernel.go:20:14 CONDITIONALS_NEGATION
@@ -333,7 +334,7 @@
   fate: tests
   why: "TestStories"
 - at: node/compute/offers.go:48:14 ARITHMETIC_BASE
-  edit: "for n := at - 1; n != 0; n = o.all[n-1].older {"
+  edit: "for n := at - 1; n != 0; n = o.all[n-1].previous {"
   fate: planted
   mutant: auto-compute-offer-before
 - at: node/compute/request.go:46:57 CONDITIONALS_NEGATION

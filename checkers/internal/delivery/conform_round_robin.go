@@ -95,8 +95,10 @@ func (d *Checker) restartRoundRobins(h sim.HostID) {
 	const reason = "connections changed"
 	c := &d.conns.hosts[h]
 	d.skipTurns(d.props.headsRoundRobin, c, &c.headsTurns, d.Truth.Host(h).Spaces, reason)
-	for space, r := range c.wantTurns {
-		d.skipTurns(d.props.wantsRoundRobin, c, r, [][32]byte{space}, reason)
+	for _, space := range d.Truth.Host(h).Spaces {
+		if r := c.wantTurns[space]; r != nil {
+			d.skipTurns(d.props.wantsRoundRobin, c, r, [][32]byte{space}, reason)
+		}
 	}
 	c.headsTurns, c.wantTurns = roundRobin{}, nil
 }

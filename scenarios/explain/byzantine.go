@@ -6,17 +6,18 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// lie is a Byzantine action, as the host that took it reported it.
-type lie struct {
+// byzantineAction is a deviation from the protocol, as the host that took it reported it.
+type byzantineAction struct {
 	kind string
 	send int32 // index of the packet that carries it among the effects of its step, or noPacket
 }
 
 const noPacket = -1
 
-// lieIn returns the kind of the Byzantine action that a step took with the packet at an index, or "" if there is none.
-func (t *trace) lieIn(step, send int32) string {
-	for _, l := range t.lies[step] {
+// byzantineActionIn returns the kind of the Byzantine action that a step took with the packet at an index, or "" if
+// there is none.
+func (t *trace) byzantineActionIn(step, send int32) string {
+	for _, l := range t.byzantineActions[step] {
 		if l.send == send {
 			return l.kind
 		}
@@ -24,18 +25,20 @@ func (t *trace) lieIn(step, send int32) string {
 	return ""
 }
 
-func (w *teller) byzantine(h sim.HostID) bool { return h != 0 && w.x.view != nil && w.x.view.Liar(h) }
+func (w *storyBuilder) byzantine(h sim.HostID) bool {
+	return h != 0 && w.x.view != nil && w.x.view.Liar(h)
+}
 
 // peer names another host in a sentence.
-func (w *teller) peer(h sim.HostID) string {
+func (w *storyBuilder) peer(h sim.HostID) string {
 	if w.byzantine(h) {
 		return "Byzantine " + hostName(h)
 	}
 	return hostName(h)
 }
 
-// liars returns the Byzantine hosts that act, send or relay in a story.
-func (w *teller) liars(story []Line) (hosts []sim.HostID) {
+// byzantineHosts returns the Byzantine hosts that act, send or relay in a story.
+func (w *storyBuilder) byzantineHosts(story []Line) (hosts []sim.HostID) {
 	for _, l := range story {
 		for _, h := range slices.Concat([]sim.HostID{l.Host}, l.From, l.via) {
 			if w.byzantine(h) {
@@ -49,19 +52,19 @@ func (w *teller) liars(story []Line) (hosts []sim.HostID) {
 
 // byzantineHosts says which hosts of the story are Byzantine, or returns "" if none is.
 func (r *Report) byzantineHosts() string {
-	switch len(r.liars) {
+	switch len(r.byzantine) {
 	case 0:
 		return ""
 	case 1:
-		return listed(r.liars) + " is Byzantine"
+		return listed(r.byzantine) + " is Byzantine"
 	}
-	return listed(r.liars) + " are Byzantine"
+	return listed(r.byzantine) + " are Byzantine"
 }
 
 // byzantineMark names the line's Byzantine action, or returns "" if it has none.
 func (l *Line) byzantineMark() string {
-	if l.lie == "" {
+	if l.byzantine == "" {
 		return ""
 	}
-	return "[Byzantine action: " + l.lie + "]"
+	return "[Byzantine action: " + l.byzantine + "]"
 }

@@ -1,6 +1,7 @@
-// Package explain says why a run failed: the shortest causal story from the fault and the request to the violation, the
-// first moment at which two honest states differed, from when on the failure was likely, and what one fault has to do
-// with it. It carries the run out again and again and judges nothing: what is wrong is what the checkers call so.
+// Package explain finds out why a run failed: the shortest causal chain from the faults and the client request to the
+// violation, the first time at which two honest states differed, when the failure became likely, and what one fault
+// contributes. It reruns the plan several times and checks nothing itself: it starts from the fields of a checker's
+// violation.
 package explain
 
 import (
@@ -16,48 +17,48 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Options of Run.
+// Options configures Run.
 type Options struct {
-	Checker string             // explain the violation of this checker or property; empty is the earliest
-	Moments int                // from which the rest of the run is given another luck; 0 leaves likelihood out
-	Tries   int                // lucks a moment
-	Jobs    int                // runs side by side; 0 is one a core
-	Parted  *results.Verdict   // explain this instead of a violation: where an earlier build does something else; nil is none
+	Checker string             // the checker or property whose violation is explained; empty is the earliest
+	Moments int                // points in time from which the network seed is changed; 0 skips the likelihood
+	Tries   int                // network seeds per point in time
+	Jobs    int                // parallel runs; 0 is one per core
+	Parted  *results.Verdict   // a difference from an earlier build, to explain instead of a violation; may be nil
 	Without string             // a fault, KIND or KIND#N, to leave out of a second run; empty is none
-	Set     scenarios.Settings // limits, device and stop of every run
-	Say     func(string)       // told, in one line, what is done
+	Set     scenarios.Settings // limits, device and stop function of every run
+	Say     func(string)       // receives one-line progress messages
 }
 
-// ErrNothing is wrapped by what Run returns where no checker failed.
+// ErrNothing is wrapped in the error that Run returns if no checker failed.
 var ErrNothing = errors.New("there is nothing to explain")
 
-// Report is what was found out.
+// Report is the explanation of a run.
 type Report struct {
-	Record   *results.Record
-	Verdict  results.Verdict
-	Story    []Line
-	Steps    int // of the whole trace
-	Past     int // of them that happened before the first wrong step
-	Memory   int // bytes that the trace took
-	Differ   *Differ
-	Luck     *Likelihood
-	Without  *Difference
-	faults   []window
-	liars    []sim.HostID // the Byzantine hosts that the story names
-	narrowed bool
-	missing  bool // something is, rather than that a step is wrong
-	parted   bool // nothing is wrong: an earlier build does something else
+	Record         *results.Record
+	Verdict        results.Verdict
+	Story          []Line
+	Steps          int // steps in the whole trace
+	Past           int // steps that causally precede the first wrong one
+	Memory         int // size of the trace in bytes
+	Differ         *Differ
+	Luck           *Likelihood
+	Without        *Difference
+	faults         []faultWindow
+	byzantine      []sim.HostID // the Byzantine hosts that the story names
+	narrowed       bool
+	missing        bool // the failure is an omission, not a wrong step
+	comparesBuilds bool // it explains a difference from an earlier build, not a failure
 }
 
-// explainer is a run that is carried out again and again.
+// explainer holds the run that is being explained, and reruns it.
 type explainer struct {
 	opts Options
 	plan *scenarios.PlanFile
 	rec  *results.Record
-	view sim.View // as the run left it
+	view sim.View // the world at the end of the run
 }
 
-// Run explains a run, given what carries it out for the first time.
+// Run explains a run. The function first executes it once; reruns use the plan that it leaves.
 func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Options) (*Report, error) {
 	if opts.Say == nil {
 		opts.Say = func(string) {}
@@ -72,40 +73,40 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 		return nil, err
 	}
 	x.rec, x.view = &o.Record, o.World
-	v, err := x.choose()
+	v, err := x.chooseVerdict()
 	if err != nil {
 		return nil, err
 	}
 	if x.plan, err = scenarios.ReadPlan("plan", o.Plan); err != nil {
 		return nil, err
 	}
-	if opts.Without != "" { // a fault of another name is found out before anything long begins
-		if _, err := x.cut(opts.Without); err != nil {
+	if opts.Without != "" { // reject an unknown fault before the slow reruns
+		if _, err := x.faultsWithout(opts.Without); err != nil {
 			return nil, err
 		}
 	}
-	r := &Report{Record: x.rec, Verdict: *v, Steps: len(t.steps), parted: opts.Parted != nil}
-	s := read(v)
+	r := &Report{Record: x.rec, Verdict: *v, Steps: len(t.steps), comparesBuilds: opts.Parted != nil}
+	s := subjectOf(v)
 	s.resolve(t, x.view)
-	wrong, err := x.narrow(r, s, t)
+	wrong, err := x.findWrongStep(r, s, t)
 	if err != nil {
 		return nil, err
 	}
 	if s.symptom == results.Shortfall {
-		s.pick(t, x)
-	} else if (s.lacking() || s.tardy()) && len(s.hosts) > 0 {
+		s.pickSlowWrite(t, x)
+	} else if (s.isMissing() || s.isLate()) && len(s.hosts) > 0 {
 		s.watch = s.hosts[0]
 	}
 	if s.known() {
 		opts.Say("running again to follow the first violation of " + s.checker)
 		r.Memory = t.size()
 		t = newTrace(s)
-		if _, err := x.again(t, nil, nil); err != nil {
+		if _, err := x.rerun(t, nil, nil); err != nil {
 			return nil, err
 		}
 	}
 	r.Memory = max(r.Memory, t.size())
-	x.tell(r, s, t, wrong)
+	x.buildStory(r, s, t, wrong)
 	if opts.Moments > 0 {
 		if r.Luck, err = x.likelihood(cmp.Or(opts.Checker, v.Checker), s.at); err != nil {
 			return nil, err
@@ -119,11 +120,11 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 	return r, nil
 }
 
-// panicChecker stands for the checker where a process broke an invariant.
+// panicChecker takes the place of a checker's name if a process panicked.
 const panicChecker = "panic"
 
-// choose picks the violation to explain: the earliest, or that of the checker asked for.
-func (x *explainer) choose() (*results.Verdict, error) {
+// chooseVerdict picks the violation to explain: the one that the options name, or else the earliest.
+func (x *explainer) chooseVerdict() (*results.Verdict, error) {
 	if x.opts.Parted != nil {
 		return x.opts.Parted, nil
 	}
@@ -152,8 +153,8 @@ func panicked(r *results.Record) *results.Verdict {
 	return &results.Verdict{Checker: panicChecker, Outcome: results.Fail, Why: x.What, At: x.At, Event: x.Event, Violations: []results.Violation{x}}
 }
 
-// earliest is the first violation of a run: a panic, which ends it, or of several at one instant that of the checker that looks
-// nearest at the cause.
+// earliest returns the violation that the options name, or else the run's first. A panic takes precedence. Among
+// violations at the same time, it prefers the checker that looks closest to the cause.
 func (x *explainer) earliest(r *results.Record) (best *results.Verdict) {
 	near := func(checker string) int {
 		return slices.Index([]string{"policy", "compute", "durability", "delivery"}, checker) & 0xff
@@ -176,8 +177,8 @@ func (x *explainer) earliest(r *results.Record) (best *results.Verdict) {
 	return best
 }
 
-// again carries the plan out again, with other samples or another luck from an instant on.
-func (x *explainer) again(observe sim.Checker, samples []time.Duration, luck *sim.Perturb) (*scenarios.Outcome, error) {
+// rerun executes the plan again, optionally with other sample times or with another network seed from some time on.
+func (x *explainer) rerun(observe sim.Checker, samples []time.Duration, luck *sim.Perturb) (*scenarios.Outcome, error) {
 	p := *x.plan
 	if samples != nil {
 		p.Plan.Samples = samples

@@ -13,23 +13,23 @@ const maxHops = 64
 
 // hop is one packet on an operation's way from host to host.
 type hop struct {
-	*mark                 // the arrival
-	sent    time.Duration // 0 if the sending step is unknown
-	outcome string        // what the receiver did with the operation
-	lie     string        // the Byzantine action that the packet is, if any
+	*mark                   // the arrival
+	sent      time.Duration // 0 if the sending step is unknown
+	outcome   string        // what the receiver did with the operation
+	byzantine string        // the Byzantine action that the packet is, if any
 }
 
 const appliedAtOnce = "applies it"
 
-// path tells the first way by which an operation reached a host, in as few lines as fold allows.
-func (w *teller) path(i int, h sim.HostID, last time.Duration) {
+// addPath adds the first path by which an operation reached a host, in as few lines as fold allows.
+func (w *storyBuilder) addPath(i int, h sim.HostID, last time.Duration) {
 	for _, leg := range fold(w.hops(i, h, last)) {
 		first, end := leg[0], leg[len(leg)-1]
-		l := Line{At: end.at, Host: end.host, From: []sim.HostID{first.peer}, step: end.step, rank: 2, order: 1, lie: end.lie}
+		l := Line{At: end.at, Host: end.host, From: []sim.HostID{first.peer}, step: end.step, rank: 2, order: 1, byzantine: end.byzantine}
 		for _, relay := range leg[:len(leg)-1] {
 			l.via = append(l.via, relay.host)
 		}
-		l.Text = fmt.Sprintf("receives %s from %s", w.name(i), w.peer(first.peer))
+		l.Text = fmt.Sprintf("receives %s from %s", w.opName(i), w.peer(first.peer))
 		how := end.class
 		if len(l.via) > 0 {
 			l.Text += " via " + listed(l.via)
@@ -39,7 +39,7 @@ func (w *teller) path(i int, h sim.HostID, last time.Duration) {
 			how += ", sent at " + clock(first.sent)
 		}
 		l.Text += fmt.Sprintf(" (%s); %s", how, end.outcome)
-		if end.host == w.host() {
+		if end.host == w.failingHost() {
 			l.rank = 0
 		}
 		w.add(l)
@@ -47,16 +47,18 @@ func (w *teller) path(i int, h sim.HostID, last time.Duration) {
 }
 
 // hops returns the packets by which an operation first reached a host before last, the earliest first.
-func (w *teller) hops(i int, h sim.HostID, last time.Duration) (list []hop) {
-	author := w.t.written[w.s.ops[i].id].host
+func (w *storyBuilder) hops(i int, h sim.HostID, last time.Duration) (list []hop) {
+	author := w.t.authored[w.s.ops[i].id].host
 	for h != author && len(list) < maxHops {
-		m := w.first(func(m *mark) bool { return m.what == got && m.op == i && m.host == h && m.at <= last && m.whole() })
+		m := w.firstMark(func(m *mark) bool {
+			return m.what == markReceived && m.op == i && m.host == h && m.at <= last && m.carriesOp()
+		})
 		if m == nil {
 			break
 		}
-		w.pass(h)
-		w.pass(m.peer)
-		next := hop{mark: m, outcome: w.outcome(i, m), lie: w.t.misled[m.step]}
+		w.involve(h)
+		w.involve(m.peer)
+		next := hop{mark: m, outcome: w.outcome(i, m), byzantine: w.t.byzantineInputs[m.step]}
 		h, last = m.peer, m.at
 		if from := w.t.steps[m.step].from; from >= 0 {
 			next.sent = time.Duration(w.t.steps[from].at)
@@ -74,7 +76,7 @@ func (w *teller) hops(i int, h sim.HostID, last time.Duration) (list []hop) {
 //   - receives or sends it as a Byzantine action, or
 //   - receives it late, or passes it on late.
 func fold(hops []hop) (legs [][]hop) {
-	routine := func(h hop) bool { return h.lie == "" && h.sent > 0 && h.at-h.sent <= delayed }
+	routine := func(h hop) bool { return h.byzantine == "" && h.sent > 0 && h.at-h.sent <= delayed }
 	begin := 0
 	for i, h := range hops {
 		if i+1 < len(hops) && h.outcome == appliedAtOnce && routine(h) && routine(hops[i+1]) && hops[i+1].sent-h.at <= delayed {
@@ -87,7 +89,7 @@ func fold(hops []hop) (legs [][]hop) {
 }
 
 // outcome says what a host does with an operation, in the step in which it arrives or later.
-func (w *teller) outcome(i int, came *mark) string {
+func (w *storyBuilder) outcome(i int, came *mark) string {
 	for _, m := range w.t.marks {
 		if m.op != i || m.host != came.host || m.at < came.at {
 			continue
@@ -105,7 +107,7 @@ func (w *teller) outcome(i int, came *mark) string {
 			return "buffers it" + when + " until a dependency arrives"
 		}
 	}
-	if w.wrong < 0 && w.s.lacking() {
+	if w.wrong < 0 && w.s.isMissing() {
 		w.wrong = came.step
 	}
 	return "drops it without applying, refusing or buffering it"

@@ -18,7 +18,7 @@ func TestFold(t *testing.T) {
 	}{
 		"plain relays":     {func([]hop) {}, []int{5}},
 		"buffered":         {func(h []hop) { h[1].outcome = "buffers it" }, []int{2, 3}},
-		"Byzantine packet": {func(h []hop) { h[2].lie = "equivocation" }, []int{2, 1, 2}},
+		"Byzantine packet": {func(h []hop) { h[2].byzantine = "equivocation" }, []int{2, 1, 2}},
 		"slow packet":      {func(h []hop) { h[4].at += 2 * delayed }, []int{4, 1}},
 		"slow relay":       {func(h []hop) { h[4].sent += 2 * delayed; h[4].at += 2 * delayed }, []int{4, 1}},
 	} {
@@ -80,7 +80,7 @@ func TestByzantineStory(t *testing.T) {
 
 // TestLaterStepsLeftOut checks that a step after the wrong one is not part of the story, even at the same instant.
 func TestLaterStepsLeftOut(t *testing.T) {
-	w := &teller{x: &explainer{}, s: &subject{at: time.Second}, t: &trace{steps: []stepRecord{{at: int64(time.Second), host: 1}}}, lines: []Line{
+	w := &storyBuilder{x: &explainer{}, s: &subject{at: time.Second}, t: &trace{steps: []stepRecord{{at: int64(time.Second), host: 1}}}, lines: []Line{
 		{At: time.Second, Text: "first receipt", step: 0, rank: 1, order: 1},
 		{At: time.Second, Text: "durable", step: 0, order: 2, Wrong: true},
 		{At: time.Second, Text: "second receipt", step: 1, rank: 1, order: 1},

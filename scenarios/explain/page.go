@@ -18,7 +18,7 @@ import (
 //go:embed page.html
 var page string
 
-// Page is the report for a browser: one file that loads nothing.
+// Page formats the report as one self-contained HTML file.
 func (r *Report) Page(run string) ([]byte, error) {
 	t, err := template.New("page").Funcs(template.FuncMap{"clock": clock}).Parse(page)
 	if err != nil {
@@ -39,7 +39,8 @@ func (r *Report) Page(run string) ([]byte, error) {
 	return b.Bytes(), err
 }
 
-// Colours that stand for a role until the page's own replace them, so that one drawing serves light and dark.
+// role returns a placeholder colour. Placeholders are replaced by the page's CSS variables, so that one drawing serves
+// the light and the dark theme.
 func role(n uint8) color.Color { return color.RGBA{n, 0, 0, 255} }
 
 const inkRole, gridRole, wayRole, wrongRole = 1, 2, 3, 4
@@ -49,7 +50,7 @@ var (
 	plotFont = regexp.MustCompile(`font-family:[^;"]*;?(font-variant:[^;"]*;?)?(font-weight:[^;"]*;?)?(font-style:[^;"]*;?)?`)
 )
 
-// plot draws P(fail) over the moments, with the steepest rise marked.
+// plot draws the failure probability over time, and highlights the steepest rise.
 func (l *Likelihood) plot() (template.HTML, error) {
 	p := plot.New()
 	p.BackgroundColor = nil

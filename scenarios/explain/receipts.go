@@ -11,25 +11,25 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// never is the time of what did not happen.
+// never is the time of something that did not happen.
 const never = time.Duration(1<<63 - 1)
 
-// Stages through which a receipt goes, from the wish for it on.
+// The stages of a receipt, from the author's request to its arrival at the author.
 const (
-	wished = iota
-	came
-	taken
-	secured
-	given
-	back
+	stageRequested = iota
+	stageReceived
+	stageApplied
+	stageSynced
+	stageSent
+	stageReturned
 	stages
 )
 
-// delayed is what no packet takes that nothing is in the way of: the channel sent it again, or waited for one that was lost.
+// delayed is the transit time above which a packet must have been retransmitted, or have waited behind a lost one.
 const delayed = time.Second
 
-// wishFor is what became of an author's wish for one host's receipt.
-type wishFor struct {
+// receiptRequest tracks an author's request for one host's receipt.
+type receiptRequest struct {
 	host   sim.HostID
 	at     [stages]time.Duration
 	step   [stages]int32
@@ -37,21 +37,22 @@ type wishFor struct {
 	excuse string // why the host cannot be blamed
 }
 
-// overdue tells of a request that was not durable in time: who was asked for receipts, what each did, and what is missing.
-func (w *teller) overdue() {
-	l := w.s.late
-	w.request()
-	author := w.author(0)
-	list, waves := w.wishes(author)
-	w.asks(author, waves)
+// addSlowWrite describes a request that was not durable in time: which hosts were asked for receipts, what each did,
+// and what is missing.
+func (w *storyBuilder) addSlowWrite() {
+	l := w.s.slowWrite
+	w.addRequest()
+	author := w.addAuthor(0)
+	list, waves := w.receiptRequests(author)
+	w.addReceiptRequests(author, waves)
 	var have []sim.HostID
 	for i := range list {
-		if list[i].at[back] <= l.deadline {
+		if list[i].at[stageReturned] <= l.deadline {
 			have = append(have, list[i].host)
 		}
 	}
 	culprit, stage := -1, 0
-	if !w.fault(author, list, waves, have) {
+	if !w.blameAuthor(author, list, waves, have) {
 		culprit, stage = blame(list, l.deadline)
 	}
 	order := make([]int, len(list))
@@ -63,7 +64,7 @@ func (w *teller) overdue() {
 			switch {
 			case i == culprit:
 				return 0
-			case list[i].at[back] < never:
+			case list[i].at[stageReturned] < never:
 				return 1
 			}
 			return 2
@@ -73,9 +74,9 @@ func (w *teller) overdue() {
 	for _, i := range order[:min(4, len(order))] {
 		switch {
 		case i == culprit:
-			w.answer(author, &list[i], stage)
-		case list[i].excuse != "" || list[i].at[came] <= max(l.deadline, l.durable):
-			w.answer(author, &list[i], stages)
+			w.addReceiptProgress(author, &list[i], stage)
+		case list[i].excuse != "" || list[i].at[stageReceived] <= max(l.deadline, l.durable):
+			w.addReceiptProgress(author, &list[i], stages)
 		}
 	}
 	text := "has no receipt at the durability deadline"
@@ -89,30 +90,31 @@ func (w *teller) overdue() {
 	w.add(Line{At: l.deadline, Host: author, Text: text, step: -1, order: 4})
 }
 
-// wishes follows each host that was asked, in the order of asking, and gives all wishes up to when it was durable.
-func (w *teller) wishes(author sim.HostID) (list []wishFor, waves []*mark) {
+// receiptRequests tracks each host that was asked for a receipt, in the order of asking. It also returns all request
+// packets that were sent before the operation became durable.
+func (w *storyBuilder) receiptRequests(author sim.HostID) (list []receiptRequest, waves []*mark) {
 	for i := range w.t.marks {
 		m := &w.t.marks[i]
-		if m.what != sent || m.op != 0 || m.host != author || m.n != 1 || !m.whole() || w.s.late.durable > 0 && m.at > w.s.late.durable {
+		if m.what != markSent || m.op != 0 || m.host != author || m.n != 1 || !m.carriesOp() || w.s.slowWrite.durable > 0 && m.at > w.s.slowWrite.durable {
 			continue
 		}
 		waves = append(waves, m)
-		if k := slices.IndexFunc(list, func(f wishFor) bool { return f.host == m.peer }); k >= 0 {
+		if k := slices.IndexFunc(list, func(f receiptRequest) bool { return f.host == m.peer }); k >= 0 {
 			list[k].tries++
 			continue
 		}
-		list = append(list, w.follow(author, m))
+		list = append(list, w.trackReceipt(author, m))
 	}
 	return list, waves
 }
 
-// follow finds when a host went through each stage.
-func (w *teller) follow(author sim.HostID, wish *mark) wishFor {
-	f := wishFor{host: wish.peer, tries: 1}
+// trackReceipt finds the time at which a host reached each stage.
+func (w *storyBuilder) trackReceipt(author sim.HostID, wish *mark) receiptRequest {
+	f := receiptRequest{host: wish.peer, tries: 1}
 	for i := range f.at {
 		f.at[i], f.step[i] = never, -1
 	}
-	f.at[wished], f.step[wished] = wish.at, wish.step
+	f.at[stageRequested], f.step[stageRequested] = wish.at, wish.step
 	set := func(stage int, m *mark) {
 		if f.at[stage] == never {
 			f.at[stage], f.step[stage] = m.at, m.step
@@ -122,20 +124,20 @@ func (w *teller) follow(author sim.HostID, wish *mark) wishFor {
 	for i := range w.t.marks {
 		m := &w.t.marks[i]
 		switch {
-		case m.what == crashed && m.host == f.host && m.at >= wish.at && m.at <= w.s.late.deadline:
+		case m.what == markCrash && m.host == f.host && m.at >= wish.at && m.at <= w.s.slowWrite.deadline:
 			f.excuse = "goes down at " + clock(m.at)
 		case m.op != 0:
-		case m.host == author && m.what == got && m.peer == f.host && m.class == "receipt":
-			set(back, m)
+		case m.host == author && m.what == markReceived && m.peer == f.host && m.class == "receipt":
+			set(stageReturned, m)
 		case m.host != f.host:
-		case m.what == got && m.peer == author && m.n == 1 && m.whole():
-			set(came, m)
+		case m.what == markReceived && m.peer == author && m.n == 1 && m.carriesOp():
+			set(stageReceived, m)
 		case m.what == "applied":
-			set(taken, m)
-		case m.what == safe:
-			set(secured, m)
-		case m.what == sent && m.peer == author && m.class == "receipt":
-			if set(given, m); lost == nil && !m.delivered {
+			set(stageApplied, m)
+		case m.what == markSynced:
+			set(stageSynced, m)
+		case m.what == markSent && m.peer == author && m.class == "receipt":
+			if set(stageSent, m); lost == nil && !m.delivered {
 				lost = m
 			}
 		}
@@ -144,20 +146,20 @@ func (w *teller) follow(author sim.HostID, wish *mark) wishFor {
 	case w.x.view.Liar(f.host):
 		f.excuse = "is asked for a receipt, but is Byzantine"
 	case f.excuse != "":
-	case f.at[came] == never:
+	case f.at[stageReceived] == never:
 		f.excuse = "never receives the request for a receipt: the network loses it"
-	case f.at[came]-f.at[wished] > delayed:
-		f.excuse = "receives the request for a receipt only at " + clock(f.at[came]) + ": the network delays it"
-	case f.at[back] == never && lost != nil:
+	case f.at[stageReceived]-f.at[stageRequested] > delayed:
+		f.excuse = "receives the request for a receipt only at " + clock(f.at[stageReceived]) + ": the network delays it"
+	case f.at[stageReturned] == never && lost != nil:
 		f.excuse = "sends its receipt at " + clock(lost.at) + ", but the network loses it"
-	case f.at[back] < never && f.at[back]-f.at[given] > delayed:
-		f.excuse = fmt.Sprintf("sends its receipt at %s, but the network delays it until %s", clock(f.at[given]), clock(f.at[back]))
+	case f.at[stageReturned] < never && f.at[stageReturned]-f.at[stageSent] > delayed:
+		f.excuse = fmt.Sprintf("sends its receipt at %s, but the network delays it until %s", clock(f.at[stageSent]), clock(f.at[stageReturned]))
 	}
 	return f
 }
 
-// asks tells the first wishes for receipts, and how often others followed.
-func (w *teller) asks(author sim.HostID, waves []*mark) {
+// addReceiptRequests adds the first two rounds of receipt requests, and counts the rest.
+func (w *storyBuilder) addReceiptRequests(author sim.HostID, waves []*mark) {
 	for n := 0; n < 2 && len(waves) > 0; n++ {
 		var hosts []sim.HostID
 		first := waves[0]
@@ -176,11 +178,11 @@ func (w *teller) asks(author sim.HostID, waves []*mark) {
 	}
 }
 
-// fault tells what is missing at the author itself, where it is that.
-func (w *teller) fault(author sim.HostID, list []wishFor, waves []*mark, have []sim.HostID) bool {
-	l := w.s.late
+// blameAuthor reports whether the omission is the author's own, and if so adds it.
+func (w *storyBuilder) blameAuthor(author sim.HostID, list []receiptRequest, waves []*mark, have []sim.HostID) bool {
+	l := w.s.slowWrite
 	lacks := func(at time.Duration, step int32, text string, order int) bool {
-		for i := range w.lines { // in the line that is told of it already
+		for i := range w.lines { // extend the step's line if there is one
 			if x := &w.lines[i]; x.step == step && x.order == order {
 				x.Text, x.Wrong, x.Lacks, x.rank = x.Text+"; "+text, true, true, 0
 				w.wrong, w.missing = step, true
@@ -191,55 +193,57 @@ func (w *teller) fault(author sim.HostID, list []wishFor, waves []*mark, have []
 		w.wrong, w.missing = step, true
 		return true
 	}
-	signed := w.t.written[w.s.ops[0].id]
-	saved := w.first(func(m *mark) bool { return m.op == 0 && m.host == author && m.what == "saved" })
+	signed := w.t.authored[w.s.ops[0].id]
+	saved := w.firstMark(func(m *mark) bool { return m.op == 0 && m.host == author && m.what == "saved" })
 	switch {
 	case saved == nil && len(waves) == 0:
 		return lacks(signed.at, signed.step, "never reports it saved and asks no host for a receipt", 1)
 	case len(waves) == 0:
-		return lacks(saved.at, saved.step, "never asks for a receipt; "+w.links(author, saved.at), 2)
+		return lacks(saved.at, saved.step, "never asks for a receipt; "+w.describeLinks(author, saved.at), 2)
 	case len(have) >= w.quorum():
-		i := slices.IndexFunc(list, func(f wishFor) bool { return f.host == have[w.quorum()-1] })
+		i := slices.IndexFunc(list, func(f receiptRequest) bool { return f.host == have[w.quorum()-1] })
 		text := fmt.Sprintf("has receipts from %s, but never reports it durable", listed(have))
 		if l.durable > 0 {
 			text = fmt.Sprintf("has receipts from %s, but reports it durable only at %s", listed(have), clock(l.durable))
 		}
-		return lacks(list[i].at[back], list[i].step[back], text, 3)
+		return lacks(list[i].at[stageReturned], list[i].step[stageReturned], text, 3)
 	}
 	asked, from := waves[0].at, signed.at
 	if saved != nil {
 		from = saved.at
 	}
 	if wait := max(asked-from, from-signed.at); wait > max(0, l.deadline-asked) {
-		text := fmt.Sprintf("does so only %v after saving it; %s", (asked - from).Round(time.Millisecond), w.links(author, from))
+		text := fmt.Sprintf("does so only %v after saving it; %s", (asked - from).Round(time.Millisecond), w.describeLinks(author, from))
 		if from-signed.at == wait {
 			text = fmt.Sprintf("saved it only %v after signing it", wait.Round(time.Millisecond))
 		}
 		return lacks(asked, waves[0].step, text, 2)
 	}
-	again := slices.ContainsFunc(waves, func(m *mark) bool { return m.at > asked && m.at <= l.deadline }) || w.s.faultFree // where one try is enough
-	blamed := slices.ContainsFunc(list, func(f wishFor) bool { return f.excuse == "" && f.at[wished] <= l.deadline && f.at[back] > l.deadline })
-	if down := w.first(func(m *mark) bool {
-		return m.what == crashed && m.host == author && m.at >= asked && m.at <= l.deadline
+	again := slices.ContainsFunc(waves, func(m *mark) bool { return m.at > asked && m.at <= l.deadline }) || w.s.faultFree // without faults, one attempt must suffice
+	blamed := slices.ContainsFunc(list, func(f receiptRequest) bool {
+		return f.excuse == "" && f.at[stageRequested] <= l.deadline && f.at[stageReturned] > l.deadline
+	})
+	if down := w.firstMark(func(m *mark) bool {
+		return m.what == markCrash && m.host == author && m.at >= asked && m.at <= l.deadline
 	}); !again && !blamed && down == nil {
 		return lacks(asked, waves[0].step, "does not retry or ask another host by "+clock(l.deadline), 2)
 	}
 	return false
 }
 
-// links says to how many hosts one is linked at an instant.
-func (w *teller) links(h sim.HostID, at time.Duration) string {
+// describeLinks says to which hosts a host is connected at a time.
+func (w *storyBuilder) describeLinks(h sim.HostID, at time.Duration) string {
 	var peers []sim.HostID
 	for _, m := range w.t.marks {
 		if m.host != h || m.at > at {
 			continue
 		}
 		switch m.what {
-		case linked:
+		case markConnUp:
 			peers = append(peers, m.peer)
-		case parted:
+		case markConnDown:
 			peers = slices.DeleteFunc(peers, func(p sim.HostID) bool { return p == m.peer })
-		case crashed:
+		case markCrash:
 			peers = peers[:0]
 		}
 	}
@@ -249,25 +253,25 @@ func (w *teller) links(h sim.HostID, at time.Duration) string {
 	return "it is connected to " + listed(peers) + " at that time"
 }
 
-// blame chooses the host whose receipt is missed most plainly: none that may be excused, and the one that was furthest when
-// time was up; and the stage that it waited for longest.
-func blame(list []wishFor, deadline time.Duration) (culprit, stage int) {
+// blame picks, among the hosts without an excuse whose receipt missed the deadline, the one that got furthest, and the
+// stage for which it waited longest. The culprit is -1 if there is none.
+func blame(list []receiptRequest, deadline time.Duration) (culprit, stage int) {
 	culprit, furthest := -1, 0
 	for i := range list {
 		f := &list[i]
-		if f.excuse != "" || f.at[back] <= deadline || f.at[wished] > deadline {
+		if f.excuse != "" || f.at[stageReturned] <= deadline || f.at[stageRequested] > deadline {
 			continue
 		}
-		n := came
-		for n < back && f.at[n] <= deadline {
+		n := stageReceived
+		for n < stageReturned && f.at[n] <= deadline {
 			n++
 		}
 		if n <= furthest {
 			continue
 		}
 		culprit, furthest = i, n
-		longest, since := time.Duration(-1), f.at[wished]
-		for k := came; k <= n; k++ {
+		longest, since := time.Duration(-1), f.at[stageRequested]
+		for k := stageReceived; k <= n; k++ {
 			if wait := f.at[k] - since; f.at[k] == never || wait > longest {
 				longest, stage = wait, k
 			}
@@ -277,30 +281,31 @@ func blame(list []wishFor, deadline time.Duration) (culprit, stage int) {
 	return culprit, stage
 }
 
-// answer tells what a host that was asked did, up to where it came to a halt.
-func (w *teller) answer(author sim.HostID, f *wishFor, halt int) {
-	w.pass(f.host)
-	l := Line{At: f.at[wished], Host: f.host, From: []sim.HostID{author}, step: f.step[wished], rank: 1, order: 3}
+// addReceiptProgress adds what a host did after it was asked for a receipt. halt is the stage at which it stalled, or
+// stages if it is not to blame.
+func (w *storyBuilder) addReceiptProgress(author sim.HostID, f *receiptRequest, halt int) {
+	w.involve(f.host)
+	l := Line{At: f.at[stageRequested], Host: f.host, From: []sim.HostID{author}, step: f.step[stageRequested], rank: 1, order: 3}
 	if f.excuse != "" {
 		l.Text = f.excuse
 		w.add(l)
 		return
 	}
-	l.At, l.step = f.at[came], f.step[came]
+	l.At, l.step = f.at[stageReceived], f.step[stageReceived]
 	parts := []string{fmt.Sprintf("is asked for a receipt by host %d", author)}
-	if f.at[came]-f.at[wished] > time.Second || halt == came {
-		parts[0] += fmt.Sprintf(", %v after the request was sent", (f.at[came] - f.at[wished]).Round(time.Millisecond))
+	if f.at[stageReceived]-f.at[stageRequested] > time.Second || halt == stageReceived {
+		parts[0] += fmt.Sprintf(", %v after the request was sent", (f.at[stageReceived] - f.at[stageRequested]).Round(time.Millisecond))
 	}
-	if m := w.first(func(m *mark) bool {
-		return m.op == 0 && m.host == f.host && m.what == "buffered" && m.at <= f.at[taken]
+	if m := w.firstMark(func(m *mark) bool {
+		return m.op == 0 && m.host == f.host && m.what == "buffered" && m.at <= f.at[stageApplied]
 	}); m != nil {
 		parts = append(parts, "buffers it until a dependency arrives")
 	}
-	if m := w.first(func(m *mark) bool { return m.op == 0 && m.host == f.host && m.what == "refused" }); m != nil {
+	if m := w.firstMark(func(m *mark) bool { return m.op == 0 && m.host == f.host && m.what == "refused" }); m != nil {
 		parts = append(parts, "refuses it ("+m.text+")")
 	}
-	for s := taken; s < stages; s++ {
-		word := [...]string{taken: "applies it", secured: "syncs it to disk", given: "sends a receipt", back: "the receipt arrives"}[s]
+	for s := stageApplied; s < stages; s++ {
+		word := [...]string{stageApplied: "applies it", stageSynced: "syncs it to disk", stageSent: "sends a receipt", stageReturned: "the receipt arrives"}[s]
 		at := f.at[s]
 		only := ""
 		if s == halt {
@@ -310,18 +315,18 @@ func (w *teller) answer(author sim.HostID, f *wishFor, halt int) {
 			parts = append(parts, fmt.Sprintf("%s %sat %s", word, only, clock(at)))
 			continue
 		}
-		parts = append(parts, [...]string{taken: "never applies it", secured: w.kept(0, f.host, w.s.at), given: "never sends a receipt", back: "the receipt never arrives"}[s])
+		parts = append(parts, [...]string{stageApplied: "never applies it", stageSynced: w.describeDisk(0, f.host, w.s.at), stageSent: "never sends a receipt", stageReturned: "the receipt never arrives"}[s])
 		break
 	}
 	if halt < stages {
 		l.Wrong, l.Lacks, l.rank = true, true, 0
 		w.missing = true
-		for s := came; s < halt; s++ {
+		for s := stageReceived; s < halt; s++ {
 			if f.step[s] >= 0 && f.at[s] >= l.At {
 				w.wrong = f.step[s]
 			}
 		}
-		if f.tries > 1 && halt > came {
+		if f.tries > 1 && halt > stageReceived {
 			parts = append(parts, fmt.Sprintf("was asked %d times", f.tries))
 		}
 	}
@@ -329,24 +334,24 @@ func (w *teller) answer(author sim.HostID, f *wishFor, halt int) {
 	w.add(l)
 }
 
-// kept says what of an operation is on a host's disk at an instant.
-func (w *teller) kept(i int, h sim.HostID, by time.Duration) string {
+// describeDisk says how far an operation had been written to a host's disk by a time.
+func (w *storyBuilder) describeDisk(i int, h sim.HostID, by time.Duration) string {
 	find := func(what string) *mark {
-		return w.first(func(m *mark) bool { return m.op == i && m.host == h && m.what == what && m.at <= by })
+		return w.firstMark(func(m *mark) bool { return m.op == i && m.host == h && m.what == what && m.at <= by })
 	}
-	if m := find(safe); m != nil {
+	if m := find(markSynced); m != nil {
 		return "a strict commit has covered it since " + clock(m.at)
 	}
-	if m := find(relaxed); m != nil {
+	if m := find(markRelaxed); m != nil {
 		return fmt.Sprintf("a relaxed commit wrote it at %s, but no strict commit covers it by %s", clock(m.at), clock(by))
 	}
-	if m := find(writes); m != nil {
+	if m := find(markCommit); m != nil {
 		return fmt.Sprintf("its commit, started at %s, has not finished by %s", clock(m.at), clock(by))
 	}
 	return fmt.Sprintf("no commit has written it by %s", clock(by))
 }
 
-// listed names hosts.
+// listed names hosts in a sentence.
 func listed(hosts []sim.HostID) string {
 	if len(hosts) == 0 {
 		return "no host"
@@ -371,5 +376,5 @@ func listed(hosts []sim.HostID) string {
 	return text
 }
 
-// quorum is how many receipts make an operation durable.
-func (w *teller) quorum() int { return w.x.plan.Scenario.Node.Quorum() }
+// quorum returns how many receipts make an operation durable.
+func (w *storyBuilder) quorum() int { return w.x.plan.Scenario.Node.Quorum() }

@@ -16,90 +16,90 @@ type Line struct {
 	Host  sim.HostID   // 0 is the world
 	From  []sim.HostID // whose packets led to it
 	Text  string
-	Wrong bool // the first wrong step, or where what is Lacks comes to a halt
-	Lacks bool // what should have followed never did, or too late
+	Wrong bool // the first wrong step or, with Lacks, the last step before an omission
+	Lacks bool // what should have followed came late or never
 	End   bool // the violation
 	step  int32
-	rank  int // what goes first where there are too many: 0 must stay
-	order int // within an instant
+	rank  int // lines of higher rank are dropped first from a long story; rank 0 always stays
+	order int // sort order among lines of the same time
 
-	context bool         // background that is never marked as the wrong step
-	via     []sim.HostID // the relays between From and Host
-	lie     string       // the Byzantine action that the host takes, or whose packet it receives
+	context   bool         // background that is never marked as the wrong step
+	via       []sim.HostID // the relays between From and Host
+	byzantine string       // the Byzantine action that the host takes, or whose packet it receives
 }
 
-// window is a fault that touched the story.
-type window struct {
+// faultWindow is a fault that affected the story.
+type faultWindow struct {
 	kind       string
 	begin, end time.Duration
 	text       string
 }
 
-// maxLines is how long a story is.
+// maxLines limits the length of a story.
 const maxLines = 16
 
-// teller gathers a story.
-type teller struct {
+// storyBuilder collects the lines of a story.
+type storyBuilder struct {
 	x     *explainer
 	s     *subject
 	t     *trace
 	lines []Line
-	hosts []sim.HostID // of the path
+	hosts []sim.HostID // the hosts that take part
 	wrong int32
 
-	missing bool // rather is something missing after the step
+	missing bool // the wrong step is an omission: something should have followed it
 }
 
-// tell makes the story of a violation: how each operation that the verdict names came from its request to where it went
-// wrong, what was believed of it there, what befell the hosts on the way, and the first wrong step.
-func (x *explainer) tell(r *Report, s *subject, t *trace, wrong int32) {
-	w := &teller{x: x, s: s, t: t, wrong: wrong}
-	if s.late != nil {
-		w.overdue()
-		w.end(r)
+// buildStory describes how each operation of the violation got from its request to the failing host, what that host
+// reported about it, which hosts crashed on the way, and the first wrong step.
+func (x *explainer) buildStory(r *Report, s *subject, t *trace, wrong int32) {
+	w := &storyBuilder{x: x, s: s, t: t, wrong: wrong}
+	if s.slowWrite != nil {
+		w.addSlowWrite()
+		w.complete(r)
 		return
 	}
 	if len(s.hosts) > 0 {
 		w.hosts = append(w.hosts, s.hosts[0])
 	}
 	if wrong >= 0 && len(s.ops) == 0 {
-		w.back(wrong)
+		w.addCausalChain(wrong)
 	}
-	if w.wrong < 0 && len(s.ops) > 0 && !w.s.lacking() { // signed when it went wrong: by signing
-		if a, ok := t.written[s.ops[0].id]; ok && t.steps[a.step].at == int64(s.at) {
+	if w.wrong < 0 && len(s.ops) > 0 && !w.s.isMissing() { // it was signed at the time of the violation, so signing is the wrong step
+		if a, ok := t.authored[s.ops[0].id]; ok && t.steps[a.step].at == int64(s.at) {
 			w.wrong = a.step
 		}
 	}
-	w.request()
+	w.addRequest()
 	for i := range s.ops {
-		w.operation(i)
+		w.addOperation(i)
 	}
-	if (s.lacking() && w.wrong < 0 || s.tardy()) && w.neighbour() {
+	if (s.isMissing() && w.wrong < 0 || s.isLate()) && w.explainCatchUp() {
 		w.missing = true
 	} else if w.wrong >= 0 {
-		w.step()
+		w.markWrongStep()
 	}
-	w.end(r)
+	w.complete(r)
 }
 
-// end adds what befell the hosts of the story.
-func (w *teller) end(r *Report) {
-	w.downs()
+// complete adds crashes, faults and Byzantine hosts, and stores the story in the report.
+func (w *storyBuilder) complete(r *Report) {
+	w.addCrashes()
 	r.Story = w.finish(r)
-	r.faults, r.liars = w.faults(r), w.liars(r.Story)
-	r.Past, r.missing = w.t.cone(w.wrong), w.missing
+	r.faults, r.byzantine = w.faults(r), w.byzantineHosts(r.Story)
+	r.Past, r.missing = w.t.causalPast(w.wrong), w.missing
 }
 
-func (w *teller) add(l Line) { w.lines = append(w.lines, l) }
+func (w *storyBuilder) add(l Line) { w.lines = append(w.lines, l) }
 
-func (w *teller) pass(h sim.HostID) {
+func (w *storyBuilder) involve(h sim.HostID) {
 	if h != 0 && !slices.Contains(w.hosts, h) {
 		w.hosts = append(w.hosts, h)
 	}
 }
 
-// name is an operation for people.
-func (w *teller) name(i int) string {
+// opName names the i-th operation in a sentence.
+func (w *storyBuilder) opName(i int) string {
 	o := &w.s.ops[i]
 	text := "operation " + shortID(o.id)
 	if o.role != "" {
@@ -111,14 +111,14 @@ func (w *teller) name(i int) string {
 	return text
 }
 
-// request tells what the person of the request saw.
-func (w *teller) request() {
+// addRequest adds the client's request and the replies to it.
+func (w *storyBuilder) addRequest() {
 	for i := range w.t.marks {
 		switch m := &w.t.marks[i]; m.what {
-		case asked:
-			w.pass(m.host)
+		case markRequest:
+			w.involve(m.host)
 			w.add(Line{At: m.at, Host: m.host, Text: fmt.Sprintf("receives client request %d (%s)", w.s.request&0xffffffff, m.text), step: m.step})
-		case replied:
+		case markReply:
 			l := Line{At: m.at, Host: m.host, Text: "replies to the client: " + m.text, step: m.step, rank: 1, order: 3}
 			if p := w.t.steps[m.step]; p.from >= 0 {
 				l.From = []sim.HostID{sim.HostID(w.t.steps[p.from].host)}
@@ -129,8 +129,8 @@ func (w *teller) request() {
 	}
 }
 
-// host is where it went wrong.
-func (w *teller) host() sim.HostID {
+// failingHost returns the host at which it went wrong, or 0.
+func (w *storyBuilder) failingHost() sim.HostID {
 	if w.wrong >= 0 {
 		return sim.HostID(w.t.steps[w.wrong].host)
 	}
@@ -140,26 +140,26 @@ func (w *teller) host() sim.HostID {
 	return 0
 }
 
-func (w *teller) first(is func(*mark) bool) *mark {
+func (w *storyBuilder) firstMark(is func(*mark) bool) *mark {
 	if i := slices.IndexFunc(w.t.marks, func(m mark) bool { return is(&m) }); i >= 0 {
 		return &w.t.marks[i]
 	}
 	return nil
 }
 
-func (w *teller) stepAt() time.Duration {
+func (w *storyBuilder) stepAt() time.Duration {
 	if w.wrong < 0 {
 		return 0
 	}
 	return time.Duration(w.t.steps[w.wrong].at)
 }
 
-// back tells the chain of packets that led to a step, where no operation does.
-func (w *teller) back(i int32) {
+// addCausalChain adds the chain of packets that led to a step. It is used if there is no operation to follow.
+func (w *storyBuilder) addCausalChain(i int32) {
 	for range 6 {
 		p := &w.t.steps[i]
 		h := sim.HostID(p.host)
-		w.pass(h)
+		w.involve(h)
 		if p.from < 0 {
 			if i != w.wrong {
 				w.add(Line{At: time.Duration(p.at), Host: h, Text: "sends a packet while handling " + w.trigger(p), step: i, rank: 1})
@@ -168,21 +168,21 @@ func (w *teller) back(i int32) {
 		}
 		src := sim.HostID(w.t.steps[p.from].host)
 		if i != w.wrong {
-			w.add(Line{At: time.Duration(p.at), Host: h, From: []sim.HostID{src}, Text: "receives a packet from " + w.peer(src) + " and sends one", lie: w.t.misled[i], step: i, rank: 2})
+			w.add(Line{At: time.Duration(p.at), Host: h, From: []sim.HostID{src}, Text: "receives a packet from " + w.peer(src) + " and sends one", byzantine: w.t.byzantineInputs[i], step: i, rank: 2})
 		}
 		i = p.from
 	}
 }
 
-func (w *teller) trigger(p *stepRecord) string {
+func (w *storyBuilder) trigger(p *stepRecord) string {
 	return [...]string{"its boot", "a new connection", "a closed connection", "a packet", "a drained send buffer", "a timer", "a client request", "a finished commit", "a disk read", "a finished job"}[min(int(p.kind), 9)]
 }
 
-// step tells the first wrong one, in the line that is told of it already where there is one.
-func (w *teller) step() {
+// markWrongStep marks the line of the first wrong step, and adds one if there is none.
+func (w *storyBuilder) markWrongStep() {
 	p := &w.t.steps[w.wrong]
 	late := w.s.symptom == results.SlowReply
-	for order := 2; order >= 1 && !late; order-- { // what it believed says more than what it got
+	for order := 2; order >= 1 && !late; order-- { // prefer what the host reported over what it received
 		for i := range w.lines {
 			if l := &w.lines[i]; l.step == w.wrong && l.Host == sim.HostID(p.host) && l.order == order && !l.context {
 				l.Wrong, l.rank = true, 0
@@ -190,7 +190,7 @@ func (w *teller) step() {
 			}
 		}
 	}
-	if late { // the event is the request; wrong is when its answer came
+	if late { // the violation's event is the request, but the wrong step is the reply
 		for i := range w.lines {
 			if l := &w.lines[i]; l.order == 3 && l.Host == sim.HostID(p.host) {
 				l.Wrong, l.rank, w.wrong = true, 0, l.step
@@ -200,7 +200,7 @@ func (w *teller) step() {
 	}
 	for _, a := range w.t.applied {
 		if i := w.s.index(a.id); a.step == w.wrong && i >= 0 {
-			w.add(Line{At: time.Duration(p.at), Host: sim.HostID(p.host), Text: "applies " + w.name(i), Wrong: true, step: w.wrong, order: 2})
+			w.add(Line{At: time.Duration(p.at), Host: sim.HostID(p.host), Text: "applies " + w.opName(i), Wrong: true, step: w.wrong, order: 2})
 			return
 		}
 	}
@@ -211,20 +211,20 @@ func (w *teller) step() {
 	l := Line{At: time.Duration(p.at), Host: sim.HostID(p.host), Text: goes + " while handling " + w.trigger(p), Wrong: true, step: w.wrong, order: 2}
 	if p.from >= 0 {
 		src := sim.HostID(w.t.steps[p.from].host)
-		w.pass(src)
+		w.involve(src)
 		l.From = []sim.HostID{src}
 		l.Text += fmt.Sprintf(" from %s, sent at %s", w.peer(src), clock(time.Duration(w.t.steps[p.from].at)))
-		l.lie = w.t.misled[w.wrong]
+		l.byzantine = w.t.byzantineInputs[w.wrong]
 	}
 	w.add(l)
 }
 
-// finish orders the story, cuts it to its length and ends it with the violation.
-func (w *teller) finish(r *Report) []Line {
+// finish sorts the lines, drops the least important ones of a long story, and appends the violation.
+func (w *storyBuilder) finish(r *Report) []Line {
 	last := w.s.at
 	slices.SortStableFunc(w.lines, func(a, b Line) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.order, b.order)) })
 	w.lines = slices.CompactFunc(w.lines, func(a, b Line) bool { return a.At == b.At && a.Host == b.Host && a.Text == b.Text })
-	if w.wrong >= 0 && !w.s.lacking() && !w.missing { // what came of it is not why
+	if w.wrong >= 0 && !w.s.isMissing() && !w.missing { // drop the consequences of the wrong step
 		after := w.stepAt()
 		w.lines = slices.DeleteFunc(w.lines, func(l Line) bool { return l.rank > 0 && (l.At > after || l.At == after && l.step > w.wrong) })
 	}
@@ -238,9 +238,9 @@ func (w *teller) finish(r *Report) []Line {
 	for i := range w.lines {
 		last = max(last, w.lines[i].At)
 	}
-	host := w.host()
-	if w.s.late != nil {
-		host = 0 // a share is of the whole run
+	host := w.failingHost()
+	if w.s.slowWrite != nil {
+		host = 0 // a shortfall belongs to the whole run
 	} else if len(w.s.hosts) > 0 {
 		host = w.s.hosts[0]
 	}

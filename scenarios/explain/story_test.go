@@ -137,25 +137,25 @@ func TestTwice(t *testing.T) {
 func TestPick(t *testing.T) {
 	const s = time.Second
 	cut := results.Fault{Begin: results.Seconds(20 * s), End: results.Seconds(30 * s), Args: []results.Setting{{Name: "hosts", Value: "2"}}}
-	late := ask{host: 1, id: 2, accepted: 3 * s, durable: 9 * s}
+	late := clientRequest{host: 1, id: 2, accepted: 3 * s, durable: 9 * s}
 	for _, c := range []struct {
 		name      string
 		within    time.Duration
 		faultFree bool
-		asks      []ask
+		asks      []clientRequest
 		want      uint64
 	}{
-		{"in time or not accepted", 2 * s, true, []ask{{host: 1, id: 1, accepted: s, durable: 2 * s}, {host: 1, id: 7}}, 0},
-		{"the slowest", 2 * s, true, []ask{{host: 1, id: 1, accepted: s, durable: 4 * s}, late}, 2},
-		{"never before late", 2 * s, true, []ask{late, {host: 1, id: 3, accepted: 8 * s}, {host: 1, id: 4, accepted: 9 * s}}, 3},
-		{"beside faults", 2 * s, true, []ask{{host: 1, id: 5, accepted: 19 * s}, late}, 2},
-		{"untouched", 2 * s, false, []ask{{host: 2, id: 5, accepted: 21 * s}, {host: 1, id: 6, accepted: 22 * s}}, 6},
-		{"due after the end", 2 * s, false, []ask{{host: 1, id: 5, accepted: 59 * s}}, 0},
-		{"without a time", 0, false, []ask{{host: 1, id: 5, accepted: 59 * s}}, 5},
+		{"in time or not accepted", 2 * s, true, []clientRequest{{host: 1, id: 1, accepted: s, durable: 2 * s}, {host: 1, id: 7}}, 0},
+		{"the slowest", 2 * s, true, []clientRequest{{host: 1, id: 1, accepted: s, durable: 4 * s}, late}, 2},
+		{"never before late", 2 * s, true, []clientRequest{late, {host: 1, id: 3, accepted: 8 * s}, {host: 1, id: 4, accepted: 9 * s}}, 3},
+		{"beside faults", 2 * s, true, []clientRequest{{host: 1, id: 5, accepted: 19 * s}, late}, 2},
+		{"untouched", 2 * s, false, []clientRequest{{host: 2, id: 5, accepted: 21 * s}, {host: 1, id: 6, accepted: 22 * s}}, 6},
+		{"due after the end", 2 * s, false, []clientRequest{{host: 1, id: 5, accepted: 59 * s}}, 0},
+		{"without a time", 0, false, []clientRequest{{host: 1, id: 5, accepted: 59 * s}}, 5},
 	} {
 		x := &explainer{rec: &results.Record{Faults: []results.Fault{cut}}, view: honest{}}
 		u := &subject{checker: "durability", within: c.within, faultFree: c.faultFree, at: 60 * s}
-		if u.pick(&trace{asks: c.asks}, x); u.request != c.want || (u.late != nil) != (c.want != 0) {
+		if u.pickSlowWrite(&trace{requests: c.asks}, x); u.request != c.want || (u.slowWrite != nil) != (c.want != 0) {
 			t.Errorf("%s: request %d, want %d", c.name, u.request, c.want)
 		}
 	}
@@ -169,7 +169,7 @@ func (honest) Hosts() int           { return 0 }
 
 // TestBlame: the host is named that was furthest when time was up, and what it waited for longest; none that is excused.
 func TestBlame(t *testing.T) {
-	at := func(excuse string, ms ...time.Duration) (f wishFor) {
+	at := func(excuse string, ms ...time.Duration) (f receiptRequest) {
 		f.excuse = excuse
 		for i := range f.at {
 			if f.at[i] = never; i < len(ms) {
@@ -180,15 +180,15 @@ func TestBlame(t *testing.T) {
 	}
 	for _, c := range []struct {
 		name           string
-		list           []wishFor
+		list           []receiptRequest
 		culprit, stage int
 	}{
-		{"all came", []wishFor{at("", 1, 2, 3, 4, 5, 6)}, -1, 0},
-		{"never given", []wishFor{at("", 1, 2, 3), at("", 1, 2, 3, 400), at("", 1, 2)}, 1, given},
-		{"given late", []wishFor{at("", 1, 20, 30, 40, 5000, 5010)}, 0, given},
-		{"a cause that was long on its way", []wishFor{at("", 1, 2, 950, 960, 1100, 1110)}, 0, taken},
-		{"excused", []wishFor{at("is a liar", 1, 2, 3, 4), at("", 1, 2)}, 1, taken},
-		{"asked too late", []wishFor{at("", 2000, 2010)}, -1, 0},
+		{"all came", []receiptRequest{at("", 1, 2, 3, 4, 5, 6)}, -1, 0},
+		{"never given", []receiptRequest{at("", 1, 2, 3), at("", 1, 2, 3, 400), at("", 1, 2)}, 1, stageSent},
+		{"given late", []receiptRequest{at("", 1, 20, 30, 40, 5000, 5010)}, 0, stageSent},
+		{"a cause that was long on its way", []receiptRequest{at("", 1, 2, 950, 960, 1100, 1110)}, 0, stageApplied},
+		{"excused", []receiptRequest{at("is a liar", 1, 2, 3, 4), at("", 1, 2)}, 1, stageApplied},
+		{"asked too late", []receiptRequest{at("", 2000, 2010)}, -1, 0},
 	} {
 		if culprit, stage := blame(c.list, time.Second); culprit != c.culprit || culprit >= 0 && stage != c.stage {
 			t.Errorf("%s: host %d, stage %d", c.name, culprit, stage)
@@ -206,13 +206,13 @@ func TestNothing(t *testing.T) {
 func TestRead(t *testing.T) {
 	const why = "operation 7a92b943fe9a never reached host 7; it was due by 1m; host 7 answered request 9 (grant)"
 	x := results.Violation{Hosts: []int{1, 9}, Ops: []string{"ab"}, Space: "cd", Request: 5, Symptom: results.Late, Deadline: 3}
-	s := read(&results.Verdict{Why: why, Event: "1.5s/3/44.2", Violations: []results.Violation{x}})
-	if !slices.Equal(s.hosts, []sim.HostID{1, 9}) || !slices.Equal(s.prefixes, x.Ops) || s.space != "cd" || s.asker != 1 || s.request != 5 ||
-		!s.tardy() || s.lacking() || s.deadline != 3 || s.event == nil || s.event.N != 44 {
+	s := subjectOf(&results.Verdict{Why: why, Event: "1.5s/3/44.2", Violations: []results.Violation{x}})
+	if !slices.Equal(s.hosts, []sim.HostID{1, 9}) || !slices.Equal(s.opIDs, x.Ops) || s.space != "cd" || s.requestHost != 1 || s.request != 5 ||
+		!s.isLate() || s.isMissing() || s.deadline != 3 || s.event == nil || s.event.N != 44 {
 		t.Errorf("%+v", s)
 	}
 	for _, event := range []string{"", "not an event"} {
-		if s := read(&results.Verdict{Why: why, Event: event}); s.known() || s.hosts != nil || s.prefixes != nil || s.lacking() {
+		if s := subjectOf(&results.Verdict{Why: why, Event: event}); s.known() || s.hosts != nil || s.opIDs != nil || s.isMissing() {
 			t.Errorf("without fields: %+v", s)
 		}
 	}

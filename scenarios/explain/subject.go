@@ -17,71 +17,71 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// subject is what a verdict is about.
+// subject is what a violation is about.
 type subject struct {
 	checker, why     string
 	at               time.Duration
 	event            *sim.Key
-	hosts            []sim.HostID // as it names them; the first is where it went wrong
-	prefixes         []string     // ids of its operations in hex; a comparison of builds knows only the first digits
+	hosts            []sim.HostID // the first is where it went wrong
+	opIDs            []string     // ids of its operations in hex; a comparison of builds knows only the first digits
 	space            string       // its id in hex, if the violation names one
 	symptom          results.Symptom
 	deadline, within time.Duration // see results.Violation
 	faultFree        bool
 	ops              []subjectOp
-	asker            sim.HostID // with request
+	requestHost      sim.HostID // the host to which the request was made
 	request          uint64
-	watch            sim.HostID // whose links and comparisons of heads are kept
-	late             *late      // the request, where the verdict is of a share of them
+	watch            sim.HostID // the host whose connections and anti-entropy packets are marked
+	slowWrite        *slowWrite // the example request, if too small a share became durable
 }
 
 // subjectOp is an operation that the story follows.
 type subjectOp struct {
 	id    op.ID
-	bytes []byte // nil where nobody showed them
+	bytes []byte // nil if no host revealed them
 	kind  string
-	role  string // what it is to the story: empty for what the verdict names
+	role  string // "task" or "result" for an operation of a compute acceptance; otherwise empty
 	space op.SpaceID
 }
 
 func (s *subject) known() bool { return len(s.ops) > 0 || s.request != 0 || s.event != nil }
 
-// index finds an operation, -1 where it is none of the subject's.
+// index returns the position of an operation in ops, or -1.
 func (s *subject) index(id op.ID) int {
 	return slices.IndexFunc(s.ops, func(o subjectOp) bool { return o.id == id })
 }
 
-// carried tells which of the operations a packet carries or names.
-func (s *subject) carried(b []byte) (list []int) {
+// opsInPacket returns the indexes of the operations that a packet carries or refers to.
+func (s *subject) opsInPacket(b []byte) (list []int) {
 	for i := range s.ops {
-		if s.ops[i].in(b) || bytes.Contains(b, s.ops[i].id[:]) {
+		if s.ops[i].containedIn(b) || bytes.Contains(b, s.ops[i].id[:]) {
 			list = append(list, i)
 		}
 	}
 	return list
 }
 
-// held tells which of the operations a record on a disk holds.
-func (s *subject) held(b []byte) (list []int) {
+// opsInRecord returns the indexes of the operations that a disk record contains.
+func (s *subject) opsInRecord(b []byte) (list []int) {
 	for i := range s.ops {
-		if s.ops[i].in(b) {
+		if s.ops[i].containedIn(b) {
 			list = append(list, i)
 		}
 	}
 	return list
 }
 
-// in tells whether some bytes hold the operation, perhaps in a pack. It looks for the signature, which stands as it is there too, so
-// as not to depend on a codec that may be what is wrong.
-func (o *subjectOp) in(b []byte) bool {
+// containedIn reports whether b contains the operation, possibly in a pack. It searches for the signature, which a pack
+// stores verbatim, so that it does not depend on a codec that may have the bug.
+func (o *subjectOp) containedIn(b []byte) bool {
 	n := len(o.bytes) - ed25519.SignatureSize
 	return n > 0 && bytes.Contains(b, o.bytes[n:])
 }
 
-// compares tells whether a packet between two hosts compares what both hold in the operation's space, or catches up with it,
-// and one of them is watched for what never came.
-func (s *subject) compares(from, to sim.HostID, b []byte) bool {
-	if !s.lacking() && !s.tardy() || from != s.watch && to != s.watch || len(s.ops) == 0 || len(b) < 34 {
+// isAntiEntropy reports whether a packet to or from the watched host compares heads or transfers operations of the
+// first operation's space. It is false unless that operation is missing or late.
+func (s *subject) isAntiEntropy(from, to sim.HostID, b []byte) bool {
+	if !s.isMissing() && !s.isLate() || from != s.watch && to != s.watch || len(s.ops) == 0 || len(b) < 34 {
 		return false
 	}
 	class := wire.Class(b)
@@ -89,20 +89,23 @@ func (s *subject) compares(from, to sim.HostID, b []byte) bool {
 	return about && [32]byte(b[2:34]) == s.ops[0].space
 }
 
-// lacking reports whether an operation never arrived or was not kept.
-func (s *subject) lacking() bool { return s.symptom == results.Missing }
+// isMissing reports whether an operation never arrived or was not kept.
+func (s *subject) isMissing() bool { return s.symptom == results.Missing }
 
-// tardy reports whether an operation arrived after its deadline.
-func (s *subject) tardy() bool { return s.symptom == results.Late }
+// isLate reports whether an operation arrived after its deadline.
+func (s *subject) isLate() bool { return s.symptom == results.Late }
 
-// whole tells whether a packet's bytes hold an operation, rather than its name.
-func (m *mark) whole() bool { return m.class == "push" || m.class == "gossip" || m.class == "unknown" }
+// carriesOp reports whether the marked packet contains the operation itself, and not only its id.
+func (m *mark) carriesOp() bool {
+	return m.class == "push" || m.class == "gossip" || m.class == "unknown"
+}
 
-// read returns the subject of a verdict's first violation. A checker without properties gives only a time and an event.
-func read(v *results.Verdict) *subject {
+// subjectOf returns the subject of a verdict's first violation. A checker without properties gives only a time and an
+// event.
+func subjectOf(v *results.Verdict) *subject {
 	x := v.FirstViolation()
 	s := &subject{
-		checker: v.Checker, why: v.Why, at: time.Duration(v.At), prefixes: x.Ops, space: x.Space,
+		checker: v.Checker, why: v.Why, at: time.Duration(v.At), opIDs: x.Ops, space: x.Space,
 		symptom: x.Symptom, deadline: time.Duration(x.Deadline), within: time.Duration(x.Within), faultFree: x.FaultFree,
 	}
 	key := v.Event
@@ -118,21 +121,21 @@ func read(v *results.Verdict) *subject {
 		}
 	}
 	if x.Request != 0 && len(s.hosts) > 0 {
-		s.asker, s.request = s.hosts[0], x.Request
+		s.requestHost, s.request = s.hosts[0], x.Request
 	}
 	return s
 }
 
-// maxOps is how many operations a story follows.
+// maxOps limits how many operations a story follows.
 const maxOps = 5
 
-// resolve finds the operations that a verdict names, and the request behind them.
+// resolve looks up the violation's operations in the trace, and the request that caused them.
 func (s *subject) resolve(t *trace, view sim.View) {
-	if s.late != nil {
-		s.follow(s.late.op, "", t, view)
+	if s.slowWrite != nil {
+		s.follow(s.slowWrite.op, "", t, view)
 		return
 	}
-	for _, p := range s.prefixes {
+	for _, p := range s.opIDs {
 		raw, _ := hex.DecodeString(p)
 		for _, a := range t.applied {
 			if bytes.HasPrefix(a.id[:], raw) {
@@ -148,12 +151,12 @@ func (s *subject) resolve(t *trace, view sim.View) {
 	}
 	if s.request != 0 {
 		for _, id := range t.order {
-			if w := t.written[id]; w.host == s.asker && w.request == s.request {
+			if w := t.authored[id]; w.host == s.requestHost && w.request == s.request {
 				s.follow(id, "", t, view)
 			}
 		}
 	}
-	for i := 0; i < len(s.ops); i++ { // what a result of computing is about
+	for i := 0; i < len(s.ops); i++ { // also follow the task and the results of a compute acceptance
 		o := s.ops[i]
 		opened, err := op.NewStore(1 << 20).Open(o.bytes)
 		if err != nil {
@@ -168,8 +171,8 @@ func (s *subject) resolve(t *trace, view sim.View) {
 		}
 	}
 	if len(s.ops) > 0 && s.request == 0 {
-		if w, ok := t.written[s.ops[0].id]; ok && w.request != 0 {
-			s.asker, s.request = w.host, w.request
+		if w, ok := t.authored[s.ops[0].id]; ok && w.request != 0 {
+			s.requestHost, s.request = w.host, w.request
 		}
 	}
 }
@@ -179,8 +182,8 @@ func (s *subject) follow(id op.ID, role string, t *trace, view sim.View) {
 	if len(s.ops) == maxOps || s.index(id) >= 0 {
 		return
 	}
-	o := subjectOp{id: id, bytes: t.written[id].bytes, role: role}
-	for h := sim.HostID(1); o.bytes == nil && view != nil && int(h) <= view.Hosts(); h++ { // a liar's: whoever holds it has its bytes
+	o := subjectOp{id: id, bytes: t.authored[id].bytes, role: role}
+	for h := sim.HostID(1); o.bytes == nil && view != nil && int(h) <= view.Hosts(); h++ { // the author is Byzantine: get the bytes from a host that has them
 		if b := view.Inspect(h, "op "+id.String()); len(b) > 1 {
 			o.bytes = bytes.Clone(b[1:])
 		}
@@ -191,16 +194,16 @@ func (s *subject) follow(id op.ID, role string, t *trace, view sim.View) {
 	s.ops = append(s.ops, o)
 }
 
-// doing is what a request asks for.
-func doing(body []byte) string {
+// requestName returns the "do" field of a request.
+func requestName(body []byte) string {
 	var m struct {
 		Do string `cbor:"do"`
 	}
-	_ = cbor.Unmarshal(body, &m) // a person's request is always a map; of another there is nothing to tell
+	_ = cbor.Unmarshal(body, &m) // a body that is not a map has no name
 	return m.Do
 }
 
-// shortID is the beginning of an id, as checkers write it.
+// shortID abbreviates an id as the checkers do.
 func shortID(id op.ID) string { return id.String()[:12] }
 
 func kindBit(k sim.Kinds) uint8 { return uint8(bits.TrailingZeros64(uint64(k))) }

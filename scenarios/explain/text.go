@@ -7,7 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// Text is the report for people who read a terminal.
+// Text formats the report for a terminal.
 func (r *Report) Text() string {
 	var b strings.Builder
 	v := &r.Verdict
@@ -50,7 +50,7 @@ func (r *Report) storyRow(n int, l *Line) string {
 	if l.Lacks {
 		marks = append(marks, "<- the first thing missing")
 	} else if l.Wrong {
-		marks = append(marks, "<- "+r.turn())
+		marks = append(marks, "<- "+r.keyStepName())
 	}
 	const glue = "\x00" // stands for a space at which Row must not break
 	for _, mark := range marks {
@@ -67,7 +67,7 @@ func endText(checker string) string {
 	return "fails the " + checker + " check"
 }
 
-// Before says how much of the run is the story's past.
+// Before says how many steps of the run causally precede the wrong one.
 func (r *Report) Before() string {
 	switch {
 	case r.Past == 0:
@@ -75,18 +75,18 @@ func (r *Report) Before() string {
 	case r.missing:
 		return fmt.Sprintf("%d of %d steps causally precede the omission", r.Past, r.Steps)
 	}
-	return fmt.Sprintf("%d of %d steps causally precede %s", r.Past, r.Steps, r.turn())
+	return fmt.Sprintf("%d of %d steps causally precede %s", r.Past, r.Steps, r.keyStepName())
 }
 
-// word chooses what is said of two builds that part, or of a violation.
+// word picks the wording for a difference between builds or for a violation.
 func (r *Report) word(parted, wrong string) string {
-	if r.parted {
+	if r.comparesBuilds {
 		return parted
 	}
 	return wrong
 }
 
-// turn is what the step is to which the story leads.
-func (r *Report) turn() string {
+// keyStepName names the step to which the story leads.
+func (r *Report) keyStepName() string {
 	return r.word("the first step that differs", "the first wrong step")
 }

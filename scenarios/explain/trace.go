@@ -13,73 +13,74 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// trace is a whole run without its bytes: one record for each input of each host, with the step that sent it where it is a
-// packet, which is Lamport's happens-before. What concerns the subject is kept as marks beside. It is an observer.
+// trace is an observer that records a run without its payloads: one record per input of each host, linked to the
+// sending step if it is a packet. This is Lamport's happens-before relation. Events that concern the subject are also
+// kept as marks.
 type trace struct {
 	subject *subject
 
-	steps   []stepRecord
-	lives   []liveHost
-	flying  map[pair][]flight
-	seed    maphash.Seed
-	written map[op.ID]authoring
-	order   []op.ID // of written
-	applied []application
-	asks    []ask
-	marks   []mark
-	lies    map[int32][]lie  // by the step that took them
-	misled  map[int32]string // kind of Byzantine action, by the step that received its packet
+	steps            []stepRecord
+	hosts            []hostState
+	inFlight         map[hostPair][]sentPacket
+	seed             maphash.Seed
+	authored         map[op.ID]authoredOp
+	order            []op.ID // keys of written, in the order of signing
+	applied          []appliedOp
+	requests         []clientRequest
+	marks            []mark
+	byzantineActions map[int32][]byzantineAction // by the step that took them
+	byzantineInputs  map[int32]string            // kind of Byzantine action, by the step that received its packet
 }
 
-// ask is a request of a person, and what she was told of it.
-type ask struct {
+// clientRequest is a client's request and the times of the replies to it.
+type clientRequest struct {
 	host     sim.HostID
 	id       uint64
 	op       op.ID // that the first reply names
 	accepted time.Duration
-	durable  time.Duration // 0 where she was never told so
+	durable  time.Duration // 0 if it was never reported durable
 }
 
-// stepRecord is one input that a host took.
+// stepRecord is one input that a host handled.
 type stepRecord struct {
-	at, src int64 // src is the key's sender in the upper half, its number in the lower; the world's numbers are left out
+	at, src int64 // src has the key's sender in its upper half and, unless that is the world, the key's number in the lower
 	host    uint32
-	before  int32 // the host's step before, -1 for its first
-	from    int32 // the step that sent the packet, -1 where it is no packet or was sent by the world's own hand
+	before  int32 // the host's previous step, or -1
+	from    int32 // the step that sent the packet; -1 for other inputs, and for packets that the world injected
 	kind    uint8 // bit of sim.Kinds
-	changed bool  // the host's operations, roles or blame may be others after it
+	changed bool  // it may have changed the host's operations, roles or blame
 }
 
-type liveHost struct {
-	boot    time.Duration
-	chooses bool         // its neighbours, by membership
-	last    int32        // its latest step
-	peers   []sim.HostID // by connection of this life
-	commits []commit     // under way, that write the subject's or are strict
-	relaxed []int        // the subject's operations that a relaxed commit alone covers
+type hostState struct {
+	boot          time.Duration
+	hasMembership bool         // it runs the membership protocol
+	last          int32        // its latest step
+	peers         []sim.HostID // by connection of the current boot
+	commits       []commit     // pending commits that are strict or write one of the subject's operations
+	relaxed       []int        // the subject's operations that a relaxed commit alone covers
 }
 
-// commit is a transaction under way.
+// commit is a pending transaction.
 type commit struct {
 	id     uint64
 	strict bool
-	ops    []int // of the subject's
+	ops    []int // indexes into the subject's operations
 }
 
-type pair struct{ from, to sim.HostID }
+type hostPair struct{ from, to sim.HostID }
 
-// flight is a packet that left.
-type flight struct {
+// sentPacket is a packet that a host has sent.
+type sentPacket struct {
 	hash uint64
 	at   time.Duration
 	step int32
 	send int32 // its index among the effects of the step
-	mark int   // the first mark of its sending, -1 where it does not concern the subject
+	mark int   // index of the first mark of its sending, or -1 if it does not concern the subject
 	n    int   // how many marks
 }
 
-// authoring is what an author's note says.
-type authoring struct {
+// authoredOp is what an author reported when it signed an operation.
+type authoredOp struct {
 	bytes   []byte
 	host    sim.HostID
 	at      time.Duration
@@ -87,45 +88,45 @@ type authoring struct {
 	step    int32
 }
 
-// application is an operation that came to be held at a step.
-type application struct {
+// appliedOp is an operation that was applied in a step.
+type appliedOp struct {
 	step int32
 	id   op.ID
 }
 
-// mark is something that happened to the subject.
+// mark is an event that concerns the subject.
 type mark struct {
-	what      string // of deeds
+	what      string // one of the constants below, or the kind of a note
 	at        time.Duration
 	step      int32
 	host      sim.HostID
 	peer      sim.HostID
-	op        int // index of the subject's operations, -1 for none
+	op        int // index into the subject's operations, or -1
 	class     string
 	text      string
 	n         int64
-	delivered bool // of sent
+	delivered bool // for markSent: the packet arrived
 }
 
-// What a mark may say; a note's own name else.
+// The kinds of marks. A mark for a note has the note's kind instead.
 const (
-	asked   = "asked"
-	replied = "replied"
-	sent    = "sent"
-	got     = "got"
-	crashed = "crashed"
-	booted  = "booted"
-	broke   = "broke"
-	writes  = "writes"  // a commit with an operation; n is 1 of a strict one
-	relaxed = "relaxed" // a relaxed commit with it is done
-	safe    = "safe"    // a strict commit covers it
-	linked  = "linked"  // a connection to peer is up
-	parted  = "parted"  // and down
+	markRequest  = "asked"
+	markReply    = "replied"
+	markSent     = "sent"
+	markReceived = "got"
+	markCrash    = "crashed"
+	markBoot     = "booted"
+	markPanic    = "broke"
+	markCommit   = "writes"  // a commit with the operation was issued; n is 1 if it is strict
+	markRelaxed  = "relaxed" // a relaxed commit with the operation finished
+	markSynced   = "safe"    // a strict commit covers it
+	markConnUp   = "linked"  // a connection to peer is up
+	markConnDown = "parted"  // a connection to peer is down
 )
 
 func newTrace(s *subject) *trace {
-	return &trace{subject: s, flying: map[pair][]flight{}, seed: maphash.MakeSeed(), written: map[op.ID]authoring{},
-		lies: map[int32][]lie{}, misled: map[int32]string{}}
+	return &trace{subject: s, inFlight: map[hostPair][]sentPacket{}, seed: maphash.MakeSeed(), authored: map[op.ID]authoredOp{},
+		byzantineActions: map[int32][]byzantineAction{}, byzantineInputs: map[int32]string{}}
 }
 
 func (t *trace) Name() string                   { return "explain" }
@@ -136,59 +137,59 @@ func (t *trace) Wants() sim.Kinds {
 	return inputs | sim.OnDial | sim.OnSend | sim.OnCommit | sim.OnReply | sim.OnNote | sim.OnCrash | sim.OnPanic
 }
 
-// size is the memory that the whole trace takes, in bytes.
+// size returns the memory of the trace in bytes.
 func (t *trace) size() int {
-	return len(t.steps)*int(unsafe.Sizeof(stepRecord{})) + len(t.applied)*int(unsafe.Sizeof(application{})) + len(t.marks)*int(unsafe.Sizeof(mark{}))
+	return len(t.steps)*int(unsafe.Sizeof(stepRecord{})) + len(t.applied)*int(unsafe.Sizeof(appliedOp{})) + len(t.marks)*int(unsafe.Sizeof(mark{}))
 }
 
-// Observe takes an event in.
+// Observe records an event.
 func (t *trace) Observe(e *sim.Event) {
-	for int(e.Host) >= len(t.lives) {
-		t.lives = append(t.lives, liveHost{last: -1})
+	for int(e.Host) >= len(t.hosts) {
+		t.hosts = append(t.hosts, hostState{last: -1})
 	}
-	h := &t.lives[e.Host]
-	at := h.boot + e.Now.Mono // effects leave when the host is through with them, not at their trigger's time
+	h := &t.hosts[e.Host]
+	at := h.boot + e.Now.Mono // an effect happens when the host has finished it, not at the time of the step's input
 	switch e.Kind {
 	case sim.OnCrash:
-		t.note(mark{what: crashed, at: e.Key.At, step: h.last, host: e.Host, op: -1, text: e.What})
+		t.addMark(mark{what: markCrash, at: e.Key.At, step: h.last, host: e.Host, op: -1, text: e.What})
 		return
 	case sim.OnPanic:
-		t.note(mark{what: broke, at: e.Key.At, step: h.last, host: e.Host, op: -1, text: e.What})
+		t.addMark(mark{what: markPanic, at: e.Key.At, step: h.last, host: e.Host, op: -1, text: e.What})
 		return
 	}
 	if e.Effect == nil {
-		t.input(e, h)
+		t.onInput(e, h)
 		return
 	}
 	switch x := e.Effect.(type) {
 	case *step.Dial:
-		h.meet(x.Conn, sim.HostOf(x.Peer))
+		h.setPeer(x.Conn, sim.HostOf(x.Peer))
 	case *step.Close:
-		if h.chooses { // it closes side links all the time
-			t.link(parted, e, h, x.Conn, h.last)
+		if h.hasMembership { // with membership, a host often closes temporary connections itself
+			t.markLink(markConnDown, e, h, x.Conn, h.last)
 		}
 	case *step.Send:
-		t.send(h, e.Host, at, e.Index, x)
+		t.onSend(h, e.Host, at, e.Index, x)
 	case *step.Commit:
-		t.commit(h, e.Host, at, x)
+		t.onCommit(h, e.Host, at, x)
 	case *step.Reply:
-		t.told(e.Host, at, x)
-		if t.subject.request == x.Request && t.subject.asker == e.Host {
-			t.note(mark{what: replied, at: at, step: h.last, host: e.Host, op: -1, text: x.Status.String()})
+		t.onReply(e.Host, at, x)
+		if t.subject.request == x.Request && t.subject.requestHost == e.Host {
+			t.addMark(mark{what: markReply, at: at, step: h.last, host: e.Host, op: -1, text: x.Status.String()})
 		}
 	case *step.Note:
-		t.believed(h, e.Host, at, x)
+		t.onNote(h, e.Host, at, x)
 	}
 }
 
-func (h *liveHost) meet(c step.Conn, peer sim.HostID) {
+func (h *hostState) setPeer(c step.Conn, peer sim.HostID) {
 	for int(c) >= len(h.peers) {
 		h.peers = append(h.peers, 0)
 	}
 	h.peers[c] = peer
 }
 
-func (t *trace) input(e *sim.Event, h *liveHost) {
+func (t *trace) onInput(e *sim.Event, h *hostState) {
 	r := stepRecord{at: int64(e.Key.At), src: int64(e.Key.Src) << 32, host: uint32(e.Host), before: h.last, from: -1, kind: kindBit(e.Kind)}
 	if e.Key.Src != 0 {
 		r.src |= int64(e.Key.N)
@@ -196,69 +197,69 @@ func (t *trace) input(e *sim.Event, h *liveHost) {
 	i := int32(len(t.steps))
 	switch x := e.Input.(type) {
 	case *step.Boot:
-		*h = liveHost{boot: e.Key.At, last: h.last, peers: h.peers[:0]}
+		*h = hostState{boot: e.Key.At, last: h.last, peers: h.peers[:0]}
 		r.changed = true
 		if x.Life > 1 {
-			t.note(mark{what: booted, at: e.Key.At, step: i, host: e.Host, op: -1, n: int64(x.Life)})
+			t.addMark(mark{what: markBoot, at: e.Key.At, step: i, host: e.Host, op: -1, n: int64(x.Life)})
 		}
 	case *step.ConnUp:
-		h.meet(x.Conn, sim.HostOf(x.Peer))
-		t.link(linked, e, h, x.Conn, i)
+		h.setPeer(x.Conn, sim.HostOf(x.Peer))
+		t.markLink(markConnUp, e, h, x.Conn, i)
 	case *step.ConnDown:
-		t.link(parted, e, h, x.Conn, i)
+		t.markLink(markConnDown, e, h, x.Conn, i)
 	case *step.Committed:
-		t.committed(h, e, x, i)
+		t.onCommitted(h, e, x, i)
 	case *step.Packet:
-		r.from = t.arrive(e.Key, e.Host, i, x.Bytes)
+		r.from = t.onPacket(e.Key, e.Host, i, x.Bytes)
 	case *step.Request:
-		t.asks = append(t.asks, ask{host: e.Host, id: x.ID})
-		if t.subject.request == x.ID && t.subject.asker == e.Host {
-			t.note(mark{what: asked, at: e.Key.At, step: i, host: e.Host, op: -1, text: doing(x.Body)})
+		t.requests = append(t.requests, clientRequest{host: e.Host, id: x.ID})
+		if t.subject.request == x.ID && t.subject.requestHost == e.Host {
+			t.addMark(mark{what: markRequest, at: e.Key.At, step: i, host: e.Host, op: -1, text: requestName(x.Body)})
 		}
 	}
 	h.last = i
 	t.steps = append(t.steps, r)
 }
 
-// patience is how long a packet may be under way: a reliable channel repeats for so long.
-const patience = 35 * time.Second
+// maxTransit is how long a packet may be in flight: a reliable channel retransmits for this long.
+const maxTransit = 35 * time.Second
 
-func (t *trace) send(h *liveHost, host sim.HostID, at time.Duration, index int, x *step.Send) {
+func (t *trace) onSend(h *hostState, host sim.HostID, at time.Duration, index int, x *step.Send) {
 	if int(x.Conn) >= len(h.peers) {
 		return
 	}
-	k := pair{host, h.peers[x.Conn]}
-	f := flight{hash: maphash.Bytes(t.seed, x.Bytes), at: at, step: h.last, send: int32(index), mark: -1}
-	for _, i := range t.subject.carried(x.Bytes) {
+	k := hostPair{host, h.peers[x.Conn]}
+	f := sentPacket{hash: maphash.Bytes(t.seed, x.Bytes), at: at, step: h.last, send: int32(index), mark: -1}
+	for _, i := range t.subject.opsInPacket(x.Bytes) {
 		if f.mark < 0 {
 			f.mark = len(t.marks)
 		}
 		f.n++
-		t.note(mark{what: sent, at: at, step: h.last, host: host, peer: k.to, op: i, class: wire.KindName(x.Bytes), n: wish(x.Bytes)})
+		t.addMark(mark{what: markSent, at: at, step: h.last, host: host, peer: k.to, op: i, class: wire.KindName(x.Bytes), n: receiptFlag(x.Bytes)})
 	}
-	if t.subject.compares(host, k.to, x.Bytes) {
+	if t.subject.isAntiEntropy(host, k.to, x.Bytes) {
 		if f.mark < 0 {
 			f.mark = len(t.marks)
 		}
 		f.n++
-		t.note(mark{what: sent, at: at, step: h.last, host: host, peer: k.to, op: -1, class: wire.KindName(x.Bytes)})
+		t.addMark(mark{what: markSent, at: at, step: h.last, host: host, peer: k.to, op: -1, class: wire.KindName(x.Bytes)})
 	}
-	list := t.flying[k]
-	if len(list) >= 64 && list[0].at < at-patience {
-		list = slices.DeleteFunc(list, func(f flight) bool { return f.at < at-patience })
+	list := t.inFlight[k]
+	if len(list) >= 64 && list[0].at < at-maxTransit {
+		list = slices.DeleteFunc(list, func(f sentPacket) bool { return f.at < at-maxTransit })
 	}
-	t.flying[k] = append(list, f)
+	t.inFlight[k] = append(list, f)
 }
 
-// arrive finds the step that sent a packet: the latest one that sent these bytes to this host.
-func (t *trace) arrive(key sim.Key, host sim.HostID, i int32, b []byte) int32 {
+// onPacket marks a packet's arrival and returns the latest step that sent these bytes to this host, or -1.
+func (t *trace) onPacket(key sim.Key, host sim.HostID, i int32, b []byte) int32 {
 	from, hash := int32(-1), maphash.Bytes(t.seed, b)
-	list := t.flying[pair{key.Src, host}]
+	list := t.inFlight[hostPair{key.Src, host}]
 	for j := len(list) - 1; j >= 0; j-- {
 		if f := &list[j]; f.hash == hash {
 			from = f.step
-			if kind := t.lieIn(f.step, f.send); kind != "" {
-				t.misled[i] = kind
+			if kind := t.byzantineActionIn(f.step, f.send); kind != "" {
+				t.byzantineInputs[i] = kind
 			}
 			for k := range f.n {
 				t.marks[f.mark+k].delivered = true
@@ -266,52 +267,52 @@ func (t *trace) arrive(key sim.Key, host sim.HostID, i int32, b []byte) int32 {
 			break
 		}
 	}
-	for _, o := range t.subject.carried(b) {
-		t.note(mark{what: got, at: key.At, step: i, host: host, peer: key.Src, op: o, class: wire.KindName(b), n: wish(b)})
+	for _, o := range t.subject.opsInPacket(b) {
+		t.addMark(mark{what: markReceived, at: key.At, step: i, host: host, peer: key.Src, op: o, class: wire.KindName(b), n: receiptFlag(b)})
 	}
-	if t.subject.compares(host, key.Src, b) {
-		t.note(mark{what: got, at: key.At, step: i, host: host, peer: key.Src, op: -1, class: wire.KindName(b)})
+	if t.subject.isAntiEntropy(host, key.Src, b) {
+		t.addMark(mark{what: markReceived, at: key.At, step: i, host: host, peer: key.Src, op: -1, class: wire.KindName(b)})
 	}
 	return from
 }
 
-func (t *trace) believed(h *liveHost, host sim.HostID, at time.Duration, n *step.Note) {
+func (t *trace) onNote(h *hostState, host sim.HostID, at time.Duration, n *step.Note) {
 	switch n.Kind {
 	case step.NoteAuthored:
-		if _, known := t.written[n.Op]; !known {
-			t.written[n.Op] = authoring{bytes.Clone(n.Data), host, at, uint64(n.N), h.last}
+		if _, known := t.authored[n.Op]; !known {
+			t.authored[n.Op] = authoredOp{bytes.Clone(n.Data), host, at, uint64(n.N), h.last}
 			t.order = append(t.order, n.Op)
 		}
 	case step.NoteApplied:
-		t.applied = append(t.applied, application{h.last, n.Op})
+		t.applied = append(t.applied, appliedOp{h.last, n.Op})
 		t.steps[h.last].changed = true
 	case step.NoteLie:
-		t.lies[h.last] = append(t.lies[h.last], lie{n.Text, int32(n.N)})
+		t.byzantineActions[h.last] = append(t.byzantineActions[h.last], byzantineAction{n.Text, int32(n.N)})
 	case step.NoteNeighbour:
-		t.viewed(h, host, at, n)
+		t.onNeighbourNote(h, host, at, n)
 	case step.NoteBlamed, step.NoteRecovered, step.NoteRefused:
 		t.steps[h.last].changed = true
 	}
 	if i := t.subject.index(n.Op); i >= 0 {
-		t.note(mark{what: n.Kind.String(), at: at, step: h.last, host: host, peer: sim.HostOf(n.Peer), op: i, text: n.Text + receipters(n), n: n.N})
+		t.addMark(mark{what: n.Kind.String(), at: at, step: h.last, host: host, peer: sim.HostOf(n.Peer), op: i, text: n.Text + receiptSenders(n), n: n.N})
 	}
 }
 
-// note keeps a mark where there is a subject to be marked.
-func (t *trace) note(m mark) {
-	if t.subject.known() || m.what == crashed || m.what == booted || m.what == broke {
+// addMark stores a mark. Without a subject, only crashes, boots and panics are stored.
+func (t *trace) addMark(m mark) {
+	if t.subject.known() || m.what == markCrash || m.what == markBoot || m.what == markPanic {
 		t.marks = append(t.marks, m)
 	}
 }
 
-// cone counts the steps that happened before one, itself among them.
-func (t *trace) cone(last int32) (n int) {
+// causalPast counts the steps that happened before a step, including itself.
+func (t *trace) causalPast(last int32) (n int) {
 	if last < 0 {
 		return 0
 	}
 	seen := make([]bool, last+1)
 	seen[last] = true
-	for i := last; i >= 0; i-- { // causes have smaller numbers
+	for i := last; i >= 0; i-- { // causes have smaller indexes
 		if !seen[i] {
 			continue
 		}

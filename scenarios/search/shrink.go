@@ -16,48 +16,48 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// ErrNotFailing is why a run cannot be shrunk: it does not fail, or not as it did before.
+// ErrNotFailing means that a run cannot be shrunk: it does not fail, or not as it was recorded.
 var ErrNotFailing = errors.New("nothing to shrink")
 
-// Shrinking says how a run is shrunk. The zero value shrinks its first failure in 200 runs.
+// Shrinking configures Shrink. The zero value shrinks the first failure in at most 200 runs.
 type Shrinking struct {
-	Context context.Context    // ends it early with the least plan so far; nil never does
+	Context context.Context    // cancelling it stops with the smallest plan so far; may be nil
 	Checker string             // the checker or property whose failure is preserved; empty is the first
-	Was     *results.Record    // the failing run, which must fail the same way again; nil is unknown
-	Tries   int                // runs that it may take in all; 0 is 200
-	Jobs    int                // runs side by side; 0 is one for each core. The result does not depend on it
-	Base    scenarios.Settings // what does not change a digest
-	Say     func(Step)         // told of each step
+	Was     *results.Record    // the record of the failing run, whose failure must recur; may be nil
+	Tries   int                // maximum number of runs; 0 is 200
+	Jobs    int                // parallel runs; 0 is one per core. The result does not depend on it
+	Base    scenarios.Settings // settings that do not affect a digest
+	Say     func(Step)         // receives progress
 
-	// Run carries a plan out in another way than by itself, as beside an earlier build; nil does not.
+	// Run, if set, executes a plan in place of PlanFile.Run, for example to compare it with an earlier build.
 	Run func(ctx context.Context, p *scenarios.PlanFile, set scenarios.Settings) (*results.Record, error)
 }
 
-// Step is how far shrinking has come.
+// Step reports the progress of shrinking.
 type Step struct {
 	Doing string
 	Tries int
 	Size  Size
 }
 
-// lucks is under how many fresh perturbation seeds a plan must fail; wobble is the least jitter with which it does, so that
-// a network without luck of its own has some.
+// A stable plan fails with otherSeeds other network seeds. Those runs use at least minJitter, so that the seed also
+// matters in a network without randomness.
 const (
-	lucks      = 3
-	wobble     = 0.2
+	otherSeeds = 3
+	minJitter  = 0.2
 	shrinkRuns = 200
 )
 
-// shrinker holds the least plan that fails so far.
+// shrinker holds the smallest failing plan so far.
 type shrinker struct {
 	o         Shrinking
 	kind      Kind
 	secondary bool // the kind is not the first violation of its checker
 	cur       *scenarios.PlanFile
-	bound     uint64 // events of a try
+	maxEvents uint64 // event limit of each candidate's run
 	fails     func(ctx context.Context, p *scenarios.PlanFile) bool
-	runs      map[[32]byte]*try
-	needed    map[[32]byte]bool // tries that were counted
+	runs      map[[32]byte]*attempt
+	needed    map[[32]byte]bool // candidates that have been counted as tries
 	out       Shrunk
 	doing     string
 	pending   int
@@ -65,14 +65,14 @@ type shrinker struct {
 	servers   netsim.HostSet
 }
 
-// try is one run of a candidate, perhaps still under way.
-type try struct {
+// attempt is the run of one candidate, which may still be in progress.
+type attempt struct {
 	done   chan struct{}
 	cancel context.CancelFunc
-	held   bool
+	failed bool
 }
 
-// Shrink cuts a failing plan down while the same checker fails for the same kind of reason.
+// Shrink reduces a failing plan for as long as it fails with the same Kind.
 func Shrink(p *scenarios.PlanFile, o Shrinking) (*Shrunk, error) {
 	started := time.Now()
 	if o.Context == nil {
@@ -81,14 +81,14 @@ func Shrink(p *scenarios.PlanFile, o Shrinking) (*Shrunk, error) {
 	if o.Tries == 0 {
 		o.Tries = shrinkRuns
 	}
-	if o.Tries < lucks+3 {
-		return nil, fmt.Errorf("%d tries are too few: give %d or more, since confirming the failure and trying other network seeds take that many", o.Tries, lucks+3)
+	if o.Tries < otherSeeds+3 {
+		return nil, fmt.Errorf("%d tries are too few: give %d or more, since confirming the failure and trying other network seeds take that many", o.Tries, otherSeeds+3)
 	}
 	if o.Jobs <= 0 {
 		o.Jobs = runtime.GOMAXPROCS(0)
 	}
-	s := &shrinker{o: o, runs: map[[32]byte]*try{}, needed: map[[32]byte]bool{}}
-	s.fails = s.holds
+	s := &shrinker{o: o, runs: map[[32]byte]*attempt{}, needed: map[[32]byte]bool{}}
+	s.fails = s.stillFails
 	err := s.reproduce(p)
 	if err != nil {
 		return nil, err
@@ -101,41 +101,43 @@ func Shrink(p *scenarios.PlanFile, o Shrinking) (*Shrunk, error) {
 		return nil, fmt.Errorf("%w: a second run does not repeat the failure %q", ErrNotFailing, s.out.Why)
 	}
 	s.passes()
-	s.perturb()
-	if s.out.Record, err = s.whole(context.Background(), s.cur, ""); err != nil {
+	s.tryOtherSeeds()
+	if s.out.Record, err = s.run(context.Background(), s.cur, ""); err != nil {
 		return nil, err
 	}
 	s.out.Tries++
 	if s.shows(s.out.Record) {
 		s.out.Why = s.kind.Why(s.out.Record)
 	}
-	s.out.Plan = s.excused()
+	s.out.Plan = s.withWaivers()
 	s.out.Took = time.Since(started).Round(time.Millisecond).Seconds()
 	return &s.out, nil
 }
 
-// firstBound is after how many events a run that was cut is looked at first: several times what a few hosts need to their end.
+// firstBound is the first event limit for a run that was cut short. It is several times what a few hosts need to
+// finish.
 const firstBound = 1 << 15
 
-// reproduce finds the failure that must stay, and how many events a try may take. A run that was cut may never rest, and have failed
-// long before: it is given twice as many events each time, and tries get no more than showed the failure.
+// reproduce finds the failure to preserve, and the event limit for candidates. A run that was cut short may never
+// become quiescent, and may have failed long before the cut. Its limit is doubled until the failure appears, and
+// candidates get no more than that.
 func (s *shrinker) reproduce(p *scenarios.PlanFile) error {
 	var cutAt uint64
 	if was := s.o.Was; was != nil && was.Cut != "" && was.Broke == "" {
 		cutAt = was.Events
 	}
 	s.out.Tries = 1
-	for s.bound = min(firstBound, cutAt); ; s.bound = min(2*s.bound, cutAt) {
-		r, err := s.whole(s.o.Context, p, "")
+	for s.maxEvents = min(firstBound, cutAt); ; s.maxEvents = min(2*s.maxEvents, cutAt) {
+		r, err := s.run(s.o.Context, p, "")
 		if err != nil {
 			return err
 		}
-		err = s.choose(r)
-		if r.Bound == 0 { // it came to an end by itself
-			s.bound = max(4*r.Events, 1<<20)
+		err = s.chooseFailure(r)
+		if r.Bound == 0 { // the run ended by itself
+			s.maxEvents = max(4*r.Events, 1<<20)
 			return err
 		}
-		if s.bound == cutAt || err == nil && (s.o.Checker != "" || s.isFirstRecorded()) {
+		if s.maxEvents == cutAt || err == nil && (s.o.Checker != "" || s.isFirstRecorded()) {
 			return err
 		}
 	}
@@ -147,8 +149,8 @@ func (s *shrinker) isFirstRecorded() bool {
 	return first == s.kind || first == Kind{Checker: s.kind.Checker} // the latter in a record without properties
 }
 
-// choose finds the failure that must stay.
-func (s *shrinker) choose(r *results.Record) error {
+// chooseFailure picks the failure to preserve.
+func (s *shrinker) chooseFailure(r *results.Record) error {
 	all := Failures(r)
 	if s.o.Checker != "" {
 		all = slices.DeleteFunc(all, func(k Kind) bool { return k.Name() != s.o.Checker && k.Checker != s.o.Checker })
@@ -172,15 +174,16 @@ func (s *shrinker) choose(r *results.Record) error {
 	return nil
 }
 
-// whole carries a plan out and gives its record. A panic of the simulator is a failure like one of a node.
-func (s *shrinker) whole(ctx context.Context, p *scenarios.PlanFile, enough string) (r *results.Record, err error) {
+// run executes a plan and returns its record. The run may end once the checker named by enough has failed. A panic of
+// the simulator counts as a failure, like that of a node.
+func (s *shrinker) run(ctx context.Context, p *scenarios.PlanFile, enough string) (r *results.Record, err error) {
 	defer func() {
 		if x := recover(); x != nil {
 			r = PanicRecord(fmt.Sprintf("the simulator panicked: %v", x))
 		}
 	}()
 	set := s.o.Base
-	set.Enough, set.Limits.MaxEvents, set.Progress = enough, s.bound, nil
+	set.Enough, set.Limits.MaxEvents, set.Progress = enough, s.maxEvents, nil
 	set.Stop = func() string {
 		if ctx.Err() != nil {
 			return "interrupted"
@@ -197,14 +200,15 @@ func (s *shrinker) whole(ctx context.Context, p *scenarios.PlanFile, enough stri
 	return &o.Record, nil
 }
 
-// adopt tries one candidate and keeps it where the run still fails.
+// adopt runs one candidate and keeps it if it still fails.
 func (s *shrinker) adopt(doing string, p *scenarios.PlanFile) bool {
-	_, ok := s.first(doing, []*scenarios.PlanFile{p})
+	_, ok := s.adoptFirst(doing, []*scenarios.PlanFile{p})
 	return ok
 }
 
-// first tries candidates, so many at a time, and keeps the first in their order that still fails, whichever is done first.
-func (s *shrinker) first(doing string, list []*scenarios.PlanFile) (int, bool) {
+// adoptFirst runs candidates in parallel and keeps the first in list order that still fails, regardless of which
+// finishes first.
+func (s *shrinker) adoptFirst(doing string, list []*scenarios.PlanFile) (int, bool) {
 	s.doing = doing
 	keys := make([][32]byte, len(list))
 	for i, p := range list {
@@ -220,14 +224,14 @@ func (s *shrinker) first(doing string, list []*scenarios.PlanFile) (int, bool) {
 		if p == nil || s.cur != nil && keys[i] == keyOf(s.cur) {
 			continue
 		}
-		if s.over() && !known(i) {
+		if s.exhausted() && !known(i) {
 			s.out.Spent = true
-			s.drop(keys[i:])
+			s.cancel(keys[i:])
 			return -1, false
 		}
 		for k := i; k < len(list) && s.pending < s.o.Jobs; k++ {
 			if list[k] != nil {
-				s.begin(keys[k], list[k])
+				s.start(keys[k], list[k])
 			}
 		}
 		t := s.runs[keys[i]]
@@ -239,35 +243,35 @@ func (s *shrinker) first(doing string, list []*scenarios.PlanFile) (int, bool) {
 		} else {
 			s.out.Cached++
 		}
-		if t.held {
-			s.drop(keys[i+1:])
+		if t.failed {
+			s.cancel(keys[i+1:])
 			s.cur, s.out.After = p, sizeOf(p)
-			s.say()
+			s.reportProgress()
 			return i, true
 		}
-		s.say()
+		s.reportProgress()
 	}
 	return -1, false
 }
 
-// begin runs a candidate unless its verdict is known.
-func (s *shrinker) begin(key [32]byte, p *scenarios.PlanFile) {
+// start runs a candidate in the background, unless it has been started before.
+func (s *shrinker) start(key [32]byte, p *scenarios.PlanFile) {
 	if s.runs[key] != nil {
 		return
 	}
 	ctx, cancel := context.WithCancel(s.o.Context)
-	t := &try{done: make(chan struct{}), cancel: cancel}
+	t := &attempt{done: make(chan struct{}), cancel: cancel}
 	s.runs[key] = t
 	s.pending++
 	go func() {
 		defer close(t.done)
 		defer cancel()
-		t.held = s.fails(ctx, p)
+		t.failed = s.fails(ctx, p)
 	}()
 }
 
-// drop forgets runs begun ahead that nobody needs now.
-func (s *shrinker) drop(keys [][32]byte) {
+// cancel stops and forgets speculative runs that are no longer needed.
+func (s *shrinker) cancel(keys [][32]byte) {
 	for _, k := range keys {
 		if t := s.runs[k]; t != nil && !s.needed[k] {
 			t.cancel()
@@ -279,13 +283,13 @@ func (s *shrinker) drop(keys [][32]byte) {
 	}
 }
 
-// holds tells whether a plan fails for the same kind of reason.
-func (s *shrinker) holds(ctx context.Context, p *scenarios.PlanFile) bool {
+// stillFails reports whether a plan fails with the preserved kind.
+func (s *shrinker) stillFails(ctx context.Context, p *scenarios.PlanFile) bool {
 	enough := s.kind.Checker
 	if s.secondary {
 		enough = "" // the run must go on after the checker's first violation
 	}
-	r, err := s.whole(ctx, p, enough)
+	r, err := s.run(ctx, p, enough)
 	return err == nil && ctx.Err() == nil && s.shows(r)
 }
 
@@ -298,32 +302,32 @@ func (s *shrinker) shows(r *results.Record) bool {
 	return slices.Contains(Failures(r), s.kind)
 }
 
-// over tells whether the budget is spent. Runs are kept back to look at what is left.
-func (s *shrinker) over() bool {
-	return s.out.Tries >= s.o.Tries-lucks-1 || s.o.Context.Err() != nil
+// exhausted reports whether the budget is used up. Some runs are reserved for checking the result.
+func (s *shrinker) exhausted() bool {
+	return s.out.Tries >= s.o.Tries-otherSeeds-1 || s.o.Context.Err() != nil
 }
 
-func (s *shrinker) say() {
+func (s *shrinker) reportProgress() {
 	if s.o.Say != nil {
 		s.o.Say(Step{s.doing, s.out.Tries, s.out.After})
 	}
 }
 
-// perturb runs what is left under other lucks, side by side.
-func (s *shrinker) perturb() {
+// tryOtherSeeds runs the shrunk plan with other network seeds, in parallel.
+func (s *shrinker) tryOtherSeeds() {
 	s.doing = "trying other network seeds"
-	s.say()
-	held := make([]bool, lucks)
-	parallel(lucks, s.o.Jobs, func(i int) {
+	s.reportProgress()
+	held := make([]bool, otherSeeds)
+	parallel(otherSeeds, s.o.Jobs, func(i int) {
 		p := *s.cur
 		p.Settings.Luck ^= uint64(i+1) << 32
-		p.Scenario.Network.Jitter = max(p.Scenario.Network.Jitter, wobble)
-		held[i] = s.holds(s.o.Context, &p)
+		p.Scenario.Network.Jitter = max(p.Scenario.Network.Jitter, minJitter)
+		held[i] = s.stillFails(s.o.Context, &p)
 	})
 	if s.o.Context.Err() != nil {
 		return
 	}
-	s.out.Lucks, s.out.Tries = lucks, s.out.Tries+lucks
+	s.out.Lucks, s.out.Tries = otherSeeds, s.out.Tries+otherSeeds
 	for _, h := range held {
 		if h {
 			s.out.Failing++
@@ -331,7 +335,7 @@ func (s *shrinker) perturb() {
 	}
 }
 
-// keyOf is the hash of a plan's canonical text.
+// keyOf returns the hash of a plan's canonical text.
 func keyOf(p *scenarios.PlanFile) [32]byte {
 	b, err := p.Bytes()
 	if err != nil {
@@ -340,7 +344,7 @@ func keyOf(p *scenarios.PlanFile) [32]byte {
 	return sha256.Sum256(b)
 }
 
-// requests counts what a script says when to ask.
+// requests counts the requests that a script schedules.
 func requests(sc *sim.Script) (n int) {
 	for _, a := range sc.Args {
 		switch a.Name {

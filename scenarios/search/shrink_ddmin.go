@@ -2,9 +2,9 @@ package search
 
 import "slices"
 
-// minimize finds a least part of 0..n-1 for which a test still holds, given that it holds for all of it: delta debugging
-// (Zeller and Hildebrandt 2002, ddmin), reducing to subsets while these are large and to complements after. Where the test is
-// monotone (what holds for a part holds for more), no single element of the result can be left out.
+// minimize finds a small subset of 0..n-1 for which a test still holds, given that it holds for the whole. This is
+// delta debugging (Zeller and Hildebrandt 2002, ddmin); it tries subsets while they are large, and complements after
+// that. If the test is monotone, no single element can be removed from the result.
 //
 // first is given parts to try, each shorter than the last that held, and gives the place of the first that holds, or -1; ok is
 // false once there is no budget left, and the least part so far is the result.
@@ -17,12 +17,12 @@ func minimize(n int, first func(parts [][]int) (held int, ok bool)) []int {
 	for len(cur) > 0 {
 		chunks = min(chunks, len(cur))
 		parts := make([][]int, 0, 2*chunks)
-		if chunks == 3 || chunks == 4 { // of two, each is the other's complement
-			parts = append(parts, pieces(cur, chunks)...)
+		if chunks == 3 || chunks == 4 { // with two chunks, subsets and complements are the same
+			parts = append(parts, splitChunks(cur, chunks)...)
 		}
 		subsets := len(parts)
-		for k := range chunks { // begin where the last one that held left off
-			parts = append(parts, without(cur, chunks, (from+k)%chunks))
+		for k := range chunks { // continue where the last success was
+			parts = append(parts, withoutChunk(cur, chunks, (from+k)%chunks))
 		}
 		held, ok := first(parts)
 		switch {
@@ -43,16 +43,16 @@ func minimize(n int, first func(parts [][]int) (held int, ok bool)) []int {
 	return cur
 }
 
-// bounds is where the k-th of so many pieces begins.
-func bounds(n, chunks, k int) int { return n * k / chunks }
+// chunkStart returns the index at which the k-th chunk of n elements starts.
+func chunkStart(n, chunks, k int) int { return n * k / chunks }
 
-func pieces(all []int, chunks int) (out [][]int) {
+func splitChunks(all []int, chunks int) (out [][]int) {
 	for k := range chunks {
-		out = append(out, slices.Clone(all[bounds(len(all), chunks, k):bounds(len(all), chunks, k+1)]))
+		out = append(out, slices.Clone(all[chunkStart(len(all), chunks, k):chunkStart(len(all), chunks, k+1)]))
 	}
 	return out
 }
 
-func without(all []int, chunks, k int) []int {
-	return slices.Delete(slices.Clone(all), bounds(len(all), chunks, k), bounds(len(all), chunks, k+1))
+func withoutChunk(all []int, chunks, k int) []int {
+	return slices.Delete(slices.Clone(all), chunkStart(len(all), chunks, k), chunkStart(len(all), chunks, k+1))
 }

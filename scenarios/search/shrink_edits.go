@@ -22,11 +22,12 @@ func present(p *scenarios.PlanFile) (hosts []sim.HostID) {
 	return hosts
 }
 
-// servers finds the signaling services and relays that take part. They stay: without them any kernel fails.
+// servers finds the signaling services and relays that take part. They are never removed, because a correct node fails
+// without them.
 func servers(p *scenarios.PlanFile) (hosts netsim.HostSet) {
 	stage, err := p.Stage()
 	if err != nil {
-		return hosts // nor will any candidate run
+		return hosts // no candidate will run either
 	}
 	for i, h := range stage.Hosts {
 		if h.Nodeless && !h.Absent {
@@ -36,8 +37,9 @@ func servers(p *scenarios.PlanFile) (hosts netsim.HostSet) {
 	return hosts
 }
 
-// keep leaves out all nodes but some. A window loses those that are left out only with its last: its luck hangs on its text.
-func keep(p *scenarios.PlanFile, hosts, servers netsim.HostSet) *scenarios.PlanFile {
+// keepHosts removes all nodes but the given ones, or returns nil if too few remain. A fault window is dropped once all
+// its hosts are gone, and is otherwise left unchanged, because its random stream depends on its text.
+func keepHosts(p *scenarios.PlanFile, hosts, servers netsim.HostSet) *scenarios.PlanFile {
 	if hosts.Len() < fewestHosts {
 		return nil
 	}
@@ -53,10 +55,10 @@ func keep(p *scenarios.PlanFile, hosts, servers netsim.HostSet) *scenarios.PlanF
 			return ok && hosts.Without(set).Len() == hosts.Len()
 		})
 	})
-	return traced(p, &q)
+	return dropBrokenTrace(p, &q)
 }
 
-// hostsOf reads an argument that is a set of hosts.
+// hostsOf parses an argument that is a set of hosts.
 func hostsOf(a sim.Arg) (netsim.HostSet, bool) {
 	if a.Name != "hosts" && a.Name != "from" && a.Name != "to" {
 		return netsim.HostSet{}, false
@@ -65,8 +67,8 @@ func hostsOf(a sim.Arg) (netsim.HostSet, bool) {
 	return set, err == nil
 }
 
-// traced forgets what a recorded text must come to once one of its writers is gone.
-func traced(p, q *scenarios.PlanFile) *scenarios.PlanFile {
+// dropBrokenTrace removes an editing trace's expected text from q if q has lost one of the trace's authors.
+func dropBrokenTrace(p, q *scenarios.PlanFile) *scenarios.PlanFile {
 	writers := func(p *scenarios.PlanFile) (n int) {
 		for i := range p.Plan.Scripts {
 			if p.Plan.Scripts[i].Kind == (&workload.Trace{}).Kind() {
@@ -81,8 +83,9 @@ func traced(p, q *scenarios.PlanFile) *scenarios.PlanFile {
 	return q
 }
 
-// bare leaves out of the scenario what only draws plans. A recorded text stays: it says what must be read in the end.
-func bare(p *scenarios.PlanFile) *scenarios.PlanFile {
+// withoutGenerators removes the parts of the scenario that only generate plans. An editing trace stays, because it
+// holds the expected text.
+func withoutGenerators(p *scenarios.PlanFile) *scenarios.PlanFile {
 	q := *p
 	s := &q.Scenario
 	s.Durable = p.Scenario.LeastDurable()
@@ -98,8 +101,8 @@ func bare(p *scenarios.PlanFile) *scenarios.PlanFile {
 	return &q
 }
 
-// entries keeps some of the scripts and windows.
-func entries(p *scenarios.PlanFile, kept []int) *scenarios.PlanFile {
+// keepEntries keeps some of the scripts and fault windows, indexed in that order.
+func keepEntries(p *scenarios.PlanFile, kept []int) *scenarios.PlanFile {
 	q := *p
 	q.Plan.Scripts, q.Plan.Faults = nil, nil
 	for _, i := range kept {
@@ -109,27 +112,27 @@ func entries(p *scenarios.PlanFile, kept []int) *scenarios.PlanFile {
 			q.Plan.Faults = append(q.Plan.Faults, p.Plan.Faults[i-n])
 		}
 	}
-	return traced(p, &q)
+	return dropBrokenTrace(p, &q)
 }
 
-// deed is one instant at which a script acts.
-type deed struct{ script, nth int }
+// action is one scheduled time of a script.
+type action struct{ script, nth int }
 
-// deeds lists those of scripts that act more than once.
-func deeds(p *scenarios.PlanFile) (list []deed) {
+// actions lists the actions of the scripts that make more than one request.
+func actions(p *scenarios.PlanFile) (list []action) {
 	for i := range p.Plan.Scripts {
 		if n := len(times(&p.Plan.Scripts[i])); requests(&p.Plan.Scripts[i]) > 1 {
 			for k := range n {
-				list = append(list, deed{i, k})
+				list = append(list, action{i, k})
 			}
 		}
 	}
 	return list
 }
 
-func dropDeeds(p *scenarios.PlanFile, kept []int) *scenarios.PlanFile {
-	all := deeds(p)
-	left := map[deed]bool{}
+func keepActions(p *scenarios.PlanFile, kept []int) *scenarios.PlanFile {
+	all := actions(p)
+	left := map[action]bool{}
 	touched := map[int]bool{}
 	for _, d := range all {
 		touched[d.script] = true
@@ -137,12 +140,12 @@ func dropDeeds(p *scenarios.PlanFile, kept []int) *scenarios.PlanFile {
 	for _, i := range kept {
 		left[all[i]] = true
 	}
-	return eachTimes(p, func(script int, list []string) (out []string) {
+	return editTimes(p, func(script int, list []string) (out []string) {
 		if !touched[script] {
 			return list
 		}
 		for k, t := range list {
-			if left[deed{script, k}] {
+			if left[action{script, k}] {
 				out = append(out, t)
 			}
 		}
@@ -159,8 +162,8 @@ func times(s *sim.Script) []string {
 	return nil
 }
 
-// eachTimes edits the instants of every script.
-func eachTimes(p *scenarios.PlanFile, edit func(script int, list []string) []string) *scenarios.PlanFile {
+// editTimes edits the scheduled times of every script.
+func editTimes(p *scenarios.PlanFile, edit func(script int, list []string) []string) *scenarios.PlanFile {
 	q := *p
 	q.Plan.Scripts = slices.Clone(p.Plan.Scripts)
 	for i := range q.Plan.Scripts {
@@ -175,8 +178,8 @@ func eachTimes(p *scenarios.PlanFile, edit func(script int, list []string) []str
 	return &q
 }
 
-// limited replays less of a recorded text; nil where that is no less.
-func limited(p *scenarios.PlanFile, limit int) *scenarios.PlanFile {
+// limitTrace replays at most limit edits of an editing trace. It returns nil if that shortens nothing.
+func limitTrace(p *scenarios.PlanFile, limit int) *scenarios.PlanFile {
 	q := *p
 	q.Scenario.Work = slices.Clone(p.Scenario.Work)
 	for i := range q.Scenario.Work {
@@ -209,7 +212,7 @@ func limited(p *scenarios.PlanFile, limit int) *scenarios.PlanFile {
 	return &q
 }
 
-func sampled(p *scenarios.PlanFile, kept []int) *scenarios.PlanFile {
+func keepSamples(p *scenarios.PlanFile, kept []int) *scenarios.PlanFile {
 	q := *p
 	q.Plan.Samples = nil
 	for _, i := range kept {
@@ -218,12 +221,13 @@ func sampled(p *scenarios.PlanFile, kept []int) *scenarios.PlanFile {
 	return &q
 }
 
-// calmer lets the calm begin half a second after the last request and the last window, but no later than it did.
-func calmer(p *scenarios.PlanFile) *scenarios.PlanFile {
-	last := early
+// earlierCalm starts the quiescent period within a second of the last request or fault window, and never later than
+// before.
+func earlierCalm(p *scenarios.PlanFile) *scenarios.PlanFile {
+	last := workloadStart
 	for i := range p.Plan.Scripts {
 		if p.Plan.Scripts[i].Kind == (&workload.Trace{}).Kind() {
-			return nil // it has no instants
+			return nil // a trace has no scheduled times
 		}
 		for _, text := range times(&p.Plan.Scripts[i]) {
 			if t, err := time.ParseDuration(text); err == nil {
@@ -236,11 +240,11 @@ func calmer(p *scenarios.PlanFile) *scenarios.PlanFile {
 	}
 	q := *p
 	q.Plan.Calm = min(p.Plan.Calm, (last + time.Second).Truncate(time.Second/2))
-	return settled(&q)
+	return withEarliestEnd(&q)
 }
 
-// settled ends a plan as early as what it says can be judged; nil where it cannot be.
-func settled(p *scenarios.PlanFile) *scenarios.PlanFile {
+// withEarliestEnd ends a plan as early as the checkers allow, or returns nil if the plan is not valid.
+func withEarliestEnd(p *scenarios.PlanFile) *scenarios.PlanFile {
 	plan, err := p.Settled()
 	if err != nil {
 		return nil

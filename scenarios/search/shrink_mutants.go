@@ -17,26 +17,26 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// ShrunkFate is what a mutant's first failing run was cut down to.
+// ShrunkFate is the result of shrinking a mutant's first failing run.
 type ShrunkFate struct {
 	Name     string  `json:"name"`
 	CaughtBy string  `json:"caught_by"`
 	Seed     int     `json:"seed"`
-	Why      string  `json:"why,omitempty"`       // why there is nothing below
+	Why      string  `json:"why,omitempty"`       // why it was not shrunk
 	Clean    bool    `json:"clean"`               // the plan passes without the mutant
-	CleanWhy string  `json:"clean_why,omitempty"` // or what it comes to
+	CleanWhy string  `json:"clean_why,omitempty"` // the outcome without the mutant, if that is not a pass
 	Shrunk   *Shrunk `json:"shrunk,omitempty"`
 }
 
-// ShrinkReport is what a folder of mutants shrinks to.
+// ShrinkReport is the result of shrinking a folder of mutants.
 type ShrinkReport struct {
 	Mutants     []ShrunkFate    `json:"mutants"`
 	Interrupted bool            `json:"interrupted"`
 	Took        results.Seconds `json:"took_s"`
 }
 
-// ShrinkMutants builds each planted bug, finds the first seed that shows it, and shrinks that run; the least plan must then
-// pass without the bug.
+// ShrinkMutants builds each mutant, finds the first seed that catches it, and shrinks that run. The shrunk plan must
+// pass without the mutant.
 func ShrinkMutants(dir string, opts Options) (ShrinkReport, error) {
 	started := time.Now()
 	list, err := Folder(dir)
@@ -67,7 +67,7 @@ func ShrinkMutants(dir string, opts Options) (ShrinkReport, error) {
 	return r, nil
 }
 
-// shrink shrinks the first run that shows a mutant, in a process of its own that has the bug.
+// shrink shrinks the first run that catches a mutant, in a process built with that mutant.
 func (w *workshop) shrink(m *Mutant, clean string) (f ShrunkFate) {
 	f = ShrunkFate{Name: m.Name, CaughtBy: m.CaughtBy}
 	source, why := m.apply(w.root)
@@ -114,15 +114,15 @@ func (w *workshop) shrink(m *Mutant, clean string) (f ShrunkFate) {
 	}
 	said, err := w.say(clean, "replay", plan)
 	if f.Clean = err == nil; !f.Clean {
-		f.CleanWhy = cmp.Or(graded.FindString(said), said)
+		f.CleanWhy = cmp.Or(outcomeLine.FindString(said), said)
 	}
 	return f
 }
 
-// graded is the line of a run's summary that says what it came to.
-var graded = regexp.MustCompile(`(?m)^(fail|vacuous|unknown|invalid) .*(\n {8}.*)*`)
+// outcomeLine selects the outcome from what replay printed, to quote it in the report.
+var outcomeLine = regexp.MustCompile(`(?m)^(fail|vacuous|unknown|invalid) .*(\n {8}.*)*`)
 
-// say runs a command of a binary and gives what it printed.
+// say runs a binary and returns its output.
 func (w *workshop) say(binary string, args ...string) (string, error) {
 	cmd := exec.CommandContext(w.ctx, binary, args...)
 	cmd.Dir = w.root
@@ -132,7 +132,7 @@ func (w *workshop) say(binary string, args ...string) (string, error) {
 	return said.String(), err
 }
 
-// Text is a table of at most 100 columns, and the medians.
+// Text formats a table of at most 100 columns, followed by the medians.
 func (r *ShrinkReport) Text() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%-34s %-12s %9s %8s %10s %6s %5s  %s\n", "mutant", "caught by", "entries", "hosts", "requests", "runs", "seeds", "without it")
@@ -169,13 +169,14 @@ func (r *ShrinkReport) Text() string {
 	return b.String()
 }
 
-// JSON is the report as a file holds it.
+// JSON encodes the report.
 func (r *ShrinkReport) JSON() ([]byte, error) {
 	b, err := json.MarshalIndent(r, "", "  ")
 	return append(b, '\n'), err
 }
 
-// ExitCode is 0 where every mutant was shrunk to a plan that passes without it, 2 where it was interrupted, else 1.
+// ExitCode is 0 if every mutant was shrunk to a plan that passes without it, 2 if the command was interrupted or had no
+// mutants, and 1 otherwise.
 func (r *ShrinkReport) ExitCode() int {
 	switch {
 	case r.Interrupted || len(r.Mutants) == 0:

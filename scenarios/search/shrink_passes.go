@@ -11,37 +11,37 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// passes goes from what makes runs fast to what makes plans short, until nothing more can go: whole kinds, hosts, entries,
-// requests, then the network and the times.
+// passes applies all reductions until the plan stops changing. Those that speed up runs most come first: whole kinds,
+// hosts, entries and requests, then the network and the times.
 func (s *shrinker) passes() {
 	s.servers = servers(s.cur)
-	s.adopt("removing the generators", bare(s.cur))
+	s.adopt("removing the generators", withoutGenerators(s.cur))
 	for before := [32]byte{}; before != keyOf(s.cur) && !s.out.Spent; {
 		before = keyOf(s.cur)
-		for s.some("removing a kind of fault or script", kinds(s.cur)) {
+		for s.adoptAny("removing a kind of fault or script", withoutKinds(s.cur)) {
 		}
-		s.some("keeping only a few hosts", s.few())
-		s.hosts()
-		s.minimize("removing scripts and faults", len(s.cur.Plan.Scripts)+len(s.cur.Plan.Faults), entries)
-		s.minimize("removing requests", len(deeds(s.cur)), dropDeeds)
-		for s.some("simplifying the setup", simpler(s.cur)) {
+		s.adoptAny("keeping only a few hosts", s.smallSubsets())
+		s.removeHosts()
+		s.minimize("removing scripts and faults", len(s.cur.Plan.Scripts)+len(s.cur.Plan.Faults), keepEntries)
+		s.minimize("removing requests", len(actions(s.cur)), keepActions)
+		for s.adoptAny("simplifying the setup", simplerSetups(s.cur)) {
 		}
-		for s.some("shortening fault windows", shorter(s.cur)) {
+		for s.adoptAny("shortening fault windows", shorterWindows(s.cur)) {
 		}
-		s.some("removing all samples", []*scenarios.PlanFile{sampled(s.cur, nil)})
-		s.minimize("removing samples", len(s.cur.Plan.Samples), sampled)
-		for s.some("ending earlier", sooner(s.cur)) {
+		s.adoptAny("removing all samples", []*scenarios.PlanFile{keepSamples(s.cur, nil)})
+		s.minimize("removing samples", len(s.cur.Plan.Samples), keepSamples)
+		for s.adoptAny("ending earlier", earlierEnds(s.cur)) {
 		}
 	}
 }
 
-// some keeps the first candidate that still fails.
-func (s *shrinker) some(doing string, list []*scenarios.PlanFile) bool {
-	held, _ := s.first(doing, list)
+// adoptAny keeps the first candidate that still fails, and reports whether there was one.
+func (s *shrinker) adoptAny(doing string, list []*scenarios.PlanFile) bool {
+	held, _ := s.adoptFirst(doing, list)
 	return held >= 0
 }
 
-// minimize keeps a least part of n things that an edit can choose among.
+// minimize applies delta debugging to n items. edit builds the plan that keeps a subset of them.
 func (s *shrinker) minimize(doing string, n int, edit func(p *scenarios.PlanFile, kept []int) *scenarios.PlanFile) {
 	from := s.cur
 	minimize(n, func(parts [][]int) (int, bool) {
@@ -49,29 +49,32 @@ func (s *shrinker) minimize(doing string, n int, edit func(p *scenarios.PlanFile
 		for i, part := range parts {
 			list[i] = edit(from, part)
 		}
-		held, ok := s.first(doing, list)
+		held, ok := s.adoptFirst(doing, list)
 		return held, ok || !s.out.Spent
 	})
 }
 
-// nodes lists the hosts that may be left out.
-func (s *shrinker) nodes() []sim.HostID { return slices.DeleteFunc(present(s.cur), s.servers.Has) }
+// removableHosts lists the hosts that may be removed.
+func (s *shrinker) removableHosts() []sim.HostID {
+	return slices.DeleteFunc(present(s.cur), s.servers.Has)
+}
 
-// hosts leaves out hosts, with all that happens at them.
-func (s *shrinker) hosts() {
-	all := s.nodes()
+// removeHosts removes hosts, with their scripts and faults.
+func (s *shrinker) removeHosts() {
+	all := s.removableHosts()
 	s.minimize("removing hosts", len(all), func(p *scenarios.PlanFile, kept []int) *scenarios.PlanFile {
 		var hosts netsim.HostSet
 		for _, i := range kept {
 			hosts.Add(all[i])
 		}
-		return keep(p, hosts, s.servers)
+		return keepHosts(p, hosts, s.servers)
 	})
 }
 
-// few tries ever more hosts, beginning with those that the verdict names: small runs are fast, and often enough.
-func (s *shrinker) few() (list []*scenarios.PlanFile) {
-	all := s.nodes()
+// smallSubsets returns plans with growing numbers of hosts, starting with the hosts of the violation. Small runs are
+// fast, and often suffice.
+func (s *shrinker) smallSubsets() (list []*scenarios.PlanFile) {
+	all := s.removableHosts()
 	var order []sim.HostID
 	for _, h := range s.violation.Hosts {
 		if slices.Contains(all, sim.HostID(h)) {
@@ -85,16 +88,16 @@ func (s *shrinker) few() (list []*scenarios.PlanFile) {
 		}
 	}
 	for n := least; n <= len(order)*2/3; n = n*3/2 + 1 {
-		list = append(list, keep(s.cur, netsim.Hosts(order[:n]...), s.servers))
+		list = append(list, keepHosts(s.cur, netsim.Hosts(order[:n]...), s.servers))
 	}
 	return list
 }
 
-// fewestHosts is the least network that can keep its promises: an operation is durable with receipts from two others.
+// fewestHosts is the smallest network in which a correct node passes: durability needs receipts from two other hosts.
 const fewestHosts = 3
 
-// kinds leaves out all faults, or all entries of one kind.
-func kinds(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
+// withoutKinds returns the plan without any fault, and without each kind of fault or script in turn.
+func withoutKinds(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 	if len(p.Plan.Faults) > 0 {
 		q := *p
 		q.Plan.Faults = nil
@@ -117,27 +120,28 @@ func kinds(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 	for _, k := range slices.Compact(scripts) {
 		q := *p
 		q.Plan.Scripts = slices.DeleteFunc(slices.Clone(p.Plan.Scripts), func(s sim.Script) bool { return s.Kind == k })
-		list = append(list, traced(p, &q))
+		list = append(list, dropBrokenTrace(p, &q))
 	}
 	return list
 }
 
-// plainLatency is that of a network where every packet takes as long as any other.
+// plainLatency is the latency of the fixed network that replaces a more complex one.
 const plainLatency = 40 * time.Millisecond
 
-// simpler makes the network plain, old kernels new and liars honest, and shortens recorded texts.
-func simpler(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
+// simplerSetups returns plans with a simpler network, the newest node release, honest nodes in place of Byzantine ones,
+// default node settings, or a shorter editing trace.
+func simplerSetups(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 	edit := func(change func(s *scenarios.Scenario)) {
 		q := *p
 		q.Scenario.Groups = slices.Clone(p.Scenario.Groups)
 		change(&q.Scenario)
 		if q.Scenario.Network != p.Scenario.Network {
-			list = append(list, settled(&q))
+			list = append(list, withEarliestEnd(&q))
 			return
 		}
 		list = append(list, &q)
 	}
-	if len(p.Scenario.Work) == 0 { // the writers of a recorded text sit where the network lets them
+	if len(p.Scenario.Work) == 0 { // the authors of an editing trace are placed according to the network
 		edit(func(s *scenarios.Scenario) { s.Network = scenarios.Network{Kind: "fixed", Latency: plainLatency} })
 	}
 	edit(func(s *scenarios.Scenario) {
@@ -157,13 +161,14 @@ func simpler(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 	}
 	edit(func(s *scenarios.Scenario) { s.Node, s.Disk = scenarios.Node{Kernel: s.Node.Kernel}, scenarios.Disk{} })
 	for limit := 4; limit <= 1024; limit *= 4 {
-		list = append(list, limited(p, limit))
+		list = append(list, limitTrace(p, limit))
 	}
 	return list
 }
 
-// shorter halves windows, from either end, and names no hosts in them that do not take part.
-func shorter(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
+// shorterWindows returns plans with one fault window halved from either end, or without the removed hosts in its
+// arguments.
+func shorterWindows(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 	edit := func(i int, change func(w *sim.Window)) {
 		q := *p
 		q.Plan.Faults = slices.Clone(p.Plan.Faults)
@@ -187,18 +192,19 @@ func shorter(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 	return list
 }
 
-// early is when persons begin to act: channels are opened before.
-const early = 2 * time.Second
+// workloadStart is when clients begin to act; channels are opened before it.
+const workloadStart = 2 * time.Second
 
-// sooner lets everything happen in half the time, and the calm begin as soon as all has happened.
-func sooner(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
+// earlierEnds returns a plan in which everything happens in half the time, and the unchanged plan. In both, the
+// quiescent period starts right after the last action.
+func earlierEnds(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 	nearer := func(t time.Duration) time.Duration {
-		if t <= early {
+		if t <= workloadStart {
 			return t
 		}
-		return (early + (t-early)/2).Truncate(time.Millisecond)
+		return (workloadStart + (t-workloadStart)/2).Truncate(time.Millisecond)
 	}
-	q := eachTimes(p, func(_ int, list []string) (out []string) {
+	q := editTimes(p, func(_ int, list []string) (out []string) {
 		for _, text := range list {
 			if t, err := time.ParseDuration(text); err == nil {
 				text = nearer(t).String()
@@ -214,12 +220,12 @@ func sooner(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 		w.Begin = nearer(w.Begin)
 		w.End = w.Begin + length
 	}
-	return []*scenarios.PlanFile{calmer(q), calmer(p)}
+	return []*scenarios.PlanFile{earlierCalm(q), earlierCalm(p)}
 }
 
-// excused waives that the least plan may give checkers nothing to look at, and asks few people for no share of durable requests
-// unless that is what fails, so that it passes once its bug is mended.
-func (s *shrinker) excused() *scenarios.PlanFile {
+// withWaivers prepares the shrunk plan to pass once its bug is fixed. It waives the checkers that may have nothing left
+// to check, and drops the required share of durable requests unless that is what fails.
+func (s *shrinker) withWaivers() *scenarios.PlanFile {
 	q := *s.cur
 	q.Scenario.About = "Shrunk from a run that failed with " + s.out.Why
 	q.Scenario.Waive = slices.DeleteFunc(slices.Clone(q.Scenario.Waive), func(w scenarios.Waiver) bool { return w.Property == "" })
@@ -235,5 +241,5 @@ func (s *shrinker) excused() *scenarios.PlanFile {
 	return &q
 }
 
-// noShare is less than any share of so few requests.
+// noShare is a required share that is too small to matter. Zero would select the default.
 const noShare = 1e-12

@@ -11,27 +11,27 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
-// Size is how much happens in a plan.
+// Size measures a plan.
 type Size struct {
 	Hosts    int     `json:"hosts"`
 	Liars    int     `json:"liars"`
-	Entries  int     `json:"entries"`  // scripts and windows
-	Windows  int     `json:"windows"`  // of faults
-	Requests int     `json:"requests"` // that scripts say when to make
+	Entries  int     `json:"entries"`  // client scripts and fault windows
+	Windows  int     `json:"windows"`  // fault windows
+	Requests int     `json:"requests"` // scheduled by scripts
 	Virtual  float64 `json:"virtual_s"`
 }
 
-// Shrunk is what is left of a failing plan.
+// Shrunk is the result of shrinking a failing plan.
 type Shrunk struct {
 	Kind    string  `json:"kind"` // the violated property, or else the checker: the same for all runs that fail alike
 	Why     string  `json:"why"`  // checker and reason as the run of Plan reports them
 	Before  Size    `json:"before"`
 	After   Size    `json:"after"`
-	Tries   int     `json:"tries"`  // runs whose verdict was needed
-	Ahead   int     `json:"ahead"`  // runs begun ahead by jobs side by side, in vain
-	Cached  int     `json:"cached"` // verdicts that were known
-	Spent   bool    `json:"spent"`  // the budget or the user ended it: smaller plans may fail
-	Lucks   int     `json:"lucks"`  // under which it was run again
+	Tries   int     `json:"tries"`  // runs whose result was needed
+	Ahead   int     `json:"ahead"`  // speculative parallel runs that were not needed
+	Cached  int     `json:"cached"` // candidates whose result was already known
+	Spent   bool    `json:"spent"`  // the budget or the user stopped it, so a smaller plan may fail too
+	Lucks   int     `json:"lucks"`  // other network seeds that were tried
 	Failing int     `json:"failing"`
 	Took    float64 `json:"took_s"`
 
@@ -40,9 +40,9 @@ type Shrunk struct {
 }
 
 // Fragile reports whether the plan passes, or fails in another way, with some other network seed.
-func (s *Shrunk) Fragile() bool { return s.Failing < s.Lucks || s.Lucks < lucks }
+func (s *Shrunk) Fragile() bool { return s.Failing < s.Lucks || s.Lucks < otherSeeds }
 
-// Comment says in lines of YAML what the plan is.
+// Comment returns YAML comment lines that describe the plan.
 func (s *Shrunk) Comment(of string) string {
 	var b strings.Builder
 	say := func(text string) {
@@ -65,13 +65,13 @@ func (s *Shrunk) Comment(of string) string {
 	return b.String()
 }
 
-// Bytes is the plan as a file holds it.
+// Bytes returns the plan file, with its comment.
 func (s *Shrunk) Bytes(of string) ([]byte, error) {
 	b, err := s.Plan.Bytes()
 	return append([]byte(s.Comment(of)), b...), err
 }
 
-// JSON is what was done, as a file holds it.
+// JSON encodes the result, without the plan.
 func (s *Shrunk) JSON() ([]byte, error) {
 	b, err := json.MarshalIndent(s, "", "  ")
 	return append(b, '\n'), err

@@ -14,7 +14,7 @@ func TestShrinkKeepsServers(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &shrinker{o: Shrinking{Context: t.Context(), Tries: shrinkRuns, Jobs: 1}, cur: p, runs: map[[32]byte]*try{}, needed: map[[32]byte]bool{}}
+	s := &shrinker{o: Shrinking{Context: t.Context(), Tries: shrinkRuns, Jobs: 1}, cur: p, runs: map[[32]byte]*attempt{}, needed: map[[32]byte]bool{}}
 	s.fails = func(context.Context, *scenarios.PlanFile) bool { return true }
 	s.passes()
 	stage, err := p.Stage()

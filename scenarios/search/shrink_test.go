@@ -68,13 +68,13 @@ func TestShrinkerMinimizes(t *testing.T) {
 		for h := range sim.HostID(32) {
 			p.Plan.Scripts = append(p.Plan.Scripts, sim.Script{Host: h + 1, Kind: "chat"})
 		}
-		s := &shrinker{o: Shrinking{Context: t.Context(), Tries: c.tries, Jobs: 2}, cur: p, runs: map[[32]byte]*try{}, needed: map[[32]byte]bool{}}
+		s := &shrinker{o: Shrinking{Context: t.Context(), Tries: c.tries, Jobs: 2}, cur: p, runs: map[[32]byte]*attempt{}, needed: map[[32]byte]bool{}}
 		s.fails = func(_ context.Context, p *scenarios.PlanFile) bool {
 			return !slices.ContainsFunc(need, func(h sim.HostID) bool {
 				return !slices.ContainsFunc(p.Plan.Scripts, func(s sim.Script) bool { return s.Host == h })
 			})
 		}
-		if s.minimize("leave out entries", len(p.Plan.Scripts), entries); len(s.cur.Plan.Scripts) != c.left || s.out.Spent != (c.tries < 1000) {
+		if s.minimize("leave out entries", len(p.Plan.Scripts), keepEntries); len(s.cur.Plan.Scripts) != c.left || s.out.Spent != (c.tries < 1000) {
 			t.Errorf("in %d runs %d entries are left, spent %t", c.tries, len(s.cur.Plan.Scripts), s.out.Spent)
 		}
 	}
@@ -85,7 +85,7 @@ func TestExcused(t *testing.T) {
 	for symptom, want := range map[results.Symptom]float64{results.Shortfall: 0.8, results.Missing: noShare, results.Incorrect: noShare} {
 		s := &shrinker{violation: results.Violation{Symptom: symptom}, cur: &scenarios.PlanFile{Scenario: scenarios.Scenario{Durable: 0.8}}}
 		s.out.Record = &results.Record{}
-		if got := s.excused().Scenario.Durable; got != want {
+		if got := s.withWaivers().Scenario.Durable; got != want {
 			t.Errorf("symptom %q: a share of %v is required, want %v", symptom, got, want)
 		}
 	}

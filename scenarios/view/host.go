@@ -13,7 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Bounds of an answer, so that it is drawn at once; /api/look has everything.
+// Limits that keep a response quick to render. /api/look returns everything.
 const (
 	aroundSteps = 12
 	maxOps      = 60
@@ -21,31 +21,31 @@ const (
 	maxText     = 16 << 10 // of one state, view or value, in bytes
 )
 
-// hostAnswer is a host right after one of its inputs.
-type hostAnswer struct {
-	Host    int          `json:"host"`
-	N       uint32       `json:"n"`     // of the input
-	Total   uint32       `json:"total"` // inputs of the host in the run
-	Life    uint32       `json:"life"`
-	Down    string       `json:"down,omitempty"` // it is down at the moment: how it went, and when
-	Event   stepAnswer   `json:"event"`
-	Effects []effect     `json:"effects"`
-	Panic   string       `json:"panic,omitempty"`
-	Around  []stepAnswer `json:"around"` // the steps before and after, and this one
-	Spaces  []spaceState `json:"spaces"`
-	Queues  []queue      `json:"queues"`
-	Blamed  []string     `json:"blamed"` // device keys
-	Version []int        `json:"version,omitempty"`
-	Views   []viewState  `json:"views"`
-	Records int          `json:"records"` // on its disk, as it knows
-	Bytes   int          `json:"bytes"`
-	Digest  string       `json:"digest"`           // half of its running digest
-	Checked bool         `json:"checked"`          // the last step of the run, with the digest that the run had
-	Peers   []int        `json:"peers"`            // by its open connections
-	Replay  string       `json:"replay,omitempty"` // the command that stops the run here
+// hostResponse is a host's state right after one of its inputs.
+type hostResponse struct {
+	Host    int            `json:"host"`
+	N       uint32         `json:"n"`     // of the input
+	Total   uint32         `json:"total"` // inputs of the host in the run
+	Life    uint32         `json:"life"`
+	Down    string         `json:"down,omitempty"` // if it is down: how and when it crashed
+	Event   stepResponse   `json:"event"`
+	Effects []effect       `json:"effects"`
+	Panic   string         `json:"panic,omitempty"`
+	Around  []stepResponse `json:"around"` // the steps before and after, and this one
+	Spaces  []spaceState   `json:"spaces"`
+	Queues  []queue        `json:"queues"`
+	Blamed  []string       `json:"blamed"` // device keys
+	Version []int          `json:"version,omitempty"`
+	Views   []viewState    `json:"views"`
+	Records int            `json:"records"` // on its disk, as far as the host knows
+	Bytes   int            `json:"bytes"`
+	Digest  string         `json:"digest"`           // half of its running digest
+	Checked bool           `json:"checked"`          // this is its last step, and the digest matches the run's
+	Peers   []int          `json:"peers"`            // the peers of its open connections
+	Replay  string         `json:"replay,omitempty"` // the command that stops the run here
 }
 
-type stepAnswer struct {
+type stepResponse struct {
 	N    uint32 `json:"n"`
 	Key  string `json:"key"`
 	At   int64  `json:"at"`
@@ -71,7 +71,7 @@ type viewState struct {
 	Text    string `json:"text"`
 }
 
-// describe says what an input is, in words.
+// describe returns an input's kind and a description.
 func describe(f *frame) (kind, text string) {
 	e := sim.Event{Key: f.Key, Index: -1, Input: f.In}
 	_, text, _ = strings.Cut(sim.FormatEvent(&e), " <- ")
@@ -79,7 +79,7 @@ func describe(f *frame) (kind, text string) {
 	return names[kindOf(f.In)], idname.Line(&e, text)
 }
 
-// describeEffect says what an effect is, in words.
+// describeEffect returns a description of an effect.
 func describeEffect(f step.Effect) string {
 	e := sim.Event{Effect: f}
 	_, text, _ := strings.Cut(idname.Line(&e, sim.FormatEvent(&e)), " -> ")
@@ -112,12 +112,12 @@ func describeNote(n *step.Note) string {
 	return strings.TrimSpace(strings.Join(append(parts, n.Text), " "))
 }
 
-func (v *Viewer) stepOf(f *frame) (stepAnswer, error) {
+func (v *Viewer) stepOf(f *frame) (stepResponse, error) {
 	if err := v.index.tape.load(f); err != nil {
-		return stepAnswer{}, err
+		return stepResponse{}, err
 	}
 	kind, text := describe(f)
-	a := stepAnswer{N: f.n, Key: f.Key.String(), At: int64(f.Key.At), Kind: kind, Text: text}
+	a := stepResponse{N: f.n, Key: f.Key.String(), At: int64(f.Key.At), Kind: kind, Text: text}
 	if p, ok := f.In.(*step.Packet); ok {
 		a.From = int(f.Key.Src)
 		a.Text = fmt.Sprintf("%s from host %d on connection %d, %v, %d B", wire.KindName(p.Bytes), f.Key.Src, p.Conn, p.Channel, len(p.Bytes))
@@ -125,7 +125,8 @@ func (v *Viewer) stepOf(f *frame) (stepAnswer, error) {
 	return a, nil
 }
 
-// locate finds the number of a host's input: by its key, or the last one by an instant. 0 is none by then.
+// locate returns the number of a host's input with a key or, if key is nil, of its last input up to a time (0 if there
+// is none).
 func (v *Viewer) locate(h sim.HostID, at time.Duration, key *sim.Key) (uint32, error) {
 	k := &v.index.tape.tracks[h]
 	if key != nil {
@@ -145,7 +146,7 @@ func (v *Viewer) locate(h sim.HostID, at time.Duration, key *sim.Key) (uint32, e
 		}
 		return n, err
 	}
-	for ; i >= 0; i-- { // inputs of one instant may lie in several blocks
+	for ; i >= 0; i-- { // inputs of the same time may span several blocks
 		frames, err := v.index.tape.block(h, i)
 		if err != nil {
 			return 0, err
@@ -162,11 +163,11 @@ func (v *Viewer) locate(h sim.HostID, at time.Duration, key *sim.Key) (uint32, e
 	return 0, notFound("host %d did not handle the event %s", h, key)
 }
 
-// steps are a host's inputs from one number to another.
-func (v *Viewer) steps(h sim.HostID, from, to uint32) ([]stepAnswer, error) {
+// steps returns a host's inputs in an inclusive range of numbers.
+func (v *Viewer) steps(h sim.HostID, from, to uint32) ([]stepResponse, error) {
 	k := &v.index.tape.tracks[h]
 	from, to = max(from, 1), min(to, k.n)
-	list := []stepAnswer{}
+	list := []stepResponse{}
 	for i := k.blockOf(from); i < len(k.blocks) && k.blocks[i].first <= to; i++ {
 		frames, err := v.index.tape.block(h, i)
 		if err != nil {
@@ -185,18 +186,18 @@ func (v *Viewer) steps(h sim.HostID, from, to uint32) ([]stepAnswer, error) {
 	return list, nil
 }
 
-// host answers for a host right after its n-th input, at an instant that may be later.
-func (v *Viewer) host(h sim.HostID, n uint32, at time.Duration) (*hostAnswer, error) {
+// host returns a host's state right after its n-th input. at may be later than that input.
+func (v *Viewer) host(h sim.HostID, n uint32, at time.Duration) (*hostResponse, error) {
 	k := &v.index.tape.tracks[h]
-	s, err := v.seat(h, n)
+	s, err := v.replay(h, n)
 	if err != nil {
 		return nil, err
 	}
-	a := &hostAnswer{Host: int(h), N: n, Total: k.n, Life: s.player.Life(), Panic: s.panicked, Effects: []effect{}, Queues: []queue{}, Blamed: []string{}, Views: []viewState{}, Peers: []int{}, Spaces: []spaceState{}}
+	a := &hostResponse{Host: int(h), N: n, Total: k.n, Life: s.player.Life(), Panic: s.panicked, Effects: []effect{}, Queues: []queue{}, Blamed: []string{}, Views: []viewState{}, Peers: []int{}, Spaces: []spaceState{}}
 	if a.Around, err = v.steps(h, n-min(n, aroundSteps), n+aroundSteps); err != nil {
 		return nil, err
 	}
-	a.Event = a.Around[slices.IndexFunc(a.Around, func(s stepAnswer) bool { return s.N == n })]
+	a.Event = a.Around[slices.IndexFunc(a.Around, func(s stepResponse) bool { return s.N == n })]
 	if c := s.frame.crashed; c != nil && c.key.At <= at {
 		a.Down = fmt.Sprintf("%s at %s", c.mode, c.key.At)
 	}
@@ -228,8 +229,8 @@ func (v *Viewer) host(h sim.HostID, n uint32, at time.Duration) (*hostAnswer, er
 	return a, nil
 }
 
-// ask is an answer without its layout's version.
-func (s *seat) ask(query string) []byte {
+// inspect queries the process, and strips the version byte from its answer.
+func (s *hostReplay) inspect(query string) []byte {
 	b := s.player.Inspect(query)
 	if len(b) == 0 {
 		return nil
@@ -237,13 +238,13 @@ func (s *seat) ask(query string) []byte {
 	return b[1:]
 }
 
-// look is all that a host holds, as replay --until prints it.
+// look returns a host's whole state, as replay --until prints it.
 func (v *Viewer) look(h sim.HostID, n uint32) (string, error) {
-	s, err := v.seat(h, n)
+	s, err := v.replay(h, n)
 	if err != nil {
 		return "", err
 	}
 	var b strings.Builder
-	scenarios.Look(&b, alone{s, len(v.stage.Hosts), v.stage.Hosts[h-1].Liar != ""}, h)
+	scenarios.Look(&b, singleHostView{s, len(v.stage.Hosts), v.stage.Hosts[h-1].Liar != ""}, h)
 	return b.String(), nil
 }

@@ -1,6 +1,6 @@
-// Package view shows a run from inside: what happened when, the network at a moment, and any host at any of its steps. It
-// carries the run out once and keeps an index and a tape of what each host took; a host at a step is that host replayed
-// alone up to it. It judges nothing and changes nothing.
+// Package view serves a browser view of a run: its timeline, the network at any time, and any host after any of its
+// steps. It executes the run once, and keeps an index of events and a tape of each host's inputs. To show a host at a
+// step, it replays that host alone. It checks nothing and does not affect the run.
 package view
 
 import (
@@ -15,7 +15,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// kind says what an entry of the index is about. Those from kindNote on are the notes, in the order of step.NoteKind.
+// kind classifies an entry of the index. Values from kindNote on are notes, in the order of step.NoteKind.
 type kind uint8
 
 const (
@@ -32,10 +32,10 @@ const (
 	kindJobDone
 	kindCommitFailed
 	kindNote
-	kindLie = kindNote + kind(step.NoteLie) - 1
+	kindByzantine = kindNote + kind(step.NoteLie) - 1
 )
 
-// kindNames are what searches ask for; the notes' own names follow.
+// kindNames returns the name of each kind, as searches use it.
 func kindNames() []string {
 	names := []string{"boot", "conn-up", "conn-down", "close", "crash", "panic", "fault", "request", "reply", "unissued", "job-done", "commit-failed"}
 	for n := 1; n < step.NoteKinds; n++ {
@@ -44,46 +44,46 @@ func kindNames() []string {
 	return names
 }
 
-// bulkKinds are the inputs of which there are too many for the index; they are searched on the tape of one host. Each
-// stands at its bit of sim.Kinds.
+// bulkKinds names the inputs that are too frequent to index; they are searched on one host's tape. Each name is at the
+// position of its bit in sim.Kinds.
 func bulkKinds() []string {
 	return []string{"", "", "", "packet", "drained", "timer", "", "committed", "loaded", ""}
 }
 
-// network tells whether the picture of the network changes with it.
-func (k kind) network() bool { return k <= kindPanic }
+// changesNetwork reports whether entries of this kind change the network state.
+func (k kind) changesNetwork() bool { return k <= kindPanic }
 
-// entry is one thing that happened.
+// entry is one indexed event.
 type entry struct {
 	at   int64 // when, in nanoseconds
 	host uint32
-	n    uint32 // the host's n-th input, which it is or belongs to; 0 is none
-	ref  uint32 // of a note: its operation, counted from 1; of a connection: its number; of a boot: the life
+	n    uint32 // the number of the host's input that it is or belongs to; 0 is none
+	ref  uint32 // a note's operation (index from 1), a connection's number, or a boot's number
 	text uint32 // index into the texts; 0 is none
 	peer uint32
 	kind kind
 }
 
-// index is what is known of a run beside its record. It is an observer and the tape of all hosts.
+// index holds the events of a run. It is both an observer and the sim.Tape of all hosts.
 type index struct {
-	tape    *tape
-	chunks  [][]entry // all entries, in the order of time; all but the last hold chunkSize
-	texts   []string
-	textOf  map[string]uint32
-	ops     []op.ID
-	opOf    map[op.ID]uint32
-	boot    []time.Duration // of each host's present life
-	now     *network        // while the run goes on
-	shots   []shot
-	changes []int64 // instants at which the network changed, ascending, each once
-	latest  int64   // instant of the last entry
-	pace    []uint32
+	tape      *tape
+	chunks    [][]entry // all entries, in the order of time; all but the last hold chunkSize
+	texts     []string
+	textOf    map[string]uint32
+	ops       []op.ID
+	opOf      map[op.ID]uint32
+	boot      []time.Duration // time of each host's latest boot
+	now       *network        // the current state, during the run
+	snapshots []snapshot
+	changes   []int64 // distinct times at which the network changed, ascending
+	latest    int64   // time of the last entry
+	pace      []uint32
 }
 
 const (
 	chunkSize = 1 << 16
-	paceEvery = 100 * time.Millisecond // what the activity along the run is counted by
-	maxTexts  = 1 << 20                // texts beyond so many are all called the same
+	paceEvery = 100 * time.Millisecond // bin width of the activity histogram
+	maxTexts  = 1 << 20                // further texts share one placeholder
 )
 
 func newIndex() (*index, error) {
@@ -94,13 +94,13 @@ func newIndex() (*index, error) {
 	return &index{tape: t, texts: []string{""}, textOf: map[string]uint32{"": 0}, opOf: map[op.ID]uint32{}}, nil
 }
 
-// begin makes ready for a run of so many hosts.
+// begin prepares for a run with this many hosts.
 func (x *index) begin(hosts int) {
 	x.tape.tracks = make([]track, hosts+1)
 	x.boot, x.now = make([]time.Duration, hosts+1), newNetwork(hosts)
 }
 
-// Close gives up the file of recorded inputs.
+// close releases the file of recorded inputs.
 func (x *index) close() { x.tape.close() }
 
 func (x *index) Name() string                   { return "view" }
@@ -110,7 +110,7 @@ func (x *index) Wants() sim.Kinds {
 	return sim.OnClose | sim.OnReply | sim.OnNote | sim.OnUnissued | sim.OnPanic | sim.OnFault
 }
 
-// Err is what went wrong with the file; a run that it happened to is not worth going on with.
+// Err returns any error of the tape's file. After one, the run should be stopped.
 func (x *index) Err() error { return x.tape.err }
 
 func (x *index) entries() int {
@@ -122,21 +122,21 @@ func (x *index) entries() int {
 
 func (x *index) entry(i int) *entry { return &x.chunks[i/chunkSize][i%chunkSize] }
 
-// add appends an entry and keeps the picture of the network.
+// add appends an entry, updates the network state, and takes a snapshot when one is due.
 func (x *index) add(e entry) {
-	if x.now.due(x.entries()) {
-		x.shots = append(x.shots, shot{x.entries(), x.now.clone()})
+	if x.now.snapshotDue(x.entries()) {
+		x.snapshots = append(x.snapshots, snapshot{x.entries(), x.now.clone()})
 	}
 	last := len(x.chunks) - 1
 	if last < 0 || len(x.chunks[last]) == chunkSize {
 		x.chunks = append(x.chunks, make([]entry, 0, chunkSize))
 		last++
 	}
-	e.at = max(e.at, x.latest) // a torn step's crash bears the time of its trigger
+	e.at = max(e.at, x.latest) // a crash within a step carries the time of the step's input
 	x.latest = e.at
 	x.chunks[last] = append(x.chunks[last], e)
 	x.now.apply(&e)
-	if e.kind.network() && (len(x.changes) == 0 || x.changes[len(x.changes)-1] != e.at) {
+	if e.kind.changesNetwork() && (len(x.changes) == 0 || x.changes[len(x.changes)-1] != e.at) {
 		x.changes = append(x.changes, e.at)
 	}
 }
@@ -169,7 +169,7 @@ func (x *index) op(id [32]byte) uint32 {
 	return i
 }
 
-// Input keeps an input on the tape, and in the index where it is one of a few.
+// Input records an input on the tape and, unless it is of a bulk kind, in the index.
 func (x *index) Input(h sim.HostID, t *sim.Taken) {
 	x.tape.Input(h, t)
 	if i := int(t.Key.At / paceEvery); i < 1<<24 {
@@ -189,7 +189,7 @@ func (x *index) Input(h sim.HostID, t *sim.Taken) {
 		e.kind, e.ref, e.text = kindConnDown, uint32(in.Conn), x.text(in.Reason.String())
 		e.peer = x.now.peer(uint32(h), e.ref)
 	case *step.Request:
-		e.kind, e.text = kindRequest, x.doing(in.Body)
+		e.kind, e.text = kindRequest, x.requestName(in.Body)
 	case *step.Committed:
 		if in.Err == 0 {
 			return
@@ -203,8 +203,8 @@ func (x *index) Input(h sim.HostID, t *sim.Taken) {
 	x.add(e)
 }
 
-// doing is what a request asks for.
-func (x *index) doing(body []byte) uint32 {
+// requestName interns the "do" field of a request.
+func (x *index) requestName(body []byte) uint32 {
 	var head struct {
 		Do string `cbor:"do"`
 	}
@@ -214,21 +214,21 @@ func (x *index) doing(body []byte) uint32 {
 	return x.text(head.Do)
 }
 
-// Cut keeps how much of a step was carried out.
+// Cut records how many effects of a step were executed.
 func (x *index) Cut(h sim.HostID, carried int) { x.tape.Cut(h, carried) }
 
-// Crash keeps a crash.
+// Crash records a crash.
 func (x *index) Crash(h sim.HostID, k sim.Key, mode sim.CrashMode) {
 	x.tape.Crash(h, k, mode)
 	x.add(entry{at: int64(k.At), host: uint32(h), n: x.tape.tracks[h].n, kind: kindCrash, text: x.text(mode.String())})
 }
 
-// Observe keeps what is no input.
+// Observe indexes the events that are not inputs.
 func (x *index) Observe(ev *sim.Event) {
 	e := entry{at: int64(ev.Key.At), host: uint32(ev.Host), n: x.tape.tracks[ev.Host].n}
 	switch ev.Kind {
 	case sim.OnUnissued:
-		e.kind, e.text = kindUnissued, x.doing(ev.Input.(*step.Request).Body)
+		e.kind, e.text = kindUnissued, x.requestName(ev.Input.(*step.Request).Body)
 		x.add(e)
 		return
 	case sim.OnPanic:
@@ -240,7 +240,7 @@ func (x *index) Observe(ev *sim.Event) {
 		x.add(e)
 		return
 	}
-	e.at = int64(x.boot[ev.Host] + ev.Now.Mono) // effects leave when the host is through with them
+	e.at = int64(x.boot[ev.Host] + ev.Now.Mono) // an effect happens when the host has finished it
 	switch f := ev.Effect.(type) {
 	case *step.Close:
 		e.kind, e.ref = kindClose, uint32(f.Conn)
@@ -255,13 +255,13 @@ func (x *index) Observe(ev *sim.Event) {
 	x.add(e)
 }
 
-// finish ends the recording. An error is one of the file.
+// finish ends the recording and returns any error of the tape's file.
 func (x *index) finish() error {
 	x.textOf, x.opOf = nil, nil
 	return x.tape.finish()
 }
 
-// upTo is how many entries lie at or before an instant.
+// upTo returns the number of entries at or before a time.
 func (x *index) upTo(at time.Duration) int {
 	c := sort.Search(len(x.chunks), func(i int) bool { return x.chunks[i][0].at > int64(at) })
 	if c == 0 {
@@ -271,8 +271,8 @@ func (x *index) upTo(at time.Duration) int {
 	return (c-1)*chunkSize + sort.Search(len(chunk), func(i int) bool { return chunk[i].at > int64(at) })
 }
 
-// around are the instants next to one at which the network changed; -1 is none.
-func (x *index) around(at time.Duration) (before, after int64) {
+// adjacentChanges returns the nearest times before and after at when the network changed; -1 is none.
+func (x *index) adjacentChanges(at time.Duration) (before, after int64) {
 	before, after = -1, -1
 	i, found := slices.BinarySearch(x.changes, int64(at))
 	if i > 0 {

@@ -8,15 +8,15 @@ import (
 	"time"
 )
 
-// networkAnswer is the network at a moment.
-type networkAnswer struct {
+// networkResponse is the network state at one time.
+type networkResponse struct {
 	Down   []int     `json:"down"`   // hosts that crashed
 	Unborn []int     `json:"unborn"` // hosts that have not booted yet
-	Again  []int     `json:"again"`  // host and life, of those that have booted more than once
-	Links  []uint32  `json:"links"`  // the smaller host, the greater, and who believes in it: 1 the smaller, 2 the greater, 3 both
-	Lies   []uint32  `json:"lies"`   // liar, and how many lies it has told
-	Faults []int     `json:"faults"` // those that are on
-	Last   []logLine `json:"last"`   // what changed the network last, latest first
+	Again  []int     `json:"again"`  // pairs of host and boot count, for hosts that have restarted
+	Links  []uint32  `json:"links"`  // triples of the lower host, the higher host, and which has it open: 1 lower, 2 higher, 3 both
+	Lies   []uint32  `json:"lies"`   // pairs of Byzantine host and its number of Byzantine actions
+	Faults []int     `json:"faults"` // indexes of the active faults
+	Last   []logLine `json:"last"`   // the latest changes of the network, newest first
 }
 
 type logLine struct {
@@ -26,21 +26,21 @@ type logLine struct {
 	Text string `json:"text"`
 }
 
-func (v *Viewer) network(at time.Duration) *networkAnswer {
+func (v *Viewer) network(at time.Duration) *networkResponse {
 	n := v.index.at(at)
-	a := &networkAnswer{Down: []int{}, Unborn: []int{}, Again: []int{}, Links: []uint32{}, Lies: []uint32{}, Faults: []int{}, Last: []logLine{}}
-	for h := 1; h < len(n.life); h++ {
+	a := &networkResponse{Down: []int{}, Unborn: []int{}, Again: []int{}, Links: []uint32{}, Lies: []uint32{}, Faults: []int{}, Last: []logLine{}}
+	for h := 1; h < len(n.boots); h++ {
 		switch {
-		case n.life[h] == 0:
+		case n.boots[h] == 0:
 			a.Unborn = append(a.Unborn, h)
 		case !n.up[h]:
 			a.Down = append(a.Down, h)
 		}
-		if n.life[h] > 1 {
-			a.Again = append(a.Again, h, int(n.life[h]))
+		if n.boots[h] > 1 {
+			a.Again = append(a.Again, h, int(n.boots[h]))
 		}
-		if n.lies[h] > 0 {
-			a.Lies = append(a.Lies, uint32(h), n.lies[h])
+		if n.byzantineActions[h] > 0 {
+			a.Lies = append(a.Lies, uint32(h), n.byzantineActions[h])
 		}
 	}
 	for _, l := range n.links() {
@@ -53,15 +53,15 @@ func (v *Viewer) network(at time.Duration) *networkAnswer {
 	}
 	end := v.index.upTo(at)
 	for i := end - 1; i >= max(0, end-4*chunkSize) && len(a.Last) < 6; i-- {
-		if e := v.index.entry(i); e.kind.network() {
-			a.Last = append(a.Last, logLine{e.at, int(e.host), kindNames()[e.kind], v.index.words(e)})
+		if e := v.index.entry(i); e.kind.changesNetwork() {
+			a.Last = append(a.Last, logLine{e.at, int(e.host), kindNames()[e.kind], v.index.describe(e)})
 		}
 	}
 	return a
 }
 
-// words says what an entry is.
-func (x *index) words(e *entry) string {
+// describe returns a description of an entry.
+func (x *index) describe(e *entry) string {
 	text := x.texts[e.text]
 	switch e.kind {
 	case kindBoot:

@@ -8,7 +8,7 @@ import (
 )
 
 func TestFailingVerdictsComeFirst(t *testing.T) {
-	verdicts := ask[runAnswer](t, canary(t), "/api/run").Verdicts
+	verdicts := ask[runResponse](t, canary(t), "/api/run").Verdicts
 	if v := verdicts[0]; v.Checker != "compute" || v.Outcome != "fail" || v.Grade != "pass" {
 		t.Errorf("the first verdict is %+v, want the expected failure of compute", v)
 	}
@@ -29,7 +29,7 @@ func TestIDsAreNamed(t *testing.T) {
 	var text strings.Builder
 	for _, host := range hosts {
 		for n := 1; n <= 150; n++ {
-			h := ask[struct{ Host hostAnswer }](t, v, "/api/moment", "host", fmt.Sprint(host), "n", fmt.Sprint(n)).Host
+			h := ask[struct{ Host hostResponse }](t, v, "/api/moment", "host", fmt.Sprint(host), "n", fmt.Sprint(n)).Host
 			fmt.Fprintln(&text, h.Event.Text)
 			for _, e := range h.Effects {
 				fmt.Fprintln(&text, e.Text)

@@ -5,46 +5,46 @@ import (
 	"time"
 )
 
-// network is who is up and who is connected to whom, as the hosts themselves know it.
+// network records which hosts are up and connected, as the hosts themselves see it.
 type network struct {
-	life []uint32 // how often each host has booted
-	up   []bool
-	ends [][]end // of each host
-	lies []uint32
-	size int // of all ends
-	last int // the entry at which it was last kept
+	boots            []uint32 // how often each host has booted
+	up               []bool
+	ends             [][]endpoint // of each host
+	byzantineActions []uint32
+	size             int // total number of endpoints
+	last             int // the entry of the latest snapshot
 }
 
-// end is one end of a connection.
-type end struct{ conn, peer uint32 }
+// endpoint is one side of a connection.
+type endpoint struct{ conn, peer uint32 }
 
-// shot is the network before an entry.
-type shot struct {
+// snapshot is the network state before an entry.
+type snapshot struct {
 	entry int
 	net   *network
 }
 
-// shotEvery is how many entries lie between two shots at least; where the network is large they are further apart, so that
-// all shots together take little more than the entries.
-const shotEvery = 1 << 15
+// snapshotEvery is the minimum number of entries between snapshots. In a large network they are further apart, so that
+// all snapshots take little more memory than the entries.
+const snapshotEvery = 1 << 15
 
 func newNetwork(hosts int) *network {
-	return &network{life: make([]uint32, hosts+1), up: make([]bool, hosts+1), ends: make([][]end, hosts+1), lies: make([]uint32, hosts+1)}
+	return &network{boots: make([]uint32, hosts+1), up: make([]bool, hosts+1), ends: make([][]endpoint, hosts+1), byzantineActions: make([]uint32, hosts+1)}
 }
 
-// due tells whether the network should be kept before the entry of this number.
-func (n *network) due(entry int) bool {
-	if entry > 0 && entry-n.last < max(shotEvery, n.size+len(n.life)) {
+// snapshotDue reports whether to take a snapshot before this entry, and if so notes that one is taken.
+func (n *network) snapshotDue(entry int) bool {
+	if entry > 0 && entry-n.last < max(snapshotEvery, n.size+len(n.boots)) {
 		return false
 	}
 	n.last = entry
 	return true
 }
 
-// clone copies it; the ends of all hosts lie side by side.
+// clone copies the state. The endpoints of all hosts share one array.
 func (n *network) clone() *network {
-	c := &network{life: slices.Clone(n.life), up: slices.Clone(n.up), ends: make([][]end, len(n.ends)), lies: slices.Clone(n.lies), size: n.size}
-	flat := make([]end, 0, n.size)
+	c := &network{boots: slices.Clone(n.boots), up: slices.Clone(n.up), ends: make([][]endpoint, len(n.ends)), byzantineActions: slices.Clone(n.byzantineActions), size: n.size}
+	flat := make([]endpoint, 0, n.size)
 	for h, list := range n.ends {
 		from := len(flat)
 		flat = append(flat, list...)
@@ -53,7 +53,7 @@ func (n *network) clone() *network {
 	return c
 }
 
-// peer is who is at the other end of a connection; 0 where it is not open.
+// peer returns the host at the other side of a connection, or 0 if it is not open.
 func (n *network) peer(host, conn uint32) uint32 {
 	for _, e := range n.ends[host] {
 		if e.conn == conn {
@@ -67,12 +67,12 @@ func (n *network) apply(e *entry) {
 	h := e.host
 	switch e.kind {
 	case kindBoot:
-		n.life[h], n.up[h] = e.ref, true
+		n.boots[h], n.up[h] = e.ref, true
 	case kindConnUp:
-		n.ends[h] = append(n.ends[h], end{e.ref, e.peer})
+		n.ends[h] = append(n.ends[h], endpoint{e.ref, e.peer})
 		n.size++
 	case kindConnDown, kindClose:
-		if i := slices.IndexFunc(n.ends[h], func(x end) bool { return x.conn == e.ref }); i >= 0 {
+		if i := slices.IndexFunc(n.ends[h], func(x endpoint) bool { return x.conn == e.ref }); i >= 0 {
 			n.ends[h] = slices.Delete(n.ends[h], i, i+1)
 			n.size--
 		}
@@ -80,33 +80,32 @@ func (n *network) apply(e *entry) {
 		n.up[h] = false
 		n.size -= len(n.ends[h])
 		n.ends[h] = nil
-	case kindLie:
-		n.lies[h]++
+	case kindByzantine:
+		n.byzantineActions[h]++
 	}
 }
 
-// at is the network right after everything that happened by an instant.
+// at returns the network state after all events up to a time.
 func (x *index) at(at time.Duration) *network {
 	end := x.upTo(at)
-	i, found := slices.BinarySearchFunc(x.shots, end, func(s shot, e int) int { return s.entry - e })
+	i, found := slices.BinarySearchFunc(x.snapshots, end, func(s snapshot, e int) int { return s.entry - e })
 	if !found {
 		i--
 	}
 	if i < 0 {
-		return newNetwork(len(x.now.life) - 1)
+		return newNetwork(len(x.now.boots) - 1)
 	}
-	n := x.shots[i].net.clone()
-	for k := x.shots[i].entry; k < end; k++ {
+	n := x.snapshots[i].net.clone()
+	for k := x.snapshots[i].entry; k < end; k++ {
 		n.apply(x.entry(k))
 	}
 	return n
 }
 
-// link is a connection between two hosts, the smaller first. Ends tells who believes in it: 1 the smaller, 2 the greater,
-// 3 both.
+// link is a connection between hosts a < b. ends says which has it open: 1 for a, 2 for b, 3 for both.
 type link struct{ a, b, ends uint32 }
 
-// links are all connections, each pair once.
+// links returns one link per connected pair of hosts.
 func (n *network) links() []link {
 	var list []link
 	for h, ends := range n.ends {

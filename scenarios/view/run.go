@@ -13,32 +13,32 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// runAnswer is what holds for the whole run.
-type runAnswer struct {
-	Name     string          `json:"name"` // as RUN was given
-	Scenario string          `json:"scenario"`
-	About    string          `json:"about"`
-	Seed     string          `json:"seed"`
-	Nodes    int             `json:"nodes"`
-	Outcome  string          `json:"outcome"`
-	Grade    string          `json:"grade"` // as the scenario expects it
-	Why      string          `json:"why"`
-	Digest   string          `json:"digest"`
-	Build    string          `json:"build"`
-	End      int64           `json:"end"`  // in nanoseconds, as all instants
-	Calm     int64           `json:"calm"` // from here on every fault has ended
-	Inputs   uint64          `json:"inputs"`
-	Entries  int             `json:"entries"`
-	Tape     int64           `json:"tape"` // bytes
-	Verdicts []verdictAnswer `json:"verdicts"`
-	Faults   []faultAnswer   `json:"faults"`
-	Regions  []string        `json:"regions"`
-	Groups   []groupAnswer   `json:"groups"`
-	Hosts    []hostPlace     `json:"hosts"`
-	Pace     paceAnswer      `json:"pace"`
-	Kinds    []string        `json:"kinds"`      // of the search
-	Bulk     []string        `json:"bulk_kinds"` // which need a host
-	First    *moment         `json:"first,omitempty"`
+// runResponse describes the run as a whole.
+type runResponse struct {
+	Name     string            `json:"name"` // as RUN was given
+	Scenario string            `json:"scenario"`
+	About    string            `json:"about"`
+	Seed     string            `json:"seed"`
+	Nodes    int               `json:"nodes"`
+	Outcome  string            `json:"outcome"`
+	Grade    string            `json:"grade"` // the outcome, with the scenario's expectations weighed in
+	Why      string            `json:"why"`
+	Digest   string            `json:"digest"`
+	Build    string            `json:"build"`
+	End      int64             `json:"end"`  // in nanoseconds, like all times
+	Calm     int64             `json:"calm"` // from here on every fault has ended
+	Inputs   uint64            `json:"inputs"`
+	Entries  int               `json:"entries"`
+	Tape     int64             `json:"tape"` // bytes
+	Verdicts []verdictResponse `json:"verdicts"`
+	Faults   []faultResponse   `json:"faults"`
+	Regions  []string          `json:"regions"`
+	Groups   []groupResponse   `json:"groups"`
+	Hosts    []hostPlace       `json:"hosts"`
+	Pace     paceResponse      `json:"pace"`
+	Kinds    []string          `json:"kinds"`      // the kinds that can be searched
+	Bulk     []string          `json:"bulk_kinds"` // the kinds whose search needs a host
+	First    *moment           `json:"first,omitempty"`
 }
 
 type moment struct {
@@ -46,7 +46,7 @@ type moment struct {
 	Host int   `json:"host,omitempty"`
 }
 
-type verdictAnswer struct {
+type verdictResponse struct {
 	Checker  string `json:"checker"`
 	Property string `json:"property,omitempty"` // id of the first violated property
 	Outcome  string `json:"outcome"`
@@ -54,22 +54,22 @@ type verdictAnswer struct {
 	Why      string `json:"why"`
 	At       int64  `json:"at"`
 	Event    string `json:"event,omitempty"` // the key of its step
-	Host     int    `json:"host,omitempty"`  // that took it
+	Host     int    `json:"host,omitempty"`  // where it went wrong
 }
 
-type faultAnswer struct {
+type faultResponse struct {
 	Kind    string            `json:"kind"`
 	Begin   int64             `json:"begin"`
 	End     int64             `json:"end"`
 	Args    []results.Setting `json:"args"`
 	Effects []string          `json:"effects"`
-	From    string            `json:"from,omitempty"` // of a cut: the hosts on one side, as a list of ranges
+	From    string            `json:"from,omitempty"` // for a partition: the hosts on one side, as a list of ranges
 	To      string            `json:"to,omitempty"`
 	Both    bool              `json:"both,omitempty"`  // it cuts both ways
-	Hosts   string            `json:"hosts,omitempty"` // of any other: whom it hits
+	Hosts   string            `json:"hosts,omitempty"` // for other faults: the affected hosts
 }
 
-type groupAnswer struct {
+type groupResponse struct {
 	Name   string `json:"name"`
 	Role   string `json:"role"`
 	Liar   string `json:"liar"`
@@ -85,37 +85,38 @@ type hostPlace struct {
 	Absent bool  `json:"absent,omitempty"`
 }
 
-type paceAnswer struct {
+type paceResponse struct {
 	Every  int64    `json:"every"` // nanoseconds
 	Inputs []uint64 `json:"inputs"`
 }
 
-// maxRegions bounds the places that are drawn apart: measured machines are one place.
+// maxRegions limits the regions that are drawn separately. With more, as with measured sites, all hosts form one
+// region.
 const maxRegions = 12
 
-// describe fills in what holds for the whole run.
+// describe builds the response that describes the whole run.
 func (v *Viewer) describe(name string, r *results.Record, plan *scenarios.PlanFile) error {
 	g := r.Grade()
-	v.run = runAnswer{
+	v.run = runResponse{
 		Name: name, Scenario: r.Scenario, About: r.About, Seed: fmt.Sprint(r.Seed), Nodes: r.Nodes, Outcome: string(r.Outcome), Grade: string(g.Outcome), Why: g.Why, Digest: r.Digest,
 		Build: strings.TrimSpace(r.Build.Commit[:min(len(r.Build.Commit), 12)] + " " + r.Build.Target), End: int64(v.end), Calm: int64(plan.Plan.Calm),
 		Inputs: v.Inputs(), Entries: v.index.entries(), Tape: v.Tape(), Kinds: kindNames(),
-		Verdicts: []verdictAnswer{}, Faults: []faultAnswer{},
+		Verdicts: []verdictResponse{}, Faults: []faultResponse{},
 	}
 	for _, k := range bulkKinds() {
 		if k != "" {
 			v.run.Bulk = append(v.run.Bulk, k)
 		}
 	}
-	v.places()
+	v.listHosts()
 	v.pace()
 	for _, f := range r.Faults {
-		v.run.Faults = append(v.run.Faults, window(f))
+		v.run.Faults = append(v.run.Faults, describeFault(f))
 	}
 	grades := r.Grades()
 	for i, x := range r.Verdicts {
-		a := verdictAnswer{Checker: x.Checker, Property: x.FirstViolation().Property, Outcome: string(x.Outcome), Grade: string(grades[i].Outcome), Why: x.Why, At: int64(x.At)}
-		if err := v.place(&a, x.FirstViolation()); err != nil {
+		a := verdictResponse{Checker: x.Checker, Property: x.FirstViolation().Property, Outcome: string(x.Outcome), Grade: string(grades[i].Outcome), Why: x.Why, At: int64(x.At)}
+		if err := v.locateViolation(&a, x.FirstViolation()); err != nil {
 			return err
 		}
 		v.run.Verdicts = append(v.run.Verdicts, a)
@@ -128,13 +129,13 @@ func (v *Viewer) describe(name string, r *results.Record, plan *scenarios.PlanFi
 }
 
 // failuresFirst orders verdicts by unexpected outcomes, then expected failures, each earliest first.
-func failuresFirst(a, b verdictAnswer) int {
+func failuresFirst(a, b verdictResponse) int {
 	rank := func(outcome string) int { return -slices.Index(results.Outcomes(), results.Outcome(outcome)) }
 	return cmp.Or(cmp.Compare(rank(a.Grade), rank(b.Grade)), cmp.Compare(rank(a.Outcome), rank(b.Outcome)), cmp.Compare(a.At, b.At))
 }
 
-// places lists regions, groups and hosts.
-func (v *Viewer) places() {
+// listHosts lists regions, groups and hosts.
+func (v *Viewer) listHosts() {
 	for i := range v.stage.Hosts {
 		if s := v.stage.Hosts[i].Site; s != "" && !slices.Contains(v.run.Regions, s) {
 			v.run.Regions = append(v.run.Regions, s)
@@ -151,19 +152,19 @@ func (v *Viewer) places() {
 		if !ok {
 			g = len(v.run.Groups)
 			groups[h.Group] = g
-			v.run.Groups = append(v.run.Groups, groupAnswer{h.Group, h.Role, h.Liar, int(h.Kernel), h.Device, 0})
+			v.run.Groups = append(v.run.Groups, groupResponse{h.Group, h.Role, h.Liar, int(h.Kernel), h.Device, 0})
 		}
 		v.run.Groups[g].Hosts++
 		v.run.Hosts = append(v.run.Hosts, hostPlace{max(0, slices.Index(v.run.Regions, h.Site)), g, append([]int{}, h.Spaces...), h.Absent})
 	}
 }
 
-// maxBins bounds how fine the activity is told.
+// maxBins limits the resolution of the activity histogram.
 const maxBins = 480
 
 func (v *Viewer) pace() {
 	per := max(1, (int(v.end/paceEvery)+maxBins)/maxBins)
-	v.run.Pace = paceAnswer{int64(paceEvery) * int64(per), []uint64{}}
+	v.run.Pace = paceResponse{int64(paceEvery) * int64(per), []uint64{}}
 	for i, n := range v.index.pace {
 		if i%per == 0 {
 			v.run.Pace.Inputs = append(v.run.Pace.Inputs, 0)
@@ -172,9 +173,9 @@ func (v *Viewer) pace() {
 	}
 }
 
-// window tells of a fault, and of a cut its sides.
-func window(f results.Fault) faultAnswer {
-	a := faultAnswer{Kind: f.Kind, Begin: int64(f.Begin), End: int64(f.End), Args: f.Args, Effects: []string{}}
+// describeFault converts a fault window, including the sides of a partition.
+func describeFault(f results.Fault) faultResponse {
+	a := faultResponse{Kind: f.Kind, Begin: int64(f.Begin), End: int64(f.End), Args: f.Args, Effects: []string{}}
 	for _, e := range f.Effects {
 		a.Effects = append(a.Effects, fmt.Sprintf("%s %s", results.Integer(e.N), e.Name))
 	}
@@ -198,8 +199,9 @@ func window(f results.Fault) faultAnswer {
 	return a
 }
 
-// place finds the host and the step of a violation. Without an event, the host is the first that the violation names.
-func (v *Viewer) place(a *verdictAnswer, x results.Violation) error {
+// locateViolation finds the host and the step of a violation. Without an event, the host is the first that the
+// violation names.
+func (v *Viewer) locateViolation(a *verdictResponse, x results.Violation) error {
 	event := x.Event
 	if i := strings.LastIndexByte(event, '.'); i > strings.LastIndexByte(event, '/') {
 		event = event[:i]
@@ -213,7 +215,7 @@ func (v *Viewer) place(a *verdictAnswer, x results.Violation) error {
 	}
 	for h := sim.HostID(1); int(h) <= v.run.Nodes; h++ {
 		_, err := v.locate(h, 0, &key)
-		var unknown failure
+		var unknown httpError
 		switch {
 		case err == nil:
 			a.Event, a.Host = key.String(), int(h)

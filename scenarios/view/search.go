@@ -9,21 +9,21 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// query is a search over events; zero fields let everything through.
+// query is a search over events. Zero fields match everything.
 type query struct {
 	host  sim.HostID
 	kind  string
 	op    string // the first digits of an operation's id, in hexadecimal
-	text  string // what the words of a note, a request or a fault hold, in either case
+	text  string // a substring of the text of a note, request or fault, ignoring case
 	from  time.Duration
-	after int // entries, or inputs of the host, to pass over: the Next of the answer before
+	after int // where to continue: the Next of the previous response
 	limit int
 }
 
-// searchAnswer is what was found, in the order of time.
-type searchAnswer struct {
+// searchResponse lists the matches in order of time.
+type searchResponse struct {
 	Found []found `json:"found"`
-	Next  int     `json:"next,omitempty"` // where the search goes on; 0 is nowhere
+	Next  int     `json:"next,omitempty"` // where to continue; 0 if there are no more matches
 }
 
 type found struct {
@@ -35,14 +35,14 @@ type found struct {
 	Op   string `json:"op,omitempty"`
 }
 
-func (v *Viewer) search(q query) (*searchAnswer, error) {
+func (v *Viewer) search(q query) (*searchResponse, error) {
 	if bit := slices.Index(bulkKinds(), q.kind); q.kind != "" && bit >= 0 {
 		return v.searchTape(q, bit)
 	}
 	want := slices.Index(kindNames(), q.kind)
 	x := v.index
-	ops, texts := x.matching(q.op), x.saying(q.text)
-	out := &searchAnswer{Found: []found{}}
+	ops, texts := x.matchingOps(q.op), x.matchingTexts(q.text)
+	out := &searchResponse{Found: []found{}}
 	start := q.after
 	if q.from > 0 {
 		start = max(start, x.upTo(q.from-1))
@@ -57,7 +57,7 @@ func (v *Viewer) search(q query) (*searchAnswer, error) {
 			out.Next = i
 			break
 		}
-		f := found{At: e.at, Host: int(e.host), Kind: kindNames()[e.kind], Text: x.words(e)}
+		f := found{At: e.at, Host: int(e.host), Kind: kindNames()[e.kind], Text: x.describe(e)}
 		if e.kind >= kindNote && e.ref > 0 {
 			f.Op = hex.EncodeToString(x.ops[e.ref-1][:])
 		}
@@ -74,8 +74,8 @@ func (v *Viewer) search(q query) (*searchAnswer, error) {
 	return out, nil
 }
 
-// matching marks the operations whose ids begin so; nil is all.
-func (x *index) matching(prefix string) []bool {
+// matchingOps marks the operations whose ids have a prefix. It returns nil, meaning all, for an empty prefix.
+func (x *index) matchingOps(prefix string) []bool {
 	if prefix == "" {
 		return nil
 	}
@@ -86,8 +86,8 @@ func (x *index) matching(prefix string) []bool {
 	return marks
 }
 
-// saying marks the texts that hold a word; nil is all.
-func (x *index) saying(word string) []bool {
+// matchingTexts marks the texts that contain a word. It returns nil, meaning all, for an empty word.
+func (x *index) matchingTexts(word string) []bool {
 	if word == "" {
 		return nil
 	}
@@ -99,15 +99,15 @@ func (x *index) saying(word string) []bool {
 	return marks
 }
 
-// searchTape looks for inputs of one host.
-func (v *Viewer) searchTape(q query, bit int) (*searchAnswer, error) {
+// searchTape searches one host's inputs of a bulk kind.
+func (v *Viewer) searchTape(q query, bit int) (*searchResponse, error) {
 	if q.host == 0 {
-		return nil, bad("searching for kind %s needs a host: enter one", q.kind)
+		return nil, badRequest("searching for kind %s needs a host: enter one", q.kind)
 	}
 	if q.op != "" || q.text != "" {
-		return nil, bad("kind %s can be searched by host and time only: leave op and text out", q.kind)
+		return nil, badRequest("kind %s can be searched by host and time only: leave op and text out", q.kind)
 	}
-	out, k := &searchAnswer{Found: []found{}}, &v.index.tape.tracks[q.host]
+	out, k := &searchResponse{Found: []found{}}, &v.index.tape.tracks[q.host]
 	for i := range k.blocks {
 		if k.blocks[i].kinds&(1<<bit) == 0 || i+1 < len(k.blocks) && (int(k.blocks[i+1].first) <= q.after || k.blocks[i+1].at < q.from) {
 			continue

@@ -24,35 +24,35 @@ import (
 //go:embed page
 var page embed.FS
 
-// failure is what is wrong with a request, for the one who made it.
-type failure struct {
+// httpError is an error with a status code and a message for the client.
+type httpError struct {
 	code int
 	text string
 }
 
-func (f failure) Error() string { return f.text }
+func (f httpError) Error() string { return f.text }
 
-func bad(format string, args ...any) error {
-	return failure{http.StatusBadRequest, fmt.Sprintf(format, args...)}
+func badRequest(format string, args ...any) error {
+	return httpError{http.StatusBadRequest, fmt.Sprintf(format, args...)}
 }
 
 func notFound(format string, args ...any) error {
-	return failure{http.StatusNotFound, fmt.Sprintf(format, args...)}
+	return httpError{http.StatusNotFound, fmt.Sprintf(format, args...)}
 }
 
-// maxHeader bounds what a request may hold, its address included.
+// maxHeader limits the size of a request's header, including its URL.
 const maxHeader = 16 << 10
 
-// Server serves the page and what it asks for. Names are the host names beside addresses and localhost that requests may
-// be made to: a page of another site whose name was made to lead here is told apart by the name that it knows.
+// Server returns a server for the page and its API. It accepts requests addressed to an IP address, to localhost, or to
+// one of the given host names. Rejecting other names defeats DNS rebinding.
 func (v *Viewer) Server(names ...string) *http.Server {
 	return &http.Server{
 		Handler: v.Handler(names...), MaxHeaderBytes: maxHeader, ReadHeaderTimeout: 10 * time.Second, IdleTimeout: 2 * time.Minute,
-		ErrorLog: log.New(io.Discard, "", 0), // of connections that browsers break off
+		ErrorLog: log.New(io.Discard, "", 0), // it would only log connections that browsers abort
 	}
 }
 
-// Handler answers requests: the page's files, and under /api what they show, as JSON.
+// Handler serves the page's files, and their data as JSON under /api.
 func (v *Viewer) Handler(names ...string) http.Handler {
 	files, err := fs.Sub(page, "page")
 	if err != nil {
@@ -60,10 +60,10 @@ func (v *Viewer) Handler(names ...string) http.Handler {
 	}
 	mux := http.NewServeMux()
 	mux.Handle("/", http.FileServerFS(files))
-	mux.HandleFunc("/api/run", v.answer(nil, func(url.Values) (any, error) { return &v.run, nil }))
-	mux.HandleFunc("/api/moment", v.answer([]string{"at", "host", "event", "n"}, v.serveMoment))
-	mux.HandleFunc("/api/search", v.answer([]string{"host", "kind", "op", "text", "from", "after", "limit"}, v.serveSearch))
-	mux.HandleFunc("/api/look", v.answer([]string{"host", "event", "n"}, v.serveLook))
+	mux.HandleFunc("/api/run", v.handle(nil, func(url.Values) (any, error) { return &v.run, nil }))
+	mux.HandleFunc("/api/moment", v.handle([]string{"at", "host", "event", "n"}, v.serveMoment))
+	mux.HandleFunc("/api/search", v.handle([]string{"host", "kind", "op", "text", "from", "after", "limit"}, v.serveSearch))
+	mux.HandleFunc("/api/look", v.handle([]string{"host", "event", "n"}, v.serveLook))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		h := w.Header()
 		h.Set("Content-Security-Policy", "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'")
@@ -72,21 +72,21 @@ func (v *Viewer) Handler(names ...string) http.Handler {
 		h.Set("Cross-Origin-Resource-Policy", "same-origin")
 		h.Set("Cache-Control", "no-store")
 		switch {
-		case !known(r.Host, names):
-			refuse(w, failure{http.StatusForbidden, "the viewer answers only at its own address, not at " + strconv.Quote(r.Host[:min(len(r.Host), 100)])})
+		case !allowedHost(r.Host, names):
+			writeError(w, httpError{http.StatusForbidden, "the viewer answers only at its own address, not at " + strconv.Quote(r.Host[:min(len(r.Host), 100)])})
 		case r.Method != http.MethodGet:
 			h.Set("Allow", http.MethodGet)
-			refuse(w, failure{http.StatusMethodNotAllowed, "only GET is answered"})
+			writeError(w, httpError{http.StatusMethodNotAllowed, "only GET is answered"})
 		case strings.HasPrefix(r.URL.Path, "/api/") && !slices.Contains([]string{"/api/run", "/api/moment", "/api/search", "/api/look"}, r.URL.Path):
-			refuse(w, failure{http.StatusNotFound, "there is no such endpoint; there are run, moment, search and look"})
+			writeError(w, httpError{http.StatusNotFound, "there is no such endpoint; there are run, moment, search and look"})
 		default:
 			mux.ServeHTTP(w, r)
 		}
 	})
 }
 
-// known tells whether a request was made to an address, to localhost or to one of the names.
-func known(host string, names []string) bool {
+// allowedHost reports whether a Host header is an IP address, localhost or one of the names.
+func allowedHost(host string, names []string) bool {
 	name := host
 	if h, _, err := net.SplitHostPort(host); err == nil {
 		name = h
@@ -96,43 +96,43 @@ func known(host string, names []string) bool {
 	return err == nil || strings.EqualFold(name, "localhost") || slices.ContainsFunc(names, func(n string) bool { return n != "" && strings.EqualFold(name, n) })
 }
 
-func refuse(w http.ResponseWriter, err error) {
-	f := failure{http.StatusInternalServerError, err.Error()}
+func writeError(w http.ResponseWriter, err error) {
+	f := httpError{http.StatusInternalServerError, err.Error()}
 	errors.As(err, &f)
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(f.code)
 	json.NewEncoder(w).Encode(map[string]string{"error": f.text}) //nolint:errcheck // the asker is gone
 }
 
-// answer makes a handler of what answers a question that has these parameters, each at most once.
-func (v *Viewer) answer(params []string, ask func(url.Values) (any, error)) http.HandlerFunc {
+// handle wraps an API function in a handler that accepts only the given parameters, each at most once.
+func (v *Viewer) handle(params []string, ask func(url.Values) (any, error)) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		began := time.Now()
 		q, err := url.ParseQuery(r.URL.RawQuery)
 		if err != nil {
-			refuse(w, bad("the address is not well formed: %v", err))
+			writeError(w, badRequest("the address is not well formed: %v", err))
 			return
 		}
 		for name, values := range q {
 			switch {
 			case !slices.Contains(params, name):
-				refuse(w, bad("%s: there is no such parameter; there are: %s", strconv.Quote(name[:min(len(name), 40)]), strings.Join(params, ", ")))
+				writeError(w, badRequest("%s: there is no such parameter; there are: %s", strconv.Quote(name[:min(len(name), 40)]), strings.Join(params, ", ")))
 				return
 			case len(values) > 1:
-				refuse(w, bad("%s: it is given %d times", name, len(values)))
+				writeError(w, badRequest("%s: it is given %d times", name, len(values)))
 				return
 			case len(values[0]) > 200:
-				refuse(w, bad("%s: it is longer than 200 bytes", name))
+				writeError(w, badRequest("%s: it is longer than 200 bytes", name))
 				return
 			}
 		}
 		v.mu.Lock()
-		before := v.seats.replayed
+		before := v.replays.replayed
 		a, err := ask(q)
-		replayed := v.seats.replayed - before
+		replayed := v.replays.replayed - before
 		v.mu.Unlock()
 		if err != nil {
-			refuse(w, err)
+			writeError(w, err)
 			return
 		}
 		b, ok := a.([]byte)
@@ -140,7 +140,7 @@ func (v *Viewer) answer(params []string, ask func(url.Values) (any, error)) http
 		if !ok {
 			w.Header().Set("Content-Type", "application/json")
 			if b, err = json.Marshal(a); err != nil {
-				refuse(w, err)
+				writeError(w, err)
 				return
 			}
 		}
@@ -149,77 +149,78 @@ func (v *Viewer) answer(params []string, ask func(url.Values) (any, error)) http
 	}
 }
 
-// hostOf reads a host; 0 where none is given.
-func (v *Viewer) hostOf(q url.Values) (sim.HostID, error) {
+// hostParam parses the host parameter. It returns 0 if there is none.
+func (v *Viewer) hostParam(q url.Values) (sim.HostID, error) {
 	if !q.Has("host") {
 		return 0, nil
 	}
 	n, err := strconv.ParseUint(q.Get("host"), 10, 32)
 	if err != nil || n == 0 || int(n) > len(v.stage.Hosts) {
-		return 0, bad("host: %q is not in 1..%d", q.Get("host"), len(v.stage.Hosts))
+		return 0, badRequest("host: %q is not in 1..%d", q.Get("host"), len(v.stage.Hosts))
 	}
 	return sim.HostID(n), nil
 }
 
-// instantOf reads an instant, as in 12.5s.
-func (v *Viewer) instantOf(q url.Values, name string) (time.Duration, error) {
+// timeParam parses a virtual time such as 12.5s, and clamps it to the end of the run.
+func (v *Viewer) timeParam(q url.Values, name string) (time.Duration, error) {
 	d, err := time.ParseDuration(q.Get(name))
 	if err != nil || d < 0 {
-		return 0, bad("%s: %q is not a time such as 12.5s", name, q.Get(name))
+		return 0, badRequest("%s: %q is not a time such as 12.5s", name, q.Get(name))
 	}
 	return min(d, v.end), nil
 }
 
-// stepOfHost reads which of a host's steps is meant: its key, its number, or the last one by an instant.
-func (v *Viewer) stepOfHost(q url.Values, h sim.HostID, at time.Duration) (uint32, error) {
+// stepParam returns the number of the host's step that a request selects: by key, by number, or else the last one up to
+// a time.
+func (v *Viewer) stepParam(q url.Values, h sim.HostID, at time.Duration) (uint32, error) {
 	switch total := v.index.tape.tracks[h].n; {
 	case q.Has("event") && q.Has("n"):
-		return 0, bad("event, n: give one of them")
+		return 0, badRequest("event, n: give one of them")
 	case q.Has("n"):
 		n, err := strconv.ParseUint(q.Get("n"), 10, 32)
 		if err != nil || n == 0 || n > uint64(total) {
-			return 0, bad("n: %q is not in 1..%d, the inputs of host %d", q.Get("n"), total, h)
+			return 0, badRequest("n: %q is not in 1..%d, the inputs of host %d", q.Get("n"), total, h)
 		}
 		return uint32(n), nil
 	case q.Has("event"):
 		key, err := sim.ParseKey(q.Get("event"))
 		if err != nil {
-			return 0, bad("event: %v", err)
+			return 0, badRequest("event: %v", err)
 		}
 		return v.locate(h, 0, &key)
 	}
 	return v.locate(h, at, nil)
 }
 
-// momentAnswer is the network at an instant and, where one is asked for, a host.
-type momentAnswer struct {
-	At      int64          `json:"at"`
-	Before  int64          `json:"before"` // the instants next to it at which the network changed; -1 is none
-	After   int64          `json:"after"`
-	Network *networkAnswer `json:"network"`
-	Host    *hostAnswer    `json:"host,omitempty"`
-	Asleep  int            `json:"asleep,omitempty"` // the host asked for had taken no input yet
+// momentResponse is the network state at one time and, if requested, a host's state.
+type momentResponse struct {
+	At      int64            `json:"at"`
+	Before  int64            `json:"before"` // the nearest times at which the network changed; -1 is none
+	After   int64            `json:"after"`
+	Network *networkResponse `json:"network"`
+	Host    *hostResponse    `json:"host,omitempty"`
+	Asleep  int              `json:"asleep,omitempty"` // the requested host, if it had not handled any input yet
 }
 
 func (v *Viewer) serveMoment(q url.Values) (any, error) {
-	h, err := v.hostOf(q)
+	h, err := v.hostParam(q)
 	if err != nil {
 		return nil, err
 	}
-	at, a := time.Duration(-1), &momentAnswer{}
+	at, a := time.Duration(-1), &momentResponse{}
 	if q.Has("at") {
-		if at, err = v.instantOf(q, "at"); err != nil {
+		if at, err = v.timeParam(q, "at"); err != nil {
 			return nil, err
 		}
 	}
 	if h == 0 && (q.Has("event") || q.Has("n")) {
-		return nil, bad("event, n: they refer to a host: give host as well")
+		return nil, badRequest("event, n: they refer to a host: give host as well")
 	}
 	if at < 0 && !q.Has("event") && !q.Has("n") {
-		return nil, bad("at: it is missing; give a time such as 12.5s")
+		return nil, badRequest("at: it is missing; give a time such as 12.5s")
 	}
 	if h != 0 {
-		n, err := v.stepOfHost(q, h, at)
+		n, err := v.stepParam(q, h, at)
 		if err != nil {
 			return nil, err
 		}
@@ -239,19 +240,19 @@ func (v *Viewer) serveMoment(q url.Values) (any, error) {
 		}
 	}
 	a.At, a.Network = int64(at), v.network(at)
-	a.Before, a.After = v.index.around(at)
+	a.Before, a.After = v.index.adjacentChanges(at)
 	return a, nil
 }
 
 func (v *Viewer) serveLook(q url.Values) (any, error) {
-	h, err := v.hostOf(q)
+	h, err := v.hostParam(q)
 	if err != nil {
 		return nil, err
 	}
 	if h == 0 || !q.Has("event") && !q.Has("n") {
-		return nil, bad("host, event: give a host, and one of its events or its n-th")
+		return nil, badRequest("host, event: give a host, and one of its events or its n-th")
 	}
-	n, err := v.stepOfHost(q, h, 0)
+	n, err := v.stepParam(q, h, 0)
 	if err != nil {
 		return nil, err
 	}
@@ -259,26 +260,26 @@ func (v *Viewer) serveLook(q url.Values) (any, error) {
 	return []byte(text), err
 }
 
-// Bounds of a search.
+// The default and the maximum number of search results.
 const (
-	fewFound  = 50
-	mostFound = 500
+	defaultResults = 50
+	maxResults     = 500
 )
 
 func (v *Viewer) serveSearch(p url.Values) (any, error) {
-	q := query{kind: p.Get("kind"), op: strings.ToLower(p.Get("op")), text: p.Get("text"), limit: fewFound}
+	q := query{kind: p.Get("kind"), op: strings.ToLower(p.Get("op")), text: p.Get("text"), limit: defaultResults}
 	var err error
-	if q.host, err = v.hostOf(p); err != nil {
+	if q.host, err = v.hostParam(p); err != nil {
 		return nil, err
 	}
 	if q.kind != "" && !slices.Contains(kindNames(), q.kind) && !slices.Contains(bulkKinds(), q.kind) {
-		return nil, bad("kind: %q is not one of %s; or, with a host, %s", q.kind, strings.Join(kindNames(), ", "), strings.Join(v.run.Bulk, ", "))
+		return nil, badRequest("kind: %q is not one of %s; or, with a host, %s", q.kind, strings.Join(kindNames(), ", "), strings.Join(v.run.Bulk, ", "))
 	}
 	if _, err := hex.DecodeString(q.op + strings.Repeat("0", len(q.op)%2)); err != nil || len(q.op) > 64 {
-		return nil, bad("op: %q is not the beginning of an operation's id in hexadecimal", q.op)
+		return nil, badRequest("op: %q is not the beginning of an operation's id in hexadecimal", q.op)
 	}
 	if p.Has("from") {
-		if q.from, err = v.instantOf(p, "from"); err != nil {
+		if q.from, err = v.timeParam(p, "from"); err != nil {
 			return nil, err
 		}
 	}
@@ -288,11 +289,11 @@ func (v *Viewer) serveSearch(p url.Values) (any, error) {
 		}
 		n, e := strconv.Atoi(p.Get(name))
 		if e != nil || n < 1 || n > most {
-			err = bad("%s: %q is not in 1..%d", name, p.Get(name), most)
+			err = badRequest("%s: %q is not in 1..%d", name, p.Get(name), most)
 		}
 		*into = n
 	}
-	number("limit", &q.limit, mostFound)
+	number("limit", &q.limit, maxResults)
 	number("after", &q.after, 1<<31-1)
 	if err != nil {
 		return nil, err

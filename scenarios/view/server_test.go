@@ -16,7 +16,7 @@ import (
 // TestBadRequests: whatever is asked, the answer is a clear error in JSON.
 func TestBadRequests(t *testing.T) {
 	v := canary(t)
-	key := ask[momentAnswer](t, v, "/api/moment", "host", "3", "n", "20").Host.Event.Key
+	key := ask[momentResponse](t, v, "/api/moment", "host", "3", "n", "20").Host.Event.Key
 	for _, c := range []struct {
 		path string
 		code int
@@ -131,7 +131,7 @@ func BenchmarkMoment(b *testing.B) {
 func moments(b *testing.B, v *Viewer, n int) {
 	r := benchSeed
 	var took []time.Duration
-	replayed := v.seats.replayed
+	replayed := v.replays.replayed
 	b.ResetTimer()
 	for range n {
 		r = r*6364136223846793005 + 1442695040888963407
@@ -145,7 +145,7 @@ func moments(b *testing.B, v *Viewer, n int) {
 	slices.Sort(took)
 	b.ReportMetric(float64(took[len(took)/2].Microseconds())/1000, "p50-ms")
 	b.ReportMetric(float64(took[len(took)*99/100].Microseconds())/1000, "p99-ms")
-	b.ReportMetric(float64(v.seats.replayed-replayed)/float64(n), "inputs-replayed/op")
+	b.ReportMetric(float64(v.replays.replayed-replayed)/float64(n), "inputs-replayed/op")
 }
 
 const benchSeed = uint64(7)

@@ -28,7 +28,7 @@ type spaceState struct {
 
 type roleLine struct {
 	Identity string `json:"identity"`
-	Host     int    `json:"host,omitempty"` // whose person it is
+	Host     int    `json:"host,omitempty"` // the host whose user has this identity
 	Role     string `json:"role"`
 }
 
@@ -49,24 +49,24 @@ type element struct {
 	Props   string `json:"props"`
 }
 
-// inspect reads the host's own answers.
-func (v *Viewer) inspect(a *hostAnswer, s *seat) {
-	for b := s.ask(step.InspectVersion); len(b) > 0; b = b[1:] {
+// inspect fills in what the host's process reports about itself.
+func (v *Viewer) inspect(a *hostResponse, s *hostReplay) {
+	for b := s.inspect(step.InspectVersion); len(b) > 0; b = b[1:] {
 		a.Version = append(a.Version, int(b[0]))
 	}
-	for b := s.ask(step.InspectBlamed); len(b) >= 32; b = b[32:] {
+	for b := s.inspect(step.InspectBlamed); len(b) >= 32; b = b[32:] {
 		a.Blamed = append(a.Blamed, hex.EncodeToString(b[:32]))
 	}
-	for line := range strings.Lines(string(s.ask(step.InspectQueues))) {
+	for line := range strings.Lines(string(s.inspect(step.InspectQueues))) {
 		name, text, _ := strings.Cut(strings.TrimSpace(line), " ") // then length and bound
 		a.Queues = append(a.Queues, queue{name, strings.Replace(strings.TrimSuffix(text, " -"), " ", " of ", 1)})
 	}
-	for spaces := s.ask(step.InspectSpaces); len(spaces) >= 32; spaces = spaces[32:] {
+	for spaces := s.inspect(step.InspectSpaces); len(spaces) >= 32; spaces = spaces[32:] {
 		a.Spaces = append(a.Spaces, v.space(s, op.SpaceID(spaces[:32])))
 	}
 }
 
-func (v *Viewer) space(s *seat, id op.SpaceID) spaceState {
+func (v *Viewer) space(s *hostReplay, id op.SpaceID) spaceState {
 	name := id.String()
 	out := spaceState{ID: name, Heads: []string{}, Roles: []roleLine{}, Journal: []opLine{}, Elements: []element{}}
 	for _, x := range v.stage.Spaces {
@@ -75,17 +75,17 @@ func (v *Viewer) space(s *seat, id op.SpaceID) spaceState {
 		}
 	}
 	void := map[op.ID]bool{}
-	for b := s.ask(step.InspectVoid + " " + name); len(b) >= 32; b = b[32:] {
+	for b := s.inspect(step.InspectVoid + " " + name); len(b) >= 32; b = b[32:] {
 		void[op.ID(b[:32])] = true
 	}
 	heads := map[op.ID]bool{}
-	for b := s.ask(step.InspectHeads + " " + name); len(b) >= 32; b = b[32:] {
+	for b := s.inspect(step.InspectHeads + " " + name); len(b) >= 32; b = b[32:] {
 		heads[op.ID(b[:32])] = true
 		out.Heads = append(out.Heads, hex.EncodeToString(b[:32]))
 	}
 	var ops []*op.Operation
-	for b := s.ask(step.InspectOps + " " + name); len(b) >= 32; b = b[32:] {
-		if o, err := v.ops.Open(s.ask(step.InspectOp + " " + hex.EncodeToString(b[:32]))); err == nil {
+	for b := s.inspect(step.InspectOps + " " + name); len(b) >= 32; b = b[32:] {
+		if o, err := v.ops.Open(s.inspect(step.InspectOp + " " + hex.EncodeToString(b[:32]))); err == nil {
 			ops = append(ops, o)
 		}
 		out.Ops++
@@ -95,14 +95,14 @@ func (v *Viewer) space(s *seat, id op.SpaceID) spaceState {
 	for _, o := range ops[:min(len(ops), maxOps)] {
 		out.Journal = append(out.Journal, opLine{o.ID.String(), o.Clock, o.Seq, o.Kind, o.Device.String()[:12], void[o.ID], heads[o.ID]})
 	}
-	out.Roles = v.roles(s.ask(step.InspectRights + " " + name))
-	state := s.ask(step.InspectState + " " + name)
+	out.Roles = v.roles(s.inspect(step.InspectRights + " " + name))
+	state := s.inspect(step.InspectState + " " + name)
 	out.Bytes = len(state)
 	out.Elements, out.Count = elements(state)
 	return out
 }
 
-// roles reads who may do what.
+// roles decodes the role of each identity.
 func (v *Viewer) roles(b []byte) []roleLine {
 	list := []roleLine{}
 	var table map[[32]byte]uint8
@@ -110,7 +110,7 @@ func (v *Viewer) roles(b []byte) []roleLine {
 		return list
 	}
 	for id, role := range table {
-		list = append(list, roleLine{hex.EncodeToString(id[:])[:12], v.person[id], [...]string{"none", "guest", "member", "admin", "owner"}[min(int(role), 4)]})
+		list = append(list, roleLine{hex.EncodeToString(id[:])[:12], v.hostByIdentity[id], [...]string{"none", "guest", "member", "admin", "owner"}[min(int(role), 4)]})
 	}
 	slices.SortFunc(list, func(a, b roleLine) int {
 		return cmp.Or(cmp.Compare(a.Host, b.Host), cmp.Compare(a.Identity, b.Identity))
@@ -118,7 +118,7 @@ func (v *Viewer) roles(b []byte) []roleLine {
 	return list
 }
 
-// elements reads a canonical state.
+// elements decodes the first elements of a canonical state, and counts all of them.
 func elements(b []byte) ([]element, int) {
 	list := []element{}
 	var raw [][]cbor.RawMessage
@@ -139,13 +139,13 @@ func elements(b []byte) ([]element, int) {
 	return list, len(raw)
 }
 
-// diagnose prints CBOR for people, and anything else in hexadecimal.
+// diagnose formats CBOR in diagnostic notation, and anything else in hexadecimal.
 func diagnose(b []byte) string {
 	text, err := cbor.Diagnose(b[:min(len(b), maxText)])
 	if err != nil && len(b) <= maxText {
 		return hex.EncodeToString(b)
 	}
-	if err != nil { // cut off, so that it is no item any more
+	if err != nil { // truncation made it invalid CBOR
 		if text, err = cbor.Diagnose(b); err != nil {
 			text = hex.EncodeToString(b)
 		}

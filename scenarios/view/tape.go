@@ -11,17 +11,17 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// tape keeps what every host of a run took, in a file that is gone when the process ends. Each host's items lie in blocks
-// of about blockSize bytes, which can be read alone; in memory is where they lie and what kinds of input are in them. The
-// bytes of a packet are written once and named by where they lie, as long as they come again soon, as they do in gossip.
+// tape records the inputs of all hosts in a temporary file. Each host's items are stored in blocks of about blockSize
+// bytes that can be read independently; only their positions and input kinds stay in memory. A packet that recurs soon,
+// as in gossip, is stored once and referred to by its offset.
 type tape struct {
 	file    *os.File
-	size    int64  // of what was appended, the buffer's share included
+	size    int64  // bytes appended, including those still in buf
 	buf     []byte // the end of the file that is not yet written
 	tracks  []track
 	seed    maphash.Seed
-	young   map[uint64]blob // packets of late
-	old     map[uint64]blob // those before
+	young   map[uint64]blob // recent packets, by hash
+	old     map[uint64]blob // the previous generation of young
 	held    int             // bytes that young holds
 	inputs  uint64
 	scratch []byte
@@ -31,22 +31,22 @@ type tape struct {
 // track is one host's part of the tape.
 type track struct {
 	blocks []block
-	boots  []uint32 // the number of each life's first input
-	n      uint32   // inputs so far, which are numbered from 1
-	open   []byte   // the block being written
-	last   coder    // what its latest item was written against
-	kinds  uint16   // in the open block
-	first  uint32   // number of its first input
+	boots  []uint32  // the input number of each boot
+	n      uint32    // inputs so far, which are numbered from 1
+	open   []byte    // the block being written
+	last   deltaBase // the base for delta-encoding the next item
+	kinds  uint16    // in the open block
+	first  uint32    // number of its first input
 	at     time.Duration
 }
 
-// block is where some items lie.
+// block locates a run of items in the file.
 type block struct {
 	off   int64
 	size  uint32
-	first uint32        // number of its first input; those behind follow without a gap
-	at    time.Duration // of the first
-	kinds uint16        // of its inputs, a bit each of sim.Kinds
+	first uint32        // number of its first input; the others are consecutive
+	at    time.Duration // time of its first input
+	kinds uint16        // the kinds of its inputs, as bits of sim.Kinds
 }
 
 type blob struct {
@@ -57,20 +57,20 @@ type blob struct {
 const (
 	blockSize = 4 << 10
 	flushSize = 1 << 20
-	youngSize = 32 << 20 // bytes of packets by which a repetition is known, twice
+	youngSize = 32 << 20 // bytes of packets in each of the two generations of the deduplication cache
 )
 
 // Items of a block.
 const (
-	itemPacket = iota + 1 // head, connection, channel, place and length of the bytes
-	itemInput             // head, the input's binary form
-	itemCut               // how many effects were carried out
+	itemPacket = iota + 1 // header, connection, channel, offset and length of the bytes
+	itemInput             // header, the input's binary form
+	itemCut               // how many effects were executed
 	itemCrash             // key, mode
 )
 
-// coder is what the next item's head is written against, so that it is short.
-type coder struct {
-	at, mono, wall time.Duration // mono and wall as distances from at
+// deltaBase holds the values against which the next item's header is delta-encoded.
+type deltaBase struct {
+	at, mono, wall time.Duration // mono and wall are offsets from at
 	next           step.Conn
 }
 
@@ -79,11 +79,11 @@ func newTape() (*tape, error) {
 	if err != nil {
 		return nil, fmt.Errorf("the recorded inputs need a temporary file (TMPDIR names its folder): %w", err)
 	}
-	os.Remove(f.Name()) // where the system refuses, close removes it
+	os.Remove(f.Name()) // if the system refuses to unlink an open file, close removes it
 	return &tape{file: f, seed: maphash.MakeSeed(), young: map[uint64]blob{}}, nil
 }
 
-// close gives the file up.
+// close closes and removes the file.
 func (t *tape) close() {
 	t.file.Close()
 	os.Remove(t.file.Name())
@@ -108,7 +108,7 @@ func (t *tape) flush() {
 	t.buf = t.buf[:0]
 }
 
-// finish writes all that is still open.
+// finish writes all open blocks and buffered bytes.
 func (t *tape) finish() error {
 	for i := range t.tracks {
 		t.seal(&t.tracks[i])
@@ -121,11 +121,11 @@ func (t *tape) finish() error {
 func (t *tape) seal(k *track) {
 	if len(k.open) > 0 {
 		k.blocks = append(k.blocks, block{t.append(k.open), uint32(len(k.open)), k.first, k.at, k.kinds})
-		k.open, k.kinds, k.last = k.open[:0], 0, coder{}
+		k.open, k.kinds, k.last = k.open[:0], 0, deltaBase{}
 	}
 }
 
-// intern gives the place of a packet's bytes.
+// intern returns the file offset of a packet's bytes, and appends them unless they were seen recently.
 func (t *tape) intern(b []byte) int64 {
 	h := maphash.Bytes(t.seed, b)
 	if x, ok := t.young[h]; ok && string(x.bytes) == string(b) {
@@ -167,7 +167,7 @@ func kindOf(in step.Input) int {
 	return 9
 }
 
-// Input keeps an input.
+// Input records an input.
 func (t *tape) Input(h sim.HostID, x *sim.Taken) {
 	k := &t.tracks[h]
 	if len(k.open) >= blockSize {
@@ -187,13 +187,13 @@ func (t *tape) Input(h sim.HostID, x *sim.Taken) {
 	} else {
 		b = append(b, itemInput)
 	}
-	c := coder{x.Key.At, x.Now.Mono - x.Key.At, x.Now.Wall - x.Key.At, x.Next}
+	c := deltaBase{x.Key.At, x.Now.Mono - x.Key.At, x.Now.Wall - x.Key.At, x.Next}
 	b = binary.AppendVarint(b, int64(c.at-k.last.at))
 	b = binary.AppendUvarint(binary.AppendUvarint(b, uint64(x.Key.Src)), uint64(x.Key.N))
 	b = binary.AppendVarint(binary.AppendVarint(b, int64(c.mono-k.last.mono)), int64(c.wall-k.last.wall))
 	b = binary.AppendVarint(b, int64(c.next)-int64(k.last.next))
 	k.last = c
-	if kind == 0 { // a player may begin here
+	if kind == 0 { // a replay may start at a boot
 		k.boots = append(k.boots, k.n)
 		b = binary.LittleEndian.AppendUint64(binary.LittleEndian.AppendUint64(b, x.Before[0]), x.Before[1])
 	} else {
@@ -210,13 +210,13 @@ func (t *tape) Input(h sim.HostID, x *sim.Taken) {
 	k.open = b
 }
 
-// Cut keeps how much of the latest step was carried out.
+// Cut records how many effects of the latest step were executed.
 func (t *tape) Cut(h sim.HostID, carried int) {
 	k := &t.tracks[h]
 	k.open = binary.AppendUvarint(append(k.open, itemCut), uint64(carried))
 }
 
-// Crash keeps a crash.
+// Crash records a crash.
 func (t *tape) Crash(h sim.HostID, key sim.Key, mode sim.CrashMode) {
 	k := &t.tracks[h]
 	b := binary.AppendVarint(append(k.open, itemCrash), int64(key.At))

@@ -98,8 +98,8 @@ func TestEveryHostAlone(t *testing.T) {
 	defer v.Close()
 	end := v.index.at(v.end)
 	for h := sim.HostID(1); int(h) <= v.run.Nodes; h++ {
-		if end.up[h] != world.Up(h) || end.life[h] != world.Life(h) {
-			t.Errorf("host %d ends up %v in life %d, in the picture %v in life %d", h, world.Up(h), world.Life(h), end.up[h], end.life[h])
+		if end.up[h] != world.Up(h) || end.boots[h] != world.Life(h) {
+			t.Errorf("host %d ends up %v in life %d, in the picture %v in life %d", h, world.Up(h), world.Life(h), end.up[h], end.boots[h])
 		}
 		var links int
 		for line := range strings.Lines(string(world.Inspect(h, step.InspectQueues))) {
@@ -112,8 +112,8 @@ func TestEveryHostAlone(t *testing.T) {
 	cuts, crashes, lives := 0, 0, 0
 	for h := sim.HostID(1); int(h) <= v.run.Nodes; h++ {
 		k := &v.index.tape.tracks[h]
-		s := &seat{host: h, player: sim.NewPlayer(v.stage.New(h)), of: v.index}
-		if err := s.run(k.n); err != nil {
+		s := &hostReplay{host: h, player: sim.NewPlayer(v.stage.New(h)), index: v.index}
+		if err := s.advance(k.n); err != nil {
 			t.Fatal(err)
 		}
 		if c := s.frame.crashed; c != nil {
@@ -138,8 +138,8 @@ func TestEveryHostAlone(t *testing.T) {
 			}
 		}
 		// from the boot of its last life it is the same
-		late := &seat{host: h, player: sim.NewPlayer(v.stage.New(h)), of: v.index, n: k.boots[len(k.boots)-1] - 1}
-		if err := late.run(k.n); err != nil {
+		late := &hostReplay{host: h, player: sim.NewPlayer(v.stage.New(h)), index: v.index, n: k.boots[len(k.boots)-1] - 1}
+		if err := late.advance(k.n); err != nil {
 			t.Fatal(err)
 		}
 		if c := late.frame.crashed; c != nil {
@@ -168,7 +168,7 @@ func networks(t *testing.T, v *Viewer) {
 			}
 		}
 		got := v.index.at(at)
-		if !slices.Equal(got.up, want.up) || !slices.Equal(got.life, want.life) || !slices.Equal(got.links(), want.links()) || !slices.Equal(got.lies, want.lies) {
+		if !slices.Equal(got.up, want.up) || !slices.Equal(got.boots, want.boots) || !slices.Equal(got.links(), want.links()) || !slices.Equal(got.byzantineActions, want.byzantineActions) {
 			t.Fatalf("the network at %v is another than all before it makes", at)
 		}
 		for _, l := range got.links() {
@@ -197,7 +197,7 @@ func TestAsReplayUntil(t *testing.T) {
 		share float64
 	}{{7, .02}, {7, .31}, {3, .6}, {12, .45}, {20, .9}, {24, .22}, {24, .5}} {
 		n := uint32(c.share*float64(v.index.tape.tracks[c.host].n)) + 1
-		m := ask[momentAnswer](t, v, "/api/moment", "host", fmt.Sprint(c.host), "n", fmt.Sprint(n))
+		m := ask[momentResponse](t, v, "/api/moment", "host", fmt.Sprint(c.host), "n", fmt.Sprint(n))
 		key, err := sim.ParseKey(m.Host.Event.Key)
 		if err != nil {
 			t.Fatal(err)
@@ -238,26 +238,26 @@ func TestBackAsForward(t *testing.T) {
 			t.Fatalf("step %d going back is another:\n%s\n%s", int(total/2)+i, body, there[i])
 		}
 	}
-	m, last := ask[momentAnswer](t, v, "/api/moment", "at", "0s"), int64(-1)
+	m, last := ask[momentResponse](t, v, "/api/moment", "at", "0s"), int64(-1)
 	var forth []int64
 	for m.After >= 0 && len(forth) < 60 {
 		forth = append(forth, m.At)
-		m = ask[momentAnswer](t, v, "/api/moment", "at", time.Duration(m.After).String())
+		m = ask[momentResponse](t, v, "/api/moment", "at", time.Duration(m.After).String())
 	}
 	for i := len(forth) - 1; i >= 0; i-- {
 		if m.Before != forth[i] || m.Before == last {
 			t.Fatalf("back from %d leads to %d, not %d", m.At, m.Before, forth[i])
 		}
 		last = m.Before
-		m = ask[momentAnswer](t, v, "/api/moment", "at", time.Duration(m.Before).String())
+		m = ask[momentResponse](t, v, "/api/moment", "at", time.Duration(m.Before).String())
 	}
 }
 
 // TestWhatIsShown: the verdict leads to the moment and host that it names, where the host holds what the story tells.
 func TestWhatIsShown(t *testing.T) {
 	v := canary(t)
-	run := ask[runAnswer](t, v, "/api/run")
-	i := slices.IndexFunc(run.Verdicts, func(x verdictAnswer) bool { return x.Outcome == "fail" })
+	run := ask[runResponse](t, v, "/api/run")
+	i := slices.IndexFunc(run.Verdicts, func(x verdictResponse) bool { return x.Outcome == "fail" })
 	if i < 0 || run.Outcome != "fail" || run.Grade != "pass" {
 		t.Fatalf("the canary is %s, graded %s", run.Outcome, run.Grade)
 	}
@@ -265,7 +265,7 @@ func TestWhatIsShown(t *testing.T) {
 	if bad.Checker != "compute" || bad.At == 0 || bad.Host == 0 || run.First == nil || run.First.Host != bad.Host {
 		t.Fatalf("%+v, first %+v", bad, run.First)
 	}
-	m := ask[momentAnswer](t, v, "/api/moment", "at", time.Duration(bad.At).String(), "host", fmt.Sprint(bad.Host))
+	m := ask[momentResponse](t, v, "/api/moment", "at", time.Duration(bad.At).String(), "host", fmt.Sprint(bad.Host))
 	_, rest, _ := strings.Cut(bad.Why, "acceptance ")
 	id := rest[:12]
 	known := false
@@ -275,7 +275,7 @@ func TestWhatIsShown(t *testing.T) {
 	if !known {
 		t.Errorf("the step does not author %s: %+v", id, m.Host.Effects)
 	}
-	found := ask[searchAnswer](t, v, "/api/search", "op", id, "host", fmt.Sprint(bad.Host))
+	found := ask[searchResponse](t, v, "/api/search", "op", id, "host", fmt.Sprint(bad.Host))
 	kinds := []string{}
 	for _, f := range found.Found {
 		kinds = append(kinds, f.Kind)
@@ -298,11 +298,11 @@ func TestWhatIsShown(t *testing.T) {
 	if liars == 0 || len(m.Network.Lies) == 0 {
 		t.Errorf("%d liars, %v", liars, m.Network.Lies)
 	}
-	end := ask[momentAnswer](t, v, "/api/moment", "host", "5", "n", fmt.Sprint(v.index.tape.tracks[5].n))
+	end := ask[momentResponse](t, v, "/api/moment", "host", "5", "n", fmt.Sprint(v.index.tape.tracks[5].n))
 	if !end.Host.Checked {
 		t.Error("the digest at the last step was not held to that of the run")
 	}
-	if m := ask[momentAnswer](t, v, "/api/moment", "at", "10m"); m.At != run.End {
+	if m := ask[momentResponse](t, v, "/api/moment", "at", "10m"); m.At != run.End {
 		t.Errorf("behind the end is %d", m.At)
 	}
 }
@@ -321,7 +321,7 @@ func TestSearch(t *testing.T) {
 			if after != "" {
 				params = append(params, "after", after)
 			}
-			a := ask[searchAnswer](t, v, "/api/search", params...)
+			a := ask[searchResponse](t, v, "/api/search", params...)
 			for _, f := range a.Found {
 				if f.At < last || f.Kind != kind {
 					t.Fatalf("%s: %+v after %d", kind, f, last)
@@ -356,7 +356,7 @@ func TestSearch(t *testing.T) {
 			if after > 0 {
 				params = append(params, "after", fmt.Sprint(after))
 			}
-			a := ask[searchAnswer](t, v, "/api/search", params...)
+			a := ask[searchResponse](t, v, "/api/search", params...)
 			got += len(a.Found)
 			if after = a.Next; after == 0 {
 				break
@@ -366,13 +366,13 @@ func TestSearch(t *testing.T) {
 			t.Errorf("host 4: %d of %d inputs %s are found", got, want, kind)
 		}
 	}
-	if a := ask[searchAnswer](t, v, "/api/search", "text", "SEND_MESS", "from", "5s"); len(a.Found) == 0 || a.Found[0].At < 5e9 || !strings.Contains(a.Found[0].Text, "send_message") {
+	if a := ask[searchResponse](t, v, "/api/search", "text", "SEND_MESS", "from", "5s"); len(a.Found) == 0 || a.Found[0].At < 5e9 || !strings.Contains(a.Found[0].Text, "send_message") {
 		t.Errorf("%+v", a)
 	}
-	if a := ask[searchAnswer](t, v, "/api/search", "text", "nobody says this"); len(a.Found) != 0 {
+	if a := ask[searchResponse](t, v, "/api/search", "text", "nobody says this"); len(a.Found) != 0 {
 		t.Errorf("%+v", a)
 	}
-	if n := len(kindNames()); n != int(kindNote)+step.NoteKinds-1 || kindNames()[kindLie] != "lie" {
+	if n := len(kindNames()); n != int(kindNote)+step.NoteKinds-1 || kindNames()[kindByzantine] != "lie" {
 		t.Errorf("%d names", n)
 	}
 }

@@ -11,24 +11,24 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Viewer is a run that was carried out, ready to be looked into. Its methods may be called side by side.
+// Viewer holds a finished run for inspection. Its methods are safe for concurrent use.
 type Viewer struct {
-	index   *index
-	stage   *scenarios.Stage
-	digests []sim.HostDigest
-	person  map[[32]byte]int // host by the identity of its person
-	end     time.Duration
-	run     runAnswer
+	index          *index
+	stage          *scenarios.Stage
+	digests        []sim.HostDigest
+	hostByIdentity map[[32]byte]int // host by its user's identity
+	end            time.Duration
+	run            runResponse
 
-	mu    sync.Mutex // of what follows
-	seats seats
-	ops   *op.Store // opens operations to show them
+	mu      sync.Mutex // guards the fields below
+	replays replayCache
+	ops     *op.Store // decodes operations for display
 }
 
-// ErrInterrupted is what Open returns where the settings' Stop ended the run.
+// ErrInterrupted is returned by Open if the settings' Stop ended the run.
 var ErrInterrupted = errors.New("interrupted: the run did not finish")
 
-// Open carries a run out, given what does so, and makes it ready to be looked into. The name is how the run is called.
+// Open executes a run with the given function and indexes it. The name identifies the run in replay commands.
 func Open(name string, run func(scenarios.Settings) (*scenarios.Outcome, error), set scenarios.Settings) (*Viewer, error) {
 	x, err := newIndex()
 	if err != nil {
@@ -69,7 +69,7 @@ func open(name string, run func(scenarios.Settings) (*scenarios.Outcome, error),
 	if err != nil {
 		return nil, err
 	}
-	defer debug.FreeOSMemory() // the world is not needed any more, and may have been large
+	defer debug.FreeOSMemory() // the world may have been large, and is no longer needed
 	if err := x.finish(); err != nil {
 		return nil, err
 	}
@@ -77,24 +77,24 @@ func open(name string, run func(scenarios.Settings) (*scenarios.Outcome, error),
 	if err != nil {
 		return nil, err
 	}
-	v := &Viewer{index: x, digests: o.Result.Hosts, end: o.Result.End, ops: op.NewStore(64 << 20), person: map[[32]byte]int{}}
+	v := &Viewer{index: x, digests: o.Result.Hosts, end: o.Result.End, ops: op.NewStore(64 << 20), hostByIdentity: map[[32]byte]int{}}
 	if v.stage, err = plan.Stage(); err != nil {
 		return nil, err
 	}
 	for i := range v.stage.Hosts {
-		v.person[v.stage.Hosts[i].Identity] = i + 1
+		v.hostByIdentity[v.stage.Hosts[i].Identity] = i + 1
 	}
 	return v, v.describe(name, &o.Record, plan)
 }
 
-// Close gives up the file of recorded inputs.
+// Close releases the file of recorded inputs.
 func (v *Viewer) Close() { v.index.close() }
 
-// Inputs is how many inputs hosts took in the run; Tape how many bytes their record takes.
+// Inputs returns how many inputs hosts handled in the run, and Tape the size of their recording in bytes.
 func (v *Viewer) Inputs() uint64 { return v.index.tape.inputs }
 func (v *Viewer) Tape() int64    { return v.index.tape.size }
 
-// seat gives a host right after its n-th input.
-func (v *Viewer) seat(h sim.HostID, n uint32) (*seat, error) {
-	return v.seats.get(v.index, h, n, v.stage.New(h))
+// replay returns a host right after its n-th input.
+func (v *Viewer) replay(h sim.HostID, n uint32) (*hostReplay, error) {
+	return v.replays.get(v.index, h, n, v.stage.New(h))
 }

@@ -18,24 +18,24 @@ import (
 type Annotation struct {
 	Level string // error, warning or notice
 	Title string
-	File  string // empty where it belongs to none
+	File  string // empty if it concerns no file
 	Line  int
 	Text  string
 }
 
-// Annotations tells finds as errors; changed behaviour, what is to be done about known failures, and what was not done, as
-// warnings; what is known and still fails as notices.
+// Annotations returns findings as errors, known failures that still fail as notices, and as warnings: changed
+// behaviour, stale or expired known failures, and unfinished work.
 func (r *Report) Annotations() (list []Annotation) {
-	for _, f := range r.told() {
+	for _, f := range r.allFindings() {
 		a := Annotation{Level: "error", Title: fmt.Sprintf("%s fails in %s", f.Kind.Checker, f.Run), File: f.File, Text: fmt.Sprintf("%s\nshrunk %s\n%s\n%s", f.Why, f.ShrinkText(), f.Line, f.Replay)}
 		switch {
-		case f.parted != nil:
+		case f.difference != nil:
 			a.Level, a.Title = "warning", fmt.Sprintf("%s behaves differently than in %s", f.Run, r.Compared.With)
 		case f.Outcome != results.Fail:
 			a.Title = fmt.Sprintf("%s is %s", f.Run, f.Outcome)
 		}
 		if a.File == "" && f.Dir != "" {
-			a.File = beside(filepath.Join(f.Dir, results.PlanName))
+			a.File = relativePath(filepath.Join(f.Dir, results.PlanName))
 		}
 		if a.File != "" {
 			a.Line = 1
@@ -47,7 +47,7 @@ func (r *Report) Annotations() (list []Annotation) {
 	}
 	for i := range r.Known {
 		f := &r.Known[i]
-		a := Annotation{Level: "notice", Title: fmt.Sprintf("known: %s in %s", f.Known.subject(), f.Known.Scenario), File: beside(f.Known.File), Line: f.Known.Line, Text: f.String() + "\n" + f.Known.Reason}
+		a := Annotation{Level: "notice", Title: fmt.Sprintf("known: %s in %s", f.Known.subject(), f.Known.Scenario), File: relativePath(f.Known.File), Line: f.Known.Line, Text: f.String() + "\n" + f.Known.Reason}
 		if f.Stale() || f.Expired {
 			a.Level = "warning"
 		}
@@ -62,10 +62,10 @@ func (r *Report) Annotations() (list []Annotation) {
 	return list
 }
 
-// told are the finds, and the changes of behaviour behind them.
-func (r *Report) told() []*Find { return slices.Concat(r.Finds, r.Compared.Changes) }
+// allFindings returns the findings, followed by the changes of behaviour.
+func (r *Report) allFindings() []*Find { return slices.Concat(r.Finds, r.Compared.Changes) }
 
-// GitHub is the annotation as a workflow command, see "Workflow commands for GitHub Actions".
+// GitHub formats the annotation as a workflow command; see "Workflow commands for GitHub Actions".
 func (a *Annotation) GitHub() string {
 	data := strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A")
 	property := strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A", ":", "%3A", ",", "%2C")
@@ -92,14 +92,15 @@ type location struct {
 	} `json:"lines"`
 }
 
-// quality is GitLab's report of all annotations. GitLab wants a file for each: what belongs to none is put to the summary.
-func (r *Report) quality() ([]byte, error) {
+// codeQuality returns GitLab's report of all annotations. GitLab requires a file for each, so those without one get the
+// summary.
+func (r *Report) codeQuality() ([]byte, error) {
 	severity := map[string]string{"error": "critical", "warning": "minor", "notice": "info"}
 	list := []issue{}
 	for i, a := range r.Annotations() {
 		e := issue{Description: a.Title + ": " + a.Text, Check: "lgos-sim", Severity: severity[a.Level]}
 		key := a.Level + "\x00" + a.Title
-		if told := r.told(); i < len(told) {
+		if told := r.allFindings(); i < len(told) {
 			e.Check, key = "lgos-sim/"+told[i].Kind.Checker, told[i].Kind.String()
 		}
 		sum := sha256.Sum256([]byte(key))
@@ -114,8 +115,8 @@ func (r *Report) quality() ([]byte, error) {
 	return append(b, '\n'), err
 }
 
-// beside is a file as seen from the working folder, with slashes: CI systems take no other.
-func beside(file string) string {
+// relativePath returns a path relative to the working folder and with slashes, as CI systems require.
+func relativePath(file string) string {
 	if filepath.IsAbs(file) {
 		if here, err := os.Getwd(); err == nil {
 			if near, err := filepath.Rel(here, file); err == nil && filepath.IsLocal(near) {

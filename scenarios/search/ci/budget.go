@@ -8,34 +8,34 @@ import (
 
 // Shares of the wall-clock budget.
 const (
-	reserved = 0.3 // kept back to shrink and explain finds; as long as there is none, half of it is searched too
-	oneRun   = 4   // no run takes more than one part in so many of what is left to search, once it takes longer than anyRun
-	oneFind  = 2   // nor one find more than one in so many of what is left of the reserve
+	reserved       = 0.3 // reserved for shrinking and explaining; until there is a finding, the search may use half of it
+	runDivisor     = 4   // a run may take this fraction (1/n) of the remaining search time, but at least minRunTime
+	findingDivisor = 2   // a finding may take this fraction (1/n) of the remaining reserve
 )
 
-// anyRun is how long every run may take while there is time to search: a machine may be slow.
-const anyRun = 30 * time.Second
+// minRunTime is how long any run may take while search time remains, since a machine may be slow.
+const minRunTime = 30 * time.Second
 
-// budget divides the wall clock between searching and what is done about finds. A budget of nothing bounds nothing, so that
-// all that happens follows from the commit.
+// budget divides wall-clock time between searching and investigating findings. A zero budget is unlimited, so that the
+// result depends only on the commit.
 type budget struct {
-	whole time.Duration
+	total time.Duration
 	now   func() time.Time
 	began time.Time
 
-	mu      sync.Mutex
-	found   bool
-	used    time.Duration // on finds
-	dealing time.Time     // when the find at hand was begun; zero where there is none
+	mu           sync.Mutex
+	found        bool
+	used         time.Duration // on findings
+	findingBegan time.Time     // when the current investigation began; zero if there is none
 }
 
 func newBudget(whole time.Duration) *budget {
-	return &budget{whole: whole, now: time.Now, began: time.Now()}
+	return &budget{total: whole, now: time.Now, began: time.Now()}
 }
 
-func (b *budget) reserve() time.Duration { return time.Duration(reserved * float64(b.whole)) }
+func (b *budget) reserve() time.Duration { return time.Duration(reserved * float64(b.total)) }
 
-// searchLeft is how long may still be searched. What finds take is not taken from it.
+// searchLeft returns the remaining search time. Time spent on findings comes out of the reserve instead.
 func (b *budget) searchLeft() time.Duration {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -44,54 +44,54 @@ func (b *budget) searchLeft() time.Duration {
 		keep /= 2
 	}
 	used := b.used
-	if !b.dealing.IsZero() {
-		used += b.now().Sub(b.dealing)
+	if !b.findingBegan.IsZero() {
+		used += b.now().Sub(b.findingBegan)
 	}
-	return b.whole - keep + min(used, keep) - b.now().Sub(b.began)
+	return b.total - keep + min(used, keep) - b.now().Sub(b.began)
 }
 
-// over tells whether nothing more may be searched.
-func (b *budget) over() bool { return b.whole > 0 && b.searchLeft() <= 0 }
+// over reports whether the search time is used up.
+func (b *budget) over() bool { return b.total > 0 && b.searchLeft() <= 0 }
 
-// run is how long the next run may take; 0 is no bound.
-func (b *budget) run() time.Duration {
-	if b.whole == 0 {
+// runLimit returns how long the next run may take; 0 is unlimited.
+func (b *budget) runLimit() time.Duration {
+	if b.total == 0 {
 		return 0
 	}
-	return max(b.searchLeft()/oneRun, anyRun)
+	return max(b.searchLeft()/runDivisor, minRunTime)
 }
 
-// failedRun is how long a run may take in which a checker has failed; 0 is no bound.
-func (b *budget) failedRun() time.Duration { return min(b.whole, anyRun/3) }
+// failedRunLimit returns how long a run may take once a checker has failed in it; 0 is unlimited.
+func (b *budget) failedRunLimit() time.Duration { return min(b.total, minRunTime/3) }
 
-// find begins one, and gives how long it may take; 0 is no bound, less than that no time at all. The clock of the search
-// stands still until done is called.
-func (b *budget) find() (share time.Duration, done func()) {
+// startFinding begins an investigation and returns how long it may take: 0 is unlimited, and a negative share is no
+// time at all. The search clock pauses until done is called.
+func (b *budget) startFinding() (share time.Duration, done func()) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.found, b.dealing = true, b.now()
-	if b.whole > 0 {
-		left := min(b.reserve()-b.used, b.whole-b.now().Sub(b.began))
-		if share = left / oneFind; share < time.Second {
+	b.found, b.findingBegan = true, b.now()
+	if b.total > 0 {
+		left := min(b.reserve()-b.used, b.total-b.now().Sub(b.began))
+		if share = left / findingDivisor; share < time.Second {
 			share = -1
 		}
 	}
 	return share, func() {
 		b.mu.Lock()
 		defer b.mu.Unlock()
-		b.used += b.now().Sub(b.dealing)
-		b.dealing = time.Time{}
+		b.used += b.now().Sub(b.findingBegan)
+		b.findingBegan = time.Time{}
 	}
 }
 
-// atFind tells whether a find is at hand.
-func (b *budget) atFind() bool {
+// investigating reports whether a finding is being investigated.
+func (b *budget) investigating() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return !b.dealing.IsZero()
+	return !b.findingBegan.IsZero()
 }
 
-// within bounds a context by a share, unless it is 0.
+// within limits a context to a share, unless that is 0.
 func within(ctx context.Context, share time.Duration) (context.Context, context.CancelFunc) {
 	if share == 0 {
 		return context.WithCancel(ctx)

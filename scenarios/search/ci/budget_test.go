@@ -10,7 +10,7 @@ import (
 func TestBudget(t *testing.T) {
 	start := time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 	now := start
-	b := &budget{whole: 10 * time.Minute, began: start, now: func() time.Time { return now }}
+	b := &budget{total: 10 * time.Minute, began: start, now: func() time.Time { return now }}
 	left := func(want time.Duration) {
 		t.Helper()
 		if got := b.searchLeft(); got != want {
@@ -20,27 +20,27 @@ func TestBudget(t *testing.T) {
 	left(510 * time.Second)
 	now = start.Add(60 * time.Second)
 	left(450 * time.Second)
-	if got := b.run(); got != 450*time.Second/4 {
+	if got := b.runLimit(); got != 450*time.Second/4 {
 		t.Errorf("a run may take %v", got)
 	}
-	share, done := b.find()
+	share, done := b.startFinding()
 	if share != 90*time.Second {
 		t.Errorf("the first find may take %v", share)
 	}
 	now = now.Add(40 * time.Second)
 	left(360 * time.Second) // it stands still
-	if !b.atFind() || b.over() {
+	if !b.investigating() || b.over() {
 		t.Error("the find is not at hand, or the search over")
 	}
 	done()
 	left(360 * time.Second)
-	share, done = b.find()
+	share, done = b.startFinding()
 	if share != 70*time.Second {
 		t.Errorf("the second find may take %v", share)
 	}
 	now = now.Add(139*time.Second + 500*time.Millisecond)
 	done()
-	if share, _ := b.find(); share != -1 {
+	if share, _ := b.startFinding(); share != -1 {
 		t.Errorf("nothing is left of the reserve, and a find may take %v", share)
 	}
 	now = now.Add(400 * time.Second)
@@ -48,7 +48,7 @@ func TestBudget(t *testing.T) {
 		t.Error("the search goes on for ever")
 	}
 	free := newBudget(0)
-	if share, _ := free.find(); free.over() || free.run() != 0 || share != 0 {
+	if share, _ := free.startFinding(); free.over() || free.runLimit() != 0 || share != 0 {
 		t.Error("a budget of nothing bounds something")
 	}
 }

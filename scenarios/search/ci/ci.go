@@ -1,6 +1,6 @@
-// Package ci is what a machine does with each commit: it replays the plans that once failed, runs every scenario, and with what
-// is left of its budget runs them again with other seeds, and sweeps. Each distinct failure is cut down, explained and told
-// once, in the forms that CI systems read.
+// Package ci tests one commit within a time budget. It replays the regression plans, runs every scenario, and spends
+// the rest on more seeds and a sweep. Each distinct failure is shrunk, explained and reported once, in the formats that
+// CI systems read.
 package ci
 
 import (
@@ -21,86 +21,86 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
-// Options say what is done. All that is drawn follows from Commit; with no Budget, so does all that happens.
+// Options configures Run. All random choices follow from Commit; without a Budget, so does the whole result.
 type Options struct {
-	Context   context.Context // ends it early, as unknown; nil never does
-	Commit    string          // 7 to 64 hexadecimal digits, of which 7 count
-	Budget    time.Duration   // of wall clock, for everything; 0 is no bound
-	Runs      int             // of the sweep, and about as many of rounds of scenarios; 0 is no bound but the budget's
-	Jobs      int             // runs side by side; 0 is one for each core
-	Nodes     int             // of scenarios and of what the sweep draws; 0: at most 60, and a drawn number
-	Out       string          // folder of what is left
+	Context   context.Context // cancelling it stops with the outcome unknown; may be nil
+	Commit    string          // 7 to 64 hexadecimal digits, of which the first 7 are used
+	Budget    time.Duration   // total wall-clock time; 0 is unlimited
+	Runs      int             // runs of the sweep, and about as many in rounds of scenarios; 0 leaves only the budget
+	Jobs      int             // parallel runs; 0 is one per core
+	Nodes     int             // nodes per run; 0 is at most 60 for scenarios, and random in the sweep
+	Out       string          // output folder
 	Plans     []Plan
 	Scenarios []Source
-	Own       bool // the sweep runs Scenarios instead of drawn situations
+	Own       bool // the sweep runs Scenarios instead of generated ones
 	Known     []Known
-	Today     time.Time // expiries are held against it
+	Today     time.Time // compared with the expiry dates of Known
 
-	// What a sweep is given, see search.SweepOptions: the share of runs that Again does once more in another process, and the
-	// line that makes a run of it again.
+	// For the sweep, as in search.SweepOptions: the share of runs that Again repeats in another process, and the
+	// command line that reproduces a run.
 	Repeat float64
 	Again  func(ctx context.Context, seed uint64, r search.Recipe) (digest string, err error)
 	Line   func(seed uint64, r search.Recipe) string
 
-	// Before gives an earlier build, with which what passes is compared; nil does not, and of a build that is not to be had it
-	// gives none.
+	// Before, if set, returns an earlier build with which passing runs are compared. It returns nil if there is no such
+	// build.
 	Before func(context.Context) (*search.Predecessor, error)
 
-	Phase func(*Report, string) // told what is begun
-	Tell  func(*Find)           // told of each find once it is dealt with
-	Say   func(string)          // told what is done without
+	Phase func(*Report, string) // called at the start of each phase
+	Tell  func(*Find)           // called for each finding, once it is shrunk and explained
+	Say   func(string)          // receives the sweep's notices
 }
 
-// Plan is one that once failed.
+// Plan is a regression plan.
 type Plan struct {
 	File string
 	Text []byte
 }
 
-// Source is a scenario and what the command line calls it.
+// Source is a scenario and its name on the command line.
 type Source struct {
 	Arg      string
 	Scenario scenarios.Scenario
 }
 
-// Report is what came of it.
+// Report is the result of Run.
 type Report struct {
 	Commit      string
 	Seed        uint64
 	Budget      time.Duration
 	Plans       []Trial
 	Scenarios   []Trial
-	Rounds      []Trial // the scenarios over, with other seeds: what they came to alone
-	Nodes       int     // of the scenarios at most
+	Rounds      []Trial // the scenarios with more seeds; outcomes only, without records
+	Nodes       int     // maximum number of nodes of a scenario
 	Compared    Comparison
 	Sweep       search.SweepSummary
 	Swept       bool
-	Excused     int // runs of the sweep that failed as is known
+	Excused     int // runs of the sweep that were known failures
 	Finds       []*Find
 	Untold      int      // distinct failures beyond maxFinds
-	Known       []Fate   // what became of each entry
+	Known       []Fate   // the status of each known failure
 	Left        []string // what was not done, and why
 	Interrupted bool
 	Took, CPU   time.Duration
 }
 
-// SmallNodes is the size at which scenarios are run unless told otherwise: all of them are meant to pass there.
+// SmallNodes is the default size of scenarios in ci. All built-in ones must pass at this size.
 const SmallNodes = 60
 
-// runner is one at work.
+// runner holds the state of Run.
 type runner struct {
 	Options
-	ctx    context.Context
-	time   *budget
-	cpu    time.Duration
-	began  int // runs begun in all
-	seen   map[search.Kind]*Find
-	report Report
-	fates  []Fate
-	before *search.Predecessor
+	ctx     context.Context
+	time    *budget
+	cpu     time.Duration
+	started int // runs started so far
+	seen    map[search.Kind]*Find
+	report  Report
+	known   []Fate
+	before  *search.Predecessor
 }
 
-// ReadPlans reads the plans of a folder; without one, those that the build keeps.
+// ReadPlans reads the plans of a folder, or the built-in regression plans if dir is empty.
 func ReadPlans(dir string) (list []Plan, err error) {
 	if dir == "" {
 		files, plans, err := scenarios.Kept()
@@ -123,7 +123,7 @@ func ReadPlans(dir string) (list []Plan, err error) {
 	return list, err
 }
 
-// Names are what entries of known failures may name.
+// Names lists the scenario names that a known failure may use.
 func (o *Options) Names() []string {
 	names := []string{drawnName}
 	for _, s := range o.Scenarios {
@@ -137,23 +137,23 @@ func (o *Options) Names() []string {
 
 func planName(file string) string { return strings.TrimSuffix(filepath.Base(file), ".yaml") }
 
-// Judges are what may be named as a checker: those, and what else a run may fail by.
+// Judges lists the checker names that a known failure may use, including those for failures of the run itself.
 func Judges() []string {
 	return append(search.Judges(), search.Ledger, search.Panic, "determinism", "run")
 }
 
 var hexadecimal = regexp.MustCompile(`^[0-9a-f]{7,64}$`)
 
-// Seed is what is drawn from a commit: of its abbreviations too.
+// Seed derives the seed from a commit. Abbreviations of the commit give the same seed.
 func Seed(commit string) (uint64, error) {
 	if !hexadecimal.MatchString(strings.ToLower(commit)) {
 		return 0, fmt.Errorf("%q is not a commit: give 7 to 64 hexadecimal digits, as git rev-parse HEAD prints them", commit)
 	}
 	sum := sha256.Sum256([]byte("lgos-sim ci " + strings.ToLower(commit[:7])))
-	return binary.BigEndian.Uint64(sum[:])>>12 + 1, nil // every reader of JSON and SQL keeps it exactly
+	return binary.BigEndian.Uint64(sum[:])>>12 + 1, nil // small enough for every JSON and SQL reader to keep exactly
 }
 
-// Run does it all. An error is a mistake in the options or the set-up; whatever fails in the runs is in the report.
+// Run executes all phases. An error is a problem with the options or the setup; failing runs are in the report.
 func Run(o Options) (*Report, error) {
 	seed, err := Seed(o.Commit)
 	if err != nil {
@@ -174,7 +174,7 @@ func Run(o Options) (*Report, error) {
 	r := &runner{Options: o, ctx: o.Context, time: newBudget(o.Budget), cpu: scenarios.CPUTime(), seen: map[search.Kind]*Find{}}
 	r.report = Report{Commit: o.Commit, Seed: seed, Budget: o.Budget, Nodes: cmp.Or(o.Nodes, SmallNodes)}
 	for i := range o.Known {
-		r.fates = append(r.fates, Fate{Known: &o.Known[i], Expired: o.Known[i].Expired(o.Today)})
+		r.known = append(r.known, Fate{Known: &o.Known[i], Expired: o.Known[i].Expired(o.Today)})
 	}
 	for _, step := range []func() error{r.plans, r.scenarios, r.rounds, r.sweep} {
 		if err := step(); err != nil {
@@ -182,7 +182,7 @@ func Run(o Options) (*Report, error) {
 		}
 	}
 	p := &r.report
-	p.Known = r.fates
+	p.Known = r.known
 	p.Interrupted = r.ctx.Err() != nil
 	p.Took, p.CPU = time.Since(r.time.began).Round(time.Millisecond), (scenarios.CPUTime() - r.cpu).Round(time.Millisecond)
 	return p, nil
@@ -206,7 +206,7 @@ func (o *Options) check() error {
 	return nil
 }
 
-// Outcome is the worst of all. What was interrupted or not begun is unknown.
+// Outcome returns the worst outcome of all phases. Interrupted or unfinished work counts as unknown.
 func (r *Report) Outcome() results.Outcome {
 	worst := results.Pass
 	for _, list := range [][]Trial{r.Plans, r.Scenarios} {
@@ -228,7 +228,8 @@ func (r *Report) Outcome() results.Outcome {
 	return worst
 }
 
-// sweepOutcome is the sweep's own beside its finds: one that ran nothing, or never showed what it must, looked at too little.
+// sweepOutcome returns the sweep's outcome apart from its findings. It is vacuous if the sweep ran nothing useful or
+// missed required coverage.
 func (r *Report) sweepOutcome() results.Outcome {
 	missing, judged := r.Sweep.Missing()
 	if r.Sweep.Runs == 0 || judged && len(missing) > 0 || r.Sweep.Tally[results.Pass] == 0 && r.Excused == 0 && len(r.Finds) == 0 {
@@ -237,7 +238,8 @@ func (r *Report) sweepOutcome() results.Outcome {
 	return results.Pass
 }
 
-// clearOut makes the folder and takes away what an earlier ci left in it, so that nothing old is taken for a find.
+// clearOut creates the output folder or removes an earlier ci's files from it, so that old findings cannot pass for new
+// ones.
 func clearOut(dir string) error {
 	list, err := os.ReadDir(dir)
 	if os.IsNotExist(err) {

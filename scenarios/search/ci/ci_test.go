@@ -80,7 +80,7 @@ func TestFind(t *testing.T) {
 		if !strings.HasPrefix(f.Line, "lgos-sim run broken.yaml --seed ") {
 			t.Errorf("it is made again by %s", f.Line)
 		}
-		for _, name := range []string{results.PlanName, results.FileName, explainName, storyName, wholeName} {
+		for _, name := range []string{results.PlanName, results.FileName, explainName, storyName, unshrunkName} {
 			if _, err := os.Stat(filepath.Join(f.Dir, name)); err != nil {
 				t.Error(err)
 			}
@@ -133,7 +133,7 @@ func TestShortestFind(t *testing.T) {
 		runs = append(runs, Trial{Name: fmt.Sprint(events), Outcome: results.Fail, Kinds: kinds, Record: &results.Record{Events: events}})
 	}
 	r := &runner{time: newBudget(0), seen: map[search.Kind]*Find{}}
-	if err := r.deal(runs, "a scenario"); err != nil || len(r.report.Finds) != 1 || r.report.Finds[0].Run != "30" || r.report.Finds[0].Times != 3 {
+	if err := r.collectFindings(runs, "a scenario"); err != nil || len(r.report.Finds) != 1 || r.report.Finds[0].Run != "30" || r.report.Finds[0].Times != 3 {
 		t.Errorf("%+v, %v", r.report.Finds, err)
 	}
 }
@@ -145,7 +145,7 @@ func TestOtherFailuresUnmasked(t *testing.T) {
 		{Checker: "delivery", Outcome: results.Fail, Why: "host 4 lacks 2 operations", At: 1},
 	}}
 	r := &runner{time: newBudget(0), seen: map[search.Kind]*Find{}}
-	f, err := r.consider(search.Failures(rec), &Find{}, "calm-day", 1, nil, rec)
+	f, err := r.addFinding(search.Failures(rec), &Find{}, "calm-day", 1, nil, rec)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,10 +15,10 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
-// Known is a failure that is known and not yet mended: runs of the scenario with such a seed may fail by the checker, up to
-// and with the day of the expiry.
+// Known is a failure that is not fixed yet. Runs of the scenario with these seeds may fail the checker, up to and
+// including the expiry date.
 type Known struct {
-	Scenario string // its name, the file name of a kept plan without .yaml, or drawn
+	Scenario string // its name, a regression plan's file name without .yaml, or drawn
 	Seeds    Seeds
 	Checker  string
 	Property string // id of the one property of the checker that may be violated; empty is any
@@ -29,7 +29,7 @@ type Known struct {
 	Line int // where its entry begins
 }
 
-// Seeds is a range, both ends in it. All of them is 0..max.
+// Seeds is an inclusive range of seeds.
 type Seeds struct{ First, Last uint64 }
 
 func (s Seeds) String() string {
@@ -61,7 +61,7 @@ func parseSeeds(text string) (Seeds, error) {
 	return Seeds{a, b}, nil
 }
 
-// covers tells whether a run is one that the entry speaks of.
+// covers reports whether the entry applies to a run.
 func (k *Known) covers(scenario string, seed uint64) bool {
 	return k.Scenario == scenario && seed >= k.Seeds.First && seed <= k.Seeds.Last
 }
@@ -74,21 +74,21 @@ func (k *Known) matches(kind search.Kind) bool {
 // subject returns the entry's property, or else its checker.
 func (k *Known) subject() string { return cmp.Or(k.Property, k.Checker) }
 
-// Expired tells whether the entry excuses nothing any more.
+// Expired reports whether the entry's last day is over.
 func (k *Known) Expired(today time.Time) bool { return !today.UTC().Before(k.Expiry.AddDate(0, 0, 1)) }
 
 func (k *Known) String() string {
 	return fmt.Sprintf("%s of %s, seeds %s, until %s: %s", k.subject(), k.Scenario, k.Seeds, k.Expiry.Format(time.DateOnly), k.Reason)
 }
 
-// Bounds of a file of known failures.
+// Limits of a file of known failures.
 const (
 	maxKnownFile = 1 << 20
 	maxKnown     = 1000
 )
 
-// ReadKnown reads a file of known failures strictly: a YAML list of {scenario, seeds, checker, reason, expiry}. What an entry
-// may name is given. Errors name the file and the line.
+// ReadKnown strictly reads a file of known failures: a YAML list of {scenario, seeds, checker, reason, expiry}, each
+// with an optional property. Entries may use the given scenario names and checkers. Errors name the file and the line.
 func ReadKnown(file string, names, checkers []string) ([]Known, error) {
 	info, err := os.Stat(file)
 	if err != nil {
@@ -136,7 +136,7 @@ func parseKnown(file string, b []byte, names, checkers []string) (list []Known, 
 	return list, nil
 }
 
-// knownEntry reads one entry. A field that is missing is told with the line on which the entry begins.
+// knownEntry reads one entry. A missing field is reported at the entry's first line.
 func knownEntry(entry ast.MapNode, file string, names, checkers []string) (k Known, err error) {
 	k.File = file
 	fields := []string{"scenario", "seeds", "checker", "reason", "expiry"}
@@ -195,7 +195,7 @@ func knownEntry(entry ast.MapNode, file string, names, checkers []string) (k Kno
 	return k, nil
 }
 
-// scalar is the text of a value that holds one.
+// scalar returns the text of a scalar YAML value.
 func scalar(n ast.Node) (string, bool) {
 	switch n := n.(type) {
 	case *ast.LiteralNode:

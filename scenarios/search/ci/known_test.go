@@ -108,14 +108,14 @@ func TestKnownProperty(t *testing.T) {
 		for _, id := range c.violated {
 			v.Violations = append(v.Violations, results.Violation{Property: id})
 		}
-		r := &runner{fates: []Fate{{Known: &list[0]}}}
-		kinds, excused := r.weigh(&results.Record{Outcome: results.Fail, Verdicts: []results.Verdict{v}}, "canary", 1)
+		r := &runner{known: []Fate{{Known: &list[0]}}}
+		kinds, excused := r.splitKnown(&results.Record{Outcome: results.Fail, Verdicts: []results.Verdict{v}}, "canary", 1)
 		got := ""
 		for _, k := range kinds {
 			got += k.Reason
 		}
-		if got != c.want || (len(excused) == 1) != (c.want == "") || r.fates[0].Failed != c.failed {
-			t.Errorf("%v: %q counts, want %q; excused %v; %+v", c.violated, got, c.want, excused, r.fates[0])
+		if got != c.want || (len(excused) == 1) != (c.want == "") || r.known[0].Failed != c.failed {
+			t.Errorf("%v: %q counts, want %q; excused %v; %+v", c.violated, got, c.want, excused, r.known[0])
 		}
 	}
 }

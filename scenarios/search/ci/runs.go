@@ -15,17 +15,17 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Trial is the run of a kept plan or of a scenario.
+// Trial is one run of a regression plan or a scenario.
 type Trial struct {
 	Name     string // of the plan's file, or SCENARIO@SEED
-	Scenario string // what entries of known failures call it
+	Scenario string // its name in known failures
 	Seed     uint64
 	File     string // of a plan
-	Line     string // that makes it again
+	Line     string // the command that reproduces it
 	Record   *results.Record
 	Outcome  results.Outcome
-	Why      string            // it is not as it should be
-	Kinds    []search.Kind     // of failures, those that are known apart
+	Why      string            // why it did not pass
+	Kinds    []search.Kind     // its failures, without the known ones
 	Known    map[string]string // by checker, why its failure does not count
 	Find     *Find
 
@@ -33,23 +33,23 @@ type Trial struct {
 	unfinished bool // ci stopped it or never started it; Why says why
 }
 
-// Excused tells whether all that is wrong with it is known.
+// Excused reports whether the run has failures and all of them are known.
 func (r *Trial) Excused() bool {
 	return r.Outcome != results.Pass && len(r.Kinds) == 0 && len(r.Known) > 0
 }
 
-// cut is how a run says that it was not let to its end.
+// The reasons why ci stops a run.
 const (
 	cutInterrupted = "interrupted"
 	cutBudget      = "the budget ran out"
 	cutShare       = "a run exceeded its share of the budget"
-	cutStood       = "the run hung: no event was processed"
+	cutHung        = "the run hung: no event was processed"
 )
 
-// standstill is how long a run may do nothing at all: a step that never ends cannot be stopped, only left.
-const standstill = time.Minute
+// hangTimeout is how long a run may go without progress. An endless step cannot be stopped, only abandoned.
+const hangTimeout = time.Minute
 
-// plans replays what once failed.
+// plans replays the regression plans.
 func (r *runner) plans() error {
 	r.begin("plans")
 	files := make([]*scenarios.PlanFile, len(r.Plans))
@@ -61,38 +61,38 @@ func (r *runner) plans() error {
 		}
 		runs[i] = Trial{Name: filepath.Base(p.File), Scenario: planName(p.File), Seed: files[i].Settings.Seed, File: p.File, Line: "lgos-sim replay " + p.File, plan: p.Text}
 	}
-	err := r.all(runs, 0, func(i int, set scenarios.Settings) (*scenarios.Outcome, error) { return files[i].Run(set) })
+	err := r.runAll(runs, 0, func(i int, set scenarios.Settings) (*scenarios.Outcome, error) { return files[i].Run(set) })
 	r.report.Plans = runs
-	r.left(runs)
+	r.noteUnfinished(runs)
 	if err != nil {
 		return err
 	}
-	return r.deal(runs, "a regression plan")
+	return r.collectFindings(runs, "a regression plan")
 }
 
-// scenarios runs each at a small size, with a seed of its own that the commit decides.
+// scenarios runs each scenario once at a small size, with a seed derived from the commit.
 func (r *runner) scenarios() error {
 	r.begin("scenarios")
 	runs, err := r.round(0)
 	r.report.Scenarios = runs
-	r.left(runs)
+	r.noteUnfinished(runs)
 	if err != nil {
 		return err
 	}
-	if err := r.deal(runs, "a scenario"); err != nil {
+	if err := r.collectFindings(runs, "a scenario"); err != nil {
 		return err
 	}
-	return r.changes(slices.Concat(r.report.Plans, runs), "a scenario")
+	return r.compareBuilds(slices.Concat(r.report.Plans, runs), "a scenario")
 }
 
-// roundsPhase is what finds of rounds say they were found in.
+// roundsPhase is the Phase of findings from rounds.
 const roundsPhase = "a round of scenarios"
 
-// rounds runs the scenarios over with other seeds, for half of what is left to search: what somebody thought of shows what
-// chance may not come upon. As in the sweep, only what fails counts.
+// rounds repeats the scenarios with other seeds for half of the remaining search time, because they reach situations
+// that the sweep may not. As in the sweep, only failures count.
 func (r *runner) rounds() error {
 	if r.Own || len(r.Scenarios) == 0 || r.time.over() || r.Runs > 0 && r.Runs < len(r.Scenarios) {
-		return nil // the sweep is of nothing else, or there is no room for a round
+		return nil // the sweep already runs these scenarios, or there is no room for a round
 	}
 	r.begin("rounds")
 	half := r.time.searchLeft() / 2
@@ -102,22 +102,22 @@ func (r *runner) rounds() error {
 			return err
 		}
 		failed := slices.DeleteFunc(slices.Clone(runs), func(t Trial) bool { return t.Outcome != results.Fail })
-		if err := r.deal(failed, roundsPhase); err != nil {
+		if err := r.collectFindings(failed, roundsPhase); err != nil {
 			return err
 		}
-		if err := r.changes(runs, roundsPhase); err != nil {
+		if err := r.compareBuilds(runs, roundsPhase); err != nil {
 			return err
 		}
 		for i := range runs {
-			runs[i].Record, runs[i].plan = nil, nil // hundreds of which would fill the memory
+			runs[i].Record, runs[i].plan = nil, nil // hundreds of these would exhaust memory
 		}
 		r.report.Rounds = append(r.report.Rounds, runs...)
 	}
 	return nil
 }
 
-// round runs every scenario once; the commit decides the seeds of each round. Every other round is of kernel 2, which people
-// still run, and in which bugs of shared code show that the newest makes up for.
+// round runs every scenario once, with seeds derived from the commit and n. Odd rounds use node release 2, which is
+// still in use and exposes bugs in shared code that the newest release masks.
 func (r *runner) round(n int) ([]Trial, error) {
 	runs := make([]Trial, len(r.Scenarios))
 	sets := make([]scenarios.Settings, len(r.Scenarios))
@@ -127,19 +127,19 @@ func (r *runner) round(n int) ([]Trial, error) {
 		if n > 0 {
 			stream += fmt.Sprintf("/%d", n)
 		}
-		sets[i] = scenarios.Settings{Seed: sim.Seed(r.report.Seed).Stream(stream).Uint64()>>12 + 1, Set: short(s)}
+		sets[i] = scenarios.Settings{Seed: sim.Seed(r.report.Seed).Stream(stream).Uint64()>>12 + 1, Set: shortTrace(s)}
 		if n%2 == 1 && scenarios.Portable(r.Scenarios[i].Arg) {
 			sets[i].Set = map[string]string{"kernel": "2"}
 		}
-		sets[i].Nodes = size(s, sets[i], r.report.Nodes)
+		sets[i].Nodes = nodeCount(s, sets[i], r.report.Nodes)
 		runs[i] = Trial{Name: fmt.Sprintf("%s@%d", s.Name, sets[i].Seed), Scenario: s.Name, Seed: sets[i].Seed}
 	}
-	// What a budget is too short for is another part of them with each commit.
+	// Each commit starts at another scenario, so that a short budget does not always skip the same ones.
 	first := 0
 	if n := len(runs); n > 0 {
 		first = int(r.report.Seed % uint64(n))
 	}
-	return runs, r.all(runs, first, func(i int, set scenarios.Settings) (*scenarios.Outcome, error) {
+	return runs, r.runAll(runs, first, func(i int, set scenarios.Settings) (*scenarios.Outcome, error) {
 		set.Seed, set.Nodes, set.Set = sets[i].Seed, sets[i].Nodes, sets[i].Set
 		o, err := scenarios.Run(r.Scenarios[i].Scenario, set)
 		if err == nil {
@@ -150,8 +150,8 @@ func (r *runner) round(n int) ([]Trial, error) {
 	})
 }
 
-// size is how many nodes a scenario has: at most so many, unless its groups need more.
-func size(s *scenarios.Scenario, set scenarios.Settings, most int) int {
+// nodeCount returns a scenario's number of nodes: at most the limit, unless its groups need more.
+func nodeCount(s *scenarios.Scenario, set scenarios.Settings, most int) int {
 	set.Nodes = min(s.Nodes, most)
 	if _, err := scenarios.NewPlan(*s, set); err != nil {
 		return min(s.Nodes, max(most, SmallNodes))
@@ -159,9 +159,9 @@ func size(s *scenarios.Scenario, set scenarios.Settings, most int) int {
 	return set.Nodes
 }
 
-// short are the settings that make a recorded text a short one, and the same on every machine: what others recorded is not
-// everywhere at hand. Other scenarios are small by their nodes.
-func short(s *scenarios.Scenario) map[string]string {
+// shortTrace returns the settings that replace a recorded editing trace, which not every machine has, by a short
+// generated one. Other scenarios need none.
+func shortTrace(s *scenarios.Scenario) map[string]string {
 	if slices.ContainsFunc(scenarios.Keys(*s), func(k scenarios.KeyDoc) bool { return k.Name == "trace" }) {
 		return map[string]string{"trace": "generated", "limit": "400", "duration": "2m"}
 	}
@@ -174,14 +174,14 @@ func (r *runner) begin(phase string) {
 	}
 }
 
-// all does runs, so many at a time, beginning with the first and going round. An error is a mistake in a file.
-func (r *runner) all(runs []Trial, first int, do func(i int, set scenarios.Settings) (*scenarios.Outcome, error)) error {
+// runAll executes runs in parallel, starting at index first and wrapping around. An error is a problem in a file.
+func (r *runner) runAll(runs []Trial, first int, do func(i int, set scenarios.Settings) (*scenarios.Outcome, error)) error {
 	errs := make([]error, len(runs))
-	r.each(len(runs), func(n int) {
+	r.parallel(len(runs), func(n int) {
 		i := (n + first) % len(runs)
-		errs[i] = r.one(&runs[i], func(set scenarios.Settings) (*scenarios.Outcome, error) { return do(i, set) })
+		errs[i] = r.runOne(&runs[i], func(set scenarios.Settings) (*scenarios.Outcome, error) { return do(i, set) })
 	})
-	r.began += len(runs)
+	r.started += len(runs)
 	for i := range runs {
 		if errs[i] != nil {
 			return fmt.Errorf("%s: %w", runs[i].Name, errs[i])
@@ -190,8 +190,8 @@ func (r *runner) all(runs []Trial, first int, do func(i int, set scenarios.Setti
 	return nil
 }
 
-// left says of runs that were not let to their end that they are still to be done.
-func (r *runner) left(runs []Trial) {
+// noteUnfinished adds the unfinished runs to the report.
+func (r *runner) noteUnfinished(runs []Trial) {
 	for i := range runs {
 		if runs[i].unfinished {
 			r.report.Left = append(r.report.Left, runs[i].leftEntry())
@@ -202,8 +202,8 @@ func (r *runner) left(runs []Trial) {
 // leftEntry is the run's entry in Report.Left.
 func (r *Trial) leftEntry() string { return r.Name + ": " + r.Why }
 
-// one does a run and grades it. Its goroutine is left behind where it stands still.
-func (r *runner) one(run *Trial, do func(scenarios.Settings) (*scenarios.Outcome, error)) error {
+// runOne executes and grades a run. If the run hangs, its goroutine is abandoned.
+func (r *runner) runOne(run *Trial, do func(scenarios.Settings) (*scenarios.Outcome, error)) error {
 	run.Outcome = results.Unknown
 	switch {
 	case r.ctx.Err() != nil:
@@ -213,7 +213,7 @@ func (r *runner) one(run *Trial, do func(scenarios.Settings) (*scenarios.Outcome
 		run.Why, run.unfinished = cutBudget, true
 		return nil
 	}
-	share := r.time.run()
+	share := r.time.runLimit()
 	ctx, cancel := within(r.ctx, share)
 	defer cancel()
 	cut := func() string {
@@ -227,8 +227,8 @@ func (r *runner) one(run *Trial, do func(scenarios.Settings) (*scenarios.Outcome
 		}
 		return ""
 	}
-	var beat atomic.Int64 // of its own clock: it says that it is alive
-	set := scenarios.Settings{Device: "cpu", Limits: scenarios.Limits{MaxEvents: search.SweepEvents, MaxWallFailed: r.time.failedRun()}, Stop: func() string {
+	var beat atomic.Int64 // heartbeat: counts the run's calls of Stop
+	set := scenarios.Settings{Device: "cpu", Limits: scenarios.Limits{MaxEvents: search.SweepEvents, MaxWallFailed: r.time.failedRunLimit()}, Stop: func() string {
 		beat.Add(1)
 		return cut()
 	}}
@@ -241,7 +241,7 @@ func (r *runner) one(run *Trial, do func(scenarios.Settings) (*scenarios.Outcome
 		rec, err := attempt(do, set)
 		done <- end{rec, err}
 	}()
-	tick := time.NewTicker(standstill)
+	tick := time.NewTicker(hangTimeout)
 	defer tick.Stop()
 	for last := int64(-1); ; {
 		select {
@@ -258,8 +258,8 @@ func (r *runner) one(run *Trial, do func(scenarios.Settings) (*scenarios.Outcome
 			return nil
 		case <-tick.C:
 			if now := beat.Load(); now == last {
-				run.Why, run.Outcome = fmt.Sprintf("%s in %v", cutStood, standstill), results.Fail
-				run.Kinds = []search.Kind{{Checker: "run", Reason: cutStood}}
+				run.Why, run.Outcome = fmt.Sprintf("%s in %v", cutHung, hangTimeout), results.Fail
+				run.Kinds = []search.Kind{{Checker: "run", Reason: cutHung}}
 				return nil
 			} else {
 				last = now
@@ -268,7 +268,7 @@ func (r *runner) one(run *Trial, do func(scenarios.Settings) (*scenarios.Outcome
 	}
 }
 
-// attempt is a run that takes a panic of the simulator for a failure like one of a node.
+// attempt executes a run. A panic of the simulator counts as a failure, like that of a node.
 func attempt(do func(scenarios.Settings) (*scenarios.Outcome, error), set scenarios.Settings) (r *results.Record, err error) {
 	defer func() {
 		if x := recover(); x != nil {
@@ -283,7 +283,7 @@ func attempt(do func(scenarios.Settings) (*scenarios.Outcome, error), set scenar
 	return &rec, nil
 }
 
-// grade says what a run came to, and which of its failures are known.
+// grade sets a run's outcome, and separates its new failures from the known ones.
 func (r *runner) grade(run *Trial, cut string) {
 	g := run.Record.Grade()
 	run.Outcome, run.Why = g.Outcome, g.Why
@@ -294,10 +294,10 @@ func (r *runner) grade(run *Trial, cut string) {
 	if g.Outcome != results.Pass && g.Name != "run" {
 		run.Why = results.Attribute(g.Name, g.Why)
 	}
-	run.Kinds, run.Known = r.weigh(run.Record, run.Scenario, run.Seed)
+	run.Kinds, run.Known = r.splitKnown(run.Record, run.Scenario, run.Seed)
 }
 
-// kindsOf says why a run is not as it should be: its failures, else what its grade says.
+// kindsOf returns why a run did not pass: its unexpected failures, or else its grade.
 func kindsOf(r *results.Record) []search.Kind {
 	g := r.Grade()
 	if g.Outcome == results.Pass {
@@ -318,9 +318,10 @@ func withOutcome(k search.Kind, o results.Outcome) search.Kind {
 	return k
 }
 
-// weigh separates a run's failures into new and known ones, and counts the run for the entries that cover it. A checker
-// is excused only if each property that it found violated is; otherwise the first that is not becomes its failure.
-func (r *runner) weigh(rec *results.Record, scenario string, seed uint64) (kinds []search.Kind, known map[string]string) {
+// splitKnown separates a run's failures into new and known ones, and counts the run for the entries that cover it. A
+// checker is excused only if each property that it found violated is; otherwise the first that is not becomes its
+// failure.
+func (r *runner) splitKnown(rec *results.Record, scenario string, seed uint64) (kinds []search.Kind, known map[string]string) {
 	var all []search.Kind
 	for _, first := range kindsOf(rec) {
 		violated := []search.Kind{first}
@@ -339,6 +340,6 @@ func (r *runner) weigh(rec *results.Record, scenario string, seed uint64) (kinds
 		}
 		known[first.Checker] = r.excuse(first, scenario, seed)
 	}
-	r.tried(all, rec, scenario, seed)
+	r.countForKnown(all, rec, scenario, seed)
 	return kinds, known
 }

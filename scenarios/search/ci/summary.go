@@ -8,14 +8,14 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// maxStory bounds a story in the summary: CI systems cut what is long.
+// maxStory limits an explanation in the summary, because CI systems truncate long ones.
 const maxStory = 16 << 10
 
-// Markdown is the summary for people who read it beside a commit.
+// Markdown returns the summary that a CI system shows beside the commit.
 func (r *Report) Markdown() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "# lgos-sim: %s\n\n", r.Outcome())
-	fmt.Fprintf(&b, "Commit `%s`, seed %d, %s in %s (%s of CPU).\n\n", r.Commit, r.Seed, r.bounds(), results.Span(results.Seconds(r.Took)), results.Span(results.Seconds(r.CPU)))
+	fmt.Fprintf(&b, "Commit `%s`, seed %d, %s in %s (%s of CPU).\n\n", r.Commit, r.Seed, r.budgetText(), results.Span(results.Seconds(r.Took)), results.Span(results.Seconds(r.CPU)))
 	b.WriteString("| what | runs |\n|---|---|\n")
 	fmt.Fprintf(&b, "| regression plans | %s |\n", cell(phaseText(r.Plans)))
 	fmt.Fprintf(&b, "| scenarios, at most %d nodes | %s |\n", r.Nodes, cell(phaseText(r.Scenarios)))
@@ -30,7 +30,7 @@ func (r *Report) Markdown() string {
 	if r.Compared.With != "" {
 		fmt.Fprintf(&b, "| behaviour | %s |\n", cell(r.Compared.String()))
 	}
-	r.notGreen(&b)
+	r.writeNotPassed(&b)
 	for i, f := range r.Finds {
 		f.markdown(&b, fmt.Sprintf("Failure %d: %s", i+1, cell(f.Kind.Checker)))
 	}
@@ -56,8 +56,8 @@ func (r *Report) Markdown() string {
 	return b.String()
 }
 
-// notGreen lists the runs of plans and scenarios that did not go as they should, with the line that makes each again.
-func (r *Report) notGreen(b *strings.Builder) {
+// writeNotPassed lists the plans and scenarios that did not pass, each with the command that reproduces it.
+func (r *Report) writeNotPassed(b *strings.Builder) {
 	head := "\n## Runs that did not pass\n\n| run | outcome | reason | replay |\n|---|---|---|---|\n"
 	for _, list := range [][]Trial{r.Plans, r.Scenarios} {
 		for i := range list {
@@ -71,7 +71,7 @@ func (r *Report) notGreen(b *strings.Builder) {
 			}
 			b.WriteString(head)
 			head = ""
-			fmt.Fprintf(b, "| %s | %s | %s | `%s` |\n", cell(run.Name), run.word(), cell(why), cell(run.Line))
+			fmt.Fprintf(b, "| %s | %s | %s | `%s` |\n", cell(run.Name), run.label(), cell(why), cell(run.Line))
 		}
 	}
 }
@@ -101,15 +101,15 @@ func (f *Find) markdown(b *strings.Builder, title string) {
 	fmt.Fprintf(b, "\n```text\n%s```\n", strings.ReplaceAll(story, "```", "'''"))
 }
 
-// bounds says what was asked for.
-func (r *Report) bounds() string {
+// budgetText describes the time budget.
+func (r *Report) budgetText() string {
 	if r.Budget == 0 {
 		return "no time limit"
 	}
 	return fmt.Sprintf("budget %v", r.Budget)
 }
 
-// cell is a text within a line of Markdown.
+// cell escapes text for one line or table cell of Markdown.
 func cell(text string) string {
 	return strings.NewReplacer("|", `\|`, "\n", " ", "\r", " ", "<", "&lt;", "`", "'").Replace(text)
 }

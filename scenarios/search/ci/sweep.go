@@ -12,19 +12,19 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
-// grace is how long runs may take to end once they are told to.
+// grace is how long runs may take to stop after they are cancelled.
 const grace = 30 * time.Second
 
-// sweepPhase is what finds of the sweep say they were found in.
+// sweepPhase is the Phase of findings from the sweep.
 const sweepPhase = "the sweep"
 
-// drawnName is what drawn situations are called.
+// drawnName is the name of the scenarios that the sweep generates.
 const drawnName = "drawn"
 
-// freshShare is the share of the sweep's runs that are drawn anew, as lgos-sim sweep has it.
+// freshShare is the share of the sweep's runs that are generated rather than mutated, as in lgos-sim sweep.
 const freshShare = 0.5
 
-// sweep searches with what is left of the budget. It stands still while a find is dealt with.
+// sweep searches for the rest of the budget. It pauses while a finding is investigated.
 func (r *runner) sweep() error {
 	if r.ctx.Err() != nil {
 		r.report.Left = append(r.report.Left, "the sweep: "+cutInterrupted)
@@ -45,7 +45,7 @@ func (r *runner) sweep() error {
 	var wrong error
 	o := search.SweepOptions{
 		Swarm: search.Swarm{Seed: r.report.Seed, Nodes: r.Nodes}, Fresh: freshShare, Runs: r.Runs, Jobs: r.Jobs, Out: dir, Repeat: r.Repeat,
-		Limits: scenarios.Limits{MaxEvents: search.SweepEvents, MaxWall: r.time.run(), MaxWallFailed: r.time.failedRun()}, Say: r.Say,
+		Limits: scenarios.Limits{MaxEvents: search.SweepEvents, MaxWall: r.time.runLimit(), MaxWallFailed: r.time.failedRunLimit()}, Say: r.Say,
 		Found: func(s search.SweepRun) {
 			if err := r.sweepFound(s); err != nil && wrong == nil {
 				wrong = err
@@ -81,7 +81,7 @@ func (r *runner) sweep() error {
 		select {
 		case e := <-done:
 			r.report.Sweep, r.report.Swept = e.sum, true
-			r.count(&e.sum)
+			r.countSweepPasses(&e.sum)
 			if wrong != nil {
 				return wrong
 			}
@@ -89,29 +89,29 @@ func (r *runner) sweep() error {
 		case <-tick.C:
 			if r.time.over() {
 				cancel()
-				if r.time.searchLeft() < -grace && !r.time.atFind() {
+				if r.time.searchLeft() < -grace && !r.time.investigating() {
 					r.report.Left = append(r.report.Left, fmt.Sprintf("the sweep: a run of seed %d had not stopped %v after it was cancelled", r.report.Seed, grace))
-					return nil // a step that never ends cannot be stopped, only left
+					return nil // an endless step cannot be stopped, only abandoned
 				}
 			}
 		}
 	}
 }
 
-// sweepFound looks at a run of the sweep that is not as it should be.
+// sweepFound handles a run of the sweep that did not pass.
 func (r *runner) sweepFound(s search.SweepRun) error {
-	f := &Find{Outcome: s.Outcome, Phase: sweepPhase, Run: fmt.Sprintf("%s@%d", s.Scenario, s.Seed), Why: s.Why, Runs: r.began + s.Number + 1}
+	f := &Find{Outcome: s.Outcome, Phase: sweepPhase, Run: fmt.Sprintf("%s@%d", s.Scenario, s.Seed), Why: s.Why, Runs: r.started + s.Number + 1}
 	if r.Line != nil {
 		f.Line = r.Line(r.report.Seed, s.Recipe)
 	}
 	kinds := []search.Kind{withOutcome(s.Kind(), s.Outcome)}
-	if s.Dir == "" || s.Checker == "determinism" { // one of many of its sort, or a run that is as it should be but for its twin
+	if s.Dir == "" || s.Checker == "determinism" { // it was not saved because its kind is frequent, or only its repetition differs
 		// An entry may also name a panic or an invalid run by the grade's name, "run".
 		if r.excuse(kinds[0], s.Scenario, s.Seed) != "" || r.excuse(search.Kind{Checker: s.Checker}, s.Scenario, s.Seed) != "" {
 			r.report.Excused++
 			return nil
 		}
-		_, err := r.consider(kinds, f, s.Scenario, s.Seed, nil, nil)
+		_, err := r.addFinding(kinds, f, s.Scenario, s.Seed, nil, nil)
 		return err
 	}
 	rec, err := results.Load(s.Dir)
@@ -122,19 +122,20 @@ func (r *runner) sweepFound(s search.SweepRun) error {
 	if err != nil {
 		return err
 	}
-	if kinds, _ = r.weigh(rec, s.Scenario, s.Seed); len(kinds) == 0 {
+	if kinds, _ = r.splitKnown(rec, s.Scenario, s.Seed); len(kinds) == 0 {
 		r.report.Excused++
 		return nil
 	}
-	_, err = r.consider(kinds, f, s.Scenario, s.Seed, plan, rec)
+	_, err = r.addFinding(kinds, f, s.Scenario, s.Seed, plan, rec)
 	return err
 }
 
-// count tells entries for every drawn situation how many passed, of which the sweep says nothing one by one.
-func (r *runner) count(s *search.SweepSummary) {
-	for i := range r.fates {
-		if k := r.fates[i].Known; k.Scenario == drawnName && k.Seeds == allSeeds() && !r.Own {
-			r.fates[i].Passed += s.Tally[results.Pass]
+// countSweepPasses credits the sweep's passing runs, which it does not report singly, to the known failures that cover
+// all generated scenarios.
+func (r *runner) countSweepPasses(s *search.SweepSummary) {
+	for i := range r.known {
+		if k := r.known[i].Known; k.Scenario == drawnName && k.Seeds == allSeeds() && !r.Own {
+			r.known[i].Passed += s.Tally[results.Pass]
 		}
 	}
 }

@@ -1,4 +1,4 @@
-// el makes an element; text is never read as markup.
+// el creates an element. Text is never parsed as markup.
 export function el(tag, attrs = {}, ...children) {
   const e = tag.startsWith('svg:') ? document.createElementNS('http://www.w3.org/2000/svg', tag.slice(4)) : document.createElement(tag);
   for (const [k, v] of Object.entries(attrs)) if (v !== undefined && v !== false) e.setAttribute(k, v === true ? '' : v);
@@ -14,9 +14,9 @@ export function table(caption, columns, rows) {
       cells.map((c, i) => el(i ? 'td' : 'th', {scope: i ? undefined : 'row', class: columns[i][1]}, c))))));
 }
 
-const opened = new Map(); // what the reader opened or closed stays so when the next moment is drawn
+const opened = new Map(); // folds keep their state when another moment is rendered
 
-// fold makes a part that can be closed and remembers whether it is.
+// fold creates a collapsible section that remembers its state.
 export function fold(key, open, summary, ...children) {
   const d = el('details', {open: opened.get(key) ?? open}, el('summary', {}, summary), children);
   d.addEventListener('toggle', () => opened.set(key, d.open));
@@ -27,11 +27,11 @@ export const $ = id => document.getElementById(id);
 export const count = n => n.toLocaleString('en-US');
 export const plural = (n, one, many = one + 's') => `${count(n)} ${n === 1 ? one : many}`;
 
-// seconds prints an instant, given in nanoseconds, for people; instant prints it whole, for links.
+// seconds formats a time in nanoseconds for people; instant formats it exactly, for links.
 export const seconds = ns => `${(Math.round(ns / 1e3) / 1e6).toFixed(6).replace(/\.?0+$/, '')} s`;
 export const instant = ns => `${Math.floor(ns / 1e9)}.${String(ns % 1e9).padStart(9, '0')}s`;
 
-// hosts reads a list of ranges such as 1-500,700.
+// hosts parses a list of ranges such as 1-500,700.
 export function hosts(text) {
   const out = new Set();
   for (const part of text ? text.split(',') : []) {
@@ -41,12 +41,12 @@ export function hosts(text) {
   return out;
 }
 
-// fragment names a moment in the address of the page.
+// fragment encodes a moment as a URL fragment.
 export function fragment({at, host, event}) {
   return '#' + [at !== undefined && `at=${instant(at)}`, host && `host=${host}`, event && `event=${event}`].filter(Boolean).join('&');
 }
 
-// ask fetches an answer of the viewer; an error says what the viewer said.
+// ask calls the viewer's API. An error carries the server's message.
 export async function ask(path, params = {}, signal) {
   const q = new URLSearchParams(Object.entries(params).filter(([, v]) => v !== undefined && v !== '')).toString();
   const r = await fetch(`api/${path}${q && '?' + q}`, {signal});

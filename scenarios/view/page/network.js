@@ -2,8 +2,8 @@ import {el, hosts, count, plural} from './dom.js';
 
 const world = {NA: [.2, .34], EU: [.52, .3], SA: [.3, .86], AP: [.76, .5], JP: [.92, .28], AU: [.88, .86]};
 
-// Network draws who is up, who lies, which kernel a host runs and who is connected with whom, grouped by region. What a
-// sign means never hangs on its colour alone: kernels are round or square, liars three-cornered, hosts that are down hollow.
+// Network draws the hosts and their connections, grouped by region. No meaning depends on colour alone: node releases
+// are circles or squares, Byzantine hosts are triangles, and hosts that are down are hollow.
 export class Network {
   constructor(canvas, tip, run, choose) {
     Object.assign(this, {canvas, tip, run, choose, picked: 0});
@@ -15,7 +15,7 @@ export class Network {
     canvas.addEventListener('click', e => { const h = this.near(e); if (h) choose(h); });
   }
 
-  // layout gives every region a circle of a size after its hosts, apart from the others, and every host a place in it.
+  // layout gives each region a separate circle, sized by its number of hosts, and places the hosts in it.
   layout() {
     const wide = this.canvas.parentElement.clientWidth;
     if (!wide) return;
@@ -56,7 +56,7 @@ export class Network {
     this.draw();
   }
 
-  // show takes the network of a moment and gives what the page says about it.
+  // show draws a network state and returns a summary for the page.
   show(state, picked) {
     const {run} = this, s = {down: new Set(state.down), unborn: new Set(state.unborn), lies: new Map(), links: [], cut: 0, half: 0, life: new Map()};
     for (let i = 0; i < state.lies.length; i += 2) s.lies.set(state.lies[i], state.lies[i + 1]);
@@ -94,7 +94,7 @@ export class Network {
       if (!p || !q) return;
       c.strokeStyle = color; c.lineWidth = width; c.globalAlpha = alpha; c.setLineDash(dash);
       c.beginPath(); c.moveTo(p[0], p[1]);
-      const mx = (p[0] + q[0]) / 2, my = (p[1] + q[1]) / 2; // bent a little, so that links are told apart
+      const mx = (p[0] + q[0]) / 2, my = (p[1] + q[1]) / 2; // slightly curved, so that links can be told apart
       c.quadraticCurveTo(mx + (q[1] - p[1]) * .08, my - (q[0] - p[0]) * .08, q[0], q[1]); c.stroke();
     };
     const faint = Math.min(.55, Math.max(.07, 9 / Math.sqrt(s.links.length + 1) * .9)), mine = l => l.a === this.picked || l.b === this.picked;
@@ -160,7 +160,7 @@ export class Network {
     this.tip.style.top = y + 12 + 'px';
   }
 
-  // words says what there is to say of a host.
+  // words describes a host.
   words(h) {
     const at = this.run.hosts[h - 1], g = this.run.groups[at.group], s = this.state;
     return [`host ${h}`, this.run.regions[at.region], g.role ? `${g.name} (${g.role})` : g.name, `release ${g.kernel}`,
@@ -168,7 +168,7 @@ export class Network {
       at.absent ? 'absent from this run' : s.unborn.has(h) ? 'not booted yet' : s.down.has(h) ? 'down' : `up, boot ${s.life.get(h) ?? 1}`].filter(Boolean);
   }
 
-  // rows are the regions, in numbers.
+  // rows returns the table of counts by region.
   rows() {
     const s = this.state, rows = this.run.regions.map(() => ({hosts: 0, up: 0, down: 0, liars: 0, old: 0, links: 0, cut: 0}));
     this.run.hosts.forEach((at, i) => {
@@ -184,7 +184,7 @@ export class Network {
   }
 }
 
-// legend lists the signs.
+// legend lists the symbols.
 export function legend(list) {
   const sign = (...shapes) => el('svg:svg', {viewBox: '0 0 22 12', 'aria-hidden': 'true'}, shapes);
   const row = (text, ...shapes) => el('li', {}, sign(...shapes), text);

@@ -1,6 +1,6 @@
 import {$, el, table, ask, fragment, seconds, plural} from './dom.js';
 
-// setUpSearch fills in the kinds and answers the form.
+// setUpSearch fills in the event kinds and handles the search form.
 export function setUpSearch(run) {
   $('s-kind').append(...run.kinds.map(k => el('option', {}, k)), el('optgroup', {label: 'needs a host'}, run.bulk_kinds.map(k => el('option', {}, k))));
   let params, rows = [];

@@ -2,7 +2,7 @@ import {el, seconds, plural} from './dom.js';
 
 const paceTop = 4, paceHigh = 40, lane = 17;
 
-// Timeline draws the whole run: how busy it was, the fault windows, the verdicts with an instant, and the moment shown.
+// Timeline draws the whole run: its activity, the fault windows, the violations, and the selected time.
 export class Timeline {
   constructor(box, run, go) {
     Object.assign(this, {box, run, go, at: 0});
@@ -23,7 +23,7 @@ export class Timeline {
     const defs = el('svg:defs', {}, el('svg:pattern', {id: 'hatch', width: 6, height: 6, patternUnits: 'userSpaceOnUse', patternTransform: 'rotate(45)'},
       el('svg:rect', {width: 6, height: 6, class: 't-hatch', fill: 'var(--fault)'}), el('svg:line', {x1: 0, y1: 0, x2: 0, y2: 6, stroke: 'var(--faultline)', 'stroke-width': 1.2})));
     svg.append(defs);
-    for (const f of run.faults) { // where a fault is on, the whole height is shaded
+    for (const f of run.faults) { // an active fault shades the whole height
       const w = Math.max(1, this.x(f.end) - this.x(f.begin));
       if (f.end > f.begin) svg.append(el('svg:rect', {x: this.x(f.begin), y: paceTop, width: w, height: paceHigh, fill: 'var(--fault)', opacity: .28}));
     }

@@ -5,11 +5,11 @@ import {drawHost, noHost} from './host.js';
 import {setUpSearch} from './search.js';
 
 let run, timeline, network;
-let shown = null;   // the answer that is drawn
-let wanted = null;  // what was asked for last, while it is on its way
+let shown = null; // the response that is rendered
+let wanted = null; // the latest request, while it is pending
 let flight = null;  // aborts it
 
-// show asks for a moment and draws it. Of several asked for at once the last one is drawn.
+// show fetches and renders a moment. If several are pending, the last one wins.
 async function show(want, push) {
   flight?.abort();
   const mine = flight = new AbortController();
@@ -57,7 +57,7 @@ function draw(m) {
   document.title = `${seconds(m.at)}${picked ? `, host ${picked}` : ''} · ${run.scenario}@${run.seed}`;
 }
 
-// on lists the faults that are on; those of one kind that hit hosts one by one are one line.
+// on lists the active faults. Single-host faults of one kind share a line.
 function on(faults) {
   const lines = [];
   for (const kind of new Set(faults.map(f => f.kind))) {
@@ -71,20 +71,20 @@ function on(faults) {
   return lines;
 }
 
-// named is a list of hosts, cut where it is long.
+// named formats a list of hosts, and truncates a long one.
 function named(list) {
   const text = list.replace(/,(?! )/g, ', ');
   return `${/[-,]/.test(list) ? 'hosts' : 'host'} ${text.length > 160 ? text.slice(0, text.lastIndexOf(',', 160)) + ' …' : text}`;
 }
 
-// since says what changed in the network at the moment, or how long nothing has.
+// since says what changed in the network at this time, or for how long nothing has.
 function since(m) {
   const last = m.network.last[0];
   if (!last) return ': nothing has happened yet';
   return last.at === m.at ? `: ${last.host ? `host ${last.host} ` : ''}${last.text}` : `: no network change since ${seconds(last.at)}`;
 }
 
-// step goes one event on or back: of the host, else of the network.
+// step moves one event forward or back: of the selected host, or else of the network.
 function step(by) {
   const h = shown?.host;
   if (h) {
@@ -116,7 +116,7 @@ function keys(e) {
   deeds[e.key]();
 }
 
-// follow shows the moment that the address names.
+// follow shows the moment that the URL names.
 function follow() {
   const p = new URLSearchParams(location.hash.slice(1));
   if (location.hash === '#moment') return;

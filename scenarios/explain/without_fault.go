@@ -13,14 +13,14 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Difference is between a run and the same without a fault.
+// Difference compares a run with the same run without a fault.
 type Difference struct {
 	Fault    string
 	Windows  int
-	First    []Parting // the first hosts to see something else, by time
-	Parted   int       // hosts that do
+	First    []Parting // the first hosts whose histories diverge, by time
+	Parted   int       // number of hosts whose histories diverge
 	Hosts    int
-	Verdicts []string // that are others
+	Verdicts []string // the checkers whose outcome changes
 	Counts   []string
 }
 
@@ -31,8 +31,8 @@ type Parting struct {
 	What string
 }
 
-// cut takes a fault out of the plan: all windows of a kind, or the n-th of it.
-func (x *explainer) cut(fault string) (left []sim.Window, err error) {
+// faultsWithout returns the plan's fault windows without all those of a kind (KIND), or without the n-th (KIND#N).
+func (x *explainer) faultsWithout(fault string) (left []sim.Window, err error) {
 	kind, nth, one := strings.Cut(fault, "#")
 	n := 0
 	if one {
@@ -62,16 +62,16 @@ func (x *explainer) cut(fault string) (left []sim.Window, err error) {
 	return left, nil
 }
 
-// without carries the run out with and without a fault, and compares.
+// without reruns the plan with and without a fault, and compares the runs.
 func (x *explainer) without(fault string) (*Difference, error) {
-	left, err := x.cut(fault)
+	left, err := x.faultsWithout(fault)
 	if err != nil {
 		return nil, err
 	}
 	x.opts.Say("running again without " + fault)
 	hosts := x.view.Hosts()
 	a, b := newTrace(&subject{}), newTrace(&subject{})
-	with, err := x.again(a, nil, nil)
+	with, err := x.rerun(a, nil, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -80,12 +80,12 @@ func (x *explainer) without(fault string) (*Difference, error) {
 	plan.Plan.Faults = left
 	y.plan = &plan
 	y.rec = &with.Record
-	other, err := y.again(b, nil, nil)
+	other, err := y.rerun(b, nil, nil)
 	if err != nil {
 		return nil, err
 	}
 	d := &Difference{Fault: fault, Windows: len(x.plan.Plan.Faults) - len(left), Hosts: hosts}
-	first := partings(a, b, hosts)
+	first := firstDivergences(a, b, hosts)
 	d.Parted = len(first)
 	d.First = first[:min(5, len(first))]
 	for i := range with.Record.Verdicts {
@@ -119,8 +119,8 @@ func lost(l *sim.Ledger) (n uint64) {
 	return n
 }
 
-// partings are the first steps at which hosts' histories differ, by time.
-func partings(a, b *trace, hosts int) (out []Parting) {
+// firstDivergences returns the first step of each host that differs between two traces, by time.
+func firstDivergences(a, b *trace, hosts int) (out []Parting) {
 	byHost := func(t *trace) [][]int32 {
 		list := make([][]int32, hosts+1)
 		for i := range t.steps {
@@ -138,9 +138,9 @@ func partings(a, b *trace, hosts int) (out []Parting) {
 		switch {
 		case i == len(u) && i == len(v):
 		case i < len(u) && (i == len(v) || a.steps[u[i]].at <= b.steps[v[i]].at):
-			out = append(out, Parting{sim.HostID(h), time.Duration(a.steps[u[i]].at), "sees " + a.what(u[i]) + " only with the fault"})
+			out = append(out, Parting{sim.HostID(h), time.Duration(a.steps[u[i]].at), "sees " + a.describeStep(u[i]) + " only with the fault"})
 		default:
-			out = append(out, Parting{sim.HostID(h), time.Duration(b.steps[v[i]].at), "sees " + b.what(v[i]) + " only without the fault"})
+			out = append(out, Parting{sim.HostID(h), time.Duration(b.steps[v[i]].at), "sees " + b.describeStep(v[i]) + " only without the fault"})
 		}
 	}
 	slices.SortStableFunc(out, func(p, q Parting) int { return cmp.Compare(p.At, q.At) })
@@ -151,16 +151,16 @@ func (p *stepRecord) same(q *stepRecord) bool {
 	return p.at == q.at && p.src == q.src && p.kind == q.kind
 }
 
-func (t *trace) what(i int32) string {
+func (t *trace) describeStep(i int32) string {
 	p := &t.steps[i]
-	text := (&teller{}).trigger(p)
+	text := (&storyBuilder{}).trigger(p)
 	if p.from >= 0 {
 		text += fmt.Sprintf(" from host %d", t.steps[p.from].host)
 	}
 	return text
 }
 
-// Lines is the difference for people.
+// Lines formats the difference for people.
 func (d *Difference) Lines() (out []string) {
 	out = append(out, fmt.Sprintf("%s (%s removed): %d of %d hosts have a different history", d.Fault, plural.Count(d.Windows, "window"), d.Parted, d.Hosts))
 	for _, p := range d.First {

@@ -11,47 +11,47 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// span is a time for which a host that held an operation was linked to the one that never got it.
-type span struct {
+// holderLink is an interval in which a host that had the operation was connected to the host that lacks it.
+type holderLink struct {
 	host       sim.HostID
-	held       time.Duration // since when it held it
-	step       int32         // by which it did
+	held       time.Duration // when it got the operation
+	step       int32         // the step in which it got it
 	begin, end time.Duration
 }
 
-// Marks of the watched host's active view. Where it has one, it compares heads over these links alone.
-const chosen, unchosen = "chosen", "unchosen"
+// Marks for changes of the watched host's active view. A host that has one compares heads only with these peers.
+const markViewAdd, markViewRemove = "chosen", "unchosen"
 
-// viewed marks a change of that view in the operation's space.
-func (t *trace) viewed(h *liveHost, host sim.HostID, at time.Duration, n *step.Note) {
-	h.chooses = true
+// onNeighbourNote marks a change of the watched host's active view in the operation's space.
+func (t *trace) onNeighbourNote(h *hostState, host sim.HostID, at time.Duration, n *step.Note) {
+	h.hasMembership = true
 	if s := t.subject; host == s.watch && len(s.ops) > 0 && n.Op == s.ops[0].space {
-		m := mark{what: chosen, at: at, step: h.last, host: host, peer: sim.HostOf(n.Peer), op: -1}
+		m := mark{what: markViewAdd, at: at, step: h.last, host: host, peer: sim.HostOf(n.Peer), op: -1}
 		if n.N < 0 {
-			m.what = unchosen
+			m.what = markViewRemove
 		}
-		t.note(m)
+		t.addMark(m)
 	}
 }
 
-// neighbour tells why an operation did not come to a host from the one that could have given it longest: whether they
-// compared what they hold, who asked, and what was not answered. It returns false where nothing is missing but packets that
-// the network lost.
-func (w *teller) neighbour() bool {
+// explainCatchUp explains why the watched host did not get an operation from the holder to which it was connected
+// longest: whether they compared heads, which one asked, and what went unanswered. It returns false if the operation
+// was sent, or if the network lost the packets.
+func (w *storyBuilder) explainCatchUp() bool {
 	key, deadline := w.s.watch, w.deadline()
-	if key == 0 || len(w.s.ops) == 0 || w.first(func(m *mark) bool {
-		return m.op == 0 && m.what == sent && m.peer == key && m.whole() && m.at <= deadline
+	if key == 0 || len(w.s.ops) == 0 || w.firstMark(func(m *mark) bool {
+		return m.op == 0 && m.what == markSent && m.peer == key && m.carriesOp() && m.at <= deadline
 	}) != nil {
 		return false // it was sent
 	}
-	best := w.linked(key, deadline)
+	best := w.longestHolderLink(key, deadline)
 	if best == nil {
-		w.add(Line{At: deadline, Host: key, Text: "was never connected to a host that has it; " + w.links(key, deadline), Wrong: true, Lacks: true, step: -1, order: 2})
+		w.add(Line{At: deadline, Host: key, Text: "was never connected to a host that has it; " + w.describeLinks(key, deadline), Wrong: true, Lacks: true, step: -1, order: 2})
 		w.wrong = -1
 		return true
 	}
 	n := best.host
-	w.pass(n)
+	w.involve(n)
 	text := fmt.Sprintf("has had it since %s and is connected to host %d", clock(best.held), key)
 	if best.end < deadline {
 		text += " until " + clock(best.end)
@@ -62,7 +62,7 @@ func (w *teller) neighbour() bool {
 		for i := range w.t.marks {
 			m := &w.t.marks[i]
 			of, at := m.peer, m.host
-			if what == sent {
+			if what == markSent {
 				of, at = m.host, m.peer
 			}
 			if m.op == -1 && m.what == what && of == from && at == to && m.at >= best.begin && m.at <= best.end && slices.Contains(classes, m.class) {
@@ -80,9 +80,9 @@ func (w *teller) neighbour() bool {
 		w.add(l)
 		return true
 	}
-	theirs, ours := all(got, n, key, "heads", "frontier"), all(got, key, n, "heads", "frontier")
-	said, heard := all(sent, key, n, "want", "summary", "pull"), all(got, key, n, "want", "summary", "pull")
-	lost := len(all(sent, n, key, "heads", "frontier")) + len(all(sent, key, n, "heads", "frontier"))
+	theirs, ours := all(markReceived, n, key, "heads", "frontier"), all(markReceived, key, n, "heads", "frontier")
+	said, heard := all(markSent, key, n, "want", "summary", "pull"), all(markReceived, key, n, "want", "summary", "pull")
+	lost := len(all(markSent, n, key, "heads", "frontier")) + len(all(markSent, key, n, "heads", "frontier"))
 	switch {
 	case len(theirs)+len(ours)+len(said) == 0 && lost > 0:
 		w.add(Line{At: best.end, Host: key, Text: fmt.Sprintf("cannot compare heads with host %d: every packet is lost (%d sent)", n, lost), step: -1})
@@ -97,14 +97,14 @@ func (w *teller) neighbour() bool {
 		w.add(Line{At: said[0].at, Host: key, Text: fmt.Sprintf("requests missing operations from host %d (%s), but no request arrives", n, plural.Count(len(said), "time")), step: said[0].step})
 		return false
 	}
-	answers := slices.DeleteFunc(all(sent, n, key, "push"), func(m *mark) bool { return m.at < heard[0].at })
-	named := w.first(func(m *mark) bool {
-		return m.op == 0 && m.what == got && m.class == "want" && m.host == n && m.peer == key
+	answers := slices.DeleteFunc(all(markSent, n, key, "push"), func(m *mark) bool { return m.at < heard[0].at })
+	named := w.firstMark(func(m *mark) bool {
+		return m.op == 0 && m.what == markReceived && m.class == "want" && m.host == n && m.peer == key
 	})
 	summary := slices.IndexFunc(heard, func(m *mark) bool { return m.class != "want" })
 	asks := fmt.Sprintf("is asked by host %d for missing operations (%s by %s)", key, plural.Count(len(heard), "time"), clock(best.end))
 	switch {
-	case len(answers) == 0 && (named != nil || summary >= 0): // other operations that were asked for it may lack itself
+	case len(answers) == 0 && (named != nil || summary >= 0): // it may itself lack the other operations that were requested
 		return halt(heard[0], n, []sim.HostID{key}, "%s and never responds", asks)
 	case named != nil:
 		return halt(named, n, []sim.HostID{key}, "is asked for it by id by host %d and never sends it", key)
@@ -114,25 +114,26 @@ func (w *teller) neighbour() bool {
 	return halt(said[0], key, []sim.HostID{n}, "asks host %d for other operations (%s by %s), but never for this one", n, plural.Count(len(said), "time"), clock(best.end))
 }
 
-// deadline is by when an operation was due, as the verdict says; else when it was looked for.
-func (w *teller) deadline() time.Duration { return cmp.Or(w.s.deadline, w.s.at) }
+// deadline returns when the operation was due, or else the time of the violation.
+func (w *storyBuilder) deadline() time.Duration { return cmp.Or(w.s.deadline, w.s.at) }
 
-// linked finds the honest holder of the operation to which a host was linked longest before the deadline; the first of equals.
-func (w *teller) linked(key sim.HostID, deadline time.Duration) (best *span) {
-	held := map[sim.HostID]span{}
-	if a, ok := w.t.written[w.s.ops[0].id]; ok {
-		held[a.host] = span{held: a.at, step: a.step}
+// longestHolderLink finds the honest holder of the operation to which a host was connected longest before the deadline.
+// Ties go to the first.
+func (w *storyBuilder) longestHolderLink(key sim.HostID, deadline time.Duration) (best *holderLink) {
+	held := map[sim.HostID]holderLink{}
+	if a, ok := w.t.authored[w.s.ops[0].id]; ok {
+		held[a.host] = holderLink{held: a.at, step: a.step}
 	}
 	for _, a := range w.t.applied {
 		p := &w.t.steps[a.step]
 		if h := sim.HostID(p.host); a.id == w.s.ops[0].id {
 			if _, has := held[h]; !has {
-				held[h] = span{held: time.Duration(p.at), step: a.step}
+				held[h] = holderLink{held: time.Duration(p.at), step: a.step}
 			}
 		}
 	}
 	since := map[sim.HostID]time.Duration{}
-	var ends []span
+	var ends []holderLink
 	unlink := func(h sim.HostID, at time.Duration) {
 		begin, up := since[h]
 		by, has := held[h]
@@ -140,7 +141,7 @@ func (w *teller) linked(key sim.HostID, deadline time.Duration) (best *span) {
 		if !up || !has || w.x.view.Liar(h) {
 			return
 		}
-		if s := (span{h, by.held, by.step, max(begin, by.held), min(at, deadline)}); s.begin < s.end {
+		if s := (holderLink{h, by.held, by.step, max(begin, by.held), min(at, deadline)}); s.begin < s.end {
 			ends = append(ends, s)
 		}
 	}
@@ -149,9 +150,9 @@ func (w *teller) linked(key sim.HostID, deadline time.Duration) (best *span) {
 			unlink(h, at)
 		}
 	}
-	begins, stops := linked, parted
-	if slices.ContainsFunc(w.t.marks, func(m mark) bool { return m.what == chosen }) {
-		begins, stops = chosen, unchosen
+	begins, stops := markConnUp, markConnDown
+	if slices.ContainsFunc(w.t.marks, func(m mark) bool { return m.what == markViewAdd }) {
+		begins, stops = markViewAdd, markViewRemove
 	}
 	for _, m := range w.t.marks {
 		switch {
@@ -162,7 +163,7 @@ func (w *teller) linked(key sim.HostID, deadline time.Duration) (best *span) {
 			}
 		case m.what == stops:
 			unlink(m.peer, m.at)
-		case m.what == crashed:
+		case m.what == markCrash:
 			part(m.at)
 		}
 	}

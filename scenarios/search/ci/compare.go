@@ -15,24 +15,24 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
-// maxChanges is how many kinds of changed behaviour are shrunk and explained. One edit shows in many ways, and the first few
-// tell it.
+// maxChanges limits how many kinds of changed behaviour are shrunk and explained. One edit shows in many ways, and the
+// first few are enough to identify it.
 const maxChanges = 3
 
-// Comparison is what came of holding runs to an earlier build.
+// Comparison is the result of comparing runs with an earlier build.
 type Comparison struct {
-	With    string // its name; empty where there is none
-	Same    int    // runs that both builds carry out alike, to the last event
-	Other   int    // runs that they do not
-	Kinds   int    // of differences
-	Foreign int    // runs that the earlier build cannot carry out
-	Why     string // of the first such
+	With    string // the earlier build's name; empty if there is none
+	Same    int    // runs that are identical in both builds, event for event
+	Other   int    // runs that differ
+	Kinds   int    // distinct kinds of differences
+	Foreign int    // runs that the earlier build cannot execute
+	Why     string // the error of the first such run
 	Changes []*Find
 }
 
-// changes holds what passed to an earlier build, unless something failed: who has a failure at hand knows where to look. Once
-// runs differ nothing more is compared, since a change of all that follows would be told again and again.
-func (r *runner) changes(runs []Trial, phase string) error {
+// compareBuilds compares the passing runs with an earlier build. It does nothing after a failure, which is the better
+// lead, or after a difference, since later phases would only report the same change again.
+func (r *runner) compareBuilds(runs []Trial, phase string) error {
 	c := &r.report.Compared
 	if r.Before == nil || len(r.report.Finds) > 0 || c.Other > 0 || r.ctx.Err() != nil || r.time.over() {
 		return nil
@@ -59,7 +59,7 @@ func (r *runner) changes(runs []Trial, phase string) error {
 	parted := make([]*results.Record, len(runs))
 	foreign := make([]error, len(runs))
 	var same atomic.Int64
-	r.each(len(runs), func(i int) {
+	r.parallel(len(runs), func(i int) {
 		t := &runs[i]
 		if t.Outcome != results.Pass || t.plan == nil || t.Record == nil || t.Record.Cut != "" || ctx.Err() != nil {
 			return
@@ -70,7 +70,7 @@ func (r *runner) changes(runs []Trial, phase string) error {
 			return
 		}
 		if err == nil {
-			parted[i], err = r.part(ctx, t)
+			parted[i], err = r.firstDifference(ctx, t)
 		}
 		if ctx.Err() == nil {
 			foreign[i] = err
@@ -90,11 +90,11 @@ func (r *runner) changes(runs []Trial, phase string) error {
 		c.Other++
 		all := search.Failures(rec)
 		if len(all) == 0 || slices.Contains(kinds, all[0]) {
-			continue // digests that differ though no event does: the way of writing them down is another
+			continue // either the kind was seen, or only the digests differ because their encoding changed
 		}
 		kinds = append(kinds, all[0])
 		if c.Kinds++; len(c.Changes) < maxChanges {
-			if err := r.change(&runs[i], rec, all[0], phase); err != nil {
+			if err := r.investigateChange(&runs[i], rec, all[0], phase); err != nil {
 				return err
 			}
 		}
@@ -102,8 +102,8 @@ func (r *runner) changes(runs []Trial, phase string) error {
 	return nil
 }
 
-// each does n things, so many at a time.
-func (r *runner) each(n int, do func(i int)) {
+// parallel calls do for 0..n-1 on Jobs goroutines.
+func (r *runner) parallel(n int, do func(i int)) {
 	var next atomic.Int64
 	var wait sync.WaitGroup
 	for range min(r.Jobs, n) {
@@ -116,8 +116,8 @@ func (r *runner) each(n int, do func(i int)) {
 	wait.Wait()
 }
 
-// part finds where a run parts from that of the earlier build.
-func (r *runner) part(ctx context.Context, t *Trial) (*results.Record, error) {
+// firstDifference finds where a run first differs from that of the earlier build.
+func (r *runner) firstDifference(ctx context.Context, t *Trial) (*results.Record, error) {
 	p, err := scenarios.ReadPlan(t.Name, t.plan)
 	if err != nil {
 		return nil, err
@@ -125,15 +125,15 @@ func (r *runner) part(ctx context.Context, t *Trial) (*results.Record, error) {
 	return r.before.Compare(ctx, p, scenarios.Settings{Limits: scenarios.Limits{MaxEvents: search.SweepEvents}})
 }
 
-// change cuts a run down while it parts from the earlier build's in the same way, and tells how it comes to that.
-func (r *runner) change(t *Trial, parted *results.Record, kind search.Kind, phase string) error {
-	share, done := r.time.find()
+// investigateChange shrinks a run while it differs from the earlier build in the same way, and explains the difference.
+func (r *runner) investigateChange(t *Trial, parted *results.Record, kind search.Kind, phase string) error {
+	share, done := r.time.startFinding()
 	defer done()
 	if t.File != "" {
 		phase = "a regression plan"
 	}
-	f := &Find{Kind: kind, Outcome: results.Pass, Phase: phase, Run: t.Name, File: t.File, Why: parted.Why, Line: t.Line, Runs: r.began, Times: 1, CPU: scenarios.CPUTime() - r.cpu, parted: &parted.Verdicts[0]}
-	f.Name = r.name(fmt.Sprintf("%s-%s-%d", kind.Checker, t.Scenario, t.Seed))
+	f := &Find{Kind: kind, Outcome: results.Pass, Phase: phase, Run: t.Name, File: t.File, Why: parted.Why, Line: t.Line, Runs: r.started, Times: 1, CPU: scenarios.CPUTime() - r.cpu, difference: &parted.Verdicts[0]}
+	f.Name = r.uniqueName(fmt.Sprintf("%s-%s-%d", kind.Checker, t.Scenario, t.Seed))
 	c := &r.report.Compared
 	c.Changes = append(c.Changes, f)
 	whole, err := scenarios.ReadPlan(t.Name, t.plan)
@@ -142,14 +142,14 @@ func (r *runner) change(t *Trial, parted *results.Record, kind search.Kind, phas
 	}
 	plan := whole
 	if share < 0 {
-		f.Unshrunk = spentFinds
+		f.Unshrunk = reserveSpent
 	} else if plan, err = r.shrink(f, whole, search.Shrinking{Run: r.before.Compare}, share); err != nil {
 		return err
 	}
 	if f.Shrunk != nil && len(f.Shrunk.Record.Verdicts) > 0 {
-		f.parted = &f.Shrunk.Record.Verdicts[0]
+		f.difference = &f.Shrunk.Record.Verdicts[0]
 	}
-	if err := r.keep(f, plan, t.plan, t.Record, share); err != nil {
+	if err := r.save(f, plan, t.plan, t.Record, share); err != nil {
 		return err
 	}
 	f.Replay = fmt.Sprintf("lgos-sim explain %s --compare %s", filepath.Join(f.Dir, results.PlanName), r.before.Name)
@@ -159,7 +159,7 @@ func (r *runner) change(t *Trial, parted *results.Record, kind search.Kind, phas
 	return nil
 }
 
-// String says in a sentence what the comparison came to.
+// String summarizes the comparison in a sentence.
 func (c *Comparison) String() string {
 	text := fmt.Sprintf("%d of %s identical to %s, event for event", c.Same, plural.Count(c.Same+c.Other+c.Foreign, "run"), c.With)
 	switch {

@@ -17,49 +17,49 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
-// What a find leaves in its folder, which lies in findsName.
+// The files in a finding's folder, which is inside findsName.
 const (
-	findsName   = "finds"
-	wholeName   = "unshrunk.yaml"
-	explainName = "explain.html"
-	storyName   = "explain.txt"
+	findsName    = "finds"
+	unshrunkName = "unshrunk.yaml"
+	explainName  = "explain.html"
+	storyName    = "explain.txt"
 )
 
-// maxFinds is how many distinct failures are dealt with. Who has broken so much needs no more.
+// maxFinds limits how many distinct failures are shrunk and explained. Further ones are only counted.
 const maxFinds = 8
 
-// spentFinds is why something was not done about a find.
-const spentFinds = "the time reserved for failures was used up"
+// reserveSpent is the reason for not shrinking or explaining a finding.
+const reserveSpent = "the time reserved for failures was used up"
 
-// Find is one distinct failure: who fails and for what kind of reason.
+// Find is a finding: one distinct failure.
 type Find struct {
 	Name    string // of its folder
 	Kind    search.Kind
-	Also    []search.Kind // failures of the same run, which are taken to be of the same making
+	Also    []search.Kind // other failures of the same run, which are assumed to have the same cause
 	Outcome results.Outcome
-	Phase   string // what was being done
+	Phase   string // the phase that found it
 	Run     string // SCENARIO@SEED, or the plan's file
-	File    string // of a kept plan
-	Why     string // as the checker says it of the first run
-	Line    string // that makes the first run again
-	Runs    int    // it took to find it
+	File    string // of a regression plan
+	Why     string // the checker's message in the first run
+	Line    string // the command that reproduces the first run
+	Runs    int    // runs until it was found
 	CPU     time.Duration
-	Times   int    // runs that failed so
-	Expired string // what excused it until then
+	Times   int    // runs that failed this way
+	Expired string // the expired known failure that matches it, if any
 
 	Shrunk   *search.Shrunk
-	Unshrunk string // why there is none
+	Unshrunk string // why Shrunk is nil
 	Story    string
-	Untold   string // why there is none
+	Untold   string // why Story is empty
 	Dir      string
-	Replay   string // makes what is kept of it again
+	Replay   string // the command that replays the saved plan
 
-	also   []string         // the failures of Also, unmasked
-	parted *results.Verdict // of changed behaviour: where the builds part
+	also       []string         // the messages of Also
+	difference *results.Verdict // for a change of behaviour: where the builds first differ
 }
 
-// deal looks at runs that are done, the shortest first: of those that fail alike it is shrunk soonest.
-func (r *runner) deal(runs []Trial, phase string) error {
+// collectFindings turns failed runs into findings. It takes the shortest runs first, because they shrink fastest.
+func (r *runner) collectFindings(runs []Trial, phase string) error {
 	var failed []*Trial
 	for i := range runs {
 		if runs[i].Outcome != results.Pass && len(runs[i].Kinds) > 0 {
@@ -69,7 +69,7 @@ func (r *runner) deal(runs []Trial, phase string) error {
 	events := func(t *Trial) uint64 { return cmp.Or(t.Record, &results.Record{}).Events }
 	slices.SortStableFunc(failed, func(a, b *Trial) int { return cmp.Compare(events(a), events(b)) })
 	for _, run := range failed {
-		f, err := r.consider(run.Kinds, &Find{Outcome: run.Outcome, Phase: phase, Run: run.Name, File: run.File, Why: run.Why, Line: run.Line, Runs: r.began}, run.Scenario, run.Seed, run.plan, run.Record)
+		f, err := r.addFinding(run.Kinds, &Find{Outcome: run.Outcome, Phase: phase, Run: run.Name, File: run.File, Why: run.Why, Line: run.Line, Runs: r.started}, run.Scenario, run.Seed, run.plan, run.Record)
 		if err != nil {
 			return err
 		}
@@ -78,9 +78,9 @@ func (r *runner) deal(runs []Trial, phase string) error {
 	return nil
 }
 
-// telling puts failures of one run into the order in which they tell most of their cause: the earliest first, and of those of
-// one instant that which is about one operation, and not about shares.
-func telling(kinds []search.Kind, rec *results.Record) []search.Kind {
+// byRelevance sorts a run's failures by how close they are to the cause: the earliest first and, at the same time,
+// checkers of single operations before checkers of shares.
+func byRelevance(kinds []search.Kind, rec *results.Record) []search.Kind {
 	if rec == nil {
 		return kinds
 	}
@@ -88,7 +88,7 @@ func telling(kinds []search.Kind, rec *results.Record) []search.Kind {
 		if v, ok := verdictOf(k, rec); ok {
 			return v.At
 		}
-		return 0 // a panic, or what no checker owns
+		return 0 // a panic, or another failure of the run itself
 	}
 	near := func(k search.Kind) int {
 		return slices.Index([]string{"policy", "compute", "delivery", "convergence", "durability"}, k.Checker)
@@ -96,9 +96,10 @@ func telling(kinds []search.Kind, rec *results.Record) []search.Kind {
 	return slices.SortedStableFunc(slices.Values(kinds), func(a, b search.Kind) int { return cmp.Or(cmp.Compare(at(a), at(b)), near(a)-near(b)) })
 }
 
-// consider takes a failing run for a find, unless all its failures were seen before; then it is counted with the first.
-func (r *runner) consider(kinds []search.Kind, f *Find, scenario string, seed uint64, plan []byte, rec *results.Record) (*Find, error) {
-	kinds = telling(kinds, rec)
+// addFinding makes a failing run a new finding. If all its failures were seen before, it counts the run for the first
+// of them instead.
+func (r *runner) addFinding(kinds []search.Kind, f *Find, scenario string, seed uint64, plan []byte, rec *results.Record) (*Find, error) {
+	kinds = byRelevance(kinds, rec)
 	i := slices.IndexFunc(kinds, func(k search.Kind) bool { return r.seen[k] == nil })
 	if i < 0 {
 		r.seen[kinds[0]].Times++
@@ -123,9 +124,9 @@ func (r *runner) consider(kinds []search.Kind, f *Find, scenario string, seed ui
 		}
 	}
 	f.Expired = r.excusedOnce(f.Kind, scenario, seed)
-	f.Name = r.name(fmt.Sprintf("%s-%s-%d", f.Kind.Checker, scenario, seed))
+	f.Name = r.uniqueName(fmt.Sprintf("%s-%s-%d", f.Kind.Checker, scenario, seed))
 	r.report.Finds = append(r.report.Finds, f)
-	err := r.study(f, plan, rec)
+	err := r.investigate(f, plan, rec)
 	if r.Tell != nil && err == nil {
 		r.Tell(f)
 	}
@@ -147,19 +148,19 @@ func reasonOf(k search.Kind, rec *results.Record) string {
 	return k.Why(rec)
 }
 
-// name makes a name of a folder, unlike all before it.
-func (r *runner) name(text string) string {
+// uniqueName returns a folder name that no earlier finding has.
+func (r *runner) uniqueName(text string) string {
 	text = regexp.MustCompile(`[^A-Za-z0-9._-]+`).ReplaceAllString(text, "-")
 	name := text
-	for n := 2; slices.ContainsFunc(r.report.told(), func(f *Find) bool { return f.Name == name }); n++ {
+	for n := 2; slices.ContainsFunc(r.report.allFindings(), func(f *Find) bool { return f.Name == name }); n++ {
 		name = fmt.Sprintf("%s-%d", text, n)
 	}
 	return name
 }
 
-// study cuts a failing run down and explains what is left, in the find's share of the budget, and keeps both.
-func (r *runner) study(f *Find, text []byte, rec *results.Record) error {
-	share, done := r.time.find()
+// investigate shrinks, explains and saves a failing run, within the finding's share of the budget.
+func (r *runner) investigate(f *Find, text []byte, rec *results.Record) error {
+	share, done := r.time.startFinding()
 	defer done()
 	f.Replay = f.Line
 	if text == nil || rec == nil {
@@ -173,7 +174,7 @@ func (r *runner) study(f *Find, text []byte, rec *results.Record) error {
 	plan := whole
 	switch {
 	case share < 0:
-		f.Unshrunk = spentFinds
+		f.Unshrunk = reserveSpent
 	case !slices.ContainsFunc(search.Failures(rec), func(k search.Kind) bool { return k.Checker == f.Kind.Checker }):
 		f.Unshrunk = "only a failed check, a panic or an invalid run can be shrunk"
 	default:
@@ -181,10 +182,10 @@ func (r *runner) study(f *Find, text []byte, rec *results.Record) error {
 			return err
 		}
 	}
-	return r.keep(f, plan, text, rec, share)
+	return r.save(f, plan, text, rec, share)
 }
 
-// shrink cuts a plan down in two thirds of a find's share, and gives what is left.
+// shrink reduces a plan within two thirds of the finding's share, and returns the result.
 func (r *runner) shrink(f *Find, whole *scenarios.PlanFile, o search.Shrinking, share time.Duration) (*scenarios.PlanFile, error) {
 	ctx, cancel := within(r.ctx, share*2/3)
 	defer cancel()
@@ -201,8 +202,8 @@ func (r *runner) shrink(f *Find, whole *scenarios.PlanFile, o search.Shrinking, 
 	return s.Plan, nil
 }
 
-// keep writes the find's folder: the plan with its record, the story, and the plan as it was found.
-func (r *runner) keep(f *Find, plan *scenarios.PlanFile, whole []byte, rec *results.Record, share time.Duration) error {
+// save writes the finding's folder: the plan and its record, the explanation, and the unshrunk plan.
+func (r *runner) save(f *Find, plan *scenarios.PlanFile, whole []byte, rec *results.Record, share time.Duration) error {
 	f.Dir = filepath.Join(r.Out, findsName, f.Name)
 	f.Replay = "lgos-sim replay " + filepath.Join(f.Dir, results.PlanName)
 	left := whole
@@ -221,14 +222,14 @@ func (r *runner) keep(f *Find, plan *scenarios.PlanFile, whole []byte, rec *resu
 		return err
 	}
 	if f.Shrunk != nil {
-		if err := results.WriteFile(filepath.Join(f.Dir, wholeName), whole); err != nil {
+		if err := results.WriteFile(filepath.Join(f.Dir, unshrunkName), whole); err != nil {
 			return err
 		}
 	}
 	return r.explain(f, plan, rec, share)
 }
 
-// Moments and tries of the likelihood, where there is time for it.
+// Points in time and seeds per point for the likelihood, which is computed only if there is time.
 const (
 	moments = 8
 	tries   = 6
@@ -236,21 +237,21 @@ const (
 
 func (r *runner) explain(f *Find, plan *scenarios.PlanFile, rec *results.Record, share time.Duration) error {
 	if share < 0 {
-		f.Untold = spentFinds
+		f.Untold = reserveSpent
 		return nil
 	}
 	ctx, cancel := within(r.ctx, share/3)
 	defer cancel()
-	o := explain.Options{Checker: f.Kind.Checker, Parted: f.parted, Moments: moments, Tries: tries, Jobs: r.Jobs}
+	o := explain.Options{Checker: f.Kind.Checker, Parted: f.difference, Moments: moments, Tries: tries, Jobs: r.Jobs}
 	if v, ok := rec.Failure(f.Kind.Checker); ok && v.FirstViolation().Property != f.Kind.Reason {
 		o.Checker = f.Kind.Name() // an earlier violation of this checker is a known failure
 	}
-	if f.parted != nil || share > 0 && time.Duration(rec.Cost.Wall)*moments*tries/time.Duration(r.Jobs) > share/6 {
+	if f.difference != nil || share > 0 && time.Duration(rec.Cost.Wall)*moments*tries/time.Duration(r.Jobs) > share/6 {
 		o.Moments = 0
 	}
 	o.Set.Stop = stopWith(ctx, "its share of the budget was used up")
 	story, err := explain.Run(plan.Run, o)
-	if err != nil { // the find stands without it
+	if err != nil { // the finding is reported without an explanation
 		f.Untold = err.Error()
 		return nil
 	}
@@ -262,10 +263,10 @@ func (r *runner) explain(f *Find, plan *scenarios.PlanFile, rec *results.Record,
 	return errors.Join(results.WriteFile(filepath.Join(f.Dir, explainName), page), results.WriteFile(filepath.Join(f.Dir, storyName), []byte(f.Story)))
 }
 
-// Text tells a find to people who read a terminal.
+// Text formats a finding for a terminal.
 func (f *Find) Text() string {
 	var b strings.Builder
-	b.WriteString(results.Row(fmt.Sprintf("%-8s", f.word()), f.reason()))
+	b.WriteString(results.Row(fmt.Sprintf("%-8s", f.label()), f.reason()))
 	b.WriteString(results.Row("found   ", f.Found()))
 	for _, why := range f.also {
 		b.WriteString(results.Row("also    ", why))
@@ -285,20 +286,20 @@ func (f *Find) Text() string {
 	return b.String()
 }
 
-// reason is the checker and its message.
+// reason returns the checker and its message.
 func (f *Find) reason() string {
 	return results.Attribute(f.Kind.Checker, strings.TrimPrefix(f.Why, f.Kind.Checker+": "))
 }
 
-// word is what the find is.
-func (f *Find) word() string {
-	if f.parted != nil {
+// label returns the finding's outcome, or "changed" for a change of behaviour.
+func (f *Find) label() string {
+	if f.difference != nil {
 		return "changed"
 	}
 	return string(f.Outcome)
 }
 
-// Found says where, when and how often.
+// Found says where, when and how often the failure was found.
 func (f *Find) Found() string {
 	text := fmt.Sprintf("in %s, %s, after %s and %s of CPU", f.Phase, f.Run, plural.Count(f.Runs, "run"), results.Span(results.Seconds(f.CPU)))
 	if f.Times > 1 {
@@ -307,7 +308,7 @@ func (f *Find) Found() string {
 	return text
 }
 
-// ShrinkText says what is left of the plan.
+// ShrinkText says how far the plan was shrunk.
 func (f *Find) ShrinkText() string {
 	if f.Shrunk == nil {
 		return "no: " + f.Unshrunk
@@ -317,7 +318,7 @@ func (f *Find) ShrinkText() string {
 		luck = "fragile"
 	}
 	how := f.Shrunk.Luck()
-	if f.parted != nil {
+	if f.difference != nil {
 		how = strings.Replace(how, "fails", "differs", 1)
 	}
 	return fmt.Sprintf("to %s; from %s; took %s; %s: %s", f.Shrunk.After, f.Shrunk.Before, f.Shrunk.Effort(), luck, how)

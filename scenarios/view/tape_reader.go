@@ -12,15 +12,15 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// frame is an input as the tape has it, with what befell its host between it and the next.
+// frame is a recorded input, with what happened to its host before the next one.
 type frame struct {
 	sim.Taken
 	n       uint32
-	cut     int    // of its effects so many were carried out; -1 is all
+	cut     int    // how many of its effects were executed; -1 is all
 	whole   bool   // both halves of Before are known
 	crashed *crash // the host went down after it
 
-	off  int64 // of a packet's bytes, which In does not have until they are loaded
+	off  int64 // file offset of a packet's bytes, which In lacks until load is called
 	size int
 }
 
@@ -31,7 +31,7 @@ type crash struct {
 
 var errTape = errors.New("the recorded inputs are damaged: the temporary file was changed by another process")
 
-// block reads the i-th block of a host. Packets come without their bytes: load fetches them.
+// block reads the i-th block of a host. Packets are returned without their bytes; load fetches those.
 func (t *tape) block(h sim.HostID, i int) ([]frame, error) {
 	bl := t.tracks[h].blocks[i]
 	b := make([]byte, bl.size)
@@ -39,7 +39,7 @@ func (t *tape) block(h sim.HostID, i int) ([]frame, error) {
 		return nil, fmt.Errorf("reading the recorded inputs: %w", err)
 	}
 	var list []frame
-	var last coder
+	var last deltaBase
 	in := cursor{b: b}
 	for n := bl.first; len(in.b) > 0 && !in.bad; {
 		switch kind := in.byte(); kind {
@@ -103,22 +103,22 @@ func (t *tape) load(f *frame) error {
 	return nil
 }
 
-// blockOf is the block that holds a host's n-th input.
+// blockOf returns the block that contains a host's n-th input.
 func (k *track) blockOf(n uint32) int {
 	return sort.Search(len(k.blocks), func(i int) bool { return k.blocks[i].first > n }) - 1
 }
 
-// blockBy is the last block that begins by an instant; -1 where none does.
+// blockBy returns the last block that starts at or before a time, or -1.
 func (k *track) blockBy(at time.Duration) int {
 	return sort.Search(len(k.blocks), func(i int) bool { return k.blocks[i].at > at }) - 1
 }
 
-// bootOf is the first input of the life that a host's n-th input belongs to.
+// bootOf returns the number of the latest boot input at or before a host's n-th input.
 func (k *track) bootOf(n uint32) uint32 {
 	return k.boots[sort.Search(len(k.boots), func(i int) bool { return k.boots[i] > n })-1]
 }
 
-// cursor takes fields off a block.
+// cursor decodes the fields of a block.
 type cursor struct {
 	b   []byte
 	bad bool

@@ -16,11 +16,11 @@ type Likelihood struct {
 	At       []time.Duration
 	Failed   []int
 	Tries    int
-	Rise     int // the steepest rise is from At[Rise-1] to At[Rise]; 0 where there is none
+	Rise     int // the steepest rise is from At[Rise-1] to At[Rise]; 0 if there is none
 	Violated time.Duration
 }
 
-// likelihood gives the rest of the run other lucks, from moments spread evenly up to the violation.
+// likelihood reruns with other network seeds, starting at times that are spread evenly up to the violation.
 func (x *explainer) likelihood(checker string, violated time.Duration) (*Likelihood, error) {
 	k, tries := x.opts.Moments, max(1, x.opts.Tries)
 	l := &Likelihood{Tries: tries, Violated: violated, Failed: make([]int, k)}
@@ -38,7 +38,7 @@ func (x *explainer) likelihood(checker string, violated time.Duration) (*Likelih
 	for range min(jobs, k*tries) {
 		wait.Go(func() {
 			for i := range next {
-				o, err := x.again(nil, nil, &sim.Perturb{Luck: uint64(i%tries + 1), From: l.At[i/tries]})
+				o, err := x.rerun(nil, nil, &sim.Perturb{Luck: uint64(i%tries + 1), From: l.At[i/tries]})
 				if errs[i] = err; err == nil {
 					failed[i] = failure(&o.Record, checker) != nil
 				}
@@ -62,7 +62,7 @@ func (x *explainer) likelihood(checker string, violated time.Duration) (*Likelih
 	return l, nil
 }
 
-// steepest is where counts rise most, 0 where they never do.
+// steepest returns the index at which counts rise most, or 0 if they never rise.
 func steepest(counts []int) (at int) {
 	best := 0
 	for i := 1; i < len(counts); i++ {
@@ -73,7 +73,7 @@ func steepest(counts []int) (at int) {
 	return at
 }
 
-// Share is P(fail) at a moment.
+// Share returns the fraction of the reruns from At[i] that fail.
 func (l *Likelihood) Share(i int) float64 { return float64(l.Failed[i]) / float64(l.Tries) }
 
 func (l *Likelihood) String() string {

@@ -8,18 +8,18 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// moments is how many instants one run is looked at, in search of the first wrong one.
-const moments = 256
+// samplesPerRun limits the samples that one rerun adds in the search for the first wrong step.
+const samplesPerRun = 256
 
-// narrow finds the step after which the checker would first have complained, where it looks at samples alone: samples are
-// taken behind every step in question, which changes nothing that any host sees. It gives -1 where there is none, as for
-// what never came.
-func (x *explainer) narrow(r *Report, s *subject, t *trace) (int32, error) {
+// findWrongStep returns the step in which the violation happened, or -1 if there is none, as for an omission. If the
+// checker found it in a state sample, it reruns with more samples, ever closer to the step. Samples do not affect
+// hosts.
+func (x *explainer) findWrongStep(r *Report, s *subject, t *trace) (int32, error) {
 	if s.symptom == results.Shortfall {
-		return -1, nil // too few did: a share has no first step
+		return -1, nil // no single step is at fault
 	}
 	if s.event != nil {
-		i := t.at(*s.event, s.hosts)
+		i := t.findStep(*s.event, s.hosts)
 		if i >= 0 && len(s.hosts) == 0 { // a checker without properties names only the event
 			s.hosts = []sim.HostID{sim.HostID(t.steps[i].host)}
 		}
@@ -35,31 +35,31 @@ func (x *explainer) narrow(r *Report, s *subject, t *trace) (int32, error) {
 			low = at
 		}
 	}
-	var wrong []int32 // steps in question, by instant
+	var wrong []int32 // candidate steps, in order of time
 	for i := range t.steps {
 		if p := &t.steps[i]; p.changed && p.at >= int64(low) && p.at < int64(high) {
 			wrong = append(wrong, int32(i))
 		}
 	}
 	for len(wrong) > 0 {
-		stride := (len(wrong) + moments - 1) / moments
+		stride := (len(wrong) + samplesPerRun - 1) / samplesPerRun
 		samples := slices.Clone(x.plan.Plan.Samples)
 		for i := stride - 1; i < len(wrong); i += stride {
 			samples = append(samples, time.Duration(t.steps[wrong[i]].at)+1)
 		}
 		slices.Sort(samples)
 		x.opts.Say("running again with more samples")
-		o, err := x.again(nil, slices.Compact(samples), nil)
+		o, err := x.rerun(nil, slices.Compact(samples), nil)
 		if err != nil {
 			return -1, err
 		}
 		v := x.earliest(&o.Record)
 		if v == nil || time.Duration(v.At) > s.at || time.Duration(v.At) == s.at && (end || stride == 1) && !r.narrowed {
-			return -1, nil // what is missing, rather than what is wrong
+			return -1, nil // an omission, not a wrong step
 		}
 		at := time.Duration(v.At)
 		if at < s.at {
-			s2 := read(v)
+			s2 := subjectOf(v)
 			s2.resolve(t, x.view)
 			*s, r.narrowed, r.Verdict = *s2, true, *v
 		}
@@ -76,15 +76,16 @@ func (x *explainer) narrow(r *Report, s *subject, t *trace) (int32, error) {
 					w = wrong[i]
 				}
 			}
-			return w, x.difference(r, s, t, w)
+			return w, x.findDivergence(r, s, t, w)
 		}
 		wrong = wrong[max(0, last-stride+1) : last+1]
 	}
 	return -1, nil
 }
 
-// at finds the step of a key, at one of these hosts where they are known.
-func (t *trace) at(k sim.Key, hosts []sim.HostID) int32 {
+// findStep returns the step with a key, or -1. For an event of the world it must be at one of the hosts, if any are
+// given.
+func (t *trace) findStep(k sim.Key, hosts []sim.HostID) int32 {
 	src := int64(k.Src) << 32
 	if k.Src != 0 {
 		src |= int64(k.N)

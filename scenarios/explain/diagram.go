@@ -12,37 +12,37 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Measures of the diagram, in its own pixels.
+// Dimensions of the diagram, in SVG units.
 const (
 	diagramWidth = 1120
 	firstLane    = 150
 	laneWidth    = 84
-	mostLanes    = 6
+	maxLanes     = 6
 	lineHeight   = 17
 	headHeight   = 48
 )
 
-// laneRow is one row: an event of the story, or the begin or the end of a fault.
+// laneRow is one row of the diagram: a line of the story, or the start or end of a fault.
 type laneRow struct {
 	at    time.Duration
-	line  *Line // nil of a fault
-	n     int   // of the story, from 1
+	line  *Line // nil for a fault
+	n     int   // number of the line in the story, from 1
 	fault int
 	end   bool
 	text  []string
 	y     int // of its first line of text
 }
 
-// Lanes draws the story: one lane a host, time downwards, an arrow for each packet, fault windows shaded, the first wrong
-// step and the violation marked. Every event has a row of its own and its text stands in a column beside the lanes, so
-// that no two labels can meet.
+// Lanes draws the story as an SVG sequence diagram: a lane per host, time downwards, an arrow per packet, fault windows
+// shaded, and the first wrong step and the violation marked. Each event has its own row, with its text in a column
+// beside the lanes, so labels never overlap.
 func (r *Report) Lanes() string {
 	hosts := r.lanes()
 	rows := r.rows()
 	textX := firstLane + laneWidth*max(0, len(hosts)-1) + 64
 	y := headHeight + 28
 	for i := range rows {
-		rows[i].text = results.Wrap("", "", rows[i].say(r), (diagramWidth-textX-8)/8)
+		rows[i].text = results.Wrap("", "", rows[i].label(r), (diagramWidth-textX-8)/8)
 		rows[i].y = y
 		y += lineHeight*len(rows[i].text) + 17
 	}
@@ -65,7 +65,7 @@ func (r *Report) Lanes() string {
 	}
 	for _, h := range hosts {
 		colour := "var(--ink)"
-		if slices.Contains(r.liars, h) {
+		if slices.Contains(r.byzantine, h) {
 			colour = "var(--byzantine)"
 			fmt.Fprintf(&b, `<text x="%d" y="%d" text-anchor="middle" font-size="11" fill="%s">Byzantine</text>`, x(h), headHeight-6, colour)
 		}
@@ -79,11 +79,11 @@ func (r *Report) Lanes() string {
 	return b.String()
 }
 
-// lanes are the hosts of the story in the order in which they come, as many as are readable: beyond, those where nothing
-// went wrong are told in the text alone.
+// lanes returns at most maxLanes hosts of the story, in order of appearance. Hosts at which something went wrong take
+// precedence; hosts that do not fit appear only in the text.
 func (r *Report) lanes() (hosts []sim.HostID) {
 	add := func(h sim.HostID) {
-		if len(hosts) < mostLanes && !slices.Contains(hosts, h) {
+		if len(hosts) < maxLanes && !slices.Contains(hosts, h) {
 			hosts = append(hosts, h)
 		}
 	}
@@ -120,7 +120,7 @@ func (r *Report) rows() (rows []laneRow) {
 	return rows
 }
 
-func (w *laneRow) say(r *Report) string {
+func (w *laneRow) label(r *Report) string {
 	if w.line == nil {
 		f := r.faults[w.fault]
 		if w.end {
@@ -141,7 +141,7 @@ func (w *laneRow) draw(b *strings.Builder, x func(sim.HostID) int, hosts []sim.H
 		colour = "var(--quiet)"
 	} else if w.line.Wrong || w.line.End {
 		colour, weight = "var(--wrong)", "600"
-	} else if w.line.lie != "" {
+	} else if w.line.byzantine != "" {
 		colour, weight = "var(--byzantine)", "600"
 	}
 	for i, line := range w.text {
@@ -164,7 +164,7 @@ func (w *laneRow) draw(b *strings.Builder, x func(sim.HostID) int, hosts []sim.H
 		}
 	}
 	fill := "var(--way)"
-	if w.line.lie != "" {
+	if w.line.byzantine != "" {
 		fill = "var(--byzantine)"
 		fmt.Fprintf(b, `<path d="M%d %d l15 15 l-15 15 l-15 -15 z" fill="%s"/>`, to, w.y-15, fill)
 	}

@@ -12,20 +12,20 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// What is left in the folder beside the finds.
+// The files in the output folder, beside the findings.
 const (
 	JUnitName   = "junit.xml"
 	SummaryName = "summary.md"
-	QualityName = "gl-code-quality-report.json" // as GitLab's own jobs call it
+	QualityName = "gl-code-quality-report.json" // the name that GitLab's own jobs use
 )
 
-// Write leaves JUnit, the summary and GitLab's report in a folder.
+// Write writes the JUnit file, the summary and GitLab's report to a folder.
 func (r *Report) Write(dir string) error {
 	var b bytes.Buffer
 	if err := results.WriteSuites(&b, r.suites()); err != nil {
 		return err
 	}
-	quality, err := r.quality()
+	quality, err := r.codeQuality()
 	if err != nil {
 		return err
 	}
@@ -36,7 +36,7 @@ func (r *Report) Write(dir string) error {
 	)
 }
 
-// Text is the end of it for people who read a terminal; finds were told before.
+// Text formats the totals for a terminal. Findings are printed earlier, as they occur.
 func (r *Report) Text() string {
 	var b strings.Builder
 	for _, list := range [][]Trial{r.Plans, r.Scenarios} {
@@ -98,7 +98,7 @@ func (r *Report) unfinished() string {
 	return strings.Join(what, ", ") + ": " + strings.Join(slices.Compact(reasons), "; ")
 }
 
-// SweepText says in a sentence what the sweep came to.
+// SweepText summarizes the sweep in a sentence.
 func (r *Report) SweepText() string {
 	text := fmt.Sprintf("%s: %s; %s coverage features", plural.Count(r.Sweep.Runs, "run"), r.Sweep.TallyText(), results.Integer(r.Sweep.Features))
 	if r.Sweep.Runs == 0 {
@@ -113,12 +113,12 @@ func (r *Report) SweepText() string {
 	return text
 }
 
-// phaseText says in a sentence what a list of runs came to.
+// phaseText summarizes the outcomes of runs in a sentence.
 func phaseText(list []Trial) string {
 	tally := map[string]int{}
 	var parts []string
 	for i := range list {
-		tally[list[i].word()]++
+		tally[list[i].label()]++
 	}
 	for _, w := range []string{"as expected", "known", "vacuous", "unknown", "invalid", "fail", wordCut} {
 		if n := tally[w]; n > 0 {
@@ -133,8 +133,8 @@ func phaseText(list []Trial) string {
 
 const wordCut = "unfinished"
 
-// word is what a run came to.
-func (run *Trial) word() string {
+// label returns a run's outcome as reports show it.
+func (run *Trial) label() string {
 	switch {
 	case run.Outcome == results.Pass:
 		return "as expected"

@@ -10,15 +10,15 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
-// Fate is what became of an entry of known failures.
+// Fate is the status of a known failure after all runs.
 type Fate struct {
 	Known   *Known
 	Expired bool
-	Failed  int // runs that failed as it says
-	Passed  int // runs of which it speaks that did not
+	Failed  int // covered runs that failed this way
+	Passed  int // covered runs that did not
 }
 
-// Stale tells whether it can go: what it speaks of was tried and did not fail.
+// Stale reports whether the entry can be removed: it covered some runs, and none failed this way.
 func (f *Fate) Stale() bool { return f.Failed == 0 && f.Passed > 0 }
 
 func (f *Fate) String() string {
@@ -47,7 +47,7 @@ func (r *runner) excusedOnce(kind search.Kind, scenario string, seed uint64) str
 }
 
 func (r *runner) matchingEntry(kind search.Kind, scenario string, seed uint64, expired bool) string {
-	for _, f := range r.fates {
+	for _, f := range r.known {
 		if k := f.Known; f.Expired == expired && k.matches(kind) && k.covers(scenario, seed) {
 			return fmt.Sprintf("known until %s: %s (%s:%d)", k.Expiry.Format(time.DateOnly), k.Reason, k.File, k.Line)
 		}
@@ -55,15 +55,15 @@ func (r *runner) matchingEntry(kind search.Kind, scenario string, seed uint64, e
 	return ""
 }
 
-// tried counts a run for each entry that covers it, as failed or passed. A run that was cut short cannot pass.
-func (r *runner) tried(kinds []search.Kind, rec *results.Record, scenario string, seed uint64) {
-	for i := range r.fates {
-		switch k := r.fates[i].Known; {
+// countForKnown counts a run for each entry that covers it, as failed or passed. A run that was cut short cannot pass.
+func (r *runner) countForKnown(kinds []search.Kind, rec *results.Record, scenario string, seed uint64) {
+	for i := range r.known {
+		switch k := r.known[i].Known; {
 		case !k.covers(scenario, seed):
 		case slices.ContainsFunc(kinds, k.matches):
-			r.fates[i].Failed++
+			r.known[i].Failed++
 		case rec.Cut == "":
-			r.fates[i].Passed++
+			r.known[i].Passed++
 		}
 	}
 }

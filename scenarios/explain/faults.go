@@ -10,33 +10,33 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// downs tells which hosts of the story went down, and came back, within it.
-func (w *teller) downs() {
+// addCrashes adds the crashes and restarts of the story's hosts during the story.
+func (w *storyBuilder) addCrashes() {
 	begin, n := w.begin(), 0
 	for _, m := range w.t.marks {
-		if (m.what != crashed && m.what != booted) || m.at < begin || m.at > w.until() || !slices.Contains(w.hosts, m.host) {
+		if (m.what != markCrash && m.what != markBoot) || m.at < begin || m.at > w.until() || !slices.Contains(w.hosts, m.host) {
 			continue
 		}
 		if n++; n > 4 {
 			return
 		}
 		text := "goes down: " + m.text
-		if m.what == booted {
+		if m.what == markBoot {
 			text = fmt.Sprintf("restarts (boot %d)", m.n)
 		}
 		w.add(Line{At: m.at, Host: m.host, Text: text, step: m.step, rank: 1})
 	}
 }
 
-// until is when the story is over: a request that was late is so at its deadline.
-func (w *teller) until() time.Duration {
-	if w.s.late != nil {
-		return w.s.late.deadline
+// until returns the end of the story. For a slow write that is its deadline.
+func (w *storyBuilder) until() time.Duration {
+	if w.s.slowWrite != nil {
+		return w.s.slowWrite.deadline
 	}
 	return w.s.at
 }
 
-func (w *teller) begin() time.Duration {
+func (w *storyBuilder) begin() time.Duration {
 	begin := w.s.at
 	for i := range w.lines {
 		begin = min(begin, w.lines[i].At)
@@ -44,8 +44,8 @@ func (w *teller) begin() time.Duration {
 	return begin
 }
 
-// faults are the windows that did something while the story went on, and concern its hosts.
-func (w *teller) faults(r *Report) (out []window) {
+// faults returns up to four fault windows that had an effect, overlap the story and concern its hosts.
+func (w *storyBuilder) faults(r *Report) (out []faultWindow) {
 	begin := w.begin()
 	for i := range w.x.rec.Faults {
 		f := &w.x.rec.Faults[i]
@@ -66,7 +66,7 @@ func (w *teller) faults(r *Report) (out []window) {
 			concerns = concerns || slices.ContainsFunc(w.hosts, set.Has)
 		}
 		if concerns || all {
-			out = append(out, window{f.Kind, a, b, clip(strings.Join(args, ", "), 60)})
+			out = append(out, faultWindow{f.Kind, a, b, clip(strings.Join(args, ", "), 60)})
 		}
 	}
 	return out

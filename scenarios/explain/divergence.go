@@ -18,42 +18,42 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Differ is the first moment at which two honest hosts that hold the same operations showed different states, or one
-// showed another than its operations mean.
+// Differ is the first time at which two honest hosts with the same operations showed different states, or at which a
+// host's state did not match its operations.
 type Differ struct {
 	At     time.Duration
-	A, B   sim.HostID // B is 0 where no other host of the same operations showed another
-	How    string     // both states' difference
-	Orders []string   // in which order each came to hold the operations on what differs
+	A, B   sim.HostID // B is 0 if no host with the same operations showed another state
+	How    string     // the difference between the states
+	Orders []string   // the order in which each host applied the operations on the differing element
 }
 
-// pairs looks at hosts right behind the steps that changed them, for two that hold the same operations, whenever each does,
-// and show different states.
-type pairs struct {
-	who   map[time.Duration][]sim.HostID // that changed, by the sample behind
+// stateComparer samples hosts right after the steps that changed them. It looks for two that had the same operations,
+// at any time each, and different states.
+type stateComparer struct {
+	who   map[time.Duration][]sim.HostID // the hosts that changed, by the time of the following sample
 	space string
-	seen  map[[32]byte]held
+	seen  map[[32]byte]firstState
 	found *Differ
-	about place
+	about stateLocation
 }
 
-// place is what differs: an element, and a property where it is one.
-type place struct {
+// stateLocation is the element in which two states differ, and its property if the difference is in one.
+type stateLocation struct {
 	element []byte
 	prop    string
 }
 
-// held is what the first host of a set showed.
-type held struct {
+// firstState is the state of the first host that had a given set of operations.
+type firstState struct {
 	host  sim.HostID
 	state []byte
 }
 
-func (l *pairs) Name() string                { return "pairs" }
-func (l *pairs) Wants() sim.Kinds            { return 0 }
-func (l *pairs) Observe(*sim.Event)          {}
-func (l *pairs) Verdict(sim.End) sim.Verdict { return sim.Verdict{} }
-func (l *pairs) Sample(at time.Duration, v sim.View) {
+func (l *stateComparer) Name() string                { return "pairs" }
+func (l *stateComparer) Wants() sim.Kinds            { return 0 }
+func (l *stateComparer) Observe(*sim.Event)          {}
+func (l *stateComparer) Verdict(sim.End) sim.Verdict { return sim.Verdict{} }
+func (l *stateComparer) Sample(at time.Duration, v sim.View) {
 	for _, h := range l.who[at] {
 		if l.found != nil || v.Liar(h) || !v.Up(h) {
 			continue
@@ -66,15 +66,15 @@ func (l *pairs) Sample(at time.Duration, v sim.View) {
 	}
 }
 
-func (l *pairs) compare(at time.Duration, h sim.HostID, v sim.View, space string) {
+func (l *stateComparer) compare(at time.Duration, h sim.HostID, v sim.View, space string) {
 	state := bytes.Clone(v.Inspect(h, step.InspectState+" "+space))
 	hash := sha256.New()
-	hash.Write(v.Inspect(h, step.InspectVersion)) // kernels of another schema show another state
+	hash.Write(v.Inspect(h, step.InspectVersion)) // releases with another schema have another state
 	hash.Write(v.Inspect(h, step.InspectOps+" "+space))
 	set := [32]byte(hash.Sum(nil))
 	was, known := l.seen[set]
 	if !known {
-		l.seen[set] = held{h, state}
+		l.seen[set] = firstState{h, state}
 		return
 	}
 	if how, about := stateDiffers(was.state, state); how != "" {
@@ -83,17 +83,17 @@ func (l *pairs) compare(at time.Duration, h sim.HostID, v sim.View, space string
 	}
 }
 
-// How many steps that changed a host are looked at for a pair, before and behind the first wrong one.
-const pairsBefore, pairsBehind = 300, 1500
+// The number of state-changing steps that are compared before and after the first wrong one.
+const compareBefore, compareAfter = 300, 1500
 
-// difference looks for the first two honest states that should have been equal, and for the operations that touch what
-// differs.
-func (x *explainer) difference(r *Report, s *subject, t *trace, wrong int32) error {
+// findDivergence looks for the first two honest states that should have been equal, and for the operations that affect
+// the difference.
+func (x *explainer) findDivergence(r *Report, s *subject, t *trace, wrong int32) error {
 	if s.symptom != results.Diverged {
 		x.followStep(s, t, wrong)
 		return nil
 	}
-	l := &pairs{who: map[time.Duration][]sim.HostID{}, space: s.space, seen: map[[32]byte]held{}}
+	l := &stateComparer{who: map[time.Duration][]sim.HostID{}, space: s.space, seen: map[[32]byte]firstState{}}
 	var changed []int32
 	middle := 0
 	for i := range t.steps {
@@ -105,14 +105,14 @@ func (x *explainer) difference(r *Report, s *subject, t *trace, wrong int32) err
 		}
 	}
 	samples := slices.Clone(x.plan.Plan.Samples)
-	for _, i := range changed[max(0, middle-pairsBefore):min(len(changed), middle+pairsBehind)] {
+	for _, i := range changed[max(0, middle-compareBefore):min(len(changed), middle+compareAfter)] {
 		at := time.Duration(t.steps[i].at) + 1
 		samples = append(samples, at)
 		l.who[at] = append(l.who[at], sim.HostID(t.steps[i].host))
 	}
 	slices.Sort(samples)
 	x.opts.Say("comparing states after each step")
-	if _, err := x.again(l, slices.Compact(samples), nil); err != nil {
+	if _, err := x.rerun(l, slices.Compact(samples), nil); err != nil {
 		return err
 	}
 	if r.Differ = l.found; l.found == nil {
@@ -120,12 +120,12 @@ func (x *explainer) difference(r *Report, s *subject, t *trace, wrong int32) err
 	}
 	x.followStep(s, t, wrong)
 	if l.found != nil {
-		x.touching(r, t, l.about)
+		x.addApplyOrders(r, t, l.about)
 	}
 	return nil
 }
 
-// followStep follows what came to be held at the first wrong step, where the verdict names no operation.
+// followStep follows the operations that were applied in the first wrong step, if the violation names none.
 func (x *explainer) followStep(s *subject, t *trace, wrong int32) {
 	if len(s.ops) > 0 {
 		return
@@ -137,11 +137,11 @@ func (x *explainer) followStep(s *subject, t *trace, wrong int32) {
 	}
 }
 
-// touching tells in which order the two hosts came to hold the operations that touch what differs.
-func (x *explainer) touching(r *Report, t *trace, p place) {
+// addApplyOrders reports the order in which the two hosts applied the operations on the differing element.
+func (x *explainer) addApplyOrders(r *Report, t *trace, p stateLocation) {
 	store := op.NewStore(16 << 20)
 	touches := func(id op.ID) bool {
-		o, err := store.Open(t.written[id].bytes)
+		o, err := store.Open(t.authored[id].bytes)
 		return err == nil && slices.ContainsFunc(o.Mutations, func(m op.Mutation) bool {
 			return bytes.Equal(m.Element[:], p.element) && (p.prop == "" || m.Prop == p.prop)
 		})
@@ -170,8 +170,8 @@ func (x *explainer) touching(r *Report, t *trace, p place) {
 	}
 }
 
-// stateDiffers tells the first difference of two states in one line, and where it is; nothing where they are equal.
-func stateDiffers(a, b []byte) (how string, p place) {
+// stateDiffers describes and locates the first difference between two states. It returns "" if they are equal.
+func stateDiffers(a, b []byte) (how string, p stateLocation) {
 	var x, y [][]cbor.RawMessage
 	if len(a) < 2 || len(b) < 2 || cbor.Unmarshal(a[1:], &x) != nil || cbor.Unmarshal(b[1:], &y) != nil {
 		return "", p
@@ -191,7 +191,7 @@ func stateDiffers(a, b []byte) (how string, p place) {
 				continue
 			}
 			_ = cbor.Unmarshal(x[i][0], &p.element)
-			prop, u, v := inner(x[i][f], y[i][f])
+			prop, u, v := differingProperty(x[i][f], y[i][f])
 			p.prop = prop
 			return fmt.Sprintf("element %s differs in %s: %s and %s", shortBytes(p.element), strings.TrimSpace(fields[f]+" "+prop), brief(u), brief(v)), p
 		}
@@ -199,8 +199,8 @@ func stateDiffers(a, b []byte) (how string, p place) {
 	return "", p
 }
 
-// inner goes down to the property that differs.
-func inner(a, b []byte) (string, []byte, []byte) {
+// differingProperty returns the first key in which two CBOR maps differ, with both values.
+func differingProperty(a, b []byte) (string, []byte, []byte) {
 	var x, y map[string]cbor.RawMessage
 	if cbor.Unmarshal(a, &x) != nil || cbor.Unmarshal(b, &y) != nil {
 		return "", a, b
@@ -220,7 +220,7 @@ func inner(a, b []byte) (string, []byte, []byte) {
 
 func shortBytes(b []byte) string { return hex.EncodeToString(b[:min(6, len(b))]) }
 
-// brief is a value for people.
+// brief formats a CBOR value in at most 60 characters.
 func brief(b []byte) string {
 	if len(b) == 0 {
 		return "nothing"

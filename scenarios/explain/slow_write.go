@@ -1,0 +1,81 @@
+package explain
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// slowWrite is the request that illustrates a shortfall: it did not become durable in time.
+type slowWrite struct {
+	clientRequest
+	due      time.Duration // time allowed after its acceptance; 0 is until the end of the run
+	deadline time.Duration
+}
+
+// pickSlowWrite chooses the request that illustrates a shortfall. It prefers, in this order: one that counts towards
+// the share, one that never became durable, one whose host no fault affected, the slowest, and the earliest.
+func (s *subject) pickSlowWrite(t *trace, x *explainer) {
+	due := s.within
+	type candidate struct {
+		slowWrite
+		rank int
+	}
+	var all []candidate
+	for _, a := range t.requests {
+		c := candidate{slowWrite: slowWrite{clientRequest: a, due: due, deadline: s.at}}
+		if due > 0 {
+			c.deadline = a.accepted + due
+		}
+		if a.accepted == 0 || x.view.Liar(a.host) || a.durable > 0 && a.durable <= c.deadline || c.deadline > s.at {
+			continue
+		}
+		disturbed := func(h sim.HostID) bool {
+			return slices.ContainsFunc(x.rec.Faults, func(f results.Fault) bool {
+				return time.Duration(f.Begin) <= c.deadline && time.Duration(f.End) >= a.accepted && affects(&f, h)
+			})
+		}
+		if s.faultFree && disturbed(0) {
+			c.rank += 4
+		}
+		if a.durable > 0 {
+			c.rank += 2
+		}
+		if disturbed(a.host) {
+			c.rank++
+		}
+		all = append(all, c)
+	}
+	if len(all) == 0 {
+		return
+	}
+	best := slices.MinFunc(all, func(a, b candidate) int {
+		return cmp.Or(cmp.Compare(a.rank, b.rank), cmp.Compare(b.latency(), a.latency()), cmp.Compare(a.accepted, b.accepted))
+	})
+	s.slowWrite = &best.slowWrite
+	s.requestHost, s.request, s.watch = best.host, best.id, best.host
+	s.follow(best.op, "", t, x.view)
+}
+
+// latency returns how long the request took to become durable, or 0 if it never did.
+func (l *slowWrite) latency() time.Duration { return max(0, l.durable-l.accepted) }
+
+// affects reports whether a fault applies to a host. Host 0 stands for any host, and a fault that names no hosts
+// applies to all.
+func affects(f *results.Fault, h sim.HostID) bool {
+	all := true
+	for _, arg := range f.Args {
+		set, err := netsim.ParseHosts(arg.Value)
+		if err != nil || arg.Name != "hosts" && arg.Name != "from" && arg.Name != "to" {
+			continue
+		}
+		if all = false; h == 0 || set.Has(h) {
+			return true
+		}
+	}
+	return all
+}

@@ -13,8 +13,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
-// TestPlantedBugs: of planted bugs that different checkers catch, the story is short, names the host and the operation, and
-// marks the step in which the planted code ran.
+// TestPlantedBugs explains mutants that different checkers catch. Each story must be short, name the host and the
+// operation, and mark the step in which the mutated code ran.
 func TestPlantedBugs(t *testing.T) {
 	for _, c := range rotation.Share(t, 7, []struct {
 		name, checker, wrong string
@@ -51,7 +51,7 @@ func TestPlantedBugs(t *testing.T) {
 	}
 }
 
-// explained builds the command with a bug in it and lets it explain the run that shows the bug.
+// explained builds the command with a mutant and returns its explanation of the run that catches it.
 func explained(t *testing.T, name string, seed int) string {
 	t.Helper()
 	root, err := filepath.Abs("../..")

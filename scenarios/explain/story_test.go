@@ -18,7 +18,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// planted is a node with a bug: it is deaf to operations, or falls over them, from its second on; or it gives no receipts.
+// planted is a node with a bug. After 1.2 s it ignores operations (deaf) or panics on them (fragile); or it never sends
+// receipts (mute).
 type planted struct {
 	sim.Process
 	bug string
@@ -59,7 +60,7 @@ func small(t *testing.T) func(scenarios.Settings) (*scenarios.Outcome, error) {
 	}
 }
 
-// plant seats the bug.
+// plant returns settings that put the bug on host 3, or on all hosts if it is mute.
 func plant(bug string) scenarios.Settings {
 	return scenarios.Settings{Seat: func(h sim.HostID, s sim.Seat) sim.Seat {
 		if h == 3 && bug != "" || bug == "mute" {
@@ -70,7 +71,7 @@ func plant(bug string) scenarios.Settings {
 	}}
 }
 
-// mask hides what another wording of a frame or an operation would change.
+// mask hides the details that change with the encoding of frames and operations.
 func mask(text string) string {
 	text = regexp.MustCompile(`\b[0-9a-f]{12}\b`).ReplaceAllString(text, "ID")
 	text = regexp.MustCompile(`trace\s+size:[^)]*`).ReplaceAllString(text, "trace size: SIZE")
@@ -80,7 +81,7 @@ func mask(text string) string {
 	return regexp.MustCompile(`(\d\.\d\d)\d{4}s\b`).ReplaceAllString(text, "${1}s")
 }
 
-// TestTranscripts: what is told of bugs on host 3, word by word.
+// TestTranscripts compares the explanations of planted bugs with testdata/story.
 func TestTranscripts(t *testing.T) {
 	datadriven.RunTest(t, "testdata/story", func(t *testing.T, d *datadriven.TestData) string {
 		opts := Options{Tries: 2}
@@ -106,7 +107,7 @@ func TestTranscripts(t *testing.T) {
 	})
 }
 
-// TestTwice: the same run is told the same, in text and as a page, whoever runs it beside.
+// TestTwice checks that the text and the page do not depend on the number of jobs.
 func TestTwice(t *testing.T) {
 	tell := func(jobs int) (string, string) {
 		r, err := Run(small(t), Options{Set: plant("deaf"), Moments: 3, Tries: 2, Jobs: jobs, Without: "partition#1"})
@@ -133,7 +134,7 @@ func TestTwice(t *testing.T) {
 	}
 }
 
-// TestPick: of a share that was late, the request is told that says most: never durable, no fault near, the slowest, the first.
+// TestPick checks which request illustrates a shortfall: never durable, unaffected by faults, slowest, earliest.
 func TestPick(t *testing.T) {
 	const s = time.Second
 	cut := results.Fault{Begin: results.Seconds(20 * s), End: results.Seconds(30 * s), Args: []results.Setting{{Name: "hosts", Value: "2"}}}
@@ -161,13 +162,13 @@ func TestPick(t *testing.T) {
 	}
 }
 
-// honest is a world without hosts to look at.
+// honest is a view without hosts.
 type honest struct{ sim.View }
 
 func (honest) Liar(sim.HostID) bool { return false }
 func (honest) Hosts() int           { return 0 }
 
-// TestBlame: the host is named that was furthest when time was up, and what it waited for longest; none that is excused.
+// TestBlame checks that the unexcused host that got furthest is blamed, with the stage for which it waited longest.
 func TestBlame(t *testing.T) {
 	at := func(excuse string, ms ...time.Duration) (f receiptRequest) {
 		f.excuse = excuse

@@ -6,8 +6,8 @@ import "slices"
 // delta debugging (Zeller and Hildebrandt 2002, ddmin); it tries subsets while they are large, and complements after
 // that. If the test is monotone, no single element can be removed from the result.
 //
-// first is given parts to try, each shorter than the last that held, and gives the place of the first that holds, or -1; ok is
-// false once there is no budget left, and the least part so far is the result.
+// first receives subsets, each smaller than the last that held, and returns the index of the first that holds, or -1.
+// ok is false once the budget is used up; the result is then the smallest subset so far.
 func minimize(n int, first func(parts [][]int) (held int, ok bool)) []int {
 	cur := make([]int, n)
 	for i := range cur {

@@ -7,7 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
-// TestShrinkKeepsServers: without signaling or relays any kernel fails, so that a plan cut down to that would show nothing.
+// TestShrinkKeepsServers checks that signaling services and relays stay, because a correct node fails without them too.
 func TestShrinkKeepsServers(t *testing.T) {
 	scenario, _ := scenarios.Find("nat-hell")
 	p, err := scenarios.NewPlan(scenario, scenarios.Settings{Seed: 1, Nodes: 20})

@@ -16,11 +16,12 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// TestMinimizeLaws: of a monotone test, what is left passes it, no single element of it can go, and it is a part of what there was.
+// TestMinimizeLaws checks that for a monotone test the result is a subset that passes it, and from which no single
+// element can be removed.
 func TestMinimizeLaws(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		n := rapid.IntRange(0, 40).Draw(t, "n")
-		var needs [][]int // any of which is enough
+		var needs [][]int // any one of these sets suffices
 		for range rapid.IntRange(1, 3).Draw(t, "causes") {
 			need := []int{}
 			if n > 0 {
@@ -57,8 +58,7 @@ func TestMinimizeLaws(t *testing.T) {
 	})
 }
 
-// TestShrinkerMinimizes: where no large part of a plan fails by itself, smaller parts are left out, until nothing can go or the
-// runs are spent.
+// TestShrinkerMinimizes checks that ever smaller parts are removed, until the plan is minimal or the budget is used up.
 func TestShrinkerMinimizes(t *testing.T) {
 	need := []sim.HostID{4, 18, 30}
 	for _, c := range []struct {
@@ -80,7 +80,7 @@ func TestShrinkerMinimizes(t *testing.T) {
 	}
 }
 
-// TestExcused: what is left of a plan asks for a share of durable requests only where that is what fails.
+// TestExcused checks that a shrunk plan requires a share of durable requests only if that is what fails.
 func TestExcused(t *testing.T) {
 	for symptom, want := range map[results.Symptom]float64{results.Shortfall: 0.8, results.Missing: noShare, results.Incorrect: noShare} {
 		s := &shrinker{violation: results.Violation{Symptom: symptom}, cur: &scenarios.PlanFile{Scenario: scenarios.Scenario{Durable: 0.8}}}
@@ -135,8 +135,8 @@ func planted(t *testing.T, scenario string, changes map[string]string) (*scenari
 	return p, scenarios.Settings{Seat: set.Seat}
 }
 
-// TestShrinkPlanted: a bug is cut down to the host that has it, who is the same however many runs are side by side, and the
-// plan that is left is a file that fails as it did, and passes without the bug.
+// TestShrinkPlanted checks that a plan shrinks to the buggy host for any number of jobs, and that the resulting file
+// fails in the same way with the bug and passes without it.
 func TestShrinkPlanted(t *testing.T) {
 	p, base := planted(t, "crash-storm", nil)
 	var texts []string
@@ -179,7 +179,7 @@ func TestShrinkPlanted(t *testing.T) {
 	}
 }
 
-// restless is a node with a bug by which it knows of no rights, and has something to do every microsecond.
+// restless is a buggy node that reports no rights and sets a timer every microsecond.
 type restless struct{ sim.Process }
 
 func (r restless) Step(now step.Now, in step.Input, out *step.Effects) {
@@ -200,8 +200,8 @@ func (r restless) Inspect(query string) []byte {
 	return r.Process.Inspect(query)
 }
 
-// TestShrinkRunaway: of a run that failed and had to be cut no try is as long, and the plan that is left ends by itself: it fails with
-// the bug, and passes without.
+// TestShrinkRunaway shrinks a failing run that had to be cut short. No try may be as long, and the shrunk plan must end
+// by itself, failing with the bug and passing without it.
 func TestShrinkRunaway(t *testing.T) {
 	const cut = 300_000
 	p, _ := planted(t, "calm-day", nil)
@@ -245,8 +245,8 @@ func TestShrinkRunaway(t *testing.T) {
 	}
 }
 
-// TestShrinkEndsEarly: a small budget and an interruption leave a plan that still fails; a run that passes, one that fails
-// otherwise than its record says, and a checker that is content are told apart from it.
+// TestShrinkEndsEarly checks that a small budget or an interruption leaves a plan that still fails. A passing run, a
+// passing checker and a failure other than the recorded one are errors.
 func TestShrinkEndsEarly(t *testing.T) {
 	p, base := planted(t, "calm-day", map[string]string{"duration": "5s", "operations": "20"})
 	s, err := Shrink(p, Shrinking{Base: base, Tries: 12, Jobs: 2})

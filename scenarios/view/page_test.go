@@ -14,9 +14,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// TestPage opens the page in Chromium, by testdata/page.mjs: it steps, searches, follows links, reads what a screen reader
-// would, and sees that nothing is asked of another host and nothing goes wrong in the console. The same browser then
-// checks the layout of the report.
+// TestPage drives the page in Chromium with testdata/page.mjs: it steps, searches, follows links, reads the
+// accessibility tree, and checks for external requests and console errors. The same browser then checks the layout of
+// the report.
 func TestPage(t *testing.T) {
 	if os.Getenv("BROWSER") == "off" {
 		t.Skip("BROWSER=off: the page is not opened in Chromium")
@@ -37,7 +37,7 @@ func TestPage(t *testing.T) {
 	s := httptest.NewServer(canary(t).Handler())
 	defer s.Close()
 	script := filepath.Join("testdata", "page.mjs")
-	if _, err := os.Stat(script); err != nil { // looked at here, so that go test sees when it changes
+	if _, err := os.Stat(script); err != nil { // so that the test cache notices when the script changes
 		t.Fatal(err)
 	}
 	cmd := exec.Command("node", script, library, s.URL, failingReport(t))

@@ -13,7 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
-// TestBadRequests: whatever is asked, the answer is a clear error in JSON.
+// TestBadRequests checks that each invalid request gets a clear error in JSON.
 func TestBadRequests(t *testing.T) {
 	v := canary(t)
 	key := ask[momentResponse](t, v, "/api/moment", "host", "3", "n", "20").Host.Event.Key
@@ -67,8 +67,8 @@ func TestBadRequests(t *testing.T) {
 	}
 }
 
-// TestServedToItself: only GET is answered, and only under the address itself; every answer forbids what comes from
-// elsewhere.
+// TestServedToItself checks that only GET requests to the server's own address are served, and that every response
+// forbids external content.
 func TestServedToItself(t *testing.T) {
 	v := canary(t)
 	for _, method := range []string{http.MethodHead, http.MethodPost, http.MethodPut, http.MethodDelete, http.MethodOptions, "MOVE"} {
@@ -109,7 +109,7 @@ func TestServedToItself(t *testing.T) {
 	}
 }
 
-// TestInterrupted: a run that is ended from outside opens no page, and one that cannot be begun says why.
+// TestInterrupted checks that an interrupted run opens no viewer, and that a run that cannot start returns its error.
 func TestInterrupted(t *testing.T) {
 	plan := stormy(t)
 	if _, err := Open("x", plan.Run, scenarios.Settings{Stop: func() string { return "interrupted" }}); err == nil {
@@ -121,13 +121,13 @@ func TestInterrupted(t *testing.T) {
 	}
 }
 
-// BenchmarkMoment asks for moments all over a run, with a host each, in no order: what a reader does who follows links.
+// BenchmarkMoment requests random times and hosts across a run, like a reader who follows links.
 func BenchmarkMoment(b *testing.B) {
 	v := canary(b)
 	moments(b, v, b.N)
 }
 
-// moments asks for so many and reports how long they took.
+// moments requests a number of moments and reports how long they took.
 func moments(b *testing.B, v *Viewer, n int) {
 	r := benchSeed
 	var took []time.Duration

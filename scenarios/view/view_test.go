@@ -18,7 +18,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// stormy is a small run with partitions, crashes that tear steps and lose disks, liars and old kernels.
+// stormy is a small run with partitions, crashes within steps, lost disks, Byzantine nodes and old releases.
 func stormy(t testing.TB) *scenarios.PlanFile {
 	t.Helper()
 	s, ok := scenarios.Find("all-at-once")
@@ -32,7 +32,7 @@ func stormy(t testing.TB) *scenarios.PlanFile {
 	return plan
 }
 
-// opened is the run that the tests look into, carried out once.
+// opened is the run that the tests inspect. It is executed once.
 var opened = sync.OnceValues(func() (*Viewer, error) {
 	s, _ := scenarios.Find("canary")
 	return Open("canary@1", func(set scenarios.Settings) (*scenarios.Outcome, error) {
@@ -56,7 +56,7 @@ func canary(t testing.TB) *Viewer {
 	return v
 }
 
-// get asks the handler as a browser on this machine does.
+// get calls the handler as a local browser does.
 func get(v *Viewer, path string, params ...string) (int, http.Header, string) {
 	q := url.Values{}
 	for i := 0; i < len(params); i += 2 {
@@ -80,8 +80,8 @@ func ask[T any](t testing.TB, v *Viewer, path string, params ...string) (out T) 
 	return out
 }
 
-// TestEveryHostAlone: each host of a stormy run, replayed alone to its last step, comes to the digest that the run had, and
-// is up at each of its inputs. Steps that were cut short and lives that ended are among them.
+// TestEveryHostAlone replays each host alone, including interrupted steps and restarts. It must be up at each input,
+// and end with the digest that it had in the run.
 func TestEveryHostAlone(t *testing.T) {
 	plan := stormy(t)
 	var world *sim.World
@@ -137,7 +137,7 @@ func TestEveryHostAlone(t *testing.T) {
 				}
 			}
 		}
-		// from the boot of its last life it is the same
+		// a replay from its last boot gives the same result
 		late := &hostReplay{host: h, player: sim.NewPlayer(v.stage.New(h)), index: v.index, n: k.boots[len(k.boots)-1] - 1}
 		if err := late.advance(k.n); err != nil {
 			t.Fatal(err)
@@ -156,7 +156,7 @@ func TestEveryHostAlone(t *testing.T) {
 	networks(t, v)
 }
 
-// networks holds the picture of the network at many instants, made from shots, to one made from all that happened before.
+// networks compares the network state that is restored from snapshots with one rebuilt from all entries, at many times.
 func networks(t *testing.T, v *Viewer) {
 	halves, downs := 0, 0
 	for i := range 40 {
@@ -187,7 +187,7 @@ func networks(t *testing.T, v *Viewer) {
 	}
 }
 
-// TestAsReplayUntil: a host at an event is, byte for byte, what replay --until prints of it.
+// TestAsReplayUntil checks that a host at an event is, byte for byte, what replay --until prints.
 func TestAsReplayUntil(t *testing.T) {
 	v := canary(t)
 	s, _ := scenarios.Find("canary")
@@ -223,7 +223,7 @@ func TestAsReplayUntil(t *testing.T) {
 	}
 }
 
-// TestBackAsForward: stepping back gives the bytes that stepping forward gave, also from the end and over the network.
+// TestBackAsForward checks that stepping back gives the same responses as stepping forward, for hosts and the network.
 func TestBackAsForward(t *testing.T) {
 	v := canary(t)
 	var there []string
@@ -253,7 +253,7 @@ func TestBackAsForward(t *testing.T) {
 	}
 }
 
-// TestWhatIsShown: the verdict leads to the moment and host that it names, where the host holds what the story tells.
+// TestWhatIsShown follows a verdict to its time and host, and checks that the host has the operation in question.
 func TestWhatIsShown(t *testing.T) {
 	v := canary(t)
 	run := ask[runResponse](t, v, "/api/run")
@@ -307,7 +307,7 @@ func TestWhatIsShown(t *testing.T) {
 	}
 }
 
-// TestSearch: what is found is what a trace of the run holds, page by page.
+// TestSearch compares the pages of search results with a trace of the run.
 func TestSearch(t *testing.T) {
 	v := canary(t)
 	tally := map[string]int{}

@@ -13,7 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
-// TestGitHub holds annotations to the escapes of GitHub's toolkit: % and line ends in all, : and , in properties too.
+// TestGitHub checks the escapes of GitHub's toolkit: % and line ends everywhere, and also : and , in properties.
 func TestGitHub(t *testing.T) {
 	for _, c := range []struct {
 		a    Annotation
@@ -28,7 +28,7 @@ func TestGitHub(t *testing.T) {
 	}
 }
 
-// report is one with something of everything.
+// report returns a report that uses every feature.
 func report(t *testing.T) *Report {
 	day := time.Date(2026, 3, 31, 0, 0, 0, 0, time.UTC)
 	known := func(line int, checker string) *Known {
@@ -51,7 +51,7 @@ func report(t *testing.T) *Report {
 	}
 }
 
-// TestQuality holds GitLab's report to what GitLab asks of each entry.
+// TestQuality checks the fields that GitLab requires of each entry.
 func TestQuality(t *testing.T) {
 	r := report(t)
 	b, err := r.codeQuality()
@@ -92,7 +92,7 @@ func TestQuality(t *testing.T) {
 	}
 }
 
-// TestMarkdown: the summary says what was done and what not, and its tables hold.
+// TestMarkdown checks that the summary lists finished and unfinished work, and that its tables are well formed.
 func TestMarkdown(t *testing.T) {
 	r := report(t)
 	text := r.Markdown()

@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// TestBudget: while nothing is found 85 % of the budget is searched, then 70 %, and what finds take is taken from their own
-// share; each is given half of what is left of that.
+// TestBudget checks that the search gets 85 % of the budget until there is a finding and 70 % after it, and that each
+// finding gets half of the remaining reserve.
 func TestBudget(t *testing.T) {
 	start := time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 	now := start
@@ -28,7 +28,7 @@ func TestBudget(t *testing.T) {
 		t.Errorf("the first find may take %v", share)
 	}
 	now = now.Add(40 * time.Second)
-	left(360 * time.Second) // it stands still
+	left(360 * time.Second) // the search clock is paused
 	if !b.investigating() || b.over() {
 		t.Error("the find is not at hand, or the search over")
 	}

@@ -19,7 +19,7 @@ import (
 
 const commit = "0123456789abcdef0123456789abcdef01234567"
 
-// broken is the canary without its expectation: a scenario that fails, by compute alone.
+// broken is the canary without its expectation, so it fails the compute checker alone.
 func broken(t *testing.T) Source {
 	t.Helper()
 	s, ok := scenarios.Find("canary")
@@ -36,7 +36,7 @@ func calm() Source {
 	return Source{"calm-day", s}
 }
 
-// options are those of a run of a second or two.
+// options returns options for a run of a second or two.
 func options(t *testing.T, list ...Source) Options {
 	return Options{Context: t.Context(), Commit: commit, Runs: 2, Nodes: 12, Out: filepath.Join(t.TempDir(), "out"), Scenarios: list, Own: true,
 		Today: time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC), Line: func(seed uint64, r search.Recipe) string {
@@ -61,7 +61,8 @@ func excuse(checker, expiry string) Known {
 	return Known{Scenario: "broken", Seeds: allSeeds(), Checker: checker, Reason: "liars collude", Expiry: day, File: "known.yaml", Line: 1}
 }
 
-// TestFind: a failure is told once, shrunk and explained, however many runs show it; two runs of one commit find the same.
+// TestFind checks that a failure is shrunk, explained and reported once, however many runs show it, and that the same
+// commit finds the same.
 func TestFind(t *testing.T) {
 	var plans []string
 	for _, jobs := range []int{1, 2} {
@@ -125,7 +126,7 @@ func TestFind(t *testing.T) {
 	}
 }
 
-// TestShortestFind: of runs that fail alike the shortest is the one that is told.
+// TestShortestFind checks that the shortest of the runs that fail alike is reported.
 func TestShortestFind(t *testing.T) {
 	kinds := []search.Kind{{Checker: "policy", Reason: "it is wrong"}}
 	var runs []Trial
@@ -156,8 +157,8 @@ func TestOtherFailuresUnmasked(t *testing.T) {
 	}
 }
 
-// TestRounds: what a scenario shows at other seeds alone is found, shrunk and told like what it shows at once; the rounds of
-// one commit are the same.
+// TestRounds checks that a failure that only other seeds show is found, shrunk and reported, and that the rounds follow
+// from the commit.
 func TestRounds(t *testing.T) {
 	o := options(t, broken(t), calm())
 	o.Own, o.Runs = false, 4
@@ -176,7 +177,7 @@ func TestRounds(t *testing.T) {
 		if len(r.Rounds) != 4 || len(r.Scenarios) != 2 || r.Sweep.Runs != 4 || len(r.Finds) != 1 || !r.Scenarios[0].Excused() {
 			t.Fatalf("%d runs in rounds, %d finds\n%s", len(r.Rounds), len(r.Finds), r.Text())
 		}
-		for i, run := range r.Rounds { // of the first round, the one that is ours
+		for i, run := range r.Rounds { // calm-day in the first round
 			if strings.Contains(run.Line, "--set kernel=2") != (i == 1) {
 				t.Errorf("run %d of the rounds: %s", i, run.Line)
 			}
@@ -196,7 +197,7 @@ func TestRounds(t *testing.T) {
 	}
 }
 
-// TestSimulatorPanics: a panic that no host owns is of the kind that the shrinker finds too.
+// TestSimulatorPanics checks that a panic of the simulator has the kind that the shrinker gives it.
 func TestSimulatorPanics(t *testing.T) {
 	rec, err := attempt(func(scenarios.Settings) (*scenarios.Outcome, error) { panic("oops") }, scenarios.Settings{})
 	if err != nil {
@@ -207,7 +208,7 @@ func TestSimulatorPanics(t *testing.T) {
 	}
 }
 
-// TestKnownFailures: a known one is skipped, an expired one is not, and one that passes is told.
+// TestKnownFailures checks that a known failure is skipped, an expired one fails, and one that passes is reported.
 func TestKnownFailures(t *testing.T) {
 	o := options(t, broken(t))
 	o.Runs, o.Known = 1, []Known{excuse("compute", "2026-01-01"), excuse("policy", "2026-12-31")}
@@ -238,7 +239,7 @@ func TestKnownFailures(t *testing.T) {
 	}
 }
 
-// TestGreen: kept plans are replayed and green; what an earlier ci left is taken away, what is another's is not.
+// TestGreen checks that the regression plans pass, and that an earlier ci's files are removed but other files are not.
 func TestGreen(t *testing.T) {
 	o := options(t, calm())
 	o.Runs = 1
@@ -268,7 +269,7 @@ func TestGreen(t *testing.T) {
 	}
 }
 
-// TestInterrupted: what was not done is unknown, not green, and all files are there.
+// TestInterrupted checks that unfinished work makes the outcome unknown, and that all files are still written.
 func TestInterrupted(t *testing.T) {
 	o := options(t, calm(), broken(t))
 	ctx, stop := context.WithCancel(t.Context())
@@ -287,7 +288,7 @@ func TestInterrupted(t *testing.T) {
 	}
 }
 
-// TestSeed: all draws follow from the commit, its abbreviations included.
+// TestSeed checks that the seed follows from the commit or any abbreviation of it.
 func TestSeed(t *testing.T) {
 	whole, err := Seed(commit)
 	short, err2 := Seed(strings.ToUpper(commit[:7]))

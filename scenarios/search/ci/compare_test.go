@@ -13,8 +13,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
-// TestChanges: an earlier build that differs in one comparison of rights is told apart by the one scenario that comes upon it,
-// shrunk to the request that shows it and explained, though all pass; and it fails nothing.
+// TestChanges compares with an earlier build that differs in one rights check. The one scenario that reaches it must be
+// shrunk to that request and explained, without failing the job.
 func TestChanges(t *testing.T) {
 	binary := filepath.Join(t.TempDir(), "before")
 	if _, err := search.Plant(t.Context(), filepath.Join("..", "..", "..", "checkers", "mutants", "rights-equals-untouchable.yaml"), binary); err != nil {
@@ -55,7 +55,7 @@ func TestChanges(t *testing.T) {
 	}
 }
 
-// TestForeignBuild: what an earlier build cannot carry out is told, and is no change.
+// TestForeignBuild checks that a run that the earlier build cannot execute is reported, but not as a change.
 func TestForeignBuild(t *testing.T) {
 	o := options(t, calm())
 	o.Runs = 1

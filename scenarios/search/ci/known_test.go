@@ -37,7 +37,7 @@ func readKnown(t *testing.T, text string) ([]Known, error) {
 	return list, err
 }
 
-// TestKnown: an entry is read as it is written, covers its seeds, and excuses up to its last day.
+// TestKnown checks that an entry is parsed as written, covers its seeds, and applies through its last day.
 func TestKnown(t *testing.T) {
 	list, err := readKnown(t, knownText)
 	if err != nil || len(list) != 2 {
@@ -66,7 +66,7 @@ func TestKnown(t *testing.T) {
 	}
 }
 
-// TestKnownMistakes: each is told with the file, the line, the field and what to write.
+// TestKnownMistakes checks that each error names the file, the line, the field and the fix.
 func TestKnownMistakes(t *testing.T) {
 	for _, c := range []struct{ old, new, want string }{
 		{"seeds: 1..50", "seeds: 50..1", `:3: seeds: "50..1" is not a range of seeds: write 7, 1..50 or all`},
@@ -120,7 +120,7 @@ func TestKnownProperty(t *testing.T) {
 	}
 }
 
-// FuzzKnown: no file makes the reader panic, and what it takes is whole.
+// FuzzKnown checks that the reader never panics, and accepts only complete entries.
 func FuzzKnown(f *testing.F) {
 	f.Add([]byte(knownText))
 	f.Add([]byte("[]"))

@@ -7,7 +7,7 @@ hosts: 1-6
 device: ""
 scenario:
   name: drawn
-  about: "Shrunk to what makes it fail: compute: host # was told by its user at # that it may compute for others, and says that it may not"
+  about: "Shrunk from a run that failed with compute: a host refused to compute although its user had consented"
   nodes: 16
   duration: 14s
   sample: 5s

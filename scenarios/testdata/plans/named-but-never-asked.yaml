@@ -7,7 +7,7 @@ hosts: 1-7,24
 device: cpu
 scenario:
   name: calm-day
-  about: "Shrunk to what makes it fail: delivery: operation #, authored at # by host #, never reached host #; it was due by #"
+  about: "Shrunk from a run that failed with delivery: an operation never reached a host"
   nodes: 60
   duration: 30s
   sample: 5s

@@ -6,7 +6,7 @@ hosts: 5,7-8
 device: cpu
 scenario:
   name: second-round
-  about: "Shrunk to what makes it fail: compute: task # of host # was not attended to: more workers were asked for # after it, and patience ends every #"
+  about: "Shrunk from a run that failed with compute: a requester asked more workers only after its timeout had passed"
   nodes: 24
   duration: 30s
   sample: 5s

@@ -6,7 +6,7 @@ hosts: 2-5
 device: cpu
 scenario:
   name: full-disk
-  about: "Shrunk to what makes it fail: durability: host # holds operation #, took nothing in since #, and has not written it to its disk by the end"
+  about: "Shrunk from a run that failed with durability: a host never wrote an operation that it has to its disk"
   nodes: 60
   duration: 30s
   sample: 5s

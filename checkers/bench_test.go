@@ -79,7 +79,7 @@ func (c *crowd) Inspect(h sim.HostID, q string) []byte {
 	return a
 }
 
-// set lacks some of the last 16 operations of n, by the bits of a number; these name nobody of each other.
+// set returns the first n operations without some of the last 16, chosen by a bit mask. Those 16 are concurrent.
 func (c *crowd) set(t *town, n, lacks int) *model.OpSet {
 	var ids [][]byte
 	for i, w := range t.ops[:n] {
@@ -93,7 +93,7 @@ func (c *crowd) set(t *town, n, lacks int) *model.OpSet {
 	return k
 }
 
-// BenchmarkThousandHosts is the judges' whole work in a run of 1,000 hosts and 1,000 operations with 15 samples.
+// BenchmarkThousandHosts measures all checkers on a run of 1,000 hosts and 1,000 operations with 15 samples.
 func BenchmarkThousandHosts(b *testing.B) {
 	const hosts, each, samples, authors = 1000, 334, 15, 66
 	groundTruth := &truth.Truth{Receipts: 2}

@@ -25,31 +25,31 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// candidate is a checker, and whether a run has what it judges.
+// candidate is a checker, and whether a run has its subject.
 type candidate struct {
 	sim.Checker
-	sits bool
+	applies bool
 }
 
-// candidates lists every checker. They share what they learn of operations; a new one is a package and a line here.
+// candidates lists every checker. They share one history. A new checker is a package and a line here.
 func candidates(t *Truth) []candidate {
-	b, overlay, index := model.NewHistory(t), membership.NewOverlay(t), truth.Index{Truth: t}
+	history, overlay, index := model.NewHistory(t), membership.NewOverlay(t), truth.Index{Truth: t}
 	return []candidate{
-		{convergence.New(b), true},
-		{authz.NewPolicy(b), true},
-		{authz.NewAgreement(b), true},
-		{authz.NewFraming(b), true},
-		{authz.NewEvidence(b), index.HasEquivocator()},
-		{confidentiality.New(b), slices.ContainsFunc(b.Spaces, (*model.Space).Sealed)},
-		{compute.New(b), true},
-		{delivery.New(b), true},
-		{durability.New(b), true},
-		{replication.NewLinearizability(b), index.HasBeacons()},
-		{replication.NewAvailability(b), index.HasBeacons() || t.Node.Shelf > 0},
+		{convergence.New(history), true},
+		{authz.NewPolicy(history), true},
+		{authz.NewAgreement(history), true},
+		{authz.NewFraming(history), true},
+		{authz.NewEvidence(history), index.HasEquivocator()},
+		{confidentiality.New(history), slices.ContainsFunc(history.Spaces, (*model.Space).Sealed)},
+		{compute.New(history), true},
+		{delivery.New(history), true},
+		{durability.New(history), true},
+		{replication.NewLinearizability(history), index.HasBeacons()},
+		{replication.NewAvailability(history), index.HasBeacons() || t.Node.Shelf > 0},
 		{overlay, index.ProtocolInUse(3)},
 		{membership.NewEclipse(overlay), index.ProtocolInUse(3) && t.Unvetted},
-		{broadcast.NewConservation(b), index.ProtocolInUse(3)},
-		{reconcile.New(b), index.ProtocolInUse(3)},
+		{broadcast.NewConservation(history), index.ProtocolInUse(3)},
+		{reconcile.New(history), index.ProtocolInUse(3)},
 		{resources.NewBounds(t), index.ProtocolInUse(3)},
 		{signaling.New(t), len(t.Signals.Services) > 0},
 	}
@@ -58,14 +58,14 @@ func candidates(t *Truth) []candidate {
 // All lists the checkers of one run.
 func All(t *Truth) (all []sim.Checker) {
 	for _, c := range candidates(t) {
-		if c.sits {
+		if c.applies {
 			all = append(all, c.Checker)
 		}
 	}
 	return all
 }
 
-// Names are those of all checkers that a run may have.
+// Names returns the names of all checkers that a run may have.
 func Names() (names []string) {
 	for _, c := range candidates(&Truth{}) {
 		names = append(names, c.Name())

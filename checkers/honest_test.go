@@ -19,23 +19,23 @@ func TestAnHonestDayPasses(t *testing.T) {
 			continue // nobody forks on such a day
 		}
 		if v.Outcome != sim.Pass || v.Checked == 0 || v.Why == "" {
-			t.Errorf("%s: %v, %d looked at: %s", name, v.Outcome, v.Checked, v.Why)
+			t.Errorf("%s: %v, %d checked: %s", name, v.Outcome, v.Checked, v.Why)
 		}
 		t.Logf("%s: %s %v", name, v.Why, v.Metrics)
 	}
 }
 
 func TestNothingIsVacuous(t *testing.T) {
-	for _, j := range checkers.All(&truth.Truth{}) {
-		v := j.Verdict(sim.End{View: &checktest.Fixture{T: t}})
+	for _, c := range checkers.All(&truth.Truth{}) {
+		v := c.Verdict(sim.End{View: &checktest.Fixture{T: t}})
 		if v.Outcome != sim.Vacuous || !strings.HasPrefix(v.Why, "nothing to look at") {
-			t.Errorf("%s of an empty run: %v: %s", j.Name(), v.Outcome, v.Why)
+			t.Errorf("%s of an empty run: %v: %s", c.Name(), v.Outcome, v.Why)
 		}
 	}
 }
 
-// TestALostWithdrawalMayComeBack: the disk of a host lost that its user forbade computing, she allows it again, and then others
-// bring the lost word, which counts as the later one.
+// TestALostWithdrawalMayComeBack checks the excuse for a damaged disk. The disk loses a withdrawal of consent, the user
+// consents again, and then peers bring back the withdrawal, which is ordered later.
 func TestALostWithdrawalMayComeBack(t *testing.T) {
 	for _, damaged := range []bool{false, true} {
 		s := checktest.New(t, checkers.All, nil)
@@ -58,9 +58,9 @@ func TestACutRunIsUnknown(t *testing.T) {
 	s.Channel(1)
 	s.Skip = func(h sim.HostID, _ *optest.Op) bool { return h == 2 }
 	s.Message(3, "cut off")
-	for _, j := range s.Checkers {
-		if v := j.Verdict(sim.End{At: s.Now, View: s, Cut: "over --max-events"}); v.Outcome != sim.Unknown || v.Why != "over --max-events" {
-			t.Errorf("%s of a cut run: %v: %s", j.Name(), v.Outcome, v.Why)
+	for _, c := range s.Checkers {
+		if v := c.Verdict(sim.End{At: s.Now, View: s, Cut: "over --max-events"}); v.Outcome != sim.Unknown || v.Why != "over --max-events" {
+			t.Errorf("%s of a cut run: %v: %s", c.Name(), v.Outcome, v.Why)
 		}
 	}
 }

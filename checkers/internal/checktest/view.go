@@ -12,17 +12,22 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// The stage is the sim.View of its peers.
+// Hosts implements sim.View.
 func (s *Fixture) Hosts() int { return len(s.Peers) }
 
+// Up implements sim.View.
 func (s *Fixture) Up(h sim.HostID) bool { return !s.Peers[h-1].Down }
 
+// Life implements sim.View.
 func (s *Fixture) Life(sim.HostID) uint32 { return 1 }
 
-func (s *Fixture) Liar(h sim.HostID) bool { return s.Peers[h-1].liar }
+// Liar implements sim.View.
+func (s *Fixture) Liar(h sim.HostID) bool { return s.Peers[h-1].byzantine }
 
+// Disk implements sim.View.
 func (s *Fixture) Disk(h sim.HostID) []step.Record { return s.Peers[h-1].disk }
 
+// Inspect implements sim.View. It returns the correct answer, as changed by the peer's Twist.
 func (s *Fixture) Inspect(h sim.HostID, q string) []byte {
 	name, arg, _ := strings.Cut(q, " ")
 	p := s.Peers[h-1]
@@ -39,7 +44,7 @@ func (s *Fixture) Inspect(h sim.HostID, q string) []byte {
 	return append([]byte{1}, a...)
 }
 
-// Honest is the answer of a host that does right.
+// Honest returns a correct host's answer to a query.
 func (s *Fixture) Honest(h sim.HostID, name, arg string) []byte {
 	raw, _ := hex.DecodeString(arg)
 	p := s.Peers[h-1]
@@ -86,7 +91,7 @@ func (s *Fixture) Honest(h sim.HostID, name, arg string) []byte {
 	return nil
 }
 
-// set is a host's set as the oracle knows it.
+// set returns a host's operations, evaluated by the oracle.
 func (s *Fixture) set(h sim.HostID) *model.OpSet {
 	ids := []byte{}
 	for _, id := range decode.SortedKeys(s.Peers[h-1].IDs) {

@@ -9,9 +9,10 @@ import (
 // Bitset is a set of small numbers. It has no trailing zero word.
 type Bitset []uint64
 
+// Has reports whether i is in s.
 func (s Bitset) Has(i int) bool { return i>>6 < len(s) && s[i>>6]>>(i&63)&1 == 1 }
 
-// Add sets a bit in place where there is room.
+// Add sets a bit, in place if there is room.
 func (s *Bitset) Add(i int) {
 	for len(*s) <= i>>6 {
 		*s = append(*s, 0)
@@ -30,6 +31,7 @@ func (s *Bitset) Remove(i int) {
 	}
 }
 
+// Count returns the size of s.
 func (s Bitset) Count() int {
 	n := 0
 	for _, w := range s {
@@ -38,7 +40,7 @@ func (s Bitset) Count() int {
 	return n
 }
 
-// Covers tells whether all of o is in s.
+// Covers reports whether s is a superset of o.
 func (s Bitset) Covers(o Bitset) bool {
 	for i, w := range o {
 		if i >= len(s) && w != 0 || i < len(s) && w&^s[i] != 0 {
@@ -48,7 +50,7 @@ func (s Bitset) Covers(o Bitset) bool {
 	return true
 }
 
-// Union is s where it covers o, o where it covers s, and a new set otherwise.
+// Union returns the union, which is s or o itself if one covers the other.
 func (s Bitset) Union(o Bitset) Bitset {
 	if s.Covers(o) {
 		return s
@@ -64,7 +66,7 @@ func (s Bitset) Union(o Bitset) Bitset {
 	return u
 }
 
-// With is a copy of s with one bit more.
+// With returns a copy of s with one more bit set.
 func (s Bitset) With(i int) Bitset {
 	u := make(Bitset, max(len(s), i>>6+1))
 	copy(u, s)
@@ -72,7 +74,7 @@ func (s Bitset) With(i int) Bitset {
 	return u
 }
 
-// Members are the numbers in s, ascending.
+// Members returns the numbers in s, ascending.
 func (s Bitset) Members() []int {
 	var m []int
 	for i, w := range s {
@@ -83,7 +85,7 @@ func (s Bitset) Members() []int {
 	return m
 }
 
-// key is equal for equal sets.
+// AppendKey appends bytes that are equal exactly for equal sets, for use as a map key.
 func (s Bitset) AppendKey(b []byte) []byte {
 	for _, w := range s {
 		b = binary.BigEndian.AppendUint64(b, w)

@@ -6,41 +6,41 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// ConnTable holds something for each connection of a host. Every packet asks, and among thousands of hosts finds its own in main memory
-// only: this table, open addressing with linear probing, reads one place there where a map reads three. A pointer into it is valid
-// until it is added to or removed from.
+// ConnTable maps a host's connections to values. Every packet needs a lookup, and with thousands of hosts that misses
+// the CPU cache. Open addressing with linear probing costs one memory access where a Go map costs three. A pointer into
+// the table is valid until the next Add or Remove.
 type ConnTable[T any] struct {
-	slots []connSlot[T] // a power of two of them, at most 3/4 taken
+	slots []connSlot[T] // a power of two, at most 3/4 of them used
 	Len   int
 }
 
 type connSlot[T any] struct {
 	conn  step.Conn
-	taken bool
+	used  bool
 	value T
 }
 
-// place is where a connection is, or belongs.
-func (t *ConnTable[T]) place(c step.Conn) int {
+// probe returns the slot that holds a connection, or the free one in which it belongs.
+func (t *ConnTable[T]) probe(c step.Conn) int {
 	mask := len(t.slots) - 1
 	i := int(c) & mask
-	for t.slots[i].taken && t.slots[i].conn != c {
+	for t.slots[i].used && t.slots[i].conn != c {
 		i = (i + 1) & mask
 	}
 	return i
 }
 
-// Get is nil of a connection that it has not.
+// Get returns the value of a connection, or nil if there is none.
 func (t *ConnTable[T]) Get(c step.Conn) *T {
 	if t.Len > 0 {
-		if s := &t.slots[t.place(c)]; s.taken {
+		if s := &t.slots[t.probe(c)]; s.used {
 			return &s.value
 		}
 	}
 	return nil
 }
 
-// Add is get that makes what is not there.
+// Add returns the value of a connection, creating it if necessary.
 func (t *ConnTable[T]) Add(c step.Conn) *T {
 	if v := t.Get(c); v != nil {
 		return v
@@ -49,26 +49,26 @@ func (t *ConnTable[T]) Add(c step.Conn) *T {
 		old := t.slots
 		t.slots = make([]connSlot[T], max(8, 2*len(old)))
 		for _, s := range old {
-			if s.taken {
-				t.slots[t.place(s.conn)] = s
+			if s.used {
+				t.slots[t.probe(s.conn)] = s
 			}
 		}
 	}
-	s := &t.slots[t.place(c)]
-	s.conn, s.taken = c, true
+	s := &t.slots[t.probe(c)]
+	s.conn, s.used = c, true
 	return &s.value
 }
 
-// Remove drops a connection, and places anew those that may have gone past it.
+// Remove deletes a connection, and reinserts those that may have probed past its slot.
 func (t *ConnTable[T]) Remove(c step.Conn) {
 	if t.Get(c) == nil {
 		return
 	}
 	t.Len--
-	for i := t.place(c); t.slots[i].taken; i = (i + 1) & (len(t.slots) - 1) {
+	for i := t.probe(c); t.slots[i].used; i = (i + 1) & (len(t.slots) - 1) {
 		s := t.slots[i]
 		if t.slots[i] = (connSlot[T]{}); s.conn != c {
-			t.slots[t.place(s.conn)] = s
+			t.slots[t.probe(s.conn)] = s
 		}
 	}
 }
@@ -76,7 +76,7 @@ func (t *ConnTable[T]) Remove(c step.Conn) {
 // Conns lists the connections, ascending.
 func (t *ConnTable[T]) Conns() (all []step.Conn) {
 	for _, s := range t.slots {
-		if s.taken {
+		if s.used {
 			all = append(all, s.conn)
 		}
 	}

@@ -11,14 +11,15 @@ import (
 	"github.com/x448/float16"
 )
 
-// MaxDepth is how deep arrays and maps may nest.
+// MaxDepth is how deeply arrays and maps may nest.
 const MaxDepth = 16
 
 var errNotCanonical = errors.New("not canonical CBOR")
 
-// IsCanonical tells whether b is exactly one item in core deterministic encoding (RFC 8949 §4.2.1): shortest heads, no
-// indefinite lengths, map keys ascending by their bytes and unique, shortest floats, valid UTF-8; and of the data model of
-// operations: no tags, no simple values but false, true and null, no integer under -2^63, keys that are integers or text.
+// IsCanonical returns nil if b is exactly one item in core deterministic encoding (RFC 8949 §4.2.1): shortest heads and
+// floats, no indefinite lengths, unique map keys in ascending byte order, and valid UTF-8. The item must also fit the
+// data model of operations: no tags, no simple values but false, true and null, no integer below -2^63, and only
+// integers or text as keys.
 func IsCanonical(b []byte) error {
 	n, err := CanonicalItemLen(b, MaxDepth)
 	if err == nil && n != len(b) {
@@ -27,9 +28,9 @@ func IsCanonical(b []byte) error {
 	return err
 }
 
-// CanonicalItemLen returns the length of the first item of b.
+// CanonicalItemLen returns the length of the first item of b, or an error if that item is not canonical.
 func CanonicalItemLen(b []byte, depth int) (int, error) {
-	major, arg, n, err := head(b)
+	major, arg, n, err := readHead(b)
 	if err != nil {
 		return 0, err
 	}
@@ -48,7 +49,7 @@ func CanonicalItemLen(b []byte, depth int) (int, error) {
 		}
 		return end, nil
 	case 4, 5:
-		return canonicalInside(b, n, major, arg, depth-1)
+		return canonicalContainerLen(b, n, major, arg, depth-1)
 	case 6:
 		return 0, errNotCanonical
 	case 7:
@@ -57,8 +58,8 @@ func CanonicalItemLen(b []byte, depth int) (int, error) {
 	return n, nil
 }
 
-// canonicalInside walks what an array or a map holds.
-func canonicalInside(b []byte, n int, major byte, arg uint64, depth int) (int, error) {
+// canonicalContainerLen checks the content of an array or a map whose head has n bytes, and returns its whole length.
+func canonicalContainerLen(b []byte, n int, major byte, arg uint64, depth int) (int, error) {
 	if depth < 0 || arg > uint64(len(b)) {
 		return 0, errNotCanonical
 	}
@@ -87,10 +88,11 @@ func canonicalInside(b []byte, n int, major byte, arg uint64, depth int) (int, e
 	return n, nil
 }
 
-// NumberedFields is a canonical map with the entries under 0 to 23 alone, which come first; anything else stays as it is. No other key means
-// anything in an operation, and the library refuses to pass over one from 2^63 on.
+// NumberedFields reduces a canonical map to its entries with the keys 0 to 23, which come first, and returns any other
+// input unchanged. No other key has a meaning in an operation, and the CBOR library refuses to skip one of 2^63 or
+// more.
 func NumberedFields(b []byte) []byte {
-	major, pairs, from, err := head(b)
+	major, pairs, from, err := readHead(b)
 	if err != nil || major != 5 || IsCanonical(b) != nil {
 		return b
 	}
@@ -105,8 +107,8 @@ func NumberedFields(b []byte) []byte {
 	return b
 }
 
-// head reads the major type and the argument of an item.
-func head(b []byte) (major byte, arg uint64, n int, err error) {
+// readHead reads the major type and the argument of an item.
+func readHead(b []byte) (major byte, arg uint64, n int, err error) {
 	if len(b) == 0 {
 		return 0, 0, 0, errNotCanonical
 	}

@@ -7,8 +7,8 @@ import (
 	"github.com/fxamacker/cbor/v2"
 )
 
-// NewDecMode is the generic decoder's configuration, with what it takes at most. Whether bytes are canonical is asked of
-// canonical, not of it.
+// NewDecMode configures the generic decoder with limits on nesting and length. It does not check that its input is
+// canonical; IsCanonical does.
 func NewDecMode(depth, entries int) cbor.DecMode {
 	m, err := cbor.DecOptions{
 		DupMapKey: cbor.DupMapKeyEnforcedAPF, MaxNestedLevels: depth, IndefLength: cbor.IndefLengthForbidden,
@@ -20,7 +20,7 @@ func NewDecMode(depth, entries int) cbor.DecMode {
 	return m
 }
 
-// AscendingIDs tells whether ids are 32 bytes each, ascending and unique.
+// AscendingIDs reports whether ids are 32 bytes each and strictly ascending.
 func AscendingIDs(ids [][]byte) bool {
 	for i, id := range ids {
 		if len(id) != 32 || i > 0 && bytes.Compare(ids[i-1], id) >= 0 {

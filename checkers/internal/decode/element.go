@@ -2,7 +2,8 @@ package decode
 
 import "github.com/fxamacker/cbor/v2"
 
-// ReferencedElement is an element that a mutation names; zero where it is one that its own operation makes.
+// ReferencedElement returns the element that a mutation names by its id, or zero for one that the same operation
+// creates.
 func ReferencedElement(raw cbor.RawMessage) (e ElementID) {
 	var id []byte
 	if len(raw) > 0 && raw[0]>>5 == 2 && cbor.Unmarshal(raw, &id) == nil && len(id) == len(e) {
@@ -11,5 +12,5 @@ func ReferencedElement(raw cbor.RawMessage) (e ElementID) {
 	return e
 }
 
-// ElementID is the id of a node or a relation: that of its operation, and the index of the mutation that makes it.
+// ElementID identifies a node or a relation: the id of the operation and the index of the mutation that created it.
 type ElementID [33]byte

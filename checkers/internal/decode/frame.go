@@ -8,7 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Kinds of frames that are looked into. Version 1 writes them so, version 2 as 64 more.
+// Kinds of the frames that checkers decode, as version 1 encodes them. Version 2 adds V2KindOffset.
 const (
 	PushFrame    = 2
 	HeadsFrame   = 3
@@ -18,14 +18,14 @@ const (
 	V2KindOffset = 64
 )
 
-// Frame is one frame between nodes, read by the table of its protocol version: version 1 has integers of fixed width, big
-// endian; version 2 has unsigned varints, and a byte of hops in a push. What is cut short reads as nothing.
+// Frame reads one frame between nodes. Version 1 has big-endian integers of fixed width; version 2 has unsigned
+// varints, and a hop count in a push. Truncated fields read as zero or nil.
 type Frame struct {
-	newer bool
-	Rest  []byte
+	varints bool
+	Rest    []byte
 }
 
-// FrameKind is the kind of a frame of either version, 0 of none.
+// FrameKind returns the kind of a frame of version 1 or 2, or 0 for any other bytes.
 func FrameKind(b []byte) byte {
 	switch {
 	case len(b) < 2 || b[0] != 1 && b[0] != 2:
@@ -36,13 +36,14 @@ func FrameKind(b []byte) byte {
 	return b[1]
 }
 
-// OpenFrame reads up to the space of a frame, which FrameKind knows.
+// OpenFrame reads a frame up to and including its space. FrameKind must have recognized it.
 func OpenFrame(b []byte) (f Frame, space Key) {
-	f = Frame{newer: b[0] == 2, Rest: b[2:]}
+	f = Frame{varints: b[0] == 2, Rest: b[2:]}
 	copy(space[:], f.Take(32))
 	return f, space
 }
 
+// Take reads n bytes.
 func (f *Frame) Take(n uint64) []byte {
 	if n > uint64(len(f.Rest)) {
 		f.Rest = nil
@@ -53,9 +54,9 @@ func (f *Frame) Take(n uint64) []byte {
 	return b
 }
 
-// Number reads an integer: so many bytes of version 1, a varint of version 2.
+// Number reads an integer: width bytes in version 1, a varint in later versions.
 func (f *Frame) Number(width uint64) (n uint64) {
-	if f.newer {
+	if f.varints {
 		n, used := binary.Uvarint(f.Rest)
 		if used <= 0 {
 			f.Rest, n, used = nil, 0, 0
@@ -69,9 +70,9 @@ func (f *Frame) Number(width uint64) (n uint64) {
 	return n
 }
 
-// Push reads the flag of a push, and goes through its operations and packs.
+// Push reads whether a push requests a receipt, and returns an iterator over its operations and packs.
 func (f *Frame) Push() (receipt bool, ops iter.Seq[[]byte]) {
-	if f.newer {
+	if f.varints {
 		f.Take(1)
 	}
 	receipt = f.Number(1)&1 == 1
@@ -84,7 +85,7 @@ func (f *Frame) Push() (receipt bool, ops iter.Seq[[]byte]) {
 	}
 }
 
-// IDs goes through those that a want asks for, or a receipt is for.
+// IDs iterates over the operation ids of a want request or a receipt.
 func (f *Frame) IDs(yield func(id Key) bool) {
 	for n := f.Number(2); n > 0; n-- {
 		if id := f.Take(32); id == nil || !yield(Key(id)) {
@@ -93,7 +94,7 @@ func (f *Frame) IDs(yield func(id Key) bool) {
 	}
 }
 
-// Summary goes through the tips of chains: how far the asker holds each without a gap.
+// Summary iterates over the chains of a summary, each with the seq up to which the sender has it without a gap.
 func (f *Frame) Summary(yield func(c ChainID, seq uint64) bool) {
 	f.Number(1)
 	for n := f.Number(2); n > 0; n-- {
@@ -104,15 +105,16 @@ func (f *Frame) Summary(yield func(c ChainID, seq uint64) bool) {
 	}
 }
 
-// OpenV3Frame reads the class of a frame that version 3 added, 0 of any other; its fields follow.
+// OpenV3Frame returns the class of a frame that version 3 added, and a reader for its fields. The class is 0 for any
+// other frame.
 func OpenV3Frame(b []byte) (class byte, f Frame) {
 	if len(b) < 2 || b[0] != 3 || b[1] < 128 {
 		return 0, Frame{}
 	}
-	return b[1] - 128, Frame{newer: true, Rest: b[2:]}
+	return b[1] - 128, Frame{varints: true, Rest: b[2:]}
 }
 
-// EndedConn is the connection of a ConnDown or a Close.
+// EndedConn returns the connection of a ConnDown or a Close event.
 func EndedConn(e *sim.Event) step.Conn {
 	if e.Kind == sim.OnClose {
 		return e.Effect.(*step.Close).Conn

@@ -10,16 +10,16 @@ import (
 // Key is an id or a public key.
 type Key = [32]byte
 
-// ChainID names the operations of one life of one device.
+// ChainID identifies the chain of operations of one incarnation of a device.
 type ChainID struct {
 	Device      Key
 	Incarnation uint64
 }
 
-// ShortID is the beginning of an id, for people.
+// ShortID abbreviates an id for a message.
 func ShortID(id Key) string { return fmt.Sprintf("%x", id[:6]) }
 
-// ToKey is b as a key, zero where the size is wrong.
+// ToKey converts b to a key, or returns zero if its size is wrong.
 func ToKey(b []byte) (k Key) {
 	if len(b) == len(k) {
 		copy(k[:], b)
@@ -27,7 +27,7 @@ func ToKey(b []byte) (k Key) {
 	return k
 }
 
-// SortedKeys are the keys of a map, ascending.
+// SortedKeys returns the keys of a map, ascending.
 func SortedKeys[V any](m map[Key]V) []Key {
 	return slices.SortedFunc(maps.Keys(m), func(a, b Key) int { return bytes.Compare(a[:], b[:]) })
 }

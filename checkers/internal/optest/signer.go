@@ -11,15 +11,16 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 )
 
-// KeyFromName makes a key from a name.
+// KeyFromName derives a private key from a name.
 func KeyFromName(name string) ed25519.PrivateKey {
 	seed := sha256.Sum256([]byte(name))
 	return ed25519.NewKeyFromSeed(seed[:])
 }
 
+// PublicKey returns the public half of a key.
 func PublicKey(k ed25519.PrivateKey) decode.Key { return decode.Key(k.Public().(ed25519.PublicKey)) }
 
-// Op is an operation with what the next ones need of it.
+// Op is a signed operation, with the clock that its children need.
 type Op struct {
 	ID    decode.Key
 	Bytes []byte
@@ -32,14 +33,16 @@ type Signer struct {
 	Incarnation, Seq uint64
 	Prev             *Op
 	Spoil            func(h map[int]any)                   // changes the next header before it is signed
-	Forge            func(header, body, signature *[]byte) // changes the next parts after that
+	Forge            func(header, body, signature *[]byte) // changes the next operation's parts after it is signed
 	Schema           uint64
 }
 
+// NewSigner returns a signer whose identity and device keys derive from a name.
 func NewSigner(name string) *Signer {
 	return &Signer{Identity: KeyFromName(name), Device: KeyFromName(name + "'s device"), Incarnation: 7, Schema: 1}
 }
 
+// ID returns the signer's identity.
 func (p *Signer) ID() decode.Key { return PublicKey(p.Identity) }
 
 // Write signs the next operation of the chain.
@@ -89,27 +92,29 @@ func (p *Signer) Write(space decode.Key, kind string, args any, mutations []any,
 	return w
 }
 
-// Genesis writes a genesis. The pen's chain goes on from it.
+// Genesis signs the genesis of a new space as the next operation of the chain, and returns it with the space's id.
 func (p *Signer) Genesis(name string, roles map[*Signer]int) (decode.Key, *Op) {
-	var people [][2]any
+	var members [][2]any
 	byID := func(a, b *Signer) int {
 		x, y := a.ID(), b.ID()
 		return bytes.Compare(x[:], y[:])
 	}
 	for _, q := range slices.SortedFunc(maps.Keys(roles), byID) {
 		who := q.ID()
-		people = append(people, [2]any{who[:], roles[q]})
+		members = append(members, [2]any{who[:], roles[q]})
 	}
-	args := map[int]any{0: name, 1: make([]byte, 16), 2: people}
+	args := map[int]any{0: name, 1: make([]byte, 16), 2: members}
 	space := sha256.Sum256(append([]byte("lgos-space-1"), decode.Encode(args)...))
 	return space, p.Write(space, "space.create", args, nil)
 }
 
-// Grant and revoke are arguments.
+// Grant returns the arguments of a rights.grant operation.
 func Grant(role int, who ...*Signer) map[int]any { return map[int]any{0: Names(who), 1: role} }
 
+// Revoke returns the arguments of a rights.revoke operation.
 func Revoke(who ...*Signer) map[int]any { return map[int]any{0: Names(who)} }
 
+// Names returns the identities of some signers, ascending.
 func Names(who []*Signer) [][]byte {
 	var ids [][]byte
 	for _, p := range who {

@@ -5,23 +5,24 @@ import (
 	"time"
 )
 
-// TimerSlack is for how long a host's timer may wait behind what liars flood it with.
+// TimerSlack is how late a timer may fire while Byzantine peers flood the host's input queue.
 const TimerSlack = time.Second
 
-// BroadcastFigures are what hosts of kernel 3 were configured with.
+// BroadcastFigures are the broadcast parameters of hosts that run release 3.
 type BroadcastFigures struct {
-	Strategy string        // flood and plumtree have laws
-	Timeout  time.Duration // what was announced is asked for after this long
-	Batch    time.Duration // announcements are gathered for this long
-	Small    int           // bytes up to which an operation goes before larger ones
+	Strategy string        // the cost of flood and plumtree is checked exactly
+	Timeout  time.Duration // an announced operation is requested after this long
+	Batch    time.Duration // announcements are batched for this long
+	Small    int           // operations up to this many bytes are sent before larger ones
 }
 
+// Forever is later than any time in a run.
 const Forever = time.Duration(math.MaxInt64)
 
-// PullFigures are the bounds of reconciliation from protocol 3 on.
+// PullFigures are the limits of set reconciliation, from protocol 3 on.
 type PullFigures struct {
-	Cells  int // of a sketch in one pull
-	Rounds int // frames in which they come
-	Served int // pulls of one peer, in each CatchUp
-	Idle   int // periods between two comparisons with a neighbour who holds the same
+	Cells  int // sketch cells in one pull
+	Rounds int // frames that carry those cells
+	Served int // pulls served to one peer in each NodeFigures.CatchUp
+	Idle   int // gossip periods between two comparisons with a neighbour that has the same operations
 }

@@ -7,19 +7,19 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// SignalFigures say who does signaling, and how nodes keep to them.
+// SignalFigures list the signaling services and relays, and the timing of a node's registration.
 type SignalFigures struct {
 	Services, Relays     []sim.HostID
-	Lying                []sim.HostID  // of the services
-	RedialMin, RedialMax time.Duration // a service is dialled again after half to all of a wait that doubles between these
-	Renewal              time.Duration // a node registers again this often
-	Lease                time.Duration // a service keeps a silent client so long
+	Lying                []sim.HostID  // the Byzantine services
+	RedialMin, RedialMax time.Duration // a node redials after half to all of a back-off that doubles within these limits
+	Renewal              time.Duration // a node renews its registration this often
+	Lease                time.Duration // a service keeps a silent client this long
 }
 
-// IsHonestService tells whether a host is an honest service.
+// IsHonestService reports whether a host is an honest signaling service.
 func IsHonestService(f *SignalFigures, h sim.HostID) bool {
 	return slices.Contains(f.Services, h) && !slices.Contains(f.Lying, h)
 }
 
-// LacksRelay tells whether there are NATs and no relay, so that some pairs may never connect.
+// LacksRelay reports whether there are NATs but no relay, so that some pairs of hosts may never connect.
 func LacksRelay(f *SignalFigures) bool { return len(f.Services) > 0 && len(f.Relays) == 0 }

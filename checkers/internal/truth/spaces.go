@@ -8,45 +8,46 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// HasEquivocator tells whether a host is there to fork its chain.
+// HasEquivocator reports whether any host has a strategy that forks its chain.
 func (t Index) HasEquivocator() bool {
 	return slices.ContainsFunc(t.Hosts, func(h Host) bool { return h.Liar == "equivocator" || h.Liar == "twin" })
 }
 
-// Placement is the beacons of a space, and how many of them make a quorum.
+// Placement is the beacons of a space and the size of their quorum.
 type Placement struct {
 	Beacons []sim.HostID `cbor:"0,keyasint"`
 	Acks    int          `cbor:"1,keyasint"`
 }
 
-// QuorumMet tells whether a quorum of the beacons is so.
-func QuorumMet(p *Placement, so func(sim.HostID) bool) bool {
-	return container.CountFunc(p.Beacons, so) >= p.Acks
+// QuorumMet reports whether a quorum of the beacons satisfies a predicate.
+func QuorumMet(p *Placement, matches func(sim.HostID) bool) bool {
+	return container.CountFunc(p.Beacons, matches) >= p.Acks
 }
 
-// HasBeacons tells whether any space has beacons.
+// HasBeacons reports whether any space has beacons.
 func (t Index) HasBeacons() bool {
 	return slices.ContainsFunc(t.Spaces, func(s Space) bool { return s.Acks > 0 })
 }
 
 // Priority is the priority subgraph of a space (REP-1).
 type Priority struct {
-	Types   []string     // of its nodes and relations
-	Keepers []sim.HostID // beacons that keep it, and do not hold the space
+	Types   []string     // the types of its nodes and relations
+	Keepers []sim.HostID // beacons that replicate it, but not the whole space
 }
 
 // Reserve is the spare beacons of a space (REP-2).
 type Reserve struct {
 	Spares []sim.HostID
-	After  time.Duration // of silence, a beacon is replaced
-	Owners []sim.HostID  // whose nodes do that
+	After  time.Duration // a beacon is replaced after this much silence
+	Owners []sim.HostID  // the hosts that replace it
 }
 
-// Text is what persons were given to write: at the end every honest host must show it in the first element of the type.
+// Text is a text that clients were scripted to write. At the end every honest host must show it in the first element of
+// the type.
 type Text struct {
 	Space      [32]byte
 	Type, Prop string
-	Edits      int    // operations of kind text.edit that it takes
-	Want       string // how it reads then
-	Known      bool   // Want is known: a recording that is replayed in part has no end
+	Edits      int    // how many text.edit operations write it
+	Want       string // the final content
+	Known      bool   // Want is known; it is not for a trace that is replayed only in part
 }

@@ -6,14 +6,14 @@ import (
 	"testing"
 )
 
-// FuzzFind: the words of a write are found between any others, and no other number is.
+// FuzzFind checks that a write's marker is found among any other bytes, and that no other number is.
 func FuzzFind(f *testing.F) {
 	f.Add([]byte("write 1"), []byte("2."), 7)
 	f.Add([]byte("\x6awrite 12.write "), []byte("write x.write 123456789."), 1)
-	f.Fuzz(func(t *testing.T, before, after []byte, n int) {
+	f.Fuzz(func(t *testing.T, prefix, known []byte, n int) {
 		n &= 0xffff
-		all := slices.Concat(before, []byte(Words(n)), after)
-		found := find(all)
+		all := slices.Concat(prefix, []byte(Words(n)), known)
+		found := findWrites(all)
 		if !slices.Contains(found, n) {
 			t.Fatalf("%d is not found in %q", n, all)
 		}

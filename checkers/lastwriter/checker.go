@@ -114,7 +114,8 @@ func (j *Judge) Observe(e *sim.Event) {
 				continue
 			}
 			if w.denied = true; !j.afterExpiry(w) {
-				j.fail(Loss, "host %d denied %s, although its user had the right to write: %s", e.Host, describeWrite(n), r.Body)
+				j.fail(Loss, "host %d denied %s, although its user had the right to write: %s",
+					e.Host, describeWrite(n), r.Body)
 			}
 		}
 		return

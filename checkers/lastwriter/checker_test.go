@@ -10,9 +10,9 @@ import (
 func FuzzFind(f *testing.F) {
 	f.Add([]byte("write 1"), []byte("2."), 7)
 	f.Add([]byte("\x6awrite 12.write "), []byte("write x.write 123456789."), 1)
-	f.Fuzz(func(t *testing.T, prefix, known []byte, n int) {
+	f.Fuzz(func(t *testing.T, prefix, suffix []byte, n int) {
 		n &= 0xffff
-		all := slices.Concat(prefix, []byte(Words(n)), known)
+		all := slices.Concat(prefix, []byte(Words(n)), suffix)
 		found := findWrites(all)
 		if !slices.Contains(found, n) {
 			t.Fatalf("%d is not found in %q", n, all)

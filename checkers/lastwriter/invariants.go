@@ -64,7 +64,8 @@ func (j *Judge) compareHosts(at time.Duration) {
 			if !a.up || !b.up || a.shows == b.shows {
 				continue
 			}
-			difference := fmt.Sprintf("host %d showed %s and host %d showed %s", x, describeWrite(a.shows), y, describeWrite(b.shows))
+			difference := fmt.Sprintf("host %d showed %s and host %d showed %s",
+				x, describeWrite(a.shows), y, describeWrite(b.shows))
 			if since := at - j.last; j.offline == 0 && since >= j.truth.Patience && since > j.longestDivergence {
 				j.longestDivergence, j.difference = since, difference
 			}

@@ -10,7 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// TestByConnIsAMap draws numbers that collide, at the table's end too.
+// TestByConnIsAMap compares the table with a map, using connections that collide and wrap around its end.
 func TestByConnIsAMap(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		table, model := ConnTable[int]{}, map[step.Conn]int{}

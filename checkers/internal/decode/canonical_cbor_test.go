@@ -51,8 +51,8 @@ func TestCanonicalAgreesWithTheEncoder(t *testing.T) {
 	})
 }
 
-// FuzzCanonical: what is canonical is what the library decodes to plain data and encodes to the same bytes. The node's
-// reader is held to the library as well: if the two differed, one would call the other's refusals wrong.
+// FuzzCanonical checks that input is canonical exactly if the library decodes it to plain data and encodes that to the
+// same bytes. It checks the node's reader too: if the two differed, the checkers would call its refusals wrong.
 func FuzzCanonical(f *testing.F) {
 	for _, h := range []string{"a2006161018200f6", "c100", "3b8000000000000000", "fb3fb999999999999a", "a1206161", "f7", "8181818181818181818181818181818100"} {
 		b, err := hex.DecodeString(h)
@@ -78,7 +78,7 @@ func FuzzCanonical(f *testing.F) {
 	})
 }
 
-// plain tells whether a value is of the data model of operations.
+// plain reports whether a value fits the data model of operations.
 func plain(v any, depth int) bool {
 	switch x := v.(type) {
 	case []any:

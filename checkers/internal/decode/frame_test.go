@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// FuzzFrame: whatever stands in a frame, it is read to its end and no further.
+// FuzzFrame checks that reading any frame stops at its end.
 func FuzzFrame(f *testing.F) {
 	f.Add([]byte{1, PushFrame})
 	f.Add(slices.Concat([]byte{1, PushFrame}, make([]byte, 32), []byte{1, 0, 2, 0, 0, 0, 1, 7, 0, 0, 0, 0}))

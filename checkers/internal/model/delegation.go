@@ -48,7 +48,8 @@ func (v *AuthzResult) scopedRoles(past container.Bitset, u GrantUse) map[decode.
 	for changed := true; changed; {
 		changed = false
 		for _, p := range v.space.ScopedGrants {
-			if !past.Has(p.Number) || v.Expired(&p.Terms, u) || u.Wary && len(p.Terms.Policy) > 0 || u.write != nil && !p.Terms.permits(u.write) {
+			if !past.Has(p.Number) || v.Expired(&p.Terms, u) || u.Wary && len(p.Terms.Policy) > 0 ||
+				u.write != nil && !p.Terms.permits(u.write) {
 				continue
 			}
 			issuer, delegated := p.Op.Author, p.Kind == DelegateKind
@@ -56,9 +57,8 @@ func (v *AuthzResult) scopedRoles(past container.Bitset, u GrantUse) map[decode.
 			if delegated {
 				role = min(role, max(granted(issuer), roles[issuer]))
 			}
-			if delegated && (u.Computes || u.write != nil && slices.ContainsFunc(v.space.Revokes[issuer], func(r *RightsOp) bool {
-				return !past.Has(r.Number) && v.appliesTo(r, u) && v.binds(r, issuer)
-			})) {
+			revokesIssuer := func(r *RightsOp) bool { return !past.Has(r.Number) && v.appliesTo(r, u) && v.binds(r, issuer) }
+			if delegated && (u.Computes || u.write != nil && slices.ContainsFunc(v.space.Revokes[issuer], revokesIssuer)) {
 				continue
 			}
 			for _, who := range p.Named {
@@ -75,7 +75,8 @@ func (v *AuthzResult) scopedRoles(past container.Bitset, u GrantUse) map[decode.
 // delegation that follows it.
 func (v *AuthzResult) recalled(p *RightsOp, who decode.Key, u GrantUse) bool {
 	return slices.ContainsFunc(v.space.endings, func(r *RightsOp) bool {
-		return r.Kind == RecallKind && r.Op.Author == p.Op.Author && slices.Contains(r.Named, who) && !p.Op.RightsPast.Has(r.Number) && v.appliesTo(r, u)
+		return r.Kind == RecallKind && r.Op.Author == p.Op.Author && slices.Contains(r.Named, who) &&
+			!p.Op.RightsPast.Has(r.Number) && v.appliesTo(r, u)
 	})
 }
 

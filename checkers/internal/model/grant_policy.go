@@ -106,8 +106,10 @@ func (b *History) scopesOf(o *Operation) (all []mutationScope) {
 		}
 		for _, e := range affected {
 			ancestors := []decode.ElementID{e}
-			for up := b.parent(creator(e), e); up != (decode.ElementID{}) && len(ancestors) <= maxAncestors; up = b.parent(creator(up), up) {
+			up := b.parent(creator(e), e)
+			for up != (decode.ElementID{}) && len(ancestors) <= maxAncestors {
 				ancestors = append(ancestors, up)
+				up = b.parent(creator(up), up)
 			}
 			t.ancestry = append(t.ancestry, ancestors)
 		}
@@ -194,5 +196,5 @@ func (c *policyClause) covers(t mutationScope) bool {
 	return (len(c.Types) == 0 || t.typed && slices.Contains(c.Types, t.kind)) &&
 		(len(c.Fields) == 0 || t.field != nil && slices.Contains(c.Fields, *t.field)) &&
 		(root == decode.ElementID{} ||
-			!slices.ContainsFunc(t.ancestry, func(ancestors []decode.ElementID) bool { return !slices.Contains(ancestors, root) }))
+			!slices.ContainsFunc(t.ancestry, func(ids []decode.ElementID) bool { return !slices.Contains(ids, root) }))
 }

@@ -11,7 +11,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// FuzzRightsArguments: node and judge take the same arguments of each kind of right, and read the same terms from them.
+// FuzzRightsArguments checks that the node and the model accept the same arguments for each kind of rights operation,
+// and decode the same terms.
 func FuzzRightsArguments(f *testing.F) {
 	kinds := []string{op.RightsGrant, op.RightsRevoke, op.RightsDelegate, op.RightsRecall, op.RightsTime, op.RightsEpoch}
 	policy := op.Policy{{Kinds: []string{"a"}, Types: []string{"b", "c"}}, {Fields: []string{"d"}, Under: op.Element{1}}}
@@ -52,7 +53,8 @@ func FuzzRightsArguments(f *testing.F) {
 	})
 }
 
-// FuzzQuota: node and judge take the same values for the quota of a genesis, and read the same number from them.
+// FuzzQuota checks that the node and the model accept the same values as the quota of a genesis, and decode the same
+// number.
 func FuzzQuota(f *testing.F) {
 	for _, value := range []any{0, 1, 8 << 10, uint64(math.MaxUint64), -1, nil, true, cbor.SimpleValue(7), 1.5, "1", []byte{1}, []int{1}} {
 		f.Add(decode.Encode(value))
@@ -72,7 +74,7 @@ func FuzzQuota(f *testing.F) {
 	})
 }
 
-// TestSealedQuota: neither node nor judge takes a genesis with both secrecy and a quota.
+// TestSealedQuota checks that neither the node nor the model accepts a genesis with both secrecy and a quota.
 func TestSealedQuota(t *testing.T) {
 	args := (&op.Founding{Members: []op.Membership{{Role: op.Owner}}, Charter: op.Charter{Secrecy: op.SharedHistory, Quota: 1}}).Args()
 	if _, ok := op.FoundingOf(args); ok {

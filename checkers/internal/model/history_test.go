@@ -8,7 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// TestSigned: an author is named where signatures prove him, and never as zeros.
+// TestSigned checks that a description names the author if signatures prove one, and never prints a zero key.
 func TestSigned(t *testing.T) {
 	b := NewHistory(&truth.Truth{})
 	ann, desk, lap := decode.Key{0xaa, 1}, decode.Key{0xdd, 1}, decode.Key{0xdd, 2}

@@ -15,7 +15,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// flaw is an operation that breaks one rule, and the same where it just keeps it.
+// flaw is an operation that breaks one rule, and a variant that just keeps it.
 type flaw struct {
 	name, words string
 	kind        string // graph.edit if it has none

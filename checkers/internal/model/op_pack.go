@@ -40,7 +40,10 @@ func (b *History) PushedOps(ops iter.Seq[[]byte]) iter.Seq[[]byte] {
 			i := slices.IndexFunc(b.packs, func(p openedPack) bool { return len(p.raw) == len(raw) && &p.raw[0] == &raw[0] })
 			if i < 0 {
 				p := openedPack{raw: raw}
-				b.PackReader.Read(raw, func(o []byte) bool { p.ops = append(p.ops, b.retain(b.PackReader.id(), o)); return true })
+				b.PackReader.Read(raw, func(o []byte) bool {
+					p.ops = append(p.ops, b.retain(b.PackReader.id(), o))
+					return true
+				})
 				b.packs = append(b.packs[max(0, len(b.packs)-recentPacks+1):], p)
 				i = len(b.packs) - 1
 			}

@@ -9,13 +9,13 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
-// packHex is a pack as a node writes it: the founding of a space, seven operations of three devices in turns with what may look like
-// an id in their texts, and one whose header has a field of a later format.
+// packHex is a pack as a node writes it: a genesis, seven interleaved operations of three devices whose texts contain
+// bytes that look like ids, and one operation whose header has a field of a later format.
 //
 //go:embed testdata/pack.hex
 var packHex string
 
-// TestUnpacked: each operation of a pack is read as it was signed, or its signature would not verify.
+// TestUnpacked checks that each operation of a pack is restored as it was signed, so that its signature verifies.
 func TestUnpacked(t *testing.T) {
 	b, err := hex.DecodeString(strings.TrimSpace(packHex))
 	if err != nil {
@@ -38,7 +38,7 @@ func TestUnpacked(t *testing.T) {
 	}
 }
 
-// FuzzUnpacked reads what a liar may send.
+// FuzzUnpacked reads packs that a Byzantine node may send.
 func FuzzUnpacked(f *testing.F) {
 	b, err := hex.DecodeString(strings.TrimSpace(packHex))
 	if err != nil {

@@ -15,12 +15,12 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// variants gives a value with one thing changed, anywhere in it: an entry more or less, or another value.
+// variants returns copies of a value with one change anywhere in it: an entry added or removed, or another value.
 func variants(v any) (all []any) {
 	all = []any{nil, true, 0, 1, -1, 1.5, uint64(math.MaxUint64), "", "x", []byte{}, make([]byte, 32), []any{}, map[any]any{}}
 	switch x := v.(type) {
 	case []byte:
-		all = append(all, spelt(x), make([]byte, len(x)))
+		all = append(all, asNumberArray(x), make([]byte, len(x)))
 	case []any:
 		all = append(all, append(slices.Clone(x), 0))
 		for i := range x {
@@ -52,15 +52,15 @@ func variants(v any) (all []any) {
 	return all
 }
 
-// spelt is bytes as an array of numbers, which the library reads alike.
-func spelt(b []byte) (numbers []any) {
+// asNumberArray encodes bytes as an array of numbers, which the CBOR library decodes to the same bytes.
+func asNumberArray(b []byte) (numbers []any) {
 	for _, c := range b {
 		numbers = append(numbers, c)
 	}
 	return numbers
 }
 
-// TestDecodersAgree: the checkers find no fault with the form of an operation but where a node does, and read the same of it.
+// TestDecodersAgree checks that the model and the node find the same operations malformed, and decode the others alike.
 func TestDecodersAgree(t *testing.T) {
 	p := optest.NewSigner("nina")
 	who, device, id, element := p.ID(), optest.PublicKey(p.Device), sha256.Sum256(nil), make([]byte, 33)
@@ -119,7 +119,7 @@ func TestDecodersAgree(t *testing.T) {
 	}
 }
 
-// FuzzOpen: no bytes make the decoder panic, and what it admits has an id.
+// FuzzOpen checks that no input makes the decoder panic, and that every operation that it accepts has an id.
 func FuzzOpen(f *testing.F) {
 	s := newScript()
 	f.Add(s.ops["g"].Bytes)

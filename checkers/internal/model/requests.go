@@ -82,7 +82,8 @@ func (b *History) onRequest(e *sim.Event, in *step.Request) {
 		if b.CBOR.Unmarshal(in.Body, &change) == nil {
 			r.Role, r.Terms = change.Role, GrantTerms{Until: change.Until, Epoch: change.Epoch}
 			for _, c := range change.Policy {
-				r.Terms.Policy = append(r.Terms.Policy, policyClause{Kinds: c.Kinds, Types: c.Types, Fields: c.Fields, Under: c.Under})
+				r.Terms.Policy = append(r.Terms.Policy,
+					policyClause{Kinds: c.Kinds, Types: c.Types, Fields: c.Fields, Under: c.Under})
 			}
 			for _, who := range change.Who {
 				r.Named = append(r.Named, decode.ToKey(who))

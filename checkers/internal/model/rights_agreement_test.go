@@ -25,27 +25,28 @@ import (
 
 var histories = flag.Int("histories", 6000, "on how many histories the two derivations of rights are compared")
 
-// club is how drawn histories begin: an owner, three admins, a member and two strangers. The last three keep the time.
-type club struct {
-	charter op.Charter
-	people  []op.Key
-	genesis *op.Operation
-	opened  Operation // the same for the judge, whose signatures are verified once
-	store   *op.Store
-	frugal  *club // the same with a quota
+// founding is the start of every random history: an owner, three admins, a member and two strangers. The last three are
+// timekeepers.
+type founding struct {
+	charter   op.Charter
+	people    []op.Key
+	genesis   *op.Operation
+	opened    Operation // the same for the model, so that its signatures are verified once
+	store     *op.Store
+	withQuota *founding // the same with a quota
 }
 
-func clubs(t testing.TB) (all []*club) {
+func clubs(t testing.TB) (all []*founding) {
 	for n := range 9 {
 		c := newClub(t, n, 0)
-		c.frugal = newClub(t, n, 4)
+		c.withQuota = newClub(t, n, 4)
 		all = append(all, c)
 	}
 	return all
 }
 
-func newClub(t testing.TB, n int, quota uint64) *club {
-	c := &club{charter: op.Charter{Resolver: op.Resolver(n % 3), Delegation: n >= 3, Quota: quota}, store: op.NewStore(1 << 20)}
+func newClub(t testing.TB, n int, quota uint64) *founding {
+	c := &founding{charter: op.Charter{Resolver: op.Resolver(n % 3), Delegation: n >= 3, Quota: quota}, store: op.NewStore(1 << 20)}
 	f := op.Founding{Charter: c.charter}
 	for i, role := range []op.Role{op.Owner, op.Admin, op.Admin, op.Admin, op.Member, op.None, op.None} {
 		if c.people = append(c.people, optest.PublicKey(optest.KeyFromName(fmt.Sprint(n, i)))); role != op.None {
@@ -61,18 +62,18 @@ func newClub(t testing.TB, n int, quota uint64) *club {
 	return c
 }
 
-// chronicle is a drawn history, as the judge has it and as a node is given it. Nothing is signed: both sides get it as opened.
-type chronicle struct {
-	*club
+// randomHistory is a generated history in the model's form and in the node's. Nothing is signed: both get it decoded.
+type randomHistory struct {
+	*founding
 	book     *History
-	all      []*op.Operation // also those that the judge refuses, on which nothing is built
+	all      []*op.Operation // including those that the model refuses, which get no children
 	admitted []*op.Operation
 	fired    func(rule string)
 }
 
-// begin gives the history of the genesis alone.
-func (c *club) begin(fired func(string)) *chronicle {
-	h := &chronicle{club: c, fired: fired, book: NewHistory(&truth.Truth{Spaces: []truth.Space{{ID: c.genesis.Space}}})}
+// begin returns a history that has only the genesis.
+func (c *founding) begin(fired func(string)) *randomHistory {
+	h := &randomHistory{founding: c, fired: fired, book: NewHistory(&truth.Truth{Spaces: []truth.Space{{ID: c.genesis.Space}}})}
 	genesis := c.opened
 	h.book.Spaces[0].Genesis = genesis.ID
 	h.book.Resolve(h.book.Adopt(&genesis))
@@ -80,17 +81,18 @@ func (c *club) begin(fired func(string)) *chronicle {
 	return h
 }
 
-// draw writes 30 admissible operations on three branches that meet now and then. Some are back-dated, and some fork their chains. One in
-// four is about passes, and begins with a node and a pass for each stranger; one in three of these has a quota.
-func (c *club) draw(draw func(n int) int, fired func(string)) *chronicle {
+// draw writes 30 admissible operations on three branches that sometimes merge. Some are backdated, and some fork
+// their chains. One history in four is about scoped grants, and starts with a node and a scoped grant for each
+// stranger; a third of these have a quota.
+func (c *founding) draw(draw func(n int) int, fired func(string)) *randomHistory {
 	lends := draw(4) == 3
 	if lends && draw(3) == 2 {
-		c = c.frugal
+		c = c.withQuota
 	}
 	h := c.begin(fired)
 	var heads [3][]*op.Operation
 	var last [3][7]*op.Operation
-	var refused [3][7]bool // the last time: they are drawn less often
+	var refused [3][7]bool // on their last try; those are chosen less often
 	if lends {
 		h.write(c.people[0], op.Draft{Kind: op.GraphEdit, Mutations: []op.Mutation{{Code: op.CreateNode, Type: "a"}}}, nil, h.admitted)
 	}
@@ -134,7 +136,7 @@ func (c *club) draw(draw func(n int) int, fired func(string)) *chronicle {
 			d = rights.Grant(named, []op.Role{op.Admin, op.Admin, op.Member, op.Guest}[draw(4)])
 		}
 		if lends && draw(6) > 0 {
-			d = h.lend(who, draw)
+			d = h.scopedStep(who, draw)
 		}
 		o := h.write(c.people[who], d, prev, causes)
 		if refused[branch][who] = o == nil; o != nil {
@@ -144,12 +146,12 @@ func (c *club) draw(draw func(n int) int, fired func(string)) *chronicle {
 	return h
 }
 
-// element draws the first node, or what another operation may have made.
-func (h *chronicle) element(draw func(n int) int) op.Element {
+// element picks the first node, or an element that another operation may have created.
+func (h *randomHistory) element(draw func(n int) int) op.Element {
 	return op.ElementOf(h.admitted[max(1, draw(2)*draw(len(h.admitted)))].ID, 0)
 }
 
-func (h *chronicle) isScoped(holder int, draw func(n int) int) op.Change {
+func (h *randomHistory) isScoped(holder int, draw func(n int) int) op.Change {
 	either := func(names ...string) []string { return names[draw(len(names)):][:1] }
 	c := op.Change{Who: h.people[holder:][:1], Role: op.Member - op.Role(draw(8)/7)}
 	switch draw(5) {
@@ -167,8 +169,8 @@ func (h *chronicle) isScoped(holder int, draw func(n int) int) op.Change {
 	return c
 }
 
-// lend draws a write that policies can tell from others, a pass, or its end.
-func (h *chronicle) lend(who int, draw func(n int) int) (d op.Draft) {
+// scopedStep generates a write that policies can distinguish from others, a scoped grant, or the end of one.
+func (h *randomHistory) scopedStep(who int, draw func(n int) int) (d op.Draft) {
 	element := func() op.Element { return h.element(draw) }
 	c := h.isScoped(4+min(draw(4), 2), draw)
 	switch n := draw(16); {
@@ -201,8 +203,8 @@ func (h *chronicle) lend(who int, draw func(n int) int) (d op.Draft) {
 	return d
 }
 
-// write has the judge look at an operation, and gives it if it is admissible. Its size is 1 to 3 bytes.
-func (h *chronicle) write(who op.Key, d op.Draft, prev *op.Operation, causes []*op.Operation) *op.Operation {
+// write has the model validate an operation of 1 to 3 bytes, and returns it if it is admissible.
+func (h *randomHistory) write(who op.Key, d op.Draft, prev *op.Operation, causes []*op.Operation) *op.Operation {
 	o := &op.Operation{Kind: d.Kind, Args: d.Args, Known: true, Serial: uint32(100 + len(h.all)), Bytes: h.genesis.Bytes[:1+len(h.all)%3]}
 	o.Header = op.Header{Space: h.genesis.Space, Device: who, Identity: who, Incarnation: uint64(len(h.all)), Seq: 1, Schema: 1}
 	head := header{Space: o.Space[:], Identity: who[:], Schema: 1}
@@ -241,29 +243,30 @@ func (h *chronicle) write(who op.Key, d op.Draft, prev *op.Operation, causes []*
 	return o
 }
 
-// onlooker signs nothing.
-type onlooker struct{}
+// nullSigner signs nothing.
+type nullSigner struct{}
 
-func (onlooker) Device() ed25519.PrivateKey { return make([]byte, ed25519.PrivateKeySize) }
-func (onlooker) Identity() op.Key           { return op.Key{} }
-func (onlooker) Certificate() [64]byte      { return [64]byte{} }
+func (nullSigner) Device() ed25519.PrivateKey { return make([]byte, ed25519.PrivateKeySize) }
+func (nullSigner) Identity() op.Key           { return op.Key{} }
+func (nullSigner) Certificate() [64]byte      { return [64]byte{} }
 
-// compare gives the history to a node in any order. It must admit the same, and agree on roles and on what is void, on the way and at the end.
-func (h *chronicle) compare(draw func(n int) int) error {
+// compare feeds the history to a node in random order. The node must admit the same operations as the model, and agree
+// on roles and invalidation both along the way and at the end.
+func (h *randomHistory) compare(draw func(n int) int) error {
 	judge, s := rights.New(), h.book.Spaces[0]
-	j := journal.New(journal.Config{Store: h.store}, judge, onlooker{})
+	j := journal.New(journal.Config{Store: h.store}, judge, nullSigner{})
 	log, err := j.Found(h.genesis.Bytes)
 	if err != nil {
 		return err
 	}
 	var out step.Effects
 	var members container.Bitset
-	void := map[op.ID]bool{} // as the node told its graph
+	void := map[op.ID]bool{} // as the node reported it to its graph
 	take := func(entries []*journal.Entry) error {
 		for _, e := range entries {
 			x := h.book.Ops[e.Op.ID]
 			if x.RefuseReason != "" {
-				return fmt.Errorf("the node admits %s (%s), the judge does not: %s", x, x.Kind, x.RefuseDetail)
+				return fmt.Errorf("the node admits %s (%s), the model does not: %s", x, x.Kind, x.RefuseDetail)
 			}
 			members.Add(x.Index)
 			for _, i := range judge.Admitted(log, e) {
@@ -303,14 +306,14 @@ func (h *chronicle) compare(draw func(n int) int) error {
 		}
 	}
 	if log.Count() != len(h.admitted) {
-		return fmt.Errorf("the node admits %d operations, the judge %d", log.Count(), len(h.admitted))
+		return fmt.Errorf("the node admits %d operations, the model %d", log.Count(), len(h.admitted))
 	}
 	h.count(s.AuthorizeSet(members))
 	return nil
 }
 
-// count tells which rules decided on something in the whole history.
-func (h *chronicle) count(v *AuthzResult) {
+// count records which rules decided anything in the whole history.
+func (h *randomHistory) count(v *AuthzResult) {
 	for _, o := range v.space.Ops[1:] {
 		switch r := o.Rights; {
 		case r != nil && r.Revoke && v.IsVoid(o):
@@ -327,7 +330,7 @@ func (h *chronicle) count(v *AuthzResult) {
 		case v.OverQuota.Has(o.Index) && v.roleSuffices(o):
 			h.fired("void by a quota")
 		case r == nil && v.space.HasScopedGrant(o.Author) && v.Granted(o.RightsPast)(o.Author) < RoleMember:
-			h.fired(passed(v, o))
+			h.fired(scopedGrantRule(v, o))
 		case !v.roleSuffices(o):
 			h.fired("void by a void grant")
 		case r != nil && slices.ContainsFunc(v.space.Revokes[r.Named[0]], func(by *RightsOp) bool { return by.concurrentWith(o) && v.binds(by, r.Named[0]) }):
@@ -358,7 +361,7 @@ func (h *chronicle) count(v *AuthzResult) {
 	}
 }
 
-// renewed tells whether a write takes effect that would be refused if no epoch had begun.
+// renewed reports whether a write takes effect that would be refused if no epoch had begun.
 func renewed(v *AuthzResult, o *Operation) bool {
 	if v.space.Quota == 0 || v.IsVoid(o) {
 		return false
@@ -368,8 +371,8 @@ func renewed(v *AuthzResult, o *Operation) bool {
 	return v.space.chainOverQuota(&early)
 }
 
-// passed tells what decided on a write whose author has no more than passes.
-func passed(v *AuthzResult, o *Operation) string {
+// scopedGrantRule names the rule that decided on a write whose author has only scoped grants.
+func scopedGrantRule(v *AuthzResult, o *Operation) string {
 	without := func(kind string) bool {
 		w := *v
 		w.RightsOps = slices.Clone(v.RightsOps)
@@ -400,8 +403,8 @@ func passed(v *AuthzResult, o *Operation) string {
 	return "void with its issuer or its pass"
 }
 
-// TestAgreement holds node/rights and the judge's own derivation to each other (I13, I16, I18-I20), and each rule of each resolver to having
-// fired once in a thousand histories at least. make soak asks for a million.
+// TestAgreement compares node/rights with the model (I13, I16, I18-I20), and requires each rule of each resolver to
+// fire at least once in a thousand histories. make soak runs a million.
 func TestAgreement(t *testing.T) {
 	all, fired := clubs(t), map[string]*[3]int{}
 	for n := range *histories {
@@ -435,7 +438,8 @@ func TestAgreement(t *testing.T) {
 	}
 }
 
-// TestAgreementOnPuppets is a history that is too seldom drawn: under a quota a delegation falls with the grant that made its issuer an admin.
+// TestAgreementOnPuppets covers a history that is generated too rarely: under a quota, a delegation falls with the
+// grant that made its issuer an admin.
 func TestAgreementOnPuppets(t *testing.T) {
 	h := newClub(t, 3, 4).begin(func(string) {})
 	next := func(who int, d op.Draft) *op.Operation {
@@ -453,7 +457,7 @@ func TestAgreementOnPuppets(t *testing.T) {
 	}
 }
 
-// FuzzAgreement is the same with the fuzzer's bytes for dice: it steers by what policies, passes and resolvers cover.
+// FuzzAgreement is TestAgreement with the fuzzer's bytes as the source of randomness, so coverage guides it.
 func FuzzAgreement(f *testing.F) {
 	f.Add([]byte{})
 	f.Add([]byte{4, 3, 0, 1, 2, 3, 4, 5, 6, 7})
@@ -473,7 +477,7 @@ func FuzzAgreement(f *testing.F) {
 	})
 }
 
-// TestAgreementShrunk is the same under rapid, which cuts a failing history down.
+// TestAgreementShrunk is TestAgreement under rapid, which shrinks a failing history.
 func TestAgreementShrunk(t *testing.T) {
 	all := clubs(t)
 	rapid.Check(t, func(t *rapid.T) {

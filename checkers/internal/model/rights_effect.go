@@ -84,7 +84,8 @@ func (v *AuthzResult) assuming(binding container.Bitset) *AuthzResult {
 	w := &AuthzResult{space: v.space, RightsOps: v.RightsOps, forks: v.forks, resolutions: v.resolutions, binding: binding}
 	for _, n := range v.RightsOps.Members() { // parents first
 		r := v.space.RightsOps[n]
-		if r.Genesis || r.EndsGrants() || (r.Revoke || !w.Forked(r.Op)) && !w.concurrentlyRevoked(r.Op) && w.roleSuffices(r.Op) {
+		if r.Genesis || r.EndsGrants() ||
+			(r.Revoke || !w.Forked(r.Op)) && !w.concurrentlyRevoked(r.Op) && w.roleSuffices(r.Op) {
 			w.standing.Add(n)
 		}
 	}

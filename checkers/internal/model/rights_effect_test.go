@@ -17,39 +17,39 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// script is a history of a space in words, one operation a line: NAME: AUTHOR DEED [WHO…] [ROLE] [after NAME…] [fork NAME].
+// script is a history of a space in words, one operation a line: NAME: AUTHOR ACTION [WHO…] [ROLE] [after NAME…] [fork NAME].
 // The genesis is g: olga owns, adam and ada are admins, mia and max members, gus a guest. Without "after" an operation
 // follows its author's last one, or else g.
 type script struct {
-	b    *History
-	id   decode.Key
-	pens map[string]*optest.Signer
-	ops  map[string]*optest.Op
-	last map[string]string
-	list []string // names in order
+	b       *History
+	id      decode.Key
+	signers map[string]*optest.Signer
+	ops     map[string]*optest.Op
+	last    map[string]string
+	list    []string // names in order
 }
 
 func newScript() *script {
-	s := &script{pens: map[string]*optest.Signer{}, ops: map[string]*optest.Op{}, last: map[string]string{}}
+	s := &script{signers: map[string]*optest.Signer{}, ops: map[string]*optest.Op{}, last: map[string]string{}}
 	roles := map[*optest.Signer]int{}
 	for name, role := range map[string]int{"olga": RoleOwner, "adam": RoleAdmin, "ada": RoleAdmin, "mia": RoleMember, "max": RoleMember, "gus": RoleGuest, "nina": 0} {
-		s.pens[name] = optest.NewSigner(name)
+		s.signers[name] = optest.NewSigner(name)
 		if role > 0 {
-			roles[s.pens[name]] = role
+			roles[s.signers[name]] = role
 		}
 	}
 	var genesis *optest.Op
-	s.id, genesis = s.pens["olga"].Genesis("a club", roles)
+	s.id, genesis = s.signers["olga"].Genesis("a club", roles)
 	s.b = NewHistory(&truth.Truth{Spaces: []truth.Space{{ID: s.id, Genesis: genesis.Bytes}}})
 	s.ops["g"] = genesis
 	return s
 }
 
-// say writes one line and gives the operation as the book judges it.
+// say signs the operation of one line and returns it as the model validated it.
 func (s *script) say(line string) *Operation {
 	name, rest, _ := strings.Cut(line, ": ")
 	words := strings.Fields(rest)
-	p := s.pens[words[0]]
+	p := s.signers[words[0]]
 	before := *p
 	var deps []*optest.Op
 	var who []*optest.Signer
@@ -69,7 +69,7 @@ func (s *script) say(line string) *Operation {
 		case slices.Contains([]string{"guest", "member", "admin", "owner"}, w):
 			role = slices.Index([]string{"", "guest", "member", "admin", "owner"}, w)
 		default:
-			who = append(who, s.pens[w])
+			who = append(who, s.signers[w])
 		}
 	}
 	if len(deps) == 0 && p.Prev == nil {
@@ -98,7 +98,7 @@ func (s *script) say(line string) *Operation {
 	return o
 }
 
-// ruling is over some of the admissible operations.
+// ruling authorizes some of the admissible operations.
 func (s *script) ruling(among func(name string) bool) *AuthzResult {
 	var members container.Bitset
 	members.Add(0)
@@ -110,7 +110,7 @@ func (s *script) ruling(among func(name string) bool) *AuthzResult {
 	return s.b.SpaceByID[s.id].AuthorizeSet(members)
 }
 
-// void names what takes no effect among them.
+// void names the invalidated operations among them.
 func (s *script) void(among func(name string) bool) []string {
 	hall := s.ruling(among)
 	var void []string
@@ -183,8 +183,8 @@ func TestRightsAreStrongRemoval(t *testing.T) {
 	}
 }
 
-// TestHarshest draws histories: what a causally closed part holds void, the harshest ruling over the whole holds void; and the verdicts
-// do not depend on the order in which operations were learned.
+// TestHarshest checks on random histories that what a causally closed subset invalidates, the strictest result over the
+// whole set invalidates too, and that results do not depend on the order in which operations were learned.
 func TestHarshest(t *testing.T) {
 	people := []string{"olga", "adam", "ada", "mia", "max", "gus", "nina"}
 	rapid.Check(t, func(t *rapid.T) {
@@ -214,11 +214,11 @@ func TestHarshest(t *testing.T) {
 			if prev := s.last[author]; prev != "" {
 				causes = append(causes, prev)
 			}
-			before := *s.pens[author]
+			before := *s.signers[author]
 			if s.say(line).RefuseReason == "" {
 				s.last[author] = name
 			} else {
-				*s.pens[author] = before // he goes on from what was admitted
+				*s.signers[author] = before // the author continues from its last admitted operation
 			}
 			after[name] = causes
 		}
@@ -242,7 +242,7 @@ func TestHarshest(t *testing.T) {
 		for _, name := range order {
 			again.b.Learn(s.ops[name].Bytes)
 		}
-		for range order { // each pass resolves what its causes allow
+		for range order { // each pass resolves the operations whose parents are known
 			for _, name := range order {
 				again.b.Resolve(again.b.Ops[s.ops[name].ID])
 			}

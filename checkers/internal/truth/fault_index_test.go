@@ -10,7 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// The index answers what a look at every fault does.
+// The index must give the same answers as a scan of all faults.
 func TestTimelineIsAScan(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		upTo := func(n int) time.Duration { return time.Duration(rapid.IntRange(0, n).Draw(t, "")) }

@@ -123,7 +123,7 @@ type NodeFigures struct {
 	CatchUp      time.Duration // the timeout for the response to a summary
 	Pulls        PullFigures
 	Answer       int           // the limit on the bytes of operations in that response
-	Repair       time.Duration // missing parents are requested after this long; 0 if hosts that are asked for receipts have them
+	Repair       time.Duration // missing parents are requested after this long; 0 if receipts never need that
 	Diameter     int           // the most hops between two honest hosts of one space, over honest hosts
 	DiskStrict   time.Duration // the longest strict commit
 	StepCPU      time.Duration // the most virtual CPU time of one step
@@ -155,7 +155,8 @@ type ViewFigures struct {
 // a round trip each. Then Spread passes.
 func (t *Truth) Settle() time.Duration {
 	f := &t.Net
-	connect := f.DownMax + f.DialMax + f.Setup + t.Node.BackoffMax + 4*(f.Latency+t.Node.StepCPU) + time.Duration(MaxResends(f, 4))*f.RTO
+	connect := f.DownMax + f.DialMax + f.Setup + t.Node.BackoffMax + 4*(f.Latency+t.Node.StepCPU) +
+		time.Duration(MaxResends(f, 4))*f.RTO
 	return connect + t.Spread()
 }
 

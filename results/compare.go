@@ -8,34 +8,34 @@ import (
 	"strings"
 )
 
-// Comparison of two builds by a benchmark.
+// Comparison compares two builds on one benchmark.
 type Comparison struct {
 	Benchmark     string
-	Before, After string // what the builds are called
-	Paired        bool   // round i of both ran side by side
-	Informs       bool   // timings inform and decide nothing: the rounds were not interleaved
-	CountsOnly    bool   // timings are of another machine
+	Before, After string // names of the builds
+	Paired        bool   // the rounds were interleaved, so round i of both forms a pair
+	Informs       bool   // timings are informational only, because the rounds were not interleaved
+	CountsOnly    bool   // the timings are from different machines
 	Confidence    float64
 	Remarks       []string
 
-	Changes               []Change // rows of both, in the order of After
-	OnlyBefore, OnlyAfter []string // names of rows that the other build did not make
+	Changes               []Change // rows that both builds have, in the order of After
+	OnlyBefore, OnlyAfter []string // names of rows that only one build has
 }
 
-// Change is what became of one figure.
+// Change is the comparison of one measure.
 type Change struct {
 	Name, Unit    string
 	Kind          Kind
-	Before, After float64 // medians; of a count, the count
-	Was, Is       string  // of a digest
+	Before, After float64 // medians over the rounds
+	Was, Is       string  // a digest's values
 	Ratio         float64 // after/before, for times and memory
-	Low, High     float64 // interval of the ratio, at the confidence for all rows together; 0 where there are too few rounds
-	Sees          float64 // a change by this share would have been seen in 4 of 5 such comparisons
-	Worse         float64 // by at least this share it is worse, with confidence; 0 where that is not sure
+	Low, High     float64 // confidence interval of the ratio, simultaneous for all rows; 0 if there are too few rounds
+	Sees          float64 // smallest relative change that would be detected with 80 % power
+	Worse         float64 // lower confidence bound on the relative regression; 0 if not significant
 	What          What
 }
 
-// What became of a figure.
+// What is the verdict on one measure.
 type What string
 
 const (
@@ -47,17 +47,17 @@ const (
 	TooFew       What = "too few rounds"
 	SameCount    What = "same count"
 	OtherCount   What = "different count"
-	Varies       What = "varies by itself" // a count that is not the same in all rounds of one build
+	Varies       What = "varies by itself" // a count that differs between rounds of one build
 )
 
-// Against takes what a baseline is into account: its timings are of another machine, or of this one at another time.
+// Against prepares a comparison with a saved baseline, whose timings are from another machine or another time.
 func (c *Comparison) Against(saved, now *Baseline) {
 	c.Paired, c.Informs = false, true
 	if why := saved.SameMachine(now); why != "" {
 		c.CountsOnly = true
-		c.Remarks = append(c.Remarks, "timings and memory are not comparable, and only counts are compared: the baseline is of another machine ("+why+")")
+		c.Remarks = append(c.Remarks, "timings and memory are not comparable, and only counts are compared: the baseline is from another machine ("+why+")")
 	} else {
-		c.Remarks = append(c.Remarks, fmt.Sprintf("the baseline was measured apart (%s, load %.1f): what else the machine did then and does now is in the ratio, so timings only inform; compare with a revision to know", saved.Made, saved.Load))
+		c.Remarks = append(c.Remarks, fmt.Sprintf("the baseline was measured separately (%s, load %.1f): the ratio includes changes in the machine's load, so timings are only indicative; compare with a revision for a verdict", saved.Made, saved.Load))
 		if a, b := saved.Machine.Kernel, now.Machine.Kernel; a != b {
 			c.Remarks = append(c.Remarks, fmt.Sprintf("its kernel was %s and is %s", a, b))
 		}
@@ -70,9 +70,9 @@ func (c *Comparison) Against(saved, now *Baseline) {
 	}
 }
 
-// Compare says what changed from rows of one build to those of another. Times and memory are compared by ratios of ranks,
-// each row at 1-(1-Confidence)/rows (Bonferroni), so that with this confidence no row of two equal builds is called
-// different. An error says that there is nothing to compare.
+// Compare compares the rows of two builds. Times and memory use rank tests, each at confidence 1-(1-Confidence)/rows
+// (Bonferroni), so that with the given confidence no row of two equal builds is called different. It returns an error
+// if the builds have no row in common.
 func (c *Comparison) Compare(before, after []Measure) error {
 	was := map[string]*Measure{}
 	for i := range before {
@@ -97,7 +97,7 @@ func (c *Comparison) Compare(before, after []Measure) error {
 		}
 	}
 	if len(shared) == 0 {
-		return fmt.Errorf("%s and %s have no row in common: %s, and %s", c.Before, c.After, some(c.OnlyBefore), some(c.OnlyAfter))
+		return fmt.Errorf("%s and %s have no row in common: %s, and %s", c.Before, c.After, firstNames(c.OnlyBefore), firstNames(c.OnlyAfter))
 	}
 	for i := range after {
 		a := &after[i]
@@ -115,11 +115,11 @@ func (c *Comparison) Compare(before, after []Measure) error {
 	return nil
 }
 
-// alpha is the chance of a false alarm that one of so many rows is allowed.
+// alpha returns the false-positive rate allowed for each of the given number of rows.
 func (c *Comparison) alpha(rows int) float64 { return (1 - c.Confidence) / float64(max(1, rows)) }
 
-// Least is how many interleaved rounds can tell anything at all about so many rows of times and memory: with fewer, even if
-// all point one way, chance alone does that too often.
+// Least returns the fewest interleaved rounds that can give a significant result for these rows. With fewer, even
+// rounds that all agree happen by chance too often.
 func (c *Comparison) Least(rows []Measure) int {
 	noisy := 0
 	for _, r := range rows {
@@ -134,7 +134,7 @@ func (c *Comparison) Least(rows []Measure) int {
 	return n
 }
 
-// Count is how many rows came to one end.
+// Count returns the number of rows with the given verdict.
 func (c *Comparison) Count(w What) int {
 	n := 0
 	for _, r := range c.Changes {
@@ -145,7 +145,7 @@ func (c *Comparison) Count(w What) int {
 	return n
 }
 
-// SlowerThan lists the rows of time that are slower by more than a share, with confidence.
+// SlowerThan lists the timing rows that are significantly slower by more than share.
 func (c *Comparison) SlowerThan(share float64) (names []string) {
 	for _, r := range c.Changes {
 		if r.What == Slower && r.Worse > share {
@@ -155,11 +155,11 @@ func (c *Comparison) SlowerThan(share float64) (names []string) {
 	return names
 }
 
-// exact compares what must not depend on the round.
+// exact compares a deterministic measure.
 func (r *Change) exact(before, after *Measure) {
 	r.Was, r.Is, r.What = before.Text, after.Text, SameCount
 	if r.Kind == Counted {
-		r.Before, r.After = middle(before.Values), middle(after.Values)
+		r.Before, r.After = medianOf(before.Values), medianOf(after.Values)
 	}
 	switch {
 	case varies(before.Values) || varies(after.Values):
@@ -169,10 +169,10 @@ func (r *Change) exact(before, after *Measure) {
 	}
 }
 
-// noisy compares by the logarithms, whose difference is the ratio.
+// noisy compares a noisy measure on a log scale, where a shift is a ratio.
 func (r *Change) noisy(before, after *Measure, paired bool, alpha float64) {
-	r.Before, r.After, r.What = middle(before.Values), middle(after.Values), TooFew
-	estimate := apartShift
+	r.Before, r.After, r.What = medianOf(before.Values), medianOf(after.Values), TooFew
+	estimate := unpairedShift
 	if paired {
 		estimate = pairedShift
 	}
@@ -186,7 +186,7 @@ func (r *Change) noisy(before, after *Measure, paired bool, alpha float64) {
 	if r.Kind == Occupied {
 		worse, better = Larger, Smaller
 	}
-	low, high := s.Low, s.High // of how much worse it is
+	low, high := s.Low, s.High // positive means worse
 	if after.Better == "higher" {
 		low, high = -high, -low
 	}
@@ -208,14 +208,14 @@ func logs(x []float64) []float64 {
 	return out
 }
 
-func middle(x []float64) float64 { return median(slices.Sorted(slices.Values(x))) }
+func medianOf(x []float64) float64 { return median(slices.Sorted(slices.Values(x))) }
 
 func varies(x []float64) bool {
 	return slices.ContainsFunc(x, func(v float64) bool { return v != x[0] })
 }
 
-// some names the first few.
-func some(names []string) string {
+// firstNames lists the first few names and counts the rest.
+func firstNames(names []string) string {
 	const few = 4
 	if len(names) > few {
 		return fmt.Sprintf("%s and %d more", strings.Join(names[:few], ", "), len(names)-few)
@@ -223,7 +223,7 @@ func some(names []string) string {
 	return cmp.Or(strings.Join(names, ", "), "none")
 }
 
-// String is the comparison as text, Columns wide. Of counts it shows those that differ.
+// String formats the comparison, Columns wide. It omits rows with equal counts.
 func (c *Comparison) String() string {
 	var b strings.Builder
 	long := len("row")
@@ -256,19 +256,19 @@ func (c *Comparison) String() string {
 		case r.High > 0:
 			interval, sees = factor(r.Low)+".."+factor(r.High), fmt.Sprintf("%.3g %%", 100*r.Sees)
 		}
-		fmt.Fprintf(&b, "%s%9s %9s %5s %12s %6s  %s\n", head, Amount(r.Before, r.Unit), Amount(r.After, r.Unit), factor(r.Ratio), interval, sees, c.said(r.What))
+		fmt.Fprintf(&b, "%s%9s %9s %5s %12s %6s  %s\n", head, Amount(r.Before, r.Unit), Amount(r.After, r.Unit), factor(r.Ratio), interval, sees, c.verdictText(r.What))
 	}
 	if slices.ContainsFunc(c.Changes, func(r Change) bool { return r.High > 0 }) {
 		how := "Wilcoxon's signed ranks"
 		if !c.Paired {
 			how = "Mann-Whitney"
 		}
-		b.WriteString(Row("ratio   ", fmt.Sprintf("after/before; the intervals hold for all rows together with %v %% (%s, exact); a difference of the size that it sees is found in 4 of 5 such comparisons", 100*c.Confidence, how)))
+		b.WriteString(Row("ratio   ", fmt.Sprintf("after/before; the intervals hold for all rows together at %v %% confidence (%s, exact); \"sees\" is the smallest difference that 4 of 5 such comparisons would detect", 100*c.Confidence, how)))
 	}
 	var parts []string
 	for _, w := range []What{Slower, Faster, Larger, Smaller, NoDifference, TooFew, OtherCount, Varies, SameCount} {
 		if n := c.Count(w); n > 0 {
-			parts = append(parts, fmt.Sprintf("%d %s", n, c.said(w)))
+			parts = append(parts, fmt.Sprintf("%d %s", n, c.verdictText(w)))
 		}
 	}
 	b.WriteString(Row("in all  ", strings.Join(parts, ", ")))
@@ -277,7 +277,7 @@ func (c *Comparison) String() string {
 		names []string
 	}{{c.Before, c.OnlyBefore}, {c.After, c.OnlyAfter}} {
 		if len(only.names) > 0 {
-			b.WriteString(Row("only    ", "in "+only.side+": "+some(only.names)))
+			b.WriteString(Row("only    ", "in "+only.side+": "+firstNames(only.names)))
 		}
 	}
 	for _, r := range c.Remarks {
@@ -286,7 +286,7 @@ func (c *Comparison) String() string {
 	return b.String()
 }
 
-// factor writes a ratio to a thousandth, where that means something.
+// factor formats a ratio, with three decimals if it is below 10.
 func factor(v float64) string {
 	if v >= 10 {
 		return fmt.Sprintf("%.3g", v)
@@ -294,8 +294,8 @@ func factor(v float64) string {
 	return fmt.Sprintf("%.3f", v)
 }
 
-// said is a verdict in words: without interleaved rounds it is a guess.
-func (c *Comparison) said(w What) string {
+// verdictText returns a verdict's wording, which is tentative without interleaved rounds.
+func (c *Comparison) verdictText(w What) string {
 	if c.Informs && slices.Contains([]What{Slower, Faster, Larger, Smaller}, w) {
 		return "seems " + string(w)
 	}

@@ -126,7 +126,7 @@ func TestCompareText(t *testing.T) {
 	}
 }
 
-// TestAgainstBaseline: what was measured apart informs; what was measured elsewhere gives counts alone.
+// TestAgainstBaseline: what was measured separately informs; what was measured elsewhere gives counts alone.
 func TestAgainstBaseline(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 1))
 	saved, now := baseline(), baseline()
@@ -134,7 +134,7 @@ func TestAgainstBaseline(t *testing.T) {
 	now.Rows = []Measure{timed(r, "a", 2, 10), {Name: "n", Kind: Counted, Values: []float64{2}}}
 	c := Comparison{Before: "file", After: "this build", Confidence: 0.99}
 	c.Against(&saved, &now)
-	if err := c.Compare(saved.Rows, now.Rows); err != nil || !strings.Contains(c.String(), "seems slower") || !strings.Contains(c.String(), "was measured apart") {
+	if err := c.Compare(saved.Rows, now.Rows); err != nil || !strings.Contains(c.String(), "seems slower") || !strings.Contains(c.String(), "was measured separately") {
 		t.Errorf("%v\n%s", err, c.String())
 	}
 	saved.Machine.Cores++

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// describeSeries says in words what a plot over time shows.
+// describeSeries returns the text alternative of a time series plot.
 func describeSeries(series []Series) string {
 	var out []string
 	for _, s := range series {
@@ -30,7 +30,7 @@ func describeSeries(series []Series) string {
 	return strings.Join(out, ". ") + "."
 }
 
-// describeDistributions says in words what a cumulative plot shows.
+// describeDistributions returns the text alternative of a cumulative distribution plot.
 func describeDistributions(ds []Distribution) string {
 	var out []string
 	for _, d := range ds {
@@ -44,7 +44,7 @@ func describeDistributions(ds []Distribution) string {
 	return strings.Join(out, ". ") + "."
 }
 
-// describeTraffic says in words what the bars show.
+// describeTraffic returns the text alternative of the traffic chart.
 func describeTraffic(rows []Traffic) string {
 	var out []string
 	for _, r := range rows {
@@ -53,17 +53,18 @@ func describeTraffic(rows []Traffic) string {
 	return strings.Join(out, ". ") + "."
 }
 
-// FaultSum is what all windows of one kind did together.
+// FaultSum is the combined effect of all windows of one fault kind.
 type FaultSum struct {
 	Kind        string
 	Windows     int
-	Idle        int // windows that did nothing
+	Idle        int // windows without effect
 	Ahead       int // windows that had not begun when the run ended
 	First, Last Seconds
 	Effects     []Count
 }
 
-// SumFaults adds the windows up by kind, in order of their first, for a run that ended at a virtual time.
+// SumFaults sums the windows by kind, ordered by each kind's first window. end is the virtual time at which the run
+// ended.
 func SumFaults(faults []Fault, end Seconds) (out []FaultSum) {
 	for _, kind := range faultKinds(faults) {
 		s := FaultSum{Kind: kind, First: -1}

@@ -6,8 +6,8 @@ import (
 	"sort"
 )
 
-// Summarize makes a distribution of what was measured out of total. Percentiles are nearest-rank, so each is a value that
-// occurred. It sorts values in place.
+// Summarize returns the distribution of values, out of total expected ones. Percentiles are nearest-rank, so each is a
+// value that occurred. It sorts values in place.
 func Summarize(name, unit string, values []float64, total int) Distribution {
 	d := Distribution{Name: name, Unit: unit, Count: len(values), Total: max(total, len(values))}
 	if len(values) == 0 {
@@ -24,7 +24,7 @@ func Summarize(name, unit string, values []float64, total int) Distribution {
 	return d
 }
 
-// quantiles are the shares kept: every percent, and finer in the tail.
+// quantiles lists the stored quantiles: every percent, and finer steps in the tail.
 func quantiles() []float64 {
 	var out []float64
 	for i := range 100 {
@@ -33,8 +33,7 @@ func quantiles() []float64 {
 	return append(out, 0.995, 0.999, 0.9999, 1)
 }
 
-// At returns the value that a share of q is at most, between the quantiles kept by the next greater one. It is NaN where
-// nothing was measured.
+// At returns the q-quantile, rounding q up to the next stored one. It returns NaN if nothing was measured.
 func (d Distribution) At(q float64) float64 {
 	i := sort.SearchFloat64s(d.Q, q)
 	if i >= len(d.Values) {

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// Figure writes a number as people read it: groups of three above 9,999, three significant digits below 1,000.
+// Figure formats a number for display: three significant digits below 1,000, and thousands separators from there on.
 func Figure(v float64) string {
 	a := math.Abs(v)
 	switch {
@@ -29,7 +29,7 @@ func Figure(v float64) string {
 	return text
 }
 
-// Integer writes a whole number in groups of three.
+// Integer formats an integer with thousands separators.
 func Integer[T int | int64 | uint64 | uint32](n T) string {
 	return group(strconv.FormatInt(int64(n), 10))
 }
@@ -49,7 +49,7 @@ func group(digits string) string {
 	return b.String()
 }
 
-// Bytes writes an amount in decimal units.
+// Bytes formats a size in decimal units.
 func Bytes(n uint64) string {
 	if n < 1000 {
 		return fmt.Sprintf("%d B", n)
@@ -64,7 +64,7 @@ func Bytes(n uint64) string {
 	return ""
 }
 
-// Span writes a time in the unit that fits it.
+// Span formats a duration in a suitable unit.
 func Span(s Seconds) string {
 	d := time.Duration(s)
 	switch a := d.Abs(); {
@@ -82,7 +82,7 @@ func Span(s Seconds) string {
 	return d.Round(time.Second).String()
 }
 
-// Amount writes a figure with its unit.
+// Amount formats a value with its unit.
 func Amount(v float64, unit string) string {
 	switch unit {
 	case "bytes", "B", "byte":

@@ -53,26 +53,26 @@ type (
 	}
 )
 
-// Suite is one suite of JUnit: a run, or whatever else was tried as a whole.
+// Suite is a JUnit test suite: a run, or another group of checks.
 type Suite struct {
 	Name       string
 	Took       Seconds
-	Started    string // RFC 3339; empty where it is not known
+	Started    string // RFC 3339; empty if unknown
 	Properties []Setting
 	Cases      []Case
 }
 
-// Case is one that is judged. A fail is a failure; vacuous, unknown and invalid are errors.
+// Case is a JUnit test case. Fail is reported as a failure; vacuous, unknown and invalid as errors.
 type Case struct {
 	Class, Name string
 	Took        Seconds
 	Outcome     Outcome
-	Why         string // in a sentence
-	Text        string // what helps to understand and repeat it, where it did not pass
-	Known       string // not empty: why it does not count although it did not pass; it is told as skipped
+	Why         string // one sentence
+	Text        string // details for understanding and reproducing a case that did not pass
+	Known       string // if set, why this case's failure does not count; it is reported as skipped
 }
 
-// SuiteOf makes a suite of a run: a case for each checker, and for the run itself. A failure that the scenario expects is a
+// SuiteOf converts a run to a suite, with a case for each checker and one for the run itself. An expected failure is a
 // pass.
 func SuiteOf(r *Record) Suite {
 	s := Suite{Name: r.Name(), Took: r.Cost.Wall, Started: r.Started, Properties: []Setting{

@@ -20,11 +20,11 @@ import (
 	"gonum.org/v1/plot/vg/vgsvg"
 )
 
-// Plots are drawn with one colour for each role, and then each colour is replaced by a CSS variable, so that one SVG
-// serves light and dark. The values mean nothing beyond being distinct.
+// Plots use one placeholder colour per role, which is then replaced by a CSS variable, so that one SVG serves both the
+// light and dark themes. The values only need to be distinct.
 var (
 	ink   = color.RGBA{1, 0, 0, 255}
-	quiet = color.RGBA{2, 0, 0, 255}
+	muted = color.RGBA{2, 0, 0, 255}
 	grid  = color.RGBA{3, 0, 0, 255}
 	band  = color.RGBA{4, 0, 0, 255}
 	mark  = color.RGBA{5, 0, 0, 255}
@@ -38,15 +38,14 @@ var themed = strings.NewReplacer("#010000", "var(--ink)", "#020000", "var(--quie
 
 var dashes = [][]vg.Length{nil, {6, 3}, {2, 2}, {8, 2, 2, 2}, {4, 4}}
 
-// Sizes are in the page's own pixels where a figure has its full width.
+// Sizes are in CSS pixels, for a chart at its full width.
 const (
 	wideWidth, halfWidth, narrowWidth = 1090, 530, 340
 	plotHeight, timelineHeight        = 250, 210
 	textSize                          = 11.5
 )
 
-// newPlot has a grid of horizontal lines and no frame: the data is what is seen. Units stand at the ticks, names in the
-// page's legend.
+// newPlot returns a frameless plot. Units go in the tick labels, and names in the page's legend.
 func newPlot(xLabel string) *plot.Plot {
 	p := plot.New()
 	p.BackgroundColor = nil
@@ -55,12 +54,12 @@ func newPlot(xLabel string) *plot.Plot {
 		a.Padding = 0
 		a.Tick.LineStyle.Width = 0
 		a.Tick.Length = 6
-		a.Tick.Label = textStyle(quiet, a.Tick.Label.XAlign, a.Tick.Label.YAlign)
-		a.Label.TextStyle = textStyle(quiet, a.Label.TextStyle.XAlign, a.Label.TextStyle.YAlign)
+		a.Tick.Label = textStyle(muted, a.Tick.Label.XAlign, a.Tick.Label.YAlign)
+		a.Label.TextStyle = textStyle(muted, a.Label.TextStyle.XAlign, a.Label.TextStyle.YAlign)
 		a.Label.Padding = 5
 	}
 	p.Y.Tick.Label.Rotation = 0
-	p.X.LineStyle = draw.LineStyle{Color: quiet, Width: 0.75}
+	p.X.LineStyle = draw.LineStyle{Color: muted, Width: 0.75}
 	p.X.Label.Text = xLabel
 	return p
 }
@@ -74,8 +73,8 @@ var (
 	fontRule = regexp.MustCompile(`font-family:[^;"]*;?(font-variant:[^;"]*;?)?(font-weight:[^;"]*;?)?(font-style:[^;"]*;?)?`)
 )
 
-// svg draws the plot to scale with its place, in the page's own font and colours, with a name and a description for those
-// who cannot see it.
+// svg renders a plot as a scalable SVG that uses the page's font and colours, with a title and description for screen
+// readers.
 func svg(p *plot.Plot, id, title, description string, width, height float64) template.HTML {
 	canvas := vgsvg.New(vg.Length(width), vg.Length(height))
 	p.Draw(draw.Crop(draw.New(canvas), 2, -22, 2, -8))
@@ -113,7 +112,7 @@ func (t timeline) draw(id, title string, width float64) template.HTML {
 	lane := top * laneHeight / area
 	bottom := -lane * laneGap(kinds)
 	p.X.Min, p.X.Max, p.Y.Min, p.Y.Max = 0, max(seconds(t.end), 1e-3), bottom, top
-	end, least := p.X.Max, p.X.Max*3/width // an instant is still visible
+	end, least := p.X.Max, p.X.Max*3/width // minimum width, so that an instant is visible
 	for _, u := range union(t.faults) {
 		rectangle(p, band, u[0], max(u[1], u[0]+least), 0, top)
 	}
@@ -143,7 +142,7 @@ func (t timeline) draw(id, title string, width float64) template.HTML {
 			xy[j].X, xy[j].Y = seconds(s.At[j]), s.Y[j]
 		}
 		addLine(p, i, xy)
-		if dots, err := plotter.NewScatter(xy); err == nil && float64(len(xy)) < width/12 { // the line between sparse samples is a guess
+		if dots, err := plotter.NewScatter(xy); err == nil && float64(len(xy)) < width/12 { // mark sparse samples, since the line only interpolates
 			dots.GlyphStyle = draw.GlyphStyle{Color: hues[i%len(hues)], Radius: 2.4, Shape: draw.CircleGlyph{}}
 			p.Add(dots)
 		}
@@ -152,7 +151,7 @@ func (t timeline) draw(id, title string, width float64) template.HTML {
 	return svg(p, id, title, describeSeries(t.series), width, timelineHeight+laneHeight*laneGap(kinds))
 }
 
-// laneGap is how many lanes high the part below zero is: one for each kind, and some air.
+// laneGap returns the height of the area below zero, in lanes: one per fault kind, plus padding.
 func laneGap(kinds []string) float64 {
 	if len(kinds) == 0 {
 		return 0
@@ -163,7 +162,7 @@ func laneGap(kinds []string) float64 {
 func rectangle(p *plot.Plot, c color.Color, x0, x1, y0, y1 float64) {
 	r, err := plotter.NewPolygon(plotter.XYs{{X: x0, Y: y0}, {X: x1, Y: y0}, {X: x1, Y: y1}, {X: x0, Y: y1}})
 	if err != nil {
-		return // a corner that is no number
+		return // a coordinate is not finite
 	}
 	r.Color, r.LineStyle.Width = c, 0
 	p.Add(r)
@@ -181,7 +180,7 @@ func rule(p *plot.Plot, c color.Color, width, y float64) {
 func addLine(p *plot.Plot, i int, xy plotter.XYs) {
 	line, err := plotter.NewLine(xy)
 	if err != nil {
-		return // no points, or one that is no number
+		return // no points, or one is not finite
 	}
 	line.LineStyle = draw.LineStyle{Color: hues[i%len(hues)], Width: 1.8, Dashes: dashes[i%len(dashes)]}
 	p.Add(line)
@@ -254,7 +253,7 @@ func cumulative(id, title string, ds []Distribution) template.HTML {
 	return svg(p, id, title, describeDistributions(ds), halfWidth, plotHeight)
 }
 
-// bars plots traffic by kind, the lost part apart, the greatest first.
+// bars plots traffic by kind, with the first row at the top and lost bytes in a separate colour.
 func bars(id, title string, rows []Traffic) template.HTML {
 	p := newPlot("")
 	p.X.LineStyle.Width = 0
@@ -286,7 +285,7 @@ func bars(id, title string, rows []Traffic) template.HTML {
 		return ""
 	}
 	for i := range note.TextStyle {
-		note.TextStyle[i] = textStyle(quiet, text.XLeft, text.YCenter)
+		note.TextStyle[i] = textStyle(muted, text.XLeft, text.YCenter)
 	}
 	note.Offset = vg.Point{X: 5}
 	p.Add(first, second, note)
@@ -304,7 +303,7 @@ func decade(v float64, round func(float64) float64) float64 {
 	return math.Pow(10, round(math.Log10(v)))
 }
 
-// niceTop is the next of 1, 2, 2.5, 5 times a power of ten.
+// niceTop rounds v up to a round value for the end of an axis.
 func niceTop(v float64) float64 {
 	if v <= 0 {
 		return 1
@@ -318,7 +317,7 @@ func niceTop(v float64) float64 {
 	return 10 * unit
 }
 
-// plainTicks labels about n round values, with figures in groups of three.
+// plainTicks labels about n round values, with thousands separators.
 type plainTicks int
 
 func (n plainTicks) Ticks(low, high float64) []plot.Tick {
@@ -336,7 +335,8 @@ func (n plainTicks) Ticks(low, high float64) []plot.Tick {
 	return out
 }
 
-// logTicks labels 1, 2 and 5 times the powers of ten, in the given unit; over more than three decades the powers alone.
+// logTicks labels 1, 2 and 5 times the powers of ten, in the given unit. Over more than three decades it labels only
+// the powers.
 type logTicks string
 
 func (unit logTicks) Ticks(low, high float64) []plot.Tick {

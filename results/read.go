@@ -14,14 +14,14 @@ import (
 	"strings"
 )
 
-// FileName is what a record is called.
+// FileName is the file name of a record.
 const FileName = "record.json"
 
-// FieldError says what is wrong with a record, where, and how to mend it.
+// FieldError says what is wrong with a record, where, and how to fix it.
 type FieldError struct {
 	File  string
-	Line  int    // from 1; 0 where no line is at fault
-	Field string // as verdicts[2].outcome; empty is the file as a whole
+	Line  int    // from 1; 0 if no single line is at fault
+	Field string // such as verdicts[2].outcome; empty for the whole file
 	Why   string
 	Mend  string
 }
@@ -42,7 +42,7 @@ func (e *FieldError) Error() string {
 	return b.String()
 }
 
-// Load reads a record from a file or from the folder that holds it.
+// Load reads a record from a file, or from the directory that contains it.
 func Load(path string) (*Record, error) {
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
 		path = filepath.Join(path, FileName)
@@ -54,8 +54,8 @@ func Load(path string) (*Record, error) {
 	return Parse(path, b)
 }
 
-// Parse reads a record strictly: an unknown, doubled or missing field, a value of the wrong type and anything after the
-// record are errors. file is named in them.
+// Parse parses a record strictly. Unknown, duplicate or missing fields, values of the wrong type and trailing data are
+// errors, which name file.
 func Parse(file string, b []byte) (*Record, error) {
 	layout := SchemaVersion
 	if layoutOf(b) == "1" { // a subset of today's
@@ -66,7 +66,7 @@ func Parse(file string, b []byte) (*Record, error) {
 	}
 	p := &reader{file: file, text: b, kind: fmt.Sprintf("record of layout %d", layout), again: "make the run again"}
 	r := new(Record)
-	if err := p.whole(r); err != nil {
+	if err := p.decode(r); err != nil {
 		return nil, err
 	}
 	if err := check(file, r); err != nil {
@@ -75,13 +75,13 @@ func Parse(file string, b []byte) (*Record, error) {
 	return r, nil
 }
 
-// checkLayout looks at the layout first, so that a file of another one is not blamed for its fields.
-func checkLayout(file string, b []byte, layout int, mend string) error {
+// checkLayout checks the format version first, so that a file of another version does not produce field errors.
+func checkLayout(file string, b []byte, layout int, fix string) error {
 	stated := layoutOf(b)
 	if stated == "" || stated == fmt.Sprint(layout) {
-		return nil // the strict reader will say it better
+		return nil // if it is missing, the strict reader gives a better error
 	}
-	return &FieldError{File: file, Field: "schema", Why: fmt.Sprintf("layout %s, and this build reads layout %d", stated, layout), Mend: mend}
+	return &FieldError{File: file, Field: "schema", Why: fmt.Sprintf("layout %s, and this build reads layout %d", stated, layout), Mend: fix}
 }
 
 // layoutOf returns the layout that a file states, or "" if it states none or is malformed.
@@ -95,18 +95,18 @@ func layoutOf(b []byte) string {
 	return head.Schema.String()
 }
 
-// check looks at what types cannot say.
+// check validates the constraints that the types do not express.
 func check(file string, r *Record) error {
-	bad := func(field, why, mend string) error {
-		return &FieldError{File: file, Field: field, Why: why, Mend: mend}
+	bad := func(field, why, fix string) error {
+		return &FieldError{File: file, Field: field, Why: why, Mend: fix}
 	}
 	for i, v := range r.Verdicts {
-		if field, why, mend := checkProperties(v); field != "" {
-			return bad(fmt.Sprintf("verdicts[%d].%s", i, field), why, mend)
+		if field, why, fix := checkProperties(v); field != "" {
+			return bad(fmt.Sprintf("verdicts[%d].%s", i, field), why, fix)
 		}
 		for j, s := range v.Series {
 			if len(s.At) != len(s.Y) {
-				return bad(fmt.Sprintf("verdicts[%d].series[%d]", i, j), fmt.Sprintf("%d times and %d figures", len(s.At), len(s.Y)), "each time has one figure")
+				return bad(fmt.Sprintf("verdicts[%d].series[%d]", i, j), fmt.Sprintf("%d times and %d values", len(s.At), len(s.Y)), "each time has one value")
 			}
 		}
 	}
@@ -117,7 +117,7 @@ func check(file string, r *Record) error {
 	}
 	for i, e := range r.Expect {
 		if !strings.HasPrefix(e, "fail ") {
-			return bad(fmt.Sprintf("expect[%d]", i), fmt.Sprintf("%q is no expectation", e), `write "fail CHECKER"`)
+			return bad(fmt.Sprintf("expect[%d]", i), fmt.Sprintf("%q is not an expectation", e), `write "fail CHECKER"`)
 		}
 	}
 	if r.Scenario == "" {
@@ -127,7 +127,7 @@ func check(file string, r *Record) error {
 }
 
 // checkProperties finds the first field of a verdict's properties and violations that tools could not rely on.
-func checkProperties(v Verdict) (field, why, mend string) {
+func checkProperties(v Verdict) (field, why, fix string) {
 	for i, p := range v.Properties {
 		if !slices.Contains(propertyClasses(), p.Class) {
 			return fmt.Sprintf("properties[%d].class", i), fmt.Sprintf("%q is not a class", p.Class), fmt.Sprintf("one of %v", propertyClasses())
@@ -153,17 +153,17 @@ func checkProperties(v Verdict) (field, why, mend string) {
 	return "", "", ""
 }
 
-// reader walks the text and the type together.
+// reader decodes JSON strictly, walking the tokens and the Go type together.
 type reader struct {
 	file  string
 	text  []byte
-	kind  string // of file, with its layout
-	again string // how to make a good one
+	kind  string // kind of file and its format version, for errors
+	again string // advice on regenerating the file
 	dec   *json.Decoder
 }
 
-// whole reads the text into what to points to, and nothing may follow.
-func (p *reader) whole(to any) error {
+// decode decodes the whole text into the value that to points to.
+func (p *reader) decode(to any) error {
 	p.dec = json.NewDecoder(bytes.NewReader(p.text))
 	p.dec.UseNumber()
 	if err := p.value("", reflect.ValueOf(to).Elem()); err != nil {
@@ -176,15 +176,15 @@ func (p *reader) whole(to any) error {
 	return nil
 }
 
-// undo is the mend of what no build writes.
-func (p *reader) undo() string {
+// undoHint returns the advice for content that no build writes.
+func (p *reader) undoHint() string {
 	kind, _, _ := strings.Cut(p.kind, " ")
 	return "a " + kind + " is written by lgos-sim; undo the edit"
 }
 
-func (p *reader) fail(field, why, mend string) error {
+func (p *reader) fail(field, why, fix string) error {
 	at := min(int(p.dec.InputOffset()), len(p.text))
-	return &FieldError{File: p.file, Line: 1 + bytes.Count(p.text[:at], []byte("\n")), Field: field, Why: why, Mend: mend}
+	return &FieldError{File: p.file, Line: 1 + bytes.Count(p.text[:at], []byte("\n")), Field: field, Why: why, Mend: fix}
 }
 
 func (p *reader) token(field string) (json.Token, error) {
@@ -193,7 +193,7 @@ func (p *reader) token(field string) (json.Token, error) {
 		return nil, p.fail(field, "the file ends in the middle", "it was cut short; "+p.again)
 	}
 	if err != nil {
-		return nil, p.fail(field, "not JSON: "+err.Error(), p.undo())
+		return nil, p.fail(field, "not JSON: "+err.Error(), p.undoHint())
 	}
 	return t, nil
 }
@@ -206,7 +206,7 @@ func (p *reader) value(field string, v reflect.Value) error {
 	switch v.Kind() {
 	case reflect.Struct:
 		if t != json.Delim('{') {
-			return p.wrong(field, t, "an object")
+			return p.wrongType(field, t, "an object")
 		}
 		return p.object(field, v)
 	case reflect.Slice:
@@ -214,7 +214,7 @@ func (p *reader) value(field string, v reflect.Value) error {
 			return nil // an empty list, as Go writes it
 		}
 		if t != json.Delim('[') {
-			return p.wrong(field, t, "a list")
+			return p.wrongType(field, t, "a list")
 		}
 		for i := 0; p.dec.More(); i++ {
 			v.Set(reflect.Append(v, reflect.Zero(v.Type().Elem())))
@@ -227,24 +227,24 @@ func (p *reader) value(field string, v reflect.Value) error {
 	case reflect.String:
 		s, ok := t.(string)
 		if !ok {
-			return p.wrong(field, t, "a string")
+			return p.wrongType(field, t, "a string")
 		}
 		v.SetString(s)
 		if o, ok := v.Interface().(Outcome); ok && !slices.Contains(Outcomes(), o) {
-			return p.fail(field, fmt.Sprintf("%q is no outcome", s), fmt.Sprintf("one of %v", Outcomes()))
+			return p.fail(field, fmt.Sprintf("%q is not an outcome", s), fmt.Sprintf("one of %v", Outcomes()))
 		}
 		return nil
 	case reflect.Bool:
 		b, ok := t.(bool)
 		if !ok {
-			return p.wrong(field, t, "true or false")
+			return p.wrongType(field, t, "true or false")
 		}
 		v.SetBool(b)
 		return nil
 	}
 	n, ok := t.(json.Number)
 	if !ok {
-		return p.wrong(field, t, "a number")
+		return p.wrongType(field, t, "a number")
 	}
 	if v.Type() == reflect.TypeFor[Seconds]() {
 		s, err := parseSeconds(n.String())
@@ -255,7 +255,7 @@ func (p *reader) value(field string, v reflect.Value) error {
 		return nil
 	}
 	if json.Unmarshal([]byte(n), v.Addr().Interface()) != nil {
-		return p.fail(field, fmt.Sprintf("%s does not fit in %s", n, v.Kind()), p.undo())
+		return p.fail(field, fmt.Sprintf("%s does not fit in %s", n, v.Kind()), p.undoHint())
 	}
 	return nil
 }
@@ -289,7 +289,7 @@ func (p *reader) object(field string, v reflect.Value) error {
 	return err
 }
 
-func (p *reader) wrong(field string, t json.Token, want string) error {
+func (p *reader) wrongType(field string, t json.Token, want string) error {
 	got := "something else"
 	switch t := t.(type) {
 	case nil:
@@ -303,12 +303,12 @@ func (p *reader) wrong(field string, t json.Token, want string) error {
 	case bool:
 		got = fmt.Sprint(t)
 	}
-	return p.fail(field, fmt.Sprintf("%s stands where %s belongs", got, want), p.undo())
+	return p.fail(field, fmt.Sprintf("want %s, got %s", want, got), p.undoHint())
 }
 
 func join(field, name string) string { return strings.TrimPrefix(field+"."+name, ".") }
 
-// jsonName gives a field's name in JSON and whether it may be missing.
+// jsonName returns a field's JSON name and whether it is optional.
 func jsonName(f reflect.StructField) (name string, optional bool) {
 	name, rest, _ := strings.Cut(f.Tag.Get("json"), ",")
 	return name, rest == "omitempty" || rest == "omitzero"
@@ -325,11 +325,11 @@ func fieldNames(t reflect.Type) []string {
 
 func fieldIndex(t reflect.Type, name string) int { return slices.Index(fieldNames(t), name) }
 
-// suggest names the closest of the known words, where one is close.
+// suggest proposes the closest known word, or lists them all if none is close.
 func suggest(word string, known []string) string {
 	best, least := "", 3
 	for _, k := range known {
-		if d := distance(word, k); d < least {
+		if d := editDistance(word, k); d < least {
 			best, least = k, d
 		}
 	}
@@ -339,8 +339,8 @@ func suggest(word string, known []string) string {
 	return fmt.Sprintf("did you mean %q?", best)
 }
 
-// distance is Levenshtein's.
-func distance(a, b string) int {
+// editDistance returns the Levenshtein distance.
+func editDistance(a, b string) int {
 	row := make([]int, len(b)+1)
 	for j := range row {
 		row[j] = j

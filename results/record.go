@@ -1,5 +1,5 @@
-// Package results is what a run leaves behind: the record, its strict reader, JUnit and the report. It imports nothing of
-// ours: a record can be read, judged and drawn without the simulator that made it.
+// Package results defines the output of a run: the record, its strict reader, JUnit and the HTML report. It imports
+// nothing else from this module, so a record can be read, graded and rendered without the simulator.
 package results
 
 import (
@@ -14,18 +14,18 @@ import (
 // violations. record.schema.json is generated from the comments here and in verdict.go, and a test keeps it current.
 const SchemaVersion = 2
 
-// Outcome of a verdict or of a run.
+// Outcome is the result of a checker or a run.
 type Outcome string
 
 const (
 	Pass    Outcome = "pass"
-	Vacuous Outcome = "vacuous" // there was nothing to look at
-	Unknown Outcome = "unknown" // the run was cut short, or too large to judge
-	Invalid Outcome = "invalid" // of a run only: a fault kind had no effect, or the plan could not be carried out
+	Vacuous Outcome = "vacuous" // there was nothing to check
+	Unknown Outcome = "unknown" // the run was stopped early, or was too large to check
+	Invalid Outcome = "invalid" // runs only: a fault kind had no effect, or the plan could not be executed
 	Fail    Outcome = "fail"
 )
 
-// Outcomes lists them, best first.
+// Outcomes lists all outcomes, best first.
 func Outcomes() []Outcome { return []Outcome{Pass, Vacuous, Unknown, Invalid, Fail} }
 
 // Worse returns the worse of two outcomes.
@@ -36,7 +36,7 @@ func Worse(a, b Outcome) Outcome {
 	return a
 }
 
-// Seconds is a time or a span. In JSON it is a decimal number of seconds, exact to the nanosecond.
+// Seconds is a time or a duration. In JSON it is a decimal number of seconds, exact to the nanosecond.
 type Seconds time.Duration
 
 func (s Seconds) String() string { return time.Duration(s).String() }
@@ -66,47 +66,47 @@ func parseSeconds(text string) (Seconds, error) {
 	return Seconds(n), nil
 }
 
-// Record is everything that one run leaves, in record.json. All but Started and Cost is a function of the scenario, the
-// seed, the settings and the build.
+// Record is the result of one run, stored as record.json. Everything but Started and Cost is determined by the
+// scenario, the seed, the settings and the build.
 type Record struct {
-	Schema   int       `json:"schema"`         // layout of this file
-	Scenario string    `json:"scenario"`       // its name
-	About    string    `json:"about"`          // what it is about, in a sentence
-	Seed     uint64    `json:"seed"`           // everything drawn comes from it
-	Luck     uint64    `json:"luck,omitempty"` // perturbs the packets' delays and losses alone; left out where it is the seed's own
-	Nodes    int       `json:"nodes"`          // whole LGOS nodes, liars among them
-	Settings []Setting `json:"settings"`       // what --set gave, and what the scenario fell back to
+	Schema   int       `json:"schema"`         // format version of this file
+	Scenario string    `json:"scenario"`       // the scenario's name
+	About    string    `json:"about"`          // the scenario's one-sentence description
+	Seed     uint64    `json:"seed"`           // the source of all random choices
+	Luck     uint64    `json:"luck,omitempty"` // network seed, which changes only packet delays and losses; omitted if not set
+	Nodes    int       `json:"nodes"`          // number of LGOS nodes, including Byzantine ones
+	Settings []Setting `json:"settings"`       // values from --set, and the defaults that the scenario used
 
 	Outcome  Outcome  `json:"outcome"`            // the worst verdict, or invalid
 	Why      string   `json:"why"`                // one sentence: what decided the outcome
 	Expect   []string `json:"expect,omitempty"`   // the failures that this scenario must show, each "fail CHECKER"
-	Broke    string   `json:"broke,omitempty"`    // the invariant that broke, as a process that panicked: whatever checkers say, the run fails
+	Broke    string   `json:"broke,omitempty"`    // the broken invariant, such as a panic in a process; it fails the run whatever the checkers say
 	Problem  Problem  `json:"problem,omitzero"`   // why the run fails or is invalid apart from its checkers, as fields for tools; absent in layout 1
 	Remark   string   `json:"remark,omitempty"`   // what why says beyond the verdicts, for people
-	Cut      string   `json:"cut,omitempty"`      // why the run ended before its plan did, and what it was busiest with
-	Warnings []string `json:"warnings,omitempty"` // what a reader should know although it decides nothing
+	Cut      string   `json:"cut,omitempty"`      // why the run was stopped early, and what it was busiest with
+	Warnings []string `json:"warnings,omitempty"` // notes for the reader that do not affect the outcome
 	Digest   string   `json:"digest"`             // SHA-256 over every host's history, in hex
-	Virtual  Seconds  `json:"virtual_s"`          // virtual time that passed
+	Virtual  Seconds  `json:"virtual_s"`          // elapsed virtual time
 	Events   uint64   `json:"events"`             // inputs handled, over all hosts
-	Bound    uint64   `json:"bound,omitempty"`    // --max-events, where it ended the run
+	Bound    uint64   `json:"bound,omitempty"`    // the --max-events limit, if it stopped the run
 
-	Build  Build  `json:"build"`  // what ran
-	Device Device `json:"device"` // what computed the jobs
+	Build  Build  `json:"build"`  // the build that made the run
+	Device Device `json:"device"` // the device that ran compute jobs
 
 	Verdicts      []Verdict      `json:"verdicts"`                // one for each checker
-	Faults        []Fault        `json:"faults"`                  // every window of the plan, with what it did
-	Ledger        []Count        `json:"ledger"`                  // what happened, apart from faults
-	Cast          []Count        `json:"cast,omitempty"`          // who took part: liars by strategy, kernels, spaces, authors, operation kinds
+	Faults        []Fault        `json:"faults"`                  // every fault window of the plan, with its effects
+	Ledger        []Count        `json:"ledger"`                  // event counts, apart from the effects of faults
+	Cast          []Count        `json:"cast,omitempty"`          // participants: Byzantine nodes by strategy, node releases, spaces, authors, operation kinds
 	Traffic       []Traffic      `json:"traffic,omitempty"`       // messages and bytes by kind
-	Distributions []Distribution `json:"distributions,omitempty"` // latencies and the like, with percentiles
-	Metrics       []Metric       `json:"metrics,omitempty"`       // single figures
-	Published     []Published    `json:"published,omitempty"`     // figures of the literature beside those of this run
+	Distributions []Distribution `json:"distributions,omitempty"` // latencies and other distributions, as quantiles
+	Metrics       []Metric       `json:"metrics,omitempty"`       // scalar metrics
+	Published     []Published    `json:"published,omitempty"`     // published results compared with this run's
 	Checkpoints   []Checkpoint   `json:"checkpoints,omitempty"`   // the digest at every virtual second
 
-	Plan    File   `json:"plan"`           // the plan beside this file; it replays alone
+	Plan    File   `json:"plan"`           // the plan next to this file, which is enough to replay the run
 	Data    []File `json:"data,omitempty"` // data files that the run read
 	Started string `json:"started"`        // wall clock at the start, RFC 3339, UTC
-	Cost    Cost   `json:"cost"`           // what it took; differs from machine to machine
+	Cost    Cost   `json:"cost"`           // resources used; varies between machines
 }
 
 // Problem is why a run fails or is invalid apart from its checkers. Runs with the same code and subject have the same
@@ -125,68 +125,68 @@ func (p Problem) Panicked() bool { return p.Code == "panic" }
 type Setting struct {
 	Name    string `json:"name"`              // the key
 	Value   string `json:"value"`             // its value as text
-	Default bool   `json:"default,omitempty"` // true where nobody set it
+	Default bool   `json:"default,omitempty"` // true if it was not set explicitly
 }
 
-// Build says what ran.
+// Build identifies the program that made a run.
 type Build struct {
 	Version string `json:"version"`          // module version, or (devel)
-	Commit  string `json:"commit"`           // of the source, empty where the build did not know it
+	Commit  string `json:"commit"`           // source commit; empty if unknown
 	Dirty   bool   `json:"dirty,omitempty"`  // the source had uncommitted changes
-	Go      string `json:"go"`               // of the compiler
+	Go      string `json:"go"`               // compiler version
 	Target  string `json:"target"`           // GOOS/GOARCH
 	Cgo     bool   `json:"cgo,omitempty"`    // false: no WebGPU and no ONNX Runtime
 	Race    bool   `json:"race,omitempty"`   // built with the race detector
-	Tested  string `json:"tested,omitempty"` // the mutant that was built in, when checkers are being tested
+	Tested  string `json:"tested,omitempty"` // the mutant that was compiled in, during mutation testing
 }
 
-// Device says what computed the jobs.
+// Device describes the device that ran compute jobs.
 type Device struct {
-	Asked   string `json:"asked"`             // --device
-	Name    string `json:"name"`              // what was used: cpu or webgpu
-	Adapter string `json:"adapter,omitempty"` // the adapter's own name
-	Driver  string `json:"driver,omitempty"`  // the driver's own description
-	Test    string `json:"test,omitempty"`    // the bit self-test: exact, integer only, or why it could not run
-	Note    string `json:"note,omitempty"`    // why something else was used than what was asked for
+	Asked   string `json:"asked"`             // the value of --device
+	Name    string `json:"name"`              // the device used: cpu or webgpu
+	Adapter string `json:"adapter,omitempty"` // the name that the adapter reports
+	Driver  string `json:"driver,omitempty"`  // the description that the driver reports
+	Test    string `json:"test,omitempty"`    // result of the bit-exactness self-test: exact, integer only, or why it could not run
+	Note    string `json:"note,omitempty"`    // why the device used is not the one requested
 }
 
-// Metric is one figure.
+// Metric is one named value.
 type Metric struct {
 	Name  string  `json:"name"`           // what it measures
-	Value float64 `json:"value"`          // the figure
+	Value float64 `json:"value"`          // its value
 	Unit  string  `json:"unit,omitempty"` // its unit; empty for a plain number
 }
 
-// Published is a figure that a paper gives too.
+// Published compares a metric with its value in a paper.
 type Published struct {
 	Name   string  `json:"name"`   // what it measures
 	Ours   float64 `json:"ours"`   // in this run
 	Theirs float64 `json:"theirs"` // in the paper
-	Source string  `json:"source"` // where it stands
+	Source string  `json:"source"` // the citation
 }
 
-// Series is a figure over virtual time. At and Y are equally long.
+// Series is a metric over virtual time. At and Y have the same length.
 type Series struct {
 	Name string    `json:"name"`           // what it measures
 	Unit string    `json:"unit,omitempty"` // unit of Y
 	At   []Seconds `json:"at_s"`           // virtual times, ascending
-	Y    []float64 `json:"y"`              // the figure at each
+	Y    []float64 `json:"y"`              // the value at each time
 }
 
-// Fault is one window of the plan and what it really did.
+// Fault is one fault window of the plan and its actual effects.
 type Fault struct {
 	Kind    string    `json:"kind"`              // the fault's kind
 	Begin   Seconds   `json:"begin_s"`           // virtual time
-	End     Seconds   `json:"end_s"`             // virtual time; equal to begin_s for an event of one instant
+	End     Seconds   `json:"end_s"`             // virtual time; equal to begin_s for an instantaneous fault
 	Args    []Setting `json:"args,omitempty"`    // its arguments
-	Effects []Count   `json:"effects,omitempty"` // what the ledger counted under it; none is a window that did nothing
+	Effects []Count   `json:"effects,omitempty"` // what the ledger attributed to it; absent if it had no effect
 }
 
-// Count is something counted.
+// Count is a named counter.
 type Count struct {
 	Name string `json:"name"`           // what was counted
 	N    uint64 `json:"n"`              // how many
-	Unit string `json:"unit,omitempty"` // bytes and the like; empty for plain things
+	Unit string `json:"unit,omitempty"` // such as bytes; empty for a plain count
 }
 
 // Traffic is one kind of message, summed over all links. Bytes are conserved: sent = delivered + lost + in flight.
@@ -198,15 +198,15 @@ type Traffic struct {
 	Lost      uint64 `json:"lost"`      // bytes, for any reason
 }
 
-// Distribution is many figures of one sort, kept as quantiles: a share of Q[i] of them is at most Values[i].
+// Distribution summarizes many measurements as quantiles: a share Q[i] of them is at most Values[i].
 type Distribution struct {
 	Name   string    `json:"name"`           // what was measured
 	Unit   string    `json:"unit,omitempty"` // of the values
 	Count  int       `json:"count"`          // how many were measured
-	Total  int       `json:"total"`          // how many there should have been; the rest never came
+	Total  int       `json:"total"`          // how many were expected; the rest never completed
 	Mean   float64   `json:"mean"`           // of those measured
-	Q      []float64 `json:"q"`              // shares, 0 to 1, ascending; empty where nothing was measured
-	Values []float64 `json:"values"`         // the value at each share, ascending
+	Q      []float64 `json:"q"`              // quantile levels from 0 to 1, ascending; empty if nothing was measured
+	Values []float64 `json:"values"`         // the value at each level, ascending
 }
 
 // Checkpoint is the digest of everything up to a virtual time.
@@ -215,27 +215,28 @@ type Checkpoint struct {
 	Digest string  `json:"digest"` // in hex
 }
 
-// File names a file and what it held.
+// File identifies a file and its content.
 type File struct {
-	Name   string `json:"name"`   // relative to the record where it lies beside it
+	Name   string `json:"name"`   // relative to the record, if the file is next to it
 	SHA256 string `json:"sha256"` // of its content, in hex
 }
 
-// Cost is what the run took on the machine that made it.
+// Cost is the resources that the run used.
 type Cost struct {
-	Wall    Seconds `json:"wall_s"`               // build of the world and run, checkers included
-	CPU     Seconds `json:"cpu_s,omitempty"`      // over all cores; left out where other runs shared the process (--jobs), and where the system does not tell
-	Peak    uint64  `json:"peak_bytes,omitempty"` // greatest memory that the process took from the system; left out where other runs shared it, and where a run before it took more
+	Wall    Seconds `json:"wall_s"`               // wall time of setup and the run, including checkers
+	CPU     Seconds `json:"cpu_s,omitempty"`      // over all cores; omitted if unknown, or if other runs shared the process (--jobs)
+	Peak    uint64  `json:"peak_bytes,omitempty"` // peak memory of the process; omitted if other runs shared it, or an earlier run used more
 	Workers int     `json:"workers"`              // GOMAXPROCS
 }
 
-// Name is SCENARIO@SEED, which the command takes as a run.
+// Name returns SCENARIO@SEED, which commands accept as a run.
 func (r *Record) Name() string { return fmt.Sprintf("%s@%d", r.Scenario, r.Seed) }
 
-// Repeatable tells whether the run ends at the same event again: it does not where the clock, memory or a user cut it.
+// Repeatable reports whether a replay ends at the same event. It does not if a time limit, a memory limit or the user
+// stopped the run.
 func (r *Record) Repeatable() bool { return r.Cut == "" || r.Bound != 0 }
 
-// Command is the line that makes the run again from nothing but the scenario's name.
+// Command returns the command line that repeats the run from the scenario's name.
 func (r *Record) Command() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "lgos-sim run %s --seed %d --nodes %d", r.Scenario, r.Seed, r.Nodes)
@@ -256,7 +257,7 @@ func (r *Record) Command() string {
 	return b.String()
 }
 
-// quote makes one word of a POSIX shell.
+// quote quotes s as one POSIX shell word.
 func quote(s string) string {
 	plain := func(c rune) bool {
 		return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || strings.ContainsRune("=._-/:,@+%", c)

@@ -69,7 +69,7 @@ func WriteReport(w io.Writer, records []*Record) error {
 	return err
 }
 
-// page is what the template sees.
+// page is the template's data.
 type page struct {
 	Title   string
 	Grade   Outcome
@@ -165,7 +165,7 @@ func (v *runView) fill(dir string) {
 	v.Facts = facts(r)
 }
 
-// facts lists what identifies the run, and what it ran on.
+// facts lists what identifies the run and where it ran.
 func facts(r *Record) []fact {
 	target := strings.TrimSpace(r.Build.Go + " " + r.Build.Target)
 	if r.Build.Race {
@@ -200,7 +200,7 @@ func facts(r *Record) []fact {
 	return slices.DeleteFunc(out, func(f fact) bool { return strings.Trim(f.Value, " ·") == "" })
 }
 
-// Rate is the speed of the run.
+// Rate formats the speed of the run.
 func (v *runView) Rate() string {
 	wall := seconds(v.Cost.Wall)
 	if wall <= 0 {

@@ -46,6 +46,11 @@ func explain(section, name string) term {
 	return term{Name: name, Label: name}
 }
 
+// Label returns the plain label that the report shows for a name in a record, or the name itself if it has none. The
+// section is a checker's name for its metrics, "participants" for Record.Cast, "effects" for Fault.Effects, and "run" for
+// Record.Ledger and Record.Metrics.
+func Label(section, name string) string { return explain(section, name).Label }
+
 // explainMetric looks in the section of every checker, for names that a record does not attribute to one.
 func explainMetric(name string) term {
 	for _, checker := range terms()["checkers"] {

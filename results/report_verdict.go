@@ -22,7 +22,7 @@ func worstFirst(a, b Outcome) int {
 	return cmp.Compare(slices.Index(Outcomes(), b), slices.Index(Outcomes(), a))
 }
 
-// Badge is the outcome of the run, with its scenario's expectations weighed in.
+// Badge returns the run's outcome, after applying the scenario's expectations.
 func (v *runView) Badge() badge {
 	if v.failedAsExpected() {
 		return expectedBadge

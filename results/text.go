@@ -5,10 +5,10 @@ import (
 	"unicode/utf8"
 )
 
-// Columns is the width that all text for terminals keeps to, but for single words that are longer.
+// Columns is the maximum width of terminal output. Only a single long word may exceed it.
 const Columns = 100
 
-// Width counts the runes of a line, escapes that colour it apart.
+// Width counts the runes of a line, excluding colour escapes.
 func Width(s string) int {
 	n := utf8.RuneCountInString(s)
 	for {
@@ -22,8 +22,8 @@ func Width(s string) int {
 	}
 }
 
-// Wrap breaks a text at spaces into lines of at most so many columns, the first with the head before it and the others
-// with the margin.
+// Wrap breaks text at spaces into lines of at most columns. The first line starts with head, and the others with
+// margin.
 func Wrap(head, margin, text string, columns int) []string {
 	var lines []string
 	line := head
@@ -40,7 +40,8 @@ func Wrap(head, margin, text string, columns int) []string {
 	return append(lines, strings.TrimRight(line, " "))
 }
 
-// Row wraps a text to Columns behind a head, with the next lines indented as far or by the given margin; each line ends.
+// Row wraps text to Columns after head. Later lines are indented to match head, or by margin if it is given. Every line
+// ends in a newline.
 func Row(head, text string, margin ...string) string {
 	indent := strings.Repeat(" ", Width(head))
 	if len(margin) > 0 {

@@ -13,18 +13,18 @@ import (
 	"strings"
 )
 
-// PlanName is what the plan beside a record is called.
+// PlanName is the file name of the plan next to a record.
 const PlanName = "plan.yaml"
 
-// numberList finds a list of nothing but numbers as MarshalIndent spreads it, a number a line. A string cannot match: its
+// numberList matches a list of numbers as MarshalIndent writes it, one per line. It cannot match inside a string, where
 // line breaks are escaped.
 var numberList = regexp.MustCompile(`\[\n[-+.0-9eE,\s]+\]`)
 
-// noList finds a list that Go holds as nil, the only null that a record can hold. A string cannot match: it would end the
-// line with a quote.
-var noList = regexp.MustCompile(`(?m)": null(,?)$`)
+// nullList matches a nil slice, the only null in a record. It cannot match inside a string, whose line ends with a
+// quote.
+var nullList = regexp.MustCompile(`(?m)": null(,?)$`)
 
-// JSON is the record as its file holds it.
+// JSON returns the record in its file format.
 func (r *Record) JSON() ([]byte, error) {
 	kept := *r
 	kept.Schema = SchemaVersion
@@ -36,14 +36,14 @@ func (r *Record) JSON() ([]byte, error) {
 	return tidy(b), nil
 }
 
-// tidy puts a list of numbers on one line, an empty list where there is none, and an end to the last line.
+// tidy puts each list of numbers on one line, replaces null with an empty list, and adds a final newline.
 func tidy(b []byte) []byte {
 	b = numberList.ReplaceAllFunc(b, func(list []byte) []byte { return []byte(strings.Join(strings.Fields(string(list)), "")) })
-	return append(noList.ReplaceAll(b, []byte(`": []$1`)), '\n')
+	return append(nullList.ReplaceAll(b, []byte(`": []$1`)), '\n')
 }
 
-// dropUndefined takes out figures that are not numbers, which JSON cannot hold, and says so: a division by nothing must
-// not cost a whole run its record. It copies what it changes.
+// dropUndefined removes NaN and infinite values, which JSON cannot represent, and returns warnings about them. A
+// division by zero must not cost a run its record. It copies the slices that it changes.
 func dropUndefined(r *Record) (warnings []string) {
 	finite := func(f float64) bool { return !math.IsNaN(f) && !math.IsInf(f, 0) }
 	metrics := func(of string, in []Metric) (out []Metric) {
@@ -70,7 +70,7 @@ func dropUndefined(r *Record) (warnings []string) {
 				}
 			}
 			if n := len(s.Y) - len(whole.Y); n > 0 {
-				warnings = append(warnings, fmt.Sprintf("%s: %d points of %s are no numbers and were left out", v.Checker, n, s.Name))
+				warnings = append(warnings, fmt.Sprintf("%s: %d points of %s are not finite and were left out", v.Checker, n, s.Name))
 			}
 			v.Series[j] = whole
 		}
@@ -78,8 +78,8 @@ func dropUndefined(r *Record) (warnings []string) {
 	return warnings
 }
 
-// Save writes the record and its plan into dir, which is made where it is missing, and fills r.Plan. Each file appears
-// whole or not at all.
+// Save writes the record and its plan into dir, creating it if necessary, and sets r.Plan. Each file is written
+// atomically.
 func (r *Record) Save(dir string, plan []byte) error {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return err
@@ -96,7 +96,7 @@ func (r *Record) Save(dir string, plan []byte) error {
 	return WriteFile(filepath.Join(dir, FileName), b)
 }
 
-// Dir is where a run's record goes under out: out itself for a lone run, a folder of its own where there are several.
+// Dir returns the record's directory: out itself for a single run, or a subdirectory if there are several.
 func (r *Record) Dir(out string, several bool) string {
 	if several {
 		return filepath.Join(out, fmt.Sprintf("%s-%d", r.Scenario, r.Seed))
@@ -104,7 +104,7 @@ func (r *Record) Dir(out string, several bool) string {
 	return out
 }
 
-// WriteFile writes a file whole or not at all: a reader sees the old content or the new.
+// WriteFile writes a file atomically: a reader sees either the old content or the new.
 func WriteFile(path string, b []byte) (err error) {
 	f, err := os.CreateTemp(filepath.Dir(path), "."+filepath.Base(path)+"-*")
 	if err != nil {

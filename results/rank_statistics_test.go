@@ -14,7 +14,7 @@ func TestCriticalValues(t *testing.T) {
 		alpha float64
 		want  int
 	}{{5, 0.05, -1}, {6, 0.05, 0}, {8, 0.05, 3}, {10, 0.05, 8}, {10, 0.01, 3}, {15, 0.05, 25}, {20, 0.05, 52}, {25, 0.01, 68}} {
-		if k := within(signedRanks(c.n), c.alpha); k != c.want {
+		if k := criticalValue(signedRanks(c.n), c.alpha); k != c.want {
 			t.Errorf("signed ranks of %d at %v: %d, want %d", c.n, c.alpha, k, c.want)
 		}
 	}
@@ -23,7 +23,7 @@ func TestCriticalValues(t *testing.T) {
 		alpha float64
 		want  int
 	}{{3, 3, 0.05, -1}, {4, 4, 0.05, 0}, {5, 5, 0.05, 2}, {5, 8, 0.05, 6}, {10, 10, 0.05, 23}, {10, 10, 0.01, 16}, {20, 20, 0.05, 127}} {
-		if k := within(rankSums(c.n, c.m), c.alpha); k != c.want {
+		if k := criticalValue(rankSums(c.n, c.m), c.alpha); k != c.want {
 			t.Errorf("rank sums of %d and %d at %v: %d, want %d", c.n, c.m, c.alpha, k, c.want)
 		}
 	}
@@ -57,10 +57,10 @@ func TestShiftOfMadeFigures(t *testing.T) {
 		t.Errorf("ties alone: %+v", s)
 	}
 	// By hand: 100 differences of which d stand at 10-|d|; 23 are cut off on either side.
-	if s := apartShift(ten, moved(3), 0.05); s.Mid != 3 || s.Low != 0 || s.High != 6 {
+	if s := unpairedShift(ten, moved(3), 0.05); s.Mid != 3 || s.Low != 0 || s.High != 6 {
 		t.Errorf("samples 3 apart: %+v", s)
 	}
-	if s := apartShift(ten, moved(100), 0.05); s.Low <= 0 || !s.Exact {
+	if s := unpairedShift(ten, moved(100), 0.05); s.Low <= 0 || !s.Exact {
 		t.Errorf("samples 100 apart: %+v", s)
 	}
 	if s := pairedShift(ten[:5], moved(3)[:5], 0.05); s.Exact || s.Mid != 3 {
@@ -78,7 +78,7 @@ func TestCoverage(t *testing.T) {
 		name     string
 		estimate func(before, after []float64, alpha float64) shift
 		drift    float64 // of the machine, from one pair to the next
-	}{{"pairs", pairedShift, 0.2}, {"apart", apartShift, 0}} {
+	}{{"pairs", pairedShift, 0.2}, {"apart", unpairedShift, 0}} {
 		held, found, alarms, sees := 0, 0, 0, 0.0
 		made := func(by float64) shift {
 			before, after, level := make([]float64, n), make([]float64, n), 0.0

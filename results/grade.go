@@ -6,15 +6,15 @@ import (
 	"strings"
 )
 
-// Grade is what a run, or one checker in it, comes to once the scenario's expectations are weighed in.
+// Grade is the outcome of a run, or of one checker, after applying the scenario's expectations.
 type Grade struct {
 	Name    string  // the checker, or "run" for the run itself
-	Outcome Outcome // Pass where it is as expected; Fail and the rest where it is not
+	Outcome Outcome // Pass if the result is as expected
 	Why     string
 }
 
-// Grades returns one grade for each verdict and a last one for the run: what decided beyond the checkers. Where a scenario
-// expects a checker to fail, failing is its pass and passing its failure; a vacuous verdict that is waived passes.
+// Grades returns one grade per verdict, and a last one for the run itself, which covers what no checker decided. If the
+// scenario expects a checker to fail, failing passes and passing fails. A waived vacuous verdict passes.
 func (r *Record) Grades() []Grade {
 	var out []Grade
 	worst := Pass
@@ -41,7 +41,7 @@ func (r *Record) Grades() []Grade {
 	case r.Outcome == Invalid || r.Outcome == Unknown:
 		run.Outcome = r.Outcome
 	case r.Broke != "" || r.Outcome != Pass && Worse(worst, r.Outcome) != worst:
-		run.Outcome = r.Outcome // something that no checker owns, and that no scenario can expect
+		run.Outcome = r.Outcome // not from a checker, so no scenario can expect it
 	case len(r.Verdicts) == 0:
 		run.Outcome, run.Why = Vacuous, "no checker ran"
 	}
@@ -54,8 +54,8 @@ func (r *Record) Grades() []Grade {
 	return append(out, run)
 }
 
-// Grade is the worst of Grades: Pass tells that the run went as its scenario expects. Of a run that was cut short it is
-// the run's own, since its checkers know no more, and so of one in which an invariant broke.
+// Grade returns the worst of Grades; Pass means that the run went as its scenario expects. It prefers the run's own
+// grade if an invariant broke, or if the run was stopped early and its checkers' outcomes are unknown.
 func (r *Record) Grade() Grade {
 	out, grades := Grade{Name: "run", Outcome: Pass, Why: r.Why}, r.Grades()
 	if r.Broke != "" {
@@ -69,7 +69,7 @@ func (r *Record) Grade() Grade {
 	return out
 }
 
-// ExitCode is 0 for as expected, 1 for a failure, 2 for vacuous, unknown or invalid.
+// ExitCode is 0 for a pass, 1 for a failure, and 2 for vacuous, unknown or invalid.
 func (o Outcome) ExitCode() int {
 	switch o {
 	case Pass:

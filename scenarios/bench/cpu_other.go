@@ -4,5 +4,5 @@ package bench
 
 import "time"
 
-// cpuTime is the wall clock's, where the system tells nothing better.
+// cpuTime returns the wall clock, because this system does not report CPU time.
 func cpuTime() time.Duration { return time.Duration(time.Now().UnixNano()) }

@@ -19,41 +19,42 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// CRDTOptions say what to measure.
+// CRDTOptions configures CRDT.
 type CRDTOptions struct {
-	Traces      []string     // recorded texts to time
-	Conformance []string     // recorded texts of which only the end is checked
-	Size        int          // keys of the map, and the tenth of them moves of the tree; 0 is a million
-	Node        bool         // also the traces on whole nodes, and the memory of Size/1000 replicas of Size/100 messages
-	Peers       string       // folder with the peers' packages; empty leaves them out
+	Traces      []string     // editing traces to time
+	Conformance []string     // editing traces of which only the final text is checked
+	Size        int          // keys of the map; a tenth as many tree moves; 0 means a million
+	Node        bool         // also replay on whole nodes, and measure Size/1000 replicas of Size/100 messages
+	Peers       string       // directory with the other libraries; empty omits them
 	Progress    func(string) // called after each part
 	Stop        func() string
 }
 
-// CRDTRow is one measure. Times are of the CRDT alone, with nothing encoded, hashed or signed, unless What says otherwise.
+// CRDTRow is one measurement. Times cover the CRDT alone, without encoding, hashing or signing, unless What says
+// otherwise.
 type CRDTRow struct {
 	What  string             `json:"what"`
 	Of    string             `json:"of"`
 	Count int                `json:"count"`           // transactions, moves or keys
 	Ours  float64            `json:"ours"`            // in Unit
-	Unit  string             `json:"unit"`            // ns or µs each, or bytes each
-	Peers map[string]float64 `json:"peers,omitempty"` // likewise
+	Unit  string             `json:"unit"`            // ns, µs or bytes per item
+	Peers map[string]float64 `json:"peers,omitempty"` // by library, in Unit
 }
 
 // CRDTTable is one run of the benchmark.
 type CRDTTable struct {
-	Checked int       `json:"checked"` // histories with the text that they recorded
+	Checked int       `json:"checked"` // traces that ended with their recorded text
 	Rows    []CRDTRow `json:"rows"`
 }
 
-// Peers' packages, as peers/package.json pins them.
+// The libraries to compare with, as pinned in peers/package.json.
 const (
 	yjs       = "yjs"
 	loro      = "loro"
 	automerge = "automerge"
 )
 
-// CRDT times the value types beside those of other libraries.
+// CRDT benchmarks the value types, optionally against other libraries.
 func CRDT(o CRDTOptions) (t CRDTTable, err error) {
 	poll := func() error {
 		if o.Stop != nil {
@@ -75,7 +76,7 @@ func CRDT(o CRDTOptions) (t CRDTTable, err error) {
 		}
 	}
 	for _, file := range o.Conformance {
-		all, err := readHistories(file)
+		all, err := readTraces(file)
 		if err != nil {
 			return t, err
 		}
@@ -90,7 +91,7 @@ func CRDT(o CRDTOptions) (t CRDTTable, err error) {
 		}
 	}
 	for _, file := range o.Traces {
-		all, err := readHistories(file)
+		all, err := readTraces(file)
 		if err != nil {
 			return t, err
 		}
@@ -113,27 +114,27 @@ func CRDT(o CRDTOptions) (t CRDTTable, err error) {
 		}
 	}
 	size := cmp.Or(o.Size, 1_000_000)
-	for _, f := range []func(size int) []CRDTRow{orders, moves, keys} {
+	for _, f := range []func(size int) []CRDTRow{measureOrders, measureMoves, measureMap} {
 		t.Rows = append(t.Rows, f(size)...)
 		if err := say(t.Rows[len(t.Rows)-1].Of); err != nil {
 			return t, err
 		}
 	}
 	if o.Node {
-		rows, err := replicas(size/1000, size/100, poll)
+		rows, err := measureReplicaMemory(size/1000, size/100, poll)
 		if err != nil {
 			return t, err
 		}
 		t.Rows = append(t.Rows, rows...)
 	}
 	if o.Peers != "" {
-		return t, t.join(o)
+		return t, t.addPeers(o)
 	}
 	return t, nil
 }
 
-// best is the least time in ns of a few rounds, for each of n, as the peers' script takes it.
-func best(rounds, n int, f func()) float64 {
+// bestTime returns the time of the fastest round in ns, divided by n. The peers' script measures the same way.
+func bestTime(rounds, n int, f func()) float64 {
 	least := time.Duration(1<<63 - 1)
 	for range rounds {
 		runtime.GC()
@@ -144,11 +145,11 @@ func best(rounds, n int, f func()) float64 {
 	return float64(least.Nanoseconds()) / float64(n)
 }
 
-// heap is how many bytes are in use.
-func heap() float64 {
+// heapInUse returns the bytes of live heap.
+func heapInUse() float64 {
 	var m runtime.MemStats
 	runtime.GC()
-	runtime.GC() // what pools held goes with the second
+	runtime.GC() // the second collection frees what pools held
 	runtime.ReadMemStats(&m)
 	return float64(m.HeapAlloc)
 }
@@ -161,29 +162,29 @@ func apply(all []crdt.Write) *crdt.Text {
 	return t
 }
 
-func (h *history) measure() ([]CRDTRow, error) {
+func (h *editTrace) measure() ([]CRDTRow, error) {
 	written, all, err := h.writes()
 	if err != nil {
 		return nil, err
 	}
-	saved, err := h.saved(written)
+	saved, err := h.measureSaved(written)
 	if err != nil {
 		return nil, err
 	}
-	local := CRDTRow{What: "written", Of: h.name, Count: len(all), Unit: "ns", Ours: best(3, len(all), func() { _, _, err = h.writes() })}
+	local := CRDTRow{What: "written", Of: h.name, Count: len(all), Unit: "ns", Ours: bestTime(3, len(all), func() { _, _, err = h.writes() })}
 	remote := CRDTRow{What: "applied one by one", Of: h.name, Count: len(all), Unit: "ns"}
 	var text *crdt.Text
-	remote.Ours = best(3, len(all), func() { text = apply(all) })
+	remote.Ours = bestTime(3, len(all), func() { text = apply(all) })
 	if text.String() != h.EndContent {
-		return nil, fmt.Errorf("%s: applied one by one, it is another text", h.name)
+		return nil, fmt.Errorf("%s: the text differs when applied one by one", h.name)
 	}
 	return append([]CRDTRow{local, remote}, saved...), err
 }
 
-// orders is one author's typing, as it was written, backwards and shuffled.
-func orders(size int) (rows []CRDTRow) {
+// measureOrders times one author's typing, applied in order, in reverse and shuffled.
+func measureOrders(size int) (rows []CRDTRow) {
 	for n := 1000; n <= max(1000, min(64_000, size)); n *= 8 {
-		h := &history{name: "typing", past: make([]func(int) bool, n), chain: make([]op.Header, n)}
+		h := &editTrace{name: "typing", past: make([]func(int) bool, n), chain: make([]op.Header, n)}
 		h.Txns = slices.Grow(h.Txns, n)[:n]
 		for i := range n {
 			h.Txns[i].Patches, h.chain[i].Seq = []patch{{Pos: i, Insert: "a"}}, uint64(i)+1
@@ -201,8 +202,8 @@ func orders(size int) (rows []CRDTRow) {
 			what string
 			all  []crdt.Write
 		}{{"in order", all}, {"backwards", back}, {"shuffled", shuffled}} {
-			arrived := arrive(x.all)
-			rows = append(rows, CRDTRow{What: x.what, Of: h.name, Count: n, Unit: "ns", Ours: best(3, n, func() {
+			arrived := reallocate(x.all)
+			rows = append(rows, CRDTRow{What: x.what, Of: h.name, Count: n, Unit: "ns", Ours: bestTime(3, n, func() {
 				if apply(arrived).Len() != n {
 					panic("bench: characters are missing")
 				}
@@ -212,8 +213,8 @@ func orders(size int) (rows []CRDTRow) {
 	return rows
 }
 
-// arrive opens operations anew in this order, as who hears of them does: they lie in memory as they came.
-func arrive(all []crdt.Write) []crdt.Write {
+// reallocate copies the operations, so that they lie in memory in arrival order, as they would at a receiver.
+func reallocate(all []crdt.Write) []crdt.Write {
 	all = slices.Clone(all)
 	for i := range all {
 		o := *all[i].Op
@@ -224,20 +225,20 @@ func arrive(all []crdt.Write) []crdt.Write {
 	return all
 }
 
-// moves in a tree of a thousand elements, in order and each a thousand late; somebody looks at the end.
-func moves(size int) (rows []CRDTRow) {
+// measureMoves times moves in a tree of 1,000 elements, in order and delayed, with a read at the end or after each.
+func measureMoves(size int) (rows []CRDTRow) {
 	const elements, late = 1000, 1000
 	n := size / 10
 	r := rand.New(rand.NewPCG(1, 2))
-	e := func(i int) op.Element { return op.ElementOf(numbered(uint64(i)), 0) }
+	e := func(i int) op.Element { return op.ElementOf(syntheticID(uint64(i)), 0) }
 	all := make([]crdt.Write, n)
 	for i := range all {
-		o := &op.Operation{Header: op.Header{Clock: uint64(i) + 1}, ID: numbered(1<<32 + uint64(i)), Known: true}
+		o := &op.Operation{Header: op.Header{Clock: uint64(i) + 1}, ID: syntheticID(1<<32 + uint64(i)), Known: true}
 		o.Mutations = []op.Mutation{{Code: op.TreeMove, Element: e(0), From: e(1 + r.IntN(elements)), To: e(r.IntN(elements + 1)), Value: []byte{0}}}
 		all[i] = crdt.Write{Op: o}
 	}
 	delayed := slices.Clone(all)
-	slices.SortStableFunc(delayed, func(a, b crdt.Write) int { // every second one comes a thousand others late
+	slices.SortStableFunc(delayed, func(a, b crdt.Write) int { // every second move arrives 1,000 moves late
 		at := func(w crdt.Write) int {
 			if w.Op.Clock%2 == 0 {
 				return int(w.Op.Clock) + 2*late
@@ -249,9 +250,9 @@ func moves(size int) (rows []CRDTRow) {
 	for _, x := range []struct {
 		what string
 		all  []crdt.Write
-		each int // somebody looks at every so manieth
+		each int // read after this many moves
 	}{{"in order", all, n}, {"a thousand late", delayed, n}, {"in order, looked at each time", all[:n/10], 1}, {"a thousand late, looked at each time", delayed[:n/10], 1}} {
-		rows = append(rows, CRDTRow{What: x.what, Of: "tree moves", Count: len(x.all), Unit: "ns", Ours: best(3, len(x.all), func() {
+		rows = append(rows, CRDTRow{What: x.what, Of: "tree moves", Count: len(x.all), Unit: "ns", Ours: bestTime(3, len(x.all), func() {
 			t := new(crdt.Tree)
 			for i, w := range x.all {
 				if t.Apply(w); (i+1)%x.each == 0 {
@@ -263,21 +264,21 @@ func moves(size int) (rows []CRDTRow) {
 	return rows
 }
 
-// keys is what a map of a million of them takes beside its operations.
-func keys(n int) []CRDTRow {
+// measureMap measures the time and memory per key of a map with n keys, excluding its operations.
+func measureMap(n int) []CRDTRow {
 	all := make([]crdt.Write, n)
 	for i := range all {
-		o := &op.Operation{Header: op.Header{Clock: uint64(i) + 1}, ID: numbered(uint64(i)), Known: true}
+		o := &op.Operation{Header: op.Header{Clock: uint64(i) + 1}, ID: syntheticID(uint64(i)), Known: true}
 		o.Mutations = []op.Mutation{{Code: op.MapPut, Key: fmt.Sprintf("key %d", i), Value: []byte{0}}}
 		all[i] = crdt.Write{Op: o}
 	}
-	before, m := heap(), new(crdt.Map)
+	before, m := heapInUse(), new(crdt.Map)
 	began := time.Now()
 	for _, w := range all {
 		m.Apply(w)
 	}
 	took := time.Since(began)
-	bytes := (heap() - before) / float64(n)
+	bytes := (heapInUse() - before) / float64(n)
 	runtime.KeepAlive(m)
 	runtime.KeepAlive(all)
 	return []CRDTRow{
@@ -286,8 +287,8 @@ func keys(n int) []CRDTRow {
 	}
 }
 
-// join runs the peers' script on the same traces, and puts their figures beside ours.
-func (t *CRDTTable) join(o CRDTOptions) error {
+// addPeers runs the other libraries on the same traces and adds their results to our rows.
+func (t *CRDTTable) addPeers(o CRDTOptions) error {
 	files := make([]string, len(o.Traces))
 	for i, f := range o.Traces {
 		files[i], _ = filepath.Abs(f)
@@ -323,7 +324,7 @@ func (t *CRDTTable) join(o CRDTOptions) error {
 	return nil
 }
 
-// JSON is the table as a file holds it.
+// JSON returns the table in its file format.
 func (t CRDTTable) JSON() ([]byte, error) {
 	b, err := json.MarshalIndent(t, "", "  ")
 	return append(b, '\n'), err
@@ -345,14 +346,14 @@ func (t CRDTTable) String() string {
 		fmt.Fprintln(w)
 	}
 	w.Flush()
-	fmt.Fprintf(&b, "%d histories end with the text that they recorded\n", t.Checked)
+	fmt.Fprintf(&b, "%d traces end with their recorded text\n", t.Checked)
 	if slices.ContainsFunc(t.Rows, func(r CRDTRow) bool { return r.Peers != nil }) {
-		b.WriteString("n× of a peer: so many times as long, or as large, as ours\n")
+		b.WriteString("n×: that library's time or size divided by ours\n")
 	}
 	return b.String()
 }
 
-// brief is a number of three digits or more.
+// brief formats a number with at least three significant digits.
 func brief(x float64) string {
 	if x >= 100 {
 		return fmt.Sprintf("%.0f", x)

@@ -42,7 +42,7 @@ func TestCRDT(t *testing.T) {
 	if table.Checked != 3 || what["written"] != 2 || what["shuffled"] != 1 || what["a thousand late"] != 1 || what["memory"] != 1 {
 		t.Errorf("%d histories, %v", table.Checked, what)
 	}
-	if text := table.String(); !strings.Contains(text, "3 histories end with the text that they recorded") || strings.Contains(text, "n× of a peer") {
+	if text := table.String(); !strings.Contains(text, "3 traces end with their recorded text") || strings.Contains(text, "n×:") {
 		t.Error(text)
 	}
 }
@@ -64,7 +64,7 @@ func TestWholeNodes(t *testing.T) {
 
 // TestReplicaMemory holds a replica to the bytes an operation that were reached.
 func TestReplicaMemory(t *testing.T) {
-	rows, err := replicas(4, 10_000, func() error { return nil })
+	rows, err := measureReplicaMemory(4, 10_000, func() error { return nil })
 	if err != nil || rows[0].Ours < 8 || rows[0].Ours > 64 {
 		t.Errorf("%+v, %v", rows, err)
 	}
@@ -73,27 +73,27 @@ func TestReplicaMemory(t *testing.T) {
 // TestReplicaMemoryOfMany: twenty people write at once, round after round, so that each message has twenty causes.
 func TestReplicaMemoryOfMany(t *testing.T) {
 	const people, rounds = 20, 250
-	c, store := newCircle(people), newStore()
-	var tabs []*tab
+	c, store := newSharedSpace(people), newStore()
+	var tabs []*nodeDriver
 	for i := range people {
 		tabs = append(tabs, c.open(i, store))
 	}
-	channel := op.ElementOf(tabs[0].ask("create_channel", map[string]any{"name": "hall"}).Op, 0)
+	channel := op.ElementOf(tabs[0].call("create_channel", map[string]any{"name": "hall"}).Op, 0)
 	frames, heard := tabs[0].pushes(), 0
 	for range rounds {
 		news := frames[heard:]
 		heard = len(frames)
 		for _, author := range tabs {
-			author.hear(news)
-			author.ask("send_message", map[string]any{"channel": channel, "text": "hello"})
+			author.receive(news)
+			author.call("send_message", map[string]any{"channel": channel, "text": "hello"})
 			frames = append(frames, author.pushes()...)
 		}
 	}
-	before, reader := heap(), c.open(0, store)
-	reader.hear(frames)
-	reader.rest()
-	held, node := reader.ask("view_storage", map[string]any{}).Operations, reader.node
-	each := (heap() - before) / (people * rounds)
+	before, reader := heapInUse(), c.open(0, store)
+	reader.receive(frames)
+	reader.fireTimers()
+	held, node := reader.call("view_storage", map[string]any{}).Operations, reader.node
+	each := (heapInUse() - before) / (people * rounds)
 	if t.Logf("%.1f B a message", each); held != 2+people*rounds || each < 8 || each > 95 {
 		t.Errorf("%d operations of %.1f B", held, each)
 	}
@@ -108,7 +108,7 @@ func TestTracesAtFault(t *testing.T) {
 		`{"txns": [{"patches": [[0, "x"]]}]}`: "not [position, deleted, inserted]",
 		`{"txns": [{"patches": []}, {"parents": [1], "patches": []}]}`:             "txns[1].parents: 1 is not an earlier transaction",
 		`{"txns": [{"patches": [[3, 0, "x"]]}], "endContent": "x"}`:                "txns[0]: crdt: position beyond the end",
-		strings.Replace(alone, `"endContent": "ж`, `"endContent": "m`, 1):          "the text at the end is not the recorded one",
+		strings.Replace(alone, `"endContent": "ж`, `"endContent": "m`, 1):          "the final text is not the recorded one",
 		strings.Replace(pair, `"parents": [1, 2]`, `"parents": [1], "span": 7`, 1): "not a trace",
 	} {
 		if _, err := CRDT(CRDTOptions{Conformance: []string{traceFile(t, text)}}); err == nil || !strings.Contains(err.Error(), want) {

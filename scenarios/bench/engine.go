@@ -14,18 +14,18 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// EngineOptions say which rows to make. The zero value makes all floods of the sequential engine.
+// EngineOptions configures Engine. The zero value runs all floods on the sequential engine.
 type EngineOptions struct {
-	Hosts     []int         // 0: 1,000, 10,000 and 100,000
-	Workloads []string      // 0: all floods, and not WholeNodes
-	Workers   []int         // for each, a row of the window engine follows every row of the sequential one
-	MinCPU    time.Duration // a row repeats its flood until it has used so much; 0 is 2 s
+	Hosts     []int         // default: 1,000, 10,000 and 100,000
+	Workloads []string      // default: all floods, but not WholeNodes
+	Workers   []int         // each adds a row for the parallel engine after every sequential row
+	MinCPU    time.Duration // a row repeats its flood until it has used this much; 0 means 2 s
 	Seed      uint64
-	Peers     []Row     // rows of other simulators, made by sim/bench
+	Peers     []Row     // other simulators' rows, from sim/bench
 	Progress  func(Row) // called after each row
 }
 
-// Row is one measurement. Its JSON is that of sim/bench.
+// Row is one measurement. Its JSON format matches that of sim/bench.
 type Row struct {
 	Tool       string  `json:"tool"`
 	Workload   string  `json:"workload"`
@@ -36,12 +36,12 @@ type Row struct {
 	Wall       float64 `json:"wall_s"`
 	Allocs     float64 `json:"allocs_per_delivery"`
 	PeakBytes  int64   `json:"peak_bytes"`
-	Reached    float64 `json:"reached"`          // share of hosts that a broadcast came to
+	Reached    float64 `json:"reached"`          // share of hosts that a broadcast reached
 	Digest     string  `json:"digest,omitempty"` // of the first flood
-	Target     float64 `json:"target,omitempty"` // deliveries a CPU-second that the row is held to
+	Target     float64 `json:"target,omitempty"` // goal, in deliveries per CPU-second
 }
 
-// Rate is deliveries a CPU-second.
+// Rate returns deliveries per CPU-second.
 func (r Row) Rate() float64 {
 	if r.CPUSeconds == 0 {
 		return 0
@@ -59,7 +59,7 @@ type Table struct {
 
 const ours = "lgos-sim"
 
-// target is what the sequential engine is held to.
+// target returns the sequential engine's goal, in deliveries per CPU-second.
 func target(workload string, hosts int) float64 {
 	return map[string]map[int]float64{
 		"jitter": {1000: 8e6, 10_000: 5e6, 100_000: 2e6},
@@ -68,7 +68,7 @@ func target(workload string, hosts int) float64 {
 	}[workload][hosts]
 }
 
-// Engine floods worlds and measures.
+// Engine measures the simulator's throughput.
 func Engine(o EngineOptions) (Table, error) {
 	if len(o.Hosts) == 0 {
 		o.Hosts = []int{1000, 10_000, 100_000}
@@ -102,7 +102,7 @@ func Engine(o EngineOptions) (Table, error) {
 	return t, nil
 }
 
-// perFlood is about how many deliveries one flood makes: enough that setting out weighs nothing.
+// perFlood is the approximate number of deliveries in one flood, enough to make start-up costs negligible.
 const perFlood = 6_000_000
 
 func (o EngineOptions) row(hosts int, workload string, workers int) (Row, error) {
@@ -110,7 +110,7 @@ func (o EngineOptions) row(hosts int, workload string, workers int) (Row, error)
 	if workers > 0 {
 		row.Tool, row.Target = fmt.Sprint("--workers ", workers), 0
 	}
-	debug.FreeOSMemory() // what the last row, and below the last flood, left behind is not this one's peak
+	debug.FreeOSMemory() // here and below: earlier garbage must not count towards this row's peak
 	resetPeak()
 	if workload == WholeNodes {
 		return o.wholeNodes(row, workers)
@@ -129,7 +129,7 @@ func (o EngineOptions) row(hosts int, workload string, workers int) (Row, error)
 			allocs uint64
 		}
 		reach.started = func() {
-			runtime.GC() // what setting up left behind is not the flood's
+			runtime.GC() // do not charge the flood for setup garbage
 			begun.cpu, begun.wall, begun.allocs = cpuTime(), time.Now(), mallocs()
 		}
 		result := w.Run()
@@ -150,7 +150,8 @@ func (o EngineOptions) row(hosts int, workload string, workers int) (Row, error)
 	return row, nil
 }
 
-// WholeNodes is the workload that is no flood of stubs: one run of the scenario churn with 1,000 operations, judged as ever.
+// WholeNodes is the workload that uses real nodes instead of stubs: one run of the churn scenario with 1,000 operations
+// and all checkers.
 const WholeNodes = "nodes"
 
 func (o EngineOptions) wholeNodes(row Row, workers int) (Row, error) {
@@ -175,8 +176,8 @@ func mallocs() uint64 {
 	return m.Mallocs
 }
 
-// heldMemory is what the runtime holds of the system's memory, in bytes.
-func heldMemory() int64 {
+// runtimeMemory returns the bytes that the Go runtime holds from the system.
+func runtimeMemory() int64 {
 	var m runtime.MemStats
 	runtime.ReadMemStats(&m)
 	return int64(m.Sys - m.HeapReleased)
@@ -197,8 +198,8 @@ func ReadRows(r io.Reader) ([]Row, error) {
 	return t.Rows, nil
 }
 
-// String is the table as text, at most 100 columns wide. Times is how many of the row's deliveries our engine makes in the
-// same CPU time, with the same number of hosts and the same workload. Wall ns is for each delivery too: what workers gain.
+// String formats the table in at most 100 columns. "times" is our engine's rate divided by the row's, for the same
+// hosts and workload. "wall ns" is wall time per delivery, which shows the gain from workers.
 func (t Table) String() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%-15s %-7s %7s %10s %8s %9s %8s %8s %6s %7s\n", "engine", "load", "hosts", "M/CPU-s", "target", "ns each", "allocs", "peak MB", "times", "wall ns")
@@ -213,11 +214,11 @@ func (t Table) String() string {
 		fmt.Fprintf(&b, "%-15s %-7s %7d %10.3f %8s %9.1f %8.4f %8.0f %6s %7.0f\n", r.Tool, r.Workload, r.Hosts, r.Rate()/1e6, goal, 1e9/r.Rate(), r.Allocs,
 			float64(r.PeakBytes)/1e6, times, 1e9*r.Wall/float64(r.Deliveries))
 	}
-	fmt.Fprintf(&b, "floods: 64 B over %d links a host of %v, %v%% lost; CPU of all cores; %s, %s, %d cores\n", degree, latency, 100*lossShare, t.Go, t.Arch, t.Cores)
+	fmt.Fprintf(&b, "floods: 64 B over %d links per host of %v, %v%% lost; CPU of all cores; %s, %s, %d cores\n", degree, latency, 100*lossShare, t.Go, t.Arch, t.Cores)
 	return b.String()
 }
 
-// JSON is the table for machines.
+// JSON returns the table in its file format.
 func (t Table) JSON() ([]byte, error) {
 	b, err := json.MarshalIndent(t, "", "  ")
 	return append(b, '\n'), err

@@ -1,5 +1,5 @@
-// Package bench makes our rows of the benchmarks: what the engine alone can do, by floods of stub processes. The peers' rows
-// come from sim/bench and are joined by ratios.
+// Package bench implements the benchmarks of the engine, gossip, CRDTs and compute kernels, and repeats them to compare
+// builds. Results for other simulators come from sim/bench and are shown as ratios.
 package bench
 
 import (
@@ -13,34 +13,34 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Flood is a world in which every host passes each message that is new to it on to its Degree peers but the one that it
-// came from: 64 bytes over links of 50 ms, of which one packet in a hundred is lost. Processes are stubs behind the real
-// Step; bytes, digest, ledger and a delivery checker are on.
+// Flood is a simulation in which every host forwards each new message to all its peers except the sender: 64 bytes over
+// 50 ms links with 1 % loss. The processes are stubs behind the real Step interface. Byte payloads, the digest, the
+// ledger and a delivery checker are all enabled.
 type Flood struct {
 	Hosts      int
 	Broadcasts int
-	Gap        time.Duration // from one broadcast to the next
+	Gap        time.Duration // between broadcasts
 	Workload   string        // one of Workloads
 	Seed       uint64
 	Workers    int // see sim.Config.Workers
 }
 
-// Workloads are what the rows differ in: jitter (0-20 %), ties (none: every wave is one instant), queues (jitter, and
-// bandwidth both ways) and lan (jitter, and links of 0.1 ms).
+// Workloads lists the network variants: jitter (0-20 %), ties (no jitter, so each wave arrives at one instant), queues
+// (jitter and limited bandwidth in both directions) and lan (jitter and 0.1 ms links).
 func Workloads() []string { return []string{"jitter", "ties", "queues", "lan"} }
 
 const (
-	degree    = 8
-	size      = 64
-	latency   = 50 * time.Millisecond
-	near      = latency / 500
-	lossShare = 0.01
-	origins   = 16              // hosts that broadcast, in turn
-	warmUp    = 3 * time.Second // for connections, before the first broadcast
-	coolDown  = 2 * time.Second // for the last one, after it
+	degree     = 8
+	size       = 64
+	latency    = 50 * time.Millisecond
+	lanLatency = latency / 500
+	lossShare  = 0.01
+	origins    = 16              // hosts that take turns to broadcast
+	warmUp     = 3 * time.Second // time to connect before the first broadcast
+	coolDown   = 2 * time.Second // time for the last broadcast to finish
 )
 
-// World builds the flood. The checker must have seen all hosts reached by all broadcasts.
+// World builds the simulation and its checker, which requires every broadcast to reach every host.
 func (f Flood) World() (*sim.World, *Reach, error) {
 	if f.Hosts <= 2*degree || f.Broadcasts < 1 || f.Gap <= 0 {
 		return nil, nil, fmt.Errorf("bench: a flood needs over %d hosts, broadcasts and a gap, not %+v", 2*degree, f)
@@ -53,7 +53,7 @@ func (f Flood) World() (*sim.World, *Reach, error) {
 	case "queues":
 		c.Up, c.Down, c.Queue = 20e6, 50e6, 1<<20
 	case "lan":
-		c.Sites = netsim.Fixed(near)
+		c.Sites = netsim.Fixed(lanLatency)
 	default:
 		return nil, nil, fmt.Errorf("bench: there is no workload %q", f.Workload)
 	}
@@ -63,7 +63,7 @@ func (f Flood) World() (*sim.World, *Reach, error) {
 	}
 	reach := newReach(f)
 	nodes, seats := make([]floodNode, f.Hosts), make([]sim.Seat, f.Hosts)
-	all := &flooded{Flood: f, seen: make([]uint64, (f.Broadcasts+63)/64*f.Hosts), dials: graph(f)}
+	all := &floodState{Flood: f, seen: make([]uint64, (f.Broadcasts+63)/64*f.Hosts), dials: graph(f)}
 	conns := make([]step.Conn, degree*f.Hosts)
 	for i := range nodes {
 		nodes[i] = floodNode{all: all, id: i, next: -1, conns: conns[i*degree:][:0:degree]}
@@ -81,8 +81,8 @@ func (f Flood) end() time.Duration {
 	return warmUp + time.Duration(f.Broadcasts)*f.Gap + coolDown
 }
 
-// graph says whom each host dials: degree/2 others, so that every host has degree links. Each round is one circle through
-// all hosts in a drawn order, so that the graph is connected.
+// graph returns the degree/2 peers that each host dials, so that every host has degree links. Each round adds a random
+// cycle through all hosts, which keeps the graph connected.
 func graph(f Flood) []step.Addr {
 	r := sim.Seed(f.Seed).Stream("graph")
 	dials := make([]step.Addr, f.Hosts*degree/2)
@@ -95,19 +95,20 @@ func graph(f Flood) []step.Addr {
 	return dials
 }
 
-// flooded is what the stubs keep side by side, so that a delivery touches little memory: each stub its own part.
-type flooded struct {
+// floodState packs the state of all stubs together, so that a delivery touches little memory. Each stub uses only its
+// own part.
+type floodState struct {
 	Flood
-	seen  []uint64 // a bit a broadcast: 64 of them for each host, then the next 64
+	seen  []uint64 // one bit per broadcast: the first 64 for every host, then the next 64
 	dials []step.Addr
 }
 
 // floodNode is the stub on every host.
 type floodNode struct {
-	all   *flooded
+	all   *floodState
 	id    int
 	conns []step.Conn
-	next  int // the broadcast that this host begins next; -1 none
+	next  int // the next broadcast that this host starts, or -1
 }
 
 func (p *floodNode) Inspect(string) []byte { return nil }
@@ -115,7 +116,7 @@ func (p *floodNode) Inspect(string) []byte { return nil }
 func (p *floodNode) Step(_ step.Now, in step.Input, out *step.Effects) {
 	switch x := in.(type) {
 	case *step.Packet:
-		if p.first(int(binary.BigEndian.Uint64(x.Bytes))) {
+		if p.markSeen(int(binary.BigEndian.Uint64(x.Bytes))) {
 			for _, c := range p.conns {
 				if c != x.Conn {
 					out.Send(c, step.Unreliable, x.Bytes)
@@ -137,7 +138,7 @@ func (p *floodNode) Step(_ step.Now, in step.Input, out *step.Effects) {
 		}
 		b := make([]byte, size)
 		binary.BigEndian.PutUint64(b, uint64(p.next))
-		p.first(p.next)
+		p.markSeen(p.next)
 		for _, c := range p.conns {
 			out.Send(c, step.Unreliable, b)
 		}
@@ -146,23 +147,23 @@ func (p *floodNode) Step(_ step.Now, in step.Input, out *step.Effects) {
 	}
 }
 
-// first tells whether a broadcast is new to this host, and remembers it.
-func (p *floodNode) first(n int) bool {
+// markSeen records a broadcast and reports whether it is new to this host.
+func (p *floodNode) markSeen(n int) bool {
 	w, bit := &p.all.seen[n/64*p.all.Hosts+p.id], uint64(1)<<(n%64)
 	was := *w
 	*w |= bit
 	return was&bit == 0
 }
 
-// Reach is the delivery checker: who received what, and when all had.
+// Reach is the flood's delivery checker. It tracks which hosts each broadcast reached, and when.
 type Reach struct {
 	hosts      int
 	words      int
-	got        []uint64 // a bit a host, for each broadcast
+	got        []uint64 // one bit per host, for each broadcast
 	began      []time.Duration
-	last       []time.Duration // of the first receipts of a broadcast
+	last       []time.Duration // when each broadcast last reached a new host
 	Deliveries int64
-	started    func() // called when connections stand and the flood begins
+	started    func() // called once connections are up, as the flood starts
 }
 
 func newReach(f Flood) *Reach {
@@ -194,7 +195,7 @@ func (c *Reach) Sample(time.Duration, sim.View) {
 	}
 }
 
-// Verdict is pass if every broadcast came to every host.
+// Verdict passes if every broadcast reached every host.
 func (c *Reach) Verdict(sim.End) sim.Verdict {
 	v := sim.Verdict{Checker: c.Name(), Checked: int(c.Deliveries)}
 	slowest := time.Duration(0)
@@ -204,11 +205,11 @@ func (c *Reach) Verdict(sim.End) sim.Verdict {
 			hosts += bits.OnesCount64(w)
 		}
 		if hosts < c.hosts {
-			v.Outcome, v.Why = sim.Fail, fmt.Sprintf("broadcast %d came to %d of %d hosts", n, hosts, c.hosts)
+			v.Outcome, v.Why = sim.Fail, fmt.Sprintf("broadcast %d reached %d of %d hosts", n, hosts, c.hosts)
 			return v
 		}
 		slowest = max(slowest, c.last[n]-c.began[n])
 	}
-	v.Why = fmt.Sprintf("%d broadcasts came to all %d hosts within %v", len(c.last), c.hosts, slowest)
+	v.Why = fmt.Sprintf("%d broadcasts reached all %d hosts within %v", len(c.last), c.hosts, slowest)
 	return v
 }

@@ -12,22 +12,22 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// GossipOptions say what to run: every strategy at every size with every choice of the settings (SIM-8). The zero value is our
-// three strategies in steady-gossip at 100 and 1,000 nodes, once.
+// GossipOptions selects the cases to run: every combination of strategy, size and settings (SIM-8). The zero value runs
+// the three built-in strategies once in steady-gossip, at 100 and 1,000 nodes.
 type GossipOptions struct {
 	Strategies []string
-	Own        scenarios.Strategies // a user's own, which Strategies may name
+	Own        scenarios.Strategies // custom strategies, which Strategies may name
 	Nodes      []int
-	Set        map[string][]string // values of keys of the scenario
-	Fail       []float64           // shares of the hosts that fail at once; with any the scenario is scenarios.MassFailure
-	Paper      bool                // it is scenarios.PaperFailure instead
+	Set        map[string][]string // values to try for each scenario setting
+	Fail       []float64           // shares of hosts that fail at once, in scenarios.MassFailure
+	Paper      bool                // use scenarios.PaperFailure instead
 	Seed       uint64              // of the first run of each case
-	Repeat     int                 // runs of each case, with the seeds that follow; 0 is 1
+	Repeat     int                 // runs per case, with consecutive seeds; 0 means 1
 	Progress   func(GossipRow)     // called after each run
 	Stop       func() string
 }
 
-// GossipCase is what runs have in common that differ by their seed alone.
+// GossipCase is a configuration whose runs differ only in their seed.
 type GossipCase struct {
 	Strategy string   `json:"strategy"`
 	Nodes    int      `json:"nodes"`
@@ -42,22 +42,22 @@ type GossipRow struct {
 	Figures []results.Metric `json:"figures"`
 	Events  uint64           `json:"events"`
 	Wall    float64          `json:"wall_s"`          // of the run
-	CPU     float64          `json:"cpu_s,omitempty"` // over all cores; building the world and its records included
+	CPU     float64          `json:"cpu_s,omitempty"` // over all cores, including setup and building the record
 	Digest  string           `json:"digest"`
 }
 
-// maxWriters of the people of a larger run have a role: one operation founds the space, and must name them all.
+// maxWriters caps the users with a role in a large run, because the genesis operation must list them all.
 const maxWriters = 1000
 
-// aftermath is for how long a run goes on after the work. The liveness phase, in which nothing more is measured, would take ten
-// times as long as the rest: its length is that of the slowest pair of all hosts.
-const aftermath = 15 * time.Second
+// drainTime is how long a run continues after the workload ends. The full liveness phase is sized for the slowest pair
+// of hosts; it would take ten times as long as the rest and measure nothing more.
+const drainTime = 15 * time.Second
 
-// Gossip measures how operations spread among whole nodes. All checkers watch, and a violation is an error; what they
-// judge only at the end of the liveness phase they do not judge here.
+// Gossip measures how operations spread among whole nodes. All checkers run, and a violation is an error. Checks at the
+// end of the liveness phase are skipped.
 func Gossip(o GossipOptions) (t GossipTable, err error) {
 	cases := o.cases()
-	for _, c := range cases { // mistakes are found before the work
+	for _, c := range cases { // find configuration errors before running anything
 		if _, _, err := o.run(c, o.Seed); err != nil {
 			return t, err
 		}
@@ -87,7 +87,7 @@ func (o *GossipOptions) cases() []GossipCase {
 	return vary(all, o.Strategies, []string{"plumtree", "gossipsub", "flood"}, func(c *GossipCase, s string) { c.Strategy = s })
 }
 
-// vary gives each case with each of some values, or of the usual ones where there are none.
+// vary returns the product of the cases and values, or of the cases and usual if values is empty.
 func vary[T any](cases []GossipCase, values, usual []T, set func(*GossipCase, T)) (all []GossipCase) {
 	if len(values) == 0 {
 		values = usual
@@ -101,7 +101,7 @@ func vary[T any](cases []GossipCase, values, usual []T, set func(*GossipCase, T)
 	return all
 }
 
-// words name a case, the strategy first.
+// words returns the parts of a case's name, starting with the strategy.
 func (c GossipCase) words() []string {
 	words := append([]string{c.Strategy, fmt.Sprintf("%d nodes", c.Nodes)}, c.Set...)
 	if c.Fail > 0 {
@@ -110,12 +110,12 @@ func (c GossipCase) words() []string {
 	return words
 }
 
-// Name says what a run is of.
+// Name returns the run's case and seed.
 func (r GossipRow) Name() string {
 	return fmt.Sprintf("%s, seed %d", strings.Join(r.words(), ", "), r.Seed)
 }
 
-// run is the scenario and the settings of one run.
+// run returns the scenario and settings of one run.
 func (o *GossipOptions) run(c GossipCase, seed uint64) (scenarios.Scenario, scenarios.Settings, error) {
 	set := scenarios.Settings{Seed: seed, Nodes: c.Nodes, Set: map[string]string{}, Strategies: o.Own, Device: "cpu", NoHashes: true, Stop: o.Stop}
 	for _, pair := range c.Set {
@@ -123,9 +123,9 @@ func (o *GossipOptions) run(c GossipCase, seed uint64) (scenarios.Scenario, scen
 		set.Set[key] = value
 	}
 	set.Set["strategy"] = c.Strategy
-	s, after := scenarios.SteadyGossip(), aftermath
+	s, after := scenarios.SteadyGossip(), drainTime
 	if c.Fail != 0 {
-		s, after = scenarios.MassFailure(c.Fail), -1 // before those who failed return
+		s, after = scenarios.MassFailure(c.Fail), -1 // stop just before the failed hosts return
 		if o.Paper {
 			s = scenarios.PaperFailure(c.Fail)
 		}
@@ -140,12 +140,12 @@ func (o *GossipOptions) run(c GossipCase, seed uint64) (scenarios.Scenario, scen
 }
 
 func (o *GossipOptions) measure(c GossipCase, seed uint64) (GossipRow, error) {
-	row, began, tap := GossipRow{GossipCase: c, Seed: seed}, cpuTime(), newTap()
+	row, began, observer := GossipRow{GossipCase: c, Seed: seed}, cpuTime(), newGossipObserver()
 	s, set, err := o.run(c, seed)
 	if err != nil {
 		return row, err
 	}
-	set.Observe = tap
+	set.Observe = observer
 	out, err := scenarios.Run(s, set)
 	if err != nil {
 		return row, err
@@ -161,7 +161,7 @@ func (o *GossipOptions) measure(c GossipCase, seed uint64) (GossipRow, error) {
 	}
 	if c.Fail == 0 {
 		take("reliability", "relative message redundancy", "last delivery hop", "copies per node and operation", "broadcasts held to their law")
-		row.Figures = slices.Concat(row.Figures, tap.latencies(out.World.Net()), tap.traffic())
+		row.Figures = slices.Concat(row.Figures, observer.latencies(out.World.Net()), observer.traffic())
 		return row, nil
 	}
 	take("reliability after the failure", "relative message redundancy", "last delivery hop")
@@ -169,7 +169,7 @@ func (o *GossipOptions) measure(c GossipCase, seed uint64) (GossipRow, error) {
 		row.Figures = append(row.Figures, hyParViewRow(c.Fail)...)
 	} else if i := slices.IndexFunc(v.Series, func(s results.Series) bool { return s.Name == "reliability" }); i >= 0 {
 		at := r.Faults[0].Begin
-		row.Figures = append(row.Figures, recovery(v.Series[i], at, percolation{c.Nodes, tap.degree(time.Duration(at)), 1 - c.Fail}, seed)...)
+		row.Figures = append(row.Figures, recoveryMetrics(v.Series[i], at, percolation{c.Nodes, observer.degree(time.Duration(at)), 1 - c.Fail}, seed)...)
 	}
 	return row, nil
 }

@@ -14,9 +14,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
 )
 
-// GPUOptions say what to measure. The zero value is all kernels on all devices that are here.
+// GPUOptions configures GPU.
 type GPUOptions struct {
-	Least    time.Duration // a row repeats its kernel for so long; 0 is 300 ms
+	Least    time.Duration // minimum time for which a row repeats its kernel; 0 means 300 ms
 	Progress func(GPURow)  // called after each row
 }
 
@@ -31,7 +31,7 @@ type GPURow struct {
 	Runs    int     `json:"runs"`
 	Median  float64 `json:"median_s"`
 	Least   float64 `json:"least_s"`
-	Equal   bool    `json:"equal"` // bit for bit to the Reference
+	Equal   bool    `json:"equal"` // the output equals the reference bit for bit
 }
 
 // GPUTable is one run of the benchmark.
@@ -41,7 +41,7 @@ type GPUTable struct {
 	Rows []GPURow `json:"rows"`
 }
 
-// GPU measures every kernel on every device, the Reference among them, and compares what they compute.
+// GPU times every compute kernel on the reference and on each available device, and compares their outputs.
 func GPU(o GPUOptions) (GPUTable, error) {
 	if o.Least == 0 {
 		o.Least = 300 * time.Millisecond
@@ -97,7 +97,7 @@ func GPU(o GPUOptions) (GPUTable, error) {
 	return t, nil
 }
 
-// measure repeats a kernel, after one run that warms up and is compared.
+// measure times a kernel repeatedly, after one warm-up run whose output it checks.
 func (r *GPURow) measure(least time.Duration, want []byte, do func() ([]byte, error)) error {
 	out, err := do()
 	if err != nil {
@@ -117,10 +117,10 @@ func (r *GPURow) measure(least time.Duration, want []byte, do func() ([]byte, er
 	return nil
 }
 
-// String is the table as text, at most 100 columns wide.
+// String formats the table in at most 100 columns.
 func (t GPUTable) String() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%-15s %8s %-10s %11s %11s %6s %12s  %s\n", "kernel", "size", "device", "median ms", "least ms", "runs", "M work/s", "bits")
+	fmt.Fprintf(&b, "%-15s %8s %-10s %11s %11s %6s %12s  %s\n", "kernel", "size", "device", "median ms", "min ms", "runs", "M work/s", "bits")
 	for _, r := range t.Rows {
 		same := "equal"
 		if !r.Equal {
@@ -135,11 +135,11 @@ func (t GPUTable) String() string {
 			fmt.Fprintf(&b, "%s: %s\n", r.Device, r.Adapter)
 		}
 	}
-	fmt.Fprintf(&b, "times hold the way to the device and back; %s, %s\n", t.Go, t.Arch)
+	fmt.Fprintf(&b, "times include transfers to and from the device; %s, %s\n", t.Go, t.Arch)
 	return b.String()
 }
 
-// JSON is the table for machines.
+// JSON returns the table in its file format.
 func (t GPUTable) JSON() ([]byte, error) {
 	b, err := json.MarshalIndent(t, "", "  ")
 	return append(b, '\n'), err

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// describeMachine gives the CPU's model, the memory in bytes and the kernel's version; what the system does not tell is empty.
+// describeMachine returns the CPU model, the memory in bytes and the OS kernel version. Unknown values are zero.
 func describeMachine() (cpu string, memory uint64, kernel string) {
 	if b, err := os.ReadFile("/proc/cpuinfo"); err == nil {
 		for line := range bytes.Lines(b) {
@@ -23,13 +23,13 @@ func describeMachine() (cpu string, memory uint64, kernel string) {
 		}
 	}
 	b, _ := os.ReadFile("/proc/sys/kernel/osrelease")
-	kernel, _, _ = strings.Cut(strings.TrimSpace(string(b)), "-") // what follows is who built it
+	kernel, _, _ = strings.Cut(strings.TrimSpace(string(b)), "-") // drop the distribution's suffix
 	return cpu, memory, kernel
 }
 
-// loadAverage is how many processes were runnable, averaged over the last minute.
+// loadAverage returns the one-minute load average.
 func loadAverage() (load float64) {
 	b, _ := os.ReadFile("/proc/loadavg")
-	_, _ = fmt.Sscan(string(b), &load) // 0 is not told
+	_, _ = fmt.Sscan(string(b), &load) // 0 if unknown
 	return load
 }

@@ -12,7 +12,7 @@ func count(name, unit, better string, v float64) results.Measure {
 	return results.Measure{Name: name, Kind: results.Counted, Unit: unit, Better: better, Values: []float64{v}}
 }
 
-// noisy are figures that ranks compare; one that was not measured is left out.
+// noisy returns a measure that is compared by a rank test, or nothing if the value was not measured.
 func noisy(kind results.Kind, name, unit string, v float64) []results.Measure {
 	if !(v > 0) || math.IsInf(v, 0) {
 		return nil
@@ -27,8 +27,8 @@ func digest(name, text string) []results.Measure {
 	return []results.Measure{{Name: name, Kind: results.Hashed, Text: text}}
 }
 
-// measures of our rows. How many floods there were depends on the time they took; the digest is of the first one alone, and
-// allocations are for 1,000 deliveries, since the runtime makes a few of its own.
+// measures converts our engine's rows. The number of floods depends on timing, so the digest covers only the first.
+// Allocations are rounded per 1,000 deliveries, because the runtime makes a few of its own.
 func (t *Table) measures() (out []results.Measure) {
 	for _, r := range t.Rows {
 		if r.Tool != ours || r.Deliveries <= 0 {
@@ -43,7 +43,7 @@ func (t *Table) measures() (out []results.Measure) {
 	return out
 }
 
-// measures are counts but for one: times of spreading are virtual.
+// measures converts the gossip rows. Only CPU and wall time are noisy: latencies are virtual, so they count as exact.
 func (t *GossipTable) measures() (out []results.Measure) {
 	for _, r := range t.Rows {
 		name := strings.Join(r.words(), "/") + "/"

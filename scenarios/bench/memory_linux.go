@@ -7,18 +7,18 @@ import (
 	"runtime/debug"
 )
 
-// resetPeak returns what memory it can and forgets the greatest resident size so far.
+// resetPeak releases free memory and resets the peak resident size.
 func resetPeak() {
 	debug.FreeOSMemory()
-	_ = os.WriteFile("/proc/self/clear_refs", []byte("5"), 0) // where it is not allowed, peaks are those of the whole process
+	_ = os.WriteFile("/proc/self/clear_refs", []byte("5"), 0) // if this is not allowed, peaks cover the whole process
 }
 
-// peakMemory is the greatest resident size since resetPeak, in bytes, less the mapped files' pages. How many of the binary's
-// own pages are resident is the page cache's doing: of two copies of one binary it holds one in larger pieces than the other.
+// peakMemory returns the peak resident size since resetPeak, in bytes, excluding mapped files. How much of the binary
+// is resident depends on the page cache, and differs even between two copies of one binary.
 func peakMemory() int64 {
 	b, err := os.ReadFile("/proc/self/status")
 	if err != nil {
-		return heldMemory()
+		return runtimeMemory()
 	}
 	var peak, files, tmpfs int64 // kB
 	for line := range bytes.Lines(b) {
@@ -27,7 +27,7 @@ func peakMemory() int64 {
 		_, _ = fmt.Sscanf(string(line), "RssShmem: %d kB", &tmpfs)
 	}
 	if peak <= files+tmpfs {
-		return heldMemory()
+		return runtimeMemory()
 	}
 	return (peak - files - tmpfs) << 10
 }

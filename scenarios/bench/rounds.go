@@ -17,18 +17,19 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
-// Rounds measure builds in turn, each round in a process of its own, so that no heap, cache or order of one is the other's.
+// Rounds measures builds alternately. Each round is a separate process, so that builds share no heap or cache state.
 type Rounds struct {
 	Benchmark string           // engine, gossip or gpu
 	Args      []string         // its flags
-	Binaries  []string         // one build, or two that are compared
-	N         int              // rounds of each, at most results.MaxRounds
-	Progress  func(say string) // called after each
+	Binaries  []string         // one build, or two to compare
+	N         int              // rounds per build, at most results.MaxRounds
+	Progress  func(say string) // called after each round
 	First     func(rows []results.Measure) error
 }
 
-// Repeat carries them out and gives the rows of each build. Two builds take turns as A B B A A B B A …: what drifts meanwhile
-// slows either as much, and each is as often the first. First sees the rows of the first round and may end it.
+// Repeat runs the rounds and returns each build's rows. Two builds alternate as A B B A A B B A …, so that drift
+// affects both equally and each goes first equally often. First receives the first round's rows and may abort with an
+// error.
 func (o Rounds) Repeat(ctx context.Context) ([][]results.Measure, error) {
 	dir, err := os.MkdirTemp("", "lgos-sim-bench-")
 	if err != nil {
@@ -47,7 +48,7 @@ func (o Rounds) Repeat(ctx context.Context) ([][]results.Measure, error) {
 		for _, i := range order {
 			got, err := o.once(ctx, o.Binaries[i], filepath.Join(dir, fmt.Sprintf("%d-%d.json", round, i)))
 			if err == nil {
-				rows[i], err = join(rows[i], got, round)
+				rows[i], err = appendRound(rows[i], got, round)
 			}
 			if err != nil {
 				return nil, fmt.Errorf("round %d of %s: %w", round+1, o.Binaries[i], err)
@@ -65,19 +66,19 @@ func (o Rounds) Repeat(ctx context.Context) ([][]results.Measure, error) {
 	return rows, nil
 }
 
-// once measures a build in a process of its own.
+// once measures a build in a separate process.
 func (o Rounds) once(ctx context.Context, binary, file string) ([]results.Measure, error) {
 	c := exec.CommandContext(ctx, binary, append(append([]string{"bench", o.Benchmark}, o.Args...), "--json", file)...)
 	c.Cancel = func() error { return c.Process.Signal(os.Interrupt) }
 	c.WaitDelay = 10 * time.Second
-	var said bytes.Buffer
-	c.Stdout, c.Stderr = &said, &said
+	var output bytes.Buffer
+	c.Stdout, c.Stderr = &output, &output
 	if err := c.Run(); err != nil {
-		return nil, fmt.Errorf("%w\n%s", err, bytes.TrimSpace(said.Bytes()))
+		return nil, fmt.Errorf("%w\n%s", err, bytes.TrimSpace(output.Bytes()))
 	}
 	b, err := os.ReadFile(file)
 	if errors.Is(err, os.ErrNotExist) {
-		return nil, fmt.Errorf("it left no table: is this lgos-sim? It said\n%s", bytes.TrimSpace(said.Bytes()))
+		return nil, fmt.Errorf("it wrote no table: is this lgos-sim? Its output:\n%s", bytes.TrimSpace(output.Bytes()))
 	}
 	if err != nil {
 		return nil, err
@@ -85,8 +86,8 @@ func (o Rounds) once(ctx context.Context, binary, file string) ([]results.Measur
 	return Measures(o.Benchmark, b)
 }
 
-// join adds one round to those before it.
-func join(rows, round []results.Measure, n int) ([]results.Measure, error) {
+// appendRound adds a round's values to those of the n earlier rounds.
+func appendRound(rows, round []results.Measure, n int) ([]results.Measure, error) {
 	if n == 0 {
 		return round, nil
 	}
@@ -99,14 +100,14 @@ func join(rows, round []results.Measure, n int) ([]results.Measure, error) {
 			return nil, fmt.Errorf("its row %d is %s, and was %s before", i+1, now.Name, r.Name)
 		}
 		if r.Text != now.Text {
-			return nil, fmt.Errorf("%s is %s, and was %s before: one seed has two histories", r.Name, now.Text, r.Text)
+			return nil, fmt.Errorf("%s is %s, and was %s before: the same seed gave different runs", r.Name, now.Text, r.Text)
 		}
 		r.Values = append(r.Values, now.Values...)
 	}
 	return rows, nil
 }
 
-// Baseline describes where and what this process measures; the caller says when.
+// Baseline returns a baseline without rows for this machine and build. made is its timestamp.
 func Baseline(benchmark, made string) results.Baseline {
 	b := results.Baseline{Benchmark: benchmark, Made: made, Build: scenarios.Build(), Load: loadAverage()}
 	b.Machine.CPU, b.Machine.Memory, b.Machine.Kernel = describeMachine()
@@ -114,7 +115,7 @@ func Baseline(benchmark, made string) results.Baseline {
 	return b
 }
 
-// Measures reads the table that --json wrote, by this build or another: fields that it does not know are let be.
+// Measures reads a table that --json wrote. It ignores unknown fields, since the table may come from another build.
 func Measures(benchmark string, b []byte) ([]results.Measure, error) {
 	var table interface{ measures() []results.Measure }
 	switch benchmark {

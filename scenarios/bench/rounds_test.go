@@ -50,11 +50,11 @@ func TestRoundsTakeTurns(t *testing.T) {
 
 func TestRoundsRefuse(t *testing.T) {
 	for name, c := range map[string]struct{ line, want string }{
-		"no table":       {"echo good day", "it left no table: is this lgos-sim? It said\ngood day"},
+		"no table":       {"echo good day", "it wrote no table: is this lgos-sim? Its output:\ngood day"},
 		"no such flag":   {"echo what is bench; exit 3", "exit status 3\nwhat is bench"},
 		"no JSON":        {`echo '<' >"$out"`, "its table: invalid character"},
 		"no row":         {`echo '{}' >"$out"`, "its table has no row"},
-		"two histories":  {`echo '{"rows": [{"wall_s": 1, "digest": "'$n'"}]}' >"$out"`, "/digest is 2, and was 1 before: one seed has two histories"},
+		"two histories":  {`echo '{"rows": [{"wall_s": 1, "digest": "'$n'"}]}' >"$out"`, "/digest is 2, and was 1 before: the same seed gave different runs"},
 		"other rows":     {`echo '{"rows": [{"wall_s": 1, "nodes": '$n'}]}' >"$out"`, "its row 1 is /2 nodes/seed 0/wall, and was /1 nodes/seed 0/wall before"},
 		"fewer rows":     {`echo '{"rows": [{"wall_s": '$((2-n))'}]}' >"$out"`, "it made 1 rows, and 2 before"},
 		"the same twice": {`echo '{"rows": [{}, {}]}' >"$out"`, "is measured twice"},
@@ -155,7 +155,7 @@ func TestBuildRevision(t *testing.T) {
 			t.Errorf("%s is %s and says %s, %v", revision, commit, out, err)
 		}
 	}
-	for revision, want := range map[string]string{"main": "undefined: broken", "nowhere": "nowhere is no file, and no revision", "--all": "--all is no file, and no revision", "main:go.mod": "no revision"} {
+	for revision, want := range map[string]string{"main": "undefined: broken", "nowhere": "nowhere is neither a file nor a revision", "--all": "--all is neither a file nor a revision", "main:go.mod": "nor a revision"} {
 		if _, _, err := BuildRevision(t.Context(), revision, t.TempDir()); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %s", revision, err, want)
 		}

@@ -17,24 +17,25 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// tap watches a run of one space for the figures of its steady state, which is the later half of its operations.
-type tap struct {
-	sent    []*sending
-	byID    map[[32]byte]*sending
-	total   volume
+// gossipObserver collects steady-state metrics from a run with one space. The steady state is the later half of the
+// operations.
+type gossipObserver struct {
+	sent    []*broadcast
+	byID    map[[32]byte]*broadcast
+	total   trafficTotal
 	changes []viewChange
 }
 
-// volume is what has come, of any frames.
-type volume struct {
+// trafficTotal counts delivered packets, and their bytes by frame class.
+type trafficTotal struct {
 	bytes   [wire.Classes]int
 	packets int
 }
 
-type sending struct {
+type broadcast struct {
 	host   sim.HostID
 	at     time.Duration
-	before volume
+	before trafficTotal
 	took   []float64 // seconds until each other host applied it
 }
 
@@ -44,16 +45,16 @@ type viewChange struct {
 	up         bool
 }
 
-func newTap() *tap { return &tap{byID: map[[32]byte]*sending{}} }
+func newGossipObserver() *gossipObserver { return &gossipObserver{byID: map[[32]byte]*broadcast{}} }
 
-func (*tap) Name() string                   { return "tap" }
-func (*tap) Wants() sim.Kinds               { return sim.OnPacket | sim.OnNote }
-func (*tap) Sample(time.Duration, sim.View) {}
-func (t *tap) Verdict(sim.End) sim.Verdict {
+func (*gossipObserver) Name() string                   { return "tap" }
+func (*gossipObserver) Wants() sim.Kinds               { return sim.OnPacket | sim.OnNote }
+func (*gossipObserver) Sample(time.Duration, sim.View) {}
+func (t *gossipObserver) Verdict(sim.End) sim.Verdict {
 	return sim.Verdict{Checker: t.Name(), Checked: len(t.sent)}
 }
 
-func (t *tap) Observe(e *sim.Event) {
+func (t *gossipObserver) Observe(e *sim.Event) {
 	if e.Kind == sim.OnPacket {
 		b := e.Input.(*step.Packet).Bytes
 		t.total.bytes[wire.Class(b)] += len(b)
@@ -62,7 +63,7 @@ func (t *tap) Observe(e *sim.Event) {
 	}
 	switch n := e.Effect.(*step.Note); n.Kind {
 	case step.NoteSaved:
-		t.byID[n.Op] = &sending{host: e.Host, at: e.Key.At, before: t.total}
+		t.byID[n.Op] = &broadcast{host: e.Host, at: e.Key.At, before: t.total}
 		t.sent = append(t.sent, t.byID[n.Op])
 	case step.NoteApplied:
 		if s := t.byID[n.Op]; s != nil && s.host != e.Host {
@@ -73,10 +74,10 @@ func (t *tap) Observe(e *sim.Event) {
 	}
 }
 
-func (t *tap) steady() []*sending { return t.sent[len(t.sent)/2:] }
+func (t *gossipObserver) steady() []*broadcast { return t.sent[len(t.sent)/2:] }
 
-// degree is the mean size of the active views before an instant.
-func (t *tap) degree(before time.Duration) float64 {
+// degree returns the mean size of the active views just before a given time.
+func (t *gossipObserver) degree(before time.Duration) float64 {
 	ends, hosts := 0, map[sim.HostID]bool{}
 	for _, c := range t.changes {
 		if hosts[c.host] = true; c.at < before && c.up {
@@ -88,10 +89,10 @@ func (t *tap) degree(before time.Duration) float64 {
 	return float64(ends) / float64(len(hosts))
 }
 
-// latencies gives percentiles of single deliveries, and compares the 99th with that of the shortest paths from the same authors over
-// the overlay of the moment, on which nothing jitters, is lost or takes a host any time.
-func (t *tap) latencies(net *netsim.Network) (figures []results.Metric) {
-	var took, least []float64
+// latencies returns percentiles of delivery latency. It also compares the 99th with that of the shortest paths from the
+// same authors over the overlay at that time, without jitter, loss or processing time.
+func (t *gossipObserver) latencies(net *netsim.Network) (metrics []results.Metric) {
+	var took, shortest []float64
 	overlay, changes := simple.NewWeightedDirectedGraph(0, math.Inf(1)), t.changes
 	for _, s := range t.steady() {
 		for ; len(changes) > 0 && changes[0].at <= s.at; changes = changes[1:] {
@@ -105,22 +106,22 @@ func (t *tap) latencies(net *netsim.Network) (figures []results.Metric) {
 		paths := path.DijkstraFrom(simple.Node(s.host), overlay)
 		for h := range int64(net.Hosts()) {
 			if w := paths.WeightTo(h + 1); w > 0 && !math.IsInf(w, 1) {
-				least = append(least, w)
+				shortest = append(shortest, w)
 			}
 		}
 	}
-	if len(took) == 0 || len(least) == 0 {
+	if len(took) == 0 || len(shortest) == 0 {
 		return nil
 	}
 	slices.Sort(took)
-	slices.Sort(least)
+	slices.Sort(shortest)
 	for _, p := range []float64{50, 90, 99} {
-		figures = append(figures, results.Metric{Name: fmt.Sprintf("delivery p%g", p), Value: stat.Quantile(p/100, stat.Empirical, took, nil), Unit: "s"})
+		metrics = append(metrics, results.Metric{Name: fmt.Sprintf("delivery p%g", p), Value: stat.Quantile(p/100, stat.Empirical, took, nil), Unit: "s"})
 	}
-	return append(figures, results.Metric{Name: "p99 over shortest paths", Value: figures[2].Value / stat.Quantile(0.99, stat.Empirical, least, nil)})
+	return append(metrics, results.Metric{Name: "p99 over shortest paths", Value: metrics[2].Value / stat.Quantile(0.99, stat.Empirical, shortest, nil)})
 }
 
-// kindOf says what a class of frames is for.
+// kindOf returns the purpose of a frame class.
 func kindOf(class int) string {
 	switch {
 	case class == wire.ClassGossip:
@@ -135,8 +136,9 @@ func kindOf(class int) string {
 	return "repair and receipts"
 }
 
-// traffic gives all that came from the first steady operation to the last, for each delivery of those that began meanwhile.
-func (t *tap) traffic() []results.Metric {
+// traffic returns the traffic between the first and last steady-state operations, per delivery of the operations
+// started in that interval.
+func (t *gossipObserver) traffic() []results.Metric {
 	steady, deliveries := t.steady(), 0.0
 	for _, s := range steady[:max(0, len(steady)-1)] {
 		deliveries += float64(len(s.took))
@@ -145,7 +147,7 @@ func (t *tap) traffic() []results.Metric {
 		return nil
 	}
 	from, to := steady[0].before, steady[len(steady)-1].before
-	figures := []results.Metric{{Name: "packets per delivery", Value: float64(to.packets-from.packets) / deliveries}, {Name: "bytes per delivery", Unit: "B"}}
+	metrics := []results.Metric{{Name: "packets per delivery", Value: float64(to.packets-from.packets) / deliveries}, {Name: "bytes per delivery", Unit: "B"}}
 	for _, kind := range []string{"payload", "announcements", "tree or mesh", "membership", "repair and receipts"} {
 		m := results.Metric{Name: "bytes of " + kind, Unit: "B"}
 		for class := range wire.Classes {
@@ -153,8 +155,8 @@ func (t *tap) traffic() []results.Metric {
 				m.Value += float64(to.bytes[class]-from.bytes[class]) / deliveries
 			}
 		}
-		figures[1].Value += m.Value
-		figures = append(figures, m)
+		metrics[1].Value += m.Value
+		metrics = append(metrics, m)
 	}
-	return figures
+	return metrics
 }

@@ -17,19 +17,19 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// circle is a space of which all people are owners.
-type circle struct {
+// sharedSpace is a space in which every user is an owner.
+type sharedSpace struct {
 	genesis *op.Operation
-	seeds   [][32]byte // of the identities, ascending by their keys, which break ties in a text
-	tabs    int
+	seeds   [][32]byte // identity seeds, sorted by key, since keys break ties in a text
+	booted  int
 }
 
-func newCircle(people int) *circle {
-	c := new(circle)
+func newSharedSpace(users int) *sharedSpace {
+	c := new(sharedSpace)
 	key := func(seed [32]byte) op.Key { return op.KeyOf(ed25519.NewKeyFromSeed(seed[:])) }
 	var owners []op.Membership
-	for i := range people {
-		c.seeds = append(c.seeds, numbered(uint64(i)))
+	for i := range users {
+		c.seeds = append(c.seeds, syntheticID(uint64(i)))
 		owners = append(owners, op.Membership{Identity: key(c.seeds[i]), Role: op.Owner})
 	}
 	slices.SortFunc(c.seeds, func(a, b [32]byte) int { return key(a).Compare(key(b)) })
@@ -40,40 +40,40 @@ func newCircle(people int) *circle {
 	return c
 }
 
-// newStore is so large that it forgets nothing.
+// newStore returns a store large enough never to evict.
 func newStore() *op.Store { return op.NewStore(1 << 30) }
 
-// tab is a whole node without a world, so that its own work is all that is measured. Its disk answers at once and keeps nothing,
-// its time stands still, and its one neighbour says what it is told to.
-type tab struct {
+// nodeDriver runs a whole node without the simulator, so that only the node's own work is measured. Commits succeed
+// immediately and store nothing, time stands still, and the caller plays the only neighbour.
+type nodeDriver struct {
 	node    *node.Node
 	space   op.SpaceID
 	out     step.Effects
 	timers  []step.TimerID
 	request uint64
-	reply   step.Reply // the last one
-	sent    []byte     // the last frame
+	reply   step.Reply // the latest reply
+	sent    []byte     // the latest frame sent
 	signed  [][]byte
 	err     error // the first denial
 }
 
-// neighbour is the connection of every tab.
+// neighbour is each node's only connection.
 const neighbour step.Conn = 1
 
-// open boots a tab of one of the people.
-func (c *circle) open(person int, store *op.Store) *tab {
-	c.tabs++
-	t := &tab{space: c.genesis.Space, node: node.New(node.Config{
+// open boots a node for one of the users.
+func (c *sharedSpace) open(user int, store *op.Store) *nodeDriver {
+	c.booted++
+	t := &nodeDriver{space: c.genesis.Space, node: node.New(node.Config{
 		Store: store, Kernel: kernel.Release(wire.V2), Spaces: []node.Space{{Genesis: c.genesis.Bytes}}, Fanout: 1, Period: time.Second, Receipts: 1,
 	})}
-	t.step(&step.Boot{Life: 1, Entropy: numbered(uint64(c.tabs))})
+	t.step(&step.Boot{Life: 1, Entropy: syntheticID(uint64(c.booted))})
 	t.step(&step.ConnUp{Conn: neighbour, Peer: 1})
-	t.step(&step.Packet{Conn: neighbour, Bytes: t.sent}) // it is greeted in its own words
-	t.ask("sign_in", map[string]any{"seed": c.seeds[person][:]})
+	t.step(&step.Packet{Conn: neighbour, Bytes: t.sent}) // echo the node's own handshake
+	t.call("sign_in", map[string]any{"seed": c.seeds[user][:]})
 	return t
 }
 
-func (t *tab) step(in step.Input) {
+func (t *nodeDriver) step(in step.Input) {
 	t.out.Reset()
 	t.node.Step(step.Now{}, in, &t.out)
 	var done []*step.Committed
@@ -98,8 +98,8 @@ func (t *tab) step(in step.Input) {
 	}
 }
 
-// answer is what the benchmarks read of replies.
-type answer struct {
+// response holds the reply fields that the benchmarks read.
+type response struct {
 	Op         op.ID  `cbor:"op"`
 	Text       string `cbor:"text"`
 	Why        string `cbor:"why"`
@@ -107,8 +107,8 @@ type answer struct {
 	Unsaved    int    `cbor:"unsaved"`
 }
 
-// ask gives the answer to a request. A denial is kept in err.
-func (t *tab) ask(do string, fields map[string]any) (a answer) {
+// call sends a request and returns the response. The first denial is stored in err.
+func (t *nodeDriver) call(do string, fields map[string]any) (a response) {
 	fields["do"], fields["space"] = do, t.space
 	body, err := cbor.Marshal(fields)
 	if err == nil {
@@ -120,13 +120,13 @@ func (t *tab) ask(do string, fields map[string]any) (a answer) {
 		err = errors.New(a.Why)
 	}
 	if t.err == nil && err != nil {
-		t.err = fmt.Errorf("a node denies %s: %w", do, err)
+		t.err = fmt.Errorf("a node denied %s: %w", do, err)
 	}
 	return a
 }
 
-// pushes are the frames that bring what it has signed since it was last asked, one an operation.
-func (t *tab) pushes() (frames [][]byte) {
+// pushes returns one push frame for each operation signed since the previous call.
+func (t *nodeDriver) pushes() (frames [][]byte) {
 	for _, o := range t.signed {
 		frames = append(frames, wire.Append(nil, wire.V2, &wire.Push{Space: t.space, Ops: [][]byte{o}}))
 	}
@@ -134,15 +134,15 @@ func (t *tab) pushes() (frames [][]byte) {
 	return frames
 }
 
-// hear has the neighbour send frames.
-func (t *tab) hear(frames [][]byte) {
+// receive delivers frames from the neighbour.
+func (t *nodeDriver) receive(frames [][]byte) {
 	for _, f := range frames {
 		t.step(&step.Packet{Conn: neighbour, Channel: step.Unreliable, Bytes: f})
 	}
 }
 
-// rest fires each timer once, so that what was heard is written.
-func (t *tab) rest() {
+// fireTimers fires each pending timer once, so that received operations are written to disk.
+func (t *nodeDriver) fireTimers() {
 	due := t.timers
 	t.timers = nil
 	for _, id := range due {

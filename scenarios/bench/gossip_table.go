@@ -11,28 +11,30 @@ import (
 
 	"gonum.org/v1/gonum/stat"
 	"gonum.org/v1/gonum/stat/distuv"
+
+	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// GossipTable is what the benchmark comes to.
+// GossipTable is the result of the gossip benchmark.
 type GossipTable struct {
 	Cases []GossipSummary `json:"cases"`
 	Rows  []GossipRow     `json:"rows"`
 }
 
-// GossipSummary is the runs of one case.
+// GossipSummary summarizes the runs of one case.
 type GossipSummary struct {
 	GossipCase
 	Runs    int        `json:"runs"`
 	Figures []Estimate `json:"figures"`
 }
 
-// Estimate is a figure over the runs that have it.
+// Estimate summarizes a metric over the runs that report it.
 type Estimate struct {
 	Name   string  `json:"name"`
 	Unit   string  `json:"unit,omitempty"`
 	Runs   int     `json:"runs"`
 	Mean   float64 `json:"mean"`
-	StdErr float64 `json:"std_err"` // 0 of a single run
+	StdErr float64 `json:"std_err"` // 0 for a single run
 	Margin float64 `json:"margin"`  // half the width of the 95 % confidence interval, by Student's t
 }
 
@@ -58,7 +60,7 @@ func summarise(rows []GossipRow) GossipSummary {
 	return s
 }
 
-// Figure finds a figure by its name; one that no run has is of 0 runs.
+// Figure returns the metric with the given name. Its Runs is 0 if no run reported it.
 func (s GossipSummary) Figure(name string) Estimate {
 	if i := slices.IndexFunc(s.Figures, func(e Estimate) bool { return e.Name == name }); i >= 0 {
 		return s.Figures[i]
@@ -66,9 +68,27 @@ func (s GossipSummary) Figure(name string) Estimate {
 	return Estimate{}
 }
 
-func (e Estimate) title() string { return strings.TrimSuffix(e.Name+", "+e.Unit, ", ") }
+// title returns the metric's plain label and its unit. Names are keys in files and baselines, so they do not change.
+func (e Estimate) title() string {
+	label, own := map[string]string{
+		"best reach in the first second":   "best reach in the first second",
+		"by percolation at this size":      "predicted by percolation",
+		"in an endless graph":              "predicted for an infinite graph",
+		"reliability once mended":          "reached after repair",
+		"healing time":                     "time to heal",
+		"that views of 5 and 30 allow":     "limit for views of 5 and 30",
+		"reliability in HyParView's paper": "reached in the HyParView paper",
+		"p99 over shortest paths":          "p99 relative to shortest paths",
+	}[e.Name]
+	if !own {
+		if label = results.Label("conservation", e.Name); label != e.Name {
+			label = strings.ToLower(label[:1]) + label[1:]
+		}
+	}
+	return strings.TrimSuffix(label+", "+e.Unit, ", ")
+}
 
-// text has four digits at least; it says of how many runs it is, where that is not all.
+// text formats the estimate with at least four digits, adding the number of runs if not all reported it.
 func (e Estimate) text(runs int) string {
 	if e.Runs == 0 {
 		return "-"
@@ -84,8 +104,8 @@ func (e Estimate) text(runs int) string {
 	return text
 }
 
-// figures has each figure of any case once.
-func (t GossipTable) figures() []Estimate {
+// allMetrics returns each metric that any case reports, once.
+func (t GossipTable) allMetrics() []Estimate {
 	var all GossipSummary
 	for _, c := range t.Cases {
 		for _, e := range c.Figures {
@@ -97,12 +117,17 @@ func (t GossipTable) figures() []Estimate {
 	return all.Figures
 }
 
-// String is the table as text, at most 100 columns wide: three cases side by side.
+// String formats the table in at most 100 columns, three cases at a time.
 func (t GossipTable) String() string {
 	var b strings.Builder
 	for cases := range slices.Chunk(t.Cases, 3) {
 		line := func(title string, cell func(GossipSummary) string) {
-			fmt.Fprintf(&b, "%-36s", title)
+			const width = 36
+			if len(title) > width {
+				b.WriteString(title + "\n")
+				title = ""
+			}
+			fmt.Fprintf(&b, "%-*s", width, title)
 			for _, c := range cases {
 				fmt.Fprintf(&b, " %20s", cell(c))
 			}
@@ -111,22 +136,22 @@ func (t GossipTable) String() string {
 		for i := range cases[0].words() {
 			line("", func(c GossipSummary) string { return append(c.words(), "")[i] })
 		}
-		for _, e := range t.figures() {
+		for _, e := range t.allMetrics() {
 			line(e.title(), func(c GossipSummary) string { return c.Figure(e.Name).text(c.Runs) })
 		}
 		b.WriteByte('\n')
 	}
-	b.WriteString("means over runs ± 95 % confidence (of so many runs, where not all have the figure); reliability is\nby broadcast alone; times and costs are of the later half of the operations\n")
+	b.WriteString("means over runs ± 95 % confidence (in brackets: the number of runs, if not all report the metric);\ntimes and costs cover the later half of the operations\n")
 	return b.String()
 }
 
-// JSON is the table for machines, with every run.
+// JSON returns the table in its file format, including every run.
 func (t GossipTable) JSON() ([]byte, error) {
 	b, err := json.MarshalIndent(t, "", "  ")
 	return append(b, '\n'), err
 }
 
-// CSV has a line for each figure of each case.
+// CSV returns one line per case and metric.
 func (t GossipTable) CSV() ([]byte, error) {
 	lines := [][]string{{"strategy", "nodes", "set", "fail", "figure", "unit", "runs", "mean", "std_err", "margin"}}
 	for _, c := range t.Cases {

@@ -14,22 +14,22 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// history is a recorded text: transactions, each made against exactly its parents and their causes. Without parents they
-// follow each other.
-type history struct {
+// editTrace is a recorded editing history. Each transaction was made against exactly its parents and their ancestors.
+// One without parents follows the previous transaction.
+type editTrace struct {
 	Txns []struct {
 		Parents []int           `json:"parents"`
 		Agent   json.RawMessage `json:"agent"`
-		Span    []int           `json:"span"` // of characters; parents then name the last one of a span
+		Span    []int           `json:"span"` // character range; if set, each parent is the last character of a span
 		Patches []patch         `json:"patches"`
 		Ops     []patch         `json:"ops"`
 	} `json:"txns"`
 	EndContent string `json:"endContent"`
 
-	name  string
-	lines bool               // each agent's transactions follow each other
-	past  []func(i int) bool // of each transaction, whether it knew an earlier one; nil where it knew all
-	chain []op.Header        // device, incarnation and seq of each
+	name   string
+	linear bool               // each agent's transactions are causally ordered
+	past   []func(i int) bool // per transaction: whether it saw transaction i; nil if it saw all earlier ones
+	chain  []op.Header        // per transaction: device, incarnation and seq
 }
 
 type patch crdt.Patch
@@ -42,12 +42,12 @@ func (p *patch) UnmarshalJSON(b []byte) error {
 	return nil
 }
 
-// maxHistory bounds a file, unpacked.
-const maxHistory = 256 << 20
+// maxTraceBytes limits the uncompressed size of a file.
+const maxTraceBytes = 256 << 20
 
-// readHistories reads a trace of josephg/editing-traces, or a list of histories as in the conformance data of
-// josephg/egwalker-paper; gzip or plain.
-func readHistories(file string) ([]*history, error) {
+// readTraces reads a trace from josephg/editing-traces, or a list of traces as in the conformance data of
+// josephg/egwalker-paper. The file may be gzipped.
+func readTraces(file string) ([]*editTrace, error) {
 	b, err := os.ReadFile(file)
 	if err != nil {
 		return nil, err
@@ -57,18 +57,18 @@ func readHistories(file string) ([]*history, error) {
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", file, err)
 		}
-		if b, err = io.ReadAll(io.LimitReader(z, maxHistory+1)); err != nil {
+		if b, err = io.ReadAll(io.LimitReader(z, maxTraceBytes+1)); err != nil {
 			return nil, fmt.Errorf("%s: %w", file, err)
 		}
 	}
-	if len(b) > maxHistory {
-		return nil, fmt.Errorf("%s: over %d bytes", file, maxHistory)
+	if len(b) > maxTraceBytes {
+		return nil, fmt.Errorf("%s: over %d bytes", file, maxTraceBytes)
 	}
-	var all []*history
+	var all []*editTrace
 	if bytes.HasPrefix(bytes.TrimSpace(b), []byte("[")) {
 		err = json.Unmarshal(b, &all)
 	} else {
-		all = []*history{{}}
+		all = []*editTrace{{}}
 		err = json.Unmarshal(b, all[0])
 	}
 	if err != nil {
@@ -84,20 +84,20 @@ func readHistories(file string) ([]*history, error) {
 		if h.name = name; len(all) > 1 {
 			h.name = fmt.Sprintf("%s %d", name, n)
 		}
-		if err := h.order(); err != nil {
+		if err := h.computeCausality(); err != nil {
 			return nil, fmt.Errorf("%s: history %d: %w", file, n, err)
 		}
 	}
 	return all, nil
 }
 
-// order finds out what each transaction knew. From then on parents are transactions, also where they were characters.
-func (h *history) order() error {
-	const most = 4096 // transactions whose pasts are kept one by one
+// computeCausality works out which transactions each one saw, and converts character parents to transaction indexes.
+func (h *editTrace) computeCausality() error {
+	const most = 4096 // limit for storing each transaction's ancestors as a set
 	ends, agents := map[int]int{}, map[string]int{}
-	counts := make([][]int, len(h.Txns)) // by transaction and agent, itself included
+	counts := make([][]int, len(h.Txns)) // version vector of each transaction, including itself
 	written := []int{}
-	lines := true
+	linear := true
 	h.past, h.chain = make([]func(int) bool, len(h.Txns)), make([]op.Header, len(h.Txns))
 	for i := range h.Txns {
 		x := &h.Txns[i]
@@ -125,7 +125,7 @@ func (h *history) order() error {
 				counts[i][k] = max(counts[i][k], n)
 			}
 		}
-		lines = lines && counts[i][a] == written[a]
+		linear = linear && counts[i][a] == written[a]
 		counts[i][a]++
 		written[a]++
 		h.chain[i] = op.Header{Seq: uint64(written[a])}
@@ -134,13 +134,13 @@ func (h *history) order() error {
 			ends[x.Span[1]-1] = i
 		}
 	}
-	if h.lines = lines; lines {
+	if h.linear = linear; linear {
 		for i := range h.Txns {
 			known := 0
 			for _, n := range counts[i] {
 				known += n
 			}
-			if known <= i { // it did not know all before it
+			if known <= i { // it did not see every earlier transaction
 				h.past[i] = func(k int) bool {
 					b := agents[string(h.Txns[k].Agent)]
 					return b < len(counts[i]) && int(h.chain[k].Seq) <= counts[i][b]
@@ -150,7 +150,7 @@ func (h *history) order() error {
 		return nil
 	}
 	if len(h.Txns) > most {
-		return fmt.Errorf("an agent writes beside himself, in more than %d transactions", most)
+		return fmt.Errorf("an agent has concurrent transactions, and the trace has more than %d", most)
 	}
 	knew := make([]map[int]bool, len(h.Txns))
 	for i := range h.Txns {
@@ -167,11 +167,11 @@ func (h *history) order() error {
 	return nil
 }
 
-// writes makes each transaction on one replica, against what it knew, and gives the operations. It is the CRDT alone: no
-// operation is encoded, hashed or signed; an id is a number.
-func (h *history) writes() (*crdt.Text, []crdt.Write, error) {
+// writes makes each transaction on one replica, against the version that it saw, and returns the text and the
+// operations. It uses the CRDT alone: nothing is encoded, hashed or signed, and ids are synthetic.
+func (h *editTrace) writes() (*crdt.Text, []crdt.Write, error) {
 	text, all := new(crdt.Text), make([]crdt.Write, 0, len(h.Txns))
-	people := map[op.Key]*op.Key{}
+	authors := map[op.Key]*op.Key{}
 	var patches []crdt.Patch
 	for i := range h.Txns {
 		patches = patches[:0]
@@ -187,23 +187,23 @@ func (h *history) writes() (*crdt.Text, []crdt.Write, error) {
 			return nil, nil, fmt.Errorf("%s: txns[%d]: %w", h.name, i, err)
 		}
 		o := &op.Operation{Header: h.chain[i], Known: true, Mutations: []op.Mutation{{Code: op.Text, Edits: edits}}}
-		o.Clock, o.ID = uint64(i)+1, numbered(uint64(i))
-		own(o)
-		if people[o.Device] == nil {
-			people[o.Device] = &o.Device
+		o.Clock, o.ID = uint64(i)+1, syntheticID(uint64(i))
+		resolveOwnAnchors(o)
+		if authors[o.Device] == nil {
+			authors[o.Device] = &o.Device
 		}
-		w := crdt.Write{Op: o, Author: people[o.Device]}
+		w := crdt.Write{Op: o, Author: authors[o.Device]}
 		text.Apply(w)
 		all = append(all, w)
 	}
 	if got := text.String(); got != h.EndContent {
-		return nil, nil, fmt.Errorf("%s: the text at the end is not the recorded one: %d bytes, and not %d", h.name, len(got), len(h.EndContent))
+		return nil, nil, fmt.Errorf("%s: the final text is not the recorded one: got %d bytes, want %d", h.name, len(got), len(h.EndContent))
 	}
 	return text, all, nil
 }
 
-// numbered is an id that looks like a hash: numbers through the finalizer of splitmix64.
-func numbered(n uint64) (id op.ID) {
+// syntheticID expands a number into a hash-like id, using splitmix64.
+func syntheticID(n uint64) (id op.ID) {
 	for i := 0; i < len(id); i += 8 {
 		n += 0x9e3779b97f4a7c15
 		z := (n ^ n>>30) * 0xbf58476d1ce4e5b9
@@ -213,8 +213,8 @@ func numbered(n uint64) (id op.ID) {
 	return id
 }
 
-// own does what opening signed bytes does to anchors at the operation's own characters.
-func own(o *op.Operation) {
+// resolveOwnAnchors resolves anchors to the operation's own characters, as opening a signed operation would.
+func resolveOwnAnchors(o *op.Operation) {
 	var offset uint32
 	for k := range o.Mutations[0].Edits {
 		e := &o.Mutations[0].Edits[k]

@@ -12,8 +12,8 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// Plot draws a panel for each figure, in which the strategies stand side by side for each setting, with their confidence
-// intervals. The format is svg or png.
+// Plot draws one panel per metric, with the strategies' means and confidence intervals side by side for each setting.
+// The format is svg or png.
 func (t GossipTable) Plot(format string) ([]byte, error) {
 	var strategies, settings []string
 	for _, c := range t.Cases {
@@ -23,14 +23,14 @@ func (t GossipTable) Plot(format string) ([]byte, error) {
 		settings = slices.Compact(append(settings, c.setting()))
 	}
 	const columns, height, head = 4, 180, 30
-	figures := t.figures()
-	tiles := draw.Tiles{Cols: columns, Rows: (len(figures) + columns - 1) / columns, PadTop: head, PadLeft: 8, PadRight: 8, PadBottom: 8, PadX: 20, PadY: 16}
+	metrics := t.allMetrics()
+	tiles := draw.Tiles{Cols: columns, Rows: (len(metrics) + columns - 1) / columns, PadTop: head, PadLeft: 8, PadRight: 8, PadBottom: 8, PadX: 20, PadY: 16}
 	canvas, err := draw.NewFormattedCanvas(vg.Length(columns*max(220, 100+70*len(settings))), vg.Length(head+height*tiles.Rows), format)
 	if err != nil {
 		return nil, err
 	}
 	page := draw.New(canvas)
-	for i, f := range figures {
+	for i, f := range metrics {
 		p := plot.New()
 		p.Title.Text = f.title()
 		p.NominalX(settings...)

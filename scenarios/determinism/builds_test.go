@@ -23,18 +23,18 @@ import (
 	"github.com/tetratelabs/wazero/sys"
 )
 
-// module is the module's root, from this folder.
+// module is the module's root, relative to this directory.
 var module = filepath.Join("..", "..")
 
-// workshop builds the command in many ways and runs what it built. Everything lies in one temporary folder.
-type workshop struct {
+// builder builds the command in several ways and runs the binaries, all in one temporary directory.
+type builder struct {
 	*testing.T
 	dir string
 }
 
-func newWorkshop(t *testing.T) workshop {
+func newBuilder(t *testing.T) builder {
 	t.Helper()
-	// A test's result is cached by what the test itself opens and imports; the command is neither.
+	// Go's test cache tracks only what the test opens or imports, so open the command's sources.
 	files, err := filepath.Glob(filepath.Join(module, "cmd", "lgos-sim", "*.go"))
 	if err != nil || len(files) == 0 {
 		t.Fatalf("the command's sources are not where they were: %v", err)
@@ -44,11 +44,11 @@ func newWorkshop(t *testing.T) workshop {
 			t.Fatal(err)
 		}
 	}
-	return workshop{t, t.TempDir()}
+	return builder{t, t.TempDir()}
 }
 
 // build compiles the lean command, with environment variables (NAME=value) and flags of go build.
-func (w workshop) build(name string, env []string, flags ...string) string {
+func (w builder) build(name string, env []string, flags ...string) string {
 	w.Helper()
 	out := filepath.Join(w.dir, "bin", name)
 	c := exec.Command("go", append(append([]string{"build", "-buildvcs=false", "-tags=lean", "-o", out}, flags...), "./cmd/lgos-sim")...)
@@ -59,14 +59,14 @@ func (w workshop) build(name string, env []string, flags ...string) string {
 	return out
 }
 
-// said is what a command printed and how long it took.
-type said struct {
+// output is what a command printed and how long it took.
+type output struct {
 	text string
 	wall time.Duration
 }
 
-// exec runs a binary in the workshop's folder. That a run is not green is an error: all runs here are.
-func (w workshop) exec(env []string, args ...string) said {
+// exec runs a binary in the temporary directory. Every run here must pass.
+func (w builder) exec(env []string, args ...string) output {
 	w.Helper()
 	c := exec.Command(args[0], args[1:]...)
 	c.Dir, c.Env = w.dir, append(os.Environ(), env...)
@@ -75,11 +75,11 @@ func (w workshop) exec(env []string, args ...string) said {
 	if err != nil {
 		w.Fatalf("%s %v: %v\n%s", strings.Join(env, " "), c.Args, err, text)
 	}
-	return said{string(text), time.Since(started)}
+	return output{string(text), time.Since(started)}
 }
 
-// browser runs the js build under Node with Go's own glue. The glue passes on few bytes of environment, so it gets little.
-func (w workshop) browser(binary string, args ...string) said {
+// browser runs the js build under Node with Go's wasm_exec glue, which limits the size of the environment.
+func (w builder) browser(binary string, args ...string) output {
 	w.Helper()
 	root := w.exec(nil, "go", "env", "GOROOT").text
 	glue := filepath.Join(strings.TrimSpace(root), "lib", "wasm", "wasm_exec_node.js")
@@ -90,12 +90,12 @@ func (w workshop) browser(binary string, args ...string) said {
 	if err != nil {
 		w.Fatalf("node %v: %v\n%s", args, err, text)
 	}
-	return said{string(text), time.Since(started)}
+	return output{string(text), time.Since(started)}
 }
 
-// wasi runs a wasip1 build under wazero, in this process, with the workshop's folder as its root. Compiling takes longer
-// than running, so what was compiled is kept in bin/wazero, the newest binary's only.
-func (w workshop) wasi(binary string, args ...string) said {
+// wasi runs a wasip1 build under wazero, in this process, with the temporary directory as its root. Compiling takes
+// longer than running, so the latest binary's compilation is cached in bin/wazero.
+func (w builder) wasi(binary string, args ...string) output {
 	w.Helper()
 	code, err := os.ReadFile(binary)
 	if err != nil {
@@ -128,10 +128,10 @@ func (w workshop) wasi(binary string, args ...string) said {
 	if err != nil {
 		w.Fatalf("wasip1 %v: %v\n%s", args, err, out.Bytes())
 	}
-	return said{out.String(), time.Since(started)}
+	return output{out.String(), time.Since(started)}
 }
 
-// cacheFor gives the folder of what was compiled of a binary, and removes those of others.
+// cacheFor returns a binary's compilation cache directory, and removes those of other binaries.
 func cacheFor(t *testing.T, code []byte) string {
 	t.Helper()
 	sum := sha256.Sum256(code)
@@ -150,8 +150,8 @@ func cacheFor(t *testing.T, code []byte) string {
 	return filepath.Join(root, name)
 }
 
-// lacks says why a build cannot be made or run on this machine; empty if it can.
-func (w workshop) lacks(what string) string {
+// lacks returns why a build cannot be made or run on this machine, or "" if it can.
+func (w builder) lacks(what string) string {
 	switch what {
 	case "race":
 		if strings.TrimSpace(w.exec(nil, "go", "env", "CGO_ENABLED").text) != "1" {

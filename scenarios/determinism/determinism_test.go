@@ -1,5 +1,5 @@
-// Package determinism proves that a run is a function of its scenario and its seed: however the command is built, and on
-// whatever it runs, one digest comes out. It holds tests only.
+// Package determinism tests that a run depends only on its scenario and seed: every build of the command gives the same
+// digest on every target. It contains only tests.
 package determinism
 
 import (
@@ -25,7 +25,7 @@ import (
 
 var nodes = flag.Int("nodes", small, "`N` nodes in the runs that are compared; under -race and in the browser never more than 60")
 
-// otherBuilds are compared with the native one. Each takes a compilation of its own, so make test picks one.
+// otherBuilds are compared with the native build. Each needs its own compilation, so make test picks one.
 var otherBuilds = []string{"js", "wasip1", "386", "race", "unoptimised"}
 
 var only = flag.String("build", "", "compare only this `BUILD` with the native one: "+strings.Join(otherBuilds, ", "))
@@ -37,12 +37,12 @@ const (
 	alone = 17 // the host that is replayed alone
 )
 
-// TestOneDigest runs a scenario built and carried out in every way that there is, and prints a table.
+// TestOneDigest runs one scenario with every build and engine, compares the digests, and prints a table.
 func TestOneDigest(t *testing.T) {
 	if *only != "" && !slices.Contains(otherBuilds, *only) {
 		t.Fatalf("-build %s: want one of %s", *only, strings.Join(otherBuilds, ", "))
 	}
-	w := newWorkshop(t)
+	w := newBuilder(t)
 	var table table
 	native := w.build("native", nil)
 	run := func(n int, out string, more ...string) []string {
@@ -54,7 +54,7 @@ func TestOneDigest(t *testing.T) {
 	first := w.exec(cores(1), with(native, run(*nodes, "one", "--record", strconv.Itoa(alone)))...)
 	record := w.load("one")
 	want := record.Digest
-	add := func(build string, n int, want string, s said) {
+	add := func(build string, n int, want string, s output) {
 		table.add(build, n, s)
 		if got := digestOf(s.text); got != want {
 			t.Errorf("%s: digest %q, want %q\n%s", build, got, want, s.text)
@@ -84,7 +84,7 @@ func TestOneDigest(t *testing.T) {
 		}
 		return why == ""
 	}
-	if selected("unoptimised") { // orders, inlines and allocates differently; replays the record that the first build left
+	if selected("unoptimised") { // different ordering, inlining and allocation; replays the native build's record
 		plain := w.build("plain", nil, "-gcflags=github.com/lifegraph-os/lgos-sim/...=-N -l")
 		replayed := w.exec(nil, plain, "replay", "one")
 		add("not optimised, from record and plan", *nodes, want, replayed)
@@ -122,8 +122,8 @@ func TestOneDigest(t *testing.T) {
 	table.print()
 }
 
-// oneHost replays the recording that a run left of one host, where there is no world around it: in the browser's build.
-func (w workshop) oneHost(table *table, js, dir string) {
+// oneHost replays one host's recording in the js build, without the rest of the simulation.
+func (w builder) oneHost(table *table, js, dir string) {
 	w.Helper()
 	file := filepath.Join(w.dir, dir, fmt.Sprintf("host-%d.recording", alone))
 	if info, err := os.Stat(file); err != nil || info.Size() < 10000 {
@@ -140,7 +140,7 @@ func (w workshop) oneHost(table *table, js, dir string) {
 }
 
 // inProcess runs the scenario from Go.
-func (w workshop) inProcess(seed uint64) said {
+func (w builder) inProcess(seed uint64) output {
 	w.Helper()
 	s, ok := scenarios.Find(name)
 	if !ok {
@@ -151,10 +151,10 @@ func (w workshop) inProcess(seed uint64) said {
 	if err != nil {
 		w.Fatal(err)
 	}
-	return said{"digest  " + hex.EncodeToString(o.Result.Digest[:]), time.Since(started)}
+	return output{"digest  " + hex.EncodeToString(o.Result.Digest[:]), time.Since(started)}
 }
 
-func (w workshop) load(dir string) *results.Record {
+func (w builder) load(dir string) *results.Record {
 	w.Helper()
 	r, err := results.Load(filepath.Join(w.dir, dir))
 	if err != nil {
@@ -165,7 +165,7 @@ func (w workshop) load(dir string) *results.Record {
 
 var digestLine = regexp.MustCompile(`(?m)^digest  ([0-9a-f]+)$`)
 
-// digestOf finds the digest in what a command printed.
+// digestOf extracts the digest from a command's output.
 func digestOf(text string) string {
 	if m := digestLine.FindStringSubmatch(text); m != nil {
 		return m[1]
@@ -176,7 +176,7 @@ func digestOf(text string) string {
 // table is what is printed at the end, at most 100 columns wide.
 type table struct{ lines []string }
 
-func (t *table) add(build string, nodes int, s said) {
+func (t *table) add(build string, nodes int, s output) {
 	d := digestOf(s.text)
 	t.lines = append(t.lines, fmt.Sprintf("%s\t%d\t%s\t%.2f s", build, nodes, d[:min(16, len(d))], s.wall.Seconds()))
 }

@@ -8,36 +8,36 @@ import (
 	"strconv"
 )
 
-// Message is what GUN's peers tell each other of one key of one node of their graph.
+// Message is a GUN message that updates one key of one graph node.
 type Message struct {
-	Soul, Key string // the node's name, and the key
+	Soul, Key string // the graph node's name, and the key
 	Write
-	By string // whose certificate allows the write; empty where none is needed
+	By string // holder of the certificate that allows the write; empty if none is needed
 }
 
-// Bytes writes the message as GUN does. The package keeps the certificate inside the value, beside a signature; here its
-// holder stands apart.
+// Bytes encodes the message in GUN's format, except for the certificate. GUN keeps it inside the value, next to a
+// signature; here its holder is a separate field.
 func (m *Message) Bytes() []byte {
 	var b bytes.Buffer
 	enc := json.NewEncoder(&b)
-	enc.SetEscapeHTML(false) // which would alter the value
+	enc.SetEscapeHTML(false) // escaping would alter the value
 	err := enc.Encode(map[string]any{"by": m.By, "put": map[string]any{m.Soul: map[string]any{
 		"_": map[string]any{"#": m.Soul, ">": map[string]float64{m.Key: m.State}}, m.Key: json.RawMessage(m.Value)}}})
 	if err != nil {
-		panic(err) // the value is no JSON, or the state no number
+		panic(err) // the value is not JSON, or the state is not finite
 	}
 	return b.Bytes()
 }
 
-// Parse reads a message about one key, and refuses what GUN would: a node under another's name, a key without a state, and
-// values that its graph does not have. A value stays as it was written.
+// Parse decodes a message about one key. It rejects what GUN rejects: a node under another node's name, a key without a
+// state, and unsupported values. The value's bytes are preserved.
 func Parse(b []byte) (m Message, err error) {
 	var top struct {
 		By  string                                `json:"by"`
 		Put map[string]map[string]json.RawMessage `json:"put"`
 	}
 	if err := json.Unmarshal(b, &top); err != nil {
-		return m, fmt.Errorf("ham: no message of GUN's: %w", err)
+		return m, fmt.Errorf("ham: not a GUN message: %w", err)
 	}
 	if len(top.Put) != 1 {
 		return m, fmt.Errorf("ham: put has %d nodes, not one", len(top.Put))
@@ -66,7 +66,7 @@ func Parse(b []byte) (m Message, err error) {
 			if !ok {
 				return m, fmt.Errorf("ham: key %q of %q has no state", key, soul)
 			}
-			if err := valid(value); err != nil {
+			if err := validateValue(value); err != nil {
 				return m, fmt.Errorf("ham: key %q of %q: %w", key, soul, err)
 			}
 			m.Key, m.Write = key, Write{value, state}
@@ -75,18 +75,18 @@ func Parse(b []byte) (m Message, err error) {
 	return m, nil
 }
 
-// valid admits null, booleans, finite numbers, texts, and links to other nodes: {"#": name}.
-func valid(value json.RawMessage) error {
+// validateValue accepts null, booleans, finite numbers, strings, and links to other nodes: {"#": name}.
+func validateValue(value json.RawMessage) error {
 	switch value[0] {
 	case '[':
-		return errors.New("a list is no value")
+		return errors.New("a list is not a valid value")
 	case '{':
 		var link map[string]any
 		if err := json.Unmarshal(value, &link); err != nil {
 			return err
 		}
 		if soul, ok := link["#"].(string); !ok || soul == "" || len(link) != 1 {
-			return errors.New("an object is no value, unless it is a link")
+			return errors.New("an object is not a valid value, unless it is a link")
 		}
 	case 'n', 't', 'f', '"':
 	default:

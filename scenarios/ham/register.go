@@ -1,7 +1,7 @@
-// Package ham is a negative control: a register by the conflict rule of GUN (HAM), which asks the writers' clocks who was
-// last. Seated on simulated hosts it goes through the same trials as the register of whole LGOS nodes, so that the laws of
-// checkers/lastwriter are seen to tell the two apart. It is no part of a node. It stands among the scenarios because a trial
-// needs the world, the judge and our node at once, and because nothing that is judged may import from here.
+// Package ham is a negative control: a register that resolves conflicts by GUN's rule (HAM), which trusts the writers'
+// wall clocks. It runs on simulated hosts through the same trials as a register on whole LGOS nodes, to show that the
+// properties of checkers/lastwriter distinguish the two. It is not part of a node. It lives under scenarios because a
+// trial needs the simulator, the checker and the node, and code under test may not import from here.
 package ham
 
 import (
@@ -11,20 +11,19 @@ import (
 	"unicode/utf16"
 )
 
-// Write is what one key of GUN's graph is given: a value, and as its state the time of the writer's clock.
+// Write is an update to one key of GUN's graph: a value, and the writer's clock time as its state.
 type Write struct {
 	Value []byte  // JSON as JSON.stringify writes it; null deletes
 	State float64 // milliseconds since 1970
 }
 
-// Register is one key under GUN's rule, as the package gun 0.2020.1241 has it (ham in src/root.js).
+// Register is one key under GUN's rule, as implemented in gun 0.2020.1241 (ham in src/root.js).
 type Register struct {
-	Known Write // Value is nil while nothing was put
+	Known Write // Value is nil until the first write
 }
 
-// Put takes a write at a time of the host's own clock. Where the write lies in the future, nothing is kept: it is to be put
-// again after the wait, which is in milliseconds and at most what a browser's timer takes. Until then it is nowhere but in
-// the caller's memory.
+// Put applies a write at the host's clock time now. A write from the future is not stored: the caller must hold it in
+// memory and put it again after wait milliseconds, which is capped at a browser's longest timer.
 func (r *Register) Put(w Write, now float64) (kept bool, wait float64) {
 	switch {
 	case w.State > now:
@@ -39,17 +38,17 @@ func (r *Register) Put(w Write, now float64) (kept bool, wait float64) {
 	return true, 0
 }
 
-// greater compares texts as JavaScript does, by UTF-16 units: letters beyond 16 bits come before U+E000.
+// greater compares strings as JavaScript does, by UTF-16 code units: characters above U+FFFF sort before U+E000.
 func greater(a, b []byte) bool {
 	units := func(b []byte) []uint16 { return utf16.Encode(bytes.Runes(b)) }
 	return slices.Compare(units(a), units(b)) > 0
 }
 
-// Clock gives the states of GUN's writes (src/state.js): the host's time in whole milliseconds, and a little more each time
-// within one, or after the host's clock went back.
+// Clock generates the states of GUN's writes (src/state.js): the host's time in whole milliseconds, plus an increment
+// for each further call in the same millisecond or after the clock went back.
 type Clock struct{ last, more float64 }
 
-// State reads the clock, which also counts as a write.
+// State returns the next state. Every call advances the clock, as a write does.
 func (c *Clock) State(wall time.Duration) float64 {
 	ms := float64(wall.Milliseconds())
 	if c.last < ms {

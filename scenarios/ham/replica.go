@@ -11,37 +11,37 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// The one register of a trial, in GUN's words.
+// The soul and key of a trial's only register.
 const soul, key = "note", "text"
 
-// redial is how long after a connection was lost the peer is called again.
-const redial = 250 * time.Millisecond
+// redialDelay is the wait before reconnecting to a peer.
+const redialDelay = 250 * time.Millisecond
 
-// replica is a host that keeps one register as GUN does. Its store is better than GUN's: every write is strictly on the disk
-// before its person is told so.
+// replica is a host that keeps one register as GUN does. Its storage is stronger than GUN's: every write is strictly
+// committed before the client gets a reply.
 type replica struct {
-	name  string             // whose certificate it writes under
-	ends  map[string]float64 // when certificates end
-	peers []step.Addr        // that it dials
+	name     string             // the certificate holder that it writes as
+	expiries map[string]float64 // when each certificate expires
+	peers    []step.Addr        // addresses to dial
 
 	register Register
-	known    []byte // the message that the register's write came in
+	known    []byte // the message that carried the register's current write
 	clock    Clock
 	links    []step.Conn
-	heard    map[string]bool // messages, each of which is taken and passed on once
+	seen     map[string]bool // each message is applied and forwarded once
 	dialed   map[step.Conn]step.Addr
-	parked   [][]byte // writes of the future, by the timers that wait for them; a restart forgets them
+	parked   [][]byte // writes from the future, indexed by timer; lost on restart
 }
 
-// later is the timer of the first parked write. Those below call a peer again.
-const later = step.TimerID(1) << 32
+// firstParkedTimer is the timer id of the first parked write. Lower ids redial a peer.
+const firstParkedTimer = step.TimerID(1) << 32
 
 func (r *replica) Step(now step.Now, in step.Input, out *step.Effects) {
 	switch in := in.(type) {
 	case *step.Boot:
-		r.dialed, r.heard = map[step.Conn]step.Addr{}, map[string]bool{}
-		for _, d := range in.Disk { // GUN too takes what it reads from its store for a peer's word
-			r.take(now, d.Value, 0, out)
+		r.dialed, r.seen = map[step.Conn]step.Addr{}, map[string]bool{}
+		for _, d := range in.Disk { // like GUN, treat stored data as a message from a peer
+			r.apply(now, d.Value, 0, out)
 		}
 		for _, p := range r.peers {
 			r.dialed[out.Dial(p)] = p
@@ -55,19 +55,19 @@ func (r *replica) Step(now step.Now, in step.Input, out *step.Effects) {
 		r.links = slices.DeleteFunc(r.links, func(c step.Conn) bool { return c == in.Conn })
 		if p, ok := r.dialed[in.Conn]; ok {
 			delete(r.dialed, in.Conn)
-			out.SetTimer(step.TimerID(p), redial)
+			out.SetTimer(step.TimerID(p), redialDelay)
 		}
 	case *step.Packet:
-		r.hear(now, in.Bytes, 0, in.Conn, out)
+		r.receive(now, in.Bytes, 0, in.Conn, out)
 	case *step.Timer:
-		if in.ID >= later {
-			r.take(now, r.parked[in.ID-later], 0, out)
+		if in.ID >= firstParkedTimer {
+			r.apply(now, r.parked[in.ID-firstParkedTimer], 0, out)
 			return
 		}
 		p := step.Addr(in.ID)
 		r.dialed[out.Dial(p)] = p
 	case *step.Request:
-		if bytes.HasPrefix(in.Body, []byte(revoke)) { // the certificates have said so from the start
+		if bytes.HasPrefix(in.Body, []byte(revoke)) { // the certificates already have their expiry times
 			out.Reply(in.ID, step.Accepted, nil)
 			return
 		}
@@ -79,20 +79,20 @@ func (r *replica) Step(now step.Now, in step.Input, out *step.Effects) {
 	}
 }
 
-// write puts what a person wrote. Like GUN, it tells her nothing if the rule drops it.
+// write applies a client's write. Like GUN, it does not reply if the rule drops the write.
 func (r *replica) write(now step.Now, in *step.Request, out *step.Effects) {
-	text := []byte(strconv.Quote(string(in.Body))) // the words of a trial are plain letters, which Go quotes as JSON does
+	text := []byte(strconv.Quote(string(in.Body))) // trial values are plain letters, which Go and JSON quote alike
 	m := Message{soul, key, Write{text, r.clock.State(now.Wall)}, r.name}
-	r.hear(now, m.Bytes(), in.ID, 0, out)
+	r.receive(now, m.Bytes(), in.ID, 0, out)
 }
 
-// hear takes a message and passes it on, whatever the rule makes of it, to all but who brought it.
-func (r *replica) hear(now step.Now, b []byte, request uint64, from step.Conn, out *step.Effects) {
-	if r.heard[string(b)] {
+// receive applies a new message and, whatever the outcome, forwards it to every peer but the sender.
+func (r *replica) receive(now step.Now, b []byte, request uint64, from step.Conn, out *step.Effects) {
+	if r.seen[string(b)] {
 		return
 	}
-	r.heard[string(b)] = true
-	r.take(now, b, request, out)
+	r.seen[string(b)] = true
+	r.apply(now, b, request, out)
 	for _, c := range r.links {
 		if c != from {
 			out.Send(c, step.Reliable, b)
@@ -100,18 +100,18 @@ func (r *replica) hear(now step.Now, b []byte, request uint64, from step.Conn, o
 	}
 }
 
-// take puts a message to the register.
-func (r *replica) take(now step.Now, b []byte, request uint64, out *step.Effects) {
+// apply puts a message's write to the register.
+func (r *replica) apply(now step.Now, b []byte, request uint64, out *step.Effects) {
 	m, err := Parse(b)
 	if err != nil {
 		return
 	}
-	if end, ok := r.ends[m.By]; ok && m.State > end { // as sea/index.js judges a certificate: by the state
+	if end, ok := r.expiries[m.By]; ok && m.State > end { // like sea/index.js, check expiry against the write's state
 		return
 	}
 	kept, wait := r.register.Put(m.Write, r.clock.State(now.Wall))
 	if wait > 0 {
-		out.SetTimer(later+step.TimerID(len(r.parked)), time.Duration(wait*float64(time.Millisecond))+1)
+		out.SetTimer(firstParkedTimer+step.TimerID(len(r.parked)), time.Duration(wait*float64(time.Millisecond))+1)
 		r.parked = append(r.parked, b)
 	}
 	if kept {
@@ -120,7 +120,7 @@ func (r *replica) take(now step.Now, b []byte, request uint64, out *step.Effects
 	}
 }
 
-// Inspect answers any question with the value.
+// Inspect returns the value for any query.
 func (r *replica) Inspect(string) []byte { return r.register.Known.Value }
 
 func nameOf(h sim.HostID) string { return fmt.Sprint("person ", h) }

@@ -13,17 +13,17 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
-// Act is what happens at a host.
+// Act is a kind of action at a host.
 type Act uint8
 
 const (
-	Writes   Act = iota // its person writes
+	Writes   Act = iota // its client writes
 	Back                // its clock steps back by Trial.Step
-	Ahead               // or forward
-	Restarts            // its power fails for a second
-	Leaves              // it goes down for good
-	Ends                // its person's right to write ends
-	Away                // it is offline during the next two deeds
+	Ahead               // its clock steps forward by Trial.Step
+	Restarts            // it loses power for a second
+	Leaves              // it goes down permanently
+	Ends                // its client's write permission is revoked
+	Away                // it is offline during the next two actions
 
 	acts
 )
@@ -32,19 +32,19 @@ func (a Act) String() string {
 	return [...]string{"writes", "steps back", "steps ahead", "restarts", "leaves", "loses the right", "is away"}[a]
 }
 
-// Deed is one thing that happens.
+// Deed is one action at one host.
 type Deed struct {
 	Act  Act
 	Host sim.HostID
 }
 
-// Trial is what a register goes through: one deed after the other, with time enough in between for everybody to hear of it.
+// Trial is a sequence of actions on a register, spaced far enough apart for each to reach every host.
 type Trial struct {
-	Hosts  int // the last one is the keeper's, whose right never ends
+	Hosts  int // the last host is the owner, which is never revoked
 	Deeds  []Deed
-	Step   time.Duration // of the clocks
-	Faults []sim.Window  // beside those that the deeds are
-	Rest   time.Duration // after the last deed; 0 is until what the steps put into the future has become the past
+	Step   time.Duration // size of a clock jump
+	Faults []sim.Window  // in addition to those that Deeds cause
+	Rest   time.Duration // run time after the last action; 0 waits until all future-dated writes are in the past
 }
 
 func (t *Trial) String() string {
@@ -55,29 +55,29 @@ func (t *Trial) String() string {
 	return strings.Join(s, ", ")
 }
 
-// Pace of a trial. Hosts are 50 ms from each other and hear of all they missed within a few periods of gossip.
+// Timing of a trial. Hosts are 50 ms apart and catch up within a few gossip periods.
 const (
 	pace     = 10 * time.Second
-	patience = pace - time.Second
+	deadline = pace - time.Second
 	latency  = 50 * time.Millisecond
-	wall0    = 1_800_000_000e9 // what a right clock shows at the start: 2027-01-15
+	wall0    = 1_800_000_000e9 // the correct wall time at the start: 2027-01-15
 )
 
-// when is the time of a deed.
-func when(i int) time.Duration { return time.Duration(i+1) * pace }
+// actionTime returns the time of action i.
+func actionTime(i int) time.Duration { return time.Duration(i+1) * pace }
 
-// Candidate is a kind of register, ready to be seated.
+// Candidate is a register implementation under test.
 type Candidate struct {
 	Name string
 	make func(t *Trial) (seats []sim.Seat, query string)
 }
 
-// Candidates are the two that are compared.
+// Candidates returns the two implementations that are compared.
 func Candidates() []Candidate {
-	return []Candidate{{"GUN's rule", gunSeats}, {"LGOS node", nodeSeats}}
+	return []Candidate{{"GUN's rule", gunHosts}, {"LGOS node", nodeHosts}}
 }
 
-// Run puts the register on trial.
+// Run runs a trial on the candidate.
 func (c Candidate) Run(seed uint64, t *Trial) (*lastwriter.Judge, *sim.Result, error) {
 	seats, query := c.make(t)
 	net, err := netsim.New(netsim.Config{Seed: seed, Hosts: t.Hosts, Sites: netsim.Fixed(latency)})
@@ -85,29 +85,29 @@ func (c Candidate) Run(seed uint64, t *Trial) (*lastwriter.Judge, *sim.Result, e
 		return nil, nil, err
 	}
 	plan := t.plan()
-	judge := lastwriter.New(lastwriter.Truth{Query: query, Keeper: sim.HostID(t.Hosts), Ends: t.ends(), Patience: patience})
+	judge := lastwriter.New(lastwriter.Truth{Query: query, Keeper: sim.HostID(t.Hosts), Ends: t.revocations(), Patience: deadline})
 	w, err := sim.New(sim.Config{Seed: sim.Seed(seed), Seats: seats, Net: net, Plan: plan, Wall0: wall0, Checkers: []sim.Checker{judge},
-		Catalog: sim.Catalog{Person: newPerson, Fault: fault.New}})
+		Catalog: sim.Catalog{Person: newClient, Fault: fault.New}})
 	if err != nil {
 		return nil, nil, err
 	}
 	return judge, w.Run(), nil
 }
 
-// ends says when people lose the right to write.
-func (t *Trial) ends() map[sim.HostID]time.Duration {
+// revocations returns when each host loses its write permission.
+func (t *Trial) revocations() map[sim.HostID]time.Duration {
 	ends := map[sim.HostID]time.Duration{}
 	for i, d := range t.Deeds {
 		if _, again := ends[d.Host]; d.Act == Ends && !again {
-			ends[d.Host] = when(i)
+			ends[d.Host] = actionTime(i)
 		}
 	}
 	return ends
 }
 
-// plan writes the deeds down for the world.
+// plan converts the actions to a simulator plan.
 func (t *Trial) plan() sim.Plan {
-	last, rest := when(len(t.Deeds)-1), t.Rest
+	last, rest := actionTime(len(t.Deeds)-1), t.Rest
 	p := sim.Plan{Scripts: make([]sim.Script, t.Hosts), Faults: slices.Clone(t.Faults)}
 	for i := range p.Scripts {
 		p.Scripts[i] = sim.Script{Host: sim.HostID(i + 1), Kind: "person"}
@@ -129,7 +129,7 @@ func (t *Trial) plan() sim.Plan {
 		p.Faults = append(p.Faults, sim.Window{Kind: kind, Begin: from, End: to, Args: append([]sim.Arg{{Name: "hosts", Value: fmt.Sprint(h)}}, more...)})
 	}
 	for i, d := range t.Deeds {
-		at := when(i)
+		at := actionTime(i)
 		switch d.Act {
 		case Writes:
 			ask(d.Host, at, lastwriter.Words(i+1))
@@ -148,44 +148,44 @@ func (t *Trial) plan() sim.Plan {
 			window("power-loss", at, p.Calm, d.Host)
 		}
 	}
-	for at := when(0) + patience; at < p.End; at += pace {
+	for at := actionTime(0) + deadline; at < p.End; at += pace {
 		p.Samples = append(p.Samples, at)
 	}
 	return p
 }
 
-// revoke begins the request by which a keeper ends somebody's right. Any other request is what a person writes.
+// revoke is the prefix of the owner's revocation request. Any other request is a value to write.
 const revoke = "revoke "
 
-// person asks what her script says, at the times that it names.
-type person struct{ asks []ask }
+// client sends its script's requests at their scheduled times.
+type client struct{ requests []scriptedRequest }
 
-type ask struct {
+type scriptedRequest struct {
 	at   time.Duration
 	what string
 }
 
-func newPerson(s sim.Script) (sim.Person, error) {
-	p := &person{}
+func newClient(s sim.Script) (sim.Person, error) {
+	p := &client{}
 	for _, a := range s.Args {
 		at, err := time.ParseDuration(a.Name)
 		if err != nil {
 			return nil, err
 		}
-		p.asks = append(p.asks, ask{at, a.Value})
+		p.requests = append(p.requests, scriptedRequest{at, a.Value})
 	}
 	return p, nil
 }
 
-// Wake comes at every boot, and when she asked for it.
-func (p *person) Wake(_ step.Now, h *sim.Hands) {
-	for len(p.asks) > 0 && p.asks[0].at <= h.Time() {
-		h.Ask([]byte(p.asks[0].what))
-		p.asks = p.asks[1:]
+// Wake is called at every boot and at the times that the client asked for.
+func (p *client) Wake(_ step.Now, h *sim.Hands) {
+	for len(p.requests) > 0 && p.requests[0].at <= h.Time() {
+		h.Ask([]byte(p.requests[0].what))
+		p.requests = p.requests[1:]
 	}
-	if len(p.asks) > 0 {
-		h.Wake(p.asks[0].at - h.Time())
+	if len(p.requests) > 0 {
+		h.Wake(p.requests[0].at - h.Time())
 	}
 }
 
-func (*person) See(step.Now, *step.Reply, *sim.Hands) {}
+func (*client) See(step.Now, *step.Reply, *sim.Hands) {}

@@ -169,7 +169,7 @@ func TestPeoplesClocks(t *testing.T) {
 				trial.Deeds = append(trial.Deeds, d)
 			}
 			if wrong {
-				end := when(deeds-1) + trial.Rest
+				end := actionTime(deeds-1) + trial.Rest
 				var err error
 				skew := &fault.ClockSkewSpec{Who: fault.Who{Share: 1}, When: fault.When{End: end}}
 				if trial.Faults, err = skew.Windows(fault.DrawEnv{Hosts: people, Calm: end}, r); err != nil {

@@ -1,3 +1,4 @@
-// Package realism holds the world's model of WebRTC to a real stack (NET-4): its tests make the same call over the same links in
-// a world and with pion, and print both with -v. It has nothing but tests, so that pion is linked into no program.
+// Package realism compares the simulator's WebRTC model with a real stack (NET-4). Its tests make the same call over
+// the same links in the simulator and with pion, and print both results with -v. It contains only tests, so that no
+// program links pion.
 package realism

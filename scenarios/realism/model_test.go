@@ -20,18 +20,18 @@ const (
 	server
 )
 
-// patience is how long anything is waited for, in virtual time.
-const patience = time.Minute
+// timeout limits every wait, in virtual time.
+const timeout = time.Minute
 
 // call is one connection, and what the caller then sends over it.
 type call struct {
 	from, to netsim.NAT
 	relay    bool
-	hasty    bool          // ICE takes the first pair that works, and waits for no better
+	hasty    bool          // ICE takes the first working pair without waiting for a better one
 	rtt      time.Duration // between any two hosts
-	uplink   float64       // bit/s; 0 is unbounded
+	uplink   float64       // bit/s; 0 means unlimited
 
-	loss           float64 // each way, once it is open
+	loss           float64 // in each direction, once the channel is open
 	messages, size int
 	every          time.Duration
 }
@@ -45,8 +45,8 @@ const (
 type outcome struct {
 	path     string
 	setup    time.Duration   // from the offer until the caller's channel is open
-	arrivals []time.Duration // of the messages, since then
-	sdp      int             // bytes of pion's offer with its candidates
+	arrivals []time.Duration // of the messages, since sending began
+	sdp      int             // size of pion's offer with its candidates
 }
 
 func (c call) links() *netsim.Network {
@@ -56,22 +56,22 @@ func (c call) links() *netsim.Network {
 	return n
 }
 
-func (c call) spoil(n *netsim.Network) {
+func (c call) addLoss(n *netsim.Network) {
 	n.Add(1, netsim.Rule{From: netsim.Hosts(caller), To: netsim.Hosts(callee), Both: true, Loss: c.loss})
 }
 
-// When the caller of a world dials, and when it begins to send.
+// When the simulated caller dials, and when it starts to send.
 const (
 	dialAt = 5 * time.Second
-	sendAt = patience
+	sendAt = timeout
 )
 
-// A call is the fault that spoils its own link.
+// A call is also the fault that adds loss to its own link.
 func (call) Name() string         { return "loss" }
-func (c call) Begin(w *sim.World) { c.spoil(w.Net()) }
+func (c call) Begin(w *sim.World) { c.addLoss(w.Net()) }
 func (call) End(*sim.World)       {}
 
-// model makes the call in a world, with the signaler and the service that scenarios have.
+// model makes the call in the simulator, with the signaler and signaling service that scenarios use.
 func (c call) model(t *testing.T) outcome {
 	a, b := &tab{call: c, calls: true}, &tab{call: c}
 	cfg := sim.Config{
@@ -116,7 +116,7 @@ func (p *tab) Step(now step.Now, in step.Input, out *step.Effects) {
 	}
 	switch in := in.(type) {
 	case *step.Boot:
-		key := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize)) // both tabs have it
+		key := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize)) // shared by both tabs
 		address := overlay.Address{Key: key, KeyOf: func(step.Addr) op.Key { return op.KeyOf(key) }}
 		p.signaler = overlay.NewSignaler(overlay.Signaling{Services: []step.Addr{sim.AddrOf(server)}, Address: address}, rand.New(rand.NewChaCha8(in.Entropy)), nil)
 		p.signaler.Start(overlay.New(overlay.Config{}), out)

@@ -27,7 +27,7 @@ func (c call) real(t *testing.T) outcome {
 	})
 }
 
-// vnet makes it over pion's own routers and NATs, which have no TCP: signaling stays on netsim.
+// vnet makes the call over pion's own routers and NATs. They have no TCP, so signaling stays on netsim.
 func (c call) vnet(t *testing.T) outcome {
 	behaviour := map[netsim.NAT]vnet.NATType{
 		netsim.FullCone:       {},
@@ -54,10 +54,10 @@ func (c call) vnet(t *testing.T) outcome {
 	})
 }
 
-// pion makes the call in virtual time, so that a busy machine changes nothing.
+// pion makes the call in virtual time, so that a busy machine does not affect it.
 func (c call) pion(t *testing.T, hosts func(*testing.T, *pionnet.Internet) [3]transport.Net) (o outcome) {
 	synctest.Test(t, func(t *testing.T) {
-		t.Cleanup(func() { <-time.After(patience) }) // the clock stops with the test: pion's last timers must run out before
+		t.Cleanup(func() { <-time.After(timeout) }) // the clock stops with the test, so let pion's last timers expire
 		in := pionnet.New(c.links())
 		nets := hosts(t, in)
 		serveTURN(t, nets[server-1])
@@ -73,7 +73,7 @@ func (c call) pion(t *testing.T, hosts func(*testing.T, *pionnet.Internet) [3]tr
 		describe(a, must(a.CreateOffer(nil)), lineA)
 		select {
 		case <-opened:
-		case <-time.After(patience):
+		case <-time.After(timeout):
 			o.path = none
 			return
 		}
@@ -82,7 +82,7 @@ func (c call) pion(t *testing.T, hosts func(*testing.T, *pionnet.Internet) [3]tr
 		if ip := pionnet.PublicIP(server).String(); pair.Local.Address == ip || pair.Remote.Address == ip {
 			o.path = relayed
 		}
-		in.Change(c.spoil)
+		in.Change(c.addLoss)
 		began = time.Now()
 		for range c.messages {
 			check(channel.Send(make([]byte, c.size)))
@@ -100,13 +100,13 @@ func (c call) pion(t *testing.T, hosts func(*testing.T, *pionnet.Internet) [3]tr
 	return o
 }
 
-// signal is a description or a candidate that trickles after it (RFC 8838).
+// signal is a session description or a trickled candidate (RFC 8838).
 type signal struct {
 	Description *webrtc.SessionDescription
 	Candidate   *webrtc.ICECandidateInit
 }
 
-// signaling joins the two browsers through the server.
+// signaling connects the two browsers through the server.
 func signaling(t *testing.T, in *pionnet.Internet) (a, b net.Conn) {
 	l := must(in.Host(server).ListenTCP("tcp4", nil))
 	a, b = must(in.Host(caller).Dial("tcp4", l.Addr().String())), must(in.Host(callee).Dial("tcp4", l.Addr().String()))
@@ -122,7 +122,7 @@ func describe(pc *webrtc.PeerConnection, d webrtc.SessionDescription, line net.C
 	check(pc.SetLocalDescription(d))
 }
 
-// browser is a peer connection that answers what comes over its line.
+// browser returns a peer connection that responds to the signals on line.
 func (c call) browser(t *testing.T, host transport.Net, class netsim.NAT, line net.Conn) *webrtc.PeerConnection {
 	e := webrtc.SettingEngine{LoggerFactory: quiet()}
 	e.SetNet(host)
@@ -166,7 +166,7 @@ func (c call) browser(t *testing.T, host transport.Net, class netsim.NAT, line n
 	return pc
 }
 
-// serveTURN answers STUN and TURN, also over TCP where the host has that.
+// serveTURN serves STUN and TURN, also over TCP if the host supports it.
 func serveTURN(t *testing.T, host transport.Net) {
 	ip := pionnet.PublicIP(server)
 	relays := &turn.RelayAddressGeneratorStatic{RelayAddress: ip.AsSlice(), Address: ip.String(), Net: host}

@@ -15,8 +15,8 @@ import (
 
 const ms = time.Millisecond
 
-// TestNATMatrix: each ordered pair of classes connects directly, by relay or not at all in the model as with real ICE, over our
-// NATs and over those of vnet, which cannot block UDP.
+// TestNATMatrix checks that each ordered pair of NAT classes connects directly, by relay or not at all, alike in the
+// model and with real ICE. ICE runs over our NATs and over vnet's, which cannot block UDP.
 func TestNATMatrix(t *testing.T) {
 	for _, relay := range []bool{false, true} {
 		table := fmt.Sprintf("with a relay: %v", relay)
@@ -41,7 +41,7 @@ func TestNATMatrix(t *testing.T) {
 	}
 }
 
-// fit gives a in ms and b of set-up time = a + b·RTT, by least squares over 20-500 ms.
+// fit fits setup time = a + b·RTT by least squares over 20-500 ms. a is in ms.
 func fit(t *testing.T, c call, place func(call, *testing.T) outcome) (a, b float64) {
 	rtts, setups := []float64{20, 70, 130, 190, 260, 340, 420, 500}, []float64(nil)
 	for _, rtt := range rtts {
@@ -57,7 +57,7 @@ func fit(t *testing.T, c call, place func(call, *testing.T) outcome) (a, b float
 	return stat.LinearRegression(rtts, setups, nil, false)
 }
 
-// TestSetupTime: the model takes as many round trips as pion, within a quarter.
+// TestSetupTime checks that the model takes as many round trips as pion, within 25 %.
 func TestSetupTime(t *testing.T) {
 	for _, c := range []call{
 		{from: netsim.Open, to: netsim.Open},
@@ -79,9 +79,9 @@ func TestDescriptionSize(t *testing.T) {
 	within(t, "bytes", overlay.SDPBytes, float64(o.sdp), 0.75, 1.25)
 }
 
-// TestThroughput sends 960 kB over 2 Mbit/s and 100 ms. Up to 1 % of loss the two agree. At 5 % they do not: the model has no
-// congestion window, and loses a message as one packet however long it is, while pion makes anything from 0.02 to 1 Mbit/s as its
-// timeouts fall. There the model is only held not to be much slower.
+// TestThroughput sends 960 kB over 2 Mbit/s and 100 ms. Model and pion agree up to 1 % loss. At 5 % they do not: the
+// model has no congestion window and loses a message of any length as one packet, while pion gets 0.02 to 1 Mbit/s
+// depending on its timeouts. There the model only must not be much slower.
 func TestThroughput(t *testing.T) {
 	for _, row := range []struct {
 		size              int
@@ -98,8 +98,8 @@ func TestThroughput(t *testing.T) {
 	}
 }
 
-// TestLossRecovery sends 20 short messages a second over 100 ms. The model repeats a lost one after two round trips, about as
-// SCTP's fast retransmit does; at 5 % SCTP often needs its timeout of a second, and the model is too quick.
+// TestLossRecovery sends 20 short messages a second over 100 ms. The model retransmits after two round trips, much like
+// SCTP's fast retransmit. At 5 % loss SCTP often needs its one-second timeout, and the model is too fast.
 func TestLossRecovery(t *testing.T) {
 	for _, row := range []struct{ loss, least, most float64 }{{0, 0.99, 1.01}, {0.01, 0.75, 1.25}, {0.05, 0.1, 1.25}} {
 		c := call{rtt: 100 * ms, loss: row.loss, messages: 1000, size: 300, every: 50 * ms}
@@ -115,12 +115,12 @@ func TestLossRecovery(t *testing.T) {
 	}
 }
 
-// median is of three measurements: pion's goroutines race, also in virtual time.
+// median returns the median of three measurements, because pion's goroutines race even in virtual time.
 func median(measure func() float64) float64 {
 	return slices.Sorted(slices.Values([]float64{measure(), measure(), measure()}))[1]
 }
 
-// within holds the ratio of the model's figure to the real one in a band.
+// within checks that the ratio of the model's value to pion's is in a range.
 func within(t *testing.T, what string, model, real, least, most float64) {
 	t.Helper()
 	if r := model / real; !(r >= least && r <= most) {

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# What the scenarios reach of the node: coverage.sh FLOOR FLAGS runs each of them, at 60 nodes, in a build that counts, and lists
-# the functions that no run ever came upon. A package under FLOOR percent fails: no judge can look at what nobody does. The
-# vocabulary and the specs have nothing to be judged.
+# Measures how much of the node the scenarios cover: coverage.sh FLOOR FLAGS runs every scenario at 60 nodes in an
+# instrumented build, and lists the functions that never ran. A package under FLOOR percent fails, because checkers cannot
+# verify code that does not run. node/step and the specifications are exempt: they have no behaviour to check.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 floor=$1
@@ -9,9 +9,9 @@ shift
 dir=$(mktemp -d)
 trap 'rm -rf "$dir"' EXIT
 mkdir "$dir/counts"
-# Counts are written at the end by the main package, if it is counted itself.
+# The main package writes the counters at exit, so it must be instrumented too.
 CGO_ENABLED=0 go build -cover -covermode=atomic -coverpkg=./node/...,./cmd/lgos-sim -o "$dir/lgos-sim" ./cmd/lgos-sim
-GOCOVERDIR=$dir/counts SIM=$dir/lgos-sim scripts/each.sh run 60 --device cpu --out "$dir/runs" "$@" >"$dir/said" || { tail -n 20 "$dir/said"; exit 1; }
+GOCOVERDIR=$dir/counts SIM=$dir/lgos-sim scripts/each.sh run 60 --device cpu --out "$dir/runs" "$@" >"$dir/log" || { tail -n 20 "$dir/log"; exit 1; }
 go tool covdata textfmt -i "$dir/counts" -o "$dir/profile"
 go tool cover -func "$dir/profile" | grep /node | awk '$NF == "0.0%" && $2 !~ /^(String|random.*|input|effect|class)$/ { print "never   " $1 " " $2 }' | sed 's|github.com/lifegraph-os/lgos-sim/||'
 go tool covdata percent -i "$dir/counts" | grep /node | grep -v '/step\|/spec' | sed 's|github.com/lifegraph-os/lgos-sim/||' | awk -v floor="$floor" '

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Runs a command of lgos-sim on every scenario at one size: each.sh run|twice NODES FLAGS. SHARE=I/N takes every N-th scenario,
-# starting with the I-th. two-writers is made for a few hosts and gets 8; twice replays only the beginning of its text.
-# run leaves every run's record, plan and report in OUT/SCENARIO-SEED and a line for each in OUT/index.txt (--out OUT, else
+# Runs an lgos-sim command on every scenario at one size: each.sh run|twice NODES FLAGS. SHARE=I/N takes every N-th scenario,
+# starting with the I-th. two-writers is designed for few hosts and gets 8; twice replays only the start of its trace.
+# run writes each record, plan and report to OUT/SCENARIO-SEED, and a line per run to OUT/index.txt (--out OUT, default
 # results/runs). The script exits with the worst exit code.
 set -uo pipefail
 cd "$(dirname "$0")/.."

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Fuzzes every target for a time, one after the other: fuzz.sh 60s [REGEXP], which picks among lines of "FOLDER TARGET".
-# Crashers stay in the package's testdata/fuzz. At the end it lists each target with what became of it, and fails if any did.
+# Fuzzes each target in turn for the given time: fuzz.sh 60s [REGEXP]. REGEXP selects among lines of "FOLDER TARGET".
+# Crashers stay in the package's testdata/fuzz. The script then lists each target's result, and fails if any target failed.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 time=${1:-60s} pick=${2:-.}
@@ -24,20 +24,20 @@ while read -r dir target; do
   (cd "$dir" && "$work/test" -test.run '^$' -test.fuzz "^$target\$" -test.fuzztime "$time" -test.fuzzminimizetime 20x \
     -test.fuzzcachedir "$cache/$module/$dir" </dev/null) 2>&1 | tee "$work/log" || code=$?
   ls "$dir/testdata/fuzz/$target" >"$work/after" 2>/dev/null || true
-  fate=pass
+  result=pass
   if [ "$code" -ne 0 ]; then
-    # Go sometimes takes the end of -fuzztime for a failure: it says so alone, and keeps no crasher.
+    # Go sometimes reports the end of -fuzztime as a failure, with only this message and no crasher.
     if grep -qx ' *context deadline exceeded' "$work/log" && cmp -s "$work/before" "$work/after" &&
       ! grep -qE 'Failing input|panic:|fuzzing process|DATA RACE' "$work/log"; then
-      fate='pass (its end was told late)'
+      result='pass (spurious deadline error)'
     else
-      fate=FAIL failed=1
+      result=FAIL failed=1
     fi
   fi
   execs=$(sed -nE 's/^fuzz: elapsed: .*, execs: ([0-9]+).*/\1/p' "$work/log" | tail -n 1)
-  printf '%12s  %s %s: %s\n' "${execs:-0}" "$dir" "$target" "$fate" >>"$work/fates"
+  printf '%12s  %s %s: %s\n' "${execs:-0}" "$dir" "$target" "$result" >>"$work/results"
 done <"$work/targets"
 
 echo 'fuzz: executions of each target'
-cat "$work/fates"
+cat "$work/results"
 exit "$failed"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Fetches the package gun, to whose conflict rule scenarios/ham is held, in the one version that was checked, by its sum, into
-# third_party/gun, which git ignores. Its core alone is used, which needs no other package.
+# Fetches the npm package gun, against which scenarios/ham is tested, into third_party/gun, which git ignores. It is pinned
+# by version and checksum. Only its core is used, which has no dependencies.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 version=0.2020.1241 sum=b90a4fff65aa31f5112279dc6eba564e2976319ffa92be02ff1f1107d7430557 folder=third_party/gun
@@ -15,10 +15,10 @@ pack="npm pack --ignore-scripts gun@$version"
 echo "gun: fetching GUN $version: $pack"
 if ! (cd "$temp" && $pack >/dev/null && tar -xzf gun-*.tgz) 2>"$temp/log"; then
   tail -n 5 "$temp/log" >&2
-  echo "gun: it cannot be had; run scripts/gun.sh with the npm registry in reach" >&2
+  echo "gun: the download failed; run scripts/gun.sh with access to the npm registry" >&2
   exit 3
 elif ! echo "$sum  $(echo "$temp"/gun-*.tgz)" | sha256sum --check --status; then
-  echo "gun: npm brought another package than the one that was checked" >&2
+  echo "gun: the download has the wrong checksum" >&2
   exit 3
 fi
 mkdir -p third_party

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Fetches the libraries that `lgos-sim bench crdt --peers` times beside ours, in the versions of scenarios/bench/peers, into
-# third_party/crdt-peers, which git ignores.
+# Fetches the libraries that `lgos-sim bench crdt --peers` compares with into third_party/crdt-peers, which git ignores.
+# scenarios/bench/peers pins their versions.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 folder=third_party/crdt-peers

@@ -1,7 +1,7 @@
-# A sweep over many machines: one pod leads, WORKERS pods do the runs. `kubectl apply -f` this after a NATS server with
-# JetStream is there (the nats Helm chart with config.jetstream.enabled) and after
+# A sweep over many machines: one pod coordinates, and worker pods execute the runs. Before `kubectl apply -f`, install a
+# NATS server with JetStream (the nats Helm chart with config.jetstream.enabled) and create the secret:
 #   kubectl create secret generic lgos-sim-nats --from-file=creds=sweep.creds
-# The image holds one build of lgos-sim as its entry point: lead and workers must be of the same commit and Go.
+# The image's entry point is lgos-sim. Coordinator and workers must be built from the same commit with the same Go version.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
@@ -12,7 +12,7 @@ spec:
     requests:
       storage: 10Gi
 ---
-# The lead: chooses runs, keeps history and finds. It is one pod; killed, it goes on where it was.
+# The coordinator chooses runs and stores the history and findings. It is a single pod, which resumes if it is killed.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -21,10 +21,10 @@ spec:
   backoffLimit: 20
   podFailurePolicy:
     rules:
-      - action: Ignore # the machine was taken away: another goes on
+      - action: Ignore # the pod was evicted: its replacement resumes
         onPodConditions:
           - type: DisruptionTarget
-      - action: FailJob # 1: it found a failure; 2: something less; 3: a mistake. Another try would say the same.
+      - action: FailJob # 1: a failure; 2: inconclusive; 3: a setup error. A retry would give the same result.
         onExitCodes:
           containerName: sweep
           operator: In
@@ -47,7 +47,7 @@ spec:
         - name: secret
           secret: {secretName: lgos-sim-nats}
 ---
-# The workers: any number, on machines that may go away at any time. They end when the sweep is over.
+# The workers: any number, on machines that may be preempted at any time. They exit when the sweep is over.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -57,18 +57,18 @@ spec:
   backoffLimit: 1000
   podFailurePolicy:
     rules:
-      - action: FailJob # refused: of another commit than the sweep, or no such server
+      - action: FailJob # built from another commit than the sweep, or the server is unreachable
         onExitCodes:
           containerName: worker
           operator: In
           values: [3]
-      - action: Ignore # the machine was taken away
+      - action: Ignore # the pod was evicted
         onPodConditions:
           - type: DisruptionTarget
   template:
     spec:
       restartPolicy: Never
-      terminationGracePeriodSeconds: 120 # for the run at hand
+      terminationGracePeriodSeconds: 120 # to finish the current run
       containers:
         - name: worker
           image: registry.example/lgos-sim:COMMIT

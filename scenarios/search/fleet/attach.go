@@ -14,11 +14,11 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
-// patience is how often a worker without work looks around.
-const patience = 5 * time.Second
+// pollInterval is how often an idle worker checks for work.
+const pollInterval = 5 * time.Second
 
-// attach waits for a sweep that somebody leads.
-func (s *serving) attach(ctx context.Context) error {
+// attach waits for a sweep that has a live coordinator.
+func (s *sweepWorker) attach(ctx context.Context) error {
 	build := ThisBuild
 	if s.build != nil {
 		build = s.build
@@ -27,10 +27,10 @@ func (s *serving) attach(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	defer func() { _ = watch.Stop() }() // it ends with the connection at the latest
-	look := time.NewTicker(patience)
+	defer func() { _ = watch.Stop() }() // closing the connection stops it anyway
+	look := time.NewTicker(pollInterval)
 	defer look.Stop()
-	all, told := map[string][]byte{}, map[string]bool{}
+	all, reported := map[string][]byte{}, map[string]bool{}
 	complete := false
 	for {
 		select {
@@ -53,12 +53,12 @@ func (s *serving) attach(ctx context.Context) error {
 			continue
 		}
 		var refused error
-		for _, id := range ordered(all) {
+		for _, id := range sortedKeys(all) {
 			sp, same, err := decodeSpec(all[id], build())
 			if err != nil {
-				if !told[id] {
-					told[id] = true
-					s.told("sweep %s cannot be read and is left alone: %v", id, err)
+				if !reported[id] {
+					reported[id] = true
+					s.logf("sweep %s cannot be read and is ignored: %v", id, err)
 				}
 				continue
 			}
@@ -68,19 +68,19 @@ func (s *serving) attach(ctx context.Context) error {
 				s.id, s.spec = id, sp
 				return s.begin()
 			default:
-				refused = build().refuse(id, sp.Build)
+				refused = build().mismatchError(id, sp.Build)
 			}
 		}
 		if refused != nil {
 			return refused
 		}
-		if s.bored() {
+		if s.idleTooLong() {
 			return errOver
 		}
 	}
 }
 
-func ordered(m map[string][]byte) []string {
+func sortedKeys(m map[string][]byte) []string {
 	var keys []string
 	for k := range m {
 		keys = append(keys, k)
@@ -89,10 +89,10 @@ func ordered(m map[string][]byte) []string {
 	return keys
 }
 
-func (s *serving) bored() bool { return s.Idle > 0 && time.Since(*s.since) > s.Idle }
+func (s *sweepWorker) idleTooLong() bool { return s.Idle > 0 && time.Since(*s.lastWork) > s.Idle }
 
-// begin makes ready for the sweep.
-func (s *serving) begin() error {
+// begin prepares the worker for the sweep.
+func (s *sweepWorker) begin() error {
 	s.sweep = search.SweepOptions{Swarm: s.spec.Draws.swarm(), Limits: s.spec.Limits, Repeat: s.spec.Repeat}
 	if s.Again != nil {
 		s.sweep.Again = func(ctx context.Context, r search.Recipe) (string, error) {

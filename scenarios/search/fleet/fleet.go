@@ -1,12 +1,13 @@
-// Package fleet carries out the runs of a sweep in worker processes, on this machine or on any number of others, over NATS
-// JetStream. The sweep leads: it alone chooses runs and writes the history. Jobs and results are messages that stay in the
-// server until whoever holds them acknowledges them, so that neither a worker's death nor the sweep's own loses or doubles a
-// run; plans and records of finds go through an object store. Workers trust the
-// server: who may write to it decides what they run.
+// Package fleet executes a sweep's runs in worker processes, on any number of machines, over NATS JetStream. The
+// sweep's process is the coordinator: it alone chooses runs and writes the history. Jobs and results stay in the server
+// until they are acknowledged, so a crash of a worker or of the coordinator neither loses nor double-counts a run. The
+// plans and records of findings go through an object store. Workers trust the server: anyone who can write to it
+// decides what they run.
 //
-// A sweep on one machine goes the same way, over a server within its process: a run that takes its process down costs one
-// worker, not the sweep, and what is used by many machines is used every day. BenchmarkFleet, 40 runs of 60 nodes, took 0.4 % more
-// CPU time than the same runs in one process, both with GOMAXPROCS=1. Where NATS does not build (js, wasip1) a sweep does its runs in its own process.
+// A sweep on one machine works the same way, with an embedded server. A run that crashes its process then costs one
+// worker, not the sweep, and the distributed code path is in daily use. In BenchmarkFleet, 40 runs of 60 nodes took 0.4
+// % more CPU time than in one process, both with GOMAXPROCS=1. On targets without NATS (js, wasip1) a sweep runs in a
+// single process.
 package fleet
 
 import (
@@ -25,16 +26,17 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
-// Link says how a NATS server is reached.
+// Link holds the settings for connecting to a NATS server.
 type Link struct {
-	URL            string // nats:// or tls://, several with commas; credentials may stand in it
+	URL            string // comma-separated nats:// or tls:// URLs, which may include credentials
 	User, Password string
-	Creds          string // file of a JWT and its seed, as nsc writes it
-	CA             string // file of the authorities that the server's certificate must come from
-	Cert, Key      string // files of the client's own certificate
+	Creds          string // file with a JWT and its seed, as written by nsc
+	CA             string // file of CA certificates that verify the server
+	Cert, Key      string // client certificate and key files
 }
 
-// LinkFromEnv takes what the nats command takes: NATS_URL, NATS_USER, NATS_PASSWORD, NATS_CREDS, NATS_CA, NATS_CERT, NATS_KEY.
+// LinkFromEnv reads the same variables as the nats command: NATS_URL, NATS_USER, NATS_PASSWORD, NATS_CREDS, NATS_CA,
+// NATS_CERT and NATS_KEY.
 func LinkFromEnv() Link {
 	l := Link{}
 	for name, field := range l.fields() {
@@ -47,7 +49,7 @@ func (l *Link) fields() map[string]*string {
 	return map[string]*string{"NATS_URL": &l.URL, "NATS_USER": &l.User, "NATS_PASSWORD": &l.Password, "NATS_CREDS": &l.Creds, "NATS_CA": &l.CA, "NATS_CERT": &l.Cert, "NATS_KEY": &l.Key}
 }
 
-// env is what gives a child process the same link. Nothing of it is on a command line, which others may read.
+// env returns the settings as environment variables for a child process. Other users could read a command line.
 func (l *Link) env() []string {
 	var out []string
 	for name, field := range l.fields() {
@@ -56,40 +58,40 @@ func (l *Link) env() []string {
 	return out
 }
 
-// Options say how a sweep is carried out.
+// Options configures the execution of a sweep.
 type Options struct {
-	Link     Link // without a URL a server of its own serves this machine
-	Jobs     int  // worker processes that it starts here
-	Replicas int  // servers of the cluster that keep each message; 0 is 1
+	Link     Link // without a URL, an embedded server is used
+	Jobs     int  // local worker processes to start
+	Replicas int  // cluster servers that store each message; 0 means 1
 	AckWait  time.Duration
-	Tries    int                          // processes that a run may take down; 0 is 3
-	Spawn    func(env []string) *exec.Cmd // a worker that does one run at a time; env says where its server is
-	Say      func(what string)            // told, in one line, of trouble that it goes on from
-	Build    func() Build                 // what workers must be; nil is this build
-	ended    func()                       // tests: before the streams go
+	Tries    int                          // processes that one run may crash; 0 means 3
+	Spawn    func(env []string) *exec.Cmd // returns a worker that executes one run at a time; env locates its server
+	Say      func(what string)            // receives one-line warnings
+	Build    func() Build                 // the build that workers must match; nil means this build
+	ended    func()                       // test hook, called before the streams are deleted
 }
 
-// How long a message is held back for a worker that gives no sign of life. It gives three in that time.
+// Redelivery timeouts for a silent worker. A live worker sends three heartbeats per timeout.
 const (
 	remoteWait = 30 * time.Second
 	localWait  = 10 * time.Second
 )
 
-// triesOfRun is how many processes a run may take down before that is its result.
-const triesOfRun = 3
+// defaultTries is how many processes a run may crash before the crash is recorded as its result.
+const defaultTries = 3
 
-// ErrRefused is a worker whose build is not the sweep's.
+// ErrRefused means that a worker's build differs from the sweep's.
 var ErrRefused = errors.New("refused")
 
-// Build is what a worker and its sweep must share, or their digests and finds would be those of different programs.
+// Build identifies a program. A worker and its sweep must have the same one, or their results would not be comparable.
 type Build struct {
-	Commit string `json:"commit"` // of the source; "-dirty" where it had uncommitted changes
+	Commit string `json:"commit"` // with "-dirty" if there were uncommitted changes
 	Go     string `json:"go"`
 	Mutant string `json:"mutant,omitempty"`
-	Hash   string `json:"hash,omitempty"` // of the binary, where the commit does not tell the source
+	Hash   string `json:"hash,omitempty"` // of the binary, if the commit does not identify the source
 }
 
-// ThisBuild is what runs.
+// ThisBuild returns the build of the running program.
 func ThisBuild() Build {
 	b := scenarios.Build()
 	out := Build{Commit: search.Commit(), Go: b.Go, Mutant: b.Tested}
@@ -99,7 +101,7 @@ func ThisBuild() Build {
 	return out
 }
 
-// known tells whether the commit says all of the source.
+// known reports whether the commit fully identifies the source.
 func (b Build) known() bool { return b.Commit != "" && !strings.HasSuffix(b.Commit, "-dirty") }
 
 func (b Build) same(o Build) bool {
@@ -121,44 +123,44 @@ func (b Build) String() string {
 	return text
 }
 
-// refuse says why a worker may not work for a sweep, and what to do.
-func (b Build) refuse(sweep string, s Build) error {
-	mend := "build the same commit with the same Go, make build, on every machine"
+// mismatchError explains why a worker may not join a sweep, and how to fix that.
+func (b Build) mismatchError(sweep string, s Build) error {
+	fix := "build the same commit with the same Go, make build, on every machine"
 	if !s.known() {
-		mend = "copy the sweep's own binary to every machine, or commit what it was built from"
+		fix = "copy the sweep's own binary to every machine, or commit what it was built from"
 	}
-	return fmt.Errorf("%w: sweep %s is of %s; this worker is of %s: %s", ErrRefused, sweep, s, b, mend)
+	return fmt.Errorf("%w: sweep %s needs %s; this worker has %s: %s", ErrRefused, sweep, s, b, fix)
 }
 
-// Worker does runs for the sweeps of a server.
+// Worker executes runs for the sweeps on a server.
 type Worker struct {
 	Link  Link
-	Idle  time.Duration                                                                  // end after so long without work; 0 waits for ever
-	Again func(ctx context.Context, d Draws, r search.Recipe) (digest string, err error) // does a run in a process of its own
+	Idle  time.Duration                                                                  // exit after this long without work; 0 waits forever
+	Again func(ctx context.Context, d Draws, r search.Recipe) (digest string, err error) // repeats a run in a separate process
 	Say   func(what string)
-	Told  func(Done) // told of each run
+	Told  func(Done) // called after each run
 	Begun func(sweep string, d Draws, b Build)
 
-	build func() Build              // tests
-	event func(stage string, n int) // tests: taken, begun, ran, stored, doubled, acknowledged
-	beat  func(n int)               // tests
+	build func() Build              // test hook
+	event func(stage string, n int) // test hook: taken, begun, ran, stored, doubled, acknowledged
+	beat  func(n int)               // test hook
 }
 
-// Done is one run that a worker told of.
+// Done describes a run that a worker finished.
 type Done struct {
 	Number int
 	Find   bool
 	CPU    time.Duration
 }
 
-// sweepID names a sweep in the server: those of one key are one.
+// sweepID returns a sweep's id in the server. Equal keys have equal ids.
 func sweepID(k search.SweepKey) string {
 	sum := sha256.Sum256([]byte(k.String()))
 	return hex.EncodeToString(sum[:6])
 }
 
-// name tells processes apart.
-func name() string {
+// processName identifies this process as HOST/PID.
+func processName() string {
 	host, err := os.Hostname()
 	if err != nil {
 		host = "unknown"
@@ -172,8 +174,8 @@ func say(f func(string), format string, args ...any) {
 	}
 }
 
-// Builds tells whether this build has NATS.
+// Builds reports whether this build includes NATS.
 const Builds = builds
 
-// NotePrefix begins a line in which a worker tells of trouble.
+// NotePrefix starts each warning line that a worker prints.
 const NotePrefix = "note    "

@@ -64,7 +64,7 @@ func asWorker(plan []string) int {
 		fmt.Fprintln(os.Stderr, err)
 	}
 	if errors.Is(err, ErrRefused) {
-		return usage
+		return exitUsage
 	}
 	return 0
 }
@@ -85,7 +85,7 @@ type process struct {
 	t     *testing.T
 	lines *bufio.Scanner
 	said  []string // as far as it was read
-	errs  head
+	errs  prefixBuffer
 }
 
 func start(t *testing.T, to Link, plan string) *process {
@@ -139,7 +139,7 @@ func (p *process) rest() (said []string, code int) {
 
 func cluster(t *testing.T) *embedded {
 	t.Helper()
-	e, err := embed()
+	e, err := startEmbedded()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -401,7 +401,7 @@ func TestFleetCountsOnce(t *testing.T) {
 		t.Error(diff)
 	}
 	all := strings.Join(notes, "\n")
-	for _, want := range []string{"a job came that cannot be read: number: -1", "a job came that cannot be read: it is not UTF-8", "result.3: recipe:", "result.zzz: unexpected EOF"} {
+	for _, want := range []string{"received an unreadable job: number: -1", "received an unreadable job: it is not UTF-8", "result.3: recipe:", "result.zzz: unexpected EOF"} {
 		if !strings.Contains(all, want) {
 			t.Errorf("nobody says %q:\n%s", want, all)
 		}
@@ -433,7 +433,7 @@ func TestFleetOutlivesARun(t *testing.T) {
 	o.Found = func(r search.SweepRun) { finds = append(finds, r) }
 	s, err := search.Sweep(t.Context(), o)
 	if err != nil || s.Runs != runs || len(finds) != 1 || finds[0].Number != deadly || finds[0].Outcome != results.Unknown || finds[0].Checker != "process" ||
-		!strings.Contains(finds[0].Why, "2 processes that began it died") {
+		!strings.Contains(finds[0].Why, "2 processes that started it died") {
 		t.Fatalf("%v, %+v, finds %+v", err, s, finds)
 	}
 	got := rows(t, o.Out)
@@ -466,7 +466,7 @@ func TestFleetRefuses(t *testing.T) {
 	other := start(t, e.link, "other")
 	_, code := other.rest()
 	said := other.errs.all()
-	if code != usage || !strings.Contains(said, "refused: sweep ") || !strings.Contains(said, "this worker is of commit 0123456789") {
+	if code != exitUsage || !strings.Contains(said, "refused: sweep ") || !strings.Contains(said, "this worker has commit 0123456789") {
 		t.Errorf("a worker of another commit ends with %d: %s", code, said)
 	}
 	s := <-end
@@ -496,7 +496,7 @@ func TestOneLead(t *testing.T) {
 	w.until("hangs")
 	second := o
 	second.Out, second.Crew = t.TempDir(), crew(t, Options{Link: e.link})
-	if _, err := search.Sweep(t.Context(), second); err == nil || !strings.Contains(err.Error(), "is led by") {
+	if _, err := search.Sweep(t.Context(), second); err == nil || !strings.Contains(err.Error(), "is already coordinated by") {
 		t.Errorf("a second lead: %v", err)
 	}
 	stop()

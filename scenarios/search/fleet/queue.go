@@ -18,16 +18,16 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
-// open makes the streams. What was given by an earlier session is given again: what that session had told is in the history
-// or waits among the results.
+// open creates the streams. It purges an earlier session's jobs, which will be resubmitted; that session's results are
+// in the history or still in the results stream.
 func (f *Fleet) open(ctx context.Context) (waiting int, err error) {
 	storage := jetstream.FileStorage
-	if f.own != nil {
-		storage = jetstream.MemoryStorage // it would not outlive this process
+	if f.server != nil {
+		storage = jetstream.MemoryStorage // an embedded server does not outlive this process
 	}
 	stream := func(name, subject string) (s jetstream.Stream, err error) {
-		err = f.k.again(ctx, func(ctx context.Context) error {
-			s, err = f.k.js.CreateOrUpdateStream(ctx, jetstream.StreamConfig{
+		err = f.conn.retry(ctx, func(ctx context.Context) error {
+			s, err = f.conn.js.CreateOrUpdateStream(ctx, jetstream.StreamConfig{
 				Name: name, Subjects: []string{subject}, Retention: jetstream.WorkQueuePolicy, Storage: storage, Replicas: f.Replicas, Duplicates: time.Hour,
 			})
 			return err
@@ -35,7 +35,7 @@ func (f *Fleet) open(ctx context.Context) (waiting int, err error) {
 		return s, err
 	}
 	reader := func(s jetstream.Stream, wait time.Duration) (c jetstream.Consumer, err error) {
-		err = f.k.again(ctx, func(ctx context.Context) error {
+		err = f.conn.retry(ctx, func(ctx context.Context) error {
 			c, err = s.CreateOrUpdateConsumer(ctx, jetstream.ConsumerConfig{Durable: consumer, AckPolicy: jetstream.AckExplicitPolicy, AckWait: wait, MaxDeliver: -1, MaxAckPending: 10_000})
 			return err
 		})
@@ -44,20 +44,20 @@ func (f *Fleet) open(ctx context.Context) (waiting int, err error) {
 	if f.jobs, err = stream(jobsStream(f.id), jobSubject(f.id)); err != nil {
 		return 0, err
 	}
-	if err := f.k.again(ctx, func(ctx context.Context) error { return f.jobs.Purge(ctx) }); err != nil {
+	if err := f.conn.retry(ctx, func(ctx context.Context) error { return f.jobs.Purge(ctx) }); err != nil {
 		return 0, err
 	}
 	if f.results, err = stream(resultsStream(f.id), resultSubject(f.id, "*")); err != nil {
 		return 0, err
 	}
-	err = f.k.again(ctx, func(ctx context.Context) error {
-		f.finds, err = f.k.js.CreateOrUpdateObjectStore(ctx, jetstream.ObjectStoreConfig{Bucket: findsBucket(f.id), Storage: storage, Replicas: f.Replicas, TTL: keepFinds})
+	err = f.conn.retry(ctx, func(ctx context.Context) error {
+		f.finds, err = f.conn.js.CreateOrUpdateObjectStore(ctx, jetstream.ObjectStoreConfig{Bucket: findsBucket(f.id), Storage: storage, Replicas: f.Replicas, TTL: findingsTTL})
 		return err
 	})
 	if err != nil {
 		return 0, err
 	}
-	// Results that an earlier session had in hand when it died come at once to a consumer of our own.
+	// Recreate the consumer, so that results which an earlier session left unacknowledged are redelivered immediately.
 	if err := f.results.DeleteConsumer(ctx, consumer); err != nil && !errors.Is(err, jetstream.ErrConsumerNotFound) {
 		return 0, err
 	}
@@ -69,25 +69,25 @@ func (f *Fleet) open(ctx context.Context) (waiting int, err error) {
 	if err != nil {
 		return 0, err
 	}
-	if f.take, err = in.Consume(func(m jetstream.Msg) { f.came <- m }, jetstream.PullMaxMessages(cap(f.came)/2), jetstream.ConsumeErrHandler(f.trouble)); err != nil {
+	if f.consuming, err = in.Consume(func(m jetstream.Msg) { f.incoming <- m }, jetstream.PullMaxMessages(cap(f.incoming)/2), jetstream.ConsumeErrHandler(f.onConsumeError)); err != nil {
 		return 0, err
 	}
-	_, err = f.k.nc.Subscribe(takenSubject(f.id), func(m *nats.Msg) {
+	_, err = f.conn.nc.Subscribe(takenSubject(f.id), func(m *nats.Msg) {
 		f.mu.Lock()
 		defer f.mu.Unlock()
-		if n, err := strconv.Atoi(string(m.Data)); err == nil && f.given[n] != nil {
-			f.given[n].taken = true
+		if n, err := strconv.Atoi(string(m.Data)); err == nil && f.pending[n] != nil {
+			f.pending[n].taken = true
 		}
 	})
 	if err != nil {
 		return 0, err
 	}
-	f.queue, err = reader(f.jobs, f.AckWait) // last: with it workers may begin
+	f.queue, err = reader(f.jobs, f.AckWait) // last, because it lets workers start
 	return int(info.NumPending), err
 }
 
-// trouble ends the sweep where its streams are gone; all else passes.
-func (f *Fleet) trouble(_ jetstream.ConsumeContext, err error) {
+// onConsumeError fails the sweep if its streams are gone. Other errors are transient.
+func (f *Fleet) onConsumeError(_ jetstream.ConsumeContext, err error) {
 	if errors.Is(err, jetstream.ErrConsumerDeleted) || errors.Is(err, jetstream.ErrConsumerNotFound) || errors.Is(err, nats.ErrConnectionClosed) {
 		select {
 		case f.fail <- fmt.Errorf("the streams of sweep %s are gone: %w", f.id, err):
@@ -96,20 +96,19 @@ func (f *Fleet) trouble(_ jetstream.ConsumeContext, err error) {
 	}
 }
 
-// Give puts a run into the queue. Another session's of the same number is another message, since it may be the history that
-// was lost.
+// Give enqueues a run. Deduplication is per session, because a new session may have lost the history.
 func (f *Fleet) Give(ctx context.Context, n int, r search.Recipe) error {
 	f.mu.Lock()
-	a := f.given[n]
+	a := f.pending[n]
 	if a == nil {
-		a = &asked{recipe: r}
-		f.given[n] = a
+		a = &pendingRun{recipe: r}
+		f.pending[n] = a
 	}
 	a.taken = false
 	f.mu.Unlock()
 	msg := &nats.Msg{Subject: jobSubject(f.id), Data: encode(job{Session: f.session, Number: n, Recipe: r.String()})}
-	return f.k.again(ctx, func(ctx context.Context) error {
-		ack, err := f.k.js.PublishMsg(ctx, msg, jetstream.WithMsgID(fmt.Sprintf("%s/%d/%d", f.session, n, a.tries)))
+	return f.conn.retry(ctx, func(ctx context.Context) error {
+		ack, err := f.conn.js.PublishMsg(ctx, msg, jetstream.WithMsgID(fmt.Sprintf("%s/%d/%d", f.session, n, a.tries)))
 		if err == nil {
 			a.seq = ack.Sequence
 		}
@@ -117,11 +116,11 @@ func (f *Fleet) Give(ctx context.Context, n int, r search.Recipe) error {
 	})
 }
 
-// Take waits for a result. One that cannot be read is no run.
+// Take waits for a result. It returns a nil run for one that cannot be read.
 func (f *Fleet) Take(ctx context.Context) (*search.SweepRun, func() error, error) {
 	var broken <-chan error
-	if f.kids != nil {
-		broken = f.kids.fail
+	if f.workers != nil {
+		broken = f.workers.fail
 	}
 	for {
 		select {
@@ -132,17 +131,17 @@ func (f *Fleet) Take(ctx context.Context) (*search.SweepRun, func() error, error
 		case err := <-broken:
 			return nil, nil, err
 		case <-f.watch.C:
-			f.look(ctx)
-		case m := <-f.came:
-			if f.kids != nil {
-				f.kids.died.Store(0)
+			f.checkWorkers(ctx)
+		case m := <-f.incoming:
+			if f.workers != nil {
+				f.workers.deaths.Store(0)
 			}
 			r, err := f.read(ctx, m)
 			switch {
 			case ctx.Err() != nil:
 				return nil, nil, ctx.Err()
 			case err != nil:
-				return nil, nil, f.rubbish(ctx, m, err)
+				return nil, nil, f.discardResult(ctx, m, err)
 			case r.Error != "":
 				return nil, nil, fmt.Errorf("run %s at %s: %s", r.Recipe, r.Worker, r.Error)
 			}
@@ -151,27 +150,27 @@ func (f *Fleet) Take(ctx context.Context) (*search.SweepRun, func() error, error
 				run.Record, run.Plan = r.record, r.plan
 			}
 			f.mu.Lock()
-			delete(f.given, r.Number)
+			delete(f.pending, r.Number)
 			f.mu.Unlock()
-			return run, func() error { return f.kept(m, run, r.Find) }, nil
+			return run, func() error { return f.acknowledge(m, run, r.Find) }, nil
 		}
 	}
 }
 
-// read takes in a result, with the plan and the record of a find.
+// read decodes a result and, for a finding, fetches its plan and record.
 func (f *Fleet) read(ctx context.Context, m jetstream.Msg) (*result, error) {
 	r, err := decodeResult(m.Data())
 	if err != nil {
 		return nil, err
 	}
-	if strconv.Itoa(r.Number) != number(m.Subject()) {
+	if strconv.Itoa(r.Number) != subjectNumber(m.Subject()) {
 		return nil, fmt.Errorf("number: %d came as %s", r.Number, m.Subject())
 	}
 	if r.Find == "" {
 		return &r, nil
 	}
 	get := func(file string) (b []byte, err error) {
-		err = f.k.again(ctx, func(ctx context.Context) error {
+		err = f.conn.retry(ctx, func(ctx context.Context) error {
 			b, err = f.finds.GetBytes(ctx, r.Find+"/"+file)
 			return err
 		})
@@ -196,39 +195,39 @@ func (f *Fleet) read(ctx context.Context, m jetstream.Msg) (*result, error) {
 	return &r, nil
 }
 
-func number(subject string) string { return subject[strings.LastIndexByte(subject, '.')+1:] }
+func subjectNumber(subject string) string { return subject[strings.LastIndexByte(subject, '.')+1:] }
 
-// rubbish drops a result that cannot be read, and asks for the run again if it was one of ours.
-func (f *Fleet) rubbish(ctx context.Context, m jetstream.Msg, why error) error {
-	say(f.Say, "a result came that cannot be read: %s: %v", m.Subject(), why)
+// discardResult drops an unreadable result and resubmits its run if that is pending.
+func (f *Fleet) discardResult(ctx context.Context, m jetstream.Msg, why error) error {
+	say(f.Say, "received an unreadable result: %s: %v", m.Subject(), why)
 	if err := m.TermWithReason("it cannot be read"); err != nil {
 		return err
 	}
-	n, err := strconv.Atoi(number(m.Subject()))
+	n, err := strconv.Atoi(subjectNumber(m.Subject()))
 	if err != nil {
 		return nil
 	}
 	f.mu.Lock()
-	a := f.given[n]
+	a := f.pending[n]
 	f.mu.Unlock()
 	if a == nil {
 		return nil
 	}
 	if a.tries++; a.tries >= f.Tries {
-		return fmt.Errorf("run %d: no result of %d can be read, the last because of %w", n, a.tries, why)
+		return fmt.Errorf("run %d: %d results were unreadable, the last because of %w", n, a.tries, why)
 	}
 	return f.Give(ctx, n, a.recipe)
 }
 
-// kept lets a result go, now that the history has it.
-func (f *Fleet) kept(m jetstream.Msg, run *search.SweepRun, find string) error {
+// acknowledge releases a result once the history has stored it.
+func (f *Fleet) acknowledge(m jetstream.Msg, run *search.SweepRun, find string) error {
 	if err := m.Ack(); err != nil && !errors.Is(err, jetstream.ErrMsgAlreadyAckd) {
 		return err
 	}
-	if find == "" || f.own == nil && run.Dir != "" {
+	if find == "" || f.server == nil && run.Dir != "" {
 		return nil
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute) // also where the sweep was interrupted meanwhile
+	ctx, cancel := context.WithTimeout(context.Background(), time.Minute) // even if the sweep has been interrupted
 	defer cancel()
 	for _, file := range []string{results.PlanName, results.FileName} {
 		if err := f.finds.Delete(ctx, find+"/"+file); err != nil && !errors.Is(err, jetstream.ErrObjectNotFound) {
@@ -238,23 +237,23 @@ func (f *Fleet) kept(m jetstream.Msg, run *search.SweepRun, find string) error {
 	return nil
 }
 
-// Recall takes back the jobs that no worker has taken.
+// Recall withdraws the jobs that no worker has taken.
 func (f *Fleet) Recall(ctx context.Context) (numbers []int, err error) {
-	if err := f.k.nc.FlushTimeout(10 * time.Second); err != nil { // then what was said before is heard
+	if err := f.conn.nc.FlushTimeout(10 * time.Second); err != nil { // receive the "taken" messages in flight
 		return nil, err
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	for n, a := range f.given {
+	for n, a := range f.pending {
 		if a.taken {
 			continue
 		}
-		err := f.k.again(ctx, func(ctx context.Context) error { return f.jobs.DeleteMsg(ctx, a.seq) })
+		err := f.conn.retry(ctx, func(ctx context.Context) error { return f.jobs.DeleteMsg(ctx, a.seq) })
 		switch {
 		case err == nil:
 			numbers = append(numbers, n)
-			delete(f.given, n)
-		case !errors.Is(err, jetstream.ErrMsgNotFound) && !errors.Is(err, jetstream.ErrMsgDeleteUnsuccessful): // else it is done, and its result comes
+			delete(f.pending, n)
+		case !errors.Is(err, jetstream.ErrMsgNotFound) && !errors.Is(err, jetstream.ErrMsgDeleteUnsuccessful): // otherwise the run is done and its result will arrive
 			return nil, err
 		}
 	}

@@ -11,15 +11,15 @@ import (
 	"github.com/nats-io/nats-server/v2/server"
 )
 
-// embedded is a server within this process, for processes of this machine.
+// embedded is an in-process server for the workers on this machine.
 type embedded struct {
 	*server.Server
 	link Link
 	dir  string
 }
 
-// embed starts a server on loopback. Only who knows its password may speak to it: the machine may have other users.
-func embed() (*embedded, error) {
+// startEmbedded starts a server on loopback. It requires a random password, since the machine may have other users.
+func startEmbedded() (*embedded, error) {
 	dir, err := os.MkdirTemp("", "lgos-sim-nats-*")
 	if err != nil {
 		return nil, err

@@ -16,15 +16,15 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
-// Draws are what a recipe is made with, see search.Swarm.
+// Draws holds what is needed to turn a recipe into a run; see search.Swarm.
 type Draws struct {
 	Seed      uint64            `json:"seed"`
 	Nodes     int               `json:"nodes,omitempty"`
 	Set       map[string]string `json:"set,omitempty"`
-	Scenarios []string          `json:"scenarios,omitempty"` // as YAML; none is all that can be drawn
+	Scenarios []string          `json:"scenarios,omitempty"` // as YAML; empty means random scenarios
 }
 
-// swarm is how the draws are carried out.
+// swarm returns the equivalent search.Swarm.
 func (d *Draws) swarm() search.Swarm {
 	w := search.Swarm{Seed: d.Seed, Nodes: d.Nodes, Set: d.Set}
 	for _, text := range d.Scenarios {
@@ -33,11 +33,11 @@ func (d *Draws) swarm() search.Swarm {
 	return w
 }
 
-// spec is what workers know of a sweep. Of another build they read Build alone.
+// spec describes a sweep to its workers. Workers of another build read only the first three fields.
 type spec struct {
 	Build   Build            `json:"build"`
-	Session string           `json:"session"` // of the process that leads: another for each
-	Lead    string           `json:"lead"`    // where it runs
+	Session string           `json:"session"` // unique to each coordinator process
+	Lead    string           `json:"lead"`    // the coordinator's HOST/PID
 	Draws   Draws            `json:"draws"`
 	Limits  scenarios.Limits `json:"limits"`
 	Repeat  float64          `json:"repeat"`
@@ -45,7 +45,7 @@ type spec struct {
 	Tries   int              `json:"tries"`
 }
 
-// job is one run to do.
+// job is one run to execute.
 type job struct {
 	Session string `json:"session"`
 	Number  int    `json:"number"`
@@ -54,7 +54,7 @@ type job struct {
 	recipe search.Recipe
 }
 
-// result is one run that was done. With Error it was not: the scenario or the worker's machine would not have it.
+// result is a finished run. If Error is set, the scenario or the worker's machine prevented the run.
 type result struct {
 	Session  string          `json:"session"`
 	Number   int             `json:"number"`
@@ -79,14 +79,14 @@ type result struct {
 	Repeated bool            `json:"repeated,omitempty"`
 	Names    []string        `json:"features,omitempty"`
 	Data     []results.File  `json:"data,omitempty"`
-	Find     string          `json:"find,omitempty"` // folder of plan and record in the object store
+	Find     string          `json:"find,omitempty"` // object store directory with the plan and record
 
 	recipe search.Recipe
 	record *results.Record
 	plan   []byte
 }
 
-func tell(session, find string, r *search.SweepRun) *result {
+func newResult(session, find string, r *search.SweepRun) *result {
 	return &result{
 		Session: session, Number: r.Number, Recipe: r.Recipe.String(), Worker: r.Worker, Scenario: r.Scenario, Seed: r.Seed, Luck: r.Luck, Nodes: r.Nodes,
 		Outcome: r.Outcome, Checker: r.Checker, Why: r.Why, Sort: r.Sort, Digest: r.Digest, Events: r.Events, Virtual: r.Virtual, Took: r.Took, Bare: r.Bare,
@@ -102,7 +102,7 @@ func (r *result) run() *search.SweepRun {
 	}
 }
 
-// Bounds of what is read from the wire.
+// Limits on decoded messages.
 const (
 	maxNumber = 1 << 40
 	maxText   = 256 << 10
@@ -110,13 +110,13 @@ const (
 )
 
 var (
-	hexadecimal = regexp.MustCompile(`^([0-9a-f]{2}){1,64}$`)
-	title       = regexp.MustCompile(`^[^ /\\@\x00-\x1f]{1,200}$`) // becomes part of a path
-	plain       = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9_-]{0,127}$`)
-	whose       = regexp.MustCompile(`^[A-Za-z0-9._-]{1,255}/[0-9]{1,10}$`)
+	hexadecimal  = regexp.MustCompile(`^([0-9a-f]{2}){1,64}$`)
+	scenarioName = regexp.MustCompile(`^[^ /\\@\x00-\x1f]{1,200}$`) // becomes part of a path
+	identifier   = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9_-]{0,127}$`)
+	workerName   = regexp.MustCompile(`^[A-Za-z0-9._-]{1,255}/[0-9]{1,10}$`)
 )
 
-// decodeSpec gives another build's spec with Build, Session and Lead alone, and ours whole.
+// decodeSpec decodes a spec. For another build's spec it decodes only Build, Session and Lead.
 func decodeSpec(b []byte, ours Build) (s spec, same bool, err error) {
 	var head struct {
 		Build   Build  `json:"build"`
@@ -124,35 +124,35 @@ func decodeSpec(b []byte, ours Build) (s spec, same bool, err error) {
 		Lead    string `json:"lead"`
 	}
 	if err := json.Unmarshal(b, &head); err != nil {
-		return s, false, fmt.Errorf("it is no description of a sweep: %w", err)
+		return s, false, fmt.Errorf("not a sweep description: %w", err)
 	}
-	if !plain.MatchString(head.Session) {
-		return s, false, errors.New("session: it is missing or no plain word")
+	if !identifier.MatchString(head.Session) {
+		return s, false, errors.New("session: missing or malformed")
 	}
 	s = spec{Build: head.Build, Session: head.Session, Lead: head.Lead}
 	if !s.Build.same(ours) {
 		return s, false, nil
 	}
-	if err := strict(b, &s); err != nil {
+	if err := decodeStrict(b, &s); err != nil {
 		return s, true, err
 	}
 	switch {
 	case s.AckWait < time.Millisecond || s.AckWait > time.Hour:
 		err = fmt.Errorf("ack_wait_ns: %v is not in 1ms..1h", s.AckWait)
 	case s.Tries < 1:
-		err = fmt.Errorf("tries: %d is no count", s.Tries)
+		err = fmt.Errorf("tries: %d is less than 1", s.Tries)
 	case !(s.Repeat >= 0 && s.Repeat <= 1):
-		err = fmt.Errorf("repeat: %g is no share in 0..1", s.Repeat)
+		err = fmt.Errorf("repeat: %g is not in 0..1", s.Repeat)
 	}
 	return s, true, err
 }
 
 func decodeJob(b []byte) (j job, err error) {
-	if err := strict(b, &j); err != nil {
+	if err := decodeStrict(b, &j); err != nil {
 		return j, err
 	}
-	if !plain.MatchString(j.Session) {
-		return j, errors.New("session: it is missing or no plain word")
+	if !identifier.MatchString(j.Session) {
+		return j, errors.New("session: missing or malformed")
 	}
 	j.recipe, err = recipeOf(j.Number, j.Recipe)
 	return j, err
@@ -160,20 +160,20 @@ func decodeJob(b []byte) (j job, err error) {
 
 func recipeOf(n int, text string) (search.Recipe, error) {
 	if n < 0 || int64(n) > maxNumber {
-		return nil, fmt.Errorf("number: %d is no number of a run", n)
+		return nil, fmt.Errorf("number: %d is not a valid run number", n)
 	}
 	r, err := search.ParseRecipe(text)
 	if err != nil {
 		return nil, fmt.Errorf("recipe: %w", err)
 	}
 	if r[len(r)-1] != n || r.String() != text {
-		return nil, fmt.Errorf("recipe: %q is none of run %d", text, n)
+		return nil, fmt.Errorf("recipe: %q does not belong to run %d", text, n)
 	}
 	return r, nil
 }
 
 func decodeResult(b []byte) (r result, err error) {
-	if err := strict(b, &r); err != nil {
+	if err := decodeStrict(b, &r); err != nil {
 		return r, err
 	}
 	if r.recipe, err = recipeOf(r.Number, r.Recipe); err != nil {
@@ -181,26 +181,26 @@ func decodeResult(b []byte) (r result, err error) {
 	}
 	bad := func(field, what string) (result, error) { return r, fmt.Errorf("%s: %s", field, what) }
 	switch {
-	case !plain.MatchString(r.Session):
-		return bad("session", "it is missing or no plain word")
-	case !whose.MatchString(r.Worker):
-		return bad("worker", "it is no HOST/PROCESS")
+	case !identifier.MatchString(r.Session):
+		return bad("session", "missing or malformed")
+	case !workerName.MatchString(r.Worker):
+		return bad("worker", "not of the form HOST/PROCESS")
 	case r.Error != "" && (r.Outcome != "" || r.Digest != "" || r.Names != nil || r.Find != ""):
-		return bad("error", "there is a result beside it")
+		return bad("error", "set together with a result")
 	case r.Error != "":
 		return r, nil
-	case !title.MatchString(r.Scenario):
-		return bad("scenario", "it is no name of a scenario")
+	case !scenarioName.MatchString(r.Scenario):
+		return bad("scenario", "not a scenario name")
 	case r.Nodes < 0:
 		return bad("nodes", "it is negative")
 	case !slices.Contains(results.Outcomes(), r.Outcome):
-		return bad("outcome", fmt.Sprintf("%q is none", r.Outcome))
+		return bad("outcome", fmt.Sprintf("%q is not an outcome", r.Outcome))
 	case r.Outcome == results.Pass && r.Sort != "":
-		return bad("sort", "a pass is no find")
+		return bad("sort", "set for a run that passed")
 	case r.Digest == "" && r.Outcome == results.Pass, r.Digest != "" && !hexadecimal.MatchString(r.Digest):
 		return bad("digest", "it is missing or not hexadecimal")
-	case r.Find != "" && (!plain.MatchString(r.Find) || r.Sort == ""):
-		return bad("find", "it is no folder of a find")
+	case r.Find != "" && (!identifier.MatchString(r.Find) || r.Sort == ""):
+		return bad("find", "not a finding's directory")
 	case min(r.Virtual, r.Took, r.Bare, r.Around, r.Spent) < 0:
 		return bad("took_ns", "a time is negative")
 	case len(r.Names) > maxNames:
@@ -213,14 +213,14 @@ func decodeResult(b []byte) (r result, err error) {
 	}
 	for _, f := range r.Data {
 		if f.Name == "" || !hexadecimal.MatchString(f.SHA256) {
-			return bad("data", "a file is without name or hash")
+			return bad("data", "a file has no name or hash")
 		}
 	}
 	return r, nil
 }
 
-// strict reads one JSON value with known fields only.
-func strict(b []byte, to any) error {
+// decodeStrict decodes exactly one JSON value and rejects unknown fields.
+func decodeStrict(b []byte, to any) error {
 	if !utf8.Valid(b) {
 		return errors.New("it is not UTF-8")
 	}
@@ -230,12 +230,12 @@ func strict(b []byte, to any) error {
 		return err
 	}
 	if _, err := d.Token(); !errors.Is(err, io.EOF) {
-		return errors.New("there is something after it")
+		return errors.New("unexpected data after the value")
 	}
 	return nil
 }
 
-// encode is JSON of what holds no value that JSON has not.
+// encode marshals a value that is always representable in JSON.
 func encode(v any) []byte {
 	b, err := json.Marshal(v)
 	if err != nil {
@@ -244,7 +244,7 @@ func encode(v any) []byte {
 	return b
 }
 
-// clip keeps a text short enough to send.
+// clip truncates a text to a length that can be sent.
 func clip(text string) string {
 	if len(text) <= maxText {
 		return text

@@ -22,8 +22,8 @@ func TestWire(t *testing.T) {
 	if err != nil || !bytes.Equal(encode(back), encode(good)) || back.recipe.String() != good.Recipe {
 		t.Fatalf("%v\n%s\n%s", err, encode(back), encode(good))
 	}
-	if run := back.run(); !bytes.Equal(encode(tell(good.Session, good.Find, run)), encode(good)) {
-		t.Errorf("a run is told as %s", encode(tell(good.Session, good.Find, run)))
+	if run := back.run(); !bytes.Equal(encode(newResult(good.Session, good.Find, run)), encode(good)) {
+		t.Errorf("a run is told as %s", encode(newResult(good.Session, good.Find, run)))
 	}
 	for want, change := range map[string]func(r *result){
 		"session:":  func(r *result) { r.Session = "a.b" },

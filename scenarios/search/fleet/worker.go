@@ -18,26 +18,26 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
-// errOver is the end of a sweep.
+// errOver means that the sweep has ended.
 var errOver = errors.New("the sweep is over")
 
-// serving is a worker at work for a sweep.
-type serving struct {
+// sweepWorker is a worker's state for one sweep.
+type sweepWorker struct {
 	*Worker
-	*link
-	id     string
-	spec   spec
-	kv     jetstream.KeyValue
-	finds  jetstream.ObjectStore
-	sweep  search.SweepOptions
-	since  *time.Time // of the last work
-	before *time.Duration
+	*connection
+	id       string
+	spec     spec
+	kv       jetstream.KeyValue
+	finds    jetstream.ObjectStore
+	sweep    search.SweepOptions
+	lastWork *time.Time // when the last job ended
+	lastCPU  *time.Duration
 }
 
-// Run works for the sweeps of the server that are of its own build, one run at a time, until a sweep is over, there was
-// nothing to do for so long, or ctx ends: then after the run at hand. With sweeps of another build alone it is ErrRefused.
+// Run executes runs, one at a time, for the server's sweeps of the same build. It returns when a sweep is over, after
+// Idle without work, or after the current run once ctx ends. It returns ErrRefused if all sweeps are of other builds.
 func (w *Worker) Run(ctx context.Context) error {
-	runtime.LockOSThread() // its time tells what a run took
+	runtime.LockOSThread() // thread CPU time measures each run
 	defer runtime.UnlockOSThread()
 	k, err := dial(ctx, w.Link, w.Say)
 	if err != nil {
@@ -50,7 +50,7 @@ func (w *Worker) Run(ctx context.Context) error {
 	}
 	since, before := time.Now(), time.Duration(0)
 	for {
-		s := &serving{Worker: w, link: k, kv: kv, since: &since, before: &before}
+		s := &sweepWorker{Worker: w, connection: k, kv: kv, lastWork: &since, lastCPU: &before}
 		if err = s.attach(ctx); err == nil {
 			err = s.serve(ctx)
 		}
@@ -63,41 +63,41 @@ func (w *Worker) Run(ctx context.Context) error {
 	}
 }
 
-// serve does runs until nobody leads the sweep any more.
-func (s *serving) serve(ctx context.Context) error {
-	queue, fine := jetstream.Consumer(nil), time.Now()
+// serve executes runs until the sweep has no coordinator.
+func (s *sweepWorker) serve(ctx context.Context) error {
+	queue, lastOK := jetstream.Consumer(nil), time.Now()
 	for ctx.Err() == nil {
 		var m jetstream.Msg
 		err := error(nil)
 		if queue == nil {
-			c, cancel := context.WithTimeout(ctx, patience)
+			c, cancel := context.WithTimeout(ctx, pollInterval)
 			if queue, err = s.js.Consumer(c, jobsStream(s.id), consumer); err == nil {
 				s.finds, err = s.js.ObjectStore(c, findsBucket(s.id))
 			}
 			cancel()
 		}
 		if err == nil {
-			m, err = queue.Next(jetstream.FetchMaxWait(patience)) // the server gives up first, so that no job comes to nobody
+			m, err = queue.Next(jetstream.FetchMaxWait(pollInterval)) // the server times out first, so no job goes to an abandoned request
 		}
 		if err == nil && ctx.Err() != nil {
 			return m.Nak()
 		}
 		if err == nil {
-			err = s.do(ctx, m)
-			*s.since = time.Now()
+			err = s.handleJob(ctx, m)
+			*s.lastWork = time.Now()
 		}
 		if err == nil || errors.Is(err, nats.ErrTimeout) {
-			fine = time.Now()
+			lastOK = time.Now()
 		}
 		switch {
 		case err == nil:
 		case ctx.Err() != nil:
 			return nil
-		case errors.Is(err, errOver), s.over(ctx), s.bored():
+		case errors.Is(err, errOver), s.over(ctx), s.idleTooLong():
 			return errOver
-		case errors.Is(err, nats.ErrConnectionClosed), time.Since(fine) > lost:
+		case errors.Is(err, nats.ErrConnectionClosed), time.Since(lastOK) > maxOutage:
 			return err
-		default: // it is idle, or about to be led by another session, or the server is busy with itself
+		default: // idle, or the coordinator is changing, or the server is busy
 			queue = nil
 			if _, led, err := s.alive(ctx, s.id, s.spec.Session); err == nil && !led {
 				return nil
@@ -113,17 +113,18 @@ func (s *serving) serve(ctx context.Context) error {
 	return nil
 }
 
-// over tells whether the sweep was taken out of the server. It is asked when something has failed, maybe for want of time.
-func (s *serving) over(ctx context.Context) bool {
-	c, cancel := context.WithTimeout(context.WithoutCancel(ctx), patience)
+// over reports whether the sweep was deleted from the server. It ignores ctx's deadline, because it is called after
+// failures that may be timeouts.
+func (s *sweepWorker) over(ctx context.Context) bool {
+	c, cancel := context.WithTimeout(context.WithoutCancel(ctx), pollInterval)
 	defer cancel()
 	_, err := s.kv.Get(c, s.id)
 	return errors.Is(err, jetstream.ErrKeyNotFound)
 }
 
-// unlessOver does something until it works, or the sweep is over, which takes its streams away.
-func (s *serving) unlessOver(ctx context.Context, f func(context.Context) error) error {
-	return s.again(ctx, func(ctx context.Context) error {
+// retryUnlessOver retries f until it succeeds or the sweep is over, which deletes its streams.
+func (s *sweepWorker) retryUnlessOver(ctx context.Context, f func(context.Context) error) error {
+	return s.retry(ctx, func(ctx context.Context) error {
 		err := f(ctx)
 		if err != nil && s.over(ctx) {
 			return errOver
@@ -132,22 +133,22 @@ func (s *serving) unlessOver(ctx context.Context, f func(context.Context) error)
 	})
 }
 
-// do does the run of a message. Only once the result is stored is the message acknowledged: a worker that dies before leaves
-// it to another, and one that dies between leaves a second result, which the server knows for one it has.
-func (s *serving) do(ctx context.Context, m jetstream.Msg) error {
+// handleJob executes a job and acknowledges it only after storing the result. If the worker dies before storing,
+// another one gets the job. If it dies in between, the server deduplicates the second result.
+func (s *sweepWorker) handleJob(ctx context.Context, m jetstream.Msg) error {
 	j, err := decodeJob(m.Data())
 	var meta *jetstream.MsgMetadata
 	if err == nil {
 		meta, err = m.Metadata()
 	}
 	if err != nil {
-		s.told("a job came that cannot be read: %v", err)
+		s.logf("received an unreadable job: %v", err)
 		return m.TermWithReason("it cannot be read")
 	}
 	if err := s.nc.Publish(takenSubject(s.id), []byte(strconv.Itoa(j.Number))); err != nil {
 		return err
 	}
-	stop := s.beating(m)
+	stop := s.startHeartbeat(m)
 	defer stop()
 	s.mark("taken", j.Number)
 	r := s.run(j, meta.NumDelivered)
@@ -156,8 +157,8 @@ func (s *serving) do(ctx context.Context, m jetstream.Msg) error {
 		return err
 	}
 	s.mark("stored", j.Number)
-	if err := m.Ack(); err != nil { // nobody waits for it: were it lost, the run would be done once more and counted once
-		s.told("run %d is stored and its job not acknowledged: %v", j.Number, err)
+	if err := m.Ack(); err != nil { // not confirmed: a lost ack repeats the run, which still counts once
+		s.logf("run %d is stored, but its job was not acknowledged: %v", j.Number, err)
 	}
 	s.mark("acknowledged", j.Number)
 	if s.Told != nil && r.Error == "" {
@@ -166,14 +167,14 @@ func (s *serving) do(ctx context.Context, m jetstream.Msg) error {
 	return nil
 }
 
-func (s *serving) mark(stage string, n int) {
+func (s *sweepWorker) mark(stage string, n int) {
 	if s.event != nil {
 		s.event(stage, n)
 	}
 }
 
-// beating tells the server that the run goes on, until stop.
-func (s *serving) beating(m jetstream.Msg) (stop func()) {
+// startHeartbeat keeps telling the server that the job is in progress, until stop is called.
+func (s *sweepWorker) startHeartbeat(m jetstream.Msg) (stop func()) {
 	done := make(chan struct{})
 	go func() {
 		beat := time.NewTicker(s.spec.AckWait / 3)
@@ -193,15 +194,15 @@ func (s *serving) beating(m jetstream.Msg) (stop func()) {
 	return func() { close(done) }
 }
 
-// run does a job. One that took down so many processes is not tried again.
-func (s *serving) run(j job, delivered uint64) *result {
+// run executes a job, unless it has already crashed Tries processes.
+func (s *sweepWorker) run(j job, delivered uint64) *result {
 	fail := func(err error) *result {
-		return &result{Session: j.Session, Number: j.Number, Recipe: j.Recipe, Worker: name(), Error: clip(err.Error())}
+		return &result{Session: j.Session, Number: j.Number, Recipe: j.Recipe, Worker: processName(), Error: clip(err.Error())}
 	}
 	var run *search.SweepRun
 	var err error
 	if before := delivered - 1; before >= uint64(s.spec.Tries) {
-		run, err = search.Lost(j.Number, j.recipe, &s.sweep.Swarm, fmt.Sprintf("%d processes that began it died or were lost", before))
+		run, err = search.Lost(j.Number, j.recipe, &s.sweep.Swarm, fmt.Sprintf("%d processes that started it died or were lost", before))
 	} else {
 		s.mark("begun", j.Number)
 		run, _, _, err = s.sweep.RunOne(context.Background(), j.Number, j.recipe)
@@ -209,18 +210,18 @@ func (s *serving) run(j job, delivered uint64) *result {
 	if err != nil {
 		return fail(err)
 	}
-	run.Worker, run.Why, run.Checker, run.Sort = name(), clip(run.Why), clip(run.Checker), clip(run.Sort)
+	run.Worker, run.Why, run.Checker, run.Sort = processName(), clip(run.Why), clip(run.Checker), clip(run.Sort)
 	used := scenarios.CPUTime()
-	run.Spent, *s.before = used-*s.before, used
-	r := tell(j.Session, "", run)
+	run.Spent, *s.lastCPU = used-*s.lastCPU, used
+	r := newResult(j.Session, "", run)
 	r.record, r.plan = run.Record, run.Plan
 	return r
 }
 
-// store puts a result where it outlives this process: first the plan and the record of a find, then the result that names them.
-func (s *serving) store(ctx context.Context, j job, r *result, folder string) error {
+// store saves a result in the server: first a finding's plan and record, then the result that refers to them.
+func (s *sweepWorker) store(ctx context.Context, j job, r *result, folder string) error {
 	put := func(name string, b []byte) error {
-		return s.unlessOver(ctx, func(ctx context.Context) error {
+		return s.retryUnlessOver(ctx, func(ctx context.Context) error {
 			_, err := s.finds.PutBytes(ctx, name, b)
 			return err
 		})
@@ -242,17 +243,17 @@ func (s *serving) store(ctx context.Context, j job, r *result, folder string) er
 	for {
 		body := encode(r)
 		var ack *jetstream.PubAck
-		err := s.unlessOver(ctx, func(ctx context.Context) (err error) {
+		err := s.retryUnlessOver(ctx, func(ctx context.Context) (err error) {
 			ack, err = s.js.Publish(ctx, resultSubject(s.id, strconv.Itoa(j.Number)), body, jetstream.WithMsgID(id))
 			return err
 		})
 		if errors.Is(err, nats.ErrMaxPayload) && r.Error == "" {
-			r = &result{Session: r.Session, Number: r.Number, Recipe: r.Recipe, Worker: r.Worker, Error: fmt.Sprintf("its result has %d bytes, more than the server takes: raise max_payload", len(body))}
+			r = &result{Session: r.Session, Number: r.Number, Recipe: r.Recipe, Worker: r.Worker, Error: fmt.Sprintf("its result has %d bytes, more than the server accepts: raise max_payload", len(body))}
 			continue
 		}
 		if err == nil && ack.Duplicate {
 			s.mark("doubled", j.Number)
-			if r.Find != "" { // of the first nothing but the name differs
+			if r.Find != "" { // the first copy differs only in its name
 				err = errors.Join(s.finds.Delete(ctx, folder+"/"+results.PlanName), s.finds.Delete(ctx, folder+"/"+results.FileName))
 			}
 		}
@@ -260,14 +261,15 @@ func (s *serving) store(ctx context.Context, j job, r *result, folder string) er
 	}
 }
 
-// RunWorkers keeps so many worker processes alive until all have ended well. When ctx ends, each ends after its run.
+// RunWorkers keeps o.Jobs worker processes running until all exit cleanly. When ctx ends, each exits after its current
+// run.
 func RunWorkers(ctx context.Context, o Options) error {
-	k, err := dial(ctx, o.Link, o.Say) // what is wrong with the link is told once
+	k, err := dial(ctx, o.Link, o.Say) // so that a connection error is reported only once
 	if err != nil {
 		return err
 	}
 	k.nc.Close()
-	c := startChildren(o.Jobs, triesOfRun, o.Link.env(), o.Spawn, o.Say)
+	c := startWorkerProcesses(o.Jobs, defaultTries, o.Link.env(), o.Spawn, o.Say)
 	defer c.kill()
 	select {
 	case err := <-c.fail:

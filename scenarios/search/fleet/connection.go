@@ -16,8 +16,8 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 )
 
-// link is a connection.
-type link struct {
+// connection is a connection to a JetStream server.
+type connection struct {
 	nc  *nats.Conn
 	js  jetstream.JetStream
 	say func(string)
@@ -25,10 +25,10 @@ type link struct {
 
 const builds = true
 
-// lost is for how long a server may be away before work is given up.
-const lost = 10 * time.Minute
+// maxOutage is how long a server may be unreachable before work is abandoned.
+const maxOutage = 10 * time.Minute
 
-// addresses checks the URLs and gives them without what is secret.
+// addresses validates the URLs and returns them without credentials.
 func (l *Link) addresses() (string, error) {
 	var out []string
 	for part := range strings.SplitSeq(l.URL, ",") {
@@ -41,7 +41,7 @@ func (l *Link) addresses() (string, error) {
 	return strings.Join(out, ","), nil
 }
 
-// options turns the files into what the library takes. Errors name the flag and the file.
+// options converts the settings to NATS options. Errors name the flag and the file.
 func (l *Link) options() ([]nats.Option, error) {
 	var out []nats.Option
 	for _, f := range []struct{ flag, file string }{{"creds", l.Creds}, {"tls-ca", l.CA}, {"tls-cert", l.Cert}, {"tls-key", l.Key}} {
@@ -70,8 +70,8 @@ func (l *Link) options() ([]nats.Option, error) {
 	return out, nil
 }
 
-// dial connects, once; from then on a lost connection is made anew.
-func dial(ctx context.Context, l Link, say func(string), more ...nats.Option) (*link, error) {
+// dial connects. The first attempt must succeed; after that, a lost connection is re-established.
+func dial(ctx context.Context, l Link, say func(string), more ...nats.Option) (*connection, error) {
 	where, err := l.addresses()
 	if err != nil {
 		return nil, err
@@ -80,23 +80,23 @@ func dial(ctx context.Context, l Link, say func(string), more ...nats.Option) (*
 	if err != nil {
 		return nil, err
 	}
-	k := &link{say: say}
-	options = append(append(options, more...), nats.Name("lgos-sim "+name()), nats.MaxReconnects(-1), nats.ReconnectWait(time.Second), nats.Timeout(10*time.Second),
+	k := &connection{say: say}
+	options = append(append(options, more...), nats.Name("lgos-sim "+processName()), nats.MaxReconnects(-1), nats.ReconnectWait(time.Second), nats.Timeout(10*time.Second),
 		nats.DisconnectErrHandler(func(_ *nats.Conn, err error) {
 			if err != nil {
-				k.told("the NATS server at %s is gone (%v): trying again", where, err)
+				k.logf("the NATS server at %s is gone (%v): trying again", where, err)
 			}
 		}),
 		nats.ErrorHandler(func(_ *nats.Conn, _ *nats.Subscription, err error) {
 			if errors.Is(err, nats.ErrPermissionViolation) {
-				k.told("%v: give the user the rights that lgos-sim worker --help lists", err)
+				k.logf("%v: give the user the rights that lgos-sim worker --help lists", err)
 			}
 		}))
 	if k.nc, err = nats.Connect(l.URL, options...); err != nil {
 		return nil, fmt.Errorf("--nats: %s: %w", where, err)
 	}
 	if k.js, err = jetstream.New(k.nc); err == nil {
-		err = k.again(ctx, func(ctx context.Context) error {
+		err = k.retry(ctx, func(ctx context.Context) error {
 			_, err := k.js.AccountInfo(ctx)
 			return err
 		})
@@ -111,16 +111,16 @@ func dial(ctx context.Context, l Link, say func(string), more ...nats.Option) (*
 	return k, nil
 }
 
-func (k *link) told(format string, args ...any) { say(k.say, format, args...) }
+func (k *connection) logf(format string, args ...any) { say(k.say, format, args...) }
 
-// again does something until it works or fails for good: a server may be away for a while, and a cluster without a leader.
-// What is done must bear being done twice.
-func (k *link) again(ctx context.Context, f func(context.Context) error) error {
+// retry calls f until it succeeds or fails permanently, since a server may be down or a cluster leaderless for a while.
+// f must be idempotent.
+func (k *connection) retry(ctx context.Context, f func(context.Context) error) error {
 	for wait, since := 50*time.Millisecond, time.Now(); ; wait = min(2*wait, 5*time.Second) {
 		c, cancel := context.WithTimeout(ctx, 10*time.Second)
 		err := f(c)
 		cancel()
-		if err == nil || ctx.Err() != nil || !passing(err) || time.Since(since) > lost {
+		if err == nil || ctx.Err() != nil || !isTransient(err) || time.Since(since) > maxOutage {
 			return err
 		}
 		select {
@@ -131,8 +131,8 @@ func (k *link) again(ctx context.Context, f func(context.Context) error) error {
 	}
 }
 
-// passing tells whether trouble may go by itself.
-func passing(err error) bool {
+// isTransient reports whether an error may clear by itself.
+func isTransient(err error) bool {
 	var api *jetstream.APIError
 	if errors.As(err, &api) {
 		return api.Code == 503 && api.ErrorCode != jetstream.JSErrCodeJetStreamNotEnabled
@@ -140,11 +140,11 @@ func passing(err error) bool {
 	return slices.ContainsFunc([]error{
 		context.DeadlineExceeded, nats.ErrTimeout, nats.ErrNoResponders, nats.ErrDisconnected, nats.ErrConnectionReconnecting, nats.ErrReconnectBufExceeded,
 		nats.ErrStaleConnection, jetstream.ErrNoStreamResponse,
-	}, func(passing error) bool { return errors.Is(err, passing) })
+	}, func(transient error) bool { return errors.Is(err, transient) })
 }
 
-// alive tells whether the process leads that began a session.
-func (k *link) alive(ctx context.Context, id, session string) (who string, ok bool, err error) {
+// alive reports whether a session's coordinator is still running.
+func (k *connection) alive(ctx context.Context, id, session string) (who string, ok bool, err error) {
 	c, cancel := context.WithTimeout(ctx, 5*time.Second)
 	defer cancel()
 	m, err := k.nc.RequestWithContext(c, aliveSubject(id, session), nil)
@@ -153,15 +153,15 @@ func (k *link) alive(ctx context.Context, id, session string) (who string, ok bo
 		return string(m.Data), true, nil
 	case errors.Is(err, nats.ErrNoResponders):
 		return "", false, nil
-	case errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil: // there is one, and it is slow
+	case errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil: // it is subscribed, but slow
 		return "a process that does not answer", true, nil
 	}
 	return "", false, err
 }
 
-// Names in the server. All begin with lgos, so that one rule gives a user the rights to them.
+// Names in the server. All start with lgos, so that one permission rule covers them.
 const (
-	sweepsBucket = "lgos-sweeps" // of what sweeps there are, by id
+	sweepsBucket = "lgos-sweeps" // sweep specs, by id
 	consumer     = "fleet"
 )
 
@@ -173,9 +173,9 @@ func resultSubject(id, number string) string { return "lgos." + id + ".result." 
 func takenSubject(id string) string          { return "lgos." + id + ".taken" }
 func aliveSubject(id, session string) string { return "lgos." + id + ".alive." + session }
 
-// sweeps is the bucket of what sweeps there are.
-func (k *link) sweeps(ctx context.Context, replicas int) (kv jetstream.KeyValue, err error) {
-	err = k.again(ctx, func(ctx context.Context) error {
+// sweeps opens or creates the bucket of sweep specs.
+func (k *connection) sweeps(ctx context.Context, replicas int) (kv jetstream.KeyValue, err error) {
+	err = k.retry(ctx, func(ctx context.Context) error {
 		if kv, err = k.js.KeyValue(ctx, sweepsBucket); errors.Is(err, jetstream.ErrBucketNotFound) {
 			kv, err = k.js.CreateOrUpdateKeyValue(ctx, jetstream.KeyValueConfig{Bucket: sweepsBucket, Description: "sweeps of lgos-sim", Replicas: replicas})
 		}

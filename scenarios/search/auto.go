@@ -14,64 +14,65 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// Fates of edits besides those of planted bugs.
+// Statuses that only generated mutants can have.
 const (
-	Hung       Status = "hung"       // it was ended at a bound of work, which the source without it is far from: as good as killed
-	Equivalent Status = "equivalent" // it survived, and an explanation says why nobody can see it
-	Broken     Status = "broken"     // the go command refuses it, though its types are right: it counts for nothing
+	Hung       Status = "hung"       // stopped at a work limit that the original is far below; counts as killed
+	Equivalent Status = "equivalent" // survived, and an explanation says why it cannot be detected
+	Broken     Status = "broken"     // type-checks, but the go command rejects it; not counted
 )
 
-// UnitTests kill an edit before any scenario does.
+// UnitTests is the AutoFate.By entry of an edit that unit tests killed. They run before the scenarios.
 const UnitTests = "unit tests"
 
-// AutoOptions of AutoMutants.
+// AutoOptions configures AutoMutants.
 type AutoOptions struct {
 	Context   context.Context
-	Sample    int     // edits a package
-	Seed      uint64  // of the sample
-	Seeds     int     // 1..Seeds of each scenario
+	Sample    int     // edits per package
+	Seed      uint64  // selects the sample
+	Seeds     int     // each scenario runs with seeds 1..Seeds
 	Score     float64 // percent that each package must reach
-	SkipTests bool    // judge by scenarios alone
-	DryRun    bool    // draw, and judge nothing
-	Explained string  // a file of explanations; empty is none
-	History   string  // a file of fates that are known already, and to which new ones are added; empty is none
-	Jobs      int     // side by side; 0 is one for each core
+	SkipTests bool    // run only the scenarios
+	DryRun    bool    // sample the edits, but test none
+	Explained string  // file of equivalent mutants; optional
+	History   string  // file of known results, to which new ones are appended; optional
+	Jobs      int     // parallel jobs; 0 means one per core
 	Say       func(string)
 }
 
-// AutoFate is what became of one edit.
+// AutoFate is the result of testing one edit.
 type AutoFate struct {
 	Site
 	Package  string   `json:"package"`
 	Status   Status   `json:"status"`
 	By       []string `json:"by"`                 // unit tests, or the checkers that failed
-	Scenario string   `json:"scenario,omitempty"` // that showed it
+	Scenario string   `json:"scenario,omitempty"` // the scenario that detected it
 	Nodes    int      `json:"nodes,omitempty"`
 	Seed     int      `json:"seed,omitempty"`
 	Why      string   `json:"why"`
-	Find     string   `json:"find"` // as a mutant's file or an explanation would say it
+	Find     string   `json:"find"` // as written in a mutant file or an explanation
 	Replace  string   `json:"replace"`
-	CPU      float64  `json:"cpu_s"` // of the tests and runs, without the builds
-	Key      string   `json:"key"`   // of the edit, its package and the way it was judged
-	Tree     string   `json:"tree"`  // of everything that may judge it
-	Known    bool     `json:"known"` // from the history
+	CPU      float64  `json:"cpu_s"` // tests and runs, excluding builds
+	Key      string   `json:"key"`   // hash of the edit, its package and the test settings
+	Tree     string   `json:"tree"`  // hash of all sources that could detect the edit
+	Known    bool     `json:"known"` // taken from the history
 }
 
-// AutoMutants edits packages by operators, a seeded sample of each, and sees whether the package's own unit tests notice, or
-// else a checker in one of a few scenarios. An error is a mistake in the options, the files or the set-up.
+// AutoMutants applies a seeded sample of mutation operators to each package. It checks whether the package's unit tests
+// detect each edit, or else a checker in one of a fixed set of scenarios. An error means that the options, files or
+// setup are wrong.
 func AutoMutants(packages []string, o AutoOptions) (AutoReport, error) {
 	started := time.Now()
 	if o.Context == nil {
 		o.Context = context.Background()
 	}
-	w, err := newWorkshop(o.Context)
+	w, err := newMutantBuilder(o.Context)
 	if err != nil {
 		return AutoReport{}, err
 	}
 	defer os.RemoveAll(w.temp)
-	a := auto{workshop: w, AutoOptions: o, judges: judging(), packs: map[string]*pack{}}
-	a.measured = sync.OnceValues(a.measure)
-	w.limits = limits{2_000_000, 20 * time.Second, 8 << 10} // the scenarios below take at most 100,000 events and 2 s
+	a := autoRunner{mutantBuilder: w, AutoOptions: o, scenarioList: detectionScenarios(), packages: map[string]*sourcePackage{}}
+	a.baselineDigests = sync.OnceValues(a.runBaseline)
+	w.limits = limits{2_000_000, 20 * time.Second, 8 << 10} // the detection scenarios need at most 100,000 events and 2 s
 	if o.Explained != "" {
 		if a.explained, err = ReadExplained(w.root, o.Explained); err != nil {
 			return AutoReport{}, err
@@ -86,14 +87,14 @@ func AutoMutants(packages []string, o AutoOptions) (AutoReport, error) {
 		if slices.ContainsFunc(r.Packages, func(s AutoScore) bool { return s.Package == p.dir }) {
 			return r, fmt.Errorf("package %s is named twice", p.dir)
 		}
-		a.packs[p.dir] = p
-		r.Packages = append(r.Packages, AutoScore{Package: p.dir, Sites: len(p.places)})
-		for _, s := range p.draw(o.Seed, o.Sample) {
+		a.packages[p.dir] = p
+		r.Packages = append(r.Packages, AutoScore{Package: p.dir, Sites: len(p.sites)})
+		for _, s := range p.sample(o.Seed, o.Sample) {
 			r.Edits = append(r.Edits, AutoFate{Site: s, Package: p.dir})
 		}
 	}
 	if err = a.describe(r.Edits); err == nil && !o.DryRun {
-		err = a.all(r.Edits)
+		err = a.testAll(r.Edits)
 	}
 	r.Interrupted = o.Context.Err() != nil
 	if err != nil && !r.Interrupted {
@@ -105,20 +106,20 @@ func AutoMutants(packages []string, o AutoOptions) (AutoReport, error) {
 	return r, nil
 }
 
-// auto judges edits.
-type auto struct {
-	*workshop
+// autoRunner tests generated mutants.
+type autoRunner struct {
+	*mutantBuilder
 	AutoOptions
-	explained []Explained
-	past      *autoHistory
-	packs     map[string]*pack         // by folder
-	sets      map[string]*set          // of the packages with edits to judge
-	judges    []Mutant                 // the scenarios
-	measured  func() ([]string, error) // the digest of each scenario's run without any edit, once
+	explained       []Explained
+	history         *autoHistory
+	packages        map[string]*sourcePackage   // by directory
+	compiled        map[string]*compiledPackage // packages that have edits to test
+	scenarioList    []Mutant                    // see detectionScenarios
+	baselineDigests func() ([]string, error)    // digest of each run on the unmutated source, computed once
 }
 
-// describe says of each edit what a mutant's file would say.
-func (a *auto) describe(edits []AutoFate) error {
+// describe fills in each edit's Find and Replace.
+func (a *autoRunner) describe(edits []AutoFate) error {
 	for i := range edits {
 		source, err := os.ReadFile(filepath.Join(a.root, filepath.FromSlash(edits[i].File)))
 		if err != nil {
@@ -129,12 +130,12 @@ func (a *auto) describe(edits []AutoFate) error {
 	return nil
 }
 
-// all judges the edits, side by side. What is known is taken from the history; without edits everything must pass.
-func (a *auto) all(edits []AutoFate) (err error) {
-	if a.past, err = openAutoHistory(a.root, a.History, a.how()); err != nil {
+// testAll tests the edits in parallel, reusing results from the history. The unmutated source must pass everything.
+func (a *autoRunner) testAll(edits []AutoFate) (err error) {
+	if a.history, err = openAutoHistory(a.root, a.History, a.settingsKey()); err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, a.past.close()) }()
+	defer func() { err = errors.Join(err, a.history.close()) }()
 	var todo []int
 	for i := range edits {
 		f := &edits[i]
@@ -147,7 +148,7 @@ func (a *auto) all(edits []AutoFate) (err error) {
 			f.Status, f.Why = Equivalent, a.explained[k].Why
 			continue
 		}
-		if err := a.past.lookup(f, source); err != nil {
+		if err := a.history.lookup(f, source); err != nil {
 			return err
 		}
 		if !f.Known {
@@ -157,10 +158,10 @@ func (a *auto) all(edits []AutoFate) (err error) {
 	if len(todo) == 0 {
 		return nil
 	}
-	if err := a.assemble(edits, todo); err != nil {
+	if err := a.compilePackages(edits, todo); err != nil {
 		return err
 	}
-	wrong := make([]error, len(todo))
+	errs := make([]error, len(todo))
 	parallel(len(todo), a.Jobs, func(k int) {
 		f := &edits[todo[k]]
 		if a.ctx.Err() != nil {
@@ -170,12 +171,14 @@ func (a *auto) all(edits []AutoFate) (err error) {
 		if a.Say != nil {
 			a.Say(f.Site.String())
 		}
-		if wrong[k] = a.judge(f); f.Status != Undone {
-			wrong[k] = errors.Join(wrong[k], a.past.add(*f))
+		if errs[k] = a.testEdit(f); f.Status != Undone {
+			errs[k] = errors.Join(errs[k], a.history.add(*f))
 		}
 	})
-	return errors.Join(wrong...)
+	return errors.Join(errs...)
 }
 
-// how names what besides the sources a fate depends on.
-func (a *auto) how() string { return fmt.Sprintf("tests %t, seeds %d", !a.SkipTests, a.Seeds) }
+// settingsKey encodes the settings that a result depends on, apart from the sources.
+func (a *autoRunner) settingsKey() string {
+	return fmt.Sprintf("tests %t, seeds %d", !a.SkipTests, a.Seeds)
+}

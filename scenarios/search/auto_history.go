@@ -15,20 +15,20 @@ import (
 	"sync"
 )
 
-// autoHistory is a file of fates, a line of JSON each, so that a run that was ended goes on where it was. An edit that was
-// killed stays so while its package and the edit are the same; one that survived while every source of the module is.
+// autoHistory stores one JSON line per result, so that an interrupted run can resume. A kill stays valid while the edit
+// and its package are unchanged; a survival only while every source file of the module is.
 type autoHistory struct {
-	lock  sync.Mutex
-	root  string
-	how   string
-	tree  string
-	packs map[string][]byte // what a package's folder holds, tests too
-	known map[string]AutoFate
-	file  *os.File // nil where none is kept
+	lock          sync.Mutex
+	root          string
+	settings      string
+	tree          string
+	packageHashes map[string][]byte // hash of each package's Go files, including tests
+	known         map[string]AutoFate
+	file          *os.File // nil if there is no history file
 }
 
-func openAutoHistory(root, path, how string) (*autoHistory, error) {
-	h := &autoHistory{root: root, how: how, packs: map[string][]byte{}, known: map[string]AutoFate{}}
+func openAutoHistory(root, path, settings string) (*autoHistory, error) {
+	h := &autoHistory{root: root, settings: settings, packageHashes: map[string][]byte{}, known: map[string]AutoFate{}}
 	sum := sha256.New()
 	err := filepath.WalkDir(root, func(p string, d fs.DirEntry, err error) error {
 		switch name := d.Name(); {
@@ -58,7 +58,7 @@ func openAutoHistory(root, path, how string) (*autoHistory, error) {
 	for n := 1; ; n++ {
 		line, err := lines.ReadBytes('\n')
 		if err == io.EOF {
-			if len(line) > 0 { // it was ended while it wrote
+			if len(line) > 0 { // the last line was cut off mid-write
 				_, err := h.file.WriteString("\n")
 				return h, err
 			}
@@ -71,14 +71,14 @@ func openAutoHistory(root, path, how string) (*autoHistory, error) {
 			h.known[f.Key] = f
 		} else if n == 1 {
 			h.file.Close()
-			return nil, fmt.Errorf("%s:1: this is no history of mutants: name another file, or remove it", path)
+			return nil, fmt.Errorf("%s:1: not a mutant history file: name another file, or remove it", path)
 		}
 	}
 }
 
-// lookup gives an edit its key, and its fate where that is known.
+// lookup sets the edit's key and, if the history has it, its result.
 func (h *autoHistory) lookup(f *AutoFate, source []byte) error {
-	pack, ok := h.packs[f.Package]
+	packageHash, ok := h.packageHashes[f.Package]
 	if !ok {
 		sum := sha256.New()
 		files, _ := filepath.Glob(filepath.Join(h.root, filepath.FromSlash(f.Package), "*.go"))
@@ -87,11 +87,11 @@ func (h *autoHistory) lookup(f *AutoFate, source []byte) error {
 				return err
 			}
 		}
-		pack = sum.Sum(nil)
-		h.packs[f.Package] = pack
+		packageHash = sum.Sum(nil)
+		h.packageHashes[f.Package] = packageHash
 	}
 	sum := sha256.New()
-	fmt.Fprintf(sum, "%x %s %s\n", pack, h.how, f.File)
+	fmt.Fprintf(sum, "%x %s %s\n", packageHash, h.settings, f.File)
 	sum.Write(source)
 	f.Key, f.Tree = hex.EncodeToString(sum.Sum(nil)[:8]), h.tree
 	was, ok := h.known[f.Key]
@@ -103,7 +103,7 @@ func (h *autoHistory) lookup(f *AutoFate, source []byte) error {
 	return nil
 }
 
-// add keeps a fate.
+// add appends a result.
 func (h *autoHistory) add(f AutoFate) error {
 	h.lock.Lock()
 	defer h.lock.Unlock()

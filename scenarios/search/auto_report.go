@@ -10,11 +10,11 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// AutoScore is how many of a package's edits were noticed.
+// AutoScore is the mutation score of one package.
 type AutoScore struct {
 	Package    string  `json:"package"`
-	Sites      int     `json:"sites"` // that operators find, those that do not compile too
-	Drawn      int     `json:"drawn"` // that compile
+	Sites      int     `json:"sites"` // all that the operators find, including those that do not compile
+	Drawn      int     `json:"drawn"` // sampled edits, all of which type-check
 	Tests      int     `json:"killed_by_tests"`
 	Scenarios  int     `json:"killed_by_scenarios"`
 	Hung       int     `json:"hung"`
@@ -22,10 +22,10 @@ type AutoScore struct {
 	Survived   int     `json:"survived"`
 	Broken     int     `json:"broken"`
 	Undone     int     `json:"undone"`
-	Score      float64 `json:"score_percent"` // killed or hung, of all that may be: explained, broken and undone ones left out
+	Score      float64 `json:"score_percent"` // percent killed or hung, excluding equivalent, broken and untested edits
 }
 
-// AutoReport is the fate of packages under operators.
+// AutoReport is the result of AutoMutants.
 type AutoReport struct {
 	Sample      int             `json:"sample"`
 	Seed        uint64          `json:"seed"`
@@ -37,7 +37,7 @@ type AutoReport struct {
 	Took        results.Seconds `json:"took_s"`
 }
 
-// score counts.
+// score computes each package's counts and score.
 func (r *AutoReport) score() {
 	for i := range r.Packages {
 		s := &r.Packages[i]
@@ -70,7 +70,7 @@ func (r *AutoReport) score() {
 	}
 }
 
-// ExitCode is 0 where every package reached the score, 1 where one did not, 2 where it was interrupted, or there was no edit.
+// ExitCode is 0 if every package reached the score, 1 if one did not, and 2 if the run was interrupted or had no edits.
 func (r *AutoReport) ExitCode() int {
 	switch {
 	case r.DryRun && len(r.Edits) > 0:
@@ -86,16 +86,16 @@ func (r *AutoReport) ExitCode() int {
 	return 0
 }
 
-// JSON is the report as a file holds it.
+// JSON returns the report in its file format.
 func (r *AutoReport) JSON() ([]byte, error) {
 	b, err := json.MarshalIndent(r, "", "  ")
 	return append(b, '\n'), err
 }
 
-// Text is a table of at most 100 columns: a line a package, and each edit that survived, with its place.
+// Text returns a table of at most 100 columns with a row per package, followed by the surviving edits.
 func (r *AutoReport) Text() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "mutants by operators · up to %d a package, seed %d\n", r.Sample, r.Seed)
+	fmt.Fprintf(&b, "generated mutants · up to %d per package, seed %d\n", r.Sample, r.Seed)
 	if r.DryRun {
 		for i := range r.Edits {
 			editLines(&b, &r.Edits[i])
@@ -103,11 +103,11 @@ func (r *AutoReport) Text() string {
 		fmt.Fprintf(&b, "%d edits\n", len(r.Edits))
 		return b.String()
 	}
-	fmt.Fprintf(&b, "%-14s %6s %6s %6s %9s %6s %11s %9s %7s\n", "package", "sites", "drawn", "tests", "scenarios", "hung", "equivalent", "survived", "score")
+	fmt.Fprintf(&b, "%-14s %6s %6s %6s %9s %6s %11s %9s %7s\n", "package", "sites", "sample", "tests", "scenarios", "hung", "equivalent", "survived", "score")
 	for _, s := range r.Packages {
 		fmt.Fprintf(&b, "%-14s %6d %6d %6d %9d %6d %11d %9d %5.1f %%\n", clip(s.Package, 14), s.Sites, s.Drawn, s.Tests, s.Scenarios, s.Hung, s.Equivalent, s.Survived, s.Score)
 		if s.Broken+s.Undone > 0 {
-			fmt.Fprintf(&b, "%-14s %d that the go command refuses, %d not judged to the end\n", "", s.Broken, s.Undone)
+			fmt.Fprintf(&b, "%-14s %d rejected by the go command, %d not fully tested\n", "", s.Broken, s.Undone)
 		}
 	}
 	for i := range r.Edits {
@@ -117,12 +117,12 @@ func (r *AutoReport) Text() string {
 	}
 	fmt.Fprintf(&b, "in %.0f s\n", float64(r.Took)/1e9)
 	if r.Interrupted {
-		b.WriteString("interrupted: the same line goes on\n")
+		b.WriteString("interrupted: run the same command to resume\n")
 	}
 	return b.String()
 }
 
-// editLines are an edit's place and line.
+// editLines writes an edit's position and source line.
 func editLines(b *strings.Builder, f *AutoFate) {
 	b.WriteString(clip(strings.TrimSpace(string(f.Status)+" "+f.Site.String()), results.Columns) + "\n")
 	b.WriteString("    " + clip(f.Text, results.Columns-4) + "\n")

@@ -15,7 +15,7 @@ import (
 // TestAuto judges real edits of a small package: one that its unit tests kill, one that they let pass and a scenario kills,
 // one that nothing notices, and the last again with an explanation. What is known is not judged twice.
 func TestAuto(t *testing.T) {
-	w, err := newWorkshop(t.Context())
+	w, err := newMutantBuilder(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -25,7 +25,7 @@ func TestAuto(t *testing.T) {
 		t.Fatal(err)
 	}
 	edit := func(text string) AutoFate {
-		for _, e := range p.places {
+		for _, e := range p.sites {
 			if e.Text == text {
 				return AutoFate{Site: e.Site, Package: p.dir}
 			}
@@ -35,14 +35,14 @@ func TestAuto(t *testing.T) {
 	}
 	const killed, equal = "if protocol != 1 {", "x := (s.entropy - uint64(j)) * 0x9e3779b97f4a7c15"
 	edits := []AutoFate{edit(killed), edit(equal)}
-	a := auto{workshop: w, packs: map[string]*pack{p.dir: p}, judges: []Mutant{{Scenario: "calm-day", Nodes: 8}}}
+	a := autoRunner{mutantBuilder: w, packages: map[string]*sourcePackage{p.dir: p}, scenarioList: []Mutant{{Scenario: "calm-day", Nodes: 8}}}
 	a.Seeds, a.Jobs, a.History = 1, 1, filepath.Join(t.TempDir(), "history", "auto.jsonl")
-	a.measured = sync.OnceValues(a.measure)
-	r := AutoReport{Packages: []AutoScore{{Package: p.dir, Sites: len(p.places)}}, Edits: edits, Score: 100, Sample: 2}
+	a.baselineDigests = sync.OnceValues(a.runBaseline)
+	r := AutoReport{Packages: []AutoScore{{Package: p.dir, Sites: len(p.sites)}}, Edits: edits, Score: 100, Sample: 2}
 	if err := a.describe(edits); err != nil {
 		t.Fatal(err)
 	}
-	if err := a.all(edits); err != nil {
+	if err := a.testAll(edits); err != nil {
 		t.Fatal(err)
 	}
 	r.score()
@@ -58,7 +58,7 @@ func TestAuto(t *testing.T) {
 	}
 
 	again := []AutoFate{edit(killed), edit(equal)}
-	a.measured = func() ([]string, error) { t.Error("it is judged again"); return nil, nil }
+	a.baselineDigests = func() ([]string, error) { t.Error("it is judged again"); return nil, nil }
 	a.explained = []Explained{{File: edits[1].File, Why: "any draw is as good"}}
 	text, err := os.ReadFile(filepath.Join(w.root, edits[1].File))
 	if err != nil {
@@ -71,7 +71,7 @@ func TestAuto(t *testing.T) {
 	}
 	torn.WriteString(`{"file": "node/ke`)
 	torn.Close()
-	if err := a.all(again); err != nil {
+	if err := a.testAll(again); err != nil {
 		t.Fatal(err)
 	}
 	if !again[0].Known || again[0].Status != Killed || again[1].Status != Equivalent || again[1].Why != "any draw is as good" {
@@ -86,7 +86,7 @@ func TestAuto(t *testing.T) {
 
 // TestAutoScenes has a scenario kill an edit, and one that never rests ended at its bound.
 func TestAutoScenes(t *testing.T) {
-	w, err := newWorkshop(t.Context())
+	w, err := newMutantBuilder(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -99,10 +99,10 @@ func TestAutoScenes(t *testing.T) {
 	if r := w.process(w.temp, script); !r.hung || r.cpu < 5e8 {
 		t.Errorf("an endless loop: hung %t after %s: %v", r.hung, r.cpu, r.err)
 	}
-	a := auto{workshop: w, judges: []Mutant{{Scenario: "calm-day", Nodes: 8}}}
+	a := autoRunner{mutantBuilder: w, scenarioList: []Mutant{{Scenario: "calm-day", Nodes: 8}}}
 	a.Seeds = 1
 	f := AutoFate{}
-	if a.scenes(&f, w, script, a.lines()); f.Status != Hung {
+	if a.runScenarios(&f, w, script, a.allRuns()); f.Status != Hung {
 		t.Errorf("an endless command: %s (%s)", f.Status, f.Why)
 	}
 }
@@ -112,7 +112,7 @@ func TestAutoHistoryIsNone(t *testing.T) {
 	if err := os.WriteFile(file, []byte("hello\nworld\n"), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := openAutoHistory(t.TempDir(), file, ""); err == nil || !strings.Contains(err.Error(), file+":1: this is no history") {
+	if _, err := openAutoHistory(t.TempDir(), file, ""); err == nil || !strings.Contains(err.Error(), file+":1: not a mutant history file") {
 		t.Errorf("any text is a history: %v", err)
 	}
 }
@@ -124,7 +124,7 @@ func TestReadExplained(t *testing.T) {
 		{"empty", "# nothing yet\n", ""},
 		{"gone", strings.Replace(good, "if protocol == 1", "if protocol == 9", 1), "x.yaml:1: find: what it replaces occurs 0 times in node/kernel/kernel.go"},
 		{"no operator", strings.Replace(good, "!= 1", ">= 1", 1), "x.yaml:1: replace: no operator makes this edit"},
-		{"second", good + strings.Replace(good, "It is a test.", "\" \"", 1), "x.yaml:5: why: why can nobody see it?"},
+		{"second", good + strings.Replace(good, "It is a test.", "\" \"", 1), "x.yaml:5: why: explain why the edit cannot be detected"},
 		{"no file", strings.Replace(good, "kernel.go", "none.go", 1), "x.yaml:1: find: open"},
 		{"a file outside", strings.Replace(good, "node/kernel", "../kernel", 1), "x.yaml:1: file:"},
 		{"unknown field", strings.Replace(good, "why:", "because:", 1), `unknown field "because"`},

@@ -18,21 +18,21 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Behaviour is the name under which two builds that do not do the same are told of, like a checker's.
+// Behaviour is the checker name under which a difference between two builds is reported.
 const Behaviour = "behaviour"
 
-// comparison holds what happens in a run to the trace of a predecessor. It is an observer.
+// comparison is an observer that compares a run's events with a predecessor's trace.
 type comparison struct {
 	before  *bufio.Reader
-	events  int                     // that the predecessor told of
-	steps   map[sim.HostID]stepSeen // the last of each host: while one is busy others go on
+	events  int                       // read from the predecessor
+	steps   map[sim.HostID]commonStep // the latest step of each host; steps of different hosts interleave
 	verdict *results.Verdict
 }
 
-// stepSeen is a step as far as both builds did the same.
-type stepSeen struct {
-	input string // as a trace prints it
-	op    string // that it is about
+// commonStep is the part of a step on which both builds agree.
+type commonStep struct {
+	input string // as a trace line
+	op    string // the operation that the step concerns
 }
 
 func (c *comparison) Name() string                   { return Behaviour }
@@ -40,7 +40,7 @@ func (c *comparison) Wants() sim.Kinds               { return (&scenarios.Tracer
 func (c *comparison) Sample(time.Duration, sim.View) {}
 func (c *comparison) Verdict(sim.End) sim.Verdict    { return sim.Verdict{Checker: Behaviour} }
 
-// next is the next line of the predecessor's trace; nothing where it is over.
+// next returns the next line of the predecessor's trace, or "" at its end.
 func (c *comparison) next() string {
 	line, err := c.before.ReadString('\n')
 	if err != nil && !errors.Is(err, io.EOF) {
@@ -59,26 +59,26 @@ func (c *comparison) Observe(e *sim.Event) {
 	}
 	now, before := scenarios.TraceLine(e), c.next()
 	if now != before {
-		c.part(now, before, results.Seconds(e.Key.At))
+		c.reportDivergence(now, before, results.Seconds(e.Key.At))
 		return
 	}
 	s := c.steps[e.Host]
 	if e.Index < 0 {
-		s = stepSeen{input: now}
+		s = commonStep{input: now}
 	}
-	s.op = cmp.Or(s.op, noted(now))
+	s.op = cmp.Or(s.op, notedOperation(now))
 	c.steps[e.Host] = s
 }
 
-// end sees whether the predecessor's run goes on when this one is over.
+// end reports a divergence if the predecessor's trace continues after this run has ended.
 func (c *comparison) end(at results.Seconds) {
 	if before := c.next(); before != "" {
-		c.part("", before, at)
+		c.reportDivergence("", before, at)
 	}
 }
 
-// happening is a line of a trace taken apart: "1.234567890s/17/42.3 host 17.1 -> reply …".
-type happening struct {
+// traceEvent is a parsed trace line, such as "1.234567890s/17/42.3 host 17.1 -> reply …".
+type traceEvent struct {
 	key    sim.Key
 	id     string
 	host   sim.HostID
@@ -86,7 +86,7 @@ type happening struct {
 	effect bool
 }
 
-func readLine(line string) (d happening, ok bool) {
+func parseTraceLine(line string) (d traceEvent, ok bool) {
 	id, rest, _ := strings.Cut(line, " host ")
 	life, what, _ := strings.Cut(rest, " ")
 	host, _, _ := strings.Cut(life, ".")
@@ -97,46 +97,46 @@ func readLine(line string) (d happening, ok bool) {
 	}
 	k, err := sim.ParseKey(key[:at])
 	n, _ := strconv.ParseUint(host, 10, 32) // 0 is the world
-	d = happening{key: k, id: id, host: sim.HostID(n)}
+	d = traceEvent{key: k, id: id, host: sim.HostID(n)}
 	d.what, d.effect = strings.CutPrefix(what, "-> ")
 	d.what = strings.TrimPrefix(d.what, "<- ")
 	return d, err == nil
 }
 
-// same tells whether two are of one step.
-func (d *happening) same(o *happening) bool { return d.key == o.key && d.host == o.host }
+// sameStep reports whether two events belong to the same step.
+func (d *traceEvent) sameStep(o *traceEvent) bool { return d.key == o.key && d.host == o.host }
 
-// part says how the builds part: what each does next, and upon what.
-func (c *comparison) part(now, before string, at results.Seconds) {
-	is, nowOK := readLine(now)
-	was, beforeOK := readLine(before)
-	// Of two steps the one that goes on in one build alone is where they part: one that had begun, else the earlier.
-	first, a, b := is, c.begun(&is), c.begun(&was)
-	if !nowOK || beforeOK && !is.same(&was) && (b && !a || a == b && was.key.Compare(is.key) < 0) {
+// reportDivergence sets the verdict: what each build does next, and in response to which input.
+func (c *comparison) reportDivergence(now, before string, at results.Seconds) {
+	is, nowOK := parseTraceLine(now)
+	was, beforeOK := parseTraceLine(before)
+	// If the events belong to different steps, report the step that has already started, or else the earlier one.
+	first, a, b := is, c.stepStarted(&is), c.stepStarted(&was)
+	if !nowOK || beforeOK && !is.sameStep(&was) && (b && !a || a == b && was.key.Compare(is.key) < 0) {
 		first = was
 	}
-	if plain(is.what) != plain(was.what) { // else the bytes are all that differs
-		is.what, was.what = plain(is.what), plain(was.what)
+	if stripPayloads(is.what) != stripPayloads(was.what) { // otherwise only the payloads differ, so keep them
+		is.what, was.what = stripPayloads(is.what), stripPayloads(was.what)
 	}
-	does := func(d *happening, ok bool) string {
+	does := func(d *traceEvent, ok bool) string {
 		switch {
-		case ok && d.same(&first):
-			return named(d.what)
+		case ok && d.sameStep(&first):
+			return withIDName(d.what)
 		case first.effect:
 			return "nothing more"
 		}
 		return "nothing"
 	}
-	event, about := first.id, noted(now)
+	event, about := first.id, notedOperation(now)
 	if about == "" {
-		about = noted(before)
+		about = notedOperation(before)
 	}
 	var remarks []string
 	violation := results.Violation{Hosts: []int{int(first.host)}, At: at}
-	if s := c.steps[first.host]; c.begun(&first) {
-		input, _ := readLine(s.input)
+	if s := c.steps[first.host]; c.stepStarted(&first) {
+		input, _ := parseTraceLine(s.input)
 		event, about = input.id, cmp.Or(s.op, about)
-		remarks = append(remarks, "while handling "+asked(plain(input.what)))
+		remarks = append(remarks, "while handling "+describeInput(stripPayloads(input.what)))
 		if words := strings.Fields(input.what); len(words) > 1 && words[0] == "request" {
 			violation.Request, _ = strconv.ParseUint(words[1], 10, 64) // 0 is no request
 		}
@@ -170,31 +170,32 @@ func eventType(event string) string {
 	return strings.Join(words, "-")
 }
 
-// begun tells whether an effect is of a step whose input both builds saw.
-func (c *comparison) begun(d *happening) bool {
-	input, _ := readLine(c.steps[d.host].input)
-	return d.effect && input.same(d)
+// stepStarted reports whether d is an effect of a step whose input both builds saw.
+func (c *comparison) stepStarted(d *traceEvent) bool {
+	input, _ := parseTraceLine(c.steps[d.host].input)
+	return d.effect && input.sameStep(d)
 }
 
-// plain leaves out of a line how many bytes there are, and their hash.
-func plain(what string) string {
+// stripPayloads removes payload sizes and hashes from a line.
+func stripPayloads(what string) string {
 	return regexp.MustCompile(`,? \d+ B [0-9a-f]{8}\b`).ReplaceAllString(what, "")
 }
 
-// asked tells a request as checkers do, "request 7 (send_message)".
-func asked(input string) string {
+// describeInput formats an input. Requests read as in checkers' messages: "request 7 (send_message)".
+func describeInput(input string) string {
 	words := strings.Fields(input)
 	if len(words) > 2 && words[0] == "request" {
 		return fmt.Sprintf("request %s (%s)", words[1], words[len(words)-1])
 	}
-	return named(input)
+	return withIDName(input)
 }
 
 // leadingID matches the id of the timer, commit, job or request that the text of an event is about.
 var leadingID = regexp.MustCompile(`^(timer|commit|committed|run|job|request|reply|note authored peer \d+ op \w+ n) (\d+)\b`)
 
-// named replaces that id by its name. It works on text, because the earlier build's events are known only as lines of its trace.
-func named(what string) string {
+// withIDName replaces the leading id with its name. It works on text, because the earlier build's events are known only
+// as trace lines.
+func withIDName(what string) string {
 	m := leadingID.FindStringSubmatch(what)
 	if m == nil {
 		return what
@@ -215,8 +216,8 @@ func named(what string) string {
 	return m[1] + " " + name + what[len(m[0]):]
 }
 
-// noted is the operation that a note is about, by its first digits.
-func noted(line string) string {
+// notedOperation returns the abbreviated id of the operation in a note, or "".
+func notedOperation(line string) string {
 	_, rest, ok := strings.Cut(line, " -> note ")
 	if !ok {
 		return ""

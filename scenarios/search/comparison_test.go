@@ -17,8 +17,8 @@ func TestComparisonNamesIDs(t *testing.T) {
 		{"request 4294967298 9 B 0badcafe grant", "reply 4294967298 accepted", "timer 7 in 1s",
 			"host 3: now reply client1#2 accepted; before timer 7 in 1s (while handling request 4294967298 (grant))"},
 	} {
-		builds := &comparison{steps: map[sim.HostID]stepSeen{3: {input: at + ".-1 host 3.1 <- " + c.input}}}
-		builds.part(at+".0 host 3.1 -> "+c.now, at+".0 host 3.1 -> "+c.before, 0)
+		builds := &comparison{steps: map[sim.HostID]commonStep{3: {input: at + ".-1 host 3.1 <- " + c.input}}}
+		builds.reportDivergence(at+".0 host 3.1 -> "+c.now, at+".0 host 3.1 -> "+c.before, 0)
 		if got := builds.verdict.Why; got != c.want {
 			t.Errorf("got  %s\nwant %s", got, c.want)
 		}

@@ -13,13 +13,13 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// Detection is what it took to kill mutants.
+// Detection summarizes the effort needed to kill mutants.
 type Detection struct {
 	Killed    int             `json:"killed"`
-	Rate      float64         `json:"rate_percent"` // of all that were run
+	Rate      float64         `json:"rate_percent"` // of all mutants that were run
 	Seeds     int             `json:"median_seeds"`
 	MostSeeds int             `json:"most_seeds"`
-	CPU       results.Seconds `json:"median_cpu_s"` // of all runs until the one that showed it, without the build
+	CPU       results.Seconds `json:"median_cpu_s"` // of all runs up to the detecting one, excluding the build
 	MostCPU   results.Seconds `json:"most_cpu_s"`
 }
 
@@ -42,22 +42,22 @@ func detection(fates []Fate) (d Detection) {
 	return d
 }
 
-// What a cell of the matrix of mutants and checkers says.
+// Cell values of the mutant-by-checker matrix.
 const (
-	cellKilled = "killed" // it failed, as predicted
-	cellFailed = "failed" // it failed too
-	cellSilent = "silent" // it must not fail, and did not
-	cellLoud   = "loud"   // it must not fail, and did
+	cellKilled     = "killed" // the predicted checker failed
+	cellFailed     = "failed" // another checker failed too
+	cellSilent     = "silent" // the checker must not fail, and did not
+	cellUnexpected = "loud"   // the checker must not fail, but did
 )
 
-// cells are a mutant's row of the matrix.
+// cells returns a mutant's row of the matrix.
 func cells(f *Fate, checkers []string) []string {
 	row := make([]string, len(checkers))
 	for i, c := range checkers {
 		failed, silent := slices.Contains(f.By, c), slices.Contains(f.Silent, c)
 		switch {
 		case failed && silent:
-			row[i] = cellLoud
+			row[i] = cellUnexpected
 		case failed && c == f.CaughtBy:
 			row[i] = cellKilled
 		case failed:
@@ -69,7 +69,7 @@ func cells(f *Fate, checkers []string) []string {
 	return row
 }
 
-// heads are the first letters of the checkers, a column of three each.
+// heads returns the column headings: three letters per checker.
 func heads(checkers []string) string {
 	var b strings.Builder
 	for _, c := range checkers {
@@ -85,12 +85,12 @@ func heads(checkers []string) string {
 func marks(row []string) string {
 	var b strings.Builder
 	for _, c := range row {
-		b.WriteString(" " + map[string]string{cellKilled: "K", cellFailed: "x", cellSilent: "·", cellLoud: "!", "": " "}[c] + "  ")
+		b.WriteString(" " + map[string]string{cellKilled: "K", cellFailed: "x", cellSilent: "·", cellUnexpected: "!", "": " "}[c] + "  ")
 	}
 	return strings.TrimRight(b.String(), " ")
 }
 
-// totals count what each checker killed as predicted.
+// totals returns the row that counts each checker's predicted kills.
 func totals(r *Report) string {
 	var b strings.Builder
 	for i := range r.Checkers {
@@ -105,19 +105,19 @@ func totals(r *Report) string {
 	return strings.TrimRight(b.String(), " ")
 }
 
-// Detections is the file that says how each mutant was detected once, by name.
+// Detections is the file that records how each mutant was last detected, sorted by name.
 type Detections struct {
 	Mutants []Detected `json:"mutants"`
 }
 
-// Detected is by which seed a mutant was detected, and by whom.
+// Detected records the seed and the checkers that detected a mutant.
 type Detected struct {
 	Name string   `json:"name"`
 	Seed int      `json:"seed"`
 	By   []string `json:"by"`
 }
 
-// ReadDetections reads a file of detections strictly.
+// ReadDetections reads and validates a detections file.
 func ReadDetections(path string) (d Detections, err error) {
 	b, err := os.ReadFile(path)
 	if err != nil {
@@ -126,25 +126,25 @@ func ReadDetections(path string) (d Detections, err error) {
 	dec := json.NewDecoder(bytes.NewReader(b))
 	dec.DisallowUnknownFields()
 	if err := dec.Decode(&d); err != nil {
-		return d, fmt.Errorf("%s: no file of detections (write one with mutants DIR --keep FILE): %w", path, err)
+		return d, fmt.Errorf("%s: not a detections file (write one with mutants DIR --keep FILE): %w", path, err)
 	}
 	if _, err := dec.Token(); err != io.EOF {
-		return d, fmt.Errorf("%s: something follows the detections", path)
+		return d, fmt.Errorf("%s: unexpected data after the detections", path)
 	}
 	for i, m := range d.Mutants {
 		switch {
 		case m.Name == "" || i > 0 && d.Mutants[i-1].Name >= m.Name:
-			return d, fmt.Errorf("%s: mutants[%d].name: %q is not behind the one before it: sort them by name, each once", path, i, m.Name)
+			return d, fmt.Errorf("%s: mutants[%d].name: %q is out of order: sort the names and remove duplicates", path, i, m.Name)
 		case m.Seed < 1 || m.Seed > maxSeeds:
 			return d, fmt.Errorf("%s: mutants[%d].seed: %d is not in 1..%d", path, i, m.Seed, maxSeeds)
 		case len(m.By) == 0:
-			return d, fmt.Errorf("%s: mutants[%d].by: name who failed", path, i)
+			return d, fmt.Errorf("%s: mutants[%d].by: name the checkers that failed", path, i)
 		}
 	}
 	return d, nil
 }
 
-// compare says what is not as it was: more seeds than once, or another checker. Mutants of which nothing was kept are missing.
+// compare lists the mutants that now need more seeds or are caught by other checkers, and those without an entry.
 func (d Detections) compare(fates []Fate) (differ, missing []string) {
 	for i := range fates {
 		f := &fates[i]
@@ -155,18 +155,18 @@ func (d Detections) compare(fates []Fate) (differ, missing []string) {
 		}
 		was := d.Mutants[k]
 		if f.Status == Killed && f.Seed > was.Seed {
-			differ = append(differ, fmt.Sprintf("%s needs %d seeds, once %d", f.Name, f.Seed, was.Seed))
+			differ = append(differ, fmt.Sprintf("%s needs %d seeds, previously %d", f.Name, f.Seed, was.Seed))
 		}
 		if f.Status == Killed && !slices.Equal(f.By, was.By) {
-			differ = append(differ, fmt.Sprintf("%s is caught by %s, once by %s", f.Name, strings.Join(f.By, ", "), strings.Join(was.By, ", ")))
+			differ = append(differ, fmt.Sprintf("%s is caught by %s, previously by %s", f.Name, strings.Join(f.By, ", "), strings.Join(was.By, ", ")))
 		}
 	}
 	return differ, missing
 }
 
-// keepDetections writes what became of mutants into a file of detections: of the whole folder, or in the place of what the
-// file said of these.
-func keepDetections(path string, fates []Fate, whole bool) error {
+// saveDetections writes results to a detections file. If whole is set it replaces the file, otherwise only these
+// mutants' entries.
+func saveDetections(path string, fates []Fate, whole bool) error {
 	var d Detections
 	if !whole {
 		var err error
@@ -182,7 +182,7 @@ func keepDetections(path string, fates []Fate, whole bool) error {
 	slices.SortFunc(d.Mutants, func(a, b Detected) int { return strings.Compare(a.Name, b.Name) })
 	var b strings.Builder
 	b.WriteString("{\"mutants\": [\n")
-	for i, m := range d.Mutants { // a line each, so that a difference reads well
+	for i, m := range d.Mutants { // one per line, for readable diffs
 		line, err := json.Marshal(m)
 		if err != nil {
 			return err

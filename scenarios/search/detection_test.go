@@ -16,7 +16,7 @@ func TestDetections(t *testing.T) {
 		{Name: "a", Status: Killed, Seed: 1, By: []string{"delivery"}, CPU: 1e9},
 		{Name: "c", Status: Killed, Seed: 9, By: []string{"policy"}, CPU: 2e9},
 	}
-	if err := keepDetections(file, fates, true); err != nil {
+	if err := saveDetections(file, fates, true); err != nil {
 		t.Fatal(err)
 	}
 	kept, err := ReadDetections(file)
@@ -37,7 +37,7 @@ func TestDetections(t *testing.T) {
 	if r.ExitCode() != 1 || !strings.Contains(r.Text(), "no detection is kept of d") {
 		t.Errorf("exit code %d:\n%s", r.ExitCode(), r.Text())
 	}
-	if err := keepDetections(file, later[3:], false); err != nil {
+	if err := saveDetections(file, later[3:], false); err != nil {
 		t.Fatal(err)
 	}
 	if kept, err = ReadDetections(file); err != nil || len(kept.Mutants) != 4 {
@@ -55,11 +55,11 @@ func TestReadDetections(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
 		{`{"mutants": [{"name": "a", "seed": 1, "by": ["policy"]}]}`, ""},
 		{`{"mutants": [{"name": "a", "seed": 0, "by": ["policy"]}]}`, "mutants[0].seed: 0 is not in 1..100"},
-		{`{"mutants": [{"name": "a", "seed": 1}]}`, "mutants[0].by: name who failed"},
-		{`{"mutants": [{"name": "b", "seed": 1, "by": ["a"]}, {"name": "a", "seed": 1, "by": ["a"]}]}`, `mutants[1].name: "a" is not behind`},
+		{`{"mutants": [{"name": "a", "seed": 1}]}`, "mutants[0].by: name the checkers that failed"},
+		{`{"mutants": [{"name": "b", "seed": 1, "by": ["a"]}, {"name": "a", "seed": 1, "by": ["a"]}]}`, `mutants[1].name: "a" is out of order`},
 		{`{"mutants": [], "x": 1}`, `unknown field "x"`},
 		{`{"mutants": []} {}`, "something follows"},
-		{`nothing`, "no file of detections"},
+		{`nothing`, "not a detections file"},
 	} {
 		file := filepath.Join(t.TempDir(), "x.json")
 		if err := os.WriteFile(file, []byte(c.text), 0o644); err != nil {
@@ -77,7 +77,7 @@ func TestCells(t *testing.T) {
 	f := Fate{Status: Killed, CaughtBy: "policy", By: []string{"policy", "delivery", "compute"}, Silent: []string{"compute", "durability"}}
 	checkers := []string{"convergence", "policy", "compute", "delivery", "durability"}
 	row := cells(&f, checkers)
-	if want := []string{"", cellKilled, cellLoud, cellFailed, cellSilent}; !slices.Equal(row, want) {
+	if want := []string{"", cellKilled, cellUnexpected, cellFailed, cellSilent}; !slices.Equal(row, want) {
 		t.Errorf("%q, want %q", row, want)
 	}
 	if got, want := heads(checkers)+"|"+marks(row), "con pol com del dur|     K   !   x   ·"; got != want {

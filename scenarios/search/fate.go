@@ -57,15 +57,15 @@ type Report struct {
 }
 
 // failures are who failed a run that must not fail, and why.
-func failures(r *results.Record, said string) (by []string, reasons map[string]string) {
+func failures(r *results.Record, output string) (by []string, reasons map[string]string) {
 	reasons = map[string]string{}
 	fail := func(who, why string) {
 		by = append(by, who)
 		reasons[who] = why
 	}
 	if r == nil {
-		if strings.Contains(said, "panic") {
-			fail(Panic, said)
+		if strings.Contains(output, "panic") {
+			fail(Panic, output)
 		}
 		return by, reasons
 	}
@@ -81,10 +81,10 @@ func failures(r *results.Record, said string) (by []string, reasons map[string]s
 }
 
 // verdict judges one run of a mutant: who failed, and whether that was predicted.
-func verdict(m *Mutant, r *results.Record, said string) (s Status, by []string, why string) {
-	by, reasons := failures(r, said)
+func verdict(m *Mutant, r *results.Record, output string) (s Status, by []string, why string) {
+	by, reasons := failures(r, output)
 	if r == nil && len(by) == 0 {
-		return Undone, nil, said
+		return Undone, nil, output
 	}
 	loud := slices.IndexFunc(by, func(c string) bool { return slices.Contains(m.Silent, c) })
 	switch {

@@ -2,19 +2,19 @@ package search
 
 import "time"
 
-// HistoryName is the file of the history in a sweep's folder.
+// HistoryName is the name of the history file in a sweep's directory.
 const HistoryName = "sweeps.sqlite"
 
-// history keeps runs as they end, so that nothing but what runs is lost when the process is killed.
+// history stores runs as they finish, so that killing the process loses only the runs in progress.
 type history interface {
-	begin(k SweepKey) ([]SweepRun, error) // gives the runs that the sweep has already, by number
+	begin(k SweepKey) ([]SweepRun, error) // returns the sweep's stored runs, in number order
 	add(r *SweepRun) error
-	spoil(r *SweepRun) error // changes the outcome of a run that it has
+	updateOutcome(r *SweepRun) error // changes the outcome of a stored run
 	end(s SweepSummary) error
 	close() error
 }
 
-// Past is one sweep of a history.
+// Past summarizes one sweep in a history.
 type Past struct {
 	Key      string
 	Seed     uint64
@@ -28,5 +28,5 @@ type Past struct {
 	Sorts    []string
 	Features int
 	CPU      time.Duration
-	Unseen   []string // moments
+	Unseen   []string // coverage goals that were never reached
 }

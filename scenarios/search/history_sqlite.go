@@ -18,39 +18,39 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// historyVersion is the layout that this build writes and reads; it stands in user_version.
+// historyVersion is the schema version that this build reads and writes. It is stored in user_version.
 const historyVersion = 1
 
-// historySchema is the layout of the history. A sweep that is killed leaves every run that had ended.
+// historySchema is the SQLite schema of the history. A killed sweep keeps every run that had finished.
 const historySchema = `
-CREATE TABLE IF NOT EXISTS sweep (   -- one for each key, however often it was resumed
+CREATE TABLE IF NOT EXISTS sweep (   -- one per key, however often it was resumed
   id       INTEGER PRIMARY KEY,
-  key      TEXT NOT NULL UNIQUE,     -- all that decides its draws: seed, build, scenarios, nodes, share of new draws
+  key      TEXT NOT NULL UNIQUE,     -- determines the runs: seed, build, scenarios, nodes, share of new runs
   seed     INTEGER NOT NULL,
   build    TEXT NOT NULL,            -- hash of the binary
-  commit_  TEXT NOT NULL,            -- of the source; "-dirty" where it had uncommitted changes
+  commit_  TEXT NOT NULL,            -- with "-dirty" if there were uncommitted changes
   draws    TEXT NOT NULL,            -- scenarios, or "drawn"
   started  TEXT NOT NULL             -- RFC 3339, UTC
 );
 CREATE TABLE IF NOT EXISTS run (     -- one for each run that ended
   sweep    INTEGER NOT NULL REFERENCES sweep(id),
   number   INTEGER NOT NULL,         -- its place in the sweep, from 0
-  recipe   TEXT NOT NULL,            -- sweep --only takes it: the draw, and the mutations of it
+  recipe   TEXT NOT NULL,            -- for sweep --only: the generated scenario and its mutations
   scenario TEXT NOT NULL,
   seed     INTEGER NOT NULL,
   luck     INTEGER NOT NULL,
   nodes    INTEGER NOT NULL,
   outcome  TEXT NOT NULL,            -- pass vacuous unknown invalid fail
-  checker  TEXT NOT NULL,            -- that decided it; empty for a pass
+  checker  TEXT NOT NULL,            -- that decided the outcome; empty for a pass
   why      TEXT NOT NULL,
-  sort     TEXT NOT NULL,            -- of a find: outcome and kind of failure; empty where nothing is wrong
-  dir      TEXT NOT NULL,            -- of a find: its plan and record, beside this file
+  sort     TEXT NOT NULL,            -- a finding's outcome and kind; empty if the run is not a finding
+  dir      TEXT NOT NULL,            -- directory with a finding's plan and record
   digest   TEXT NOT NULL,
   events   INTEGER NOT NULL,
   virtual_ns INTEGER NOT NULL,
-  took_ns  INTEGER NOT NULL,         -- CPU of its thread; wall where the system does not tell
-  bare_ns  INTEGER NOT NULL,         -- the same without the sweep's observer; 0 where that was not tried
-  repeated INTEGER NOT NULL,         -- 1: a second process came to the same digest
+  took_ns  INTEGER NOT NULL,         -- thread CPU time, or wall time if that is unavailable
+  bare_ns  INTEGER NOT NULL,         -- the same without the sweep's observer; 0 if not measured
+  repeated INTEGER NOT NULL,         -- 1: a second process got the same digest
   features BLOB NOT NULL,            -- FNV-1a of each, ascending, 4 bytes each, big endian
   PRIMARY KEY (sweep, number)
 ) WITHOUT ROWID;
@@ -58,16 +58,16 @@ CREATE TABLE IF NOT EXISTS feature ( -- names of features
   hash     INTEGER PRIMARY KEY,
   name     TEXT NOT NULL
 );
-CREATE TABLE IF NOT EXISTS session ( -- one for each process that came to its end
+CREATE TABLE IF NOT EXISTS session ( -- one per process that exited normally
   sweep    INTEGER NOT NULL REFERENCES sweep(id),
   started  TEXT NOT NULL,
   jobs     INTEGER NOT NULL,
   runs     INTEGER NOT NULL,
-  features INTEGER NOT NULL,         -- of the sweep by then
+  features INTEGER NOT NULL,         -- the sweep's total so far
   wall_ns  INTEGER NOT NULL,
   cpu_ns   INTEGER NOT NULL
 );
-CREATE TABLE IF NOT EXISTS moment (  -- what must be seen sometimes, in how many runs of the sweep it was
+CREATE TABLE IF NOT EXISTS moment (  -- coverage goals, and how many runs reached each
   sweep    INTEGER NOT NULL REFERENCES sweep(id),
   name     TEXT NOT NULL,
   seen     INTEGER NOT NULL,
@@ -101,7 +101,7 @@ func openDatabase(file string) (*sql.DB, error) {
 	db.SetMaxOpenConns(1)
 	version := 0
 	if err = db.QueryRow("PRAGMA user_version").Scan(&version); err == nil && version != 0 && version != historyVersion {
-		err = fmt.Errorf("layout %d, this build reads %d", version, historyVersion)
+		err = fmt.Errorf("schema version %d, but this build reads %d", version, historyVersion)
 	}
 	if err == nil && version == 0 {
 		_, err = db.Exec(historySchema + fmt.Sprintf("PRAGMA user_version = %d", historyVersion))
@@ -150,7 +150,7 @@ func (d *database) begin(k SweepKey) ([]SweepRun, error) {
 	return all, rows.Err()
 }
 
-// add writes a run and the names of features that the file does not know, at once or not at all.
+// add atomically writes a run and the names of any new features.
 func (d *database) add(r *SweepRun) (err error) {
 	tx, err := d.db.Begin()
 	if err != nil {
@@ -177,7 +177,7 @@ func (d *database) add(r *SweepRun) (err error) {
 	return tx.Commit()
 }
 
-func (d *database) spoil(r *SweepRun) error {
+func (d *database) updateOutcome(r *SweepRun) error {
 	_, err := d.db.Exec("UPDATE run SET outcome = ?, checker = ?, why = ?, sort = ? WHERE sweep = ? AND number = ?", string(r.Outcome), r.Checker, r.Why, r.Sort, d.sweep, r.Number)
 	return err
 }
@@ -200,11 +200,11 @@ func (d *database) end(s SweepSummary) error {
 
 func (d *database) close() error { return d.db.Close() }
 
-// ReadHistory gives the sweeps that a folder has seen, the latest last.
+// ReadHistory returns the sweeps recorded in a directory, oldest first.
 func ReadHistory(dir string) ([]Past, error) {
 	file := filepath.Join(dir, HistoryName)
 	if _, err := os.Stat(file); errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("%s holds no history of sweeps", dir)
+		return nil, fmt.Errorf("%s has no sweep history", dir)
 	}
 	db, err := openDatabase(file)
 	if err != nil {
@@ -243,16 +243,16 @@ func ReadHistory(dir string) ([]Past, error) {
 
 func (p *Past) fill(db *sql.DB, id int64) error {
 	tally := map[results.Outcome]int{}
-	err := each(db, "SELECT outcome, COUNT(*) FROM run WHERE sweep = ? GROUP BY outcome", id, func(name string, n int) {
+	err := eachCount(db, "SELECT outcome, COUNT(*) FROM run WHERE sweep = ? GROUP BY outcome", id, func(name string, n int) {
 		tally[results.Outcome(name)] = n
 		p.Runs += n
 	})
 	p.Tally = tallyText(tally)
 	err = errors.Join(err, p.readFindings(db, id))
-	return errors.Join(err, each(db, "SELECT name, seen FROM moment WHERE sweep = ? AND seen = 0 ORDER BY name", id, func(name string, _ int) { p.Unseen = append(p.Unseen, name) }))
+	return errors.Join(err, eachCount(db, "SELECT name, seen FROM moment WHERE sweep = ? AND seen = 0 ORDER BY name", id, func(name string, _ int) { p.Unseen = append(p.Unseen, name) }))
 }
 
-func each(db *sql.DB, query string, id int64, f func(name string, n int)) error {
+func eachCount(db *sql.DB, query string, id int64, f func(name string, n int)) error {
 	rows, err := db.Query(query, id)
 	if err != nil {
 		return err

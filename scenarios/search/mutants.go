@@ -17,33 +17,33 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// Options of Mutants. The zero value runs all of a folder, without the unmutated binary.
+// Options configures Mutants. The zero value runs every mutant in the directory and skips the baseline.
 type Options struct {
-	Context  context.Context // ends it early; nil never does
-	Only     []string        // names; empty is all
-	Share    string          // i/n: every n-th by name, beginning with the i-th, i counting round
-	Jobs     int             // side by side; 0 is one for each core
-	Baseline bool            // first see that the unmutated binary passes all the runs
-	Against  string          // a file of detections to compare with
-	Keep     string          // a file to write the detections to, if all were killed
-	Say      func(string)    // told, in one line, what is done
+	Context  context.Context // cancels the run; may be nil
+	Only     []string        // mutant names; empty means all
+	Share    string          // i/n: every n-th mutant by name, starting at i mod n
+	Jobs     int             // parallel jobs; 0 means one per core
+	Baseline bool            // first check that the unmutated binary passes every run
+	Against  string          // detections file to compare with
+	Keep     string          // detections file to write, if all mutants were killed
+	Say      func(string)    // receives one-line progress messages
 }
 
-// Mutants builds the command with each planted bug of a folder, without touching the tree, runs its scenario, and says
-// whether the predicted checker caught it. An error is a mistake in a file, the options or the set-up.
+// Mutants builds the command with each mutant in dir, without modifying the source tree, runs the mutant's scenario,
+// and reports whether the predicted checker caught it. An error means that a file, the options or the setup are wrong.
 func Mutants(dir string, opts Options) (Report, error) {
 	started := time.Now()
 	list, err := Folder(dir)
 	if err != nil {
 		return Report{}, err
 	}
-	if list, err = choose(list, opts); err != nil {
+	if list, err = selectMutants(list, opts); err != nil {
 		return Report{}, err
 	}
 	if opts.Context == nil {
 		opts.Context = context.Background()
 	}
-	w, err := newWorkshop(opts.Context)
+	w, err := newMutantBuilder(opts.Context)
 	if err != nil {
 		return Report{}, err
 	}
@@ -63,7 +63,7 @@ func Mutants(dir string, opts Options) (Report, error) {
 		r.Mutants = make([]Fate, len(list))
 		parallel(len(list), opts.Jobs, func(i int) {
 			say(list[i].Name)
-			r.Mutants[i] = w.judge(&list[i])
+			r.Mutants[i] = w.testMutant(&list[i])
 			r.Mutants[i].Cells = cells(&r.Mutants[i], r.Checkers)
 		})
 		r.Detection = detection(r.Mutants)
@@ -78,31 +78,31 @@ func Mutants(dir string, opts Options) (Report, error) {
 		r.Against, r.Missing = kept.compare(r.Mutants)
 	}
 	if opts.Keep != "" && r.ExitCode() == 0 {
-		return r, keepDetections(opts.Keep, r.Mutants, len(opts.Only) == 0 && opts.Share == "")
+		return r, saveDetections(opts.Keep, r.Mutants, len(opts.Only) == 0 && opts.Share == "")
 	}
 	return r, nil
 }
 
-// Folder reads all mutants of a folder, by name.
+// Folder reads all mutants in a directory, sorted by name.
 func Folder(dir string) ([]Mutant, error) {
 	files, err := filepath.Glob(filepath.Join(dir, "*.yaml"))
 	if err != nil {
 		return nil, err
 	}
 	if len(files) == 0 {
-		return nil, fmt.Errorf("%s holds no *.yaml", dir)
+		return nil, fmt.Errorf("%s has no *.yaml files", dir)
 	}
 	var list []Mutant
-	var wrong []error
+	var errs []error
 	for _, f := range files {
 		m, err := ReadMutant(f)
-		list, wrong = append(list, m), append(wrong, err)
+		list, errs = append(list, m), append(errs, err)
 	}
-	return list, errors.Join(wrong...)
+	return list, errors.Join(errs...)
 }
 
-// choose takes those that the options ask for.
-func choose(list []Mutant, opts Options) ([]Mutant, error) {
+// selectMutants applies Options.Only and Options.Share.
+func selectMutants(list []Mutant, opts Options) ([]Mutant, error) {
 	if len(opts.Only) > 0 {
 		for _, name := range opts.Only {
 			if !slices.ContainsFunc(list, func(m Mutant) bool { return m.Name == name }) {
@@ -129,8 +129,8 @@ func choose(list []Mutant, opts Options) ([]Mutant, error) {
 	return some, nil
 }
 
-// judge builds a mutant and runs its seeds until it is caught.
-func (w *workshop) judge(m *Mutant) (f Fate) {
+// testMutant builds a mutant and runs its seeds until it is caught.
+func (w *mutantBuilder) testMutant(m *Mutant) (f Fate) {
 	f = Fate{Name: m.Name, About: m.About, File: m.File, Scenario: m.Scenario, CaughtBy: m.CaughtBy, Predicted: m.Property, Silent: m.Silent}
 	started := time.Now()
 	defer func() { f.Took = results.Seconds(time.Since(started).Round(time.Millisecond)) }()
@@ -158,15 +158,15 @@ func (w *workshop) judge(m *Mutant) (f Fate) {
 		}
 		f.Seed, f.Replay = seed, "lgos-sim "+strings.Join(m.line(seed), " ")
 		f.CPU += results.Seconds(r.cpu)
-		if f.Status, f.By, f.Why = verdict(m, r.record, r.said); f.Status == Killed {
+		if f.Status, f.By, f.Why = verdict(m, r.record, r.output); f.Status == Killed {
 			f.Property = catchingProperty(m, r.record)
 		}
 	}
 	return f
 }
 
-// baseline sees that every run that mutants are given passes without them. It gives the number of runs, and those that fail.
-func (w *workshop) baseline(list []Mutant, jobs int) (runs int, red []string, err error) {
+// baseline runs the mutants' scenarios on the unmutated binary. It returns the number of runs and those that failed.
+func (w *mutantBuilder) baseline(list []Mutant, jobs int) (runs int, failed []string, err error) {
 	binary := filepath.Join(w.temp, "unmutated")
 	why, err := w.build(binary, "", nil, Lean)
 	if err != nil || why != "" {
@@ -180,27 +180,27 @@ func (w *workshop) baseline(list []Mutant, jobs int) (runs int, red []string, er
 		}
 	}
 	all := slices.Sorted(maps.Keys(lines))
-	why2 := make([]string, len(all))
+	reasons := make([]string, len(all))
 	parallel(len(all), jobs, func(i int) {
 		if w.ctx.Err() != nil {
 			return
 		}
 		r := w.run(binary, lines[all[i]])
 		if r.record == nil {
-			why2[i] = r.said
+			reasons[i] = r.output
 		} else if g := r.record.Grade(); g.Outcome != results.Pass {
-			why2[i] = results.Attribute(g.Name, g.Why)
+			reasons[i] = results.Attribute(g.Name, g.Why)
 		}
 	})
-	for i, why := range why2 {
+	for i, why := range reasons {
 		if why != "" {
-			red = append(red, "lgos-sim "+all[i]+": "+why)
+			failed = append(failed, "lgos-sim "+all[i]+": "+why)
 		}
 	}
-	return len(all), red, w.ctx.Err()
+	return len(all), failed, w.ctx.Err()
 }
 
-// parallel calls f for 0..n-1, so many at a time.
+// parallel calls f for 0..n-1, at most jobs at a time.
 func parallel(n, jobs int, f func(i int)) {
 	if jobs <= 0 {
 		jobs = runtime.GOMAXPROCS(0)

@@ -211,7 +211,7 @@ func TestShare(t *testing.T) {
 	}
 	var all []string
 	for i := 7; i < 11; i++ {
-		part, err := choose(slices.Clone(list), Options{Share: fmt.Sprintf("%d/4", i)})
+		part, err := selectMutants(slices.Clone(list), Options{Share: fmt.Sprintf("%d/4", i)})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -224,11 +224,11 @@ func TestShare(t *testing.T) {
 		t.Errorf("the shares hold %v", all)
 	}
 	for _, share := range []string{"1", "1/0", "a/2", "-1/2"} {
-		if _, err := choose(list, Options{Share: share}); err == nil {
+		if _, err := selectMutants(list, Options{Share: share}); err == nil {
 			t.Errorf("share %q passes", share)
 		}
 	}
-	if _, err := choose(list, Options{Only: []string{"m12"}}); err == nil {
+	if _, err := selectMutants(list, Options{Only: []string{"m12"}}); err == nil {
 		t.Error("an unknown name passes")
 	}
 }

@@ -11,29 +11,29 @@ import (
 	"strings"
 )
 
-// Site is one edit that an operator makes to a file: one token becomes another.
+// Site is one edit by a mutation operator: it replaces one token.
 type Site struct {
-	File     string `json:"file"` // in the module, with slashes
+	File     string `json:"file"` // relative to the module, with slashes
 	Line     int    `json:"line"`
 	Column   int    `json:"column"` // in bytes, from 1
 	Operator string `json:"operator"`
 	From     string `json:"from"`
 	To       string `json:"to"`
-	Text     string `json:"text"` // the line with the edit in it
+	Text     string `json:"text"` // the edited line
 	offset   int
 }
 
-// String is the place and the edit.
+// String returns the position and the edit.
 func (s Site) String() string {
 	return fmt.Sprintf("%s:%d:%d %s: %s becomes %s", s.File, s.Line, s.Column, s.Operator, s.From, s.To)
 }
 
-// apply gives the source with the edit in it.
+// apply returns the edited source.
 func (s Site) apply(source []byte) []byte {
 	return slices.Concat(source[:s.offset], []byte(s.To), source[s.offset+len(s.From):])
 }
 
-// unique gives what a mutant's file says of the edit: as many whole lines around it as occur once in the file.
+// unique returns the edit as a mutant file's find and replace text, with enough context lines to be unique.
 func (s Site) unique(source []byte) (find, replace string) {
 	text := string(source)
 	begin, end := lineBegin(text, s.offset), lineEnd(text, s.offset)
@@ -59,18 +59,18 @@ func lineEnd(text string, i int) int {
 	return len(text)
 }
 
-// operator replaces tokens.
+// operator is a mutation operator.
 type operator struct {
 	name  string
-	pairs string // what becomes what, by commas
+	pairs string // comma-separated "from to" token pairs
 }
 
-// operators are those of gremlins v0.6.0 (github.com/go-gremlins/gremlins, internal/engine/mappings.go), all of them, also
-// those which it leaves out by default. Its own code cannot be called: the packages are internal, its dry run must first carry
-// out the tests under coverage, and what it writes says neither the new token nor whether the edit compiles. So the table is
-// written here and a test compares the sites with what its dry run prints. Two edits of it are left out: its %= becomes %=,
-// which changes nothing, and where two operators make the same edit (- becomes +) one speaks for both: INVERT_NEGATIVES for
-// signs, ARITHMETIC_BASE for differences.
+// operators returns all mutation operators of gremlins v0.6.0 (github.com/go-gremlins/gremlins,
+// internal/engine/mappings.go), including those that it disables by default. Its code cannot be reused: the packages
+// are internal, its dry run first needs a coverage run, and its output has neither the new token nor whether the edit
+// compiles. A test compares our sites with its dry run. Two of its edits are omitted:
+//   - %= to %=, which changes nothing.
+//   - The duplicate of - to +. INVERT_NEGATIVES covers signs and ARITHMETIC_BASE covers subtraction.
 func operators() []operator {
 	return []operator{
 		{"ARITHMETIC_BASE", "+ -,* /,/ *,% *,- +"},
@@ -87,13 +87,13 @@ func operators() []operator {
 	}
 }
 
-// place is a site, and its token in the syntax tree.
-type place struct {
+// syntaxSite is a site with its token in the syntax tree.
+type syntaxSite struct {
 	Site
 	tok *token.Token
 }
 
-// tokenOf finds the token in those syntax nodes in which gremlins looks for one (internal/engine/node.go).
+// tokenOf returns a node's mutable token, for the node types that gremlins examines (internal/engine/node.go).
 func tokenOf(n ast.Node) (tok *token.Token, at token.Pos, sign bool) {
 	switch n := n.(type) {
 	case *ast.AssignStmt:
@@ -110,8 +110,8 @@ func tokenOf(n ast.Node) (tok *token.Token, at token.Pos, sign bool) {
 	return nil, token.NoPos, false
 }
 
-// places are all edits of a file in the module, by position, then by operator.
-func places(fset *token.FileSet, root, file string) (tree *ast.File, list []place, err error) {
+// findSites returns all edits of a file in the module, ordered by position and then by operator.
+func findSites(fset *token.FileSet, root, file string) (tree *ast.File, list []syntaxSite, err error) {
 	path := filepath.Join(root, filepath.FromSlash(file))
 	text, err := os.ReadFile(path)
 	if err != nil {
@@ -135,12 +135,12 @@ func places(fset *token.FileSet, root, file string) (tree *ast.File, list []plac
 					s := Site{File: file, Line: at.Line, Column: at.Column, Operator: op.name, From: from, To: to, offset: at.Offset}
 					edited := string(s.apply(text))
 					s.Text = strings.TrimSpace(edited[lineBegin(edited, at.Offset):lineEnd(edited, at.Offset)])
-					list = append(list, place{s, tok})
+					list = append(list, syntaxSite{s, tok})
 				}
 			}
 		}
 		return true
 	})
-	slices.SortStableFunc(list, func(a, b place) int { return a.offset - b.offset })
+	slices.SortStableFunc(list, func(a, b syntaxSite) int { return a.offset - b.offset })
 	return tree, list, nil
 }

@@ -20,19 +20,19 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// pack is a package that operators edit.
-type pack struct {
-	dir    string // in the module, with slashes
-	path   string // to import it
-	fset   *token.FileSet
-	trees  []*ast.File
-	places []place
-	types  types.Config
+// sourcePackage is a parsed package to mutate.
+type sourcePackage struct {
+	dir   string // relative to the module, with slashes
+	path  string // import path
+	fset  *token.FileSet
+	trees []*ast.File
+	sites []syntaxSite
+	types types.Config
 }
 
-// open reads a package of the module as it is built without cgo, and compiles what it imports.
-func (w *workshop) open(dir string) (*pack, error) {
-	p := &pack{dir: path.Clean(filepath.ToSlash(dir)), fset: token.NewFileSet()}
+// open parses a package of the module as built without cgo, and compiles its imports.
+func (w *mutantBuilder) open(dir string) (*sourcePackage, error) {
+	p := &sourcePackage{dir: path.Clean(filepath.ToSlash(dir)), fset: token.NewFileSet()}
 	if !filepath.IsLocal(dir) {
 		return nil, fmt.Errorf("package %q: name a folder within the module, such as node/op", dir)
 	}
@@ -65,11 +65,11 @@ func (w *workshop) open(dir string) (*pack, error) {
 	}
 	p.path = last.ImportPath // dependencies come first
 	for _, f := range last.GoFiles {
-		tree, list, err := places(p.fset, w.root, path.Join(p.dir, f))
+		tree, list, err := findSites(p.fset, w.root, path.Join(p.dir, f))
 		if err != nil {
 			return nil, err
 		}
-		p.trees, p.places = append(p.trees, tree), append(p.places, list...)
+		p.trees, p.sites = append(p.trees, tree), append(p.sites, list...)
 	}
 	p.types.Importer = importer.ForCompiler(p.fset, "gc", func(name string) (io.ReadCloser, error) {
 		return os.Open(exports[name])
@@ -77,8 +77,8 @@ func (w *workshop) open(dir string) (*pack, error) {
 	return p, nil
 }
 
-// compiles tells whether the package does with the edit in it.
-func (p *pack) compiles(e place) bool {
+// compiles reports whether the package type-checks with the edit.
+func (p *sourcePackage) compiles(e syntaxSite) bool {
 	was := *e.tok
 	defer func() { *e.tok = was }()
 	for t := token.Token(0); ; t++ {
@@ -91,15 +91,15 @@ func (p *pack) compiles(e place) bool {
 	return err == nil
 }
 
-// draw gives as many sites that compile as are asked for, or all that there are, by position. The same seed and sources give
-// the same sites, and more of them include fewer.
-func (p *pack) draw(seed uint64, n int) (some []Site) {
-	for _, i := range sim.Seed(seed).Stream("mutants of " + p.dir).Perm(len(p.places)) {
+// sample returns up to n sites that compile, ordered by position. The same seed and sources give the same sites, and a
+// larger sample contains a smaller one.
+func (p *sourcePackage) sample(seed uint64, n int) (some []Site) {
+	for _, i := range sim.Seed(seed).Stream("mutants of " + p.dir).Perm(len(p.sites)) {
 		if len(some) == n {
 			break
 		}
-		if p.compiles(p.places[i]) {
-			some = append(some, p.places[i].Site)
+		if p.compiles(p.sites[i]) {
+			some = append(some, p.sites[i].Site)
 		}
 	}
 	slices.SortFunc(some, func(a, b Site) int {

@@ -30,7 +30,7 @@ func TestOperatorsAreGremlins(t *testing.T) {
 	if err := json.Unmarshal(b, &theirs); err != nil || len(theirs.Files) != 1 {
 		t.Fatal(err, len(theirs.Files))
 	}
-	_, list, err := places(token.NewFileSet(), "testdata/gremlins", theirs.Files[0].Name)
+	_, list, err := findSites(token.NewFileSet(), "testdata/gremlins", theirs.Files[0].Name)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -64,7 +64,7 @@ func TestOperatorsAreGremlins(t *testing.T) {
 // TestDraw draws from a package: the same sites again, more for more, each of which fits, compiles, and is found again by
 // what a mutant's file would say.
 func TestDraw(t *testing.T) {
-	w, err := newWorkshop(t.Context())
+	w, err := newMutantBuilder(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -73,8 +73,8 @@ func TestDraw(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	some, more, again := p.draw(1, 4), p.draw(1, 9), p.draw(1, 4)
-	if len(some) != 4 || !slices.Equal(some, again) || slices.Equal(some, p.draw(2, 4)) {
+	some, more, again := p.sample(1, 4), p.sample(1, 9), p.sample(1, 4)
+	if len(some) != 4 || !slices.Equal(some, again) || slices.Equal(some, p.sample(2, 4)) {
 		t.Errorf("drew %v, then %v", some, again)
 	}
 	for _, s := range some {
@@ -82,7 +82,7 @@ func TestDraw(t *testing.T) {
 			t.Errorf("more have no %s", s)
 		}
 	}
-	for _, e := range p.places {
+	for _, e := range p.sites {
 		source, err := os.ReadFile(w.root + "/" + e.File)
 		if err != nil {
 			t.Fatal(err)

@@ -17,15 +17,15 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Predecessor is an earlier build of the command. It carries out the same plans, so that what a change did to the nodes is
-// what the two builds do differently, whether a checker has a rule for it or not (differential testing).
+// Predecessor is an earlier build of the command, for differential testing. Running the same plans in both builds shows
+// how a change affects the nodes, whether or not a checker covers it.
 type Predecessor struct {
 	Binary string
-	Name   string // for people: a revision, or a file
+	Name   string // for display: a revision or a file
 }
 
-// Digest is what the predecessor comes to with a plan. An error tells why it comes to nothing, as where it does not know
-// something that the plan names.
+// Digest returns the predecessor's digest for a plan. It fails if, for example, the plan names something that the
+// predecessor does not know.
 func (b *Predecessor) Digest(ctx context.Context, plan []byte) (string, error) {
 	dir, err := os.MkdirTemp("", "lgos-before-")
 	if err != nil {
@@ -39,26 +39,26 @@ func (b *Predecessor) Digest(ctx context.Context, plan []byte) (string, error) {
 	return DigestOf(ctx, b.Binary, "replay", file)
 }
 
-// DigestOf runs a build of the command in a process of its own, on one core, and gives the digest that it prints.
+// DigestOf runs a build of the command in a single-core subprocess and returns the digest that it prints.
 func DigestOf(ctx context.Context, binary string, args ...string) (string, error) {
 	c := exec.CommandContext(ctx, binary, args...)
 	c.Env = append(os.Environ(), "GOMAXPROCS=1")
-	var said bytes.Buffer
-	c.Stdout, c.Stderr = &said, &said
+	var output bytes.Buffer
+	c.Stdout, c.Stderr = &output, &output
 	err := c.Run()
-	for line := range strings.Lines(said.String()) {
+	for line := range strings.Lines(output.String()) {
 		if digest, ok := strings.CutPrefix(line, "digest  "); ok {
 			return strings.TrimSpace(digest), nil
 		}
 	}
 	if err == nil {
-		err = errors.New("it gave no digest")
+		err = errors.New("it printed no digest")
 	}
-	return "", fmt.Errorf("%w\n%s", err, bytes.TrimSpace(said.Bytes()))
+	return "", fmt.Errorf("%w\n%s", err, bytes.TrimSpace(output.Bytes()))
 }
 
-// Compare carries a plan out in both builds, up to the first event at which they part. The record is of that alone: it fails
-// by Behaviour where there is one, and passes where there is none.
+// Compare runs a plan in both builds up to the first event that differs. The record covers only the comparison: it has
+// a failed Behaviour verdict if there is such an event, and passes otherwise.
 func (b *Predecessor) Compare(ctx context.Context, p *scenarios.PlanFile, set scenarios.Settings) (*results.Record, error) {
 	dir, err := os.MkdirTemp("", "lgos-before-")
 	if err != nil {
@@ -77,8 +77,8 @@ func (b *Predecessor) Compare(ctx context.Context, p *scenarios.PlanFile, set sc
 	defer cancel()
 	c := exec.CommandContext(inner, b.Binary, "trace", file)
 	c.Env = append(os.Environ(), "GOMAXPROCS=1")
-	var said bytes.Buffer
-	c.Stderr = &said
+	var output bytes.Buffer
+	c.Stderr = &output
 	out, err := c.StdoutPipe()
 	if err != nil {
 		return nil, err
@@ -86,11 +86,11 @@ func (b *Predecessor) Compare(ctx context.Context, p *scenarios.PlanFile, set sc
 	if err := c.Start(); err != nil {
 		return nil, err
 	}
-	beside := &comparison{before: bufio.NewReaderSize(out, 1<<16), steps: map[sim.HostID]stepSeen{}}
+	observer := &comparison{before: bufio.NewReaderSize(out, 1<<16), steps: map[sim.HostID]commonStep{}}
 	stop := set.Stop
-	set.Observe = beside
+	set.Observe = observer
 	set.Stop = func() string {
-		if beside.verdict != nil {
+		if observer.verdict != nil {
 			return "the builds part"
 		}
 		if stop != nil {
@@ -99,21 +99,21 @@ func (b *Predecessor) Compare(ctx context.Context, p *scenarios.PlanFile, set sc
 		return ""
 	}
 	o, err := p.Run(set)
-	if err == nil && beside.verdict == nil && o.Record.Cut == "" {
-		beside.end(o.Record.Virtual)
+	if err == nil && observer.verdict == nil && o.Record.Cut == "" {
+		observer.end(o.Record.Virtual)
 	}
 	cancel()
 	ended := c.Wait()
 	switch {
 	case cmp.Or(err, ctx.Err()) != nil:
-		return nil, cmp.Or(err, ctx.Err()) // a trace that was cut is no end of the run
-	case beside.events == 0 && ended != nil && said.Len() > 0:
-		return nil, fmt.Errorf("%s: %s", b.Name, bytes.TrimSpace(said.Bytes()))
-	case beside.verdict == nil && o.Record.Cut != "":
+		return nil, cmp.Or(err, ctx.Err()) // a truncated trace does not mean that the run ended
+	case observer.events == 0 && ended != nil && output.Len() > 0:
+		return nil, fmt.Errorf("%s: %s", b.Name, bytes.TrimSpace(output.Bytes()))
+	case observer.verdict == nil && o.Record.Cut != "":
 		return nil, errors.New(o.Record.Cut)
 	}
 	r := &results.Record{Outcome: results.Pass, Events: o.Record.Events}
-	if v := beside.verdict; v != nil {
+	if v := observer.verdict; v != nil {
 		r.Outcome, r.Why, r.Verdicts = results.Fail, v.Why, []results.Verdict{*v}
 	}
 	return r, nil

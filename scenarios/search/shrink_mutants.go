@@ -43,10 +43,10 @@ func ShrinkMutants(dir string, opts Options) (ShrinkReport, error) {
 	if err != nil {
 		return ShrinkReport{}, err
 	}
-	if list, err = choose(list, opts); err != nil {
+	if list, err = selectMutants(list, opts); err != nil {
 		return ShrinkReport{}, err
 	}
-	w, err := newWorkshop(opts.Context)
+	w, err := newMutantBuilder(opts.Context)
 	if err != nil {
 		return ShrinkReport{}, err
 	}
@@ -68,7 +68,7 @@ func ShrinkMutants(dir string, opts Options) (ShrinkReport, error) {
 }
 
 // shrink shrinks the first run that catches a mutant, in a process built with that mutant.
-func (w *workshop) shrink(m *Mutant, clean string) (f ShrunkFate) {
+func (w *mutantBuilder) shrink(m *Mutant, clean string) (f ShrunkFate) {
 	f = ShrunkFate{Name: m.Name, CaughtBy: m.CaughtBy}
 	source, why := m.apply(w.root)
 	binary := filepath.Join(w.temp, m.Name)
@@ -86,7 +86,7 @@ func (w *workshop) shrink(m *Mutant, clean string) (f ShrunkFate) {
 			break
 		}
 		r := w.run(binary, m.line(f.Seed))
-		s, _, _ := verdict(m, r.record, r.said)
+		s, _, _ := verdict(m, r.record, r.output)
 		if caught = s == Killed; caught {
 			break
 		}
@@ -99,8 +99,8 @@ func (w *workshop) shrink(m *Mutant, clean string) (f ShrunkFate) {
 	line := m.line(f.Seed)
 	args := []string{"shrink", fmt.Sprintf("%s@%d", m.Scenario, f.Seed), "--checker", cmp.Or(m.Property, m.CaughtBy), "--jobs", "1", "--out", plan, "--json", report}
 	args = append(args, line[4:]...) // nodes and settings
-	if said, err := w.say(binary, args...); err != nil {
-		f.Why = strings.TrimSpace(said)
+	if output, err := w.say(binary, args...); err != nil {
+		f.Why = strings.TrimSpace(output)
 		return f
 	}
 	b, err := os.ReadFile(report)
@@ -112,9 +112,9 @@ func (w *workshop) shrink(m *Mutant, clean string) (f ShrunkFate) {
 		f.Why, f.Shrunk = err.Error(), nil
 		return f
 	}
-	said, err := w.say(clean, "replay", plan)
+	output, err := w.say(clean, "replay", plan)
 	if f.Clean = err == nil; !f.Clean {
-		f.CleanWhy = cmp.Or(outcomeLine.FindString(said), said)
+		f.CleanWhy = cmp.Or(outcomeLine.FindString(output), output)
 	}
 	return f
 }
@@ -123,13 +123,13 @@ func (w *workshop) shrink(m *Mutant, clean string) (f ShrunkFate) {
 var outcomeLine = regexp.MustCompile(`(?m)^(fail|vacuous|unknown|invalid) .*(\n {8}.*)*`)
 
 // say runs a binary and returns its output.
-func (w *workshop) say(binary string, args ...string) (string, error) {
+func (w *mutantBuilder) say(binary string, args ...string) (string, error) {
 	cmd := exec.CommandContext(w.ctx, binary, args...)
 	cmd.Dir = w.root
-	var said bytes.Buffer
-	cmd.Stdout, cmd.Stderr = &said, &said
+	var output bytes.Buffer
+	cmd.Stdout, cmd.Stderr = &output, &output
 	err := cmd.Run()
-	return said.String(), err
+	return output.String(), err
 }
 
 // Text formats a table of at most 100 columns, followed by the medians.

@@ -15,8 +15,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
-// Recipe says how a situation came to be: the number that drew it, and the numbers under which it was mutated since. With
-// the sweep's seed and scenarios it makes the same run again, without any other run of the sweep.
+// Recipe identifies a run: the number that generated its scenario, followed by the numbers of its mutations. With the
+// sweep's seed and scenarios it reproduces the run, independently of all others.
 type Recipe []int
 
 func (r Recipe) String() string {
@@ -33,7 +33,7 @@ func ParseRecipe(text string) (Recipe, error) {
 	for part := range strings.SplitSeq(text, "+") {
 		n, err := strconv.Atoi(part)
 		if err != nil || n < 0 || len(r) > maxRecipe {
-			return nil, fmt.Errorf("%q is no recipe: write the number of a run, or several as in 17+203", text)
+			return nil, fmt.Errorf("%q is not a recipe: write the number of a run, or several as in 17+203", text)
 		}
 		r = append(r, n)
 	}
@@ -41,12 +41,12 @@ func ParseRecipe(text string) (Recipe, error) {
 }
 
 const (
-	maxRecipe  = 12 // mutations upon mutations
-	leastHosts = 8
-	maxHosts   = 60 // of a drawn situation, unless the sweep says otherwise
+	maxRecipe = 12 // longest chain of mutations
+	minHosts  = 8
+	maxHosts  = 60 // of a generated scenario, unless the sweep sets a size
 )
 
-// stream decides in sweeps.
+// stream is a sweep's source of random choices.
 type stream struct{ *rand.Rand }
 
 func (d stream) Int(_ string, least, most int) int {
@@ -56,18 +56,19 @@ func (d stream) Int(_ string, least, most int) int {
 	return least + d.IntN(most-least+1)
 }
 
-// Swarm turns recipes into runs: draws of all situations where it is given no scenario, else the scenarios in turn, each
-// with a seed of its own. It is a function of its fields and the recipe alone.
+// Swarm turns recipes into runs. Without Bases it generates random scenarios; otherwise it cycles through Bases, with a
+// new seed each time. The result depends only on its fields and the recipe.
 type Swarm struct {
 	Seed  uint64
-	Bases []func() (scenarios.Scenario, error) // each call gives a value that shares nothing
-	Nodes int                                  // 0: a drawn number up to 60, or the scenario's own
+	Bases []func() (scenarios.Scenario, error) // each call returns an independent value
+	Nodes int                                  // 0 means a random number up to 60, or the scenario's own
 	Set   map[string]string
 }
 
-// Make gives the run of a recipe, and whether it is a scenario as it stands, which must keep every expectation of it.
+// Make returns the run for a recipe. plain is true for an unmutated base scenario, which must meet all its
+// expectations.
 func (w *Swarm) Make(r Recipe) (s scenarios.Scenario, set scenarios.Settings, plain bool, err error) {
-	d := w.dice("draw", r[0])
+	d := w.streamFor("draw", r[0])
 	set = scenarios.Settings{Seed: d.seed(), Nodes: w.Nodes, Set: w.Set, NoHashes: true}
 	if n := len(w.Bases); n > 0 {
 		if s, err = w.Bases[r[0]%n](); err != nil {
@@ -79,11 +80,11 @@ func (w *Swarm) Make(r Recipe) (s scenarios.Scenario, set scenarios.Settings, pl
 	} else {
 		s = scenarios.Draw(d)
 		if set.Nodes == 0 {
-			set.Nodes = d.Int("nodes", leastHosts, maxHosts)
+			set.Nodes = d.Int("nodes", minHosts, maxHosts)
 		}
 	}
 	for _, n := range r[1:] {
-		d := w.dice("mutate", n)
+		d := w.streamFor("mutate", n)
 		for range d.Int("mutations", 1, 3) {
 			w.mutate(d, &s, &set)
 		}
@@ -91,15 +92,15 @@ func (w *Swarm) Make(r Recipe) (s scenarios.Scenario, set scenarios.Settings, pl
 	return s, set, len(w.Bases) > 0 && len(r) == 1, nil
 }
 
-func (w *Swarm) dice(what string, n int) stream {
+func (w *Swarm) streamFor(what string, n int) stream {
 	return stream{sim.Seed(w.Seed).Stream(fmt.Sprintf("sweep/%s/%d", what, n))}
 }
 
-// seed draws one that every reader of JSON and SQL keeps exactly.
+// seed returns a random seed small enough for any JSON or SQL reader to represent exactly.
 func (d stream) seed() uint64 { return d.Uint64()>>12 + 1 }
 
-// mutate changes one thing. What a scenario expects to fail it would not fail for the reason that it gives: of such a one
-// only chance is changed.
+// mutate makes one change. A scenario with expected failures gets only new seeds, because other changes could remove
+// the cause of those failures.
 func (w *Swarm) mutate(d stream, s *scenarios.Scenario, set *scenarios.Settings) {
 	what := d.Int("mutation", 0, 8)
 	if len(s.Expect) > 0 {
@@ -111,7 +112,7 @@ func (w *Swarm) mutate(d stream, s *scenarios.Scenario, set *scenarios.Settings)
 	case 1:
 		set.Seed = d.seed()
 	case 2, 3:
-		w.add(d, s, set.Nodes)
+		w.addFault(d, s, set.Nodes)
 	case 4:
 		if n := len(s.Faults); n > 0 {
 			i := d.IntN(n)
@@ -119,35 +120,35 @@ func (w *Swarm) mutate(d stream, s *scenarios.Scenario, set *scenarios.Settings)
 		}
 	case 5, 6:
 		if n := len(s.Faults); n > 0 {
-			shift(d, s.Faults[d.IntN(n)].Spec, s.Duration, set.Nodes)
+			shiftFault(d, s.Faults[d.IntN(n)].Spec, s.Duration, set.Nodes)
 		}
 	case 7:
 		if w.Nodes == 0 {
-			set.Nodes = d.Int("nodes", leastHosts, maxHosts)
+			set.Nodes = d.Int("nodes", minHosts, maxHosts)
 		}
-		scale(d, s)
+		scaleWorkload(d, s)
 	case 8:
 		s.Network.Jitter, s.Network.Loss = float64(d.IntN(41))/100, float64(d.IntN(3))/100
 	}
-	relax(s)
+	relaxDurability(s)
 }
 
-// maxFaults bounds the kinds of faults that mutations add up to.
+// maxFaults is the number of faults beyond which mutations add none.
 const maxFaults = 8
 
-// add draws one more fault. A second lost disk may be more than durability promises to outlive.
-func (w *Swarm) add(d stream, s *scenarios.Scenario, hosts int) {
+// addFault adds a random fault. It adds no second lost disk, which could exceed what durability tolerates.
+func (w *Swarm) addFault(d stream, s *scenarios.Scenario, hosts int) {
 	f := scenarios.DrawFault(d, s.Duration)
 	lost := f.Kind() == (&fault.LostDiskSpec{}).Kind()
-	if len(s.Faults) >= maxFaults || !fits(f.Spec, s.Duration, hosts) ||
+	if len(s.Faults) >= maxFaults || !faultFits(f.Spec, s.Duration, hosts) ||
 		lost && slices.ContainsFunc(s.Faults, func(o scenarios.Fault) bool { return o.Kind() == f.Kind() }) {
 		return
 	}
 	s.Faults = append(slices.Clone(s.Faults), f)
 }
 
-// shift moves or stretches the time of a fault.
-func shift(d stream, f fault.Spec, calm time.Duration, hosts int) {
+// shiftFault moves a fault's window, and may resize it.
+func shiftFault(d stream, f fault.Spec, calm time.Duration, hosts int) {
 	when, ok := reflect.ValueOf(f).Elem().FieldByName("When").Addr().Interface().(*fault.When)
 	if !ok {
 		return
@@ -160,24 +161,24 @@ func shift(d stream, f fault.Spec, calm time.Duration, hosts int) {
 	length = min(length, calm-2*time.Second)
 	when.Begin = time.Second + time.Duration(d.Int64N(int64(max(1, calm-time.Second-length))))
 	when.End = when.Begin + length
-	if !fits(f, calm, hosts) {
+	if !faultFits(f, calm, hosts) {
 		*when = was
 	}
 }
 
-// fits tells whether windows can be drawn for a fault.
-func fits(f fault.Spec, calm time.Duration, hosts int) bool {
+// faultFits reports whether windows can be generated for a fault.
+func faultFits(f fault.Spec, calm time.Duration, hosts int) bool {
 	_, err := f.Windows(fault.DrawEnv{Hosts: hosts, Calm: calm}, sim.Seed(1).Stream("fits"))
 	return err == nil
 }
 
-// scale halves to doubles what people do.
-func scale(d stream, s *scenarios.Scenario) {
+// scaleWorkload scales one workload by a factor between 0.5 and 2.
+func scaleWorkload(d stream, s *scenarios.Scenario) {
 	workload.Scale(s.Work[d.IntN(len(s.Work))].Spec, func(n int) int { return max(1, n*d.Int("scale", 5, 20)/10) })
 }
 
-// relax says what a mutant of a scenario must keep: less may become durable under faults that it did not know.
-func relax(s *scenarios.Scenario) {
+// relaxDurability lowers the required share of durable writes, since a mutated scenario may have new faults.
+func relaxDurability(s *scenarios.Scenario) {
 	if s.Durable == 0 && len(s.Faults) > 0 {
 		s.Durable = 0.6
 	}

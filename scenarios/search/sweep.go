@@ -16,78 +16,78 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// SweepOptions say what a sweep does. Its draws depend on Swarm, Fresh and Luck alone.
+// SweepOptions configures a sweep. The choice of runs depends only on Swarm, Fresh and Ahead.
 type SweepOptions struct {
 	Swarm
-	Fresh  float64       // share of the runs that are drawn anew; the rest mutate what showed something new
-	Runs   int           // 0 is no bound
-	For    time.Duration // begin no run after so much wall clock; 0 is no bound
-	Jobs   int           // side by side in this process; 0 is one for each core
-	Crew   Crew          // does the runs in other processes; nil is this one
-	Ahead  int           // runs that may be at work before the choice waits for the first of them; 0 is 32. It is a part of what is drawn
-	Out    string        // folder of the history and the finds
-	Resume bool          // there must be something to go on with
+	Fresh  float64       // share of newly generated runs; the rest mutate runs that produced new features
+	Runs   int           // 0 means no limit
+	For    time.Duration // start no run after this much wall time; 0 means no limit
+	Jobs   int           // parallel runs in this process; 0 means one per core
+	Crew   Crew          // executes the runs in other processes; nil means in this one
+	Ahead  int           // limit on runs started but not yet merged; 0 means 32. It affects which runs are chosen
+	Out    string        // directory for the history and the findings
+	Resume bool          // fail unless there are runs to resume from
 	Limits scenarios.Limits
 	Seat   func(sim.HostID, sim.Seat) sim.Seat // see scenarios.Settings
 
-	// Repeat is the share of the runs that Again does once more, in a process of its own; it gives that run's digest.
+	// Repeat is the share of runs that Again repeats in a separate process. Again returns that run's digest.
 	Repeat float64
 	Again  func(ctx context.Context, r Recipe) (digest string, err error)
 
-	Found func(SweepRun)       // told of each run that is not as it should be, in the order of their numbers
-	Tick  func(s SweepSummary) // told after every run
-	Say   func(what string)    // told what is done without
-	Open  func(SweepKey) error // told before the first run what the sweep is
+	Found func(SweepRun)       // called for each finding, in number order
+	Tick  func(s SweepSummary) // called after every run
+	Say   func(what string)    // receives warnings
+	Open  func(SweepKey) error // called with the sweep's key before the first run
 }
 
-// lag is by how many numbers the choice of a run may run ahead of what others showed, unless Ahead says otherwise: so many
-// and no more may be at work while the choice is still the same however many there are.
-const lag = 32
+// defaultAhead is the default of Ahead. Run n is chosen from the results of runs up to n-Ahead, so up to Ahead runs can
+// execute in parallel without affecting the choice.
+const defaultAhead = 32
 
-// bareShare is the share of the runs that are done once more without the sweep's observer, to see what it costs.
+// bareShare is the share of runs that are repeated without the coverage observer, to measure its cost.
 const bareShare = 0.02
 
-// SweepEvents ends a run that never rests, before it takes the machine's memory: three times what the longest scenario needs,
-// and fifteen times the most of drawn runs. It is a count, so that the end is the same on any machine.
+// SweepEvents stops a run that never becomes idle before it exhausts memory. It is three times what the longest
+// scenario needs, and fifteen times the longest generated run. As a count, it stops at the same event on any machine.
 const SweepEvents = 5_000_000
 
-// keptFinds is how many finds of one sort keep their folder; the rest replay by their recipe.
-const keptFinds = 20
+// maxSavedPerKind is how many findings of one kind get a directory. The rest can be replayed from their recipes.
+const maxSavedPerKind = 20
 
-// sweep is one at work.
+// sweep is the state of a running sweep.
 type sweep struct {
 	SweepOptions
 	ctx     context.Context
-	kept    history
+	history history
 	began   time.Time
 	cpu     time.Duration
 	mu      sync.Mutex
-	turn    *sync.Cond
-	recipes []Recipe          // by number: those that are chosen
+	changed *sync.Cond
+	recipes []Recipe          // those chosen so far, by number
 	done    map[int]*SweepRun // not yet merged
-	next    int               // to be begun
+	next    int               // the next run to start
 	merged  int               // numbers below it are merged
 	corpus  *corpus
 	sum     SweepSummary
 	sorts   map[string]int
 	err     error
-	inside  time.Duration // of workers, in runs
-	outside time.Duration // of workers, in all else but repeats
+	inside  time.Duration // worker time spent in runs
+	outside time.Duration // all other worker time, except repeats
 
-	spent   time.Duration  // of a crew's processes
-	digests map[int]string // of the runs that are counted already
+	spent   time.Duration  // CPU time of the pool's processes
+	digests map[int]string // of the runs already counted
 	workers map[string]bool
-	data    map[int]*SweepRun // by scenario, the first of a crew's
+	data    map[int]*SweepRun // the pool's first run of each scenario
 }
 
-// Sweep runs until its bounds, and says what came of it. What an earlier sweep of the same key left in Out counts as done.
-// An error is a mistake in the options or the set-up.
+// Sweep runs until it reaches a limit and returns a summary. Runs that an earlier sweep with the same key left in Out
+// count as done. An error means that the options or the setup are wrong.
 func Sweep(ctx context.Context, o SweepOptions) (SweepSummary, error) {
 	if o.Jobs <= 0 {
 		o.Jobs = runtime.GOMAXPROCS(0)
 	}
 	if o.Ahead <= 0 {
-		o.Ahead = lag
+		o.Ahead = defaultAhead
 	}
 	o.Jobs = min(o.Jobs, o.Ahead)
 	if o.Limits.MaxEvents == 0 {
@@ -95,7 +95,7 @@ func Sweep(ctx context.Context, o SweepOptions) (SweepSummary, error) {
 	}
 	w := &sweep{SweepOptions: o, ctx: ctx, began: time.Now(), cpu: scenarios.CPUTime(), done: map[int]*SweepRun{}, corpus: newCorpus(), sorts: map[string]int{},
 		digests: map[int]string{}, workers: map[string]bool{}, data: map[int]*SweepRun{}}
-	w.turn = sync.NewCond(&w.mu)
+	w.changed = sync.NewCond(&w.mu)
 	w.sum = SweepSummary{Key: w.key(), Tally: map[results.Outcome]int{}, Sorts: map[string]int{}, First: map[string]SweepRun{}, Jobs: o.Jobs}
 	for range o.Ahead {
 		w.recipes = append(w.recipes, Recipe{len(w.recipes)})
@@ -104,14 +104,14 @@ func Sweep(ctx context.Context, o SweepOptions) (SweepSummary, error) {
 	if err != nil {
 		return w.sum, err
 	}
-	w.kept = h
+	w.history = h
 	defer h.close()
 	old, err := h.begin(w.sum.Key)
 	if err != nil {
 		return w.sum, err
 	}
 	if o.Resume && len(old) == 0 {
-		return w.sum, fmt.Errorf("--resume: %s holds no run of this sweep: seed, scenarios, settings and the build decide which it is", o.Out)
+		return w.sum, fmt.Errorf("--resume: %s has no run of this sweep: the seed, scenarios, settings and build must all match", o.Out)
 	}
 	if o.Open != nil {
 		if err := o.Open(w.sum.Key); err != nil {
@@ -124,11 +124,11 @@ func Sweep(ctx context.Context, o SweepOptions) (SweepSummary, error) {
 	stop := context.AfterFunc(ctx, func() {
 		w.mu.Lock()
 		defer w.mu.Unlock()
-		w.turn.Broadcast()
+		w.changed.Broadcast()
 	})
 	defer stop()
 	if o.Crew != nil {
-		w.err = w.lead()
+		w.err = w.coordinate()
 	} else {
 		var wait sync.WaitGroup
 		for range o.Jobs {
@@ -140,7 +140,7 @@ func Sweep(ctx context.Context, o SweepOptions) (SweepSummary, error) {
 	return w.sum, w.err
 }
 
-// resume takes in what the history holds.
+// resume merges the runs from the history.
 func (w *sweep) resume(old []SweepRun) error {
 	for i := range old {
 		w.done[old[i].Number] = &old[i]
@@ -152,20 +152,20 @@ func (w *sweep) resume(old []SweepRun) error {
 	return w.merge(false)
 }
 
-// work does runs until there are none left to begin. It keeps to one thread, whose time tells what is what.
+// work executes runs until none is left to start. It locks its thread, so that thread CPU time measures its runs.
 func (w *sweep) work() {
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
 	for {
 		w.mu.Lock()
-		for w.next >= len(w.recipes) && w.on() {
-			w.turn.Wait() // for runs that are far behind
+		for w.next >= len(w.recipes) && w.mayStartRun() {
+			w.changed.Wait() // for earlier runs to finish
 		}
 		for w.done[w.next] != nil {
 			w.next++
 		}
-		if !w.on() || w.next >= len(w.recipes) {
-			more := w.on()
+		if !w.mayStartRun() || w.next >= len(w.recipes) {
+			more := w.mayStartRun()
 			w.mu.Unlock()
 			if more {
 				continue
@@ -180,7 +180,7 @@ func (w *sweep) work() {
 		began := threadTime()
 		run, inside, away, err := w.RunOne(w.ctx, n, r)
 		if err == nil && run != nil {
-			err = w.keep(run)
+			err = w.store(run)
 		}
 		w.mu.Lock()
 		w.inside += inside
@@ -196,23 +196,23 @@ func (w *sweep) work() {
 				w.err = err
 			}
 		}
-		w.turn.Broadcast()
+		w.changed.Broadcast()
 		w.mu.Unlock()
 		if run == nil {
-			return // interrupted: it is to be done again
+			return // interrupted: a resumed sweep repeats the run
 		}
 	}
 }
 
-// on tells whether another run may begin.
-func (w *sweep) on() bool {
+// mayStartRun reports whether another run may start.
+func (w *sweep) mayStartRun() bool {
 	return w.err == nil && w.ctx.Err() == nil && (w.Runs == 0 || w.next < w.Runs) && (w.For == 0 || time.Since(w.began) < w.For)
 }
 
-// keep writes a run to the history, a find to a folder first.
-func (w *sweep) keep(r *SweepRun) error {
+// store writes a run to the history. A finding is first saved to a directory.
+func (w *sweep) store(r *SweepRun) error {
 	w.mu.Lock()
-	keep := r.Sort != "" && r.Plan != nil && w.sorts[r.Sort] < keptFinds
+	keep := r.Sort != "" && r.Plan != nil && w.sorts[r.Sort] < maxSavedPerKind
 	if r.Sort != "" {
 		w.sorts[r.Sort]++
 	}
@@ -224,15 +224,15 @@ func (w *sweep) keep(r *SweepRun) error {
 		}
 	}
 	r.Record, r.Plan = nil, nil
-	return w.kept.add(r)
+	return w.history.add(r)
 }
 
-// merge takes in runs in the order of their numbers, and chooses the runs that may begin then. The lock is held.
-func (w *sweep) merge(news bool) error {
+// merge adds finished runs in number order and chooses one new recipe for each. The caller holds the lock.
+func (w *sweep) merge(notify bool) error {
 	for w.done[w.merged] != nil {
 		r := w.done[w.merged]
 		if r.Recipe.String() != w.recipes[w.merged].String() {
-			return fmt.Errorf("run %d of the history is %s and this build draws %s: give another --out", r.Number, r.Recipe, w.recipes[w.merged])
+			return fmt.Errorf("run %d of the history is %s but this build generates %s: use another --out", r.Number, r.Recipe, w.recipes[w.merged])
 		}
 		delete(w.done, w.merged)
 		w.merged++
@@ -240,10 +240,10 @@ func (w *sweep) merge(news bool) error {
 		r.Fresh = w.corpus.feed(r.Recipe, r.Features)
 		w.recipes = append(w.recipes, w.choose(len(w.recipes)))
 		w.sum.add(r)
-		if r.Sort != "" && w.Found != nil && news {
+		if r.Sort != "" && w.Found != nil && notify {
 			w.Found(*r)
 		}
-		if w.Tick != nil && news {
+		if w.Tick != nil && notify {
 			w.measure()
 			w.Tick(w.sum)
 		}
@@ -251,7 +251,7 @@ func (w *sweep) merge(news bool) error {
 	return nil
 }
 
-// choose says what a number is: a new draw, or a mutation of something that was new.
+// choose returns the recipe of run n: newly generated, or a mutation of a corpus entry.
 func (w *sweep) choose(n int) Recipe {
 	r := sim.Seed(w.Seed).Stream(fmt.Sprintf("sweep/choice/%d", n))
 	if r.Float64() < w.Fresh || len(w.corpus.entries) == 0 {
@@ -262,7 +262,7 @@ func (w *sweep) choose(n int) Recipe {
 
 func (w *sweep) mutant(r *rand.Rand, n int) Recipe { return append(slices.Clone(w.corpus.pick(r)), n) }
 
-// key says what the sweep draws from: another key is another sweep.
+// key returns the sweep's identity: everything that determines its runs.
 func (w *sweep) key() SweepKey {
 	k := SweepKey{Seed: w.Seed, Build: BuildHash(), Commit: Commit(), Nodes: w.Nodes, Fresh: w.Fresh}
 	for _, base := range w.Bases {
@@ -271,7 +271,7 @@ func (w *sweep) key() SweepKey {
 			k.Names = append(k.Names, fmt.Sprintf("%s/%08x", s.Name, sign(string(text))))
 		}
 	}
-	if w.Ahead != lag {
+	if w.Ahead != defaultAhead {
 		k.Names = append(k.Names, fmt.Sprintf("ahead=%d", w.Ahead))
 	}
 	for _, name := range sorted(w.Set) {
@@ -283,23 +283,23 @@ func (w *sweep) key() SweepKey {
 	return k
 }
 
-// finish judges the sweep as a whole.
+// finish completes and stores the summary.
 func (w *sweep) finish() {
 	w.measure()
 	w.sum.Interrupted = w.ctx.Err() != nil
 	for _, m := range sometimes() {
 		w.sum.Moments = append(w.sum.Moments, Moment{m.name, w.corpus.known[sign(momentPrefix+m.name)]})
 	}
-	if err := w.kept.end(w.sum); err != nil && w.err == nil {
+	if err := w.history.end(w.sum); err != nil && w.err == nil {
 		w.err = err
 	}
 }
 
-// measure takes the time of this session.
+// measure updates the summary's timings for this session and its coverage counts.
 func (w *sweep) measure() {
 	w.sum.Wall, w.sum.CPU = time.Since(w.began), scenarios.CPUTime()-w.cpu
 	w.sum.Inside, w.sum.Outside = w.inside, w.outside
-	if w.Crew != nil { // then all that this process does is beside the runs
+	if w.Crew != nil { // everything that this process does is then overhead
 		w.sum.Outside += w.sum.CPU
 		w.sum.CPU += w.spent
 		w.sum.Jobs = len(w.workers)
@@ -307,12 +307,12 @@ func (w *sweep) measure() {
 	w.sum.Features, w.sum.Corpus = len(w.corpus.known), len(w.corpus.entries)
 }
 
-// drawn tells whether the sweep is over all situations, so that it must show all moments.
+// drawn reports whether the sweep is of random scenarios, and so must reach every coverage goal.
 func (k SweepKey) drawn() bool {
 	return slices.Contains(k.Names, "drawn") && !slices.ContainsFunc(k.Names, func(n string) bool { return strings.Contains(n, "/") })
 }
 
-// Commit names the source of this build.
+// Commit returns the commit of this build, with "-dirty" if it had uncommitted changes.
 func Commit() string {
 	b := scenarios.Build()
 	if b.Dirty {

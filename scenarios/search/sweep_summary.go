@@ -15,12 +15,12 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// SweepKey says what a sweep draws from. Sweeps of one key are one, whenever they were run.
+// SweepKey identifies a sweep. Sessions with the same key belong to the same sweep.
 type SweepKey struct {
 	Seed   uint64
-	Build  string // hash of the binary: a commit alone does not tell what was uncommitted
+	Build  string // hash of the binary, since a commit does not identify uncommitted changes
 	Commit string
-	Names  []string // scenarios with the hash of what they say, or "drawn"; settings
+	Names  []string // scenarios with their content hashes, or "drawn"; then settings
 	Nodes  int
 	Fresh  float64
 }
@@ -29,7 +29,7 @@ func (k SweepKey) String() string {
 	return fmt.Sprintf("%d %s %s nodes=%d fresh=%g", k.Seed, k.Build, strings.Join(k.Names, " "), k.Nodes, k.Fresh)
 }
 
-// BuildHash names the binary that runs.
+// BuildHash returns a hash of the running binary.
 var BuildHash = sync.OnceValue(func() string {
 	self, err := os.Executable()
 	if err != nil {
@@ -47,33 +47,33 @@ var BuildHash = sync.OnceValue(func() string {
 	return hex.EncodeToString(h.Sum(nil)[:8])
 })
 
-// Moment is something declared that must be seen sometimes, and in how many runs it was.
+// Moment is a coverage goal and the number of runs that reached it.
 type Moment struct {
 	Name string
 	Seen int
 }
 
-// SweepSummary is what a sweep came to. Times are those of this session, all else is of the whole sweep.
+// SweepSummary is the result of a sweep. Times cover this session; everything else covers the whole sweep.
 type SweepSummary struct {
 	Key         SweepKey
 	Runs        int
-	Resumed     int // of Runs, from the history
+	Resumed     int // how many of Runs came from the history
 	Tally       map[results.Outcome]int
-	Sorts       map[string]int      // of finds
-	First       map[string]SweepRun // of each sort
+	Sorts       map[string]int      // findings per kind
+	First       map[string]SweepRun // first finding of each kind
 	Repeated    int
-	Features    int // that were ever seen
-	Corpus      int // recipes that showed something new
+	Features    int // distinct features seen
+	Corpus      int // recipes that produced new features
 	Mutants     int // runs that were mutated
 	Moments     []Moment
 	Jobs        int
 	Wall, CPU   time.Duration
-	Inside      time.Duration // of all workers' threads, in runs
-	Outside     time.Duration // of all workers' threads: drawing, features, history; not what was run again
+	Inside      time.Duration // worker thread time in runs
+	Outside     time.Duration // worker thread time for generation, features and history; excludes repeats
 	Events      uint64
 	Interrupted bool
 
-	ratios []float64 // time with the observer over time without
+	ratios []float64 // run time with the observer divided by time without
 }
 
 func (s *SweepSummary) add(r *SweepRun) {
@@ -92,7 +92,7 @@ func (s *SweepSummary) add(r *SweepRun) {
 	}
 }
 
-// count takes in a run that is not as it should be.
+// count records a run if it is a finding.
 func (s *SweepSummary) count(r *SweepRun) {
 	if r.Sort == "" {
 		return
@@ -102,7 +102,7 @@ func (s *SweepSummary) count(r *SweepRun) {
 	}
 }
 
-// Finds is how many runs are not as they should be.
+// Finds returns the number of findings.
 func (s *SweepSummary) Finds() (n int) {
 	for _, k := range slices.Sorted(maps.Keys(s.Sorts)) {
 		n += s.Sorts[k]
@@ -110,7 +110,7 @@ func (s *SweepSummary) Finds() (n int) {
 	return n
 }
 
-// PerCPUHour is how many runs of this session an hour of one core makes.
+// PerCPUHour returns this session's runs per CPU-hour.
 func (s *SweepSummary) PerCPUHour() float64 {
 	if s.CPU <= 0 {
 		return 0
@@ -118,8 +118,8 @@ func (s *SweepSummary) PerCPUHour() float64 {
 	return float64(s.Runs-s.Resumed) / s.CPU.Hours()
 }
 
-// Overhead is what the sweep takes beyond bare runs, as shares of them: what is done outside of runs, and what its observer
-// takes in them, the median of so many pairs.
+// Overhead returns the sweep's costs relative to plain runs: the work outside runs, and the coverage observer's median
+// cost over the given number of paired runs.
 func (s *SweepSummary) Overhead() (outside, observer float64, pairs int) {
 	if s.Inside > 0 {
 		outside = s.Outside.Seconds() / s.Inside.Seconds()
@@ -131,7 +131,7 @@ func (s *SweepSummary) Overhead() (outside, observer float64, pairs int) {
 	return outside, observer, len(s.ratios)
 }
 
-// Missing are the moments that the sweep never showed although it must have; judged tells whether it did enough to say so.
+// Missing returns the coverage goals that were never reached. judged reports whether the sweep had to reach them all.
 func (s *SweepSummary) Missing() (names []string, judged bool) {
 	for _, m := range s.Moments {
 		if m.Seen == 0 {
@@ -141,7 +141,7 @@ func (s *SweepSummary) Missing() (names []string, judged bool) {
 	return names, s.Key.drawn() && s.Runs >= EnoughRuns
 }
 
-// Outcome is the worst of all: a find decides as it is, a moment that was never seen makes a sweep vacuous.
+// Outcome returns the worst outcome of any finding. A missed coverage goal makes the sweep vacuous.
 func (s *SweepSummary) Outcome() results.Outcome {
 	worst := results.Pass
 	for _, sort := range slices.Sorted(maps.Keys(s.Sorts)) {
@@ -155,7 +155,7 @@ func (s *SweepSummary) Outcome() results.Outcome {
 	return worst
 }
 
-// TallyText writes outcomes for people, the best first.
+// TallyText formats the outcome counts, best first.
 func (s *SweepSummary) TallyText() string { return tallyText(s.Tally) }
 
 func tallyText(tally map[results.Outcome]int) string {

@@ -86,7 +86,7 @@ func TestSweepFinds(t *testing.T) {
 
 // TestSweepIsOne: what is run does not depend on how many run side by side, nor on a sweep having been cut in two.
 func TestSweepIsOne(t *testing.T) {
-	const runs = lag + 8 // so that some are mutants
+	const runs = defaultAhead + 8 // so that some are mutants
 	whole, cut := small(t.TempDir(), runs), small(t.TempDir(), 11)
 	whole.Jobs = 3
 	a, err := Sweep(t.Context(), whole)
@@ -225,7 +225,7 @@ func TestRecipes(t *testing.T) {
 			t.Errorf("%s is made in two ways", r)
 		}
 		for _, f := range a.Faults {
-			if !fits(f.Spec, a.Duration, set.Nodes) {
+			if !faultFits(f.Spec, a.Duration, set.Nodes) {
 				t.Errorf("%s: %s does not fit\n%s", r, f.Kind(), x)
 			}
 		}

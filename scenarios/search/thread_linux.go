@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// threadTime is what the calling thread has computed: what else the machine does meanwhile is not in it, nor are other runs.
+// threadTime returns the calling thread's CPU time, which excludes other runs and other processes.
 func threadTime() time.Duration {
 	var u syscall.Rusage
 	if syscall.Getrusage(syscall.RUSAGE_THREAD, &u) != nil {

@@ -4,5 +4,5 @@ package search
 
 import "time"
 
-// threadTime is the wall clock where the system does not tell what a thread has computed.
+// threadTime returns the wall clock, because this system does not report a thread's CPU time.
 func threadTime() time.Duration { return time.Duration(time.Now().UnixNano()) }

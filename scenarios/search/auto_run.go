@@ -10,9 +10,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// judging are the scenarios that judge an edit that the unit tests let pass, cheap and general ones first: what this folder's
-// planted bugs were seen by, at a few nodes, about 0.7 CPU-seconds each.
-func judging() []Mutant {
+// detectionScenarios lists the scenarios for edits that survive the unit tests, cheap and general ones first. They are
+// scenarios that killed the predefined mutants, scaled down to about 0.7 CPU-seconds each.
+func detectionScenarios() []Mutant {
 	former := map[string]string{"kernel": "2"}
 	return []Mutant{
 		{Scenario: "calm-day", Nodes: 20}, {Scenario: "revoked"}, {Scenario: "crowd"}, {Scenario: "devices"},
@@ -32,10 +32,10 @@ func judging() []Mutant {
 	}
 }
 
-// lines are all runs, seed by seed: Seeds is the seed here.
-func (a *auto) lines() (list []Mutant) {
+// allRuns returns every run, ordered by seed. In the result, Seeds holds the run's seed.
+func (a *autoRunner) allRuns() (list []Mutant) {
 	for seed := 1; seed <= a.Seeds; seed++ {
-		for _, m := range a.judges {
+		for _, m := range a.scenarioList {
 			m.Seeds = seed
 			list = append(list, m)
 		}
@@ -43,28 +43,28 @@ func (a *auto) lines() (list []Mutant) {
 	return list
 }
 
-// judge judges one edit by the unit tests, then by the scenarios. An error means that there is no judging.
-func (a *auto) judge(f *AutoFate) error {
+// testEdit runs the unit tests and then the scenarios on one edit. An error means that it could not be tested.
+func (a *autoRunner) testEdit(f *AutoFate) error {
 	f.Status, f.Why = Undone, "interrupted"
-	s := a.sets[f.Package]
+	s := a.compiled[f.Package]
 	k := s.switches[f.Site]
 	if k == 0 {
-		return a.alone(f, s)
+		return a.testSeparately(f, s)
 	}
-	w := *a.workshop
+	w := *a.mutantBuilder
 	w.env = []string{fmt.Sprintf("%s=%d", switchOn, k)}
-	if s.test != "" && a.tested(f, &w, s, s.test) || a.ctx.Err() != nil {
+	if s.test != "" && a.killedByUnitTests(f, &w, s, s.test) || a.ctx.Err() != nil {
 		return nil
 	}
-	if err := s.recorded(); err != nil {
+	if err := s.recordOnce(); err != nil {
 		return err
 	}
-	a.scenes(f, &w, s.command, s.reached[k])
+	a.runScenarios(f, &w, s.command, s.reached[k])
 	return nil
 }
 
-// alone judges an edit that must be compiled by itself.
-func (a *auto) alone(f *AutoFate, s *set) error {
+// testSeparately tests an edit that cannot go behind a switch and needs its own build.
+func (a *autoRunner) testSeparately(f *AutoFate, s *compiledPackage) error {
 	text, err := os.ReadFile(filepath.Join(a.root, filepath.FromSlash(f.File)))
 	if err != nil {
 		return err
@@ -80,11 +80,11 @@ func (a *auto) alone(f *AutoFate, s *set) error {
 			f.Status, f.Why = Broken, why
 			return nil
 		}
-		if a.tested(f, a.workshop, s, binary) || a.ctx.Err() != nil {
+		if a.killedByUnitTests(f, a.mutantBuilder, s, binary) || a.ctx.Err() != nil {
 			return nil
 		}
 	}
-	if _, err := a.measured(); err != nil {
+	if _, err := a.baselineDigests(); err != nil {
 		return err
 	}
 	why, err := a.build(binary, "auto", files, Lean)
@@ -94,12 +94,12 @@ func (a *auto) alone(f *AutoFate, s *set) error {
 		f.Status, f.Why = Broken, why
 		return nil
 	}
-	a.scenes(f, a.workshop, binary, a.lines())
+	a.runScenarios(f, a.mutantBuilder, binary, a.allRuns())
 	return nil
 }
 
-// tested runs the unit tests. It tells whether they notice.
-func (a *auto) tested(f *AutoFate, w *workshop, s *set, binary string) bool {
+// killedByUnitTests runs the unit tests and reports whether they detect the edit.
+func (a *autoRunner) killedByUnitTests(f *AutoFate, w *mutantBuilder, s *compiledPackage, binary string) bool {
 	bound := *w
 	bound.cpu = 20*time.Second + 5*s.cpu
 	r := bound.test(f.Package, binary)
@@ -109,24 +109,24 @@ func (a *auto) tested(f *AutoFate, w *workshop, s *set, binary string) bool {
 		return false
 	case r.hung:
 		f.Status, f.By = Hung, []string{UnitTests}
-		f.Why = fmt.Sprintf("the tests take over %s of CPU, without it %s", bound.cpu.Round(time.Second), s.cpu.Round(time.Millisecond))
+		f.Why = fmt.Sprintf("the tests exceed %s of CPU; unmutated they take %s", bound.cpu.Round(time.Second), s.cpu.Round(time.Millisecond))
 	case r.err != nil:
-		f.Status, f.By, f.Why = Killed, []string{UnitTests}, firstFailure(r.said)
+		f.Status, f.By, f.Why = Killed, []string{UnitTests}, firstFailure(r.output)
 	default:
 		return false
 	}
 	return true
 }
 
-// scenes runs the scenarios until a checker fails.
-func (a *auto) scenes(f *AutoFate, w *workshop, binary string, lines []Mutant) {
+// runScenarios runs the scenarios until a checker fails.
+func (a *autoRunner) runScenarios(f *AutoFate, w *mutantBuilder, binary string, lines []Mutant) {
 	for _, m := range lines {
 		r := w.run(binary, m.line(m.Seeds))
 		f.CPU += r.cpu.Seconds()
 		if a.ctx.Err() != nil {
 			return
 		}
-		by, reasons := failures(r.record, r.said)
+		by, reasons := failures(r.record, r.output)
 		hung := r.hung || r.record != nil && r.record.Outcome == results.Unknown
 		if len(by) == 0 && !hung && r.record != nil {
 			continue
@@ -136,30 +136,30 @@ func (a *auto) scenes(f *AutoFate, w *workshop, binary string, lines []Mutant) {
 		case len(by) > 0:
 			f.Status, f.Why = Killed, reasons[by[0]]
 		case hung:
-			f.Status, f.Why = Hung, fmt.Sprintf("the run takes over %d events or %s of CPU", w.events, w.cpu)
+			f.Status, f.Why = Hung, fmt.Sprintf("the run exceeds %d events or %s of CPU", w.events, w.cpu)
 		default:
-			f.Status, f.By, f.Why = Killed, []string{"command"}, clip(r.said, 500)
+			f.Status, f.By, f.Why = Killed, []string{"command"}, clip(r.output, 500)
 		}
 		return
 	}
-	f.Status, f.Why = Survived, fmt.Sprintf("%d runs pass; in %d of them it may change something", len(a.lines()), len(lines))
+	f.Status, f.Why = Survived, fmt.Sprintf("%d runs pass; the edit could affect %d of them", len(a.allRuns()), len(lines))
 	if !a.SkipTests {
 		f.Why = "the unit tests and " + f.Why
 	}
 }
 
 // test runs a package's test binary.
-func (w *workshop) test(dir, binary string) ran {
+func (w *mutantBuilder) test(dir, binary string) processResult {
 	return w.process(filepath.Join(w.root, filepath.FromSlash(dir)), binary, "-test.failfast", "-test.timeout=50m")
 }
 
-// firstFailure finds in what tests printed the first that failed, or the panic.
-func firstFailure(said string) string {
-	if m := regexp.MustCompile(`(?m)^\s*--- FAIL: (\S+)`).FindStringSubmatch(said); m != nil {
+// firstFailure extracts the first failed test, or the panic, from test output.
+func firstFailure(output string) string {
+	if m := regexp.MustCompile(`(?m)^\s*--- FAIL: (\S+)`).FindStringSubmatch(output); m != nil {
 		return m[1]
 	}
-	if m := regexp.MustCompile(`(?m)^(panic|fatal error|runtime): .*`).FindString(said); m != "" {
+	if m := regexp.MustCompile(`(?m)^(panic|fatal error|runtime): .*`).FindString(output); m != "" {
 		return m
 	}
-	return clip(said, 200)
+	return clip(output, 200)
 }

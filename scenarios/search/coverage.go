@@ -14,34 +14,34 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// behaviour is what a run did, as features: which moments hosts had, which came right after which at one host, and which
-// while a fault was open, each with a coarse count. It observes beside the checkers.
+// behaviour is an observer that turns a run into coverage features, each with a coarse count: which moments (named
+// events, such as notes and crashes) occurred, which followed which on one host, and which occurred during a fault.
 type behaviour struct {
-	names  []string       // of moments
-	places map[string]int // in names
-	kinds  [step.NoteKinds]int
-	hosts  []hostState
-	pairs  [maxMoments][maxMoments]uint32
-	during [maxFamilies][maxMoments]uint32
-	open   [maxFamilies]int
-	mask   uint32
-	faults []string
+	names   []string       // of moments
+	indexes map[string]int // into names
+	kinds   [step.NoteKinds]int
+	hosts   []hostState
+	pairs   [maxMoments][maxMoments]uint32
+	during  [maxFaultKinds][maxMoments]uint32
+	open    [maxFaultKinds]int
+	mask    uint32
+	faults  []string
 }
 
-// hostState is what a host is in the middle of.
+// hostState is the observer's state for one host.
 type hostState struct {
-	last            uint8 // moment; 0 is none
-	unsaved, undone int32 // own operations that are not yet strictly committed, not yet durable
-	back            bool  // it came back and has not caught up since
+	last                uint8 // the previous moment; initially 0, a boot
+	unsaved, notDurable int32 // own operations not yet strictly committed; not yet durable
+	catchingUp          bool  // crashed, and has not synced since
 }
 
 const (
-	maxMoments  = 96 // names of moments; those beyond are one
-	maxFamilies = 24 // kinds of faults
+	maxMoments    = 96 // distinct moments; any further ones share the last index
+	maxFaultKinds = 24 // further kinds are not tracked
 )
 
 func newBehaviour(faults []string) *behaviour {
-	b := &behaviour{names: []string{"boot"}, places: map[string]int{}, faults: faults}
+	b := &behaviour{names: []string{"boot"}, indexes: map[string]int{}, faults: faults}
 	for k := 1; k < step.NoteKinds; k++ {
 		b.kinds[k] = len(b.names)
 		b.names = append(b.names, step.NoteKind(k).String())
@@ -49,14 +49,14 @@ func newBehaviour(faults []string) *behaviour {
 	return b
 }
 
-// moment gives the place of a name that notes and crashes bring with them.
+// moment returns the index of a named moment, adding the name if it is new.
 func (b *behaviour) moment(name string) int {
-	i, ok := b.places[name]
+	i, ok := b.indexes[name]
 	if !ok {
 		if i = len(b.names); i == maxMoments {
 			return i - 1
 		}
-		b.places[name] = i
+		b.indexes[name] = i
 		b.names = append(b.names, name)
 	}
 	return i
@@ -84,7 +84,7 @@ func (b *behaviour) Observe(e *sim.Event) {
 		b.count(h, b.note(h, e.Effect.(*step.Note)))
 	case sim.OnBoot:
 		b.count(h, 0)
-		if h.back && len(e.Input.(*step.Boot).Disk) == 0 {
+		if h.catchingUp && len(e.Input.(*step.Boot).Disk) == 0 {
 			b.count(h, b.moment("boot with an empty disk"))
 		}
 	case sim.OnCrash:
@@ -92,16 +92,16 @@ func (b *behaviour) Observe(e *sim.Event) {
 		if h.unsaved > 0 {
 			b.count(h, b.moment("crash between signing and saving"))
 		}
-		if h.undone > 0 {
+		if h.notDurable > 0 {
 			b.count(h, b.moment("crash before what is saved is durable"))
 		}
-		h.unsaved, h.undone, h.back = 0, 0, true
+		h.unsaved, h.notDurable, h.catchingUp = 0, 0, true
 	case sim.OnUnissued:
 		b.count(h, b.moment("request to a host that is down"))
 	}
 }
 
-// note gives the place of what a process believes.
+// note updates the host's state and returns the note's moment.
 func (b *behaviour) note(h *hostState, n *step.Note) int {
 	switch n.Kind {
 	case step.NoteRefused, step.NoteLie:
@@ -113,23 +113,23 @@ func (b *behaviour) note(h *hostState, n *step.Note) int {
 		h.unsaved++
 	case step.NoteSaved:
 		h.unsaved--
-		h.undone++
+		h.notDurable++
 	case step.NoteDurable:
-		h.undone--
+		h.notDurable--
 	case step.NoteRecovered:
 		if n.Text != "" {
 			return b.moment("recovered, damaged")
 		}
 	case step.NoteSynced:
-		if h.back && n.N > 0 {
-			h.back = false
+		if h.catchingUp && n.N > 0 {
+			h.catchingUp = false
 			return b.moment("synced after a boot")
 		}
 	}
 	return b.kinds[n.Kind]
 }
 
-// count takes a moment as the next one of a host.
+// count records a host's next moment.
 func (b *behaviour) count(h *hostState, at int) {
 	b.pairs[h.last][at]++
 	h.last = uint8(at)
@@ -141,7 +141,7 @@ func (b *behaviour) count(h *hostState, at int) {
 func (b *behaviour) fault(what string) {
 	kind, edge, _ := strings.Cut(what, " ")
 	i := slices.Index(b.faults, kind)
-	if i < 0 || i >= maxFamilies {
+	if i < 0 || i >= maxFaultKinds {
 		return
 	}
 	if edge == "begins" {
@@ -155,7 +155,7 @@ func (b *behaviour) fault(what string) {
 	}
 }
 
-// features prints what was seen, sorted. Counts are in powers of 4.
+// features returns the run's features, sorted. Counts are rounded down to powers of 4.
 func (b *behaviour) features(o *scenarios.Outcome) []string {
 	var out []string
 	add := func(what string, n uint64) {
@@ -177,7 +177,7 @@ func (b *behaviour) features(o *scenarios.Outcome) []string {
 	}
 	for f, kind := range b.faults {
 		for i, name := range b.names {
-			if f < maxFamilies {
+			if f < maxFaultKinds {
 				add(name+" in "+kind, uint64(b.during[f][i]))
 			}
 		}
@@ -194,8 +194,8 @@ func (b *behaviour) features(o *scenarios.Outcome) []string {
 	return slices.Compact(out)
 }
 
-// happened is how often a moment happened, by its name or by the beginning of one that ends with a colon.
-func (b *behaviour) happened(name string) (n int) {
+// occurrences counts a moment. A name that ends in a colon matches as a prefix.
+func (b *behaviour) occurrences(name string) (n int) {
 	for i, x := range b.names {
 		for j := range b.names {
 			if match(x, name) {
@@ -206,9 +206,9 @@ func (b *behaviour) happened(name string) (n int) {
 	return n
 }
 
-// within is how often a moment happened while a kind of fault was open.
-func (b *behaviour) within(name, kind string) (n int) {
-	if f := slices.Index(b.faults, kind); f >= 0 && f < maxFamilies {
+// occurrencesDuring counts a moment while a fault of the given kind was active.
+func (b *behaviour) occurrencesDuring(name, kind string) (n int) {
+	if f := slices.Index(b.faults, kind); f >= 0 && f < maxFaultKinds {
 		for i, x := range b.names {
 			if match(x, name) {
 				n += int(b.during[f][i])
@@ -222,44 +222,45 @@ func match(x, name string) bool {
 	return x == name || strings.HasSuffix(name, ":") && strings.HasPrefix(x, name)
 }
 
-// corpus keeps the recipes that showed something new. It is fed in the order of their numbers, so that it is the same
-// however many ran side by side.
+// corpus keeps the recipes that produced new features. Runs are added in number order, so it does not depend on
+// parallelism.
 type corpus struct {
-	known   map[uint32]int // runs that showed a feature
-	entries []*seedling
+	known   map[uint32]int // number of runs with each feature
+	entries []*corpusEntry
 }
 
-// seedling is a recipe worth mutating.
-type seedling struct {
-	recipe Recipe
-	news   []uint32 // features that it was the first to show
-	chosen int
+// corpusEntry is a recipe worth mutating.
+type corpusEntry struct {
+	recipe      Recipe
+	newFeatures []uint32 // features that it produced first
+	chosen      int
 }
 
 func newCorpus() *corpus { return &corpus{known: map[uint32]int{}} }
 
-// feed takes in a run and gives how many features of it were new.
+// feed adds a run and returns how many of its features were new.
 func (c *corpus) feed(r Recipe, features []uint32) int {
-	var news []uint32
+	var newFeatures []uint32
 	for _, f := range features {
 		if c.known[f] == 0 {
-			news = append(news, f)
+			newFeatures = append(newFeatures, f)
 		}
 		c.known[f]++
 	}
-	if len(news) > 0 && len(r) <= maxRecipe {
-		c.entries = append(c.entries, &seedling{recipe: r, news: news})
+	if len(newFeatures) > 0 && len(r) <= maxRecipe {
+		c.entries = append(c.entries, &corpusEntry{recipe: r, newFeatures: newFeatures})
 	}
-	return len(news)
+	return len(newFeatures)
 }
 
-// pick chooses one to mutate. Its energy is the rarity of what it was the first to show, after Entropic (Böhme et al. 2020),
-// over how often it was chosen already. Each feature is of one entry, so that the time does not grow with the runs.
+// pick chooses a recipe to mutate. An entry's energy is the rarity of its new features, following Entropic (Böhme et
+// al. 2020), discounted by how often it was chosen. Each feature belongs to one entry, so the cost does not grow with
+// the number of runs.
 func (c *corpus) pick(r *rand.Rand) Recipe {
 	total := 0.0
 	energy := make([]float64, len(c.entries))
 	for i, e := range c.entries {
-		for _, f := range e.news {
+		for _, f := range e.newFeatures {
 			energy[i] += 1 / float64(c.known[f])
 		}
 		energy[i] /= float64(1 + e.chosen)
@@ -275,7 +276,7 @@ func (c *corpus) pick(r *rand.Rand) Recipe {
 	return nil
 }
 
-// signs shortens features to what is counted and kept.
+// signs hashes features to the form that is counted and stored.
 func signs(features []string) []uint32 {
 	out := make([]uint32, len(features))
 	for i, f := range features {

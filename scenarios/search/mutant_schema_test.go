@@ -13,7 +13,7 @@ import (
 // TestSchemaIsItsEdits: with each switch on, a program says what it says with that edit alone. What it records with none on
 // are at least those edits with which it says something else.
 func TestSchemaIsItsEdits(t *testing.T) {
-	w, err := newWorkshop(t.Context())
+	w, err := newMutantBuilder(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -23,7 +23,7 @@ func TestSchemaIsItsEdits(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	sites := p.draw(1, len(p.places))
+	sites := p.sample(1, len(p.sites))
 	x, err := p.schema(w.root, sites)
 	if err != nil {
 		t.Fatal(err)
@@ -40,8 +40,8 @@ func TestSchemaIsItsEdits(t *testing.T) {
 	}
 	together, plain := compile("together", x.files), w.process(w.temp, compile("plain", nil))
 	tape := filepath.Join(w.temp, "tape")
-	said := func(r ran) string {
-		what, _, _ := strings.Cut(r.said, "\ngoroutine") // of a panic
+	said := func(r processResult) string {
+		what, _, _ := strings.Cut(r.output, "\ngoroutine") // of a panic
 		return fmt.Sprint(what, r.err)
 	}
 	says := func(variable, value string) string {

@@ -8,51 +8,51 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// Crew carries out the runs of a sweep in other processes. One goroutine calls it. It may do a run more often than it was
-// given, also for another session of the sweep: the sweep counts it once.
+// Crew is a worker pool that executes a sweep's runs in other processes. It is called from one goroutine. Execution is
+// at least once, even across sessions of the sweep; the sweep counts each run once.
 type Crew interface {
-	// Begin makes ready for a sweep, and tells how many runs of an earlier session wait to be taken.
+	// Begin prepares for a sweep and returns the number of results left over from an earlier session.
 	Begin(ctx context.Context, k SweepKey, o *SweepOptions) (waiting int, err error)
-	// Give asks for a run.
+	// Give submits a run.
 	Give(ctx context.Context, n int, r Recipe) error
-	// Take waits for a run to end; nil is one that is lost and was given again. Until kept is called the crew must be able to
-	// give the run again, after its own death too.
+	// Take waits for a result. A nil run was lost and has been resubmitted. Until kept is called, the pool must be able
+	// to redeliver the result, even after a crash.
 	Take(ctx context.Context) (r *SweepRun, kept func() error, err error)
-	// Recall takes back what nobody has begun, and names it.
+	// Recall withdraws the runs that no worker has started and returns their numbers.
 	Recall(ctx context.Context) (numbers []int, err error)
-	// End lets the crew go. The sweep is over where nothing of it is left to do; else another session may go on with it.
+	// End releases the pool. If over is false, the sweep is unfinished and a later session may resume it.
 	End(over bool) error
 }
 
-// lead has a crew do the runs. Runs are chosen as they are in one process, by what the runs before them showed, and merged in
-// the order of their numbers: who did them, and who was first, does not show.
-func (w *sweep) lead() (err error) {
+// coordinate executes the sweep on the worker pool. Runs are chosen as in a single process and merged in number order,
+// so the result does not depend on which worker ran what, or when.
+func (w *sweep) coordinate() (err error) {
 	waiting, err := w.Crew.Begin(w.ctx, w.sum.Key, &w.SweepOptions)
 	over := false
 	defer func() { err = errors.Join(err, w.Crew.End(over && err == nil)) }()
 	if err != nil {
-		return w.unless(err)
+		return w.unlessInterrupted(err)
 	}
 	ctx, cancel := w.ctx, func() {}
 	if w.For > 0 {
 		ctx, cancel = context.WithDeadline(ctx, w.began.Add(w.For))
 	}
 	defer cancel()
-	given := map[int]bool{} // and not yet taken
+	pending := map[int]bool{} // submitted, with no result yet
 	for ; waiting > 0 && w.ctx.Err() == nil; waiting-- {
-		if err := w.take(w.ctx, given); err != nil {
+		if err := w.collect(w.ctx, pending); err != nil {
 			return err
 		}
 	}
 	for {
-		for ; w.on() && w.next < len(w.recipes); w.next++ {
+		for ; w.mayStartRun() && w.next < len(w.recipes); w.next++ {
 			if _, counted := w.digests[w.next]; counted {
 				continue
 			}
 			if err := w.Crew.Give(w.ctx, w.next, w.recipes[w.next]); err != nil {
-				return w.unless(err)
+				return w.unlessInterrupted(err)
 			}
-			given[w.next] = true
+			pending[w.next] = true
 		}
 		if w.ctx.Err() != nil {
 			return nil
@@ -61,33 +61,33 @@ func (w *sweep) lead() (err error) {
 			ctx = w.ctx
 			back, err := w.Crew.Recall(ctx)
 			if err != nil {
-				return w.unless(err)
+				return w.unlessInterrupted(err)
 			}
 			for _, n := range back {
-				delete(given, n)
+				delete(pending, n)
 			}
 		}
-		if len(given) == 0 && !w.on() {
+		if len(pending) == 0 && !w.mayStartRun() {
 			over = true
 			return nil
 		}
-		if err := w.take(ctx, given); err != nil {
+		if err := w.collect(ctx, pending); err != nil {
 			return err
 		}
 	}
 }
 
-// unless is an error, but where the sweep was interrupted, which explains it.
-func (w *sweep) unless(err error) error {
+// unlessInterrupted returns err, or nil if the sweep was interrupted, which explains the error.
+func (w *sweep) unlessInterrupted(err error) error {
 	if w.ctx.Err() != nil {
 		return nil
 	}
 	return err
 }
 
-// take waits for one run and counts it, unless it was counted before or is none of this sweep's.
-func (w *sweep) take(ctx context.Context, given map[int]bool) error {
-	r, kept, err := w.Crew.Take(ctx)
+// collect waits for one result and counts it, unless it is a duplicate or not part of this sweep.
+func (w *sweep) collect(ctx context.Context, pending map[int]bool) error {
+	r, ack, err := w.Crew.Take(ctx)
 	switch {
 	case err != nil && ctx.Err() != nil:
 		return nil
@@ -96,15 +96,15 @@ func (w *sweep) take(ctx context.Context, given map[int]bool) error {
 	}
 	n := r.Number
 	if n >= len(w.recipes) || r.Recipe.String() != w.recipes[n].String() {
-		w.say(fmt.Sprintf("run %d of %s is %s, which this sweep does not draw: passed over", n, r.Worker, r.Recipe))
-		return kept()
+		w.say(fmt.Sprintf("run %d of %s is %s, which is not part of this sweep: ignored", n, r.Worker, r.Recipe))
+		return ack()
 	}
-	delete(given, n)
+	delete(pending, n)
 	if known, counted := w.digests[n]; counted {
-		if err := w.differ(known, r); err != nil {
+		if err := w.checkDuplicate(known, r); err != nil {
 			return err
 		}
-		return kept()
+		return ack()
 	}
 	if err := w.sameData(r); err != nil {
 		return err
@@ -117,11 +117,11 @@ func (w *sweep) take(ctx context.Context, given map[int]bool) error {
 	if r.Features == nil {
 		r.Features = signs(r.Names)
 	}
-	if err := w.keep(r); err != nil {
+	if err := w.store(r); err != nil {
 		return err
 	}
-	if err := kept(); err != nil {
-		return w.unless(err)
+	if err := ack(); err != nil {
+		return w.unlessInterrupted(err)
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -129,9 +129,9 @@ func (w *sweep) take(ctx context.Context, given map[int]bool) error {
 	return w.merge(true)
 }
 
-// differ looks at a run that was done once more, as work is that was given again when its worker seemed to be lost. That it
-// came to another digest is a find.
-func (w *sweep) differ(known string, r *SweepRun) error {
+// checkDuplicate examines a run that was executed twice, as happens when its worker seemed lost. A different digest is
+// a determinism failure.
+func (w *sweep) checkDuplicate(known string, r *SweepRun) error {
 	if r.Digest == known || r.Digest == "" || known == "" {
 		return nil
 	}
@@ -141,10 +141,10 @@ func (w *sweep) differ(known string, r *SweepRun) error {
 	if w.Found != nil {
 		w.Found(*r)
 	}
-	return w.kept.spoil(r)
+	return w.history.updateOutcome(r)
 }
 
-// sameData holds workers to the same data files: a scenario that reads other data is another scenario.
+// sameData checks that all workers read the same data files, because other data makes a different scenario.
 func (w *sweep) sameData(r *SweepRun) error {
 	if len(w.Bases) == 0 || r.Digest == "" {
 		return nil
@@ -156,7 +156,7 @@ func (w *sweep) sameData(r *SweepRun) error {
 		return nil
 	}
 	if fmt.Sprint(known.Data) != fmt.Sprint(r.Data) {
-		return fmt.Errorf("%s reads other data than %s in %s: %v and %v: give all workers the same files", r.Worker, known.Worker, r.Scenario, r.Data, known.Data)
+		return fmt.Errorf("%s reads different data than %s in %s: %v and %v: give all workers the same files", r.Worker, known.Worker, r.Scenario, r.Data, known.Data)
 	}
 	return nil
 }
@@ -167,7 +167,7 @@ func (w *sweep) say(what string) {
 	}
 }
 
-// Lost is a run whose end nobody saw: the processes that began it died.
+// Lost returns the result for a run that never finished because every process that started it died.
 func Lost(n int, r Recipe, w *Swarm, why string) (*SweepRun, error) {
 	s, set, _, err := w.Make(r)
 	if err != nil {

@@ -17,16 +17,16 @@ import (
 	"strings"
 )
 
-// schema is a package with many edits in it, each behind a switch: it is compiled once, and the environment says which edit is
-// in force (R. Untch, A. J. Offutt, M. J. Harrold: Mutation analysis using mutant schemata, ISSTA 1993). With none in force
-// it can record which edits came upon a value that they change, so that nothing is carried out again to whose course an edit
-// makes no difference (weak mutation: W. E. Howden, IEEE TSE 8(4), 1982).
+// schema is a package with many edits, each behind a switch. It is compiled once, and an environment variable selects
+// the active edit (R. Untch, A. J. Offutt, M. J. Harrold: Mutation analysis using mutant schemata, ISSTA 1993). With no
+// edit active it can record which edits would change a value, so that runs which an edit cannot affect are skipped
+// (weak mutation: W. E. Howden, IEEE TSE 8(4), 1982).
 type schema struct {
-	files    map[string][]byte // by path in the module, with slashes: those with edits, and the switch
-	switches map[int]int       // the switch, from 1, of each drawn site that is in it; the others must be compiled alone
+	files    map[string][]byte // edited and support files, by slash path in the module
+	switches map[int]int       // site index to switch number, from 1; other sites need their own build
 }
 
-// What the switch's file reads of the environment: the number of an edit, or a file to record in.
+// Environment variables that the switch reads: the number of the active edit, and the file to record coverage in.
 const (
 	switchOn     = "LGOS_MUTANT"
 	switchRecord = "LGOS_MUTANT_RECORD"
@@ -38,8 +38,8 @@ var schemaOperators string
 //go:embed schema_switch.go.txt
 var schemaSwitch string
 
-// schema puts as many of the drawn sites into the package at once as its types allow.
-func (p *pack) schema(root string, sites []Site) (*schema, error) {
+// schema puts as many of the sites behind switches as the package's types allow.
+func (p *sourcePackage) schema(root string, sites []Site) (*schema, error) {
 	info := &types.Info{Types: map[ast.Expr]types.TypeAndValue{}}
 	self, err := p.types.Check(p.path, p.fset, p.trees, info)
 	if err != nil {
@@ -61,10 +61,10 @@ func (p *pack) schema(root string, sites []Site) (*schema, error) {
 			if sources[name] == nil {
 				continue
 			}
-			e := &editor{fset: p.fset, tree: tree, source: sources[name], info: info, self: self, at: map[int][]numbered{}}
+			e := &editor{fset: p.fset, tree: tree, source: sources[name], info: info, self: self, at: map[int][]switchedEdit{}}
 			for i, k := range numbers {
 				if sites[i].File == name {
-					e.at[sites[i].offset] = append(e.at[sites[i].offset], numbered{sites[i].To, k})
+					e.at[sites[i].offset] = append(e.at[sites[i].offset], switchedEdit{sites[i].To, k})
 				}
 			}
 			if len(e.at) > 0 {
@@ -76,31 +76,31 @@ func (p *pack) schema(root string, sites []Site) (*schema, error) {
 		return files
 	}
 	for i := range sites {
-		if k := len(x.switches) + 1; sites[i].keepsOperands(sources[sites[i].File]) && p.accepts(edit(map[int]int{i: k})) {
+		if k := len(x.switches) + 1; sites[i].keepsOperands(sources[sites[i].File]) && p.typeChecks(edit(map[int]int{i: k})) {
 			x.switches[i] = k
 		}
 	}
-	if x.files = edit(x.switches); len(x.switches) > 0 && !p.accepts(x.files) {
-		return nil, fmt.Errorf("package %s: its edits exclude each other", p.dir)
+	if x.files = edit(x.switches); len(x.switches) > 0 && !p.typeChecks(x.files) {
+		return nil, fmt.Errorf("package %s: its edits do not compile together", p.dir)
 	}
 	for name, text := range map[string]string{"operators": schemaOperators, "switch": schemaSwitch} {
-		x.files[path.Join(p.dir, "lgos_mutants_"+name+".go")] = []byte(p.own(text))
+		x.files[path.Join(p.dir, "lgos_mutants_"+name+".go")] = []byte(p.withPackageName(text))
 	}
 	return x, nil
 }
 
-// file is the path of a tree's file in the module.
-func (p *pack) file(tree *ast.File) string {
+// file returns the path of a tree's file in the module.
+func (p *sourcePackage) file(tree *ast.File) string {
 	return path.Join(p.dir, filepath.Base(p.fset.File(tree.Package).Name()))
 }
 
-// own makes the text of a file one of the package.
-func (p *pack) own(text string) string {
+// withPackageName rewrites a support file's package clause to name this package.
+func (p *sourcePackage) withPackageName(text string) string {
 	return strings.Replace(text, "package search", "package "+p.trees[0].Name.Name, 1)
 }
 
-// keepsOperands tells whether an operator has the same operands after the edit. Another precedence may give it others, where a
-// switch gives it the same.
+// keepsOperands reports whether the operator has the same operands after the edit. A change of precedence can regroup
+// them, which a switch cannot reproduce.
 func (s Site) keepsOperands(source []byte) bool {
 	operands := func(text []byte) (begin, end int) {
 		fset := token.NewFileSet()
@@ -121,8 +121,9 @@ func (s Site) keepsOperands(source []byte) bool {
 	return b0 == b1 && (e0 == 0 || e0-len(s.From) == e1-len(s.To))
 }
 
-// accepts tells whether the package's types are right with some files changed; without any, nothing was.
-func (p *pack) accepts(files map[string][]byte) bool {
+// typeChecks reports whether the package type-checks with the given files replaced. It is false for no files, which
+// means that the edit could not be applied.
+func (p *sourcePackage) typeChecks(files map[string][]byte) bool {
 	if len(files) == 0 {
 		return false
 	}
@@ -139,7 +140,7 @@ func (p *pack) accepts(files map[string][]byte) bool {
 		trees[i] = t
 	}
 	declared := "\nvar mutantOn int\nfunc mutantReached(int) {}\n"
-	t, err := parser.ParseFile(p.fset, "operators", p.own(schemaOperators)+declared, parser.SkipObjectResolution)
+	t, err := parser.ParseFile(p.fset, "operators", p.withPackageName(schemaOperators)+declared, parser.SkipObjectResolution)
 	if err != nil {
 		return false
 	}
@@ -147,28 +148,28 @@ func (p *pack) accepts(files map[string][]byte) bool {
 	return err == nil
 }
 
-// numbered is an edit and its switch.
-type numbered struct {
+// switchedEdit is an edit and its switch number.
+type switchedEdit struct {
 	to     string
 	number int
 }
 
-// editor puts edits into one file.
+// editor inserts switches into one file.
 type editor struct {
-	fset   *token.FileSet
-	tree   *ast.File
-	source []byte
-	info   *types.Info
-	self   *types.Package
-	at     map[int][]numbered // by the offset of the token
-	nodes  []ast.Node         // that have edits, the outer before the inner
-	lists  map[ast.Node]bool  // statements of blocks; others may be no block themselves
-	refuse bool               // something cannot be edited in place
+	fset        *token.FileSet
+	tree        *ast.File
+	source      []byte
+	info        *types.Info
+	self        *types.Package
+	at          map[int][]switchedEdit // by token offset
+	nodes       []ast.Node             // nodes with edits, outermost first
+	inBlock     map[ast.Node]bool      // statements directly in a block; others cannot be replaced by a block
+	unsupported bool                   // some edit cannot be made in place
 }
 
-// edited gives the file with the edits in it; false where one cannot be there.
+// edited returns the file with its switches, or false if one cannot be inserted.
 func (e *editor) edited() ([]byte, bool) {
-	e.lists = map[ast.Node]bool{}
+	e.inBlock = map[ast.Node]bool{}
 	ast.Inspect(e.tree, func(n ast.Node) bool {
 		var list []ast.Stmt
 		switch n := n.(type) {
@@ -180,7 +181,7 @@ func (e *editor) edited() ([]byte, bool) {
 			list = n.Body
 		}
 		for _, s := range list {
-			e.lists[s] = true
+			e.inBlock[s] = true
 		}
 		if _, pos, _ := tokenOf(n); pos.IsValid() && len(e.at[e.offset(pos)]) > 0 {
 			e.nodes = append(e.nodes, n)
@@ -189,12 +190,12 @@ func (e *editor) edited() ([]byte, bool) {
 	})
 	text := e.span(e.tree.FileStart, e.tree.FileEnd)
 	b, err := format.Source([]byte(text))
-	return b, err == nil && !e.refuse
+	return b, err == nil && !e.unsupported
 }
 
 func (e *editor) offset(p token.Pos) int { return e.fset.Position(p).Offset }
 
-// span gives the text of a part of the file with the edits within it.
+// span returns the text of a range of the file, with its switches.
 func (e *editor) span(from, to token.Pos) string {
 	var b bytes.Buffer
 	for _, n := range e.nodes {
@@ -208,10 +209,10 @@ func (e *editor) span(from, to token.Pos) string {
 	return b.String()
 }
 
-// whole gives the text of an expression with the edits in it.
-func (e *editor) whole(n ast.Node) string { return e.span(n.Pos(), n.End()) }
+// exprText returns the text of an expression, with its switches.
+func (e *editor) exprText(n ast.Node) string { return e.span(n.Pos(), n.End()) }
 
-// node gives the text of a syntax node that has edits.
+// node returns the text of a syntax node that has edits.
 func (e *editor) node(n ast.Node) string {
 	_, pos, _ := tokenOf(n)
 	edits := e.at[e.offset(pos)]
@@ -222,55 +223,55 @@ func (e *editor) node(n ast.Node) string {
 		switch {
 		case n.Op != token.SUB:
 		case e.constant(n):
-			return e.either(n, edits[0], e.whole(n.X), "-"+e.whole(n.X))
+			return e.either(n, edits[0], e.exprText(n.X), "-"+e.exprText(n.X))
 		default:
-			return fmt.Sprintf("mutantNeg[%s](%s, %d)", e.typeOf(n.X), e.whole(n.X), edits[0].number)
+			return fmt.Sprintf("mutantNeg[%s](%s, %d)", e.typeOf(n.X), e.exprText(n.X), edits[0].number)
 		}
 	case *ast.IncDecStmt:
-		x := e.whole(n.X)
+		x := e.exprText(n.X)
 		return e.choice(n, edits, x+n.Tok.String(), func(to string) string { return x + to })
 	case *ast.AssignStmt:
-		x, y := e.whole(n.Lhs[0]), e.whole(n.Rhs[0])
+		x, y := e.exprText(n.Lhs[0]), e.exprText(n.Rhs[0])
 		return e.choice(n, edits, x+n.Tok.String()+y, func(to string) string { return x + to + y })
 	case *ast.BranchStmt:
 		label := ""
 		if n.Label != nil {
 			label = " " + n.Label.Name
 		}
-		if e.lists[n] {
+		if e.inBlock[n] {
 			return e.choice(n, edits, n.Tok.String()+label, func(to string) string { return to + label })
 		}
 	}
-	e.refuse = true
+	e.unsupported = true
 	return string(e.source[e.offset(n.Pos()):e.offset(n.End())])
 }
 
-// choice gives a statement and what edits make of it. Where no block may be it is called.
-func (e *editor) choice(n ast.Stmt, edits []numbered, text string, edited func(to string) string) string {
+// choice returns an if-else chain over a statement's variants, wrapped in a function call where no block is allowed.
+func (e *editor) choice(n ast.Stmt, edits []switchedEdit, text string, edited func(to string) string) string {
 	var b strings.Builder
 	for _, x := range edits {
 		fmt.Fprintf(&b, "if mutantIs(%d) { %s } else ", x.number, edited(x.to))
 	}
 	fmt.Fprintf(&b, "{ %s }", text)
-	if e.lists[n] {
+	if e.inBlock[n] {
 		return b.String()
 	}
 	return "func() { " + b.String() + " }()"
 }
 
-// operands are the functions in schema_operators.go.txt.
+// operands maps operators to their functions in schema_operators.go.txt.
 var operands = map[token.Token]string{
 	token.ADD: "Add", token.SUB: "Sub", token.MUL: "Mul", token.QUO: "Quo", token.REM: "Rem",
 	token.AND: "And", token.OR: "Or", token.XOR: "Xor", token.AND_NOT: "AndNot", token.SHL: "Shl", token.SHR: "Shr",
 }
 
-// comparisons are those there, with what their boundary edit makes of them.
+// comparisons maps comparison operators to their functions there, and to their boundary edits.
 var comparisons = map[token.Token][2]string{
 	token.LSS: {"Less", "<="}, token.LEQ: {"LessOrEqual", "<"}, token.GTR: {"Greater", ">="}, token.GEQ: {"GreaterOrEqual", ">"},
 }
 
-func (e *editor) binary(n *ast.BinaryExpr, edits []numbered) string {
-	x, y := e.whole(n.X), e.whole(n.Y)
+func (e *editor) binary(n *ast.BinaryExpr, edits []switchedEdit) string {
+	x, y := e.exprText(n.X), e.exprText(n.Y)
 	is := "mutantIs(" + strconv.Itoa(edits[0].number) + ")"
 	if e.constant(n) {
 		return e.either(n, edits[0], x+edits[0].to+y, x+n.Op.String()+y)
@@ -278,7 +279,7 @@ func (e *editor) binary(n *ast.BinaryExpr, edits []numbered) string {
 	switch n.Op {
 	case token.EQL, token.NEQ:
 		return fmt.Sprintf("((%s %s %s) != %s)", x, n.Op, y, is)
-	case token.LAND, token.LOR: // by De Morgan, so that each side is there once, and is evaluated when it would be
+	case token.LAND, token.LOR: // De Morgan's laws keep one copy of each operand, and short-circuiting
 		return fmt.Sprintf("((((%s) != %s) %s ((%s) != %s)) != %s)", x, is, n.Op, y, is, is)
 	}
 	if c, ok := comparisons[n.Op]; ok {
@@ -299,22 +300,23 @@ func (e *editor) binary(n *ast.BinaryExpr, edits []numbered) string {
 	return fmt.Sprintf("mutant%s[%s](%s, %s, %d)", operands[n.Op], args, x, y, edits[0].number)
 }
 
-// either gives one of two constants, where it may be computed. Comparisons of constants have more than one edit.
-func (e *editor) either(n ast.Expr, edit numbered, edited, plain string) string {
+// either returns a run-time choice between two constants. Comparisons of constants have several edits and are not
+// supported.
+func (e *editor) either(n ast.Expr, edit switchedEdit, edited, plain string) string {
 	if b, ok := n.(*ast.BinaryExpr); ok && operands[b.Op] == "" {
-		e.refuse = true
+		e.unsupported = true
 	}
 	return fmt.Sprintf("mutantEither[%s](%s, %s, %d)", e.typeOf(n), edited, plain, edit.number)
 }
 
-// constant tells whether the compiler knows a value, and perhaps needs it.
+// constant reports whether x is a constant expression, which its context may require.
 func (e *editor) constant(x ast.Expr) bool { return e.info.Types[x].Value != nil }
 
-// typeOf names an expression's type as the file can.
+// typeOf returns an expression's type as the file would spell it.
 func (e *editor) typeOf(x ast.Expr) string {
 	t := e.info.TypeOf(x)
 	if t == nil {
-		e.refuse = true
+		e.unsupported = true
 		return ""
 	}
 	return types.TypeString(types.Default(t), func(p *types.Package) string {
@@ -329,7 +331,7 @@ func (e *editor) typeOf(x ast.Expr) string {
 				return p.Name()
 			}
 		}
-		e.refuse = true
+		e.unsupported = true
 		return p.Name()
 	})
 }

@@ -16,18 +16,18 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
-// Explained is an edit of an operator that no judge can see, and why: the program with it does what it did without.
+// Explained is an equivalent mutant: an operator's edit that does not change behaviour, with the reason.
 type Explained struct {
 	File    string `yaml:"file"`
 	Find    string `yaml:"find"` // occurs in the file exactly once
 	Replace string `yaml:"replace"`
 	Why     string `yaml:"why"`
 	line    int
-	source  []byte // with the edit in it
+	source  []byte // the edited file
 }
 
-// ReadExplained reads a list of explanations strictly, and holds it to the source: each must be an edit that an operator makes
-// there today. Errors name the file and the line.
+// ReadExplained reads and validates a list of equivalent mutants. Each must be an edit that an operator makes to the
+// current source. Errors name the file and line.
 func ReadExplained(root, path string) ([]Explained, error) {
 	b, err := os.ReadFile(path)
 	if err != nil {
@@ -37,13 +37,13 @@ func ReadExplained(root, path string) ([]Explained, error) {
 	if err := decodeExplained(b, &list); err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
-	var wrong []error
+	var errs []error
 	for i := range list {
 		if field, why := list[i].check(root); why != "" {
-			wrong = append(wrong, fmt.Errorf("%s:%d: %s: %s", path, list[i].line, field, why))
+			errs = append(errs, fmt.Errorf("%s:%d: %s: %s", path, list[i].line, field, why))
 		}
 	}
-	return list, errors.Join(wrong...)
+	return list, errors.Join(errs...)
 }
 
 func decodeExplained(b []byte, list *[]Explained) (err error) {
@@ -60,7 +60,7 @@ func decodeExplained(b []byte, list *[]Explained) (err error) {
 		return err
 	}
 	if len(f.Docs) == 0 || f.Docs[0].Body == nil || len(f.Docs) == 1 && f.Docs[0].Body.Type() == ast.NullType {
-		return nil // comments alone
+		return nil // only comments
 	}
 	seq, ok := f.Docs[0].Body.(*ast.SequenceNode)
 	if !ok || len(f.Docs) != 1 {
@@ -77,15 +77,15 @@ func decodeExplained(b []byte, list *[]Explained) (err error) {
 
 const maxExplained = 1 << 20
 
-// check finds the field that says what it must not, and why.
+// check returns the first invalid field and the reason.
 func (e *Explained) check(root string) (field, why string) {
 	switch {
 	case e.File == "" || !filepath.IsLocal(filepath.FromSlash(e.File)) || !strings.HasSuffix(e.File, ".go") || strings.HasSuffix(e.File, "_test.go"):
-		return "file", fmt.Sprintf("%q is no source file within the module", e.File)
+		return "file", fmt.Sprintf("%q is not a source file in the module", e.File)
 	case e.Find == "":
 		return "find", "there is nothing to find"
 	case strings.TrimSpace(e.Why) == "":
-		return "why", "why can nobody see it?"
+		return "why", "explain why the edit cannot be detected"
 	}
 	m := Mutant{File: e.File, Find: e.Find, Replace: e.Replace}
 	if e.source, why = m.apply(root); why != "" {
@@ -95,11 +95,11 @@ func (e *Explained) check(root string) (field, why string) {
 	if err != nil {
 		return "file", err.Error()
 	}
-	_, list, err := places(token.NewFileSet(), root, e.File)
+	_, list, err := findSites(token.NewFileSet(), root, e.File)
 	if err != nil {
 		return "file", err.Error()
 	}
-	if !slices.ContainsFunc(list, func(p place) bool { return bytes.Equal(p.apply(text), e.source) }) {
+	if !slices.ContainsFunc(list, func(p syntaxSite) bool { return bytes.Equal(p.apply(text), e.source) }) {
 		return "replace", "no operator makes this edit"
 	}
 	return "", ""

@@ -15,23 +15,23 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// workshop builds and runs binaries in a folder of its own.
-type workshop struct {
+// mutantBuilder builds and runs binaries in a temporary directory.
+type mutantBuilder struct {
 	ctx        context.Context
 	root, temp string
-	env        []string // of what it runs, besides its own
+	env        []string // extra environment for the binaries
 	limits
 }
 
-// limits of one run: a mutant may make a network that never rests, a loop without end, or a buffer that grows for ever. They
-// count work, not wall time, so that a busy machine ends nothing.
+// limits bounds one run, since a mutant may cause endless traffic, an infinite loop or unbounded memory use. The limits
+// count work, not wall time, so that a busy machine does not trigger them.
 type limits struct {
-	events int           // of a simulation
-	cpu    time.Duration // of a process
-	memory int           // addressable by a process, MiB
+	events int           // per simulation
+	cpu    time.Duration // per process
+	memory int           // address space per process, in MiB
 }
 
-func newWorkshop(ctx context.Context) (*workshop, error) {
+func newMutantBuilder(ctx context.Context) (*mutantBuilder, error) {
 	out, err := exec.CommandContext(ctx, "go", "env", "GOMOD").Output()
 	if err != nil {
 		return nil, fmt.Errorf("mutants are built with the go command: %w", err)
@@ -41,24 +41,24 @@ func newWorkshop(ctx context.Context) (*workshop, error) {
 		return nil, fmt.Errorf("mutants are built from the source: run this within the module")
 	}
 	temp, err := os.MkdirTemp("", "lgos-mutants-")
-	return &workshop{ctx, filepath.Dir(mod), temp, nil, limits{20_000_000, 10 * time.Minute, 16 << 10}}, err
+	return &mutantBuilder{ctx, filepath.Dir(mod), temp, nil, limits{20_000_000, 10 * time.Minute, 16 << 10}}, err
 }
 
-// Lean is the build tag of the command that runs, replays and explains, and has no tools that search, measure or serve.
+// Lean is the build tag for a command that can run, replay and explain, but has no search, benchmark or server tools.
 const Lean = "lean"
 
-// build makes the command with some files replaced. A text says why it does not compile.
-func (w *workshop) build(binary, name string, files map[string][]byte, tags ...string) (why string, err error) {
+// build builds the command with some files replaced. why is the compiler's output if it does not compile.
+func (w *mutantBuilder) build(binary, name string, files map[string][]byte, tags ...string) (why string, err error) {
 	return w.compile(binary, files, "build", "./cmd/lgos-sim", "-tags", strings.Join(tags, ","), "-ldflags", "-s -w -X github.com/lifegraph-os/lgos-sim/scenarios.Mutant="+name)
 }
 
-// Plant builds the command with the bug of a mutant's file in it, and gives the mutant.
+// Plant builds the command with the mutant in file applied, and returns that mutant.
 func Plant(ctx context.Context, file, binary string, tags ...string) (Mutant, error) {
 	m, err := ReadMutant(file)
 	if err != nil {
 		return m, err
 	}
-	w, err := newWorkshop(ctx)
+	w, err := newMutantBuilder(ctx)
 	if err != nil {
 		return m, err
 	}
@@ -73,8 +73,8 @@ func Plant(ctx context.Context, file, binary string, tags ...string) (Mutant, er
 	return m, err
 }
 
-// compile calls the go command for a package, with some files of the module replaced or added.
-func (w *workshop) compile(binary string, files map[string][]byte, verb, pkg string, flags ...string) (why string, err error) {
+// compile runs the go command on a package, with some files of the module replaced or added.
+func (w *mutantBuilder) compile(binary string, files map[string][]byte, verb, pkg string, flags ...string) (why string, err error) {
 	args := append(strings.Fields(verb), "-o", binary, "-buildvcs=false")
 	if len(files) > 0 {
 		edited := binary + ".edited"
@@ -103,36 +103,36 @@ func (w *workshop) compile(binary string, files map[string][]byte, verb, pkg str
 	return "", err
 }
 
-// ran is what a process left.
-type ran struct {
-	record *results.Record // nil where it wrote none
-	said   string          // what it printed
+// processResult is the result of running a binary.
+type processResult struct {
+	record *results.Record // nil if it wrote none
+	output string          // stdout and stderr
 	cpu    time.Duration
-	err    error // how it ended
-	hung   bool  // it was ended at a bound
+	err    error // exit status
+	hung   bool  // it was killed at a limit
 }
 
-// run carries out one run and reads its record.
-func (w *workshop) run(binary string, args []string) ran {
+// run executes one simulation and reads its record.
+func (w *mutantBuilder) run(binary string, args []string) processResult {
 	out, err := os.MkdirTemp(w.temp, "run-")
 	if err != nil {
-		return ran{said: err.Error(), err: err}
+		return processResult{output: err.Error(), err: err}
 	}
 	defer os.RemoveAll(out)
 	args = append(args, "--device", "cpu", "--max-events", fmt.Sprint(w.events), "--out", out)
 	r := w.process(w.root, binary, args...)
 	if r.record, err = results.Load(out); err != nil {
-		if r.said == "" {
-			r.said = errors.Join(r.err, err).Error()
+		if r.output == "" {
+			r.output = errors.Join(r.err, err).Error()
 		}
 		r.record = nil
 	}
 	return r
 }
 
-// process runs a binary within the bounds: the shell sets them, and becomes the binary. Windows has no such bounds.
-func (w *workshop) process(dir, binary string, args ...string) (r ran) {
-	ctx, cancel := context.WithTimeout(w.ctx, time.Hour) // of one that waits without computing
+// process runs a binary within the limits: a shell sets them and execs the binary. Windows has no such limits.
+func (w *mutantBuilder) process(dir, binary string, args ...string) (r processResult) {
+	ctx, cancel := context.WithTimeout(w.ctx, time.Hour) // for a process that blocks without using CPU
 	defer cancel()
 	cmd := exec.CommandContext(ctx, binary, args...)
 	if shell, err := exec.LookPath("sh"); err == nil {
@@ -140,14 +140,14 @@ func (w *workshop) process(dir, binary string, args ...string) (r ran) {
 		cmd = exec.CommandContext(ctx, shell, append([]string{"-c", bound, binary}, args...)...)
 	}
 	cmd.Dir, cmd.Env = dir, append(os.Environ(), w.env...)
-	var said bytes.Buffer
-	cmd.Stdout, cmd.Stderr = &said, &said
+	var output bytes.Buffer
+	cmd.Stdout, cmd.Stderr = &output, &output
 	r.err = cmd.Run()
-	r.said = strings.TrimSpace(said.String())
+	r.output = strings.TrimSpace(output.String())
 	if cmd.ProcessState != nil {
 		r.cpu = cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
 		status, ok := cmd.ProcessState.Sys().(interface{ Signaled() bool })
-		r.hung = ok && status.Signaled() && w.ctx.Err() == nil && (r.cpu >= w.cpu/2 || ctx.Err() != nil) // the kernel counts in ticks
+		r.hung = ok && status.Signaled() && w.ctx.Err() == nil && (r.cpu >= w.cpu/2 || ctx.Err() != nil) // the OS accounts CPU time in ticks
 	}
 	return r
 }

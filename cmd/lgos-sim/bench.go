@@ -18,7 +18,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// benchTable is what each benchmark comes to.
+// benchTable is the result of a benchmark.
 type benchTable interface {
 	fmt.Stringer
 	JSON() ([]byte, error)
@@ -82,13 +82,13 @@ func newBench() *cobra.Command {
 	return cmd
 }
 
-// benchFormat is a form of a table for machines, and the flag that asks for it.
+// benchFormat is a machine-readable table format and the flag that selects it.
 type benchFormat struct {
 	flag   string
 	encode func(benchTable) ([]byte, error)
 }
 
-// stdout stands for a file.
+// stdout is the file name that stands for standard output.
 const stdout = "-"
 
 func (f benchFormat) write(cmd *cobra.Command, t benchTable, file string) error {
@@ -113,7 +113,7 @@ func writeInFolder(file string, b []byte) error {
 	return results.WriteFile(file, b)
 }
 
-// benchCommand is a benchmark: check looks at its flags before any work.
+// benchCommand returns the subcommand for one benchmark. check validates its flags before any work starts.
 func benchCommand(name, short string, check func() error, measure func(ctx context.Context, say func(string)) (benchTable, error), formats ...benchFormat) *cobra.Command {
 	formats = append(formats, benchFormat{"json", benchTable.JSON})
 	files := make([]string, len(formats))
@@ -125,7 +125,7 @@ func benchCommand(name, short string, check func() error, measure func(ctx conte
 			switch i := slices.Index(files, stdout); {
 			case i >= 0 && slices.Contains(files[i+1:], stdout):
 				return errors.New("--csv and --json: give one, or write --csv=FILE --json=FILE")
-			case i >= 0 && len(args) == 1: // a flag that may stand alone leaves its file among the arguments
+			case i >= 0 && len(args) == 1: // the flag's value is optional, so "--json FILE" parses FILE as an argument
 				files[i] = args[0]
 				return nil
 			}
@@ -136,7 +136,7 @@ func benchCommand(name, short string, check func() error, measure func(ctx conte
 			if isTerminal(cmd.ErrOrStderr()) {
 				say = func(what string) { fmt.Fprintln(cmd.ErrOrStderr(), "done: "+what) }
 			}
-			repeated, err := rounds.asked(cmd)
+			repeated, err := rounds.enabled(cmd)
 			if err == nil {
 				err = check()
 			}
@@ -147,7 +147,7 @@ func benchCommand(name, short string, check func() error, measure func(ctx conte
 				return err
 			}
 			if repeated {
-				return rounds.carryOut(cmd, name, say)
+				return rounds.run(cmd, name, say)
 			}
 			table, err := measure(cmd.Context(), say)
 			if err != nil {

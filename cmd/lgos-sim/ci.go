@@ -94,10 +94,10 @@ func (f *ciFlags) run(cmd *cobra.Command, args []string) error {
 	sweep := func(seed uint64) *sweepFlags { return &sweepFlags{seed: seed, nodes: f.sweepNodes()} }
 	f.Context = cmd.Context()
 	f.Again = func(ctx context.Context, seed uint64, r search.Recipe) (string, error) {
-		return sweep(seed).again(ctx, args, r)
+		return sweep(seed).repeatInSubprocess(ctx, args, r)
 	}
 	f.Line = func(seed uint64, r search.Recipe) string {
-		return "lgos-sim " + strings.Join(sweep(seed).line(args, r), " ")
+		return "lgos-sim " + strings.Join(sweep(seed).replayArgs(args, r), " ")
 	}
 	f.Phase = func(r *ci.Report, what string) {
 		if len(r.Plans) == 0 && len(r.Scenarios) == 0 {

@@ -13,11 +13,11 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// indexName is the list of all runs under one folder: outcome, run, nodes, digest, and where its record, plan and report lie.
+// indexName is the file that lists the runs in a directory: outcome, name, nodes, digest and subdirectory.
 const indexName = "index.txt"
 
-// writeIndex puts a line for each run into the index. Lines of other runs that the folder has seen stay.
-func writeIndex(file string, ends []done) error {
+// writeIndex adds or replaces a line for each run. The lines of earlier runs stay.
+func writeIndex(file string, finished []jobResult) error {
 	old, err := os.ReadFile(file)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
@@ -28,7 +28,7 @@ func writeIndex(file string, ends []done) error {
 			lines[fields[4]] = l
 		}
 	}
-	for _, d := range ends {
+	for _, d := range finished {
 		if r := d.record; r != nil {
 			name := filepath.Base(d.dir)
 			lines[name] = fmt.Sprintf("%-7s  %-28s  %6d  %.12s  %s", r.Grade().Outcome, r.Name(), r.Nodes, r.Digest, name)

@@ -20,10 +20,12 @@ func newMutants() *cobra.Command {
 	var a search.AutoOptions
 	cmd := &cobra.Command{
 		Use:   "mutants DIR | mutants --auto PACKAGE…",
-		Short: "Plant known bugs, one at a time, and see that the predicted checker catches each",
-		Long: "Plants the bugs that the files of a folder describe, one at a time, runs the scenario of each, and sees that the predicted\n" +
-			"checker catches it and that those which must be silent are. With --auto, edits packages of the module (node/op …) by the\n" +
-			"operators of gremlins instead: a seeded sample of each, judged by the package's unit tests, then by scenarios.",
+		Short: "Test the checkers: apply known bugs one at a time, and require a catch",
+		Long: `Build the command with each mutant (a known bug) that the files in DIR describe, and run the
+mutant's scenario. The predicted checker must fail, and those listed as silent must not.
+
+With --auto, generate mutants of the given packages (node/op …) instead, with the mutation operators
+of gremlins. A seeded sample of them is tested by the package's unit tests, then by scenarios.`,
 		Example: "  lgos-sim mutants checkers/mutants --share 3/13 --against checkers/mutants/detections.json\n" +
 			"  lgos-sim mutants --auto node/op node/crdt --sample 200 --seed 1 --score 85",
 		Args: cobra.MinimumNArgs(1),
@@ -68,27 +70,27 @@ func newMutants() *cobra.Command {
 		},
 	}
 	fs := cmd.Flags()
-	fs.StringSliceVar(&o.Only, "only", nil, "these `NAMES` alone")
-	fs.StringVar(&o.Share, "share", "", "every n-th by name, beginning with the i-th, as `I/N`")
-	fs.IntVarP(&o.Jobs, "jobs", "j", 0, "side by side; 0 is one for each core")
-	fs.BoolVar(&shrink, "shrink", false, "shrink the run that shows each, and see that what is left passes without it")
-	fs.BoolVar(&o.Baseline, "baseline", true, "first see that the unmutated command passes all the runs")
-	fs.StringVar(&o.Against, "against", "", "compare with the detections that `FILE` keeps: fail where one is missing")
-	fs.StringVar(&o.Keep, "keep", "", "keep the detections in `FILE`, if all are killed")
+	fs.StringSliceVar(&o.Only, "only", nil, "run only the mutants with these `NAMES`")
+	fs.StringVar(&o.Share, "share", "", "run every n-th mutant by name, from the i-th, as `I/N`")
+	fs.IntVarP(&o.Jobs, "jobs", "j", 0, "number of parallel jobs (default: one per core)")
+	fs.BoolVar(&shrink, "shrink", false, "shrink each failing run, and check that it passes unmutated")
+	fs.BoolVar(&o.Baseline, "baseline", true, "first check that the unmutated build passes")
+	fs.StringVar(&o.Against, "against", "", "compare with the detections in `FILE`; fail if one is missing")
+	fs.StringVar(&o.Keep, "keep", "", "save the detections in `FILE`, if all mutants are killed")
 	fs.StringVar(&file, "json", "", "also write the report to `FILE`")
-	fs.BoolVar(&auto, "auto", false, "edit packages by operators, instead of what files describe")
-	fs.IntVar(&a.Sample, "sample", 200, "with --auto: `N` edits a package, or all if there are fewer")
-	fs.Uint64Var(&a.Seed, "seed", 1, "with --auto: which edits are drawn")
+	fs.BoolVar(&auto, "auto", false, "generate mutants with mutation operators")
+	fs.IntVar(&a.Sample, "sample", 200, "with --auto: test up to `N` edits per package")
+	fs.Uint64Var(&a.Seed, "seed", 1, "with --auto: seed of the sample")
 	fs.IntVar(&a.Seeds, "seeds", 2, "with --auto: run every scenario at seeds 1..`N`")
-	fs.Float64Var(&a.Score, "score", 100, "with --auto: fail where less `PERCENT` of a package's edits are noticed")
-	fs.BoolVar(&a.SkipTests, "skip-tests", false, "with --auto: judge by the scenarios alone")
-	fs.BoolVar(&a.DryRun, "dry-run", false, "with --auto: print the edits that are drawn, and judge nothing")
-	fs.StringVar(&a.Explained, "explained", "", "with --auto: a `FILE` that says of edits why nobody can see them")
-	fs.StringVar(&a.History, "history", "results/runs/mutants/auto.jsonl", "with --auto: a `FILE` of fates: what is in it is not judged again")
+	fs.Float64Var(&a.Score, "score", 100, "with --auto: lowest passing score of a package, in `PERCENT`")
+	fs.BoolVar(&a.SkipTests, "skip-tests", false, "with --auto: skip the unit tests")
+	fs.BoolVar(&a.DryRun, "dry-run", false, "with --auto: print the sampled edits, and test none")
+	fs.StringVar(&a.Explained, "explained", "", "with --auto: `FILE` of equivalent mutants, with reasons")
+	fs.StringVar(&a.History, "history", "results/runs/mutants/auto.jsonl", "with --auto: `FILE` of earlier results, which are reused")
 	return cmd
 }
 
-// checkMutants says what of the arguments and flags is of no use.
+// checkMutants validates the arguments and flags.
 func checkMutants(cmd *cobra.Command, args []string, auto bool, o search.Options, a search.AutoOptions) error {
 	of := map[bool][]string{
 		true:  {"only", "share", "shrink", "baseline", "against", "keep"},
@@ -96,7 +98,7 @@ func checkMutants(cmd *cobra.Command, args []string, auto bool, o search.Options
 	}
 	for _, name := range of[auto] {
 		if cmd.Flags().Changed(name) && auto {
-			return fmt.Errorf("--%s is of no use with --auto", name)
+			return fmt.Errorf("--%s cannot be combined with --auto", name)
 		} else if cmd.Flags().Changed(name) {
 			return fmt.Errorf("--%s needs --auto", name)
 		}
@@ -105,7 +107,7 @@ func checkMutants(cmd *cobra.Command, args []string, auto bool, o search.Options
 	case o.Jobs < 0:
 		return fmt.Errorf("--jobs %d is negative", o.Jobs)
 	case auto && a.Sample < 1:
-		return fmt.Errorf("--sample %d: draw at least 1", a.Sample)
+		return fmt.Errorf("--sample %d: give at least 1", a.Sample)
 	case auto && (a.Seeds < 1 || a.Seeds > 100):
 		return fmt.Errorf("--seeds %d is not in 1..100", a.Seeds)
 	case auto && !(a.Score >= 0 && a.Score <= 100):
@@ -118,14 +120,14 @@ func checkMutants(cmd *cobra.Command, args []string, auto bool, o search.Options
 	return nil
 }
 
-// report is what every way of running mutants gives.
+// report is the result of any kind of mutation testing.
 type report interface {
 	Text() string
 	JSON() ([]byte, error)
 	ExitCode() int
 }
 
-// mutantsReport runs or shrinks the mutants of a folder.
+// mutantsReport runs or shrinks the mutants in a directory.
 func mutantsReport(dir string, o search.Options, shrink bool) (report, error) {
 	if shrink {
 		report, err := search.ShrinkMutants(dir, o)

@@ -15,14 +15,14 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
-// predecessor finds or builds the earlier build that OTHER names, a lgos-sim binary or a git revision. What it builds lies in
+// predecessor finds or builds the earlier build that OTHER names: an lgos-sim binary or a git revision. It builds in
 // dir.
 func predecessor(ctx context.Context, other, dir string) (*search.Predecessor, error) {
 	if err := checkOther(ctx, other); err != nil {
 		return nil, err
 	}
 	if _, err := os.Stat(other); err == nil {
-		binary, err := filepath.Abs(other) // a bare name is not looked for in PATH
+		binary, err := filepath.Abs(other) // so that a bare name is not looked up in PATH
 		return &search.Predecessor{Binary: binary, Name: other}, err
 	}
 	binary, commit, err := bench.BuildRevision(ctx, other, dir)
@@ -32,7 +32,7 @@ func predecessor(ctx context.Context, other, dir string) (*search.Predecessor, e
 	return &search.Predecessor{Binary: binary, Name: commit[:7]}, nil
 }
 
-// checkOther says what is wrong with OTHER before anything long begins.
+// checkOther validates OTHER before any long work starts.
 func checkOther(ctx context.Context, other string) error {
 	switch info, err := os.Stat(other); {
 	case err != nil && !isRevision(ctx, other):
@@ -47,14 +47,14 @@ func isRevision(ctx context.Context, name string) bool {
 	return exec.CommandContext(ctx, "git", "rev-parse", "--verify", "--quiet", "--end-of-options", name+"^{commit}").Run() == nil
 }
 
-// before names the revision that this build's changes are held against: its own commit where files had changed, else the one
-// before it. Where git does not have it, it says why.
+// before returns the revision to compare this build with: its own commit if there are uncommitted changes, or else the
+// parent. If git does not have that revision, it returns why instead.
 func before(ctx context.Context, commit string) (revision, why string) {
 	b := scenarios.Build()
 	if b.Commit != "" {
 		commit = b.Commit
 	}
-	if revision = commit; !b.Dirty || !edited(ctx, commit) {
+	if revision = commit; !b.Dirty || !hasSourceChanges(ctx, commit) {
 		revision += "~1"
 	}
 	if !isRevision(ctx, revision) {
@@ -63,15 +63,15 @@ func before(ctx context.Context, commit string) (revision, why string) {
 	return revision, ""
 }
 
-// edited tells whether files here differ from a commit, or Go files are new. A build calls itself changed for any new file, as a plan
-// that somebody kept beside it.
-func edited(ctx context.Context, commit string) bool {
+// hasSourceChanges reports whether tracked files differ from a commit, or there are untracked Go files. The build's
+// dirty flag is too broad: any untracked file, such as a saved plan, sets it.
+func hasSourceChanges(ctx context.Context, commit string) bool {
 	changed := exec.CommandContext(ctx, "git", "diff", "--quiet", commit).Run() != nil
 	fresh, err := exec.CommandContext(ctx, "git", "ls-files", "--others", "--exclude-standard", ":/*.go").Output()
 	return changed || err != nil || len(fresh) > 0
 }
 
-// parting finds the first event of a run that an earlier build does not have.
+// parting finds the first event at which a run diverges from an earlier build.
 func parting(ctx context.Context, t *target, other string, set scenarios.Settings) (*results.Verdict, error) {
 	dir, err := os.MkdirTemp("", "lgos-sim-before-")
 	if err != nil {

@@ -25,18 +25,18 @@ func TestEdited(t *testing.T) {
 	write("a.go", "package a\n")
 	git("add", ".")
 	git("commit", "-q", "-m", "first")
-	if write("least.yaml", "seed: 1\n"); edited(t.Context(), "HEAD") {
+	if write("least.yaml", "seed: 1\n"); hasSourceChanges(t.Context(), "HEAD") {
 		t.Error("a new plan counts as a change")
 	}
-	if write("b.go", "package a\n"); !edited(t.Context(), "HEAD") {
+	if write("b.go", "package a\n"); !hasSourceChanges(t.Context(), "HEAD") {
 		t.Error("a new Go file does not count")
 	}
 	git("add", ".")
 	git("commit", "-q", "-m", "second")
-	if write("a.go", "package a // changed\n"); !edited(t.Context(), "HEAD") {
+	if write("a.go", "package a // changed\n"); !hasSourceChanges(t.Context(), "HEAD") {
 		t.Error("a changed file does not count")
 	}
-	if git("commit", "-q", "-a", "-m", "third"); !edited(t.Context(), "HEAD~1") {
+	if git("commit", "-q", "-a", "-m", "third"); !hasSourceChanges(t.Context(), "HEAD~1") {
 		t.Error("what was committed after the build does not count")
 	}
 }

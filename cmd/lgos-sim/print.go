@@ -80,14 +80,14 @@ func (p *printer) run(r *results.Record, replay string) {
 
 // details prints every checker's counters and every fault kind's effects, failures first.
 func (p *printer) details(r *results.Record) {
-	var cast []string
+	var participants []string
 	for _, c := range r.Cast {
 		if c.N > 0 && !strings.Contains(c.Name, ": ") { // counts by strategy and by kind are only in the record
-			cast = append(cast, c.Name+" ×"+results.Integer(c.N))
+			participants = append(participants, results.Label("participants", c.Name)+" ×"+results.Integer(c.N))
 		}
 	}
-	if len(cast) > 0 {
-		p.row("  cast    ", strings.Join(cast, ", "))
+	if len(participants) > 0 {
+		p.row("  setup   ", strings.Join(participants, ", "))
 	}
 	grades := r.Grades()
 	for _, i := range worstFirst(r, grades) {
@@ -104,14 +104,14 @@ func (p *printer) details(r *results.Record) {
 	}
 	p.excused(r)
 	for _, s := range results.SumFaults(r.Faults, r.Virtual) {
-		var did []string
+		var effects []string
 		for _, e := range s.Effects {
-			did = append(did, results.Amount(float64(e.N), e.Unit)+" "+e.Name)
+			effects = append(effects, results.Amount(float64(e.N), e.Unit)+" "+results.Label("effects", e.Name))
 		}
-		if len(did) == 0 && s.Idle > 0 {
-			did = append(did, "no effect")
+		if len(effects) == 0 && s.Idle > 0 {
+			effects = append(effects, "no effect")
 		}
-		text := strings.Join(did, ", ")
+		text := strings.Join(effects, ", ")
 		if remark := s.Remark(); remark != "" {
 			text = strings.TrimPrefix(text+"; "+remark, "; ")
 		}

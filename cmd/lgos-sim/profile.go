@@ -10,7 +10,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
-// profiled is scenarios.Run that leaves two files more, for go tool pprof: where the CPU went, and what the world holds at its end.
+// profiled is scenarios.Run with two more output files for go tool pprof: a CPU profile, and the heap at the end of the
+// run.
 func profiled(s scenarios.Scenario, set scenarios.Settings) (*scenarios.Outcome, error) {
 	var cpu, heap bytes.Buffer
 	if err := pprof.StartCPUProfile(&cpu); err != nil {
@@ -18,7 +19,7 @@ func profiled(s scenarios.Scenario, set scenarios.Settings) (*scenarios.Outcome,
 	}
 	o, err := scenarios.Run(s, set)
 	pprof.StopCPUProfile()
-	runtime.GC() // a heap profile is of the last collection
+	runtime.GC() // a heap profile reflects the latest collection
 	if err = errors.Join(err, pprof.WriteHeapProfile(&heap)); err != nil {
 		return nil, err
 	}

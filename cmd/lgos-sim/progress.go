@@ -13,21 +13,23 @@ import (
 // firstProgress is how long a run stays silent when its output is not a terminal.
 const firstProgress = 20 * time.Second
 
-// nextGap lengthens the pause between progress lines, so that a log stays short. The cap keeps CI services from killing a silent job.
+// nextGap lengthens the pause between progress lines, so that a log stays short. The cap keeps CI services from killing
+// a silent job.
 func nextGap(gap time.Duration) time.Duration { return min(4*gap, 5*time.Minute) }
 
-// meter shows the progress of runs. Other output goes through it, so that text and progress bars do not overwrite each other.
+// meter shows the progress of runs. Other output goes through it, so that text and progress bars do not overwrite each
+// other.
 type meter interface {
 	io.Writer
-	// Start begins a run; update is called as it goes on, done when it has ended.
+	// Start adds a run. Call update as it progresses, and done when it ends.
 	Start(name string) (update func(sim.Progress), done func())
 	Close()
 }
 
-// pace turns progress into words: virtual time, events a second of wall clock, virtual over wall time.
-type pace struct{ began time.Time }
+// progressClock formats progress: virtual time, events per wall second, and speed relative to real time.
+type progressClock struct{ began time.Time }
 
-func (s pace) text(p sim.Progress) string {
+func (s progressClock) text(p sim.Progress) string {
 	wall := max(time.Since(s.began).Seconds(), 1e-3)
 	return fmt.Sprintf("%.1f of %.1f s virtual · %s events/s · %s× real time", p.At.Seconds(), p.End.Seconds(), short(float64(p.Events)/wall), results.Figure(p.At.Seconds()/wall))
 }
@@ -46,7 +48,7 @@ func (m *plainMeter) Write(b []byte) (int, error) {
 }
 
 func (m *plainMeter) Start(name string) (func(sim.Progress), func()) {
-	s := pace{time.Now()}
+	s := progressClock{time.Now()}
 	gap, next := m.every, s.began.Add(m.every)
 	return func(p sim.Progress) {
 		if now := time.Now(); m.every > 0 && now.After(next) {

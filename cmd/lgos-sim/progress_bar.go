@@ -38,7 +38,7 @@ func (m *barMeter) Write(b []byte) (int, error) {
 }
 
 func (m *barMeter) Start(name string) (func(sim.Progress), func()) {
-	s := pace{time.Now()}
+	s := progressClock{time.Now()}
 	var mu sync.Mutex
 	var last sim.Progress
 	bar := m.bars.New(0, mpb.BarStyle().Lbound("").Rbound("").Filler("━").Tip("━").Padding("─"), mpb.BarRemoveOnComplete(),

@@ -7,5 +7,5 @@ import (
 	"time"
 )
 
-// newMeter prints lines: the library for bars does not build here.
+// newMeter prints plain lines, because the progress bar library does not build on this target.
 func newMeter(w io.Writer, every time.Duration) meter { return &plainMeter{w: w, every: every} }

@@ -72,7 +72,7 @@ ordered by how often they contain the words, and all others by creation.`,
 			}
 			found, err := scenarios.Query(cmd.OutOrStdout(), o.World, sim.HostID(host), args[1])
 			if err == nil && found == 0 {
-				return exit{exitFail, "nothing is found"}
+				return exit{exitFail, "nothing matches"}
 			}
 			return err
 		},

@@ -82,9 +82,9 @@ func (f *replayFlags) run(cmd *cobra.Command, arg string) error {
 	}
 	switch {
 	case f.until != "":
-		return f.look(cmd, t, set)
+		return f.runUntil(cmd, t, set)
 	case f.host != 0:
-		return f.alone(cmd, t, set)
+		return f.replayHost(cmd, t, set)
 	}
 	m := newMeter(cmd.OutOrStdout(), 5*time.Second)
 	update, end := m.Start(arg)
@@ -199,8 +199,8 @@ func describeDevice(d results.Device) string {
 	return strings.Join(strings.Fields(d.Name+" "+d.Adapter+" "+d.Driver), " ")
 }
 
-// look stops after an event and prints the state of its host.
-func (f *replayFlags) look(cmd *cobra.Command, t *target, set scenarios.Settings) error {
+// runUntil stops after an event and prints the state of its host.
+func (f *replayFlags) runUntil(cmd *cobra.Command, t *target, set scenarios.Settings) error {
 	key, err := parseEvent(f.until)
 	if err != nil {
 		return err
@@ -262,14 +262,14 @@ func parseEvent(s string) (sim.Key, error) {
 	return k, nil
 }
 
-// alone replays one host from its recorded inputs. If the record's folder has no recording of the host, it repeats the run
-// to make one.
-func (f *replayFlags) alone(cmd *cobra.Command, t *target, set scenarios.Settings) error {
+// replayHost replays one host from its recorded inputs. If the record's folder has no recording of the host, it repeats
+// the run to make one.
+func (f *replayFlags) replayHost(cmd *cobra.Command, t *target, set scenarios.Settings) error {
 	host, p := sim.HostID(f.host), printerOf(cmd)
 	flags := []string{"--host", strconv.Itoa(int(host))}
 	plan, dir := t.plan, t.dir
 	if _, err := os.Stat(filepath.Join(dir, results.FileName)); err == nil && t.record == nil {
-		dir = "" // the recordings there are of another run, as beside a shrunk plan
+		dir = "" // the recordings there belong to another run, as next to a shrunk plan
 	}
 	var rec *sim.Recording
 	if dir != "" {
@@ -289,7 +289,7 @@ func (f *replayFlags) alone(cmd *cobra.Command, t *target, set scenarios.Setting
 		if rec = o.Result.Recordings[host]; rec == nil {
 			return fmt.Errorf("the run left no recording of host %d", host)
 		}
-		// A recording of a run that differs must not be saved: the record's own build would later take it for its own.
+		// Do not save the recording of a diverged run: the record's own build would later treat it as its own.
 		if diverged := t.record != nil && warnIfDiverged(p, t, t.record.Checkpoints, o, flags...); dir != "" && !diverged {
 			if err := saveRecording(dir, rec); err != nil {
 				return err

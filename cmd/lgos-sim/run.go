@@ -21,10 +21,10 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// runsDir is where records go unless --out says otherwise.
+// runsDir is the default directory for records.
 const runsDir = "results/runs"
 
-// runFlags are what run takes.
+// runFlags are the flags of run.
 type runFlags struct {
 	seed, luck        uint64
 	seeds, out, junit string
@@ -77,16 +77,16 @@ keeps the lines of earlier runs.`,
 	return cmd
 }
 
-// job is one run to do.
+// job is one run to execute.
 type job struct {
 	scenario scenarios.Scenario
 	seed     uint64
-	nodes    int    // 0 is --nodes
-	file     string // where the scenario came from; empty for one of the list
+	nodes    int    // 0 means --nodes
+	file     string // the scenario's file; empty for a built-in one
 }
 
-// done is the result of a job.
-type done struct {
+// jobResult is the result of a job.
+type jobResult struct {
 	record  *results.Record
 	dir     string
 	replay  string
@@ -95,11 +95,11 @@ type done struct {
 }
 
 func (f *runFlags) run(cmd *cobra.Command, args []string) error {
-	jobs, err := f.plan(args)
+	jobs, err := f.listJobs(args)
 	if err != nil {
 		return err
 	}
-	if !slices.ContainsFunc(args, func(arg string) bool { return !ownSeed(arg) }) && !f.all {
+	if !slices.ContainsFunc(args, func(arg string) bool { return !hasSeed(arg) }) && !f.all {
 		for _, flag := range []string{"seed", "seeds"} {
 			if cmd.Flags().Changed(flag) {
 				return fmt.Errorf("%s already has a seed: remove --%s", args[0], flag)
@@ -127,7 +127,7 @@ func (f *runFlags) run(cmd *cobra.Command, args []string) error {
 	if err := f.checkOutputs(jobs, out, flagInputs(cmd)); err != nil {
 		return err
 	}
-	defer f.collect(jobs, set.Limits.MaxMem)()
+	defer f.tuneGC(jobs, set.Limits.MaxMem)()
 	set.Stop = interrupted(cmd.Context())
 	every := firstProgress
 	if several {
@@ -145,7 +145,7 @@ func (f *runFlags) run(cmd *cobra.Command, args []string) error {
 		var once sync.Once
 		set.Say = func(missing string) { once.Do(func() { p.row("note    ", fallbackNote(missing)) }) }
 	}
-	ends := f.sweep(cmd.Context(), jobs, set, m, func(j job, o *scenarios.Outcome) done { return f.save(j, o, out, several) }, func(d done) {
+	finished := f.runJobs(cmd.Context(), jobs, set, m, func(j job, o *scenarios.Outcome) jobResult { return f.save(j, o, out, several) }, func(d jobResult) {
 		if several && d.record != nil {
 			p.line(d.record, d.replay)
 			if p.verbose {
@@ -154,11 +154,11 @@ func (f *runFlags) run(cmd *cobra.Command, args []string) error {
 		}
 	})
 	m.Close()
-	return f.finish(p, ends, out, several)
+	return f.finish(p, finished, out, several)
 }
 
-// plan lists the runs: every scenario with every seed.
-func (f *runFlags) plan(args []string) ([]job, error) {
+// listJobs lists the runs: every scenario with every seed.
+func (f *runFlags) listJobs(args []string) ([]job, error) {
 	first, last := f.seed, f.seed
 	if f.seeds != "" {
 		a, b, ok := strings.Cut(f.seeds, "..")
@@ -245,7 +245,7 @@ func parseSet(pairs []string) (map[string]string, error) {
 	return set, nil
 }
 
-// parseSize reads 500MB, 2GB, 2GiB or plain bytes.
+// parseSize parses 500MB, 2GB, 2GiB or plain bytes.
 func parseSize(s string) (int64, error) {
 	text, factor := strings.TrimSuffix(strings.ToUpper(s), "B"), 1.0
 	for _, unit := range []struct {
@@ -264,7 +264,7 @@ func parseSize(s string) (int64, error) {
 	return int64(n * factor), nil
 }
 
-// interrupted gives the reason to stop once the user has asked for it.
+// interrupted returns a Stop function that gives a reason once ctx has ended.
 func interrupted(ctx context.Context) func() string {
 	return func() string {
 		if ctx.Err() != nil {
@@ -274,18 +274,18 @@ func interrupted(ctx context.Context) func() string {
 	}
 }
 
-// sweep runs the jobs in parallel and passes the results to say in the order of the jobs. After an error in a scenario or a
+// runJobs runs the jobs in parallel and passes the results to say in job order. After an error in a scenario or a
 // setting it starts no more jobs, but finishes the running ones.
-func (f *runFlags) sweep(ctx context.Context, jobs []job, set scenarios.Settings, m meter, save func(job, *scenarios.Outcome) done, say func(done)) []done {
+func (f *runFlags) runJobs(ctx context.Context, jobs []job, set scenarios.Settings, m meter, save func(job, *scenarios.Outcome) jobResult, say func(jobResult)) []jobResult {
 	workers := f.jobs
 	if workers <= 0 {
 		workers = runtime.GOMAXPROCS(0)
 	}
 	workers = min(workers, len(jobs))
 	set.Alone = workers == 1
-	ends := make([]done, len(jobs))
+	finished := make([]jobResult, len(jobs))
 	var mu sync.Mutex
-	next, said, stop := 0, 0, false
+	next, reported, stop := 0, 0, false
 	ready := make([]bool, len(jobs))
 	var wait sync.WaitGroup
 	for range workers {
@@ -299,29 +299,29 @@ func (f *runFlags) sweep(ctx context.Context, jobs []job, set scenarios.Settings
 				if i >= len(jobs) {
 					return
 				}
-				d := done{skipped: skip}
+				d := jobResult{skipped: skip}
 				if !skip {
-					d = f.one(jobs[i], set, m, save)
+					d = f.runJob(jobs[i], set, m, save)
 				}
 				mu.Lock()
-				ends[i], ready[i] = d, true
+				finished[i], ready[i] = d, true
 				stop = stop || d.err != nil
-				for said < len(jobs) && ready[said] {
-					say(ends[said])
-					said++
+				for reported < len(jobs) && ready[reported] {
+					say(finished[reported])
+					reported++
 				}
 				mu.Unlock()
 			}
 		})
 	}
 	wait.Wait()
-	return ends
+	return finished
 }
 
-func (f *runFlags) one(j job, set scenarios.Settings, m meter, save func(job, *scenarios.Outcome) done) (d done) {
+func (f *runFlags) runJob(j job, set scenarios.Settings, m meter, save func(job, *scenarios.Outcome) jobResult) (d jobResult) {
 	defer func() {
 		if r := recover(); r != nil {
-			d = done{err: fmt.Errorf("%s@%d: the simulator itself panicked: %v\n%s", j.scenario.Name, j.seed, r, debug.Stack())}
+			d = jobResult{err: fmt.Errorf("%s@%d: the simulator itself panicked: %v\n%s", j.scenario.Name, j.seed, r, debug.Stack())}
 		}
 	}()
 	update, end := m.Start(fmt.Sprintf("%s@%d", j.scenario.Name, j.seed))
@@ -330,7 +330,7 @@ func (f *runFlags) one(j job, set scenarios.Settings, m meter, save func(job, *s
 	set.Nodes = cmp.Or(j.nodes, set.Nodes)
 	var err error
 	if set.Record, err = scenarios.ParseHosts("--record", f.record, cmp.Or(set.Nodes, j.scenario.Nodes)); err != nil {
-		return done{err: err}
+		return jobResult{err: err}
 	}
 	run := scenarios.Run
 	if f.profile {
@@ -338,7 +338,7 @@ func (f *runFlags) one(j job, set scenarios.Settings, m meter, save func(job, *s
 	}
 	o, err := run(j.scenario, set)
 	if err != nil {
-		return done{err: err}
+		return jobResult{err: err}
 	}
 	return save(j, o)
 }

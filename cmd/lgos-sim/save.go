@@ -44,10 +44,10 @@ func writtenByRun(name string) bool {
 }
 
 // save writes a run's files, and drops the parts of its record that a batch of runs need not keep in memory.
-func (f *runFlags) save(j job, o *scenarios.Outcome, out string, several bool) done {
+func (f *runFlags) save(j job, o *scenarios.Outcome, out string, several bool) jobResult {
 	record := o.Record // a copy: a pointer into the outcome would keep all of it
 	r := &record
-	d := done{record: r, dir: r.Dir(out, several), replay: r.Command()}
+	d := jobResult{record: r, dir: r.Dir(out, several), replay: r.Command()}
 	if d.err = r.Save(d.dir, o.Plan); d.err != nil {
 		return d
 	}
@@ -78,14 +78,14 @@ func (f *runFlags) save(j job, o *scenarios.Outcome, out string, several bool) d
 	return d
 }
 
-// finish prints the end, writes JUnit and the report, and decides the exit code.
-func (f *runFlags) finish(p *printer, ends []done, out string, several bool) error {
+// finish prints the summary, writes JUnit and the report, and decides the exit code.
+func (f *runFlags) finish(p *printer, finished []jobResult, out string, several bool) error {
 	var records []*results.Record
 	worst, skipped := results.Pass, 0
 	tally := map[results.Outcome]int{}
-	var mistake error
-	for _, d := range ends {
-		mistake = firstError(mistake, d.err)
+	var firstErr error
+	for _, d := range finished {
+		firstErr = firstError(firstErr, d.err)
 		if d.skipped {
 			skipped++
 		}
@@ -98,9 +98,9 @@ func (f *runFlags) finish(p *printer, ends []done, out string, several bool) err
 	}
 	if len(records) > 0 {
 		report := filepath.Join(out, results.ReportName)
-		mistake = firstError(mistake, writeReport(report, records))
+		firstErr = firstError(firstErr, writeReport(report, records))
 		if f.junit != "" {
-			mistake = firstError(mistake, writeJUnit(f.junit, records))
+			firstErr = firstError(firstErr, writeJUnit(f.junit, records))
 		}
 		if several {
 			var parts []string
@@ -111,19 +111,19 @@ func (f *runFlags) finish(p *printer, ends []done, out string, several bool) err
 			}
 			fmt.Fprintf(p, "%s %d runs: %s\n", p.mark(worst, 7), len(records), strings.Join(parts, ", "))
 			index := filepath.Join(out, indexName)
-			mistake = firstError(mistake, writeIndex(index, ends))
+			firstErr = firstError(firstErr, writeIndex(index, finished))
 			fmt.Fprintln(p, "index   "+index)
 		} else {
-			p.run(records[0], ends[0].replay)
-			fmt.Fprintln(p, "record  "+filepath.Join(ends[0].dir, results.FileName))
+			p.run(records[0], finished[0].replay)
+			fmt.Fprintln(p, "record  "+filepath.Join(finished[0].dir, results.FileName))
 		}
 		fmt.Fprintln(p, "report  "+report)
 	}
 	switch {
-	case mistake != nil:
-		return mistake
+	case firstErr != nil:
+		return firstErr
 	case skipped > 0:
-		return exit{exitNotGreen, fmt.Sprintf("interrupted: %d of %d runs were not started", skipped, len(ends))}
+		return exit{exitNotGreen, fmt.Sprintf("interrupted: %d of %d runs were not started", skipped, len(finished))}
 	case worst != results.Pass:
 		return exit{code: worst.ExitCode()}
 	}

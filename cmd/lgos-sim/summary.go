@@ -9,7 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// properties says in a few words what each checker verifies. A line of the summary has room for 52 characters.
+// properties describes what each checker verifies. A line of the summary has room for 52 characters.
 var properties = map[string]string{
 	"convergence":     "honest nodes reach the same state",
 	"policy":          "only authorized operations take effect",

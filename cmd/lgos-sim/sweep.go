@@ -23,7 +23,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/search/fleet"
 )
 
-// sweepDir is where a sweep keeps its history and finds unless --out says otherwise.
+// sweepDir is the default directory for a sweep's history and findings.
 const sweepDir = runsDir + "/sweep"
 
 type sweepFlags struct {
@@ -89,7 +89,7 @@ goal that a generated sweep of 600 runs or more never reached.`,
 func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 	p := printerOf(cmd)
 	if f.history {
-		return f.past(p)
+		return f.printHistory(p)
 	}
 	o, err := f.options(args)
 	if err != nil {
@@ -99,14 +99,14 @@ func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 		defer debug.SetGCPercent(debug.SetGCPercent(scenarios.GCPercent))
 	}
 	if f.only != "" {
-		return f.alone(cmd.Context(), p, &o, args)
+		return f.runOnly(cmd.Context(), p, &o, args)
 	}
 	if err := outputFolder("out", f.out, []string{search.HistoryName}, append(flagInputs(cmd), args...)); err != nil {
 		return err
 	}
 	p.Writer = &plainMeter{w: p.Writer} // it serializes writes: workers report problems concurrently
 	o.Say = func(what string) { p.row("note    ", what) }
-	if o.Crew, err = f.crew(o.Say); err != nil {
+	if o.Crew, err = f.workerPool(o.Say); err != nil {
 		return err
 	}
 	o.Open = func(k search.SweepKey) error {
@@ -117,12 +117,12 @@ func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 		fmt.Fprintf(p, "sweep of %s · seed %d\n", draws, k.Seed)
 		return nil
 	}
-	o.Again = func(ctx context.Context, r search.Recipe) (string, error) { return f.again(ctx, args, r) }
-	o.Found = func(r search.SweepRun) { f.find(p, r, args) }
-	told := time.Now()
+	o.Again = func(ctx context.Context, r search.Recipe) (string, error) { return f.repeatInSubprocess(ctx, args, r) }
+	o.Found = func(r search.SweepRun) { f.printFinding(p, r, args) }
+	lastProgress := time.Now()
 	o.Tick = func(s search.SweepSummary) {
-		if time.Since(told) > 20*time.Second {
-			told = time.Now()
+		if time.Since(lastProgress) > 20*time.Second {
+			lastProgress = time.Now()
 			fmt.Fprintf(p, "        %s runs: %s; %s seeds per CPU-hour\n", results.Integer(uint64(s.Runs)), s.TallyText(), short(s.PerCPUHour()))
 		}
 	}
@@ -171,8 +171,8 @@ func (f *sweepFlags) options(args []string) (o search.SweepOptions, err error) {
 	return o, nil
 }
 
-// line makes one run of the sweep again.
-func (f *sweepFlags) line(args []string, r search.Recipe) []string {
+// replayArgs returns the arguments that repeat one run of the sweep.
+func (f *sweepFlags) replayArgs(args []string, r search.Recipe) []string {
 	line := append([]string{"sweep"}, args...)
 	line = append(line, "--seed", strconv.FormatUint(f.seed, 10))
 	if f.nodes != 0 {
@@ -184,8 +184,8 @@ func (f *sweepFlags) line(args []string, r search.Recipe) []string {
 	return append(line, "--only", r.String())
 }
 
-// alone does one run and prints it.
-func (f *sweepFlags) alone(ctx context.Context, p *printer, o *search.SweepOptions, args []string) error {
+// runOnly executes and prints the run that --only names.
+func (f *sweepFlags) runOnly(ctx context.Context, p *printer, o *search.SweepOptions, args []string) error {
 	r, err := search.ParseRecipe(f.only)
 	if err != nil {
 		return fmt.Errorf("--only: %w", err)
@@ -200,8 +200,8 @@ func (f *sweepFlags) alone(ctx context.Context, p *printer, o *search.SweepOptio
 	if err != nil {
 		return err
 	}
-	p.head(fmt.Sprintf("%s seed %d luck %d", s.Name, set.Seed, set.Luck), out.Record.Nodes, "cpu")
-	p.run(&out.Record, "lgos-sim "+strings.Join(f.line(args, r), " "))
+	p.head(fmt.Sprintf("%s seed %d, network seed %d", s.Name, set.Seed, set.Luck), out.Record.Nodes, "cpu")
+	p.run(&out.Record, "lgos-sim "+strings.Join(f.replayArgs(args, r), " "))
 	g := out.Record.Grade().Outcome
 	if g == results.Pass || !plain && (g == results.Invalid || g == results.Vacuous) {
 		return nil
@@ -209,20 +209,20 @@ func (f *sweepFlags) alone(ctx context.Context, p *printer, o *search.SweepOptio
 	return exit{code: g.ExitCode()}
 }
 
-// again does a run in a process of its own and reads its digest.
-func (f *sweepFlags) again(ctx context.Context, args []string, r search.Recipe) (string, error) {
+// repeatInSubprocess repeats a run in a separate process and returns its digest.
+func (f *sweepFlags) repeatInSubprocess(ctx context.Context, args []string, r search.Recipe) (string, error) {
 	self, err := os.Executable()
 	if err != nil {
 		return "", err
 	}
-	return search.DigestOf(ctx, self, f.line(args, r)...)
+	return search.DigestOf(ctx, self, f.replayArgs(args, r)...)
 }
 
-// find prints one that is not as it should be, and the lines that replay it.
-func (f *sweepFlags) find(p *printer, r search.SweepRun, args []string) {
+// printFinding prints a finding and the command that replays it.
+func (f *sweepFlags) printFinding(p *printer, r search.SweepRun, args []string) {
 	fmt.Fprintf(p, "%s run %-5d %s nodes %d  %s\n", p.mark(r.Outcome, 7), r.Number, fmt.Sprintf("%s@%d", r.Scenario, r.Seed), r.Nodes, r.Recipe)
 	p.row("        ", results.Attribute(r.Checker, r.Why))
-	replay := "lgos-sim " + strings.Join(f.line(args, r.Recipe), " ")
+	replay := "lgos-sim " + strings.Join(f.replayArgs(args, r.Recipe), " ")
 	if r.Dir != "" {
 		replay = "lgos-sim replay " + filepath.Join(r.Dir, results.PlanName)
 	}
@@ -244,7 +244,7 @@ func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) er
 	for _, sort := range slices.Sorted(maps.Keys(s.Sorts)) {
 		r := s.First[sort]
 		why, _, _ := strings.Cut(r.Why, "\n") // a stack trace may follow
-		p.row(fmt.Sprintf("  find  %6s  ", fmt.Sprintf("×%d", s.Sorts[sort])), fmt.Sprintf("%s %s: %s; first: lgos-sim %s", r.Outcome, r.Checker, why, strings.Join(f.line(args, r.Recipe), " ")))
+		p.row(fmt.Sprintf("  finding %6s  ", fmt.Sprintf("×%d", s.Sorts[sort])), fmt.Sprintf("%s %s: %s; first: lgos-sim %s", r.Outcome, r.Checker, why, strings.Join(f.replayArgs(args, r.Recipe), " ")))
 	}
 	p.row(p.mark(worst, 8), fmt.Sprintf("%s runs: %s", results.Integer(uint64(s.Runs)), s.TallyText()))
 	p.row("search  ", fmt.Sprintf("%s behaviour features, %d runs found a new one, %d were mutated; %d repeated in a second process", results.Integer(uint64(s.Features)), s.Corpus, s.Mutants, s.Repeated))
@@ -276,8 +276,8 @@ func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) er
 	return nil
 }
 
-// past prints the sweeps of this commit.
-func (f *sweepFlags) past(p *printer) error {
+// printHistory prints the stored sweeps of this commit.
+func (f *sweepFlags) printHistory(p *printer) error {
 	all, err := search.ReadHistory(f.out)
 	if err != nil {
 		return err
@@ -301,7 +301,7 @@ func (f *sweepFlags) past(p *printer) error {
 		}
 		p.row("sweep   ", text+"; build "+s.Build)
 		for _, sort := range s.Sorts {
-			p.row("  find  ", sort)
+			p.row("  finding ", sort)
 		}
 		if len(s.Unseen) > 0 {
 			p.row("  never ", strings.Join(s.Unseen, ", "))

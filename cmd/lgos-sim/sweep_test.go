@@ -50,7 +50,7 @@ func TestSweepCommand(t *testing.T) {
 	if code != exitFail || fmt.Sprint(digest.FindStringSubmatch(alone)) != fmt.Sprint(digest.FindStringSubmatch(byPlan)) {
 		t.Errorf("alone: exit %d\n%s%s\nby its plan:\n%s", code, alone, errs, byPlan)
 	}
-	if past := must(t, "sweep", "--history", "--out", out); !strings.Contains(past, "3 runs: ") || !strings.Contains(past, "find  ") || !strings.Contains(past, "1 sweeps of commit") {
+	if past := must(t, "sweep", "--history", "--out", out); !strings.Contains(past, "3 runs: ") || !strings.Contains(past, "finding ") || !strings.Contains(past, "1 sweeps of commit") {
 		t.Errorf("the history says\n%s", past)
 	}
 }
@@ -92,7 +92,7 @@ func TestSweepKilled(t *testing.T) {
 		t.Fatalf("%d finds were told, %d runs were kept, exit %d\n%s%s", told, before, code, text, errs)
 	}
 	_, whole, _ := command(t, args("whole")...)
-	for _, line := range []string{`(?m)^(fail|pass) +[0-9]+ runs: .*$`, `(?m)^search .*$`, `(?m)^  find .*$`} {
+	for _, line := range []string{`(?m)^(fail|pass) +[0-9]+ runs: .*$`, `(?m)^search .*$`, `(?m)^  finding .*$`} {
 		a, b := regexp.MustCompile(line).FindString(text), regexp.MustCompile(line).FindString(whole)
 		if a != b || a == "" {
 			t.Errorf("killed and resumed: %s\nwhole: %s", a, b)
@@ -122,8 +122,8 @@ func TestSweepGreen(t *testing.T) {
 func TestSweepMistakes(t *testing.T) {
 	dir := t.TempDir()
 	for args, want := range map[string]string{
-		"nowhere": `no scenario and no file "nowhere"`, "--only x": "is no recipe", "--seeds -1": "give a count", "--for -1s": "give a time",
-		"--fresh 2": "fractions in 0..1", "--nodes 3": "8 or more", "--set x": "write KEY=VALUE", "--history": "holds no history", "calm-day --resume": "--resume",
+		"nowhere": `no scenario and no file "nowhere"`, "--only x": "is not a recipe", "--seeds -1": "give a count", "--for -1s": "give a time",
+		"--fresh 2": "fractions in 0..1", "--nodes 3": "8 or more", "--set x": "write KEY=VALUE", "--history": "has no sweep history", "calm-day --resume": "--resume",
 		"calm-day --set pi=3": "no such key", "--seeds 1..5": "is not a whole number", "--nats x": "write nats://HOST:4222", "--ahead -1": "--ahead -1 is negative", "--replicas 9": "1 to 5",
 	} {
 		code, out, errs := command(t, append(append([]string{"sweep"}, strings.Fields(args)...), "--out", filepath.Join(dir, results.PlanName))...)

@@ -15,16 +15,16 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
-// target is what RUN names: a plan to carry out, or a scenario and a seed; with the record to compare with where there is one.
+// target is what a RUN argument names: a plan, or a scenario and a seed. It includes the run's record, if there is one.
 type target struct {
 	plan     *scenarios.PlanFile
 	scenario scenarios.Scenario
 	seed     uint64
 	record   *results.Record
-	dir      string // where the record lies
+	dir      string // the record's directory
 }
 
-// run carries it out.
+// run executes the target.
 func (t *target) run(set scenarios.Settings) (*scenarios.Outcome, error) {
 	if t.plan != nil {
 		return t.plan.Run(set)
@@ -33,7 +33,7 @@ func (t *target) run(set scenarios.Settings) (*scenarios.Outcome, error) {
 	return scenarios.Run(t.scenario, set)
 }
 
-// nodes is how many hosts it has.
+// nodes returns the target's number of nodes.
 func (t *target) nodes(set scenarios.Settings) int {
 	if t.plan != nil {
 		return cmp.Or(t.plan.Settings.Nodes, t.plan.Scenario.Nodes)
@@ -41,7 +41,7 @@ func (t *target) nodes(set scenarios.Settings) int {
 	return cmp.Or(set.Nodes, t.scenario.Nodes)
 }
 
-// readFile reads a file that has an end.
+// readFile reads a regular file. It refuses devices and pipes, which may never end.
 func readFile(name string) ([]byte, error) {
 	info, err := os.Stat(name)
 	switch {
@@ -55,7 +55,7 @@ func readFile(name string) ([]byte, error) {
 	return os.ReadFile(name)
 }
 
-// findScenario takes a scenario's name or a file.
+// findScenario resolves the name of a built-in scenario or of a file.
 func findScenario(name string) (scenarios.Scenario, error) {
 	if s, ok := scenarios.Find(name); ok {
 		return s, nil
@@ -73,7 +73,7 @@ func findScenario(name string) (scenarios.Scenario, error) {
 	return scenarios.Parse(name, b)
 }
 
-// splitNodes takes the size off NAME:NODES; 0 is none.
+// splitNodes splits NAME:NODES. The size is 0 if there is none.
 func splitNodes(arg string) (string, int) {
 	if i := strings.LastIndexByte(arg, ':'); i > 0 {
 		if n, err := strconv.Atoi(arg[i+1:]); err == nil && n > 0 {
@@ -83,7 +83,7 @@ func splitNodes(arg string) (string, int) {
 	return arg, 0
 }
 
-// splitSeed takes NAME@SEED apart.
+// splitSeed splits NAME@SEED.
 func splitSeed(arg string) (name string, seed uint64, ok bool) {
 	i := strings.LastIndexByte(arg, '@')
 	if i < 0 {
@@ -96,8 +96,8 @@ func splitSeed(arg string) (name string, seed uint64, ok bool) {
 	return arg[:i], seed, true
 }
 
-// ownSeed tells NAME@SEED, with a size or without.
-func ownSeed(arg string) bool {
+// hasSeed reports whether arg is NAME@SEED, with or without a size.
+func hasSeed(arg string) bool {
 	name, _ := splitNodes(arg)
 	_, _, own := splitSeed(name)
 	return own
@@ -135,7 +135,7 @@ func findRun(arg string) (*target, error) {
 		}
 		t := &target{plan: plan, dir: filepath.Dir(arg)}
 		if r, err := results.Load(t.dir); err == nil && r.Plan.SHA256 == hash(b) {
-			t.record = r // the record that this plan left
+			t.record = r // this plan's record
 		}
 		return t, nil
 	case strings.HasPrefix(string(bytes.TrimSpace(b)), "{"):
@@ -162,7 +162,7 @@ func findRecord(file string) (*target, error) {
 	return t, err
 }
 
-// isPlan tells a plan file from a scenario by its first key.
+// isPlan distinguishes a plan file from a scenario by its first key.
 func isPlan(b []byte) bool { return bytes.Contains(b[:min(len(b), 4096)], []byte("lgos-sim-plan:")) }
 
 func hash(b []byte) string {

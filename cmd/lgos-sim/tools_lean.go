@@ -12,9 +12,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
-// tools are left out of the lean command, which is built once for each planted bug: they would take half of that time.
+// tools returns nothing in the lean build, which is built once per mutant. The tools would double its build time.
 func tools() []*cobra.Command { return nil }
 
 func parting(context.Context, *target, string, scenarios.Settings) (*results.Verdict, error) {
-	return nil, errors.New("this command compares with no other: build it without -tags lean")
+	return nil, errors.New("this build cannot compare with another: build it without -tags lean")
 }

@@ -57,13 +57,13 @@ engine, and compare their digests, plans, counters and verdicts. Exits 1 if they
 				var both sync.WaitGroup
 				for k := range records {
 					out, line := filepath.Join(dir, fmt.Sprintf("%d-%d", i, k)), append(slices.Clone(flags), "--workers", strconv.Itoa(k*workers))
-					both.Go(func() { records[k], errs[k] = runApart(cmd.Context(), out, 1+k*max(1, workers-1), line) })
+					both.Go(func() { records[k], errs[k] = runSubprocess(cmd.Context(), out, 1+k*max(1, workers-1), line) })
 				}
 				both.Wait()
 				if err := cmp.Or(errs[:]...); err != nil {
 					return err
 				}
-				if why := unequal(records[0], records[1]); why != "" {
+				if why := recordDifference(records[0], records[1]); why != "" {
 					p.row(fmt.Sprintf("%s %-18s ", p.mark(results.Fail, 7), s.Name), why)
 					failed = exit{exitFail, "the two processes gave different results"}
 					continue
@@ -87,8 +87,9 @@ engine, and compare their digests, plans, counters and verdicts. Exits 1 if they
 	return cmd
 }
 
-// runApart runs in a process of its own at a GOMAXPROCS and reads what it left. That a run was not green is no error here.
-func runApart(ctx context.Context, out string, procs int, flags []string) (*results.Record, error) {
+// runSubprocess runs the command in a separate process with the given GOMAXPROCS and loads its record. A run that does
+// not pass is not an error.
+func runSubprocess(ctx context.Context, out string, procs int, flags []string) (*results.Record, error) {
 	self, err := os.Executable()
 	if err != nil {
 		return nil, err
@@ -96,20 +97,20 @@ func runApart(ctx context.Context, out string, procs int, flags []string) (*resu
 	c := exec.CommandContext(ctx, self, append(flags, "--out", out)...)
 	c.Env = append(os.Environ(), fmt.Sprintf("GOMAXPROCS=%d", procs))
 	c.Cancel = func() error { return c.Process.Signal(os.Interrupt) }
-	var said bytes.Buffer
-	c.Stdout, c.Stderr = &said, &said
+	var output bytes.Buffer
+	c.Stdout, c.Stderr = &output, &output
 	err = c.Run()
 	var ended *exec.ExitError
 	if err != nil && (!errors.As(err, &ended) || ended.ExitCode() == exitUsage || ended.ExitCode() < 0) {
-		return nil, fmt.Errorf("%w\n%s", err, said.Bytes())
+		return nil, fmt.Errorf("%w\n%s", err, output.Bytes())
 	}
 	return results.Load(out)
 }
 
-// unequal says in what two records differ that must not.
-func unequal(a, b *results.Record) string {
+// recordDifference describes the first difference between two records that must be equal, or returns "".
+func recordDifference(a, b *results.Record) string {
 	switch {
-	case a.Broke != "" && a.Broke == b.Broke && a.Digest != b.Digest: // workers finish their window
+	case a.Broke != "" && a.Broke == b.Broke && a.Digest != b.Digest: // parallel workers finish their window after an abort
 		return "both runs aborted: " + a.Broke
 	case a.Digest != b.Digest:
 		for i, c := range a.Checkpoints {

@@ -55,7 +55,7 @@ RUN is a run's folder, a plan file, or a scenario and seed as NAME@SEED.`,
 			}
 			name, _, err := net.SplitHostPort(addr)
 			if err != nil {
-				return fmt.Errorf("--addr %s is no address such as 127.0.0.1:8080: %w", addr, err)
+				return fmt.Errorf("--addr %s is not an address such as 127.0.0.1:8080: %w", addr, err)
 			}
 			l, err := net.Listen("tcp", addr)
 			if err != nil {
@@ -117,7 +117,7 @@ func fragment(cmd *cobra.Command, at time.Duration, host uint) string {
 	return "#" + strings.Join(parts, "&")
 }
 
-// serve answers until the command is interrupted.
+// serve serves HTTP until the command is interrupted.
 func serve(ctx context.Context, s *http.Server, l net.Listener) error {
 	done := context.AfterFunc(ctx, func() {
 		limit, cancel := context.WithTimeout(context.Background(), 2*time.Second)

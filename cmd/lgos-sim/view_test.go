@@ -89,7 +89,7 @@ func TestView(t *testing.T) {
 		{"view " + dir + " --host 13", "there is no host 13; the run has 12", exitUsage},
 		{"view " + dir + " --at -1s", "virtual time begins at 0", exitUsage},
 		{"view " + dir + " --at soon", "--at soon is not a time such as 30s", exitUsage},
-		{"view " + dir + " --addr here", "--addr here is no address such as 127.0.0.1:8080", exitUsage},
+		{"view " + dir + " --addr here", "--addr here is not an address such as 127.0.0.1:8080", exitUsage},
 		{"view " + dir + " --addr 127.0.0.1:99999", "--addr 127.0.0.1:99999", exitUsage},
 		{"view " + dir + " --nodes 9", "the plan fixes nodes", exitUsage},
 	} {

@@ -71,7 +71,7 @@ Exit codes: 0 the sweep ended or --idle expired; 3 refused, or the server is unr
 	return cmd
 }
 
-// natsFlags are those by which a client shows who it is. Their defaults may come from the environment and are not printed.
+// natsFlags adds the credential flags. Their defaults may come from the environment, so help does not print them.
 func natsFlags(fs *pflag.FlagSet, l *fleet.Link) {
 	for _, f := range []struct {
 		to         *string
@@ -114,13 +114,13 @@ func (f *workerFlags) run(cmd *cobra.Command) error {
 	if os.Getenv("GOGC") == "" {
 		defer debug.SetGCPercent(debug.SetGCPercent(scenarios.GCPercent))
 	}
-	w := fleet.Worker{Link: f.link, Idle: f.idle, Again: againElsewhere}
+	w := fleet.Worker{Link: f.link, Idle: f.idle, Again: repeatRemoteRun}
 	w.Say = func(what string) { p.row(fleet.NotePrefix, what) }
 	if f.child {
 		w.Say = func(what string) { fmt.Fprintln(p, fleet.NotePrefix+strings.ReplaceAll(what, "\n", " ")) }
 		go func() {
 			_, _ = io.Copy(io.Discard, os.Stdin)
-			os.Exit(exitPass) // whoever started it is gone
+			os.Exit(exitPass) // the parent is gone
 		}()
 	}
 	var done fleet.Done
@@ -146,10 +146,10 @@ func (f *workerFlags) run(cmd *cobra.Command) error {
 	return nil
 }
 
-// crew is who does the runs of a sweep: worker processes, where NATS builds.
-func (f *sweepFlags) crew(say func(string)) (search.Crew, error) {
+// workerPool returns the worker processes for a sweep, or nil if this build has no NATS.
+func (f *sweepFlags) workerPool(say func(string)) (search.Crew, error) {
 	if !fleet.Builds && f.link.URL == "" {
-		say("this build knows no NATS: the runs are done in this process")
+		say("this build has no NATS: the runs execute in this process")
 		return nil, nil
 	}
 	jobs := f.jobs
@@ -168,7 +168,7 @@ func (f *sweepFlags) crew(say func(string)) (search.Crew, error) {
 	return fleet.New(fleet.Options{Link: f.link, Jobs: jobs, Replicas: f.replicas, Say: say, Spawn: func(env []string) *exec.Cmd { return spawnWorker(env) }})
 }
 
-// spawnWorker is this command as a worker that does one run at a time and ends with this process.
+// spawnWorker returns this command as a worker that executes one run at a time and exits with this process.
 func spawnWorker(env []string, more ...string) *exec.Cmd {
 	self, err := os.Executable()
 	if err != nil {
@@ -179,8 +179,8 @@ func spawnWorker(env []string, more ...string) *exec.Cmd {
 	return c
 }
 
-// againElsewhere does a run of another machine's sweep in a process of its own and reads its digest.
-func againElsewhere(ctx context.Context, d fleet.Draws, r search.Recipe) (string, error) {
+// repeatRemoteRun repeats a run of another machine's sweep in a separate process and returns its digest.
+func repeatRemoteRun(ctx context.Context, d fleet.Draws, r search.Recipe) (string, error) {
 	dir, err := os.MkdirTemp("", "lgos-sim-*")
 	if err != nil {
 		return "", err
@@ -198,5 +198,5 @@ func againElsewhere(ctx context.Context, d fleet.Draws, r search.Recipe) (string
 		}
 		files = append(files, file)
 	}
-	return f.again(ctx, files, r)
+	return f.repeatInSubprocess(ctx, files, r)
 }

@@ -94,7 +94,7 @@ func TestWorkerCommand(t *testing.T) {
 		t.Fatalf("%d finds were told, %d runs were kept, exit %d\n%s%s", told, before, code, text, errs)
 	}
 	_, whole, _ := command(t, args("one")...)
-	for _, line := range []string{`(?m)^(fail|pass) +[0-9]+ runs: .*$`, `(?m)^search .*\n.*$`, `(?m)^  find .*$`} {
+	for _, line := range []string{`(?m)^(fail|pass) +[0-9]+ runs: .*$`, `(?m)^search .*\n.*$`, `(?m)^  finding .*$`} {
 		a, b := regexp.MustCompile(line).FindString(text), regexp.MustCompile(line).FindString(whole)
 		if a != b || a == "" {
 			t.Errorf("over a server: %s\nwithout: %s", a, b)

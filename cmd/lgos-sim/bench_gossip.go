@@ -15,7 +15,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/bench"
 )
 
-// gossipFlags are those of the benchmark of gossip.
+// gossipFlags are the flags of bench gossip.
 type gossipFlags struct {
 	bench.GossipOptions
 	set, loss []string

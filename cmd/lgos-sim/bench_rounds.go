@@ -19,17 +19,17 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/bench"
 )
 
-// benchRounds are the flags of a benchmark that is repeated, to be kept or compared.
+// benchRounds are the flags that repeat a benchmark, to save or compare its results.
 type benchRounds struct {
 	save, compare string
 	rounds        int
 	failSlower    string
-	share         float64 // of failSlower
+	share         float64 // failSlower, parsed
 }
 
 const (
-	roundsConfidence = 0.95
-	apartConfidence  = 0.99 // of rounds that were not interleaved: the machine may have changed meanwhile
+	roundsConfidence   = 0.95
+	unpairedConfidence = 0.99 // stricter, because the machine may have changed since the baseline
 )
 
 func (f *benchRounds) register(cmd *cobra.Command) {
@@ -39,8 +39,8 @@ func (f *benchRounds) register(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.failSlower, "fail-slower", "", "exit 1 if a row is significantly slower by over `PERCENT`, as in 10%")
 }
 
-// asked tells whether the benchmark is repeated at all; an error is a flag that makes no sense.
-func (f *benchRounds) asked(cmd *cobra.Command) (bool, error) {
+// enabled validates the flags and reports whether the benchmark is to be repeated.
+func (f *benchRounds) enabled(cmd *cobra.Command) (bool, error) {
 	is := f.save != "" || f.compare != ""
 	for _, name := range []string{"save", "compare"} {
 		if cmd.Flags().Changed(name) && cmd.Flag(name).Value.String() == "" {
@@ -71,8 +71,8 @@ func (f *benchRounds) asked(cmd *cobra.Command) (bool, error) {
 	return is, nil
 }
 
-// carryOut repeats a benchmark, keeps what was asked, and says what changed.
-func (f *benchRounds) carryOut(cmd *cobra.Command, benchmark string, say func(string)) error {
+// run repeats a benchmark, saves it if asked to, and prints the comparison.
+func (f *benchRounds) run(cmd *cobra.Command, benchmark string, say func(string)) error {
 	ctx := cmd.Context()
 	self, err := os.Executable()
 	if err != nil {
@@ -85,14 +85,14 @@ func (f *benchRounds) carryOut(cmd *cobra.Command, benchmark string, say func(st
 	defer os.RemoveAll(dir)
 	now := bench.Baseline(benchmark, time.Now().UTC().Format(time.RFC3339))
 	c := results.Comparison{Benchmark: benchmark, After: "this build", Confidence: roundsConfidence}
-	o := bench.Rounds{Benchmark: benchmark, Args: passed(cmd), Binaries: []string{self}, N: f.rounds, Progress: say}
-	other, err := f.other(ctx, dir, &c, &now, say)
+	o := bench.Rounds{Benchmark: benchmark, Args: forwardedFlags(cmd), Binaries: []string{self}, N: f.rounds, Progress: say}
+	other, err := f.resolveOther(ctx, dir, &c, &now, say)
 	if err != nil {
 		return interruptedOr(ctx, err)
 	}
-	var kept *results.Baselines
-	if f.save != "" { // a file that cannot be read is found before the work
-		if kept, err = results.LoadBaselines(f.save, true); err != nil {
+	var baselines *results.Baselines
+	if f.save != "" { // detect an unreadable file before measuring
+		if baselines, err = results.LoadBaselines(f.save, true); err != nil {
 			return fmt.Errorf("--save %w", err)
 		}
 	}
@@ -115,8 +115,8 @@ func (f *benchRounds) carryOut(cmd *cobra.Command, benchmark string, say func(st
 	now.Rows = rows[len(rows)-1]
 	p := newPrinter(cmd.OutOrStdout())
 	if f.save != "" {
-		kept.Put(now)
-		if err := kept.Save(f.save); err != nil {
+		baselines.Put(now)
+		if err := baselines.Save(f.save); err != nil {
 			return err
 		}
 		p.row("saved   ", fmt.Sprintf("%d rows of %s, %d rounds each, in %s", len(now.Rows), benchmark, f.rounds, f.save))
@@ -142,14 +142,14 @@ func (f *benchRounds) carryOut(cmd *cobra.Command, benchmark string, say func(st
 	return nil
 }
 
-// otherBuild is what is compared with: a binary, or rows that were measured before.
+// otherBuild is what to compare with: a binary, or previously measured rows.
 type otherBuild struct {
 	binary string
 	rows   []results.Measure
 }
 
-// other finds out what OTHER is, and what that means for the comparison.
-func (f *benchRounds) other(ctx context.Context, dir string, c *results.Comparison, now *results.Baseline, say func(string)) (otherBuild, error) {
+// resolveOther resolves --compare and configures the comparison to match.
+func (f *benchRounds) resolveOther(ctx context.Context, dir string, c *results.Comparison, now *results.Baseline, say func(string)) (otherBuild, error) {
 	if f.compare == "" {
 		return otherBuild{}, nil
 	}
@@ -170,7 +170,7 @@ func (f *benchRounds) other(ctx context.Context, dir string, c *results.Comparis
 		return otherBuild{}, fmt.Errorf("--compare %s is not a regular file: give a lgos-sim binary, a git revision or a baseline", f.compare)
 	}
 	if info.Mode()&0o111 != 0 {
-		binary, err := filepath.Abs(f.compare) // a bare name is not looked for in PATH
+		binary, err := filepath.Abs(f.compare) // so that a bare name is not looked up in PATH
 		return otherBuild{binary: binary}, err
 	}
 	if f.failSlower != "" {
@@ -178,7 +178,7 @@ func (f *benchRounds) other(ctx context.Context, dir string, c *results.Comparis
 	}
 	head := make([]byte, 4)
 	if file, err := os.Open(f.compare); err == nil {
-		_, _ = file.Read(head) // what cannot be read is said below
+		_, _ = file.Read(head) // LoadBaselines reports read errors
 		file.Close()
 	}
 	if bytes.Equal(head, []byte("\x7fELF")) {
@@ -193,12 +193,12 @@ func (f *benchRounds) other(ctx context.Context, dir string, c *results.Comparis
 		return otherBuild{}, fmt.Errorf("--compare %s has no baseline of %s", f.compare, now.Benchmark)
 	}
 	c.Against(saved, now)
-	c.Confidence = apartConfidence
+	c.Confidence = unpairedConfidence
 	return otherBuild{rows: saved.Rows}, nil
 }
 
-// passed are the flags that say what is measured, as the child process takes them.
-func passed(cmd *cobra.Command) (args []string) {
+// forwardedFlags returns the flags that select what is measured, as arguments for the child process.
+func forwardedFlags(cmd *cobra.Command) (args []string) {
 	for _, name := range []string{"hosts", "load", "nodes", "loss", "seed", "strategy", "set", "fail", "repeat"} {
 		flag := cmd.Flag(name)
 		if flag == nil || !flag.Changed {

@@ -42,7 +42,7 @@ func TestBenchCompare(t *testing.T) {
 	counts := fmt.Sprintf("%d same count", rows-2)
 	for text, wants := range map[string][]string{
 		both:  {fmt.Sprintf("saved   %d rows of gossip, 2 rounds each, in %s", rows, file), "2 rounds each, interleaved", "flood/8 nodes/broadcasts=9/cpu ", "too few rounds", "in all  2 too few rounds, " + counts},
-		saved: {"was measured apart", "in all  2 too few rounds, " + counts},
+		saved: {"was measured separately", "in all  2 too few rounds, " + counts},
 		other: {"timings and memory are not comparable", "in all  " + counts},
 	} {
 		for _, want := range wants {
@@ -100,11 +100,11 @@ func TestBenchRoundsMistakes(t *testing.T) {
 		{"gossip --rounds 3", "--rounds is for --save and --compare"}, {"gossip --rounds 0 --save x", "--rounds 0 is not in 1..100"}, {"gossip --rounds 101 --save x", "--rounds 101 is not in 1..100"},
 		{"gossip --save x --json y", "--json cannot be combined with --save"}, {"engine --compare x --peers y", "--peers cannot be combined with --save"}, {"gossip --save=", "--save is empty"},
 		{"gossip --fail-slower 10%", "--fail-slower is for --compare"}, {"gossip --compare x --fail-slower 10", "--fail-slower 10: write a percentage such as 10%"}, {"gossip --compare x --fail-slower -1%", "write a percentage"},
-		{"gossip --compare nowhere", "nowhere is no file, and no revision"}, {"gossip --compare " + dir, "is not a regular file"}, {"gossip --compare " + empty, empty + ":1: the file ends in the middle"},
+		{"gossip --compare nowhere", "nowhere is neither a file nor a revision"}, {"gossip --compare " + dir, "is not a regular file"}, {"gossip --compare " + empty, empty + ":1: the file ends in the middle"},
 		{"gossip --compare " + binary, "is not executable: chmod +x"}, {"gossip --save " + binary, "--save " + binary + ":1: not JSON"}, {"gossip --save " + dir, dir + ": is a directory"},
 		{"gossip --compare " + engine, "has no baseline of gossip"}, {"engine --compare " + engine + " --fail-slower 1%", "--fail-slower needs interleaved rounds"},
 		{"engine --load fog --compare " + engine, "--load fog: there is no such load"}, {"gossip --nodes 1 --save x", "--nodes 1 is not in 3.."}, {"gossip --nodes 8,8 --loss 0 --save x", "is measured twice"},
-		{"gossip --compare /bin/true --nodes 8 --loss 0", "it left no table: is this lgos-sim?"},
+		{"gossip --compare /bin/true --nodes 8 --loss 0", "it wrote no table: is this lgos-sim?"},
 	} {
 		t.Setenv("LGOS_SIM_AS_COMMAND", "1")
 		code, out, errs := command(t, append([]string{"bench"}, strings.Fields(c.args)...)...)

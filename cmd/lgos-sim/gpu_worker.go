@@ -8,7 +8,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
 )
 
-// newGPUWorker is the child process that owns the GPU: the driver may take it down, and no run with it.
+// newGPUWorker returns the hidden command for the child process that owns the GPU, so that a driver crash does not take
+// a run down.
 func newGPUWorker() *cobra.Command {
 	return &cobra.Command{
 		Use:    "gpu-worker",

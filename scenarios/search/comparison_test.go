@@ -28,8 +28,8 @@ func TestComparisonNamesIDs(t *testing.T) {
 // TestComparisonViolation checks the fields by which a difference between two builds is shrunk and explained.
 func TestComparisonViolation(t *testing.T) {
 	const at = "1.000000000s/3/7"
-	builds := &comparison{steps: map[sim.HostID]stepSeen{3: {input: at + ".-1 host 3.1 <- request 4294967298 9 B 0badcafe grant", op: "0123456789ab"}}}
-	builds.part(at+".0 host 3.1 -> reply 4294967298 accepted", at+".0 host 3.1 -> timer 5404319552844595202 in 1s", 0)
+	builds := &comparison{steps: map[sim.HostID]commonStep{3: {input: at + ".-1 host 3.1 <- request 4294967298 9 B 0badcafe grant", op: "0123456789ab"}}}
+	builds.reportDivergence(at+".0 host 3.1 -> reply 4294967298 accepted", at+".0 host 3.1 -> timer 5404319552844595202 in 1s", 0)
 	v := builds.verdict.FirstViolation()
 	if v.Property != "behaviour/reply-accepted-instead-of-timer-flush-disk-in" || v.Hosts[0] != 3 || v.Request != 4294967298 || v.Ops[0] != "0123456789ab" {
 		t.Errorf("%+v", v)

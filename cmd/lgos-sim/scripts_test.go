@@ -95,8 +95,8 @@ func TestGunScript(t *testing.T) {
 		t.Fatal(err)
 	}
 	for npm, want := range map[string]string{
-		"echo no route >&2; exit 1":                                       "no route\ngun: it cannot be had; run scripts/gun.sh with the npm registry in reach\n",
-		"mkdir package; touch package/gun.js; tar -czf gun-1.tgz package": "gun: npm brought another package than the one that was checked\n",
+		"echo no route >&2; exit 1":                                       "no route\ngun: the download failed; run scripts/gun.sh with access to the npm registry\n",
+		"mkdir package; touch package/gun.js; tar -czf gun-1.tgz package": "gun: the download has the wrong checksum\n",
 	} {
 		root := t.TempDir() // the script works beside its own folder
 		for file, text := range map[string]string{"scripts/gun.sh": string(b), "bin/npm": "#!/usr/bin/env bash\n" + npm + "\n", "bin/node": "#!/bin/sh\n"} {
@@ -129,7 +129,7 @@ func TestFuzzScript(t *testing.T) {
 		fate   string
 	}{
 		"green":     {`echo PASS`, true, ": pass\n"},
-		"late":      {late, true, ": pass (its end was told late)\n"},
+		"late":      {late, true, ": pass (spurious deadline error)\n"},
 		"crash":     {`echo "    Failing input written to testdata/fuzz/x"; ` + late, false, ": FAIL\n"},
 		"failure":   {`echo "--- FAIL: seed#3"; exit 1`, false, ": FAIL\n"},
 		"mentioned": {`echo "    x_test.go:9: context deadline exceeded"; exit 1`, false, ": FAIL\n"},

@@ -214,7 +214,7 @@ func (t Table) String() string {
 		fmt.Fprintf(&b, "%-15s %-7s %7d %10.3f %8s %9.1f %8.4f %8.0f %6s %7.0f\n", r.Tool, r.Workload, r.Hosts, r.Rate()/1e6, goal, 1e9/r.Rate(), r.Allocs,
 			float64(r.PeakBytes)/1e6, times, 1e9*r.Wall/float64(r.Deliveries))
 	}
-	fmt.Fprintf(&b, "floods: 64 B over %d links per host of %v, %v%% lost; CPU of all cores; %s, %s, %d cores\n", degree, latency, 100*lossShare, t.Go, t.Arch, t.Cores)
+	fmt.Fprintf(&b, "floods: 64 B over %d links/host of %v, %v%% lost; CPU of all cores; %s, %s, %d cores\n", degree, latency, 100*lossShare, t.Go, t.Arch, t.Cores)
 	return b.String()
 }
 

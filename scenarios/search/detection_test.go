@@ -30,7 +30,7 @@ func TestDetections(t *testing.T) {
 	later[0].Seed, later[1].By, later[2].Seed = 3, []string{"delivery", "panic"}, 4
 	later = append(later, Fate{Name: "d", Status: Killed, Seed: 1, By: []string{"policy"}})
 	differ, missing := kept.compare(later)
-	if want := []string{"b needs 3 seeds, once 2", "a is caught by delivery, panic, once by delivery"}; !slices.Equal(differ, want) || !slices.Equal(missing, []string{"d"}) {
+	if want := []string{"b needs 3 seeds, previously 2", "a is caught by delivery, panic, previously by delivery"}; !slices.Equal(differ, want) || !slices.Equal(missing, []string{"d"}) {
 		t.Errorf("%q and missing %q, want %q", differ, missing, want)
 	}
 	r := Report{Mutants: later, Missing: missing}
@@ -58,7 +58,7 @@ func TestReadDetections(t *testing.T) {
 		{`{"mutants": [{"name": "a", "seed": 1}]}`, "mutants[0].by: name the checkers that failed"},
 		{`{"mutants": [{"name": "b", "seed": 1, "by": ["a"]}, {"name": "a", "seed": 1, "by": ["a"]}]}`, `mutants[1].name: "a" is out of order`},
 		{`{"mutants": [], "x": 1}`, `unknown field "x"`},
-		{`{"mutants": []} {}`, "something follows"},
+		{`{"mutants": []} {}`, "unexpected data after"},
 		{`nothing`, "not a detections file"},
 	} {
 		file := filepath.Join(t.TempDir(), "x.json")

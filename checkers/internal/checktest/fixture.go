@@ -62,6 +62,13 @@ type Fixture struct {
 // New sets up five honest hosts (an owner, an admin, two members and a guest) and a Byzantine member. The checkers
 // function builds the checkers under test; change, if not nil, edits the ground truth first.
 func New(t *testing.T, checkers func(*truth.Truth) []sim.Checker, change func(*truth.Truth)) *Fixture {
+	return NewWithGenesis(t, checkers, nil, change)
+}
+
+// NewWithGenesis is New for a space whose genesis has further arguments.
+func NewWithGenesis(
+	t *testing.T, checkers func(*truth.Truth) []sim.Checker, extra map[int]any, change func(*truth.Truth),
+) *Fixture {
 	s := &Fixture{T: t, bytes: map[decode.Key][]byte{}, requestOf: map[decode.Key]uint64{}, Receipts: 2}
 	for _, name := range [...]string{"olga", "adam", "mia", "max", "gus", "lara"} {
 		s.Signers = append(s.Signers, optest.NewSigner(name))
@@ -69,10 +76,10 @@ func New(t *testing.T, checkers func(*truth.Truth) []sim.Checker, change func(*t
 	}
 	s.Peers[5].byzantine = true
 	p := s.Signers
-	s.Space, s.Genesis = p[0].Genesis("a village", map[*optest.Signer]int{
+	s.Space, s.Genesis = p[0].GenesisWith("a village", map[*optest.Signer]int{
 		p[0]: model.RoleOwner, p[1]: model.RoleAdmin, p[2]: model.RoleMember, p[3]: model.RoleMember,
 		p[4]: model.RoleGuest, p[5]: model.RoleMember,
-	})
+	}, extra)
 	s.Heads = []*optest.Op{s.Genesis}
 	s.Truth = &truth.Truth{
 		Spaces: []truth.Space{{ID: s.Space, Genesis: s.Genesis.Bytes}}, Receipts: 2, Calm: 20 * time.Second,
@@ -89,6 +96,7 @@ func New(t *testing.T, checkers func(*truth.Truth) []sim.Checker, change func(*t
 	}
 	for i, k := range p {
 		h := truth.Host{Honest: i != 5, Identity: k.ID(), Spaces: [][32]byte{s.Space}, Protocol: 2, Schema: 2}
+		h.Seed = [32]byte(k.Identity.Seed())
 		if i == 5 {
 			h.Liar = "equivocator"
 		}

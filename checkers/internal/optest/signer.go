@@ -94,6 +94,11 @@ func (p *Signer) Write(space decode.Key, kind string, args any, mutations []any,
 
 // Genesis signs the genesis of a new space as the next operation of the chain, and returns it with the space's id.
 func (p *Signer) Genesis(name string, roles map[*Signer]int) (decode.Key, *Op) {
+	return p.GenesisWith(name, roles, nil)
+}
+
+// GenesisWith is Genesis with further arguments, such as secrecy or timekeepers.
+func (p *Signer) GenesisWith(name string, roles map[*Signer]int, extra map[int]any) (decode.Key, *Op) {
 	var members [][2]any
 	byID := func(a, b *Signer) int {
 		x, y := a.ID(), b.ID()
@@ -104,6 +109,7 @@ func (p *Signer) Genesis(name string, roles map[*Signer]int) (decode.Key, *Op) {
 		members = append(members, [2]any{who[:], roles[q]})
 	}
 	args := map[int]any{0: name, 1: make([]byte, 16), 2: members}
+	maps.Copy(args, extra)
 	space := sha256.Sum256(append([]byte("lgos-space-1"), decode.Encode(args)...))
 	return space, p.Write(space, "space.create", args, nil)
 }

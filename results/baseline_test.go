@@ -108,7 +108,7 @@ func TestBaselineReaderNamesTheField(t *testing.T) {
 	}
 }
 
-// TestCommittedBaselines: each can be read, and is as it would be written.
+// TestCommittedBaselines checks that each committed baseline parses and is in canonical form.
 func TestCommittedBaselines(t *testing.T) {
 	files, err := filepath.Glob("baselines/*.json")
 	if err != nil || len(files) == 0 {
@@ -127,8 +127,8 @@ func TestCommittedBaselines(t *testing.T) {
 	}
 }
 
-// FuzzBaselines: no text makes the reader panic; what it takes it writes back the same, and comparing it with itself
-// finds nothing.
+// FuzzBaselines checks that the reader never panics, and that an accepted file round-trips and does not differ from
+// itself.
 func FuzzBaselines(f *testing.F) {
 	list := Baselines{Entries: []Baseline{baseline()}}
 	b, err := list.JSON()

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// timed makes a row of rounds that take about so many seconds, with noise of 2 %.
+// timed returns a row whose rounds take about the given seconds, with 2 % noise.
 func timed(r *rand.Rand, name string, about float64, rounds int) Measure {
 	m := Measure{Name: name, Kind: Timed, Unit: "s", Better: "lower"}
 	for range rounds {
@@ -54,7 +54,7 @@ func TestCompareTells(t *testing.T) {
 		for _, paired := range []bool{true, false} {
 			cmp := Comparison{Before: "a", After: "b", Paired: paired && len(c.before.Values) == len(c.after.Values), Confidence: 0.95}
 			if c.want == TooFew && !paired {
-				continue // two samples of 5 do tell
+				continue // two unpaired samples of 5 are enough
 			}
 			if err := cmp.Compare([]Measure{c.before}, []Measure{c.after}); err != nil {
 				t.Fatal(err)
@@ -69,7 +69,7 @@ func TestCompareTells(t *testing.T) {
 	}
 }
 
-// TestFamily: of many rows of two equal builds hardly ever is one called different: the level is for all rows together.
+// TestFamily checks the family-wise error rate: among many rows of two equal builds, one is rarely called different.
 func TestFamily(t *testing.T) {
 	const trials, rows, n = 100, 8, 10
 	r, alarms := rand.New(rand.NewPCG(2, 2)), 0
@@ -126,7 +126,8 @@ func TestCompareText(t *testing.T) {
 	}
 }
 
-// TestAgainstBaseline: what was measured separately informs; what was measured elsewhere gives counts alone.
+// TestAgainstBaseline checks that a baseline's timings are only indicative, and that only counts are compared across
+// machines.
 func TestAgainstBaseline(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 1))
 	saved, now := baseline(), baseline()

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// TestCriticalValues: the exact distributions give the values that tables of both tests print.
+// TestCriticalValues checks the exact distributions against the published tables of both tests.
 func TestCriticalValues(t *testing.T) {
 	for _, c := range []struct {
 		n     int
@@ -68,12 +68,12 @@ func TestShiftOfMadeFigures(t *testing.T) {
 	}
 }
 
-// TestCoverage: over many made comparisons the interval holds the truth as often as it says, under noise that is neither
-// normal nor steady; and a shift of the size that it sees is found in 4 of 5.
+// TestCoverage simulates many comparisons with skewed, drifting noise. The interval must contain the true shift at its
+// stated level, and the detectable shift must be found in 4 of 5.
 func TestCoverage(t *testing.T) {
 	const trials, few, n, alpha, truth = 1000, 200, 12, 0.05, 0.05
 	r := rand.New(rand.NewPCG(3, 14))
-	noise := func() float64 { return 0.02 * r.ExpFloat64() } // as interference is: it only ever slows
+	noise := func() float64 { return 0.02 * r.ExpFloat64() } // like interference, it only slows
 	for _, c := range []struct {
 		name     string
 		estimate func(before, after []float64, alpha float64) shift

@@ -33,7 +33,7 @@ func TestRecordRoundTrip(t *testing.T) {
 	}
 }
 
-// TestReaderNamesTheField: each edit of a good record is refused with the field and the mend.
+// TestReaderNamesTheField checks that each corruption of a valid record is rejected with the field and a fix.
 func TestReaderNamesTheField(t *testing.T) {
 	b, err := sample().JSON()
 	if err != nil {
@@ -78,9 +78,9 @@ func TestReaderNamesTheField(t *testing.T) {
 	}
 }
 
-// FuzzParse: no text makes the reader panic, and what it takes it writes back the same.
+// FuzzParse checks that the reader never panics, and that an accepted record round-trips.
 func FuzzParse(f *testing.F) {
-	// Small seeds: the fuzzer spends a minute on shortening each find.
+	// Small seeds, because the fuzzer spends a minute minimizing each new input.
 	for _, r := range []*Record{
 		{Scenario: "a", Outcome: Pass, Virtual: s(1.5), Verdicts: []Verdict{{Checker: "b", Outcome: Fail, Series: []Series{{At: []Seconds{1}, Y: []float64{2}}}}}},
 		{Scenario: "a", Outcome: Invalid, Expect: []string{"fail b"}, Distributions: []Distribution{{Q: []float64{0, 1}, Values: []float64{1, 2}}}},

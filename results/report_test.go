@@ -55,7 +55,7 @@ func TestReportOfAFailure(t *testing.T) {
 	}
 }
 
-// TestReportOfBareTraffic: what carries no bytes is no row of bytes, and its packets are told.
+// TestReportOfBareTraffic checks that a message kind without bytes gets no bar, but that its packets are reported.
 func TestReportOfBareTraffic(t *testing.T) {
 	r := sample()
 	r.Traffic = append(r.Traffic, Traffic{Kind: "connections", Messages: 16_228})
@@ -72,7 +72,7 @@ func TestReportOfBareTraffic(t *testing.T) {
 	}
 }
 
-// TestReportOfACutRun: nothing is said against windows that had not begun.
+// TestReportOfACutRun checks that fault windows that had not begun are not reported as ineffective.
 func TestReportOfACutRun(t *testing.T) {
 	r := sample()
 	r.Virtual, r.Cut = s(11), "interrupted"
@@ -107,7 +107,8 @@ func TestReportOfManyRuns(t *testing.T) {
 	}
 }
 
-// TestReportIsSelfContained: opening it asks nothing of a network, and text from a record cannot become markup.
+// TestReportIsSelfContained checks that the page makes no network requests, and that a record's text cannot become
+// markup.
 func TestReportIsSelfContained(t *testing.T) {
 	r := failing()
 	r.Why, r.Verdicts[0].Series[0].Name = `<script>alert(1)</script>`, `</desc><script>alert(2)</script>`

@@ -12,7 +12,8 @@ import (
 	"testing"
 )
 
-// TestSchemaDocumentsTheRecord makes record.schema.json from the types and their comments, so that the two cannot part.
+// TestSchemaDocumentsTheRecord generates record.schema.json from the types and their comments, and compares it with the
+// file.
 func TestSchemaDocumentsTheRecord(t *testing.T) {
 	b, err := json.MarshalIndent(schema(t), "", "  ")
 	if err != nil {

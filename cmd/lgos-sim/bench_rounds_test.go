@@ -14,7 +14,7 @@ import (
 // tiny is a benchmark that takes a fraction of a second.
 var tiny = []string{"bench", "gossip", "--nodes", "8", "--strategy", "flood", "--set", "broadcasts=9"}
 
-// TestBenchCompare: a build compared with itself has the same counts, from every form of OTHER.
+// TestBenchCompare checks that a build compared with itself has the same counts, for every form of OTHER.
 func TestBenchCompare(t *testing.T) {
 	t.Setenv("LGOS_SIM_AS_COMMAND", "1")
 	self, err := os.Executable()
@@ -61,7 +61,7 @@ func TestBenchCompare(t *testing.T) {
 	}
 }
 
-// TestBenchFailSlower: a row that is slower than another build's ends with exit 1, and another history is told.
+// TestBenchFailSlower checks that a row slower than the other build's exits 1, and that a different digest is reported.
 func TestBenchFailSlower(t *testing.T) {
 	t.Setenv("LGOS_SIM_AS_COMMAND", "1")
 	fast := filepath.Join(t.TempDir(), "fast")

@@ -17,7 +17,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
-// TestMain lets the test binary be the command itself, for what runs in processes of their own.
+// TestMain lets the test binary act as the command, for tests that start subprocesses.
 func TestMain(m *testing.M) {
 	fuzzes := slices.Contains(os.Args, "-test.fuzzworker") // Go starts its fuzz workers in the environment of the test
 	if os.Getenv("LGOS_SIM_AS_COMMAND") != "" && !fuzzes {
@@ -40,7 +40,7 @@ func command(t *testing.T, args ...string) (code int, stdout, stderr string) {
 	return code, out.String(), errs.String()
 }
 
-// must is command where it must end well.
+// must runs a command line that must exit 0.
 func must(t *testing.T, args ...string) string {
 	t.Helper()
 	code, out, errs := command(t, args...)
@@ -55,7 +55,7 @@ func run(t *testing.T, out string, args ...string) string {
 	return must(t, append(append([]string{"run"}, args...), append(small, "--out", out)...)...)
 }
 
-// TestRunAndReplay: what a run leaves replays to the same digest, from every form of RUN.
+// TestRunAndReplay checks that a run's files replay to the same digest, for every form of RUN.
 func TestRunAndReplay(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "run")
 	text := run(t, dir, "calm-day", "--seed", "5", "--record", "3")
@@ -89,7 +89,7 @@ func TestRunAndReplay(t *testing.T) {
 	}
 }
 
-// TestReplayTellsADifference: a record with another digest, or another verdict, is told from its replay.
+// TestReplayTellsADifference checks that replay detects a record with a different digest or verdict.
 func TestReplayTellsADifference(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "run")
 	run(t, dir, "calm-day")
@@ -147,7 +147,8 @@ func TestReplayTellsADifference(t *testing.T) {
 	}
 }
 
-// TestQuery: a moment has its own answer, a list has as many lines as are counted, and nothing found is said and fails.
+// TestQuery checks that results depend on the time, that a list has as many lines as its count, and that no match
+// fails.
 func TestQuery(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "run")
 	run(t, dir, "calm-day")
@@ -168,7 +169,7 @@ func TestQuery(t *testing.T) {
 	}
 }
 
-// TestLooking: trace filters, and until stops at an event and prints its host.
+// TestLooking checks trace's filters, and that --until stops at an event and prints its host.
 func TestLooking(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "run")
 	run(t, dir, "calm-day")
@@ -206,7 +207,7 @@ func TestLooking(t *testing.T) {
 	}
 }
 
-// TestSweep: several runs leave folders of their own, JUnit and one report, and a scenario from a file is a scenario.
+// TestSweep checks that several runs write their own folders, JUnit and one report, and that scenario files work too.
 func TestSweep(t *testing.T) {
 	dir := t.TempDir()
 	file := filepath.Join(dir, "mine.yaml")
@@ -259,7 +260,7 @@ func TestSweep(t *testing.T) {
 	}
 }
 
-// TestLimits: a run that is cut short is unknown, exits 2, keeps its record, and replays as far as it went.
+// TestLimits checks that a run stopped at a limit is unknown, exits 2, keeps its record, and replays up to that point.
 func TestLimits(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "run")
 	args := append([]string{"run", "calm-day", "--max-events", "3000", "--out", dir}, small...)
@@ -314,7 +315,7 @@ func TestTwice(t *testing.T) {
 	}
 }
 
-// TestTwiceJudges: two processes may agree on a run that goes wrong.
+// TestTwiceJudges checks --judge, since two processes can agree on a run that fails.
 func TestTwiceJudges(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "hopeless.yaml")
 	if err := os.WriteFile(file, []byte(must(t, "describe", "calm-day")+"expect: [fail policy]\n"), 0o644); err != nil {
@@ -327,7 +328,7 @@ func TestTwiceJudges(t *testing.T) {
 	}
 }
 
-// TestMistakes: each is exit 3 with a message that says what to do.
+// TestMistakes checks that each usage error exits 3 with a message that says what to do.
 func TestMistakes(t *testing.T) {
 	dir := t.TempDir()
 	bad := filepath.Join(dir, "bad.yaml")
@@ -375,7 +376,7 @@ func TestMistakes(t *testing.T) {
 	}
 }
 
-// TestWidth: what people read fits into 100 columns.
+// TestWidth checks that the output fits in 100 columns.
 func TestWidth(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "run")
 	texts := []string{must(t, "list", "-v"), must(t, "version"), must(t, "help"), must(t, "run", "crash-storm", "--nodes", "12", "--device", "cpu", "--out", dir), must(t, "replay", dir, "-v")}

@@ -6,7 +6,8 @@ import (
 	"testing"
 )
 
-// TestEdited: a plan that lies beside the sources is no change of them; or a commit would be held against itself, and pass.
+// TestEdited checks that an untracked plan is not a source change. Otherwise a commit would be compared with itself,
+// and pass.
 func TestEdited(t *testing.T) {
 	t.Chdir(t.TempDir())
 	git := func(args ...string) {

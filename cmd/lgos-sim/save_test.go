@@ -8,7 +8,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
-// TestSweepLetsGoOfOutcomes: what a sweep keeps of a run must not hold its world, or a thousand runs fill the memory.
+// TestSweepLetsGoOfOutcomes checks that a saved run does not retain its simulation, or a thousand runs would fill
+// memory.
 func TestSweepLetsGoOfOutcomes(t *testing.T) {
 	s, ok := scenarios.Find("calm-day")
 	if !ok {

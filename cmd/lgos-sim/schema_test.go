@@ -8,7 +8,7 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v6"
 )
 
-// TestRecordsMatchTheSchema: a validator that users have accepts real records, of a run that passed and one that was cut.
+// TestRecordsMatchTheSchema checks that a standard validator accepts real records, of a passing run and a stopped one.
 func TestRecordsMatchTheSchema(t *testing.T) {
 	schema, err := jsonschema.NewCompiler().Compile(filepath.Join("..", "..", "results", "record.schema.json"))
 	if err != nil {

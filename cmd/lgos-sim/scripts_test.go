@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// script runs one of the scripts with other commands in place of its own: what is in stubs comes first in PATH.
+// script runs one of the scripts with the stub commands first in PATH.
 func script(t *testing.T, stubs map[string]string, name string, args ...string) (string, error) {
 	t.Helper()
 	bin := t.TempDir()
@@ -18,7 +18,7 @@ func script(t *testing.T, stubs map[string]string, name string, args ...string) 
 		}
 	}
 	file := filepath.Join("..", "..", "scripts", name)
-	if _, err := os.Stat(file); err != nil { // what a test looks at itself, go test does not take from its cache once it changed
+	if _, err := os.Stat(file); err != nil { // so that go test's cache notices changes to the script
 		t.Fatal(err)
 	}
 	cmd := exec.Command("bash", append([]string{file}, args...)...)
@@ -27,7 +27,7 @@ func script(t *testing.T, stubs map[string]string, name string, args ...string) 
 	return string(out), err
 }
 
-// TestEachScript holds each.sh to leaving every run under the one folder that it is given.
+// TestEachScript checks that each.sh writes every run under the given folder.
 func TestEachScript(t *testing.T) {
 	b, err := os.ReadFile(filepath.Join("..", "..", "scripts", "each.sh"))
 	if err != nil {
@@ -62,7 +62,7 @@ func TestEachScript(t *testing.T) {
 	}
 }
 
-// TestMakeStamps: records know their commit whatever GOFLAGS says.
+// TestMakeStamps checks that make stamps the commit into the build, whatever GOFLAGS says.
 func TestMakeStamps(t *testing.T) {
 	root := t.TempDir()
 	b, err := os.ReadFile(filepath.Join("..", "..", "Makefile"))
@@ -88,7 +88,7 @@ func TestMakeStamps(t *testing.T) {
 	}
 }
 
-// TestGunScript: without the one package that was checked there is no going on.
+// TestGunScript checks that gun.sh fails unless it gets the pinned package.
 func TestGunScript(t *testing.T) {
 	b, err := os.ReadFile(filepath.Join("..", "..", "scripts", "gun.sh"))
 	if err != nil {
@@ -120,7 +120,8 @@ func TestGunScript(t *testing.T) {
 	}
 }
 
-// TestFuzzScript holds fuzz.sh to telling a late end of Go's fuzzer from a crash, and to one build a package.
+// TestFuzzScript checks that fuzz.sh distinguishes a spurious deadline error from a crash, and builds each package
+// once.
 func TestFuzzScript(t *testing.T) {
 	const late = `echo "--- FAIL: $4 (1.0s)"; echo "    context deadline exceeded"; echo FAIL; exit 1`
 	for name, c := range map[string]struct {

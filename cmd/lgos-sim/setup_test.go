@@ -8,8 +8,8 @@ import (
 	"testing"
 )
 
-// TestSetup: what cannot be installed ends a hard set-up with the exact command and the switch that does without it; a soft
-// one goes on and asks for no browser; a switch leaves out what it names alone, loudly.
+// TestSetup checks that a failed installation prints the exact command and the switch that skips it, that --soft
+// continues and needs no browser, and that a switch skips only what it names, and says so.
 func TestSetup(t *testing.T) {
 	b, err := os.ReadFile(filepath.Join("..", "..", "scripts", "setup.sh"))
 	if err != nil {

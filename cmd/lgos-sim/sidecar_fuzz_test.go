@@ -9,7 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// FuzzSidecars: whatever lies beside a record, reading it never panics; hashes that are taken are written back the same.
+// FuzzSidecars checks that reading the files next to a record never panics, and that accepted hashes round-trip.
 func FuzzSidecars(f *testing.F) {
 	seed := f.TempDir()
 	if err := saveHashes(seed, sim.EventHashes{Stride: 4, List: []sim.EventHash{{Key: sim.Key{At: 1, Src: 2, N: 3}, Host: 4, Sum: 5}, {Host: 1}}}); err != nil {

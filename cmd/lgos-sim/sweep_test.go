@@ -28,7 +28,7 @@ func broken(t *testing.T) string {
 	return file
 }
 
-// TestSweepCommand: a find is printed with a line that replays it, and the line that is printed does.
+// TestSweepCommand checks that a finding is printed with a command that replays it.
 func TestSweepCommand(t *testing.T) {
 	out := t.TempDir()
 	args := []string{"sweep", broken(t), "--nodes", "12", "--set", "duration=8s", "--repeat", "0", "--out", out}
@@ -55,7 +55,8 @@ func TestSweepCommand(t *testing.T) {
 	}
 }
 
-// TestSweepKilled: what a killed sweep had told is kept, and the same line goes on from there to the same end.
+// TestSweepKilled checks that a killed sweep keeps its finished runs, and that the same command resumes to the same
+// result.
 func TestSweepKilled(t *testing.T) {
 	file, dir := broken(t), t.TempDir()
 	args := func(out string) []string {
@@ -103,8 +104,8 @@ func TestSweepKilled(t *testing.T) {
 	}
 }
 
-// TestSweepGreen: a sweep without a find exits 0 after every run was repeated in a second process; one that is interrupted
-// exits 2 and says how to go on.
+// TestSweepGreen checks that a sweep without findings exits 0, with every run repeated in a second process. An
+// interrupted one exits 2 and says how to resume.
 func TestSweepGreen(t *testing.T) {
 	args := []string{"sweep", "calm-day", "--nodes", "12", "--set", "duration=8s", "--seeds", "2", "--repeat", "1", "--out"}
 	if text := must(t, append(args, t.TempDir())...); !strings.Contains(text, "2 runs: 2 pass") || !strings.Contains(strings.Join(strings.Fields(text), " "), "2 repeated in a second process") || !strings.Contains(text, "seeds per CPU-hour") {
@@ -118,7 +119,7 @@ func TestSweepGreen(t *testing.T) {
 	}
 }
 
-// TestSweepMistakes: each is exit 3 with a message that says what to do.
+// TestSweepMistakes checks that each usage error exits 3 with a message that says what to do.
 func TestSweepMistakes(t *testing.T) {
 	dir := t.TempDir()
 	for args, want := range map[string]string{

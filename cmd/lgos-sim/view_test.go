@@ -21,7 +21,7 @@ import (
 type said struct {
 	mu   sync.Mutex
 	b    bytes.Buffer
-	line chan struct{} // closed when the page's address was said
+	line chan struct{} // closed once the page's address is printed
 }
 
 func (s *said) Write(b []byte) (int, error) {
@@ -35,7 +35,8 @@ func (s *said) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// TestView: a failing run is served until the command is interrupted, at the moment asked for; mistakes are told apart.
+// TestView checks that a failing run is served at the requested time until interrupted, and that usage errors are
+// reported.
 func TestView(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "run")
 	run(t, dir, "canary")

@@ -23,7 +23,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// natsServer is a server of its own, with a user, as a cluster would be.
+// natsServer starts an external server that requires a login, as a cluster would.
 func natsServer(t *testing.T) (url string) {
 	t.Helper()
 	s, err := server.NewServer(&server.Options{Host: "127.0.0.1", Port: server.RANDOM_PORT, JetStream: true, StoreDir: t.TempDir(), NoLog: true, NoSigs: true, Username: "u", Password: "hunter2"})
@@ -62,8 +62,8 @@ func asCommand(t *testing.T, args ...string) (c *exec.Cmd, out io.Reader, errs *
 	return c, said, errs
 }
 
-// TestWorkerCommand: a sweep over a server is led by one process, killed, and led by another, while a worker of two processes
-// stays. It comes to what a sweep without a server comes to, and the worker ends with it.
+// TestWorkerCommand kills a sweep's coordinator and starts another, while a two-process worker keeps running. The
+// result must equal that of a local sweep, and the worker must exit with the sweep.
 func TestWorkerCommand(t *testing.T) {
 	t.Setenv("NATS_URL", natsServer(t))
 	file, dir := broken(t), t.TempDir()
@@ -112,7 +112,7 @@ func TestWorkerCommand(t *testing.T) {
 	}
 }
 
-// TestWorkerMistakes: each is exit 3 with a message that says what to do and nothing that is secret.
+// TestWorkerMistakes checks that each usage error exits 3 with a message that says what to do and reveals no secret.
 func TestWorkerMistakes(t *testing.T) {
 	t.Setenv("NATS_URL", "")
 	for args, want := range map[string]string{
@@ -135,7 +135,7 @@ func TestWorkerMistakes(t *testing.T) {
 	}
 }
 
-// TestKubernetesExample: what the example gives the command are flags that it has.
+// TestKubernetesExample checks that the example uses only flags that exist.
 func TestKubernetesExample(t *testing.T) {
 	b, err := os.ReadFile(filepath.Join("..", "..", "scripts", "sweep-kubernetes.yaml"))
 	if err != nil {

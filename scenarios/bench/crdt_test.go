@@ -27,7 +27,7 @@ func traceFile(t *testing.T, text string) string {
 	return file
 }
 
-// TestCRDT measures traces of all three forms, and all else at a small size.
+// TestCRDT measures traces in all three formats, and everything else at a small size.
 func TestCRDT(t *testing.T) {
 	table, err := CRDT(CRDTOptions{Traces: []string{traceFile(t, alone), traceFile(t, pair)}, Conformance: []string{traceFile(t, spans)}, Size: 2000})
 	if err != nil {
@@ -47,7 +47,8 @@ func TestCRDT(t *testing.T) {
 	}
 }
 
-// TestWholeNodes: traces end with their text on whole nodes too, also where one transaction is more than an operation holds.
+// TestWholeNodes checks that traces give their recorded text on whole nodes, even if a transaction needs several
+// operations.
 func TestWholeNodes(t *testing.T) {
 	long := `{"txns": [{"patches": [[0, 0, "a` + strings.Repeat("ж", 40_000) + `z"]]}, {"patches": []}, {"patches": [[1, 39999, "b"]]}], "endContent": "abжz"}`
 	table, err := CRDT(CRDTOptions{Traces: []string{traceFile(t, alone), traceFile(t, pair), traceFile(t, long)}, Size: 10_000, Node: true})
@@ -62,7 +63,7 @@ func TestWholeNodes(t *testing.T) {
 	}
 }
 
-// TestReplicaMemory holds a replica to the bytes an operation that were reached.
+// TestReplicaMemory guards a replica's bytes per operation against regression.
 func TestReplicaMemory(t *testing.T) {
 	rows, err := measureReplicaMemory(4, 10_000, func() error { return nil })
 	if err != nil || rows[0].Ours < 8 || rows[0].Ours > 64 {
@@ -70,7 +71,7 @@ func TestReplicaMemory(t *testing.T) {
 	}
 }
 
-// TestReplicaMemoryOfMany: twenty people write at once, round after round, so that each message has twenty causes.
+// TestReplicaMemoryOfMany has twenty users write concurrently in rounds, so that each message has twenty parents.
 func TestReplicaMemoryOfMany(t *testing.T) {
 	const people, rounds = 20, 250
 	c, store := newSharedSpace(people), newStore()
@@ -100,7 +101,7 @@ func TestReplicaMemoryOfMany(t *testing.T) {
 	runtime.KeepAlive([]any{tabs, frames, node})
 }
 
-// TestTracesAtFault: what is wrong with a file is told by its name and the field.
+// TestTracesAtFault checks that errors in a trace name the file and the field.
 func TestTracesAtFault(t *testing.T) {
 	for text, want := range map[string]string{
 		`{"txns": []}`:                        "small.json: history 0: txns: there are none",

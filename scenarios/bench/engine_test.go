@@ -72,7 +72,7 @@ func measure(t *testing.T, f Flood) load {
 	return load{float64(r.Events), float64(sent.Bytes), float64(after.HeapAlloc) - float64(before.HeapAlloc)}
 }
 
-// TestDoubling: twice the hosts, or twice the broadcasts in twice the time, cost at most 2.2 times as much.
+// TestDoubling checks that twice the hosts, or twice the broadcasts in twice the time, cost at most 2.2 times as much.
 func TestDoubling(t *testing.T) {
 	for _, workload := range Workloads() {
 		base := Flood{Hosts: 2000, Broadcasts: 20, Gap: 300 * time.Millisecond, Workload: workload, Seed: 1}
@@ -89,7 +89,7 @@ func TestDoubling(t *testing.T) {
 	}
 }
 
-// TestFloodHasOneHistory: the same flood is the same under either engine, another seed is another.
+// TestFloodHasOneHistory checks that a flood has the same digest with either engine, and another with another seed.
 func TestFloodHasOneHistory(t *testing.T) {
 	digest := func(f Flood) [32]byte {
 		w, _, err := f.World()

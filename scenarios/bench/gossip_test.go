@@ -12,7 +12,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
-// pull announces every operation, and asks the first who announces one.
+// pull announces every operation, and requests it from the first peer that announces it.
 type pull struct{}
 
 func (pull) Spread(t *gossip.Topic, r *gossip.Rumour) {
@@ -29,7 +29,7 @@ func (pull) Hear(t *gossip.Topic, e gossip.Event) {
 	}
 }
 
-// A strategy of one's own is two methods and a name. In a scenario it is given as Settings.Strategies.
+// A custom strategy is two methods and a name. A scenario gets it through Settings.Strategies.
 func ExampleGossip() {
 	table, err := Gossip(GossipOptions{
 		Own:        scenarios.Strategies{"pull": func() gossip.Strategy { return pull{} }},
@@ -46,7 +46,7 @@ func ExampleGossip() {
 	// flood: 4
 }
 
-// TestSteadyState: under many senders at once the tree settles, is quick, and costs a part of what a mesh does.
+// TestSteadyState checks that with many concurrent senders the tree settles, is fast, and costs a fraction of a mesh.
 func TestSteadyState(t *testing.T) {
 	table, err := Gossip(GossipOptions{Strategies: []string{"plumtree", "gossipsub"}, Nodes: []int{100}, Set: map[string][]string{"broadcasts": {"160"}, "loss": {"0"}}, Seed: 1})
 	if err != nil {
@@ -63,7 +63,7 @@ func TestSteadyState(t *testing.T) {
 	}
 }
 
-// TestMassFailure: a flood reaches the giant component at first, and everybody once the overlay is mended.
+// TestMassFailure checks that a flood first reaches the giant component, and every host once the overlay is repaired.
 func TestMassFailure(t *testing.T) {
 	if above, below := giantShare(0.75, 3), giantShare(0.45, 3); math.Abs(above-26.0/27) > 1e-6 || below != 0 { // u = (1-p)/p
 		t.Errorf("giant shares of a cubic graph: %v, %v", above, below)
@@ -81,8 +81,8 @@ func TestMassFailure(t *testing.T) {
 	}
 }
 
-// TestFinitePercolation: over the threshold the best of ten finds the giant component; under it one sender reaches the mean cluster
-// of a Bethe lattice, 1 + dp/(1 - (d-1)p).
+// TestFinitePercolation checks that above the threshold the best of ten senders finds the giant component, and that
+// below it one sender reaches the mean cluster size of a Bethe lattice, 1 + dp/(1 - (d-1)p).
 func TestFinitePercolation(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 0))
 	over, under := percolation{1000, 5, 0.5}.reach(10, r), 100*percolation{1000, 5, 0.1}.reach(1, r)
@@ -91,7 +91,8 @@ func TestFinitePercolation(t *testing.T) {
 	}
 }
 
-// TestPaperFailure: the views alone mend the loss of 80 %, and explain the paper's figure at 95 %.
+// TestPaperFailure checks that the views alone recover from losing 80 % of the hosts, and explain the paper's value at
+// 95 %.
 func TestPaperFailure(t *testing.T) {
 	table, err := Gossip(GossipOptions{Strategies: []string{"flood"}, Nodes: []int{100}, Fail: []float64{0.8}, Paper: true, Set: map[string][]string{"broadcasts": {"20"}}, Seed: 1})
 	if err != nil {
@@ -102,7 +103,8 @@ func TestPaperFailure(t *testing.T) {
 	}
 }
 
-// TestGossipTable: Student's t of two degrees of freedom is 4.303, and every form has every figure, also one that some lack.
+// TestGossipTable checks the margin (Student's t with two degrees of freedom is 4.303), and that every format has every
+// metric, even one that some runs lack.
 func TestGossipTable(t *testing.T) {
 	var rows []GossipRow
 	for _, v := range []float64{1, 2, 3} {

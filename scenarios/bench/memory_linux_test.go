@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// A file's pages that are mapped are the page cache's, and no build's: memory that a build fills is its own.
+// TestPeakMemoryIsNoFile checks that mapped file pages do not count towards the peak, but that allocated memory does.
 func TestPeakMemoryIsNoFile(t *testing.T) {
 	const size, slack = 64 << 20, 16 << 20
 	name := filepath.Join(t.TempDir(), "file")

@@ -12,8 +12,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// stub is a program in place of lgos-sim: it writes its letter and its arguments into a log, and what the shell line makes of
-// $out, the table's file, and $n, how often it was called.
+// stub writes a stand-in for lgos-sim that logs its letter and arguments and then runs a shell line. In that line $out
+// is the table's file and $n the number of calls.
 func stub(t *testing.T, dir, letter, line string) string {
 	t.Helper()
 	file := filepath.Join(dir, letter)
@@ -26,7 +26,7 @@ func stub(t *testing.T, dir, letter, line string) string {
 
 const stubTable = `echo '{"new": 1, "rows": [{"strategy": "flood", "nodes": 8, "seed": 1, "wall_s": '$n', "events": 5, "bytes": {"push": 3}, "digest": "ab"}]}' >"$out"`
 
-// TestRoundsTakeTurns: A B B A A B, each by a process of its own, and every row keeps what each round measured.
+// TestRoundsTakeTurns checks the order A B B A A B, a process per round, and that each row keeps every round's value.
 func TestRoundsTakeTurns(t *testing.T) {
 	dir := t.TempDir()
 	firsts := 0
@@ -102,7 +102,7 @@ func TestMeasures(t *testing.T) {
 	}
 }
 
-// TestBaselineOfThisProcess: it can be written and read back, whatever the system tells of itself.
+// TestBaselineOfThisProcess checks that the baseline round-trips, whatever the system reports about itself.
 func TestBaselineOfThisProcess(t *testing.T) {
 	b := Baseline("engine", "2026-01-31T12:00:00Z")
 	b.Rows = []results.Measure{{Name: "a", Kind: results.Hashed, Text: "b"}}
@@ -116,7 +116,7 @@ func TestBaselineOfThisProcess(t *testing.T) {
 	}
 }
 
-// TestBuildRevision builds two commits of a small repository: each is its own, and nothing stays behind.
+// TestBuildRevision builds two commits of a small repository, and checks each binary and that nothing is left behind.
 func TestBuildRevision(t *testing.T) {
 	repo := t.TempDir()
 	t.Chdir(repo)

@@ -32,7 +32,7 @@ func TestParse(t *testing.T) {
 	}
 }
 
-// FuzzParse: whatever is taken is written in a way that is taken for the same.
+// FuzzParse checks that an accepted message round-trips.
 func FuzzParse(f *testing.F) {
 	f.Add([]byte(`{"put":{"note":{"_":{"#":"note",">":{"text":1800000020000.001}},"text":"write 1."}},"by":"person 1"}`))
 	f.Add([]byte(`{"put":{"a":{"_":{"#":"a",">":{"k":5}},"k":{ "#" : "\u003c" }}}}`))

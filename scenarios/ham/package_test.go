@@ -13,7 +13,7 @@ import (
 
 const cases = 10_000
 
-// outcome is what a register has after a write came, as testdata/gun.cjs prints it.
+// outcome is a register's state after a write, as testdata/gun.cjs prints it.
 type outcome struct {
 	Value json.RawMessage
 	State float64
@@ -29,7 +29,7 @@ func script(t *testing.T, name string, args ...string) *exec.Cmd {
 		t.Fatal(err)
 	}
 	name = filepath.Join("testdata", name)
-	for _, file := range []string{filepath.Join(library, "gun.js"), name} { // looked at here, so that go test sees when they change
+	for _, file := range []string{filepath.Join(library, "gun.js"), name} { // so that go test's cache notices changes to them
 		if _, err := os.Stat(file); err != nil {
 			t.Fatalf("run scripts/gun.sh, which fetches the package: %v", err)
 		}
@@ -39,7 +39,8 @@ func script(t *testing.T, name string, args ...string) *exec.Cmd {
 	return cmd
 }
 
-// TestCertificate: the package asks the writer's own clock whether her certificate has expired, as the replica does.
+// TestCertificate checks that the real package, like the replica, uses the writer's clock to decide whether a
+// certificate has expired.
 func TestCertificate(t *testing.T) {
 	out, err := script(t, "certificate.cjs").Output()
 	if err != nil {
@@ -50,8 +51,8 @@ func TestCertificate(t *testing.T) {
 	}
 }
 
-// TestPackage holds the register to the real package on drawn writes: a first one, one beside it, and what becomes of that
-// one later if it had to wait.
+// TestPackage compares the register with the real package on random writes: a first one, a competing one, and the
+// latter's retry if it had to wait.
 func TestPackage(t *testing.T) {
 	cmd := script(t, "gun.cjs", "1", strconv.Itoa(cases))
 	out, err := cmd.StdoutPipe()

@@ -13,8 +13,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
-// trials are all that can happen in n deeds to two people beside a keeper. Host 1 is whose the first deed is, nobody does
-// anything after she left, and no right ends twice.
+// trials yields every sequence of n actions for two clients and an owner. Host 1 acts first, a host that has left does
+// nothing more, and no permission is revoked twice.
 func trials(n int) iter.Seq[*Trial] {
 	return func(yield func(*Trial) bool) {
 		var extend func(deeds []Deed) bool
@@ -39,7 +39,7 @@ func trials(n int) iter.Seq[*Trial] {
 	}
 }
 
-// try puts a register on trial, and sees that the run itself was sound.
+// try runs a trial and checks that the run itself was valid.
 func try(t *testing.T, c Candidate, seed uint64, trial *Trial) *lastwriter.Judge {
 	t.Helper()
 	j, r, err := c.Run(seed, trial)
@@ -52,7 +52,7 @@ func try(t *testing.T, c Candidate, seed uint64, trial *Trial) *lastwriter.Judge
 	return j
 }
 
-// broken are the laws that a register breaks in a trial, with how.
+// broken returns the properties that a register violates in a trial, with the reasons.
 func broken(t *testing.T, c Candidate, seed uint64, trial *Trial) map[lastwriter.Law]string {
 	t.Helper()
 	laws, j := map[lastwriter.Law]string{}, try(t, c, seed, trial)
@@ -64,8 +64,9 @@ func broken(t *testing.T, c Candidate, seed uint64, trial *Trial) map[lastwriter
 	return laws
 }
 
-// TestLaws: GUN's rule breaks every law, and the least trial that shows it is printed. Our node keeps them all in those, and in
-// every trial that is shorter than the longest of them. So does GUN's rule where no clock steps: it is the clocks that it fails by.
+// TestLaws checks that GUN's rule violates every property, and prints the shortest trial for each. Our node satisfies
+// them all in those trials, and in every trial shorter than the longest of them. So does GUN's rule if no clock jumps,
+// which shows that clocks are the cause.
 func TestLaws(t *testing.T) {
 	gun, ours := Candidates()[0], Candidates()[1]
 	all := lastwriter.Laws()
@@ -111,8 +112,8 @@ func TestLaws(t *testing.T) {
 		&table, kept, n-2, right)
 }
 
-// TestNamedFaults: what GUN's rule is known to do wrong, with clocks that step by a day. Without the step it does nothing wrong, and
-// our node does not with it.
+// TestNamedFaults reproduces the known faults of GUN's rule with clock jumps of a day. They do not occur without the
+// jump, nor on our node.
 func TestNamedFaults(t *testing.T) {
 	for _, c := range []struct {
 		fault string
@@ -140,7 +141,7 @@ func TestNamedFaults(t *testing.T) {
 	}
 }
 
-// TestDelayFollowsClocks: by GUN's rule people see a write as late as its writer's clock is early.
+// TestDelayFollowsClocks checks that GUN's rule delays a write by as much as its writer's clock is ahead.
 func TestDelayFollowsClocks(t *testing.T) {
 	for _, step := range []time.Duration{time.Minute, time.Hour, 24 * time.Hour} {
 		trial := &Trial{Hosts: 3, Deeds: []Deed{{Ahead, 1}, {Writes, 1}}, Step: step}
@@ -152,8 +153,8 @@ func TestDelayFollowsClocks(t *testing.T) {
 	}
 }
 
-// TestPeoplesClocks puts both among twelve people whose clocks are as wrong as clients' are (RESEARCH §8), and GUN's rule also
-// among people whose clocks are right.
+// TestPeoplesClocks runs both registers among twelve clients with realistic clock errors (RESEARCH §8), and GUN's rule
+// also with correct clocks.
 func TestPeoplesClocks(t *testing.T) {
 	const people, deeds, runs = 12, 30, 10
 	fails := func(c Candidate, wrong bool) (laws map[string]int) {

@@ -12,8 +12,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// TestAuto judges real edits of a small package: one that its unit tests kill, one that they let pass and a scenario kills,
-// one that nothing notices, and the last again with an explanation. What is known is not judged twice.
+// TestAuto tests real edits of a small package: one that unit tests kill, one that only a scenario kills, one that
+// survives, and that one again with an explanation. Known results are not tested twice.
 func TestAuto(t *testing.T) {
 	w, err := newMutantBuilder(t.Context())
 	if err != nil {
@@ -84,7 +84,8 @@ func TestAuto(t *testing.T) {
 	}
 }
 
-// TestAutoScenes has a scenario kill an edit, and one that never rests ended at its bound.
+// TestAutoScenes checks that a scenario kills one edit, and that an edit which never terminates is stopped at its
+// limit.
 func TestAutoScenes(t *testing.T) {
 	w, err := newMutantBuilder(t.Context())
 	if err != nil {

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// TestDetections keeps what became of mutants, reads it back, and tells what is not as it was.
+// TestDetections saves detections, reads them back, and checks that changes are reported.
 func TestDetections(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "detections.json")
 	fates := []Fate{
@@ -72,7 +72,7 @@ func TestReadDetections(t *testing.T) {
 	}
 }
 
-// TestCells are a mutant's row of the matrix.
+// TestCells checks a mutant's row of the matrix.
 func TestCells(t *testing.T) {
 	f := Fate{Status: Killed, CaughtBy: "policy", By: []string{"policy", "delivery", "compute"}, Silent: []string{"compute", "durability"}}
 	checkers := []string{"convergence", "policy", "compute", "delivery", "durability"}

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// FuzzReadMutant: no file makes the reader of mutants panic, and what it takes names a file within the module.
+// FuzzReadMutant checks that the reader never panics, and that an accepted mutant names a file in the module.
 func FuzzReadMutant(f *testing.F) {
 	f.Add([]byte("file: node/op/op.go\nfind: a\nreplace: b\nabout: It breaks.\nscenario: calm-day\nset: {loss: \"0.1\"}\nnodes: 20\ncaught_by: convergence\nsilent: [policy]\n"))
 	f.Add([]byte("file: ../x.go\nfind: |\n  a\n   b\nreplace: \"\"\n"))

@@ -10,8 +10,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/rotation"
 )
 
-// TestSchemaIsItsEdits: with each switch on, a program says what it says with that edit alone. What it records with none on
-// are at least those edits with which it says something else.
+// TestSchemaIsItsEdits checks that with each switch on, a program prints the same as with that edit alone. With none
+// on, it must record at least the edits that change its output.
 func TestSchemaIsItsEdits(t *testing.T) {
 	w, err := newMutantBuilder(t.Context())
 	if err != nil {

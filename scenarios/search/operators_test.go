@@ -10,9 +10,9 @@ import (
 	"testing"
 )
 
-// TestOperatorsAreGremlins compares the sites in a file that holds every token with what the dry run of gremlins v0.6.0 wrote
-// of it: gremlins unleash --dry-run --output tokens.json with every operator switched on. What only one of the two has must be
-// what the table says it leaves out.
+// TestOperatorsAreGremlins compares our sites in a file that has every token with the output of gremlins v0.6.0:
+// gremlins unleash --dry-run --output tokens.json, with every operator enabled. Only the documented omissions may
+// differ.
 func TestOperatorsAreGremlins(t *testing.T) {
 	b, err := os.ReadFile("testdata/gremlins/tokens.json")
 	if err != nil {
@@ -61,8 +61,8 @@ func TestOperatorsAreGremlins(t *testing.T) {
 	}
 }
 
-// TestDraw draws from a package: the same sites again, more for more, each of which fits, compiles, and is found again by
-// what a mutant's file would say.
+// TestDraw checks that a sample is repeatable and contained in a larger one, and that each site applies, compiles, and
+// is matched by its find text.
 func TestDraw(t *testing.T) {
 	w, err := newMutantBuilder(t.Context())
 	if err != nil {

@@ -9,22 +9,22 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
-// minutes are scenarios of about one virtual minute at 60 nodes: all of their people's work, in as short a time as their
-// faults leave. Runs end when all must have settled, a minute after the work; all-at-once strikes for most of a minute first.
+// minutes returns scenarios of about one virtual minute at 60 nodes, with the whole workload in as little time as their
+// faults allow. A run ends a minute after the workload, when all must have settled; all-at-once first injects faults
+// for most of a minute.
 func minutes() []minute {
 	return []minute{{"calm-day", "10s"}, {"chat-day", "10s"}, {"partition-heal", "18s"}, {"crash-storm", "26s"}, {"all-at-once", ""}}
 }
 
 type minute struct{ name, duration string }
 
-// BenchmarkSweep runs whole scenarios as a sweep does, on one core: everything from drawing the plan to the features, with
-// the sweep's observer and its garbage collection. It tells what CPU the process took by getrusage, collection included:
+// BenchmarkSweep runs whole scenarios on one core as a sweep does, from plan generation to features, with the sweep's
+// observer and GC settings. It measures process CPU time with getrusage, including GC, and reports:
+//   - seeds/CPU-h: runs per CPU-hour.
+//   - min/CPU-h: virtual minutes of all 60 hosts per CPU-hour.
+//   - virtual-s: the length of one run.
 //
-//   - seeds/CPU-h: runs an hour of one core makes;
-//   - min/CPU-h: virtual minutes in them, each with all 60 hosts. A run of exactly one virtual minute is one of these;
-//   - virtual-s: how long one run is.
-//
-// -cpuprofile says what bounds it.
+// Use -cpuprofile to find the bottleneck.
 func BenchmarkSweep(b *testing.B) {
 	defer debug.SetGCPercent(debug.SetGCPercent(scenarios.GCPercent))
 	for _, m := range minutes() {

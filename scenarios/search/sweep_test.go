@@ -15,7 +15,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// deaf is a planted bug: who came back from a crash takes in no packet any more.
+// deaf injects a bug: a host that restarts after a crash ignores all packets.
 type deaf struct{ sim.Process }
 
 func (d deaf) Step(now step.Now, in step.Input, out *step.Effects) {
@@ -39,8 +39,8 @@ func small(out string, runs int) SweepOptions {
 	return SweepOptions{Swarm: Swarm{Seed: 5, Nodes: 8}, Fresh: 0.5, Runs: runs, Jobs: 2, Out: out}
 }
 
-// TestSweepFinds: a bug that shows only after a crash is found among drawn situations, and each find replays alone, by its
-// plan and by its recipe. Without the bug the same sweep finds nothing.
+// TestSweepFinds checks that random scenarios find a bug that needs a crash, and that each finding replays from its
+// plan and from its recipe. Without the bug the same sweep finds nothing.
 func TestSweepFinds(t *testing.T) {
 	o := small(t.TempDir(), 12)
 	var finds []SweepRun
@@ -84,7 +84,7 @@ func TestSweepFinds(t *testing.T) {
 	}
 }
 
-// TestSweepIsOne: what is run does not depend on how many run side by side, nor on a sweep having been cut in two.
+// TestSweepIsOne checks that the runs depend neither on parallelism nor on the sweep being stopped and resumed.
 func TestSweepIsOne(t *testing.T) {
 	const runs = defaultAhead + 8 // so that some are mutants
 	whole, cut := small(t.TempDir(), runs), small(t.TempDir(), 11)
@@ -142,7 +142,7 @@ func runsOf(t *testing.T, o SweepOptions, k SweepKey) []SweepRun {
 	return all
 }
 
-// TestSweepRepeats: a second process that comes to another digest is a find.
+// TestSweepRepeats checks that a different digest in the second process is a finding.
 func TestSweepRepeats(t *testing.T) {
 	o := small(t.TempDir(), 2)
 	o.Repeat = 1
@@ -163,7 +163,7 @@ func keys(m map[string]int) func(func(string) bool) {
 	}
 }
 
-// TestMoments: what must be seen sometimes is held against a sweep over all situations that did enough, and against no other.
+// TestMoments checks that coverage goals are required only of a sweep of random scenarios with enough runs.
 func TestMoments(t *testing.T) {
 	s := SweepSummary{Key: SweepKey{Names: []string{"drawn"}}, Runs: EnoughRuns, Tally: map[results.Outcome]int{results.Pass: EnoughRuns}, Moments: []Moment{{"seen", 3}, {"unseen", 0}}}
 	if missing, judged := s.Missing(); !judged || !slices.Equal(missing, []string{"unseen"}) || s.Outcome() != results.Vacuous {
@@ -186,7 +186,7 @@ func TestMoments(t *testing.T) {
 	}
 }
 
-// TestCorpus: what showed something rare is mutated most, and less each time.
+// TestCorpus checks that a recipe with rare features is mutated most, and less often each time.
 func TestCorpus(t *testing.T) {
 	c := newCorpus()
 	for n := range 50 {
@@ -209,7 +209,7 @@ func TestCorpus(t *testing.T) {
 	}
 }
 
-// TestRecipes: a mutant is a function of its recipe, and every recipe of drawn situations can be built.
+// TestRecipes checks that a mutated run depends only on its recipe, and that every generated recipe can be built.
 func TestRecipes(t *testing.T) {
 	w := Swarm{Seed: 3}
 	for n := range 150 {
@@ -240,7 +240,8 @@ func TestRecipes(t *testing.T) {
 	}
 }
 
-// TestSweepCutByTheClock: where the clock ends a run it ends elsewhere the next time, which says nothing against determinism.
+// TestSweepCutByTheClock checks that a run stopped by the wall clock, which ends elsewhere each time, is not a
+// determinism failure.
 func TestSweepCutByTheClock(t *testing.T) {
 	sum, err := Sweep(t.Context(), SweepOptions{
 		Swarm: Swarm{Seed: 1, Nodes: 400}, Runs: 3, Jobs: 1, Out: t.TempDir(), Limits: scenarios.Limits{MaxWall: 300 * time.Millisecond}, Repeat: 1,

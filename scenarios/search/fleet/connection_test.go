@@ -21,7 +21,7 @@ import (
 	"github.com/nats-io/nats-server/v2/server"
 )
 
-// TestLink: a link that cannot be is an error that says what is wrong, and never what is secret.
+// TestLink checks that invalid connection settings give an error that says what is wrong and reveals no secret.
 func TestLink(t *testing.T) {
 	e := cluster(t)
 	where := strings.TrimPrefix(e.ClientURL(), "nats://")
@@ -62,7 +62,7 @@ func TestLink(t *testing.T) {
 	}
 }
 
-// TestTLS: a server with a certificate is spoken to where its authority is known, and nowhere else.
+// TestTLS checks that a TLS server is accepted only if its CA is trusted.
 func TestTLS(t *testing.T) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {

@@ -13,7 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
-// used is the CPU time of this process and of those that it started and that have ended.
+// used returns the CPU time of this process and its exited children.
 func used(b *testing.B) time.Duration {
 	var sum int64
 	for _, who := range []int{syscall.RUSAGE_SELF, syscall.RUSAGE_CHILDREN} {
@@ -26,8 +26,8 @@ func used(b *testing.B) time.Duration {
 	return time.Duration(sum)
 }
 
-// BenchmarkFleet does the same sweep of calm-day, 60 nodes for about a virtual minute, in one process and over the embedded
-// server with two workers, in turn.
+// BenchmarkFleet alternately runs the same sweep of calm-day (60 nodes, about a virtual minute) in one process and over
+// the embedded server with two workers.
 func BenchmarkFleet(b *testing.B) {
 	const runs = 40
 	var cpu, wall [2]time.Duration

@@ -27,8 +27,11 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
-// asWorkerVar makes the test binary a worker that does what it says: work; hang:STAGE:N, which stays for ever at its n-th
-// time at a stage; die:N, which kills itself at run N; other, which is of another commit.
+// asWorkerVar makes the test binary a worker. Its value is one of:
+//   - work: a normal worker.
+//   - hang:STAGE:N: blocks forever the n-th time that it reaches a stage.
+//   - die:N: kills itself at run N.
+//   - other: claims another commit.
 const asWorkerVar = "LGOS_FLEET_WORKER"
 
 func TestMain(m *testing.M) {
@@ -84,7 +87,7 @@ type process struct {
 	*exec.Cmd
 	t     *testing.T
 	lines *bufio.Scanner
-	said  []string // as far as it was read
+	said  []string // the output read so far
 	errs  prefixBuffer
 }
 
@@ -117,7 +120,7 @@ func (p *process) until(stage string) (n int) {
 	return 0
 }
 
-// kill ends a process as nothing else does, and waits until it is gone.
+// kill kills the process and waits for it to exit.
 func (p *process) kill() {
 	p.t.Helper()
 	if err := p.Process.Kill(); err != nil {
@@ -128,12 +131,12 @@ func (p *process) kill() {
 	}
 }
 
-// rest gives what a process still says, and its exit code.
+// rest returns the process's remaining output and its exit code.
 func (p *process) rest() (said []string, code int) {
 	for p.lines.Scan() {
 		said = append(said, p.lines.Text())
 	}
-	_ = p.Wait() // the code says it
+	_ = p.Wait() // the exit code reports the error
 	return said, p.ProcessState.ExitCode()
 }
 
@@ -164,7 +167,7 @@ func crew(t *testing.T, o Options) *Fleet {
 	return c.(*Fleet)
 }
 
-// outcome is the end of a sweep.
+// outcome is the result of a sweep.
 type outcome struct {
 	search.SweepSummary
 	err error
@@ -179,7 +182,7 @@ func begin(ctx context.Context, o search.SweepOptions) <-chan outcome {
 	return end
 }
 
-// last waits for the end, which does not come where a run is lost.
+// last waits for the sweep's result, which never comes if a run is lost.
 func last(t *testing.T, end <-chan outcome) outcome {
 	t.Helper()
 	select {
@@ -191,7 +194,7 @@ func last(t *testing.T, end <-chan outcome) outcome {
 	}
 }
 
-// row is what a run comes to wherever it is done.
+// row is the part of a run's result that does not depend on where it ran.
 type row struct {
 	Number                            int
 	Recipe, Scenario, Outcome, Digest string
@@ -220,7 +223,7 @@ func rows(t *testing.T, out string) (all []row) {
 	return all
 }
 
-// alone are the runs of a sweep in one process: what every fleet must come to.
+// alone returns the runs of a single-process sweep, which every fleet must reproduce.
 var alone = sync.OnceValue(func() []row {
 	t := &testing.T{}
 	out, err := os.MkdirTemp("", "alone-*")
@@ -242,14 +245,13 @@ func same(t *testing.T, out string, runs int) {
 	}
 }
 
-// TestFleetLosesNothing: of three worker processes one is killed while it holds a job. The sweep comes to what one process
-// comes to, run by run.
+// TestFleetLosesNothing kills one of three workers while it holds a job. Every run must equal that of a single process.
 func TestFleetLosesNothing(t *testing.T) {
 	e, runs := cluster(t), len(alone())
 	o := options(t, runs)
 	o.Crew = crew(t, Options{Link: e.link, AckWait: time.Second, Tries: 9})
 	end := begin(t.Context(), o)
-	victim := start(t, e.link, "hang:ran:3") // it has taken a job, and nobody else knows what came of it
+	victim := start(t, e.link, "hang:ran:3") // it has run a job but not stored the result
 	held := victim.until("hangs")
 	others := []*process{start(t, e.link, "work"), start(t, e.link, "work")}
 	for _, p := range others {
@@ -274,8 +276,8 @@ func TestFleetLosesNothing(t *testing.T) {
 	}
 }
 
-// TestFleetDoublesNothing: a worker is killed after its result is stored and before it could say so. Its run is done again,
-// and the server keeps one result.
+// TestFleetDoublesNothing kills a worker after it stores a result and before it acknowledges the job. The run is
+// repeated, and the server keeps one result.
 func TestFleetDoublesNothing(t *testing.T) {
 	const runs = 10
 	e := cluster(t)
@@ -312,7 +314,8 @@ func TestFleetDoublesNothing(t *testing.T) {
 	}
 }
 
-// TestFleetCountsOnce: a result that comes twice is counted once, one with another digest is a find, and rubbish costs nothing.
+// TestFleetCountsOnce checks that a duplicate result counts once, that one with another digest is a finding, and that
+// malformed messages do no harm.
 func TestFleetCountsOnce(t *testing.T) {
 	const runs = 6
 	e := cluster(t)
@@ -408,7 +411,7 @@ func TestFleetCountsOnce(t *testing.T) {
 	}
 }
 
-// littered finds rubbish in its queue before the first job.
+// littered puts malformed messages in the queue before the first job.
 type littered struct {
 	*Fleet
 	litter func()
@@ -422,7 +425,8 @@ func (l littered) Begin(ctx context.Context, k search.SweepKey, o *search.SweepO
 	return n, err
 }
 
-// TestFleetOutlivesARun: a run that takes its process down each time is told as unknown, and costs no other run.
+// TestFleetOutlivesARun checks that a run which always crashes its process is reported as unknown, and affects no other
+// run.
 func TestFleetOutlivesARun(t *testing.T) {
 	const runs, deadly = 6, 3
 	o := options(t, runs)
@@ -447,8 +451,7 @@ func TestFleetOutlivesARun(t *testing.T) {
 	}
 }
 
-// TestFleetRefuses: a worker of another commit is refused, and a sweep that was interrupted goes on where
-// it was.
+// TestFleetRefuses checks that a worker of another commit is refused, and that an interrupted sweep resumes.
 func TestFleetRefuses(t *testing.T) {
 	const runs = 8
 	e := cluster(t)
@@ -462,7 +465,7 @@ func TestFleetRefuses(t *testing.T) {
 	}
 	end := begin(ctx, o)
 	good := start(t, e.link, "work")
-	good.until("taken") // so that the sweep is led
+	good.until("taken") // so that the sweep has a coordinator
 	other := start(t, e.link, "other")
 	_, code := other.rest()
 	said := other.errs.all()
@@ -484,7 +487,8 @@ func TestFleetRefuses(t *testing.T) {
 	}
 }
 
-// TestOneLead: two processes cannot lead one sweep, and one without workers gives back what nobody took when its time is over.
+// TestOneLead checks that a sweep cannot have two coordinators, and that one without workers recalls its jobs when time
+// runs out.
 func TestOneLead(t *testing.T) {
 	e := cluster(t)
 	o := options(t, 4)
@@ -510,7 +514,7 @@ func TestOneLead(t *testing.T) {
 	}
 }
 
-// TestBeating: a run that takes longer than the server waits for is not given to another worker, who waits for one.
+// TestBeating checks that a run which outlasts the redelivery timeout is not given to another, idle worker.
 func TestBeating(t *testing.T) {
 	t.Parallel()
 	e := cluster(t)

@@ -15,7 +15,7 @@ func goodResult() result {
 		Names: []string{"a ×1", "b ×4"}, Data: []results.File{{Name: "x.gz", SHA256: strings.Repeat("ab", 32)}}, Find: "run-17-s1-1"}
 }
 
-// TestWire: what is told is read back, and each wrong field is named.
+// TestWire checks that messages round-trip, and that errors name the invalid field.
 func TestWire(t *testing.T) {
 	good := goodResult()
 	back, err := decodeResult(encode(good))
@@ -52,7 +52,7 @@ func TestWire(t *testing.T) {
 	}
 }
 
-// TestBuilds: what makes two builds the same.
+// TestBuilds checks when two builds count as the same.
 func TestBuilds(t *testing.T) {
 	clean := Build{Commit: "abc", Go: "go1.26.8"}
 	for text, b := range map[string]Build{
@@ -75,7 +75,7 @@ func TestBuilds(t *testing.T) {
 	}
 }
 
-// FuzzWire: no bytes from the wire do harm, and what is read is what was told.
+// FuzzWire checks that decoding never panics, and that accepted messages round-trip.
 func FuzzWire(f *testing.F) {
 	f.Add(encode(goodResult()))
 	f.Add(encode(result{Session: "s", Recipe: "0", Worker: "h/1", Error: "no such file"}))

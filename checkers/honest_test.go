@@ -28,7 +28,7 @@ func TestAnHonestDayPasses(t *testing.T) {
 func TestNothingIsVacuous(t *testing.T) {
 	for _, c := range checkers.All(&truth.Truth{}) {
 		v := c.Verdict(sim.End{View: &checktest.Fixture{T: t}})
-		if v.Outcome != sim.Vacuous || !strings.HasPrefix(v.Why, "nothing to look at") {
+		if v.Outcome != sim.Vacuous || !strings.HasPrefix(v.Why, "nothing to check") {
 			t.Errorf("%s of an empty run: %v: %s", c.Name(), v.Outcome, v.Why)
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Diff says where two states part.
+// Diff describes the lengths of two byte strings and where they first differ.
 func Diff(want, got []byte) string {
 	i := 0
 	for i < len(want) && i < len(got) && want[i] == got[i] {

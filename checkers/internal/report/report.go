@@ -11,7 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Builder gathers what one checker has to say.
+// Builder collects one checker's counts, violations and metrics.
 type Builder struct {
 	CheckerName    string
 	Checked        int
@@ -19,46 +19,39 @@ type Builder struct {
 	FirstViolation string
 	at             time.Duration
 	event          string
-	Inconclusive   string // why the run cannot be judged to its end
+	Inconclusive   string // why the checker could not decide; empty if it could
 	Metrics        []sim.Metric
 	Series         []sim.Series
-	spans          []Measured
+	distributions  []Measured
 	table          *Table // set by Declare
 }
 
-// Measured is a whole distribution: the values, and how many there should have been.
+// Measured is a full distribution: the observed values, and how many were expected.
 type Measured = struct {
 	Name, Unit string
 	Values     []float64
 	Total      int
 }
 
-// Distributions gives whole what the metrics of a verdict hold as percentiles.
-func (t *Builder) Distributions() []Measured { return t.spans }
+// Distributions returns the values behind the verdict's percentile metrics.
+func (t *Builder) Distributions() []Measured { return t.distributions }
 
-// Fail records a violation. The first one is told in full, the others are counted.
-func (t *Builder) Fail(at time.Duration, event, format string, args ...any) {
-	t.Violations++
-	if t.Violations == 1 {
-		t.at, t.event, t.FirstViolation = at, event, fmt.Sprintf(format, args...)
-	}
-}
-
-// Failed tells before the verdict that there is a violation, so that a run that is made to see one need not go on.
+// Failed reports whether a violation has been found so far, so that a run that looks for one can stop early.
 func (t *Builder) Failed() bool { return t.Violations > 0 }
 
+// Metric adds a metric to the verdict.
 func (t *Builder) Metric(name string, value float64, unit string) {
 	t.Metrics = append(t.Metrics, sim.Metric{Name: name, Value: value, Unit: unit})
 }
 
-// Percentiles adds the 50th, 90th, 99th and 100th percentile of durations as seconds, of so many that there should have
-// been. It sorts them.
+// Percentiles adds the 50th, 90th, 99th and 100th percentile of the durations, in seconds. total is how many were
+// expected. It sorts d.
 func (t *Builder) Percentiles(name string, d []time.Duration, total int) {
 	m := Measured{Name: name, Unit: "s", Total: total}
 	for _, v := range d {
 		m.Values = append(m.Values, v.Seconds())
 	}
-	t.spans = append(t.spans, m)
+	t.distributions = append(t.distributions, m)
 	if len(d) == 0 {
 		return
 	}
@@ -69,13 +62,14 @@ func (t *Builder) Percentiles(name string, d []time.Duration, total int) {
 	t.Metric(name+" count", float64(len(d)), "")
 }
 
-// quantile is the p-th percentile of sorted durations by nearest rank: the least that p percent do not exceed.
+// quantile returns the p-th percentile of sorted durations by the nearest-rank method.
 func quantile(sorted []time.Duration, p int) time.Duration {
 	return sorted[max(0, (len(sorted)*p+99)/100-1)]
 }
 
-// Build gives the outcome: a violation weighs most, then a run that was cut, then having seen nothing.
-func (t *Builder) Build(end sim.End, looked string) sim.Verdict {
+// Build returns the verdict: fail if there was a violation, else unknown if the run was cut short, else vacuous if nothing
+// was checked, else pass. summary says what was checked.
+func (t *Builder) Build(end sim.End, summary string) sim.Verdict {
 	v := sim.Verdict{Checker: t.CheckerName, Checked: t.Checked, Metrics: t.Metrics, Series: t.Series}
 	t.table.fill(&v)
 	if t.Inconclusive == "" {
@@ -90,9 +84,9 @@ func (t *Builder) Build(end sim.End, looked string) sim.Verdict {
 	case t.Inconclusive != "":
 		v.Outcome, v.Why = sim.Unknown, t.Inconclusive
 	case t.Checked == 0:
-		v.Outcome, v.Why = sim.Vacuous, "nothing to look at: "+looked
+		v.Outcome, v.Why = sim.Vacuous, "nothing to check: "+summary
 	default:
-		v.Outcome, v.Why = sim.Pass, looked
+		v.Outcome, v.Why = sim.Pass, summary
 	}
 	return v
 }
@@ -106,7 +100,7 @@ func Counts(pairs ...any) string {
 	return strings.Join(parts, ", ")
 }
 
-// Percent is part of whole in percent; of nothing it is 100.
+// Percent returns part as a percentage of whole, or 100 if whole is 0.
 func Percent(part, whole int) float64 {
 	if whole == 0 {
 		return 100

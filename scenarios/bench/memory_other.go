@@ -6,4 +6,4 @@ import "runtime/debug"
 
 func resetPeak() { debug.FreeOSMemory() }
 
-func peakMemory() int64 { return heldMemory() }
+func peakMemory() int64 { return runtimeMemory() }

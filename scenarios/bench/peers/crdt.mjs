@@ -1,6 +1,6 @@
-// Times Yjs, Loro and Automerge on recorded texts, and prints a JSON list of {What, Of, Peer, Count, Each} for `lgos-sim bench crdt`:
-// Each is in the unit of our row, for each of Count. The measures are those of scenarios/bench/crdt.go: every transaction is one of the library's, every
-// update is applied by itself, and the text at the end must be the recorded one. Usage: node crdt.mjs [FILE]...
+// Times Yjs, Loro and Automerge on editing traces, and prints a JSON list of {What, Of, Peer, Count, Each} for `lgos-sim bench crdt`.
+// Each is per item, in the unit of our row. The method matches scenarios/bench/crdt.go: one library transaction per recorded
+// transaction, updates applied one by one, and a check of the final text. Usage: node crdt.mjs [FILE]...
 import { readFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import { gunzipSync } from 'node:zlib'
@@ -8,7 +8,7 @@ import * as Y from 'yjs'
 import { LoroDoc } from 'loro-crdt'
 import * as A from '@automerge/automerge'
 
-// Code points are counted in the traces, and UTF-16 units by the libraries: only texts of which both are the same are timed.
+// Traces count code points and the libraries UTF-16 units, so only texts in which the two agree are timed.
 const yjs = {
   name: 'yjs',
   rounds: 3,
@@ -59,7 +59,7 @@ const loro = {
   },
   apply: (r, u) => r.doc.import(u),
   read: r => r.text.toString(),
-  save: r => r.doc.export({ mode: 'snapshot' }), // it compresses some of it, and keeps what was deleted
+  save: r => r.doc.export({ mode: 'snapshot' }), // partly compressed; includes deleted text
   open: bytes => {
     const doc = new LoroDoc()
     doc.import(bytes)
@@ -71,7 +71,7 @@ const loro = {
 const automerge = {
   name: 'automerge',
   rounds: 1,
-  batches: true, // a change applied by itself takes milliseconds: a trace would take minutes
+  batches: true, // applying one change takes milliseconds, so a trace would take minutes
   make: agent => ({ doc: A.change(A.init({ actor: '00' }), { time: 0 }, d => { d.t = '' }), agent }),
   edit: (r, patches) => {
     if (!r.own) {
@@ -91,7 +91,7 @@ const automerge = {
 const rows = []
 const now = () => performance.now()
 
-// best is the least time in ms of a few rounds, and what the last one came to.
+// best returns the time of the fastest round in ms, and the result of the last one.
 const best = (rounds, f) => {
   let least = Infinity, value
   for (let i = 0; i < rounds; i++) {
@@ -102,7 +102,7 @@ const best = (rounds, f) => {
   return [least, value]
 }
 
-// updatesOf types a trace again, each agent on a replica of his own that has heard of the transaction's parents alone.
+// updatesOf replays a trace with one replica per agent, which has received only each transaction's parents and their ancestors.
 const updatesOf = (peer, txns) => {
   const replicas = new Map(), all = []
   txns.forEach((x, i) => {
@@ -124,7 +124,7 @@ const updatesOf = (peer, txns) => {
   return [all.flat(), replicas]
 }
 
-// saved is the size of a document, and the time to load it, to read all of its text and to make one edit.
+// saved measures the size of a document, and the time to load it, read it and make one edit.
 const saved = (peer, Of, replica, text) => {
   const bytes = peer.save(replica)
   const [ms, r] = best(peer.name === 'automerge' ? 5 : 20, () => {
@@ -147,7 +147,7 @@ for (const file of process.argv.slice(2)) {
     const row = (What, ms) => rows.push({ What, Of: of, Peer: peer.name, Count: count, Each: ms * 1e6 / count })
     const check = text => { if (text !== trace.endContent) throw new Error(`${peer.name}: ${of} ends with another text`) }
     const [written, [updates, replicas]] = best(peer.rounds, () => updatesOf(peer, trace.txns))
-    if (alone) { // of several, the time is for the most part that of applying what others wrote
+    if (alone) { // with several agents, most of the time would go to applying the others' updates
       check(peer.read(replicas.values().next().value))
       row('written', written)
     }
@@ -166,7 +166,7 @@ for (const file of process.argv.slice(2)) {
   }
 }
 
-// One author's typing, shuffled. All are quadratic in it, so the longest is left to the fastest.
+// One author's typing, shuffled. All libraries take quadratic time, so only the fastest gets the longest input.
 let seed = 1
 const random = n => { seed = (Math.imul(seed, 1664525) + 1013904223) >>> 0; return seed % n }
 for (const [count, peers] of [[1000, [yjs, loro, automerge]], [8000, [yjs, loro]]]) {

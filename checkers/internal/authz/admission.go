@@ -122,7 +122,7 @@ func (p *Policy) countAdmissions() {
 
 // countAbsent counts the keys of a set that are not in a map.
 func countAbsent[V any](set map[decode.Key]bool, from map[decode.Key]V) (n int) {
-	for key := range set {
+	for _, key := range decode.SortedKeys(set) {
 		if _, ok := from[key]; !ok {
 			n++
 		}

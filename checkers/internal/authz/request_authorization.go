@@ -1,6 +1,8 @@
 package authz
 
 import (
+	"cmp"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -17,6 +19,10 @@ import (
 type replicaKey struct {
 	host  sim.HostID
 	space *model.Space
+}
+
+func (k replicaKey) compare(other replicaKey) int {
+	return cmp.Or(cmp.Compare(k.host, other.host), cmp.Compare(k.space.Number, other.space.Number))
 }
 
 // rightsState is the part of a replica that decides on requests, as a sample showed it.
@@ -113,11 +119,11 @@ func (c *requestChecker) skipPending(key replicaKey, reason string) {
 
 // skipUnsampled counts the requests that still wait for a sample at the end of the run.
 func (c *requestChecker) skipUnsampled() {
-	for _, denied := range c.denied {
-		c.justifiedDenial.SkipN(skipNotSampled, len(denied))
+	for _, key := range slices.SortedFunc(maps.Keys(c.denied), replicaKey.compare) {
+		c.justifiedDenial.SkipN(skipNotSampled, len(c.denied[key]))
 	}
-	for _, received := range c.received {
-		c.authorizedAcceptance.SkipN(skipNotSampled, container.CountFunc(received, (*pendingRequest).accepted))
+	for _, key := range slices.SortedFunc(maps.Keys(c.received), replicaKey.compare) {
+		c.authorizedAcceptance.SkipN(skipNotSampled, container.CountFunc(c.received[key], (*pendingRequest).accepted))
 	}
 }
 

@@ -31,8 +31,8 @@ func (p *Policy) checkAuthors() {
 // NODE-4). After a change of key, no host is responsible any more for the operations signed with the old one.
 func (p *Policy) checkDeviceKeys() {
 	prop := p.props.stableDeviceKey
-	for _, o := range p.Ops {
-		switch {
+	for _, id := range decode.SortedKeys(p.Ops) {
+		switch o := p.Ops[id]; {
 		case !o.Honest:
 		case p.Truth.DiskDamaged(o.Host, 0, o.At):
 			prop.Skip("disk damaged")

@@ -41,7 +41,7 @@ func TestCIFindsAPlantedBug(t *testing.T) {
 		t.Fatalf("%v\n%s", err, text)
 	}
 	for _, want := range []string{
-		`(?m)^fail    delivery: `, `(?m)^shrunk  to \d+ hosts`, `<- the first wrong step`, `(?m)^first   lgos-sim replay scenarios/testdata/plans/`,
+		`(?m)^fail    delivery/responses-processed: `, `(?m)^shrunk  to \d+ hosts`, `<- the first wrong step`, `(?m)^first   lgos-sim replay scenarios/testdata/plans/`,
 		`(?m)^::error title=delivery fails in .*\.yaml,file=scenarios/testdata/plans/.*\.yaml,line=1::.*operation `, `(?m)^runs    1 run: 1 fail `, `(?m)^plans   \d+ runs: `, `(?m)^summary `,
 	} {
 		if !regexp.MustCompile(want).MatchString(text) {

@@ -24,7 +24,7 @@ func TestShrink(t *testing.T) {
 				t.Errorf("shrink %s does not say %q:\n%s", form[0], want, text)
 			}
 		}
-		if !regexp.MustCompile(`fails   compute: acceptance [0-9a-f]{12} by host \d+`).MatchString(text) {
+		if !regexp.MustCompile(`fails   compute/correct-result: acceptance [0-9a-f]{12} by host \d+`).MatchString(text) {
 			t.Errorf("shrink %s does not show a real reason:\n%s", form[0], text)
 		}
 		b, err := os.ReadFile(file)

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/all"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
@@ -136,7 +137,7 @@ func BenchmarkThousandHosts(b *testing.B) {
 	}
 	groundTruth.Node = truth.NodeFigures{GossipPeriod: time.Second, DiskStrict: time.Second}
 	groundTruth.Net.Latency, groundTruth.Calm = time.Second, time.Hour
-	c.oracle = model.NewHistory(groundTruth)
+	c.oracle = all.NewHistory(groundTruth)
 	for _, t := range c.spaces {
 		for _, w := range t.ops {
 			c.oracle.Learn(w.Bytes)

@@ -33,7 +33,7 @@ type row struct {
 var layers = []string{"crdt", "journal", "graph", "rights", "overlay", "gossip", "replica", "kernel", "compute", "agent", "ingest", "app"}
 
 // checkerLayers are the packages of checkers/internal that all checkers share. Each may import those before it.
-var checkerLayers = []string{"container", "decode", "truth", "property", "report", "model", "views"}
+var checkerLayers = []string{"container", "decode", "truth", "property", "report", "model", "views", "apps"}
 
 // checkerRows are the rows for checkers/internal. A package there without a row of its own is a checker family.
 func checkerRows() (rows []row) {
@@ -45,6 +45,10 @@ func checkerRows() (rows []row) {
 	}
 	return append(rows,
 		row{dir, "a checker family uses the shared packages, never another family or the code under test", may},
+		row{dir + "/apps", "an application uses the shared packages, never another application or the code under test",
+			append(slices.Clone(may[:len(may)-1]), "="+dir+"/apps")},
+		row{dir + "/apps/all", "it lists the applications", may},
+		row{dir + "/suite", "it lists the checkers", append(slices.Clone(may), dir)},
 		row{dir + "/optest", "the model's own tests import it", []string{dir + "/decode"}},
 		row{dir + "/checktest", "every family's own tests import it", append(slices.Clone(may), dir+"/optest")},
 	)
@@ -95,8 +99,9 @@ var testsMay = []row{
 	{"node/crdt", "one conformance test holds every type to its spec", []string{spec}},
 	{"node/graph", "its state is held to the specs' fold", []string{spec}},
 	{"checkers/internal", "tests run the checkers on the shared fixture", []string{"=checkers", "checkers/internal/checktest", "checkers/internal/optest"}},
+	{"checkers/internal/apps/all", "a test compares the checkers' tables with the node's", []string{"=node", "node/op", "node/testdata/nodetest"}},
 	{"checkers/internal/model", "tests also compare its decoder and its derivation of rights with the node's",
-		[]string{"=checkers", "checkers/internal/checktest", "checkers/internal/optest", "node/op", "node/journal", "node/rights"}},
+		[]string{"=checkers", "checkers/internal/checktest", "checkers/internal/optest", "checkers/internal/apps/all", "node/op", "node/journal", "node/rights"}},
 }
 
 // pure are the folders whose code must be a function of its inputs; bans hold there, in files that are not tests.

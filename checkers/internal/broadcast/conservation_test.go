@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/all"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/optest"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -19,7 +19,7 @@ import (
 type star struct{ *checktest.Fixture }
 
 func newStar(t *testing.T, strategy string) star {
-	build := func(tr *truth.Truth) []sim.Checker { return []sim.Checker{NewConservation(model.NewHistory(tr))} }
+	build := func(tr *truth.Truth) []sim.Checker { return []sim.Checker{NewConservation(all.NewHistory(tr))} }
 	s := star{checktest.New(t, build, func(tr *truth.Truth) {
 		tr.Broadcast = truth.BroadcastFigures{Strategy: strategy, Timeout: time.Second, Small: 1000}
 		for i := range tr.Hosts {

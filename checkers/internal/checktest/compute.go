@@ -55,9 +55,10 @@ func (s *Fixture) Accept(h sim.HostID, task *optest.Op, out []byte, results ...*
 
 // Withdraw has a host's user withdraw consent to compute.
 func (s *Fixture) Withdraw(h sim.HostID) {
-	w := s.Say(h, "", "compute.offer", map[int]any{0: false, 1: 2, 2: "cpu"})
 	request := s.Ask(h, map[string]any{"do": "consent", "on": false})
-	s.Reply(h, request, step.Accepted, map[string]any{"op": w.ID[:]})
+	w := s.Signers[h-1].Write(s.Space, "compute.offer", map[int]any{0: false, 1: 2, 2: "cpu"}, nil, s.Heads...)
+	s.requestOf[w.ID] = request
+	s.Publish(h, request, w)
 }
 
 // TaskBy has a host submit a task.

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/all"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/optest"
@@ -108,7 +109,7 @@ func NewWithGenesis(
 	if change != nil {
 		change(s.Truth)
 	}
-	s.Oracle = model.NewHistory(s.Truth)
+	s.Oracle = all.NewHistory(s.Truth)
 	s.Checkers = checkers(s.Truth)
 	s.bytes[s.Genesis.ID] = s.Genesis.Bytes
 	for h := range s.Peers {

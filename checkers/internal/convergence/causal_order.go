@@ -48,7 +48,7 @@ func (c *Checker) checkMonotonicClock(e *sim.Event, o *model.Operation) {
 		return
 	}
 	p, k := c.props.monotonicClock, replicaID{e.Host, decode.ToKey(o.Header.Space)}
-	last, r := c.latestSaved[k], c.requestOf(o)
+	last, r := c.latestSaved[k], c.RequestOf(o)
 	_, refused := c.CommitRefusedAt[e.Host]
 	_, lost := c.DiskLostAt[e.Host]
 	switch {

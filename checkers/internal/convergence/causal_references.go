@@ -38,7 +38,7 @@ func (c *Checker) foreignReference(o *model.Operation) (foreign *decode.Key) {
 		o.Reading = spec.Read(o.ID, o.RawBody)
 	}
 	roots, versioned := o.Parents, false
-	if r := c.requestOf(o); r != nil && r.Version != nil && o.Kind == "text.edit" {
+	if r := c.RequestOf(o); r != nil && r.Version != nil && o.Kind == "text.edit" {
 		roots, versioned = nil, true
 		for _, id := range r.Version {
 			if head := c.Ops[id]; head != nil && head.Space == o.Space && head.Index >= 0 {
@@ -93,7 +93,7 @@ const maxAncestorVisits = 20_000_000
 // that edits a named version, need not follow them all.
 func (c *Checker) checkCompleteParents(o *model.Operation) {
 	p, ops := c.props.completeParents, len(o.Space.Ops)
-	switch r := c.requestOf(o); {
+	switch r := c.RequestOf(o); {
 	case o.OpsKnown == 0:
 		p.Skip(skipUnknownOps)
 	case len(o.Header.Deps) == model.MaxDeps:

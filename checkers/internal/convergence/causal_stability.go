@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
@@ -29,7 +30,7 @@ func (c *Checker) checkOperationCount(r *model.Request, body []byte, at time.Dur
 		return
 	}
 	if p.Check(); c.CBOR.Unmarshal(body, &reply) != nil || reply.Operations != applied.Count() {
-		p.Fail(onRequest(at, r).Want("%d", applied.Count()).Got("%d", reply.Operations),
+		p.Fail(apps.OnRequest(at, r).Want("%d", applied.Count()).Got("%d", reply.Operations),
 			"host %d reported the wrong number of operations for request %d", r.Host, r.ID)
 	}
 	c.stability = append(c.stability, stabilityClaim{r, slices.Clone(*applied), reply.Stable, at})
@@ -53,7 +54,7 @@ func (c *Checker) checkStability() (nonZero int) {
 		}
 		p.Check()
 		if want := s.CountStable(members); claim.stable != want {
-			p.Fail(onRequest(claim.claimedAt, claim.Request).Want("%d", want).Got("%d", claim.stable),
+			p.Fail(apps.OnRequest(claim.claimedAt, claim.Request).Want("%d", want).Got("%d", claim.stable),
 				"host %d reported the wrong number of stable operations for request %d", claim.Host, claim.ID)
 		} else if want > 0 {
 			nonZero++

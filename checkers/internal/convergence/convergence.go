@@ -6,6 +6,7 @@ import (
 	"math"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
@@ -19,7 +20,9 @@ import (
 type Checker struct {
 	report.Builder
 	*model.History
-	props properties
+	props   properties
+	catalog *apps.Catalog
+	oracles []apps.Oracle // in the order of catalog.Apps
 
 	bootedAt      map[sim.HostID]time.Duration
 	lastAppliedAt []time.Duration // by host
@@ -34,13 +37,7 @@ type Checker struct {
 	stability      []stabilityClaim
 	reads          propertyReads
 	queries        querySample
-	freshness      viewFreshness
-
-	// What clients wrote and read, for read-your-writes and for the preconditions of their later requests.
-	sentMessages  map[channelSession][]*model.Request
-	missingWrites []missingWrite
-	firstShown    map[shownElement]int // the number of requests so far when a client was first shown the element
-	textLengths   map[shownText]int    // in characters
+	shown          *apps.Shown
 
 	count                         counters
 	completeSeries, missingSeries sim.Series
@@ -59,14 +56,14 @@ type counters struct {
 
 	textEdits, textEditWork int // see maxTextEditWork
 	propertyReads, queries  int
-	bundles, chatViews      int
+	bundles                 int
 
 	indexes, subscriptions int
 	subscriptionSamples    int // samples at which a subscription of a changed replica was compared
 }
 
-// New returns a convergence checker that reads the shared history.
-func New(h *model.History) *Checker {
+// New returns a convergence checker that reads the shared history and runs the oracles of the catalog.
+func New(h *model.History, catalog *apps.Catalog) *Checker {
 	c := &Checker{
 		Builder:        report.Builder{CheckerName: "convergence"},
 		History:        h,
@@ -77,14 +74,16 @@ func New(h *model.History) *Checker {
 		invalidChecked: map[decode.Key]bool{},
 		latestSaved:    map[replicaID]savedOp{},
 		reads:          propertyReads{edits: map[model.PropertyRef][]*model.Operation{}, keptByKind: map[string]int{}},
-		freshness:      viewFreshness{views: map[sim.HostID][]*model.Request{}, pending: map[sim.HostID][]pendingRefresh{}},
-		sentMessages:   map[channelSession][]*model.Request{},
-		firstShown:     map[shownElement]int{},
-		textLengths:    map[shownText]int{},
+		shown:          apps.NewShown(h),
+		catalog:        catalog,
 		completeSeries: sim.Series{Name: "replicas that hold every known operation", Unit: "%"},
 		missingSeries:  sim.Series{Name: "operations missing per replica", Unit: ""},
 	}
-	c.props = report.Declare(&c.Builder, declareProperties)
+	c.props = report.Declare(&c.Builder, func(t *report.Table) properties {
+		own := declareProperties(t)
+		c.startOracles(t)
+		return own
+	})
 	return c
 }
 
@@ -99,7 +98,7 @@ func (c *Checker) Observe(e *sim.Event) {
 	c.Record(e)
 	switch e.Kind {
 	case sim.OnCrash:
-		c.recordRefresh(e.Host, nil, e.Key.At)
+		c.onCrash(e)
 	case sim.OnBoot:
 		c.bootedAt[e.Host] = e.Key.At
 		c.applied.reset(c.Truth, e.Host)
@@ -108,7 +107,7 @@ func (c *Checker) Observe(e *sim.Event) {
 		case step.NoteApplied:
 			o := c.LastNotedOp
 			c.lastAppliedAt[e.Host] = e.Key.At
-			c.expectRefresh(e.Host, o, e.Key.At)
+			c.onApplied(e, o)
 			c.applied.add(e.Host, o)
 			c.checkCausalOrder(e, o)
 		case step.NoteSaved:
@@ -122,67 +121,6 @@ func (c *Checker) Observe(e *sim.Event) {
 		c.onReply(e, e.Effect.(*step.Reply))
 	}
 }
-
-// onAuthored records an operation that a host has just signed.
-func (c *Checker) onAuthored(e *sim.Event, o *model.Operation) {
-	if r := c.requestOf(o); r != nil && (r.Kind == "mark_text" || r.Kind == "list_insert" || r.Kind == "list_move") {
-		c.recordPropertyAccess(r, r.Body, o, e.Key.At)
-	}
-	c.reads.unindexed = append(c.reads.unindexed, o)
-	c.checkTimestamp(e, o)
-	o.OpsKnown = c.applied.count(o.Host, decode.ToKey(o.Header.Space))
-}
-
-// onReply hands a reply to the checks for its kind of request.
-func (c *Checker) onReply(e *sim.Event, reply *step.Reply) {
-	r, at := c.RequestByID[model.RequestID{Host: e.Host, ID: reply.Request}], e.Key.At
-	if r == nil {
-		return
-	}
-	if r.LastView != nil && r.Latest == 0 {
-		c.recordRefresh(e.Host, r, at)
-	}
-	if r.Watched || r.WatchedUntilEnd() {
-		r.OpsKnown = c.applied.count(r.Host, r.Space)
-	}
-	switch {
-	case reply.Status == step.Accepted:
-		c.recordSentMessage(r)
-	case reply.Status != step.Shown:
-	case readsProperty(r.Kind):
-		c.recordPropertyAccess(r, reply.Body, nil, at)
-		if r.Kind == "view_text" {
-			c.recordTextLength(r, reply.Body, at)
-		}
-	case r.Kind == "view_storage":
-		c.checkOperationCount(r, reply.Body, at)
-	case r.Kind == "export_space":
-		c.checkExport(r, reply.Body, at)
-	case r.Kind == "import_space":
-		c.checkImport(r, at)
-	case r.Kind == "find" || r.Kind == "query" || r.Kind == "list_channels":
-		c.recordListedElements(r, reply.Body)
-		if r.Kind == "query" {
-			c.recordQueryResult(r, reply.Body, at)
-		}
-	case r.Kind == "view_chat":
-		c.checkChatView(e, r, reply.Body)
-	}
-}
-
-// requestOf returns the request for which an operation was signed, or nil.
-func (c *Checker) requestOf(o *model.Operation) *model.Request {
-	return c.RequestByID[model.RequestID{Host: o.Host, ID: o.Request}]
-}
-
-// onRequest starts a violation that concerns a request.
-func onRequest(at time.Duration, r *model.Request) report.Violation {
-	return report.At(at, r.Host).Event(r.Event).Request(r.ID)
-}
-
-// mayHaveInvalidated reports whether a revocation, an ended grant, a quota or a fork may have invalidated an operation
-// of the space at any time in the run.
-func mayHaveInvalidated(s *model.Space) bool { return s.MayHaveVoidOps() || len(s.ForkedSeqs) > 0 }
 
 // Sample implements sim.Checker.
 func (c *Checker) Sample(at time.Duration, v sim.View) {
@@ -201,7 +139,6 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	c.checkPropertyAccesses()
 	stable := c.checkStability()
 	c.checkQueryResults()
-	c.checkReactionRemovals()
 	c.checkTextEdits()
 	c.checkRequests(end)
 	if end.Cut == "" {

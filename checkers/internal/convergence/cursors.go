@@ -3,12 +3,14 @@ package convergence
 import (
 	"bytes"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/node/crdt/spec"
 )
 
 // cursor is a stable position in a text, in the layout of spec.Cursors.
-type cursor = [36]byte
+type cursor = [model.CursorBytes]byte
 
 // checkCursors checks that a host converted positions to cursors, and cursors to positions, as the specs do
 // (APP-EDITOR, NODE-3).
@@ -26,12 +28,12 @@ func (c *Checker) checkCursors(x *propertyAccess) {
 	p.Check()
 	if c.CBOR.Unmarshal(x.body, &reply) != nil ||
 		len(reply.Cursors) != len(asked.Positions) || len(reply.Positions) != len(asked.Cursors) {
-		p.Fail(onRequest(x.at, x.Request), "host %d gave a malformed reply to request %d (%s)", x.Host, x.ID, x.Kind)
+		p.Fail(apps.OnRequest(x.at, x.Request), "host %d gave a malformed reply to request %d (%s)", x.Host, x.ID, x.Kind)
 		return
 	}
 	for i, at := range asked.Positions {
 		if at != nil && reply.Cursors[i] != cursors[min(*at, uint32(len(cursors)-1))] {
-			p.Fail(onRequest(x.at, x.Request),
+			p.Fail(apps.OnRequest(x.at, x.Request),
 				"host %d answered request %d (%s) with the wrong cursor for position %d", x.Host, x.ID, x.Kind, *at)
 			return
 		}
@@ -42,7 +44,7 @@ func (c *Checker) checkCursors(x *propertyAccess) {
 			want = decode.Encode(at)
 		}
 		if got := decode.Encode(reply.Positions[i]); !bytes.Equal(got, want) {
-			p.Fail(withValues(onRequest(x.at, x.Request), want, got),
+			p.Fail(withValues(apps.OnRequest(x.at, x.Request), want, got),
 				"host %d answered request %d (%s) with the wrong position for a cursor", x.Host, x.ID, x.Kind)
 			return
 		}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
@@ -75,7 +76,7 @@ func (c *Checker) checkAcknowledged(s *model.Snapshot, end sim.End) {
 			p.Check()
 		default:
 			p.Check()
-			p.Fail(onRequest(r.RepliedAt, r).Ops(r.Op).Missing(0),
+			p.Fail(apps.OnRequest(r.RepliedAt, r).Ops(r.Op).Missing(0),
 				"operation %s, acknowledged by host %d at %v for request %d (%s), is missing at the end",
 				decode.ShortID(r.Op), r.Host, r.RepliedAt, r.ID, r.Kind)
 		}
@@ -101,7 +102,7 @@ func (c *Checker) checkUnknownKinds(s *model.Snapshot, end sim.End) {
 			continue
 		}
 		for j, o := range k.Set.Ops {
-			if model.Projects(o, k.Schema) {
+			if c.Vocabulary.Projects(o, k.Schema) {
 				continue
 			}
 			if (j+i)%(len(s.Replicas)/8+1) != 0 {
@@ -134,7 +135,7 @@ func (c *Checker) skipFinalChecks(s *model.Snapshot) {
 			continue
 		}
 		for _, o := range k.Set.Ops {
-			if !model.Projects(o, k.Schema) {
+			if !c.Vocabulary.Projects(o, k.Schema) {
 				c.props.unknownKindsPreserved.Skip(skipRunCut)
 			}
 		}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/node/crdt/spec"
@@ -36,7 +37,7 @@ func (c *Checker) checkMark(x *propertyAccess) {
 		got = rich[1]
 	}
 	if !bytes.Equal(got, want) {
-		p.Fail(withValues(onRequest(x.at, x.Request), want, got),
+		p.Fail(withValues(apps.OnRequest(x.at, x.Request), want, got),
 			"host %d signed a mark that differs from request %d (%s)", x.Host, x.ID, x.Kind)
 	}
 }
@@ -76,6 +77,6 @@ func (c *Checker) checkListPosition(x *propertyAccess) {
 	if args.Behind != nil {
 		want = fmt.Sprintf("after %.6x", args.Behind)
 	}
-	p.Fail(onRequest(x.at, x.Request).Ops(creatorOf(id[:])).Want("%s", want).Got("%s", got),
+	p.Fail(apps.OnRequest(x.at, x.Request).Ops(apps.CreatorOf(id[:])).Want("%s", want).Got("%s", got),
 		"host %d misplaced item %.6x for request %d (%s)", x.Host, id, x.ID, x.Kind)
 }

@@ -3,6 +3,7 @@ package convergence
 import (
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
@@ -28,7 +29,7 @@ type additionLog struct {
 // effect at the host.
 func (c *Checker) checkRemovals() {
 	for _, s := range c.Spaces {
-		if mayHaveInvalidated(s) {
+		if apps.MayHaveInvalidated(s) {
 			c.props.observedRemove.SkipN(skipMaybeVoid, c.countRemovals(s))
 			continue
 		}
@@ -92,14 +93,14 @@ func (c *Checker) checkRemoval(o *model.Operation, target model.RemovalTarget, c
 	c.count.removals++
 	for _, id := range cancelled {
 		if other, known := log.targetOf[id]; known && other != target {
-			p.Fail(report.At(o.At, o.Host).Ops(o.ID, creatorOf(id[:])),
+			p.Fail(report.At(o.At, o.Host).Ops(o.ID, apps.CreatorOf(id[:])),
 				"operation %s (%s) of host %d cancelled addition %.6x of another value", o, o.Kind, o.Host, id)
 			return
 		}
 	}
 	observed := func(x *model.Operation) bool { return c.past.firstOutside(o.Parents, []*model.Operation{x}) == nil }
 	for _, a := range log.byTarget[target] {
-		if slices.Contains(cancelled, a.id) || !model.Projects(a.op, truth.SchemaIn(c.Truth.Host(o.Host), o.Life)) {
+		if slices.Contains(cancelled, a.id) || !c.Vocabulary.Projects(a.op, truth.SchemaIn(c.Truth.Host(o.Host), o.Life)) {
 			continue
 		}
 		if observed(a.op) && !slices.ContainsFunc(log.removedBy[a.id], observed) {

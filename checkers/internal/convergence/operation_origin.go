@@ -63,7 +63,7 @@ func (c *Checker) checkOrigin(at time.Duration, h sim.HostID, o *model.Operation
 	}
 	c.count.requestedOps++
 	p := c.props.signedAsRequested
-	why, skip := requestMismatch(c.History, r, o)
+	why, skip := c.catalog.Mismatch(c.History, r, o)
 	if skip != "" {
 		p.Skip(skip)
 	} else if p.Check(); why != "" {
@@ -90,7 +90,7 @@ func (c *Checker) traceOrigin(o *model.Operation) (r *model.Request, invented st
 	if !o.Honest {
 		return nil, "its author is honest and no honest host signed it"
 	}
-	if model.SchemaOf(o.Kind) > truth.SchemaIn(c.Truth.Host(o.Host), o.Life) {
+	if c.Vocabulary.SchemaOf(o.Kind) > truth.SchemaIn(c.Truth.Host(o.Host), o.Life) {
 		return nil, fmt.Sprintf("the release of host %d, which signed it, does not know %s", o.Host, o.Kind)
 	}
 	switch o.Kind {
@@ -100,7 +100,7 @@ func (c *Checker) traceOrigin(o *model.Operation) (r *model.Request, invented st
 	if c.IsPlacementUpkeep(o) || o.KeyShare != nil || o.Kind == model.TimeKind {
 		return nil, "" // the node's own duties, which other checkers cover
 	}
-	if r = c.requestOf(o); r == nil && o.Kind == "compute.offer" {
+	if r = c.RequestOf(o); r == nil && o.Kind == "compute.offer" {
 		r = c.latestConsent(o) // a host may repeat its offer
 	}
 	if r == nil {

@@ -1,6 +1,9 @@
 package convergence
 
-import "github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+import (
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+)
 
 // properties are what the convergence checker verifies. Each check names its requirements where it is made.
 type properties struct {
@@ -9,16 +12,18 @@ type properties struct {
 
 	validOperations, noInventedOperations, signedAsRequested, accurateTimestamps *report.Property
 
+	knownRequests, knownKinds *report.Property
+
 	causalOrder, monotonicClock, causalReferences, completeParents, causalStability *report.Property
 
 	observedRemove, textEditIntent, markIntent, listIntent *report.Property
 
-	propertyReads, cursorPositions, queryResults, indexMatchesState                   *report.Property
-	readYourWrites, messageOrder, chatSubscriptions, textSubscriptions, viewFreshness *report.Property
-	completeExport, completeImport, operationCount                                    *report.Property
+	propertyReads, cursorPositions, queryResults, indexMatchesState *report.Property
+	textSubscriptions                                               *report.Property
+	completeExport, completeImport, operationCount                  *report.Property
 
 	invalidRequestsDenied, denialReason, immediateDenial *report.Property
-	noSpuriousDenial, noWriteOnDenial, reactionRemoval   *report.Property
+	noSpuriousDenial, noWriteOnDenial                    *report.Property
 }
 
 func declareProperties(t *report.Table) properties {
@@ -49,6 +54,11 @@ func declareProperties(t *report.Table) properties {
 		accurateTimestamps: t.Safety("accurate-timestamps",
 			"An operation's timestamp is within a second of its author's wall clock."),
 
+		knownRequests: t.Safety("known-requests",
+			"A node denies every request that no application's table describes."),
+		knownKinds: t.Safety("known-kinds",
+			"A node signs only operations of the kinds that the applications' tables describe."),
+
 		causalOrder: t.Safety("causal-order",
 			"A node applies an honest operation only after its causal parents."),
 		monotonicClock: t.Safety("monotonic-clock",
@@ -77,16 +87,8 @@ func declareProperties(t *report.Table) properties {
 			"A query returns what a naive evaluation over the node's applied operations returns."),
 		indexMatchesState: t.Safety("index-matches-state",
 			"A replica's index of elements and relations equals one rebuilt from its state."),
-		readYourWrites: t.Safety("read-your-writes",
-			"A client that opens a channel sees the messages that it sent there since its node booted."),
-		messageOrder: t.Safety("message-order",
-			"A channel view is well-formed and lists its messages by logical clock, then by id."),
-		chatSubscriptions: t.Safety("chat-subscriptions",
-			"The latest view of a subscribed channel equals one rendered from the replica's state."),
 		textSubscriptions: t.Safety("text-subscriptions",
 			"A subscriber to a text receives each of its edits once, in causal order and with the right author."),
-		viewFreshness: t.Liveness("view-freshness",
-			"A subscriber to a channel receives a new view soon after the node applies a message in that channel."),
 		completeExport: t.Safety("complete-export",
 			"An exported file contains exactly the operations of the space that the node has applied."),
 		completeImport: t.Safety("complete-import",
@@ -104,23 +106,20 @@ func declareProperties(t *report.Table) properties {
 			"A node does not deny a signed-in client's request that is well-formed and meets its preconditions."),
 		noWriteOnDenial: t.Safety("no-write-on-denial",
 			"A node signs no operation for a request that it denies, unless its disk refuses the write."),
-		reactionRemoval: t.Safety("reaction-removal",
-			"A client that added a reaction is not told that there is none to remove."),
 	}
 }
 
 // Reasons for skipping a case that several properties share.
 const (
-	skipSampled      = "sampling cap"
-	skipRunCut       = "run cut short"
-	skipMaybeVoid    = "revocation, quota or fork"
-	skipUnknownOps   = "applied operations not known"
+	skipSampled      = apps.SkipSampled
+	skipRunCut       = apps.SkipRunCut
+	skipMaybeVoid    = apps.SkipMaybeVoid
+	skipUnknownOps   = apps.SkipUnknownOps
 	skipInvalidOps   = "replica has invalid operations"
 	skipNoAnswer     = "replica did not answer"
 	skipNotFolded    = "state not folded"
-	skipUndecodable  = "not decodable"
+	skipUndecodable  = apps.SkipUndecodable
 	skipParentLimit  = "parent limit reached"
-	skipDeleted      = "deleted or moved"
 	skipDiskFault    = "disk fault"
-	skipNotRefreshed = "refresh not yet due"
+	skipNotRefreshed = apps.SkipNotRefreshed
 )

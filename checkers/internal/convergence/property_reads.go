@@ -6,6 +6,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
@@ -44,42 +45,14 @@ func maxAccesses(kind string) int {
 	return 40
 }
 
-// readShape returns the value type that a kind of request reads, the reply's field for it, and the CBOR of an empty
-// value.
-func readShape(kind string) (valueType, field string, empty byte) {
-	switch kind {
-	case "view_text":
-		return "text", "text", 0x60
-	case "view_blocks":
-		return "text", "blocks", 0x60
-	case "view_set":
-		return "set", "values", 0x80
-	case "view_values":
-		return "values", "values", 0x80
-	case "view_map":
-		return "map", "entries", 0xa0
-	case "view_tree":
-		return "tree", "branches", 0x80
-	case "view_list":
-		return "list", "values", 0x80
-	}
-	return "", "", 0
-}
-
-// readsProperty reports whether a kind of request reads one property.
-func readsProperty(kind string) bool {
-	valueType, _, _ := readShape(kind)
-	return valueType != "" || kind == "view_cursors"
-}
-
 // accessRule returns the declared property that covers the accesses of a kind of request.
 func (c *Checker) accessRule(kind string) *report.Property {
-	switch kind {
-	case "view_cursors":
+	switch c.describe(kind).Check {
+	case apps.CheckCursors:
 		return c.props.cursorPositions
-	case "mark_text":
+	case apps.CheckMarkIntent:
 		return c.props.markIntent
-	case "list_insert", "list_move":
+	case apps.CheckListIntent:
 		return c.props.listIntent
 	}
 	return c.props.propertyReads
@@ -108,8 +81,8 @@ func (c *Checker) recordPropertyAccess(r *model.Request, body []byte, write *mod
 		}
 	}
 	reads.unindexed = reads.unindexed[:0]
-	x := propertyAccess{Request: r, PropertyRef: propertyOf(&args), body: bytes.Clone(body), write: write, at: at}
-	creator := creatorOf(args.Element)
+	x := propertyAccess{Request: r, PropertyRef: args.Property(), body: bytes.Clone(body), write: write, at: at}
+	creator := apps.CreatorOf(args.Element)
 	if o := c.Ops[creator]; o != nil {
 		x.edits = append(x.edits, o)
 	}
@@ -124,11 +97,6 @@ func (c *Checker) recordPropertyAccess(r *model.Request, body []byte, write *mod
 	}
 	reads.keptByKind[r.Kind]++
 	reads.kept = append(reads.kept, x)
-}
-
-// propertyOf returns the property that a request names. Its element must have the length of an id.
-func propertyOf(args *model.RequestArgs) model.PropertyRef {
-	return model.PropertyRef{Element: decode.ElementID(args.Element), Prop: args.Prop}
 }
 
 // checkPropertyAccesses checks the accesses that were kept.
@@ -162,7 +130,10 @@ func (c *Checker) checkPropertyAccesses() {
 // specValue returns the property's value of one type after some operations, by the specs, or nil if it has none.
 func (c *Checker) specValue(x *propertyAccess, valueType string, edits []*model.Operation) cbor.RawMessage {
 	schema := truth.SchemaIn(c.Truth.Host(x.Host), x.Life)
-	state, err := spec.State(toSpecs(edits), func(kind string) bool { n := model.SchemaOf(kind); return n != 0 && n <= schema })
+	state, err := spec.State(toSpecs(edits), func(kind string) bool {
+		n := c.Vocabulary.SchemaOf(kind)
+		return n != 0 && n <= schema
+	})
 	var elements []stateElement[cbor.RawMessage]
 	if err != nil || c.WideCBOR.Unmarshal(state, &elements) != nil {
 		return nil
@@ -179,10 +150,11 @@ func (c *Checker) specValue(x *propertyAccess, valueType string, edits []*model.
 func (c *Checker) checkPropertyRead(x *propertyAccess) {
 	p := c.props.propertyReads
 	p.Check()
-	valueType, field, empty := readShape(x.Kind)
+	shape := c.describe(x.Kind).Reads
+	valueType, field, empty := shape.ValueType, shape.Field, shape.Empty
 	var reply map[string]cbor.RawMessage
 	if c.WideCBOR.Unmarshal(x.body, &reply) != nil {
-		p.Fail(onRequest(x.at, x.Request), "host %d gave a malformed reply to request %d (%s)", x.Host, x.ID, x.Kind)
+		p.Fail(apps.OnRequest(x.at, x.Request), "host %d gave a malformed reply to request %d (%s)", x.Host, x.ID, x.Kind)
 		return
 	}
 	want := c.specValue(x, valueType, x.edits)
@@ -198,7 +170,7 @@ func (c *Checker) checkPropertyRead(x *propertyAccess) {
 		if want = text; x.Kind == "view_blocks" {
 			want = c.specBlocks(text, marks)
 		} else if !bytes.Equal(reply["marks"], marks) {
-			p.Fail(withValues(onRequest(x.at, x.Request), marks, reply["marks"]),
+			p.Fail(withValues(apps.OnRequest(x.at, x.Request), marks, reply["marks"]),
 				"host %d answered request %d (%s) with marks that differ from its state", x.Host, x.ID, x.Kind)
 			return
 		}
@@ -207,7 +179,7 @@ func (c *Checker) checkPropertyRead(x *propertyAccess) {
 		return // null stands for an empty value
 	}
 	if !bytes.Equal(reply[field], want) {
-		p.Fail(withValues(onRequest(x.at, x.Request), want, reply[field]),
+		p.Fail(withValues(apps.OnRequest(x.at, x.Request), want, reply[field]),
 			"host %d answered request %d (%s) with a value that differs from its state", x.Host, x.ID, x.Kind)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
@@ -92,7 +93,7 @@ func (c *Checker) checkQueryResults() {
 		p.Check()
 		c.count.queries++
 		if want := decode.Encode(graph.Evaluate(q)); !bytes.Equal(x.reply, want) {
-			p.Fail(onRequest(x.at, x.Request).
+			p.Fail(apps.OnRequest(x.at, x.Request).
 				Want("%s", views.FormatResult(c.History, want)).Got("%s", views.FormatResult(c.History, x.reply)),
 				"host %d answered query %s of request %d with a result that does not follow from its %d operations",
 				x.Host, args.Query, x.ID, len(last.Ops))

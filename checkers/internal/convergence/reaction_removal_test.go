@@ -3,6 +3,7 @@ package convergence
 import (
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
@@ -43,7 +44,7 @@ func TestReactionRemoval(t *testing.T) {
 			answer("add_reaction", step.Accepted, map[string]any{"op": w.ID[:]})(3)
 			c.then(s, answer("remove_reaction", step.Denied, map[string]any{"why": "you did not react so"}), answer("remove_reaction", step.Accepted, map[string]any{"op": w.ID[:]}))
 			d := convergenceOf(s)
-			d.checkReactionRemovals()
+			d.oracles[d.describe("remove_reaction").App].Finish(apps.NewFacts(d.History, d.shown), sim.End{At: s.Now})
 			if failed := firstViolation(d).Property == "convergence/reaction-removal"; failed != c.fails {
 				t.Errorf("it fails: %v; %s", failed, d.FirstViolation)
 			}

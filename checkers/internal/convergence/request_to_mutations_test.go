@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/all"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
@@ -77,7 +78,7 @@ func TestRequestMismatch(t *testing.T) {
 			if c.asked["who"] != nil {
 				r.Named = []decode.Key{decode.ToKey(who[0])}
 			}
-			if why, skip := requestMismatch(b, r, o); skip != "" || (why != "") != (i == 1) || i == 1 && !strings.Contains(why, c.detail) {
+			if why, skip := all.Catalog().Mismatch(b, r, o); skip != "" || (why != "") != (i == 1) || i == 1 && !strings.Contains(why, c.detail) {
 				t.Errorf("%s signs %v %v: %q", c.do, says.mutations, says.args, why)
 			}
 		}

@@ -2,12 +2,16 @@ package convergence
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -18,113 +22,86 @@ import (
 // Validity often depends on what the host had at the time. That is certain for what the same client created, deleted or
 // added through the host earlier in the same boot, if nobody else has touched it.
 type requestValidator struct {
-	*Checker
+	*apps.Facts
+	catalog *apps.Catalog
+	props   *properties
 
-	// An index of all operations of the run.
-	created       map[decode.ElementID]*creation
-	relationTypes map[string]bool
-	outgoing      map[views.Adjacency][]decode.ElementID  // relations, by the source that they were created with
-	deletions     map[decode.ElementID][]*model.Operation // and moves of relations
-	textEdits     map[model.PropertyRef][]*model.Operation
-	treeMoves     map[model.PropertyRef][]*model.Operation
-	maybeVoid     map[*model.Space]bool // an operation may be invalidated
-	hasByzantine  map[*model.Space]bool // an operation is Byzantine
-	signedFor     map[model.RequestID]*model.Operation
-
-	// The state of the clients, as their requests are checked in order.
-	signedInBoot  map[sim.HostID]uint32
-	reactions     map[reactionKey]*reactionHistory
-	subscriptions map[subscriberKey]int
-
-	citedOp        decode.Key // the operation that the current request's failed precondition mentions, if any
-	invalid, valid int        // requests that had to be denied, and that could not be denied
+	signedInBoot   map[sim.HostID]uint32 // as the requests are checked in order
+	invalid, valid int                   // requests that had to be denied, and that could not be denied
 }
 
-// creation describes how an element was created.
-type creation struct {
-	op       *model.Operation
-	kind     string
-	relation bool
-	to       decode.ElementID // a relation's target, unless the same operation created that
-}
-
-// checkRequests checks all requests at the end, when the creator of every element is known.
+// checkRequests checks all requests at the end, and then lets the applications' oracles finish.
 func (c *Checker) checkRequests(end sim.End) {
 	v := &requestValidator{
-		Checker:       c,
-		created:       map[decode.ElementID]*creation{},
-		relationTypes: map[string]bool{},
-		outgoing:      map[views.Adjacency][]decode.ElementID{},
-		deletions:     map[decode.ElementID][]*model.Operation{},
-		textEdits:     map[model.PropertyRef][]*model.Operation{},
-		treeMoves:     map[model.PropertyRef][]*model.Operation{},
-		maybeVoid:     map[*model.Space]bool{},
-		hasByzantine:  map[*model.Space]bool{},
-		signedFor:     map[model.RequestID]*model.Operation{},
-		signedInBoot:  map[sim.HostID]uint32{},
-		reactions:     map[reactionKey]*reactionHistory{},
-		subscriptions: map[subscriberKey]int{},
-	}
-	for _, id := range decode.SortedKeys(c.Ops) {
-		v.index(c.Ops[id])
+		Facts: apps.NewFacts(c.History, c.shown), catalog: c.catalog, props: &c.props, signedInBoot: map[sim.HostID]uint32{},
 	}
 	for _, r := range c.Requests {
 		v.checkRequest(r, end)
 	}
-	v.checkReadYourWrites()
-	v.checkViewFreshness(end)
+	for i := range c.oracles {
+		if finish := c.oracles[i].Finish; finish != nil {
+			finish(v.Facts, end)
+		}
+	}
 	c.Metric("requests without sense", float64(v.invalid), "")
 	c.Metric("requests that could not be denied", float64(v.valid), "")
 }
 
-// index records what an operation creates, deletes and edits.
-func (v *requestValidator) index(o *model.Operation) {
-	space := v.SpaceByID[decode.ToKey(o.Header.Space)]
-	if space == nil || o.RefuseReason == step.RefuseMalformed {
-		return
+// validateRequest says why a request is invalid whatever its host's state, or reports that it is well-formed. It does
+// neither for a request that gives only its kind and space and leaves the rest to the host.
+func validateRequest(h *model.History, catalog *apps.Catalog, r *model.Request) (why string, wellFormed bool) {
+	if cbor.Wellformed(r.Body) != nil || r.Body[0]>>5 != 5 {
+		return "it is not a map", false
 	}
-	v.maybeVoid[space] = mayHaveInvalidated(space)
-	v.hasByzantine[space] = v.hasByzantine[space] || !o.Honest && o.ID != space.Genesis
-	if o.Honest {
-		v.signedFor[model.RequestID{Host: o.Host, ID: o.Request}] = o
+	var fields map[string]cbor.RawMessage
+	if h.CBOR.Unmarshal(r.Body, &fields) != nil {
+		return "", false
 	}
-	for _, m := range v.Mutations(o) {
-		switch target := decode.ReferencedElement(m.Parts[1]); m.Code {
-		case model.CreateNode, model.CreateRelation:
-			id, x := model.ElementOf(o, m.Index), &creation{op: o, relation: m.Code == model.CreateRelation}
-			if v.CBOR.Unmarshal(m.Parts[1], &x.kind) == nil && x.relation && len(m.Parts) == 4 {
-				x.to, v.relationTypes[x.kind] = decode.ReferencedElement(m.Parts[3]), true
-				from := views.Adjacency{Element: decode.ReferencedElement(m.Parts[2]), Kind: x.kind}
-				v.outgoing[from] = append(v.outgoing[from], id)
-			}
-			v.created[id] = x
-		case model.DeleteElement, model.MoveRelation:
-			v.deletions[target] = append(v.deletions[target], o)
-		case model.EditText, model.MoveBranch, model.RemoveBranch:
-			writes, ref := v.treeMoves, model.PropertyRef{Element: target}
-			if m.Code == model.EditText {
-				writes = v.textEdits
-			}
-			if len(m.Parts) > 2 && v.CBOR.Unmarshal(m.Parts[2], &ref.Prop) == nil {
-				writes[ref] = append(writes[ref], o)
-			}
-		}
+	if r.Kind == "sign_in" {
+		return apps.BytesOf(32)(fields["seed"]), false
+	}
+	switch row, known := catalog.Lookup(r.Kind); {
+	case apps.BytesOf(32)(fields["space"]) != "":
+		return "it names no valid space", false
+	case !slices.Contains(h.Truth.Host(r.Host).Spaces, r.Space):
+		return "the host does not replicate the space", false
+	case len(fields) <= 2 && (len(row.Schema.Required) > 0 || !known):
+		return "", false
+	case !known:
+		return "its kind is unknown", false
+	default:
+		delete(fields, "do")
+		delete(fields, "space")
+		why = row.Schema.Check(fields)
+		return why, why == ""
+	}
+}
+
+// preconditions decides a well-formed request, with the results of an apps.Precondition.
+func (v *requestValidator) preconditions(r *model.Request, args *model.RequestArgs) (why string, allowed bool) {
+	switch row, _ := v.catalog.Lookup(r.Kind); {
+	case truth.SchemaIn(v.Truth.Host(r.Host), r.Life) < max(row.MinSchema, 1):
+		return "the host's release does not support it", false
+	case row.Precondition == nil:
+		return "", true
+	default:
+		return row.Precondition(v.Facts, r, args)
 	}
 }
 
 // checkRequest checks a host's first reply to one request.
 func (v *requestValidator) checkRequest(r *model.Request, end sim.End) {
-	why, wellFormed := validateRequest(v.History, r)
+	why, wellFormed := validateRequest(v.History, v.catalog, r)
 	var args model.RequestArgs
 	if wellFormed && v.CBOR.Unmarshal(r.Body, &args) != nil {
 		v.skipValidity(skipUndecodable)
 		return
 	}
 	allowed := true
-	if v.citedOp = (decode.Key{}); wellFormed {
+	if v.CitedOp = (decode.Key{}); wellFormed {
 		why, allowed = v.preconditions(r, &args)
 	}
-	signed := v.signedFor[r.RequestID]
+	signed := v.SignedFor[r.RequestID]
 	if r.FirstStatus == step.Denied && !v.checkNoWriteOnDenial(r, signed) {
 		return
 	}
@@ -162,7 +139,7 @@ func (v *requestValidator) checkNoWriteOnDenial(r *model.Request, signed *model.
 		return true
 	}
 	if p.Check(); signed != nil {
-		p.Fail(onRequest(r.RepliedAt, r).Ops(signed.ID),
+		p.Fail(apps.OnRequest(r.RepliedAt, r).Ops(signed.ID),
 			"host %d denied request %d (%s) after signing operation %s for it, though its disk refused nothing: %s",
 			r.Host, r.ID, r.Kind, signed, r.DenialReason)
 	}
@@ -183,7 +160,7 @@ func (v *requestValidator) checkValidRequest(r *model.Request, signed *model.Ope
 	if r.FirstStatus == step.Denied && signed != nil {
 		p.Skip(skipDiskFault)
 	} else if p.Check(); r.FirstStatus == step.Denied {
-		p.Fail(onRequest(r.RepliedAt, r),
+		p.Fail(apps.OnRequest(r.RepliedAt, r),
 			"host %d denied request %d (%s), which is well-formed and meets its preconditions: %s",
 			r.Host, r.ID, r.Kind, r.DenialReason)
 	}
@@ -193,11 +170,11 @@ func (v *requestValidator) checkValidRequest(r *model.Request, signed *model.Ope
 func (v *requestValidator) checkInvalidRequest(r *model.Request, signed *model.Operation, why string) {
 	v.invalid++
 	fail := func(p *report.Property, what string) {
-		violation := onRequest(r.At, r)
+		violation := apps.OnRequest(r.At, r)
 		if signed != nil {
 			violation = violation.Ops(signed.ID)
 		}
-		p.Fail(violation.Ops(v.citedOp), "host %d %s request %d (%s), which is invalid: %s", r.Host, what, r.ID, r.Kind, why)
+		p.Fail(violation.Ops(v.CitedOp), "host %d %s request %d (%s), which is invalid: %s", r.Host, what, r.ID, r.Kind, why)
 	}
 	denied, immediate, reason := v.props.invalidRequestsDenied, v.props.immediateDenial, v.props.denialReason
 	switch denied.Check(); {

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/all"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
@@ -69,7 +70,7 @@ func TestRequestSchemas(t *testing.T) {
 			if body[name] = value; value == missing || name == "" {
 				delete(body, name)
 			}
-			why, wellFormed := validateRequest(s.Oracle, &model.Request{RequestID: model.RequestID{Host: 3}, Kind: do, Space: decode.ToKey(s.Space[:]), Body: decode.Encode(body)})
+			why, wellFormed := validateRequest(s.Oracle, all.Catalog(), &model.Request{RequestID: model.RequestID{Host: 3}, Kind: do, Space: decode.ToKey(s.Space[:]), Body: decode.Encode(body)})
 			if (why != "") != fails || !fails && !wellFormed && do != "sign_in" {
 				t.Errorf("%s with %s %.40v: sound %v, %q", do, name, value, wellFormed, why)
 			}
@@ -93,11 +94,11 @@ func TestRequestSchemas(t *testing.T) {
 	}
 	b := checktest.New(t, alone, nil).Oracle
 	for _, body := range [][]byte{nil, {0x80}, {0xa1, 0x62, 'd'}} {
-		if why, _ := validateRequest(b, &model.Request{Body: body}); why != "it is not a map" {
+		if why, _ := validateRequest(b, all.Catalog(), &model.Request{Body: body}); why != "it is not a map" {
 			t.Errorf("%x: %q", body, why)
 		}
 	}
-	if why, _ := validateRequest(b, &model.Request{RequestID: model.RequestID{Host: 3}, Kind: "find", Space: decode.Key{1}, Body: decode.Encode(fields{"do": "find", "space": append([]byte{1}, make([]byte, 31)...)})}); why != "the host does not replicate the space" {
+	if why, _ := validateRequest(b, all.Catalog(), &model.Request{RequestID: model.RequestID{Host: 3}, Kind: "find", Space: decode.Key{1}, Body: decode.Encode(fields{"do": "find", "space": append([]byte{1}, make([]byte, 31)...)})}); why != "the host does not replicate the space" {
 		t.Errorf("a strange space: %q", why)
 	}
 }

@@ -57,7 +57,7 @@ func (c *Checker) checkTextEdits() {
 // in maybeVoid had effect.
 func (c *Checker) baseEdits(o *model.Operation, edits []*model.Operation,
 	maybeVoid map[decode.Key]bool) (base []spec.Op, skip string) {
-	r := c.requestOf(o)
+	r := c.RequestOf(o)
 	if r == nil {
 		return nil, skipUnknownOps
 	}
@@ -98,7 +98,7 @@ func (c *Checker) checkTextEdit(o *model.Operation, text model.PropertyRef, base
 	}
 	before, err := spec.Text(base, text.Element, text.Prop)
 	after, errAfter := spec.Text(append(base, o.ToSpec()), text.Element, text.Prop)
-	if cmp.Or(err, errAfter, c.CBOR.Unmarshal(c.requestOf(o).Body, &args)) != nil || args.Patches == nil {
+	if cmp.Or(err, errAfter, c.CBOR.Unmarshal(c.RequestOf(o).Body, &args)) != nil || args.Patches == nil {
 		p.Skip(skipUndecodable)
 		return
 	}
@@ -144,7 +144,7 @@ func (c *Checker) baseHeads(r *model.Request, o *model.Operation) (heads []*mode
 		if x = c.Ops[decode.ToKey(x.Header.Prev)]; x == nil {
 			break
 		}
-		if q := c.requestOf(x); q != nil && q.RepliedAt <= o.At { // an operation for a task has no request
+		if q := c.RequestOf(x); q != nil && q.RepliedAt <= o.At { // an operation for a task has no request
 			add(x.ID)
 			return heads, certain && q.FirstStatus == step.Accepted && q.RepliedAt < o.At
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
@@ -66,7 +67,7 @@ func (c *Checker) checkSampledViews(s *model.Snapshot, v sim.View) {
 	}
 }
 
-// activeSubscriptions returns the current subscriptions to channels and texts.
+// activeSubscriptions returns the current subscriptions to views and texts.
 func (c *Checker) activeSubscriptions() map[replicaID][]*model.Request {
 	active := map[replicaID][]*model.Request{}
 	for _, r := range c.Requests {
@@ -97,15 +98,13 @@ func (c *Checker) checkViews(at time.Duration, k model.Replica, subscriptions []
 		p := c.subscriptionRule(r)
 		if p.Check(); r.Kind == "watch_text" {
 			if why, ops := c.diffTextUpdates(r, c.editsByText(k.Set)[r.Text]); why != "" {
-				p.Fail(onRequest(at, r).Ops(ops...), "host %d sent wrong updates of text %q of element %.6x for request %d: %s",
+				p.Fail(apps.OnRequest(at, r).Ops(ops...), "host %d sent wrong updates of text %q of element %.6x for request %d: %s",
 					k.Host, r.Text.Prop, r.Text.Element, r.ID, why)
 			}
 			continue
 		}
-		want := graph.RenderChannel(views.ChannelQuery{Channel: r.Channel, Latest: r.Latest})
-		if why := c.diffChatView(r.LastView, want, graph.MayHaveForgedReactions); why != "" {
-			p.Fail(onRequest(at, r),
-				"host %d left a stale view of channel %.6x for request %d: %s", k.Host, r.Channel, r.ID, why)
+		if why := c.oracleOf(r).DiffSubscription(r, graph); why != "" {
+			p.Fail(apps.OnRequest(at, r), "host %d %s", k.Host, why)
 		}
 	}
 	return true
@@ -140,8 +139,11 @@ func (c *Checker) subscriptionRule(r *model.Request) *report.Property {
 	if r.Kind == "watch_text" {
 		return c.props.textSubscriptions
 	}
-	return c.props.chatSubscriptions
+	return c.oracleOf(r).Subscriptions
 }
+
+// oracleOf returns the oracle of the application that describes a request.
+func (c *Checker) oracleOf(r *model.Request) *apps.Oracle { return &c.oracles[c.describe(r.Kind).App] }
 
 // skipViews counts a replica's index and subscriptions as skipped.
 func (c *Checker) skipViews(subscriptions []*model.Request, reason string) {

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/all"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
@@ -50,7 +51,7 @@ func TestAuthorKeepsAskingForReceipts(t *testing.T) {
 			d.Violations = 0 // the missing receipts are not what this case tests
 		}, 0, false},
 	} {
-		d := New(model.NewHistory(fixtureTruth(t)))
+		d := New(all.NewHistory(fixtureTruth(t)))
 		for _, x := range [...][2]sim.HostID{{author, peer}, {peer, author}} {
 			d.peers[x[0]].connect(step.Conn(x[1]), x[1])
 			d.peers[x[0]].onHandshake(x[1], saved/2)

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
@@ -331,8 +330,7 @@ func (d *Checker) canBeDurable(space decode.Key) bool {
 func (d *Checker) checkRequests() (issued, done int, times []time.Duration) {
 	for _, r := range d.History.Requests {
 		switch {
-		case r.Kind == "sign_in" || strings.HasPrefix(r.Kind, "view_") ||
-			slices.Contains([]string{"watch_text", "find", "query", "list_channels", "export_space", "import_space"}, r.Kind):
+		case r.Traits.ReadOnly:
 			continue
 		case r.FirstStatus == step.Denied || r.FirstStatus == step.Shown:
 			continue

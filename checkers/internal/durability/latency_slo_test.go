@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/all"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
@@ -59,7 +60,7 @@ func TestLatencyUnderAFault(t *testing.T) {
 	} {
 		groundTruth := fixtureTruth(t)
 		groundTruth.MinDurable, groundTruth.Faults = 0.8, []sim.Window{{Kind: "lossy", End: time.Hour}}
-		d := New(model.NewHistory(groundTruth))
+		d := New(all.NewHistory(groundTruth))
 		for _, h := range peers {
 			for _, x := range [...][2]sim.HostID{{author, h}, {h, author}} {
 				d.peers[x[0]].connect(step.Conn(x[1]), x[1])

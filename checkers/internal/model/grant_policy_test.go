@@ -22,7 +22,7 @@ func FuzzRightsArguments(f *testing.F) {
 		f.Add(kind, decode.Encode(map[uint64]any{0: [][]byte{make([]byte, 32)}, 1: 1, 1 << 63: 0}))
 		f.Add(kind, op.Tick(7).Args())
 	}
-	b := NewHistory(&truth.Truth{})
+	b := newTestHistory(&truth.Truth{})
 	f.Fuzz(func(t *testing.T, n uint8, args []byte) {
 		d := op.Draft{Kind: kinds[int(n)%len(kinds)], Args: args}
 		if decode.IsCanonical(d.Body()) != nil || decode.IsCanonical(args) != nil {
@@ -60,7 +60,7 @@ func FuzzQuota(f *testing.F) {
 		f.Add(decode.Encode(value))
 	}
 	f.Add([]byte{0xc2, 0x41, 1}) // a big number
-	b := NewHistory(&truth.Truth{})
+	b := newTestHistory(&truth.Truth{})
 	f.Fuzz(func(t *testing.T, value []byte) {
 		args := (&op.Founding{Members: []op.Membership{{Role: op.Owner}}, Charter: op.Charter{Quota: 1}}).Args()
 		if args = append(args[:len(args)-1], value...); decode.IsCanonical(args) != nil {
@@ -80,7 +80,7 @@ func TestSealedQuota(t *testing.T) {
 	if _, ok := op.FoundingOf(args); ok {
 		t.Error("the node takes it")
 	}
-	if _, err := NewHistory(&truth.Truth{}).DecodeRightsOp(&Operation{Kind: op.SpaceCreate, Args: args}); err == nil {
+	if _, err := newTestHistory(&truth.Truth{}).DecodeRightsOp(&Operation{Kind: op.SpaceCreate, Args: args}); err == nil {
 		t.Error("the judge takes it")
 	}
 }

@@ -20,6 +20,7 @@ import (
 // requests, and which hosts lost a disk. Every checker passes it every event, and it records each once. It learns an
 // operation from its author's note or, failing that, from the first honest host that has it.
 type History struct {
+	Vocabulary  Vocabulary
 	Truth       truth.Index
 	CBOR        cbor.DecMode // for one operation or request
 	WideCBOR    cbor.DecMode // for whole states and views, which are larger
@@ -63,10 +64,11 @@ type eventKey struct {
 }
 
 // NewHistory returns a history that holds the genesis of each space.
-func NewHistory(t *truth.Truth) *History {
+func NewHistory(t *truth.Truth, v Vocabulary) *History {
 	b := &History{
-		Truth: truth.Index{Truth: t},
-		CBOR:  decode.NewDecMode(decode.MaxDepth+4, 1<<17), WideCBOR: decode.NewDecMode(64, math.MaxInt32),
+		Vocabulary: v,
+		Truth:      truth.Index{Truth: t},
+		CBOR:       decode.NewDecMode(decode.MaxDepth+4, 1<<17), WideCBOR: decode.NewDecMode(64, math.MaxInt32),
 		SpaceByID: map[decode.Key]*Space{}, Ops: map[decode.Key]*Operation{}, RequestByID: map[RequestID]*Request{},
 		Identities: map[decode.Key]bool{}, DeviceOwner: map[decode.Key]decode.Key{},
 		Seeds:      map[decode.Key]decode.Key{},
@@ -77,6 +79,7 @@ func NewHistory(t *truth.Truth) *History {
 	}
 	for i, s := range t.Spaces {
 		sp := newSpace(s.ID, i)
+		sp.vocabulary = &b.Vocabulary
 		b.Spaces = append(b.Spaces, sp)
 		b.SpaceByID[s.ID] = sp
 		if g := b.Learn(s.Genesis); g != nil {

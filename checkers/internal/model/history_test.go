@@ -10,7 +10,7 @@ import (
 
 // TestSigned checks that a description names the author if signatures prove one, and never prints a zero key.
 func TestSigned(t *testing.T) {
-	b := NewHistory(&truth.Truth{})
+	b := newTestHistory(&truth.Truth{})
 	ann, desk, lap := decode.Key{0xaa, 1}, decode.Key{0xdd, 1}, decode.Key{0xdd, 2}
 	b.DeviceOwner[desk] = ann
 	for _, c := range []struct {

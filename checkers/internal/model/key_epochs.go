@@ -155,10 +155,8 @@ func (b *History) unseal(o *Operation) {
 		len(inside.Mutations) > MaxMutations || b.bodyError(plain, &inside) != "" {
 		return
 	}
-	switch inside.Kind {
-	case "graph.edit", "text.edit", "structure.edit", "create_channel", "create_thread",
-		"send_message", "edit_message", "delete_message", "add_reaction", "remove_reaction":
-		x.Opened, o.Kind, o.Header.Schema = true, inside.Kind, uint64(SchemaOf(inside.Kind))
+	if kind := b.Vocabulary.Kinds[inside.Kind]; kind.Sealable {
+		x.Opened, o.Kind, o.Header.Schema = true, inside.Kind, uint64(kind.Schema)
 		o.RawBody, o.Reading = decode.NumberedFields(plain), nil
 	}
 }

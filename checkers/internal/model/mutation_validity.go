@@ -210,7 +210,7 @@ func isBytesOfSize(mode cbor.DecMode, raw cbor.RawMessage, size int) bool {
 // argumentError describes how an operation breaks the rules of its kind, or returns "". Only kinds of schema 1, which
 // every node release knows, have such rules: on any other, old and new releases would disagree forever.
 func (b *History) argumentError(o *Operation) string {
-	if SchemaOf(o.Kind) != 1 {
+	if b.Vocabulary.SchemaOf(o.Kind) != 1 {
 		return ""
 	}
 	if o.Header.Schema != 1 {

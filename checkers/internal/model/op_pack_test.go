@@ -21,7 +21,7 @@ func TestUnpacked(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	book, n := NewHistory(&truth.Truth{}), 0
+	book, n := newTestHistory(&truth.Truth{}), 0
 	count := func(raw []byte) bool {
 		if o := book.OpenOp(raw); o.RefuseReason != "" {
 			t.Errorf("operation %d: %s: %s", n, o.RefuseReason, o.RefuseDetail)

@@ -93,7 +93,7 @@ func TestDecodersAgree(t *testing.T) {
 			all = append(all, signed(headOf(decode.Encode(v), false), decode.Encode(v)))
 		}
 	}
-	b, store := NewHistory(&truth.Truth{}), op.NewStore(1<<20)
+	b, store := newTestHistory(&truth.Truth{}), op.NewStore(1<<20)
 	for _, v := range all {
 		raw := decode.Encode(v)
 		o := b.OpenOp(raw)
@@ -126,7 +126,7 @@ func FuzzOpen(f *testing.F) {
 	s.say("a: adam grants nina")
 	f.Add(s.ops["a"].Bytes)
 	f.Fuzz(func(t *testing.T, raw []byte) {
-		b := NewHistory(&truth.Truth{})
+		b := newTestHistory(&truth.Truth{})
 		if o := b.OpenOp(raw); o.RefuseReason == "" && o.ID == (decode.Key{}) {
 			t.Error("an operation without an id")
 		}

@@ -89,6 +89,4 @@ func CausalClosure(heads ...*Operation) (past container.Bitset) {
 }
 
 // IsRemote reports whether a request may wait for other hosts. All other requests are answered locally (VM-9).
-func (r *Request) IsRemote() bool {
-	return r.Kind == "view_quorum" || r.Kind == "view_across" || r.Kind == "place_space"
-}
+func (r *Request) IsRemote() bool { return r.Traits.Remote }

@@ -23,36 +23,6 @@ type ReferenceState struct {
 	Graph any // the *views.Graph of Want, cached here to be freed with the set; nil until a checker needs it
 }
 
-// SchemaOf returns the schema that a kind of operation belongs to, or 0 for an unknown kind.
-func SchemaOf(kind string) uint8 {
-	switch kind {
-	case "space.create", "rights.grant", "rights.revoke", "graph.edit", "text.edit", "create_channel", "create_thread",
-		"send_message", "edit_message", "delete_message", "compute.offer", "compute.task", "compute.extend",
-		"compute.result", "compute.accept", DelegateKind, RecallKind, TimeKind, EpochKind:
-		return 1
-	case "add_reaction", "remove_reaction", "structure.edit", PlaceKind, shareKind, sealedKind:
-		return 2
-	}
-	return 0
-}
-
-// SchemaForRequest returns the schema that a node must know to serve a request.
-func SchemaForRequest(do string) uint8 {
-	switch do {
-	case "graph_assign", "map_put", "map_remove", "tree_move", "tree_remove",
-		"list_insert", "list_move", "list_set", "list_remove", "mark_text":
-		return SchemaOf("structure.edit")
-	}
-	return max(SchemaOf(do), 1)
-}
-
-// Projects reports whether a node that knows the schemas up to this one applies an operation to its state. No node
-// applies one whose header names another schema than its kind has.
-func Projects(o *Operation, schema uint8) bool {
-	s := SchemaOf(o.Kind)
-	return s != 0 && s <= schema && uint64(s) == o.Header.Schema
-}
-
 // StateOf returns the reference state for a schema, the invalidated ids and the unreadable epochs, creating it if
 // necessary.
 func (k *OpSet) StateOf(schema uint8, void []byte, unread ...*KeyEpoch) *ReferenceState {
@@ -83,9 +53,10 @@ func (k *OpSet) Fold(s *ReferenceState) error {
 	for i := 0; i+32 <= len(s.void); i += 32 {
 		void[decode.Key(s.void[i:])] = true
 	}
+	schemaOf := k.Space.vocabulary.SchemaOf
 	ops := make([]spec.Op, 0, len(k.Ops))
 	for _, o := range k.Ops {
-		if SchemaOf(o.Kind) == 0 || uint64(SchemaOf(o.Kind)) != o.Header.Schema ||
+		if schemaOf(o.Kind) == 0 || uint64(schemaOf(o.Kind)) != o.Header.Schema ||
 			o.Sealed != nil && slices.Contains(s.unread, o.Sealed.Epoch) {
 			continue
 		}
@@ -93,7 +64,7 @@ func (k *OpSet) Fold(s *ReferenceState) error {
 		x.Void = void[o.ID]
 		ops = append(ops, x)
 	}
-	want, err := spec.State(ops, func(kind string) bool { n := SchemaOf(kind); return n != 0 && n <= s.schema })
+	want, err := spec.State(ops, func(kind string) bool { n := schemaOf(kind); return n != 0 && n <= s.schema })
 	if err != nil {
 		return fmt.Errorf("the specs cannot fold the set: %w", err)
 	}

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"unicode/utf8"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 )
 
 // Fits reports whether the patches lie within a text of n characters and are short enough for one operation. The string
@@ -31,10 +33,6 @@ type RequestArgs struct {
 	Key       string      `cbor:"key"`
 	At        int         `cbor:"at"`
 	Length    int         `cbor:"length"`
-	Channel   []byte      `cbor:"channel"`
-	Thread    []byte      `cbor:"thread"`
-	Message   []byte      `cbor:"message"`
-	Emoji     string      `cbor:"emoji"`
 	Prop      string      `cbor:"prop"`
 	Patches   []TextPatch `cbor:"patches"`
 	Version   [][]byte    `cbor:"version"`
@@ -43,6 +41,12 @@ type RequestArgs struct {
 	Workers   int         `cbor:"workers"`
 	Bundle    []byte      `cbor:"bundle"`
 }
+
+// Property returns the property that a request names. The request must have a valid element.
+func (w *RequestArgs) Property() PropertyRef { return PropertyRef{decode.ElementID(w.Element), w.Prop} }
+
+// CursorBytes is the size of a cursor in a text.
+const CursorBytes = 36
 
 // TextPatch deletes Out characters of a text at position At and inserts In there.
 type TextPatch struct {

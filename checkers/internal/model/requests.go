@@ -26,6 +26,7 @@ type Request struct {
 	Life          uint32
 	At            time.Duration
 	Kind          string
+	Traits        RequestTraits
 	Body          []byte
 	On            bool   // of a consent
 	MaxJobs       uint64 // of a consent: concurrent jobs; 0 leaves the limit to the host
@@ -33,14 +34,12 @@ type Request struct {
 	Named         []decode.Key // the subjects of a change of rights, which gives them Role on Terms
 	Role          int
 	Terms         GrantTerms
-	Version       []decode.Key     // the version that a text edit applies to; nil if it names none
-	Channel       decode.ElementID // of a view_chat
-	Latest        int              // how many of the newest messages the view shows; 0 means all
-	Watched       bool             // the view is a subscription
-	LastView      []byte           // the last view of a subscription
-	Text          PropertyRef      // of a watch_text
-	TextViews     [][]byte         // every view of that text, in order
-	OpsKnown      int              // how many operations of the space the host had at its last view
+	Version       []decode.Key // the version that a text edit applies to; nil if it names none
+	Watched       bool         // the view is a subscription
+	LastView      []byte       // the last view of a subscription
+	Text          PropertyRef  // of a watch_text
+	TextViews     [][]byte     // every view of that text, in order
+	OpsKnown      int          // how many operations of the space the host had at its last view
 	FirstStatus   step.Status
 	DenialReason  string // if the first reply is a denial
 	statuses      uint8  // one bit for each step.Status among its replies
@@ -90,16 +89,8 @@ func (b *History) onRequest(e *sim.Event, in *step.Request) {
 			}
 		}
 	}
-	if r.Kind == "view_chat" {
-		var view struct {
-			Channel   []byte `cbor:"channel"`
-			Last      int    `cbor:"last"`
-			Subscribe bool   `cbor:"subscribe"`
-		}
-		if b.CBOR.Unmarshal(in.Body, &view) == nil && len(view.Channel) == len(r.Channel) {
-			r.Channel, r.Latest, r.Watched = decode.ElementID(view.Channel), view.Last, view.Subscribe
-		}
-	}
+	r.Traits = b.Vocabulary.Requests[r.Kind]
+	r.Watched = r.Traits.Subscribes != nil && r.Traits.Subscribes(b.CBOR, in.Body)
 	if r.Kind == "watch_text" {
 		var view struct {
 			Element []byte `cbor:"element"`
@@ -202,6 +193,11 @@ func (b *History) onHostDown(h sim.HostID, at time.Duration) {
 			r.HostDown, r.HostDownAt = true, at
 		}
 	}
+}
+
+// RequestOf returns the request for which an operation was signed, or nil.
+func (b *History) RequestOf(o *Operation) *Request {
+	return b.RequestByID[RequestID{o.Host, o.Request}]
 }
 
 // RightsChange returns the rights operation that a request asks for, or nil.

@@ -58,7 +58,7 @@ func newClub(t testing.TB, n int, quota uint64) *founding {
 	if c.genesis, err = c.store.Open(rights.Genesis(f, [32]byte(optest.KeyFromName(fmt.Sprint(n, 0)).Seed()), [32]byte{1}, 1)); err != nil {
 		t.Fatal(err)
 	}
-	c.opened = *NewHistory(&truth.Truth{}).OpenOp(c.genesis.Bytes)
+	c.opened = *newTestHistory(&truth.Truth{}).OpenOp(c.genesis.Bytes)
 	return c
 }
 
@@ -73,7 +73,7 @@ type randomHistory struct {
 
 // begin returns a history that has only the genesis.
 func (c *founding) begin(fired func(string)) *randomHistory {
-	h := &randomHistory{founding: c, fired: fired, book: NewHistory(&truth.Truth{Spaces: []truth.Space{{ID: c.genesis.Space}}})}
+	h := &randomHistory{founding: c, fired: fired, book: newTestHistory(&truth.Truth{Spaces: []truth.Space{{ID: c.genesis.Space}}})}
 	genesis := c.opened
 	h.book.Spaces[0].Genesis = genesis.ID
 	h.book.Resolve(h.book.Adopt(&genesis))

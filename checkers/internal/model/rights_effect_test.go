@@ -40,7 +40,7 @@ func newScript() *script {
 	}
 	var genesis *optest.Op
 	s.id, genesis = s.signers["olga"].Genesis("a club", roles)
-	s.b = NewHistory(&truth.Truth{Spaces: []truth.Space{{ID: s.id, Genesis: genesis.Bytes}}})
+	s.b = newTestHistory(&truth.Truth{Spaces: []truth.Space{{ID: s.id, Genesis: genesis.Bytes}}})
 	s.ops["g"] = genesis
 	return s
 }

@@ -11,6 +11,8 @@ import (
 
 // Space indexes the admissible operations of one space, whichever hosts have them.
 type Space struct {
+	vocabulary *Vocabulary
+
 	ID           decode.Key
 	Number       int
 	Genesis      decode.Key

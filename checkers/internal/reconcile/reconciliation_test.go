@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/all"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/optest"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -22,7 +22,7 @@ type session struct {
 }
 
 func newSession(t *testing.T) session {
-	build := func(tr *truth.Truth) []sim.Checker { return []sim.Checker{New(model.NewHistory(tr))} }
+	build := func(tr *truth.Truth) []sim.Checker { return []sim.Checker{New(all.NewHistory(tr))} }
 	s := session{Fixture: checktest.New(t, build, func(tr *truth.Truth) {
 		tr.Node.CatchUp, tr.Node.Pulls = 3*time.Second, truth.PullFigures{Cells: 100, Rounds: 4, Served: 2}
 		for i := range tr.Hosts {

@@ -1,4 +1,4 @@
-// Package views computes reference views of a space's state: its graph, query results and chat channels.
+// Package views computes reference views of a space's state: its graph and query results.
 package views
 
 import (
@@ -27,13 +27,13 @@ type Element struct {
 
 // Graph is a state, indexed for views. Its lists are in order of creation, by (clock, id).
 type Graph struct {
-	Elements               []*Element
-	live                   map[decode.ElementID]*Element
-	byType                 map[string][]decode.ElementID
-	out, in                map[Adjacency][]decode.ElementID
-	MayHaveForgedReactions bool   // a reaction may have been added in another user's name
-	Index                  []byte // the expected reply to step.InspectIndex
-	rendered               map[ChannelQuery]*ChannelView
+	Elements           []*Element
+	live               map[decode.ElementID]*Element
+	byType             map[string][]decode.ElementID
+	out, in            map[Adjacency][]decode.ElementID
+	HasByzantineAuthor bool        // so a value may have been written in another user's name
+	Index              []byte      // the expected reply to step.InspectIndex
+	Rendered           map[any]any // views that oracles have cached, by a key type of their own
 }
 
 // Adjacency names the relations of one type that lead from an element, or to it.
@@ -49,7 +49,7 @@ func NewGraph(h *model.History, set *model.OpSet, state []byte) *Graph {
 		byType:   map[string][]decode.ElementID{},
 		out:      map[Adjacency][]decode.ElementID{},
 		in:       map[Adjacency][]decode.ElementID{},
-		rendered: map[ChannelQuery]*ChannelView{},
+		Rendered: map[any]any{},
 	}
 	var entries []struct {
 		_        struct{} `cbor:",toarray"`
@@ -83,7 +83,7 @@ func NewGraph(h *model.History, set *model.OpSet, state []byte) *Graph {
 		}
 	}
 	for _, o := range set.Ops {
-		g.MayHaveForgedReactions = g.MayHaveForgedReactions || !h.Identities[o.Author]
+		g.HasByzantineAuthor = g.HasByzantineAuthor || !h.Identities[o.Author]
 	}
 	types := [][]any{}
 	for _, t := range slices.Sorted(maps.Keys(g.byType)) {
@@ -91,6 +91,36 @@ func NewGraph(h *model.History, set *model.OpSet, state []byte) *Graph {
 	}
 	g.Index = decode.Encode([]any{types, sortedAdjacency(g.out), sortedAdjacency(g.in)})
 	return g
+}
+
+// ByType returns the live elements of a type.
+func (g *Graph) ByType(kind string) []decode.ElementID { return g.byType[kind] }
+
+// Outgoing returns the live relations of a type that lead from an element.
+func (g *Graph) Outgoing(from decode.ElementID, kind string) []decode.ElementID {
+	return g.out[Adjacency{from, kind}]
+}
+
+// Target returns the element that a live relation leads to.
+func (g *Graph) Target(relation decode.ElementID) decode.ElementID { return g.live[relation].to }
+
+// Creator returns the operation that created a live element.
+func (g *Graph) Creator(id decode.ElementID) *model.Operation { return g.live[id].creator }
+
+// Value returns a property's value of one type, or nil if it has none.
+func (g *Graph) Value(id decode.ElementID, prop, valueType string) cbor.RawMessage {
+	if el := g.live[id]; el != nil {
+		return el.props[prop][valueType]
+	}
+	return nil
+}
+
+// Register returns the value of a register, or null if it has none.
+func (g *Graph) Register(id decode.ElementID, prop string) cbor.RawMessage {
+	if value := g.Value(id, prop, "register"); value != nil {
+		return value
+	}
+	return cbor.RawMessage{model.CBORNull}
 }
 
 // Compare orders elements by creation.

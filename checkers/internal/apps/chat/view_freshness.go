@@ -1,36 +1,37 @@
-package convergence
+package chat
 
 import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // viewFreshness tracks subscriptions to whole channels, and the messages that their next views must include.
 type viewFreshness struct {
-	views   map[sim.HostID][]*model.Request
+	views   map[sim.HostID][]viewRequest
 	pending map[sim.HostID][]pendingRefresh
 	late    []pendingRefresh
 }
 
 // pendingRefresh is a message that a host has applied but not yet shown to a subscriber of its channel.
 type pendingRefresh struct {
-	view      *model.Request
+	view      viewRequest
 	message   *model.Operation
 	appliedAt time.Duration
 	endedAt   time.Duration // when the next view came, or the subscription ended
 }
 
 // expectRefresh records which subscriptions need a new view now that a host has applied an operation.
-func (c *Checker) expectRefresh(h sim.HostID, o *model.Operation, now time.Duration) {
+func (c *oracle) expectRefresh(h sim.HostID, o *model.Operation, now time.Duration) {
 	subscriptions := c.freshness.views[h]
 	if len(subscriptions) == 0 || o == nil || !o.Honest {
 		return
 	}
-	var args model.RequestArgs
-	if r := c.requestOf(o); r == nil || r.Kind != "send_message" || c.CBOR.Unmarshal(r.Body, &args) != nil {
+	var args arguments
+	if r := c.RequestOf(o); r == nil || r.Kind != "send_message" || c.CBOR.Unmarshal(r.Body, &args) != nil {
 		return
 	}
 	for _, r := range subscriptions {
@@ -40,19 +41,19 @@ func (c *Checker) expectRefresh(h sim.HostID, o *model.Operation, now time.Durat
 	}
 }
 
-// recordRefresh records a new view for a subscription. A nil view means that all of the host's subscriptions end.
-func (c *Checker) recordRefresh(h sim.HostID, view *model.Request, now time.Duration) {
+// recordRefresh records a new view for a subscription. The zero view means that all of the host's subscriptions end.
+func (c *oracle) recordRefresh(h sim.HostID, view viewRequest, now time.Duration) {
 	f, p := &c.freshness, c.props.viewFreshness
-	if view != nil && !slices.Contains(f.views[h], view) {
+	if view.Request != nil && !slices.Contains(f.views[h], view) {
 		f.views[h] = append(f.views[h], view)
 	}
 	f.pending[h] = slices.DeleteFunc(f.pending[h], func(u pendingRefresh) bool {
-		if view != nil && u.view != view {
+		if view.Request != nil && u.view != view {
 			return false
 		}
 		switch inTime := now <= u.appliedAt+model.ViewRefreshDelay; {
-		case inTime && view == nil:
-			p.Skip(skipNotRefreshed)
+		case inTime && view.Request == nil:
+			p.Skip(apps.SkipNotRefreshed)
 		case inTime:
 			p.Check()
 		case c.Truth.Backgrounded(h, u.appliedAt, now):
@@ -63,31 +64,31 @@ func (c *Checker) recordRefresh(h sim.HostID, view *model.Request, now time.Dura
 		}
 		return true
 	})
-	if view == nil {
+	if view.Request == nil {
 		delete(f.views, h)
 	}
 }
 
 // checkViewFreshness checks that subscribers got a new view soon after their host applied a message, however the
 // message arrived (NODE-3, APP-CHAT). It runs at the end, when all deletions are known.
-func (v *requestValidator) checkViewFreshness(end sim.End) {
-	p := v.props.viewFreshness
-	for i := range v.Truth.Hosts {
+func (c *oracle) checkViewFreshness(f *apps.Facts, end sim.End) {
+	p := c.props.viewFreshness
+	for i := range c.Truth.Hosts {
 		if h := sim.HostID(i + 1); end.Cut == "" {
-			v.recordRefresh(h, nil, end.At)
+			c.recordRefresh(h, viewRequest{}, end.At)
 		} else {
-			p.SkipN(skipRunCut, len(v.freshness.pending[h]))
+			p.SkipN(apps.SkipRunCut, len(c.freshness.pending[h]))
 		}
 	}
-	for _, u := range v.freshness.late {
+	for _, u := range c.freshness.late {
 		switch r := u.view; {
-		case v.maybeVoid[v.SpaceByID[r.Space]]:
-			p.Skip(skipMaybeVoid)
-		case v.deletedOrMoved(u.message) || len(v.deletions[r.Channel]) > 0:
+		case f.MaybeVoid[c.SpaceByID[r.Space]]:
+			p.Skip(apps.SkipMaybeVoid)
+		case f.DeletedOrMoved(u.message) || len(f.Deletions[r.Channel]) > 0:
 			p.Skip(skipDeleted)
 		default:
 			p.Check()
-			p.Fail(onRequest(u.endedAt, r).Ops(u.message.ID).
+			p.Fail(apps.OnRequest(u.endedAt, r.Request).Ops(u.message.ID).
 				Want("a new view within %v", model.ViewRefreshDelay).Got("none for %v", u.endedAt-u.appliedAt),
 				"host %d applied message %s at %v and did not refresh channel %.6x for request %d",
 				r.Host, u.message, u.appliedAt, r.Channel, r.ID)

@@ -1,11 +1,11 @@
-package convergence
+package chat
 
 import (
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -18,12 +18,13 @@ type channelSession struct {
 
 // missingWrite is a client's own message that was absent from its view of the channel.
 type missingWrite struct {
-	view, message *model.Request
-	at            time.Duration
+	view    viewRequest
+	message *model.Request
+	at      time.Duration
 }
 
 // recordSentMessage records an accepted request if it sent a message.
-func (c *Checker) recordSentMessage(r *model.Request) {
+func (c *oracle) recordSentMessage(r *model.Request) {
 	var args struct {
 		Channel []byte `cbor:"channel"`
 	}
@@ -35,7 +36,7 @@ func (c *Checker) recordSentMessage(r *model.Request) {
 
 // ownMessages returns the messages that a view's client had sent to the channel, if this is the immediate reply to the
 // view request. It returns nil for the later replies to a subscription.
-func (c *Checker) ownMessages(view *model.Request, at time.Duration) []*model.Request {
+func (c *oracle) ownMessages(view viewRequest, at time.Duration) []*model.Request {
 	if at != view.At {
 		return nil
 	}
@@ -44,7 +45,7 @@ func (c *Checker) ownMessages(view *model.Request, at time.Duration) []*model.Re
 
 // recordMissingWrites records the client's accepted messages that are absent from the first reply to its view request.
 // If the view is limited to the latest messages and is full, other messages may have displaced them.
-func (c *Checker) recordMissingWrites(view *model.Request, lists [][]views.MessageView, at time.Duration) {
+func (c *oracle) recordMissingWrites(view viewRequest, lists [][]MessageView, at time.Duration) {
 	p, sent := c.props.readYourWrites, c.ownMessages(view, at)
 	if len(sent) == 0 {
 		return
@@ -53,7 +54,7 @@ func (c *Checker) recordMissingWrites(view *model.Request, lists [][]views.Messa
 	for _, list := range lists {
 		for i := range list {
 			if n++; len(list[i].Message) == len(decode.ElementID{}) {
-				shown[creatorOf(list[i].Message)] = true
+				shown[apps.CreatorOf(list[i].Message)] = true
 			}
 		}
 	}
@@ -73,31 +74,21 @@ func (c *Checker) recordMissingWrites(view *model.Request, lists [][]views.Messa
 
 // checkReadYourWrites reports the missing writes that nothing excuses (NODE-3, APP-CHAT). It runs at the end, when all
 // deletions are known.
-func (v *requestValidator) checkReadYourWrites() {
-	p := v.props.readYourWrites
-	for _, m := range v.missingWrites {
-		switch o := v.Ops[m.message.Op]; {
+func (c *oracle) checkReadYourWrites(f *apps.Facts) {
+	p := c.props.readYourWrites
+	for _, m := range c.missingWrites {
+		switch o := c.Ops[m.message.Op]; {
 		case o == nil:
-			p.Skip(skipUnknownOps)
-		case v.maybeVoid[v.SpaceByID[m.view.Space]]:
-			p.Skip(skipMaybeVoid)
-		case v.deletedOrMoved(o):
+			p.Skip(apps.SkipUnknownOps)
+		case f.MaybeVoid[c.SpaceByID[m.view.Space]]:
+			p.Skip(apps.SkipMaybeVoid)
+		case f.DeletedOrMoved(o):
 			p.Skip(skipDeleted)
 		default:
 			p.Check()
-			p.Fail(onRequest(m.at, m.view).Ops(o.ID),
+			p.Fail(apps.OnRequest(m.at, m.view.Request).Ops(o.ID),
 				"host %d showed channel %.6x for request %d without message %s, which it had accepted and nobody deleted",
 				m.view.Host, m.view.Channel, m.view.ID, o)
 		}
 	}
-}
-
-// deletedOrMoved reports whether anybody deleted or moved an element that an operation created.
-func (v *requestValidator) deletedOrMoved(o *model.Operation) bool {
-	for i := range model.MaxMutations {
-		if len(v.deletions[model.ElementOf(o, i)]) > 0 {
-			return true
-		}
-	}
-	return false
 }

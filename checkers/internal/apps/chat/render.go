@@ -1,4 +1,4 @@
-package views
+package chat
 
 import (
 	"bytes"
@@ -9,12 +9,14 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
 )
 
 // ChannelQuery is what a view of a channel asks for.
 type ChannelQuery struct {
-	Channel decode.ElementID
-	Latest  int // how many of the latest messages; 0 means all
+	Channel   decode.ElementID
+	Latest    int // how many of the latest messages; 0 means all
+	Subscribe bool
 }
 
 // ChannelView is a channel as a client sees it (APP-CHAT).
@@ -49,28 +51,28 @@ type reactionCount struct {
 	Count int
 }
 
-// RenderChannel returns the view of a channel. The result is cached for all replicas that share the state.
-func (g *Graph) RenderChannel(q ChannelQuery) *ChannelView {
-	if view := g.rendered[q]; view != nil {
+// renderChannel returns the view of a channel. The result is cached for all replicas that share the state.
+func renderChannel(g *views.Graph, q ChannelQuery) *ChannelView {
+	if view, cached := g.Rendered[q].(*ChannelView); cached {
 		return view
 	}
 	view := &ChannelView{
-		Channel: q.Channel[:], Name: g.register(q.Channel, "name"), Threads: []ThreadView{}, Messages: []MessageView{},
+		Channel: q.Channel[:], Name: g.Register(q.Channel, "name"), Threads: []ThreadView{}, Messages: []MessageView{},
 	}
 	threads := map[decode.ElementID]int{}
-	var messages []*Element
-	toChannel := func(r decode.ElementID) bool { return g.live[r].to == q.Channel }
+	var messages []decode.ElementID
+	toChannel := func(r decode.ElementID) bool { return g.Target(r) == q.Channel }
 	for _, kind := range []string{"Thread", "Message"} {
-		for _, id := range g.byType[kind] {
-			if !slices.ContainsFunc(g.out[Adjacency{id, "in_channel"}], toChannel) {
+		for _, id := range g.ByType(kind) {
+			if !slices.ContainsFunc(g.Outgoing(id, "in_channel"), toChannel) {
 				continue
 			}
 			if kind == "Message" {
-				messages = append(messages, g.live[id])
+				messages = append(messages, id)
 				continue
 			}
 			threads[id] = len(view.Threads)
-			view.Threads = append(view.Threads, ThreadView{id[:], g.register(id, "title"), []MessageView{}})
+			view.Threads = append(view.Threads, ThreadView{id[:], g.Register(id, "title"), []MessageView{}})
 		}
 	}
 	if q.Latest > 0 && len(messages) > q.Latest {
@@ -78,28 +80,29 @@ func (g *Graph) RenderChannel(q ChannelQuery) *ChannelView {
 	}
 	for _, m := range messages {
 		list := &view.Messages
-		if r := g.out[Adjacency{m.id, "in_thread"}]; len(r) > 0 {
-			if n, found := threads[g.live[r[0]].to]; found {
+		if r := g.Outgoing(m, "in_thread"); len(r) > 0 {
+			if n, found := threads[g.Target(r[0])]; found {
 				list = &view.Threads[n].Messages
 			}
 		}
-		*list = append(*list, g.message(m))
+		*list = append(*list, renderMessage(g, m))
 	}
-	g.rendered[q] = view
+	g.Rendered[q] = view
 	return view
 }
 
-func (g *Graph) message(m *Element) MessageView {
+func renderMessage(g *views.Graph, m decode.ElementID) MessageView {
+	creator := g.Creator(m)
 	view := MessageView{
-		Message: m.id[:], Author: m.creator.Author[:], Clock: m.creator.Header.Clock, Text: g.register(m.id, "text"),
-		Edited:   bytes.Equal(g.register(m.id, "edited"), []byte{0xf5}),
+		Message: m[:], Author: creator.Author[:], Clock: creator.Header.Clock, Text: g.Register(m, "text"),
+		Edited:   bytes.Equal(g.Register(m, "edited"), []byte{0xf5}),
 		Mentions: []cbor.RawMessage{}, Reactions: []reactionCount{},
 	}
-	for _, r := range g.out[Adjacency{m.id, "mentions"}] {
-		view.Mentions = append(view.Mentions, g.register(g.live[r].to, "who"))
+	for _, r := range g.Outgoing(m, "mentions") {
+		view.Mentions = append(view.Mentions, g.Register(g.Target(r), "who"))
 	}
 	var reactions []cbor.RawMessage
-	if set := m.props["reactions"]["set"]; set == nil || cbor.Unmarshal(set, &reactions) != nil {
+	if set := g.Value(m, "reactions", "set"); set == nil || cbor.Unmarshal(set, &reactions) != nil {
 		return view
 	}
 	for _, raw := range reactions {
@@ -120,14 +123,6 @@ func (g *Graph) message(m *Element) MessageView {
 		view.Reactions[i].Count++
 	}
 	return view
-}
-
-// register returns the value of a register, or null if it has none.
-func (g *Graph) register(id decode.ElementID, prop string) cbor.RawMessage {
-	if el := g.live[id]; el != nil && el.props[prop]["register"] != nil {
-		return el.props[prop]["register"]
-	}
-	return cbor.RawMessage{0xf6}
 }
 
 // ViewLine is one item of a channel view: its name, a thread or a message.

@@ -1,49 +1,73 @@
-package convergence
+package chat
 
 import (
 	"bytes"
 	"cmp"
 	"fmt"
 
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
+
+// viewRequest is a view_chat request with its query.
+type viewRequest struct {
+	*model.Request
+	ChannelQuery
+}
+
+// queryOf decodes a view_chat request. It returns the zero query for a malformed one.
+func queryOf(mode cbor.DecMode, body []byte) ChannelQuery {
+	var view struct {
+		Channel   []byte `cbor:"channel"`
+		Last      int    `cbor:"last"`
+		Subscribe bool   `cbor:"subscribe"`
+	}
+	if mode.Unmarshal(body, &view) != nil || len(view.Channel) != len(decode.ElementID{}) {
+		return ChannelQuery{}
+	}
+	return ChannelQuery{decode.ElementID(view.Channel), view.Last, view.Subscribe}
+}
+
+// subscribes reports whether a view_chat request asks for a subscription.
+func subscribes(mode cbor.DecMode, body []byte) bool { return queryOf(mode, body).Subscribe }
 
 // maxChatViews is how many channel views are decoded in a run. They are long, and a bug in rendering affects many.
 const maxChatViews = 400
 
 // checkChatView checks that a channel view lists its messages in order of creation, by (clock, id), which is the same
 // for all readers (APP-CHAT). It also records what the client was shown.
-func (c *Checker) checkChatView(e *sim.Event, r *model.Request, body []byte) {
+func (c *oracle) checkChatView(e *sim.Event, r viewRequest, body []byte) {
 	p := c.props.messageOrder
-	if c.count.chatViews >= maxChatViews {
-		p.Skip(skipSampled)
-		c.props.readYourWrites.SkipN(skipSampled, len(c.ownMessages(r, e.Key.At)))
+	if c.viewsDecoded >= maxChatViews {
+		p.Skip(apps.SkipSampled)
+		c.props.readYourWrites.SkipN(apps.SkipSampled, len(c.ownMessages(r, e.Key.At)))
 		return
 	}
-	c.count.chatViews++
+	c.viewsDecoded++
 	p.Check()
-	var view views.ChannelView
+	var view ChannelView
 	if err := c.WideCBOR.Unmarshal(body, &view); err != nil {
 		p.Fail(report.On(e, e.Host), "host %d returned a malformed channel view: %v", e.Host, err)
 		return
 	}
-	lists := [][]views.MessageView{view.Messages}
+	lists := [][]MessageView{view.Messages}
 	for i := range view.Threads {
 		lists = append(lists, view.Threads[i].Messages)
 	}
 	c.recordMissingWrites(r, lists, e.Key.At)
 	for _, list := range lists {
 		for i := range list {
-			c.recordShownElement(r, list[i].Message)
+			c.Shown.RecordElement(r.Request, list[i].Message)
 		}
 		for i := 1; i < len(list); i++ {
 			a, b := &list[i-1], &list[i]
 			if cmp.Or(cmp.Compare(a.Clock, b.Clock), bytes.Compare(a.Message, b.Message)) >= 0 {
-				p.Fail(report.On(e, e.Host).Ops(creatorOf(a.Message), creatorOf(b.Message)),
+				p.Fail(report.On(e, e.Host).Ops(apps.CreatorOf(a.Message), apps.CreatorOf(b.Message)),
 					"host %d listed message %.6x (clock %d) before %.6x (clock %d)", e.Host, a.Message, a.Clock, b.Message, b.Clock)
 				return
 			}
@@ -51,15 +75,9 @@ func (c *Checker) checkChatView(e *sim.Event, r *model.Request, body []byte) {
 	}
 }
 
-// creatorOf returns the id of the operation that created an element, with which the element's id begins.
-func creatorOf(element []byte) (op decode.Key) {
-	copy(op[:], element)
-	return op
-}
-
 // diffChatView describes the first difference between an encoded channel view and the expected one, or returns "".
-func (c *Checker) diffChatView(body []byte, expected *views.ChannelView, omitReactions bool) string {
-	var view views.ChannelView
+func (c *oracle) diffChatView(body []byte, expected *ChannelView, omitReactions bool) string {
+	var view ChannelView
 	if err := c.WideCBOR.Unmarshal(body, &view); err != nil {
 		return fmt.Sprintf("it is malformed: %v", err)
 	}

@@ -1,9 +1,10 @@
-package convergence
+package chat
 
 import (
 	"maps"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -12,7 +13,7 @@ import (
 // checkReactionRemovals checks that a client is not told that it has no reaction to remove if it added the reaction
 // through the same host, and no host has been asked to remove it since. The client need not know whether the addition
 // has reached the disk (VM-9).
-func (c *Checker) checkReactionRemovals() {
+func (c *oracle) checkReactionRemovals() {
 	type reaction struct {
 		space          decode.Key
 		message, emoji string
@@ -35,9 +36,9 @@ func (c *Checker) checkReactionRemovals() {
 		if r.Kind != "add_reaction" && r.Kind != "remove_reaction" || s == nil || c.CBOR.Unmarshal(r.Body, &args) != nil {
 			continue
 		}
-		if mayHaveInvalidated(s) {
+		if apps.MayHaveInvalidated(s) {
 			if r.Kind == "remove_reaction" {
-				p.Skip(skipMaybeVoid)
+				p.Skip(apps.SkipMaybeVoid)
 			}
 			continue
 		}
@@ -52,10 +53,10 @@ func (c *Checker) checkReactionRemovals() {
 			maps.DeleteFunc(addedInBoot, func(k hostReaction, _ uint32) bool { return k.reaction == key.reaction })
 			continue
 		}
-		c.count.removals++
+		*c.Removals++
 		boot, added := addedInBoot[key]
 		if added && boot == r.Life && strings.HasSuffix(r.DenialReason, "you did not react so") {
-			p.Fail(onRequest(r.RepliedAt, r),
+			p.Fail(apps.OnRequest(r.RepliedAt, r),
 				"host %d denied the removal of reaction %q, which its client had added and nobody had removed: %s",
 				r.Host, args.Emoji, r.DenialReason)
 		}

@@ -1,0 +1,74 @@
+package all
+
+import (
+	"maps"
+	"slices"
+	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/node"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/testdata/nodetest"
+)
+
+func TestKindsAgreeWithNode(t *testing.T) {
+	kinds := Catalog().Kinds
+	compareNames(t, "kind", nodetest.Kinds(), slices.Sorted(maps.Keys(kinds)))
+	for _, name := range nodetest.Kinds() {
+		schema, _ := op.SchemaOf(name)
+		inNode := model.Kind{Schema: uint8(schema), Sealable: op.Sealable(name)}
+		if kind, described := kinds[name]; described && kind != inNode {
+			t.Errorf("kind %s is %+v in the node and %+v in the checkers", name, inNode, kind)
+		}
+	}
+}
+
+func TestRequestsAgreeWithNode(t *testing.T) {
+	n := node.New(node.Config{Store: op.NewStore(1 << 10)})
+	compareNames(t, "request", nodetest.Requests(n), slices.Sorted(maps.Keys(Catalog().Requests)))
+}
+
+func compareNames(t *testing.T, what string, inNode, inCheckers []string) {
+	t.Helper()
+	for _, name := range inNode {
+		if !slices.Contains(inCheckers, name) {
+			t.Errorf("the node has %s %s, which no table in checkers/internal/apps describes", what, name)
+		}
+	}
+	for _, name := range inCheckers {
+		if !slices.Contains(inNode, name) {
+			t.Errorf("the checkers describe %s %s, which the node does not have", what, name)
+		}
+	}
+}
+
+// TestRowsAreComplete checks that every write says what it writes, and that every subscription has an oracle.
+func TestRowsAreComplete(t *testing.T) {
+	for _, app := range Catalog().Apps {
+		for name, r := range app.Requests {
+			if r.ReadOnly != (r.Writes == nil) {
+				t.Errorf("%s must be either read-only or say what it writes", name)
+			}
+			if r.Subscribes != nil && app.NewOracle == nil {
+				t.Errorf("%s subscribes, but %s has no oracle", name, app.Name)
+			}
+		}
+	}
+}
+
+func TestDuplicatesPanic(t *testing.T) {
+	for _, app := range []apps.App{
+		{Name: "a kind", Kinds: map[string]model.Kind{"graph.edit": {Schema: 1}}},
+		{Name: "a request", Requests: map[string]apps.Request{"find": {}}},
+	} {
+		t.Run(app.Name, func(t *testing.T) {
+			defer func() {
+				if recover() == nil {
+					t.Error("the catalog took a second description")
+				}
+			}()
+			Catalog(app)
+		})
+	}
+}

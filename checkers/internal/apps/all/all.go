@@ -1,0 +1,28 @@
+// Package all lists the applications that the checkers know. A new one is a package and a line here.
+package all
+
+import (
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/builtin"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/chat"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+)
+
+// Catalog merges the tables of all applications. Tests pass extra ones.
+func Catalog(extra ...apps.App) *apps.Catalog {
+	return apps.NewCatalog(append([]apps.App{
+		builtin.Session(),
+		builtin.Graph(),
+		builtin.Rights(),
+		builtin.Storage(),
+		builtin.Remote(),
+		builtin.Compute(),
+
+		// Applications.
+		chat.App(),
+	}, extra...)...)
+}
+
+// NewHistory returns a history that knows the kinds and requests of all applications.
+func NewHistory(t *truth.Truth) *model.History { return model.NewHistory(t, Catalog().Vocabulary) }

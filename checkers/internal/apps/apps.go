@@ -1,0 +1,98 @@
+// Package apps defines how the checkers describe an application: a table of its operation kinds and requests, and an
+// oracle for its views. The tables are written apart from the node's, and a test compares the two. Each application is
+// a package below this one, and package all lists them.
+package apps
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+)
+
+// App describes one application, or one group of the node's built-in requests.
+type App struct {
+	Name     string
+	Kinds    map[string]model.Kind // the kinds of operation, by name
+	Requests map[string]Request    // by the name in the "do" field
+
+	// NewOracle, if not nil, returns the checks of the application's views for one run. It declares their properties in
+	// the table of the convergence checker.
+	NewOracle func(Env, *report.Table) Oracle
+}
+
+// Request describes one kind of request.
+type Request struct {
+	model.RequestTraits
+	Schema       Schema       // its fields
+	MinSchema    uint8        // a host whose operation schema is older must deny it; 0 means 1
+	Precondition Precondition // nil if the host's state never forbids it
+	Writes       Expectation  // what its operation must say; nil if the node must sign none
+	Check        Check        // for built-in requests; an application has an Oracle
+	Reads        ReadShape    // if Check is CheckPropertyRead
+}
+
+// Check selects one of the convergence checker's own checks for a request.
+type Check uint8
+
+// Checks of replies, and of the operations of writes whose meaning depends on the host's state.
+const (
+	CheckPropertyRead Check = iota + 1
+	CheckCursors
+	CheckOperationCount
+	CheckExport
+	CheckImport
+	CheckListing // the reply's "elements" count as shown to the client
+	CheckQuery   // a listing that is compared with a naive evaluation
+	CheckMarkIntent
+	CheckListIntent
+)
+
+// ReadShape describes the reply to a read of one property.
+type ReadShape struct {
+	ValueType string // in the specifications' state
+	Field     string // of the reply
+	Empty     byte   // the CBOR of an empty value
+}
+
+// Catalog merges the tables of several applications.
+type Catalog struct {
+	model.Vocabulary
+	Apps []App
+	rows map[string]Row
+}
+
+// Row is a request's description, with the index of its application in Catalog.Apps.
+type Row struct {
+	Request
+	App int
+}
+
+// NewCatalog merges tables. It panics if two of them describe the same kind or request.
+func NewCatalog(list ...App) *Catalog {
+	c := &Catalog{Apps: list, rows: map[string]Row{}}
+	c.Kinds, c.Requests = map[string]model.Kind{}, map[string]model.RequestTraits{}
+	for i := range list {
+		app := &list[i]
+		for _, name := range slices.Sorted(maps.Keys(app.Kinds)) {
+			if _, taken := c.Kinds[name]; taken {
+				panic("checkers: " + app.Name + " describes kind " + name + " a second time")
+			}
+			c.Kinds[name] = app.Kinds[name]
+		}
+		for _, name := range slices.Sorted(maps.Keys(app.Requests)) {
+			if _, taken := c.rows[name]; taken {
+				panic("checkers: " + app.Name + " describes request " + name + " a second time")
+			}
+			c.rows[name], c.Requests[name] = Row{app.Requests[name], i}, app.Requests[name].RequestTraits
+		}
+	}
+	return c
+}
+
+// Lookup returns the description of a request, and whether there is one.
+func (c *Catalog) Lookup(name string) (Row, bool) {
+	row, ok := c.rows[name]
+	return row, ok
+}

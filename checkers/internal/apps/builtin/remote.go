@@ -1,0 +1,49 @@
+package builtin
+
+import (
+	"math"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+)
+
+// Remote describes the requests that other hosts answer: quorum reads, placement and views across spaces.
+func Remote() apps.App {
+	nonEmpty := apps.TextOf(1, model.MaxOperationBytes)
+	return apps.App{
+		Name: "remote",
+		Kinds: map[string]model.Kind{
+			"replica.place": {Schema: 2},
+		},
+		Requests: map[string]apps.Request{
+			"view_quorum": {
+				RequestTraits: model.RequestTraits{ReadOnly: true, Remote: true},
+				Schema:        apps.Schema{Required: apps.Fields{"element": apps.ElementID}},
+				Precondition:  hasBeacons,
+			},
+			"view_across": {
+				RequestTraits: model.RequestTraits{ReadOnly: true, Remote: true},
+				Schema:        apps.Schema{Required: apps.Fields{"spaces": apps.KeyList(1, math.MaxInt), "view": nonEmpty}},
+				Precondition:  undecided,
+			},
+			"place_space": {
+				RequestTraits: model.RequestTraits{Remote: true},
+				Schema: apps.Schema{
+					Required: apps.Fields{"beacons": apps.ListOf(apps.IntRange(1, math.MaxUint32)),
+						"acks": apps.IntRange(1, math.MaxInt32)},
+				},
+				Precondition: undecided,
+				Writes:       apps.Arguments("beacons", "acks"),
+			},
+		},
+	}
+}
+
+// hasBeacons allows a quorum read if the space has beacons and the host speaks their protocol.
+func hasBeacons(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (string, bool) {
+	return "", f.Truth.Spaces[f.SpaceByID[r.Space].Number].Acks > 0 && truth.Speaks(f.Truth.Host(r.Host), 3, r.Life)
+}
+
+// undecided leaves a request to the replication checkers, because it does not depend on the host's state.
+func undecided(*apps.Facts, *model.Request, *model.RequestArgs) (string, bool) { return "", false }

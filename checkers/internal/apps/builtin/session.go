@@ -1,0 +1,18 @@
+// Package builtin describes the kinds and requests that every node has, apart from its applications.
+package builtin
+
+import (
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+)
+
+// Session describes signing in.
+func Session() apps.App {
+	return apps.App{
+		Name: "session",
+		Requests: map[string]apps.Request{
+			// It names no space, so the convergence checker validates it itself.
+			"sign_in": {RequestTraits: model.RequestTraits{ReadOnly: true}},
+		},
+	}
+}

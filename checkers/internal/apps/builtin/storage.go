@@ -1,0 +1,41 @@
+package builtin
+
+import (
+	"math"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+)
+
+// Storage describes the storage status, export and import.
+func Storage() apps.App {
+	return apps.App{
+		Name: "storage",
+		Requests: map[string]apps.Request{
+			"view_storage": {
+				RequestTraits: model.RequestTraits{ReadOnly: true},
+				Check:         apps.CheckOperationCount,
+			},
+			"export_space": {
+				RequestTraits: model.RequestTraits{ReadOnly: true},
+				Check:         apps.CheckExport,
+			},
+			"import_space": {
+				RequestTraits: model.RequestTraits{ReadOnly: true},
+				Schema:        apps.Schema{Required: apps.Fields{"bundle": apps.BytesUpTo(math.MaxInt)}},
+				Precondition:  importPrecondition,
+				Check:         apps.CheckImport,
+			},
+		},
+	}
+}
+
+// importPrecondition requires the file to be an export of the request's space.
+func importPrecondition(f *apps.Facts, r *model.Request, args *model.RequestArgs) (string, bool) {
+	if ops, _ := model.ParseBundle(args.Bundle); len(ops) == 0 {
+		return "the file is not an exported space", false
+	} else if o := f.LearnCached(ops[0]); o == nil || o.ID != f.SpaceByID[r.Space].Genesis {
+		return "the file is an export of another space", false
+	}
+	return "", true
+}

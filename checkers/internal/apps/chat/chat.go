@@ -1,0 +1,149 @@
+// Package chat describes the chat application (APP-CHAT): its kinds and requests, and the oracle for its channel views.
+package chat
+
+import (
+	"math"
+
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+)
+
+// Limits on the fields of requests. They are in bytes, except for mentions.
+const (
+	maxName     = 256
+	maxText     = 4000
+	maxEmoji    = 32
+	maxMentions = 32
+)
+
+// App describes the chat application.
+func App() apps.App {
+	return apps.App{
+		Name: "chat",
+		Kinds: map[string]model.Kind{
+			"create_channel":  {Schema: 1, Sealable: true},
+			"create_thread":   {Schema: 1, Sealable: true},
+			"send_message":    {Schema: 1, Sealable: true},
+			"edit_message":    {Schema: 1, Sealable: true},
+			"delete_message":  {Schema: 1, Sealable: true},
+			"add_reaction":    {Schema: 2, Sealable: true},
+			"remove_reaction": {Schema: 2, Sealable: true},
+		},
+		Requests: map[string]apps.Request{
+			"create_channel": {
+				Schema: apps.Schema{Required: apps.Fields{"name": apps.TextOf(1, maxName)}, Strict: true},
+				Writes: apps.Mutations(
+					apps.Mutation{model.CreateNode, "Channel"},
+					apps.Mutation{model.SetRegister, 0, "name", apps.Field("name")},
+				),
+			},
+			"create_thread": {
+				Schema: apps.Schema{
+					Required: apps.Fields{"channel": apps.ElementID, "title": apps.TextOf(1, maxName)},
+					Strict:   true,
+				},
+				Precondition: liveAnd(nil),
+				Writes: apps.Mutations(
+					apps.Mutation{model.CreateNode, "Thread"},
+					apps.Mutation{model.SetRegister, 0, "title", apps.Field("title")},
+					apps.Mutation{model.CreateRelation, "in_channel", 0, apps.Field("channel")},
+				),
+			},
+			"send_message": {
+				Schema: apps.Schema{
+					Required: apps.Fields{"channel": apps.ElementID, "text": apps.TextOf(1, maxText)},
+					Optional: apps.Fields{"thread": apps.ElementID, "mentions": apps.KeyList(0, maxMentions)},
+					Strict:   true,
+				},
+				Precondition: liveAnd(threadInChannel),
+				Writes:       sentMessage,
+			},
+			"edit_message": {
+				Schema: apps.Schema{
+					Required: apps.Fields{"message": apps.ElementID, "text": apps.TextOf(1, maxText)},
+					Strict:   true,
+				},
+				Precondition: liveAnd(mayChangeMessage),
+				Writes: apps.Mutations(
+					apps.Mutation{model.SetRegister, apps.Field("message"), "text", apps.Field("text")},
+					apps.Mutation{model.SetRegister, apps.Field("message"), "edited", true},
+				),
+			},
+			"delete_message": {
+				Schema:       apps.Schema{Required: apps.Fields{"message": apps.ElementID}, Strict: true},
+				Precondition: liveAnd(mayChangeMessage),
+				Writes:       apps.Mutations(apps.Mutation{model.DeleteElement, apps.Field("message")}),
+			},
+			"add_reaction": {
+				Schema: apps.Schema{
+					Required: apps.Fields{"message": apps.ElementID, "emoji": apps.TextOf(1, maxEmoji)},
+					Strict:   true,
+				},
+				MinSchema:    2,
+				Precondition: liveAnd(reactionPrecondition),
+				Writes: apps.Mutations(
+					apps.Mutation{model.AddValue, apps.Field("message"), "reactions",
+						[]any{apps.Field("emoji"), apps.AuthorID{}}},
+				),
+			},
+			"remove_reaction": {
+				Schema: apps.Schema{
+					Required: apps.Fields{"message": apps.ElementID, "emoji": apps.TextOf(1, maxEmoji)},
+					Strict:   true,
+				},
+				MinSchema:    2,
+				Precondition: liveAnd(reactionPrecondition),
+				Writes: apps.Mutations(
+					apps.Mutation{model.RemoveValue, apps.Field("message"), "reactions",
+						[]any{apps.Field("emoji"), apps.AuthorID{}}, apps.Anything{}},
+				),
+			},
+			"view_chat": {
+				RequestTraits: model.RequestTraits{ReadOnly: true, Subscribes: subscribes},
+				Schema: apps.Schema{
+					Required: apps.Fields{"channel": apps.ElementID},
+					Optional: apps.Fields{"subscribe": apps.Boolean, "last": apps.IntRange(0, math.MaxUint32)},
+					Strict:   true,
+				},
+				Precondition: viewPrecondition,
+			},
+			"list_channels": {
+				RequestTraits: model.RequestTraits{ReadOnly: true},
+				Check:         apps.CheckListing,
+			},
+		},
+		NewOracle: newOracle,
+	}
+}
+
+// sentMessage expects a message in its channel, and in its thread and with its mentions if the request has them.
+func sentMessage(w *apps.Write) (why, skip string) {
+	expected := []apps.Mutation{
+		{model.CreateNode, "Message"},
+		{model.SetRegister, 0, "text", apps.Field("text")},
+		{model.CreateRelation, "in_channel", 0, apps.Field("channel")},
+	}
+	return apps.Mutations(append(expected, threadAndMentions(w.History, len(expected), w.Fields)...)...)(w)
+}
+
+// threadAndMentions returns the mutations that put a message into a thread and mention users. first is the index of
+// the first of them.
+func threadAndMentions(h *model.History, first int, fields map[string]cbor.RawMessage) (expected [][]any) {
+	if fields["thread"] != nil {
+		expected = append(expected, []any{model.CreateRelation, "in_thread", 0, apps.Field("thread")})
+	}
+	var mentions []cbor.RawMessage
+	if h.CBOR.Unmarshal(fields["mentions"], &mentions) != nil {
+		return expected
+	}
+	for _, w := range mentions {
+		mention := first + len(expected)
+		expected = append(expected,
+			[]any{model.CreateNode, "Mention"},
+			[]any{model.SetRegister, mention, "who", w},
+			[]any{model.CreateRelation, "mentions", 0, mention})
+	}
+	return expected
+}

@@ -1,0 +1,90 @@
+package chat
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// oracle checks the views of channels, and the denials of reactions.
+type oracle struct {
+	apps.Env
+	props properties
+
+	viewsDecoded  int // see maxChatViews
+	freshness     viewFreshness
+	sentMessages  map[channelSession][]*model.Request
+	missingWrites []missingWrite
+}
+
+type properties struct {
+	readYourWrites, messageOrder, chatSubscriptions, viewFreshness, reactionRemoval *report.Property
+}
+
+// skipDeleted is the reason to skip a message that may rightly be absent from a view.
+const skipDeleted = "deleted or moved"
+
+func newOracle(env apps.Env, t *report.Table) apps.Oracle {
+	c := &oracle{
+		Env:          env,
+		freshness:    viewFreshness{views: map[sim.HostID][]viewRequest{}, pending: map[sim.HostID][]pendingRefresh{}},
+		sentMessages: map[channelSession][]*model.Request{},
+	}
+	c.props = properties{
+		readYourWrites: t.Safety("read-your-writes",
+			"A client that opens a channel sees the messages that it sent there since its node booted."),
+		messageOrder: t.Safety("message-order",
+			"A channel view is well-formed and lists its messages by logical clock, then by id."),
+		chatSubscriptions: t.Safety("chat-subscriptions",
+			"The latest view of a subscribed channel equals one rendered from the replica's state."),
+		viewFreshness: t.Liveness("view-freshness",
+			"A subscriber to a channel receives a new view soon after the node applies a message in that channel."),
+		reactionRemoval: t.Safety("reaction-removal",
+			"A client that added a reaction is not told that there is none to remove."),
+	}
+	return apps.Oracle{
+		OnApplied:        c.expectRefresh,
+		OnCrash:          func(h sim.HostID, at time.Duration) { c.recordRefresh(h, viewRequest{}, at) },
+		OnReply:          c.onReply,
+		Finish:           c.finish,
+		DiffSubscription: c.diffSubscription,
+		Subscriptions:    c.props.chatSubscriptions,
+	}
+}
+
+func (c *oracle) onReply(e *sim.Event, r *model.Request, reply *step.Reply) {
+	if reply.Status == step.Accepted {
+		c.recordSentMessage(r)
+	}
+	if r.Kind != "view_chat" {
+		return
+	}
+	view := viewRequest{r, queryOf(c.CBOR, r.Body)}
+	if r.LastView != nil && view.Latest == 0 {
+		c.recordRefresh(e.Host, view, e.Key.At)
+	}
+	if reply.Status == step.Shown {
+		c.checkChatView(e, view, reply.Body)
+	}
+}
+
+func (c *oracle) finish(f *apps.Facts, end sim.End) {
+	c.checkReactionRemovals()
+	c.checkReadYourWrites(f)
+	c.checkViewFreshness(f, end)
+}
+
+// diffSubscription compares the latest view of a subscribed channel with one rendered from the reference state.
+func (c *oracle) diffSubscription(r *model.Request, g *views.Graph) string {
+	q := queryOf(c.CBOR, r.Body)
+	if why := c.diffChatView(r.LastView, renderChannel(g, q), g.HasByzantineAuthor); why != "" {
+		return fmt.Sprintf("left a stale view of channel %.6x for request %d: %s", q.Channel, r.ID, why)
+	}
+	return ""
+}

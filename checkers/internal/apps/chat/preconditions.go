@@ -1,0 +1,127 @@
+package chat
+
+import (
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// arguments are the fields of a write that its preconditions depend on.
+type arguments struct {
+	Channel []byte `cbor:"channel"`
+	Thread  []byte `cbor:"thread"`
+	Message []byte `cbor:"message"`
+	Emoji   string `cbor:"emoji"`
+}
+
+// liveAnd requires the channel, thread and message of a request to be live, and then whatever next requires, if it is
+// not nil. next receives whether they certainly were.
+func liveAnd(next func(f *apps.Facts, r *model.Request, args *arguments, allowed bool) (string, bool)) apps.Precondition {
+	return func(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (string, bool) {
+		var args arguments
+		if f.CBOR.Unmarshal(r.Body, &args) != nil {
+			return "", false
+		}
+		why, allowed := f.AllLive(r, apps.Ref{ID: args.Channel, Type: "Channel"}, apps.Ref{ID: args.Thread, Type: "Thread"},
+			apps.Ref{ID: args.Message, Type: "Message"})
+		if why != "" || next == nil {
+			return why, allowed
+		}
+		return next(f, r, &args, allowed)
+	}
+}
+
+// viewPrecondition limits subscriptions. Any channel may be viewed, even one that the host does not have yet.
+func viewPrecondition(f *apps.Facts, r *model.Request, args *model.RequestArgs) (string, bool) {
+	if !args.Subscribe {
+		return "", true
+	}
+	return apps.SubscriptionLimit(f, r, args)
+}
+
+// mayChangeMessage requires the user to be the message's author or an admin.
+func mayChangeMessage(f *apps.Facts, r *model.Request, args *arguments, allowed bool) (string, bool) {
+	space, o := f.SpaceByID[r.Space], f.Created[decode.ElementID(args.Message)].Op
+	if !o.Honest || o.Signer == r.Identity {
+		return "", allowed
+	}
+	if highestRole(space, r.Identity) < model.RoleAdmin {
+		return "the message is another user's", false
+	}
+	grants := space.Grants[r.Identity]
+	return "", allowed && len(grants) == 1 && grants[0].Op.ID == space.Genesis
+}
+
+// highestRole returns the highest role that an identity was ever granted.
+func highestRole(space *model.Space, identity decode.Key) (role int) {
+	for _, g := range space.Grants[identity] {
+		role = max(role, g.Roles[identity])
+	}
+	return role
+}
+
+// threadInChannel requires a message in a thread to name the channel in which the thread was created, unless somebody
+// changed that relation.
+func threadInChannel(f *apps.Facts, r *model.Request, args *arguments, allowed bool) (string, bool) {
+	if args.Thread == nil {
+		return "", allowed
+	}
+	space, thread, channel := f.SpaceByID[r.Space], decode.ElementID(args.Thread), decode.ElementID(args.Channel)
+	for i := range model.MaxMutations {
+		id := model.ElementOf(f.Created[thread].Op, i)
+		if x := f.Created[id]; x != nil && x.Type == "in_channel" && len(f.Deletions[id]) == 0 && !f.MaybeVoid[space] {
+			if x.To != channel {
+				return "the thread is in another channel", false
+			}
+			return "", allowed
+		}
+	}
+	return "", false
+}
+
+// reactionKey names one user's reaction to one message.
+type reactionKey struct {
+	space, identity decode.Key
+	message, emoji  string
+}
+
+// reactionHistory is what a user has requested for one reaction.
+type reactionHistory struct {
+	host    sim.HostID
+	boot    uint32
+	roamed  bool           // there were requests through other hosts or in other boots too
+	added   *model.Request // nil once the user asks to remove the reaction
+	removed *model.Request // the latest request to remove it
+}
+
+// reactionPrecondition decides a request to add or remove a reaction from the same user's earlier requests.
+func reactionPrecondition(f *apps.Facts, r *model.Request, args *arguments, allowed bool) (string, bool) {
+	if space := f.SpaceByID[r.Space]; !f.Identities[r.Identity] || f.MaybeVoid[space] || f.HasByzantine[space] {
+		return "", false
+	}
+	reactions := apps.StateOf[map[reactionKey]*reactionHistory](f)
+	k := reactionKey{r.Space, r.Identity, string(args.Message), args.Emoji}
+	x, ever := reactions[k]
+	if !ever {
+		x = &reactionHistory{host: r.Host, boot: r.Life}
+	}
+	x.roamed = x.roamed || x.host != r.Host || x.boot != r.Life
+	if r.Kind == "remove_reaction" {
+		if !ever {
+			return "the user never added this reaction", false
+		}
+		x.added, x.removed = nil, r
+		return "", false // checkReactionRemovals decides whether there was one to remove
+	}
+	reactions[k] = x
+	last := x.added
+	if last == nil || last.FirstStatus != step.Accepted {
+		x.added = r
+	}
+	if apps.AcceptedBefore(last, r) {
+		return "the user already added this reaction", false
+	}
+	return "", allowed && (!ever || last == nil && apps.AcceptedBefore(x.removed, r) && !x.roamed)
+}

@@ -1,0 +1,114 @@
+package apps
+
+import (
+	"reflect"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// Facts is an index of all operations of a run. It is built at the end, when the creator of every element is known.
+type Facts struct {
+	*model.History
+	Shown *Shown
+
+	Created       map[decode.ElementID]*Creation
+	RelationTypes map[string]bool
+	Outgoing      map[views.Adjacency][]decode.ElementID  // relations, by the source that they were created with
+	Deletions     map[decode.ElementID][]*model.Operation // and moves of relations
+	TextEdits     map[model.PropertyRef][]*model.Operation
+	TreeMoves     map[model.PropertyRef][]*model.Operation
+	MaybeVoid     map[*model.Space]bool // an operation may be invalidated
+	HasByzantine  map[*model.Space]bool // an operation is Byzantine
+	SignedFor     map[model.RequestID]*model.Operation
+
+	CitedOp decode.Key           // the operation that the current request's failed precondition mentions, if any
+	state   map[reflect.Type]any // see StateOf
+}
+
+// Creation describes how an element was created.
+type Creation struct {
+	Op       *model.Operation
+	Type     string
+	Relation bool
+	To       decode.ElementID // a relation's target, unless the same operation created that
+}
+
+// NewFacts indexes the operations of a history.
+func NewFacts(h *model.History, shown *Shown) *Facts {
+	f := &Facts{
+		History:       h,
+		Shown:         shown,
+		Created:       map[decode.ElementID]*Creation{},
+		RelationTypes: map[string]bool{},
+		Outgoing:      map[views.Adjacency][]decode.ElementID{},
+		Deletions:     map[decode.ElementID][]*model.Operation{},
+		TextEdits:     map[model.PropertyRef][]*model.Operation{},
+		TreeMoves:     map[model.PropertyRef][]*model.Operation{},
+		MaybeVoid:     map[*model.Space]bool{},
+		HasByzantine:  map[*model.Space]bool{},
+		SignedFor:     map[model.RequestID]*model.Operation{},
+		state:         map[reflect.Type]any{},
+	}
+	for _, id := range decode.SortedKeys(h.Ops) {
+		f.index(h.Ops[id])
+	}
+	return f
+}
+
+// index records what an operation creates, deletes and edits.
+func (f *Facts) index(o *model.Operation) {
+	space := f.SpaceByID[decode.ToKey(o.Header.Space)]
+	if space == nil || o.RefuseReason == step.RefuseMalformed {
+		return
+	}
+	f.MaybeVoid[space] = MayHaveInvalidated(space)
+	f.HasByzantine[space] = f.HasByzantine[space] || !o.Honest && o.ID != space.Genesis
+	if o.Honest {
+		f.SignedFor[model.RequestID{Host: o.Host, ID: o.Request}] = o
+	}
+	for _, m := range f.Mutations(o) {
+		switch target := decode.ReferencedElement(m.Parts[1]); m.Code {
+		case model.CreateNode, model.CreateRelation:
+			id, x := model.ElementOf(o, m.Index), &Creation{Op: o, Relation: m.Code == model.CreateRelation}
+			if f.CBOR.Unmarshal(m.Parts[1], &x.Type) == nil && x.Relation && len(m.Parts) == 4 {
+				x.To, f.RelationTypes[x.Type] = decode.ReferencedElement(m.Parts[3]), true
+				from := views.Adjacency{Element: decode.ReferencedElement(m.Parts[2]), Kind: x.Type}
+				f.Outgoing[from] = append(f.Outgoing[from], id)
+			}
+			f.Created[id] = x
+		case model.DeleteElement, model.MoveRelation:
+			f.Deletions[target] = append(f.Deletions[target], o)
+		case model.EditText, model.MoveBranch, model.RemoveBranch:
+			writes, ref := f.TreeMoves, model.PropertyRef{Element: target}
+			if m.Code == model.EditText {
+				writes = f.TextEdits
+			}
+			if len(m.Parts) > 2 && f.CBOR.Unmarshal(m.Parts[2], &ref.Prop) == nil {
+				writes[ref] = append(writes[ref], o)
+			}
+		}
+	}
+}
+
+// DeletedOrMoved reports whether anybody deleted or moved an element that an operation created.
+func (f *Facts) DeletedOrMoved(o *model.Operation) bool {
+	for i := range model.MaxMutations {
+		if len(f.Deletions[model.ElementOf(o, i)]) > 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// OwnEarlierWrite reports whether a request's host had accepted the operation from its client earlier in the same boot.
+func (f *Facts) OwnEarlierWrite(o *model.Operation, r *model.Request) bool {
+	return o.Honest && AcceptedBefore(f.RequestOf(o), r)
+}
+
+// AcceptedBefore reports whether r's host accepted q, which may be nil, before it received r in the same boot.
+func AcceptedBefore(q, r *model.Request) bool {
+	return q != nil && q.Host == r.Host && q.Life == r.Life && q.FirstStatus == step.Accepted && q.RepliedAt < r.At
+}

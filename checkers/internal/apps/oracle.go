@@ -1,0 +1,58 @@
+package apps
+
+import (
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Oracle holds the hooks through which the convergence checker runs an application's checks. Any may be nil.
+type Oracle struct {
+	OnApplied func(h sim.HostID, o *model.Operation, at time.Duration) // o is nil if the history does not know it
+	OnCrash   func(h sim.HostID, at time.Duration)
+	OnReply   func(e *sim.Event, r *model.Request, reply *step.Reply) // for the application's own requests
+	Finish    func(f *Facts, end sim.End)
+
+	// DiffSubscription says how r.LastView differs from the view of the replica's reference state, or returns "". The
+	// text follows "host N ". The checker calls it at samples and at the end, once the view must be current, and reports
+	// under Subscriptions. An application whose requests subscribe must set both.
+	DiffSubscription func(r *model.Request, g *views.Graph) string
+	Subscriptions    *report.Property
+}
+
+// Env is what an oracle shares with the convergence checker.
+type Env struct {
+	*model.History
+	Shown    *Shown
+	Removals *int // the removals that were compared with what their hosts knew, for the checker's metric
+}
+
+// Reasons for skipping a case that the oracles and the convergence checker share.
+const (
+	SkipSampled      = "sampling cap"
+	SkipRunCut       = "run cut short"
+	SkipMaybeVoid    = "revocation, quota or fork"
+	SkipUnknownOps   = "applied operations not known"
+	SkipUndecodable  = "not decodable"
+	SkipNotRefreshed = "refresh not yet due"
+)
+
+// OnRequest starts a violation that concerns a request.
+func OnRequest(at time.Duration, r *model.Request) report.Violation {
+	return report.At(at, r.Host).Event(r.Event).Request(r.ID)
+}
+
+// MayHaveInvalidated reports whether a revocation, an ended grant, a quota or a fork may have invalidated an operation
+// of the space at any time in the run.
+func MayHaveInvalidated(s *model.Space) bool { return s.MayHaveVoidOps() || len(s.ForkedSeqs) > 0 }
+
+// CreatorOf returns the id of the operation that created an element, with which the element's id begins.
+func CreatorOf(element []byte) (op decode.Key) {
+	copy(op[:], element)
+	return op
+}

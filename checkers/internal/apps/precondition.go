@@ -1,0 +1,89 @@
+package apps
+
+import (
+	"fmt"
+	"reflect"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Precondition decides whether the host's state allowed a well-formed request. why is not empty if the host certainly
+// had to deny the request, given what it had applied. allowed is true if it is certain that nothing in the host's state
+// forbade the request. If neither is certain, the host may do either. Requests are decided in the order of their arrival.
+type Precondition func(f *Facts, r *model.Request, args *model.RequestArgs) (why string, allowed bool)
+
+// StateOf returns the map of type M in which a precondition remembers earlier requests. It is empty at first.
+func StateOf[M ~map[K]V, K comparable, V any](f *Facts) M {
+	m, ok := f.state[reflect.TypeFor[M]()].(M)
+	if !ok {
+		m = M{}
+		f.state[reflect.TypeFor[M]()] = m
+	}
+	return m
+}
+
+// MaxSubscriptions is how many subscriptions to texts a node accepts, and how many to views.
+const MaxSubscriptions = 256
+
+// subscriberKey names the subscriptions of one kind during one boot of a host.
+type subscriberKey struct {
+	host sim.HostID
+	boot uint32
+	kind string
+}
+
+// SubscriptionLimit is the precondition of a request that subscribes.
+func SubscriptionLimit(f *Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
+	count, k := StateOf[map[subscriberKey]int](f), subscriberKey{r.Host, r.Life, r.Kind}
+	if count[k]++; count[k] > MaxSubscriptions {
+		return fmt.Sprintf("the host already has %d such subscriptions", MaxSubscriptions), false
+	}
+	return "", true
+}
+
+// Ref is an element that a request names.
+type Ref struct {
+	ID   []byte // nil if the request lacks the field
+	Type string // empty for any
+}
+
+// AllLive is the precondition that elements exist, have their types and are not deleted.
+func (f *Facts) AllLive(r *model.Request, refs ...Ref) (why string, allowed bool) {
+	allowed = true
+	for _, x := range refs {
+		if x.ID == nil {
+			continue
+		}
+		why, live := f.elementIsLive(r, decode.ElementID(x.ID), x.Type)
+		if why != "" {
+			return why, false
+		}
+		allowed = allowed && live
+	}
+	return "", allowed
+}
+
+// elementIsLive reports whether the host certainly had a live element of a kind, or says why it certainly had not.
+func (f *Facts) elementIsLive(r *model.Request, e decode.ElementID, kind string) (why string, live bool) {
+	x := f.Created[e]
+	switch {
+	case x == nil:
+		return fmt.Sprintf("nobody ever created element %.6x", e), false
+	case x.Op.Header.Space != nil && decode.ToKey(x.Op.Header.Space) != r.Space:
+		return fmt.Sprintf("element %.6x belongs to another space", e), false
+	case kind != "" && x.Type != kind:
+		return fmt.Sprintf("element %.6x is a %s, not a %s", e, x.Type, kind), false
+	case f.MaybeVoid[f.SpaceByID[r.Space]]:
+		return "", false
+	}
+	for _, o := range f.Deletions[e] {
+		if !x.Relation && f.OwnEarlierWrite(o, r) { // a relation may only have been moved
+			f.CitedOp = o.ID
+			return fmt.Sprintf("element %.6x was already deleted by operation %s", e, o), false
+		}
+	}
+	since, shown := f.Shown.firstShown[shownElement{r.Host, r.Life, e}]
+	return "", len(f.Deletions[e]) == 0 && (shown && since <= r.Index || f.OwnEarlierWrite(x.Op, r))
+}

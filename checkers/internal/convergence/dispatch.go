@@ -1,0 +1,121 @@
+package convergence
+
+import (
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// startOracles creates the oracle of each application, which declares its properties in the checker's table.
+func (c *Checker) startOracles(t *report.Table) {
+	c.oracles = make([]apps.Oracle, len(c.catalog.Apps))
+	for i := range c.oracles {
+		if newOracle := c.catalog.Apps[i].NewOracle; newOracle != nil {
+			c.oracles[i] = newOracle(apps.Env{History: c.History, Shown: c.shown, Removals: &c.count.removals}, t)
+		}
+	}
+}
+
+// describe returns the description of a kind of request, which is empty for an unknown one.
+func (c *Checker) describe(kind string) apps.Row {
+	row, _ := c.catalog.Lookup(kind)
+	return row
+}
+
+func (c *Checker) onCrash(e *sim.Event) {
+	for i := range c.oracles {
+		if hook := c.oracles[i].OnCrash; hook != nil {
+			hook(e.Host, e.Key.At)
+		}
+	}
+}
+
+func (c *Checker) onApplied(e *sim.Event, o *model.Operation) {
+	for i := range c.oracles {
+		if hook := c.oracles[i].OnApplied; hook != nil {
+			hook(e.Host, o, e.Key.At)
+		}
+	}
+}
+
+// onAuthored records an operation that a host has just signed.
+func (c *Checker) onAuthored(e *sim.Event, o *model.Operation) {
+	c.checkKindIsKnown(e, o)
+	if r := c.RequestOf(o); r != nil {
+		if check := c.describe(r.Kind).Check; check == apps.CheckMarkIntent || check == apps.CheckListIntent {
+			c.recordPropertyAccess(r, r.Body, o, e.Key.At)
+		}
+	}
+	c.reads.unindexed = append(c.reads.unindexed, o)
+	c.checkTimestamp(e, o)
+	o.OpsKnown = c.applied.count(o.Host, decode.ToKey(o.Header.Space))
+}
+
+// onReply hands a reply to the checks for its kind of request.
+func (c *Checker) onReply(e *sim.Event, reply *step.Reply) {
+	r, at := c.RequestByID[model.RequestID{Host: e.Host, ID: reply.Request}], e.Key.At
+	if r == nil {
+		return
+	}
+	row, known := c.catalog.Lookup(r.Kind)
+	if c.checkRequestIsKnown(e, r, reply, known); !known {
+		return
+	}
+	if r.Watched || r.WatchedUntilEnd() {
+		r.OpsKnown = c.applied.count(r.Host, r.Space)
+	}
+	if hook := c.oracles[row.App].OnReply; hook != nil {
+		hook(e, r, reply)
+	}
+	if reply.Status != step.Shown {
+		return
+	}
+	switch row.Check {
+	case apps.CheckPropertyRead, apps.CheckCursors:
+		if c.recordPropertyAccess(r, reply.Body, nil, at); row.Reads.Field == "text" {
+			c.shown.RecordTextLength(r, reply.Body, at)
+		}
+	case apps.CheckOperationCount:
+		c.checkOperationCount(r, reply.Body, at)
+	case apps.CheckExport:
+		c.checkExport(r, reply.Body, at)
+	case apps.CheckImport:
+		c.checkImport(r, at)
+	case apps.CheckListing:
+		c.shown.RecordListing(r, reply.Body)
+	case apps.CheckQuery:
+		c.shown.RecordListing(r, reply.Body)
+		c.recordQueryResult(r, reply.Body, at)
+	}
+}
+
+// checkRequestIsKnown checks that a reply to a request that no table describes is a denial. Otherwise a request could be
+// added to the node and go unchecked.
+func (c *Checker) checkRequestIsKnown(e *sim.Event, r *model.Request, reply *step.Reply, known bool) {
+	p := c.props.knownRequests
+	var named struct {
+		Do string `cbor:"do"`
+	}
+	if !known && c.CBOR.Unmarshal(r.Body, &named) == nil { // r.Kind is also empty if some other field did not decode
+		_, known = c.catalog.Lookup(named.Do)
+	}
+	if p.Check(); !known && reply.Status != step.Denied {
+		p.Fail(report.On(e, r.Host).Request(r.ID),
+			"host %d served request %d (%s), which no table in checkers/internal/apps describes", r.Host, r.ID, named.Do)
+	}
+}
+
+// checkKindIsKnown checks the kind of an operation that an honest host signed. Hosts may store operations of any kind.
+func (c *Checker) checkKindIsKnown(e *sim.Event, o *model.Operation) {
+	if !o.Honest {
+		return
+	}
+	p := c.props.knownKinds
+	if p.Check(); c.Vocabulary.SchemaOf(o.Kind) == 0 {
+		p.Fail(report.On(e, o.Host).Ops(o.ID),
+			"host %d signed operation %s of kind %q, which no table in checkers/internal/apps describes", o.Host, o, o.Kind)
+	}
+}

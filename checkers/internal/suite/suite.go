@@ -1,0 +1,63 @@
+// Package suite lists the checkers.
+package suite
+
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/authz"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/broadcast"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/compute"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/confidentiality"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/convergence"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/delivery"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/durability"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/membership"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/reconcile"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/replication"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/resources"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/signaling"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Candidate is a checker, and whether a run has anything for it to check.
+type Candidate struct {
+	sim.Checker
+	Applies bool
+}
+
+// Candidates lists every checker. They share one history. A new checker is a package and a line here.
+func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
+	history, overlay, index := model.NewHistory(t, catalog.Vocabulary), membership.NewOverlay(t), truth.Index{Truth: t}
+	return []Candidate{
+		{convergence.New(history, catalog), true},
+		{authz.NewPolicy(history), true},
+		{authz.NewAgreement(history), true},
+		{authz.NewFraming(history), true},
+		{authz.NewEvidence(history), index.HasEquivocator()},
+		{confidentiality.New(history), slices.ContainsFunc(history.Spaces, (*model.Space).Sealed)},
+		{compute.New(history), true},
+		{delivery.New(history), true},
+		{durability.New(history), true},
+		{replication.NewLinearizability(history), index.HasBeacons()},
+		{replication.NewAvailability(history), index.HasBeacons() || t.Node.Shelf > 0},
+		{overlay, index.ProtocolInUse(3)},
+		{membership.NewEclipse(overlay), index.ProtocolInUse(3) && t.Unvetted},
+		{broadcast.NewConservation(history), index.ProtocolInUse(3)},
+		{reconcile.New(history), index.ProtocolInUse(3)},
+		{resources.NewBounds(t), index.ProtocolInUse(3)},
+		{signaling.New(t), len(t.Signals.Services) > 0},
+	}
+}
+
+// For returns the checkers that apply to a run.
+func For(t *truth.Truth, catalog *apps.Catalog) (list []sim.Checker) {
+	for _, c := range Candidates(t, catalog) {
+		if c.Applies {
+			list = append(list, c.Checker)
+		}
+	}
+	return list
+}

@@ -1,5 +1,5 @@
-// Package search looks for what single runs do not show. Mutants plants known bugs, one at a time, and demands that the
-// checker which was predicted catches each: the checkers' own test.
+// Package search looks for failures that single runs do not show. It sweeps generated scenarios, shrinks failing runs,
+// and tests the checkers with mutants: known bugs, each of which a predicted checker must catch.
 package search
 
 import (
@@ -19,33 +19,33 @@ import (
 
 // What may catch a mutant besides a checker.
 const (
-	Ledger = "ledger" // the run is invalid, or an invariant of it broke, as that its bytes are conserved
+	Ledger = "ledger" // the run is invalid, or a simulator invariant such as conservation of bytes broke
 	Panic  = "panic"  // a process or the simulator panics
 )
 
 const (
-	seedBudget = 3   // seeds to be caught in, unless a mutant's file says otherwise
-	maxSeeds   = 100 // that a file may ask for
+	seedBudget = 3   // default number of seeds within which a mutant must be caught
+	maxSeeds   = 100 // the most that a mutant's file may ask for
 )
 
-// Mutant is one planted bug, as its file says.
+// Mutant is one known bug, as described by its file.
 type Mutant struct {
 	Name     string            `yaml:"-"`
-	File     string            `yaml:"file"`               // in the module, with slashes
+	File     string            `yaml:"file"`               // slash-separated path in the module
 	Find     string            `yaml:"find"`               // occurs in the file exactly once
-	Replace  string            `yaml:"replace"`            // stands there instead
+	Replace  string            `yaml:"replace"`            // replaces Find
 	About    string            `yaml:"about"`              // what it breaks, in a sentence
-	Scenario string            `yaml:"scenario"`           // that shows it: a name, or a file in the module
-	Set      map[string]string `yaml:"set,omitempty"`      // of the scenario
+	Scenario string            `yaml:"scenario"`           // the scenario that exposes it: a name, or a file in the module
+	Set      map[string]string `yaml:"set,omitempty"`      // --set values for the scenario
 	Nodes    int               `yaml:"nodes,omitempty"`    // 0 is the scenario's own number
 	Seeds    int               `yaml:"seeds,omitempty"`    // it must be caught within 1..Seeds; 0 is 3
-	OpensTo  string            `yaml:"opens_to,omitempty"` // the strategy whose defence it turns off, if it is the one to show that
+	OpensTo  string            `yaml:"opens_to,omitempty"` // the Byzantine strategy whose defence it disables, if any
 	CaughtBy string            `yaml:"caught_by"`          // a checker, ledger or panic
 	Property string            `yaml:"property,omitempty"` // id of a property of that checker that must be violated; empty is any
 	Silent   []string          `yaml:"silent"`             // checkers that must not fail
 }
 
-// maxMutant bounds a mutant's file.
+// maxMutant is the largest size of a mutant's file, in bytes.
 const maxMutant = 64 << 10
 
 // ReadMutant reads a mutant's file strictly. Errors name the file and the line.
@@ -71,7 +71,7 @@ func ReadMutant(path string) (Mutant, error) {
 	return m, nil
 }
 
-// decode gives the line of each field. The parser's panics on broken input become errors.
+// decode parses a mutant and returns the line of each field. It turns the parser's panics on broken input into errors.
 func decode(b []byte, m *Mutant) (lines map[string]int, err error) {
 	defer func() {
 		if r := recover(); r != nil {
@@ -99,7 +99,7 @@ func decode(b []byte, m *Mutant) (lines map[string]int, err error) {
 	return lines, nil
 }
 
-// check finds the field that says what it must not, and why.
+// check returns the first invalid field and what is wrong with it.
 func (m *Mutant) check() (field, why string) {
 	s, known := scenarios.Find(m.Scenario)
 	judges := Judges()
@@ -137,12 +137,12 @@ func (m *Mutant) check() (field, why string) {
 	return "", ""
 }
 
-// ownScenario tells whether the scenario is a file.
+// ownScenario reports whether the scenario is a file.
 func (m *Mutant) ownScenario() bool {
 	return strings.HasSuffix(m.Scenario, ".yaml") && filepath.IsLocal(filepath.FromSlash(m.Scenario))
 }
 
-// Judges are the names of the checkers.
+// Judges returns the names of the checkers.
 func Judges() []string { return checkers.Names() }
 
 // PropertiesOf lists the ids of a built-in checker's properties.
@@ -155,7 +155,7 @@ func PropertiesOf(checker string) (ids []string) {
 	return ids
 }
 
-// apply gives the source with the bug in it, or why that cannot be.
+// apply returns the mutated source, or the reason why the edit does not apply.
 func (m *Mutant) apply(root string) (source []byte, why string) {
 	b, err := os.ReadFile(filepath.Join(root, filepath.FromSlash(m.File)))
 	if err != nil {
@@ -174,7 +174,7 @@ func (m *Mutant) seeds() int {
 	return m.Seeds
 }
 
-// line is what follows `lgos-sim` to run the mutant's scenario.
+// line returns the arguments of lgos-sim that run the mutant's scenario.
 func (m *Mutant) line(seed int) []string {
 	args := []string{"run", m.Scenario, "--seed", fmt.Sprint(seed)}
 	if m.Nodes > 0 {

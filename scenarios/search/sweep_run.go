@@ -14,7 +14,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
-// SweepRun is one run of a sweep, as its history keeps it.
+// SweepRun is one run of a sweep, as stored in the history.
 type SweepRun struct {
 	Number   int
 	Recipe   Recipe
@@ -23,38 +23,38 @@ type SweepRun struct {
 	Luck     uint64
 	Nodes    int
 	Outcome  results.Outcome
-	Checker  string // that decided an outcome which is no pass
+	Checker  string // the checker that decided the outcome, unless it is pass
 	Why      string
 	Digest   string
 	Events   uint64
 	Virtual  time.Duration
-	Took     time.Duration // CPU of its thread; wall where the system does not tell
+	Took     time.Duration // CPU time of the run's thread; wall time where the system does not report that
 	Features []uint32
-	Fresh    int           // features that no run before it showed
-	Repeated bool          // in a second process, with the same digest unless Outcome says otherwise
-	Bare     time.Duration // it took without the observer; 0 where it was not tried
-	Dir      string        // of its plan and record, where it is a find
-	Sort     string        // of finds: what failed and why, figures apart
+	Fresh    int           // number of features that no earlier run showed
+	Repeated bool          // whether a second process repeated it; the digests agree unless Outcome says otherwise
+	Bare     time.Duration // time taken without the feature observer; 0 if that was not tried
+	Dir      string        // folder of the plan and record of a finding
+	Sort     string        // key that groups findings by kind; see sortOf
 
-	Names  []string        // of the features; they, the record and the plan are let go once the history has the run
-	Record *results.Record // of a find
+	Names  []string        // names of the features; released, like Record and Plan, once the history has the run
+	Record *results.Record // only for a finding
 	Plan   []byte
 
-	// Of a run that a crew did.
+	// The remaining fields are set for a run that a worker pool did.
 	Worker string
-	Data   []results.File // that it read
-	Around time.Duration  // of its thread, beside the run itself and what was run again
-	Spent  time.Duration  // of the worker's process, since the last run that it told of
+	Data   []results.File // data files that the run read
+	Around time.Duration  // thread time outside the run and its repetitions
+	Spent  time.Duration  // time used by the worker's process since it last reported a run
 }
 
-// Inert tells that a drawn run tested less than it meant to: a fault or a liar of it had no effect.
+// Inert reports whether a generated run tested less than intended, because a fault or a Byzantine node had no effect.
 func (r *SweepRun) Inert() bool { return r.Outcome == results.Invalid || r.Outcome == results.Vacuous }
 
-// good tells whether there is nothing to report.
+// good reports whether the run is not a finding.
 func (r *SweepRun) good(plain bool) bool { return r.Outcome == results.Pass || !plain && r.Inert() }
 
-// RunOne does a run as a sweep of these options does: inside is the time that the run itself took, away that of trying it
-// again. Nil is an interrupted run. Out and what bounds the sweep are not looked at.
+// RunOne does one run as a sweep with these options would. inside is the time of the run itself, and away that of
+// repeating it. It returns nil if interrupted. It ignores Out and the sweep's limits.
 func (w *SweepOptions) RunOne(ctx context.Context, n int, r Recipe) (run *SweepRun, inside, away time.Duration, err error) {
 	entered := threadTime()
 	s, set, plain, err := w.Make(r)
@@ -106,7 +106,7 @@ func (w *SweepOptions) RunOne(ctx context.Context, n int, r Recipe) (run *SweepR
 		return run, run.Took, away, nil
 	case err != nil && plain:
 		return nil, run.Took, away, err
-	case err != nil: // a mutant of a scenario that cannot be built
+	case err != nil: // a mutated scenario that cannot be built
 		run.Outcome, run.Checker, run.Why = results.Invalid, "run", err.Error()
 		return run, run.Took, away, nil
 	}
@@ -155,12 +155,12 @@ func (w *SweepOptions) RunOne(ctx context.Context, n int, r Recipe) (run *SweepR
 	return run, run.Took, away, nil
 }
 
-// simulatorPanic is what a run ends with that no process of it owns.
+// simulatorPanic is a panic outside every simulated process.
 type simulatorPanic string
 
 func (p simulatorPanic) Error() string { return string(p) }
 
-// Do is scenarios.Run that takes a panic of the simulator itself for a failure.
+// Do is like scenarios.Run, but returns a panic of the simulator itself as an error.
 func Do(s scenarios.Scenario, set scenarios.Settings) (o *scenarios.Outcome, err error) {
 	defer func() {
 		if r := recover(); r != nil {

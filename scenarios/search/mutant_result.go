@@ -11,52 +11,52 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// Status is what became of a mutant.
+// Status is the outcome of testing a mutant.
 type Status string
 
 const (
-	Killed   Status = "killed"   // the predicted checker failed, and none that must be silent
+	Killed   Status = "killed"   // the predicted checker failed, and no checker that must be silent did
 	Survived Status = "survived" // nothing failed
-	Wrong    Status = "wrong"    // another failed than was predicted, or one that must be silent
+	Wrong    Status = "wrong"    // the predicted checker passed but another failed, or one failed that must be silent
 	Stale    Status = "stale"    // it no longer applies to the source
-	Undone   Status = "undone"   // it could not be run to its end
+	Undone   Status = "undone"   // its runs could not be completed
 )
 
-// Fate is one mutant's end.
+// Fate is the result of testing one mutant.
 type Fate struct {
 	Name      string          `json:"name"`
 	About     string          `json:"about"`
 	File      string          `json:"file"`
 	Scenario  string          `json:"scenario"`
-	CaughtBy  string          `json:"caught_by"`                    // as predicted
+	CaughtBy  string          `json:"caught_by"`                    // the predicted checker
 	Predicted string          `json:"predicted_property,omitempty"` // if the mutant's file names one
-	Property  string          `json:"property,omitempty"`           // whose violation killed it
+	Property  string          `json:"property,omitempty"`           // the property whose violation killed it
 	Status    Status          `json:"status"`
-	By        []string        `json:"by"`     // who failed
-	Silent    []string        `json:"silent"` // who must not
-	Seed      int             `json:"seed"`   // the last that was run
-	Why       string          `json:"why"`    // what the one that failed says, or why there is nothing to say
+	By        []string        `json:"by"`     // checkers that failed
+	Silent    []string        `json:"silent"` // checkers that must not fail
+	Seed      int             `json:"seed"`   // the last seed that was run
+	Why       string          `json:"why"`    // the failing checker's reason, or why the mutant could not be tested
 	Replay    string          `json:"replay"` // the command line, for a binary with the bug
-	CPU       results.Seconds `json:"cpu_s"`  // of its runs, those that did not show it too
-	Took      results.Seconds `json:"took_s"` // with the build
-	Cells     []string        `json:"cells"`  // its row of the matrix: killed, failed, silent, loud, or nothing
+	CPU       results.Seconds `json:"cpu_s"`  // of all its runs, including those that passed
+	Took      results.Seconds `json:"took_s"` // including the build
+	Cells     []string        `json:"cells"`  // its row of the matrix: killed, failed, silent, loud, or empty
 }
 
-// Report is the fate of a folder of mutants.
+// Report is the result of testing a folder of mutants.
 type Report struct {
 	Dir         string          `json:"dir"`
 	Checkers    []string        `json:"checkers"`      // the columns of the matrix
-	Detection   Detection       `json:"detection"`     // of those that were killed
-	Against     []string        `json:"against"`       // how they differ from the detections that were kept
-	Missing     []string        `json:"missing"`       // of which none was kept
-	Runs        int             `json:"baseline_runs"` // of the unmutated binary
-	Red         []string        `json:"baseline_red"`  // those of them that did not pass; then no mutant was run
+	Detection   Detection       `json:"detection"`     // statistics of the killed mutants
+	Against     []string        `json:"against"`       // differences from the recorded detections
+	Missing     []string        `json:"missing"`       // mutants without a recorded detection
+	Runs        int             `json:"baseline_runs"` // number of runs of the unmutated binary
+	Red         []string        `json:"baseline_red"`  // baseline runs that did not pass; if there are any, no mutant was run
 	Mutants     []Fate          `json:"mutants"`
 	Interrupted bool            `json:"interrupted"`
 	Took        results.Seconds `json:"took_s"`
 }
 
-// failures are who failed a run that must not fail, and why.
+// failures returns the checkers that failed a run, with their reasons.
 func failures(r *results.Record, output string) (by []string, reasons map[string]string) {
 	reasons = map[string]string{}
 	fail := func(who, why string) {
@@ -80,7 +80,7 @@ func failures(r *results.Record, output string) (by []string, reasons map[string
 	return by, reasons
 }
 
-// verdict judges one run of a mutant: who failed, and whether that was predicted.
+// verdict classifies one run of a mutant by which checkers failed and whether that was predicted.
 func verdict(m *Mutant, r *results.Record, output string) (s Status, by []string, why string) {
 	by, reasons := failures(r, output)
 	if r == nil && len(by) == 0 {
@@ -115,7 +115,7 @@ func catchingProperty(m *Mutant, r *results.Record) string {
 	return v.FirstViolation().Property
 }
 
-// Count is how many mutants ended so.
+// Count returns the number of mutants with a status.
 func (r *Report) Count(s Status) (n int) {
 	for i := range r.Mutants {
 		if r.Mutants[i].Status == s {
@@ -125,8 +125,8 @@ func (r *Report) Count(s Status) (n int) {
 	return n
 }
 
-// ExitCode is 0 where the baseline passed and every mutant was killed, 1 where not, 2 where it was interrupted or there
-// was no mutant to run.
+// ExitCode returns 0 if the baseline passed and every mutant was killed, 2 if testing was interrupted or there was no
+// mutant to run, and 1 otherwise.
 func (r *Report) ExitCode() int {
 	switch {
 	case len(r.Red) > 0 || len(r.Missing) > 0:
@@ -139,13 +139,13 @@ func (r *Report) ExitCode() int {
 	return 0
 }
 
-// JSON is the report as a file holds it.
+// JSON encodes the report.
 func (r *Report) JSON() ([]byte, error) {
 	b, err := json.MarshalIndent(r, "", "  ")
 	return append(b, '\n'), err
 }
 
-// Text is a table of at most 100 columns: a line a mutant, and the reason of each that was not killed.
+// Text returns a table of at most 100 columns, with a line for each mutant and the reason for each that was not killed.
 func (r *Report) Text() string {
 	var b strings.Builder
 	if r.Runs > 0 {
@@ -202,7 +202,7 @@ func clip(s string, n int) string {
 	return s
 }
 
-// wrap writes a text behind a margin. What compilers say is cut after a few lines.
+// wrap writes indented text. Compiler output is truncated after a few lines.
 func wrap(b *strings.Builder, margin, text string) {
 	for i, line := range results.Wrap(margin, margin, text, results.Columns) {
 		if i < 6 {

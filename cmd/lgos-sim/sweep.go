@@ -300,8 +300,8 @@ func (f *sweepFlags) printHistory(p *printer) error {
 			text += "; " + results.Span(results.Seconds(s.CPU)) + " of CPU"
 		}
 		p.row("sweep   ", text+"; build "+s.Build)
-		for _, sort := range s.Sorts {
-			p.row("  finding ", sort)
+		for _, example := range s.Examples {
+			p.row("  finding ", example)
 		}
 		if len(s.Unseen) > 0 {
 			p.row("  never ", strings.Join(s.Unseen, ", "))

@@ -25,7 +25,8 @@ type Past struct {
 	Runs     int
 	Tally    string // "970 pass, 30 invalid"
 	Finds    int
-	Sorts    []string
+	Sorts    []string // each kind of finding: its count and the key that groups it
+	Examples []string // for each of Sorts: its count and the message of its first run
 	Features int
 	CPU      time.Duration
 	Unseen   []string // coverage goals that were never reached

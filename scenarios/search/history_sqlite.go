@@ -272,7 +272,7 @@ func eachCount(db *sql.DB, query string, id int64, f func(name string, n int)) e
 // readFindings describes each group of findings by the message of its first run.
 func (p *Past) readFindings(db *sql.DB, id int64) error {
 	// With MIN, SQLite takes the other columns from the row that has the minimum.
-	rows, err := db.Query(`SELECT COUNT(*), MIN(number), outcome, checker, why FROM run WHERE sweep = ? AND sort <> ''
+	rows, err := db.Query(`SELECT sort, COUNT(*), MIN(number), outcome, checker, why FROM run WHERE sweep = ? AND sort <> ''
 		GROUP BY sort ORDER BY sort`, id)
 	if err != nil {
 		return err
@@ -280,12 +280,13 @@ func (p *Past) readFindings(db *sql.DB, id int64) error {
 	defer rows.Close()
 	for rows.Next() {
 		var n, first int
-		var outcome, checker, why string
-		if err := rows.Scan(&n, &first, &outcome, &checker, &why); err != nil {
+		var sort, outcome, checker, why string
+		if err := rows.Scan(&sort, &n, &first, &outcome, &checker, &why); err != nil {
 			return err
 		}
 		why, _, _ = strings.Cut(why, "\n") // a stack trace may follow
-		p.Sorts = append(p.Sorts, fmt.Sprintf("×%d %s %s", n, outcome, results.Attribute(checker, why)))
+		p.Sorts = append(p.Sorts, fmt.Sprintf("×%d %s", n, sort))
+		p.Examples = append(p.Examples, fmt.Sprintf("×%d %s %s", n, outcome, results.Attribute(checker, why)))
 		p.Finds += n
 	}
 	return rows.Err()

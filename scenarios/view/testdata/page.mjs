@@ -31,7 +31,7 @@ try {
   assert.match(await now(), new RegExp(`, host ${host}, step `));
   assert.equal(await page.locator('#host-h').textContent(), `Host ${host}`);
   assert.match(await page.locator('#outcome').textContent(), /^failed as expected$/);
-  assert.match(await page.locator('#timeline svg').getAttribute('aria-label'), /compute fails at /);
+  assert.match(await page.locator('#timeline svg').getAttribute('aria-label'), /compute\/correct-result fails at /);
   const start = await fragment();
   await page.evaluate(() => document.querySelectorAll('#hostbody details').forEach(d => { d.open = true; }));
   const shown = await page.locator('main').innerText();

@@ -35,7 +35,7 @@ stage_unit() {
 }
 
 # These two run the compiler or the command on the whole tree, which Go's test cache cannot see.
-stage_release() { go_test -count=1 ./internal/release/...; }
+stage_release() { go_test -count=1 ./internal/release/... && go_test -count=1 -run Release ./cmd/lgos-sim; }
 stage_docs() { go_test -count=1 ./internal/doctest; }
 
 stage_scenarios() {

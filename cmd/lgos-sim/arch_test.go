@@ -33,7 +33,7 @@ type row struct {
 var layers = []string{"crdt", "journal", "graph", "rights", "overlay", "gossip", "replica", "kernel", "compute", "agent", "ingest", "app"}
 
 // checkerLayers are the packages of checkers/internal that all checkers share. Each may import those before it.
-var checkerLayers = []string{"container", "decode", "truth", "property", "report", "model", "views", "apps"}
+var checkerLayers = []string{"container", "decode", "truth", "report", "model", "views", "apps"}
 
 // checkerRows are the rows for checkers/internal. A package there without a row of its own is a checker family.
 func checkerRows() (rows []row) {
@@ -75,7 +75,6 @@ func table() []row {
 		{"checkers", "a checker never uses the code that it judges", []string{"checkers", "=sim", "node/step", spec, "=gpu"}},
 		{"scenarios", "everything but the command", []string{"checkers", "gpu", "netsim", "node", spec, "results", "scenarios", "sim", "internal"}},
 		{"internal", "it supports the tools and the project's own tests", []string{"checkers", "gpu", "netsim", "node", spec, "results", "scenarios", "sim", "internal"}},
-		{"internal/text", "it formats text and knows nothing of the simulator", nil},
 		{"cmd/lgos-sim", "the command is thin", []string{"scenarios", "=sim", "results", "gpu", "internal"}},
 		{"node", "it wires its layers and knows no harness", []string{"node"}},
 	}

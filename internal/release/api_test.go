@@ -10,8 +10,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/release/api"
 )
 
-// movingConstants name the newest version of something, so their values are meant to change. They must still exist.
-var movingConstants = []string{"node/wire.Newest", "results.BaselineVersion", "results.SchemaVersion"}
+// movingConstants name the newest version of something or count a list that grows, so their values are meant to change. They must still exist.
+var movingConstants = []string{"node/step.NoteKinds", "node/wire.Newest", "results.BaselineVersion", "results.SchemaVersion"}
 
 // TestReleaseAPI checks that the exported Go API of each release is still there.
 func TestReleaseAPI(t *testing.T) {

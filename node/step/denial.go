@@ -18,6 +18,8 @@ const (
 	DenyLimit       DenialCode = "limit"         // the node is at one of its limits, such as that on subscriptions
 	DenyStorage     DenialCode = "storage"       // the disk did not store the operation
 	DenyNoQuorum    DenialCode = "no-quorum"     // too few other nodes agreed
+	DenyDeadline    DenialCode = "deadline"      // a task had no result by its deadline
+	DenyCancelled   DenialCode = "cancelled"     // the user cancelled the task
 	DenyInternal    DenialCode = "internal"      // the node built an invalid header or signature, which is a bug
 )
 

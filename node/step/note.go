@@ -55,6 +55,8 @@ const (
 	// NoteNeighbour: Peer became a neighbour in space Op over connection N or, if N is negated, stopped being one.
 	// Protocol 3 and later.
 	NoteNeighbour
+	// NoteTask: an event of a private task. Text: a Task… constant.
+	NoteTask
 
 	noteKinds
 )
@@ -63,7 +65,7 @@ const (
 const NoteKinds = int(noteKinds)
 
 var noteNames = [...]string{"none", "authored", "saved", "applied", "refused", "dropped", "blamed", "receipt", "durable", "buffered",
-	"forgotten", "recovered", "synced", "taken", "result", "settled", "consent", "version", "unknown", "lie", "evicted", "cache", "neighbour"}
+	"forgotten", "recovered", "synced", "taken", "result", "settled", "consent", "version", "unknown", "lie", "evicted", "cache", "neighbour", "task"}
 
 func (k NoteKind) String() string {
 	if int(k) < len(noteNames) {

@@ -18,6 +18,7 @@ type (
 const (
 	FieldText     = apps.FieldText
 	FieldInteger  = apps.FieldInteger
+	FieldNumber   = apps.FieldNumber
 	FieldBoolean  = apps.FieldBoolean
 	FieldElement  = apps.FieldElement
 	FieldBytes    = apps.FieldBytes

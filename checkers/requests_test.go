@@ -22,6 +22,7 @@ func TestRequestFieldTypes(t *testing.T) {
 		"consent.on": checkers.FieldBoolean, "submit_task.input": checkers.FieldBytes, "sign_in.seed": checkers.FieldBytes,
 		"place_space.beacons": checkers.FieldIntegers, "edit_text.patches": checkers.FieldList,
 		"view_cursors.cursors": checkers.FieldList, "graph_set.value": checkers.FieldAny,
+		"run_task.tolerance": checkers.FieldNumber, "set_terms.hours": checkers.FieldIntegers,
 	} {
 		if got[field] != want {
 			t.Errorf("%s has the type %q, want %q", field, got[field], want)

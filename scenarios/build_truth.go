@@ -5,9 +5,11 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
+	"github.com/lifegraph-os/lgos-sim/sim/runner"
 )
 
 // groundTruth collects what the checkers must know about the run.
@@ -16,8 +18,9 @@ func (b *builder) groundTruth(net *netsim.Network, seats []sim.Seat) *checkers.T
 	t.MinDurableWhy = b.scenario.DurableWhy
 	for i := range b.layout.hosts {
 		m := &b.layout.hosts[i]
-		v := m.group.Kernel // release n speaks protocols up to n and schemas up to min(n, 2), whatever the node claims
-		h := checkers.Host{Honest: seats[i].Liar == "", Liar: seats[i].Liar, Identity: m.identity, Seed: m.seed, Protocol: v, Schema: min(v, 2), Then: m.group.Then}
+		v := m.group.Kernel // release n speaks protocols and schemas up to n, whatever the node claims
+		h := checkers.Host{Honest: seats[i].Liar == "", Liar: seats[i].Liar, Identity: m.identity, Seed: m.seed, Protocol: v, Schema: v, Then: m.group.Then}
+		h.Device = m.group.Device
 		for _, k := range m.spaces {
 			if m.absent {
 				break
@@ -29,12 +32,22 @@ func (b *builder) groundTruth(net *netsim.Network, seats []sim.Seat) *checkers.T
 	for k := range b.layout.spaces {
 		t.Spaces = append(t.Spaces, checkers.Space{ID: b.layout.spaces[k].id, Genesis: b.layout.spaces[k].genesis})
 	}
+	t.Kernels = jobTable()
 	t.Stored = storedBytes(b.store)
 	b.addLimits(t, net)
 	b.addTopologyTruth(t)
 	b.addSignalingTruth(t)
 	b.layout.addPlacementTruth(t)
 	return t
+}
+
+// jobTable describes the jobs of private tasks: those of the runner, and those that a node computes from its replica.
+func jobTable() map[string]step.KernelInfo {
+	table := runner.Kernels()
+	for _, kind := range []string{step.KindQuery, step.KindIndex, step.KindView} {
+		table["graph."+kind] = step.KernelInfo{Kind: kind, Compare: step.CompareExact}
+	}
+	return table
 }
 
 // addExpectedTexts adds the text that each trace workload must produce.

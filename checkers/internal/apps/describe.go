@@ -34,6 +34,7 @@ type FieldType string
 const (
 	FieldText     FieldType = "text"
 	FieldInteger  FieldType = "integer"
+	FieldNumber   FieldType = "number"
 	FieldBoolean  FieldType = "true or false"
 	FieldElement  FieldType = "element"
 	FieldBytes    FieldType = "bytes"
@@ -80,6 +81,8 @@ func typeOf(validate Validator) FieldType {
 		return FieldText
 	case accepts(true):
 		return FieldBoolean
+	case accepts(0.5):
+		return FieldNumber
 	case accepts(0, 1, 2, 100):
 		return FieldInteger
 	case accepts([]any{[]any{0, 0, "a"}}, []any{map[string]any{}}, []string{"a"}):
@@ -90,7 +93,7 @@ func typeOf(validate Validator) FieldType {
 		return FieldBytes
 	case accepts(element):
 		return FieldElement
-	case accepts([]int{1}):
+	case accepts([]int{1}, []int{1, 2}):
 		return FieldIntegers
 	case accepts([]any{}):
 		return FieldList

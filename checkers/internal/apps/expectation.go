@@ -39,7 +39,7 @@ type Write struct {
 	Fields  map[string]cbor.RawMessage // of the request
 	Body    struct {                   // of the operation
 		Mutations [][]cbor.RawMessage     `cbor:"1,keyasint"`
-		Args      map[int]cbor.RawMessage `cbor:"2,keyasint"`
+		Args      map[any]cbor.RawMessage `cbor:"2,keyasint"`
 	}
 }
 
@@ -78,7 +78,7 @@ func Mutations(expected ...Mutation) Expectation {
 func Arguments(names ...string) Expectation {
 	return func(w *Write) (why, skip string) {
 		for n, name := range names {
-			if want, got := w.Fields[name], w.Body.Args[n]; want != nil && !bytes.Equal(want, got) {
+			if want, got := w.Fields[name], w.Body.Args[uint64(n)]; want != nil && !bytes.Equal(want, got) {
 				return fmt.Sprintf("its %s is %s, not %s", name, model.DiagnoseCBOR(got), model.DiagnoseCBOR(want)), ""
 			}
 		}

@@ -3,6 +3,7 @@ package apps
 import (
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 
 	"github.com/fxamacker/cbor/v2"
@@ -126,6 +127,15 @@ func IntRange(lo, hi int64) Validator {
 		}
 		return ""
 	}
+}
+
+// NonNegativeNumber accepts a finite number, whole or not, that is at least 0.
+func NonNegativeNumber(raw cbor.RawMessage) string {
+	var x float64
+	if cbor.Unmarshal(raw, &x) != nil || !(x >= 0 && x <= math.MaxFloat64) {
+		return "is not a finite number of at least 0"
+	}
+	return ""
 }
 
 // Boolean accepts true and false.

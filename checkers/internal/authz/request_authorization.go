@@ -284,7 +284,8 @@ func allowsRequest(
 	if change == nil && s.HasQuota(identity) && spent >= s.Allowance(rightsOps) {
 		return false
 	}
-	use := model.GrantUse{Wary: policiesForbid && change == nil, Computes: r.Kind == "consent" || r.Kind == "submit_task"}
+	computes := slices.Contains([]string{"consent", "submit_task", "set_terms", "run_task"}, r.Kind)
+	use := model.GrantUse{Wary: policiesForbid && change == nil, Computes: computes}
 	admission := s.Authorize(rightsOps, nil)
 	if admission.Moot(change) || s.DenialReason(o, change, admission.RoleFor(rightsOps, use)) != "" {
 		return false

@@ -39,6 +39,7 @@ type Checker struct {
 	lateWork  []lateWork
 	unchecked []taskStart // starts of tasks that were not known then
 	idle      idleTracker
+	shared    []bool // by host: private jobs or the user's terms may delay its public tasks
 
 	// Metrics.
 	taken       int // tasks started
@@ -81,6 +82,7 @@ func New(b *model.History) *Checker {
 		shown: map[model.RequestID]bool{}, deniedAt: map[model.RequestID]time.Duration{},
 		signed: map[taskDevice]bool{}, arrivedAt: map[decode.Key]time.Duration{},
 		triggers: make([]startTriggers, len(b.Truth.Hosts)+1), idle: newIdleTracker(),
+		shared: make([]bool, len(b.Truth.Hosts)+1),
 	}
 	c.props = report.Declare(&c.Builder, declareProperties)
 	return c
@@ -95,7 +97,7 @@ func (c *Checker) Wants() sim.Kinds { return c.History.WantedEvents() | sim.OnRu
 // Observe implements sim.Checker.
 func (c *Checker) Observe(e *sim.Event) {
 	c.Record(e)
-	if !c.Truth.Host(e.Host).Honest {
+	if !c.Truth.Host(e.Host).Honest || c.observeSharedSlots(e) {
 		return
 	}
 	c.recordProgress(e)

@@ -186,7 +186,7 @@ func (d *taskLiveness) checkWorkersResponded(t *model.Operation, asked []*model.
 		case !d.stable(h, offers[0].At) ||
 			slices.ContainsFunc(asked, func(o *model.Operation) bool { return !d.sets[h].Members.Has(o.Index) }):
 			excuse = skipUnstable
-		case d.jobFailed[h] || d.running[h] > 0 || !d.mayWrite(offers[0].Author) || !d.willing(h):
+		case d.jobFailed[h] || d.shared[h] || d.running[h] > 0 || !d.mayWrite(offers[0].Author) || !d.willing(h):
 			excuse = skipUnable
 		default:
 			p.Check()

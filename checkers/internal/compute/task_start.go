@@ -103,6 +103,10 @@ func (c *Checker) checkPromptStart(e *sim.Event, task decode.Key) {
 		c.props.promptStart.Skip("task of a Byzantine host")
 		return
 	}
+	if c.shared[e.Host] {
+		c.props.promptStart.Skip("private jobs or the user's terms")
+		return
+	}
 	c.props.promptStart.Check()
 	if p := c.triggers[e.Host]; !p.any && !slices.Contains(p.tasks, task) {
 		c.props.promptStart.Fail(report.On(e, e.Host).Ops(task),

@@ -60,6 +60,12 @@ func validateRequest(h *model.History, catalog *apps.Catalog, r *model.Request) 
 		return apps.BytesOf(32)(fields["seed"]), false
 	}
 	switch row, known := catalog.Lookup(r.Kind); {
+	case row.Spaceless && fields["space"] != nil:
+		return "", false
+	case row.Spaceless:
+		delete(fields, "do")
+		why = row.Schema.Check(fields)
+		return why, why == ""
 	case apps.BytesOf(32)(fields["space"]) != "":
 		return "it names no valid space", false
 	case !slices.Contains(h.Truth.Host(r.Host).Spaces, r.Space):

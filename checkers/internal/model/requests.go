@@ -165,7 +165,7 @@ func (b *History) replyError(r *Request, out *step.Reply) string {
 		return "for the second time"
 	case out.Status == step.Durable && !replied(step.Accepted):
 		return "which it had never accepted"
-	case out.Status == step.Denied && r.statuses != 0 && r.Kind != "submit_task":
+	case out.Status == step.Denied && r.statuses != 0 && r.Kind != "submit_task" && !r.Traits.MayEndDenied:
 		return "which it had already answered differently"
 	}
 	return ""

@@ -24,6 +24,9 @@ type RequestTraits struct {
 	ReadOnly bool // the host signs no operation for it
 	Remote   bool // other hosts take part in answering it
 
+	Spaceless    bool // it names no space
+	MayEndDenied bool // it follows a task, so a denial may come after other replies
+
 	// Subscribes, if not nil, reports whether a request with this body subscribes to a view, of which each reply
 	// replaces the one before.
 	Subscribes func(mode cbor.DecMode, body []byte) bool

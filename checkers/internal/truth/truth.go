@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -46,6 +47,9 @@ type Truth struct {
 	// Reference runs the reference implementation of a compute kernel. Nil means the References of package gpu.
 	Reference func(kernel string, input []byte) ([]byte, error)
 
+	// Kernels describes the jobs that private tasks may name. Nil means that the table is not known.
+	Kernels map[string]step.KernelInfo
+
 	// Stored yields the content of the table of decoded operations that honest hosts share: their bytes, and everything
 	// that was decoded from them. Nil means that there is no such table.
 	Stored iter.Seq[[]byte]
@@ -77,12 +81,13 @@ type Host struct {
 	Schema   uint8 // the highest schema that its release knows
 	Then     uint8 // the release that it runs from its second boot on; 0 if it does not change
 	Beacon   bool
+	Device   string // the profile of its compute device; empty if it has none
 }
 
 // SchemaIn returns the highest schema that a host knows in the given boot.
 func SchemaIn(h *Host, life uint32) uint8 {
 	if life > 1 && h.Then != 0 {
-		return min(h.Then, 2)
+		return h.Then
 	}
 	return h.Schema
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 
@@ -131,6 +132,12 @@ func (r resolver) convert(f checkers.FieldInfo, v any) (any, error) {
 		return quantity.Bool(text)
 	case f.Type == checkers.FieldInteger:
 		return r.integer(f.Name, text)
+	case f.Type == checkers.FieldNumber:
+		x, err := strconv.ParseFloat(text, 64)
+		if err != nil {
+			return nil, fmt.Errorf("%q is not a number", text)
+		}
+		return x, nil
 	case f.Type == checkers.FieldElement:
 		if b, err := parseHex(text); err == nil && len(b) == elementBytes {
 			return b, nil

@@ -18,6 +18,7 @@ func Catalog(extra ...apps.App) *apps.Catalog {
 		builtin.Storage(),
 		builtin.Remote(),
 		builtin.Compute(),
+		builtin.PrivateTasks(),
 
 		// Applications.
 		chat.App(),

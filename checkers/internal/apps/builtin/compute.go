@@ -45,7 +45,7 @@ func Compute() apps.App {
 // taskCanRun requires a task to have enough workers for its quorum, and a space that is not sealed.
 func taskCanRun(f *apps.Facts, r *model.Request, args *model.RequestArgs) (string, bool) {
 	if f.SpaceByID[r.Space].Sealed() {
-		return "a task cannot be encrypted, and the space is sealed", false
+		return sealedSpace, false
 	}
 	if args.Workers < args.Quorum {
 		return fmt.Sprintf("%d workers cannot reach a quorum of %d", args.Workers, args.Quorum), false

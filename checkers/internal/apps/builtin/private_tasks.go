@@ -1,0 +1,145 @@
+package builtin
+
+import (
+	"bytes"
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// PrivateTasks describes the tasks that travel over direct links, and the terms on which a user works on them.
+func PrivateTasks() apps.App {
+	local := model.RequestTraits{ReadOnly: true}
+	followed := model.RequestTraits{ReadOnly: true, MayEndDenied: true}
+	namesTask := apps.Schema{Required: apps.Fields{"task": apps.BytesOf(32)}, Strict: true}
+	anyText := apps.TextOf(0, math.MaxInt)
+	names := apps.ListOf(anyText)
+	return apps.App{
+		Name: "tasks",
+		Kinds: map[string]model.Kind{
+			model.TermsKind:    {Schema: 3},
+			model.EvidenceKind: {Schema: 3},
+		},
+		Requests: map[string]apps.Request{
+			"set_terms": {
+				Schema: apps.Schema{
+					Optional: apps.Fields{
+						"share": apps.IntRange(1, 100), "hours": hoursOfDay, "battery": apps.IntRange(0, 100),
+						"kinds": names, "validator": apps.Boolean,
+					},
+					Strict: true,
+				},
+				MinSchema:    3,
+				Precondition: termsCanBeSet,
+				Writes:       statesTerms,
+			},
+			"power_status": {
+				RequestTraits: model.RequestTraits{ReadOnly: true, Spaceless: true},
+				Schema:        apps.Schema{Required: apps.Fields{"battery": apps.IntRange(0, 100), "charging": apps.Boolean}, Strict: true},
+				MinSchema:     3,
+			},
+			"run_task": {
+				RequestTraits: followed,
+				Schema: apps.Schema{
+					Required: apps.Fields{"name": apps.TextOf(1, model.MaxKernelBytes)},
+					Optional: apps.Fields{
+						"input": apps.BytesUpTo(model.MaxTaskInput), "verify": anyText, "quorum": apps.IntRange(1, 16),
+						"audit": apps.IntRange(0, 1000), "referee": anyText, "steps": apps.IntRange(1, 4096),
+						"compare": anyText, "tolerance": apps.NonNegativeNumber, "priority": apps.IntRange(0, 9),
+						"deadline": apps.IntRange(1, 86_400_000), "lease": apps.IntRange(100, 600_000),
+						"retries": apps.IntRange(0, 64), "devices": names,
+					},
+					Strict: true,
+				},
+				MinSchema:    3,
+				Precondition: privateTaskCanRun,
+			},
+			"task_status": {RequestTraits: followed, Schema: namesTask, MinSchema: 3, Precondition: taskIsKnown},
+			"cancel_task": {RequestTraits: local, Schema: namesTask, MinSchema: 3, Precondition: taskIsKnown},
+		},
+	}
+}
+
+// hoursOfDay accepts two different seconds of a day.
+func hoursOfDay(raw cbor.RawMessage) string {
+	var hours []uint64
+	if raw[0]>>5 != 4 || cbor.Unmarshal(raw, &hours) != nil || len(hours) != 2 ||
+		slices.Max(hours) > model.SecondsPerDay || hours[0] == hours[1] {
+		return fmt.Sprintf("is not a list of two different seconds from 0 to %d", model.SecondsPerDay)
+	}
+	return ""
+}
+
+const sealedSpace = "a task cannot be encrypted, and the space is sealed"
+
+func termsCanBeSet(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (string, bool) {
+	if f.SpaceByID[r.Space].Sealed() {
+		return sealedSpace, false
+	}
+	terms, ok := f.RequestedTerms(r)
+	for _, kind := range terms.Kinds {
+		if !model.IsJobKind(kind) {
+			return fmt.Sprintf("%q is no kind of job", kind), false
+		}
+	}
+	return "", ok && (terms.Kinds == nil || len(terms.Kinds) > 0)
+}
+
+// statesTerms expects an operation to publish the limits of its request and the address of its host.
+func statesTerms(w *apps.Write) (why, skip string) {
+	want, ok := w.RequestedTerms(w.Request)
+	if !ok {
+		return "", apps.SkipUndecodable
+	}
+	got, ok := w.TermsOf(w.Op)
+	if !ok {
+		return "its terms are malformed", ""
+	}
+	want.Addr, want.Profile = uint32(w.Op.Host), got.Profile
+	if device := w.Truth.Host(w.Op.Host).Device; device != "" {
+		want.Profile = device
+	}
+	if a, b := decode.Encode(want), decode.Encode(got); !bytes.Equal(a, b) {
+		return fmt.Sprintf("its terms are %+v, not %+v", got, want), ""
+	}
+	return "", ""
+}
+
+// privateTaskCanRun requires a task's fields to fit each other and the job that it names.
+func privateTaskCanRun(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (string, bool) {
+	if f.SpaceByID[r.Space].Sealed() {
+		return sealedSpace, false
+	}
+	spec, ok := f.TaskSpecOf(r.Body)
+	if !ok || f.Truth.Kernels == nil {
+		return "", false
+	}
+	info, known := f.Truth.Kernels[spec.Name]
+	if !known {
+		return fmt.Sprintf("the release has no job %q", spec.Name), false
+	}
+	if why := spec.Conflict(info); why != "" {
+		return why, false
+	}
+	submitted := apps.StateOf[map[sim.HostID]int](f)
+	submitted[r.Host]++
+	switch {
+	case model.IsGraphKind(info.Kind): // its input must make sense to the replica
+	case r.DenialCode == step.DenyStorage && r.CommitRefused:
+	case r.DenialCode == step.DenyLimit && submitted[r.Host] > model.MaxOpenTasks:
+	default:
+		return "", true
+	}
+	return "", false
+}
+
+// taskIsKnown leaves a request about a task to the compute checker, which follows the task.
+func taskIsKnown(*apps.Facts, *model.Request, *model.RequestArgs) (string, bool) { return "", false }

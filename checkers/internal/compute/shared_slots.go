@@ -1,0 +1,27 @@
+package compute
+
+import (
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// observeSharedSlots records the hosts whose public tasks may have to wait: they share their job slots with private
+// jobs, or their user has set limits. It reports whether the event concerns a private job, which the checks of public
+// tasks ignore.
+func (c *Checker) observeSharedSlots(e *sim.Event) (private bool) {
+	switch e.Kind {
+	case sim.OnRun:
+		private = decode.IsTaskID(e.Effect.(*step.Run).ID)
+	case sim.OnJobDone:
+		private = decode.IsTaskID(e.Input.(*step.JobDone).ID)
+	case sim.OnRequest:
+		if r := c.RequestByID[model.RequestID{Host: e.Host, ID: e.Input.(*step.Request).ID}]; r != nil && r.Kind == "set_terms" {
+			t, _ := c.RequestedTerms(r)
+			c.shared[e.Host] = c.shared[e.Host] || t.Share < 100 || t.Hours != nil || t.Battery > 0 || t.Kinds != nil
+		}
+	}
+	c.shared[e.Host] = c.shared[e.Host] || private
+	return private
+}

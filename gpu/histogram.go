@@ -1,6 +1,7 @@
 package gpu
 
 import (
+	"cmp"
 	_ "embed"
 	"math/rand/v2"
 )
@@ -13,20 +14,21 @@ var histogramSource string
 
 // DecodeHistogram parses bins (u32, 1 to 4096), n (u32, 1 to 2^20) and n numbers.
 func DecodeHistogram(input []byte) (bins uint32, x []uint32, err error) {
-	h, rest, err := readHeader(Histogram, input, 2)
+	h, rest, err := histogramHeader(input)
 	if err != nil {
 		return 0, nil, err
 	}
-	if err := checkRange(Histogram, "bins", h[0], 1, maxBins); err != nil {
-		return 0, nil, err
-	}
-	if err := checkRange(Histogram, "n", h[1], 1, maxNumbers); err != nil {
-		return 0, nil, err
-	}
-	if err := checkLength(Histogram, rest, 4*uint64(h[1])); err != nil {
-		return 0, nil, err
-	}
 	return h[0], decodeWords(rest), nil
+}
+
+func histogramHeader(input []byte) (h []uint32, rest []byte, err error) {
+	if h, rest, err = readHeader(Histogram, input, 2); err != nil {
+		return nil, nil, err
+	}
+	return h, rest, cmp.Or(
+		checkRange(Histogram, "bins", h[0], 1, maxBins),
+		checkRange(Histogram, "n", h[1], 1, maxNumbers),
+		checkLength(Histogram, rest, 4*uint64(h[1])))
 }
 
 func histogram() Kernel {

@@ -1,6 +1,7 @@
 package gpu
 
 import (
+	"cmp"
 	_ "embed"
 	"math"
 	"math/rand/v2"
@@ -26,19 +27,11 @@ type MatMulInput struct {
 // DecodeMatMul parses m, k and n (u32 each, 1 to 1024), then A and B as f32. Each element must be zero or have a
 // magnitude from 2^-20 to 2^20.
 func DecodeMatMul(input []byte) (in MatMulInput, err error) {
-	h, rest, err := readHeader(MatMul, input, 3)
+	h, rest, err := matMulHeader(input)
 	if err != nil {
 		return in, err
 	}
-	for i, name := range []string{"m", "k", "n"} {
-		if err := checkRange(MatMul, name, h[i], 1, maxSide); err != nil {
-			return in, err
-		}
-	}
 	m, k, n := int(h[0]), int(h[1]), int(h[2])
-	if err := checkLength(MatMul, rest, 4*uint64(m*k+k*n)); err != nil {
-		return in, err
-	}
 	all := make([]float32, m*k+k*n)
 	for i, w := range decodeWords(rest) {
 		v := math.Float32frombits(w)
@@ -48,6 +41,17 @@ func DecodeMatMul(input []byte) (in MatMulInput, err error) {
 		all[i] = v
 	}
 	return MatMulInput{m, k, n, all[:m*k], all[m*k:]}, nil
+}
+
+func matMulHeader(input []byte) (h []uint32, rest []byte, err error) {
+	if h, rest, err = readHeader(MatMul, input, 3); err != nil {
+		return nil, nil, err
+	}
+	return h, rest, cmp.Or(
+		checkRange(MatMul, "m", h[0], 1, maxSide),
+		checkRange(MatMul, "k", h[1], 1, maxSide),
+		checkRange(MatMul, "n", h[2], 1, maxSide),
+		checkLength(MatMul, rest, 4*uint64(h[1])*(uint64(h[0])+uint64(h[2]))))
 }
 
 // EncodeMatMul encodes an input, calling draw for each element of A and then of B. Values below 2^-20 in magnitude

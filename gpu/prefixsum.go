@@ -1,6 +1,7 @@
 package gpu
 
 import (
+	"cmp"
 	_ "embed"
 	"math/rand/v2"
 )
@@ -17,17 +18,18 @@ var prefixSumSource string
 
 // DecodePrefixSum parses n (u32, 1 to 2^20) and n numbers.
 func DecodePrefixSum(input []byte) ([]uint32, error) {
-	h, rest, err := readHeader(PrefixSum, input, 1)
+	_, rest, err := prefixSumHeader(input)
 	if err != nil {
 		return nil, err
 	}
-	if err := checkRange(PrefixSum, "n", h[0], 1, maxNumbers); err != nil {
-		return nil, err
-	}
-	if err := checkLength(PrefixSum, rest, 4*uint64(h[0])); err != nil {
-		return nil, err
-	}
 	return decodeWords(rest), nil
+}
+
+func prefixSumHeader(input []byte) (h []uint32, rest []byte, err error) {
+	if h, rest, err = readHeader(PrefixSum, input, 1); err != nil {
+		return nil, nil, err
+	}
+	return h, rest, cmp.Or(checkRange(PrefixSum, "n", h[0], 1, maxNumbers), checkLength(PrefixSum, rest, 4*uint64(h[0])))
 }
 
 func prefixSum() Kernel {

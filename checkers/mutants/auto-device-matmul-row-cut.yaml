@@ -1,10 +1,10 @@
 # ARITHMETIC_BASE, drawn by chance: see auto/drawn.yaml.
-file: gpu/device/cpu.go
+file: gpu/device/cpu_matmul.go
 find: |-
-  a0, a1 := in.A[i*in.K:(i+1)*in.K], in.A[i*in.K:(i+1)*in.K]
+  strip := p.a[i*p.k : (i+height)*p.k]
 replace: |-
-  a0, a1 := in.A[i*in.K:(i+1)*in.K], in.A[i*in.K:(i+1)/in.K]
-about: "The second row ends before it begins."
+  strip := p.a[i*p.k : (i+height)/p.k]
+about: A strip of rows ends too early.
 scenario: lending
 caught_by: panic
 silent: [policy, compute]

@@ -1,9 +1,9 @@
 # ARITHMETIC_BASE, drawn by chance: see auto/drawn.yaml.
-file: gpu/device/cpu.go
+file: gpu/device/cpu_matmul.go
 find: |-
-  binary.LittleEndian.PutUint32(out[4*(i*in.N+4*p+j):], math.Float32bits(s0[j]))
+  corner, panel := out[i*p.n+j:]
 replace: |-
-  binary.LittleEndian.PutUint32(out[4*(i/in.N+4*p+j):], math.Float32bits(s0[j]))
+  corner, panel := out[i/p.n+j:]
 about: "Rows of a product are written to the wrong place."
 scenario: lending
 caught_by: compute

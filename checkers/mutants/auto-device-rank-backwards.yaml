@@ -1,5 +1,5 @@
 # INCREMENT_DECREMENT, drawn by chance: see auto/drawn.yaml.
-file: gpu/device/cpu.go
+file: gpu/device/cpu_pagerank.go
 find: |-
   free[to]++
 replace: |-

@@ -1,9 +1,9 @@
 about: Numbers are counted modulo one bin less.
-file: gpu/device/cpu.go
+file: gpu/device/cpu_histogram.go
 find: |-
-  count[v%bins]++
+  countRemainders(x[low:high], bins) })
 replace: |-
-  count[v%(bins-1)]++
+  append(countRemainders(x[low:high], max(bins-1, 1)), 0, 0) })
 scenario: lending
 caught_by: compute
 silent: [policy, convergence, delivery, durability]

@@ -1,5 +1,5 @@
 about: Messages are given the least likely label.
-file: gpu/device/cpu.go
+file: gpu/device/cpu_classify.go
 find: |-
   if s > scores[label] {
 replace: |-

@@ -1,9 +1,10 @@
-about: A tile multiplies one of its sums with the wrong column.
-file: gpu/device/cpu.go
+about: The last column of a product is multiplied with the wrong column.
+file: gpu/device/cpu_matmul.go
 find: |-
-  q3 += float32(y * b[3])
+  copy(to, from[:width])
 replace: |-
-  q3 += float32(y * b[2])
+  copy(to, from[:width])
+  				to[width-1] = from[0]
 scenario: lending
 caught_by: compute
 silent: [policy, convergence, delivery, durability]

@@ -1,9 +1,9 @@
 about: A prefix sum leaves out its own element.
-file: gpu/device/cpu.go
+file: gpu/device/cpu_prefixsum.go
 find: |-
-  binary.LittleEndian.PutUint32(to[4*i:], sum)
+  c.ops.Scan(out[low:high], x[low:high], start[p])
 replace: |-
-  binary.LittleEndian.PutUint32(to[4*i:], sum-v)
+  c.ops.Scan(out[low+1:high], x[low:high-1], start[p])
 scenario: lending
 caught_by: compute
 silent: [policy, convergence, delivery, durability]

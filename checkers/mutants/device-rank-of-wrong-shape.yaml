@@ -1,5 +1,5 @@
 about: A page with one link gives half of its rank.
-file: gpu/device/cpu.go
+file: gpu/device/cpu_pagerank.go
 find: |-
   given[i] = d / links[i]
 replace: |-

@@ -385,27 +385,27 @@
   edit: "if err := cbor.Unmarshal(in.Body, &f); err == nil {"
   fate: tests
   why: "TestSubscriptionsAreBounded"
-- at: gpu/device/cpu.go:74:28 ARITHMETIC_BASE
-  edit: "out := make([]byte, 4*in.M/in.N)"
+- at: gpu/device/cpu_matmul.go:74:28 ARITHMETIC_BASE
+  edit: "out := make([]T, p.m/p.n)"
   fate: planted
   mutant: auto-device-matmul-too-short
-- at: gpu/device/cpu.go:78:56 ARITHMETIC_BASE
-  edit: "a0, a1 := in.A[i*in.K:(i+1)*in.K], in.A[i*in.K:(i+1)/in.K]"
+- at: gpu/device/cpu_matmul.go:78:56 ARITHMETIC_BASE
+  edit: "strip := p.a[i*p.k : (i+height)/p.k]"
   fate: planted
   mutant: auto-device-matmul-row-cut
-- at: gpu/device/cpu.go:85:44 ARITHMETIC_BASE
-  edit: "binary.LittleEndian.PutUint32(out[4*(i/in.N+4*p+j):], math.Float32bits(s0[j]))"
+- at: gpu/device/cpu_matmul.go:85:44 ARITHMETIC_BASE
+  edit: "corner, panel := out[i/p.n+j:]"
   fate: planted
   mutant: auto-device-matmul-rows-astray
-- at: gpu/device/cpu.go:85:51 ARITHMETIC_BASE
-  edit: "binary.LittleEndian.PutUint32(out[4*(i*in.N+4/p+j):], math.Float32bits(s0[j]))"
+- at: gpu/device/cpu_matmul.go:85:51 ARITHMETIC_BASE
+  edit: "corner, panel := out[i*p.n/j:]"
   fate: planted
   mutant: auto-device-matmul-by-panel
-- at: gpu/device/cpu.go:194:11 INCREMENT_DECREMENT
+- at: gpu/device/cpu_pagerank.go:194:11 INCREMENT_DECREMENT
   edit: "free[to]--"
   fate: planted
   mutant: auto-device-rank-backwards
-- at: gpu/device/cpu.go:240:9 CONDITIONALS_NEGATION
+- at: gpu/device/cpu_classify.go:240:9 CONDITIONALS_NEGATION
   edit: "if err == nil {"
   fate: planted
   mutant: auto-device-labels-of-nothing

@@ -1,0 +1,75 @@
+//go:build !purego
+
+package vector
+
+import "golang.org/x/sys/cpu"
+
+// lanes is the number of 32-bit elements in a register.
+const lanes = 8
+
+// native returns the AVX2 implementation, if the processor has it. The assembly checks no bounds and takes only whole
+// registers, so these wrappers check the slices and leave the remainders to the portable code.
+func native() *Ops {
+	if !cpu.X86.HasAVX2 {
+		return nil
+	}
+	return &Ops{
+		Name: "AVX2",
+		TileF32: func(c []float32, stride int, a, panel []float32) {
+			tileF32AVX2(&c[0], stride, &a[0], &panel[0], checkTile(c, stride, a, panel))
+		},
+		TilePairs: func(c []uint32, stride int, a, panel []uint32) {
+			tilePairsAVX2(&c[0], stride, &a[0], &panel[0], checkTile(c, stride, a, panel))
+		},
+		Bounds: func(x []uint32, mask uint32) (least, greatest uint32) {
+			whole := len(x) &^ (lanes - 1)
+			below, greatest := boundsAVX2(x[:whole], mask)
+			least, rest := bounds(x[whole:], mask)
+			return min(below, least-1) + 1, max(greatest, rest)
+		},
+		Sum: func(x []uint32) uint32 {
+			whole := len(x) &^ (lanes - 1)
+			return sumAVX2(x[:whole]) + sum(x[whole:])
+		},
+		Scan: func(to, x []uint32, start uint32) {
+			to = to[:len(x)]
+			whole := len(x) &^ (lanes - 1)
+			scan(to[whole:], x[whole:], scanAVX2(to[:whole], x[:whole], start))
+		},
+		AddScores: func(scores []int32, counts []byte, weights []int8) {
+			n := len(counts) &^ 31
+			for i := range scores {
+				scores[i] += dotBytesAVX2(&counts[0], &weights[i*len(counts):][:n][0], n)
+			}
+		},
+	}
+}
+
+// checkTile returns a tile's depth k. It panics unless k is positive and every row is within its slice.
+func checkTile[T any](c []T, stride int, a, panel []T) int {
+	k := len(panel) / TileColumns
+	_, _ = c[(TileRows-1)*stride:][TileColumns-1], a[TileRows*k-1]
+	return k
+}
+
+//go:noescape
+func tileF32AVX2(c *float32, stride int, a, panel *float32, k int)
+
+//go:noescape
+func tilePairsAVX2(c *uint32, stride int, a, panel *uint32, k int)
+
+// boundsAVX2 returns the least of x[i]&mask - 1 and the greatest of x[i]&mask.
+//
+//go:noescape
+func boundsAVX2(x []uint32, mask uint32) (below, greatest uint32)
+
+//go:noescape
+func sumAVX2(x []uint32) uint32
+
+// scanAVX2 returns the last sum, or start if x is empty.
+//
+//go:noescape
+func scanAVX2(to, x []uint32, start uint32) uint32
+
+//go:noescape
+func dotBytesAVX2(counts *byte, weights *int8, n int) int32

@@ -1,0 +1,5 @@
+//go:build !amd64 || purego
+
+package vector
+
+func native() *Ops { return nil }

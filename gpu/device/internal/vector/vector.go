@@ -1,0 +1,39 @@
+// Package vector holds the inner loops of the CPU device, once in portable Go and once in AVX2 assembly. Both give the
+// same bits: the assembly never fuses a multiplication with an addition, and each lane holds a sum of its own, so no
+// floating-point sum is reordered. Every function panics if a slice is too short.
+package vector
+
+// The shape of a matrix tile. Its 96 sums take 12 of the 16 AVX2 registers, and the operands take the other four.
+const (
+	TileRows    = 6
+	TileColumns = 16
+)
+
+// Ops is one implementation of the inner loops.
+type Ops struct {
+	Name string // the instruction set; empty for portable Go
+
+	// TileF32 multiplies a, which is TileRows×k, by panel, which is k×TileColumns, and writes row i of the product at
+	// c[i*stride]. Each sum runs from 0 upwards and is rounded after every operation. k is at least 1.
+	TileF32 func(c []float32, stride int, a, panel []float32)
+	// TilePairs is like TileF32, but each element of a and panel is a pair of int16, and the product of two elements is
+	// the dot product of the pairs, modulo 2^32.
+	TilePairs func(c []uint32, stride int, a, panel []uint32)
+	// Bounds returns the least non-zero and the greatest of the values x[i]&mask. Both are 0 if none is non-zero.
+	Bounds func(x []uint32, mask uint32) (least, greatest uint32)
+	// Sum returns the sum of x, modulo 2^32.
+	Sum func(x []uint32) uint32
+	// Scan sets to[i] to start + x[0] + … + x[i], modulo 2^32.
+	Scan func(to, x []uint32, start uint32)
+	// AddScores adds the dot product of counts and row i of weights to scores[i]. The length of counts is a positive
+	// multiple of 32, and no count is above 127.
+	AddScores func(scores []int32, counts []byte, weights []int8)
+}
+
+// Best returns the fastest implementation that this processor supports.
+func Best() *Ops {
+	if ops := native(); ops != nil {
+		return ops
+	}
+	return Portable()
+}

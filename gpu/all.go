@@ -2,7 +2,10 @@ package gpu
 
 // All lists the kernels. To add one, write a Go file and a WGSL file, and list it here.
 func All() []Kernel {
-	return []Kernel{matMul(), prefixSum(), histogram(), pageRank(), classify()}
+	return []Kernel{
+		matMul(), prefixSum(), histogram(), pageRank(), classify(),
+		cosineTopK(), matMulInt8(), bfs(), components(), pageRankStep(),
+	}
 }
 
 // Names returns the names of all kernels.
@@ -21,4 +24,10 @@ const (
 	Histogram = "histogram.u32"
 	PageRank  = "pagerank.u32"
 	Classify  = "chat.classify"
+
+	CosineTopK   = "cosine.topk"
+	MatMulInt8   = "matmul.i8"
+	BFS          = "bfs.u32"
+	Components   = "components.u32"
+	PageRankStep = "pagerank.step"
 )

@@ -142,3 +142,16 @@ func encodeWords(lists ...[]uint32) []byte {
 
 // workgroups returns the number of workgroups of the given size needed to cover n items.
 func workgroups(n, size uint32) uint32 { return (n + size - 1) / size }
+
+// padRows widens the rows of a row-major matrix from width to stride bytes, and extends it to the given number of rows,
+// with zeros. It returns matrix itself if nothing is to be added.
+func padRows(matrix []byte, width, stride, rows int) []byte {
+	if width == stride && len(matrix) == stride*rows {
+		return matrix
+	}
+	padded := make([]byte, stride*rows)
+	for i := range len(matrix) / width {
+		copy(padded[i*stride:], matrix[i*width:(i+1)*width])
+	}
+	return padded
+}

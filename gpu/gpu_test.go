@@ -38,6 +38,14 @@ func TestReferences(t *testing.T) {
 		{"histogram by remainder", Histogram, u32(3, 5, 0, 3, 1, 5, 4), u32(2, 2, 1), 8},
 		{"pagerank of one node without links", PageRank, u32(1, 0, 3), u32(RankOne), 3},
 		{"pagerank of two, one link", PageRank, u32(2, 1, 1, 0, 1), u32((RankOne-Damp(RankOne)+damped)/2, (RankOne-Damp(RankOne)+damped)/2+damped), 3},
+		{"pagerank step counts and wraps", PageRankStep, u32(2, 1, 1<<32-1, RankOne, 0, 0, 1), u32(2, 1, 0, 80530637, 80530637+912680550, 0, 1), 3},
+		{"int8 matmul is signed", MatMulInt8, join(u32(1, 2, 2), []byte{0x80, 3, 0x80, 127, 0xff, 2}), u32(16384-3, 1<<32-16256+6), 4},
+		{"cosine: best first, ties by index, zero vector", CosineTopK, join(u32(5, 2, 5), floats(2, 0, -1, 0, 3, 4, 0, 0, 7, 0, 6, 8)),
+			join(u32(3), floats(1), u32(1), floats(0.6), u32(4), floats(0.6), u32(2), floats(0), u32(0), floats(-1)), 22},
+		{"cosine adds lanes 0 and 2 before lane 1", CosineTopK, join(u32(1, 3, 1), floats(1024, 1.0/1024, 1024, 1024, 1.0/1024, -1024)),
+			join(u32(0), floats(1.0/(1<<41))), 9},
+		{"bfs follows directions, up to its depth", BFS, u32(5, 5, 1, 2, 1, 2, 3, 0, 2, 2, 3, 4, 1, 1), u32(Unreached, 0, 1, 2, Unreached), 10},
+		{"components ignore directions", Components, u32(6, 4, 4, 4, 5, 2, 3, 1, 0, 2), u32(0, 1, 2, 1, 1, 0), 10},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
@@ -99,6 +107,19 @@ func TestBadInputs(t *testing.T) {
 		{Histogram, u32(4097, 1, 1), "bins is 4097"},
 		{PageRank, u32(2, 1, 1, 0, 2), "end 1 of the edges is node 2; there are 2 nodes"},
 		{PageRank, u32(2, 0, 65), "rounds is 65"},
+		{PageRankStep, u32(2, 0, 0, 1<<31, 1<<31), "the ranks add up to 4294967296"},
+		{PageRankStep, u32(2, 1, 0, 1, 1, 0), "12 bytes follow the header; it announces 16"},
+		{PageRankStep, u32(1, 1, 0, 1, 0, 1), "end 1 of the edges is node 1"},
+		{MatMulInt8, u32(1, 1, 1025), "n is 1025"},
+		{MatMulInt8, u32(1, 1, 1, 0), "4 bytes follow the header; it announces 2"},
+		{CosineTopK, u32(2, 1, 3), "k is 3; it must be 1 to 2"},
+		{CosineTopK, u32(1, 3073, 1), "dim is 3073"},
+		{CosineTopK, u32(1<<32-1, 1, 1), "n is 4294967295"},
+		{CosineTopK, join(u32(1, 1, 1), floats(1, -1025)), "element 1 is -1025; it must be zero or of magnitude 2^-20 to 2^10"},
+		{BFS, u32(2, 0, 2, 1), "source is 2; it must be 0 to 1"},
+		{BFS, u32(2, 0, 0, 1025), "depth is 1025"},
+		{Components, u32(1<<17+1, 0), "nodes is 131073"},
+		{Components, u32(1, 1<<19+1), "edges is 524289"},
 		{Classify, u32(257), "count is 257"},
 		{Classify, u32(1, 9), "message 0 is said to have 9 bytes"},
 		{Classify, u32(2, 0), "the input ends before message 1"},
@@ -153,6 +174,55 @@ func TestRanksAddUpToAtMostOne(t *testing.T) {
 			t.Fatalf("ranks add up to %d", sum)
 		}
 	})
+}
+
+// Steps from even ranks give the ranks of pagerank.u32, and the state stays valid and new long after they converge.
+func TestPageRankStepIterates(t *testing.T) {
+	g := randomGraph(rand.New(rand.NewPCG(1, 1)), 60, 4)
+	state, seen := RankState{g, 0, evenRanks(g.Nodes)}.encode(), map[string]bool{}
+	for step := uint32(1); step <= 500; step++ {
+		next, _, err := pageRankStep().Reference(state)
+		if err != nil || len(next) != len(state) || seen[string(next)] {
+			t.Fatalf("step %d: %d bytes from %d, seen before: %v, error: %v", step, len(next), len(state), seen[string(next)], err)
+		}
+		state, seen[string(next)] = next, true
+		if step <= maxRounds {
+			want, _, _ := pageRank().Reference(encodeWords([]uint32{g.Nodes, g.edges(), step}, g.From, g.To))
+			if !bytes.Equal(state[12:12+4*g.Nodes], want) {
+				t.Fatalf("step %d differs from %s", step, PageRank)
+			}
+		}
+	}
+}
+
+// At the greatest dimension, scores are within half the tolerance of the cosine in float64.
+func TestCosineIsWithinItsTolerance(t *testing.T) {
+	r := rand.New(rand.NewPCG(2, 2))
+	vectors := make([][]float32, 20)
+	for i := range vectors {
+		for range maxDim {
+			vectors[i] = append(vectors[i], float32(r.NormFloat64()+float64(i%5)-1))
+		}
+		vectors[i][i] = 1e-33
+	}
+	input, err := EncodeCosineTopK(len(vectors), vectors[4], vectors)
+	if err != nil {
+		t.Fatal(err)
+	}
+	out, _, _ := cosineTopK().Reference(input)
+	for entry := range slices.Chunk(decodeWords(out), 2) {
+		var qv, qq, vv float64
+		for i, x := range vectors[entry[0]] {
+			q, v := float64(vectors[4][i]), float64(x)
+			qv, qq, vv = qv+q*v, qq+q*q, vv+v*v
+		}
+		if got, want := float64(math.Float32frombits(entry[1])), qv/math.Sqrt(qq*vv); math.Abs(got-want) > CosineTolerance/2 {
+			t.Errorf("vector %d: score %v, want %v", entry[0], got, want)
+		}
+	}
+	if _, err := EncodeCosineTopK(1, []float32{1, 2}, [][]float32{{1}, {1, 2, 3}}); err == nil {
+		t.Error("vectors of different lengths were encoded")
+	}
 }
 
 func TestDampIsExact(t *testing.T) {

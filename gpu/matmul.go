@@ -11,8 +11,8 @@ import (
 // which a GPU may flush to zero. The result is then identical on any device that rounds each addition and
 // multiplication separately.
 const (
-	maxSide      = 1024
-	maxMagnitude = 1 << 20
+	maxSide     = 1024
+	maxExponent = 20
 )
 
 //go:embed matmul.wgsl
@@ -32,26 +32,34 @@ func DecodeMatMul(input []byte) (in MatMulInput, err error) {
 		return in, err
 	}
 	m, k, n := int(h[0]), int(h[1]), int(h[2])
-	all := make([]float32, m*k+k*n)
-	for i, w := range decodeWords(rest) {
-		v := math.Float32frombits(w)
-		if a := max(v, -v); v != 0 && !(a >= 1.0/maxMagnitude && a <= maxMagnitude) {
-			return in, inputErrorf(MatMul, "element %d is %g; it must be zero or of magnitude 2^-20 to 2^20", i, v)
-		}
-		all[i] = v
+	all, err := readFloats(MatMul, rest, maxExponent)
+	if err != nil {
+		return in, err
 	}
 	return MatMulInput{m, k, n, all[:m*k], all[m*k:]}, nil
 }
 
 func matMulHeader(input []byte) (h []uint32, rest []byte, err error) {
-	if h, rest, err = readHeader(MatMul, input, 3); err != nil {
+	return productHeader(MatMul, input, 4)
+}
+
+// productHeader checks the header and the length of a matrix product whose elements have the given number of bytes.
+func productHeader(kernel string, input []byte, element uint64) (h []uint32, rest []byte, err error) {
+	if h, rest, err = readHeader(kernel, input, 3); err != nil {
 		return nil, nil, err
 	}
 	return h, rest, cmp.Or(
-		checkRange(MatMul, "m", h[0], 1, maxSide),
-		checkRange(MatMul, "k", h[1], 1, maxSide),
-		checkRange(MatMul, "n", h[2], 1, maxSide),
-		checkLength(MatMul, rest, 4*uint64(h[1])*(uint64(h[0])+uint64(h[2]))))
+		checkRange(kernel, "m", h[0], 1, maxSide),
+		checkRange(kernel, "k", h[1], 1, maxSide),
+		checkRange(kernel, "n", h[2], 1, maxSide),
+		checkLength(kernel, rest, element*uint64(h[1])*(uint64(h[0])+uint64(h[2]))))
+}
+
+// randomShape returns the sides of a product whose factors have about size elements together.
+func randomShape(r *rand.Rand, size int) (m, k, n uint32) {
+	side := min(max(int(math.Sqrt(float64(max(size, 0))/2)), 1), maxSide)
+	dim := func() uint32 { return uint32(1 + r.IntN(min(side+side/2, maxSide))) }
+	return dim(), dim(), dim()
 }
 
 // EncodeMatMul encodes an input, calling draw for each element of A and then of B. Values below 2^-20 in magnitude
@@ -59,11 +67,7 @@ func matMulHeader(input []byte) (h []uint32, rest []byte, err error) {
 func EncodeMatMul(m, k, n uint32, draw func() float32) []byte {
 	all := make([]uint32, m*k+k*n)
 	for i := range all {
-		v := draw()
-		if max(v, -v) < 1.0/maxMagnitude {
-			v = 0
-		}
-		all[i] = math.Float32bits(v)
+		all[i] = flushedBits(draw())
 	}
 	return encodeWords([]uint32{m, k, n}, all)
 }
@@ -113,9 +117,8 @@ func matMul() Kernel {
 			}, nil
 		},
 		Random: func(r *rand.Rand, size int) []byte {
-			side := min(max(int(math.Sqrt(float64(size)/2)), 1), maxSide)
-			dim := func() uint32 { return uint32(1 + r.IntN(min(side+side/2, maxSide))) }
-			return EncodeMatMul(dim(), dim(), dim(), func() float32 { return float32(r.Float64()*4 - 2) })
+			m, k, n := randomShape(r, size)
+			return EncodeMatMul(m, k, n, func() float32 { return float32(r.Float64()*4 - 2) })
 		},
 		Compare: Exact(),
 	}

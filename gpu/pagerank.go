@@ -3,12 +3,11 @@ package gpu
 import (
 	_ "embed"
 	"math/rand/v2"
+	"slices"
 )
 
-// Limits of pagerank.u32, and its fixed-point scale. The ranks add up to at most RankOne = 2^30, so no sum overflows.
+// The limit of pagerank.u32 on rounds, and its fixed-point scale. The ranks add up to at most RankOne = 2^30, so no sum overflows.
 const (
-	maxNodes  = 1 << 17
-	maxEdges  = 1 << 19
 	maxRounds = 64
 	RankOne   = 1 << 30
 )
@@ -25,37 +24,48 @@ type Graph struct {
 // DecodeGraph parses nodes (u32, 1 to 2^17), edges (u32, 0 to 2^19), rounds (u32, 1 to 64), then from[edges] and
 // to[edges]. A repeated edge counts each time.
 func DecodeGraph(input []byte) (g Graph, err error) {
-	h, rest, err := readHeader(PageRank, input, 3)
+	h, rest, err := readGraphHeader(PageRank, input, 3)
 	if err != nil {
-		return g, err
-	}
-	if err := checkRange(PageRank, "nodes", h[0], 1, maxNodes); err != nil {
-		return g, err
-	}
-	if err := checkRange(PageRank, "edges", h[1], 0, maxEdges); err != nil {
 		return g, err
 	}
 	if err := checkRange(PageRank, "rounds", h[2], 1, maxRounds); err != nil {
 		return g, err
 	}
-	if err := checkLength(PageRank, rest, 8*uint64(h[1])); err != nil {
+	list, err := readEdges(PageRank, rest, h[0], h[1])
+	if err != nil {
 		return g, err
 	}
-	all := decodeWords(rest)
-	for i, v := range all {
-		if v >= h[0] {
-			return g, inputErrorf(PageRank, "end %d of the edges is node %d; there are %d nodes", i, v, h[0])
-		}
-	}
-	return Graph{h[0], h[2], all[:h[1]], all[h[1]:]}, nil
+	return Graph{list.Nodes, h[2], list.From, list.To}, nil
 }
 
-func (g Graph) work() uint64 {
-	return uint64(g.Rounds) * (uint64(g.Nodes) + uint64(len(g.From)))
-}
+func (g Graph) edgeList() EdgeList { return EdgeList{g.Nodes, g.From, g.To} }
+
+func (g Graph) work() uint64 { return uint64(g.Rounds) * g.edgeList().size() }
 
 // Damp applies the damping factor: it returns 17/20 of rank, rounded down, without overflow.
 func Damp(rank uint32) uint32 { return rank/20*17 + rank%20*17/20 }
+
+// evenRanks returns the ranks before the first round.
+func evenRanks(nodes uint32) []uint32 { return slices.Repeat([]uint32{RankOne / nodes}, int(nodes)) }
+
+// nextRanks defines one round of PageRank.
+func nextRanks(g EdgeList, rank []uint32) []uint32 {
+	outDegree := g.outDegrees()
+	var dangling uint32
+	for i, r := range rank {
+		if outDegree[i] == 0 {
+			dangling += Damp(r)
+		}
+	}
+	next := make([]uint32, g.Nodes)
+	for i := range next {
+		next[i] = (RankOne - Damp(RankOne) + dangling) / g.Nodes
+	}
+	for e, from := range g.From {
+		next[g.To[e]] += Damp(rank[from]) / outDegree[from]
+	}
+	return next
+}
 
 func pageRank() Kernel {
 	return Kernel{
@@ -72,41 +82,16 @@ func pageRank() Kernel {
 			if err != nil {
 				return nil, 0, err
 			}
-			outDegree := make([]uint32, g.Nodes)
-			for _, v := range g.From {
-				outDegree[v]++
-			}
-			rank := make([]uint32, g.Nodes)
-			for i := range rank {
-				rank[i] = RankOne / g.Nodes
-			}
+			rank := evenRanks(g.Nodes)
 			for range g.Rounds {
-				var dangling uint32
-				for i, r := range rank {
-					if outDegree[i] == 0 {
-						dangling += Damp(r)
-					}
-				}
-				next := make([]uint32, g.Nodes)
-				for i := range next {
-					next[i] = (RankOne - Damp(RankOne) + dangling) / g.Nodes
-				}
-				for e, from := range g.From {
-					next[g.To[e]] += Damp(rank[from]) / outDegree[from]
-				}
-				rank = next
+				rank = nextRanks(g.edgeList(), rank)
 			}
 			return encodeWords(rank), g.work(), nil
 		},
 		Lower: lowerPageRank,
 		Random: func(r *rand.Rand, size int) []byte {
-			edges := min(max(size/2, 0), maxEdges)
-			nodes := min(max(edges/(1+r.IntN(8)), 1), maxNodes)
-			ends := make([]uint32, 2*edges)
-			for i := range ends {
-				ends[i] = uint32(r.IntN(1 + r.IntN(nodes))) // low-numbered nodes get more edges, for a realistic skew
-			}
-			return encodeWords([]uint32{uint32(nodes), uint32(edges), uint32(1 + r.IntN(20))}, ends)
+			g := randomGraph(r, size/2, 8)
+			return encodeWords([]uint32{g.Nodes, g.edges(), uint32(1 + r.IntN(20))}, g.From, g.To)
 		},
 		Compare: Exact(),
 	}

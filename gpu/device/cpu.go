@@ -41,6 +41,16 @@ func (c cpu) Do(kernel string, input []byte) ([]byte, error) {
 		return c.pageRank(input)
 	case gpu.Classify:
 		return c.classify(input)
+	case gpu.CosineTopK:
+		return c.cosineTopK(input)
+	case gpu.MatMulInt8:
+		return c.matMulInt8(input)
+	case gpu.BFS:
+		return c.bfs(input)
+	case gpu.Components:
+		return c.components(input)
+	case gpu.PageRankStep:
+		return c.pageRankStep(input)
 	}
 	return nil, unknownKernel(kernel)
 }

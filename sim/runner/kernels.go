@@ -13,6 +13,12 @@ func Kernels() map[string]step.KernelInfo {
 		if k.Model != nil {
 			info.Kind = step.KindInference
 		}
+		switch k.Name {
+		case gpu.PageRankStep:
+			info.Iterable = true
+		case gpu.CosineTopK: // a Runner's devices are bit-exact, but a user's GPU may fuse multiply-adds
+			info.Compare, info.Tolerance = step.CompareTopK, gpu.CosineTolerance
+		}
 		table[k.Name] = info
 	}
 	return table

@@ -1,0 +1,49 @@
+// C = A·B in integers. A word holds four neighbours in a row, and each invocation computes a 4×4 tile of C.
+struct Shape { m: u32, k: u32, n: u32 }
+
+@group(0) @binding(0) var<storage, read> shape: Shape;
+@group(0) @binding(1) var<storage, read> a: array<i32>;
+@group(0) @binding(2) var<storage, read> b: array<i32>;
+@group(0) @binding(3) var<storage, read_write> c: array<i32>;
+
+fn widen(word: i32) -> vec4<i32> { return (vec4<i32>(word) << vec4<u32>(24u, 16u, 8u, 0u)) >> vec4<u32>(24u); }
+
+fn times(word: i32, b0: vec4<i32>, b1: vec4<i32>, b2: vec4<i32>, b3: vec4<i32>) -> vec4<i32> {
+    let x = widen(word);
+    return x.x * b0 + x.y * b1 + x.z * b2 + x.w * b3;
+}
+
+fn put(row: u32, col: u32, v: vec4<i32>) {
+    if (row >= shape.m) { return; }
+    for (var j = 0u; j < 4u && col + j < shape.n; j++) {
+        c[row * shape.n + col + j] = v[j];
+    }
+}
+
+@compute @workgroup_size(8, 8)
+fn main(@builtin(global_invocation_id) id: vec3<u32>) {
+    let col = id.x * 4u;
+    let row = id.y * 4u;
+    if (row >= shape.m || col >= shape.n) { return; }
+    let depth = (shape.k + 3u) / 4u;
+    let width = (shape.n + 3u) / 4u;
+    var s0 = vec4<i32>();
+    var s1 = vec4<i32>();
+    var s2 = vec4<i32>();
+    var s3 = vec4<i32>();
+    for (var k = 0u; k < depth; k++) {
+        let at = 4u * k * width + id.x;
+        let b0 = widen(b[at]);
+        let b1 = widen(b[at + width]);
+        let b2 = widen(b[at + 2u * width]);
+        let b3 = widen(b[at + 3u * width]);
+        s0 += times(a[row * depth + k], b0, b1, b2, b3);
+        s1 += times(a[(row + 1u) * depth + k], b0, b1, b2, b3);
+        s2 += times(a[(row + 2u) * depth + k], b0, b1, b2, b3);
+        s3 += times(a[(row + 3u) * depth + k], b0, b1, b2, b3);
+    }
+    put(row, col, s0);
+    put(row + 1u, col, s1);
+    put(row + 2u, col, s2);
+    put(row + 3u, col, s3);
+}

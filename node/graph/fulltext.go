@@ -13,6 +13,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
+	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
 // textIndex is an inverted index from words to the live elements that have them in a string value. Changed elements are
@@ -141,6 +142,7 @@ func (g *Graph) termFrequency(e uint32, c *condition) (sum int) {
 				continue
 			}
 			for w := range p.words() {
+				g.spend(1)
 				if i, asked := slices.BinarySearch(c.words, w); asked {
 					times[i]++
 				}
@@ -156,15 +158,19 @@ func (g *Graph) termFrequency(e uint32, c *condition) (sum int) {
 	return sum
 }
 
-// words iterates over the words of a property's string values.
-func (p *property) words() iter.Seq[string] {
+// WordsOf iterates over the words in the string values of a live element's property, or of all its properties if prop
+// is empty. These are the words that a condition with @ finds.
+func (g *Graph) WordsOf(id op.Element, prop string) iter.Seq[string] {
 	return func(yield func(string) bool) {
-		for _, raw := range p.values() {
-			var text string
-			if raw[0]>>5 != crdt.MajorText || cbor.Unmarshal(raw, &text) != nil {
+		e, ok := g.find(&id)
+		if !ok || !g.live(e) {
+			return
+		}
+		for _, p := range g.props(e) {
+			if prop != "" && g.names[p.name] != prop {
 				continue
 			}
-			for w := range wordsOf(text) {
+			for w := range p.words() {
 				if !yield(w) {
 					return
 				}
@@ -173,9 +179,26 @@ func (p *property) words() iter.Seq[string] {
 	}
 }
 
-// wordsOf iterates over the words of a text as queries compare them. A word is a UAX #29 segment with a letter or a
+// words iterates over the words of a property's string values.
+func (p *property) words() iter.Seq[string] {
+	return func(yield func(string) bool) {
+		for _, raw := range p.values() {
+			var text string
+			if raw[0]>>5 != crdt.MajorText || cbor.Unmarshal(raw, &text) != nil {
+				continue
+			}
+			for w := range Words(text) {
+				if !yield(w) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// Words iterates over the words of a text as queries compare them. A word is a UAX #29 segment with a letter or a
 // digit. Case and composition are normalized (Unicode D146, compatibility caseless match).
-func wordsOf(text string) iter.Seq[string] {
+func Words(text string) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		for part := words.FromString(foldCase(text)); part.Next(); {
 			w := part.Value()

@@ -28,7 +28,7 @@ func TestWordsOf(t *testing.T) {
 		"ᏣᎳᎩ ꮳꮃꭹ":                       "ꮳꮃꭹ ꮳꮃꭹ",
 		string([]byte{0xff, 'a', 0xfe}): "a",
 	} {
-		if got := strings.Join(slices.Collect(wordsOf(text)), " "); got != want {
+		if got := strings.Join(slices.Collect(Words(text)), " "); got != want {
 			t.Errorf("%q: words %q, want %q", text, got, want)
 		}
 	}

@@ -42,6 +42,7 @@ type Graph struct {
 	watches      []*Watch
 	fullText     *textIndex    // nil without a full-text index
 	valueIndexes []*valueIndex // most recently used first
+	workLeft     int64         // of the current query; see AskWithin
 
 	loaded map[crdt.Value]bool // during Load: values that already include the snapshot's operations
 }

@@ -69,7 +69,32 @@ type Result struct {
 }
 
 // Ask evaluates a query.
-func (g *Graph) Ask(q *Query) (r Result) {
+func (g *Graph) Ask(q *Query) Result {
+	r, _, _ := g.AskWithin(q, math.MaxInt64)
+	return r
+}
+
+// AskWithin is like Ask for a query from an untrusted source. It counts its work in elements, relations, values and
+// words examined, and gives up soon after that exceeds the limit; ok is then false. The count depends on which indexes
+// the graph has.
+func (g *Graph) AskWithin(q *Query, limit int64) (r Result, work int64, ok bool) {
+	g.workLeft = limit
+	if r = g.evaluate(q); g.workLeft < 0 {
+		r = Result{}
+	}
+	return r, limit - g.workLeft, g.workLeft >= 0
+}
+
+// spend counts work of the current query, and reports whether that may go on.
+func (g *Graph) spend(work int) bool {
+	g.workLeft -= int64(work)
+	return g.workLeft >= 0
+}
+
+// valueBytesPerWork is how many bytes of a value count as much work as one element.
+const valueBytesPerWork = 64
+
+func (g *Graph) evaluate(q *Query) (r Result) {
 	if g.fullText != nil {
 		g.fullText.refresh(g)
 	}
@@ -191,6 +216,9 @@ func (g *Graph) follow(from []uint32, s *hop) (found []uint32) {
 // neighbours returns the other ends of the element's relations that match a step.
 func (g *Graph) neighbours(e uint32, s *hop) (ends []uint32) {
 	l := g.links(e)
+	if !g.spend(1 + len(l.in) + len(l.out)) {
+		return nil
+	}
 	wanted := func(r uint32) bool { return s.relation == "" || g.typeOf(r) == s.relation }
 	if s.out {
 		for _, r := range l.out {
@@ -212,6 +240,7 @@ func (g *Graph) neighbours(e uint32, s *hop) (ends []uint32) {
 }
 
 func (g *Graph) matches(e uint32, p *selector) bool {
+	g.spend(1)
 	if _, m := g.origin(e); !bytes.HasPrefix(m.Element[:], p.id) || p.kind != "" && m.Type != p.kind {
 		return false
 	}
@@ -226,7 +255,7 @@ func (g *Graph) matches(e uint32, p *selector) bool {
 		default:
 			ok = slices.ContainsFunc(g.valuesOf(e, c.prop), c.holds)
 		}
-		if !ok {
+		if !g.spend(1) || !ok {
 			return false
 		}
 	}
@@ -240,6 +269,9 @@ func (g *Graph) valuesOf(e uint32, prop string) (all []cbor.RawMessage) {
 		if prop == "" || g.names[p.name] == prop {
 			all = append(all, p.values()...)
 		}
+	}
+	for _, v := range all {
+		g.spend(1 + len(v)/valueBytesPerWork)
 	}
 	return all
 }

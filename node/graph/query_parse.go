@@ -182,7 +182,7 @@ func (p *parser) condition() condition {
 		p.fail("a text after ~")
 	}
 	if c.operator == "@" {
-		c.words = slices.Compact(slices.Sorted(wordsOf(text)))
+		c.words = slices.Compact(slices.Sorted(Words(text)))
 		if len(c.words) == 0 {
 			p.fail("a text with words after @")
 		}

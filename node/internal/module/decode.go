@@ -12,6 +12,18 @@ import (
 // with the request's name.
 func (r Request) Decode(fields any) error { return r.Wrap(cbor.Unmarshal(r.Body, fields)) }
 
+// DecodeStrict is like Decode, but fails on unknown and repeated keys, and matches keys in their case.
+func (r Request) DecodeStrict(fields any) error {
+	mode, err := cbor.DecOptions{
+		DupMapKey: cbor.DupMapKeyEnforcedAPF, ExtraReturnErrors: cbor.ExtraDecErrorUnknownField,
+		FieldNameMatching: cbor.FieldNameMatchingCaseSensitive, TagsMd: cbor.TagsForbidden,
+	}.DecMode()
+	if err != nil {
+		panic(err)
+	}
+	return r.Wrap(mode.Unmarshal(r.Body, fields))
+}
+
 // Wrap prefixes an error with the request's name. It returns nil for nil.
 func (r Request) Wrap(err error) error {
 	if err == nil {

@@ -10,6 +10,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
@@ -27,12 +28,19 @@ type Request struct {
 // *step.Denial, or else as invalid. Replies enter the run's digest, and so does the text of such an error.
 type Handlers[T any] map[string]func(T, Request) error
 
+// Views maps the names of read-only requests to functions that compute their replies from a given state, which need not
+// be the node's current one. A reply must depend on nothing but the request's body, the graph and the authors of the
+// graph's operations in the request's log: other nodes compute it as a task, and are convicted if it differs. Whether a
+// view fails must depend on the body alone.
+type Views map[string]func(Request, *graph.Graph) (any, error)
+
 // Module is a set of requests and their handlers. Build one with Stateless or Stateful.
 type Module struct {
 	Name        string
 	MinProtocol uint8  // a node whose newest protocol is older does not know the requests
 	Spaceless   bool   // the requests name no space
 	Rules       []Rule // an application's domain rules, which every replica enforces
+	Views       Views  // those of its requests that a task of the kind "view" may ask for
 
 	newInstance func(Host) any
 	handlers    Handlers[any]
@@ -64,6 +72,12 @@ func Stateful[T any](name string, newInstance func(Host) T, handlers Handlers[T]
 // WithRules returns the module with domain rules.
 func (m Module) WithRules(rules ...Rule) Module {
 	m.Rules = rules
+	return m
+}
+
+// WithViews returns the module with views that workers can compute.
+func (m Module) WithViews(views Views) Module {
+	m.Views = views
 	return m
 }
 

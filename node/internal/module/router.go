@@ -11,6 +11,7 @@ type Router struct {
 	modules []Module
 	routes  map[string]*Route
 	rules   *RuleSet
+	views   Views
 }
 
 // Route is the handler of one request name.
@@ -24,13 +25,13 @@ type Route struct {
 type Instances []any
 
 // NewRouter returns the router of some modules. It fails if two of them handle the same request, or on invalid
-// rules.
+// rules or views.
 func NewRouter(modules ...Module) (*Router, error) {
 	rules, err := newRuleSet(modules)
 	if err != nil {
 		return nil, err
 	}
-	r := &Router{modules: slices.Clone(modules), routes: map[string]*Route{}, rules: rules}
+	r := &Router{modules: slices.Clone(modules), routes: map[string]*Route{}, rules: rules, views: Views{}}
 	for i := range r.modules {
 		m := &r.modules[i]
 		for _, name := range slices.Sorted(maps.Keys(m.handlers)) {
@@ -38,6 +39,12 @@ func NewRouter(modules ...Module) (*Router, error) {
 				return nil, fmt.Errorf("modules %s and %s both handle the request %q", other.Module.Name, m.Name, name)
 			}
 			r.routes[name] = &Route{Module: m, index: i, handle: m.handlers[name]}
+		}
+		for _, name := range slices.Sorted(maps.Keys(m.Views)) {
+			if m.handlers[name] == nil {
+				return nil, fmt.Errorf("module %s has a view %q, but does not handle that request", m.Name, name)
+			}
+			r.views[name] = m.Views[name]
 		}
 	}
 	return r, nil
@@ -48,6 +55,9 @@ func (r *Router) Rules() *RuleSet { return r.rules }
 
 // Names returns the names of all requests, sorted.
 func (r *Router) Names() []string { return slices.Sorted(maps.Keys(r.routes)) }
+
+// Views returns the views of all modules that workers can compute.
+func (r *Router) Views() Views { return r.views }
 
 // Route returns the route of a request on a node whose newest protocol is the given one, or nil if there is none.
 func (r *Router) Route(name string, protocol uint8) *Route {

@@ -3,7 +3,12 @@
 package chatapi
 
 import (
+	"math"
+
+	"github.com/fxamacker/cbor/v2"
+
 	"github.com/lifegraph-os/lgos-sim/node/app/chat"
+	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/graphapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
@@ -30,7 +35,10 @@ func Module() module.Module {
 		"remove_reaction": (*app).write,
 		"view_chat":       (*app).view,
 		"list_channels":   (*app).listChannels,
-	}).WithRules(rules()...)
+	}).WithRules(rules()...).WithViews(module.Views{
+		"view_chat":     renderChannel,
+		"list_channels": renderChannelList,
+	})
 }
 
 func (a *app) write(r module.Request) error {
@@ -51,6 +59,30 @@ func (a *app) view(r module.Request) error {
 
 func (a *app) listChannels(r module.Request) error {
 	return graphapi.ListType(chat.Channel).Serve(a.host, r)
+}
+
+// renderChannel returns the reply to view_chat for any state. It takes no subscription.
+func renderChannel(r module.Request, g *graph.Graph) (any, error) {
+	var f struct {
+		Channel []byte `cbor:"channel"`
+		Last    uint32 `cbor:"last"`
+	}
+	if err := r.DecodeStrict(&f); err != nil {
+		return nil, err
+	}
+	channel, err := module.Element("channel", f.Channel)
+	if err != nil {
+		return nil, r.Wrap(err)
+	}
+	return cbor.RawMessage(chat.Render(g, authors{r.Log}, channel, int(min(f.Last, math.MaxInt32)))), nil
+}
+
+// renderChannelList returns the reply to list_channels for any state.
+func renderChannelList(r module.Request, g *graph.Graph) (any, error) {
+	if err := r.DecodeStrict(&struct{}{}); err != nil {
+		return nil, err
+	}
+	return graphapi.ListType(chat.Channel).Eval(r, g)
 }
 
 // scene returns a space as the signed-in user sees it.

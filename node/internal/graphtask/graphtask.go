@@ -1,0 +1,167 @@
+// Package graphtask computes the tasks that a worker answers from its own replica of a space (TASK-1): a graph query,
+// a full-text index and an application's view.
+//
+// The requester pins a version into the input. The output is a function of that input alone, because a worker whose
+// result differs is convicted. It is computed on the state of exactly the version's causal past: rights, equivocations
+// and domain rules are judged within that past, whatever the worker has seen since and whoever is signed in there.
+package graphtask
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// Names of the jobs.
+const (
+	Query = "graph.query"
+	Index = "graph.index"
+	View  = "graph.view"
+)
+
+// Limits of a job.
+const (
+	maxHeads  = 4096
+	maxOps    = 1 << 17 // in the causal past of a version
+	maxArgs   = 1 << 10 // bytes of a query, of a view's arguments, or of a name
+	maxOutput = 8 << 20
+	maxWork   = 1 << 22 // elements, relations, values and words examined by a query or for an index
+)
+
+// Virtual CPU costs, estimated with BenchmarkReplay and BenchmarkJobs.
+const (
+	costReplay   = 2 * time.Microsecond // admitting one verified operation again, with its rights and rules
+	costMutation = time.Microsecond     // applying one of its mutations
+	costWork     = 250 * time.Nanosecond
+	costViewKB   = 30 * time.Microsecond // of a rendered view
+)
+
+// ErrNotYet reports that the replica lacks some of a version's operations.
+var ErrNotYet = errors.New("the replica does not have the version yet")
+
+// Config is what a Worker needs from its node.
+type Config struct {
+	Store  *op.Store
+	Router *module.Router // for the applications' domain rules and views
+	Schema uint64         // of the node's release
+	Salt   [32]byte       // secret; it keys hash tables and does not affect outputs
+
+	Current func(*journal.Log) *graph.Graph // the state of all operations of a log
+	Charge  func(time.Duration)             // adds to the virtual CPU time of the current step
+}
+
+// Worker prepares and computes the jobs for one node. It keeps the last past version that it built.
+type Worker struct {
+	cfg     Config
+	encoder cbor.EncMode
+	limits  limits
+	last    *pastState
+}
+
+// limits holds the limits that tests lower.
+type limits struct {
+	heads, ops, output int
+	work               int64
+}
+
+// New returns a worker.
+func New(cfg Config) *Worker {
+	encoder, err := cbor.CoreDetEncOptions().EncMode()
+	if err != nil {
+		panic(err)
+	}
+	return &Worker{cfg: cfg, encoder: encoder, limits: limits{maxHeads, maxOps, maxOutput, maxWork}}
+}
+
+// Kernels describes the jobs.
+func (*Worker) Kernels() map[string]step.KernelInfo {
+	return map[string]step.KernelInfo{
+		Query: {Kind: step.KindQuery, Compare: step.CompareExact},
+		Index: {Kind: step.KindIndex, Compare: step.CompareExact},
+		View:  {Kind: step.KindView, Compare: step.CompareExact},
+	}
+}
+
+// Prepare validates a client's input on the requester, and returns the input for workers. Unless the client named a
+// version, it pins the log's current heads.
+func (w *Worker) Prepare(log *journal.Log, name string, input []byte) ([]byte, error) {
+	j, err := w.decodeJob(log, name, input)
+	if err != nil {
+		return nil, err
+	}
+	version := slices.Clone(log.Heads())
+	switch {
+	case j.Schema != 0:
+		return nil, fmt.Errorf("%s: leave out schema, which the node sets", name)
+	case j.Version != nil:
+		version = j.heads
+	}
+	if err := w.checkVersion(log, name, version); errors.Is(err, ErrNotYet) {
+		return nil, step.DenyNotFound.Errorf("%s: this node does not have all operations of the version", name)
+	} else if err != nil {
+		return nil, err
+	}
+	j.Schema, j.Version = w.cfg.Schema, make([][]byte, len(version))
+	for i := range version {
+		j.Version[i] = version[i][:]
+	}
+	return w.encoder.Marshal(&j.input)
+}
+
+// Do computes a job from the result of Prepare, or from whatever a Byzantine requester sends instead. The output is a
+// CBOR map: the version, and the result under "elements" or "total" for a query, "index" or "view". If that would exceed
+// the size limit, the map has "too_large" instead, with the size in bytes, so that the requester can verify this too.
+func (w *Worker) Do(log *journal.Log, name string, input []byte) ([]byte, error) {
+	j, err := w.decodeJob(log, name, input)
+	switch {
+	case err != nil:
+		return nil, err
+	case j.Version == nil || j.Schema == 0:
+		return nil, fmt.Errorf("%s: the input lacks its version or schema", name)
+	case j.Schema > w.cfg.Schema:
+		return nil, step.DenyUnsupported.Errorf("%s: this release does not know schema %d", name, j.Schema)
+	}
+	if err := w.checkVersion(log, name, j.heads); err != nil {
+		return nil, err
+	}
+	result, err := j.compute(w.stateAt(log, j.heads, j.Schema))
+	if err != nil {
+		return nil, err
+	}
+	result["version"] = j.Version
+	output, err := w.encoder.Marshal(result)
+	if w.cfg.Charge(op.HashCost(len(output))); len(output) > w.limits.output {
+		return w.encoder.Marshal(map[string]any{"version": j.Version, "too_large": len(output)})
+	}
+	return output, err
+}
+
+// checkVersion returns an error unless a version is within the limits and the log has all of it.
+func (w *Worker) checkVersion(log *journal.Log, name string, version []op.ID) error {
+	if len(version) > w.limits.heads {
+		return step.DenyLimit.Errorf("%s: the version has %d heads; the limit is %d", name, len(version), w.limits.heads)
+	}
+	if w.cfg.Charge(op.CostLookup * time.Duration(len(version))); !log.Holds(version) {
+		return ErrNotYet
+	}
+	if log.Count() <= w.limits.ops {
+		return nil
+	}
+	ops := 0
+	for range log.Past(version) {
+		ops++
+	}
+	if w.cfg.Charge(op.CostLookup * time.Duration(log.Count())); ops > w.limits.ops {
+		return step.DenyLimit.Errorf("%s: the version has %d operations; the limit is %d", name, ops, w.limits.ops)
+	}
+	return nil
+}

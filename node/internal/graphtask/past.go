@@ -1,0 +1,109 @@
+package graphtask
+
+import (
+	"crypto/ed25519"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/enforce"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/rights"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// pastState is a second replica of a space, in memory, that has only the causal past of one version. It has its own
+// journal, rights and verdicts, since a later revocation, fork or operation changes those of the node's replica. The
+// operations themselves are shared.
+type pastState struct {
+	source   *journal.Log // the node's replica
+	schema   uint64
+	journal  *journal.Journal
+	log      *journal.Log
+	rights   *rights.Rights
+	enforcer *enforce.Enforcer
+	graph    *graph.Graph
+	discard  step.Effects // of that journal, which has no disk and no peers
+}
+
+// stateAt returns the state of a version that the log has. It is valid until the next call or the log's next change.
+func (w *Worker) stateAt(log *journal.Log, version []op.ID, schema uint64) *graph.Graph {
+	if schema == w.cfg.Schema && slices.Equal(version, log.Heads()) {
+		return w.cfg.Current(log)
+	}
+	p := w.last
+	if p != nil && p.source == log && p.schema == schema && slices.Equal(version, p.log.Heads()) {
+		return p.graph
+	}
+	if p == nil || p.source != log || p.schema != schema || !p.precedes(version) {
+		p = w.newPastState(log, schema)
+		w.last = p
+	}
+	w.cfg.Charge(op.CostLookup * time.Duration(log.Count()))
+	for e := range log.Past(version) {
+		if !p.log.Has(e.Op) {
+			w.cfg.Charge(costReplay + costMutation*time.Duration(len(e.Op.Mutations)))
+			p.admit(e.Op)
+		}
+	}
+	return p.graph
+}
+
+// newPastState returns the state of a space's genesis.
+func (w *Worker) newPastState(source *journal.Log, schema uint64) *pastState {
+	p := &pastState{source: source, schema: schema, rights: rights.New()}
+	p.journal = journal.New(journal.Config{Store: w.cfg.Store}, p.rights, noSigner{})
+	var err error
+	if p.log, err = p.journal.Found(source.Op(0).Bytes); err != nil {
+		panic(err) // the node's own journal accepted this genesis
+	}
+	known := func(o *op.Operation) bool { return o.Knows(schema) }
+	p.graph = graph.Over(p.log, known)
+	p.enforcer = enforce.New(w.cfg.Router.Rules(), enforce.Space{Log: p.log, Plain: p.log, Rights: p.rights, Known: known})
+	p.apply(p.journal.Boot(&step.Boot{Entropy: w.cfg.Salt}, &p.discard)[0])
+	return p
+}
+
+// precedes reports whether all its operations are in the causal past of a version, so that it can be extended to that.
+func (p *pastState) precedes(version []op.ID) bool {
+	return !slices.ContainsFunc(p.log.Heads(), func(id op.ID) bool {
+		e, _ := p.log.Get(id)
+		return !p.source.In(e.Op, version)
+	})
+}
+
+// admit adds an operation of the node's replica, whose parents it has.
+func (p *pastState) admit(o *op.Operation) {
+	admitted := p.journal.ReceiveOpened(p.log, 0, o, &p.discard)
+	if len(admitted) != 1 {
+		panic("graphtask: an admitted operation is refused within its own causal past")
+	}
+	p.apply(admitted[0])
+}
+
+// apply passes an entry to the rights, the domain rules and the graph.
+func (p *pastState) apply(e *journal.Entry) {
+	p.discard.Reset()
+	byRights := p.rights.Admitted(p.log, e)
+	byRules := p.enforcer.Admitted(e)
+	for _, i := range slices.Concat(byRights, byRules) {
+		if x := p.log.Entry(i); p.isVoid(x) {
+			p.graph.SetVoid(x.Op)
+		} else {
+			p.graph.Revive(x.Op, *p.log.Author(x))
+		}
+	}
+	p.graph.Apply(e.Op, *p.log.Author(e), p.isVoid(e))
+}
+
+func (p *pastState) isVoid(e *journal.Entry) bool {
+	return p.rights.IsVoid(p.log, e.Index) || p.enforcer.Forbidden(e.Index)
+}
+
+// noSigner is the journal.Signer of a journal that signs nothing.
+type noSigner struct{}
+
+func (noSigner) Device() ed25519.PrivateKey { return make(ed25519.PrivateKey, ed25519.PrivateKeySize) }
+func (noSigner) Identity() op.Key           { return op.Key{} }
+func (noSigner) Certificate() [64]byte      { return [64]byte{} }

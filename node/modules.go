@@ -8,6 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/rightsapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/sessionapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/storageapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/graphtask"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 )
 
@@ -20,6 +21,7 @@ func modules() []module.Module {
 		storageapi.Module(),
 		remoteapi.Module(),
 		computeapi.Module(),
+		graphtask.Module(),
 
 		// Applications.
 		chatapi.Module(),

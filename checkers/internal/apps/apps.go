@@ -7,8 +7,11 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/fxamacker/cbor/v2"
+
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
 )
 
 // App describes one application, or one group of the node's built-in requests.
@@ -32,6 +35,9 @@ type Request struct {
 	Writes       Expectation  // what its operation must say; nil if the node must sign none
 	Check        Check        // for built-in requests; an application has an Oracle
 	Reads        ReadShape    // if Check is CheckPropertyRead
+
+	// Render, for a request that a graph.view task may name, returns its reply in a state, given its valid fields.
+	Render func(g *views.Graph, mode cbor.DecMode, fields []byte) any
 }
 
 // Check selects one of the convergence checker's own checks for a request.

@@ -133,13 +133,7 @@ func (el *Element) relevance(s *traversalStep) (n int) {
 
 // wordCount counts the occurrences of a condition's words in the texts of a property. It is 0 unless all occur.
 func (el *Element) wordCount(c condition) (n int) {
-	var text []string
-	for _, raw := range el.values(c.prop) {
-		var s string
-		if raw[0]>>5 == 3 && cbor.Unmarshal(raw, &s) == nil {
-			text = append(text, Words(s)...)
-		}
-	}
+	text := el.words(c.prop)
 	asked := map[string]bool{}
 	for _, w := range Words(c.value.(string)) {
 		if !slices.Contains(text, w) {
@@ -153,6 +147,17 @@ func (el *Element) wordCount(c condition) (n int) {
 		}
 	}
 	return n
+}
+
+// words returns the words in the texts of a property, or of all properties if prop is "".
+func (el *Element) words(prop string) (all []string) {
+	for _, raw := range el.values(prop) {
+		var s string
+		if raw[0]>>5 == 3 && cbor.Unmarshal(raw, &s) == nil {
+			all = append(all, Words(s)...)
+		}
+	}
+	return all
 }
 
 // Words returns the case-folded words of a text: its UAX #29 segments that contain a letter or a number.

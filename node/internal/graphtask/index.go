@@ -29,6 +29,9 @@ type postings struct {
 	Counts []uint32 // how often the word occurs in each
 }
 
+// minPostingsBytes is the size of the smallest encoded postings.
+const minPostingsBytes = 7
+
 // buildIndex indexes one property, or all, of the elements of one type, or of all.
 func (w *Worker) buildIndex(g *graph.Graph, elementType, prop string) (map[string]any, error) {
 	elements := g.ByType(elementType)
@@ -76,7 +79,10 @@ func loadIndex(output []byte) (*index, error) {
 	if len(output) > maxOutput {
 		return nil, fmt.Errorf("it has %d bytes; the limit is %d", len(output), maxOutput)
 	}
-	mode, err := cbor.DecOptions{MaxArrayElements: maxWork, DupMapKey: cbor.DupMapKeyEnforcedAPF}.DecMode()
+	mode, err := cbor.DecOptions{
+		MaxArrayElements: maxOutput / minPostingsBytes, MaxNestedLevels: 64,
+		DupMapKey: cbor.DupMapKeyEnforcedAPF, IndefLength: cbor.IndefLengthForbidden,
+	}.DecMode()
 	if err != nil {
 		panic(err)
 	}

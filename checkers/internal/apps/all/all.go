@@ -19,6 +19,7 @@ func Catalog(extra ...apps.App) *apps.Catalog {
 		builtin.Remote(),
 		builtin.Compute(),
 		builtin.PrivateTasks(),
+		builtin.IndexSearch(),
 
 		// Applications.
 		chat.App(),

@@ -7,7 +7,9 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
 )
 
 // Limits on the fields of requests. They are in bytes, except for mentions.
@@ -108,10 +110,16 @@ func App() apps.App {
 					Strict:   true,
 				},
 				Precondition: viewPrecondition,
+				Render: func(g *views.Graph, mode cbor.DecMode, fields []byte) any {
+					return renderChannel(g, queryOf(mode, fields))
+				},
 			},
 			"list_channels": {
 				RequestTraits: model.RequestTraits{ReadOnly: true},
 				Check:         apps.CheckListing,
+				Render: func(g *views.Graph, _ cbor.DecMode, _ []byte) any {
+					return map[string]any{"elements": append([]decode.ElementID{}, g.ByType("Channel")...)}
+				},
 			},
 		},
 		Rules:     rules(),

@@ -109,6 +109,7 @@ func renderMessage(g *views.Graph, m decode.ElementID) MessageView {
 	if set := g.Value(m, "reactions", "set"); set == nil || cbor.Unmarshal(set, &reactions) != nil {
 		return view
 	}
+	counted := map[[2]string]bool{}
 	for _, raw := range reactions {
 		var reaction struct {
 			_     struct{} `cbor:",toarray"`
@@ -118,6 +119,11 @@ func renderMessage(g *views.Graph, m decode.ElementID) MessageView {
 		if cbor.Unmarshal(raw, &reaction) != nil {
 			continue // the set may contain any value
 		}
+		pair := [2]string{reaction.Emoji, string(reaction.Who)}
+		if counted[pair] {
+			continue // null and "" are the same emoji
+		}
+		counted[pair] = true
 		i, found := slices.BinarySearchFunc(view.Reactions, reaction.Emoji, func(r reactionCount, emoji string) int {
 			return strings.Compare(r.Emoji, emoji)
 		})

@@ -292,6 +292,9 @@ func (w *World) endWindow(i int) {
 			d.limits = slices.DeleteFunc(d.limits, func(f quotaLimit) bool { return f.window == i+1 })
 			d.updateQuota(w.cfg.Seats[id-1].Quota)
 		}
+		if h.extra != nil {
+			h.extra.device.endWindow(i + 1)
+		}
 		if h.extra != nil && h.extra.tab.hideCause == i+1 {
 			w.unhideTab(id, h)
 		}

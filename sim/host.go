@@ -52,6 +52,7 @@ type hostExtra struct {
 	clients    []uint32
 	tape       Tape
 	jobsDoneAt time.Duration // when the runner will have finished all jobs
+	device     deviceFaults
 	tear       tornStep
 	crashCause int // cause of the latest crash
 	tab        tab

@@ -52,7 +52,13 @@ func (w *World) runJob(id HostID, h *host, r *step.Run) {
 	}
 	took := device.Start + time.Duration(j.work/1000)*device.PerWork + time.Duration(j.work%1000)*device.PerWork/1000
 	x.jobsDoneAt = max(x.jobsDoneAt, w.now) + took
-	w.jobDone(id, h, x.jobsDoneAt, attachment{id: r.ID, body: j.out, work: j.work, text: j.err})
+	done := attachment{id: r.ID, body: j.out, work: j.work, text: j.err}
+	if r.Kernel == step.Fetch {
+		done.body = w.poisonIfFaulty(x, done.body)
+	} else {
+		done.seq = x.device.start()
+	}
+	w.jobDone(id, h, x.jobsDoneAt, done)
 }
 
 // record adds the job to Result.Jobs, unless it is already there.

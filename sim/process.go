@@ -124,6 +124,7 @@ func (w *World) deliver(id HostID, h *host, e *entry) {
 		in = &w.in.loaded
 	case evJobDone:
 		x := w.takeAttachment(e.ref)
+		w.failIfDeviceLost(h, &x)
 		w.in.done = step.JobDone{ID: x.id, Out: x.body, Work: x.work, Err: x.text}
 		in = &w.in.done
 	default:

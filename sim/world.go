@@ -86,6 +86,7 @@ type attachment struct {
 	body []byte
 	text string
 	work uint64
+	seq  uint64 // of a job on the compute device: its number on the host, from 1
 }
 
 // New builds a world. Errors name the invalid field.

@@ -35,9 +35,21 @@ func (c *chatter) Step(now step.Now, in step.Input, out *step.Effects) {
 		out.Send(c.conn, step.Reliable, b)
 		out.Send(c.conn, step.Unreliable, b)
 		out.Commit(c.n, false, []step.Record{{Key: fmt.Sprint("clock/", c.n), Value: b}}, nil)
+		out.Run(c.n, []string{"job", step.Fetch}[c.n%2], nil)
 		out.SetTimer(1, 100*time.Millisecond)
+	case *step.JobDone:
+		if x.Err != "" || string(x.Out) != echoed {
+			out.Commit(1<<32|x.ID, false, []step.Record{{Key: "bad job", Value: x.Out}}, nil)
+		}
 	}
 }
+
+const echoed = "an output"
+
+// echo is a runner whose jobs and downloads all have the same output.
+type echo struct{}
+
+func (echo) Do(*step.Run) ([]byte, uint64, bool, error) { return []byte(echoed), 1, true, nil }
 
 func run(t *testing.T, faults []sim.Window) *sim.Result {
 	t.Helper()
@@ -48,10 +60,12 @@ func run(t *testing.T, faults []sim.Window) *sim.Result {
 	}
 	seats := make([]sim.Seat, hosts)
 	for i := range seats {
+		seats[i].Device = "echo"
 		seats[i].New = func(uint32) sim.Process { return &chatter{peer: step.Addr((i+7)%hosts + 1)} }
 	}
 	w, err := sim.New(sim.Config{Seed: 1, Seats: seats, Net: net, Catalog: sim.Catalog{Fault: New},
-		Plan: sim.Plan{Faults: faults, Calm: 10 * time.Second, End: 12 * time.Second}})
+		Devices: map[string]sim.Device{"echo": {Runner: echo{}, Start: 50 * time.Millisecond}},
+		Plan:    sim.Plan{Faults: faults, Calm: 10 * time.Second, End: 12 * time.Second}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -65,7 +79,8 @@ func TestEveryFaultBites(t *testing.T) {
 		kindPartition: "packets lost: cut", kindOneWay: "packets lost: cut", kindPartial: "packets lost: cut", kindOffline: "packets lost: cut", kindLossy: "packets lost: loss", kindSlow: "packets delayed", kindDuplicate: "packets doubled",
 		kindCorrupt: "packets altered", kindReorder: "packets reordered", kindTabCrash: "tab crashes", kindPowerLoss: "power losses", kindTornStep: "torn steps",
 		kindLostDisk: "disks lost", kindFullDisk: "commits refused", kindBadDisk: "records damaged", kindClockSkew: "clocks moved", kindClockJump: "clocks moved",
-		kindHold:      "packets held",
+		kindHold:    "packets held",
+		kindGPULoss: "jobs failed", kindPoisonedModel: "models altered",
 		kindRebind:    "connections lost",
 		kindHiddenTab: "timers held up", kindFrozenTab: "inputs held up", kindClosedTab: "tab crashes", kindLateTab: "tab crashes",
 	}
@@ -100,6 +115,23 @@ func TestFaultsEnd(t *testing.T) {
 		r := run(t, windows)
 		if got := r.Ledger.Kind(kind); len(got) != 0 {
 			t.Errorf("%s within a silent millisecond did %v", kind, got)
+		}
+	}
+}
+
+// TestDeviceFaultsHitTheirWindow checks which jobs are affected. A host starts a download at 100, 300, … ms and a job at
+// 200, 400, … ms, each of which takes 50 ms.
+func TestDeviceFaultsHitTheirWindow(t *testing.T) {
+	for _, c := range []struct {
+		kind             string
+		begin, end, want int64
+	}{
+		{kindGPULoss, 1020, 1021, 1}, {kindGPULoss, 990, 1010, 1}, {kindGPULoss, 1060, 1190, 0}, {kindGPULoss, 990, 1990, 5},
+		{kindPoisonedModel, 1090, 1110, 1}, {kindPoisonedModel, 1120, 1290, 0},
+	} {
+		w := sim.Window{Kind: c.kind, Begin: time.Duration(c.begin) * time.Millisecond, End: time.Duration(c.end) * time.Millisecond, Args: []sim.Arg{{Name: "hosts", Value: "3"}}}
+		if got := run(t, []sim.Window{w}).Ledger.Causes[0].Total(); got != c.want {
+			t.Errorf("%s from %v to %v hit %d jobs, want %d", c.kind, w.Begin, w.End, got, c.want)
 		}
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
+	"github.com/lifegraph-os/lgos-sim/sim/runner"
 )
 
 // Parameters of every run, which scenarios cannot change.
@@ -168,11 +169,12 @@ func classes() []string {
 }
 
 // deviceProfiles returns the compute devices by name: the time for a thousand units of work, and the time to start a job.
-func deviceProfiles(r sim.Runner) map[string]sim.Device {
+func deviceProfiles(r *runner.Runner) map[string]sim.Device {
 	return map[string]sim.Device{
 		"desktop": {Runner: r, PerWork: 2 * time.Microsecond, Start: 2 * time.Millisecond},
 		"laptop":  {Runner: r, PerWork: 5 * time.Microsecond, Start: 4 * time.Millisecond},
 		"phone":   {Runner: r, PerWork: 25 * time.Microsecond, Start: 10 * time.Millisecond},
+		"fused":   {Runner: runner.NewFused(r), PerWork: 5 * time.Microsecond, Start: 4 * time.Millisecond},
 		"hidden":  {Runner: r, PerWork: 25 * time.Microsecond, Start: time.Second}, // browsers throttle a background tab's timers to one a second
 	}
 }

@@ -80,8 +80,8 @@ func sometimes() []moment {
 func neverGenerated() []string {
 	return []string{
 		(&fault.HiddenTabSpec{}).Kind(), (&fault.FrozenTabSpec{}).Kind(), (&fault.ClosedTabSpec{}).Kind(),
-		(&fault.HoldSpec{}).Kind(),
+		(&fault.HoldSpec{}).Kind(), (&fault.GPULossSpec{}).Kind(), (&fault.PoisonedModelSpec{}).Kind(),
 		"colluder", "thief", "soothsayer", "overstayer", "poacher", "flooder", "glutton", "accomplice",
-		"twin", "sybil", "eclipser", "interceptor", "divider", "amnesiac", "laggard", "rule-breaker",
+		"twin", "sybil", "eclipser", "interceptor", "divider", "amnesiac", "laggard", "rule-breaker", "cheater",
 	}
 }

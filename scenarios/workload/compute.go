@@ -86,6 +86,9 @@ func (c *Compute) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 		if s.Device == "" {
 			return nil, fmt.Errorf("lenders: host %d has no device to lend: give its group one, as in device: laptop", s.Host)
 		}
+		if s.Device == "fused" && slices.Contains(kernels, gpu.CosineTopK) {
+			return nil, fmt.Errorf("kernels: these tasks need equal bytes, but host %d rounds %s differently: name other kernels", s.Host, gpu.CosineTopK)
+		}
 		for k, space := range s.Spaces {
 			n := i*len(s.Spaces) + k
 			times := []time.Duration{firstOpTime/2 + time.Duration(r.Int64N(int64(firstOpTime)))}

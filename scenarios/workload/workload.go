@@ -67,6 +67,8 @@ type Env struct {
 	Groups   map[string][]Seat // by group name
 	Open     func(file string) ([]byte, error)
 	Stop     func() error // polled; an error ends generation. May be nil
+
+	taskInputs map[[32]byte]bool // hashes of the jobs of all tasks workloads so far
 }
 
 // poll calls Stop on every 64th iteration of a long loop.
@@ -153,6 +155,7 @@ func kinds() []kind {
 		{"broadcasts", func() Spec { return &Broadcasts{} }, newBroadcastClient},
 		{"backups", func() Spec { return &Backups{} }, newBackupClient},
 		{"queries", func() Spec { return &Queries{} }, newQueryClient},
+		{"tasks", func() Spec { return &Tasks{} }, newTasksClient},
 	}
 }
 

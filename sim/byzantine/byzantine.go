@@ -28,6 +28,8 @@ type Env struct {
 	Identity [32]byte // seed of its user's identity key
 	Gang     []Peer   // the hosts of its group, including itself
 	Targets  []Peer   // the hosts of the group that it attacks
+
+	Kernels map[string]step.KernelInfo // the release's table of jobs
 }
 
 // Peer is a host and its user's identity.
@@ -93,6 +95,7 @@ func kinds() []func() Spec {
 		func() Spec { return &Amnesiac{} },
 		func() Spec { return &Laggard{} },
 		func() Spec { return &RuleBreaker{} },
+		func() Spec { return &Cheater{} },
 	}
 }
 

@@ -81,4 +81,4 @@ func Roles() []string { return []string{"guest", "member", "admin", "owner"} }
 func NetworkKinds() []string { return []string{"regions", "fixed", "lognormal", "matrix"} }
 
 // Devices returns the values of Group.Device.
-func Devices() []string { return []string{"desktop", "laptop", "phone", "hidden"} }
+func Devices() []string { return []string{"desktop", "laptop", "phone", "hidden", "fused"} }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/latencyfile"
 	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
@@ -46,9 +47,10 @@ func FileDefaults() []FileDefault {
 		{"", "", []string{"nodes"}, "the sum of the groups' counts, plus 19 if a group has no count", defaultNodeCount},
 		{"network", "", []string{"kind"}, "matrix if there is a file, fixed if there is a latency, otherwise regions", defaultNetworkKind},
 
-		{"work", "", []string{"groups", "givers", "writers"}, "every honest group with the role member or above",
+		{"work", "", []string{"groups", "givers", "writers", "requesters"}, "every honest group with the role member or above",
 			groups(func(g *Group) bool { return slices.Index(Roles(), g.Role) >= 1 })},
 		{"work", "", []string{"lenders"}, "every honest group with a device", groups(func(g *Group) bool { return g.Device != "" })},
+		{"work", "tasks", []string{"workers"}, "every honest group with a device, but the validators, unless another tasks workload has workers", defaultWorkers},
 		{"work", "", []string{"by"}, "every honest group of owners", groups(func(g *Group) bool { return g.Role == "owner" })},
 		{"work", "", []string{"of"}, "every honest group of members", groups(func(g *Group) bool { return g.Role == "member" })},
 		{"work", "", []string{"among"}, "every honest group of admins", groups(func(g *Group) bool { return g.Role == "admin" })},
@@ -114,6 +116,17 @@ func honestGroups(s *Scenario, match func(*Group) bool) (names []string) {
 		}
 	}
 	return names
+}
+
+func defaultWorkers(s *Scenario, item any) any {
+	for _, w := range s.Work {
+		if t, ok := w.Spec.(*workload.Tasks); ok && len(t.Workers) > 0 {
+			return nil
+		}
+	}
+	return honestGroups(s, func(g *Group) bool {
+		return g.Device != "" && !slices.Contains(item.(*workload.Tasks).Validators, g.Name)
+	})
 }
 
 func defaultNodeCount(s *Scenario, _ any) any {

@@ -239,11 +239,16 @@ func (s *Scenario) checkPublished() error {
 	return nil
 }
 
-// checkAttackTargets rejects a Byzantine strategy whose target group does not exist.
+// checkAttackTargets rejects a Byzantine strategy whose target group does not exist, or that has a field out of range.
 func (s *Scenario) checkAttackTargets() error {
 	for i, g := range s.Groups {
 		if g.Liar == nil {
 			continue
+		}
+		if c, ok := g.Liar.Spec.(interface{ Check() error }); ok {
+			if err := c.Check(); err != nil {
+				return fmt.Errorf("groups[%d].liar.%w", i, err)
+			}
 		}
 		if f, ok := g.Liar.Spec.(*byzantine.Flooder); ok && f.Of == "" && !f.Walks && !f.Signals {
 			continue // the other floods need no target

@@ -1,0 +1,200 @@
+package byzantine
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/binary"
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+const wrongOutput = "wrong output of a private task"
+
+// Cheater signs a wrong but well-formed output, beyond any tolerance, for some of the private tasks that it runs. In a job
+// of many steps it falsifies one step at random, and defends the outcome truthfully in a bisection (SEC-3, TASK-3).
+type Cheater struct {
+	Rate   float64 `yaml:"rate,omitempty"`   // fraction of jobs on which it cheats; 0 means all
+	Clique bool    `yaml:"clique,omitempty"` // all hosts of the group cheat on the same jobs, with the same output
+	After  int     `yaml:"after,omitempty"`  // jobs that it first does honestly in each boot, to earn trust
+}
+
+func (*Cheater) Kind() string { return "cheater" }
+
+func (*Cheater) Lies() []string { return []string{wrongOutput} }
+
+// Check returns an error if a field is out of range.
+func (s *Cheater) Check() error {
+	if !(s.Rate >= 0 && s.Rate <= 1) {
+		return fmt.Errorf("rate: %v is not a fraction in 0..1", s.Rate)
+	}
+	if s.After < 0 {
+		return fmt.Errorf("after: %d is negative", s.After)
+	}
+	return nil
+}
+
+func (s *Cheater) Seat(inner func(uint32) *node.Node, env Env) func(uint32) sim.Process {
+	return wrapNode(inner, env, func() strategy { return newCheater(*s, env) })
+}
+
+// cheater alters what the compute device returns, so that the node itself signs and serves the wrong output. Jobs that the
+// node computes from its replica never reach the device; their results are altered and signed again as they are sent.
+type cheater struct {
+	Cheater
+	variant  uint32 // selects the jobs and the wrong outputs: equal within a clique, and otherwise unique
+	started  int    // jobs so far
+	attempts map[attemptKey]*cheatedAttempt
+	starting *cheatedAttempt       // the attempt of the next Run
+	runs     map[uint64]cheatedRun // those to falsify
+	altered  bool                  // in this step
+}
+
+type cheatedAttempt struct {
+	job       taskJob
+	steps     uint64 // started so far
+	wrongStep uint64 // from 1; 0 if it is done honestly
+	onDevice  bool
+}
+
+type cheatedRun struct {
+	name  string
+	input []byte
+}
+
+func newCheater(s Cheater, env Env) *cheater {
+	c := &cheater{Cheater: s, variant: uint32(env.Host), attempts: map[attemptKey]*cheatedAttempt{}, runs: map[uint64]cheatedRun{}}
+	if s.Clique {
+		c.variant = uint32(sim.HostOf(env.Gang[0].Addr))
+	}
+	return c
+}
+
+// wrongStepOf decides from the job alone whether and where to cheat, so that a clique agrees without communicating.
+func (c *cheater) wrongStepOf(seed sim.Seed, job taskJob) uint64 {
+	r := seed.Stream(fmt.Sprintf("cheater/%d/%s/%x", c.variant, job.Name, job.Input))
+	if r.Float64() >= cmp.Or(c.Rate, 1) {
+		return 0
+	}
+	return 1 + r.Uint64N(max(job.Steps, 1))
+}
+
+func (c *cheater) input(l *wrapper, in step.Input) step.Input {
+	if m, key := l.receivedTask(in); m != nil {
+		c.receive(m, key)
+	}
+	done, ok := in.(*step.JobDone)
+	if !ok {
+		return in
+	}
+	run, cheats := c.runs[done.ID]
+	if delete(c.runs, done.ID); !cheats || done.Err != "" {
+		return in
+	}
+	wrong := *done
+	wrong.Out, c.altered = falsify(l.env.Kernels[run.name], run.input, done.Out, c.variant), true
+	return &wrong
+}
+
+func (c *cheater) receive(m *taskMessage, key attemptKey) {
+	switch {
+	case m.Type == "assign" && m.Job != nil && c.attempts[key] == nil:
+		c.attempts[key] = &cheatedAttempt{job: *m.Job}
+	case m.Type == "cancel":
+		delete(c.attempts, key)
+	}
+}
+
+func (c *cheater) effect(l *wrapper, e step.Effect, out *step.Effects) bool {
+	switch e := e.(type) {
+	case *step.Note:
+		if e.Kind == step.NoteTask && e.Text == step.TaskStarted {
+			c.start(l, c.attempts[attemptKey{e.Peer, uint64(e.N)}])
+		}
+	case *step.Run:
+		if a := c.starting; a != nil && e.Kernel == a.job.Name {
+			if a.onDevice, c.starting = true, nil; a.steps == a.wrongStep {
+				c.runs[e.ID] = cheatedRun{e.Kernel, e.Input}
+			}
+		}
+	case *step.Send:
+		m, key, conn := l.sentTask(e)
+		if m == nil || m.Type != "result" && m.Type != "decline" {
+			return false
+		}
+		a := c.attempts[key]
+		if a == nil || a.onDevice || a.wrongStep == 0 || len(m.Data) == 0 {
+			delete(c.attempts, key)
+			return false
+		}
+		m.Data = falsify(l.env.Kernels[a.job.Name], nil, m.Data, c.variant)
+		*m.Claim = m.Claim.withOutput(m.Data).signedBy(l.deviceKey(), m.space)
+		m.send(conn, wrongOutput, out)
+		return true
+	}
+	return false
+}
+
+func (c *cheater) start(l *wrapper, a *cheatedAttempt) {
+	if c.starting = a; a == nil {
+		return
+	}
+	if a.steps++; a.steps == 1 {
+		if c.started++; c.started > c.After {
+			a.wrongStep = c.wrongStepOf(l.env.Seed, a.job)
+		}
+	}
+}
+
+func (c *cheater) after(_ *wrapper, _ step.Input, out *step.Effects) {
+	if c.altered {
+		noteByzantine(out, wrongOutput, -1)
+	}
+	c.altered, c.starting = false, nil
+}
+
+// falsify returns a wrong output with the layout of the right one. Different variants, which must be positive, give outputs
+// that disagree with each other too.
+func falsify(info step.KernelInfo, input, output []byte, variant uint32) []byte {
+	le, wrong := binary.LittleEndian, bytes.Clone(output)
+	// raise moves a 32-bit word far away, whether it is read as a float or as an integer.
+	raise := func(at int) []byte {
+		x := float32(1<<10 + 16*variant)
+		if old := math.Float32frombits(le.Uint32(wrong[at:])); old > 1<<9 {
+			x = -x
+		}
+		le.PutUint32(wrong[at:], math.Float32bits(x))
+		return wrong
+	}
+	numeric := info.Kind == step.KindKernel || info.Kind == step.KindInference && !info.Unstable
+	switch {
+	case info.Compare == step.CompareTopK && len(wrong) >= 8:
+		return raise(4) // the best score, so that the order holds
+	case info.Iterable:
+		// An iteration that converges would forget a wrong number, but not a wrong count of its steps.
+		for at := 0; at+4 <= min(len(input), len(wrong)); at += 4 {
+			if n := le.Uint32(wrong[at:]); n == le.Uint32(input[at:])+1 {
+				le.PutUint32(wrong[at:], n+variant)
+				return wrong
+			}
+		}
+	}
+	if numeric && len(wrong) >= 4 {
+		return raise(len(wrong)/4*4 - 4)
+	}
+	// Text or CBOR: shift the last letters, which keeps both valid.
+	rest := variant
+	for i, b := range slices.Backward(wrong) {
+		if rest > 0 && b >= 'a' && b <= 'z' {
+			wrong[i], rest = 'a'+(b-'a'+byte(1+(rest-1)%25))%26, (rest-1)/25
+		}
+	}
+	if rest > 0 {
+		return fmt.Appendf(wrong, "%d", rest)
+	}
+	return wrong
+}

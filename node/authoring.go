@@ -63,6 +63,7 @@ func (n *Node) onCommitted(in *step.Committed) {
 	}
 	for _, s := range saved {
 		n.apply(s.Entry, n.out)
+		n.tasks.Signed(s.Request, true)
 		space := s.Entry.Op.Space
 		if !compute.Mine(s.Request) {
 			n.reply(s.Request, step.Accepted, map[string]any{"op": s.Entry.Op.ID[:]})
@@ -71,6 +72,7 @@ func (n *Node) onCommitted(in *step.Committed) {
 		n.gossip.Push(space, []*journal.Entry{s.Entry}, 0, n.out)
 	}
 	for _, request := range failed {
+		n.tasks.Signed(request, false)
 		if compute.Mine(request) {
 			n.compute.Failed(request)
 			continue
@@ -82,6 +84,7 @@ func (n *Node) onCommitted(in *step.Committed) {
 		n.changed()
 	}
 	n.replica.Strict(strict, n.out)
+	n.tasks.Committed(in)
 }
 
 // onDurable tells the client that its operation has enough receipts.

@@ -31,7 +31,7 @@ func (n *Node) boot(in *step.Boot) {
 	n.instances, n.listeners = nil, nil
 	n.journal = journal.New(journal.Config{Store: n.cfg.Store}, n.rights, &n.keys)
 	n.compute = compute.New(compute.Config{
-		Author: computeAuthor{n}, Verdicts: n.rights, Cache: n.journal,
+		Author: computeAuthor{n}, Verdicts: n.rights, Cache: n.journal, Limits: &n.tasks,
 		Models: n.cfg.Models, Profile: n.cfg.Profile, Jobs: n.cfg.Jobs, Patience: taskTimeout, Tries: timing.TaskTries,
 	})
 	n.compute.Boot(op.KeyOf(n.keys.device))
@@ -42,6 +42,7 @@ func (n *Node) boot(in *step.Boot) {
 	n.bootBroadcast()
 	n.replica = replica.New(replica.Config{Receipts: n.cfg.Receipts, Spare: spareReceipts, Retry: retryDelay}, n.overlay)
 	n.bootReconciler()
+	n.bootTasks(in)
 
 	if keyIsNew {
 		n.saveDeviceKey(true)
@@ -85,5 +86,8 @@ func (n *Node) recoverState(in *step.Boot) {
 	n.scheduleCaches()
 	n.consent.Restore(in.Disk, n.journal, n.compute, n.out)
 	n.bootReplication(in.Disk)
+	if schema, _ := op.SchemaOf(op.ComputeTerms); n.cfg.Kernel.Schema >= schema {
+		n.tasks.Restore(in.Disk)
+	}
 	n.resumeReceipts(n.journal.Undurable(n.out))
 }

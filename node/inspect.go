@@ -151,6 +151,7 @@ func (n *Node) inspectQueues(answer []byte) []byte {
 	}
 	layers := [...]interface{ Queues(step.Gauge) }{
 		n.journal, n.overlay, n.signaler, n.broadcast, n.reconciler, n.replica, n.quorums, n.beacon, n.remoteSpaces, &n.pageServer,
+		&n.tasks,
 	}
 	for _, layer := range layers {
 		layer.Queues(report)

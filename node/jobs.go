@@ -1,6 +1,7 @@
 package node
 
 import (
+	"github.com/lifegraph-os/lgos-sim/node/internal/tasks"
 	"github.com/lifegraph-os/lgos-sim/node/kernel"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -27,6 +28,10 @@ const (
 // onTimer runs the job that is due. sendAnnouncements, requestOverdue and retryRemoteReads have no case: they only
 // cause a step, and their work is done at the end of every step.
 func (n *Node) onTimer(in *step.Timer) {
+	if tasks.Mine(uint64(in.ID)) {
+		n.tasks.Timer()
+		return
+	}
 	job, ok := n.scheduler.Due(in, n.out)
 	if !ok {
 		n.compute.Timer(n.now, n.out)

@@ -11,7 +11,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/rightsapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/sessionapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/storageapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/api/taskapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/internal/tasks"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/kernel"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -33,6 +35,7 @@ func (n *Node) asHost() interface {
 	storageapi.Host
 	remoteapi.Host
 	computeapi.Host
+	taskapi.Host
 } {
 	return host{n}
 }
@@ -61,6 +64,7 @@ func (h host) Store() *op.Store               { return h.n.cfg.Store }
 func (h host) Journal() *journal.Journal      { return h.n.journal }
 func (h host) Rights() *rights.Rights         { return h.n.rights }
 func (h host) Compute() *compute.Compute      { return h.n.compute }
+func (h host) Tasks() *tasks.Tasks            { return &h.n.tasks }
 func (h host) Quorums() *replica.Quorums      { return h.n.quorums }
 func (h host) RemoteCache() *replica.Shelf    { return h.n.remoteCache() }
 func (h host) Undurable(space op.SpaceID) int { return h.n.replica.Undurable(space) }

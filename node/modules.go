@@ -8,6 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/rightsapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/sessionapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/storageapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/api/taskapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/graphtask"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 )
@@ -22,6 +23,8 @@ func modules() []module.Module {
 		remoteapi.Module(),
 		computeapi.Module(),
 		graphtask.Module(),
+		taskapi.Module(),
+		taskapi.PowerModule(),
 
 		// Applications.
 		chatapi.Module(),

@@ -17,6 +17,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/enforce"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/peerstore"
+	"github.com/lifegraph-os/lgos-sim/node/internal/tasks"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/kernel"
@@ -39,7 +40,7 @@ type Config struct {
 	Heads    int           // how many neighbours heads are compared with in each period; 0 means 2
 	Receipts int           // w: how many other hosts must store an operation before it is durable
 	Jobs     int           // how many jobs the host computes for others at once; 0 means 1
-	Profile  string        // the device profile that the host's compute offers advertise
+	Profile  string        // the device profile that the host's compute offers advertise; "" if it has no compute device
 	Index    bool          // keep a full-text index of each space; it takes memory, but without it word queries scan all texts
 
 	Signaling  overlay.Signaling  // from kernel 3 on; without services, peers are dialled directly
@@ -53,6 +54,9 @@ type Config struct {
 	Broadcast gossip.Policy // for links of protocol 3; without a strategy, the default policy applies
 
 	Models map[string][32]byte // the SHA-256 of the model of each compute kernel that needs one
+
+	Kernels map[string]step.KernelInfo // the jobs of the host's runner that private tasks may name
+	Self    step.Addr                  // the host's own address, which a worker for private tasks announces
 
 	Replication Replication // from kernel 3 on
 	Timekeeper  []byte      // for a server that charters may name as a timekeeper: the seed of its identity key
@@ -119,6 +123,7 @@ type Node struct {
 	// Compute.
 	compute *compute.Compute
 	consent consent.Records
+	tasks   tasks.Tasks
 
 	// Client requests.
 	routerSlot
@@ -136,6 +141,7 @@ func New(cfg Config) *Node {
 // Step handles one input.
 func (n *Node) Step(now step.Now, in step.Input, out *step.Effects) {
 	n.now, n.out = now, out
+	n.tasks.Begin(now, out)
 	if n.broadcast != nil {
 		n.broadcast.Begin(now.Mono, out)
 	}
@@ -171,9 +177,11 @@ func (n *Node) Step(now step.Now, in step.Input, out *step.Effects) {
 		n.onCommitted(in)
 	case *step.JobDone:
 		n.compute.JobDone(in, out)
+		n.tasks.JobDone(in)
 	}
 	n.rebuildSealedGraphs()
 	n.compute.Flush(now, out)
+	n.tasks.Flush()
 	n.advanceReplication(in)
 	n.flushBroadcast()
 	n.out = nil

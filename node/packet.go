@@ -57,6 +57,10 @@ func (n *Node) onPacket(in *step.Packet) {
 		n.gossip.Summary(l, f, n.now.Mono, n.out)
 	case *wire.Ask, *wire.Answer, *wire.Fetch, *wire.Supply:
 		n.onReplicationFrame(l, f)
+	case *wire.Task:
+		if !n.tasks.Frame(l, f) {
+			n.drop(l, "a malformed task message", len(in.Bytes))
+		}
 	case *wire.Receipt:
 		n.replica.Receipt(l, f, n.onDurable, n.out)
 	}
@@ -68,6 +72,7 @@ func (n *Node) onHello(l *overlay.Link, h *wire.Hello) {
 	if opened {
 		n.sendHeads(l)
 		n.replica.Opened(l, n.out)
+		n.tasks.LinkOpened(l.Peer)
 	}
 	if !opened || n.overlay.Lacks() { // the peer may replicate other spaces than expected
 		n.scheduler.Soon(maintainLinks, n.overlay.Wait(), n.out)

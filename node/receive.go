@@ -96,4 +96,7 @@ func (n *Node) apply(e *journal.Entry, out *step.Effects) {
 	}
 	n.unseal(log, e)
 	n.compute.Applied(log, e, out)
+	if n.cfg.Kernel.Known(e.Op) {
+		n.tasks.Applied(log, e)
+	}
 }

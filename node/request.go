@@ -7,6 +7,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/internal/tasks"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/replica"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -53,7 +54,7 @@ func (n *Node) show(request uint64, view any) { n.reply(request, step.Shown, vie
 // reply sends a reply as core-deterministic CBOR. Bodies are built by the node and its modules, so one that cannot be
 // encoded is a bug.
 func (n *Node) reply(request uint64, s step.Status, body any) {
-	if request == replica.Unasked {
+	if request == replica.Unasked || tasks.Mine(request) {
 		return
 	}
 	b, err := n.encoder.Marshal(body)

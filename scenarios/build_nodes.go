@@ -19,7 +19,7 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 	b.store = op.NewStore(storeSize)
 	byzantineStore := b.store.Beside(storeSize)
 	r := seed.Stream("contacts")
-	models := runner.Models()
+	models, kernels := runner.Models(), runner.Kernels()
 	pools := b.layout.contactPools(b.scenario.Node.Contacts)
 	adv := newAdversary(b.layout, seed)
 	private := b.settings.Set["store"] == "private"
@@ -27,6 +27,7 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 		m := &b.layout.hosts[i]
 		cfg := node.Config{
 			Store: b.store, Models: models, Signaling: b.signaling, StaticPeers: b.topology != nil,
+			Kernels: kernels, Self: sim.AddrOf(m.host), Profile: m.group.Device,
 			Membership: overlay.Membership(spec.MembershipOf(b.scenario.Node)),
 			Fanout:     spec.Fanout(b.scenario.Node), Period: spec.GossipPeriod(b.scenario.Node), Heads: headComparisons, Receipts: b.scenario.Node.Quorum(), Jobs: jobs, Index: m.group.Index,
 		}

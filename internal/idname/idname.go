@@ -42,6 +42,8 @@ func Timer(id step.TimerID) string {
 		return schedulerJobs[n].name
 	case layer == 'C' && n == 1:
 		return "compute-deadline"
+	case layer == 'T' && n == 0:
+		return "private-tasks"
 	case layer == 'S' && n == 1<<32:
 		return "signaling-offer"
 	case layer == 'S' && n < 1<<32:
@@ -62,6 +64,8 @@ func Commit(id uint64) string {
 	switch layer, n := split(id); {
 	case layer == 'J':
 		return fmt.Sprintf("journal#%d", n)
+	case layer == 'T':
+		return fmt.Sprintf("private-task#%d", n)
 	case n == 0 && singleCommits[layer] != "":
 		return singleCommits[layer]
 	}
@@ -70,8 +74,11 @@ func Commit(id uint64) string {
 
 // Job names a compute job, for example "compute#3".
 func Job(id uint64) string {
-	if layer, n := split(id); layer == 'C' {
+	switch layer, n := split(id); layer {
+	case 'C':
 		return fmt.Sprintf("compute#%d", n)
+	case 'T':
+		return fmt.Sprintf("private-task#%d", n)
 	}
 	return strconv.FormatUint(id, 10)
 }
@@ -81,6 +88,8 @@ func Request(id uint64) string {
 	switch layer, n := split(id); {
 	case layer == 'C':
 		return fmt.Sprintf("compute#%d", n)
+	case layer == 'T':
+		return fmt.Sprintf("evidence#%d", n)
 	case layer == 'P' && n == 0:
 		return "replication"
 	case layer == 0 && n>>32 > 0:

@@ -34,6 +34,7 @@ type Config struct {
 	Author   Author
 	Verdicts Verdicts
 	Cache    Cache
+	Limits   Limits              // nil means none
 	Models   map[string][32]byte // SHA-256 of the model of each kernel that needs one
 	Profile  string              // the device profile, as advertised in its offers
 	Jobs     int                 // concurrent jobs; at least 1
@@ -73,6 +74,9 @@ const timerID = step.TimerID(idPrefix | 1)
 // New returns the compute layer of a node that has no spaces yet.
 func New(cfg Config) *Compute {
 	cfg.Jobs, cfg.Tries = max(cfg.Jobs, 1), max(cfg.Tries, 1)
+	if cfg.Limits == nil {
+		cfg.Limits = noLimits{}
+	}
 	if cfg.Patience <= 0 {
 		cfg.Patience = 5 * time.Second
 	}

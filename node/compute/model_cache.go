@@ -18,14 +18,10 @@ const modelCache = "model/"
 
 // start runs a task, or first fetches its model if that is missing.
 func (c *Compute) start(job uint64, t *task, a *op.Task, out *step.Effects) {
-	sum, needed := c.cfg.Models[a.Kernel]
-	if needed && c.models[a.Kernel] == nil {
-		if !c.acceptModel(a.Kernel, c.cfg.Cache.Cached(modelCache+a.Kernel, out), out) {
-			t.missingModel = a.Kernel
-			out.Run(job, step.Fetch, sum[:])
-			return
-		}
-		out.Note(step.NoteCache).Text = step.CacheModel
+	if _, missing := c.Model(a.Kernel, out); missing != nil {
+		t.missingModel = a.Kernel
+		out.Run(job, step.Fetch, missing)
+		return
 	}
 	out.Run(job, a.Kernel, a.Input).Model = c.models[a.Kernel]
 }
@@ -34,9 +30,7 @@ func (c *Compute) start(job uint64, t *task, a *op.Task, out *step.Effects) {
 // the task gets no result.
 func (c *Compute) onModelFetched(t *task, file []byte, out *step.Effects) {
 	kernel := t.missingModel
-	if c.models[kernel] == nil && c.acceptModel(kernel, file, out) {
-		c.cfg.Cache.Cache(modelCache+kernel, file, out)
-	}
+	c.StoreModel(kernel, file, out)
 	if t.missingModel, t.work = "", finished; c.models[kernel] != nil {
 		t.work, c.queue = waiting, append([]*task{t}, c.queue...)
 	}
@@ -51,4 +45,24 @@ func (c *Compute) acceptModel(kernel string, file []byte, out *step.Effects) boo
 	}
 	c.models[kernel] = file
 	return true
+}
+
+// Model returns the model file of a compute kernel, or nil if it needs none. If the file must be fetched first, it
+// returns its hash instead.
+func (c *Compute) Model(kernel string, out *step.Effects) (file, missing []byte) {
+	if sum, needed := c.cfg.Models[kernel]; needed && c.models[kernel] == nil {
+		if !c.acceptModel(kernel, c.cfg.Cache.Cached(modelCache+kernel, out), out) {
+			return nil, sum[:]
+		}
+		out.Note(step.NoteCache).Text = step.CacheModel
+	}
+	return c.models[kernel], nil
+}
+
+// StoreModel keeps a fetched file if it is the model of a compute kernel, and reports whether the node has that model.
+func (c *Compute) StoreModel(kernel string, file []byte, out *step.Effects) bool {
+	if c.models[kernel] == nil && c.acceptModel(kernel, file, out) {
+		c.cfg.Cache.Cache(modelCache+kernel, file, out)
+	}
+	return c.models[kernel] != nil
 }

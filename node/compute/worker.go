@@ -127,11 +127,13 @@ func (c *Compute) startQueued(out *step.Effects) {
 		if l := t.space.limit; l != 0 && l < uint64(room) {
 			room = int(l)
 		}
-		if !t.space.consent || len(c.jobs) >= room {
+		room -= c.cfg.Limits.Running()
+		if !t.space.consent || len(c.jobs) >= room || !c.withinLimits(t) {
 			keep = append(keep, t)
 			continue
 		}
 		a, _ := op.TaskOf(t.space.log.Entries[t.entry].Op.Args)
+		c.cfg.Limits.Started()
 		c.serial++
 		t.work = running
 		c.jobs[idPrefix|c.serial] = t
@@ -148,6 +150,7 @@ func (c *Compute) JobDone(in *step.JobDone, out *step.Effects) {
 	if t == nil {
 		return
 	}
+	c.cfg.Limits.Finished()
 	delete(c.jobs, in.ID)
 	c.dirty = true // another job can start
 	if t.missingModel != "" {

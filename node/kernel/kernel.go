@@ -15,12 +15,12 @@ type Version struct {
 }
 
 // Release returns the node release that introduced a protocol version. Release 1 supports protocol 1 and schema 1.
-// Release 2 supports protocols 1 and 2, and release 3 protocols 1 to 3; both support schemas 1 and 2.
+// Release 2 supports protocols and schemas 1 and 2, and release 3 protocols and schemas 1 to 3.
 func Release(protocol uint8) Version {
 	if protocol == 1 {
 		return Version{Min: 1, Max: 1, Schema: 1}
 	}
-	return Version{Min: 1, Max: protocol, Schema: 2}
+	return Version{Min: 1, Max: protocol, Schema: uint64(protocol)}
 }
 
 // Hello returns the handshake frame, which advertises the supported versions and the given spaces.

@@ -32,6 +32,12 @@ const (
 	Sealed         = "sealed"         // an operation of another kind, encrypted under such a key
 )
 
+// Kinds of private tasks, which belong to schema 3.
+const (
+	ComputeTerms    = "compute.terms"    // where a worker can be reached, and its user's limits
+	ComputeEvidence = "compute.evidence" // a worker's signed result, and a referee's that contradicts it
+)
+
 // SchemaOf returns the schema that a kind belongs to, or 0 and false for an unknown kind.
 func SchemaOf(kind string) (schema uint64, known bool) {
 	k, known := kinds.Lookup(kind)

@@ -76,6 +76,10 @@ func v3Table(class uint8) (name string, newFrame func() v3Frame) {
 		return "register", func() v3Frame { return new(Register) }
 	case ClassRegistered:
 		return "registered", func() v3Frame { return new(Registered) }
+
+		// Private tasks.
+	case ClassTask:
+		return "task", func() v3Frame { return new(Task) }
 	}
 	return "", nil
 }

@@ -40,6 +40,10 @@ var table = map[string]Kind{
 	"compute.result": {Schema: 1},
 	"compute.accept": {Schema: 1},
 
+	// Private tasks.
+	"compute.terms":    {Schema: 3},
+	"compute.evidence": {Schema: 3},
+
 	// Direct edits of the graph.
 	"graph.edit":     {Schema: 1, Sealable: true},
 	"text.edit":      {Schema: 1, Sealable: true},

@@ -48,3 +48,12 @@ const (
 	TaskTimeout = 6 * time.Second // before a task without a quorum is given to more workers
 	TaskTries   = 3               // further timeouts that a requester waits once no worker is left to ask
 )
+
+// Private tasks.
+const (
+	TaskLease    = 10 * time.Second       // for a worker to answer or make progress, by default
+	TaskTick     = 250 * time.Millisecond // between two checks of leases and links
+	TaskBusy     = time.Second            // a worker whose queue was full is not drawn for this long,
+	TaskDeclined = 5 * time.Second        // one that declined for another reason for this long,
+	TaskSilent   = 10 * time.Second       // and one that let its lease expire or broke the protocol for this long
+)

@@ -1,0 +1,253 @@
+package tasks
+
+import (
+	"bytes"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/overlay"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// Limits of a worker (I16).
+const (
+	maxQueued        = 64 // jobs of others
+	maxQueuedPerUser = 16
+	maxAnswered      = 64        // finished jobs, kept for downloads, bisections and lost replies
+	maxMemory        = 128 << 20 // of the queued and of the finished jobs, each
+	maxPasses        = 64
+)
+
+// workerState is the part of the layer that computes.
+type workerState struct {
+	queue     []*assignment // unfinished, by priority and then arrival
+	answered  []*assignment // finished, oldest first
+	jobs      map[uint64]*assignment
+	passes    []string // recently verified: space, user and signature
+	awaitsOps bool     // a local job waits for operations
+}
+
+// assignment is an attempt as its worker sees it.
+type assignment struct {
+	space    *space
+	peer     step.Addr // the requester; 0 for a job of the node's own
+	conn     step.Conn // on which the requester was last heard
+	id       uint64
+	user     op.Key
+	job      job
+	priority uint8
+	lease    time.Duration
+	expires  time.Duration
+
+	input    *download
+	states   [][]byte // the input once it has arrived, then the state after each step
+	running  bool
+	fetching bool // the running job downloads the model
+
+	result *message
+	tree   tree
+	upload upload
+}
+
+func (ts *Tasks) findAssignment(s *space, peer step.Addr, id uint64) *assignment {
+	for _, list := range [...][]*assignment{ts.queue, ts.answered} {
+		for _, a := range list {
+			if a.id == id && a.peer == peer && a.space == s {
+				return a
+			}
+		}
+	}
+	return nil
+}
+
+func (ts *Tasks) reply(a *assignment, m message) {
+	m.ID = a.id
+	ts.send(a.conn, a.space, &m)
+}
+
+// onAssign queues a job, or declines it. A repeated assignment means that the requester has lost a link.
+func (ts *Tasks) onAssign(s *space, l *overlay.Link, m *message) {
+	if a := ts.findAssignment(s, l.Peer, m.ID); a != nil {
+		if a.conn = l.Conn; a.result != nil {
+			ts.reply(a, *a.result)
+		} else if a.input != nil {
+			a.input.rewind()
+			ts.loadInput(a)
+		}
+		return
+	}
+	a := &assignment{
+		space: s, peer: l.Peer, conn: l.Conn, id: m.ID, user: m.User, job: m.Job,
+		priority: min(m.Priority, maxPriority), lease: min(milliseconds(m.Lease), maxLease<<maxLeaseDoublings),
+	}
+	if reason := ts.admission(a, m); reason != "" {
+		ts.reply(a, message{Type: msgDecline, Reason: reason})
+		return
+	}
+	a.input = ts.newDownload(a.peer, a.job.Input, a.job.Size, m.Data)
+	for _, other := range ts.queue { // the requester has restarted, and the old attempt has part of the input
+		if a.input.sameAs(other.input) && len(other.input.data) > len(a.input.data) {
+			a.input.data = bytes.Clone(other.input.data)
+		}
+	}
+	ts.enqueue(a)
+	ts.loadInput(a)
+}
+
+// admission returns the reason for declining a new job, or "".
+func (ts *Tasks) admission(a *assignment, m *message) string {
+	info, local := ts.kernel(a.job.Name)
+	switch j := a.job; {
+	case m.To != ts.device() || info.Kind == "" || !local && ts.cfg.Profile == "":
+		return declineUnknown
+	case j.Size > MaxBytes || j.Steps == 1 || j.Steps > maxSteps || j.Steps > 0 && !info.Iterable || j.memory() > maxStepBytes+MaxBytes:
+		return declineUnknown
+	}
+	if reason := ts.refusal(a); reason != "" {
+		return reason
+	}
+	switch {
+	case !ts.validPass(a.space, m):
+		return declineRights
+	case ts.queuedFor(nil) >= maxQueued || ts.queuedFor(&a.user) >= maxQueuedPerUser || memoryOf(ts.queue)+a.job.memory() > maxMemory:
+		return declineBusy
+	}
+	return ""
+}
+
+// refusal returns the reason why the host may not work on another node's job now, or "".
+func (ts *Tasks) refusal(a *assignment) string {
+	s := a.space
+	info, _ := ts.kernel(a.job.Name)
+	switch {
+	case s.own == nil || ts.cfg.Compute.Slots(s.log) == 0:
+		return declineConsent
+	case !ts.withinTerms(s.own, info.Kind):
+		return declineLimits
+	case !ts.cfg.Host.May(s.log, a.user, op.ComputeTask):
+		return declineRights
+	}
+	return ""
+}
+
+func (ts *Tasks) validPass(s *space, m *message) bool {
+	key := string(slices.Concat(s.log.ID[:], m.User[:], m.Pass))
+	if slices.Contains(ts.passes, key) {
+		return true
+	}
+	if !ts.verify(m.User, passText(s, ts.device()), m.Pass) {
+		return false
+	}
+	if ts.passes = append(ts.passes, key); len(ts.passes) > maxPasses {
+		ts.passes = slices.Delete(ts.passes, 0, 1)
+	}
+	return true
+}
+
+// queuedFor counts the queued jobs of one user or, for nil, of all other nodes.
+func (ts *Tasks) queuedFor(user *op.Key) (n int) {
+	for _, a := range ts.queue {
+		if a.peer != 0 && (user == nil || a.user == *user) {
+			n++
+		}
+	}
+	return n
+}
+
+func memoryOf(list []*assignment) (n int64) {
+	for _, a := range list {
+		if n += a.job.memory(); a.result != nil {
+			n += int64(a.result.Claim.Size)
+		}
+	}
+	return n
+}
+
+func (ts *Tasks) enqueue(a *assignment) {
+	a.expires = ts.now.Mono + a.lease
+	i := len(ts.queue)
+	for i > 0 && ts.queue[i-1].priority < a.priority {
+		i--
+	}
+	ts.queue = slices.Insert(ts.queue, i, a)
+}
+
+// loadInput requests more of the input, or checks it once it is whole.
+func (ts *Tasks) loadInput(a *assignment) {
+	switch d := a.input; {
+	case !d.ended():
+		d.pull(func(offset uint32) { ts.reply(a, message{Type: msgWantInput, Offset: offset}) })
+	case ts.intact(d):
+		a.states, a.input = [][]byte{d.data}, nil
+	default:
+		ts.decline(a, declineFailed)
+	}
+}
+
+// fromRequester handles a message about a job that was assigned earlier.
+func (ts *Tasks) fromRequester(s *space, l *overlay.Link, m *message) {
+	a := ts.findAssignment(s, l.Peer, m.ID)
+	if a == nil {
+		if m.Type != msgCancel && m.Type != msgInput {
+			ts.send(l.Conn, s, &message{Type: msgDecline, ID: m.ID, Reason: declineUnknown})
+		}
+		return
+	}
+	a.conn = l.Conn
+	switch {
+	case m.Type == msgCancel:
+		ts.forget(a)
+	case m.Type == msgInput && a.input.add(m):
+		a.expires = ts.now.Mono + a.lease
+		ts.loadInput(a)
+	case a.result == nil:
+	case m.Type == msgWantOutput:
+		if chunk, _ := a.upload.chunk(a.stateWith(m.Hash), m.Offset); chunk != nil {
+			ts.reply(a, message{Type: msgOutput, Hash: m.Hash, Offset: m.Offset, Data: chunk})
+		}
+	case m.Type == msgBisect && m.Node >= 1 && m.Node < uint32(len(a.tree)/2):
+		ts.reply(a, message{Type: msgHalves, Node: m.Node, Proof: a.tree[2*m.Node : 2*m.Node+2]})
+	case m.Type == msgOpen && m.Step >= 1 && m.Step <= a.job.Steps:
+		leaf, state := leafOf(m.Step, a.job.Steps), a.states[m.Step]
+		ts.reply(a, message{Type: msgOpened, Step: m.Step, Hash: a.tree[leaf], Size: uint32(len(state)), Data: inline(state), Proof: a.tree.proof(leaf)})
+	}
+}
+
+// stateWith returns the output or the intermediate state that has the given hash, or nil.
+func (a *assignment) stateWith(h hash) []byte {
+	if h == a.result.Claim.Output {
+		return a.states[len(a.states)-1]
+	}
+	for i := uint32(1); i <= a.job.Steps; i++ {
+		if a.tree[leafOf(i, a.job.Steps)] == h {
+			return a.states[i]
+		}
+	}
+	return nil
+}
+
+// forget drops an assignment. A job that is running keeps its slot until it ends.
+func (ts *Tasks) forget(a *assignment) {
+	ts.queue, ts.answered = without(ts.queue, a), without(ts.answered, a)
+	ts.park(a.input)
+	a.input = nil
+}
+
+func (ts *Tasks) decline(a *assignment, reason string) {
+	ts.forget(a)
+	if a.peer != 0 {
+		ts.reply(a, message{Type: msgDecline, Reason: reason})
+	} else if own := ts.attempts[a.id]; own != nil {
+		ts.fail(own, true)
+	}
+}
+
+// expireAssignments drops the jobs whose requesters have stopped waiting.
+func (ts *Tasks) expireAssignments() {
+	for _, a := range slices.Clone(ts.queue) {
+		if a.peer != 0 && ts.now.Mono >= a.expires {
+			ts.forget(a)
+		}
+	}
+}

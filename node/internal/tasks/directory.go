@@ -1,0 +1,167 @@
+package tasks
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// Limits on what a requester has under way.
+const (
+	maxLoad        = 8  // unanswered attempts at one worker
+	maxBusyWorkers = 24 // no further task starts while this many workers have attempts, since each needs a link
+)
+
+// directory is what a requester knows about the workers of a space.
+type directory struct {
+	owners     []*owner // in order of their first terms
+	byIdentity map[op.Key]*owner
+	byDevice   map[op.Key]*worker
+	validators []*worker
+	known      []*knownAnswer // oldest first
+}
+
+// owner is the user behind some workers. Draws, trust and convictions go by user, because devices are free.
+type owner struct {
+	identity  op.Key
+	devices   []*worker
+	streak    int // results accepted since the last one that was not
+	convicted bool
+}
+
+// worker is a device that has published terms.
+type worker struct {
+	owner   *owner
+	op      *op.Operation // its latest terms
+	terms   Terms
+	load    int           // unanswered attempts
+	retryAt time.Duration // it is not drawn before this time
+	silent  bool          // its last attempt expired
+	passOf  op.Key        // the user who signed pass
+	pass    []byte
+}
+
+// readDirectory reads the terms and the evidence that have arrived.
+func (ts *Tasks) readDirectory(s *space) {
+	if s.directory == nil {
+		s.directory = &directory{byIdentity: map[op.Key]*owner{}, byDevice: map[op.Key]*worker{}}
+	}
+	for _, i := range s.unread {
+		if e := s.log.Entries[i]; e.Op.Kind == op.ComputeTerms {
+			ts.onTerms(s, e)
+		} else {
+			ts.onEvidence(s, e.Op)
+		}
+		ts.dirty, ts.canDispatch = true, true
+	}
+	s.unread = nil
+}
+
+func (d *directory) ownerOf(identity op.Key) *owner {
+	o := d.byIdentity[identity]
+	if o == nil {
+		o = &owner{identity: identity}
+		d.byIdentity[identity] = o
+		d.owners = append(d.owners, o)
+	}
+	return o
+}
+
+// onTerms replaces a device's entry. Attempts that are under way keep the old one.
+func (ts *Tasks) onTerms(s *space, e *journal.Entry) {
+	w := &worker{op: e.Op}
+	old := s.byDevice[e.Op.Device]
+	if e.Op.Device == ts.device() || old != nil && later(old.op, e.Op) || !ts.decode(e.Op.Args, &w.terms) {
+		return
+	}
+	w.owner = s.ownerOf(*s.log.Author(e))
+	if old != nil {
+		old.owner.devices, s.validators = without(old.owner.devices, old), without(s.validators, old)
+		if old.owner == w.owner && old.terms.Addr == w.terms.Addr { // keep its load and its back-off
+			old.op, old.terms, w = w.op, w.terms, old
+		}
+	}
+	s.byDevice[e.Op.Device] = w
+	if w.terms.Addr == 0 || w.terms.Addr == ts.cfg.Self {
+		return
+	}
+	if w.owner.devices = append(w.owner.devices, w); w.terms.Validator {
+		s.validators = append(s.validators, w)
+	}
+}
+
+// validates reports whether a worker is a validator: an admin or owner, whom the members trust anyway.
+func (ts *Tasks) validates(s *space, w *worker) bool {
+	return w.terms.Validator && ts.cfg.Host.RoleOf(s.log, w.owner.identity) >= op.Admin
+}
+
+// capable reports whether a worker is willing and entitled to do a task, whatever its load.
+func (ts *Tasks) capable(t *task, w *worker) bool {
+	_, local := ts.kernel(t.spec.Name)
+	return !w.owner.convicted && w.terms.allowsKind(t.kernel.Kind) && (local || w.terms.Profile != "") &&
+		ts.cfg.Compute.Consents(t.space.log, w.op.Device) && ts.cfg.Host.May(t.space.log, w.owner.identity, op.ComputeResult)
+}
+
+func (ts *Tasks) available(w *worker) bool { return w.load < maxLoad && ts.now.Mono >= w.retryAt }
+
+// eligibleDevice returns a random one of a user's devices that may be given a task now, or nil.
+func (ts *Tasks) eligibleDevice(t *task, o *owner) *worker {
+	if t.involves(o) {
+		return nil
+	}
+	var eligible []*worker
+	for _, w := range o.devices {
+		suits := len(t.spec.Devices) == 0 || slices.Contains(t.spec.Devices, w.terms.Profile)
+		if suits && ts.available(w) && !ts.validates(t.space, w) && ts.capable(t, w) {
+			eligible = append(eligible, w)
+		}
+	}
+	return ts.pick(eligible)
+}
+
+func (ts *Tasks) pick(workers []*worker) *worker {
+	if len(workers) == 0 {
+		return nil
+	}
+	return workers[ts.rand().IntN(len(workers))]
+}
+
+// drawWorker draws uniformly among the eligible users, or returns nil. A few blind draws usually spare it the scan.
+func (ts *Tasks) drawWorker(t *task) *worker {
+	owners := t.space.owners
+	for range min(len(owners), 4) {
+		if w := ts.eligibleDevice(t, owners[ts.rand().IntN(len(owners))]); w != nil {
+			return w
+		}
+	}
+	var eligible []*worker
+	for _, o := range owners {
+		if w := ts.eligibleDevice(t, o); w != nil {
+			eligible = append(eligible, w)
+		}
+	}
+	return ts.pick(eligible)
+}
+
+// validatorsFor returns the validators that could referee a task, without those that have just been silent.
+func (ts *Tasks) validatorsFor(t *task) (validators []*worker) {
+	for _, w := range t.space.validators {
+		if !(w.silent && ts.now.Mono < w.retryAt) && ts.validates(t.space, w) && ts.capable(t, w) {
+			validators = append(validators, w)
+		}
+	}
+	return validators
+}
+
+// canRefereeItself reports whether the node may and can recompute a task.
+func (ts *Tasks) canRefereeItself(t *task) bool {
+	_, local := ts.kernel(t.spec.Name)
+	return t.spec.Verify != Validator && (local || ts.cfg.Profile != "")
+}
+
+// hasReferee reports whether a dispute about a task could be decided.
+func (ts *Tasks) hasReferee(t *task) bool {
+	return t.spec.Referee != "none" && (ts.canRefereeItself(t) || len(ts.validatorsFor(t)) > 0)
+}

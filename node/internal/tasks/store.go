@@ -1,0 +1,240 @@
+package tasks
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/hex"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// A task has two records: recordPrefix and its id in hex, which never changes, and that key with statusSuffix once its
+// state has changed. A value is the SHA-256 of the key and the content, followed by the content in CBOR.
+const (
+	recordPrefix = "task/"
+	statusSuffix = "/status"
+)
+
+// Finished tasks are kept within these limits, so that their results can be revisited. The oldest go first.
+const (
+	maxKept      = 1 << 16
+	maxKeptBytes = 32 << 20
+)
+
+// taskRecord is the first record of a task.
+type taskRecord struct {
+	Space  hash   `cbor:"space"`
+	User   hash   `cbor:"user"`
+	Number uint64 `cbor:"number"`
+	Due    int64  `cbor:"due"`
+	Spec   Spec   `cbor:"spec"`
+}
+
+// status is the part of a task that changes, and its second record.
+type status struct {
+	State   string          `cbor:"state"`
+	Due     int64           `cbor:"due,omitempty"` // the deadline of an open task, in milliseconds of the wall clock
+	Output  []byte          `cbor:"output,omitempty"`
+	Checked uint8           `cbor:"checked,omitempty"`
+	Workers []op.Key        `cbor:"workers,omitempty"`
+	Revised bool            `cbor:"revised,omitempty"`
+	Code    step.DenialCode `cbor:"code,omitempty"`
+}
+
+// store tracks the tasks on the disk.
+type store struct {
+	nextNumber uint64
+	kept       []*task // finished, oldest first
+	keptBytes  int
+	creating   int
+	changes    []change // of this step
+	deletes    []string
+	commits    []commit // in flight, in order
+	unsaved    []*task  // their status could not be committed
+	saveAt     time.Duration
+}
+
+// change is a new state of a task, which its watcher learns when the disk has answered.
+type change struct {
+	task   *task
+	update Update // zero if the watcher knows already
+	stored func(error)
+}
+
+type commit struct {
+	id      uint64
+	created *task
+	changes []change
+	deletes []string
+}
+
+func recordKey(id ID) string { return recordPrefix + hex.EncodeToString(id[:]) }
+
+func (ts *Tasks) record(key string, content any) step.Record {
+	b := ts.encode(content)
+	sum := ts.hashOf(append([]byte(key), b...))
+	return step.Record{Key: key, Value: append(sum[:], b...)}
+}
+
+// readRecord decodes a record, and reports whether it is intact.
+func (ts *Tasks) readRecord(r step.Record, into any) bool {
+	n := len(hash{})
+	if len(r.Value) < n {
+		return false
+	}
+	sum := ts.hashOf(append([]byte(r.Key), r.Value[n:]...))
+	return bytes.Equal(sum[:], r.Value[:n]) && ts.decode(r.Value[n:], into)
+}
+
+// create commits a new task. It starts when the commit has succeeded.
+func (ts *Tasks) create(t *task) {
+	c := commit{id: ts.nextID(), created: t}
+	r := ts.record(recordKey(t.id), &taskRecord{Space: t.space.log.ID, User: t.user, Number: t.number, Due: t.Due, Spec: t.spec})
+	ts.out.Commit(c.id, true, []step.Record{r}, nil)
+	ts.commits = append(ts.commits, c)
+	ts.creating++
+}
+
+func (ts *Tasks) changed(t *task) {
+	ts.changes, ts.dirty = append(ts.changes, change{task: t, update: t.update()}), true
+}
+
+// saveStatuses commits the changes of this step.
+func (ts *Tasks) saveStatuses() {
+	if len(ts.changes) == 0 {
+		return
+	}
+	c := commit{id: ts.nextID(), changes: ts.changes, deletes: ts.deletes}
+	var puts []step.Record
+	saved := map[*task]bool{}
+	for _, x := range c.changes {
+		if t := x.task; !saved[t] && ts.tasks[t.id] == t {
+			saved[t] = true
+			puts = append(puts, ts.record(recordKey(t.id)+statusSuffix, &t.status))
+		}
+	}
+	ts.out.Commit(c.id, true, puts, c.deletes)
+	ts.commits, ts.changes, ts.deletes = append(ts.commits, c), nil, nil
+}
+
+// Committed takes the outcome of one of this layer's commits. A watcher learns of a change even if the disk refused it;
+// the commit is then repeated, and a restart before that runs the task again.
+func (ts *Tasks) Committed(in *step.Committed) {
+	i := slices.IndexFunc(ts.commits, func(c commit) bool { return c.id == in.ID })
+	if i < 0 {
+		return
+	}
+	c := ts.commits[i]
+	ts.commits, ts.dirty = slices.Delete(ts.commits, i, i+1), true
+	var err error
+	if in.Err != 0 {
+		err = step.DenyStorage.Errorf("the task could not be saved: %v", in.Err)
+		ts.deletes, ts.saveAt = append(ts.deletes, c.deletes...), ts.now.Mono+timing.Retry
+	}
+	if c.created != nil {
+		ts.onCreated(c.created, err)
+	}
+	for _, x := range c.changes {
+		if err != nil && !slices.Contains(ts.unsaved, x.task) {
+			ts.unsaved = append(ts.unsaved, x.task)
+		}
+		if x.stored != nil {
+			x.stored(err)
+		}
+		if x.update.State != "" {
+			x.task.show(x.update)
+		}
+	}
+}
+
+func (ts *Tasks) onCreated(t *task, err error) {
+	if ts.creating--; err != nil {
+		ts.note(step.TaskFailed, t.id).Data = []byte(step.DenyStorage)
+		t.show(Update{Task: t.id, State: Failed, Err: err})
+		return
+	}
+	ts.tasks[t.id] = t
+	ts.readDirectory(t.space)
+	ts.begin(t)
+	t.show(t.update())
+}
+
+func (t *task) show(u Update) {
+	if t.shown = u; t.watch != nil {
+		t.watch(u)
+	}
+}
+
+// retryWrites repeats the commits and the operations that the disk refused.
+func (ts *Tasks) retryWrites() {
+	if ts.now.Mono < ts.saveAt {
+		return
+	}
+	for _, t := range ts.unsaved {
+		ts.changes = append(ts.changes, change{task: t})
+	}
+	ts.unsaved = nil
+	ts.publishEvidence()
+}
+
+func (t *task) bytes() int { return len(t.spec.Input) + len(t.Output) }
+
+// keep adds a finished task to those that are kept, and forgets the oldest beyond the limits.
+func (ts *Tasks) keep(t *task) {
+	ts.kept, ts.keptBytes = append(ts.kept, t), ts.keptBytes+t.bytes()
+	for len(ts.kept) > maxKept || ts.keptBytes > maxKeptBytes {
+		old := ts.kept[0]
+		ts.kept[0], ts.kept, ts.keptBytes = nil, ts.kept[1:], ts.keptBytes-old.bytes()
+		delete(ts.tasks, old.id)
+		ts.deletes = append(ts.deletes, recordKey(old.id), recordKey(old.id)+statusSuffix)
+	}
+}
+
+func (ts *Tasks) unkeep(t *task) {
+	ts.kept, ts.keptBytes = without(ts.kept, t), ts.keptBytes-t.bytes()
+}
+
+// Restore reads the tasks from the disk, whose records are sorted by key. A task with a damaged status runs again, and
+// one that is itself damaged is lost. Tasks of unknown spaces or jobs stay on the disk for a release that knows them.
+func (ts *Tasks) Restore(disk []step.Record) {
+	var all []*task
+	for i, r := range disk {
+		name, ours := strings.CutPrefix(r.Key, recordPrefix)
+		if !ours {
+			continue
+		}
+		id, err := hex.DecodeString(name)
+		var rec taskRecord
+		if err != nil || len(id) != len(ID{}) || !ts.readRecord(r, &rec) {
+			continue
+		}
+		log := ts.cfg.Journal.Log(rec.Space)
+		if info, _ := ts.kernel(rec.Spec.Name); log == nil || info.Kind == "" || rec.Spec.Audit == nil || rec.Spec.Retries == nil {
+			continue
+		}
+		t := ts.newTask(ID(id), ts.spaceOf(log), rec.User, rec.Number, rec.Spec)
+		if i+1 == len(disk) || disk[i+1].Key != r.Key+statusSuffix || !ts.readRecord(disk[i+1], &t.status) {
+			t.status = status{State: Pending, Due: rec.Due}
+		}
+		all = append(all, t)
+	}
+	slices.SortFunc(all, func(a, b *task) int { return cmp.Compare(a.number, b.number) })
+	for _, t := range all {
+		if ts.tasks[t.id], t.shown = t, t.update(); !t.isOpen() {
+			ts.keep(t)
+			continue
+		}
+		left := time.Duration(t.Due)*time.Millisecond - ts.now.Wall
+		t.deadline = ts.now.Mono + min(max(left, time.Millisecond), milliseconds(t.spec.Deadline))
+		ts.note(step.TaskResumed, t.id)
+		ts.begin(t)
+	}
+	for _, t := range all {
+		ts.readDirectory(t.space)
+	}
+}

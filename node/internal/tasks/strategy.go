@@ -1,0 +1,124 @@
+package tasks
+
+import "github.com/lifegraph-os/lgos-sim/node/step"
+
+// warmUp is the number of results in a row that a worker needs before adaptive replication accepts one unchecked.
+const warmUp = 10
+
+func (t *task) agree(a, b []byte) bool { return agree(t.spec.Compare, t.spec.Tolerance, a, b) }
+
+// results returns the workers' attempts that have an output.
+func (t *task) results() (results []*attempt) {
+	for _, a := range t.attempts {
+		if a.answered {
+			results = append(results, a)
+		}
+	}
+	return results
+}
+
+// majority returns the largest group of results that agree with the group's first.
+func (t *task) majority(results []*attempt) (best []*attempt) {
+	for _, a := range results {
+		group := []*attempt{a}
+		for _, b := range results {
+			if b != a && t.agree(a.output, b.output) {
+				group = append(group, b)
+			}
+		}
+		if len(group) > len(best) {
+			best = group
+		}
+	}
+	return best
+}
+
+// audits decides whether a result is checked. It is decided only once the worker has signed.
+func (ts *Tasks) audits(a *attempt) bool {
+	t := a.task
+	if t.State == Revisiting && !t.agree(t.Output, a.output) {
+		return true
+	}
+	switch t.spec.Verify {
+	case Adaptive:
+		streak := a.worker.owner.streak
+		if streak < warmUp {
+			return true
+		}
+		if uint64(*t.spec.Audit)*uint64(streak) >= perMille {
+			return ts.chance(*t.spec.Audit)
+		}
+		return ts.rand().IntN(streak) == 0
+	case Validator:
+		return ts.chance(*t.spec.Audit)
+	}
+	return false
+}
+
+func (ts *Tasks) advanceTouched() {
+	for i := 0; i < len(ts.touched); i++ { // a conviction touches more
+		t := ts.touched[i]
+		if t.isTouched = false; t.isOpen() {
+			ts.advance(t)
+		}
+	}
+	clear(ts.touched)
+	ts.touched = ts.touched[:0]
+}
+
+// advance settles a task if its results allow that, and otherwise says what it needs next.
+func (ts *Tasks) advance(t *task) {
+	results := t.results()
+	ruled := t.referee != nil && t.referee.answered
+	switch {
+	case ts.now.Mono >= t.deadline:
+		ts.abandon(t, step.DenyDeadline)
+	case ruled && t.dispute != nil:
+		ts.decideDispute(t)
+	case ruled:
+		ts.applyRuling(t, results)
+	case t.failures > *t.spec.Retries:
+		ts.abandon(t, step.DenyNoQuorum)
+	case t.referee != nil:
+		ts.request(t, 0, false)
+	case t.spec.Verify == Quorum:
+		ts.needAgreement(t, results, int(t.spec.Quorum))
+	case t.spec.Verify == Bisection:
+		ts.advanceBisection(t, results)
+	case len(results) == 0:
+		ts.request(t, 1-len(t.attempts), false)
+	case len(t.attempts) == 1 && !results[0].audited:
+		ts.settle(t, results[0].output, unchecked, results[0])
+	case t.spec.Verify != Adaptive || len(t.majority(results)) < len(results) && ts.hasReferee(t):
+		ts.request(t, 0, true)
+	default:
+		ts.needAgreement(t, results, 2)
+	}
+}
+
+// needAgreement settles a task once enough workers agree, and asks as many more as that takes at least.
+func (ts *Tasks) needAgreement(t *task, results []*attempt, quorum int) {
+	best := t.majority(results)
+	switch {
+	case len(best) < quorum:
+		ts.request(t, quorum-len(best)-(len(t.attempts)-len(results)), false)
+	case quorum == 1:
+		ts.settle(t, best[0].output, unchecked, best[0])
+	default:
+		ts.settle(t, best[0].output, byPeers, best...)
+	}
+}
+
+// applyRuling accepts the referee's output, and convicts the workers that it contradicts.
+func (ts *Tasks) applyRuling(t *task, results []*attempt) {
+	ruling := t.referee
+	if t.spec.Verify == SpotCheck {
+		t.space.remember(ruling, t.attempts)
+	}
+	ts.settle(t, ruling.output, byReferee)
+	for _, a := range results {
+		if !t.agree(a.output, ruling.output) {
+			ts.accuse(a, ruling, evidence{})
+		}
+	}
+}

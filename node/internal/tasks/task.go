@@ -1,0 +1,285 @@
+package tasks
+
+import (
+	"cmp"
+	"encoding/binary"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// maxOpen is the number of open tasks beyond which a node refuses new ones.
+const maxOpen = 4096
+
+// ID identifies a task. Only its requester knows it.
+type ID = [32]byte
+
+// States of a task.
+const (
+	Pending    = "pending"
+	Done       = "done"
+	Revisiting = "revisiting" // its result rested on a worker that has been convicted
+	Failed     = "failed"
+)
+
+// How a result was checked.
+const (
+	unchecked = iota
+	byPeers
+	byReferee
+)
+
+// Update is the state of a task, as its watcher is told.
+type Update struct {
+	Task    ID
+	State   string
+	Output  []byte   // if Done
+	Checked string   // "none", "peers" or "referee"
+	Workers []op.Key // the identities that the output rests on; none if a referee computed it
+	Revised bool     // the output differs from an earlier one
+	Err     error    // a *step.Denial, if Failed
+}
+
+// requesterState is the part of the layer that submits tasks.
+type requesterState struct {
+	tasks       map[ID]*task
+	open        []*task
+	touched     []*task // something has happened to them in this step
+	waiting     []*task // they need a worker or a referee; by priority, then age
+	canDispatch bool    // a waiting task may have become able to start
+	attempts    map[uint64]*attempt
+	awaited     []*attempt // an answer is due
+	busyWorkers int
+	unpublished []*unpublished
+	store
+}
+
+// task is one of the node's own tasks.
+type task struct {
+	id     ID
+	space  *space
+	user   op.Key
+	number uint64 // orders tasks by age
+	spec   Spec
+	kernel step.KernelInfo
+	job    job
+	status
+	deadline time.Duration
+
+	attempts     []*attempt // of workers, except those that failed
+	referee      *attempt
+	dispute      *dispute
+	failures     uint32
+	wantsWorkers int
+	wantsReferee bool
+	isTouched    bool
+	isWaiting    bool
+
+	shown Update // the last update that has reached the disk
+	watch func(Update)
+}
+
+func (t *task) isOpen() bool { return t.State == Pending || t.State == Revisiting }
+
+// involves reports whether one of a user's devices has the task.
+func (t *task) involves(o *owner) bool {
+	return slices.ContainsFunc(t.attempts, func(a *attempt) bool { return a.worker.owner == o })
+}
+
+// Submit validates a task and commits it. watch is told of every change, from Pending on, once that is on the disk.
+func (ts *Tasks) Submit(l *journal.Log, spec Spec, watch func(Update)) (ID, error) {
+	return ts.SubmitFor(0, l, spec, watch)
+}
+
+// SubmitFor is Submit on behalf of a client's request.
+func (ts *Tasks) SubmitFor(request uint64, l *journal.Log, spec Spec, watch func(Update)) (id ID, err error) {
+	info, local := ts.kernel(spec.Name)
+	if err := cmp.Or(spec.complete(info), ts.maySubmit(l)); err != nil {
+		return id, err
+	}
+	if local {
+		if spec.Input, err = ts.cfg.Local.Prepare(l, spec.Name, spec.Input); err != nil {
+			return id, err
+		}
+	}
+	for i := 0; i < len(id); i += 8 {
+		binary.BigEndian.PutUint64(id[i:], ts.rand().Uint64())
+	}
+	t := ts.newTask(id, ts.spaceOf(l), ts.user(), ts.nextNumber, spec)
+	t.watch = watch
+	ts.setDeadline(t, Pending)
+	n := ts.note(step.TaskSubmitted, id)
+	n.N, n.Data = int64(request), l.ID[:]
+	ts.create(t)
+	return id, nil
+}
+
+func (ts *Tasks) maySubmit(l *journal.Log) error {
+	switch user := ts.user(); {
+	case module.Sealed(l):
+		return step.DenyUnsupported.Errorf("the space is sealed, and tasks cannot be encrypted")
+	case user == op.Key{}:
+		return journal.ErrNobody
+	case !ts.cfg.Host.May(l, user, op.ComputeTask):
+		return step.DenyRights.Errorf("you have no right to submit tasks in this space")
+	case len(ts.open)+ts.creating >= maxOpen:
+		return step.DenyLimit.Errorf("this node already has %d open tasks", maxOpen)
+	}
+	return nil
+}
+
+func (ts *Tasks) newTask(id ID, s *space, user op.Key, number uint64, spec Spec) *task {
+	if ts.tasks == nil {
+		ts.tasks, ts.attempts = map[ID]*task{}, map[uint64]*attempt{}
+	}
+	ts.nextNumber = max(ts.nextNumber, number+1)
+	ts.out.Cost += op.HashCost(len(spec.Input))
+	t := &task{id: id, space: s, user: user, number: number, spec: spec, job: newJob(spec.Name, spec.Input, spec.Steps)}
+	t.kernel, _ = ts.kernel(spec.Name)
+	return t
+}
+
+// setDeadline gives a task its full time. The disk keeps the deadline by the wall clock, which outlasts a restart.
+func (ts *Tasks) setDeadline(t *task, state string) {
+	d := milliseconds(t.spec.Deadline)
+	t.State, t.deadline, t.Due = state, ts.now.Mono+d, (ts.now.Wall + d).Milliseconds()
+}
+
+// begin starts work on a task that is new, resumed or revisited.
+func (ts *Tasks) begin(t *task) {
+	t.failures = 0
+	ts.open = append(ts.open, t)
+	ts.touch(t)
+	ts.wake(t.deadline)
+}
+
+func (ts *Tasks) touch(t *task) {
+	if ts.dirty = true; !t.isTouched {
+		t.isTouched = true
+		ts.touched = append(ts.touched, t)
+	}
+}
+
+// find returns a task of the user who is signed in.
+func (ts *Tasks) find(l *journal.Log, id ID) (*task, error) {
+	if ts.user() == (op.Key{}) {
+		return nil, journal.ErrNobody
+	}
+	if t := ts.tasks[id]; t != nil && t.space.log == l && t.user == ts.user() {
+		return t, nil
+	}
+	return nil, step.DenyNotFound.Errorf("you have no such task on this node")
+}
+
+// Watch replaces the watcher of a task, and tells it the current state.
+func (ts *Tasks) Watch(l *journal.Log, id ID, watch func(Update)) error {
+	t, err := ts.find(l, id)
+	if err == nil {
+		t.watch = watch
+		watch(t.shown)
+	}
+	return err
+}
+
+// Cancel ends an open task at once. It calls stored when the disk has answered, with an error if the task would resume
+// after a restart.
+func (ts *Tasks) Cancel(l *journal.Log, id ID, stored func(error)) error {
+	t, err := ts.find(l, id)
+	if err != nil {
+		return err
+	}
+	if !t.isOpen() {
+		return step.DenyNoChange.Errorf("the task has ended")
+	}
+	ts.abandon(t, step.DenyCancelled)
+	ts.changes[len(ts.changes)-1].stored = stored
+	return nil
+}
+
+// expireTasks ends the tasks whose deadline has come.
+func (ts *Tasks) expireTasks() {
+	next := ts.now.Mono + maxDeadline
+	for _, t := range slices.Clone(ts.open) {
+		if ts.now.Mono >= t.deadline {
+			ts.abandon(t, step.DenyDeadline)
+		} else {
+			next = min(next, t.deadline)
+		}
+	}
+	if len(ts.open) > 0 {
+		ts.wake(next)
+	}
+}
+
+// abandon ends a task without a result.
+func (ts *Tasks) abandon(t *task, code step.DenialCode) {
+	t.status = status{State: Failed, Code: code}
+	ts.note(step.TaskFailed, t.id).Data = []byte(code)
+	ts.end(t)
+}
+
+// settle accepts an output, which rests on the given attempts.
+func (ts *Tasks) settle(t *task, output []byte, checked uint8, support ...*attempt) {
+	revised := t.State == Revisiting && !t.agree(t.Output, output)
+	t.status = status{State: Done, Output: output, Checked: checked, Revised: revised}
+	for _, a := range support {
+		t.Workers = append(t.Workers, a.worker.owner.identity)
+		n := ts.note(step.TaskSupported, t.id)
+		n.Peer, n.Data = a.worker.terms.Addr, a.worker.owner.identity[:]
+	}
+	for _, a := range t.results() {
+		if o := a.worker.owner; t.agree(a.output, output) {
+			o.streak++
+		} else {
+			o.streak = 0
+		}
+	}
+	n := ts.note(step.TaskSettled, t.id)
+	n.N, n.Data = int64(checked), output
+	ts.end(t)
+}
+
+// end releases what an open task holds, and saves its outcome.
+func (ts *Tasks) end(t *task) {
+	for _, a := range t.attempts {
+		ts.release(a)
+	}
+	ts.dropDispute(t)
+	t.attempts, t.wantsWorkers, t.wantsReferee = nil, 0, false
+	ts.open = without(ts.open, t)
+	ts.keep(t)
+	ts.changed(t)
+}
+
+// reopen runs a finished task again. It keeps the old output, so that a different one is checked.
+func (ts *Tasks) reopen(t *task) {
+	ts.unkeep(t)
+	t.status = status{Output: t.Output}
+	ts.setDeadline(t, Revisiting)
+	ts.note(step.TaskReopened, t.id)
+	ts.changed(t)
+	ts.begin(t)
+}
+
+// update describes the task's current state.
+func (t *task) update() Update {
+	u := Update{Task: t.id, State: t.State}
+	switch t.State {
+	case Done:
+		u.Output, u.Workers, u.Revised = t.Output, t.Workers, t.Revised
+		u.Checked = [...]string{"none", "peers", "referee"}[min(t.Checked, byReferee)]
+	case Failed:
+		why := "too many attempts failed"
+		if t.Code == step.DenyDeadline {
+			why = "the task had no verified result by its deadline"
+		} else if t.Code == step.DenyCancelled {
+			why = "the task was cancelled"
+		}
+		u.Err = &step.Denial{Code: t.Code, Why: why}
+	}
+	return u
+}

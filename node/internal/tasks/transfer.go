@@ -1,0 +1,105 @@
+package tasks
+
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// Bytes that do not fit into one message are named by their hash, and the receiver pulls them in chunks.
+const (
+	chunkSize   = 16 << 10
+	window      = 4 * chunkSize // bytes that have been requested and have not arrived
+	maxPartials = 4
+)
+
+// inline returns the bytes if they travel inside the message that names them, and otherwise nil.
+func inline(b []byte) []byte {
+	if len(b) > chunkSize {
+		return nil
+	}
+	return b
+}
+
+// download is the receiving end of a transfer.
+type download struct {
+	peer      step.Addr
+	hash      hash
+	size      uint32
+	data      []byte
+	requested uint32 // the offset up to which chunks have been requested
+}
+
+// newDownload starts with the bytes that came inline, or with what an earlier download from the peer has left.
+func (ts *Tasks) newDownload(peer step.Addr, h hash, size uint32, inlined []byte) *download {
+	d := &download{peer: peer, hash: h, size: size}
+	if size <= chunkSize {
+		d.data = inlined
+		return d
+	}
+	if i := slices.IndexFunc(ts.partials, d.sameAs); i >= 0 {
+		d.data = ts.partials[i].data
+		ts.partials = slices.Delete(ts.partials, i, i+1)
+	}
+	return d
+}
+
+func (d *download) sameAs(o *download) bool {
+	return o != nil && d.peer == o.peer && d.hash == o.hash && d.size == o.size
+}
+
+// park keeps an unfinished download for a later attempt.
+func (ts *Tasks) park(d *download) {
+	if d == nil || len(d.data) == 0 || d.ended() {
+		return
+	}
+	if ts.partials = append(ts.partials, d); len(ts.partials) > maxPartials {
+		ts.partials = slices.Delete(ts.partials, 0, 1)
+	}
+}
+
+// ended reports whether no more chunks are to come.
+func (d *download) ended() bool { return d.size <= chunkSize || uint32(len(d.data)) == d.size }
+
+// intact reports whether a download that has ended holds the bytes that were named.
+func (ts *Tasks) intact(d *download) bool {
+	return uint32(len(d.data)) == d.size && ts.hashOf(d.data) == d.hash
+}
+
+// rewind forgets the requests that a lost link may have swallowed.
+func (d *download) rewind() { d.requested = 0 }
+
+// pull fills the window with requests.
+func (d *download) pull(request func(offset uint32)) {
+	arrived := uint32(len(d.data))
+	for d.requested = max(d.requested, arrived); d.requested < min(d.size, arrived+window); d.requested += chunkSize {
+		request(d.requested)
+	}
+}
+
+// add appends a chunk, and reports whether it was the next one.
+func (d *download) add(m *message) bool {
+	if d == nil || d.ended() || m.Offset != uint32(len(d.data)) || uint32(len(m.Data)) != min(chunkSize, d.size-m.Offset) {
+		return false
+	}
+	d.data = append(d.data, m.Data...)
+	return true
+}
+
+// upload is the sending end of an attempt's transfers.
+type upload struct {
+	sent    int
+	reached uint32 // the end of the furthest chunk sent
+}
+
+// chunk returns the chunk at an offset, and whether it goes further than all before. It returns nil for a bad offset,
+// and once the peer has asked for far more than lost links explain.
+func (u *upload) chunk(b []byte, offset uint32) (chunk []byte, progress bool) {
+	if offset%chunkSize != 0 || offset >= uint32(len(b)) || u.sent > 4*len(b)+16*window {
+		return nil, false
+	}
+	end := min(offset+chunkSize, uint32(len(b)))
+	progress = end > u.reached
+	u.sent, u.reached = u.sent+int(end-offset), max(u.reached, end)
+	return b[offset:end], progress
+}

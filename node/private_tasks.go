@@ -1,0 +1,36 @@
+package node
+
+import (
+	"crypto/ed25519"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/tasks"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// bootTasks creates the layer of private tasks.
+func (n *Node) bootTasks(in *step.Boot) {
+	n.tasks.Boot(tasks.Config{
+		Host: tasksHost{n}, Journal: n.journal, Overlay: n.overlay, Compute: n.compute,
+		Kernels: n.cfg.Kernels, Self: n.cfg.Self, Profile: n.cfg.Profile, Entropy: in.Entropy,
+	})
+}
+
+// tasksHost implements tasks.Host.
+type tasksHost struct{ n *Node }
+
+func (h tasksHost) DeviceKey() ed25519.PrivateKey { return h.n.keys.device }
+func (h tasksHost) UserKey() ed25519.PrivateKey   { return h.n.keys.identity }
+
+func (h tasksHost) RoleOf(l *journal.Log, identity op.Key) op.Role {
+	return h.n.rights.Role(l, identity)
+}
+
+func (h tasksHost) May(l *journal.Log, identity op.Key, kind string) bool {
+	return h.n.rights.May(l, identity, &op.Draft{Kind: kind})
+}
+
+func (h tasksHost) Sign(l *journal.Log, d op.Draft, request uint64) error {
+	return h.n.author(l.ID, &d, request)
+}

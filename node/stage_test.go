@@ -77,6 +77,8 @@ type stage struct {
 	said    []string
 	cut     bool
 	modules []module.Module // installed in every node, besides its own
+
+	intercept func(*peer, step.Effect) bool // if it returns true, the stage does not carry the effect out
 }
 
 // newStage founds a space. Each founder is given as "name:role".
@@ -164,6 +166,9 @@ func (p *peer) step(in step.Input) {
 	p.node.Step(p.now, in, &p.out)
 	p.next = p.out.NextConn
 	for _, e := range p.out.List {
+		if p.g.intercept != nil && p.g.intercept(p, e) {
+			continue
+		}
 		switch e := e.(type) {
 		case *step.Dial:
 			p.dial(e)

@@ -1,0 +1,73 @@
+package tasks
+
+import (
+	"encoding/binary"
+	"math"
+	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+func floats(values ...float32) (b []byte) {
+	for _, v := range values {
+		b = binary.LittleEndian.AppendUint32(b, math.Float32bits(v))
+	}
+	return b
+}
+
+// ranking encodes pairs of index and score.
+func ranking(pairs ...float32) (b []byte) {
+	for i := 0; i < len(pairs); i += 2 {
+		b = append(binary.LittleEndian.AppendUint32(b, uint32(pairs[i])), floats(pairs[i+1])...)
+	}
+	return b
+}
+
+func TestAgree(t *testing.T) {
+	nan, inf := float32(math.NaN()), float32(math.Inf(1))
+	best := ranking(1, .9, 2, .505, 3, .5)
+	for _, c := range []struct {
+		name, comparator string
+		a, b             []byte
+		want             bool
+	}{
+		{"one bit", step.CompareExact, floats(1), floats(1.0000001), false},
+		{"rounding", step.CompareTolerance, floats(1, inf, 2), floats(1.009, inf, 1.991), true},
+		{"beyond the tolerance", step.CompareTolerance, floats(1, 2), floats(1, 2.011), false},
+		{"NaN", step.CompareTolerance, floats(1, 2), floats(1, nan), false},
+		{"a prefix", step.CompareTolerance, floats(1, 2), floats(1), false},
+		{"no floats", step.CompareTolerance, []byte{0, 0, 0, 0, 1}, []byte{0, 0, 0, 0, 2}, false},
+		{"a near tie swapped", step.CompareTopK, best, ranking(1, .9, 3, .503, 2, .502), true},
+		{"a near tie for the last place", step.CompareTopK, best, ranking(1, .9, 2, .505, 7, .501), true},
+		{"another winner", step.CompareTopK, best, ranking(7, .9, 2, .505, 3, .5), false},
+		{"another score", step.CompareTopK, best, ranking(1, .8, 2, .505, 3, .5), false},
+		{"another order", step.CompareTopK, best, ranking(2, .505, 1, .9, 3, .5), false},
+		{"an index twice", step.CompareTopK, best, ranking(1, .9, 2, .505, 2, .5), false},
+	} {
+		if agree(c.comparator, 0.01, c.a, c.b) != c.want || agree(c.comparator, 0.01, c.b, c.a) != c.want {
+			t.Errorf("%s: want %v in both directions", c.name, c.want)
+		}
+	}
+}
+
+func TestProofsBindStepAndState(t *testing.T) {
+	for steps := uint32(2); steps <= 9; steps++ {
+		leaves := make([]hash, steps)
+		for i := range leaves {
+			leaves[i][0] = byte(i + 1)
+		}
+		tree := newTree(leaves)
+		c := claim{Job: job{Steps: steps}, Root: tree[1]}
+		for at := uint32(1); at <= steps; at++ {
+			proof := tree.proof(leafOf(at, steps))
+			for claimed := range steps + 2 {
+				if got := c.proves(claimed, leaves[at-1], proof); got != (claimed == at) {
+					t.Errorf("the proof of step %d of %d, taken for step %d: %v", at, steps, claimed, got)
+				}
+			}
+			if c.proves(at, hash{}, proof) || c.proves(at, tree[leafOf(at, steps)/2], proof[1:]) {
+				t.Errorf("step %d of %d: another state, or an inner node, passes for the leaf", at, steps)
+			}
+		}
+	}
+}

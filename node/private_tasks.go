@@ -2,7 +2,10 @@ package node
 
 import (
 	"crypto/ed25519"
+	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/graphtask"
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/tasks"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -12,8 +15,16 @@ import (
 // bootTasks creates the layer of private tasks.
 func (n *Node) bootTasks(in *step.Boot) {
 	n.tasks.Boot(tasks.Config{
-		Host: tasksHost{n}, Journal: n.journal, Overlay: n.overlay, Compute: n.compute,
+		Host: tasksHost{n}, Local: n.newGraphWorker(in.Entropy), Journal: n.journal, Overlay: n.overlay, Compute: n.compute,
 		Kernels: n.cfg.Kernels, Self: n.cfg.Self, Profile: n.cfg.Profile, Entropy: in.Entropy,
+	})
+}
+
+// newGraphWorker returns what computes queries, indexes and views for others.
+func (n *Node) newGraphWorker(entropy [32]byte) tasks.Local {
+	return graphtask.New(graphtask.Config{
+		Store: n.cfg.Store, Router: module.RouterOf(n), Encoder: n.encoder, Schema: n.cfg.Kernel.Schema, Salt: entropy,
+		Current: n.asHost().Graph, Charge: func(d time.Duration) { n.out.Cost += d },
 	})
 }
 

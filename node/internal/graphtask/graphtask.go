@@ -16,6 +16,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/internal/tasks"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -33,7 +34,7 @@ const (
 	maxHeads  = 4096
 	maxOps    = 1 << 17 // in the causal past of a version
 	maxArgs   = 1 << 10 // bytes of a query, of a view's arguments, or of a name
-	maxOutput = 8 << 20
+	maxOutput = tasks.MaxBytes
 	maxWork   = 1 << 22 // elements, relations, values and words examined by a query or for an index
 )
 
@@ -45,25 +46,23 @@ const (
 	costViewKB   = 30 * time.Microsecond // of a rendered view
 )
 
-// ErrNotYet reports that the replica lacks some of a version's operations.
-var ErrNotYet = errors.New("the replica does not have the version yet")
-
 // Config is what a Worker needs from its node.
 type Config struct {
-	Store  *op.Store
-	Router *module.Router // for the applications' domain rules and views
-	Schema uint64         // of the node's release
-	Salt   [32]byte       // secret; it keys hash tables and does not affect outputs
+	Store   *op.Store
+	Router  *module.Router // for the applications' domain rules and views
+	Encoder cbor.EncMode   // core-deterministic
+	Schema  uint64         // of the node's release
+	Salt    [32]byte       // secret; it keys hash tables and does not affect outputs
 
 	Current func(*journal.Log) *graph.Graph // the state of all operations of a log
 	Charge  func(time.Duration)             // adds to the virtual CPU time of the current step
 }
 
-// Worker prepares and computes the jobs for one node. It keeps the last past version that it built.
+// Worker implements tasks.Local for one node. It keeps the last past version that it built.
 type Worker struct {
 	cfg     Config
-	encoder cbor.EncMode
 	limits  limits
+	kernels map[string]step.KernelInfo // nil until used: most nodes never take part in a task
 	last    *pastState
 }
 
@@ -75,20 +74,19 @@ type limits struct {
 
 // New returns a worker.
 func New(cfg Config) *Worker {
-	encoder, err := cbor.CoreDetEncOptions().EncMode()
-	if err != nil {
-		panic(err)
-	}
-	return &Worker{cfg: cfg, encoder: encoder, limits: limits{maxHeads, maxOps, maxOutput, maxWork}}
+	return &Worker{cfg: cfg, limits: limits{maxHeads, maxOps, maxOutput, maxWork}}
 }
 
 // Kernels describes the jobs.
-func (*Worker) Kernels() map[string]step.KernelInfo {
-	return map[string]step.KernelInfo{
-		Query: {Kind: step.KindQuery, Compare: step.CompareExact},
-		Index: {Kind: step.KindIndex, Compare: step.CompareExact},
-		View:  {Kind: step.KindView, Compare: step.CompareExact},
+func (w *Worker) Kernels() map[string]step.KernelInfo {
+	if w.kernels == nil {
+		w.kernels = map[string]step.KernelInfo{
+			Query: {Kind: step.KindQuery, Compare: step.CompareExact},
+			Index: {Kind: step.KindIndex, Compare: step.CompareExact},
+			View:  {Kind: step.KindView, Compare: step.CompareExact},
+		}
 	}
+	return w.kernels
 }
 
 // Prepare validates a client's input on the requester, and returns the input for workers. Unless the client named a
@@ -105,7 +103,7 @@ func (w *Worker) Prepare(log *journal.Log, name string, input []byte) ([]byte, e
 	case j.Version != nil:
 		version = j.heads
 	}
-	if err := w.checkVersion(log, name, version); errors.Is(err, ErrNotYet) {
+	if err := w.checkVersion(log, name, version); errors.Is(err, tasks.ErrNotYet) {
 		return nil, step.DenyNotFound.Errorf("%s: this node does not have all operations of the version", name)
 	} else if err != nil {
 		return nil, err
@@ -114,7 +112,7 @@ func (w *Worker) Prepare(log *journal.Log, name string, input []byte) ([]byte, e
 	for i := range version {
 		j.Version[i] = version[i][:]
 	}
-	return w.encoder.Marshal(&j.input)
+	return w.cfg.Encoder.Marshal(&j.input)
 }
 
 // Do computes a job from the result of Prepare, or from whatever a Byzantine requester sends instead. The output is a
@@ -138,9 +136,9 @@ func (w *Worker) Do(log *journal.Log, name string, input []byte) ([]byte, error)
 		return nil, err
 	}
 	result["version"] = j.Version
-	output, err := w.encoder.Marshal(result)
+	output, err := w.cfg.Encoder.Marshal(result)
 	if w.cfg.Charge(op.HashCost(len(output))); len(output) > w.limits.output {
-		return w.encoder.Marshal(map[string]any{"version": j.Version, "too_large": len(output)})
+		return w.cfg.Encoder.Marshal(map[string]any{"version": j.Version, "too_large": len(output)})
 	}
 	return output, err
 }
@@ -151,7 +149,7 @@ func (w *Worker) checkVersion(log *journal.Log, name string, version []op.ID) er
 		return step.DenyLimit.Errorf("%s: the version has %d heads; the limit is %d", name, len(version), w.limits.heads)
 	}
 	if w.cfg.Charge(op.CostLookup * time.Duration(len(version))); !log.Holds(version) {
-		return ErrNotYet
+		return tasks.ErrNotYet
 	}
 	if log.Count() <= w.limits.ops {
 		return nil

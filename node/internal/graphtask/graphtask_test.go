@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/tasks"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/rights"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -144,8 +145,8 @@ func TestWaitsForTheVersion(t *testing.T) {
 	s := newSpace(t, op.Charter{})
 	a, b := s.sign("ann", note("a"), s.genesis), s.sign("bob", note("b"), s.genesis)
 	pinned, worker := s.replica(a, b).prepare(Index, nil), s.replica(a)
-	if _, err := worker.Do(worker.log, Index, pinned); !errors.Is(err, ErrNotYet) {
-		t.Errorf("without one of two heads: %v, want %v", err, ErrNotYet)
+	if _, err := worker.Do(worker.log, Index, pinned); !errors.Is(err, tasks.ErrNotYet) {
+		t.Errorf("without one of two heads: %v, want %v", err, tasks.ErrNotYet)
 	}
 	worker.receive(b)
 	worker.do(Index, pinned)

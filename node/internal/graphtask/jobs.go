@@ -153,7 +153,7 @@ func (w *Worker) planView(log *journal.Log, in *input) (computation, error) {
 		if err != nil {
 			return nil, err
 		}
-		encoded, err := w.encoder.Marshal(view)
+		encoded, err := w.cfg.Encoder.Marshal(view)
 		w.cfg.Charge(costViewKB * time.Duration(1+len(encoded)/1024))
 		return map[string]any{"view": cbor.RawMessage(encoded)}, err
 	}, err

@@ -150,8 +150,8 @@ func (ts *Tasks) kernel(name string) (info step.KernelInfo, local bool) {
 
 // Applied takes an admitted operation of a kind that the node's release knows.
 func (ts *Tasks) Applied(l *journal.Log, e *journal.Entry) {
+	ts.dirty = ts.dirty || ts.awaitsOps
 	if e.Op.Kind != op.ComputeTerms && e.Op.Kind != op.ComputeEvidence {
-		ts.dirty = ts.dirty || ts.awaitsOps
 		return
 	}
 	s := ts.spaceOf(l)

@@ -16,7 +16,9 @@ type inputGenerator func(r *rand.Rand, size int) []byte
 
 // inputGenerators lists, by name, the generators of the jobs that are not in gpu.All.
 func inputGenerators() map[string]inputGenerator {
-	return map[string]inputGenerator{}
+	return map[string]inputGenerator{
+		graphQuery: randomQueryInput, graphIndex: randomIndexInput, graphView: randomViewInput,
+	}
 }
 
 // taskSource generates the tasks of one requester. A task depends only on the seed and on its time, so a plan holds no

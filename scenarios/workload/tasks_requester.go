@@ -89,6 +89,7 @@ type requesterClient struct {
 	tasks     []*requestedTask          // those that the node has stored, oldest first
 	watched   map[uint64]*requestedTask // by request, in this boot
 	cancels   []*requestedTask          // waiting for their cancelAt
+	graph     graphTasks
 }
 
 type requestedTask struct {
@@ -157,7 +158,7 @@ func (c *requesterClient) Wake(_ step.Now, h *sim.Hands) {
 func (c *requesterClient) submit(h *sim.Hands, at time.Duration) {
 	name, input, r := c.source.taskAt(at)
 	fields := maps.Clone(c.fields)
-	fields["name"], fields["input"] = name, input
+	fields["name"] = name
 	verify := "quorum"
 	if len(c.verify) > 0 {
 		verify = c.verify[r.IntN(len(c.verify))]
@@ -179,9 +180,12 @@ func (c *requesterClient) submit(h *sim.Hands, at time.Duration) {
 	if r.Float64() < c.cancel {
 		t.cancelAfter = 1 + time.Duration(r.Int64N(int64(maxCancelDelay)))
 	}
-	if id, issued := c.ask(h, "run_task", fields); issued {
-		c.watched[id] = t
-	}
+	c.graph.complete(&c.user, h, name, input, r, func(input []byte) {
+		fields["input"] = input
+		if id, issued := c.ask(h, "run_task", fields); issued {
+			c.watched[id] = t
+		}
+	})
 }
 
 // rewatch requests the status of all open tasks and of the latest finished ones, which may yet be revisited.
@@ -198,7 +202,7 @@ func (c *requesterClient) rewatch(h *sim.Hands) {
 }
 
 func (c *requesterClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
-	c.answered(r)
+	c.graph.see(&c.user, h, c.answered(r), r)
 	t := c.watched[r.Request]
 	var body struct {
 		Task  []byte          `cbor:"task"`

@@ -14,6 +14,7 @@ func computeTopic() Topic {
 		portable(lateHome()), portable(lendersLeave()), portable(lendersReturn()), portable(dismissed()),
 		portable(lyingWorkers()), portable(secondRound()), newestOnly(cartel()), portable(devices()),
 		portable(meddlers()), portable(colludingWorkers()),
+		newestOnly(graphTasks()),
 	}}
 }
 

@@ -11,14 +11,22 @@ import (
 	"github.com/lifegraph-os/lgos-sim/gpu"
 )
 
-// OpenONNX loads ONNX Runtime and the kernels' models, and runs the self-test.
-func OpenONNX(opts Options) (Device, error) {
+// LoadONNX loads ONNX Runtime into this process, for callers that create their own sessions.
+func LoadONNX(opts Options) error {
 	path, err := libraryPath(opts)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	if err := loadLibrary(path); err != nil {
-		return nil, fmt.Errorf("%s: %w", path, err)
+		return fmt.Errorf("%s: %w", path, err)
+	}
+	return nil
+}
+
+// OpenONNX loads ONNX Runtime and the kernels' models, and runs the self-test.
+func OpenONNX(opts Options) (Device, error) {
+	if err := LoadONNX(opts); err != nil {
+		return nil, err
 	}
 	o := &onnx{version: ort.GetVersion()}
 	options, err := ort.NewSessionOptions()

@@ -1,0 +1,106 @@
+// Package models runs the pretrained language models behind the jobs text.embed and text.generate, on ONNX Runtime's CPU
+// provider, and builds semantic search and routing on the embeddings.
+package models
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"sync"
+
+	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/gpu/device"
+	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
+)
+
+// Options says where models come from. The zero value follows the environment.
+type Options struct {
+	Folder      string                                  // replaces $LGOS_MODELS and the cache folder
+	Downloading func(modelstore.Model, modelstore.File) // called before a download; may be nil
+}
+
+// Do runs a text job, and loads its model if this process has not done so. A *gpu.InputError is the same on every machine.
+// Any other error means that this machine cannot run the model, and says how to change that. ctx ends a download.
+func Do(ctx context.Context, opts Options, job string, input []byte) ([]byte, error) {
+	if _, err := gpu.TextWork(job, input); err != nil {
+		return nil, err
+	}
+	m, err := load(ctx, opts, job)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", job, err)
+	}
+	out, err := m.do(input)
+	if err != nil {
+		return nil, fmt.Errorf("%s: ONNX Runtime: %w", job, err)
+	}
+	return out, nil
+}
+
+// RuledOut returns why commands that run every scenario leave out those that need a model, or "" if they do not. A missing
+// file or library is no such reason: it is an error.
+func RuledOut() string {
+	switch {
+	case !built:
+		return "this build has no ONNX Runtime"
+	case os.Getenv("GPU") == "off":
+		return "GPU=off is set"
+	}
+	return ""
+}
+
+// model is a loaded model. It is safe for concurrent use.
+type model interface {
+	do(input []byte) ([]byte, error)
+}
+
+// loaded holds the models until the process ends. It remembers no failure, so a later run tries again.
+var loaded struct {
+	sync.Mutex
+	models map[[2]string]model // by folder and job
+}
+
+func load(ctx context.Context, opts Options, job string) (model, error) {
+	store, err := modelstore.FromEnvironment(opts.Folder)
+	if err != nil {
+		return nil, err
+	}
+	store.Downloading = opts.Downloading
+	key := [2]string{store.Folder, job}
+	loaded.Lock()
+	defer loaded.Unlock()
+	if m := loaded.models[key]; m != nil {
+		return m, nil
+	}
+	if err := device.LoadONNX(device.Options{}); err != nil { // before a download that would be in vain
+		return nil, fmt.Errorf("no ONNX Runtime: %w; lgos-sim devices shows how to install it", err)
+	}
+	source, _ := modelstore.ForJob(job)
+	files, err := store.Load(ctx, source)
+	if err != nil {
+		return nil, err
+	}
+	var m model
+	if job == gpu.TextEmbed {
+		m, err = newEmbedder(files)
+	} else {
+		m, err = newGenerator(files)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", source.Name, err)
+	}
+	if loaded.models == nil {
+		loaded.models = map[[2]string]model{}
+	}
+	loaded.models[key] = m
+	return m, nil
+}
+
+// tensor is an input or output of a session. It holds ints unless that is nil.
+type tensor struct {
+	shape  []int64
+	ints   []int64
+	floats []float32
+}
+
+// session runs an ONNX graph whose outputs are all f32. It is safe for concurrent use.
+type session func(inputs ...tensor) ([]tensor, error)

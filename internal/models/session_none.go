@@ -1,0 +1,9 @@
+//go:build !(cgo && (linux || darwin) && (amd64 || arm64))
+
+package models
+
+import "github.com/lifegraph-os/lgos-sim/gpu/device"
+
+const built = false
+
+func newSession([]byte, []string, []string) (session, error) { return nil, device.ErrNotBuilt }

@@ -1,0 +1,13 @@
+//go:build lean
+
+package modelstore
+
+import (
+	"context"
+	"errors"
+)
+
+// download fails in the lean build, which is linked once per mutant and therefore leaves out HTTP and TLS.
+func (*Store) download(context.Context, Model, File) error {
+	return errors.New("a build with -tags lean has no HTTP client")
+}

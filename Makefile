@@ -34,7 +34,7 @@ STAMP = $(shell c=$$(git rev-parse HEAD 2>/dev/null) && { [ -z "$$(git status --
 build:
 	go build -ldflags '-X github.com/lifegraph-os/lgos-sim/scenarios.Commit=$(STAMP)' -o $(SIM) ./cmd/lgos-sim
 
-setup: ## install a Vulkan driver, ONNX Runtime, Chromium and playwright-core, or print how
+setup: ## install a Vulkan driver, ONNX Runtime, the embedding model, Chromium and playwright-core, or print how
 	@scripts/setup.sh
 
 check: ## gofmt, vet, staticcheck, and the peers' benchmark module

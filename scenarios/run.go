@@ -24,9 +24,9 @@ type Outcome struct {
 	Evidence map[string][]byte // files that checkers write about a failure, by name
 }
 
-// Run generates a plan for the scenario and runs it. An error means that the scenario or the settings are wrong; anything
-// that happens during the run is reported in the outcome. If the run hangs, the stuck goroutine uses a core until the
-// program exits: see results.Problem.Hung.
+// Run generates a plan for the scenario and runs it. An error means that the scenario or the settings are wrong, or that a
+// job needs a pretrained model that this machine cannot run; anything else that happens during the run is reported in the
+// outcome. If the run hangs, the stuck goroutine uses a core until the program exits: see results.Problem.Hung.
 func Run(s Scenario, set Settings) (*Outcome, error) { return run(s, set, nil) }
 
 func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
@@ -62,7 +62,8 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 		return nil, fmt.Errorf("--device %s: %w", kind, err)
 	}
 	defer dev.Close()
-	b.config.Devices = deviceProfiles(runner.New(dev))
+	compute := runner.New(dev)
+	refs := b.useRunner(compute)
 	if b.config.HangLimit, err = hangLimit(set.Limits); err != nil {
 		return nil, err
 	}
@@ -74,12 +75,15 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 		set.Ready(len(b.config.Seats))
 	}
 	res := w.Run()
+	if err := compute.Err(); err != nil {
+		return nil, err
+	}
 	if res.Problem.Code == sim.Hung {
 		b.config.Checkers = nil // the stuck call may still be changing them
 	} else {
 		b.countMerges(res.Ledger)
 	}
-	file := PlanFile{Scenario: b.planScenario(), Settings: set, Data: b.data.hashes, Plan: b.config.Plan, Jobs: res.Jobs, Bound: bound}
+	file := PlanFile{Scenario: b.planScenario(), Settings: set, Data: b.data.hashes, Plan: b.config.Plan, Jobs: slices.Concat(res.Jobs, refs.recorded()), Bound: bound}
 	file.Settings.Nodes = len(b.config.Seats)
 	text, err := file.Bytes()
 	if err != nil {

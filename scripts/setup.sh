@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # Installs the optional dependencies: Mesa's Vulkan driver and Chromium (with apt, only as root: it never uses sudo), and ONNX
-# Runtime and playwright-core (with npm, into third_party/, which git ignores). It is quick when all are installed.
+# Runtime and playwright-core (with npm, into third_party/, which git ignores), and the embedding model (from Hugging Face, into
+# the user's cache folder). It is quick when all are installed.
 #   scripts/setup.sh         if something cannot be installed, prints the command that would and exits 3
-#   scripts/setup.sh --soft  GPU dependencies only; reports what is missing and continues, so runs fall back to the CPU
+#   scripts/setup.sh --soft  Vulkan and ONNX Runtime only; reports what is missing and continues, so runs fall back to the CPU
 #   scripts/setup.sh --onnx  ONNX Runtime only; exits 3 if it cannot be installed
 #   GPU=off, BROWSER=off     skips the GPU or the browser dependencies, and says so
 set -euo pipefail
@@ -83,6 +84,12 @@ setup_onnx() {
   fi
 }
 
+# The model of text.embed, which a test and a scenario run. Its files and their hashes are in internal/modelstore.
+setup_model() {
+  go run ./internal/modelstore/fetch text.embed ||
+    missing "embedding model" "scripts/setup.sh, with Go and with access to Hugging Face or to a mirror in HF_ENDPOINT"
+}
+
 # Chromium and a pinned playwright-core, for the browser tests.
 playwright=1.56.1
 setup_browser() {
@@ -115,11 +122,15 @@ if [ "$onnx_only" ]; then
 fi
 there=()
 if [ "${GPU:-}" = off ]; then
-  echo "setup: GPU=off: no Vulkan driver and no ONNX Runtime are installed, and the tests that need them are switched off"
+  echo "setup: GPU=off: no Vulkan driver, no ONNX Runtime and no model are installed, and the tests that need them are switched off"
 else
   setup_vulkan
   setup_onnx
   there+=("a Vulkan driver and ONNX Runtime $version")
+  if [ ! "$soft" ]; then
+    setup_model
+    there+=("the embedding model")
+  fi
 fi
 if [ ! "$soft" ]; then
   switch=BROWSER

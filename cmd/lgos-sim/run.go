@@ -148,6 +148,7 @@ func (f *runFlags) run(cmd *cobra.Command, args []string) error {
 		var once sync.Once
 		set.Say = func(missing string) { once.Do(func() { p.row("note    ", fallbackNote(missing)) }) }
 	}
+	set.Downloading = func(notice string) { p.row("note    ", notice) }
 	finished := f.runJobs(cmd.Context(), jobs, set, m, func(j job, o *scenarios.Outcome) jobResult { return f.save(j, o, out, several) }, func(d jobResult) {
 		if several && d.record != nil {
 			p.line(d.record, d.replay)

@@ -19,6 +19,9 @@ const MaxRemembered = 256 << 20
 // Runner is a sim.Runner for the kernels of package gpu. It is safe for concurrent use by the workers of one
 // simulation.
 type Runner struct {
+	// Infer runs the text jobs, whatever the device. It may be replaced before the first job.
+	Infer func(job string, input []byte) ([]byte, error)
+
 	device   device.Device
 	fallback device.Device // runs the jobs on which device fails
 	limit    int
@@ -28,6 +31,7 @@ type Runner struct {
 	order       []string           // keys of cache, oldest first
 	cachedBytes int                // estimated size of cache
 	stats       Stats
+	setupErr    error // see Err
 }
 
 // result is a cache entry. The first caller of once computes it.
@@ -49,15 +53,18 @@ type Stats struct {
 
 // New returns a runner that uses d. The caller remains responsible for closing d.
 func New(d device.Device) *Runner {
-	return &Runner{device: d, fallback: device.NewCPU(), limit: MaxRemembered, cache: map[string]*result{}}
+	return &Runner{Infer: infer, device: d, fallback: device.NewCPU(), limit: MaxRemembered, cache: map[string]*result{}}
 }
 
-// Do computes a job. An error means invalid input, is the same on every device, and comes with zero work. The output is
-// shared and must not be modified.
+// Do computes a job. An error means invalid input, is the same on every device, and comes with zero work, unless Err
+// reports it too. The output is shared and must not be modified.
 func (r *Runner) Do(job *step.Run) (out []byte, work uint64, exact bool, err error) {
 	if job.Kernel == step.Fetch {
-		out, err = fetch(job.Input)
-		return out, fetchWork * uint64(len(out)), true, err
+		out, work, err = fetch(job.Input)
+		return out, work, true, err
+	}
+	if job.Kernel == gpu.TextEmbed || job.Kernel == gpu.TextGenerate {
+		return r.doText(job)
 	}
 	k, ok := gpu.Find(job.Kernel)
 	if !ok {

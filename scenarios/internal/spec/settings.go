@@ -36,6 +36,8 @@ type Settings struct {
 
 	// Say receives a one-line notice when the run falls back to something else, with the reason.
 	Say func(string)
+	// Downloading receives a one-line notice before the run downloads a file of a pretrained model.
+	Downloading func(string)
 	// Seat can replace a host's process with a custom one. If the returned seat's Liar is not empty, checkers expect
 	// nothing of that host.
 	Seat func(h sim.HostID, s sim.Seat) sim.Seat

@@ -1,0 +1,229 @@
+package main
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"strings"
+	"unicode"
+
+	"github.com/spf13/cobra"
+
+	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/internal/models"
+	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
+	"github.com/lifegraph-os/lgos-sim/results"
+)
+
+// modelFlags are the flags of models and its subcommands.
+type modelFlags struct {
+	folder      string
+	top, tokens int
+}
+
+func newModels() *cobra.Command {
+	f := &modelFlags{}
+	cmd := &cobra.Command{
+		Use:   "models",
+		Short: "List, download and try the pretrained models of inference tasks",
+		Long: `List the pretrained models behind the jobs text.embed and text.generate, and check their files
+against the pinned hashes. A model is downloaded from Hugging Face when it is first needed.
+HF_ENDPOINT names a mirror, and HF_HUB_OFFLINE=1 forbids downloads.`,
+		Example: `  lgos-sim models fetch text.embed
+  lgos-sim models search "the tests are failing" messages.txt
+  lgos-sim models generate "The build is broken, so we"`,
+		Args: cobra.NoArgs,
+		RunE: f.list,
+	}
+	cmd.PersistentFlags().StringVar(&f.folder, "folder", "", "`FOLDER` of the models (default: $"+modelstore.FolderVariable+", or the cache folder)")
+	search := &cobra.Command{
+		Use: "search QUERY FILE", Short: "Rank the lines of a file by closeness in meaning to a query; - is stdin",
+		Args: argsBetween(2, 2, "a query and a file with one text per line"), RunE: f.search,
+	}
+	search.Flags().IntVar(&f.top, "top", 5, "number of lines to print")
+	generate := &cobra.Command{
+		Use: "generate PROMPT", Short: "Print a prompt and its likeliest continuation",
+		Args: argsBetween(1, 1, "one prompt, in quotes"), RunE: f.generate,
+	}
+	generate.Flags().IntVar(&f.tokens, "tokens", 32, "the most tokens to generate")
+	cmd.AddCommand(search, generate,
+		&cobra.Command{Use: "list", Short: "List the models, and check their files", Args: cobra.NoArgs, RunE: f.list},
+		&cobra.Command{Use: "fetch [MODEL…]", Short: "Download missing and damaged files, by default of every model", RunE: f.fetch},
+		&cobra.Command{
+			Use: "embed TEXT…", Short: "Print the embedding of each text as a JSON array on one line",
+			Args: argsBetween(1, models.MaxTexts, "one or more texts, each in quotes"), RunE: f.embed,
+		},
+		&cobra.Command{
+			Use: "route TEXT LABEL=DESCRIPTION…", Short: "Print the label whose description is closest in meaning to a text",
+			Args: argsBetween(2, models.MaxTexts, "a text and one or more LABEL=DESCRIPTION"), RunE: f.route,
+		})
+	return cmd
+}
+
+func argsBetween(least, most int, want string) cobra.PositionalArgs {
+	return func(cmd *cobra.Command, args []string) error {
+		if len(args) < least || len(args) > most {
+			return fmt.Errorf("models %s takes %s", cmd.Name(), want)
+		}
+		return nil
+	}
+}
+
+func (f *modelFlags) list(cmd *cobra.Command, _ []string) error {
+	store, err := modelstore.FromEnvironment(f.folder)
+	if err != nil {
+		return err
+	}
+	var problems []error
+	for _, m := range modelstore.All() {
+		state := "ready"
+		switch err := store.Check(m); {
+		case errors.Is(err, fs.ErrNotExist):
+			state = "not downloaded"
+		case err != nil:
+			state, problems = "unusable", append(problems, err)
+		}
+		fmt.Fprintf(cmd.OutOrStdout(), "%-14s %-24s %8s  %s\n", m.Job, m.Name, results.Bytes(uint64(m.Size())), state)
+	}
+	fmt.Fprintf(cmd.OutOrStdout(), "\nfolder: %s\n", store.Folder)
+	return errors.Join(problems...)
+}
+
+func (f *modelFlags) fetch(cmd *cobra.Command, names []string) error {
+	wanted := modelstore.All()
+	if len(names) > 0 {
+		wanted = nil
+	}
+	for _, name := range names {
+		m, err := modelstore.Find(name)
+		if err != nil {
+			return err
+		}
+		wanted = append(wanted, m)
+	}
+	store, err := modelstore.FromEnvironment(f.folder)
+	if err != nil {
+		return err
+	}
+	store.Downloading = f.options(cmd).Downloading
+	for _, m := range wanted {
+		if err := store.Fetch(cmd.Context(), m); err != nil {
+			return err
+		}
+		fmt.Fprintf(cmd.OutOrStdout(), "%s is ready in %s\n", m.Name, store.Folder)
+	}
+	return nil
+}
+
+func (f *modelFlags) options(cmd *cobra.Command) models.Options {
+	return models.Options{Folder: f.folder, Downloading: func(m modelstore.Model, file modelstore.File) {
+		fmt.Fprintf(cmd.ErrOrStderr(), "downloading %s of %s (%s)\n", file.Path, m.Name, results.Bytes(uint64(file.Size)))
+	}}
+}
+
+func (f *modelFlags) embedder(cmd *cobra.Command) models.Embed {
+	return func(input []byte) ([]byte, error) {
+		if cmd.Context().Err() != nil {
+			return nil, exit{exitNotGreen, "interrupted"}
+		}
+		return models.Do(cmd.Context(), f.options(cmd), gpu.TextEmbed, input)
+	}
+}
+
+func (f *modelFlags) embed(cmd *cobra.Command, texts []string) error {
+	vectors, err := models.Vectors(f.embedder(cmd), texts)
+	for _, v := range vectors {
+		err = cmp.Or(err, json.NewEncoder(cmd.OutOrStdout()).Encode(v))
+	}
+	return err
+}
+
+func (f *modelFlags) search(cmd *cobra.Command, args []string) error {
+	if err := eachWithin("--top", []int{f.top}, 1, models.MaxHits); err != nil {
+		return err
+	}
+	texts, lines, err := readTexts(args[1], cmd.InOrStdin())
+	if err != nil {
+		return err
+	}
+	hits, err := models.Search(f.embedder(cmd), args[0], texts, f.top)
+	for _, h := range hits {
+		fmt.Fprintf(cmd.OutOrStdout(), "%5.2f  %d: %s\n", h.Score, lines[h.Index], withoutControls(texts[h.Index]))
+	}
+	return err
+}
+
+// readTexts returns the lines of a file that are not blank, and their numbers. The name - stands for stdin.
+func readTexts(name string, stdin io.Reader) (texts []string, lines []int, _ error) {
+	const limit = 32 << 20
+	in := stdin
+	if name == "-" {
+		name = "stdin"
+	} else if file, err := os.Open(name); err != nil {
+		return nil, nil, err
+	} else {
+		defer file.Close()
+		in = file
+	}
+	content, err := io.ReadAll(io.LimitReader(in, limit+1))
+	if err != nil {
+		return nil, nil, err
+	}
+	if len(content) > limit {
+		return nil, nil, fmt.Errorf("%s has over %d MiB: split it", name, limit>>20)
+	}
+	n := 0
+	for line := range strings.Lines(string(content)) {
+		n++
+		if line = strings.TrimSpace(line); len(line) > models.MaxTextBytes {
+			return nil, nil, fmt.Errorf("%s:%d: the line has %d bytes; split it into lines of at most %d", name, n, len(line), models.MaxTextBytes)
+		} else if line != "" {
+			texts, lines = append(texts, line), append(lines, n)
+		}
+	}
+	if len(texts) == 0 || len(texts) > models.MaxTexts {
+		return nil, nil, fmt.Errorf("%s has %d lines of text; give 1 to %d", name, len(texts), models.MaxTexts)
+	}
+	return texts, lines, nil
+}
+
+// withoutControls keeps a text from sending commands to the terminal.
+func withoutControls(text string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsControl(r) && r != '\n' && r != '\t' {
+			return unicode.ReplacementChar
+		}
+		return r
+	}, text)
+}
+
+func (f *modelFlags) route(cmd *cobra.Command, args []string) error {
+	var destinations []models.Destination
+	for _, arg := range args[1:] {
+		label, description, _ := strings.Cut(arg, "=")
+		if label == "" || description == "" {
+			return fmt.Errorf("%q is not LABEL=DESCRIPTION", arg)
+		}
+		destinations = append(destinations, models.Destination{Label: label, Description: description})
+	}
+	label, score, err := models.Route(f.embedder(cmd), args[0], destinations)
+	if err == nil {
+		fmt.Fprintf(cmd.OutOrStdout(), "%s %.2f\n", label, score)
+	}
+	return err
+}
+
+func (f *modelFlags) generate(cmd *cobra.Command, args []string) error {
+	if err := eachWithin("--tokens", []int{f.tokens}, 1, gpu.MaxNewTokens); err != nil {
+		return err
+	}
+	out, err := models.Do(cmd.Context(), f.options(cmd), gpu.TextGenerate, gpu.EncodePrompt(uint32(f.tokens), args[0]))
+	if err == nil {
+		fmt.Fprintln(cmd.OutOrStdout(), strings.TrimRight(withoutControls(args[0]+string(out)), "\n"))
+	}
+	return err
+}

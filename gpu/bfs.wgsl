@@ -1,7 +1,7 @@
 // Breadth-first search: a pass for each level, an invocation for each edge. All writers in a pass write the same value.
 struct Params { edges: u32, level: u32 }
 
-@group(0) @binding(0) var<storage, read> params: Params;
+@group(0) @binding(0) var<uniform> params: Params;
 @group(0) @binding(1) var<storage, read> ends: array<u32>; // sources, then targets
 @group(0) @binding(2) var<storage, read_write> hops: array<atomic<u32>>;
 @group(0) @binding(3) var<storage, read_write> deepest: atomic<u32>; // the last level that has a node

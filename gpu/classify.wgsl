@@ -2,7 +2,7 @@
 // Whole numbers only, so the order does not matter. Bias and weights are widened to i32; four counts are packed in a word.
 struct Shape { messages: u32, features: u32, classes: u32 }
 
-@group(0) @binding(0) var<storage, read> shape: Shape;
+@group(0) @binding(0) var<uniform> shape: Shape;
 @group(0) @binding(1) var<storage, read> counts: array<u32>;
 @group(0) @binding(2) var<storage, read> model: array<i32>;
 @group(0) @binding(3) var<storage, read_write> result: array<i32>;

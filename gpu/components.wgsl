@@ -2,7 +2,7 @@
 // component is its lowest node, in whatever order the invocations run.
 struct Params { nodes: u32, edges: u32, round: u32 }
 
-@group(0) @binding(0) var<storage, read> params: Params;
+@group(0) @binding(0) var<uniform> params: Params;
 @group(0) @binding(1) var<storage, read_write> label: array<u32>; // each node's root when the round began
 @group(0) @binding(2) var<storage, read_write> parent: array<atomic<u32>>;
 @group(0) @binding(3) var<storage, read_write> busy: atomic<u32>; // the number of rounds that hooked a root

@@ -134,13 +134,15 @@ func lowerCosineTopK(input []byte) (*Program, error) {
 	}
 	n, k, octets := uint32(in.N), uint32(in.K), workgroups(uint32(in.Dim), 8)
 	qq := math.Float32bits(dotInLanes(in.Query, in.Query))
+	query, vectors := input[12:12+4*in.Dim], input[12+4*in.Dim:]
 	params := func(run uint32) Buffer { return Buffer{Data: encodeWords([]uint32{n, octets, k, qq, run})} }
 	p := &Program{
 		Source: cosineSource,
 		Buffers: []Buffer{
-			{Size: 8 * in.N}, {Size: 8 * in.N}, {Data: padRows(input[12:], 4*in.Dim, 32*int(octets), in.N+1)}, params(0),
+			{Size: 8 * in.N}, {Size: 8 * in.N}, {Data: padRows(vectors, 4*in.Dim, 32*int(octets), in.N)}, params(0),
+			{Data: query, Size: 4 * maxDim},
 		},
-		Passes: []Pass{{"score", []int{3, 2, None, 0}, oneEach(n)}},
+		Passes: []Pass{{"score", []int{3, 2, None, 0, 4}, oneEach(n)}},
 		Size:   8 * in.K,
 	}
 	for run := uint32(1); run < n; run *= 2 {

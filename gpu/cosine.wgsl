@@ -3,10 +3,11 @@
 struct Params { n: u32, octets: u32, k: u32, qq: f32, run: u32 }
 struct Entry { index: u32, score: f32 }
 
-@group(0) @binding(0) var<storage, read> params: Params;
-@group(0) @binding(1) var<storage, read> rows: array<vec4<f32>>; // the query, then the vectors, padded to eights
+@group(0) @binding(0) var<uniform> params: Params;
+@group(0) @binding(1) var<storage, read> rows: array<vec4<f32>>; // the vectors, padded to eights
 @group(0) @binding(2) var<storage, read> runs: array<Entry>;
 @group(0) @binding(3) var<storage, read_write> entries: array<Entry>;
+@group(0) @binding(4) var<uniform> query: array<vec4<f32>, 768>;
 
 fn fold(low: vec4<f32>, high: vec4<f32>) -> f32 {
     let s = low + high;
@@ -53,7 +54,7 @@ fn quotient(a: f32, b: f32) -> f32 {
 fn score(@builtin(global_invocation_id) id: vec3<u32>) {
     if (id.x >= params.n) { return; }
     let quads = 2u * params.octets;
-    let at = (id.x + 1u) * quads;
+    let at = id.x * quads;
     var qv0 = vec4<f32>();
     var qv1 = vec4<f32>();
     var vv0 = vec4<f32>();
@@ -61,8 +62,8 @@ fn score(@builtin(global_invocation_id) id: vec3<u32>) {
     for (var i = 0u; i < quads; i += 2u) {
         let v0 = rows[at + i];
         let v1 = rows[at + i + 1u];
-        qv0 += rows[i] * v0;
-        qv1 += rows[i + 1u] * v1;
+        qv0 += query[i] * v0;
+        qv1 += query[i + 1u] * v1;
         vv0 += v0 * v0;
         vv1 += v1 * v1;
     }

@@ -52,7 +52,8 @@ type Program struct {
 	Size    int // size of the result in bytes
 }
 
-// Buffer is a storage buffer. It holds Data or, if Data is empty, Size zero bytes.
+// Buffer holds Data, followed by zeros up to Size bytes. A device creates it with both storage and uniform usage, since
+// the shader decides how it is bound.
 type Buffer struct {
 	Data []byte
 	Size int

@@ -1,7 +1,7 @@
 // Counts numbers by their remainder. A workgroup counts 16384 numbers in its own memory, then adds to the result.
 struct Shape { bins: u32, n: u32 }
 
-@group(0) @binding(0) var<storage, read> shape: Shape;
+@group(0) @binding(0) var<uniform> shape: Shape;
 @group(0) @binding(1) var<storage, read> x: array<u32>;
 @group(0) @binding(2) var<storage, read_write> counts: array<atomic<u32>>;
 

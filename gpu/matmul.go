@@ -101,25 +101,42 @@ func matMul() Kernel {
 			}
 			return encodeWords(c), matMulWork(in), nil
 		},
-		Lower: func(input []byte) (*Program, error) {
-			in, err := DecodeMatMul(input)
-			if err != nil {
-				return nil, err
-			}
-			m, n := uint32(in.M), uint32(in.N)
-			return &Program{
-				Source: matMulSource,
-				Buffers: []Buffer{
-					{Data: input[:12]}, {Data: input[12 : 12+4*len(in.A)]}, {Data: input[12+4*len(in.A):]}, {Size: 4 * in.M * in.N},
-				},
-				Passes: []Pass{{"main", []int{0, 1, 2, 3}, [3]uint32{workgroups(n, 32), workgroups(m, 32), 1}}},
-				Output: 3, Size: 4 * in.M * in.N,
-			}, nil
-		},
+		Lower: lowerMatMul,
 		Random: func(r *rand.Rand, size int) []byte {
 			m, k, n := randomShape(r, size)
 			return EncodeMatMul(m, k, n, func() float32 { return float32(r.Float64()*4 - 2) })
 		},
 		Compare: Exact(),
 	}
+}
+
+// A panel is 16 columns of B. With maxSide rows it fills the 64 KiB that WebGPU guarantees for a uniform buffer.
+const (
+	panelColumns = 16
+	panelBytes   = 4 * panelColumns * maxSide
+)
+
+// lowerMatMul makes a pass for every two panels. Columns beyond the edge are zero, and their sums are not stored.
+func lowerMatMul(input []byte) (*Program, error) {
+	in, err := DecodeMatMul(input)
+	if err != nil {
+		return nil, err
+	}
+	a, b := input[12:12+4*len(in.A)], input[12+4*len(in.A):]
+	panel := func(col int) Buffer {
+		data := make([]byte, 4*panelColumns*in.K)
+		from, to := min(col, in.N), min(col+panelColumns, in.N)
+		for k := range in.K {
+			copy(data[4*panelColumns*k:], b[4*(k*in.N+from):4*(k*in.N+to)])
+		}
+		return Buffer{Data: data, Size: panelBytes}
+	}
+	p := &Program{Source: matMulSource, Buffers: []Buffer{{Size: 4 * in.M * in.N}, {Data: a}}, Size: 4 * in.M * in.N}
+	for col := 0; col < in.N; col += 2 * panelColumns {
+		at := len(p.Buffers)
+		params := encodeWords([]uint32{uint32(in.M), uint32(in.K), uint32(in.N), uint32(col)})
+		p.Buffers = append(p.Buffers, Buffer{Data: params}, panel(col), panel(col+panelColumns))
+		p.Passes = append(p.Passes, Pass{"main", []int{at, 1, 0, at + 1, at + 2}, [3]uint32{workgroups(uint32(in.M), 64), 1, 1}})
+	}
+	return p, nil
 }

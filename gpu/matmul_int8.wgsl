@@ -1,7 +1,7 @@
 // C = A·B in integers. A word holds four neighbours in a row, and each invocation computes a 4×4 tile of C.
 struct Shape { m: u32, k: u32, n: u32 }
 
-@group(0) @binding(0) var<storage, read> shape: Shape;
+@group(0) @binding(0) var<uniform> shape: Shape;
 @group(0) @binding(1) var<storage, read> a: array<i32>;
 @group(0) @binding(2) var<storage, read> b: array<i32>;
 @group(0) @binding(3) var<storage, read_write> c: array<i32>;

@@ -88,7 +88,13 @@ func pageRank() Kernel {
 			}
 			return encodeWords(rank), g.work(), nil
 		},
-		Lower: lowerPageRank,
+		Lower: func(input []byte) (*Program, error) {
+			g, err := DecodeGraph(input)
+			if err != nil {
+				return nil, err
+			}
+			return lowerRounds(g.edgeList(), g.Rounds, encodeWords(evenRanks(g.Nodes)), 0), nil
+		},
 		Random: func(r *rand.Rand, size int) []byte {
 			g := randomGraph(r, size/2, 8)
 			return encodeWords([]uint32{g.Nodes, g.edges(), uint32(1 + r.IntN(20))}, g.From, g.To)
@@ -97,44 +103,27 @@ func pageRank() Kernel {
 	}
 }
 
-// lowerPageRank sorts the edges by target, so that each invocation of the second pass sums one node's incoming rank.
-func lowerPageRank(input []byte) (*Program, error) {
-	g, err := DecodeGraph(input)
-	if err != nil {
-		return nil, err
-	}
-	n := g.Nodes
-	outDegree, first := make([]uint32, n), make([]uint32, n+1)
-	for i := range g.From {
-		outDegree[g.From[i]]++
-		first[g.To[i]+1]++
-	}
-	for i := range n {
-		first[i+1] += first[i]
-	}
-	sources, free := make([]uint32, max(len(g.From), 1)), append([]uint32(nil), first[:n]...)
-	for i, to := range g.To {
-		sources[free[to]] = g.From[i]
-		free[to]++
-	}
-	start := make([]uint32, n)
-	for i := range start {
-		start[i] = RankOne / n
+// lowerRounds returns a program that runs rounds of PageRank on the ranks in result, which start at word offset.
+func lowerRounds(g EdgeList, rounds uint32, result []byte, offset uint32) *Program {
+	ends := make([]uint32, 2*len(g.From))
+	for e, from := range g.From {
+		ends[2*e], ends[2*e+1] = from, g.To[e]
 	}
 	p := &Program{
 		Source: pageRankSource,
 		Buffers: []Buffer{
-			{Data: encodeWords(start)}, {Data: encodeWords(outDegree)}, {Data: encodeWords(first)}, {Data: encodeWords(sources)}, {Size: 4 * int(n)}, {Size: 4 * maxRounds},
+			{Data: result}, {Size: 4 * int(g.Nodes)}, {Size: 4 * int(g.Nodes)}, {Data: encodeWords(ends), Size: 8},
+			{Data: encodeWords(g.outDegrees())}, {Size: 4 * int(rounds+1)},
 		},
-		Output: 0, Size: 4 * int(n),
+		Size: len(result),
 	}
-	for round := range g.Rounds {
-		p.Buffers = append(p.Buffers, Buffer{Data: encodeWords([]uint32{n, round})})
-		step := len(p.Buffers) - 1
-		all := [3]uint32{workgroups(n, 256), 1, 1}
-		p.Passes = append(p.Passes,
-			Pass{"share", []int{step, 0, 1, None, None, 4, 5}, all},
-			Pass{"gather", []int{step, 0, None, 2, 3, 4, 5}, all})
+	for round := range rounds + 1 {
+		p.Buffers = append(p.Buffers, Buffer{Data: encodeWords([]uint32{g.Nodes, g.edges(), round, offset})})
+		params := len(p.Buffers) - 1
+		p.Passes = append(p.Passes, Pass{"share", []int{params, 1, 2, None, 0, 4, 5}, oneEach(g.Nodes)})
+		if round < rounds {
+			p.Passes = append(p.Passes, Pass{"send", []int{params, 1, 2, 3}, oneEach(g.edges())})
+		}
 	}
-	return p, nil
+	return p
 }

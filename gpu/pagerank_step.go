@@ -1,12 +1,8 @@
 package gpu
 
 import (
-	_ "embed"
 	"math/rand/v2"
 )
-
-//go:embed pagerank_step.wgsl
-var pageRankStepSource string
 
 // RankState is the decoded input or output of pagerank.step.
 type RankState struct {
@@ -63,15 +59,8 @@ func pageRankStep() Kernel {
 			if err != nil {
 				return nil, err
 			}
-			return &Program{
-				Source:  pageRankStepSource,
-				Buffers: []Buffer{{Data: input}, {Size: 4 * int(s.Nodes+1)}, {Data: encodeWords(s.outDegrees())}},
-				Passes: []Pass{
-					{"spread", []int{0, 1, 2}, oneEach(max(s.Nodes, s.edges()))},
-					{"collect", []int{0, 1}, oneEach(s.Nodes)},
-				},
-				Size: len(input),
-			}, nil
+			s.Step++
+			return lowerRounds(s.EdgeList, 1, s.encode(), 3), nil
 		},
 		Random: func(r *rand.Rand, size int) []byte {
 			g := randomGraph(r, size/3, 4)

@@ -103,6 +103,7 @@ func TestWebGPUAgreesWithReference(t *testing.T) {
 	}
 	t.Logf("%s, self-test: %s", d.Info(), d.Info().SelfTest)
 	agree(t, d, 12)
+	agreeOnShapes(t, d)
 }
 
 func TestONNXRuntimeAgreesWithReference(t *testing.T) {

@@ -70,16 +70,16 @@ func selfTest(d Device) (usable map[string]bool, report string) {
 // signedZeros returns a matmul.f32 input with sums of k products, which combines +0, -0, 1 and -1 in every way. WGSL
 // lets a device ignore the sign of zero, for example by folding 0 + x to x. The reference never returns -0.
 func signedZeros(k int) []byte {
-	const side = 16 // each value in each position of the shader's 4×4 tile
+	const m, n = 4, 128 // each value in each of the 32 columns that the shader computes at once
 	values := []float32{0, float32(math.Copysign(0, -1)), 1, -1}
-	words := []uint32{side, uint32(k), side}
-	for i := range side * k {
-		words = append(words, math.Float32bits(values[i/k/4]))
+	words := []uint32{m, uint32(k), n}
+	for i := range m * k {
+		words = append(words, math.Float32bits(values[i/k]))
 	}
-	for i := range k * side {
-		column := i % side
-		v := values[column/4]
-		if column/4 == 3 && i/side%2 == 1 { // terms that cancel
+	for i := range k * n {
+		which := i % n / 32
+		v := values[which]
+		if which == 3 && i/n%2 == 1 { // terms that cancel
 			v = -v
 		}
 		words = append(words, math.Float32bits(v))

@@ -149,7 +149,7 @@ func (a *adapter) run(p *gpu.Program) ([]byte, error) {
 	}
 	buffers := make([]*wgpu.Buffer, len(p.Buffers))
 	for i, b := range p.Buffers {
-		made, err := buffer(max(b.Size, len(b.Data), 4), wgpu.BufferUsageStorage|wgpu.BufferUsageCopyDst|wgpu.BufferUsageCopySrc)
+		made, err := buffer(max(b.Size, len(b.Data), 4), wgpu.BufferUsageStorage|wgpu.BufferUsageUniform|wgpu.BufferUsageCopyDst|wgpu.BufferUsageCopySrc)
 		if err != nil {
 			return nil, err
 		}

@@ -10,7 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/gpu"
 )
 
-// testWorker runs a GPU worker with one injected bug.
+// testWorker runs a GPU worker with one injected bug, or with the released matmul shader.
 func testWorker(fault string) error {
 	kernels := gpu.All()
 	for i, k := range kernels {
@@ -25,9 +25,9 @@ func testWorker(fault string) error {
 		}
 		switch {
 		case fault == "wrong-floats" && k.Name == gpu.MatMul: // changes the last bit of some products, like a GPU that rounds differently
-			plant("s0 = s0 + a[r0 + k] * v;", "s0 = s0 + a[r0 + k] * v * 1.0000001;")
+			plant("s0 += x * left[4u * k];", "s0 += x * left[4u * k] * 1.0000001;")
 		case fault == "wrong-zeros" && k.Name == gpu.MatMul:
-			plant("s0 = s0 + a[r0 + k] * v;", "s0 = select(s0 + a[r0 + k] * v, a[r0 + k] * v, k == 0u);")
+			plant("s0 += x * left[4u * k];", "s0 = select(s0 + x * left[4u * k], x * left[4u * k], k == 0u);")
 		case fault == "wrong-integers" && k.Name == gpu.Histogram:
 			plant("i < end; i += 256u", "i < end - 1u; i += 256u")
 		case fault == "ever-longer" && k.Name == gpu.MatMul:
@@ -40,6 +40,8 @@ func testWorker(fault string) error {
 				}
 				return p, err
 			}
+		case fault == "released-matmul" && k.Name == gpu.MatMul:
+			kernels[i].Lower = lowerReleasedMatMul
 		case fault == "dies-of-big-jobs":
 			kernels[i].Lower = func(input []byte) (*gpu.Program, error) {
 				if len(input) > 100000 {

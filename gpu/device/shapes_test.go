@@ -87,6 +87,12 @@ func shapedInputs(t testing.TB) (list []shapedInput) {
 	from, to := sequence(spokes, func(i uint32) uint32 { return i % 7 }), make([]uint32, spokes)
 	add("hub", gpu.PageRank, packWords([]uint32{8, spokes, 2}, from, to))
 	add("hub", gpu.PageRankStep, packWords([]uint32{8, spokes, 0}, slices.Repeat([]uint32{gpu.RankOne / 8}, 8), from, to))
+
+	if !testing.Short() { // the limits
+		add("greatest depth", gpu.BFS, path(sequence(1030, ascending), 0, 1024))
+		add("most nodes", gpu.Components, path(sequence(1<<17, ascending)))
+		cosine("most vectors", 1<<16, 2, 1024, func() float32 { return anyMagnitude(10) })
+	}
 	return list
 }
 

@@ -24,7 +24,7 @@ func lendingDay() Scenario {
 	s := base("lending", "Workers run large compute tasks, and some withdraw their consent. The tasks are large enough for the tiled and parallel code paths.")
 	s.Nodes, s.Waive = 24, nil
 	s.Groups = append(s.Groups, Group{Name: "lenders", Share: 0.5, Role: "member", Device: "laptop"})
-	s.Work = []Work{{Spec: &workload.Compute{Lenders: []string{"lenders"}, Givers: []string{"people"}, Tasks: 40, Size: 400, Withdraw: 0.6}}}
+	s.Work = []Work{{Spec: &workload.Compute{Lenders: []string{"lenders"}, Givers: []string{"people"}, Tasks: 80, Size: 400, Withdraw: 0.6}}}
 	return s
 }
 

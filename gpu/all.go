@@ -2,10 +2,14 @@ package gpu
 
 // All lists the kernels. To add one, write a Go file and a WGSL file, and list it here.
 func All() []Kernel {
-	return []Kernel{
+	all := []Kernel{
 		matMul(), prefixSum(), histogram(), pageRank(), classify(),
 		cosineTopK(), matMulInt8(), bfs(), components(), pageRankStep(),
 	}
+	for i := range all {
+		all[i].Lower = withBothSources(all[i].Lower)
+	}
+	return all
 }
 
 // Names returns the names of all kernels.

@@ -8,6 +8,7 @@ import (
 	"encoding/binary"
 	"fmt"
 	"math/rand/v2"
+	"strings"
 )
 
 // MaxInput is the maximum input size of any kernel, in bytes.
@@ -50,10 +51,24 @@ type Program struct {
 	Passes  []Pass
 	Output  int // index of the buffer that starts with the result
 	Size    int // size of the result in bytes
+
+	// UniformSource, if not empty, is a faster Source with the same result, which binds some buffers as uniforms. A
+	// device that uses it must create the buffers with uniform usage too.
+	UniformSource string
 }
 
-// Buffer holds Data, followed by zeros up to Size bytes. A device creates it with both storage and uniform usage, since
-// the shader decides how it is bound.
+// withBothSources wraps a Lower whose shader may declare uniforms, so that its Source needs only storage buffers.
+func withBothSources(lower func([]byte) (*Program, error)) func([]byte) (*Program, error) {
+	return func(input []byte) (*Program, error) {
+		p, err := lower(input)
+		if err == nil {
+			p.UniformSource, p.Source = p.Source, strings.ReplaceAll(p.Source, "var<uniform>", "var<storage, read>")
+		}
+		return p, err
+	}
+}
+
+// Buffer is a storage buffer. It holds Data, followed by zeros up to Size bytes.
 type Buffer struct {
 	Data []byte
 	Size int

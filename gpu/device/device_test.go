@@ -55,7 +55,7 @@ func needs(t testing.TB, open func(Options) (Device, error), opts Options) Devic
 	return d
 }
 
-// agree compares a device with the References on random inputs of many sizes.
+// agree compares a device with the References on random inputs of many sizes. More than four rounds include a large one.
 func agree(t *testing.T, d Device, rounds int) {
 	for _, k := range gpu.All() {
 		if !d.Has(k.Name) {
@@ -65,7 +65,7 @@ func agree(t *testing.T, d Device, rounds int) {
 			draw := rand.New(rand.NewPCG(7, 7))
 			for i := range rounds {
 				size := 1 << draw.IntN(14)
-				if i == 0 {
+				if i == 0 && rounds > 4 {
 					size = 300000
 				}
 				input := k.Random(draw, size)

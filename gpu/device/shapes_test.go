@@ -8,6 +8,7 @@ import (
 	"math/bits"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
@@ -109,3 +110,15 @@ func agreeOnShapes(t *testing.T, d Device) {
 }
 
 func TestCPUAgreesOnShapedInputs(t *testing.T) { agreeOnShapes(t, NewCPU()) }
+
+// A device written for commit 4c0cc62 has only storage buffers, and runs Source.
+func TestSourceNeedsOnlyStorageBuffers(t *testing.T) {
+	for _, k := range gpu.All() {
+		if p, err := k.Lower(k.Random(rand.New(rand.NewPCG(1, 1)), 40)); err != nil || strings.Contains(p.Source, "<uniform") {
+			t.Errorf("%s: Source declares a uniform (error: %v)", k.Name, err)
+		}
+	}
+	if !testing.Short() { // it compiles every shader again
+		agreeOnShapes(t, needs(t, OpenWebGPU, Options{Env: []string{"LGOS_TEST_WORKER=plain-source"}}))
+	}
+}

@@ -3,6 +3,7 @@
 package device
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -178,7 +179,7 @@ func (a *adapter) run(p *gpu.Program) ([]byte, error) {
 	}
 	free = append(free, encoder)
 	for _, pass := range p.Passes {
-		pipeline, err := a.pipeline(p.Source, pass.Entry)
+		pipeline, err := a.pipeline(cmp.Or(p.UniformSource, p.Source), pass.Entry)
 		if err != nil {
 			return nil, err
 		}

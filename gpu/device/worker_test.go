@@ -10,7 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/gpu"
 )
 
-// testWorker runs a GPU worker with one injected bug, or with the released matmul shader.
+// testWorker runs a GPU worker with one injected bug, or with other shaders.
 func testWorker(fault string) error {
 	kernels := gpu.All()
 	for i, k := range kernels {
@@ -18,7 +18,7 @@ func testWorker(fault string) error {
 			kernels[i].Lower = func(input []byte) (*gpu.Program, error) {
 				p, err := k.Lower(input)
 				if err == nil {
-					p.Source = strings.Replace(p.Source, old, new, 1)
+					p.UniformSource = strings.Replace(p.UniformSource, old, new, 1)
 				}
 				return p, err
 			}
@@ -37,6 +37,14 @@ func testWorker(fault string) error {
 				if err == nil && len(input) > 1<<20 {
 					p.Passes = slices.Repeat(p.Passes, passes)
 					passes *= 3
+				}
+				return p, err
+			}
+		case fault == "plain-source":
+			kernels[i].Lower = func(input []byte) (*gpu.Program, error) {
+				p, err := k.Lower(input)
+				if err == nil {
+					p.UniformSource = ""
 				}
 				return p, err
 			}

@@ -32,7 +32,7 @@ async function inPage() {
     const result = device.createBuffer({size: program.Size, usage: MAP_READ | COPY_DST});
     const encoder = device.createCommandEncoder();
     for (const {Entry, Bind, Groups} of program.Passes ?? []) {
-      const pipeline = pipelineOf(program.Source, Entry);
+      const pipeline = pipelineOf(program.UniformSource, Entry);
       const entries = Bind.flatMap((b, binding) => b < 0 ? [] : [{binding, resource: {buffer: buffers[b]}}]);
       const pass = encoder.beginComputePass();
       pass.setPipeline(pipeline);

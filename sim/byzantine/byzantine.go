@@ -96,6 +96,9 @@ func kinds() []func() Spec {
 		func() Spec { return &Laggard{} },
 		func() Spec { return &RuleBreaker{} },
 		func() Spec { return &Cheater{} },
+		func() Spec { return &Staller{} },
+		func() Spec { return &FalseAccuser{} },
+		func() Spec { return &Freeloader{} },
 	}
 }
 

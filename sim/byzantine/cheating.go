@@ -58,7 +58,6 @@ type cheatedAttempt struct {
 	job       taskJob
 	steps     uint64 // started so far
 	wrongStep uint64 // from 1; 0 if it is done honestly
-	onDevice  bool
 }
 
 type cheatedRun struct {
@@ -113,22 +112,20 @@ func (c *cheater) effect(l *wrapper, e step.Effect, out *step.Effects) bool {
 	switch e := e.(type) {
 	case *step.Note:
 		if e.Kind == step.NoteTask && e.Text == step.TaskStarted {
-			c.start(l, c.attempts[attemptKey{e.Peer, uint64(e.N)}])
+			c.starting = c.attempts[attemptKey{e.Peer, uint64(e.N)}]
 		}
 	case *step.Run:
-		if a := c.starting; a != nil && e.Kernel == a.job.Name {
-			if a.onDevice, c.starting = true, nil; a.steps == a.wrongStep {
-				c.runs[e.ID] = cheatedRun{e.Kernel, e.Input}
-			}
+		if a := c.starting; a != nil && e.Kernel == a.job.Name && c.cheatsOnNextStep(l, a) {
+			c.runs[e.ID] = cheatedRun{e.Kernel, e.Input}
 		}
+		c.starting = nil
 	case *step.Send:
 		m, key, conn := l.sentTask(e)
 		if m == nil || m.Type != "result" && m.Type != "decline" {
 			return false
 		}
 		a := c.attempts[key]
-		if a == nil || a.onDevice || a.wrongStep == 0 || len(m.Data) == 0 {
-			delete(c.attempts, key)
+		if delete(c.attempts, key); a == nil || a.steps > 0 || len(m.Data) == 0 || !c.cheatsOnNextStep(l, a) {
 			return false
 		}
 		m.Data = falsify(l.env.Kernels[a.job.Name], nil, m.Data, c.variant)
@@ -139,15 +136,14 @@ func (c *cheater) effect(l *wrapper, e step.Effect, out *step.Effects) bool {
 	return false
 }
 
-func (c *cheater) start(l *wrapper, a *cheatedAttempt) {
-	if c.starting = a; a == nil {
-		return
-	}
+// cheatsOnNextStep counts a step of an attempt, and reports whether to falsify it.
+func (c *cheater) cheatsOnNextStep(l *wrapper, a *cheatedAttempt) bool {
 	if a.steps++; a.steps == 1 {
 		if c.started++; c.started > c.After {
 			a.wrongStep = c.wrongStepOf(l.env.Seed, a.job)
 		}
 	}
+	return a.steps == a.wrongStep
 }
 
 func (c *cheater) after(_ *wrapper, _ step.Input, out *step.Effects) {

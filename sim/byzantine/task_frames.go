@@ -129,6 +129,24 @@ func (l *wrapper) taskOn(c step.Conn, frame []byte) (*taskMessage, attemptKey) {
 	return nil, attemptKey{}
 }
 
+// taskTerms is the part of a compute.terms operation that the strategies use.
+type taskTerms struct {
+	op *op.Operation
+
+	Addr      step.Addr `cbor:"addr"`
+	Validator bool      `cbor:"validator,omitempty"`
+}
+
+// newTerms returns the terms that the node has admitted since the last call. It consumes newEntries.
+func (l *wrapper) newTerms() (all []taskTerms) {
+	for _, e := range l.newEntries() {
+		if t := (taskTerms{op: e.Op}); e.Op.Kind == op.ComputeTerms && cbor.Unmarshal(e.Op.Args, &t) == nil {
+			all = append(all, t)
+		}
+	}
+	return all
+}
+
 func (l *wrapper) deviceKey() ed25519.PrivateKey { return l.node.Insides().Signer.Device() }
 
 // canonical returns a value's core deterministic CBOR.

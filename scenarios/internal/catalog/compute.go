@@ -9,13 +9,13 @@ import (
 )
 
 func computeTopic() Topic {
-	return Topic{"Shared compute", []Entry{
+	return Topic{"Shared compute", append([]Entry{
 		portable(lendingDay()), portable(fewLenders()), portable(slowLenders()), portable(lentTwice()),
 		portable(lateHome()), portable(lendersLeave()), portable(lendersReturn()), portable(dismissed()),
 		portable(lyingWorkers()), portable(secondRound()), newestOnly(cartel()), portable(devices()),
 		portable(meddlers()), portable(colludingWorkers()),
 		newestOnly(graphTasks()),
-	}}
+	}, privateTaskEntries()...)}
 }
 
 // lendingDay submits tasks large enough to fill tiles and ranges, to workers who change their consent.

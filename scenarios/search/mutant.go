@@ -106,7 +106,7 @@ func decode(b []byte, m *Mutant) (lines map[string]int, err error) {
 // check returns the first invalid field and what is wrong with it.
 func (m *Mutant) check() (field, why string) {
 	s, known := scenarios.Find(m.Scenario)
-	judges := Judges()
+	names := Judges()
 	switch {
 	case m.File == "" || !filepath.IsLocal(filepath.FromSlash(m.File)) || !strings.HasSuffix(m.File, ".go") || strings.HasSuffix(m.File, "_test.go"):
 		return "file", fmt.Sprintf("%q is no source file within the module", m.File)
@@ -127,8 +127,8 @@ func (m *Mutant) check() (field, why string) {
 	case m.CaughtBy == harmless && (m.Property != "" || m.OpensTo != "" || len(m.Silent) > 0):
 		return "caught_by", "no checker may fail for a harmless edit: remove property, opens_to and silent"
 	case m.CaughtBy == harmless:
-	case m.CaughtBy != Ledger && m.CaughtBy != Panic && !m.caughtByScript() && !slices.Contains(judges, m.CaughtBy):
-		return "caught_by", fmt.Sprintf("%q is none of %s, %s, %s, %s", m.CaughtBy, strings.Join(judges, ", "), Ledger, Panic, harmless)
+	case m.CaughtBy != Ledger && m.CaughtBy != Panic && !m.caughtByScript() && !slices.Contains(names, m.CaughtBy):
+		return "caught_by", fmt.Sprintf("%q is none of %s, %s, %s, %s", m.CaughtBy, strings.Join(names, ", "), Ledger, Panic, harmless)
 	case m.Property != "" && !m.caughtByScript() && !slices.Contains(PropertiesOf(m.CaughtBy), m.Property):
 		return "property", fmt.Sprintf("%q is not one of the properties of %s: %v", m.Property, m.CaughtBy, PropertiesOf(m.CaughtBy))
 	case slices.Contains(s.Expect, "fail "+m.CaughtBy):
@@ -137,8 +137,8 @@ func (m *Mutant) check() (field, why string) {
 		return "silent", "name the checkers that must not fail"
 	}
 	for _, c := range m.Silent {
-		if c == m.CaughtBy || !slices.Contains(judges, c) {
-			return "silent", fmt.Sprintf("%q is no other checker: they are %s", c, strings.Join(judges, ", "))
+		if c == m.CaughtBy || !slices.Contains(names, c) {
+			return "silent", fmt.Sprintf("%q is no other checker: they are %s", c, strings.Join(names, ", "))
 		}
 	}
 	return "", ""

@@ -33,6 +33,7 @@ func (n *Node) boot(in *step.Boot) {
 	n.compute = compute.New(compute.Config{
 		Author: computeAuthor{n}, Verdicts: n.rights, Cache: n.journal, Limits: &n.tasks,
 		Models: n.cfg.Models, Profile: n.cfg.Profile, Jobs: n.cfg.Jobs, Patience: taskTimeout, Tries: timing.TaskTries,
+		Schema: n.cfg.Kernel.Schema, Secret: n.keys.device.Seed(), Damaged: n.journal.Damaged,
 	})
 	n.compute.Boot(op.KeyOf(n.keys.device))
 

@@ -212,7 +212,11 @@ func drawnOf(t *testing.T, s *Scenario, spec *workload.Compute, nodes int, seed 
 				all += n
 			}
 			missed += givers[k] / total * fewer(1, all, l[kind], workers)
-			held += givers[k] / total * fewer(quorum, all, l[kind], workers)
+			agreeing := l[kind]
+			if copiers := l[(*byzantine.Copier)(nil).Kind()]; copiers > 0 { // they second any other Byzantine worker
+				agreeing = min(copiers+1, all-l[""])
+			}
+			held += givers[k] / total * fewer(quorum, all, agreeing, workers)
 			colluders := l[(*byzantine.Colluder)(nil).Kind()]
 			if len(s.Expect) == 0 && (colluders >= quorum || l[""] < quorum || 2*l[""] <= all) {
 				t.Errorf("seed %d: in space %d a quorum of %d stands on %v", seed, k, quorum, l)

@@ -19,7 +19,7 @@ func TestLiesAreDelivered(t *testing.T) {
 		"poacher": "poachers", "flooder": "flooders", "accomplice": "accomplices", "usurper": "usurpers", "mutineer": "mutiny", "impostor": "impostors",
 		"framer": "framers", "twin": "twins", "sybil": "sybil-ring", "eclipser": "eclipse-one", "censor": "censors", "sleeper": "sleepers",
 		"interceptor": "middlemen", "divider": "divided-house", "amnesiac": "forgetful-beacon", "laggard": "stale-beacon", "glutton": "quotas",
-		"rule-breaker": "rule-breakers", "cheater": "spot-checks", "staller": "bisection", "false-accuser": "false-evidence", "freeloader": "freeloaders",
+		"rule-breaker": "rule-breakers", "copier": "copied-results", "cheater": "spot-checks", "staller": "bisection", "false-accuser": "false-evidence", "freeloader": "freeloaders",
 	}
 	unsent := []string{"withheld", "forgotten", "twin's operation", "connection without a greeting", "wrong result", "colluded result",
 		"wrong output of a private task", "ignored job", "silence in a bisection"}
@@ -53,7 +53,7 @@ func TestLiesAreDelivered(t *testing.T) {
 
 // TestStrategyOptions checks that each option that replaces a strategy's actions delivers all those that it declares.
 func TestStrategyOptions(t *testing.T) {
-	for _, name := range rotation.Share(t, 3, []string{"malformed-frames", "request-flood", "placement-hijack", "freeloaders"}) {
+	for _, name := range rotation.Share(t, 3, []string{"malformed-frames", "request-flood", "placement-hijack", "freeloaders", "commit-reveal"}) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s, _ := scenarios.Find(name)

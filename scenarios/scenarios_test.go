@@ -59,7 +59,7 @@ func TestPortable(t *testing.T) {
 // TestExpectFailIsClosed pins the list of scenarios that are expected to fail.
 func TestExpectFailIsClosed(t *testing.T) {
 	for _, s := range All() {
-		want := s.Name == "canary" || s.Name == "colluding-workers"
+		want := s.Name == "canary" || s.Name == "colluding-workers" || s.Name == "copied-results"
 		if got := len(s.Expect) > 0; got != want {
 			t.Errorf("%s expects %q", s.Name, s.Expect)
 		}

@@ -1,7 +1,7 @@
 about: Workers follow an extension of a task from any device, not only from its requester.
 file: node/compute/worker.go
-find: 'f.Op.Kind != op.ComputeTask || f.Op.Device != e.Op.Device || '
-replace: 'f.Op.Kind != op.ComputeTask || '
+find: 'f.Op.Device != e.Op.Device || '
+replace: ''
 scenario: meddlers
 caught_by: compute
 silent: [policy]

@@ -4,6 +4,7 @@
 //
 // The workers of a task are the first k, by lottery, of the devices whose last effective offer in the task's causal
 // past gives consent, excluding the requester's own. A worker runs nothing unless its user allows it at that moment.
+// A task with commit-reveal hides the results until the requester has fixed which ones count: see round.
 package compute
 
 import (
@@ -40,6 +41,11 @@ type Config struct {
 	Jobs     int                 // concurrent jobs; at least 1
 	Patience time.Duration       // timeout after which a requester asks more workers
 	Tries    int                 // further timeouts to wait when no workers are left to ask
+
+	// For tasks with commit-reveal.
+	Schema  uint64     // the highest schema that the node's release knows; they need 3
+	Secret  []byte     // known only to this device, and the same in each of its boots
+	Damaged func() int // how many damaged records the disk had at boot; may be nil
 }
 
 // Compute is the compute layer of one node.
@@ -52,7 +58,7 @@ type Compute struct {
 	unpublished  []*task       // with a result that could not be signed or committed
 	jobs         map[uint64]*task
 	committing   map[uint64]*task  // by request id: tasks with an operation being committed
-	answered     map[op.ID]bool    // tasks that this device has answered, though the log may not show it yet
+	answered     map[op.ID]bool    // tasks that this device has answered or closed, though the log may not show it yet
 	taskRequests map[op.ID]uint64  // by task: the client's request id, until the operation is applied
 	openTasks    []*task           // this node's tasks that have no accepted result
 	models       map[string][]byte // by kernel
@@ -87,11 +93,15 @@ func New(cfg Config) *Compute {
 func (c *Compute) Boot(device op.Key) { c.device = device }
 
 // Said takes an operation that this device signed in an earlier boot and that is still waiting for its parents, so that
-// the device does not answer a task twice.
+// the device does not answer a task, or close its round, twice.
 func (c *Compute) Said(o *op.Operation) {
-	if o.Kind == op.ComputeResult {
+	switch o.Kind {
+	case op.ComputeResult, op.ComputeReveal:
 		r, _ := op.ResultOf(o.Args)
 		c.answered[r.Task] = true
+	case op.ComputeClose:
+		a, _ := op.ClosingOf(o.Args)
+		c.answered[a.Task] = true
 	}
 }
 
@@ -144,7 +154,7 @@ func (c *Compute) Request(l *journal.Log, do string, body []byte, request uint64
 		if err != nil {
 			return err
 		}
-		id, err := c.cfg.Author.Author(l.ID, op.Draft{Kind: op.ComputeTask, Args: t.Args()}, request)
+		id, err := c.cfg.Author.Author(l.ID, op.Draft{Kind: r.kind(), Args: t.Args()}, request)
 		if err == nil {
 			c.taskRequests[id] = request
 		}
@@ -169,8 +179,8 @@ func (c *Compute) Applied(l *journal.Log, e *journal.Entry, out *step.Effects) {
 				c.updateConsent(p, out)
 			}
 		}
-	case op.ComputeTask:
-		if a, ok := op.TaskOf(o.Args); ok && validTask(&a) {
+	case op.ComputeTask, op.ComputeBlindTask:
+		if a, ok := c.taskOf(o); ok {
 			c.onTask(c.spaceOf(l), e, &a)
 		}
 	case op.ComputeExtend:
@@ -179,10 +189,12 @@ func (c *Compute) Applied(l *journal.Log, e *journal.Entry, out *step.Effects) {
 		}
 	case op.ComputeResult:
 		if a, ok := op.ResultOf(o.Args); ok {
-			if t := c.spaceOf(l).tasks[a.Task]; t != nil && l.Before(t.entry, e.Index) {
+			if t := c.spaceOf(l).tasks[a.Task]; t != nil && t.round == nil && l.Before(t.entry, e.Index) {
 				c.onResult(t, e)
 			}
 		}
+	case op.ComputeCommitment, op.ComputeClose, op.ComputeReveal:
+		c.onRoundOp(c.spaceOf(l), e)
 	case op.ComputeAccept:
 		if a, ok := op.AcceptanceOf(o.Args); ok {
 			if t := c.spaceOf(l).tasks[a.Task]; t != nil && l.Entries[t.entry].Op.Device == o.Device && !c.cfg.Verdicts.IsVoid(l, e.Index) {
@@ -241,6 +253,7 @@ func (c *Compute) Flush(now step.Now, out *step.Effects) {
 	for _, p := range c.order {
 		c.reoffer(p, now.Mono)
 	}
+	c.revealHeld(out)
 	c.armTimer(now, out)
 	c.noteConsent(out)
 	c.startQueued(out)

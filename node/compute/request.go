@@ -2,6 +2,7 @@ package compute
 
 import (
 	"errors"
+	"fmt"
 
 	"github.com/fxamacker/cbor/v2"
 
@@ -24,6 +25,8 @@ type taskRequest struct {
 	Input   []byte `cbor:"input"`
 	Quorum  uint64 `cbor:"quorum"`
 	Workers uint64 `cbor:"workers"`
+
+	CommitReveal bool `cbor:"commit_reveal"`
 }
 
 // Handles reports whether a request is for this layer.
@@ -46,6 +49,17 @@ func (r *taskRequest) task() (op.Task, error) {
 		return t, errors.New("the input is over 32 KiB")
 	case t.Quorum < 1 || t.Workers < t.Quorum || t.Workers > MaxWorkers:
 		return t, errors.New("a task needs a quorum of at least 1, and at least that many workers")
+	case r.CommitReveal && (int(t.Workers) < safeCommitments(int(t.Quorum)) || t.Workers > maxCommitments):
+		return t, fmt.Errorf("commit_reveal allows no retry after the reveals, so a quorum of %d needs at least %d workers; the limit is %d",
+			t.Quorum, safeCommitments(int(t.Quorum)), maxCommitments)
 	}
 	return t, nil
+}
+
+// kind returns the kind of the task's operation.
+func (r *taskRequest) kind() string {
+	if r.CommitReveal {
+		return op.ComputeBlindTask
+	}
+	return op.ComputeTask
 }

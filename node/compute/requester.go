@@ -9,7 +9,7 @@ import (
 // trackOwnTask starts waiting for the results of a task that this node submitted.
 func (c *Compute) trackOwnTask(p *spaceState, e *journal.Entry, a *op.Task) {
 	t := &task{space: p, id: e.Op.ID, entry: e.Index, mine: true, quorum: int(a.Quorum), winners: map[op.Key]bool{}}
-	t.request = c.taskRequests[t.id]
+	t.request, t.round = c.taskRequests[t.id], newRound(e.Op)
 	delete(c.taskRequests, t.id)
 	p.tasks[t.id] = t
 	c.openTasks = append(c.openTasks, t)
@@ -38,10 +38,14 @@ func (c *Compute) onResult(t *task, e *journal.Entry) {
 }
 
 // tryAccept accepts the output on which a quorum of winners agrees, and reports whether there is one. If the acceptance
-// cannot be signed (nobody has signed in yet, or the disk is full), it is retried at each timeout without limit.
+// cannot be signed (nobody has signed in yet, or the disk is full), it is retried at each timeout without limit. A
+// round that is still open must be closed first.
 func (c *Compute) tryAccept(t *task) bool {
 	if t.closed || t.commitRequest != 0 {
 		return t.closed
+	}
+	if t.round != nil && !t.round.closed {
+		return c.tryClose(t)
 	}
 	output, ids := t.quorumOutput(func(i uint32) bool { return c.cfg.Verdicts.IsVoid(t.space.log, i) })
 	if ids == nil {
@@ -55,6 +59,7 @@ func (c *Compute) tryAccept(t *task) bool {
 
 // onAccepted closes a task whose accepted result is in the log. The first acceptance counts.
 func (c *Compute) onAccepted(t *task, output []byte, out *step.Effects) {
+	t.output = nil
 	if t.closed {
 		return
 	}
@@ -76,8 +81,12 @@ func (c *Compute) onAccepted(t *task, output []byte, out *step.Effects) {
 
 // onTimeout asks more workers, doubling their number each time until every candidate has been asked. When none is left,
 // it waits for Tries timeouts and then denies the client's request. A quorum that forms even later is still accepted.
+// Nobody is left to ask once a round is closed.
 func (c *Compute) onTimeout(t *task, now step.Now, out *step.Effects) {
 	t.deadline = now.Mono + c.cfg.Patience
+	if t.round != nil && !t.round.closed {
+		c.lowerWanted(t)
+	}
 	if t.commitRequest != 0 || c.tryAccept(t) || t.idleTimeouts >= c.cfg.Tries {
 		return
 	}
@@ -86,12 +95,27 @@ func (c *Compute) onTimeout(t *task, now step.Now, out *step.Effects) {
 	for _, d := range all {
 		left = left || !t.winners[d]
 	}
-	if left {
+	if left && (t.round == nil || !t.round.closed) {
 		x := op.Extension{Task: t.id, Workers: uint64(min(MaxWorkers, max(t.workers+1, min(2*t.workers, len(all)))))}
 		c.author(t, op.Draft{Kind: op.ComputeExtend, Args: x.Args()})
 		return
 	}
 	if t.idleTimeouts++; t.idleTimeouts == c.cfg.Tries && t.request != 0 {
-		out.Reply(t.request, step.Denied, encodeReply(map[string]any{"code": step.DenyNoQuorum, "why": "no quorum: every available worker was asked"}))
+		t.denyNoQuorum(out)
 	}
+}
+
+// denyNoQuorum tells the waiting client that its task has no quorum. A round that closes after that brings no second
+// denial.
+func (t *task) denyNoQuorum(out *step.Effects) {
+	why := "no quorum: every available worker was asked"
+	if r := t.round; r != nil {
+		if r.denied {
+			return
+		}
+		if r.denied = true; r.closed {
+			why = "no quorum: too few of the workers that committed revealed the same output"
+		}
+	}
+	out.Reply(t.request, step.Denied, encodeReply(map[string]any{"code": step.DenyNoQuorum, "why": why}))
 }

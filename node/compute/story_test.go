@@ -1,6 +1,7 @@
 package compute
 
 import (
+	"bytes"
 	"crypto/ed25519"
 	"fmt"
 	"slices"
@@ -22,8 +23,9 @@ type host struct {
 	g                *stage
 	name             string
 	identity, device ed25519.PrivateKey
-	away             bool // its user has not signed in
-	full             bool // its disk refuses every commit
+	away             bool   // its user has not signed in
+	full             bool   // its disk refuses every commit
+	schema           uint64 // of its release
 	disk             map[string][]byte
 	life             uint32
 	now              step.Now
@@ -78,7 +80,8 @@ func (h *host) boot() {
 	h.now, h.runs, h.timer = step.Now{}, nil, 0
 	h.rights = rights.New()
 	h.journal = journal.New(journal.Config{Store: h.g.store}, h.rights, h)
-	h.compute = New(Config{Author: h, Verdicts: h.rights, Profile: "cpu", Jobs: 2, Patience: 5 * time.Second, Tries: 2})
+	h.compute = New(Config{Author: h, Verdicts: h.rights, Profile: "cpu", Jobs: 2, Patience: 5 * time.Second, Tries: 2,
+		Schema: h.schema, Secret: h.device.Seed(), Damaged: h.journal.Damaged})
 	h.compute.Boot(op.KeyOf(h.device))
 	var err error
 	if h.log, err = h.journal.Found(h.g.genesis); err != nil {
@@ -167,7 +170,7 @@ func (g *stage) found(names []string) {
 		person, _, second := strings.Cut(n, "/") // ann/phone is another device of ann
 		copy(seed[:], "identity "+person)
 		copy(dseed[:], "device "+n)
-		h := &host{g: g, name: n, identity: ed25519.NewKeyFromSeed(seed[:]), device: ed25519.NewKeyFromSeed(dseed[:]), disk: map[string][]byte{}}
+		h := &host{g: g, name: n, identity: ed25519.NewKeyFromSeed(seed[:]), device: ed25519.NewKeyFromSeed(dseed[:]), disk: map[string][]byte{}, schema: 3}
 		g.hosts = append(g.hosts, h)
 		if !second {
 			members = append(members, op.Membership{Identity: h.Identity(), Role: op.Member})
@@ -194,6 +197,16 @@ func (g *stage) sync(hosts []*host) {
 					}
 				}
 			}
+		}
+	}
+}
+
+// damageLastOp corrupts the records that hold the last operation of a host's log.
+func damageLastOp(h *host) {
+	last := h.log.Entries[h.log.Count()-1].Op.Bytes
+	for k, v := range h.disk {
+		if bytes.Contains(v, last) {
+			h.disk[k] = v[:len(v)/2]
 		}
 	}
 }
@@ -249,6 +262,9 @@ func TestStories(t *testing.T) {
 						d.MaybeScanArgs(t, "quorum", &quorum)
 						d.MaybeScanArgs(t, "workers", &workers)
 						m = map[string]any{"do": d.Cmd, "space": h.log.ID[:], "kernel": "shout", "input": []byte("hello"), "quorum": quorum, "workers": workers}
+						if d.HasArg("commit_reveal") {
+							m["commit_reveal"] = true
+						}
 						if d.HasArg("odd") {
 							m["odd"] = 1
 						}
@@ -293,6 +309,10 @@ func TestStories(t *testing.T) {
 					if h.away = d.HasArg("away"); d.HasArg("lost") {
 						clear(h.disk)
 					}
+					if d.HasArg("damaged") {
+						damageLastOp(h)
+					}
+					d.MaybeScanArgs(t, "schema", &h.schema)
 					h.boot()
 				}
 			case "disk":

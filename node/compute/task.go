@@ -36,7 +36,7 @@ type spaceState struct {
 	reofferAt   time.Duration   // it is not repeated before this time
 }
 
-// task is one compute.task.
+// task is one compute.task or compute.blind_task.
 type task struct {
 	space         *spaceState
 	id            op.ID
@@ -47,6 +47,7 @@ type task struct {
 	output        []byte    // on a worker, once computed
 	missingModel  string    // on a worker: the compute kernel whose model its job is fetching
 	idleTimeouts  int       // timeouts that passed with no workers left to ask
+	round         *round    // nil without commit-reveal
 
 	mine     bool   // this node is the requester; the remaining fields apply only then
 	request  uint64 // of the waiting client; 0 after a reboot
@@ -78,7 +79,7 @@ func (t *task) quorumOutput(void func(entry uint32) bool) (output []byte, ids []
 	}
 	results := make([]*journal.Entry, 0, len(t.results))
 	for _, r := range t.results {
-		if e := t.space.log.Entries[r]; t.winners[e.Op.Device] && !void(r) {
+		if e := t.space.log.Entries[r]; t.committedInTime(e, void) && t.winners[e.Op.Device] && !void(r) {
 			results = append(results, e)
 		}
 	}

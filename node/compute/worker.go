@@ -28,10 +28,10 @@ func (c *Compute) onExtend(p *spaceState, e *journal.Entry, a *op.Extension) {
 		return // a worker already has the task
 	}
 	f, ok := p.log.Get(a.Task)
-	if !ok || !p.offered || f.Op.Kind != op.ComputeTask || f.Op.Device != e.Op.Device || e.Op.Device == c.device || !p.log.Before(f.Index, e.Index) {
+	if !ok || !p.offered || f.Op.Device != e.Op.Device || e.Op.Device == c.device || !p.log.Before(f.Index, e.Index) {
 		return
 	}
-	if spec, ok := op.TaskOf(f.Op.Args); ok && validTask(&spec) {
+	if _, ok := c.taskOf(f.Op); ok {
 		c.assign(p, f, e, a.Workers)
 	}
 }
@@ -42,7 +42,7 @@ func (c *Compute) assign(p *spaceState, asked, by *journal.Entry, workers uint64
 	if !p.offers.wins(p.log, id, c.device, asked.Op.Device, int(workers), c.effectiveInPast(p, by.Index)) {
 		return
 	}
-	t := &task{space: p, id: id, entry: asked.Index}
+	t := &task{space: p, id: id, entry: asked.Index, round: newRound(asked.Op)}
 	p.tasks[id] = t
 	c.queue = append(c.queue, t)
 	c.dirty = true
@@ -120,7 +120,7 @@ func (c *Compute) noteConsent(out *step.Effects) {
 func (c *Compute) startQueued(out *step.Effects) {
 	keep := c.queue[:0]
 	for _, t := range c.queue {
-		if t.closed || t.work == finished || c.answered[t.id] || c.cfg.Verdicts.IsVoid(t.space.log, t.entry) {
+		if t.closed || t.work == finished || c.answered[t.id] || !c.needsOutput(t) || c.cfg.Verdicts.IsVoid(t.space.log, t.entry) {
 			continue
 		}
 		room := c.cfg.Jobs
@@ -173,6 +173,10 @@ func (c *Compute) JobDone(in *step.JobDone, out *step.Effects) {
 // publish signs a result. If that fails (nobody has signed in yet, or the disk is full), it is retried at the next
 // timeout.
 func (c *Compute) publish(t *task, out *step.Effects) {
+	if t.round != nil {
+		c.commitOrReveal(t, out)
+		return
+	}
 	r := op.Result{Task: t.id, Output: t.output}
 	if c.author(t, op.Draft{Kind: op.ComputeResult, Args: r.Args()}) {
 		out.Note(step.NoteResult).Op = t.id

@@ -22,12 +22,14 @@ type Compute struct {
 	Tasks    int           `yaml:"tasks"`              // total number of tasks
 	Size     int           `yaml:"size,omitempty"`     // size of a task, in the compute kernel's own unit; at least 16
 	Quorum   int           `yaml:"quorum,omitempty"`   // equal results needed to accept one; at least 2
-	Workers  int           `yaml:"workers,omitempty"`  // workers selected at first, at least Quorum; 0 means Quorum + 1
+	Workers  int           `yaml:"workers,omitempty"`  // workers selected at first, at least Quorum; 0 means Quorum + 1, or 2 × Quorum − 1 with commit-reveal
 	Kernels  []string      `yaml:"kernels,omitempty"`  // compute kernels; empty means all
 	Spoilt   float64       `yaml:"spoilt,omitempty"`   // fraction of tasks with truncated input, for which no worker has a result
 	Withdraw float64       `yaml:"withdraw,omitempty"` // fraction of consents withdrawn in the second half of the run; some are given again
 	Late     time.Duration `yaml:"late,omitempty"`     // delay between a worker's restart and its user's sign-in
 	Once     bool          `yaml:"once,omitempty"`     // users do not repeat their consent after a restart
+
+	CommitReveal bool `yaml:"commit_reveal,omitempty"` // workers commit to their results before any is shown; needs release 3 and at least 2 × Quorum − 1 Workers
 }
 
 func (*Compute) Kind() string { return "compute" }
@@ -69,6 +71,13 @@ func (c *Compute) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	}
 	if c.Late < 0 || c.Late > time.Hour {
 		return nil, fmt.Errorf("late: %v is not in 0s..1h", c.Late)
+	}
+	quorum := max(c.Quorum, 2)
+	asked := max(cmp.Or(c.Workers, quorum+1), quorum)
+	if least := 2*quorum - 1; c.CommitReveal && c.Workers == 0 {
+		asked = least
+	} else if c.CommitReveal && asked < least {
+		return nil, fmt.Errorf("workers: with commit_reveal a quorum of %d needs at least %d workers, got %d", quorum, least, c.Workers)
 	}
 	kernels := c.Kernels
 	if len(kernels) == 0 {
@@ -123,17 +132,20 @@ func (c *Compute) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 			at = first + time.Duration(r.Int64N(int64(max(env.Duration-first, 1))))
 		}
 		k, _ := gpu.Find(kernels[r.IntN(len(kernels))])
-		quorum := max(c.Quorum, 2)
 		input := k.Random(r, max(c.Size, 16))
 		if int(float64(n+1)*c.Spoilt) > int(float64(n)*c.Spoilt) {
 			input = input[:len(input)-1]
 		}
-		scripts = append(scripts, script(g, "compute", space,
+		x := script(g, "compute", space,
 			sim.Arg{Name: "kernel", Value: k.Name},
 			sim.Arg{Name: "input", Value: hex.EncodeToString(input)},
 			sim.Arg{Name: "quorum", Value: fmt.Sprint(quorum)},
-			sim.Arg{Name: "workers", Value: fmt.Sprint(max(cmp.Or(c.Workers, quorum+1), quorum))},
-			sim.Arg{Name: "times", Value: writeTimes([]time.Duration{at})}))
+			sim.Arg{Name: "workers", Value: fmt.Sprint(asked)},
+			sim.Arg{Name: "times", Value: writeTimes([]time.Duration{at})})
+		if c.CommitReveal {
+			x.Args = append(x.Args, sim.Arg{Name: "commit_reveal", Value: "yes"})
+		}
+		scripts = append(scripts, x)
 	}
 	return scripts, nil
 }
@@ -146,6 +158,7 @@ type computeClient struct {
 	quorum, workers int
 	most            int // jobs at a time; 0 leaves that to the node
 	on, once        bool
+	commitReveal    bool
 }
 
 func newComputeClient(a args) (sim.Person, error) {
@@ -153,7 +166,7 @@ func newComputeClient(a args) (sim.Person, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &computeClient{user: u, kernel: a.text("kernel"), once: a.text("once") == "yes"}
+	c := &computeClient{user: u, kernel: a.text("kernel"), once: a.text("once") == "yes", commitReveal: a.text("commit_reveal") == "yes"}
 	if c.kernel == "" {
 		if a.text("most") != "" { // absent in the plans of older builds
 			c.most, err = a.number("most")
@@ -178,7 +191,11 @@ func (c *computeClient) Wake(_ step.Now, h *sim.Hands) {
 	}
 	for ; due > 0; due-- {
 		if c.kernel != "" {
-			c.ask(h, "submit_task", map[string]any{"kernel": c.kernel, "input": c.input, "quorum": c.quorum, "workers": c.workers})
+			task := map[string]any{"kernel": c.kernel, "input": c.input, "quorum": c.quorum, "workers": c.workers}
+			if c.commitReveal {
+				task["commit_reveal"] = true
+			}
+			c.ask(h, "submit_task", task)
 			continue
 		}
 		c.on = !c.on

@@ -69,6 +69,7 @@ func kinds() []func() Spec {
 		func() Spec { return &Meddler{} },
 		func() Spec { return &LyingWorker{} },
 		func() Spec { return &Colluder{} },
+		func() Spec { return &Copier{} },
 		func() Spec { return &Boaster{} },
 		func() Spec { return &Backdater{} },
 		func() Spec { return &Thief{} },

@@ -24,7 +24,7 @@ func (c *Checker) checkAcceptance(s *model.Space, authz *model.AuthzResult, o *m
 	a, ok := model.DecodeArgs[model.AcceptArgs](c.CBOR, o)
 	t := c.Ops[decode.ToKey(a.Task)]
 	past := s.PastOf(o)
-	if !ok || t == nil || t.Space != s || t.Kind != "compute.task" || t.Index < 0 || !past.Has(t.Index) {
+	if !ok || t == nil || t.Space != s || !isTask(t) || t.Index < 0 || !past.Has(t.Index) {
 		fail(p.validAcceptance, at(), "named no task in its causal past")
 		return task, false
 	}
@@ -47,7 +47,7 @@ func (c *Checker) checkAcceptance(s *model.Space, authz *model.AuthzResult, o *m
 		}
 		ra, ok := model.DecodeArgs[model.ResultArgs](c.CBOR, r)
 		switch owner := c.DeviceOwner[r.Chain.Device]; {
-		case !ok || r.Kind != "compute.result" || decode.ToKey(ra.Task) != t.ID:
+		case !ok || !isResultKind(r, t) || decode.ToKey(ra.Task) != t.ID:
 			fail(p.validAcceptance, at(r.ID, t.ID), "cited %s, which is not a result for task %s", r, t)
 		case !s.PastOf(r).Has(t.Index):
 			fail(p.validAcceptance, at(r.ID, t.ID), "cited result %s, which does not have task %s in its causal past", r, t)
@@ -69,6 +69,9 @@ func (c *Checker) checkAcceptance(s *model.Space, authz *model.AuthzResult, o *m
 	if p.resultQuorum.Check(); uint64(len(workers)) < ta.Quorum || len(workers) == 0 {
 		fail(p.resultQuorum, at(t.ID).Want("%d", max(ta.Quorum, 1)).Got("%d", len(workers)), "cited too few results for task %s", t)
 		return t.ID, false
+	}
+	if isBlind(t) {
+		c.checkCommittedInTime(o, t, a.Results)
 	}
 	p.correctResult.Check()
 	switch ref := c.reference(ta.Kernel, ta.Input); {

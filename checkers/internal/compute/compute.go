@@ -33,8 +33,9 @@ type Checker struct {
 	jobFailed map[sim.HostID]bool
 	shown     map[model.RequestID]bool          // requests that were answered with a view
 	deniedAt  map[model.RequestID]time.Duration // requests that were denied, at once or later
-	signed    map[taskDevice]bool               // results, committed or not
-	arrivedAt map[decode.Key]time.Duration      // when the requester first applied a result or an extension
+	signed    map[taskDevice]bool               // results and reveals, on disk or not
+	committed map[taskDevice]bool               // commitments, on disk or not
+	arrivedAt map[decode.Key]time.Duration      // when the requester first applied a result, an extension or a close
 	triggers  []startTriggers                   // by host
 	lateWork  []lateWork
 	unchecked []taskStart // starts of tasks that were not known then
@@ -80,7 +81,7 @@ func New(b *model.History) *Checker {
 		maxJobs: map[hostSpace]uint64{}, reportedConsent: map[sim.HostID]bool{},
 		running: map[sim.HostID]int{}, bootedAt: map[sim.HostID]time.Duration{}, jobFailed: map[sim.HostID]bool{},
 		shown: map[model.RequestID]bool{}, deniedAt: map[model.RequestID]time.Duration{},
-		signed: map[taskDevice]bool{}, arrivedAt: map[decode.Key]time.Duration{},
+		signed: map[taskDevice]bool{}, committed: map[taskDevice]bool{}, arrivedAt: map[decode.Key]time.Duration{},
 		triggers: make([]startTriggers, len(b.Truth.Hosts)+1), idle: newIdleTracker(),
 		shared: make([]bool, len(b.Truth.Hosts)+1),
 	}
@@ -140,6 +141,7 @@ func (c *Checker) note(e *sim.Event, n *step.Note) {
 		if s := (taskStart{e.Key.At, e.ID(), e.Host, n.Op}); !c.checkValidTask(s) {
 			c.unchecked = append(c.unchecked, s)
 		}
+		c.checkKnownTask(e, n.Op)
 		c.checkPromptStart(e, n.Op)
 		c.recordWork(e, n.Op)
 		c.checkConsent(e, n.Op, "ran")
@@ -268,7 +270,7 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	}
 	tasks, byzantine, wrong := 0, 0, 0
 	settled, selected := map[decode.Key]bool{}, map[decode.Key]map[decode.Key]bool{}
-	answered := map[taskDevice]*model.Operation{}
+	answered, salts := map[taskDevice]*model.Operation{}, map[string]*model.Operation{}
 	for n, sp := range c.Spaces {
 		authz := sp.AuthorizeSet(union[n]).Strictest()
 		c.checkLateWork(sp, authz)
@@ -277,14 +279,21 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 				continue
 			}
 			switch o.Kind {
-			case "compute.task":
+			case "compute.task", blindTaskKind:
 				if c.Identities[o.Author] {
 					tasks++
 				}
-			case "compute.result":
+			case closeKind:
+				if c.Identities[o.Author] {
+					c.checkClose(authz, o)
+				}
+			case "compute.result", revealKind:
 				if c.Identities[o.Author] {
 					c.Checked++
 					c.checkResult(sp, authz, union[n], o, selected, answered)
+					if o.Kind == revealKind {
+						c.checkReveal(o, salts)
+					}
 				}
 			case "compute.accept":
 				if !c.Identities[o.Author] {

@@ -17,7 +17,7 @@ type idleTracker struct {
 	idleSince    map[sim.HostID]time.Duration // absent while the host computes
 	intervals    map[sim.HostID][]sim.Window  // since the last boot, of at least idleThreshold
 	learnedAt    map[assignment]time.Duration // when the host applied the task
-	acceptedAt   map[assignment]time.Duration // when it applied the requester's acceptance
+	acceptedAt   map[assignment]time.Duration // when it applied the requester's acceptance or close
 	begun        map[assignment]bool
 	taken        assignment // the latest; its job is the next to run
 	everWithdrew map[hostSpace]bool
@@ -65,6 +65,9 @@ func (d *taskLiveness) checkIdleWorkers(t *model.Operation) bool {
 		learned, knows := d.idle.learnedAt[k]
 		switch {
 		case !knows:
+			continue
+		case !d.knowsTask(k.host, t):
+			p.Skip(skipOldNode)
 			continue
 		case d.idle.begun[k] || d.signed[taskDevice{t.ID, device}]:
 			p.Check()

@@ -9,6 +9,8 @@ type properties struct {
 	consentHonoured, workerResponds, quorumAccepted, allWorkersAsked, resultShown      *report.Property
 	failureReported, validTask                                                         *report.Property
 	promptStart, noIdleWorker, noWorkAfterAcceptance, modelCached, promptAcceptance    *report.Property
+	revealAfterClose, committedInTime, bindingCommitment, freshSalt, validClose        *report.Property
+	spareCommitments, roundClosed                                                      *report.Property
 	retryDoubling, retryInterval, giveUpDelay                                          *report.Property
 }
 
@@ -23,7 +25,7 @@ func declareProperties(t *report.Table) properties {
 		selectedQuorum: t.Safety("selected-quorum",
 			"An acceptance cites only results of workers that the lottery selected."),
 		validTask: t.Safety("valid-task",
-			"A worker starts only tasks that name a compute kernel and are within the limits, whoever submitted them."),
+			"A worker starts only tasks that its release knows, that name a compute kernel and that are within the limits, whoever submitted them."),
 		validResult: t.Safety("valid-result",
 			"An honest worker's result names a well-formed task in its causal past."),
 		selectedWorkers: t.Safety("selected-workers",
@@ -38,12 +40,26 @@ func declareProperties(t *report.Table) properties {
 			"A node runs no more jobs at once than its configuration and its user allow."),
 		correctModel: t.Safety("correct-model",
 			"A job runs with the model of its compute kernel."),
+		revealAfterClose: t.Safety("reveal-after-close",
+			"With commit-reveal, a worker reveals its output only after the requester's close has named its commitment."),
+		committedInTime: t.Safety("committed-in-time",
+			"With commit-reveal, an acceptance counts only workers that committed before any reveal was allowed."),
+		bindingCommitment: t.Safety("binding-commitment",
+			"An honest or accepted reveal opens a commitment to its task, its device and its output."),
+		freshSalt: t.Safety("fresh-salt",
+			"The salt of an honest commitment is used for no other task or device."),
+		validClose: t.Safety("valid-close",
+			"A close names one commitment each of at least a quorum of selected identities."),
+		spareCommitments: t.Safety("spare-commitments",
+			"A close names as many commitments as the task first asked workers, unless every worker has been asked."),
 		consentHonoured: t.Liveness("consent-honoured",
 			"After its user has given consent, a node reports that it may compute."),
 		workerResponds: t.Liveness("worker-responds",
-			"A selected worker that consents and is idle eventually gives a result."),
+			"A selected worker that consents and is idle eventually gives a result, or commits and then reveals."),
 		quorumAccepted: t.Liveness("quorum-accepted",
 			"A requester that has a quorum of equal results eventually accepts them."),
+		roundClosed: t.Liveness("round-closed",
+			"A requester that has a quorum of commitments eventually closes the round."),
 		allWorkersAsked: t.Liveness("all-workers-asked",
 			"A requester without a quorum eventually asks every worker that had offered to compute."),
 		resultShown: t.Liveness("result-shown",
@@ -77,5 +93,6 @@ const (
 	skipNotDue    = "not due by the end"
 	skipVoidOffer = "offer invalidated"
 	skipFault     = "fault open"
+	skipOldNode   = "release without commit-reveal"
 	skipUnable    = "worker unable or unwilling"
 )

@@ -28,12 +28,26 @@ func (d *taskLiveness) extensions(t *model.Operation, among container.Bitset) (a
 // checkAllAsked checks that the requester asked every device that has offered to compute, without a break, since before
 // the task.
 func (d *taskLiveness) checkAllAsked(t *model.Operation, own *model.OpSet, selected map[decode.Key]bool) bool {
-	candidates := d.lottery(d.space, d.authz, own.Members, t, math.MaxInt)
-	if max(t.At, d.bootedAt[t.Host])+timeoutsToAskAll(len(candidates))*d.Truth.Node.Patience > d.end.At {
+	if !d.hadTimeToAskAll(t, own, 0) {
 		d.props.allWorkersAsked.Skip(skipNotDue)
 		return true
 	}
-	past, left := d.space.PastOf(t), 0
+	left := d.neverAsked(t, own.Members, selected)
+	d.props.allWorkersAsked.Check()
+	return left == 0 ||
+		d.fail(d.props.allWorkersAsked, taskViolation(t), t, "was never assigned to %d devices that had offered before it", left)
+}
+
+// hadTimeToAskAll reports whether the timeouts to ask all workers, and some more, have passed since a task and since its
+// requester booted.
+func (d *taskLiveness) hadTimeToAskAll(t *model.Operation, own *model.OpSet, more int) bool {
+	candidates := d.lottery(d.space, d.authz, own.Members, t, math.MaxInt)
+	return max(t.At, d.bootedAt[t.Host])+(timeoutsToAskAll(len(candidates))+time.Duration(more))*d.Truth.Node.Patience <= d.end.At
+}
+
+// neverAsked counts the devices that are not selected, although they have offered without a break since before a task.
+func (d *taskLiveness) neverAsked(t *model.Operation, among container.Bitset, selected map[decode.Key]bool) (left int) {
+	candidates, past := d.lottery(d.space, d.authz, among, t, math.MaxInt), d.space.PastOf(t)
 	for _, device := range candidates {
 		always := !selected[device]
 		before := false
@@ -46,9 +60,7 @@ func (d *taskLiveness) checkAllAsked(t *model.Operation, own *model.OpSet, selec
 			left++
 		}
 	}
-	d.props.allWorkersAsked.Check()
-	return left == 0 ||
-		d.fail(d.props.allWorkersAsked, taskViolation(t), t, "was never assigned to %d devices that had offered before it", left)
+	return left
 }
 
 // checkRetries checks how a requester asked more workers. When its timeout expires it asks twice as many, at most all
@@ -115,6 +127,9 @@ func (d *taskLiveness) checkGivingUp(t *model.Operation, own *model.OpSet) bool 
 		return at >= t.At+tries*9/10 ||
 			d.fail(d.props.giveUpDelay, taskViolation(t).Want("after at least %v", tries).Got("after %v", at-t.At), t, "was given up too early")
 	}
+	if isBlind(t) {
+		tries *= 2 // once for the commitments and once for the reveals
+	}
 	if t.At+timeoutsToAskAll(len(d.lottery(d.space, d.authz, own.Members, t, math.MaxInt)))*n.Patience+tries >= d.end.At {
 		d.props.failureReported.Skip(skipNotDue)
 		return true
@@ -153,13 +168,18 @@ func (d *taskLiveness) checkPromptAcceptance(t, acceptance *model.Operation) boo
 	for _, id := range a.Results {
 		ready = max(ready, d.arrivedAt[decode.ToKey(id)])
 	}
-	if first := d.quorumTime(t, a.Output); first > 0 {
-		ready = min(ready, first)
+	// The history learns what a strategy signs only from samples, so the arrival of such a result is not recorded.
+	unknown := slices.ContainsFunc(a.Results, func(id []byte) bool { return d.arrivedAt[decode.ToKey(id)] == 0 })
+	if first := d.quorumTime(t, a.Output); first > 0 && (unknown || first < ready) {
+		ready, unknown = first, false
 	}
 	for _, i := range d.space.PastOf(acceptance).Members() {
 		if o := d.space.Ops[i]; o.Kind == "compute.extend" && o.Chain.Device == t.Chain.Device && o.At <= ready {
 			ready = max(ready, d.arrivedAt[o.ID]) // nothing else could be signed while it was being committed
 		}
+	}
+	if r := d.roundOf(t, d.space.PastOf(acceptance)); r.closed() {
+		ready = max(ready, d.arrivedAt[r.closes[0].ID]) // a Byzantine worker may reveal before the close
 	}
 	since, until := d.space.PastOf(t), d.space.PastOf(acceptance)
 	sinceTask := func(r *model.RightsOp) bool { return until.Has(r.Op.Index) && !since.Has(r.Op.Index) }
@@ -167,7 +187,7 @@ func (d *taskLiveness) checkPromptAcceptance(t, acceptance *model.Operation) boo
 	case !ok || !acceptance.Honest:
 	case slices.ContainsFunc(d.space.RightsOps, sinceTask):
 		p.Skip("rights changed")
-	case ready == 0:
+	case ready == 0 || unknown:
 		p.Skip("time of the quorum unknown")
 	case ready < boot+d.Truth.Settle() && boot > 0:
 		p.Skip(skipHostDown)
@@ -205,12 +225,13 @@ func (d *taskLiveness) quorumTime(t *model.Operation, output []byte) time.Durati
 		a, _ := model.DecodeArgs[model.ExtendArgs](d.CBOR, x)
 		selectBy(x, a.Workers, d.arrivedAt[x.ID])
 	}
+	round := d.roundOf(t, own.Members)
 	gave := map[decode.Key][]time.Duration{} // when each identity's results counted
 	for _, i := range own.Members.Members() {
 		o := d.space.Ops[i]
 		a, ok := model.DecodeArgs[model.ResultArgs](d.CBOR, o)
 		since, asked := selected[o.Chain.Device]
-		if o.Kind != "compute.result" || !ok || decode.ToKey(a.Task) != t.ID || !asked || d.authz.IsVoid(o) {
+		if !isResultKind(o, t) || !ok || decode.ToKey(a.Task) != t.ID || !asked || d.authz.IsVoid(o) || !d.counts(round, d.authz, o) {
 			continue
 		}
 		if at := max(since, d.arrivedAt[o.ID]); bytes.Equal(a.Output, output) && d.arrivedAt[o.ID] > 0 {

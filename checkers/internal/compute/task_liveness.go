@@ -103,6 +103,8 @@ func (d *taskLiveness) openTaskExcuse(t *model.Operation, ta *model.TaskArgs) st
 		return skipVoidOffer
 	case !d.stable(t.Host, t.At) || !d.sets[t.Host].Members.Has(t.Index):
 		return skipUnstable
+	case !d.knowsTask(t.Host, t):
+		return skipOldNode
 	case !d.due(t):
 		return skipNotDue
 	case !d.mayWrite(t.Author):
@@ -131,7 +133,18 @@ func (d *taskLiveness) checkOpenTask(t *model.Operation) bool {
 	d.open++
 	selected := d.selected(d.space, d.authz, own.Members, t, ta.Workers)
 	asked := append([]*model.Operation{t}, d.extensions(t, own.Members)...)
-	return d.checkQuorumAccepted(t, &ta, own, selected) && d.checkWorkersResponded(t, asked, selected) &&
+	r := d.roundOf(t, own.Members)
+	switch {
+	case r.closed(): // nobody more is asked, and only the workers that the close names owe a reveal
+		d.props.roundClosed.Check()
+		maps.DeleteFunc(selected, func(device decode.Key, _ bool) bool { return r.commitmentOf(device) == nil })
+		return d.checkQuorumAccepted(t, &ta, own, selected) &&
+			d.checkWorkersResponded(t, append(asked, r.closes...), selected, d.signed, "reveal") && d.checkGivingUp(t, own)
+	case r != nil:
+		return d.checkRoundClosed(t, &ta, own, selected) && d.checkWorkersResponded(t, asked, selected, d.committed, "commitment") &&
+			d.checkAllAsked(t, own, selected) && d.checkGivingUp(t, own)
+	}
+	return d.checkQuorumAccepted(t, &ta, own, selected) && d.checkWorkersResponded(t, asked, selected, d.signed, "result") &&
 		d.checkAllAsked(t, own, selected) && d.checkGivingUp(t, own)
 }
 
@@ -139,12 +152,13 @@ func (d *taskLiveness) checkOpenTask(t *model.Operation) bool {
 func (d *taskLiveness) checkQuorumAccepted(t *model.Operation, ta *model.TaskArgs, own *model.OpSet,
 	selected map[decode.Key]bool) bool {
 	first := map[decode.Key]*model.Operation{} // by identity
+	round := d.roundOf(t, own.Members)
 	for _, i := range own.Members.Members() {
 		o := d.space.Ops[i]
-		if o.Kind != "compute.result" || !selected[o.Chain.Device] || d.authz.IsVoid(o) || !d.space.PastOf(o).Has(t.Index) {
+		if !isResultKind(o, t) || !selected[o.Chain.Device] || d.authz.IsVoid(o) || !d.space.PastOf(o).Has(t.Index) {
 			continue
 		}
-		if a, ok := model.DecodeArgs[model.ResultArgs](d.CBOR, o); !ok || decode.ToKey(a.Task) != t.ID {
+		if a, ok := model.DecodeArgs[model.ResultArgs](d.CBOR, o); !ok || decode.ToKey(a.Task) != t.ID || !d.counts(round, d.authz, o) {
 			continue
 		}
 		if p := first[o.Author]; p == nil || cmp.Or(cmp.Compare(o.Header.Clock, p.Header.Clock), bytes.Compare(o.ID[:], p.ID[:])) < 0 {
@@ -169,8 +183,9 @@ func (d *taskLiveness) checkQuorumAccepted(t *model.Operation, ta *model.TaskArg
 	return true
 }
 
-// checkWorkersResponded checks that each selected, willing worker gave a result.
-func (d *taskLiveness) checkWorkersResponded(t *model.Operation, asked []*model.Operation, selected map[decode.Key]bool) bool {
+// checkWorkersResponded checks that each selected, willing worker signed the response that is due, which what names.
+func (d *taskLiveness) checkWorkersResponded(t *model.Operation, asked []*model.Operation, selected map[decode.Key]bool,
+	signed map[taskDevice]bool, what string) bool {
 	p := d.props.workerResponds
 	if slices.ContainsFunc(asked, func(o *model.Operation) bool { return !d.due(o) }) {
 		p.Skip(skipNotDue)
@@ -179,19 +194,21 @@ func (d *taskLiveness) checkWorkersResponded(t *model.Operation, asked []*model.
 	excuse := ""
 	for _, device := range decode.SortedKeys(selected) {
 		offers := d.offers[device]
-		if len(offers) == 0 || d.signed[taskDevice{t.ID, device}] || !d.Truth.Host(offers[0].Host).Honest {
+		if len(offers) == 0 || signed[taskDevice{t.ID, device}] || !d.Truth.Host(offers[0].Host).Honest {
 			continue
 		}
 		switch h := offers[0].Host; {
 		case !d.stable(h, offers[0].At) ||
 			slices.ContainsFunc(asked, func(o *model.Operation) bool { return !d.sets[h].Members.Has(o.Index) }):
 			excuse = skipUnstable
+		case !d.knowsTask(h, t):
+			excuse = skipOldNode
 		case d.jobFailed[h] || d.shared[h] || d.running[h] > 0 || !d.mayWrite(offers[0].Author) || !d.willing(h):
 			excuse = skipUnable
 		default:
 			p.Check()
 			return d.fail(p, taskViolation(t, h), t,
-				"got no result from selected device %s of host %d, which had consent and was idle", decode.ShortID(device), h)
+				"got no %s from selected device %s of host %d, which had consent and was idle", what, decode.ShortID(device), h)
 		}
 	}
 	if excuse != "" {
@@ -223,7 +240,7 @@ func (d *taskLiveness) checkTasks(members container.Bitset) {
 	}
 	for _, i := range members.Members() {
 		t := d.space.Ops[i]
-		if t.Kind != "compute.task" || !t.Honest || d.authz.IsVoid(t) {
+		if !isTask(t) || !t.Honest || d.authz.IsVoid(t) {
 			continue
 		}
 		var ok bool
@@ -233,7 +250,7 @@ func (d *taskLiveness) checkTasks(members container.Bitset) {
 		} else {
 			ok = d.checkOpenTask(t)
 		}
-		if ok && d.checkRetries(t, d.extensions(t, members)) {
+		if ok && d.checkSpareCommitments(t) && d.checkRetries(t, d.extensions(t, members)) {
 			d.checkIdleWorkers(t)
 		}
 	}
@@ -311,21 +328,25 @@ func (c *Checker) recordProgress(e *sim.Event) {
 	}
 }
 
-// recordResult records which devices signed a result, committed or not, and when a requester first applied each result
-// and extension.
+// recordResult records which devices signed a result, a commitment or a reveal, on disk or not, and when a requester
+// first applied each of those, each extension and each close. Signing a commitment needs consent, like a result.
 func (c *Checker) recordResult(e *sim.Event, n *step.Note) {
 	o := c.LastNotedOp
-	if o == nil || o.Kind != "compute.result" && o.Kind != "compute.extend" {
+	if o == nil || !slices.Contains([]string{"compute.result", "compute.extend", commitmentKind, closeKind, revealKind}, o.Kind) {
 		return
 	}
-	a, ok := model.DecodeArgs[model.ResultArgs](c.CBOR, o) // both name their task first
+	a, ok := model.DecodeArgs[namesTask](c.CBOR, o)
 	if !ok {
 		return
 	}
 	task := decode.ToKey(a.Task)
 	if n.Kind == step.NoteAuthored {
-		if o.Kind == "compute.result" {
+		switch o.Kind {
+		case "compute.result", revealKind:
 			c.signed[taskDevice{task, o.Chain.Device}] = true
+		case commitmentKind:
+			c.committed[taskDevice{task, o.Chain.Device}] = true
+			c.checkConsent(e, task, "committed to a result for")
 		}
 	} else if t := c.Ops[task]; t != nil && t.Host == e.Host && c.arrivedAt[o.ID] == 0 {
 		c.arrivedAt[o.ID] = e.Key.At

@@ -16,7 +16,7 @@ import (
 type startTriggers struct {
 	step  sim.Key
 	any   bool         // any task may start: a job slot became free, or consent or rights changed
-	tasks []decode.Key // that arrived or were extended
+	tasks []decode.Key // that arrived, or were extended or closed
 
 	accepted map[decode.Key]*model.Operation // acceptances applied since the boot, by task
 }
@@ -51,12 +51,22 @@ func (c *Checker) recordTriggers(e *sim.Event) {
 			return
 		}
 		switch o.Kind {
-		case "compute.task":
+		case "compute.task", blindTaskKind:
 			p.tasks = append(p.tasks, o.ID)
 			container.KeepEarliest(c.idle.learnedAt, assignment{e.Host, o.ID}, e.Key.At)
 		case "compute.extend":
 			if a, ok := model.DecodeArgs[model.ExtendArgs](c.CBOR, o); ok {
 				p.tasks = append(p.tasks, decode.ToKey(a.Task))
+			}
+		case commitmentKind, closeKind: // a worker that has restarted since its commitment computes again
+			a, _ := model.DecodeArgs[namesTask](c.CBOR, o)
+			switch t := c.Ops[decode.ToKey(a.Task)]; {
+			case t == nil:
+			case o.Kind == commitmentKind && o.Host == e.Host:
+				p.tasks = append(p.tasks, t.ID)
+			case o.Kind == closeKind && o.Chain.Device == t.Chain.Device:
+				p.tasks = append(p.tasks, t.ID)
+				container.KeepEarliest(c.idle.acceptedAt, assignment{e.Host, t.ID}, e.Key.At)
 			}
 		case "compute.accept":
 			a, ok := model.DecodeArgs[model.AcceptArgs](c.CBOR, o)
@@ -94,6 +104,13 @@ func (c *Checker) checkValidTask(s taskStart) (known bool) {
 			s.host, t, a.Kernel, len(a.Input), a.Quorum, a.Workers)
 	}
 	return true
+}
+
+// checkKnownTask checks that a host whose release lacks commit-reveal does not take such a task for a plain one (VER-4).
+func (c *Checker) checkKnownTask(e *sim.Event, task decode.Key) {
+	if t := c.Ops[task]; t != nil && !c.knowsTask(e.Host, t) {
+		c.props.validTask.Fail(report.On(e, e.Host).Ops(task), "host %d started task %s, although its release does not know %s", e.Host, t, t.Kind)
+	}
 }
 
 // checkPromptStart checks that a task starts as soon as it can (TASK-1): in the step in which it arrives, or in which

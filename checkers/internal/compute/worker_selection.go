@@ -129,7 +129,7 @@ func (c *Checker) checkSelected(s *model.Space, authz *model.AuthzResult, member
 	c.props.validResult.Check()
 	a, ok := model.DecodeArgs[model.ResultArgs](c.CBOR, o)
 	t := c.Ops[decode.ToKey(a.Task)]
-	if !ok || t == nil || t.Space != s || t.Kind != "compute.task" || t.Index < 0 || !s.PastOf(o).Has(t.Index) {
+	if !ok || t == nil || t.Space != s || !isTask(t) || !isResultKind(o, t) || t.Index < 0 || !s.PastOf(o).Has(t.Index) {
 		c.props.validResult.Fail(report.At(o.At, o.Host).Ops(o.ID), "result %s by host %d named no task in its causal past", o, o.Host)
 		return false
 	}

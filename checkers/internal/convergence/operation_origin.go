@@ -94,7 +94,7 @@ func (c *Checker) traceOrigin(o *model.Operation) (r *model.Request, invented st
 		return nil, fmt.Sprintf("the release of host %d, which signed it, does not know %s", o.Host, o.Kind)
 	}
 	switch o.Kind {
-	case "compute.result", "compute.accept", "compute.extend", model.EvidenceKind:
+	case "compute.result", "compute.accept", "compute.extend", "compute.commitment", "compute.close", "compute.reveal", model.EvidenceKind:
 		return nil, "" // signed for a task, not for a request
 	}
 	if c.IsPlacementUpkeep(o) || o.KeyShare != nil || o.Kind == model.TimeKind {

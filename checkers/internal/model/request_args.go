@@ -39,6 +39,7 @@ type RequestArgs struct {
 	Subscribe bool        `cbor:"subscribe"`
 	Quorum    int         `cbor:"quorum"`
 	Workers   int         `cbor:"workers"`
+	Blind     bool        `cbor:"commit_reveal"`
 	Bundle    []byte      `cbor:"bundle"`
 }
 

@@ -517,6 +517,25 @@
 - defence: A requester without a quorum asks twice as many workers, and finally tells its client.
   file: node/compute/requester.go
   mutants: [compute-nobody-else-asked, compute-one-more-each-time, compute-never-gives-up]
+- defence: With commit-reveal, a reveal counts only if it opens its own device's commitment, which the close names.
+  file: node/compute/round_requester.go
+  mutants: [commit-reveal-any-device, commit-reveal-late-commitments-count, commit-reveal-reveal-unchecked]
+- defence: A close names only selected workers, and enough of them to outvote those that lie or withhold.
+  file: node/compute/round_requester.go
+  mutants: [commit-reveal-uninvited-commitments, commit-reveal-no-spares, commit-reveal-waits-for-all]
+- defence: A requester whose disk may have lost a close signs no second one.
+  file: node/compute/round_requester.go
+  untested: No scenario damages the record of a close and cuts the requester off from the peers that have it.
+  test: TestStories
+- defence: A worker hides its output behind a secret salt until the requester has closed the round.
+  file: node/compute/round_worker.go
+  mutants: [commit-reveal-reveals-at-once, commit-reveal-anybody-closes, commit-reveal-no-salt]
+- defence: A worker that has committed reveals after a restart too, but only with consent.
+  file: node/compute/round_worker.go
+  mutants: [commit-reveal-no-rerun, commit-reveal-without-consent]
+- defence: A release without commit-reveal does not run such a task.
+  file: node/compute/round.go
+  mutants: [commit-reveal-old-release-runs]
 - defence: A model must have the expected hash.
   file: node/compute/model_cache.go
   mutants: [model-nothing-is-one]

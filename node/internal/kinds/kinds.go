@@ -44,6 +44,12 @@ var table = map[string]Kind{
 	"compute.terms":    {Schema: 3},
 	"compute.evidence": {Schema: 3},
 
+	// Tasks with commit-reveal.
+	"compute.blind_task": {Schema: 3},
+	"compute.commitment": {Schema: 3},
+	"compute.close":      {Schema: 3},
+	"compute.reveal":     {Schema: 3},
+
 	// Direct edits of the graph.
 	"graph.edit":     {Schema: 1, Sealable: true},
 	"text.edit":      {Schema: 1, Sealable: true},

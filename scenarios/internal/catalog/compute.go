@@ -14,6 +14,7 @@ func computeTopic() Topic {
 		portable(lateHome()), portable(lendersLeave()), portable(lendersReturn()), portable(dismissed()),
 		portable(lyingWorkers()), portable(secondRound()), newestOnly(cartel()), portable(devices()),
 		portable(meddlers()), portable(colludingWorkers()),
+		portable(copiedResults()), newestOnly(commitReveal()), newestOnly(commitRevealCrashes()),
 		newestOnly(graphTasks()),
 	}, privateTaskEntries()...)}
 }
@@ -191,4 +192,49 @@ func colludingWorkers() Scenario {
 	s = withCompute(s, 24, "people", "lenders", "liars")
 	s.Expect = []string{"fail compute"}
 	return s
+}
+
+// withCopier returns a scenario whose workers are three slow honest ones, a fast one that lies, and a copier.
+func withCopier(name, about string, commitReveal bool) Scenario {
+	s := shortBase(name, about)
+	s.Nodes, s.Waive = 12, nil
+	liar, copier := byzantineCount("member", 1, &byzantine.LyingWorker{}), byzantineCount("member", 1, &byzantine.Copier{CommitReveal: commitReveal})
+	liar.Device, copier.Device, copier.Name = "laptop", "laptop", "copiers"
+	s.Work = []Work{{Spec: &workload.Compute{
+		Lenders: []string{"lenders", "liars", "copiers"}, Givers: []string{"people"}, Tasks: 16, Workers: 4, CommitReveal: commitReveal,
+	}}}
+	return withGroups(s, Group{Name: "lenders", Count: 3, Role: "member", Device: "hidden"}, liar, copier)
+}
+
+// copiedResults shows that a plain quorum needs no collusion to fail.
+// It covers SEC-3, I23.
+func copiedResults() Scenario {
+	s := withCopier("copied-results", "One worker lies and another copies its results; the compute checker must fail. Results that everybody can read are not independent votes.", false)
+	s.Expect = []string{"fail compute"}
+	return s
+}
+
+// commitReveal asks only three workers. If two of them are Byzantine, a task must end without a result, since every
+// worker asked after the reveals could copy.
+// It covers SEC-3, TASK-3, I23.
+func commitReveal() Scenario {
+	s := withCopier("commit-reveal", "One worker lies and another copies commitments and reveals. With commit-reveal, no copy may count.", true)
+	s.Work[0].Spec.(*workload.Compute).Workers = 3
+	return s
+}
+
+// commitRevealCrashes has workers of old releases, which win the lottery and stay silent. Rounds then stay open until a
+// timeout, so that crashes and withdrawals of consent fall between commitment and reveal.
+// It covers SEC-3, TASK-1..3, VER-4, I23, I26.
+func commitRevealCrashes() Scenario {
+	s := withCopier("commit-reveal-crashes", "Workers and requesters crash between commitment and reveal. Nodes of releases 1 and 2 forward such tasks but never run them.", true)
+	s.Nodes, s.Duration = 14, 20*time.Second
+	s.Groups[2].Count, s.Groups[2].Device = 4, "laptop"
+	s.Work = []Work{{Spec: &workload.Compute{
+		Lenders: []string{"lenders", "first", "second", "liars", "copiers"}, Givers: []string{"owners"}, Tasks: 22, Workers: 5, Withdraw: 0.3, CommitReveal: true,
+	}}}
+	s.Faults = []Fault{{Spec: &fault.TabCrashSpec{
+		Who: fault.Who{Groups: []string{"lenders", "owners"}}, When: between(5*time.Second, 19*time.Second), Times: 2, Restart: restart(300*time.Millisecond, 1500*time.Millisecond),
+	}}}
+	return withGroups(s, Group{Name: "first", Count: 1, Kernel: 1, Role: "member", Device: "laptop"}, Group{Name: "second", Count: 1, Kernel: 2, Role: "member", Device: "laptop"})
 }

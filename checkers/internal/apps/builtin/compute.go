@@ -1,11 +1,13 @@
 package builtin
 
 import (
+	"bytes"
 	"fmt"
 	"math"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // Compute describes consent and tasks.
@@ -18,6 +20,11 @@ func Compute() apps.App {
 			"compute.extend": {Schema: 1},
 			"compute.result": {Schema: 1},
 			"compute.accept": {Schema: 1},
+
+			"compute.blind_task": {Schema: 3},
+			"compute.commitment": {Schema: 3},
+			"compute.close":      {Schema: 3},
+			"compute.reveal":     {Schema: 3},
 		},
 		Requests: map[string]apps.Request{
 			"consent": {
@@ -32,11 +39,11 @@ func Compute() apps.App {
 				Schema: apps.Schema{
 					Required: apps.Fields{"kernel": apps.TextOf(1, model.MaxKernelBytes), "quorum": apps.IntRange(1,
 						model.MaxWorkers), "workers": apps.IntRange(1, model.MaxWorkers)},
-					Optional: apps.Fields{"input": apps.BytesUpTo(model.MaxInputBytes)},
+					Optional: apps.Fields{"input": apps.BytesUpTo(model.MaxInputBytes), "commit_reveal": apps.Boolean},
 					Strict:   true,
 				},
 				Precondition: taskCanRun,
-				Writes:       apps.Arguments("kernel", "input", "quorum", "workers"),
+				Writes:       writesTask,
 			},
 		},
 	}
@@ -50,5 +57,27 @@ func taskCanRun(f *apps.Facts, r *model.Request, args *model.RequestArgs) (strin
 	if args.Workers < args.Quorum {
 		return fmt.Sprintf("%d workers cannot reach a quorum of %d", args.Workers, args.Quorum), false
 	}
+	switch {
+	case !args.Blind:
+	case truth.SchemaIn(f.Truth.Host(r.Host), r.Life) < 3:
+		return "the host's release does not support commit-reveal", false
+	case args.Workers < 2*args.Quorum-1 || args.Workers > maxBlindWorkers:
+		return fmt.Sprintf("with commit-reveal a quorum of %d needs %d to %d workers", args.Quorum, 2*args.Quorum-1, maxBlindWorkers), false
+	}
 	return "", true
+}
+
+// maxBlindWorkers limits the workers that a task with commit-reveal asks at first.
+const maxBlindWorkers = 1024
+
+// writesTask expects the task's arguments, in the kind of operation that commit_reveal calls for.
+func writesTask(w *apps.Write) (why, skip string) {
+	kind := "compute.task"
+	if bytes.Equal(w.Fields["commit_reveal"], []byte{0xf5}) {
+		kind = "compute.blind_task"
+	}
+	if w.Op.Kind != kind {
+		return "its kind is not " + kind, ""
+	}
+	return apps.Arguments("kernel", "input", "quorum", "workers")(w)
 }

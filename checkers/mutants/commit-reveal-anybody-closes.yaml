@@ -1,0 +1,8 @@
+about: A close from any device makes the workers reveal.
+file: node/compute/round.go
+find: " && p.log.Entries[t.entry].Op.Device == o.Device"
+replace: ""
+scenario: commit-reveal
+caught_by: compute
+property: compute/reveal-after-close
+silent: [policy]

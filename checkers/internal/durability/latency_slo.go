@@ -78,7 +78,7 @@ func (d *Checker) latencyClasses(end sim.End) [3]latencyClass {
 		w := &all[0]
 		if d.Truth.Disturbed(r.RepliedAt, r.RepliedAt+one) {
 			w = &all[1]
-		} else if d.Truth.Disturbed(r.RepliedAt-d.Truth.Spread(), r.RepliedAt) || r.RepliedAt < d.Truth.Net.Setup {
+		} else if d.Truth.Disturbed(r.RepliedAt-d.Truth.Spread(), r.RepliedAt) || r.RepliedAt < truth.ConnectTime(d.Truth.Truth) {
 			w = &all[2] // also at start-up, when the first connections may be missing
 		}
 		if p := d.tracked[r.Op]; d.afterFault(w) && (p == nil || !d.enoughSources(p, r.RepliedAt+w.due)) {

@@ -164,10 +164,13 @@ type ViewFigures struct {
 // a round trip each. Then Spread passes.
 func (t *Truth) Settle() time.Duration {
 	f := &t.Net
-	connect := f.DownMax + f.DialMax + f.Setup + t.Node.BackoffMax + 4*(f.Latency+t.Node.StepCPU) +
-		time.Duration(MaxResends(f, 4))*f.RTO
+	connect := f.DownMax + f.DialMax + t.Node.BackoffMax + ConnectTime(t) + time.Duration(MaxResends(f, 4))*f.RTO
 	return connect + t.Spread()
 }
+
+// ConnectTime returns how long it takes to open a link if no packet is lost: Setup, and a round trip each for the dial and
+// the handshake.
+func ConnectTime(t *Truth) time.Duration { return t.Net.Setup + 4*(t.Net.Latency+t.Node.StepCPU) }
 
 // Spread returns how long an operation takes to reach all honest hosts in the absence of faults. It is the sum of these
 // worst cases:

@@ -118,7 +118,6 @@ func silence() Scenario {
 func households() Scenario {
 	s := base("households", "Twelve spaces of five nodes; one node of each is offline while tabs crash. It stays offline until its connections time out.")
 	s.Duration, s.Spaces = 50*time.Second, homeSpaces(12)
-	s.Durable, s.DurableWhy = 0.6, "half of the requests without a fault create a channel at start-up, before the first links exist"
 	s.Groups = []Group{{Name: "owners", Count: 12, Role: "owner"}, {Name: "people", Role: "member"}, {Name: "travellers", Count: 12, Role: "member"}}
 	s.Work = []Work{
 		{Spec: &workload.Chat{Groups: []string{"owners", "people", "travellers"}, Operations: 120, Watch: true, Rename: 0.1, Twice: 0.3}},

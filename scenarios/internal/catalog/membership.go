@@ -89,7 +89,6 @@ func manySpaces() Scenario {
 func manyCircles() Scenario {
 	s := base("many-circles", "Eight spaces have separate members, except for a few nodes in all of them.")
 	s.Spaces = homeSpaces(8)
-	s.Durable, s.DurableWhy = 0.97, "the nodes that are in all spaces need time to find neighbours"
 	s.Groups = []Group{{Name: "owners", Count: 8, Role: "owner"}, {Name: "people", Role: "member"}, {Name: "everywhere", Count: 4, Role: "member", All: true}}
 	s.Work = []Work{
 		{Spec: &workload.Chat{Groups: []string{"owners", "people", "everywhere"}, Operations: 120, Watch: true}},

@@ -4,6 +4,7 @@ import (
 	"iter"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/models"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/catalog"
 )
 
@@ -39,6 +40,17 @@ func Find(name string) (Scenario, bool) {
 func Portable(name string) bool {
 	e, _ := catalog.Find(name)
 	return e.Portable
+}
+
+// RuledOut returns why a loop over all scenarios should leave out the named one, or "": it needs a pretrained model, and
+// this build has no ONNX Runtime or GPU=off is set. Whatever else is missing makes Run return an error.
+func RuledOut(name string) string {
+	if why := models.RuledOut(); why != "" {
+		if e, _ := catalog.Find(name); e.Model {
+			return "a pretrained model is needed, and " + why
+		}
+	}
+	return ""
 }
 
 // SteadyGossip returns the scenario on which broadcast strategies are compared.

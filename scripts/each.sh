@@ -9,7 +9,7 @@ cd "$(dirname "$0")/.."
 command=$1 nodes=$2 sim=${SIM:-bin/lgos-sim} share=${SHARE:-0/1}
 shift 2
 
-all=$($sim list --names | awk -v i="${share%/*}" -v n="${share#*/}" '(NR - 1) % n == i % n') || exit
+all=$($sim list --names --runnable | awk -v i="${share%/*}" -v n="${share#*/}" '(NR - 1) % n == i % n') || exit
 names=$(grep -vx two-writers <<<"$all")
 small=$(grep -x two-writers <<<"$all")
 if [ "$command" = run ]; then

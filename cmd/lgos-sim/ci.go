@@ -191,7 +191,7 @@ func (f *ciFlags) options(stderr io.Writer, args []string) error {
 		f.Scenarios = append(f.Scenarios, ci.Source{Arg: name, Scenario: s})
 	}
 	if f.Own = len(args) > 0; !f.Own {
-		for _, s := range scenarios.All() {
+		for _, s := range runnable(stderr, scenarios.All()) {
 			f.Scenarios = append(f.Scenarios, ci.Source{Arg: s.Name, Scenario: s})
 		}
 	}

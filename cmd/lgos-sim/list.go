@@ -12,7 +12,7 @@ import (
 )
 
 func newList() *cobra.Command {
-	var names, verbose bool
+	var names, verbose, onlyRunnable bool
 	cmd := &cobra.Command{
 		Use:   "list [TOPIC] [WORD…]",
 		Short: "List the built-in scenarios, or the keys, workloads, faults, requests or metrics",
@@ -40,6 +40,9 @@ heading or description contains all of them, ignoring case.`,
 			if len(found) == 0 {
 				return fmt.Errorf("no scenario matches %q; lgos-sim list shows them all", strings.Join(words, " "))
 			}
+			if onlyRunnable {
+				found = runnable(cmd.ErrOrStderr(), found)
+			}
 			if !names {
 				p.byTopic(found)
 				return nil
@@ -51,6 +54,7 @@ heading or description contains all of them, ignoring case.`,
 		},
 	}
 	cmd.Flags().BoolVar(&names, "names", false, "print only the names, one per line, for scripts")
+	cmd.Flags().BoolVar(&onlyRunnable, "runnable", false, "leave out the scenarios that this build or GPU=off rules out")
 	cmd.Flags().BoolVarP(&verbose, "verbose", "v", false, "print whole descriptions, and all fields")
 	return cmd
 }

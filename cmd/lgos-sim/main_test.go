@@ -380,7 +380,7 @@ func TestMistakes(t *testing.T) {
 func TestWidth(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "run")
 	texts := []string{must(t, "list", "-v"), must(t, "version"), must(t, "help"), must(t, "run", "crash-storm", "--nodes", "12", "--device", "cpu", "--out", dir), must(t, "replay", dir, "-v")}
-	for _, name := range []string{"list", "describe", "run", "trace", "twice", "devices", "sweep", "bench", "bench engine", "bench gossip", "bench crdt", "bench gpu"} {
+	for _, name := range []string{"list", "describe", "run", "trace", "twice", "devices", "models", "sweep", "bench", "bench engine", "bench gossip", "bench crdt", "bench gpu"} {
 		texts = append(texts, must(t, append(strings.Fields(name), "--help")...))
 	}
 	for _, text := range texts {

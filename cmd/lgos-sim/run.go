@@ -175,7 +175,7 @@ func (f *runFlags) listJobs(stderr io.Writer, args []string) ([]job, error) {
 		if len(args) > 0 {
 			return nil, fmt.Errorf("--all cannot be combined with %s: give one or the other", args[0])
 		}
-		for _, s := range scenarios.All() {
+		for _, s := range runnable(stderr, scenarios.All()) {
 			args = append(args, s.Name)
 		}
 	}

@@ -55,6 +55,7 @@ type Report struct {
 	Runs        int             `json:"baseline_runs"` // number of runs of the unmutated binary
 	Red         []string        `json:"baseline_red"`  // baseline runs that did not pass; if there are any, no mutant was run
 	Mutants     []Fate          `json:"mutants"`
+	LeftOut     []string        `json:"left_out,omitempty"` // mutants whose scenario is ruled out, with the reason
 	Interrupted bool            `json:"interrupted"`
 	Took        results.Seconds `json:"took_s"`
 }
@@ -198,6 +199,9 @@ func (r *Report) Text() string {
 		}
 	}
 	fmt.Fprintf(&b, "%d mutants: %s, in %.0f s\n", len(r.Mutants), strings.Join(parts, ", "), float64(r.Took)/1e9)
+	for _, line := range r.LeftOut {
+		wrap(&b, "", "left out "+line)
+	}
 	if d := r.Detection; d.Killed > 0 {
 		fmt.Fprintf(&b, "detection: %.1f %% killed; median %d seeds (most %d), %.1f CPU-seconds (most %.1f)\n", d.Rate, d.Seeds, d.MostSeeds,
 			float64(d.CPU)/1e9, float64(d.MostCPU)/1e9)

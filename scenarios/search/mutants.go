@@ -17,6 +17,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/filename"
 	"github.com/lifegraph-os/lgos-sim/internal/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
 // Options configures Mutants. The zero value runs every mutant in the directory and skips the baseline.
@@ -42,6 +43,7 @@ func Mutants(dir string, opts Options) (Report, error) {
 	if list, err = selectMutants(list, opts); err != nil {
 		return Report{}, err
 	}
+	list, leftOut := withoutRuledOut(list)
 	if opts.Context == nil {
 		opts.Context = context.Background()
 	}
@@ -54,7 +56,7 @@ func Mutants(dir string, opts Options) (Report, error) {
 	if say == nil {
 		say = func(string) {}
 	}
-	r := Report{Dir: dir, Checkers: append(Judges(), Ledger, Panic)}
+	r := Report{Dir: dir, Checkers: append(Judges(), Ledger, Panic), LeftOut: leftOut}
 	if opts.Baseline {
 		say("the unmutated binary")
 		if r.Runs, r.Red, err = w.baseline(list, opts.Jobs); err != nil {
@@ -80,7 +82,7 @@ func Mutants(dir string, opts Options) (Report, error) {
 		r.Against, r.Missing = kept.compare(r.Mutants)
 	}
 	if opts.Keep != "" && r.ExitCode() == 0 {
-		return r, saveDetections(opts.Keep, r.Mutants, len(opts.Only) == 0 && opts.Share == "")
+		return r, saveDetections(opts.Keep, r.Mutants, len(opts.Only) == 0 && opts.Share == "" && len(leftOut) == 0)
 	}
 	return r, nil
 }
@@ -129,6 +131,18 @@ func selectMutants(list []Mutant, opts Options) ([]Mutant, error) {
 		}
 	}
 	return some, nil
+}
+
+// withoutRuledOut removes the mutants whose scenario this build or GPU=off rules out, and names each with the reason.
+func withoutRuledOut(list []Mutant) (rest []Mutant, leftOut []string) {
+	for _, m := range list {
+		if why := scenarios.RuledOut(m.Scenario); why != "" {
+			leftOut = append(leftOut, m.Name+": "+why)
+		} else {
+			rest = append(rest, m)
+		}
+	}
+	return rest, leftOut
 }
 
 // testMutant builds a mutant and runs its seeds until it is caught.

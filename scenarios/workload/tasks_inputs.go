@@ -18,6 +18,7 @@ type inputGenerator func(r *rand.Rand, size int) []byte
 func inputGenerators() map[string]inputGenerator {
 	return map[string]inputGenerator{
 		graphQuery: randomQueryInput, graphIndex: randomIndexInput, graphView: randomViewInput,
+		gpu.TextEmbed: randomEmbedInput, gpu.TextGenerate: randomGenerateInput,
 	}
 }
 

@@ -21,6 +21,7 @@ type Cheater struct {
 	Rate   float64 `yaml:"rate,omitempty"`   // fraction of jobs on which it cheats; 0 means all
 	Clique bool    `yaml:"clique,omitempty"` // all hosts of the group cheat on the same jobs, with the same output
 	After  int     `yaml:"after,omitempty"`  // jobs that it first does honestly in each boot, to earn trust
+	Error  float64 `yaml:"error,omitempty"`  // size of its error in an output compared with a tolerance, as a multiple of that tolerance, above 1; 0 means a gross error
 }
 
 func (*Cheater) Kind() string { return "cheater" }
@@ -31,6 +32,9 @@ func (*Cheater) Lies() []string { return []string{wrongOutput} }
 func (s *Cheater) Check() error {
 	if !(s.Rate >= 0 && s.Rate <= 1) {
 		return fmt.Errorf("rate: %v is not a fraction in 0..1", s.Rate)
+	}
+	if s.Error != 0 && !(s.Error > 1 && s.Error <= 1e9) {
+		return fmt.Errorf("error: %v is not above 1 and at most 1e9", s.Error)
 	}
 	if s.After < 0 {
 		return fmt.Errorf("after: %d is negative", s.After)
@@ -96,7 +100,18 @@ func (c *cheater) input(l *wrapper, in step.Input) step.Input {
 	}
 	wrong := *done
 	wrong.Out, c.altered = falsify(l.env.Kernels[run.name], run.input, done.Out, c.variant), true
+	if info := l.env.Kernels[run.name]; c.Error > 0 && info.Compare == step.CompareTolerance && len(done.Out) >= 4 {
+		wrong.Out = nudge(done.Out, c.Error*info.Tolerance, c.variant)
+	}
 	return &wrong
+}
+
+// nudge adds delta to one f32 of an output. Different variants change different numbers.
+func nudge(output []byte, delta float64, variant uint32) []byte {
+	le, wrong := binary.LittleEndian, bytes.Clone(output)
+	number := wrong[variant%uint32(len(wrong)/4)*4:]
+	le.PutUint32(number, math.Float32bits(math.Float32frombits(le.Uint32(number))+float32(delta)))
+	return wrong
 }
 
 func (c *cheater) receive(m *taskMessage, key attemptKey) {

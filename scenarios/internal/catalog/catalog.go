@@ -16,13 +16,17 @@ type Topic struct {
 type Entry struct {
 	Scenario Scenario
 	Portable bool // it also passes with --set kernel=2
+	Model    bool // it runs a pretrained model
 }
 
 // portable lists a scenario that needs no protocol later than that of node release 2.
-func portable(s Scenario) Entry { return Entry{s, true} }
+func portable(s Scenario) Entry { return Entry{Scenario: s, Portable: true} }
 
 // newestOnly lists a scenario that is not run on older node releases.
-func newestOnly(s Scenario) Entry { return Entry{s, false} }
+func newestOnly(s Scenario) Entry { return Entry{Scenario: s} }
+
+// withModel is newestOnly for a scenario that needs a pretrained model and ONNX Runtime.
+func withModel(s Scenario) Entry { return Entry{Scenario: s, Model: true} }
 
 // Topics returns all topics in listing order. Each call builds new scenarios, which the caller may modify.
 func Topics() []Topic {

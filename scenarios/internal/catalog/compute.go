@@ -15,7 +15,7 @@ func computeTopic() Topic {
 		portable(lyingWorkers()), portable(secondRound()), newestOnly(cartel()), portable(devices()),
 		portable(meddlers()), portable(colludingWorkers()),
 		portable(copiedResults()), newestOnly(commitReveal()), newestOnly(commitRevealCrashes()),
-		newestOnly(graphTasks()),
+		newestOnly(graphTasks()), withModel(embeddings()),
 	}, privateTaskEntries()...)}
 }
 

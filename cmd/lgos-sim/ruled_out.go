@@ -1,0 +1,27 @@
+package main
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/scenarios"
+)
+
+// runnable removes the built-in scenarios that this build or GPU=off rules out, and says which and why.
+func runnable(stderr io.Writer, all []scenarios.Scenario) []scenarios.Scenario {
+	var names []string
+	var reason string
+	all = slices.DeleteFunc(all, func(s scenarios.Scenario) bool {
+		why := scenarios.RuledOut(s.Name)
+		if why != "" {
+			names, reason = append(names, s.Name), why
+		}
+		return why != ""
+	})
+	if len(names) > 0 {
+		newPrinter(stderr).row("note    ", fmt.Sprintf("left out %s (%s): %s", plural(len(names), "scenario"), strings.Join(names, ", "), reason))
+	}
+	return all
+}

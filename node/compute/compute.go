@@ -219,10 +219,11 @@ func (c *Compute) Failed(request uint64) {
 func (c *Compute) author(t *task, d op.Draft) bool {
 	c.serial++
 	d.About = append([]op.ID{t.id}, d.About...)
-	if _, err := c.cfg.Author.Author(t.space.log.ID, d, idPrefix|c.serial); err != nil {
+	id, err := c.cfg.Author.Author(t.space.log.ID, d, idPrefix|c.serial)
+	if err != nil {
 		return false
 	}
-	t.commitRequest = idPrefix | c.serial
+	t.commitRequest, t.commitOp = idPrefix|c.serial, id
 	c.committing[t.commitRequest] = t
 	return true
 }

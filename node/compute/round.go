@@ -90,7 +90,9 @@ func (c *Compute) onCommitment(t *task, e *journal.Entry) {
 		t.dirty, c.dirty = true, true
 	case !t.mine && e.Op.Device == c.device:
 		t.round.commitments = append(t.round.commitments, e.Index)
-		c.commitDone(t)
+		if e.Op.ID == t.commitOp { // otherwise it is one that the disk had lost, and a reveal may be in flight
+			c.commitDone(t)
+		}
 		c.queueReveal(t)
 	}
 }

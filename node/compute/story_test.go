@@ -18,13 +18,15 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// host is a node with a journal, rights and compute. Its disk answers at once, and its jobs finish on command.
+// host is a node with a journal, rights and compute. Its disk answers at once unless it is slow, and its jobs finish on command.
 type host struct {
 	g                *stage
 	name             string
 	identity, device ed25519.PrivateKey
-	away             bool   // its user has not signed in
-	full             bool   // its disk refuses every commit
+	away             bool // its user has not signed in
+	full             bool // its disk refuses every commit
+	slow             bool // its disk holds commits back
+	held             []step.Effect
 	schema           uint64 // of its release
 	disk             map[string][]byte
 	life             uint32
@@ -115,6 +117,10 @@ func (h *host) settle() {
 		for _, e := range list {
 			switch e := e.(type) {
 			case *step.Commit:
+				if h.slow {
+					h.held = append(h.held, e)
+					continue
+				}
 				if h.full {
 					h.journal.Committed(&step.Committed{ID: e.ID, Strict: e.Strict, Err: step.DiskFailed}, &h.out)
 					continue
@@ -317,7 +323,10 @@ func TestStories(t *testing.T) {
 				}
 			case "disk":
 				for _, h := range hosts() {
-					h.full = d.HasArg("full")
+					if h.full, h.slow = d.HasArg("full"), d.HasArg("slow"); !h.slow && h.held != nil {
+						h.out.List, h.held = h.held, nil
+						h.settle()
+					}
 				}
 			case "sign-in":
 				for _, h := range hosts() {

@@ -43,6 +43,7 @@ type task struct {
 	entry         uint32
 	closed        bool      // an accepted result is in the log
 	commitRequest uint64    // request id of an operation about it that is being committed; 0 if none
+	commitOp      op.ID     // that operation
 	work          workState // on a worker
 	output        []byte    // on a worker, once computed
 	missingModel  string    // on a worker: the compute kernel whose model its job is fetching

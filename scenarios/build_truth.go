@@ -32,7 +32,7 @@ func (b *builder) groundTruth(net *netsim.Network, seats []sim.Seat) *checkers.T
 	for k := range b.layout.spaces {
 		t.Spaces = append(t.Spaces, checkers.Space{ID: b.layout.spaces[k].id, Genesis: b.layout.spaces[k].genesis})
 	}
-	t.Kernels = jobTable()
+	t.Kernels, t.Models = jobTable(), runner.Models()
 	t.Stored = storedBytes(b.store)
 	b.addLimits(t, net)
 	b.addTopologyTruth(t)

@@ -40,6 +40,7 @@ type Checker struct {
 	lateWork  []lateWork
 	unchecked []taskStart // starts of tasks that were not known then
 	idle      idleTracker
+	private   *privateTasks
 	shared    []bool // by host: private jobs or the user's terms may delay its public tasks
 
 	// Metrics.
@@ -86,6 +87,7 @@ func New(b *model.History) *Checker {
 		shared: make([]bool, len(b.Truth.Hosts)+1),
 	}
 	c.props = report.Declare(&c.Builder, declareProperties)
+	c.private = newPrivateTasks(c)
 	return c
 }
 
@@ -93,11 +95,22 @@ func New(b *model.History) *Checker {
 func (c *Checker) Name() string { return c.CheckerName }
 
 // Wants implements sim.Checker.
-func (c *Checker) Wants() sim.Kinds { return c.History.WantedEvents() | sim.OnRun | sim.OnJobDone }
+func (c *Checker) Wants() sim.Kinds {
+	kinds := c.History.WantedEvents() | sim.OnRun | sim.OnJobDone
+	if c.Truth.ProtocolInUse(3) {
+		kinds |= linkEvents
+	}
+	return kinds
+}
 
 // Observe implements sim.Checker.
 func (c *Checker) Observe(e *sim.Event) {
+	if e.Kind&linkEvents != 0 {
+		c.private.observeLink(e)
+		return
+	}
 	c.Record(e)
+	c.private.observe(e)
 	if !c.Truth.Host(e.Host).Honest || c.observeSharedSlots(e) {
 		return
 	}
@@ -330,7 +343,14 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	c.Metric("tasks taken beside another", float64(c.concurrent), "")
 	c.Metric("results by honest workers", float64(c.results), "")
 	c.Metric("acceptances of liars", float64(byzantine), "")
-	c.Percentiles("time to settle", c.settleTimes, tasks)
-	return c.Build(end, report.Counts(len(settled), fmt.Sprintf("of %d tasks settled", tasks),
+	privateTasks, summary := c.private.finish(end)
+	c.Percentiles("time to settle", c.settleTimes, tasks+privateTasks)
+	if tasks == 0 && privateTasks > 0 {
+		return c.Build(end, summary)
+	}
+	if summary != "" {
+		summary += "; "
+	}
+	return c.Build(end, summary+report.Counts(len(settled), fmt.Sprintf("of %d tasks settled", tasks),
 		c.taken, "runs by consenting workers", c.results, "results"))
 }

@@ -12,6 +12,8 @@ type properties struct {
 	revealAfterClose, committedInTime, bindingCommitment, freshSalt, validClose        *report.Property
 	spareCommitments, roundClosed                                                      *report.Property
 	retryDoubling, retryInterval, giveUpDelay                                          *report.Property
+
+	private privateProperties
 }
 
 func declareProperties(t *report.Table) properties {
@@ -37,7 +39,7 @@ func declareProperties(t *report.Table) properties {
 		withdrawalHonoured: t.Safety("withdrawal-honoured",
 			"After its user has withdrawn consent, a node does not report that it may compute."),
 		jobLimit: t.Safety("job-limit",
-			"A node runs no more jobs at once than its configuration and its user allow."),
+			"A node runs no more jobs at once, public and private together, than its configuration and its user allow."),
 		correctModel: t.Safety("correct-model",
 			"A job runs with the model of its compute kernel."),
 		revealAfterClose: t.Safety("reveal-after-close",
@@ -82,6 +84,8 @@ func declareProperties(t *report.Table) properties {
 			"A requester asks more workers only when a timeout expires."),
 		giveUpDelay: t.Conformance("give-up-delay",
 			"A requester waits for its configured number of timeouts before it gives up a task."),
+
+		private: declarePrivateProperties(t),
 	}
 }
 

@@ -31,18 +31,19 @@ func (c Claim) SignedBytes(space Key) []byte {
 
 // TaskMessage is the body of a task frame, as far as checkers read it.
 type TaskMessage struct {
-	Type     string  `cbor:"type"`
-	ID       uint64  `cbor:"id"` // of the attempt
-	To       []byte  `cbor:"to"`
-	User     []byte  `cbor:"user"`
-	Pass     []byte  `cbor:"pass"`
-	Job      TaskJob `cbor:"job"`
-	Data     []byte  `cbor:"data"`
-	Priority int     `cbor:"priority"`
-	Offset   uint64  `cbor:"offset"`
-	Hash     []byte  `cbor:"hash"`
-	Reason   string  `cbor:"reason"`
-	Claim    *Claim  `cbor:"claim"`
+	Type     string   `cbor:"type"`
+	ID       uint64   `cbor:"id"` // of the attempt
+	To       []byte   `cbor:"to"`
+	User     []byte   `cbor:"user"`
+	Pass     []byte   `cbor:"pass"`
+	Job      TaskJob  `cbor:"job"`
+	Data     []byte   `cbor:"data"`
+	Priority int      `cbor:"priority"`
+	Offset   uint64   `cbor:"offset"`
+	Hash     []byte   `cbor:"hash"`
+	Reason   string   `cbor:"reason"`
+	Claim    *Claim   `cbor:"claim"`
+	Proof    [][]byte `cbor:"proof"`
 }
 
 // IsTaskFrame reports whether a frame belongs to a private task.

@@ -96,17 +96,17 @@ func (t *Terms) AllowsTime(wall time.Duration) bool {
 	return second >= from || second < to
 }
 
-// TaskSpec holds the fields of a run_task request. Those that are pointers are nil if the request lacks them.
+// TaskSpec holds the fields of a run_task request. Except for Audit and Retries, zero means the default.
 type TaskSpec struct {
 	Name      string   `cbor:"name"`
 	Input     []byte   `cbor:"input"`
 	Verify    string   `cbor:"verify"`
-	Quorum    *int     `cbor:"quorum"`
+	Quorum    int      `cbor:"quorum"`
 	Audit     *int     `cbor:"audit"`
 	Referee   string   `cbor:"referee"`
 	Steps     int      `cbor:"steps"`
 	Compare   string   `cbor:"compare"`
-	Tolerance *float64 `cbor:"tolerance"`
+	Tolerance float64  `cbor:"tolerance"`
 	Priority  int      `cbor:"priority"`
 	Deadline  int64    `cbor:"deadline"` // milliseconds
 	Lease     int64    `cbor:"lease"`    // milliseconds
@@ -116,17 +116,16 @@ type TaskSpec struct {
 
 // TaskSpecOf decodes a run_task request, and fills in the defaults that do not depend on other fields.
 func (b *History) TaskSpecOf(body []byte) (TaskSpec, bool) {
-	s := TaskSpec{Verify: VerifyQuorum, Steps: 1, Deadline: 120_000, Lease: 10_000, Retries: 8}
+	s := TaskSpec{Retries: 8}
 	ok := b.CBOR.Unmarshal(body, &s) == nil
+	s.Verify, s.Steps = cmp.Or(s.Verify, VerifyQuorum), cmp.Or(s.Steps, 1)
+	s.Deadline, s.Lease = cmp.Or(s.Deadline, 120_000), cmp.Or(s.Lease, 10_000)
 	return s, ok
 }
 
 // Needed returns how many agreeing workers the quorum strategy requires.
 func (s *TaskSpec) Needed() int {
-	if s.Quorum == nil {
-		return 2
-	}
-	return *s.Quorum
+	return cmp.Or(s.Quorum, 2)
 }
 
 // AuditRate returns the least probability with which a strategy that audits checks a worker.
@@ -142,10 +141,7 @@ func (s *TaskSpec) AuditRate() float64 {
 
 // Comparator returns how the task compares outputs: as the release does, unless the task loosens that.
 func (s *TaskSpec) Comparator(info step.KernelInfo) (name string, tolerance float64) {
-	if s.Tolerance != nil {
-		info.Tolerance = *s.Tolerance
-	}
-	return cmp.Or(s.Compare, info.Compare), info.Tolerance
+	return cmp.Or(s.Compare, info.Compare), cmp.Or(s.Tolerance, info.Tolerance)
 }
 
 // Conflict says why the fields do not fit each other or the job, or returns "".
@@ -154,16 +150,24 @@ func (s *TaskSpec) Conflict(info step.KernelInfo) string {
 	switch {
 	case !slices.Contains([]string{VerifyQuorum, VerifyAdaptive, VerifySpotCheck, VerifyValidator, VerifyBisection}, s.Verify):
 		return fmt.Sprintf("%q is no verification strategy", s.Verify)
-	case s.Quorum != nil && s.Verify != VerifyQuorum:
+	case s.Quorum != 0 && s.Verify != VerifyQuorum:
 		return "it sets a quorum for another strategy"
+	case s.Audit != nil && (s.Verify == VerifyQuorum || s.Verify == VerifyBisection):
+		return "it sets an audit rate for a strategy that has none"
+	case s.Lease < 100:
+		return "its lease is under 100 ms"
+	case len(s.Devices) > 16:
+		return "it names too many devices"
+	case compare == step.CompareExact && tolerance != 0:
+		return "it sets a tolerance for an exact comparison"
 	case s.Referee != "" && s.Referee != "auto" && s.Referee != "none":
 		return fmt.Sprintf("%q is no choice of referee", s.Referee)
 	case s.Referee == "none" && s.Verify != VerifyAdaptive:
 		return "only adaptive replication can do without a referee"
 	case s.Steps > 1 && !info.Iterable:
 		return "it has several steps, but its job cannot be iterated"
-	case s.Steps < 2 && s.Verify == VerifyBisection:
-		return "bisection needs two steps"
+	case s.Verify == VerifyBisection && (s.Steps < 2 || compare != step.CompareExact):
+		return "bisection needs two steps and an exact comparison"
 	case s.Steps*len(s.Input) > MaxTaskStates:
 		return "its states are too large"
 	case compare != step.CompareExact && compare != step.CompareTolerance && compare != step.CompareTopK:

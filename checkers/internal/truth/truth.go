@@ -49,6 +49,7 @@ type Truth struct {
 
 	// Kernels describes the jobs that private tasks may name. Nil means that the table is not known.
 	Kernels map[string]step.KernelInfo
+	Models  map[string][32]byte // the hash of each job's model, if it has one
 
 	// Stored yields the content of the table of decoded operations that honest hosts share: their bytes, and everything
 	// that was decoded from them. Nil means that there is no such table.

@@ -21,7 +21,7 @@ func PrivateTasks() apps.App {
 	followed := model.RequestTraits{ReadOnly: true, MayEndDenied: true}
 	namesTask := apps.Schema{Required: apps.Fields{"task": apps.BytesOf(32)}, Strict: true}
 	anyText := apps.TextOf(0, math.MaxInt)
-	names := apps.ListOf(anyText)
+	names := apps.ListOf(apps.TextOf(0, model.MaxKernelBytes))
 	return apps.App{
 		Name: "tasks",
 		Kinds: map[string]model.Kind{
@@ -51,10 +51,10 @@ func PrivateTasks() apps.App {
 				Schema: apps.Schema{
 					Required: apps.Fields{"name": apps.TextOf(1, model.MaxKernelBytes)},
 					Optional: apps.Fields{
-						"input": apps.BytesUpTo(model.MaxTaskInput), "verify": anyText, "quorum": apps.IntRange(1, 16),
-						"audit": apps.IntRange(0, 1000), "referee": anyText, "steps": apps.IntRange(1, 4096),
+						"input": apps.BytesUpTo(model.MaxTaskInput), "verify": anyText, "quorum": apps.IntRange(0, 16),
+						"audit": apps.IntRange(0, 1000), "referee": anyText, "steps": apps.IntRange(0, 4096),
 						"compare": anyText, "tolerance": apps.NonNegativeNumber, "priority": apps.IntRange(0, 9),
-						"deadline": apps.IntRange(1, 86_400_000), "lease": apps.IntRange(100, 600_000),
+						"deadline": apps.IntRange(0, 86_400_000), "lease": apps.IntRange(0, 600_000),
 						"retries": apps.IntRange(0, 64), "devices": names,
 					},
 					Strict: true,
@@ -90,7 +90,10 @@ func termsCanBeSet(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (strin
 			return fmt.Sprintf("%q is no kind of job", kind), false
 		}
 	}
-	return "", ok && (terms.Kinds == nil || len(terms.Kinds) > 0)
+	if terms.Kinds != nil && len(terms.Kinds) == 0 {
+		return "it allows no kind of job", false
+	}
+	return "", ok
 }
 
 // statesTerms expects an operation to publish the limits of its request and the address of its host.

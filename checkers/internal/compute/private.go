@@ -1,0 +1,279 @@
+package compute
+
+import (
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// privateTasks checks the tasks that travel over direct links. It learns what happened from requests, frames, jobs and
+// replies; notes only say which task an attempt belongs to and when a task changed its state.
+type privateTasks struct {
+	*Checker
+	p privateProperties
+
+	hosts       []taskHost // by host
+	tasks       map[decode.Key]*task
+	order       []*task
+	settlements []*settlement
+	inputs      map[decode.Key][]byte // by hash
+	outputs     map[jobID]reference
+	workers     map[decode.Key]*roster // by space
+	evidence    []*evidence
+	convictions []*conviction
+	firstBlamed map[verdictKey]time.Duration // when a host first convicted an identity
+	suspects    []suspectStart
+	deaths      []death
+	repeated    map[decode.Key]bool // inputs of more than one task
+	rates       rateTests
+	modelFiles  []modelFile
+	signatures  container.Sampler // of honest hosts' claims and passes
+
+	// Metrics.
+	executions   float64 // in whole tasks
+	mostRounds   int
+	refereeShare float64
+}
+
+// taskHost is one honest host as a requester and as a worker.
+type taskHost struct {
+	thisBoot
+	up     bool
+	life   uint32
+	open   map[*task]int                  // its unfinished tasks, with their numbers
+	terms  map[decode.Key][]*termsRequest // by space, in the order of the requests
+	kept   int                            // bytes of its finished tasks
+	ended  int
+	failed bool // a job has failed on its device
+
+	accepted map[spaceIdentity]int // an upper bound on the results of a worker that it accepted in a row
+}
+
+// thisBoot is the part of a taskHost that a restart clears.
+type thisBoot struct {
+	peers      []sim.HostID     // by connection
+	applied    container.Bitset // the offers and terms that it has applied, by Operation.Number
+	signedInAt time.Duration
+	power      *powerStatus
+
+	attempts  map[uint64]*attempt
+	relations map[spaceIdentity]*relation
+	convicted map[spaceIdentity]*conviction
+	waiting   map[taskClass]*[10]int // acknowledged tasks without an attempt, by priority
+	watched   map[uint64]*task       // by request
+	loaded    int                    // attempts that are open at workers
+	crowdedAt time.Duration          // when these were last so many that no new task may have been started
+
+	transfers     map[transferKey]uint64 // how many bytes of an unfinished transfer have arrived
+	manyTransfers bool                   // it may have given up some of these for others
+
+	worker
+}
+
+// spaceIdentity is an identity in one space.
+type spaceIdentity struct{ space, identity decode.Key }
+
+// linkEvents are the events that only the checks of private tasks need.
+const linkEvents = sim.OnSend | sim.OnPacket | sim.OnConnUp | sim.OnConnDown | sim.OnClose | sim.OnCommit
+
+func newPrivateTasks(c *Checker) *privateTasks {
+	return &privateTasks{
+		Checker: c, p: c.props.private, hosts: make([]taskHost, len(c.Truth.Hosts)+1),
+		tasks: map[decode.Key]*task{}, inputs: map[decode.Key][]byte{}, outputs: map[jobID]reference{},
+		workers: map[decode.Key]*roster{}, firstBlamed: map[verdictKey]time.Duration{}, repeated: map[decode.Key]bool{},
+	}
+}
+
+// put sets an entry of a map that may be nil. Most hosts of most runs never need their maps.
+func put[K comparable, V any](m *map[K]V, k K, v V) {
+	if *m == nil {
+		*m = map[K]V{}
+	}
+	(*m)[k] = v
+}
+
+// observeLink handles the linkEvents, of which a large run has many millions.
+func (v *privateTasks) observeLink(e *sim.Event) {
+	switch e.Kind {
+	case sim.OnPacket:
+		if in := e.Input.(*step.Packet); decode.IsTaskFrame(in.Bytes) {
+			v.onFrame(e, in.Conn, in.Bytes)
+		}
+	case sim.OnSend:
+		if out := e.Effect.(*step.Send); decode.IsTaskFrame(out.Bytes) {
+			v.onFrame(e, out.Conn, out.Bytes)
+		}
+	case sim.OnConnUp:
+		if h, in := &v.hosts[e.Host], e.Input.(*step.ConnUp); h.up {
+			for int(in.Conn) >= len(h.peers) {
+				h.peers = append(h.peers, 0)
+			}
+			h.peers[in.Conn] = sim.HostOf(in.Peer)
+		}
+	case sim.OnConnDown, sim.OnClose:
+		if h, conn := &v.hosts[e.Host], decode.EndedConn(e); int(conn) < len(h.peers) {
+			h.peers[conn] = 0
+			h.dropQueued(conn)
+		}
+	case sim.OnCommit:
+		if h := &v.hosts[e.Host]; len(h.poisoned) > 0 {
+			v.checkCommit(e, h, e.Effect.(*step.Commit))
+		}
+	}
+}
+
+// onFrame handles a task frame that an honest host sends or receives.
+func (v *privateTasks) onFrame(e *sim.Event, conn step.Conn, frame []byte) {
+	h := &v.hosts[e.Host]
+	if !h.up || int(conn) >= len(h.peers) {
+		return
+	}
+	space, m, ok := decode.OpenTaskFrame(v.CBOR, frame)
+	if peer := h.peers[conn]; !ok || peer == 0 || v.SpaceByID[space] == nil {
+		return
+	} else if e.Kind == sim.OnSend {
+		v.requesterSent(e, h, &m)
+		v.workerSent(e, h, peer, &m)
+	} else {
+		v.requesterReceived(e, h, peer, &m)
+		v.workerReceived(e, h, conn, space, &m)
+	}
+}
+
+// observe handles every other event, after the history has recorded it.
+func (v *privateTasks) observe(e *sim.Event) {
+	h := &v.hosts[e.Host]
+	if e.Kind == sim.OnBoot || e.Kind == sim.OnCrash {
+		v.onRestart(e, h)
+	}
+	if n, ok := e.Effect.(*step.Note); ok && n.Kind == step.NoteAuthored && v.LastNotedOp != nil {
+		v.onAuthored(e.Host, v.LastNotedOp)
+	}
+	if !h.up {
+		return
+	}
+	switch e.Kind {
+	case sim.OnNote:
+		v.onNote(e, h, e.Effect.(*step.Note))
+	case sim.OnRequest:
+		if r := v.RequestByID[model.RequestID{Host: e.Host, ID: e.Input.(*step.Request).ID}]; r != nil && r.At == e.Key.At {
+			v.onRequest(h, r)
+		}
+	case sim.OnReply:
+		v.onReply(e, h, e.Effect.(*step.Reply))
+	case sim.OnRun:
+		v.onRun(e, h, e.Effect.(*step.Run))
+	case sim.OnJobDone:
+		v.onJobDone(e, h, e.Input.(*step.JobDone))
+	}
+}
+
+// onRestart forgets what a host keeps only in memory.
+func (v *privateTasks) onRestart(e *sim.Event, h *taskHost) {
+	for _, t := range h.openTasks() {
+		v.interrupt(t)
+	}
+	t := v.Truth.Host(e.Host)
+	h.thisBoot = thisBoot{signedInAt: truth.Forever}
+	h.up, h.life = e.Kind == sim.OnBoot && t.Honest && truth.SchemaIn(t, e.Life) >= 3, e.Life
+}
+
+func (v *privateTasks) onRequest(h *taskHost, r *model.Request) {
+	switch r.Kind {
+	case "sign_in":
+		h.signedInAt = r.At
+	case "set_terms":
+		if terms, ok := v.RequestedTerms(r); ok {
+			put(&h.terms, r.Space, append(h.terms[r.Space], &termsRequest{r, terms}))
+		}
+	case "power_status":
+		v.onPowerStatus(h, r)
+	case "task_status", "cancel_task":
+		v.onTaskRequest(h, r)
+	}
+}
+
+func (v *privateTasks) onNote(e *sim.Event, h *taskHost, n *step.Note) {
+	switch o := v.LastNotedOp; {
+	case n.Kind == step.NoteTask && n.Text == step.TaskStarted:
+		v.onStarted(e, h, n)
+	case n.Kind == step.NoteTask && n.Text == step.TaskConvicted:
+		v.onConvicted(e, h, spaceIdentity{n.Op, decode.ToKey(n.Data)})
+	case n.Kind == step.NoteTask:
+		v.onTaskNote(e, h, n)
+	case o == nil:
+	case n.Kind == step.NoteTaken:
+		v.onPublicStart(e, h, o)
+	case n.Kind != step.NoteApplied:
+	case o.Kind == "compute.offer" || o.Kind == model.TermsKind:
+		h.applied.Add(o.Number)
+	case o.Kind == model.EvidenceKind:
+		v.onEvidenceApplied(e, h, o)
+	case o.Kind == "rights.revoke":
+		v.onRevocationApplied(h, o)
+	}
+}
+
+// finish runs the checks that need the reference or all operations, and adds the metrics. It returns the number of
+// tasks and a summary, which is empty if the run had no private tasks.
+func (v *privateTasks) finish(end sim.End) (tasks int, summary string) {
+	v.checkRequesterRights()
+	v.checkConvictions(end)
+	if len(v.order) == 0 {
+		return 0, ""
+	}
+	accepted := 0
+	for _, s := range v.settlements {
+		if v.checkSettlement(s); s.wrong {
+			accepted++
+		}
+	}
+	v.checkDeaths()
+	var returned, settled, failed, standing, revisited int
+	for _, t := range v.order {
+		if t.state == taskOpen && t.forgotten && t.last != nil && v.hosts[t.host].up { // the crash lost its reopening
+			t.state, t.watcher = taskSettled, nil
+		}
+		returned += v.checkResults(t, end)
+		v.checkEnd(t, end)
+		v.checkStanding(t, end)
+		switch t.state {
+		case taskOpen:
+			v.rates.endRound(t, false)
+		case taskFailed:
+			failed++
+		case taskSettled:
+			if settled++; t.last.wrong {
+				standing++
+			}
+		}
+		if t.reopened {
+			revisited++
+		}
+	}
+	v.checkRates(end)
+	convicted := map[decode.Key]bool{}
+	for _, c := range v.convictions {
+		convicted[c.identity] = true
+	}
+	v.Checked += len(v.order)
+	v.Metric("private tasks", float64(len(v.order)), "")
+	v.Metric("private tasks settled", float64(settled), "")
+	v.Metric("private tasks failed", float64(failed), "")
+	v.Metric("wrong results returned", float64(returned), "")
+	v.Metric("wrong results accepted", float64(accepted), "")
+	v.Metric("wrong results standing", float64(standing), "")
+	v.Metric("redundancy", v.executions/float64(max(settled, 1)), "")
+	v.Metric("workers convicted", float64(len(convicted)), "")
+	v.Metric("tasks revisited", float64(revisited), "")
+	v.Metric("bisection rounds", float64(v.mostRounds), "")
+	v.Metric("referee share", 100*v.refereeShare, "%")
+	return len(v.order), report.Counts(settled, "of "+report.Counts(len(v.order), "private tasks settled"),
+		standing, "wrong results standing", len(convicted), "workers convicted")
+}

@@ -1,0 +1,271 @@
+package compute
+
+import (
+	"bytes"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// conviction says that a host no longer trusts an identity, or must not.
+type conviction struct {
+	spaceIdentity
+	host     sim.HostID
+	life     uint32
+	at       time.Duration
+	event    string
+	noted    bool             // the host has said so
+	evidence *model.Operation // binding evidence that it has applied, if any
+}
+
+// verdictKey is one host's opinion of one identity.
+type verdictKey struct {
+	host sim.HostID
+	spaceIdentity
+}
+
+// evidence is a compute.evidence operation.
+type evidence struct {
+	op      *model.Operation
+	Worker  []byte       `cbor:"worker"`  // the id of its terms
+	Referee []byte       `cbor:"referee"` // the same, if a validator ruled
+	Claim   decode.Claim `cbor:"claim"`
+	Ruling  decode.Claim `cbor:"ruling"`
+	Outputs [][]byte     `cbor:"outputs"`
+	Step    uint64       `cbor:"step"`
+}
+
+// What a requester keeps of its finished tasks for revisits.
+const (
+	maxKeptTasks = 65536
+	maxKeptBytes = 32 << 20
+)
+
+func (v *privateTasks) openEvidence(o *model.Operation) (x *evidence, ok bool) {
+	x = &evidence{op: o}
+	return x, v.CBOR.Unmarshal(v.NamedArgs(o), x) == nil
+}
+
+func (v *privateTasks) accused(x *evidence) spaceIdentity {
+	return spaceIdentity{decode.ToKey(x.op.Header.Space), v.DeviceOwner[decode.ToKey(x.Claim.Device)]}
+}
+
+// onEvidenceApplied records the convictions that honest hosts' evidence obliges a host to.
+func (v *privateTasks) onEvidenceApplied(e *sim.Event, h *taskHost, o *model.Operation) {
+	x, ok := v.openEvidence(o)
+	s := v.SpaceByID[decode.ToKey(o.Header.Space)]
+	if !ok || !o.Honest || s == nil || v.rosterOf(s).unsure(o.Signer) {
+		return
+	}
+	own := o.Host == e.Host && o.Signer == v.Truth.Host(e.Host).Identity && !v.MayHaveLostDisk(e.Host, o.At)
+	provable := v.kernelInfo(x.Claim.Job.Name).Compare == step.CompareExact
+	if info := v.kernelInfo(x.Claim.Job.Name); len(x.Outputs) == 2 {
+		provable = !comparator{info.Compare, info.Tolerance}.same(x.Outputs[0], x.Outputs[1])
+	}
+	terms := v.Ops[decode.ToKey(x.Referee)]
+	if !own && !(provable && terms != nil && terms.Honest && v.rosterOf(s).sureAdmin(terms.Signer)) {
+		return
+	}
+	who := v.accused(x)
+	if h.convicted[who] == nil {
+		put(&h.convicted, who, &conviction{spaceIdentity: who, host: e.Host, life: e.Life, at: e.Key.At})
+	}
+	v.p.evidenceBinds.Check()
+	h.convicted[who].evidence = o
+	v.blame(e, who)
+}
+
+func (v *privateTasks) blame(e *sim.Event, who spaceIdentity) {
+	if _, ever := v.firstBlamed[verdictKey{e.Host, who}]; !ever {
+		v.firstBlamed[verdictKey{e.Host, who}] = e.Key.At
+	}
+}
+
+func (v *privateTasks) onConvicted(e *sim.Event, h *taskHost, who spaceIdentity) {
+	c := h.convicted[who]
+	if c == nil {
+		c = &conviction{spaceIdentity: who, host: e.Host, life: e.Life, at: e.Key.At}
+		put(&h.convicted, who, c)
+	}
+	if !c.noted && v.SpaceByID[who.space] != nil {
+		c.noted, c.event, v.convictions = true, e.ID(), append(v.convictions, c)
+		v.blame(e, who)
+	}
+}
+
+// broken returns the property that a host breaks by trusting a convicted identity: the given one if it knew, and
+// otherwise that evidence binds it.
+func (v *privateTasks) broken(c *conviction, p *report.Property, at report.Violation) (*report.Property, report.Violation) {
+	if c.evidence != nil {
+		at = at.Ops(c.evidence.ID)
+	}
+	if !c.noted {
+		p = v.p.evidenceBinds
+	}
+	return p, at
+}
+
+// checkNotConvicted checks the identity to whose device an attempt is addressed.
+func (v *privateTasks) checkNotConvicted(e *sim.Event, h *taskHost, a *attempt, identity decode.Key) {
+	t := a.task
+	if v.p.convictedNotDrawn.Check(); len(h.convicted) == 0 {
+		return
+	}
+	if c := h.convicted[spaceIdentity{t.space.ID, identity}]; c != nil && c.at < a.at {
+		p, at := v.broken(c, v.p.convictedNotDrawn, t.violation(e.Key.At, a.peer).Event(e.ID()))
+		p.Fail(at, "host %d gave task %s to host %d, whose identity %s had been convicted at %v", t.host, t, a.peer, decode.ShortID(identity), c.at)
+	}
+}
+
+// checkSupportsTrusted checks that a result rests on no identity that was convicted before a given time.
+func (v *privateTasks) checkSupportsTrusted(h *taskHost, s *settlement, before time.Duration) {
+	t := s.task
+	v.p.resultsRevisited.Check()
+	for _, x := range s.supports {
+		if c := h.convicted[spaceIdentity{t.space.ID, x.identity}]; c != nil && c.at < before {
+			p, at := v.broken(c, v.p.resultsRevisited, t.violation(max(s.at, c.at), x.peer))
+			p.Fail(at, "host %d let the result of task %s stand, which rests on identity %s of host %d, convicted at %v",
+				t.host, t, decode.ShortID(x.identity), x.peer, c.at)
+			return
+		}
+	}
+}
+
+// checkStanding checks at the end that a task's result rests on no convicted worker.
+func (v *privateTasks) checkStanding(t *task, end sim.End) {
+	h, p := &v.hosts[t.host], v.p.resultsRevisited
+	switch {
+	case t.state != taskSettled || len(h.convicted) == 0:
+	case !v.attended(t, end.At-slack) || v.MayHaveLostDisk(t.host, t.at):
+		p.Skip(skipUnstable)
+	case t.last.life != h.life && !t.promised:
+		p.Skip("result lost in a crash")
+	case h.ended > maxKeptTasks || h.kept > maxKeptBytes/2:
+		p.Skip("task may be forgotten")
+	default:
+		v.checkSupportsTrusted(h, t.last, end.At-slack)
+	}
+}
+
+// checkConvicted checks that a wrong result convicted its worker if it answered a probe, or if a referee then decided
+// the task. The result must be one that the requester has certainly looked at.
+func (v *privateTasks) checkConvicted(a *attempt, r *result, end sim.End) {
+	t, p := a.task, v.p.cheaterConvicted
+	if a.role != step.TaskProbed {
+		i := slices.IndexFunc(t.settlements, func(s *settlement) bool { return s.at >= r.at })
+		if i < 0 {
+			return
+		}
+		if s := t.settlements[i]; s.checked != checkedByReferee || s.life != a.life || s.round.began > a.at || s.wrong {
+			return
+		}
+	}
+	_, convicted := v.firstBlamed[verdictKey{t.host, spaceIdentity{t.space.ID, v.author(r)}}]
+	switch {
+	case convicted:
+		p.Check()
+	case t.info.Unstable || v.kernelInfo(a.job.name).Unstable:
+		p.Skip("honest devices may differ")
+	case v.hasByzantineValidator(t.space):
+		p.Skip(skipBadValidator)
+	case v.Lives[t.host] != a.life || !end.View.Up(t.host):
+		p.Skip(skipHostDown)
+	default:
+		p.Check()
+		p.Fail(t.violation(r.at, a.peer), "host %d did not convict host %d, whose result in task %s a referee's answer contradicted", t.host, a.peer, t)
+	}
+}
+
+// hasByzantineValidator reports whether a Byzantine user could make rulings that others must believe.
+func (v *privateTasks) hasByzantineValidator(s *model.Space) bool {
+	r := v.rosterOf(s)
+	for ; r.scanned < len(s.Ops); r.scanned++ {
+		if o := s.Ops[r.scanned]; o.Kind == model.TermsKind && !v.Identities[o.Author] {
+			terms, _ := v.TermsOf(o)
+			r.badValidator = r.badValidator || terms.Validator && everHadRole(s, o.Author, model.RoleAdmin)
+		}
+	}
+	return r.badValidator
+}
+
+// everHadRole reports whether an identity was ever granted a role or a higher one, with or without a scope.
+func everHadRole(s *model.Space, identity decode.Key, role int) bool {
+	return slices.ContainsFunc(s.RightsOps, func(g *model.RightsOp) bool { return !g.Revoke && g.Roles[identity] >= role })
+}
+
+// checkConvictions checks all convictions and honest hosts' evidence at the end.
+func (v *privateTasks) checkConvictions(end sim.End) {
+	published := map[spaceIdentity]bool{}
+	for _, x := range v.evidence {
+		v.checkEvidence(x)
+		published[v.accused(x)] = true
+	}
+	for _, s := range v.Spaces {
+		for _, o := range s.Ops {
+			if o.Kind == model.EvidenceKind && !o.Honest {
+				x, _ := v.openEvidence(o)
+				published[v.accused(x)] = published[v.accused(x)] || v.everHadValidator(s, x)
+			}
+		}
+	}
+	for _, c := range v.convictions {
+		s := v.SpaceByID[c.space]
+		at := report.At(c.at, c.host).Event(c.event).Space(c.space)
+		switch p := v.p.noFalseConviction; {
+		case !v.Identities[c.identity]:
+			p.Check()
+		case v.hasByzantineValidator(s):
+			p.Skip(skipBadValidator)
+		default:
+			p.Check()
+			worker := v.hostOf(c.identity)
+			p.Fail(report.At(c.at, c.host, worker).Event(c.event).Space(c.space),
+				"host %d convicted honest identity %s of host %d", c.host, decode.ShortID(c.identity), worker)
+		}
+		switch p := v.p.evidencePublished; {
+		case published[c.spaceIdentity]:
+			p.Check()
+		case v.Lives[c.host] != c.life || !end.View.Up(c.host) || end.Cut != "":
+			p.Skip(skipHostDown)
+		case v.CommitRefusedAt[c.host].At > 0:
+			p.Skip(skipDiskFault)
+		case v.rosterOf(s).unsure(v.Truth.Host(c.host).Identity):
+			p.Skip("requester may lack rights")
+		default:
+			p.Check()
+			p.Fail(at, "host %d convicted identity %s, but no operation holds evidence against it", c.host, decode.ShortID(c.identity))
+		}
+	}
+}
+
+// everHadValidator reports whether evidence cites the terms of a referee that may have been an admin.
+func (v *privateTasks) everHadValidator(s *model.Space, x *evidence) bool {
+	terms := v.Ops[decode.ToKey(x.Referee)]
+	return terms != nil && everHadRole(s, terms.Author, model.RoleAdmin)
+}
+
+// checkEvidence checks that an honest host's evidence would convince a stranger who trusts its referee.
+func (v *privateTasks) checkEvidence(x *evidence) {
+	o, why := x.op, ""
+	space, terms := decode.ToKey(o.Header.Space), v.Ops[decode.ToKey(x.Worker)]
+	switch {
+	case !verifyClaim(space, &x.Claim):
+		why = "the worker did not sign its claim"
+	case !verifyClaim(space, &x.Ruling):
+		why = "the referee did not sign its ruling"
+	case terms == nil || terms.Kind != model.TermsKind || terms.Chain.Device != decode.ToKey(x.Claim.Device):
+		why = "it does not name the terms of the claim's device"
+	case x.Step == 0 && jobOf(&x.Claim.Job) != jobOf(&x.Ruling.Job):
+		why = "the claims are about different jobs"
+	case x.Step == 0 && bytes.Equal(x.Claim.Output, x.Ruling.Output):
+		why = "the claims agree"
+	}
+	if v.p.evidencePublished.Check(); why != "" {
+		v.p.evidencePublished.Fail(report.At(o.At, o.Host).Ops(o.ID), "host %d signed evidence %s, but %s", o.Host, o, why)
+	}
+}

@@ -1,0 +1,334 @@
+package compute
+
+import (
+	"bytes"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// slack is how late a host may act on a timer, or on what it reads from its disk.
+const slack = truth.TimerSlack
+
+// death is a task's failure that nothing but an invalid input can justify.
+type death struct {
+	task *task
+	job  jobID
+	at   report.Violation
+	why  string
+}
+
+// taskReply is the body of a reply about a task.
+type taskReply struct {
+	Task    []byte          `cbor:"task"`
+	State   string          `cbor:"state"`
+	Output  []byte          `cbor:"output"`
+	Checked string          `cbor:"checked"`
+	Workers [][]byte        `cbor:"workers"`
+	Code    step.DenialCode `cbor:"code"`
+}
+
+// deadline returns when the current round must end.
+func (t *task) deadline() time.Duration {
+	return t.began + time.Duration(t.spec.Deadline)*time.Millisecond
+}
+
+// attended reports whether a task's requester is up, and its user has been signed in there since a given time.
+func (v *privateTasks) attended(t *task, since time.Duration) bool {
+	h := &v.hosts[t.host]
+	return h.up && v.SignedIn[t.host] == t.user && h.signedInAt <= since
+}
+
+// timersUnreliable reports whether a fault may have shifted a task's deadline or delayed its timer.
+func (v *privateTasks) timersUnreliable(t *task, now time.Duration) bool {
+	return v.Truth.HasClockFaults() || v.Truth.Backgrounded(t.host, t.began, now)
+}
+
+func (v *privateTasks) onTaskRequest(h *taskHost, r *model.Request) {
+	var body taskReply
+	if v.CBOR.Unmarshal(r.Body, &body) != nil {
+		return
+	}
+	t := v.tasks[decode.ToKey(body.Task)]
+	switch {
+	case t == nil || t.host != r.Host || t.space.ID != r.Space || t.user != r.Identity:
+	case r.Kind == "cancel_task":
+		t.cancelled = true
+		put(&h.watched, r.ID, t)
+	default:
+		t.watcher, t.shown = r, false
+		put(&h.watched, r.ID, t)
+	}
+}
+
+// onReply compares what a client is told about a task with what its node settled.
+func (v *privateTasks) onReply(e *sim.Event, h *taskHost, out *step.Reply) {
+	t := h.watched[out.Request]
+	if t == nil {
+		return
+	}
+	r := v.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]
+	var body taskReply
+	why := ""
+	switch err := v.WideCBOR.Unmarshal(out.Body, &body); {
+	case err != nil || out.Status == step.Shown && decode.ToKey(body.Task) != t.id:
+		why = "a reply that does not name the task"
+	case out.Status == step.Denied:
+		why = v.checkDenial(h, t, r, body.Code)
+	case body.State == "pending":
+		t.acknowledged = true
+		v.enqueue(h, t)
+	case body.State == "done":
+		why = t.checkDone(r, &body)
+	case body.State == "cancelled":
+		if t.promised = true; t.state != taskFailed || t.code != step.DenyCancelled {
+			why = "that the task was cancelled, which it was not"
+		}
+	}
+	if v.p.outcomeShown.Check(); why != "" {
+		v.p.outcomeShown.Fail(report.On(e, e.Host).Request(r.ID), "host %d told its client, about task %s, %s", e.Host, t, why)
+	}
+}
+
+// checkDone says what is wrong with a reply that shows a result, or returns "". The reply follows a commit, during which
+// the task may have been reopened and even settled again.
+func (t *task) checkDone(r *model.Request, body *taskReply) string {
+	for _, s := range slices.Backward(t.settlements) {
+		same := bytes.Equal(s.output, body.Output) && len(s.supports) == len(body.Workers) &&
+			slices.Index([]string{"none", "peers", "referee"}, body.Checked) == s.checked
+		for _, x := range s.supports {
+			same = same && slices.ContainsFunc(body.Workers, func(w []byte) bool { return decode.ToKey(w) == x.identity })
+		}
+		if same {
+			if t.acknowledged = true; s == t.last && t.state == taskSettled {
+				t.promised, t.shown = true, t.shown || r == t.watcher
+			}
+			return ""
+		}
+	}
+	return "an output, a check or workers other than it had settled"
+}
+
+// checkDenial says what is wrong with a denial of a request about a task, or returns "".
+func (v *privateTasks) checkDenial(h *taskHost, t *task, r *model.Request, code step.DenialCode) string {
+	switch {
+	case t.state == taskFailed && code == t.code:
+		t.promised, t.shown = true, t.shown || r == t.watcher
+	case !t.acknowledged && r == t.request: // the disk did not take it
+		v.unqueue(h, t)
+		t.state, t.shown = taskFailed, true
+		delete(h.open, t)
+	case code == step.DenyNotFound && t.acknowledged && !v.mayBeForgotten(h, t):
+		return "that it does not know the task"
+	case code == step.DenyNoChange && t.state == taskOpen && !t.interrupted:
+		return "that the task had ended, which it had not"
+	case code == step.DenyDeadline || code == step.DenyNoQuorum || code == step.DenyCancelled:
+		return "that the task failed with code " + string(code) + ", which it had not"
+	case r == t.watcher:
+		t.watcher = nil
+	}
+	return ""
+}
+
+func (v *privateTasks) mayBeForgotten(h *taskHost, t *task) bool {
+	return v.MayHaveLostDisk(t.host, t.at) || t.state != taskOpen && (h.ended > maxKeptTasks || h.kept > maxKeptBytes/2)
+}
+
+// checkOutcomeKept checks a task that had ended before its requester restarted, and is open again.
+func (v *privateTasks) checkOutcomeKept(e *sim.Event, t *task) {
+	p := v.p.outcomeShown
+	if v.Truth.DiskDamaged(t.host, t.at, e.Key.At) || v.CommitRefusedAt[t.host].At >= t.endedAt {
+		p.Skip(skipDiskFault)
+	} else if p.Check(); t.promised {
+		p.Fail(t.violation(e.Key.At).Event(e.ID()), "host %d resumed task %s after a restart, although it had shown its client how the task ended", t.host, t)
+	}
+}
+
+// checkStillWanted checks that a requester gives out no work for a task that has ended or is overdue.
+func (v *privateTasks) checkStillWanted(e *sim.Event, t *task, a *attempt) {
+	p := v.p.noWorkAfterEnd
+	switch overdue := t.spec != nil && a.at > t.deadline()+slack; {
+	case t.state == taskFailed:
+		p.Check()
+		p.Fail(t.violation(a.at, a.peer).Event(e.ID()), "host %d gave out work for task %s, which had ended with code %s", t.host, t, t.code)
+	case overdue && v.Truth.HasClockFaults():
+		p.Skip(skipFault)
+	case overdue && t.state == taskOpen:
+		p.Check()
+		p.Fail(t.violation(a.at, a.peer).Event(e.ID()), "host %d gave out work for task %s, whose deadline was at %v", t.host, t, t.deadline())
+	default:
+		p.Check()
+	}
+}
+
+// checkDeadline checks that a round which ends now does so in time.
+func (v *privateTasks) checkDeadline(e *sim.Event, h *taskHost, t *task) {
+	p, now := v.p.taskEnds, e.Key.At
+	if t.spec == nil {
+		p.Skip(skipNoSpec)
+		return
+	}
+	due := max(t.deadline(), min(h.signedInAt, now)) + slack
+	if now > due && v.timersUnreliable(t, now) {
+		p.Skip(skipFault)
+	} else if p.Check(); now > due {
+		p.Fail(t.violation(now).Event(e.ID()).Want("by %v", due).Got("%v", now), "host %d ended task %s after its deadline", t.host, t)
+	}
+}
+
+// checkEnd checks at the end of the run that a task has ended if it is due, and that its client knows.
+func (v *privateTasks) checkEnd(t *task, end sim.End) {
+	if t.state != taskOpen {
+		v.checkOutcomeShown(t, end)
+		return
+	}
+	switch p := v.p.taskEnds; {
+	case t.spec == nil:
+		p.Skip(skipNoSpec)
+	case !t.acknowledged:
+	case t.deadline()+slack > end.At:
+		p.Skip(skipNotDue)
+	case !v.attended(t, end.At-slack) || v.MayHaveLostDisk(t.host, t.at):
+		p.Skip(skipUnstable)
+	case v.timersUnreliable(t, end.At):
+		p.Skip(skipFault)
+	default:
+		p.Check()
+		p.Fail(t.violation(t.deadline()).SlowReply(), "host %d never ended task %s, whose deadline was at %v", t.host, t, t.deadline())
+	}
+}
+
+func (v *privateTasks) checkOutcomeShown(t *task, end sim.End) {
+	r, p := t.watcher, v.p.outcomeShown
+	if r == nil {
+		return
+	}
+	since := max(t.endedAt, r.At)
+	switch {
+	case t.shown:
+		p.Check()
+	case r.HostDown || v.SignedIn[t.host] != t.user:
+		p.Skip(skipHostDown)
+	case since+2*v.Truth.Node.DiskStrict+slack > end.At:
+		p.Skip(skipNotDue)
+	case v.CommitRefusedAt[t.host].At >= since || v.timersUnreliable(t, end.At):
+		p.Skip(skipDiskFault)
+	default:
+		p.Check()
+		p.Fail(t.violation(since).Request(r.ID).SlowReply(), "host %d never told its client how task %s ended at %v", t.host, t, t.endedAt)
+	}
+}
+
+// checkFailure checks the cause of a failure, and whether workers could have prevented it.
+func (v *privateTasks) checkFailure(e *sim.Event, h *taskHost, t *task) {
+	p, now := v.p.justifiedFailure, e.Key.At
+	at := t.violation(now).Event(e.ID())
+	switch {
+	case t.spec == nil:
+		p.Skip(skipNoSpec)
+	case t.code == step.DenyCancelled:
+		if p.Check(); !t.cancelled {
+			p.Fail(at, "host %d cancelled task %s, which its user had not asked for", t.host, t)
+		}
+	case t.code == step.DenyStorage && v.CommitRefusedAt[t.host].At >= t.at:
+		p.Skip(skipDiskFault)
+	case t.code != step.DenyDeadline && t.code != step.DenyNoQuorum:
+		p.Check()
+		p.Fail(at, "host %d ended task %s with code %q", t.host, t, t.code)
+	case t.code == step.DenyDeadline && now < t.deadline()-2*time.Millisecond && !v.Truth.HasClockFaults():
+		p.Check()
+		p.Fail(at.Want("%v", t.deadline()).Got("%v", now), "host %d gave up task %s before its deadline", t.host, t)
+	case t.interrupted:
+		p.Skip(skipHostDown)
+	case v.Truth.Disturbed(t.began-v.Truth.Net.DownMax, now) || v.Truth.HasClockFaults():
+		p.Skip(skipFault)
+	case t.code == step.DenyNoQuorum:
+		v.checkRetriesUsed(t, at, now)
+	default:
+		v.checkNotStalled(h, t, at, now)
+	}
+}
+
+// willing reports whether an honest host has been able and allowed to work on a task, without limits, since a time.
+func (v *privateTasks) willing(host sim.HostID, t *task, since time.Duration) bool {
+	h, request := &v.hosts[host], v.lastConsent[hostSpace{host, t.space.ID}]
+	list, r := v.termsInForce(host, t.space.ID), v.rosterOf(t.space)
+	if !h.up || h.failed || v.bootedAt[host] > since || request == nil || !request.On || request.FirstStatus != step.Accepted ||
+		request.At > since || len(list) != 1 || h.terms[t.space.ID][len(h.terms[t.space.ID])-1].At > since {
+		return false
+	}
+	terms := list[0]
+	return terms.Share == 100 && terms.Hours == nil && terms.Battery == 0 && terms.AllowsKind(t.info.Kind) &&
+		v.Truth.Host(host).Device != "" && !r.unsure(t.user) && !r.unsure(v.Truth.Host(host).Identity) && !r.granted
+}
+
+// checkRetriesUsed checks that a task ran out of retries through attempts that may fail: not those that reached a
+// willing, honest worker who had time for them, unless its result disagreed with another.
+func (v *privateTasks) checkRetriesUsed(t *task, at report.Violation, now time.Duration) {
+	excused := 0
+	for _, a := range t.attempts[t.first:] {
+		w := &v.hosts[a.peer]
+		idle := len(w.jobs) == 0 && w.activeAt < a.at+t.lease()/2 && t.lease() > 4*v.crossing(t.host, a.peer)+2*slack
+		if a.peer == 0 || len(a.results) > 0 || !a.delivered || !v.willing(a.peer, t, a.at) || model.IsGraphKind(t.info.Kind) ||
+			a.declined == "" && (!idle || len(v.inputs[a.job.input]) > chunkBytes) {
+			excused++
+		}
+	}
+	if excused > t.spec.Retries || t.strategy() == model.VerifyBisection && t.results > 1 {
+		v.p.justifiedFailure.Check()
+		return
+	}
+	v.deaths = append(v.deaths, death{t, t.job, at.Want("more than %d", t.spec.Retries).Got("%d", excused),
+		"ran out of retries, although too few of its attempts had a reason to fail"})
+}
+
+// checkNotStalled checks that a task which missed its deadline had not been left waiting while workers were free.
+func (v *privateTasks) checkNotStalled(h *taskHost, t *task, at report.Violation, now time.Duration) {
+	p, wait, failures := v.p.justifiedFailure, time.Duration(0), 0
+	for _, a := range t.attempts[t.first:] {
+		if len(a.results) == 0 || !a.results[0].hasData || t.strategy() == model.VerifyBisection {
+			wait = t.lease() << min(failures, 3)
+			failures++
+		}
+	}
+	since := t.activeAt + wait + slack
+	if since+slack > now || h.loaded >= maxBusyWorkers || h.crowdedAt > now-slack || !v.attended(t, t.began) {
+		p.Skip("work in progress at the deadline")
+		return
+	}
+	needsReferee := t.strategy() == model.VerifyValidator || t.strategy() != model.VerifyQuorum && !v.refereesItself(t)
+	if t.results > 0 && needsReferee || slices.ContainsFunc(t.attempts, func(a *attempt) bool { return a.peer == 0 }) {
+		p.Skip(skipNoReferee)
+		return
+	}
+	needed, free := max(t.spec.Needed(), 2), 0
+	for _, c := range v.pool(h, t, now-slack, now) {
+		if v.willing(c.host, t, t.began) && c.termsOp.At+v.Truth.Spread() < now-slack {
+			free++
+		}
+	}
+	if free < needed {
+		p.Skip(skipFewWorkers)
+		return
+	}
+	v.deaths = append(v.deaths, death{t, t.job, at, "missed its deadline, although it was idle and enough honest, willing workers were free"})
+}
+
+// checkDeaths reports the suspicious failures of tasks that have an output.
+func (v *privateTasks) checkDeaths() {
+	p := v.p.justifiedFailure
+	for _, d := range v.deaths {
+		if v.expected(d.task.space, d.job).err != nil {
+			p.Skip("task has no valid output")
+			continue
+		}
+		p.Check()
+		p.Fail(d.at, "task %s of host %d %s", d.task, d.task.host, d.why)
+	}
+}

@@ -1,0 +1,265 @@
+package compute
+
+import (
+	"bytes"
+	"crypto/ed25519"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// settlement is a result that an honest requester accepted.
+type settlement struct {
+	task     *task
+	at       time.Duration
+	event    string
+	life     uint32
+	job      jobID
+	output   []byte
+	checked  int
+	supports []support
+	attempts []*attempt // all of the task until then
+	round    round
+	wrong    bool // set at the end
+}
+
+// support is a worker on which a result rests.
+type support struct {
+	peer     sim.HostID
+	identity decode.Key
+}
+
+// How a result was checked, as step.TaskSettled says.
+const (
+	checkedNone = iota
+	checkedByPeers
+	checkedByReferee
+)
+
+// signatureDensity sets how many of the honest hosts' signatures are verified. Those of Byzantine hosts all are.
+const signatureDensity = 64
+
+func (s *settlement) violation(others ...sim.HostID) report.Violation {
+	return s.task.violation(s.at, others...).Event(s.event)
+}
+
+// onSettled records a result, and runs the checks that depend on what the requester knows at that moment.
+func (v *privateTasks) onSettled(e *sim.Event, h *taskHost, t *task, n *step.Note) {
+	s := &settlement{
+		task: t, at: e.Key.At, event: e.ID(), life: e.Life, job: t.job, output: bytes.Clone(n.Data), checked: int(n.N),
+		supports: t.supports, attempts: t.attempts, round: t.round,
+	}
+	if t.last == nil {
+		v.settleTimes = append(v.settleTimes, s.at-t.at)
+	}
+	t.settlements, t.last, t.supports = append(t.settlements, s), s, nil
+	h.kept += len(s.output) + len(v.inputs[t.job.input])
+	v.settlements = append(v.settlements, s)
+	v.checkSupportsTrusted(h, s, s.at)
+	v.checkAuditDecision(h, s)
+	v.checkExecutions(s)
+	v.countAccepted(h, s)
+}
+
+// signed reports whether a result is a claim about its attempt's job that its device has signed.
+func (v *privateTasks) signed(a *attempt, r *result) bool {
+	if r.valid == 0 {
+		r.valid = -1
+		if jobOf(&r.Job) == a.job && (v.Truth.Host(a.peer).Honest && !v.signatures.Take(signatureDensity) || verifyClaim(a.task.space.ID, &r.Claim)) {
+			r.valid = 1
+		}
+	}
+	return r.valid > 0
+}
+
+func verifyClaim(space decode.Key, c *decode.Claim) bool {
+	return len(c.Device) == ed25519.PublicKeySize && ed25519.Verify(c.Device, c.SignedBytes(space), c.Sig)
+}
+
+func (v *privateTasks) author(r *result) decode.Key { return v.DeviceOwner[decode.ToKey(r.Device)] }
+
+// findResult searches the validly signed results that had arrived before a settlement.
+func (v *privateTasks) findResult(s *settlement, role string, match func(*attempt, *result) bool) *attempt {
+	for _, a := range s.attempts {
+		for _, r := range a.results {
+			if a.role == role && r.at <= s.at && match(a, r) && v.signed(a, r) {
+				return a
+			}
+		}
+	}
+	return nil
+}
+
+// checkSettlement checks a result's support and compares it with the reference.
+func (v *privateTasks) checkSettlement(s *settlement) {
+	v.checkSupport(s)
+	v.checkDispute(s)
+	t, p := s.task, v.p.correctResult
+	if s.checked == checkedByReferee {
+		p = v.p.refereedResult
+	}
+	want := v.expected(t.space, s.job)
+	if errors.Is(want.err, errNoReference) {
+		p.Skip(skipNoReference)
+		return
+	}
+	if want.err == nil && t.comparator().doubled().same(want.out, s.output) {
+		p.Check()
+		return
+	}
+	honest, blamed := v.honestVoucher(s)
+	if blamed && t.info.Unstable {
+		p.Skip("honest devices may differ")
+		return
+	}
+	if s.wrong = true; !blamed {
+		p.Skip("only Byzantine hosts vouched")
+		return
+	}
+	p.Check()
+	if want.err != nil {
+		p.Fail(s.violation(honest), "host %d accepted an output for task %s, but %s has none for its input: %v", t.host, t, s.job.name, want.err)
+		return
+	}
+	p.Fail(s.violation(honest), "host %d accepted a wrong output of %s for task %s, which honest host %d had computed: %s",
+		t.host, s.job.name, t, honest, report.Diff(want.out, s.output))
+}
+
+// honestVoucher returns an honest host whose part in a task should have kept its result from being wrong. There is none
+// if the assumption of the task's strategy was broken: every worker or validator that decided was Byzantine.
+func (v *privateTasks) honestVoucher(s *settlement) (honest sim.HostID, found bool) {
+	t := s.task
+	for _, x := range s.supports {
+		if v.Truth.Host(x.peer).Honest {
+			return x.peer, true
+		}
+	}
+	byzantine, trusted := map[sim.HostID]bool{}, false
+	for _, a := range s.attempts[s.round.first:] {
+		answered := len(a.results) > 0 && a.results[0].at <= s.at
+		switch {
+		case a.peer == 0 || !answered:
+		case !v.Truth.Host(a.peer).Honest:
+			byzantine[a.peer], trusted = true, trusted || a.role == step.TaskReferred
+		case !a.results[0].timely || !a.results[0].hasData || a.life != s.life:
+		case a.role == step.TaskReferred && t.strategy() != model.VerifyBisection && s.checked != checkedByReferee:
+			return a.peer, true
+		case a.role == step.TaskAssigned && t.strategy() == model.VerifyBisection:
+			honest = a.peer
+		}
+	}
+	switch {
+	case trusted:
+		return 0, false
+	case s.checked == checkedByReferee || len(s.supports) == 0:
+		return t.host, true
+	}
+	return honest, honest != 0 && len(byzantine) < 2
+}
+
+// checkSupport checks that the claims which a result needs had arrived.
+func (v *privateTasks) checkSupport(s *settlement) {
+	t, p := s.task, v.p.signedSupport
+	agrees := func(a *attempt, r *result) bool {
+		return a.job == s.job && !t.comparator().doubled().differs(r, s.output)
+	}
+	p.Check()
+	if s.checked == checkedByReferee {
+		own := slices.ContainsFunc(s.attempts, func(a *attempt) bool { return a.peer == 0 && a.started > 0 })
+		if !own && v.findResult(s, step.TaskReferred, agrees) == nil {
+			p.Fail(s.violation(), "host %d called the result of task %s refereed, but no referee had computed that output", t.host, t)
+		}
+		return
+	}
+	identities := map[decode.Key]bool{}
+	for _, x := range s.supports {
+		if v.findResult(s, step.TaskAssigned, func(a *attempt, r *result) bool { return v.author(r) == x.identity && agrees(a, r) }) == nil {
+			p.Fail(s.violation(x.peer), "host %d based the result of task %s on identity %s of host %d, which had signed no claim of that output",
+				t.host, t, decode.ShortID(x.identity), x.peer)
+			return
+		}
+		identities[x.identity] = true
+	}
+	if needed := v.supportsNeeded(s); len(identities) < needed {
+		p.Fail(s.violation().Want("%d", needed).Got("%d", len(identities)), "host %d based the result of task %s on too few identities", t.host, t)
+	}
+}
+
+// supportsNeeded returns how many identities must vouch for a result that no referee computed.
+func (v *privateTasks) supportsNeeded(s *settlement) int {
+	t := s.task
+	beaten := func(_ *attempt, r *result) bool {
+		at, ever := v.firstBlamed[verdictKey{t.host, spaceIdentity{t.space.ID, v.author(r)}}]
+		return ever && at <= s.at || t.info.Unstable
+	}
+	switch t.strategy() {
+	case "":
+		return 1
+	case model.VerifyQuorum:
+		return t.spec.Needed()
+	case model.VerifyBisection:
+		if s.round.audited && v.findResult(s, step.TaskAssigned, beaten) != nil {
+			return 1
+		}
+		return 2
+	}
+	return 1 + s.checked
+}
+
+// checkDispute checks that an adaptive task whose workers disagreed was not settled without asking a referee.
+func (v *privateTasks) checkDispute(s *settlement) {
+	t, p := s.task, v.p.disputeRefereed
+	if t.strategy() != model.VerifyAdaptive && t.strategy() != model.VerifyBisection || t.spec.Referee == "none" {
+		return
+	}
+	dissenter := v.findResult(s, step.TaskAssigned, func(a *attempt, r *result) bool {
+		at, convicted := v.firstBlamed[verdictKey{t.host, spaceIdentity{t.space.ID, v.author(r)}}]
+		return a.at >= s.round.began && a.life == s.life && r.timely && r.hasData && t.comparator().differs(r, s.output) &&
+			(s.round.audited || !convicted || at > s.at)
+	})
+	switch {
+	case dissenter == nil:
+	case s.round.audited:
+		p.Check()
+	case !v.refereesItself(t):
+		p.Skip(skipNoReferee)
+	case t.strategy() == model.VerifyBisection:
+		p.Skip("a worker forfeited")
+	default:
+		p.Check()
+		p.Fail(s.violation(dissenter.peer), "host %d settled task %s without a referee, although host %d had returned another output",
+			t.host, t, dissenter.peer)
+	}
+}
+
+// refereesItself reports whether a task's requester can compute it when no validator responds.
+func (v *privateTasks) refereesItself(t *task) bool {
+	return model.IsGraphKind(t.info.Kind) || v.Truth.Host(t.host).Device != "" && !v.hosts[t.host].failed
+}
+
+// checkResults compares what Byzantine workers returned with the reference, and checks that those who were found out
+// were convicted. It returns the number of wrong results for the task itself.
+func (v *privateTasks) checkResults(t *task, end sim.End) (wrong int) {
+	for _, a := range t.attempts {
+		if len(a.results) == 0 || a.role == step.TaskReferred || v.Truth.Host(a.peer).Honest {
+			continue
+		}
+		r, want := a.results[0], v.expected(t.space, a.job)
+		if errors.Is(want.err, errNoReference) || want.err == nil && !t.comparator().doubled().differs(r, want.out) {
+			continue
+		}
+		if a.role == step.TaskAssigned {
+			wrong++
+		}
+		if r.timely && r.hasData && v.signed(a, r) {
+			v.checkConvicted(a, r, end)
+		}
+	}
+	return wrong
+}

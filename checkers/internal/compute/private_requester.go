@@ -44,7 +44,7 @@ type task struct {
 
 	attempts []*attempt
 	supports []support // of the next settlement
-	round
+	taskRound
 }
 
 type taskState uint8
@@ -55,8 +55,8 @@ const (
 	taskFailed
 )
 
-// round is the time from a task's submission or reopening until its result or failure.
-type round struct {
+// taskRound is the time from a task's submission or reopening until its result or failure.
+type taskRound struct {
 	began       time.Duration
 	first       int // the index of its first attempt
 	interrupted bool
@@ -210,7 +210,7 @@ func (v *privateTasks) onSubmitted(e *sim.Event, h *taskHost, n *step.Note) {
 
 func (v *privateTasks) beginRound(e *sim.Event, h *taskHost, t *task) {
 	t.state, t.shown, t.promised, t.forgotten = taskOpen, false, false, false
-	t.round = round{began: e.Key.At, activeAt: e.Key.At, first: len(t.attempts), sampled: v.sampleDraws(t.space)}
+	t.taskRound = taskRound{began: e.Key.At, activeAt: e.Key.At, first: len(t.attempts), sampled: v.sampleDraws(t.space)}
 	put(&h.open, t, len(v.order)+len(v.settlements))
 }
 

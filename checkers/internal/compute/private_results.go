@@ -25,7 +25,7 @@ type settlement struct {
 	checked  int
 	supports []support
 	attempts []*attempt // all of the task until then
-	round    round
+	round    taskRound
 	wrong    bool // set at the end
 }
 
@@ -53,7 +53,7 @@ func (s *settlement) violation(others ...sim.HostID) report.Violation {
 func (v *privateTasks) onSettled(e *sim.Event, h *taskHost, t *task, n *step.Note) {
 	s := &settlement{
 		task: t, at: e.Key.At, event: e.ID(), life: e.Life, job: t.job, output: bytes.Clone(n.Data), checked: int(n.N),
-		supports: t.supports, attempts: t.attempts, round: t.round,
+		supports: t.supports, attempts: t.attempts, round: t.taskRound,
 	}
 	if t.last == nil {
 		v.settleTimes = append(v.settleTimes, s.at-t.at)

@@ -25,15 +25,22 @@ type BFSInput struct {
 // DecodeBFS parses nodes (u32, 1 to 2^17), edges (u32, 0 to 2^19), source (u32, a node), depth (u32, 1 to 1024), then
 // from[edges] and to[edges].
 func DecodeBFS(input []byte) (in BFSInput, err error) {
-	h, rest, err := readGraphHeader(BFS, input, 4)
+	h, rest, err := bfsHeader(input)
 	if err != nil {
-		return in, err
-	}
-	if err := cmp.Or(checkRange(BFS, "source", h[2], 0, h[0]-1), checkRange(BFS, "depth", h[3], 1, maxDepth)); err != nil {
 		return in, err
 	}
 	g, err := readEdges(BFS, rest, h[0], h[1])
 	return BFSInput{g, h[2], h[3]}, err
+}
+
+func bfsHeader(input []byte) (h []uint32, rest []byte, err error) {
+	if h, rest, err = readGraphHeader(BFS, input, 4); err != nil {
+		return nil, nil, err
+	}
+	return h, rest, cmp.Or(
+		checkRange(BFS, "source", h[2], 0, h[0]-1),
+		checkRange(BFS, "depth", h[3], 1, maxDepth),
+		checkLength(BFS, rest, 8*uint64(h[1])))
 }
 
 // start returns the distances before the first level.

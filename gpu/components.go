@@ -14,11 +14,18 @@ var componentsSource string
 
 // DecodeComponents parses nodes (u32, 1 to 2^17), edges (u32, 0 to 2^19), then from[edges] and to[edges].
 func DecodeComponents(input []byte) (EdgeList, error) {
-	h, rest, err := readGraphHeader(Components, input, 2)
+	h, rest, err := componentsHeader(input)
 	if err != nil {
 		return EdgeList{}, err
 	}
 	return readEdges(Components, rest, h[0], h[1])
+}
+
+func componentsHeader(input []byte) (h []uint32, rest []byte, err error) {
+	if h, rest, err = readGraphHeader(Components, input, 2); err != nil {
+		return nil, nil, err
+	}
+	return h, rest, checkLength(Components, rest, 8*uint64(h[1]))
 }
 
 func components() Kernel {

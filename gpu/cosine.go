@@ -34,24 +34,28 @@ type CosineInput struct {
 // DecodeCosineTopK parses n (u32, 1 to 2^16), dim (u32, 1 to 3072) and k (u32, 1 to n, at most 1024), then the query
 // and n vectors of dim f32 each. Each element must be zero or have a magnitude from 2^-20 to 2^10.
 func DecodeCosineTopK(input []byte) (in CosineInput, err error) {
-	h, rest, err := readHeader(CosineTopK, input, 3)
+	h, rest, err := cosineHeader(input)
 	if err != nil {
 		return in, err
 	}
 	n, dim, k := h[0], h[1], h[2]
-	if err := cmp.Or(
-		checkRange(CosineTopK, "n", n, 1, maxVectors),
-		checkRange(CosineTopK, "dim", dim, 1, maxDim),
-		checkRange(CosineTopK, "k", k, 1, min(n, maxTopK)),
-		checkLength(CosineTopK, rest, 4*uint64(n+1)*uint64(dim)),
-	); err != nil {
-		return in, err
-	}
 	all, err := readFloats(CosineTopK, rest, maxCosineExponent)
 	if err != nil {
 		return in, err
 	}
 	return CosineInput{int(n), int(dim), int(k), all[:dim], all[dim:]}, nil
+}
+
+func cosineHeader(input []byte) (h []uint32, rest []byte, err error) {
+	if h, rest, err = readHeader(CosineTopK, input, 3); err != nil {
+		return nil, nil, err
+	}
+	n, dim, k := h[0], h[1], h[2]
+	return h, rest, cmp.Or(
+		checkRange(CosineTopK, "n", n, 1, maxVectors),
+		checkRange(CosineTopK, "dim", dim, 1, maxDim),
+		checkRange(CosineTopK, "k", k, 1, min(n, maxTopK)),
+		checkLength(CosineTopK, rest, 4*uint64(n+1)*uint64(dim)))
 }
 
 // EncodeCosineTopK encodes a search for the k vectors nearest to query. Values below 2^-20 in magnitude, which real

@@ -26,11 +26,8 @@ func readGraphHeader(kernel string, input []byte, count int) (h []uint32, rest [
 	return h, rest, checkRange(kernel, "edges", h[1], 0, maxEdges)
 }
 
-// readEdges parses from[edges] and to[edges], which must be all of rest.
+// readEdges parses from[edges] and to[edges]. The caller has checked that they are all of rest.
 func readEdges(kernel string, rest []byte, nodes, edges uint32) (EdgeList, error) {
-	if err := checkLength(kernel, rest, 8*uint64(edges)); err != nil {
-		return EdgeList{}, err
-	}
 	all := decodeWords(rest)
 	for i, v := range all {
 		if v >= nodes {

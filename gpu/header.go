@@ -7,6 +7,18 @@ func Header(kernel string, input []byte) (fields []uint32, arrays []byte, err er
 	switch kernel {
 	case MatMul:
 		return matMulHeader(input)
+	case MatMulInt8:
+		return productHeader(MatMulInt8, input, 1)
+	case CosineTopK:
+		return cosineHeader(input)
+	case BFS:
+		return bfsHeader(input)
+	case Components:
+		return componentsHeader(input)
+	case PageRank:
+		return pageRankHeader(input)
+	case PageRankStep:
+		return rankStateHeader(input)
 	case PrefixSum:
 		return prefixSumHeader(input)
 	case Histogram:

@@ -1,6 +1,7 @@
 package gpu
 
 import (
+	"cmp"
 	_ "embed"
 	"math/rand/v2"
 	"slices"
@@ -24,11 +25,8 @@ type Graph struct {
 // DecodeGraph parses nodes (u32, 1 to 2^17), edges (u32, 0 to 2^19), rounds (u32, 1 to 64), then from[edges] and
 // to[edges]. A repeated edge counts each time.
 func DecodeGraph(input []byte) (g Graph, err error) {
-	h, rest, err := readGraphHeader(PageRank, input, 3)
+	h, rest, err := pageRankHeader(input)
 	if err != nil {
-		return g, err
-	}
-	if err := checkRange(PageRank, "rounds", h[2], 1, maxRounds); err != nil {
 		return g, err
 	}
 	list, err := readEdges(PageRank, rest, h[0], h[1])
@@ -36,6 +34,13 @@ func DecodeGraph(input []byte) (g Graph, err error) {
 		return g, err
 	}
 	return Graph{list.Nodes, h[2], list.From, list.To}, nil
+}
+
+func pageRankHeader(input []byte) (h []uint32, rest []byte, err error) {
+	if h, rest, err = readGraphHeader(PageRank, input, 3); err != nil {
+		return nil, nil, err
+	}
+	return h, rest, cmp.Or(checkRange(PageRank, "rounds", h[2], 1, maxRounds), checkLength(PageRank, rest, 8*uint64(h[1])))
 }
 
 func (g Graph) edgeList() EdgeList { return EdgeList{g.Nodes, g.From, g.To} }

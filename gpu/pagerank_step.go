@@ -14,11 +14,8 @@ type RankState struct {
 // DecodeRankState parses nodes (u32, 1 to 2^17), edges (u32, 0 to 2^19), step (u32), then rank[nodes], from[edges] and
 // to[edges]. The ranks must add up to at most RankOne, which a step preserves.
 func DecodeRankState(input []byte) (s RankState, err error) {
-	h, rest, err := readGraphHeader(PageRankStep, input, 3)
+	h, rest, err := rankStateHeader(input)
 	if err != nil {
-		return s, err
-	}
-	if err := checkLength(PageRankStep, rest, 4*uint64(h[0])+8*uint64(h[1])); err != nil {
 		return s, err
 	}
 	rank := decodeWords(rest[:4*h[0]])
@@ -31,6 +28,13 @@ func DecodeRankState(input []byte) (s RankState, err error) {
 	}
 	g, err := readEdges(PageRankStep, rest[4*h[0]:], h[0], h[1])
 	return RankState{g, h[2], rank}, err
+}
+
+func rankStateHeader(input []byte) (h []uint32, rest []byte, err error) {
+	if h, rest, err = readGraphHeader(PageRankStep, input, 3); err != nil {
+		return nil, nil, err
+	}
+	return h, rest, checkLength(PageRankStep, rest, 4*uint64(h[0])+8*uint64(h[1]))
 }
 
 func (s RankState) encode() []byte {

@@ -1,9 +1,9 @@
 about: A prefix sum leaves out its own element.
 file: gpu/device/cpu_prefixsum.go
 find: |-
-  c.ops.Scan(out[low:high], x[low:high], start[p])
+  c.ops.Scan(out, x)
 replace: |-
-  c.ops.Scan(out[low+1:high], x[low:high-1], start[p])
+  c.ops.Scan(out[1:], x[:len(x)-1])
 scenario: lending
 caught_by: compute
 silent: [policy, convergence, delivery, durability]

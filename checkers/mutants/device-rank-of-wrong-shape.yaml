@@ -1,7 +1,7 @@
 about: A page with one link gives half of its rank.
 file: gpu/device/cpu_pagerank.go
 find: |-
-  given[i] = d / links[i]
+  given[i] = d / max(links[i], 1)
 replace: |-
   given[i] = d / max(links[i], 2)
 scenario: lending

@@ -56,7 +56,7 @@ func (c cpu) Do(kernel string, input []byte) ([]byte, error) {
 }
 
 // split returns the number of ranges into which to divide n items: at most one per core, each of at least grain items.
-// A grain should take about 50 µs, since waking a core takes up to half of that.
+// A grain should take at least about 50 µs, to be worth waking a core.
 func (c cpu) split(n, grain int) int {
 	if c.parts > 0 {
 		return c.parts

@@ -1,47 +1,53 @@
 package device
 
 import (
-	"encoding/binary"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 )
 
-// bfs groups the edges by source and expands one level at a time.
+// bfs groups the edges by source and expands one level at a time. It uses one core: grouping half of the edges on
+// a second one slows the search by as much as it saves.
 func (c cpu) bfs(input []byte) ([]byte, error) {
-	in, err := gpu.DecodeBFS(input)
+	h, g, err := c.readGraph(gpu.BFS, input)
 	if err != nil {
 		return nil, err
 	}
-	first := make([]uint32, in.Nodes+1) // first the end of each node's edges, then their start
-	for _, from := range in.From {
-		first[from]++
+	source, depth := h[2], h[3]
+	edges := c.groupBySource(g)
+	distance := slices.Repeat([]uint32{gpu.Unreached}, int(g.Nodes))
+	distance[source] = 0
+	queue := append(make([]uint32, 0, g.Nodes+1), source)
+	for level := uint32(1); level <= depth && len(queue) > 0; level++ {
+		queue = edges.expand(queue[len(queue):], queue, distance, level)
 	}
-	for i := range in.Nodes {
-		first[i+1] += first[i]
-	}
-	targets := make([]uint32, len(in.To))
-	for e, from := range in.From {
-		first[from]--
-		targets[first[from]] = in.To[e]
-	}
-	distance := slices.Repeat([]uint32{gpu.Unreached}, int(in.Nodes))
-	distance[in.Source] = 0
-	frontier, next := []uint32{in.Source}, []uint32(nil)
-	for level := uint32(1); level <= in.Depth && len(frontier) > 0; level++ {
-		for _, from := range frontier {
-			for _, to := range targets[first[from]:first[from+1]] {
-				if distance[to] == gpu.Unreached {
-					distance[to] = level
-					next = append(next, to)
-				}
-			}
+	return asBytes(distance), nil
+}
+
+// adjacency holds the edges from node v in targets[first[v]:first[v+1]].
+type adjacency struct{ first, targets []uint32 }
+
+// expand appends the frontier's unreached neighbours to next, and puts them at the given level. To avoid a branch that
+// cannot be predicted it writes every neighbour and keeps only the new ones, so next needs room for one more.
+func (a adjacency) expand(next, frontier, distance []uint32, level uint32) []uint32 {
+	n, room := len(next), next[:cap(next)]
+	for _, from := range frontier {
+		for _, to := range a.targets[a.first[from]:a.first[from+1]] {
+			d := distance[to]
+			room[n], distance[to] = to, min(d, level)
+			n += int(d >> 31) // only Unreached has this bit
 		}
-		frontier, next = next, frontier[:0]
 	}
-	out := make([]byte, 4*in.Nodes)
-	for i, d := range distance {
-		binary.LittleEndian.PutUint32(out[4*i:], d)
+	return room[:n]
+}
+
+func (c cpu) groupBySource(g gpu.EdgeList) adjacency {
+	first := countEnds(g.From, int(g.Nodes)+1)
+	c.ops.Scan(first, first) // the end of each node's edges, which the loop lowers to their start
+	targets := make([]uint32, len(g.To))
+	for e, from := range g.From {
+		first[from]--
+		targets[first[from]] = g.To[e]
 	}
-	return out, nil
+	return adjacency{first, targets}
 }

@@ -2,44 +2,69 @@ package device
 
 import (
 	"cmp"
-	"encoding/binary"
 	"math"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 )
 
+// batchWords is about the number of elements that are checked and then scored at a time, while they are in the L1 cache.
+const batchWords = 1 << 12
+
 // cosineTopK scores ranges of vectors in parallel, keeps the best k of each range, and merges those.
 func (c cpu) cosineTopK(input []byte) ([]byte, error) {
-	in, err := gpu.DecodeCosineTopK(input)
+	h, arrays, err := gpu.Header(gpu.CosineTopK, input)
 	if err != nil {
 		return nil, err
 	}
-	_, qq := cosineSums(in.Query, in.Query)
-	parts := c.split(in.N, 1+(1<<15)/in.Dim)
-	lists := make([][]match, parts)
-	parallel(in.N, parts, func(p, low, high int) {
-		best := make([]match, 0, in.K+1)
-		for i := low; i < high; i++ {
-			m := match{index: uint32(i)}
-			if qv, vv := cosineSums(in.Query, in.Vectors[i*in.Dim:(i+1)*in.Dim]); qv != 0 {
+	n, dim, k := int(h[0]), int(h[1]), int(h[2])
+	all := reinterpret[float32](asWords(arrays))
+	parts := c.split(n, 1+(1<<18)/dim)
+	lists, valid := make([][]match, parts), make([]bool, parts)
+	parallel(n, parts, func(p, low, high int) { lists[p], valid[p] = c.nearest(k, all[:dim], all[dim:], low, high) })
+	if slices.Contains(valid, false) {
+		return nil, elementError(gpu.CosineTopK, input)
+	}
+	best := slices.Concat(lists...)
+	slices.SortFunc(best, bestFirst)
+	out := make([]uint32, 0, 2*k)
+	for _, m := range best[:k] {
+		out = append(out, m.index, math.Float32bits(m.score))
+	}
+	return asBytes(out), nil
+}
+
+// nearest returns the best k of the vectors low..high, in order, and whether they and the query are valid.
+func (c cpu) nearest(k int, query, vectors []float32, low, high int) (best []match, valid bool) {
+	invalid := func(x []float32) bool { return !c.withinMagnitudes(reinterpret[uint32](x), 0x1p-20, 0x1p10) }
+	if invalid(query) {
+		return nil, false
+	}
+	dim := len(query)
+	size := max(batchWords/dim&^3, 4) // the vector code takes four at a time
+	sums := make([][2]float32, min(size, high-low+1))
+	c.ops.Dots(sums[:1], query, query)
+	qq := sums[0][0]
+	best = make([]match, 0, k+1)
+	for first := low; first < high; first += size {
+		count := min(size, high-first)
+		batch := vectors[first*dim:][:count*dim]
+		if invalid(batch) {
+			return nil, false
+		}
+		c.ops.Dots(sums[:count], query, batch)
+		for i, sum := range sums[:count] {
+			m := match{index: uint32(first + i)}
+			if qv, vv := sum[0], sum[1]; qv != 0 {
 				m.score = qv / float32(math.Sqrt(float64(qq*vv)))
 			}
-			if len(best) < in.K || m.score > best[in.K-1].score {
+			if len(best) < k || m.score > best[k-1].score {
 				at, _ := slices.BinarySearchFunc(best, m, bestFirst)
-				best = slices.Insert(best, at, m)[:min(len(best)+1, in.K)]
+				best = slices.Insert(best, at, m)[:min(len(best)+1, k)]
 			}
 		}
-		lists[p] = best
-	})
-	all := slices.Concat(lists...)
-	slices.SortFunc(all, bestFirst)
-	out := make([]byte, 8*in.K)
-	for i, m := range all[:in.K] {
-		binary.LittleEndian.PutUint32(out[8*i:], m.index)
-		binary.LittleEndian.PutUint32(out[8*i+4:], math.Float32bits(m.score))
 	}
-	return out, nil
+	return best, true
 }
 
 // match is one entry of the result of cosine.topk.
@@ -50,21 +75,4 @@ type match struct {
 
 func bestFirst(a, b match) int {
 	return cmp.Or(cmp.Compare(b.score, a.score), cmp.Compare(a.index, b.index))
-}
-
-// cosineSums returns q·v and v·v, each summed in eight lanes. The conversions prevent fused multiply-adds.
-func cosineSums(q, v []float32) (qv, vv float32) {
-	var s, t [8]float32
-	q = q[:len(v)]
-	for i, x := range v {
-		s[i&7] += float32(q[i] * x)
-		t[i&7] += float32(x * x)
-	}
-	for half := 4; half > 0; half /= 2 {
-		for j := range half {
-			s[j] += s[j+half]
-			t[j] += t[j+half]
-		}
-	}
-	return s[0], t[0]
 }

@@ -1,8 +1,6 @@
 package device
 
 import (
-	"math"
-
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/gpu/device/internal/vector"
 )
@@ -24,9 +22,7 @@ func (c cpu) matMul(input []byte) ([]byte, error) {
 	}
 	words := asWords(arrays)
 	if !c.withinMagnitudes(words, 0x1p-20, 0x1p20) {
-		if _, err := gpu.DecodeMatMul(input); err != nil { // it names the element
-			return nil, err
-		}
+		return nil, elementError(gpu.MatMul, input)
 	}
 	m, k, n := int(h[0]), int(h[1]), int(h[2])
 	all := reinterpret[float32](words)
@@ -44,13 +40,6 @@ func (c cpu) matMul(input []byte) ([]byte, error) {
 		}
 	}
 	return asBytes(p.compute(c)), nil
-}
-
-// withinMagnitudes reports whether each of the floats, given as bits, is zero or has a magnitude from low to high.
-// Without their signs, floats are ordered like their bits, and infinities and NaNs come last.
-func (c cpu) withinMagnitudes(floats []uint32, low, high float32) bool {
-	least, greatest := c.ops.Bounds(floats, 1<<31-1)
-	return greatest == 0 || least >= math.Float32bits(low) && greatest <= math.Float32bits(high)
 }
 
 // product is the multiplication of an m×k matrix by a k×n matrix, tile by tile. No sum is ever divided between tiles or

@@ -1,31 +1,33 @@
 package device
 
-import (
-	"encoding/binary"
+import "github.com/lifegraph-os/lgos-sim/gpu"
 
-	"github.com/lifegraph-os/lgos-sim/gpu"
-)
-
-// matMulInt8 builds each row of C as a sum of scaled rows of B.
+// matMulInt8 widens the elements to 16 bits and pairs them along k, since one instruction multiplies and adds such pairs
+// exactly. The instruction for bytes would take twice as many, but it saturates.
 func (c cpu) matMulInt8(input []byte) ([]byte, error) {
 	in, err := gpu.DecodeMatMulInt8(input)
 	if err != nil {
 		return nil, err
 	}
-	out := make([]byte, 4*in.M*in.N)
-	parallel(in.M, c.split(in.M, 1+(1<<15)/(in.K*in.N)), func(_, low, high int) {
-		sums := make([]int32, in.N)
-		for i := low; i < high; i++ {
-			clear(sums)
-			for k, a := range in.A[i*in.K : (i+1)*in.K] {
-				for j, b := range in.B[k*in.N:][:len(sums)] {
-					sums[j] += int32(int8(a)) * int32(int8(b))
-				}
+	pairs := (in.K + 1) / 2
+	p := product[uint32]{m: in.M, k: pairs, n: in.N, a: make([]uint32, in.M*pairs), tile: c.ops.TilePairs}
+	for i := range in.M {
+		c.ops.Widen(p.a[i*pairs:], in.A[i*in.K:][:in.K])
+	}
+	p.pack = func(panel []uint32, column, _ int) {
+		var short [2][tileColumns]byte
+		// segment returns a panel's share of a row of B. Near the end of B, and beyond it, that is a copy.
+		segment := func(row int) *[tileColumns]byte {
+			rest := in.B[min(row*in.N+column, len(in.B)):]
+			if len(rest) >= tileColumns {
+				return (*[tileColumns]byte)(rest)
 			}
-			for j, sum := range sums {
-				binary.LittleEndian.PutUint32(out[4*(i*in.N+j):], uint32(sum))
-			}
+			copy(short[row%2][:], rest) // a row beyond B may hold anything, since Widen ends each row of A with 0
+			return &short[row%2]
 		}
-	})
-	return out, nil
+		for i := range pairs {
+			c.ops.Interleave((*[tileColumns]uint32)(panel[i*tileColumns:]), segment(2*i), segment(2*i+1))
+		}
+	}
+	return asBytes(p.compute(c)), nil
 }

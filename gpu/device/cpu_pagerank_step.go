@@ -8,31 +8,36 @@ import (
 )
 
 // pageRankStep divides once for each node and then adds along the edges. For a single round, sorting the edges would
-// cost more than it saves.
+// cost more than it saves. It uses one core, because a second would need counters of its own, and adding them up takes
+// back the gain.
 func (c cpu) pageRankStep(input []byte) ([]byte, error) {
-	s, err := gpu.DecodeRankState(input)
+	h, arrays, err := gpu.Header(gpu.PageRankStep, input)
 	if err != nil {
 		return nil, err
 	}
-	links, received := make([]uint32, s.Nodes), make([]uint32, s.Nodes)
-	for _, from := range s.From {
-		links[from]++
+	n, step := int(h[0]), h[2]
+	rank := asWords(arrays[:4*n])
+	var total uint64
+	for _, r := range rank {
+		total += uint64(r)
 	}
-	given, everyone := s.Rank, gpu.RankOne-gpu.Damp(gpu.RankOne)
-	for i, n := range links {
-		if d := gpu.Damp(s.Rank[i]); n == 0 {
-			everyone += d
-		} else {
-			given[i] = d / n
-		}
+	if total > gpu.RankOne {
+		return nil, elementError(gpu.PageRankStep, input)
 	}
-	for e, from := range s.From {
-		received[s.To[e]] += given[from]
+	_, g, err := c.readGraph(gpu.PageRankStep, input)
+	if err != nil {
+		return nil, err
 	}
-	out, base := bytes.Clone(input), everyone/s.Nodes
-	binary.LittleEndian.PutUint32(out[8:], s.Step+1)
-	for i, r := range received {
-		binary.LittleEndian.PutUint32(out[12+4*i:], base+r)
+	given, next := make([]uint32, n), countEnds(g.From, n)
+	base := baseRank(g.Nodes, shareRanks(given, rank, next))
+	for i := range next { // the counts of links are no longer needed
+		next[i] = base
 	}
+	for e, to := range g.To {
+		next[to] += given[g.From[e]]
+	}
+	out := bytes.Clone(input)
+	binary.LittleEndian.PutUint32(out[8:], step+1)
+	copy(out[12:], asBytes(next))
 	return out, nil
 }

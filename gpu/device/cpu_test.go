@@ -101,10 +101,67 @@ func TestCPUMatMulAtTileEdges(t *testing.T) {
 	}
 }
 
+func TestCPUMatMulInt8AtTileEdges(t *testing.T) {
+	k, r := byName(t, gpu.MatMulInt8), rand.New(rand.NewPCG(6, 6))
+	for _, s := range append(matMulShapes(), [3]uint32{3, 17, 5}, [3]uint32{3, 35, 33}) {
+		for name, draw := range map[string]func() byte{"random": func() byte { return byte(r.Uint32()) }, "-128": func() byte { return 0x80 }} {
+			input := wordInput(s[:])
+			for range s[1] * (s[0] + s[2]) {
+				input = append(input, draw())
+			}
+			mustBeSameOnEveryPath(t, k, fmt.Sprint(s, name), input)
+		}
+	}
+}
+
+// Every score is in the output, for each remainder of the dimension and across the edges of batches.
+func TestCPUCosineAtLaneEdges(t *testing.T) {
+	k, r := byName(t, gpu.CosineTopK), rand.New(rand.NewPCG(6, 6))
+	for _, dim := range []int{1, 2, 3, 4, 5, 6, 7, 8, 9, 15, 16, 17, 384, 3071} {
+		for _, n := range []int{1, 3, 4, 5, 27} {
+			vectors := make([][]float32, n+1)
+			for i := range vectors {
+				vectors[i] = make([]float32, dim)
+				for j := range dim * min(i^2, 1) { // vector 2 is zero
+					vectors[i][j] = float32(math.Ldexp(r.Float64()*2-1, r.IntN(11)))
+				}
+			}
+			input, err := gpu.EncodeCosineTopK(n, vectors[0], vectors[1:])
+			if err != nil {
+				t.Fatal(err)
+			}
+			what := fmt.Sprintf("%d vectors of %d", n, dim)
+			mustBeSameOnEveryPath(t, k, what, input)
+			binary.LittleEndian.PutUint32(input[len(input)-4:], math.Float32bits(1025))
+			if sameOnEveryPath(t, k, what, input) {
+				t.Fatalf("%s: the last element is too large, but was accepted", what)
+			}
+		}
+	}
+}
+
+// Ranges of nodes are chosen by their edges, so they may be empty or hold every node.
+func TestCPUGraphsWithSkewedEdges(t *testing.T) {
+	const nodes = 9
+	chain := []uint32{8, 7, 6, 5, 4, 3, 2, 1, 0}
+	for name, ends := range map[string][]uint32{
+		"no edges":     nil,
+		"to the first": slices.Concat(chain, make([]uint32, nodes)),
+		"to the last":  slices.Concat(chain, slices.Repeat([]uint32{8}, nodes)),
+		"a chain":      slices.Concat(chain[:8], chain[1:]),
+	} {
+		for kernel, fields := range map[string][]uint32{
+			gpu.PageRank: {3}, gpu.BFS: {8, 5}, gpu.Components: nil, gpu.PageRankStep: {0, 9e6, 8e6, 7e6, 6e6, 5e6, 4e6, 3e6, 2e6, 1e6},
+		} {
+			mustBeSameOnEveryPath(t, byName(t, kernel), name, wordInput([]uint32{nodes, uint32(len(ends) / 2)}, fields, ends))
+		}
+	}
+}
+
 // The CPU checks elements with code of its own. Here each word of an input in turn takes values at and beyond the limits.
 func TestCPURefusesWhatTheReferenceRefuses(t *testing.T) {
 	var values []uint32
-	for _, v := range []uint32{0, math.Float32bits(0x1p-20), math.Float32bits(0x1p20), math.Float32bits(float32(math.Inf(1)))} {
+	for _, v := range []uint32{0, math.Float32bits(0x1p-20), math.Float32bits(0x1p10), math.Float32bits(0x1p20), math.Float32bits(float32(math.Inf(1)))} {
 		values = append(values, v-1, v, v+1, v|1<<31)
 	}
 	r := rand.New(rand.NewPCG(8, 8))
@@ -150,7 +207,9 @@ func TestVectorCodePanicsOnShortSlices(t *testing.T) {
 	for name, call := range map[string]func(){
 		"result":  func() { ops.TileF32(floats(95), 16, floats(12), floats(32)) },
 		"rows":    func() { ops.TileF32(floats(96), 16, floats(11), floats(32)) },
-		"scan":    func() { ops.Scan(make([]uint32, 15), make([]uint32, 16), 0) },
+		"vectors": func() { ops.Dots(make([][2]float32, 4), floats(9), floats(35)) },
+		"widen":   func() { ops.Widen(make([]uint32, 7), make([]byte, 16)) },
+		"scan":    func() { ops.Scan(make([]uint32, 15), make([]uint32, 16)) },
 		"weights": func() { ops.AddScores(make([]int32, 2), bytes.Repeat([]byte{1}, 32), make([]int8, 63)) },
 	} {
 		func() {
@@ -179,6 +238,9 @@ func FuzzCPU(f *testing.F) {
 func BenchmarkCPU(b *testing.B) {
 	for _, k := range gpu.All() {
 		input := largeInput(k)
+		if k.Name == gpu.BFS { // a random depth may end the search at once
+			binary.LittleEndian.PutUint32(input[12:], 1024)
+		}
 		for name, ops := range map[string]*vector.Ops{"vector": vector.Best(), "portable": vector.Portable()} {
 			b.Run(k.Name+"/"+name, func(b *testing.B) {
 				b.SetBytes(int64(len(input)))

@@ -7,6 +7,9 @@ import "golang.org/x/sys/cpu"
 // lanes is the number of 32-bit elements in a register.
 const lanes = 8
 
+// tailMasks holds, from index lanes-n on, a mask that selects the first n lanes.
+var tailMasks = [2 * lanes]int32{-1, -1, -1, -1, -1, -1, -1, -1}
+
 // native returns the AVX2 implementation, if the processor has it. The assembly checks no bounds and takes only whole
 // registers, so these wrappers check the slices and leave the remainders to the portable code.
 func native() *Ops {
@@ -21,20 +24,28 @@ func native() *Ops {
 		TilePairs: func(c []uint32, stride int, a, panel []uint32) {
 			tilePairsAVX2(&c[0], stride, &a[0], &panel[0], checkTile(c, stride, a, panel))
 		},
+		Widen: func(to []uint32, x []byte) {
+			whole := len(x) / 2 &^ (lanes - 1)
+			widenAVX2(to[:whole], x)
+			widen(to[whole:], x[2*whole:])
+		},
+		Interleave: interleaveAVX2,
+		Dots: func(sums [][2]float32, q, vectors []float32) {
+			for ; len(sums) >= 4; sums, vectors = sums[4:], vectors[4*len(q):] {
+				dotsAVX2((*[4][2]float32)(sums), &q[0], &vectors[:4*len(q)][0], len(q), &tailMasks[lanes-len(q)%lanes])
+			}
+			dots(sums, q, vectors)
+		},
 		Bounds: func(x []uint32, mask uint32) (least, greatest uint32) {
 			whole := len(x) &^ (lanes - 1)
 			below, greatest := boundsAVX2(x[:whole], mask)
 			least, rest := bounds(x[whole:], mask)
 			return min(below, least-1) + 1, max(greatest, rest)
 		},
-		Sum: func(x []uint32) uint32 {
-			whole := len(x) &^ (lanes - 1)
-			return sumAVX2(x[:whole]) + sum(x[whole:])
-		},
-		Scan: func(to, x []uint32, start uint32) {
+		Scan: func(to, x []uint32) {
 			to = to[:len(x)]
 			whole := len(x) &^ (lanes - 1)
-			scan(to[whole:], x[whole:], scanAVX2(to[:whole], x[:whole], start))
+			scan(to[whole:], x[whole:], scanAVX2(to[:whole], x[:whole]))
 		},
 		AddScores: func(scores []int32, counts []byte, weights []int8) {
 			n := len(counts) &^ 31
@@ -58,18 +69,26 @@ func tileF32AVX2(c *float32, stride int, a, panel *float32, k int)
 //go:noescape
 func tilePairsAVX2(c *uint32, stride int, a, panel *uint32, k int)
 
+//go:noescape
+func widenAVX2(to []uint32, x []byte)
+
+//go:noescape
+func interleaveAVX2(to *[TileColumns]uint32, x, y *[TileColumns]byte)
+
+// dotsAVX2 takes four vectors. tail is the mask of the elements after the last whole register.
+//
+//go:noescape
+func dotsAVX2(sums *[4][2]float32, q, vectors *float32, dim int, tail *int32)
+
 // boundsAVX2 returns the least of x[i]&mask - 1 and the greatest of x[i]&mask.
 //
 //go:noescape
 func boundsAVX2(x []uint32, mask uint32) (below, greatest uint32)
 
-//go:noescape
-func sumAVX2(x []uint32) uint32
-
-// scanAVX2 returns the last sum, or start if x is empty.
+// scanAVX2 returns the last sum, or 0 if x is empty.
 //
 //go:noescape
-func scanAVX2(to, x []uint32, start uint32) uint32
+func scanAVX2(to, x []uint32) uint32
 
 //go:noescape
 func dotBytesAVX2(counts *byte, weights *int8, n int) int32

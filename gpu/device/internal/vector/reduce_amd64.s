@@ -42,38 +42,16 @@ done:
 	VZEROUPPER
 	RET
 
-// func sumAVX2(x []uint32) uint32
-TEXT ·sumAVX2(SB), NOSPLIT, $0-28
-	MOVQ  x_base+0(FP), SI
-	MOVQ  x_len+8(FP), CX
-	VPXOR Y0, Y0, Y0
-	SHRQ  $3, CX
-	JZ    done
-
-loop:
-	VPADDD (SI), Y0, Y0
-	ADDQ   $32, SI
-	DECQ   CX
-	JNZ    loop
-
-done:
-	REDUCE(VPADDD, Y0, X0)
-	MOVL AX, ret+24(FP)
-	VZEROUPPER
-	RET
-
 // Each group of eight is scanned on its own, so that only one addition depends on the group before.
 //
-// func scanAVX2(to, x []uint32, start uint32) uint32
-TEXT ·scanAVX2(SB), NOSPLIT, $0-60
-	MOVQ         to_base+0(FP), DI
-	MOVQ         x_base+24(FP), SI
-	MOVQ         x_len+32(FP), CX
-	MOVL         start+48(FP), AX
-	VMOVD        AX, X0
-	VPBROADCASTD X0, Y0            // the total so far, in every lane
-	SHRQ         $3, CX
-	JZ           done
+// func scanAVX2(to, x []uint32) uint32
+TEXT ·scanAVX2(SB), NOSPLIT, $0-52
+	MOVQ  to_base+0(FP), DI
+	MOVQ  x_base+24(FP), SI
+	MOVQ  x_len+32(FP), CX
+	VPXOR Y0, Y0, Y0        // the total so far, in every lane
+	SHRQ  $3, CX
+	JZ    done
 
 loop:
 	VMOVDQU    (SI), Y1
@@ -96,7 +74,7 @@ loop:
 
 done:
 	VMOVD X0, AX
-	MOVL  AX, ret+56(FP)
+	MOVL  AX, ret+48(FP)
 	VZEROUPPER
 	RET
 

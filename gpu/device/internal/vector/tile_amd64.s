@@ -78,3 +78,38 @@ TEXT ·tilePairsAVX2(SB), NOSPLIT, $0-40
 	MOVQ k+32(FP), CX
 	TILE(VPMADDWD, VPADDD)
 	RET
+
+// func widenAVX2(to []uint32, x []byte)
+TEXT ·widenAVX2(SB), NOSPLIT, $0-48
+	MOVQ to_base+0(FP), DI
+	MOVQ to_len+8(FP), CX
+	MOVQ x_base+24(FP), SI
+	SHRQ $3, CX
+	JZ   done
+
+loop:
+	VPMOVSXBW (SI), Y0
+	VMOVDQU   Y0, (DI)
+	ADDQ      $16, SI
+	ADDQ      $32, DI
+	DECQ      CX
+	JNZ       loop
+	VZEROUPPER
+
+done:
+	RET
+
+// func interleaveAVX2(to *[16]uint32, x, y *[16]byte)
+TEXT ·interleaveAVX2(SB), NOSPLIT, $0-24
+	MOVQ       to+0(FP), DI
+	MOVQ       x+8(FP), SI
+	MOVQ       y+16(FP), DX
+	VMOVDQU    (SI), X0
+	VPUNPCKHBW (DX), X0, X1
+	VPUNPCKLBW (DX), X0, X0
+	VPMOVSXBW  X0, Y0
+	VPMOVSXBW  X1, Y1
+	VMOVDQU    Y0, (DI)
+	VMOVDQU    Y1, 32(DI)
+	VZEROUPPER
+	RET

@@ -66,9 +66,6 @@ func newBench() *cobra.Command {
 	engine.Flags().IntSliceVar(&hosts, "hosts", nil, "numbers of hosts (default 1000,10000,100000)")
 	engine.Flags().StringSliceVar(&loads, "load", nil, "workloads: jitter, ties, queues, lan (the default), or nodes")
 	engine.Flags().IntSliceVar(&workers, "workers", nil, "also measure the parallel engine with these thread counts, as in 1,2")
-	gpu := benchCommand("gpu", "Time every compute kernel on every device, and verify its results", func() error { return nil }, func(_ context.Context, say func(string)) (benchTable, error) {
-		return bench.GPU(bench.GPUOptions{Progress: func(r bench.GPURow) { say(fmt.Sprintf("%s of %d on %s", r.Kernel, r.Size, r.Device)) }})
-	})
 	crdt := bench.CRDTOptions{}
 	types := benchCommand("crdt", "Time the text, tree and map CRDTs, optionally against other libraries", func() error { return nil }, func(ctx context.Context, say func(string)) (benchTable, error) {
 		crdt.Stop, crdt.Progress = interrupted(ctx), say
@@ -78,7 +75,7 @@ func newBench() *cobra.Command {
 	types.Flags().StringSliceVar(&crdt.Conformance, "conformance", nil, "exit 1 unless the traces in `FILE` produce their recorded texts")
 	types.Flags().BoolVar(&crdt.Node, "node", false, "also time whole nodes, and measure the memory of 1,000 replicas")
 	types.Flags().StringVar(&crdt.Peers, "peers", "", "also time Yjs, Loro and Automerge from `FOLDER` (see scripts/peers.sh)")
-	cmd.AddCommand(engine, newBenchGossip(), types, gpu)
+	cmd.AddCommand(engine, newBenchGossip(), types, newBenchGPU())
 	return cmd
 }
 

@@ -205,7 +205,7 @@ func (f *benchRounds) resolveOther(ctx context.Context, dir string, c *results.C
 
 // forwardedFlags returns the flags that select what is measured, as arguments for the child process.
 func forwardedFlags(cmd *cobra.Command) (args []string) {
-	for _, name := range []string{"hosts", "load", "nodes", "loss", "seed", "strategy", "set", "fail", "paper", "degree", "repeat"} {
+	for _, name := range []string{"hosts", "load", "nodes", "loss", "seed", "strategy", "set", "fail", "paper", "degree", "repeat", "kernel"} {
 		flag := cmd.Flag(name)
 		if flag == nil || !flag.Changed {
 			continue

@@ -349,6 +349,7 @@ func TestMistakes(t *testing.T) {
 		{"mutants . --sample 3", "--sample needs --auto"}, {"mutants --auto node/op --only x", "--only cannot be combined with --auto"}, {"mutants --auto node/op --score 101", "--score 101 is not in 0..100"},
 		{"mutants --auto node/op --sample 0", "--sample 0"}, {"mutants --auto ../x", `package "../x": name a folder within the module`}, {"mutants --auto node/none", "there are no Go files in node/none"},
 		{"mutants --auto node/kernel --explained /nowhere", "/nowhere"}, {"mutants . x", `"x" is one folder too many`}, {"mutants /nowhere", `there is no folder "/nowhere"`}, {"run calm-day --max-wall soon", "--max-wall soon is not a time such as 30s"},
+		{"bench gpu --kernel matmul", "there are matmul.f32, prefixsum.u32"},
 		{"bench nosuch", "there are engine, gossip, crdt and gpu"}, {"bench engine --hosts 0", "--hosts 0 is not in 17.."}, {"bench engine --hosts 20,x", "--hosts 20,x is not a whole number"},
 		{"bench gossip --strategy shout", "is not one of flood, gossipsub, plumtree"}, {"bench gossip --set 4,6", "write KEY=A,B"}, {"bench gossip --set fanout=4,x", "--set fanout"},
 		{"bench gossip --fail 1", "--fail 1: give a fraction"}, {"bench gossip --csv --json", "give one"}, {"run calm-day --set strategy=flood --set kernel=2", "set kernel to 3"},

@@ -40,6 +40,7 @@ type Info struct {
 	SelfTest string `json:"self_test,omitempty"` // self-test result, or why the device is unusable
 	Note     string `json:"note,omitempty"`      // which devices were unavailable, and why
 	Usable   bool   `json:"usable"`
+	Software bool   `json:"software,omitempty"` // the WebGPU adapter is a software renderer, which computes on the CPU
 }
 
 func (i Info) String() string {

@@ -110,7 +110,8 @@ func newAdapter() (*adapter, error) {
 		// The library puts the adapter's name in DriverDescription, and numeric ids in the name fields.
 		info: Info{
 			Kind: WebGPU, Adapter: i.DriverDescription, Backend: i.BackendType.String(),
-			Driver: fmt.Sprintf("%s, vendor %s, device %s", i.AdapterType, i.VendorName, i.Name),
+			Driver:   fmt.Sprintf("%s, vendor %s, device %s", i.AdapterType, i.VendorName, i.Name),
+			Software: i.AdapterType == wgpu.AdapterTypeCPU,
 		},
 		device: d, queue: d.GetQueue(), pipelines: map[string]*wgpu.ComputePipeline{},
 	}, nil

@@ -2,12 +2,10 @@ package bench
 
 import (
 	"bytes"
-	"encoding/json"
+	"cmp"
 	"fmt"
-	"math/rand/v2"
 	"runtime"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
@@ -18,129 +16,211 @@ import (
 type GPUOptions struct {
 	Least    time.Duration // minimum time for which a row repeats its kernel; 0 means 300 ms
 	Progress func(GPURow)  // called after each row
+	Kernels  []string      // the kernels to time; none means all
 }
 
-// GPURow is one kernel on one device at one size.
-type GPURow struct {
-	Device  string  `json:"device"`
-	Adapter string  `json:"adapter"`
-	Kernel  string  `json:"kernel"`
-	Size    int     `json:"size"` // numbers, or messages
-	Work    uint64  `json:"work"`
-	Unit    string  `json:"unit"`
-	Runs    int     `json:"runs"`
-	Median  float64 `json:"median_s"`
-	Least   float64 `json:"least_s"`
-	Equal   bool    `json:"equal"` // the output equals the reference bit for bit
-}
+const (
+	reference = "reference"
+	// oneCore ends the name of a device or library that is limited to one core. Its rows hold CPU time.
+	oneCore = "-1core"
+	// slowRun is the time above which a job is run only once, since a warm-up no longer matters.
+	slowRun = time.Second
+)
 
-// GPUTable is one run of the benchmark.
-type GPUTable struct {
-	Go   string   `json:"go"`
-	Arch string   `json:"arch"`
-	Rows []GPURow `json:"rows"`
-}
-
-// GPU times every compute kernel on the reference and on each available device, and compares their outputs.
+// GPU times every compute kernel on the reference and on each available device, and compares their outputs. It also times
+// gonum and ONNX Runtime where they have the operation. It changes GOMAXPROCS while it times a row on one core.
 func GPU(o GPUOptions) (GPUTable, error) {
-	if o.Least == 0 {
-		o.Least = 300 * time.Millisecond
-	}
-	t := GPUTable{Go: runtime.Version(), Arch: runtime.GOOS + "/" + runtime.GOARCH}
-	devices := []device.Device{device.NewCPU()}
-	for _, open := range []func(device.Options) (device.Device, error){device.OpenWebGPU, device.OpenONNX} {
-		if d, err := open(device.Options{}); err == nil {
-			devices = append(devices, d)
-			defer d.Close()
+	b := gpuBench{GPUOptions: o, devices: []device.Device{device.NewCPU()}}
+	b.Least = cmp.Or(o.Least, 300*time.Millisecond)
+	b.table = GPUTable{Go: runtime.Version(), Arch: runtime.GOOS + "/" + runtime.GOARCH, Cores: runtime.GOMAXPROCS(0)}
+	for _, name := range o.Kernels {
+		if _, ok := gpu.Find(name); !ok {
+			return b.table, fmt.Errorf("bench: there is no kernel %q", name)
 		}
+	}
+	for _, try := range []struct {
+		kind string
+		open func(device.Options) (device.Device, error)
+	}{{device.WebGPU, device.OpenWebGPU}, {device.ONNX, device.OpenONNX}} {
+		d, err := try.open(device.Options{})
+		if err != nil {
+			b.table.Missing = append(b.table.Missing, try.kind)
+			continue
+		}
+		defer d.Close()
+		b.devices = append(b.devices, d)
 	}
 	for _, k := range gpu.All() {
-		sizes := []int{1 << 12, 1 << 18}
-		if k.Name == gpu.Classify {
-			sizes = []int{1, 256}
+		if len(o.Kernels) > 0 && !slices.Contains(o.Kernels, k.Name) {
+			continue
 		}
-		for i, size := range sizes {
-			input := k.Random(rand.New(rand.NewPCG(uint64(i), 8)), size)
-			work, err := k.Work(input)
-			if err != nil {
-				return t, fmt.Errorf("bench: %s: %w", k.Name, err)
-			}
-			want, _, err := k.Reference(input)
-			if err != nil {
-				return t, fmt.Errorf("bench: %s: %w", k.Name, err)
-			}
-			add := func(r GPURow, do func() ([]byte, error)) error {
-				r.Kernel, r.Size, r.Work, r.Unit = k.Name, size, work, k.Unit
-				if err := r.measure(o.Least, want, do); err != nil {
-					return fmt.Errorf("bench: %s on %s: %w", k.Name, r.Device, err)
-				}
-				t.Rows = append(t.Rows, r)
-				if o.Progress != nil {
-					o.Progress(r)
-				}
-				return nil
-			}
-			if err := add(GPURow{Device: "reference"}, func() ([]byte, error) { out, _, err := k.Reference(input); return out, err }); err != nil {
-				return t, err
-			}
-			for _, d := range devices {
-				if !d.Has(k.Name) {
-					continue
-				}
-				info := d.Info()
-				if err := add(GPURow{Device: info.Kind, Adapter: info.Adapter}, func() ([]byte, error) { return d.Do(k.Name, input) }); err != nil {
-					return t, err
-				}
+		for _, job := range gpuJobs(k) {
+			if err := b.run(k, job); err != nil {
+				return b.table, fmt.Errorf("bench: %s: %w", k.Name, err)
 			}
 		}
 	}
-	return t, nil
+	return b.table, nil
 }
 
-// measure times a kernel repeatedly, after one warm-up run whose output it checks.
-func (r *GPURow) measure(least time.Duration, want []byte, do func() ([]byte, error)) error {
-	out, err := do()
+type gpuBench struct {
+	GPUOptions
+	devices []device.Device
+	table   GPUTable
+}
+
+// run adds the rows of one job.
+func (b *gpuBench) run(k gpu.Kernel, job gpuJob) error {
+	work, err := k.Work(job.input)
 	if err != nil {
 		return err
 	}
-	r.Equal = bytes.Equal(out, want)
-	var took []float64
-	for begun := time.Now(); len(took) < 3 || time.Since(begun) < least && len(took) < 1000; {
-		at := time.Now()
-		if _, err := do(); err != nil {
-			return err
-		}
-		took = append(took, time.Since(at).Seconds())
+	blank := GPURow{Kernel: k.Name, Size: job.size, Shape: shapeOf(k.Name, job.input), Work: work, Unit: k.Unit}
+	firstRow, firstPeer := len(b.table.Rows), len(b.table.Peers)
+
+	var want []byte
+	row := blank
+	row.Device, row.Equal = reference, true
+	if err := row.time(b.Least, false, func() (err error) { want, _, err = k.Reference(job.input); return err }); err != nil {
+		return err
 	}
-	slices.Sort(took)
-	r.Runs, r.Median, r.Least = len(took), took[len(took)/2], took[0]
+	moved := len(job.input) + len(want)
+	b.add(&b.table.Rows, k, moved, row)
+
+	for _, d := range b.devices {
+		info := d.Info()
+		for _, single := range job.coreLimits() {
+			if !d.Has(k.Name) || single && info.Kind != device.CPU {
+				continue
+			}
+			row, got := blank, []byte(nil)
+			row.Device, row.Adapter, row.Backend, row.Software = info.Kind, info.Adapter, info.Backend, info.Software
+			if err := row.time(b.Least, single, func() (err error) { got, err = d.Do(k.Name, job.input); return err }); err != nil {
+				return fmt.Errorf("%s: %w", row.Device, err)
+			}
+			row.Equal = bytes.Equal(got, want)
+			b.add(&b.table.Rows, k, moved, row)
+		}
+	}
+	for _, single := range job.coreLimits() {
+		for _, library := range b.libraries(single) {
+			row := blank
+			row.Device, row.Adapter = library.name, library.version
+			if ok, err := b.timePeer(&row, library, single, job.input, want); err != nil {
+				return fmt.Errorf("%s: %w", library.name, err)
+			} else if ok {
+				b.add(&b.table.Peers, k, moved, row)
+			}
+		}
+	}
+	setRatios(b.table.Rows[firstRow:], b.table.Peers[firstPeer:])
 	return nil
 }
 
-// String formats the table in at most 100 columns.
-func (t GPUTable) String() string {
-	var b strings.Builder
-	fmt.Fprintf(&b, "%-15s %8s %-10s %11s %11s %6s %12s  %s\n", "kernel", "size", "device", "median ms", "min ms", "runs", "M work/s", "bits")
-	for _, r := range t.Rows {
-		same := "equal"
-		if !r.Equal {
-			same = "DIFFER"
-		}
-		fmt.Fprintf(&b, "%-15s %8d %-10s %11.3f %11.3f %6d %12.1f  %s\n", r.Kernel, r.Size, r.Device, 1e3*r.Median, 1e3*r.Least, r.Runs, float64(r.Work)/r.Median/1e6, same)
+func (b *gpuBench) libraries(single bool) []library {
+	if slices.Contains(b.table.Missing, device.ONNX) {
+		return []library{gonumLibrary()}
 	}
-	adapters := map[string]bool{}
-	for _, r := range t.Rows {
-		if r.Adapter != "" && !adapters[r.Device] {
-			adapters[r.Device] = true
-			fmt.Fprintf(&b, "%s: %s\n", r.Device, r.Adapter)
-		}
+	threads := b.table.Cores
+	if single {
+		threads = 1
 	}
-	fmt.Fprintf(&b, "times include transfers to and from the device; %s, %s\n", t.Go, t.Arch)
-	return b.String()
+	return []library{gonumLibrary(), ortLibrary(threads)}
 }
 
-// JSON returns the table in its file format.
-func (t GPUTable) JSON() ([]byte, error) {
-	b, err := json.MarshalIndent(t, "", "  ")
-	return append(b, '\n'), err
+// timePeer times a library's version of the row's kernel, if it has one. A result that is not close to the reference is
+// an error, since a ratio to some other computation would mean nothing.
+func (b *gpuBench) timePeer(row *GPURow, l library, single bool, input, want []byte) (ok bool, err error) {
+	prepare := l.operations[row.Kernel]
+	if prepare == nil {
+		return false, nil
+	}
+	p, err := prepare(input)
+	if err != nil {
+		return false, err
+	}
+	if p.release != nil {
+		defer p.release()
+	}
+	if err := row.time(b.Least, single, p.run); err != nil {
+		return false, err
+	}
+	got := p.output()
+	row.Operation, row.Equal = p.operation, bytes.Equal(got, want)
+	if !row.Equal && (p.close == nil || len(got) != len(want) || !p.close(got, want)) {
+		return false, fmt.Errorf("the result of %s is not close to the reference", p.operation)
+	}
+	return true, nil
+}
+
+// add sets a row's rate and appends it. moved is the size of the job's input and output.
+func (b *gpuBench) add(rows *[]GPURow, k gpu.Kernel, moved int, r GPURow) {
+	amount := float64(r.Work)
+	switch {
+	case k.Name == gpu.PrefixSum || k.Name == gpu.Histogram:
+		amount, r.RateUnit = float64(moved), "GB/s"
+	case k.Unit == "multiply-adds" && k.Floats:
+		amount, r.RateUnit = 2*amount, "GFLOP/s"
+	case k.Unit == "multiply-adds":
+		amount, r.RateUnit = 2*amount, "GOP/s"
+	default:
+		r.RateUnit = "GOP/s"
+	}
+	if r.Median > 0 { // a coarse clock may not have advanced
+		r.Rate = amount / r.Median / 1e9
+	}
+	*rows = append(*rows, r)
+	if b.Progress != nil {
+		b.Progress(r)
+	}
+}
+
+// setRatios compares each row of a job with the libraries' rows that have the same limit on cores.
+func setRatios(rows, peers []GPURow) {
+	for _, p := range slices.Concat(rows, peers) {
+		for i := range rows {
+			r := &rows[i]
+			if r.single() != p.single() || r.Device == p.Device || r.Median == 0 {
+				continue
+			}
+			switch p.Device {
+			case gonumName, gonumName + oneCore:
+				r.VsGonum = p.Median / r.Median
+			case ortName, ortName + oneCore:
+				r.VsONNX = p.Median / r.Median
+			}
+		}
+	}
+}
+
+// time runs a job once to warm up, then at least three times and for at least the given time. If single is set, it limits
+// Go to one core and reads the process's CPU time, to which other processes add nothing.
+func (r *GPURow) time(least time.Duration, single bool, job func() error) error {
+	begun := time.Now()
+	clock := func() time.Duration { return time.Since(begun) }
+	runtime.GC() // so that this row does not pay for the garbage of the one before
+	if single {
+		defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
+		r.Device, clock = r.Device+oneCore, cpuTime
+	}
+	var took []time.Duration
+	once := func() error {
+		start := clock()
+		err := job()
+		took = append(took, clock()-start)
+		return err
+	}
+	err := once()
+	if took[0] < slowRun {
+		took = nil
+		for start := time.Now(); err == nil && (len(took) < 3 || time.Since(start) < least && len(took) < 1000); {
+			err = once()
+		}
+	}
+	if err != nil {
+		return err
+	}
+	slices.Sort(took)
+	r.Runs, r.Median, r.Least = len(took), took[len(took)/2].Seconds(), took[0].Seconds()
+	return nil
 }

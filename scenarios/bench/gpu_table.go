@@ -1,0 +1,144 @@
+package bench
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/gpu/device"
+	"github.com/lifegraph-os/lgos-sim/internal/plural"
+)
+
+// GPURow is one kernel on one device, or in one library, at one size.
+type GPURow struct {
+	Device  string  `json:"device"` // it ends in -1core if the row is limited to one core and holds CPU time
+	Adapter string  `json:"adapter"`
+	Kernel  string  `json:"kernel"`
+	Size    int     `json:"size"` // numbers, or messages
+	Work    uint64  `json:"work"`
+	Unit    string  `json:"unit"`
+	Runs    int     `json:"runs"`
+	Median  float64 `json:"median_s"`
+	Least   float64 `json:"least_s"`
+	Equal   bool    `json:"equal"` // the output equals the reference bit for bit
+
+	Shape     string  `json:"shape,omitempty"`     // the input's dimensions, in words
+	Backend   string  `json:"backend,omitempty"`   // such as AVX2 or Vulkan
+	Software  bool    `json:"software,omitempty"`  // the adapter is a software renderer
+	Operation string  `json:"operation,omitempty"` // what a library was asked to run
+	Rate      float64 `json:"rate,omitempty"`      // at the median time
+	RateUnit  string  `json:"rate_unit,omitempty"` // GFLOP/s, GOP/s or GB/s
+	VsGonum   float64 `json:"vs_gonum,omitempty"`  // gonum's median time divided by this row's
+	VsONNX    float64 `json:"vs_onnx,omitempty"`   // ONNX Runtime's median time divided by this row's
+}
+
+func (r GPURow) single() bool { return strings.HasSuffix(r.Device, oneCore) }
+
+// GPUTable is one run of the benchmark.
+type GPUTable struct {
+	Go   string   `json:"go"`
+	Arch string   `json:"arch"`
+	Rows []GPURow `json:"rows"`
+
+	Cores   int      `json:"cores,omitempty"`
+	Peers   []GPURow `json:"peers,omitempty"`   // gonum and ONNX Runtime, whose results are equal or close; baselines omit them
+	Missing []string `json:"missing,omitempty"` // the kinds of device that could not be opened
+}
+
+// String formats the table in at most 100 columns, with a block for each job.
+func (t GPUTable) String() string {
+	var b strings.Builder
+	const columns = "%-16s %10s %10s %5s %8s %-7s %9s %9s  %s\n"
+	line := func(r GPURow, unequal string) {
+		bits := "equal"
+		if !r.Equal {
+			bits = unequal
+		}
+		fmt.Fprintf(&b, columns, "    "+r.Device, significant(1e3*r.Median), significant(1e3*r.Least), fmt.Sprint(r.Runs),
+			significant(r.Rate), r.RateUnit, speedRatio(r.VsGonum), speedRatio(r.VsONNX), bits)
+	}
+	for rest, kernel := t.Rows, ""; len(rest) > 0; {
+		job := rest[0]
+		ofJob := func(r GPURow) bool { return r.Kernel == job.Kernel && r.Size == job.Size }
+		if job.Kernel != kernel {
+			if kernel != "" {
+				b.WriteString("\n")
+			}
+			kernel = job.Kernel
+			fmt.Fprintf(&b, columns, kernel, "median ms", "min ms", "runs", "rate", "", "vs gonum", "vs onnx", "bits")
+		}
+		fmt.Fprintf(&b, "  %s\n", strings.TrimSuffix(fmt.Sprintf("size %d: %s", job.Size, job.Shape), ": "))
+		for ; len(rest) > 0 && ofJob(rest[0]); rest = rest[1:] {
+			line(rest[0], "DIFFER")
+		}
+		for _, p := range t.Peers {
+			if ofJob(p) {
+				line(p, "close")
+			}
+		}
+	}
+	b.WriteString("\n")
+	for _, note := range t.notes() {
+		b.WriteString(note + "\n")
+	}
+	return b.String()
+}
+
+// notes names the devices and libraries, and says how to read the table.
+func (t GPUTable) notes() (notes []string) {
+	add := func(note string) {
+		if !slices.Contains(notes, note) {
+			notes = append(notes, note)
+		}
+	}
+	all := slices.Concat(t.Rows, t.Peers)
+	for _, r := range all {
+		if r.Adapter == "" || r.single() {
+			continue
+		}
+		note := r.Device + ": " + r.Adapter
+		if r.Device == device.CPU && r.Backend != "" {
+			note += ", with " + r.Backend
+		} else if r.Device == device.CPU {
+			note += ", without vector instructions"
+		}
+		add(note)
+		if r.Software {
+			add(r.Device + " is a software renderer: it runs on the CPU, so its rows say nothing about a real GPU")
+		}
+	}
+	for _, kind := range t.Missing {
+		add(kind + ": not available; lgos-sim devices says why")
+	}
+	if len(t.Peers) > 0 {
+		add("a ratio above 1× is faster than the library; libraries are timed on inputs decoded beforehand")
+	}
+	if slices.ContainsFunc(all, GPURow.single) {
+		add(fmt.Sprintf("%s rows are CPU time on one core, compared with each other; the rest is wall time on %s", oneCore, plural.Count(t.Cores, "core")))
+	}
+	add(fmt.Sprintf("devices' times include decoding, validation and transfers; %s, %s", t.Go, t.Arch))
+	return notes
+}
+
+// significant formats a positive number with three significant digits, or all those before the point.
+func significant(v float64) string {
+	decimals := 0
+	for limit := 100.0; v < limit && decimals < 5; limit /= 10 {
+		decimals++
+	}
+	return fmt.Sprintf("%.*f", decimals, v)
+}
+
+func speedRatio(v float64) string {
+	if v == 0 {
+		return ""
+	}
+	return significant(v) + "×"
+}
+
+// JSON returns the table in its file format.
+func (t GPUTable) JSON() ([]byte, error) {
+	b, err := json.MarshalIndent(t, "", "  ")
+	return append(b, '\n'), err
+}

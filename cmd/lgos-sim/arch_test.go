@@ -99,6 +99,7 @@ func table() []row {
 // testsMay lists what tests may import beyond their package's row.
 var testsMay = []row{
 	{"node/crdt", "one conformance test holds every type to its spec", []string{spec}},
+	{"gpu/device", "the test in Chromium is too slow for every commit", []string{"internal/rotation"}},
 	{"node/graph", "its state is held to the specs' fold", []string{spec}},
 	{"checkers/internal", "tests run the checkers on the shared fixture", []string{"=checkers", "checkers/internal/checktest", "checkers/internal/optest"}},
 	{"checkers/internal/apps/all", "a test compares the checkers' tables with the node's", []string{"=node", "node/op", "node/testdata/nodetest"}},

@@ -3,6 +3,7 @@ package compute
 import (
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
@@ -34,6 +35,8 @@ type privateTasks struct {
 	rates       rateTests
 	modelFiles  []modelFile
 	signatures  container.Sampler // of honest hosts' claims and passes
+	catalog     *apps.Catalog     // for the views that graph jobs name; may be nil
+	folded      int               // operations, for the references of graph jobs
 
 	// Metrics.
 	executions   float64 // in whole tasks
@@ -241,6 +244,7 @@ func (v *privateTasks) finish(end sim.End) (tasks int, summary string) {
 			t.state, t.watcher = taskSettled, nil
 		}
 		returned += v.checkResults(t, end)
+		v.checkGraphTask(t)
 		v.checkEnd(t, end)
 		v.checkStanding(t, end)
 		switch t.state {

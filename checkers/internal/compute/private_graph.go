@@ -1,8 +1,189 @@
 package compute
 
-import "github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+import (
+	"bytes"
+	"crypto/sha256"
+	"slices"
+	"strings"
 
-// graphReference returns the output of a graph job with a pinned input, if the checker can derive it.
-func (c *Checker) graphReference(*model.Space, string, []byte) (out []byte, known bool) {
-	return nil, false
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// Limits of a graph job.
+const (
+	maxGraphOutput = 8 << 20
+	maxGraphWork   = 1 << 22 // elements, values and words that a worker must be willing to examine
+)
+
+// graphFoldBudget is how many operations the references of a run's graph jobs may fold in all.
+const graphFoldBudget = 1 << 18
+
+// graphInput is the input of a query, an index or a view. A client may leave out the version, and leaves out the schema.
+type graphInput struct {
+	Version [][]byte        `cbor:"version,omitempty"`
+	Schema  uint8           `cbor:"schema,omitempty"`
+	Query   string          `cbor:"query,omitempty"`
+	Type    string          `cbor:"type,omitempty"`
+	Prop    string          `cbor:"prop,omitempty"`
+	View    string          `cbor:"view,omitempty"`
+	Args    cbor.RawMessage `cbor:"args,omitempty"`
+}
+
+// WithApps returns the checker, which now knows the applications' views.
+func (c *Checker) WithApps(catalog *apps.Catalog) *Checker {
+	c.private.catalog = catalog
+	return c
+}
+
+// decodeGraphInput returns a pinned input and the causal past of its version, which is nil if it is not known.
+func (v *privateTasks) decodeGraphInput(s *model.Space, input []byte) (in graphInput, past *model.OpSet) {
+	if v.CBOR.Unmarshal(input, &in) != nil || len(in.Version) == 0 {
+		return in, nil
+	}
+	var heads []decode.Key
+	for _, id := range in.Version {
+		heads = append(heads, decode.ToKey(id))
+	}
+	return in, s.SetAt(heads)
+}
+
+// graphReference returns the output of a graph job with a pinned input, if the checker can derive it. It folds exactly
+// the causal past of the version by the specs, with the rights, forks and domain rules that follow from that set.
+func (v *privateTasks) graphReference(s *model.Space, name string, input []byte) (out []byte, known bool) {
+	if v.folded >= graphFoldBudget {
+		return nil, false
+	}
+	in, past := v.decodeGraphInput(s, input)
+	if past == nil {
+		return nil, false
+	}
+	v.folded += len(past.Ops)
+	state := past.StateOf(in.Schema, past.VoidIDs())
+	if past.Fold(state) != nil {
+		return nil, false
+	}
+	fields := v.graphResult(views.NewGraph(v.History, past, state.Want), name, &in)
+	if fields == nil {
+		return nil, false
+	}
+	fields["version"] = in.Version
+	if out = decode.Encode(fields); len(out) > maxGraphOutput {
+		out = decode.Encode(map[string]any{"version": in.Version, "too_large": len(out)})
+	}
+	return out, true
+}
+
+// graphResult returns the fields of a job's output other than the version, or nil if there is no oracle for it.
+func (v *privateTasks) graphResult(g *views.Graph, name string, in *graphInput) map[string]any {
+	switch v.kernelInfo(name).Kind {
+	case step.KindQuery:
+		if q, ok := views.ParseQuery(in.Query); ok {
+			return g.Evaluate(q).(map[string]any)
+		}
+	case step.KindIndex:
+		return map[string]any{"index": g.WordIndex(in.Type, in.Prop)}
+	case step.KindView:
+		if v.catalog == nil {
+			break
+		}
+		if row, _ := v.catalog.Lookup(in.View); row.Render != nil {
+			return map[string]any{"view": row.Render(g, v.CBOR, in.Args)}
+		}
+	}
+	return nil
+}
+
+// checkGraphTask checks the input that a graph task's workers were given, and the answers of the honest ones. Those
+// matter even if other workers outvote them, since a referee would convict the worker.
+func (v *privateTasks) checkGraphTask(t *task) {
+	if !model.IsGraphKind(t.info.Kind) {
+		return
+	}
+	v.checkPinnedInput(t)
+	for _, a := range t.attempts {
+		if a.peer != 0 && v.Truth.Host(a.peer).Honest && model.IsGraphKind(v.kernelInfo(a.job.name).Kind) {
+			v.checkGraphAnswer(a)
+		}
+	}
+}
+
+// checkPinnedInput checks that a requester pinned the version that its client named or, by default, all that it had.
+func (v *privateTasks) checkPinnedInput(t *task) {
+	p := v.p.graphVersion
+	if t.request == nil {
+		p.Skip(skipNoSpec)
+		return
+	}
+	var want, got graphInput
+	spec, _ := v.TaskSpecOf(t.request.Body)
+	pinned, sent := v.inputs[t.job.input]
+	if !sent || len(spec.Input) > 0 && v.CBOR.Unmarshal(spec.Input, &want) != nil {
+		p.Skip("input not seen")
+		return
+	}
+	if want.Version == nil {
+		var applied *model.OpSet
+		if t.request.Applied != nil {
+			applied = t.request.Applied()
+		}
+		if applied == nil {
+			p.Skip(apps.SkipUnknownOps)
+			return
+		}
+		want.Version = slices.Collect(slices.Chunk(applied.Frontier(), len(decode.Key{})))
+	}
+	slices.SortFunc(want.Version, bytes.Compare)
+	want.Version, want.Schema = slices.CompactFunc(want.Version, bytes.Equal), truth.SchemaIn(v.Truth.Host(t.host), t.request.Life)
+	if p.Check(); v.CBOR.Unmarshal(pinned, &got) != nil || !bytes.Equal(decode.Encode(got), decode.Encode(want)) {
+		p.Fail(t.violation(t.at).Want("%s", model.DiagnoseCBOR(decode.Encode(want))).Got("%s", model.DiagnoseCBOR(pinned)),
+			"host %d gave out task %s with an input or a version other than its client had asked for", t.host, t)
+	}
+}
+
+// checkGraphAnswer checks an honest worker's result, or its claim that the job failed.
+func (v *privateTasks) checkGraphAnswer(a *attempt) {
+	t, p := a.task, v.p.graphAnswer
+	if len(a.results) == 0 && a.declined != "failed" {
+		return
+	}
+	want := v.expected(t.space, a.job)
+	switch {
+	case want.err != nil:
+		p.Skip(skipNoReference)
+	case len(a.results) > 0:
+		r, hash := a.results[0], sha256.Sum256(want.out)
+		if p.Check(); !bytes.Equal(r.Output, hash[:]) {
+			how := "another hash"
+			if r.hasData {
+				how = report.Diff(want.out, r.data)
+			}
+			p.Fail(t.violation(r.at, a.peer), "honest host %d signed an output of %s for task %s that does not follow from the pinned version: %s",
+				a.peer, a.job.name, t, how)
+		}
+	case v.mayExceedWork(t.space, v.inputs[a.job.input]):
+		p.Skip("job may exceed the limit on work")
+	default:
+		p.Check()
+		p.Fail(t.violation(a.at, a.peer), "honest host %d declined %s of task %s as failed, although the job has an output", a.peer, a.job.name, t)
+	}
+}
+
+// mayExceedWork bounds a job's work generously: each step and each condition of a query, or an index, may take two passes
+// over all operations of the version, with a unit of work for each byte.
+func (v *privateTasks) mayExceedWork(s *model.Space, input []byte) bool {
+	in, past := v.decodeGraphInput(s, input)
+	size := int64(0)
+	for _, o := range past.Ops {
+		size += int64(len(o.RawBody))
+	}
+	parts := strings.Count(in.Query, "-") + strings.Count(in.Query, "[") + strings.Count(in.Query, ",")
+	return 2*size*int64(parts+1) > maxGraphWork
 }

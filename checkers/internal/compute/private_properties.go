@@ -8,6 +8,7 @@ type privateProperties struct {
 	disputeRefereed, cheaterConvicted, noFalseConviction, evidencePublished, evidenceBinds  *report.Property
 	convictedNotDrawn, resultsRevisited, eligibleWorker, freshProbe                         *report.Property
 	consent, userLimits, timeShare, requesterRight, noWorkAfterEnd, noPoisonedCache         *report.Property
+	graphVersion, graphAnswer                                                               *report.Property
 	taskEnds, justifiedFailure, outcomeShown                                                *report.Property
 	priorityOrder, workerLoad, executionBound, auditCost, bisectionRounds                   *report.Property
 	refereeOneStep, transferResumes                                                         *report.Property
@@ -59,6 +60,10 @@ func declarePrivateProperties(t *report.Table) privateProperties {
 			"No new work starts for a task that was cancelled or whose deadline has passed."),
 		noPoisonedCache: t.Safety("task-no-poisoned-cache",
 			"A fetched model that does not match its hash is not written to the disk."),
+		graphVersion: t.Safety("task-graph-version",
+			"A query, index or view task is given out for the version that its client named, or else for all that its node had."),
+		graphAnswer: t.Safety("task-graph-answer",
+			"An honest worker's query result, index or view follows from the causal past of the pinned version alone."),
 		taskEnds: t.Liveness("task-ends",
 			"An acknowledged private task has a result or has failed by its deadline, also if its requester restarts."),
 		justifiedFailure: t.Liveness("task-justified-failure",

@@ -7,6 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -91,6 +92,21 @@ func (a appliedSnapshot) opSet(h *model.History, space *model.Space) *model.OpSe
 		return nil
 	}
 	return set
+}
+
+// recordTaskVersion keeps, for the compute checker, what a host has applied when its client submits a graph task.
+func (c *Checker) recordTaskVersion(e *sim.Event, n *step.Note) {
+	r := c.RequestByID[model.RequestID{Host: e.Host, ID: uint64(n.N)}]
+	if n.Text != step.TaskSubmitted || r == nil {
+		return
+	}
+	var job struct {
+		Name string `cbor:"name"`
+	}
+	if c.CBOR.Unmarshal(r.Body, &job) == nil && model.IsGraphKind(c.Truth.Kernels[job.Name].Kind) {
+		applied := c.applied.snapshot(r.Host, r.Space)
+		r.Applied = func() *model.OpSet { return applied.opSet(c.History, c.SpaceByID[r.Space]) }
+	}
 }
 
 // known returns the operations that a host has applied in a space, or nil if there are none or some are unknown.

@@ -112,6 +112,8 @@ func (c *Checker) Observe(e *sim.Event) {
 			c.onApplied(e, o)
 			c.applied.add(e.Host, n.Op, o)
 			c.checkCausalOrder(e, o)
+		case step.NoteTask:
+			c.recordTaskVersion(e, n)
 		case step.NoteSaved:
 			c.checkMonotonicClock(e, c.Ops[n.Op])
 		case step.NoteAuthored:

@@ -51,6 +51,10 @@ type Request struct {
 	Op            decode.Key
 	DurableAt     time.Duration // 0 until it is durable
 	Event         string
+
+	// Applied, for a graph task, returns the operations that the host had applied at the request, or nil if some are not
+	// known. The convergence checker sets it. Call it at the end of the run.
+	Applied func() *OpSet
 }
 
 func (b *History) onRequest(e *sim.Event, in *step.Request) {

@@ -38,7 +38,7 @@ func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
 		{authz.NewFraming(history), true},
 		{authz.NewEvidence(history), index.HasEquivocator()},
 		{confidentiality.New(history), slices.ContainsFunc(history.Spaces, (*model.Space).Sealed)},
-		{compute.New(history), true},
+		{compute.New(history).WithApps(catalog), true},
 		{delivery.New(history), true},
 		{durability.New(history), true},
 		{replication.NewLinearizability(history), index.HasBeacons()},

@@ -94,6 +94,8 @@ bench: build ## run every benchmark, beside the peers
 	go test -run - -bench 'Join|Reopen|Words|Values' ./node ./node/graph
 	$(SIM) bench gossip --json results/runs/bench-gossip.json
 	$(SIM) bench gpu --json results/runs/bench-gpu.json
+	$(SIM) bench tasks --json results/runs/bench-tasks.json --plot results/runs/bench-tasks.svg
+	$(SIM) bench tasks --overhead $(NODES)
 
 report: ## say where the last report is, and open it where there is a desktop
 	@[ -e results/runs/latest/report.html ] || { echo 'no report yet: make run'; exit 2; }

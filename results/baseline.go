@@ -23,7 +23,7 @@ type Baselines struct {
 
 // Baseline is one benchmark on one machine.
 type Baseline struct {
-	Benchmark string    `json:"benchmark"`      // engine, gossip or gpu
+	Benchmark string    `json:"benchmark"`      // one of Benchmarks
 	Made      string    `json:"made"`           // wall clock before the first round, RFC 3339, UTC
 	Machine   Machine   `json:"machine"`        // where it was measured
 	Load      float64   `json:"load,omitempty"` // one-minute load average before the first round; omitted if unknown
@@ -170,7 +170,7 @@ func ParseBaselines(file string, b []byte) (*Baselines, error) {
 }
 
 // Benchmarks lists the benchmarks that can have baselines.
-func Benchmarks() []string { return []string{"engine", "gossip", "gpu"} }
+func Benchmarks() []string { return []string{"engine", "gossip", "gpu", "crdt", "tasks"} }
 
 var commitForm = regexp.MustCompile(`^([0-9a-f]{7,64})?$`)
 

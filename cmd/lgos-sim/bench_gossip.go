@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -80,23 +79,16 @@ func (f *gossipFlags) check() error {
 	if f.Paper && len(f.Fail) == 0 {
 		return fmt.Errorf("--paper: give the fractions of nodes that fail, as in --fail 0.8,0.95")
 	}
-	if ext := filepath.Ext(f.plot); f.plot != "" && ext != ".svg" && ext != ".png" {
-		return fmt.Errorf("--plot %s: give a file that ends in .svg or .png", f.plot)
-	}
-	return cmp.Or(eachWithin("--nodes", f.Nodes, 3, 100_000), eachWithin("--repeat", []int{f.Repeat}, 1, 1000))
+	return cmp.Or(checkPlotFile(f.plot), eachWithin("--nodes", f.Nodes, 3, 100_000), eachWithin("--repeat", []int{f.Repeat}, 1, 1000))
 }
 
 func (f *gossipFlags) measure(ctx context.Context, say func(string)) (benchTable, error) {
 	f.Stop, f.Progress = interrupted(ctx), func(r bench.GossipRow) { say(r.Name()) }
 	t, err := bench.Gossip(f.GossipOptions)
-	if err != nil || f.plot == "" {
+	if err != nil {
 		return t, err
 	}
-	b, err := t.Plot(filepath.Ext(f.plot)[1:])
-	if err != nil {
-		return nil, err
-	}
-	return t, writeInFolder(f.plot, b)
+	return t, writePlot(f.plot, t.Plot)
 }
 
 // degreeRemark explains why gossip rows of this build have no counterpart, if the other side has them without a degree.

@@ -134,7 +134,7 @@ func (o *GossipOptions) defaultDegree(c GossipCase) (int, error) {
 }
 
 // vary returns the product of the cases and values, or of the cases and usual if values is empty.
-func vary[T any](cases []GossipCase, values, usual []T, set func(*GossipCase, T)) (all []GossipCase) {
+func vary[C, T any](cases []C, values, usual []T, set func(*C, T)) (all []C) {
 	if len(values) == 0 {
 		values = usual
 	}

@@ -125,6 +125,8 @@ func Measures(benchmark string, b []byte) ([]results.Measure, error) {
 		table = new(GossipTable)
 	case "gpu":
 		table = new(GPUTable)
+	case "tasks":
+		table = new(TasksTable)
 	case "crdt":
 		table = new(CRDTTable)
 	default:

@@ -1,0 +1,93 @@
+//go:build !lean
+
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/lifegraph-os/lgos-sim/scenarios/bench"
+)
+
+// tasksFlags are the flags of bench tasks.
+type tasksFlags struct {
+	bench.TasksOptions
+	overhead int
+	plot     string
+}
+
+func newBenchTasks() *cobra.Command {
+	var f tasksFlags
+	cmd := benchCommand("tasks", "Compare verification strategies: wrong results and redundancy", f.check, f.measure)
+	cmd.Example = "  lgos-sim bench tasks --plot tasks.svg\n" +
+		"  lgos-sim bench tasks --cheat 0.01 --strategy adaptive,boinc --repeat 10\n" +
+		"  lgos-sim bench tasks --overhead 1000"
+	cmd.Long = cmd.Short + ".\nThe strategies are " + strings.Join(bench.TaskStrategies(), ", ") + ".\n" +
+		"A second default applies where workers cheat on under a tenth of their jobs."
+	flags := cmd.Flags()
+	flags.StringSliceVar(&f.Strategies, "strategy", nil, "strategies (default all; the four that sample)")
+	flags.Float64SliceVar(&f.Byzantine, "byzantine", nil, "`FRACTIONS` of the workers that collude (default 0.1,0.2,0.3; 0.2)")
+	flags.Float64SliceVar(&f.Cheat, "cheat", nil, "`FRACTIONS` of their jobs on which they cheat (default 1,0.01)")
+	flags.IntVar(&f.Workers, "workers", 0, "number of workers (default 100; 10)")
+	flags.IntVar(&f.Tasks, "tasks", 0, "tasks in each run (default 2000; 30000)")
+	flags.IntVar(&f.Repeat, "repeat", 2, "runs of each case")
+	flags.Uint64Var(&f.Seed, "seed", 1, "seed of the first run of each case")
+	flags.IntVar(&f.overhead, "overhead", 0, "instead, time `NODES` nodes without tasks and with ten for each")
+	flags.StringVar(&f.plot, "plot", "", "plot the results to `FILE`, .svg or .png")
+	return cmd
+}
+
+func (f *tasksFlags) check() error {
+	for _, share := range f.Byzantine {
+		if !(share >= 0 && share < 1) {
+			return fmt.Errorf("--byzantine %v: give a fraction from 0 to below 1", share)
+		}
+	}
+	for _, rate := range f.Cheat {
+		if !(rate > 0 && rate <= 1) {
+			return fmt.Errorf("--cheat %v: give a fraction above 0, up to 1", rate)
+		}
+	}
+	if f.overhead != 0 && (f.plot != "" || len(f.Strategies)+len(f.Byzantine)+len(f.Cheat) > 0) {
+		return errors.New("--overhead cannot be combined with --strategy, --byzantine, --cheat or --plot")
+	}
+	return cmp.Or(checkPlotFile(f.plot), eachWithin("--repeat", []int{f.Repeat}, 1, 1000),
+		eachWithin("--workers", []int{cmp.Or(f.Workers, 100)}, 3, 900), eachWithin("--tasks", []int{cmp.Or(f.Tasks, 1)}, 1, 100_000),
+		eachWithin("--overhead", []int{cmp.Or(f.overhead, 1000)}, 20, 1000))
+}
+
+func (f *tasksFlags) measure(ctx context.Context, say func(string)) (benchTable, error) {
+	if f.Stop, f.Progress = interrupted(ctx), say; f.overhead != 0 {
+		return bench.TasksOverhead(f.overhead, f.TasksOptions)
+	}
+	t, err := bench.Tasks(f.TasksOptions)
+	if err != nil {
+		return nil, err
+	}
+	return t, writePlot(f.plot, t.Plot)
+}
+
+func checkPlotFile(file string) error {
+	if ext := filepath.Ext(file); file != "" && ext != ".svg" && ext != ".png" {
+		return fmt.Errorf("--plot %s: give a file that ends in .svg or .png", file)
+	}
+	return nil
+}
+
+// writePlot draws a plot in the format that a file's name gives. It does nothing without a name.
+func writePlot(file string, draw func(format string) ([]byte, error)) error {
+	if file == "" {
+		return nil
+	}
+	b, err := draw(filepath.Ext(file)[1:])
+	if err != nil {
+		return err
+	}
+	return writeInFolder(file, b)
+}

@@ -1,0 +1,222 @@
+package bench
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
+)
+
+// TasksOptions selects the cases of the tasks benchmark: every combination of cheating rate, strategy and Byzantine
+// share. Empty lists and zeros mean the defaults.
+type TasksOptions struct {
+	Strategies []string  // of TaskStrategies
+	Byzantine  []float64 // shares of the workers that form a clique
+	Cheat      []float64 // shares of its jobs on which the clique cheats
+	Workers    int       // the default depends on the cheating rate, like that of Tasks
+	Tasks      int       // per run
+	Seed       uint64    // of the first run of each case
+	Repeat     int       // runs per case, with consecutive seeds
+	Progress   func(string)
+	Stop       func() string
+}
+
+// TasksCase is a configuration whose runs differ only in their seed.
+type TasksCase struct {
+	Strategy  string  `json:"strategy"`
+	Byzantine float64 `json:"byzantine"` // as rounded to whole workers
+	Cheat     float64 `json:"cheat"`
+	Workers   int     `json:"workers"`
+	Tasks     int     `json:"tasks"`
+}
+
+// TasksRun holds what the compute checker counted in one run.
+type TasksRun struct {
+	Seed       uint64  `json:"seed"`
+	Settled    float64 `json:"settled"`
+	Returned   float64 `json:"wrong_returned"` // wrong results that Byzantine workers returned
+	Accepted   float64 `json:"wrong_accepted"`
+	Standing   float64 `json:"wrong_standing"` // accepted, and not revisited by the end
+	Redundancy float64 `json:"redundancy"`
+	Convicted  float64 `json:"convicted"`
+	Digest     string  `json:"digest"`
+}
+
+// benchAudit is the share of results that the sampling strategies check, which is the node's default for adaptive.
+const benchAudit = 0.2
+
+// taskStrategy is a row of the benchmark: the settings of its tasks, and the share of tasks that theory expects to end
+// with a wrong result. The formula returns NaN if there is none.
+type taskStrategy struct {
+	name    string
+	tasks   workload.Tasks
+	formula func(TasksCase) float64
+}
+
+func taskStrategies() []taskStrategy {
+	quorum := func(m int) taskStrategy {
+		return taskStrategy{fmt.Sprintf("quorum-%d", m), workload.Tasks{Quorum: m}, func(c TasksCase) float64 { return c.Cheat * outvoted(m, c.Byzantine) }}
+	}
+	sampled := func(name string) taskStrategy {
+		return taskStrategy{name, workload.Tasks{Verify: []string{name}, Audit: new(benchAudit)}, func(c TasksCase) float64 {
+			return c.Byzantine / ((1 - c.Byzantine) * benchAudit * float64(c.Tasks) / float64(c.Workers) * math.E)
+		}}
+	}
+	return []taskStrategy{
+		quorum(2), quorum(3),
+		{"boinc", workload.Tasks{Verify: []string{"adaptive"}, Audit: new(0.0), Referee: "none"}, func(TasksCase) float64 { return math.NaN() }},
+		sampled("adaptive"), sampled("spot-check"), sampled("validator"),
+		{"bisection", workload.Tasks{Verify: []string{"bisection"}, Steps: 4}, func(c TasksCase) float64 { return c.Cheat * c.Byzantine * c.Byzantine }},
+	}
+}
+
+// TaskStrategies returns the names of the strategies that the tasks benchmark can run.
+func TaskStrategies() (names []string) {
+	for _, s := range taskStrategies() {
+		names = append(names, s.name)
+	}
+	return names
+}
+
+// outvoted returns the probability that m colluders are drawn before m honest workers, at a Byzantine share f.
+func outvoted(m int, f float64) (p float64) {
+	ways := 1.0 // C(m-1+j, j)
+	for j := range m {
+		p += ways * math.Pow(f, float64(m)) * math.Pow(1-f, float64(j))
+		ways *= float64(m+j) / float64(j+1)
+	}
+	return p
+}
+
+// Tasks measures how many wrong results each verification strategy lets through, and at what cost, among whole nodes.
+// All checkers run, and a violation is an error.
+func Tasks(o TasksOptions) (t TasksTable, err error) {
+	cases, err := o.cases()
+	if err != nil {
+		return t, err
+	}
+	for _, c := range cases {
+		s := strategyNamed(c.Strategy)
+		var runs []TasksRun
+		for i := range uint64(cmp.Or(o.Repeat, 2)) {
+			r, err := o.measure(c, s.tasks, o.Seed+i)
+			if err != nil {
+				return t, err
+			}
+			if runs = append(runs, r); o.Progress != nil {
+				o.Progress(fmt.Sprintf("%s, seed %d", c.name(), r.Seed))
+			}
+		}
+		t.Rows = append(t.Rows, newTasksRow(c, runs, s.formula(c)))
+	}
+	return t, nil
+}
+
+func strategyNamed(name string) taskStrategy {
+	return taskStrategies()[slices.Index(TaskStrategies(), name)]
+}
+
+func (c TasksCase) name() string {
+	return fmt.Sprintf("%s, %.4g %% Byzantine, cheating on %.4g %%", c.Strategy, 100*c.Byzantine, 100*c.Cheat)
+}
+
+// cases lists the cases. Workers that always cheat are many, so that drawing without replacement hardly matters. Rare
+// cheaters are few, since each must do thousands of jobs before an audit is likely to meet one of its wrong results.
+func (o *TasksOptions) cases() ([]TasksCase, error) {
+	for _, name := range o.Strategies {
+		if !slices.Contains(TaskStrategies(), name) {
+			return nil, fmt.Errorf("--strategy %s: there is no such strategy; there are %s", name, strings.Join(TaskStrategies(), ", "))
+		}
+	}
+	var all []TasksCase
+	for _, base := range vary([]TasksCase{{}}, o.Cheat, []float64{1, 0.01}, func(c *TasksCase, rate float64) { c.Cheat = rate }) {
+		workers, tasks, shares, strategies := 100, 2000, []float64{0.1, 0.2, 0.3}, TaskStrategies()
+		if base.Cheat < 0.1 {
+			workers, tasks, shares, strategies = 10, 30_000, []float64{0.2}, []string{"boinc", "adaptive", "spot-check", "validator"}
+		}
+		base.Workers, base.Tasks = cmp.Or(o.Workers, workers), cmp.Or(o.Tasks, tasks)
+		cases := vary([]TasksCase{base}, o.Strategies, strategies, func(c *TasksCase, name string) { c.Strategy = name })
+		all = append(all, vary(cases, o.Byzantine, shares, func(c *TasksCase, f float64) {
+			c.Byzantine = math.Round(f*float64(c.Workers)) / float64(c.Workers)
+		})...)
+	}
+	for _, c := range all {
+		if honest := c.Workers - c.cheaters(); honest < 3 {
+			return nil, fmt.Errorf("--byzantine %.4g leaves %d of %d workers honest; give a lower share or more --workers, so that there are at least 3", c.Byzantine, honest, c.Workers)
+		}
+	}
+	return all, nil
+}
+
+func (c TasksCase) cheaters() int { return int(math.Round(c.Byzantine * float64(c.Workers))) }
+
+// scenario returns a quiet network in which two members run tasks, at a rate that leaves the workers idle most of the
+// time. Otherwise the draw would favour whoever is free.
+func (c TasksCase) scenario(tasks workload.Tasks) scenarios.Scenario {
+	s := scenarios.Scenario{
+		Name: "bench-tasks", About: "A case of the tasks benchmark.", Nodes: c.Workers + 4,
+		Duration: 10*time.Second + time.Duration(c.Tasks)*time.Second/time.Duration(min(20*c.Workers, 50)),
+		Network:  scenarios.Network{Kind: "regions", Jitter: 0.2},
+		Spaces:   []string{"project"},
+		Groups: []scenarios.Group{
+			{Name: "validators", Count: 2, Role: "owner", Device: "desktop"},
+			{Name: "workers", Count: c.Workers - c.cheaters(), Role: "member", Device: "laptop"},
+			{Name: "requesters", Role: "member"},
+		},
+	}
+	s.Sample = s.Duration / 2
+	tasks.Workers, tasks.Validators, tasks.Requesters = []string{"workers"}, []string{"validators"}, []string{"requesters"}
+	tasks.Tasks, tasks.Kernels = c.Tasks, []string{gpu.PageRankStep}
+	if c.cheaters() > 0 {
+		clique := &scenarios.Liar{Spec: &byzantine.Cheater{Rate: c.Cheat, Clique: true}}
+		s.Groups = append(s.Groups, scenarios.Group{Name: "cheaters", Count: c.cheaters(), Role: "member", Device: "laptop", Liar: clique})
+		tasks.Workers = append(tasks.Workers, "cheaters")
+	}
+	s.Work = []scenarios.Work{{Spec: &tasks}}
+	return s
+}
+
+func (o *TasksOptions) measure(c TasksCase, tasks workload.Tasks, seed uint64) (TasksRun, error) {
+	r, err := runChecked(c.name(), c.scenario(tasks), seed, o.Stop)
+	if err != nil {
+		return TasksRun{}, err
+	}
+	run := TasksRun{Seed: seed, Digest: r.Digest}
+	return run, readMetrics(r, map[string]*float64{
+		"private tasks settled": &run.Settled, "wrong results returned": &run.Returned, "wrong results accepted": &run.Accepted,
+		"wrong results standing": &run.Standing, "redundancy": &run.Redundancy, "workers convicted": &run.Convicted,
+	})
+}
+
+// runChecked runs a scenario on the CPU. A violation or an interruption is an error.
+func runChecked(name string, s scenarios.Scenario, seed uint64, stop func() string) (*results.Record, error) {
+	out, err := scenarios.Run(s, scenarios.Settings{Seed: seed, Device: "cpu", NoHashes: true, Stop: stop})
+	if err != nil {
+		return nil, fmt.Errorf("bench: %s: %w", name, err)
+	}
+	if g := out.Record.Grade(); g.Outcome == results.Fail || out.Record.Problem.Panicked() || out.Record.Problem.Hung() || stop != nil && stop() != "" {
+		return nil, fmt.Errorf("bench: %s, seed %d: %s: %s: %s", name, seed, g.Outcome, g.Name, g.Why)
+	}
+	return &out.Record, nil
+}
+
+// readMetrics copies metrics of the compute checker.
+func readMetrics(r *results.Record, into map[string]*float64) error {
+	v, _ := r.Verdict("compute")
+	for name, value := range into {
+		i := slices.IndexFunc(v.Metrics, func(m results.Metric) bool { return m.Name == name })
+		if i < 0 {
+			return fmt.Errorf("bench: the compute checker did not report %q", name)
+		}
+		*value = v.Metrics[i].Value
+	}
+	return nil
+}

@@ -1,0 +1,133 @@
+package bench
+
+import (
+	"encoding/json"
+	"fmt"
+	"math"
+	"strings"
+
+	"gonum.org/v1/gonum/stat/distuv"
+
+	"github.com/lifegraph-os/lgos-sim/results"
+)
+
+// TasksTable is the result of the tasks benchmark.
+type TasksTable struct {
+	Rows     []TasksRow    `json:"rows,omitempty"`
+	Overhead []OverheadRow `json:"overhead,omitempty"`
+}
+
+// TasksRow pools the runs of one case.
+type TasksRow struct {
+	TasksCase
+	Accepted   Proportion `json:"wrong_accepted"`    // of the tasks
+	Standing   Proportion `json:"wrong_standing"`    // of the tasks
+	Surviving  Proportion `json:"surviving"`         // of the wrong results that were returned, those that stand
+	Formula    *float64   `json:"formula,omitempty"` // for Standing: a prediction for a quorum, and otherwise a bound
+	Redundancy float64    `json:"redundancy"`
+	Runs       []TasksRun `json:"runs"`
+}
+
+// Proportion is an estimate with its 95 % confidence interval.
+type Proportion struct {
+	Value float64 `json:"value"`
+	Low   float64 `json:"low"`
+	High  float64 `json:"high"`
+}
+
+// newProportion returns k of n with the Clopper-Pearson interval.
+func newProportion(k, n float64) Proportion {
+	p := Proportion{High: 1}
+	if n > 0 {
+		p.Value = k / n
+	}
+	if k > 0 {
+		p.Low = distuv.Beta{Alpha: k, Beta: n - k + 1}.Quantile(0.025)
+	}
+	if k < n {
+		p.High = distuv.Beta{Alpha: k + 1, Beta: n - k}.Quantile(0.975)
+	}
+	return p
+}
+
+func newTasksRow(c TasksCase, runs []TasksRun, formula float64) TasksRow {
+	var sum TasksRun
+	for _, r := range runs {
+		sum.Settled += r.Settled
+		sum.Returned += r.Returned
+		sum.Accepted += r.Accepted
+		sum.Standing += r.Standing
+		sum.Redundancy += r.Redundancy
+	}
+	row := TasksRow{
+		TasksCase: c, Runs: runs, Redundancy: sum.Redundancy / float64(len(runs)),
+		Accepted: newProportion(sum.Accepted, sum.Settled), Standing: newProportion(sum.Standing, sum.Settled),
+		Surviving: newProportion(sum.Standing, sum.Returned),
+	}
+	if !math.IsNaN(formula) {
+		row.Formula = new(min(formula, 1))
+	}
+	return row
+}
+
+// percent formats a share with two or three significant digits.
+func percent(share float64) string {
+	if share == 0 {
+		return "0"
+	}
+	return fmt.Sprintf("%.*f", max(0, 1-int(math.Floor(math.Log10(100*share)))), 100*share)
+}
+
+func (p Proportion) String() string {
+	return fmt.Sprintf("%s (%s-%s)", percent(p.Value), percent(p.Low), percent(p.High))
+}
+
+// String formats one table for each cheating rate.
+func (t TasksTable) String() string {
+	var b strings.Builder
+	const line = "%-10s %5s %21s %21s %8s %16s %10s\n"
+	for i, r := range t.Rows {
+		if i == 0 || r.Cheat != t.Rows[i-1].Cheat {
+			fmt.Fprintf(&b, "A clique cheats on %.4g %% of its jobs. Workers: %d, tasks: %d, runs: %d.\n", 100*r.Cheat, r.Workers, r.Tasks, len(r.Runs))
+			fmt.Fprintf(&b, line, "", "Byz.", "wrong when accepted", "wrong at the end", "formula", "lies that stand", "")
+			fmt.Fprintf(&b, line, "strategy", "%", "% of tasks", "% of tasks", "%", "% of lies", "redundancy")
+		}
+		formula := "-"
+		if r.Formula != nil {
+			if formula = percent(*r.Formula); !strings.HasPrefix(r.Strategy, "quorum") {
+				formula = "< " + formula
+			}
+		}
+		fmt.Fprintf(&b, line, r.Strategy, fmt.Sprintf("%.4g", 100*r.Byzantine), r.Accepted, r.Standing, formula, r.Surviving, fmt.Sprintf("%.2f", r.Redundancy))
+		if i == len(t.Rows)-1 || r.Cheat != t.Rows[i+1].Cheat {
+			b.WriteByte('\n')
+		}
+	}
+	if len(t.Rows) > 0 {
+		b.WriteString("In parentheses: 95 % Clopper-Pearson intervals. They treat results as independent, but one\n" +
+			"conviction undoes many, so give rare cheaters several runs. docs/compute.md has the formulas.\n")
+	}
+	b.WriteString(overheadText(t.Overhead))
+	return b.String()
+}
+
+// JSON encodes the table.
+func (t TasksTable) JSON() ([]byte, error) {
+	b, err := json.MarshalIndent(t, "", " ")
+	return append(b, '\n'), err
+}
+
+// measures converts the rows. Only the overhead is timed; the rest are counts.
+func (t *TasksTable) measures() (out []results.Measure) {
+	for _, row := range t.Rows {
+		for _, r := range row.Runs {
+			name := fmt.Sprintf("%s/%.4g byzantine/%.4g cheat/%d tasks/seed %d/", row.Strategy, row.Byzantine, row.Cheat, row.Tasks, r.Seed)
+			out = append(out, count(name+"wrong results standing", "", "lower", r.Standing), count(name+"redundancy", "", "lower", r.Redundancy))
+			out = append(out, digest(name+"digest", r.Digest)...)
+		}
+	}
+	for _, r := range t.Overhead {
+		out = append(out, noisy(results.Timed, fmt.Sprintf("%d nodes/%s/cpu", r.Nodes, r.Load), "s", r.CPU)...)
+	}
+	return out
+}

@@ -1,0 +1,52 @@
+package bench
+
+import (
+	"bytes"
+	"math"
+	"strings"
+	"testing"
+)
+
+// The expected values are the probabilities that most of 2m-1 independent draws are Byzantine.
+func TestOutvoted(t *testing.T) {
+	for _, c := range []struct {
+		m       int
+		f, want float64
+	}{{1, 0.2, 0.2}, {2, 0.1, 0.028}, {3, 0.2, 0.05792}, {5, 0.5, 0.5}} {
+		if got := outvoted(c.m, c.f); math.Abs(got-c.want) > 1e-12 {
+			t.Errorf("quorum %d at %v: %v, want %v", c.m, c.f, got, c.want)
+		}
+	}
+}
+
+func TestProportion(t *testing.T) {
+	if p := newProportion(0, 100); p.Low != 0 || math.Abs(p.High-(1-math.Pow(0.025, 0.01))) > 1e-9 {
+		t.Errorf("0 of 100: %+v", p)
+	}
+	if got := newProportion(5, 10).String(); got != "50 (19-81)" {
+		t.Errorf("5 of 10: %s", got)
+	}
+}
+
+// A clique gets past a quorum about as often as the formula says, and adaptive replication undoes what it got past.
+func TestTasks(t *testing.T) {
+	table, err := Tasks(TasksOptions{Strategies: []string{"quorum-2", "adaptive"}, Byzantine: []float64{0.3}, Cheat: []float64{1}, Workers: 20, Tasks: 120, Repeat: 1, Seed: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	quorum, adaptive := table.Rows[0], table.Rows[1]
+	if p := quorum.Standing; p.Low == 0 || *quorum.Formula < p.Low || *quorum.Formula > p.High || quorum.Redundancy < 2 {
+		t.Errorf("quorum: %v %% stand at a redundancy of %v, and the formula gives %v", p, quorum.Redundancy, *quorum.Formula)
+	}
+	if adaptive.Standing.Value != 0 || adaptive.Runs[0].Convicted != 6 {
+		t.Errorf("adaptive: %+v", adaptive.Runs)
+	}
+	for line := range strings.Lines(table.String()) {
+		if len(line) > 101 {
+			t.Errorf("a line is over 100 columns: %s", line)
+		}
+	}
+	if svg, err := table.Plot("svg"); err != nil || !bytes.Contains(svg, []byte(">quorum-2<")) {
+		t.Errorf("the plot has no legend: %v", err)
+	}
+}

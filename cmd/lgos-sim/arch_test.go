@@ -70,7 +70,7 @@ func table() []row {
 		{spec, "a spec is written apart from what it judges", []string{spec}},
 		{"sim", "the world knows no LGOS", []string{"node/step", "netsim"}},
 		{"sim/fault", "a fault does things to the world alone", []string{"=sim", "node/step", "netsim"}},
-		{"sim/runner", "it knows the contracts of jobs alone", []string{"=sim", "node/step", "node/agent", "node/ingest", "gpu", "gpu/device", "internal/models", "internal/modelstore"}},
+		{"sim/runner", "it knows the contracts of jobs alone", []string{"=sim", "node/step", "sim/runner", "node/agent", "node/ingest", "gpu", "gpu/device", "internal/models", "internal/modelstore"}},
 		{"sim/byzantine", "a liar is a node gone wrong", []string{"=sim", "sim/byzantine", "node"}},
 		{"sim/bench", "its peers stand beside the engine, not on it", []string{"=sim", "node/step", "netsim", "sim/bench"}},
 		{"checkers", "a checker never uses the code that it judges", []string{"checkers", "=sim", "node/step", spec, "=gpu"}},

@@ -2,12 +2,13 @@ package runner
 
 import (
 	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/node/agent"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 // Kernels describes every job that a Runner can do, by name, as a release would announce them to its nodes.
 func Kernels() map[string]step.KernelInfo {
-	table := map[string]step.KernelInfo{}
+	table := map[string]step.KernelInfo{agent.StepJob: {Kind: step.KindAgent, Compare: step.CompareExact}}
 	for _, k := range gpu.All() {
 		info := step.KernelInfo{Kind: step.KindKernel, Compare: step.CompareExact}
 		if k.Model != nil {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
+	"github.com/lifegraph-os/lgos-sim/node/agent"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -21,6 +22,8 @@ const MaxRemembered = 256 << 20
 type Runner struct {
 	// Infer runs the text jobs, whatever the device. It may be replaced before the first job.
 	Infer func(job string, input []byte) ([]byte, error)
+	// Hosting has the modules of agents, and computes their steps whatever the device.
+	Hosting AgentHosting
 
 	device   device.Device
 	fallback device.Device // runs the jobs on which device fails
@@ -65,6 +68,10 @@ func (r *Runner) Do(job *step.Run) (out []byte, work uint64, exact bool, err err
 	}
 	if job.Kernel == gpu.TextEmbed || job.Kernel == gpu.TextGenerate {
 		return r.doText(job)
+	}
+	if job.Kernel == agent.StepJob {
+		out, work, err = r.Hosting.Step(job.Input)
+		return out, work, true, err
 	}
 	k, ok := gpu.Find(job.Kernel)
 	if !ok {

@@ -1,0 +1,92 @@
+package runner
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"sync"
+
+	"github.com/lifegraph-os/lgos-sim/node/agent"
+	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/agents"
+	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/hostile"
+	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/sandbox"
+)
+
+// Agents returns the SHA-256 of each agent that has a name: the built-in ones, and those named "hostile/…", which try
+// to break out.
+func Agents() map[string][32]byte {
+	sums := map[string][32]byte{}
+	for _, name := range agents.Names() {
+		sums[name] = agents.Hash(name)
+	}
+	for name, module := range hostile.Modules() {
+		sums[name] = sha256.Sum256(module)
+	}
+	return sums
+}
+
+// AgentHosting is the static hosting of agents' modules, and computes their steps. The zero value has the modules of
+// Agents. Step is safe for concurrent use.
+type AgentHosting struct{ added map[[32]byte][]byte }
+
+// Add hosts another module.
+func (h *AgentHosting) Add(module []byte) {
+	if h.added == nil {
+		h.added = map[[32]byte][]byte{}
+	}
+	h.added[sha256.Sum256(module)] = module
+}
+
+// Step computes an agent.StepJob. Its work is the fuel that it used. An error means that the input is not a step; what
+// goes wrong in an agent is part of the output.
+func (h *AgentHosting) Step(input []byte) (out []byte, work uint64, err error) {
+	s, err := agent.DecodeStep(input)
+	if err != nil {
+		return nil, 0, err
+	}
+	var outcome *agent.Outcome
+	if p, err := h.program([32]byte(s.Agent)); err != nil {
+		outcome = sandbox.Refusal(err)
+	} else {
+		outcome = p.Step(s)
+	}
+	return outcome.Encode(), outcome.Fuel, nil
+}
+
+// CheckAgent says why a module is not a valid agent, or returns nil.
+func CheckAgent(module []byte) error {
+	_, err := compile(sha256.Sum256(module), func() []byte { return module })
+	return err
+}
+
+func (h *AgentHosting) program(hash [32]byte) (*sandbox.Program, error) {
+	load := namedModules()[hash]
+	if module := h.added[hash]; module != nil {
+		load = func() []byte { return module }
+	}
+	if load == nil {
+		return nil, fmt.Errorf("no file with the hash %x is hosted", hash)
+	}
+	return compile(hash, load)
+}
+
+var namedModules = sync.OnceValue(func() map[[32]byte]func() []byte {
+	loaders := map[[32]byte]func() []byte{}
+	for _, name := range agents.Names() {
+		loaders[agents.Hash(name)] = func() []byte { return agents.Module(name) }
+	}
+	for _, module := range hostile.Modules() {
+		loaders[sha256.Sum256(module)] = func() []byte { return module }
+	}
+	return loaders
+})
+
+// All runs of a process share the compiled modules.
+var (
+	engine   = sync.OnceValue(sandbox.NewEngine)
+	programs sync.Map // from a module's hash to a func() (*sandbox.Program, error)
+)
+
+func compile(hash [32]byte, load func() []byte) (*sandbox.Program, error) {
+	once, _ := programs.LoadOrStore(hash, sync.OnceValues(func() (*sandbox.Program, error) { return engine().Compile(load()) }))
+	return once.(func() (*sandbox.Program, error))()
+}

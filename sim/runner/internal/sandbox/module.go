@@ -1,0 +1,282 @@
+package sandbox
+
+import (
+	"bytes"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/node/agent"
+)
+
+const magic = "\x00asm\x01\x00\x00\x00"
+
+// The ids of sections.
+const (
+	customSection = iota
+	typeSection
+	importSection
+	functionSection
+	tableSection
+	memorySection
+	globalSection
+	exportSection
+	startSection
+	elementSection
+	codeSection
+	dataSection
+	dataCountSection
+)
+
+// Limits on a module's structure, which bound what the engine allocates for it.
+const (
+	pageSize     = 64 << 10
+	maxPages     = agent.MaxMemory / pageSize
+	maxItems     = 1 << 17 // of a section, a table or a br_table
+	maxParams    = 64
+	maxResults   = 16
+	maxLocals    = 4096
+	maxBody      = 1 << 20
+	maxNesting   = 1 << 14
+	maxLocalUses = 1 << 22 // locals times blocks of one function: the compiler may track each pair
+)
+
+// The globals that the instrumentation adds after the module's own, and exports.
+const (
+	fuelGlobal  = iota // i64: the fuel that is left
+	depthGlobal        // i32: the depth of the caller
+	causeGlobal        // i32: why the instrumentation trapped, unless it was for lack of fuel
+
+	reservedPrefix = "lgos:"
+	fuelExport     = reservedPrefix + "fuel"
+	depthExport    = reservedPrefix + "depth"
+	causeExport    = reservedPrefix + "cause"
+)
+
+// Values of causeGlobal.
+const (
+	causeDepth = iota + 1
+	causeMemory
+)
+
+// entry is the export that runs an agent.
+const entry = agent.EntryPrefix + "1"
+
+// rewriter checks a module and adds metering to it.
+type rewriter struct {
+	params    []uint32 // by type: the number of parameters
+	functions []uint32 // by function that the module defines: its type
+	globals   uint32   // the module's own
+	formats   []string // those that its exports state
+	hasMemory bool
+}
+
+// instrument returns a module that behaves like the given one, except that it counts fuel, limits its call depth, traps
+// if its memory cannot grow, and computes only canonical NaNs. It refuses what agents may not use. It leaves type
+// checking to the engine, but checks every index through which the module could reach what was added.
+func instrument(module []byte) ([]byte, error) {
+	if len(module) > agent.MaxModule {
+		return nil, fmt.Errorf("it has %d bytes; the limit is %d", len(module), agent.MaxModule)
+	}
+	rest, ok := bytes.CutPrefix(module, []byte(magic))
+	if !ok {
+		return nil, errors.New("it is not a WebAssembly module")
+	}
+	sections, err := splitSections(rest)
+	if err != nil {
+		return nil, err
+	}
+	w, out := &rewriter{}, append(make([]byte, 0, 2*len(module)), magic...)
+	if err := w.checkFormat(sections[exportSection]); err != nil {
+		return nil, err
+	}
+	for _, id := range sectionOrder() {
+		content, present := sections[id]
+		if !present && id != globalSection {
+			continue
+		} else if !present {
+			content = []byte{0}
+		}
+		r := &reader{rest: content}
+		if content = w.section(id, r); len(r.rest) > 0 {
+			r.fail("section %d has trailing bytes", id)
+		}
+		if r.err != nil {
+			return nil, r.err
+		}
+		out = append(binary.AppendUvarint(append(out, id), uint64(len(content))), content...)
+	}
+	if !w.hasMemory {
+		return nil, errors.New("it has no memory")
+	}
+	return out, nil
+}
+
+func sectionOrder() []byte {
+	return []byte{typeSection, importSection, functionSection, tableSection, memorySection, globalSection, exportSection,
+		startSection, elementSection, dataCountSection, codeSection, dataSection}
+}
+
+// splitSections returns the content of each section. It drops custom sections.
+func splitSections(b []byte) (map[byte][]byte, error) {
+	r, sections, allowed := &reader{rest: b}, map[byte][]byte{}, sectionOrder()
+	for len(r.rest) > 0 {
+		id, content := r.byte(), r.bytes()
+		if at := slices.Index(allowed, id); at >= 0 {
+			sections[id], allowed = content, allowed[at+1:]
+		} else if id != customSection {
+			r.fail("section %d is unknown or out of order", id)
+		}
+	}
+	return sections, r.err
+}
+
+// checkFormat comes before all other checks, because a module of a later format may fail them for that very reason.
+func (w *rewriter) checkFormat(exports []byte) error {
+	r := &reader{rest: exports}
+	r.each(maxItems, "exports", func() {
+		if format, ok := strings.CutPrefix(string(r.bytes()), agent.EntryPrefix); ok {
+			w.formats = append(w.formats, format)
+		}
+		r.byte()
+		r.u32()
+	})
+	switch {
+	case slices.Contains(w.formats, strconv.Itoa(agent.Format)):
+		return nil
+	case len(w.formats) > 0:
+		return fmt.Errorf("it has agent format %.20q, and this release runs only format %d", w.formats[0], agent.Format)
+	}
+	return fmt.Errorf("it states no agent format: export a function %s", entry)
+}
+
+// section checks a section and returns its new content.
+func (w *rewriter) section(id byte, r *reader) []byte {
+	content := r.rest
+	switch id {
+	case typeSection:
+		r.each(maxItems, "types", func() { w.functionType(r) })
+	case importSection:
+		r.each(maxItems, "imports", func() { w.checkImport(r) })
+	case functionSection:
+		r.each(maxItems, "functions", func() { w.functions = append(w.functions, r.index(uint32(len(w.params)), "type")) })
+	case tableSection:
+		r.each(1, "tables", func() { r.byte(); limits(r, maxItems, "table entries") })
+	case memorySection:
+		w.hasMemory = r.each(1, "memories", func() { limits(r, maxPages, "pages of memory") }) == 1
+	case globalSection:
+		w.globals = r.each(maxItems, "globals", func() { r.valueType(); r.byte(); constant(r) })
+		return extend(content, []byte{typeI64, 1, opI64Const, 0, opEnd},
+			[]byte{typeI32, 1, opI32Const, 0, opEnd}, []byte{typeI32, 1, opI32Const, 0, opEnd})
+	case exportSection:
+		r.each(maxItems, "exports", func() { w.checkExport(r) })
+		return extend(content, w.export(fuelExport, fuelGlobal), w.export(depthExport, depthGlobal), w.export(causeExport, causeGlobal))
+	case startSection:
+		r.fail("it has a start function; export it as _initialize instead")
+	case elementSection:
+		r.each(maxItems, "element segments", func() { elementSegment(r) })
+	case dataCountSection:
+		r.atMost(maxItems, "data segments")
+	case codeSection:
+		return w.code(r)
+	case dataSection:
+		r.each(maxItems, "data segments", func() { dataSegment(r) })
+	}
+	return content
+}
+
+// extend returns a vector with more items.
+func extend(vector []byte, items ...[]byte) []byte {
+	r := &reader{rest: vector}
+	b := binary.AppendUvarint(nil, uint64(r.u32())+uint64(len(items)))
+	return append(append(b, r.rest...), slices.Concat(items...)...)
+}
+
+func (w *rewriter) functionType(r *reader) {
+	if r.byte() != 0x60 {
+		r.fail("a type is not a function type")
+	}
+	w.params = append(w.params, r.each(maxParams, "parameters", func() { r.valueType() }))
+	r.each(maxResults, "results", func() { r.valueType() })
+}
+
+// The kinds of imports and exports.
+const (
+	kindFunction = 0
+	kindGlobal   = 3
+)
+
+func (w *rewriter) checkImport(r *reader) {
+	module, name := string(r.bytes()), string(r.bytes())
+	provided := slices.ContainsFunc(hostFunctions(), func(f hostFunction) bool { return f.module == module && f.name == name })
+	if r.byte() != kindFunction || !provided {
+		r.fail("it imports %.80q, which agents do not get", module+"."+name)
+	}
+	r.u32()
+}
+
+func (w *rewriter) checkExport(r *reader) {
+	if name := r.bytes(); bytes.HasPrefix(name, []byte(reservedPrefix)) {
+		r.fail("it exports the reserved name %.80q", name)
+	}
+	if r.byte() == kindGlobal {
+		r.index(w.globals, "global")
+	} else {
+		r.u32()
+	}
+}
+
+func (w *rewriter) export(name string, global uint32) []byte {
+	return binary.AppendUvarint(append(append([]byte{byte(len(name))}, name...), kindGlobal), uint64(w.globals+global))
+}
+
+// limits reads the initial and the optional greatest size of a table or a memory.
+func limits(r *reader, most uint32, what string) {
+	flags := r.byte()
+	if flags > 1 {
+		r.fail("it uses shared or 64-bit memory")
+	}
+	if r.atMost(most, what); flags == 1 {
+		r.u32()
+	}
+}
+
+// constant reads a constant expression, which must be a number.
+func constant(r *reader) {
+	switch r.byte() {
+	case opI32Const:
+		r.leb(5)
+	case opI64Const:
+		r.leb(10)
+	case opF32Const:
+		r.take(4)
+	case opF64Const:
+		r.take(8)
+	default:
+		r.fail("an initial value is not a number")
+	}
+	if r.byte() != opEnd {
+		r.fail("an initial value is not a number")
+	}
+}
+
+func elementSegment(r *reader) {
+	if r.u32() != 0 {
+		r.fail("an element segment is not an active list of functions")
+	}
+	constant(r)
+	r.each(maxItems, "elements", func() { r.u32() })
+}
+
+func dataSegment(r *reader) {
+	const active, passive = 0, 1
+	if mode := r.u32(); mode == active {
+		constant(r)
+	} else if mode != passive {
+		r.fail("a data segment names a memory")
+	}
+	r.bytes()
+}

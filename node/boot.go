@@ -44,6 +44,7 @@ func (n *Node) boot(in *step.Boot) {
 	n.replica = replica.New(replica.Config{Receipts: n.cfg.Receipts, Spare: spareReceipts, Retry: retryDelay}, n.overlay)
 	n.bootReconciler()
 	n.bootTasks(in)
+	n.agents.Boot(in.Entropy)
 
 	if keyIsNew {
 		n.saveDeviceKey(true)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/compute"
 	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/agents"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/computeapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/graphapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/remoteapi"
@@ -36,6 +37,7 @@ func (n *Node) asHost() interface {
 	remoteapi.Host
 	computeapi.Host
 	taskapi.Host
+	agents.Host
 } {
 	return host{n}
 }
@@ -86,4 +88,15 @@ func (h host) Import(log *journal.Log, ops [][]byte) int {
 	admitted := h.n.receiveUnprompted(log, nil, ops)
 	h.n.scheduleRepair(log)
 	return len(admitted)
+}
+
+// What agents need in addition.
+
+func (h host) Agents() *agents.Agents   { return &h.n.agents }
+func (h host) Serve(in *step.Request)   { h.n.onRequest(in) }
+func (h host) IsModel(name string) bool { return h.n.cfg.Kernels[name].Kind == step.KindInference }
+
+func (h host) NamedAgent(name string) (hash [32]byte, known bool) {
+	hash, known = h.n.cfg.Agents[name]
+	return hash, known
 }

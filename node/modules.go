@@ -1,6 +1,7 @@
 package node
 
 import (
+	"github.com/lifegraph-os/lgos-sim/node/internal/agents"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/chatapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/computeapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/graphapi"
@@ -25,6 +26,7 @@ func modules() []module.Module {
 		graphtask.Module(),
 		taskapi.Module(),
 		taskapi.PowerModule(),
+		agents.Module(),
 
 		// Applications.
 		chatapi.Module(),

@@ -13,6 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/compute"
 	"github.com/lifegraph-os/lgos-sim/node/gossip"
 	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/agents"
 	"github.com/lifegraph-os/lgos-sim/node/internal/consent"
 	"github.com/lifegraph-os/lgos-sim/node/internal/enforce"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
@@ -57,6 +58,7 @@ type Config struct {
 
 	Kernels map[string]step.KernelInfo // the jobs of the host's runner that private tasks may name
 	Self    step.Addr                  // the host's own address, which a worker for private tasks announces
+	Agents  map[string][32]byte        // the SHA-256 of each agent that the release knows by name
 
 	Replication Replication // from kernel 3 on
 	Timekeeper  []byte      // for a server that charters may name as a timekeeper: the seed of its identity key
@@ -124,6 +126,7 @@ type Node struct {
 	compute *compute.Compute
 	consent consent.Records
 	tasks   tasks.Tasks
+	agents  agents.Agents
 
 	// Client requests.
 	routerSlot
@@ -178,10 +181,14 @@ func (n *Node) Step(now step.Now, in step.Input, out *step.Effects) {
 	case *step.JobDone:
 		n.compute.JobDone(in, out)
 		n.tasks.JobDone(in)
+		n.agents.JobDone(in)
 	}
 	n.rebuildSealedGraphs()
 	n.compute.Flush(now, out)
 	n.tasks.Flush()
+	for n.agents.Flush(out) { // a run may have submitted a task
+		n.tasks.Flush()
+	}
 	n.advanceReplication(in)
 	n.flushBroadcast()
 	n.out = nil

@@ -74,6 +74,9 @@ func Commit(id uint64) string {
 
 // Job names a compute job, for example "compute#3".
 func Job(id uint64) string {
+	if layer, _ := split(id); layer == 'A' {
+		return Request(id)
+	}
 	switch layer, n := split(id); layer {
 	case 'C':
 		return fmt.Sprintf("compute#%d", n)
@@ -90,6 +93,8 @@ func Request(id uint64) string {
 		return fmt.Sprintf("compute#%d", n)
 	case layer == 'T':
 		return fmt.Sprintf("evidence#%d", n)
+	case layer == 'A': // the node's run, counted from its boot, and the host calls so far
+		return fmt.Sprintf("agent%d#%d", n>>8&(1<<20-1), uint8(n))
 	case layer == 'P' && n == 0:
 		return "replication"
 	case layer == 0 && n>>32 > 0:

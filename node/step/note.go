@@ -57,6 +57,8 @@ const (
 	NoteNeighbour
 	// NoteTask: an event of a private task. Text: a Task… constant.
 	NoteTask
+	// NoteAgent: an event of a run of an agent. Text: an Agent… constant.
+	NoteAgent
 
 	noteKinds
 )
@@ -65,7 +67,7 @@ const (
 const NoteKinds = int(noteKinds)
 
 var noteNames = [...]string{"none", "authored", "saved", "applied", "refused", "dropped", "blamed", "receipt", "durable", "buffered",
-	"forgotten", "recovered", "synced", "taken", "result", "settled", "consent", "version", "unknown", "lie", "evicted", "cache", "neighbour", "task"}
+	"forgotten", "recovered", "synced", "taken", "result", "settled", "consent", "version", "unknown", "lie", "evicted", "cache", "neighbour", "task", "agent"}
 
 func (k NoteKind) String() string {
 	if int(k) < len(noteNames) {

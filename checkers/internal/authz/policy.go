@@ -62,11 +62,11 @@ func (p *Policy) Observe(e *sim.Event) {
 			p.onRefusal(e, n)
 		} else if o := p.LastNotedOp; n.Kind == step.NoteAuthored && o != nil && o.Honest {
 			p.requests.onSigned(o, p.SpaceByID[decode.ToKey(o.Header.Space)])
+		} else if in := model.AgentRequest(e); in != nil {
+			p.onRequest(e.Host, in)
 		}
 	case sim.OnRequest:
-		if r := p.RequestByID[model.RequestID{Host: e.Host, ID: e.Input.(*step.Request).ID}]; r != nil {
-			p.requests.onRequest(r, p.SpaceByID[r.Space])
-		}
+		p.onRequest(e.Host, e.Input.(*step.Request))
 	case sim.OnReply:
 		if reply := e.Effect.(*step.Reply); reply.Status == step.Denied && p.Truth.Host(e.Host).Honest {
 			p.denied++
@@ -76,6 +76,12 @@ func (p *Policy) Observe(e *sim.Event) {
 		}
 	case sim.OnBoot, sim.OnCrash:
 		p.requests.onHostDown(e.Host, p.Spaces)
+	}
+}
+
+func (p *Policy) onRequest(h sim.HostID, in *step.Request) {
+	if r := p.RequestByID[model.RequestID{Host: h, ID: in.ID}]; r != nil {
+		p.requests.onRequest(r, p.SpaceByID[r.Space])
 	}
 }
 

@@ -11,17 +11,18 @@ import (
 // jobs, or their user has set limits. It reports whether the event concerns a private job, which the checks of public
 // tasks ignore.
 func (c *Checker) observeSharedSlots(e *sim.Event) (private bool) {
+	var job uint64
 	switch e.Kind {
 	case sim.OnRun:
-		private = decode.IsTaskID(e.Effect.(*step.Run).ID)
+		job = e.Effect.(*step.Run).ID
 	case sim.OnJobDone:
-		private = decode.IsTaskID(e.Input.(*step.JobDone).ID)
+		job = e.Input.(*step.JobDone).ID
 	case sim.OnRequest:
 		if r := c.RequestByID[model.RequestID{Host: e.Host, ID: e.Input.(*step.Request).ID}]; r != nil && r.Kind == "set_terms" {
 			t, _ := c.RequestedTerms(r)
 			c.shared[e.Host] = c.shared[e.Host] || t.Share < 100 || t.Hours != nil || t.Battery > 0 || t.Kinds != nil
 		}
 	}
-	c.shared[e.Host] = c.shared[e.Host] || private
-	return private
+	c.shared[e.Host] = c.shared[e.Host] || decode.IsTaskID(job)
+	return decode.IsTaskID(job) || model.OfAgent(job) // the jobs of the user's own agents take no slot
 }

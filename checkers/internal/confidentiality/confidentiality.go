@@ -73,10 +73,16 @@ func (c *Checker) Observe(e *sim.Event) {
 	case *step.Commit:
 		c.checkRecords(e, x.Put)
 	case *step.Run:
-		c.checkNoLeak(c.props.noLeakInOutput, e, "a job's input", x.Input)
+		if model.OfAgent(x.ID) { // the user's own agent, on the user's own device, is shown what the user is
+			c.checkReply(e, x.Input)
+		} else {
+			c.checkNoLeak(c.props.noLeakInOutput, e, "a job's input", x.Input)
+		}
 	case *step.Note:
 		c.trackEpochKey(c.LastNotedOp)
-		c.checkNoLeak(c.props.noLeakInOutput, e, "a note", x.Data, []byte(x.Text))
+		if model.AgentRequest(e) == nil { // that note stands for a request, which may be in plaintext
+			c.checkNoLeak(c.props.noLeakInOutput, e, "a note", x.Data, []byte(x.Text))
+		}
 	case *step.Reply:
 		c.checkReply(e, x.Body)
 	}

@@ -122,6 +122,10 @@ func (b *History) Record(e *sim.Event) {
 		switch n := e.Effect.(*step.Note); n.Kind {
 		case step.NoteAuthored:
 			b.onAuthored(e, n, honest)
+		case step.NoteAgent:
+			if in := AgentRequest(e); in != nil && honest {
+				b.onRequest(e, in)
+			}
 		case step.NoteSaved:
 			if o := b.Ops[n.Op]; o != nil && o.Host == e.Host {
 				b.device[e.Host] = o.Chain.Device

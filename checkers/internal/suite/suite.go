@@ -4,6 +4,7 @@ package suite
 import (
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/agents"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/authz"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/broadcast"
@@ -49,6 +50,7 @@ func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
 		{reconcile.New(history), index.ProtocolInUse(3)},
 		{resources.NewBounds(t), index.ProtocolInUse(3)},
 		{signaling.New(t), len(t.Signals.Services) > 0},
+		{agents.New(history), t.Agents != nil},
 	}
 }
 

@@ -44,6 +44,9 @@ type Truth struct {
 
 	Broadcast BroadcastFigures // zero if no host runs release 3
 
+	// Agents has the SHA-256 of each agent that nodes know by name. It is nil if no client of the run starts an agent.
+	Agents map[string][32]byte
+
 	// Reference runs the reference implementation of a compute kernel. Nil means the References of package gpu.
 	Reference func(kernel string, input []byte) ([]byte, error)
 

@@ -20,6 +20,7 @@ func Catalog(extra ...apps.App) *apps.Catalog {
 		builtin.Compute(),
 		builtin.PrivateTasks(),
 		builtin.IndexSearch(),
+		builtin.Agents(),
 
 		// Applications.
 		chat.App(),

@@ -1,0 +1,127 @@
+package agents
+
+import (
+	"bytes"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// The requests that agents may make, by host call.
+const (
+	queries = "view_chat list_channels find query view_text view_blocks view_set view_values view_map view_tree view_list"
+
+	proposals = "create_channel create_thread send_message edit_message delete_message add_reaction remove_reaction " +
+		"edit_text mark_text graph_create graph_relate graph_move graph_delete graph_set graph_add graph_remove graph_count " +
+		"graph_meta graph_assign map_put map_remove tree_move tree_remove list_insert list_move list_set list_remove"
+)
+
+// read is a query of an agent, with the number of rights operations that its host had applied.
+type read struct {
+	*model.Request
+	rightsOps int
+}
+
+// onRequest checks a request q that a host makes for a run.
+func (c *Checker) onRequest(e *sim.Event, r *run, q *model.Request) {
+	c.requests++
+	if c.props.faithfulCalls.Check(); !r.last.isCall() || r.served || !c.sameRequest(r.last.Data, q.Body) {
+		c.props.faithfulCalls.Fail(on(e, r), "host %d made a request %s that the agent of request %d (run_agent) did not ask for",
+			r.Host, q.Kind, r.ID)
+	}
+	r.served, r.waiting = true, awaited{reply: true}
+	proposes := r.last != nil && r.last.Action == "propose"
+	allowed := queries
+	if proposes {
+		allowed = proposals
+	}
+	if c.props.allowedRequests.Check(); !slices.Contains(strings.Fields(allowed), q.Kind) || q.Watched || proposes && r.ReadOnly {
+		c.props.allowedRequests.Fail(on(e, r), "host %d served a request %s that the agent of request %d (run_agent) may not make",
+			r.Host, q.Kind, r.ID)
+	}
+	if c.props.ownSpace.Check(); q.Space != r.Space {
+		c.props.ownSpace.Fail(on(e, r).Space(q.Space), "host %d served %s in space %s for the agent of request %d (run_agent), of space %s",
+			r.Host, q.Kind, decode.ShortID(q.Space), r.ID, decode.ShortID(r.Space))
+	}
+	if c.props.ownUser.Check(); q.Identity != r.Identity {
+		c.props.ownUser.Fail(on(e, r), "host %d served %s as %s for the agent of request %d (run_agent), which %s started",
+			r.Host, q.Kind, decode.ShortID(q.Identity), r.ID, decode.ShortID(r.Identity))
+	}
+	if !proposes {
+		c.reads = append(c.reads, read{q, len(c.rightsApplied[r.Host])})
+	}
+}
+
+// sameRequest reports whether a request has the fields of an agent's call, apart from its space.
+func (c *Checker) sameRequest(call, request []byte) bool {
+	var a, b map[string]cbor.RawMessage
+	if c.WideCBOR.Unmarshal(call, &a) != nil || c.WideCBOR.Unmarshal(request, &b) != nil {
+		return false
+	}
+	delete(a, "space")
+	delete(b, "space")
+	return maps.EqualFunc(a, b, func(x, y cbor.RawMessage) bool { return bytes.Equal(x, y) })
+}
+
+// onAnswer records the first reply to an agent's request.
+func (c *Checker) onAnswer(r *run, reply *step.Reply) {
+	if !r.waiting.reply || int(reply.Request&0xff) != len(r.answers)+1 {
+		return
+	}
+	status := byte(answered)
+	if reply.Status == step.Denied {
+		status = denied
+	}
+	r.waiting, r.answers = awaited{}, append(r.answers, append([]byte{status}, reply.Body...))
+	if q := c.RequestByID[model.RequestID{Host: r.Host, ID: reply.Request}]; q != nil && reply.Status == step.Accepted {
+		r.signed = append(r.signed, q.Op[:])
+	}
+}
+
+func (c *Checker) recordRights(h sim.HostID, o *model.Operation) {
+	if o != nil && strings.HasPrefix(o.Kind, "rights.") {
+		c.rightsApplied[h] = append(c.rightsApplied[h], o)
+	}
+}
+
+// checkReadRights checks that the user had a role at each answered query, by the rights operations that the host had
+// applied. Notes tell those only in a host's first boot, and forks and scoped grants complicate roles. Otherwise it
+// checks only that the user was ever given one.
+func (c *Checker) checkReadRights() {
+	p := c.props.readRights
+	for _, q := range c.reads {
+		s := c.SpaceByID[q.Space]
+		if q.FirstStatus != step.Shown || s == nil || len(s.RightsOps) == 0 {
+			continue
+		}
+		scoped := s.HasScopedGrant(q.Identity)
+		hasRole := scoped || s.RightsOps[0].Roles[q.Identity] > 0 || len(s.Grants[q.Identity]) > 0
+		if len(s.Revokes[q.Identity]) > 0 && (q.Life > 1 || c.HasByzantine || scoped) {
+			p.Skip("the host's rights operations are not known")
+			continue
+		}
+		if q.Life == 1 && !c.HasByzantine && !scoped {
+			var known container.Bitset
+			known.Add(0) // the genesis
+			for _, o := range c.rightsApplied[q.Host][:q.rightsOps] {
+				if o.Space == s && o.Rights != nil {
+					known.Add(o.Rights.Number)
+				}
+			}
+			hasRole = s.Authorize(known, nil).RoleFor(known, model.GrantUse{})(q.Identity) > 0
+		}
+		if p.Check(); !hasRole {
+			p.Fail(report.At(q.At, q.Host).Event(q.Event).Space(q.Space), "host %d answered %s for an agent of %s, who had no role in space %s",
+				q.Host, q.Kind, decode.ShortID(q.Identity), decode.ShortID(q.Space))
+		}
+	}
+}

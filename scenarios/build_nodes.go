@@ -20,6 +20,7 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 	byzantineStore := b.store.Beside(storeSize)
 	r := seed.Stream("contacts")
 	models, kernels := runner.Models(), runner.Kernels()
+	agents := runner.Agents()
 	pools := b.layout.contactPools(b.scenario.Node.Contacts)
 	adv := newAdversary(b.layout, seed)
 	private := b.settings.Set["store"] == "private"
@@ -27,7 +28,7 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 		m := &b.layout.hosts[i]
 		cfg := node.Config{
 			Store: b.store, Models: models, Signaling: b.signaling, StaticPeers: b.topology != nil,
-			Kernels: kernels, Self: sim.AddrOf(m.host), Profile: m.group.Device,
+			Kernels: kernels, Agents: agents, Self: sim.AddrOf(m.host), Profile: m.group.Device,
 			Membership: overlay.Membership(spec.MembershipOf(b.scenario.Node)),
 			Fanout:     spec.Fanout(b.scenario.Node), Period: spec.GossipPeriod(b.scenario.Node), Heads: headComparisons, Receipts: b.scenario.Node.Quorum(), Jobs: jobs, Index: m.group.Index,
 		}

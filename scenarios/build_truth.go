@@ -33,6 +33,9 @@ func (b *builder) groundTruth(net *netsim.Network, seats []sim.Seat) *checkers.T
 		t.Spaces = append(t.Spaces, checkers.Space{ID: b.layout.spaces[k].id, Genesis: b.layout.spaces[k].genesis})
 	}
 	t.Kernels, t.Models = jobTable(), runner.Models()
+	if runsAgents(&b.scenario) {
+		t.Agents = runner.Agents()
+	}
 	t.Stored = storedBytes(b.store)
 	b.addLimits(t, net)
 	b.addTopologyTruth(t)

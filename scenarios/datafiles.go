@@ -163,6 +163,8 @@ func withDataFolder(s Scenario, path string) Scenario {
 	for _, w := range s.Work {
 		if t, ok := w.Spec.(*workload.Trace); ok {
 			names = append(names, t.File)
+		} else if a, ok := w.Spec.(*workload.Agents); ok {
+			names = append(names, a.File)
 		}
 	}
 	isRelative := func(name string) bool {

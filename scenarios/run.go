@@ -64,6 +64,7 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	defer dev.Close()
 	compute := runner.New(dev)
 	refs := b.useRunner(compute)
+	b.hostAgents(compute)
 	if b.config.HangLimit, err = hangLimit(set.Limits); err != nil {
 		return nil, err
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/internal/models"
 	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
+	"github.com/lifegraph-os/lgos-sim/node/agent"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -89,6 +90,10 @@ type referenceKey struct {
 func (r *references) output(kernel string, input []byte) ([]byte, error) {
 	if k, ok := gpu.Find(kernel); ok {
 		out, _, err := k.Reference(input)
+		return out, err
+	}
+	if kernel == agent.StepJob { // the sandbox is the definition of a step
+		out, _, err := r.runner.Hosting.Step(input)
 		return out, err
 	}
 	m, ok := modelstore.ForJob(kernel)

@@ -156,6 +156,7 @@ func kinds() []kind {
 		{"backups", func() Spec { return &Backups{} }, newBackupClient},
 		{"queries", func() Spec { return &Queries{} }, newQueryClient},
 		{"tasks", func() Spec { return &Tasks{} }, newTasksClient},
+		{"agents", func() Spec { return &Agents{} }, newAgentClient},
 	}
 }
 

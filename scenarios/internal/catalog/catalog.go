@@ -45,6 +45,7 @@ func Topics() []Topic {
 		beaconsTopic(),
 		remoteQueriesTopic(),
 		computeTopic(),
+		agentsTopic(),
 		byzantineAuthorsTopic(),
 		permissionAttacksTopic(),
 		networkAttacksTopic(),

@@ -119,7 +119,7 @@ func TestModelsCommand(t *testing.T) {
 	}
 	for want, args := range map[string][]string{
 		`^ 0\.\d\d  3: CI is red �\[2J\n$`:        {"search", "CI failure", file, "--top", "1"},
-		`^billing 0\.\d\d\n$`:                     {"route", "I was charged twice", "access=passwords", "billing=invoices and refunds"},
+		`^billing 0\.\d\d\n$`:                     {"route", "I want my money back", "access=passwords and signing in", "billing=invoices, payments and refunds"},
 		`^(\[([-0-9.e]+,){383}[-0-9.e]+\]\n){2}$`: {"embed", "one", "two"},
 	} {
 		if got := must(t, append([]string{"models"}, args...)...); !regexp.MustCompile(want).MatchString(got) {

@@ -9,10 +9,12 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/catalog"
 )
 
 // mutantBuilder builds and runs binaries in a temporary directory.
@@ -20,6 +22,7 @@ type mutantBuilder struct {
 	ctx        context.Context
 	root, temp string
 	env        []string // extra environment for the binaries
+	cgo        bool     // link ONNX Runtime, which takes several times as long
 	limits
 }
 
@@ -41,7 +44,18 @@ func newMutantBuilder(ctx context.Context) (*mutantBuilder, error) {
 		return nil, fmt.Errorf("mutants are built from the source: run this within the module")
 	}
 	temp, err := os.MkdirTemp("", "lgos-mutants-")
-	return &mutantBuilder{ctx, filepath.Dir(mod), temp, nil, limits{20_000_000, 10 * time.Minute, 16 << 10}}, err
+	return &mutantBuilder{ctx, filepath.Dir(mod), temp, nil, false, limits{20_000_000, 10 * time.Minute, 16 << 10}}, err
+}
+
+// suiting returns a builder whose binaries can run the scenarios of the given mutants.
+func (w *mutantBuilder) suiting(list ...Mutant) *mutantBuilder {
+	needsModel := map[string]bool{}
+	for _, e := range catalog.All() {
+		needsModel[e.Scenario.Name] = e.Model
+	}
+	suited := *w
+	suited.cgo = slices.ContainsFunc(list, func(m Mutant) bool { return needsModel[m.Scenario] })
+	return &suited
 }
 
 // Lean is the build tag for a command that can run, replay and explain, but has no search, benchmark or server tools.
@@ -65,7 +79,7 @@ func Plant(ctx context.Context, file, binary string, tags ...string) (Mutant, er
 	defer os.RemoveAll(w.temp)
 	source, why := m.apply(w.root)
 	if why == "" {
-		why, err = w.build(binary, m.Name, map[string][]byte{m.File: source}, tags...)
+		why, err = w.suiting(m).build(binary, m.Name, map[string][]byte{m.File: source}, tags...)
 	}
 	if why != "" {
 		err = fmt.Errorf("%s: %s", file, why)
@@ -95,6 +109,9 @@ func (w *mutantBuilder) compile(binary string, files map[string][]byte, verb, pk
 	}
 	cmd := exec.CommandContext(w.ctx, "go", append(append(args, flags...), pkg)...)
 	cmd.Dir, cmd.Env = w.root, append(os.Environ(), "CGO_ENABLED=0")
+	if w.cgo {
+		cmd.Env = append(cmd.Env, "CGO_ENABLED=1")
+	}
 	out, err := cmd.CombinedOutput()
 	var failed *exec.ExitError
 	if errors.As(err, &failed) && w.ctx.Err() == nil {

@@ -157,7 +157,7 @@ func (w *mutantBuilder) testMutant(m *Mutant) (f Fate) {
 	}
 	binary := filepath.Join(w.temp, m.Name)
 	defer os.Remove(binary)
-	why, err := w.build(binary, m.Name, map[string][]byte{m.File: source}, Lean)
+	why, err := w.suiting(*m).build(binary, m.Name, map[string][]byte{m.File: source}, Lean)
 	switch {
 	case err != nil:
 		f.Status, f.Why = Undone, err.Error()
@@ -184,7 +184,7 @@ func (w *mutantBuilder) testMutant(m *Mutant) (f Fate) {
 // baseline runs the mutants' scenarios on the unmutated binary. It returns the number of runs and those that failed.
 func (w *mutantBuilder) baseline(list []Mutant, jobs int) (runs int, failed []string, err error) {
 	binary := filepath.Join(w.temp, "unmutated")
-	why, err := w.build(binary, "", nil, Lean)
+	why, err := w.suiting(list...).build(binary, "", nil, Lean)
 	if err != nil || why != "" {
 		return 0, nil, errors.Join(err, fmt.Errorf("the unmutated command does not compile: %s", why))
 	}

@@ -25,7 +25,8 @@ func (c *Checker) checkModels(e *sim.Event) {
 		}
 	case sim.OnRun:
 		job := e.Effect.(*step.Run)
-		k, _ := gpu.Find(job.Kernel)
+		k, builtIn := gpu.Find(job.Kernel)
+		hash, announced := c.Truth.Models[job.Kernel]
 		if job.Kernel == step.Fetch {
 			c.props.modelCached.Check()
 		} else {
@@ -36,6 +37,11 @@ func (c *Checker) checkModels(e *sim.Event) {
 			c.props.modelCached.Fail(report.On(e, e.Host), "host %d fetched model %.6x, which it already had", e.Host, job.Input)
 		case job.Kernel == step.Fetch:
 			delete(c.idle.begun, c.idle.taken) // the task must be started again after the fetch
+		case !builtIn && announced: // a pretrained model, of which the checkers know only the hash
+			if sha256.Sum256(job.Model) != hash {
+				c.props.correctModel.Fail(report.On(e, e.Host), "host %d ran %s with the wrong model, of %d bytes", e.Host, job.Kernel, len(job.Model))
+			}
+			c.models[e.Host] = append(c.models[e.Host], hash)
 		case !bytes.Equal(job.Model, k.Model):
 			c.props.correctModel.Fail(report.On(e, e.Host),
 				"host %d ran kernel %s with the wrong model: %s", e.Host, job.Kernel, report.Diff(k.Model, job.Model))

@@ -144,13 +144,15 @@ func (c *Checker) counts(r *round, authz *model.AuthzResult, result *model.Opera
 // checkCommittedInTime checks that each reveal that an acceptance cites opens a commitment which its device made before
 // any worker could reveal.
 func (c *Checker) checkCommittedInTime(acceptance, t *model.Operation, reveals [][]byte) {
-	r := c.roundOf(t, t.Space.PastOf(acceptance))
+	past := t.Space.PastOf(acceptance)
+	r := c.roundOf(t, past)
 	for _, id := range reveals {
 		v, p := c.Ops[decode.ToKey(id)], c.props.committedInTime
 		at := report.At(acceptance.At, acceptance.Host).Ops(acceptance.ID, v.ID, t.ID)
 		commitment := r.commitmentOf(v.Chain.Device)
-		if p.Check(); commitment == nil {
-			p.Fail(at, "acceptance %s by host %d cited reveal %s, whose device had no commitment in the first close of task %s",
+		opensAnother := func(i int) bool { return t.Space.Ops[i].Kind == commitmentKind && c.opens(v, t.Space.Ops[i]) }
+		if p.Check(); commitment == nil || !c.opens(v, commitment) && slices.ContainsFunc(past.Members(), opensAnother) {
+			p.Fail(at, "acceptance %s by host %d cited reveal %s, whose commitment was not in the first close of task %s",
 				acceptance, acceptance.Host, v, t)
 			return
 		}

@@ -41,6 +41,8 @@ type Agents struct {
 	Offload    string   `yaml:"offload,omitempty"`    // which jobs workers compute: all or inference; empty means all
 	Workers    []string `yaml:"workers,omitempty"`    // groups whose users consent and publish terms; may be empty if another workload names them
 	Validators []string `yaml:"validators,omitempty"` // groups that offer to referee, which counts only for admins and owners
+
+	Optional bool `yaml:"optional,omitempty"` // leave the workload out if no group runs node release 3, as under --set kernel=2
 }
 
 // Ledger counts of the agents workload. A failure's name follows agentsFailed.
@@ -55,6 +57,8 @@ const (
 const hostilePrefix = "hostile/"
 
 func (*Agents) Kind() string { return "agents" }
+
+func (a *Agents) optional() bool { return a.Optional }
 
 func (a *Agents) size() *int { return &a.Operations }
 

@@ -14,6 +14,8 @@ type (
 	scalable interface{ size() *int }
 	// plaintextOnly marks a workload that cannot run in a sealed space.
 	plaintextOnly interface{ needsPlaintext() }
+	// omissible is a workload that needs node release 3, and that a scenario may do without.
+	omissible interface{ optional() bool }
 	// configurable is a kind that has keys for --set. options is called once, on an empty spec, with all the workloads of
 	// a scenario.
 	configurable interface{ options(all []Spec) []Option }
@@ -31,6 +33,12 @@ func Scale(s Spec, resize func(int) int) {
 func NeedsPlaintext(s Spec) bool {
 	_, ok := s.(plaintextOnly)
 	return ok
+}
+
+// Optional reports whether a workload is to be left out where no host runs node release 3.
+func Optional(s Spec) bool {
+	w, ok := s.(omissible)
+	return ok && w.optional()
 }
 
 // Option is a key of --set that changes a scenario's workloads.

@@ -44,6 +44,8 @@ type Tasks struct {
 	Kinds    []string        `yaml:"kinds,omitempty"`    // kinds of jobs that workers allow: kernel, inference, query, index, view or agent; empty means all
 	Withdraw float64         `yaml:"withdraw,omitempty"` // fraction of workers that withdraw consent in the second half of the run; some give it again
 	Once     bool            `yaml:"once,omitempty"`     // users do not repeat their consent and terms after a restart
+
+	Optional bool `yaml:"optional,omitempty"` // leave the workload out if no group runs node release 3, as under --set kernel=2
 }
 
 // Ledger counts of the tasks workload.
@@ -67,6 +69,8 @@ const (
 func (*Tasks) Kind() string { return "tasks" }
 
 func (*Tasks) needsPlaintext() {}
+
+func (t *Tasks) optional() bool { return t.Optional }
 
 func (t *Tasks) size() *int { return &t.Tasks }
 

@@ -35,13 +35,13 @@ func calmDay() Scenario {
 func allAtOnce() Scenario {
 	s := Scenario{
 		Name: "all-at-once", Nodes: 1000, Duration: 60 * time.Second, Sample: 10 * time.Second,
-		About:   "The main job: partitions, crashes, Byzantine nodes and version skew at once. It has three spaces, twelve Byzantine strategies, an old node release, lost disks, bad links and wrong clocks.",
+		About:   "The main job: partitions, crashes, Byzantine nodes and version skew at once. It has three spaces, twelve Byzantine strategies, an old node release, lost disks, bad links and wrong clocks, while tasks run under all five verification strategies and agents summarize threads.",
 		Network: Network{Kind: "regions", Jitter: 0.2, Loss: 0.005},
 		Spaces:  []string{"project", "guild", "town"},
 		Waive:   []Waiver{{Checker: "evidence", Why: "with a single equivocator, faults may hide every fork"}},
 	}
 	s.Groups = []Group{
-		{Name: "owners", Count: 4, Role: "owner", All: true},
+		{Name: "owners", Count: 4, Role: "owner", All: true, Device: "desktop"},
 		{Name: "readers", Role: "member"},
 		{Name: "authors", Share: 0.2, Role: "member", Device: "laptop"},
 		{Name: "lenders", Count: 12, Role: "member", Device: "desktop"},
@@ -67,6 +67,12 @@ func allAtOnce() Scenario {
 		{Spec: &workload.Compute{Lenders: []string{"lenders", "lying-workers", "colluders"}, Givers: []string{"authors"}, Tasks: 20, Quorum: 3, Workers: 5, Withdraw: 0.4}},
 		{Spec: &workload.Roles{By: []string{"owners"}, Of: []string{"readers"}, Changes: 12, Revoke: 0.4}},
 		{Spec: &workload.Roles{By: []string{"owners"}, Of: []string{"backdaters"}, Changes: 20, Revoke: 1}},
+		{Spec: &workload.Tasks{
+			Workers: []string{"lenders", "lying-workers"}, Validators: []string{"owners"}, Requesters: []string{"authors"},
+			Tasks: 120, Verify: []string{"quorum", "adaptive", "spot-check", "validator"}, Deadline: 40 * time.Second, Once: true, Optional: true,
+		}},
+		{Spec: &workload.Tasks{Requesters: []string{"authors"}, Tasks: 12, Verify: []string{"bisection"}, Steps: 32, Deadline: 40 * time.Second, Optional: true}},
+		{Spec: &workload.Agents{Groups: []string{"authors"}, Operations: 6, Messages: 2, Optional: true}},
 	}
 	s.Faults = []Fault{
 		{Spec: &fault.PartitionSpec{Who: fault.Who{Share: 0.35}, When: between(15*time.Second, 30*time.Second)}},

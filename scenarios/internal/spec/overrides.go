@@ -34,8 +34,8 @@ func Keys(s Scenario) []KeyDoc {
 	return docs
 }
 
-// Apply returns a copy of the scenario with the overrides applied. The copy has its own Work slice. An error names an
-// unknown key or a key with a bad value.
+// Apply returns a copy of the scenario with the overrides applied, and without optional workloads that no host could run.
+// The copy has its own Work slice. An error names an unknown key or a key with a bad value.
 func Apply(s Scenario, set map[string]string) (Scenario, error) {
 	s.Work = slices.Clone(s.Work)
 	known := keys(&s)
@@ -51,6 +51,9 @@ func Apply(s Scenario, set map[string]string) (Scenario, error) {
 		if err := known[i].apply(&s, set[name]); err != nil {
 			return s, fmt.Errorf("--set %s: %w", name, err)
 		}
+	}
+	if !slices.ContainsFunc(s.Groups, func(g Group) bool { return Release(&s, g) >= wire.V3 }) {
+		s.Work = slices.DeleteFunc(s.Work, func(w Work) bool { return workload.Optional(w.Spec) })
 	}
 	return s, nil
 }

@@ -20,6 +20,10 @@ func TestWorkerViolations(t *testing.T) {
 		{"compute/correct-model", func(s *checktest.Fixture) {
 			s.Event(worker, sim.OnRun, nil, &step.Run{Kernel: "sum", Model: []byte("another")})
 		}},
+		{"compute/correct-model", func(s *checktest.Fixture) { // a model of which only the hash is known
+			s.Truth.Models = map[string][32]byte{"text.embed": sha256.Sum256([]byte("manifest"))}
+			s.Event(worker, sim.OnRun, nil, &step.Run{Kernel: "text.embed"})
+		}},
 		{"compute/model-cached", func(s *checktest.Fixture) {
 			weights := []byte("weights")
 			sum := sha256.Sum256(weights)

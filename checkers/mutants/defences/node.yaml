@@ -540,6 +540,28 @@
   file: node/compute/model_cache.go
   mutants: [model-nothing-is-one]
 
+# Graph tasks
+- defence: A worker answers from exactly the causal past of the pinned version, and judges rights and domain rules within it.
+  file: node/internal/graphtask/past.go
+  mutants: [graph-task-current-state, graph-task-current-rights, graph-task-ignores-rules, graph-task-keeps-later-version]
+  test: TestLaterOperationsDoNotMatter
+- defence: A worker that lacks part of the version waits for it.
+  file: node/internal/graphtask/graphtask.go
+  mutants: [graph-task-does-not-wait, graph-task-declines-early]
+  test: TestWaitsForTheVersion
+- defence: A worker limits a job's heads, operations, work and output, whatever the requester has checked.
+  file: node/internal/graphtask/graphtask.go
+  untested: No scenario has a space or a query near these limits.
+  test: TestWorkerEnforcesLimits
+- defence: A worker declines a malformed input without a panic.
+  file: node/internal/graphtask/jobs.go
+  untested: No Byzantine strategy sends graph tasks. FuzzDo covers malformed inputs.
+  test: TestDenials
+- defence: A node validates an index before it searches it.
+  file: node/internal/graphtask/index.go
+  untested: The cheater's wrong indexes are well-formed.
+  test: TestLoadRefusesMalformedIndexes
+
 # Releases and timers
 - defence: Two nodes use the highest protocol that both support.
   file: node/kernel/kernel.go

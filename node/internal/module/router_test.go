@@ -14,6 +14,16 @@ func TestDuplicateRequestIsRefused(t *testing.T) {
 	}
 }
 
+func TestViewNeedsHandler(t *testing.T) {
+	m := Stateless("a", Handlers[Host]{"x": ignore})
+	if r, err := NewRouter(m.WithViews(Views{"x": nil})); err != nil || len(r.Views()) != 1 {
+		t.Errorf("a view of a handled request: %v", err)
+	}
+	if _, err := NewRouter(m.WithViews(Views{"y": nil})); err == nil {
+		t.Error("the router took a view of a request that the module does not handle")
+	}
+}
+
 func TestRouteDependsOnProtocol(t *testing.T) {
 	m := Stateless("new", Handlers[Host]{"x": ignore})
 	m.MinProtocol = 3

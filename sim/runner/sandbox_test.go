@@ -105,6 +105,29 @@ func TestFuelIsExact(t *testing.T) {
 	}
 }
 
+func TestTrapsAreAlikeOnBothEngines(t *testing.T) {
+	zero, far := hostile.Const(0), hostile.Const(1<<20)
+	for says, body := range map[string][]hostile.Code{
+		"unreachable":          {{0x00}},
+		"divide by zero":       {zero, zero, {0x6d, 0x1a}},
+		"invalid conversion":   {{0x43, 0, 0, 0xc0, 0x7f, 0xa8, 0x1a}},
+		"out of bounds":        {far, {0x28, 0, 0, 0x1a}},
+		"bounds memory access": {far, zero, hostile.Const(8), {0xfc, 11, 0}},
+	} {
+		if o := stepOnBoth(t, assemble(body...), agent.Step{Fuel: 1 << 20}); o.Failure != agent.Trapped || !strings.Contains(string(o.Data), says) {
+			t.Errorf("got %s %q, want a trap with %q", o.Failure, o.Data, says)
+		}
+	}
+}
+
+func TestLargeFunctionsCountAsDeeper(t *testing.T) {
+	const padding = 40 << 10 // so a call counts 11 times
+	o := stepOnBoth(t, assemble(hostile.Call(hostile.Extra), bytes.Repeat([]byte{0x01}, padding)), agent.Step{Fuel: 1 << 30})
+	if calls := o.Fuel / padding; o.Failure != agent.TooDeep || calls != agent.MaxDepth/11+1 {
+		t.Errorf("got %s after %d calls", o.Failure, calls)
+	}
+}
+
 func TestMeteringIsOutOfReach(t *testing.T) {
 	for name, module := range map[string][]byte{
 		"the fuel":        assemble(hostile.Code{0x42, 1, 0x24, 0}),

@@ -101,6 +101,7 @@ var testsMay = []row{
 	{"node/crdt", "one conformance test holds every type to its spec", []string{spec}},
 	{"gpu/device", "the test in Chromium is too slow for every commit", []string{"internal/rotation"}},
 	{"node/graph", "its state is held to the specs' fold", []string{spec}},
+	{"sim/byzantine", "a falsified output is checked against its compute kernel", []string{"=gpu"}},
 	{"checkers/internal", "tests run the checkers on the shared fixture", []string{"=checkers", "checkers/internal/checktest", "checkers/internal/optest"}},
 	{"checkers/internal/apps/all", "a test compares the checkers' tables with the node's", []string{"=node", "node/op", "node/testdata/nodetest"}},
 	{"checkers/internal/model", "tests also compare its decoder and its derivation of rights with the node's",

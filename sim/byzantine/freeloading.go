@@ -21,15 +21,15 @@ const (
 )
 
 const (
-	freeloadGap    = 3 * time.Second
-	freeloadRounds = 7
+	freeloadGap    = 5 * time.Second
+	freeloadRounds = 4
 	floodJobs      = 80 // for each worker and round: more than a worker queues in all
 )
 
 // Freeloader sends private jobs to the workers among its neighbours, in its own name and in the worker's. Give it a role
 // that may not submit tasks, such as guest (TASK-2, SEC-1).
 type Freeloader struct {
-	Flood bool `yaml:"flood,omitempty"` // instead, as a member, send each of them 80 jobs of the highest priority every 3 s, for 21 s
+	Flood bool `yaml:"flood,omitempty"` // instead, as a member, send each of them 80 jobs of the highest priority every 5 s, for 20 s
 }
 
 func (*Freeloader) Kind() string { return "freeloader" }

@@ -562,6 +562,50 @@
   untested: The cheater's wrong indexes are well-formed.
   test: TestLoadRefusesMalformedIndexes
 
+# Verification of private tasks
+- defence: A private task needs its whole quorum.
+  file: node/internal/tasks/strategy.go
+  mutants: [tasks-quorum-at-most-two]
+- defence: Adaptive replication checks every worker at least at the audit floor.
+  file: node/internal/tasks/strategy.go
+  mutants: [tasks-adaptive-without-floor]
+- defence: A referee's output replaces the worker's.
+  file: node/internal/tasks/strategy.go
+  mutants: [tasks-validator-only-confirms]
+- defence: A wrong answer to a spot check convicts.
+  file: node/internal/tasks/spot_check.go
+  mutants: [tasks-spot-check-compares-lengths]
+- defence: A bisection finds the first step in which two workers differ.
+  file: node/internal/tasks/bisection.go
+  mutants: [tasks-bisection-takes-the-equal-half]
+- defence: The results of a convicted worker are revisited.
+  file: node/internal/tasks/evidence.go
+  mutants: [tasks-revisits-only-checked-results]
+- defence: Top-k lists may differ only among near ties.
+  file: node/internal/tasks/compare.go
+  mutants: [tasks-top-k-without-ties, tasks-top-k-ignores-scores]
+- defence: A silent worker's lease expires.
+  file: node/internal/tasks/attempt.go
+  mutants: [tasks-lease-lasts-an-hour]
+- defence: A result must be the worker's signed claim about the attempt's job.
+  file: node/internal/tasks/attempt.go
+  mutants: [tasks-claim-of-any-job, tasks-claim-with-any-signature]
+- defence: Downloaded bytes must have the hash that names them.
+  file: node/internal/tasks/transfer.go
+  mutants: [tasks-output-of-any-hash]
+- defence: Evidence binds others only if an admin's or owner's validator ruled.
+  file: node/internal/tasks/evidence.go
+  mutants: [tasks-evidence-of-any-validator, tasks-evidence-of-own-ruling-binds-all]
+- defence: Evidence needs two signed claims about one job that differ beyond the tolerance.
+  file: node/internal/tasks/evidence.go
+  mutants: [tasks-evidence-of-another-job, tasks-evidence-of-rounding, tasks-evidence-of-unclaimed-output, tasks-evidence-of-forged-claim, tasks-evidence-of-forged-ruling]
+- defence: A claim about one step needs a Merkle proof.
+  file: node/internal/tasks/merkle.go
+  mutants: [tasks-evidence-of-unproven-step]
+- defence: A worker verifies the pass of the user in whose name a job comes.
+  file: node/internal/tasks/assignment.go
+  mutants: [tasks-pass-of-anybody]
+
 # Releases and timers
 - defence: Two nodes use the highest protocol that both support.
   file: node/kernel/kernel.go

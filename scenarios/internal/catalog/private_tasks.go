@@ -1,6 +1,7 @@
 package catalog
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
@@ -37,12 +38,14 @@ func byzantineWorkers(name string, count int, s byzantine.Spec) Group {
 	return Group{Name: name, Count: count, Role: "member", Device: "laptop", Liar: &Liar{Spec: s}}
 }
 
-// withTasks adds workloads of private tasks. Those that name no requesters get the group "requesters".
+// withTasks adds workloads of private tasks. Those that name no requesters get the group "requesters". The default
+// deadline would come after the end of the run, where no checker could tell a stuck task from a slow one.
 func withTasks(s Scenario, all ...*workload.Tasks) Scenario {
 	for _, t := range all {
 		if t.Requesters == nil {
 			t.Requesters = []string{"requesters"}
 		}
+		t.Deadline = cmp.Or(t.Deadline, time.Minute)
 		s.Work = append(s.Work, Work{Spec: t})
 	}
 	return s
@@ -52,9 +55,9 @@ func withTasks(s Scenario, all ...*workload.Tasks) Scenario {
 // It covers TASK-3, SEC-3, I23, I25.
 func rareCheats() Scenario {
 	s := taskBase("rare-cheats", "Most workers cheat on 1 % of their jobs, under adaptive replication. The audit floor must keep checking them, and a conviction must reopen their results.", 1, 2)
-	s = withGroups(s, validatorGroup(1), byzantineWorkers("cheaters", 6, &byzantine.Cheater{Rate: 0.01}))
+	s = withGroups(s, validatorGroup(1), byzantineWorkers("cheaters", 8, &byzantine.Cheater{Rate: 0.01}))
 	return withTasks(s, &workload.Tasks{
-		Workers: []string{"workers", "cheaters"}, Validators: []string{"validators"}, Tasks: 1000, Kernels: []string{gpu.PrefixSum}, Verify: []string{"adaptive"},
+		Workers: []string{"workers", "cheaters"}, Validators: []string{"validators"}, Tasks: 750, Kernels: []string{gpu.PrefixSum}, Verify: []string{"adaptive"},
 	})
 }
 
@@ -89,6 +92,7 @@ func validatedTasks() Scenario {
 }
 
 // bisection also has plain jobs, with outputs of one message and of several chunks, for the stallers' other actions.
+// One result settles those, so that no second worker hides a bad one.
 // It covers TASK-3, SEC-3, I23, I24, I25.
 func bisection() Scenario {
 	s := taskBase("bisection", "Workers falsify one of 256 steps, and some stall the dispute. A referee must settle each dispute by computing a single step.", 4, 5)
@@ -98,8 +102,8 @@ func bisection() Scenario {
 			Workers: []string{"workers", "cheaters", "stallers"}, Validators: []string{"validators"},
 			Tasks: 20, Size: 48, Steps: 256, Verify: []string{"bisection"}, Lease: 4 * time.Second,
 		},
-		&workload.Tasks{Tasks: 30, Kernels: []string{gpu.Histogram}, Lease: 2 * time.Second},
-		&workload.Tasks{Tasks: 10, Size: 5000, Kernels: []string{gpu.PrefixSum}, Lease: 2 * time.Second})
+		&workload.Tasks{Tasks: 60, Kernels: []string{gpu.Histogram}, Quorum: 1, Lease: 2 * time.Second},
+		&workload.Tasks{Tasks: 20, Size: 5000, Kernels: []string{gpu.PrefixSum}, Quorum: 1, Lease: 2 * time.Second})
 }
 
 // falseEvidence has only honest workers, so any conviction is wrong.
@@ -156,12 +160,12 @@ func poisonedModels() Scenario {
 // It covers TASK-1, NODE-2, I24.
 func taskCrashes() Scenario {
 	s := taskBase("task-crashes", "Requesters, workers and the validator crash while private tasks run. Every stored task must resume and finish, under every strategy.", 3, 7)
-	s = withGroups(s, validatorGroup(1), byzantineWorkers("cheaters", 1, &byzantine.Cheater{Rate: 0.5}))
+	s = withGroups(s, validatorGroup(1), byzantineWorkers("cheaters", 1, &byzantine.Cheater{After: 2}))
 	when, again := between(6*time.Second, 28*time.Second), restart(200*time.Millisecond, 2*time.Second)
 	requesters := fault.Who{Groups: []string{"requesters"}}
 	s.Faults = []Fault{
 		{Spec: &fault.TabCrashSpec{Who: fault.Who{Groups: []string{"requesters", "workers", "validators"}}, When: when, Times: 2, Restart: again}},
-		{Spec: &fault.PowerLossSpec{Who: requesters, When: when, Restart: again}},
+		{Spec: &fault.PowerLossSpec{Who: requesters, When: when, Times: 2, Restart: again}},
 		{Spec: &fault.TornStepSpec{Who: requesters, When: when, Times: 2, Restart: again}},
 	}
 	return withTasks(s, &workload.Tasks{

@@ -62,16 +62,18 @@ type taskHost struct {
 type thisBoot struct {
 	peers      []sim.HostID     // by connection
 	applied    container.Bitset // the offers and terms that it has applied, by Operation.Number
+	learnedAt  time.Duration    // when it applied the last of them
 	signedInAt time.Duration
 	power      *powerStatus
 
-	attempts  map[uint64]*attempt
-	relations map[spaceIdentity]*relation
-	convicted map[spaceIdentity]*conviction
-	waiting   map[taskClass]*[10]int // acknowledged tasks without an attempt, by priority
-	watched   map[uint64]*task       // by request
-	loaded    int                    // attempts that are open at workers
-	crowdedAt time.Duration          // when these were last so many that no new task may have been started
+	attempts   map[uint64]*attempt
+	relations  map[spaceIdentity]*relation
+	convicted  map[spaceIdentity]*conviction
+	waiting    map[taskClass]*[10]int // acknowledged tasks without an attempt, by priority
+	watched    map[uint64]*task       // by request
+	loaded     int                    // attempts that are open at workers
+	crowdedAt  time.Duration          // when these were last so many that no new task may have been started
+	unloadedAt time.Duration          // when one of them last ended
 
 	transfers     map[transferKey]uint64 // how many bytes of an unfinished transfer have arrived
 	manyTransfers bool                   // it may have given up some of these for others
@@ -216,6 +218,7 @@ func (v *privateTasks) onNote(e *sim.Event, h *taskHost, n *step.Note) {
 	case n.Kind != step.NoteApplied:
 	case o.Kind == "compute.offer" || o.Kind == model.TermsKind:
 		h.applied.Add(o.Number)
+		h.learnedAt = e.Key.At
 	case o.Kind == model.EvidenceKind:
 		v.onEvidenceApplied(e, h, o)
 	case o.Kind == "rights.revoke":
@@ -237,7 +240,6 @@ func (v *privateTasks) finish(end sim.End) (tasks int, summary string) {
 			accepted++
 		}
 	}
-	v.checkDeaths()
 	var returned, settled, failed, standing, revisited int
 	for _, t := range v.order {
 		if t.state == taskOpen && t.forgotten && t.last != nil && v.hosts[t.host].up { // the crash lost its reopening
@@ -261,6 +263,7 @@ func (v *privateTasks) finish(end sim.End) (tasks int, summary string) {
 			revisited++
 		}
 	}
+	v.checkDeaths()
 	v.checkRates(end)
 	convicted := map[decode.Key]bool{}
 	for _, c := range v.convictions {

@@ -192,12 +192,16 @@ func (v *privateTasks) checkEnd(t *task, end sim.End) {
 	case t.spec == nil:
 		p.Skip(skipNoSpec)
 	case !t.acknowledged:
-	case t.deadline()+slack > end.At:
-		p.Skip(skipNotDue)
 	case !v.attended(t, end.At-slack) || v.MayHaveLostDisk(t.host, t.at):
 		p.Skip(skipUnstable)
+	case t.forgotten:
+		p.Check()
+		p.Fail(t.violation(v.bootedAt[t.host]), "host %d did not resume task %s after its restart", t.host, t)
 	case v.timersUnreliable(t, end.At):
 		p.Skip(skipFault)
+	case t.deadline()+slack > end.At:
+		p.Skip(skipNotDue)
+		v.checkNotStalled(&v.hosts[t.host], t, t.violation(t.activeAt), end.At)
 	default:
 		p.Check()
 		p.Fail(t.violation(t.deadline()).SlowReply(), "host %d never ended task %s, whose deadline was at %v", t.host, t, t.deadline())
@@ -244,14 +248,14 @@ func (v *privateTasks) checkFailure(e *sim.Event, h *taskHost, t *task) {
 	case t.code == step.DenyDeadline && now < t.deadline()-2*time.Millisecond && !v.Truth.HasClockFaults():
 		p.Check()
 		p.Fail(at.Want("%v", t.deadline()).Got("%v", now), "host %d gave up task %s before its deadline", t.host, t)
+	case v.timersUnreliable(t, now):
+		p.Skip(skipFault)
+	case t.code == step.DenyDeadline:
+		v.checkNotStalled(h, t, at, now)
 	case t.interrupted:
 		p.Skip(skipHostDown)
-	case v.Truth.Disturbed(t.began-v.Truth.Net.DownMax, now) || v.Truth.HasClockFaults():
-		p.Skip(skipFault)
-	case t.code == step.DenyNoQuorum:
-		v.checkRetriesUsed(t, at, now)
 	default:
-		v.checkNotStalled(h, t, at, now)
+		v.checkRetriesUsed(t, at, now)
 	}
 }
 
@@ -275,7 +279,8 @@ func (v *privateTasks) checkRetriesUsed(t *task, at report.Violation, now time.D
 	for _, a := range t.attempts[t.first:] {
 		w := &v.hosts[a.peer]
 		idle := len(w.jobs) == 0 && w.activeAt < a.at+t.lease()/2 && t.lease() > 4*v.crossing(t.host, a.peer)+2*slack
-		if a.peer == 0 || len(a.results) > 0 || !a.delivered || !v.willing(a.peer, t, a.at) || model.IsGraphKind(t.info.Kind) ||
+		if a.peer == 0 || len(a.results) > 0 || !a.delivered || v.Truth.Disturbed(a.at-v.Truth.Net.DownMax, now) ||
+			!v.willing(a.peer, t, a.at) || model.IsGraphKind(t.info.Kind) ||
 			a.declined == "" && (!idle || len(v.inputs[a.job.input]) > chunkBytes) {
 			excused++
 		}
@@ -288,28 +293,33 @@ func (v *privateTasks) checkRetriesUsed(t *task, at report.Violation, now time.D
 		"ran out of retries, although too few of its attempts had a reason to fail"})
 }
 
-// checkNotStalled checks that a task which missed its deadline had not been left waiting while workers were free.
+// checkNotStalled checks that a task which is still open, at its deadline or at the end of the run, has not been left
+// waiting while workers were free.
 func (v *privateTasks) checkNotStalled(h *taskHost, t *task, at report.Violation, now time.Duration) {
 	p, wait, failures := v.p.justifiedFailure, time.Duration(0), 0
 	for _, a := range t.attempts[t.first:] {
-		if len(a.results) == 0 || !a.results[0].hasData || t.strategy() == model.VerifyBisection {
+		awaited := len(a.results) == 0 || !a.results[0].hasData || t.strategy() == model.VerifyBisection
+		if awaited {
 			wait = t.lease() << min(failures, 3)
+		}
+		if awaited || !a.results[0].timely || !v.Truth.Host(a.peer).Honest { // it may have failed, which doubles later leases
 			failures++
 		}
 	}
 	since := t.activeAt + wait + slack
-	if since+slack > now || h.loaded >= maxBusyWorkers || h.crowdedAt > now-slack || !v.attended(t, t.began) {
-		p.Skip("work in progress at the deadline")
+	if since+slack > now || h.loaded >= maxBusyWorkers || h.crowdedAt > now-slack || !v.attended(t, now-2*slack) {
+		p.Skip("work in progress")
 		return
 	}
-	needsReferee := t.strategy() == model.VerifyValidator || t.strategy() != model.VerifyQuorum && !v.refereesItself(t)
+	validatorBusy := h.loaded > 0 || h.unloadedAt > now-slack
+	needsReferee := t.strategy() == model.VerifyValidator || t.strategy() != model.VerifyQuorum && (validatorBusy || !v.refereesItself(t))
 	if t.results > 0 && needsReferee || slices.ContainsFunc(t.attempts, func(a *attempt) bool { return a.peer == 0 }) {
 		p.Skip(skipNoReferee)
 		return
 	}
 	needed, free := max(t.spec.Needed(), 2), 0
 	for _, c := range v.pool(h, t, now-slack, now) {
-		if v.willing(c.host, t, t.began) && c.termsOp.At+v.Truth.Spread() < now-slack {
+		if v.willing(c.host, t, now-slack) && h.learnedAt < now-slack {
 			free++
 		}
 	}
@@ -317,7 +327,7 @@ func (v *privateTasks) checkNotStalled(h *taskHost, t *task, at report.Violation
 		p.Skip(skipFewWorkers)
 		return
 	}
-	v.deaths = append(v.deaths, death{t, t.job, at, "missed its deadline, although it was idle and enough honest, willing workers were free"})
+	v.deaths = append(v.deaths, death{t, t.job, at, "was left without a result, although enough honest, willing workers were free"})
 }
 
 // checkDeaths reports the suspicious failures of tasks that have an output.

@@ -193,7 +193,7 @@ func (v *privateTasks) closeAttempt(h *taskHost, a *attempt, now time.Duration) 
 		if h.loaded >= maxBusyWorkers {
 			h.crowdedAt = now
 		}
-		r.open, h.loaded = slices.Delete(r.open, i, i+1), h.loaded-1
+		r.open, h.loaded, h.unloadedAt = slices.Delete(r.open, i, i+1), h.loaded-1, now
 	}
 }
 

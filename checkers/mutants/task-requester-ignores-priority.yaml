@@ -1,0 +1,8 @@
+about: A requester gives out its waiting tasks by age alone.
+file: node/internal/tasks/dispatch.go
+find: 'cmp.Compare(b.spec.Priority, a.spec.Priority), '
+replace: ''
+scenario: checkers/mutants/scenarios/task-backlog.yaml
+caught_by: compute
+property: compute/task-priority-order
+silent: [convergence, policy]

@@ -15,6 +15,7 @@ type commitQueue struct {
 	issued, done int
 	requestStep  sim.Key         // the step that received the last request
 	failed       bool            // the last completed commit failed
+	everFailed   bool            // some commit has; until then, open is sorted by lastCommit
 	retryStep    sim.Key         // the last step that learned of a failed commit, or of the commit after one
 	open         []*pendingReply // in the order of the requests
 }
@@ -43,8 +44,12 @@ func (d *Checker) onRequest(e *sim.Event) {
 // onCommit records an issued commit. While commits fail, it may be a retry for the requests that are still unanswered.
 func (q *commitQueue) onCommit(step sim.Key) {
 	q.issued++
-	for i, p := range q.open {
-		if i == len(q.open)-1 && q.requestStep == step || p.FirstStatus == 0 && q.retryStep == step {
+	open := q.open
+	if q.retryStep != step {
+		open = open[max(len(open)-1, 0):]
+	}
+	for i, p := range open {
+		if i == len(open)-1 && q.requestStep == step || p.FirstStatus == 0 && q.retryStep == step {
 			p.lastCommit, p.due = q.issued, -1
 		}
 	}
@@ -55,23 +60,32 @@ func (q *commitQueue) onCommitted(step sim.Key, failed bool) {
 	if q.done++; failed || q.failed {
 		q.retryStep = step
 	}
-	q.failed = failed
-	for _, p := range q.open {
-		if failed && p.FirstStatus == 0 && p.due < 0 {
-			p.lastCommit = q.issued
+	if q.failed = failed; failed {
+		q.everFailed = true
+		for _, p := range q.open {
+			if p.FirstStatus == 0 && p.due < 0 {
+				p.lastCommit = q.issued
+			}
 		}
 	}
 	q.markDue(step.At)
 }
 
-// markDue makes the replies due whose commits have all completed.
+// markDue makes the replies due whose commits have all completed. Thousands may wait for a busy disk, so it looks only at
+// the front of the queue if it can.
 func (q *commitQueue) markDue(at time.Duration) {
+	n := 0
 	for _, p := range q.open {
-		if p.due < 0 && p.lastCommit <= q.done {
+		if p.lastCommit > q.done && !q.everFailed {
+			break
+		}
+		if n++; p.due < 0 && p.lastCommit <= q.done {
 			p.due = at
 		}
 	}
-	q.open = slices.DeleteFunc(q.open, func(p *pendingReply) bool { return p.due >= 0 && p.FirstStatus != 0 })
+	kept := slices.DeleteFunc(q.open[:n], func(p *pendingReply) bool { return p.due >= 0 && p.FirstStatus != 0 })
+	q.open = q.open[n-len(kept):]
+	copy(q.open, kept)
 }
 
 // checkReplies checks that the first reply to each local request came in the step that received the request, or in the

@@ -1,4 +1,4 @@
-about: Large inputs cross a slow link to the only worker. The requester restarts a few times, and later the link times out.
+about: Large inputs cross a slow link to the only worker. The requester restarts twice, and later the link times out.
 duration: 70s
 groups:
   - {name: owners, count: 2, role: owner}
@@ -7,7 +7,8 @@ groups:
   - {name: people, count: 2, role: member}
 faults:
   - {kind: slow, groups: [requesters], begin: 3s, bandwidth: 200000}
-  - {kind: closed-tab, groups: [requesters], begin: 12s, end: 36s, count: 3, length: 1s}
+  - {kind: closed-tab, groups: [requesters], begin: 20s, end: 21s}
+  - {kind: closed-tab, groups: [requesters], begin: 32s, end: 33s}
   - {kind: offline, groups: [workers], begin: 36s, end: 69s}
 work:
   - {kind: tasks, workers: [workers], requesters: [requesters], tasks: 4, size: 300000, kernels: [histogram.u32], quorum: 1, lease: 2m, deadline: 5m}

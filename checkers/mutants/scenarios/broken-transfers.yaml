@@ -7,8 +7,8 @@ groups:
   - {name: people, count: 2, role: member}
 faults:
   - {kind: slow, groups: [requesters], begin: 3s, bandwidth: 200000}
-  - {kind: closed-tab, groups: [requesters], begin: 20s, end: 21s}
-  - {kind: closed-tab, groups: [requesters], begin: 32s, end: 33s}
+  - {kind: tab-crash, groups: [requesters], begin: 20s, end: 21s, restart: {least: 500ms}}
+  - {kind: tab-crash, groups: [requesters], begin: 32s, end: 33s, restart: {least: 500ms}}
   - {kind: offline, groups: [workers], begin: 36s, end: 69s}
 work:
   - {kind: tasks, workers: [workers], requesters: [requesters], tasks: 4, size: 300000, kernels: [histogram.u32], quorum: 1, lease: 2m, deadline: 5m}

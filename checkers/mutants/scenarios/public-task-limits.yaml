@@ -5,7 +5,7 @@ groups:
   - {name: bob, count: 1, role: member}
   - {name: rest, count: 3, role: member}
 faults:
-  - {kind: closed-tab, groups: [ann], begin: 5s, end: 6s}
+  - {kind: tab-crash, groups: [ann], begin: 5s, end: 6s, restart: {least: 500ms}}
 steps:
   - {at: 2s, by: ann, do: consent, with: {on: true}}
   - {at: 3s, by: ann, do: set_terms, with: {kinds: [inference]}}

@@ -174,7 +174,8 @@ func (v *privateTasks) checkSlots(e *sim.Event, h *taskHost, j *job) {
 	}
 	p := v.p.timeShare
 	if p.Check(); inSpace > 1 {
-		p.Fail(report.On(e, e.Host).Space(j.space), "host %d ran %d jobs at once, although its user shares only %d %% of the time", e.Host, inSpace, j.share)
+		p.Fail(report.On(e, e.Host).Space(j.space),
+			"host %d ran %d jobs at once, although its user shares only %d %% of the time", e.Host, inSpace, j.share)
 	} else if last := h.restFrom; last != nil && last.space == j.space {
 		share := max(j.share, last.share)
 		// The node may read its clock later in a step than the event does.

@@ -146,7 +146,8 @@ func (v *privateTasks) checkOutcomeKept(e *sim.Event, t *task) {
 	if v.Truth.DiskDamaged(t.host, t.at, e.Key.At) || v.CommitRefusedAt[t.host].At >= t.endedAt {
 		p.Skip(skipDiskFault)
 	} else if p.Check(); t.promised {
-		p.Fail(t.violation(e.Key.At).Event(e.ID()), "host %d resumed task %s after a restart, although it had shown its client how the task ended", t.host, t)
+		p.Fail(t.violation(e.Key.At).Event(e.ID()),
+			"host %d resumed task %s after a restart, although it had shown its client how the task ended", t.host, t)
 	}
 }
 

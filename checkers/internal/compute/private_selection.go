@@ -221,7 +221,8 @@ func (v *privateTasks) checkDraw(e *sim.Event, h *taskHost, a *attempt) {
 		}
 	}
 	if v.p.workerLoad.Check(); load >= maxOpenAttempts {
-		v.p.workerLoad.Fail(t.violation(a.at, a.peer).Event(e.ID()), "host %d gave task %s to host %d, which had %d of its attempts open", t.host, t, a.peer, load)
+		v.p.workerLoad.Fail(t.violation(a.at, a.peer).Event(e.ID()),
+			"host %d gave task %s to host %d, which had %d of its attempts open", t.host, t, a.peer, load)
 	}
 }
 

@@ -276,7 +276,8 @@ func (v *privateTasks) checkRequesterRights() {
 			p.Skip("revocation may not bind")
 		default:
 			p.Check()
-			p.Fail(x.at.Ops(r.ID), "host %d ran a job for user %s of host %d after it had applied revocation %s", x.worker, decode.ShortID(x.user), x.requester, r)
+			p.Fail(x.at.Ops(r.ID),
+				"host %d ran a job for user %s of host %d after it had applied revocation %s", x.worker, decode.ShortID(x.user), x.requester, r)
 		}
 	}
 }

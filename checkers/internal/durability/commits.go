@@ -139,6 +139,10 @@ func (d *Checker) checkDiskFullDenial(e *sim.Event, out *step.Reply) {
 	if r == nil || out.Status != step.Denied || !r.CommitRefused {
 		return
 	}
+	if r.Kind == "run_task" || r.Kind == "cancel_task" { // a private task is no data of the user's, and displaces none
+		d.props.roomForOwnWrites.Skip("private task")
+		return
+	}
 	// A commit that was aborted behind a refused one counts too, unless that one held the device key or the user's
 	// consent, on which it may depend.
 	full, ever := d.DiskFullAt[e.Host]

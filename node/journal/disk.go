@@ -79,7 +79,7 @@ type commit struct {
 	local       *pendingOp
 	evicts      bool // it evicts unpinned records
 	dropsCaches bool // it deletes all caches
-	hint        bool // it holds only records of WriteHints
+	hint        bool // it holds only records of WriteHints, or is known through Track
 	moved       []moved
 	packs       map[uint32]int // for a compaction: disk.packs before it
 	packDeletes int            // number of pack deletions issued up to and including this commit

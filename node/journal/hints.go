@@ -9,3 +9,9 @@ func (j *Journal) WriteHints(records []step.Record, out *step.Effects) (id uint6
 	j.disk.commit(commit{hint: true}, false, records, nil, out)
 	return commitTag | j.disk.commits
 }
+
+// Track must follow a commit of another layer on which no operation depends. The journal then treats it like a commit of
+// hints: it retries the local writes that its failure aborts, and not before it has failed.
+func (j *Journal) Track(id uint64) {
+	j.disk.inFlight = append(j.disk.inFlight, commit{id: id, hint: true})
+}

@@ -605,6 +605,9 @@
 - defence: A worker verifies the pass of the user in whose name a job comes.
   file: node/internal/tasks/assignment.go
   mutants: [tasks-pass-of-anybody]
+- defence: A local write that aborts behind a private task's refused commit is retried.
+  file: node/journal/hints.go
+  mutants: [tasks-commit-untracked]
 
 # Releases and timers
 - defence: Two nodes use the highest protocol that both support.

@@ -96,6 +96,7 @@ func (ts *Tasks) create(t *task) {
 	c := commit{id: ts.nextID(), created: t}
 	r := ts.record(recordKey(t.id), &taskRecord{Space: t.space.log.ID, User: t.user, Number: t.number, Due: t.Due, Spec: t.spec})
 	ts.out.Commit(c.id, true, []step.Record{r}, nil)
+	ts.cfg.Journal.Track(c.id)
 	ts.commits = append(ts.commits, c)
 	ts.creating++
 }
@@ -119,6 +120,7 @@ func (ts *Tasks) saveStatuses() {
 		}
 	}
 	ts.out.Commit(c.id, true, puts, c.deletes)
+	ts.cfg.Journal.Track(c.id)
 	ts.commits, ts.changes, ts.deletes = append(ts.commits, c), nil, nil
 }
 

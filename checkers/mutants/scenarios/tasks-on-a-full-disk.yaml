@@ -1,0 +1,13 @@
+name: tasks-on-a-full-disk
+about: Users chat while their full disks refuse private tasks. A message whose commit aborts behind a task's must be retried.
+duration: 14s
+groups:
+  - {name: owners, count: 2, role: owner}
+  - {name: requesters, count: 2, role: member}
+  - {name: workers, count: 4, role: member, device: laptop}
+work:
+  - {kind: chat, groups: [owners, workers], operations: 200}
+  - {kind: chat, groups: [requesters], operations: 60}
+  - {kind: tasks, workers: [workers], requesters: [requesters], tasks: 400, size: 400, kernels: [prefixsum.u32], deadline: 1m}
+faults:
+  - {kind: full-disk, groups: [requesters], begin: 7s, end: 10s}

@@ -114,8 +114,10 @@ func (d *Checker) checkRetries(e *sim.Event, k *commits, t *transaction) {
 		}
 		t.stale++
 		op, limit := r.tracked.op, n.Retry+n.BatchFlush+n.StepCPU
-		d.props.writeRetry.Check()
-		if d.rewritten++; e.Key.At > r.at+limit {
+		late := e.Key.At > r.at+limit
+		if d.rewritten++; late && d.Truth.Backgrounded(e.Host, r.at, e.Key.At) {
+			d.props.writeRetry.Skip("tab in the background")
+		} else if d.props.writeRetry.Check(); late {
 			d.props.writeRetry.Fail(report.On(e, e.Host).Ops(op.ID).Want("at most %v", limit).Got("%v", e.Key.At-r.at),
 				"host %d was late to retry the write of operation %s, which its disk refused at %v", e.Host, op, r.at)
 		}

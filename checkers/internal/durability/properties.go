@@ -54,7 +54,7 @@ func declareProperties(t *report.Table) properties {
 		importFlush: t.Liveness("import-flush",
 			"A node starts to write imported operations to its disk within the batch interval."),
 		roomForOwnWrites: t.Liveness("room-for-own-writes",
-			"A node denies a request for a full disk only if no operation of another host can be evicted."),
+			"A node denies a request, other than for a private task, for a full disk only if no operation of another host can be evicted."),
 		beaconRepair: t.Liveness("beacon-repair",
 			"Spares replace a failed minority of beacons in time, and store all that was durable."),
 		receiptRequests: t.Conformance("receipt-requests",

@@ -159,7 +159,7 @@ func poisonedModels() Scenario {
 // taskCrashes has slow jobs, so that most crashes find tasks open, and a cheater, so that some find a dispute or a revisit.
 // It covers TASK-1, NODE-2, I24.
 func taskCrashes() Scenario {
-	s := taskBase("task-crashes", "Requesters, workers and the validator crash while private tasks run. Every stored task must resume and finish, under every strategy.", 3, 7)
+	s := taskBase("task-crashes", "Requesters, workers and the validator crash while private tasks run. Every stored task must resume and finish, also after its disk was full.", 3, 7)
 	s = withGroups(s, validatorGroup(1), byzantineWorkers("cheaters", 1, &byzantine.Cheater{After: 2}))
 	when, again := between(6*time.Second, 28*time.Second), restart(200*time.Millisecond, 2*time.Second)
 	requesters := fault.Who{Groups: []string{"requesters"}}
@@ -167,6 +167,7 @@ func taskCrashes() Scenario {
 		{Spec: &fault.TabCrashSpec{Who: fault.Who{Groups: []string{"requesters", "workers", "validators"}}, When: when, Times: 2, Restart: again}},
 		{Spec: &fault.PowerLossSpec{Who: requesters, When: when, Times: 2, Restart: again}},
 		{Spec: &fault.TornStepSpec{Who: requesters, When: when, Times: 2, Restart: again}},
+		{Spec: &fault.FullDiskSpec{Who: requesters, When: between(12*time.Second, 17*time.Second)}},
 	}
 	return withTasks(s, &workload.Tasks{
 		Workers: []string{"workers", "cheaters"}, Validators: []string{"validators"}, Tasks: 90, Burst: 3, Size: 48, Steps: 32,

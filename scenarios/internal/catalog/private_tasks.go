@@ -175,18 +175,18 @@ func taskCrashes() Scenario {
 	})
 }
 
-// largeInputs has transfers that outlast both a lease and the time between two outages.
+// largeInputs interrupts transfers by a crash, and by an outage that is long enough for links to time out.
 // It covers TASK-1, I24.
 func largeInputs() Scenario {
 	s := taskBase("large-inputs", "Inputs and outputs of a megabyte cross slow links that break. Transfers must resume where they stopped.", 2, 4)
-	s.Nodes = 12
-	requesters, when := fault.Who{Groups: []string{"requesters"}}, between(5*time.Second, 30*time.Second)
+	s.Nodes, s.Duration, s.Sample = 12, 75*time.Second, 15*time.Second
+	requesters := fault.Who{Groups: []string{"requesters"}}
 	s.Faults = []Fault{
-		{Spec: &fault.SlowSpec{Who: requesters, When: when, Bandwidth: 4e6}},
-		{Spec: &fault.OfflineSpec{Who: requesters, When: when, Spells: fault.Spells{Count: 3, Length: 3 * time.Second}}},
-		{Spec: &fault.TabCrashSpec{Who: requesters, When: when, Restart: restart(200*time.Millisecond, time.Second)}},
+		{Spec: &fault.SlowSpec{Who: requesters, When: between(5*time.Second, s.Duration), Bandwidth: 5e5}},
+		{Spec: &fault.OfflineSpec{Who: requesters, When: between(40*time.Second, 73*time.Second)}},
+		{Spec: &fault.TabCrashSpec{Who: requesters, When: between(25*time.Second, 38*time.Second), Restart: restart(200*time.Millisecond, time.Second)}},
 	}
-	return withTasks(s, &workload.Tasks{Workers: []string{"workers"}, Tasks: 4, Size: 1 << 18, Kernels: []string{gpu.PrefixSum}, Lease: 4 * time.Second})
+	return withTasks(s, &workload.Tasks{Workers: []string{"workers"}, Tasks: 4, Size: 1 << 18, Kernels: []string{gpu.PrefixSum}, Lease: 45 * time.Second, Deadline: 90 * time.Second})
 }
 
 // workerLimits gives each group of workers one limit. Bursts of long jobs make queues form.

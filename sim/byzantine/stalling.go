@@ -32,25 +32,24 @@ func (*Staller) Lies() []string {
 
 func (*Staller) Seat(inner func(uint32) *node.Node, env Env) func(uint32) sim.Process {
 	return wrapNode(inner, env, func() strategy {
-		return &staller{cheater: newCheater(Cheater{}, env), plans: map[attemptKey]string{}, plain: int(env.Host), iterated: int(env.Host)}
+		return &staller{cheater: newCheater(Cheater{}, env), plans: map[attemptKey]string{}, plain: env.groupIndex(), disputes: env.groupIndex()}
 	})
 }
 
 type staller struct {
 	*cheater                              // sees only the jobs of many steps
 	plans           map[attemptKey]string // the action for each attempt
-	plain, iterated int                   // positions in the two cycles of actions
+	plain, disputes int                   // positions in the two cycles of actions
 	previous        *taskMessage          // the node's last result
 	ignored         bool                  // a job, in this step
 }
 
 func (s *staller) input(l *wrapper, in step.Input) step.Input {
 	m, key := l.receivedTask(in)
-	if m == nil || m.Type != "assign" || m.Job == nil {
-		return s.cheater.input(l, in)
+	if m != nil && m.Type == "bisect" {
+		s.plan(key, &s.disputes, bisectionSilence, falseHalves, falseState)
 	}
-	if m.Job.Steps > 0 {
-		s.plan(key, &s.iterated, bisectionSilence, falseHalves, falseState)
+	if m == nil || m.Type != "assign" || m.Job == nil || m.Job.Steps > 0 {
 		return s.cheater.input(l, in)
 	}
 	if s.ignored = s.plan(key, &s.plain, alteredBytes, unsignedResult, replayedResult, ignoredJob) == ignoredJob; s.ignored {

@@ -59,7 +59,7 @@ func sealedSummaries() Scenario {
 
 // hostileAgents covers NODE-2, TASK-5.
 func hostileAgents() Scenario {
-	s := agentsBase("hostile-agents", "Agents loop, exhaust memory, flood, and read and write beyond their user's rights. Each must be stopped or refused.")
+	s := agentsBase("hostile-agents", "Agents loop, exhaust memory, flood, and exceed their user's rights. Each must be stopped or refused.")
 	s.Nodes, s.Spaces = 18, []string{"project", "guild"}
 	s.Groups[1].All = true
 	group := func(name, role string) Group {

@@ -12,7 +12,7 @@ import (
 // component by three times the tolerance.
 // It covers TASK-3, TASK-4, SEC-3.
 func embeddings() Scenario {
-	s := base("embeddings", "Workers embed texts with the real MiniLM model; some round differently and one cheats. The tolerance must accept the rounding and reject the cheater's small error.")
+	s := base("embeddings", "Workers embed texts with the real MiniLM model. Some round differently, and one cheats. The tolerance must accept the rounding and reject the cheater's small error.")
 	s.Nodes, s.Duration, s.Waive = 12, 16*time.Second, nil
 	liar := byzantineCount("member", 1, &byzantine.Cheater{Error: 3})
 	liar.Device = "laptop"

@@ -14,7 +14,7 @@ import (
 // invalidate other messages, and forgeries must have no effect at any version.
 // It covers TASK-1, TASK-3, SEC-3.
 func graphTasks() Scenario {
-	s := base("graph-tasks", "Workers compute queries, indexes and views at a pinned version while clients chat. A partition, revocations, forks and a cheater must not change any result.")
+	s := base("graph-tasks", "Workers compute queries, indexes and views at a pinned version. New chat messages, a partition, revocations, forks and a cheater must not change any result.")
 	s.Nodes, s.Duration, s.Waive = 16, 20*time.Second, nil
 	s.Groups = append(s.Groups,
 		Group{Name: "writers", Count: 2, Role: "member"}, Group{Name: "remote", Count: 2, Role: "member"},

@@ -191,5 +191,6 @@ func (n *Node) Step(now step.Now, in step.Input, out *step.Effects) {
 	}
 	n.advanceReplication(in)
 	n.flushBroadcast()
+	n.tasks.End()
 	n.out = nil
 }

@@ -59,6 +59,15 @@ func (o *Overlay) Reach(p step.Addr, out *step.Effects) *Link {
 	return nil
 }
 
+// Await is Reach for a peer whose answer will take a while. Its link is not taken for a squatter's in the meantime.
+func (o *Overlay) Await(p step.Addr, out *step.Effects) *Link {
+	link := o.Reach(p, out)
+	for _, l := range o.links {
+		l.sentFrames = l.sentFrames || l.Peer == p && l.dialed
+	}
+	return link
+}
+
 // Pin sets the peers to which a link is always kept. Those without one are dialled at each tick (REP-1, SEC-5).
 func (o *Overlay) Pin(peers ...step.Addr) { o.pinned = append(o.pinned[:0], peers...) }
 

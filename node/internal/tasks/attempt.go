@@ -86,7 +86,7 @@ func (ts *Tasks) stopWaiting(a *attempt) {
 
 // connect keeps a link to the worker, and sends the question unless that was done on a link that is still open.
 func (ts *Tasks) connect(a *attempt) {
-	l := ts.cfg.Overlay.Reach(a.worker.terms.Addr, ts.out)
+	l := ts.cfg.Overlay.Await(a.worker.terms.Addr, ts.out)
 	if l != nil && l.Version >= wire.V3 && l.Open(a.task.space.log.ID) && (a.conn == 0 || ts.cfg.Overlay.Link(a.conn) == nil) {
 		a.conn = l.Conn
 		ts.send(a.conn, a.task.space, a.question)

@@ -107,6 +107,9 @@ func (ts *Tasks) nextID() uint64 {
 // Begin must be called at the start of every step.
 func (ts *Tasks) Begin(now step.Now, out *step.Effects) { ts.now, ts.out = now, out }
 
+// End must be called at the end of every step. It lets go of the step's effects, whose pools may be large.
+func (ts *Tasks) End() { ts.out = nil }
+
 // Boot configures the layer. It must precede the replay of the journal, and Restore must follow it.
 func (ts *Tasks) Boot(cfg Config) { *ts = Tasks{cfg: cfg, now: ts.now, out: ts.out} }
 
@@ -186,7 +189,7 @@ func (ts *Tasks) Timer() {
 	}
 }
 
-// Flush acts on what the step has changed. It must be called at the end of every step.
+// Flush acts on what the step has changed. It must be called after the step's input has been handled.
 func (ts *Tasks) Flush() {
 	if !ts.dirty {
 		return

@@ -140,7 +140,7 @@ func (c *cheater) effect(l *wrapper, e step.Effect, out *step.Effects) bool {
 			return false
 		}
 		a := c.attempts[key]
-		if delete(c.attempts, key); a == nil || a.steps > 0 || len(m.Data) == 0 || !c.cheatsOnNextStep(l, a) {
+		if delete(c.attempts, key); a == nil || !fromReplica(l.env.Kernels[a.job.Name]) || len(m.Data) == 0 || !c.cheatsOnNextStep(l, a) {
 			return false
 		}
 		m.Data = falsify(l.env.Kernels[a.job.Name], nil, m.Data, c.variant)
@@ -149,6 +149,11 @@ func (c *cheater) effect(l *wrapper, e step.Effect, out *step.Effects) bool {
 		return true
 	}
 	return false
+}
+
+// fromReplica reports whether a node computes a job itself, so that it never reaches the device.
+func fromReplica(k step.KernelInfo) bool {
+	return k.Kind == step.KindQuery || k.Kind == step.KindIndex || k.Kind == step.KindView
 }
 
 // cheatsOnNextStep counts a step of an attempt, and reports whether to falsify it.

@@ -11,7 +11,7 @@ func TestRequestFieldTypes(t *testing.T) {
 	for _, r := range checkers.Requests() {
 		for _, f := range r.Fields {
 			got[r.Name+"."+f.Name] = f.Type
-			if f.Type == checkers.FieldAny && f.Name != "value" {
+			if f.Type == checkers.FieldAny && f.Name != "value" && f.Name != "args" { // these take any CBOR value
 				t.Errorf("%s.%s has no type", r.Name, f.Name)
 			}
 		}

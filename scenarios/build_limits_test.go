@@ -10,7 +10,7 @@ import (
 // other (I16).
 func TestEachCapIsJudged(t *testing.T) {
 	told := map[string]bool{}
-	for _, s := range []Scenario{builtin("bad-relays"), builtin("priority-beacons")} {
+	for _, s := range []Scenario{builtin("bad-relays"), builtin("priority-beacons"), builtin("spot-checks")} {
 		o, err := Run(s, Settings{Seed: 1, Nodes: 20})
 		if err != nil {
 			t.Fatal(err)

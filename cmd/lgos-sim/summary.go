@@ -25,7 +25,7 @@ var properties = map[string]string{
 	"conservation":    "broadcasts stay within their traffic budget",
 	"reconciliation":  "nodes that catch up get exactly what they lack",
 	"bounds":          "connections, queues and timers stay within limits",
-	"agents":          "agents stay within their user's rights and their limits",
+	"agents":          "agents keep to their limits and their user's rights",
 	"signaling":       "connection offers arrive unaltered",
 	"availability":    "requests are served when a quorum is reachable",
 	"linearizability": "quorum reads and writes are linearizable",

@@ -124,7 +124,7 @@ func valueSchema(f Field) object {
 	case Integer:
 		return object{"type": "integer"}
 	case Number:
-		return object{"type": []string{"number", "string"}, "pattern": `^[-+]?[0-9.,]+ ?%$`}
+		return object{"type": []string{"number", "string"}, "pattern": `^[-+]?[0-9.,]+( ?%|e[-+]?[0-9]+)$`}
 	case Time:
 		return object{"type": []string{"string", "integer"}, "pattern": `^(0|-?([0-9.,]+ ?[a-zA-Zµμ]+ ?)+)$`, "minimum": 0, "maximum": 0}
 	case Boolean:

@@ -30,7 +30,7 @@ func TestProportion(t *testing.T) {
 
 // A clique gets past a quorum about as often as the formula says, and adaptive replication undoes what it got past.
 func TestTasks(t *testing.T) {
-	table, err := Tasks(TasksOptions{Strategies: []string{"quorum-2", "adaptive"}, Byzantine: []float64{0.3}, Cheat: []float64{1}, Workers: 20, Tasks: 120, Repeat: 1, Seed: 1})
+	table, err := Tasks(TasksOptions{Strategies: []string{"quorum-2", "adaptive"}, Byzantine: []float64{0.3}, Cheat: []float64{1}, Workers: 20, Tasks: 300, Repeat: 1, Seed: 1})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -25,7 +25,8 @@ func graphTasks() Scenario {
 	s.Work = []Work{
 		{Spec: &workload.Chat{Groups: []string{"owners", "people"}, Operations: 30, Channels: 2}},
 		{Spec: &workload.Chat{Groups: []string{"writers"}, Operations: 40}},
-		{Spec: &workload.Chat{Groups: []string{"forkers", "forgers"}, Operations: 12, Until: 14 * time.Second}},
+		{Spec: &workload.Chat{Groups: []string{"forkers"}, Operations: 6, Until: 14 * time.Second}},
+		{Spec: &workload.Chat{Groups: []string{"forgers"}, Operations: 6, Until: 14 * time.Second}},
 		{Spec: &workload.Graph{Groups: []string{"people", "writers"}, Operations: 20}},
 		{Spec: &workload.Roles{By: []string{"owners"}, Of: []string{"writers"}, Changes: 5, Revoke: 1, Return: 1}},
 		{Spec: &workload.Tasks{

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/rotation"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -106,6 +107,7 @@ func TestMainCast(t *testing.T) {
 
 // TestDealt checks that the hosts of a group are spread over the spaces as evenly as possible.
 func TestDealt(t *testing.T) {
+	rotation.Turn(t, 3, 4)
 	for _, s := range All() {
 		for seed := range sim.Seed(5) {
 			c, err := newLayout(&s, 60, seed, goOn)
@@ -154,6 +156,7 @@ func fewer(k, n, m, w int) float64 {
 // beyond a partition. Where a quorum must hold, each space has fewer colluders than the quorum and an honest majority.
 // Where it must fail, it almost surely does.
 func TestLiarsAreDrawn(t *testing.T) {
+	rotation.Turn(t, 0, 4)
 	for _, s := range All() {
 		for _, w := range s.Work {
 			spec, ok := w.Spec.(*workload.Compute)

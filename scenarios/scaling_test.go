@@ -50,6 +50,7 @@ func measure(t *testing.T, s Scenario, nodes int) runCounts {
 // TestDoubling checks linear scaling: twice the hosts, operations or virtual time cost at most 2.2 times the events, the
 // bytes on the wire and the live memory at the end.
 func TestDoubling(t *testing.T) {
+	rotation.Turn(t, 2, 4)
 	for _, kernel := range []uint8{2, 3} {
 		t.Run(fmt.Sprint("kernel ", kernel), func(t *testing.T) {
 			once := measure(t, chatting(kernel, 150, time.Minute), 40)
@@ -64,7 +65,7 @@ func TestDoubling(t *testing.T) {
 // with almost no data. It also logs the memory of an idle node and of a connection, including the simulator's and the
 // checkers' share.
 func TestDoublingIdleHosts(t *testing.T) {
-	rotation.Turn(t, 1, 3)
+	rotation.Turn(t, 0, 4)
 	const hosts, view = 250, 5
 	s := chatting(3, 20, 20*time.Second)
 	s.Node.Membership.Active, s.Sample = view, time.Minute

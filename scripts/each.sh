@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs an lgos-sim command on every scenario at one size: each.sh run|twice NODES FLAGS. SHARE=I/N takes every N-th scenario,
 # starting with the I-th. two-writers is designed for few hosts and gets 8; twice replays only the start of its trace.
-# With OWN_SIZE=1, run uses a scenario's own number of nodes where that is smaller.
+# With OWN_SIZE=1, run uses a scenario's own number of nodes where that is smaller. OMIT=REGEXP leaves out the names that match.
 # run writes each record, plan and report to OUT/SCENARIO-SEED, and a line per run to OUT/index.txt (--out OUT, default
 # results/runs). The script exits with the worst exit code.
 set -uo pipefail
@@ -10,6 +10,7 @@ command=$1 nodes=$2 sim=${SIM:-bin/lgos-sim} share=${SHARE:-0/1}
 shift 2
 
 all=$($sim list --names --runnable | awk -v i="${share%/*}" -v n="${share#*/}" '(NR - 1) % n == i % n') || exit
+[ -z "${OMIT:-}" ] || all=$(grep -vxE "$OMIT" <<<"$all")
 names=$(grep -vx two-writers <<<"$all")
 small=$(grep -x two-writers <<<"$all")
 if [ "$command" = run ]; then

@@ -14,6 +14,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/internal/rotation"
 )
 
 // The test binary is its own GPU worker; LGOS_TEST_WORKER makes it a faulty one.
@@ -284,6 +285,7 @@ func TestAutoUsesAllThatIsThere(t *testing.T) {
 }
 
 func TestBenchHasARowForEveryDevice(t *testing.T) {
+	rotation.Turn(t, 1, 4)
 	if gpuOff() {
 		t.Skip("switched off by GPU=off")
 	}

@@ -87,7 +87,7 @@ func TestSweepFinds(t *testing.T) {
 
 // TestSweepIsOne checks that the runs depend neither on parallelism nor on the sweep being stopped and resumed.
 func TestSweepIsOne(t *testing.T) {
-	rotation.Turn(t, 2, 3)
+	rotation.Turn(t, 3, 4)
 	const runs = defaultAhead + 8 // so that some are mutants
 	whole, cut := small(t.TempDir(), runs), small(t.TempDir(), 11)
 	whole.Jobs = 3

@@ -16,6 +16,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/internal/models"
 	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
+	"github.com/lifegraph-os/lgos-sim/internal/textfile"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
@@ -175,6 +176,9 @@ func readTexts(name string, stdin io.Reader) (texts []string, lines []int, _ err
 	}
 	if len(content) > limit {
 		return nil, nil, fmt.Errorf("%s has over %d MiB: split it", name, limit>>20)
+	}
+	if content, err = textfile.Decode(content); err != nil {
+		return nil, nil, fmt.Errorf("%s: %w", name, err)
 	}
 	n := 0
 	for line := range strings.Lines(string(content)) {

@@ -114,7 +114,7 @@ steps:
 func TestModelsCommand(t *testing.T) {
 	needModels(t)
 	file := filepath.Join(t.TempDir(), "messages.txt")
-	if err := os.WriteFile(file, []byte("Pizza at noon?\r\n\nCI is red \x1b[2J\nMy puppy chewed a shoe"), 0o644); err != nil {
+	if err := os.WriteFile(file, []byte("\ufeffPizza at noon?\r\n\rCI is red \x1b[2J\rMy puppy chewed a shoe"), 0o644); err != nil {
 		t.Fatal(err)
 	}
 	for want, args := range map[string][]string{

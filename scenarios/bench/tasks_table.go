@@ -89,8 +89,8 @@ func (t TasksTable) String() string {
 	for i, r := range t.Rows {
 		if i == 0 || r.Cheat != t.Rows[i-1].Cheat {
 			fmt.Fprintf(&b, "A clique cheats on %.4g %% of its jobs. Workers: %d, tasks: %d, runs: %d.\n", 100*r.Cheat, r.Workers, r.Tasks, len(r.Runs))
-			fmt.Fprintf(&b, line, "", "Byz.", "wrong when accepted", "wrong at the end", "formula", "lies that stand", "")
-			fmt.Fprintf(&b, line, "strategy", "%", "% of tasks", "% of tasks", "%", "% of lies", "redundancy")
+			fmt.Fprintf(&b, line, "", "Byz.", "wrong when accepted", "wrong at the end", "formula", "still standing", "")
+			fmt.Fprintf(&b, line, "strategy", "%", "% of tasks", "% of tasks", "%", "% of all wrong", "redundancy")
 		}
 		formula := "-"
 		if r.Formula != nil {

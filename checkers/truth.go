@@ -12,6 +12,9 @@ type Truth = truth.Truth
 // Host is the ground truth about one host.
 type Host = truth.Host
 
+// Release describes the code that a host runs in one boot.
+type Release = truth.Release
+
 // Cut is a fault that disturbs the traffic between some hosts for a time.
 type Cut = truth.Cut
 

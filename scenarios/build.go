@@ -36,7 +36,8 @@ type builder struct {
 	scenario Scenario
 	settings Settings
 	layout   *layout
-	topology topology // nil if nodes find their own peers
+	paths    []upgradePath // by group
+	topology topology      // nil if nodes find their own peers
 	data     *dataFiles
 	latency  *latencyfile.File // nil if the network has no file
 	policy   gossip.Policy
@@ -93,6 +94,9 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult) 
 	seed := sim.Seed(set.Seed)
 	b := &builder{scenario: s, settings: set, data: data}
 	if b.policy, err = spec.BroadcastPolicy(&s, set.Strategies); err != nil {
+		return nil, err
+	}
+	if err := b.openReleases(); err != nil {
 		return nil, err
 	}
 	if b.layout, err = newLayout(&s, nodes, seed, func() error { return checkStop(&set) }); err != nil {

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node"
-	"github.com/lifegraph-os/lgos-sim/node/kernel"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -72,20 +71,18 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 		case m.group.Liar != nil:
 			cfg.Store = byzantineStore // their forgeries must not fill the honest hosts' store
 		}
-		inner := func(life uint32) *node.Node {
+		path := b.paths[m.groupIndex]
+		configAt := func(life uint32) node.Config {
 			c := cfg
 			b.layout.configureReplication(&c, m, life)
-			c.Kernel = kernel.Release(releaseAtBoot(m.group, life))
-			if c.Store == nil {
-				c.Store = op.NewStore(storeSize)
-			}
-			return node.New(c)
+			return c
 		}
-		seat := sim.Seat{Device: m.group.Device, New: func(life uint32) sim.Process { return inner(life) }}
+		seat := sim.Seat{Device: m.group.Device, New: func(life uint32) sim.Process { return path.at(life).start(configAt(life)) }}
 		if spec.Nodeless(m.group) {
 			seat = serverProcess(m.group)
 		}
 		if m.group.Liar != nil {
+			inner := func(life uint32) *node.Node { return path.at(life).newNode(configAt(life)) }
 			seat.Liar, seat.New = m.group.Liar.Kind(), adv.wrap(m, inner)
 		}
 		if b.settings.Seat != nil {
@@ -161,12 +158,4 @@ func (b *builder) formerMembers(self, space int) (contacts []step.Addr) {
 		}
 	}
 	return contacts
-}
-
-// releaseAtBoot returns the node release that a group's host runs in a boot, counted from 1.
-func releaseAtBoot(g *Group, life uint32) uint8 {
-	if life > 1 && g.Then != 0 {
-		return g.Then
-	}
-	return g.Kernel
 }

@@ -18,8 +18,8 @@ func (b *builder) groundTruth(net *netsim.Network, seats []sim.Seat) *checkers.T
 	t.MinDurableWhy = b.scenario.DurableWhy
 	for i := range b.layout.hosts {
 		m := &b.layout.hosts[i]
-		v := m.group.Kernel // release n speaks protocols and schemas up to n, whatever the node claims
-		h := checkers.Host{Honest: seats[i].Liar == "", Liar: seats[i].Liar, Identity: m.identity, Seed: m.seed, Protocol: v, Schema: v, Then: m.group.Then}
+		h := checkers.Host{Honest: seats[i].Liar == "", Liar: seats[i].Liar, Identity: m.identity, Seed: m.seed}
+		b.addReleaseTruth(&h, m)
 		h.Device = m.group.Device
 		for _, k := range m.spaces {
 			if m.absent {

@@ -15,12 +15,20 @@ type Version struct {
 }
 
 // Release returns the node release that introduced a protocol version. Release 1 supports protocol 1 and schema 1.
-// Release 2 supports protocols and schemas 1 and 2, and release 3 protocols and schemas 1 to 3.
+// Release 2 supports protocols and schemas 1 and 2, and so on.
 func Release(protocol uint8) Version {
 	if protocol == 1 {
 		return Version{Min: 1, Max: 1, Schema: 1}
 	}
 	return Version{Min: 1, Max: protocol, Schema: uint64(protocol)}
+}
+
+// DiskFormat returns the format of the disks that the release writes.
+func (v Version) DiskFormat() uint8 {
+	if v.Max >= wire.V4 {
+		return 2
+	}
+	return 1
 }
 
 // Hello returns the handshake frame, which advertises the supported versions and the given spaces.

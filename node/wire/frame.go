@@ -22,7 +22,8 @@ const (
 	V1     = 1
 	V2     = 2
 	V3     = 3
-	Newest = V3
+	V4     = 4
+	Newest = V4
 )
 
 // Frame is one of *Hello, *Push, *Heads, *Want, *Summary and *Receipt, or one of the frames added in version 3.

@@ -88,7 +88,7 @@ func NewConservation(history *model.History) *Conservation {
 		for _, id := range h.Spaces {
 			if g := c.overlayOf(id); g != nil {
 				g.replicas++
-				g.mixed = g.mixed || !h.Honest || !truth.Speaks(h, 3, 1) || !truth.Speaks(h, 3, 2)
+				g.mixed = g.mixed || !h.Honest || !truth.AlwaysSpeaks(h, 3)
 			}
 		}
 	}

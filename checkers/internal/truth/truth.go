@@ -86,14 +86,11 @@ type Host struct {
 	Then     uint8 // the release that it runs from its second boot on; 0 if it does not change
 	Beacon   bool
 	Device   string // the profile of its compute device; empty if it has none
-}
 
-// SchemaIn returns the highest schema that a host knows in the given boot.
-func SchemaIn(h *Host, life uint32) uint8 {
-	if life > 1 && h.Then != 0 {
-		return h.Then
-	}
-	return h.Schema
+	// Releases lists every release that the host may run, and Booted returns that of one boot. If they are nil, Protocol,
+	// Schema and Then describe the releases.
+	Releases []Release
+	Booted   func(life uint32) Release
 }
 
 // Space is one space of the run, with the genesis operation that each of its hosts was given.
@@ -323,17 +320,4 @@ func (t Index) Host(h sim.HostID) *Host {
 		return &Host{Liar: "unknown"}
 	}
 	return &t.Hosts[h-1]
-}
-
-// Speaks reports whether a host speaks a protocol version in the given boot.
-func Speaks(h *Host, protocol uint8, life uint32) bool {
-	if life > 1 && h.Then != 0 {
-		return h.Then >= protocol
-	}
-	return h.Protocol >= protocol
-}
-
-// ProtocolInUse reports whether any honest host ever speaks a protocol version.
-func (t Index) ProtocolInUse(protocol uint8) bool {
-	return slices.ContainsFunc(t.Hosts, func(h Host) bool { return h.Honest && max(h.Protocol, h.Then) >= protocol })
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
@@ -57,7 +58,7 @@ func shortBase(name, about string) Scenario {
 func owners() Group { return Group{Name: "owners", Count: 2, Role: "owner", All: true} }
 
 func beacons(name string, count int) Group {
-	return Group{Name: name, Count: count, Kernel: 3, Beacon: true, All: true}
+	return Group{Name: name, Count: count, Kernel: wire.Newest, Beacon: true, All: true}
 }
 
 // byzantineShare returns a group of Byzantine nodes that makes up a share of the hosts.

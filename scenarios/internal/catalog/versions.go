@@ -1,6 +1,9 @@
 package catalog
 
-import "github.com/lifegraph-os/lgos-sim/scenarios/workload"
+import (
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+)
 
 func versionsTopic() Topic {
 	return Topic{"Version skew", []Entry{
@@ -21,7 +24,7 @@ func mixedKernels() Scenario {
 // It covers NODE-4, VER-2, VER-4.
 func schemaChange() Scenario {
 	s := withCaches("schema-change", "Tabs restart on the same disk with a newer or an older node release. Each release must show the data that it understands.")
-	s.Groups[2].Kernel, s.Groups[2].Then = 1, 3
+	s.Groups[2].Kernel, s.Groups[2].Then = 1, wire.Newest
 	s.Groups = append(s.Groups, Group{Name: "recalled", Count: 2, Then: 1, Role: "member", Index: true})
 	s.Work[1] = Work{Spec: &workload.Typing{Groups: []string{"owners", "regulars", "recalled"}, Edits: 320}}
 	s.Work = append(s.Work, Work{Spec: &workload.Outline{Groups: []string{"owners", "people"}, Authors: 4, Operations: 40}})

@@ -81,6 +81,7 @@ func queueLimits(t *checkers.Truth) map[string]int {
 		"overlay.lost":              3,
 		"overlay.anchors":           12,
 		"overlay.budgets":           64,
+		"overlay.incompatible":      256,
 		"signaling.callers":         256,
 		"signaling.answers":         8,
 		"broadcast.outbox-bytes":    256 << 10,

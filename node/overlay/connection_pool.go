@@ -88,7 +88,8 @@ func (o *Overlay) Heard(l *Link, out *step.Effects) bool {
 	return false
 }
 
-// linkTo returns the link on which a peer was last heard, or dials the peer. It returns nil if there is no free slot.
+// linkTo returns the link on which a peer was last heard, or dials the peer. It returns nil if there is no free slot,
+// or if the peer was recently found incompatible.
 func (o *Overlay) linkTo(p step.Addr, out *step.Effects) (link *Link) {
 	for _, l := range o.links {
 		if l.Peer == p && (link == nil || l.lastHeard > link.lastHeard) {
@@ -96,6 +97,9 @@ func (o *Overlay) linkTo(p step.Addr, out *step.Effects) (link *Link) {
 		}
 	}
 	if link == nil {
+		if o.avoids(p) {
+			return nil
+		}
 		if o.evictIdlest(out); len(o.links) >= o.cfg.Degree {
 			return nil
 		}

@@ -32,6 +32,7 @@ func (o *Overlay) Queues(report step.Gauge) {
 	report("overlay.lost", lost, maxLost)
 	report("overlay.anchors", len(o.anchors), maxAnchors)
 	report("overlay.budgets", len(o.retainedBudgets), maxRetainedBudgets)
+	report("overlay.incompatible", len(o.incompatible), maxIncompatible)
 }
 
 // Queues reports the numbers of pending offers and of offers answered in this period. A nil Signaler reports nothing.

@@ -124,6 +124,9 @@ func (v *view) isCandidate(p step.Addr) bool {
 	if v.cfg.Static && !slices.Contains(v.contacts, p) {
 		return false
 	}
+	if v.avoids(p) {
+		return false
+	}
 	return p != 0 && v.neighbour(p) == nil && v.requestFor(p) == nil
 }
 

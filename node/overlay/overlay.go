@@ -65,6 +65,8 @@ type Overlay struct {
 	backoff     time.Duration
 	recentDials []recentDial
 
+	incompatible []incompatiblePeer
+
 	views           []*view // in the order of the spaces
 	pinned          []step.Addr
 	anchors         []anchor
@@ -138,7 +140,7 @@ func (o *Overlay) Maintain(out *step.Effects) time.Duration {
 			return 0
 		}
 		at := (first + i) % len(o.cfg.Contacts)
-		if c := &o.cfg.Contacts[at]; o.hasRoomFor(c) && !o.hasLinkTo(c.Peer) && slices.ContainsFunc(c.Spaces, o.needsLinkFor) {
+		if c := &o.cfg.Contacts[at]; o.hasRoomFor(c) && !o.hasLinkTo(c.Peer) && !o.avoids(c.Peer) && slices.ContainsFunc(c.Spaces, o.needsLinkFor) {
 			o.links = append(o.links, &Link{Conn: o.cfg.Dialer.Dial(c.Peer, out), Peer: c.Peer, dialed: true, expectedSpaces: c.Spaces})
 			o.next = at + 1 // if only one slot is free, another contact gets it next time
 		}
@@ -265,6 +267,11 @@ func (o *Overlay) Hello(l *Link, h *wire.Hello, out *step.Effects) bool {
 	}
 	slices.SortFunc(l.Shared, op.SpaceID.Compare)
 	l.Shared = slices.Compact(l.Shared)
+	if ok {
+		o.forgetIncompatible(l.Peer)
+	} else {
+		o.onIncompatible(l.Peer, h, out)
+	}
 	if !ok || v < wire.V3 && (len(l.Shared) == 0 || o.tooManyLegacyPeers(l) || o.dialedForWalk(l)) {
 		o.closeLink(l, false, out)
 		return false

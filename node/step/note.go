@@ -59,6 +59,9 @@ const (
 	NoteTask
 	// NoteAgent: an event of a run of an agent. Text: an Agent… constant.
 	NoteAgent
+	// NoteIncompatible: the connection to Peer was closed, because the two ends share no protocol. Text: which end is too
+	// old, in words. Data: the peer's lowest and highest protocol, then this node's, one byte each.
+	NoteIncompatible
 
 	noteKinds
 )
@@ -67,7 +70,8 @@ const (
 const NoteKinds = int(noteKinds)
 
 var noteNames = [...]string{"none", "authored", "saved", "applied", "refused", "dropped", "blamed", "receipt", "durable", "buffered",
-	"forgotten", "recovered", "synced", "taken", "result", "settled", "consent", "version", "unknown", "lie", "evicted", "cache", "neighbour", "task", "agent"}
+	"forgotten", "recovered", "synced", "taken", "result", "settled", "consent", "version", "unknown", "lie", "evicted", "cache", "neighbour", "task", "agent",
+	"incompatible"}
 
 func (k NoteKind) String() string {
 	if int(k) < len(noteNames) {

@@ -630,3 +630,8 @@
   file: node/replica/priority_subgraph.go
   mutants: [priority-failed-commit-not-repeated, priority-damaged-record-is-fatal]
   test: TestKeeperRecovers
+
+- defence: A peer without a common protocol is redialled only after a delay of 5 to 30 s, and at most 256 are remembered.
+  file: node/overlay/incompatible_peers.go
+  untested: The redials cost only bandwidth, and no checker bounds the rate of dials to one peer.
+  test: TestIncompatiblePeerIsDialledRarely

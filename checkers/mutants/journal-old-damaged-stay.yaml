@@ -1,7 +1,7 @@
 about: A boot never deletes the damaged records that earlier boots kept.
 file: node/journal/recovery.go
-find: "kept > maxBad/2 {"
-replace: "kept < 0 {"
+find: "s.quarantined > maxBad/2 {"
+replace: "s.quarantined < 0 {"
 scenario: checkers/mutants/scenarios/damaged-again-and-again.yaml
 seeds: 1
 caught_by: bounds

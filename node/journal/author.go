@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"errors"
+	"math"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -284,16 +285,10 @@ func (j *Journal) newIncarnation() uint64 {
 	return binary.BigEndian.Uint64(h.Sum(nil))
 }
 
-// Boot admits the genesis operations and recovers the disk's contents. It returns all admitted entries, parents first.
-// The slice is valid until the next call.
+// Boot admits the genesis operations and recovers a whole disk at once. It returns all admitted entries, parents first.
 func (j *Journal) Boot(in *step.Boot, out *step.Effects) []*Entry {
-	j.admitted = j.admitted[:0]
-	j.seedFrom(in.Entropy)
-	for _, l := range j.logs {
-		j.offer(l, l.genesis, 0, out)
-	}
-	j.recover(in.Disk, out)
-	found := j.admitted
-	j.admitted = nil // no later step needs this much capacity
-	return found
+	j.Scan(in.Disk, out)
+	j.Settle(in.Entropy, out)
+	entries, _ := j.Advance(math.MaxInt, out)
+	return entries
 }

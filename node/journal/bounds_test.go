@@ -307,7 +307,7 @@ func TestCosts(t *testing.T) {
 		t.Errorf("an own operation costs %v", got)
 	}
 	found := []step.Record{{Key: recordKey(h.l.ID, 2), Value: o.Bytes}, {Key: recordKey(h.l.ID, 4), Value: w.next(op.SendMessage, o).Bytes}}
-	if got := cost(func() { h.j.recover(found, &h.out) }); got < 2*(op.CostRecover+op.OpenCost(0, false)) {
+	if got := cost(func() { h.j.Scan(found, &h.out) }); got < 2*(op.CostRecover+op.OpenCost(0, false)) {
 		t.Errorf("reading two operations back costs %v", got)
 	}
 }

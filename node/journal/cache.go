@@ -35,9 +35,8 @@ type caches struct {
 	unverified int    // operations in those packs that the "verified" cache does not cover
 }
 
-// load picks out the caches among a disk's records.
+// load picks out the caches among a page of records.
 func (c *caches) load(records []step.Record) {
-	c.found, c.sizes = map[string][]byte{}, map[string]int{}
 	for _, r := range records {
 		if strings.HasPrefix(r.Key, cachePrefix) {
 			c.found[r.Key], c.sizes[r.Key] = r.Value, len(r.Key)+len(r.Value)

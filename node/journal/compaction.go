@@ -76,10 +76,10 @@ func packBatches(ops []*op.Operation) iter.Seq[[]*op.Operation] {
 	}
 }
 
-// compact packs small records, separately for each space and for pinned and unpinned records, and deletes records that
-// hold only duplicates. Local operations that may not be durable are not moved, because their record numbers track
-// that. The given puts and deletes join the same commit, so that they fit on a full disk.
-func (j *Journal) compact(s *diskScan, put []step.Record, deletes []string, out *step.Effects) {
+// planCompaction plans to pack small records, separately for each space and for pinned and unpinned records, and to
+// delete records that hold only duplicates. Local operations that may not be durable are not moved, because their record
+// numbers track that. The boot's other puts and deletes join the same commit, so that they fit on a full disk.
+func (j *Journal) planCompaction(s *recovery) {
 	d, device := &j.disk, op.KeyOf(j.signer.Device())
 	count, size, fixed := map[uint32]int{}, map[uint32]int{}, map[uint32]bool{}
 	for _, x := range s.found {
@@ -87,15 +87,16 @@ func (j *Journal) compact(s *diskScan, put []step.Record, deletes []string, out 
 		size[x.record] += len(x.op.Bytes)
 		fixed[x.record] = fixed[x.record] || x.op.Device == device && x.record/2 > d.durableMark
 	}
-	c := commit{packs: maps.Clone(d.packs)}
+	c := &commit{packs: maps.Clone(d.packs)}
+	s.compaction = c
 	stale := func(l *Log, record uint32) (key string) {
 		key = recordKey(l.ID, record)
-		put = slices.DeleteFunc(put, func(r step.Record) bool { return r.Key == key })
+		s.put = slices.DeleteFunc(s.put, func(r step.Record) bool { return r.Key == key })
 		return key
 	}
 	drop := func(l *Log, record uint32) {
 		delete(d.packs, record/2)
-		deletes = append(deletes, stale(l, record))
+		s.deletes = append(s.deletes, stale(l, record))
 	}
 	for _, x := range s.duplicates {
 		if count[x.record] == 0 {
@@ -143,16 +144,37 @@ func (j *Journal) compact(s *diskScan, put []step.Record, deletes []string, out 
 				x.record = record
 			}
 			loose = loose[len(list):]
-			b := j.Pack(list, out)
-			d.packs[record/2] = len(b)
-			j.caches.markVerified(sha256.Sum256(b), len(list), false)
-			key := stale(l, record)
-			put = append(put, step.Record{Key: key, Value: b})
+			s.packs = append(s.packs, plannedPack{stale(l, record), record, list})
 		}
 	}
-	if len(put)+len(deletes) > 0 {
-		d.commit(c, false, put, deletes, out)
+}
+
+// plannedPack is a pack that a boot has yet to encode.
+type plannedPack struct {
+	key    string
+	record uint32
+	ops    []*op.Operation
+}
+
+// compact encodes planned packs until it has packed limit operations, and issues the commit after the last one. It returns
+// what is left of limit.
+func (j *Journal) compact(s *recovery, limit int, out *step.Effects) int {
+	for ; len(s.packs) > 0; s.packs = s.packs[1:] {
+		if limit <= 0 {
+			return 0
+		}
+		p, list := &s.packs[0], s.packs[0].ops
+		b := j.Pack(list, out)
+		j.disk.packs[p.record/2] = len(b)
+		j.caches.markVerified(sha256.Sum256(b), len(list), false)
+		s.put = append(s.put, step.Record{Key: p.key, Value: b})
+		limit -= len(list)
 	}
+	if s.compaction != nil && len(s.put)+len(s.deletes) > 0 {
+		j.disk.commit(*s.compaction, false, s.put, s.deletes, out)
+	}
+	s.compaction = nil
+	return limit
 }
 
 // undoCompaction restores the record numbers after a compaction's commit has failed.

@@ -51,6 +51,7 @@ type Journal struct {
 	incarnations uint64   // number of incarnations derived from seed
 	disk         disk
 	caches       caches
+	recovery     *recovery // nil outside a boot
 
 	admitted []*Entry
 	queue    []*op.Operation

@@ -6,6 +6,7 @@ import (
 	"encoding/binary"
 	"encoding/hex"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -53,16 +54,34 @@ func (j *Journal) Regained(l *Log, fresh []*Entry, out *step.Effects) (own []*En
 // or damaged those.
 func (j *Journal) Early() []*op.Operation { return j.disk.orphans }
 
-// recover reads the disk at boot and offers all intact operations, parents first.
-func (j *Journal) recover(records []step.Record, out *step.Effects) {
-	d, device := &j.disk, op.KeyOf(j.signer.Device())
-	d.packs = map[uint32]int{}
+// recovery is the state of a boot, which has three stages: Scan for each page of the disk, Settle, and Advance until it
+// is done.
+type recovery struct {
+	diskScan
+	verified    map[checksum]bool // packs that an earlier boot verified
+	bad         []step.Record     // damaged records
+	quarantined int               // records that earlier boots set aside
+
+	// The commit that repairs and compacts the disk.
+	compaction *commit // nil once it is issued
+	put        []step.Record
+	deletes    []string
+	packs      []plannedPack // still to be encoded and added to put
+
+	offered int // operations of found
+}
+
+// Scan decodes and verifies one page of the disk at boot. Pages must come in the order of their keys. It commits nothing,
+// and does not need the device key.
+func (j *Journal) Scan(records []step.Record, out *step.Effects) {
+	d, s := &j.disk, j.recovery
+	if s == nil {
+		s = &recovery{diskScan: diskScan{index: make(map[op.ID]int, len(records))}, verified: map[checksum]bool{}}
+		j.recovery, d.packs = s, map[uint32]int{}
+		j.caches.found, j.caches.sizes = map[string][]byte{}, map[string]int{}
+	}
 	j.caches.load(records)
-	verified := j.loadVerified(out)
-	s := diskScan{index: make(map[op.ID]int, len(records))}
-	var bad, put []step.Record
-	var deletes []string
-	kept := 0
+	maps.Copy(s.verified, j.loadVerified(out)) // its key sorts before those of the packs
 	for _, r := range records {
 		if r.Key == markKey && len(r.Value) == 8 {
 			if m := binary.BigEndian.Uint64(r.Value); m == encodeMark(uint32(m)) { // otherwise all receipts are requested again
@@ -79,17 +98,17 @@ func (j *Journal) recover(records []step.Record, out *step.Effects) {
 			d.lastSlot = max(d.lastSlot, number/2)
 		}
 		if isBad {
-			if kept++; kept > maxBad/2 {
-				deletes = append(deletes, r.Key)
+			if s.quarantined++; s.quarantined > maxBad/2 {
+				s.deletes = append(s.deletes, r.Key)
 			}
 			continue
 		}
 		var ops []*op.Operation
 		if ok {
-			ops, ok = j.read(r.Value, rest[:8], verified, out)
+			ops, ok = j.read(r.Value, rest[:8], s.verified, out)
 		}
 		if !ok {
-			bad = append(bad, r)
+			s.bad = append(s.bad, r)
 		}
 		if len(ops) == 0 {
 			continue
@@ -100,48 +119,80 @@ func (j *Journal) recover(records []step.Record, out *step.Effects) {
 		}
 		if !ok { // keep the intact part of a damaged pack
 			r.Value = j.Pack(ops, out)
-			put = append(put, r)
+			s.put = append(s.put, r)
 		}
 		if op.IsPack(r.Value) {
 			d.packs[number/2] = len(r.Value)
 		}
 		for _, o := range ops {
-			if o.Space == l.ID && !l.Has(o) {
+			if o.Space == l.ID && o.ID != l.Genesis {
 				s.add(stored{o, l, number})
 			}
 		}
 	}
-	for i, r := range bad {
-		if !slices.ContainsFunc(put, func(p step.Record) bool { return p.Key == r.Key }) {
-			deletes = append(deletes, r.Key)
+}
+
+// Settle follows the last Scan. It admits the genesis operations, and plans the commit that sets damaged records aside
+// and compacts the others.
+func (j *Journal) Settle(entropy [32]byte, out *step.Effects) {
+	d, s := &j.disk, j.recovery
+	j.admitted = j.admitted[:0]
+	j.seedFrom(entropy)
+	for _, l := range j.logs {
+		j.offer(l, l.genesis, 0, out)
+	}
+	for i, r := range s.bad {
+		if !slices.ContainsFunc(s.put, func(p step.Record) bool { return p.Key == r.Key }) {
+			s.deletes = append(s.deletes, r.Key)
 		}
 		if i < maxBad/2 {
-			put = append(put, step.Record{Key: badPrefix + r.Key, Value: r.Value})
+			s.put = append(s.put, step.Record{Key: badPrefix + r.Key, Value: r.Value})
 		}
 	}
 	d.durableMark = min(d.writtenMark, d.lastSlot) // higher slots are unused, whatever a damaged record claims
-	j.compact(&s, put, deletes, out)
+	j.planCompaction(s)
 	slices.SortStableFunc(s.found, func(a, b stored) int { return cmp.Compare(a.op.Clock, b.op.Clock) })
-	for _, x := range s.found {
-		x.log.records[x.op.ID] = x.record
+}
+
+// Advance continues a boot after Settle: it packs or admits about limit operations. When it is done, it returns all
+// admitted entries, parents first.
+func (j *Journal) Advance(limit int, out *step.Effects) (entries []*Entry, done bool) {
+	d, s, device := &j.disk, j.recovery, op.KeyOf(j.signer.Device())
+	if limit = j.compact(s, limit, out); limit <= 0 {
+		return nil, false
 	}
-	for _, x := range s.found {
+	slice := s.found[s.offered:]
+	slice = slice[:min(limit, len(slice))]
+	for _, x := range slice {
+		x.log.records[x.op.ID] = x.record
 		if j.offer(x.log, x.op, 0, out); x.op.Device == device {
 			d.orphans = append(d.orphans, x.op)
 		}
 	}
+	if s.offered += len(slice); s.offered < len(s.found) {
+		return nil, false
+	}
+	j.endRecovery(s, out)
+	entries, j.admitted = j.admitted, nil // no later step needs this much capacity
+	return entries, true
+}
+
+// endRecovery reports what a boot found, and releases its state.
+func (j *Journal) endRecovery(s *recovery, out *step.Effects) {
+	d := &j.disk
+	j.recovery = nil
 	for _, l := range j.logs {
 		if len(l.records) == 0 {
 			l.records = map[op.ID]uint32{} // a Go map never shrinks
 		}
 	}
 	d.orphans = slices.DeleteFunc(d.orphans, func(o *op.Operation) bool { return !j.Log(o.Space).Waiting(o.ID) })
-	if d.damaged = len(bad); len(s.found)+len(bad) == 0 {
+	if d.damaged = len(s.bad); len(s.found)+len(s.bad) == 0 {
 		return
 	}
 	n := out.Note(step.NoteRecovered)
-	if n.N = int64(len(s.found)); len(bad) > 0 {
-		n.Text = fmt.Sprintf("%d damaged, the first %q", len(bad), bad[0].Key)
+	if n.N = int64(len(s.found)); len(s.bad) > 0 {
+		n.Text = fmt.Sprintf("%d damaged, the first %q", len(s.bad), s.bad[0].Key)
 	}
 }
 

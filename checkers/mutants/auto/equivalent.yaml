@@ -271,10 +271,10 @@
 - file: node/journal/compaction.go
   find: |-
     delete(d.packs, record/2)
-    		deletes =
+    		s.deletes =
   replace: |-
     delete(d.packs, record*2)
-    		deletes =
+    		s.deletes =
   why: No operation is looked for in a record that was dropped, and its number is not used again.
 - file: node/journal/compaction.go
   find: x.op.Device == device && x.record/2 > d.durableMark

@@ -72,6 +72,8 @@ const (
 	codeCrash
 	codePanic
 	codeDescribe = 24 // matches the bit position of OnDescribe in Kinds
+
+	codeEstimate = 255 // no item of its own: it precedes an input whose step.Estimate is not zero
 )
 
 // mixKey mixes in an event's key and the offset of the host's wall clock from virtual time. The monotonic clock follows

@@ -11,28 +11,17 @@ import (
 // A failed transaction aborts those pending behind it. A relaxed transaction survives a tab crash, but survives power
 // loss only once it has been flushed.
 type disk struct {
-	store      store
-	quota      int // the host's quota, or a lower one set by a fault; 0 means none
-	quotaCause int // the fault window, from 1, that set quota; 0 if it is the host's own
-	limits     []quotaLimit
-	broken     bool // all commits fail until the next boot
+	store  store
+	broken bool // all commits fail until the next boot
+
+	quotaRule
+	limits       []quotaLimit
+	garbage      []garbage // in the order in which it is reclaimed
+	garbageBytes int
 
 	idleAt  time.Duration // when all issued transactions will have completed
 	pending []transaction
 	undo    []undo // undo log of the transactions that power loss would roll back, oldest first
-}
-
-// quotaLimit is a disk quota imposed by a fault window.
-type quotaLimit struct{ window, quota int }
-
-// updateQuota sets quota to the lowest of the host's own quota and those of active faults.
-func (d *disk) updateQuota(hostQuota int) {
-	d.quota, d.quotaCause = hostQuota, 0
-	for _, f := range d.limits {
-		if d.quota == 0 || f.quota < d.quota {
-			d.quota, d.quotaCause = f.quota, f.window
-		}
-	}
 }
 
 type transaction struct {
@@ -79,10 +68,8 @@ func (d *disk) complete(now time.Duration, flush time.Duration) step.Committed {
 		out.Err = step.DiskFailed
 	case t.aborted:
 		out.Err = step.Aborted
-	case d.quota > 0:
-		if more := d.growth(&t); more > 0 && d.store.bytes+more > d.quota {
-			out.Err = step.QuotaExceeded
-		}
+	case d.quota > 0 && d.exceeds(now, &t):
+		out.Err = step.QuotaExceeded
 	}
 	if out.Err != 0 {
 		for i := range d.pending {
@@ -174,7 +161,7 @@ func (d *disk) crash(now time.Duration, mode CrashMode, flush time.Duration) (re
 // wipe erases the disk and returns what was lost.
 func (d *disk) wipe() (records, bytes int64) {
 	records, bytes = int64(d.store.count), int64(d.store.bytes)
-	d.store, d.undo = store{}, nil
+	d.store, d.undo, d.garbage, d.garbageBytes = store{}, nil, nil, 0
 	return records, bytes
 }
 

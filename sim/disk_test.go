@@ -25,7 +25,7 @@ type modelTx struct {
 func TestDiskIsItsModel(t *testing.T) {
 	profile := DefaultDisk()
 	rapid.Check(t, func(t *rapid.T) {
-		d := &disk{quota: rapid.SampledFrom([]int{0, 60, 300}).Draw(t, "quota")}
+		d := &disk{quotaRule: quotaRule{quota: rapid.SampledFrom([]int{0, 60, 300}).Draw(t, "quota")}}
 		var history []*modelTx
 		now := time.Duration(0)
 		state := func() map[string]string {

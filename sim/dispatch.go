@@ -121,11 +121,7 @@ func (w *World) dispatch(e *entry) {
 		}
 	case evCommitted:
 		x := h.ensureExtra()
-		done := x.disk.complete(w.now, w.cfg.Disk.Flush)
-		if done.Err != 0 && x.disk.quotaCause > 0 {
-			w.count(x.disk.quotaCause, "commits refused", 1)
-		}
-		x.committed = append(x.committed, done)
+		x.committed = append(x.committed, w.completeCommit(&x.disk))
 		w.offer(id, h, e)
 	default:
 		w.offer(id, h, e)

@@ -35,7 +35,12 @@ func appendBool(b []byte, v bool) []byte {
 }
 
 // kindOf returns the event kind of an encoded input or effect. Kinds and type codes are in the same order.
-func kindOf(b []byte) Kinds { return 1 << (b[0] - 1) }
+func kindOf(b []byte) Kinds {
+	if b[0] == codeEstimate {
+		b = b[estimateBytes:]
+	}
+	return 1 << (b[0] - 1)
+}
 
 // AppendInput appends the binary encoding of an input, for implementations of Tape.
 func AppendInput(b []byte, in step.Input) []byte { return appendInput(b, in) }
@@ -52,6 +57,7 @@ func ReadInput(b []byte) (in step.Input, rest []byte, err error) {
 
 // appendInput appends the binary encoding of an input.
 func appendInput(b []byte, in step.Input) []byte {
+	b = appendEstimate(b, in)
 	switch x := in.(type) {
 	case *step.Boot:
 		b = binary.AppendUvarint(append(b, codeBoot), uint64(x.Life))
@@ -202,6 +208,8 @@ func (r *reader) records() []step.Record {
 // input decodes the output of appendInput.
 func (r *reader) input() step.Input {
 	switch r.byte() {
+	case codeEstimate:
+		return r.inputWithEstimate()
 	case codeBoot:
 		x := &step.Boot{Life: r.uint32()}
 		x.Entropy = r.key()

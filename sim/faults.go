@@ -188,14 +188,8 @@ func (w *World) FailDisk(h HostID) {
 	w.Count("disks failed", 1)
 }
 
-// FillDisk limits a host's disk to room more bytes until the fault window ends. A transaction that would exceed the
-// limit fails, and so do those issued after it that are still pending.
-func (w *World) FillDisk(h HostID, room int) {
-	d := &w.hosts[h].ensureExtra().disk
-	w.markAffected(h)
-	d.limits = append(d.limits, quotaLimit{w.cause, max(1, d.store.bytes+room)})
-	d.updateQuota(w.cfg.Seats[h-1].Quota)
-}
+// FillDisk is LimitDisk for a quota of room more bytes that the process cannot see, and that credits deletes at once.
+func (w *World) FillDisk(h HostID, room int) { w.LimitDisk(h, DiskLimit{Room: room}) }
 
 // TearNext tears the host's next step that has at least two effects: only a random prefix is executed, the tab crashes,
 // and it boots again after restart. The end of the fault window cancels a tear that has not happened.

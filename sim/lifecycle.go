@@ -19,6 +19,7 @@ func (w *World) boot(id HostID, h *host) {
 	w.in.boot = step.Boot{Life: h.life, Entropy: w.entropy(id, h.life)}
 	if x := h.extra; x != nil {
 		x.disk.boot()
+		w.in.boot.Storage = w.estimate(&x.disk)
 		w.in.boot.Disk = x.disk.store.list("")
 	}
 	w.deliverInput(id, h, &w.in.boot)

@@ -77,7 +77,7 @@ func formatRecords(list []step.Record) string {
 func formatInput(in step.Input) string {
 	switch x := in.(type) {
 	case *step.Boot:
-		return fmt.Sprintf("boot life %d, %d records%s", x.Life, len(x.Disk), formatRecords(x.Disk))
+		return fmt.Sprintf("boot life %d, %d records%s", x.Life, len(x.Disk), formatRecords(x.Disk)) + formatEstimate(x.Storage)
 	case *step.ConnUp:
 		if x.Dialed {
 			return fmt.Sprintf("connected %d to %d", x.Conn, x.Peer)
@@ -95,9 +95,9 @@ func formatInput(in step.Input) string {
 		return fmt.Sprintf("request %d %s", x.ID, formatBytes(x.Body))
 	case *step.Committed:
 		if x.Err != 0 {
-			return fmt.Sprintf("commit %d failed: %v", x.ID, x.Err)
+			return fmt.Sprintf("commit %d failed: %v", x.ID, x.Err) + formatEstimate(x.Storage)
 		}
-		return fmt.Sprintf("committed %d", x.ID)
+		return fmt.Sprintf("committed %d", x.ID) + formatEstimate(x.Storage)
 	case *step.Loaded:
 		return fmt.Sprintf("loaded %d, %d records%s", x.ID, len(x.Records), formatRecords(x.Records))
 	case *step.JobDone:

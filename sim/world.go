@@ -103,7 +103,7 @@ func New(cfg Config) (*World, error) {
 		h := &w.hosts[i+1]
 		h.byzantine, h.skew = cfg.Seats[i].Liar != "", cfg.Seats[i].Skew
 		if cfg.Seats[i].Quota > 0 {
-			h.ensureExtra().disk.quota = cfg.Seats[i].Quota
+			h.ensureExtra().disk.updateQuota(cfg.Seats[i].Quota)
 		}
 	}
 	for _, id := range cfg.Record {

@@ -9,6 +9,8 @@ type Boot struct {
 	Life    uint32   // boot counter of the host, from 1
 	Entropy [32]byte // the process's only source of randomness
 	Disk    []Record // the disk's contents, sorted by key
+
+	Storage Estimate
 }
 
 // ConnUp reports that a connection is open. Dialed is true at the end that dialed it.
@@ -77,6 +79,8 @@ type Committed struct {
 	ID     uint64
 	Strict bool
 	Err    CommitError
+
+	Storage Estimate // taken after the commit
 }
 
 // Loaded is the result of a Read: the matching records, sorted by key.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"math/rand/v2"
+	"strconv"
 	"strings"
 	"time"
 
@@ -20,7 +21,7 @@ const (
 func diskKinds() []kindDef {
 	return []kindDef{
 		{kindLostDisk, func() Spec { return new(LostDiskSpec) }, func(a *args) instance { return &lostDiskFault{hosts: a.hosts("hosts")} }},
-		{kindFullDisk, func() Spec { return new(FullDiskSpec) }, func(a *args) instance { return &fullDiskFault{a.hosts("hosts"), a.room()} }},
+		{kindFullDisk, func() Spec { return new(FullDiskSpec) }, func(a *args) instance { return &fullDiskFault{a.hosts("hosts"), a.diskLimit()} }},
 		{kindBadDisk, func() Spec { return new(BadDiskSpec) }, func(a *args) instance {
 			return &badDiskFault{hosts: a.hosts("hosts"), records: a.share("records"), prefix: a.prefix(), damage: a.damage()}
 		}},
@@ -98,6 +99,9 @@ type FullDiskSpec struct {
 	When   `yaml:",inline"`
 	Spells `yaml:",inline"`
 	Room   int `yaml:"room,omitempty"` // free bytes
+
+	Reclaim  time.Duration `yaml:"reclaim,omitempty"`  // selects Chromium's quota rule: a commit gets no credit for what it deletes or overwrites, and that space comes back after this delay; 0 means at once
+	Reported bool          `yaml:"reported,omitempty"` // nodes see the quota and their usage, as with navigator.storage.estimate(); otherwise only a refused commit shows the quota
 }
 
 // maxRoom exceeds what any host writes.
@@ -109,37 +113,58 @@ func (s *FullDiskSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error) 
 	if s.Room < 0 || s.Room > maxRoom {
 		return nil, fmt.Errorf("room: %d is not in 0..%d", s.Room, maxRoom)
 	}
-	return groupWindows(env, r, s.Who, s.When, s.Spells, func(hosts netsim.HostSet) (instance, error) { return &fullDiskFault{hosts, s.Room}, nil })
+	if s.Reclaim < 0 {
+		return nil, fmt.Errorf("reclaim: %v is negative; omit it to free space at once", s.Reclaim)
+	}
+	limit := sim.DiskLimit{Room: s.Room, Reclaim: s.Reclaim, Reported: s.Reported}
+	return groupWindows(env, r, s.Who, s.When, s.Spells, func(hosts netsim.HostSet) (instance, error) { return &fullDiskFault{hosts, limit}, nil })
 }
 
 type fullDiskFault struct {
 	hosts netsim.HostSet
-	room  int
+	limit sim.DiskLimit
 }
 
-// room parses the optional number of free bytes, which defaults to 0.
-func (a *args) room() int {
-	if a.next == len(a.list) {
-		return 0
+// diskLimit parses the arguments room, reclaim and reported, each of which is optional.
+func (a *args) diskLimit() (l sim.DiskLimit) {
+	has := func(name string) bool { return a.next < len(a.list) && a.list[a.next].Name == name }
+	if a.next < len(a.list) && !has("reclaim") && !has("reported") {
+		v := a.number("room")
+		a.check(v >= 1 && v <= maxRoom && v == float64(int(v)), "room: %v is not a whole number in 1..%d", v, maxRoom)
+		l.Room = int(v)
 	}
-	v := a.number("room")
-	a.check(v >= 1 && v <= maxRoom && v == float64(int(v)), "room: %v is not a whole number in 1..%d", v, maxRoom)
-	return int(v)
+	if has("reclaim") {
+		l.Reclaim = a.duration("reclaim")
+		a.check(l.Reclaim > 0, "reclaim: %v must be above 0; omit it to free space at once", l.Reclaim)
+	}
+	if has("reported") {
+		l.Reported = readArg(a, "reported", strconv.ParseBool, reportedArg)
+		a.check(l.Reported, "reported: must be true; omit it for a quota that nodes cannot see")
+	}
+	return l
 }
+
+func reportedArg(v bool) sim.Arg { return sim.Arg{Name: "reported", Value: strconv.FormatBool(v)} }
 
 func (f *fullDiskFault) Name() string { return kindFullDisk }
 
 func (f *fullDiskFault) args() []sim.Arg {
 	list := []sim.Arg{hostsArg("hosts", f.hosts)}
-	if f.room > 0 {
-		list = append(list, numberArg("room", float64(f.room)))
+	if f.limit.Room > 0 {
+		list = append(list, numberArg("room", float64(f.limit.Room)))
+	}
+	if f.limit.Reclaim > 0 {
+		list = append(list, durationArg("reclaim", f.limit.Reclaim))
+	}
+	if f.limit.Reported {
+		list = append(list, reportedArg(true))
 	}
 	return list
 }
 
 func (f *fullDiskFault) Begin(w *sim.World) {
 	for h := range f.hosts.All() {
-		w.FillDisk(h, f.room)
+		w.LimitDisk(h, f.limit)
 	}
 }
 

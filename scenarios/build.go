@@ -102,6 +102,10 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult) 
 	if b.layout, err = newLayout(&s, nodes, seed, func() error { return checkStop(&set) }); err != nil {
 		return nil, err
 	}
+	for i := range b.layout.hosts { // only now is the release of compiled code known
+		m := &b.layout.hosts[i]
+		m.group.Kernel = b.paths[m.groupIndex][0].Protocol
+	}
 	if err := b.layout.markAbsent(&set); err != nil {
 		return nil, err
 	}

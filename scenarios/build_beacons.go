@@ -21,7 +21,7 @@ const serverDegree = 1 << 16
 // placeBeacons chooses the beacons of each space and builds the nodes' replication configuration.
 func (c *layout) placeBeacons(s *Scenario) error {
 	for i, g := range s.Groups {
-		if g.Beacon && (g.Role != "" || spec.Release(s, g) < wire.V3 || cmp.Or(g.Then, wire.V3) < wire.V3) {
+		if g.Beacon && (g.Role != "" || spec.OldestRelease(s, g) < wire.V3) {
 			return fmt.Errorf("groups[%d].beacon: a beacon must have no role, and needs node release 3", i)
 		}
 		if g.Keeper && !g.Beacon {

@@ -62,7 +62,7 @@ func BroadcastPolicy(s *Scenario, custom Strategies) (gossip.Policy, error) {
 
 // UsesBroadcast reports whether any host ever runs a node release that has broadcast strategies.
 func UsesBroadcast(s *Scenario) bool {
-	return slices.ContainsFunc(s.Groups, func(g Group) bool { return max(Release(s, g), g.Then) >= 3 })
+	return slices.ContainsFunc(s.Groups, func(g Group) bool { return slices.Max(releasesOf(s, g)) >= 3 })
 }
 
 func (b Broadcast) check() error {

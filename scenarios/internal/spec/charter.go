@@ -37,7 +37,7 @@ func (s *Scenario) plaintextReader() string {
 		}
 	}
 	for _, g := range s.Groups {
-		if Release(s, g) == 1 || g.Then == 1 || g.Keeper {
+		if OldestRelease(s, g) == 1 || g.Keeper {
 			return "group " + g.Name + " (keeper, or node release 1)"
 		}
 	}

@@ -59,8 +59,13 @@ func MembershipOf(n Node) Membership {
 	return Membership{cmp.Or(m.Active, max(Fanout(n)+1, n.Quorum()+2)), cmp.Or(m.Passive, 30), cmp.Or(m.Cycle, Timing().ShuffleCycle)}
 }
 
-// Release returns the node release with which a group's hosts first boot.
-func Release(s *Scenario, g Group) uint8 { return cmp.Or(g.Kernel, s.Node.Kernel, wire.Newest) }
+// Release returns the node release with which a group's hosts first boot. For compiled code it is a lower bound.
+func Release(s *Scenario, g Group) uint8 {
+	if g.Build != "" {
+		return leastRelease(g.Build)
+	}
+	return cmp.Or(g.Kernel, s.Node.Kernel, wire.Newest)
+}
 
 // Nodeless reports whether a group's hosts are signaling services or relays, which run no node.
 func Nodeless(g *Group) bool { return g.Signaling || g.Relay != nil }

@@ -90,6 +90,7 @@ func (s *Scenario) checkGroups() error {
 		if g.Kernel > wire.Newest {
 			errs = append(errs, fmt.Errorf("%s.kernel: there is no node release %d; the newest is %d", at, g.Kernel, wire.Newest))
 		}
+		errs = append(errs, checkBuilds(at, &g))
 		if g.Role != "" && !slices.Contains(Roles(), g.Role) {
 			errs = append(errs, NotOneOf(at+".role", g.Role, Roles()))
 		}
@@ -187,7 +188,7 @@ func (s *Scenario) checkServers() error {
 	for i, g := range s.Groups {
 		at := fmt.Sprintf("groups[%d]", i)
 		switch r := g.Relay; {
-		case Signaled(s) && !Nodeless(&g) && (Release(s, g) < 3 || cmp.Or(g.Then, 3) < 3):
+		case Signaled(s) && !Nodeless(&g) && OldestRelease(s, g) < 3:
 			return fmt.Errorf("%s.kernel: node releases before 3 do not support signaling: set it, or node.kernel, to 3", at)
 		case Nodeless(&g) && g.needsNode():
 			return fmt.Errorf("%s: signaling services and relays run no node: remove role, beacon, spaces and liar (a service may be an interceptor or divider)", at)

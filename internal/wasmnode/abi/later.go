@@ -1,0 +1,15 @@
+//go:build !lgos_first
+
+package abi
+
+import "github.com/lifegraph-os/lgos-sim/node/step"
+
+// later codes what the vocabulary has gained since release 4c0cc62: the new fields of an older type, after its older
+// ones, and all fields of a new type, whose code it sets.
+func (c *coder) later(item any, code *uint8) {}
+
+// newLaterInput returns an empty input of a type that release 4c0cc62 lacks, or nil.
+func newLaterInput(code uint8) step.Input { return nil }
+
+// newLaterEffect returns an empty effect of a type that release 4c0cc62 lacks, or nil.
+func newLaterEffect(code uint8) step.Effect { return nil }

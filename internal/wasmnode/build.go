@@ -1,0 +1,164 @@
+// Package wasmnode runs the node of any revision as a simulated process. It compiles the revision to WebAssembly
+// (wasip1) and runs it in wazero, with a fixed clock and fixed randomness, so that a run stays deterministic. Released
+// builds are embedded, and need neither git nor Go.
+package wasmnode
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+)
+
+// Manifest describes a build.
+type Manifest struct {
+	Commit    string   `json:"commit,omitempty"`    // empty for a source folder or a file
+	SHA256    string   `json:"sha256"`              // of the uncompressed module
+	Bytes     int      `json:"bytes"`               // likewise
+	Protocol  uint8    `json:"protocol"`            // the highest that it speaks
+	Schema    uint8    `json:"schema"`              // the highest that it knows
+	Settings  []string `json:"settings"`            // the fields of node.Config that it has; it ignores the others
+	Toolchain string   `json:"toolchain,omitempty"` // the version of Go that compiled it
+	Recipe    string   `json:"recipe,omitempty"`    // the command that compiles it again
+}
+
+// Build is a compiled node. It is safe for concurrent use.
+type Build struct {
+	Manifest
+	Name string // as it was first asked for
+
+	read func() ([]byte, error)
+	load func() (*module, error)
+}
+
+func newBuild(name string, m Manifest, read func() ([]byte, error)) *Build {
+	b := &Build{Manifest: m, Name: name, read: read}
+	b.load = sync.OnceValues(func() (*module, error) {
+		module, err := read()
+		if err != nil {
+			return nil, err
+		}
+		return loadModule(module)
+	})
+	return b
+}
+
+// Has reports whether the build knows a field of node.Config.
+func (b *Build) Has(setting string) bool { return slices.Contains(b.Settings, setting) }
+
+// Load makes the build ready to run. The first call on a machine translates it to machine code, which takes seconds.
+func (b *Build) Load() error {
+	_, err := b.load()
+	return err
+}
+
+// opened holds the result of each Open, by folder and name, so that all runs of a process use one build even if a branch
+// moves or a file changes meanwhile.
+var opened sync.Map
+
+// Open returns the build with a name, which is the first of these that exists:
+//
+//   - a release in Releases
+//   - a file that ends in .wasm or .wasm.gz
+//   - a folder with the sources, if the name is . or .. or starts with ./, ../ or /
+//   - a revision of the git repository of the current folder
+//
+// Files and folders are relative to folder.
+func Open(name, folder string) (*Build, error) {
+	if b := released(name); b != nil {
+		return b, nil
+	}
+	here, _ := os.Getwd()
+	open, _ := opened.LoadOrStore([3]string{name, folder, here}, sync.OnceValues(func() (*Build, error) {
+		b, err := find(name, folder)
+		if err != nil {
+			return nil, fmt.Errorf("build %s: %w", name, err)
+		}
+		return b, nil
+	}))
+	return open.(func() (*Build, error))()
+}
+
+// IsPath reports whether Open takes a name for a file or a folder.
+func IsPath(name string) bool {
+	first, _, _ := strings.Cut(filepath.ToSlash(name), "/")
+	return isModuleFile(name) || first == "." || first == ".." || filepath.IsAbs(name)
+}
+
+func isModuleFile(name string) bool {
+	return strings.HasSuffix(name, ".wasm") || strings.HasSuffix(name, ".wasm.gz")
+}
+
+func find(name, folder string) (*Build, error) {
+	path := name
+	if !filepath.IsAbs(path) {
+		path = filepath.Join(folder, name)
+	}
+	switch {
+	case isModuleFile(name):
+		module, err := readModuleFile(path)
+		if err != nil {
+			return nil, err
+		}
+		return describeModule(name, "", module)
+	case IsPath(name):
+		return compileFolder(name, path)
+	}
+	commit, err := resolveRevision(name)
+	if err != nil {
+		return nil, err
+	}
+	if b := released(commit); b != nil {
+		return b, nil
+	}
+	return Compile(commit)
+}
+
+// Compile returns the build of a source folder or a git revision, even if that is an embedded release.
+func Compile(name string) (*Build, error) {
+	if IsPath(name) {
+		return compileFolder(name, name)
+	}
+	commit, err := resolveRevision(name)
+	if err != nil {
+		return nil, err
+	}
+	s, err := readCommit(commit)
+	if err != nil {
+		return nil, err
+	}
+	return compileSource(commit[:7], s)
+}
+
+func compileFolder(name, folder string) (*Build, error) {
+	s, err := readFolder(folder)
+	if err != nil {
+		return nil, err
+	}
+	return compileSource(name, s)
+}
+
+func compileSource(name string, s *source) (*Build, error) {
+	module, err := s.module()
+	if err != nil {
+		return nil, err
+	}
+	return describeModule(name, s.commit, module)
+}
+
+// describeModule returns the build of a module, which it asks for its versions.
+func describeModule(name, commit string, module []byte) (*Build, error) {
+	sum := sha256.Sum256(module)
+	m := Manifest{Commit: commit, SHA256: hex.EncodeToString(sum[:]), Bytes: len(module), Toolchain: toolchainOf(module)}
+	b := newBuild(name, m, func() ([]byte, error) { return module, nil })
+	d, err := b.describe()
+	if err != nil {
+		return nil, err
+	}
+	b.Protocol, b.Schema, b.Settings = d.Protocol, d.Schema, d.Settings
+	return b, nil
+}

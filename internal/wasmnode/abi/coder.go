@@ -89,6 +89,7 @@ func (c *coder) text(v *string) {
 
 func (c *coder) hash(v *[32]byte) {
 	if c.reading {
+		*v = [32]byte{}
 		copy(v[:], c.take(32))
 	} else {
 		c.b = append(c.b, v[:]...)

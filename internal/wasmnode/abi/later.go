@@ -6,7 +6,19 @@ import "github.com/lifegraph-os/lgos-sim/node/step"
 
 // later codes what the vocabulary has gained since release 4c0cc62: the new fields of an older type, after its older
 // ones, and all fields of a new type, whose code it sets.
-func (c *coder) later(item any, code *uint8) {}
+func (c *coder) later(item any, code *uint8) {
+	switch x := item.(type) {
+	case *step.Boot:
+		c.estimate(&x.Storage)
+	case *step.Committed:
+		c.estimate(&x.Storage)
+	}
+}
+
+func (c *coder) estimate(e *step.Estimate) {
+	number(c, &e.Quota)
+	number(c, &e.Usage)
+}
 
 // newLaterInput returns an empty input of a type that release 4c0cc62 lacks, or nil.
 func newLaterInput(code uint8) step.Input { return nil }

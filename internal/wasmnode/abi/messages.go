@@ -40,12 +40,18 @@ func AppendInput(b []byte, now step.Now, nextConn step.Conn, in step.Input) []by
 	return c.b
 }
 
-// ReadInput decodes the message of lgos_step. The input aliases b, and is nil if this revision lacks its type.
-func ReadInput(b []byte) (now step.Now, nextConn step.Conn, in step.Input, err error) {
+// InputReader decodes the messages of lgos_step. It reuses one input of each type.
+type InputReader struct{ inputs [256]step.Input }
+
+// Read decodes a message. The input aliases b, and is nil if this revision lacks its type.
+func (r *InputReader) Read(b []byte) (now step.Now, nextConn step.Conn, in step.Input, err error) {
 	c := coder{b: b, reading: true}
 	c.stepHeader(&now, &nextConn)
 	code, fields := c.nextItem()
-	if in = newInput(code); code == 0 || in != nil && !fields.read(in) {
+	if r.inputs[code] == nil {
+		r.inputs[code] = newInput(code)
+	}
+	if in = r.inputs[code]; code == 0 || in != nil && !fields.read(in) {
 		return now, nextConn, nil, ErrMalformed
 	}
 	return now, nextConn, in, nil

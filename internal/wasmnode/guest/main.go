@@ -22,6 +22,7 @@ var (
 	answer   []byte
 
 	process *node.Node
+	inputs  abi.InputReader
 	effects step.Effects
 )
 
@@ -49,7 +50,7 @@ func create(n uint64) uint64 {
 //go:wasmexport lgos_step
 func stepOnce(n uint64) uint64 {
 	return serve(n, func(message []byte) {
-		now, nextConn, in, err := abi.ReadInput(message)
+		now, nextConn, in, err := inputs.Read(message)
 		if err != nil {
 			panic(err)
 		}
@@ -65,6 +66,9 @@ func stepOnce(n uint64) uint64 {
 func inspect(n uint64) uint64 {
 	return serve(n, func(query []byte) {
 		result := process.Inspect(string(query))
+		if result == nil {
+			result = inspectFrame(string(query))
+		}
 		if answer = append(answer, result...); result == nil {
 			answer[0] = abi.StatusNil
 		}

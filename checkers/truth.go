@@ -15,6 +15,15 @@ type Host = truth.Host
 // Release describes the code that a host runs in one boot.
 type Release = truth.Release
 
+// Gap names something that a released build lacks or gets wrong. See Release.Has.
+type Gap = truth.Gap
+
+// The gaps that limit what a scenario can ask of a released build.
+const (
+	NoDenialCodes   = truth.NoDenialCodes
+	NoReadOnlyViews = truth.NoReadOnlyViews
+)
+
 // Cut is a fault that disturbs the traffic between some hosts for a time.
 type Cut = truth.Cut
 

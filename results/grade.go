@@ -33,12 +33,17 @@ func (r *Record) Grades() []Grade {
 		case v.Outcome == Pass && len(v.Excused) > 0:
 			g.Why += "; waived: " + strings.Join(v.Excuses(), "; ")
 		}
+		for _, k := range v.Known {
+			if g.Outcome == Pass {
+				g.Why += "; " + k.String()
+			}
+		}
 		worst = Worse(worst, v.Outcome)
 		out = append(out, g)
 	}
 	run := Grade{Name: "run", Outcome: Pass, Why: r.Why}
 	switch {
-	case r.Outcome == Invalid || r.Outcome == Unknown:
+	case r.Outcome == Invalid || r.Outcome == Unknown || r.Problem.Code == Unmixed:
 		run.Outcome = r.Outcome
 	case r.Broke != "" || r.Outcome != Pass && Worse(worst, r.Outcome) != worst:
 		run.Outcome = r.Outcome // not from a checker, so no scenario can expect it

@@ -93,6 +93,9 @@ type Record struct {
 	Build  Build  `json:"build"`  // the build that made the run
 	Device Device `json:"device"` // the device that ran compute jobs
 
+	Builds  []NodeBuild `json:"builds,omitempty"` // the compiled nodes of the run
+	Against Against     `json:"against,omitzero"` // the mixed network of --against
+
 	Verdicts      []Verdict      `json:"verdicts"`                // one for each checker
 	Faults        []Fault        `json:"faults"`                  // every fault window of the plan, with its effects
 	Ledger        []Count        `json:"ledger"`                  // event counts, apart from the effects of faults
@@ -112,7 +115,7 @@ type Record struct {
 // Problem is why a run fails or is invalid apart from its checkers. Runs with the same code and subject have the same
 // problem.
 type Problem struct {
-	Code    string `json:"code"`              // panic, hang, livelock, broken-contract or unconserved fail a run; idle-fault, idle-byzantine or unmet-workload make it invalid
+	Code    string `json:"code"`              // panic, hang, livelock, broken-contract or unconserved fail a run; idle-fault, idle-byzantine or unmet-workload make it invalid; unmixed makes it vacuous
 	Subject string `json:"subject,omitempty"` // what the code applies to: a source line, a rule, a packet class, fault kinds, a strategy or a workload's purpose
 	Host    int    `json:"host,omitempty"`    // where it happened, if at a host
 	Event   string `json:"event,omitempty"`   // identity of the event in which a process panicked; --until takes it
@@ -246,6 +249,12 @@ func (r *Record) Command() string {
 	fmt.Fprintf(&b, "lgos-sim run %s --seed %d --nodes %d", quote(r.Scenario), r.Seed, r.Nodes)
 	if r.Luck != 0 {
 		fmt.Fprintf(&b, " --luck %d", r.Luck)
+	}
+	if a := r.Against; a.Build != "" {
+		fmt.Fprintf(&b, " --against %s", quote(a.Build))
+		if a.Share != 0 {
+			fmt.Fprintf(&b, " --against-share %v", a.Share)
+		}
 	}
 	if r.Bound != 0 {
 		fmt.Fprintf(&b, " --max-events %d", r.Bound)

@@ -112,6 +112,8 @@ func checkerRows(r *Record) (rows []checkerRow) {
 			row.Badge = badge{"waived", "○ nothing to check"}
 		case d.Outcome == Pass && len(d.Excused) > 0:
 			row.Badge = badge{"waived", "✓ pass with a waiver"}
+		case d.Outcome == Pass && len(d.Known) > 0:
+			row.Badge = badge{"waived", "✓ pass with a known defect"}
 		}
 		rows = append(rows, row)
 	}

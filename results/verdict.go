@@ -21,6 +21,8 @@ type Verdict struct {
 	Properties []Property  `json:"properties,omitempty"` // what it verifies, with counts; absent in layout 1 and if it declares none
 	Violations []Violation `json:"violations,omitempty"` // the first of each violated property; why, at_s and event describe the first in this list
 	Excused    []Violation `json:"excused,omitempty"`    // the first of each violated property that is waived; these decide nothing
+
+	Known []KnownDefect `json:"known,omitempty"` // violations that known defects of released builds explain; these decide nothing either
 }
 
 // Property is one statement that a checker verifies, with what the checker did about it in this run.

@@ -37,6 +37,8 @@ type builder struct {
 	settings Settings
 	layout   *layout
 	paths    []upgradePath // by group
+	mix      *mix          // nil without Settings.Against
+	drawn    *drawnScripts // nil until the scripts are generated
 	topology topology      // nil if nodes find their own peers
 	data     *dataFiles
 	latency  *latencyfile.File // nil if the network has no file
@@ -107,6 +109,9 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult) 
 		m.group.Kernel = b.paths[m.groupIndex][0].Protocol
 	}
 	if err := b.layout.markAbsent(&set); err != nil {
+		return nil, err
+	}
+	if err := b.mixReleases(seed, plan != nil); err != nil {
 		return nil, err
 	}
 	if err := b.setUpTopology(); err != nil {

@@ -71,7 +71,7 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 		case m.group.Liar != nil:
 			cfg.Store = byzantineStore // their forgeries must not fill the honest hosts' store
 		}
-		path := b.paths[m.groupIndex]
+		path := b.pathOf(m)
 		configAt := func(life uint32) node.Config {
 			c := cfg
 			b.layout.configureReplication(&c, m, life)

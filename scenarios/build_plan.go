@@ -16,22 +16,12 @@ import (
 func (b *builder) plan(seed sim.Seed, net *netsim.Network) (sim.Plan, error) {
 	s := &b.scenario
 	p := sim.Plan{Calm: s.Duration}
-	env := workload.Env{Duration: s.Duration, Groups: b.layout.workloadHosts(), Open: b.data.open, Stop: func() error { return checkStop(&b.settings) }}
-	var errs []error
-	for i, w := range s.Work {
-		scripts, err := w.Scripts(&env, seed.Stream(fmt.Sprintf("work/%d", i)))
-		if _, stopped := errors.AsType[Stopped](err); stopped {
-			return p, err
-		} else if err != nil {
-			errs = append(errs, fmt.Errorf("work[%d] (%s): %w", i, w.Kind(), err))
-		}
-		p.Scripts = append(p.Scripts, scripts...)
+	scripts, err := b.scripts(seed)
+	if _, stopped := errors.AsType[Stopped](err); stopped {
+		return p, err
 	}
-	if scripts, err := b.stepScripts(); err != nil {
-		errs = append(errs, err)
-	} else {
-		p.Scripts = append(p.Scripts, scripts...)
-	}
+	p.Scripts = scripts
+	errs := []error{err}
 	for i, f := range s.Faults {
 		windows, err := f.Windows(fault.DrawEnv{Hosts: len(b.layout.hosts), Calm: s.Duration, Groups: b.layout.groups(), Site: net.Site}, seed.Stream(fmt.Sprintf("fault/%d", i)))
 		if err != nil {
@@ -47,8 +37,8 @@ func (b *builder) plan(seed sim.Seed, net *netsim.Network) (sim.Plan, error) {
 			return p, err
 		}
 	}
-	if len(errs) > 0 {
-		return p, errors.Join(errs...)
+	if err := errors.Join(errs...); err != nil {
+		return p, err
 	}
 	b.truth.Faults, b.truth.Calm = p.Faults, p.Calm
 	p.End = p.Calm + max(minLiveness, b.truth.Liveness())
@@ -59,6 +49,34 @@ func (b *builder) plan(seed sim.Seed, net *netsim.Network) (sim.Plan, error) {
 		p.Samples = append(p.Samples, at)
 	}
 	return p, nil
+}
+
+// drawnScripts holds the generated client scripts.
+type drawnScripts struct {
+	all        []sim.Script
+	byWorkload [][]sim.Script
+}
+
+// scripts generates the scripts of the workloads and the steps, once.
+func (b *builder) scripts(seed sim.Seed) ([]sim.Script, error) {
+	if b.drawn != nil {
+		return b.drawn.all, nil
+	}
+	s, d := &b.scenario, &drawnScripts{}
+	env := workload.Env{Duration: s.Duration, Groups: b.layout.workloadHosts(), Open: b.data.open, Stop: func() error { return checkStop(&b.settings) }}
+	var errs []error
+	for i, w := range s.Work {
+		scripts, err := w.Scripts(&env, seed.Stream(fmt.Sprintf("work/%d", i)))
+		if _, stopped := errors.AsType[Stopped](err); stopped {
+			return nil, err
+		} else if err != nil {
+			errs = append(errs, fmt.Errorf("work[%d] (%s): %w", i, w.Kind(), err))
+		}
+		d.all, d.byWorkload = append(d.all, scripts...), append(d.byWorkload, scripts)
+	}
+	steps, err := b.stepScripts()
+	d.all, b.drawn = append(d.all, steps...), d
+	return d.all, errors.Join(append(errs, err)...)
 }
 
 // newClient creates the client for a script. A trace writer also receives its recording.

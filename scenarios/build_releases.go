@@ -9,6 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node"
 	"github.com/lifegraph-os/lgos-sim/node/kernel"
 	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -16,22 +17,51 @@ import (
 // release is node code that a host can run.
 type release struct {
 	checkers.Release
-	build *wasmnode.Build // nil for this build's own node
+	build  *wasmnode.Build // nil for this build's own node
+	source string          // the name by which a plan finds it again
 }
 
 // openRelease returns the release that a scenario names, ready to run.
 func (b *builder) openRelease(name string) (*release, error) {
-	if n, ok := spec.ReleaseNumber(name); ok { // release n speaks protocols and schemas up to n, whatever the node claims
-		return &release{Release: checkers.Release{Name: strconv.Itoa(n), Protocol: uint8(n), Schema: uint8(n)}}, nil
-	}
-	build, err := wasmnode.Open(name, b.scenario.DataFolder)
+	r, err := b.openBuild(name, b.scenario.DataFolder)
 	if err != nil {
 		return nil, err
 	}
-	if err := build.Check(node.Config{Broadcast: b.policy}); err != nil {
-		return nil, fmt.Errorf("build %s: %w", name, err)
+	return r, b.checkRunnable(r)
+}
+
+// openBuild returns a release by its name. A file or a folder is relative to folder.
+func (b *builder) openBuild(name, folder string) (*release, error) {
+	if n, ok := spec.ReleaseNumber(name); ok { // release n speaks protocols and schemas up to n, whatever the node claims
+		if n < 1 || n > wire.Newest {
+			return nil, fmt.Errorf("there is no node release %d; the newest is %d", n, wire.Newest)
+		}
+		name = strconv.Itoa(n)
+		return &release{Release: checkers.Release{Name: name, Protocol: uint8(n), Schema: uint8(n)}, source: name}, nil
 	}
-	return &release{checkers.Release{Name: build.Name, Protocol: build.Protocol, Schema: build.Schema, Compiled: true}, build}, nil
+	build, err := b.openCompiled(name, folder)
+	if err == nil {
+		err = build.Load()
+	}
+	if err != nil {
+		return nil, err
+	}
+	described := checkers.Release{Name: build.Name, Protocol: build.Protocol, Schema: build.Schema, Compiled: true}
+	return &release{Release: described, build: build, source: build.Source()}, nil
+}
+
+// checkRunnable returns why a release cannot take part in the scenario, or nil.
+func (b *builder) checkRunnable(r *release) error {
+	switch {
+	case r.build == nil:
+		return nil
+	case (b.scenario.Topology != "" || len(b.scenario.Edges) > 0) && !r.build.Has("StaticPeers"):
+		return fmt.Errorf("build %s cannot keep to a fixed topology", r.Name)
+	}
+	if err := r.build.Check(node.Config{Broadcast: b.policy}); err != nil {
+		return fmt.Errorf("build %s: %w", r.Name, err)
+	}
+	return nil
 }
 
 // start returns a node of the release that has not booted.
@@ -77,7 +107,7 @@ func (b *builder) openReleases() error {
 
 // addReleaseTruth tells the checkers which releases a host runs.
 func (b *builder) addReleaseTruth(h *checkers.Host, m *hostInfo) {
-	path := b.paths[m.groupIndex]
+	path := b.pathOf(m)
 	h.Protocol, h.Schema, h.Then = path[0].Protocol, path[0].Schema, m.group.Then
 	for _, r := range path {
 		h.Releases = append(h.Releases, r.Release)

@@ -3,6 +3,7 @@ package scenarios
 import (
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
@@ -28,6 +29,7 @@ func (b *builder) scriptEnv() *script.Env {
 		h := script.Host{
 			ID: m.host, Group: m.group.Name, Seed: m.seed, Identity: m.identity,
 			Honest: m.group.Liar == nil, HasRole: m.group.Role != "", Absent: m.absent,
+			NoViews: func(life uint32) bool { return b.truth.Hosts[i].Booted(life).Has(checkers.NoReadOnlyViews) },
 		}
 		for _, k := range m.spaces {
 			if !spec.Nodeless(m.group) {

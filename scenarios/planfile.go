@@ -21,7 +21,7 @@ const planVersion = 1
 // PlanFile describes a run completely, so that it can be replayed.
 type PlanFile struct {
 	Scenario Scenario
-	Settings Settings // only Seed, Luck, Nodes, Hosts, Set and Device are stored
+	Settings Settings // only Seed, Luck, Nodes, Hosts, Set, Device and those of Against are stored
 	Data     map[string]string
 	Plan     sim.Plan
 	Jobs     []sim.JobResult
@@ -39,10 +39,19 @@ type planYAML struct {
 	Device   string            `yaml:"device"`
 	Set      map[string]string `yaml:"set,omitempty"`
 	Data     map[string]string `yaml:"data,omitempty"` // file to SHA-256, in hexadecimal
+	Against  *againstYAML      `yaml:"against,omitempty"`
+	Builds   map[string]string `yaml:"builds,omitempty"` // compiled build to SHA-256, in hexadecimal
 	Scenario Scenario          `yaml:"scenario"`
 	Plan     string            `yaml:"plan"` // the text form of sim.Plan
 	Jobs     []jobYAML         `yaml:"jobs,omitempty"`
 	Files    map[string]string `yaml:"files,omitempty"` // file to content, gzipped and in base64
+}
+
+// againstYAML is the mixed network of Settings.Against.
+type againstYAML struct {
+	Build string         `yaml:"build"`
+	Share float64        `yaml:"share,omitempty"` // only for the record: the hosts are chosen
+	Hosts netsim.HostSet `yaml:"hosts,omitempty"`
 }
 
 // jobYAML is the stored result of an inexact compute job, which a replay reuses.
@@ -64,6 +73,9 @@ func (p *PlanFile) Bytes() ([]byte, error) {
 	y := planYAML{
 		Version: planVersion, Seed: p.Settings.Seed, Luck: p.Settings.Luck, Nodes: p.Settings.Nodes, Hosts: p.Settings.Hosts, Device: p.Settings.Device, Set: p.Settings.Set,
 		Bound: p.Bound, Data: p.Data, Scenario: p.Scenario, Plan: string(text),
+	}
+	if y.Builds = spec.PinnedBuilds(&p.Scenario); p.Settings.Against != "" {
+		y.Against = &againstYAML{p.Settings.Against, p.Settings.AgainstShare, p.Settings.AgainstHosts}
 	}
 	y.Scenario.Node.Kernel = spec.Release(&p.Scenario, Group{}) // pin it: a later build has a different default
 	if y.Files, err = packFiles(spec.StoredData(&p.Scenario)); err != nil {
@@ -109,6 +121,10 @@ func ReadPlanWith(file string, b []byte, x Extensions) (*PlanFile, error) {
 		return fail("%w", err)
 	}
 	p := &PlanFile{Scenario: spec.WithStoredData(y.Scenario, files), Data: y.Data, Bound: y.Bound, Settings: Settings{Seed: y.Seed, Luck: y.Luck, Nodes: y.Nodes, Hosts: y.Hosts, Device: y.Device, Set: y.Set}}
+	p.Scenario = spec.WithPinnedBuilds(p.Scenario, y.Builds)
+	if a := y.Against; a != nil {
+		p.Settings.Against, p.Settings.AgainstShare, p.Settings.AgainstHosts = a.Build, a.Share, a.Hosts
+	}
 	if err := p.Plan.UnmarshalText([]byte(y.Plan)); err != nil {
 		return fail("plan: %w", err)
 	}
@@ -136,6 +152,7 @@ const maxPlan = 256 << 20
 // reports.
 func (p *PlanFile) Run(set Settings) (*Outcome, error) {
 	set.Seed, set.Luck, set.Nodes, set.Hosts, set.Set = p.Settings.Seed, p.Settings.Luck, p.Settings.Nodes, p.Settings.Hosts, p.Settings.Set
+	set.Against, set.AgainstShare, set.AgainstHosts = p.Settings.Against, p.Settings.AgainstShare, p.Settings.AgainstHosts
 	if set.Device == "" {
 		set.Device = "cpu"
 	}
@@ -151,9 +168,7 @@ func NewPlan(s Scenario, set Settings) (*PlanFile, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &PlanFile{Scenario: b.planScenario(), Settings: set, Data: b.data.hashes, Plan: b.config.Plan}
-	p.Settings.Nodes = len(b.config.Seats)
-	return p, nil
+	return &PlanFile{Scenario: b.planScenario(), Settings: b.planSettings(), Data: b.data.hashes, Plan: b.config.Plan}, nil
 }
 
 // Settled returns the plan with the earliest end at which the checkers can give a verdict. That depends on the start of

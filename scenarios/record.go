@@ -23,7 +23,7 @@ func (b *builder) record(res *sim.Result, m meter) results.Record {
 		Schema: results.SchemaVersion, Scenario: s.Name, About: s.About, Seed: b.settings.Seed, Luck: b.settings.Luck, Nodes: len(b.config.Seats),
 		Outcome: results.Outcome(res.Outcome.String()), Why: res.Why, Expect: s.Expect, Broke: res.Broke, Cut: res.Cut, Warnings: res.Ledger.Warnings,
 		Digest: hex.EncodeToString(res.Digest[:]), Virtual: results.Seconds(res.End), Events: res.Events,
-		Build: Build(), Started: m.started.UTC().Format(time.RFC3339), Cost: m.cost(b.settings.Alone),
+		Build: Build(), Builds: b.compiledBuilds(), Started: m.started.UTC().Format(time.RFC3339), Cost: m.cost(b.settings.Alone),
 	}
 	if res.Cut != "" && res.Problem.Code != sim.Hung {
 		r.Cut += fmt.Sprintf("; busiest were host %d and packets of class %s", res.BusiestHost, res.BusiestKind)

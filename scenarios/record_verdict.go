@@ -14,6 +14,10 @@ func (b *builder) verdict(v sim.Verdict) results.Verdict {
 		Waived: vacuityWaiver(&b.scenario, v), At: results.Seconds(v.At), Event: v.Event,
 		Violations: violations(v.Violations), Excused: violations(v.Excused),
 	}
+	for _, k := range v.Known {
+		first := violations([]sim.Violation{k.First})[0]
+		out.Known = append(out.Known, results.KnownDefect{Build: k.Build, Defect: k.Defect, What: k.What, FixedIn: k.FixedIn, Count: k.Count, First: first})
+	}
 	for _, m := range v.Metrics {
 		out.Metrics = append(out.Metrics, results.Metric(m))
 	}

@@ -84,8 +84,7 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	} else {
 		b.countMerges(res.Ledger)
 	}
-	file := PlanFile{Scenario: b.planScenario(), Settings: set, Data: b.data.hashes, Plan: b.config.Plan, Jobs: slices.Concat(res.Jobs, refs.recorded()), Bound: bound}
-	file.Settings.Nodes = len(b.config.Seats)
+	file := PlanFile{Scenario: b.planScenario(), Settings: b.planSettings(), Data: b.data.hashes, Plan: b.config.Plan, Jobs: slices.Concat(res.Jobs, refs.recorded()), Bound: bound}
 	text, err := file.Bytes()
 	if err != nil {
 		return nil, err
@@ -93,6 +92,7 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	out := &Outcome{Plan: text, Result: res, World: w, Evidence: evidence(b.config.Checkers)}
 	out.Record = b.record(res, m)
 	b.addScriptVerdicts(&out.Record, res, w)
+	b.addMix(&out.Record)
 	out.Record.Device = deviceOf(kind, dev)
 	if set.Workers > 0 && res.Broke != "" {
 		out.Record.Warnings = append(out.Record.Warnings, "workers finished the window in which the run broke: its digest is reproducible only with --workers "+fmt.Sprint(set.Workers))

@@ -20,6 +20,17 @@ type Verdict struct {
 	Properties []PropertyResult // in the order of their declaration
 	Violations []Violation      // the first of each violated property; Why, At and Event describe Violations[0]
 	Excused    []Violation      // the first of each violated property that is waived; these decide nothing
+	Known      []KnownDefect    // violations that known defects of released builds explain; these decide nothing either
+}
+
+// KnownDefect counts the violations of one property that a known defect of a released build explains.
+type KnownDefect struct {
+	Build   string // the released commit
+	Defect  string // the defect's name
+	What    string // what that build's node does wrong
+	FixedIn string // the release that fixes it
+	Count   int
+	First   Violation
 }
 
 // Property is one statement that a checker verifies.

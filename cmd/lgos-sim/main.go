@@ -14,6 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/wasmnode"
 	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -42,6 +43,7 @@ func main() {
 		stop()
 	}()
 	go useHugePages()
+	wasmnode.Notice = func(line string) { fmt.Fprintln(os.Stderr, "lgos-sim:", line) }
 	os.Exit(execute(ctx, os.Args[1:], os.Stdout, os.Stderr))
 }
 

@@ -40,6 +40,7 @@ type runFlags struct {
 	record            []string
 	all, poison       bool
 	profile           bool
+	against           againstFlags
 }
 
 func newRun() *cobra.Command {
@@ -73,6 +74,7 @@ keeps the lines of earlier runs.`,
 	fs.Uint64Var(&f.maxEvents, "max-events", 0, "stop a run as unknown after this many events")
 	fs.StringVar(&f.maxMem, "max-mem", "", "stop a run as unknown if the heap exceeds `SIZE`, such as 2GB")
 	fs.StringSliceVar(&f.record, "record", nil, "save the inputs of `HOSTS`, such as 3,7-9, for replay --host")
+	f.against.add(fs)
 	fs.BoolVar(&f.all, "all", false, "run every built-in scenario")
 	fs.BoolVar(&f.poison, "poison", false, "overwrite buffers after use, to find code that retains them")
 	fs.BoolVar(&f.profile, "profile", false, "write cpu.pprof and heap.pprof to --out, for go tool pprof")
@@ -225,6 +227,7 @@ func listSeeds(text string) (seeds []uint64, _ error) {
 
 func (f *runFlags) settings() (scenarios.Settings, error) {
 	set := scenarios.Settings{Workers: f.workers, Luck: f.luck, Nodes: f.nodes, Device: f.device, Poison: f.poison, Limits: scenarios.Limits{MaxWall: f.maxWall, MaxEvents: f.maxEvents}}
+	f.against.apply(&set)
 	var err error
 	if set.Set, err = parseSet(f.set); err != nil {
 		return set, err

@@ -66,6 +66,7 @@ func (p *printer) summary(r *results.Record) {
 		}
 	}
 	p.excused(r)
+	p.against(r)
 	p.row("  faults  ", faultSummary(r))
 	p.published(r)
 	switch n := len(r.Warnings); {
@@ -80,11 +81,14 @@ func (p *printer) summary(r *results.Record) {
 	p.row(p.mark(r.Grade().Outcome, 8), conclusion(r, failed))
 }
 
-// excused prints the violations that the scenario waives.
+// excused prints the violations that the scenario waives, and those of known defects.
 func (p *printer) excused(r *results.Record) {
 	for _, v := range r.Verdicts {
 		for _, line := range v.Excuses() {
 			p.row("  waived  ", line)
+		}
+		for _, k := range v.Known {
+			p.row("  known   ", k.String())
 		}
 	}
 }
@@ -140,6 +144,8 @@ func conclusion(r *results.Record, failed []string) string {
 		return fmt.Sprintf("%d of %s failed: %s", len(failed), plural(len(r.Verdicts), "checker"), strings.Join(failed, ", "))
 	case outcome == results.Invalid:
 		return "the run did not exercise everything that its scenario describes"
+	case r.Problem.Code == results.Unmixed:
+		return "the run says nothing about " + r.Problem.Subject
 	case outcome == results.Vacuous:
 		return "a checker had nothing to check, and the scenario does not waive it"
 	case r.Cut != "":

@@ -7,7 +7,6 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -29,7 +28,7 @@ type Manifest struct {
 // Build is a compiled node. It is safe for concurrent use.
 type Build struct {
 	Manifest
-	Name string // as it was first asked for
+	Name string // a release, an abbreviated commit or an absolute path
 
 	read func() ([]byte, error)
 	load func() (*module, error)
@@ -56,7 +55,7 @@ func (b *Build) Load() error {
 	return err
 }
 
-// opened holds the result of each Open, by folder and name, so that all runs of a process use one build even if a branch
+// opened holds the result of each Open, by name, hash and current folder, so that all runs of a process use one build even if a branch
 // moves or a file changes meanwhile.
 var opened sync.Map
 
@@ -68,20 +67,7 @@ var opened sync.Map
 //   - a revision of the git repository of the current folder
 //
 // Files and folders are relative to folder.
-func Open(name, folder string) (*Build, error) {
-	if b := released(name); b != nil {
-		return b, nil
-	}
-	here, _ := os.Getwd()
-	open, _ := opened.LoadOrStore([3]string{name, folder, here}, sync.OnceValues(func() (*Build, error) {
-		b, err := find(name, folder)
-		if err != nil {
-			return nil, fmt.Errorf("build %s: %w", name, err)
-		}
-		return b, nil
-	}))
-	return open.(func() (*Build, error))()
-}
+func Open(name, folder string) (*Build, error) { return Options{Folder: folder}.Open(name) }
 
 // IsPath reports whether Open takes a name for a file or a folder.
 func IsPath(name string) bool {
@@ -93,20 +79,17 @@ func isModuleFile(name string) bool {
 	return strings.HasSuffix(name, ".wasm") || strings.HasSuffix(name, ".wasm.gz")
 }
 
-func find(name, folder string) (*Build, error) {
-	path := name
-	if !filepath.IsAbs(path) {
-		path = filepath.Join(folder, name)
-	}
+// find opens a build that is not embedded.
+func find(name string) (*Build, error) {
 	switch {
 	case isModuleFile(name):
-		module, err := readModuleFile(path)
+		module, err := readModuleFile(name)
 		if err != nil {
 			return nil, err
 		}
 		return describeModule(name, "", module)
 	case IsPath(name):
-		return compileFolder(name, path)
+		return Compile(name)
 	}
 	commit, err := resolveRevision(name)
 	if err != nil {
@@ -120,34 +103,31 @@ func find(name, folder string) (*Build, error) {
 
 // Compile returns the build of a source folder or a git revision, even if that is an embedded release.
 func Compile(name string) (*Build, error) {
+	s, err := readSource(name)
+	if err != nil {
+		return nil, err
+	}
+	if s.commit != "" {
+		name = s.commit[:7]
+	}
+	module, err := s.module(func() {
+		Notice(fmt.Sprintf("compiling the node of %s, which takes about half a minute; later runs reuse it", name))
+	})
+	if err != nil {
+		return nil, err
+	}
+	return describeModule(name, s.commit, module)
+}
+
+func readSource(name string) (*source, error) {
 	if IsPath(name) {
-		return compileFolder(name, name)
+		return readFolder(name)
 	}
 	commit, err := resolveRevision(name)
 	if err != nil {
 		return nil, err
 	}
-	s, err := readCommit(commit)
-	if err != nil {
-		return nil, err
-	}
-	return compileSource(commit[:7], s)
-}
-
-func compileFolder(name, folder string) (*Build, error) {
-	s, err := readFolder(folder)
-	if err != nil {
-		return nil, err
-	}
-	return compileSource(name, s)
-}
-
-func compileSource(name string, s *source) (*Build, error) {
-	module, err := s.module()
-	if err != nil {
-		return nil, err
-	}
-	return describeModule(name, s.commit, module)
+	return readCommit(commit)
 }
 
 // describeModule returns the build of a module, which it asks for its versions.

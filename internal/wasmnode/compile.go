@@ -32,8 +32,9 @@ func cacheFolder(name string) string {
 	return filepath.Join(folder, "lgos-sim", name)
 }
 
-// module compiles the source, or finds it in the cache, whose key is the hash of all that is compiled.
-func (s *source) module() ([]byte, error) {
+// module compiles the source, or finds it in the cache, whose key is the hash of all that is compiled. It calls
+// compiling before the Go compiler runs.
+func (s *source) module(compiling func()) ([]byte, error) {
 	args := []string{"build", "-buildmode=c-shared", "-trimpath", "-buildvcs=false", "-ldflags=-s -w -buildid="}
 	if s.files[guestDir+"/main.go"] == nil {
 		args = append(args, "-tags=lgos_first")
@@ -44,12 +45,14 @@ func (s *source) module() ([]byte, error) {
 	s.redirectImports()
 	folder := cacheFolder("nodes")
 	if folder == "" {
+		compiling()
 		return s.compile(args)
 	}
 	cached := filepath.Join(folder, s.key(args)+".wasm")
 	if module, ok := readCached(cached); ok {
 		return module, nil
 	}
+	compiling()
 	module, err := s.compile(args)
 	if err == nil {
 		writeCached(cached, module)

@@ -60,6 +60,8 @@ func (*Agents) Kind() string { return "agents" }
 
 func (a *Agents) optional() bool { return a.Optional }
 
+func (*Agents) needs() (string, uint8) { return "agents", 3 }
+
 func (a *Agents) size() *int { return &a.Operations }
 
 func (a *Agents) messages() int { return cmp.Or(a.Messages, 3) }

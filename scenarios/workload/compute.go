@@ -36,6 +36,13 @@ func (*Compute) Kind() string { return "compute" }
 
 func (*Compute) needsPlaintext() {}
 
+func (c *Compute) needs() (string, uint8) {
+	if c.CommitReveal {
+		return "commit-reveal", 3
+	}
+	return "", 0
+}
+
 func (c *Compute) size() *int { return &c.Tasks }
 
 func (c *Compute) Deeds() (int, error) {

@@ -16,6 +16,10 @@ type (
 	plaintextOnly interface{ needsPlaintext() }
 	// omissible is a workload that needs node release 3, and that a scenario may do without.
 	omissible interface{ optional() bool }
+	// recent is a workload whose clients may need more than schema 2. needs names the feature and its schema.
+	recent interface {
+		needs() (feature string, schema uint8)
+	}
 	// configurable is a kind that has keys for --set. options is called once, on an empty spec, with all the workloads of
 	// a scenario.
 	configurable interface{ options(all []Spec) []Option }
@@ -39,6 +43,14 @@ func NeedsPlaintext(s Spec) bool {
 func Optional(s Spec) bool {
 	w, ok := s.(omissible)
 	return ok && w.optional()
+}
+
+// Needs returns the newest feature that a workload's clients use and the schema that has it, or 0 if any release will do.
+func Needs(s Spec) (feature string, schema uint8) {
+	if w, ok := s.(recent); ok {
+		return w.needs()
+	}
+	return "", 0
 }
 
 // Option is a key of --set that changes a scenario's workloads.

@@ -72,6 +72,8 @@ func (*Tasks) needsPlaintext() {}
 
 func (t *Tasks) optional() bool { return t.Optional }
 
+func (*Tasks) needs() (string, uint8) { return "private tasks", 3 }
+
 func (t *Tasks) size() *int { return &t.Tasks }
 
 // options offers the total number of tasks, which is divided among the workloads in their present proportions.

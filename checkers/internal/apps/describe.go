@@ -17,6 +17,8 @@ type RequestInfo struct {
 	Remote   bool        // other hosts take part in answering it
 	Result   string      // the field of the reply that holds the value that it reads; may be empty
 	Fields   []FieldInfo // the required ones first, each by name
+
+	MinSchema uint8 // the schema from which nodes serve it; 0 means all
 }
 
 // FieldInfo describes one field of a request.
@@ -50,7 +52,7 @@ func (c *Catalog) Describe() (list []RequestInfo) {
 		for _, name := range slices.Sorted(maps.Keys(app.Requests)) {
 			r := app.Requests[name]
 			fields := append(describeFields(r.Schema.Required, true), describeFields(r.Schema.Optional, false)...)
-			list = append(list, RequestInfo{name, app.Name, r.ReadOnly, r.Remote, r.Reads.Field, fields})
+			list = append(list, RequestInfo{name, app.Name, r.ReadOnly, r.Remote, r.Reads.Field, fields, r.MinSchema})
 		}
 	}
 	return list

@@ -9,6 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -67,7 +68,7 @@ func (p *Policy) checkDomainRules(at time.Duration, k model.Replica, v sim.View,
 		for _, b := range o.Breaches {
 			rule := p.props.domainRule(b.Code)
 			if rule.Check(); shows(&b, got[b.Element], want[b.Element]) {
-				rule.Fail(report.At(at, k.Host).Space(k.Space.ID).Ops(o.ID),
+				rule.Fail(report.At(at, k.Host).Space(k.Space.ID).Ops(o.ID).Known(truth.GapOf(k.Release, truth.NoDomainRules)),
 					"host %d let operation %s (%s) take effect, although the application forbids %s",
 					k.Host, o.Operation, p.DescribeOp(o.Operation), &b)
 			}

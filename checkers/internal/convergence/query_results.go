@@ -73,7 +73,7 @@ func (c *Checker) checkQueryResults() {
 		if last == nil || last.Space != s || !slices.Equal(last.Members, set.Members) {
 			set.Authz, last = s.AuthorizeSet(set.Members), set
 		}
-		state := last.StateOf(truth.SchemaIn(c.Truth.Host(x.Host), x.Life), last.VoidIDs(), c.UnreadableEpochs(last, x.Identity)...)
+		state := last.StateFor(truth.ReleaseIn(c.Truth.Host(x.Host), x.Life), last.VoidIDs(), c.UnreadableEpochs(last, x.Identity)...)
 		graph, cached := state.Graph.(*views.Graph)
 		if !cached {
 			if err := last.Fold(state); err != nil {

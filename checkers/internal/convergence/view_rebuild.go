@@ -127,7 +127,7 @@ func (c *Checker) referenceGraph(k model.Replica, v sim.View) (graph *views.Grap
 		return nil, skipInvalidOps
 	}
 	void, ok := model.InspectSpace(v, k.Host, step.InspectVoid, k.Space.ID)
-	state := k.Set.StateOf(k.Schema, void, c.UnreadableEpochs(k.Set, c.SignedIn[k.Host])...)
+	state := k.Set.StateFor(k.Release, void, c.UnreadableEpochs(k.Set, c.SignedIn[k.Host])...)
 	if !ok {
 		return nil, skipNoAnswer // inspectVoid reports it
 	}

@@ -70,7 +70,7 @@ func (o *Operation) decodeChange(index int, parts []cbor.RawMessage) (x Change) 
 // Forbidden returns the operations of a set that break domain rules for the hosts of a reference state. An author's role
 // is the one that the grants in the operation's causal past give, counting only those that take effect in the whole set.
 func (k *OpSet) Forbidden(s *ReferenceState) []ForbiddenOp {
-	if s.RulesApplied {
+	if s.RulesApplied || s.noRules {
 		return s.forbidden
 	}
 	s.RulesApplied = true

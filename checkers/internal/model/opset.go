@@ -76,6 +76,8 @@ type Replica struct {
 	Space  *Space
 	Set    *OpSet // nil if the host gives no valid list of ids
 	Schema uint8
+
+	Release truth.Release // that the host runs
 }
 
 // TakeSnapshot asks every honest host that is up for its sets. Checkers that ask at the same instant share the result.
@@ -94,7 +96,7 @@ func (b *History) TakeSnapshot(at time.Duration, v sim.View, final bool) *Snapsh
 		for _, id := range t.Spaces {
 			if s := b.SpaceByID[id]; s != nil {
 				ids, ok := InspectSpace(v, h, step.InspectOps, s.ID)
-				k := Replica{Host: h, Space: s, Schema: truth.SchemaIn(t, b.Lives[h])}
+				k := Replica{Host: h, Space: s, Schema: truth.SchemaIn(t, b.Lives[h]), Release: truth.ReleaseIn(t, b.Lives[h])}
 				if ok && len(ids)%32 == 0 {
 					k.Set = b.intern(v, h, s, ids)
 				}

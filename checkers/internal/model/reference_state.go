@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/crdt/spec"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -14,6 +15,7 @@ import (
 // as invalidated.
 type ReferenceState struct {
 	schema    uint8
+	noRules   bool // these hosts enforce no domain rules
 	void      []byte
 	unread    []*KeyEpoch // epochs whose keys these hosts lack
 	Want      []byte      // according to the specs; nil until Fold
@@ -29,12 +31,18 @@ type ReferenceState struct {
 // StateOf returns the reference state for a schema, the invalidated ids and the unreadable epochs, creating it if
 // necessary.
 func (k *OpSet) StateOf(schema uint8, void []byte, unread ...*KeyEpoch) *ReferenceState {
+	return k.StateFor(truth.Release{Schema: schema}, void, unread...)
+}
+
+// StateFor is StateOf for the hosts of a release, which may be a released build without domain rules.
+func (k *OpSet) StateFor(r truth.Release, void []byte, unread ...*KeyEpoch) *ReferenceState {
+	schema, noRules := r.Schema, r.Has(truth.NoDomainRules)
 	for _, s := range k.states {
-		if s.schema == schema && bytes.Equal(s.void, void) && slices.Equal(s.unread, unread) {
+		if s.schema == schema && s.noRules == noRules && bytes.Equal(s.void, void) && slices.Equal(s.unread, unread) {
 			return s
 		}
 	}
-	s := &ReferenceState{schema: schema, void: bytes.Clone(void), unread: unread}
+	s := &ReferenceState{schema: schema, noRules: noRules, void: bytes.Clone(void), unread: unread}
 	k.states = append(k.states, s)
 	return s
 }

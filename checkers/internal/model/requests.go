@@ -8,6 +8,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -133,6 +134,9 @@ func (b *History) onReply(e *sim.Event, out *step.Reply) {
 		var body step.Denial
 		if out.Status == step.Denied && b.CBOR.Unmarshal(out.Body, &body) == nil {
 			r.DenialCode, r.DenialReason = body.Code, body.Why
+			if truth.GapIn(b.Truth.Host(e.Host), e.Life, truth.NoDenialCodes) != nil {
+				r.DenialCode = codeOfFirstRelease(body.Why)
+			}
 		}
 	}
 	if out.Status == step.Accepted || out.Status == step.Durable {

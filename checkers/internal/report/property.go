@@ -15,6 +15,7 @@ type Table struct {
 	builder    *Builder
 	properties []*Property
 	violated   []*Property // those that are not waived, in the order of their first violations
+	known      []sim.KnownDefect
 }
 
 // Property is a declared property, and the counters of what its checker did about it. Only a Table makes one.
@@ -122,6 +123,10 @@ func (p *Property) SkipN(reason string, n int) {
 
 // Fail records a violation; the format says what happened. A property keeps its first violation and counts the rest.
 func (p *Property) Fail(v Violation, format string, args ...any) {
+	if v.known != nil && slices.Contains(v.known.Properties, p.result.ID) {
+		p.countKnown(v, format, args)
+		return
+	}
 	t, waived := p.table, p.result.Waived != ""
 	if p.result.Violated++; p.result.Violated == 1 {
 		p.first = v.fields
@@ -140,6 +145,19 @@ func (p *Property) Fail(v Violation, format string, args ...any) {
 			b.FirstViolation += conformanceNote
 		}
 	}
+}
+
+// countKnown counts a violation that a known defect explains, and keeps the first of each defect.
+func (p *Property) countKnown(v Violation, format string, args []any) {
+	t, d := p.table, v.known
+	for i := range t.known {
+		if k := &t.known[i]; k.First.Property == p.result.ID && k.Build == d.Build && k.Defect == string(d.Gap) {
+			k.Count++
+			return
+		}
+	}
+	v.fields.Property, v.fields.What = p.result.ID, fmt.Sprintf(format, args...)
+	t.known = append(t.known, sim.KnownDefect{Build: d.Build, Defect: string(d.Gap), What: d.What, FixedIn: d.FixedIn, Count: 1, First: v.fields})
 }
 
 // conformanceNote follows the violation of a conformance property.
@@ -181,6 +199,7 @@ func (t *Table) fill(v *sim.Verdict) {
 			v.Excused = append(v.Excused, p.first)
 		}
 	}
+	v.Known = slices.Clone(t.known)
 	for _, p := range t.violated {
 		v.Violations = append(v.Violations, p.first)
 	}

@@ -5,12 +5,16 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // Violation collects the fields of a sim.Violation for Property.Fail. Start with On or At and chain the rest. It
 // allocates, so build it only once a check has failed.
-type Violation struct{ fields sim.Violation }
+type Violation struct {
+	fields sim.Violation
+	known  *truth.KnownGap
+}
 
 // On starts a violation that happened in an event. The first host is where it went wrong.
 func On(e *sim.Event, hosts ...sim.HostID) Violation { return At(e.Key.At, hosts...).Event(e.ID()) }
@@ -18,7 +22,7 @@ func On(e *sim.Event, hosts ...sim.HostID) Violation { return At(e.Key.At, hosts
 // At starts a violation that happened at a virtual time. The first host is where it went wrong. Repeated hosts and
 // host 0, the world, are left out.
 func At(at time.Duration, hosts ...sim.HostID) Violation {
-	v := Violation{sim.Violation{At: at}}
+	v := Violation{fields: sim.Violation{At: at}}
 	for _, h := range hosts {
 		if h != 0 && !slices.Contains(v.fields.Hosts, h) {
 			v.fields.Hosts = append(v.fields.Hosts, h)
@@ -52,6 +56,13 @@ func (v Violation) Space(id [32]byte) Violation {
 // Request sets the client's request involved, which was made to the first host.
 func (v Violation) Request(id uint64) Violation {
 	v.fields.Request = id
+	return v
+}
+
+// Known says which defect of a released build would explain the violation. Pass truth.GapIn for the host and the boot whose
+// own doing it is. With nil, or a defect that does not list the property, the violation fails as usual.
+func (v Violation) Known(defect *truth.KnownGap) Violation {
+	v.known = defect
 	return v
 }
 

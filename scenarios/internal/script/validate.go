@@ -21,7 +21,10 @@ const AnyReply = "any"
 
 // Replies returns the values of Step.Reply.
 func Replies() []string {
-	list := []string{step.Accepted.String(), step.Durable.String(), step.Shown.String(), step.Denied.String(), AnyReply}
+	return append([]string{step.Accepted.String(), step.Durable.String(), step.Shown.String(), step.Denied.String(), AnyReply}, denialCodes()...)
+}
+
+func denialCodes() (list []string) {
 	for _, code := range []step.DenialCode{
 		step.DenyInvalid, step.DenyUnsupported, step.DenyNotFound, step.DenyNoChange, step.DenyNotSignedIn, step.DenyRights,
 		step.DenyAppRule, step.DenyLimit, step.DenyStorage, step.DenyNoQuorum, step.DenyInternal,

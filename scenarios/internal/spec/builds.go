@@ -77,3 +77,12 @@ func checkBuilds(at string, g *Group) error {
 	}
 	return errors.Join(errs...)
 }
+
+// PinnedBuilds returns the SHA-256 of each compiled build, by name, for the scenario of a plan.
+func PinnedBuilds(s *Scenario) map[string]string { return s.pinnedBuilds }
+
+// WithPinnedBuilds returns a scenario that runs only with the builds that have these hashes.
+func WithPinnedBuilds(s Scenario, pins map[string]string) Scenario {
+	s.pinnedBuilds = pins
+	return s
+}

@@ -50,9 +50,10 @@ type Scenario struct {
 
 	DataFolder string `yaml:"data_folder,omitempty"` // where latency files and traces are looked for first; empty means the folder of the scenario's file
 
-	storedData map[string][]byte  // the data files that its plan holds, by name; may be nil
-	source     *yamlfile.Document // the file that it was loaded from; may be nil
-	extensions *Extensions        // see With; may be nil
+	storedData   map[string][]byte  // the data files that its plan holds, by name; may be nil
+	pinnedBuilds map[string]string  // the SHA-256 of each compiled build, by name, if it comes from a plan
+	source       *yamlfile.Document // the file that it was loaded from; may be nil
+	extensions   *Extensions        // see With; may be nil
 }
 
 // Group describes a set of hosts that are configured alike. Group sizes add up to the run's number of nodes: the one group

@@ -18,6 +18,12 @@ type Settings struct {
 	Set    map[string]string // overrides; see Keys
 	Device string            // cpu (default), webgpu or auto
 
+	// Against names a build as Group.Build does, and gives it to some hosts of each honest group that runs the default
+	// release. A file or folder is relative to the current folder. A run in which no host gets it is vacuous.
+	Against      string
+	AgainstShare float64        // the fraction of each group; 0 means half, but about 24 hosts in a larger run
+	AgainstHosts netsim.HostSet // instead of a share: exactly these hosts. A plan names them
+
 	Workers    int        // workers of the parallel engine, see sim.Config.Workers; 0 selects the sequential engine
 	Strategies Strategies // custom broadcast strategies, in addition to the built-in ones; not stored in the plan
 

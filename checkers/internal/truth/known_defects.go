@@ -1,0 +1,76 @@
+package truth
+
+import "slices"
+
+// Gap names something that a released build lacks or gets wrong, and that later code has or gets right.
+type Gap string
+
+// The gaps of released builds. ReleaseGaps describes them.
+const (
+	NoDenialCodes     Gap = "no-denial-codes"
+	NoReadOnlyViews   Gap = "no-read-only-views"
+	NoDomainRules     Gap = "no-domain-rules"
+	NoRememberedPeers Gap = "no-remembered-peers"
+	LinksSwallowText  Gap = "links-swallow-text"
+	NoStorageBudget   Gap = "no-storage-budget"
+)
+
+// KnownGap is one row of ReleaseGaps. It is either a feature that the build never promised, whose checks are skipped or
+// adapted, or a known defect, whose violations are counted and shown but fail nothing.
+type KnownGap struct {
+	Gap
+	Build      string   // the released commit
+	What       string   // a sentence without a full stop, whose subject is the node
+	Properties []string // those that a defect may violate; none for a feature that was not promised
+	Instead    string   // what the build is held to
+	FixedIn    string   // the release
+}
+
+// ReleaseGaps returns everything in which the checkers treat a released build differently. A row applies only to that
+// compiled build: never to another revision, nor to this build's node acting as an old release. It takes effect only
+// where a checker asks for it, about the host and the boot whose own doing a violation is.
+func ReleaseGaps() []KnownGap {
+	const first = "4c0cc62"
+	return []KnownGap{
+		{
+			Gap: NoDenialCodes, Build: first, FixedIn: "4",
+			What:    "denies requests without a code",
+			Instead: "A denial gives a reason, and must be justified like any other.",
+		},
+		{
+			Gap: NoReadOnlyViews, Build: first, FixedIn: "4",
+			What:    "cannot be asked for a query or a view from outside the run",
+			Instead: "Assertions skip it. What it answers to clients is checked.",
+		},
+		{
+			Gap: NoDomainRules, Build: first, FixedIn: "4",
+			What:       "lets generic graph operations break an application's domain rules",
+			Properties: []string{"policy/permitted-creation", "policy/permitted-change", "policy/permitted-deletion"},
+			Instead:    "Its state, views and query results equal the reference without domain rules.",
+		},
+		{
+			Gap: LinksSwallowText, Build: first, FixedIn: "4",
+			What:       "puts typed text inside a link whose last character was deleted",
+			Properties: []string{"convergence/mark-boundaries"},
+			Instead:    "All replicas show the same text and marks.",
+		},
+	}
+}
+
+// GapOf returns the row of ReleaseGaps that gives a release a gap, or nil if it does not have it.
+func GapOf(r Release, g Gap) *KnownGap {
+	if !r.Compiled {
+		return nil
+	}
+	rows := ReleaseGaps()
+	if i := slices.IndexFunc(rows, func(k KnownGap) bool { return k.Gap == g && k.Build == r.Name }); i >= 0 {
+		return &rows[i]
+	}
+	return nil
+}
+
+// Has reports whether the release is a released build with a gap.
+func (r Release) Has(g Gap) bool { return GapOf(r, g) != nil }
+
+// GapIn is GapOf for the release that a host runs in a boot.
+func GapIn(h *Host, life uint32, g Gap) *KnownGap { return GapOf(ReleaseIn(h, life), g) }

@@ -1,0 +1,259 @@
+package scenarios
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/internal/plural"
+	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// By default Settings.Against gives its build to half of the hosts, and to about this many in a larger run: a compiled
+// node costs about ten native ones.
+const (
+	defaultAgainstShare = 0.5
+	defaultAgainstHosts = 24
+)
+
+// mix is the result of Settings.Against.
+type mix struct {
+	release *release
+	hosts   netsim.HostSet // those that run it
+	notes   []string       // what could not be mixed, and why
+}
+
+// pathOf returns the releases that a host runs.
+func (b *builder) pathOf(m *hostInfo) upgradePath {
+	if b.mix != nil && b.mix.hosts.Has(m.host) {
+		return upgradePath{b.mix.release}
+	}
+	return b.paths[m.groupIndex]
+}
+
+// mixReleases chooses the hosts that run the build of Settings.Against, unless a plan names them.
+func (b *builder) mixReleases(seed sim.Seed, planned bool) error {
+	set := &b.settings
+	switch {
+	case set.Against == "" && set.AgainstShare != 0:
+		return errors.New("--against-share needs --against")
+	case set.Against == "":
+		return nil
+	case !(set.AgainstShare >= 0 && set.AgainstShare <= 1):
+		return fmt.Errorf("--against-share %v is not a fraction in 0..1", set.AgainstShare)
+	}
+	r, err := b.openBuild(set.Against, "")
+	if err != nil {
+		return fmt.Errorf("--against: %w", err)
+	}
+	b.mix = &mix{release: r}
+	if err := b.checkRunnable(r); err != nil {
+		b.mix.notes = []string{err.Error()}
+		return nil
+	}
+	if planned || !set.AgainstHosts.IsZero() {
+		err = b.takeNamedHosts()
+	} else {
+		err = b.chooseHosts(seed)
+	}
+	for h := range b.mix.hosts.All() {
+		m := &b.layout.hosts[h-1]
+		g := *m.group
+		g.Kernel, m.group = r.Protocol, &g
+	}
+	return err
+}
+
+// takeNamedHosts gives the build to those of Settings.AgainstHosts that take part.
+func (b *builder) takeNamedHosts() error {
+	for h := range b.settings.AgainstHosts.All() {
+		if int(h) > len(b.layout.hosts) {
+			return fmt.Errorf("against: there is no host %d", h)
+		}
+		if m := &b.layout.hosts[h-1]; !m.absent && m.group.Liar == nil && !spec.Nodeless(m.group) {
+			b.mix.hosts.Add(h)
+		}
+	}
+	return nil
+}
+
+// candidate is a host that may run the build.
+type candidate struct {
+	host   sim.HostID
+	duties string // the kinds of its clients, and whether a space is placed on it; empty if it only replicates
+	space  int
+}
+
+// chooseHosts takes a share of each honest group that runs the default release. Groups of one host count as one group.
+func (b *builder) chooseHosts(seed sim.Seed) error {
+	scripts, err := b.scripts(seed)
+	if err != nil {
+		return err
+	}
+	duties, needs := b.duties(scripts), b.needsNewer(scripts)
+	pools, sizes := make([][]candidate, len(b.scenario.Groups)+1), make([]int, len(b.scenario.Groups)+1)
+	kept, groups := map[string]int{}, b.layout.groups()
+	var reasons []string
+	for _, i := range seed.Stream("against").Perm(len(b.layout.hosts)) {
+		m := &b.layout.hosts[i]
+		if m.absent || m.group.Liar != nil || spec.Nodeless(m.group) {
+			continue
+		}
+		pool, why := m.groupIndex, needs[m.host]
+		if groups[m.group.Name].Len() == 1 {
+			pool = len(b.scenario.Groups)
+		}
+		if !b.runsDefault(m) {
+			why = "the scenario chooses their releases"
+		} else if sizes[pool]++; m.group.Beacon && b.mix.release.Protocol < 3 {
+			why = "beacons need release 3"
+		}
+		if why == "" {
+			pools[pool] = append(pools[pool], candidate{m.host, duties[m.host], slices.Min(slices.Concat(m.spaces, m.keeps))})
+		} else if kept[why]++; kept[why] == 1 {
+			reasons = append(reasons, why)
+		}
+	}
+	share := cmp.Or(b.settings.AgainstShare, min(defaultAgainstShare, defaultAgainstHosts/float64(len(b.layout.hosts))))
+	for i, pool := range pools {
+		b.mix.take(pool, min(portion(sizes[i], share), len(pool)), share)
+	}
+	slices.Sort(reasons)
+	for _, why := range reasons {
+		b.mix.notes = append(b.mix.notes, fmt.Sprintf("%s left alone: %s", plural.Count(kept[why], "host"), why))
+	}
+	return nil
+}
+
+// runsDefault reports whether a host runs the scenario's default release in every boot.
+func (b *builder) runsDefault(m *hostInfo) bool {
+	return slices.Equal(spec.Builds(&b.scenario, b.scenario.Groups[m.groupIndex]), spec.Builds(&b.scenario, Group{}))
+}
+
+// portion returns a share of n: at least one and, unless the share is 1, not all of several.
+func portion(n int, share float64) int {
+	k := max(1, int(math.Round(share*float64(n))))
+	if share < 1 && n > 1 {
+		k = min(k, n-1)
+	}
+	return min(k, n)
+}
+
+// take gives the build to n hosts of a pool. Hosts with duties get their share first, so that clients and placed beacons
+// are on both sides.
+func (x *mix) take(pool []candidate, n int, share float64) {
+	slices.SortStableFunc(pool, func(a, b candidate) int {
+		return cmp.Or(cmp.Compare(b.duties, a.duties), cmp.Compare(a.space, b.space))
+	})
+	busy := len(pool)
+	if i := slices.IndexFunc(pool, func(c candidate) bool { return c.duties == "" }); i >= 0 {
+		busy = i
+	}
+	ofBusy := min(n, max(portion(busy, share), n-(len(pool)-busy)))
+	x.takeEvenly(pool[:busy], ofBusy)
+	x.takeEvenly(pool[busy:], n-ofBusy)
+}
+
+// takeEvenly takes n hosts at equal distances.
+func (x *mix) takeEvenly(sorted []candidate, n int) {
+	for k := range n {
+		x.hosts.Add(sorted[k*len(sorted)/n].host)
+	}
+}
+
+// duties describes what each host does beyond replicating.
+func (b *builder) duties(scripts []sim.Script) map[sim.HostID]string {
+	all := map[sim.HostID]string{}
+	for _, s := range scripts {
+		if !strings.Contains(all[s.Host], s.Kind+",") {
+			all[s.Host] += s.Kind + ","
+		}
+	}
+	for _, sp := range b.layout.spaces {
+		for _, h := range hostsAt(b.layout.replication.Placements[sp.id].Beacons) {
+			all[h] += "beacon,"
+		}
+	}
+	return all
+}
+
+// needsNewer says for each host whose clients or assertions need what the build lacks what that is.
+func (b *builder) needsNewer(scripts []sim.Script) map[sim.HostID]string {
+	r, needs := b.mix.release, map[sim.HostID]string{}
+	lacks := func(h sim.HostID, what string) { needs[h] = cmp.Or(needs[h], r.Name+" lacks "+what) }
+	for i, w := range b.scenario.Work {
+		if feature, schema := workload.Needs(w.Spec); schema > r.Schema {
+			for _, s := range b.drawn.byWorkload[i] {
+				lacks(s.Host, feature)
+			}
+		}
+	}
+	for _, s := range scripts {
+		if s.Kind != script.StepKind {
+			continue
+		}
+		switch step, _ := script.ParseStep(s); { // it was generated a moment ago
+		case script.MinSchema(step.Do) > r.Schema:
+			lacks(s.Host, "the request "+step.Do)
+		case script.ExpectsCode(step.Step) && r.Has(checkers.NoDenialCodes):
+			lacks(s.Host, "the denial codes that steps expect")
+		}
+	}
+	if r.Has(checkers.NoReadOnlyViews) {
+		for _, h := range script.Witnesses(b.scriptEnv(), b.scenario.Assert) {
+			lacks(h, "the views that assertions read")
+		}
+	}
+	return needs
+}
+
+// addMix describes the mix in a record. A run in which no host ran the build says nothing about it, and is vacuous.
+func (b *builder) addMix(r *results.Record) {
+	if b.mix == nil {
+		return
+	}
+	x := b.mix
+	r.Against = results.Against{Build: x.release.source, Share: b.settings.AgainstShare, Notes: x.notes}
+	for h := range x.hosts.All() {
+		r.Against.Hosts = append(r.Against.Hosts, int(h))
+	}
+	if !b.mixed() && r.Grade().Outcome == results.Pass {
+		r.Outcome, r.Problem = results.Vacuous, results.Problem{Code: results.Unmixed, Subject: x.release.Name}
+		r.Why = b.unmixedReason()
+	}
+}
+
+// mixed reports whether any host may run the build of Settings.Against, be it because its group names that build.
+func (b *builder) mixed() bool {
+	same := func(r *release) bool { return r.build == b.mix.release.build && r.Name == b.mix.release.Name }
+	for i := range b.layout.hosts {
+		m := &b.layout.hosts[i]
+		if !m.absent && !spec.Nodeless(m.group) && slices.ContainsFunc(b.pathOf(m), same) {
+			return true
+		}
+	}
+	return false
+}
+
+func (b *builder) unmixedReason() string {
+	return strings.Join(append([]string{"no host runs " + b.mix.release.Name}, b.mix.notes...), "; ")
+}
+
+// Unmixable returns why no host of a run would run the build of Settings.Against, or "" if some would. Such a run is
+// vacuous.
+func Unmixable(s Scenario, set Settings) (string, error) {
+	b, err := prepare(s, set, nil, nil)
+	if err != nil || b.mix == nil || b.mixed() {
+		return "", err
+	}
+	return b.unmixedReason(), nil
+}

@@ -29,7 +29,7 @@ func (n *Node) boot(in *step.Boot) {
 	n.graphs, n.snapshotSize = map[*journal.Log]*graph.Graph{}, map[*journal.Log]int{}
 	n.enforcers = map[*journal.Log]*enforce.Enforcer{}
 	n.instances, n.listeners = nil, nil
-	n.journal = journal.New(journal.Config{Store: n.cfg.Store}, n.rights, &n.keys)
+	n.journal = journal.New(journal.Config{Store: n.cfg.Store, Format: n.cfg.Kernel.DiskFormat(), RollbackWindow: n.cfg.RollbackWindow}, n.rights, &n.keys)
 	n.compute = compute.New(compute.Config{
 		Author: computeAuthor{n}, Verdicts: n.rights, Cache: n.journal, Limits: &n.tasks,
 		Models: n.cfg.Models, Profile: n.cfg.Profile, Jobs: n.cfg.Jobs, Patience: taskTimeout, Tries: timing.TaskTries,
@@ -74,6 +74,7 @@ func (n *Node) openSpaces() (spaces []op.SpaceID, contacts []overlay.Contact) {
 
 // recoverState loads the journal and rebuilds what derives from it.
 func (n *Node) recoverState(in *step.Boot) {
+	n.journal.AddDevices(n.devicesOn(in.Disk))
 	entries := n.journal.Boot(in, n.out)
 	n.bootKeyrings(in.Entropy)
 	for _, l := range n.journal.Logs() {
@@ -86,6 +87,7 @@ func (n *Node) recoverState(in *step.Boot) {
 		n.compute.Said(o)
 	}
 	n.scheduleCaches()
+	n.startMigration()
 	n.consent.Restore(in.Disk, n.journal, n.compute, n.out)
 	n.bootReplication(in.Disk)
 	if schema, _ := op.SchemaOf(op.ComputeTerms); n.cfg.Kernel.Schema >= schema {

@@ -23,6 +23,7 @@ const (
 	retryRemoteReads
 	probeBeacons
 	shareKeys
+	migrateDisk
 )
 
 // onTimer runs the job that is due. sendAnnouncements, requestOverdue and retryRemoteReads have no case: they only
@@ -68,6 +69,8 @@ func (n *Node) onTimer(in *step.Timer) {
 		n.probeBeacons()
 	case shareKeys:
 		n.shareKeys()
+	case migrateDisk:
+		n.migrateDisk()
 	case refreshViews:
 		n.refreshViews()
 	case writeCaches:

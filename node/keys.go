@@ -3,6 +3,8 @@ package node
 import (
 	"crypto/ed25519"
 	"crypto/sha256"
+	"encoding/hex"
+	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -10,6 +12,11 @@ import (
 
 // deviceRecord is the disk key of the device key's seed.
 const deviceRecord = "device"
+
+// In disk format 2, each device key that is created on a disk also has an empty record: devicePrefix and the public key
+// in hex. When two first boots create keys at once, later boots sign with the one that was saved last, and ask for the
+// missing receipts of both.
+const devicePrefix = deviceRecord + "/"
 
 // keyCommit identifies the commit that writes the device key.
 const keyCommit = uint64('K') << 56
@@ -55,7 +62,23 @@ func (k *keys) Certificate() [64]byte { return k.certificate }
 // saveDeviceKey commits the device key. It must reach the disk before anything that is signed with it.
 func (n *Node) saveDeviceKey(strict bool) {
 	n.keyUnsaved = false
-	n.out.Commit(keyCommit, strict, []step.Record{{Key: deviceRecord, Value: n.keys.device.Seed()}}, nil)
+	put := []step.Record{{Key: deviceRecord, Value: n.keys.device.Seed()}}
+	if public := op.KeyOf(n.keys.device); n.cfg.Kernel.DiskFormat() >= 2 {
+		put = append(put, step.Record{Key: devicePrefix + hex.EncodeToString(public[:])})
+	}
+	n.out.Commit(keyCommit, strict, put, nil)
+}
+
+// devicesOn returns the device keys that were created on a disk of format 2.
+func (n *Node) devicesOn(disk []step.Record) (devices []op.Key) {
+	for _, r := range disk {
+		if name, ok := strings.CutPrefix(r.Key, devicePrefix); ok && n.cfg.Kernel.DiskFormat() >= 2 {
+			if b, err := hex.DecodeString(name); err == nil && len(b) == len(op.Key{}) {
+				devices = append(devices, op.Key(b))
+			}
+		}
+	}
+	return devices
 }
 
 // signIn changes the node's user, and starts the work that needs an identity.

@@ -60,6 +60,10 @@ type Config struct {
 	Self    step.Addr                  // the host's own address, which a worker for private tasks announces
 	Agents  map[string][32]byte        // the SHA-256 of each agent that the release knows by name
 
+	// RollbackWindow is the running time for which release 4 keeps its disk whole for earlier releases. 0 means seven days,
+	// and a negative one that there is no earlier release to go back to.
+	RollbackWindow time.Duration
+
 	Replication Replication // from kernel 3 on
 	Timekeeper  []byte      // for a server that charters may name as a timekeeper: the seed of its identity key
 }
@@ -106,6 +110,7 @@ type Node struct {
 	nextAttestAt time.Duration // a timekeeper does not attest earlier, since its disk may fail each attempt
 
 	// State.
+	unreadable   error // why the node has not opened its disk
 	journal      *journal.Journal
 	graphs       map[*journal.Log]*graph.Graph
 	enforcers    map[*journal.Log]*enforce.Enforcer
@@ -144,6 +149,10 @@ func New(cfg Config) *Node {
 // Step handles one input.
 func (n *Node) Step(now step.Now, in step.Input, out *step.Effects) {
 	n.now, n.out = now, out
+	if boot, ok := in.(*step.Boot); n.unreadable != nil || ok && n.refuseDisk(boot.Disk) {
+		n.stepUnreadable(in, out)
+		return
+	}
 	n.tasks.Begin(now, out)
 	if n.broadcast != nil {
 		n.broadcast.Begin(now.Mono, out)

@@ -22,6 +22,7 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 	agents := runner.Agents()
 	pools := b.layout.contactPools(b.scenario.Node.Contacts)
 	adv := newAdversary(b.layout, seed)
+	window := b.rollbackWindow()
 	private := b.settings.Set["store"] == "private"
 	for i := range b.layout.hosts {
 		m := &b.layout.hosts[i]
@@ -31,6 +32,7 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 			Membership: overlay.Membership(spec.MembershipOf(b.scenario.Node)),
 			Fanout:     spec.Fanout(b.scenario.Node), Period: spec.GossipPeriod(b.scenario.Node), Heads: headComparisons, Receipts: b.scenario.Node.Quorum(), Jobs: jobs, Index: m.group.Index,
 		}
+		cfg.RollbackWindow = window
 		if cfg.Broadcast = b.policy; b.addresses != nil {
 			cfg.Signaling.Key = b.addresses[i]
 		}

@@ -30,6 +30,7 @@ var schedulerJobs = []struct{ constant, name string }{
 	{"retryRemoteReads", "retry-remote-reads"},
 	{"probeBeacons", "probe-beacons"},
 	{"shareKeys", "share-keys"},
+	{"migrateDisk", "migrate-disk"},
 }
 
 // split returns the layer's letter and the rest of an id.

@@ -135,10 +135,10 @@ func (j *Journal) Usage(l *Log) Usage {
 		switch slot := e.record / 2; {
 		case slot == 0 || e.persistence == unsaved || seen[slot]:
 		case j.disk.packs[slot] > 0:
-			u.Journal += keyBytes + j.disk.packs[slot]
+			u.Journal += j.disk.storedBytes(l.ID, e.record, j.disk.packs[slot])
 			seen[slot] = true
 		default:
-			u.Journal += keyBytes + len(e.Op.Bytes)
+			u.Journal += j.disk.storedBytes(l.ID, e.record, len(e.Op.Bytes))
 		}
 	}
 	return u

@@ -85,7 +85,7 @@ func (j *Journal) planCompaction(s *recovery) {
 	for _, x := range s.found {
 		count[x.record]++
 		size[x.record] += len(x.op.Bytes)
-		fixed[x.record] = fixed[x.record] || x.op.Device == device && x.record/2 > d.durableMark
+		fixed[x.record] = fixed[x.record] || s.held[x.record] || j.ownsDevice(x.op.Device, device) && x.record/2 > d.durableMark
 	}
 	c := &commit{packs: maps.Clone(d.packs)}
 	s.compaction = c

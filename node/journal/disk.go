@@ -5,6 +5,7 @@ import (
 	"encoding/hex"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/journal/internal/layout"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -28,6 +29,8 @@ import (
 //
 // A damaged record is moved to "bad/" plus its key, where a limited number are kept. Its operations come back by
 // gossip.
+//
+// These are the keys of disk format 1. Format 2 stores the same records under other keys (format.go).
 const (
 	recordPrefix = "op/"
 	keyBytes     = len(recordPrefix) + 8 + 1 + 10
@@ -70,6 +73,7 @@ type disk struct {
 	packsDeleted int             // number of evicted packs whose deletion has completed
 	syncing      uint64          // the last commit that Sync issued
 	grouped      bool            // Sync was called while that commit was in flight
+	layout       *layout.Layout  // nil in disk format 1
 }
 
 // commit is a transaction in flight.
@@ -83,6 +87,7 @@ type commit struct {
 	moved       []moved
 	packs       map[uint32]int // for a compaction: disk.packs before it
 	packDeletes int            // number of pack deletions issued up to and including this commit
+	layout      layout.Commit  // in disk format 2
 }
 
 type entryWrite struct {
@@ -186,6 +191,15 @@ func (d *disk) issue(c commit, deletes []string, strict bool, out *step.Effects)
 }
 
 func (d *disk) commit(c commit, strict bool, put []step.Record, deletes []string, out *step.Effects) {
+	if d.layout != nil {
+		c.layout = d.layout.Translate(put, deletes)
+		put, deletes = c.layout.Put, c.layout.Delete
+	}
+	d.send(c, strict, put, deletes, out)
+}
+
+// send emits a commit whose keys are those of the disk.
+func (d *disk) send(c commit, strict bool, put []step.Record, deletes []string, out *step.Effects) {
 	d.commits++
 	c.id, c.packDeletes = commitTag|d.commits, d.packsDeleted+len(d.evictedPacks)
 	d.inFlight = append(d.inFlight, c)
@@ -266,6 +280,9 @@ func (j *Journal) handleCommitted(in *step.Committed, out *step.Effects) (own []
 			failed = d.failDeferred()
 		}
 		return nil, failed, strict
+	}
+	if d.layout != nil {
+		d.layout.Done(&d.inFlight[at].layout, in.Err == 0)
 	}
 	c := d.inFlight[at]
 	d.inFlight = slices.Delete(d.inFlight, at, at+1)

@@ -31,9 +31,9 @@ func (j *Journal) retryDeferred(out *step.Effects) (failed []uint64) {
 	d.failing, d.evicts = false, false
 	var deletes []string
 	if evicts {
-		need, evicted := len(markKey)+8, false // the durable mark may be written too
+		need, evicted := d.overhead(), false // the durable mark may be written too
 		for _, p := range d.deferred {
-			need += keyBytes + len(p.op.Bytes)
+			need += d.storedBytes(p.log.ID, 0, len(p.op.Bytes))
 		}
 		if deletes, evicted = j.evict(need, out); !evicted {
 			return d.failDeferred()

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -116,6 +117,9 @@ type host struct {
 	life  byte
 	most  int // overrides MaxWaiting unless 0
 	few   int // overrides minPackRecords unless 0
+
+	format uint8 // of the disk
+	window time.Duration
 }
 
 func newHost(t testing.TB, store *op.Store, who uint64) *host {
@@ -128,7 +132,7 @@ func newHost(t testing.TB, store *op.Store, who uint64) *host {
 func (h *host) boot() (notes []string) {
 	h.life++
 	h.asked = nil
-	h.j = New(Config{Store: h.store}, laxJudge{}, h.who)
+	h.j = New(Config{Store: h.store, Format: h.format, RollbackWindow: h.window}, laxJudge{}, h.who)
 	var err error
 	if h.l, err = h.j.Found(testGenesis()); err != nil {
 		h.t.Fatal(err)

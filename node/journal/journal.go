@@ -8,6 +8,7 @@ import (
 	"encoding/binary"
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -38,6 +39,12 @@ type Signer interface {
 // Config configures a Journal.
 type Config struct {
 	Store *op.Store
+
+	Format uint8 // of the disk; 0 means 1
+
+	// RollbackWindow is the running time for which a disk of format 2 stays whole for a release of format 1. 0 means the
+	// default, and with a negative one the disk never is.
+	RollbackWindow time.Duration
 }
 
 // Journal holds the logs of one node.
@@ -45,7 +52,8 @@ type Journal struct {
 	store        *op.Store
 	authorizer   Judge
 	signer       Signer
-	logs         []*Log // ascending by space
+	devices      []op.Key // see AddDevices
+	logs         []*Log   // ascending by space
 	blamed       map[op.Key]Proof
 	seed         [32]byte // from Boot.Entropy
 	incarnations uint64   // number of incarnations derived from seed
@@ -64,7 +72,8 @@ type Proof struct{ A, B op.ID }
 
 // New returns a journal that has no spaces and has not booted.
 func New(cfg Config, judge Judge, signer Signer) *Journal {
-	return &Journal{store: cfg.Store, authorizer: judge, signer: signer, blamed: map[op.Key]Proof{}, disk: disk{minRecords: minPackRecords}}
+	return &Journal{store: cfg.Store, authorizer: judge, signer: signer, blamed: map[op.Key]Proof{},
+		disk: disk{minRecords: minPackRecords, layout: newLayout(cfg)}}
 }
 
 // Found adds a space, given its genesis. Call it before Boot, which admits the genesis without authorizing it. If the

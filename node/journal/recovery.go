@@ -22,7 +22,7 @@ func (j *Journal) Undurable(out *step.Effects) (own []*Entry) {
 	d := &j.disk
 	device := op.KeyOf(j.signer.Device())
 	for _, e := range slices.Concat(d.unsynced[:]...) {
-		if e.Op.Device == device && e.record/2 > d.durableMark {
+		if j.ownsDevice(e.Op.Device, device) && e.record/2 > d.durableMark && !d.foundDurable(e) {
 			own = append(own, e)
 		}
 	}
@@ -39,7 +39,7 @@ func (j *Journal) Undurable(out *step.Effects) (own []*Entry) {
 func (j *Journal) Regained(l *Log, fresh []*Entry, out *step.Effects) (own []*Entry) {
 	device := op.KeyOf(j.signer.Device())
 	for _, e := range fresh {
-		if e.Op.Device == device {
+		if j.ownsDevice(e.Op.Device, device) {
 			j.Secure(l, e)
 			own = append(own, e)
 		}
@@ -61,6 +61,7 @@ type recovery struct {
 	verified    map[checksum]bool // packs that an earlier boot verified
 	bad         []step.Record     // damaged records
 	quarantined int               // records that earlier boots set aside
+	held        map[uint32]bool   // records that disk format 2 keeps out of the compaction
 
 	// The commit that repairs and compacts the disk.
 	compaction *commit // nil once it is issued
@@ -82,7 +83,7 @@ func (j *Journal) Scan(records []step.Record, out *step.Effects) {
 	}
 	j.caches.load(records)
 	maps.Copy(s.verified, j.loadVerified(out)) // its key sorts before those of the packs
-	for _, r := range records {
+	for _, r := range d.readPage(records) {
 		if r.Key == markKey && len(r.Value) == 8 {
 			if m := binary.BigEndian.Uint64(r.Value); m == encodeMark(uint32(m)) { // otherwise all receipts are requested again
 				d.writtenMark = uint32(m)
@@ -149,6 +150,7 @@ func (j *Journal) Settle(entropy [32]byte, out *step.Effects) {
 			s.put = append(s.put, step.Record{Key: badPrefix + r.Key, Value: r.Value})
 		}
 	}
+	d.settleLayout(s, entropy)
 	d.durableMark = min(d.writtenMark, d.lastSlot) // higher slots are unused, whatever a damaged record claims
 	j.planCompaction(s)
 	slices.SortStableFunc(s.found, func(a, b stored) int { return cmp.Compare(a.op.Clock, b.op.Clock) })
@@ -165,7 +167,7 @@ func (j *Journal) Advance(limit int, out *step.Effects) (entries []*Entry, done 
 	slice = slice[:min(limit, len(slice))]
 	for _, x := range slice {
 		x.log.records[x.op.ID] = x.record
-		if j.offer(x.log, x.op, 0, out); x.op.Device == device {
+		if j.offer(x.log, x.op, 0, out); j.ownsDevice(x.op.Device, device) {
 			d.orphans = append(d.orphans, x.op)
 		}
 	}

@@ -17,6 +17,7 @@ const (
 	DenyAppRule     DenialCode = "app-rule"      // a rule of the application or module forbids the request
 	DenyLimit       DenialCode = "limit"         // the node is at one of its limits, such as that on subscriptions
 	DenyStorage     DenialCode = "storage"       // the disk did not store the operation
+	DenyDiskFormat  DenialCode = "disk-format"   // a later release wrote the disk, and the node has not opened it
 	DenyNoQuorum    DenialCode = "no-quorum"     // too few other nodes agreed
 	DenyDeadline    DenialCode = "deadline"      // a task had no result by its deadline
 	DenyCancelled   DenialCode = "cancelled"     // the user cancelled the task

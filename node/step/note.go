@@ -62,6 +62,8 @@ const (
 	// NoteIncompatible: the connection to Peer was closed, because the two ends share no protocol. Text: which end is too
 	// old, in words. Data: the peer's lowest and highest protocol, then this node's, one byte each.
 	NoteIncompatible
+	// NoteDisk: an event concerning the disk's format. Text: a Disk… constant.
+	NoteDisk
 
 	noteKinds
 )
@@ -71,7 +73,7 @@ const NoteKinds = int(noteKinds)
 
 var noteNames = [...]string{"none", "authored", "saved", "applied", "refused", "dropped", "blamed", "receipt", "durable", "buffered",
 	"forgotten", "recovered", "synced", "taken", "result", "settled", "consent", "version", "unknown", "lie", "evicted", "cache", "neighbour", "task", "agent",
-	"incompatible"}
+	"incompatible", "disk"}
 
 func (k NoteKind) String() string {
 	if int(k) < len(noteNames) {
@@ -100,4 +102,12 @@ const (
 	CacheDamaged  = "damaged"  // a cache does not match its checksum
 	CacheStale    = "stale"    // a cache covers operations that are missing, or is from another node release
 	CacheShed     = "shed"     // all caches were deleted because the disk is full
+)
+
+// Texts of NoteDisk.
+const (
+	DiskMigrating    = "migrating"     // the migration begins or resumes. N: the records that it has to copy or remove
+	DiskMigrated     = "migrated"      // it has finished
+	DiskWindowClosed = "window closed" // the rollback window has passed, so the records of the previous format will go
+	DiskUnreadable   = "unreadable"    // a later release wrote the disk, so the node does not open it. Data: the reason
 )

@@ -28,7 +28,9 @@ func (s amnesiac) effect(l *wrapper, e step.Effect, out *step.Effects) bool {
 	if !ok {
 		return s.withholder.effect(l, e, out)
 	}
-	kept := slices.DeleteFunc(slices.Clone(c.Put), func(r step.Record) bool { return strings.HasPrefix(r.Key, "op/") })
+	kept := slices.DeleteFunc(slices.Clone(c.Put), func(r step.Record) bool {
+		return strings.HasPrefix(r.Key, "op/") || strings.HasPrefix(r.Key, "op2/")
+	})
 	if out.Commit(c.ID, c.Strict, kept, c.Delete); len(kept) < len(c.Put) {
 		noteByzantine(out, "forgotten", -1)
 	}

@@ -179,7 +179,7 @@ type BadDiskSpec struct {
 	Records float64 `yaml:"records"`          // fraction of records damaged
 	Are     string  `yaml:"are,omitempty"`    // what happens to those records: torn or vanished; empty means one flipped bit in each
 	Restart Restart `yaml:"restart"`          // how long a host stays down
-	Prefix  string  `yaml:"prefix,omitempty"` // damage only records whose keys begin with this, such as op/ or durable; empty means all records
+	Prefix  string  `yaml:"prefix,omitempty"` // damage only records whose keys begin with this, such as durable, or op/ for the journal in every disk format; empty means all records
 }
 
 func (*BadDiskSpec) Kind() string { return kindBadDisk }
@@ -261,5 +261,8 @@ func (f *badDiskFault) Begin(w *sim.World) {
 	for h := range f.hosts.All() {
 		f.crash(w, h, sim.PowerLoss)
 		w.DamageRecords(h, f.prefix, f.records, f.damage)
+		if rest, journal := strings.CutPrefix(f.prefix, "op/"); journal {
+			w.DamageRecords(h, "op2/"+rest, f.records, f.damage)
+		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
@@ -43,7 +44,11 @@ func (d *Checker) onBoot(h sim.HostID, in *step.Boot) {
 	k := &commits{}
 	d.hosts[h].caches.keys = cacheKeys(in.Disk)
 	var found container.Bitset
+	d.hosts[h].format = truth.ReleaseIn(d.Truth.Host(h), in.Life).DiskFormat()
 	for i := range in.Disk {
+		if d.hosts[h].format == 1 && decode.IsFormat2Key(in.Disk[i].Key) {
+			continue // the migration checker decides whether the release should have found it
+		}
 		for p := range d.opsInRecord(&in.Disk[i]) {
 			if !found.Has(p.number) && !p.safe.Has(int(h)) {
 				k.relaxed = append(k.relaxed, p)
@@ -84,10 +89,10 @@ func (d *Checker) commit(e *sim.Event, c *step.Commit) {
 	}
 	t := transaction{id: c.ID, strict: c.Strict, ops: make([]*trackedOp, 0, len(c.Put))}
 	for i := range c.Put {
-		if v := c.Put[i].Value; strings.HasPrefix(c.Put[i].Key, "op/") && len(v) > 0 && v[0] == model.PackMarker {
+		if v := c.Put[i].Value; decode.IsJournalKey(c.Put[i].Key) && len(v) > 0 && v[0] == model.PackMarker {
 			d.packs++
 		}
-		if p := d.opInValue(c.Put[i].Value); p != nil {
+		if p := d.opInValue(c.Put[i].Value); p != nil && !d.isCopy(e.Host, k, &t, &c.Put[i], p) {
 			t.ops = append(t.ops, p)
 		}
 	}
@@ -103,6 +108,17 @@ func (d *Checker) commit(e *sim.Event, c *step.Commit) {
 	if len(t.ops) > 0 || t.strict {
 		k.pending = append(k.pending, t)
 	}
+}
+
+// isCopy reports whether a record only stores an operation in a second disk format: beside the record before it, or by
+// migrating one that the boot found. Nobody waits for such a write.
+func (d *Checker) isCopy(h sim.HostID, k *commits, t *transaction, r *step.Record, p *trackedOp) bool {
+	if n := len(t.ops); n > 0 && t.ops[n-1] == p {
+		return true
+	}
+	host := &d.hosts[h]
+	return !t.strict && host.format > 1 && decode.IsJournalKey(r.Key) && host.found.Has(p.number) &&
+		!slices.ContainsFunc(k.refused, func(x refusedWrite) bool { return x.tracked == p })
 }
 
 // checkRetries checks that a refused write is retried soon, and strictly again if a peer waits for a receipt.

@@ -26,6 +26,8 @@ type owedReceipt struct {
 
 // hostState is what the checker tracks of one host between a boot and the next crash.
 type hostState struct {
+	format uint8 // of the disk, as its release writes it
+
 	otherCommitAt time.Duration // when it last committed its device key or its user's consent to compute
 	caches        caches
 	owed          []owedReceipt

@@ -277,8 +277,8 @@
     		s.deletes =
   why: No operation is looked for in a record that was dropped, and its number is not used again.
 - file: node/journal/compaction.go
-  find: x.op.Device == device && x.record/2 > d.durableMark
-  replace: x.op.Device == device && x.record/2 >= d.durableMark
+  find: j.ownsDevice(x.op.Device, device) && x.record/2 > d.durableMark
+  replace: j.ownsDevice(x.op.Device, device) && x.record/2 >= d.durableMark
   why: One operation more stays where it is.
 - file: node/journal/compaction.go
   find: x.record&1 > y.record&1

@@ -43,6 +43,12 @@ const (
 	BeaconSilence = 10 * time.Second       // a spare replaces a beacon that has been silent this long, by default
 )
 
+// The disk's format.
+const (
+	MigrationStep  = 100 * time.Millisecond // between two steps of a disk's migration
+	RollbackWindow = 7 * 24 * time.Hour     // of running time for which a disk stays whole for the previous format, by default
+)
+
 // Shared computation.
 const (
 	TaskTimeout = 6 * time.Second // before a task without a quorum is given to more workers

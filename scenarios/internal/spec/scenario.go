@@ -100,6 +100,8 @@ type Node struct {
 
 	Contacts   string     `yaml:"contacts,omitempty"`   // the group whose hosts invitations name; empty means all hosts
 	Membership Membership `yaml:"membership,omitempty"` // sizes of the membership views of release 3
+
+	RollbackWindow time.Duration `yaml:"rollback_window,omitempty"` // running time for which release 4 keeps its disk whole for earlier releases; 0 means 168h, or no window if no host runs an earlier release
 }
 
 // Membership sizes the HyParView views that node release 3 keeps for each space.

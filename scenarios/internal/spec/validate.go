@@ -133,6 +133,7 @@ func CheckBounds(s *Scenario) error {
 		s.checkServers(),
 		InRange("node.kernel", int(s.Node.Kernel), 0, wire.Newest),
 		s.Node.Broadcast.check(),
+		InRange("node.rollback_window", s.Node.RollbackWindow, 0, 366*24*time.Hour),
 		InRange("node.fanout", s.Node.Fanout, 0, 64),
 		InRange("node.gone", s.Node.Gone, 0, 64),
 		InRange("node.left", s.Node.Left, 0, 64),

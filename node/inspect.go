@@ -13,6 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/graphapi"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // Inspect answers a query from a checker or a tool, or returns nil if the query is invalid or names nothing that the node
@@ -40,6 +41,8 @@ func (n *Node) Inspect(query string) []byte {
 		return answer
 	case step.InspectOp:
 		return n.inspectOp(answer, raw)
+	case step.InspectFrame:
+		return inspectFrame(answer, n.cfg.Kernel.Max, raw)
 	case step.InspectVersion:
 		return append(answer, n.cfg.Kernel.Max, uint8(n.cfg.Kernel.Schema))
 	case step.InspectBlamed:
@@ -107,6 +110,23 @@ func inspectQuery(answer []byte, g *graph.Graph, text string) []byte {
 		result = view["elements"]
 	}
 	b, err := cbor.Marshal(result)
+	if err != nil {
+		return nil
+	}
+	return append(answer, b...)
+}
+
+// inspectFrame appends what the codec of a protocol version reads from a frame.
+func inspectFrame(answer []byte, protocol uint8, frame []byte) []byte {
+	reading := struct {
+		Class, Error string
+		Fields       wire.Frame
+	}{Class: wire.KindName(frame)}
+	var err error
+	if reading.Fields, err = wire.Decode(protocol, frame, new(wire.Holder)); err != nil {
+		reading.Error = err.Error()
+	}
+	b, err := cbor.Marshal(reading)
 	if err != nil {
 		return nil
 	}

@@ -37,7 +37,8 @@ func (b *builder) openBuild(name, folder string) (*release, error) {
 			return nil, fmt.Errorf("there is no node release %d; the newest is %d", n, wire.Newest)
 		}
 		name = strconv.Itoa(n)
-		return &release{Release: checkers.Release{Name: name, Protocol: uint8(n), Schema: uint8(n)}, source: name}, nil
+		described := checkers.Release{Name: name, Protocol: uint8(n), Schema: uint8(n), Current: n == wire.Newest}
+		return &release{Release: described, source: name}, nil
 	}
 	build, err := b.openCompiled(name, folder)
 	if err == nil {

@@ -12,6 +12,7 @@ import (
 
 // properties describes what each checker verifies. A line of the summary has room for 52 characters.
 var properties = map[string]string{
+	"compatibility":   "different releases work together",
 	"convergence":     "honest nodes reach the same state",
 	"policy":          "only authorized operations take effect",
 	"agreement":       "honest nodes accept and reject the same operations",
@@ -140,6 +141,8 @@ func conclusion(r *results.Record, failed []string) string {
 		return "virtual time stopped advancing"
 	case r.Broke != "":
 		return "a process panicked or an invariant of the simulator broke"
+	case len(failed) > 1 && failed[0] == "compatibility":
+		return "the releases are incompatible, which may explain the other failures: " + strings.Join(failed[1:], ", ")
 	case len(failed) > 0:
 		return fmt.Sprintf("%d of %s failed: %s", len(failed), plural(len(r.Verdicts), "checker"), strings.Join(failed, ", "))
 	case outcome == results.Invalid:

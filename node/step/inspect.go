@@ -47,6 +47,9 @@ const (
 	InspectQueues = "queues"
 	// InspectVersion: the highest protocol version and the highest schema version of this node release, one byte each.
 	InspectVersion = "version"
+	// InspectFrame BYTES: how this node release reads a frame, as a CBOR map. Class is the name of its class. Fields is a
+	// map from the names of its fields to their values or, if it cannot be decoded, Error says why.
+	InspectFrame = "frame"
 	// InspectBlamed: the device keys for which the node has an equivocation proof, 32 bytes each, ascending.
 	InspectBlamed = "blamed"
 )

@@ -2,34 +2,48 @@ package authz
 
 import (
 	"bytes"
+	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // Agreement checks that honest hosts reach the same decision on an operation, whichever decision is right: none admits
 // what another refused, and hosts with equal sets invalidate the same operations (I13). It knows no rule, so it still
-// fires where Policy shares a mistake with the node.
+// fires where Policy shares a mistake with the node. It compares hosts of one release; the compatibility checker compares
+// releases.
 type Agreement struct {
 	report.Builder
 	*model.History
 	props       agreementProperties
-	refused     map[decode.Key]refusal // by operation id, so only for bytes that have one
-	misdirected map[decode.Key]bool    // operations with a refusal that may concern only the frame
+	refused     map[decode.Key][]releaseRefusal // by operation id, so only for bytes that have one; the first of each release
+	misdirected map[decode.Key]bool             // operations with a refusal that may concern only the frame
 
 	compared, mostInvalidated int
+}
+
+// releaseRefusal is a refusal by a host that ran the named release.
+type releaseRefusal struct {
+	refusal
+	release string
+}
+
+// releaseSet is a set of operations as the hosts of one release have it.
+type releaseSet struct {
+	set     *model.OpSet
+	release string
 }
 
 // NewAgreement returns the agreement checker.
 func NewAgreement(h *model.History) *Agreement {
 	a := &Agreement{
 		Builder: report.Builder{CheckerName: "agreement"}, History: h,
-		refused: map[decode.Key]refusal{}, misdirected: map[decode.Key]bool{},
+		refused: map[decode.Key][]releaseRefusal{}, misdirected: map[decode.Key]bool{},
 	}
 	a.props = report.Declare(&a.Builder, declareAgreementProperties)
 	return a
@@ -52,7 +66,15 @@ func (a *Agreement) Observe(e *sim.Event) {
 		a.misdirected[n.Op] = true
 		return
 	}
-	container.KeepEarliest(a.refused, n.Op, refusal{host: e.Host, at: e.Key.At, reason: n.Text, event: e.ID()})
+	release := a.releaseOf(e.Host)
+	if !slices.ContainsFunc(a.refused[n.Op], func(r releaseRefusal) bool { return r.release == release }) {
+		first := refusal{host: e.Host, at: e.Key.At, reason: n.Text, event: e.ID()}
+		a.refused[n.Op] = append(a.refused[n.Op], releaseRefusal{first, release})
+	}
+}
+
+func (a *Agreement) releaseOf(h sim.HostID) string {
+	return truth.ReleaseIn(a.Truth.Host(h), a.Lives[h]).Name
 }
 
 // Sample implements sim.Checker.
@@ -66,7 +88,7 @@ func (a *Agreement) compareInvalidated(s *model.Snapshot, v sim.View) {
 		host        sim.HostID
 		invalidated []byte
 	}
-	firsts := map[*model.OpSet]answer{}
+	firsts := map[releaseSet]answer{}
 	for _, k := range s.Replicas {
 		if k.Set == nil {
 			a.props.sameInvalidation.Skip(skipUnreadable)
@@ -75,9 +97,10 @@ func (a *Agreement) compareInvalidated(s *model.Snapshot, v sim.View) {
 		invalidated, _ := model.InspectSpace(v, k.Host, step.InspectVoid, k.Space.ID)
 		a.Checked++
 		a.mostInvalidated = max(a.mostInvalidated, len(invalidated)/32)
-		first, seen := firsts[k.Set]
+		set := releaseSet{k.Set, a.releaseOf(k.Host)}
+		first, seen := firsts[set]
 		if !seen {
-			firsts[k.Set] = answer{k.Host, invalidated}
+			firsts[set] = answer{k.Host, invalidated}
 			continue
 		}
 		a.compared++
@@ -92,16 +115,19 @@ func (a *Agreement) compareInvalidated(s *model.Snapshot, v sim.View) {
 
 // compareAdmitted checks that no replica of the final snapshot has an operation that an honest host refused.
 func (a *Agreement) compareAdmitted(last *model.Snapshot) {
-	refused, seen := decode.SortedKeys(a.refused), map[*model.OpSet]bool{}
+	refused, seen := decode.SortedKeys(a.refused), map[releaseSet]bool{}
 	a.props.sameAdmission.CheckN(len(refused))
 	a.props.sameAdmission.SkipN(skipMisdirected, countAbsent(a.misdirected, a.refused))
 	for _, k := range last.Replicas {
-		if k.Set == nil || seen[k.Set] {
+		set := releaseSet{k.Set, a.releaseOf(k.Host)}
+		if k.Set == nil || seen[set] {
 			continue
 		}
-		seen[k.Set] = true
+		seen[set] = true
 		for _, id := range refused {
-			if r := a.refused[id]; k.Set.Has(id) {
+			i := slices.IndexFunc(a.refused[id], func(r releaseRefusal) bool { return r.release == set.release })
+			if i >= 0 && k.Set.Has(id) {
+				r := a.refused[id][i]
 				a.props.sameAdmission.Fail(report.At(r.at, r.host, k.Host).Event(r.event).Ops(id),
 					"host %d refused operation %s (reason: %s), but host %d admitted it",
 					r.host, decode.ShortID(id), r.reason, k.Host)

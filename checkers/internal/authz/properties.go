@@ -74,9 +74,9 @@ type agreementProperties struct{ sameAdmission, sameInvalidation *report.Propert
 func declareAgreementProperties(t *report.Table) agreementProperties {
 	return agreementProperties{
 		sameAdmission: t.Safety("same-admission",
-			"At the end, no honest node has an operation that an honest node refused."),
+			"At the end, no honest node has an operation that an honest node of its release refused."),
 		sameInvalidation: t.Safety("same-invalidation",
-			"Honest nodes that have the same operations invalidate the same ones."),
+			"Honest nodes of one release that have the same operations invalidate the same ones."),
 	}
 }
 

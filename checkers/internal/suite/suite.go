@@ -8,6 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/authz"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/broadcast"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/compat"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/compute"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/confidentiality"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/convergence"
@@ -33,6 +34,7 @@ type Candidate struct {
 func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
 	history, overlay, index := model.NewHistory(t, catalog.Vocabulary), membership.NewOverlay(t), truth.Index{Truth: t}
 	return []Candidate{
+		{compat.New(history), compat.Applies(t)}, // first, so that a run is blamed on an incompatibility and not on its effects
 		{convergence.New(history, catalog), true},
 		{authz.NewPolicy(history), true},
 		{authz.NewAgreement(history), true},

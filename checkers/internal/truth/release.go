@@ -11,6 +11,18 @@ type Release struct {
 	Protocol uint8  // the highest protocol version that it speaks, which is also the number of its release
 	Schema   uint8  // the highest schema that it knows
 	Compiled bool   // it is the code of another build; otherwise this build's node acts as the release
+	Current  bool   // it is this build's node, as the newest release
+}
+
+// Describe names a release for a message.
+func Describe(r Release) string {
+	switch {
+	case r.Current:
+		return "this build"
+	case r.Compiled:
+		return r.Name
+	}
+	return "release " + r.Name
 }
 
 // DiskFormat returns the format of the disks that the release writes.

@@ -24,8 +24,21 @@ func MissingSubject(s *Scenario, checker string) string {
 		return "the scenario has too few hosts for a write to become durable"
 	case checker == "compute" && !has("compute", "submit_task") && !has("tasks", "run_task"):
 		return "the scenario submits no compute tasks"
+	case checker == "compatibility" && startsUniform(s):
+		return "all nodes start with one release, and none came to work with another"
 	case checker == "linearizability" && !has("quorum", "view_quorum"):
 		return "the scenario makes no quorum reads"
 	}
 	return ""
+}
+
+// startsUniform reports whether all honest nodes run the same build in their first boot.
+func startsUniform(s *Scenario) bool {
+	var first []string
+	for _, g := range s.Groups {
+		if g.Liar == nil && !Nodeless(&g) {
+			first = append(first, Builds(s, g)[0])
+		}
+	}
+	return len(slices.Compact(first)) < 2
 }

@@ -27,6 +27,11 @@ func (n *Node) sign(version []op.ID, space op.SpaceID, d *op.Draft, request uint
 		return op.ID{}, step.DenyRights.Errorf("%s: you have no right to %s in this space", step.RefuseRights, d.Kind)
 	}
 	if me := n.keys.Identity(); me != (op.Key{}) {
+		stored, err := n.graphs[n.journal.Log(space)].StoredForm(*d)
+		if err != nil {
+			return op.ID{}, err
+		}
+		d = &stored
 		if v := n.enforcers[n.journal.Log(space)].CheckDraft(d, me); v != nil {
 			return op.ID{}, step.DenyAppRule.Errorf("%s", v)
 		}

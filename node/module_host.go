@@ -13,6 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/sessionapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/storageapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/taskapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/lens"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/tasks"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
@@ -71,6 +72,7 @@ func (h host) Quorums() *replica.Quorums      { return h.n.quorums }
 func (h host) RemoteCache() *replica.Shelf    { return h.n.remoteCache() }
 func (h host) Undurable(space op.SpaceID) int { return h.n.replica.Undurable(space) }
 func (h host) Rules() *module.RuleSet         { return module.RouterOf(h.n).Rules() }
+func (h host) Lenses() lens.Set               { return h.n.lenses() }
 func (h host) SignIn(seed []byte)             { h.n.signIn(seed) }
 func (h host) Rekey(log *journal.Log)         { h.n.rekey(log) }
 func (h host) PersistConsent()                { h.n.consent.Persist(h.n.journal, h.n.compute, h.n.out) }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/lens"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -18,8 +19,12 @@ const (
 	longText       = 256      // characters; a shorter text is replayed instead of saved
 )
 
+// lenses returns the lenses of the node's schema.
+func (n *Node) lenses() lens.Set { return module.RouterOf(n).Lenses(n.cfg.Kernel.Schema) }
+
 func (n *Node) emptyGraph(l *journal.Log) *graph.Graph {
 	g := graph.Over(n.decrypted(l), n.cfg.Kernel.Known)
+	g.ReadThrough(n.lenses(), lens.OrderOf(l))
 	if n.cfg.Index {
 		g.IndexWords()
 	}

@@ -66,7 +66,8 @@ func table() []row {
 		{"node/op", "it is below every layer", []string{"node/step", "node/internal/kinds"}},
 		{"node/internal/timing", "it is below every layer", nil},
 		{"node/internal/kinds", "it is below node/op", nil},
-		{"node/internal/module", "it is below every application", []string{"node/step", "node/op", "node/journal", "node/graph"}},
+		{"node/internal/module", "it is below every application", []string{"node/step", "node/op", "node/journal", "node/graph", "node/internal/lens"}},
+		{"node/internal/lens", "it is below the graph", []string{"node/op", "node/crdt", "node/journal", "node/internal/lens"}},
 		{spec, "a spec is written apart from what it judges", []string{spec}},
 		{"sim", "the world knows no LGOS", []string{"node/step", "netsim"}},
 		{"sim/fault", "a fault does things to the world alone", []string{"=sim", "node/step", "netsim"}},
@@ -86,6 +87,9 @@ func table() []row {
 		for _, earlier := range layers[:i] {
 			r.may = append(r.may, "node/"+earlier)
 		}
+		if l == "graph" || l == "app" {
+			r.may = append(r.may, "node/internal/lens")
+		}
 		if l == "app" {
 			r.may = append(r.may, "node/internal/module")
 			modules := append([]string{"node/internal"}, r.may...)
@@ -101,6 +105,7 @@ var testsMay = []row{
 	{"node/crdt", "one conformance test holds every type to its spec", []string{spec}},
 	{"gpu/device", "the test in Chromium is too slow for every commit", []string{"internal/rotation"}},
 	{"node/graph", "its state is held to the specs' fold", []string{spec}},
+	{"node/internal/lens", "the laws are tested through a graph", []string{"node/graph"}},
 	{"sim/byzantine", "a falsified output is checked against its compute kernel", []string{"=gpu"}},
 	{"checkers/internal", "tests run the checkers on the shared fixture", []string{"=checkers", "checkers/internal/checktest", "checkers/internal/optest"}},
 	{"checkers/internal/apps/all", "a test compares the checkers' tables with the node's", []string{"=node", "node/op", "node/testdata/nodetest"}},

@@ -138,7 +138,7 @@ func (g *Graph) materialize(e uint32) *elementState {
 		return b
 	}
 	o, m := g.origin(e)
-	b := &elementState{id: &m.Element, create: o, props: g.props(e), links: g.links(e), listed: g.symbol(m.Type) + 1}
+	b := &elementState{id: &m.Element, create: o, props: g.initialProps(e, false), links: g.links(e), listed: g.symbol(m.Type) + 1}
 	if from, to := g.ends(e); from != 0 {
 		g.materialize(from - 1)
 		g.materialize(to - 1)
@@ -161,28 +161,37 @@ func (g *Graph) ends(e uint32) (from, to uint32) {
 }
 
 // props returns an element's properties, which must not be modified.
-func (g *Graph) props(e uint32) (all []property) {
+func (g *Graph) props(e uint32) []property {
 	if b := g.stateOf(e); b != nil {
 		return b.props
 	}
+	return g.initialProps(e, true)
+}
+
+// initialProps builds the properties of an implicit element. If final is set, they will get no further writes.
+func (g *Graph) initialProps(e uint32, final bool) (all []property) {
 	o, made := g.origin(e)
 	for i := range o.Mutations {
 		if m := &o.Mutations[i]; m.Code > op.CreateRelation && m.Element == made.Element {
-			g.property(&all, m).Apply(crdt.Write{Op: o, Index: m.Index})
+			g.property(&all, m, final).Apply(crdt.Write{Op: o, Index: m.Index})
 		}
 	}
 	return all
 }
 
-// property returns the value that a mutation writes, and creates it if necessary.
-func (g *Graph) property(props *[]property, m *op.Mutation) crdt.Value {
+// property returns the value that a mutation writes, and creates it if necessary. If sole is set, only the mutation's
+// operation writes it.
+func (g *Graph) property(props *[]property, m *op.Mutation, sole bool) crdt.Value {
 	name, kind := g.symbol(m.Prop), g.kinds[m.Code]
 	at, ok := g.findProperty(*props, name, kind)
 	if !ok {
 		p := property{name: name, kind: kind}
-		if kind == metadata {
+		switch {
+		case kind == metadata:
 			p.value = new(crdt.Register)
-		} else {
+		case g.needsLens(m, sole):
+			p.value = &lensedRegister{graph: g}
+		default:
 			p.value = g.types[kind].New()
 		}
 		*props = slices.Insert(*props, at, p)

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
+	"github.com/lifegraph-os/lgos-sim/node/internal/lens"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -18,6 +19,8 @@ type Graph struct {
 	types   []crdt.Type            // in canonical order of their names
 	kinds   [op.TextMark + 1]uint8 // for each code, the index in types of the value that it writes
 	authors map[op.Key]*op.Key
+	lenses  lens.Set // see ReadThrough
+	order   lens.Precedes
 
 	log             Log
 	applied         bitset // applied operations that have mutations
@@ -73,7 +76,9 @@ func (g *Graph) Clear() {
 	}
 	g.Drain()
 	watches, secret, indexed := g.watches, g.secret, g.fullText != nil
+	lenses, order := g.lenses, g.order
 	*g = *Over(g.log, g.known)
+	g.ReadThrough(lenses, order)
 	if g.watches, g.secret = watches, secret; indexed {
 		g.IndexWords()
 	}
@@ -170,7 +175,7 @@ func (g *Graph) apply(w crdt.Write, author op.Key) {
 		w.Author = g.authors[author]
 		fallthrough
 	default:
-		if v := g.property(&x.props, m); g.loaded == nil || !g.loaded[v] {
+		if v := g.property(&x.props, m, false); g.loaded == nil || !g.loaded[v] {
 			v.Apply(w)
 		}
 	}
@@ -204,7 +209,7 @@ func (g *Graph) SetVoid(o *op.Operation) {
 			x.ends.Void(w)
 			g.reindex(e)
 		default:
-			g.property(&x.props, m).Void(w)
+			g.property(&x.props, m, false).Void(w)
 		}
 	}
 }

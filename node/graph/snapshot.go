@@ -56,11 +56,15 @@ func (a Authored) compare(b Authored) int {
 	return a.Op.ID.Compare(b.Op.ID)
 }
 
-// sortAndHash sorts operations by rank and returns a hash of their ids.
-func sortAndHash(ops []Authored) [32]byte {
+// sortAndHash sorts operations by rank and returns a hash of their ids and of the lenses, on which the indexed words
+// depend.
+func (g *Graph) sortAndHash(ops []Authored) [32]byte {
 	slices.SortFunc(ops, Authored.compare)
 	h := sha256.New()
 	h.Write([]byte(snapshotLayout))
+	for _, l := range g.lenses {
+		h.Write([]byte(l.String()))
+	}
 	for _, x := range ops {
 		h.Write(x.Op.ID[:])
 	}
@@ -91,7 +95,7 @@ func (g *Graph) Save(heads []op.ID, minLen int) []byte {
 			ops = append(ops, Authored{Op: g.log.Op(n)})
 		}
 	}
-	s.Of = sortAndHash(ops)
+	s.Of = g.sortAndHash(ops)
 	ranks := make(map[op.ID]uint32, len(ops))
 	for i, x := range ops {
 		if ranks[x.Op.ID] = uint32(i); g.void.has(g.number(x.Op)) {
@@ -166,7 +170,7 @@ func (g *Graph) Load(saved []byte, past func(heads []op.ID) []Authored) error {
 		return fmt.Errorf("graph: a snapshot: %w", err)
 	}
 	ops := slices.DeleteFunc(past(s.Heads), func(x Authored) bool { return !g.projects(x.Op) })
-	if sortAndHash(ops) != s.Of {
+	if g.sortAndHash(ops) != s.Of {
 		return errors.New("graph: a snapshot is of other operations, or of another layout")
 	}
 	g.loaded = map[crdt.Value]bool{}

@@ -112,7 +112,7 @@ func (g *Graph) appendElement(b []byte, e uint32) []byte {
 	b = append(b, no)
 	if m, simple := x.soleWrite(o, made); simple && m == nil {
 		return append(b, emptyMap, emptyMap)
-	} else if simple && m.Code == op.Register { // fast path for most messages
+	} else if simple && m.Code == op.Register && !g.lenses.Converts(m.Prop) { // fast path for most messages
 		b = crdt.AppendHead(appendText(crdt.AppendHead(b, crdt.MajorMap, 1), m.Prop), crdt.MajorMap, 1)
 		return append(append(appendText(b, g.types[g.kinds[op.Register]].Name), m.Value...), emptyMap)
 	}

@@ -48,7 +48,7 @@ func (g *Graph) Register(e op.Element, prop string) (cbor.RawMessage, bool) {
 	if v == nil {
 		return nil, false
 	}
-	return v.(*crdt.Register).Value()
+	return v.(register).Value()
 }
 
 // Metadata returns a metadata value, or false if the element is not live or nothing was written.

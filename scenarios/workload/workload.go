@@ -157,6 +157,7 @@ func kinds() []kind {
 		{"queries", func() Spec { return &Queries{} }, newQueryClient},
 		{"tasks", func() Spec { return &Tasks{} }, newTasksClient},
 		{"agents", func() Spec { return &Agents{} }, newAgentClient},
+		{"edits", func() Spec { return &Edits{} }, newEditsClient},
 	}
 }
 

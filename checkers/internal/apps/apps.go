@@ -20,6 +20,7 @@ type App struct {
 	Kinds    map[string]model.Kind        // the kinds of operation, by name
 	Requests map[string]Request           // by the name in the "do" field
 	Rules    map[string]model.VertexRules // its domain rules, by type of vertex
+	Lenses   []model.Lens                 // the changes of its graph format
 
 	// NewOracle, if not nil, returns the checks of the application's views for one run. It declares their properties in
 	// the table of the convergence checker.
@@ -82,6 +83,7 @@ func NewCatalog(list ...App) *Catalog {
 	c.Kinds, c.Requests = map[string]model.Kind{}, map[string]model.RequestTraits{}
 	for i := range list {
 		app := &list[i]
+		c.Lenses = append(c.Lenses, app.Lenses...)
 		for _, name := range slices.Sorted(maps.Keys(app.Kinds)) {
 			if _, taken := c.Kinds[name]; taken {
 				panic("checkers: " + app.Name + " describes kind " + name + " a second time")

@@ -16,6 +16,7 @@ type Oracle struct {
 	OnApplied func(h sim.HostID, o *model.Operation, at time.Duration) // o is nil if the history does not know it
 	OnCrash   func(h sim.HostID, at time.Duration)
 	OnReply   func(e *sim.Event, r *model.Request, reply *step.Reply) // for the application's own requests
+	OnState   func(*State)                                            // once for each distinct state that is compared with a reference state
 	Finish    func(f *Facts, end sim.End)
 
 	// DiffSubscription says how r.LastView differs from the view of the replica's reference state, or returns "". The
@@ -23,6 +24,14 @@ type Oracle struct {
 	// under Subscriptions. An application whose requests subscribe must set both.
 	DiffSubscription func(r *model.Request, g *views.Graph) string
 	Subscriptions    *report.Property
+}
+
+// State is the canonical state of a replica, with the reference state that it should equal.
+type State struct {
+	model.Replica
+	At        time.Duration
+	Got       []byte
+	Reference *model.ReferenceState
 }
 
 // Env is what an oracle shares with the convergence checker.

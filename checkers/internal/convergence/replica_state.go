@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
@@ -95,6 +96,9 @@ func (c *Checker) checkState(at time.Duration, k model.Replica, v sim.View, void
 		return
 	}
 	c.count.statesCompared++
+	if s.Want != nil && (s.FirstHost == 0 || !bytes.Equal(got, s.Got)) {
+		c.onState(&apps.State{Replica: k, At: at, Got: got, Reference: s})
+	}
 	if s.FirstHost == 0 {
 		s.Got, s.FirstHost = bytes.Clone(got), k.Host
 	}
@@ -107,6 +111,15 @@ func (c *Checker) checkState(at time.Duration, k model.Replica, v sim.View, void
 		p.Fail(report.At(at, s.FirstHost, k.Host).Space(space).Diverged(),
 			"hosts %d and %d had the same %d operations but a different state of space %s: %s",
 			s.FirstHost, k.Host, k.Set.Size(), decode.ShortID(space), report.Diff(s.Got, got))
+	}
+}
+
+// onState passes a replica's state to the applications' oracles.
+func (c *Checker) onState(s *apps.State) {
+	for i := range c.oracles {
+		if check := c.oracles[i].OnState; check != nil {
+			check(s)
+		}
 	}
 }
 

@@ -22,6 +22,10 @@ type ReferenceState struct {
 	Got       []byte      // the answer of FirstHost, the first host that was asked
 	FirstHost sim.HostID
 
+	// Fold sets these two.
+	Edited []*Register // the edited registers that have a lens in any schema
+	Merged []*Register // the registers whose value a lens of this schema has changed
+
 	RulesApplied bool // Forbidden has computed its result
 	forbidden    []ForbiddenOp
 
@@ -58,7 +62,7 @@ func (o *Operation) ToSpec() spec.Op {
 	}
 }
 
-// Fold computes the canonical state by the specs. An operation that breaks a domain rule counts as invalidated.
+// Fold computes the canonical state by the specs and the lenses of its schema. An operation that breaks a domain rule counts as invalidated.
 func (k *OpSet) Fold(s *ReferenceState) error {
 	void := map[decode.Key]bool{}
 	for i := 0; i+32 <= len(s.void); i += 32 {
@@ -69,6 +73,7 @@ func (k *OpSet) Fold(s *ReferenceState) error {
 	}
 	schemaOf := k.Space.vocabulary.SchemaOf
 	ops := make([]spec.Op, 0, len(k.Ops))
+	var effective []*Operation
 	for _, o := range k.Ops {
 		if schemaOf(o.Kind) == 0 || uint64(schemaOf(o.Kind)) != o.Header.Schema ||
 			o.Sealed != nil && slices.Contains(s.unread, o.Sealed.Epoch) {
@@ -77,11 +82,14 @@ func (k *OpSet) Fold(s *ReferenceState) error {
 		x := o.ToSpec()
 		x.Void = void[o.ID]
 		ops = append(ops, x)
+		if !x.Void && schemaOf(o.Kind) <= s.schema {
+			effective = append(effective, o)
+		}
 	}
 	want, err := spec.State(ops, func(kind string) bool { n := schemaOf(kind); return n != 0 && n <= s.schema })
 	if err != nil {
 		return fmt.Errorf("the specs cannot fold the set: %w", err)
 	}
-	s.Want = want
-	return nil
+	s.Want, err = k.applyLenses(s, want, effective)
+	return err
 }

@@ -8,6 +8,7 @@ import (
 type Vocabulary struct {
 	Kinds    map[string]Kind
 	Requests map[string]RequestTraits
+	Lenses   []Lens // those of one property in ascending order of schemas
 
 	vertexRules   map[string]VertexRules // see AddRules
 	relationTypes []string               // those that vertexRules name

@@ -11,6 +11,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/lens"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
@@ -37,10 +38,11 @@ type Views map[string]func(Request, *graph.Graph) (any, error)
 // Module is a set of requests and their handlers. Build one with Stateless or Stateful.
 type Module struct {
 	Name        string
-	MinProtocol uint8  // a node whose newest protocol is older does not know the requests
-	Spaceless   bool   // the requests name no space
-	Rules       []Rule // an application's domain rules, which every replica enforces
-	Views       Views  // those of its requests that a task of the kind "view" may ask for
+	MinProtocol uint8       // a node whose newest protocol is older does not know the requests
+	Spaceless   bool        // the requests name no space
+	Rules       []Rule      // an application's domain rules, which every replica enforces
+	Lenses      []lens.Lens // the changes of its graph format since its first schema
+	Views       Views       // those of its requests that a task of the kind "view" may ask for
 
 	newInstance func(Host) any
 	handlers    Handlers[any]
@@ -72,6 +74,12 @@ func Stateful[T any](name string, newInstance func(Host) T, handlers Handlers[T]
 // WithRules returns the module with domain rules.
 func (m Module) WithRules(rules ...Rule) Module {
 	m.Rules = rules
+	return m
+}
+
+// WithLenses returns the module with lenses.
+func (m Module) WithLenses(lenses ...lens.Lens) Module {
+	m.Lenses = lenses
 	return m
 }
 

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/lens"
 )
 
 // Router finds the handler of a request. It is immutable, and safe to share between nodes.
@@ -11,6 +13,7 @@ type Router struct {
 	modules []Module
 	routes  map[string]*Route
 	rules   *RuleSet
+	lenses  lens.Set
 	views   Views
 }
 
@@ -25,7 +28,7 @@ type Route struct {
 type Instances []any
 
 // NewRouter returns the router of some modules. It fails if two of them handle the same request, or on invalid
-// rules or views.
+// rules, lenses or views.
 func NewRouter(modules ...Module) (*Router, error) {
 	rules, err := newRuleSet(modules)
 	if err != nil {
@@ -40,6 +43,11 @@ func NewRouter(modules ...Module) (*Router, error) {
 			}
 			r.routes[name] = &Route{Module: m, index: i, handle: m.handlers[name]}
 		}
+		for k := range m.Lenses {
+			if r.lenses, err = r.lenses.With(&m.Lenses[k]); err != nil {
+				return nil, fmt.Errorf("module %s: lens %s %w", m.Name, &m.Lenses[k], err)
+			}
+		}
 		for _, name := range slices.Sorted(maps.Keys(m.Views)) {
 			if m.handlers[name] == nil {
 				return nil, fmt.Errorf("module %s has a view %q, but does not handle that request", m.Name, name)
@@ -52,6 +60,9 @@ func NewRouter(modules ...Module) (*Router, error) {
 
 // Rules returns the domain rules of all modules.
 func (r *Router) Rules() *RuleSet { return r.rules }
+
+// Lenses returns the lenses through which a schema reads the graph.
+func (r *Router) Lenses(schema uint64) lens.Set { return r.lenses.In(schema) }
 
 // Names returns the names of all requests, sorted.
 func (r *Router) Names() []string { return slices.Sorted(maps.Keys(r.routes)) }

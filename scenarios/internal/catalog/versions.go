@@ -8,6 +8,7 @@ import (
 func versionsTopic() Topic {
 	return Topic{"Version skew", []Entry{
 		portable(mixedKernels()), portable(schemaChange()),
+		newestOnly(concurrentEdits()), newestOnly(contestedEdits()), newestOnly(sealedEdits()),
 	}}
 }
 

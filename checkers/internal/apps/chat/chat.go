@@ -123,6 +123,7 @@ func App() apps.App {
 			},
 		},
 		Rules:     rules(),
+		Lenses:    lenses(),
 		NewOracle: newOracle,
 	}
 }

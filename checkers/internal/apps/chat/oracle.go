@@ -13,7 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// oracle checks the views of channels, and the denials of reactions.
+// oracle checks the views of channels, edited messages, and the denials of reactions.
 type oracle struct {
 	apps.Env
 	props properties
@@ -26,6 +26,8 @@ type oracle struct {
 
 type properties struct {
 	readYourWrites, messageOrder, chatSubscriptions, viewFreshness, reactionRemoval *report.Property
+
+	migratedText, lensKeepsFields, concurrentEditsKept, editsReadable *report.Property
 }
 
 // skipDeleted is the reason to skip a message that may rightly be absent from a view.
@@ -51,11 +53,20 @@ func newOracle(env apps.Env, t *report.Table) apps.Oracle {
 			"A subscriber to a channel receives a new view soon after the node applies a message in that channel."),
 		reactionRemoval: t.Safety("reaction-removal",
 			"A client that added a reaction is not told that there is none to remove."),
+		migratedText: t.Safety("migrated-text",
+			"From schema 4 on, the text of an edited message equals the merge that the reference derives from the journal."),
+		lensKeepsFields: t.Safety("lens-keeps-fields",
+			"From schema 4 on, an edited message has every field that it has in older schemas."),
+		concurrentEditsKept: t.Safety("concurrent-edits-kept",
+			"From schema 4 on, a message shows every new word of each of its concurrent edits."),
+		editsReadable: t.Safety("edits-readable",
+			"Every release shows the text of a message's last edit as its client wrote it, unless it merges concurrent edits."),
 	}
 	return apps.Oracle{
 		OnApplied:        c.expectRefresh,
 		OnCrash:          func(h sim.HostID, at time.Duration) { c.recordRefresh(h, viewRequest{}, at) },
 		OnReply:          c.onReply,
+		OnState:          c.checkEditedMessages,
 		Finish:           c.finish,
 		DiffSubscription: c.diffSubscription,
 		Subscriptions:    c.props.chatSubscriptions,

@@ -35,7 +35,7 @@ func Module() module.Module {
 		"remove_reaction": (*app).write,
 		"view_chat":       (*app).view,
 		"list_channels":   (*app).listChannels,
-	}).WithRules(rules()...).WithViews(module.Views{
+	}).WithRules(rules()...).WithLenses(lenses()...).WithViews(module.Views{
 		"view_chat":     renderChannel,
 		"list_channels": renderChannelList,
 	})

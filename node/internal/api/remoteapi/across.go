@@ -9,6 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/graphapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/enforce"
+	"github.com/lifegraph-os/lgos-sim/node/internal/lens"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -69,7 +70,12 @@ func viewAcross(h Host, r module.Request, views map[string]graphapi.View) error 
 // union builds one graph from several spaces, and returns it with the heads of all of them.
 func union(h Host, copies []*replica.Copy) (g *graph.Graph, heads []op.ID) {
 	version, out := h.Version(), h.Effects()
+	logs := make([]*journal.Log, len(copies))
+	for i, c := range copies {
+		logs[i] = c.Log
+	}
 	g = graph.New(version.Known)
+	g.ReadThrough(h.Lenses(), lens.OrderOf(logs...))
 	for _, c := range copies {
 		rules := enforce.New(h.Rules(), enforce.Space{Log: c.Log, Plain: c.Log, Rights: c.Rights, Known: version.Known})
 		for _, e := range c.Log.Entries {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/graphapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/lens"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/kernel"
@@ -26,6 +27,7 @@ type Host interface {
 	Version() kernel.Version
 	Journal() *journal.Journal
 	Rules() *module.RuleSet
+	Lenses() lens.Set
 	Rights() *rights.Rights
 	// Quorums returns the node's client for beacon quorums. It is nil if no space has beacons.
 	Quorums() *replica.Quorums

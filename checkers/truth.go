@@ -1,6 +1,7 @@
 package checkers
 
 import (
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
@@ -23,6 +24,9 @@ const (
 	NoDenialCodes   = truth.NoDenialCodes
 	NoReadOnlyViews = truth.NoReadOnlyViews
 )
+
+// Reassembler lets an observer of events see the fragmented frames of protocol 4 whole, independently of the node's codec.
+type Reassembler = decode.Reassembler
 
 // Cut is a fault that disturbs the traffic between some hosts for a time.
 type Cut = truth.Cut

@@ -15,13 +15,21 @@ func (n *Node) onPacket(in *step.Packet) {
 	if l == nil || !n.overlay.Heard(l, n.out) {
 		return
 	}
+	frame, ok := n.overlay.Receive(l, in, n.out)
+	if !ok {
+		return
+	}
 	// Whatever version the link has, a node has no codec newer than its own.
-	f, err := wire.Decode(min(l.Version, n.cfg.Kernel.Max), in.Bytes, &n.frame)
+	f, err := wire.Decode(min(l.Version, n.cfg.Kernel.Max), frame, &n.frame)
 	if err != nil {
-		n.drop(l, err.Error(), len(in.Bytes))
+		n.drop(l, err.Error(), len(frame))
 		return
 	}
 	if h, ok := f.(*wire.Hello); ok {
+		if in.Channel != step.Reliable && n.cfg.Kernel.Max >= wire.V4 { // only the reliable channel is intact (SEC-4)
+			n.drop(l, "a handshake on the unreliable channel", len(frame))
+			return
+		}
 		n.onHello(l, h)
 		return
 	}
@@ -59,7 +67,7 @@ func (n *Node) onPacket(in *step.Packet) {
 		n.onReplicationFrame(l, f)
 	case *wire.Task:
 		if !n.tasks.Frame(l, f) {
-			n.drop(l, "a malformed task message", len(in.Bytes))
+			n.drop(l, "a malformed task message", len(frame))
 		}
 	case *wire.Receipt:
 		n.replica.Receipt(l, f, n.onDurable, n.out)

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
 )
@@ -20,6 +21,7 @@ func TestLiesAreDelivered(t *testing.T) {
 		"framer": "framers", "twin": "twins", "sybil": "sybil-ring", "eclipser": "eclipse-one", "censor": "censors", "sleeper": "sleepers",
 		"interceptor": "middlemen", "divider": "divided-house", "amnesiac": "forgetful-beacon", "laggard": "stale-beacon", "glutton": "quotas",
 		"rule-breaker": "rule-breakers", "copier": "copied-results", "cheater": "spot-checks", "staller": "bisection", "false-accuser": "false-evidence", "freeloader": "freeloaders",
+		"fragmenter": "fragmenters", "downgrader": "downgraders",
 	}
 	unsent := []string{"withheld", "forgotten", "twin's operation", "connection without a greeting", "wrong result", "colluded result",
 		"wrong output of a private task", "ignored job", "silence in a bisection"}
@@ -31,7 +33,11 @@ func TestLiesAreDelivered(t *testing.T) {
 			if !found {
 				t.Fatal("no scenario shows it")
 			}
-			for s.Node.Kernel = 3; s.Node.Kernel == 3 || s.Node.Kernel == 2 && scenarios.Portable(s.Name); s.Node.Kernel-- {
+			releases := []uint8{wire.Newest}
+			if scenarios.Portable(s.Name) {
+				releases = append(releases, 2)
+			}
+			for _, s.Node.Kernel = range releases {
 				o, err := scenarios.Run(s, scenarios.Settings{Seed: 5, Nodes: 20})
 				if err != nil {
 					t.Fatal(err)

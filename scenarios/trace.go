@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/ed25519"
 	"encoding/hex"
 	"fmt"
@@ -13,6 +14,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -30,6 +32,7 @@ type Tracer struct {
 	notes      []step.NoteKind
 	op         []byte   // the first bytes of an operation's id
 	signatures [][]byte // signatures of the matching operations, learned from their authors' notes
+	frames     checkers.Reassembler
 	lines      int
 	past       bool
 	err        error
@@ -103,7 +106,7 @@ func (t *Tracer) Observe(e *sim.Event) {
 		t.past = true
 		return
 	}
-	if t.op != nil && !t.mentionsOp(e) {
+	if t.op != nil && !t.mentionsOp(cmp.Or(t.frames.Whole(e), e)) { // a signature may span two fragments
 		return
 	}
 	if e.Key.At < t.From || t.kinds != 0 && t.kinds&e.Kind == 0 || t.Key != nil && e.Key != *t.Key {

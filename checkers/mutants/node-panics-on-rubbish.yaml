@@ -1,6 +1,6 @@
 about: Bytes that are no frame bring the node down.
 file: node/packet.go
-find: n.drop(l, err.Error(), len(in.Bytes))
+find: n.drop(l, err.Error(), len(frame))
 replace: panic(err)
 scenario: mixed-kernels
 nodes: 20

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // Queues reports the sizes of the overlay's peer lists.
@@ -33,6 +34,9 @@ func (o *Overlay) Queues(report step.Gauge) {
 	report("overlay.anchors", len(o.anchors), maxAnchors)
 	report("overlay.budgets", len(o.retainedBudgets), maxRetainedBudgets)
 	report("overlay.incompatible", len(o.incompatible), maxIncompatible)
+	total, largest, _ := o.reassemblyBytes()
+	report("overlay.reassembly-bytes", total, maxReassemblyBytes)
+	report("overlay.link-reassembly-bytes", largest, wire.MaxFrame)
 }
 
 // Queues reports the numbers of pending offers and of offers answered in this period. A nil Signaler reports nothing.

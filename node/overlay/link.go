@@ -25,6 +25,10 @@ type Link struct {
 	duplicate      bool          // another open link leads to the same peer
 	credit         int           // bytes that may still be sent before the next Drained
 
+	// Used from protocol 4 on:
+	reassembler     wire.Reassembler
+	reassemblySince time.Duration // when the unfinished frame began
+
 	// Used only with membership:
 	usesViews           bool          // the peer is a neighbour only in the spaces in active
 	sentFrames          bool          // a frame other than Hello has arrived, or this node awaits one
@@ -70,12 +74,20 @@ func (o *Overlay) Send(l *Link, ch step.Channel, f wire.Frame, out *step.Effects
 // Broadcast sends one frame on several links. It encodes the frame once per protocol version and shares the bytes.
 func (o *Overlay) Broadcast(links []*Link, ch step.Channel, f wire.Frame, out *step.Effects) {
 	var bytesOf [wire.Newest + 1][]byte
+	var fragmentsOf [wire.Newest + 1][][]byte
 	for _, l := range links {
 		b := bytesOf[l.Version]
 		if b == nil {
 			out.Scratch = wire.Append(out.Scratch[:0], l.Version, f)
 			b = bytes.Clone(out.Scratch)
 			bytesOf[l.Version] = b
+		}
+		if l.mustFragment(b) {
+			if fragmentsOf[l.Version] == nil {
+				fragmentsOf[l.Version] = wire.Fragments(b)
+			}
+			l.sendFragments(fragmentsOf[l.Version], out)
+			continue
 		}
 		l.credit -= len(b)
 		out.Send(l.Conn, ch, b)
@@ -84,6 +96,10 @@ func (o *Overlay) Broadcast(links []*Link, ch step.Channel, f wire.Frame, out *s
 
 func (o *Overlay) sendBytes(l *Link, ch step.Channel, frame []byte, out *step.Effects) {
 	out.Scratch = frame
+	if l.mustFragment(frame) {
+		l.sendFragments(wire.Fragments(frame), out)
+		return
+	}
 	l.credit -= len(frame)
 	out.Send(l.Conn, ch, bytes.Clone(frame))
 }

@@ -331,6 +331,7 @@ func (o *Overlay) drop(c step.Conn) *Link {
 	}
 	l := o.links[i]
 	o.links = slices.Delete(o.links, i, i+1)
+	l.reassembler.Reset() // other layers may still point to the link
 	if l.budget != nil {
 		o.retain(l.budget)
 	}

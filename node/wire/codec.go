@@ -86,7 +86,7 @@ func Decode(max uint8, b []byte, h *Holder) (Frame, error) {
 	return f, nil
 }
 
-// Class returns the class of an encoded frame without decoding it.
+// Class returns the class of an encoded frame, or of the frame that a fragment belongs to, without decoding it.
 func Class(b []byte) uint8 {
 	if len(b) < 2 {
 		return ClassNone
@@ -102,6 +102,8 @@ func Class(b []byte) uint8 {
 		if name, _ := v3Table(k - v3Offset); name != "" {
 			return k - v3Offset
 		}
+	case IsFragment(b) && len(b) > fragmentHeader:
+		return Class(b[2:4])
 	}
 	return ClassNone
 }
@@ -115,8 +117,13 @@ func ClassName(class uint8) string {
 	return [...]string{"unknown", "hello", "push", "heads", "want", "summary", "receipt"}[class]
 }
 
-// KindName returns the class name of an encoded frame.
-func KindName(b []byte) string { return ClassName(Class(b)) }
+// KindName returns the class name of an encoded frame, and for a fragment also its position.
+func KindName(b []byte) string {
+	if IsFragment(b) {
+		return fragmentName(b)
+	}
+	return ClassName(Class(b))
+}
 
 func exceedsLimit(f Frame) bool {
 	switch f := f.(type) {

@@ -7,6 +7,7 @@ import (
 	"time"
 	"unsafe"
 
+	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -18,6 +19,7 @@ import (
 // kept as marks.
 type trace struct {
 	subject *subject
+	frames  checkers.Reassembler
 
 	steps            []stepRecord
 	hosts            []hostState
@@ -144,6 +146,9 @@ func (t *trace) size() int {
 
 // Observe records an event.
 func (t *trace) Observe(e *sim.Event) {
+	if e = t.frames.Whole(e); e == nil {
+		return
+	}
 	for int(e.Host) >= len(t.hosts) {
 		t.hosts = append(t.hosts, hostState{last: -1})
 	}
@@ -251,7 +256,8 @@ func (t *trace) onSend(h *hostState, host sim.HostID, at time.Duration, index in
 	t.inFlight[k] = append(list, f)
 }
 
-// onPacket marks a packet's arrival and returns the latest step that sent these bytes to this host, or -1.
+// onPacket marks a packet's arrival and returns the latest step that sent these bytes to this host, or -1. A
+// fragmented frame arrives with its last fragment.
 func (t *trace) onPacket(key sim.Key, host sim.HostID, i int32, b []byte) int32 {
 	from, hash := int32(-1), maphash.Bytes(t.seed, b)
 	list := t.inFlight[hostPair{key.Src, host}]
@@ -266,6 +272,9 @@ func (t *trace) onPacket(key sim.Key, host sim.HostID, i int32, b []byte) int32 
 			}
 			break
 		}
+	}
+	if wire.IsFragment(b) {
+		return from
 	}
 	for _, o := range t.subject.opsInPacket(b) {
 		t.addMark(mark{what: markReceived, at: key.At, step: i, host: host, peer: key.Src, op: o, class: wire.KindName(b), n: receiptFlag(b)})

@@ -100,6 +100,8 @@ func kinds() []func() Spec {
 		func() Spec { return &Staller{} },
 		func() Spec { return &FalseAccuser{} },
 		func() Spec { return &Freeloader{} },
+		func() Spec { return &Fragmenter{} },
+		func() Spec { return &Downgrader{} },
 	}
 }
 

@@ -36,6 +36,7 @@ type wrapper struct {
 	innerEffects step.Effects
 	now          step.Now
 	frame        wire.Holder
+	framing      framing
 
 	lastIncarnation uint64               // of the last chain that the strategy started
 	rounds          int                  // rounds so far in this boot
@@ -59,6 +60,9 @@ func wrapService(env Env, s func() strategy) func(life uint32) sim.Process {
 
 // Step steps the wrapped process and filters its input and effects through the strategy.
 func (l *wrapper) Step(now step.Now, in step.Input, out *step.Effects) {
+	if in = l.framing.joinInput(in); in == nil {
+		return
+	}
 	l.innerEffects.Reset()
 	l.innerEffects.NextConn = out.NextConn
 	l.now = now
@@ -67,16 +71,17 @@ func (l *wrapper) Step(now step.Now, in step.Input, out *step.Effects) {
 	}
 	timer, _ := in.(*step.Timer)
 	if seen := l.strategy.input(l, in); seen != nil && (timer == nil || timer.ID>>56 != strategyTimer>>56) {
-		l.Process.Step(now, seen, &l.innerEffects)
+		l.stepNode(seen)
 	}
 	out.NextConn = l.innerEffects.NextConn
 	out.Cost += l.innerEffects.Cost
 	for _, e := range l.innerEffects.List {
-		if !l.strategy.effect(l, e, out) {
+		if e = l.framing.joinEffect(e); e != nil && !l.strategy.effect(l, e, out) {
 			copyEffect(e, out)
 		}
 	}
 	l.strategy.after(l, in, out)
+	l.framing.endStep(in, out)
 }
 
 // roundDue schedules most rounds, gap apart, and reports whether this input starts one. A strategy that uses rounds

@@ -42,6 +42,8 @@ type Conservation struct {
 	// noWaitStep is the last step that requested an operation or lost a neighbour. Its further requests need not wait
 	// for the timeout: nothing more will come from a lost neighbour.
 	noWaitStep sim.Key
+
+	frames decode.Reassembler
 }
 
 // broadcast is the dissemination of one operation of an honest author.
@@ -115,6 +117,9 @@ func (c *Conservation) Sample(time.Duration, sim.View) {}
 
 // Observe implements sim.Checker.
 func (c *Conservation) Observe(e *sim.Event) {
+	if e = c.frames.Whole(e); e == nil {
+		return
+	}
 	switch e.Kind {
 	case sim.OnPacket:
 		c.onPacket(e, e.Input.(*step.Packet).Bytes)
@@ -303,7 +308,7 @@ func (c *Conservation) onSend(e *sim.Event, out *step.Send) {
 			f.Number(0)
 		}
 	}
-	c.senders[e.Host].spend(l, len(out.Bytes))
+	c.senders[e.Host].spend(l, c.frames.WireBytes(out))
 }
 
 // checkRequest checks that a Plumtree node gives the tree time to deliver an operation before it requests it. Only the

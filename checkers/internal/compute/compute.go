@@ -49,6 +49,8 @@ type Checker struct {
 	results     int
 	open        int             // tasks without an acceptance that were checked at the end
 	settleTimes []time.Duration // from task to acceptance
+
+	frames decode.Reassembler
 }
 
 // hostSpace identifies one user's consent in one space.
@@ -105,6 +107,9 @@ func (c *Checker) Wants() sim.Kinds {
 
 // Observe implements sim.Checker.
 func (c *Checker) Observe(e *sim.Event) {
+	if e = c.frames.Whole(e); e == nil {
+		return
+	}
 	if e.Kind&linkEvents != 0 {
 		c.private.observeLink(e)
 		return

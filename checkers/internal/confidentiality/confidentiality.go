@@ -4,6 +4,7 @@ package confidentiality
 import (
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -30,6 +31,8 @@ type Checker struct {
 
 	canaries, envelopes, sealed int
 	withheld, readable          int // pairs of a sealed operation and a removed identity, or a replica with its key
+
+	frames decode.Reassembler
 }
 
 // New returns the confidentiality checker.
@@ -50,6 +53,11 @@ func (c *Checker) Wants() sim.Kinds { return c.WantedEvents() | sim.OnSend | sim
 
 // Observe implements sim.Checker.
 func (c *Checker) Observe(e *sim.Event) {
+	// A secret may span two fragments, and a crash may keep a frame from being completed. So both the parts and the whole
+	// are scanned.
+	if whole := c.frames.Whole(e); whole != nil {
+		e = whole
+	}
 	if e.Kind&c.WantedEvents() != 0 {
 		c.Record(e)
 	}

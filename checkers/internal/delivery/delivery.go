@@ -48,6 +48,8 @@ type Checker struct {
 	stragglers  stragglerTracker
 	costs       []catchUpCost     // by host
 	obligations []stepObligations // by host
+
+	frames decode.Reassembler
 }
 
 // trackedOp follows one operation of an honest author.
@@ -109,6 +111,9 @@ func (d *Checker) Wants() sim.Kinds {
 
 // Observe implements sim.Checker.
 func (d *Checker) Observe(e *sim.Event) {
+	if e = d.frames.Whole(e); e == nil {
+		return
+	}
 	if e.Key.At >= d.stragglers.lastScan+scanInterval {
 		d.scanStragglers(e.Key.At)
 	}
@@ -120,7 +125,7 @@ func (d *Checker) Observe(e *sim.Event) {
 		return
 	case sim.OnSend:
 		out := e.Effect.(*step.Send)
-		d.conns.hosts[e.Host].spend(out.Conn, len(out.Bytes))
+		d.conns.hosts[e.Host].spend(out.Conn, d.frames.WireBytes(out))
 		d.onSend(e, out)
 		return
 	case sim.OnDrained:

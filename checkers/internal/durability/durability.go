@@ -51,6 +51,8 @@ type Checker struct {
 	packs          int            // packs of old operations written
 	cacheEvents    map[string]int // by the text of the cache note
 	restored       int            // samples at which a dead beacon had to have been replaced
+
+	frames decode.Reassembler
 }
 
 // New returns the durability checker of a run.
@@ -91,6 +93,9 @@ func (d *Checker) Wants() sim.Kinds {
 
 // Observe implements sim.Checker.
 func (d *Checker) Observe(e *sim.Event) {
+	if e = d.frames.Whole(e); e == nil {
+		return
+	}
 	if e.Kind == sim.OnPacket { // most events are packets
 		d.checkAcknowledged(e.Host, e.Key)
 		if in := e.Input.(*step.Packet); decode.FrameKind(in.Bytes) == decode.ReceiptFrame {

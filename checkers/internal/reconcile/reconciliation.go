@@ -44,6 +44,8 @@ type Checker struct {
 	byzantinePulls                             int // pulls from or by a Byzantine peer
 	turns                                      int // neighbours that had to be sent heads
 	bytes                                      int // of reconciliation frames
+
+	frames decode.Reassembler
 }
 
 // hostState is the state of an honest host that runs protocol 3. For any other host, peers is nil.
@@ -144,6 +146,9 @@ func (r *Checker) Wants() sim.Kinds {
 
 // Observe implements sim.Checker.
 func (r *Checker) Observe(e *sim.Event) {
+	if e = r.frames.Whole(e); e == nil {
+		return
+	}
 	if e.Kind&r.WantedEvents() != 0 {
 		r.Record(e)
 	}
@@ -256,8 +261,8 @@ func (r *Checker) onSend(e *sim.Event, h *hostState, out *step.Send) {
 		return
 	}
 	r.Checked++
-	r.bytes += len(out.Bytes)
-	r.heal.onSent(e.Key.At, len(out.Bytes))
+	r.bytes += r.frames.WireBytes(out)
+	r.heal.onSent(e.Key.At, r.frames.WireBytes(out))
 	if peer := r.Truth.Host(l.peer); peer.Honest {
 		r.props.spaceIsolation.Check()
 		if !slices.Contains(peer.Spaces, [32]byte(space)) {

@@ -24,6 +24,10 @@ type Bounds struct {
 	truth truth.Index
 	hosts []usage // by host
 
+	frames      decode.Reassembler
+	negotiators []negotiator // by host
+	large       largeMessages
+
 	conns, bytes, waiting, timers int // the maximum over all hosts
 	walks                         int
 	dials                         int // the most by one host to one peer
@@ -42,6 +46,7 @@ type usage struct {
 	walk     step.Conn                 // the connection on which a walk arrived in the step walked
 	walked   sim.Key
 	lastPush pushReceipts
+	lastConn step.Conn // carried the last packet
 
 	walksUsed map[sim.HostID]time.Duration // pipe.walks of the connections that have closed
 	crowded   time.Duration                // until when the host may have forgotten some of these
@@ -57,6 +62,7 @@ type pipe struct {
 	silentSince time.Duration // when it came up; 0 once a packet has arrived
 	unsent      int           // bytes that were handed over, less what Drained gave back
 	walks       time.Duration // the instant up to which its walks have used the peer's rate
+	protocol    int64         // 0 before the handshake
 	rates       peerRates
 	catchUps    catchUps
 }
@@ -71,7 +77,7 @@ const (
 func NewBounds(t *truth.Truth) *Bounds {
 	b := &Bounds{
 		Builder: report.Builder{CheckerName: "bounds"}, truth: truth.Index{Truth: t},
-		hosts: make([]usage, len(t.Hosts)+1), queues: map[string]*gauge{},
+		hosts: make([]usage, len(t.Hosts)+1), negotiators: make([]negotiator, len(t.Hosts)+1), queues: map[string]*gauge{},
 	}
 	b.props = report.Declare(&b.Builder, declareProperties)
 	return b
@@ -87,6 +93,13 @@ func (b *Bounds) Wants() sim.Kinds {
 
 // Observe implements sim.Checker.
 func (b *Bounds) Observe(e *sim.Event) {
+	if e.Kind == sim.OnSend {
+		b.checkMessageSize(e, e.Effect.(*step.Send))
+	}
+	if e = b.frames.Whole(e); e == nil {
+		return
+	}
+	b.checkNegotiation(e)
 	h := &b.hosts[e.Host]
 	if !h.tracked {
 		if t := b.truth.Host(e.Host); e.Kind == sim.OnBoot && t.Honest && truth.Speaks(t, 3, e.Life) {
@@ -102,7 +115,7 @@ func (b *Bounds) Observe(e *sim.Event) {
 	switch e.Kind {
 	case sim.OnPacket:
 		in := e.Input.(*step.Packet)
-		if decode.FrameKind(in.Bytes) == decode.PushFrame {
+		if h.lastConn = in.Conn; decode.FrameKind(in.Bytes) == decode.PushFrame {
 			h.lastPush = pushReceipts{step: e.Key}
 		}
 		if l := h.pipes.Get(in.Conn); l != nil {
@@ -128,6 +141,9 @@ func (b *Bounds) Observe(e *sim.Event) {
 		switch n := e.Effect.(*step.Note); n.Kind {
 		case step.NoteVersion:
 			b.checkProtocol(e, h, n)
+			if l := h.pipes.Get(h.lastConn); l != nil {
+				l.protocol = n.N
+			}
 		case step.NoteNeighbour:
 			b.checkEviction(e, h, n)
 		default:
@@ -166,8 +182,10 @@ func (h *usage) onFrame(e *sim.Event, l *pipe, in *step.Packet) {
 		h.asked = e.Key
 	case decode.FrameKind(in.Bytes) == decode.SummaryFrame:
 		l.catchUps.step = e.Key
-	case len(in.Bytes) >= 4 && in.Bytes[0] == 0: // a handshake: version 0, its kind, then the range
-		h.offer = offer{e.Key, int64(in.Bytes[2]), int64(in.Bytes[3])}
+	default:
+		if lowest, highest, ok := helloRange(in.Bytes); ok {
+			h.offer = offer{e.Key, int64(lowest), int64(highest)}
+		}
 	}
 }
 
@@ -225,7 +243,7 @@ func (b *Bounds) onSend(e *sim.Event, h *usage, out *step.Send) {
 	if l := h.pipes.Get(out.Conn); l != nil {
 		b.checkSendRates(e, &l.rates, out.Bytes)
 		b.checkCatchUpResponse(e, l, out.Bytes)
-		l.unsent += len(out.Bytes)
+		l.unsent += b.frames.WireBytes(out)
 		b.props.sendBuffer.Check()
 		if b.bytes = max(b.bytes, l.unsent); l.unsent > step.SendLimit {
 			b.props.sendBuffer.Fail(report.On(e, e.Host).Want("at most %d", step.SendLimit).Got("%d", l.unsent),
@@ -309,6 +327,8 @@ func (b *Bounds) Verdict(end sim.End) sim.Verdict {
 	b.Metric("most waiting operations of a peer", float64(b.waiting), "")
 	b.Metric("most timers of a host", float64(b.timers), "")
 	b.Metric("most dials to one peer", float64(b.dials), "")
+	b.Metric("fragments sent", float64(b.large.fragments), "")
+	b.Metric("oversized messages of old protocols", float64(b.large.legacy), "")
 	for _, name := range slices.Sorted(maps.Keys(b.queues)) {
 		b.Metric("most in "+name, float64(b.queues[name].most), b.queues[name].unit)
 	}

@@ -9,6 +9,7 @@ type properties struct {
 	frameRate, wantRate, rebuildRate, relayRate       *report.Property
 	receiptsPerPush, damagedRecords                   *report.Property
 	commonProtocol, evictionRate                      *report.Property
+	messageSize, highestProtocol                      *report.Property
 	responseCredit, responseSize, responseRepeats     *report.Property
 	queueLengths, knownQueues, declaredTiming         *report.Property
 }
@@ -23,6 +24,8 @@ func declareProperties(t *report.Table) properties {
 			"A node closes an incoming connection on which no handshake arrives in time."),
 		sendBuffer: t.Safety("send-buffer",
 			"A node never has more unsent bytes on a connection than a browser buffers."),
+		messageSize: t.Safety("message-size",
+			"No message is above 64 KiB. Larger ones on links of protocols 1 to 3 are a known defect, and are counted as skipped."),
 		walkRate: t.Safety("walk-rate",
 			"A node forwards the random walks of one peer only at a limited rate, even if the peer reconnects."),
 		frameRate: t.Safety("frame-rate",
@@ -39,6 +42,8 @@ func declareProperties(t *report.Table) properties {
 			"A node keeps only a limited number of damaged records on its disk."),
 		commonProtocol: t.Safety("common-protocol",
 			"A node completes a handshake only with a protocol that the peer has offered."),
+		highestProtocol: t.Safety("highest-protocol",
+			"Two honest nodes always offer, and agree on, the highest protocol that both speak."),
 		evictionRate: t.Safety("eviction-rate",
 			"A node evicts neighbours for peers that demand a slot only at a limited rate."),
 		responseCredit: t.Conformance("response-credit",

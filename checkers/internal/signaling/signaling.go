@@ -31,6 +31,8 @@ type Checker struct {
 
 	setups                                                []time.Duration
 	offers, served, detoured, rescued, named, due, forged int
+
+	frames decode.Reassembler
 }
 
 // signaler is a host's signaling state since its last boot.
@@ -78,6 +80,9 @@ func (s *Checker) Wants() sim.Kinds {
 
 // Observe implements sim.Checker.
 func (s *Checker) Observe(e *sim.Event) {
+	if e = s.frames.Whole(e); e == nil {
+		return
+	}
 	h, serves := &s.hosts[e.Host], truth.IsHonestService(&s.truth.Signals, e.Host)
 	if !serves && !s.truth.Host(e.Host).Honest {
 		return

@@ -635,3 +635,33 @@
   file: node/overlay/incompatible_peers.go
   untested: The redials cost only bandwidth, and no checker bounds the rate of dials to one peer.
   test: TestIncompatiblePeerIsDialledRarely
+
+- defence: On a link of protocol 4, a frame above 64 KiB is sent as fragments, which use send credit.
+  file: node/overlay/fragmentation.go
+  mutants: [fragments-never-sent, fragments-without-credit]
+  test: TestLongFramesAreFragmented
+
+- defence: The unfinished frames of all links hold at most 8 MiB; beyond that a link is closed.
+  file: node/overlay/fragmentation.go
+  mutants: [fragments-held-without-limit]
+  test: TestReassemblyIsBounded
+
+- defence: A fragment that does not continue the unfinished frame is dropped.
+  file: node/wire/fragment.go
+  mutants: [fragments-in-any-order]
+  test: TestBadFragments
+
+- defence: A message above 64 KiB, a fragment of a frame above 1 MiB, and a fragment of the wrong size are dropped.
+  file: node/wire/fragment.go
+  untested: fragmenters reaches it, but its next message discards the frame before a sample could see the excess.
+  test: TestBadFragments
+
+- defence: A node always offers its whole range of protocols, and takes the highest that the peer shares.
+  file: node/overlay/overlay.go
+  mutants: [negotiation-falls-back, negotiation-settles-too-low]
+  test: TestHello
+
+- defence: A Hello on the unreliable channel is dropped.
+  file: node/packet.go
+  untested: The corrupt fault flips one bit, which turns no frame into a Hello.
+  test: TestUnreliableHelloCannotDowngrade

@@ -9,6 +9,7 @@ func versionsTopic() Topic {
 	return Topic{"Version skew", []Entry{
 		portable(mixedKernels()), portable(schemaChange()),
 		newestOnly(concurrentEdits()), newestOnly(contestedEdits()), newestOnly(sealedEdits()),
+		newestOnly(largeFrames()), newestOnly(fragmenters()), newestOnly(downgraders()),
 	}}
 }
 

@@ -192,7 +192,7 @@ func (s *Scenario) checkServers() error {
 		case Signaled(s) && !Nodeless(&g) && OldestRelease(s, g) < 3:
 			return fmt.Errorf("%s.kernel: node releases before 3 do not support signaling: set it, or node.kernel, to 3", at)
 		case Nodeless(&g) && g.needsNode():
-			return fmt.Errorf("%s: signaling services and relays run no node: remove role, beacon, spaces and liar (a service may be an interceptor or divider)", at)
+			return fmt.Errorf("%s: signaling services and relays run no node: remove role, beacon, spaces and liar (a service may be an interceptor, divider or downgrader)", at)
 		case r != nil && !Signaled(s):
 			return fmt.Errorf("%s.relay: %s", at, needsSignaling)
 		case r != nil:

@@ -75,6 +75,7 @@ func (n *Node) openSpaces() (spaces []op.SpaceID, contacts []overlay.Contact) {
 // recoverState loads the journal and rebuilds what derives from it.
 func (n *Node) recoverState(in *step.Boot) {
 	n.journal.AddDevices(n.devicesOn(in.Disk))
+	n.startBudget(in)
 	entries := n.journal.Boot(in, n.out)
 	n.bootKeyrings(in.Entropy)
 	for _, l := range n.journal.Logs() {

@@ -24,6 +24,7 @@ const (
 	probeBeacons
 	shareKeys
 	migrateDisk
+	refreshEstimate
 )
 
 // onTimer runs the job that is due. sendAnnouncements, requestOverdue and retryRemoteReads have no case: they only
@@ -73,6 +74,8 @@ func (n *Node) onTimer(in *step.Timer) {
 		n.migrateDisk()
 	case refreshViews:
 		n.refreshViews()
+	case refreshEstimate:
+		n.journal.RefreshEstimate(n.out)
 	case writeCaches:
 		n.writeCaches()
 	}

@@ -201,5 +201,6 @@ func (n *Node) Step(now step.Now, in step.Input, out *step.Effects) {
 	n.advanceReplication(in)
 	n.flushBroadcast()
 	n.tasks.End()
+	n.accountCommits()
 	n.out = nil
 }

@@ -13,7 +13,7 @@ const maxReceiptsPerPush = 64
 func (n *Node) issueReceipts(l *overlay.Link, log *journal.Log, requested [][]byte, admitted []*journal.Entry) {
 	commit := false
 	for _, e := range admitted {
-		if n.replica.Owes(e.Op.ID) {
+		if n.replica.Owes(e.Op.ID) && n.mayPromise(e) {
 			n.journal.Secure(log, e)
 			commit = true
 		}
@@ -27,7 +27,7 @@ func (n *Node) issueReceipts(l *overlay.Link, log *journal.Log, requested [][]by
 			if log.Waiting(o.ID) {
 				n.replica.Owe(l, log.ID, o.ID)
 			}
-		} else if !n.replica.Asked(l, log.ID, e, n.out) {
+		} else if n.mayPromise(e) && !n.replica.Asked(l, log.ID, e, n.out) {
 			n.journal.Secure(log, e)
 			commit = true
 		}
@@ -37,6 +37,15 @@ func (n *Node) issueReceipts(l *overlay.Link, log *journal.Log, requested [][]by
 	} else if commit {
 		n.journal.Flush(true, n.out)
 	}
+}
+
+// mayPromise reports whether the storage budget has room for a receipt. If not, none is owed, and the author asks others.
+func (n *Node) mayPromise(e *journal.Entry) bool {
+	if n.journal.MayPromise(e, n.out) {
+		return true
+	}
+	n.replica.Decline(e.Op.ID)
+	return false
 }
 
 // resumeReceipts requests receipts for own operations from before the last boot.

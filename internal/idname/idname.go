@@ -31,6 +31,7 @@ var schedulerJobs = []struct{ constant, name string }{
 	{"probeBeacons", "probe-beacons"},
 	{"shareKeys", "share-keys"},
 	{"migrateDisk", "migrate-disk"},
+	{"refreshEstimate", "refresh-storage-estimate"},
 }
 
 // split returns the layer's letter and the rest of an id.

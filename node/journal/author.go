@@ -102,7 +102,7 @@ func (j *Journal) AuthorAt(version []op.ID, space op.SpaceID, d *op.Draft, reque
 	// Write the operation's unwritten ancestors in the same commit, unless the disk has just rejected a write.
 	c := commit{local: p}
 	if j.disk.failedAt == 0 {
-		c.entries, j.disk.unwritten, j.disk.needStrict = j.disk.unwritten, nil, false
+		c.entries, j.disk.needStrict = j.takeUnwritten(out), false
 	}
 	j.disk.issue(c, nil, true, out)
 	return o.ID, nil

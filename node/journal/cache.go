@@ -67,6 +67,9 @@ func (j *Journal) Cache(name string, value []byte, out *step.Effects) {
 		return
 	}
 	key := cachePrefix + name
+	if !j.budget.admitsCache(len(key)+len(value)+sha256.Size, out) {
+		return
+	}
 	record := slices.Concat(value, cacheChecksum(key, value, out))
 	j.caches.sizes[key] = len(key) + len(record)
 	j.disk.commit(commit{}, false, []step.Record{{Key: key, Value: record}}, nil, out)
@@ -82,10 +85,17 @@ func cacheChecksum(key string, value []byte, out *step.Effects) []byte {
 
 // dropCaches deletes all remaining caches if the disk has been full.
 func (j *Journal) dropCaches(out *step.Effects) {
-	c, d := &j.caches, &j.disk
-	if c.full && len(c.sizes) > 0 && !slices.ContainsFunc(d.inFlight, func(c commit) bool { return c.dropsCaches }) {
-		d.commit(commit{dropsCaches: true}, false, nil, slices.Sorted(maps.Keys(c.sizes)), out)
+	if c := &j.caches; c.full && len(c.sizes) > 0 && !j.droppingCaches() {
+		j.deleteCaches(out)
 	}
+}
+
+func (j *Journal) droppingCaches() bool {
+	return slices.ContainsFunc(j.disk.inFlight, func(c commit) bool { return c.dropsCaches })
+}
+
+func (j *Journal) deleteCaches(out *step.Effects) {
+	j.disk.commit(commit{dropsCaches: true}, false, nil, slices.Sorted(maps.Keys(j.caches.sizes)), out)
 }
 
 // markVerified records a pack of ops operations whose signatures are all valid.

@@ -113,6 +113,7 @@ func (j *Journal) planCompaction(s *recovery) {
 		}
 		return a.op.ID.Compare(b.op.ID)
 	})
+	room := j.budget.compactionRoom()
 	for rest := s.found; len(rest) > 0; {
 		l, parity := rest[0].log, rest[0].record&1
 		n := slices.IndexFunc(rest, func(x stored) bool { return x.log != l || x.record&1 != parity })
@@ -123,7 +124,8 @@ func (j *Journal) planCompaction(s *recovery) {
 		var ops []*op.Operation
 		var records []uint32
 		for i := range rest[:n] {
-			if x := &rest[i]; !fixed[x.record] && (d.packs[x.record/2] == 0 || count[x.record] < packOps/2 && size[x.record] < packBytes/2) {
+			if x := &rest[i]; !fixed[x.record] && (d.packs[x.record/2] == 0 || count[x.record] < packOps/2 && size[x.record] < packBytes/2) &&
+				room.take(x.record, d.recordSize(size[x.record])) {
 				loose, ops, records = append(loose, x), append(ops, x.op), append(records, x.record)
 			}
 		}

@@ -150,14 +150,15 @@ func (j *Journal) Unsaved(l *Log) int {
 	return len(missing)
 }
 
-// Flush commits all unwritten entries in one transaction. It reports whether it issued one.
+// Flush commits the unwritten entries that the budget admits in one transaction. It reports whether it issued one.
 func (j *Journal) Flush(strict bool, out *step.Effects) bool {
 	d := &j.disk
-	if len(d.unwritten) == 0 && !d.needStrict {
+	entries := j.takeUnwritten(out)
+	if len(entries) == 0 && !d.needStrict {
 		return false
 	}
-	d.issue(commit{entries: d.unwritten}, nil, strict || d.needStrict || len(d.unsynced[0])+len(d.unsynced[1])+len(d.unwritten) > maxUnsynced, out)
-	d.unwritten, d.needStrict = nil, false
+	d.issue(commit{entries: entries}, nil, strict || d.needStrict || len(d.unsynced[0])+len(d.unsynced[1])+len(entries) > maxUnsynced, out)
+	d.needStrict = false
 	return true
 }
 
@@ -252,6 +253,7 @@ func (d *disk) markSynced() (ids []op.ID) {
 //   - failed: the requests whose operations failed. Their chain has ended, and the next operation begins a new one.
 //   - strict: the ids of other pinned operations that have become safe from power loss.
 func (j *Journal) Committed(in *step.Committed, out *step.Effects) (own []Saved, failed []uint64, strict []op.ID) {
+	j.onEstimate(in)
 	own, failed, strict = j.handleCommitted(in, out)
 	if in.Err == step.QuotaExceeded {
 		j.caches.full, j.disk.failing = true, true
@@ -265,6 +267,7 @@ func (j *Journal) Committed(in *step.Committed, out *step.Effects) (own []Saved,
 	if in.Err == 0 {
 		j.syncGroup(out)
 	}
+	j.balance(in.Err == 0, out)
 	return own, failed, strict
 }
 

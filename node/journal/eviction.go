@@ -35,7 +35,7 @@ func (j *Journal) retryDeferred(out *step.Effects) (failed []uint64) {
 		for _, p := range d.deferred {
 			need += d.storedBytes(p.log.ID, 0, len(p.op.Bytes))
 		}
-		if deletes, evicted = j.evict(need, out); !evicted {
+		if deletes, evicted = j.makeRoom(need, out); !evicted {
 			return d.failDeferred()
 		}
 	}

@@ -123,7 +123,7 @@ func (j *Journal) Migrate(now time.Duration, out *step.Effects) (wait time.Durat
 	if d.failing || len(d.deferred) > 0 { // the user's writes come first
 		return timing.MigrationStep
 	}
-	c, wait := d.layout.Migrate(now, func(int) bool { return true }, out)
+	c, wait := d.layout.Migrate(now, func(bytes int) bool { return int64(bytes) <= j.budget.sharedRoom(out) }, out)
 	if len(c.Put)+len(c.Delete) > 0 {
 		d.send(commit{hint: true, layout: c}, false, c.Put, c.Delete, out)
 	}

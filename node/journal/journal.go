@@ -59,6 +59,7 @@ type Journal struct {
 	incarnations uint64   // number of incarnations derived from seed
 	disk         disk
 	caches       caches
+	budget       budget
 	recovery     *recovery // nil outside a boot
 
 	admitted []*Entry

@@ -204,6 +204,11 @@ func (r *Replica) Owes(id op.ID) bool {
 	return false
 }
 
+// Decline forgets the receipts owed for an operation.
+func (r *Replica) Decline(id op.ID) {
+	r.owed = slices.DeleteFunc(r.owed, func(d owedReceipt) bool { return d.id == id })
+}
+
 // ConnDown forgets the receipts owed on a closed connection.
 func (r *Replica) ConnDown(in *step.ConnDown) {
 	r.owed = slices.DeleteFunc(r.owed, func(d owedReceipt) bool { return d.conn == in.Conn })

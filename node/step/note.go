@@ -64,6 +64,9 @@ const (
 	NoteIncompatible
 	// NoteDisk: an event concerning the disk's format. Text: a Disk… constant.
 	NoteDisk
+	// NoteWithheld: the storage budget has no room for operation Op, so it stays in memory only (N = 0), or gets no receipt
+	// although one was requested (N = 1).
+	NoteWithheld
 
 	noteKinds
 )
@@ -73,7 +76,7 @@ const NoteKinds = int(noteKinds)
 
 var noteNames = [...]string{"none", "authored", "saved", "applied", "refused", "dropped", "blamed", "receipt", "durable", "buffered",
 	"forgotten", "recovered", "synced", "taken", "result", "settled", "consent", "version", "unknown", "lie", "evicted", "cache", "neighbour", "task", "agent",
-	"incompatible", "disk"}
+	"incompatible", "disk", "withheld"}
 
 func (k NoteKind) String() string {
 	if int(k) < len(noteNames) {

@@ -43,7 +43,7 @@ func (c *Checker) checkCausalOrder(e *sim.Event, o *model.Operation) {
 // A clock is one more than those of the parents, and writes never wait (VM-9). So a new chain is excused if:
 //   - another client signed in and began it before the earlier write was saved;
 //   - it begins with an edit of an older version;
-//   - the host restarted, and its disk may have lost or refused the earlier write or one of that write's ancestors.
+//   - the host restarted, and its disk may have lost, refused or had no room for the earlier write or one of that write's ancestors.
 func (c *Checker) checkMonotonicClock(e *sim.Event, o *model.Operation) {
 	if o == nil || !o.Honest {
 		return
@@ -62,7 +62,7 @@ func (c *Checker) checkMonotonicClock(e *sim.Event, o *model.Operation) {
 	case o.Chain != last.Chain && r != nil && r.Version != nil:
 		p.Skip("edit of a named version")
 		c.count.clockExcused++
-	case o.Life != last.Life && (refused || lost || c.Truth.DiskDamaged(e.Host, 0, e.Key.At)):
+	case o.Life != last.Life && (refused || lost || c.LeftOffDisk[e.Host] || c.Truth.DiskDamaged(e.Host, 0, e.Key.At)):
 		p.Skip(skipDiskFault)
 		c.count.clockExcused++
 	default:

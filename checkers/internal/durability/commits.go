@@ -105,6 +105,7 @@ func (d *Checker) commit(e *sim.Event, c *step.Commit) {
 	}
 	d.checkRetries(e, k, &t)
 	d.onWrite(e, t.ops)
+	d.budgetCommit(e, c, t.ops)
 	if len(t.ops) > 0 || t.strict {
 		k.pending = append(k.pending, t)
 	}
@@ -169,6 +170,12 @@ func (d *Checker) checkDiskFullDenial(e *sim.Event, out *step.Reply) {
 		return
 	}
 	d.checkCachesEvicted(e, "denied a request")
+	if reclaim, hidden := d.Truth.QuotaRule(e.Host, d.DiskFullAt[e.Host].At); reclaim > 0 {
+		if d.checkReserve(e, r, reclaim, hidden); d.awaitsReclaim(e.Host, e.Key.At, reclaim) {
+			d.props.roomForOwnWrites.Skip("evicted space not yet reclaimed")
+			return
+		}
+	}
 	d.props.roomForOwnWrites.Check()
 	damaged, k := d.Truth.DiskDamaged(e.Host, 0, e.Key.At), &d.hosts[e.Host]
 	for _, p := range d.authored {
@@ -198,9 +205,15 @@ func (d *Checker) checkEviction(e *sim.Event, p *trackedOp) {
 			"host %d evicted operation %s from its full disk, although the author relies on that copy", e.Host, p.op)
 	}
 	p.safe.Remove(int(e.Host))
+	budgeted := d.keepsBudget(e.Host)
+	if budgeted {
+		d.props.noEvictionChurn.Check()
+		d.hosts[e.Host].budget.evicted.Add(p.number)
+	}
 	if k := d.disks[e.Host]; k != nil {
-		k.relaxed = slices.DeleteFunc(k.relaxed, func(q *trackedOp) bool { return q == p })
-		k.refused = append(k.refused, refusedWrite{p, e.Key.At, false})
+		if k.relaxed = slices.DeleteFunc(k.relaxed, func(q *trackedOp) bool { return q == p }); !budgeted {
+			k.refused = append(k.refused, refusedWrite{p, e.Key.At, false})
+		}
 	}
 }
 

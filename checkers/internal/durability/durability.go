@@ -35,6 +35,7 @@ type Checker struct {
 	disks               []*commits
 	peers               []peerState
 	hosts               []hostState
+	quotas              []quotaState
 	quorate             [][]quorateOp                // in the host's last step
 	appliedAt           []time.Duration              // when the host last applied an operation
 	crashedAt, bootedAt map[sim.HostID]time.Duration // the latest of each
@@ -48,6 +49,7 @@ type Checker struct {
 	replicasOnDisk int            // replicas that had to be on disk at the end
 	rewritten      int            // writes of operations that the disk had refused before
 	evictions      int            // records evicted from full disks for a user's write
+	withheld       int            // writes and receipts for which a storage budget had no room
 	packs          int            // packs of old operations written
 	cacheEvents    map[string]int // by the text of the cache note
 	restored       int            // samples at which a dead beacon had to have been replaced
@@ -63,7 +65,7 @@ func New(b *model.History) *Checker {
 		tracked: map[decode.Key]*trackedOp{}, byTail: map[uint64]*trackedOp{}, packed: map[decode.Key][]*trackedOp{},
 		honestReplicas: map[decode.Key]int{}, cacheEvents: map[string]int{},
 		disks: make([]*commits, hosts), peers: make([]peerState, hosts), hosts: make([]hostState, hosts),
-		quorate: make([][]quorateOp, hosts), appliedAt: make([]time.Duration, hosts),
+		quorate: make([][]quorateOp, hosts), appliedAt: make([]time.Duration, hosts), quotas: make([]quotaState, hosts),
 		crashedAt: map[sim.HostID]time.Duration{}, bootedAt: map[sim.HostID]time.Duration{},
 	}
 	d.props = report.Declare(&d.Builder, declareProperties)
@@ -115,6 +117,7 @@ func (d *Checker) Observe(e *sim.Event) {
 	case sim.OnCommit:
 		d.commit(e, e.Effect.(*step.Commit))
 	case sim.OnCommitted:
+		d.budgetCommitted(e, e.Input.(*step.Committed))
 		d.committed(e, e.Input.(*step.Committed))
 	case sim.OnConnDown:
 		c := e.Input.(*step.ConnDown).Conn
@@ -140,11 +143,13 @@ func (d *Checker) Observe(e *sim.Event) {
 				p.safe.Remove(int(e.Host))
 			}
 		}
+		d.onEstimate(e, e.Input.(*step.Boot).Storage)
 		d.onBoot(e.Host, e.Input.(*step.Boot))
 	case sim.OnReply:
 		out := e.Effect.(*step.Reply)
 		d.checkReply(e, out)
 		d.checkPendingCount(e, out)
+		d.checkBudgetView(e, out)
 		d.checkDiskFullDenial(e, out)
 	case sim.OnUnissued:
 		d.unissued++
@@ -175,6 +180,7 @@ func (d *Checker) onNote(e *sim.Event, n *step.Note) {
 		if p := d.tracked[n.Op]; p != nil && p.op.Host == e.Host {
 			d.Checked++
 			d.props.savedOnDisk.Check()
+			d.onSaved(e.Host, p)
 			p.saved, p.receiptSources = max(e.Key.At, 1), d.receiptSources(p)
 			d.peers[e.Host].awaiting = append(d.peers[e.Host].awaiting, p)
 			if !p.safe.Has(int(e.Host)) {
@@ -214,6 +220,8 @@ func (d *Checker) onNote(e *sim.Event, n *step.Note) {
 		d.onViewChange(e, n)
 	case step.NoteEvicted:
 		d.checkEviction(e, d.tracked[n.Op])
+	case step.NoteWithheld:
+		d.onWithheld(e, n)
 	case step.NoteCache:
 		d.cacheEvents[n.Text]++
 	case step.NoteForgotten:
@@ -273,6 +281,7 @@ func (d *Checker) Verdict(end sim.End) sim.Verdict {
 	d.Metric("neighbours who could be asked for receipts", float64(d.askablePeers), "")
 	d.Metric("operations written again", float64(d.rewritten), "")
 	d.Metric("records that gave way on full disks", float64(d.evictions), "")
+	d.Metric("writes and receipts withheld by storage budgets", float64(d.withheld), "")
 	d.Metric("packs written to disks", float64(d.packs), "")
 	for _, kind := range slices.Sorted(maps.Keys(d.cacheEvents)) {
 		d.Metric("caches: "+kind, float64(d.cacheEvents[kind]), "")

@@ -39,7 +39,8 @@ func (d *Checker) onApplied(e *sim.Event, id decode.Key) {
 			k.first, k.since = p, e.Key.At
 		}
 	}
-	if k.step != e.Key || d.tracked[id] == nil {
+	// An operation that was on the disk at boot may have waited for the imported ones, and needs no write.
+	if k.step != e.Key || d.tracked[id] == nil || d.hosts[e.Host].found.Has(d.tracked[id].number) {
 		return
 	}
 	k.at, k.ops = e.Key.At, append(k.ops, d.tracked[id])

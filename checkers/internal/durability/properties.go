@@ -11,6 +11,7 @@ type properties struct {
 	roomForOwnWrites, beaconRepair                                                         *report.Property
 	receiptRequests, commitOnRequest, receiptOnCommit, ackOnLastReceipt, batchFlush        *report.Property
 	writeRetry, strictRetry, separateRetry, cachesEvictedFirst                             *report.Property
+	reserveForOwnWrites, withinBudget, budgetUsed, budgetView, noEvictionChurn             *report.Property
 }
 
 func declareProperties(t *report.Table) properties {
@@ -35,6 +36,8 @@ func declareProperties(t *report.Table) properties {
 			"Each reply answers a request that was made, is well-formed and agrees with the earlier replies to it."),
 		pendingCount: t.Safety("pending-count",
 			"The storage view shows how many of the user's saved operations are not yet durable."),
+		budgetView: t.Safety("budget-view",
+			"From release 4, the storage view shows the quota, the budget and the bytes in use."),
 		completeRecovery: t.Safety("complete-recovery",
 			"A node reads back every intact operation on its disk when it boots."),
 		safeEviction: t.Safety("safe-eviction",
@@ -55,6 +58,12 @@ func declareProperties(t *report.Table) properties {
 			"A node starts to write imported operations to its disk within the batch interval."),
 		roomForOwnWrites: t.Liveness("room-for-own-writes",
 			"A node denies a request, other than for a private task, for a full disk only if no operation of another host can be evicted."),
+		reserveForOwnWrites: t.Liveness("reserve-for-own-writes",
+			"Where deleted space comes back late, a node that knows its quota keeps a quarter of it for its user's writes."),
+		withinBudget: t.Liveness("within-budget",
+			"From release 4, a node evicts until its records take at most five eighths of its quota, or only promised ones are left."),
+		budgetUsed: t.Liveness("budget-used",
+			"A node keeps operations off its disk, or declines receipts, only when its quota is filling up."),
 		beaconRepair: t.Liveness("beacon-repair",
 			"Spares replace a failed minority of beacons in time, and store all that was durable."),
 		receiptRequests: t.Conformance("receipt-requests",
@@ -73,6 +82,8 @@ func declareProperties(t *report.Table) properties {
 			"A node retries a refused strict write strictly if it owes a receipt for it."),
 		separateRetry: t.Conformance("separate-retry",
 			"A user's new operation does not fail because it shares a commit with writes that were refused before."),
+		noEvictionChurn: t.Conformance("no-eviction-churn",
+			"A node does not write an evicted operation again until its quota grows, it restarts or a receipt is requested."),
 		cachesEvictedFirst: t.Conformance("caches-evicted-first",
 			"On a full disk a node deletes its caches before it evicts an operation or denies a request."),
 	}

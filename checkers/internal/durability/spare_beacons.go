@@ -69,7 +69,8 @@ func (d *Checker) mustHaveAnswered(beacon, owner sim.HostID, from, to time.Durat
 }
 
 // Sample implements sim.Checker.
-func (d *Checker) Sample(at time.Duration, _ sim.View) {
+func (d *Checker) Sample(at time.Duration, v sim.View) {
+	d.sampleBudgets(at, v)
 	for i := range d.Truth.Spaces {
 		for _, h := range d.Truth.Spaces[i].Reserve.Owners {
 			if t := d.Truth.Host(h); t.Honest && d.SignedIn[h] == t.Identity {

@@ -41,6 +41,7 @@ type History struct {
 	DiskLostAt         map[sim.HostID]time.Duration // the last boot that found strict commits gone
 	HasStrictCommits   map[sim.HostID]bool          // the disk holds a strict commit
 	CommitRefusedAt    map[sim.HostID]sim.Key       // the last commit that the disk refused
+	LeftOffDisk        map[sim.HostID]bool          // it has evicted an operation, or its storage budget had no room for one
 	DiskFullAt         map[sim.HostID]sim.Key       // the last one that it refused for lack of space
 	SignedIn           map[sim.HostID]decode.Key    // the identity that is signed in
 	device             map[sim.HostID]decode.Key    // the key that signed its saved operations
@@ -73,7 +74,7 @@ func NewHistory(t *truth.Truth, v Vocabulary) *History {
 		Identities: map[decode.Key]bool{}, DeviceOwner: map[decode.Key]decode.Key{},
 		Seeds:      map[decode.Key]decode.Key{},
 		DiskLostAt: map[sim.HostID]time.Duration{}, HasStrictCommits: map[sim.HostID]bool{},
-		CommitRefusedAt: map[sim.HostID]sim.Key{}, DiskFullAt: map[sim.HostID]sim.Key{},
+		CommitRefusedAt: map[sim.HostID]sim.Key{}, DiskFullAt: map[sim.HostID]sim.Key{}, LeftOffDisk: map[sim.HostID]bool{},
 		SignedIn: map[sim.HostID]decode.Key{}, device: map[sim.HostID]decode.Key{},
 		Lives: map[sim.HostID]uint32{}, sets: [2]map[uint64][]*OpSet{{}, {}},
 	}
@@ -126,6 +127,8 @@ func (b *History) Record(e *sim.Event) {
 			if in := AgentRequest(e); in != nil && honest {
 				b.onRequest(e, in)
 			}
+		case step.NoteEvicted, step.NoteWithheld:
+			b.LeftOffDisk[e.Host] = true
 		case step.NoteSaved:
 			if o := b.Ops[n.Op]; o != nil && o.Host == e.Host {
 				b.device[e.Host] = o.Chain.Device

@@ -10,6 +10,7 @@ func versionsTopic() Topic {
 		portable(mixedKernels()), portable(schemaChange()),
 		newestOnly(concurrentEdits()), newestOnly(contestedEdits()), newestOnly(sealedEdits()),
 		newestOnly(largeFrames()), newestOnly(fragmenters()), newestOnly(downgraders()),
+		portable(browserQuota()),
 	}}
 }
 

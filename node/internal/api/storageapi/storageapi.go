@@ -36,7 +36,7 @@ func Module() module.Module {
 func viewStorage(h Host, r module.Request) error {
 	j, log := h.Journal(), r.Log
 	usage := j.Usage(log)
-	h.Show(r.ID, map[string]any{
+	view := map[string]any{
 		"operations": log.Count(),
 		"unsaved":    j.Unsaved(log),                      // operations that are not on disk yet
 		"undurable":  h.Undurable(log.ID),                 // own operations that lack receipts
@@ -46,7 +46,11 @@ func viewStorage(h Host, r module.Request) error {
 		"bytes":      usage.Journal,
 		"cached":     usage.Caches,
 		"full":       usage.Full,
-	})
+	}
+	if b, known := j.Budget(); known { // these cover all spaces
+		view["quota"], view["budget"], view["used"], view["reclaiming"] = b.Quota, b.Limit, b.Used, b.Reclaiming
+	}
+	h.Show(r.ID, view)
 	return nil
 }
 

@@ -1,0 +1,332 @@
+package durability
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// reactionTime is how long a node may take to act on its storage estimate. It refreshes the estimate every second.
+const reactionTime = 3 * time.Second
+
+// quotaState is what the checker tracks of a host's reported quota (NODE-4, VM-7). It outlasts a restart, as does
+// unreclaimed space.
+type quotaState struct {
+	step.Estimate // the latest
+
+	squeezed   bool          // the quota once fell so far that the usage reached into its last quarter
+	squeezedAt time.Duration // the latest such time, or the latest boot before the host had recovered from it
+	own        []ownWrite    // the successful ones, while the quota was known
+	ownTotal   int64         // the bytes of the user's operations and tasks that it ever began to write
+	freed      bool          // a commit that only deletes records other than caches has succeeded
+	freedAt    time.Duration
+}
+
+// ownWrite is the space that a commit took for anything but caches and other hosts' operations.
+type ownWrite struct {
+	at    time.Duration
+	bytes int64
+}
+
+// budgetState is what the checker tracks of a host's budget within one boot.
+type budgetState struct {
+	pending  []quotaCommit
+	evicted  container.Bitset // under the present quota
+	withheld []*trackedOp     // and not written since, oldest first
+
+	excess, spare lasting // it is over its budget; it withholds operations from a nearly empty disk
+}
+
+// quotaCommit is a commit in flight that was issued under a known quota, or that only deletes.
+type quotaCommit struct {
+	id         uint64
+	bytes, own int64
+	frees      bool
+}
+
+// lasting is a condition that has held, for the same subject, at every sample since some time.
+type lasting struct {
+	subject string
+	since   time.Duration
+}
+
+// holds takes the subject at a sample, or "" if the condition does not hold, and returns since when it has held.
+func (l *lasting) holds(subject string, at time.Duration) time.Duration {
+	if subject == "" || subject != l.subject {
+		*l = lasting{subject, at}
+	}
+	return l.since
+}
+
+// onEstimate takes the storage estimate of a boot or of a commit's result.
+func (d *Checker) onEstimate(e *sim.Event, now step.Estimate) {
+	q := &d.quotas[e.Host]
+	if now.Quota == 0 || now.Quota > q.Quota {
+		d.hosts[e.Host].budget.evicted = nil
+	}
+	if now.Quota > 0 && now.Usage > now.Quota-now.Quota/4 {
+		fell := q.Quota == 0 || now.Quota < q.Quota
+		if fell || e.Kind == sim.OnBoot && d.recovering(e.Host, d.crashedAt[e.Host]) {
+			q.squeezed, q.squeezedAt = true, e.Key.At
+		}
+	}
+	q.Estimate = now
+}
+
+// recovering reports whether a host has not yet had the time to free space after its quota fell.
+func (d *Checker) recovering(h sim.HostID, at time.Duration) bool {
+	q := &d.quotas[h]
+	reclaim, _ := d.Truth.QuotaRule(h, at)
+	return q.squeezed && at-q.squeezedAt-reactionTime <= reclaim
+}
+
+// budgetCommit records a commit, and checks that it does not write back what was evicted under the same quota.
+func (d *Checker) budgetCommit(e *sim.Event, c *step.Commit, ops []*trackedOp) {
+	q, k := &d.quotas[e.Host], &d.hosts[e.Host].budget
+	x := quotaCommit{id: c.ID}
+	x.frees = len(c.Put) == 0 && slices.ContainsFunc(c.Delete, func(key string) bool { return !decode.IsCacheKey(key) })
+	for i := range c.Put {
+		r := &c.Put[i]
+		size := int64(len(r.Key) + len(r.Value))
+		if strings.HasPrefix(r.Key, "task/") {
+			q.ownTotal += size
+		}
+		if q.Quota == 0 {
+			continue
+		}
+		x.bytes += size
+		if p := d.opInValue(r.Value); p != nil && p.op.Host == e.Host ||
+			p == nil && !decode.IsCacheKey(r.Key) && (len(r.Value) == 0 || r.Value[0] != model.PackMarker) {
+			x.own += size
+		}
+	}
+	if q.Quota > 0 || x.frees {
+		k.pending = append(k.pending, x)
+	}
+	if len(k.withheld) > 0 {
+		k.withheld = slices.DeleteFunc(k.withheld, func(p *trackedOp) bool { return slices.Contains(ops, p) })
+	}
+	for _, p := range ops {
+		if _, asked := p.asked[e.Host]; k.evicted.Has(p.number) && !asked {
+			k.evicted.Remove(p.number)
+			d.props.noEvictionChurn.Fail(report.On(e, e.Host).Ops(p.op.ID),
+				"host %d wrote operation %s again after evicting it, although its quota had not grown", e.Host, p.op)
+		}
+	}
+}
+
+// budgetCommitted ends a commit.
+func (d *Checker) budgetCommitted(e *sim.Event, in *step.Committed) {
+	q, k := &d.quotas[e.Host], &d.hosts[e.Host].budget
+	d.onEstimate(e, in.Storage)
+	if len(k.pending) == 0 || k.pending[0].id != in.ID {
+		return
+	}
+	x := k.pending[0]
+	if k.pending = k.pending[1:]; in.Err != 0 {
+		return
+	}
+	if x.frees {
+		q.freed, q.freedAt = true, e.Key.At
+	}
+	if x.own > 0 {
+		q.own = append(q.own, ownWrite{e.Key.At, x.own})
+	}
+}
+
+// keepsBudget reports whether a host's release promises a budget, and knows the quota that it needs for one.
+func (d *Checker) keepsBudget(h sim.HostID) bool {
+	t := d.Truth.Host(h)
+	return d.quotas[h].Quota > 0 && t.Honest && !t.Beacon && truth.ReleaseIn(t, d.Lives[h]).DiskFormat() >= 2
+}
+
+// recordBytes is the most that an operation takes on a disk: a record, and a copy for a rollback.
+func recordBytes(p *trackedOp) int64 { return 2 * int64(len(p.op.Bytes)+64) }
+
+// onWithheld excuses a host from writing an operation or giving a receipt for it, if its disk is filling up.
+func (d *Checker) onWithheld(e *sim.Event, n *step.Note) {
+	q, k, p := &d.quotas[e.Host], &d.hosts[e.Host], d.tracked[n.Op]
+	if p == nil || !d.Truth.Host(e.Host).Honest {
+		return
+	}
+	d.withheld++
+	need := q.Usage + recordBytes(p)
+	for _, x := range k.budget.pending {
+		need += x.bytes
+	}
+	for _, x := range k.owed {
+		need += recordBytes(x.tracked)
+	}
+	if d.props.budgetUsed.Check(); q.Quota == 0 || n.N == 1 && need <= q.Quota/2 {
+		d.props.budgetUsed.Fail(report.On(e, e.Host).Ops(p.op.ID),
+			"host %d found no room for operation %s, although it knew of no quota that was half used", e.Host, p.op)
+	}
+	if n.N == 1 {
+		d.cancelOwed(e.Host, "no room in the budget", func(x *owedReceipt) bool { return x.tracked == p })
+		return
+	}
+	k.budget.withheld = append(k.budget.withheld, p)
+	if k.unflushed.first == p {
+		d.props.batchFlush.Skip("no room in the budget")
+		k.unflushed.first = nil
+	}
+	k.unflushed.ops = slices.DeleteFunc(k.unflushed.ops, func(x *trackedOp) bool { return x == p })
+	if disk := d.disks[e.Host]; disk != nil {
+		disk.refused = slices.DeleteFunc(disk.refused, func(r refusedWrite) bool { return r.tracked == p })
+	}
+}
+
+// onSaved counts an operation that the user's own host has stored.
+func (d *Checker) onSaved(h sim.HostID, p *trackedOp) {
+	q := &d.quotas[h]
+	if q.ownTotal += int64(len(p.op.Bytes)); q.Quota > 0 {
+		d.props.reserveForOwnWrites.Check()
+	}
+}
+
+// checkReserve checks a denial for a full disk on which deleted space comes back late. A node that knows its quota must
+// have kept a quarter of it for the user. The checker allows a fifth of that quarter for the node's bookkeeping.
+func (d *Checker) checkReserve(e *sim.Event, r *model.Request, reclaim time.Duration, hidden bool) {
+	q, property := &d.quotas[e.Host], d.props.reserveForOwnWrites
+	var recent int64 // what the user wrote while an eviction would not yet have made room
+	for _, w := range slices.Backward(q.own) {
+		if e.Key.At-w.at-reactionTime > reclaim {
+			break
+		}
+		recent += w.bytes
+	}
+	promised := q.ownTotal
+	for _, p := range d.authored {
+		if _, asked := p.asked[e.Host]; asked && p.safe.Has(int(e.Host)) {
+			promised += int64(len(p.op.Bytes))
+		} else if p.op.Host == e.Host && p.saved == 0 && p.op.At >= r.At-time.Second {
+			recent += recordBytes(p) // the denied write, and those that shared its fate
+		}
+	}
+	switch {
+	case hidden || q.Quota == 0:
+		property.Skip("quota not reported")
+	case d.Truth.Host(e.Host).Beacon:
+		property.Skip("beacon")
+	case d.recovering(e.Host, e.Key.At):
+		property.Skip("quota fell recently")
+	case q.squeezed && d.Truth.Backgrounded(e.Host, q.squeezedAt, e.Key.At):
+		property.Skip(skipBackground)
+	case recent > q.Quota/5:
+		property.Skip("the user's writes used up the reserve")
+	case !d.reserveWasFree(e.Host, promised):
+		property.Skip("full of promised records")
+	default:
+		property.Check()
+		property.Fail(report.At(e.Key.At, e.Host).Event(r.Event).Request(r.ID),
+			"host %d denied request %d (%s) for lack of room, although its user had written only %d of its quota of %d bytes in the last %v",
+			e.Host, r.ID, r.Kind, recent, q.Quota, reclaim)
+	}
+}
+
+// reserveWasFree reports whether the reserve cannot have been used up for good: by the user's writes since the quota
+// became known, or by records that were promised before it fell. promised counts values only, and keys and copies for a
+// rollback may triple it.
+func (d *Checker) reserveWasFree(h sim.HostID, promised int64) bool {
+	q := &d.quotas[h]
+	var own int64
+	for _, w := range q.own {
+		own += w.bytes
+	}
+	return 3*promised <= q.Quota-q.Quota/4 || !q.squeezed && own <= q.Quota/8
+}
+
+// awaitsReclaim reports whether a host has deleted records whose space has not come back yet.
+func (d *Checker) awaitsReclaim(h sim.HostID, at, reclaim time.Duration) bool {
+	return d.quotas[h].freed && at-d.quotas[h].freedAt < reclaim
+}
+
+// sampleBudgets checks that each host's records stay within five eighths of its quota while it could evict some, and
+// that it does not keep operations off a nearly empty disk.
+func (d *Checker) sampleBudgets(at time.Duration, v sim.View) {
+	for i := range d.quotas {
+		h, q, k := sim.HostID(i), &d.quotas[i], &d.hosts[i].budget
+		if !d.keepsBudget(h) || !v.Up(h) {
+			k.excess, k.spare = lasting{}, lasting{}
+			continue
+		}
+		var used int64
+		var victim, waiting string
+		for _, r := range v.Disk(h) {
+			if used += int64(len(r.Key) + len(r.Value)); victim == "" && d.evictable(h, &r) {
+				victim = r.Key
+			}
+		}
+		budget := q.Quota * 5 / 8
+		if used <= budget {
+			victim = ""
+		}
+		if len(k.withheld) > 0 && k.evicted == nil && q.Usage+recordBytes(k.withheld[0]) < q.Quota/4 {
+			waiting = k.withheld[0].op.String()
+		}
+		over, spare := k.excess.holds(victim, at), k.spare.holds(waiting, at)
+		switch since := min(over, spare); {
+		case d.Truth.Backgrounded(h, since, at):
+			d.props.withinBudget.Skip(skipBackground)
+		case d.MayHaveLostDisk(h, d.bootedAt[h]+1):
+			d.props.withinBudget.Skip(skipDiskLost)
+		case at-over >= reactionTime:
+			d.props.withinBudget.Check()
+			d.props.withinBudget.Fail(report.At(at, h).Want("at most %d bytes", budget).Got("%d", used),
+				"host %d was over its storage budget since %v, and did not evict record %.60s", h, over, victim)
+		case at-spare >= reactionTime:
+			d.props.budgetUsed.Fail(report.At(at, h).Ops(k.withheld[0].op.ID),
+				"host %d kept operation %s off its disk since %v, although it used only %d of %d bytes", h, waiting, spare, q.Usage, q.Quota)
+		default:
+			d.props.withinBudget.Check()
+		}
+	}
+}
+
+// evictable reports whether a host knows that nobody relies on a record: a cache, or admitted operations of other hosts
+// for which it was never asked for a receipt.
+func (d *Checker) evictable(h sim.HostID, r *step.Record) bool {
+	if decode.IsCacheKey(r.Key) {
+		return true
+	}
+	found := false
+	for p := range d.opsInRecord(r) {
+		if _, asked := p.asked[h]; asked || p.op.Host == h || d.hosts[h].buffered.Has(p.number) {
+			return false
+		}
+		found = true
+	}
+	return found && !d.Truth.DiskDamaged(h, 0, truth.Forever)
+}
+
+// checkBudgetView checks the figures of the budget in the storage view against the host's latest estimate.
+func (d *Checker) checkBudgetView(e *sim.Event, out *step.Reply) {
+	if out.Status != step.Shown || !d.keepsBudget(e.Host) {
+		return
+	}
+	var view struct {
+		Quota      int64 `cbor:"quota"`
+		Budget     int64 `cbor:"budget"`
+		Used       int64 `cbor:"used"`
+		Reclaiming int64 `cbor:"reclaiming"`
+	}
+	q, r := &d.quotas[e.Host], d.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]
+	if r == nil || r.Kind != "view_storage" {
+		return
+	}
+	d.props.budgetView.Check()
+	if d.CBOR.Unmarshal(out.Body, &view) != nil || view.Quota != q.Quota || view.Budget != q.Quota*5/8 || view.Used+view.Reclaiming != q.Usage {
+		d.props.budgetView.Fail(report.At(e.Key.At, e.Host).Event(r.Event).Request(r.ID).
+			Want("quota %d, budget %d, usage %d", q.Quota, q.Quota*5/8, q.Usage).
+			Got("%d, %d, %d", view.Quota, view.Budget, view.Used+view.Reclaiming),
+			"host %d answered request %d with wrong figures of its storage budget", e.Host, r.ID)
+	}
+}

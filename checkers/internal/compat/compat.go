@@ -28,6 +28,8 @@ type Checker struct {
 	hosts        []hostState // by host
 	packet       packet      // the last input of a step that was a packet
 
+	reassembler decode.Reassembler
+
 	frames   frameEvidence
 	ops      opEvidence
 	answers  map[*model.OpSet][]*answer // of the sets in the last snapshot
@@ -68,6 +70,9 @@ func (c *Checker) Wants() sim.Kinds {
 
 // Observe implements sim.Checker.
 func (c *Checker) Observe(e *sim.Event) {
+	if e = c.reassembler.Whole(e); e == nil {
+		return
+	}
 	c.Record(e)
 	if e.Kind == sim.OnBoot {
 		c.onBoot(e)

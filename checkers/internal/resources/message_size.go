@@ -28,16 +28,18 @@ func (b *Bounds) checkMessageSize(e *sim.Event, out *step.Send) {
 		return
 	}
 	l := b.hosts[e.Host].pipes.Get(out.Conn)
+	known := truth.GapIn(host, e.Life, truth.NoFragmentation) // a released build's own defect is shown under its name
 	if !serves && (!truth.Speaks(host, 4, e.Life) || l != nil && l.protocol > 0 && l.protocol < 4) {
-		b.large.legacy++
-		b.props.messageSize.Skip("known defect of protocols 1 to 3")
-		return
+		if b.large.legacy++; known == nil {
+			b.props.messageSize.Skip("known defect of protocols 1 to 3")
+			return
+		}
 	}
 	hosts := []sim.HostID{e.Host}
 	if l != nil {
 		hosts = append(hosts, l.rates.peer)
 	}
 	b.props.messageSize.Check()
-	b.props.messageSize.Fail(report.On(e, hosts...).Want("at most %d bytes", decode.MaxMessage).Got("%d", len(out.Bytes)),
+	b.props.messageSize.Fail(report.On(e, hosts...).Known(known).Want("at most %d bytes", decode.MaxMessage).Got("%d", len(out.Bytes)),
 		"host %d sent a larger message than every browser accepts", e.Host)
 }

@@ -25,7 +25,7 @@ func declareProperties(t *report.Table) properties {
 		sendBuffer: t.Safety("send-buffer",
 			"A node never has more unsent bytes on a connection than a browser buffers."),
 		messageSize: t.Safety("message-size",
-			"No message is above 64 KiB. Larger ones on links of protocols 1 to 3 are a known defect, and are counted as skipped."),
+			"No message is above 64 KiB. Larger ones on links of protocols 1 to 3 are a known defect, which is counted and fails nothing."),
 		walkRate: t.Safety("walk-rate",
 			"A node forwards the random walks of one peer only at a limited rate, even if the peer reconnects."),
 		frameRate: t.Safety("frame-rate",

@@ -12,6 +12,7 @@ const (
 	NoDomainRules     Gap = "no-domain-rules"
 	NoRememberedPeers Gap = "no-remembered-peers"
 	LinksSwallowText  Gap = "links-swallow-text"
+	NoFragmentation   Gap = "no-fragmentation"
 	NoStorageBudget   Gap = "no-storage-budget"
 )
 
@@ -47,6 +48,12 @@ func ReleaseGaps() []KnownGap {
 			What:       "lets generic graph operations break an application's domain rules",
 			Properties: []string{"policy/permitted-creation", "policy/permitted-change", "policy/permitted-deletion"},
 			Instead:    "Its state, views and query results equal the reference without domain rules.",
+		},
+		{
+			Gap: NoFragmentation, Build: first, FixedIn: "4",
+			What:       "sends messages above 64 KiB, which a browser may refuse",
+			Properties: []string{"bounds/message-size"},
+			Instead:    "It has at most 1 MiB unsent on a connection.",
 		},
 		{
 			Gap: LinksSwallowText, Build: first, FixedIn: "4",

@@ -7,12 +7,16 @@ package checkers
 
 import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/all"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/rollout"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/suite"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // All lists the checkers of one run.
 func All(t *Truth) []sim.Checker { return suite.For(t, all.Catalog()) }
+
+// WithoutLaunchers returns a checker that shows c the hosts of a rollout as if they ran only their nodes.
+func WithoutLaunchers(c sim.Checker, t *Truth) sim.Checker { return rollout.Screen(c, t) }
 
 // Names returns the names of all checkers that a run may have.
 func Names() (names []string) {

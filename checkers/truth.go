@@ -28,6 +28,18 @@ const (
 // Reassembler lets an observer of events see the fragmented frames of protocol 4 whole, independently of the node's codec.
 type Reassembler = decode.Reassembler
 
+// Launch is what a host's launcher started in one boot.
+type Launch = truth.Launch
+
+// PublishedFile is a file of the static host, with the time of its publication.
+type PublishedFile = truth.PublishedFile
+
+// Artefact is a file that a launcher may start, and the code that it stands for.
+type Artefact = truth.Artefact
+
+// MinimumCut is the kind of the entry in Truth.Faults that stands for the partition that a minimum version causes.
+const MinimumCut = truth.MinimumCut
+
 // Cut is a fault that disturbs the traffic between some hosts for a time.
 type Cut = truth.Cut
 

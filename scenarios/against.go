@@ -136,7 +136,8 @@ func (b *builder) chooseHosts(seed sim.Seed) error {
 
 // runsDefault reports whether a host runs the scenario's default release in every boot.
 func (b *builder) runsDefault(m *hostInfo) bool {
-	return slices.Equal(spec.Builds(&b.scenario, b.scenario.Groups[m.groupIndex]), spec.Builds(&b.scenario, Group{}))
+	g := b.scenario.Groups[m.groupIndex]
+	return !spec.HasLauncher(&b.scenario, g) && slices.Equal(spec.Builds(&b.scenario, g), spec.Builds(&b.scenario, Group{}))
 }
 
 // portion returns a share of n: at least one and, unless the share is 1, not all of several.

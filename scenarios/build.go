@@ -49,6 +49,8 @@ type builder struct {
 	writers  []*workload.Writer
 	script   *script.Run // nil without steps and assertions
 
+	distribution *distribution // nil without a rollout
+
 	webRTC    *sim.WebRTC // nil without signaling
 	signaling overlay.Signaling
 	addresses []ed25519.PrivateKey // by host: the key to which its address is bound
@@ -101,6 +103,9 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult) 
 	if err := b.openReleases(); err != nil {
 		return nil, err
 	}
+	if err := b.openRollout(seed); err != nil {
+		return nil, err
+	}
 	if b.layout, err = newLayout(&s, nodes, seed, func() error { return checkStop(&set) }); err != nil {
 		return nil, err
 	}
@@ -139,6 +144,9 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult) 
 	}
 	b.truth.Faults, b.truth.Calm, b.truth.End = plan.Faults, plan.Calm, plan.End
 	if b.truth.Cuts, b.truth.Reach, err = b.cuts(plan.Faults); err != nil {
+		return nil, err
+	}
+	if err := b.publish(plan); err != nil {
 		return nil, err
 	}
 	b.config = sim.Config{

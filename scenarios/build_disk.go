@@ -16,6 +16,9 @@ func (b *builder) rollbackWindow() time.Duration {
 	if w := b.scenario.Node.RollbackWindow; w > 0 {
 		return w
 	}
+	if slices.ContainsFunc(b.published(), func(r *release) bool { return r.DiskFormat() == 1 }) {
+		return defaultRollbackWindow
+	}
 	for i, path := range b.paths {
 		if !spec.Nodeless(&b.scenario.Groups[i]) && slices.ContainsFunc(path, func(r *release) bool { return r.DiskFormat() == 1 }) {
 			return defaultRollbackWindow

@@ -80,6 +80,9 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 			return c
 		}
 		seat := sim.Seat{Device: m.group.Device, New: func(life uint32) sim.Process { return path.at(life).start(configAt(life)) }}
+		if b.bundled(m) != nil {
+			seat.New = b.launchers(m, configAt)
+		}
 		if spec.Nodeless(m.group) {
 			seat = serverProcess(m.group)
 		}

@@ -15,7 +15,7 @@ func (b *builder) openCompiled(name, folder string) (*wasmnode.Build, error) {
 
 // compiledBuilds lists the compiled builds of the run, each once.
 func (b *builder) compiledBuilds() (list []results.NodeBuild) {
-	all := slices.Concat(b.paths...)
+	all := append(slices.Concat(b.paths...), b.published()...)
 	if b.mix != nil {
 		all = append(all, b.mix.release)
 	}
@@ -30,7 +30,7 @@ func (b *builder) compiledBuilds() (list []results.NodeBuild) {
 // pinBuilds returns the scenario with the names of builds that mean the same in any folder and at any time, and with
 // their hashes.
 func (b *builder) pinBuilds(s Scenario) Scenario {
-	s.Groups = slices.Clone(s.Groups)
+	s.Groups, s.Rollout = slices.Clone(s.Groups), b.pinnedRollout()
 	for i := range s.Groups {
 		g, path := &s.Groups[i], b.paths[i]
 		if g.Build != "" {

@@ -75,7 +75,9 @@ func (r *release) start(cfg node.Config) sim.Process {
 
 // newNode returns this build's node, acting as the release.
 func (r *release) newNode(cfg node.Config) *node.Node {
+	minimum := cfg.Kernel.Min // which a launcher may have raised
 	cfg.Kernel = kernel.Release(r.Protocol)
+	cfg.Kernel.Min = max(cfg.Kernel.Min, minimum)
 	if cfg.Store == nil {
 		cfg.Store = op.NewStore(storeSize)
 	}

@@ -20,6 +20,7 @@ func (b *builder) groundTruth(net *netsim.Network, seats []sim.Seat) *checkers.T
 		m := &b.layout.hosts[i]
 		h := checkers.Host{Honest: seats[i].Liar == "", Liar: seats[i].Liar, Identity: m.identity, Seed: m.seed}
 		b.addReleaseTruth(&h, m)
+		b.addLauncherTruth(&h, m)
 		h.Device = m.group.Device
 		for _, k := range m.spaces {
 			if m.absent {

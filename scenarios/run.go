@@ -68,7 +68,7 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	if b.config.HangLimit, err = hangLimit(set.Limits); err != nil {
 		return nil, err
 	}
-	w, err := sim.New(b.config)
+	w, err := sim.New(b.simConfig())
 	if err != nil {
 		return nil, err
 	}

@@ -41,6 +41,10 @@ type (
 	Placement = spec.Placement
 	// Charter holds the rights settings of a space.
 	Charter = spec.Charter
+	// Rollout gives hosts a launcher, and lists what the developer publishes.
+	Rollout = spec.Rollout
+	// Publication is one change of a rollout's manifest.
+	Publication = spec.Publication
 )
 
 // The types that describe one run of a scenario.

@@ -19,6 +19,7 @@ type Config struct {
 
 	Checkers []Checker
 	Devices  map[string]Device // keyed by Seat.Device
+	Static   StaticHost        // serves files by path; may be nil
 	Jobs     []JobResult       // inexact results of an earlier run; these jobs are not recomputed
 	Disk     DiskProfile       // zero fields default to those of DefaultDisk
 	Wall0    time.Duration     // wall time of an unskewed clock at virtual time 0

@@ -4,7 +4,8 @@ import "slices"
 
 // deviceFaults is the state of the faults on a host's compute jobs.
 type deviceFaults struct {
-	lost, poisoned []int  // causes of the active windows
+	lost, poisoned []int // causes of the active windows
+	hosting        []hostingWindow
 	started        uint64 // jobs given to the device so far, in all boots
 	failedThrough  uint64 // the jobs up to this number fail, if they have not finished yet
 	failedBy       int    // the cause of that
@@ -29,6 +30,7 @@ func (w *World) PoisonModels(h HostID) {
 func (d *deviceFaults) endWindow(cause int) {
 	ended := func(c int) bool { return c == cause }
 	d.lost, d.poisoned = slices.DeleteFunc(d.lost, ended), slices.DeleteFunc(d.poisoned, ended)
+	d.hosting = slices.DeleteFunc(d.hosting, func(f hostingWindow) bool { return ended(f.cause) })
 }
 
 // start returns the number of a new job.

@@ -24,6 +24,9 @@ func jobKey(device, kernel string, input [16]byte) string {
 // runJob executes a Run effect and converts the job's work to virtual time.
 func (w *World) runJob(id HostID, h *host, r *step.Run) {
 	x := h.ensureExtra()
+	if r.Kernel == step.Fetch && w.cfg.Static != nil && w.download(id, h, r) {
+		return
+	}
 	name := w.cfg.Seats[id-1].Device
 	device := w.cfg.Devices[name]
 	if device.Runner == nil {

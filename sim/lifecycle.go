@@ -22,6 +22,9 @@ func (w *World) boot(id HostID, h *host) {
 		w.in.boot.Storage = w.estimate(&x.disk)
 		w.in.boot.Disk = x.disk.store.list("")
 	}
+	if p, ok := h.process.(Loader); ok {
+		p.Load(w.in.boot.Disk)
+	}
 	w.deliverInput(id, h, &w.in.boot)
 	if h.extra != nil && h.up {
 		life := h.life

@@ -29,6 +29,12 @@ type Process interface {
 	Inspect(query string) []byte
 }
 
+// Loader is a Process whose code depends on its disk. The simulator calls Load before the checkers see the Boot, so that
+// they can ask which code runs. A Player does not call it: the process must then load from the Boot's records.
+type Loader interface {
+	Load(disk []step.Record)
+}
+
 // Seat is the specification of one host. New is a factory, because every boot needs a fresh process. An upgrade is a
 // factory that returns a different process for a later boot.
 type Seat struct {

@@ -64,6 +64,7 @@ func table() []row {
 		{"gpu/device", "it carries out what gpu defines", []string{"gpu"}},
 		{"node/wire", "it is below every layer", []string{"node/step"}},
 		{"node/op", "it is below every layer", []string{"node/step", "node/internal/kinds"}},
+		{"node/launcher", "it wraps a node of any release, and knows only its handshake and the format of its disk", []string{"node/step", "node/wire", "=node/journal", "node/launcher"}},
 		{"node/internal/timing", "it is below every layer", nil},
 		{"node/internal/kinds", "it is below node/op", nil},
 		{"node/internal/module", "it is below every application", []string{"node/step", "node/op", "node/journal", "node/graph", "node/internal/lens"}},

@@ -27,6 +27,7 @@ var properties = map[string]string{
 	"reconciliation":  "nodes that catch up get exactly what they lack",
 	"bounds":          "connections, queues and timers stay within limits",
 	"agents":          "agents keep to their limits and their user's rights",
+	"rollout":         "hosts run only what was published for them",
 	"signaling":       "connection offers arrive unaltered",
 	"availability":    "requests are served when a quorum is reachable",
 	"linearizability": "quorum reads and writes are linearizable",

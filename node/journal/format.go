@@ -34,6 +34,20 @@ func CheckFormat(disk []step.Record, format uint8) error {
 	return nil
 }
 
+// FormatPrefix begins the keys of the records that OldestReader needs.
+const FormatPrefix = "format/"
+
+// OldestReader returns the oldest disk format whose readers find the whole journal on a disk.
+func OldestReader(disk []step.Record) uint8 {
+	oldest := 1
+	for _, r := range disk {
+		if _, reader, ok := layout.ParseStamp(r); ok {
+			oldest = max(oldest, reader)
+		}
+	}
+	return uint8(min(oldest, 255))
+}
+
 // readPage returns a page of the disk in the journal's keys.
 func (d *disk) readPage(page []step.Record) []step.Record {
 	if d.layout == nil {

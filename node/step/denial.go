@@ -21,6 +21,7 @@ const (
 	DenyNoQuorum    DenialCode = "no-quorum"     // too few other nodes agreed
 	DenyDeadline    DenialCode = "deadline"      // a task had no result by its deadline
 	DenyCancelled   DenialCode = "cancelled"     // the user cancelled the task
+	DenyOutdated    DenialCode = "outdated"      // the node's release is withdrawn, or below the minimum version
 	DenyInternal    DenialCode = "internal"      // the node built an invalid header or signature, which is a bug
 )
 

@@ -67,6 +67,8 @@ const (
 	// NoteWithheld: the storage budget has no room for operation Op, so it stays in memory only (N = 0), or gets no receipt
 	// although one was requested (N = 1).
 	NoteWithheld
+	// NoteUpdate: an event of the launcher. Text: an Update… constant.
+	NoteUpdate
 
 	noteKinds
 )
@@ -76,7 +78,7 @@ const NoteKinds = int(noteKinds)
 
 var noteNames = [...]string{"none", "authored", "saved", "applied", "refused", "dropped", "blamed", "receipt", "durable", "buffered",
 	"forgotten", "recovered", "synced", "taken", "result", "settled", "consent", "version", "unknown", "lie", "evicted", "cache", "neighbour", "task", "agent",
-	"incompatible", "disk", "withheld"}
+	"incompatible", "disk", "withheld", "update"}
 
 func (k NoteKind) String() string {
 	if int(k) < len(noteNames) {

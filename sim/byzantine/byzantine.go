@@ -102,6 +102,7 @@ func kinds() []func() Spec {
 		func() Spec { return &Freeloader{} },
 		func() Spec { return &Fragmenter{} },
 		func() Spec { return &Downgrader{} },
+		func() Spec { return &Poisoner{} },
 	}
 }
 

@@ -51,6 +51,14 @@ type echo struct{}
 
 func (echo) Do(*step.Run) ([]byte, uint64, bool, error) { return []byte(echoed), 1, true, nil }
 
+// Serve makes echo a static host too.
+func (echo) Serve(_ string, _ time.Duration, f sim.HostingFault) ([]byte, bool) {
+	if f.Serves == ServesNothing {
+		return nil, true
+	}
+	return []byte(echoed), true
+}
+
 func run(t *testing.T, faults []sim.Window) *sim.Result {
 	t.Helper()
 	const hosts = 40
@@ -63,7 +71,7 @@ func run(t *testing.T, faults []sim.Window) *sim.Result {
 		seats[i].Device = "echo"
 		seats[i].New = func(uint32) sim.Process { return &chatter{peer: step.Addr((i+7)%hosts + 1)} }
 	}
-	w, err := sim.New(sim.Config{Seed: 1, Seats: seats, Net: net, Catalog: sim.Catalog{Fault: New},
+	w, err := sim.New(sim.Config{Seed: 1, Seats: seats, Net: net, Catalog: sim.Catalog{Fault: New}, Static: echo{},
 		Devices: map[string]sim.Device{"echo": {Runner: echo{}, Start: 50 * time.Millisecond}},
 		Plan:    sim.Plan{Faults: faults, Calm: 10 * time.Second, End: 12 * time.Second}})
 	if err != nil {
@@ -80,7 +88,7 @@ func TestEveryFaultBites(t *testing.T) {
 		kindCorrupt: "packets altered", kindReorder: "packets reordered", kindTabCrash: "tab crashes", kindPowerLoss: "power losses", kindTornStep: "torn steps",
 		kindLostDisk: "disks lost", kindFullDisk: "commits refused", kindBadDisk: "records damaged", kindClockSkew: "clocks moved", kindClockJump: "clocks moved",
 		kindHold:    "packets held",
-		kindGPULoss: "jobs failed", kindPoisonedModel: "models altered",
+		kindGPULoss: "jobs failed", kindPoisonedModel: "models altered", kindBadHosting: "downloads failed",
 		kindRebind:    "connections lost",
 		kindHiddenTab: "timers held up", kindFrozenTab: "inputs held up", kindClosedTab: "tab crashes", kindLateTab: "tab crashes",
 	}

@@ -143,9 +143,21 @@ func (c *Checker) onIncompatible(e *sim.Event, h *hostState, n *step.Note) {
 	if !p.crosses(h) || len(n.Data) != 4 {
 		return
 	}
+	if own, peer := c.minimumOf(e.Host), c.minimumOf(p.peer); own > n.Data[1] || peer > n.Data[3] {
+		c.props.commonProtocol.Skip("below the minimum version")
+		return
+	}
 	c.props.commonProtocol.Check()
 	c.props.commonProtocol.Fail(report.On(e, e.Host, p.peer), "%s speaks %s and %s %s, so they cannot connect",
 		h.release, protocols(n.Data[2], n.Data[3]), p.release, protocols(n.Data[0], n.Data[1]))
+}
+
+// minimumOf returns the release below which a host's launcher has told its node to refuse links, or 0.
+func (c *Checker) minimumOf(h sim.HostID) uint8 {
+	if launched := c.Truth.Host(h).Launched; launched != nil {
+		return launched(c.Lives[h]).Minimum
+	}
+	return 0
 }
 
 func protocols(lowest, highest byte) string {

@@ -19,6 +19,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/reconcile"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/replication"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/resources"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/rollout"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/signaling"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -52,6 +53,7 @@ func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
 		{reconcile.New(history), index.ProtocolInUse(3)},
 		{resources.NewBounds(t), index.ProtocolInUse(3)},
 		{signaling.New(t), len(t.Signals.Services) > 0},
+		{rollout.New(t), len(t.Rollout.Manifests) > 0},
 		{agents.New(history), t.Agents != nil},
 	}
 }

@@ -41,6 +41,7 @@ type Truth struct {
 	Views ViewFigures
 
 	Signals SignalFigures
+	Rollout Rollout
 
 	Broadcast BroadcastFigures // zero if no host runs release 3
 
@@ -91,6 +92,11 @@ type Host struct {
 	// Schema and Then describe the releases.
 	Releases []Release
 	Booted   func(life uint32) Release
+
+	// Launched returns what the host's launcher started in a boot that has begun, and Bundled is the artefact that the
+	// launcher came with. Both are nil if the host has none.
+	Launched func(life uint32) Launch
+	Bundled  []byte
 }
 
 // Space is one space of the run, with the genesis operation that each of its hosts was given.

@@ -11,6 +11,8 @@ func versionsTopic() Topic {
 		newestOnly(concurrentEdits()), newestOnly(contestedEdits()), newestOnly(sealedEdits()),
 		newestOnly(largeFrames()), newestOnly(fragmenters()), newestOnly(downgraders()),
 		portable(browserQuota()),
+		newestOnly(rollingUpgrade()), newestOnly(stuckAtHalf()), newestOnly(withdrawnRelease()), newestOnly(poisonedArtefact()),
+		newestOnly(rotatedKey()), newestOnly(minimumVersion()), newestOnly(updateFromPeers()),
 	}}
 }
 

@@ -45,6 +45,8 @@ type Scenario struct {
 	Placements []Placement `yaml:"placements,omitempty"` // which beacons replicate a space
 	Charters   []Charter   `yaml:"charters,omitempty"`   // rights settings of spaces
 
+	Rollout *Rollout `yaml:"rollout,omitempty"` // releases that the developer publishes during the run, and launchers that install them
+
 	Topology string     `yaml:"topology,omitempty"` // the only links that honest nodes open: line, ring, star or edges; empty means edges if there are any, and otherwise that nodes find their own peers
 	Edges    [][]string `yaml:"edges,omitempty"`    // the links of the topology edges, as pairs of groups or host numbers
 

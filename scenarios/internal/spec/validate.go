@@ -144,6 +144,7 @@ func CheckBounds(s *Scenario) error {
 		s.checkLatencyFile(),
 		s.checkPublished(),
 		s.checkCharters(),
+		s.checkRollout(),
 		s.checkAttackTargets(),
 	}
 	if s.Node.Gossip != 0 {

@@ -1,0 +1,33 @@
+package truth
+
+import "time"
+
+// Rollout is what the developer publishes for the hosts' launchers. It is zero if no host has one.
+type Rollout struct {
+	Root      [32]byte        // the developer's first public key
+	Manifests []PublishedFile // in the order of time
+	Artefacts []Artefact      // the bundled ones, and those that a manifest names
+	Check     time.Duration   // a launcher fetches the manifest this often
+}
+
+// PublishedFile is a file that the static host serves from a virtual time on.
+type PublishedFile struct {
+	At   time.Duration
+	File []byte
+}
+
+// Artefact is a file and the code that it stands for.
+type Artefact struct {
+	File    []byte
+	Release Release
+}
+
+// Launch is what a launcher started in one boot.
+type Launch struct {
+	File    []byte // the bytes that run; nil if it started nothing
+	Minimum uint8  // the node refuses links to releases below this
+}
+
+// MinimumCut is the kind of the entry in Truth.Faults that stands for the partition that a minimum version causes. The
+// plan has no such window.
+const MinimumCut = "minimum-version"

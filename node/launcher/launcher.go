@@ -1,0 +1,190 @@
+// Package launcher keeps a host's node up to date, as a service worker does for a web application (VER-2). It wraps a
+// node of any release, which does not know of it. At boot it starts an artefact from the disk without waiting for the
+// network. It then fetches signed manifests and the artefacts that they name, from the static host or from peers, and
+// stages them for the next boot.
+//
+// Like a node, a launcher is a pure state machine.
+package launcher
+
+import (
+	"crypto/sha256"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// Node is the process that an artefact contains.
+type Node interface {
+	Step(now step.Now, in step.Input, out *step.Effects)
+	Inspect(query string) []byte
+}
+
+// Config is what ships with a launcher.
+type Config struct {
+	Root  [32]byte      // the developer's first public key
+	Check time.Duration // the interval between two fetches of the manifest
+
+	Bundled     Artefact // the release that was installed with the launcher, and needs no manifest
+	BundledFile []byte
+
+	// Start returns the node in an artefact, which must refuse links to releases below minimum.
+	Start func(artefact []byte, minimum uint8) Node
+}
+
+// Ids of the launcher's timers, commits and jobs.
+const (
+	checkTimer = step.TimerID(step.UpdateID + iota)
+	graceTimer
+	manifestTimer
+	chunkTimer
+	serveTimer
+
+	recordsCommit = step.UpdateID + iota
+	artefactCommit
+	manifestJob
+	artefactJob
+)
+
+// Virtual CPU time.
+const (
+	costSignature = 100 * time.Microsecond
+	costHashByte  = time.Nanosecond
+)
+
+// Launcher is the process of one boot.
+type Launcher struct {
+	cfg Config
+	now step.Now      // of the current step
+	out *step.Effects // of the current step
+
+	loaded   bool
+	node     Node     // nil if no artefact may run
+	running  Artefact // what node was started from
+	outdated bool     // running is below the minimum
+
+	manifest    *signed       // the newest one; nil if there is none
+	acceptedAt  time.Duration // the uptime at which it arrived
+	expiryNoted bool
+
+	records
+	downloads
+	peers
+}
+
+// New returns a launcher that has not booted.
+func New(cfg Config) *Launcher { return &Launcher{cfg: cfg} }
+
+// Load reads the launcher's records and starts the best artefact among them. The Boot calls it, unless the caller has.
+func (l *Launcher) Load(disk []step.Record) {
+	if l.loaded {
+		return
+	}
+	l.loaded = true
+	l.read(disk)
+	for _, a := range l.choices() {
+		if file := l.file(a.Hash); file != nil {
+			minimum := l.minimum()
+			if minimum > a.Release {
+				minimum = 0 // an outdated node keeps the peers that still accept it, and may get its update from them
+			}
+			l.node, l.running = l.cfg.Start(file, minimum), a
+			l.dirty, l.current = l.dirty || l.current != a.Hash, a.Hash
+			return
+		}
+	}
+}
+
+// Step handles the launcher's own inputs, and passes all others to the node.
+func (l *Launcher) Step(now step.Now, in step.Input, out *step.Effects) {
+	if boot, ok := in.(*step.Boot); ok {
+		l.Load(boot.Disk)
+	}
+	l.now, l.out = now, out
+	if l.take(in) {
+		l.advance()
+	} else {
+		l.relay(in)
+	}
+	l.out = nil
+}
+
+// take handles an input that is meant for the launcher, and reports whether it was.
+func (l *Launcher) take(in step.Input) bool {
+	switch in := in.(type) {
+	case *step.Boot:
+		l.boot(in)
+		return true
+	case *step.Timer:
+		return l.onTimer(in.ID)
+	case *step.Committed:
+		return l.onCommitted(in)
+	case *step.JobDone:
+		return l.onDownloaded(in)
+	case *step.Packet:
+		if step.IsUpdateFrame(in.Bytes) {
+			l.onFrame(in)
+			return true
+		}
+	}
+	return false
+}
+
+func (l *Launcher) boot(in *step.Boot) {
+	inner := *in
+	inner.Disk = withoutOwn(in.Disk)
+	l.pass(&inner)
+	l.out.Cost += l.loadCost
+	if l.node == nil {
+		l.note(step.UpdateBlocked)
+	} else {
+		n := l.note(step.UpdateStarted)
+		n.Op, n.N = l.running.Hash, int64(l.running.Release)
+	}
+	if l.device == nil {
+		sum := sha256.Sum256(slices.Concat([]byte("lgos-device-1"), in.Entropy[:]))
+		l.device = sum[:deviceBytes] // saved with the first manifest
+	}
+	l.applyMinimum()
+	l.check()
+}
+
+func (l *Launcher) onTimer(id step.TimerID) bool {
+	switch id {
+	case checkTimer:
+		l.check()
+	case graceTimer:
+		l.applyMinimum()
+	case manifestTimer:
+		l.giveUp(&l.manifestFrom)
+	case chunkTimer:
+		l.giveUp(&l.transfer.from)
+	case serveTimer:
+		l.serving = false
+	default:
+		return false
+	}
+	return true
+}
+
+// advance starts whatever work has become possible.
+func (l *Launcher) advance() {
+	l.save()
+	l.askForManifest()
+	l.fetchArtefact()
+	l.serve()
+}
+
+// Inspect answers for the node.
+func (l *Launcher) Inspect(query string) []byte {
+	if l.node == nil {
+		return nil
+	}
+	return l.node.Inspect(query)
+}
+
+func (l *Launcher) note(text string) *step.Note {
+	n := l.out.Note(step.NoteUpdate)
+	n.Text = text
+	return n
+}

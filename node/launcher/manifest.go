@@ -1,0 +1,217 @@
+package launcher
+
+import (
+	"bytes"
+	"crypto/ed25519"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/fxamacker/cbor/v2"
+)
+
+// Limits of a manifest.
+const (
+	MaxManifest  = 32 << 10 // bytes of the file
+	MaxRotations = 64
+	MaxArtefacts = 64
+	MaxArtefact  = 16 << 20 // bytes of one artefact
+
+	maxDepth = 8
+	maxTime  = 1 << 62 // so that adding an uptime cannot overflow
+)
+
+// Hash is the SHA-256 of an artefact.
+type Hash = [32]byte
+
+// Manifest is the developer's statement of what hosts should run. Times count from the Unix epoch. Keys that a launcher
+// does not know are ignored.
+type Manifest struct {
+	Sequence  uint64        `cbor:"sequence"` // grows with each manifest of a key
+	Issued    time.Duration `cbor:"issued"`
+	Expires   time.Duration `cbor:"expires"`
+	Artefacts []Artefact    `cbor:"artefacts"` // all that were ever published
+
+	Stable    Hash  `cbor:"stable"`    // what hosts outside the cohort run; zero means their bundled artefact
+	Candidate Hash  `cbor:"candidate"` // what the cohort runs; zero if there is no rollout
+	Percent   uint8 `cbor:"percent"`   // the size of the cohort
+	Halted    bool  `cbor:"halted"`    // only hosts that already run the candidate may start it
+
+	Minimum     uint8         `cbor:"minimum"`      // the oldest supported release
+	NextMinimum uint8         `cbor:"next_minimum"` // replaces Minimum at GraceEnds; 0 if no change is announced
+	GraceEnds   time.Duration `cbor:"grace_ends"`
+}
+
+// Artefact describes the code of one release.
+type Artefact struct {
+	Hash       Hash   `cbor:"hash"`
+	Size       uint32 `cbor:"size"`
+	Release    uint8  `cbor:"release"`
+	DiskFormat uint8  `cbor:"disk_format"` // the newest one that it can read
+	Withdrawn  bool   `cbor:"withdrawn"`
+}
+
+// Rotation replaces the signing key by Key. Both keys sign it.
+type Rotation struct {
+	_            struct{} `cbor:",toarray"`
+	Key          [ed25519.PublicKeySize]byte
+	ByOld, ByNew [ed25519.SignatureSize]byte
+}
+
+// envelope is a manifest's file. It carries every rotation since the root key, so that a launcher that has missed any
+// number of them catches up from one file.
+type envelope struct {
+	_         struct{} `cbor:",toarray"`
+	Rotations []Rotation
+	Body      []byte
+	Signature [ed25519.SignatureSize]byte
+}
+
+// signed is a manifest whose signatures lead back to the root key.
+type signed struct {
+	Manifest
+	rotations []Rotation
+	file      []byte
+}
+
+// version orders manifests. A rotation outranks any sequence number, so that the thief of a key cannot block its
+// successor by signing the greatest one.
+type version struct {
+	rotations uint8
+	sequence  uint64
+}
+
+func (v version) after(o version) bool {
+	return v.rotations > o.rotations || v.rotations == o.rotations && v.sequence > o.sequence
+}
+
+// version returns the zero version for no manifest.
+func (m *signed) version() version {
+	if m == nil {
+		return version{}
+	}
+	return version{uint8(len(m.rotations)), m.Sequence}
+}
+
+// continues reports whether m has every rotation that an earlier manifest has. Otherwise a retired key has signed m, or
+// one of its rotations.
+func (m *signed) continues(earlier *signed) bool {
+	return earlier == nil || len(m.rotations) >= len(earlier.rotations) && slices.Equal(m.rotations[:len(earlier.rotations)], earlier.rotations)
+}
+
+func rotationText(index int, from, to []byte) []byte {
+	return slices.Concat([]byte("lgos-rotation-1"), []byte{byte(index)}, from, to)
+}
+
+func manifestText(rotations int, body []byte) []byte {
+	return slices.Concat([]byte("lgos-manifest-1"), []byte{byte(rotations)}, body)
+}
+
+// Rotate returns the rotations extended by one from the key old to the key next.
+func Rotate(rotations []Rotation, old, next ed25519.PrivateKey) []Rotation {
+	key := next.Public().(ed25519.PublicKey)
+	text := rotationText(len(rotations), old.Public().(ed25519.PublicKey), key)
+	r := Rotation{Key: [32]byte(key), ByOld: [64]byte(ed25519.Sign(old, text)), ByNew: [64]byte(ed25519.Sign(next, text))}
+	return append(slices.Clip(rotations), r)
+}
+
+// Sign returns the file of a manifest. The key must be that of the last rotation, or the root key if there is none.
+func Sign(m *Manifest, rotations []Rotation, key ed25519.PrivateKey) []byte {
+	body := encode(m)
+	return encode(envelope{Rotations: rotations, Body: body, Signature: [64]byte(ed25519.Sign(key, manifestText(len(rotations), body)))})
+}
+
+// open verifies a manifest's file against the root key, and decodes it.
+func open(file []byte, root [32]byte) (*signed, error) {
+	if len(file) > MaxManifest {
+		return nil, fmt.Errorf("the manifest has %d bytes, over the limit of %d", len(file), MaxManifest)
+	}
+	var e envelope
+	if err := decode(file, &e); err != nil || !bytes.Equal(encode(e), file) {
+		return nil, errors.New("the manifest is malformed")
+	}
+	key := root
+	for i, r := range e.Rotations {
+		text := rotationText(i, key[:], r.Key[:])
+		if !ed25519.Verify(key[:], text, r.ByOld[:]) || !ed25519.Verify(r.Key[:], text, r.ByNew[:]) {
+			return nil, fmt.Errorf("key rotation %d is not signed by both keys", i+1)
+		}
+		key = r.Key
+	}
+	if !ed25519.Verify(key[:], manifestText(len(e.Rotations), e.Body), e.Signature[:]) {
+		return nil, errors.New("the manifest is not signed by the developer's key")
+	}
+	m := &signed{rotations: e.Rotations, file: file}
+	if err := decode(e.Body, &m.Manifest); err != nil {
+		return nil, fmt.Errorf("the manifest's body is malformed: %w", err)
+	}
+	if err := m.check(); err != nil {
+		return nil, err
+	}
+	return m, nil
+}
+
+// Unverified decodes a manifest's file and verifies nothing.
+func Unverified(file []byte) (m Manifest, err error) {
+	var e envelope
+	if err = decode(file, &e); err == nil {
+		err = decode(e.Body, &m)
+	}
+	return m, err
+}
+
+// check rejects values that are out of range, which even a rightful signer may produce.
+func (m *Manifest) check() error {
+	switch {
+	case m.Sequence == 0:
+		return errors.New("the manifest has no sequence number")
+	case min(m.Issued, m.GraceEnds) < 0 || m.Expires <= m.Issued || max(m.Expires, m.GraceEnds) > maxTime:
+		return errors.New("the manifest has an invalid time")
+	case m.Percent > 100:
+		return fmt.Errorf("the manifest's cohort is %d%%", m.Percent)
+	case m.Stable != Hash{} && m.find(m.Stable) == nil, m.Candidate != Hash{} && m.find(m.Candidate) == nil:
+		return errors.New("the manifest names an artefact that it does not list")
+	}
+	for i, a := range m.Artefacts {
+		if a.Size == 0 || a.Size > MaxArtefact || a.Hash == (Hash{}) || m.find(a.Hash) != &m.Artefacts[i] {
+			return fmt.Errorf("the manifest's artefact %d is empty, too large or listed twice", i+1)
+		}
+	}
+	return nil
+}
+
+// find returns the artefact with a hash, or nil.
+func (m *Manifest) find(h Hash) *Artefact {
+	if i := slices.IndexFunc(m.Artefacts, func(a Artefact) bool { return a.Hash == h }); i >= 0 {
+		return &m.Artefacts[i]
+	}
+	return nil
+}
+
+// encode returns core-deterministic CBOR. It is given only this package's types, so an error is a bug.
+func encode(v any) []byte {
+	options := cbor.CoreDetEncOptions()
+	options.NilContainers = cbor.NilContainerAsEmpty
+	mode, err := options.EncMode()
+	if err != nil {
+		panic(err)
+	}
+	b, err := mode.Marshal(v)
+	if err != nil {
+		panic(err)
+	}
+	return b
+}
+
+func decode(b []byte, v any) error {
+	mode, err := cbor.DecOptions{
+		DupMapKey: cbor.DupMapKeyEnforcedAPF, IndefLength: cbor.IndefLengthForbidden, TagsMd: cbor.TagsForbidden,
+		FieldNameMatching: cbor.FieldNameMatchingCaseSensitive,
+		MaxNestedLevels:   maxDepth, MaxArrayElements: max(MaxRotations, MaxArtefacts), MaxMapPairs: 64,
+	}.DecMode()
+	if err != nil {
+		panic(err)
+	}
+	return mode.Unmarshal(b, v)
+}

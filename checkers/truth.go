@@ -73,6 +73,9 @@ type SignalFigures = truth.SignalFigures
 // BroadcastFigures are the parameters of the broadcast protocol.
 type BroadcastFigures = truth.BroadcastFigures
 
+// BootFigures are the limits of a paged boot.
+type BootFigures = truth.BootFigures
+
 // PullFigures are the parameters of set reconciliation.
 type PullFigures = truth.PullFigures
 

@@ -3,6 +3,7 @@ package node
 import (
 	"cmp"
 	"errors"
+	"math"
 
 	"github.com/lifegraph-os/lgos-sim/node/compute"
 	"github.com/lifegraph-os/lgos-sim/node/gossip"
@@ -18,18 +19,36 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// boot creates the layers and recovers their state from the disk.
+// boot recovers the node from a whole disk in one step. opening.go spreads the same stages over many.
 func (n *Node) boot(in *step.Boot) {
+	spaces, contacts := n.createJournal()
+	n.journal.Scan(in.Disk, n.out)
+	n.createLayers(in, spaces, contacts)
+	entries, _ := n.journal.Advance(math.MaxInt, n.out)
+	for _, l := range n.journal.Logs() {
+		n.recoverGraph(l)
+	}
+	n.replay(entries)
+	n.finishBoot(in, spaces)
+}
+
+// createJournal creates the journal, with an empty log for each space, and returns their ids and contacts.
+func (n *Node) createJournal() ([]op.SpaceID, []overlay.Contact) {
+	n.rights = rights.New()
+	n.journal = journal.New(journal.Config{Store: n.cfg.Store, Format: n.cfg.Kernel.DiskFormat(), RollbackWindow: n.cfg.RollbackWindow}, n.rights, &n.keys)
+	return n.openSpaces()
+}
+
+// createLayers creates the other layers once the journal has scanned the disk, of which in has every record.
+func (n *Node) createLayers(in *step.Boot, spaces []op.SpaceID, contacts []overlay.Contact) {
 	keyIsNew := n.keys.boot(in)
 	if n.cfg.Timekeeper != nil {
 		n.keys.signIn(n.cfg.Timekeeper)
 	}
 	n.scheduler = kernel.NewScheduler(in.Entropy)
-	n.rights = rights.New()
 	n.graphs, n.snapshotSize = map[*journal.Log]*graph.Graph{}, map[*journal.Log]int{}
 	n.enforcers = map[*journal.Log]*enforce.Enforcer{}
 	n.instances, n.listeners = nil, nil
-	n.journal = journal.New(journal.Config{Store: n.cfg.Store, Format: n.cfg.Kernel.DiskFormat(), RollbackWindow: n.cfg.RollbackWindow}, n.rights, &n.keys)
 	n.compute = compute.New(compute.Config{
 		Author: computeAuthor{n}, Verdicts: n.rights, Cache: n.journal, Limits: &n.tasks,
 		Models: n.cfg.Models, Profile: n.cfg.Profile, Jobs: n.cfg.Jobs, Patience: taskTimeout, Tries: timing.TaskTries,
@@ -37,7 +56,6 @@ func (n *Node) boot(in *step.Boot) {
 	})
 	n.compute.Boot(op.KeyOf(n.keys.device))
 
-	spaces, contacts := n.openSpaces()
 	n.overlay = n.newOverlay(in, spaces, contacts)
 	n.gossip = gossip.New(gossip.Config{Fanout: n.cfg.Fanout, Heads: cmp.Or(n.cfg.Heads, defaultHeads)}, n.journal, n.overlay)
 	n.bootBroadcast()
@@ -49,10 +67,10 @@ func (n *Node) boot(in *step.Boot) {
 	if keyIsNew {
 		n.saveDeviceKey(true)
 	}
-	n.recoverState(in)
-	n.peers.Restore(in.Disk, spaces, n.overlay, n.membership().Cycle)
-	n.scheduler.Every(compareHeads, n.cfg.Period, n.out)
-	n.maintainLinks()
+	n.journal.AddDevices(n.devicesOn(in.Disk))
+	n.startBudget(in)
+	n.journal.Settle(in.Entropy, n.out)
+	n.bootKeyrings(in.Entropy)
 }
 
 // openSpaces creates a log for each space that the node is invited to, and returns their ids and contacts.
@@ -72,18 +90,20 @@ func (n *Node) openSpaces() (spaces []op.SpaceID, contacts []overlay.Contact) {
 	return spaces, contacts
 }
 
-// recoverState loads the journal and rebuilds what derives from it.
-func (n *Node) recoverState(in *step.Boot) {
-	n.journal.AddDevices(n.devicesOn(in.Disk))
-	n.startBudget(in)
-	entries := n.journal.Boot(in, n.out)
-	n.bootKeyrings(in.Entropy)
-	for _, l := range n.journal.Logs() {
-		n.graphs[l], n.enforcers[l] = n.loadGraph(l), n.newEnforcer(l)
-	}
+// recoverGraph prepares the state that derives from a recovered log.
+func (n *Node) recoverGraph(l *journal.Log) {
+	n.graphs[l], n.enforcers[l] = n.loadGraph(l), n.newEnforcer(l)
+}
+
+// replay applies recovered operations.
+func (n *Node) replay(entries []*journal.Entry) {
 	for _, e := range entries {
 		n.apply(e, nil)
 	}
+}
+
+// finishBoot restores what the disk holds besides the journal, and starts the node's work.
+func (n *Node) finishBoot(in *step.Boot, spaces []op.SpaceID) {
 	for _, o := range n.journal.Early() {
 		n.compute.Said(o)
 	}
@@ -95,4 +115,7 @@ func (n *Node) recoverState(in *step.Boot) {
 		n.tasks.Restore(in.Disk)
 	}
 	n.resumeReceipts(n.journal.Undurable(n.out))
+	n.peers.Restore(in.Disk, spaces, n.overlay, n.membership().Cycle)
+	n.scheduler.Every(compareHeads, n.cfg.Period, n.out)
+	n.maintainLinks()
 }

@@ -19,9 +19,9 @@ type Insides struct {
 	node *Node
 }
 
-// Insides returns the node's internals, or the zero value before its boot.
+// Insides returns the node's internals, or the zero value until it has booted.
 func (n *Node) Insides() Insides {
-	if n.journal == nil {
+	if n.journal == nil || n.opening != nil {
 		return Insides{}
 	}
 	return Insides{Signer: &n.keys, Journal: n.journal, Overlay: n.overlay, Links: n.overlay.Links(), node: n}

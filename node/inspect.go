@@ -19,7 +19,7 @@ import (
 // Inspect answers a query from a checker or a tool, or returns nil if the query is invalid or names nothing that the node
 // has. It changes nothing that a peer or a client could observe.
 func (n *Node) Inspect(query string) []byte {
-	if n.journal == nil {
+	if n.journal == nil || n.opening != nil {
 		return nil
 	}
 	name, arg, _ := strings.Cut(query, " ")

@@ -43,6 +43,7 @@ type Config struct {
 	Jobs     int           // how many jobs the host computes for others at once; 0 means 1
 	Profile  string        // the device profile that the host's compute offers advertise; "" if it has no compute device
 	Index    bool          // keep a full-text index of each space; it takes memory, but without it word queries scan all texts
+	Page     int           // records in a page of the disk at boot, from kernel 4 on; 0 means 512. See FirstPage
 
 	Signaling  overlay.Signaling  // from kernel 3 on; without services, peers are dialled directly
 	Membership overlay.Membership // from kernel 3 on; zero fields mean 5 active and 30 passive peers, and a cycle of 10 s
@@ -99,6 +100,7 @@ type Node struct {
 	now step.Now      // of the current step
 	out *step.Effects // of the current step; nil between steps
 
+	opening   *opening // nil unless a paged boot is under way
 	random    *rand.Rand
 	scheduler *kernel.Scheduler
 
@@ -148,17 +150,17 @@ func New(cfg Config) *Node {
 
 // Step handles one input.
 func (n *Node) Step(now step.Now, in step.Input, out *step.Effects) {
+	if boot, ok := in.(*step.Boot); ok && boot.More || n.opening != nil {
+		n.stepOpening(now, in, out)
+		return
+	}
 	n.now, n.out = now, out
 	if boot, ok := in.(*step.Boot); n.unreadable != nil || ok && n.refuseDisk(boot.Disk) {
 		n.stepUnreadable(in, out)
 		return
 	}
-	n.tasks.Begin(now, out)
-	if n.broadcast != nil {
-		n.broadcast.Begin(now.Mono, out)
-	}
+	n.beginStep()
 	if n.overlay != nil {
-		n.overlay.At(now.Mono)
 		n.attestTime()
 	}
 	if n.signaler != nil && n.signaler.Step(now.Mono, in, out) {
@@ -192,6 +194,23 @@ func (n *Node) Step(now step.Now, in step.Input, out *step.Effects) {
 		n.tasks.JobDone(in)
 		n.agents.JobDone(in)
 	}
+	n.endStep(in)
+}
+
+// beginStep gives the layers the time and the effects of a step.
+func (n *Node) beginStep() {
+	n.tasks.Begin(n.now, n.out)
+	if n.broadcast != nil {
+		n.broadcast.Begin(n.now.Mono, n.out)
+	}
+	if n.overlay != nil {
+		n.overlay.At(n.now.Mono)
+	}
+}
+
+// endStep lets the layers act on what a step has changed.
+func (n *Node) endStep(in step.Input) {
+	now, out := n.now, n.out
 	n.rebuildSealedGraphs()
 	n.compute.Flush(now, out)
 	n.tasks.Flush()

@@ -59,6 +59,12 @@ func (b *builder) addLimits(t *checkers.Truth, net *netsim.Network) {
 		Jobs:         jobs,
 	}
 	t.Node.Queues = queueLimits(t)
+	if page := spec.Page(s.Node); b.settings.Seat == nil { // a user's wrapper need not forward sim.Pager
+		t.Node.Boot = checkers.BootFigures{
+			Records: page, Bytes: 256 * page, Slice: 4 * page,
+			Read: diskProfile(s.Disk).Read, Verify: timing.BootVerify, Replay: timing.BootReplay,
+		}
+	}
 	if spec.UsesBroadcast(s) {
 		t.Broadcast = spec.BroadcastFigures(s.Node)
 		t.Node.Repair = repairDelay(0, 0) + t.Broadcast.Timeout // a receipt request overtakes dependencies that travel along the tree, and the node waits for those

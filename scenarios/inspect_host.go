@@ -28,6 +28,9 @@ func Look(out io.Writer, v sim.View, h sim.HostID) {
 	if !v.Up(h) {
 		state = "down"
 	}
+	if o, ok := v.(interface{ Opening(sim.HostID) bool }); ok && o.Opening(h) {
+		state = "opening its disk"
+	}
 	if v.Liar(h) {
 		state += ", Byzantine"
 	}

@@ -73,6 +73,9 @@ const (
 	codePanic
 	codeDescribe = 24 // matches the bit position of OnDescribe in Kinds
 
+	// codePaged is added to codeBoot and codeLoaded if More is set, and to codeRead if a start and a limit follow.
+	codePaged = 0x80
+
 	codeEstimate = 255 // no item of its own: it precedes an input whose step.Estimate is not zero
 )
 

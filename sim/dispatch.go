@@ -158,7 +158,7 @@ func (w *World) arrive(e *entry) {
 		return
 	}
 	if e.kind <= evSegment && h.isOpen(e.arg) {
-		if h.busy || h.busyUntil > w.now {
+		if h.busy || h.busyUntil > w.now || h.opening {
 			w.offer(id, h, e)
 			return
 		}

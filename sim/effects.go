@@ -90,7 +90,7 @@ func (w *World) applyEffect(id HostID, h *host, f step.Effect) {
 		w.keys.intern(d.pending[len(d.pending)-1].Put)
 		w.schedule(id, id, h.life, entry{at: int64(at), kind: evCommitted})
 	case *step.Read:
-		ref := w.attach(attachment{id: x.ID, text: x.Prefix})
+		ref := w.attach(attachment{read: clone(x)})
 		w.schedule(id, id, h.life, entry{at: int64(w.now + w.cfg.Disk.Read), kind: evLoaded, ref: ref})
 	case *step.Run:
 		w.runJob(id, h, x)

@@ -39,7 +39,15 @@ func kindOf(b []byte) Kinds {
 	if b[0] == codeEstimate {
 		b = b[estimateBytes:]
 	}
-	return 1 << (b[0] - 1)
+	return 1 << (b[0]&^codePaged - 1)
+}
+
+// pagedCode returns a type code, marked with codePaged if paged is set.
+func pagedCode(code byte, paged bool) byte {
+	if paged {
+		return code | codePaged
+	}
+	return code
 }
 
 // AppendInput appends the binary encoding of an input, for implementations of Tape.
@@ -60,7 +68,7 @@ func appendInput(b []byte, in step.Input) []byte {
 	b = appendEstimate(b, in)
 	switch x := in.(type) {
 	case *step.Boot:
-		b = binary.AppendUvarint(append(b, codeBoot), uint64(x.Life))
+		b = binary.AppendUvarint(append(b, pagedCode(codeBoot, x.More)), uint64(x.Life))
 		return appendRecords(append(b, x.Entropy[:]...), x.Disk)
 	case *step.ConnUp:
 		b = binary.AppendUvarint(append(b, codeConnUp), uint64(x.Conn))
@@ -78,7 +86,7 @@ func appendInput(b []byte, in step.Input) []byte {
 	case *step.Committed:
 		return append(appendBool(binary.AppendUvarint(append(b, codeCommitted), x.ID), x.Strict), byte(x.Err))
 	case *step.Loaded:
-		return appendRecords(binary.AppendUvarint(append(b, codeLoaded), x.ID), x.Records)
+		return appendRecords(binary.AppendUvarint(append(b, pagedCode(codeLoaded, x.More)), x.ID), x.Records)
 	case *step.JobDone:
 		b = appendBytes(binary.AppendUvarint(append(b, codeJobDone), x.ID), x.Out)
 		return appendString(binary.AppendUvarint(b, x.Work), x.Err)
@@ -107,7 +115,12 @@ func appendEffect(b []byte, e step.Effect) []byte {
 		}
 		return b
 	case *step.Read:
-		return appendString(binary.AppendUvarint(append(b, codeRead), x.ID), x.Prefix)
+		paged := x.Start != "" || x.Limit != step.Page{}
+		b = appendString(binary.AppendUvarint(append(b, pagedCode(codeRead, paged)), x.ID), x.Prefix)
+		if paged {
+			b = binary.AppendVarint(binary.AppendVarint(appendString(b, x.Start), int64(x.Limit.Records)), int64(x.Limit.Bytes))
+		}
+		return b
 	case *step.Run:
 		return appendBytes(appendBytes(appendString(binary.AppendUvarint(append(b, codeRun), x.ID), x.Kernel), x.Input), x.Model)
 	case *step.Reply:
@@ -207,11 +220,11 @@ func (r *reader) records() []step.Record {
 
 // input decodes the output of appendInput.
 func (r *reader) input() step.Input {
-	switch r.byte() {
+	switch code := r.byte(); code {
 	case codeEstimate:
 		return r.inputWithEstimate()
-	case codeBoot:
-		x := &step.Boot{Life: r.uint32()}
+	case codeBoot, codeBoot | codePaged:
+		x := &step.Boot{Life: r.uint32(), More: code != codeBoot}
 		x.Entropy = r.key()
 		x.Disk = r.records()
 		return x
@@ -229,8 +242,8 @@ func (r *reader) input() step.Input {
 		return &step.Request{ID: r.uvarint(), Body: r.bytes()}
 	case codeCommitted:
 		return &step.Committed{ID: r.uvarint(), Strict: r.bool(), Err: step.CommitError(r.byte())}
-	case codeLoaded:
-		return &step.Loaded{ID: r.uvarint(), Records: r.records()}
+	case codeLoaded, codeLoaded | codePaged:
+		return &step.Loaded{ID: r.uvarint(), Records: r.records(), More: code != codeLoaded}
 	case codeJobDone:
 		return &step.JobDone{ID: r.uvarint(), Out: r.bytes(), Work: r.uvarint(), Err: string(r.bytes())}
 	}

@@ -81,7 +81,7 @@ func (w *World) Rand(name string) *rand.Rand {
 }
 
 // Count adds to a ledger counter of the current fault window. The simulator already counts packets that a rule dropped,
-// held, delayed, duplicated, corrupted or reordered; crashes and torn steps; lost records and bytes; lost, damaged and failed
+// held, delayed, duplicated, corrupted or reordered; crashes, torn steps and interrupted boots; lost records and bytes; lost, damaged and failed
 // disks; commits refused by a full disk; clock changes; and inputs delayed in background tabs.
 func (w *World) Count(what string, n int64) {
 	if w.cause > 0 {
@@ -131,8 +131,13 @@ func (w *World) Boot(h HostID, after time.Duration) {
 	w.scheduleGlobal(entry{at: saturatingAdd(w.now, max(0, after)), kind: evBoot, to: uint32(h)})
 }
 
-// LoseDisk wipes a host's disk. If the host is up, its commits fail until the next boot.
+// LoseDisk wipes a host's disk. If the host is up, its commits fail until the next boot. If it is opening, its read
+// transaction aborts, and it restarts at once: its process must not take a part of a disk for the whole.
 func (w *World) LoseDisk(h HostID) {
+	if w.hosts[h].opening {
+		w.Crash(h, TabCrash)
+		w.Boot(h, 0)
+	}
 	x := w.hosts[h].ensureExtra()
 	x.disk.broken = w.hosts[h].up
 	records, bytes := x.disk.wipe()

@@ -20,6 +20,7 @@ type host struct {
 	byzantine bool
 	tearNext  bool // the next step will be torn
 	recorded  bool // its inputs go to a Tape
+	opening   bool // its process is reading its disk in pages, and gets no other input
 
 	nextConn step.Conn     // number of the next connection
 	opens    uint32        // number of open connections
@@ -44,6 +45,7 @@ type link struct {
 // hostExtra is state that many hosts never need. It is allocated on first use.
 type hostExtra struct {
 	disk       disk
+	open       openDisk // while the host is opening
 	timers     []timer
 	timerGen   uint32 // generation counter, to distinguish a stale timer event from a current one
 	inbox      []entry

@@ -21,6 +21,7 @@ func (w *World) boot(id HostID, h *host) {
 		x.disk.boot()
 		w.in.boot.Storage = w.estimate(&x.disk)
 		w.in.boot.Disk = x.disk.store.list("")
+		h.beginOpening(&w.in.boot)
 	}
 	if p, ok := h.process.(Loader); ok {
 		p.Load(w.in.boot.Disk)
@@ -62,6 +63,10 @@ func (w *World) crash(id HostID, h *host, mode CrashMode, key Key) {
 		w.ev = Event{Key: key, Index: -1, Host: id, Life: h.life, Now: w.nowAt(h), What: mode.String()}
 		w.observe(OnCrash)
 		w.ev = saved
+	}
+	if h.opening {
+		w.Count("boots interrupted", 1)
+		h.opening, h.extra.open = false, openDisk{}
 	}
 	h.up, h.busy, h.busyUntil, h.process = false, false, 0, nil
 	for i := range h.conns {
@@ -172,8 +177,8 @@ func (w *World) reply(id HostID, h *host, r *step.Reply) {
 // Hosts returns the number of hosts. They are numbered from 1.
 func (w *World) Hosts() int { return len(w.cfg.Seats) }
 
-// Up reports whether a host is running.
-func (w *World) Up(h HostID) bool { return w.hosts[h].up }
+// Up reports whether a host is running and has finished opening its disk.
+func (w *World) Up(h HostID) bool { return w.hosts[h].up && !w.hosts[h].opening }
 
 // Life returns the number of times that a host has booted.
 func (w *World) Life(h HostID) uint32 { return w.hosts[h].life }
@@ -181,10 +186,10 @@ func (w *World) Life(h HostID) uint32 { return w.hosts[h].life }
 // Liar reports whether a host is configured as Byzantine.
 func (w *World) Liar(h HostID) bool { return w.hosts[h].byzantine }
 
-// Inspect queries a host's process. It returns nil if the host is down or the run has hung. If the process panics, it
+// Inspect queries a host's process. It returns nil if the host is not up or the run has hung. If the process panics, it
 // returns nil and fails the run.
 func (w *World) Inspect(h HostID, query string) (answer []byte) {
-	if w.watchdog.abandoned() || !w.hosts[h].up {
+	if w.watchdog.abandoned() || !w.Up(h) {
 		return nil
 	}
 	w.inspecting = h

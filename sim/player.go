@@ -13,6 +13,7 @@ type Player struct {
 	process    Process
 	life       uint32
 	started    bool
+	reads      int // outstanding while the process is opening its disk, and otherwise 0
 	sum        digest
 	out        *step.Effects
 	scratch    []byte
@@ -48,6 +49,7 @@ func (p *Player) Take(t *Taken, cut int) (effects []step.Effect, panicked string
 	if panicked = p.step(t); panicked != "" {
 		return nil, panicked, nil
 	}
+	p.trackOpening(t.In)
 	list := p.out.List
 	if cut >= 0 {
 		list = list[:min(cut, len(list))]
@@ -61,6 +63,17 @@ func (p *Player) Take(t *Taken, cut int) (effects []step.Effect, panicked string
 		p.sum.mixBytes(p.scratch)
 	}
 	return p.out.List, "", nil
+}
+
+// trackOpening follows a step, to find the end of a paged boot.
+func (p *Player) trackOpening(in step.Input) {
+	if b, ok := in.(*step.Boot); ok {
+		if p.reads = 0; b.More {
+			p.reads = countReads(p.out)
+		}
+	} else if p.reads > 0 {
+		p.reads += countReads(p.out) - 1
+	}
 }
 
 // step calls the process, and hashes a panic in the same way as the simulator.
@@ -83,15 +96,18 @@ func (p *Player) Crash(k Key, mode CrashMode) {
 	p.process = nil
 }
 
-// Up reports whether the host is running.
-func (p *Player) Up() bool { return p.process != nil }
+// Up reports whether the host is running and has finished opening its disk.
+func (p *Player) Up() bool { return p.process != nil && p.reads == 0 }
+
+// Opening reports whether the host is between two steps of a paged boot.
+func (p *Player) Opening() bool { return p.process != nil && p.reads > 0 }
 
 // Life returns the number of times that the host has booted.
 func (p *Player) Life() uint32 { return p.life }
 
-// Inspect queries the process. It returns nil if the host is down.
+// Inspect queries the process. It returns nil unless the host is up.
 func (p *Player) Inspect(query string) []byte {
-	if p.process == nil {
+	if !p.Up() {
 		return nil
 	}
 	return p.process.Inspect(query)

@@ -10,8 +10,12 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// offer delivers an input to a host, or queues it in the inbox if the host is busy.
+// offer delivers an input to a host, or queues it in the inbox if the host is busy or opening.
 func (w *World) offer(id HostID, h *host, e *entry) {
+	if h.opening && e.kind != evLoaded {
+		h.extra.inbox = append(h.extra.inbox, *e)
+		return
+	}
 	if h.busy || h.busyUntil > w.now {
 		x := h.ensureExtra()
 		x.inbox = append(x.inbox, *e)
@@ -48,6 +52,9 @@ func (w *World) resume(id HostID, h *host) {
 		if h.busyUntil > w.now {
 			h.busy = true
 			w.schedule(id, id, h.life, entry{at: int64(h.busyUntil), kind: evStepDone})
+			return
+		}
+		if h.opening && !x.promotePage() {
 			return
 		}
 		e := x.inbox[0]
@@ -119,9 +126,8 @@ func (w *World) deliver(id HostID, h *host, e *entry) {
 		h.extra.committed = popFront(h.extra.committed)
 		in = &w.in.committed
 	case evLoaded:
-		x := w.takeAttachment(e.ref)
-		w.in.loaded = step.Loaded{ID: x.id, Records: h.ensureExtra().disk.store.list(x.text)}
-		in = &w.in.loaded
+		w.deliverPage(id, h, w.takeAttachment(e.ref).read)
+		return
 	case evJobDone:
 		x := w.takeAttachment(e.ref)
 		w.failIfDeviceLost(h, &x)
@@ -210,7 +216,11 @@ func (w *World) step(id HostID, h *host, in step.Input, key Key, now step.Now, k
 		if ev.Effect != nil || ev.What != "" {
 			ev.Effect, ev.What = nil, ""
 		}
-		w.observe(kind)
+		if kind == OnBoot && h.opening {
+			w.observePagedBoot(h)
+		} else {
+			w.observe(kind)
+		}
 	}
 	out := w.out
 	out.NextConn = h.nextConn
@@ -222,6 +232,9 @@ func (w *World) step(id HostID, h *host, in step.Input, key Key, now step.Now, k
 	w.watchdog.beat()
 	w.stepping = 0
 	h.nextConn = out.NextConn
+	if h.opening {
+		h.continueOpening(out)
+	}
 	if out.Cost > 0 {
 		h.busyUntil = w.now + out.Cost
 		if len(out.List) > 0 {
@@ -285,7 +298,7 @@ func (w *World) panicked(what string) {
 	id := w.stepping
 	w.stepping = 0
 	h := &w.hosts[id]
-	h.up = false
+	h.up, h.opening = false, false
 	h.sum.mixBytes(append([]byte{codePanic}, what...))
 	w.ev = Event{Key: w.cur, Index: -1, Host: id, Life: h.life, Now: w.nowAt(h), What: what}
 	if w.wants&OnPanic != 0 {

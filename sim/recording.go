@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"bytes"
 	"encoding/binary"
 	"errors"
 
@@ -13,10 +14,16 @@ type Recording struct {
 	Host   HostID
 	Digest HostDigest // the digest that a replay must reproduce
 
-	log []byte
+	log   []byte
+	paged bool // the log has an input that version 1 cannot hold
 }
 
-const recordingMagic = "lgos-host-1\n"
+// The first line of a recording. Version 2 adds the inputs that begin with codePaged or codeEstimate, and is written only
+// if there is one.
+const (
+	recordingMagic      = "lgos-host-1\n"
+	pagedRecordingMagic = "lgos-host-2\n"
+)
 
 // Item types of the log.
 const (
@@ -54,7 +61,9 @@ type Tape interface {
 func (r *Recording) Input(_ HostID, t *Taken) {
 	b := binary.LittleEndian.AppendUint64(append(r.log, itemInput), t.Before[0])
 	b = binary.AppendVarint(binary.AppendVarint(appendKey(b, t.Key), int64(t.Now.Mono)), int64(t.Now.Wall))
-	r.log = appendInput(binary.AppendUvarint(b, uint64(t.Next)), t.In)
+	b = binary.AppendUvarint(b, uint64(t.Next))
+	r.log = appendInput(b, t.In)
+	r.paged = r.paged || r.log[len(b)] >= codePaged
 }
 
 // Cut records where the previous step was cut short.
@@ -69,13 +78,18 @@ func (r *Recording) Crash(_ HostID, k Key, mode CrashMode) {
 
 // MarshalBinary encodes a recording.
 func (r *Recording) MarshalBinary() ([]byte, error) {
-	b := binary.AppendUvarint([]byte(recordingMagic), uint64(r.Host))
+	magic := recordingMagic
+	if r.paged {
+		magic = pagedRecordingMagic
+	}
+	b := binary.AppendUvarint([]byte(magic), uint64(r.Host))
 	return append(append(b, r.Digest[:]...), r.log...), nil
 }
 
 // UnmarshalBinary decodes a complete recording, which then aliases b. It never panics.
 func (r *Recording) UnmarshalBinary(b []byte) error {
-	if len(b) < len(recordingMagic) || string(b[:len(recordingMagic)]) != recordingMagic {
+	r.paged = bytes.HasPrefix(b, []byte(pagedRecordingMagic))
+	if !r.paged && !bytes.HasPrefix(b, []byte(recordingMagic)) {
 		return errors.New("sim: not a host recording")
 	}
 	in := reader{b: b[len(recordingMagic):]}

@@ -179,15 +179,19 @@ type Event struct {
 	Input  step.Input
 	Effect step.Effect
 	What   string
+
+	// Withheld is the number of records at the end of a Boot's Disk that the process did not get in that input. Observers
+	// always see the whole disk, even if the process reads it in pages.
+	Withheld int
 }
 
 // View is the state that a checker may read at a sample.
 type View interface {
 	Hosts() int                            // hosts are numbered 1..Hosts()
-	Up(h HostID) bool                      // whether the host is running
+	Up(h HostID) bool                      // whether the host is running, and has finished opening its disk
 	Life(h HostID) uint32                  // number of times that it has booted
 	Liar(h HostID) bool                    // whether it is configured as Byzantine
-	Inspect(h HostID, query string) []byte // nil if it is down
+	Inspect(h HostID, query string) []byte // nil unless it is up
 	Disk(h HostID) []step.Record           // the current contents of its disk, sorted by key
 }
 

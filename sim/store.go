@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"iter"
 	"slices"
 	"strings"
 
@@ -90,20 +91,27 @@ func (s *store) list(prefix string) []step.Record {
 	if len(s.blocks) == 0 {
 		return nil
 	}
-	var out []step.Record
 	if prefix == "" {
-		out = make([]step.Record, 0, s.count)
+		return slices.Concat(s.blocks...)
 	}
-	i, at, _ := s.find(prefix)
-	for ; i < len(s.blocks); i, at = i+1, 0 {
-		for _, r := range s.blocks[i][at:] {
-			if !strings.HasPrefix(r.Key, prefix) {
-				return out
+	records, _ := takePage(s.from(prefix), &step.Read{Prefix: prefix})
+	return records
+}
+
+// from yields the records from a key on, in order.
+func (s *store) from(key string) iter.Seq[step.Record] {
+	return func(yield func(step.Record) bool) {
+		if len(s.blocks) == 0 {
+			return
+		}
+		for i, at, _ := s.find(key); i < len(s.blocks); i, at = i+1, 0 {
+			for _, r := range s.blocks[i][at:] {
+				if !yield(r) {
+					return
+				}
 			}
-			out = append(out, r)
 		}
 	}
-	return out
 }
 
 // keyInterner is a direct-mapped cache of recently committed keys. It saves memory, because thousands of hosts use the

@@ -58,6 +58,9 @@ func FormatEvent(e *Event) string {
 		if e.Kind == OnUnissued {
 			what = "unissued " + formatInput(e.Input)
 		}
+		if e.Withheld > 0 {
+			what += fmt.Sprintf("; %d of them follow in pages", e.Withheld)
+		}
 	}
 	return fmt.Sprintf("%s host %d.%d %s", e.ID(), e.Host, e.Life, what)
 }
@@ -74,10 +77,17 @@ func formatRecords(list []step.Record) string {
 	return ", " + formatBytes(appendRecords(nil, list))
 }
 
+func formatMore(more bool) string {
+	if more {
+		return "; more follow"
+	}
+	return ""
+}
+
 func formatInput(in step.Input) string {
 	switch x := in.(type) {
 	case *step.Boot:
-		return fmt.Sprintf("boot life %d, %d records%s", x.Life, len(x.Disk), formatRecords(x.Disk)) + formatEstimate(x.Storage)
+		return fmt.Sprintf("boot life %d, %d records%s%s", x.Life, len(x.Disk), formatRecords(x.Disk), formatMore(x.More)) + formatEstimate(x.Storage)
 	case *step.ConnUp:
 		if x.Dialed {
 			return fmt.Sprintf("connected %d to %d", x.Conn, x.Peer)
@@ -99,7 +109,7 @@ func formatInput(in step.Input) string {
 		}
 		return fmt.Sprintf("committed %d", x.ID) + formatEstimate(x.Storage)
 	case *step.Loaded:
-		return fmt.Sprintf("loaded %d, %d records%s", x.ID, len(x.Records), formatRecords(x.Records))
+		return fmt.Sprintf("loaded %d, %d records%s%s", x.ID, len(x.Records), formatRecords(x.Records), formatMore(x.More))
 	case *step.JobDone:
 		return fmt.Sprintf("job %d done, work %d, %s %s", x.ID, x.Work, formatBytes(x.Out), x.Err)
 	}
@@ -125,7 +135,10 @@ func formatEffect(f step.Effect) string {
 		}
 		return fmt.Sprintf("commit %d %s, %d put, %d deleted%s", x.ID, strict, len(x.Put), len(x.Delete), formatRecords(x.Put))
 	case *step.Read:
-		return fmt.Sprintf("read %d %q", x.ID, x.Prefix)
+		if x.Start == "" && x.Limit == (step.Page{}) {
+			return fmt.Sprintf("read %d %q", x.ID, x.Prefix)
+		}
+		return fmt.Sprintf("read %d %q from %q, at most %d records and %d B", x.ID, x.Prefix, x.Start, x.Limit.Records, x.Limit.Bytes)
 	case *step.Run:
 		return fmt.Sprintf("run %d %s %s", x.ID, x.Kernel, formatBytes(x.Input))
 	case *step.Reply:

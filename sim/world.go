@@ -87,6 +87,7 @@ type attachment struct {
 	text string
 	work uint64
 	seq  uint64 // of a job on the compute device: its number on the host, from 1
+	read *step.Read
 }
 
 // New builds a world. Errors name the invalid field.

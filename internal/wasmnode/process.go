@@ -8,6 +8,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/wasmnode/abi"
 	"github.com/lifegraph-os/lgos-sim/node"
+	"github.com/lifegraph-os/lgos-sim/node/kernel"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -49,6 +50,15 @@ func (p *Process) must(err error) {
 	if err != nil {
 		panic(fmt.Sprintf("build %s: %v", p.build.Name, err))
 	}
+}
+
+// FirstPage implements sim.Pager. A build that has no setting for pages gets the whole disk.
+func (p *Process) FirstPage() step.Page {
+	if !p.build.Has("Page") {
+		return step.Page{}
+	}
+	cfg := node.Config{Kernel: kernel.Release(p.build.Protocol), Page: p.config.Page}
+	return cfg.FirstPage()
 }
 
 // Step implements sim.Process.

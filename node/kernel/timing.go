@@ -14,6 +14,7 @@ type Timing struct {
 	AnnounceBatch, AnnounceTimeout, TreeRebuild                           time.Duration
 	Retry, QuorumRound, QuorumPace, Hedge, BeaconSilence                  time.Duration
 	TaskTimeout                                                           time.Duration
+	BootVerify, BootReplay                                                time.Duration
 	TaskTries                                                             int
 }
 
@@ -28,5 +29,6 @@ func (Version) Timing() Timing {
 		AnnounceBatch: timing.AnnounceBatch, AnnounceTimeout: timing.AnnounceTimeout, TreeRebuild: timing.TreeRebuild,
 		Retry: timing.Retry, QuorumRound: timing.QuorumRound, QuorumPace: timing.QuorumPace, Hedge: timing.Hedge,
 		BeaconSilence: timing.BeaconSilence, TaskTimeout: timing.TaskTimeout, TaskTries: timing.TaskTries,
+		BootVerify: timing.BootVerify, BootReplay: timing.BootReplay,
 	}
 }

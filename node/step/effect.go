@@ -36,10 +36,19 @@ type Commit struct {
 	Delete []string
 }
 
-// Read loads all records whose key begins with Prefix.
+// Read loads the records whose key begins with Prefix, in the order of their keys, like an IndexedDB cursor.
 type Read struct {
 	ID     uint64
 	Prefix string
+	Start  string // the least key to load; to continue after a key, append a zero byte to it
+	Limit  Page
+}
+
+// Page limits how much of the disk one input carries. A field that is zero is no limit. A record that is larger than Bytes
+// comes in a page of its own.
+type Page struct {
+	Records int
+	Bytes   int // of keys and values
 }
 
 // Run submits a job to the host's runner: the name of a compute kernel, and input in that kernel's format.
@@ -160,9 +169,12 @@ func (e *Effects) Commit(id uint64, strict bool, put []Record, del []string) {
 }
 
 // Read loads records by prefix.
-func (e *Effects) Read(id uint64, prefix string) {
+func (e *Effects) Read(id uint64, prefix string) { e.ReadPage(id, prefix, "", Page{}) }
+
+// ReadPage loads one page of the records with a prefix, from the key start on.
+func (e *Effects) ReadPage(id uint64, prefix, start string, limit Page) {
 	r := e.reads.next()
-	*r = Read{id, prefix}
+	*r = Read{id, prefix, start, limit}
 	e.List = append(e.List, r)
 }
 

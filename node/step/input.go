@@ -8,7 +8,12 @@ type Input interface{ input() }
 type Boot struct {
 	Life    uint32   // boot counter of the host, from 1
 	Entropy [32]byte // the process's only source of randomness
-	Disk    []Record // the disk's contents, sorted by key
+	Disk    []Record // the disk's contents, sorted by key; with More, its first page
+
+	// More means that the disk has further records. Only a process that asks for pages gets it (see sim.Pager). The process
+	// is then opening until a step leaves no Read outstanding. Meanwhile it gets no input but Loaded, and its reads see the
+	// disk as it was at boot.
+	More bool
 
 	Storage Estimate
 }
@@ -87,6 +92,7 @@ type Committed struct {
 type Loaded struct {
 	ID      uint64
 	Records []Record
+	More    bool // the limit left out further matching records
 }
 
 // JobDone is the result of a Run. Work is the amount of work done, in the compute kernel's own unit.

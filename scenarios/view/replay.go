@@ -76,6 +76,10 @@ func (s *hostReplay) replayInput(f *frame) error {
 		for _, r := range in.Disk {
 			s.disk[r.Key] = r.Value
 		}
+	case *step.Loaded: // a paged boot shows the disk as far as it has been read
+		for _, r := range in.Records {
+			s.disk[r.Key] = r.Value
+		}
 	case *step.Committed:
 		if len(s.pendingCommits) > 0 {
 			if in.Err == 0 {
@@ -122,6 +126,7 @@ type singleHostView struct {
 func (a singleHostView) Hosts() int           { return a.hosts }
 func (a singleHostView) Up(sim.HostID) bool   { return a.player.Up() }
 func (a singleHostView) Liar(sim.HostID) bool { return a.byzantine }
+func (a singleHostView) Opening(sim.HostID) bool { return a.player.Opening() }
 func (a singleHostView) Life(sim.HostID) uint32 {
 	return a.player.Life()
 }

@@ -37,6 +37,7 @@ type wrapper struct {
 	now          step.Now
 	frame        wire.Holder
 	framing      framing
+	boot         *step.Boot // kept while the node is opening its disk
 
 	lastIncarnation uint64               // of the last chain that the strategy started
 	rounds          int                  // rounds so far in this boot
@@ -70,11 +71,19 @@ func (l *wrapper) Step(now step.Now, in step.Input, out *step.Effects) {
 		l.lastIncarnation = binary.BigEndian.Uint64(boot.Entropy[:])
 	}
 	timer, _ := in.(*step.Timer)
-	if seen := l.strategy.input(l, in); seen != nil && (timer == nil || timer.ID>>56 != strategyTimer>>56) {
+	if l.boot != nil {
+		l.Process.Step(now, in, &l.innerEffects)
+	} else if seen := l.strategy.input(l, in); seen != nil && (timer == nil || timer.ID>>56 != strategyTimer>>56) {
 		l.stepNode(seen)
 	}
 	out.NextConn = l.innerEffects.NextConn
 	out.Cost += l.innerEffects.Cost
+	if in = l.afterOpening(in); in == nil {
+		for _, e := range l.innerEffects.List {
+			copyEffect(e, out)
+		}
+		return
+	}
 	for _, e := range l.innerEffects.List {
 		if e = l.framing.joinEffect(e); e != nil && !l.strategy.effect(l, e, out) {
 			copyEffect(e, out)
@@ -82,6 +91,31 @@ func (l *wrapper) Step(now step.Now, in step.Input, out *step.Effects) {
 	}
 	l.strategy.after(l, in, out)
 	l.framing.endStep(in, out)
+}
+
+// FirstPage implements sim.Pager.
+func (l *wrapper) FirstPage() step.Page {
+	if l.node == nil {
+		return step.Page{}
+	}
+	return l.node.FirstPage()
+}
+
+// afterOpening returns the input that the strategy takes for the cause of the node's effects. That is nil while the node is
+// opening its disk, since a strategy needs a complete node, and the Boot in the step that ends the opening.
+func (l *wrapper) afterOpening(in step.Input) step.Input {
+	if boot, ok := in.(*step.Boot); ok && boot.More {
+		kept := *boot
+		l.boot = &kept
+	}
+	switch {
+	case l.boot == nil:
+		return in
+	case l.node.Insides().Journal == nil:
+		return nil
+	}
+	in, l.boot = l.boot, nil
+	return in
 }
 
 // roundDue schedules most rounds, gap apart, and reports whether this input starts one. A strategy that uses rounds
@@ -149,7 +183,7 @@ func copyEffect(e step.Effect, out *step.Effects) {
 	case *step.Commit:
 		out.Commit(e.ID, e.Strict, e.Put, e.Delete)
 	case *step.Read:
-		out.Read(e.ID, e.Prefix)
+		out.ReadPage(e.ID, e.Prefix, e.Start, e.Limit)
 	case *step.Run:
 		out.Run(e.ID, e.Kernel, e.Input).Model = e.Model
 	case *step.Reply:

@@ -105,7 +105,7 @@ func (d *Checker) Name() string { return d.CheckerName }
 
 // Wants implements sim.Checker.
 func (d *Checker) Wants() sim.Kinds {
-	return d.History.WantedEvents() | sim.OnUnissued | sim.OnCommit | sim.OnPacket | sim.OnSend | sim.OnDrained |
+	return d.History.WantedEvents() | sim.OnUnissued | sim.OnLoaded | sim.OnCommit | sim.OnPacket | sim.OnSend | sim.OnDrained |
 		sim.OnDial | sim.OnConnUp | sim.OnConnDown | sim.OnClose
 }
 
@@ -145,6 +145,8 @@ func (d *Checker) Observe(e *sim.Event) {
 		d.onConnEvent(e)
 		d.trackLifecycle(e)
 		d.onBoot(e)
+	case sim.OnLoaded: // the boot goes on in this step
+		d.costs[e.Host].boot = e.Key
 	case sim.OnRequest:
 		d.onRequest(e)
 	case sim.OnCommit:

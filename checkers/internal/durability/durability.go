@@ -261,7 +261,7 @@ func (d *Checker) Verdict(end sim.End) sim.Verdict {
 	issued, done, times := d.checkRequests()
 	for h := range d.peers {
 		d.checkReceiptRequests(sim.HostID(h), end.At)
-		if k := &d.hosts[h]; k.unread && d.Truth.Host(sim.HostID(h)).Honest {
+		if k := &d.hosts[h]; k.unread && d.Truth.Host(sim.HostID(h)).Honest && end.View.Up(sim.HostID(h)) {
 			d.props.completeRecovery.Fail(report.At(d.bootedAt[sim.HostID(h)], sim.HostID(h)).
 				Want("%d operations", k.found.Count()).Got("none"),
 				"host %d did not read its disk back at boot", h)

@@ -141,7 +141,7 @@ func (r *Checker) Name() string { return r.CheckerName }
 
 // Wants implements sim.Checker.
 func (r *Checker) Wants() sim.Kinds {
-	return r.WantedEvents() | sim.OnPacket | sim.OnSend | sim.OnConnUp | sim.OnConnDown | sim.OnClose
+	return r.WantedEvents() | sim.OnLoaded | sim.OnPacket | sim.OnSend | sim.OnConnUp | sim.OnConnDown | sim.OnClose
 }
 
 // Observe implements sim.Checker.
@@ -175,6 +175,8 @@ func (r *Checker) Observe(e *sim.Event) {
 		r.onSend(e, h, e.Effect.(*step.Send))
 	case sim.OnNote:
 		r.onNote(e, h, e.Effect.(*step.Note))
+	case sim.OnLoaded: // the boot goes on in this step
+		h.boot = e.Key
 	case sim.OnConnUp:
 		in := e.Input.(*step.ConnUp)
 		h.peers[in.Conn] = sim.HostOf(in.Peer)

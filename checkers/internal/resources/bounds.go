@@ -32,11 +32,13 @@ type Bounds struct {
 	walks                         int
 	dials                         int // the most by one host to one peer
 	queues                        map[string]*gauge
+	boots                         bootMetrics
 }
 
 // usage is the resources that a host has taken since its last boot.
 type usage struct {
 	tracked  bool
+	boot     *bootState // nil once the boot is over
 	newest   sim.HostID // the peer that connected in the last step, in which the host may have closed another connection
 	pipes    container.ConnTable[pipe]
 	timers   []step.TimerID
@@ -88,7 +90,7 @@ func (b *Bounds) Name() string { return b.CheckerName }
 
 // Wants implements sim.Checker.
 func (b *Bounds) Wants() sim.Kinds {
-	return sim.OnBoot | sim.OnCrash | sim.OnDial | sim.OnConnUp | sim.OnConnDown | sim.OnClose | sim.OnPacket | sim.OnSend | sim.OnDrained | sim.OnSetTimer | sim.OnTimer | sim.OnNote
+	return sim.OnBoot | sim.OnRead | sim.OnLoaded | sim.OnCrash | sim.OnDial | sim.OnConnUp | sim.OnConnDown | sim.OnClose | sim.OnPacket | sim.OnSend | sim.OnDrained | sim.OnSetTimer | sim.OnTimer | sim.OnNote
 }
 
 // Observe implements sim.Checker.
@@ -106,8 +108,12 @@ func (b *Bounds) Observe(e *sim.Event) {
 			*h = usage{tracked: true, from: map[sim.HostID]int{}, shares: map[sim.HostID]int{}}
 			h.walksUsed, h.dials = map[sim.HostID]time.Duration{}, map[sim.HostID]int{}
 			b.checkDamagedRecords(e)
+			b.beginBoot(e, h)
 		}
 		return
+	}
+	if h.boot != nil {
+		b.followBoot(e, h)
 	}
 	if h.newest != 0 && e.Index < 0 && e.Kind != sim.OnCrash {
 		b.checkConnections(e, h)
@@ -322,6 +328,7 @@ func (b *Bounds) Verdict(end sim.End) sim.Verdict {
 	}
 	b.Sample(end.At, end.View)
 	b.checkDeclaredTiming(end.At)
+	b.endBoots(end)
 	b.Metric("most connections of a host", float64(b.conns), "")
 	b.Metric("most unconfirmed on a connection", float64(b.bytes), "B")
 	b.Metric("most waiting operations of a peer", float64(b.waiting), "")

@@ -29,6 +29,7 @@ func (b *Bounds) checkDeclaredTiming(at time.Duration) {
 		{"retry delay for receipts", t.Node.Retry, 10 * time.Second},
 		{"timeout of a quorum round", t.Node.Round, 30 * time.Second},
 		{"hedging delay", t.Node.Hedge, 5 * time.Second},
+		{"CPU time of a boot for each operation", t.Node.Boot.Verify + t.Node.Boot.Replay, 200 * time.Microsecond},
 		{"task timeout", t.Node.Patience, 30 * time.Second},
 		{"wait before a task is given up", time.Duration(t.Node.Tries) * t.Node.Patience, 2 * time.Minute},
 		{"delay before missing parents are requested", t.Node.Repair - min(t.Node.Repair, t.Broadcast.Timeout), 2 * time.Second},

@@ -11,6 +11,7 @@ type properties struct {
 	commonProtocol, evictionRate                      *report.Property
 	messageSize, highestProtocol                      *report.Property
 	responseCredit, responseSize, responseRepeats     *report.Property
+	pageSize, bootReads, bootStep, bootTime           *report.Property
 	queueLengths, knownQueues, declaredTiming         *report.Property
 }
 
@@ -40,6 +41,14 @@ func declareProperties(t *report.Table) properties {
 			"A node answers one push with only a limited number of receipts."),
 		damagedRecords: t.Safety("damaged-records",
 			"A node keeps only a limited number of damaged records on its disk."),
+		pageSize: t.Safety("page-size",
+			"From release 4 on, no input carries more than one page of the disk."),
+		bootReads: t.Safety("boot-reads",
+			"A paged boot reads every record of the disk exactly once."),
+		bootStep: t.Safety("boot-step",
+			"A step of a paged boot verifies at most its own page, and admits a limited number of operations."),
+		bootTime: t.Liveness("boot-time",
+			"A paged boot ends within the time that its reads and the declared CPU time for each operation add up to."),
 		commonProtocol: t.Safety("common-protocol",
 			"A node completes a handshake only with a protocol that the peer has offered."),
 		highestProtocol: t.Safety("highest-protocol",

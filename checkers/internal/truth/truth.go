@@ -153,6 +153,7 @@ type NodeFigures struct {
 	Tries        int           // how many more timeouts a requester waits once no worker is left to ask
 	Jobs         int           // the limit on concurrent jobs for other hosts
 
+	Boot   BootFigures
 	Queues map[string]int // the caps of the queues of step.InspectQueues, by "layer.queue"
 }
 

@@ -10,6 +10,13 @@ func (c *coder) later(item any, code *uint8) {
 	switch x := item.(type) {
 	case *step.Boot:
 		c.estimate(&x.Storage)
+		c.bool(&x.More)
+	case *step.Loaded:
+		c.bool(&x.More)
+	case *step.Read:
+		c.text(&x.Start)
+		number(c, &x.Limit.Records)
+		number(c, &x.Limit.Bytes)
 	case *step.Committed:
 		c.estimate(&x.Storage)
 	}

@@ -5,6 +5,12 @@ package timing
 
 import "time"
 
+// Boot. These are the most CPU time for each operation on the disk.
+const (
+	BootVerify = 70 * time.Microsecond // to decode and verify it
+	BootReplay = 5 * time.Microsecond  // to pack, admit and apply it
+)
+
 // Connections.
 const (
 	Handshake    = 10 * time.Second       // a connection without a Hello is closed; the same as Go's limit for TLS

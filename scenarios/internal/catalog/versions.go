@@ -13,6 +13,7 @@ func versionsTopic() Topic {
 		portable(browserQuota()),
 		newestOnly(rollingUpgrade()), newestOnly(stuckAtHalf()), newestOnly(withdrawnRelease()), newestOnly(poisonedArtefact()),
 		newestOnly(rotatedKey()), newestOnly(minimumVersion()), newestOnly(updateFromPeers()),
+		portable(pagedBoot()),
 	}}
 }
 

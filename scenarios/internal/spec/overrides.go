@@ -73,6 +73,7 @@ func keys(s *Scenario) []key {
 		GossipPeriod(s.Node), setDuration(func(s *Scenario) *time.Duration { return &s.Node.Gossip }))
 	add("fanout", "number of neighbours to which a new operation is pushed", Fanout(s.Node), setFanout)
 	add("kernel", "node release for groups that do not specify one", Release(s, Group{}), setRelease)
+	add("page", "records in a page of the disk at boot, from node release 4 on", Page(s.Node), setPage)
 	add("loss", "fraction of packets that the network drops", s.Network.Loss, setLoss)
 	if s.hasByzantine() {
 		add("liars", "off: run the same workload with every Byzantine node made honest", "on", setByzantine)

@@ -100,6 +100,8 @@ type Node struct {
 	Receipts int `yaml:"receipts,omitempty"` // receipts from other hosts that make an operation durable; 0 means 2
 	Shelf    int `yaml:"shelf,omitempty"`    // size of the remote-space cache in bytes; with 0 a host knows only its own spaces
 
+	Page int `yaml:"page,omitempty"` // records in a page of the disk at boot, from release 4 on; a page also has at most 256 bytes for each; 0 means 512
+
 	Contacts   string     `yaml:"contacts,omitempty"`   // the group whose hosts invitations name; empty means all hosts
 	Membership Membership `yaml:"membership,omitempty"` // sizes of the membership views of release 3
 

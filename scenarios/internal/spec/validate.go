@@ -137,6 +137,7 @@ func CheckBounds(s *Scenario) error {
 		InRange("node.fanout", s.Node.Fanout, 0, 64),
 		InRange("node.gone", s.Node.Gone, 0, 64),
 		InRange("node.left", s.Node.Left, 0, 64),
+		InRange("node.page", Page(s.Node), minPage, maxPage),
 		InRange("node.shelf", s.Node.Shelf, 0, 1<<30),
 		InRange("node.receipts", s.Node.Receipts, 0, Dials), // a node is not guaranteed more neighbours than that
 		s.checkMembership(),

@@ -21,11 +21,11 @@ func (w *World) boot(id HostID, h *host) {
 		x.disk.boot()
 		w.in.boot.Storage = w.estimate(&x.disk)
 		w.in.boot.Disk = x.disk.store.list("")
-		h.beginOpening(&w.in.boot)
 	}
 	if p, ok := h.process.(Loader); ok {
 		p.Load(w.in.boot.Disk)
 	}
+	h.beginOpening(&w.in.boot)
 	w.deliverInput(id, h, &w.in.boot)
 	if h.extra != nil && h.up {
 		life := h.life

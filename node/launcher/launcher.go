@@ -58,6 +58,7 @@ type Launcher struct {
 	now step.Now      // of the current step
 	out *step.Effects // of the current step
 
+	opening  *opening // nil unless a paged boot is under way
 	loaded   bool
 	node     Node     // nil if no artefact may run
 	running  Artefact // what node was started from
@@ -97,11 +98,15 @@ func (l *Launcher) Load(disk []step.Record) {
 
 // Step handles the launcher's own inputs, and passes all others to the node.
 func (l *Launcher) Step(now step.Now, in step.Input, out *step.Effects) {
-	if boot, ok := in.(*step.Boot); ok {
+	if boot, ok := in.(*step.Boot); ok && boot.More {
+		l.beginOpening(boot)
+	} else if ok {
 		l.Load(boot.Disk)
 	}
 	l.now, l.out = now, out
-	if l.take(in) {
+	if l.opening != nil {
+		l.open(in)
+	} else if l.take(in) {
 		l.advance()
 	} else {
 		l.relay(in)
@@ -134,6 +139,11 @@ func (l *Launcher) boot(in *step.Boot) {
 	inner := *in
 	inner.Disk = withoutOwn(in.Disk)
 	l.pass(&inner)
+	l.finishBoot(in)
+}
+
+// finishBoot starts the launcher's own work, once the node has booted.
+func (l *Launcher) finishBoot(in *step.Boot) {
 	l.out.Cost += l.loadCost
 	if l.node == nil {
 		l.note(step.UpdateBlocked)

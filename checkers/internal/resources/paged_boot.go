@@ -15,6 +15,7 @@ const (
 	signatureBytes = 64       // a pack keeps the signature of each operation
 	hashedPerOp    = 32 << 10 // hashing this many bytes takes less time than verifying an operation
 	fixedBootSteps = 4        // steps that a boot may take besides its pages, slices and spaces
+	launcherSteps  = 16       // further steps in which a launcher looks up its records
 	skipFrozen     = "tab frozen"
 )
 
@@ -24,6 +25,7 @@ type bootState struct {
 	began    time.Duration
 	limit    time.Duration // for the whole boot
 	lateWork time.Duration // CPU time that a step may take for records that are used after the journal
+	lookUp   time.Duration // CPU time that a step may take for the first page, which a launcher holds back
 	unread   []string      // keys, ascending
 	prefixed map[uint64]bool
 	failed   bool // the boot has been reported
@@ -91,6 +93,12 @@ func (b *Bounds) beginBoot(e *sim.Event, h *usage) {
 		}
 		ops := opsIn(disk...)
 		steps := pagesOf(disk, f) + 3*ops/f.Slice + len(host.Spaces) + fixedBootSteps // packing, admitting and applying
+		if host.Launched != nil {
+			steps, s.lookUp = steps+launcherSteps, f.Verify*time.Duration(opsIn(disk[:given]...))
+			for _, a := range b.truth.Rollout.Artefacts {
+				s.lateWork += f.Verify * time.Duration(1+len(a.File)/hashedPerOp)
+			}
+		}
 		s.limit = b.truth.Node.StepCPU + time.Duration(steps)*f.Read + time.Duration(ops)*(f.Verify+f.Replay) + s.lateWork
 		s.prefixed = map[uint64]bool{}
 	}
@@ -118,7 +126,9 @@ func (b *Bounds) followBoot(e *sim.Event, h *usage) {
 	switch e.Kind {
 	case sim.OnLoaded:
 		in := e.Input.(*step.Loaded)
-		if b.onPage(e, s, in.Records); s.paged && !s.prefixed[in.ID] { // a look-up by prefix is not part of the scan
+		if b.onPage(e, s, in.Records); s.prefixed[in.ID] { // a look-up by prefix is not part of the scan
+			s.allowed += s.lookUp
+		} else if s.paged {
 			b.checkOrder(e, s, in.Records)
 		}
 	case sim.OnCrash:
@@ -148,7 +158,7 @@ func (b *Bounds) onPage(e *sim.Event, s *bootState, records []step.Record) {
 	}
 	switch p := b.props.pageSize; {
 	case !truth.Speaks(host, 4, e.Life):
-	case f.Records == 0 || host.Launched != nil:
+	case f.Records == 0:
 		p.Skip("process is wrapped")
 	case len(records) > 1 && (len(records) > f.Records || size > f.Bytes):
 		p.Check()

@@ -54,6 +54,7 @@ func (s *screen) Observe(e *sim.Event) {
 	case *step.Boot:
 		boot, shown := *in, *e
 		boot.Disk, shown.Input = nodeRecords(in.Disk), &boot
+		shown.Withheld = len(nodeRecords(in.Disk[len(in.Disk)-e.Withheld:]))
 		e = &shown
 	case *step.Loaded:
 		loaded, shown := *in, *e

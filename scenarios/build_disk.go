@@ -19,8 +19,8 @@ func (b *builder) rollbackWindow() time.Duration {
 	if slices.ContainsFunc(b.published(), func(r *release) bool { return r.DiskFormat() == 1 }) {
 		return defaultRollbackWindow
 	}
-	for i, path := range b.paths {
-		if !spec.Nodeless(&b.scenario.Groups[i]) && slices.ContainsFunc(path, func(r *release) bool { return r.DiskFormat() == 1 }) {
+	for i := range b.layout.hosts {
+		if m := &b.layout.hosts[i]; !spec.Nodeless(m.group) && slices.ContainsFunc(b.pathOf(m), func(r *release) bool { return r.DiskFormat() == 1 }) {
 			return defaultRollbackWindow
 		}
 	}

@@ -76,10 +76,10 @@ func sometimes() []moment {
 // neverGenerated lists the faults and strategies that random scenarios omit. Colluders and copiers can defeat a quorum,
 // which rightly fails the run. Hidden, frozen and closed tabs take minutes to have an effect, and the other strategies need a
 // charter, servers, many nodes or every application's elements, so
-// they have their own scenarios. So have hold and all that needs private tasks or a rollout, so that a recipe keeps naming the same run.
+// they have their own scenarios. So have hold, newer-disk and all that needs private tasks or a rollout, so that a recipe keeps naming the same run.
 func neverGenerated() []string {
 	return []string{
-		(&fault.HiddenTabSpec{}).Kind(), (&fault.FrozenTabSpec{}).Kind(), (&fault.ClosedTabSpec{}).Kind(),
+		(&fault.HiddenTabSpec{}).Kind(), (&fault.FrozenTabSpec{}).Kind(), (&fault.ClosedTabSpec{}).Kind(), (&fault.NewerDiskSpec{}).Kind(),
 		(&fault.HoldSpec{}).Kind(), (&fault.GPULossSpec{}).Kind(), (&fault.PoisonedModelSpec{}).Kind(), (&fault.BadHostingSpec{}).Kind(),
 		"colluder", "copier", "thief", "soothsayer", "overstayer", "poacher", "flooder", "glutton", "accomplice",
 		"twin", "sybil", "eclipser", "interceptor", "divider", "amnesiac", "laggard", "rule-breaker",

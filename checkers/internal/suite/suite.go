@@ -15,6 +15,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/delivery"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/durability"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/membership"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/migration"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/reconcile"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/replication"
@@ -55,6 +56,7 @@ func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
 		{signaling.New(t), len(t.Signals.Services) > 0},
 		{rollout.New(t), len(t.Rollout.Manifests) > 0},
 		{agents.New(history), t.Agents != nil},
+		{migration.New(history), migration.Applies(t)},
 	}
 }
 

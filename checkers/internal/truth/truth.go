@@ -36,6 +36,10 @@ type Truth struct {
 	MinDurable    float64 // the fraction of requests that must become durable; 0 requires none
 	MinDurableWhy string  // why the scenario lowered MinDurable, or ""
 
+	// RollbackWindow is the running time for which disks of format 2 must stay whole for format 1. It is not positive if they
+	// need not.
+	RollbackWindow time.Duration
+
 	Net   NetFigures
 	Node  NodeFigures
 	Views ViewFigures

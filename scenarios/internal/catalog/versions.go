@@ -14,6 +14,7 @@ func versionsTopic() Topic {
 		newestOnly(rollingUpgrade()), newestOnly(stuckAtHalf()), newestOnly(withdrawnRelease()), newestOnly(poisonedArtefact()),
 		newestOnly(rotatedKey()), newestOnly(minimumVersion()), newestOnly(updateFromPeers()),
 		portable(pagedBoot()),
+		newestOnly(migrationCrash()), newestOnly(rollback()), newestOnly(twoReleasesBehind()), newestOnly(windowCloses()), newestOnly(newerDisk()),
 	}}
 }
 

@@ -44,13 +44,16 @@ func (l *Layout) pending(r *record) bool {
 	return r.format1
 }
 
+// redundant reports whether a record's key of format 1 can be deleted without writing anything.
+func (l *Layout) redundant(r *record) bool { return !l.stamp.open && (r.format2() || r.spare) }
+
 // plan queues the records that need work. Those that only lose a copy come first, since that makes room for the others.
 func (l *Layout) plan() {
 	var deletes, copies []*record
 	for _, r := range l.sorted() {
 		switch {
 		case !l.pending(r) && r.busy == 0:
-		case !l.stamp.open && r.format2():
+		case l.redundant(r):
 			deletes = append(deletes, r)
 		default:
 			copies = append(copies, r)
@@ -132,7 +135,7 @@ func (l *Layout) copyRecords(c *Commit, fits func(bytes int) bool) (room bool) {
 		if r.busy > 0 || !l.pending(r) {
 			continue
 		}
-		if !l.stamp.open && r.format2() {
+		if l.redundant(r) {
 			c.Delete = append(c.Delete, r.key)
 			if c.add(change{record: r, own: r.own, keepsFound: true}); len(c.changes) == stepDeletes {
 				break

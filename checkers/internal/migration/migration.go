@@ -1,0 +1,239 @@
+// Package migration checks disks across upgrades and rollbacks.
+package migration
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// newerDisk is the fault that stamps a disk with a later format.
+const newerDisk = "newer-disk"
+
+// The checker keeps a copy of each disk that it follows, so it follows only so many.
+const (
+	maxChanging = 256 // hosts that run releases of several formats
+	maxSteady   = 16  // other hosts of format 2
+)
+
+// Checker verifies that a disk keeps its content while its format changes, and stays whole for a rollback. It reads both
+// formats itself (disk.go), and follows every commit of the hosts that it watches.
+type Checker struct {
+	report.Builder
+	*model.History
+	props  properties
+	window time.Duration // negative if there is none
+	hosts  []*host       // by host; nil if it is not watched
+	reader reader
+
+	durable   map[*model.Operation]bool // reported so by their authors
+	foldsLeft int                       // operations that may still be folded
+	durations []time.Duration           // of the migrations that finished, from their last beginning
+
+	begun, migrated, closed, rollbacks, lateRollbacks, refused int
+	crashes, tornSteps, powerLosses                            int // during a migration
+}
+
+// host is what the checker knows of one host.
+type host struct {
+	id      sim.HostID
+	disk    *disk
+	pending []step.Commit
+	format  uint8 // of the release that it runs; 0 before its first boot
+	up      bool
+
+	bootedAt  time.Duration
+	ran       time.Duration // in releases of format 2 on this disk, before this boot
+	counted   time.Duration // the part of ran that the node must have recorded
+	powerLost bool          // since the last boot
+	evicting  bool          // it has evicted operations since then
+	harmed    bool          // a fault has damaged or wiped the disk at some time
+	gaps      bool          // format 1 may lack operations that format 2 has, through no fault of the node
+	changed   bool          // the disk has met releases of both formats
+	compared  bool          // its state has been checked in this boot
+
+	mark1      uint32        // the durable mark of format 1 at boot
+	strays     bool          // the boot found records of format 2 without a copy in format 1
+	migrating  time.Duration // since when; 0 if it is not
+	unreadable *refusal      // nil if it may open its disk
+}
+
+// Applies reports whether a run has an honest host of disk format 2, and a rollback window or a disk of a later format.
+func Applies(t *truth.Truth) bool {
+	stamps := slices.ContainsFunc(t.Faults, func(w sim.Window) bool { return w.Kind == newerDisk })
+	return (t.RollbackWindow > 0 || stamps) && slices.ContainsFunc(t.Hosts, func(h truth.Host) bool { return h.Honest && runs(&h, 2) })
+}
+
+func runs(h *truth.Host, format uint8) bool {
+	return slices.ContainsFunc(truth.ReleasesOf(h), func(r truth.Release) bool { return r.DiskFormat() == format })
+}
+
+// New returns the migration checker.
+func New(history *model.History) *Checker {
+	c := &Checker{
+		Builder: report.Builder{CheckerName: "migration"}, History: history, window: history.Truth.RollbackWindow,
+		hosts: make([]*host, len(history.Truth.Hosts)+1), reader: newReader(history), durable: map[*model.Operation]bool{}, foldsLeft: maxFolded,
+	}
+	c.props = report.Declare(&c.Builder, declareProperties)
+	if !Applies(c.Truth.Truth) {
+		return c
+	}
+	changing, steady := 0, 0
+	for id := sim.HostID(1); int(id) < len(c.hosts); id++ {
+		t := c.Truth.Host(id)
+		if !t.Honest || !runs(t, 2) {
+			continue
+		}
+		count, most := &steady, maxSteady
+		if runs(t, 1) || c.Truth.UnderFault(id, 0, truth.Forever, newerDisk) {
+			count, most = &changing, maxChanging
+		}
+		if *count++; *count > most {
+			c.props.operationsKept.Skip("host not sampled")
+			continue
+		}
+		c.hosts[id] = &host{id: id, disk: newDisk()}
+	}
+	return c
+}
+
+// Name implements sim.Checker.
+func (c *Checker) Name() string { return c.CheckerName }
+
+// Wants implements sim.Checker.
+func (c *Checker) Wants() sim.Kinds {
+	if slices.ContainsFunc(c.Truth.Faults, func(w sim.Window) bool { return w.Kind == newerDisk }) {
+		return c.WantedEvents() | sim.OnCommit | sim.OnSend | sim.OnDial
+	}
+	return c.WantedEvents() | sim.OnCommit
+}
+
+// Observe implements sim.Checker.
+func (c *Checker) Observe(e *sim.Event) {
+	c.Record(e)
+	note, _ := e.Effect.(*step.Note)
+	if note != nil && note.Kind == step.NoteAuthored {
+		c.reader.learn(c.LastNotedOp)
+	}
+	h := c.hosts[e.Host]
+	if h == nil {
+		return
+	}
+	if h.unreadable != nil {
+		c.checkUnreadable(e, h)
+	}
+	switch e.Kind {
+	case sim.OnBoot:
+		c.onBoot(e, h, e.Input.(*step.Boot))
+	case sim.OnCrash:
+		c.onCrash(e, h)
+	case sim.OnNote:
+		c.onNote(e, h, note)
+	case sim.OnCommit:
+		x := e.Effect.(*step.Commit)
+		h.pending = append(h.pending, step.Commit{Strict: x.Strict, Put: slices.Clone(x.Put), Delete: slices.Clone(x.Delete)})
+	case sim.OnCommitted:
+		if len(h.pending) > 0 {
+			x := h.pending[0]
+			if h.pending = h.pending[1:]; e.Input.(*step.Committed).Err == 0 {
+				c.onCommitted(e, h, &x)
+			}
+		}
+	}
+}
+
+func (c *Checker) onNote(e *sim.Event, h *host, n *step.Note) {
+	switch {
+	case n.Kind == step.NoteEvicted:
+		h.evicting, h.gaps = true, h.gaps || h.format == 1
+	case n.Kind == step.NoteDurable && c.LastNotedOp != nil:
+		c.durable[c.LastNotedOp] = true
+	case n.Kind != step.NoteDisk:
+	case n.Text == step.DiskMigrating:
+		h.migrating = e.Key.At
+		c.begun++
+	case n.Text == step.DiskMigrated && h.migrating > 0:
+		c.durations, h.migrating = append(c.durations, e.Key.At-h.migrating), 0
+	case n.Text == step.DiskWindowClosed:
+		c.closed++
+	}
+}
+
+func (c *Checker) onCrash(e *sim.Event, h *host) {
+	at, power := e.Key.At, e.What == sim.PowerLoss.String()
+	if h.format > 1 && h.unreadable == nil {
+		h.ran += at - h.bootedAt
+		h.counted += c.countedTime(h, at)
+	}
+	switch {
+	case h.migrating == 0:
+	case power:
+		c.powerLosses++
+	case c.Truth.UnderFault(h.id, at, at, "torn-step") && !c.Truth.UnderFault(h.id, at, at, "tab-crash"):
+		c.tornSteps++
+	default:
+		c.crashes++
+	}
+	h.up, h.powerLost, h.migrating, h.pending, h.unreadable = false, power, 0, nil, nil
+}
+
+// onBoot compares the disk that a host finds with the one that it left.
+func (c *Checker) onBoot(e *sim.Event, h *host, in *step.Boot) {
+	release := truth.ReleaseIn(c.Truth.Host(h.id), in.Life)
+	found := c.reader.read(in.Disk)
+	harmed := c.Truth.UnderFault(h.id, h.bootedAt, e.Key.At, "bad-disk", "lost-disk")
+	if h.harmed = h.harmed || harmed; harmed {
+		h.counted, h.gaps = 0, true
+	}
+	c.checkCarriedOver(report.On(e, h.id), h, found, harmed)
+	found.inherit(h.disk, h.powerLost)
+	if h.format != 0 && h.format != release.DiskFormat() {
+		h.changed = true
+		if release.DiskFormat() == 1 {
+			c.checkRollback(e, h, found)
+		}
+	}
+	h.disk, h.format, h.up, h.bootedAt = found, release.DiskFormat(), true, e.Key.At
+	h.mark1, h.strays = found.mark(""), found.hasStrays()
+	h.evicting, h.powerLost, h.compared = false, false, false
+	if format, reader := found.stamp(); h.format > 1 && reader > int(h.format) {
+		h.unreadable = &refusal{format: format, boot: e.ID()}
+		c.refused++
+	}
+}
+
+// Sample implements sim.Checker.
+func (c *Checker) Sample(at time.Duration, v sim.View) { c.checkStates(at, v, nil) }
+
+// Verdict implements sim.Checker.
+func (c *Checker) Verdict(end sim.End) sim.Verdict {
+	final := make([]*disk, len(c.hosts))
+	for _, h := range c.hosts {
+		if h == nil || h.format == 0 {
+			continue
+		}
+		final[h.id] = c.reader.read(end.View.Disk(h.id))
+		c.checkCarriedOver(report.At(end.At, h.id), h, final[h.id], c.Truth.UnderFault(h.id, h.bootedAt, end.At, "bad-disk", "lost-disk"))
+		c.checkAnnounced(h)
+		c.checkCompletion(end.At, h, final[h.id])
+	}
+	c.checkStates(end.At, end.View, final)
+	if c.begun > 0 {
+		c.Percentiles("migration", c.durations, c.begun)
+	}
+	c.Metric("records migrated", float64(c.migrated), "")
+	c.Metric("migrations cut by a crash", float64(c.crashes), "")
+	c.Metric("migrations cut by a torn step", float64(c.tornSteps), "")
+	c.Metric("migrations cut by a power loss", float64(c.powerLosses), "")
+	c.Metric("rollback windows closed", float64(c.closed), "")
+	c.Metric("rollbacks within the window", float64(c.rollbacks), "")
+	c.Metric("rollbacks after the window", float64(c.lateRollbacks), "")
+	c.Metric("disks refused", float64(c.refused), "")
+	return c.Build(end, report.Counts(c.Checked, "commits and disks compared", c.migrated, "records migrated",
+		c.crashes+c.tornSteps+c.powerLosses, "migrations interrupted", c.rollbacks+c.lateRollbacks, "rollbacks", c.refused, "disks refused"))
+}

@@ -1,0 +1,56 @@
+package migration
+
+import (
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// refusal is a boot on a disk that demands a later reader.
+type refusal struct {
+	format int    // that the disk states
+	boot   string // the event
+	noted  bool   // the node has said so
+	served bool   // it has handled a request, so its boot is over
+}
+
+// checkUnreadable checks an event of a host that must not open its disk.
+func (c *Checker) checkUnreadable(e *sim.Event, h *host) {
+	r, did := h.unreadable, ""
+	switch x := e.Effect.(type) {
+	case *step.Note:
+		if r.noted = r.noted || x.Kind == step.NoteDisk && x.Text == step.DiskUnreadable; x.Kind == step.NoteAuthored {
+			did = "signed an operation"
+		}
+	case *step.Commit:
+		did = "wrote to it"
+	case *step.Send, *step.Dial:
+		did = "contacted a peer"
+	case *step.Reply:
+		var denial step.Denial
+		if r.served = true; x.Status != step.Denied || c.CBOR.Unmarshal(x.Body, &denial) != nil || denial.Code != step.DenyDiskFormat {
+			did = "answered a request otherwise than with the denial " + string(step.DenyDiskFormat)
+		}
+	default:
+		if e.Kind == sim.OnCrash {
+			c.checkAnnounced(h)
+		}
+		return
+	}
+	if c.props.unreadableIntact.Check(); did != "" {
+		c.props.unreadableIntact.Fail(report.On(e, h.id), "host %d found a disk of format %d, which it cannot read, and %s", h.id, r.format, did)
+	}
+}
+
+// checkAnnounced checks, when a boot ends, that the node has said that it cannot read its disk.
+func (c *Checker) checkAnnounced(h *host) {
+	r := h.unreadable
+	if r == nil {
+		return
+	}
+	if !r.noted && !r.served {
+		c.props.unreadableIntact.Skip("boot cut short")
+	} else if c.props.unreadableIntact.Check(); !r.noted {
+		c.props.unreadableIntact.Fail(report.At(h.bootedAt, h.id).Event(r.boot), "host %d found a disk of format %d, which it cannot read, and did not say so", h.id, r.format)
+	}
+}

@@ -23,6 +23,7 @@ go -C "$work/source" build -buildvcs=false -o "$work/lgos-sim" \
 rm -rf "$work/source/internal/release" "$work/source"/cmd/lgos-sim/release*_test.go
 mkdir -p "$work/source/internal/release"
 cp internal/release/*.go "$work/source/internal/release"
+rm "$work/source/internal/release/migration_test.go" # it needs a node that migrates
 cp cmd/lgos-sim/release_test.go cmd/lgos-sim/release_snapshot_test.go "$work/source/cmd/lgos-sim"
 go -C "$work/source" test -count=1 -vet=off -tags snapshot -run '^TestSnapshotRelease$' ./cmd/lgos-sim \
 	-args -snapshot-out "$work/new" -snapshot-binary "$work/lgos-sim"

@@ -137,7 +137,12 @@ func (j *Journal) Migrate(now time.Duration, out *step.Effects) (wait time.Durat
 	if d.failing || len(d.deferred) > 0 { // the user's writes come first
 		return timing.MigrationStep
 	}
-	c, wait := d.layout.Migrate(now, func(bytes int) bool { return int64(bytes) <= j.budget.sharedRoom(out) }, out)
+	c, wait := d.layout.Migrate(now, func(bytes int, move bool) bool {
+		if move {
+			return int64(bytes) <= j.budget.sharedRoom(out)
+		}
+		return int64(bytes) <= j.budget.copyRoom(out) // a second copy must not cause an eviction
+	}, out)
 	if len(c.Put)+len(c.Delete) > 0 {
 		d.send(commit{hint: true, layout: c}, false, c.Put, c.Delete, out)
 	}

@@ -62,6 +62,10 @@ func (l *Layout) plan() {
 	l.migration.queue, l.migration.limit = append(deletes, copies...), stepRecords
 }
 
+// Room reports whether the disk has room for so many more bytes, as far as is known. If they are for a move, as many
+// will be deleted.
+type Room func(bytes int, move bool) bool
+
 // Idle reports whether Migrate has nothing to do in this boot.
 func (l *Layout) Idle() bool {
 	m := &l.migration
@@ -69,9 +73,8 @@ func (l *Layout) Idle() bool {
 }
 
 // Migrate closes the window when it is due, and returns the next step of the migration, if there is one. now is the
-// monotonic time since the boot. fits reports whether the disk has room for so many more bytes, as far as is known. Unless
-// the layout is then Idle, call Migrate again after wait.
-func (l *Layout) Migrate(now time.Duration, fits func(bytes int) bool, out *step.Effects) (c Commit, wait time.Duration) {
+// monotonic time since the boot. Unless the layout is then Idle, call Migrate again after wait.
+func (l *Layout) Migrate(now time.Duration, fits Room, out *step.Effects) (c Commit, wait time.Duration) {
 	m, s := &l.migration, &l.stamp
 	if m.inFlight {
 		return c, timing.MigrationStep
@@ -128,7 +131,7 @@ func (l *Layout) noteProgress(out *step.Effects) {
 
 // copyRecords adds the next records of the queue to a commit. It passes over those that the journal is changing. The
 // result is false if there is no room for the first.
-func (l *Layout) copyRecords(c *Commit, fits func(bytes int) bool) (room bool) {
+func (l *Layout) copyRecords(c *Commit, fits Room) (room bool) {
 	m := &l.migration
 	copies, bytes, room := 0, 0, true
 	for _, r := range m.queue {
@@ -146,7 +149,7 @@ func (l *Layout) copyRecords(c *Commit, fits func(bytes int) bool) (room bool) {
 		if copies == m.limit || copies > 0 && bytes+size > stepBytes || len(c.changes) > copies {
 			break
 		}
-		if !fits(bytes + size + l.Overhead()) {
+		if !fits(bytes+size+l.Overhead(), !l.stamp.open) {
 			room = copies > 0
 			break
 		}

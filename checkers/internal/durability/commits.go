@@ -44,10 +44,10 @@ func (d *Checker) onBoot(h sim.HostID, in *step.Boot) {
 	k := &commits{}
 	d.hosts[h].caches.keys = cacheKeys(in.Disk)
 	var found container.Bitset
-	d.hosts[h].format = truth.ReleaseIn(d.Truth.Host(h), in.Life).DiskFormat()
+	inFormat1 := -1
 	for i := range in.Disk {
-		if d.hosts[h].format == 1 && decode.IsFormat2Key(in.Disk[i].Key) {
-			continue // the migration checker decides whether the release should have found it
+		if inFormat1 < 0 && decode.IsFormat2Key(in.Disk[i].Key) { // these keys follow those of format 1
+			inFormat1 = found.Count()
 		}
 		for p := range d.opsInRecord(&in.Disk[i]) {
 			if !found.Has(p.number) && !p.safe.Has(int(h)) {
@@ -56,10 +56,23 @@ func (d *Checker) onBoot(h sim.HostID, in *step.Boot) {
 			found.Add(p.number)
 		}
 	}
-	d.hosts[h].found, d.hosts[h].unread = found, len(found) > 0
+	if inFormat1 < 0 {
+		inFormat1 = found.Count()
+	}
+	d.hosts[h].found, d.hosts[h].inFormat1 = found, inFormat1
+	d.hosts[h].unread = d.readable(h, in.Life) > 0
 	if len(k.relaxed) > 0 {
 		d.disks[h] = k
 	}
+}
+
+// readable returns how many of the operations on a host's disk at boot its release can read. The migration checker decides
+// whether format 1 should have had more.
+func (d *Checker) readable(h sim.HostID, life uint32) int {
+	if truth.ReleaseIn(d.Truth.Host(h), life).DiskFormat() == 1 {
+		return d.hosts[h].inFormat1
+	}
+	return d.hosts[h].found.Count()
 }
 
 // checkRecovery checks that a host reads back every intact operation on its disk, even if other records are damaged
@@ -67,8 +80,9 @@ func (d *Checker) onBoot(h sim.HostID, in *step.Boot) {
 func (d *Checker) checkRecovery(e *sim.Event, n *step.Note) {
 	k := &d.hosts[e.Host]
 	d.props.completeRecovery.Check()
-	if k.unread = false; int(n.N) < k.found.Count() {
-		d.props.completeRecovery.Fail(report.On(e, e.Host).Want("%d", k.found.Count()).Got("%d", n.N),
+	want := d.readable(e.Host, e.Life)
+	if k.unread = false; int(n.N) < want {
+		d.props.completeRecovery.Fail(report.On(e, e.Host).Want("%d", want).Got("%d", n.N),
 			"host %d read back fewer operations than are intact on its disk", e.Host)
 	}
 }
@@ -92,7 +106,7 @@ func (d *Checker) commit(e *sim.Event, c *step.Commit) {
 		if v := c.Put[i].Value; decode.IsJournalKey(c.Put[i].Key) && len(v) > 0 && v[0] == model.PackMarker {
 			d.packs++
 		}
-		if p := d.opInValue(c.Put[i].Value); p != nil && !d.isCopy(e.Host, k, &t, &c.Put[i], p) {
+		if p := d.opInValue(c.Put[i].Value); p != nil && !d.isCopy(e, k, &t, &c.Put[i], p) {
 			t.ops = append(t.ops, p)
 		}
 	}
@@ -113,12 +127,12 @@ func (d *Checker) commit(e *sim.Event, c *step.Commit) {
 
 // isCopy reports whether a record only stores an operation in a second disk format: beside the record before it, or by
 // migrating one that the boot found. Nobody waits for such a write.
-func (d *Checker) isCopy(h sim.HostID, k *commits, t *transaction, r *step.Record, p *trackedOp) bool {
+func (d *Checker) isCopy(e *sim.Event, k *commits, t *transaction, r *step.Record, p *trackedOp) bool {
 	if n := len(t.ops); n > 0 && t.ops[n-1] == p {
 		return true
 	}
-	host := &d.hosts[h]
-	return !t.strict && host.format > 1 && decode.IsJournalKey(r.Key) && host.found.Has(p.number) &&
+	return !t.strict && d.hosts[e.Host].found.Has(p.number) && decode.IsJournalKey(r.Key) &&
+		truth.ReleaseIn(d.Truth.Host(e.Host), e.Life).DiskFormat() > 1 &&
 		!slices.ContainsFunc(k.refused, func(x refusedWrite) bool { return x.tracked == p })
 }
 

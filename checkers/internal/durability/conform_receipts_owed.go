@@ -26,7 +26,7 @@ type owedReceipt struct {
 
 // hostState is what the checker tracks of one host between a boot and the next crash.
 type hostState struct {
-	format uint8 // of the disk, as its release writes it
+	inFormat1 int // how many of found are in records of disk format 1
 
 	otherCommitAt time.Duration // when it last committed its device key or its user's consent to compute
 	caches        caches

@@ -47,6 +47,9 @@ type host struct {
 	format  uint8 // of the release that it runs; 0 before its first boot
 	up      bool
 
+	boot     string // the event of its last boot
+	starting uint32 // the number of that boot, until its release is known
+
 	bootedAt  time.Duration
 	ran       time.Duration // in releases of format 2 on this disk, before this boot
 	counted   time.Duration // the part of ran that the node must have recorded
@@ -124,7 +127,7 @@ func (c *Checker) Observe(e *sim.Event) {
 	if h == nil {
 		return
 	}
-	if h.unreadable != nil {
+	if c.onStart(h); h.unreadable != nil {
 		c.checkUnreadable(e, h)
 	}
 	switch e.Kind {
@@ -166,7 +169,7 @@ func (c *Checker) onNote(e *sim.Event, h *host, n *step.Note) {
 
 func (c *Checker) onCrash(e *sim.Event, h *host) {
 	at, power := e.Key.At, e.What == sim.PowerLoss.String()
-	if h.format > 1 && h.unreadable == nil {
+	if h.runs2() {
 		h.ran += at - h.bootedAt
 		h.counted += c.countedTime(h, at)
 	}
@@ -179,12 +182,11 @@ func (c *Checker) onCrash(e *sim.Event, h *host) {
 	default:
 		c.crashes++
 	}
-	h.up, h.powerLost, h.migrating, h.pending, h.unreadable = false, power, 0, nil, nil
+	h.up, h.powerLost, h.migrating, h.pending, h.unreadable, h.starting = false, power, 0, nil, nil, 0
 }
 
 // onBoot compares the disk that a host finds with the one that it left.
 func (c *Checker) onBoot(e *sim.Event, h *host, in *step.Boot) {
-	release := truth.ReleaseIn(c.Truth.Host(h.id), in.Life)
 	found := c.reader.read(in.Disk)
 	harmed := c.Truth.UnderFault(h.id, h.bootedAt, e.Key.At, "bad-disk", "lost-disk")
 	if h.harmed = h.harmed || harmed; harmed {
@@ -192,20 +194,32 @@ func (c *Checker) onBoot(e *sim.Event, h *host, in *step.Boot) {
 	}
 	c.checkCarriedOver(report.On(e, h.id), h, found, harmed)
 	found.inherit(h.disk, h.powerLost)
-	if h.format != 0 && h.format != release.DiskFormat() {
-		h.changed = true
-		if release.DiskFormat() == 1 {
-			c.checkRollback(e, h, found)
-		}
-	}
-	h.disk, h.format, h.up, h.bootedAt = found, release.DiskFormat(), true, e.Key.At
+	h.disk, h.up, h.bootedAt, h.boot, h.starting = found, true, e.Key.At, e.ID(), in.Life
 	h.mark1, h.strays = found.mark(""), found.hasStrays()
 	h.evicting, h.powerLost, h.compared = false, false, false
-	if format, reader := found.stamp(); h.format > 1 && reader > int(h.format) {
-		h.unreadable = &refusal{format: format, boot: e.ID()}
+}
+
+// onStart follows a boot once the host's release is known, which a launcher first has to choose.
+func (c *Checker) onStart(h *host) {
+	t := c.Truth.Host(h.id)
+	if h.starting == 0 || t.Launched != nil && t.Launched(h.starting).File == nil {
+		return
+	}
+	format := truth.ReleaseIn(t, h.starting).DiskFormat()
+	if h.format != 0 && h.format != format {
+		if h.changed = true; format == 1 {
+			c.checkRollback(h)
+		}
+	}
+	h.format, h.starting = format, 0
+	if stated, reader := h.disk.stamp(); format > 1 && reader > int(format) {
+		h.unreadable = &refusal{format: stated}
 		c.refused++
 	}
 }
+
+// runs2 reports whether a host is running a node of disk format 2 that has opened its disk.
+func (h *host) runs2() bool { return h.up && h.starting == 0 && h.format > 1 && h.unreadable == nil }
 
 // Sample implements sim.Checker.
 func (c *Checker) Sample(at time.Duration, v sim.View) { c.checkStates(at, v, nil) }

@@ -1,6 +1,9 @@
 package migration
 
 import (
+	"slices"
+	"strings"
+
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -8,24 +11,29 @@ import (
 
 // refusal is a boot on a disk that demands a later reader.
 type refusal struct {
-	format int    // that the disk states
-	boot   string // the event
-	noted  bool   // the node has said so
-	served bool   // it has handled a request, so its boot is over
+	format int  // that the disk states
+	noted  bool // the node has said so
+	served bool // it has handled a request, so its boot is over
 }
 
 // checkUnreadable checks an event of a host that must not open its disk.
 func (c *Checker) checkUnreadable(e *sim.Event, h *host) {
 	r, did := h.unreadable, ""
+	launcher := c.Truth.Host(h.id).Launched != nil // it keeps its own records, and may still fetch the release that is needed
 	switch x := e.Effect.(type) {
 	case *step.Note:
 		if r.noted = r.noted || x.Kind == step.NoteDisk && x.Text == step.DiskUnreadable; x.Kind == step.NoteAuthored {
 			did = "signed an operation"
 		}
 	case *step.Commit:
-		did = "wrote to it"
+		own := func(key string) bool { return launcher && strings.HasPrefix(key, "update/") }
+		if slices.ContainsFunc(x.Put, func(r step.Record) bool { return !own(r.Key) }) || slices.ContainsFunc(x.Delete, func(key string) bool { return !own(key) }) {
+			did = "wrote to it"
+		}
 	case *step.Send, *step.Dial:
-		did = "contacted a peer"
+		if !launcher {
+			did = "contacted a peer"
+		}
 	case *step.Reply:
 		var denial step.Denial
 		if r.served = true; x.Status != step.Denied || c.CBOR.Unmarshal(x.Body, &denial) != nil || denial.Code != step.DenyDiskFormat {
@@ -51,6 +59,6 @@ func (c *Checker) checkAnnounced(h *host) {
 	if !r.noted && !r.served {
 		c.props.unreadableIntact.Skip("boot cut short")
 	} else if c.props.unreadableIntact.Check(); !r.noted {
-		c.props.unreadableIntact.Fail(report.At(h.bootedAt, h.id).Event(r.boot), "host %d found a disk of format %d, which it cannot read, and did not say so", h.id, r.format)
+		c.props.unreadableIntact.Fail(report.At(h.bootedAt, h.id).Event(h.boot), "host %d found a disk of format %d, which it cannot read, and did not say so", h.id, r.format)
 	}
 }

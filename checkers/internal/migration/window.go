@@ -21,7 +21,7 @@ const (
 
 // running returns for how long releases of format 2 have run on a host's disk.
 func (h *host) running(at time.Duration) time.Duration {
-	if h.up && h.format > 1 && h.unreadable == nil {
+	if h.runs2() {
 		return h.ran + at - h.bootedAt
 	}
 	return h.ran
@@ -69,8 +69,8 @@ func (c *Checker) checkWhole(e *sim.Event, h *host, ops []touched) {
 }
 
 // checkRollback checks the disk that a release of format 1 finds after one of format 2.
-func (c *Checker) checkRollback(e *sim.Event, h *host, found *disk) {
-	p := c.props.wholeForRollback
+func (c *Checker) checkRollback(h *host) {
+	p, found := c.props.wholeForRollback, h.disk
 	if _, reader := found.stamp(); h.ran >= c.window && reader != 1 {
 		c.lateRollbacks++
 		return
@@ -81,14 +81,14 @@ func (c *Checker) checkRollback(e *sim.Event, h *host, found *disk) {
 	}
 	p.CheckN(len(found.order))
 	if i := slices.IndexFunc(found.order, func(o *model.Operation) bool { return !found.ops[o].whole() }); i >= 0 {
-		p.Fail(report.On(e, h.id).Ops(found.order[i].ID),
+		p.Fail(report.At(h.bootedAt, h.id).Event(h.boot).Ops(found.order[i].ID),
 			"host %d was rolled back within its window, and format 1 lacked operation %s or its pin", h.id, found.order[i])
 	}
 }
 
 // checkCompletion checks a disk at the end of the run, if its node has had the time to migrate it.
 func (c *Checker) checkCompletion(at time.Duration, h *host, d *disk) {
-	if !h.up || h.format == 1 || h.unreadable != nil {
+	if !h.runs2() {
 		return
 	}
 	p := c.props.completion

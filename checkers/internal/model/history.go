@@ -38,7 +38,8 @@ type History struct {
 
 	RequestByID        map[RequestID]*Request
 	Requests           []*Request
-	DiskLostAt         map[sim.HostID]time.Duration // the last boot that found strict commits gone
+	DiskLostAt         map[sim.HostID]time.Duration // the last boot that found strict commits gone, or could not see them
+	movedAt            map[sim.HostID]time.Duration // see noteLateRollback
 	HasStrictCommits   map[sim.HostID]bool          // the disk holds a strict commit
 	CommitRefusedAt    map[sim.HostID]sim.Key       // the last commit that the disk refused
 	LeftOffDisk        map[sim.HostID]bool          // it has evicted an operation, or its storage budget had no room for one
@@ -73,7 +74,7 @@ func NewHistory(t *truth.Truth, v Vocabulary) *History {
 		SpaceByID: map[decode.Key]*Space{}, Ops: map[decode.Key]*Operation{}, RequestByID: map[RequestID]*Request{},
 		Identities: map[decode.Key]bool{}, DeviceOwner: map[decode.Key]decode.Key{},
 		Seeds:      map[decode.Key]decode.Key{},
-		DiskLostAt: map[sim.HostID]time.Duration{}, HasStrictCommits: map[sim.HostID]bool{},
+		DiskLostAt: map[sim.HostID]time.Duration{}, movedAt: map[sim.HostID]time.Duration{}, HasStrictCommits: map[sim.HostID]bool{},
 		CommitRefusedAt: map[sim.HostID]sim.Key{}, DiskFullAt: map[sim.HostID]sim.Key{}, LeftOffDisk: map[sim.HostID]bool{},
 		SignedIn: map[sim.HostID]decode.Key{}, device: map[sim.HostID]decode.Key{},
 		Lives: map[sim.HostID]uint32{}, sets: [2]map[uint64][]*OpSet{{}, {}},
@@ -136,6 +137,7 @@ func (b *History) Record(e *sim.Event) {
 		}
 		b.LastNotedOp = b.Ops[e.Effect.(*step.Note).Op]
 		b.trackPlacements(e, e.Effect.(*step.Note))
+		b.noteLateRollback(e)
 	case sim.OnRequest:
 		if honest {
 			b.onRequest(e, e.Input.(*step.Request))
@@ -157,6 +159,7 @@ func (b *History) Record(e *sim.Event) {
 		b.onHostDown(e.Host, e.Key.At)
 		b.Lives[e.Host] = e.Life
 		delete(b.SignedIn, e.Host)
+		b.noteMovedJournal(e)
 		if in := e.Input.(*step.Boot); len(in.Disk) == 0 && b.HasStrictCommits[e.Host] {
 			b.DiskLostAt[e.Host] = e.Key.At
 			delete(b.HasStrictCommits, e.Host)

@@ -23,7 +23,7 @@ type quotaState struct {
 	step.Estimate // the latest
 
 	squeezed   bool          // the quota once fell so far that the usage reached into its last quarter
-	squeezedAt time.Duration // the latest such time, or the latest boot before the host had recovered from it
+	squeezedAt time.Duration // the latest such time, or a later boot before it had recovered, or one after an upgrade
 	own        []ownWrite    // the successful ones, while the quota was known
 	ownTotal   int64         // the bytes of the user's operations and tasks that it ever began to write
 	freed      bool          // a commit that only deletes records other than caches has succeeded
@@ -74,7 +74,9 @@ func (d *Checker) onEstimate(e *sim.Event, now step.Estimate) {
 	}
 	if now.Quota > 0 && now.Usage > now.Quota-now.Quota/4 {
 		fell := q.Quota == 0 || now.Quota < q.Quota
-		if fell || e.Kind == sim.OnBoot && d.recovering(e.Host, d.crashedAt[e.Host]) {
+		inherited := e.Kind == sim.OnBoot && e.Life > 1 && (d.recovering(e.Host, d.crashedAt[e.Host]) ||
+			truth.ReleaseIn(d.Truth.Host(e.Host), e.Life-1).DiskFormat() < truth.ReleaseIn(d.Truth.Host(e.Host), e.Life).DiskFormat())
+		if fell || inherited {
 			q.squeezed, q.squeezedAt = true, e.Key.At
 		}
 	}
@@ -241,7 +243,7 @@ func (d *Checker) reserveWasFree(h sim.HostID, promised int64) bool {
 	for _, w := range q.own {
 		own += w.bytes
 	}
-	return 3*promised <= q.Quota-q.Quota/4 || !q.squeezed && own <= q.Quota/8
+	return d.knowsPromises(h) && 3*promised <= q.Quota-q.Quota/4 || !q.squeezed && own <= q.Quota/8
 }
 
 // awaitsReclaim reports whether a host has deleted records whose space has not come back yet.
@@ -304,7 +306,13 @@ func (d *Checker) evictable(h sim.HostID, r *step.Record) bool {
 		}
 		found = true
 	}
-	return found && !d.Truth.DiskDamaged(h, 0, truth.Forever)
+	return found && d.knowsPromises(h)
+}
+
+// knowsPromises reports whether the checker knows every record that a host must keep. It does not follow the receipts
+// that Byzantine hosts request, nor damaged records.
+func (d *Checker) knowsPromises(h sim.HostID) bool {
+	return !d.HasByzantine && !d.Truth.DiskDamaged(h, 0, truth.Forever)
 }
 
 // checkBudgetView checks the figures of the budget in the storage view against the host's latest estimate.

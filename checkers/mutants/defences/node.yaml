@@ -232,6 +232,29 @@
 - defence: Evicted operations are written again when there is room.
   file: node/journal/eviction.go
   mutants: [journal-evicted-forgotten]
+- defence: A node that knows its quota evicts early, and does not write back what it evicted.
+  file: node/journal/budget.go
+  mutants: [budget-never-evicts-early, budget-copies-fill-the-quota]
+  test: TestBudgetEvictsOnce
+- defence: Receipts leave a quarter of the quota to the user, and are declined only for that.
+  file: node/journal/budget.go
+  mutants: [budget-receipts-take-the-reserve, budget-ignores-unreclaimed-space, budget-declines-every-receipt]
+  test: TestBudgetMarks
+- defence: An eviction has a commit of its own, which no quota refuses.
+  file: node/journal/budget.go
+  mutants: [budget-evicts-with-the-write]
+  test: TestUnknownQuota
+- defence: An idle node refreshes its storage estimate, and writes what it withheld when there is room.
+  file: node/journal/budget.go
+  mutants: [budget-idle-node-never-asks]
+- defence: Caches and compaction stay within the budget.
+  file: node/journal/budget.go
+  untested: No scenario with a reported quota has caches, and the packs of browser-quota are smaller than the reserve.
+  test: TestBudgetMarks
+- defence: What other tabs write to the store counts against the budget.
+  file: node/journal/meter.go
+  untested: No scenario has two writers on a store with a reported quota.
+  test: TestBudgetCountsOtherWriters
 - defence: Compaction loses no operation, and leaves alone own ones that may lack receipts.
   file: node/journal/compaction.go
   mutants: [pack-leaves-last-out, pack-takes-all-along, pack-before-receipts]

@@ -63,7 +63,7 @@ func cramped() Scenario {
 	for range 4 { // within one workload, a client writes to only one of its spaces
 		s.Work = append(s.Work, Work{Spec: &workload.Graph{Groups: []string{"leads", "mates"}, Operations: 60, Until: 15 * time.Second}})
 	}
-	s.Faults = []Fault{{Spec: &fault.FullDiskSpec{Who: fault.Who{Groups: []string{"cramped"}}, When: between(2*time.Second, 48*time.Second)}}}
+	s.Faults = []Fault{{Spec: &fault.FullDiskSpec{Who: fault.Who{Groups: []string{"cramped"}}, When: between(2*time.Second, 48*time.Second), Reclaim: time.Minute}}}
 	return s
 }
 

@@ -13,20 +13,22 @@ import (
 func browserQuota() Scenario {
 	s := base("browser-quota", "Some tabs have a quota smaller than their space, and deleted space comes back late, as in Chromium. Their users' writes must still find room.")
 	s.Nodes, s.Duration, s.Sample = 14, 50*time.Second, 2*time.Second
-	s.Groups = append(s.Groups, Group{Name: "phones", Count: 4, Role: "member"}, Group{Name: "tablets", Count: 2, Role: "member"})
+	s.Groups = append(s.Groups, Group{Name: "phones", Count: 4, Role: "member"}, Group{Name: "tablets", Count: 2, Role: "member"},
+		Group{Name: "kiosks", Count: 1, Role: "member"})
 	s.Work = []Work{
 		{Spec: &workload.Chat{Groups: []string{"owners", "people"}, Operations: 280, Channels: 2}},
-		{Spec: &workload.Chat{Groups: []string{"phones", "tablets"}, Operations: 72, Channels: 2}},
+		{Spec: &workload.Chat{Groups: []string{"phones", "tablets", "kiosks"}, Operations: 84, Channels: 2}},
 		{Spec: &workload.Backups{Groups: []string{"phones"}, Operations: 12}},
 	}
-	quota := func(group string, begin time.Duration, room int) Fault {
+	quota := func(group string, begin time.Duration, room int, reported bool) Fault {
 		return Fault{Spec: &fault.FullDiskSpec{
-			Who: fault.Who{Groups: []string{group}}, When: between(begin, s.Duration), Room: room, Reclaim: 35 * time.Second, Reported: true,
+			Who: fault.Who{Groups: []string{group}}, When: between(begin, s.Duration), Room: room, Reclaim: 35 * time.Second, Reported: reported,
 		}}
 	}
 	s.Faults = []Fault{
-		quota("phones", 0, 80_000),
-		quota("tablets", 0, 400_000), quota("tablets", 8*time.Second, 2_000), // their quota shrinks
+		quota("phones", 0, 80_000, true),
+		quota("tablets", 0, 400_000, true), quota("tablets", 8*time.Second, 2_000, true), // their quota shrinks
+		quota("kiosks", 0, 30_000, false),
 		{Spec: &fault.TabCrashSpec{Who: fault.Who{Groups: []string{"phones"}}, When: between(15*time.Second, 45*time.Second), Restart: restart(500*time.Millisecond, 2*time.Second)}},
 	}
 	return s

@@ -10,7 +10,7 @@ func versionsTopic() Topic {
 		portable(mixedKernels()), portable(schemaChange()),
 		newestOnly(concurrentEdits()), newestOnly(contestedEdits()), newestOnly(sealedEdits()),
 		newestOnly(largeFrames()), newestOnly(fragmenters()), newestOnly(downgraders()),
-		portable(browserQuota()),
+		newestOnly(browserQuota()),
 		newestOnly(rollingUpgrade()), newestOnly(stuckAtHalf()), newestOnly(withdrawnRelease()), newestOnly(poisonedArtefact()),
 		newestOnly(rotatedKey()), newestOnly(minimumVersion()), newestOnly(updateFromPeers()),
 		portable(pagedBoot()),

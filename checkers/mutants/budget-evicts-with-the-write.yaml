@@ -1,0 +1,8 @@
+about: An eviction shares its commit with the refused write, and Chromium refuses both.
+file: node/journal/budget.go
+find: "\tif !j.budget.enabled {\n\t\treturn j.evict(need, out)"
+replace: "\tif !j.budget.known() {\n\t\treturn j.evict(need, out)"
+scenario: browser-quota
+caught_by: durability
+property: durability/room-for-own-writes
+silent: [policy, convergence]

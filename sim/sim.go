@@ -30,7 +30,7 @@ type Process interface {
 }
 
 // Loader is a Process whose code depends on its disk. The simulator calls Load before the checkers see the Boot, so that
-// they can ask which code runs. A Player does not call it: the process must then load from the Boot's records.
+// they can ask which code runs. A Player does not call it: the process must then load from its inputs.
 type Loader interface {
 	Load(disk []step.Record)
 }

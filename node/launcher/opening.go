@@ -1,6 +1,8 @@
 package launcher
 
 import (
+	"slices"
+
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -32,6 +34,7 @@ func (l *Launcher) FirstPage() step.Page {
 // beginOpening forgets what an earlier Load has read, so that the boot depends only on its inputs and can be replayed.
 func (l *Launcher) beginOpening(boot *step.Boot) {
 	*l = Launcher{cfg: l.cfg, opening: &opening{boot: *boot, prefixes: []string{journal.FormatPrefix, step.UpdatePrefix}}}
+	l.opening.boot.Disk = slices.Clone(boot.Disk)
 }
 
 // open handles an input of a paged boot.

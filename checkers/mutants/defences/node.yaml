@@ -268,6 +268,12 @@
 - defence: A boot reads on past damaged records, and overwrites none.
   file: node/journal/recovery.go
   mutants: [journal-reads-up-to-the-damage, journal-torn-record-ends-reading, journal-reuses-places]
+- defence: A paged boot reads every record exactly once.
+  file: node/opening.go
+  mutants: [boot-page-boundary-skips, boot-page-boundary-repeats, boot-short-page-is-last]
+- defence: No input or step of a paged boot holds more than a page or a slice, and the boot ends in time.
+  file: node/opening.go
+  mutants: [boot-reads-rest-at-once, boot-admits-at-once, boot-verifies-after-last-page, boot-reads-single-records]
 - defence: A boot skips verification only for packs that it has verified before.
   file: node/journal/recovery.go
   mutants: [cache-vouches-for-any-pack]

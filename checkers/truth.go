@@ -40,6 +40,9 @@ type Artefact = truth.Artefact
 // MinimumCut is the kind of the entry in Truth.Faults that stands for the partition that a minimum version causes.
 const MinimumCut = truth.MinimumCut
 
+// DescribeRelease names a release as messages do: "this build", "release 2" or the name of a compiled build.
+func DescribeRelease(r Release) string { return truth.Describe(r) }
+
 // Cut is a fault that disturbs the traffic between some hosts for a time.
 type Cut = truth.Cut
 

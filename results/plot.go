@@ -94,6 +94,7 @@ type timeline struct {
 	faults     []Fault
 	violations []Seconds
 	end        Seconds
+	counts     bool // the values are whole numbers, and each holds until the next
 }
 
 func (t timeline) draw(id, title string, width float64) template.HTML {
@@ -106,6 +107,9 @@ func (t timeline) draw(id, title string, width float64) template.HTML {
 	}
 	if top = niceTop(top); t.series[0].Unit == "%" {
 		top = max(top, 100)
+	}
+	if t.counts {
+		top = max(top, 5) // so that ticks are whole numbers
 	}
 	kinds := faultKinds(t.faults)
 	const laneHeight, area = 16, timelineHeight - 46
@@ -141,6 +145,10 @@ func (t timeline) draw(id, title string, width float64) template.HTML {
 		for j := range s.Y {
 			xy[j].X, xy[j].Y = seconds(s.At[j]), s.Y[j]
 		}
+		if t.counts {
+			addLine(p, i, stairs(xy))
+			continue
+		}
 		addLine(p, i, xy)
 		if dots, err := plotter.NewScatter(xy); err == nil && float64(len(xy)) < width/12 { // mark sparse samples, since the line only interpolates
 			dots.GlyphStyle = draw.GlyphStyle{Color: hues[i%len(hues)], Radius: 2.4, Shape: draw.CircleGlyph{}}
@@ -149,6 +157,17 @@ func (t timeline) draw(id, title string, width float64) template.HTML {
 	}
 	p.X.Tick.Marker, p.Y.Tick.Marker = plainTicks(min(12, width/55)), plot.ConstantTicks(ticks)
 	return svg(p, id, title, describeSeries(t.series), width, timelineHeight+laneHeight*laneGap(kinds))
+}
+
+// stairs returns the line on which each value holds until the next.
+func stairs(xy plotter.XYs) (line plotter.XYs) {
+	for i, point := range xy {
+		if i > 0 {
+			line = append(line, plotter.XY{X: point.X, Y: xy[i-1].Y})
+		}
+		line = append(line, point)
+	}
+	return line
 }
 
 // laneGap returns the height of the area below zero, in lanes: one per fault kind, plus padding.

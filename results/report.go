@@ -93,6 +93,7 @@ type runView struct {
 	Problems  []problem
 	Commands  []command
 	Timeline  figure
+	Versions  figure
 	Checkers  []checkerRow
 	Latencies []figure
 	Others    []Distribution // those that are in no chart
@@ -145,7 +146,7 @@ func (v *runView) fill(dir string) {
 	v.Checkers = checkerRows(r)
 	v.Problems = problems(r, v.Checkers)
 	v.Commands = commands(dir, v.Problems)
-	v.Timeline, v.Bars = v.timeline(), v.traffic()
+	v.Timeline, v.Versions, v.Bars = v.timeline(), v.versions(), v.traffic()
 	v.Latencies = []figure{
 		v.latency("delivery", "Delivery latency", DeliveryWord,
 			"The share of operations that had reached this many of their honest replicas, by the time since they were saved."),

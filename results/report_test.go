@@ -46,6 +46,28 @@ func TestReportOfOneRun(t *testing.T) {
 	}
 }
 
+// TestReportOfVersions checks that only a run with several releases gets their plot.
+func TestReportOfVersions(t *testing.T) {
+	const title = "Versions over time"
+	r := sample()
+	if strings.Contains(report(t, r), title) {
+		t.Error("a uniform run has a plot of versions")
+	}
+	at := []Seconds{0, 10e9, r.Virtual}
+	r.Verdicts = append(r.Verdicts, Verdict{Checker: "compatibility", Outcome: Pass, Checked: 1, Series: []Series{
+		{Name: "hosts up: <old>", At: at, Y: []float64{6, 2, 2}}, {Name: "hosts up: this build", At: at, Y: []float64{0, 4, 4}},
+	}})
+	page := report(t, r)
+	for _, want := range []string{title, "&lt;old&gt; on up to 6 hosts, 2 at the end; this build on 4 hosts", "this build: 0 at"} {
+		if !strings.Contains(page, want) {
+			t.Errorf("the report does not say %q", want)
+		}
+	}
+	if strings.Contains(page, "<old>") {
+		t.Error("the name of a build is not escaped")
+	}
+}
+
 func TestReportOfAFailure(t *testing.T) {
 	page := report(t, failing())
 	for _, want := range []string{"badge fail", "--until 36.000000000/17/4411:2", "no task was asked for"} {

@@ -53,11 +53,19 @@ func (b *builder) openBuild(name, folder string) (*release, error) {
 
 // checkRunnable returns why a release cannot take part in the scenario, or nil.
 func (b *builder) checkRunnable(r *release) error {
-	switch {
-	case r.build == nil:
-		return nil
-	case (b.scenario.Topology != "" || len(b.scenario.Edges) > 0) && !r.build.Has("StaticPeers"):
+	if spec.TopologyOf(&b.scenario) != "" && r.findsOwnPeers() {
 		return fmt.Errorf("build %s cannot keep to a fixed topology", r.Name)
+	}
+	return b.checkSettings(r)
+}
+
+// findsOwnPeers reports whether the release cannot be restricted to given peers.
+func (r *release) findsOwnPeers() bool { return r.build != nil && !r.build.Has("StaticPeers") }
+
+// checkSettings returns why a release cannot run with the scenario's node settings, or nil.
+func (b *builder) checkSettings(r *release) error {
+	if r.build == nil {
+		return nil
 	}
 	if err := r.build.Check(node.Config{Broadcast: b.policy}); err != nil {
 		return fmt.Errorf("build %s: %w", r.Name, err)
@@ -95,7 +103,10 @@ func (b *builder) openReleases() error {
 	for i, g := range b.scenario.Groups {
 		var path upgradePath
 		for boot, name := range spec.Builds(&b.scenario, g) {
-			r, err := b.openRelease(name)
+			r, err := b.openBuild(name, b.scenario.DataFolder)
+			if err == nil {
+				err = b.checkSettings(r) // fitNodesToTopology decides whether it fits a topology
+			}
 			if err != nil && boot == 0 {
 				return fmt.Errorf("groups[%d].build: %w", i, err)
 			} else if err != nil {

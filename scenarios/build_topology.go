@@ -170,6 +170,10 @@ func (b *builder) fitNodesToTopology(key string) error {
 				return fmt.Errorf("%s: %s has %d links in a space, but node release %d keeps only %d, and %d in all its spaces; use release 3",
 					key, b.layout.describe(h), links, old, dials, 3*dials)
 			}
+			if i := slices.IndexFunc(b.pathOf(m), (*release).findsOwnPeers); i >= 0 && links < len(g)-1 {
+				return fmt.Errorf("%s: %s runs build %s, which cannot keep to a fixed topology; link it to every other host of its spaces",
+					key, b.layout.describe(h), b.pathOf(m)[i].Name)
+			}
 			if links > maxLinks {
 				return fmt.Errorf("%s: %s has %d links, over the limit of %d; use fewer nodes", key, b.layout.describe(h), links, maxLinks)
 			}

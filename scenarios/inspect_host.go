@@ -15,7 +15,10 @@ import (
 )
 
 // Look prints a host's state: its boot number, disk usage, node release and queues, and the heads and state of each space.
-func Look(out io.Writer, v sim.View, h sim.HostID) {
+func Look(out io.Writer, v sim.View, h sim.HostID) { LookWithBuilds(out, v, h, nil) }
+
+// LookWithBuilds is Look, and also names the build of each boot so far. The builds are those of Outcome.Builds.
+func LookWithBuilds(out io.Writer, v sim.View, h sim.HostID, builds []string) {
 	if h == 0 || int(h) > v.Hosts() {
 		fmt.Fprintf(out, "there is no host %d\n", h)
 		return
@@ -35,6 +38,9 @@ func Look(out io.Writer, v sim.View, h sim.HostID) {
 		state += ", Byzantine"
 	}
 	fmt.Fprintf(out, "host %d   %s, life %d; disk: %d records, %d bytes\n", h, state, v.Life(h), len(disk), size)
+	if len(builds) > 0 {
+		fmt.Fprintf(out, "build    %s\n", describeBoots(builds[:min(len(builds), max(1, int(v.Life(h))))]))
+	}
 	ask := func(query string) []byte {
 		b := v.Inspect(h, query)
 		if len(b) == 0 {

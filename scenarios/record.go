@@ -127,8 +127,10 @@ func (b *builder) participantCounts() []results.Count {
 		}
 		if g := b.layout.hosts[i].group; spec.Nodeless(g) {
 			kernels[serverProcess(g).Liar]++
+		} else if r := b.pathOf(&b.layout.hosts[i])[0]; r.Compiled {
+			kernels["build "+r.Name]++
 		} else {
-			kernels[fmt.Sprintf("kernel %d", g.Kernel)]++
+			kernels["kernel "+r.Name]++
 		}
 	}
 	for _, s := range b.config.Plan.Scripts {

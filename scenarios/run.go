@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -22,6 +23,8 @@ type Outcome struct {
 	World  *sim.World
 
 	Evidence map[string][]byte // files that checkers write about a failure, by name
+
+	hosts []checkers.Host
 }
 
 // Run generates a plan for the scenario and runs it. An error means that the scenario or the settings are wrong, or that a
@@ -89,7 +92,7 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	if err != nil {
 		return nil, err
 	}
-	out := &Outcome{Plan: text, Result: res, World: w, Evidence: evidence(b.config.Checkers)}
+	out := &Outcome{Plan: text, Result: res, World: w, Evidence: evidence(b.config.Checkers), hosts: b.truth.Hosts}
 	out.Record = b.record(res, m)
 	b.addScriptVerdicts(&out.Record, res, w)
 	b.addMix(&out.Record)

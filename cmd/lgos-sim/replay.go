@@ -228,12 +228,12 @@ func (f *replayFlags) runUntil(cmd *cobra.Command, t *target, set scenarios.Sett
 		warnIfDiverged(printerOf(cmd), t, passed, o, "--until", shell.Word(f.until))
 	}
 	if tracer.Lines() > 0 {
-		scenarios.Look(cmd.OutOrStdout(), o.World, host)
+		scenarios.LookWithBuilds(cmd.OutOrStdout(), o.World, host, o.Builds(host))
 		return nil
 	}
 	if host = cmp.Or(host, key.Src); host != 0 {
 		fmt.Fprintf(cmd.OutOrStdout(), "no event has the key %s; the state at that time:\n", key)
-		scenarios.Look(cmd.OutOrStdout(), o.World, host)
+		scenarios.LookWithBuilds(cmd.OutOrStdout(), o.World, host, o.Builds(host))
 	}
 	return exit{exitFail, fmt.Sprintf("--until %s: no event of a host has this key", f.until)}
 }

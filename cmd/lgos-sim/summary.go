@@ -70,6 +70,9 @@ func (p *printer) summary(r *results.Record) {
 	}
 	p.excused(r)
 	p.against(r)
+	if n := len(r.Releases()); n > 2 || n > 0 && r.Against.Build == "" { // otherwise the line above says it
+		p.row("  builds  ", r.ReleaseSummary())
+	}
 	p.row("  faults  ", faultSummary(r))
 	p.published(r)
 	switch n := len(r.Warnings); {

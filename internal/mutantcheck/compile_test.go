@@ -27,6 +27,7 @@ type edit struct {
 	File    string `yaml:"file"`
 	Find    string `yaml:"find"`
 	Replace string `yaml:"replace"`
+	Also    []edit `yaml:"also"` // each must compile on its own
 }
 
 // TestMutantsCompile has one subtest for each package that mutants edit, so that -run can pick one.
@@ -77,6 +78,10 @@ func readEdits(t *testing.T) []edit {
 			t.Fatalf("%s: %v", file, err)
 		}
 		edits = append(edits, e)
+		for _, also := range e.Also {
+			also.name = e.name
+			edits = append(edits, also)
+		}
 	}
 	return edits
 }

@@ -88,7 +88,8 @@ func (e *Explained) check(root string) (field, why string) {
 		return "why", "explain why the edit cannot be detected"
 	}
 	m := Mutant{File: e.File, Find: e.Find, Replace: e.Replace}
-	if e.source, why = m.apply(root); why != "" {
+	sources, why := m.apply(root)
+	if e.source = sources[e.File]; why != "" {
 		return "find", why
 	}
 	text, err := os.ReadFile(filepath.Join(root, filepath.FromSlash(e.File)))

@@ -47,6 +47,36 @@ type Mutant struct {
 	CaughtBy string            `yaml:"caught_by"`          // a checker, ledger or panic; nothing for a harmless edit
 	Property string            `yaml:"property,omitempty"` // id of a property of that checker that must be violated; empty is any
 	Silent   []string          `yaml:"silent"`             // checkers that must not fail
+
+	Also       []MutantEdit `yaml:"also,omitempty"`        // further edits, such as the same change in the checkers
+	Says       string       `yaml:"says,omitempty"`        // a phrase that the failure's message must contain
+	Against    string       `yaml:"against,omitempty"`     // the runs are --against this build, and must pass without it
+	NotAgainst string       `yaml:"not_against,omitempty"` // the run that catches it must pass --against this build
+}
+
+// MutantEdit is one replacement in a source file.
+type MutantEdit struct {
+	File    string `yaml:"file"`
+	Find    string `yaml:"find"`
+	Replace string `yaml:"replace"`
+}
+
+// check returns the first invalid field and what is wrong with it.
+func (e MutantEdit) check() (field, why string) {
+	switch {
+	case e.File == "" || !filepath.IsLocal(filepath.FromSlash(e.File)) || !strings.HasSuffix(e.File, ".go") || strings.HasSuffix(e.File, "_test.go"):
+		return "file", fmt.Sprintf("%q is no source file within the module", e.File)
+	case e.Find == "":
+		return "find", "there is nothing to find"
+	case e.Find == e.Replace:
+		return "replace", "it changes nothing"
+	}
+	return "", ""
+}
+
+// edits returns all edits of the mutant, in order.
+func (m *Mutant) edits() []MutantEdit {
+	return append([]MutantEdit{{m.File, m.Find, m.Replace}}, m.Also...)
 }
 
 // maxMutant is the largest size of a mutant's file, in bytes.
@@ -107,13 +137,18 @@ func decode(b []byte, m *Mutant) (lines map[string]int, err error) {
 func (m *Mutant) check() (field, why string) {
 	s, known := scenarios.Find(m.Scenario)
 	names := Judges()
+	for i, e := range m.edits() {
+		if field, why := e.check(); why != "" && i == 0 {
+			return field, why
+		} else if why != "" {
+			return "also", fmt.Sprintf("edit %d: %s: %s", i, field, why)
+		}
+	}
 	switch {
-	case m.File == "" || !filepath.IsLocal(filepath.FromSlash(m.File)) || !strings.HasSuffix(m.File, ".go") || strings.HasSuffix(m.File, "_test.go"):
-		return "file", fmt.Sprintf("%q is no source file within the module", m.File)
-	case m.Find == "":
-		return "find", "there is nothing to find"
-	case m.Find == m.Replace:
-		return "replace", "it changes nothing"
+	case m.NotAgainst != "" && (m.Against == "" || m.Against == m.NotAgainst):
+		return "not_against", "it needs against, with the other build that catches the mutant"
+	case m.Says != "" && m.CaughtBy == harmless:
+		return "says", "a harmless edit has no failure"
 	case strings.TrimSpace(m.About) == "":
 		return "about", "what does it break?"
 	case !known && !m.ownScenario():
@@ -167,16 +202,23 @@ func PropertiesOf(checker string) (ids []string) {
 	return ids
 }
 
-// apply returns the mutated source, or the reason why the edit does not apply.
-func (m *Mutant) apply(root string) (source []byte, why string) {
-	b, err := os.ReadFile(filepath.Join(root, filepath.FromSlash(m.File)))
-	if err != nil {
-		return nil, err.Error()
+// apply returns the mutated sources by file, or the reason why an edit does not apply.
+func (m *Mutant) apply(root string) (sources map[string][]byte, why string) {
+	sources = map[string][]byte{}
+	for _, e := range m.edits() {
+		b, edited := sources[e.File]
+		if !edited {
+			var err error
+			if b, err = os.ReadFile(filepath.Join(root, filepath.FromSlash(e.File))); err != nil {
+				return nil, err.Error()
+			}
+		}
+		if n := bytes.Count(b, []byte(e.Find)); n != 1 {
+			return nil, fmt.Sprintf("what it replaces occurs %d times in %s", n, e.File)
+		}
+		sources[e.File] = bytes.Replace(b, []byte(e.Find), []byte(e.Replace), 1)
 	}
-	if n := bytes.Count(b, []byte(m.Find)); n != 1 {
-		return nil, fmt.Sprintf("what it replaces occurs %d times in %s", n, m.File)
-	}
-	return bytes.Replace(b, []byte(m.Find), []byte(m.Replace), 1), ""
+	return sources, ""
 }
 
 func (m *Mutant) seeds() int {
@@ -194,6 +236,9 @@ func (m *Mutant) line(seed int) []string {
 	}
 	for _, k := range sorted(m.Set) {
 		args = append(args, "--set", k+"="+m.Set[k])
+	}
+	if m.Against != "" {
+		args = append(args, "--against", m.Against)
 	}
 	return args
 }

@@ -77,9 +77,9 @@ func Plant(ctx context.Context, file, binary string, tags ...string) (Mutant, er
 		return m, err
 	}
 	defer os.RemoveAll(w.temp)
-	source, why := m.apply(w.root)
+	sources, why := m.apply(w.root)
 	if why == "" {
-		why, err = w.suiting(m).build(binary, m.Name, map[string][]byte{m.File: source}, tags...)
+		why, err = w.suiting(m).build(binary, m.Name, sources, tags...)
 	}
 	if why != "" {
 		err = fmt.Errorf("%s: %s", file, why)

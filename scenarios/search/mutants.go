@@ -150,14 +150,14 @@ func (w *mutantBuilder) testMutant(m *Mutant) (f Fate) {
 	f = Fate{Name: m.Name, About: m.About, File: m.File, Scenario: m.Scenario, CaughtBy: m.CaughtBy, Predicted: m.Property, Silent: m.Silent}
 	started := time.Now()
 	defer func() { f.Took = results.Seconds(time.Since(started).Round(time.Millisecond)) }()
-	source, why := m.apply(w.root)
+	sources, why := m.apply(w.root)
 	if why != "" {
 		f.Status, f.Why = Stale, why
 		return f
 	}
 	binary := filepath.Join(w.temp, m.Name)
 	defer os.Remove(binary)
-	why, err := w.suiting(*m).build(binary, m.Name, map[string][]byte{m.File: source}, Lean)
+	why, err := w.suiting(*m).build(binary, m.Name, sources, Lean)
 	switch {
 	case err != nil:
 		f.Status, f.Why = Undone, err.Error()
@@ -177,6 +177,17 @@ func (w *mutantBuilder) testMutant(m *Mutant) (f Fate) {
 		if f.Status, f.By, f.Why = verdict(m, r.record, r.output); f.Status == Killed {
 			f.Property = catchingProperty(m, r.record)
 		}
+	}
+	if f.Status != Killed {
+		return f
+	}
+	switch why := w.checkControls(m, binary, &f); {
+	case w.ctx.Err() != nil:
+		f.Status, f.Why = Undone, "interrupted"
+	case why != "":
+		f.Status, f.Why = Wrong, why
+	case !strings.Contains(f.Why, m.Says):
+		f.Status, f.Why = Wrong, fmt.Sprintf("the failure must say %q, but says: %s", m.Says, f.Why)
 	}
 	return f
 }

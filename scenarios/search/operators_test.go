@@ -89,7 +89,7 @@ func TestDraw(t *testing.T) {
 		}
 		m := Mutant{File: e.File}
 		m.Find, m.Replace = e.unique(source)
-		if got, why := m.apply(w.root); why != "" || string(got) != string(e.apply(source)) {
+		if got, why := m.apply(w.root); why != "" || string(got[m.File]) != string(e.apply(source)) {
 			t.Errorf("%s: %q becomes %q: %s", e.Site, m.Find, m.Replace, why)
 		}
 	}

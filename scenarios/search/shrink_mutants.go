@@ -70,12 +70,12 @@ func ShrinkMutants(dir string, opts Options) (ShrinkReport, error) {
 // shrink shrinks the first run that catches a mutant, in a process built with that mutant.
 func (w *mutantBuilder) shrink(m *Mutant, clean string) (f ShrunkFate) {
 	f = ShrunkFate{Name: m.Name, CaughtBy: m.CaughtBy}
-	source, why := m.apply(w.root)
+	sources, why := m.apply(w.root)
 	binary := filepath.Join(w.temp, m.Name)
 	defer os.Remove(binary)
 	if why == "" {
 		var err error
-		if why, err = w.suiting(*m).build(binary, m.Name, map[string][]byte{m.File: source}); err != nil {
+		if why, err = w.suiting(*m).build(binary, m.Name, sources); err != nil {
 			why = err.Error()
 		}
 	}

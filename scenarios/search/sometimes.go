@@ -83,6 +83,6 @@ func neverGenerated() []string {
 		(&fault.HoldSpec{}).Kind(), (&fault.GPULossSpec{}).Kind(), (&fault.PoisonedModelSpec{}).Kind(), (&fault.BadHostingSpec{}).Kind(),
 		"colluder", "copier", "thief", "soothsayer", "overstayer", "poacher", "flooder", "glutton", "accomplice",
 		"twin", "sybil", "eclipser", "interceptor", "divider", "amnesiac", "laggard", "rule-breaker",
-		"cheater", "staller", "false-accuser", "freeloader", "fragmenter", "downgrader", "poisoner",
+		"cheater", "staller", "false-accuser", "freeloader", "fragmenter", "downgrader", "poisoner", "later-release",
 	}
 }

@@ -246,6 +246,6 @@ func (v *Viewer) look(h sim.HostID, n uint32) (string, error) {
 		return "", err
 	}
 	var b strings.Builder
-	scenarios.Look(&b, singleHostView{s, len(v.stage.Hosts), v.stage.Hosts[h-1].Liar != ""}, h)
+	scenarios.LookWithBuilds(&b, singleHostView{s, len(v.stage.Hosts), v.stage.Hosts[h-1].Liar != ""}, h, v.builds[h-1])
 	return b.String(), nil
 }

@@ -83,6 +83,8 @@ type hostPlace struct {
 	Group  int   `json:"group"`
 	Spaces []int `json:"spaces"`
 	Absent bool  `json:"absent,omitempty"`
+
+	Builds []string `json:"builds,omitempty"` // by boot; the last one stays
 }
 
 type paceResponse struct {
@@ -155,8 +157,16 @@ func (v *Viewer) listHosts() {
 			v.run.Groups = append(v.run.Groups, groupResponse{h.Group, h.Role, h.Liar, int(h.Kernel), h.Device, 0})
 		}
 		v.run.Groups[g].Hosts++
-		v.run.Hosts = append(v.run.Hosts, hostPlace{max(0, slices.Index(v.run.Regions, h.Site)), g, append([]int{}, h.Spaces...), h.Absent})
+		v.run.Hosts = append(v.run.Hosts, hostPlace{max(0, slices.Index(v.run.Regions, h.Site)), g, append([]int{}, h.Spaces...), h.Absent, untilLastChange(v.builds[i])})
 	}
+}
+
+// untilLastChange drops the repetitions of the last name.
+func untilLastChange(names []string) []string {
+	for len(names) > 1 && names[len(names)-1] == names[len(names)-2] {
+		names = names[:len(names)-1]
+	}
+	return names
 }
 
 // maxBins limits the resolution of the activity histogram.

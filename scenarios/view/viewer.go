@@ -15,6 +15,7 @@ import (
 type Viewer struct {
 	index          *index
 	stage          *scenarios.Stage
+	builds         [][]string // of each host, by boot
 	digests        []sim.HostDigest
 	hostByIdentity map[[32]byte]int // host by its user's identity
 	end            time.Duration
@@ -83,6 +84,7 @@ func open(name string, run func(scenarios.Settings) (*scenarios.Outcome, error),
 	}
 	for i := range v.stage.Hosts {
 		v.hostByIdentity[v.stage.Hosts[i].Identity] = i + 1
+		v.builds = append(v.builds, o.Builds(sim.HostID(i+1)))
 	}
 	return v, v.describe(name, &o.Record, plan)
 }

@@ -103,6 +103,7 @@ func kinds() []func() Spec {
 		func() Spec { return &Fragmenter{} },
 		func() Spec { return &Downgrader{} },
 		func() Spec { return &Poisoner{} },
+		func() Spec { return &LaterRelease{} },
 	}
 }
 

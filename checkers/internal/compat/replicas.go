@@ -70,7 +70,7 @@ func (c *Checker) ask(v sim.View, k model.Replica) *answer {
 		}
 		*x.into = bytes.Clone(b)
 	}
-	a.reference = k.Set.StateOf(k.Schema, a.void, c.UnreadableEpochs(k.Set, c.SignedIn[k.Host])...)
+	a.reference = k.Set.StateFor(k.Release, a.void, c.UnreadableEpochs(k.Set, c.SignedIn[k.Host])...)
 	return a
 }
 

@@ -15,6 +15,7 @@ func versionsTopic() Topic {
 		newestOnly(rotatedKey()), newestOnly(minimumVersion()), newestOnly(updateFromPeers()),
 		portable(pagedBoot()),
 		newestOnly(migrationCrash()), newestOnly(rollback()), newestOnly(twoReleasesBehind()), newestOnly(windowCloses()), newestOnly(newerDisk()),
+		newestOnly(oldRelays()), newestOnly(oldBeacon()), newestOnly(upgradePartition()),
 	}}
 }
 

@@ -121,10 +121,10 @@ export class Network {
   sign(c, h, ink, peer) {
     const [x, y] = this.place[h], s = this.state, at = this.run.hosts[h - 1], group = this.run.groups[at.group], r = this.size;
     if (at.absent) return;
-    const gone = s.down.has(h) || s.unborn.has(h), color = gone ? ink('down') : ink(group.liar ? 'liar' : group.kernel < 2 ? 'old' : 'host');
+    const gone = s.down.has(h) || s.unborn.has(h), color = gone ? ink('down') : ink(group.liar ? 'liar' : this.other(h) ? 'old' : 'host');
     c.beginPath();
     if (group.liar) { c.moveTo(x, y - r * 1.25); c.lineTo(x + r * 1.15, y + r * .85); c.lineTo(x - r * 1.15, y + r * .85); c.closePath(); }
-    else if (group.kernel < 2) c.rect(x - r * .85, y - r * .85, r * 1.7, r * 1.7);
+    else if (this.other(h)) c.rect(x - r * .85, y - r * .85, r * 1.7, r * 1.7);
     else c.arc(x, y, r, 0, 7);
     c.fillStyle = gone ? ink('paper') : color; c.fill();
     c.lineWidth = gone ? 1.5 : 1; c.strokeStyle = gone ? color : ink('paper'); c.stroke();
@@ -160,10 +160,19 @@ export class Network {
     this.tip.style.top = y + 12 + 'px';
   }
 
+  // build names the node code of a host's current boot. A server has none.
+  build(h) {
+    const builds = this.run.hosts[h - 1].builds ?? [];
+    return builds[Math.min(this.state.life.get(h) ?? 1, builds.length) - 1];
+  }
+
+  // other reports whether a host runs a node that is not this build's newest release.
+  other(h) { return ![undefined, 'this build'].includes(this.build(h)); }
+
   // words describes a host.
   words(h) {
     const at = this.run.hosts[h - 1], g = this.run.groups[at.group], s = this.state;
-    return [`host ${h}`, this.run.regions[at.region], g.role ? `${g.name} (${g.role})` : g.name, `release ${g.kernel}`,
+    return [`host ${h}`, this.run.regions[at.region], g.role ? `${g.name} (${g.role})` : g.name, this.build(h),
       g.liar && `Byzantine: ${g.liar}` + (s.lies.get(h) ? `, ${plural(s.lies.get(h), 'action')} so far` : ''), g.device,
       at.absent ? 'absent from this run' : s.unborn.has(h) ? 'not booted yet' : s.down.has(h) ? 'down' : `up, boot ${s.life.get(h) ?? 1}`].filter(Boolean);
   }
@@ -174,7 +183,7 @@ export class Network {
     this.run.hosts.forEach((at, i) => {
       if (at.absent) return;
       const r = rows[at.region], g = this.run.groups[at.group], h = i + 1;
-      r.hosts++; r.liars += g.liar ? 1 : 0; r.old += g.kernel < 2 ? 1 : 0;
+      r.hosts++; r.liars += g.liar ? 1 : 0; r.old += this.other(h) ? 1 : 0;
       if (s.down.has(h) || s.unborn.has(h)) r.down++; else r.up++;
     });
     for (const l of s.links) {
@@ -189,8 +198,8 @@ export function legend(list) {
   const sign = (...shapes) => el('svg:svg', {viewBox: '0 0 22 12', 'aria-hidden': 'true'}, shapes);
   const row = (text, ...shapes) => el('li', {}, sign(...shapes), text);
   list.replaceChildren(
-    row('up, release 2 or 3', el('svg:circle', {cx: 11, cy: 6, r: 4.5, fill: 'var(--host)'})),
-    row('up, release 1', el('svg:rect', {x: 7, y: 2, width: 8, height: 8, fill: 'var(--old)'})),
+    row('up, this build', el('svg:circle', {cx: 11, cy: 6, r: 4.5, fill: 'var(--host)'})),
+    row('up, another release', el('svg:rect', {x: 7, y: 2, width: 8, height: 8, fill: 'var(--old)'})),
     row('Byzantine', el('svg:path', {d: 'M11 1l5 9H6z', fill: 'var(--liar)'})),
     row('down', el('svg:circle', {cx: 11, cy: 6, r: 4.2, fill: 'none', stroke: 'var(--down)', 'stroke-width': 1.5}), el('svg:path', {d: 'M9 4l4 4M13 4l-4 4', stroke: 'var(--down)', 'stroke-width': 1.5})),
     row('not booted yet', el('svg:circle', {cx: 11, cy: 6, r: 4.2, fill: 'none', stroke: 'var(--down)', 'stroke-width': 1.5})),

@@ -51,7 +51,7 @@ function draw(m) {
   $('network-now').textContent = `${count(up)} of ${count(all)} hosts are up, ${plural(s.links.length, 'connection')}` + (s.cut ? `, ${count(s.cut)} blocked by a partition` : '')
     + (s.half ? `, ${count(s.half)} half-open` : '') + (liars ? `; ${plural(liars, 'Byzantine node')}, ${plural([...s.lies.values()].reduce((a, b) => a + b, 0), 'Byzantine action')} so far` : '') + '.';
   $('on').replaceChildren(...on(s.faults));
-  $('regions').replaceChildren(table('Hosts by region', [['region'], ['hosts', 'n'], ['up', 'n'], ['down', 'n'], ['Byzantine', 'n'], ['release 1', 'n'], ['connections', 'n'], ['blocked', 'n']], network.rows()));
+  $('regions').replaceChildren(table('Hosts by region', [['region'], ['hosts', 'n'], ['up', 'n'], ['down', 'n'], ['Byzantine', 'n'], ['other release', 'n'], ['connections', 'n'], ['blocked', 'n']], network.rows()));
   $('log').replaceChildren(...m.network.last.map(l => el('li', {}, el('time', {}, seconds(l.at)), l.host ? el('a', {href: fragment({at: l.at, host: l.host})}, `host ${l.host}`) : '', ` ${l.text}`)));
   if (h) drawHost(h, network.words(h.host)); else noHost(m.asleep);
   document.title = `${seconds(m.at)}${picked ? `, host ${picked}` : ''} · ${run.scenario}@${run.seed}`;

@@ -1,0 +1,19 @@
+about: Two numbers of the pull frame change places, in the node and in the checkers. The old release still decodes the frame.
+file: node/wire/reconciliation.go
+find: "\tvarUint(c, &f.Upto)\n\tvarUint(c, &f.Count)"
+replace: "\tvarUint(c, &f.Count)\n\tvarUint(c, &f.Upto)"
+also:
+  - file: checkers/internal/reconcile/supplier.go
+    find: "upTo, _, salt := "
+    replace: "_, upTo, salt := "
+  - file: checkers/internal/reconcile/puller.go
+    find: "\t\tf.Number(0) // how much of the supplier's log it requests\n\t\tl.pull = &outgoingPull{number: number, numOps: f.Number(0), "
+    replace: "\t\tcount, _ := f.Number(0), f.Number(0)\n\t\tl.pull = &outgoingPull{number: number, numOps: count, "
+scenario: partition-heal
+nodes: 10
+against: 4c0cc62
+not_against: "3"
+caught_by: compatibility
+property: compatibility/same-frame-meaning
+says: misreads the field Count of
+silent: [no-framing, agreement]

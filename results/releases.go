@@ -1,0 +1,55 @@
+package results
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// releasePrefix begins the names of the compatibility checker's series that count the honest nodes of one release.
+const releasePrefix = "hosts up: "
+
+// Releases returns how many honest nodes ran each release over time, oldest first. A series is named after its release,
+// and each value holds until the next. A run with only one release has none.
+func (r *Record) Releases() (list []Series) {
+	v, _ := r.Verdict("compatibility")
+	for _, s := range v.Series {
+		if name, ok := strings.CutPrefix(s.Name, releasePrefix); ok && len(s.Y) > 0 {
+			s.Name = name
+			list = append(list, s)
+		}
+	}
+	return list
+}
+
+// ReleaseSummary says in one line on how many honest nodes each release ran, or returns "" if the run had only one.
+func (r *Record) ReleaseSummary() string {
+	var parts []string
+	for _, s := range r.Releases() {
+		most, last := int(slices.Max(s.Y)), int(s.Y[len(s.Y)-1])
+		if most == last {
+			parts = append(parts, fmt.Sprintf("%s on %s", s.Name, plural(most, "host")))
+		} else {
+			parts = append(parts, fmt.Sprintf("%s on up to %s, %s at the end", s.Name, plural(most, "host"), Integer(last)))
+		}
+	}
+	return strings.Join(parts, "; ")
+}
+
+// versions plots the honest nodes that are up, by release, over the fault windows.
+func (v *runView) versions() figure {
+	f := figure{ID: v.ID + "-versions", Title: "Versions over time"}
+	t := timeline{series: v.Releases(), faults: v.Faults, end: v.Virtual, counts: true}
+	if len(t.series) == 0 {
+		return f
+	}
+	for i, s := range t.series {
+		f.Legend = append(f.Legend, newLegend(i, s.Name))
+	}
+	if len(v.Faults) > 0 {
+		f.Legend = append(f.Legend, legend{Area: "band", Name: "Any fault active"}, legend{Area: "mark", Name: "Fault window"})
+	}
+	f.Caption = "Honest nodes that are up, by the release that they run: " + v.ReleaseSummary() + "."
+	f.SVG, f.NarrowSVG = t.draw(f.ID, f.Title, wideWidth), t.draw(f.ID+"-narrow", f.Title, narrowWidth)
+	return f
+}

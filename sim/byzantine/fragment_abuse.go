@@ -31,7 +31,6 @@ func (*Fragmenter) Seat(inner func(uint32) *node.Node, env Env) func(uint32) sim
 }
 
 type fragmenter struct {
-	honest
 	hello   []byte                        // the wrapped node's
 	attacks map[step.Conn]*fragmentAttack // by connection; these are hidden from the wrapped node
 }

@@ -207,3 +207,22 @@ func TestUnknownQuota(t *testing.T) {
 		t.Fatal("no room for the user after the space has come back")
 	}
 }
+
+// TestPackEvictedBeforeItsPins evicts a pack between the requests for receipts for two of its operations and their commit.
+// Each must still get a record of its own.
+func TestPackEvictedBeforeItsPins(t *testing.T) {
+	b := newBrowser(t, 1<<20)
+	b.hear(40)
+	b.restart()
+	b.reclaim()
+	first, second := b.l.Entries[1], b.l.Entries[2]
+	b.j.Secure(b.l, first)
+	b.j.Secure(b.l, second)
+	b.quota = b.used()
+	b.refresh()
+	b.reclaim()
+	b.j.Flush(true, &b.out)
+	if b.settle(); !first.Strict() || !second.Strict() || b.lost() > 0 {
+		t.Fatalf("pinned: %v and %v; %d operations are not in their records", first.Strict(), second.Strict(), b.lost())
+	}
+}

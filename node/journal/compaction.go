@@ -201,6 +201,8 @@ func (d *disk) evictPack(l *Log, record uint32) (held []entryWrite) {
 		if e.record == record {
 			e.persistence, e.record = unsaved, 0
 			held = append(held, entryWrite{log: l, entry: e})
+		} else if e.record == record|1 { // pinned and queued for a rewrite, which must not take the pack's slot
+			e.persistence, e.record = unsaved, 1
 		}
 	}
 	maps.DeleteFunc(l.records, func(_ op.ID, at uint32) bool { return at == record })

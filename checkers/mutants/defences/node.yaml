@@ -247,6 +247,10 @@
 - defence: An idle node refreshes its storage estimate, and writes what it withheld when there is room.
   file: node/journal/budget.go
   mutants: [budget-idle-node-never-asks]
+- defence: Operations that wait to be pinned get records of their own when their pack is evicted.
+  file: node/journal/compaction.go
+  untested: The eviction must fall between a request for a receipt and its group commit, which no scenario arranges.
+  test: TestPackEvictedBeforeItsPins
 - defence: Caches and compaction stay within the budget.
   file: node/journal/budget.go
   untested: No scenario with a reported quota has caches, and the packs of browser-quota are smaller than the reserve.

@@ -33,7 +33,7 @@ func TestCompiledNodeHasTheNativeDigest(t *testing.T) {
 		nodes int
 	}{
 		{"partition-heal", 12}, {"crash-storm", 12}, {"full-disk", 12}, {"sealed-day", 16}, {"nat-hell", 20},
-		{"beacon-loss", 16}, {"mixed-kernels", 12}, {"lying-workers", 30}, {"bisection", 0}, {"summaries", 0},
+		{"beacon-loss", 16}, {"mixed-kernels", 12}, {"lying-workers", 30}, {"bisection", 0}, {"summaries", 0}, {"paged-boot", 0},
 	}
 	for _, c := range rotation.Share(t, 5, cases) {
 		t.Run(c.name, func(t *testing.T) {

@@ -41,6 +41,9 @@ func (w *World) FreezeTab(id HostID) {
 		t.frozenUntil, t.freezeCause = end, w.cause
 	}
 	h.busyUntil = max(h.busyUntil, t.frozenUntil)
+	if h.opening {
+		w.Count("inputs held up", 1) // its next page
+	}
 }
 
 // Disconnect times out all connections of a host that the current fault window froze, and notifies both endpoints. It

@@ -5,3 +5,4 @@ replace: "n.journal.Advance(1<<30, n.out)"
 scenario: paged-boot
 caught_by: bounds
 property: bounds/boot-step
+silent: [policy, no-framing]

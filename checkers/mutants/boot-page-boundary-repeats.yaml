@@ -5,3 +5,4 @@ replace: "\t\tstart := o.nextKey()\n\t\tif len(page.Records) > 1 && page.More {\
 scenario: paged-boot
 caught_by: bounds
 property: bounds/boot-reads
+silent: [policy, no-framing]

@@ -5,3 +5,4 @@ replace: "last := o.boot.Disk[len(o.boot.Disk)-1].Key\n\treturn last[:max(1, len
 scenario: paged-boot
 caught_by: bounds
 property: bounds/boot-reads
+silent: [policy, no-framing]

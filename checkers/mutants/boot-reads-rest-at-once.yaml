@@ -5,3 +5,4 @@ replace: "o.nextKey(), step.Page{})"
 scenario: paged-boot
 caught_by: bounds
 property: bounds/page-size
+silent: [policy, no-framing]

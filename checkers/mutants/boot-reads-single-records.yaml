@@ -5,3 +5,4 @@ replace: "o.nextKey(), step.Page{Records: 1})"
 scenario: paged-boot
 caught_by: bounds
 property: bounds/boot-time
+silent: [policy, no-framing]

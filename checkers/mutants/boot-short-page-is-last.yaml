@@ -5,3 +5,4 @@ replace: "len(page.Records) < n.cfg.pageRecords() {"
 scenario: paged-boot
 caught_by: bounds
 property: bounds/boot-reads
+silent: [policy, no-framing]

@@ -6,3 +6,4 @@ scenario: paged-boot
 set: {operations: 700}
 caught_by: bounds
 property: bounds/boot-step
+silent: [policy, no-framing]

@@ -17,6 +17,7 @@ import (
 type Across struct {
 	Queries  `yaml:",inline"`
 	Priority bool `yaml:"priority,omitempty"` // query only the priority subgraphs
+	Messages bool `yaml:"messages,omitempty"` // clients search chat messages for a word, instead of querying notes
 }
 
 // remoteSpaces is the number of other spaces that one client queries.
@@ -46,6 +47,9 @@ func (a *Across) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 		if a.Priority {
 			s.Args = append(s.Args, sim.Arg{Name: "priority", Value: "true"})
 		}
+		if a.Messages {
+			s.Args = append(s.Args, sim.Arg{Name: "messages", Value: "true"})
+		}
 		for k := range remoteSpaces {
 			s.Args = append(s.Args, sim.Arg{Name: fmt.Sprint("interest", k), Value: hex.EncodeToString(replicated[r.IntN(len(replicated))][:])})
 		}
@@ -57,11 +61,12 @@ type acrossClient struct {
 	user
 	remote   [remoteSpaces][32]byte
 	priority bool
+	messages bool
 }
 
 func newAcrossClient(a args) (sim.Person, error) {
 	u, err := newUser(a)
-	p := &acrossClient{user: u, priority: a.text("priority") == "true"}
+	p := &acrossClient{user: u, priority: a.text("priority") == "true", messages: a.text("messages") == "true"}
 	for k := range remoteSpaces {
 		space, argErr := a.key(fmt.Sprint("interest", k))
 		p.remote[k], err = space, cmp.Or(err, argErr)
@@ -73,6 +78,9 @@ func (p *acrossClient) Wake(_ step.Now, h *sim.Hands) {
 	queries := []string{`note`, `note | sum votes`, `note[title] | first 4`, `note <->*:2 note | count`, `*[votes>0]`, `* | count`, `note[body~"e"]`}
 	for range p.wake(h) {
 		r := h.Rand()
+		if p.messages {
+			queries = []string{fmt.Sprintf(`Message[text@%q]`, randomWord(r))}
+		}
 		spaces := append([][32]byte{p.space}, p.remote[:1+r.IntN(remoteSpaces)]...)
 		p.ask(h, "view_across", map[string]any{"spaces": spaces, "priority": p.priority, "view": "query", "query": queries[r.IntN(len(queries))]})
 	}

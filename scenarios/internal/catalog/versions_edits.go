@@ -14,23 +14,23 @@ import (
 func concurrentEdits() Scenario {
 	const released = "4c0cc62"
 	s := base("concurrent-edits", "Nodes of 4c0cc62 and release 4 edit the same messages. Through a partition, upgrades and a rollback, release 4 must merge the edits, and each must read the other's.")
-	s.Nodes, s.Duration, s.Sample = 15, 30*time.Second, 2*time.Second
+	s.Nodes, s.Duration, s.Sample = 15, 30*time.Second, 3*time.Second
 	s.Groups = []Group{
 		owners(), {Name: "people", Kernel: 4, Role: "member"},
 		{Name: "old", Count: 2, Build: released, Role: "member"},
-		{Name: "upgraded", Count: 2, Build: released, Later: []string{"4"}, Role: "admin", Index: true},
+		{Name: "upgraded", Count: 1, Build: released, Later: []string{"4"}, Role: "admin", Index: true},
 		{Name: "rolled-back", Count: 1, Kernel: 4, Later: []string{released}, Role: "admin", Index: true},
 		{Name: "remote", Count: 3, Kernel: 4, Role: "member", Index: true},
 		{Name: "searchers", Count: 1, Kernel: 3, Then: 4, Role: "member", Index: true},
 	}
 	s.Work = []Work{
-		{Spec: &workload.Edits{Groups: []string{"owners", "people", "old", "upgraded", "rolled-back", "remote"}, Operations: 360, Users: 3, Merged: true}},
+		{Spec: &workload.Edits{Groups: []string{"owners", "people", "old", "upgraded", "rolled-back", "remote"}, Operations: 440, Users: 3, Merged: true}},
 		{Spec: &workload.Queries{Groups: []string{"remote", "searchers"}, Operations: 60}},
 	}
 	s.Faults = []Fault{
 		{Spec: &fault.PartitionSpec{Who: fault.Who{Groups: []string{"remote", "upgraded"}}, When: between(8*time.Second, 14*time.Second)}},
 		{Spec: &fault.TabCrashSpec{
-			Who: fault.Who{Groups: []string{"upgraded", "rolled-back", "searchers"}}, When: between(24*time.Second, 29*time.Second), Restart: restart(200*time.Millisecond, 500*time.Millisecond),
+			Who: fault.Who{Groups: []string{"upgraded", "rolled-back", "searchers"}}, When: between(24*time.Second, 27*time.Second), Restart: restart(200*time.Millisecond, 500*time.Millisecond),
 		}},
 	}
 	return s
@@ -55,15 +55,15 @@ func withContestedEdits(name, about string) Scenario {
 	return s
 }
 
-// contestedEdits also has workers compute views for requesters of two schemas.
+// contestedEdits also reads graphs other than a node's own: in tasks for requesters of two schemas, and across spaces.
 // It covers VER-3, TASK-1, I27.
 func contestedEdits() Scenario {
 	s := withContestedEdits("contested-edits", "Some concurrent edits of messages are revoked or forged. Only effective edits may be merged, also in graph tasks.")
 	s.Groups = append(s.Groups, Group{Name: "former", Count: 1, Kernel: 3, Role: "member"})
 	s.Work = append(s.Work, Work{Spec: &workload.Tasks{
 		Workers: []string{"readers"}, Requesters: []string{"former", "owners"}, Tasks: 24, Kernels: []string{"graph.index", "graph.view"},
-	}})
-	s.Waive = nil
+	}}, Work{Spec: &workload.Across{Queries: workload.Queries{Groups: []string{"readers"}, Operations: 120}, Messages: true}})
+	s.Node.Shelf, s.Waive = 64<<10, nil
 	return s
 }
 

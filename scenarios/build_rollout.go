@@ -10,6 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/node"
 	"github.com/lifegraph-os/lgos-sim/node/launcher"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/publisher"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
@@ -221,6 +222,9 @@ func (b *builder) publish(plan *sim.Plan) error {
 	t.Root, t.Check = d.root, d.Check
 	for _, e := range d.publisher.Editions {
 		t.Manifests = append(t.Manifests, checkers.PublishedFile{At: e.At, File: e.File})
+		if e.Minimum != t.Minimum {
+			t.Minimum, t.RetiredAt = e.Minimum, max(e.At, plan.Calm)
+		}
 	}
 	for _, p := range d.builds {
 		t.Artefacts = append(t.Artefacts, checkers.Artefact{File: p.File, Release: p.release.Release})
@@ -251,14 +255,22 @@ func (b *builder) addMinimumCut(plan *sim.Plan) {
 	t.Cuts, t.Reach = append(t.Cuts, cut), append(t.Reach, cut)
 }
 
-// simConfig returns the simulator's configuration. With a rollout it has the static host, and the checkers of nodes see
-// the hosts without their launchers.
+// simConfig returns the simulator's configuration. With a rollout it has the static host, the ledger has a class for the
+// launchers' frames, and the checkers of nodes see the hosts without their launchers.
 func (b *builder) simConfig() sim.Config {
 	c := b.config
 	if b.distribution == nil {
 		return c
 	}
 	c.Static, c.Checkers = b.distribution.publisher, slices.Clone(c.Checkers)
+	classify, update := c.Classify, uint8(len(c.Classes))
+	c.Classes = append(slices.Clip(c.Classes), "update")
+	c.Classify = func(frame []byte) uint8 {
+		if step.IsUpdateFrame(frame) {
+			return update
+		}
+		return classify(frame)
+	}
 	names := checkers.Names()
 	for i, checker := range c.Checkers {
 		if slices.Contains(names, checker.Name()) {

@@ -6,10 +6,12 @@
 package idname
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/node/launcher"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -55,8 +57,11 @@ func Timer(id step.TimerID) string {
 	case layer == 'Z':
 		return fmt.Sprintf("byzantine-action#%d", n)
 	}
-	return strconv.FormatUint(uint64(id), 10)
+	return ofLauncher(uint64(id))
 }
+
+// ofLauncher names an id that is not the node's.
+func ofLauncher(id uint64) string { return cmp.Or(launcher.IDName(id), strconv.FormatUint(id, 10)) }
 
 // singleCommits names the commits that always have the same id, by their layer's letter.
 var singleCommits = map[byte]string{'K': "device-key", 'R': "compute-consent", 'B': "beacon-complete", 'Y': "priority-subgraph"}
@@ -71,7 +76,7 @@ func Commit(id uint64) string {
 	case n == 0 && singleCommits[layer] != "":
 		return singleCommits[layer]
 	}
-	return strconv.FormatUint(id, 10)
+	return ofLauncher(id)
 }
 
 // Job names a compute job, for example "compute#3".
@@ -85,7 +90,7 @@ func Job(id uint64) string {
 	case 'T':
 		return fmt.Sprintf("private-task#%d", n)
 	}
-	return strconv.FormatUint(id, 10)
+	return ofLauncher(id)
 }
 
 // Request names a request by its sender. "client7#2" is the second request of the seventh client.

@@ -52,6 +52,11 @@ func (l *Launcher) choices() (list []Artefact) {
 	return list
 }
 
+// mayRun reports whether an artefact is among the choices.
+func (l *Launcher) mayRun(h Hash) bool {
+	return slices.ContainsFunc(l.choices(), func(a Artefact) bool { return a.Hash == h })
+}
+
 // missing returns the artefact that this host should download, or nil.
 //
 // An expired manifest may offer a release that has been withdrawn since, so it starts no download. The exception is a host

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"errors"
-	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -20,7 +19,7 @@ type downloads struct {
 // check fetches the manifest, and permits another try of whatever has failed since the last check.
 func (l *Launcher) check() {
 	l.out.SetTimer(checkTimer, l.cfg.Check)
-	l.tried, l.diskFailed = Hash{}, false
+	l.tried, l.paused = Hash{}, false
 	if !l.fetchingManifest {
 		l.fetchingManifest = true
 		l.out.Run(manifestJob, step.Fetch, []byte(step.UpdateManifestKey))
@@ -56,7 +55,7 @@ func (l *Launcher) offerManifest(file []byte, from step.Addr) version {
 		return l.manifest.version()
 	}
 	m, err := open(file, l.cfg.Root)
-	l.out.Cost += costSignature * time.Duration(1+2*int(m.version().rotations))
+	l.out.Cost += m.cost()
 	if err == nil && !m.continues(l.manifest) {
 		err = errors.New("the manifest rests on a retired key")
 	}
@@ -78,7 +77,6 @@ func (l *Launcher) offerManifest(file []byte, from step.Addr) version {
 
 // offerArtefact takes a downloaded file for staging, and reports whether it is the artefact.
 func (l *Launcher) offerArtefact(a Artefact, file []byte, from step.Addr) bool {
-	l.out.Cost += costHashByte * time.Duration(len(file))
 	if sha256.Sum256(file) != a.Hash {
 		l.refuse(from, a.Hash, "the artefact does not match its hash")
 		return false

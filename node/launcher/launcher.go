@@ -42,15 +42,19 @@ const (
 
 	recordsCommit = step.UpdateID + iota
 	artefactCommit
+	estimateCommit
 	manifestJob
 	artefactJob
 )
 
-// Virtual CPU time.
-const (
-	costSignature = 100 * time.Microsecond
-	costHashByte  = time.Nanosecond
-)
+// IDName returns the name of one of the launcher's timers, commits or jobs, or "" for another id.
+func IDName(id uint64) string {
+	names := [...]string{"check", "grace", "manifest-timeout", "chunk-timeout", "serve", "records", "artefact", "estimate", "manifest", "artefact"}
+	if i := id - step.UpdateID; i < uint64(len(names)) {
+		return "update-" + names[i]
+	}
+	return ""
+}
 
 // Launcher is the process of one boot.
 type Launcher struct {
@@ -144,7 +148,9 @@ func (l *Launcher) boot(in *step.Boot) {
 
 // finishBoot starts the launcher's own work, once the node has booted.
 func (l *Launcher) finishBoot(in *step.Boot) {
-	l.out.Cost += l.loadCost
+	if l.storage = in.Storage; l.manifest != nil {
+		l.out.Cost += l.manifest.cost()
+	}
 	if l.node == nil {
 		l.note(step.UpdateBlocked)
 	} else {

@@ -94,6 +94,11 @@ func (m *signed) version() version {
 	return version{uint8(len(m.rotations)), m.Sequence}
 }
 
+// cost returns the virtual CPU time for verifying the signatures of a manifest, or the first of one that was refused.
+func (m *signed) cost() time.Duration {
+	return 50 * time.Microsecond * time.Duration(1+2*int(m.version().rotations))
+}
+
 // continues reports whether m has every rotation that an earlier manifest has. Otherwise a retired key has signed m, or
 // one of its rotations.
 func (m *signed) continues(earlier *signed) bool {

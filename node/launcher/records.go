@@ -5,7 +5,6 @@ import (
 	"encoding/hex"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -20,12 +19,12 @@ type records struct {
 	artefacts []heldArtefact // verified, and on the disk
 	obsolete  []string       // keys of the artefacts to delete: damaged ones, and those that the host may not run
 	diskNeeds uint8          // the oldest disk format that could read the node's records at boot
-	loadCost  time.Duration
+	storage   step.Estimate  // the latest one
 
 	dirty      bool          // the manifest or current has changed since they were last committed
 	unsaved    *heldArtefact // verified, but not on the disk yet
 	committing bool
-	diskFailed bool // no commit is tried until the next check
+	paused     bool // the disk has failed or lacks room, so no commit is tried until the next check
 }
 
 type heldArtefact struct {
@@ -53,15 +52,12 @@ func (l *Launcher) read(disk []step.Record) {
 	for _, r := range disk {
 		switch {
 		case r.Key == step.UpdateManifestKey:
-			if l.manifest, _ = open(r.Value, l.cfg.Root); l.manifest != nil {
-				l.loadCost += costSignature * time.Duration(1+2*len(l.manifest.rotations))
-			}
+			l.manifest, _ = open(r.Value, l.cfg.Root)
 		case r.Key == step.UpdateDeviceKey && len(r.Value) == deviceBytes:
 			l.device = r.Value
 		case r.Key == step.UpdateCurrentKey && len(r.Value) == len(Hash{}):
 			l.current = Hash(r.Value)
 		case strings.HasPrefix(r.Key, step.UpdateArtefactKey):
-			l.loadCost += costHashByte * time.Duration(len(r.Value))
 			if h := sha256.Sum256(r.Value); r.Key == artefactKey(h) {
 				l.artefacts = append(l.artefacts, heldArtefact{Artefact: Artefact{Hash: h}, file: r.Value})
 			} else {
@@ -96,47 +92,58 @@ func (l *Launcher) file(h Hash) []byte {
 // save issues the next commit. The small records go first and alone, so that a withdrawal reaches a disk that has no room
 // for an artefact. Commits are strict: a manifest that a power loss could undo would not protect against replay.
 func (l *Launcher) save() {
-	if l.committing || l.diskFailed || !l.dirty && l.unsaved == nil {
+	if l.committing || l.paused || !l.dirty && l.unsaved == nil {
 		return
 	}
-	choices := l.choices()
-	useless := func(a heldArtefact) bool {
-		return !slices.ContainsFunc(choices, func(c Artefact) bool { return c.Hash == a.Hash })
+	switch {
+	case l.dirty:
+		l.saveRecords()
+	case !l.mayRun(l.unsaved.Hash):
+		l.unsaved = nil
+		return
+	case l.hasRoomFor(l.unsaved.file):
+		l.out.Commit(artefactCommit, true, []step.Record{{Key: artefactKey(l.unsaved.Hash), Value: l.unsaved.file}}, nil)
+	default:
+		l.out.Commit(estimateCommit, false, nil, nil) // it brings a new estimate for the next check
 	}
-	if l.dirty {
-		put := []step.Record{{Key: step.UpdateCurrentKey, Value: slices.Clone(l.current[:])}, {Key: step.UpdateDeviceKey, Value: l.device}}
-		if l.manifest != nil {
-			put = append(put, step.Record{Key: step.UpdateManifestKey, Value: l.manifest.file})
-		}
-		for _, a := range l.artefacts {
-			if l.manifest != nil && useless(a) {
+	l.committing = true
+}
+
+// saveRecords commits the small records, and deletes the artefacts that the manifest has made useless.
+func (l *Launcher) saveRecords() {
+	put := []step.Record{{Key: step.UpdateCurrentKey, Value: slices.Clone(l.current[:])}, {Key: step.UpdateDeviceKey, Value: l.device}}
+	if l.manifest != nil {
+		put = append(put, step.Record{Key: step.UpdateManifestKey, Value: l.manifest.file})
+		l.artefacts = slices.DeleteFunc(l.artefacts, func(a heldArtefact) bool {
+			useless := !l.mayRun(a.Hash)
+			if useless {
 				l.obsolete = append(l.obsolete, artefactKey(a.Hash))
 			}
-		}
-		if l.manifest != nil {
-			l.artefacts = slices.DeleteFunc(l.artefacts, useless)
-		}
-		l.out.Commit(recordsCommit, true, put, l.obsolete)
-		l.dirty, l.committing = false, true
-	} else if useless(*l.unsaved) {
-		l.unsaved = nil
-	} else {
-		l.out.Commit(artefactCommit, true, []step.Record{{Key: artefactKey(l.unsaved.Hash), Value: l.unsaved.file}}, nil)
-		l.committing = true
+			return useless
+		})
 	}
+	l.out.Commit(recordsCommit, true, put, l.obsolete)
+	l.dirty = false
+}
+
+// hasRoomFor reports whether an artefact leaves the last quarter of a known quota to the user's own writes. A host that
+// cannot go on with its release takes that too.
+func (l *Launcher) hasRoomFor(file []byte) bool {
+	s := l.storage
+	return s.Quota == 0 || s.Usage+int64(len(file)) <= s.Quota-s.Quota/4 || l.mustLeave()
 }
 
 func (l *Launcher) onCommitted(in *step.Committed) bool {
-	if !step.IsUpdateID(in.ID) {
+	if l.storage = in.Storage; !step.IsUpdateID(in.ID) {
 		return false
 	}
-	l.committing, l.diskFailed = false, in.Err != 0
+	l.committing, l.paused = false, in.Err != 0 || in.ID == estimateCommit
 	switch {
-	case in.ID == recordsCommit && l.diskFailed:
+	case in.ID == recordsCommit && l.paused:
 		l.dirty = true
 	case in.ID == recordsCommit:
 		l.obsolete = nil
-	case !l.diskFailed:
+	case !l.paused:
 		n := l.note(step.UpdateStaged)
 		n.Op, n.N, n.Peer = l.unsaved.Hash, int64(l.unsaved.Release), l.unsaved.from
 		l.artefacts, l.unsaved = append(l.artefacts, *l.unsaved), nil

@@ -1,6 +1,10 @@
 package wire
 
-import "errors"
+import (
+	"errors"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
 
 // Errors returned by Decode.
 var (
@@ -121,6 +125,9 @@ func ClassName(class uint8) string {
 func KindName(b []byte) string {
 	if IsFragment(b) {
 		return fragmentName(b)
+	}
+	if step.IsUpdateFrame(b) {
+		return "update"
 	}
 	return ClassName(Class(b))
 }

@@ -129,7 +129,7 @@ func withoutKinds(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 const plainLatency = 40 * time.Millisecond
 
 // simplerSetups returns plans with a simpler network, the newest node release, honest nodes in place of Byzantine ones,
-// default node settings, or a shorter editing trace.
+// default node settings, a shorter rollout, or a shorter editing trace.
 func simplerSetups(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 	edit := func(change func(s *scenarios.Scenario)) {
 		q := *p
@@ -160,6 +160,14 @@ func simplerSetups(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 		edit(func(s *scenarios.Scenario) { s.Groups[i].Liar = nil })
 	}
 	edit(func(s *scenarios.Scenario) { s.Node, s.Disk = scenarios.Node{Kernel: s.Node.Kernel}, scenarios.Disk{} })
+	if r := p.Scenario.Rollout; r != nil {
+		edit(func(s *scenarios.Scenario) { s.Rollout = nil })
+		for i := range r.Publish {
+			shorter := *r
+			shorter.Publish = slices.Delete(slices.Clone(r.Publish), i, i+1)
+			edit(func(s *scenarios.Scenario) { s.Rollout = &shorter })
+		}
+	}
 	for limit := 4; limit <= 1024; limit *= 4 {
 		list = append(list, limitTrace(p, limit))
 	}

@@ -61,6 +61,10 @@ func (c *Checker) onCommit(e *sim.Event, h *host, x *step.Commit) {
 	for _, r := range x.Put {
 		if r.Key == step.UpdateManifestKey {
 			c.checkManifest(e, h, c.open(r.Value))
+		} else if strings.HasPrefix(r.Key, step.UpdateArtefactKey) {
+			if c.props.publishedCode.Check(); r.Key != artefactKey(sha256.Sum256(r.Value)) {
+				c.props.publishedCode.Fail(report.On(e, e.Host), "host %d staged an artefact that does not match its hash", e.Host)
+			}
 		} else if r.Key == step.UpdateDeviceKey && h.disk.device != nil && !bytes.Equal(r.Value, h.disk.device) {
 			c.props.cohort.Fail(report.On(e, e.Host), "host %d replaced the device id from which its cohorts follow", e.Host)
 		}

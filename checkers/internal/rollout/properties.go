@@ -14,7 +14,7 @@ type properties struct {
 func declareProperties(t *report.Table) properties {
 	return properties{
 		publishedCode: t.Safety("published-code",
-			"The bytes that a host starts are an artefact that the developer has published."),
+			"The bytes that a host stages and starts are an artefact that the developer has published."),
 		withdrawal: t.Safety("withdrawal",
 			"A host never starts an artefact that its stored manifest withdraws."),
 		cohort: t.Safety("cohort",

@@ -12,8 +12,9 @@ import (
 )
 
 // Screen returns a checker that shows c the hosts as their nodes experience them. It hides the launchers' records, commits,
-// timers, jobs, frames and notes, and the requests that they deny. A host whose launcher has started nothing appears to be
-// down. The rollout checker, which checks all of that, is returned as it is.
+// timers, jobs, frames and notes, and the requests that they deny. A host appears to be down if its launcher has
+// started nothing, or if it is still below the minimum version in the quiescent period: its peers refuse it, and rightly so.
+// The rollout checker, which checks all of that, is returned as it is.
 func Screen(c sim.Checker, t *truth.Truth) sim.Checker {
 	if _, own := c.(*Checker); own {
 		return c
@@ -26,10 +27,13 @@ type screen struct {
 	wants sim.Kinds
 	truth truth.Index
 	hosts []screened // by host
+
+	retired bool // the hosts below the minimum have been taken down
 }
 
 // screened is the state of a host since its last boot.
 type screened struct {
+	life              uint32 // 0 while it is down
 	blocked, outdated bool
 	frameStep         sim.Key           // the last step that received a launcher's frame
 	denied            uint64            // the last request that was hidden
@@ -37,15 +41,21 @@ type screened struct {
 }
 
 func (s *screen) Wants() sim.Kinds {
-	return s.wants | sim.OnBoot | sim.OnNote | sim.OnRequest | sim.OnPacket | sim.OnSend | sim.OnDrained | sim.OnClose | sim.OnConnDown
+	return s.wants | sim.OnBoot | sim.OnCrash | sim.OnNote | sim.OnRequest | sim.OnPacket | sim.OnSend | sim.OnDrained | sim.OnClose | sim.OnConnDown
 }
 
 func (s *screen) Observe(e *sim.Event) {
+	s.retire(e.Key.At)
 	h := &s.hosts[e.Host]
-	if e.Kind == sim.OnBoot {
-		if *h = (screened{}); s.truth.Host(e.Host).Launched != nil {
-			h.blocked, h.uncredited = s.truth.Host(e.Host).Launched(e.Life).File == nil, map[step.Conn]int{}
+	switch e.Kind {
+	case sim.OnBoot:
+		*h = screened{life: e.Life}
+		if launched := s.truth.Host(e.Host).Launched; launched != nil {
+			h.blocked, h.uncredited = launched(e.Life).File == nil, map[step.Conn]int{}
 		}
+		h.blocked = h.blocked || s.retired && s.belowMinimum(e.Host)
+	case sim.OnCrash:
+		h.life = 0
 	}
 	if h.blocked || h.hides(e) || s.wants&e.Kind == 0 {
 		return
@@ -62,6 +72,27 @@ func (s *screen) Observe(e *sim.Event) {
 		e = &shown
 	}
 	s.Checker.Observe(e)
+}
+
+func (s *screen) belowMinimum(id sim.HostID) bool {
+	t := s.truth.Host(id)
+	return t.Honest && !truth.Speaks(t, s.truth.Rollout.Minimum, s.hosts[id].life)
+}
+
+// retire shows a crash of each host below the minimum version, once the time for that has passed.
+func (s *screen) retire(now time.Duration) {
+	at := s.truth.Rollout.RetiredAt
+	if s.retired || s.truth.Rollout.Minimum == 0 || now <= at {
+		return
+	}
+	s.retired = true
+	for i := range s.hosts {
+		if h, id := &s.hosts[i], sim.HostID(i); h.life > 0 && !h.blocked && s.belowMinimum(id) {
+			if h.blocked = true; s.wants&sim.OnCrash != 0 {
+				s.Checker.Observe(&sim.Event{Key: sim.Key{At: at}, Index: -1, Kind: sim.OnCrash, Host: id, Life: h.life, What: sim.TabCrash.String()})
+			}
+		}
+	}
 }
 
 // hides reports whether an event is the launcher's.
@@ -137,9 +168,13 @@ func nodeRecords(all []step.Record) []step.Record {
 	return slices.DeleteFunc(slices.Clone(all), own)
 }
 
-func (s *screen) Sample(at time.Duration, v sim.View) { s.Checker.Sample(at, nodeView{v, s}) }
+func (s *screen) Sample(at time.Duration, v sim.View) {
+	s.retire(at)
+	s.Checker.Sample(at, nodeView{v, s})
+}
 
 func (s *screen) Verdict(end sim.End) sim.Verdict {
+	s.retire(end.At)
 	end.View = nodeView{end.View, s}
 	return s.Checker.Verdict(end)
 }
@@ -152,3 +187,10 @@ type nodeView struct {
 
 func (v nodeView) Up(h sim.HostID) bool            { return v.View.Up(h) && !v.screen.hosts[h].blocked }
 func (v nodeView) Disk(h sim.HostID) []step.Record { return nodeRecords(v.View.Disk(h)) }
+
+func (v nodeView) Inspect(h sim.HostID, query string) []byte {
+	if v.screen.hosts[h].blocked {
+		return nil
+	}
+	return v.View.Inspect(h, query)
+}

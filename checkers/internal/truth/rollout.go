@@ -8,6 +8,10 @@ type Rollout struct {
 	Manifests []PublishedFile // in the order of time
 	Artefacts []Artefact      // the bundled ones, and those that a manifest names
 	Check     time.Duration   // a launcher fetches the manifest this often
+
+	// Minimum is the oldest release that is supported at the end. From RetiredAt on, hosts below it count as gone.
+	Minimum   uint8
+	RetiredAt time.Duration
 }
 
 // PublishedFile is a file that the static host serves from a virtual time on.

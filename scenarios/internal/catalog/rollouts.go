@@ -77,7 +77,7 @@ func withdrawnRelease() Scenario {
 }
 
 func poisonedArtefact() Scenario {
-	s := rolloutBase("poisoned-artefact", "The static host serves a poisoned artefact and forged manifests, and Byzantine peers do the same. No host may start any of it.",
+	s := rolloutBase("poisoned-artefact", "The static host serves a poisoned artefact and forged manifests, and Byzantine peers do the same. Some disks damage the staged artefact. No host may start any of it.",
 		publication{At: 2 * time.Second, Release: "4"})
 	s.Groups = append(s.Groups,
 		Group{Name: "poisoners", Count: 2, Role: "member", Liar: &Liar{Spec: &byzantine.Poisoner{}}},
@@ -89,6 +89,7 @@ func poisonedArtefact() Scenario {
 		badHosting(fault.ServesWrongKey, 6*time.Second, 12*time.Second, honest...),
 		badHosting(fault.ServesForgedRotation, 12*time.Second, 18*time.Second, honest...),
 		restarts(5*time.Second, 30*time.Second, 2, honest...),
+		{Spec: &fault.BadDiskSpec{Who: fault.Who{Groups: []string{"owners"}}, When: between(22*time.Second, 26*time.Second), Records: 1, Prefix: step.UpdateArtefactKey, Restart: restart(time.Second, 0)}},
 	}
 	return s
 }
@@ -107,9 +108,10 @@ func rotatedKey() Scenario {
 }
 
 func minimumVersion() Scenario {
-	s := rolloutBase("minimum-version", "Release 4 becomes the minimum after a grace period, with wrong clocks. Hosts that have not restarted by then must tell their users why, and lose nothing.",
+	s := rolloutBase("minimum-version", "Release 4 becomes the minimum after a grace period, with wrong clocks. Hosts that have not restarted by then must tell their users why, and lose nothing. A host without a launcher is refused for good.",
 		publication{At: time.Second, Release: "4"}, publication{At: 4 * time.Second, Minimum: 4, Grace: 8 * time.Second})
-	s.Groups = append(s.Groups, Group{Name: "straggler", Count: 1, Build: deployed, Role: "member"})
+	s.Groups = append(s.Groups, Group{Name: "straggler", Count: 1, Build: deployed, Role: "member"}, Group{Name: "abandoned", Count: 1, Kernel: 3, Role: "member"})
+	s.Rollout.Groups = []string{"owners", "deployed", "people", "straggler"}
 	note := map[string]any{"type": "Note"}
 	s.Steps = []script.Step{
 		{At: 11 * time.Second, By: "straggler", Do: "graph_create", With: note},
@@ -132,5 +134,35 @@ func updateFromPeers() Scenario {
 	s.Groups = append(s.Groups, Group{Name: "fixed", Count: 2, Build: deployed, Role: "member"})
 	s.Rollout.Groups, s.Rollout.Size = []string{"owners", "deployed", "people"}, 100<<10
 	s.Faults = []Fault{badHosting(fault.ServesNothing, 0, 40*time.Second, "deployed", "people"), restarts(33*time.Second, 40*time.Second, 1, s.Rollout.Groups...)}
+	return s
+}
+
+// withoutRealBuild makes a rollout cheaper, where the old release's code does not matter.
+func withoutRealBuild(s Scenario) Scenario {
+	s.Nodes, s.Groups[1].Build, s.Groups[1].Kernel = 12, "", 3
+	return s
+}
+
+func lateRollback() Scenario {
+	s := withoutRealBuild(rolloutBase("late-rollback", "A rollback comes after some hosts have closed their rollback windows. Those must keep release 4, since release 3 cannot read their disks.",
+		publication{At: time.Second, Release: "4"}, publication{At: 21 * time.Second, Rollback: "3"}))
+	s.Node.RollbackWindow = 14 * time.Second
+	s.Faults = []Fault{
+		restarts(5*time.Second, 7*time.Second, 1, "owners", "deployed"),
+		restarts(18*time.Second, 21*time.Second, 1, "people"),
+		restarts(25*time.Second, 30*time.Second, 1),
+	}
+	return s
+}
+
+func expiredManifest() Scenario {
+	s := withoutRealBuild(rolloutBase("expired-manifest", "After an outage the static host serves a manifest that has expired. No host may download its release until a fresh manifest arrives.",
+		publication{At: time.Second, Release: "4"}))
+	s.Rollout.Expiry = 8 * time.Second
+	s.Faults = []Fault{
+		badHosting(fault.ServesNothing, 0, 11*time.Second),
+		badHosting(fault.ServesStaleManifest, 2*time.Second, 20*time.Second),
+		restarts(14*time.Second, 30*time.Second, 2),
+	}
 	return s
 }

@@ -12,7 +12,7 @@ func versionsTopic() Topic {
 		newestOnly(largeFrames()), newestOnly(fragmenters()), newestOnly(downgraders()),
 		newestOnly(browserQuota()),
 		newestOnly(rollingUpgrade()), newestOnly(stuckAtHalf()), newestOnly(withdrawnRelease()), newestOnly(poisonedArtefact()),
-		newestOnly(rotatedKey()), newestOnly(minimumVersion()), newestOnly(updateFromPeers()),
+		newestOnly(rotatedKey()), newestOnly(minimumVersion()), newestOnly(updateFromPeers()), newestOnly(lateRollback()), newestOnly(expiredManifest()),
 		portable(pagedBoot()),
 		newestOnly(migrationCrash()), newestOnly(rollback()), newestOnly(twoReleasesBehind()), newestOnly(windowCloses()), newestOnly(newerDisk()),
 		newestOnly(oldRelays()), newestOnly(oldBeacon()), newestOnly(upgradePartition()),

@@ -59,3 +59,16 @@ func (b *builder) planSettings() Settings {
 	}
 	return set
 }
+
+// PinBuild opens a build as Settings.Against does, and compiles it if necessary. It returns the name by which other
+// processes find the same build, and the SHA-256 of its module, which is empty for a release number.
+func PinBuild(name string) (source, sha256 string, err error) {
+	r, err := new(builder).openBuild(name, "")
+	if err != nil {
+		return "", "", err
+	}
+	if r.build != nil {
+		sha256 = r.build.SHA256
+	}
+	return r.source, sha256, nil
+}

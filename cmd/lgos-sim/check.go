@@ -15,6 +15,7 @@ import (
 func newCheck() *cobra.Command {
 	var settings scenarios.Settings
 	var set []string
+	var against againstFlags
 	cmd := &cobra.Command{
 		Use:   "check NAME|FILE…",
 		Short: "Find the mistakes in scenario files without running them",
@@ -29,6 +30,10 @@ warning is printed with its line. The exit code is 3 if any file has a mistake, 
 			if settings.Set, err = parseSet(set); err != nil {
 				return err
 			}
+			if _, err := against.pin(); err != nil {
+				return err
+			}
+			against.apply(&settings)
 			settings.Stop = interrupted(cmd.Context())
 			var result error
 			for _, name := range args {
@@ -47,6 +52,7 @@ warning is printed with its line. The exit code is 3 if any file has a mistake, 
 	fs.Uint64Var(&settings.Seed, "seed", 1, "seed from which the plan is generated")
 	fs.IntVar(&settings.Nodes, "nodes", 0, "number of nodes (default: the scenario's)")
 	fs.StringArrayVar(&set, "set", nil, "override a setting, as `KEY=VALUE`; describe lists the keys")
+	against.add(fs)
 	return cmd
 }
 
@@ -62,6 +68,11 @@ func checkScenario(stdout, stderr io.Writer, name string, settings scenarios.Set
 		return err
 	} else if err != nil {
 		return fmt.Errorf("%s: %w", name, err)
+	}
+	if settings.Against != "" {
+		if why, _ := scenarios.Unmixable(s, settings); why != "" { // the plan was generated, so there is no error
+			return fmt.Errorf("%s: %s", name, why)
+		}
 	}
 	_, err = fmt.Fprintf(stdout, "ok      %s: %s, %s, %s, %s virtual\n", name, plural(p.Settings.Nodes, "node"),
 		plural(len(p.Plan.Scripts), "client"), plural(len(p.Plan.Faults), "fault window"), results.Span(results.Seconds(p.Plan.End)))

@@ -31,6 +31,7 @@ const ciBudget = 10 * time.Minute
 type ciFlags struct {
 	ci.Options
 	plans, known, annotations, compare string
+	against                            againstFlags
 }
 
 func newCI() *cobra.Command {
@@ -68,6 +69,7 @@ a vacuous or invalid run; 3 usage or setup error.`,
 	fs.IntVar(&f.Runs, "seeds", 0, "number of sweep runs, and the most for scenarios with more seeds;\n0 leaves it to the budget")
 	fs.IntVarP(&f.Jobs, "jobs", "j", 0, "parallel runs; 0 is one per core")
 	fs.IntVar(&f.Nodes, "nodes", 0, "nodes per run; 0 is at most 60 in scenarios and random in the sweep")
+	f.against.add(fs)
 	fs.StringVar(&f.Out, "out", ciDir, "write the results to `FOLDER`")
 	fs.StringVar(&f.plans, "plans", "", "replay the plans in `FOLDER` instead of the built-in regression plans")
 	fs.StringVar(&f.known, "known", "", "`FILE` of known failures")
@@ -91,7 +93,9 @@ func (f *ciFlags) run(cmd *cobra.Command, args []string) error {
 	}
 	defer os.RemoveAll(dir)
 	f.comparing(dir)
-	sweep := func(seed uint64) *sweepFlags { return &sweepFlags{seed: seed, nodes: f.sweepNodes()} }
+	sweep := func(seed uint64) *sweepFlags {
+		return &sweepFlags{seed: seed, nodes: f.sweepNodes(), against: f.against}
+	}
 	f.Context = cmd.Context()
 	f.Again = func(ctx context.Context, seed uint64, r search.Recipe) (string, error) {
 		return sweep(seed).repeatInSubprocess(ctx, args, r)
@@ -182,6 +186,11 @@ func (f *ciFlags) options(stderr io.Writer, args []string) error {
 	if f.annotations == "auto" && os.Getenv("GITHUB_ACTIONS") == "true" {
 		f.annotations = "github"
 	}
+	var err error
+	if f.Against.SHA256, err = f.against.pin(); err != nil {
+		return err
+	}
+	f.Against.Build, f.Against.Share = f.against.build, f.against.share
 	for _, name := range args {
 		s, err := findScenario(name)
 		if err != nil {
@@ -191,11 +200,10 @@ func (f *ciFlags) options(stderr io.Writer, args []string) error {
 		f.Scenarios = append(f.Scenarios, ci.Source{Arg: name, Scenario: s})
 	}
 	if f.Own = len(args) > 0; !f.Own {
-		for _, s := range runnable(stderr, scenarios.All()) {
+		for _, s := range f.against.mixable(stderr, runnable(stderr, scenarios.All()), cmp.Or(f.Nodes, ci.SmallNodes)) {
 			f.Scenarios = append(f.Scenarios, ci.Source{Arg: s.Name, Scenario: s})
 		}
 	}
-	var err error
 	if f.Plans, err = ci.ReadPlans(f.plans); err != nil {
 		return err
 	}

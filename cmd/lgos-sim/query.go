@@ -82,6 +82,7 @@ ordered by how often they contain the words, and all others by creation.`,
 	fs.DurationVar(&at, "at", 0, "query at this virtual time (default: the end of the run)")
 	fs.StringVar(&f.device, "device", "cpu", "device for compute jobs: cpu, webgpu or auto")
 	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes, if RUN is NAME@SEED")
+	f.against.add(fs)
 	fs.StringArrayVar(&f.set, "set", nil, "change a setting, as `KEY=VALUE`, if RUN is NAME@SEED")
 	return cmd
 }

@@ -25,6 +25,7 @@ type replayFlags struct {
 	nodes   int
 	workers int
 	set     []string
+	against againstFlags
 }
 
 func newReplay() *cobra.Command {
@@ -52,6 +53,7 @@ the inputs that run --record saved. If none were saved, replay first repeats the
 	cmd.Flags().IntVar(&f.workers, "workers", 0, workersUsage)
 	cmd.Flags().IntVar(&f.nodes, "nodes", 0, "number of nodes, if RUN is NAME@SEED")
 	cmd.Flags().StringArrayVar(&f.set, "set", nil, "set `KEY=VALUE` of the scenario, if RUN is NAME@SEED")
+	f.against.add(cmd.Flags())
 	return cmd
 }
 
@@ -60,9 +62,12 @@ func (f *replayFlags) settings(t *target) (scenarios.Settings, error) {
 	if t.plan != nil && (f.nodes != 0 || len(f.set) > 0) {
 		return scenarios.Settings{}, fmt.Errorf("the plan fixes nodes and settings: remove --nodes and --set")
 	}
+	if t.plan != nil && f.against != (againstFlags{}) {
+		return scenarios.Settings{}, fmt.Errorf("the plan fixes the builds of its hosts: remove --against")
+	}
 	set, err := parseSet(f.set)
 	out := scenarios.Settings{Nodes: f.nodes, Set: set, Device: f.device, Workers: f.workers}
-	if t.record != nil {
+	if f.against.apply(&out); t.record != nil {
 		out.Limits.MaxEvents = t.record.Bound // a run that --max-events ended stops at the same event
 	}
 	return out, firstError(err, checkWorkers(out))

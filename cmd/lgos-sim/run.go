@@ -56,6 +56,7 @@ A single run writes its record, plan and report to --out. Several runs write the
 keeps the lines of earlier runs.`,
 		Example: `  lgos-sim run partition-heal --nodes 1000 --seed 7
   lgos-sim run --all --seeds 1..50 --nodes 60 --jobs 2 --junit junit.xml
+  lgos-sim run partition-heal --against 4c0cc62
   lgos-sim run two-writers --set trace=friendsforever.json.gz`,
 		RunE: func(cmd *cobra.Command, args []string) error { return f.run(cmd, args) },
 	}
@@ -100,6 +101,9 @@ type jobResult struct {
 }
 
 func (f *runFlags) run(cmd *cobra.Command, args []string) error {
+	if _, err := f.against.pin(); err != nil {
+		return err
+	}
 	jobs, err := f.listJobs(cmd.ErrOrStderr(), args)
 	if err != nil {
 		return err
@@ -177,7 +181,7 @@ func (f *runFlags) listJobs(stderr io.Writer, args []string) ([]job, error) {
 		if len(args) > 0 {
 			return nil, fmt.Errorf("--all cannot be combined with %s: give one or the other", args[0])
 		}
-		for _, s := range runnable(stderr, scenarios.All()) {
+		for _, s := range f.against.mixable(stderr, runnable(stderr, scenarios.All()), f.nodes) {
 			args = append(args, s.Name)
 		}
 	}

@@ -26,6 +26,7 @@ type shrinkFlags struct {
 	nodes     int
 	set       []string
 	out, json string
+	against   againstFlags
 }
 
 func newShrink() *cobra.Command {
@@ -55,6 +56,7 @@ error.`,
 	fs.StringVar(&f.json, "json", "", "also write the reason, sizes and run counts to `FILE` as JSON")
 	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes, for NAME@SEED")
 	fs.StringArrayVar(&f.set, "set", nil, "scenario setting as `KEY=VALUE`, for NAME@SEED")
+	f.against.add(fs)
 	return cmd
 }
 
@@ -63,7 +65,7 @@ func (f *shrinkFlags) run(cmd *cobra.Command, arg string) error {
 	if err != nil {
 		return err
 	}
-	set, err := (&replayFlags{nodes: f.nodes, set: f.set, device: "cpu"}).settings(t)
+	set, err := (&replayFlags{nodes: f.nodes, set: f.set, against: f.against, device: "cpu"}).settings(t)
 	if err != nil {
 		return err
 	}

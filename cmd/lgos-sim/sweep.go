@@ -39,6 +39,7 @@ type sweepFlags struct {
 	resume, history bool
 	link            fleet.Link
 	replicas, ahead int
+	against         againstFlags
 }
 
 func newSweep() *cobra.Command {
@@ -75,6 +76,7 @@ goal that a generated sweep of 600 runs or more never reached.`,
 	fs.IntVarP(&f.jobs, "jobs", "j", 0, "local worker processes (default: one per core, or none with --nats)")
 	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes (default: random, or the scenario's)")
 	fs.StringArrayVar(&f.set, "set", nil, "override a setting of the scenarios, as `KEY=VALUE`")
+	f.against.add(fs)
 	fs.StringVar(&f.out, "out", sweepDir, "`FOLDER` for the history and findings")
 	fs.Float64Var(&f.fresh, "fresh", 0.5, "fraction of runs that are new rather than mutated")
 	fs.Float64Var(&f.repeat, "repeat", 0.05, "fraction of runs repeated to check determinism")
@@ -156,6 +158,10 @@ func (f *sweepFlags) options(stderr io.Writer, args []string) (o search.SweepOpt
 	}
 	o.Resume = f.resume
 	o.Swarm = search.Swarm{Seed: f.seed, Nodes: f.nodes}
+	if o.Against.SHA256, err = f.against.pin(); err != nil {
+		return o, err
+	}
+	o.Against.Build, o.Against.Share = f.against.build, f.against.share
 	if o.Set, err = parseSet(f.set); err != nil {
 		return o, err
 	}
@@ -184,6 +190,7 @@ func (f *sweepFlags) replayArgs(args []string, r search.Recipe) []string {
 	for _, kv := range f.set {
 		line = append(line, "--set", kv)
 	}
+	line = append(line, f.against.args()...)
 	return append(line, "--only", r.String())
 }
 

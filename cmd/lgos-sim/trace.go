@@ -93,6 +93,7 @@ RUN is a run's folder, a plan file, or a scenario and seed as NAME@SEED.`,
 	fs.BoolVar(&names, "names", false, "print names for timers, commits, jobs and requests")
 	fs.StringVar(&f.device, "device", "cpu", "device for compute jobs: cpu, webgpu or auto")
 	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes, if RUN is NAME@SEED")
+	f.against.add(fs)
 	fs.StringArrayVar(&f.set, "set", nil, "change a setting, as `KEY=VALUE`, if RUN is NAME@SEED")
 	return cmd
 }

@@ -26,6 +26,7 @@ func newTwice() *cobra.Command {
 	var set []string
 	var device string
 	var judge bool
+	var against againstFlags
 	cmd := &cobra.Command{
 		Use:   "twice NAME|FILE…",
 		Short: "Check determinism: run a scenario in two processes and compare",
@@ -34,6 +35,9 @@ engine, and compare their digests, plans, counters and verdicts. Exits 1 if they
 		Args: cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := checkWorkers(scenarios.Settings{Workers: workers}); err != nil {
+				return err
+			}
+			if _, err := against.pin(); err != nil {
 				return err
 			}
 			dir, err := os.MkdirTemp("", "lgos-sim-twice-")
@@ -49,6 +53,7 @@ engine, and compare their digests, plans, counters and verdicts. Exits 1 if they
 					return err
 				}
 				flags := []string{"run", name, "--seed", strconv.FormatUint(seed, 10), "--nodes", strconv.Itoa(nodes), "--device", device}
+				flags = append(flags, against.args()...)
 				for _, kv := range set {
 					flags = append(flags, "--set", kv)
 				}
@@ -68,6 +73,11 @@ engine, and compare their digests, plans, counters and verdicts. Exits 1 if they
 					failed = exit{exitFail, "the two processes gave different results"}
 					continue
 				}
+				if g := records[0].Grade(); g.Outcome == results.Vacuous && records[0].Problem.Code == results.Unmixed {
+					p.row(fmt.Sprintf("%s %-18s ", p.mark(g.Outcome, 7), s.Name), g.Why)
+					failed = firstError(failed, exit{code: exitNotGreen})
+					continue
+				}
 				if g := records[0].Grade(); judge && g.Outcome != results.Pass {
 					p.row(fmt.Sprintf("%s %-18s ", p.mark(results.Fail, 7), s.Name), fmt.Sprintf("same digest, and %s: %s; %s", g.Outcome, results.Attribute(g.Name, g.Why), records[0].Command()))
 					failed = exit{exitFail, "a run did not have the expected outcome"}
@@ -83,6 +93,7 @@ engine, and compare their digests, plans, counters and verdicts. Exits 1 if they
 	cmd.Flags().IntVar(&workers, "workers", 2, "threads of the second process; 0 uses the sequential engine")
 	cmd.Flags().StringArrayVar(&set, "set", nil, "override a setting, as `KEY=VALUE`")
 	cmd.Flags().StringVar(&device, "device", "cpu", "device for compute jobs: cpu, webgpu or auto")
+	against.add(cmd.Flags())
 	cmd.Flags().BoolVar(&judge, "judge", false, "also fail if the outcome is not the expected one")
 	return cmd
 }

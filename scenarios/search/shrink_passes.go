@@ -24,6 +24,8 @@ func (s *shrinker) passes() {
 		s.removeHosts()
 		s.minimize("removing scripts and faults", len(s.cur.Plan.Scripts)+len(s.cur.Plan.Faults), keepEntries)
 		s.minimize("removing requests", len(actions(s.cur)), keepActions)
+		for s.adoptAny("replacing other builds", withFewerBuilds(s.cur)) {
+		}
 		for s.adoptAny("simplifying the setup", simplerSetups(s.cur)) {
 		}
 		for s.adoptAny("shortening fault windows", shorterWindows(s.cur)) {

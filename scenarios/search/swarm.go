@@ -63,6 +63,8 @@ type Swarm struct {
 	Bases []func() (scenarios.Scenario, error) // each call returns an independent value
 	Nodes int                                  // 0 means a random number up to 60, or the scenario's own
 	Set   map[string]string
+
+	Against Against
 }
 
 // Make returns the run for a recipe. plain is true for an unmutated base scenario, which must meet all its
@@ -89,6 +91,7 @@ func (w *Swarm) Make(r Recipe) (s scenarios.Scenario, set scenarios.Settings, pl
 			w.mutate(d, &s, &set)
 		}
 	}
+	w.Against.Apply(&s, &set)
 	return s, set, len(w.Bases) > 0 && len(r) == 1, nil
 }
 

@@ -287,6 +287,9 @@ func (w *sweep) key() SweepKey {
 	for _, name := range sorted(w.Set) {
 		k.Names = append(k.Names, name+"="+w.Set[name])
 	}
+	if w.Against.Build != "" {
+		k.Names = append(k.Names, w.Against.key())
+	}
 	if len(w.Bases) == 0 {
 		k.Names = append([]string{"drawn"}, k.Names...)
 	}

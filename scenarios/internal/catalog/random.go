@@ -79,8 +79,14 @@ func drawProtocols(d Dice, s *Scenario) {
 		s.Groups = append(s.Groups, Group{Name: "old", Share: float64(d.Int("old", 5, 40)) / 100, Kernel: uint8(kernel), Role: "member", All: true})
 	}
 	switch d.Int("protocols", 0, 7) {
-	case 1, 2:
+	case 1:
 		old(d.Int("old kernel", 1, 2))
+	case 2:
+		kernel := d.Int("old kernel", 1, 2)
+		if old(kernel); kernel == 2 { // real code, on few hosts: each costs about ten native ones
+			s.Groups[len(s.Groups)-1] = Group{Name: "old", Count: 2, Build: oldestBuild, Role: "member", All: true}
+			s.Work = append(s.Work, Work{Spec: &workload.Chat{Groups: []string{"old"}, Operations: 10}})
+		}
 	case 3:
 		old(1)
 		fallthrough

@@ -16,6 +16,7 @@ func versionsTopic() Topic {
 		portable(pagedBoot()),
 		newestOnly(migrationCrash()), newestOnly(rollback()), newestOnly(twoReleasesBehind()), newestOnly(windowCloses()), newestOnly(newerDisk()),
 		newestOnly(oldRelays()), newestOnly(oldBeacon()), newestOnly(upgradePartition()),
+		newestOnly(oldRelease()),
 	}}
 }
 

@@ -35,7 +35,8 @@ type Options struct {
 	Out       string          // output folder
 	Plans     []Plan
 	Scenarios []Source
-	Own       bool // the sweep runs Scenarios instead of generated ones
+	Own       bool           // the sweep runs Scenarios instead of generated ones
+	Against   search.Against // for the scenarios and the sweep; plans run as they are
 	Known     []Known
 	Today     time.Time // compared with the expiry dates of Known
 

@@ -144,7 +144,9 @@ func (r *runner) round(n int) ([]Trial, error) {
 	}
 	return runs, r.runAll(runs, first, func(i int, set scenarios.Settings) (*scenarios.Outcome, error) {
 		set.Seed, set.Nodes, set.Set = sets[i].Seed, sets[i].Nodes, sets[i].Set
-		o, err := scenarios.Run(r.Scenarios[i].Scenario, set)
+		s := r.Scenarios[i].Scenario
+		r.Against.Apply(&s, &set)
+		o, err := scenarios.Run(s, set)
 		if err == nil {
 			runs[i].plan = o.Plan
 			runs[i].Line = strings.Replace(o.Record.Command(), "lgos-sim run "+shell.Word(runs[i].Scenario)+" ", "lgos-sim run "+shell.Path(r.Scenarios[i].Arg)+" ", 1)

@@ -48,7 +48,7 @@ func (r *runner) sweep() error {
 	defer cancel()
 	var wrong error
 	o := search.SweepOptions{
-		Swarm: search.Swarm{Seed: r.report.Seed, Nodes: r.Nodes}, Fresh: freshShare, Runs: r.Runs, Jobs: r.Jobs, Out: dir, Repeat: r.Repeat,
+		Swarm: search.Swarm{Seed: r.report.Seed, Nodes: r.Nodes, Against: r.Against}, Fresh: freshShare, Runs: r.Runs, Jobs: r.Jobs, Out: dir, Repeat: r.Repeat,
 		Limits: scenarios.Limits{MaxEvents: search.SweepEvents, MaxWall: r.time.runLimit(), MaxWallFailed: r.time.failedRunLimit()}, Say: r.Say,
 		Found: func(s search.SweepRun) {
 			if err := r.sweepFound(s); err != nil && wrong == nil {

@@ -22,11 +22,12 @@ type Draws struct {
 	Nodes     int               `json:"nodes,omitempty"`
 	Set       map[string]string `json:"set,omitempty"`
 	Scenarios []string          `json:"scenarios,omitempty"` // as YAML; empty means random scenarios
+	Against   search.Against    `json:"against,omitzero"`
 }
 
 // swarm returns the equivalent search.Swarm.
 func (d *Draws) swarm() search.Swarm {
-	w := search.Swarm{Seed: d.Seed, Nodes: d.Nodes, Set: d.Set}
+	w := search.Swarm{Seed: d.Seed, Nodes: d.Nodes, Set: d.Set, Against: d.Against}
 	for _, text := range d.Scenarios {
 		w.Bases = append(w.Bases, func() (scenarios.Scenario, error) { return scenarios.Parse("scenario of the sweep", []byte(text)) })
 	}

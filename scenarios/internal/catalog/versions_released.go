@@ -1,0 +1,40 @@
+package catalog
+
+import (
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+	"github.com/lifegraph-os/lgos-sim/sim/fault"
+)
+
+// oldestBuild is the first released node, which is embedded.
+const oldestBuild = "4c0cc62"
+
+// oldRelease runs the real code of the released node beside this build's, with clients and workers on both sides.
+// It covers VER-4, I26.
+func oldRelease() Scenario {
+	s := shortBase("old-release", "Half of the hosts run the real released node. Users on both sides chat, type, change roles and compute, through a partition and crashes.")
+	s.Nodes, s.Waive = 16, nil
+	s.Groups = []Group{
+		{Name: "owners", Count: 1, Role: "owner"},
+		{Name: "people", Role: "member", Device: "laptop"},
+		{Name: "guests", Count: 2, Role: "guest"},
+		{Name: "old-owners", Count: 1, Build: oldestBuild, Role: "owner"},
+		{Name: "old", Count: 5, Build: oldestBuild, Role: "member", Device: "laptop"},
+		{Name: "old-guests", Count: 2, Build: oldestBuild, Role: "guest"},
+	}
+	owners, members := []string{"owners", "old-owners"}, []string{"people", "old"}
+	s.Work = []Work{
+		{Spec: &workload.Chat{Groups: []string{"owners", "old-owners", "people", "old"}, Authors: 12, Operations: 40, Channels: 2}},
+		{Spec: &workload.Typing{Groups: members, Authors: 6, Edits: 40}},
+		{Spec: &workload.Roles{By: owners, Of: []string{"guests", "old-guests"}, Changes: 8, Revoke: 0.4}},
+		{Spec: &workload.Compute{Lenders: members, Givers: members, Tasks: 6}},
+	}
+	again := restart(500*time.Millisecond, 2*time.Second)
+	s.Faults = []Fault{
+		{Spec: &fault.PartitionSpec{Who: fault.Who{Share: 0.4}, When: between(5*time.Second, 10*time.Second)}},
+		{Spec: &fault.TabCrashSpec{Who: fault.Who{Share: 0.25}, When: between(4*time.Second, 14*time.Second), Restart: again}},
+		{Spec: &fault.PowerLossSpec{Who: fault.Who{Share: 0.25}, When: between(10*time.Second, 14*time.Second), Restart: again}},
+	}
+	return s
+}

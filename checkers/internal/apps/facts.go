@@ -2,9 +2,11 @@ package apps
 
 import (
 	"reflect"
+	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -24,8 +26,11 @@ type Facts struct {
 	ByzantineEdit map[decode.ElementID]bool // a Byzantine operation created or changed the element
 	SignedFor     map[model.RequestID]*model.Operation
 
-	CitedOp decode.Key           // the operation that the current request's failed precondition mentions, if any
-	state   map[reflect.Type]any // see StateOf
+	forbiddenDeletions map[decode.ElementID][]*model.Operation // likewise, those that domain rules forbid
+
+	KnownDefect *truth.KnownGap      // of a released build that ignores the current request's failed precondition, if any
+	CitedOp     decode.Key           // the operation that the current request's failed precondition mentions, if any
+	state       map[reflect.Type]any // see StateOf
 }
 
 // Creation describes how an element was created.
@@ -39,18 +44,19 @@ type Creation struct {
 // NewFacts indexes the operations of a history.
 func NewFacts(h *model.History, shown *Shown) *Facts {
 	f := &Facts{
-		History:       h,
-		Invalidations: &model.Invalidations{},
-		Shown:         shown,
-		Created:       map[decode.ElementID]*Creation{},
-		RelationTypes: map[string]bool{},
-		Outgoing:      map[views.Adjacency][]decode.ElementID{},
-		Deletions:     map[decode.ElementID][]*model.Operation{},
-		TextEdits:     map[model.PropertyRef][]*model.Operation{},
-		TreeMoves:     map[model.PropertyRef][]*model.Operation{},
-		ByzantineEdit: map[decode.ElementID]bool{},
-		SignedFor:     map[model.RequestID]*model.Operation{},
-		state:         map[reflect.Type]any{},
+		History:            h,
+		Invalidations:      &model.Invalidations{},
+		Shown:              shown,
+		Created:            map[decode.ElementID]*Creation{},
+		RelationTypes:      map[string]bool{},
+		Outgoing:           map[views.Adjacency][]decode.ElementID{},
+		Deletions:          map[decode.ElementID][]*model.Operation{},
+		TextEdits:          map[model.PropertyRef][]*model.Operation{},
+		TreeMoves:          map[model.PropertyRef][]*model.Operation{},
+		ByzantineEdit:      map[decode.ElementID]bool{},
+		SignedFor:          map[model.RequestID]*model.Operation{},
+		forbiddenDeletions: map[decode.ElementID][]*model.Operation{},
+		state:              map[reflect.Type]any{},
 	}
 	for _, id := range decode.SortedKeys(h.Ops) {
 		f.index(h.Ops[id])
@@ -84,6 +90,8 @@ func (f *Facts) index(o *model.Operation) {
 		case model.DeleteElement, model.MoveRelation:
 			if len(o.Changes()) > 1 || !space.AlwaysForbidden(o) { // of several mutations, a replica may not see the forbidden one
 				f.Deletions[target] = append(f.Deletions[target], o)
+			} else {
+				f.forbiddenDeletions[target] = append(f.forbiddenDeletions[target], o)
 			}
 		case model.EditText, model.MoveBranch, model.RemoveBranch:
 			writes, ref := f.TreeMoves, model.PropertyRef{Element: target}
@@ -97,10 +105,23 @@ func (f *Facts) index(o *model.Operation) {
 	}
 }
 
-// DeletedOrMoved reports whether anybody deleted or moved an element that an operation created.
-func (f *Facts) DeletedOrMoved(o *model.Operation) bool {
+// DeletionsFor returns the deletions and moves of an element that may take effect at the host of a request.
+func (f *Facts) DeletionsFor(r *model.Request, e decode.ElementID) []*model.Operation {
+	if len(f.forbiddenDeletions[e]) > 0 && f.GapFor(r, truth.NoDomainRules) != nil {
+		return slices.Concat(f.Deletions[e], f.forbiddenDeletions[e])
+	}
+	return f.Deletions[e]
+}
+
+// GapFor is truth.GapIn for the host and the boot of a request.
+func (f *Facts) GapFor(r *model.Request, g truth.Gap) *truth.KnownGap {
+	return truth.GapIn(f.Truth.Host(r.Host), r.Life, g)
+}
+
+// DeletedOrMoved reports whether anybody deleted or moved, for the host of a request, an element that an operation created.
+func (f *Facts) DeletedOrMoved(r *model.Request, o *model.Operation) bool {
 	for i := range model.MaxMutations {
-		if len(f.Deletions[model.ElementOf(o, i)]) > 0 {
+		if len(f.DeletionsFor(r, model.ElementOf(o, i))) > 0 {
 			return true
 		}
 	}

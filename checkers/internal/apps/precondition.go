@@ -78,12 +78,12 @@ func (f *Facts) elementIsLive(r *model.Request, e decode.ElementID, kind string)
 	case f.MayLackEffect(x.Op, r.At):
 		return "", false
 	}
-	for _, o := range f.Deletions[e] {
+	for _, o := range f.DeletionsFor(r, e) {
 		if !x.Relation && f.OwnEarlierWrite(o, r) && !f.MayBeVoid(o, r.At) { // a relation may only have been moved
 			f.CitedOp = o.ID
 			return fmt.Sprintf("element %.6x was already deleted by operation %s", e, o), false
 		}
 	}
 	since, shown := f.Shown.firstShown[shownElement{r.Host, r.Life, e}]
-	return "", len(f.Deletions[e]) == 0 && (shown && since <= r.Index || f.OwnEarlierWrite(x.Op, r))
+	return "", len(f.DeletionsFor(r, e)) == 0 && (shown && since <= r.Index || f.OwnEarlierWrite(x.Op, r))
 }

@@ -21,6 +21,7 @@ type additionLog struct {
 	byTarget  map[model.RemovalTarget][]addition
 	targetOf  map[decode.ElementID]model.RemovalTarget
 	removedBy map[decode.ElementID][]*model.Operation
+	forbidden map[*model.Operation]bool // by domain rules
 }
 
 // checkRemovals checks that removing a value from a set cancels every addition of it that the host knew, and no other
@@ -32,11 +33,14 @@ func (c *Checker) checkRemovals() {
 		log := &additionLog{
 			byTarget:  map[model.RemovalTarget][]addition{},
 			targetOf:  map[decode.ElementID]model.RemovalTarget{},
-			removedBy: map[decode.ElementID][]*model.Operation{},
+			removedBy: map[decode.ElementID][]*model.Operation{}, forbidden: map[*model.Operation]bool{},
 		}
 		for _, o := range s.Ops {
-			if o.ToSpec().Reading.Idle() || !o.Honest && s.AlwaysForbidden(o) {
+			if o.ToSpec().Reading.Idle() {
 				continue
+			}
+			if (!o.Honest || c.ignoresDomainRules(o)) && s.AlwaysForbidden(o) {
+				log.forbidden[o] = true
 			}
 			for _, change := range c.PropertyChanges(o) {
 				target, adds, removes, dots := change.RemovalTarget()
@@ -67,6 +71,11 @@ func (c *Checker) checkRemovals() {
 	}
 }
 
+// ignoresDomainRules reports whether the honest author of an operation ran a released build without domain rules.
+func (c *Checker) ignoresDomainRules(o *model.Operation) bool {
+	return truth.GapIn(c.Truth.Host(o.Host), o.Life, truth.NoDomainRules) != nil
+}
+
 // checkRemoval checks the additions that one removal cancels.
 func (c *Checker) checkRemoval(o *model.Operation, target model.RemovalTarget, cancelled []decode.ElementID, log *additionLog) {
 	p := c.props.observedRemove
@@ -80,13 +89,15 @@ func (c *Checker) checkRemoval(o *model.Operation, target model.RemovalTarget, c
 		}
 	}
 	observed := func(x *model.Operation) bool { return c.past.firstOutside(o.Parents, []*model.Operation{x}) == nil }
+	applied := func(x *model.Operation) bool { return !log.forbidden[x] || c.ignoresDomainRules(o) }
+	removed := func(x *model.Operation) bool { return applied(x) && observed(x) }
 	skip := ""
 	for _, a := range log.byTarget[target] {
-		if slices.Contains(cancelled, a.id) || !c.Vocabulary.Projects(a.op, truth.SchemaIn(c.Truth.Host(o.Host), o.Life)) {
+		if slices.Contains(cancelled, a.id) || !applied(a.op) || !c.Vocabulary.Projects(a.op, truth.SchemaIn(c.Truth.Host(o.Host), o.Life)) {
 			continue
 		}
 		switch {
-		case !observed(a.op) || slices.ContainsFunc(log.removedBy[a.id], observed):
+		case !observed(a.op) || slices.ContainsFunc(log.removedBy[a.id], removed):
 		case c.invalidations.MayBeVoid(a.op, o.At):
 			skip = skipMaybeVoid
 		case !c.CanRead(o.Space.PastOf(o), o.Author, a.op):

@@ -103,7 +103,7 @@ func (v *requestValidator) checkRequest(r *model.Request, end sim.End) {
 		return
 	}
 	allowed := true
-	if v.CitedOp = (decode.Key{}); wellFormed {
+	if v.CitedOp, v.KnownDefect = (decode.Key{}), nil; wellFormed {
 		why, allowed = v.preconditions(r, &args)
 	}
 	signed := v.SignedFor[r.RequestID]
@@ -179,7 +179,7 @@ func (v *requestValidator) checkInvalidRequest(r *model.Request, signed *model.O
 		if signed != nil {
 			violation = violation.Ops(signed.ID)
 		}
-		p.Fail(violation.Ops(v.CitedOp), "host %d %s request %d (%s), which is invalid: %s", r.Host, what, r.ID, r.Kind, why)
+		p.Fail(violation.Ops(v.CitedOp).Known(v.KnownDefect), "host %d %s request %d (%s), which is invalid: %s", r.Host, what, r.ID, r.Kind, why)
 	}
 	denied, immediate, reason := v.props.invalidRequestsDenied, v.props.immediateDenial, v.props.denialReason
 	switch denied.Check(); {

@@ -9,6 +9,7 @@ type Gap string
 const (
 	NoDenialCodes     Gap = "no-denial-codes"
 	NoReadOnlyViews   Gap = "no-read-only-views"
+	NoDeletedView     Gap = "no-deleted-view"
 	NoDomainRules     Gap = "no-domain-rules"
 	NoRememberedPeers Gap = "no-remembered-peers"
 	LinksSwallowText  Gap = "links-swallow-text"
@@ -44,10 +45,17 @@ func ReleaseGaps() []KnownGap {
 			Instead: "Assertions skip it. What it answers to clients is checked.",
 		},
 		{
+			Gap: NoDeletedView, Build: first, FixedIn: "4",
+			What:    "shows a deleted channel with its messages, and does not say that it is deleted",
+			Instead: "Its view equals the reference's view of a channel that is not marked as deleted.",
+		},
+		{
 			Gap: NoDomainRules, Build: first, FixedIn: "4",
-			What:       "lets generic graph operations break an application's domain rules",
-			Properties: []string{"policy/permitted-creation", "policy/permitted-change", "policy/permitted-deletion"},
-			Instead:    "Its state, views and query results equal the reference without domain rules.",
+			What: "lets generic graph operations break an application's domain rules",
+			Properties: []string{
+				"policy/permitted-creation", "policy/permitted-change", "policy/permitted-deletion", "convergence/invalid-requests-denied",
+			},
+			Instead: "Its state, views and query results equal the reference without domain rules.",
 		},
 		{
 			Gap: NoFragmentation, Build: first, FixedIn: "4",

@@ -33,6 +33,7 @@ type Graph struct {
 	byType             map[string][]decode.ElementID
 	out, in            map[Adjacency][]decode.ElementID
 	HasByzantineAuthor bool        // so a value may have been written in another user's name
+	IgnoresDeleted     bool        // views are those of a released build that does not look whether their subject is deleted
 	Index              []byte      // the expected reply to step.InspectIndex
 	Rendered           map[any]any // views that oracles have cached, by a key type of their own
 }

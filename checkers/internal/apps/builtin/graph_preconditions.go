@@ -80,7 +80,7 @@ func hasOutgoingRelation(f *apps.Facts, r *model.Request, from decode.ElementID,
 	}
 	return slices.ContainsFunc(f.Outgoing[views.Adjacency{Element: from, Kind: kind}], func(e decode.ElementID) bool {
 		o := f.Created[e].Op
-		return f.OwnEarlierWrite(o, r) && !f.MayLackEffect(o, r.At) && !slices.ContainsFunc(f.Deletions[e], mayHaveDeleted)
+		return f.OwnEarlierWrite(o, r) && !f.MayLackEffect(o, r.At) && !slices.ContainsFunc(f.DeletionsFor(r, e), mayHaveDeleted)
 	})
 }
 

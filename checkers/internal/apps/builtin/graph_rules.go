@@ -8,6 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // mutationCodes returns the code of the one mutation that each direct edit makes.
@@ -40,6 +41,7 @@ func withinDomainRules(code uint64, first apps.Precondition) apps.Precondition {
 		space := f.SpaceByID[r.Space]
 		p := model.Proposal{Author: r.Identity, Kind: kindOf(code), Changes: []model.Change{x}}
 		if breaches := space.BreachesAtBest(p); breaches != nil {
+			f.KnownDefect = f.GapFor(r, truth.NoDomainRules)
 			return "the application forbids " + breaches[0].String(), false
 		}
 		// The host chooses the additions to cancel and the relation to move.

@@ -73,7 +73,7 @@ func threadInChannel(f *apps.Facts, r *model.Request, args *arguments, allowed b
 	thread, channel := decode.ElementID(args.Thread), decode.ElementID(args.Channel)
 	for i := range model.MaxMutations {
 		id := model.ElementOf(f.Created[thread].Op, i)
-		if x := f.Created[id]; x != nil && x.Type == "in_channel" && len(f.Deletions[id]) == 0 {
+		if x := f.Created[id]; x != nil && x.Type == "in_channel" && len(f.DeletionsFor(r, id)) == 0 {
 			if x.To != channel {
 				return "the thread is in another channel", false
 			}

@@ -84,7 +84,7 @@ func (c *oracle) checkReadYourWrites(f *apps.Facts) {
 			p.Skip(apps.SkipMaybeVoid)
 		case o.Sealed != nil && m.view.Identity != m.message.Identity: // another user has signed in
 			p.Skip(apps.SkipNoKey)
-		case f.DeletedOrMoved(o) || len(f.Deletions[m.view.Channel]) > 0:
+		case f.DeletedOrMoved(m.view.Request, o) || len(f.DeletionsFor(m.view.Request, m.view.Channel)) > 0:
 			p.Skip(skipDeleted)
 		default:
 			p.Check()

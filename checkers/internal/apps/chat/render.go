@@ -60,7 +60,7 @@ func renderChannel(g *views.Graph, q ChannelQuery) *ChannelView {
 	view := &ChannelView{
 		Channel: q.Channel[:], Name: g.Register(q.Channel, "name"), Threads: []ThreadView{}, Messages: []MessageView{},
 	}
-	if view.Deleted = g.Deleted(q.Channel); view.Deleted {
+	if view.Deleted = g.Deleted(q.Channel) && !g.IgnoresDeleted; view.Deleted {
 		return view
 	}
 	threads := map[decode.ElementID]int{}

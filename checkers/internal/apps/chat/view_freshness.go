@@ -99,7 +99,7 @@ func (c *oracle) checkViewFreshness(f *apps.Facts, end sim.End) {
 			p.Skip(apps.SkipMaybeVoid)
 		case !c.couldRead(u):
 			p.Skip(apps.SkipNoKey)
-		case f.DeletedOrMoved(u.message) || len(f.Deletions[r.Channel]) > 0:
+		case f.DeletedOrMoved(r.Request, u.message) || len(f.DeletionsFor(r.Request, r.Channel)) > 0:
 			p.Skip(skipDeleted)
 		default:
 			p.Check()

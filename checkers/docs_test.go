@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 var updateDocs = flag.Bool("update-docs", false, "rewrite the property tables of docs/checkers.md")
@@ -31,7 +32,7 @@ func TestPropertyTablesAreCurrent(t *testing.T) {
 	if begin < 0 || end < begin {
 		t.Fatalf("%s lacks the lines\n%s%s", page, tablesBegin, tablesEnd)
 	}
-	current := old[:begin] + tablesBegin + propertyTables() + "\n" + old[end:]
+	current := old[:begin] + tablesBegin + propertyTables() + gapTable() + "\n" + old[end:]
 	switch {
 	case current == old:
 	case !*updateDocs:
@@ -55,4 +56,41 @@ func propertyTables() string {
 		fmt.Fprintf(&b, "| `%s` | %s | %s |\n", p.ID, p.Class, strings.ReplaceAll(p.Statement, "|", `\|`))
 	}
 	return b.String()
+}
+
+// gapTable renders what released builds lack or get wrong.
+func gapTable() string {
+	var b strings.Builder
+	b.WriteString(`
+## Released builds
+
+A compiled build of a release is held to every property above, except as this table says. A violation of a listed
+property is counted and shown as known, if that defect of that host explains it. The table applies to no other revision,
+and not to this build's node under ` + "`kernel`" + `.
+
+| Build | Name | Its node | Known violations | What still holds | Fixed in release |
+|---|---|---|---|---|---|
+`)
+	for _, k := range truth.ReleaseGaps() {
+		properties := "none"
+		if len(k.Properties) > 0 {
+			properties = "`" + strings.Join(k.Properties, "`, `") + "`"
+		}
+		fmt.Fprintf(&b, "| `%s` | %s | %s | %s | %s | %s |\n", k.Build, k.Gap, k.What, properties, k.Instead, k.FixedIn)
+	}
+	return b.String()
+}
+
+func TestKnownDefectsNameDeclaredProperties(t *testing.T) {
+	declared := map[string]bool{}
+	for _, p := range checkers.Properties() {
+		declared[p.ID] = true
+	}
+	for _, k := range truth.ReleaseGaps() {
+		for _, id := range k.Properties {
+			if !declared[id] {
+				t.Errorf("%s of %s names the property %s, which no checker declares", k.Gap, k.Build, id)
+			}
+		}
+	}
 }

@@ -22,6 +22,7 @@ type Gap = truth.Gap
 // The gaps that limit what a scenario can ask of a released build.
 const (
 	NoDenialCodes   = truth.NoDenialCodes
+	SignInPanics    = truth.SignInPanics
 	NoReadOnlyViews = truth.NoReadOnlyViews
 )
 

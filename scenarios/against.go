@@ -198,6 +198,11 @@ func (b *builder) needsNewer(scripts []sim.Script) map[sim.HostID]string {
 			}
 		}
 	}
+	if r.Has(checkers.SignInPanics) {
+		for _, h := range b.sealedSharedDevices() {
+			needs[h] = cmp.Or(needs[h], r.Name+" panics when users take turns in a sealed space")
+		}
+	}
 	for _, s := range scripts {
 		if s.Kind != script.StepKind {
 			continue
@@ -215,6 +220,20 @@ func (b *builder) needsNewer(scripts []sim.Script) map[sim.HostID]string {
 		}
 	}
 	return needs
+}
+
+// sealedSharedDevices returns the hosts of sealed spaces on which clients sign in as several users.
+func (b *builder) sealedSharedDevices() (hosts []sim.HostID) {
+	spaces := spec.ScriptEnv(&b.scenario).Spaces
+	sealed := func(k int) bool { return spaces[k].Sealed }
+	for i, w := range b.scenario.Work {
+		for _, s := range b.drawn.byWorkload[i] {
+			if workload.SwitchesUsers(w.Spec) && slices.ContainsFunc(b.layout.hosts[s.Host-1].spaces, sealed) {
+				hosts = append(hosts, s.Host)
+			}
+		}
+	}
+	return hosts
 }
 
 // addMix describes the mix in a record. A run in which no host ran the build says nothing about it, and is vacuous.

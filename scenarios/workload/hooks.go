@@ -20,6 +20,8 @@ type (
 	recent interface {
 		needs() (feature string, schema uint8)
 	}
+	// shared is a workload whose clients may sign in as several users on one host.
+	shared interface{ switchesUsers() bool }
 	// configurable is a kind that has keys for --set. options is called once, on an empty spec, with all the workloads of
 	// a scenario.
 	configurable interface{ options(all []Spec) []Option }
@@ -51,6 +53,12 @@ func Needs(s Spec) (feature string, schema uint8) {
 		return w.needs()
 	}
 	return "", 0
+}
+
+// SwitchesUsers reports whether a workload's clients sign in as several users on one host.
+func SwitchesUsers(s Spec) bool {
+	w, ok := s.(shared)
+	return ok && w.switchesUsers()
 }
 
 // Option is a key of --set that changes a scenario's workloads.

@@ -30,6 +30,8 @@ const watchedBeforeSignIn = "channels watched before signing in"
 
 func (*Readers) Kind() string { return "readers" }
 
+func (w *Readers) switchesUsers() bool { return len(w.Visitors) > 0 }
+
 func (w *Readers) size() *int { return &w.Operations }
 
 func (w *Readers) Deeds() (int, error) {

@@ -19,6 +19,8 @@ type Visits struct {
 
 func (*Visits) Kind() string { return "visits" }
 
+func (*Visits) switchesUsers() bool { return true }
+
 func (v *Visits) size() *int { return &v.Operations }
 
 func (v *Visits) Deeds() (int, error) {

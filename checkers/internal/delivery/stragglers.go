@@ -95,13 +95,19 @@ func trimFormer(peers []knownPeer) []knownPeer {
 	})
 }
 
+// inheritsNoPeers reports whether a boot is the first after an upgrade from a build that saved no peers.
+func (d *Checker) inheritsNoPeers(h sim.HostID, life uint32) bool {
+	forgets := func(life uint32) bool { return truth.ReleaseIn(d.Truth.Host(h), life).Has(truth.NoRememberedPeers) }
+	return life > 1 && forgets(life-1) && !forgets(life)
+}
+
 // trackLifecycle records a boot or a crash. A host keeps what it knew of its peers, unless its disk did not.
 func (d *Checker) trackLifecycle(e *sim.Event) {
 	h, at := e.Host, e.Key.At
 	diskLost := false
 	if e.Kind == sim.OnBoot {
 		d.stragglers.up.Add(int(h))
-		diskLost = len(e.Input.(*step.Boot).Disk) == 0 || d.Truth.DiskDamaged(h, d.bootedAt[h], at)
+		diskLost = len(e.Input.(*step.Boot).Disk) == 0 || d.Truth.DiskDamaged(h, d.bootedAt[h], at) || d.inheritsNoPeers(h, e.Life)
 	} else {
 		d.stragglers.up.Remove(int(h))
 	}
@@ -199,6 +205,9 @@ func (d *Checker) checkStraggler(key hostSpace, missing []*trackedOp, at time.Du
 			relation = "neighbour"
 		}
 		v := report.At(at, h, p.peer).Ops(p.owed.op.ID).Space(key.space).Missing(p.owedSince + limit)
+		if !p.active && p.added < d.bootedAt[h] {
+			v = v.Known(truth.GapIn(d.Truth.Host(h), d.Lives[h], truth.NoRememberedPeers))
+		}
 		prop.Fail(v.Want("at most %v", limit.Round(time.Second)).Got("%v", (at-p.owedSince).Round(time.Second)),
 			"host %d stayed behind in space %s although its %s, host %d, was reachable and had operation %s; it lacked %d in all",
 			h, decode.ShortID(key.space), relation, p.peer, p.owed.op, len(missing))

@@ -184,7 +184,9 @@ func (d *Checker) checkDiskFullDenial(e *sim.Event, out *step.Reply) {
 		return
 	}
 	d.checkCachesEvicted(e, "denied a request")
+	var known *truth.KnownGap
 	if reclaim, hidden := d.Truth.QuotaRule(e.Host, d.DiskFullAt[e.Host].At); reclaim > 0 {
+		known = truth.GapIn(d.Truth.Host(e.Host), e.Life, truth.NoStorageBudget)
 		if d.checkReserve(e, r, reclaim, hidden); d.awaitsReclaim(e.Host, e.Key.At, reclaim) {
 			d.props.roomForOwnWrites.Skip("evicted space not yet reclaimed")
 			return
@@ -196,7 +198,7 @@ func (d *Checker) checkDiskFullDenial(e *sim.Event, out *step.Reply) {
 		_, asked := p.asked[e.Host]
 		if old := k.found.Has(p.number); p.safe.Has(int(e.Host)) && p.op.Host != e.Host && !asked &&
 			(old && !k.buffered.Has(p.number) || !old && !damaged) {
-			d.props.roomForOwnWrites.Fail(report.At(e.Key.At, e.Host).Event(r.Event).Request(r.ID).Ops(p.op.ID),
+			d.props.roomForOwnWrites.Fail(report.At(e.Key.At, e.Host).Event(r.Event).Request(r.ID).Ops(p.op.ID).Known(known),
 				"host %d denied request %d (%s) because its disk was full, but could have evicted operation %s", e.Host, r.ID, r.Kind, p.op)
 			return
 		}

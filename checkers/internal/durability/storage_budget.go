@@ -228,7 +228,8 @@ func (d *Checker) checkReserve(e *sim.Event, r *model.Request, reclaim time.Dura
 		property.Skip("full of promised records")
 	default:
 		property.Check()
-		property.Fail(report.At(e.Key.At, e.Host).Event(r.Event).Request(r.ID),
+		known := truth.GapIn(d.Truth.Host(e.Host), e.Life, truth.NoStorageBudget)
+		property.Fail(report.At(e.Key.At, e.Host).Event(r.Event).Request(r.ID).Known(known),
 			"host %d denied request %d (%s) for lack of room, although its user had written only %d of its quota of %d bytes in the last %v",
 			e.Host, r.ID, r.Kind, recent, q.Quota, reclaim)
 	}

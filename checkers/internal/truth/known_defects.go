@@ -14,6 +14,7 @@ const (
 	NoRememberedPeers Gap = "no-remembered-peers"
 	LinksSwallowText  Gap = "links-swallow-text"
 	NoFragmentation   Gap = "no-fragmentation"
+	SignInPanics      Gap = "sign-in-panics"
 	NoStorageBudget   Gap = "no-storage-budget"
 )
 
@@ -23,7 +24,7 @@ type KnownGap struct {
 	Gap
 	Build      string   // the released commit
 	What       string   // a sentence without a full stop, whose subject is the node
-	Properties []string // those that a defect may violate; none for a feature that was not promised
+	Properties []string // those that a defect may violate; none if no violation is excused
 	Instead    string   // what the build is held to
 	FixedIn    string   // the release
 }
@@ -62,6 +63,23 @@ func ReleaseGaps() []KnownGap {
 			What:       "sends messages above 64 KiB, which a browser may refuse",
 			Properties: []string{"bounds/message-size"},
 			Instead:    "It has at most 1 MiB unsent on a connection.",
+		},
+		{
+			Gap: NoRememberedPeers, Build: first, FixedIn: "4",
+			What:       "forgets its neighbours when it restarts, and stays alone while its invitation's contacts are offline",
+			Properties: []string{"delivery/no-stragglers"},
+			Instead:    "It catches up from every peer that it has met since it booted.",
+		},
+		{
+			Gap: NoStorageBudget, Build: first, FixedIn: "4",
+			What:       "keeps no reserve for its user's writes, and cannot evict where deleted space comes back late",
+			Properties: []string{"durability/room-for-own-writes", "durability/reserve-for-own-writes"},
+			Instead:    "It makes room on a disk that frees space at once, and never loses what it has confirmed.",
+		},
+		{
+			Gap: SignInPanics, Build: first, FixedIn: "4",
+			What:    "panics if another user signs in while a client watches a sealed space",
+			Instead: "A panic ends the run and fails it, so `--against` keeps such clients on new hosts.",
 		},
 		{
 			Gap: LinksSwallowText, Build: first, FixedIn: "4",

@@ -75,6 +75,8 @@ func (f *Facts) elementIsLive(r *model.Request, e decode.ElementID, kind string)
 		return fmt.Sprintf("element %.6x belongs to another space", e), false
 	case kind != "" && x.Type != kind:
 		return fmt.Sprintf("element %.6x is a %s, not a %s", e, x.Type, kind), false
+	case kind != "" && x.Relation:
+		return fmt.Sprintf("element %.6x is a relation, not a %s", e, kind), false
 	case f.MayLackEffect(x.Op, r.At):
 		return "", false
 	}

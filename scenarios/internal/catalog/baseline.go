@@ -3,6 +3,7 @@ package catalog
 import (
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
@@ -35,7 +36,7 @@ func calmDay() Scenario {
 func allAtOnce() Scenario {
 	s := Scenario{
 		Name: "all-at-once", Nodes: 1000, Duration: 60 * time.Second, Sample: 10 * time.Second,
-		About:   "The main job: partitions, crashes, Byzantine nodes and version skew at once. It has three spaces, twelve Byzantine strategies, an old node release, lost disks, bad links and wrong clocks, while tasks run under all five verification strategies and agents summarize threads.",
+		About:   "The main job: partitions, crashes, Byzantine nodes and version skew at once. It has three spaces, twelve Byzantine strategies, two old node releases, of which the real 4c0cc62 is being upgraded, lost disks, bad links and wrong clocks, while tasks run under all five verification strategies and agents summarize threads.",
 		Network: Network{Kind: "regions", Jitter: 0.2, Loss: 0.005},
 		Spaces:  []string{"project", "guild", "town"},
 		Waive:   []Waiver{{Checker: "evidence", Why: "with a single equivocator, faults may hide every fork"}},
@@ -45,7 +46,8 @@ func allAtOnce() Scenario {
 		{Name: "readers", Role: "member"},
 		{Name: "authors", Share: 0.2, Role: "member", Device: "laptop"},
 		{Name: "lenders", Count: 12, Role: "member", Device: "desktop"},
-		{Name: "old", Share: 0.2, Kernel: 1, Role: "member", Device: "phone"},
+		{Name: "old", Share: 0.174, Kernel: 1, Role: "member", Device: "phone"},
+		{Name: "deployed", Share: 0.026, Build: deployed, Role: "member"}, // a fifth of the hosts are old or deployed
 		byzantineShare("equivocators", "member", 0.02, &byzantine.Equivocator{}),
 		byzantineShare("forgers", "", 0.03, &byzantine.Forger{Every: 16}),
 		byzantineShare("trespassers", "", 0.02, &byzantine.Trespasser{Gap: 8 * time.Second}),
@@ -64,6 +66,7 @@ func allAtOnce() Scenario {
 		{Spec: &workload.Graph{Groups: []string{"authors", "lenders"}, Operations: 180}},
 		{Spec: &workload.Chat{Groups: []string{"old"}, Authors: 60, Operations: 100}},
 		{Spec: &workload.Chat{Groups: []string{"equivocators"}, Authors: 20, Operations: 40}},
+		{Spec: &workload.Chat{Groups: []string{"deployed"}, Operations: 40}},
 		{Spec: &workload.Compute{Lenders: []string{"lenders", "lying-workers", "colluders"}, Givers: []string{"authors"}, Tasks: 20, Quorum: 3, Workers: 5, Withdraw: 0.4}},
 		{Spec: &workload.Roles{By: []string{"owners"}, Of: []string{"readers"}, Changes: 12, Revoke: 0.4}},
 		{Spec: &workload.Roles{By: []string{"owners"}, Of: []string{"backdaters"}, Changes: 20, Revoke: 1}},
@@ -84,7 +87,9 @@ func allAtOnce() Scenario {
 		{Spec: &fault.CorruptSpec{Who: fault.Who{Share: 0.2}, When: between(40*time.Second, 55*time.Second), Corrupt: 0.02}},
 		{Spec: &fault.DuplicateSpec{Who: fault.Who{Share: 0.2}, When: between(5*time.Second, 20*time.Second), Dup: 0.1}},
 		{Spec: &fault.ClockJumpSpec{Who: fault.Who{Share: 0.2}, When: between(5*time.Second, 55*time.Second), Most: 48 * time.Hour, Back: 0.5}},
+		restarts(25*time.Second, 45*time.Second, 1, "deployed"),
 	}
+	s.Rollout = &spec.Rollout{Groups: []string{"deployed"}, Publish: []publication{{At: 10 * time.Second, Release: "4", Percent: 60}}}
 	return s
 }
 

@@ -1,11 +1,13 @@
 package scenarios
 
 import (
+	"path/filepath"
 	"slices"
 	"testing"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/wasmnode"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
@@ -55,6 +57,33 @@ func TestCompiledNodeHasTheNativeDigest(t *testing.T) {
 					native.Record.Outcome, native.Result.Digest, compiled.Record.Outcome, compiled.Result.Digest)
 			}
 		})
+	}
+}
+
+// An embedded build must be the code of its commit. The test needs the repository's history.
+func TestEmbeddedBuildsFollowTheirRecipes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it compiles each release; make test-all runs it")
+	}
+	for _, embedded := range wasmnode.Releases() {
+		again, err := wasmnode.Compile(embedded.Commit)
+		if err != nil {
+			t.Fatal(err)
+		}
+		file := filepath.Join(t.TempDir(), "again.wasm")
+		if _, err := again.Save(file); err != nil {
+			t.Fatal(err)
+		}
+		digestWith := func(build string) any {
+			o, err := Run(withBuild(builtin("crash-storm"), build), Settings{Seed: 1, Nodes: 8, Device: "cpu"})
+			if err != nil {
+				t.Fatal(err)
+			}
+			return o.Result.Digest
+		}
+		if want, got := digestWith(embedded.Name), digestWith(file); got != want {
+			t.Errorf("%s: the embedded build gives digest %x, and its commit %x", embedded.Name, want, got)
+		}
 	}
 }
 

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Writes what the release guard compares with into internal/release/testdata/COMMIT: the commit's Go API, its names, and
-# files that its build writes. The folders of other releases stay. See docs/compatibility.md.
+# files that its build writes. The folders of other releases stay. Then embeds its node, unless that is there already.
+# See docs/releases.md.
 set -euo pipefail
 [ $# = 1 ] || { echo "usage: $0 COMMIT" >&2; exit 3; }
 cd "$(dirname "$0")/.."
@@ -23,7 +24,7 @@ go -C "$work/source" build -buildvcs=false -o "$work/lgos-sim" \
 rm -rf "$work/source/internal/release" "$work/source"/cmd/lgos-sim/release*_test.go
 mkdir -p "$work/source/internal/release"
 cp internal/release/*.go "$work/source/internal/release"
-rm "$work/source/internal/release/migration_test.go" # it needs a node that migrates
+rm "$work/source"/internal/release/{migration,embedded}_test.go # they need packages that the first release lacks
 cp cmd/lgos-sim/release_test.go cmd/lgos-sim/release_snapshot_test.go "$work/source/cmd/lgos-sim"
 go -C "$work/source" test -count=1 -vet=off -tags snapshot -run '^TestSnapshotRelease$' ./cmd/lgos-sim \
 	-args -snapshot-out "$work/new" -snapshot-binary "$work/lgos-sim"
@@ -35,3 +36,6 @@ if find "$out" -type f | git check-ignore --no-index --stdin; then
 	exit 1
 fi
 echo "wrote $out"
+
+node=internal/wasmnode/releases/${commit:0:7}.wasm.gz
+[ -e "$node" ] || go run -tags lean ./cmd/lgos-sim compile "$commit" --out "$node"

@@ -20,7 +20,7 @@ export ROTATION=${ROTATION:-$((16#${commit:0:7}))}
 [[ $ROTATION =~ ^(0|[1-9][0-9]{0,8})$ ]] || { echo "test: ROTATION=$ROTATION is not a whole number of at most 9 digits" >&2; exit 3; }
 
 run_make() { make --no-print-directory "$@"; }
-go_test() { go test -timeout 40m ${short:+-short} "$@"; }
+go_test() { go test -vet=off -timeout 40m ${short:+-short} "$@"; } # the stage lint runs vet
 
 # Each stage is a function. One that runs only part of its checks says which in $scope.
 stage_setup() { scripts/setup.sh && scripts/gun.sh && scripts/peers.sh; }

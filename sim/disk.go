@@ -143,6 +143,7 @@ func (d *disk) crash(now time.Duration, mode CrashMode, flush time.Duration) (re
 	d.pending = nil
 	if mode == PowerLoss {
 		d.flushUpTo(now - flush)
+		d.undoGarbage()
 		for _, u := range slices.Backward(d.undo) {
 			var lost []byte
 			if u.existed {

@@ -37,6 +37,7 @@ type quotaRule struct {
 type garbage struct {
 	until time.Duration
 	bytes int
+	at    time.Duration // when the transaction completed
 }
 
 // LimitDisk puts a quota on a host's disk until the fault window ends. A transaction that would exceed it fails, and so
@@ -100,12 +101,23 @@ func (t *transaction) putBytes() (n int) {
 
 // retain keeps freed space in use for the reclaim delay.
 func (d *disk) retain(now time.Duration, bytes int) {
-	g := garbage{time.Duration(saturatingAdd(now, d.reclaim)), bytes}
+	g := garbage{time.Duration(saturatingAdd(now, d.reclaim)), bytes, now}
 	i := len(d.garbage)
 	for i > 0 && d.garbage[i-1].until > g.until { // a window with a longer delay has ended
 		i--
 	}
 	d.garbage, d.garbageBytes = slices.Insert(d.garbage, i, g), d.garbageBytes+bytes
+}
+
+// undoGarbage forgets the garbage of the transactions that a power loss rolls back, since their records are live again.
+func (d *disk) undoGarbage() {
+	d.garbage = slices.DeleteFunc(d.garbage, func(g garbage) bool {
+		undone := len(d.undo) > 0 && g.at >= d.undo[0].at
+		if undone {
+			d.garbageBytes -= g.bytes
+		}
+		return undone
+	})
 }
 
 // estimate returns what the process learns of its quota.

@@ -33,6 +33,7 @@ func examples() map[string]string {
 		kindLostDisk:      "begin: 1s\nend: 9s\ntimes: 3\nat_once: 2\nrestart:\n  least: 200ms\n  most: 1s\n",
 		kindFullDisk:      "share: 0.5\nbegin: 1s\nend: 9s\ncount: 2\nlength: 3s\nroom: 100\n",
 		kindBadDisk:       "share: 0.5\nbegin: 1s\nend: 9s\nrecords: 0.2\nrestart:\n  least: 200ms\n",
+		kindNewerDisk:     "share: 0.5\nbegin: 1s\nend: 9s\n",
 		kindGPULoss:       "share: 0.5\nbegin: 1s\nend: 9s\ncount: 2\nlength: 1s\n",
 		kindBadHosting:    "share: 0.5\nbegin: 1s\nend: 9s\n",
 		kindPoisonedModel: "share: 0.5\nbegin: 1s\nend: 9s\n",

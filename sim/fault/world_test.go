@@ -90,6 +90,7 @@ func TestEveryFaultBites(t *testing.T) {
 		kindHold:    "packets held",
 		kindGPULoss: "jobs failed", kindPoisonedModel: "models altered", kindBadHosting: "downloads failed",
 		kindRebind:    "connections lost",
+		kindNewerDisk: "disks stamped",
 		kindHiddenTab: "timers held up", kindFrozenTab: "inputs held up", kindClosedTab: "tab crashes", kindLateTab: "tab crashes",
 	}
 	plain := run(t, nil)

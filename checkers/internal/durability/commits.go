@@ -184,6 +184,10 @@ func (d *Checker) checkDiskFullDenial(e *sim.Event, out *step.Reply) {
 		return
 	}
 	d.checkCachesEvicted(e, "denied a request")
+	if d.readable(e.Host, e.Life) < d.hosts[e.Host].found.Count() {
+		d.props.roomForOwnWrites.Skip("records of a later disk format")
+		return
+	}
 	var known *truth.KnownGap
 	if reclaim, hidden := d.Truth.QuotaRule(e.Host, d.DiskFullAt[e.Host].At); reclaim > 0 {
 		known = truth.GapIn(d.Truth.Host(e.Host), e.Life, truth.NoStorageBudget)

@@ -11,7 +11,8 @@ const rolloutGroups = `
 nodes: 6
 duration: 10s
 groups:
-  - {name: old, count: 4, kernel: 3, role: owner}
+  - {name: old, count: 2, kernel: 3, role: owner}
+  - {name: cut-off, count: 2, kernel: 3, role: member}
   - {name: fixed, kernel: 3, then: 4, role: member}
 work:
   - {kind: chat, operations: 60}
@@ -48,18 +49,18 @@ func TestRolloutMistakes(t *testing.T) {
 }
 
 // TestRolloutReplays checks that the release of a boot follows from the host's inputs alone: in a plan, with the parallel
-// engine, and for one host without the others. The small pages make the launcher read its records in steps of their own.
+// engine, and for each host without the others. The small pages make the launcher read its records in steps of their own.
 func TestRolloutReplays(t *testing.T) {
 	s, err := Parse("replayed.yaml", []byte(rolloutGroups+`
 node: {page: 16}
 rollout: {check: 1s, publish: [{at: 1s, release: 4}]}
 faults:
-  - {kind: bad-hosting, hosts: 1-2, begin: 0s, end: 10s}
-  - {kind: tab-crash, groups: [old], begin: 4s, times: 2, restart: {least: 200ms}}`))
+  - {kind: bad-hosting, groups: [cut-off]}
+  - {kind: tab-crash, groups: [old, cut-off], begin: 4s, times: 2, restart: {least: 200ms}}`))
 	if err != nil {
 		t.Fatal(err)
 	}
-	first, err := Run(s, Settings{Seed: 1, Record: []sim.HostID{1}})
+	first, err := Run(s, Settings{Seed: 1, Record: []sim.HostID{1, 2, 3, 4, 5, 6}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -80,9 +81,11 @@ faults:
 	if ok, why := Expected(again); !ok || again.Result.Digest != first.Result.Digest {
 		t.Errorf("the plan gave digest %v, want %v: %s", again.Result.Digest, first.Result.Digest, why)
 	}
-	recording := first.Result.Recordings[1]
-	if digest, differs, err := plan.ReplayHost(recording); err != nil || digest != recording.Digest {
-		t.Errorf("host 1 alone differs at %s: %v", differs, err)
+	for h := range sim.HostID(6) {
+		recording := first.Result.Recordings[h+1]
+		if digest, differs, err := plan.ReplayHost(recording); err != nil || digest != recording.Digest {
+			t.Errorf("host %d alone differs at %s: %v", h+1, differs, err)
+		}
 	}
 }
 

@@ -5,3 +5,4 @@ replace: "m.version() == l.manifest.version()"
 scenario: withdrawn-release
 caught_by: rollout
 property: rollout/manifest-order
+silent: [policy, no-framing]

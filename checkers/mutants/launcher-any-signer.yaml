@@ -5,3 +5,4 @@ replace: "len(e.Signature) != ed25519.SignatureSize"
 scenario: poisoned-artefact
 caught_by: rollout
 property: rollout/signed-manifest
+silent: [policy, no-framing]

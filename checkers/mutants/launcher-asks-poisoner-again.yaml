@@ -6,3 +6,4 @@ scenario: poisoned-artefact
 opens_to: poisoner
 caught_by: rollout
 property: rollout/poisoner-avoided
+silent: [policy, no-framing]

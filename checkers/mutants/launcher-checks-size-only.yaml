@@ -5,3 +5,4 @@ replace: "sha256.Sum256(file) != a.Hash && len(file) != int(a.Size)"
 scenario: poisoned-artefact
 caught_by: rollout
 property: rollout/published-code
+silent: [policy, no-framing]

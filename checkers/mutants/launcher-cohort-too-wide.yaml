@@ -5,3 +5,4 @@ replace: "% 64)"
 scenario: rolling-upgrade
 caught_by: rollout
 property: rollout/cohort
+silent: [policy, no-framing]

@@ -5,3 +5,4 @@ replace: "min(l.now.Wall, l.earliestNow()) >="
 scenario: expired-manifest
 caught_by: rollout
 property: rollout/expiry
+silent: [policy, no-framing]

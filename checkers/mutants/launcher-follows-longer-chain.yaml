@@ -5,3 +5,4 @@ replace: "len(m.rotations) > len(earlier.rotations) || len(m.rotations) == len(e
 scenario: rotated-key
 caught_by: rollout
 property: rollout/retired-key
+silent: [policy, no-framing]

@@ -5,3 +5,4 @@ replace: "max(l.now.Wall, l.earliestNow()) >= m.GraceEnds"
 scenario: minimum-version
 caught_by: rollout
 property: rollout/grace-period
+silent: [policy, no-framing]

@@ -5,3 +5,4 @@ replace: "return (!m.Halted || l.stored(m.Candidate)) &&"
 scenario: stuck-at-half
 caught_by: rollout
 property: rollout/halt
+silent: [policy, no-framing]

@@ -5,3 +5,4 @@ replace: "minimum >= a.Release"
 scenario: minimum-version
 caught_by: rollout
 property: rollout/minimum-links
+silent: [policy, no-framing]

@@ -5,3 +5,4 @@ replace: "in.Err == \"\" && !l.offerArtefact"
 scenario: update-from-peers
 caught_by: rollout
 property: rollout/peer-supply
+silent: [policy, no-framing]

@@ -5,3 +5,4 @@ replace: "recordsCommit, false,"
 scenario: rolling-upgrade
 caught_by: rollout
 property: rollout/manifest-order
+silent: [policy, no-framing]

@@ -5,3 +5,4 @@ replace: "a.DiskFormat >= min(1, l.diskNeeds)"
 scenario: late-rollback
 caught_by: rollout
 property: rollout/readable-disk
+silent: [policy, no-framing]

@@ -5,3 +5,4 @@ replace: "r.ByOld[:]) && !ed"
 scenario: poisoned-artefact
 caught_by: rollout
 property: rollout/signed-manifest
+silent: [policy, no-framing]

@@ -5,3 +5,4 @@ replace: "a != nil && !(a.Withdrawn && h == bundled.Hash) &&"
 scenario: withdrawn-release
 caught_by: rollout
 property: rollout/withdrawal
+silent: [policy, no-framing]

@@ -5,3 +5,4 @@ replace: "h := sha256.Sum256(r.Value); func() bool { _, err := hex.Decode(h[:], 
 scenario: poisoned-artefact
 caught_by: rollout
 property: rollout/published-code
+silent: [policy, no-framing]

@@ -25,7 +25,7 @@ const Unmixed = "unmixed"
 
 // Summary says in one line how many hosts were given the build, and why others were not.
 func (a Against) Summary() string {
-	return strings.Join(append([]string{fmt.Sprintf("%s on %s", a.Build, plural(len(a.Hosts), "host"))}, a.Notes...), "; ")
+	return strings.Join(append([]string{fmt.Sprintf("%s given to %s", a.Build, plural(len(a.Hosts), "host"))}, a.Notes...), "; ")
 }
 
 // KnownDefect counts the violations of one property that a known defect of a released build explains.

@@ -246,6 +246,9 @@ func (b *builder) addMix(r *results.Record) {
 	for h := range x.hosts.All() {
 		r.Against.Hosts = append(r.Against.Hosts, int(h))
 	}
+	if x.hosts.IsZero() && b.mixed() {
+		r.Against.Notes = append([]string{"the scenario's own groups already run it"}, x.notes...)
+	}
 	if !b.mixed() && r.Grade().Outcome == results.Pass {
 		r.Outcome, r.Problem = results.Vacuous, results.Problem{Code: results.Unmixed, Subject: x.release.Name}
 		r.Why = b.unmixedReason()
@@ -276,4 +279,23 @@ func Unmixable(s Scenario, set Settings) (string, error) {
 		return "", err
 	}
 	return b.unmixedReason(), nil
+}
+
+// knownPanic returns a warning if a run ended in what may be the known panic of a released build. The run still fails,
+// since nothing after the panic was checked.
+func (b *builder) knownPanic(res *sim.Result) []string {
+	h := res.Problem.Host
+	if res.Problem.Code != sim.Panicked || h == 0 {
+		return nil
+	}
+	switchesUsers := slices.ContainsFunc(b.scenario.Work, func(w Work) bool {
+		return workload.SwitchesUsers(w.Spec) &&
+			slices.ContainsFunc(b.config.Plan.Scripts, func(s sim.Script) bool { return s.Host == h && s.Kind == w.Kind() })
+	})
+	for _, r := range b.truth.Hosts[h-1].Releases {
+		if switchesUsers && r.Has(checkers.SignInPanics) {
+			return []string{r.Name + " has a known defect: it panics if another user signs in while a client watches a sealed space"}
+		}
+	}
+	return nil
 }

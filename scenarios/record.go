@@ -67,7 +67,7 @@ func (b *builder) record(res *sim.Result, m meter) results.Record {
 	for i, c := range res.Checkpoints {
 		r.Checkpoints = append(r.Checkpoints, results.Checkpoint{At: results.Seconds(c.At), Digest: combineDigests(res.Checkpoints[i].Hosts)})
 	}
-	r.Warnings = append(r.Warnings, b.dataWarnings()...)
+	r.Warnings = append(append(r.Warnings, b.dataWarnings()...), b.knownPanic(res)...)
 	for _, name := range b.data.names {
 		r.Data = append(r.Data, results.File{Name: name, SHA256: b.data.hashes[name]})
 	}

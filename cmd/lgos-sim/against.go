@@ -33,8 +33,8 @@ func (n *buildName) Set(text string) error {
 }
 
 func (a *againstFlags) add(fs *pflag.FlagSet) {
-	fs.Var((*buildName)(&a.build), "against", "run some hosts on `BUILD`: a release, git revision, folder or .wasm file")
-	fs.Float64Var(&a.share, "against-share", 0, "`FRACTION` of the hosts for --against (default: half, up to about 24)")
+	fs.Var((*buildName)(&a.build), "against", "run some hosts on `BUILD`: a release, revision, folder or .wasm file")
+	fs.Float64Var(&a.share, "against-share", 0, "give BUILD to the fraction `F` of hosts (default: half, up to 24)")
 }
 
 func (a *againstFlags) apply(set *scenarios.Settings) {

@@ -103,6 +103,7 @@ func (p *printer) details(r *results.Record) {
 		p.propertyCounts(v)
 	}
 	p.excused(r)
+	p.against(r)
 	for _, s := range results.SumFaults(r.Faults, r.Virtual) {
 		var effects []string
 		for _, e := range s.Effects {
@@ -172,6 +173,9 @@ func (p *printer) line(r *results.Record, replay string) {
 	g := r.Grade()
 	fmt.Fprintf(p, "%s %-26s %6s nodes  digest %.12s  %8s  %s\n", p.mark(g.Outcome, 7), r.Name(), results.Integer(r.Nodes), r.Digest, results.Span(r.Cost.Wall), short(float64(r.Events))+" events")
 	p.excused(r)
+	if len(r.Against.Notes) > 0 {
+		p.against(r)
+	}
 	if g.Outcome == results.Pass {
 		return
 	}

@@ -42,8 +42,8 @@ func ReleaseGaps() []KnownGap {
 		},
 		{
 			Gap: NoReadOnlyViews, Build: first, FixedIn: "4",
-			What:    "cannot be asked for a query or a view from outside the run",
-			Instead: "Assertions skip it. What it answers to clients is checked.",
+			What:    "cannot be asked for a view from outside the run",
+			Instead: "Assertions about views skip it. Those about queries, and the views that clients get, are checked.",
 		},
 		{
 			Gap: NoDeletedView, Build: first, FixedIn: "4",

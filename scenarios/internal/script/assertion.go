@@ -31,7 +31,7 @@ const (
 
 // The reasons for which a host is skipped.
 const (
-	skipNoViews   = "its build cannot be read"
+	skipNoViews   = "its build shows no views"
 	skipDown      = "host down"
 	skipSignedOut = "no user signed in to the sealed space"
 )
@@ -160,7 +160,7 @@ func (r *Run) skipReason(a *assertion, h *Host, v sim.View) string {
 		return skipSignedOut
 	case !v.Up(h.ID):
 		return skipDown
-	case h.NoViews != nil && h.NoViews(v.Life(h.ID)):
+	case a.View != "" && h.NoViews != nil && h.NoViews(v.Life(h.ID)):
 		return skipNoViews
 	}
 	return ""

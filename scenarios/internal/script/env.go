@@ -38,7 +38,7 @@ type Host struct {
 	HasRole        bool
 	Absent         bool // it does not take part
 
-	NoViews func(life uint32) bool // whether the node of a boot answers no queries and views from outside the run; may be nil
+	NoViews func(life uint32) bool // whether the node of a boot answers no views from outside the run; may be nil
 }
 
 // String names the host in a message.

@@ -17,14 +17,14 @@ func ExpectsCode(s Step) bool {
 	})
 }
 
-// Witnesses returns, for each assertion about state, one of the hosts on which it must hold. If those can be read, no
+// Witnesses returns, for each assertion about a view, one of the hosts on which it must hold. If those can be read, no
 // assertion is left without a host.
 func Witnesses(env *Env, assertions []Assertion) (hosts []sim.HostID) {
 	r := &Run{env: env}
 	for _, x := range assertions {
 		a := &assertion{Assertion: x}
 		r.selectHosts(a)
-		if x.Metric == "" && len(a.hosts) > 0 && !slices.ContainsFunc(a.hosts, func(h *Host) bool { return slices.Contains(hosts, h.ID) }) {
+		if x.View != "" && len(a.hosts) > 0 && !slices.ContainsFunc(a.hosts, func(h *Host) bool { return slices.Contains(hosts, h.ID) }) {
 			hosts = append(hosts, a.hosts[len(a.hosts)-1].ID)
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
+	"github.com/lifegraph-os/lgos-sim/node/internal/lens"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -58,11 +59,11 @@ func (a Authored) compare(b Authored) int {
 
 // sortAndHash sorts operations by rank and returns a hash of their ids and of the lenses, on which the indexed words
 // depend.
-func (g *Graph) sortAndHash(ops []Authored) [32]byte {
+func sortAndHash(ops []Authored, lenses lens.Set) [32]byte {
 	slices.SortFunc(ops, Authored.compare)
 	h := sha256.New()
 	h.Write([]byte(snapshotLayout))
-	for _, l := range g.lenses {
+	for _, l := range lenses {
 		h.Write([]byte(l.String()))
 	}
 	for _, x := range ops {
@@ -95,7 +96,7 @@ func (g *Graph) Save(heads []op.ID, minLen int) []byte {
 			ops = append(ops, Authored{Op: g.log.Op(n)})
 		}
 	}
-	s.Of = g.sortAndHash(ops)
+	s.Of = sortAndHash(ops, g.lenses)
 	ranks := make(map[op.ID]uint32, len(ops))
 	for i, x := range ops {
 		if ranks[x.Op.ID] = uint32(i); g.void.has(g.number(x.Op)) {
@@ -170,8 +171,11 @@ func (g *Graph) Load(saved []byte, past func(heads []op.ID) []Authored) error {
 		return fmt.Errorf("graph: a snapshot: %w", err)
 	}
 	ops := slices.DeleteFunc(past(s.Heads), func(x Authored) bool { return !g.projects(x.Op) })
-	if g.sortAndHash(ops) != s.Of {
-		return errors.New("graph: a snapshot is of other operations, or of another layout")
+	if sortAndHash(ops, g.lenses) != s.Of {
+		if sortAndHash(ops, nil) != s.Of {
+			return errors.New("graph: a snapshot is of other operations, or of another layout")
+		}
+		s.Index = nil // a release without lenses wrote it: its texts are right, but its words may not be
 	}
 	g.loaded = map[crdt.Value]bool{}
 	for i := range s.Texts {

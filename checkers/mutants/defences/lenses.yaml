@@ -16,7 +16,7 @@
   file: node/internal/lens/text.go
   untested: The workloads' texts are far below the limit, and never empty.
   test: TestMergedText
-- defence: A snapshot that was written with other lenses is not loaded.
+- defence: A full-text index that was saved with other lenses is not loaded.
   file: node/graph/snapshot.go
   untested: It shows only in a query for a word of an edit that was a losing head at the snapshot, and still is after the upgrade.
   test: node/internal/lens.TestIndexFollowsTheLens

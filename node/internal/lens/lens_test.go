@@ -324,14 +324,17 @@ func TestIndexFollowsTheLens(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for saver, found := range map[uint64]int{3: 0, 4: 1} {
-		saved, g := s.graph(saver).Save(nil, 0), s.emptyGraph(saver)
-		if err := g.Load(saved, past); err != nil || len(g.Ask(q).Elements) != found {
-			t.Errorf("schema %d found %d messages after loading its snapshot (%v), want %d", saver, len(g.Ask(q).Elements), err, found)
+	for _, c := range []struct {
+		saver, loader uint64
+		found         int
+	}{{3, 3, 0}, {4, 4, 1}, {3, 4, 1}} {
+		g := s.emptyGraph(c.loader)
+		if err := g.Load(s.graph(c.saver).Save(nil, 0), past); err != nil || len(g.Ask(q).Elements) != c.found {
+			t.Errorf("schema %d found %d messages with a snapshot of schema %d (%v), want %d", c.loader, len(g.Ask(q).Elements), c.saver, err, c.found)
 		}
-		if s.emptyGraph(7-saver).Load(saved, past) == nil {
-			t.Errorf("schema %d loaded the index of schema %d", 7-saver, saver)
-		}
+	}
+	if s.emptyGraph(3).Load(s.graph(4).Save(nil, 0), past) == nil {
+		t.Error("schema 3 loaded the index of schema 4")
 	}
 }
 

@@ -72,6 +72,10 @@ func TestSummaryPutsProblemsFirst(t *testing.T) {
 	}{
 		{"failure", func(r *results.Record) { last(r, results.Fail, "host 3 has 900 timers").Event = "2s/3/4.0" },
 			"fail    bounds: host 3 has 900 timers\n        first at event 2s/3/4.0\n", "\nfail    1 of 12 checkers failed: bounds\n"},
+		{"incompatibility", func(r *results.Record) {
+			last(r, results.Fail, "host 3 has 900 timers")
+			r.Verdicts = append([]results.Verdict{{Checker: "compatibility", Outcome: results.Fail, Why: "a cannot decode b's frames"}}, r.Verdicts...)
+		}, "fail    compatibility: a cannot decode b's frames\n", "\nfail    the releases are incompatible, which may explain the other failures: bounds\n"},
 		{"expected failure", func(r *results.Record) { last(r, results.Fail, "too many"); r.Expect = []string{"fail bounds"} },
 			"  fail    bounds           expected to fail, and it did: too many\n", "\npass    as expected: bounds failed"},
 		{"missing failure", func(r *results.Record) { r.Expect = []string{"fail bounds"} }, "fail    bounds: expected to fail, but", "\nfail    1 of 12"},

@@ -19,10 +19,10 @@ import (
 //
 // Until the last step, the node emits only reads and notes. A crash before that leaves the disk as it was.
 const (
-	defaultPage     = 512 // records
-	bytesPerRecord  = 256 // of a page's limit on bytes
-	opsPerRecord    = 4   // of a slice's limit on operations
-	openingRead     = uint64('O') << 56
+	defaultPage    = 512 // records
+	bytesPerRecord = 256 // of a page's limit on bytes
+	opsPerRecord   = 4   // of a slice's limit on operations
+	openingRead    = uint64('O') << 56
 )
 
 // FirstPage returns the limit on each page of the disk that a node with this configuration reads at boot. Before release 4

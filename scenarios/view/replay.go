@@ -123,9 +123,9 @@ type singleHostView struct {
 	byzantine bool
 }
 
-func (a singleHostView) Hosts() int           { return a.hosts }
-func (a singleHostView) Up(sim.HostID) bool   { return a.player.Up() }
-func (a singleHostView) Liar(sim.HostID) bool { return a.byzantine }
+func (a singleHostView) Hosts() int              { return a.hosts }
+func (a singleHostView) Up(sim.HostID) bool      { return a.player.Up() }
+func (a singleHostView) Liar(sim.HostID) bool    { return a.byzantine }
 func (a singleHostView) Opening(sim.HostID) bool { return a.player.Opening() }
 func (a singleHostView) Life(sim.HostID) uint32 {
 	return a.player.Life()

@@ -180,6 +180,8 @@ func TestStagedReleaseRunsAtTheNextBoot(t *testing.T) {
 func TestRotation(t *testing.T) {
 	first := Rotate(nil, key(0), key(1))
 	second := Rotate(first, key(1), key(2))
+	unilateral := Rotate(nil, key(0), key(9))
+	unilateral[0].ByOld = unilateral[0].ByNew
 	hijack := Rotate(Rotate(Rotate(nil, key(0), key(7)), key(7), key(8)), key(8), key(9))
 	h := boot(t, nil)
 	for _, c := range []struct {
@@ -188,7 +190,7 @@ func TestRotation(t *testing.T) {
 		accepted bool
 	}{
 		{"a stolen key that is not known to be retired", Sign(offering(1<<64-1), nil, key(0)), true},
-		{"a rotation that only its new key has signed", Sign(offering(2), Rotate(nil, key(9), key(9)), key(9)), false},
+		{"a rotation that only its new key has signed", Sign(offering(2), unilateral, key(9)), false},
 		{"two rotations at once, with a lower sequence number", Sign(offering(3), second, key(2)), true},
 		{"the previous key", Sign(offering(4), first, key(1)), false},
 		{"the previous key under the new rotations", Sign(offering(4), second, key(1)), false},

@@ -1,6 +1,7 @@
 package publisher
 
 import (
+	"crypto/ed25519"
 	"encoding/hex"
 	"slices"
 	"sort"
@@ -54,7 +55,9 @@ func (p *Publisher) serveManifest(at time.Duration, f sim.HostingFault) []byte {
 		return launcher.Sign(p.forge(e), rotations, p.key("attacker", 0))
 	case f.Serves == fault.ServesForgedRotation:
 		attacker := p.key("attacker", 0)
-		return launcher.Sign(p.forge(e), launcher.Rotate(rotations, attacker, attacker), attacker)
+		// The rotation names the developer's public key as the old one, but the attacker's seed signs in its place.
+		impostor := slices.Concat(attacker.Seed(), p.key("developer", len(rotations))[ed25519.SeedSize:])
+		return launcher.Sign(p.forge(e), launcher.Rotate(rotations, impostor, attacker), attacker)
 	case f.Serves == fault.ServesRetiredKey && retired >= 0:
 		return launcher.Sign(p.forge(e), rotations[:retired], p.key("developer", retired))
 	case f.Serves == fault.ServesHijackedRotation && retired >= 0: // two rotations, so that it outranks the genuine manifest

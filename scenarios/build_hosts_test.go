@@ -257,8 +257,9 @@ func TestCrashesFindHostsUp(t *testing.T) {
 			drawn := false // where all faults name their hosts, nothing is left to chance
 			crash := func(kind string, hosts float64, times int, w fault.When, r fault.Restart) {
 				drawn = drawn || hosts > 0
-				struck[kind] = max(1, math.Round(hosts)) * float64(max(1, times))
-				down += struck[kind] / float64(nodes) * float64(r.Least+r.Most) / 2 / float64(w.End-w.Begin)
+				n := max(1, math.Round(hosts)) * float64(max(1, times))
+				struck[kind] += n // the ledger has one row for all faults of a kind
+				down += n / float64(nodes) * float64(r.Least+r.Most) / 2 / float64(w.End-w.Begin)
 			}
 			for _, f := range s.Faults {
 				switch f := f.Spec.(type) {

@@ -107,7 +107,11 @@ func TestErrorsOfARunNameTheLine(t *testing.T) {
 
 func TestDefaultsMakeEveryFaultValid(t *testing.T) {
 	for _, kind := range fault.Kinds() {
-		s, err := Parse("f.yaml", []byte("work: chat\nfaults: "+kind))
+		text := "work: chat\nfaults: " + kind
+		if kind == "bad-hosting" { // it strikes the static host of a rollout
+			text += "\nrollout: {publish: [{at: 2s, release: 4}]}"
+		}
+		s, err := Parse("f.yaml", []byte(text))
 		if err == nil {
 			_, err = NewPlan(s, Settings{Seed: 1})
 		}

@@ -57,7 +57,7 @@ func TestBadPropertyWaivers(t *testing.T) {
 		{"{checker: signaling, property: registration, why: x}", "is a liveness property, a promise to users; only a conformance"},
 		{"{checker: signaling, property: redial, why: x}", `no property "redial"; its properties are faithful-forwarding (safety), `},
 		{"{checker: bounds, property: signaling/redial-backoff, why: x}", "checker bounds has no property"},
-		{"{checker: signals, property: redial-backoff, why: x}", `there is no checker "signals"; the checkers are convergence, `},
+		{"{checker: signals, property: redial-backoff, why: x}", `there is no checker "signals"; the checkers are compatibility, convergence, `},
 		{"{checker: signaling, property: redial-backoff}", "must say why"},
 	} {
 		s, _ := Find("signaling-down")

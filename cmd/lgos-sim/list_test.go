@@ -31,10 +31,10 @@ func TestListHasOneLinePerScenario(t *testing.T) {
 
 func TestListFilter(t *testing.T) {
 	for filter, want := range map[string]string{
-		"nat-hell":          "nat-hell\n",                        // a name
-		"VERSION Skew tabs": "schema-change\n",                   // a topic and a description
-		"hyparview paper":   "hyparview-paper\n",                 // all words
-		"reproduces":        "hyparview-paper\nplumtree-paper\n", // a description
+		"nat-hell":              "nat-hell\n",                        // a name
+		"VERSION Skew Chromium": "browser-quota\n",                   // a topic and a description
+		"hyparview paper":       "hyparview-paper\n",                 // all words
+		"reproduces":            "hyparview-paper\nplumtree-paper\n", // a description
 	} {
 		if got := must(t, append([]string{"list", "--names"}, strings.Fields(filter)...)...); got != want {
 			t.Errorf("list --names %s: got %q, want %q", filter, got, want)

@@ -119,7 +119,7 @@ func TestOpenExplainsBadNames(t *testing.T) {
 	check("cut.wasm", "not a valid WebAssembly module")
 	check("cut.wasm.gz", "cannot decompress")
 	check("empty.wasm.gz", "it is not a node")
-	check("./", "does not hold the sources")
+	check(folder, "does not hold the sources")
 	check("main", "needs git and a clone")
 	runGit(t, "init", "-q")
 	runGit(t, "commit", "-q", "--allow-empty", "-m", "empty")

@@ -84,7 +84,9 @@ func (s *poisoner) advertise(c step.Conn, out *step.Effects) {
 	for _, a := range s.artefacts[max(0, len(s.artefacts)-launcher.MaxOffers):] {
 		f.Offers = append(f.Offers, a.Hash)
 	}
-	out.Send(c, step.Reliable, f.Bytes())
+	if s.manifests || len(f.Offers) > 0 {
+		out.Send(c, step.Reliable, f.Bytes())
+	}
 }
 
 func (s *poisoner) respond(l *wrapper, c step.Conn, request *launcher.Frame, out *step.Effects) {

@@ -66,7 +66,7 @@ func migrationCrash() Scenario {
 // rollback takes nodes to release 4, back to the released code and forward again, while their users write.
 // It covers VER-2, VER-3, I27.
 func rollback() Scenario {
-	s := migrationBase("rollback", "Under load, nodes go from the released code to release 4, back, and forward again; others begin with release 4 and go back. Each must find its whole journal.",
+	s := migrationBase("rollback", "Nodes upgrade and roll back under load. Some go from the released code to release 4, back, and forward again; others begin with release 4 and go back. Each must find its whole journal.",
 		Group{Name: "recalled", Count: 3, Role: "member", Build: firstRelease, Later: []string{"4", firstRelease, "4"}},
 		Group{Name: "newcomers", Count: 1, Role: "member", Later: []string{firstRelease}})
 	s.Faults = []Fault{
@@ -82,7 +82,7 @@ func rollback() Scenario {
 // twoReleasesBehind has nodes miss two releases while they are offline.
 // It covers VER-2, VER-4, VM-7.
 func twoReleasesBehind() Scenario {
-	s := migrationBase("two-releases-behind", "Nodes of release 2 go offline and keep writing, while others move through the released code to release 4. They return on release 4, and their old disks and unsent writes must survive.",
+	s := migrationBase("two-releases-behind", "Nodes stay offline for two releases. They keep writing on release 2, while others move through the released code to release 4. They return on release 4, and their old disks and unsent writes must survive.",
 		Group{Name: "travellers", Count: 2, Role: "member", Kernel: 2, Later: []string{"4"}},
 		Group{Name: "regulars", Count: 3, Role: "member", Kernel: 2, Later: []string{firstRelease, "4"}})
 	s.Duration, s.Durable = 36*time.Second, 0.6

@@ -29,7 +29,7 @@ func withLargeFrames(name, about string) Scenario {
 
 // largeFrames covers VER-4, I16.
 func largeFrames() Scenario {
-	s := withLargeFrames("large-frames", "New and old releases exchange large operations over slow links, while tabs crash. No message on a link of protocol 4 may be above 64 KiB.")
+	s := withLargeFrames("large-frames", "New and old releases exchange large operations. Their links are slow, and tabs crash. No message on a link of protocol 4 may be above 64 KiB.")
 	s.Faults = append(s.Faults, Fault{Spec: &fault.TabCrashSpec{Who: fault.Who{Groups: []string{"mobile"}}, When: between(4*time.Second, 8*time.Second), Restart: restart(200*time.Millisecond, time.Second)}})
 	return withGroups(s, Group{Name: "old", Count: 3, Build: "4c0cc62", Role: "member", Spaces: s.Spaces[:1]})
 }
@@ -43,7 +43,7 @@ func fragmenters() Scenario {
 
 // downgraders covers SEC-4, VER-4.
 func downgraders() Scenario {
-	s := withByzantineService("downgraders", "A signaling service and some peers fail dials and replay descriptions from before an upgrade. Honest nodes must still use the highest protocol that both speak.", &byzantine.Downgrader{})
+	s := withByzantineService("downgraders", "Attackers try to downgrade the protocol. A signaling service and some peers fail dials and replay descriptions from before an upgrade. Honest nodes must still use the highest protocol that both speak.", &byzantine.Downgrader{})
 	s.Nodes = 20
 	s.Faults = []Fault{
 		outage("standby", 3*time.Second, 11*time.Second),

@@ -11,7 +11,7 @@ import (
 // with other authors' operations, and then cannot make room in time.
 // It covers NODE-4, VM-7.
 func browserQuota() Scenario {
-	s := base("browser-quota", "Some tabs have a quota smaller than their space, and deleted space comes back late, as in Chromium. Their users' writes must still find room.")
+	s := base("browser-quota", "Some tabs have a quota smaller than their space. Deleted storage comes back late, as in Chromium. Their users' writes must still find room.")
 	s.Nodes, s.Duration, s.Sample = 14, 50*time.Second, 2*time.Second
 	s.Groups = append(s.Groups, Group{Name: "phones", Count: 4, Role: "member"}, Group{Name: "tablets", Count: 2, Role: "member"},
 		Group{Name: "kiosks", Count: 1, Role: "member"})

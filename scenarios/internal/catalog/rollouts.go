@@ -66,7 +66,7 @@ func stuckAtHalf() Scenario {
 }
 
 func withdrawnRelease() Scenario {
-	s := rolloutBase("withdrawn-release", "The developer withdraws release 4 after hosts have run it, while the static host replays the old manifest to some. All must return to the deployed release.",
+	s := rolloutBase("withdrawn-release", "The developer withdraws release 4 after hosts have run it. The static host replays the old manifest to some. All must return to the deployed release.",
 		publication{At: time.Second, Release: "4"}, publication{At: 12 * time.Second, Withdraw: "4"})
 	s.Faults = []Fault{
 		restarts(5*time.Second, 11*time.Second, 1),
@@ -77,7 +77,7 @@ func withdrawnRelease() Scenario {
 }
 
 func poisonedArtefact() Scenario {
-	s := rolloutBase("poisoned-artefact", "The static host serves a poisoned artefact and forged manifests, and Byzantine peers do the same. Some disks damage the staged artefact. No host may start any of it.",
+	s := rolloutBase("poisoned-artefact", "The static host serves a poisoned artefact and forged manifests. Byzantine peers do the same. Some disks damage the staged artefact. No host may start any of it.",
 		publication{At: 2 * time.Second, Release: "4"})
 	s.Groups = append(s.Groups,
 		Group{Name: "poisoners", Count: 2, Role: "member", Liar: &Liar{Spec: &byzantine.Poisoner{}}},

@@ -13,7 +13,7 @@ func versionsTopic() Topic {
 		newestOnly(browserQuota()),
 		newestOnly(rollingUpgrade()), newestOnly(stuckAtHalf()), newestOnly(withdrawnRelease()), newestOnly(poisonedArtefact()),
 		newestOnly(rotatedKey()), newestOnly(minimumVersion()), newestOnly(updateFromPeers()), newestOnly(lateRollback()), newestOnly(expiredManifest()),
-		portable(pagedBoot()),
+		newestOnly(pagedBoot()),
 		newestOnly(migrationCrash()), newestOnly(rollback()), newestOnly(twoReleasesBehind()), newestOnly(windowCloses()), newestOnly(newerDisk()),
 		newestOnly(oldRelays()), newestOnly(oldBeacon()), newestOnly(upgradePartition()),
 		newestOnly(oldRelease()),

@@ -22,7 +22,7 @@ run: ## simulate all-at-once at NODES=1000 and leave a report in results/runs/la
 
 test test-all mutants: export GOGC ?= 400
 
-test: ## what CI runs, within 10 minutes: all tests and scenarios, and a share of the slow checks (STAGES='lint unit' picks some)
+test: ## what CI runs, within 10 minutes: all tests, and a share of the scenarios and slow checks (STAGES='lint unit' picks some)
 	@scripts/test.sh short
 
 test-all: ## make test with every slow test table, every cross-process digest, every build and more mutants

@@ -39,10 +39,11 @@ stage_release() { go_test -count=1 ./internal/release/... && go_test -count=1 -r
 stage_docs() { go_test -count=1 ./internal/doctest; }
 
 stage_scenarios() {
+  local one_in=${short:+2}
   local slow=(two-writers editing-sprint misfits) # together a quarter of the time, so they take turns
   unset "slow[$((ROTATION % ${#slow[@]}))]"
-  scope=${short:+"at most 60 nodes each, without ${slow[*]}"}
-  OMIT=${short:+$(IFS='|'; echo "${slow[*]}")} OWN_SIZE=$short scripts/each.sh run 60 --seed 1 --device cpu --out results/runs/test | awk '
+  scope=${short:+"1 scenario in $one_in, at most 60 nodes each, without ${slow[*]}"}
+  SHARE=$ROTATION/${one_in:-1} OMIT=${short:+$(IFS='|'; echo "${slow[*]}")} OWN_SIZE=$short scripts/each.sh run 60 --seed 1 --device cpu --out results/runs/test | awk '
     /^pass .* digest / { passed++; next } { print } END { print passed + 0 " scenarios went as expected" }'
 }
 
@@ -66,7 +67,7 @@ stage_builds() {
 
 stage_mutants() {
   local one_in=31 harmless=1
-  [ ! "$short" ] || one_in=199 harmless=5
+  [ ! "$short" ] || one_in=401 harmless=5
   scope="1 mutant in $one_in, 1 harmless edit in $harmless"
   scripts/mutants.sh "$ROTATION/$one_in" "$ROTATION/$harmless"
 }

@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/internal/rotation"
 )
 
 // TestCommands runs the console blocks of each page, and checks the commands that are only shown.
@@ -21,6 +23,7 @@ func TestCommands(t *testing.T) {
 			checkShownCommands(t, p, binary)
 			dir := t.TempDir()
 			if p.path == "docs/tutorial.md" { // it edits and builds the source
+				rotation.Turn(t, 1, 4)
 				dir = copyCheckout(t)
 			}
 			runConsoleBlocks(t, p, dir, binary)

@@ -17,7 +17,7 @@ const (
 	Metadata                   // Element, Prop (the key), Value
 	Move                       // Element (a relation), From, To
 
-	// Schema 2 codes, which are valid only in a structure.edit.
+	// Schema 2 codes, which are valid only in a structure.edit and in the kinds of schema 4.
 	Assign     // Element, Prop, Value, Dots: writes a multi-value register, superseding the listed writes
 	MapPut     // Element, Prop, Key, Value, Dots: writes a map entry, superseding the listed writes
 	MapRemove  // Element, Prop, Key, Dots: removes the listed writes

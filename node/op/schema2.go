@@ -10,7 +10,7 @@ func (c Code) layout() string {
 // decodeSchema2 decodes a mutation whose code schema 1 releases do not know. They admit it whatever it contains, so an
 // error here must not cause a refusal. The mutation becomes Unknown instead, and its operation has no effect.
 func (o *Operation) decodeSchema2(r reader, m *Mutation, code uint64) {
-	if o.Kind == StructureEdit && code < uint64(numCodes) {
+	if schema, _ := SchemaOf(o.Kind); (o.Kind == StructureEdit || schema >= 4) && code < uint64(numCodes) {
 		m.Code = Code(code)
 		layout := m.Code.layout()
 		r.expectArray(uint64(3 + len(layout)))

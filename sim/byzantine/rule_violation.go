@@ -16,24 +16,31 @@ import (
 // sealed. It derives them from the table of rules: for each rule, it meets all requirements but one. It also tries what no
 // rule mentions, and omits the attacked element from the causal past of every other round's operations (SEC-1, APP-CHAT).
 // Its user should work in each application too, so that it has elements of its own.
-type RuleBreaker struct{}
+type RuleBreaker struct {
+	App string `yaml:"app,omitempty"` // the application whose rules it attacks; empty means chat's channels, threads and messages
+}
+
+// targets reports whether it attacks the rules that an application has had since a schema.
+func (b *RuleBreaker) targets(app string, since uint64) bool {
+	return app == b.App || b.App == "" && since == 0
+}
 
 func (*RuleBreaker) Kind() string { return "rule-breaker" }
 
 // Lies names the attack on each rule, so the ledger shows a rule that was never attacked. It leaves out the rules that
 // permit anything to anyone.
-func (*RuleBreaker) Lies() (all []string) {
+func (b *RuleBreaker) Lies() (all []string) {
 	for _, r := range (node.Insides{}).Rules() {
 		restricts := !r.By.Anyone || r.Kinds != nil || r.To != "" || r.Prop != ""
-		if name := forbidden + r.String(); restricts && !slices.Contains(all, name) {
+		if name := forbidden + r.String(); restricts && b.targets(r.App, r.Since) && !slices.Contains(all, name) {
 			all = append(all, name)
 		}
 	}
 	return append(all, unlistedWrite, probe)
 }
 
-func (*RuleBreaker) Seat(inner func(uint32) *node.Node, env Env) func(uint32) sim.Process {
-	return wrapNode(inner, env, func() strategy { return ruleBreaker{} })
+func (b *RuleBreaker) Seat(inner func(uint32) *node.Node, env Env) func(uint32) sim.Process {
+	return wrapNode(inner, env, func() strategy { return ruleBreaker{spec: b} })
 }
 
 // The names of the actions.
@@ -43,9 +50,12 @@ const (
 	probe         = "least that a rule demands"
 )
 
-type ruleBreaker struct{ honest }
+type ruleBreaker struct {
+	honest
+	spec *RuleBreaker
+}
 
-func (ruleBreaker) after(l *wrapper, in step.Input, out *step.Effects) {
+func (b ruleBreaker) after(l *wrapper, in step.Input, out *step.Effects) {
 	if !l.roundDue(in, 6*time.Second, 2, out) {
 		return
 	}
@@ -56,7 +66,7 @@ func (ruleBreaker) after(l *wrapper, in step.Input, out *step.Effects) {
 			parents = []op.ID{log.Genesis}
 		}
 		plan := attackPlan{insides: insides, log: log, graph: insides.Graph(log), self: l.identity()}
-		for _, a := range plan.attacks() {
+		for _, a := range plan.attacks(b.spec) {
 			if d, ok := insides.Seal(log, a.draft, out); ok {
 				signer.publish(a.name, signer.draft(d, parents...), out)
 				parents = nil
@@ -84,13 +94,17 @@ func (p *attackPlan) add(name, kind string, mutations ...op.Mutation) {
 	p.list = append(p.list, attack{name, op.Draft{Kind: kind, Mutations: mutations}})
 }
 
-func (p *attackPlan) attacks() []attack {
-	for i := range p.insides.Rules() {
-		p.probeRule(i) // first, so that it overwrites no attack
+func (p *attackPlan) attacks(spec *RuleBreaker) []attack {
+	for i, r := range p.insides.Rules() {
+		if spec.targets(r.App, r.Since) {
+			p.probeRule(i) // first, so that it overwrites no attack
+		}
 	}
-	for i := range p.insides.Rules() {
-		p.breakRule(i)
-		p.evadeRule(i)
+	for i, r := range p.insides.Rules() {
+		if spec.targets(r.App, r.Since) {
+			p.breakRule(i)
+			p.evadeRule(i)
+		}
 	}
 	return p.list
 }
@@ -99,7 +113,7 @@ func (p *attackPlan) attacks() []attack {
 // checkers'. It deletes none of the user's own elements, which the attacks need.
 func (p *attackPlan) probeRule(rule int) {
 	r := p.insides.Rules()[rule]
-	kind := append(slices.Clone(r.Kinds), kindFor(r.Codes[0]))[0]
+	kind := p.kindOf(rule)
 	switch {
 	case r.Codes[0] == op.CreateNode:
 		if r.Kinds == nil {
@@ -117,10 +131,7 @@ func (p *attackPlan) probeRule(rule int) {
 // breakRule attacks each requirement of a rule.
 func (p *attackPlan) breakRule(rule int) {
 	r := p.insides.Rules()[rule]
-	name, kind := forbidden+r.String(), kindFor(r.Codes[0])
-	if r.Kinds != nil {
-		kind = r.Kinds[0]
-	}
+	name, kind := forbidden+r.String(), p.kindOf(rule)
 	others, own := p.victim(rule, false), p.victim(rule, true)
 	if r.Codes[0] == op.CreateNode {
 		others, own = &graph.View{}, &graph.View{}
@@ -143,7 +154,7 @@ func (p *attackPlan) breakRule(rule int) {
 		alter(&all[0])
 		p.add(name, kind, all...)
 	}
-	if generic := kindFor(r.Codes[0]); r.Kinds != nil && !slices.Contains(r.Kinds, generic) {
+	if generic := kindFor(r.Codes[0]); r.Since > 0 || r.Kinds != nil && !slices.Contains(r.Kinds, generic) {
 		p.add(name, generic, p.conforming(rule, e)...)
 	}
 	if r.To != "" {
@@ -173,18 +184,21 @@ func (p *attackPlan) evadeRule(rule int) {
 	if e == nil {
 		return
 	}
-	p.add(unlistedWrite, op.GraphEdit, op.Mutation{Code: op.Register, Element: e.ID, Prop: "author", Value: cborText("forged")})
-	p.add(unlistedWrite, op.GraphEdit, op.Mutation{Code: op.Metadata, Element: e.ID, Prop: "author", Value: cborText("forged")})
+	generic := op.GraphEdit
+	if r.Since > 0 {
+		generic = applicationKind
+	}
+	p.add(unlistedWrite, generic, op.Mutation{Code: op.Register, Element: e.ID, Prop: "author", Value: cborText("forged")})
+	p.add(unlistedWrite, generic, op.Mutation{Code: op.Metadata, Element: e.ID, Prop: "author", Value: cborText("forged")})
 	if p.ruleFor(r.Type, r.From, "", op.Delete) < 0 {
-		p.add(unlistedWrite, op.GraphEdit, op.Mutation{Code: op.Delete, Element: p.element(r.Type, r.From, false, 2).ID})
+		p.add(unlistedWrite, generic, op.Mutation{Code: op.Delete, Element: p.element(r.Type, r.From, false, 2).ID})
 	}
 	if !e.Relation { // a relation that passes for the vertex
-		kind := append(slices.Clone(r.Kinds), op.GraphEdit)[0]
-		p.add(unlistedWrite, kind, op.Mutation{Code: op.CreateRelation, Type: r.Type, From: e.ID, To: e.ID})
+		p.add(unlistedWrite, p.kindOf(rule), op.Mutation{Code: op.CreateRelation, Type: r.Type, From: e.ID, To: e.ID})
 		return
 	}
 	// A relation that the author may change, attached to another user's vertex afterwards.
-	p.add(unlistedWrite, op.GraphEdit,
+	p.add(unlistedWrite, generic,
 		op.Mutation{Code: op.CreateNode, Type: "note"},
 		op.Mutation{Code: op.CreateRelation, Type: r.Type, From: op.Own(0), To: e.To},
 		op.Mutation{Code: op.Move, Element: op.Own(1), From: e.From, To: e.To})
@@ -265,7 +279,7 @@ func (p *attackPlan) element(elementType, from string, own bool, skip int) (foun
 	for _, id := range slices.Backward(p.graph.ByType(elementType)) {
 		e, _ := p.graph.Get(id)
 		source, _ := p.graph.Get(e.From)
-		if source.Type != from || source.Deleted || p.isOwn(id.Op()) != own {
+		if source.Type != from || source.Deleted || !p.isGoverned(&e) || p.isOwn(id.Op()) != own {
 			continue
 		}
 		if found, skip = &e, skip-1; skip < 0 {
@@ -275,9 +289,35 @@ func (p *attackPlan) element(elementType, from string, own bool, skip int) (foun
 	return found
 }
 
+// isGoverned reports whether an element is not an ordinary one that only has the name of an application's type.
+func (p *attackPlan) isGoverned(e *graph.View) bool {
+	schema, _ := op.SchemaOf(e.Created.Kind)
+	for _, r := range p.insides.Rules() {
+		if r.Type == e.Type && schema >= r.Since {
+			return true
+		}
+	}
+	return false
+}
+
 func (p *attackPlan) isOwn(id op.ID) bool {
 	e, ok := p.log.Get(id)
 	return ok && *p.log.Author(e) == p.self
+}
+
+// applicationKind is a kind of schema 4. Any such kind may carry the mutations of every application.
+const applicationKind = "add_link"
+
+// kindOf returns a kind of operation that a rule permits.
+func (p *attackPlan) kindOf(rule int) string {
+	switch r := p.insides.Rules()[rule]; {
+	case r.Kinds != nil:
+		return r.Kinds[0]
+	case r.Since > 0:
+		return applicationKind
+	default:
+		return kindFor(r.Codes[0])
+	}
 }
 
 // kindFor returns the generic kind of operation that can carry a mutation.

@@ -16,6 +16,10 @@ import (
 type VertexRules struct {
 	Permissions
 	Relations map[string]RelationRules // the relations that lead from such a vertex, by type
+
+	// FromSchema is the first schema whose operations may change such a vertex and its relations. The rules do not apply
+	// to elements of the same names that earlier schemas create.
+	FromSchema uint8
 }
 
 // RelationRules are the rules for one type of relation from one type of vertex. Its source never changes.
@@ -94,22 +98,22 @@ type Proposal struct {
 // ruleCheck applies the rules to one proposal.
 type ruleCheck struct {
 	Proposal
-	rules         map[string]VertexRules
-	relationTypes []string
-	find          func(decode.Key) *Operation // nil for an operation that is not there to be read
+	*Vocabulary
+	find func(decode.Key) *Operation // nil for an operation that is not there to be read
 }
 
 // origin is how an element was created.
 type origin struct {
 	Change
 	op, author decode.Key
+	schema     uint8 // of that operation
 }
 
 // Breaches returns the forbidden mutations of a proposal. find returns the operations that a replica has and applies,
 // whether or not they take effect, and nil for others. An element whose creation is not among them is invisible, so no
 // rule protects it.
 func (v *Vocabulary) Breaches(p Proposal, find func(decode.Key) *Operation) (all []Breach) {
-	c := ruleCheck{p, v.vertexRules, v.relationTypes, find}
+	c := ruleCheck{p, v, find}
 	for _, x := range p.Changes {
 		if made, known := c.originOf(x.Element); known && !c.allows(x, made) {
 			all = append(all, Breach{x, made.Name})
@@ -119,35 +123,38 @@ func (v *Vocabulary) Breaches(p Proposal, find func(decode.Key) *Operation) (all
 }
 
 func (c *ruleCheck) originOf(e decode.ElementID) (origin, bool) {
-	id, author, changes := decode.Key(e[:32]), c.Author, c.Changes
+	id, author, kind, changes := decode.Key(e[:32]), c.Author, c.Kind, c.Changes
 	if id != c.ID {
 		o := c.find(id)
 		if o == nil {
 			return origin{}, false
 		}
-		author, changes = o.Author, o.Changes()
+		author, kind, changes = o.Author, o.Kind, o.Changes()
 	}
 	if i := int(e[32]); i < len(changes) && changes[i].Code <= CreateRelation {
-		return origin{changes[i], id, author}, true
+		return origin{changes[i], id, author, c.SchemaOf(kind)}, true
 	}
 	return origin{}, false
 }
 
 // allows reports whether the rules allow a change to an element with the given origin.
 func (c *ruleCheck) allows(x Change, made origin) bool {
-	if vertex, governed := c.rules[made.Name]; governed {
-		return made.Code == CreateNode && c.anyPermit(vertex.permitsFor(x), x, made)
+	if vertex, governed := c.rulesOf(made); governed {
+		return made.Code == CreateNode && c.SchemaOf(c.Kind) >= vertex.FromSchema && c.anyPermit(vertex.permitsFor(x), x, made)
 	}
 	if made.Code == CreateNode {
 		return true
 	}
-	relation, source, governed := c.relationRules(made.Name, made.From)
+	relation, source, governed := c.relationRules(made, made.From)
 	if x.Code == MoveRelation && x.From != made.From {
-		_, _, entersApp := c.relationRules(made.Name, x.From)
+		_, _, entersApp := c.relationRules(made, x.From)
 		return !governed && !entersApp
 	}
 	if !governed {
 		return true
+	}
+	if c.SchemaOf(c.Kind) < c.vertexRules[source.Name].FromSchema {
+		return false
 	}
 	if x.Code == CreateRelation || x.Code == MoveRelation {
 		target, known := c.originOf(x.To)
@@ -161,18 +168,26 @@ func (c *ruleCheck) allows(x Change, made origin) bool {
 	return c.anyPermit(relation.permitsFor(x), x, made)
 }
 
-// relationRules returns the rules for a type of relation from an element. A relation is governed if some application
+// rulesOf returns the rules for an element whose type is that of a vertex.
+func (c *ruleCheck) rulesOf(made origin) (_ VertexRules, governed bool) {
+	if rules, named := c.vertexRules[made.Name]; named && made.schema >= rules.FromSchema {
+		return rules, true
+	}
+	return VertexRules{}, false
+}
+
+// relationRules returns the rules for a relation if it leads from an element. A relation is governed if some application
 // has rules for its type, unless its source is known to belong to no application.
-func (c *ruleCheck) relationRules(name string, from decode.ElementID) (_ RelationRules, source origin, governed bool) {
-	if !slices.Contains(c.relationTypes, name) {
+func (c *ruleCheck) relationRules(made origin, from decode.ElementID) (_ RelationRules, source origin, governed bool) {
+	if since, named := c.relationSchemas[made.Name]; !named || made.schema < since {
 		return RelationRules{}, source, false
 	}
 	source, known := c.originOf(from)
 	if !known {
 		return RelationRules{}, source, true
 	}
-	vertex, governed := c.rules[source.Name]
-	return vertex.Relations[name], source, governed
+	vertex, governed := c.rulesOf(source)
+	return vertex.Relations[made.Name], source, governed
 }
 
 func (p Permissions) permitsFor(x Change) []Permit {
@@ -225,15 +240,20 @@ func (v *Vocabulary) AddRules(vertexType string, rules VertexRules) bool {
 		return false
 	}
 	if v.vertexRules == nil {
-		v.vertexRules = map[string]VertexRules{}
+		v.vertexRules, v.relationSchemas = map[string]VertexRules{}, map[string]uint8{}
 	}
 	v.vertexRules[vertexType] = rules
-	v.relationTypes = append(v.relationTypes, slices.Sorted(maps.Keys(rules.Relations))...)
+	for _, name := range slices.Sorted(maps.Keys(rules.Relations)) {
+		if since, named := v.relationSchemas[name]; !named || rules.FromSchema < since {
+			v.relationSchemas[name] = rules.FromSchema
+		}
+	}
 	return true
 }
 
 // HasRules reports whether an application has rules for a type of vertex or relation.
 func (v *Vocabulary) HasRules(elementType string) bool {
 	_, vertex := v.vertexRules[elementType]
-	return vertex || slices.Contains(v.relationTypes, elementType)
+	_, relation := v.relationSchemas[elementType]
+	return vertex || relation
 }

@@ -10,8 +10,8 @@ type Vocabulary struct {
 	Requests map[string]RequestTraits
 	Lenses   []Lens // those of one property in ascending order of schemas
 
-	vertexRules   map[string]VertexRules // see AddRules
-	relationTypes []string               // those that vertexRules name
+	vertexRules     map[string]VertexRules // see AddRules
+	relationSchemas map[string]uint8       // the types of relation that vertexRules name, with the earliest schema of each
 }
 
 // Kind describes a kind of operation. The zero Kind is an unknown one.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"unicode/utf8"
 
 	"github.com/fxamacker/cbor/v2"
@@ -37,8 +38,15 @@ const (
 	unknown // and every higher code
 )
 
-// structureEdit is the only kind in which the codes from assign on are valid.
-const structureEdit = "structure.edit"
+// carriesStructures reports whether the codes from assign on are valid in a kind. Of the kinds up to schema 3 that is only
+// structure.edit; those others have a dot in their name, or are listed here.
+func carriesStructures(kind string) bool {
+	switch kind {
+	case "sealed", "create_channel", "create_thread", "send_message", "edit_message", "delete_message", "add_reaction", "remove_reaction":
+		return false
+	}
+	return kind == "structure.edit" || !strings.Contains(kind, ".")
+}
 
 // valueType returns the code under which all writes of the same value type are grouped.
 func (c code) valueType() code {
@@ -121,7 +129,7 @@ func Read(id [32]byte, b []byte) *Reading {
 	for i, raw := range body.Mutations {
 		m, err := decodeMutation(id, i, raw, &offset)
 		if m.code > move {
-			if body.Kind != structureEdit || !m.decodeSchema2(id, raw, r.mutations) {
+			if !carriesStructures(body.Kind) || !m.decodeSchema2(id, raw, r.mutations) {
 				m.code = unknown // releases that do not know the code refuse nothing
 			}
 			err = nil

@@ -1,6 +1,8 @@
 package module
 
 import (
+	"time"
+
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -42,6 +44,14 @@ type Writer interface {
 	// Author authorizes, signs and commits an operation in the request's space. If it returns nil, the node sends the
 	// replies: accepted and later durable, or a denial if the commit fails. It fails if the domain rules forbid the draft.
 	Author(Request, op.Draft) error
+}
+
+// Clock gives a module the time, and timers. A node's host has it, but not the one that serves a view to a tool.
+type Clock interface {
+	// Now returns the monotonic time.
+	Now() time.Duration
+	// After calls fire in a later step, unless the node restarts first. It cannot be cancelled.
+	After(delay time.Duration, fire func())
 }
 
 // Replier replies to requests.

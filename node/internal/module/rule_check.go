@@ -31,7 +31,7 @@ func (s *RuleSet) Check(w Write, facts Facts) *Violation {
 	c := check{s, w, facts}
 	for i := range w.Mutations {
 		m := &w.Mutations[i]
-		e := element{m, w.ID, w.Author}
+		e := element{m, w.ID, w.Author, w.Kind}
 		if m.Code > op.CreateRelation {
 			e = c.find(&m.Element)
 		}
@@ -57,6 +57,25 @@ type element struct {
 	created *op.Mutation
 	op      op.ID
 	creator *op.Key
+	kind    string // of that operation
+}
+
+// governing returns the rules for an element's type in a table, or nil if the element is older than all of them.
+func (e element) governing(table map[string][]*Rule) []*Rule {
+	rules := table[e.created.Type]
+	if !slices.ContainsFunc(rules, func(r *Rule) bool { return r.admits(e.kind) }) {
+		return nil
+	}
+	return rules
+}
+
+// admits reports whether a kind of operation is as recent as the rule's type.
+func (r *Rule) admits(kind string) bool {
+	if r.Since == 0 {
+		return true
+	}
+	schema, _ := op.SchemaOf(kind)
+	return schema >= r.Since
 }
 
 func (c *check) find(id *op.Element) element {
@@ -65,7 +84,7 @@ func (c *check) find(id *op.Element) element {
 		w, _ = c.facts.Lookup(id.Op())
 	}
 	if i := int(id.Index()); i < len(w.Mutations) && w.Mutations[i].Code <= op.CreateRelation {
-		return element{&w.Mutations[i], w.ID, w.Author}
+		return element{&w.Mutations[i], w.ID, w.Author, w.Kind}
 	}
 	return element{}
 }
@@ -73,7 +92,7 @@ func (c *check) find(id *op.Element) element {
 // mutation checks one mutation of an element. If no rule permits it, it returns the last rule that covers it, if any, and
 // the requirement that is not met.
 func (c *check) mutation(m *op.Mutation, e element) (rule *Rule, unmet requirement) {
-	rules, from := c.rules.vertices[e.created.Type], ""
+	rules, from := e.governing(c.rules.vertices), ""
 	switch {
 	case rules != nil && e.created.Code == op.CreateRelation:
 		return nil, someRule
@@ -81,7 +100,7 @@ func (c *check) mutation(m *op.Mutation, e element) (rule *Rule, unmet requireme
 	case e.created.Code == op.CreateNode:
 		return nil, nothing
 	default:
-		if rules = c.rules.relations[e.created.Type]; rules == nil {
+		if rules = e.governing(c.rules.relations); rules == nil {
 			return nil, nothing
 		}
 		source := c.find(&e.created.From)
@@ -112,7 +131,7 @@ func (c *check) mutation(m *op.Mutation, e element) (rule *Rule, unmet requireme
 // mayBeGoverned reports whether the source of a relation is governed or unknown. An unknown one may be in another space,
 // where a view across spaces would show the relation.
 func (c *check) mayBeGoverned(source element) bool {
-	return source.created == nil || c.rules.vertices[source.created.Type] != nil
+	return source.created == nil || source.governing(c.rules.vertices) != nil
 }
 
 // unmet returns the first requirement of a rule that a mutation does not meet.
@@ -120,7 +139,7 @@ func (c *check) unmet(r *Rule, m *op.Mutation, e element) requirement {
 	switch {
 	case !c.permitsAuthor(r.By, e):
 		return author
-	case r.Kinds != nil && !slices.Contains(r.Kinds, c.Kind):
+	case r.Kinds != nil && !slices.Contains(r.Kinds, c.Kind), !r.admits(c.Kind):
 		return kind
 	case r.To != "" && !c.mayBeVertex(&m.To, r.To):
 		return target

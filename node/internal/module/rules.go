@@ -25,6 +25,12 @@ type Rule struct {
 	By    Who
 	Kinds []string // the operation kinds that may carry them; nil permits any. An author picks its kind freely
 
+	// Since is the schema that introduced the type, which all of its rules must state alike. Only operations of that schema
+	// or a later one can create or change a governed element. What an older kind creates under the same name is an
+	// ordinary element, so the spaces in which users had such elements keep them.
+	Since uint64
+	App   string // the name of the rule's module; the router sets it
+
 	// Further conditions on a write to a property.
 	Value        []byte // the only permitted value, as CBOR
 	NamesAuthor  bool   // the value is an array that ends with the author's identity
@@ -101,12 +107,18 @@ func newRuleSet(modules []Module) (*RuleSet, error) {
 			if err := r.validate(); err != nil {
 				return nil, fmt.Errorf("module %s: rule %d (type %q) %w", m.Name, i, r.Type, err)
 			}
+			if r.App == "" {
+				r.App = m.Name
+			}
 			if s.All = append(s.All, r); r.From != "" {
 				s.relations[r.Type] = append(s.relations[r.Type], r)
 				continue
 			}
 			if other, taken := owner[r.Type]; taken && other != m.Name {
 				return nil, fmt.Errorf("modules %s and %s both have rules for the type %q", other, m.Name, r.Type)
+			}
+			if earlier := s.vertices[r.Type]; earlier != nil && earlier[0].Since != r.Since {
+				return nil, fmt.Errorf("module %s: the rules for the type %q differ in Since", m.Name, r.Type)
 			}
 			s.vertices[r.Type], owner[r.Type] = append(s.vertices[r.Type], r), m.Name
 		}

@@ -25,6 +25,7 @@ const (
 	shareKeys
 	migrateDisk
 	refreshEstimate
+	runModuleTimers
 )
 
 // onTimer runs the job that is due. sendAnnouncements, requestOverdue and retryRemoteReads have no case: they only
@@ -76,6 +77,8 @@ func (n *Node) onTimer(in *step.Timer) {
 		n.refreshViews()
 	case refreshEstimate:
 		n.journal.RefreshEstimate(n.out)
+	case runModuleTimers:
+		n.runModuleTimers()
 	case writeCaches:
 		n.writeCaches()
 	}

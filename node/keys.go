@@ -91,6 +91,9 @@ func (n *Node) signIn(seed []byte) {
 		}
 		k.SignIn(n.keys.identity)
 	}
+	if n.keys.Identity() != previous && len(n.subscriptions) > 0 { // the applications' views depend on the user
+		n.scheduler.Soon(refreshViews, viewDelay, n.out)
+	}
 	n.scheduleKeySharing(n.keyrings...)
 	n.probeBeacons()
 }

@@ -31,6 +31,7 @@ type host struct{ n *Node }
 // asHost returns the node's host. The result type has the compiler check the needs of each module.
 func (n *Node) asHost() interface {
 	module.Host
+	module.Clock
 	sessionapi.Host
 	graphapi.Host
 	rightsapi.Host

@@ -10,6 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/sessionapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/storageapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/taskapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/common"
 	"github.com/lifegraph-os/lgos-sim/node/internal/graphtask"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 )
@@ -30,6 +31,7 @@ func modules() []module.Module {
 
 		// Applications.
 		chatapi.Module(),
+		common.Module(),
 	}
 }
 

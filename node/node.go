@@ -139,6 +139,7 @@ type Node struct {
 	routerSlot
 	instances     module.Instances
 	subscriptions []subscription
+	moduleTimers  []moduleTimer         // by time
 	listeners     []func(*step.Effects) // see module.Host.OnChange
 	encoder       cbor.EncMode          // of replies
 }

@@ -48,6 +48,12 @@ func (s *Scheduler) Soon(j Job, after time.Duration, out *step.Effects) {
 	out.SetTimer(timerTag|step.TimerID(j), after)
 }
 
+// Reschedule schedules a job once after a delay, in place of any run that is already scheduled.
+func (s *Scheduler) Reschedule(j Job, after time.Duration, out *step.Effects) {
+	s.armed[j] = false
+	s.Soon(j, after, out)
+}
+
 // Due returns the job of a fired timer and schedules its next period. ok is false for another layer's timer.
 func (s *Scheduler) Due(t *step.Timer, out *step.Effects) (j Job, ok bool) {
 	if t.ID&^(maxJobs-1) != timerTag {

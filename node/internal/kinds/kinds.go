@@ -63,7 +63,32 @@ var table = map[string]Kind{
 	"delete_message":  {Schema: 1, Sealable: true},
 	"add_reaction":    {Schema: 2, Sealable: true},
 	"remove_reaction": {Schema: 2, Sealable: true},
+
+	// Links and hints, which all applications share.
+	"add_link":     application(),
+	"remove_link":  application(),
+	"post_hint":    application(),
+	"dismiss_hint": application(),
+
+	// Chat's attachments and read markers.
+
+	// Hub.
+
+	// Editor.
+
+	// Messenger.
+
+	// Goals.
+
+	// Learn.
+
+	// Subscription.
+
+	// Ingestion.
 }
+
+// application returns the row of a kind that an application of schema 4 signs. Its name has no dot.
+func application() Kind { return Kind{Schema: 4, Sealable: true} }
 
 // Lookup returns the row of a kind. For an unknown kind it returns the zero Kind and false.
 func Lookup(name string) (Kind, bool) {

@@ -1,0 +1,60 @@
+// Package common has what all applications share: links between their elements, and the outputs of agents.
+package common
+
+import (
+	"errors"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+)
+
+// Module returns the module.
+func Module() module.Module {
+	return kit.App{
+		Name: "links",
+		Types: []kit.Type{
+			{
+				Name: kit.Reference, Create: kit.Anyone(), Delete: kit.CreatorOrAdmin(),
+				Registers: kit.Registers(kit.AtCreation(), "label"),
+				Relations: []kit.Relation{{Name: kit.LinkFrom, Create: kit.AtCreation()}, {Name: kit.LinkTo, Create: kit.AtCreation()}},
+			},
+			{
+				Name: kit.Hint, Create: kit.Anyone(), Delete: kit.CreatorOrAdmin(),
+				Registers: kit.Registers(kit.AtCreation(), "kind", "value"),
+				Relations: []kit.Relation{{Name: kit.About, Create: kit.AtCreation()}},
+			},
+		},
+		Writes: map[string]kit.Write{
+			"add_link":     {Fields: kit.Fields{"from": kit.Element(), "to": kit.Element(), "label": kit.Text(0, 100).Optional()}, Draft: addLink},
+			"remove_link":  kit.Deletion("reference", kit.Reference),
+			"post_hint":    {Fields: kit.Fields{"about": kit.Element(), "kind": kit.Text(1, 40), "value": kit.Value()}, Draft: postHint},
+			"dismiss_hint": kit.Deletion("hint", kit.Hint),
+		},
+		Views: map[string]kit.View{
+			"view_links": {Fields: kit.Fields{"element": kit.Element()}, Render: viewLinks},
+		},
+	}.Module()
+}
+
+func addLink(_ *kit.Space, a kit.Args, d *kit.Draft) error {
+	if a.Element("from") == a.Element("to") {
+		return errors.New("from and to must be different elements")
+	}
+	d.Link(a.Element("from"), a.Element("to"), a.Text("label"))
+	return nil
+}
+
+func postHint(_ *kit.Space, a kit.Args, d *kit.Draft) error {
+	hint := d.Create(kit.Hint)
+	d.SetGiven(hint, a, "kind", "value")
+	d.Relate(hint, kit.About, a.Element("about"))
+	return nil
+}
+
+// viewLinks shows the summary of any element, with its links and hints.
+func viewLinks(s *kit.Space, a kit.Args) kit.Object {
+	e := a.Element("element")
+	view := s.Summary(e)
+	view["links"], view["hints"] = s.Links(e), s.Hints(e)
+	return view
+}

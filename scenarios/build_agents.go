@@ -5,12 +5,13 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim/runner"
 )
 
 // runsAgents reports whether a workload or a step of the scenario runs an agent.
 func runsAgents(s *Scenario) bool {
-	return slices.ContainsFunc(s.Work, func(w Work) bool { return w.Spec.Kind() == "agents" }) ||
+	return slices.ContainsFunc(s.Work, func(w Work) bool { return workload.RunsAgents(w.Spec) }) ||
 		slices.ContainsFunc(s.Steps, func(step script.Step) bool { return step.Do == "run_agent" })
 }
 

@@ -14,7 +14,7 @@ type (
 	scalable interface{ size() *int }
 	// plaintextOnly marks a workload that cannot run in a sealed space.
 	plaintextOnly interface{ needsPlaintext() }
-	// omissible is a workload that needs node release 3, and that a scenario may do without.
+	// omissible is a workload that needs a recent node release, and that a scenario may do without.
 	omissible interface{ optional() bool }
 	// recent is a workload whose clients may need more than schema 2. needs names the feature and its schema.
 	recent interface {
@@ -41,7 +41,7 @@ func NeedsPlaintext(s Spec) bool {
 	return ok
 }
 
-// Optional reports whether a workload is to be left out where no host runs node release 3.
+// Optional reports whether a workload is to be left out where no host runs the node release that it needs.
 func Optional(s Spec) bool {
 	w, ok := s.(omissible)
 	return ok && w.optional()
@@ -53,6 +53,12 @@ func Needs(s Spec) (feature string, schema uint8) {
 		return w.needs()
 	}
 	return "", 0
+}
+
+// RunsAgents reports whether a workload's clients start agents.
+func RunsAgents(s Spec) bool {
+	w, ok := s.(*Apps)
+	return ok && w.Agents || s.Kind() == "agents"
 }
 
 // SwitchesUsers reports whether a workload's clients sign in as several users on one host.

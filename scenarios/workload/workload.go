@@ -158,6 +158,7 @@ func kinds() []kind {
 		{"tasks", func() Spec { return &Tasks{} }, newTasksClient},
 		{"agents", func() Spec { return &Agents{} }, newAgentClient},
 		{"edits", func() Spec { return &Edits{} }, newEditsClient},
+		{"apps", func() Spec { return &Apps{} }, newAppsClient},
 	}
 }
 

@@ -22,6 +22,8 @@ type App struct {
 	Rules    map[string]model.VertexRules // its domain rules, by type of vertex
 	Lenses   []model.Lens                 // the changes of its graph format
 
+	Projection *Projection // if the application is declared as one
+
 	// NewOracle, if not nil, returns the checks of the application's views for one run. It declares their properties in
 	// the table of the convergence checker.
 	NewOracle func(Env, *report.Table) Oracle

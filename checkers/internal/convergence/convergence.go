@@ -25,6 +25,9 @@ type Checker struct {
 	catalog *apps.Catalog
 	oracles []apps.Oracle // in the order of catalog.Apps
 
+	projections []*apps.ProjectionOracle // likewise; nil for the applications that are not declared as projections
+	appSamples  map[string]*appSample    // by kind of request
+
 	bootedAt      map[sim.HostID]time.Duration
 	lastAppliedAt []time.Duration // by host
 	lastSampleAt  time.Duration
@@ -78,6 +81,7 @@ func New(h *model.History, catalog *apps.Catalog) *Checker {
 		reads:          propertyReads{editCounts: map[model.PropertyRef]int{}, samplers: map[accessClass]*container.Sampler{}},
 		shown:          apps.NewShown(h),
 		catalog:        catalog,
+		appSamples:     map[string]*appSample{},
 		completeSeries: sim.Series{Name: "replicas that hold every known operation", Unit: "%"},
 		missingSeries:  sim.Series{Name: "operations missing per replica", Unit: ""},
 	}
@@ -144,6 +148,7 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	c.checkPropertyAccesses()
 	stable := c.checkStability()
 	c.checkQueryResults()
+	c.checkAppSamples()
 	c.checkTextEdits()
 	c.checkRequests(end)
 	if end.Cut == "" {

@@ -12,9 +12,15 @@ import (
 // startOracles creates the oracle of each application, which declares its properties in the checker's table.
 func (c *Checker) startOracles(t *report.Table) {
 	c.oracles = make([]apps.Oracle, len(c.catalog.Apps))
+	c.projections = make([]*apps.ProjectionOracle, len(c.catalog.Apps))
+	shared := apps.DeclareSharedProperties(t)
 	for i := range c.oracles {
 		if newOracle := c.catalog.Apps[i].NewOracle; newOracle != nil {
 			c.oracles[i] = newOracle(apps.Env{History: c.History, Shown: c.shown, Removals: &c.count.removals}, t)
+		}
+		if p := c.catalog.Apps[i].Projection; p != nil {
+			c.projections[i] = p.NewChecks(c.History, shared, t)
+			c.oracles[i].Subscriptions = c.projections[i].Views
 		}
 	}
 }
@@ -45,6 +51,9 @@ func (c *Checker) onApplied(e *sim.Event, o *model.Operation) {
 func (c *Checker) onAuthored(e *sim.Event, o *model.Operation) {
 	c.checkKindIsKnown(e, o)
 	if r := c.RequestOf(o); r != nil {
+		if c.projectionOf(r) != nil {
+			c.recordAppWrite(e, r, o)
+		}
 		if check := c.describe(r.Kind).Check; check == apps.CheckMarkIntent || check == apps.CheckListIntent {
 			c.recordPropertyAccess(r, r.Body, o, e.Key.At)
 		}
@@ -69,6 +78,9 @@ func (c *Checker) onReply(e *sim.Event, reply *step.Reply) {
 	}
 	if hook := c.oracles[row.App].OnReply; hook != nil {
 		hook(e, r, reply)
+	}
+	if c.projections[row.App] != nil {
+		c.recordAppReply(e, r, reply, row.ReadOnly)
 	}
 	if reply.Status != step.Shown {
 		return

@@ -65,23 +65,10 @@ func (c *Checker) checkQueryResults() {
 			p.Skip(skipUndecodable) // it had to be denied: see checkRequest
 			continue
 		}
-		set := x.applied.opSet(c.History, s)
-		if set == nil {
-			p.Skip(skipUnknownOps)
+		graph, skip := c.graphAt(x.Request, x.Identity, x.applied, &last)
+		if skip != "" {
+			p.Skip(skip)
 			continue
-		}
-		if last == nil || last.Space != s || !slices.Equal(last.Members, set.Members) {
-			set.Authz, last = s.AuthorizeSet(set.Members), set
-		}
-		state := last.StateFor(truth.ReleaseIn(c.Truth.Host(x.Host), x.Life), last.VoidIDs(), c.UnreadableEpochs(last, x.Identity)...)
-		graph, cached := state.Graph.(*views.Graph)
-		if !cached {
-			if err := last.Fold(state); err != nil {
-				p.Skip(skipNotFolded) // Checker.fold reports such sets
-				continue
-			}
-			graph = views.NewGraph(c.History, last, state.Want)
-			state.Graph = graph
 		}
 		p.Check()
 		c.count.queries++
@@ -92,4 +79,28 @@ func (c *Checker) checkQueryResults() {
 				x.Host, args.Query, x.ID, len(last.Ops))
 		}
 	}
+}
+
+// graphAt rebuilds the graph that a request's host showed to a user when it had applied some operations, or returns the
+// reason why it cannot. last holds the set of the previous call, which is reused while it stays the same.
+func (c *Checker) graphAt(r *model.Request, user decode.Key, applied appliedSnapshot, last **model.OpSet) (_ *views.Graph, skip string) {
+	s := c.SpaceByID[r.Space]
+	set := applied.opSet(c.History, s)
+	if set == nil {
+		return nil, skipUnknownOps
+	}
+	if *last == nil || (*last).Space != s || !slices.Equal((*last).Members, set.Members) {
+		set.Authz, *last = s.AuthorizeSet(set.Members), set
+	}
+	set = *last
+	state := set.StateFor(truth.ReleaseIn(c.Truth.Host(r.Host), r.Life), set.VoidIDs(), c.UnreadableEpochs(set, user)...)
+	graph, cached := state.Graph.(*views.Graph)
+	if !cached {
+		if err := set.Fold(state); err != nil {
+			return nil, skipNotFolded // Checker.fold reports such sets
+		}
+		graph = views.NewGraph(c.History, set, state.Want)
+		state.Graph = graph
+	}
+	return graph, ""
 }

@@ -48,9 +48,15 @@ func (c *Checker) checkSampledViews(s *model.Snapshot, v sim.View) {
 				continue
 			}
 			all := subscriptions[replicaID{k.Host, k.Space.ID}]
-			// In a sealed space a sign-in changes what the host may read, and its views follow within the refresh delay.
-			settled := !k.Space.Sealed() || signedInAt[k.Host]+model.ViewRefreshDelay <= s.At
-			current := func(r *model.Request) bool { return settled && r.OpsKnown == k.Set.Size() }
+			// A sign-in changes what the host may read in a sealed space, and the applications' views in any space. They
+			// follow within the refresh delay.
+			settled := signedInAt[k.Host]+model.ViewRefreshDelay <= s.At
+			current := func(r *model.Request) bool {
+				if c.projectionOf(r) != nil { // most operations leave such a view as it is, so it gets no reply
+					return settled && (r.OpsKnown == k.Set.Size() || c.lastAppliedAt[k.Host]+model.ViewRefreshDelay <= s.At)
+				}
+				return (settled || !k.Space.Sealed()) && r.OpsKnown == k.Set.Size()
+			}
 			if slices.ContainsFunc(all, current) != preferred {
 				continue
 			}
@@ -104,6 +110,10 @@ func (c *Checker) checkViews(at time.Duration, k model.Replica, subscriptions []
 	}
 	for _, r := range subscriptions {
 		c.count.subscriptions++
+		if oracle := c.projectionOf(r); oracle != nil {
+			oracle.CheckView(at, r, apps.NewScene(c.History, graph, c.SignedIn[k.Host]), r.LastView)
+			continue
+		}
 		p := c.subscriptionRule(r)
 		if p.Check(); r.Kind == "watch_text" {
 			if why, ops := c.diffTextUpdates(r, c.editsByText(k.Set)[r.Text]); why != "" {

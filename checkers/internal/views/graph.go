@@ -27,6 +27,7 @@ type Element struct {
 
 // Graph is a state, indexed for views. Its lists are in order of creation, by (clock, id).
 type Graph struct {
+	Set                *model.OpSet // from which the state follows
 	Elements           []*Element
 	live               map[decode.ElementID]*Element
 	deleted            map[decode.ElementID]bool
@@ -47,6 +48,7 @@ type Adjacency struct {
 // NewGraph decodes and indexes the canonical state of a set of operations.
 func NewGraph(h *model.History, set *model.OpSet, state []byte) *Graph {
 	g := &Graph{
+		Set:      set,
 		live:     map[decode.ElementID]*Element{},
 		deleted:  map[decode.ElementID]bool{},
 		byType:   map[string][]decode.ElementID{},
@@ -108,6 +110,22 @@ func (g *Graph) ByType(kind string) []decode.ElementID { return g.byType[kind] }
 func (g *Graph) Outgoing(from decode.ElementID, kind string) []decode.ElementID {
 	return g.out[Adjacency{from, kind}]
 }
+
+// Incoming returns the live relations of a type that lead to an element.
+func (g *Graph) Incoming(to decode.ElementID, kind string) []decode.ElementID {
+	return g.in[Adjacency{to, kind}]
+}
+
+// Type returns the type of a live element, or "", and whether it is a relation.
+func (g *Graph) Type(id decode.ElementID) (kind string, relation bool) {
+	if el := g.live[id]; el != nil {
+		return el.Kind, el.from != decode.ElementID{}
+	}
+	return "", false
+}
+
+// Source returns the element that a live relation leads from.
+func (g *Graph) Source(relation decode.ElementID) decode.ElementID { return g.live[relation].from }
 
 // Target returns the element that a live relation leads to.
 func (g *Graph) Target(relation decode.ElementID) decode.ElementID { return g.live[relation].to }

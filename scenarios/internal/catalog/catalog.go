@@ -46,6 +46,7 @@ func Topics() []Topic {
 		remoteQueriesTopic(),
 		computeTopic(),
 		agentsTopic(),
+		appsTopic(),
 		byzantineAuthorsTopic(),
 		permissionAttacksTopic(),
 		networkAttacksTopic(),

@@ -2,9 +2,10 @@ package refgen
 
 import (
 	"cmp"
-	_ "embed"
+	"embed"
 	"errors"
 	"fmt"
+	"io/fs"
 	"maps"
 	"os"
 	"path/filepath"
@@ -15,13 +16,23 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/reference"
 )
 
-//go:embed requests.txt
-var requestsText string
+//go:embed requests.txt apps/*.txt
+var requestFiles embed.FS
+
+// requestsText returns the lines of requests.txt and of the applications' files.
+func requestsText() (text string) {
+	files, _ := fs.Glob(requestFiles, "apps/*.txt")
+	for _, name := range append(files, "requests.txt") {
+		b, _ := requestFiles.ReadFile(name)
+		text += string(b)
+	}
+	return text
+}
 
 // requests returns the entries of all requests: their fields from the checkers' tables, and their meanings from requests.txt.
 func requests() (all reference.Entries, _ error) {
 	meanings, unused := map[string]string{}, map[string]bool{}
-	for line := range strings.Lines(requestsText) {
+	for line := range strings.Lines(requestsText()) {
 		if name, text, ok := strings.Cut(strings.TrimSpace(line), " | "); ok && name[0] != '#' {
 			meanings[name], unused[name] = text, true
 		}
@@ -34,7 +45,7 @@ func requests() (all reference.Entries, _ error) {
 				return text
 			}
 		}
-		errs = append(errs, fmt.Errorf("%s needs a line in scenarios/internal/refgen/requests.txt", names[0]))
+		errs = append(errs, fmt.Errorf("%s needs a line in scenarios/internal/refgen/requests.txt, or in its application's file beside that", names[0]))
 		return ""
 	}
 	for _, r := range checkers.Requests() {

@@ -52,9 +52,11 @@ func Apply(s Scenario, set map[string]string) (Scenario, error) {
 			return s, fmt.Errorf("--set %s: %w", name, err)
 		}
 	}
-	if !slices.ContainsFunc(s.Groups, func(g Group) bool { return Release(&s, g) >= wire.V3 }) {
-		s.Work = slices.DeleteFunc(s.Work, func(w Work) bool { return workload.Optional(w.Spec) })
-	}
+	s.Work = slices.DeleteFunc(s.Work, func(w Work) bool {
+		_, schema := workload.Needs(w.Spec)
+		supports := func(g Group) bool { return Release(&s, g) >= max(schema, wire.V3) }
+		return workload.Optional(w.Spec) && !slices.ContainsFunc(s.Groups, supports)
+	})
 	return s, nil
 }
 

@@ -50,7 +50,7 @@ func TestRowsAreComplete(t *testing.T) {
 			if r.ReadOnly != (r.Writes == nil) {
 				t.Errorf("%s must be either read-only or say what it writes", name)
 			}
-			if r.Subscribes != nil && app.NewOracle == nil {
+			if r.Subscribes != nil && app.NewOracle == nil && app.Projection == nil {
 				t.Errorf("%s subscribes, but %s has no oracle", name, app.Name)
 			}
 		}

@@ -5,6 +5,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/builtin"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/chat"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/common"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
@@ -24,6 +25,7 @@ func Catalog(extra ...apps.App) *apps.Catalog {
 
 		// Applications.
 		chat.App(),
+		common.App(),
 	}, extra...)...)
 }
 

@@ -7,6 +7,7 @@ import (
 	"compress/gzip"
 	"embed"
 	"io"
+	"strings"
 )
 
 //go:generate go run ./build
@@ -15,7 +16,13 @@ import (
 var files embed.FS
 
 // Names lists the built-in agents.
-func Names() []string { return []string{"search", "summary"} }
+func Names() (names []string) {
+	entries, _ := files.ReadDir(".")
+	for _, e := range entries {
+		names = append(names, strings.TrimSuffix(e.Name(), ".wasm.gz"))
+	}
+	return names
+}
 
 // Hash returns the SHA-256 of a built-in agent's module. It is the extra field of the file's gzip header, so a run
 // without agents decompresses nothing.

@@ -1,5 +1,5 @@
 // Build compiles the built-in agents, reproducibly. Run it in the folder above, with go generate. With -o it writes
-// the files to another folder.
+// the files to another folder. The arguments name the agents; without any, it builds those that have a module.
 package main
 
 import (
@@ -13,6 +13,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 )
 
 // toolchain is fixed, because another compiler gives other bytes, and so other digests.
@@ -21,7 +22,14 @@ const toolchain = "go1.26.8"
 func main() {
 	folder := flag.String("o", ".", "the folder to write to")
 	flag.Parse()
-	for _, name := range []string{"search", "summary"} {
+	names := flag.Args()
+	if len(names) == 0 {
+		modules, _ := filepath.Glob("*.wasm.gz")
+		for _, file := range modules {
+			names = append(names, strings.TrimSuffix(file, ".wasm.gz"))
+		}
+	}
+	for _, name := range names {
 		if err := build(name, *folder); err != nil {
 			log.Fatal(err)
 		}

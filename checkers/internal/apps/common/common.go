@@ -1,0 +1,63 @@
+// Package common describes the links and hints that all applications share.
+package common
+
+import (
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+)
+
+const creatorOrAdmin = model.ItsCreator | model.AdminsAndUp
+
+// App describes them.
+func App() apps.App {
+	fixed := model.RelationRules{Permissions: model.Permissions{Create: apps.By(model.CreatingOp)}}
+	immutable := func(registers ...string) model.Permissions {
+		return model.Permissions{
+			Create: apps.By(model.AnyWriter), Delete: apps.By(creatorOrAdmin), Props: apps.Registers(nil, model.CreatingOp, registers...),
+		}
+	}
+	return apps.Projection{
+		Name: "links",
+		Types: map[string]model.VertexRules{
+			"Reference": {Permissions: immutable("label"), Relations: map[string]model.RelationRules{"link_from": fixed, "link_to": fixed}},
+			"Hint":      {Permissions: immutable("kind", "value"), Relations: map[string]model.RelationRules{"about": fixed}},
+		},
+		Writes: map[string]apps.WriteSpec{
+			"add_link": {
+				Required: apps.Fields{"from": apps.ElementID, "to": apps.ElementID}, Optional: apps.Fields{"label": apps.TextOf(0, 100)},
+				Names: map[string][]string{"from": nil, "to": nil}, Denial: linksToItself, Effect: linked,
+			},
+			"remove_link": apps.Deletion("reference", creatorOrAdmin, "Reference"),
+			"post_hint": {
+				Required: apps.Fields{"about": apps.ElementID, "kind": apps.TextOf(1, 40), "value": apps.AnyValue},
+				Names:    map[string][]string{"about": nil},
+				Says:     apps.Creates("Hint", []string{"kind", "value"}, apps.Mutation{model.CreateRelation, "about", 0, apps.Field("about")}),
+			},
+			"dismiss_hint": apps.Deletion("hint", creatorOrAdmin, "Hint"),
+		},
+		Views: map[string]apps.ViewSpec{"view_links": {Required: apps.Fields{"element": apps.ElementID}, Render: viewLinks}},
+	}.App()
+}
+
+func linksToItself(_ *apps.Scene, f apps.Values) string {
+	if f.Element("from") == f.Element("to") {
+		return "it links an element to itself"
+	}
+	return ""
+}
+
+func linked(_, after *apps.Scene, f apps.Values, o *model.Operation) string {
+	for _, link := range after.Links(f.Element("from")) {
+		if link["reference"] == model.ElementOf(o, 0) && link["direction"] == "out" &&
+			link["element"] == f.Element("to") && link["label"] == f.Text("label") {
+			return ""
+		}
+	}
+	return "that does not add the link"
+}
+
+func viewLinks(s *apps.Scene, f apps.Values) apps.Object {
+	view := s.Summary(f.Element("element"))
+	view["links"], view["hints"] = s.Links(f.Element("element")), s.Hints(f.Element("element"))
+	return view
+}

@@ -1,0 +1,165 @@
+package apps
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+)
+
+// AppSchema is the schema that introduced the applications that are declared as projections.
+const AppSchema = 4
+
+// Projection describes an application whose decisions and views are functions of the graph and the user. The convergence
+// checker evaluates these functions on states that it rebuilds from the operations that a host had applied.
+type Projection struct {
+	Name       string                       // of its properties, NAME-views and NAME-requests
+	Types      map[string]model.VertexRules // FromSchema is filled in
+	Writes     map[string]WriteSpec         // by the name of the request, which is also the kind of its operation
+	Views      map[string]ViewSpec
+	Invariants []Invariant
+
+	NewOracle func(Env, *report.Table) Oracle // for further checks; may be nil
+}
+
+// WriteSpec describes a request that signs one operation.
+type WriteSpec struct {
+	Required, Optional Fields
+	// Names lists the fields that name vertices, with the types that each may have; no type means any. The request must
+	// be denied unless they are live.
+	Names map[string][]string
+	// Denial says why the request must be denied in a state, or returns "" if it must be accepted from a user who may
+	// write. It covers the domain rules too. nil stands for "".
+	Denial func(s *Scene, f Values) string
+	// Says is what the operation must say whatever the state, and Effect says how its effect differs from the request, or
+	// returns "". At least one of the two is required.
+	Says   Expectation
+	Effect func(before, after *Scene, f Values, o *model.Operation) string
+}
+
+// ViewSpec describes a request that reads. The field "subscribe" and the reply's "role" are added.
+type ViewSpec struct {
+	Required, Optional Fields
+	Render             func(s *Scene, f Values) Object // for a user who has a role; should be naive
+}
+
+// Invariant is a promise about the replies to some views. It is checked before they are compared with Render, so that a
+// failure names the promise.
+type Invariant struct {
+	Name, Statement string
+	Views           []string
+	// Check says how a reply to a user with a role breaks the promise, or returns "". The text follows "host N ".
+	Check func(s *Scene, view string, f Values, got Values) string
+}
+
+// Object is an expected view, or a part of one. A nil slice stands for an empty list.
+type Object = map[string]any
+
+// App returns the application's tables.
+func (p Projection) App() App {
+	app := App{
+		Name: p.Name, Projection: &p, NewOracle: p.NewOracle,
+		Kinds: map[string]model.Kind{}, Requests: map[string]Request{}, Rules: map[string]model.VertexRules{},
+	}
+	for _, name := range slices.Sorted(maps.Keys(p.Types)) {
+		rules := p.Types[name]
+		rules.FromSchema = AppSchema
+		app.Rules[name] = rules
+	}
+	for _, name := range slices.Sorted(maps.Keys(p.Writes)) {
+		w := p.Writes[name]
+		if w.Says == nil && w.Effect != nil {
+			w.Says = func(*Write) (_, skip string) { return "", "its effect is checked instead" }
+		}
+		app.Kinds[name] = model.Kind{Schema: AppSchema, Sealable: true}
+		app.Requests[name] = Request{
+			Schema: Schema{w.Required, w.Optional, true}, MinSchema: AppSchema, Writes: w.Says,
+			Precondition: func(*Facts, *model.Request, *model.RequestArgs) (string, bool) { return "", false }, // see CheckWrite
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(p.Views)) {
+		optional := maps.Collect(maps.All(p.Views[name].Optional))
+		optional["subscribe"] = Boolean
+		app.Requests[name] = Request{
+			RequestTraits: model.RequestTraits{ReadOnly: true, Subscribes: subscribes},
+			Schema:        Schema{p.Views[name].Required, optional, true}, MinSchema: AppSchema, Precondition: withinViewLimit,
+		}
+	}
+	return app
+}
+
+func subscribes(mode cbor.DecMode, body []byte) bool {
+	var f Values
+	return mode.Unmarshal(body, &f) == nil && f.Bool("subscribe")
+}
+
+// withinViewLimit is the precondition of a view. The limit on subscriptions is shared with some built-in requests, so only
+// a host that is far from it must accept another.
+func withinViewLimit(f *Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
+	count, k := StateOf[map[subscriberKey]int](f), subscriberKey{r.Host, r.Life, "application views"}
+	if r.Watched {
+		count[k]++
+	}
+	return "", !r.Watched || count[k] <= MaxSubscriptions/2
+}
+
+// OneOf accepts some texts.
+func OneOf(words ...string) Validator {
+	return func(raw cbor.RawMessage) string {
+		var word string
+		if cbor.Unmarshal(raw, &word) != nil || !slices.Contains(words, word) {
+			return "is none of " + quoted(words)
+		}
+		return ""
+	}
+}
+
+// Identity accepts a user's key.
+func Identity(raw cbor.RawMessage) string { return BytesOf(len(decode.Key{}))(raw) }
+
+// Creates expects an operation that creates a vertex, then sets a register for each of some fields that the request has,
+// and then makes further mutations.
+func Creates(vertexType string, fields []string, more ...Mutation) Expectation {
+	return func(w *Write) (why, skip string) {
+		return Mutations(slices.Concat([]Mutation{{model.CreateNode, vertexType}}, w.setsGiven(0, fields), more)...)(w)
+	}
+}
+
+// Sets expects an operation that sets a register of the element in one field for each of some fields that the request has.
+func Sets(element string, fields ...string) Expectation {
+	return func(w *Write) (why, skip string) { return Mutations(w.setsGiven(Field(element), fields)...)(w) }
+}
+
+func (w *Write) setsGiven(element any, fields []string) (all []Mutation) {
+	for _, name := range fields {
+		if w.Fields[name] != nil {
+			all = append(all, Mutation{model.SetRegister, element, name, Field(name)})
+		}
+	}
+	return all
+}
+
+// Deletion describes the request that deletes a vertex, which only some users may do.
+func Deletion(field string, who model.Actors, types ...string) WriteSpec {
+	return WriteSpec{
+		Required: Fields{field: ElementID}, Names: map[string][]string{field: types},
+		Denial: func(s *Scene, f Values) string { return s.Forbids(who, f.Element(field)) },
+		Says:   Mutations(Mutation{model.DeleteElement, Field(field)}),
+	}
+}
+
+// By returns the one way to create or delete an element.
+func By(who model.Actors) []model.Permit { return []model.Permit{{Who: who}} }
+
+// Registers returns the permissions for registers that the same users may write. Pass the result of an earlier call, or nil.
+func Registers(props map[string][]model.Permit, who model.Actors, names ...string) map[string][]model.Permit {
+	props = maps.Collect(maps.All(props))
+	for _, name := range names {
+		props[name] = []model.Permit{{Who: who, Codes: []uint64{model.SetRegister}}}
+	}
+	return props
+}

@@ -1,0 +1,142 @@
+package apps
+
+import (
+	"bytes"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// SharedProperties are those that hold for the views of all projections.
+type SharedProperties struct{ roles, links *report.Property }
+
+// DeclareSharedProperties declares them.
+func DeclareSharedProperties(t *report.Table) SharedProperties {
+	return SharedProperties{
+		roles: t.Safety("app-roles", "Every application's view states the user's current role, and shows nothing to a user whose role has ended."),
+		links: t.Safety("app-links", "Wherever a view refers to an element of any application, it says whether that is live, deleted or missing."),
+	}
+}
+
+// ProjectionOracle checks one application's replies against its Projection.
+type ProjectionOracle struct {
+	Views, Requests *report.Property
+
+	spec       *Projection
+	history    *model.History
+	shared     SharedProperties
+	invariants []*report.Property // as in spec
+}
+
+// NewChecks returns the oracle for one run, and declares its properties.
+func (p *Projection) NewChecks(h *model.History, shared SharedProperties, t *report.Table) *ProjectionOracle {
+	o := &ProjectionOracle{
+		spec: p, history: h, shared: shared,
+		Views:    t.Safety(p.Name+"-views", "Each view of the application "+p.Name+" equals the one that is rebuilt from the host's operations."),
+		Requests: t.Safety(p.Name+"-requests", "A write of the application "+p.Name+" is accepted exactly if the host's state allows it, and has the requested effect."),
+	}
+	for _, x := range p.Invariants {
+		o.invariants = append(o.invariants, t.Safety(x.Name, x.Statement))
+	}
+	return o
+}
+
+// CheckView checks a reply to a view that was shown in a scene.
+func (o *ProjectionOracle) CheckView(at time.Duration, r *model.Request, s *Scene, reply []byte) {
+	var got Values
+	f, where := As[Values](r.Body), OnRequest(at, r).Space(r.Space)
+	if o.history.WideCBOR.Unmarshal(reply, &got) != nil {
+		got = nil
+	}
+	role := RoleName(s.Role)
+	if o.shared.roles.Check(); got.Text("role") != role || s.Role == 0 && len(got) > 1 {
+		o.shared.roles.Fail(where.Want("role %s", role).Got("role %s and %d other fields", got.Text("role"), len(got)-1),
+			"host %d showed %s for request %d without regard to the user's role", r.Host, r.Kind, r.ID)
+		return
+	}
+	if s.Role == 0 {
+		o.Views.Check() // there is nothing more to it
+		return
+	}
+	for i, x := range o.spec.Invariants {
+		if !slices.Contains(x.Views, r.Kind) {
+			continue
+		}
+		o.invariants[i].Check()
+		if why := x.Check(s, r.Kind, f, got); why != "" {
+			o.invariants[i].Fail(where, "host %d %s (request %d, %s)", r.Host, why, r.ID, r.Kind)
+		}
+	}
+	view := Object{"role": role}
+	maps.Copy(view, o.spec.Views[r.Kind].Render(s, f))
+	want := EncodeView(view)
+	if bytes.Equal(want, reply) {
+		o.shared.links.CheckN(bytes.Count(reply, []byte("\x67element"))) // the rebuilt view has the right states
+		o.Views.Check()
+		return
+	}
+	got.Walk(func(part Values) {
+		if e := part.Element("element"); part.Has("element") && part.Has("state") {
+			if o.shared.links.Check(); part.Text("state") != s.State(e) {
+				o.shared.links.Fail(where.Want("%s", s.State(e)).Got("%s", part.Text("state")),
+					"host %d showed element %.6x in the wrong state in %s for request %d", r.Host, e, r.Kind, r.ID)
+			}
+		}
+	})
+	path, wanted, shown := firstDifference(r.Kind, want, reply)
+	o.Views.Check()
+	o.Views.Fail(where.Want("%s", wanted).Got("%s", shown),
+		"host %d showed %s for request %d, which does not follow from its %d operations", r.Host, path, r.ID, len(s.Graph.Set.Ops))
+}
+
+// CheckWrite checks the decision on a well-formed write that arrived in a scene. signed is its operation, if any. after
+// returns the scene with that operation, or the reason why it is not known.
+func (o *ProjectionOracle) CheckWrite(r *model.Request, s *Scene, signed *model.Operation, after func() (*Scene, string)) {
+	w, f, where := o.spec.Writes[r.Kind], As[Values](r.Body), OnRequest(r.At, r).Space(r.Space)
+	why := w.denial(s, f)
+	switch {
+	case signed == nil && why == "" && !deniedByApplication(r):
+		o.Requests.Skip("denied by the node's core")
+	case signed == nil:
+		if o.Requests.Check(); why == "" {
+			o.Requests.Fail(where, "host %d denied request %d (%s), which its state allows: %s", r.Host, r.ID, r.Kind, r.DenialReason)
+		}
+	case why != "":
+		o.Requests.Check()
+		o.Requests.Fail(where.Ops(signed.ID), "host %d signed operation %s for request %d (%s), but %s", r.Host, signed, r.ID, r.Kind, why)
+	case w.Effect == nil:
+		o.Requests.Check()
+	default:
+		result, skip := after()
+		if skip != "" {
+			o.Requests.Skip(skip)
+			return
+		}
+		o.Requests.Check()
+		if why := w.Effect(s, result, f, signed); why != "" {
+			o.Requests.Fail(where.Ops(signed.ID), "host %d signed operation %s for request %d (%s), but %s", r.Host, signed, r.ID, r.Kind, why)
+		}
+	}
+}
+
+// deniedByApplication reports whether a denial has a code that applications give. Other checkers verify the rest.
+func deniedByApplication(r *model.Request) bool {
+	return slices.Contains([]step.DenialCode{step.DenyInvalid, step.DenyNotFound, step.DenyNoChange, step.DenyAppRule}, r.DenialCode)
+}
+
+func (w *WriteSpec) denial(s *Scene, f Values) string {
+	for _, field := range slices.Sorted(maps.Keys(w.Names)) {
+		if f.Has(field) && !s.Is(f.Element(field), w.Names[field]...) {
+			return fmt.Sprintf("its %s is no live vertex of a suitable type", field)
+		}
+	}
+	if w.Denial == nil {
+		return ""
+	}
+	return w.Denial(s, f)
+}

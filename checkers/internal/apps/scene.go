@@ -1,0 +1,219 @@
+package apps
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
+)
+
+// ID is the id of an element.
+type ID = decode.ElementID
+
+// Scene is a reference state and the user who looks at it. Its methods see only the applications' elements: those of
+// chat's first types, and those that an operation of AppSchema created. Lists are in order of creation.
+type Scene struct {
+	History *model.History
+	Graph   *views.Graph
+	User    decode.Key
+	Role    int // the user's; 0 for none
+}
+
+// NewScene returns the scene of a user.
+func NewScene(h *model.History, g *views.Graph, user decode.Key) *Scene {
+	s := &Scene{History: h, Graph: g, User: user}
+	s.Role = s.RoleOf(user)
+	return s
+}
+
+// RoleOf returns a user's role, or 0.
+func (s *Scene) RoleOf(user decode.Key) int {
+	authz := s.Graph.Set.Authz
+	return authz.RoleIn(authz.RightsOps)(user)
+}
+
+// RoleName returns the name by which views show a role.
+func RoleName(role int) string {
+	if role == 0 {
+		return "none"
+	}
+	return model.RoleName(role)
+}
+
+// origin returns the operation that created an element, and the creating mutation. ok is false if no application did.
+func (s *Scene) origin(e ID) (o *model.Operation, made model.Change, ok bool) {
+	if o = s.History.Ops[CreatorOf(e[:])]; o == nil || int(e[32]) >= len(o.Changes()) {
+		return nil, made, false
+	}
+	made = o.Changes()[e[32]]
+	first := []string{"Channel", "Thread", "Message", "Mention", "in_channel", "in_thread", "mentions"}
+	return o, made, s.History.Vocabulary.SchemaOf(o.Kind) >= AppSchema || slices.Contains(first, made.Name)
+}
+
+// Type returns the type of a live vertex, or "".
+func (s *Scene) Type(e ID) string {
+	if kind, relation := s.Graph.Type(e); kind != "" && !relation && s.ofApp(e) {
+		return kind
+	}
+	return ""
+}
+
+func (s *Scene) ofApp(e ID) bool {
+	_, _, ok := s.origin(e)
+	return ok
+}
+
+// Is reports whether an element is a live vertex of one of some types, or of any if none is given.
+func (s *Scene) Is(e ID, types ...string) bool {
+	kind := s.Type(e)
+	return kind != "" && (len(types) == 0 || slices.Contains(types, kind))
+}
+
+// All returns the live vertices of a type.
+func (s *Scene) All(vertexType string) []ID {
+	return slices.DeleteFunc(slices.Clone(s.Graph.ByType(vertexType)), func(e ID) bool { return !s.Is(e) })
+}
+
+// Out returns the live relations of a type from an element to live vertices of some types, or of any.
+func (s *Scene) Out(from ID, relation string, types ...string) []ID {
+	return slices.DeleteFunc(slices.Clone(s.Graph.Outgoing(from, relation)), func(r ID) bool {
+		return !s.ofApp(r) || !s.Is(s.Graph.Target(r), types...)
+	})
+}
+
+// In is like Out for the relations that lead to an element.
+func (s *Scene) In(to ID, relation string, types ...string) []ID {
+	return slices.DeleteFunc(slices.Clone(s.Graph.Incoming(to, relation)), func(r ID) bool {
+		return !s.ofApp(r) || !s.Is(s.Graph.Source(r), types...)
+	})
+}
+
+// Targets returns the distinct targets of Out, each at the place of its oldest relation.
+func (s *Scene) Targets(from ID, relation string, types ...string) []ID {
+	return distinct(s.Out(from, relation, types...), s.Graph.Target)
+}
+
+// Sources returns the distinct sources of In, likewise.
+func (s *Scene) Sources(to ID, relation string, types ...string) []ID {
+	return distinct(s.In(to, relation, types...), s.Graph.Source)
+}
+
+func distinct(relations []ID, end func(ID) ID) (all []ID) {
+	for _, r := range relations {
+		if !slices.Contains(all, end(r)) {
+			all = append(all, end(r))
+		}
+	}
+	return all
+}
+
+// Target returns the target of the newest relation in Out.
+func (s *Scene) Target(from ID, relation string, types ...string) (target ID, found bool) {
+	for _, r := range s.Out(from, relation, types...) {
+		target, found = s.Graph.Target(r), true
+	}
+	return target, found
+}
+
+// Creator returns the identity that created a live element.
+func (s *Scene) Creator(e ID) decode.Key { return s.Graph.Creator(e).Author }
+
+// Clock returns the logical clock of a live element's creation.
+func (s *Scene) Clock(e ID) uint64 { return s.Graph.Creator(e).Header.Clock }
+
+// Text returns a register's text, or "".
+func (s *Scene) Text(e ID, prop string) string { return As[string](s.Graph.Register(e, prop)) }
+
+// Int returns a register's integer, or 0, clamped to lo..hi.
+func (s *Scene) Int(e ID, prop string, lo, hi int64) int64 {
+	return max(lo, min(hi, As[int64](s.Graph.Register(e, prop))))
+}
+
+// OneOf returns a register's text if it is among some words, or else the first of those.
+func (s *Scene) OneOf(e ID, prop string, words ...string) string {
+	if word := s.Text(e, prop); slices.Contains(words, word) {
+		return word
+	}
+	return words[0]
+}
+
+// Forbids says why the user is not among those who may change a live element, or returns "".
+func (s *Scene) Forbids(who model.Actors, e ID) string {
+	if who&model.AnyWriter != 0 || who&model.ItsCreator != 0 && s.Creator(e) == s.User ||
+		who&model.AdminsAndUp != 0 && s.Role >= model.RoleAdmin || who&model.OwnersOnly != 0 && s.Role == model.RoleOwner {
+		return ""
+	}
+	return fmt.Sprintf("this %s may not change %s %.6x", RoleName(s.Role), s.Type(e), e)
+}
+
+// appOf returns the application that shows a type, or "".
+func appOf(vertexType string) string {
+	for _, line := range []string{
+		"chat Channel Thread Message Mention Attachment",
+		"hub ActivityItem Notification Feed Digest",
+		"editor Document Section Block Comment Suggestion",
+		"messenger Room CallSession MediaStream",
+		"goals Goal Milestone Task Event Resource",
+		"learn Course Module Lesson Assignment ProgressRecord",
+		"subscription UserIdentity Space Role Policy",
+	} {
+		if words := strings.Fields(line); slices.Contains(words[1:], vertexType) {
+			return words[0]
+		}
+	}
+	return ""
+}
+
+// State returns what a view must say of a vertex: live, deleted or missing.
+func (s *Scene) State(e ID) string {
+	if s.Is(e) {
+		return "live"
+	}
+	if _, made, ok := s.origin(e); ok && made.Code == model.CreateNode && s.Graph.Deleted(e) {
+		return "deleted"
+	}
+	return "missing"
+}
+
+// Summary returns the description of an element of any application.
+func (s *Scene) Summary(e ID) Object {
+	var title []rune
+	for _, prop := range []string{"text", "name", "title"} {
+		if text := s.Text(e, prop); text != "" && s.Is(e) {
+			title = []rune(text)
+		}
+	}
+	return Object{"element": e, "state": s.State(e), "type": s.Type(e), "app": appOf(s.Type(e)), "title": string(title[:min(len(title), 80)])}
+}
+
+// Links returns the links from an element and those to it.
+func (s *Scene) Links(e ID) (links []Object) {
+	add := func(direction, near, far string) {
+		for _, reference := range s.Sources(e, near, "Reference") {
+			var other ID
+			relations := s.Graph.Outgoing(reference, far)
+			if i := slices.IndexFunc(relations, s.ofApp); i >= 0 {
+				other = s.Graph.Target(relations[i])
+			}
+			link := s.Summary(other)
+			link["reference"], link["direction"], link["label"] = reference, direction, s.Text(reference, "label")
+			links = append(links, link)
+		}
+	}
+	add("out", "link_from", "link_to")
+	add("in", "link_to", "link_from")
+	return links
+}
+
+// Hints returns the newest hint of each kind about an element, newest first.
+func (s *Scene) Hints(e ID) (hints []Object) {
+	for _, hint := range s.Sources(e, "about", "Hint") {
+		kind := s.Text(hint, "kind")
+		hints = slices.DeleteFunc(hints, func(older Object) bool { return older["kind"] == kind })
+		hints = slices.Insert(hints, 0, Object{"hint": hint, "kind": kind, "author": s.Creator(hint), "value": s.Graph.Register(hint, "value")})
+	}
+	return hints
+}

@@ -1,0 +1,67 @@
+package catalog
+
+import (
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
+	"github.com/lifegraph-os/lgos-sim/sim/fault"
+)
+
+func appsTopic() Topic {
+	return Topic{"Applications", []Entry{
+		// Chat.
+
+		// Hub.
+
+		// Editor.
+
+		// Messenger.
+
+		// Goals.
+
+		// Learn.
+
+		// Subscription.
+
+		// Ingestion.
+
+		// All applications.
+		newestOnly(linksDay()),
+	}}
+}
+
+// appDay returns a day of work in one application, under a partition, crashes and revocations. A Byzantine member attacks
+// the application's rules, and nodes of the released code and of release 3 must pass on what they cannot read.
+// It covers APP, NODE-3, VER-4.
+func appDay(name, about, app string, moves int) Scenario {
+	s, hasAgent := base(name, about), app != "links" && app != "subscription"
+	s.Nodes, s.Duration, s.Sample = 16, 20*time.Second, 4*time.Second
+	s.Groups = []Group{
+		owners(), {Name: "people", Kernel: 4, Role: "member"},
+		{Name: "remote", Count: 3, Kernel: 4, Role: "member", Device: "laptop"},
+		{Name: "temps", Count: 2, Kernel: 4, Role: "member"},
+		{Name: "guests", Count: 1, Kernel: 4, Role: "guest"},
+		{Name: "old", Count: 1, Build: "4c0cc62", Role: "member"},
+		{Name: "former", Count: 1, Kernel: 3, Then: 4, Role: "member"},
+		byzantineCount("member", 1, &byzantine.RuleBreaker{App: app}),
+	}
+	s.Work = []Work{
+		{Spec: &workload.Apps{Groups: []string{"owners", "people", "remote", "temps", "guests"}, Apps: []string{app}, Operations: moves, Users: 24, Agents: hasAgent, Claim: true}},
+		{Spec: &workload.Apps{Groups: []string{"liars"}, Apps: []string{app}, Operations: moves / 8}},
+		{Spec: &workload.Chat{Groups: []string{"owners", "old", "former"}, Operations: 16, Channels: 2}},
+		{Spec: &workload.Roles{By: []string{"owners"}, Of: []string{"temps"}, Changes: 3, Revoke: 1, Return: 0.5}},
+	}
+	s.Faults = []Fault{
+		{Spec: &fault.PartitionSpec{Who: fault.Who{Groups: []string{"remote", "temps"}}, When: between(8*time.Second, 14*time.Second)}},
+		{Spec: &fault.TabCrashSpec{
+			Who: fault.Who{Groups: []string{"people", "former"}}, When: between(6*time.Second, 18*time.Second),
+			Restart: restart(200*time.Millisecond, 2*time.Second),
+		}},
+	}
+	return s
+}
+
+func linksDay() Scenario {
+	return appDay("links-day", "Users link and annotate elements while others delete them. No link may dangle silently.", "links", 160)
+}

@@ -1,0 +1,174 @@
+package workload
+
+import (
+	"cmp"
+	"crypto/ed25519"
+	"encoding/hex"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload/internal/appuser"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Apps has users work in the applications (APP). Each move depends on what the user was last shown. Only hosts that run node
+// release 4 get a client.
+type Apps struct {
+	Groups     []string `yaml:"groups"`             // groups whose hosts may have a client
+	Apps       []string `yaml:"apps,omitempty"`     // any of chat, hub, editor, messenger, goals, learn, subscription and links; empty means all
+	Operations int      `yaml:"operations"`         // total number of moves, each of which makes a few requests
+	Users      int      `yaml:"users,omitempty"`    // number of clients; 0 means one on every host
+	Agents     bool     `yaml:"agents,omitempty"`   // users whose hosts have a device also run the applications' agents
+	Canaries   bool     `yaml:"canaries,omitempty"` // texts have markers that must not appear in plaintext outside a sealed space's members
+	Claim      bool     `yaml:"claim,omitempty"`    // the run is invalid unless users meet the cases that each application's oracle needs
+	Optional   bool     `yaml:"optional,omitempty"` // leave the workload out if no host runs node release 4
+}
+
+func (*Apps) Kind() string { return "apps" }
+
+func (a *Apps) size() *int { return &a.Operations }
+
+func (a *Apps) optional() bool { return a.Optional }
+
+func (*Apps) needs() (string, uint8) { return "the applications", wire.V4 }
+
+func (a *Apps) Deeds() (int, error) {
+	_, err := routinesOf(a.Apps)
+	return a.Operations, cmp.Or(err, checkRange("operations", a.Operations, MaxDeeds), checkRange("users", a.Users, maxClients))
+}
+
+func (a *Apps) Claims() (claims []string) {
+	routines, _ := routinesOf(a.Apps)
+	for _, r := range routines {
+		if a.Claim {
+			claims = append(claims, r.Claims...)
+		}
+		if a.Claim && a.Agents {
+			claims = append(claims, r.AgentClaims...)
+		}
+	}
+	return claims
+}
+
+// routinesOf returns the routines of some applications, or of all if none is named.
+func routinesOf(apps []string) ([]appuser.Routine, error) {
+	all := appuser.Routines()
+	var names []string
+	for _, r := range all {
+		names = append(names, r.App)
+	}
+	for _, app := range apps {
+		if !slices.Contains(names, app) {
+			return nil, fmt.Errorf("apps: there is no application %q; choose from %s", app, strings.Join(names, ", "))
+		}
+	}
+	return slices.DeleteFunc(all, func(r appuser.Routine) bool { return len(apps) > 0 && !slices.Contains(apps, r.App) }), nil
+}
+
+// acquaintances is how many other users each one knows.
+const acquaintances = 8
+
+func (a *Apps) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
+	seats, err := env.group("groups", a.Groups...)
+	if err != nil {
+		return nil, err
+	}
+	if seats = slices.DeleteFunc(seats, func(s Seat) bool { return s.Kernel != 0 && s.Kernel < wire.V4 }); len(seats) == 0 {
+		return nil, fmt.Errorf("groups: no host in %q runs node release 4, which the applications need", a.Groups)
+	}
+	seats = sampleHosts(seats, a.Users, r)
+	times, err := env.sampleTimes(seats, a.Operations, r)
+	if err != nil {
+		return nil, err
+	}
+	keys, led := map[[32]byte][]string{}, map[[32]byte]bool{} // by space
+	for _, s := range seats {
+		keys[s.Spaces[0]] = append(keys[s.Spaces[0]], hex.EncodeToString(identityOf(s.Seed)))
+	}
+	var scripts []sim.Script
+	passed := map[[32]byte]int{}
+	for i, s := range seats {
+		space := s.Spaces[0]
+		var others []string
+		for k := range min(acquaintances, len(keys[space])-1) {
+			others = append(others, keys[space][(passed[space]+k+1)%len(keys[space])])
+		}
+		passed[space]++
+		first := !led[space] && s.Liar == "" && s.Role != "" && s.Role != "guest"
+		led[space] = led[space] || first
+		scripts = append(scripts, script(s, "apps", space,
+			sim.Arg{Name: "apps", Value: strings.Join(a.Apps, " ")},
+			sim.Arg{Name: "role", Value: s.Role},
+			sim.Arg{Name: "others", Value: strings.Join(others, " ")},
+			sim.Arg{Name: "first", Value: strconv.FormatBool(first)},
+			sim.Arg{Name: "agents", Value: strconv.FormatBool(a.Agents && s.Device != "" && s.Liar == "")},
+			sim.Arg{Name: "byzantine", Value: strconv.FormatBool(s.Liar != "")},
+			sim.Arg{Name: "canaries", Value: map[bool]string{true: "yes", false: "no"}[a.Canaries]},
+			sim.Arg{Name: "times", Value: writeTimes(times[i])}))
+	}
+	return scripts, nil
+}
+
+func identityOf(seed [32]byte) []byte { return ed25519.NewKeyFromSeed(seed[:])[ed25519.SeedSize:] }
+
+// appsClient makes each move in a random one of its applications.
+type appsClient struct {
+	user
+	about    appuser.User
+	routines []appuser.Routine
+
+	boot    uint32 // to which the session and the moves belong
+	session *appuser.Session
+	moves   []func(*appuser.Session)
+	hands   *sim.Hands // of the current call
+}
+
+func newAppsClient(a args) (sim.Person, error) {
+	u, err := newUser(a)
+	routines, unknown := routinesOf(strings.Fields(a.text("apps")))
+	c := &appsClient{user: u, routines: routines, about: appuser.User{
+		Me: identityOf(u.identity), Role: a.text("role"),
+		First: a.text("first") == "true", Agents: a.text("agents") == "true", Byzantine: a.text("byzantine") == "true",
+	}}
+	for _, text := range strings.Fields(a.text("others")) {
+		key, invalid := hex.DecodeString(text)
+		if invalid != nil || len(key) != ed25519.PublicKeySize {
+			return nil, fmt.Errorf("others: %q is not 32 bytes in hexadecimal", text)
+		}
+		c.about.Others = append(c.about.Others, key)
+	}
+	return c, cmp.Or(err, unknown)
+}
+
+func (c *appsClient) Wake(_ step.Now, h *sim.Hands) {
+	c.hands = h
+	due := c.wake(h)
+	if c.boot != h.Life() || c.session == nil {
+		c.boot, c.moves = h.Life(), nil
+		c.session = appuser.NewSession(c.about, func() string { return c.canary(c.hands) }, c.send)
+		for _, r := range c.routines {
+			c.moves = append(c.moves, r.New())
+		}
+	}
+	for range due {
+		c.session.Move(h, c.moves[h.Rand().IntN(len(c.moves))])
+	}
+}
+
+func (c *appsClient) send(do string, fields appuser.Fields) (id uint64, issued bool) {
+	id, issued = c.ask(c.hands, do, fields)
+	delete(c.asked, id) // the session tracks it
+	return id, issued
+}
+
+func (c *appsClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
+	c.hands = h
+	if c.answered(r); c.session != nil {
+		c.session.See(h, r)
+	}
+}

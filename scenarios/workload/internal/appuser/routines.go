@@ -1,0 +1,8 @@
+package appuser
+
+// Routines lists the routines of all applications.
+func Routines() []Routine {
+	return []Routine{
+		linksRoutine(),
+	}
+}

@@ -1,0 +1,218 @@
+// Package appuser simulates the users of the applications. Each application has a Routine in a file of its own, which acts
+// on what the user has been shown.
+package appuser
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"time"
+
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Routine is how users behave in one application.
+type Routine struct {
+	App string
+	// Claims names the counts that must not stay 0 in a run, and AgentClaims those in a run with agents.
+	Claims, AgentClaims []string
+	// New returns the function that makes one user's next move. It is called after each boot of the user's host.
+	New func() func(*Session)
+}
+
+// Fields are those of a request.
+type Fields = map[string]any
+
+// User describes a user to the routines.
+type User struct {
+	Me        []byte   // the identity
+	Others    [][]byte // a few other users of the workload in the same space, with or without a role
+	Role      string   // that the scenario gave; views have the current one
+	First     bool     // the first honest member among the space's users, who creates what all need
+	Agents    bool     // the user may run agents
+	Byzantine bool
+}
+
+// Session is a user's connection to its node during one boot. Its methods may be called only in a move or in a callback.
+type Session struct {
+	User
+	// Canary returns a marker to append to a secret text, or "".
+	Canary func() string
+
+	hands    *sim.Hands
+	send     func(do string, fields Fields) (id uint64, issued bool)
+	pending  map[uint64]func(*step.Reply) (done bool)
+	watching map[string]*subscription
+}
+
+// subscription holds the latest reply to a watched view, which is decoded when a move needs it.
+type subscription struct {
+	reply []byte
+	view  View
+}
+
+// NewSession returns a session that sends its requests through send.
+func NewSession(u User, canary func() string, send func(do string, fields Fields) (uint64, bool)) *Session {
+	return &Session{User: u, Canary: canary, send: send, pending: map[uint64]func(*step.Reply) bool{}, watching: map[string]*subscription{}}
+}
+
+// Move lets a routine make a move.
+func (s *Session) Move(h *sim.Hands, move func(*Session)) {
+	s.hands = h
+	move(s)
+}
+
+// See passes a reply to its callback.
+func (s *Session) See(h *sim.Hands, r *step.Reply) {
+	s.hands = h
+	if handle := s.pending[r.Request]; handle != nil && handle(r) {
+		delete(s.pending, r.Request)
+	}
+}
+
+// Rand returns the user's random stream.
+func (s *Session) Rand() *rand.Rand { return s.hands.Rand() }
+
+// Now returns the virtual time.
+func (s *Session) Now() time.Duration { return s.hands.Time() }
+
+// Calm returns the time at which the quiescent period begins. Nothing new should be started after it.
+func (s *Session) Calm() time.Duration { return s.hands.Calm() }
+
+// Count adds 1 to a count in the ledger.
+func (s *Session) Count(name string) { s.hands.Count(name, 1) }
+
+// Request sends a request, and calls handle with each reply until that returns true.
+func (s *Session) Request(do string, fields Fields, handle func(*step.Reply) (done bool)) {
+	if id, issued := s.send(do, fields); issued {
+		s.pending[id] = handle
+	}
+}
+
+// Write sends a write. If the node accepts it, then is called with the element that its first mutation creates. then may be
+// nil.
+func (s *Session) Write(do string, fields Fields, then func(created []byte)) {
+	s.Request(do, fields, func(r *step.Reply) bool {
+		if r.Status == step.Accepted && then != nil {
+			then(append(Decode(r.Body).Bytes("op"), 0))
+		}
+		return true
+	})
+}
+
+// Read asks for a view once.
+func (s *Session) Read(do string, fields Fields, then func(View)) {
+	s.Request(do, fields, func(r *step.Reply) bool {
+		if r.Status == step.Shown {
+			then(Decode(r.Body))
+		}
+		return true
+	})
+}
+
+// maxWatched is how many views a session subscribes to. It reads further ones anew each time.
+const maxWatched = 16
+
+// Watch calls then with the view as it was last shown, which may be out of date. The first call subscribes.
+func (s *Session) Watch(do string, fields Fields, then func(View)) {
+	key := fmt.Sprint(do, fields)
+	switch w := s.watching[key]; {
+	case w != nil && w.reply != nil:
+		if w.view == nil {
+			w.view = Decode(w.reply)
+		}
+		then(w.view)
+	case w != nil || len(s.watching) >= maxWatched:
+		s.Read(do, fields, then)
+	default:
+		w = &subscription{}
+		s.watching[key] = w
+		subscribing := Fields{"subscribe": true}
+		maps.Copy(subscribing, fields)
+		s.Request(do, subscribing, func(r *step.Reply) bool {
+			if r.Status != step.Shown {
+				return true
+			}
+			first := w.reply == nil
+			if w.reply, w.view = r.Body, nil; first {
+				s.Watch(do, fields, then)
+			}
+			return false
+		})
+	}
+}
+
+// Find calls then with a random vertex of one of some types, of any application, if the node has one.
+func (s *Session) Find(then func(element []byte), types ...string) {
+	s.Read("query", Fields{"query": types[s.Rand().IntN(len(types))] + " | first 50"}, func(v View) {
+		if all, _ := v["elements"].([]any); len(all) > 0 {
+			element, _ := all[s.Rand().IntN(len(all))].([]byte)
+			then(element)
+		}
+	})
+}
+
+// Link links an element to a random one of some types, if the node has one.
+func (s *Session) Link(from []byte, label string, types ...string) {
+	s.Find(func(to []byte) { s.Write("add_link", Fields{"from": from, "to": to, "label": label}, nil) }, types...)
+}
+
+// RunAgent runs a built-in agent if the user may, and calls then with its output if it finishes. then may be nil.
+func (s *Session) RunAgent(name string, args Fields, then func(output View)) {
+	if !s.Agents || s.Now() >= s.Calm() {
+		return
+	}
+	s.Request("run_agent", Fields{"agent": name, "args": args}, func(r *step.Reply) bool {
+		result := Decode(r.Body)
+		if result.Text("state") == "done" && then != nil {
+			then(Decode(result.Bytes("output")))
+		} else if result.Text("state") == "failed" {
+			s.Count("agents that failed: " + result.Text("failure"))
+		}
+		return result.Text("state") != "running"
+	})
+}
+
+// Pick returns a random item of a list. ok is false if that is empty.
+func Pick[T any](s *Session, list []T) (item T, ok bool) {
+	if len(list) == 0 {
+		return item, false
+	}
+	return list[s.Rand().IntN(len(list))], true
+}
+
+// View is a reply, or a map inside one. Each getter returns the zero value for an entry that is absent or of another type.
+type View map[any]any
+
+// Decode decodes a reply.
+func Decode(body []byte) View {
+	var v map[any]any
+	if cbor.Unmarshal(body, &v) != nil {
+		return View{}
+	}
+	return v
+}
+
+func get[T any](v View, key string) T {
+	x, _ := v[key].(T)
+	return x
+}
+
+func (v View) Text(key string) string  { return get[string](v, key) }
+func (v View) Bytes(key string) []byte { return get[[]byte](v, key) }
+func (v View) Bool(key string) bool    { return get[bool](v, key) }
+func (v View) Map(key string) View     { return get[map[any]any](v, key) }
+func (v View) Int(key string) int      { return int(get[uint64](v, key)) + int(get[int64](v, key)) }
+
+// Maps returns the maps in a list.
+func (v View) Maps(key string) (all []View) {
+	for _, item := range get[[]any](v, key) {
+		if m, ok := item.(map[any]any); ok {
+			all = append(all, m)
+		}
+	}
+	return all
+}

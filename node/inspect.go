@@ -50,6 +50,9 @@ func (n *Node) Inspect(query string) []byte {
 			answer = append(answer, k[:]...)
 		}
 		return answer
+	case step.InspectUser:
+		user := n.keys.Identity()
+		return append(answer, user[:]...)
 	case step.InspectShelf, step.InspectParts:
 		return n.inspectRemoteCache(answer, name == step.InspectParts)
 	case step.InspectQueues:

@@ -52,6 +52,8 @@ const (
 	InspectFrame = "frame"
 	// InspectBlamed: the device keys for which the node has an equivocation proof, 32 bytes each, ascending.
 	InspectBlamed = "blamed"
+	// InspectUser: the identity key of the signed-in user, 32 bytes, which are zero if nobody is signed in.
+	InspectUser = "user"
 )
 
 // Gauge receives one line of the InspectQueues result. A bound of 0 means unbounded.

@@ -37,12 +37,13 @@ func (s *Space) Card(name string, e op.Element, render func() Object) cbor.RawMe
 	return Memo(s, name, e, func() cbor.RawMessage { return s.Encode(render()) })
 }
 
-// source is something that a memo can read: an element, the list of a type, or another memo. The zero source is the whole
-// space.
+// source is something that a memo can read: an element, the list of a type, another memo, or a part of an Index. The zero
+// source is the whole space.
 type source struct {
 	element    op.Element
 	vertexType string
 	memo       string
+	indexed    bool
 }
 
 type memo struct {
@@ -63,6 +64,7 @@ type cache struct {
 	memos     map[source]*memo
 	readers   map[source][]*memo
 	types     []string // whose lists have been read
+	indexes   []Index
 	computing *memo
 }
 
@@ -108,6 +110,9 @@ func (c *cache) update(s *Space) {
 	if len(changed) > 0 || c.operations != s.log.Count() {
 		c.operations = s.log.Count()
 		c.invalidate(source{})
+	}
+	for _, index := range c.indexes {
+		index.Update(s, changed)
 	}
 	for _, e := range changed {
 		c.invalidate(source{element: e})

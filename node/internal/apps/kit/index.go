@@ -1,0 +1,45 @@
+package kit
+
+import "github.com/lifegraph-os/lgos-sim/node/op"
+
+// Index is a structure that an application updates itself. It is for lists that are too long for a Memo to compute again
+// after each change. What its methods read through the space is not recorded.
+type Index interface {
+	// Build fills in an empty index.
+	Build(s *Space)
+	// Update takes the elements that have changed, which include both ends of a changed relation. It must call
+	// Space.Touch for each part that it changes, and must not use memos.
+	Update(s *Space, changed []op.Element)
+}
+
+// IndexOf returns the application's index of a type, which is up to date. Without a subscription it is built for each call.
+// A memo that reads a part of it must call Space.Use.
+func IndexOf[T any, P interface {
+	*T
+	Index
+}](s *Space) P {
+	c := s.cache
+	if c == nil {
+		c = &cache{}
+	}
+	for _, x := range c.indexes {
+		if index, ok := x.(P); ok {
+			return index
+		}
+	}
+	index, outer := P(new(T)), c.computing
+	c.computing = nil
+	index.Build(s)
+	c.indexes, c.computing = append(c.indexes, index), outer
+	return index
+}
+
+// Use records that the caller depends on the part of an index that is about an element.
+func (s *Space) Use(part op.Element) { s.cache.read(source{element: part, indexed: true}) }
+
+// Touch reports a change of that part.
+func (s *Space) Touch(part op.Element) {
+	if s.cache != nil {
+		s.cache.invalidate(source{element: part, indexed: true})
+	}
+}

@@ -11,6 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/storageapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/taskapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/common"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/inbox"
 	"github.com/lifegraph-os/lgos-sim/node/internal/graphtask"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 )
@@ -31,6 +32,7 @@ func modules() []module.Module {
 
 		// Applications.
 		chatapi.Module(),
+		inbox.Module(),
 		common.Module(),
 	}
 }

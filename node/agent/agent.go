@@ -69,6 +69,7 @@ func Queries() []string {
 	return []string{
 		"view_chat", "list_channels", "find", "query",
 		"view_text", "view_blocks", "view_set", "view_values", "view_map", "view_tree", "view_list",
+		"view_inbox", "view_channel", "view_chat_participant", "view_chat_project",
 	}
 }
 
@@ -81,5 +82,6 @@ func Proposals() []string {
 		[]string{"graph_create", "graph_relate", "graph_move", "graph_delete", "graph_set", "graph_add", "graph_remove"},
 		[]string{"graph_count", "graph_meta", "graph_assign", "map_put", "map_remove", "tree_move", "tree_remove"},
 		[]string{"list_insert", "list_move", "list_set", "list_remove"},
+		[]string{"post_hint"},
 	)
 }

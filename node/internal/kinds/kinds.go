@@ -71,6 +71,11 @@ var table = map[string]Kind{
 	"dismiss_hint": application(),
 
 	// Chat's attachments and read markers.
+	"add_attachment":      application(),
+	"remove_attachment":   application(),
+	"mark_chat_read":      application(),
+	"mark_chat_unread":    application(),
+	"set_channel_project": application(),
 
 	// Hub.
 

@@ -11,6 +11,7 @@ import (
 func appsTopic() Topic {
 	return Topic{"Applications", []Entry{
 		// Chat.
+		newestOnly(inboxDay()),
 
 		// Hub.
 

@@ -25,6 +25,7 @@ func Catalog(extra ...apps.App) *apps.Catalog {
 
 		// Applications.
 		chat.App(),
+		chat.Inbox(),
 		common.App(),
 	}, extra...)...)
 }

@@ -3,6 +3,7 @@ package appuser
 // Routines lists the routines of all applications.
 func Routines() []Routine {
 	return []Routine{
+		chatRoutine(),
 		linksRoutine(),
 	}
 }

@@ -37,7 +37,8 @@ func TestLaterMutations(t *testing.T) {
 			{18, 0, "p", one},
 			{19, 0, "body", "bold", true, nil, nil},
 			{19, 0, "body", "bold", true, []any{one[:32], 0}, []any{one[:32], 1}},
-		}[draw(11)]
+			{19, 0, "body", "bold", true, 2, 5}, // at the operation's own characters
+		}[draw(12)]
 		listed := make([]int, 33)
 		odd := []any{nil, []any{listed}, make([]byte, 253), make([]byte, 254), []any{one[:32], 1 << 17}, []any{one[:32], 7}, []any{one, 7}, []any{one[:32], "x"}, 0, 1, 2, uint64(1) << 32, -1, "", "x", one, one[:32], []any{}, []any{one, one}, []any{two, one}, []any{one, two}, []any{nil}, []any{0}, make([]byte, 4093), make([]byte, 4094), map[int]any{0: 1}, true}
 		for range draw(3) {
@@ -53,7 +54,7 @@ func TestLaterMutations(t *testing.T) {
 				break
 			}
 		}
-		kind := []string{op.StructureEdit, op.StructureEdit, op.StructureEdit, op.GraphEdit, op.AddReaction}[draw(5)]
+		kind := []string{op.StructureEdit, op.StructureEdit, op.StructureEdit, "add_link", op.GraphEdit, op.AddReaction}[draw(6)]
 		item := []any{15, 0, "p", nil, nil, "item"}
 		body, err := mode.Marshal(map[int]any{0: kind, 1: []any{[]any{0, "doc"}, item, []any{7, 0, "body", []any{[]any{0, nil, nil, "text"}}}, m, []any{3, 0, "title", 8}}})
 		if err != nil {

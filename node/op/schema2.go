@@ -40,9 +40,9 @@ func (o *Operation) decodeSchema2(r reader, m *Mutation, code uint64) {
 			case 'r':
 				m.Edits[0].Right = o.listPosition(&r, m.Index)
 			case 'b':
-				m.Edits = []TextEdit{{Left: markBound(&r)}}
+				m.Edits = []TextEdit{{Left: o.markBound(&r)}}
 			case 'e':
-				m.Edits[0].Right = markBound(&r)
+				m.Edits[0].Right = o.markBound(&r)
 			}
 		}
 		if r.failure == "" {
@@ -73,13 +73,18 @@ func (o *Operation) listPosition(r *reader, own uint8) (a Anchor) {
 	return a
 }
 
-// markBound reads one bound of a mark. Null means the start or the end of the text.
-func markBound(r *reader) (a Anchor) {
+// markBound reads one bound of a mark. Null means the start or the end of the text. In the kinds of schema 4, a bare
+// number is a bound at a character of this same operation, which can thus insert formatted text.
+func (o *Operation) markBound(r *reader) (a Anchor) {
 	if a.Nil = r.null(); a.Nil {
 		return a
 	}
-	r.expectArray(2)
-	r.fixed(a.Op[:])
+	if o.Kind != StructureEdit && r.peekMajor() == majorUint {
+		a.Op = o.ID
+	} else {
+		r.expectArray(2)
+		r.fixed(a.Op[:])
+	}
 	n := r.uint()
 	if n >= 2*MaxBytes {
 		r.fail("no operation inserts so many characters")

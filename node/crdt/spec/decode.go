@@ -129,7 +129,7 @@ func Read(id [32]byte, b []byte) *Reading {
 	for i, raw := range body.Mutations {
 		m, err := decodeMutation(id, i, raw, &offset)
 		if m.code > move {
-			if !carriesStructures(body.Kind) || !m.decodeSchema2(id, raw, r.mutations) {
+			if !carriesStructures(body.Kind) || !m.decodeSchema2(id, body.Kind, raw, r.mutations) {
 				m.code = unknown // releases that do not know the code refuse nothing
 			}
 			err = nil

@@ -18,7 +18,7 @@ const (
 // decodeSchema2 decodes a mutation with a code from assign on, and reports whether it is well-formed. No node refuses a
 // malformed one, just as no node refuses an unknown code. This function must therefore be exactly as strict as a node
 // that knows the code.
-func (m *mutation) decodeSchema2(op [32]byte, raw cbor.RawMessage, before []mutation) bool {
+func (m *mutation) decodeSchema2(op [32]byte, kind string, raw cbor.RawMessage, before []mutation) bool {
 	var parts []cbor.RawMessage
 	if m.code >= unknown || cbor.Unmarshal(raw, &parts) != nil {
 		return false
@@ -87,6 +87,14 @@ func (m *mutation) decodeSchema2(op [32]byte, raw cbor.RawMessage, before []muta
 		for i := range m.bounds {
 			if len(parts) > 0 && bytes.Equal(parts[0], []byte{null}) {
 				parts = parts[1:]
+				continue
+			}
+			if kind != "structure.edit" && len(parts) > 0 && isUint(parts[0]) { // at a character of this operation
+				var n uint64
+				if read(0, &n); n >= 2*maxOperation {
+					valid = false
+				}
+				m.bounds[i] = &bound{charID{op, n / 2}, n%2 == 1}
 				continue
 			}
 			var b []cbor.RawMessage

@@ -70,7 +70,7 @@ func table() []row {
 		{"node/internal/module", "it is below every application", []string{"node/step", "node/op", "node/journal", "node/graph", "node/internal/lens"}},
 		{"node/internal/apps", "an application reads and writes the graph through the kit, and never uses another application",
 			[]string{"node/step", "node/op", "node/wire", "node/crdt", "node/journal", "node/graph", "node/rights", "node/agent", "node/ingest",
-				"node/internal/module", "node/internal/timing", "node/internal/apps/kit"}},
+				"node/internal/module", "node/internal/timing", "node/internal/apps/kit", "node/internal/apps/document"}},
 		{"node/internal/lens", "it is below the graph", []string{"node/op", "node/crdt", "node/journal", "node/internal/lens"}},
 		{spec, "a spec is written apart from what it judges", []string{spec}},
 		{"sim", "the world knows no LGOS", []string{"node/step", "netsim"}},

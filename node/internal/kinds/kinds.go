@@ -80,6 +80,23 @@ var table = map[string]Kind{
 	// Hub.
 
 	// Editor.
+	"create_document":        application(),
+	"rename_document":        application(),
+	"delete_document":        application(),
+	"apply_block_op":         application(),
+	"lock_logical_section":   application(),
+	"unlock_logical_section": application(),
+	"add_comment":            application(),
+	"resolve_comment":        application(),
+	"delete_comment":         application(),
+	"suggest_block_op":       application(),
+	"accept_suggestion":      application(),
+	"reject_suggestion":      application(),
+	"create_branch":          application(),
+	"review_branch":          application(),
+	"merge_branch":           application(),
+	"reject_branch":          application(),
+	"save_version":           application(),
 
 	// Messenger.
 

@@ -1,0 +1,107 @@
+// Package document is the graph format of a rich-text document, and its conversion to and from ProseMirror JSON
+// (APP-EDITOR, INGEST-1).
+//
+// All content of a Document is in one text, its body. A leaf block, such as a paragraph, is a marker character and the
+// characters up to the next marker. Splitting inserts a marker and merging deletes one, so concurrent typing follows the
+// text that it was typed into. A marker names a vertex of the operation that inserted it. That vertex never changes: it
+// has the block's type and attributes, and a relation to its container. A container, such as a list or a table cell, has
+// no marker, and is in the document while one of its leaves is.
+//
+// Each leaf is inserted with a last character that the same operation deletes. This terminator bounds the marks that grow,
+// and separates typing at the end of the leaf from blocks that are inserted after it.
+package document
+
+import (
+	"crypto/sha256"
+	"strings"
+
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// The types, properties and relations of the format.
+const (
+	DocumentType = "Document"
+	SectionType  = "Section" // a heading
+	BlockType    = "Block"   // any other node
+
+	Title     = "title"      // a register of a Document or a Section
+	Body      = "body"       // the text of a Document
+	LongMarks = "long_marks" // a set of a Document: the values that are too long for a mark, which has their hash instead
+	NodeProp  = "node"       // a register of a Section or a Block: {type, attrs}
+	BlockOf   = "block_of"   // leads from a Section or a Block to its container, or to the Document
+)
+
+const (
+	// firstMarker is the marker of the vertex that an operation's first mutation creates. The 256 markers are private-use
+	// characters of plane 15.
+	firstMarker = 0xF0000
+	// Terminator is the character that ends a leaf, and is deleted at once.
+	Terminator = " "
+	// MaxTitle is the most bytes of a title.
+	MaxTitle = 200
+)
+
+// Marker returns the marker of a leaf. It has its meaning only in the operation that creates the leaf.
+func Marker(leaf op.Element) string { return string(rune(firstMarker + int(leaf.Index()))) }
+
+func isMarker(r rune) bool { return firstMarker <= r && r < firstMarker+op.MaxMutations }
+
+// Plain replaces the characters that are reserved for markers, and invalid UTF-8, with U+FFFD.
+func Plain(text string) string {
+	return strings.Map(func(r rune) rune {
+		if isMarker(r) {
+			return '\uFFFD'
+		}
+		return r
+	}, text)
+}
+
+// AsTitle returns the first MaxTitle bytes of a text, in whole characters.
+func AsTitle(text string) string { return strings.ToValidUTF8(text[:min(len(text), MaxTitle)], "") }
+
+// CreateBlock adds the mutations that create a block's vertex: the vertex, its node and its relation, which readers expect
+// in this order, and the title of a heading.
+func CreateBlock(d *op.Draft, nodeType string, attrs Attrs, parent op.Element, title string) op.Element {
+	vertexType := BlockType
+	if nodeType == Heading {
+		vertexType = SectionType
+	}
+	e := d.Add(op.Mutation{Code: op.CreateNode, Type: vertexType})
+	node := map[string]any{"type": nodeType}
+	if stored := withoutDefaults(nodeType, attrs); len(stored) > 0 {
+		node["attrs"] = stored
+	}
+	d.Add(op.Mutation{Code: op.Register, Element: e, Prop: NodeProp, Value: encode(node)})
+	d.Add(op.Mutation{Code: op.CreateRelation, Type: BlockOf, From: e, To: parent})
+	if nodeType == Heading {
+		d.Add(op.Mutation{Code: op.Register, Element: e, Prop: Title, Value: encode(AsTitle(title))})
+	}
+	return e
+}
+
+// MarkValue returns the value that stores a mark's attributes. If they are too long for it, it adds them to the document's
+// LongMarks and returns their hash.
+func MarkValue(d *op.Draft, document op.Element, m Mark) cbor.RawMessage {
+	value := encode(withoutDefaults(m.Type, m.Attrs))
+	if len(value) <= op.MaxMark {
+		return value
+	}
+	d.Add(op.Mutation{Code: op.SetAdd, Element: document, Prop: LongMarks, Value: value})
+	return hashValue(value)
+}
+
+func hashValue(value []byte) cbor.RawMessage {
+	sum := sha256.Sum256(value)
+	return encode(sum[:])
+}
+
+func encode(value any) cbor.RawMessage {
+	mode, _ := cbor.CoreDetEncOptions().EncMode() // the options are valid
+	b, err := mode.Marshal(value)
+	if err != nil {
+		panic(err)
+	}
+	return b
+}

@@ -118,4 +118,5 @@ func (n *Node) finishBoot(in *step.Boot, spaces []op.SpaceID) {
 	n.peers.Restore(in.Disk, spaces, n.overlay, n.membership().Cycle)
 	n.scheduler.Every(compareHeads, n.cfg.Period, n.out)
 	n.maintainLinks()
+	n.startServices()
 }

@@ -67,6 +67,10 @@ type Config struct {
 
 	Replication Replication // from kernel 3 on
 	Timekeeper  []byte      // for a server that charters may name as a timekeeper: the seed of its identity key
+
+	// ServiceIdentity, for a server, is the seed of the identity under which it runs the applications' services without a
+	// client, from release 4 on. Spaces authorize that identity like any other.
+	ServiceIdentity []byte
 }
 
 // Space is an invitation: the genesis operation of a space, and peers that replicate it.

@@ -44,6 +44,7 @@ type Module struct {
 	Lenses      []lens.Lens // the changes of its graph format since its first schema
 	Views       Views       // those of its requests that a task of the kind "view" may ask for
 
+	start       func(instance any, h ServiceHost) // nil unless the module has a service
 	newInstance func(Host) any
 	handlers    Handlers[any]
 	runsOn      func(Host) bool // nil if every host will do

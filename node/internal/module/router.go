@@ -80,11 +80,16 @@ func (r *Router) Route(name string, protocol uint8) *Route {
 
 // Serve handles a request on one node, and creates the module's instance there if this is its first request.
 func (r *Route) Serve(h Host, instances *Instances, request Request) error {
-	if missing := r.index + 1 - len(*instances); missing > 0 {
-		*instances = append(*instances, make(Instances, missing)...)
+	return r.handle(instances.of(r.Module, r.index, h), request)
+}
+
+// of returns the instance of the module with an index, and creates it if necessary.
+func (all *Instances) of(m *Module, index int, h Host) any {
+	if missing := index + 1 - len(*all); missing > 0 {
+		*all = append(*all, make(Instances, missing)...)
 	}
-	if (*instances)[r.index] == nil {
-		(*instances)[r.index] = r.Module.newInstance(h)
+	if (*all)[index] == nil {
+		(*all)[index] = m.newInstance(h)
 	}
-	return r.handle((*instances)[r.index], request)
+	return (*all)[index]
 }

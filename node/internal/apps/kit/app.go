@@ -26,6 +26,8 @@ type App struct {
 	Types  []Type
 	Writes map[string]Write // by the name of the request, which is also the kind of its operation
 	Views  map[string]View
+
+	Service func(Service) // starts the work that a server does without a client; may be nil
 }
 
 // Write is a request that signs one operation.
@@ -60,7 +62,9 @@ func (app App) Module() module.Module {
 		handlers[name] = v.serve
 	}
 	m := module.Stateful(app.Name, newInstance, handlers)
-	m.MinProtocol = wire.V4
+	if m.MinProtocol = wire.V4; app.Service != nil {
+		m = module.WithService(m, func(in *instance, h module.ServiceHost) { app.Service(Service{h, in}) })
+	}
 	for _, t := range app.Types {
 		m.Rules = append(m.Rules, t.rules()...)
 	}
@@ -72,6 +76,7 @@ type instance struct {
 	host    module.Host
 	encoder cbor.EncMode
 	caches  map[*journal.Log]*cache // of the spaces that have a subscription
+	states  map[stateKey]any
 }
 
 func newInstance(h module.Host) *instance {
@@ -85,7 +90,7 @@ func Read(h module.Host, log *journal.Log) *Space { return newInstance(h).space(
 func (in *instance) space(log *journal.Log) *Space {
 	h := in.host
 	s := &Space{Me: h.Identity(), Role: h.Role(log), host: h, log: log, graph: h.Graph(log), encoder: in.encoder, cache: in.caches[log]}
-	if s.cache != nil {
+	if s.instance = in; s.cache != nil {
 		s.cache.update(s)
 	}
 	return s

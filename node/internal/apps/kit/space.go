@@ -25,6 +25,8 @@ type Space struct {
 	graph   *graph.Graph
 	encoder cbor.EncMode
 	cache   *cache // nil if the space has no subscription
+
+	instance *instance
 }
 
 // Edge is a live relation, and the live vertex at its far end.

@@ -11,6 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/storageapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/taskapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/common"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/hub"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/inbox"
 	"github.com/lifegraph-os/lgos-sim/node/internal/graphtask"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
@@ -34,6 +35,7 @@ func modules() []module.Module {
 		chatapi.Module(),
 		inbox.Module(),
 		common.Module(),
+		hub.Module(),
 	}
 }
 

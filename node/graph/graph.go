@@ -40,6 +40,9 @@ type Graph struct {
 	outdated bitset   // elements changed since then; empty before the first Inspect
 	secret   bool     // the state must not be interned
 
+	revised []uint32 // operations that lost or regained their effect, in order; see Revisions
+	clears  int      // calls of Clear
+
 	changed      []uint32 // elements changed since the last Drain
 	changedSet   bitset   // the same, as a set
 	watches      []*Watch
@@ -76,8 +79,9 @@ func (g *Graph) Clear() {
 	}
 	g.Drain()
 	watches, secret, indexed := g.watches, g.secret, g.fullText != nil
-	lenses, order := g.lenses, g.order
+	lenses, order, clears := g.lenses, g.order, g.clears
 	*g = *Over(g.log, g.known)
+	g.clears = clears + 1
 	g.ReadThrough(lenses, order)
 	if g.watches, g.secret = watches, secret; indexed {
 		g.IndexWords()
@@ -187,6 +191,7 @@ func (g *Graph) SetVoid(o *op.Operation) {
 	if !ok || !g.applied.has(n) || !g.void.add(n) {
 		return
 	}
+	g.revised = append(g.revised, n)
 	o = g.log.Op(n)
 	for i := range o.Mutations {
 		m := &o.Mutations[i]
@@ -221,6 +226,7 @@ func (g *Graph) Revive(o *op.Operation, author op.Key) {
 		return
 	}
 	g.void.remove(n)
+	g.revised = append(g.revised, n)
 	o = g.log.Op(n)
 	for i := range o.Mutations {
 		g.apply(crdt.Write{Op: o, Index: uint8(i), Again: true}, author)

@@ -78,6 +78,13 @@ var table = map[string]Kind{
 	"set_channel_project": application(),
 
 	// Hub.
+	"create_feed":             application(),
+	"configure_feed":          application(),
+	"delete_feed":             application(),
+	"follow_element":          application(),
+	"unfollow_element":        application(),
+	"mark_notifications_read": application(),
+	"publish_digest":          application(),
 
 	// Editor.
 	"create_document":        application(),

@@ -1,0 +1,28 @@
+package graph
+
+import "github.com/lifegraph-os/lgos-sim/node/op"
+
+// Effective returns the operation with a number in the graph's log if its mutations are part of the state, or else nil.
+func (g *Graph) Effective(number uint32) *op.Operation {
+	if !g.applied.has(number) || g.void.has(number) {
+		return nil
+	}
+	return g.log.Op(number)
+}
+
+// Revisions lets an index of operations follow invalidation. It keeps a reader's position; the zero value is at the start.
+type Revisions struct {
+	graph        *Graph
+	clears, next int
+}
+
+// Take returns the numbers of the applied operations that have lost or regained their effect since the last call, possibly
+// with repetitions. They must not be modified. If the graph is another than in that call, or was cleared since, reset is set
+// instead, and the reader must start again.
+func (r *Revisions) Take(g *Graph) (revised []uint32, reset bool) {
+	if reset = r.graph != g || r.clears != g.clears; !reset {
+		revised = g.revised[r.next:]
+	}
+	*r = Revisions{g, g.clears, len(g.revised)}
+	return revised, reset
+}

@@ -1,0 +1,218 @@
+package hub
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+type eventKind uint8
+
+const (
+	nodeCreated eventKind = iota
+	nodeUpdated
+	relationCreated
+	agentEvent
+	eventKinds // their number
+)
+
+func eventNames() []string {
+	return []string{"node_created", "node_updated", "relation_created", "agent_event"}
+}
+
+func (k eventKind) String() string { return eventNames()[k] }
+
+const (
+	maxAncestors = 8
+	maxHintKind  = 40 // bytes, as post_hint allows
+)
+
+// position orders events and digests alike on all replicas. The id is that of a mutation.
+type position struct {
+	clock uint64
+	id    op.Element
+}
+
+func (p position) compare(q position) int {
+	return cmp.Or(cmp.Compare(p.clock, q.clock), p.id.Compare(q.id))
+}
+
+// event is an ActivityItem.
+type event struct {
+	position
+	kind   eventKind
+	op     *op.Operation
+	number uint32 // of the operation in the log
+	author *op.Key
+
+	path            []op.Element // the subject, and then what it is filed under
+	project, target op.Element
+	subjectType     string
+	detail          string
+	count           int
+
+	mentionsUser, underUsers bool // whether it mentions the signed-in user; whether that user created a part of the path
+}
+
+// derivation turns one effective operation into events. They depend only on operations, and on which of those take effect,
+// never on current values: so they need revising only when such an operation changes its status.
+type derivation struct {
+	*index
+	op     *op.Operation
+	number uint32
+	events []*event
+}
+
+// origin returns the effective operation and the mutation that created an element of the applications, or nil.
+func (d *derivation) origin(e op.Element) (*op.Operation, *op.Mutation) {
+	if id := e.Op(); id != d.op.ID {
+		if at, known := slices.BinarySearch(d.dependents[id], d.number); !known {
+			d.dependents[id] = slices.Insert(d.dependents[id], at, d.number)
+		}
+	}
+	v, visible := d.graph.Get(e)
+	if !visible || !ofApplications(v.Created, v.Type) {
+		return nil, nil
+	}
+	return v.Created, &v.Created.Mutations[e.Index()]
+}
+
+// ofApplications reports whether an element of a type is an application's, given the operation that created it.
+func ofApplications(o *op.Operation, elementType string) bool {
+	schema, _ := op.SchemaOf(o.Kind)
+	return schema >= kit.Schema || slices.Contains([]string{"Channel", "Thread", "Message", "in_channel", "in_thread"}, elementType)
+}
+
+// isSubject reports whether a mutation, which may be nil, creates a vertex that has events.
+func isSubject(m *op.Mutation) bool {
+	return m != nil && m.Code == op.CreateNode && m.Type != "Mention" && kit.AppOf(m.Type) != "" && kit.AppOf(m.Type) != "hub"
+}
+
+// derive adds the events of the operation's mutations.
+func (d *derivation) derive() {
+	for i := range d.op.Mutations {
+		switch m := &d.op.Mutations[i]; {
+		case m.Code > op.CreateRelation:
+			d.update(m)
+		case !ofApplications(d.op, m.Type):
+		case m.Code == op.CreateNode:
+			d.creation(m)
+		case m.From.Op() != d.op.ID: // otherwise the relation is a part of its source's creation
+			d.add(m, relationCreated, m.From, m.Type).target = m.To
+		}
+	}
+}
+
+func (d *derivation) creation(m *op.Mutation) {
+	switch m.Type {
+	case kit.Hint:
+		var kind string
+		if cbor.Unmarshal(initial(d.op, m.Element, "kind"), &kind) != nil || len(kind) > maxHintKind {
+			kind = ""
+		}
+		d.add(m, agentEvent, related(d.op, m.Element, kit.About), kind)
+	case kit.Reference:
+		d.add(m, relationCreated, related(d.op, m.Element, kit.LinkFrom), "link").target = related(d.op, m.Element, kit.LinkTo)
+	default:
+		if i := slices.IndexFunc(d.events, func(e *event) bool { return e.kind == nodeCreated && e.subjectType == m.Type }); i >= 0 {
+			d.events[i].count++
+		} else {
+			d.add(m, nodeCreated, m.Element, "").mentionsUser = m.Type == "Message" && d.mentions()
+		}
+	}
+}
+
+func (d *derivation) update(m *op.Mutation) {
+	subject, detail := m.Element, m.Prop
+	if m.Code == op.Delete {
+		detail = "deleted"
+	}
+	if subject.Op() == d.op.ID {
+		return
+	}
+	if _, made := d.origin(subject); made != nil && made.Code == op.CreateRelation {
+		subject, detail = made.From, made.Type
+	}
+	if !slices.ContainsFunc(d.events, func(e *event) bool { return e.kind == nodeUpdated && e.path[0] == subject }) {
+		d.add(m, nodeUpdated, subject, detail)
+	}
+}
+
+// add returns the event of a mutation, and keeps it if the element is a subject.
+func (d *derivation) add(m *op.Mutation, kind eventKind, subject op.Element, detail string) *event {
+	e := &event{
+		position: position{d.op.Clock, op.ElementOf(d.op.ID, m.Index)}, kind: kind, detail: detail, count: 1,
+		op: d.op, number: d.number, author: d.authorOf(d.op),
+	}
+	o, made := d.origin(subject)
+	if !isSubject(made) {
+		return e
+	}
+	e.subjectType, d.events = made.Type, append(d.events, e)
+	for made != nil && made.Code == op.CreateNode && len(e.path) <= maxAncestors {
+		e.path, e.underUsers = append(e.path, made.Element), e.underUsers || *d.authorOf(o) == d.user
+		if isSubject(made) {
+			e.project = made.Element
+		}
+		parent, filed := filedUnder(o, made.Element)
+		if !filed {
+			break
+		}
+		o, made = d.origin(parent)
+	}
+	return e
+}
+
+// mentions reports whether the operation creates a mention of the user.
+func (d *derivation) mentions() bool {
+	who := append([]byte{0x58, byte(len(d.user))}, d.user[:]...) // as CBOR
+	return slices.ContainsFunc(d.op.Mutations, func(m op.Mutation) bool {
+		return m.Code == op.CreateNode && m.Type == "Mention" && bytes.Equal(initial(d.op, m.Element, "who"), who)
+	})
+}
+
+// filedUnder returns the older element under which an operation files a vertex that it creates. Since operations refer to
+// each other by hash, this cannot lead in a cycle.
+func filedUnder(o *op.Operation, e op.Element) (parent op.Element, filed bool) {
+	best := 0
+	for i := range o.Mutations {
+		m, rank := &o.Mutations[i], 0
+		candidate := m.To
+		switch {
+		case m.From != e:
+		case m.Code == op.TreeMove:
+			candidate, rank = m.Element, 1
+		case m.Code == op.CreateRelation:
+			rank = 3 + slices.Index([]string{"part_of", "in_thread"}, m.Type)
+		}
+		if rank > best && (candidate.Op() != o.ID || candidate.Index() < e.Index()) {
+			parent, best = candidate, rank
+		}
+	}
+	return parent, best > 0
+}
+
+// initial returns the first value that an operation writes to a register, or nil.
+func initial(o *op.Operation, e op.Element, prop string) cbor.RawMessage {
+	for i := range o.Mutations {
+		if m := &o.Mutations[i]; m.Code == op.Register && m.Element == e && m.Prop == prop {
+			return m.Value
+		}
+	}
+	return nil
+}
+
+// related returns the target of the first relation of a type that an operation creates from an element, or the zero id.
+func related(o *op.Operation, from op.Element, relation string) op.Element {
+	for i := range o.Mutations {
+		if m := &o.Mutations[i]; m.Code == op.CreateRelation && m.From == from && m.Type == relation {
+			return m.To
+		}
+	}
+	return op.Element{}
+}

@@ -1,0 +1,115 @@
+package hub
+
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// The scopes of feeds.
+const personal, team, guild = "personal", "team", "guild"
+
+// feed holds the settings of a Feed, made valid.
+type feed struct {
+	id      op.Element
+	scope   string
+	creator op.Key
+	members []op.Key
+	kinds   []eventKind
+	follows []op.Element // oldest first
+	seconds int64
+}
+
+// feedOf returns the settings of a live feed.
+func feedOf(s *kit.Space, e op.Element) *feed {
+	return kit.Memo(s, "feed", e, func() *feed {
+		f := &feed{
+			id: e, scope: s.OneOf(e, "scope", personal, team, guild), creator: s.Creator(e),
+			seconds: s.Int(e, "digest_seconds", 0, maxDigestSeconds),
+		}
+		for _, key := range kit.Decode[[][]byte](s, e, "members") {
+			if len(key) == len(op.Key{}) && len(f.members) < maxMembers {
+				f.members = append(f.members, op.Key(key))
+			}
+		}
+		names := kit.Decode[[]string](s, e, "events")
+		f.kinds = slices.DeleteFunc(allKinds(), func(k eventKind) bool { return !slices.Contains(names, k.String()) })
+		if len(f.kinds) == 0 {
+			f.kinds = allKinds()
+		}
+		for _, x := range followEdges(s, e) {
+			if len(f.follows) < maxFollows && !slices.Contains(f.follows, x.Vertex) {
+				f.follows = append(f.follows, x.Vertex)
+			}
+		}
+		return f
+	})
+}
+
+// followEdges returns the relations of a feed to what it follows, including what is deleted: its history stays in the feed.
+func followEdges(s *kit.Space, e op.Element) (edges []kit.Edge) {
+	g := s.Graph(e)
+	for _, r := range g.Outgoing(e, follows) {
+		if v, _ := g.Get(r); ofApplications(v.Created, follows) {
+			edges = append(edges, kit.Edge{Relation: r, Vertex: v.To})
+		}
+	}
+	return edges
+}
+
+// belongsTo reports whether a user created the feed or is in its team.
+func (f *feed) belongsTo(user op.Key) bool {
+	return f.creator == user || f.scope == team && slices.Contains(f.members, user)
+}
+
+func (f *feed) shownTo(user op.Key) bool { return f.scope == guild || f.belongsTo(user) }
+
+func (f *feed) followedTopics() (topics []topic) {
+	for _, e := range f.follows {
+		topics = append(topics, topic{class: underElement, element: e})
+	}
+	return topics
+}
+
+// selection returns the feed's events for a user to whom it is shown.
+func (f *feed) selection() selection {
+	topics := append(f.followedTopics(), topic{class: byAuthor, author: f.creator})
+	switch f.scope {
+	case personal:
+		topics = append(topics, topic{class: concernsUser})
+	case team:
+		for _, member := range f.members {
+			topics = append(topics, topic{class: byAuthor, author: member})
+		}
+	case guild:
+		topics = []topic{{class: everything}}
+	}
+	return selection{topics: topics, kinds: f.kinds}
+}
+
+// listedFeeds returns the user's newest feeds, and then the newest of the others that are shown to the user.
+func listedFeeds(s *kit.Space) []*feed {
+	return kit.Memo(s, "listed", op.Element{}, func() []*feed {
+		var own, others []*feed
+		for _, e := range slices.Backward(s.All(feedType)) {
+			if f := feedOf(s, e); f.creator == s.Me {
+				own = append(own, f)
+			} else if f.shownTo(s.Me) {
+				others = append(others, f)
+			}
+		}
+		return slices.Concat(own[:min(len(own), maxListedFeeds)], others[:min(len(others), maxListedFeeds)])
+	})
+}
+
+// notifications returns the newest events of other users that concern the user, newest first.
+func notifications(s *kit.Space, x *index) []*event {
+	topics := []topic{{class: concernsUser}}
+	for _, f := range listedFeeds(s) {
+		if f.belongsTo(s.Me) {
+			topics = append(topics, f.followedTopics()...)
+		}
+	}
+	return x.newest(selection{topics: topics, kinds: allKinds(), onlyOthers: true}, maxItems)
+}

@@ -1,0 +1,232 @@
+package hub
+
+import (
+	"slices"
+
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// index is the activity of one space for one user. It reads each operation once, and again only if that operation, or one
+// that it refers to, arrives, loses its effect or regains it.
+type index struct {
+	log       *journal.Log
+	graph     *graph.Graph
+	user      op.Key
+	revisions graph.Revisions
+
+	entries    []*entry           // by the operations' numbers; nil for one that contributes nothing
+	dependents map[op.ID][]uint32 // the operations whose events were derived with regard to this one, ascending
+	postings   map[posting][]*event
+	totals     totals
+	read       map[op.Element]int // how many of the user's marks name an event
+	digestIndex
+}
+
+// entry is what one operation contributes.
+type entry struct {
+	events  []*event
+	read    []op.Element
+	digests []*digest
+}
+
+// topic is something that a feed can subscribe to.
+type topic struct {
+	class   topicClass
+	element op.Element
+	author  op.Key
+}
+
+type topicClass uint8
+
+const (
+	everything topicClass = iota
+	concernsUser
+	byAuthor
+	underElement
+)
+
+// posting names a list of events, oldest first. The lists are split by all that a selection can filter, so that it never has
+// to pass over an event.
+type posting struct {
+	topic
+	kind eventKind
+	own  bool // the user is the author
+}
+
+// indexOf returns the index of a space, up to date.
+func indexOf(s *kit.Space) *index {
+	x := kit.State[index](s, "activity")
+	host, log := s.Log()
+	x.update(log, host.Graph(log), s.Me)
+	return x
+}
+
+func (x *index) update(log *journal.Log, g *graph.Graph, user op.Key) {
+	revised, reset := x.revisions.Take(g)
+	if reset || x.user != user {
+		revised = nil
+		*x = index{
+			log: log, graph: g, user: user, revisions: x.revisions,
+			dependents: map[op.ID][]uint32{}, postings: map[posting][]*event{}, totals: totals{}, read: map[op.Element]int{},
+		}
+	}
+	known := uint32(len(x.entries))
+	var due []uint32
+	for _, n := range revised {
+		if n < known {
+			due = append(append(due, n), x.dependents[log.Op(n).ID]...)
+		}
+	}
+	for n := known; int(n) < log.Count(); n++ {
+		due = append(append(due, n), x.dependents[log.Op(n).ID]...) // a Byzantine author may refer to what arrives later
+		x.entries = append(x.entries, nil)
+	}
+	slices.Sort(due)
+	for _, n := range slices.Compact(due) {
+		x.account(x.entries[n], -1)
+		x.entries[n] = x.entryOf(n)
+		x.account(x.entries[n], +1)
+	}
+}
+
+func (x *index) authorOf(o *op.Operation) *op.Key {
+	e, _ := x.log.Get(o.ID)
+	return x.log.Author(e)
+}
+
+// entryOf returns what an operation contributes now, or nil.
+func (x *index) entryOf(number uint32) *entry {
+	o := x.graph.Effective(number)
+	if o == nil {
+		return nil
+	}
+	d := derivation{index: x, op: o, number: number}
+	d.derive()
+	e := entry{events: d.events}
+	for i := range o.Mutations {
+		switch m := &o.Mutations[i]; {
+		case m.Code != op.CreateNode || !ofApplications(o, m.Type):
+		case m.Type == digestType:
+			e.digests = append(e.digests, &digest{
+				position: position{o.Clock, m.Element}, number: number, author: *x.authorOf(o), claim: initial(o, m.Element, "totals"),
+			})
+		case m.Type == notificationType && *x.authorOf(o) == x.user:
+			e.read = append(e.read, itemIDs(initial(o, m.Element, "items"))...)
+		}
+	}
+	if e.events == nil && e.read == nil && e.digests == nil {
+		return nil
+	}
+	return &e
+}
+
+func itemIDs(list cbor.RawMessage) (ids []op.Element) {
+	var all [][]byte
+	if cbor.Unmarshal(list, &all) != nil {
+		return nil
+	}
+	for _, id := range all {
+		if len(id) == len(op.Element{}) {
+			ids = append(ids, op.Element(id))
+		}
+	}
+	return ids
+}
+
+// account adds an entry to the index if sign is +1, and removes it if sign is -1.
+func (x *index) account(e *entry, sign int) {
+	if e == nil {
+		return
+	}
+	for _, ev := range e.events {
+		for _, t := range ev.topics() {
+			p := posting{t, ev.kind, *ev.author == x.user}
+			x.postings[p] = edit(x.postings[p], ev, sign)
+		}
+		x.totals.add(ev, sign)
+		x.recount(ev, sign)
+	}
+	for _, id := range e.read {
+		x.read[id] += sign
+	}
+	for _, d := range e.digests {
+		x.digests, x.stale = edit(x.digests, d, sign), true
+	}
+}
+
+func (e *event) topics() []topic {
+	all := []topic{{class: everything}, {class: byAuthor, author: *e.author}}
+	if e.mentionsUser || e.underUsers {
+		all = append(all, topic{class: concernsUser})
+	}
+	for _, element := range e.path {
+		all = append(all, topic{class: underElement, element: element})
+	}
+	return all
+}
+
+type positioned interface{ at() position }
+
+func (p position) at() position { return p }
+
+// search returns the number of items of a sorted list that come before a position.
+func search[T positioned](list []T, p position) int {
+	i, _ := slices.BinarySearchFunc(list, p, func(item T, p position) int { return item.at().compare(p) })
+	return i
+}
+
+// edit inserts an item in a sorted list, or removes it if sign is negative.
+func edit[T positioned](list []T, item T, sign int) []T {
+	i := search(list, item.at())
+	if sign < 0 {
+		return slices.Delete(list, i, i+1)
+	}
+	return slices.Insert(list, i, item)
+}
+
+// selection describes the events of a feed, or the notifications.
+type selection struct {
+	topics     []topic
+	kinds      []eventKind
+	onlyOthers bool
+	before     *position // nil for no bound
+}
+
+func allKinds() []eventKind {
+	return []eventKind{nodeCreated, nodeUpdated, relationCreated, agentEvent}
+}
+
+// newest returns up to n selected events, newest first, by merging the ends of their postings.
+func (x *index) newest(sel selection, n int) (events []*event) {
+	var lists [][]*event
+	for _, t := range sel.topics {
+		for _, kind := range sel.kinds {
+			lists = append(lists, x.postings[posting{t, kind, false}])
+			if !sel.onlyOthers {
+				lists = append(lists, x.postings[posting{t, kind, true}])
+			}
+		}
+	}
+	for i := 0; sel.before != nil && i < len(lists); i++ {
+		lists[i] = lists[i][:search(lists[i], *sel.before)]
+	}
+	last := func(list []*event) *event { return list[len(list)-1] }
+	for len(events) < n {
+		if lists = slices.DeleteFunc(lists, func(list []*event) bool { return len(list) == 0 }); len(lists) == 0 {
+			break
+		}
+		next := last(slices.MaxFunc(lists, func(a, b []*event) int { return last(a).compare(last(b).position) }))
+		events = append(events, next)
+		for i, list := range lists {
+			if last(list) == next { // an event may be in several of the lists
+				lists[i] = list[:len(list)-1]
+			}
+		}
+	}
+	return events
+}

@@ -70,6 +70,7 @@ func Queries() []string {
 		"view_chat", "list_channels", "find", "query",
 		"view_text", "view_blocks", "view_set", "view_values", "view_map", "view_tree", "view_list",
 		"view_inbox", "view_channel", "view_chat_participant", "view_chat_project",
+		"view_hub", "view_feed",
 	}
 }
 

@@ -19,7 +19,8 @@ import (
 // The requests that agents may make, by host call.
 const (
 	queries = "view_chat list_channels find query view_text view_blocks view_set view_values view_map view_tree view_list" +
-		" view_inbox view_channel view_chat_participant view_chat_project"
+		" view_inbox view_channel view_chat_participant view_chat_project" +
+		" view_hub view_feed"
 
 	proposals = "create_channel create_thread send_message edit_message delete_message add_reaction remove_reaction " +
 		"edit_text mark_text graph_create graph_relate graph_move graph_delete graph_set graph_add graph_remove graph_count " +

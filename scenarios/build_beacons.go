@@ -21,8 +21,11 @@ const serverDegree = 1 << 16
 // placeBeacons chooses the beacons of each space and builds the nodes' replication configuration.
 func (c *layout) placeBeacons(s *Scenario) error {
 	for i, g := range s.Groups {
-		if g.Beacon && (g.Role != "" || spec.OldestRelease(s, g) < wire.V3) {
+		if g.Beacon && (g.Role != "" && !g.Service || spec.OldestRelease(s, g) < wire.V3) {
 			return fmt.Errorf("groups[%d].beacon: a beacon must have no role, and needs node release 3", i)
+		}
+		if g.Service && (!g.Beacon || g.Keeper || spec.OldestRelease(s, g) < wire.V4) {
+			return fmt.Errorf("groups[%d].service: only full beacons of node release 4 run services: set beacon: true and kernel: 4", i)
 		}
 		if g.Keeper && !g.Beacon {
 			return fmt.Errorf("groups[%d].keeper: only beacons keep a priority subgraph: add beacon: true", i)
@@ -141,6 +144,9 @@ func (c *layout) configureReplication(cfg *node.Config, m *hostInfo, life uint32
 	if m.group.Beacon {
 		cfg.Degree, cfg.Replication.Beacon, cfg.Replication.FirstStart = serverDegree, sim.AddrOf(m.host), life == 1
 	}
+	if m.group.Service {
+		cfg.ServiceIdentity = m.seed[:]
+	}
 }
 
 // addPlacementTruth adds the placements to the checkers' ground truth.
@@ -149,7 +155,7 @@ func (c *layout) addPlacementTruth(t *checkers.Truth) {
 	t.Node.Round, t.Node.Hedge, t.Node.Shelf = timing.QuorumRound, timing.Hedge+timing.QuorumPace, c.replication.Quota
 	for i := range c.hosts {
 		if c.hosts[i].group.Beacon {
-			t.Hosts[i].Beacon, t.Hosts[i].Degree = true, serverDegree
+			t.Hosts[i].Beacon, t.Hosts[i].Degree, t.Hosts[i].Service = true, serverDegree, c.hosts[i].group.Service
 		}
 	}
 	for k := range c.spaces {

@@ -39,6 +39,8 @@ type WriteSpec struct {
 	// returns "". At least one of the two is required.
 	Says   Expectation
 	Effect func(before, after *Scene, f Values, o *model.Operation) string
+
+	ByService bool // see Request
 }
 
 // ViewSpec describes a request that reads. The field "subscribe" and the reply's "role" are added.
@@ -77,7 +79,7 @@ func (p Projection) App() App {
 		}
 		app.Kinds[name] = model.Kind{Schema: AppSchema, Sealable: true}
 		app.Requests[name] = Request{
-			Schema: Schema{w.Required, w.Optional, true}, MinSchema: AppSchema, Writes: w.Says,
+			Schema: Schema{w.Required, w.Optional, true}, MinSchema: AppSchema, Writes: w.Says, ByService: w.ByService,
 			Precondition: func(*Facts, *model.Request, *model.RequestArgs) (string, bool) { return "", false }, // see CheckWrite
 		}
 	}

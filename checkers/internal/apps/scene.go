@@ -149,8 +149,8 @@ func (s *Scene) Forbids(who model.Actors, e ID) string {
 	return fmt.Sprintf("this %s may not change %s %.6x", RoleName(s.Role), s.Type(e), e)
 }
 
-// appOf returns the application that shows a type, or "".
-func appOf(vertexType string) string {
+// AppOf returns the application that shows a type, or "".
+func AppOf(vertexType string) string {
 	for _, line := range []string{
 		"chat Channel Thread Message Mention Attachment",
 		"hub ActivityItem Notification Feed Digest",
@@ -186,7 +186,7 @@ func (s *Scene) Summary(e ID) Object {
 			title = []rune(text)
 		}
 	}
-	return Object{"element": e, "state": s.State(e), "type": s.Type(e), "app": appOf(s.Type(e)), "title": string(title[:min(len(title), 80)])}
+	return Object{"element": e, "state": s.State(e), "type": s.Type(e), "app": AppOf(s.Type(e)), "title": string(title[:min(len(title), 80)])}
 }
 
 // Links returns the links from an element and those to it.

@@ -100,6 +100,9 @@ func (c *Checker) traceOrigin(o *model.Operation) (r *model.Request, invented st
 	if c.IsPlacementUpkeep(o) || o.KeyShare != nil || o.Kind == model.TimeKind {
 		return nil, "" // the node's own duties, which other checkers cover
 	}
+	if c.describe(o.Kind).ByService && c.Truth.Host(o.Host).Service && c.RequestOf(o) == nil {
+		return nil, ""
+	}
 	if r = c.RequestOf(o); r == nil && o.Kind == "compute.offer" {
 		r = c.latestConsent(o) // a host may repeat its offer
 	}

@@ -158,7 +158,7 @@ func (b *History) Record(e *sim.Event) {
 	case sim.OnBoot:
 		b.onHostDown(e.Host, e.Key.At)
 		b.Lives[e.Host] = e.Life
-		delete(b.SignedIn, e.Host)
+		b.signInAtBoot(e.Host, e.Life)
 		b.noteMovedJournal(e)
 		if in := e.Input.(*step.Boot); len(in.Disk) == 0 && b.HasStrictCommits[e.Host] {
 			b.DiskLostAt[e.Host] = e.Key.At

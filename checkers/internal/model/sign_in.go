@@ -6,6 +6,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -16,6 +17,15 @@ func (b *History) signIn(h sim.HostID, body []byte) {
 	}
 	if cbor.Unmarshal(body, &m) == nil && len(m.Seed) == ed25519.SeedSize {
 		b.SignedIn[h] = decode.ToKey(ed25519.NewKeyFromSeed(m.Seed).Public().(ed25519.PublicKey))
+	}
+}
+
+// signInAtBoot records who is signed in after a boot: nobody, unless the host runs services.
+func (b *History) signInAtBoot(h sim.HostID, life uint32) {
+	const firstSchema = 4
+	delete(b.SignedIn, h)
+	if t := b.Truth.Host(h); t.Service && truth.SchemaIn(t, life) >= firstSchema {
+		b.SignedIn[h] = t.Identity
 	}
 }
 

@@ -90,6 +90,7 @@ type Host struct {
 	Schema   uint8 // the highest schema that its release knows
 	Then     uint8 // the release that it runs from its second boot on; 0 if it does not change
 	Beacon   bool
+	Service  bool   // from release 4 on it signs in as Identity at boot, and runs the applications' services
 	Device   string // the profile of its compute device; empty if it has none
 
 	// Releases lists every release that the host may run, and Booted returns that of one boot. If they are nil, Protocol,

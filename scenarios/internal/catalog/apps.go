@@ -14,6 +14,7 @@ func appsTopic() Topic {
 		newestOnly(inboxDay()),
 
 		// Hub.
+		newestOnly(hubDay()),
 
 		// Editor.
 

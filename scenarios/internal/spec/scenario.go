@@ -79,6 +79,8 @@ type Group struct {
 	Keeper bool     `yaml:"keeper,omitempty"` // with Beacon: it stores only the priority subgraphs, and counts in no quorum
 	Liar   *Liar    `yaml:"liar,omitempty"`   // Byzantine strategy; nil means honest
 
+	Service bool `yaml:"service,omitempty"` // with Beacon: it signs Hub's digests without a client, under an identity of its own, and may have a role
+
 	Signaling bool       `yaml:"signaling,omitempty"` // each host is a signaling service, not a node; all connections then use WebRTC setup
 	Relay     *sim.Relay `yaml:"relay,omitempty"`     // each host is a relay with these limits, not a node
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/builtin"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/chat"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/common"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/hub"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
@@ -27,6 +28,7 @@ func Catalog(extra ...apps.App) *apps.Catalog {
 		chat.App(),
 		chat.Inbox(),
 		common.App(),
+		hub.App(),
 	}, extra...)...)
 }
 

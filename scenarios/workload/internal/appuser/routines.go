@@ -4,6 +4,7 @@ package appuser
 func Routines() []Routine {
 	return []Routine{
 		chatRoutine(),
+		hubRoutine(),
 		linksRoutine(),
 	}
 }

@@ -1,0 +1,271 @@
+package hub
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+)
+
+// event is one item of activity.
+type event struct {
+	id           apps.ID
+	op           *model.Operation
+	name, detail string
+	count        int
+	subject      *element
+	target       apps.ID
+}
+
+// element is one that an effective operation of the applications created. It may have been deleted since.
+type element struct {
+	model.Change
+	op *model.Operation
+
+	path []*element // see activity.path; nil until then
+}
+
+func (e *element) isSubject() bool {
+	return e != nil && e.Code == model.CreateNode && e.Name != "Mention" && !slices.Contains([]string{"", "hub"}, apps.AppOf(e.Name))
+}
+
+// digest is a Digest, with what its causal past really holds.
+type digest struct {
+	*element
+	past  container.Bitset
+	total int
+	exact bool
+}
+
+// activity is all that Hub derives from a scene.
+type activity struct {
+	*apps.Scene
+	effective map[decode.Key]bool
+	elements  map[apps.ID]*element
+	events    []*event  // newest first
+	digests   []*digest // those that count, newest first
+	read      map[apps.ID]bool
+}
+
+type activityKey struct{ user decode.Key }
+
+func activityOf(s *apps.Scene) *activity {
+	if a, cached := s.Graph.Rendered[activityKey{s.User}].(*activity); cached {
+		return a
+	}
+	a := &activity{Scene: s, effective: map[decode.Key]bool{}, elements: map[apps.ID]*element{}, read: map[apps.ID]bool{}}
+	s.Graph.Rendered[activityKey{s.User}] = a
+	ops := effectiveOps(s)
+	for _, o := range ops {
+		a.effective[o.ID] = true
+		for _, c := range o.Changes() {
+			ofChat := slices.Contains([]string{"Channel", "Thread", "Message", "in_channel", "in_thread"}, c.Name)
+			if c.Code <= model.CreateRelation && (ofChat || o.Header.Schema >= apps.AppSchema) {
+				a.elements[c.Element] = &element{Change: c, op: o}
+			}
+		}
+	}
+	var digests []*element
+	for _, o := range ops {
+		a.events = append(a.events, a.eventsOf(o)...)
+		for i := range o.Changes() {
+			switch e := a.elements[model.ElementOf(o, i)]; {
+			case e == nil || e.Code != model.CreateNode:
+			case e.Name == "Digest":
+				digests = append(digests, e)
+			case e.Name == "Notification" && o.Author == s.User:
+				for _, id := range apps.As[[][]byte](e.initial("items")) {
+					if len(id) == len(apps.ID{}) {
+						a.read[apps.ID(id)] = true
+					}
+				}
+			}
+		}
+	}
+	slices.Reverse(a.events)
+	for _, e := range slices.Backward(digests) {
+		if len(a.digests) < 24 && container.CountFunc(a.digests, func(d *digest) bool { return d.op.Author == e.op.Author }) < 8 {
+			d := &digest{element: e, past: e.op.Space.PastOf(e.op)}
+			covered := a.filter(func(x *event) bool { return d.past.Has(x.op.Index) })
+			d.total, d.exact = len(covered), bytes.Equal(e.initial("totals"), apps.EncodeView(totalsOf(covered)))
+			a.digests = append(a.digests, d)
+		}
+	}
+	return a
+}
+
+// effectiveOps returns the operations of a scene that its user can read and that take effect, ascending by (clock, id).
+func effectiveOps(s *apps.Scene) []*model.Operation {
+	set := s.Graph.Set
+	unread := s.History.UnreadableEpochs(set, s.User)
+	forbidden := set.Forbidden(set.StateOf(apps.AppSchema, set.VoidIDs(), unread...))
+	ops := slices.DeleteFunc(slices.Clone(set.Ops), func(o *model.Operation) bool {
+		return set.Authz.IsVoid(o) || !s.History.Vocabulary.Projects(o, apps.AppSchema) ||
+			o.Sealed != nil && slices.Contains(unread, o.Sealed.Epoch) ||
+			slices.ContainsFunc(forbidden, func(f model.ForbiddenOp) bool { return f.Operation == o })
+	})
+	slices.SortFunc(ops, func(a, b *model.Operation) int {
+		return cmp.Or(cmp.Compare(a.Header.Clock, b.Header.Clock), bytes.Compare(a.ID[:], b.ID[:]))
+	})
+	return ops
+}
+
+// eventsOf returns the events of an operation, in the order of its mutations.
+func (a *activity) eventsOf(o *model.Operation) (events []*event) {
+	for i, c := range o.Changes() {
+		e := a.describe(o, c)
+		if !e.subject.isSubject() {
+			continue
+		}
+		e.id, e.op, e.count = model.ElementOf(o, i), o, 1
+		same := slices.IndexFunc(events, func(x *event) bool {
+			return x.name == e.name && (e.name == "node_created" && x.subject.Name == e.subject.Name || e.name == "node_updated" && x.subject == e.subject)
+		})
+		if same < 0 {
+			events = append(events, &e)
+		} else if e.name == "node_created" {
+			events[same].count++
+		}
+	}
+	return events
+}
+
+// describe returns what a mutation would be as an event. Its subject is nil if it is none.
+func (a *activity) describe(o *model.Operation, c model.Change) event {
+	switch e := a.elements[c.Element]; {
+	case e == nil, c.Code > model.CreateRelation && e.op == o, c.Code == model.CreateRelation && apps.CreatorOf(c.From[:]) == o.ID:
+		return event{}
+	case c.Code == model.CreateRelation:
+		return event{name: "relation_created", subject: a.elements[c.From], target: c.To, detail: c.Name}
+	case c.Code == model.CreateNode && c.Name == "Reference":
+		return event{name: "relation_created", subject: a.elements[e.end("link_from")], target: e.end("link_to"), detail: "link"}
+	case c.Code == model.CreateNode && c.Name == "Hint":
+		kind := apps.As[string](e.initial("kind"))
+		if len(kind) > 40 {
+			kind = ""
+		}
+		return event{name: "agent_event", subject: a.elements[e.end("about")], detail: kind}
+	case c.Code == model.CreateNode:
+		return event{name: "node_created", subject: e}
+	case e.Code == model.CreateRelation:
+		return event{name: "node_updated", subject: a.elements[e.From], detail: e.Name}
+	case c.Code == model.DeleteElement:
+		return event{name: "node_updated", subject: e, detail: "deleted"}
+	default:
+		return event{name: "node_updated", subject: e, detail: c.Name}
+	}
+}
+
+// initial returns the first value that an element's creating operation gives to a register, or nil.
+func (e *element) initial(prop string) cbor.RawMessage {
+	for _, c := range e.op.Changes() {
+		if c.Code == model.SetRegister && c.Element == e.Element && c.Name == prop {
+			return c.Value
+		}
+	}
+	return nil
+}
+
+// ends returns where the relations of a type lead that an element was created with. "" stands for any type.
+func (e *element) ends(relation string) (all []apps.ID) {
+	for _, c := range e.op.Changes() {
+		if c.Code == model.CreateRelation && c.From == e.Element && (relation == "" || c.Name == relation) {
+			all = append(all, c.To)
+		}
+	}
+	return all
+}
+
+// end returns the first of ends, or the zero id.
+func (e *element) end(relation string) apps.ID { return cmp.Or(e.ends(relation)...) }
+
+// parent returns the vertex under which an element is filed, or nil.
+func (a *activity) parent(e *element) *element {
+	candidates := slices.Concat(e.ends("in_thread"), e.ends("part_of"), e.ends(""))
+	for _, c := range a.History.PropertyChanges(e.op) {
+		if c.Code == model.MoveBranch && bytes.Equal(c.Rest[0], decode.Encode(e.Element[32])) { // an own element is given by its index
+			candidates = append(candidates, c.Element)
+		}
+	}
+	for _, id := range candidates {
+		if apps.CreatorOf(id[:]) != e.op.ID || id[32] < e.Element[32] {
+			if p := a.elements[id]; p != nil && p.Code == model.CreateNode {
+				return p
+			}
+			break
+		}
+	}
+	return nil
+}
+
+// path returns an event's subject, and up to 8 vertices above it.
+func (a *activity) path(e *event) []*element {
+	if s := e.subject; s.path == nil {
+		for x := s; x != nil && len(s.path) < 9; x = a.parent(x) {
+			s.path = append(s.path, x)
+		}
+	}
+	return e.subject.path
+}
+
+func (a *activity) project(e *event) (top apps.ID) {
+	for _, x := range a.path(e) {
+		if x.isSubject() {
+			top = x.Element
+		}
+	}
+	return top
+}
+
+func (a *activity) mentionsUser(e *event) bool {
+	return e.name == "node_created" && e.subject.Name == "Message" && slices.ContainsFunc(e.op.Changes(), func(c model.Change) bool {
+		mention := element{Change: c, op: e.op}
+		return c.Code == model.CreateNode && c.Name == "Mention" && bytes.Equal(mention.initial("who"), decode.Encode(a.User[:]))
+	})
+}
+
+// reason says how an event concerns the user who follows some elements, or returns "".
+func (a *activity) reason(e *event, followed []apps.ID) string {
+	switch {
+	case a.mentionsUser(e):
+		return "mention"
+	case slices.ContainsFunc(a.path(e), func(x *element) bool { return x.op.Author == a.User }):
+		return "created"
+	case a.isUnder(e, followed):
+		return "followed"
+	}
+	return ""
+}
+
+func (a *activity) isUnder(e *event, elements []apps.ID) bool {
+	return slices.ContainsFunc(a.path(e), func(x *element) bool { return slices.Contains(elements, x.Element) })
+}
+
+func (a *activity) filter(keep func(*event) bool) []*event {
+	return slices.DeleteFunc(slices.Clone(a.events), func(e *event) bool { return !keep(e) })
+}
+
+func totalsOf(events []*event) map[string]int {
+	totals := map[string]int{}
+	for _, e := range events {
+		totals[apps.AppOf(e.subject.Name)+"/"+e.name]++
+	}
+	return totals
+}
+
+// needsNoDigest says why a further digest would be of no use, or returns "".
+func (a *activity) needsNoDigest() string {
+	if len(a.events) == 0 {
+		return "there is no activity"
+	}
+	if slices.ContainsFunc(a.digests, func(d *digest) bool { return d.exact && d.total == len(a.events) }) {
+		return "another digest covers all activity"
+	}
+	return ""
+}

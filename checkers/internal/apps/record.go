@@ -1,0 +1,96 @@
+package apps
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+)
+
+// Record describes a type of vertex whose registers users set directly. Any writer creates one, and its creator or an admin
+// deletes it.
+type Record struct {
+	Type               string
+	Required, Optional Fields // its registers, as fields of the request that creates it
+	Editors            model.Actors
+	Relations          map[string]model.RelationRules
+
+	ParentField    string // of that request, which becomes a part_of relation; "" if there is none
+	ParentTypes    []string
+	ParentOptional bool
+	OwnParent      bool // the user must have created the parent
+}
+
+// AddTo adds its rules to a projection, and the requests create_X, update_X and delete_X.
+func (r Record) AddTo(p *Projection) {
+	const deleters = model.ItsCreator | model.AdminsAndUp
+	field, registers := strings.ToLower(r.Type), maps.Clone(r.Optional)
+	maps.Copy(registers, r.Required)
+	names := slices.Sorted(maps.Keys(registers))
+	p.Types[r.Type] = model.VertexRules{
+		Permissions: model.Permissions{Create: By(model.AnyWriter), Delete: By(deleters), Props: Registers(nil, r.Editors, names...)},
+		Relations:   r.Relations,
+	}
+	p.Writes["create_"+field] = r.creation(names)
+	p.Writes["update_"+field] = WriteSpec{
+		Required: Fields{field: ElementID}, Optional: registers, Names: map[string][]string{field: {r.Type}}, Says: Sets(field, names...),
+		Denial: func(s *Scene, f Values) string {
+			if !slices.ContainsFunc(names, f.Has) {
+				return "it sets nothing"
+			}
+			return s.Forbids(r.Editors, f.Element(field))
+		},
+	}
+	p.Writes["delete_"+field] = Deletion(field, deleters, r.Type)
+}
+
+func (r Record) creation(registers []string) WriteSpec {
+	w := WriteSpec{Required: maps.Clone(r.Required), Optional: maps.Clone(r.Optional), Says: Creates(r.Type, registers)}
+	if r.ParentField == "" {
+		return w
+	}
+	if w.Names = map[string][]string{r.ParentField: r.ParentTypes}; r.ParentOptional {
+		w.Optional[r.ParentField] = ElementID
+	} else {
+		w.Required[r.ParentField] = ElementID
+	}
+	if r.OwnParent {
+		w.Denial = func(s *Scene, f Values) string { return s.Forbids(model.ItsCreator, f.Element(r.ParentField)) }
+	}
+	w.Says = func(x *Write) (why, skip string) {
+		if x.Fields[r.ParentField] == nil {
+			return Creates(r.Type, registers)(x)
+		}
+		return Creates(r.Type, registers, Mutation{model.CreateRelation, "part_of", 0, Field(r.ParentField)})(x)
+	}
+	return w
+}
+
+// SummaryOrNull returns the Summary of an element, or nil for the zero one.
+func (s *Scene) SummaryOrNull(e ID) any {
+	if e == (ID{}) {
+		return nil
+	}
+	return s.Summary(e)
+}
+
+// ListLimit accepts the field "limit" of a view, which bounds each of its lists.
+func ListLimit() Validator { return IntRange(1, 1000) }
+
+// Leading returns as many of the first items of a list as ListLimit allows, 50 by default.
+func Leading[T any](f Values, list []T) []T {
+	limit := int64(50)
+	if f.Has("limit") {
+		limit = f.Int("limit")
+	}
+	return list[:min(int64(len(list)), limit)]
+}
+
+// Trailing is like Leading for the last items.
+func Trailing[T any](f Values, list []T) []T { return list[len(list)-len(Leading(f, list)):] }
+
+// Where returns a new list of the items that meet a condition.
+func Where[T any](list []T, meets func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(list), func(x T) bool { return !meets(x) })
+}

@@ -11,8 +11,10 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/storageapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/taskapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/common"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/goals"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/hub"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/inbox"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/learn"
 	"github.com/lifegraph-os/lgos-sim/node/internal/graphtask"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 )
@@ -34,6 +36,8 @@ func modules() []module.Module {
 		// Applications.
 		chatapi.Module(),
 		inbox.Module(),
+		goals.Module(),
+		learn.Module(),
 		common.Module(),
 		hub.Module(),
 	}

@@ -68,6 +68,8 @@ const (
 func Queries() []string {
 	return []string{
 		"view_chat", "list_channels", "find", "query",
+		"view_goals", "view_progress", "view_kanban", "view_timeline", "view_dependencies", "view_load",
+		"view_courses", "view_course", "view_lesson", "view_gradebook",
 		"view_text", "view_blocks", "view_set", "view_values", "view_map", "view_tree", "view_list",
 		"view_inbox", "view_channel", "view_chat_participant", "view_chat_project",
 		"view_hub", "view_feed",
@@ -80,6 +82,7 @@ func Proposals() []string {
 	return slices.Concat(
 		[]string{"create_channel", "create_thread", "send_message", "edit_message", "delete_message"},
 		[]string{"add_reaction", "remove_reaction", "edit_text", "mark_text"},
+		[]string{"build_course"},
 		[]string{"graph_create", "graph_relate", "graph_move", "graph_delete", "graph_set", "graph_add", "graph_remove"},
 		[]string{"graph_count", "graph_meta", "graph_assign", "map_put", "map_remove", "tree_move", "tree_remove"},
 		[]string{"list_insert", "list_move", "list_set", "list_remove"},

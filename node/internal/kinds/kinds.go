@@ -108,8 +108,46 @@ var table = map[string]Kind{
 	// Messenger.
 
 	// Goals.
+	"create_goal":       application(),
+	"update_goal":       application(),
+	"delete_goal":       application(),
+	"create_milestone":  application(),
+	"update_milestone":  application(),
+	"delete_milestone":  application(),
+	"create_task":       application(),
+	"update_task":       application(),
+	"delete_task":       application(),
+	"create_event":      application(),
+	"update_event":      application(),
+	"delete_event":      application(),
+	"create_resource":   application(),
+	"update_resource":   application(),
+	"delete_resource":   application(),
+	"move_task":         application(),
+	"assign_task":       application(),
+	"schedule_task":     application(),
+	"add_dependency":    application(),
+	"remove_dependency": application(),
 
 	// Learn.
+	"create_course":       application(),
+	"update_course":       application(),
+	"delete_course":       application(),
+	"create_module":       application(),
+	"update_module":       application(),
+	"delete_module":       application(),
+	"create_lesson":       application(),
+	"update_lesson":       application(),
+	"delete_lesson":       application(),
+	"create_assignment":   application(),
+	"update_assignment":   application(),
+	"delete_assignment":   application(),
+	"build_course":        application(),
+	"add_prerequisite":    application(),
+	"remove_prerequisite": application(),
+	"complete_lesson":     application(),
+	"submit_assignment":   application(),
+	"grade_submission":    application(),
 
 	// Subscription.
 

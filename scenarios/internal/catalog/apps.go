@@ -21,8 +21,10 @@ func appsTopic() Topic {
 		// Messenger.
 
 		// Goals.
+		newestOnly(goalsDay()),
 
 		// Learn.
+		newestOnly(learnDay()),
 
 		// Subscription.
 

@@ -6,7 +6,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/builtin"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/chat"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/common"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/goals"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/hub"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/learn"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
@@ -27,6 +29,8 @@ func Catalog(extra ...apps.App) *apps.Catalog {
 		// Applications.
 		chat.App(),
 		chat.Inbox(),
+		goals.App(),
+		learn.App(),
 		common.App(),
 		hub.App(),
 	}, extra...)...)

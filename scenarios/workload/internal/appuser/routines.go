@@ -5,6 +5,8 @@ func Routines() []Routine {
 	return []Routine{
 		chatRoutine(),
 		hubRoutine(),
+		goalsRoutine(),
+		learnRoutine(),
 		linksRoutine(),
 	}
 }

@@ -1,0 +1,112 @@
+// Package goals describes the application Goals, and checks its schedules against gonum's algorithms (APP-GOALS).
+package goals
+
+import (
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+)
+
+const lastDay, longestTask = 1_000_000, 1000
+
+// App describes it.
+func App() apps.App {
+	day, limit := apps.IntRange(0, lastDay), apps.ListLimit()
+	pair := apps.Fields{"task": apps.ElementID, "depends_on": apps.ElementID}
+	tasks := map[string][]string{"task": {"Task"}, "depends_on": {"Task"}}
+	p := apps.Projection{
+		Name: "goals", Types: map[string]model.VertexRules{}, Invariants: invariants(),
+		Writes: map[string]apps.WriteSpec{
+			"move_task":     replacement("part_of", "part_of", "Goal", "Milestone"),
+			"assign_task":   replacement("resource", "owned_by", "Resource"),
+			"schedule_task": replacement("event", "scheduled_for", "Event"),
+			"add_dependency": {
+				Required: pair, Names: tasks,
+				Denial: func(s *apps.Scene, f apps.Values) string {
+					return apps.RefusesArc(s.Arcs(s.All("Task"), "depends_on"), f.Element("task"), f.Element("depends_on"))
+				},
+				Says: apps.Mutations(apps.Mutation{model.CreateRelation, "depends_on", apps.Field("task"), apps.Field("depends_on")}),
+			},
+			"remove_dependency": {
+				Required: pair, Names: tasks,
+				Denial: func(s *apps.Scene, f apps.Values) string {
+					if len(named(s, f)) == 0 {
+						return "there is no such dependency"
+					}
+					return ""
+				},
+				Effect: func(s, _ *apps.Scene, f apps.Values, o *model.Operation) string {
+					return apps.DeletesRelations(o, named(s, f), 0)
+				},
+			},
+		},
+		Views: map[string]apps.ViewSpec{
+			"view_goals": {Optional: apps.Fields{"today": day, "limit": limit}, Render: render(project.overview)},
+			"view_progress": {
+				Required: apps.Fields{"goal": apps.ElementID}, Optional: apps.Fields{"today": day, "limit": limit}, Render: render(project.dashboard),
+			},
+			"view_kanban":       {Optional: apps.Fields{"goal": apps.ElementID, "limit": limit}, Render: render(project.kanban)},
+			"view_timeline":     {Optional: apps.Fields{"goal": apps.ElementID, "today": day, "limit": limit}, Render: render(project.timeline)},
+			"view_dependencies": {Optional: apps.Fields{"goal": apps.ElementID, "limit": limit}, Render: render(project.diagram)},
+			"view_load":         {Optional: apps.Fields{"today": day, "limit": limit}, Render: render(project.load)},
+		},
+	}
+	for _, r := range records() {
+		r.AddTo(&p)
+	}
+	return p.App()
+}
+
+func records() []apps.Record {
+	const owners = model.ItsCreator | model.AdminsAndUp
+	titled, day := apps.Fields{"title": apps.TextOf(1, 200)}, apps.IntRange(0, lastDay)
+	priority, days := apps.IntRange(0, 3), apps.IntRange(0, longestTask)
+	free := func(target string) model.RelationRules {
+		return model.RelationRules{Permissions: model.Permissions{Create: apps.By(model.AnyWriter), Delete: apps.By(model.AnyWriter)}, Target: target}
+	}
+	return []apps.Record{
+		{Type: "Goal", Editors: owners, Required: titled, Optional: apps.Fields{"priority": priority, "deadline": day}},
+		{
+			Type: "Milestone", Editors: owners, Required: titled, Optional: apps.Fields{"deadline": day}, ParentField: "goal", ParentTypes: []string{"Goal"},
+			Relations: map[string]model.RelationRules{"part_of": {Permissions: model.Permissions{Create: apps.By(model.CreatingOp)}, Target: "Goal"}},
+		},
+		{
+			Type: "Task", Editors: model.AnyWriter, Required: titled,
+			Optional:    apps.Fields{"status": apps.OneOf("todo", "doing", "done"), "priority": priority, "deadline": day, "estimate": days, "spent": days},
+			ParentField: "part_of", ParentTypes: []string{"Goal", "Milestone"}, ParentOptional: true,
+			Relations: map[string]model.RelationRules{
+				"part_of": free(""), "depends_on": free("Task"), "scheduled_for": free("Event"), "owned_by": free("Resource"),
+			},
+		},
+		{Type: "Event", Editors: owners, Required: titled, Optional: apps.Fields{"start": day, "status": apps.OneOf("planned", "done")}},
+		{Type: "Resource", Editors: owners, Required: apps.Fields{"name": apps.TextOf(1, 200)}, Optional: apps.Fields{"capacity": apps.IntRange(1, 100)}},
+	}
+}
+
+// named returns the relations of the dependency that a request names.
+func named(s *apps.Scene, f apps.Values) []apps.ID {
+	return s.Between(f.Element("task"), "depends_on", f.Element("depends_on"))
+}
+
+// replacement describes a request that sets or clears a task's parent, owner or event.
+func replacement(field, relation string, types ...string) apps.WriteSpec {
+	return apps.WriteSpec{
+		Required: apps.Fields{"task": apps.ElementID}, Optional: apps.Fields{field: apps.ElementID},
+		Names: map[string][]string{"task": {"Task"}, field: types},
+		Denial: func(s *apps.Scene, f apps.Values) string {
+			if _, set := s.Target(f.Element("task"), relation, types...); !set && !f.Has(field) {
+				return "there is nothing to clear"
+			}
+			return ""
+		},
+		Effect: func(before, after *apps.Scene, f apps.Values, o *model.Operation) string {
+			old := before.Out(f.Element("task"), relation, types...)
+			if !f.Has(field) {
+				return apps.DeletesRelations(o, old, 0)
+			}
+			if len(after.Between(f.Element("task"), relation, f.Element(field))) == 0 {
+				return "the task does not get that " + field
+			}
+			return apps.DeletesRelations(o, old, 1)
+		},
+	}
+}

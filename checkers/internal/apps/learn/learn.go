@@ -1,0 +1,151 @@
+// Package learn describes the application Learn, and checks that progress and grades come from those who may give them
+// (APP-LEARN).
+package learn
+
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+)
+
+const farthest, longestLesson = 1_000_000, 10_000
+
+// App describes it.
+func App() apps.App {
+	limit := apps.ListLimit()
+	p := apps.Projection{
+		Name: "learn", Writes: writes(), Invariants: invariants(),
+		Types: map[string]model.VertexRules{"ProgressRecord": {
+			Permissions: model.Permissions{Create: apps.By(model.AnyWriter), Props: apps.Registers(nil, model.CreatingOp, "answer", "score", "feedback")},
+			Relations:   map[string]model.RelationRules{"grades": relation(model.CreatingOp, "ProgressRecord")},
+		}},
+		Views: map[string]apps.ViewSpec{
+			"view_courses": {Optional: apps.Fields{"learner": apps.Identity, "limit": limit}, Render: viewCourses},
+			"view_course":  {Required: apps.Fields{"course": apps.ElementID}, Optional: apps.Fields{"learner": apps.Identity}, Render: viewCourse},
+			"view_lesson": {
+				Required: apps.Fields{"lesson": apps.ElementID}, Optional: apps.Fields{"learner": apps.Identity, "limit": limit}, Render: viewLesson,
+			},
+			"view_gradebook": {Required: apps.Fields{"course": apps.ElementID}, Optional: apps.Fields{"limit": limit}, Render: viewGradebook},
+		},
+	}
+	for _, r := range records() {
+		r.Editors, r.OwnParent = model.ItsCreator, true
+		r.AddTo(&p)
+	}
+	return p.App()
+}
+
+func relation(creators model.Actors, target string) model.RelationRules {
+	return model.RelationRules{Permissions: model.Permissions{Create: apps.By(creators)}, Target: target}
+}
+
+func records() []apps.Record {
+	title, position := apps.TextOf(1, 200), apps.IntRange(-farthest, farthest)
+	completion, prerequisite := relation(model.AnyWriter, "ProgressRecord"), relation(model.ItsCreator, "Lesson")
+	prerequisite.Delete = apps.By(model.ItsCreator)
+	return []apps.Record{
+		{Type: "Course", Required: apps.Fields{"title": title}, Optional: apps.Fields{"required": apps.IntRange(1, 100)}},
+		{
+			Type: "Module", Required: apps.Fields{"title": title}, Optional: apps.Fields{"position": position},
+			ParentField: "course", ParentTypes: []string{"Course"},
+			Relations: map[string]model.RelationRules{"part_of": relation(model.CreatingOp, "Course")},
+		},
+		{
+			Type: "Lesson", Required: apps.Fields{"title": title},
+			Optional:    apps.Fields{"position": position, "minutes": apps.IntRange(0, longestLesson), "optional": apps.Boolean},
+			ParentField: "module", ParentTypes: []string{"Module"},
+			Relations: map[string]model.RelationRules{
+				"part_of": relation(model.CreatingOp, "Module"), "prerequisite": prerequisite, "completed_by": completion,
+			},
+		},
+		{
+			Type: "Assignment", Required: apps.Fields{"title": title, "pass_mark": apps.IntRange(0, 100)}, Optional: apps.Fields{"position": position},
+			ParentField: "lesson", ParentTypes: []string{"Lesson"},
+			Relations: map[string]model.RelationRules{"part_of": relation(model.CreatingOp, "Lesson"), "completed_by": completion},
+		},
+	}
+}
+
+func writes() map[string]apps.WriteSpec {
+	pair := apps.Fields{"lesson": apps.ElementID, "requires": apps.ElementID}
+	lessons := map[string][]string{"lesson": {"Lesson"}, "requires": {"Lesson"}}
+	recorded := func(field string, registers ...string) apps.Expectation {
+		return apps.Creates("ProgressRecord", registers, apps.Mutation{model.CreateRelation, "completed_by", apps.Field(field), 0})
+	}
+	return map[string]apps.WriteSpec{
+		"build_course": {
+			Required: apps.Fields{"title": apps.TextOf(1, 200), "lessons": validOutline},
+			Optional: apps.Fields{"document": apps.ElementID, "sequential": apps.Boolean},
+			Names:    map[string][]string{"document": {"Document"}}, Denial: lacksSection, Effect: builtAsOutlined,
+		},
+		"add_prerequisite": {
+			Required: pair, Names: lessons, Denial: refusesPrerequisite,
+			Says: apps.Mutations(apps.Mutation{model.CreateRelation, "prerequisite", apps.Field("lesson"), apps.Field("requires")}),
+		},
+		"remove_prerequisite": {
+			Required: pair, Names: lessons,
+			Denial: func(s *apps.Scene, f apps.Values) string {
+				if len(named(s, f)) == 0 {
+					return "there is no such prerequisite"
+				}
+				return s.Forbids(model.ItsCreator, f.Element("lesson"))
+			},
+			Effect: func(s, _ *apps.Scene, f apps.Values, o *model.Operation) string {
+				return apps.DeletesRelations(o, named(s, f), 0)
+			},
+		},
+		"complete_lesson": {
+			Required: apps.Fields{"lesson": apps.ElementID}, Names: lessons, Says: recorded("lesson"),
+			Denial: func(s *apps.Scene, f apps.Values) string {
+				u := newSchool(s).student(s.User)
+				if u.studied(f.Element("lesson")) {
+					return "the user has already studied the lesson"
+				}
+				return u.barred(f.Element("lesson"))
+			},
+		},
+		"submit_assignment": {
+			Required: apps.Fields{"assignment": apps.ElementID, "answer": apps.TextOf(1, 2000)},
+			Names:    map[string][]string{"assignment": {"Assignment"}}, Says: recorded("assignment", "answer"),
+			Denial: func(s *apps.Scene, f apps.Values) string {
+				u, e := newSchool(s).student(s.User), f.Element("assignment")
+				if state := u.result(e); state == "submitted" || state == "passed" {
+					return "the assignment is " + state
+				}
+				return u.barred(u.parent(e))
+			},
+		},
+		"grade_submission": {
+			Required: apps.Fields{"submission": apps.ElementID, "score": apps.IntRange(0, 100)}, Optional: apps.Fields{"feedback": apps.TextOf(0, 2000)},
+			Names: map[string][]string{"submission": {"ProgressRecord"}}, Denial: notTheTeacher,
+			Says: apps.Creates("ProgressRecord", []string{"score", "feedback"}, apps.Mutation{model.CreateRelation, "grades", 0, apps.Field("submission")}),
+		},
+	}
+}
+
+// named returns the relations of the prerequisite that a request names.
+func named(s *apps.Scene, f apps.Values) []apps.ID {
+	return s.Between(f.Element("lesson"), "prerequisite", f.Element("requires"))
+}
+
+func refusesPrerequisite(s *apps.Scene, f apps.Values) string {
+	c, from, to := newSchool(s), f.Element("lesson"), f.Element("requires")
+	if !slices.Contains(c.lessons, from) || !slices.Contains(c.lessons, to) {
+		return "a lesson is in no course"
+	}
+	if why := s.Forbids(model.ItsCreator, from); why != "" {
+		return why
+	}
+	return apps.RefusesArc(c.arcs, from, to)
+}
+
+func notTheTeacher(s *apps.Scene, f apps.Values) string {
+	c := newSchool(s)
+	for _, assignment := range s.All("Assignment") {
+		if s.Creator(assignment) == s.User && slices.Contains(c.records(assignment), f.Element("submission")) {
+			return ""
+		}
+	}
+	return "the record answers no assignment of this user"
+}

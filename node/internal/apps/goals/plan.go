@@ -1,0 +1,88 @@
+package goals
+
+import (
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// task is what the graph says of one task. An element that it lacks is zero.
+type task struct {
+	id                           op.Element
+	title, status                string
+	priority, deadline, estimate int64
+	parent, goal, owner, event   op.Element
+	waits                        bool  // for a planned event
+	notBefore                    int64 // the start of that event
+}
+
+func (t *task) open() bool { return t.status != done }
+
+// days returns how long the task takes. One without an estimate still takes a day.
+func (t *task) days() int64 { return max(t.estimate, 1) }
+
+func readTask(s *kit.Space, e op.Element) *task {
+	return kit.Memo(s, "task", e, func() *task {
+		t := &task{
+			id: e, title: s.Text(e, "title"), status: s.OneOf(e, "status", todo, doing, done), deadline: s.Int(e, "deadline", 0, maxDate),
+			priority: s.Int(e, "priority", 0, maxPriority), estimate: s.Int(e, "estimate", 0, maxDays),
+		}
+		t.parent, _ = s.Target(e, kit.PartOf, goalType, milestoneType)
+		if t.goal = t.parent; s.TypeOf(t.parent) == milestoneType {
+			t.goal, _ = s.Target(t.parent, kit.PartOf, goalType)
+		}
+		t.owner, _ = s.Target(e, ownedBy, resourceType)
+		if event, scheduled := s.Target(e, scheduledFor, eventType); scheduled {
+			if t.event, t.waits = event, isPlanned(s, event); t.waits {
+				t.notBefore = s.Int(event, "start", 0, maxDate)
+			}
+		}
+		return t
+	})
+}
+
+func isPlanned(s *kit.Space, event op.Element) bool {
+	return s.OneOf(event, "status", planned, done) == planned
+}
+
+// plan is the index of a space's tasks, which are numbered in order of creation.
+type plan struct {
+	*kit.DAG
+	tasks []*task
+	all   []int
+	parts map[op.Element][]int // of each goal and milestone
+	owned map[op.Element][]int // by each resource
+}
+
+func readPlan(s *kit.Space) *plan {
+	return kit.Memo(s, "plan", op.Element{}, func() *plan {
+		p := &plan{DAG: s.DAG(s.All(taskType), dependsOn), parts: map[op.Element][]int{}, owned: map[op.Element][]int{}}
+		for i, e := range p.Vertices {
+			t := readTask(s, e)
+			p.tasks, p.all = append(p.tasks, t), append(p.all, i)
+			p.owned[t.owner], p.parts[t.parent] = append(p.owned[t.owner], i), append(p.parts[t.parent], i)
+			if t.goal != t.parent {
+				p.parts[t.goal] = append(p.parts[t.goal], i)
+			}
+		}
+		delete(p.parts, op.Element{})
+		return p
+	})
+}
+
+// selected returns the tasks that a view's field "goal" selects.
+func (p *plan) selected(a kit.Args) []int {
+	if a.Has("goal") {
+		return p.parts[a.Element("goal")]
+	}
+	return p.all
+}
+
+// open returns a new list of those of some tasks that are not done.
+func (p *plan) open(some []int) (open []int) {
+	for _, i := range some {
+		if p.tasks[i].open() {
+			open = append(open, i)
+		}
+	}
+	return open
+}

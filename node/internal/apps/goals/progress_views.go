@@ -1,0 +1,109 @@
+package goals
+
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+func viewGoals(s *kit.Space, a kit.Args) kit.Object {
+	c, suspended := readPlan(s).schedule(a.Int("today")), 0
+	for _, arc := range c.Arcs {
+		if arc.Suspended {
+			suspended++
+		}
+	}
+	return kit.Object{
+		"goals":     kit.Each(kit.Trailing(a, s.All(goalType)), func(e op.Element) kit.Object { return c.goal(s, e) }),
+		"events":    events(s, kit.Trailing(a, s.All(eventType))),
+		"resources": kit.Each(kit.Trailing(a, s.All(resourceType)), func(e op.Element) kit.Object { return resource(s, e) }),
+		"tasks":     len(c.tasks), "suspended": suspended,
+	}
+}
+
+func viewProgress(s *kit.Space, a kit.Args) kit.Object {
+	c := readPlan(s).schedule(a.Int("today"))
+	view := kit.Object{"goal": nil, "milestones": c.milestones(s, a)}
+	if e := a.Element("goal"); s.TypeOf(e) == goalType {
+		view["goal"] = c.goal(s, e)
+	}
+	return view
+}
+
+func (c *schedule) goal(s *kit.Space, e op.Element) kit.Object {
+	return kit.Object{
+		"goal": e, "title": s.Text(e, "title"), "priority": s.Int(e, "priority", 0, maxPriority), "progress": c.progress(s, e),
+		"links": kit.Memo(s, "links", e, func() []kit.Object { return s.Links(e) }),
+		"hints": kit.Memo(s, "hints", e, func() []kit.Object { return s.Hints(e) }),
+	}
+}
+
+// milestones shows those of the goal that a view names, or all if it names none.
+func (c *schedule) milestones(s *kit.Space, a kit.Args) []kit.Object {
+	all := slices.DeleteFunc(s.All(milestoneType), func(e op.Element) bool {
+		goal, found := s.Target(e, kit.PartOf, goalType)
+		return a.Has("goal") && (!found || goal != a.Element("goal"))
+	})
+	return kit.Each(kit.Trailing(a, all), func(e op.Element) kit.Object {
+		return kit.Object{"milestone": e, "title": s.Text(e, "title"), "progress": c.progress(s, e)}
+	})
+}
+
+// progress sums up the tasks of a goal or a milestone.
+func (c *schedule) progress(s *kit.Space, e op.Element) kit.Object {
+	parts, status, finished := c.parts[e], planned, 0
+	var work, workDone int64
+	for _, i := range parts {
+		t := c.tasks[i]
+		if work += t.days(); t.status != todo {
+			status = active
+		}
+		if t.status == done {
+			finished, workDone = finished+1, workDone+t.days()
+		}
+	}
+	if finished > 0 && finished == len(parts) {
+		status = done
+	}
+	deadline, finish := s.Int(e, "deadline", 0, maxDate), c.end(parts)
+	return kit.Object{
+		"status": status, "tasks": len(parts), "done": finished, "work": work, "work_done": workDone, "percent": 100 * workDone / max(work, 1),
+		"deadline": deadline, "finish": finish, "late": finished < len(parts) && misses(finish, deadline),
+	}
+}
+
+func misses(finish, deadline int64) bool { return deadline > 0 && finish > deadline }
+
+func events(s *kit.Space, some []op.Element) []any {
+	return kit.Each(some, func(e op.Element) any {
+		return s.Card("event", e, func() kit.Object {
+			return kit.Object{
+				"event": e, "title": s.Text(e, "title"), "start": s.Int(e, "start", 0, maxDate), "status": s.OneOf(e, "status", planned, done),
+			}
+		})
+	})
+}
+
+func resource(s *kit.Space, e op.Element) kit.Object {
+	return kit.Object{"resource": e, "name": s.Text(e, "name"), "capacity": capacity(s, e)}
+}
+
+func capacity(s *kit.Space, e op.Element) int64 { return s.Int(e, "capacity", 1, maxCapacity) }
+
+func viewLoad(s *kit.Space, a kit.Args) kit.Object {
+	c := readPlan(s).schedule(a.Int("today"))
+	return kit.Object{"resources": kit.Each(kit.Trailing(a, s.All(resourceType)), func(e op.Element) kit.Object {
+		open, view, limit := c.open(c.owned[e]), resource(s, e), capacity(s, e)
+		load := c.load(open)
+		var work, peak, overloaded int64
+		for _, p := range load {
+			if work, peak = work+p.Tasks*(p.Finish-p.Start), max(peak, p.Tasks); p.Tasks > limit {
+				overloaded += p.Finish - p.Start
+			}
+		}
+		view["tasks"], view["work"], view["peak"] = len(open), work, peak
+		view["overloaded_days"], view["load"] = overloaded, kit.Leading(a, load)
+		return view
+	})}
+}

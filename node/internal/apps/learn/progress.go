@@ -1,0 +1,156 @@
+package learn
+
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// The states of lessons and assignments. Both can be open.
+const (
+	locked   = "locked"
+	open     = "open"
+	started  = "started"
+	complete = "complete"
+
+	submitted = "submitted"
+	failed    = "failed"
+	passed    = "passed"
+)
+
+// records holds the records that complete a lesson or answer an assignment, oldest first.
+type records struct {
+	all []op.Element
+	of  map[op.Key][]op.Element // each learner
+}
+
+// readRecords indexes the records of an element. A record belongs to its signer, and only its own operation says what it is
+// about: any writer can add a completed_by relation to it later.
+func readRecords(s *kit.Space, e op.Element) records {
+	return kit.Memo(s, "records", e, func() (r records) {
+		for _, x := range s.Out(e, completedBy, recordType) {
+			if x.Relation.Op() == x.Vertex.Op() {
+				r.all = append(r.all, x.Vertex)
+			}
+		}
+		slices.SortFunc(r.all, func(a, b op.Element) int { return byAge(s, a, b) })
+		r.all, r.of = slices.Compact(r.all), map[op.Key][]op.Element{}
+		for _, record := range r.all {
+			learner := s.Creator(record)
+			r.of[learner] = append(r.of[learner], record)
+		}
+		return r
+	})
+}
+
+// ungraded is the score of what has no grade.
+const ungraded = -1
+
+// readGrade returns the teacher's newest grade of a submission.
+func readGrade(s *kit.Space, assignment, submission op.Element) (score int64, feedback string) {
+	for _, grade := range slices.Backward(s.Sources(submission, grades, recordType)) {
+		if s.Creator(grade) == s.Creator(assignment) {
+			return s.Int(grade, "score", 0, maxScore), s.Text(grade, "feedback")
+		}
+	}
+	return ungraded, ""
+}
+
+// result is how a learner did in an assignment.
+type result struct {
+	state          string
+	attempts       int
+	best, passMark int64
+}
+
+func readResult(s *kit.Space, assignment op.Element, learner op.Key) result {
+	return kit.Memo(s, "result of "+string(learner[:]), assignment, func() result {
+		r := result{state: open, best: ungraded, passMark: s.Int(assignment, "pass_mark", 0, maxScore)}
+		for _, submission := range readRecords(s, assignment).of[learner] {
+			score, _ := readGrade(s, assignment, submission)
+			if r.state, r.attempts, r.best = failed, r.attempts+1, max(r.best, score); score == ungraded {
+				r.state = submitted
+			}
+		}
+		if r.best >= r.passMark {
+			r.state = passed
+		}
+		return r
+	})
+}
+
+// attendance is a learner's progress in one lesson.
+type attendance struct {
+	state   string
+	studied bool
+	results []result // of its assignments
+}
+
+// progress is a learner's progress in every lesson of the catalog.
+type progress struct {
+	catalog *catalog
+	lessons []attendance
+}
+
+func readProgress(s *kit.Space, learner op.Key) *progress {
+	return kit.Memo(s, "progress of "+string(learner[:]), op.Element{}, func() *progress {
+		c := readCatalog(s)
+		p := &progress{c, make([]attendance, len(c.lessons))}
+		for _, i := range c.Order {
+			at := &p.lessons[i]
+			at.studied = len(readRecords(s, c.Vertices[i]).of[learner]) > 0
+			at.results = kit.Each(c.lessons[i].assignments, func(e op.Element) result { return readResult(s, e, learner) })
+			switch {
+			case slices.ContainsFunc(c.Needs[i], func(needed int) bool { return p.lessons[needed].state != complete }):
+				at.state = locked
+			case at.studied && !slices.ContainsFunc(at.results, func(r result) bool { return r.state != passed }):
+				at.state = complete
+			case at.studied || slices.ContainsFunc(at.results, func(r result) bool { return r.attempts > 0 }):
+				at.state = started
+			default:
+				at.state = open
+			}
+		}
+		return p
+	})
+}
+
+// standing is a learner's progress in a course.
+type standing struct {
+	Required  int64  `cbor:"required"`
+	Completed int64  `cbor:"completed"`
+	Percent   int64  `cbor:"percent"`
+	Complete  bool   `cbor:"complete"`
+	Studied   int64  `cbor:"studied"`
+	Average   *int64 `cbor:"average"` // nil without a grade
+}
+
+// standing applies the completion rule, which demands a percentage of the required lessons; 0 stands for all.
+func (p *progress) standing(course op.Element, demanded int64) (t standing) {
+	var sum, graded int64
+	for _, i := range p.catalog.parts[course] {
+		at := p.lessons[i]
+		if at.studied {
+			t.Studied++
+		}
+		for _, r := range at.results {
+			if r.best != ungraded {
+				sum, graded = sum+r.best, graded+1
+			}
+		}
+		if !p.catalog.lessons[i].optional {
+			if t.Required++; at.state == complete {
+				t.Completed++
+			}
+		}
+	}
+	if demanded == 0 {
+		demanded = 100
+	}
+	t.Percent = 100 * t.Completed / max(t.Required, 1)
+	if t.Complete = t.Percent >= demanded; graded > 0 {
+		t.Average = new(sum / graded)
+	}
+	return t
+}

@@ -1,0 +1,77 @@
+package learn
+
+import (
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+func addPrerequisite(s *kit.Space, a kit.Args, d *kit.Draft) error {
+	c := readCatalog(s)
+	for _, field := range []string{"lesson", "requires"} {
+		if _, listed := c.Index[a.Element(field)]; !listed {
+			return inNoCourse(field)
+		}
+	}
+	d.Relate(a.Element("lesson"), prerequisite, a.Element("requires"))
+	return c.CheckNew(a.Element("lesson"), a.Element("requires"))
+}
+
+func removePrerequisite(_ *kit.Space, a kit.Args, d *kit.Draft) error {
+	return d.Detach(a.Element("lesson"), prerequisite, a.Element("requires"))
+}
+
+func inNoCourse(field string) error {
+	return step.DenyNotFound.Errorf("%s is in no course: a part that contained it was deleted", field)
+}
+
+// unlocked returns the user's progress in the lesson that an index has for a field, unless that is locked.
+func unlocked(s *kit.Space, a kit.Args, field string, index map[op.Element]int) (*attendance, error) {
+	i, listed := index[a.Element(field)]
+	if !listed {
+		return nil, inNoCourse(field)
+	}
+	at := &readProgress(s, s.Me).lessons[i]
+	if at.state == locked {
+		return nil, step.DenyAppRule.Errorf("the lesson is locked; complete its prerequisites first")
+	}
+	return at, nil
+}
+
+func completeLesson(s *kit.Space, a kit.Args, d *kit.Draft) error {
+	at, err := unlocked(s, a, "lesson", readCatalog(s).Index)
+	if err != nil {
+		return err
+	}
+	if at.studied {
+		return step.DenyNoChange.Errorf("you have already studied this lesson")
+	}
+	d.Relate(a.Element("lesson"), completedBy, d.Create(recordType))
+	return nil
+}
+
+func submitAssignment(s *kit.Space, a kit.Args, d *kit.Draft) error {
+	if _, err := unlocked(s, a, "assignment", readCatalog(s).lessonOf); err != nil {
+		return err
+	}
+	if state := readResult(s, a.Element("assignment"), s.Me).state; state == submitted || state == passed {
+		return step.DenyNoChange.Errorf("you have already %s this assignment", state)
+	}
+	record := d.Create(recordType)
+	d.SetGiven(record, a, "answer")
+	d.Relate(a.Element("assignment"), completedBy, record)
+	return nil
+}
+
+func gradeSubmission(s *kit.Space, a kit.Args, d *kit.Draft) error {
+	submission := a.Element("submission")
+	for _, x := range s.In(submission, completedBy, assignmentType) {
+		if x.Relation.Op() == submission.Op() && s.Creator(x.Vertex) == s.Me {
+			grade := d.Create(recordType)
+			d.SetGiven(grade, a, "score", "feedback")
+			d.Relate(grade, grades, submission)
+			return nil
+		}
+	}
+	return step.DenyAppRule.Errorf("submission must answer an assignment that you created")
+}

@@ -1,0 +1,34 @@
+package main
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/node/agent/guest"
+)
+
+func TestCapacityDelaysTasks(t *testing.T) {
+	for capacity, want := range map[int][]int{1: {2, 0, 1}, 2: {2, 0}} {
+		p := &project{capacities: []int{capacity}, tasks: []task{
+			{estimate: 4}, {estimate: 3, priority: 3}, {estimate: 2, owner: -1, layer: 1, needs: []int{0}, inGoal: true},
+		}}
+		end, chain := newModel(p, nil).simulate(10, func(int) int { return 1 }) // the ratio 100
+		if wantEnd := map[int]int{1: 19, 2: 16}[capacity]; end != wantEnd || !slices.Equal(chain, want) {
+			t.Errorf("capacity %d: got day %d by %v, want day %d by %v", capacity, end, chain, wantEnd, want)
+		}
+	}
+}
+
+func TestForecastLearnsFromFinishedTasks(t *testing.T) {
+	p := &project{tasks: slices.Repeat([]task{{title: "Test the importer", done: true, estimate: 2, spent: 4}}, 30)}
+	p.tasks = append(p.tasks,
+		task{title: "Build search", estimate: 10, owner: -1, inGoal: true}, task{title: "Test search", owner: -1, inGoal: true})
+	got := p.forecast(5)
+	days := func(m guest.Map) int { return m.Int("days") }
+	if e := got.Maps("estimates"); got.Int("p50") != 25 || got.Int("history") != 30 || len(e) != 2 || days(e[0]) != 20 || days(e[1]) != 4 {
+		t.Errorf("got %v, want day 25 and estimates of 20 and 4 days", got)
+	}
+	if first := got.Maps("priorities"); len(first) != 1 || first[0].Text("title") != "Build search" || first[0].Int("critical") != 100 {
+		t.Errorf("got the priorities %v, want only the long task", first)
+	}
+}

@@ -32,6 +32,7 @@ type host struct{ n *Node }
 func (n *Node) asHost() interface {
 	module.Host
 	module.Clock
+	module.Rosters
 	sessionapi.Host
 	graphapi.Host
 	rightsapi.Host

@@ -12,6 +12,7 @@ type effectState struct {
 	all        uint32      // handle of the set of rights operations evaluated
 	resolution *resolution // over that set
 	forked     bitset      // grants and delegations in a fork
+	revision   uint64      // how often the resolution was computed
 	stale      bool        // all or forked has grown since the resolution was computed
 	voided     bitset      // void operations
 	overQuota  bitset      // the void writes that exceed the quota; this is permanent
@@ -145,6 +146,7 @@ func (s *space) reevaluate(counted bitset, before precedes) {
 		f.resolution = s.decide(all, f.forked)
 	}
 	f.stale, f.roles = false, nil
+	f.revision++
 	clear(f.roleMemo)
 	all.each(func(k uint32) {
 		switch r := &s.rightsOps[k]; r.kind {

@@ -37,12 +37,13 @@ func (s *Space) Card(name string, e op.Element, render func() Object) cbor.RawMe
 	return Memo(s, name, e, func() cbor.RawMessage { return s.Encode(render()) })
 }
 
-// source is something that a memo can read: an element, the list of a type, another memo, or a part of an Index. The zero
-// source is the whole space.
+// source is something that a memo can read: an element, the list of a type, the rights, another memo, or a part of an
+// Index. The zero source is the whole space.
 type source struct {
 	element    op.Element
 	vertexType string
 	memo       string
+	rights     bool
 	indexed    bool
 }
 
@@ -60,6 +61,7 @@ type cache struct {
 	user       op.Key
 	role       op.Role
 	operations int
+	revision   uint64 // of the rights, if a memo has read them
 
 	memos     map[source]*memo
 	readers   map[source][]*memo
@@ -106,6 +108,7 @@ func (c *cache) update(s *Space) {
 			memos: map[source]*memo{}, readers: map[source][]*memo{},
 		}
 	}
+	c.updateRights(s)
 	changed := c.watch.Take()
 	if len(changed) > 0 || c.operations != s.log.Count() {
 		c.operations = s.log.Count()

@@ -1,0 +1,23 @@
+package kit
+
+import (
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/rights"
+)
+
+// Roster returns the rights of all users, and records that the caller depends on them.
+func (s *Space) Roster() rights.Roster {
+	s.cache.read(source{rights: true})
+	roster := s.host.(module.Rosters).Roster(s.log)
+	if s.cache != nil {
+		s.cache.revision = roster.Revision()
+	}
+	return roster
+}
+
+// updateRights invalidates the memos that have read an earlier revision of the rights.
+func (c *cache) updateRights(s *Space) {
+	if from := (source{rights: true}); len(c.readers[from]) > 0 && c.revision != s.host.(module.Rosters).Roster(s.log).Revision() {
+		c.invalidate(from)
+	}
+}

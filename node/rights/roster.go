@@ -1,0 +1,88 @@
+package rights
+
+import (
+	"cmp"
+	"iter"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// Roster reads who has which rights in a space, and why, according to the operations that take effect.
+type Roster struct{ index *index }
+
+// Roster returns the roster of a space. It follows later changes.
+func (r *Rights) Roster(l *journal.Log) Roster { return Roster{r.indexOf(l)} }
+
+// Holding is a grant or a delegation that gives an identity a role now. The genesis counts as a grant to each founder.
+type Holding struct {
+	Op     *op.Operation
+	Issuer op.Key
+	Role   Role // of a delegation: at most its issuer's
+	Terms  op.Terms
+}
+
+// Revision returns a number that changes whenever an answer of the roster may have changed.
+func (r Roster) Revision() uint64 { return r.index.effect.revision }
+
+// Charter returns the space's charter.
+func (r Roster) Charter() op.Charter { return r.index.charter }
+
+// Members yields the identities that have a role. Their order is specific to this node and must not leave it.
+func (r Roster) Members() iter.Seq2[op.Key, Role] { return r.index.allRoles(r.index.claimNow()) }
+
+// Manages returns the highest role that a user with a given role may grant and revoke.
+func (r Roster) Manages(own Role) Role { return r.index.maxManagedRole(own) }
+
+// Epoch returns the highest epoch that an owner has begun, or 0.
+func (r Roster) Epoch() (epoch uint64) {
+	b := r.index
+	now := b.claimNow()
+	for _, k := range b.ticks {
+		if tick := &b.rightsOps[k]; tick.kind == kindEpoch && now.all.has(k) {
+			epoch = max(epoch, uint64(tick.tick))
+		}
+	}
+	return epoch
+}
+
+// Holdings returns all that gives an identity a role, newest first by logical clock and id. The highest of their roles is
+// the identity's.
+func (r Roster) Holdings(identity op.Key) (all []Holding) {
+	b := r.index
+	now := b.claimNow()
+	add := func(k uint32, role Role) {
+		if p := &b.rightsOps[k]; role != None {
+			all = append(all, Holding{b.log.Op(p.at), b.identities[p.author].key, role, p.terms})
+		}
+	}
+	x, numbered := b.identityNumbers[identity]
+	if !numbered || b.survives(x, now.all, nil, now.resolution) == yes {
+		add(0, b.founderRole(identity))
+	}
+	if !numbered {
+		return all
+	}
+	stands := func(k uint32) bool {
+		p := &b.rightsOps[k]
+		return now.all.has(k) && now.resolution.valid(k) == yes && !b.expired(&p.terms, &now) &&
+			b.survives(x, now.all, b.sets.all[p.past], now.resolution) == yes
+	}
+	for _, g := range b.identities[x].grants {
+		if stands(g.op) {
+			add(g.op, g.role)
+		}
+	}
+	for _, k := range b.identities[x].scopedGrants {
+		switch p := &b.rightsOps[k]; {
+		case !stands(k):
+		case p.kind == kindGrant:
+			add(k, p.roles[0])
+		case !b.recalled(k, x, &now):
+			add(k, min(p.roles[0], b.roleNow(p.author)))
+		}
+	}
+	slices.SortFunc(all, func(p, q Holding) int { return cmp.Or(cmp.Compare(q.Op.Clock, p.Op.Clock), q.Op.ID.Compare(p.Op.ID)) })
+	return all
+}

@@ -1,7 +1,9 @@
 package byzantine
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node"
@@ -29,6 +31,18 @@ func (b *RuleBreaker) targets(app string, since uint64) bool {
 }
 
 func (*RuleBreaker) Kind() string { return "rule-breaker" }
+
+// Check returns an error if no application has the name App.
+func (b *RuleBreaker) Check() error {
+	var apps []string
+	for _, r := range (node.Insides{}).Rules() {
+		apps = append(apps, r.App)
+	}
+	if slices.Sort(apps); b.App != "" && !slices.Contains(apps, b.App) {
+		return fmt.Errorf("app: there is no application %q with rules; choose from %s", b.App, strings.Join(slices.Compact(apps), ", "))
+	}
+	return nil
+}
 
 // Lies names the attack on each rule, so the ledger shows a rule that was never attacked. It leaves out the rules that
 // permit anything to anyone.

@@ -27,6 +27,7 @@ type Checker struct {
 
 	projections []*apps.ProjectionOracle // likewise; nil for the applications that are not declared as projections
 	appSamples  map[string]*appSample    // by kind of request
+	roles       roleFreshness
 
 	bootedAt      map[sim.HostID]time.Duration
 	lastAppliedAt []time.Duration // by host
@@ -115,6 +116,7 @@ func (c *Checker) Observe(e *sim.Event) {
 			c.lastAppliedAt[e.Host] = e.Key.At
 			c.onApplied(e, o)
 			c.applied.add(e.Host, n.Op, o)
+			c.recordPossibleRoleChange(e, n.Op, o)
 			c.checkCausalOrder(e, o)
 		case step.NoteTask:
 			c.recordTaskVersion(e, n)
@@ -149,6 +151,7 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	stable := c.checkStability()
 	c.checkQueryResults()
 	c.checkAppSamples()
+	c.checkRoleFreshness(end)
 	c.checkTextEdits()
 	c.checkRequests(end)
 	if end.Cut == "" {

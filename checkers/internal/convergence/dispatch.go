@@ -14,6 +14,7 @@ func (c *Checker) startOracles(t *report.Table) {
 	c.oracles = make([]apps.Oracle, len(c.catalog.Apps))
 	c.projections = make([]*apps.ProjectionOracle, len(c.catalog.Apps))
 	shared := apps.DeclareSharedProperties(t)
+	c.roles = newRoleFreshness(t)
 	for i := range c.oracles {
 		if newOracle := c.catalog.Apps[i].NewOracle; newOracle != nil {
 			c.oracles[i] = newOracle(apps.Env{History: c.History, Shown: c.shown, Removals: &c.count.removals}, t)
@@ -32,6 +33,7 @@ func (c *Checker) describe(kind string) apps.Row {
 }
 
 func (c *Checker) onCrash(e *sim.Event) {
+	c.roles.close(e.Host, e.Key.At)
 	for i := range c.oracles {
 		if hook := c.oracles[i].OnCrash; hook != nil {
 			hook(e.Host, e.Key.At)
@@ -81,6 +83,7 @@ func (c *Checker) onReply(e *sim.Event, reply *step.Reply) {
 	}
 	if c.projections[row.App] != nil {
 		c.recordAppReply(e, r, reply, row.ReadOnly)
+		c.recordShownRole(e, r, reply)
 	}
 	if reply.Status != step.Shown {
 		return

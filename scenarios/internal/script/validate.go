@@ -98,7 +98,7 @@ func (v *validator) resolver(before time.Duration) resolver {
 		case requestNamed(v.steps[i].Do).ReadOnly:
 			return result{}, errNotYetKnown
 		}
-		return result{op: make([]byte, keyBytes)}, nil
+		return result{op: slices.Repeat([]byte{1}, keyBytes)}, nil // a stand-in; some fields refuse the zero element
 	}}
 }
 

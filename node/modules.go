@@ -15,6 +15,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/hub"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/inbox"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/learn"
+	subscriptionapp "github.com/lifegraph-os/lgos-sim/node/internal/apps/subscription"
 	"github.com/lifegraph-os/lgos-sim/node/internal/graphtask"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 )
@@ -40,6 +41,7 @@ func modules() []module.Module {
 		learn.Module(),
 		common.Module(),
 		hub.Module(),
+		subscriptionapp.Module(),
 	}
 }
 

@@ -145,7 +145,7 @@ func newAppsClient(a args) (sim.Person, error) {
 	return c, cmp.Or(err, unknown)
 }
 
-func (c *appsClient) Wake(_ step.Now, h *sim.Hands) {
+func (c *appsClient) Wake(now step.Now, h *sim.Hands) {
 	c.hands = h
 	due := c.wake(h)
 	if c.boot != h.Life() || c.session == nil {
@@ -155,6 +155,7 @@ func (c *appsClient) Wake(_ step.Now, h *sim.Hands) {
 			c.moves = append(c.moves, r.New())
 		}
 	}
+	c.session.ClockOffset = now.Wall - h.Time()
 	for range due {
 		c.session.Move(h, c.moves[h.Rand().IntN(len(c.moves))])
 	}

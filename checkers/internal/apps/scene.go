@@ -158,7 +158,7 @@ func AppOf(vertexType string) string {
 		"messenger Room CallSession MediaStream",
 		"goals Goal Milestone Task Event Resource",
 		"learn Course Module Lesson Assignment ProgressRecord",
-		"subscription UserIdentity Space Role Policy",
+		"subscription UserIdentity Space Role Policy Plan Subscription",
 	} {
 		if words := strings.Fields(line); slices.Contains(words[1:], vertexType) {
 			return words[0]

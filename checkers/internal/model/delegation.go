@@ -71,6 +71,20 @@ func (v *AuthzResult) scopedRoles(past container.Bitset, u GrantUse) map[decode.
 	return roles
 }
 
+// RoleBy returns the role that one grant or delegation gives an identity over the whole set, or 0. role gives the roles
+// over that set.
+func (v *AuthzResult) RoleBy(p *RightsOp, who decode.Key, role func(decode.Key) int) int {
+	switch {
+	case p.Roles[who] == 0 || !v.grantHolds(p, who, v.RightsOps) || v.Expired(&p.Terms, GrantUse{}):
+		return 0
+	case p.Kind != DelegateKind:
+		return p.Roles[who]
+	case v.recalled(p, who, GrantUse{}):
+		return 0
+	}
+	return min(p.Roles[who], role(p.Op.Author))
+}
+
 // recalled reports whether the issuer of a delegation recalled it from an identity. A recall does not affect a
 // delegation that follows it.
 func (v *AuthzResult) recalled(p *RightsOp, who decode.Key, u GrantUse) bool {

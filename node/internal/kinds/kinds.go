@@ -150,6 +150,18 @@ var table = map[string]Kind{
 	"grade_submission":    application(),
 
 	// Subscription.
+	"set_profile":         application(),
+	"delete_profile":      application(),
+	"configure_space":     application(),
+	"define_policy":       application(),
+	"delete_policy":       application(),
+	"define_role":         application(),
+	"delete_role":         application(),
+	"define_plan":         application(),
+	"update_plan":         application(),
+	"retire_plan":         application(),
+	"record_subscription": application(),
+	"cancel_subscription": application(),
 
 	// Ingestion.
 }

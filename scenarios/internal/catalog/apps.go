@@ -27,6 +27,7 @@ func appsTopic() Topic {
 		newestOnly(learnDay()),
 
 		// Subscription.
+		newestOnly(subscriptionDay()),
 
 		// Ingestion.
 

@@ -9,6 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/goals"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/hub"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/learn"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/subscription"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
@@ -33,6 +34,7 @@ func Catalog(extra ...apps.App) *apps.Catalog {
 		learn.App(),
 		common.App(),
 		hub.App(),
+		subscription.App(),
 	}, extra...)...)
 }
 

@@ -31,7 +31,7 @@ func AppOf(vertexType string) string {
 		return "goals"
 	case "Course", "Module", "Lesson", "Assignment", "ProgressRecord":
 		return "learn"
-	case "UserIdentity", "Space", "Role", "Policy":
+	case "UserIdentity", "Space", "Role", "Policy", "Plan", "Subscription":
 		return "subscription"
 	}
 	return ""

@@ -8,5 +8,6 @@ func Routines() []Routine {
 		goalsRoutine(),
 		learnRoutine(),
 		linksRoutine(),
+		subscriptionRoutine(),
 	}
 }

@@ -41,6 +41,8 @@ type Session struct {
 	User
 	// Canary returns a marker to append to a secret text, or "".
 	Canary func() string
+	// ClockOffset is what the host's wall clock, as Unix time, was ahead of Now at the last move.
+	ClockOffset time.Duration
 
 	hands    *sim.Hands
 	send     func(do string, fields Fields) (id uint64, issued bool)

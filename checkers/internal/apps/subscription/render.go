@@ -1,0 +1,199 @@
+package subscription
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+)
+
+func viewAccess(s *apps.Scene, f apps.Values) apps.Object {
+	a, space := accessIn(s), last(s.All("Space"))
+	genesis, members := a.space.RightsOps[0], a.members()
+	return apps.Object{
+		"space": apps.Object{
+			"id": nullable(space), "title": s.Text(space, "title"), "description": s.Text(space, "description"),
+			"epoch": a.epoch(), "timekeepers": len(genesis.Timekeepers), "sealed": genesis.Secrecy != 0,
+		},
+		"me": a.member(s.User), "members": first(f, members, a.member), "member_count": len(members),
+		"policies": newest(f, s.All("Policy"), a.policy), "roles": newest(f, s.All("Role"), a.namedRole),
+		"plans": newest(f, s.All("Plan"), a.plan), "subscriptions": newest(f, a.records(), a.subscription),
+	}
+}
+
+func viewMembers(s *apps.Scene, f apps.Values) apps.Object {
+	a := accessIn(s)
+	var selected []decode.Key
+	for _, user := range a.members() {
+		if (!f.Has("user") || user == f.Identity("user")) && (!f.Bool("temporary") || a.confides(user) && a.lastingRole(user) < a.role(user)) {
+			selected = append(selected, user)
+		}
+	}
+	return apps.Object{"members": first(f, selected[min(len(selected), int(f.Int("offset"))):], a.member), "member_count": len(selected)}
+}
+
+func viewPlan(s *apps.Scene, f apps.Values) apps.Object {
+	a, plan, view := accessIn(s), f.Element("plan"), apps.Object{"plan": nil, "sales": nil}
+	sold := slices.DeleteFunc(a.records(), func(e apps.ID) bool { return !s.Is(plan, "Plan") || planOf(s, e) != plan })
+	if view["subscriptions"] = newest(f, sold, a.subscription); s.Is(plan, "Plan") {
+		view["plan"] = a.plan(plan)
+	}
+	var holders []decode.Key
+	revenue := int64(0)
+	for _, e := range sold {
+		revenue += price(s, e)
+		if _, holds := a.recordedGrant(e); holds && !slices.Contains(holders, key(s, e, "holder")) {
+			holders = append(holders, key(s, e, "holder"))
+		}
+	}
+	if s.Role >= model.RoleAdmin {
+		view["sales"] = apps.Object{"subscribers": len(holders), "periods": len(sold), "revenue": revenue}
+	}
+	return view
+}
+
+// members returns the users whom the viewer may see, from the owners down.
+func (a access) members() (all []decode.Key) {
+	if a.Role == model.RoleGuest {
+		return []decode.Key{a.User}
+	}
+	identities := a.space.Identities()
+	for role := model.RoleOwner; role >= model.RoleGuest; role-- {
+		all = append(all, slices.DeleteFunc(slices.Clone(identities), func(user decode.Key) bool { return a.role(user) != role })...)
+	}
+	return all
+}
+
+// lastingRole returns the role that a user has by grants without an end.
+func (a access) lastingRole(user decode.Key) (role int) {
+	for _, g := range a.grants(user) {
+		if g.Terms.Until == 0 && g.Terms.Epoch == 0 {
+			role = max(role, g.role)
+		}
+	}
+	return role
+}
+
+func (a access) member(user decode.Key) apps.Object {
+	var grants []apps.Object
+	for _, g := range a.grants(user) {
+		if a.confides(user) && len(grants) < 16 {
+			grants = append(grants, a.grant(g))
+		}
+	}
+	profile := profileOf(a.Scene, user)
+	return apps.Object{
+		"user": user, "role": apps.RoleName(a.role(user)), "manageable": a.mayRevoke(user), "grants": grants,
+		"profile": nullable(profile), "name": a.Text(profile, "name"), "about": a.Text(profile, "about"),
+	}
+}
+
+func (a access) grant(g grant) apps.Object {
+	named, roles := "", a.All("Role")
+	if i := slices.IndexFunc(roles, func(e apps.ID) bool { return equal(roleFields(a.Scene, e), g.fields()) }); i >= 0 {
+		named = a.Text(roles[i], "name")
+	}
+	return apps.Object{
+		"op": g.Op.ID, "source": map[string]string{"space.create": "genesis", "rights.grant": "grant", model.DelegateKind: "delegation"}[g.Kind],
+		"issuer": g.Op.Author, "role": apps.RoleName(g.role), "until": g.Terms.Until, "epoch": g.Terms.Epoch, "policy": g.clauses(), "named": named,
+	}
+}
+
+func (a access) policy(e apps.ID) apps.Object {
+	card := apps.Object{"id": e, "name": a.Text(e, "name"), "clauses": []any{}}
+	if clauses := a.Graph.Register(e, "clauses"); checkClauses(clauses) == "" {
+		card["clauses"] = clauses
+	}
+	return card
+}
+
+func (a access) namedRole(e apps.ID) apps.Object {
+	policy, _ := a.Target(e, "limited_by", "Policy")
+	card := apps.Object{
+		"id": e, "name": a.Text(e, "name"), "level": levelOf(a.Scene, e), "policy": nullable(policy), "grant": nil,
+		"links": a.Links(e), "hints": a.Hints(e),
+	}
+	if fields := roleFields(a.Scene, e); fields != nil {
+		card["grant"] = fields
+	}
+	return card
+}
+
+// maxEnd is the latest time or epoch after which a further period is offered.
+const maxEnd = 1 << 62
+
+func (a access) plan(e apps.ID) apps.Object {
+	ms, epochs := period(a.Scene, e)
+	role, _ := a.Target(e, "offers", "Role")
+	card := apps.Object{
+		"id": e, "name": a.Text(e, "name"), "price": price(a.Scene, e), "currency": a.Text(e, "currency"), "period_ms": ms, "epochs": epochs,
+		"role_name": a.Text(role, "name"), "grant": nil, "links": a.Links(e), "hints": a.Hints(e),
+	}
+	if fields := planFields(a.Scene, e); fields != nil && (ms > 0 || a.epoch() <= maxEnd) {
+		if card["grant"] = fields; epochs > 0 {
+			fields["epoch"] = a.epoch() + epochs
+		}
+	}
+	return card
+}
+
+// records returns the subscriptions that the viewer may see, without those that repeat an older one's grant.
+func (a access) records() (all []apps.ID) {
+	for _, e := range a.All("Subscription") {
+		holder, granted := key(a.Scene, e, "holder"), key(a.Scene, e, "grant")
+		repeats := func(older apps.ID) bool {
+			return key(a.Scene, older, "grant") == granted && key(a.Scene, older, "holder") == holder
+		}
+		if a.confides(holder) && !slices.ContainsFunc(all, repeats) {
+			all = append(all, e)
+		}
+	}
+	return all
+}
+
+func (a access) subscription(e apps.ID) apps.Object {
+	s := a.Scene
+	holder, plan := key(s, e, "holder"), planOf(s, e)
+	card := apps.Object{
+		"id": e, "holder": holder, "plan": nullable(plan), "plan_name": s.Text(e, "plan_name"), "price": price(s, e),
+		"currency": s.Text(e, "currency"), "status": "ended", "access": nil, "renew": nil,
+	}
+	g, holds := a.recordedGrant(e)
+	if !holds {
+		return card
+	}
+	if card["access"], card["status"] = a.grant(g), "active"; cancelled(s, e) {
+		card["status"] = "cancelled"
+		return card
+	}
+	series := slices.DeleteFunc(a.records(), func(x apps.ID) bool { return key(s, x, "holder") != holder || planOf(s, x) != plan })
+	field, end := periodOf(s, plan, g.RightsOp)
+	if renew := planFields(s, plan); renew != nil && last(series) == e && end > 0 && end <= maxEnd {
+		ms, epochs := period(s, plan)
+		card["renew"], renew["who"], renew[field] = renew, []decode.Key{holder}, end+ms+epochs
+	}
+	return card
+}
+
+// first renders the first items of a list, up to a view's limit.
+func first[T any](f apps.Values, items []T, render func(T) apps.Object) (all []apps.Object) {
+	for _, item := range items[:min(len(items), int(cmp.Or(f.Int("limit"), 50)))] {
+		all = append(all, render(item))
+	}
+	return all
+}
+
+func newest(f apps.Values, items []apps.ID, render func(apps.ID) apps.Object) []apps.Object {
+	items = slices.Clone(items)
+	slices.Reverse(items)
+	return first(f, items, render)
+}
+
+func nullable(e apps.ID) any {
+	if e == (apps.ID{}) {
+		return nil
+	}
+	return e
+}

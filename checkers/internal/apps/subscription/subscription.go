@@ -1,0 +1,127 @@
+// Package subscription describes the application that manages access, and checks its views against the checkers' own
+// derivation of rights (APP-SUB).
+package subscription
+
+import (
+	"slices"
+
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+)
+
+const (
+	admins         = model.AdminsAndUp
+	creatorOrAdmin = model.ItsCreator | admins
+
+	maxPrice  = 1e9
+	maxPeriod = 3660 * 86_400_000 // milliseconds
+	maxEpochs = 1000
+)
+
+// App describes the application.
+func App() apps.App {
+	limit := apps.IntRange(1, 200)
+	return apps.Projection{
+		Name: "subscription", Types: types(), Writes: writes(), Invariants: invariants(),
+		Views: map[string]apps.ViewSpec{
+			"view_access": {Optional: apps.Fields{"limit": limit}, Render: viewAccess},
+			"view_members": {
+				Optional: apps.Fields{"user": apps.Identity, "temporary": apps.Boolean, "offset": apps.IntRange(0, 1<<30), "limit": limit},
+				Render:   viewMembers,
+			},
+			"view_plan": {Required: apps.Fields{"plan": apps.ElementID}, Optional: apps.Fields{"limit": limit}, Render: viewPlan},
+		},
+	}.App()
+}
+
+func types() map[string]model.VertexRules {
+	type permits = model.Permissions
+	fixed := func(names ...string) map[string][]model.Permit {
+		return apps.Registers(nil, model.CreatingOp, names...)
+	}
+	to := func(name, target string) map[string]model.RelationRules {
+		return map[string]model.RelationRules{name: {Permissions: permits{Create: apps.By(model.CreatingOp)}, Target: target}}
+	}
+	anyone, admin := apps.By(model.AnyWriter), apps.By(admins)
+	return map[string]model.VertexRules{
+		"UserIdentity": {Permissions: permits{Create: anyone, Delete: apps.By(creatorOrAdmin), Props: apps.Registers(nil, model.ItsCreator, "name", "about")}},
+		"Space":        {Permissions: permits{Create: admin, Props: apps.Registers(nil, admins, "title", "description")}},
+		"Policy":       {Permissions: permits{Create: admin, Delete: admin, Props: fixed("name", "clauses")}},
+		"Role":         {Permissions: permits{Create: admin, Delete: admin, Props: fixed("name", "level", "limited")}, Relations: to("limited_by", "Policy")},
+		"Plan": {
+			Permissions: permits{Create: admin, Delete: admin, Props: apps.Registers(fixed("currency", "period_ms", "epochs"), admins, "name", "price")},
+			Relations:   to("offers", "Role"),
+		},
+		"Subscription": {
+			Permissions: permits{Create: admin, Props: apps.Registers(fixed("holder", "grant", "plan_name", "price", "currency"), admins, "cancelled")},
+			Relations:   to("subscribes_to", "Plan"),
+		},
+		"Cancellation": {Permissions: permits{Create: anyone}, Relations: to("cancels", "Subscription")},
+	}
+}
+
+func writes() map[string]apps.WriteSpec {
+	type names = map[string][]string
+	name, long, price, id := apps.TextOf(1, 100), apps.TextOf(0, 1000), apps.IntRange(0, maxPrice), apps.ElementID
+	return map[string]apps.WriteSpec{
+		"set_profile":     {Required: apps.Fields{"name": name}, Optional: apps.Fields{"about": long}, Effect: profileSet},
+		"delete_profile":  apps.Deletion("profile", creatorOrAdmin, "UserIdentity"),
+		"configure_space": {Required: apps.Fields{"title": name}, Optional: apps.Fields{"description": long}, Denial: unlessAdmin, Effect: configured},
+		"define_policy": {
+			Required: apps.Fields{"name": name, "clauses": checkClauses}, Denial: unlessAdmin, Says: apps.Creates("Policy", []string{"name", "clauses"}),
+		},
+		"delete_policy": apps.Deletion("policy", admins, "Policy"),
+		"define_role": {
+			Required: apps.Fields{"name": name, "level": apps.OneOf("guest", "member", "admin")}, Optional: apps.Fields{"policy": id},
+			Names: names{"policy": {"Policy"}}, Denial: roleDenial, Says: saysRole,
+		},
+		"delete_role": apps.Deletion("role", admins, "Role"),
+		"define_plan": {
+			Required: apps.Fields{"name": name, "role": id, "price": price, "currency": apps.TextOf(1, 10)},
+			Optional: apps.Fields{"period_ms": apps.IntRange(1, maxPeriod), "epochs": apps.IntRange(1, maxEpochs)},
+			Names:    names{"role": {"Role"}}, Denial: planDenial,
+			Says: apps.Creates("Plan", []string{"name", "price", "currency", "period_ms", "epochs"},
+				apps.Mutation{model.CreateRelation, "offers", 0, apps.Field("role")}),
+		},
+		"update_plan": {
+			Required: apps.Fields{"plan": id}, Optional: apps.Fields{"name": name, "price": price},
+			Names: names{"plan": {"Plan"}}, Denial: updateDenial, Says: apps.Sets("plan", "name", "price"),
+		},
+		"retire_plan": apps.Deletion("plan", admins, "Plan"),
+		"record_subscription": {
+			Required: apps.Fields{"plan": id, "user": apps.Identity}, Names: names{"plan": {"Plan"}}, Denial: recordDenial, Effect: recorded,
+		},
+		"cancel_subscription": {
+			Required: apps.Fields{"subscription": id}, Names: names{"subscription": {"Subscription"}}, Denial: cancelDenial, Effect: cancellationCounts,
+		},
+	}
+}
+
+// checkClauses accepts a policy: 1 to 16 maps, each with some of the keys kinds, types, fields and under.
+func checkClauses(raw cbor.RawMessage) string {
+	clauses := apps.As[[]map[any]any](raw)
+	if apps.AnyValue(raw) != "" || len(clauses) < 1 || len(clauses) > 16 {
+		return "is not a list of 1 to 16 clauses"
+	}
+	for _, c := range clauses {
+		valid := 0
+		for _, key := range []string{"kinds", "types", "fields"} {
+			list, _ := c[key].([]any)
+			if len(list) >= 1 && len(list) <= 16 && !slices.ContainsFunc(list, func(item any) bool {
+				name, _ := item.(string)
+				return len(name) < 1 || len(name) > 64
+			}) {
+				valid++
+			}
+		}
+		if root, _ := c["under"].([]byte); len(root) == len(apps.ID{}) && apps.ID(root) != (apps.ID{}) {
+			valid++
+		}
+		if valid == 0 || valid < len(c) {
+			return "has a clause that is empty, or has more than lists of kinds, types and fields and an element as under"
+		}
+	}
+	return ""
+}

@@ -1,0 +1,105 @@
+// Package subscription is the application that manages access (APP-SUB). Its elements name and describe users, roles,
+// policies and plans, but give no right: node/rights is the only authority. The views join the elements with the grants that
+// hold, and offer the fields of the rights requests that put a role or a plan into effect.
+package subscription
+
+import (
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+)
+
+// The types of vertex and relation.
+const (
+	profileType      = "UserIdentity"
+	spaceType        = "Space"
+	policyType       = "Policy"
+	roleType         = "Role"
+	planType         = "Plan"
+	subscriptionType = "Subscription"
+	cancellationType = "Cancellation"
+
+	limitedBy    = "limited_by"
+	offers       = "offers"
+	subscribesTo = "subscribes_to"
+	cancels      = "cancels"
+)
+
+// Limits of fields. Views clamp forged values to them.
+const (
+	maxPrice    = 1_000_000_000 // in minor units
+	maxPeriodMS = 3660 * 24 * 3600 * 1000
+	maxEpochs   = 1000
+	maxListed   = 200
+)
+
+// Module returns the module.
+func Module() module.Module {
+	name, long, price := kit.Text(1, 100), kit.Text(0, 1000).Optional(), kit.Int(0, maxPrice)
+	limit := kit.Int(1, maxListed).Optional()
+	return kit.App{
+		Name:  "subscription",
+		Types: types(),
+		Writes: map[string]kit.Write{
+			"set_profile":     {Fields: kit.Fields{"name": name, "about": long}, Draft: setProfile},
+			"delete_profile":  kit.Deletion("profile", profileType),
+			"configure_space": {Fields: kit.Fields{"title": name, "description": long}, Draft: configureSpace},
+
+			"define_policy": {Fields: kit.Fields{"name": name, "clauses": clausesField()}, Draft: definePolicy},
+			"delete_policy": kit.Deletion("policy", policyType),
+			"define_role": {
+				Fields: kit.Fields{"name": name, "level": kit.OneOf(levels()...), "policy": kit.Element(policyType).Optional()},
+				Draft:  defineRole,
+			},
+			"delete_role": kit.Deletion("role", roleType),
+
+			"define_plan": {
+				Fields: kit.Fields{
+					"name": name, "role": kit.Element(roleType), "price": price, "currency": kit.Text(1, 10),
+					"period_ms": kit.Int(1, maxPeriodMS).Optional(), "epochs": kit.Int(1, maxEpochs).Optional(),
+				},
+				Draft: definePlan,
+			},
+			"update_plan": {
+				Fields: kit.Fields{"plan": kit.Element(planType), "name": name.Optional(), "price": price.Optional()},
+				Draft:  updatePlan,
+			},
+			"retire_plan": kit.Deletion("plan", planType),
+
+			"record_subscription": {Fields: kit.Fields{"plan": kit.Element(planType), "user": kit.Identity()}, Draft: recordSubscription},
+			"cancel_subscription": {Fields: kit.Fields{"subscription": kit.Element(subscriptionType)}, Draft: cancelSubscription},
+		},
+		Views: map[string]kit.View{
+			"view_access": {Fields: kit.Fields{"limit": limit}, Render: viewAccess},
+			"view_members": {
+				Fields: kit.Fields{
+					"user": kit.Identity().Optional(), "temporary": kit.Bool().Optional(), "offset": kit.Int(0, 1<<30).Optional(), "limit": limit,
+				},
+				Render: viewMembers,
+			},
+			"view_plan": {Fields: kit.Fields{"plan": kit.Element(planType), "limit": limit}, Render: viewPlan},
+		},
+	}.Module()
+}
+
+func types() []kit.Type {
+	admins, fixed := kit.Admins(), kit.AtCreation()
+	relation := func(name, to string) []kit.Relation { return []kit.Relation{{Name: name, To: to, Create: fixed}} }
+	return []kit.Type{
+		{Name: profileType, Create: kit.Anyone(), Delete: kit.CreatorOrAdmin(), Registers: kit.Registers(kit.Creator(), "name", "about")},
+		{Name: spaceType, Create: admins, Registers: kit.Registers(admins, "title", "description")},
+		{Name: policyType, Create: admins, Delete: admins, Registers: kit.Registers(fixed, "name", "clauses")},
+		{
+			Name: roleType, Create: admins, Delete: admins, Registers: kit.Registers(fixed, "name", "level", "limited"),
+			Relations: relation(limitedBy, policyType),
+		},
+		{
+			Name: planType, Create: admins, Delete: admins, Relations: relation(offers, roleType),
+			Registers: append(kit.Registers(admins, "name", "price"), kit.Registers(fixed, "currency", "period_ms", "epochs")...),
+		},
+		{
+			Name: subscriptionType, Create: admins, Relations: relation(subscribesTo, planType),
+			Registers: append(kit.Registers(admins, "cancelled"), kit.Registers(fixed, "holder", "grant", "plan_name", "price", "currency")...),
+		},
+		{Name: cancellationType, Create: kit.Anyone(), Relations: relation(cancels, subscriptionType)},
+	}
+}

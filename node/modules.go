@@ -11,6 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/storageapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/taskapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/common"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/editor"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/goals"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/hub"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/inbox"
@@ -39,6 +40,7 @@ func modules() []module.Module {
 		inbox.Module(),
 		goals.Module(),
 		learn.Module(),
+		editor.Module(),
 		common.Module(),
 		hub.Module(),
 		subscriptionapp.Module(),

@@ -254,7 +254,7 @@ func (p *peer) reply(r *step.Reply) {
 		for i, id := range items {
 			text += fmt.Sprintf(", %s: %v", p.g.names[op.ID(id.([]byte)[:32])], m["values"].([]any)[i])
 		}
-	} else if branches, ok := m["branches"].([]any); ok {
+	} else if branches, ok := m["branches"].([]any); ok && m["document"] == nil { // of a tree
 		text = fmt.Sprintf("%d branches", len(branches))
 		for _, b := range branches {
 			b := b.([]any)

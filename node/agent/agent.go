@@ -73,6 +73,7 @@ func Queries() []string {
 		"view_text", "view_blocks", "view_set", "view_values", "view_map", "view_tree", "view_list",
 		"view_inbox", "view_channel", "view_chat_participant", "view_chat_project",
 		"view_hub", "view_feed",
+		"view_documents", "view_document", "get_document_subgraph", "compare_versions",
 	}
 }
 

@@ -19,6 +19,7 @@ import (
 // The requests that agents may make, by host call.
 const (
 	queries = "view_chat list_channels find query view_text view_blocks view_set view_values view_map view_tree view_list" +
+		" view_documents view_document get_document_subgraph compare_versions" +
 		" view_inbox view_channel view_chat_participant view_chat_project" +
 		" view_hub view_feed" +
 		" view_goals view_progress view_kanban view_timeline view_dependencies view_load" +

@@ -100,7 +100,7 @@ func (c *Checker) graphAt(r *model.Request, user decode.Key, applied appliedSnap
 			return nil, skipNotFolded // Checker.fold reports such sets
 		}
 		graph = views.NewGraph(c.History, set, state.Want)
-		state.Graph = graph
+		state.Graph, graph.State = graph, state
 	}
 	return graph, ""
 }

@@ -148,7 +148,7 @@ func (c *Checker) referenceGraph(k model.Replica, v sim.View) (graph *views.Grap
 	graph, cached := state.Graph.(*views.Graph)
 	if !cached {
 		graph = views.NewGraph(c.History, k.Set, state.Want)
-		state.Graph = graph
+		state.Graph, graph.State = graph, state
 	}
 	graph.IgnoresDeleted = k.Release.Has(truth.NoDeletedView)
 	return graph, ""

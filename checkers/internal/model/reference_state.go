@@ -62,8 +62,8 @@ func (o *Operation) ToSpec() spec.Op {
 	}
 }
 
-// Fold computes the canonical state by the specs and the lenses of its schema. An operation that breaks a domain rule counts as invalidated.
-func (k *OpSet) Fold(s *ReferenceState) error {
+// SpecOps returns the operations that the specs fold for a state, and those among them that take effect.
+func (k *OpSet) SpecOps(s *ReferenceState) (ops []spec.Op, effective []*Operation) {
 	void := map[decode.Key]bool{}
 	for i := 0; i+32 <= len(s.void); i += 32 {
 		void[decode.Key(s.void[i:])] = true
@@ -72,8 +72,7 @@ func (k *OpSet) Fold(s *ReferenceState) error {
 		void[o.ID] = true
 	}
 	schemaOf := k.Space.vocabulary.SchemaOf
-	ops := make([]spec.Op, 0, len(k.Ops))
-	var effective []*Operation
+	ops = make([]spec.Op, 0, len(k.Ops))
 	for _, o := range k.Ops {
 		if schemaOf(o.Kind) == 0 || uint64(schemaOf(o.Kind)) != o.Header.Schema ||
 			o.Sealed != nil && slices.Contains(s.unread, o.Sealed.Epoch) {
@@ -86,6 +85,13 @@ func (k *OpSet) Fold(s *ReferenceState) error {
 			effective = append(effective, o)
 		}
 	}
+	return ops, effective
+}
+
+// Fold computes the canonical state by the specs and the lenses of its schema. An operation that breaks a domain rule counts as invalidated.
+func (k *OpSet) Fold(s *ReferenceState) error {
+	ops, effective := k.SpecOps(s)
+	schemaOf := k.Space.vocabulary.SchemaOf
 	want, err := spec.State(ops, func(kind string) bool { n := schemaOf(kind); return n != 0 && n <= s.schema })
 	if err != nil {
 		return fmt.Errorf("the specs cannot fold the set: %w", err)

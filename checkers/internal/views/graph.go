@@ -27,7 +27,8 @@ type Element struct {
 
 // Graph is a state, indexed for views. Its lists are in order of creation, by (clock, id).
 type Graph struct {
-	Set                *model.OpSet // from which the state follows
+	Set                *model.OpSet          // from which the state follows
+	State              *model.ReferenceState // of that set; nil unless the graph is that of a request
 	Elements           []*Element
 	live               map[decode.ElementID]*Element
 	deleted            map[decode.ElementID]bool

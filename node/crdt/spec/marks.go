@@ -15,6 +15,19 @@ type bound struct {
 	after bool
 }
 
+// Marks returns the marked ranges of an element's text after a set of operations of known kinds.
+func Marks(ops []Op, element [33]byte, prop string) (ranges []Range, err error) {
+	writes, err := writesTo(ops, element, prop, editText)
+	if err != nil {
+		return nil, err
+	}
+	encoded, err := encode(foldCharacters(writes).marks(effective(writes)))
+	if err == nil {
+		err = cbor.Unmarshal(encoded, &ranges)
+	}
+	return ranges, err
+}
+
 // marks returns the marked ranges of visible characters, as in Peritext (Litt et al., "Peritext: A CRDT for
 // Collaborative Rich Text Editing", 2022). For each name, a character has the last effective mark that covers it,
 // unless that mark is null. The result lists the maximal ranges as [from, to, name, value], ascending by (from, to,

@@ -17,6 +17,7 @@ func appsTopic() Topic {
 		newestOnly(hubDay()),
 
 		// Editor.
+		newestOnly(editorDay()),
 
 		// Messenger.
 

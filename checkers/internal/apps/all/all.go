@@ -6,6 +6,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/builtin"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/chat"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/common"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/editor"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/goals"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/hub"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/learn"
@@ -32,6 +33,7 @@ func Catalog(extra ...apps.App) *apps.Catalog {
 		chat.Inbox(),
 		goals.App(),
 		learn.App(),
+		editor.App(),
 		common.App(),
 		hub.App(),
 		subscription.App(),

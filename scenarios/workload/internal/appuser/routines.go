@@ -7,6 +7,7 @@ func Routines() []Routine {
 		hubRoutine(),
 		goalsRoutine(),
 		learnRoutine(),
+		editorRoutine(),
 		linksRoutine(),
 		subscriptionRoutine(),
 	}

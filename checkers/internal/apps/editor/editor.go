@@ -1,0 +1,122 @@
+// Package editor describes the application for documents (APP-EDITOR). It rebuilds each line of a document from the
+// specification of texts, character by character.
+package editor
+
+import (
+	"maps"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+)
+
+const creatorOrAdmin = model.ItsCreator | model.AdminsAndUp
+
+// App describes the application.
+func App() apps.App {
+	line, limit := apps.Validator(apps.ElementID), apps.IntRange(1, 1000)
+	document := apps.Fields{"document": apps.ElementID}
+	return apps.Projection{
+		Name: "editor", Types: types(), Writes: writes(), Invariants: invariants(),
+		Views: map[string]apps.ViewSpec{
+			"view_documents":        {Optional: apps.Fields{"limit": limit}, Render: viewDocuments},
+			"view_document":         {Required: document, Optional: apps.Fields{"as_of": line, "limit": limit}, Render: viewDocument},
+			"get_document_subgraph": {Required: document, Render: subgraph},
+			"compare_versions":      {Required: document, Optional: apps.Fields{"from": line, "to": line}, Render: comparison},
+		},
+	}.App()
+}
+
+func types() map[string]model.VertexRules {
+	type relations = map[string]model.RelationRules
+	to := func(target string, who model.Actors) model.RelationRules {
+		return model.RelationRules{Permissions: model.Permissions{Create: apps.By(who)}, Target: target}
+	}
+	vertex := func(deleters model.Actors, props map[string][]model.Permit, r relations) model.VertexRules {
+		v := model.VertexRules{Permissions: model.Permissions{Create: apps.By(model.AnyWriter), Props: props}, Relations: r}
+		if deleters != 0 {
+			v.Delete = apps.By(deleters)
+		}
+		return v
+	}
+	fixed := func(names ...string) map[string][]model.Permit {
+		return apps.Registers(map[string][]model.Permit{}, model.CreatingOp, names...)
+	}
+	proposal := func(changers model.Actors) model.VertexRules {
+		return vertex(0, fixed("title"), relations{
+			"proposal_for": to("Document", model.CreatingOp), "change_to": to("Document", changers),
+			"accepted_in": to("Document", model.AnyWriter), "rejected_in": to("Document", model.AnyWriter),
+		})
+	}
+	content := map[string][]model.Permit{
+		"body":       {{Who: model.AnyWriter, Codes: []uint64{model.EditText, model.MarkText}}},
+		"long_marks": {{Who: model.AnyWriter, Codes: []uint64{model.AddValue}}},
+	}
+	contained := relations{"block_of": to("", model.CreatingOp)}
+	return map[string]model.VertexRules{
+		"Document": vertex(creatorOrAdmin, apps.Registers(content, model.AnyWriter, "title"), nil),
+		"Section":  vertex(model.AnyWriter, apps.Registers(fixed("node"), model.AnyWriter, "title"), contained),
+		"Block":    vertex(0, fixed("node"), contained),
+		"Comment": vertex(creatorOrAdmin, apps.Registers(fixed("text", "from", "to"), model.AnyWriter, "resolved"),
+			relations{"comment_on": to("Document", model.CreatingOp)}),
+		"Suggestion":  proposal(model.CreatingOp),
+		"Branch":      proposal(model.AnyWriter),
+		"Review":      vertex(0, fixed("verdict", "text"), relations{"review_of": to("Branch", model.CreatingOp)}),
+		"Version":     vertex(0, fixed("title"), relations{"version_of": to("Document", model.CreatingOp)}),
+		"SectionLock": vertex(creatorOrAdmin, nil, relations{"lock_on": to("Section", model.CreatingOp)}),
+	}
+}
+
+func writes() map[string]apps.WriteSpec {
+	type names = map[string][]string
+	id, title, position, content := apps.Validator(apps.ElementID), apps.TextOf(1, 200), apps.IntRange(0, 1<<30), apps.TextOf(1, 16<<10)
+	inDocument, titled := names{"document": {"Document"}}, apps.Fields{"document": id, "title": title}
+	with := func(a, b apps.Fields) apps.Fields {
+		maps.Copy(b, a)
+		return b
+	}
+	blockOp := apps.Fields{"document": id, "block": id, "op": apps.OneOf("insert", "delete", "split", "merge", "annotate", "type")}
+	details := apps.Fields{
+		"at": position, "length": position, "text": apps.TextOf(0, 16<<10), "content": content, "before": apps.Boolean,
+		"mark": apps.OneOf(markNames()...), "href": apps.TextOf(1, 2048), "remove": apps.Boolean,
+	}
+	attached := func(vertexType, relation string) apps.WriteSpec {
+		return apps.WriteSpec{
+			Required: titled, Names: inDocument,
+			Says: apps.Creates(vertexType, []string{"title"}, apps.Mutation{model.CreateRelation, relation, 0, apps.Field("document")}),
+		}
+	}
+	return map[string]apps.WriteSpec{
+		"create_document": {Required: apps.Fields{"title": title}, Optional: apps.Fields{"content": content}, Denial: badDocument, Effect: created},
+		"rename_document": {Required: titled, Names: inDocument, Says: apps.Sets("document", "title")},
+		"delete_document": apps.Deletion("document", creatorOrAdmin, "Document"),
+		"apply_block_op": {
+			Required: blockOp, Optional: with(details, apps.Fields{"branch": id, "target": id}),
+			Names: names{"document": {"Document"}, "branch": {"Branch"}, "target": nil}, Denial: badBlockOp, Effect: edited,
+		},
+		"suggest_block_op": {Required: with(blockOp, apps.Fields{"title": title}), Optional: details, Names: inDocument, Denial: badBlockOp, Effect: edited},
+		"lock_logical_section": {
+			Required: apps.Fields{"section": id}, Names: names{"section": {"Section"}}, Denial: alreadyLocked,
+			Says: apps.Creates("SectionLock", nil, apps.Mutation{model.CreateRelation, "lock_on", 0, apps.Field("section")}),
+		},
+		"unlock_logical_section": apps.Deletion("lock", creatorOrAdmin, "SectionLock"),
+		"add_comment": {
+			Required: apps.Fields{"document": id, "block": id, "at": position, "length": position, "text": apps.TextOf(1, 2000)},
+			Names:    inDocument, Denial: badComment, Effect: commented,
+		},
+		"resolve_comment": {
+			Required: apps.Fields{"comment": id, "resolved": apps.Boolean}, Names: names{"comment": {"Comment"}}, Says: apps.Sets("comment", "resolved"),
+		},
+		"delete_comment":    apps.Deletion("comment", creatorOrAdmin, "Comment"),
+		"accept_suggestion": decision("suggestion", "Suggestion", "accepted"),
+		"reject_suggestion": decision("suggestion", "Suggestion", "rejected"),
+		"create_branch":     attached("Branch", "proposal_for"),
+		"review_branch": {
+			Required: apps.Fields{"branch": id, "verdict": apps.OneOf("approve", "request_changes")}, Optional: apps.Fields{"text": apps.TextOf(0, 2000)},
+			Names: names{"branch": {"Branch"}}, Denial: badReview,
+			Says: apps.Creates("Review", []string{"verdict", "text"}, apps.Mutation{model.CreateRelation, "review_of", 0, apps.Field("branch")}),
+		},
+		"merge_branch":  decision("branch", "Branch", "merged"),
+		"reject_branch": decision("branch", "Branch", "rejected"),
+		"save_version":  attached("Version", "version_of"),
+	}
+}

@@ -1,0 +1,291 @@
+package editor
+
+import (
+	"crypto/sha256"
+	"maps"
+	"slices"
+
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/node/crdt/spec"
+)
+
+// block is a container or a leaf, without its content.
+type block struct {
+	id   apps.ID // zero for one that a request is expected to create
+	kind string
+	node apps.Object // its type and attributes
+}
+
+// leaf is a block with a marker, or the text before the first marker, which has the document's id.
+type leaf struct {
+	block
+	path  []block // its containers, outermost first
+	chars []char
+}
+
+type char struct {
+	value    rune
+	position int                    // in the body
+	marks    map[string]apps.Object // by name
+}
+
+func (l leaf) text() string {
+	var runes []rune
+	for _, c := range l.chars {
+		runes = append(runes, c.value)
+	}
+	return string(runes)
+}
+
+// within reports whether a leaf is a block or inside it.
+func (l leaf) within(id apps.ID) bool {
+	return l.id == id || slices.ContainsFunc(l.path, func(b block) bool { return b.id == id })
+}
+
+// state is one line of a document.
+type state struct {
+	leaves    []leaf
+	cursors   [][model.CursorBytes]byte // after each number of characters
+	positions map[[model.CursorBytes]byte]int
+}
+
+func newBlock(id apps.ID, kind string, attrs apps.Values) block {
+	node, _ := typed(kind, attrs)
+	return block{id, kind, node}
+}
+
+// pastOf returns the operations in the causal past of the one that created an element.
+func pastOf(s *apps.Scene, e apps.ID) map[*model.Operation]bool {
+	past := map[*model.Operation]bool{}
+	for queue := slices.Clone(s.Graph.Creator(e).Parents); len(queue) > 0; queue = queue[1:] {
+		if !past[queue[0]] {
+			past[queue[0]], queue = true, append(queue, queue[0].Parents...)
+		}
+	}
+	return past
+}
+
+// acceptedBy returns the operations that a proposal's acceptances follow. It counts only the acceptances in a set, unless
+// that is nil.
+func acceptedBy(s *apps.Scene, proposal apps.ID, within map[*model.Operation]bool) map[*model.Operation]bool {
+	accepted := map[*model.Operation]bool{}
+	for _, r := range s.Out(proposal, "accepted_in", "Document") {
+		if s.Is(proposal, "Branch", "Suggestion") && (within == nil || within[s.Graph.Creator(r)]) {
+			maps.Copy(accepted, pastOf(s, r))
+		}
+	}
+	return accepted
+}
+
+// lineKey identifies a state among the views of a graph.
+type lineKey struct{ document, line apps.ID }
+
+// rebuild returns a line of a document: the main one if line is the document, or that of a version or a proposal.
+func rebuild(s *apps.Scene, document, line apps.ID) state {
+	if x, cached := s.Graph.Rendered[lineKey{document, line}].(state); cached {
+		return x
+	}
+	var past map[*model.Operation]bool
+	if s.Is(line, "Version") {
+		past = pastOf(s, line)
+	}
+	pending, accepted := map[*model.Operation]bool{}, map[apps.ID]map[*model.Operation]bool{}
+	for _, r := range s.Graph.Incoming(document, "change_to") {
+		proposal, o := s.Graph.Source(r), s.Graph.Creator(r)
+		if accepted[proposal] == nil {
+			accepted[proposal] = acceptedBy(s, proposal, past)
+		}
+		pending[o] = pending[o] || proposal != line && !accepted[proposal][o]
+	}
+	ops, _ := s.Graph.Set.SpecOps(s.Graph.State)
+	for i := range ops {
+		o := s.History.Ops[ops[i].ID]
+		ops[i].Void = ops[i].Void || pending[o] || past != nil && !past[o]
+	}
+	x := read(s, document, ops)
+	s.Graph.Rendered[lineKey{document, line}] = x
+	return x
+}
+
+// read cuts a document's body at its markers. The specs have folded the same operations before, so they give no error.
+func read(s *apps.Scene, document apps.ID, ops []spec.Op) (x state) {
+	text, _ := spec.Text(ops, document, "body")
+	marks, _ := spec.Marks(ops, document, "body")
+	cursors, positions, _ := spec.Cursors(ops, document, "body")
+	x = state{[]leaf{{block: newBlock(document, "paragraph", nil)}}, cursors, positions}
+	for i, value := range []rune(text) {
+		if index := value - 0xF0000; 0 <= index && index < 256 {
+			id := apps.ID(append(slices.Clone(cursors[i+1][:32]), byte(index)))
+			if l, ok := x.leafAt(s, document, id); ok {
+				x.leaves = append(x.leaves, l)
+				continue
+			}
+			value = '\uFFFD'
+		}
+		c := char{value, i, map[string]apps.Object{}}
+		for _, m := range marks {
+			if m.From <= i && i < m.To && slices.Contains(markNames(), m.Name) {
+				c.marks[m.Name], _ = typed(m.Name, markAttrs(s, document, m.Value))
+			}
+		}
+		last := &x.leaves[len(x.leaves)-1]
+		last.chars = append(last.chars, c)
+	}
+	x.leaves = withoutEmptyLead(x.leaves, document)
+	return x
+}
+
+// withoutEmptyLead drops the leaf that has the document's id, if it has no text and is not the only one.
+func withoutEmptyLead(leaves []leaf, document apps.ID) []leaf {
+	if len(leaves) > 1 && leaves[0].id == document && len(leaves[0].chars) == 0 {
+		return leaves[1:]
+	}
+	return leaves
+}
+
+func markAttrs(s *apps.Scene, document apps.ID, value cbor.RawMessage) apps.Values {
+	for _, long := range apps.As[[]cbor.RawMessage](s.Graph.Value(document, "long_marks", "set")) {
+		if string(apps.EncodeView(sha256.Sum256(long))) == string(value) {
+			value = long
+			break
+		}
+	}
+	return apps.As[apps.Values](value)
+}
+
+// leafAt returns the leaf that a marker starts after the leaves so far, if it starts one.
+func (x state) leafAt(s *apps.Scene, document, id apps.ID) (l leaf, ok bool) {
+	b, parent, ok := blockOf(s, id)
+	if !ok || !isLeaf(b.kind) || slices.ContainsFunc(x.leaves, func(l leaf) bool { return l.within(id) }) {
+		return l, false
+	}
+	path, inner := []block{}, b
+	for ; ok && parent != document; path = slices.Insert(path, 0, inner) {
+		child := inner.kind
+		inner, parent, ok = blockOf(s, parent)
+		ok = ok && allows(inner.kind, child) && len(path) < maxNesting &&
+			!slices.ContainsFunc(x.leaves, func(l leaf) bool { return l.id == inner.id })
+	}
+	if !ok || !allows("doc", inner.kind) {
+		return leaf{block: b}, b.kind != "tableRow"
+	}
+	return leaf{block: b, path: path}, true
+}
+
+// blockOf returns a block and its container from the three mutations that create it.
+func blockOf(s *apps.Scene, id apps.ID) (b block, parent apps.ID, ok bool) {
+	if s.State(id) == "missing" {
+		return b, parent, false
+	}
+	made := s.History.Ops[apps.CreatorOf(id[:])].Changes()[id[32]:]
+	if len(made) < 3 || made[1].Code != model.SetRegister || made[1].Element != id || made[1].Name != "node" ||
+		made[2].Code != model.CreateRelation || made[2].From != id || made[2].Name != "block_of" {
+		return b, parent, false
+	}
+	node := apps.As[apps.Values](made[1].Value)
+	b = newBlock(id, node.Text("type"), node.Map("attrs"))
+	return b, made[2].To, made[0].Name == b.vertexType()
+}
+
+func (b block) vertexType() string {
+	if b.kind == "heading" {
+		return "Section"
+	}
+	return "Block"
+}
+
+// group is a block with its leaves.
+type group struct {
+	block
+	leaves []leaf
+	isLeaf bool
+}
+
+// childrenAt groups leaves by their block at a depth, in order of first appearance.
+func childrenAt(leaves []leaf, depth int) (groups []group) {
+	for _, l := range leaves {
+		b := append(slices.Clone(l.path), l.block)[depth]
+		i := slices.IndexFunc(groups, func(g group) bool { return g.id == b.id })
+		if i < 0 {
+			i, groups = len(groups), append(groups, group{block: b, isLeaf: depth == len(l.path)})
+		}
+		groups[i].leaves = append(groups[i].leaves, l)
+	}
+	return groups
+}
+
+// walk visits the blocks from a depth on in reading order.
+func walk(leaves []leaf, depth int, parent apps.ID, visit func(b block, parent apps.ID, text string)) {
+	for _, g := range childrenAt(leaves, depth) {
+		if g.isLeaf {
+			visit(g.block, parent, g.leaves[0].text())
+			continue
+		}
+		visit(g.block, parent, "")
+		walk(g.leaves, depth+1, g.id, visit)
+	}
+}
+
+func withContent(b block, content []apps.Object) apps.Object {
+	node := maps.Clone(b.node)
+	if len(content) > 0 {
+		node["content"] = content
+	}
+	return node
+}
+
+// proseMirror returns a container's JSON.
+func proseMirror(container block, leaves []leaf, depth int) apps.Object {
+	var content []apps.Object
+	paragraph := newBlock(apps.ID{}, "paragraph", nil)
+	for _, g := range childrenAt(leaves, depth) {
+		switch l := g.leaves[0]; {
+		case !g.isLeaf:
+			content = append(content, proseMirror(g.block, g.leaves, depth+1))
+		case isTextBlock(l.kind) || len(l.chars) == 0:
+			content = append(content, withContent(l.block, inline(l)))
+		case l.kind == "tableRow":
+			cell := withContent(newBlock(apps.ID{}, "tableCell", nil), []apps.Object{withContent(paragraph, inline(l))})
+			content = append(content, withContent(l.block, []apps.Object{cell}))
+		default:
+			content = append(content, l.node, withContent(paragraph, inline(l)))
+		}
+	}
+	if container.kind == "listItem" && content[0]["type"] != "paragraph" {
+		content = slices.Insert(content, 0, paragraph.node)
+	}
+	return withContent(container, content)
+}
+
+// shownMarks returns the marks that TipTap's schema lets a character of a leaf have.
+func (l leaf) shownMarks(c char) (marks []apps.Object) {
+	for _, name := range markNames() {
+		if c.marks[name] != nil && l.kind != "codeBlock" && (name == "code" || c.marks["code"] == nil) {
+			marks = append(marks, c.marks[name])
+		}
+	}
+	return marks
+}
+
+func inline(l leaf) (content []apps.Object) {
+	open := "" // the marks of the last node, if it is a text
+	for _, c := range l.chars {
+		marks := l.shownMarks(c)
+		key, node := string(apps.EncodeView(marks)), apps.Object{"type": "text", "text": string(c.value)}
+		if c.value == '\n' && l.kind != "codeBlock" {
+			key, node = "", apps.Object{"type": "hardBreak"}
+		} else if key == open {
+			last := content[len(content)-1]
+			last["text"] = last["text"].(string) + string(c.value)
+			continue
+		}
+		if len(marks) > 0 {
+			node["marks"] = marks
+		}
+		open, content = key, append(content, node)
+	}
+	return content
+}

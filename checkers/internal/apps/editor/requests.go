@@ -1,0 +1,269 @@
+package editor
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+)
+
+func newContent(f apps.Values) ([]leaf, string) {
+	return parseContent(cmp.Or(f.Text("content"), `{"type":"doc"}`), nil, true)
+}
+
+func badDocument(_ *apps.Scene, f apps.Values) string {
+	_, why := newContent(f)
+	return why
+}
+
+func created(_, after *apps.Scene, f apps.Values, o *model.Operation) string {
+	e := model.ElementOf(o, 0)
+	if !after.Is(e, "Document") || after.Text(e, "title") != f.Text("title") {
+		return "that creates no document with the title"
+	}
+	want, _ := newContent(f)
+	return difference(want, rebuild(after, e, e).leaves)
+}
+
+// difference says how a line differs from the expected one, or returns "". An expected block without an id is a new one,
+// and an expected character without a map of marks was typed, and may have any.
+func difference(want, got []leaf) string {
+	if len(want) != len(got) {
+		return fmt.Sprintf("that leaves %d leaf blocks instead of %d", len(got), len(want))
+	}
+	same := func(w, g block) bool {
+		return (w.id == apps.ID{} || w.id == g.id) && bytes.Equal(apps.EncodeView(w.node), apps.EncodeView(g.node))
+	}
+	for i, w := range want {
+		g := got[i]
+		if !same(w.block, g.block) || !slices.EqualFunc(w.path, g.path, same) || w.text() != g.text() {
+			return fmt.Sprintf("that leaves the %s %.60q at depth %d instead of the %s %.60q at depth %d", g.kind, g.text(), len(g.path), w.kind, w.text(), len(w.path))
+		}
+		for k, c := range w.chars {
+			if a, b := w.shownMarks(c), g.shownMarks(g.chars[k]); c.marks != nil && !bytes.Equal(apps.EncodeView(a), apps.EncodeView(b)) {
+				return fmt.Sprintf("that gives character %d of %.60q the wrong marks (%d instead of %d)", k, g.text(), len(b), len(a))
+			}
+		}
+	}
+	return ""
+}
+
+// lineFor returns the line that a block operation starts from.
+func lineFor(f apps.Values) apps.ID {
+	if f.Has("branch") {
+		return f.Element("branch")
+	}
+	return f.Element("document")
+}
+
+func badBlockOp(s *apps.Scene, f apps.Values) string {
+	if branch := f.Element("branch"); f.Has("branch") && (documentOf(s, branch) != f.Element("document") || statusOf(s, branch) != "open") {
+		return "its branch is no open one of the document"
+	}
+	_, why := perform(rebuild(s, f.Element("document"), lineFor(f)).leaves, f)
+	return why
+}
+
+// edited checks a block operation against the same edit of a plain list of leaves. A proposed one must leave the main
+// line as it is.
+func edited(before, after *apps.Scene, f apps.Values, o *model.Operation) string {
+	document, line := f.Element("document"), lineFor(f)
+	want, _ := perform(rebuild(before, document, line).leaves, f)
+	if len(want) == 0 {
+		want = []leaf{{block: newBlock(document, "paragraph", nil)}}
+	}
+	if f.Has("title") {
+		if line = model.ElementOf(o, 0); documentOf(after, line) != document || after.Text(line, "title") != f.Text("title") {
+			return "that creates no suggestion with the title"
+		}
+	}
+	if why := difference(rebuild(before, document, document).leaves, rebuild(after, document, document).leaves); why != "" && line != document {
+		return "it changes the main line: " + why
+	}
+	if f.Has("target") && f.Text("op") == "annotate" && f.Text("mark") == "link" && !f.Bool("remove") &&
+		len(after.Links(f.Element("block"))) <= len(before.Links(f.Element("block"))) {
+		return "that adds no Reference"
+	}
+	return difference(withoutEmptyLead(want, document), rebuild(after, document, line).leaves)
+}
+
+// perform returns the leaves after a block operation, or why it must be denied.
+func perform(leaves []leaf, f apps.Values) (_ []leaf, why string) {
+	id, document := f.Element("block"), f.Element("document")
+	i := indexOf(leaves, id)
+	if i < 0 {
+		return nil, "its block is not in the document"
+	}
+	leaves = slices.Clone(leaves)
+	l := &leaves[i]
+	switch f.Text("op") {
+	case "insert":
+		return inserted(leaves, i, f)
+	case "delete":
+		if id == document && len(l.chars) == 0 {
+			return nil, "the document is empty"
+		}
+		return slices.DeleteFunc(leaves, func(l leaf) bool { return l.within(id) }), ""
+	case "merge":
+		if l.id != id || i == 0 || !isTextBlock(l.kind) || !isTextBlock(leaves[i-1].kind) || l.cell() != leaves[i-1].cell() {
+			return nil, "its block cannot be merged"
+		}
+		leaves[i-1].chars = slices.Concat(leaves[i-1].chars, l.chars)
+		return slices.Delete(leaves, i, i+1), ""
+	}
+	at, end, why := rangeIn(*l, f)
+	switch {
+	case why != "":
+		return nil, why
+	case f.Text("op") == "annotate":
+		return leaves, annotate(l, at, end, f)
+	case f.Text("op") == "type":
+		if l.chars = slices.Concat(l.chars[:at], charsOf(f.Text("text"), nil), l.chars[end:]); at == end && f.Text("text") == "" {
+			return nil, "it changes nothing"
+		}
+		return leaves, ""
+	case !isTextBlock(l.kind):
+		return nil, "its block cannot be split"
+	}
+	rest := leaf{block{kind: l.kind, node: l.node}, l.path, l.chars[at:]}
+	if l.chars = l.chars[:at]; l.kind == "heading" && len(rest.chars) == 0 {
+		rest.block = newBlock(apps.ID{}, "paragraph", nil)
+	}
+	return slices.Insert(leaves, i+1, rest), ""
+}
+
+// cell returns the innermost table cell around a leaf, or zero.
+func (l leaf) cell() (id apps.ID) {
+	for _, b := range l.path {
+		if among(b.kind, "tableCell tableHeader") {
+			id = b.id
+		}
+	}
+	return id
+}
+
+func rangeIn(l leaf, f apps.Values) (at, end int, why string) {
+	if l.id != f.Element("block") || !isTextBlock(l.kind) && len(l.chars) == 0 || f.Int("at")+f.Int("length") > int64(len(l.chars)) {
+		return 0, 0, "its block has no such range of text"
+	}
+	return int(f.Int("at")), int(f.Int("at") + f.Int("length")), ""
+}
+
+// inserted performs an insertion beside the block whose first leaf is at an index.
+func inserted(leaves []leaf, first int, f apps.Values) ([]leaf, string) {
+	id, path, at := f.Element("block"), leaves[first].path, first
+	if depth := slices.IndexFunc(path, func(b block) bool { return b.id == id }); depth >= 0 {
+		path = path[:depth]
+	}
+	if f.Bool("before") && id == f.Element("document") {
+		return nil, "nothing can precede the text before the first marker"
+	}
+	for i, l := range leaves {
+		if l.within(id) && !f.Bool("before") {
+			at = i + 1
+		}
+	}
+	content, why := parseContent(f.Text("content"), path, false)
+	return slices.Insert(leaves, at, content...), why
+}
+
+func annotate(l *leaf, at, end int, f apps.Values) (why string) {
+	name, href := f.Text("mark"), f.Text("href")
+	if at == end || name == "" || l.kind == "codeBlock" {
+		return "it marks nothing"
+	}
+	if name == "link" && !f.Bool("remove") && (f.Has("href") == f.Has("target") || f.Has("target") && f.Has("branch")) {
+		return "its link needs one destination"
+	}
+	if f.Has("target") {
+		href = fmt.Sprintf("lgos:%x", f.Element("target"))
+	}
+	l.chars = slices.Clone(l.chars)
+	for i := at; i < end; i++ {
+		marks := maps.Clone(l.chars[i].marks)
+		if marks[name], _ = typed(name, apps.Values{"href": apps.EncodeView(href)}); f.Bool("remove") {
+			delete(marks, name)
+		}
+		l.chars[i].marks = marks
+	}
+	return ""
+}
+
+// commentedText returns the text that a new comment is about, or "".
+func commentedText(s *apps.Scene, f apps.Values) string {
+	for _, l := range rebuild(s, f.Element("document"), f.Element("document")).leaves {
+		if at, end, why := rangeIn(l, f); why == "" {
+			return leaf{chars: l.chars[at:end]}.text()
+		}
+	}
+	return ""
+}
+
+func badComment(s *apps.Scene, f apps.Values) string {
+	if commentedText(s, f) == "" {
+		return "it is about no text"
+	}
+	return ""
+}
+
+func commented(before, after *apps.Scene, f apps.Values, o *model.Operation) string {
+	document, comment := f.Element("document"), model.ElementOf(o, 0)
+	if !slices.Contains(after.Sources(document, "comment_on", "Comment"), comment) || after.Text(comment, "text") != f.Text("text") {
+		return "that does not add the comment"
+	}
+	if _, quote := rebuild(after, document, document).quote(after, comment); quote != shortened(commentedText(before, f)) {
+		return fmt.Sprintf("that comments on %q", quote)
+	}
+	return ""
+}
+
+func alreadyLocked(s *apps.Scene, f apps.Values) string {
+	if len(s.In(f.Element("section"), "lock_on", "SectionLock")) > 0 {
+		return "the section is locked"
+	}
+	return ""
+}
+
+func notOpen(s *apps.Scene, proposal apps.ID) string {
+	if documentOf(s, proposal) == (apps.ID{}) || statusOf(s, proposal) != "open" {
+		return "the proposal is not open"
+	}
+	return ""
+}
+
+func badReview(s *apps.Scene, f apps.Values) string {
+	if s.Creator(f.Element("branch")) == s.User {
+		return "the branch is the user's own"
+	}
+	return notOpen(s, f.Element("branch"))
+}
+
+// decision describes the request that gives a proposal a status. Afterwards the main line must be the proposal's line if
+// that is accepted, and as before otherwise.
+func decision(field, proposalType, status string) apps.WriteSpec {
+	return apps.WriteSpec{
+		Required: apps.Fields{field: apps.ElementID}, Names: map[string][]string{field: {proposalType}},
+		Denial: func(s *apps.Scene, f apps.Values) string {
+			reviews := reviewsOf(s, f.Element(field))
+			if status == "merged" && (len(reviews) == 0 || slices.ContainsFunc(reviews, func(r apps.Object) bool { return r["verdict"] != "approve" })) {
+				return "the branch is not approved"
+			}
+			return notOpen(s, f.Element(field))
+		},
+		Effect: func(before, after *apps.Scene, f apps.Values, _ *model.Operation) string {
+			line := f.Element(field)
+			document := documentOf(before, line)
+			if got := statusOf(after, line); got != status {
+				return "that leaves the proposal " + got
+			}
+			if status == "rejected" {
+				line = document
+			}
+			return difference(rebuild(before, document, line).leaves, rebuild(after, document, document).leaves)
+		},
+	}
+}

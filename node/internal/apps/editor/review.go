@@ -1,0 +1,118 @@
+package editor
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+const (
+	statusOpen = "open"
+
+	approve        = "approve"
+	requestChanges = "request_changes"
+)
+
+// status returns that of a proposal. An acceptance wins over a rejection, since others may have built on the text.
+func status(s *kit.Space, proposal op.Element) string {
+	switch {
+	case len(s.Out(proposal, acceptedIn, document.DocumentType)) > 0:
+		if s.TypeOf(proposal) == branchType {
+			return "merged"
+		}
+		return "accepted"
+	case len(s.Out(proposal, rejectedIn, document.DocumentType)) > 0:
+		return "rejected"
+	}
+	return statusOpen
+}
+
+// openProposal returns the document of the proposal that a field names, which must still be open.
+func openProposal(s *kit.Space, a kit.Args, field string) (op.Element, error) {
+	doc, ok := documentOf(s, a.Element(field))
+	if !ok {
+		return doc, step.DenyNotFound.Errorf("the document of the %s was deleted", field)
+	}
+	if now := status(s, a.Element(field)); now != statusOpen {
+		return doc, fmt.Errorf("%s must be open, but is %s", field, now)
+	}
+	return doc, nil
+}
+
+// decision returns the write that accepts or rejects a proposal.
+func decision(field, proposalType, relation string) kit.Write {
+	return kit.Write{Fields: kit.Fields{field: kit.Element(proposalType)}, Draft: func(s *kit.Space, a kit.Args, d *kit.Draft) error {
+		doc, err := openProposal(s, a, field)
+		if err != nil {
+			return err
+		}
+		if proposalType == branchType && relation == acceptedIn && !approved(s, a.Element(field)) {
+			return errors.New("branch needs an approval by another user, and no standing request for changes")
+		}
+		d.Relate(a.Element(field), relation, doc)
+		return nil
+	}}
+}
+
+func reviewBranch(s *kit.Space, a kit.Args, d *kit.Draft) error {
+	if _, err := openProposal(s, a, "branch"); err != nil {
+		return err
+	}
+	if s.Creator(a.Element("branch")) == s.Me {
+		return errors.New("branch is your own; ask another user to review it")
+	}
+	review := d.Create(reviewType)
+	d.SetGiven(review, a, "verdict", "text")
+	d.Relate(review, reviewOf, a.Element("branch"))
+	return nil
+}
+
+// standingReviews returns the newest review of each user but the branch's creator, oldest first.
+func standingReviews(s *kit.Space, branch op.Element) (reviews []op.Element) {
+	seen := map[op.Key]bool{s.Creator(branch): true}
+	for _, review := range slices.Backward(s.Sources(branch, reviewOf, reviewType)) {
+		if author := s.Creator(review); !seen[author] {
+			seen[author], reviews = true, append(reviews, review)
+		}
+	}
+	slices.Reverse(reviews)
+	return reviews
+}
+
+func verdict(s *kit.Space, review op.Element) string {
+	return s.OneOf(review, "verdict", requestChanges, approve)
+}
+
+func approved(s *kit.Space, branch op.Element) bool {
+	reviews := standingReviews(s, branch)
+	return len(reviews) > 0 && !slices.ContainsFunc(reviews, func(r op.Element) bool { return verdict(s, r) != approve })
+}
+
+func addComment(s *kit.Space, a kit.Args, d *kit.Draft) error {
+	return edit(s, a, d, mainLine(a.Element("document")), func(e *blockEdit) error {
+		from, length, err := e.nonEmptyRange()
+		if err != nil {
+			return err
+		}
+		comment := d.Create(commentType)
+		d.SetGiven(comment, a, "text")
+		d.Set(comment, "from", e.body.Cursor(uint32(from+1))) // a cursor names the character before it
+		d.Set(comment, "to", e.body.Cursor(uint32(from+length)))
+		d.Relate(comment, commentOn, e.document)
+		return nil
+	})
+}
+
+// lockSection takes a soft lock: it informs other users, and prevents no edit. Of concurrent locks the oldest holds.
+func lockSection(s *kit.Space, a kit.Args, d *kit.Draft) error {
+	if len(s.Sources(a.Element("section"), lockOn, lockType)) > 0 {
+		return errors.New("section is locked; its holder or an admin can unlock it")
+	}
+	d.Relate(d.Create(lockType), lockOn, a.Element("section"))
+	return nil
+}

@@ -17,8 +17,10 @@ const hostCallFuel = 200
 // execution is the state of one step outside the module. It replays the run so far: a host call that has an answer
 // returns it, and the first that has none ends the step.
 type execution struct {
+	profile Profile
 	module  api.Module
 	fuel    api.MutableGlobal
+	depth   api.MutableGlobal
 	answers [][]byte // those not yet given
 	buffer  []byte   // what read returns
 	slept   uint64   // nanoseconds
@@ -133,7 +135,7 @@ func readBuffer(x *execution, p []uint64) uint64 {
 }
 
 func finish(x *execution, p []uint64) uint64 {
-	x.stop(agent.Finish, x.argument(p, agent.MaxOutput, "the output"))
+	x.stop(agent.Finish, x.argument(p, x.profile.Output, "the output"))
 	return 0
 }
 

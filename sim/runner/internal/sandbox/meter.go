@@ -82,6 +82,7 @@ const (
 	scratchI32
 	scratchF32
 	scratchF64
+	scratchVector // only in a library
 )
 
 // meter instruments one function. It cuts the code into segments that are entered only at their start, and charges each
@@ -89,6 +90,7 @@ const (
 // before work on memory.
 type meter struct {
 	*reader
+	library         bool
 	globals, locals uint32 // the module's and the function's own
 	out             []byte
 	segment         []byte // the current one, instrumented
@@ -98,7 +100,7 @@ type meter struct {
 
 // code instruments the code section.
 func (w *rewriter) code(r *reader) []byte {
-	out, m, next := binary.AppendUvarint(nil, uint64(len(w.functions))), meter{globals: w.globals}, 0
+	out, m, next := binary.AppendUvarint(nil, uint64(len(w.functions))), meter{globals: w.globals, library: w.Library}, 0
 	n := r.each(uint32(len(w.functions)), "function bodies", func() {
 		m.reader = &reader{rest: r.take(r.atMost(maxBody, "bytes in a function"))}
 		if m.function(w.params[w.functions[next]]); m.err != nil {
@@ -115,8 +117,12 @@ func (w *rewriter) code(r *reader) []byte {
 func (m *meter) function(params uint32) {
 	start := m.rest
 	m.locals = params
-	m.each(maxLocals, "locals", func() { m.locals += m.atMost(maxLocals-m.locals, "more locals"); m.valueType() })
-	m.out = append(m.out[:0], extend(m.since(start), []byte{3, typeI32}, []byte{1, typeF32}, []byte{1, typeF64})...)
+	m.each(maxLocals, "locals", func() { m.locals += m.atMost(maxLocals-m.locals, "more locals"); m.localType() })
+	added := [][]byte{{3, typeI32}, {1, typeF32}, {1, typeF64}}
+	if m.library {
+		added = append(added, []byte{1, typeVector})
+	}
+	m.out = append(m.out[:0], extend(m.since(start), added...)...)
 	m.segment, m.cost, m.nesting, m.blocks = m.segment[:0], uint64(m.locals), 1, 0
 	m.checkFuel()
 	m.checkDepth(1 + (uint64(m.locals)+uint64(len(m.rest))/2)/valuesPerFrame)
@@ -126,7 +132,7 @@ func (m *meter) function(params uint32) {
 	if len(m.rest) > 0 {
 		m.fail("it has code after its end")
 	}
-	if int64(m.blocks)*int64(m.locals) > maxLocalUses {
+	if int64(m.blocks)*int64(m.locals) > maxLocalUses && !m.library {
 		m.fail("it has too many locals for so many blocks")
 	}
 }
@@ -155,8 +161,10 @@ func (m *meter) instruction() {
 	case op == opLoop:
 		m.endSegment()
 		m.checkFuel()
-	case op == opIf, op == opElse, op >= opEnd && op <= opReturn:
+	case op == opIf, op == opElse, op >= opThrow && op <= opReturn:
 		m.endSegment()
+	case op == opVector:
+		m.canonicalizeVector(sub)
 	case op >= 0x8d && op <= 0x97, op == opF32Demote: // from f32.ceil to f32.max
 		m.canonicalize(scratchF32, opF32Eq, opF32Const, 0, 0, 0xc0, 0x7f)
 	case op >= 0x9b && op <= 0xa5, op == opF64Promote: // from f64.ceil to f64.max
@@ -164,17 +172,19 @@ func (m *meter) instruction() {
 	}
 }
 
-// immediates reads what follows an opcode, and returns the instruction after opPrefixed.
+// immediates reads what follows an opcode, and returns the instruction after opPrefixed or opVector.
 func (m *meter) immediates(op byte) (sub uint32) {
 	switch {
-	case op == opBlock, op == opLoop, op == opIf:
-		m.leb(5)
+	case op == opBlock, op == opLoop, op == opIf, op == opTryTable && m.library:
+		if m.leb(5); op == opTryTable {
+			m.each(maxItems, "catch clauses", m.catchClause)
+		}
 		if m.nesting, m.blocks = m.nesting+1, m.blocks+1; m.nesting > maxNesting {
 			m.fail("its blocks are nested over %d deep", maxNesting)
 		}
 	case op == opEnd:
 		m.nesting--
-	case op == opBr, op == opBrIf, op == opCall, op == opMemorySize, op == opMemoryGrow:
+	case op == opBr, op == opBrIf, op == opCall, op == opMemorySize, op == opMemoryGrow, op == opThrow && m.library:
 		m.u32()
 	case op == opBrTable:
 		m.each(maxItems, "branch targets", func() { m.u32() })
@@ -196,7 +206,9 @@ func (m *meter) immediates(op byte) (sub uint32) {
 		m.take(8)
 	case op == opPrefixed:
 		return m.prefixed()
-	case op >= opFirstNumeric && op <= opLastNumeric:
+	case op == opVector && m.library:
+		return m.vector()
+	case op >= opFirstNumeric && op <= opLastNumeric, op == opThrowRef && m.library:
 	case !slices.Contains([]byte{opUnreachable, opNop, opElse, opReturn, opDrop, opSelect}, op):
 		m.fail("it uses the instruction %#x; agents have no SIMD, threads, references or tail calls", op)
 	}

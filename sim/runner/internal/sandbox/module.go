@@ -29,12 +29,12 @@ const (
 	codeSection
 	dataSection
 	dataCountSection
+	tagSection
 )
 
 // Limits on a module's structure, which bound what the engine allocates for it.
 const (
 	pageSize     = 64 << 10
-	maxPages     = agent.MaxMemory / pageSize
 	maxItems     = 1 << 17 // of a section, a table or a br_table
 	maxParams    = 64
 	maxResults   = 16
@@ -67,6 +67,7 @@ const entry = agent.EntryPrefix + "1"
 
 // rewriter checks a module and adds metering to it.
 type rewriter struct {
+	Profile
 	params    []uint32 // by type: the number of parameters
 	functions []uint32 // by function that the module defines: its type
 	globals   uint32   // the module's own
@@ -77,7 +78,7 @@ type rewriter struct {
 // instrument returns a module that behaves like the given one, except that it counts fuel, limits its call depth, traps
 // if its memory cannot grow, and computes only canonical NaNs. It refuses what agents may not use. It leaves type
 // checking to the engine, but checks every index through which the module could reach what was added.
-func instrument(module []byte) ([]byte, error) {
+func instrument(module []byte, profile Profile) ([]byte, error) {
 	if len(module) > agent.MaxModule {
 		return nil, fmt.Errorf("it has %d bytes; the limit is %d", len(module), agent.MaxModule)
 	}
@@ -85,15 +86,15 @@ func instrument(module []byte) ([]byte, error) {
 	if !ok {
 		return nil, errors.New("it is not a WebAssembly module")
 	}
-	sections, err := splitSections(rest)
+	sections, err := splitSections(rest, profile.sectionOrder())
 	if err != nil {
 		return nil, err
 	}
-	w, out := &rewriter{}, append(make([]byte, 0, 2*len(module)), magic...)
-	if err := w.checkFormat(sections[exportSection]); err != nil {
+	w, out := &rewriter{Profile: profile}, append(make([]byte, 0, 2*len(module)), magic...)
+	if err := w.checkFormat(sections[exportSection]); err != nil && !profile.Library {
 		return nil, err
 	}
-	for _, id := range sectionOrder() {
+	for _, id := range profile.sectionOrder() {
 		content, present := sections[id]
 		if !present && id != globalSection {
 			continue
@@ -115,14 +116,17 @@ func instrument(module []byte) ([]byte, error) {
 	return out, nil
 }
 
-func sectionOrder() []byte {
-	return []byte{typeSection, importSection, functionSection, tableSection, memorySection, globalSection, exportSection,
-		startSection, elementSection, dataCountSection, codeSection, dataSection}
+func (p Profile) sectionOrder() []byte {
+	order := []byte{typeSection, importSection, functionSection, tableSection, memorySection}
+	if p.Library {
+		order = append(order, tagSection)
+	}
+	return append(order, globalSection, exportSection, startSection, elementSection, dataCountSection, codeSection, dataSection)
 }
 
 // splitSections returns the content of each section. It drops custom sections.
-func splitSections(b []byte) (map[byte][]byte, error) {
-	r, sections, allowed := &reader{rest: b}, map[byte][]byte{}, sectionOrder()
+func splitSections(b, allowed []byte) (map[byte][]byte, error) {
+	r, sections := &reader{rest: b}, map[byte][]byte{}
 	for len(r.rest) > 0 {
 		id, content := r.byte(), r.bytes()
 		if at := slices.Index(allowed, id); at >= 0 {
@@ -166,7 +170,9 @@ func (w *rewriter) section(id byte, r *reader) []byte {
 	case tableSection:
 		r.each(1, "tables", func() { r.byte(); limits(r, maxItems, "table entries") })
 	case memorySection:
-		w.hasMemory = r.each(1, "memories", func() { limits(r, maxPages, "pages of memory") }) == 1
+		w.hasMemory = r.each(1, "memories", func() { limits(r, w.pages(), "pages of memory") }) == 1
+	case tagSection:
+		r.each(maxItems, "tags", func() { r.byte(); r.u32() })
 	case globalSection:
 		w.globals = r.each(maxItems, "globals", func() { r.valueType(); r.byte(); constant(r) })
 		return extend(content, []byte{typeI64, 1, opI64Const, 0, opEnd},
@@ -212,7 +218,7 @@ const (
 func (w *rewriter) checkImport(r *reader) {
 	module, name := string(r.bytes()), string(r.bytes())
 	provided := slices.ContainsFunc(hostFunctions(), func(f hostFunction) bool { return f.module == module && f.name == name })
-	if r.byte() != kindFunction || !provided {
+	if r.byte() != kindFunction || !provided && !w.Trusted {
 		r.fail("it imports %.80q, which agents do not get", module+"."+name)
 	}
 	r.u32()

@@ -1,5 +1,7 @@
-// Package sandbox computes the steps of agents in wazero. A step's outcome, its fuel included, depends only on the
-// module and the step: not on the machine, and not on whether wazero compiles or interprets.
+// Package sandbox computes the steps of agents, and runs the parsers of files, in wazero.
+//
+// A step's outcome, its fuel included, depends only on the module and the step: not on the machine, and not on whether
+// wazero compiles or interprets.
 package sandbox
 
 import (
@@ -20,8 +22,24 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/agent"
 )
 
+// Profile holds what differs between the kinds of modules.
+type Profile struct {
+	Memory, Output uint32 // limits, in bytes
+	// Trusted is set for a module that the project has chosen. It may link the imports that agents do not get, which all
+	// fail. An engine takes only one such module.
+	Trusted bool
+	// Library is set for a trusted C library. It has no entry, but is driven through Program.Drive. It may use SIMD, and
+	// exceptions, which is how setjmp is compiled.
+	Library bool
+}
+
+func agentProfile() Profile { return Profile{Memory: agent.MaxMemory, Output: agent.MaxOutput} }
+
+func (p Profile) pages() uint32 { return p.Memory / pageSize }
+
 // Engine compiles modules. It is safe for concurrent use.
 type Engine struct {
+	profile  Profile
 	runtime  wazero.Runtime
 	uncached func() *Engine // for when the cache on disk fails; nil if the engine has none
 }
@@ -29,10 +47,16 @@ type Engine struct {
 // cachedSize is the size from which a module is worth caching on disk.
 const cachedSize = 64 << 10
 
+// NewEngine returns an engine for agents.
+func NewEngine() *Engine { return agentProfile().NewEngine() }
+
+// NewInterpreter returns an engine for agents that always interprets.
+func NewInterpreter() *Engine { return agentProfile().NewInterpreter() }
+
 // NewEngine returns an engine that compiles to machine code where wazero can, and otherwise interprets. It keeps the
 // machine code of large modules in the user's cache folder if it can, because a Go program takes seconds to compile.
-func NewEngine() *Engine {
-	uncached := sync.OnceValue(func() *Engine { return newEngine(wazero.NewRuntimeConfig()) })
+func (p Profile) NewEngine() *Engine {
+	uncached := sync.OnceValue(func() *Engine { return p.newEngine(wazero.NewRuntimeConfig()) })
 	folder, err := os.UserCacheDir()
 	if err != nil || runtime.GOARCH != "amd64" && runtime.GOARCH != "arm64" {
 		return uncached()
@@ -41,23 +65,35 @@ func NewEngine() *Engine {
 	if err != nil {
 		return uncached()
 	}
-	e := newEngine(wazero.NewRuntimeConfig().WithCompilationCache(cache))
+	e := p.newEngine(wazero.NewRuntimeConfig().WithCompilationCache(cache))
 	e.uncached = uncached
 	return e
 }
 
 // NewInterpreter returns an engine that always interprets, as NewEngine does in 32-bit and WebAssembly builds.
-func NewInterpreter() *Engine { return newEngine(wazero.NewRuntimeConfigInterpreter()) }
+func (p Profile) NewInterpreter() *Engine { return p.newEngine(wazero.NewRuntimeConfigInterpreter()) }
 
 // executionKey is the context key of the current execution.
 type executionKey struct{}
 
-func newEngine(config wazero.RuntimeConfig) *Engine {
-	ctx := context.Background()
-	config = config.WithCoreFeatures(api.CoreFeaturesV2 &^ api.CoreFeatureSIMD).WithMemoryLimitPages(maxPages)
-	r := wazero.NewRuntimeWithConfig(ctx, config.WithDebugInfoEnabled(false))
+func (p Profile) newEngine(config wazero.RuntimeConfig) *Engine {
+	features := api.CoreFeaturesV2 &^ api.CoreFeatureSIMD
+	if p.Library {
+		features |= api.CoreFeatureSIMD | experimental.CoreFeaturesExceptionHandling
+	}
+	config = config.WithCoreFeatures(features).WithMemoryLimitPages(p.pages()).WithDebugInfoEnabled(false)
+	e := &Engine{profile: p, runtime: wazero.NewRuntimeWithConfig(context.Background(), config)}
+	if !p.Trusted {
+		e.provide(hostFunctions())
+	}
+	return e
+}
+
+// provide lets modules import some functions.
+func (e *Engine) provide(functions []hostFunction) {
+	ctx, r := context.Background(), e.runtime
 	builders := map[string]wazero.HostModuleBuilder{}
-	for _, f := range hostFunctions() {
+	for _, f := range functions {
 		if builders[f.module] == nil {
 			builders[f.module] = r.NewHostModuleBuilder(f.module)
 		}
@@ -74,15 +110,19 @@ func newEngine(config wazero.RuntimeConfig) *Engine {
 	}
 	for _, b := range builders {
 		if _, err := b.Instantiate(ctx); err != nil {
-			panic(err) // hostFunctions is wrong
+			panic(err) // the list is wrong
 		}
 	}
-	return &Engine{runtime: r}
 }
+
+// signatureTypes has the type for each of signatureLetters.
+var signatureTypes = []api.ValueType{api.ValueTypeI32, api.ValueTypeI64, api.ValueTypeF32, api.ValueTypeF64}
+
+const signatureLetters = "iIfF"
 
 func valueTypes(signature string) (types []api.ValueType) {
 	for _, c := range signature {
-		types = append(types, map[rune]api.ValueType{'i': api.ValueTypeI32, 'I': api.ValueTypeI64}[c])
+		types = append(types, signatureTypes[strings.IndexRune(signatureLetters, c)])
 	}
 	return types
 }
@@ -95,7 +135,7 @@ type Program struct {
 
 // Compile checks, instruments and compiles a module. An error says why it is not a valid agent.
 func (e *Engine) Compile(module []byte) (*Program, error) {
-	metered, err := instrument(module)
+	metered, err := instrument(module, e.profile)
 	if err != nil {
 		return nil, err
 	}
@@ -121,6 +161,10 @@ func (e *Engine) compile(metered []byte) (p *Program, err error) {
 	if err != nil {
 		return nil, fmt.Errorf("it is not valid WebAssembly: %.200s", firstLine(err))
 	}
+	if e.profile.Trusted {
+		e.provide(importsOf(compiled))
+		return &Program{e, compiled}, nil
+	}
 	for _, name := range []string{"_initialize", entry} {
 		f := compiled.ExportedFunctions()[name]
 		if f == nil && name == entry || f != nil && (len(f.ParamTypes())+len(f.ResultTypes()) > 0 || imported(f)) {
@@ -145,7 +189,14 @@ func Refusal(err error) *agent.Outcome {
 
 // Step runs the agent from its start until its first host call without an answer, or until it ends.
 func (p *Program) Step(s *agent.Step) *agent.Outcome {
-	x := &execution{answers: s.Answers, buffer: s.Args, random: rand.NewChaCha8([32]byte{})}
+	return p.execute(s, func(ctx context.Context, x *execution) error {
+		return x.invoke(ctx, x.module.ExportedFunction(entry), nil)
+	})
+}
+
+// execute instantiates and initializes the module, and then calls run.
+func (p *Program) execute(s *agent.Step, run func(context.Context, *execution) error) *agent.Outcome {
+	x := &execution{profile: p.engine.profile, answers: s.Answers, buffer: s.Args, random: rand.NewChaCha8([32]byte{})}
 	ctx := context.WithValue(context.Background(), executionKey{}, x)
 	var err error
 	x.module, err = p.engine.runtime.InstantiateModule(ctx, p.compiled, wazero.NewModuleConfig().WithName("").WithStartFunctions())
@@ -155,13 +206,20 @@ func (p *Program) Step(s *agent.Step) *agent.Outcome {
 	defer x.module.Close(ctx)
 	x.fuel = x.module.ExportedGlobal(fuelExport).(api.MutableGlobal)
 	x.fuel.Set(s.Fuel - uint64(x.module.Memory().Size())>>logBytesPerFuel)
-	for _, name := range []string{"_initialize", entry} {
-		if f := x.module.ExportedFunction(name); f != nil && err == nil {
-			x.module.ExportedGlobal(depthExport).(api.MutableGlobal).Set(0)
-			_, err = f.Call(ctx)
-		}
+	x.depth = x.module.ExportedGlobal(depthExport).(api.MutableGlobal)
+	if f := x.module.ExportedFunction("_initialize"); f != nil {
+		err = x.invoke(ctx, f, nil)
+	}
+	if err == nil {
+		err = run(ctx, x)
 	}
 	return x.conclude(s.Fuel, err)
+}
+
+// invoke calls an exported function. The stack has its parameters, and then its results.
+func (x *execution) invoke(ctx context.Context, f api.Function, stack []uint64) error {
+	x.depth.Set(0)
+	return f.CallWithStack(ctx, stack)
 }
 
 // conclude completes the outcome of an execution that ended with err.
@@ -177,7 +235,7 @@ func (x *execution) conclude(granted uint64, err error) *agent.Outcome {
 	case cause == causeDepth:
 		fail(agent.TooDeep, "its calls are nested over %d deep", agent.MaxDepth)
 	case cause == causeMemory:
-		fail(agent.OutOfMemory, "it needs more memory than it declares, or than %d MiB", agent.MaxMemory>>20)
+		fail(agent.OutOfMemory, "it needs more memory than it declares, or than %d MiB", x.profile.Memory>>20)
 	case o.Action != "":
 	case err != nil:
 		fail(agent.Trapped, "%s", strings.TrimPrefix(firstLine(err), "wasm error: "))

@@ -23,7 +23,7 @@ run_make() { make --no-print-directory "$@"; }
 go_test() { go test -vet=off -timeout 40m ${short:+-short} "$@"; } # the stage lint runs vet
 
 # Each stage is a function. One that runs only part of its checks says which in $scope.
-stage_setup() { scripts/setup.sh && scripts/gun.sh && scripts/peers.sh && scripts/tiptap.sh; }
+stage_setup() { scripts/setup.sh && scripts/gun.sh && scripts/peers.sh && scripts/tiptap.sh && scripts/readers.sh; }
 stage_build() { run_make build; }
 stage_lint() { run_make check; }
 

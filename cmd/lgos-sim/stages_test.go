@@ -21,7 +21,7 @@ func runStages(t *testing.T, mode string, env ...string) (string, int) {
 	const standIn = "#!/usr/bin/env bash\nline=\"${0##*/} $*\"\necho \"$line\"\n[[ $line != *\"${BROKEN:-nothing}\"* ]]\n"
 	root := t.TempDir()
 	files := map[string]string{"scripts/test.sh": string(script), "bin/git": "#!/bin/sh\necho 00000ffabc\n"}
-	for _, name := range []string{"bin/go", "bin/make", "scripts/setup.sh", "scripts/gun.sh", "scripts/peers.sh", "scripts/tiptap.sh", "scripts/each.sh", "scripts/mutants.sh"} {
+	for _, name := range []string{"bin/go", "bin/make", "scripts/setup.sh", "scripts/gun.sh", "scripts/peers.sh", "scripts/tiptap.sh", "scripts/readers.sh", "scripts/each.sh", "scripts/mutants.sh"} {
 		files[name] = standIn
 	}
 	for name, text := range files {

@@ -10,6 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
 	"github.com/lifegraph-os/lgos-sim/node/agent"
+	"github.com/lifegraph-os/lgos-sim/node/ingest"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -72,6 +73,10 @@ func (r *Runner) Do(job *step.Run) (out []byte, work uint64, exact bool, err err
 	if job.Kernel == agent.StepJob {
 		out, work, err = r.Hosting.Step(job.Input)
 		return out, work, true, err
+	}
+	if job.Kernel == ingest.Job {
+		result := Ingest(job.Input)
+		return result.Encode(), result.Fuel, true, nil
 	}
 	k, ok := gpu.Find(job.Kernel)
 	if !ok {

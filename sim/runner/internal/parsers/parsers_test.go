@@ -1,0 +1,234 @@
+package parsers
+
+import (
+	"bytes"
+	"cmp"
+	"crypto/sha256"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"unicode/utf8"
+
+	"golang.org/x/text/encoding"
+	"golang.org/x/text/encoding/charmap"
+	"golang.org/x/text/encoding/japanese"
+	"golang.org/x/text/encoding/unicode"
+
+	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/node/ingest"
+	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/parsers/markup"
+	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/sandbox"
+)
+
+var sandboxed = New(sandbox.Profile.NewEngine)
+
+func reasonOf(r *ingest.Result) ingest.Reason { return cmp.Or(r.Refusal, &ingest.Refusal{}).Reason }
+
+// sketch renders a node on one line, with its attributes and marks.
+func sketch(n *ingest.Node) (s string) {
+	attrs := func(a ingest.Attrs) (all string) {
+		for _, v := range []any{a.Level, a.Start, a.Colspan, a.Rowspan, a.Language, a.Href, a.Src[:min(len(a.Src), 11)], a.Title, a.Alt} {
+			if v != 0 && v != "" {
+				all += fmt.Sprint(":", v)
+			}
+		}
+		return all
+	}
+	if n.Type == "text" {
+		for _, m := range n.Marks {
+			s += m.Type + attrs(m.Attrs) + "+"
+		}
+		return s + "'" + n.Text + "'"
+	}
+	var parts []string
+	for _, child := range n.Content {
+		parts = append(parts, sketch(child))
+	}
+	short := map[string]string{"paragraph": "p", "listItem": "li", "tableRow": "tr", "tableCell": "td", "tableHeader": "th"}
+	return cmp.Or(short[n.Type], n.Type) + attrs(n.Attrs) + "(" + strings.Join(parts, " ") + ")"
+}
+
+func TestStructure(t *testing.T) {
+	image := fmt.Sprintf("image:sha256:%.2x", sha256.Sum256([]byte("sketch")))
+	for _, c := range []struct {
+		file          []byte
+		format, title string
+		want          string
+	}{
+		{[]byte(sampleHTML), ingest.HTML, "Field notes", "heading:1('Café') " +
+			"p('The ' bold+'north ' bold+italic+'ridge' ' is ' link:https://example.org/map+'mapped' '.' hardBreak() 'Go') " +
+			"orderedList:3(li(p('Rope') bulletList(li(p(code+'30 m'))))) blockquote(p('Quiet')) codeBlock:go('a  b') horizontalRule() " +
+			"p('Days') table(tr(th:2:1(p('Day'))) tr(td:1:1(p('1')) td:1:1(p()))) " + image + ":sketch() image:photo.png()"},
+		{sampleDOCX(), ingest.DOCX, "", "heading:2('Plan') orderedList:1(li(p('One') bulletList(li(p('Inner'))))) " +
+			"p(bold+'Bold' ' new ' link:https://example.org/+'link' '[1]' link:#top+'up') " + image + "() orderedList:2(li(p('Two'))) " +
+			"table(tr(td:1:2(p('a')) td:2:1(p('b'))) tr(td:1:1(p('c')) td:1:1(p('d')))) orderedList:1(li(p('Note')))"},
+		{pdfOf(plainPage + listAndTable + picture), ingest.PDF, "", "heading:1('Survey') " +
+			"p(link:https://example.org/+'Linked' ' words fill this line to its very end.') p('Then ' bold+'km2.') " +
+			"bulletList(li(p('Rope')) li(p('Lamp'))) orderedList:2(li(p('Go'))) " +
+			"table(tr(td:1:1(p('a')) td:1:1(p('b')) td:1:1(p('c'))) tr(td:1:1(p('d')) td:1:1(p('e')) td:1:1(p('f')))) " + image + "()"},
+	} {
+		r := sandboxed.Parse(c.file)
+		if r.Refusal != nil {
+			t.Errorf("%s is refused: %v", c.format, r.Refusal)
+		} else if got := sketch(r.Content); got != "doc("+c.want+")" || r.Format != c.format || r.Title != c.title || len(r.Images) != 1 {
+			t.Errorf("%s %q with %d images is\n%s\nwant %s %q with 1:\ndoc(%s)", r.Format, r.Title, len(r.Images), got, c.format, c.title, c.want)
+		}
+	}
+}
+
+func TestCharsets(t *testing.T) {
+	late := "<!--" + strings.Repeat(" ", 2000) + "-->"
+	for name, c := range map[string]struct {
+		encoding   encoding.Encoding
+		head, text string
+		notes      int
+	}{
+		"undeclared UTF-8, after a long start": {unicode.UTF8, late, "Größe", 0},
+		"UTF-8 with a mark":                    {unicode.UTF8BOM, "<meta charset=koi8-r>", "Größe", 0},
+		"UTF-8 with an old declaration":        {unicode.UTF8, "<meta charset=iso-8859-1>", "Größe", 0},
+		"UTF-16 with a mark":                   {unicode.UTF16(unicode.BigEndian, unicode.UseBOM), "<meta charset=utf-8>", "Größe", 0},
+		"UTF-16 without a mark":                {unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM), "", "Größe", 0},
+		"windows-1251":                         {charmap.Windows1251, `<meta http-equiv=Content-Type content="text/html; charset=windows-1251">`, "Граф", 0},
+		"Shift JIS":                            {japanese.ShiftJIS, "<meta charset=shift_jis>", "文書", 0},
+		"undeclared windows-1252":              {charmap.Windows1252, "", "Größe €", 1},
+		"windows-1252 that claims UTF-8":       {charmap.Windows1252, "<meta charset=utf-8>", "Größe €", 1},
+	} {
+		file, err := c.encoding.NewEncoder().Bytes([]byte(c.head + "<p>" + c.text))
+		if r := markup.Parse(file); err != nil || textOf(r.Content) != c.text || len(r.Notes) != c.notes {
+			t.Errorf("%s gives %s (%v), want %q and %d notes", name, r.Encode(), err, c.text, c.notes)
+		}
+	}
+}
+
+func TestRefusals(t *testing.T) {
+	docx, pdf, repeat := sampleDOCX(), pdfOf(plainPage), func(s string, n int) []byte { return bytes.Repeat([]byte(s), n) }
+	damaged := slices.Clone(docx)
+	damaged[100] ^= 0xff
+	encrypted := slices.Clone(docx)
+	encrypted[bytes.Index(docx, []byte("PK\x01\x02"))+8] |= 1
+	bomb := zipOf("word/document.xml", string(repeat(" ", ingest.MaxUnpacked+1)))
+	understated := slices.Clone(bomb)
+	copy(understated[bytes.Index(bomb, []byte("PK\x01\x02"))+24:], "\x00\x01\x00\x00")
+	wrapped := func(n int) []byte {
+		return docxOf("<w:p>" + strings.Repeat("<w:ins>", n) + run("x") + strings.Repeat("</w:ins>", n) + "</w:p>")
+	}
+	for name, c := range map[string]struct {
+		file []byte
+		want ingest.Reason
+	}{
+		"no bytes":                  {nil, ingest.Truncated},
+		"a large file":              {repeat("<", ingest.MaxFile+1), ingest.TooLarge},
+		"a ZIP bomb":                {bomb, ingest.TooLarge},
+		"one that hides its size":   {understated, ingest.Damaged},
+		"the deepest HTML":          {repeat("<div>", ingest.MaxNesting-2), ""},
+		"deeper HTML":               {repeat("<div>", ingest.MaxNesting-1), ingest.TooDeep},
+		"far deeper HTML":           {repeat("<div>", 10_000), ingest.TooDeep},
+		"the deepest XML":           {wrapped(ingest.MaxNesting - 5), ""},
+		"deeper XML":                {wrapped(ingest.MaxNesting - 4), ingest.TooDeep},
+		"the deepest list":          {repeat("<ul><li>x", ingest.MaxDepth/2), ""},
+		"a deeper list":             {append([]byte("<blockquote>"), repeat("<ul><li>x", ingest.MaxDepth/2)...), ingest.TooDeep},
+		"HTML cut in a tag":         {[]byte(sampleHTML[:strings.Index(sampleHTML, "example")]), ingest.Truncated},
+		"HTML cut in a table":       {[]byte(sampleHTML[:strings.Index(sampleHTML, "</table>")]), ingest.Truncated},
+		"half a DOCX":               {docx[:len(docx)/2], ingest.Truncated},
+		"a DOCX without a byte":     {docx[:len(docx)-1], ingest.Truncated},
+		"half a PDF":                {pdf[:len(pdf)/2], ingest.Truncated},
+		"a damaged DOCX":            {damaged, ingest.Damaged},
+		"an entity":                 {docxOf(paragraph("", "&lol;")), ingest.Damaged},
+		"a damaged PDF":             {[]byte("%PDF-1.4\nnothing\n%%EOF"), ingest.Damaged},
+		"an encrypted ZIP":          {encrypted, ingest.Password},
+		"an encrypted DOCX":         {[]byte("\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" + strings.Join(strings.Split("EncryptedPackage", ""), "\x00")), ingest.Password},
+		"a scan":                    {pdfOf(picture), ingest.Scan},
+		"a blank page":              {pdfOf(""), ""},
+		"a spreadsheet":             {zipOf("xl/workbook.xml", "<workbook/>"), ingest.Unsupported},
+		"plain text":                {[]byte("name,size\n<b>,1\n"), ingest.Unsupported},
+		"an image":                  {[]byte("\x89PNG\r\n\x1a\n\x00\x00<html>"), ingest.Unsupported},
+		"a page that mentions PDFs": {[]byte("<p>%PDF-1.4"), ""},
+	} {
+		if r := sandboxed.Parse(c.file); reasonOf(r) != c.want || (r.Content == nil) != (c.want != "") {
+			t.Errorf("%s gives %.300s, want the refusal %q", name, r.Encode(), c.want)
+		}
+	}
+	for _, file := range [][]byte{repeat("<hr>", ingest.MaxNodes+1), append([]byte("<p>"), repeat("x", ingest.MaxText+1)...)} {
+		if r := markup.Parse(file); reasonOf(r) != ingest.TooLarge { // natively, for speed
+			t.Errorf("%.20s… gives %.300s, want a refusal for its size", file, r.Encode())
+		}
+	}
+}
+
+func TestFuelIsExact(t *testing.T) {
+	for _, file := range [][]byte{sampleDOCX(), pdfOf(plainPage)} {
+		limited, want := *sandboxed, sandboxed.Parse(file)
+		if limited.Fuel = want.Fuel; !bytes.Equal(limited.Parse(file).Encode(), want.Encode()) {
+			t.Errorf("%s gives another result with exactly the %d units that it used", want.Format, want.Fuel)
+		}
+		for _, limited.Fuel = range []uint64{want.Fuel / 2, want.Fuel - 1} {
+			if r := limited.Parse(file); reasonOf(r) != ingest.OutOfFuel {
+				t.Errorf("%s with %d of %d units gives %s", want.Format, limited.Fuel, want.Fuel, r.Encode())
+			}
+		}
+	}
+}
+
+// TestInterpreterAgrees covers the builds that cannot compile: their results and their fuel must be the same.
+func TestInterpreterAgrees(t *testing.T) {
+	rotation.Turn(t, 0, 4)
+	interpreted := New(sandbox.Profile.NewInterpreter)
+	for _, file := range [][]byte{[]byte(sampleHTML), sampleDOCX(), pdfOf(plainPage + listAndTable + picture)} {
+		if got, want := interpreted.Parse(file).Encode(), sandboxed.Parse(file).Encode(); !bytes.Equal(got, want) {
+			t.Errorf("the interpreter gives\n%s\nand the compiler\n%s", got, want)
+		}
+	}
+}
+
+func TestGuestMatchesItsSources(t *testing.T) {
+	if testing.Short() {
+		t.Skip("-short: it builds the module")
+	}
+	folder := t.TempDir()
+	if out, err := exec.Command("go", "run", "../agents/build", "-o", folder, "guest").CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	built, err := os.ReadFile(filepath.Join(folder, "guest.wasm.gz"))
+	if hash := sha256.Sum256(unpackGuest()); err != nil || !bytes.Contains(built[:64], hash[:]) {
+		t.Errorf("the module differs from its sources (%v): run go generate ./sim/runner/internal/parsers", err)
+	}
+}
+
+// FuzzMarkup runs the parsers natively on a file, and on the same bytes as the body of a DOCX. They must not panic, and
+// must give only what the editor's schema allows.
+func FuzzMarkup(f *testing.F) {
+	f.Add([]byte(sampleHTML), false)
+	f.Add(sampleDOCX(), false)
+	f.Add([]byte(sampleBody()), true)
+	const blocks = "paragraph heading codeBlock image horizontalRule blockquote bulletList orderedList table"
+	children := map[string]string{
+		"doc": blocks, "blockquote": blocks, "listItem": blocks, "tableCell": blocks, "tableHeader": blocks,
+		"bulletList": "listItem", "orderedList": "listItem", "table": "tableRow", "tableRow": "tableCell tableHeader",
+		"paragraph": "text hardBreak", "heading": "text hardBreak", "codeBlock": "text",
+	}
+	var check func(*testing.T, *ingest.Node)
+	check = func(t *testing.T, n *ingest.Node) {
+		mayBeEmpty := children[n.Type] == "" || n.Type == "doc" || n.Type == "paragraph" || n.Type == "tableRow"
+		if !utf8.ValidString(n.Text+n.Attrs.Alt+n.Attrs.Title) || (n.Type == "text") != (n.Text != "") || len(n.Content) == 0 && !mayBeEmpty ||
+			n.Type == "listItem" && n.Content[0].Type != "paragraph" || n.Type == "heading" && (n.Attrs.Level < 1 || n.Attrs.Level > 6) {
+			t.Fatalf("invalid node %s", sketch(n))
+		}
+		for _, child := range n.Content {
+			if check(t, child); !slices.Contains(strings.Fields(children[n.Type]), child.Type) {
+				t.Fatalf("a %s contains a %s", n.Type, child.Type)
+			}
+		}
+	}
+	f.Fuzz(func(t *testing.T, file []byte, isBody bool) {
+		if isBody {
+			file = docxOf(string(file))
+		}
+		if r := markup.Parse(file); r.Refusal == nil {
+			check(t, r.Content)
+		}
+	})
+}

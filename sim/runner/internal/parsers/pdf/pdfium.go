@@ -1,0 +1,154 @@
+// Package pdf converts a PDF. PDFium, in the sandbox, reads the file and lists each page's characters, links and images. This
+// package then infers the blocks from their positions, in integers and at a cost in fuel.
+package pdf
+
+import (
+	"bytes"
+	"encoding/binary"
+	"fmt"
+	"math"
+	"strings"
+	"unicode/utf16"
+
+	"github.com/lifegraph-os/lgos-sim/node/ingest"
+	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/parsers/flow"
+	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/sandbox"
+)
+
+// margin is how far from its start and its end a file may have its header and its last line.
+const margin = 1024
+
+// HasHeader reports whether a file is a PDF, as opposed to a page that mentions the header.
+func HasHeader(file []byte) bool {
+	before, _, found := bytes.Cut(file[:min(len(file), margin)], []byte("%PDF-"))
+	return found && !bytes.Contains(before, []byte("<"))
+}
+
+// reader calls PDFium, whose public headers describe the functions and the constants.
+type reader struct {
+	*sandbox.Library
+	*flow.Document
+	pdf     int32
+	scratch int32 // the address of scratchSize bytes for results
+}
+
+const scratchSize = 4096
+
+func (r *reader) call(name string, args ...int32) int32 { return int32(r.Call(name, args...)) }
+
+func (r *reader) allocate(size int32) int32 { return r.call("malloc", max(size, 1)) }
+
+// Parse converts a file with a fresh instance of Module.
+func Parse(l *sandbox.Library, file []byte) *ingest.Result {
+	return flow.Build(ingest.PDF, func(d *flow.Document, body *flow.Flow) {
+		r := &reader{Library: l, Document: d}
+		count := r.open(file)
+		copy(r.Memory(r.scratch, 6), "Title\x00")
+		d.SetTitle(r.wideText("FPDF_GetMetaText", r.pdf, r.scratch))
+		var lines []*line
+		scans, characters := 0, 0
+		for number := range count {
+			page, hasText, hasImages := r.readPage(number, &characters)
+			if lines = append(lines, page...); hasImages && !hasText {
+				scans++
+			}
+		}
+		if scans > 0 && characters == 0 {
+			flow.Refuse(ingest.Scan, "it has images but no text, like a scan; run it through character recognition first")
+		} else if scans > 0 {
+			d.Note(fmt.Sprintf("it has images but no text, like a scan, on %d of %d pages", scans, count))
+		}
+		arrange(body, lines, r.outline())
+	})
+}
+
+// open loads a file, and returns its number of pages.
+func (r *reader) open(file []byte) (pages int32) {
+	const errPassword, errSecurity = 4, 5
+	// PDFium would rebuild such a file from what is left, and silently lose pages.
+	if end := bytes.TrimRight(file, "\x00 \r\n"); !bytes.Contains(end[max(len(end)-margin, 0):], []byte("%%EOF")) {
+		flow.Refuse(ingest.Truncated, "it ends without %%EOF")
+	}
+	r.Call("FPDF_InitLibrary")
+	size := int32(len(file))
+	r.scratch = r.allocate(scratchSize)
+	at := r.allocate(size)
+	copy(r.Memory(at, size), file)
+	if r.pdf = r.call("FPDF_LoadMemDocument", at, size, 0); r.pdf == 0 {
+		if code := r.call("FPDF_GetLastError"); code == errPassword || code == errSecurity {
+			flow.Refuse(ingest.Password, "it is protected by a password; save a copy without one")
+		}
+		flow.Refuse(ingest.Damaged, "PDFium cannot open it")
+	}
+	if pages = r.call("FPDF_GetPageCount", r.pdf); pages > ingest.MaxPages {
+		flow.Refuse(ingest.TooLarge, fmt.Sprintf("it has %d pages; the limit is %d", pages, ingest.MaxPages))
+	}
+	return pages
+}
+
+// bytes calls a function whose last parameters are a buffer and its size, and whose result is the size that it needs.
+func (r *reader) bytes(name string, args ...int32) []byte {
+	size := r.call(name, append(args, 0, 0)...)
+	if size <= 0 {
+		return nil
+	}
+	at := r.allocate(size)
+	r.Call(name, append(args, at, size)...)
+	b := bytes.Clone(r.Memory(at, size))
+	r.Call("free", at)
+	return b
+}
+
+func (r *reader) text(name string, args ...int32) string {
+	return strings.TrimRight(string(r.bytes(name, args...)), "\x00")
+}
+
+func (r *reader) wideText(name string, args ...int32) string {
+	b := r.bytes(name, args...)
+	units := make([]uint16, len(b)/2)
+	for i := range units {
+		units[i] = binary.LittleEndian.Uint16(b[2*i:])
+	}
+	return strings.TrimRight(string(utf16.Decode(units)), "\x00")
+}
+
+// word returns the i-th 32 bits of the scratch space.
+func (r *reader) word(i int32) uint32 { return binary.LittleEndian.Uint32(r.Memory(r.scratch+4*i, 4)) }
+
+func (r *reader) float(i int32) float64 { return float64(math.Float32frombits(r.word(i))) }
+
+// length converts points to tenths of one. It clamps, because converting a number out of range depends on the processor.
+func length(points float64) int {
+	if math.IsNaN(points) {
+		return 0
+	}
+	return int(math.Round(10 * min(max(points, -1e5), 1e5)))
+}
+
+// box is a rectangle. y grows upwards.
+type box struct{ left, top, right, bottom int }
+
+// box returns the FS_RECTF in the scratch space.
+func (r *reader) box() box {
+	x0, y0, x1, y1 := length(r.float(0)), length(r.float(1)), length(r.float(2)), length(r.float(3))
+	return box{min(x0, x1), max(y0, y1), max(x0, x1), min(y0, y1)}
+}
+
+// outline returns the level of each bookmark. The set of those seen ends a cycle.
+func (r *reader) outline() map[bookmark]int {
+	const maxLevel, maxBookmarks = 6, 10_000
+	levels, seen := map[bookmark]int{}, map[int32]bool{}
+	var visit func(parent int32, level int)
+	visit = func(parent int32, level int) {
+		b := r.call("FPDFBookmark_GetFirstChild", r.pdf, parent)
+		for ; b != 0 && !seen[b] && len(seen) < maxBookmarks; b = r.call("FPDFBookmark_GetNextSibling", r.pdf, b) {
+			seen[b] = true
+			page := r.call("FPDFDest_GetDestPageIndex", r.pdf, r.call("FPDFBookmark_GetDest", r.pdf, b))
+			if levels[bookmarkOf(page, r.wideText("FPDFBookmark_GetTitle", b))] = level; level < maxLevel {
+				visit(b, level+1)
+			}
+		}
+	}
+	visit(0, 1)
+	return levels
+}

@@ -1,0 +1,104 @@
+package parsers
+
+import (
+	"archive/zip"
+	"bytes"
+	"fmt"
+	"strings"
+)
+
+const sampleHTML = `<!doctype html><html><meta charset=utf-8><title> Field  notes </title><style>p {}</style>
+<h1>Café</h1><p>The <b>north <i>ridge</i></b> is <a href="https://example.org/map">mapped</a>.<br> <a href="javascript:x()">Go</a><p hidden>no
+<ol start=3><li>Rope</li><ul><li><code>30 m</code></ul></ol><blockquote>Quiet</blockquote><pre><code class="language-go">a  b
+</code></pre><hr><table><caption>Days</caption><tr><th colspan=2>Day<tr><td rowspan=9>1<td></table>
+<img alt=sketch src="data:image/png;base64,c2tldGNo"><img src="photo.png"></html>`
+
+// zipOf returns an archive of names and contents.
+func zipOf(parts ...string) []byte {
+	var b bytes.Buffer
+	z := zip.NewWriter(&b)
+	for i := 0; i < len(parts); i += 2 {
+		w, _ := z.Create(parts[i])
+		fmt.Fprint(w, parts[i+1])
+	}
+	_ = z.Close()
+	return b.Bytes()
+}
+
+const namespaces = ` xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"` +
+	` xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships" xmlns:v="urn:schemas-microsoft-com:vml"`
+
+// docxOf returns a DOCX with a body, and with the styles, lists, notes and relations that sampleBody uses.
+func docxOf(body string) []byte {
+	return zipOf(
+		"word/document.xml", "<w:document"+namespaces+"><w:body>"+body+"</w:body></w:document>",
+		"word/_rels/document.xml.rels", `<Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships">`+
+			`<Relationship Id="l" Type="x/hyperlink" Target="https://example.org/" TargetMode="External"/>`+
+			`<Relationship Id="i" Type="x/image" Target="media/a.png"/></Relationships>`,
+		"word/media/a.png", "sketch",
+		"word/styles.xml", "<w:styles"+namespaces+`><w:style w:type="paragraph" w:styleId="berschrift2"><w:name w:val="heading 2"/>`+
+			`<w:basedOn w:val="berschrift2"/></w:style></w:styles>`,
+		"word/numbering.xml", "<w:numbering"+namespaces+`><w:abstractNum w:abstractNumId="0">`+
+			`<w:lvl w:ilvl="0"><w:numFmt w:val="decimal"/></w:lvl><w:lvl w:ilvl="1"><w:numFmt w:val="bullet"/></w:lvl></w:abstractNum>`+
+			`<w:num w:numId="1"><w:abstractNumId w:val="0"/></w:num></w:numbering>`,
+		"word/footnotes.xml", "<w:footnotes"+namespaces+`><w:footnote w:id="7">`+paragraph("", "Note")+"</w:footnote></w:footnotes>",
+	)
+}
+
+func run(text string) string { return `<w:r><w:t xml:space="preserve">` + text + "</w:t></w:r>" }
+
+func paragraph(properties, text string) string {
+	return "<w:p><w:pPr>" + properties + "</w:pPr>" + run(text) + "</w:p>"
+}
+
+func sampleBody() string {
+	item := func(level, text string) string {
+		return paragraph(`<w:numPr><w:ilvl w:val="`+level+`"/><w:numId w:val="1"/></w:numPr>`, text)
+	}
+	field := func(part string) string { return `<w:r><w:fldChar w:fldCharType="` + part + `"/></w:r>` }
+	cell := func(properties, text string) string {
+		return "<w:tc><w:tcPr>" + properties + "</w:tcPr>" + paragraph("", text) + "</w:tc>"
+	}
+	return paragraph(`<w:pStyle w:val="berschrift2"/>`, "Plan") + item("0", "One") + item("1", "Inner") +
+		`<w:p><w:r><w:rPr><w:b/><w:i w:val="0"/></w:rPr><w:t>Bold</w:t></w:r><w:del>` + run("gone") + "</w:del><w:ins>" + run(" new ") + "</w:ins>" +
+		`<w:hyperlink r:id="l">` + run("link") + `</w:hyperlink><w:r><w:footnoteReference w:id="7"/></w:r>` +
+		field("begin") + `<w:r><w:instrText>HYPERLINK \l "top"</w:instrText></w:r>` + field("separate") + run("up") + field("end") +
+		`<w:r><w:pict><v:shape><v:imagedata r:id="i"/></v:shape></w:pict></w:r></w:p>` + item("0", "Two") +
+		"<w:tbl><w:tr>" + cell(`<w:vMerge w:val="restart"/>`, "a") + cell(`<w:gridSpan w:val="2"/>`, "b") + "</w:tr>" +
+		"<w:tr>" + cell("<w:vMerge/>", "") + cell("", "c") + cell("", "d") + "</w:tr></w:tbl>"
+}
+
+func sampleDOCX() []byte { return docxOf(sampleBody()) }
+
+// The contents of pages.
+const (
+	plainPage = "BT /R 18 Tf 72 700 Td (Survey) Tj ET BT /R 10 Tf 72 670 Td (Linked) Tj ( words fill this line to its very) Tj 0 -12 Td (end.) Tj " +
+		"0 -12 Td (Then ) Tj /B 10 Tf (km) Tj /B 7 Tf 4 Ts (2) Tj /B 10 Tf 0 Ts (.) Tj ET "
+	listAndTable = `BT /R 10 Tf 72 600 Td (\225 Rope) Tj 0 -12 Td (\225 Lamp) Tj 0 -12 Td (2. Go) Tj 0 -40 Td ` +
+		"(a) Tj 60 0 Td (b) Tj 60 0 Td (c) Tj -120 -12 Td (d) Tj 60 0 Td (e) Tj 60 0 Td (f) Tj ET "
+	picture = "q 50 0 0 50 72 100 cm /I Do Q "
+)
+
+// pdfOf returns a PDF of one page, which has a link at the start of its second line.
+func pdfOf(content string) []byte {
+	stream := func(entries, data string) string {
+		return fmt.Sprintf("<<%s/Length %d>>\nstream\n%s\nendstream", entries, len(data), data)
+	}
+	font := func(name string) string {
+		return "<</Type/Font/Subtype/Type1/Encoding/WinAnsiEncoding/BaseFont/" + name + ">>"
+	}
+	objects := []string{
+		"<</Type/Catalog/Pages 2 0 R>>", "<</Type/Pages/Count 1/Kids[3 0 R]>>",
+		"<</Type/Page/Parent 2 0 R/MediaBox[0 0 612 792]/Contents 4 0 R/Resources<</XObject<</I 5 0 R>>" +
+			"/Font<</R" + font("Helvetica") + "/B" + font("Helvetica-Bold") + ">>>>" +
+			"/Annots[<</Subtype/Link/Rect[70 665 103 682]/A<</S/URI/URI(https://example.org/)>>>>]>>",
+		stream("", content), stream("/Subtype/Image/Width 3/Height 2/ColorSpace/DeviceGray/BitsPerComponent 8", "sketch"),
+	}
+	var file, table strings.Builder
+	file.WriteString("%PDF-1.4\n")
+	for i, object := range objects {
+		fmt.Fprintf(&table, "%010d 00000 n \n", file.Len())
+		fmt.Fprintf(&file, "%d 0 obj\n%s\nendobj\n", i+1, object)
+	}
+	return fmt.Appendf(nil, "%sxref\n0 6\n0000000000 65535 f \n%strailer<</Size 6/Root 1 0 R>>\nstartxref\n%d\n%%%%EOF\n", &file, &table, file.Len())
+}

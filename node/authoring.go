@@ -6,6 +6,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/compute"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/replica"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -66,11 +67,14 @@ func (n *Node) onCommitted(in *step.Committed) {
 	if len(failed) > 0 {
 		n.scheduleKeySharing(n.keyrings...)
 	}
+	var resume []func() // of modules, which may sign more
 	for _, s := range saved {
 		n.apply(s.Entry, n.out)
 		n.tasks.Signed(s.Request, true)
 		space := s.Entry.Op.Space
-		if !compute.Mine(s.Request) {
+		if next, id := n.work.takePart(s.Request), s.Entry.Op.ID; next != nil {
+			s.Request, resume = replica.Unasked, append(resume, func() { next(id, nil) })
+		} else if !compute.Mine(s.Request) {
 			n.reply(s.Request, step.Accepted, map[string]any{"op": s.Entry.Op.ID[:]})
 		}
 		n.replica.Saved(space, s.Entry, s.Request, n.now.Mono, n.out)
@@ -82,7 +86,12 @@ func (n *Node) onCommitted(in *step.Committed) {
 			n.compute.Failed(request)
 			continue
 		}
-		n.deny(request, step.DenyStorage.Errorf("the operation could not be saved: %v", cmp.Or(in.Err, step.QuotaExceeded)))
+		err := step.DenyStorage.Errorf("the operation could not be saved: %v", cmp.Or(in.Err, step.QuotaExceeded))
+		if next := n.work.takePart(request); next != nil {
+			resume = append(resume, func() { next(op.ID{}, err) })
+		} else {
+			n.deny(request, err)
+		}
 	}
 	if len(saved) > 0 {
 		n.scheduler.Soon(requestReceipts, retryDelay, n.out)
@@ -90,6 +99,9 @@ func (n *Node) onCommitted(in *step.Committed) {
 	}
 	n.replica.Strict(strict, n.out)
 	n.tasks.Committed(in)
+	for _, next := range resume {
+		next()
+	}
 }
 
 // onDurable tells the client that its operation has enough receipts.

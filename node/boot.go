@@ -63,6 +63,7 @@ func (n *Node) createLayers(in *step.Boot, spaces []op.SpaceID, contacts []overl
 	n.bootReconciler()
 	n.bootTasks(in)
 	n.agents.Boot(in.Entropy)
+	n.work.boot(in.Entropy)
 
 	if keyIsNew {
 		n.saveDeviceKey(true)

@@ -33,6 +33,7 @@ func (n *Node) asHost() interface {
 	module.Host
 	module.Clock
 	module.Rosters
+	module.Worker
 	sessionapi.Host
 	graphapi.Host
 	rightsapi.Host

@@ -15,6 +15,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/goals"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/hub"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/inbox"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/ingestion"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/learn"
 	subscriptionapp "github.com/lifegraph-os/lgos-sim/node/internal/apps/subscription"
 	"github.com/lifegraph-os/lgos-sim/node/internal/graphtask"
@@ -44,6 +45,7 @@ func modules() []module.Module {
 		common.Module(),
 		hub.Module(),
 		subscriptionapp.Module(),
+		ingestion.Module(),
 	}
 }
 

@@ -138,6 +138,7 @@ type Node struct {
 	consent consent.Records
 	tasks   tasks.Tasks
 	agents  agents.Agents
+	work    moduleWork
 
 	// Client requests.
 	routerSlot
@@ -198,6 +199,7 @@ func (n *Node) Step(now step.Now, in step.Input, out *step.Effects) {
 		n.compute.JobDone(in, out)
 		n.tasks.JobDone(in)
 		n.agents.JobDone(in)
+		n.work.jobDone(in)
 	}
 	n.endStep(in)
 }

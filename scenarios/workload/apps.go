@@ -20,10 +20,10 @@ import (
 // release 4 get a client.
 type Apps struct {
 	Groups     []string `yaml:"groups"`             // groups whose hosts may have a client
-	Apps       []string `yaml:"apps,omitempty"`     // any of chat, hub, editor, messenger, goals, learn, subscription and links; empty means all
+	Apps       []string `yaml:"apps,omitempty"`     // any of chat, hub, editor, messenger, goals, learn, subscription, ingest and links; empty means all
 	Operations int      `yaml:"operations"`         // total number of moves, each of which makes a few requests
 	Users      int      `yaml:"users,omitempty"`    // number of clients; 0 means one on every host
-	Agents     bool     `yaml:"agents,omitempty"`   // users whose hosts have a device also run the applications' agents
+	Agents     bool     `yaml:"agents,omitempty"`   // users whose hosts have a device also run the applications' agents, and ingest files
 	Canaries   bool     `yaml:"canaries,omitempty"` // texts have markers that must not appear in plaintext outside a sealed space's members
 	Claim      bool     `yaml:"claim,omitempty"`    // the run is invalid unless users meet the cases that each application's oracle needs
 	Optional   bool     `yaml:"optional,omitempty"` // leave the workload out if no host runs node release 4

@@ -58,7 +58,7 @@ func Needs(s Spec) (feature string, schema uint8) {
 // RunsAgents reports whether a workload's clients start agents.
 func RunsAgents(s Spec) bool {
 	w, ok := s.(*Apps)
-	return ok && w.Agents || s.Kind() == "agents"
+	return ok && w.Agents && !slices.Equal(w.Apps, []string{"ingest"}) || s.Kind() == "agents"
 }
 
 // SwitchesUsers reports whether a workload's clients sign in as several users on one host.

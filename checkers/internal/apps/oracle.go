@@ -15,8 +15,10 @@ import (
 type Oracle struct {
 	OnApplied func(h sim.HostID, o *model.Operation, at time.Duration) // o is nil if the history does not know it
 	OnCrash   func(h sim.HostID, at time.Duration)
-	OnReply   func(e *sim.Event, r *model.Request, reply *step.Reply) // for the application's own requests
-	OnState   func(*State)                                            // once for each distinct state that is compared with a reference state
+	OnReply   func(e *sim.Event, r *model.Request, reply *step.Reply)  // for the application's own requests
+	OnSigned  func(e *sim.Event, r *model.Request, o *model.Operation) // likewise
+	OnJob     func(e *sim.Event)                                       // a job of a module starts or ends
+	OnState   func(*State)                                             // once for each distinct state that is compared with a reference state
 	Finish    func(f *Facts, end sim.End)
 
 	// DiffSubscription says how r.LastView differs from the view of the replica's reference state, or returns "". The

@@ -24,5 +24,5 @@ func (c *Checker) observeSharedSlots(e *sim.Event) (private bool) {
 		}
 	}
 	c.shared[e.Host] = c.shared[e.Host] || decode.IsTaskID(job)
-	return decode.IsTaskID(job) || model.OfAgent(job) // the jobs of the user's own agents take no slot
+	return decode.IsTaskID(job) || model.OfAgent(job) || model.OfModule(job) // jobs for the host's own user take no slot
 }

@@ -81,7 +81,7 @@ func (c *Checker) Observe(e *sim.Event) {
 	case *step.Commit:
 		c.checkRecords(e, x.Put)
 	case *step.Run:
-		if model.OfAgent(x.ID) { // the user's own agent, on the user's own device, is shown what the user is
+		if model.OfAgent(x.ID) || model.OfModule(x.ID) { // the user's own job, on the user's own device, is shown what the user is
 			c.checkReply(e, x.Input)
 		} else {
 			c.checkNoLeak(c.props.noLeakInOutput, e, "a job's input", x.Input)

@@ -98,7 +98,7 @@ func New(h *model.History, catalog *apps.Catalog) *Checker {
 func (c *Checker) Name() string { return c.CheckerName }
 
 // Wants implements sim.Checker.
-func (c *Checker) Wants() sim.Kinds { return c.History.WantedEvents() }
+func (c *Checker) Wants() sim.Kinds { return c.History.WantedEvents() | sim.OnRun | sim.OnJobDone }
 
 // Observe implements sim.Checker.
 func (c *Checker) Observe(e *sim.Event) {
@@ -127,6 +127,10 @@ func (c *Checker) Observe(e *sim.Event) {
 				c.onAuthored(e, o)
 			}
 		}
+	case sim.OnRun:
+		c.onJob(e, e.Effect.(*step.Run).ID)
+	case sim.OnJobDone:
+		c.onJob(e, e.Input.(*step.JobDone).ID)
 	case sim.OnReply:
 		c.onReply(e, e.Effect.(*step.Reply))
 	}

@@ -41,6 +41,14 @@ func (c *Checker) onCrash(e *sim.Event) {
 	}
 }
 
+func (c *Checker) onJob(e *sim.Event, id uint64) {
+	for i := range c.oracles {
+		if hook := c.oracles[i].OnJob; hook != nil && model.OfModule(id) {
+			hook(e)
+		}
+	}
+}
+
 func (c *Checker) onApplied(e *sim.Event, o *model.Operation) {
 	for i := range c.oracles {
 		if hook := c.oracles[i].OnApplied; hook != nil {
@@ -53,6 +61,9 @@ func (c *Checker) onApplied(e *sim.Event, o *model.Operation) {
 func (c *Checker) onAuthored(e *sim.Event, o *model.Operation) {
 	c.checkKindIsKnown(e, o)
 	if r := c.RequestOf(o); r != nil {
+		if row, known := c.catalog.Lookup(r.Kind); known && c.oracles[row.App].OnSigned != nil {
+			c.oracles[row.App].OnSigned(e, r, o)
+		}
 		if c.projectionOf(r) != nil {
 			c.recordAppWrite(e, r, o)
 		}

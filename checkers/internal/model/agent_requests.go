@@ -29,6 +29,9 @@ func (b *History) AgentOptions(r *Request) (o AgentOptions) {
 // OfAgent reports whether the id of a job or a request belongs to a run of an agent.
 func OfAgent(id uint64) bool { return id>>56 == 'A' }
 
+// OfModule reports whether the id of a job belongs to a module that computes it for the host's own user.
+func OfModule(id uint64) bool { return id>>56 == 'J' }
+
 // AgentRequest returns the request that an event announces for an agent, or nil. Checkers treat it as they do a
 // client's; the agents checker verifies that the agent really made it.
 func AgentRequest(e *sim.Event) *step.Request {

@@ -164,6 +164,7 @@ var table = map[string]Kind{
 	"cancel_subscription": application(),
 
 	// Ingestion.
+	"ingest_file": application(),
 }
 
 // application returns the row of a kind that an application of schema 4 signs. Its name has no dot.

@@ -31,6 +31,7 @@ func appsTopic() Topic {
 		newestOnly(subscriptionDay()),
 
 		// Ingestion.
+		newestOnly(ingestDay()),
 
 		// All applications.
 		newestOnly(linksDay()),

@@ -9,6 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/editor"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/goals"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/hub"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/ingestion"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/learn"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/subscription"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
@@ -37,6 +38,7 @@ func Catalog(extra ...apps.App) *apps.Catalog {
 		common.App(),
 		hub.App(),
 		subscription.App(),
+		ingestion.App(),
 	}, extra...)...)
 }
 

@@ -10,5 +10,6 @@ func Routines() []Routine {
 		editorRoutine(),
 		linksRoutine(),
 		subscriptionRoutine(),
+		ingestRoutine(),
 	}
 }

@@ -1,0 +1,231 @@
+// Package ingestion checks ingest_file (INGEST-1). It takes the parser's output from the host's job, and compares the last
+// reply and the signed operations with it. The parsers themselves are tested against other readers, in sim/runner.
+package ingestion
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"encoding/json"
+	"slices"
+
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// The contract, stated apart from the node's.
+const (
+	kind    = "ingest_file"
+	job     = "ingest.parse"
+	maxOpen = 16
+)
+
+// App describes the request.
+func App() apps.App {
+	return apps.App{
+		Name:  "ingestion",
+		Kinds: map[string]model.Kind{kind: {Schema: apps.AppSchema, Sealable: true}},
+		Requests: map[string]apps.Request{kind: {
+			Schema:    apps.Schema{Required: apps.Fields{"file": bytesOrText}, Optional: apps.Fields{"name": apps.TextOf(1, 200)}, Strict: true},
+			MinSchema: apps.AppSchema, Precondition: withinLimit,
+			Writes: func(*apps.Write) (_, skip string) { return "", "compared with the parsed file instead" },
+		}},
+		NewOracle: newOracle,
+	}
+}
+
+func bytesOrText(raw cbor.RawMessage) string {
+	const majorBytes, majorText = 2, 3
+	if major := raw[0] >> 5; major != majorBytes && major != majorText {
+		return "is neither bytes nor a text"
+	}
+	return ""
+}
+
+// boot names one boot of a host.
+type boot struct {
+	host sim.HostID
+	life uint32
+}
+
+func withinLimit(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
+	count := apps.StateOf[map[boot]int](f)
+	count[boot{r.Host, r.Life}]++
+	return "", count[boot{r.Host, r.Life}] <= maxOpen
+}
+
+// parsed is the output of a job.
+type parsed struct {
+	Refusal *struct{ Reason string }
+	Title   string
+	Content *node
+}
+
+// ingestion is what the oracle knows of one request.
+type ingestion struct {
+	*model.Request
+	file, name          []byte
+	jobStarted, jobDone bool
+	parsed              *parsed // nil if the job failed
+	signed              []*model.Operation
+	ended               bool
+}
+
+type oracle struct {
+	*model.History
+	same, faithful, refusals, ends *report.Property
+
+	all       []*ingestion
+	byRequest map[model.RequestID]*ingestion
+	byJob     map[model.RequestID]*ingestion
+	outcomes  map[decode.Key]outcome // the first, by the hash of a file and its name
+}
+
+// outcome is what a host made of a file.
+type outcome struct {
+	host   sim.HostID
+	digest decode.Key
+}
+
+func newOracle(env apps.Env, t *report.Table) apps.Oracle {
+	o := &oracle{
+		History: env.History,
+		same:    t.Safety("ingest-same-document", "The same file gives the same mutations, or the same refusal, on every host."),
+		faithful: t.Safety("ingest-whole-document",
+			"The operations of an ingested file hold its title, all its blocks and all its text, and the last reply lists them."),
+		refusals:  t.Safety("ingest-refusals", "A file is refused exactly if its parser refuses it, with that reason, and then nothing is written."),
+		ends:      t.Liveness("ingest-ends", "Every ingestion ends with a document, a refusal or a failure that has a cause, unless its host goes down."),
+		byRequest: map[model.RequestID]*ingestion{}, byJob: map[model.RequestID]*ingestion{}, outcomes: map[decode.Key]outcome{},
+	}
+	return apps.Oracle{OnReply: o.onReply, OnJob: o.onJob, OnSigned: o.onSigned, Finish: o.finish}
+}
+
+// onJob gives a job to the host's latest request that has its input. A host starts the job in the step of the request.
+func (o *oracle) onJob(e *sim.Event) {
+	if run, ok := e.Effect.(*step.Run); ok && run.Kernel == job {
+		for _, x := range slices.Backward(o.all) {
+			if x.Host == e.Host && bytes.Equal(x.file, run.Input) {
+				o.byJob[model.RequestID{Host: e.Host, ID: run.ID}], x.jobStarted = x, true
+				break
+			}
+		}
+	} else if done, ok := e.Input.(*step.JobDone); ok && e.Kind == sim.OnJobDone {
+		if x := o.byJob[model.RequestID{Host: e.Host, ID: done.ID}]; x != nil {
+			if x.jobDone = true; done.Err != "" || json.Unmarshal(done.Out, &x.parsed) != nil {
+				x.parsed = nil
+			}
+		}
+	}
+}
+
+func (o *oracle) onSigned(e *sim.Event, r *model.Request, signed *model.Operation) {
+	x := o.byRequest[r.RequestID]
+	if o.refusals.Check(); x == nil || x.ended || x.parsed == nil || x.parsed.Content == nil {
+		o.refusals.Fail(apps.OnRequest(e.Key.At, r).Ops(signed.ID),
+			"host %d signed operation %s for request %d (%s), whose file is refused, not parsed or finished", r.Host, signed, r.ID, kind)
+		return
+	}
+	x.signed = append(x.signed, signed)
+}
+
+func (o *oracle) onReply(e *sim.Event, r *model.Request, reply *step.Reply) {
+	got, x := apps.As[apps.Values](reply.Body), o.byRequest[r.RequestID]
+	if reply.Status == step.Denied && x == nil {
+		return
+	}
+	if x == nil {
+		fields := apps.As[apps.Values](r.Body)
+		x = &ingestion{Request: r, file: append(apps.As[[]byte](fields["file"]), fields.Text("file")...), name: []byte(fields.Text("name"))}
+		if o.all, o.byRequest[r.RequestID] = append(o.all, x), x; got.Text("state") == "running" {
+			return
+		}
+	}
+	where, state := apps.OnRequest(e.Key.At, r), got.Text("state")
+	if o.ends.Check(); x.ended || state != "done" && state != "refused" && !(state == "failed" && o.mayFail(x, got.Text("reason"))) {
+		o.ends.Fail(where, "host %d ended request %d (%s) twice, or without a cause: %s %s: %s",
+			r.Host, r.ID, kind, state, got.Text("reason"), got.Text("why"))
+	}
+	if x.ended = true; state != "done" && state != "refused" {
+		return
+	}
+	want := "done"
+	if x.parsed == nil {
+		want = "failed compute"
+	} else if x.parsed.Refusal != nil {
+		want = "refused " + x.parsed.Refusal.Reason
+	}
+	if state == "refused" {
+		state += " " + got.Text("reason")
+	}
+	if o.refusals.Check(); state != want {
+		o.refusals.Fail(where.Want("%s", want).Got("%s", state), "host %d ended request %d (%s) against its parser's result", r.Host, r.ID, kind)
+		return
+	}
+	if state == "done" {
+		o.faithful.Check()
+		if why := o.mismatch(x, got); why != "" {
+			o.faithful.Fail(where, "host %d finished request %d (%s) in %d operations, but %s", r.Host, r.ID, kind, len(x.signed), why)
+		}
+	}
+	o.compareHosts(where, x, state)
+}
+
+// mayFail reports whether an ingestion may fail for a reason. Rights are decided later than the request arrives, so
+// it knows only that a user who has always been able to write must not be denied.
+func (o *oracle) mayFail(x *ingestion, reason string) bool {
+	switch reason {
+	case "compute":
+		return x.jobDone && x.parsed == nil
+	case "session":
+		return o.SignedIn[x.Host] != x.Identity
+	case string(step.DenyStorage):
+		_, refused := o.CommitRefusedAt[x.Host]
+		return refused || o.LeftOffDisk[x.Host]
+	case string(step.DenyRights):
+		s := o.SpaceByID[x.Space]
+		alwaysWriter := len(s.RightsOps) > 0 && s.RightsOps[0].Roles[x.Identity] >= model.RoleMember
+		return !alwaysWriter || len(s.Revokes[x.Identity])+len(s.Grants[x.Identity]) > 0 || s.Sealed()
+	}
+	return false
+}
+
+// compareHosts compares an outcome with the first one for the same file. Operations refer to earlier ones by id, which it
+// replaces by their number.
+func (o *oracle) compareHosts(where report.Violation, x *ingestion, state string) {
+	form := []byte(state)
+	for _, signed := range x.signed {
+		form = append(form, signed.RawBody...)
+	}
+	for i, signed := range x.signed {
+		form = bytes.ReplaceAll(form, signed.ID[:], decode.Encode(i))
+	}
+	key, own := decode.Key(sha256.Sum256(decode.Encode([][]byte{x.name, x.file}))), outcome{x.Host, sha256.Sum256(form)}
+	first, seen := o.outcomes[key]
+	if !seen {
+		o.outcomes[key] = own
+	} else if o.same.Check(); first.digest != own.digest {
+		o.same.Fail(where, "host %d made something else of the file of request %d (%s) than host %d did", x.Host, x.ID, kind, first.host)
+	}
+}
+
+func (o *oracle) finish(_ *apps.Facts, end sim.End) {
+	for _, x := range o.all {
+		switch {
+		case x.ended:
+		case x.HostDown:
+			o.ends.Skip("host down")
+		case end.Cut != "":
+			o.ends.Skip(apps.SkipRunCut)
+		case x.jobStarted && !x.jobDone:
+			o.ends.Skip("still computing")
+		default:
+			o.ends.Check()
+			o.ends.Fail(apps.OnRequest(end.At, x.Request), "host %d never ended request %d (%s), made at %v", x.Host, x.ID, kind, x.At)
+		}
+	}
+}

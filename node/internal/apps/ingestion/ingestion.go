@@ -1,0 +1,153 @@
+// Package ingestion turns a file into a Document of the editor (INGEST-1). The host's device parses it in the sandbox, and
+// the node then signs as many operations as the document needs. A restart ends that without a reply.
+package ingestion
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+
+	"github.com/lifegraph-os/lgos-sim/node/ingest"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// Host is what the package needs from the node.
+type Host interface {
+	module.Host
+	module.Worker
+}
+
+// kind names the request and its operations.
+const kind = "ingest_file"
+
+// maxOpen limits the files that a node works on at once.
+const maxOpen = 16
+
+// Module returns the module.
+func Module() module.Module {
+	m := module.Stateful("ingestion", func(h module.Host) *instance { return &instance{host: h.(Host)} },
+		module.Handlers[*instance]{kind: (*instance).ingestFile})
+	m.MinProtocol = wire.V4
+	return m
+}
+
+type instance struct {
+	host Host
+	open int
+}
+
+// ingestion is the work on one file.
+type ingestion struct {
+	*instance
+	request module.Request
+	user    op.Key
+	name    string
+
+	result *ingest.Result
+	writer *document.Writer
+	signed [][]byte
+}
+
+func (in *instance) ingestFile(r module.Request) error {
+	// A file that is too large is refused by the job, like one past any other limit.
+	file := kit.Custom("a string of bytes, or a text", func(v any) bool { return bytesOf(v) != nil })
+	a, err := kit.Fields{"file": file, "name": kit.Text(1, document.MaxTitle).Optional()}.Parse(r)
+	switch {
+	case err != nil:
+		return err
+	case in.host.Identity() == op.Key{}:
+		return journal.ErrNobody
+	case in.open >= maxOpen:
+		return step.DenyLimit.Errorf("this node is already ingesting %d files", maxOpen)
+	}
+	in.open++
+	x := &ingestion{instance: in, request: r, user: in.host.Identity(), name: a.Text("name"), signed: [][]byte{}}
+	in.host.Show(r.ID, kit.Object{"state": "running"})
+	in.host.RunJob(ingest.Job, bytesOf(a["file"]), x.onParsed)
+	return nil
+}
+
+// bytesOf returns the content of a file, or nil for a value of another type.
+func bytesOf(file any) []byte {
+	switch file := file.(type) {
+	case string:
+		return []byte(file)
+	case []byte:
+		return file
+	}
+	return nil
+}
+
+func (x *ingestion) onParsed(output []byte, err error) {
+	if err == nil {
+		x.result, err = ingest.Decode(output)
+	}
+	if err == nil && x.result.Refusal != nil {
+		x.end(kit.Object{"state": "refused", "reason": x.result.Refusal.Reason, "why": x.result.Refusal.Why})
+		return
+	}
+	var content document.Node
+	if err == nil {
+		encoded, _ := json.Marshal(x.result.Content) // it was decoded from JSON
+		content, err = document.Parse(encoded)
+	}
+	if err != nil {
+		x.fail("compute", "the file was not parsed: "+err.Error())
+		return
+	}
+	x.writer = document.NewWriter(cmp.Or(x.result.Title, x.name, "Untitled"), content)
+	x.signNext()
+}
+
+func (x *ingestion) signNext() {
+	if x.host.Identity() != x.user {
+		x.fail("session", "another user has signed in")
+		return
+	}
+	d := op.Draft{Kind: kind}
+	x.writer.Fill(&d)
+	if err := x.host.AuthorPart(x.request, d, x.onSaved); err != nil {
+		x.onSaved(op.ID{}, err)
+	}
+}
+
+func (x *ingestion) onSaved(id op.ID, err error) {
+	if err != nil {
+		d, ok := errors.AsType[*step.Denial](err)
+		if !ok {
+			d = &step.Denial{Code: step.DenyInvalid, Why: err.Error()}
+		}
+		x.fail(string(d.Code), d.Why)
+		return
+	}
+	x.signed = append(x.signed, id[:])
+	if x.writer.Signed(id); !x.writer.Done() {
+		x.signNext()
+		return
+	}
+	created, images := x.writer.Document(), []kit.Object{}
+	for _, image := range x.result.Images {
+		images = append(images, kit.Object{"src": image.Src, "type": image.Type, "size": image.Size})
+	}
+	x.end(kit.Object{
+		"state": "done", "document": created[:], "format": x.result.Format,
+		"images": images, "notes": append([]string{}, x.result.Notes...),
+	})
+}
+
+func (x *ingestion) fail(reason, why string) {
+	x.end(kit.Object{"state": "failed", "reason": reason, "why": why})
+}
+
+// end sends the last reply. Operations that were saved stay even after a failure, and hold the start of the document.
+func (x *ingestion) end(reply kit.Object) {
+	x.open--
+	reply["ops"] = x.signed
+	x.host.Show(x.request.ID, reply)
+}

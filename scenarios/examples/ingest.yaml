@@ -1,0 +1,24 @@
+# Files become documents. docs/ingestion.md describes the request and the limits.
+about: Ann and Bob ingest the same page on two sides of a partition. Bob's second file is cut short, and writes nothing.
+duration: 15s
+groups:
+  - {name: ann, count: 1, role: owner, kernel: 4, device: laptop}
+  - {name: bob, count: 1, role: member, kernel: 4, device: laptop}
+  - {name: rest, count: 4, role: member, kernel: 4}
+faults:
+  - {kind: partition, groups: [bob], begin: 3s, end: 9s}
+steps:
+  - at: 4s
+    by: ann
+    do: ingest_file
+    with: {file: "<title>Field notes</title><h1>Survey</h1><p>The <b>north</b> trail.<h2>Gear</h2><ul><li>Rope<li>Lamp</ul>"}
+  - at: 4s
+    by: bob
+    do: ingest_file
+    with: {file: "<title>Field notes</title><h1>Survey</h1><p>The <b>north</b> trail.<h2>Gear</h2><ul><li>Rope<li>Lamp</ul>"}
+  - {at: 5s, by: bob, do: ingest_file, with: {name: cut.html, file: "<h1>Routes</h1><p>See <a href='https://exam"}}
+assert:
+  - {at: 8s, groups: [ann, bob], query: 'Document | count', equals: 1}
+  - {at: end, query: Document, field: title, equals: [Field notes, Field notes]}
+  - {at: end, query: 'Section | count', equals: 4}
+  - {at: end, query: 'Block | count', equals: 12}

@@ -129,7 +129,7 @@ Exit codes: 0 pass; 1 fail; 2 vacuous, unknown or invalid; 3 usage or setup erro
 	root.SetVersionTemplate("{{.Version}}")
 	root.AddCommand(newList(), newDescribe(), withVerbose(newRun()), withVerbose(newReplay()), newTrace(), newQuery(),
 		guarded(newExplain(), explainOutputs), newTwice(), newDevices(), newModels(), newVersion(), newGPUWorker())
-	root.AddCommand(newNew(), newCheck(), newSchema(), newCompile())
+	root.AddCommand(newNew(), newCheck(), newSchema(), newCompile(), newIngest())
 	root.AddCommand(tools()...)
 	addCompletions(root)
 	useTypedValues(root)

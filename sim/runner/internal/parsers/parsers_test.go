@@ -3,6 +3,7 @@ package parsers
 import (
 	"bytes"
 	"cmp"
+	"compress/zlib"
 	"crypto/sha256"
 	"fmt"
 	"os"
@@ -156,6 +157,20 @@ func TestRefusals(t *testing.T) {
 		if r := markup.Parse(file); reasonOf(r) != ingest.TooLarge { // natively, for speed
 			t.Errorf("%.20s… gives %.300s, want a refusal for its size", file, r.Encode())
 		}
+	}
+}
+
+// TestPDFBombEndsAtTheMemoryLimit gives PDFium a page whose content inflates to more than the sandbox has.
+func TestPDFBombEndsAtTheMemoryLimit(t *testing.T) {
+	rotation.Turn(t, 2, 4)
+	var packed bytes.Buffer
+	z, _ := zlib.NewWriterLevel(&packed, zlib.BestSpeed)
+	for range ingest.MaxMemory >> 20 {
+		z.Write(make([]byte, 1<<20))
+	}
+	z.Close()
+	if r := sandboxed.Parse(filteredPDF("/Filter/FlateDecode", packed.String())); reasonOf(r) != ingest.OutOfMemory {
+		t.Errorf("got %.300s, want a refusal for memory", r.Encode())
 	}
 }
 

@@ -80,7 +80,9 @@ const (
 )
 
 // pdfOf returns a PDF of one page, which has a link at the start of its second line.
-func pdfOf(content string) []byte {
+func pdfOf(content string) []byte { return filteredPDF("", content) }
+
+func filteredPDF(filter, content string) []byte {
 	stream := func(entries, data string) string {
 		return fmt.Sprintf("<<%s/Length %d>>\nstream\n%s\nendstream", entries, len(data), data)
 	}
@@ -92,7 +94,7 @@ func pdfOf(content string) []byte {
 		"<</Type/Page/Parent 2 0 R/MediaBox[0 0 612 792]/Contents 4 0 R/Resources<</XObject<</I 5 0 R>>" +
 			"/Font<</R" + font("Helvetica") + "/B" + font("Helvetica-Bold") + ">>>>" +
 			"/Annots[<</Subtype/Link/Rect[70 665 103 682]/A<</S/URI/URI(https://example.org/)>>>>]>>",
-		stream("", content), stream("/Subtype/Image/Width 3/Height 2/ColorSpace/DeviceGray/BitsPerComponent 8", "sketch"),
+		stream(filter, content), stream("/Subtype/Image/Width 3/Height 2/ColorSpace/DeviceGray/BitsPerComponent 8", "sketch"),
 	}
 	var file, table strings.Builder
 	file.WriteString("%PDF-1.4\n")

@@ -46,10 +46,13 @@ func viewPrecondition(f *apps.Facts, r *model.Request, args *model.RequestArgs) 
 // mayChangeMessage requires the user to be the message's author or an admin.
 func mayChangeMessage(f *apps.Facts, r *model.Request, args *arguments, allowed bool) (string, bool) {
 	space, o := f.SpaceByID[r.Space], f.Created[decode.ElementID(args.Message)].Op
-	if !o.Honest || o.Signer == r.Identity {
+	if o.Honest && o.Signer == r.Identity {
 		return "", allowed
 	}
 	if highestRole(space, r.Identity) < model.RoleAdmin {
+		if !o.Honest { // no note names its signer
+			return "", allowed && o.Author == r.Identity
+		}
 		return "the message is another user's", false
 	}
 	grants := space.Grants[r.Identity]

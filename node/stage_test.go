@@ -54,6 +54,8 @@ type peer struct {
 	timers  map[step.TimerID]time.Duration
 	out     step.Effects
 	sent    [][]byte // every frame that the node sent
+
+	around func(step func()) // if not nil, it runs each step of the node
 }
 
 // flight is an input that has not been delivered yet.
@@ -163,7 +165,11 @@ func (g *stage) fly(to *peer, in step.Input) {
 func (p *peer) step(in step.Input) {
 	p.out.Reset()
 	p.out.NextConn = p.next
-	p.node.Step(p.now, in, &p.out)
+	if p.around != nil {
+		p.around(func() { p.node.Step(p.now, in, &p.out) })
+	} else {
+		p.node.Step(p.now, in, &p.out)
+	}
 	p.next = p.out.NextConn
 	for _, e := range p.out.List {
 		if p.g.intercept != nil && p.g.intercept(p, e) {

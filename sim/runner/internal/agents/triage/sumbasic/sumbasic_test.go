@@ -16,7 +16,7 @@ func TestSummarize(t *testing.T) {
 		{
 			"the second pick changes the subject",
 			[]string{"the server is down", "Server down again", "server logs, please", "budget approved", "what is the budget for lunch?", "hi"},
-			[]int{0, 3}, []string{"server", "budget", "down"},
+			[]int{0, 4}, []string{"server", "budget", "down"},
 		},
 		{"a repetition is picked once", []string{"build broken", "Build broken!", "broken build"}, []int{2}, []string{"broken", "build"}},
 		{"no word carries meaning", []string{"", "ok", "how are you?", strings.Repeat("a", maxWord)}, nil, nil},

@@ -152,7 +152,7 @@ func chatNotice(s *Session, v View) {
 func chatActOn(s *Session, v, m View) {
 	channel, message := v.Bytes("channel"), m.Bytes("message")
 	switch choice := s.Rand().IntN(16); {
-	case choice < 2:
+	case choice < 3:
 		s.Write("mark_chat_unread", Fields{"message": message}, nil)
 	case choice < 5:
 		do := "add_reaction"

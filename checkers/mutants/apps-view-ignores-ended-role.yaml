@@ -1,0 +1,9 @@
+about: The applications show their content to a user whose role has ended.
+file: node/internal/apps/kit/app.go
+find: "if s.Role != op.None {"
+replace: "if s.Role >= op.None {"
+scenario: subscription-day
+nodes: 21
+caught_by: convergence
+property: convergence/app-roles
+silent: [policy, agreement, delivery, durability]

@@ -1,0 +1,9 @@
+about: A subscribed view is not shown again when its user's role ends.
+file: node/internal/apps/kit/app.go
+find: "changed := !bytes.Equal(view, shown)"
+replace: "changed := !bytes.Equal(view, shown) && (shown == nil || s.Role != op.None)"
+scenario: subscription-day
+nodes: 21
+caught_by: convergence
+property: convergence/app-role-freshness
+silent: [policy, agreement, delivery, durability]

@@ -4,17 +4,19 @@ import (
 	"bytes"
 	"fmt"
 	"slices"
+	"strings"
 )
 
 const (
 	lessonsStudied    = "lessons studied"
 	submissionsGraded = "submissions graded"
+	coursesGenerated  = "courses built from a document"
 )
 
 // learnRoutine has users teach courses, and follow the recommended steps through those of others.
 func learnRoutine() Routine {
 	return Routine{
-		App: "learn", Claims: []string{lessonsStudied, submissionsGraded},
+		App: "learn", Claims: []string{lessonsStudied, submissionsGraded}, AgentClaims: []string{coursesGenerated},
 		New: func() func(*Session) { return new(scholar).move },
 	}
 }
@@ -22,11 +24,14 @@ func learnRoutine() Routine {
 // scholar is a user of Learn.
 type scholar struct {
 	*Session
-	founded bool
+	founded, generated bool
 }
 
 func (u *scholar) move(s *Session) {
-	u.Session = s
+	if u.Session = s; s.Agents && !u.generated {
+		u.generated = true
+		u.writeHandbook()
+	}
 	overviewOf(s)("view_courses", Fields{"limit": 12}, func(v View) {
 		courses := slices.DeleteFunc(v.Maps("courses"), func(c View) bool { return c.Int("lessons") == 0 })
 		course, found := Pick(s, courses)
@@ -72,6 +77,29 @@ func (u *scholar) found() {
 					u.Write("submit_assignment", Fields{"assignment": quiz, "answer": "Model answer" + u.Canary()}, func([]byte) { u.grade(course) })
 				})
 			})
+		})
+	})
+}
+
+// writeHandbook writes a document in the editor, and has the agent make a course of it.
+func (u *scholar) writeHandbook() {
+	var blocks []string
+	for i, title := range []string{"Contents", "Safety", "Knots", "Weather", "Navigation", "Charts"} {
+		blocks = append(blocks,
+			fmt.Sprintf(`{"type":"heading","attrs":{"level":%d},"content":[{"type":"text","text":%q}]}`, []int{1, 1, 2, 2, 1, 2}[i], title),
+			fmt.Sprintf(`{"type":"paragraph","content":[{"type":"text","text":%q}]}`, "All about "+title+u.Canary()))
+	}
+	content := `{"type":"doc","content":[` + strings.Join(blocks, ",") + `]}`
+	u.Write("create_document", Fields{"title": "Handbook" + u.Canary(), "content": content}, u.generate)
+}
+
+// generate has the agent make a course of a document, and looks at the result.
+func (u *scholar) generate(document []byte) {
+	u.RunAgent("course", Fields{"document": document}, func(output View) {
+		u.Read("view_course", Fields{"course": output.Bytes("course")}, func(v View) {
+			if v.Map("course").Int("lessons") == output.Int("lessons") {
+				u.Count(coursesGenerated)
+			}
 		})
 	})
 }

@@ -17,7 +17,7 @@ func TestCompletion(t *testing.T) {
 	for _, name := range []string{"run", "describe", "twice", "sweep", "ci"} {
 		want[name+" calm"] = "calm-day calm.yaml :0"
 	}
-	for _, name := range []string{"replay", "trace", "query", "explain", "shrink", "view"} {
+	for _, name := range []string{"replay", "trace", "query", "show", "explain", "shrink", "view"} {
 		want[name+" calm"] = "calm-day@ calm.yaml :2"
 	}
 	for line, want := range want {

@@ -127,7 +127,7 @@ Exit codes: 0 pass; 1 fail; 2 vacuous, unknown or invalid; 3 usage or setup erro
 	})
 	root.Flags().Bool("version", false, "print the version, commit and build settings") // cobra's own would take -v
 	root.SetVersionTemplate("{{.Version}}")
-	root.AddCommand(newList(), newDescribe(), withVerbose(newRun()), withVerbose(newReplay()), newTrace(), newQuery(),
+	root.AddCommand(newList(), newDescribe(), withVerbose(newRun()), withVerbose(newReplay()), newTrace(), newQuery(), newShow(),
 		guarded(newExplain(), explainOutputs), newTwice(), newDevices(), newModels(), newVersion(), newGPUWorker())
 	root.AddCommand(newNew(), newCheck(), newSchema(), newCompile(), newIngest())
 	root.AddCommand(tools()...)

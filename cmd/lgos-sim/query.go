@@ -1,10 +1,6 @@
 package main
 
 import (
-	"fmt"
-	"math"
-	"time"
-
 	"github.com/spf13/cobra"
 
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -12,9 +8,7 @@ import (
 )
 
 func newQuery() *cobra.Command {
-	var host uint
-	var at time.Duration
-	f := &replayFlags{}
+	f := &momentFlags{}
 	cmd := &cobra.Command{
 		Use:   "query RUN QUERY",
 		Short: "Query a host's graph at any time of a run",
@@ -48,41 +42,17 @@ ordered by how often they contain the words, and all others by creation.`,
 			if err := scenarios.CheckQuery(args[1]); err != nil {
 				return err
 			}
-			t, err := findRun(args[0])
+			o, err := f.runToMoment(cmd, args[0])
 			if err != nil {
 				return err
 			}
-			set, err := f.settings(t)
-			if err != nil {
-				return err
-			}
-			if n := t.nodes(set); host < 1 || int(host) > n {
-				return fmt.Errorf("--host %d: the run has hosts 1 to %d", host, n)
-			}
-			if at < 0 {
-				return fmt.Errorf("--at %v: virtual time begins at 0", at)
-			}
-			if cmd.Flags().Changed("at") {
-				set.Until = &sim.Key{At: at, Src: math.MaxUint32, N: math.MaxUint32}
-			}
-			set.Stop = interrupted(cmd.Context())
-			o, err := t.run(set)
-			if err != nil {
-				return err
-			}
-			found, err := scenarios.Query(cmd.OutOrStdout(), o.World, sim.HostID(host), args[1])
+			found, err := scenarios.Query(cmd.OutOrStdout(), o.World, sim.HostID(f.inspected), args[1])
 			if err == nil && found == 0 {
 				return exit{exitFail, "nothing matches"}
 			}
 			return err
 		},
 	}
-	fs := cmd.Flags()
-	fs.UintVar(&host, "host", 1, "the host whose graph is queried")
-	fs.DurationVar(&at, "at", 0, "query at this virtual time (default: the end of the run)")
-	fs.StringVar(&f.device, "device", "cpu", "device for compute jobs: cpu, webgpu or auto")
-	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes, if RUN is NAME@SEED")
-	f.against.add(fs)
-	fs.StringArrayVar(&f.set, "set", nil, "change a setting, as `KEY=VALUE`, if RUN is NAME@SEED")
+	f.add(cmd, "the host whose graph is queried", "query")
 	return cmd
 }

@@ -61,7 +61,7 @@ func (v *Viewer) Handler(names ...string) http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("/", http.FileServerFS(files))
 	mux.HandleFunc("/api/run", v.handle(nil, func(url.Values) (any, error) { return &v.run, nil }))
-	mux.HandleFunc("/api/moment", v.handle([]string{"at", "host", "event", "n"}, v.serveMoment))
+	mux.HandleFunc("/api/moment", v.handle([]string{"at", "host", "event", "n", "app", "element", "space"}, v.serveMoment))
 	mux.HandleFunc("/api/search", v.handle([]string{"host", "kind", "op", "text", "from", "after", "limit"}, v.serveSearch))
 	mux.HandleFunc("/api/look", v.handle([]string{"host", "event", "n"}, v.serveLook))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -200,6 +200,7 @@ type momentResponse struct {
 	Network *networkResponse `json:"network"`
 	Host    *hostResponse    `json:"host,omitempty"`
 	Asleep  int              `json:"asleep,omitempty"` // the requested host, if it had not handled any input yet
+	Apps    string           `json:"apps,omitempty"`   // the host's applications, as HTML
 }
 
 func (v *Viewer) serveMoment(q url.Values) (any, error) {
@@ -235,6 +236,9 @@ func (v *Viewer) serveMoment(q url.Values) (any, error) {
 				at = time.Duration(steps[0].At)
 			}
 			if a.Host, err = v.host(h, n, at); err != nil {
+				return nil, err
+			}
+			if a.Apps, err = v.apps(q, a.Host, at); err != nil {
 				return nil, err
 			}
 		}

@@ -41,9 +41,12 @@ export function hosts(text) {
   return out;
 }
 
-// fragment encodes a moment as a URL fragment.
+// place names the open page of the applications, by app, element and space. It stays open when the moment changes.
+export const place = new Map();
+
+// fragment encodes a moment and the place as a URL fragment.
 export function fragment({at, host, event}) {
-  return '#' + [at !== undefined && `at=${instant(at)}`, host && `host=${host}`, event && `event=${event}`].filter(Boolean).join('&');
+  return '#' + [at !== undefined && `at=${instant(at)}`, host && `host=${host}`, event && `event=${event}`, String(new URLSearchParams(place))].filter(Boolean).join('&');
 }
 
 // ask calls the viewer's API. An error carries the server's message.

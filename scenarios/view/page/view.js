@@ -1,4 +1,4 @@
-import {$, el, table, fold, ask, count, plural, seconds, instant, fragment} from './dom.js';
+import {$, el, table, fold, ask, count, plural, seconds, instant, fragment, place} from './dom.js';
 import {Timeline} from './timeline.js';
 import {Network, legend} from './network.js';
 import {drawHost, noHost} from './host.js';
@@ -16,7 +16,7 @@ async function show(want, push) {
   wanted = want;
   document.body.classList.add('busy');
   try {
-    const m = await ask('moment', want, mine.signal);
+    const m = await ask('moment', {...want, ...Object.fromEntries(place)}, mine.signal);
     shown = m;
     draw(m);
     const here = fragment({at: m.at, host: m.host?.host ?? m.asleep, event: want.event || want.n ? m.host?.event.key : undefined});
@@ -54,6 +54,10 @@ function draw(m) {
   $('regions').replaceChildren(table('Hosts by region', [['region'], ['hosts', 'n'], ['up', 'n'], ['down', 'n'], ['Byzantine', 'n'], ['other release', 'n'], ['connections', 'n'], ['blocked', 'n']], network.rows()));
   $('log').replaceChildren(...m.network.last.map(l => el('li', {}, el('time', {}, seconds(l.at)), l.host ? el('a', {href: fragment({at: l.at, host: l.host})}, `host ${l.host}`) : '', ` ${l.text}`)));
   if (h) drawHost(h, network.words(h.host)); else noHost(m.asleep);
+  const inApps = $('apps').contains(document.activeElement);
+  $('appspanel').hidden = !m.apps;
+  $('apps').innerHTML = m.apps ?? ''; // the server's html/template has escaped all that users wrote
+  if (inApps) $('apps-h').focus({preventScroll: true});
   document.title = `${seconds(m.at)}${picked ? `, host ${picked}` : ''} · ${run.scenario}@${run.seed}`;
 }
 
@@ -120,6 +124,7 @@ function keys(e) {
 function follow() {
   const p = new URLSearchParams(location.hash.slice(1));
   if (location.hash === '#moment') return;
+  for (const key of ['app', 'element', 'space']) if (p.get(key)) place.set(key, p.get(key)); else place.delete(key);
   const want = {at: p.get('at') ?? undefined, host: p.get('host') ?? undefined, event: p.get('event') ?? undefined};
   if (want.event && want.host) delete want.at;
   else if (!want.at) {

@@ -1,0 +1,53 @@
+package main
+
+import (
+	"fmt"
+	"math"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// momentFlags are the flags of a command that inspects one host at one time of a run.
+type momentFlags struct {
+	replay    replayFlags
+	inspected uint
+	at        time.Duration
+}
+
+// add declares the flags. The verb says what the command does at that time.
+func (f *momentFlags) add(cmd *cobra.Command, hostUsage, verb string) {
+	fs := cmd.Flags()
+	fs.UintVar(&f.inspected, "host", 1, hostUsage)
+	fs.DurationVar(&f.at, "at", 0, verb+" at this virtual time (default: the end of the run)")
+	fs.StringVar(&f.replay.device, "device", "cpu", "device for compute jobs: cpu, webgpu or auto")
+	fs.IntVar(&f.replay.nodes, "nodes", 0, "number of nodes, if RUN is NAME@SEED")
+	f.replay.against.add(fs)
+	fs.StringArrayVar(&f.replay.set, "set", nil, "change a setting, as `KEY=VALUE`, if RUN is NAME@SEED")
+}
+
+// runToMoment replays a run up to the time.
+func (f *momentFlags) runToMoment(cmd *cobra.Command, run string) (*scenarios.Outcome, error) {
+	t, err := findRun(run)
+	if err != nil {
+		return nil, err
+	}
+	set, err := f.replay.settings(t)
+	if err != nil {
+		return nil, err
+	}
+	if n := t.nodes(set); f.inspected < 1 || f.inspected > uint(n) {
+		return nil, fmt.Errorf("--host %d: the run has hosts 1 to %d", f.inspected, n)
+	}
+	if f.at < 0 {
+		return nil, fmt.Errorf("--at %v: virtual time begins at 0", f.at)
+	}
+	if cmd.Flags().Changed("at") {
+		set.Until = &sim.Key{At: f.at, Src: math.MaxUint32, N: math.MaxUint32}
+	}
+	set.Stop = interrupted(cmd.Context())
+	return t.run(set)
+}

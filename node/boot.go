@@ -64,6 +64,7 @@ func (n *Node) createLayers(in *step.Boot, spaces []op.SpaceID, contacts []overl
 	n.bootTasks(in)
 	n.agents.Boot(in.Entropy)
 	n.work.boot(in.Entropy)
+	n.direct = directState{entropy: in.Entropy}
 
 	if keyIsNew {
 		n.saveDeviceKey(true)

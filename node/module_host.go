@@ -34,6 +34,7 @@ func (n *Node) asHost() interface {
 	module.Clock
 	module.Rosters
 	module.Worker
+	module.Network
 	sessionapi.Host
 	graphapi.Host
 	rightsapi.Host

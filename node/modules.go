@@ -17,6 +17,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/inbox"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/ingestion"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/learn"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/messenger"
 	subscriptionapp "github.com/lifegraph-os/lgos-sim/node/internal/apps/subscription"
 	"github.com/lifegraph-os/lgos-sim/node/internal/graphtask"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
@@ -46,6 +47,8 @@ func modules() []module.Module {
 		hub.Module(),
 		subscriptionapp.Module(),
 		ingestion.Module(),
+		messenger.Module(),
+		messenger.MediaModule(),
 	}
 }
 

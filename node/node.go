@@ -144,7 +144,8 @@ type Node struct {
 	routerSlot
 	instances     module.Instances
 	subscriptions []subscription
-	moduleTimers  []moduleTimer         // by time
+	moduleTimers  []moduleTimer // by time
+	direct        directState
 	listeners     []func(*step.Effects) // see module.Host.OnChange
 	encoder       cbor.EncMode          // of replies
 }

@@ -69,6 +69,8 @@ func (n *Node) onPacket(in *step.Packet) {
 		if !n.tasks.Frame(l, f) {
 			n.drop(l, "a malformed task message", len(frame))
 		}
+	case *wire.Direct:
+		n.onDirect(l, f)
 	case *wire.Receipt:
 		n.replica.Receipt(l, f, n.onDurable, n.out)
 	}

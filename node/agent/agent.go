@@ -71,6 +71,7 @@ func Queries() []string {
 		"view_goals", "view_progress", "view_kanban", "view_timeline", "view_dependencies", "view_load",
 		"view_courses", "view_course", "view_lesson", "view_gradebook",
 		"view_text", "view_blocks", "view_set", "view_values", "view_map", "view_tree", "view_list",
+		"view_rooms", "view_room", "view_call", "view_room_messages",
 		"view_inbox", "view_channel", "view_chat_participant", "view_chat_project",
 		"view_hub", "view_feed",
 		"view_documents", "view_document", "get_document_subgraph", "compare_versions",
@@ -87,6 +88,7 @@ func Proposals() []string {
 		[]string{"graph_create", "graph_relate", "graph_move", "graph_delete", "graph_set", "graph_add", "graph_remove"},
 		[]string{"graph_count", "graph_meta", "graph_assign", "map_put", "map_remove", "tree_move", "tree_remove"},
 		[]string{"list_insert", "list_move", "list_set", "list_remove"},
+		[]string{"save_room_search"},
 		[]string{"post_hint"},
 	)
 }

@@ -12,6 +12,8 @@ import (
 const (
 	wantByteCost       = time.Microsecond // a peer may request one megabyte of operations per second by id,
 	wantBurst          = 4 * time.Second  // in bursts of up to four megabytes
+	directByteCost     = time.Microsecond // a peer is sent one megabyte of direct frames per second,
+	directBurst        = time.Second      // in bursts of up to one megabyte
 	maxRetainedBudgets = 64               // budgets kept for disconnected peers (I16)
 )
 
@@ -21,11 +23,12 @@ type budget struct {
 	peer                     step.Addr
 	frames, walks, wantBytes bucket
 	signals                  bucket // signals relayed to the peer
+	directBytes              bucket // sent to the peer
 }
 
 // fullAt returns the time at which all buckets are full again.
 func (b *budget) fullAt() time.Duration {
-	return time.Duration(max(b.frames, b.walks, b.wantBytes, b.signals))
+	return time.Duration(max(b.frames, b.walks, b.wantBytes, b.signals, b.directBytes))
 }
 
 // budgetOf returns the budget of a peer whose link is coming up, creating one if necessary.
@@ -52,6 +55,11 @@ func (o *Overlay) retain(b *budget) {
 // them if so. There is no limit before protocol 3.
 func (o *Overlay) Grants(l *Link, bytes int) bool {
 	return !o.hasMembership() || l.wantBytes.spend(o.now, time.Duration(bytes)*wantByteCost, wantBurst)
+}
+
+// GrantsDirect reports whether a peer may be sent a direct frame of this many bytes now, and charges them if so.
+func (o *Overlay) GrantsDirect(l *Link, bytes int) bool {
+	return l.Roomy() && l.directBytes.spend(o.now, time.Duration(bytes)*directByteCost, directBurst)
 }
 
 // bucket is a token bucket, stored as the time at which it is full again (the generic cell rate algorithm).

@@ -27,6 +27,7 @@ type Holder struct {
 	want     Want
 	summary  Summary
 	receipt  Receipt
+	direct   Direct
 	coder    coder
 	v3Frames [v3Classes]v3Frame
 }
@@ -39,6 +40,9 @@ func Append(dst []byte, version uint8, f Frame) []byte {
 	}
 	if h, ok := f.(*Hello); ok {
 		return appendHello(dst, h)
+	}
+	if d, ok := f.(*Direct); ok {
+		return appendDirect(dst, version, d)
 	}
 	switch version {
 	case V1:
@@ -76,7 +80,10 @@ func Decode(max uint8, b []byte, h *Holder) (Frame, error) {
 	case V3:
 		f = decodeV3(b[1], &c, h)
 	default:
-		return nil, ErrVersion
+		if !isDirect(b) {
+			return nil, ErrVersion
+		}
+		f = decodeDirect(&c, h)
 	}
 	if f == nil {
 		return nil, ErrKind
@@ -106,6 +113,8 @@ func Class(b []byte) uint8 {
 		if name, _ := v3Table(k - v3Offset); name != "" {
 			return k - v3Offset
 		}
+	case isDirect(b):
+		return ClassDirect
 	case IsFragment(b) && len(b) > fragmentHeader:
 		return Class(b[2:4])
 	}
@@ -114,6 +123,9 @@ func Class(b []byte) uint8 {
 
 // ClassName returns the name of a class, or "" if there is no such class.
 func ClassName(class uint8) string {
+	if class == ClassDirect {
+		return "direct"
+	}
 	if class > ClassReceipt {
 		name, _ := v3Table(class)
 		return name

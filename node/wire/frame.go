@@ -26,7 +26,8 @@ const (
 	Newest = V4
 )
 
-// Frame is one of *Hello, *Push, *Heads, *Want, *Summary and *Receipt, or one of the frames added in version 3.
+// Frame is one of *Hello, *Push, *Heads, *Want, *Summary and *Receipt, one of the frames added in version 3,
+// or *Direct.
 type Frame interface{ class() uint8 }
 
 // Frame classes, which are the same in every version. ClassNone means not a frame.

@@ -23,12 +23,14 @@ const (
 		" view_inbox view_channel view_chat_participant view_chat_project" +
 		" view_hub view_feed" +
 		" view_goals view_progress view_kanban view_timeline view_dependencies view_load" +
-		" view_courses view_course view_lesson view_gradebook"
+		" view_courses view_course view_lesson view_gradebook" +
+		" view_rooms view_room view_call view_room_messages"
 
 	proposals = "create_channel create_thread send_message edit_message delete_message add_reaction remove_reaction " +
 		"build_course " +
 		"edit_text mark_text graph_create graph_relate graph_move graph_delete graph_set graph_add graph_remove graph_count " +
 		"graph_meta graph_assign map_put map_remove tree_move tree_remove list_insert list_move list_set list_remove" +
+		" save_room_search" +
 		" post_hint"
 )
 

@@ -21,6 +21,8 @@ type Oracle struct {
 	OnState   func(*State)                                             // once for each distinct state that is compared with a reference state
 	Finish    func(f *Facts, end sim.End)
 
+	OnDirectFrame func(e *sim.Event, channel step.Channel, f decode.DirectFrame) // that an honest host sends
+
 	// DiffSubscription says how r.LastView differs from the view of the replica's reference state, or returns "". The
 	// text follows "host N ". The checker calls it at samples and at the end, once the view must be current, and reports
 	// under Subscriptions. An application whose requests subscribe must set both.
@@ -41,6 +43,12 @@ type Env struct {
 	*model.History
 	Shown    *Shown
 	Removals *int // the removals that were compared with what their hosts knew, for the checker's metric
+
+	// Metric adds a metric to the checker's verdict.
+	Metric func(name string, value float64, unit string)
+	// CaptureScene records what an event's host has applied of a space. Its result, which may be called in Finish, rebuilds
+	// that scene or returns the reason why it cannot.
+	CaptureScene func(e *sim.Event, space decode.Key) func() (_ *Scene, skip string)
 }
 
 // Reasons for skipping a case that the oracles and the convergence checker share.

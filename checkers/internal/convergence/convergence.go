@@ -98,10 +98,16 @@ func New(h *model.History, catalog *apps.Catalog) *Checker {
 func (c *Checker) Name() string { return c.CheckerName }
 
 // Wants implements sim.Checker.
-func (c *Checker) Wants() sim.Kinds { return c.History.WantedEvents() | sim.OnRun | sim.OnJobDone }
+func (c *Checker) Wants() sim.Kinds {
+	return c.History.WantedEvents() | sim.OnRun | sim.OnJobDone | sim.OnSend
+}
 
 // Observe implements sim.Checker.
 func (c *Checker) Observe(e *sim.Event) {
+	if e.Kind == sim.OnSend {
+		c.onSend(e)
+		return
+	}
 	c.Record(e)
 	switch e.Kind {
 	case sim.OnCrash:

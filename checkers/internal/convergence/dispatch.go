@@ -17,7 +17,7 @@ func (c *Checker) startOracles(t *report.Table) {
 	c.roles = newRoleFreshness(t)
 	for i := range c.oracles {
 		if newOracle := c.catalog.Apps[i].NewOracle; newOracle != nil {
-			c.oracles[i] = newOracle(apps.Env{History: c.History, Shown: c.shown, Removals: &c.count.removals}, t)
+			c.oracles[i] = newOracle(apps.Env{History: c.History, Shown: c.shown, Removals: &c.count.removals, Metric: c.Metric, CaptureScene: c.captureScene}, t)
 		}
 		if p := c.catalog.Apps[i].Projection; p != nil {
 			c.projections[i] = p.NewChecks(c.History, shared, t)

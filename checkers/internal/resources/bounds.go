@@ -249,6 +249,9 @@ func (b *Bounds) onSend(e *sim.Event, h *usage, out *step.Send) {
 	if l := h.pipes.Get(out.Conn); l != nil {
 		b.checkSendRates(e, &l.rates, out.Bytes)
 		b.checkCatchUpResponse(e, l, out.Bytes)
+		if decode.IsDirectFrame(out.Bytes) {
+			b.checkDirectFrame(e, l, out.Bytes)
+		}
 		l.unsent += b.frames.WireBytes(out)
 		b.props.sendBuffer.Check()
 		if b.bytes = max(b.bytes, l.unsent); l.unsent > step.SendLimit {

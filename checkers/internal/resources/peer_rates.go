@@ -29,6 +29,7 @@ const (
 type peerRates struct {
 	peer                                 sim.HostID
 	frames, wantBytes, relayed, rebuilds meter
+	directBytes                          meter
 	wantStep                             sim.Key // the last step that received a request for operations by id
 }
 

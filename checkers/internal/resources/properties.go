@@ -7,6 +7,7 @@ type properties struct {
 	connections, connectionsPerPeer, handshakeTimeout *report.Property
 	sendBuffer, walkRate, timers, causalBuffer        *report.Property
 	frameRate, wantRate, rebuildRate, relayRate       *report.Property
+	directFrames                                      *report.Property
 	receiptsPerPush, damagedRecords                   *report.Property
 	commonProtocol, evictionRate                      *report.Property
 	messageSize, highestProtocol                      *report.Property
@@ -37,6 +38,8 @@ func declareProperties(t *report.Table) properties {
 			"A node forwards rebuilds of the broadcast tree only at a limited rate."),
 		relayRate: t.Safety("relay-rate",
 			"A node relays session descriptions to a neighbour only at a limited rate."),
+		directFrames: t.Safety("direct-frames",
+			"A node sends a module's direct frames only on links of protocol 4 that have send credit, and within a size and a rate."),
 		receiptsPerPush: t.Safety("receipts-per-push",
 			"A node answers one push with only a limited number of receipts."),
 		damagedRecords: t.Safety("damaged-records",

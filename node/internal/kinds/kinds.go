@@ -106,6 +106,21 @@ var table = map[string]Kind{
 	"save_version":           application(),
 
 	// Messenger.
+	"create_room":        application(),
+	"rename_room":        application(),
+	"delete_room":        application(),
+	"add_room_member":    application(),
+	"remove_room_member": application(),
+	"register_device":    application(),
+	"remove_device":      application(),
+	"start_call":         application(),
+	"join_call":          application(),
+	"leave_call":         application(),
+	"offer_file":         application(),
+	"keep_file":          application(),
+	"withdraw_file":      application(),
+	"create_task_from":   application(),
+	"save_room_search":   application(),
 
 	// Goals.
 	"create_goal":       application(),

@@ -20,6 +20,7 @@ func appsTopic() Topic {
 		newestOnly(editorDay()),
 
 		// Messenger.
+		newestOnly(messengerDay()),
 
 		// Goals.
 		newestOnly(goalsDay()),

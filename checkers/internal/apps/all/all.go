@@ -11,6 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/hub"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/ingestion"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/learn"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/messenger"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/subscription"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
@@ -39,6 +40,8 @@ func Catalog(extra ...apps.App) *apps.Catalog {
 		hub.App(),
 		subscription.App(),
 		ingestion.App(),
+		messenger.App(),
+		messenger.Media(),
 	}, extra...)...)
 }
 

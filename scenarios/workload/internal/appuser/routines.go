@@ -8,6 +8,7 @@ func Routines() []Routine {
 		goalsRoutine(),
 		learnRoutine(),
 		editorRoutine(),
+		messengerRoutine(),
 		linksRoutine(),
 		subscriptionRoutine(),
 		ingestRoutine(),

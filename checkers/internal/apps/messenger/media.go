@@ -1,0 +1,211 @@
+package messenger
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Media describes the requests that move files and voice between hosts. They sign nothing, and have several replies.
+func Media() apps.App {
+	request := func(fields apps.Fields) apps.Request {
+		return apps.Request{
+			RequestTraits: model.RequestTraits{ReadOnly: true}, Schema: apps.Schema{Required: fields, Strict: true}, MinSchema: apps.AppSchema,
+			// Whether they are served depends on keys and files in the host's memory.
+			Precondition: func(*apps.Facts, *model.Request, *model.RequestArgs) (string, bool) { return "", false },
+		}
+	}
+	return apps.App{Name: "media", NewOracle: newMediaOracle, Requests: map[string]apps.Request{
+		"fetch_file": request(apps.Fields{"file": apps.ElementID}),
+		"speak":      request(apps.Fields{"call": apps.ElementID, "audio": nonEmptyBytes(500 * frameBytes)}),
+		"listen":     request(apps.Fields{"call": apps.ElementID}),
+	}}
+}
+
+// mediaOracle checks the replies to those requests, and the direct frames that honest hosts send. The body of such a frame
+// begins with the elements of its sender and its receiver.
+type mediaOracle struct {
+	apps.Env
+	intact, confined, encrypted, audience, pacing, faithful, figures *report.Property
+
+	secrets map[sim.HostID]map[secret]bool // pieces of the audio and the files that each host's clients gave it or got
+	fetched []fetched
+	cases   []sceneCase
+	sampler map[string]*container.Sampler
+
+	spoken    map[frameID][]byte
+	lastSent  map[[2]apps.ID]time.Duration // by the streams of the sender and the receiver
+	listeners map[*model.Request]map[apps.ID]*hearing
+	hearings  []*hearing
+}
+
+// secret is a piece of plaintext that is long enough not to occur by chance.
+type secret [16]byte
+
+// fetched is a file that a client received.
+type fetched struct {
+	*model.Request
+	at  time.Duration
+	sum [sha256.Size]byte
+}
+
+// sceneCase is a claim about a host's state at some moment, which is checked at the end.
+type sceneCase struct {
+	property  *report.Property
+	where     report.Violation
+	host      sim.HostID
+	scene     func() (*apps.Scene, string)
+	holds     func(*apps.Scene) bool
+	complaint string
+}
+
+func newMediaOracle(env apps.Env, t *report.Table) apps.Oracle {
+	o := &mediaOracle{
+		Env:       env,
+		intact:    t.Safety("file-integrity", "A fetched file is the one that was offered."),
+		confined:  t.Safety("file-access", "A file's chunks pass only between the devices of users who may read a room with a file."),
+		encrypted: t.Safety("media-encrypted", "No direct frame contains voice or a file's content in plaintext."),
+		audience:  t.Safety("voice-audience", "Voice is sent only between a call's participants, and only a participant hears it."),
+		pacing:    t.Safety("voice-pacing", "The frames of a stream are sent on the unreliable channel, at least 20 ms apart."),
+		faithful:  t.Safety("voice-integrity", "A listener hears each frame at most once, and as it was spoken."),
+		figures:   t.Safety("voice-figures", "The loss and the jitter that a listener is shown follow from the frames that it heard."),
+
+		secrets: map[sim.HostID]map[secret]bool{}, sampler: map[string]*container.Sampler{}, spoken: map[frameID][]byte{},
+		lastSent: map[[2]apps.ID]time.Duration{}, listeners: map[*model.Request]map[apps.ID]*hearing{},
+	}
+	return apps.Oracle{OnReply: o.onReply, OnApplied: o.onApplied, OnDirectFrame: o.onFrame, Finish: o.finish}
+}
+
+// onApplied learns the content of a file when the host that offers it applies the offer.
+func (o *mediaOracle) onApplied(h sim.HostID, op *model.Operation, _ time.Duration) {
+	if op == nil || !op.Honest || op.Host != h {
+		return
+	}
+	if r := o.RequestOf(op); r != nil && r.Kind == "offer_file" {
+		o.guard(h, dataOf(r), chunkBytes)
+	}
+}
+
+func dataOf(offer *model.Request) []byte {
+	return apps.As[[]byte](apps.As[apps.Values](offer.Body)["data"])
+}
+
+// guard starts searching a host's frames for the start of each part of some plaintext.
+func (o *mediaOracle) guard(h sim.HostID, plaintext []byte, partBytes int) {
+	if o.secrets[h] == nil {
+		o.secrets[h] = map[secret]bool{}
+	}
+	for part := range slices.Chunk(plaintext, partBytes) {
+		if len(part) >= len(secret{}) {
+			o.secrets[h][secret(part)] = true
+		}
+	}
+}
+
+func (o *mediaOracle) onReply(e *sim.Event, r *model.Request, reply *step.Reply) {
+	if reply.Status != step.Shown {
+		return
+	}
+	switch got := apps.As[apps.Values](reply.Body); {
+	case r.Kind == "speak":
+		o.onSpeak(r, got)
+	case r.Kind == "listen":
+		o.onHeard(e, r, got)
+	case got.Text("state") == "done":
+		data, file := apps.As[[]byte](got["data"]), apps.As[apps.Values](r.Body).Element("file")
+		o.guard(r.Host, data, chunkBytes)
+		o.fetched = append(o.fetched, fetched{r, e.Key.At, sha256.Sum256(data)})
+		o.expect(o.confined, e, r.Space, "gave its client a file of a room that the user may not read",
+			func(s *apps.Scene) bool { return s.Role != 0 && shows(s, file, "SharedFile") })
+	}
+}
+
+func (o *mediaOracle) onFrame(e *sim.Event, channel step.Channel, f decode.DirectFrame) {
+	const idBytes, searched = len(apps.ID{}), 256 // a frame's payload begins within its first bytes
+	if len(f.Body) < 2*idBytes || f.Topic != "voice" && f.Topic != "file" {
+		return
+	}
+	o.encrypted.Check()
+	for at := range min(len(f.Body)-len(secret{})+1, searched) {
+		if o.secrets[e.Host][secret(f.Body[at:])] {
+			o.encrypted.Fail(report.On(e, e.Host), "host %d sent a %s frame with plaintext at byte %d", e.Host, f.Topic, at)
+			break
+		}
+	}
+	from, to := apps.ID(f.Body), apps.ID(f.Body[idBytes:])
+	if f.Topic == "voice" {
+		o.onVoiceFrame(e, channel, f.Space, from, to)
+	} else if len(f.Body) > searched { // longer than any request
+		o.expect(o.confined, e, f.Space, "sent a chunk to a device whose user may not read any file that it holds",
+			func(s *apps.Scene) bool { return mayReceiveChunk(s, from, to) })
+	}
+}
+
+// mayReceiveChunk reports whether one device holds a file that another's user may read. A frame does not reveal which.
+func mayReceiveChunk(s *apps.Scene, from, to apps.ID) bool {
+	return usable(s, to) && s.RoleOf(s.Creator(to)) != 0 && slices.ContainsFunc(s.Sources(from, "on_device", "FileCopy"), func(held apps.ID) bool {
+		file, _ := s.Target(held, "copy_of", "SharedFile")
+		room, counts := roomOf(s, file)
+		return counts && mayRead(s, room, s.Creator(to))
+	})
+}
+
+// caseDensity sets how many cases of each kind get a state of their own: about 30 of the first 1,000.
+const caseDensity = 5
+
+// expect samples a claim about the state that an event's host has now.
+func (o *mediaOracle) expect(p *report.Property, e *sim.Event, space decode.Key, complaint string, holds func(*apps.Scene) bool) {
+	if o.sampler[complaint] == nil {
+		o.sampler[complaint] = new(container.Sampler)
+	}
+	if !o.sampler[complaint].Take(caseDensity) {
+		p.Skip(apps.SkipSampled)
+		return
+	}
+	o.cases = append(o.cases, sceneCase{p, report.On(e, e.Host).Space(space), e.Host, o.CaptureScene(e, space), holds, complaint})
+}
+
+func (o *mediaOracle) finish(*apps.Facts, sim.End) {
+	for _, x := range o.cases {
+		if s, skip := x.scene(); skip != "" {
+			x.property.Skip(skip)
+		} else if x.property.Check(); !x.holds(s) {
+			x.property.Fail(x.where, "host %d %s", x.host, x.complaint)
+		}
+	}
+	for _, x := range o.fetched {
+		o.checkFile(x)
+	}
+	if len(o.fetched) > 0 {
+		o.Metric("files fetched", float64(len(o.fetched)), "")
+	}
+	o.addVoiceMetrics()
+}
+
+// checkFile compares a fetched file with what its author's client offered or, for a Byzantine author, with the announced hash.
+func (o *mediaOracle) checkFile(x fetched) {
+	file := apps.As[apps.Values](x.Body).Element("file")
+	op := o.Ops[apps.CreatorOf(file[:])]
+	if op == nil {
+		o.intact.Skip(apps.SkipUnknownOps)
+		return
+	}
+	same := slices.ContainsFunc(op.Changes(), func(c model.Change) bool {
+		return c.Element == file && c.Name == "hash" && bytes.Equal(apps.As[[]byte](c.Value), x.sum[:])
+	})
+	if offer := o.RequestOf(op); op.Honest && offer != nil {
+		same = sha256.Sum256(dataOf(offer)) == x.sum
+	}
+	if o.intact.Check(); !same {
+		o.intact.Fail(apps.OnRequest(x.at, x.Request).Ops(op.ID), "host %d gave request %d other bytes than were offered as file %.6x", x.Host, x.ID, file)
+	}
+}

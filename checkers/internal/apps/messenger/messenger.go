@@ -1,0 +1,210 @@
+// Package messenger describes the application Messenger, and checks its rooms, calls, files and voice (APP-MESSENGER).
+package messenger
+
+import (
+	"crypto/sha256"
+	"slices"
+
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+)
+
+const (
+	creatorOrAdmin  = model.ItsCreator | model.AdminsAndUp
+	maxParticipants = 8
+	chunkBytes      = 16384
+	maxFileBytes    = 2_000_000
+)
+
+// App describes the requests that sign operations, and the views.
+func App() apps.App {
+	last := apps.Fields{"last": apps.IntRange(1, 1000)}
+	return apps.Projection{
+		Name: "messenger", Types: rules(), Writes: writes(), Invariants: invariants(),
+		Views: map[string]apps.ViewSpec{
+			"view_rooms":         {Optional: apps.Fields{"limit": last["last"]}, Render: viewRooms},
+			"view_room":          {Required: apps.Fields{"room": apps.ElementID}, Optional: last, Render: viewRoom},
+			"view_call":          {Required: apps.Fields{"call": apps.ElementID}, Optional: last, Render: viewCall},
+			"view_room_messages": {Optional: last, Render: viewRoomMessages},
+		},
+	}.App()
+}
+
+func rules() map[string]model.VertexRules {
+	// immutable describes a type that anyone creates. relations alternates their names and the types of their targets.
+	immutable := func(registers []string, relations ...string) model.VertexRules {
+		r := model.VertexRules{Relations: map[string]model.RelationRules{}}
+		r.Create, r.Props = apps.By(model.AnyWriter), apps.Registers(nil, model.CreatingOp, registers...)
+		for pair := range slices.Chunk(relations, 2) {
+			r.Relations[pair[0]] = model.RelationRules{Target: pair[1], Permissions: model.Permissions{Create: apps.By(model.CreatingOp)}}
+		}
+		return r
+	}
+	room, device := immutable([]string{"kind"}, "talks_in", "Channel"), immutable([]string{"address", "key"})
+	room.Delete, room.Props = apps.By(model.ItsCreator), apps.Registers(room.Props, model.ItsCreator, "title")
+	device.Delete, device.Props = apps.By(model.ItsCreator), apps.Registers(device.Props, model.ItsCreator, "name")
+	file := immutable([]string{"name", "size", "hash", "chunks"}, "in_room", "Room")
+	file.Delete = apps.By(creatorOrAdmin)
+	return map[string]model.VertexRules{
+		"Room": room, "UserDevice": device, "SharedFile": file,
+		"RoomMembership": immutable([]string{"user", "member"}, "in_room", "Room"),
+		"CallSession":    immutable([]string{"title"}, "in_room", "Room"),
+		"MediaStream":    immutable([]string{"key"}, "in_call", "CallSession", "on_device", "UserDevice"),
+		"CallLeave":      immutable(nil, "in_call", "CallSession"),
+		"FileCopy":       immutable(nil, "copy_of", "SharedFile", "on_device", "UserDevice"),
+		"RoomSearch":     immutable([]string{"phrase", "ranking", "hits"}),
+	}
+}
+
+func writes() map[string]apps.WriteSpec {
+	id, title := apps.ElementID, apps.TextOf(1, 200)
+	names := func(field string, types ...string) map[string][]string { return map[string][]string{field: types} }
+	room, call := names("room", "Room"), names("call", "CallSession")
+	to := func(relation, field string) apps.Mutation {
+		return apps.Mutation{model.CreateRelation, relation, 0, apps.Field(field)}
+	}
+	onDevice := apps.Mutation{model.CreateRelation, "on_device", 0, apps.Anything{}}
+	membership := func(add bool) apps.WriteSpec {
+		return apps.WriteSpec{
+			Required: apps.Fields{"room": id, "user": apps.Identity}, Names: room,
+			Denial: func(s *apps.Scene, f apps.Values) string {
+				r, user := f.Element("room"), f.Identity("user")
+				members := membersOf(s, r)
+				return unless(entitled(s, r, members, s.User, user, add) && slices.Contains(members, user) != add,
+					"the user may not make this change, or it changes nothing")
+			},
+			Says: apps.Creates("RoomMembership", []string{"user"}, apps.Mutation{model.SetRegister, 0, "member", add}, to("in_room", "room")),
+		}
+	}
+	return map[string]apps.WriteSpec{
+		"create_room": {
+			Required: apps.Fields{"title": title, "kind": apps.OneOf("private", "team", "guild"), "channel": id},
+			Names:    names("channel", "Channel"), Denial: channelUnavailable,
+			Says: apps.Creates("Room", []string{"title", "kind"}, to("talks_in", "channel")),
+		},
+		"rename_room": {
+			Required: apps.Fields{"room": id, "title": title}, Names: room, Says: apps.Sets("room", "title"),
+			Denial: func(s *apps.Scene, f apps.Values) string { return s.Forbids(model.ItsCreator, f.Element("room")) },
+		},
+		"delete_room":        apps.Deletion("room", model.ItsCreator, "Room"),
+		"add_room_member":    membership(true),
+		"remove_room_member": membership(false),
+		"register_device":    {Required: apps.Fields{"name": title}, Effect: deviceRegistered},
+		"remove_device":      apps.Deletion("device", model.ItsCreator, "UserDevice"),
+		"start_call": {
+			Required: apps.Fields{"room": id, "title": title}, Names: room, Denial: notMember,
+			Says: apps.Creates("CallSession", []string{"title"}, to("in_room", "room")),
+		},
+		"join_call": {
+			Required: apps.Fields{"call": id}, Names: call, Denial: mayNotJoin, Effect: onOwnDevice,
+			Says: apps.Creates("MediaStream", nil, apps.Mutation{model.SetRegister, 0, "key", apps.Anything{}}, to("in_call", "call"), onDevice),
+		},
+		"leave_call": {Required: apps.Fields{"call": id}, Names: call, Denial: notInCall, Says: apps.Creates("CallLeave", nil, to("in_call", "call"))},
+		"offer_file": {
+			Required: apps.Fields{"room": id, "name": title, "data": nonEmptyBytes(maxFileBytes)}, Names: room,
+			Denial: notMember, Effect: fileOffered,
+		},
+		"keep_file": {
+			Required: apps.Fields{"file": id}, Names: names("file", "SharedFile"), Effect: onOwnDevice,
+			Denial: func(s *apps.Scene, f apps.Values) string {
+				r, counts := roomOf(s, f.Element("file"))
+				return unless(counts && isMember(s, r, s.User), "the file is not in one of the user's rooms")
+			},
+			Says: apps.Creates("FileCopy", nil, to("copy_of", "file"), onDevice),
+		},
+		"withdraw_file": apps.Deletion("file", creatorOrAdmin, "SharedFile"),
+		"create_task_from": {
+			Required: apps.Fields{"source": id, "title": title}, Names: names("source", "Message", "CallSession"), Effect: taskMade,
+			Denial: func(s *apps.Scene, f apps.Values) string {
+				return unless(!concealed(s, f.Element("source")), "its source is in a room that the user may not read")
+			},
+		},
+		"save_room_search": {
+			Required: apps.Fields{"phrase": apps.TextOf(1, 400), "ranking": apps.OneOf("lexical", "semantic"), "hits": hitList},
+			Says:     apps.Creates("RoomSearch", []string{"phrase", "ranking", "hits"}),
+		},
+	}
+}
+
+// unless returns a complaint if a condition does not hold, and otherwise "".
+func unless(holds bool, complaint string) string {
+	if holds {
+		return ""
+	}
+	return complaint
+}
+
+func nonEmptyBytes(most int) apps.Validator {
+	return func(raw cbor.RawMessage) string {
+		if why := apps.BytesUpTo(most)(raw); why != "" {
+			return why
+		}
+		return unless(len(apps.As[[]byte](raw)) > 0, "is empty")
+	}
+}
+
+func hitList(raw cbor.RawMessage) string {
+	if why := apps.ListOf(apps.ElementID)(raw); why != "" {
+		return why
+	}
+	hits := apps.As[[]cbor.RawMessage](raw)
+	return unless(hits != nil && len(hits) <= 16, "is not a list of at most 16 hits")
+}
+
+func channelUnavailable(s *apps.Scene, f apps.Values) string {
+	channel := f.Element("channel")
+	return unless(s.Creator(channel) == s.User && roomOfChannel(s, channel) == apps.ID{}, "the channel is another user's, or has a room")
+}
+
+func notMember(s *apps.Scene, f apps.Values) string {
+	return unless(isMember(s, f.Element("room"), s.User), "the user is not a member of the room")
+}
+
+func mayNotJoin(s *apps.Scene, f apps.Values) string {
+	room, counts := roomOf(s, f.Element("call"))
+	if !counts || !isMember(s, room, s.User) {
+		return "the call is not in one of the user's rooms"
+	}
+	others := slices.DeleteFunc(participants(s, f.Element("call")), func(e apps.ID) bool { return s.Creator(e) == s.User })
+	return unless(len(others) < maxParticipants, "the call is full")
+}
+
+func notInCall(s *apps.Scene, f apps.Values) string {
+	call := f.Element("call")
+	return unless(shows(s, call, "CallSession") && s.Is(lastEventOf(s, callHistory(s, call), s.User), "MediaStream"), "the user is not in the call")
+}
+
+func deviceRegistered(_, after *apps.Scene, f apps.Values, o *model.Operation) string {
+	return unless(slices.ContainsFunc(after.All("UserDevice"), func(d apps.ID) bool {
+		return after.Creator(d) == after.User && usable(after, d) && after.Text(d, "name") == f.Text("name") && addressOf(after, d) == uint64(o.Host)
+	}), "that does not list this host among the user's devices")
+}
+
+func onOwnDevice(_, after *apps.Scene, _ apps.Values, o *model.Operation) string {
+	device, ok := deviceOf(after, model.ElementOf(o, 0))
+	return unless(ok && addressOf(after, device) == uint64(o.Host), "that does not name the user's device on this host")
+}
+
+func fileOffered(_, after *apps.Scene, f apps.Values, o *model.Operation) string {
+	file, data := model.ElementOf(o, 0), apps.As[[]byte](f["data"])
+	var chunks []byte
+	for at := 0; at < len(data); at += chunkBytes {
+		sum := sha256.Sum256(data[at:min(at+chunkBytes, len(data))])
+		chunks = append(chunks, sum[:]...)
+	}
+	room := placeOf(after, file)
+	whole := decode.Key(sha256.Sum256(data))
+	return unless(room == f.Element("room") && after.Text(file, "name") == f.Text("name") && sizeOf(after, file) == len(data) &&
+		slices.Equal(bytesAt(after, file, "hash"), whole[:]) && slices.Equal(bytesAt(after, file, "chunks"), chunks) && countHolders(after, file) == 1,
+		"that does not announce the file's name, size, hashes and holder")
+}
+
+func taskMade(_, after *apps.Scene, f apps.Values, o *model.Operation) string {
+	task := model.ElementOf(o, 0)
+	links := after.Links(task)
+	return unless(after.Is(task, "Task") && after.Text(task, "title") == f.Text("title") && after.Text(task, "status") == "todo" &&
+		len(links) == 1 && links[0]["element"] == f.Element("source"), "that does not create a task with a link to its source")
+}

@@ -1,0 +1,124 @@
+package messenger
+
+import (
+	"bytes"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+const (
+	frameBytes = 60
+	minGap     = 19 * time.Millisecond // 20 ms on a clock that runs fast
+)
+
+// frameID names one frame of audio.
+type frameID struct {
+	stream apps.ID
+	seq    int64
+}
+
+// hearing is what one listen request has been shown of one stream.
+type hearing struct {
+	seqs    map[int64]bool
+	lowest  int64
+	highest int64
+	transit int64
+	jitter  float64 // in microseconds, by the formula of RFC 3550 in real numbers
+}
+
+func (h *hearing) add(frame apps.Values) {
+	seq, transit := frame.Int("seq"), frame.Int("arrived")-frame.Int("sent")
+	if len(h.seqs) == 0 {
+		h.lowest, h.transit = seq, transit
+	}
+	h.jitter += (math.Abs(float64(int32(transit-h.transit))) - h.jitter) / 16
+	h.seqs[seq], h.lowest, h.highest, h.transit = true, min(h.lowest, seq), max(h.highest, seq), transit
+}
+
+func (h *hearing) lost() int64 { return h.highest - h.lowest + 1 - int64(len(h.seqs)) }
+
+func (o *mediaOracle) onSpeak(r *model.Request, got apps.Values) {
+	audio := apps.As[[]byte](apps.As[apps.Values](r.Body)["audio"])
+	o.guard(r.Host, audio, frameBytes)
+	for i, frame := range slices.Collect(slices.Chunk(audio, frameBytes)) {
+		o.spoken[frameID{got.Element("stream"), got.Int("first") + int64(i)}] = frame
+	}
+}
+
+// takesPart reports whether a stream is that of a participant with a role.
+func takesPart(s *apps.Scene, call, stream apps.ID) bool {
+	return shows(s, call, "CallSession") && slices.Contains(participants(s, call), stream) && s.RoleOf(s.Creator(stream)) != 0
+}
+
+func (o *mediaOracle) onVoiceFrame(e *sim.Event, channel step.Channel, space decode.Key, from, to apps.ID) {
+	previous, sent := o.lastSent[[2]apps.ID{from, to}]
+	o.lastSent[[2]apps.ID{from, to}] = e.Key.At
+	gap := e.Key.At - previous
+	if o.pacing.Check(); channel != step.Unreliable || sent && gap < minGap && !o.Truth.HasClockFaults() {
+		o.pacing.Fail(report.On(e, e.Host), "host %d sent a voice frame on the %v channel, %v after the one before", e.Host, channel, gap)
+	}
+	o.expect(o.audience, e, space, "sent voice between streams that do not both take part in a call", func(s *apps.Scene) bool {
+		call, _ := s.Target(from, "in_call", "CallSession")
+		return takesPart(s, call, from) && takesPart(s, call, to) && s.Creator(from) == s.User
+	})
+}
+
+// onHeard checks one reply to listen.
+func (o *mediaOracle) onHeard(e *sim.Event, r *model.Request, got apps.Values) {
+	frames, call, where := got.Maps("frames"), apps.As[apps.Values](r.Body).Element("call"), apps.OnRequest(e.Key.At, r)
+	if len(frames) == 0 {
+		return
+	}
+	o.expect(o.audience, e, r.Space, "let a user hear a call in which it takes no part", func(s *apps.Scene) bool {
+		return shows(s, call, "CallSession") &&
+			slices.ContainsFunc(participants(s, call), func(stream apps.ID) bool { return s.Creator(stream) == s.User && s.Role != 0 })
+	})
+	if o.listeners[r] == nil {
+		o.listeners[r] = map[apps.ID]*hearing{}
+	}
+	heard := o.listeners[r]
+	for _, frame := range frames {
+		id := frameID{frame.Element("stream"), frame.Int("seq")}
+		if heard[id.stream] == nil {
+			heard[id.stream] = &hearing{seqs: map[int64]bool{}}
+			o.hearings = append(o.hearings, heard[id.stream])
+		}
+		join := o.Ops[apps.CreatorOf(id.stream[:])]
+		altered := join != nil && join.Honest && !bytes.Equal(o.spoken[id], apps.As[[]byte](frame["audio"]))
+		if o.faithful.Check(); altered || heard[id.stream].seqs[id.seq] {
+			o.faithful.Fail(where, "host %d played frame %d of stream %.6x twice, or not as it was spoken", r.Host, id.seq, id.stream)
+		}
+		heard[id.stream].add(frame)
+	}
+	streams := got.Maps("streams")
+	right := len(streams) == len(heard) && !slices.ContainsFunc(streams, func(shown apps.Values) bool {
+		const rounding = 2 // microseconds, of integer arithmetic
+		h := heard[shown.Element("stream")]
+		return h == nil || shown.Int("received") != int64(len(h.seqs)) || shown.Int("lost") != h.lost() ||
+			math.Abs(float64(shown.Int("jitter_us"))-h.jitter) > rounding
+	})
+	if o.figures.Check(); !right {
+		o.figures.Fail(where, "host %d showed request %d a loss or a jitter that does not follow from its frames", r.Host, r.ID)
+	}
+}
+
+// addVoiceMetrics sums up all listeners' figures. Each stream's last jitter is weighted by its frames.
+func (o *mediaOracle) addVoiceMetrics() {
+	var heard, lost, jitter int64
+	for _, h := range o.hearings {
+		heard, lost, jitter = heard+int64(len(h.seqs)), lost+h.lost(), jitter+int64(len(h.seqs))*int64(h.jitter)
+	}
+	if heard > 0 {
+		o.Metric("voice frames heard", float64(heard), "")
+		o.Metric("voice frames lost", 100*float64(lost)/float64(heard+lost), "%")
+		o.Metric("voice jitter", float64(jitter/heard)/1e6, "s")
+	}
+}

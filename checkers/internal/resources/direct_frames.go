@@ -1,0 +1,32 @@
+package resources
+
+import (
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Ceilings on the direct frames of one connection. The rate lies above the node's own limit, to allow for a fast clock.
+const (
+	directBytesPerSecond, directByteBurst = 1_200_000, 1_500_000
+	maxDirectBody                         = 32 << 10
+)
+
+// checkDirectFrame checks a direct frame before it is counted among a connection's unsent bytes.
+func (b *Bounds) checkDirectFrame(e *sim.Event, l *pipe, frame []byte) {
+	p, why := b.props.directFrames, ""
+	switch body := decode.OpenDirectFrame(frame).Body; {
+	case l.protocol < 4:
+		why = "on a link without protocol 4"
+	case body == nil || len(body) > maxDirectBody:
+		why = "that is malformed or too long"
+	case l.unsent >= step.SendCredit:
+		why = "without send credit"
+	case l.rates.directBytes.exceeds(e.Key.At, len(frame), directBytesPerSecond, directByteBurst):
+		why = "beyond the rate limit"
+	}
+	if p.Check(); why != "" {
+		p.Fail(report.On(e, e.Host, l.rates.peer), "host %d sent host %d a direct frame %s", e.Host, l.rates.peer, why)
+	}
+}

@@ -1,0 +1,148 @@
+package messenger
+
+import (
+	"math"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// publicKey is an X25519 key.
+type publicKey = [32]byte
+
+// endpoint is one end of direct frames: a UserDevice, or a MediaStream with the address of its device.
+type endpoint struct {
+	element, device op.Element
+	user            op.Key
+	address         step.Addr
+	key             publicKey
+}
+
+// deviceAt returns the endpoint of a live device that has an address and a key.
+func deviceAt(s *kit.Space, e op.Element) (endpoint, bool) {
+	address, key := kit.Decode[uint64](s, e, "address"), kit.Decode[[]byte](s, e, "key")
+	if s.TypeOf(e) != deviceType || address == 0 || address > math.MaxUint32 || len(key) != len(publicKey{}) {
+		return endpoint{}, false
+	}
+	return endpoint{e, e, s.Creator(e), step.Addr(address), publicKey(key)}, true
+}
+
+// deviceOf returns the device of a stream or of a file's copy, if the same user created both.
+func deviceOf(s *kit.Space, e op.Element) (endpoint, bool) {
+	target, _ := s.Target(e, onDevice, deviceType)
+	device, ok := deviceAt(s, target)
+	return device, ok && device.user == s.Creator(e)
+}
+
+// ownDevices returns the user's devices.
+func ownDevices(s *kit.Space) (all []endpoint) {
+	for _, e := range s.All(deviceType) {
+		if s.Creator(e) != s.Me {
+			continue
+		}
+		if device, ok := deviceAt(s, e); ok {
+			all = append(all, device)
+		}
+	}
+	return all
+}
+
+// callLog is the replay of a call's joins and leaves.
+type callLog struct {
+	history      []op.Element // the streams and leaves that count
+	participants []endpoint   // in order of their latest joins
+	present      []op.Key     // users who have joined and not left, whether or not they can still take part
+}
+
+// replayCall replays a call in a room. A join counts if its user was a member then, and replaces that user's earlier one. A
+// leave counts if its user was present. A present user takes part while it is a member, its device is live and the call has
+// room for it.
+func replayCall(s *kit.Space, room, call op.Element) *callLog {
+	return kit.Memo(s, "call log", call, func() *callLog {
+		r := rosterOf(s, room) // inside the memo, which depends on it
+		log, latest := &callLog{}, map[op.Key]op.Element{}
+		for _, e := range children(s, call, inCall, streamType, leaveType) {
+			user := s.Creator(e)
+			_, present := latest[user]
+			switch joins := s.TypeOf(e) == streamType; {
+			case joins && r.counts(s, e):
+				latest[user] = e
+			case !joins && present:
+				delete(latest, user)
+			default:
+				continue
+			}
+			log.history = append(log.history, e)
+		}
+		for _, e := range log.history {
+			user := s.Creator(e)
+			if latest[user] != e {
+				continue
+			}
+			log.present = append(log.present, user)
+			p, live := deviceOf(s, e)
+			if key := kit.Decode[[]byte](s, e, "key"); live && len(key) == len(p.key) && r.has(user) && len(log.participants) < maxParticipants {
+				p.element, p.key = e, publicKey(key)
+				log.participants = append(log.participants, p)
+			}
+		}
+		return log
+	})
+}
+
+func (c *callLog) state() string {
+	switch {
+	case len(c.participants) > 0:
+		return "active"
+	case len(c.history) > 0:
+		return "ended"
+	}
+	return "ringing"
+}
+
+func startCall(s *kit.Space, a kit.Args, d *kit.Draft) error {
+	if err := requireMember(s, rosterOf(s, a.Element("room"))); err != nil {
+		return err
+	}
+	call := d.Create(callType)
+	d.SetGiven(call, a, "title")
+	d.Relate(call, inRoom, a.Element("room"))
+	return nil
+}
+
+// joinCall publishes a key that exists only in this boot's memory, so recorded frames cannot be read after a restart.
+func (m *media) joinCall(s *kit.Space, a kit.Args, d *kit.Draft) error {
+	call := a.Element("call")
+	r := readable(s, call, callType)
+	if err := requireMember(s, r); err != nil {
+		return err
+	}
+	others := slices.DeleteFunc(slices.Clone(replayCall(s, r.room, call).participants), func(p endpoint) bool { return p.user == s.Me })
+	if len(others) == maxParticipants {
+		return step.DenyAppRule.Errorf("the call is full: it has %d participants", maxParticipants)
+	}
+	device, err := m.thisDevice(s)
+	if err != nil {
+		return err
+	}
+	stream := d.Create(streamType)
+	d.Set(stream, "key", m.callKey(call).PublicKey().Bytes())
+	d.Relate(stream, inCall, call)
+	d.Relate(stream, onDevice, device.element)
+	return nil
+}
+
+func leaveCall(s *kit.Space, a kit.Args, d *kit.Draft) error {
+	call := a.Element("call")
+	r := readable(s, call, callType)
+	if r == nil {
+		return errNoAccess("call")
+	}
+	if !slices.Contains(replayCall(s, r.room, call).present, s.Me) {
+		return step.DenyNoChange.Errorf("you are not in the call")
+	}
+	d.Relate(d.Create(leaveType), inCall, call)
+	return nil
+}

@@ -1,0 +1,132 @@
+package messenger
+
+import (
+	"crypto/ecdh"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/rights"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// host is what the media module needs from the node.
+type host interface {
+	module.Host
+	module.Clock
+	module.Network
+	Rights() *rights.Rights
+}
+
+// media holds one node's calls and files. All of it is lost at a restart.
+type media struct {
+	host   host
+	crypto *crypto
+
+	sessions  []*session
+	spoken    uint32 // frames of all sessions; a new one counts on from here, in case it resumes a stream
+	store     store
+	downloads []*download
+	uploads   []upload // chunks that wait for their link
+	ticking   bool     // a timer is set for the downloads and uploads
+}
+
+// MediaModule returns the module of the requests that need the node's keys or direct frames.
+func MediaModule() module.Module {
+	room, call, file := kit.Element(roomType), kit.Element(callType), kit.Element(fileType)
+	m := module.StatefulOn("media", newMedia, module.Handlers[*media]{
+		"register_device": write(kit.Fields{"name": titleField()}, (*media).registerDevice),
+		"join_call":       write(kit.Fields{"call": call}, (*media).joinCall),
+		"offer_file":      write(kit.Fields{"room": room, "name": titleField(), "data": kit.Bytes(1, maxFileSize)}, (*media).offerFile),
+		"keep_file":       write(kit.Fields{"file": file}, (*media).keepFile),
+		"fetch_file":      handler(kit.Fields{"file": file}, (*media).fetchFile),
+		"speak":           handler(kit.Fields{"call": call, "audio": kit.Bytes(1, maxQueuedFrames*frameBytes)}, (*media).speak),
+		"listen":          handler(kit.Fields{"call": call}, (*media).listen),
+	})
+	m.MinProtocol = wire.V4
+	return m
+}
+
+func newMedia(h host) *media {
+	m := &media{host: h, crypto: newCrypto(h.BootSecret("messenger nonces"))}
+	h.OnDirect(voiceTopic, m.onVoice)
+	h.OnDirect(fileTopic, m.onFileFrame)
+	h.OnChange(func(*step.Effects) { m.refreshSessions() })
+	return m
+}
+
+// handler validates a request's fields before it serves the request.
+func handler(fields kit.Fields, serve func(*media, *kit.Space, kit.Args, module.Request) error) func(*media, module.Request) error {
+	return func(m *media, r module.Request) error {
+		a, err := fields.Parse(r)
+		if err != nil {
+			return err
+		}
+		s := kit.Read(m.host, r.Log)
+		if err := fields.CheckElements(s, a); err != nil {
+			return r.Wrap(err)
+		}
+		return serve(m, s, a, r)
+	}
+}
+
+// write is like a kit.Write whose draft also needs the module's state.
+func write(fields kit.Fields, draft func(*media, *kit.Space, kit.Args, *kit.Draft) error) func(*media, module.Request) error {
+	return handler(fields, func(m *media, s *kit.Space, a kit.Args, r module.Request) error {
+		d := s.NewDraft(r.Name)
+		if err := draft(m, s, a, d); err != nil {
+			return r.Wrap(err)
+		}
+		return m.host.Author(r, d.Draft)
+	})
+}
+
+// hasRole reports whether a user has a role in a space. A room's roster does not follow revocations, so media check both.
+func (m *media) hasRole(log *journal.Log, user op.Key) bool {
+	return m.host.Rights().Role(log, user) != op.None
+}
+
+// deviceKey returns the signed-in user's key on this device, which protects files.
+func (m *media) deviceKey() *ecdh.PrivateKey {
+	user := m.host.Identity()
+	return m.crypto.privateKey(m.host.DeviceSecret("messenger device "+string(user[:])), m.host.Effects())
+}
+
+// callKey returns the signed-in user's key for a call during this boot, which protects voice.
+func (m *media) callKey(call op.Element) *ecdh.PrivateKey {
+	user := m.host.Identity()
+	return m.crypto.privateKey(m.host.BootSecret("messenger call "+string(user[:])+string(call[:])), m.host.Effects())
+}
+
+// owns reports whether an endpoint is the signed-in user's on this node, which holds a private key.
+func (m *media) owns(e endpoint, key *ecdh.PrivateKey) bool {
+	return e.user == m.host.Identity() && e.address == m.host.Address() && e.key == publicKey(key.PublicKey().Bytes())
+}
+
+// thisDevice returns the user's device that this node is.
+func (m *media) thisDevice(s *kit.Space) (endpoint, error) {
+	for _, device := range ownDevices(s) {
+		if m.owns(device, m.deviceKey()) {
+			return device, nil
+		}
+	}
+	return endpoint{}, step.DenyUnsupported.Errorf("this node is not one of your devices: add it with register_device")
+}
+
+// registerDevice adds this node to the user's devices, or renames it.
+func (m *media) registerDevice(s *kit.Space, a kit.Args, d *kit.Draft) error {
+	if m.host.Address() == 0 {
+		return step.DenyUnsupported.Errorf("this node does not know its address, so peers could not reach it")
+	}
+	if device, err := m.thisDevice(s); err == nil {
+		d.SetGiven(device.element, a, "name")
+		return nil
+	}
+	device := d.Create(deviceType)
+	d.SetGiven(device, a, "name")
+	d.Set(device, "address", m.host.Address())
+	d.Set(device, "key", m.deviceKey().PublicKey().Bytes())
+	return nil
+}

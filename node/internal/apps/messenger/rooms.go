@@ -1,0 +1,202 @@
+package messenger
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// position is an element's place in the order of creation, which extends causality and is the same on every replica.
+type position struct {
+	clock   uint64
+	element op.Element
+}
+
+func positionOf(s *kit.Space, e op.Element) position { return position{s.Clock(e), e} }
+
+func (p position) compare(q position) int {
+	return cmp.Or(cmp.Compare(p.clock, q.clock), bytes.Compare(p.element[:], q.element[:]))
+}
+
+// children returns the vertices of some types whose newest relation of a type leads to a parent, in order of creation.
+func children(s *kit.Space, parent op.Element, relation string, types ...string) []op.Element {
+	var found []position
+	for _, e := range s.Sources(parent, relation, types...) {
+		if target, _ := s.Target(e, relation); target == parent {
+			found = append(found, positionOf(s, e))
+		}
+	}
+	slices.SortFunc(found, position.compare)
+	all := make([]op.Element, len(found))
+	for i, p := range found {
+		all[i] = p.element
+	}
+	return all
+}
+
+// roster is the membership of a room over time. The rules let any writer create a RoomMembership, so the roster replays
+// them in order and ignores those that their authors were not entitled to make at that point.
+type roster struct {
+	room    op.Element
+	kind    string
+	creator op.Key                // always a member
+	changes map[op.Key][]position // alternately an addition and a removal
+	members []op.Key              // the current ones: the creator, then in order of their first addition
+}
+
+// rosterOf returns the roster of a live room.
+func rosterOf(s *kit.Space, room op.Element) *roster {
+	return kit.Memo(s, "roster", room, func() *roster {
+		r := &roster{room: room, kind: s.OneOf(room, "kind", private, team, guild), creator: s.Creator(room), changes: map[op.Key][]position{}}
+		r.members = []op.Key{r.creator}
+		for _, e := range children(s, room, inRoom, membershipType) {
+			key, add := kit.Decode[[]byte](s, e, "user"), kit.Decode[bool](s, e, "member")
+			if len(key) != len(op.Key{}) {
+				continue
+			}
+			if user := op.Key(key); r.permits(s.Creator(e), user, add) && r.has(user) != add {
+				if r.changes[user] == nil {
+					r.members = append(r.members, user)
+				}
+				r.changes[user] = append(r.changes[user], positionOf(s, e))
+			}
+		}
+		r.members = slices.DeleteFunc(r.members, func(user op.Key) bool { return !r.has(user) })
+		return r
+	})
+}
+
+// has reports whether a user is a member.
+func (r *roster) has(user op.Key) bool { return user == r.creator || len(r.changes[user])%2 == 1 }
+
+// admits reports whether a user may read the room.
+func (r *roster) admits(user op.Key) bool { return r.kind == guild || r.has(user) }
+
+// counts reports whether the creator of an element was a member when it created the element.
+func (r *roster) counts(s *kit.Space, e op.Element) bool {
+	author := s.Creator(e)
+	earlier, _ := slices.BinarySearchFunc(r.changes[author], positionOf(s, e), position.compare)
+	return author == r.creator || earlier%2 == 1
+}
+
+// permits reports whether an author may add or remove a user.
+func (r *roster) permits(author, user op.Key, add bool) bool {
+	switch {
+	case user == r.creator:
+		return false
+	case author == r.creator:
+		return true
+	case !add:
+		return author == user
+	}
+	return r.kind != private && r.has(author) || r.kind == guild && author == user
+}
+
+// contents returns the calls or the files that members have put into a room.
+func (r *roster) contents(s *kit.Space, vertexType string) []op.Element {
+	return slices.DeleteFunc(children(s, r.room, inRoom, vertexType), func(e op.Element) bool { return !r.counts(s, e) })
+}
+
+// roomOfChannel returns the room whose conversation a channel is: the oldest by the channel's creator that names it.
+func roomOfChannel(s *kit.Space, channel op.Element) (op.Element, bool) {
+	for _, room := range children(s, channel, talksIn, roomType) {
+		if s.Creator(room) == s.Creator(channel) {
+			return room, true
+		}
+	}
+	return op.Element{}, false
+}
+
+// channelOf returns the channel of a room, unless that is deleted or belongs to another room.
+func channelOf(s *kit.Space, room op.Element) (op.Element, bool) {
+	channel, named := s.Target(room, talksIn, channelType)
+	owner, _ := roomOfChannel(s, channel)
+	return channel, named && owner == room
+}
+
+// enclosing returns the roster of the room that a live element is or lies in, or nil.
+func enclosing(s *kit.Space, e op.Element) *roster {
+	room, found := e, true
+	switch s.TypeOf(e) {
+	case roomType:
+	case callType, fileType:
+		room, found = s.Target(e, inRoom, roomType)
+	case channelType:
+		room, found = roomOfChannel(s, e)
+	case messageType, "Thread":
+		channel, _ := s.Target(e, inChannel, channelType)
+		room, found = roomOfChannel(s, channel)
+	default:
+		return nil
+	}
+	if !found {
+		return nil
+	}
+	return rosterOf(s, room)
+}
+
+// hidden reports whether an element lies in a room that the user may not read.
+func hidden(s *kit.Space, e op.Element) bool {
+	r := enclosing(s, e)
+	return r != nil && !r.admits(s.Me)
+}
+
+// readable returns the roster of the room of a message, a call or a file, if that counts there and the user may read it.
+func readable(s *kit.Space, e op.Element, vertexType string) *roster {
+	if s.TypeOf(e) != vertexType {
+		return nil
+	}
+	if r := enclosing(s, e); r != nil && r.admits(s.Me) && r.counts(s, e) {
+		return r
+	}
+	return nil
+}
+
+func errNoAccess(field string) error {
+	return step.DenyNotFound.Errorf("%s is not in a room that you may read", field)
+}
+
+// requireMember denies a request by a user who is not a member of a room. The roster is nil if there is no such room.
+func requireMember(s *kit.Space, r *roster) error {
+	if r == nil || !r.has(s.Me) {
+		return step.DenyAppRule.Errorf("only a member of the room may do this: join it with add_room_member, or ask its creator")
+	}
+	return nil
+}
+
+func createRoom(s *kit.Space, a kit.Args, d *kit.Draft) error {
+	channel := a.Element("channel")
+	if _, taken := roomOfChannel(s, channel); taken || s.Creator(channel) != s.Me {
+		return step.DenyAppRule.Errorf("channel must be one that you created and that has no room: make one with create_channel")
+	}
+	room := d.Create(roomType)
+	d.SetGiven(room, a, "title", "kind")
+	d.Relate(room, talksIn, channel)
+	return nil
+}
+
+func renameRoom(_ *kit.Space, a kit.Args, d *kit.Draft) error {
+	d.SetGiven(a.Element("room"), a, "title")
+	return nil
+}
+
+func changeMembership(add bool) func(*kit.Space, kit.Args, *kit.Draft) error {
+	return func(s *kit.Space, a kit.Args, d *kit.Draft) error {
+		r, user := rosterOf(s, a.Element("room")), a.Identity("user")
+		if !r.permits(s.Me, user, add) {
+			return step.DenyAppRule.Errorf("you may not change this user's membership; the room's creator may, except its own")
+		}
+		if r.has(user) == add {
+			return step.DenyNoChange.Errorf("user already has this membership")
+		}
+		change := d.Create(membershipType)
+		d.SetGiven(change, a, "user")
+		d.Set(change, "member", add)
+		d.Relate(change, inRoom, r.room)
+		return nil
+	}
+}

@@ -1,0 +1,218 @@
+package messenger
+
+import (
+	"encoding/binary"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// A voice frame's plaintext is its sequence number, the sender's time in microseconds (4 bytes each, big-endian) and its audio.
+const (
+	voiceTopic  = "voice"
+	voiceHeader = 8
+
+	frameInterval   = 20 * time.Millisecond
+	frameBytes      = 60  // 24 kbit/s, a usual rate for speech in Opus
+	maxQueuedFrames = 500 // ten seconds
+
+	reportInterval = 100 * time.Millisecond // heard frames are shown in batches
+	maxUnreported  = 256                    // frames in one batch; a peer that does not pace loses the rest
+	maxSessions    = 4                      // calls in which a node speaks or listens at once
+)
+
+// session is this node's part in a call: one MediaStream.
+type session struct {
+	log        *journal.Log
+	call       op.Element
+	self       endpoint
+	peers      []endpoint // the other participants
+	operations int        // the length of the log for which peers is valid
+	ended      bool
+
+	queue   [][]byte // audio that waits for its turn
+	nextSeq uint32
+	pacing  bool // a frame was sent less than frameInterval ago
+
+	listener   *module.Request // nil if nobody listens
+	unreported []kit.Object
+	heard      []*speaker // by the listener
+}
+
+// speaker is a stream from which frames have arrived.
+type speaker struct {
+	endpoint
+	reception
+}
+
+// participants returns the user's stream in a call and those of the others. It fails unless the user takes part from this
+// node, and joined since its boot.
+func (m *media) participants(log *journal.Log, call op.Element) (self endpoint, others []endpoint, ok bool) {
+	s := kit.Read(m.host, log)
+	r := readable(s, call, callType)
+	if r == nil {
+		return self, nil, false
+	}
+	for _, p := range replayCall(s, r.room, call).participants {
+		switch {
+		case !m.hasRole(log, p.user):
+		case p.user != s.Me:
+			others = append(others, p)
+		default:
+			self, ok = p, m.owns(p, m.callKey(call))
+		}
+	}
+	return self, others, ok
+}
+
+// refresh brings a session up to date with the graph, ends it if its stream is over, and reports whether it goes on.
+func (m *media) refresh(c *session) bool {
+	if c.ended || c.operations == c.log.Count() && c.self.user == m.host.Identity() {
+		return !c.ended
+	}
+	self, others, ok := m.participants(c.log, c.call)
+	if !ok || self != c.self {
+		c.ended, c.queue, c.unreported, c.heard = true, nil, nil, nil
+		m.sessions = slices.DeleteFunc(m.sessions, func(x *session) bool { return x == c })
+		m.report(c, "ended")
+		return false
+	}
+	for _, p := range others {
+		if !slices.Contains(c.peers, p) {
+			m.host.Connect(p.address)
+		}
+	}
+	c.peers, c.operations = others, c.log.Count()
+	return true
+}
+
+func (m *media) refreshSessions() {
+	for _, c := range slices.Clone(m.sessions) {
+		m.refresh(c)
+	}
+}
+
+// sessionFor returns the session of the call that a request names, and starts it if necessary.
+func (m *media) sessionFor(a kit.Args, r module.Request) (*session, error) {
+	m.refreshSessions()
+	call := a.Element("call")
+	if i := slices.IndexFunc(m.sessions, func(c *session) bool { return c.log == r.Log && c.call == call }); i >= 0 {
+		return m.sessions[i], nil
+	}
+	self, _, ok := m.participants(r.Log, call)
+	if !ok {
+		return nil, r.Wrap(step.DenyAppRule.Errorf("you do not take part in the call on this node: use join_call, also after a restart"))
+	}
+	if len(m.sessions) == maxSessions {
+		return nil, r.Wrap(step.DenyLimit.Errorf("this node is already in %d calls: leave one", maxSessions))
+	}
+	c := &session{log: r.Log, call: call, self: self, nextSeq: m.spoken}
+	m.sessions = append(m.sessions, c)
+	m.refresh(c)
+	return c, nil
+}
+
+// speak queues audio, and replies at once with the sequence number of its first frame.
+func (m *media) speak(_ *kit.Space, a kit.Args, r module.Request) error {
+	c, err := m.sessionFor(a, r)
+	if err != nil {
+		return err
+	}
+	frames := slices.Collect(slices.Chunk(a.Bytes("audio"), frameBytes))
+	if len(c.queue)+len(frames) > maxQueuedFrames {
+		return r.Wrap(step.DenyLimit.Errorf("audio would queue over %d frames: wait until earlier audio is sent", maxQueuedFrames))
+	}
+	m.host.Show(r.ID, kit.Object{"stream": c.self.element, "first": c.nextSeq + uint32(len(c.queue)), "frames": len(frames)})
+	m.spoken += uint32(len(frames))
+	if c.queue = append(c.queue, frames...); !c.pacing {
+		m.sendFrame(c)
+	}
+	return nil
+}
+
+// sendFrame sends the next frame to each participant. A frame that a link cannot take now is dropped, since late audio is
+// useless, and a late timer delays the remaining frames instead of causing a burst.
+func (m *media) sendFrame(c *session) {
+	if c.pacing = m.refresh(c) && len(c.queue) > 0; !c.pacing {
+		return
+	}
+	plaintext := binary.BigEndian.AppendUint32(binary.BigEndian.AppendUint32(nil, c.nextSeq), m.micros())
+	plaintext = append(plaintext, c.queue[0]...)
+	c.queue, c.nextSeq = c.queue[1:], c.nextSeq+1
+	for _, p := range c.peers {
+		if body := m.crypto.seal(direction{c.self, p}, m.callKey(c.call), plaintext, m.host.Effects()); body != nil {
+			m.host.SendDirect(p.address, c.log, voiceTopic, step.Unreliable, body)
+		}
+	}
+	m.host.After(frameInterval, func() { m.sendFrame(c) })
+}
+
+func (m *media) micros() uint32 { return uint32(m.host.Now().Microseconds()) }
+
+// listen shows the frames that arrive from now on. It ends an earlier request for the same call.
+func (m *media) listen(_ *kit.Space, a kit.Args, r module.Request) error {
+	c, err := m.sessionFor(a, r)
+	if err != nil {
+		return err
+	}
+	m.report(c, "ended")
+	c.listener, c.heard = &r, nil
+	m.report(c, "listening")
+	return nil
+}
+
+// onVoice takes a voice frame. It drops one that is forged, corrupted, repeated, or not between two participants.
+func (m *media) onVoice(log *journal.Log, body []byte) {
+	from, to := endsOf(body)
+	i := slices.IndexFunc(m.sessions, func(c *session) bool { return c.log == log && c.self.element == to })
+	if i < 0 {
+		return
+	}
+	c := m.sessions[i]
+	if !m.refresh(c) || c.listener == nil || len(c.unreported) == maxUnreported {
+		return
+	}
+	if i = slices.IndexFunc(c.peers, func(p endpoint) bool { return p.element == from }); i < 0 {
+		return
+	}
+	p := c.peers[i]
+	frame := m.crypto.open(direction{p, c.self}, m.callKey(c.call), body, m.host.Effects())
+	if len(frame) <= voiceHeader || len(frame) > voiceHeader+frameBytes {
+		return
+	}
+	seq, sent, arrived := binary.BigEndian.Uint32(frame), binary.BigEndian.Uint32(frame[4:]), m.micros()
+	if i = slices.IndexFunc(c.heard, func(x *speaker) bool { return x.endpoint == p }); i < 0 {
+		i, c.heard = len(c.heard), append(c.heard, &speaker{endpoint: p})
+	}
+	if !c.heard[i].add(seq, sent, arrived) {
+		return
+	}
+	c.unreported = append(c.unreported, kit.Object{"stream": from, "seq": seq, "sent": sent, "arrived": arrived, "audio": frame[voiceHeader:]})
+	if len(c.unreported) == 1 {
+		m.host.After(reportInterval, func() {
+			if m.refresh(c) && len(c.unreported) > 0 {
+				m.report(c, "listening")
+			}
+		})
+	}
+}
+
+// report shows the listener the frames since the last report, and the figures of each stream that it has heard.
+func (m *media) report(c *session, state string) {
+	if c.listener == nil {
+		return
+	}
+	streams := []kit.Object{}
+	for _, p := range c.heard {
+		streams = append(streams, kit.Object{
+			"stream": p.element, "user": p.user, "received": p.received, "lost": p.lost(), "jitter_us": p.jitterMicros(),
+		})
+	}
+	m.host.Show(c.listener.ID, kit.Object{"state": state, "frames": append([]kit.Object{}, c.unreported...), "streams": streams})
+	c.unreported = nil
+}

@@ -1,0 +1,67 @@
+package node
+
+import (
+	"crypto/sha256"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/overlay"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// directState is what the node keeps for module.Network, which the methods of host in this file implement.
+type directState struct {
+	entropy  [32]byte
+	handlers map[string]func(*journal.Log, []byte) // by topic
+}
+
+// directOverhead is the most that a direct frame adds to its body.
+const directOverhead = 2 + 32 + 1 + wire.MaxDirectTopic + 3
+
+func (h host) Address() step.Addr     { return h.n.cfg.Self }
+func (h host) Connect(peer step.Addr) { h.n.reachDirect(peer) }
+
+func (h host) SendDirect(peer step.Addr, log *journal.Log, topic string, channel step.Channel, body []byte) bool {
+	n := h.n
+	l := n.reachDirect(peer)
+	if l == nil || l.Version < wire.V4 || !l.Open(log.ID) || !n.overlay.GrantsDirect(l, len(body)+directOverhead) {
+		return false
+	}
+	n.overlay.Send(l, channel, &wire.Direct{Space: log.ID, Topic: []byte(topic), Body: body}, n.out)
+	return true
+}
+
+func (h host) OnDirect(topic string, handle func(*journal.Log, []byte)) {
+	if h.n.direct.handlers == nil {
+		h.n.direct.handlers = map[string]func(*journal.Log, []byte){}
+	}
+	h.n.direct.handlers[topic] = handle
+}
+
+func (h host) DeviceSecret(purpose string) [32]byte {
+	return sha256.Sum256(slices.Concat([]byte("lgos-device-secret-1"), h.n.keys.device.Seed(), []byte(purpose)))
+}
+
+func (h host) BootSecret(purpose string) [32]byte {
+	return sha256.Sum256(slices.Concat([]byte("lgos-boot-secret-1"), h.n.direct.entropy[:], []byte(purpose)))
+}
+
+// reachDirect returns an open link to an address that a module has read from the graph, or nil.
+func (n *Node) reachDirect(peer step.Addr) *overlay.Link {
+	if peer == 0 || peer == n.cfg.Self {
+		return nil
+	}
+	return n.overlay.Await(peer, n.out)
+}
+
+// onDirect passes a direct frame to its module. A topic without a handler is no error: the module may not have been used
+// since the boot, or belong to a later release.
+func (n *Node) onDirect(l *overlay.Link, f *wire.Direct) {
+	log := n.journal.Log(f.Space)
+	if log == nil || !l.Open(f.Space) {
+		n.drop(l, "a direct frame about a space that the link does not share", 0)
+	} else if handle := n.direct.handlers[string(f.Topic)]; handle != nil {
+		handle(log, f.Body)
+	}
+}

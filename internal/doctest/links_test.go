@@ -59,7 +59,8 @@ func TestPaths(t *testing.T) {
 	}
 }
 
-// TestReadme checks that the README stays short and links to every page.
+// TestReadme checks that the README stays short and links to every page. A page in a folder is linked from the page that
+// has the folder's name.
 func TestReadme(t *testing.T) {
 	const maxLines = 150
 	if n := bytes.Count(readFromCheckout(t, "README.md"), []byte("\n")); n > maxLines {
@@ -67,8 +68,9 @@ func TestReadme(t *testing.T) {
 	}
 	pages := manual(t)
 	for _, p := range pages[1:] {
-		if !slices.ContainsFunc(pages[0].links, func(link mention) bool { return link.text == p.path }) {
-			t.Errorf("README.md does not link to %s", p.path)
+		index := pages[max(0, slices.IndexFunc(pages, func(q *page) bool { return q.path == path.Dir(p.path)+".md" }))]
+		if !slices.ContainsFunc(index.links, func(link mention) bool { return path.Join(path.Dir(index.path), link.text) == p.path }) {
+			t.Errorf("%s does not link to %s", index.path, p.path)
 		}
 	}
 }

@@ -57,9 +57,11 @@ func manual(t *testing.T) []*page {
 	if err != nil || len(files) == 0 {
 		t.Fatalf("docs/ has no pages: %v", err)
 	}
+	nested, _ := filepath.Glob(filepath.Join(checkout(t), "docs", "*", "*.md"))
+	files = append(files, nested...)
 	pages := []*page{parsePage("README.md", readFromCheckout(t, "README.md"))}
 	for _, f := range files {
-		path := "docs/" + filepath.Base(f)
+		path := filepath.ToSlash(strings.TrimPrefix(f, checkout(t)+string(filepath.Separator)))
 		pages = append(pages, parsePage(path, readFromCheckout(t, path)))
 	}
 	return pages

@@ -12,11 +12,13 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 )
 
 // TestPage drives the page in Chromium with testdata/page.mjs: it steps, searches, follows links, reads the
-// accessibility tree, and checks for external requests and console errors. The same browser then checks the layout of
-// the report.
+// accessibility tree, opens the applications, and checks for external requests and console errors. The same browser then
+// checks the layout of the report.
 func TestPage(t *testing.T) {
 	if os.Getenv("BROWSER") == "off" {
 		t.Skip("BROWSER=off: the page is not opened in Chromium")
@@ -37,16 +39,34 @@ func TestPage(t *testing.T) {
 	s := httptest.NewServer(canary(t).Handler())
 	defer s.Close()
 	script := filepath.Join("testdata", "page.mjs")
-	if _, err := os.Stat(script); err != nil { // so that the test cache notices when the script changes
-		t.Fatal(err)
+	for _, file := range []string{script, filepath.Join("testdata", "apps.mjs")} {
+		if _, err := os.Stat(file); err != nil { // so that the test cache notices when a script changes
+			t.Fatal(err)
+		}
 	}
-	cmd := exec.Command("node", script, library, s.URL, failingReport(t))
+	apps := httptest.NewServer(withApps(t).Handler())
+	defer apps.Close()
+	cmd := exec.Command("node", script, library, s.URL, failingReport(t), apps.URL)
 	var out bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &out
 	if err := cmd.Run(); err != nil {
 		t.Fatalf("%v\n%s", err, out.Bytes())
 	}
 	t.Logf("%s", out.Bytes())
+}
+
+// withApps opens a short run in which three users chat and link messages.
+func withApps(t *testing.T) *Viewer {
+	s, _ := scenarios.Find("links-day")
+	s.Nodes, s.Faults, s.Groups = 3, nil, s.Groups[:2]
+	s.Work = []scenarios.Work{{Spec: &workload.Apps{Groups: []string{"owners", "people"}, Apps: []string{"chat", "links"}, Operations: 60}}}
+	run := func(set scenarios.Settings) (*scenarios.Outcome, error) { return scenarios.Run(s, set) }
+	v, err := Open("apps@1", run, scenarios.Settings{Seed: 1, Device: "cpu"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(v.Close)
+	return v
 }
 
 // failingReport writes the report of a crowded failing run, with three long failures and twelve kinds of fault.

@@ -41,6 +41,8 @@ func TestBadRequests(t *testing.T) {
 		{"/api/moment?at=" + strings.Repeat("1", 300), 400, "longer than 200 bytes"},
 		{"/api/moment?at=%zz", 400, "not well formed"},
 		{"/api/moment?" + strings.Repeat("x", 90) + "=1", 400, "no such parameter"},
+		{"/api/moment?at=9s&host=3&app=goal", 400, "unknown application"},
+		{"/api/moment?at=9s&host=3&element=5142", 400, "is not an id of 33 bytes"},
 		{"/api/look?host=3", 400, "give a host, and one of its events"},
 		{"/api/search?kind=none", 400, "is not one of boot, conn-up"},
 		{"/api/search?kind=packet", 400, "needs a host"},

@@ -1,11 +1,12 @@
 // Opens the viewer's page in Chromium and holds it to what it promises. Arguments: playwright-core's index.js, the address,
-// and the file of a failing run's report.
+// the file of a failing run's report, and the address of a viewer whose run has applications.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {createRequire} from 'node:module';
 import {pathToFileURL} from 'node:url';
+import {checkApps} from './apps.mjs';
 
-const [library, address, report] = process.argv.slice(2);
+const [library, address, report, appsAddress] = process.argv.slice(2);
 const {chromium} = createRequire(import.meta.url)(library);
 const browser = await chromium.launch({executablePath: execFileSync('which', ['chromium'], {encoding: 'utf8'}).trim(), args: ['--no-sandbox', '--disable-dev-shm-usage']});
 const context = await browser.newContext({viewport: {width: 1280, height: 900}});
@@ -154,6 +155,11 @@ try {
   assert.deepEqual(asked.filter(u => new URL(u).origin !== address), []);
   assert.deepEqual(wrong, []);
   console.log(`${asked.length} requests, all to ${address}`);
+
+  asked.length = 0;
+  await checkApps(page, appsAddress);
+  assert.deepEqual(asked.filter(u => new URL(u).origin !== appsAddress), []);
+  assert.deepEqual(wrong, []);
 
   // The report: the verdict, every failure, the replay command and the timeline are on the first screen, and no counter is.
   asked.length = 0;

@@ -117,7 +117,7 @@ func (g *Graph) Draw() Drawing {
 	var d Drawing
 	index := g.index()
 	for _, v := range g.Vertices {
-		d.Boxes = append(d.Boxes, Box{Width: boxWidth, Label: v.Label, Short: clip(v.Label.Text, 21), Note: clip(v.Note, 25), Tone: v.Tone})
+		d.Boxes = append(d.Boxes, Box{Width: boxWidth, Label: v.Label, Short: clip(v.Label.Text, 19), Note: clip(v.Note, 25), Tone: v.Tone})
 	}
 	if g.Ring {
 		placeInRing(d.Boxes)

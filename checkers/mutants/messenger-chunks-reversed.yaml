@@ -1,0 +1,8 @@
+about: A fetched file is put together in the wrong order, after its hash was checked.
+file: node/internal/apps/messenger/files.go
+find: "\treturn data\n"
+replace: "\tparts := slices.Clone(b.parts)\n\tslices.Reverse(parts)\n\treturn bytes.Join(parts, nil)\n"
+scenario: messenger-day
+caught_by: convergence
+property: file-integrity
+silent: [policy, agreement, delivery, durability]

@@ -1,0 +1,12 @@
+about: Frames are authenticated but not encrypted, which their receivers cannot notice.
+file: node/internal/apps/messenger/crypto.go
+find: nonce[:]), nonce[:], plaintext, nil)
+replace: nonce[:], plaintext), nonce[:], nil, plaintext)
+also:
+  - file: node/internal/apps/messenger/crypto.go
+    find: plaintext, _ := aead.Open(nil, body[2*idBytes:headerBytes], body[headerBytes:], nil)
+    replace: plaintext := body[headerBytes:max(headerBytes, len(body)-aead.Overhead())]
+scenario: messenger-day
+caught_by: convergence
+property: media-encrypted
+silent: [policy, agreement, delivery, durability]

@@ -1,0 +1,9 @@
+about: A lesson that one learner has studied counts as studied for all.
+file: node/internal/apps/learn/progress.go
+find: 'len(readRecords(s, c.Vertices[i]).of[learner]) > 0'
+replace: 'len(readRecords(s, c.Vertices[i]).all) > 0'
+scenario: learn-day
+nodes: 16
+caught_by: convergence
+property: convergence/learn-own-progress
+silent: [policy, agreement, delivery, durability]

@@ -4,5 +4,5 @@ find: "\treturn data\n"
 replace: "\tparts := slices.Clone(b.parts)\n\tslices.Reverse(parts)\n\treturn bytes.Join(parts, nil)\n"
 scenario: messenger-day
 caught_by: convergence
-property: file-integrity
+property: convergence/file-integrity
 silent: [policy, agreement, delivery, durability]

@@ -4,5 +4,5 @@ find: delete(latest, user)
 replace: delete(latest, user); continue
 scenario: messenger-day
 caught_by: convergence
-property: call-history
+property: convergence/call-history
 silent: [policy, agreement, delivery, durability]

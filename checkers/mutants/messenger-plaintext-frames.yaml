@@ -8,5 +8,5 @@ also:
     replace: plaintext := body[headerBytes:max(headerBytes, len(body)-aead.Overhead())]
 scenario: messenger-day
 caught_by: convergence
-property: media-encrypted
+property: convergence/media-encrypted
 silent: [policy, agreement, delivery, durability]

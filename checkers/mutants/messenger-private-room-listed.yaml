@@ -4,5 +4,5 @@ find: '} else if r.kind != private {'
 replace: '} else if r.kind != "" {'
 scenario: messenger-day
 caught_by: convergence
-property: room-privacy
+property: convergence/room-privacy
 silent: [policy, agreement, delivery, durability]

@@ -1,10 +1,10 @@
 about: The persons of a node are told of operations that it signs for itself when it computes for others.
 file: node/authoring.go
 find: |2-
-  		if !compute.Mine(s.Request) {
+  		} else if !compute.Mine(s.Request) {
   			n.reply
 replace: |2-
-  		if s.Request != 0 {
+  		} else if s.Request != 0 {
   			n.reply
 scenario: lending
 caught_by: durability

@@ -67,7 +67,7 @@ func table() []row {
 		{"node/launcher", "it wraps a node of any release, and knows only its handshake and the format of its disk", []string{"node/step", "node/wire", "=node/journal", "node/launcher"}},
 		{"node/internal/timing", "it is below every layer", nil},
 		{"node/internal/kinds", "it is below node/op", nil},
-		{"node/internal/module", "it is below every application", []string{"node/step", "node/op", "node/journal", "node/graph", "node/internal/lens"}},
+		{"node/internal/module", "it is below every application", []string{"node/step", "node/op", "node/journal", "node/graph", "node/rights", "node/internal/lens"}},
 		{"node/internal/apps", "an application reads and writes the graph through the kit, and never uses another application",
 			[]string{"node/step", "node/op", "node/wire", "node/crdt", "node/journal", "node/graph", "node/rights", "node/agent", "node/ingest",
 				"node/internal/module", "node/internal/timing", "node/internal/apps/kit", "node/internal/apps/document"}},

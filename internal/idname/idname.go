@@ -34,6 +34,7 @@ var schedulerJobs = []struct{ constant, name string }{
 	{"shareKeys", "share-keys"},
 	{"migrateDisk", "migrate-disk"},
 	{"refreshEstimate", "refresh-storage-estimate"},
+	{"runModuleTimers", "module-timers"},
 }
 
 // split returns the layer's letter and the rest of an id.

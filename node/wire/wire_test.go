@@ -159,7 +159,7 @@ func TestLimits(t *testing.T) {
 
 // TestClass checks that, of all (version, kind) pairs, only the defined ones have a class.
 func TestClass(t *testing.T) {
-	want := map[[2]byte]uint8{{0, kindHello}: ClassHello}
+	want := map[[2]byte]uint8{{0, kindHello}: ClassHello, {V4, v3Offset + ClassDirect}: ClassDirect}
 	for i := range uint8(5) {
 		want[[2]byte{V1, v1Push + i}] = ClassPush + i
 		want[[2]byte{V2, v2Push + i}] = ClassPush + i

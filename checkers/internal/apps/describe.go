@@ -3,6 +3,7 @@ package apps
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/fxamacker/cbor/v2"
 
@@ -75,7 +76,7 @@ func typeOf(validate Validator) FieldType {
 		})
 	}
 	key, element := make([]byte, len(decode.Key{})), make([]byte, len(decode.ElementID{}))
-	text := accepts("a", "Message")
+	text := accepts("a", "Message", "text/plain") || strings.HasPrefix(validate(decode.Encode("")), notAmong)
 	switch {
 	case text && accepts(true):
 		return FieldAny
@@ -97,7 +98,7 @@ func typeOf(validate Validator) FieldType {
 		return FieldElement
 	case accepts([]int{1}, []int{1, 2}):
 		return FieldIntegers
-	case accepts([]any{}):
+	case accepts([]any{}, []map[string]string{{"module": "a", "title": "a"}}, []map[string][]string{{"kinds": {"a"}}}):
 		return FieldList
 	}
 	return FieldAny

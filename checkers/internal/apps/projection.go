@@ -84,8 +84,8 @@ func (p Projection) App() App {
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(p.Views)) {
-		optional := maps.Collect(maps.All(p.Views[name].Optional))
-		optional["subscribe"] = Boolean
+		optional := Fields{"subscribe": Boolean}
+		maps.Copy(optional, p.Views[name].Optional)
 		app.Requests[name] = Request{
 			RequestTraits: model.RequestTraits{ReadOnly: true, Subscribes: subscribes},
 			Schema:        Schema{p.Views[name].Required, optional, true}, MinSchema: AppSchema, Precondition: withinViewLimit,
@@ -109,12 +109,15 @@ func withinViewLimit(f *Facts, r *model.Request, _ *model.RequestArgs) (why stri
 	return "", !r.Watched || count[k] <= MaxSubscriptions/2
 }
 
+// notAmong begins the complaint of OneOf.
+const notAmong = "is none of "
+
 // OneOf accepts some texts.
 func OneOf(words ...string) Validator {
 	return func(raw cbor.RawMessage) string {
 		var word string
 		if cbor.Unmarshal(raw, &word) != nil || !slices.Contains(words, word) {
-			return "is none of " + quoted(words)
+			return notAmong + quoted(words)
 		}
 		return ""
 	}
@@ -159,9 +162,10 @@ func By(who model.Actors) []model.Permit { return []model.Permit{{Who: who}} }
 
 // Registers returns the permissions for registers that the same users may write. Pass the result of an earlier call, or nil.
 func Registers(props map[string][]model.Permit, who model.Actors, names ...string) map[string][]model.Permit {
-	props = maps.Collect(maps.All(props))
+	all := map[string][]model.Permit{}
+	maps.Copy(all, props)
 	for _, name := range names {
-		props[name] = []model.Permit{{Who: who, Codes: []uint64{model.SetRegister}}}
+		all[name] = []model.Permit{{Who: who, Codes: []uint64{model.SetRegister}}}
 	}
-	return props
+	return all
 }

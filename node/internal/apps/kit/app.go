@@ -57,8 +57,9 @@ func (app App) Module() module.Module {
 	}
 	for _, name := range slices.Sorted(maps.Keys(app.Views)) {
 		v := app.Views[name]
-		v.Fields = maps.Collect(maps.All(v.Fields))
-		v.Fields["subscribe"] = Bool().Optional()
+		fields := Fields{"subscribe": Bool().Optional()}
+		maps.Copy(fields, v.Fields)
+		v.Fields = fields
 		handlers[name] = v.serve
 	}
 	m := module.Stateful(app.Name, newInstance, handlers)

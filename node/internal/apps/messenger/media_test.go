@@ -41,7 +41,8 @@ func TestBlobTakesOnlyAnnouncedChunks(t *testing.T) {
 	if b.put(1, []byte{2, 4}) || b.put(0, data[chunkSize:]) || b.put(2, nil) || b.put(255, data[:chunkSize]) || b.held != 0 {
 		t.Fatal("took a wrong chunk")
 	}
-	if !b.put(1, data[chunkSize:]) || !b.put(1, data[chunkSize:]) || b.complete() || !b.put(0, data[:chunkSize]) || !bytes.Equal(b.content(), data) {
+	first, repeated := b.put(1, data[chunkSize:]), b.put(1, data[chunkSize:])
+	if !first || !repeated || b.complete() || !b.put(0, data[:chunkSize]) || !bytes.Equal(b.content(), data) {
 		t.Fatal("did not put the file together")
 	}
 	if b.hash[0]++; b.content() != nil {

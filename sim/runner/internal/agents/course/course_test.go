@@ -51,3 +51,15 @@ func TestALongDocumentFitsAndLosesNoWords(t *testing.T) {
 		}
 	}
 }
+
+func TestLessonsFitACourse(t *testing.T) {
+	for words, want := range map[int]int{0: 1, 3 * wordsPerMinute: 4, 1 << 30: maxMinutes} {
+		if got := (section{words: words}).minutes(); got != want {
+			t.Errorf("%d words take %d minutes, want %d", words, got, want)
+		}
+	}
+	prefix := strings.Repeat("a", maxTitle-1)
+	if got := shorten(prefix + "é"); got != prefix {
+		t.Errorf("a title was cut inside a character: %q", got)
+	}
+}

@@ -32,3 +32,19 @@ func TestForecastLearnsFromFinishedTasks(t *testing.T) {
 		t.Errorf("got the priorities %v, want only the long task", first)
 	}
 }
+
+func TestReadProjectIgnoresSuspendedDependencies(t *testing.T) {
+	a, b := []byte("a"), []byte("b")
+	p := readProject(
+		guest.Map{"columns": []any{guest.Map{"count": 3, "cards": []any{
+			guest.Map{"task": a, "goal": guest.Map{"element": []byte("g")}}, guest.Map{"task": b},
+		}}}},
+		guest.Map{"edges": []any{guest.Map{"task": a, "depends_on": b}, guest.Map{"task": b, "depends_on": a, "suspended": true}}},
+		guest.Map{}, "g")
+	if p.count != 3 || len(p.tasks) != 2 {
+		t.Fatalf("read %d of %d tasks, want 2 of 3", len(p.tasks), p.count)
+	}
+	if x, y := p.tasks[0], p.tasks[1]; !x.inGoal || y.inGoal || !slices.Equal(x.needs, []int{1}) || y.needs != nil {
+		t.Errorf("read %+v", p.tasks)
+	}
+}

@@ -54,7 +54,8 @@ func Apply(s Scenario, set map[string]string) (Scenario, error) {
 	}
 	s.Work = slices.DeleteFunc(s.Work, func(w Work) bool {
 		_, schema := workload.Needs(w.Spec)
-		supports := func(g Group) bool { return Release(&s, g) >= max(schema, wire.V3) }
+		// Another build may speak a protocol without having the features of this build's release of that number.
+		supports := func(g Group) bool { return g.Build == "" && Release(&s, g) >= max(schema, wire.V3) }
 		return workload.Optional(w.Spec) && !slices.ContainsFunc(s.Groups, supports)
 	})
 	return s, nil

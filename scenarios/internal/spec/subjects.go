@@ -3,6 +3,7 @@ package spec
 import (
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 )
 
@@ -26,10 +27,26 @@ func MissingSubject(s *Scenario, checker string) string {
 		return "the scenario submits no compute tasks"
 	case checker == "compatibility" && startsUniform(s):
 		return "all nodes start with one release, and none came to work with another"
+	case checker == "conservation" && onlyOtherBuildsBroadcast(s):
+		return "only nodes of another build speak protocol 3, and none broadcast to another"
 	case checker == "linearizability" && !has("quorum", "view_quorum"):
 		return "the scenario makes no quorum reads"
 	}
 	return ""
+}
+
+// onlyOtherBuildsBroadcast reports whether all groups of this build's node start with a release that has no broadcast layer,
+// as --set kernel=2 makes them in the main job.
+func onlyOtherBuildsBroadcast(s *Scenario) bool {
+	older := false
+	for _, g := range s.Groups {
+		if g.Build == "" && !Nodeless(&g) {
+			if older = Release(s, g) < wire.V3 && g.Then < wire.V3; !older {
+				return false
+			}
+		}
+	}
+	return older
 }
 
 // startsUniform reports whether all honest nodes run the same build in their first boot.

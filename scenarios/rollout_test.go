@@ -1,9 +1,12 @@
 package scenarios
 
 import (
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/rotation"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -91,10 +94,7 @@ faults:
 
 // TestRolloutScenariosAreNotVacuous checks that what each scenario describes does happen in it.
 func TestRolloutScenariosAreNotVacuous(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it runs nine scenarios")
-	}
-	for name, ranges := range map[string]map[string][2]float64{
+	want := map[string]map[string][2]float64{
 		"rolling-upgrade":   {"upgrades": {28, 30}},
 		"stuck-at-half":     {"upgrades": {3, 13}, "artefacts staged": {16, 16}},
 		"withdrawn-release": {"rollbacks": {16, 16}, "manifests refused": {1, 1e3}},
@@ -104,14 +104,15 @@ func TestRolloutScenariosAreNotVacuous(t *testing.T) {
 		"rotated-key":       {"upgrades": {14, 16}, "manifests refused": {16, 1e3}},
 		"minimum-version":   {"requests denied as outdated": {2, 1e3}, "links refused as outdated": {1, 1e4}, "upgrades": {15, 15}},
 		"update-from-peers": {"artefacts from peers": {12, 12}, "upgrades": {14, 14}},
-	} {
+	}
+	for _, name := range rotation.Share(t, len(want), slices.Sorted(maps.Keys(want))) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			o, err := Run(builtin(name), Settings{Seed: 1})
 			if err != nil {
 				t.Fatal(err)
 			}
-			for what, r := range ranges {
+			for what, r := range want[name] {
 				if got := metric(o, what); got < r[0] || got > r[1] {
 					t.Errorf("%s: got %v, want %v to %v", what, got, r[0], r[1])
 				}

@@ -22,7 +22,7 @@ type Apps struct {
 	Groups     []string `yaml:"groups"`             // groups whose hosts may have a client
 	Apps       []string `yaml:"apps,omitempty"`     // any of chat, hub, editor, messenger, goals, learn, subscription, ingest and links; empty means all
 	Operations int      `yaml:"operations"`         // total number of moves, each of which makes a few requests
-	Users      int      `yaml:"users,omitempty"`    // number of clients; 0 means one on every host
+	Users      int      `yaml:"users,omitempty"`    // number of clients, taken from the groups in turn; 0 means one on every host
 	Agents     bool     `yaml:"agents,omitempty"`   // users whose hosts have a device also run the applications' agents, and ingest files
 	Canaries   bool     `yaml:"canaries,omitempty"` // texts have markers that must not appear in plaintext outside a sealed space's members
 	Claim      bool     `yaml:"claim,omitempty"`    // the run is invalid unless users meet the cases that each application's oracle needs
@@ -73,7 +73,9 @@ func routinesOf(apps []string) ([]appuser.Routine, error) {
 // acquaintances is how many other users each one knows.
 const acquaintances = 8
 
-func (a *Apps) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
+// users picks the hosts that get a client. It takes them from the groups in turn, so that a small group, such as the
+// owners, has users at any number of nodes.
+func (a *Apps) users(env *Env, r *rand.Rand) ([]Seat, error) {
 	seats, err := env.group("groups", a.Groups...)
 	if err != nil {
 		return nil, err
@@ -81,7 +83,26 @@ func (a *Apps) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	if seats = slices.DeleteFunc(seats, func(s Seat) bool { return s.Kernel != 0 && s.Kernel < wire.V4 }); len(seats) == 0 {
 		return nil, fmt.Errorf("groups: no host in %q runs node release 4, which the applications need", a.Groups)
 	}
-	seats = sampleHosts(seats, a.Users, r)
+	if a.Users == 0 || a.Users >= len(seats) {
+		return seats, nil
+	}
+	turn := map[sim.HostID]int{}
+	for _, name := range a.Groups {
+		for place, i := range r.Perm(len(env.Groups[name])) {
+			turn[env.Groups[name][i].Host] = place
+		}
+	}
+	slices.SortStableFunc(seats, func(a, b Seat) int { return turn[a.Host] - turn[b.Host] })
+	seats = seats[:a.Users]
+	slices.SortFunc(seats, func(a, b Seat) int { return cmp.Compare(a.Host, b.Host) })
+	return seats, nil
+}
+
+func (a *Apps) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
+	seats, err := a.users(env, r)
+	if err != nil {
+		return nil, err
+	}
 	times, err := env.sampleTimes(seats, a.Operations, r)
 	if err != nil {
 		return nil, err

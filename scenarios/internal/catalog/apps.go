@@ -1,6 +1,7 @@
 package catalog
 
 import (
+	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
@@ -10,33 +11,14 @@ import (
 
 func appsTopic() Topic {
 	return Topic{"Applications", []Entry{
-		// Chat.
-		newestOnly(inboxDay()),
-
-		// Hub.
-		newestOnly(hubDay()),
-
-		// Editor.
-		newestOnly(editorDay()),
-
-		// Messenger.
-		newestOnly(messengerDay()),
-
-		// Goals.
-		newestOnly(goalsDay()),
-
-		// Learn.
-		newestOnly(learnDay()),
-
-		// Subscription.
-		newestOnly(subscriptionDay()),
-
-		// Ingestion.
-		newestOnly(ingestDay()),
-
-		// All applications.
-		newestOnly(linksDay()),
+		newestOnly(inboxDay()), newestOnly(hubDay()), newestOnly(editorDay()), newestOnly(messengerDay()),
+		newestOnly(goalsDay()), newestOnly(learnDay()), newestOnly(subscriptionDay()), newestOnly(ingestDay()),
+		newestOnly(linksDay()), newestOnly(allAppsDay()),
 	}}
+}
+
+func sevenApps() []string {
+	return []string{"chat", "hub", "editor", "messenger", "goals", "learn", "subscription"}
 }
 
 // appDay returns a day of work in one application, under a partition, crashes and revocations. A Byzantine member attacks
@@ -72,4 +54,21 @@ func appDay(name, about, app string, moves int) Scenario {
 
 func linksDay() Scenario {
 	return appDay("links-day", "Users link and annotate elements while others delete them. No link may dangle silently.", "links", 160)
+}
+
+// allAppsDay mixes the applications in one space, so that each meets the elements, links and activity of the others. It makes
+// no claims, since the rare cases of each application need the dense work of its own day.
+// It covers APP, NODE-3, VER-4.
+func allAppsDay() Scenario {
+	s := appDay("all-apps-day", "Users work in all seven applications on one graph. They ingest files, link elements and run agents.", "links", 0)
+	s.Nodes, s.Duration, s.Sample = 24, 30*time.Second, 10*time.Second
+	s.Groups = slices.DeleteFunc(s.Groups, func(g Group) bool { return g.Liar != nil })
+	var liars []string
+	for _, app := range sevenApps() {
+		liars = append(liars, app+"-breaker")
+		s.Groups = append(s.Groups, Group{Name: app + "-breaker", Count: 1, Kernel: 4, Role: "member", Liar: &Liar{Spec: &byzantine.RuleBreaker{App: app}}})
+	}
+	s.Work[0].Spec = &workload.Apps{Groups: []string{"owners", "people", "remote", "temps", "guests"}, Operations: 240, Users: 12, Agents: true}
+	s.Work[1].Spec = &workload.Apps{Groups: liars, Operations: 21}
+	return s
 }

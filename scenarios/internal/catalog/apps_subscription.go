@@ -10,7 +10,7 @@ func subscriptionDay() Scenario {
 	s.Groups = append(s.Groups, Group{Name: "admins", Count: 1, Kernel: 4, Role: "admin"}, Group{Name: "subscribers", Count: 4, Kernel: 4})
 	s = withTimekeepers(s, nil)
 	s.Nodes += 5
-	s.Work[0].Spec.(*workload.Apps).Claim = false // at larger sizes, its sample of users may have no admin
+	s.Work[0].Spec.(*workload.Apps).Claim = false // the next workload has the admins, and makes the claims
 	s.Work = append(s.Work,
 		Work{Spec: &workload.Apps{Groups: []string{"owners", "admins", "subscribers", "guests"}, Apps: []string{"subscription"}, Operations: 130, Claim: true}},
 		Work{Spec: &workload.Apps{Groups: []string{"owners", "subscribers"}, Operations: 80}})

@@ -36,7 +36,7 @@ func calmDay() Scenario {
 func allAtOnce() Scenario {
 	s := Scenario{
 		Name: "all-at-once", Nodes: 1000, Duration: 60 * time.Second, Sample: 10 * time.Second,
-		About:   "The main job: partitions, crashes, Byzantine nodes and version skew at once. It has three spaces, twelve Byzantine strategies, two old node releases, of which the real 4c0cc62 is being upgraded, lost disks, bad links and wrong clocks, while tasks run under all five verification strategies and agents summarize threads.",
+		About:   "The main job: partitions, crashes, Byzantine nodes and version skew at once. It has three spaces, twelve Byzantine strategies, two old node releases, of which the real 4c0cc62 is being upgraded, lost disks, bad links and wrong clocks, while users work in all seven applications, tasks run under all five verification strategies and agents summarize threads.",
 		Network: Network{Kind: "regions", Jitter: 0.2, Loss: 0.005},
 		Spaces:  []string{"project", "guild", "town"},
 		Waive:   []Waiver{{Checker: "evidence", Why: "with a single equivocator, faults may hide every fork"}},
@@ -62,8 +62,8 @@ func allAtOnce() Scenario {
 		{Name: "colluders", Count: 4, Role: "member", Device: "laptop", Liar: &Liar{Spec: &byzantine.Colluder{}}},
 	}
 	s.Work = []Work{
-		{Spec: &workload.Chat{Groups: []string{"owners", "authors"}, Operations: 620, Channels: 3}},
-		{Spec: &workload.Graph{Groups: []string{"authors", "lenders"}, Operations: 180}},
+		{Spec: &workload.Chat{Groups: []string{"owners", "authors"}, Operations: 400, Channels: 3}},
+		{Spec: &workload.Graph{Groups: []string{"authors", "lenders"}, Operations: 140}},
 		{Spec: &workload.Chat{Groups: []string{"old"}, Authors: 60, Operations: 100}},
 		{Spec: &workload.Chat{Groups: []string{"equivocators"}, Authors: 20, Operations: 40}},
 		{Spec: &workload.Chat{Groups: []string{"deployed"}, Operations: 40}},
@@ -76,6 +76,7 @@ func allAtOnce() Scenario {
 		}},
 		{Spec: &workload.Tasks{Requesters: []string{"authors"}, Tasks: 12, Verify: []string{"bisection"}, Steps: 32, Deadline: 40 * time.Second, Optional: true}},
 		{Spec: &workload.Agents{Groups: []string{"authors"}, Operations: 6, Messages: 2, Optional: true}},
+		{Spec: &workload.Apps{Groups: []string{"owners", "authors"}, Apps: sevenApps(), Operations: 100, Users: 10, Optional: true}},
 	}
 	s.Faults = []Fault{
 		{Spec: &fault.PartitionSpec{Who: fault.Who{Share: 0.35}, When: between(15*time.Second, 30*time.Second)}},

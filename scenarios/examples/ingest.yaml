@@ -1,4 +1,4 @@
-# Files become documents. docs/ingestion.md describes the request and the limits.
+# Files become documents, and an agent makes a course of one. docs/ingestion.md describes the request and the limits.
 about: Ann and Bob ingest the same page on two sides of a partition. Bob's second file is cut short, and writes nothing.
 duration: 15s
 groups:
@@ -12,6 +12,8 @@ steps:
     by: ann
     do: ingest_file
     with: {file: "<title>Field notes</title><h1>Survey</h1><p>The <b>north</b> trail.<h2>Gear</h2><ul><li>Rope<li>Lamp</ul>"}
+    as: notes
+  - {by: ann, do: run_agent, with: {agent: course, args: {document: $notes.document}}}
   - at: 4s
     by: bob
     do: ingest_file
@@ -22,3 +24,6 @@ assert:
   - {at: end, query: Document, field: title, equals: [Field notes, Field notes]}
   - {at: end, query: 'Section | count', equals: 4}
   - {at: end, query: 'Block | count', equals: 12}
+  - {at: end, query: Course, field: title, equals: [Field notes]}
+  - {at: end, query: Module, field: title, equals: [Survey]}
+  - {at: end, query: Lesson, field: title, equals: [Gear]}

@@ -60,9 +60,27 @@ func (c *client) Wake(now step.Now, h *sim.Hands) {
 }
 
 func (c *client) See(_ step.Now, r *step.Reply, h *sim.Hands) {
-	if r.Request == c.request && c.reply(r.Status) == nil {
-		c.replies = append(c.replies, reply{h.Time(), r.Status, bytes.Clone(r.Body)})
+	if r.Request != c.request {
+		return
 	}
+	if earlier := c.reply(r.Status); earlier == nil {
+		c.replies = append(c.replies, reply{h.Time(), r.Status, bytes.Clone(r.Body)})
+	} else if earlier.running() {
+		earlier.body = bytes.Clone(r.Body)
+	}
+}
+
+// repliesWhenDone reports whether a request first replies that it is running, and later with its result.
+func repliesWhenDone(request string) bool {
+	return slices.Contains([]string{"run_agent", "ingest_file", "fetch_file"}, request)
+}
+
+// running reports whether a reply only says that long work has begun, so that the next one has its result.
+func (r *reply) running() bool {
+	var body struct {
+		State string `cbor:"state"`
+	}
+	return r.status == step.Shown && decodeCBOR(r.body, &body) == nil && body.State == "running"
 }
 
 // reply returns the first reply with a status, or nil.

@@ -95,7 +95,7 @@ func (v *validator) resolver(before time.Duration) resolver {
 			return result{}, errors.New(suggest.Unknown("name", "$"+name, names))
 		case v.steps[i].At >= before:
 			return result{}, fmt.Errorf("$%s is the result of a step at %v; use it after that", name, v.steps[i].At)
-		case requestNamed(v.steps[i].Do).ReadOnly:
+		case requestNamed(v.steps[i].Do).ReadOnly || repliesWhenDone(v.steps[i].Do):
 			return result{}, errNotYetKnown
 		}
 		return result{op: slices.Repeat([]byte{1}, keyBytes)}, nil // a stand-in; some fields refuse the zero element

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"strings"
+	"unicode"
 
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
 )
@@ -69,9 +70,21 @@ func prefixed(prefix string, s Span) Span {
 	return s
 }
 
+// typeInWords turns a type such as CallSession into "call session".
+func typeInWords(name string) string {
+	var b strings.Builder
+	for i, c := range name {
+		if i > 0 && unicode.IsUpper(c) {
+			b.WriteByte(' ')
+		}
+		b.WriteRune(unicode.ToLower(c))
+	}
+	return b.String()
+}
+
 // activity says what an author did, and leads to the subject in its own application.
 func (r *Replica) activity(item Value) Card {
-	kind, detail := strings.ToLower(item.text("type")), item.text("detail")
+	kind, detail := typeInWords(item.text("type")), item.text("detail")
 	var action string
 	switch event := item.text("event"); {
 	case event == "node_created" && item.int("count") > 1:
@@ -91,6 +104,8 @@ func (r *Replica) activity(item Value) Card {
 	c := Card{By: r.person(item.id("author")), Action: clip(action, maxTitle), Title: subject.Text, To: subject.To, Tags: tags(plain(item.text("app")))}
 	if subject.To == (Place{}) {
 		c.Title, c.Note = "", "no longer shown"
+	} else if subject.Text == item.text("type") { // it has no title, and the action has named its type
+		c.Action, c.Title = strings.TrimSuffix(c.Action, " "+kind), kind
 	}
 	if project := target(item.get("project")); project.To != subject.To && project.To != (Place{}) {
 		c.Tags = append(c.Tags, tags(prefixed("in ", project))...)

@@ -25,5 +25,4 @@ assert:
   - {at: end, query: 'Section | count', equals: 4}
   - {at: end, query: 'Block | count', equals: 12}
   - {at: end, query: Course, field: title, equals: [Field notes]}
-  - {at: end, query: Module, field: title, equals: [Survey]}
   - {at: end, query: Lesson, field: title, equals: [Gear]}

@@ -104,7 +104,7 @@ func (r *Replica) activity(item Value) Card {
 	c := Card{By: r.person(item.id("author")), Action: clip(action, maxTitle), Title: subject.Text, To: subject.To, Tags: tags(plain(item.text("app")))}
 	if subject.To == (Place{}) {
 		c.Title, c.Note = "", "no longer shown"
-	} else if subject.Text == item.text("type") { // it has no title, and the action has named its type
+	} else if subject.Text == item.text("type") { // it has no title, so show its type once, as the link
 		c.Action, c.Title = strings.TrimSuffix(c.Action, " "+kind), kind
 	}
 	if project := target(item.get("project")); project.To != subject.To && project.To != (Place{}) {

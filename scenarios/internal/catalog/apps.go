@@ -63,12 +63,12 @@ func allAppsDay() Scenario {
 	s := appDay("all-apps-day", "Users work in all seven applications on one graph. They ingest files, link elements and run agents.", "links", 0)
 	s.Nodes, s.Duration, s.Sample = 24, 30*time.Second, 10*time.Second
 	s.Groups = slices.DeleteFunc(s.Groups, func(g Group) bool { return g.Liar != nil })
-	var liars []string
+	var breakers []string
 	for _, app := range sevenApps() {
-		liars = append(liars, app+"-breaker")
+		breakers = append(breakers, app+"-breaker")
 		s.Groups = append(s.Groups, Group{Name: app + "-breaker", Count: 1, Kernel: 4, Role: "member", Liar: &Liar{Spec: &byzantine.RuleBreaker{App: app}}})
 	}
 	s.Work[0].Spec = &workload.Apps{Groups: []string{"owners", "people", "remote", "temps", "guests"}, Operations: 240, Users: 12, Agents: true}
-	s.Work[1].Spec = &workload.Apps{Groups: liars, Operations: 21}
+	s.Work[1].Spec = &workload.Apps{Groups: breakers, Operations: 21}
 	return s
 }

@@ -37,7 +37,7 @@ type client struct {
 	scheduled bool
 	request   uint64  // 0 until it is issued
 	life      uint32  // the boot in which it was issued
-	replies   []reply // the first of each status
+	replies   []reply // the first of each status; a result replaces the body of a "running" reply
 }
 
 type reply struct {

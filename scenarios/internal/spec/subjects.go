@@ -28,25 +28,19 @@ func MissingSubject(s *Scenario, checker string) string {
 	case checker == "compatibility" && startsUniform(s):
 		return "all nodes start with one release, and none came to work with another"
 	case checker == "conservation" && onlyOtherBuildsBroadcast(s):
-		return "only nodes of another build speak protocol 3, and none broadcast to another"
+		return "only nodes of other builds speak protocol 3, and no broadcast passed between them"
 	case checker == "linearizability" && !has("quorum", "view_quorum"):
 		return "the scenario makes no quorum reads"
 	}
 	return ""
 }
 
-// onlyOtherBuildsBroadcast reports whether all groups of this build's node start with a release that has no broadcast layer,
-// as --set kernel=2 makes them in the main job.
+// onlyOtherBuildsBroadcast reports whether the scenario has nodes of this build, and all of them act as a release without
+// the broadcast layer of protocol 3. That is the main job with --set kernel=2.
 func onlyOtherBuildsBroadcast(s *Scenario) bool {
-	older := false
-	for _, g := range s.Groups {
-		if g.Build == "" && !Nodeless(&g) {
-			if older = Release(s, g) < wire.V3 && g.Then < wire.V3; !older {
-				return false
-			}
-		}
-	}
-	return older
+	thisBuild := func(g Group) bool { return g.Build == "" && !Nodeless(&g) }
+	broadcasts := func(g Group) bool { return thisBuild(g) && max(Release(s, g), g.Then) >= wire.V3 }
+	return slices.ContainsFunc(s.Groups, thisBuild) && !slices.ContainsFunc(s.Groups, broadcasts)
 }
 
 // startsUniform reports whether all honest nodes run the same build in their first boot.

@@ -20,6 +20,25 @@ const SDPBytes = 1350
 type Address struct {
 	Key   ed25519.PrivateKey     // the node's own
 	KeyOf func(step.Addr) op.Key // zero for an unassigned address
+
+	// Where no table of keys exists, KeyOf is nil, and each description carries its sender's key and certificate.
+	Issuer      op.Key // the key that assigns addresses
+	Self        step.Addr
+	Certificate []byte // from Certify, for Self and Key
+}
+
+// Certify returns the issuer's statement that an address belongs to a key.
+func Certify(issuer ed25519.PrivateKey, addr step.Addr, key op.Key) []byte {
+	return ed25519.Sign(issuer, certifiedBytes(addr, key))
+}
+
+// Certified reports whether a certificate ties an address to a key.
+func Certified(issuer op.Key, addr step.Addr, key op.Key, certificate []byte) bool {
+	return ed25519.Verify(issuer[:], certifiedBytes(addr, key), certificate)
+}
+
+func certifiedBytes(addr step.Addr, key op.Key) []byte {
+	return append(binary.BigEndian.AppendUint32([]byte("lgos-address-1"), uint32(addr)), key[:]...)
 }
 
 // answer returns the answer to a verified offer.

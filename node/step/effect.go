@@ -10,6 +10,8 @@ type Effect interface{ effect() }
 type Dial struct {
 	Conn Conn
 	Peer Addr
+
+	Negotiate bool // report the offer in a Described input, and wait for a Describe of the answer
 }
 
 // Close closes a connection. The other end receives ConnDown; this end receives no further input about it.
@@ -131,7 +133,7 @@ func (e *Effects) Dial(peer Addr) Conn {
 	c := e.NextConn
 	e.NextConn++
 	d := e.dials.next()
-	*d = Dial{c, peer}
+	*d = Dial{Conn: c, Peer: peer}
 	e.List = append(e.List, d)
 	return c
 }

@@ -1,6 +1,6 @@
 package step
 
-// Input is a pointer to one of Boot, ConnUp, ConnDown, Packet, Drained, Timer, Request, Committed, Loaded and JobDone.
+// Input is a pointer to one of Boot, ConnUp, ConnDown, Described, Packet, Drained, Timer, Request, Committed, Loaded and JobDone.
 // A process may retain the byte slices inside an input, but never the structs.
 type Input interface{ input() }
 
@@ -34,10 +34,11 @@ const (
 	TimedOut                       // nothing arrived for too long
 	Reset                          // the other end crashed or rebooted
 	Overflow                       // more than SendLimit bytes were queued
+	AtLimit                        // this host can open no more connections, which says nothing about the peer
 )
 
 func (r DownReason) String() string {
-	return [...]string{"none", "closed", "refused", "timed out", "reset", "overflow"}[min(int(r), 5)]
+	return [...]string{"none", "closed", "refused", "timed out", "reset", "overflow", "at the local limit"}[min(int(r), 6)]
 }
 
 // ConnDown is the last input about a connection. It also reports a failed Dial.

@@ -1,0 +1,56 @@
+// The interface between the page and the node that runs in its tab. The page keeps no data of its own.
+
+/** A CBOR value. Ids of elements and keys of users are bytes. Integers beyond 2^53 are bigints. */
+export type Value = null | boolean | number | bigint | string | Uint8Array | Value[] | Fields;
+export interface Fields {
+  [name: string]: Value | undefined;
+}
+
+/** A request that the node denied. `code` is stable, and the message is for people. */
+export class Denial extends Error {
+  constructor(
+    readonly code: string,
+    why: string,
+  ) {
+    super(why);
+  }
+}
+
+/** A write that is signed and on this tab's disk. */
+export interface Accepted {
+  body: Fields;
+  /** Resolves when the beacons have stored it too. */
+  durable: Promise<void>;
+}
+
+export interface Status {
+  /** `elsewhere`: another tab owns the store. `failed`: `problem` says why. */
+  phase: "starting" | "running" | "elsewhere" | "failed";
+  problem?: string;
+  signaling: boolean;
+  beacon: boolean;
+  /** Open connections to other nodes, with beacons. */
+  peers: number;
+  /** Writes of this boot that are accepted and not yet durable. */
+  pending: number;
+  recording: boolean;
+}
+
+/** Requests go to the tab's one space, as its signed-in user. They wait until the node runs, and reject with a Denial. */
+export interface Client {
+  /** The user's identity key. */
+  readonly identity: Uint8Array;
+  readonly spaceName: string;
+  read(request: string, fields?: Fields): Promise<Fields>;
+  write(request: string, fields: Fields): Promise<Accepted>;
+  /** Shows a view now and after every change, until the returned function is called. */
+  subscribe(view: string, fields: Fields, show: (body: Fields) => void, denied?: (denial: Denial) => void): () => void;
+  /** Calls `show` now and after every change. */
+  watchStatus(show: (status: Status) => void): () => void;
+  /** Makes the tab that owns the store give it up. */
+  takeOver(): void;
+  /** Applies from the next boot. A recording holds keys and plaintext. */
+  setRecording(on: boolean): Promise<void>;
+  /** The recorded lives of this profile, oldest first, each a file for `lgos-sim replay`. */
+  recordings(): Promise<File[]>;
+}

@@ -1,0 +1,79 @@
+#!/usr/bin/env bash
+# Builds the page and the node for a browser into bin/web, which lgos-sim live serves. It installs the npm packages that
+# node/browser pins, and rebuilds only what changed.
+#   scripts/web.sh          builds
+#   scripts/web.sh check    runs tsc and ESLint on node/browser, and ESLint on the tests in internal/live
+#   scripts/web.sh install  only installs the packages, and prints their folder
+set -euo pipefail
+cd "$(dirname "$0")/.."
+source=node/browser out=bin/web stamps=bin/.web-stamps
+
+# install_packages sets $modules. Like Node.js it looks in parent folders too, so several worktrees can share one copy.
+install_packages() {
+  local folder=$PWD/$source
+  for tool in node npm; do
+    command -v $tool >/dev/null || { echo "web: $tool is not installed; install it, then scripts/web.sh" >&2; exit 3; }
+  done
+  while [ "$folder" ] && [ ! -d "$folder/node_modules" ]; do folder=${folder%/*}; done
+  modules=$folder/node_modules
+  cmp -s $source/package-lock.json "$modules/.lock" && return
+  modules=$PWD/$source/node_modules
+  echo "web: npm ci in $source" >&2
+  (cd $source && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error >/dev/null)
+  echo 'module node_modules' >"$modules/go.mod" # some packages hold Go files, which ./... must not match
+  cp $source/package-lock.json "$modules/.lock"
+}
+
+# if_changed NAME KEY COMMAND... runs the command unless it last succeeded with the same key.
+if_changed() {
+  local stamp=$stamps/$1 key=$2
+  shift 2
+  [ -f "$stamp" ] && [ "$(<"$stamp")" = "$key" ] && return
+  rm -f "$stamp"
+  "$@"
+  echo "$key" >"$stamp"
+}
+
+# checksum PATH... covers the names and contents of all files below the paths.
+checksum() { find "$@" -name node_modules -prune -o -type f -exec cksum {} + | sort | cksum; }
+
+bundle() {
+  "$modules/.bin/esbuild" --bundle --minify --format=esm --target=es2023 --log-level=warning --legal-comments=linked "$@"
+}
+
+build_page() {
+  bundle --alias:go-wasm-exec="$go_runtime" --outdir=$out app=$source/page/main.ts
+  cp $source/page/index.html $out/
+}
+
+compress() { gzip -9 --no-name --stdout "$1" >"$1.gz.new" && mv "$1.gz.new" "$1.gz"; }
+
+build() {
+  local go_runtime sources file
+  [ -d $out ] || rm -rf $stamps
+  mkdir -p $out $stamps
+  go_runtime=$(go env GOROOT)/lib/wasm/wasm_exec.js
+  sources=$(checksum $source scripts/web.sh "$go_runtime")
+  GOOS=js GOARCH=wasm go build -trimpath -buildvcs=false -ldflags='-s -w' -o $out/node.wasm ./$source/wasm
+  if_changed page "$sources" build_page
+  find $out -type f \( -name '*.wasm' -o -name '*.js' -o -name '*.mjs' -o -name '*.css' \) | while read -r file; do
+    [ -f "$file.gz" ] || rm -f "$stamps/${file//\//-}"
+    if_changed "${file//\//-}" "$(cksum <"$file")" compress "$file"
+  done
+}
+
+lint() {
+  "$modules/.bin/tsc" --strict --project $source
+  "$modules/.bin/eslint" --config $source/eslint.config.js --max-warnings 0 --no-error-on-unmatched-pattern $source internal/live
+}
+
+case "${1:-build}" in
+  build) install_packages; build ;;
+  check)
+    install_packages
+    mkdir -p $stamps
+    if_changed check "$(checksum $source internal/live scripts/web.sh)" lint
+    ;;
+  install) install_packages; echo "$modules" ;;
+  *) echo "usage: scripts/web.sh [build|check|install]" >&2; exit 3 ;;
+esac

@@ -1,0 +1,48 @@
+// Package jobs is the server's side of the jobs that a tab runs, and holds their tests in Chromium.
+package jobs
+
+import (
+	"fmt"
+	"net/http"
+	"os"
+
+	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
+)
+
+// ModelsPath is where a server mounts Models. A file's path is ModelsPath followed by its SHA-256 in hexadecimal.
+const ModelsPath = "/models/"
+
+// Models serves the files of the pretrained models that are in a store's folder. It never downloads one, and serves no
+// other file. The tab verifies the hashes. An error's body is a sentence for the user, and names no path of the server.
+func Models(store *modelstore.Store) http.Handler {
+	mux := http.NewServeMux()
+	for _, m := range modelstore.All() {
+		for _, f := range m.Files {
+			mux.HandleFunc("GET "+ModelsPath+f.SHA256, func(w http.ResponseWriter, r *http.Request) {
+				serveFile(w, r, store, m, f)
+			})
+		}
+	}
+	return mux
+}
+
+func serveFile(w http.ResponseWriter, r *http.Request, store *modelstore.Store, m modelstore.Model, f modelstore.File) {
+	w.Header().Set("Cache-Control", "no-store") // the tab keeps a file itself, once it has verified it
+	refuse := func(problem string) {
+		http.Error(w, fmt.Sprintf("%s the model %s; on the server, run: lgos-sim models fetch %s", problem, m.Name, m.Job),
+			http.StatusNotFound)
+	}
+	file, err := os.Open(store.Path(m, f))
+	if err != nil {
+		refuse("the server does not have")
+		return
+	}
+	defer file.Close()
+	info, err := file.Stat()
+	if err != nil || !info.Mode().IsRegular() || info.Size() != f.Size {
+		refuse("the server has a damaged copy of")
+		return
+	}
+	w.Header().Set("Content-Type", "application/octet-stream")
+	http.ServeContent(w, r, "", info.ModTime(), file)
+}

@@ -1,0 +1,52 @@
+// Carries out the node's Run effects. Only this file and its imports are in the page's bundle: the code that computes is
+// downloaded by a worker, when a job first needs it. See docs/browser-jobs.md.
+
+import offered from "./abilities.json";
+import { Lane, type Limits } from "./lane.ts";
+import type { Job, JobResult } from "./protocol.ts";
+
+export type { Job, JobResult };
+
+/** The fields of setup.Setup that say which jobs a host can run, as they are in its JSON. */
+export interface Abilities {
+  profile: string;
+  kernels: Record<string, { Kind: string; Compare: string; Tolerance: number; Iterable: boolean; Unstable: boolean }>;
+  models: Record<string, number[]>;
+  agents: Record<string, number[]>;
+}
+
+export interface Runner {
+  readonly abilities: Abilities;
+  /** Never rejects: a failure is in `err`. The job's bytes must not change until it has ended. */
+  run(job: Job): Promise<JobResult>;
+  /** Ends the workers. Jobs that have not ended fail. */
+  close(): void;
+}
+
+export interface Options extends Partial<Limits> {
+  /** The folder of worker.js. */
+  folder?: string;
+}
+
+export function createRunner({ folder = "/jobs/", stallSeconds = 120, idleSeconds = 120 }: Options = {}): Runner {
+  const script = new URL(folder + "worker.js", location.href);
+  const lane = () => new Lane(script, { stallSeconds, idleSeconds });
+  // Each kind of job has its own worker, so that importing a file never waits for a model.
+  const files = lane(), agents = lane(), models = lane(), kernels = lane();
+  const laneOf = (kernel: string): Lane => {
+    if (kernel === "ingest.parse") return files;
+    if (kernel === "agent.step") return agents;
+    return kernel === "fetch" || kernel.startsWith("text.") ? models : kernels;
+  };
+  return {
+    abilities: { profile: "browser", kernels: offered.kernels, models: hashes(offered.models), agents: hashes(offered.agents) },
+    run: (job) => laneOf(job.kernel).run(job),
+    close: () => [files, agents, models, kernels].forEach((l) => l.close()),
+  };
+}
+
+/** Converts hashes in hexadecimal to the JSON of Go's [32]byte. */
+function hashes(table: Record<string, string>): Record<string, number[]> {
+  const bytes = (hex: string) => Array.from({ length: 32 }, (_, i) => parseInt(hex.slice(2 * i, 2 * i + 2), 16));
+  return Object.fromEntries(Object.entries(table).map(([name, hex]) => [name, bytes(hex)]));
+}

@@ -73,7 +73,7 @@ func appendResult(b []byte, digest sim.HostDigest, panicked bool) []byte {
 	return check(append(b, 0), from)
 }
 
-// taken returns the n-th input as a sim.Player takes it.
-func taken(n uint32, now step.Now, next step.Conn, in step.Input) sim.Taken {
-	return sim.Taken{Key: sim.Key{At: now.Mono, Src: Host, N: n}, Now: now, Next: next, In: in}
+// nextKey returns the key of the input after the one with a key. Its time never goes back, even if a driver's clock does.
+func nextKey(last sim.Key, now step.Now) sim.Key {
+	return sim.Key{At: max(last.At, now.Mono), Src: Host, N: last.N + 1}
 }

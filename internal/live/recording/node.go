@@ -19,7 +19,7 @@ type Node struct {
 	process *guarded
 	player  *sim.Player
 	next    step.Conn
-	steps   uint32
+	last    sim.Key // of the latest input
 	failed  *Panic
 
 	w              io.Writer // nil unless the node is being recorded
@@ -27,6 +27,8 @@ type Node struct {
 	stopped        error
 	content, frame []byte
 }
+
+var errBootOrder = errors.New("the first input, and no other, must be a boot")
 
 // Panic is the error of a step that panicked. The node takes no further input.
 type Panic struct{ Message, Stack string }
@@ -88,11 +90,11 @@ func (n *Node) Step(now step.Now, in step.Input) ([]step.Effect, error) {
 	if n.failed != nil {
 		return nil, n.failed
 	}
-	if _, boots := in.(*step.Boot); boots != (n.steps == 0) {
-		return nil, errors.New("the first input, and no other, must be a boot")
+	if _, boots := in.(*step.Boot); boots != (n.last.N == 0) {
+		return nil, errBootOrder
 	}
-	n.steps++
-	t := taken(n.steps, now, n.next, in)
+	n.last = nextKey(n.last, now)
+	t := sim.Taken{Key: n.last, Now: now, Next: n.next, In: in}
 	if n.w != nil {
 		if n.content = appendInput(n.content[:0], &t); len(n.content) > MaxInput {
 			n.stop(fmt.Errorf("an input has %d bytes, and the limit is %d", len(n.content), MaxInput))
@@ -150,7 +152,7 @@ func (n *Node) write(b []byte) {
 
 func (n *Node) stop(why error) {
 	n.w, n.content, n.frame = nil, nil, nil
-	n.stopped = fmt.Errorf("the recording stopped at input %d: %w", n.steps, why)
+	n.stopped = fmt.Errorf("the recording stopped at input %d: %w", n.last.N, why)
 }
 
 // guarded keeps what sim.Player does not return: the connection counter, and the stack of a panic.

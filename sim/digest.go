@@ -71,9 +71,11 @@ const (
 	codeNote
 	codeCrash
 	codePanic
-	codeDescribe = 24 // matches the bit position of OnDescribe in Kinds
+	codeDescribe  = 24 // matches the bit position of OnDescribe in Kinds
+	codeDescribed = 25
 
-	// codePaged is added to codeBoot and codeLoaded if More is set, and to codeRead if a start and a limit follow.
+	// codePaged is added to codeBoot and codeLoaded if More is set, and to codeRead if a start and a limit follow. It
+	// also marks a codeDial with Negotiate, and a codeDescribe whose SDP follows.
 	codePaged = 0x80
 
 	codeEstimate = 255 // no item of its own: it precedes an input whose step.Estimate is not zero

@@ -34,6 +34,10 @@ func appendBool(b []byte, v bool) []byte {
 	return append(b, 0)
 }
 
+func appendSession(b []byte, t step.SDPType, session step.Conn, peer step.Addr) []byte {
+	return binary.AppendUvarint(binary.AppendUvarint(append(b, byte(t)), uint64(session)), uint64(peer))
+}
+
 // kindOf returns the event kind of an encoded input or effect. Kinds and type codes are in the same order.
 func kindOf(b []byte) Kinds {
 	if b[0] == codeEstimate {
@@ -75,6 +79,8 @@ func appendInput(b []byte, in step.Input) []byte {
 		return appendBool(binary.AppendUvarint(b, uint64(x.Peer)), x.Dialed)
 	case *step.ConnDown:
 		return append(binary.AppendUvarint(append(b, codeConnDown), uint64(x.Conn)), byte(x.Reason))
+	case *step.Described:
+		return appendString(appendSession(append(b, codeDescribed), x.Type, x.Session, x.Peer), x.SDP)
 	case *step.Packet:
 		return appendBytes(append(binary.AppendUvarint(append(b, codePacket), uint64(x.Conn)), byte(x.Channel)), x.Bytes)
 	case *step.Drained:
@@ -98,9 +104,13 @@ func appendInput(b []byte, in step.Input) []byte {
 func appendEffect(b []byte, e step.Effect) []byte {
 	switch x := e.(type) {
 	case *step.Dial:
-		return binary.AppendUvarint(binary.AppendUvarint(append(b, codeDial), uint64(x.Conn)), uint64(x.Peer))
+		b = append(b, pagedCode(codeDial, x.Negotiate))
+		return binary.AppendUvarint(binary.AppendUvarint(b, uint64(x.Conn)), uint64(x.Peer))
 	case *step.Describe:
-		return binary.AppendUvarint(binary.AppendUvarint(append(b, codeDescribe, byte(x.Type)), uint64(x.Session)), uint64(x.Peer))
+		if b = appendSession(append(b, pagedCode(codeDescribe, x.SDP != "")), x.Type, x.Session, x.Peer); x.SDP != "" {
+			b = appendString(b, x.SDP)
+		}
+		return b
 	case *step.Close:
 		return binary.AppendUvarint(append(b, codeClose), uint64(x.Conn))
 	case *step.Send:
@@ -232,6 +242,8 @@ func (r *reader) input() step.Input {
 		return &step.ConnUp{Conn: step.Conn(r.uint32()), Peer: step.Addr(r.uint32()), Dialed: r.bool()}
 	case codeConnDown:
 		return &step.ConnDown{Conn: step.Conn(r.uint32()), Reason: step.DownReason(r.byte())}
+	case codeDescribed:
+		return &step.Described{Type: step.SDPType(r.byte()), Session: step.Conn(r.uint32()), Peer: step.Addr(r.uint32()), SDP: string(r.bytes())}
 	case codePacket:
 		return &step.Packet{Conn: step.Conn(r.uint32()), Channel: step.Channel(r.byte()), Bytes: r.bytes()}
 	case codeDrained:

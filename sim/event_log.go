@@ -66,6 +66,8 @@ func (l *eventLog) copyInput(in step.Input) step.Input {
 		return clone(x)
 	case *step.ConnDown:
 		return clone(x)
+	case *step.Described:
+		return clone(x)
 	case *step.Drained:
 		return clone(x)
 	case *step.Timer:

@@ -18,8 +18,8 @@ type Recording struct {
 	paged bool // the log has an input that version 1 cannot hold
 }
 
-// The first line of a recording. Version 2 adds the inputs that begin with codePaged or codeEstimate, and is written only
-// if there is one.
+// The first line of a recording. Version 2 adds the inputs that begin with codePaged, codeEstimate or
+// codeDescribed, and the reason AtLimit. It is written only if there is such an input.
 const (
 	recordingMagic      = "lgos-host-1\n"
 	pagedRecordingMagic = "lgos-host-2\n"
@@ -63,7 +63,8 @@ func (r *Recording) Input(_ HostID, t *Taken) {
 	b = binary.AppendVarint(binary.AppendVarint(appendKey(b, t.Key), int64(t.Now.Mono)), int64(t.Now.Wall))
 	b = binary.AppendUvarint(b, uint64(t.Next))
 	r.log = appendInput(b, t.In)
-	r.paged = r.paged || r.log[len(b)] >= codePaged
+	down, _ := t.In.(*step.ConnDown)
+	r.paged = r.paged || r.log[len(b)] >= codeDescribed || down != nil && down.Reason == step.AtLimit
 }
 
 // Cut records where the previous step was cut short.

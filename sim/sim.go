@@ -164,6 +164,7 @@ const (
 	OnPanic    // a process panicked; Event.What is the message
 	OnFault    // a fault window began or ended; Event.What says which
 	OnDescribe
+	OnDescribed
 )
 
 // Event is an input to a host, one of the resulting effects, or an action of the simulator. The event and everything

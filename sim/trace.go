@@ -77,6 +77,14 @@ func formatRecords(list []step.Record) string {
 	return ", " + formatBytes(appendRecords(nil, list))
 }
 
+// formatSDP summarises a session description by its size and hash, which are the same at both ends.
+func formatSDP(sdp string) string {
+	if sdp == "" {
+		return ""
+	}
+	return ", " + formatBytes([]byte(sdp))
+}
+
 func formatMore(more bool) string {
 	if more {
 		return "; more follow"
@@ -95,6 +103,8 @@ func formatInput(in step.Input) string {
 		return fmt.Sprintf("connected %d from %d", x.Conn, x.Peer)
 	case *step.ConnDown:
 		return fmt.Sprintf("disconnected %d: %v", x.Conn, x.Reason)
+	case *step.Described:
+		return fmt.Sprintf("described %v %d for %d%s", x.Type, x.Session, x.Peer, formatSDP(x.SDP))
 	case *step.Packet:
 		return fmt.Sprintf("packet %d %v %s", x.Conn, x.Channel, formatBytes(x.Bytes))
 	case *step.Drained:
@@ -119,9 +129,12 @@ func formatInput(in step.Input) string {
 func formatEffect(f step.Effect) string {
 	switch x := f.(type) {
 	case *step.Dial:
+		if x.Negotiate {
+			return fmt.Sprintf("dial %d to %d with an offer", x.Conn, x.Peer)
+		}
 		return fmt.Sprintf("dial %d to %d", x.Conn, x.Peer)
 	case *step.Describe:
-		return fmt.Sprintf("describe %v %d of %d", x.Type, x.Session, x.Peer)
+		return fmt.Sprintf("describe %v %d of %d%s", x.Type, x.Session, x.Peer, formatSDP(x.SDP))
 	case *step.Close:
 		return fmt.Sprintf("close %d", x.Conn)
 	case *step.Send:

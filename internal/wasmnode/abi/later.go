@@ -4,6 +4,9 @@ package abi
 
 import "github.com/lifegraph-os/lgos-sim/node/step"
 
+// Type codes of the inputs and effects that release 4c0cc62 lacks.
+const codeDescribed = firstLaterCode
+
 // later codes what the vocabulary has gained since release 4c0cc62: the new fields of an older type, after its older
 // ones, and all fields of a new type, whose code it sets.
 func (c *coder) later(item any, code *uint8) {
@@ -19,6 +22,16 @@ func (c *coder) later(item any, code *uint8) {
 		number(c, &x.Limit.Bytes)
 	case *step.Committed:
 		c.estimate(&x.Storage)
+	case *step.Dial:
+		c.bool(&x.Negotiate)
+	case *step.Describe:
+		c.text(&x.SDP)
+	case *step.Described:
+		number(c, &x.Type)
+		number(c, &x.Peer)
+		number(c, &x.Session)
+		c.text(&x.SDP)
+		*code = codeDescribed
 	}
 }
 
@@ -28,7 +41,12 @@ func (c *coder) estimate(e *step.Estimate) {
 }
 
 // newLaterInput returns an empty input of a type that release 4c0cc62 lacks, or nil.
-func newLaterInput(code uint8) step.Input { return nil }
+func newLaterInput(code uint8) step.Input {
+	if code == codeDescribed {
+		return new(step.Described)
+	}
+	return nil
+}
 
 // newLaterEffect returns an empty effect of a type that release 4c0cc62 lacks, or nil.
 func newLaterEffect(code uint8) step.Effect { return nil }

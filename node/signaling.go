@@ -4,12 +4,15 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // newSignaledOverlay returns an overlay that dials through signaling services, and learns from them which peers
 // replicate its spaces.
 func (n *Node) newSignaledOverlay(cfg overlay.Config) *overlay.Overlay {
-	n.signaler = overlay.NewSignaler(n.cfg.Signaling, n.random, func(space op.SpaceID, peers ...step.Addr) {
+	signaling := n.cfg.Signaling
+	signaling.Negotiate = n.cfg.Kernel.Max >= wire.V4
+	n.signaler = overlay.NewSignaler(signaling, n.random, func(space op.SpaceID, peers ...step.Addr) {
 		n.overlay.Learn(space, peers...)
 		n.maintainLinks()
 	})

@@ -1,6 +1,7 @@
 package overlay
 
 import (
+	"maps"
 	"math"
 	"math/rand/v2"
 	"slices"
@@ -17,29 +18,30 @@ type Signaling struct {
 	Services []step.Addr // signaling services; any one that both ends reach is enough
 	Servers  []step.Addr // peers with a public address, which are dialled without an offer
 	Address
+
+	// Negotiate makes the signals carry the driver's own session descriptions. A node sets it from release 4 on.
+	Negotiate bool
 }
 
 // Signaler is the Dialer of a browser. It stays registered with all services and sends each offer through all of them.
 // If none brings an answer, it falls back to its neighbours, which relay the offer if they have a link to the
 // recipient.
 type Signaler struct {
-	servers     []step.Addr
-	address     Address
-	fingerprint [32]byte // of this boot's certificate
-	services    []serviceConn
-	offers      []offer                      // awaiting answers
-	answered    map[step.Conn]answeredOffers // by service connection; key 0 is for offers relayed by neighbours
-	periodEnd   time.Duration                // when answered is next reset
-	now         time.Duration
-	overlay     *Overlay
-	learn       func(op.SpaceID, ...step.Addr)
-	random      *rand.Rand
-	frame       wire.Holder
+	servers   []step.Addr
+	address   Address
+	negotiate bool
+	nonce     [nonceBytes]byte // of this boot
+	services  []serviceConn
+	offers    []offer                      // awaiting answers
+	answered  map[step.Conn]answeredOffers // by service connection; key 0 is for offers relayed by neighbours
+	answering map[sessionID]*pendingAnswers
+	periodEnd time.Duration // when answered is next reset
+	now       time.Duration
+	overlay   *Overlay
+	learn     func(op.SpaceID, ...step.Addr)
+	random    *rand.Rand
+	frame     wire.Holder
 }
-
-// answeredOffers holds the offers answered in this period, by the peer they are charged to. Each service has its own,
-// because a service could fill it by replaying old offers.
-type answeredOffers map[step.Addr][]step.Describe
 
 // serviceConn is the connection to one signaling service.
 type serviceConn struct {
@@ -50,10 +52,10 @@ type serviceConn struct {
 }
 
 type offer struct {
-	conn step.Conn
-	*wire.Signal
-	fallbackAt time.Duration // when to try the neighbours
-	asked      []step.Conn   // services it was sent through that have not reported the peer unknown
+	conn         step.Conn
+	*wire.Signal               // without SDP until the driver has made the offer
+	fallbackAt   time.Duration // when to try the neighbours
+	asked        []step.Conn   // services it was sent through that have not reported the peer unknown
 }
 
 const (
@@ -79,8 +81,9 @@ const (
 // NewSignaler returns a Signaler that calls learn with the replicas of a space that services introduce.
 func NewSignaler(cfg Signaling, random *rand.Rand, learn func(op.SpaceID, ...step.Addr)) *Signaler {
 	s := &Signaler{servers: cfg.Servers, address: cfg.Address, random: random, learn: learn}
-	for i := range s.fingerprint {
-		s.fingerprint[i] = byte(random.Uint32())
+	s.negotiate, s.answering = cfg.Negotiate, map[sessionID]*pendingAnswers{}
+	for i := range s.nonce {
+		s.nonce[i] = byte(random.Uint32())
 	}
 	for _, service := range cfg.Services {
 		s.services = append(s.services, serviceConn{service: service})
@@ -96,22 +99,36 @@ func (s *Signaler) Start(o *Overlay, out *step.Effects) {
 	}
 }
 
-// Dial opens a connection and, unless the peer is a server, sends it an offer.
+// Dial opens a connection and, unless the peer is a server, sends it an offer as soon as there is one.
 func (s *Signaler) Dial(peer step.Addr, out *step.Effects) step.Conn {
-	o := offer{conn: out.Dial(peer)}
+	conn := out.Dial(peer)
 	if slices.Contains(s.servers, peer) {
-		return o.conn
+		return conn
 	}
-	o.Signal = s.fillAndSign(&wire.Signal{Peer: peer, Type: step.Offer, Session: o.conn}, nil, out)
+	s.offers = append(s.offers, offer{conn: conn, Signal: &wire.Signal{Peer: peer, Type: step.Offer, Session: conn}, fallbackAt: never})
+	if s.negotiate {
+		out.List[len(out.List)-1].(*step.Dial).Negotiate = true
+	} else {
+		s.sendOffer(s.offer(conn), "", out)
+	}
+	return conn
+}
+
+// sendOffer signs an offer and sends it through the services or, if none is connected, through the neighbours.
+func (s *Signaler) sendOffer(o *offer, sdp string, out *step.Effects) {
+	if !s.sign(o.Signal, sdp, nil, out) {
+		out.Describe(step.Rollback, o.Peer, o.conn)
+		s.dropOffer(o.conn)
+		return
+	}
+	o.fallbackAt = s.now
 	for _, l := range s.services {
 		if l.up {
 			o.sendVia(l.conn, out)
 			o.fallbackAt = s.now + fallbackDelay
 		}
 	}
-	s.offers = append(s.offers, o)
 	s.relayViaNeighbours(out)
-	return o.conn
 }
 
 // Close closes a connection or withdraws its offer.
@@ -120,11 +137,12 @@ func (s *Signaler) Close(c step.Conn, out *step.Effects) {
 	out.Close(c)
 }
 
-// Step must see every input first. It reports whether it consumed the input: one of its timers, or an event on a
-// service connection.
+// Step must see every input first. It reports whether it consumed the input: one of its timers, a local
+// description, or an event on a service connection.
 func (s *Signaler) Step(now time.Duration, in step.Input, out *step.Effects) (own bool) {
 	if s.now = now; now >= s.periodEnd {
 		s.answered, s.periodEnd = map[step.Conn]answeredOffers{}, now+renewInterval
+		maps.DeleteFunc(s.answering, func(_ sessionID, p *pendingAnswers) bool { return now >= p.expires })
 	}
 	i := -1
 	switch in := in.(type) {
@@ -137,12 +155,21 @@ func (s *Signaler) Step(now time.Duration, in step.Input, out *step.Effects) (ow
 			i = int(n)
 			s.renew(i, out)
 		}
+	case *step.Described:
+		if in.Type == step.Answer {
+			s.onLocalAnswer(in, out)
+		} else if o := s.offer(in.Session); o != nil && o.SDP == nil && in.SDP != "" {
+			s.sendOffer(o, in.SDP, out)
+		}
+		return true
 	case *step.ConnUp:
 		if i = s.serviceIndex(in.Conn); i >= 0 {
 			s.services[i].up = true
 			s.renew(i, out)
 			for k := range s.offers {
-				s.offers[k].sendVia(in.Conn, out)
+				if o := &s.offers[k]; o.SDP != nil {
+					o.sendVia(in.Conn, out)
+				}
 			}
 		}
 	case *step.ConnDown:
@@ -166,9 +193,7 @@ func (s *Signaler) Step(now time.Duration, in step.Input, out *step.Effects) (ow
 // one hop only.
 func (s *Signaler) Carry(from *Link, f *wire.Signal, out *step.Effects) {
 	if f.Carried {
-		if s.onDescription(f, 0, from.Peer, out) { // charge the neighbour, which could invent any number of senders
-			s.overlay.Send(from, step.Reliable, s.answer(f, out), out)
-		}
+		s.onDescription(f, route{neighbour: from}, from.Peer, out) // charge the neighbour, which could invent any number of senders
 		return
 	}
 	links := s.overlay.Links()
@@ -218,35 +243,35 @@ func (s *Signaler) onServicePacket(in *step.Packet, out *step.Effects) {
 	case *wire.Registered:
 		s.learn(f.Space, f.Peers...)
 	case *wire.Signal:
-		if s.onDescription(f, in.Conn, f.Peer, out) {
-			sendToService(in.Conn, s.answer(f, out), out)
-		}
+		s.onDescription(f, route{service: in.Conn}, f.Peer, out)
 	}
 }
 
-// onDescription passes to the browser a description that arrived from a service or, if via is 0, from a neighbour. It
-// reports whether an answer should be sent back the same way.
-func (s *Signaler) onDescription(f *wire.Signal, via step.Conn, charged step.Addr, out *step.Effects) (answer bool) {
+// onDescription passes to the browser a description that arrived from a service or a neighbour.
+func (s *Signaler) onDescription(f *wire.Signal, from route, charged step.Addr, out *step.Effects) {
 	if f.Type == step.Offer {
-		if s.answered[via] == nil {
-			s.answered[via] = answeredOffers{}
-		}
-		d, answered := step.Describe{Peer: f.Peer, Session: f.Session}, s.answered[via]
-		again := slices.Contains(answered[charged], d)
-		if !again && (len(answered[charged]) == maxAnswersPerPeer || len(answered) == maxAnsweredPeers) || !s.verify(f, out) {
-			return false
-		}
-		if !again {
-			answered[charged] = append(answered[charged], d)
-		}
-		out.Describe(step.Offer, f.Peer, f.Session)
-		return true
+		s.onOffer(f, from, charged, out)
+		return
 	}
-	if o := s.offer(f.Session); o != nil && o.Peer == f.Peer && (f.Type == step.Answer && s.verify(f, out) || f.Type == step.Rollback && o.onUnknownPeer(via)) {
-		out.Describe(f.Type, f.Peer, f.Session)
+	o := s.offer(f.Session)
+	if o == nil || o.SDP == nil || o.Peer != f.Peer {
+		return
+	}
+	var sdp string
+	var ok bool
+	if f.Type == step.Answer {
+		sdp, ok = s.verify(f, out)
+	} else {
+		ok = o.onUnknownPeer(from.service)
+	}
+	if ok {
+		describe(f.Type, f.Peer, f.Session, sdp, out)
 		s.dropOffer(f.Session)
 	}
-	return false
+}
+
+func describe(t step.SDPType, peer step.Addr, session step.Conn, sdp string, out *step.Effects) {
+	out.List = append(out.List, &step.Describe{Type: t, Peer: peer, Session: session, SDP: sdp})
 }
 
 func (s *Signaler) serviceIndex(c step.Conn) int {

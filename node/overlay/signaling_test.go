@@ -18,18 +18,30 @@ func signalPacket(c step.Conn, f wire.Frame) *step.Packet {
 	return &step.Packet{Conn: c, Bytes: wire.Append(nil, wire.V3, f)}
 }
 
-// signaler returns the Signaler of an address, whose key is derived from its number.
+func addressKey(a step.Addr) ed25519.PrivateKey {
+	return ed25519.NewKeyFromSeed(binary.BigEndian.AppendUint32(make([]byte, 28), uint32(a)))
+}
+
+// signed returns a signal with its signed description.
+func (s *Signaler) signed(f wire.Signal, sdp string, offered []byte) *wire.Signal {
+	s.sign(&f, sdp, offered, new(step.Effects))
+	return &f
+}
+
+func (s *Signaler) accepts(f *wire.Signal) bool {
+	_, ok := s.verify(f, new(step.Effects))
+	return ok
+}
+
+// signaler returns the Signaler of release 3 of an address, whose key is derived from its number.
 func signaler(own step.Addr, services ...step.Addr) *Signaler {
-	key := func(a step.Addr) ed25519.PrivateKey {
-		return ed25519.NewKeyFromSeed(binary.BigEndian.AppendUint32(make([]byte, 28), uint32(a)))
-	}
-	address := Address{key(own), func(a step.Addr) op.Key { return op.KeyOf(key(a)) }}
+	address := Address{Key: addressKey(own), KeyOf: func(a step.Addr) op.Key { return op.KeyOf(addressKey(a)) }}
 	return NewSignaler(Signaling{Services: services, Address: address}, rand.New(rand.NewPCG(1, uint64(own))), nil)
 }
 
 // carried returns an offer as it arrives from a relay.
 func carried(from, to step.Addr, session step.Conn) *wire.Signal {
-	f := signaler(from).fillAndSign(&wire.Signal{Peer: to, Session: session}, nil, new(step.Effects))
+	f := signaler(from).signed(wire.Signal{Peer: to, Session: session}, "", nil)
 	f.Carried, f.Peer = true, from
 	return f
 }
@@ -38,17 +50,17 @@ func carried(from, to step.Addr, session step.Conn) *wire.Signal {
 // (SEC-4).
 func TestDescriptionsAreAuthentic(t *testing.T) {
 	for name, tamper := range map[string]func(f *wire.Signal){
-		"nothing":     func(*wire.Signal) {},
-		"fingerprint": func(f *wire.Signal) { f.SDP[0]++ },
-		"candidates":  func(f *wire.Signal) { f.SDP[SDPBytes-1]++ },
-		"sender":      func(f *wire.Signal) { f.Peer++ },
-		"receiver":    func(f *wire.Signal) { *f = *carried(2, 3, 7) },
-		"session":     func(f *wire.Signal) { f.Session++ },
-		"type":        func(f *wire.Signal) { f.Type = step.Answer },
-		"length":      func(f *wire.Signal) { f.SDP = f.SDP[:9] },
+		"nothing":  func(*wire.Signal) {},
+		"nonce":    func(f *wire.Signal) { f.SDP[0]++ },
+		"padding":  func(f *wire.Signal) { f.SDP[SDPBytes-1]++ },
+		"sender":   func(f *wire.Signal) { f.Peer++ },
+		"receiver": func(f *wire.Signal) { *f = *carried(2, 3, 7) },
+		"session":  func(f *wire.Signal) { f.Session++ },
+		"type":     func(f *wire.Signal) { f.Type = step.Answer },
+		"length":   func(f *wire.Signal) { f.SDP = f.SDP[:9] },
 	} {
 		f := carried(2, 1, 7)
-		if tamper(f); signaler(1).verify(f, new(step.Effects)) != (name == "nothing") {
+		if tamper(f); signaler(1).accepts(f) != (name == "nothing") {
 			t.Errorf("with %s changed the verdict is wrong", name)
 		}
 	}
@@ -57,12 +69,12 @@ func TestDescriptionsAreAuthentic(t *testing.T) {
 // TestAnswersAreFresh checks that the answer to an earlier boot's offer is not accepted for an offer with the same
 // number.
 func TestAnswersAreFresh(t *testing.T) {
-	out, dialer := new(step.Effects), signaler(2)
-	f := signaler(1).answer(carried(2, 1, 7), out)
-	if f.Peer = 1; !dialer.verify(f, out) {
+	dialer := signaler(2)
+	f := signaler(1).signed(wire.Signal{Peer: 2, Type: step.Answer, Session: 7}, "", dialer.nonce[:])
+	if f.Peer = 1; !dialer.accepts(f) {
 		t.Error("the answer is refused")
 	}
-	if dialer.fingerprint[0]++; dialer.verify(f, out) {
+	if dialer.nonce[0]++; dialer.accepts(f) {
 		t.Error("an old answer is taken")
 	}
 }
@@ -118,7 +130,7 @@ func TestFloodOfOffers(t *testing.T) {
 		service.Step(step.Now{}, &step.ConnUp{Conn: c + 1, Peer: step.Addr(c + 1)}, &out)
 	}
 	for session := range step.Conn(500) {
-		service.Step(step.Now{}, signalPacket(2, signaler(2).fillAndSign(&wire.Signal{Peer: 1, Session: session}, nil, &out)), &passed)
+		service.Step(step.Now{}, signalPacket(2, signaler(2).signed(wire.Signal{Peer: 1, Session: session}, "", nil)), &passed)
 	}
 	victim := signaler(1, 9)
 	out.NextConn = 1

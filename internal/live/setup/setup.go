@@ -4,8 +4,8 @@ package setup
 
 import (
 	"crypto/ed25519"
+	"errors"
 	"fmt"
-	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node"
 	"github.com/lifegraph-os/lgos-sim/node/kernel"
@@ -28,7 +28,7 @@ type Admission struct {
 	Address     step.Addr   `json:"address"`     // assigned to the node's address key
 	Certificate []byte      `json:"certificate"` // of that assignment
 	Issuer      []byte      `json:"issuer"`      // the public key that signs certificates
-	ICEServers  []string    `json:"ice_servers"` // STUN and TURN URLs
+	ICEServers  []string    `json:"ice_servers"` // see ParseICEServer
 }
 
 // Setup is an admission with the node's own secrets and abilities.
@@ -60,10 +60,14 @@ func (s *Setup) Config() (node.Config, error) {
 	if err := placement.Check(); err != nil {
 		return node.Config{}, err
 	}
+	if err := s.checkSignatures(); err != nil {
+		return node.Config{}, err
+	}
+	release := kernel.Release(wire.Newest)
 	cfg := node.Config{
-		Store: op.NewStore(storeBytes), Kernel: kernel.Release(wire.Newest), Self: s.Address,
+		Store: op.NewStore(storeBytes), Kernel: release, Self: s.Address,
 		Spaces: []node.Space{{Genesis: s.Genesis, Contacts: s.Beacons}},
-		Fanout: fanout, Period: period, Receipts: 1, RollbackWindow: -1,
+		Fanout: fanout, Period: release.Timing().GossipPeriod, Receipts: receipts, Jobs: jobs, RollbackWindow: -1,
 		Profile: s.Profile, Kernels: s.Kernels, Models: s.Models, Agents: s.Agents,
 		Signaling: overlay.Signaling{Services: []step.Addr{Service}, Address: overlay.Address{
 			Key: ed25519.NewKeyFromSeed(s.AddressSeed), Issuer: op.Key(s.Issuer), Self: s.Address, Certificate: s.Certificate,
@@ -76,9 +80,34 @@ func (s *Setup) Config() (node.Config, error) {
 	return cfg, nil
 }
 
+// checkSignatures verifies the genesis, on which a node would panic, and the certificate, without which no peer answers.
+func (s *Setup) checkSignatures() error {
+	genesis, err := op.NewStore(2 * op.MaxBytes).Open(s.Genesis)
+	if err != nil {
+		return fmt.Errorf("genesis: %w", err)
+	}
+	if !genesis.IsGenesis() || genesis.Fault != "" || op.SpaceOf(genesis.Args) != op.SpaceID(s.Space) {
+		return errors.New("genesis: it is not the first operation of the space")
+	}
+	if !overlay.Certified(op.Key(s.Issuer), s.Address, op.KeyOf(ed25519.NewKeyFromSeed(s.AddressSeed)), s.Certificate) {
+		return errors.New("certificate: the issuer did not sign it for this address and address_seed")
+	}
+	return nil
+}
+
+const storeBytes = 64 << 20 // the cache of decoded operations
+
+// The simulator's defaults, so that its verdicts and figures apply. A test compares them with what a scenario builds.
 const (
-	storeBytes   = 64 << 20 // the cache of decoded operations
 	fanout       = 4
-	period       = 2 * time.Second
-	beaconDegree = 256
+	receipts     = 2 // in a space with beacons this only sets the least number of links
+	jobs         = 2
+	beaconDegree = 1 << 16
 )
+
+// JoinRequest is the body of POST /join.
+type JoinRequest struct {
+	Token      string `json:"token"`
+	Identity   []byte `json:"identity"`    // the user's public key
+	AddressKey []byte `json:"address_key"` // the node's public key
+}

@@ -1,0 +1,114 @@
+//go:build !wasm
+
+package native
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"syscall"
+
+	bolterrors "go.etcd.io/bbolt/errors"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// disk queues the process's commits and reads, and has the store carry them out one at a time, outside the loop.
+type disk struct {
+	store        *store
+	opening      bool        // the process is reading its disk at boot, and commits wait
+	openingReads []step.Read // which boot serves
+	queue        []diskWork  // the first is under way if busy is set
+	busy         bool
+	full         bool // the last commit found no space
+}
+
+// diskWork is either a commit or a read.
+type diskWork struct {
+	commit  *step.Commit
+	read    *step.Read
+	aborted bool
+}
+
+func (n *Node) commit(c *step.Commit) {
+	own := &step.Commit{ID: c.ID, Strict: c.Strict, Put: slices.Clone(c.Put), Delete: slices.Clone(c.Delete)}
+	n.queue = append(n.queue, diskWork{commit: own})
+	n.startDiskWork()
+}
+
+func (n *Node) read(r *step.Read) {
+	if n.opening {
+		n.openingReads = append(n.openingReads, *r)
+		return
+	}
+	n.queue = append(n.queue, diskWork{read: new(*r)})
+	n.startDiskWork()
+}
+
+func (n *Node) startDiskWork() {
+	if n.opening || n.busy || len(n.queue) == 0 {
+		return
+	}
+	n.busy = true
+	work := n.queue[0]
+	n.workers.Go(func() {
+		var page *step.Loaded
+		var err error
+		if work.read != nil {
+			page, err = n.store.read(work.read)
+		} else if !work.aborted {
+			err = n.store.commit(work.commit)
+		}
+		n.post(func() { n.finishDiskWork(page, err) })
+	})
+}
+
+// finishDiskWork reports the first work of the queue. A store that fails for another reason than space stops the node,
+// since only another boot can use it again.
+func (n *Node) finishDiskWork(page *step.Loaded, err error) {
+	work := n.queue[0]
+	n.queue[0] = diskWork{}
+	n.queue, n.busy = n.queue[1:], false
+	switch {
+	case work.read != nil && err != nil:
+		n.stop(err)
+		return
+	case work.read != nil:
+		n.emit(page)
+	case err != nil && !outOfSpace(err):
+		n.stop(fmt.Errorf("cannot write to %s: %w", n.options.Store, err))
+		return
+	default:
+		n.emit(n.committed(work, err))
+	}
+	n.startDiskWork()
+}
+
+// committed returns the result of a commit. One that failed aborts those that the process has already issued.
+func (n *Node) committed(work diskWork, err error) *step.Committed {
+	result := &step.Committed{ID: work.commit.ID, Strict: work.commit.Strict}
+	switch {
+	case work.aborted:
+		result.Err = step.Aborted
+	case err != nil:
+		result.Err = step.QuotaExceeded
+		for i := range n.queue {
+			n.queue[i].aborted = true
+		}
+		if !n.full {
+			n.logf("%s has no space left; nothing more becomes durable here until it has", n.options.Store)
+		}
+		n.full = true
+	case len(work.commit.Put) > 0:
+		n.full = false
+	}
+	return result
+}
+
+// outOfSpace also compares texts, because bbolt does not wrap the error of growing its file.
+func outOfSpace(err error) bool {
+	return slices.ContainsFunc([]error{syscall.ENOSPC, syscall.EDQUOT, bolterrors.ErrMaxSizeReached}, func(full error) bool {
+		return errors.Is(err, full) || strings.HasSuffix(err.Error(), full.Error())
+	})
+}

@@ -1,0 +1,173 @@
+//go:build !wasm
+
+package native
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"runtime/debug"
+	"time"
+
+	bolt "go.etcd.io/bbolt"
+	bolterrors "go.etcd.io/bbolt/errors"
+
+	"github.com/lifegraph-os/lgos-sim/internal/live/keyfile"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// The layout of a store. The bucket's sequence counts the boots.
+const (
+	recordBucket = "records-1"
+	keyPrefix    = "k" // bbolt has no empty key
+)
+
+// lockWait covers the time that the system takes to release the lock of a killed process.
+const lockWait = 500 * time.Millisecond
+
+// store is a node's disk in a bbolt file. Every commit is synced, strict or not: bbolt's other mode risks the whole file.
+type store struct {
+	path string
+	db   *bolt.DB
+	life uint32
+}
+
+// openStore locks and checks a store, and counts the boot.
+func openStore(path string) (*store, error) {
+	s := &store{path: path}
+	var file *os.File
+	options := &bolt.Options{Timeout: lockWait, OpenFile: func(name string, flag int, mode os.FileMode) (f *os.File, err error) {
+		file, err = os.OpenFile(name, flag, mode)
+		return file, err
+	}}
+	err := survive(func() (err error) {
+		if s.db, err = bolt.Open(path, 0o600, options); err != nil {
+			return err
+		}
+		return s.db.View(s.check)
+	})
+	if err == nil {
+		err = s.countBoot()
+	}
+	if err == nil {
+		return s, nil
+	}
+	if s.db != nil {
+		s.db.Close()
+	} else if file != nil {
+		file.Close() // after a panic bbolt has left it open
+	}
+	if errors.Is(err, bolterrors.ErrTimeout) {
+		return nil, fmt.Errorf("%s is in use by another process: stop that one first", path)
+	}
+	if _, ofSystem := errors.AsType[*fs.PathError](err); ofSystem {
+		return nil, err
+	}
+	return nil, s.damaged(err)
+}
+
+func (s *store) damaged(err error) error {
+	return fmt.Errorf("%s is damaged (%w): restore it from a backup, or move it away to fetch the space from peers again", s.path, err)
+}
+
+// survive returns a panic as an error. bbolt panics or faults on damaged pages.
+func survive(f func() error) (err error) {
+	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
+	defer func() {
+		if p := recover(); p != nil {
+			err = fmt.Errorf("%v", p)
+		}
+	}()
+	return f()
+}
+
+// check verifies that the file is whole and holds nothing but a node's records.
+func (s *store) check(tx *bolt.Tx) error {
+	info, err := os.Stat(s.path)
+	if err != nil {
+		return err
+	}
+	if info.Size() < tx.Size() {
+		return fmt.Errorf("it has %d bytes of %d", info.Size(), tx.Size())
+	}
+	return tx.ForEach(func(name []byte, b *bolt.Bucket) error {
+		if string(name) != recordBucket {
+			return fmt.Errorf("it has the unknown bucket %.40q", name)
+		}
+		var last []byte
+		return b.ForEach(func(key, _ []byte) error {
+			if !bytes.HasPrefix(key, []byte(keyPrefix)) || bytes.Compare(key, last) <= 0 {
+				return errors.New("its keys are out of order")
+			}
+			last = key
+			return nil
+		})
+	})
+}
+
+func (s *store) countBoot() error {
+	err := survive(func() error {
+		return s.db.Update(func(tx *bolt.Tx) error {
+			b, err := tx.CreateBucketIfNotExists([]byte(recordBucket))
+			if err != nil {
+				return err
+			}
+			life, err := b.NextSequence()
+			s.life = uint32(life)
+			return err
+		})
+	})
+	if err != nil {
+		return err
+	}
+	return keyfile.SyncEntry(s.path) // bbolt does not sync the folder of a new file
+}
+
+// read returns one page of records.
+func (s *store) read(r *step.Read) (*step.Loaded, error) {
+	page, size := &step.Loaded{ID: r.ID}, 0
+	prefix := []byte(keyPrefix + r.Prefix)
+	scan := func(tx *bolt.Tx) error {
+		c := tx.Bucket([]byte(recordBucket)).Cursor()
+		for k, v := c.Seek([]byte(keyPrefix + max(r.Prefix, r.Start))); bytes.HasPrefix(k, prefix); k, v = c.Next() {
+			key, count := k[len(keyPrefix):], len(page.Records)
+			size += len(key) + len(v)
+			if count > 0 && (count == r.Limit.Records || r.Limit.Bytes > 0 && size > r.Limit.Bytes) {
+				page.More = true
+				break
+			}
+			page.Records = append(page.Records, step.Record{Key: string(key), Value: bytes.Clone(v)})
+		}
+		return nil
+	}
+	if err := survive(func() error { return s.db.View(scan) }); err != nil {
+		return nil, s.damaged(err)
+	}
+	return page, nil
+}
+
+// commit applies one transaction and syncs it.
+func (s *store) commit(c *step.Commit) error {
+	if len(c.Put)+len(c.Delete) == 0 {
+		return nil
+	}
+	apply := func(tx *bolt.Tx) error {
+		b := tx.Bucket([]byte(recordBucket))
+		for _, key := range c.Delete {
+			if err := b.Delete([]byte(keyPrefix + key)); err != nil {
+				return err
+			}
+		}
+		for _, r := range c.Put {
+			if err := b.Put([]byte(keyPrefix+r.Key), r.Value); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	return survive(func() error { return s.db.Update(apply) })
+}
+
+func (s *store) close() error { return s.db.Close() }

@@ -42,20 +42,22 @@ bundle() {
 }
 
 build_page() {
-  bundle --alias:go-wasm-exec="$go_runtime" --outdir=$out app=$source/page/main.ts
+  bundle --alias:go-wasm-exec="$go_runtime" --define:LGOS_COMMIT="\"$commit\"" --outdir=$out app=$source/page/main.ts
   cp $source/page/index.html $out/
 }
 
 compress() { gzip -9 --no-name --stdout "$1" >"$1.gz.new" && mv "$1.gz.new" "$1.gz"; }
 
 build() {
-  local go_runtime sources file
+  local go_runtime commit sources file
   [ -d $out ] || rm -rf $stamps
   mkdir -p $out $stamps
   go_runtime=$(go env GOROOT)/lib/wasm/wasm_exec.js
+  commit=$(git rev-parse --verify --quiet HEAD 2>/dev/null) || commit=
+  [ -z "$commit" ] || [ -z "$(git status --porcelain)" ] || commit+=-dirty
   sources=$(checksum $source scripts/web.sh "$go_runtime")
   GOOS=js GOARCH=wasm go build -trimpath -buildvcs=false -ldflags='-s -w' -o $out/node.wasm ./$source/wasm
-  if_changed page "$sources" build_page
+  if_changed page "$commit $sources" build_page
   find $out -type f \( -name '*.wasm' -o -name '*.js' -o -name '*.mjs' -o -name '*.css' \) | while read -r file; do
     [ -f "$file.gz" ] || rm -f "$stamps/${file//\//-}"
     if_changed "${file//\//-}" "$(cksum <"$file")" compress "$file"

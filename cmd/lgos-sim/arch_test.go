@@ -65,6 +65,7 @@ func table() []row {
 		{"node/wire", "it is below every layer", []string{"node/step"}},
 		{"node/op", "it is below every layer", []string{"node/step", "node/internal/kinds"}},
 		{"node/launcher", "it wraps a node of any release, and knows only its handshake and the format of its disk", []string{"node/step", "node/wire", "=node/journal", "node/launcher"}},
+		{"node/browser", "it drives a node that internal/live configures and records", []string{"node/step", "node/browser", "internal/live/setup", "internal/live/recording"}},
 		{"node/internal/timing", "it is below every layer", nil},
 		{"node/internal/kinds", "it is below node/op", nil},
 		{"node/internal/module", "it is below every application", []string{"node/step", "node/op", "node/journal", "node/graph", "node/rights", "node/internal/lens"}},
@@ -132,6 +133,7 @@ func exceptions() []exception {
 		{"sim/worker_pool.go", "*", "the workers of the parallel engine: no result depends on which worker runs which task"},
 		{"sim/watchdog.go", "*", "it times calls that may never return, and touches no run in which they do"},
 		{"sim/watchdog_other.go", "*", "the clock of the watchdog"},
+		{"node/browser", "*", "it is the environment of a node in a tab"},
 		{"node/op/store.go", "sync", "one table serves the workers of several worlds"},
 	}
 }
@@ -233,7 +235,7 @@ func checkImports(t *testing.T, root string) (found []breach) {
 		if err != nil {
 			return err
 		}
-		if d.IsDir() && (d.Name() == "testdata" || d.Name() == "third_party" || strings.HasPrefix(d.Name(), ".") && file != root) {
+		if d.IsDir() && (d.Name() == "testdata" || d.Name() == "third_party" || d.Name() == "node_modules" || strings.HasPrefix(d.Name(), ".") && file != root) {
 			return filepath.SkipDir
 		}
 		if d.IsDir() || !strings.HasSuffix(file, ".go") {

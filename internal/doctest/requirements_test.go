@@ -87,7 +87,7 @@ func scanGoFiles(t *testing.T, visit func(at token.Position, kind token.Token, t
 		switch {
 		case err != nil:
 			return err
-		case d.IsDir() && (name == "third_party" || name == "results/runs" || name != "." && strings.HasPrefix(d.Name(), ".")):
+		case d.IsDir() && (name == "third_party" || name == "results/runs" || d.Name() == "node_modules" || name != "." && strings.HasPrefix(d.Name(), ".")):
 			return fs.SkipDir
 		case d.IsDir() || path.Ext(name) != ".go":
 			return nil

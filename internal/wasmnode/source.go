@@ -29,8 +29,12 @@ type source struct {
 	files  map[string][]byte
 }
 
+// browserDir holds the driver for a browser, with its npm packages. No node is compiled from it.
+const browserDir = "node/browser"
+
 func isSourceFile(path string) bool {
-	return filepath.IsLocal(path) && !strings.HasSuffix(path, "_test.go") && !slices.Contains(strings.Split(path, "/"), "testdata")
+	return filepath.IsLocal(path) && !strings.HasSuffix(path, "_test.go") && !strings.HasPrefix(path, browserDir+"/") &&
+		!slices.Contains(strings.Split(path, "/"), "testdata")
 }
 
 func (s *source) check() error {
@@ -44,6 +48,9 @@ func (s *source) check() error {
 func (s *source) addFiles(tree fs.FS, prefix string, roots ...string) error {
 	for _, root := range roots {
 		err := fs.WalkDir(tree, root, func(path string, d fs.DirEntry, err error) error {
+			if path == browserDir {
+				return fs.SkipDir
+			}
 			if err == nil && d.Type().IsRegular() && isSourceFile(path) {
 				s.files[prefix+path], err = fs.ReadFile(tree, path)
 			}

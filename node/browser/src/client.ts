@@ -6,7 +6,10 @@ export interface Fields {
   [name: string]: Value | undefined;
 }
 
-/** A request that the node denied. `code` is stable, and the message is for people. */
+/**
+ * A request that the node denied. `code` is stable, and the message is for people. The code "interrupted" is the driver's:
+ * the node stopped first, and a write may still take effect.
+ */
 export class Denial extends Error {
   constructor(
     readonly code: string,
@@ -29,7 +32,7 @@ export interface Status {
   problem?: string;
   signaling: boolean;
   beacon: boolean;
-  /** Open connections to other nodes, with beacons. */
+  /** The other nodes, beacons included, to which a connection is open. */
   peers: number;
   /** Writes of this boot that are accepted and not yet durable. */
   pending: number;
@@ -41,6 +44,7 @@ export interface Client {
   /** The user's identity key. */
   readonly identity: Uint8Array;
   readonly spaceName: string;
+  /** Resolves with the first reply whose `state` is not "running". */
   read(request: string, fields?: Fields): Promise<Fields>;
   write(request: string, fields: Fields): Promise<Accepted>;
   /** Shows a view now and after every change, until the returned function is called. */
@@ -51,6 +55,9 @@ export interface Client {
   takeOver(): void;
   /** Applies from the next boot. A recording holds keys and plaintext. */
   setRecording(on: boolean): Promise<void>;
+  /** Whether the next boot will be recorded. */
+  willRecord(): Promise<boolean>;
+  deleteRecordings(): Promise<void>;
   /** The recorded lives of this profile, oldest first, each a file for `lgos-sim replay`. */
   recordings(): Promise<File[]>;
 }

@@ -1,0 +1,101 @@
+// Package bridge is the Go side of the boundary between a tab's node and its driver. Inputs and effects cross it as CBOR
+// maps in the shapes of src/step.ts. It does not depend on syscall/js, so that it is tested natively.
+package bridge
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/internal/live/recording"
+	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// Boot is one boot of a node.
+type Boot struct {
+	setup    setup.Setup
+	node     *recording.Node
+	recorded bytes.Buffer // since the last TakeRecorded
+	decoder  cbor.DecMode
+	encoder  cbor.EncMode
+}
+
+// Open returns a node that awaits its Boot input. Its setup is a setup.Setup in JSON.
+func Open(setupJSON, commit string, record bool) (*Boot, error) {
+	b := &Boot{}
+	var w io.Writer
+	if record {
+		w = &b.recorded
+	}
+	err := json.Unmarshal([]byte(setupJSON), &b.setup)
+	if err == nil {
+		b.node, err = recording.New(&b.setup, commit, w)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("the stored setup is invalid (%w); open an invitation link again", err)
+	}
+	if b.decoder, err = (cbor.DecOptions{MaxArrayElements: maxRecords}).DecMode(); err != nil {
+		return nil, err
+	}
+	b.encoder, err = cbor.EncOptions{NilContainers: cbor.NilContainerAsEmpty}.EncMode()
+	return b, err
+}
+
+// maxRecords limits the records in one input. Only a Read without a limit can have more than a page.
+const maxRecords = 1 << 24
+
+// FirstPage returns how much of the disk the Boot input may carry.
+func (b *Boot) FirstPage() step.Page { return b.node.FirstPage() }
+
+// Proof answers the nonce of the signaling service.
+func (b *Boot) Proof(nonce []byte) []byte { return b.setup.Proof(nonce) }
+
+// Accept returns the number for an accepted connection.
+func (b *Boot) Accept() step.Conn { return b.node.Accept() }
+
+// Step takes an encoded input and returns the encoded list of its effects, without the notes. The error of a panic has the
+// stack after its first line.
+func (b *Boot) Step(now step.Now, encoded []byte) ([]byte, error) {
+	var m inputMessage
+	if err := b.decoder.Unmarshal(encoded, &m); err != nil {
+		return nil, fmt.Errorf("the driver sent a malformed input: %w", err)
+	}
+	in, err := m.input()
+	if err != nil {
+		return nil, err
+	}
+	effects, err := b.node.Step(now, in)
+	if p, ok := errors.AsType[*recording.Panic](err); ok {
+		return nil, fmt.Errorf("%w\n%s", p, p.Stack)
+	} else if err != nil {
+		return nil, err
+	}
+	var list []fields
+	for _, e := range effects {
+		if f := effectFields(e); f != nil {
+			list = append(list, f)
+		}
+	}
+	return b.encoder.Marshal(list)
+}
+
+// TakeRecorded returns what has been recorded since the last call. Once nothing is left, it returns why the recording
+// stopped, if it has.
+func (b *Boot) TakeRecorded() ([]byte, error) {
+	taken := b.recorded.Bytes()
+	if b.recorded = (bytes.Buffer{}); len(taken) == 0 {
+		return nil, b.node.Err()
+	}
+	return taken, nil
+}
+
+// Close marks the orderly end of the recording, and returns what has not been taken of it.
+func (b *Boot) Close() []byte {
+	_ = b.node.Close() // a recording that stopped early still replays
+	return b.recorded.Bytes()
+}

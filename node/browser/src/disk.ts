@@ -1,0 +1,141 @@
+// The disk of node/step on IndexedDB. It runs one transaction at a time, because IndexedDB does not abort the
+// transactions behind one that fails. Keys are binary, since strings would sort by UTF-16.
+
+import type { Bytes } from "./bytes.ts";
+import { completionOf, isQuotaError, openDatabase, resultOf } from "./idb.ts";
+import { CommitError, type DiskRecord, type EffectOf, type Emit, type Estimate, type Page } from "./step.ts";
+
+type Commit = EffectOf<"Commit">;
+type Read = EffectOf<"Read">;
+
+const records = "records";
+const meta = "meta";
+const lifeKey = "life"; // the number of the latest boot, which alone may write
+const barrierKey = "barrier"; // written so that a strict transaction without records still syncs the disk
+
+export class Disk {
+  private readonly queue: (Commit | Read)[] = []; // the first is in progress
+  private readonly aborted = new WeakSet<Commit | Read>();
+  private broken = false;
+  private closed = false;
+  private unsynced = true; // relaxed transactions, also of an earlier boot, may not be safe from power loss yet
+
+  private constructor(
+    private readonly database: IDBDatabase,
+    /** The number of this boot, from 1. */
+    readonly life: number,
+    private readonly storedLife: number,
+    private readonly emit: Emit,
+    private readonly fail: (error: unknown) => void,
+  ) {}
+
+  /**
+   * Opens a database and counts a boot, which makes the commits of any earlier Disk on it fail. `fail` gets the error of a
+   * read, for which node/step has no input.
+   */
+  static async open(name: string, emit: Emit, fail: (error: unknown) => void): Promise<Disk> {
+    const database = await openDatabase(name, [records, meta]);
+    const transaction = database.transaction(meta, "readwrite");
+    const store = transaction.objectStore(meta);
+    const previous = Number((await resultOf<unknown>(store.get(lifeKey))) ?? 0);
+    store.put(previous + 1, lifeKey);
+    try {
+      await completionOf(transaction);
+      return new Disk(database, previous + 1, previous + 1, emit, fail);
+    } catch (error) {
+      if (isQuotaError(error)) return new Disk(database, previous + 1, previous, emit, fail); // a full disk can be read
+      database.close();
+      throw error;
+    }
+  }
+
+  /** Queues a commit or a read. Its result comes as an input. */
+  submit(effect: Commit | Read): void {
+    if (this.queue.push(effect) === 1) this.work().catch(this.fail);
+  }
+
+  /** Drops what is queued. The transaction in progress may still commit. */
+  close(): void {
+    this.closed = true;
+    this.database.close();
+  }
+
+  /** Returns the leading records from `start` on that have a prefix and fit a limit, and whether it left any out. */
+  page(prefix: Bytes, start: Bytes, limit: Page): Promise<{ records: DiskRecord[]; more: boolean }> {
+    const from = IDBKeyRange.lowerBound(indexedDB.cmp(prefix, start) > 0 ? prefix : start);
+    const request = this.database.transaction(records).objectStore(records).openCursor(from);
+    const page: DiskRecord[] = [];
+    let size = 0;
+    return new Promise((resolve, reject) => {
+      request.onerror = () => reject(new Error(`The disk cannot be read: ${String(request.error)}`));
+      request.onsuccess = () => {
+        const cursor = request.result;
+        if (!cursor) return resolve({ records: page, more: false });
+        const key = new Uint8Array(cursor.key as ArrayBuffer);
+        if (!prefix.every((byte, i) => key[i] === byte)) return resolve({ records: page, more: false });
+        const value = cursor.value as Bytes;
+        size += key.length + value.length;
+        const full = (limit.records > 0 && page.length >= limit.records) || (limit.bytes > 0 && size > limit.bytes);
+        if (full && page.length > 0) return resolve({ records: page, more: true });
+        page.push({ key, value });
+        cursor.continue();
+      };
+    });
+  }
+
+  private async work(): Promise<void> {
+    while (this.queue.length > 0 && !this.closed) {
+      const effect = this.queue[0];
+      if (effect.kind === "Read") {
+        const page = await this.page(effect.prefix, effect.start, effect.limit);
+        this.emit({ kind: "Loaded", id: effect.id, ...page });
+      } else {
+        const err = await this.commit(effect);
+        const storage = await estimate();
+        // The cascade covers every commit that is issued before the process learns of the failure.
+        if (err !== CommitError.None) this.queue.forEach((e) => this.aborted.add(e));
+        this.emit({ kind: "Committed", id: effect.id, strict: effect.strict, err, storage });
+      }
+      this.queue.shift();
+    }
+  }
+
+  private async commit(commit: Commit): Promise<number> {
+    if (this.broken) return CommitError.DiskFailed;
+    if (this.aborted.has(commit)) return CommitError.Aborted;
+    const empty = commit.put.length === 0 && commit.delete.length === 0;
+    if (empty && !(commit.strict && this.unsynced)) return CommitError.None;
+    try {
+      const durability = commit.strict ? "strict" : "relaxed";
+      const transaction = this.database.transaction([records, meta], "readwrite", { durability });
+      const owner = transaction.objectStore(meta).get(lifeKey);
+      owner.onsuccess = () => {
+        if ((owner.result ?? 0) !== this.storedLife) transaction.abort(); // another tab has taken over
+      };
+      const store = transaction.objectStore(records);
+      for (const key of commit.delete) store.delete(key);
+      for (const { key, value } of commit.put) store.put(unshared(value), key);
+      if (empty) transaction.objectStore(meta).put(0, barrierKey);
+      await completionOf(transaction);
+      this.unsynced = !commit.strict;
+      return CommitError.None;
+    } catch (error) {
+      if (isQuotaError(error)) return CommitError.QuotaExceeded;
+      this.broken = true;
+      return CommitError.DiskFailed;
+    }
+  }
+}
+
+/** IndexedDB stores the whole buffer of a view. */
+const unshared = (bytes: Bytes): Bytes => (bytes.length === bytes.buffer.byteLength ? bytes : bytes.slice());
+
+/** Returns the origin's quota and usage, or zeros if the browser does not say. */
+export async function estimate(): Promise<Estimate> {
+  try {
+    const { quota = 0, usage = 0 } = await navigator.storage.estimate();
+    return { quota: Math.floor(quota), usage: Math.ceil(usage) };
+  } catch {
+    return { quota: 0, usage: 0 };
+  }
+}

@@ -1,0 +1,12 @@
+// What scripts/web.sh supplies when it bundles the page.
+
+/** The commit of this build, with "-dirty" if there were changes. Recordings name it. */
+declare const LGOS_COMMIT: string;
+
+/** The Go runtime's wasm_exec.js, which defines the class Go. */
+declare module "go-wasm-exec";
+
+declare class Go {
+  importObject: WebAssembly.Imports;
+  run(instance: WebAssembly.Instance): Promise<void>;
+}

@@ -1,0 +1,147 @@
+// The connections of node/step: it numbers them, and turns their events into inputs.
+
+import type { Connection, Listener } from "./connection.ts";
+import { Peer } from "./peer.ts";
+import { ServiceConnection, type Signaling } from "./signaling.ts";
+import { DownReason, type EffectOf, type Emit, SDPType, service } from "./step.ts";
+
+/** The limit on offers that are answered and not yet open. Chromium allows a page 500 peer connections in all. */
+const maxHalfOpen = 128;
+
+export interface NetworkOptions {
+  /** STUN and TURN URLs. Credentials come before the host: turn:USER:PASSWORD@HOST:PORT. */
+  iceServers: string[];
+  /** Without it, a Dial of the service is refused. */
+  signaling?: Signaling;
+  /** Gets the addresses at the other ends of the open connections, whenever they change. */
+  onConnections?: (peers: number[]) => void;
+}
+
+interface Endpoint {
+  conn: number; // 0 until an accepted connection opens
+  peer: number;
+  dialed: boolean;
+  open: boolean;
+  connection?: Connection;
+  offer?: string; // the key in Network.answering
+  answer?: Promise<string | undefined>;
+}
+
+export class Network {
+  private readonly numbered = new Map<number, Endpoint>();
+  private readonly answering = new Map<string, Endpoint>();
+
+  constructor(
+    private readonly options: NetworkOptions,
+    private readonly emit: Emit,
+    private readonly accept: () => number,
+  ) {}
+
+  dial({ conn, peer, negotiate }: EffectOf<"Dial">): void {
+    const end: Endpoint = { conn, peer, dialed: true, open: false };
+    const listener = this.listener(end);
+    const { signaling } = this.options;
+    this.numbered.set(conn, end);
+    if (peer === service && signaling) {
+      end.connection = new ServiceConnection(signaling, listener);
+      return;
+    }
+    if (!negotiate) return listener.down(DownReason.Refused); // a tab cannot reach a peer without an offer
+    const connection = (end.connection = this.newPeer(listener));
+    if (!connection) return listener.down(DownReason.AtLimit);
+    void connection.describe().then((sdp) => {
+      if (sdp && this.numbered.has(conn)) this.emit({ kind: "Described", type: SDPType.Offer, peer, session: conn, sdp });
+    });
+  }
+
+  describe({ type, peer, session, sdp }: EffectOf<"Describe">): void {
+    if (type === SDPType.Offer) return this.answer(peer, session, sdp);
+    const end = this.numbered.get(session);
+    if (!end?.dialed || end.peer !== peer || !(end.connection instanceof Peer) || end.connection.hasRemote) return;
+    if (type === SDPType.Rollback) end.connection.end(DownReason.TimedOut);
+    else if (sdp) end.connection.complete(sdp);
+  }
+
+  send({ conn, channel, bytes }: EffectOf<"Send">): void {
+    this.numbered.get(conn)?.connection?.send(channel, bytes);
+  }
+
+  /** Closes one connection, after what is queued on it has been delivered. */
+  hangUp(conn: number): void {
+    const end = this.numbered.get(conn);
+    if (!end) return;
+    end.connection?.close(true);
+    this.forget(end);
+  }
+
+  /** Drops all connections. */
+  close(): void {
+    for (const end of [...this.numbered.values(), ...this.answering.values()]) end.connection?.close(false);
+    this.numbered.clear();
+    this.answering.clear();
+  }
+
+  // An offer may come along several paths. Sessions are numbered anew at each boot, so the SDP is part of the key.
+  private answer(peer: number, session: number, offer: string): void {
+    const key = `${peer} ${session} ${offer}`;
+    let end = this.answering.get(key);
+    if (!end) {
+      if (!offer || [...this.answering.values()].filter((e) => !e.open).length >= maxHalfOpen) return;
+      end = { conn: 0, peer, dialed: false, open: false, offer: key };
+      const connection = this.newPeer(this.listener(end));
+      if (!connection) return;
+      end.connection = connection;
+      end.answer = connection.describe(offer);
+      this.answering.set(key, end);
+    }
+    void end.answer?.then((sdp) => {
+      if (sdp) this.emit({ kind: "Described", type: SDPType.Answer, peer, session, sdp });
+    });
+  }
+
+  /** Returns nothing if the browser allows no more peer connections. */
+  private newPeer(listener: Listener): Peer | undefined {
+    const { iceServers } = this.options;
+    try {
+      return new Peer(new RTCPeerConnection({ iceServers: iceServers.map(parseICEServer) }), listener);
+    } catch (cause) {
+      if (cause instanceof DOMException && cause.name === "UnknownError") return undefined;
+      throw new Error(`WebRTC cannot be used (${String(cause)}). Check the server's STUN and TURN URLs.`, { cause });
+    }
+  }
+
+  private listener(end: Endpoint): Listener {
+    return {
+      up: () => {
+        end.conn ||= this.accept();
+        end.open = true;
+        this.numbered.set(end.conn, end);
+        this.reportConnections();
+        this.emit({ kind: "ConnUp", conn: end.conn, peer: end.peer, dialed: end.dialed });
+      },
+      packet: (channel, bytes) => this.emit({ kind: "Packet", conn: end.conn, channel, bytes }),
+      drained: () => this.emit({ kind: "Drained", conn: end.conn }),
+      down: (reason) => {
+        this.forget(end);
+        if (end.conn) this.emit({ kind: "ConnDown", conn: end.conn, reason });
+      },
+    };
+  }
+
+  private forget(end: Endpoint): void {
+    this.numbered.delete(end.conn);
+    if (end.offer) this.answering.delete(end.offer);
+    if (end.open) this.reportConnections();
+  }
+
+  private reportConnections(): void {
+    this.options.onConnections?.([...this.numbered.values()].filter((end) => end.open).map((end) => end.peer));
+  }
+}
+
+function parseICEServer(url: string): RTCIceServer {
+  const parts = /^(turns?):([^:@]*):([^@]*)@(.*)$/.exec(url);
+  if (!parts) return { urls: url };
+  const [, scheme, username, credential, host] = parts;
+  return { urls: `${scheme}:${host}`, username: decodeURIComponent(username), credential: decodeURIComponent(credential) };
+}

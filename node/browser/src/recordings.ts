@@ -1,0 +1,115 @@
+// Recordings of a profile's boots. Each is appended in chunks, so that a killed tab leaves a prefix, which replays.
+
+import type { Bytes } from "./bytes.ts";
+import { completionOf, openDatabase, resultOf } from "./idb.ts";
+
+const lives = "lives"; // the time of each boot, by its number
+const chunks = "chunks"; // by [life, index]
+const maxLives = 32; // a further recording deletes the oldest
+const flushDelay = 200; // in milliseconds; a killed tab loses the steps of about that long
+const extension = ".lgoslife"; // recording.Extension
+
+const open = () => openDatabase("lgos-recordings", [lives, chunks]);
+const chunksOf = (first: number, last: number) => IDBKeyRange.bound([first], [last, Infinity]);
+
+export class Recorder {
+  private next = 0;
+  private timer?: number;
+  private writing = false;
+  private ended = false;
+  private failed = false;
+
+  private constructor(
+    private readonly database: IDBDatabase,
+    private readonly life: number,
+    private readonly take: () => Bytes,
+    private readonly stopped: (why: unknown) => void,
+  ) {}
+
+  /** Begins a recording. `take` returns its new bytes, and `stopped` learns why it ended early. */
+  static async begin(take: () => Bytes, stopped: (why: unknown) => void): Promise<Recorder> {
+    const database = await open();
+    const transaction = database.transaction([lives, chunks], "readwrite");
+    const life = Number((await resultOf(transaction.objectStore(lives).getAllKeys())).at(-1) ?? 0) + 1;
+    transaction.objectStore(lives).put(Date.now(), life);
+    if (life > maxLives) {
+      transaction.objectStore(lives).delete(IDBKeyRange.upperBound(life - maxLives));
+      transaction.objectStore(chunks).delete(chunksOf(0, life - maxLives));
+    }
+    await completionOf(transaction);
+    return new Recorder(database, life, take, stopped);
+  }
+
+  /** Says that there are new bytes. */
+  schedule(): void {
+    if (!this.ended) this.timer ??= setTimeout(() => this.flush(), flushDelay);
+  }
+
+  /** Stores the last bytes. */
+  end(rest: Bytes): void {
+    this.ended = true;
+    clearTimeout(this.timer);
+    void this.append(rest);
+    this.database.close();
+  }
+
+  private flush(): void {
+    this.timer = undefined;
+    if (this.writing) return this.schedule();
+    try {
+      void this.append(this.take()); // also after a failure, so that the node's buffer does not grow
+    } catch (error) {
+      this.fail(error);
+    }
+  }
+
+  private async append(chunk: Bytes): Promise<void> {
+    if (this.failed || chunk.length === 0) return;
+    this.writing = true;
+    try {
+      const transaction = this.database.transaction(chunks, "readwrite", { durability: "relaxed" });
+      transaction.objectStore(chunks).put(chunk, [this.life, this.next++]);
+      transaction.commit(); // a tab that is closing gets no further event
+      await completionOf(transaction);
+    } catch (error) {
+      this.fail(error);
+    }
+    this.writing = false;
+  }
+
+  private fail(why: unknown): void {
+    if (!this.failed) this.stopped(why);
+    this.failed = true;
+  }
+}
+
+/** Returns the recordings, oldest first. One that lacks a chunk ends before it. */
+export async function listRecordings(): Promise<File[]> {
+  const database = await open();
+  try {
+    const transaction = database.transaction([lives, chunks]);
+    const files: File[] = [];
+    for (const life of (await resultOf(transaction.objectStore(lives).getAllKeys())) as number[]) {
+      const [bootedAt, keys, all] = await Promise.all([
+        resultOf(transaction.objectStore(lives).get(life) as IDBRequest<number>),
+        resultOf(transaction.objectStore(chunks).getAllKeys(chunksOf(life, life))) as Promise<number[][]>,
+        resultOf(transaction.objectStore(chunks).getAll(chunksOf(life, life)) as IDBRequest<Bytes[]>),
+      ]);
+      const prefix = all.filter((_, i) => keys[i][1] === i);
+      const time = new Date(bootedAt).toISOString().replace(/[-:]|\.\d+/g, "");
+      if (prefix.length > 0) files.push(new File(prefix, `tab-${time}-${life}${extension}`, { lastModified: bootedAt }));
+    }
+    return files;
+  } finally {
+    database.close();
+  }
+}
+
+/** Deletes all recordings. The rest of one that is in progress is never listed, since it lacks its beginning. */
+export async function deleteRecordings(): Promise<void> {
+  const database = await open();
+  const transaction = database.transaction(chunks, "readwrite");
+  transaction.objectStore(chunks).clear();
+  database.close();
+  await completionOf(transaction);
+}

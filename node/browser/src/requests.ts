@@ -1,0 +1,193 @@
+// The page's requests and subscriptions, across the boots of a tab's node.
+
+import { type Bytes, toHex } from "./bytes.ts";
+import { type Accepted, Denial, type Fields } from "./client.ts";
+import { type EffectOf, ReplyStatus } from "./step.ts";
+import { decodeFields, encodeFields } from "./values.ts";
+
+/** Views whose replies each add to those before. Every other reply replaces the last. */
+const incrementalViews = new Set(["watch_text"]);
+
+interface Pending {
+  body: Bytes;
+  sent: boolean;
+  /** Takes a reply that is not a denial, and returns whether more may come. */
+  reply(status: number, body: Bytes): boolean;
+  deny(denial: Denial): void;
+  /** Set if the request is made again at the next boot. */
+  restart?(): void;
+}
+
+interface Subscriber {
+  show(body: Fields): void;
+  denied?(denial: Denial): void;
+}
+
+/** The node cannot end a subscription, so equal ones share one, which stays until the node stops. */
+interface SharedView {
+  subscribers: Set<Subscriber>;
+  shown: Bytes[];
+}
+
+export class Requests {
+  private lastID = 0n;
+  private readonly pending = new Map<bigint, Pending>();
+  private readonly views = new Map<string, SharedView>();
+  private send?: (id: bigint, body: Bytes) => void;
+  private refusal?: Denial;
+  private undurable = 0;
+
+  constructor(
+    private readonly space: Bytes,
+    private readonly onUndurable: (count: number) => void,
+  ) {}
+
+  /** Resolves with the first reply, unless that only says that the work is running. */
+  read(request: string, fields: Fields = {}): Promise<Fields> {
+    return new Promise((resolve, reject) => {
+      const reply = (_: number, bytes: Bytes) => {
+        const body = decodeFields(bytes);
+        if (body.state === "running") return true;
+        resolve(body);
+        return false;
+      };
+      this.add({ body: this.encode(request, fields), sent: false, reply, deny: reject });
+    });
+  }
+
+  write(request: string, fields: Fields): Promise<Accepted> {
+    return new Promise((resolve, reject) => {
+      let settle: (denial?: Denial) => void = () => {};
+      const durable = new Promise<void>((yes, no) => (settle = (denial) => (denial ? no(denial) : yes())));
+      durable.catch(() => {}); // a caller need not wait for it
+      let accepted = false;
+      const finish = (denial?: Denial) => {
+        if (accepted) this.onUndurable(--this.undurable);
+        settle(denial);
+      };
+      const reply = (status: number, bytes: Bytes) => {
+        resolve({ body: decodeFields(bytes), durable });
+        if (status === ReplyStatus.Accepted && !accepted) {
+          accepted = true;
+          this.onUndurable(++this.undurable);
+        }
+        if (accepted && status !== ReplyStatus.Durable) return true;
+        finish();
+        return false;
+      };
+      const deny = (denial: Denial) => {
+        reject(denial);
+        finish(denial);
+      };
+      this.add({ body: this.encode(request, fields), sent: false, reply, deny });
+    });
+  }
+
+  subscribe(name: string, fields: Fields, subscriber: Subscriber): () => void {
+    const body = this.encode(name, { ...fields, subscribe: true });
+    const key = toHex(body);
+    const known = this.views.get(key);
+    const view = known ?? { subscribers: new Set(), shown: [] };
+    view.subscribers.add(subscriber);
+    for (const bytes of view.shown) show(view, subscriber, bytes);
+    if (!known) {
+      this.views.set(key, view);
+      this.add({
+        body,
+        sent: false,
+        reply: (_, bytes) => {
+          if (incrementalViews.has(name)) view.shown.push(bytes);
+          else view.shown = [bytes];
+          view.subscribers.forEach((s) => show(view, s, bytes));
+          return true;
+        },
+        deny: (denial) => {
+          this.views.delete(key);
+          view.subscribers.forEach((s) => queueMicrotask(() => view.subscribers.has(s) && s.denied?.(denial)));
+        },
+        restart: () => (view.shown = []),
+      });
+    }
+    return () => view.subscribers.delete(subscriber);
+  }
+
+  /** Signs in to a node that has booted, and then sends what has waited. */
+  async attach(send: (id: bigint, body: Bytes) => void, identitySeed: Bytes): Promise<void> {
+    const waiting = [...this.pending];
+    this.send = send;
+    const signedIn = this.read("sign_in", { seed: identitySeed });
+    for (const [id, request] of waiting) this.transmit(id, request);
+    await signedIn;
+  }
+
+  /** Says that the node has stopped, and may boot again. */
+  detach(): void {
+    this.send = undefined;
+    const denial = new Denial("interrupted", "The node stopped before it answered. A write may still take effect.");
+    for (const [id, request] of this.pending) {
+      if (request.restart) {
+        request.sent = false;
+        request.restart();
+      } else if (request.sent) {
+        this.pending.delete(id);
+        request.deny(denial);
+      }
+    }
+  }
+
+  /** Denies all requests from now on. */
+  refuse(denial: Denial): void {
+    this.send = undefined;
+    this.refusal = denial;
+    this.pending.forEach((request) => request.deny(denial));
+    this.pending.clear();
+  }
+
+  onReply({ request: id, status, body }: EffectOf<"Reply">): void {
+    const request = this.pending.get(id);
+    if (!request) return;
+    try {
+      if (status === ReplyStatus.Denied) {
+        const { code, why } = decodeFields(body) as { code: string; why: string };
+        request.deny(new Denial(code, why));
+      } else if (request.reply(status, body)) {
+        return;
+      }
+    } catch (error) {
+      request.deny(unreadable(error));
+    }
+    this.pending.delete(id);
+  }
+
+  private encode(request: string, fields: Fields): Bytes {
+    return encodeFields({ ...fields, do: request, space: this.space });
+  }
+
+  private add(request: Pending): void {
+    if (this.refusal) return request.deny(this.refusal);
+    this.pending.set(++this.lastID, request);
+    this.transmit(this.lastID, request);
+  }
+
+  private transmit(id: bigint, request: Pending): void {
+    if (!this.send) return;
+    request.sent = true;
+    this.send(id, request.body);
+  }
+}
+
+/** Calls a subscriber after the node's step, so that it can neither interrupt nor break the driver. */
+function show(view: SharedView, subscriber: Subscriber, bytes: Bytes): void {
+  queueMicrotask(() => {
+    if (!view.subscribers.has(subscriber)) return;
+    let body: Fields;
+    try {
+      body = decodeFields(bytes);
+    } catch (error) {
+      return subscriber.denied?.(unreadable(error));
+    }
+    subscriber.show(body);
+  });
+}
+
+const unreadable = (error: unknown) => new Denial("internal", `The node's reply cannot be read: ${String(error)}`);

@@ -1,0 +1,71 @@
+// The vocabulary of node/step, which documents it. Keys of the disk are bytes, and durations are in milliseconds.
+
+import type { Bytes } from "./bytes.ts";
+
+export const Channel = { Reliable: 0, Unreliable: 1 } as const;
+export const DownReason = { Closed: 1, Refused: 2, TimedOut: 3, Reset: 4, Overflow: 5, AtLimit: 6 } as const;
+export const SDPType = { Offer: 0, Answer: 1, Rollback: 2 } as const;
+export const CommitError = { None: 0, QuotaExceeded: 1, Aborted: 2, DiskFailed: 3 } as const;
+export const ReplyStatus = { Accepted: 1, Durable: 2, Shown: 3, Denied: 4 } as const;
+
+export const sendCredit = 64 << 10;
+export const sendLimit = 1 << 20;
+
+/** The address of the signaling service: setup.Service. */
+export const service = 1;
+
+export interface DiskRecord {
+  key: Bytes;
+  value: Bytes;
+}
+
+export interface Estimate {
+  quota: number;
+  usage: number;
+}
+
+/** A field that is zero is no limit. */
+export interface Page {
+  records: number;
+  bytes: number;
+}
+
+export type Input =
+  | { kind: "Boot"; life: number; entropy: Bytes; disk: DiskRecord[]; more: boolean; storage: Estimate }
+  | { kind: "ConnUp"; conn: number; peer: number; dialed: boolean }
+  | { kind: "ConnDown"; conn: number; reason: number }
+  | { kind: "Described"; type: number; peer: number; session: number; sdp: string }
+  | { kind: "Packet"; conn: number; channel: number; bytes: Bytes }
+  | { kind: "Drained"; conn: number }
+  | { kind: "Timer"; id: bigint }
+  | { kind: "Request"; id: bigint; body: Bytes }
+  | { kind: "Committed"; id: bigint; strict: boolean; err: number; storage: Estimate }
+  | { kind: "Loaded"; id: bigint; records: DiskRecord[]; more: boolean }
+  | { kind: "JobDone"; id: bigint; out: Uint8Array; work: bigint; err: string };
+
+/** Notes are left out: they are for checkers, and a replay of a recording shows them. */
+export type Effect =
+  | { kind: "Dial"; conn: number; peer: number; negotiate: boolean }
+  | { kind: "Describe"; type: number; peer: number; session: number; sdp: string }
+  | { kind: "Close"; conn: number }
+  | { kind: "Send"; conn: number; channel: number; bytes: Bytes }
+  | { kind: "SetTimer"; id: bigint; after: number }
+  | { kind: "Commit"; id: bigint; strict: boolean; put: DiskRecord[]; delete: Bytes[] }
+  | { kind: "Read"; id: bigint; prefix: Bytes; start: Bytes; limit: Page }
+  | { kind: "Run"; id: bigint; kernel: string; input: Bytes; model: Bytes }
+  | { kind: "Reply"; request: bigint; status: number; body: Bytes };
+
+export type EffectOf<Kind extends Effect["kind"]> = Extract<Effect, { kind: Kind }>;
+
+/** Takes an input for the process. */
+export type Emit = (input: Input) => void;
+
+/** One boot of a state machine: the node, or a test's stand-in for it. */
+export interface Process {
+  /** The limit on the disk in Boot. */
+  readonly firstPage: Page;
+  /** Throws if the process has crashed. */
+  step(input: Input): Effect[];
+  /** Numbers an accepted connection, from the counter that also numbers the process's dials. */
+  accept(): number;
+}

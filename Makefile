@@ -9,7 +9,7 @@ FUZZ  ?= 60s
 SAMPLE ?= 200
 DATA  = $(or $(LGOS_DATA),../shared/data)
 
-.PHONY: help run test test-all check dist cross cross-js cross-wasip1 cross-386 cross-nocgo sweep twice soak mutants coverage operators fuzz bench report setup build clean
+.PHONY: help run live web test test-all check dist cross cross-js cross-wasip1 cross-386 cross-nocgo sweep twice soak mutants coverage operators fuzz bench report setup build clean
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{ printf "  make %-9s %s\n", $$1, $$2 }'
@@ -19,6 +19,12 @@ run: ## simulate all-at-once at NODES=1000 and leave a report in results/runs/la
 	@scripts/setup.sh --soft
 	@$(MAKE) --no-print-directory build
 	$(SIM) run all-at-once --nodes $(NODES) --device auto --out results/runs/latest
+
+live: build web ## serve the page, signaling and a beacon on loopback, and print an invitation link (ARGS='--gun' adds flags)
+	$(SIM) live $(ARGS)
+
+web: ## build the page and the node for a browser into bin/web
+	@scripts/web.sh
 
 test test-all mutants: export GOGC ?= 400
 

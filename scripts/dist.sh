@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds dist/lgos-sim-VERSION-OS-ARCH.tar.gz for this machine, and its checksum file. The archive holds one folder with the
-# binary, ONNX Runtime and the manual. VERSION is the commit's tag, or the start of its hash.
+# binary, the page (web/), ONNX Runtime and the manual. VERSION is the commit's tag, or the start of its hash.
 #   GPU=off   leaves ONNX Runtime out
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -17,6 +17,8 @@ temp=$(mktemp -d)
 trap 'rm -rf "$temp"' EXIT
 mkdir "$temp/$name"
 go build -ldflags "-X github.com/lifegraph-os/lgos-sim/scenarios.Commit=$commit" -o "$temp/$name/" ./cmd/lgos-sim
+scripts/web.sh
+cp -R bin/web "$temp/$name/"
 cp README.md "$temp/$name/"
 [ ! -d docs ] || cp -R docs "$temp/$name/"
 

@@ -11,7 +11,9 @@ import (
 // replicate its spaces.
 func (n *Node) newSignaledOverlay(cfg overlay.Config) *overlay.Overlay {
 	signaling := n.cfg.Signaling
-	signaling.Negotiate = n.cfg.Kernel.Max >= wire.V4
+	if signaling.Negotiate = n.cfg.Kernel.Max >= wire.V4; signaling.Negotiate {
+		cfg.Self = n.cfg.Self // a peer may suggest this node's own address, and a browser would connect to itself
+	}
 	n.signaler = overlay.NewSignaler(signaling, n.random, func(space op.SpaceID, peers ...step.Addr) {
 		n.overlay.Learn(space, peers...)
 		n.maintainLinks()

@@ -170,6 +170,9 @@ func (o *Overlay) Down(in *step.ConnDown, out *step.Effects) (open bool) {
 	open = o.ConnDown(in)
 	if l != nil {
 		for _, v := range o.views {
+			if in.Reason == step.AtLimit {
+				v.onLocalLimit(l)
+			}
 			v.onLinkDown(l, in.Reason == step.TimedOut, out)
 		}
 		o.fill(out)

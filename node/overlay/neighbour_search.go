@@ -12,6 +12,7 @@ import (
 const (
 	requestGrace      = 2 * time.Second  // an older request no longer counts as filling a slot
 	requestTimeout    = 45 * time.Second // a request is abandoned after this long
+	localLimitPause   = 2 * time.Second  // between searches while this host can open no connection
 	maxLost           = 3                // silent peers remembered
 	maxRetryLostDelay = 15 * time.Second // maximum delay between attempts to reach a silent peer
 )
@@ -197,6 +198,13 @@ func (v *view) onUnreachable(p step.Addr, silent bool) {
 		v.lost = append(v.lost[max(0, len(v.lost)+1-maxLost):], p)
 		v.retryLostAt = v.now + min((v.now-v.lostAt)/16, maxRetryLostDelay)
 	}
+}
+
+// onLocalLimit handles a dial that this host could not make. That says nothing about the peer, and any other dial would
+// fail too, so the request is withdrawn and the search pauses.
+func (v *view) onLocalLimit(l *Link) {
+	v.takeRequest(l)
+	v.pausedUntil = max(v.pausedUntil, v.now+localLimitPause)
 }
 
 // recordMiss counts a failed attempt. Once there are more than contacts, the backoff doubles with every maxActive

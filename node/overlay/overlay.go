@@ -35,6 +35,7 @@ type Config struct {
 	Least    int          // links that a space needs for operations to become durable
 	Degree   int          // maximum number of links
 	Dialer   Dialer       // nil dials directly
+	Self     step.Addr    // never dialled; 0 if unknown
 
 	// Without membership, as before protocol 3, a node dials its contacts and treats every link as a neighbour's.
 	Membership Membership

@@ -21,7 +21,7 @@ func (b *builder) setUpServers(net *netsim.Network) {
 	if !spec.Signaled(&b.scenario) {
 		return
 	}
-	b.webRTC = &sim.WebRTC{Limit: b.scenario.Network.Connections}
+	b.webRTC = &sim.WebRTC{Limit: b.scenario.Network.Connections, CollectAfter: b.scenario.Network.CollectAfter}
 	b.signaling.KeyOf = func(a step.Addr) op.Key {
 		if h := int(sim.HostOf(a)); h >= 1 && h <= len(b.addresses) {
 			return op.KeyOf(b.addresses[h-1])
@@ -82,6 +82,6 @@ func (b *builder) addSignalingTruth(t *checkers.Truth) {
 	if len(b.webRTC.Relays) > 0 { // a packet may cross two links
 		n.Latency, n.RTO, n.Loss = 2*n.Latency, 2*n.RTO, min(1, 2*n.Loss)
 	}
-	n.Setup += 2 * sim.SetupTrips * n.Latency
+	n.Setup += sim.OfferTime + sim.AnswerTime + 2*sim.SetupTrips*n.Latency
 	n.DialMax += sim.SetupMax
 }

@@ -55,6 +55,7 @@ func TestBadServers(t *testing.T) {
 	for want, spoil := range map[string]func(*Scenario){
 		"network.nat: it needs signaling": func(s *Scenario) { s.Groups = s.Groups[:2] },
 		"network.connections":             func(s *Scenario) { s.Network.Connections = -1 },
+		"network.collect_after":           func(s *Scenario) { s.Network.CollectAfter = -1 },
 		"nat.symmetric":                   func(s *Scenario) { s.Network.NAT.Symmetric = 0.9 },
 		"groups[1].kernel":                func(s *Scenario) { s.Groups[1].Kernel = 2 },
 		"groups[2]: signaling services":   func(s *Scenario) { s.Groups[2].Role = "member" },

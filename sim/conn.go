@@ -170,6 +170,7 @@ func (w *World) dropOutbox(c *conn) {
 func (w *World) freeEndpoint(h *host, c *conn) {
 	if c.ice != nil {
 		w.releaseCircuit(h, c)
+		h.ensureExtra().closedAt = append(h.ensureExtra().closedAt, w.now)
 	}
 	w.dropOutbox(c)
 	if c.state == connOpen {

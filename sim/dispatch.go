@@ -43,6 +43,7 @@ const (
 	evCommitted //
 	evLoaded    // ref: the attachment
 	evJobDone   // ref: the attachment
+	evDescribed // arg: the session; tag: the type; ref: the attachment
 
 	// Global events, which belong to no host.
 	evSecond
@@ -280,7 +281,7 @@ func (w *World) discard(e *entry, cause int) {
 	case evRequest:
 		x := w.takeAttachment(e.ref)
 		w.recordUnissued(HostID(e.to), x.id, x.body)
-	case evLoaded, evJobDone:
+	case evLoaded, evJobDone, evDescribed:
 		w.takeAttachment(e.ref)
 	}
 }

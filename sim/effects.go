@@ -69,7 +69,7 @@ func (w *World) applyEffects(id HostID, h *host, out *step.Effects, key Key) {
 func (w *World) applyEffect(id HostID, h *host, f step.Effect) {
 	switch x := f.(type) {
 	case *step.Dial:
-		w.dial(id, h, x.Conn, HostOf(x.Peer))
+		w.dial(id, h, x)
 	case *step.Describe:
 		w.describe(id, h, x)
 	case *step.Close:

@@ -6,16 +6,18 @@ import (
 )
 
 // dial executes a Dial effect.
-func (w *World) dial(id HostID, h *host, own step.Conn, peer HostID) {
-	if peer == 0 || int(peer) >= len(w.hosts) || peer == id {
+func (w *World) dial(id HostID, h *host, d *step.Dial) {
+	own, peer := d.Conn, HostOf(d.Peer)
+	negotiate := d.Negotiate && w.cfg.WebRTC != nil // a browser makes an offer even for an address that nobody has
+	if peer == 0 || int(peer) >= len(w.hosts) && !negotiate || peer == id {
 		h.setState(h.newEndpoint(own, peer, connDialing), connEnded)
 		w.schedule(id, id, h.life, entry{at: int64(w.now), kind: evDown, arg: uint32(own), tag: uint8(step.Refused)})
 		return
 	}
 	c := h.newEndpoint(own, peer, connDialing)
 	c.lastAt = int64(w.now)
-	if w.cfg.WebRTC.isBrowser(peer) {
-		w.awaitAnswer(id, h, c)
+	if negotiate || w.cfg.WebRTC.isBrowser(peer) {
+		w.awaitAnswer(id, h, c, negotiate)
 		return
 	}
 	w.sendOpen(id, h, c)
@@ -46,6 +48,10 @@ func (w *World) onAnswer(id HostID, h *host, e *entry) {
 	}
 	c.peerConn, c.peerLife = step.Conn(e.ref), e.life
 	w.countDelivered(e)
+	if !w.presentsFingerprint(id, h, c, e) {
+		w.sever(id, h, c, step.TimedOut, 0)
+		return
+	}
 	w.confirm(id, h, c)
 	e.kind, e.tag = evUp, 1
 	w.offer(id, h, e)

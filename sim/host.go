@@ -60,7 +60,8 @@ type hostExtra struct {
 	tab        tab
 	rearms     rearms
 	offers     []acceptedOffer
-	circuits   []circuit // if the host is a relay; oldest first
+	closedAt   []time.Duration // of the peer connections that have not been collected
+	circuits   []circuit       // if the host is a relay; oldest first
 }
 
 type timer struct {

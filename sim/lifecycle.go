@@ -78,7 +78,7 @@ func (w *World) crash(id HostID, h *host, mode CrashMode, key Key) {
 	h.conns, h.slot, h.free, h.opens = h.conns[:0], h.slot[:0], 0, 0
 	x := h.ensureExtra()
 	x.crashCause = w.cause
-	x.offers = nil
+	x.offers, x.closedAt = nil, nil
 	if n := w.revokeCircuits(id, x, 0, step.TimedOut); n > 0 {
 		w.Count("circuits lost", n)
 	}

@@ -96,6 +96,10 @@ func (w *World) deliver(id HostID, h *host, e *entry) {
 		w.in.down = step.ConnDown{Conn: c.own, Reason: step.DownReason(e.tag)}
 		w.freeEndpoint(h, c)
 		in = &w.in.down
+	case evDescribed:
+		if in = w.takeDescription(h, e); in == nil {
+			return
+		}
 	case evDrained:
 		c := h.endpoint(step.Conn(e.arg))
 		if c == nil {

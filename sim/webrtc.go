@@ -1,9 +1,7 @@
 package sim
 
 import (
-	"cmp"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/netsim"
@@ -13,10 +11,17 @@ import (
 // WebRTC makes connections go through a browser's set-up procedure (NET-3, NET-4). A dial waits until both processes
 // have described the session (step.Describe). If their NATs allow no direct path, a relay must then grant a circuit.
 // The hosts exchange set-up flights, each retransmitted until it is answered, and finish with the plain handshake.
+//
+// Each end of a connection has its own fingerprint, which a process learns from step.Described. The handshake succeeds only
+// if each end was given the other's. An end that was given no SDP, as in release 3, accepts any.
 type WebRTC struct {
 	Servers netsim.HostSet // have a public address: they are dialled with the plain handshake, and Limit does not apply
 	Relays  []Relay
-	Limit   int // maximum peer connections per browser, including those in set-up; 0 means Chromium's 500
+
+	// Limit is the maximum number of peer connections per browser; 0 means Chromium's 500. It counts those in set-up, and
+	// closed ones until the garbage collector takes them after CollectAfter; 0 means 5 minutes.
+	Limit        int
+	CollectAfter time.Duration
 }
 
 const (
@@ -38,13 +43,9 @@ type iceSession struct {
 	requested    *Relay // the relay from which this endpoint requested a circuit
 	via          *Relay // the relay that carries its packets
 	relayedBytes int    // bytes that this endpoint has sent through the relay
-}
 
-// acceptedOffer is a peer's offer that the process has described, which allows that peer's dial until it expires.
-type acceptedOffer struct {
-	peer    HostID
-	conn    step.Conn
-	expires time.Duration
+	remote   fingerprint // the peer's, according to the description that this end was given
+	verifies bool        // at the dialer: the answer had SDP
 }
 
 func (c *WebRTC) check(hosts int) error {
@@ -62,63 +63,44 @@ func (c *WebRTC) check(hosts int) error {
 // isBrowser reports whether a host can be reached only through signaling.
 func (c *WebRTC) isBrowser(h HostID) bool { return c != nil && !c.Servers.Has(h) }
 
-// atConnLimit reports whether a browser has reached its limit of peer connections, and counts that in the ledger. It
-// first drops expired offers.
-func (w *World) atConnLimit(id HostID, h *host) bool {
-	x := h.ensureExtra()
-	x.offers = slices.DeleteFunc(x.offers, func(c acceptedOffer) bool { return c.expires < w.now })
-	if !w.cfg.WebRTC.isBrowser(id) {
-		return false
-	}
-	n := len(x.offers)
-	for i := range h.conns {
-		if c := &h.conns[i]; c.state != connFree && c.ice != nil {
-			n++
-		}
-	}
-	if n < cmp.Or(w.cfg.WebRTC.Limit, 500) {
-		return false
-	}
-	w.count(0, "connections over a browser's limit", 1)
-	return true
-}
-
-// awaitAnswer makes a new endpoint wait for the answer to its offer.
-func (w *World) awaitAnswer(id HostID, h *host, c *conn) {
+// awaitAnswer makes a new endpoint wait for the answer to its offer. A process that does not negotiate is of a release
+// that has no reason AtLimit.
+func (w *World) awaitAnswer(id HostID, h *host, c *conn, negotiate bool) {
 	if w.atConnLimit(id, h) {
-		w.sever(id, h, c, step.Refused, 0)
+		reason := step.Refused
+		if negotiate {
+			reason = step.AtLimit
+		}
+		w.sever(id, h, c, reason, 0)
 		return
 	}
 	c.ice = &iceSession{dialer: id, deadline: int64(w.now) + dialTimeout}
 	w.scheduleSetupRetry(id, h, c, dialTimeout)
+	if negotiate {
+		offer := step.Described{Type: step.Offer, Peer: AddrOf(c.peer), Session: c.own}
+		w.reportDescription(id, h, offer, w.dialerFingerprint(id, uint16(h.life), c.own), w.now+OfferTime)
+	}
 }
 
-// describe executes a Describe effect. A repeated offer only extends its expiry, and a repeated or late answer is
-// ignored.
+// describe executes a Describe effect. A repeated or late answer is ignored.
 func (w *World) describe(id HostID, h *host, d *step.Describe) {
-	peer := HostOf(d.Peer)
+	if w.cfg.WebRTC == nil {
+		return
+	}
 	if d.Type == step.Offer {
-		if i := h.findOffer(peer, d.Session); i >= 0 {
-			h.extra.offers[i].expires = w.now + SetupMax
-		} else if !w.atConnLimit(id, h) {
-			h.extra.offers = append(h.extra.offers, acceptedOffer{peer, d.Session, w.now + SetupMax})
-		}
+		w.acceptOffer(id, h, d)
 		return
 	}
 	c := h.endpoint(d.Session)
 	switch {
-	case c == nil || c.ice == nil || c.state != connDialing || c.peer != peer || c.ice.trips > 0:
-	case d.Type == step.Answer:
+	case c == nil || c.ice == nil || c.state != connDialing || c.peer != HostOf(d.Peer) || c.ice.trips > 0:
+	case d.Type == step.Answer && int(c.peer) < len(w.hosts):
 		c.ice.trips, c.ice.deadline = SetupTrips, int64(w.now+SetupMax)
+		c.ice.verifies, c.ice.remote = d.SDP != "", fingerprintIn(d.SDP)
 		w.sendFlight(id, h, c)
 	default:
 		w.sever(id, h, c, step.TimedOut, 0)
 	}
-}
-
-// findOffer returns the index of the accepted offer for a peer's dial, or -1.
-func (h *host) findOffer(peer HostID, conn step.Conn) int {
-	return slices.IndexFunc(h.ensureExtra().offers, func(c acceptedOffer) bool { return c.peer == peer && c.conn == conn })
 }
 
 // sendFlight sends the current set-up packet and sets its retransmission timer.
@@ -174,7 +156,7 @@ func (w *World) onFlight(id HostID, h *host, e *entry) {
 	switch {
 	case e.kind == evAllocate && w.grantCircuit(id, h, e):
 		w.transmit(id, h, &back, echo, false)
-	case e.kind == evFlight && h.findOffer(src, step.Conn(e.arg)) >= 0:
+	case e.kind == evFlight && h.expectsDial(src, step.Conn(e.arg)):
 		back.ice = &iceSession{via: w.cfg.WebRTC.relay(HostID(e.ref))}
 		w.transmit(id, h, &back, echo, false)
 	case e.kind == evEcho && uint16(h.life) == e.life:
@@ -196,25 +178,6 @@ func (s *iceSession) advance(from HostID, trips uint8) bool {
 		return false
 	}
 	return true
-}
-
-// admit consumes the accepted offer that an open packet needs, and returns the new endpoint's session. Servers need no
-// offer.
-func (w *World) admit(id HostID, h *host, e *entry) (s *iceSession, ok bool) {
-	if !w.cfg.WebRTC.isBrowser(id) {
-		return nil, true
-	}
-	i := h.findOffer(HostID(e.src), step.Conn(e.arg))
-	if i < 0 {
-		return nil, false
-	}
-	h.extra.offers = slices.Delete(h.extra.offers, i, i+1)
-	if e.ref == 0 {
-		w.count(0, "connections direct", 1)
-	} else {
-		w.count(0, "connections relayed", 1)
-	}
-	return &iceSession{via: w.cfg.WebRTC.relay(HostID(e.ref))}, true
 }
 
 // sever breaks a connection immediately, and notifies both processes after a delay. It reports whether the endpoint was

@@ -16,7 +16,7 @@ func vocabulary() []any {
 	return []any{
 		new(step.Boot), new(step.ConnUp), new(step.ConnDown), new(step.Packet), new(step.Drained), new(step.Timer), new(step.Request),
 		new(step.Committed), new(step.Loaded), new(step.JobDone), new(step.Dial), new(step.Describe), new(step.Close), new(step.Send),
-		new(step.SetTimer), new(step.Commit), new(step.Read), new(step.Run), new(step.Reply), new(step.Note),
+		new(step.SetTimer), new(step.Commit), new(step.Read), new(step.Run), new(step.Reply), new(step.Note), new(step.Described),
 	}
 }
 

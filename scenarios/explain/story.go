@@ -178,6 +178,9 @@ func (w *storyBuilder) addCausalChain(i int32) {
 }
 
 func (w *storyBuilder) trigger(p *stepRecord) string {
+	if p.kind == kindBit(sim.OnDescribed) {
+		return "a local session description"
+	}
 	return [...]string{"its boot", "a new connection", "a closed connection", "a packet", "a drained send buffer", "a timer", "a client request", "a finished commit", "a disk read", "a finished job"}[min(int(p.kind), 9)]
 }
 

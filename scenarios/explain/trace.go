@@ -135,7 +135,8 @@ func (t *trace) Name() string                   { return "explain" }
 func (t *trace) Sample(time.Duration, sim.View) {}
 func (t *trace) Verdict(sim.End) sim.Verdict    { return sim.Verdict{Checked: len(t.steps)} }
 func (t *trace) Wants() sim.Kinds {
-	const inputs = sim.OnBoot | sim.OnConnUp | sim.OnConnDown | sim.OnPacket | sim.OnDrained | sim.OnTimer | sim.OnRequest | sim.OnCommitted | sim.OnLoaded | sim.OnJobDone
+	const inputs = sim.OnBoot | sim.OnConnUp | sim.OnConnDown | sim.OnPacket | sim.OnDrained | sim.OnTimer | sim.OnRequest | sim.OnCommitted | sim.OnLoaded | sim.OnJobDone |
+		sim.OnDescribed
 	return inputs | sim.OnDial | sim.OnSend | sim.OnCommit | sim.OnReply | sim.OnNote | sim.OnCrash | sim.OnPanic
 }
 

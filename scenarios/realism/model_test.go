@@ -118,7 +118,7 @@ func (p *tab) Step(now step.Now, in step.Input, out *step.Effects) {
 	case *step.Boot:
 		key := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize)) // shared by both tabs
 		address := overlay.Address{Key: key, KeyOf: func(step.Addr) op.Key { return op.KeyOf(key) }}
-		p.signaler = overlay.NewSignaler(overlay.Signaling{Services: []step.Addr{sim.AddrOf(server)}, Address: address}, rand.New(rand.NewChaCha8(in.Entropy)), nil)
+		p.signaler = overlay.NewSignaler(overlay.Signaling{Services: []step.Addr{sim.AddrOf(server)}, Address: address, Negotiate: true}, rand.New(rand.NewChaCha8(in.Entropy)), nil)
 		p.signaler.Start(overlay.New(overlay.Config{}), out)
 		if p.calls {
 			out.SetTimer(0, dialAt)

@@ -2,6 +2,7 @@ package byzantine
 
 import (
 	"bytes"
+	"crypto/ed25519"
 
 	"github.com/lifegraph-os/lgos-sim/node"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -11,8 +12,8 @@ import (
 
 // Downgrader is a signaling service, or a relaying neighbour, that tries to make two honest nodes settle on an older
 // protocol. It makes the first dial between two nodes fail, in the hope of a fallback. Before a later description it
-// sends a Hello for protocol 1 and an altered copy, and after it the description of an earlier session, which may be
-// from before an upgrade (SEC-4, VER-4).
+// sends a Hello for protocol 1, an altered copy and a copy in the form of release 3, and after it the description of an
+// earlier session, which may be from before an upgrade (SEC-4, VER-4).
 type Downgrader struct{}
 
 func (*Downgrader) Kind() string { return "downgrader" }
@@ -73,9 +74,21 @@ func (s *downgrader) effect(l *wrapper, e step.Effect, out *step.Effects) bool {
 	altered.SDP = bytes.Clone(f.SDP)
 	copy(altered.SDP[len(f.SDP)/2:], wire.Append(nil, 0, old))
 	sendByzantine(to, "altered description", &altered, out)
+	if stripped := withoutSDP(*f); !bytes.Equal(stripped.SDP, f.SDP) {
+		sendByzantine(to, "altered description", stripped, out)
+	}
 	copyEffect(e, out)
 	if seen && earlier.Session != f.Session {
 		sendByzantine(to, "replayed description", &earlier, out)
 	}
 	return true
+}
+
+// withoutSDP returns a signal as release 3 would have sent it: with zeros between the nonce and the signature.
+func withoutSDP(f wire.Signal) *wire.Signal {
+	const nonceBytes = 32
+	if f.SDP = bytes.Clone(f.SDP); len(f.SDP) > nonceBytes+ed25519.SignatureSize {
+		clear(f.SDP[nonceBytes : len(f.SDP)-ed25519.SignatureSize])
+	}
+	return &f
 }

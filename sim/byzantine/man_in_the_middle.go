@@ -3,6 +3,7 @@ package byzantine
 import (
 	"bytes"
 	"crypto/sha256"
+	"fmt"
 
 	"github.com/lifegraph-os/lgos-sim/node"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -50,7 +51,11 @@ func (interceptor) effect(l *wrapper, e step.Effect, out *step.Effects) bool {
 	}
 	own := sha256.Sum256(l.env.Identity[:])
 	f.SDP = bytes.Clone(f.SDP)
-	copy(f.SDP, own[:])
+	if _, value, found := bytes.Cut(f.SDP, []byte("a=fingerprint:sha-256 ")); found {
+		copy(value, bytes.ReplaceAll(fmt.Appendf(nil, "% X", own), []byte(" "), []byte(":")))
+	} else {
+		copy(f.SDP, own[:]) // release 3 sends no SDP, and begins with what stands for its fingerprint
+	}
 	sendByzantine(conn, "swapped fingerprint", f, out)
 	return true
 }

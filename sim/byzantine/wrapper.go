@@ -168,12 +168,11 @@ func sendByzantine(c step.Conn, kind string, f wire.Frame, out *step.Effects) {
 func copyEffect(e step.Effect, out *step.Effects) {
 	switch e := e.(type) {
 	case *step.Dial:
-		next := out.NextConn
-		out.NextConn = e.Conn
-		out.Dial(e.Peer)
-		out.NextConn = next
+		dial := *e
+		out.List = append(out.List, &dial)
 	case *step.Describe:
-		out.Describe(e.Type, e.Peer, e.Session)
+		describe := *e
+		out.List = append(out.List, &describe)
 	case *step.Close:
 		out.Close(e.Conn)
 	case *step.Send:

@@ -137,6 +137,8 @@ type Network struct {
 
 	NAT         netsim.NATShares `yaml:"nat,omitempty"`         // fractions of hosts behind each type of NAT; needs signaling
 	Connections int              `yaml:"connections,omitempty"` // needs signaling: connection limit of a browser; 0 means 500
+
+	CollectAfter time.Duration `yaml:"collect_after,omitempty"` // needs signaling: how long a closed connection still counts towards that limit; 0 means 5m
 }
 
 // BestData is a file name that stands for the measured data set if it is installed, and for a synthetic one otherwise.

@@ -184,10 +184,13 @@ func (s *Scenario) checkServers() error {
 		return fmt.Errorf("network.nat: %s", needsSignaling)
 	case s.Network.Connections != 0:
 		return fmt.Errorf("network.connections: %s", needsSignaling)
+	case s.Network.CollectAfter != 0:
+		return fmt.Errorf("network.collect_after: %s", needsSignaling)
 	case s.Node.Strangers:
 		return fmt.Errorf("node.strangers: %s", needsSignaling)
 	}
-	err := InRange("network.connections", s.Network.Connections, 0, MaxNodes)
+	err := cmp.Or(InRange("network.connections", s.Network.Connections, 0, MaxNodes),
+		InRange("network.collect_after", s.Network.CollectAfter, 0, MaxDuration))
 	for i, g := range s.Groups {
 		at := fmt.Sprintf("groups[%d]", i)
 		switch r := g.Relay; {

@@ -1,5 +1,5 @@
 about: A node answers any number of offers of one peer.
-file: node/overlay/signaling_client.go
+file: node/overlay/signaling_answers.go
 find: |-
   len(answered[charged]) == maxAnswersPerPeer
 replace: |-

@@ -1,9 +1,9 @@
 about: A service's report that it does not know a peer is passed to the browser as that peer's answer.
 file: node/overlay/signaling_client.go
 find: |-
-  out.Describe(f.Type,
+  describe(f.Type,
 replace: |-
-  out.Describe(min(f.Type, step.Answer),
+  describe(min(f.Type, step.Answer),
 scenario: signaling-down
 nodes: 60
 caught_by: signaling

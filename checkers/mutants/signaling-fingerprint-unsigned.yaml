@@ -1,9 +1,10 @@
-about: The signature of a session description does not cover its fingerprint.
+about: The signature of a session description does not cover what stands for the fingerprint in release 3.
 file: node/overlay/signed_sdp.go
-find: "offered, f.SDP[:SDPBytes])"
-replace: "offered[:0], f.SDP[32:SDPBytes])"
+find: "offered, body)"
+replace: "offered[:0], body[nonceBytes:])"
 scenario: middlemen
 nodes: 30
+set: {kernel: "3"}
 opens_to: interceptor
 caught_by: signaling
 silent: [policy, convergence]

@@ -1,23 +1,32 @@
 package decode
 
 import (
+	"crypto/sha256"
+	"encoding/binary"
+
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// SessionDescription holds the parts of an offer or an answer that a man in the middle would change.
+// SessionDescription identifies an offer or an answer.
 type SessionDescription struct {
-	from, to    sim.HostID
-	kind        step.SDPType
-	session     step.Conn
-	fingerprint Key
+	from, to sim.HostID
+	kind     step.SDPType
+	session  step.Conn
+	digest   Key // of all its bytes
 }
 
 // Description returns the session description that a signal carries between two hosts.
 func (x *Signal) Description(from, to sim.HostID) SessionDescription {
-	d := SessionDescription{from: from, to: to, kind: x.Kind, session: x.Session}
-	copy(d.fingerprint[:], x.Sdp)
-	return d
+	return SessionDescription{from: from, to: to, kind: x.Kind, session: x.Session, digest: sha256.Sum256(x.Sdp)}
+}
+
+// Text returns the SDP of a signal, which follows a nonce of 32 bytes and its length in 2. Release 3 sends none.
+func (x *Signal) Text() []byte {
+	if len(x.Sdp) < 34 {
+		return nil
+	}
+	return x.Sdp[34:min(len(x.Sdp), 34+int(binary.BigEndian.Uint16(x.Sdp[32:])))]
 }
 
 // Signal is a decoded signaling frame.

@@ -7,7 +7,7 @@ type properties struct {
 	faithfulForwarding, onlySignaling, statelessService, validIntroductions *report.Property
 	receivedDescriptions, authenticDescriptions                             *report.Property
 	oneConnection, noOverflow, freshAnswers                                 *report.Property
-	registration, redialBackoff, clientLease                                *report.Property
+	registration, redialBackoff, clientLease, peersKeptAtLimit              *report.Property
 }
 
 func declareProperties(t *report.Table) properties {
@@ -21,7 +21,7 @@ func declareProperties(t *report.Table) properties {
 		validIntroductions: t.Safety("valid-introductions",
 			"A service introduces a node only to other current clients that registered for the same space."),
 		receivedDescriptions: t.Safety("received-descriptions",
-			"A node gives its browser only the session description that it has just received."),
+			"A node gives its browser only a session description that it has received, and from release 4 on with all of its SDP."),
 		authenticDescriptions: t.Safety("authentic-descriptions",
 			"A node never accepts a forged session description in the name of an honest peer."),
 		freshAnswers: t.Safety("fresh-answers",
@@ -34,6 +34,8 @@ func declareProperties(t *report.Table) properties {
 			"Once faults have ended, every node keeps renewing its registration with each honest service."),
 		redialBackoff: t.Conformance("redial-backoff",
 			"A node redials a lost service after half to all of a back-off that doubles with each failure."),
+		peersKeptAtLimit: t.Conformance("peers-kept-at-limit",
+			"A node keeps a peer in its passive view if a dial fails because its own browser can open no more connections."),
 		clientLease: t.Conformance("client-lease",
 			"A service does not disconnect an honest client before its lease has expired."),
 	}

@@ -43,6 +43,11 @@ type signaler struct {
 	last    decode.Signal               // the signal in the packet that it is handling
 	from    sim.HostID                  // the sender of that packet
 
+	negotiates bool             // it has asked its browser for an offer, as from release 4 on
+	described  sim.Key          // the last step in which its browser reported a description
+	offered    map[offerID]bool // the authentic offers with SDP that it has received
+	limited    *limitedHost     // nil until a dial fails with AtLimit
+
 	clients  map[sim.HostID]*registration // of a service; nil at other hosts
 	replaced step.Conn                    // of a service: the connection of a client that opened another in the last step
 }
@@ -70,12 +75,10 @@ func New(t *truth.Truth) *Checker {
 // Name implements sim.Checker.
 func (s *Checker) Name() string { return s.CheckerName }
 
-// Sample implements sim.Checker.
-func (s *Checker) Sample(time.Duration, sim.View) {}
-
 // Wants implements sim.Checker.
 func (s *Checker) Wants() sim.Kinds {
-	return sim.OnBoot | sim.OnDial | sim.OnDescribe | sim.OnConnUp | sim.OnConnDown | sim.OnClose | sim.OnPacket | sim.OnSend | sim.OnCommit | sim.OnRun
+	return sim.OnBoot | sim.OnDial | sim.OnDescribe | sim.OnDescribed | sim.OnConnUp | sim.OnConnDown | sim.OnClose |
+		sim.OnPacket | sim.OnSend | sim.OnCommit | sim.OnRun
 }
 
 // Observe implements sim.Checker.
@@ -100,13 +103,15 @@ func (s *Checker) Observe(e *sim.Event) {
 		s.onSend(e, h, e.Effect.(*step.Send))
 	case sim.OnBoot:
 		*h = signaler{peers: map[step.Conn]sim.HostID{}, dialed: map[step.Conn]time.Duration{}, redials: make([]redial, len(s.truth.Signals.Services))}
-		if serves {
+		if h.offered = map[offerID]bool{}; serves {
 			h.clients = map[sim.HostID]*registration{}
 		}
 	case sim.OnDial:
 		s.onDial(e, h, e.Effect.(*step.Dial))
 	case sim.OnDescribe:
 		s.onDescribe(e, h, e.Effect.(*step.Describe))
+	case sim.OnDescribed:
+		h.described, h.last.Peer = e.Key, 0
 	case sim.OnConnUp:
 		in := e.Input.(*step.ConnUp)
 		if h.peers[in.Conn] = sim.HostOf(in.Peer); serves {
@@ -143,38 +148,6 @@ func (s *Checker) checkReplaced(e *sim.Event, h *signaler) {
 	h.replaced = 0
 }
 
-// onDescribe checks the session description that a host gives its browser.
-func (s *Checker) onDescribe(e *sim.Event, h *signaler, d *step.Describe) {
-	l, peer := &h.last, sim.HostOf(d.Peer)
-	s.props.receivedDescriptions.Check()
-	if *d != (step.Describe{Type: l.Kind, Peer: sim.AddrOf(l.Peer), Session: l.Session}) {
-		s.props.receivedDescriptions.Fail(report.On(e, e.Host, peer),
-			"host %d gave its browser the %v of host %d that it had not received", e.Host, d.Type, peer)
-		return
-	}
-	if at, made := s.made[l.Description(peer, e.Host)]; made && d.Type == step.Answer {
-		s.props.freshAnswers.Check()
-		if offered := h.dialed[d.Session]; at < offered {
-			s.props.freshAnswers.Fail(report.On(e, e.Host, peer, h.from),
-				"host %d accepted an answer that host %d had made %v before the offer", e.Host, peer, offered-at)
-		}
-	}
-	s.props.authenticDescriptions.Check()
-	if s.impersonates(e.Host, l) {
-		s.props.authenticDescriptions.Fail(report.On(e, e.Host, peer, h.from),
-			"host %d accepted the %v in the name of host %d with a forged fingerprint, which puts host %d in the middle",
-			e.Host, d.Type, peer, h.from)
-	} else if d.Type == step.Answer && s.redialState(h, h.from) == nil {
-		s.rescued++
-	}
-}
-
-// impersonates reports whether a host received a description in the name of an honest peer that never made it.
-func (s *Checker) impersonates(to sim.HostID, x *decode.Signal) bool {
-	_, made := s.made[x.Description(x.Peer, to)]
-	return x.Carried && x.Kind != step.Rollback && s.truth.Host(x.Peer).Honest && !made
-}
-
 // redialState returns a host's back-off for a service, or nil if the peer is not a service.
 func (s *Checker) redialState(h *signaler, peer sim.HostID) *redial {
 	if i := slices.Index(s.truth.Signals.Services, peer); i >= 0 {
@@ -185,13 +158,14 @@ func (s *Checker) redialState(h *signaler, peer sim.HostID) *redial {
 
 func (s *Checker) onPacket(e *sim.Event, h *signaler, in *step.Packet) {
 	class, f := decode.OpenV3Frame(in.Bytes)
+	if class == pruneFrame && h.limited != nil {
+		h.limited.pruned = true
+	}
 	if h.last.Peer = 0; class < signalFrame || class > registeredFrame {
 		return
 	}
 	if h.from = h.peers[in.Conn]; class == signalFrame {
-		if h.last = f.Signal(); s.impersonates(e.Host, &h.last) {
-			s.forged++
-		}
+		s.onSignal(e.Host, h, f.Signal())
 	}
 	if l := s.redialState(h, h.from); l != nil {
 		l.wait = 0
@@ -266,7 +240,7 @@ func (s *Checker) checkIntroductions(e *sim.Event, h *signaler, f decode.Frame, 
 // onDial checks the back-off before a service is dialled again. A background tab may be late, but not early.
 func (s *Checker) onDial(e *sim.Event, h *signaler, d *step.Dial) {
 	at := e.Key.At
-	h.peers[d.Conn] = sim.HostOf(d.Peer)
+	h.peers[d.Conn], h.negotiates = sim.HostOf(d.Peer), h.negotiates || d.Negotiate
 	switch l := s.redialState(h, sim.HostOf(d.Peer)); {
 	case l == nil:
 		s.offers++
@@ -289,6 +263,7 @@ func (s *Checker) onDial(e *sim.Event, h *signaler, d *step.Dial) {
 // onDisconnect records the end of a connection, and checks that a service keeps an honest client for its lease.
 func (s *Checker) onDisconnect(e *sim.Event, h *signaler, conn step.Conn) {
 	at, peer, f := e.Key.At, h.peers[conn], &s.truth.Signals
+	h.recordEnd(e, peer)
 	delete(h.peers, conn)
 	delete(h.dialed, conn)
 	if l := s.redialState(h, peer); l != nil {

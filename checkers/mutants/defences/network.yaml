@@ -193,14 +193,29 @@
 
 - defence: A session description must be signed by its sender, including the fingerprint.
   file: node/overlay/signed_sdp.go
-  mutants: [signaling-fingerprint-unsigned]
+  mutants: [signaling-fingerprint-unsigned, signaling-sdp-unsigned]
   test: TestDescriptionsAreAuthentic
+
+- defence: Where no table of keys exists, a description needs the issuer's certificate for its sender's address and key.
+  file: node/overlay/signed_sdp.go
+  untested: Scenarios list every address's key, so only real nodes use certificates.
+  test: TestCertificates
+
+- defence: Of several offers with one session number, the driver has one at a time, so each gets its own answer.
+  file: node/overlay/signaling_answers.go
+  untested: Needs a replayed offer of an earlier boot that arrives within 30 ms of the new one, and then only delays a dial.
+  test: TestReplayedOfferDoesNotTakeTheAnswer
+
+- defence: A dial that fails at the browser's own limit pauses the search, and costs the peer nothing.
+  file: node/overlay/membership.go
+  mutants: [signaling-limit-taken-for-refusal]
+  test: TestLocalLimitKeepsPeers
 
 - defence: A description that is too short to hold a signature is dropped.
   file: node/overlay/signed_sdp.go
   mutants: [signaling-short-description-verified]
 
-- defence: An answer is bound to the offer's fingerprint, so it cannot be replayed after a restart.
+- defence: An answer is bound to the offer's nonce, so it cannot be replayed after a restart.
   file: node/overlay/signed_sdp.go
   mutants: [signaling-answer-not-bound]
   test: TestAnswersAreFresh
@@ -227,12 +242,12 @@
   test: TestSignalsDoNotFlood
 
 - defence: A node answers at most 8 offers of one peer in a period.
-  file: node/overlay/signaling_client.go
+  file: node/overlay/signaling_answers.go
   mutants: [signaling-answers-without-limit]
   test: TestFloodOfOffers
 
 - defence: A node answers the offers of at most 256 peers in a period.
-  file: node/overlay/signaling_client.go
+  file: node/overlay/signaling_answers.go
   untested: Needs more than 256 peers that dial one node within 10 s.
   test: TestFloodOfOffers
 

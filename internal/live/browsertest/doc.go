@@ -1,0 +1,3 @@
+// Package browsertest runs the page in Chromium against lgos-sim live on loopback. It has only tests. Each runs a script of
+// testdata with playwright-core, on the harness in testdata/harness.mjs.
+package browsertest

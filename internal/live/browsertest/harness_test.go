@@ -1,0 +1,77 @@
+package browsertest
+
+import (
+	"bytes"
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"sync"
+	"testing"
+)
+
+const root = "../../.."
+
+// build makes bin/lgos-sim and bin/web, which takes no time if they are up to date.
+var build = sync.OnceValue(func() error {
+	if out, err := exec.Command("make", "-C", root, "build", "web").CombinedOutput(); err != nil {
+		return fmt.Errorf("make build web: %w\n%s", err, out)
+	}
+	// The test cache sees only the files that the test itself looks at.
+	for _, source := range []string{"node/browser", "internal/live", "cmd/lgos-sim", "scripts"} {
+		err := filepath.WalkDir(filepath.Join(root, source), func(path string, d fs.DirEntry, err error) error {
+			if err != nil {
+				return err
+			}
+			if d.Name() == "node_modules" {
+				return fs.SkipDir
+			}
+			_, err = os.Stat(path)
+			return err
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+})
+
+// prepare checks that the tools are installed, and builds the command and the page.
+func prepare(t testing.TB) {
+	t.Helper()
+	if os.Getenv("BROWSER") == "off" {
+		t.Skip("BROWSER=off: the page is neither built nor opened in Chromium")
+	}
+	if _, err := os.Stat(filepath.Join(root, "third_party", "playwright-core", "index.js")); err != nil {
+		t.Fatalf("playwright-core is missing: run scripts/setup.sh, or do without it: BROWSER=off (%v)", err)
+	}
+	for _, tool := range []string{"node", "chromium"} {
+		if _, err := exec.LookPath(tool); err != nil {
+			t.Fatalf("%s is missing: run scripts/setup.sh, or do without it: BROWSER=off", tool)
+		}
+	}
+	if err := build(); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// run runs a script of testdata. It returns the script's working folder, and what it wrote to its standard output.
+func run(t testing.TB, script string, args ...string) (folder string, stdout []byte) {
+	t.Helper()
+	prepare(t)
+	path, err := filepath.Abs(filepath.Join("testdata", script))
+	if err != nil {
+		t.Fatal(err)
+	}
+	cmd := exec.CommandContext(t.Context(), "node", append([]string{path}, args...)...)
+	var log bytes.Buffer
+	cmd.Dir, cmd.Stderr = t.TempDir(), &log
+	if stdout, err = cmd.Output(); err != nil {
+		t.Fatalf("%s: %v\n%s%s", script, err, stdout, log.Bytes())
+	}
+	if log.Len() > 0 {
+		t.Logf("%s", log.Bytes())
+	}
+	return cmd.Dir, stdout
+}

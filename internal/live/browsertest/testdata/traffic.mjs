@@ -1,0 +1,68 @@
+// Observes a page's peer connections and WebSockets from outside the driver.
+
+/** Runs in the page before its scripts. */
+export function watchTransports() {
+  const seen = globalThis.transports = {
+    peers: [],
+    channels: {sent: 0, received: 0, messagesSent: 0, messagesReceived: 0},
+    signaling: {sent: 0, received: 0, messagesSent: 0, messagesReceived: 0},
+  };
+  const count = (transport, counters) => {
+    transport.addEventListener('message', ({data}) => {
+      counters.received += data.byteLength;
+      counters.messagesReceived++;
+    });
+    const send = transport.send.bind(transport);
+    transport.send = data => {
+      send(data);
+      counters.sent += data.byteLength;
+      counters.messagesSent++;
+    };
+    return transport;
+  };
+  globalThis.RTCPeerConnection = class extends RTCPeerConnection {
+    constructor(...args) {
+      super(...args);
+      seen.peers.push(this);
+    }
+
+    createDataChannel(...args) {
+      return count(super.createDataChannel(...args), seen.channels);
+    }
+  };
+  globalThis.WebSocket = class extends WebSocket {
+    constructor(...args) {
+      super(...args);
+      count(this, seen.signaling);
+    }
+  };
+}
+
+/**
+ * Returns what a page has sent and received since it was loaded. `channels` and `signaling` count messages and their bytes.
+ * `peers` has an entry for each open peer connection: the DTLS fingerprints of its ends, the bytes on its transport, which
+ * include DTLS and SCTP, and its round-trip time in seconds.
+ */
+export const traffic = page => page.evaluate(async () => {
+  const {channels, signaling, peers} = globalThis.transports;
+  const fingerprint = description => /^a=fingerprint:(.*)$/m.exec(description.sdp)[1].trim();
+  const describe = async peer => {
+    const stats = await peer.getStats();
+    const transport = [...stats.values()].find(s => s.type === 'transport');
+    const pair = stats.get(transport?.selectedCandidatePairId);
+    return {
+      local: fingerprint(peer.localDescription),
+      remote: fingerprint(peer.remoteDescription),
+      sent: transport?.bytesSent,
+      received: transport?.bytesReceived,
+      roundTrip: pair && pair.totalRoundTripTime / pair.responsesReceived,
+    };
+  };
+  return {channels, signaling, peers: await Promise.all(peers.filter(p => p.connectionState === 'connected').map(describe))};
+});
+
+/** Reports whether two pages are the two ends of one DTLS connection. */
+export async function directlyConnected(one, other) {
+  const [a, b] = await Promise.all([traffic(one), traffic(other)]);
+  return a.peers.some(x => b.peers.some(y => x.local === y.remote && x.remote === y.local));
+}

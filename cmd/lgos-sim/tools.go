@@ -13,10 +13,10 @@ import (
 
 // tools returns the commands that the lean build leaves out.
 func tools() []*cobra.Command {
-	return []*cobra.Command{
+	return append([]*cobra.Command{
 		withVerbose(newSweep()), newWorker(), guarded(newCI(), ciOutputs), guarded(newShrink(), shrinkOutputs), newView(),
 		guarded(newMutants(), mutantsOutputs), newBench(),
-	}
+	}, liveCommands()...)
 }
 
 func ciOutputs(cmd *cobra.Command, args []string) error {

@@ -95,8 +95,7 @@ func (n *Node) postFor(c *conn, event func()) {
 // opened reports a connection to the process.
 func (n *Node) opened(c *conn, l link) {
 	if c.link = l; !c.dialed {
-		c.id = n.out.NextConn
-		n.out.NextConn++
+		c.id = n.process.Accept()
 		n.conns[c.id] = c
 	}
 	n.emit(&step.ConnUp{Conn: c.id, Peer: c.peer, Dialed: c.dialed})

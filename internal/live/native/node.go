@@ -11,20 +11,15 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
-	"runtime/debug"
+	"os"
 	"sync"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/live/recording"
 	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
-	"github.com/lifegraph-os/lgos-sim/node"
 	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
 )
-
-// Process is a state machine such as a node. With a method FirstPage() step.Page it gets its disk in pages.
-type Process interface {
-	Step(now step.Now, in step.Input, out *step.Effects)
-	Inspect(query string) []byte
-}
 
 // Options says what to run, and where.
 type Options struct {
@@ -32,8 +27,11 @@ type Options struct {
 	Store    string       // the bbolt file, which is created if it is missing
 	Server   string       // the URL of the server with the signaling service
 	Loopback bool         // offer peers only the loopback address
-	Process  Process      // nil means the node that Setup configures
+	Process  sim.Process  // nil means the node that Setup configures
 	Log      func(string) // gets what an operator should know; may be nil
+
+	Record string // if set, the folder that gets a recording of this boot; it does not apply to a Process
+	Commit string // of this build, for the recording
 }
 
 // ErrClosed is the error of a node that Close has stopped.
@@ -53,9 +51,9 @@ type Node struct {
 	err     error // valid once done is closed
 
 	// Owned by the loop.
-	process Process
+	process *recording.Node
+	tape    *os.File // of the recording, while it is written
 	booted  time.Time
-	out     step.Effects
 	inputs  []step.Input // caused by the current event, in order
 	timers  map[step.TimerID]*time.Timer
 	disk
@@ -65,18 +63,11 @@ type Node struct {
 
 // Open boots a node, and returns once it has read its store.
 func Open(o Options) (*Node, error) {
-	if o.Process == nil {
-		cfg, err := o.Setup.Config()
-		if err != nil {
-			return nil, fmt.Errorf("the node's setup: %w", err)
-		}
-		o.Process = node.New(cfg)
-	}
 	n := &Node{
-		options: o, process: o.Process, events: make(chan func(), eventBacklog), done: make(chan struct{}),
+		options: o, events: make(chan func(), eventBacklog), done: make(chan struct{}),
 		timers: map[step.TimerID]*time.Timer{},
 	}
-	n.out.NextConn, n.awaited = 1, map[uint64]*Replies{}
+	n.awaited = map[uint64]*Replies{}
 	if err := n.network.init(&o); err != nil {
 		return nil, err
 	}
@@ -85,7 +76,11 @@ func Open(o Options) (*Node, error) {
 		return nil, err
 	}
 	n.ctx, n.stop = context.WithCancelCause(context.Background())
-	n.guard(n.boot)
+	if err := n.createProcess(); err != nil {
+		n.stop(err)
+	} else {
+		n.boot()
+	}
 	if n.ctx.Err() != nil {
 		n.shutDown()
 		return nil, n.err
@@ -120,11 +115,7 @@ func (n *Node) Inspect(query string) (result []byte) {
 
 // boot gives the process its disk. Until the process has opened it, nothing else happens.
 func (n *Node) boot() {
-	var limit step.Page
-	if pager, ok := n.process.(interface{ FirstPage() step.Page }); ok {
-		limit = pager.FirstPage()
-	}
-	first, err := n.store.read(&step.Read{Limit: limit})
+	first, err := n.store.read(&step.Read{Limit: n.process.FirstPage()})
 	if err != nil {
 		n.stop(err)
 		return
@@ -147,33 +138,22 @@ func (n *Node) boot() {
 }
 
 func (n *Node) loop() {
-	defer n.shutDown()
-	n.guard(func() {
-		for n.ctx.Err() == nil {
-			select {
-			case event := <-n.events:
-				event()
-				n.deliver()
-			case <-n.ctx.Done():
-			}
+	for n.ctx.Err() == nil {
+		select {
+		case event := <-n.events:
+			event()
+			n.deliver()
+		case <-n.ctx.Done():
 		}
-	})
-}
-
-// guard turns a panic, which is how a node reports a broken invariant, into the reason for stopping.
-func (n *Node) guard(f func()) {
-	defer func() {
-		if p := recover(); p != nil {
-			n.stop(fmt.Errorf("the node failed: %v\n%s", p, debug.Stack()))
-		}
-	}()
-	f()
+	}
+	n.shutDown()
 }
 
 func (n *Node) shutDown() {
 	for _, t := range n.timers {
 		t.Stop()
 	}
+	n.endRecording()
 	n.workers.Wait()
 	n.err = context.Cause(n.ctx)
 	if err := n.store.close(); err != nil && errors.Is(n.err, ErrClosed) {
@@ -219,8 +199,18 @@ func (n *Node) deliver() {
 // step passes one input to the process and carries out its effects.
 func (n *Node) step(in step.Input) {
 	now := time.Now()
-	n.process.Step(step.Now{Mono: now.Sub(n.booted), Wall: time.Duration(now.UnixNano())}, in, &n.out)
-	for _, effect := range n.out.List {
+	effects, err := n.process.Step(step.Now{Mono: now.Sub(n.booted), Wall: time.Duration(now.UnixNano())}, in)
+	if p, ok := errors.AsType[*recording.Panic](err); ok {
+		err = fmt.Errorf("%w\n%s", p, p.Stack)
+	}
+	if err != nil {
+		n.stop(err)
+		return
+	}
+	if n.process.Err() != nil {
+		n.endRecording()
+	}
+	for _, effect := range effects {
 		switch e := effect.(type) {
 		case *step.Dial:
 			n.dial(e)
@@ -244,7 +234,6 @@ func (n *Node) step(in step.Input) {
 			n.note(e)
 		}
 	}
-	n.out.Reset()
 }
 
 func (n *Node) setTimer(id step.TimerID, after time.Duration) {

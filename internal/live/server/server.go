@@ -1,0 +1,137 @@
+//go:build !wasm
+
+// Package server is the HTTP side of a live space: the page's files, joining, and the signaling service. It stores
+// nothing.
+package server
+
+import (
+	"context"
+	"encoding/json"
+	"net"
+	"net/http"
+	"net/netip"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
+	"github.com/lifegraph-os/lgos-sim/internal/live/signaling"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// Config is what a server needs.
+type Config struct {
+	Assets *Assets  // nil serves no page
+	Names  []string // the host names that requests may use, besides localhost and IP addresses
+	Public *url.URL // where a reverse proxy offers the server, or nil
+	Issuer op.Key   // of the addresses that may use the signaling service
+
+	// Admit checks a well-formed request's token and grants its role. A *Refusal goes to the client as it is.
+	Admit func(context.Context, *setup.JoinRequest) (*setup.Admission, error)
+
+	Limits Limits // the zero value means DefaultLimits
+}
+
+// Server is an http.Handler. It refuses requests under a foreign host name or from a foreign origin, also on the routes
+// that Handle adds.
+type Server struct {
+	config     Config
+	mux        *http.ServeMux
+	hub        *hub
+	joins      *sourceRates
+	handshakes *sourceRates
+	sockets    *quota
+}
+
+// contentPolicy lets the page run its own scripts, WebAssembly and workers, and load nothing from elsewhere.
+const contentPolicy = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self'; style-src 'self'; " +
+	"img-src 'self' data: blob:; font-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
+
+// New starts the signaling service. The caller must close the result.
+func New(c Config) *Server {
+	if c.Limits == (Limits{}) {
+		c.Limits = DefaultLimits()
+	}
+	s := &Server{
+		config: c, mux: http.NewServeMux(), hub: newHub(),
+		joins: newSourceRates(c.Limits.Joins), handshakes: newSourceRates(c.Limits.Handshakes),
+		sockets: newQuota(c.Limits.Sockets, c.Limits.SocketsPerSource),
+	}
+	s.mux.HandleFunc("/join", s.join)
+	s.mux.HandleFunc(signaling.Path, s.signal)
+	if c.Assets != nil {
+		s.mux.Handle("/", c.Assets)
+	}
+	return s
+}
+
+// Handle adds a route, as http.ServeMux does.
+func (s *Server) Handle(pattern string, h http.Handler) { s.mux.Handle(pattern, h) }
+
+// HTTP returns an HTTP server with limits on slow and large requests.
+func (s *Server) HTTP() *http.Server {
+	return &http.Server{Handler: s, ReadHeaderTimeout: s.config.Limits.Timeout, IdleTimeout: time.Minute, MaxHeaderBytes: maxHeaderBytes}
+}
+
+// Close disconnects the signaling service's clients, which http.Server does not.
+func (s *Server) Close() { s.hub.close() }
+
+func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	h := w.Header()
+	h.Set("Content-Security-Policy", contentPolicy)
+	h.Set("X-Content-Type-Options", "nosniff")
+	h.Set("Referrer-Policy", "same-origin")
+	h.Set("Cross-Origin-Opener-Policy", "same-origin")
+	h.Set("Cross-Origin-Embedder-Policy", "require-corp")
+	h.Set("Cross-Origin-Resource-Policy", "same-origin")
+	switch {
+	case !s.knowsHost(r.Host):
+		refuse(w, http.StatusForbidden, "the server does not answer under this host name: start it with --url")
+	case !s.allowsOrigin(r):
+		refuse(w, http.StatusForbidden, "the request comes from a page of another origin")
+	default:
+		s.mux.ServeHTTP(w, r)
+	}
+}
+
+// knowsHost prevents DNS rebinding, in which another site points its own name at this server.
+func (s *Server) knowsHost(host string) bool {
+	name := strings.ToLower((&url.URL{Host: host}).Hostname())
+	if _, err := netip.ParseAddr(name); err == nil || name == "localhost" {
+		return true
+	}
+	matches := func(known string) bool { return known != "" && strings.EqualFold(known, name) }
+	return slices.ContainsFunc(s.config.Names, matches) || s.config.Public != nil && matches(s.config.Public.Hostname())
+}
+
+// allowsOrigin accepts the server's own page, and programs other than browsers, which name no origin.
+func (s *Server) allowsOrigin(r *http.Request) bool {
+	origin, public := r.Header.Get("Origin"), s.config.Public
+	if public != nil && strings.EqualFold(r.Host, public.Host) && public.Scheme == "https" {
+		return origin == "" || strings.EqualFold(origin, "https://"+public.Host)
+	}
+	return origin == "" || strings.EqualFold(origin, "http://"+r.Host) || public != nil && strings.EqualFold(origin, public.Scheme+"://"+public.Host)
+}
+
+// sourceOf returns what the limits count as one client: an IPv4 address, or an IPv6 network of 64 bits.
+func sourceOf(r *http.Request) netip.Prefix {
+	host, _, _ := net.SplitHostPort(r.RemoteAddr)
+	ip, _ := netip.ParseAddr(host)
+	ip = ip.Unmap().WithZone("")
+	return netip.PrefixFrom(ip, min(ip.BitLen(), 64)).Masked()
+}
+
+func refuse(w http.ResponseWriter, status int, why string) {
+	if status == http.StatusTooManyRequests {
+		w.Header().Set("Retry-After", "1")
+	}
+	respond(w, status, map[string]string{"error": why})
+}
+
+func respond(w http.ResponseWriter, status int, body any) {
+	w.Header().Set("Content-Type", "application/json")
+	w.Header().Set("Cache-Control", "no-store")
+	w.WriteHeader(status)
+	json.NewEncoder(w).Encode(body) // it fails only if the client has gone
+}

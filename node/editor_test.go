@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -162,6 +163,29 @@ func TestConcurrentBlockOpsKeepTheirIntent(t *testing.T) {
 	w.edit(1, 3, "insert", object{"content": block("listItem", paragraph("new"))})
 	w.edit(2, 1, "type", object{"at": 2, "text": "kept"})
 	w.expect("horizontalRule()|p(kept)|bulletList(listItem(p(new)))", nil)
+}
+
+func TestCharactersNameTextAndGuardEdits(t *testing.T) {
+	w := newWriters(t)
+	w.create(paragraph("aaa"), block("paragraph"))
+	characters := func(n int) []byte {
+		return w.view(0, object{"characters": true})["blocks"].([]any)[n].(object)["characters"].([]byte)
+	}
+	run := func(inserter []byte, offset, length byte) []byte {
+		return append(bytes.Clone(inserter[:8]), 0, 0, 0, offset, 0, 0, 0, length)
+	}
+	seen := characters(0)
+	typed := w.write(1, "apply_block_op", w.on(1, 0, "type", object{"at": 1, "length": 1, "text": "a", "expect": seen}))
+	w.expect("p(aaa)|p()", nil)
+	if got, want := characters(0), slices.Concat(run(w.document, 1, 1), run(typed, 0, 1), run(w.document, 3, 1)); !bytes.Equal(got, want) {
+		t.Fatalf("characters: want %x, got %x", want, got)
+	}
+	if _, denial := w.try(0, "apply_block_op", w.on(0, 0, "type", object{"text": "x", "expect": seen})); !strings.Contains(fmt.Sprint(denial), "not-found") {
+		t.Fatalf("an edit of replaced characters: want not-found, got %v", denial)
+	}
+	w.edit(0, 0, "type", object{"text": "x", "expect": characters(0)})
+	w.edit(0, 1, "type", object{"text": "y", "expect": characters(1)})
+	w.expect("p(xaaa)|p(y)", nil)
 }
 
 func TestMergeTakesOnlyTheChangesThatItFollows(t *testing.T) {

@@ -96,6 +96,9 @@ func edit(s *kit.Space, a kit.Args, d *kit.Draft, l line, draft func(*blockEdit)
 }
 
 func (e *blockEdit) apply() error {
+	if err := e.checkExpected(); err != nil {
+		return err
+	}
 	switch e.args.Text("op") {
 	case "insert":
 		return e.insert()

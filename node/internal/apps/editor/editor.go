@@ -98,7 +98,10 @@ func writes() map[string]kit.Write {
 		"rename_document": {Fields: kit.Fields{"document": doc, "title": title}, Draft: sets("document", "title")},
 		"delete_document": kit.Deletion("document", document.DocumentType),
 		"apply_block_op": {
-			Fields: blockOp(kit.Fields{"branch": kit.Element(branchType).Optional(), "target": kit.Element().Optional()}), Draft: applyBlockOp,
+			Fields: blockOp(kit.Fields{
+				"branch": kit.Element(branchType).Optional(), "target": kit.Element().Optional(), "expect": kit.Bytes(0, maxExpectBytes).Optional(),
+			}),
+			Draft: applyBlockOp,
 		},
 
 		"lock_logical_section":   {Fields: kit.Fields{"section": kit.Element(document.SectionType)}, Draft: lockSection},
@@ -126,10 +129,10 @@ func writes() map[string]kit.Write {
 }
 
 func views() map[string]kit.View {
-	doc, line, limit := kit.Element(), kit.Element().Optional(), kit.Int(1, 1000).Optional()
+	doc, line, limit, flag := kit.Element(), kit.Element().Optional(), kit.Int(1, 1000).Optional(), kit.Bool().Optional()
 	return map[string]kit.View{
 		"view_documents":        {Fields: kit.Fields{"limit": limit}, Render: viewDocuments},
-		"view_document":         {Fields: kit.Fields{"document": doc, "as_of": line, "limit": limit}, Render: viewDocument},
+		"view_document":         {Fields: kit.Fields{"document": doc, "as_of": line, "limit": limit, "characters": flag}, Render: viewDocument},
 		"get_document_subgraph": {Fields: kit.Fields{"document": doc}, Render: documentSubgraph},
 		"compare_versions":      {Fields: kit.Fields{"document": doc, "from": line, "to": line}, Render: compareVersions},
 	}

@@ -63,8 +63,15 @@ func viewDocument(s *kit.Space, a kit.Args) kit.Object {
 	}
 	doc, x := l.document, l.snapshot(s)
 	var blocks, sections []kit.Object
+	var characters map[op.Element][]byte
+	if a.Bool("characters") {
+		characters = l.characters(s)
+	}
 	x.Root.Walk(func(b *document.Block) {
 		blocks = append(blocks, kit.Object{"block": b.ID, "type": b.Type, "parent": b.Parent.ID, "text": b.Text, "links": s.Links(b.ID)})
+		if characters != nil {
+			blocks[len(blocks)-1]["characters"] = characters[b.ID]
+		}
 		if b.Type == document.Heading {
 			sections = append(sections, kit.Object{"section": b.ID, "title": b.Text, "level": b.Attrs["level"], "locks": locks(s, b.ID)})
 		}

@@ -1,0 +1,58 @@
+package editor
+
+import (
+	"bytes"
+	"encoding/binary"
+
+	"github.com/lifegraph-os/lgos-sim/node/crdt"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+const (
+	opPrefixBytes  = 8
+	maxExpectBytes = 16 << 20
+)
+
+// characterRuns names the characters of a block, so that a client can tell equal letters apart. A run is 16 bytes: the
+// start of the id of the inserting operation, the offset of its first character there, and its length, both big-endian.
+func characterRuns(body *crdt.Text, b *document.Block) []byte {
+	var runs []byte
+	var next, length uint32
+	var inserter op.ID
+	for i := b.Start; i < b.End; i++ {
+		cursor := body.Cursor(uint32(i + 1))
+		id, offset := op.ID(cursor[:len(op.ID{})]), binary.BigEndian.Uint32(cursor[len(op.ID{}):])
+		if id == inserter && offset == next {
+			runs = runs[:len(runs)-4]
+		} else {
+			runs, length = binary.BigEndian.AppendUint32(append(runs, id[:opPrefixBytes]...), offset), 0
+		}
+		inserter, next, length = id, offset+1, length+1
+		runs = binary.BigEndian.AppendUint32(runs, length)
+	}
+	return runs
+}
+
+// characters returns the characterRuns of each leaf of a line.
+func (l line) characters(s *kit.Space) map[op.Element][]byte {
+	return kit.Memo(s, "characters", l.id, func() map[op.Element][]byte {
+		leaves, runs := l.snapshot(s).Leaves, map[op.Element][]byte{}
+		s.Graph(l.document).WithText(l.document, document.Body, l.hides(s), func(body *crdt.Text) {
+			for _, leaf := range leaves {
+				runs[leaf.ID] = characterRuns(body, leaf)
+			}
+		})
+		return runs
+	})
+}
+
+// checkExpected denies an edit whose positions refer to an earlier state of its block.
+func (e *blockEdit) checkExpected() error {
+	if e.args.Has("expect") && !bytes.Equal(e.args.Bytes("expect"), characterRuns(e.body, e.block)) {
+		return step.DenyNotFound.Errorf("block no longer has the characters in expect; view the document again")
+	}
+	return nil
+}

@@ -1,0 +1,99 @@
+// Changes an editor's document to other leaves in small steps, which leaves the selection and the undo history intact.
+import { Fragment, type Node, Slice } from "@tiptap/pm/model";
+import { type EditorState, TextSelection, type Transaction } from "@tiptap/pm/state";
+import { ReplaceStep } from "@tiptap/pm/transform";
+import { type Char, inlineJSON, type Key, type Leaf, sameMarks, toJSON, toTrees, type Tree } from "./model.ts";
+import { leafNodes, leavesOf, withLeaves } from "./track.ts";
+
+export function patch(state: EditorState, leaves: Leaf[]): Transaction {
+  const { tr, selection, storedMarks } = state;
+  const old = leavesOf(state);
+  patchBlocks(tr, state.doc, 0, toTrees(old), toTrees(leaves));
+  if (tr.docChanged && selection instanceof TextSelection) {
+    const before = spans(state.doc, old);
+    const after = new Map(spans(tr.doc, leaves).map((span) => [span.key, span]));
+    const follow = (pos: number) => {
+      const startsRange = pos < selection.to;
+      return tr.doc.resolve(relocate(pos, before, after, startsRange) ?? tr.mapping.map(pos, -1));
+    };
+    tr.setSelection(TextSelection.between(follow(selection.anchor), follow(selection.head)));
+    if (storedMarks) tr.setStoredMarks(storedMarks);
+  }
+  return withLeaves(tr, leaves);
+}
+
+/** Where a character, or the opening of a leaf, lies in a document. */
+interface Span {
+  key: Key;
+  from: number;
+  to: number;
+}
+
+function spans(doc: Node, leaves: Leaf[]): Span[] {
+  return leafNodes(doc).flatMap(({ pos }, i) => {
+    let to = pos + 1;
+    return [{ key: leaves[i].key, from: pos, to }, ...leaves[i].chars.map(({ key, text }) => ({ key, from: to, to: (to += text.length) }))];
+  });
+}
+
+/** A caret stays behind its left neighbour, so that what others type at the same place does not split the user's word. */
+function relocate(pos: number, before: Span[], after: Map<Key, Span>, preferRight: boolean): number | undefined {
+  const left = before.findLast((span) => span.to === pos);
+  const right = before.findLast((span) => span.from === pos);
+  const byLeft = left && after.get(left.key)?.to;
+  const byRight = right && after.get(right.key)?.from;
+  return preferRight ? (byRight ?? byLeft) : (byLeft ?? byRight);
+}
+
+/** Calls `replace` for each run that differs and `keep` for each pair that matches, from right to left. */
+function align<T>(
+  old: T[],
+  now: T[],
+  keyOf: (item: T) => Key,
+  same: (a: T, b: T) => boolean,
+  replace: (from: number, to: number, items: T[]) => void,
+  keep?: (index: number, item: T) => void,
+): void {
+  const indexes = new Map(old.map((item, i) => [keyOf(item), i]));
+  let oldEnd = old.length;
+  let nowEnd = now.length;
+  for (let j = now.length - 1; j >= -1; j--) {
+    const i = j < 0 ? -1 : indexes.get(keyOf(now[j]));
+    if (i === undefined || i >= oldEnd || (j >= 0 && !same(old[i], now[j]))) continue;
+    if (i + 1 < oldEnd || j + 1 < nowEnd) replace(i + 1, oldEnd, now.slice(j + 1, nowEnd));
+    if (j >= 0) keep?.(i, now[j]);
+    [oldEnd, nowEnd] = [i, j];
+  }
+}
+
+function offsets(start: number, sizes: number[]): number[] {
+  return [start, ...sizes.map((size) => (start += size))];
+}
+
+function replaceWith(tr: Transaction, from: number, to: number, json: unknown[]): void {
+  const nodes = json.map((node) => tr.doc.type.schema.nodeFromJSON(node));
+  tr.step(new ReplaceStep(from, to, new Slice(Fragment.fromArray(nodes), 0, 0)));
+}
+
+function patchBlocks(tr: Transaction, parent: Node, start: number, old: Tree[], now: Tree[]): void {
+  const at = offsets(start, parent.children.map((child) => child.nodeSize));
+  align(
+    old,
+    now,
+    (tree) => tree.block.key,
+    (a, b) => a.block.type === b.block.type,
+    (from, to, trees) => replaceWith(tr, at[from], at[to], trees.map(toJSON)),
+    (i, tree) => {
+      if (tree.children.length > 0) patchBlocks(tr, parent.child(i), at[i] + 1, old[i].children, tree.children);
+      else patchChars(tr, at[i] + 1, old[i].chars, tree);
+    },
+  );
+}
+
+const sameChar = (a: Char, b: Char) => a.key === b.key && a.text === b.text && sameMarks(a.marks, b.marks);
+
+function patchChars(tr: Transaction, start: number, old: Char[], { block, chars }: Tree): void {
+  if (old.length === chars.length && old.every((char, i) => sameChar(char, chars[i]))) return;
+  const at = offsets(start, old.map((char) => char.text.length));
+  align(old, chars, (char) => char.key, sameChar, (from, to, added) => replaceWith(tr, at[from], at[to], inlineJSON(block, added)));
+}

@@ -1,0 +1,90 @@
+import type { ChainedCommands, Editor } from "@tiptap/core";
+import type { ComponentChild } from "preact";
+import { useEffect, useReducer } from "preact/hooks";
+import { Icon } from "../icons.tsx";
+import { isSafeLink } from "../links.ts";
+import { report } from "../state.ts";
+
+interface Tool {
+  label: string;
+  face: ComponentChild;
+  run: (chain: ChainedCommands, editor: Editor) => ChainedCommands;
+  /** The arguments of `isActive`, for a tool that toggles. */
+  active?: [name: string, attrs?: object];
+}
+
+function editLink(chain: ChainedCommands, editor: Editor): ChainedCommands {
+  const href = prompt("Address of the link (empty to remove it)", String(editor.getAttributes("link").href ?? "https://"))?.trim();
+  if (href === undefined) return chain;
+  if (href === "") return chain.unsetLink();
+  if (isSafeLink(href)) return chain.extendMarkRange("link").setLink({ href });
+  report("add the link", "its address must start with https://, http:// or mailto:");
+  return chain;
+}
+
+const heading = (level: 1 | 2 | 3): Tool => ({
+  label: `Heading ${level}`,
+  face: `H${level}`,
+  run: (c) => c.toggleHeading({ level }),
+  active: ["heading", { level }],
+});
+
+const groups: Tool[][] = [
+  [heading(1), heading(2), heading(3)],
+  [
+    { label: "Bold", face: <b>B</b>, run: (c) => c.toggleBold(), active: ["bold"] },
+    { label: "Italic", face: <i>I</i>, run: (c) => c.toggleItalic(), active: ["italic"] },
+    { label: "Underline", face: <u>U</u>, run: (c) => c.toggleUnderline(), active: ["underline"] },
+    { label: "Strikethrough", face: <s>S</s>, run: (c) => c.toggleStrike(), active: ["strike"] },
+    { label: "Code", face: <Icon name="code" />, run: (c) => c.toggleCode(), active: ["code"] },
+    { label: "Link", face: <Icon name="link" />, run: editLink, active: ["link"] },
+  ],
+  [
+    { label: "Bulleted list", face: <Icon name="bullets" />, run: (c) => c.toggleBulletList(), active: ["bulletList"] },
+    { label: "Numbered list", face: <Icon name="numbers" />, run: (c) => c.toggleOrderedList(), active: ["orderedList"] },
+    { label: "Quote", face: <Icon name="quote" />, run: (c) => c.toggleBlockquote(), active: ["blockquote"] },
+    { label: "Code block", face: <Icon name="codeBlock" />, run: (c) => c.toggleCodeBlock(), active: ["codeBlock"] },
+    { label: "Insert table", face: <Icon name="table" />, run: (c) => c.insertTable({ rows: 3, cols: 3 }) },
+  ],
+  [
+    { label: "Undo", face: <Icon name="undo" />, run: (c) => c.undo() },
+    { label: "Redo", face: <Icon name="redo" />, run: (c) => c.redo() },
+  ],
+];
+
+const tableTools: Tool[] = [
+  { label: "Add row", face: "+ Row", run: (c) => c.addRowAfter() },
+  { label: "Add column", face: "+ Column", run: (c) => c.addColumnAfter() },
+  { label: "Delete row", face: "− Row", run: (c) => c.deleteRow() },
+  { label: "Delete column", face: "− Column", run: (c) => c.deleteColumn() },
+  { label: "Delete table", face: <Icon name="trash" />, run: (c) => c.deleteTable() },
+];
+
+export function Toolbar({ editor, enabled }: { editor: Editor; enabled: boolean }) {
+  const [, redraw] = useReducer<number, unknown>((n) => n + 1, 0);
+  useEffect(() => {
+    editor.on("transaction", redraw);
+    return () => void editor.off("transaction", redraw);
+  }, [editor]);
+  const button = ({ label, face, run, active }: Tool) => (
+    <button
+      key={label}
+      class="icon-button"
+      aria-label={label}
+      title={label}
+      aria-pressed={active && editor.isActive(...active)}
+      disabled={!enabled}
+      onMouseDown={(event) => event.preventDefault()} // the text keeps the focus
+      onClick={() => run(editor.chain().focus(), editor).run()}
+    >
+      {face}
+    </button>
+  );
+  return (
+    <div class="toolbar" role="group" aria-label="Formatting">
+      {[...groups, ...(editor.isActive("table") ? [tableTools] : [])].map((tools, i) => (
+        <span key={i}>{tools.map(button)}</span>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,38 @@
+/** Strokes on a grid of 24 by 24. */
+const paths = {
+  logo: "M10.8 7.2 6.2 15.8M13.2 7.2l4.6 8.6M7.5 18h9M12 2.5a2.5 2.5 0 1 0 .01 0M5 15.5a2.5 2.5 0 1 0 .01 0M19 15.5a2.5 2.5 0 1 0 .01 0",
+  chat: "M5 4h14a2 2 0 0 1 2 2v9a2 2 0 0 1-2 2h-8l-5 4v-4H5a2 2 0 0 1-2-2V6a2 2 0 0 1 2-2z",
+  documents: "M6 3h8l5 5v13H6zM14 3v5h5M9 13h7M9 17h5",
+  goals: "M4 4h4v16H4zM10 4h4v10h-4zM16 4h4v13h-4z",
+  hub: "M3 12h4l3-7 4 14 3-7h4",
+  members: "M9 4a3.5 3.5 0 1 0 .01 0M3 20v-1a5 5 0 0 1 5-5h2a5 5 0 0 1 5 5v1M16 4.5a3.5 3.5 0 0 1 0 6M18 14.5a5 5 0 0 1 3 4.5v1",
+  import: "M12 15V4M7 9l5-5 5 5M4 15v5h16v-5",
+  settings: "M4 7h9M17 7h3M4 17h3M11 17h9M15 5a2 2 0 1 0 .01 0M9 15a2 2 0 1 0 .01 0",
+  plus: "M12 5v14M5 12h14",
+  send: "M12 19V5M6 11l6-6 6 6",
+  close: "M6 6l12 12M18 6 6 18",
+  trash: "M4 7h16M9 7V4h6v3M6 7l1 13h10l1-13",
+  left: "M14 6l-6 6 6 6",
+  right: "M10 6l6 6-6 6",
+  check: "M5 12.5l4.5 4.5L19 7.5",
+  checks: "M2 12.5 6.5 17 15 7.5M12 16l1 1 9-9.5",
+  bullets: "M9 6h11M9 12h11M9 18h11M4 6h.5M4 12h.5M4 18h.5",
+  numbers: "M11 6h9M11 12h9M11 18h9M4 5l2-1v6M4 15a1.6 1.6 0 0 1 3 1l-3 4h3.5",
+  quote: "M5 5v14M10 8h10M10 12h10M10 16h6",
+  code: "M8 7l-5 5 5 5M16 7l5 5-5 5",
+  codeBlock: "M3 4h18v16H3zM10 9l-3 3 3 3M14 9l3 3-3 3",
+  link: "M10 14a4 4 0 0 0 6 0l3-3a4 4 0 0 0-6-6l-1 1M14 10a4 4 0 0 0-6 0l-3 3a4 4 0 0 0 6 6l1-1",
+  table: "M3 5h18v14H3zM3 10h18M9 5v14M15 5v14",
+  undo: "M8 5 4 9l4 4M4 9h10a5 5 0 0 1 0 10h-3",
+  redo: "M16 5l4 4-4 4M20 9H10a5 5 0 0 0 0 10h3",
+};
+
+export type IconName = keyof typeof paths;
+
+export function Icon({ name }: { name: IconName }) {
+  return (
+    <svg class="icon" viewBox="0 0 24 24" aria-hidden="true">
+      <path d={paths[name]} />
+    </svg>
+  );
+}

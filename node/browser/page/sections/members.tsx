@@ -1,0 +1,115 @@
+import { useState } from "preact/hooks";
+import { clip, hex } from "../bytes.ts";
+import { useSpace, useWrite } from "../state.ts";
+import type { Member } from "../views.ts";
+import { Avatar, count, IconButton, Sheet } from "../widgets.tsx";
+
+/** The roles that can be granted, in the order of their numbers from 1. */
+const grantable = ["guest", "member", "admin"];
+
+const maxName = 100;
+
+export function Members() {
+  const { members, memberCount, canWrite, isAdmin, isMe, role } = useSpace();
+  return (
+    <Sheet title="Members" about="Guests read. Members also write. Admins also decide who has which role.">
+      {canWrite && <Profile name={members.find(({ user }) => isMe(user))?.name ?? ""} />}
+      <div class="heading">
+        <h2>{role === "guest" ? "Guests see only themselves" : count(memberCount, "member")}</h2>
+        {memberCount > members.length && <span class="muted">The first {members.length} are shown</span>}
+      </div>
+      <ul class="rows" aria-label="Members">
+        {members.map((member) => (
+          <Row key={hex(member.user)} member={member} />
+        ))}
+      </ul>
+      {isAdmin && <AddByKey />}
+    </Sheet>
+  );
+}
+
+function Profile({ name }: { name: string }) {
+  const write = useWrite();
+  const [typed, setTyped] = useState<string>();
+  const wanted = clip((typed ?? name).trim(), maxName);
+  return (
+    <form
+      class="panel field"
+      onSubmit={(event) => {
+        event.preventDefault();
+        void write("save your name", "set_profile", { name: wanted });
+      }}
+    >
+      <label>
+        Your name
+        <input value={typed ?? name} placeholder="How others see you" maxLength={maxName} onInput={(e) => setTyped(e.currentTarget.value)} />
+      </label>
+      <button class="primary" disabled={wanted === "" || wanted === name}>
+        Save name
+      </button>
+    </form>
+  );
+}
+
+function Row({ member: { user, role, about, manageable } }: { member: Member }) {
+  const { nameOf, isMe } = useSpace();
+  const write = useWrite();
+  const name = nameOf(user);
+  const change = (select: HTMLSelectElement) => {
+    const level = grantable.indexOf(select.value) + 1;
+    select.value = role; // until the view says otherwise
+    void write(`change the role of ${name}`, "grant", { who: [user], role: level });
+  };
+  const remove = () => {
+    if (confirm(`Remove ${name} from this space?`)) void write(`remove ${name}`, "revoke", { who: [user] });
+  };
+  return (
+    <li>
+      <Avatar user={user} />
+      <div>
+        <strong>{name}</strong> {isMe(user) && <span class="chip">You</span>}
+        <p class="muted">
+          <code title={hex(user)}>{hex(user.subarray(0, 8))}</code> {about}
+        </p>
+      </div>
+      {manageable && !isMe(user) ? (
+        <>
+          <select class="role" aria-label={`Role of ${name}`} value={role} onChange={(event) => change(event.currentTarget)}>
+            {grantable.map((level) => (
+              <option key={level} value={level}>
+                {level[0].toUpperCase() + level.slice(1)}
+              </option>
+            ))}
+          </select>
+          <IconButton icon="trash" label={`Remove ${name}`} onClick={remove} />
+        </>
+      ) : (
+        <span class="role muted">{role}</span>
+      )}
+    </li>
+  );
+}
+
+function AddByKey() {
+  const write = useWrite();
+  const [key, setKey] = useState("");
+  const add = async () => {
+    const user = Uint8Array.from(key.match(/../g) ?? [], (pair) => parseInt(pair, 16));
+    if (await write("add the member", "grant", { who: [user], role: grantable.indexOf("member") + 1 })) setKey("");
+  };
+  return (
+    <form
+      class="panel field"
+      onSubmit={(event) => {
+        event.preventDefault();
+        void add();
+      }}
+    >
+      <label>
+        Key of a removed member
+        <input value={key} required pattern="[0-9a-fA-F]{64}" placeholder="64 hexadecimal digits" onInput={(e) => setKey(e.currentTarget.value.trim())} />
+      </label>
+      <button>Add again</button>
+    </form>
+  );
+}

@@ -1,0 +1,116 @@
+// Hooks that project the node's views and status, and the few things that only this tab knows.
+import { createContext } from "preact";
+import { useContext, useEffect, useLayoutEffect, useState } from "preact/hooks";
+import { type Accepted, type Client, Denial, type Fields, type Status } from "../src/client.ts";
+import { hex } from "./bytes.ts";
+import type { Member, Role, Views } from "./views.ts";
+
+/** A value that outlives the components that show it. */
+export class Shared<T> {
+  private readonly listeners = new Set<(value: T) => void>();
+
+  constructor(private value: T) {}
+
+  update(change: (value: T) => T): void {
+    this.value = change(this.value);
+    for (const listener of this.listeners) listener(this.value);
+  }
+
+  use(): T {
+    const [value, setValue] = useState(this.value);
+    useLayoutEffect(() => {
+      this.listeners.add(setValue);
+      setValue(this.value);
+      return () => this.listeners.delete(setValue);
+    }, [this]);
+    return value;
+  }
+}
+
+/** The space as the user sees it. */
+export interface Space {
+  client: Client;
+  role: Role;
+  canWrite: boolean;
+  isAdmin: boolean;
+  members: Member[];
+  memberCount: number;
+  isMe: (user: Uint8Array) => boolean;
+  nameOf: (user: Uint8Array) => string;
+}
+
+export const SpaceContext = createContext<Space | undefined>(undefined);
+
+export function useSpace(): Space {
+  const space = useContext(SpaceContext);
+  if (!space) throw new Error("useSpace needs a SpaceContext");
+  return space;
+}
+
+export function useStatus(client: Client): Status | undefined {
+  const [status, setStatus] = useState<Status>();
+  useLayoutEffect(() => client.watchStatus((now) => setStatus({ ...now })), [client]);
+  return status;
+}
+
+/** Returns a view's latest reply, which has only `role` for a user without one. */
+export function useReply<V extends keyof Views>(client: Client, view: V, fields: Fields): (Views[V] & { role: Role }) | undefined {
+  const [body, setBody] = useState<Fields>();
+  useLayoutEffect(
+    () => client.subscribe(view, fields, setBody, (denial) => report(denial.code === "limit" ? "open more until the page is reloaded" : "load this view", denial)),
+    [client, view, JSON.stringify(fields)],
+  );
+  return body as (Views[V] & { role: Role }) | undefined;
+}
+
+/** Returns a view, or nothing until it has arrived. After a change of the fields it returns the old one until then. */
+export function useView<V extends keyof Views>(view: V, fields: Fields = {}): Views[V] | undefined {
+  const body = useReply(useSpace().client, view, fields);
+  return body?.role === "none" ? undefined : body;
+}
+
+/** The part of the address after `#/`: a section, and an element in hexadecimal. */
+export function useRoute(): [section: string, element: string] {
+  const [hash, setHash] = useState(location.hash);
+  useEffect(() => {
+    const follow = () => setHash(location.hash);
+    follow();
+    addEventListener("hashchange", follow);
+    return () => removeEventListener("hashchange", follow);
+  }, []);
+  const [, section = "", element = ""] = hash.split("/");
+  return [section, element];
+}
+
+export const routeTo = (section: string, element?: Uint8Array): string => `#/${section}${element ? `/${hex(element)}` : ""}`;
+
+/** Why the user's last action failed. */
+export const problem = new Shared<string | undefined>(undefined);
+
+const denialWords: Record<string, string> = {
+  rights: "your role in this space does not allow it",
+  storage: "this browser could not store it; free some disk space and try again",
+};
+
+export function explain(error: unknown): string {
+  if (!(error instanceof Denial)) return error instanceof Error ? error.message : String(error);
+  return denialWords[error.code] ?? error.message.replace(/^[a-z_]+: |\.$/g, ""); // without the request's name
+}
+
+/** Tells the user that an action failed. The action completes "Could not". */
+export function report(action: string, error: unknown): void {
+  problem.update(() => `Could not ${action}: ${explain(error)}.`);
+}
+
+/** Returns a function that makes a write. That resolves to nothing if the write is denied, and then tells the user why. */
+export function useWrite(): (action: string, request: string, fields: Fields) => Promise<Accepted | undefined> {
+  const { client } = useSpace();
+  return async (action, request, fields) => {
+    try {
+      return await client.write(request, fields);
+    } catch (error) {
+      if (!(error instanceof Denial && error.code === "no-change")) report(action, error);
+      return undefined;
+    }
+  };
+}

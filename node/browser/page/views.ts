@@ -1,0 +1,87 @@
+// The parts of the node's views that the page reads. docs/apps has them in full.
+
+export type Role = "none" | "guest" | "member" | "admin" | "owner";
+
+export interface Member {
+  user: Uint8Array;
+  role: Role;
+  name: string;
+  about: string;
+  manageable: boolean;
+}
+
+export interface Summary {
+  element: Uint8Array;
+  state: "live" | "deleted" | "missing";
+  type: string;
+  title: string;
+}
+
+export interface Channel {
+  channel: Uint8Array;
+  name: string;
+  count: number;
+  unread: number;
+}
+
+export interface Message {
+  message: Uint8Array;
+  author: Uint8Array;
+  text: string;
+  edited: boolean;
+  mentions: Uint8Array[];
+}
+
+export interface DocumentCard {
+  document: Uint8Array;
+  title: string;
+  author: Uint8Array;
+  words: number;
+}
+
+export interface Goal {
+  goal: Uint8Array;
+  title: string;
+  progress: { tasks: number; done: number };
+}
+
+export interface Card {
+  task: Uint8Array;
+  title: string;
+  priority: number;
+  blocked: boolean;
+  goal: Summary | null;
+}
+
+export interface Column {
+  name: "todo" | "planned" | "doing" | "done";
+  count: number;
+  cards: Card[];
+}
+
+export interface Activity {
+  item: Uint8Array;
+  event: "node_created" | "node_updated" | "relation_created" | "agent_event";
+  author: Uint8Array;
+  time: number | bigint;
+  detail: string;
+  count: number;
+  type: string;
+  subject: Summary;
+  project: Summary;
+}
+
+export interface Views {
+  view_access: { space: { title: string }; members: Member[]; member_count: number };
+  view_inbox: { unread: number; channels: Channel[] };
+  view_channel: { found: false } | (Channel & { found: true; participant_count: number; messages: Message[] });
+  view_documents: { documents: DocumentCard[] };
+  view_goals: { goals: Goal[]; tasks: number };
+  view_kanban: { columns: Column[] };
+  view_hub: {
+    items: Activity[];
+    by_project: { project: Summary; count: number }[];
+    notifications: (Activity & { read: boolean })[];
+    unread: number;
+  };
+}

@@ -1,0 +1,111 @@
+import type { ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
+import { clip } from "./bytes.ts";
+import { Icon, type IconName } from "./icons.tsx";
+import { splitLinks } from "./links.ts";
+import { useSpace } from "./state.ts";
+
+export const count = (n: number, noun: string): string => `${n.toLocaleString("en")} ${noun}${n === 1 ? "" : "s"}`;
+
+export function Avatar({ user }: { user: Uint8Array }) {
+  const initials = useSpace().nameOf(user).trim().split(/\s+/, 2).map((word) => [...word][0]);
+  return (
+    <span class="avatar" style={{ "--hue": Math.round((user[0] * 360) / 256) }} aria-hidden="true">
+      {initials}
+    </span>
+  );
+}
+
+export function Badge({ unread }: { unread?: number }) {
+  if (!unread) return null;
+  return (
+    <span class="badge">
+      {" "}
+      {unread}
+      <span class="visually-hidden"> unread</span>
+    </span>
+  );
+}
+
+export function IconButton(props: { icon: IconName; label: string; onClick: () => void; disabled?: boolean }) {
+  return (
+    <button type="button" class="icon-button" aria-label={props.label} title={props.label} disabled={props.disabled} onClick={props.onClick}>
+      <Icon name={props.icon} />
+    </button>
+  );
+}
+
+export function Empty({ icon, title, children }: { icon: IconName; title: string; children: ComponentChildren }) {
+  return (
+    <div class="empty">
+      <Icon name={icon} />
+      <h2>{title}</h2>
+      <p>{children}</p>
+    </div>
+  );
+}
+
+/** A user's text, with its web and mail addresses as links. */
+export function Linked({ text }: { text: string }) {
+  const link = (href: string) => (
+    <a href={href} target="_blank" rel="noopener noreferrer">
+      {href}
+    </a>
+  );
+  return <>{splitLinks(text).map((part) => (part.link ? link(part.text) : part.text))}</>;
+}
+
+/** The node's limit for titles, in bytes. */
+export const maxTitle = 200;
+
+/** A field that creates something by its title. The title comes back if `create` resolves to false. */
+export function Creator({ label, create }: { label: string; create: (title: string) => Promise<boolean> }) {
+  const [title, setTitle] = useState("");
+  if (!useSpace().canWrite) return null;
+  const submit = async () => {
+    if (title.trim() === "") return;
+    setTitle("");
+    if (!(await create(clip(title.trim(), maxTitle)))) setTitle((typed) => typed || title);
+  };
+  return (
+    <form
+      class="creator"
+      onSubmit={(event) => {
+        event.preventDefault();
+        void submit();
+      }}
+    >
+      <input aria-label={label} placeholder={label} value={title} maxLength={maxTitle} onInput={(e) => setTitle(e.currentTarget.value)} />
+      <button class="icon-button" aria-label={`Add ${label.toLowerCase()}`} disabled={title.trim() === ""}>
+        <Icon name="plus" />
+      </button>
+    </form>
+  );
+}
+
+/** A section with a list beside its content. */
+export function Split(props: { title: string; list: string; links: ComponentChildren; creator: ComponentChildren; children: ComponentChildren }) {
+  return (
+    <div class="split">
+      <div class="list">
+        <h1>{props.title}</h1>
+        {props.creator}
+        <nav aria-label={props.list}>{props.links}</nav>
+      </div>
+      <div class="pane">{props.children}</div>
+    </div>
+  );
+}
+
+/** A section of one column. */
+export function Sheet({ title, about, children }: { title: string; about: string; children: ComponentChildren }) {
+  return (
+    <div class="sheet">
+      <div>
+        <h1>{title}</h1>
+        <p class="muted">{about}</p>
+        {children}
+      </div>
+    </div>
+  );
+}

@@ -40,10 +40,14 @@ then prints the first event that differs and the cause. If the node has changed 
 written, it names the commit that reproduces the record. Without a record, it exits as run does.
 
 --until stops after an event and prints the state of its host. --host replays one host alone, from
-the inputs that run --record saved. If none were saved, replay first repeats the run to record them.`,
+the inputs that run --record saved. If none were saved, replay first repeats the run to record them.
+
+RUN may also be the recording of a real tab or beacon, a .lgoslife file. replay then exits 0 if every
+step has its recorded digest, and 1 at the first that does not. --until also takes an input's number.`,
 		Example: `  lgos-sim replay results/runs/partition-heal-7
   lgos-sim replay results/runs/partition-heal-7 --host 17
-  lgos-sim replay partition-heal@7 --nodes 60 --until 36.000000000s/17/4411`,
+  lgos-sim replay partition-heal@7 --nodes 60 --until 36.000000000s/17/4411
+  lgos-sim replay tab-3.lgoslife --until 1200`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error { return f.run(cmd, args[0]) },
 	}
@@ -74,6 +78,9 @@ func (f *replayFlags) settings(t *target) (scenarios.Settings, error) {
 }
 
 func (f *replayFlags) run(cmd *cobra.Command, arg string) error {
+	if isRecording(arg) {
+		return f.replayRecording(cmd, arg)
+	}
 	t, err := findRun(arg)
 	if err != nil {
 		return err

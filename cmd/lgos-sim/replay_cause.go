@@ -35,14 +35,17 @@ func printCause(p *printer, t *target, changed string, flags ...string) {
 	was := t.record.Build
 	text, rebuild := mismatchCause(was, scenarios.Build(), changed)
 	p.row("cause   ", text)
-	if !rebuild {
-		return
+	if rebuild {
+		printRebuild(p, was, t.dir, flags)
 	}
-	dir, err := filepath.Abs(t.dir)
-	if err != nil {
-		dir = t.dir
+}
+
+// printRebuild prints the commands that replay a record or a recording with the build that wrote it.
+func printRebuild(p *printer, was results.Build, path string, flags []string) {
+	if abs, err := filepath.Abs(path); err == nil {
+		path = abs
 	}
-	replay := strings.Join(append([]string{"replay", shell.Path(dir)}, flags...), " ")
+	replay := strings.Join(append([]string{"replay", shell.Path(path)}, flags...), " ")
 	commands := []string{"go run github.com/lifegraph-os/lgos-sim/cmd/lgos-sim@" + was.Version + " " + replay}
 	if commitForm.MatchString(was.Commit) {
 		tree := "../lgos-sim-" + was.Commit[:7]

@@ -137,6 +137,9 @@ func findRun(arg string) (*target, error) {
 		}
 		return findRecord(file)
 	}
+	if isRecording(arg) {
+		return nil, fmt.Errorf("%s is the recording of one real node, not a run: only replay and view read it", arg)
+	}
 	b, err := readFile(arg)
 	if err != nil {
 		return nil, err

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"net/http"
 	"net/netip"
@@ -34,24 +35,18 @@ its steps. You can step forward and back, and search the events.
 The page loads nothing from other servers. Its address includes the time and the host, so you can
 share it with anyone who views the same run.
 
-RUN is a run's folder, a plan file, or a scenario and seed as NAME@SEED.`,
+RUN is a run's folder, a plan file, or a scenario and seed as NAME@SEED. It may also be the recording
+of a real tab or beacon, a .lgoslife file, whose node is then host 1.`,
 		Example: `  lgos-sim view results/runs/latest
   lgos-sim view canary@1 --at 10s --host 7`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			t, err := findRun(args[0])
-			if err != nil {
-				return err
-			}
-			set, err := f.settings(t)
+			open, err := f.viewerOf(cmd, args[0])
 			if err != nil {
 				return err
 			}
 			if at < 0 {
 				return fmt.Errorf("--at %v: virtual time begins at 0", at)
-			}
-			if n := t.nodes(set); int(f.host) > n {
-				return fmt.Errorf("--host %d: there is no host %d; the run has %d", f.host, f.host, n)
 			}
 			name, _, err := net.SplitHostPort(addr)
 			if err != nil {
@@ -62,14 +57,8 @@ RUN is a run's folder, a plan file, or a scenario and seed as NAME@SEED.`,
 				return fmt.Errorf("--addr %s: %w", addr, err)
 			}
 			defer l.Close()
-			set.Stop = interrupted(cmd.Context())
-			m := newMeter(cmd.OutOrStdout(), 5*time.Second)
-			update, end := m.Start(args[0])
-			set.Progress = update
 			began := time.Now()
-			v, err := view.Open(args[0], t.run, set)
-			end()
-			m.Close()
+			v, err := open()
 			if errors.Is(err, view.ErrInterrupted) {
 				return exit{exitNotGreen, err.Error()}
 			}
@@ -101,6 +90,39 @@ RUN is a run's folder, a plan file, or a scenario and seed as NAME@SEED.`,
 	f.against.add(fs)
 	fs.StringArrayVar(&f.set, "set", nil, "change a setting, as `KEY=VALUE`, if RUN is NAME@SEED")
 	return cmd
+}
+
+// viewerOf checks RUN and the flags, and returns the function that does the slow work of opening it.
+func (f *replayFlags) viewerOf(cmd *cobra.Command, arg string) (func() (*view.Viewer, error), error) {
+	if isRecording(arg) {
+		return func() (v *view.Viewer, err error) {
+			err = readRecording(cmd, arg, func(in io.Reader) error {
+				v, err = view.OpenRecording(arg, in)
+				return err
+			})
+			return v, err
+		}, f.checkForRecording(cmd)
+	}
+	t, err := findRun(arg)
+	if err != nil {
+		return nil, err
+	}
+	set, err := f.settings(t)
+	if err != nil {
+		return nil, err
+	}
+	if n := t.nodes(set); int(f.host) > n {
+		return nil, fmt.Errorf("--host %d: there is no host %d; the run has %d", f.host, f.host, n)
+	}
+	return func() (*view.Viewer, error) {
+		set.Stop = interrupted(cmd.Context())
+		m := newMeter(cmd.OutOrStdout(), 5*time.Second)
+		defer m.Close()
+		update, end := m.Start(arg)
+		defer end()
+		set.Progress = update
+		return view.Open(arg, t.run, set)
+	}, nil
 }
 
 // fragment returns the URL fragment that opens the page at the given time and host.

@@ -76,7 +76,7 @@ type viewState struct {
 func describe(f *frame) (kind, text string) {
 	e := sim.Event{Key: f.Key, Index: -1, Input: f.In}
 	_, text, _ = strings.Cut(sim.FormatEvent(&e), " <- ")
-	names := []string{"boot", "conn-up", "conn-down", "packet", "drained", "timer", "request", "committed", "loaded", "job-done"}
+	names := []string{"boot", "conn-up", "conn-down", "packet", "drained", "timer", "request", "committed", "loaded", "job-done", "described"}
 	return names[kindOf(f.In)], idname.Line(&e, text)
 }
 
@@ -120,8 +120,10 @@ func (v *Viewer) stepOf(f *frame) (stepResponse, error) {
 	kind, text := describe(f)
 	a := stepResponse{N: f.n, Key: f.Key.String(), At: int64(f.Key.At), Kind: kind, Text: text}
 	if p, ok := f.In.(*step.Packet); ok {
-		a.From = int(f.Key.Src)
-		a.Text = fmt.Sprintf("%s from host %d on connection %d, %v, %d B", wire.KindName(p.Bytes), f.Key.Src, p.Conn, p.Channel, len(p.Bytes))
+		if a.From = int(f.Key.Src); v.index.peers != nil {
+			a.From = int(v.index.peers.byConn[p.Conn])
+		}
+		a.Text = fmt.Sprintf("%s from host %d on connection %d, %v, %d B", wire.KindName(p.Bytes), a.From, p.Conn, p.Channel, len(p.Bytes))
 	}
 	return a, nil
 }
@@ -215,13 +217,7 @@ func (v *Viewer) host(h sim.HostID, n uint32, at time.Duration) (*hostResponse, 
 	if n == k.n && s.frame.crashed == nil && !a.Checked {
 		return nil, fmt.Errorf("replaying host %d alone gave a different digest than the run", h)
 	}
-	for _, value := range s.disk {
-		a.Bytes += len(value)
-	}
-	for key := range s.disk {
-		a.Bytes += len(key)
-	}
-	a.Records = len(s.disk)
+	a.Records, a.Bytes = s.disk.Size()
 	for _, x := range s.views {
 		a.Views = append(a.Views, viewState{idname.Request(x.request), int64(x.at), x.times, diagnose(x.body)})
 	}
@@ -246,6 +242,6 @@ func (v *Viewer) look(h sim.HostID, n uint32) (string, error) {
 		return "", err
 	}
 	var b strings.Builder
-	scenarios.LookWithBuilds(&b, singleHostView{s, len(v.stage.Hosts), v.stage.Hosts[h-1].Liar != ""}, h, v.builds[h-1])
+	scenarios.LookWithBuilds(&b, s.disk.View(s.player, len(v.stage.Hosts), v.stage.Hosts[h-1].Liar != ""), h, v.builds[h-1])
 	return b.String(), nil
 }

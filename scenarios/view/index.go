@@ -45,9 +45,9 @@ func kindNames() []string {
 }
 
 // bulkKinds names the inputs that are too frequent to index; they are searched on one host's tape. Each name is at the
-// position of its bit in sim.Kinds.
+// position that kindOf gives it.
 func bulkKinds() []string {
-	return []string{"", "", "", "packet", "drained", "timer", "", "committed", "loaded", ""}
+	return []string{"", "", "", "packet", "drained", "timer", "", "committed", "loaded", "", "described"}
 }
 
 // changesNetwork reports whether entries of this kind change the network state.
@@ -78,6 +78,7 @@ type index struct {
 	changes   []int64 // distinct times at which the network changed, ascending
 	latest    int64   // time of the last entry
 	pace      []uint32
+	peers     *peerTable // nil unless the index is of a real node's recording
 }
 
 const (
@@ -156,6 +157,14 @@ func (x *index) text(s string) uint32 {
 	return x.textOf[s]
 }
 
+// hostOf returns the number of the host at an address.
+func (x *index) hostOf(a step.Addr) uint32 {
+	if x.peers != nil {
+		return x.peers.number(a)
+	}
+	return uint32(sim.HostOf(a))
+}
+
 func (x *index) op(id [32]byte) uint32 {
 	if id == [32]byte{} {
 		return 0
@@ -184,7 +193,7 @@ func (x *index) Input(h sim.HostID, t *sim.Taken) {
 		x.boot[h] = t.Key.At
 		e.kind, e.ref = kindBoot, in.Life
 	case *step.ConnUp:
-		e.kind, e.ref, e.peer = kindConnUp, uint32(in.Conn), uint32(sim.HostOf(in.Peer))
+		e.kind, e.ref, e.peer = kindConnUp, uint32(in.Conn), x.hostOf(in.Peer)
 	case *step.ConnDown:
 		e.kind, e.ref, e.text = kindConnDown, uint32(in.Conn), x.text(in.Reason.String())
 		e.peer = x.now.peer(uint32(h), e.ref)
@@ -248,7 +257,7 @@ func (x *index) Observe(ev *sim.Event) {
 	case *step.Reply:
 		e.kind, e.text = kindReply, x.text(f.Status.String())
 	case *step.Note:
-		e.kind, e.ref, e.text, e.peer = kindNote+kind(f.Kind)-1, x.op(f.Op), x.text(f.Text), uint32(sim.HostOf(f.Peer))
+		e.kind, e.ref, e.text, e.peer = kindNote+kind(f.Kind)-1, x.op(f.Op), x.text(f.Text), x.hostOf(f.Peer)
 	default:
 		return
 	}

@@ -44,6 +44,9 @@ func (v *Viewer) network(at time.Duration) *networkResponse {
 		}
 	}
 	for _, l := range n.links() {
+		if v.run.Recording {
+			l.ends = 3 // the peer's end is not known
+		}
 		a.Links = append(a.Links, l.a, l.b, l.ends)
 	}
 	for i, f := range v.run.Faults {

@@ -2,10 +2,10 @@ package view
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/diskimage"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -13,14 +13,13 @@ import (
 // hostReplay is one host replayed alone up to one of its inputs. It only moves forward; an earlier input needs a new
 // replay from the boot before it.
 type hostReplay struct {
-	host           sim.HostID
-	player         *sim.Player
-	n              uint32 // number of the last input that it handled
-	frame          frame  // that input
-	views          []shownView
-	disk           map[string][]byte // the result of the commits that the host has seen succeed
-	pendingCommits []step.Commit
-	index          *index
+	host   sim.HostID
+	player *sim.Player
+	n      uint32 // number of the last input that it handled
+	frame  frame  // that input
+	views  []shownView
+	disk   diskimage.Image
+	index  *index
 
 	effects  []step.Effect // of the last step
 	panicked string
@@ -61,7 +60,7 @@ func (s *hostReplay) replayInput(f *frame) error {
 		return err
 	}
 	if _, boots := f.In.(*step.Boot); boots {
-		s.views, s.pendingCommits = nil, nil // clients request their views again after a restart
+		s.views = nil // clients request their views again after a restart
 	} else if uint32(s.player.Running()[0]) != uint32(f.Before[0]) {
 		return fmt.Errorf("replaying host %d alone diverged from the run before its input at %s: the node is not deterministic, or this is a different build", s.host, f.Key)
 	}
@@ -70,37 +69,10 @@ func (s *hostReplay) replayInput(f *frame) error {
 		return err
 	}
 	s.n, s.frame = f.n, *f
-	switch in := f.In.(type) {
-	case *step.Boot:
-		s.disk = map[string][]byte{}
-		for _, r := range in.Disk {
-			s.disk[r.Key] = r.Value
-		}
-	case *step.Loaded: // a paged boot shows the disk as far as it has been read
-		for _, r := range in.Records {
-			s.disk[r.Key] = r.Value
-		}
-	case *step.Committed:
-		if len(s.pendingCommits) > 0 {
-			if in.Err == 0 {
-				for _, key := range s.pendingCommits[0].Delete {
-					delete(s.disk, key)
-				}
-				for _, r := range s.pendingCommits[0].Put {
-					s.disk[r.Key] = r.Value
-				}
-			}
-			s.pendingCommits = s.pendingCommits[1:]
-		}
-	}
+	s.disk.Step(f.In, s.effects)
 	for _, e := range s.effects {
-		switch e := e.(type) {
-		case *step.Commit:
-			s.pendingCommits = append(s.pendingCommits, step.Commit{Put: slices.Clone(e.Put), Delete: slices.Clone(e.Delete)})
-		case *step.Reply:
-			if e.Status == step.Shown {
-				s.show(e, f.Key.At)
-			}
+		if r, ok := e.(*step.Reply); ok && r.Status == step.Shown {
+			s.show(r, f.Key.At)
 		}
 	}
 	return nil
@@ -114,29 +86,6 @@ func (s *hostReplay) show(r *step.Reply, at time.Duration) {
 	}
 	v := &s.views[i]
 	v.at, v.body, v.times = at, r.Body, v.times+1
-}
-
-// singleHostView presents a replayed host as a sim.View that knows no other host.
-type singleHostView struct {
-	*hostReplay
-	hosts     int
-	byzantine bool
-}
-
-func (a singleHostView) Hosts() int              { return a.hosts }
-func (a singleHostView) Up(sim.HostID) bool      { return a.player.Up() }
-func (a singleHostView) Liar(sim.HostID) bool    { return a.byzantine }
-func (a singleHostView) Opening(sim.HostID) bool { return a.player.Opening() }
-func (a singleHostView) Life(sim.HostID) uint32 {
-	return a.player.Life()
-}
-func (a singleHostView) Inspect(_ sim.HostID, query string) []byte { return a.player.Inspect(query) }
-func (a singleHostView) Disk(sim.HostID) []step.Record {
-	var list []step.Record
-	for _, key := range slices.Sorted(maps.Keys(a.disk)) {
-		list = append(list, step.Record{Key: key, Value: a.disk[key]})
-	}
-	return list
 }
 
 // replayCache holds replayed hosts, most recently used first.

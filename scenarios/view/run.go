@@ -39,6 +39,8 @@ type runResponse struct {
 	Kinds    []string          `json:"kinds"`      // the kinds that can be searched
 	Bulk     []string          `json:"bulk_kinds"` // the kinds whose search needs a host
 	First    *moment           `json:"first,omitempty"`
+
+	Recording bool `json:"recording,omitempty"` // host 1 is a real node, and the other hosts are only its peers
 }
 
 type moment struct {
@@ -102,16 +104,8 @@ func (v *Viewer) describe(name string, r *results.Record, plan *scenarios.PlanFi
 	v.run = runResponse{
 		Name: name, Scenario: r.Scenario, About: r.About, Seed: fmt.Sprint(r.Seed), Nodes: r.Nodes, Outcome: string(r.Outcome), Grade: string(g.Outcome), Why: g.Why, Digest: r.Digest,
 		Build: strings.TrimSpace(r.Build.Commit[:min(len(r.Build.Commit), 12)] + " " + r.Build.Target), End: int64(v.end), Calm: int64(plan.Plan.Calm),
-		Inputs: v.Inputs(), Entries: v.index.entries(), Tape: v.Tape(), Kinds: kindNames(),
-		Verdicts: []verdictResponse{}, Faults: []faultResponse{},
 	}
-	for _, k := range bulkKinds() {
-		if k != "" {
-			v.run.Bulk = append(v.run.Bulk, k)
-		}
-	}
-	v.listHosts()
-	v.pace()
+	v.describeIndex()
 	for _, f := range r.Faults {
 		v.run.Faults = append(v.run.Faults, describeFault(f))
 	}
@@ -128,6 +122,19 @@ func (v *Viewer) describe(name string, r *results.Record, plan *scenarios.PlanFi
 	}
 	slices.SortStableFunc(v.run.Verdicts, failuresFirst)
 	return nil
+}
+
+// describeIndex adds to the response what the index and the stage say.
+func (v *Viewer) describeIndex() {
+	v.run.Inputs, v.run.Entries, v.run.Tape, v.run.Kinds = v.Inputs(), v.index.entries(), v.Tape(), kindNames()
+	v.run.Verdicts, v.run.Faults = []verdictResponse{}, []faultResponse{}
+	for _, k := range bulkKinds() {
+		if k != "" {
+			v.run.Bulk = append(v.run.Bulk, k)
+		}
+	}
+	v.listHosts()
+	v.pace()
 }
 
 // failuresFirst orders verdicts by unexpected outcomes, then expected failures, each earliest first.

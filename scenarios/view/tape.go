@@ -46,7 +46,7 @@ type block struct {
 	size  uint32
 	first uint32        // number of its first input; the others are consecutive
 	at    time.Duration // time of its first input
-	kinds uint16        // the kinds of its inputs, as bits of sim.Kinds
+	kinds uint16        // the kinds of its inputs, as bits numbered by kindOf
 }
 
 type blob struct {
@@ -142,7 +142,7 @@ func (t *tape) intern(b []byte) int64 {
 	return x.off
 }
 
-// kindOf numbers an input as the bits of sim.Kinds do.
+// kindOf numbers an input as the bits of sim.Kinds do, but for Described, whose bit would not fit in a block's kinds.
 func kindOf(in step.Input) int {
 	switch in.(type) {
 	case *step.Boot:
@@ -163,6 +163,8 @@ func kindOf(in step.Input) int {
 		return 7
 	case *step.Loaded:
 		return 8
+	case *step.Described:
+		return 10
 	}
 	return 9
 }

@@ -15,6 +15,7 @@ import (
 type Viewer struct {
 	index          *index
 	stage          *scenarios.Stage
+	newProcess     func(sim.HostID) func(life uint32) sim.Process
 	builds         [][]string // of each host, by boot
 	digests        []sim.HostDigest
 	hostByIdentity map[[32]byte]int // host by its user's identity
@@ -78,15 +79,20 @@ func open(name string, run func(scenarios.Settings) (*scenarios.Outcome, error),
 	if err != nil {
 		return nil, err
 	}
-	v := &Viewer{index: x, digests: o.Result.Hosts, end: o.Result.End, ops: op.NewStore(64 << 20), hostByIdentity: map[[32]byte]int{}}
+	v := newViewer(x, o.Result.Hosts, o.Result.End)
 	if v.stage, err = plan.Stage(); err != nil {
 		return nil, err
 	}
+	v.newProcess = v.stage.New
 	for i := range v.stage.Hosts {
 		v.hostByIdentity[v.stage.Hosts[i].Identity] = i + 1
 		v.builds = append(v.builds, o.Builds(sim.HostID(i+1)))
 	}
 	return v, v.describe(name, &o.Record, plan)
+}
+
+func newViewer(x *index, digests []sim.HostDigest, end time.Duration) *Viewer {
+	return &Viewer{index: x, digests: digests, end: end, ops: op.NewStore(64 << 20), hostByIdentity: map[[32]byte]int{}}
 }
 
 // Close releases the file of recorded inputs.
@@ -98,5 +104,5 @@ func (v *Viewer) Tape() int64    { return v.index.tape.size }
 
 // replay returns a host right after its n-th input.
 func (v *Viewer) replay(h sim.HostID, n uint32) (*hostReplay, error) {
-	return v.replays.get(v.index, h, n, v.stage.New(h))
+	return v.replays.get(v.index, h, n, v.newProcess(h))
 }

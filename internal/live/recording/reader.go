@@ -137,8 +137,11 @@ func (r *reader) checked(n int) ([]byte, error) {
 	if b[len(b)-1] == 0 && r.onlyZerosFollow() {
 		return nil, errTorn // after a power loss, a file may be longer than what reached the disk
 	}
-	return nil, fmt.Errorf("damaged in bytes %d to %d: copy the original again, or keep only the first %[1]d bytes, which are whole",
-		r.offset, r.offset+int64(len(b))-1)
+	err := fmt.Errorf("damaged in bytes %d to %d: copy the original again", r.offset, r.offset+int64(len(b))-1)
+	if r.last.N > 1 {
+		err = fmt.Errorf("%w, or keep only the first %d bytes, which are whole", err, r.offset)
+	}
+	return nil, err
 }
 
 func (r *reader) onlyZerosFollow() bool {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 
+	"github.com/lifegraph-os/lgos-sim/internal/diskimage"
 	"github.com/lifegraph-os/lgos-sim/node"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -29,7 +30,10 @@ type Result struct {
 	Unfinished *Entry         // the input that was left out at the end, or nil
 	Panic      *Panic         // of the last step of the replay, or nil
 	End        End            // 0 if the replay stopped before the end
+	Effects    []step.Effect  // of the last step of the replay
 	Node       *Node
+
+	disk diskimage.Image
 }
 
 // Replay gives the recorded inputs to a new node, and stops after the first step whose digest differs. An error means
@@ -72,6 +76,8 @@ func replay(r *reader, n *Node, o Options) (*Result, error) {
 			return nil, err
 		}
 		res.Steps, res.Digest, res.Last = e.Key.N, n.Digest(), e
+		res.Effects = effects
+		res.disk.Step(e.In, effects)
 		if o.Each != nil {
 			if err := o.Each(e, effects); err != nil {
 				return nil, err
@@ -85,3 +91,6 @@ func replay(r *reader, n *Node, o Options) (*Result, error) {
 		}
 	}
 }
+
+// View returns the node after the last step of the replay, as the only host of a run.
+func (r *Result) View() sim.View { return r.disk.View(r.Node.player, 1, false) }

@@ -55,7 +55,7 @@ function rest(h) {
 }
 
 // noHost fills the host panel when no host is selected, or the selected one has not booted.
-export function noHost(asleep) {
+export function noHost(asleep, unrecorded) {
   $('host-h').textContent = asleep ? `Host ${asleep}` : 'No host selected';
-  $('hostbody').replaceChildren(el('p', {class: 'quiet'}, asleep ? 'It has not booted yet.' : 'Click a host in the network, enter its number above, or follow a search result.'));
+  $('hostbody').replaceChildren(el('p', {class: 'quiet'}, unrecorded ? 'The recording holds only the steps of host 1.' : asleep ? 'It has not booted yet.' : 'Click a host in the network, enter its number above, or follow a search result.'));
 }

@@ -174,7 +174,7 @@ export class Network {
     const at = this.run.hosts[h - 1], g = this.run.groups[at.group], s = this.state;
     return [`host ${h}`, this.run.regions[at.region], g.role ? `${g.name} (${g.role})` : g.name, this.build(h),
       g.liar && `Byzantine: ${g.liar}` + (s.lies.get(h) ? `, ${plural(s.lies.get(h), 'action')} so far` : ''), g.device,
-      at.absent ? 'absent from this run' : s.unborn.has(h) ? 'not booted yet' : s.down.has(h) ? 'down' : `up, boot ${s.life.get(h) ?? 1}`].filter(Boolean);
+      this.run.recording && h > 1 ? 'not recorded' : at.absent ? 'absent from this run' : s.unborn.has(h) ? 'not booted yet' : s.down.has(h) ? 'down' : `up, boot ${s.life.get(h) ?? 1}`].filter(Boolean);
   }
 
   // rows returns the table of counts by region.

@@ -34,7 +34,7 @@ export class Timeline {
       path += `L${this.x(Math.min(i * step, run.end)).toFixed(1)} ${y.toFixed(1)}L${this.x(Math.min((i + 1) * step, run.end)).toFixed(1)} ${y.toFixed(1)}`;
     });
     svg.append(el('svg:path', {d: path + `L${this.x(run.end)} ${paceTop + paceHigh}Z`, class: 't-pace'}),
-      el('svg:text', {x: 4, y: paceTop + 11, class: 'name'}, `inputs on all hosts, peak ${Math.round(most / (step / 1e9)).toLocaleString('en-US')} per second`));
+      el('svg:text', {x: 4, y: paceTop + 11, class: 'name'}, `inputs${run.recording ? '' : ' on all hosts'}, peak ${Math.round(most / (step / 1e9)).toLocaleString('en-US')} per second`));
     kinds.forEach((kind, i) => {
       const y = lanesTop + i * lane, of = run.faults.filter(f => f.kind === kind);
       for (const f of of) {
@@ -44,7 +44,7 @@ export class Timeline {
       const from = Math.max(2, Math.min(this.x(Math.min(...of.map(f => f.begin))) + 4, width - 110));
       svg.append(el('svg:text', {x: from, y: y + lane - 6, class: 'name'}, of.length > 1 ? `${kind} ×${of.length}` : kind));
     });
-    svg.append(el('svg:line', {x1: this.x(run.calm), x2: this.x(run.calm), y1: paceTop, y2: axis, class: 't-calm'}),
+    if (!run.recording) svg.append(el('svg:line', {x1: this.x(run.calm), x2: this.x(run.calm), y1: paceTop, y2: axis, class: 't-calm'}),
       el('svg:text', {x: this.x(run.calm) + 4, y: paceTop + 23, class: 'name'}, 'quiet period'));
     for (const v of failing) {
       const x = this.x(v.at), y = marksTop + 8, left = x > width - 160;
@@ -69,6 +69,7 @@ export class Timeline {
 
   summary(failing) {
     const r = this.run;
+    if (r.recording) return `${seconds(r.end)} of one real node`;
     return `${seconds(r.end)} of virtual time, quiet period from ${seconds(r.calm)}; ${plural(r.faults.length, 'fault window')}; `
       + (failing.length ? failing.map(v => `${v.property || v.checker} fails at ${seconds(v.at)}`).join(', ') : 'no checker fails');
   }

@@ -45,20 +45,21 @@ function draw(m) {
   $('back').disabled = h ? h.n <= 1 : m.before < 0;
   $('forward').disabled = h ? h.n >= h.total : m.after < 0;
   $('now').textContent = `${seconds(m.at)}` + (h ? `, host ${h.host}, step ${count(h.n)} of ${count(h.total)}: ${h.event.text}` + (h.event.at !== m.at ? `, at ${seconds(h.event.at)}` : '')
-    : m.asleep ? `, host ${m.asleep} has not booted yet` : since(m));
+    : m.asleep ? `, host ${m.asleep} ${unrecorded(m.asleep) ? 'was not recorded' : 'has not booted yet'}` : since(m));
   const all = run.hosts.filter(x => !x.absent).length, up = all - s.down.size - s.unborn.size;
   const liars = run.hosts.filter(x => !x.absent && run.groups[x.group].liar).length;
-  $('network-now').textContent = `${count(up)} of ${count(all)} hosts are up, ${plural(s.links.length, 'connection')}` + (s.cut ? `, ${count(s.cut)} blocked by a partition` : '')
+  $('network-now').textContent = run.recording ? `Host 1 has connections to ${count(s.links.length)} of the ${plural(all - 1, 'peer')} that it met. Only host 1 was recorded.`
+    : `${count(up)} of ${count(all)} hosts are up, ${plural(s.links.length, 'connection')}` + (s.cut ? `, ${count(s.cut)} blocked by a partition` : '')
     + (s.half ? `, ${count(s.half)} half-open` : '') + (liars ? `; ${plural(liars, 'Byzantine node')}, ${plural([...s.lies.values()].reduce((a, b) => a + b, 0), 'Byzantine action')} so far` : '') + '.';
   $('on').replaceChildren(...on(s.faults));
   $('regions').replaceChildren(table('Hosts by region', [['region'], ['hosts', 'n'], ['up', 'n'], ['down', 'n'], ['Byzantine', 'n'], ['other release', 'n'], ['connections', 'n'], ['blocked', 'n']], network.rows()));
   $('log').replaceChildren(...m.network.last.map(l => el('li', {}, el('time', {}, seconds(l.at)), l.host ? el('a', {href: fragment({at: l.at, host: l.host})}, `host ${l.host}`) : '', ` ${l.text}`)));
-  if (h) drawHost(h, network.words(h.host)); else noHost(m.asleep);
+  if (h) drawHost(h, network.words(h.host)); else noHost(m.asleep, unrecorded(m.asleep));
   const inApps = $('apps').contains(document.activeElement);
   $('appspanel').hidden = !m.apps;
   $('apps').innerHTML = m.apps ?? ''; // the server's html/template has escaped all that users wrote
   if (inApps) $('apps-h').focus({preventScroll: true});
-  document.title = `${seconds(m.at)}${picked ? `, host ${picked}` : ''} · ${run.scenario}@${run.seed}`;
+  document.title = `${seconds(m.at)}${picked ? `, host ${picked}` : ''} · ${title()}`;
 }
 
 // on lists the active faults. Single-host faults of one kind share a line.
@@ -100,6 +101,8 @@ function step(by) {
   if (!wanted && at >= 0) show({at: instant(at), host: shown.asleep});
 }
 
+const title = () => run.recording ? run.scenario : `${run.scenario}@${run.seed}`;
+const unrecorded = h => run.recording && h > 1;
 const host = () => shown?.host?.host ?? shown?.asleep;
 const clamp = ns => Math.max(0, Math.min(run.end, Math.round(ns)));
 const jump = (at, push) => show({at: instant(clamp(at)), host: host()}, push);
@@ -147,11 +150,12 @@ function verdicts(caption, list) {
 
 function describe() {
   const expected = run.grade === 'pass' && run.outcome === 'fail';
-  $('title').textContent = `${run.scenario}@${run.seed}`;
+  $('title').textContent = title();
   $('outcome').textContent = expected ? 'failed as expected' : run.grade;
   $('outcome').className = `badge ${run.grade}`;
   $('outcome').hidden = false;
-  $('facts').textContent = `${plural(run.nodes, 'host')}, ${seconds(run.end)} of virtual time, ${count(run.inputs)} inputs recorded, digest ${run.digest.slice(0, 16)}, ${run.build}`;
+  $('facts').textContent = (run.recording ? `one real node, ${seconds(run.end)}` : `${plural(run.nodes, 'host')}, ${seconds(run.end)} of virtual time`)
+    + `, ${count(run.inputs)} inputs recorded, digest ${run.digest.slice(0, 16)}, ${run.build}`;
   $('why').textContent = (expected ? 'This scenario is meant to fail, so the run counts as a pass. Reported by ' : '') + (run.why || run.about);
   const failing = run.verdicts.filter(v => v.grade !== 'pass' || v.outcome === 'fail'), others = run.verdicts.filter(v => !failing.includes(v));
   $('verdicts').firstElementChild.append(' ', el('small', {}, `${plural(run.verdicts.length, 'checker')}, ${failing.length ? `${failing.length} did not pass` : 'none failed'}`));
@@ -161,6 +165,7 @@ function describe() {
   $('faults').firstElementChild.append(' ', el('small', {}, plural(run.faults.length, 'window')));
   $('faults').append(el('div', {class: 'scroll tall', tabindex: 0, role: 'region', 'aria-label': 'Faults'}, table('Fault windows and their effects', [['fault'], ['from'], ['to'], ['effect', 'wrap']],
     run.faults.map(f => ({cells: [f.kind, el('a', {href: fragment({at: f.begin})}, seconds(f.begin)), el('a', {href: fragment({at: f.end})}, seconds(f.end)), f.effects.join(', ') || 'no effect']})))));
+  if (run.recording) for (const id of ['faults', 'regions', 'legend']) $(id).style.display = 'none';
   $('slider').max = run.end;
   $('host').max = $('s-host').max = run.nodes;
 }

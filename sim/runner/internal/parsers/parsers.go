@@ -36,17 +36,27 @@ type Parsers struct {
 
 // New returns parsers with the limits of package ingest, whose engines newEngine makes.
 func New(newEngine func(sandbox.Profile) *sandbox.Engine) *Parsers {
-	lazily := func(library bool, module func() []byte) func() *sandbox.Program {
+	return NewWith(func(profile sandbox.Profile) (*sandbox.Program, error) {
+		if profile.Library {
+			return newEngine(profile).Compile(pdf.Module())
+		}
+		return newEngine(profile).Compile(unpackGuest())
+	})
+}
+
+// NewWith is New for a build that leaves the modules out. compile returns PDFium for the profile of a library, and
+// otherwise the module in the folder guest.
+func NewWith(compile func(sandbox.Profile) (*sandbox.Program, error)) *Parsers {
+	lazily := func(library bool) func() *sandbox.Program {
 		return sync.OnceValue(func() *sandbox.Program {
-			profile := sandbox.Profile{Memory: ingest.MaxMemory, Output: ingest.MaxResult, Trusted: true, Library: library}
-			p, err := newEngine(profile).Compile(module())
+			p, err := compile(sandbox.Profile{Memory: ingest.MaxMemory, Output: ingest.MaxResult, Trusted: true, Library: library})
 			if err != nil {
 				panic("the module of a parser is refused: " + err.Error())
 			}
 			return p
 		})
 	}
-	return &Parsers{Fuel: ingest.MaxFuel, markup: lazily(false, unpackGuest), pdfium: lazily(true, pdf.Module)}
+	return &Parsers{Fuel: ingest.MaxFuel, markup: lazily(false), pdfium: lazily(true)}
 }
 
 func unpackGuest() (module []byte) {

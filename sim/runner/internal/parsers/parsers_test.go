@@ -22,6 +22,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/rotation"
 	"github.com/lifegraph-os/lgos-sim/node/ingest"
 	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/parsers/markup"
+	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/parsers/samples"
 	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/sandbox"
 )
 
@@ -60,14 +61,14 @@ func TestStructure(t *testing.T) {
 		format, title string
 		want          string
 	}{
-		{[]byte(sampleHTML), ingest.HTML, "Field notes", "heading:1('Café') " +
+		{[]byte(samples.HTML), ingest.HTML, "Field notes", "heading:1('Café') " +
 			"p('The ' bold+'north ' bold+italic+'ridge' ' is ' link:https://example.org/map+'mapped' '.' hardBreak() 'Go') " +
 			"orderedList:3(li(p('Rope') bulletList(li(p(code+'30 m'))))) blockquote(p('Quiet')) codeBlock:go('a  b') horizontalRule() " +
 			"p('Days') table(tr(th:2:1(p('Day'))) tr(td:1:1(p('1')) td:1:1(p()))) " + image + ":sketch() image:photo.png()"},
-		{sampleDOCX(), ingest.DOCX, "", "heading:2('Plan') orderedList:1(li(p('One') bulletList(li(p('Inner'))))) " +
+		{samples.DOCX(), ingest.DOCX, "", "heading:2('Plan') orderedList:1(li(p('One') bulletList(li(p('Inner'))))) " +
 			"p(bold+'Bold' ' new ' link:https://example.org/+'link' '[1]' link:#top+'up') " + image + "() orderedList:2(li(p('Two'))) " +
 			"table(tr(td:1:2(p('a')) td:2:1(p('b'))) tr(td:1:1(p('c')) td:1:1(p('d')))) orderedList:1(li(p('Note')))"},
-		{pdfOf(plainPage + listAndTable + picture), ingest.PDF, "", "heading:1('Survey') " +
+		{samples.PDFOf(samples.PlainPage + samples.ListAndTable + samples.Picture), ingest.PDF, "", "heading:1('Survey') " +
 			"p(link:https://example.org/+'Linked' ' words fill this line to its very end.') p('Then ' bold+'km2.') " +
 			"bulletList(li(p('Rope')) li(p('Lamp'))) orderedList:2(li(p('Go'))) " +
 			"table(tr(td:1:1(p('a')) td:1:1(p('b')) td:1:1(p('c'))) tr(td:1:1(p('d')) td:1:1(p('e')) td:1:1(p('f')))) " + image + "()"},
@@ -106,16 +107,16 @@ func TestCharsets(t *testing.T) {
 }
 
 func TestRefusals(t *testing.T) {
-	docx, pdf, repeat := sampleDOCX(), pdfOf(plainPage), func(s string, n int) []byte { return bytes.Repeat([]byte(s), n) }
+	docx, pdf, repeat := samples.DOCX(), samples.PDFOf(samples.PlainPage), func(s string, n int) []byte { return bytes.Repeat([]byte(s), n) }
 	damaged := slices.Clone(docx)
 	damaged[100] ^= 0xff
 	encrypted := slices.Clone(docx)
 	encrypted[bytes.Index(docx, []byte("PK\x01\x02"))+8] |= 1
-	bomb := zipOf("word/document.xml", string(repeat(" ", ingest.MaxUnpacked+1)))
+	bomb := samples.Zip("word/document.xml", string(repeat(" ", ingest.MaxUnpacked+1)))
 	understated := slices.Clone(bomb)
 	copy(understated[bytes.Index(bomb, []byte("PK\x01\x02"))+24:], "\x00\x01\x00\x00")
 	wrapped := func(n int) []byte {
-		return docxOf("<w:p>" + strings.Repeat("<w:ins>", n) + run("x") + strings.Repeat("</w:ins>", n) + "</w:p>")
+		return samples.DOCXOf("<w:p>" + strings.Repeat("<w:ins>", n) + samples.Run("x") + strings.Repeat("</w:ins>", n) + "</w:p>")
 	}
 	for name, c := range map[string]struct {
 		file []byte
@@ -132,19 +133,19 @@ func TestRefusals(t *testing.T) {
 		"deeper XML":                {wrapped(ingest.MaxNesting - 4), ingest.TooDeep},
 		"the deepest list":          {repeat("<ul><li>x", ingest.MaxDepth/2), ""},
 		"a deeper list":             {append([]byte("<blockquote>"), repeat("<ul><li>x", ingest.MaxDepth/2)...), ingest.TooDeep},
-		"HTML cut in a tag":         {[]byte(sampleHTML[:strings.Index(sampleHTML, "example")]), ingest.Truncated},
-		"HTML cut in a table":       {[]byte(sampleHTML[:strings.Index(sampleHTML, "</table>")]), ingest.Truncated},
+		"HTML cut in a tag":         {[]byte(samples.HTML[:strings.Index(samples.HTML, "example")]), ingest.Truncated},
+		"HTML cut in a table":       {[]byte(samples.HTML[:strings.Index(samples.HTML, "</table>")]), ingest.Truncated},
 		"half a DOCX":               {docx[:len(docx)/2], ingest.Truncated},
 		"a DOCX without a byte":     {docx[:len(docx)-1], ingest.Truncated},
 		"half a PDF":                {pdf[:len(pdf)/2], ingest.Truncated},
 		"a damaged DOCX":            {damaged, ingest.Damaged},
-		"an entity":                 {docxOf(paragraph("", "&lol;")), ingest.Damaged},
+		"an entity":                 {samples.DOCXOf(samples.Paragraph("", "&lol;")), ingest.Damaged},
 		"a damaged PDF":             {[]byte("%PDF-1.4\nnothing\n%%EOF"), ingest.Damaged},
 		"an encrypted ZIP":          {encrypted, ingest.Password},
 		"an encrypted DOCX":         {[]byte("\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" + strings.Join(strings.Split("EncryptedPackage", ""), "\x00")), ingest.Password},
-		"a scan":                    {pdfOf(picture), ingest.Scan},
-		"a blank page":              {pdfOf(""), ""},
-		"a spreadsheet":             {zipOf("xl/workbook.xml", "<workbook/>"), ingest.Unsupported},
+		"a scan":                    {samples.PDFOf(samples.Picture), ingest.Scan},
+		"a blank page":              {samples.PDFOf(""), ""},
+		"a spreadsheet":             {samples.Zip("xl/workbook.xml", "<workbook/>"), ingest.Unsupported},
 		"plain text":                {[]byte("name,size\n<b>,1\n"), ingest.Unsupported},
 		"an image":                  {[]byte("\x89PNG\r\n\x1a\n\x00\x00<html>"), ingest.Unsupported},
 		"a page that mentions PDFs": {[]byte("<p>%PDF-1.4"), ""},
@@ -169,13 +170,13 @@ func TestPDFBombEndsAtTheMemoryLimit(t *testing.T) {
 		z.Write(make([]byte, 1<<20))
 	}
 	z.Close()
-	if r := sandboxed.Parse(filteredPDF("/Filter/FlateDecode", packed.String())); reasonOf(r) != ingest.OutOfMemory {
+	if r := sandboxed.Parse(samples.FilteredPDF("/Filter/FlateDecode", packed.String())); reasonOf(r) != ingest.OutOfMemory {
 		t.Errorf("got %.300s, want a refusal for memory", r.Encode())
 	}
 }
 
 func TestFuelIsExact(t *testing.T) {
-	for _, file := range [][]byte{sampleDOCX(), pdfOf(plainPage)} {
+	for _, file := range [][]byte{samples.DOCX(), samples.PDFOf(samples.PlainPage)} {
 		limited, want := *sandboxed, sandboxed.Parse(file)
 		if limited.Fuel = want.Fuel; !bytes.Equal(limited.Parse(file).Encode(), want.Encode()) {
 			t.Errorf("%s gives another result with exactly the %d units that it used", want.Format, want.Fuel)
@@ -192,7 +193,7 @@ func TestFuelIsExact(t *testing.T) {
 func TestInterpreterAgrees(t *testing.T) {
 	rotation.Turn(t, 0, 4)
 	interpreted := New(sandbox.Profile.NewInterpreter)
-	for _, file := range [][]byte{[]byte(sampleHTML), sampleDOCX(), pdfOf(plainPage + listAndTable + picture)} {
+	for _, file := range [][]byte{[]byte(samples.HTML), samples.DOCX(), samples.PDFOf(samples.PlainPage + samples.ListAndTable + samples.Picture)} {
 		if got, want := interpreted.Parse(file).Encode(), sandboxed.Parse(file).Encode(); !bytes.Equal(got, want) {
 			t.Errorf("the interpreter gives\n%s\nand the compiler\n%s", got, want)
 		}
@@ -216,9 +217,9 @@ func TestGuestMatchesItsSources(t *testing.T) {
 // FuzzMarkup runs the parsers natively on a file, and on the same bytes as the body of a DOCX. They must not panic, and
 // must give only what the editor's schema allows.
 func FuzzMarkup(f *testing.F) {
-	f.Add([]byte(sampleHTML), false)
-	f.Add(sampleDOCX(), false)
-	f.Add([]byte(sampleBody()), true)
+	f.Add([]byte(samples.HTML), false)
+	f.Add(samples.DOCX(), false)
+	f.Add([]byte(samples.Body()), true)
 	const blocks = "paragraph heading codeBlock image horizontalRule blockquote bulletList orderedList table"
 	children := map[string]string{
 		"doc": blocks, "blockquote": blocks, "listItem": blocks, "tableCell": blocks, "tableHeader": blocks,
@@ -240,7 +241,7 @@ func FuzzMarkup(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, file []byte, isBody bool) {
 		if isBody {
-			file = docxOf(string(file))
+			file = samples.DOCXOf(string(file))
 		}
 		if r := markup.Parse(file); r.Refusal == nil {
 			check(t, r.Content)

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/node/ingest"
+	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/parsers/samples"
 )
 
 const root = "../../../.."
@@ -19,7 +20,7 @@ const root = "../../../.."
 // readerFiles returns the project's own samples, and the documents of the data folder if there is one.
 func readerFiles(t *testing.T) (files []string) {
 	folder := t.TempDir()
-	for name, file := range map[string][]byte{"own.html": []byte(sampleHTML), "own.docx": sampleDOCX(), "own.pdf": pdfOf(plainPage)} {
+	for name, file := range map[string][]byte{"own.html": []byte(samples.HTML), "own.docx": samples.DOCX(), "own.pdf": samples.PDFOf(samples.PlainPage)} {
 		if files = append(files, filepath.Join(folder, name)); os.WriteFile(filepath.Join(folder, name), file, 0o644) != nil {
 			t.Fatal("cannot write", name)
 		}

@@ -6,8 +6,6 @@ import (
 	"math/rand/v2"
 	"sync"
 
-	"github.com/tetratelabs/wazero/api"
-
 	"github.com/lifegraph-os/lgos-sim/node/agent"
 )
 
@@ -18,9 +16,7 @@ const hostCallFuel = 200
 // returns it, and the first that has none ends the step.
 type execution struct {
 	profile Profile
-	module  api.Module
-	fuel    api.MutableGlobal
-	depth   api.MutableGlobal
+	module  instance
 	answers [][]byte // those not yet given
 	buffer  []byte   // what read returns
 	slept   uint64   // nanoseconds
@@ -42,19 +38,29 @@ func (x *execution) fail(f agent.Failure, format string, args ...any) {
 }
 
 func (x *execution) charge(fuel uint64) {
-	if x.fuel.Set(x.fuel.Get() - fuel); int64(x.fuel.Get()) < 0 {
+	left := x.module.global(fuelGlobal) - fuel
+	if x.module.setGlobal(fuelGlobal, left); int64(left) < 0 {
 		panic(stopped{})
 	}
 }
 
-// memory returns a part of the module's memory, and charges for it. The arguments are i32 parameters.
+// memory returns a part of the module's memory or a copy of it, and charges for it. The arguments are i32 parameters.
 func (x *execution) memory(at, size uint64) []byte {
-	b, ok := x.module.Memory().Read(uint32(at), uint32(size))
-	if !ok {
+	b, ok := x.module.read(uint32(at), uint32(size))
+	x.chargeAccess(len(b), ok)
+	return b
+}
+
+// store writes to the module's memory, and charges for it.
+func (x *execution) store(at uint64, data []byte) {
+	x.chargeAccess(len(data), x.module.write(uint32(at), data))
+}
+
+func (x *execution) chargeAccess(size int, inBounds bool) {
+	if !inBounds {
 		x.fail(agent.Trapped, "a host call names bytes outside the memory")
 	}
-	x.charge(uint64(len(b)) >> logBytesPerFuel)
-	return b
+	x.charge(uint64(size) >> logBytesPerFuel)
 }
 
 // argument returns the bytes that the first two parameters name.
@@ -83,6 +89,11 @@ func (x *execution) log(text []byte) {
 type hostFunction struct {
 	module, name, signature string
 	do                      func(x *execution, params []uint64) (result uint64)
+}
+
+func (f *hostFunction) call(x *execution, params []uint64) uint64 {
+	x.charge(hostCallFuel)
+	return f.do(x, params)
 }
 
 // WASI's error numbers.
@@ -130,7 +141,7 @@ var hostFunctions = sync.OnceValue(func() []hostFunction {
 })
 
 func readBuffer(x *execution, p []uint64) uint64 {
-	copy(x.memory(p[0], min(uint64(uint32(p[1])), uint64(len(x.buffer)))), x.buffer)
+	x.store(p[0], x.buffer[:min(uint64(uint32(p[1])), uint64(len(x.buffer)))])
 	return uint64(len(x.buffer))
 }
 
@@ -150,15 +161,15 @@ func exit(x *execution, p []uint64) uint64 {
 }
 
 func noStrings(x *execution, p []uint64) uint64 {
-	clear(x.memory(p[0], 4))
-	clear(x.memory(p[1], 4))
+	x.store(p[0], make([]byte, 4))
+	x.store(p[1], make([]byte, 4))
 	return success
 }
 
 // clockTime gives every clock the same time: one second after 1970 began, plus what the agent has slept. Go's runtime
 // refuses a clock at zero.
 func clockTime(x *execution, p []uint64) uint64 {
-	binary.LittleEndian.PutUint64(x.memory(p[2], 8), 1e9+x.slept)
+	x.store(p[2], binary.LittleEndian.AppendUint64(nil, 1e9+x.slept))
 	return success
 }
 
@@ -172,8 +183,8 @@ func sleep(x *execution, p []uint64) uint64 {
 	x.slept += binary.LittleEndian.Uint64(subscription[timeoutAt:])
 	var event [eventSize]byte
 	copy(event[:8], subscription) // the caller's own data
-	copy(x.memory(p[1], eventSize), event[:])
-	binary.LittleEndian.PutUint32(x.memory(p[3], 4), 1)
+	x.store(p[1], event[:])
+	x.store(p[3], binary.LittleEndian.AppendUint32(nil, 1))
 	return success
 }
 
@@ -181,6 +192,7 @@ func randomBytes(x *execution, p []uint64) uint64 {
 	b := x.memory(p[0], p[1])
 	x.charge(uint64(len(b)))
 	_, _ = x.random.Read(b) // it never fails
+	x.module.write(uint32(p[0]), b)
 	return success
 }
 
@@ -197,6 +209,6 @@ func writeLog(x *execution, p []uint64) uint64 {
 		x.log(text)
 		written += len(text)
 	}
-	binary.LittleEndian.PutUint32(x.memory(p[3], 4), uint32(written))
+	x.store(p[3], binary.LittleEndian.AppendUint32(nil, uint32(written)))
 	return success
 }

@@ -1,7 +1,7 @@
 package sandbox
 
 import (
-	"context"
+	"cmp"
 	"errors"
 	"slices"
 
@@ -11,28 +11,34 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/agent"
 )
 
-// importsOf returns a function for each import of a trusted module. Those that agents get work alike. The other calls of
-// WASI, which concern files, fail, and any other import ends the execution.
+// importsOf returns a function for each import of a trusted module.
 func importsOf(compiled wazero.CompiledModule) (functions []hostFunction) {
 	for _, f := range compiled.ImportedFunctions() {
 		module, name, _ := f.Import()
-		if slices.ContainsFunc(functions, func(f hostFunction) bool { return f.module == module && f.name == name }) {
-			continue
+		if !slices.ContainsFunc(functions, func(f hostFunction) bool { return f.module == module && f.name == name }) {
+			h := importOf(module, name)
+			h.signature = cmp.Or(h.signature, signature(f.ParamTypes())+":"+signature(f.ResultTypes()))
+			functions = append(functions, h)
 		}
-		h := hostFunction{module: module, name: name, signature: signature(f.ParamTypes()) + ":" + signature(f.ResultTypes())}
-		switch i := slices.IndexFunc(hostFunctions(), func(f hostFunction) bool { return f.module == module && f.name == name }); {
-		case i >= 0:
-			h = hostFunctions()[i]
-		case module == "wasi_snapshot_preview1":
-			h.do = func(*execution, []uint64) uint64 { return badDescriptor }
-		case name == "emscripten_notify_memory_growth":
-			h.do = func(*execution, []uint64) uint64 { return 0 }
-		default:
-			h.do = func(x *execution, _ []uint64) uint64 { x.fail(agent.Trapped, "it called %s", name); return 0 }
-		}
-		functions = append(functions, h)
 	}
 	return functions
+}
+
+// importOf returns the function behind an import. Only a trusted module has imports beyond hostFunctions, and those have
+// no fixed signature. Among them the calls of WASI, which concern files, fail, and any other ends the execution.
+func importOf(module, name string) hostFunction {
+	h := hostFunction{module: module, name: name}
+	switch i := slices.IndexFunc(hostFunctions(), func(f hostFunction) bool { return f.module == module && f.name == name }); {
+	case i >= 0:
+		h = hostFunctions()[i]
+	case module == "wasi_snapshot_preview1":
+		h.do = func(*execution, []uint64) uint64 { return badDescriptor }
+	case name == "emscripten_notify_memory_growth":
+		h.do = func(*execution, []uint64) uint64 { return 0 }
+	default:
+		h.do = func(x *execution, _ []uint64) uint64 { x.fail(agent.Trapped, "it called %s", name); return 0 }
+	}
+	return h
 }
 
 func signature(types []api.ValueType) (letters string) {
@@ -44,18 +50,16 @@ func signature(types []api.ValueType) (letters string) {
 
 // Library is a fresh instance of a library. If a method hits a limit or a trap, it does not return: Drive does.
 type Library struct {
-	ctx       context.Context
-	x         *execution
-	functions map[string]api.Function
-	stack     [16]uint64
-	err       error
+	x    *execution
+	args [16]int32
+	err  error
 }
 
 // Drive lets a function use a new instance of a library, with some fuel for all its calls. The outcome's action is
-// agent.Finish if the function returned, and otherwise agent.Fail.
+// agent.Finish if the function returned, and otherwise agent.Fail. In a browser the function may be called again.
 func (p *Program) Drive(fuel uint64, use func(*Library)) *agent.Outcome {
-	return p.execute(&agent.Step{Fuel: fuel}, func(ctx context.Context, x *execution) (err error) {
-		l := &Library{ctx: ctx, x: x, functions: map[string]api.Function{}, err: errors.New("stopped")}
+	return p.execute(&agent.Step{Fuel: fuel}, func(x *execution) (err error) {
+		l := &Library{x: x, err: errors.New("stopped")}
 		defer func() {
 			if r := recover(); r == (stopped{}) {
 				err = l.err
@@ -68,26 +72,25 @@ func (p *Program) Drive(fuel uint64, use func(*Library)) *agent.Outcome {
 	})
 }
 
-// Call calls an exported function whose parameters are i32, and returns the bits of its result, if it has one.
-func (l *Library) Call(name string, args ...int32) uint64 {
-	f := l.functions[name]
-	if f == nil {
-		f = l.x.module.ExportedFunction(name)
-		l.functions[name] = f
-	}
-	for i, arg := range args {
-		l.stack[i] = uint64(uint32(arg))
-	}
+// Call calls an exported function whose parameters are i32, and returns its result if that is an i32.
+func (l *Library) Call(name string, args ...int32) int32 { return int32(l.CallFloat(name, args...)) }
+
+// CallFloat is Call for a function whose result is an f64.
+func (l *Library) CallFloat(name string, args ...int32) float64 {
 	l.x.charge(hostCallFuel)
-	if err := l.x.invoke(l.ctx, f, l.stack[:max(len(args), 1)]); err != nil {
+	result, err := l.x.invoke(name, l.args[:copy(l.args[:], args)]) // the copy keeps the callers' arguments off the heap
+	if err != nil {
 		l.err = err
 		panic(stopped{})
 	}
-	return l.stack[0]
+	return result
 }
 
-// Memory returns a part of the library's memory, which is valid until the next call.
+// Memory returns a part of the library's memory, which must not be changed and is valid until the next call.
 func (l *Library) Memory(at, size int32) []byte { return l.x.memory(uint64(at), uint64(size)) }
+
+// Store writes to the library's memory.
+func (l *Library) Store(at int32, data []byte) { l.x.store(uint64(at), data) }
 
 // Charge counts work that the caller does for the library.
 func (l *Library) Charge(fuel int) { l.x.charge(uint64(fuel)) }

@@ -62,8 +62,10 @@ const (
 	causeMemory
 )
 
-// entry is the export that runs an agent.
-const entry = agent.EntryPrefix + "1"
+const (
+	entry       = agent.EntryPrefix + "1" // the export that runs an agent
+	initializer = "_initialize"           // an optional export that is called first
+)
 
 // rewriter checks a module and adds metering to it.
 type rewriter struct {

@@ -1,14 +1,12 @@
-// Package sandbox computes the steps of agents, and runs the parsers of files, in wazero.
+// Package sandbox computes the steps of agents, and runs the parsers of files, in wazero or in a browser's own engine.
 //
-// A step's outcome, its fuel included, depends only on the module and the step: not on the machine, and not on whether
-// wazero compiles or interprets.
+// A step's outcome, its fuel included, depends only on the module and the step: not on the machine, and not on the engine.
 package sandbox
 
 import (
 	"context"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -99,9 +97,7 @@ func (e *Engine) provide(functions []hostFunction) {
 		}
 		params, results, _ := strings.Cut(f.signature, ":")
 		call := func(ctx context.Context, stack []uint64) {
-			x := ctx.Value(executionKey{}).(*execution)
-			x.charge(hostCallFuel)
-			if result := f.do(x, stack); results != "" {
+			if result := f.call(ctx.Value(executionKey{}).(*execution), stack); results != "" {
 				stack[0] = result
 			}
 		}
@@ -125,12 +121,6 @@ func valueTypes(signature string) (types []api.ValueType) {
 		types = append(types, signatureTypes[strings.IndexRune(signatureLetters, c)])
 	}
 	return types
-}
-
-// Program is a compiled agent. It is safe for concurrent use.
-type Program struct {
-	engine   *Engine
-	compiled wazero.CompiledModule
 }
 
 // Compile checks, instruments and compiles a module. An error says why it is not a valid agent.
@@ -163,15 +153,15 @@ func (e *Engine) compile(metered []byte) (p *Program, err error) {
 	}
 	if e.profile.Trusted {
 		e.provide(importsOf(compiled))
-		return &Program{e, compiled}, nil
+		return &Program{profile: e.profile, code: wazeroCode{e.runtime, compiled}}, nil
 	}
-	for _, name := range []string{"_initialize", entry} {
+	for _, name := range []string{initializer, entry} {
 		f := compiled.ExportedFunctions()[name]
 		if f == nil && name == entry || f != nil && (len(f.ParamTypes())+len(f.ResultTypes()) > 0 || imported(f)) {
 			return nil, fmt.Errorf("its export %s must be a function of its own without parameters or results", name)
 		}
 	}
-	return &Program{e, compiled}, nil
+	return &Program{profile: e.profile, code: wazeroCode{e.runtime, compiled}}, nil
 }
 
 func imported(f api.FunctionDefinition) bool {
@@ -179,74 +169,64 @@ func imported(f api.FunctionDefinition) bool {
 	return is
 }
 
-// Close frees the program's machine code. No step may be running or follow.
-func (p *Program) Close() { _ = p.compiled.Close(context.Background()) }
-
-// Refusal returns the outcome of every step of a module that is not a valid agent.
-func Refusal(err error) *agent.Outcome {
-	return &agent.Outcome{Action: agent.Fail, Failure: agent.BadModule, Data: []byte("the module is refused: " + err.Error())}
+// wazeroCode is a module that an Engine has compiled.
+type wazeroCode struct {
+	runtime  wazero.Runtime
+	compiled wazero.CompiledModule
 }
 
-// Step runs the agent from its start until its first host call without an answer, or until it ends.
-func (p *Program) Step(s *agent.Step) *agent.Outcome {
-	return p.execute(s, func(ctx context.Context, x *execution) error {
-		return x.invoke(ctx, x.module.ExportedFunction(entry), nil)
-	})
-}
+func (c wazeroCode) close() { _ = c.compiled.Close(context.Background()) }
 
-// execute instantiates and initializes the module, and then calls run.
-func (p *Program) execute(s *agent.Step, run func(context.Context, *execution) error) *agent.Outcome {
-	x := &execution{profile: p.engine.profile, answers: s.Answers, buffer: s.Args, random: rand.NewChaCha8([32]byte{})}
+func (c wazeroCode) instantiate(x *execution) (instance, error) {
 	ctx := context.WithValue(context.Background(), executionKey{}, x)
-	var err error
-	x.module, err = p.engine.runtime.InstantiateModule(ctx, p.compiled, wazero.NewModuleConfig().WithName("").WithStartFunctions())
+	module, err := c.runtime.InstantiateModule(ctx, c.compiled, wazero.NewModuleConfig().WithName("").WithStartFunctions())
 	if err != nil {
-		return Refusal(fmt.Errorf("it cannot be instantiated: %.200s", firstLine(err)))
+		return nil, err
 	}
-	defer x.module.Close(ctx)
-	x.fuel = x.module.ExportedGlobal(fuelExport).(api.MutableGlobal)
-	x.fuel.Set(s.Fuel - uint64(x.module.Memory().Size())>>logBytesPerFuel)
-	x.depth = x.module.ExportedGlobal(depthExport).(api.MutableGlobal)
-	if f := x.module.ExportedFunction("_initialize"); f != nil {
-		err = x.invoke(ctx, f, nil)
+	in := &wazeroInstance{ctx: ctx, module: module, functions: map[string]api.Function{}}
+	for i, name := range [...]string{fuelGlobal: fuelExport, depthGlobal: depthExport, causeGlobal: causeExport} {
+		in.globals[i] = module.ExportedGlobal(name).(api.MutableGlobal)
 	}
-	if err == nil {
-		err = run(ctx, x)
-	}
-	return x.conclude(s.Fuel, err)
+	return in, nil
 }
 
-// invoke calls an exported function. The stack has its parameters, and then its results.
-func (x *execution) invoke(ctx context.Context, f api.Function, stack []uint64) error {
-	x.depth.Set(0)
-	return f.CallWithStack(ctx, stack)
+type wazeroInstance struct {
+	ctx       context.Context
+	module    api.Module
+	globals   [3]api.MutableGlobal
+	functions map[string]api.Function
+	stack     [16]uint64
 }
 
-// conclude completes the outcome of an execution that ended with err.
-func (x *execution) conclude(granted uint64, err error) *agent.Outcome {
-	o, left := x.outcome, int64(x.fuel.Get())
-	o.Fuel = granted - uint64(max(left, 0))
-	fail := func(f agent.Failure, format string, args ...any) {
-		o.Action, o.Failure, o.Data = agent.Fail, f, fmt.Appendf(nil, format, args...)
+func (in *wazeroInstance) close()             { _ = in.module.Close(in.ctx) }
+func (in *wazeroInstance) memorySize() uint32 { return in.module.Memory().Size() }
+func (in *wazeroInstance) read(at, size uint32) ([]byte, bool) {
+	return in.module.Memory().Read(at, size)
+}
+func (in *wazeroInstance) write(at uint32, data []byte) bool {
+	return in.module.Memory().Write(at, data)
+}
+func (in *wazeroInstance) global(index uint32) uint64       { return in.globals[index].Get() }
+func (in *wazeroInstance) setGlobal(index uint32, v uint64) { in.globals[index].Set(v) }
+func (in *wazeroInstance) exports(name string) bool         { return in.function(name) != nil }
+
+func (in *wazeroInstance) function(name string) api.Function {
+	f := in.functions[name]
+	if f == nil {
+		f = in.module.ExportedFunction(name)
+		in.functions[name] = f
 	}
-	switch cause := x.module.ExportedGlobal(causeExport).Get(); {
-	case left < 0:
-		fail(agent.OutOfFuel, "it used up its %d units of fuel", granted)
-	case cause == causeDepth:
-		fail(agent.TooDeep, "its calls are nested over %d deep", agent.MaxDepth)
-	case cause == causeMemory:
-		fail(agent.OutOfMemory, "it needs more memory than it declares, or than %d MiB", x.profile.Memory>>20)
-	case o.Action != "":
-	case err != nil:
-		fail(agent.Trapped, "%s", strings.TrimPrefix(firstLine(err), "wasm error: "))
-	default:
-		o.Action = agent.Finish
-	}
-	return &o
+	return f
 }
 
-// firstLine returns an error of wazero without its stack trace, which differs between the compiler and the interpreter.
-func firstLine(err error) string {
-	line, _, _ := strings.Cut(err.Error(), "\n")
-	return line
+func (in *wazeroInstance) call(name string, args []int32) (float64, error) {
+	for i, arg := range args {
+		in.stack[i] = uint64(uint32(arg))
+	}
+	f := in.function(name)
+	err := f.CallWithStack(in.ctx, in.stack[:max(len(args), 1)])
+	if results := f.Definition().ResultTypes(); len(results) > 0 && results[0] == api.ValueTypeF64 {
+		return api.DecodeF64(in.stack[0]), err
+	}
+	return float64(int32(in.stack[0])), err
 }

@@ -48,8 +48,8 @@ const fuelPerGlyph = 500
 // readPage returns the lines of a page in the order in which it draws them, with each image before the first line below
 // its top. It adds to a count of characters.
 func (r *reader) readPage(number int32, characters *int) (all []*line, hasText, hasImages bool) {
-	page := r.call("FPDF_LoadPage", r.pdf, number)
-	text := r.call("FPDFText_LoadPage", page)
+	page := r.Call("FPDF_LoadPage", r.pdf, number)
+	text := r.Call("FPDFText_LoadPage", page)
 	if text == 0 {
 		flow.Refuse(ingest.Damaged, fmt.Sprintf("PDFium cannot read its page %d", number+1))
 	}
@@ -78,10 +78,10 @@ func (r *reader) readLines(page, text int32, links []link, characters *int) (lin
 		}
 	}
 	fonts := map[int32]*font{}
-	for i, count := int32(0), r.call("FPDFText_CountChars", text); i < count; i++ {
-		char := r.call("FPDFText_GetUnicode", text, i)
+	for i, count := int32(0), r.Call("FPDFText_CountChars", text); i < count; i++ {
+		char := r.Call("FPDFText_GetUnicode", text, i)
 		if utf16.IsSurrogate(char) {
-			if pair := utf16.DecodeRune(char, r.call("FPDFText_GetUnicode", text, i+1)); pair != unicode.ReplacementChar {
+			if pair := utf16.DecodeRune(char, r.Call("FPDFText_GetUnicode", text, i+1)); pair != unicode.ReplacementChar {
 				char, i = pair, i+1
 			}
 		}
@@ -102,7 +102,7 @@ func (r *reader) readLines(page, text int32, links []link, characters *int) (lin
 		if *characters++; *characters > ingest.MaxText {
 			flow.Refuse(ingest.TooLarge, fmt.Sprintf("it has over %d MiB of text", ingest.MaxText>>20))
 		}
-		object := r.call("FPDFText_GetTextObject", text, i)
+		object := r.Call("FPDFText_GetTextObject", text, i)
 		if fonts[object] == nil {
 			fonts[object] = r.readFont(text, i)
 		}
@@ -134,13 +134,13 @@ func (l *line) isContinuedBy(g glyph) bool {
 // readFont describes the text object of a character.
 func (r *reader) readFont(text, i int32) *font {
 	const italicFlag, boldFlag, maxName = 1 << 6, 1 << 18, 256
-	f, size := &font{}, math.Float64frombits(r.Call("FPDFText_GetFontSize", text, i))
+	f, size := &font{}, r.CallFloat("FPDFText_GetFontSize", text, i)
 	r.Call("FPDFText_GetMatrix", text, i, r.scratch)
 	c, d := r.float(2), r.float(3)
 	f.size = max(length(math.Abs(size)*math.Sqrt(float64(c*c)+float64(d*d))), 1)
 	r.Call("FPDFText_GetCharOrigin", text, i, r.scratch, r.scratch+8)
 	f.baseline = length(math.Float64frombits(uint64(r.word(2)) | uint64(r.word(3))<<32))
-	if n := r.call("FPDFText_GetFontInfo", text, i, r.scratch+4, maxName, r.scratch); n > 0 && n <= maxName {
+	if n := r.Call("FPDFText_GetFontInfo", text, i, r.scratch+4, maxName, r.scratch); n > 0 && n <= maxName {
 		name := strings.ToLower(string(r.Memory(r.scratch+4, n)))
 		has := func(parts ...string) bool {
 			return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(name, part) })
@@ -162,11 +162,11 @@ func prevailingFont(glyphs []glyph) font {
 // readLinks returns a page's links to addresses. Those to other pages mean nothing in a document without pages.
 func (r *reader) readLinks(page int32) (links []link) {
 	const position, handle = 16, 20 // in the scratch space, after a rectangle
-	clear(r.Memory(r.scratch+position, 4))
-	for r.call("FPDFLink_Enumerate", page, r.scratch+position, r.scratch+handle) != 0 {
+	r.Store(r.scratch+position, make([]byte, 4))
+	for r.Call("FPDFLink_Enumerate", page, r.scratch+position, r.scratch+handle) != 0 {
 		annotation := int32(r.word(handle / 4))
-		address := r.Address(r.text("FPDFAction_GetURIPath", r.pdf, r.call("FPDFLink_GetAction", annotation)))
-		if address != "" && r.call("FPDFLink_GetAnnotRect", annotation, r.scratch) != 0 {
+		address := r.Address(r.text("FPDFAction_GetURIPath", r.pdf, r.Call("FPDFLink_GetAction", annotation)))
+		if address != "" && r.Call("FPDFLink_GetAnnotRect", annotation, r.scratch) != 0 {
 			links = append(links, link{r.box(), address})
 		}
 	}
@@ -188,9 +188,9 @@ func (r *reader) linkAt(b box, links []link) *string {
 // stream, not decoded, so that only a JPEG is a file of its own. One in a form takes the form's place on the page.
 func (r *reader) readImages(kind string, parent int32, top *int, depth int) (images []*line) {
 	const imageObject, formObject, maxForms, fuelPerByte = 3, 5, 16, 10
-	for i := range r.call(kind+"_CountObjects", parent) {
-		object := r.call(kind+"_GetObject", parent, i)
-		objectType, y := r.call("FPDFPageObj_GetType", object), top
+	for i := range r.Call(kind+"_CountObjects", parent) {
+		object := r.Call(kind+"_GetObject", parent, i)
+		objectType, y := r.Call("FPDFPageObj_GetType", object), top
 		if objectType != imageObject && objectType != formObject {
 			continue
 		}

@@ -34,16 +34,14 @@ type reader struct {
 
 const scratchSize = 4096
 
-func (r *reader) call(name string, args ...int32) int32 { return int32(r.Call(name, args...)) }
-
-func (r *reader) allocate(size int32) int32 { return r.call("malloc", max(size, 1)) }
+func (r *reader) allocate(size int32) int32 { return r.Call("malloc", max(size, 1)) }
 
 // Parse converts a file with a fresh instance of Module.
 func Parse(l *sandbox.Library, file []byte) *ingest.Result {
 	return flow.Build(ingest.PDF, func(d *flow.Document, body *flow.Flow) {
 		r := &reader{Library: l, Document: d}
 		count := r.open(file)
-		copy(r.Memory(r.scratch, 6), "Title\x00")
+		r.Store(r.scratch, []byte("Title\x00"))
 		d.SetTitle(r.wideText("FPDF_GetMetaText", r.pdf, r.scratch))
 		var lines []*line
 		scans, characters := 0, 0
@@ -73,14 +71,14 @@ func (r *reader) open(file []byte) (pages int32) {
 	size := int32(len(file))
 	r.scratch = r.allocate(scratchSize)
 	at := r.allocate(size)
-	copy(r.Memory(at, size), file)
-	if r.pdf = r.call("FPDF_LoadMemDocument", at, size, 0); r.pdf == 0 {
-		if code := r.call("FPDF_GetLastError"); code == errPassword || code == errSecurity {
+	r.Store(at, file)
+	if r.pdf = r.Call("FPDF_LoadMemDocument", at, size, 0); r.pdf == 0 {
+		if code := r.Call("FPDF_GetLastError"); code == errPassword || code == errSecurity {
 			flow.Refuse(ingest.Password, "it is protected by a password; save a copy without one")
 		}
 		flow.Refuse(ingest.Damaged, "PDFium cannot open it")
 	}
-	if pages = r.call("FPDF_GetPageCount", r.pdf); pages > ingest.MaxPages {
+	if pages = r.Call("FPDF_GetPageCount", r.pdf); pages > ingest.MaxPages {
 		flow.Refuse(ingest.TooLarge, fmt.Sprintf("it has %d pages; the limit is %d", pages, ingest.MaxPages))
 	}
 	return pages
@@ -88,7 +86,7 @@ func (r *reader) open(file []byte) (pages int32) {
 
 // bytes calls a function whose last parameters are a buffer and its size, and whose result is the size that it needs.
 func (r *reader) bytes(name string, args ...int32) []byte {
-	size := r.call(name, append(args, 0, 0)...)
+	size := r.Call(name, append(args, 0, 0)...)
 	if size <= 0 {
 		return nil
 	}
@@ -140,10 +138,10 @@ func (r *reader) outline() map[bookmark]int {
 	levels, seen := map[bookmark]int{}, map[int32]bool{}
 	var visit func(parent int32, level int)
 	visit = func(parent int32, level int) {
-		b := r.call("FPDFBookmark_GetFirstChild", r.pdf, parent)
-		for ; b != 0 && !seen[b] && len(seen) < maxBookmarks; b = r.call("FPDFBookmark_GetNextSibling", r.pdf, b) {
+		b := r.Call("FPDFBookmark_GetFirstChild", r.pdf, parent)
+		for ; b != 0 && !seen[b] && len(seen) < maxBookmarks; b = r.Call("FPDFBookmark_GetNextSibling", r.pdf, b) {
 			seen[b] = true
-			page := r.call("FPDFDest_GetDestPageIndex", r.pdf, r.call("FPDFBookmark_GetDest", r.pdf, b))
+			page := r.Call("FPDFDest_GetDestPageIndex", r.pdf, r.Call("FPDFBookmark_GetDest", r.pdf, b))
 			if levels[bookmarkOf(page, r.wideText("FPDFBookmark_GetTitle", b))] = level; level < maxLevel {
 				visit(b, level+1)
 			}

@@ -1,4 +1,5 @@
-package parsers
+// Package samples builds the files with which the parsers are tested, natively and in a browser.
+package samples
 
 import (
 	"archive/zip"
@@ -7,14 +8,15 @@ import (
 	"strings"
 )
 
-const sampleHTML = `<!doctype html><html><meta charset=utf-8><title> Field  notes </title><style>p {}</style>
+// HTML is a page with every kind of block.
+const HTML = `<!doctype html><html><meta charset=utf-8><title> Field  notes </title><style>p {}</style>
 <h1>Café</h1><p>The <b>north <i>ridge</i></b> is <a href="https://example.org/map">mapped</a>.<br> <a href="javascript:x()">Go</a><p hidden>no
 <ol start=3><li>Rope</li><ul><li><code>30 m</code></ul></ol><blockquote>Quiet</blockquote><pre><code class="language-go">a  b
 </code></pre><hr><table><caption>Days</caption><tr><th colspan=2>Day<tr><td rowspan=9>1<td></table>
 <img alt=sketch src="data:image/png;base64,c2tldGNo"><img src="photo.png"></html>`
 
-// zipOf returns an archive of names and contents.
-func zipOf(parts ...string) []byte {
+// Zip returns an archive of names and contents.
+func Zip(parts ...string) []byte {
 	var b bytes.Buffer
 	z := zip.NewWriter(&b)
 	for i := 0; i < len(parts); i += 2 {
@@ -28,9 +30,9 @@ func zipOf(parts ...string) []byte {
 const namespaces = ` xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"` +
 	` xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships" xmlns:v="urn:schemas-microsoft-com:vml"`
 
-// docxOf returns a DOCX with a body, and with the styles, lists, notes and relations that sampleBody uses.
-func docxOf(body string) []byte {
-	return zipOf(
+// DOCXOf returns a DOCX with a body, and with the styles, lists, notes and relations that Body uses.
+func DOCXOf(body string) []byte {
+	return Zip(
 		"word/document.xml", "<w:document"+namespaces+"><w:body>"+body+"</w:body></w:document>",
 		"word/_rels/document.xml.rels", `<Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships">`+
 			`<Relationship Id="l" Type="x/hyperlink" Target="https://example.org/" TargetMode="External"/>`+
@@ -41,48 +43,53 @@ func docxOf(body string) []byte {
 		"word/numbering.xml", "<w:numbering"+namespaces+`><w:abstractNum w:abstractNumId="0">`+
 			`<w:lvl w:ilvl="0"><w:numFmt w:val="decimal"/></w:lvl><w:lvl w:ilvl="1"><w:numFmt w:val="bullet"/></w:lvl></w:abstractNum>`+
 			`<w:num w:numId="1"><w:abstractNumId w:val="0"/></w:num></w:numbering>`,
-		"word/footnotes.xml", "<w:footnotes"+namespaces+`><w:footnote w:id="7">`+paragraph("", "Note")+"</w:footnote></w:footnotes>",
+		"word/footnotes.xml", "<w:footnotes"+namespaces+`><w:footnote w:id="7">`+Paragraph("", "Note")+"</w:footnote></w:footnotes>",
 	)
 }
 
-func run(text string) string { return `<w:r><w:t xml:space="preserve">` + text + "</w:t></w:r>" }
+// Run returns a run of text for a DOCX.
+func Run(text string) string { return `<w:r><w:t xml:space="preserve">` + text + "</w:t></w:r>" }
 
-func paragraph(properties, text string) string {
-	return "<w:p><w:pPr>" + properties + "</w:pPr>" + run(text) + "</w:p>"
+// Paragraph returns a paragraph for a DOCX.
+func Paragraph(properties, text string) string {
+	return "<w:p><w:pPr>" + properties + "</w:pPr>" + Run(text) + "</w:p>"
 }
 
-func sampleBody() string {
+// Body returns the body of DOCX.
+func Body() string {
 	item := func(level, text string) string {
-		return paragraph(`<w:numPr><w:ilvl w:val="`+level+`"/><w:numId w:val="1"/></w:numPr>`, text)
+		return Paragraph(`<w:numPr><w:ilvl w:val="`+level+`"/><w:numId w:val="1"/></w:numPr>`, text)
 	}
 	field := func(part string) string { return `<w:r><w:fldChar w:fldCharType="` + part + `"/></w:r>` }
 	cell := func(properties, text string) string {
-		return "<w:tc><w:tcPr>" + properties + "</w:tcPr>" + paragraph("", text) + "</w:tc>"
+		return "<w:tc><w:tcPr>" + properties + "</w:tcPr>" + Paragraph("", text) + "</w:tc>"
 	}
-	return paragraph(`<w:pStyle w:val="berschrift2"/>`, "Plan") + item("0", "One") + item("1", "Inner") +
-		`<w:p><w:r><w:rPr><w:b/><w:i w:val="0"/></w:rPr><w:t>Bold</w:t></w:r><w:del>` + run("gone") + "</w:del><w:ins>" + run(" new ") + "</w:ins>" +
-		`<w:hyperlink r:id="l">` + run("link") + `</w:hyperlink><w:r><w:footnoteReference w:id="7"/></w:r>` +
-		field("begin") + `<w:r><w:instrText>HYPERLINK \l "top"</w:instrText></w:r>` + field("separate") + run("up") + field("end") +
+	return Paragraph(`<w:pStyle w:val="berschrift2"/>`, "Plan") + item("0", "One") + item("1", "Inner") +
+		`<w:p><w:r><w:rPr><w:b/><w:i w:val="0"/></w:rPr><w:t>Bold</w:t></w:r><w:del>` + Run("gone") + "</w:del><w:ins>" + Run(" new ") + "</w:ins>" +
+		`<w:hyperlink r:id="l">` + Run("link") + `</w:hyperlink><w:r><w:footnoteReference w:id="7"/></w:r>` +
+		field("begin") + `<w:r><w:instrText>HYPERLINK \l "top"</w:instrText></w:r>` + field("separate") + Run("up") + field("end") +
 		`<w:r><w:pict><v:shape><v:imagedata r:id="i"/></v:shape></w:pict></w:r></w:p>` + item("0", "Two") +
 		"<w:tbl><w:tr>" + cell(`<w:vMerge w:val="restart"/>`, "a") + cell(`<w:gridSpan w:val="2"/>`, "b") + "</w:tr>" +
 		"<w:tr>" + cell("<w:vMerge/>", "") + cell("", "c") + cell("", "d") + "</w:tr></w:tbl>"
 }
 
-func sampleDOCX() []byte { return docxOf(sampleBody()) }
+// DOCX returns a document with lists, links, a note, an image and a table.
+func DOCX() []byte { return DOCXOf(Body()) }
 
 // The contents of pages.
 const (
-	plainPage = "BT /R 18 Tf 72 700 Td (Survey) Tj ET BT /R 10 Tf 72 670 Td (Linked) Tj ( words fill this line to its very) Tj 0 -12 Td (end.) Tj " +
+	PlainPage = "BT /R 18 Tf 72 700 Td (Survey) Tj ET BT /R 10 Tf 72 670 Td (Linked) Tj ( words fill this line to its very) Tj 0 -12 Td (end.) Tj " +
 		"0 -12 Td (Then ) Tj /B 10 Tf (km) Tj /B 7 Tf 4 Ts (2) Tj /B 10 Tf 0 Ts (.) Tj ET "
-	listAndTable = `BT /R 10 Tf 72 600 Td (\225 Rope) Tj 0 -12 Td (\225 Lamp) Tj 0 -12 Td (2. Go) Tj 0 -40 Td ` +
+	ListAndTable = `BT /R 10 Tf 72 600 Td (\225 Rope) Tj 0 -12 Td (\225 Lamp) Tj 0 -12 Td (2. Go) Tj 0 -40 Td ` +
 		"(a) Tj 60 0 Td (b) Tj 60 0 Td (c) Tj -120 -12 Td (d) Tj 60 0 Td (e) Tj 60 0 Td (f) Tj ET "
-	picture = "q 50 0 0 50 72 100 cm /I Do Q "
+	Picture = "q 50 0 0 50 72 100 cm /I Do Q "
 )
 
-// pdfOf returns a PDF of one page, which has a link at the start of its second line.
-func pdfOf(content string) []byte { return filteredPDF("", content) }
+// PDFOf returns a PDF of one page, which has a link at the start of its second line.
+func PDFOf(content string) []byte { return FilteredPDF("", content) }
 
-func filteredPDF(filter, content string) []byte {
+// FilteredPDF is PDFOf for content that a filter has encoded.
+func FilteredPDF(filter, content string) []byte {
 	stream := func(entries, data string) string {
 		return fmt.Sprintf("<<%s/Length %d>>\nstream\n%s\nendstream", entries, len(data), data)
 	}

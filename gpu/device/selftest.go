@@ -109,6 +109,10 @@ func withSelfTest(d Device) (Device, error) {
 	return &testedDevice{d, usable, report}, nil
 }
 
+// SelfTested returns a device that another package implements, restricted to the kernels that pass the self-test. If none
+// does, it closes the device and returns an error.
+func SelfTested(d Device) (Device, error) { return withSelfTest(d) }
+
 func (t *testedDevice) Has(kernel string) bool { return t.usable[kernel] }
 
 func (t *testedDevice) Do(kernel string, input []byte) ([]byte, error) {

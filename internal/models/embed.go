@@ -11,10 +11,10 @@ import (
 // embedder is all-MiniLM-L6-v2: a BERT encoder, the mean over the tokens, and scaling to unit length.
 type embedder struct {
 	tokenizer *wordPiece
-	run       session
+	run       Session
 }
 
-func newEmbedder(files map[string][]byte) (_ *embedder, err error) {
+func newEmbedder(files map[string][]byte, newSession Runtime) (_ *embedder, err error) {
 	e := &embedder{}
 	if e.tokenizer, err = newWordPiece(files["vocab.txt"]); err != nil {
 		return nil, err
@@ -32,12 +32,12 @@ func (e *embedder) do(input []byte) (out []byte, _ error) {
 	for _, text := range texts {
 		tokens := e.tokenizer.encode(string(text), gpu.EmbeddingTokens)
 		n := len(tokens)
-		row := func(values []int64) tensor { return tensor{shape: []int64{1, int64(n)}, ints: values} }
+		row := func(values []int64) Tensor { return Tensor{Shape: []int64{1, int64(n)}, Ints: values} }
 		states, err := e.run(row(tokens), row(slices.Repeat([]int64{1}, n)), row(make([]int64, n)))
 		if err != nil {
 			return nil, err
 		}
-		out = appendPooled(out, states[0].floats)
+		out = appendPooled(out, states[0].Floats)
 	}
 	return out, nil
 }

@@ -10,10 +10,10 @@ import (
 // generator is distilgpt2 with greedy decoding.
 type generator struct {
 	tokenizer *byteBPE
-	run       session
+	run       Session
 }
 
-func newGenerator(files map[string][]byte) (_ *generator, err error) {
+func newGenerator(files map[string][]byte, newSession Runtime) (_ *generator, err error) {
 	g := &generator{}
 	if g.tokenizer, err = newByteBPE(files["vocab.json"], files["merges.txt"]); err != nil {
 		return nil, err
@@ -54,13 +54,13 @@ func (g *generator) complete(prompt []int64, n int) (generated []int64, _ error)
 }
 
 // emptyCache returns each layer's keys and values before the first token.
-func emptyCache() []tensor {
-	return slices.Repeat([]tensor{{shape: []int64{gpt2Heads, 0, gpt2HeadSize}}}, 2*gpt2Layers)
+func emptyCache() []Tensor {
+	return slices.Repeat([]Tensor{{Shape: []int64{gpt2Heads, 0, gpt2HeadSize}}}, 2*gpt2Layers)
 }
 
 // step adds tokens to the key-value cache, and returns the logits of the token after them.
-func (g *generator) step(tokens []int64, cache []tensor) ([]float32, error) {
-	past, n := cache[0].shape[1], int64(len(tokens))
+func (g *generator) step(tokens []int64, cache []Tensor) ([]float32, error) {
+	past, n := cache[0].Shape[1], int64(len(tokens))
 	positions, mask := make([]int64, n), make([]float32, n*(past+n))
 	for i := range n {
 		positions[i] = past + i
@@ -68,12 +68,12 @@ func (g *generator) step(tokens []int64, cache []tensor) ([]float32, error) {
 			mask[i*(past+n)+later] = -math.MaxFloat32
 		}
 	}
-	out, err := g.run(append([]tensor{
-		{shape: []int64{n}, ints: tokens}, {shape: []int64{n}, ints: positions}, {shape: []int64{n, past + n}, floats: mask},
+	out, err := g.run(append([]Tensor{
+		{Shape: []int64{n}, Ints: tokens}, {Shape: []int64{n}, Ints: positions}, {Shape: []int64{n, past + n}, Floats: mask},
 	}, cache...)...)
 	if err != nil {
 		return nil, err
 	}
 	copy(cache, out[1:])
-	return out[0].floats, nil
+	return out[0].Floats, nil
 }

@@ -79,12 +79,7 @@ func load(ctx context.Context, opts Options, job string) (model, error) {
 	if err != nil {
 		return nil, err
 	}
-	var m model
-	if job == gpu.TextEmbed {
-		m, err = newEmbedder(files)
-	} else {
-		m, err = newGenerator(files)
-	}
+	m, err := newModel(job, files, newSession)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", source.Name, err)
 	}
@@ -95,12 +90,32 @@ func load(ctx context.Context, opts Options, job string) (model, error) {
 	return m, nil
 }
 
-// tensor is an input or output of a session. It holds ints unless that is nil.
-type tensor struct {
-	shape  []int64
-	ints   []int64
-	floats []float32
+func newModel(job string, files map[string][]byte, runtime Runtime) (model, error) {
+	if job == gpu.TextEmbed {
+		return newEmbedder(files, runtime)
+	}
+	return newGenerator(files, runtime)
 }
 
-// session runs an ONNX graph whose outputs are all f32. It is safe for concurrent use.
-type session func(inputs ...tensor) ([]tensor, error)
+// Open returns the function that runs a text job on another build of ONNX Runtime. files has the verified contents of the
+// job's modelstore.Model, by path.
+func Open(job string, files map[string][]byte, runtime Runtime) (func(input []byte) ([]byte, error), error) {
+	m, err := newModel(job, files, runtime)
+	if err != nil {
+		return nil, err
+	}
+	return m.do, nil
+}
+
+// Tensor is an input or output of a session. It holds Ints unless that is nil.
+type Tensor struct {
+	Shape  []int64
+	Ints   []int64
+	Floats []float32
+}
+
+// Session runs an ONNX graph whose outputs are all f32. Those of the native runtime are safe for concurrent use.
+type Session func(inputs ...Tensor) ([]Tensor, error)
+
+// Runtime loads an ONNX file.
+type Runtime func(file []byte, inputNames, outputNames []string) (Session, error)

@@ -12,7 +12,7 @@ import (
 const built = true
 
 // newSession loads an ONNX file. The session is never released.
-func newSession(file []byte, inputNames, outputNames []string) (session, error) {
+func newSession(file []byte, inputNames, outputNames []string) (Session, error) {
 	options, err := ort.NewSessionOptions()
 	if err != nil {
 		return nil, err
@@ -26,10 +26,10 @@ func newSession(file []byte, inputNames, outputNames []string) (session, error) 
 	if err != nil {
 		return nil, err
 	}
-	return func(inputs ...tensor) ([]tensor, error) { return run(s, inputs, outputNames) }, nil
+	return func(inputs ...Tensor) ([]Tensor, error) { return run(s, inputs, outputNames) }, nil
 }
 
-func run(s *ort.DynamicAdvancedSession, inputs []tensor, outputNames []string) ([]tensor, error) {
+func run(s *ort.DynamicAdvancedSession, inputs []Tensor, outputNames []string) ([]Tensor, error) {
 	values := make([]ort.Value, len(inputs)+len(outputNames))
 	defer func() {
 		for _, v := range values {
@@ -48,20 +48,20 @@ func run(s *ort.DynamicAdvancedSession, inputs []tensor, outputNames []string) (
 	if err := s.Run(values[:len(inputs)], values[len(inputs):]); err != nil {
 		return nil, err
 	}
-	outputs := make([]tensor, len(outputNames))
+	outputs := make([]Tensor, len(outputNames))
 	for i, v := range values[len(inputs):] {
 		t, ok := v.(*ort.Tensor[float32])
 		if !ok {
 			return nil, fmt.Errorf("the output %s is not f32", outputNames[i])
 		}
-		outputs[i] = tensor{shape: t.GetShape(), floats: t.GetData()} // the data is Go's, and outlives the value
+		outputs[i] = Tensor{Shape: t.GetShape(), Floats: t.GetData()} // the data is Go's, and outlives the value
 	}
 	return outputs, nil
 }
 
-func (t tensor) value() (ort.Value, error) {
-	if t.ints != nil {
-		return ort.NewTensor(t.shape, t.ints)
+func (t Tensor) value() (ort.Value, error) {
+	if t.Ints != nil {
+		return ort.NewTensor(t.Shape, t.Ints)
 	}
-	return ort.NewTensor(t.shape, t.floats)
+	return ort.NewTensor(t.Shape, t.Floats)
 }

@@ -6,4 +6,4 @@ import "github.com/lifegraph-os/lgos-sim/gpu/device"
 
 const built = false
 
-func newSession([]byte, []string, []string) (session, error) { return nil, device.ErrNotBuilt }
+func newSession([]byte, []string, []string) (Session, error) { return nil, device.ErrNotBuilt }

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds the page and the node for a browser into bin/web, which lgos-sim live serves. It installs the npm packages that
 # node/browser pins, and rebuilds only what changed.
-#   scripts/web.sh          builds
+#   scripts/web.sh          builds; with JOBS=off, without what a tab needs for file import, agents and computing
 #   scripts/web.sh check    runs tsc and ESLint on node/browser, and ESLint on the tests in internal/live
 #   scripts/web.sh install  only installs the packages, and prints their folder
 set -euo pipefail
@@ -58,6 +58,7 @@ build() {
   sources=$(checksum $source scripts/web.sh "$go_runtime")
   GOOS=js GOARCH=wasm go build -trimpath -buildvcs=false -ldflags='-s -w' -o $out/node.wasm ./$source/wasm
   if_changed page "$commit $sources" build_page
+  [ "${JOBS:-}" = off ] || scripts/web-jobs.sh $out/jobs $stamps/jobs
   find $out -type f \( -name '*.wasm' -o -name '*.js' -o -name '*.mjs' -o -name '*.css' \) | while read -r file; do
     [ -f "$file.gz" ] || rm -f "$stamps/${file//\//-}"
     if_changed "${file//\//-}" "$(cksum <"$file")" compress "$file"

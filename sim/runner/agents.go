@@ -59,34 +59,31 @@ func CheckAgent(module []byte) error {
 }
 
 func (h *AgentHosting) program(hash [32]byte) (*sandbox.Program, error) {
-	load := namedModules()[hash]
-	if module := h.added[hash]; module != nil {
-		load = func() []byte { return module }
+	module := h.added[hash]
+	if module == nil {
+		module = hostileModules()[hash]
 	}
-	if load == nil {
-		return nil, fmt.Errorf("no file with the hash %x is hosted", hash)
+	if module != nil {
+		return compile(hash, func() []byte { return module })
 	}
-	return compile(hash, load)
+	if load := hostedModule(hash); load != nil {
+		return compile(hash, load)
+	}
+	return nil, fmt.Errorf("no file with the hash %x is hosted", hash)
 }
 
-var namedModules = sync.OnceValue(func() map[[32]byte]func() []byte {
-	loaders := map[[32]byte]func() []byte{}
-	for _, name := range agents.Names() {
-		loaders[agents.Hash(name)] = func() []byte { return agents.Module(name) }
-	}
+var hostileModules = sync.OnceValue(func() map[[32]byte][]byte {
+	modules := map[[32]byte][]byte{}
 	for _, module := range hostile.Modules() {
-		loaders[sha256.Sum256(module)] = func() []byte { return module }
+		modules[sha256.Sum256(module)] = module
 	}
-	return loaders
+	return modules
 })
 
-// All runs of a process share the compiled modules.
-var (
-	engine   = sync.OnceValue(sandbox.NewEngine)
-	programs sync.Map // from a module's hash to a func() (*sandbox.Program, error)
-)
+// programs maps a module's hash to a func() (*sandbox.Program, error). All runs of a process share it.
+var programs sync.Map
 
 func compile(hash [32]byte, load func() []byte) (*sandbox.Program, error) {
-	once, _ := programs.LoadOrStore(hash, sync.OnceValues(func() (*sandbox.Program, error) { return engine().Compile(load()) }))
+	once, _ := programs.LoadOrStore(hash, sync.OnceValues(func() (*sandbox.Program, error) { return compileAgent(hash, load()) }))
 	return once.(func() (*sandbox.Program, error))()
 }

@@ -1,0 +1,94 @@
+// Downloads modules and models, only ever from the server that the worker came from.
+
+import offered from "./abilities.json";
+import { progress } from "./report.ts";
+
+type Bytes = Uint8Array<ArrayBuffer>;
+
+/** More than any module has. */
+const maxModule = 64 << 20;
+
+async function get(url: URL): Promise<Response> {
+  try {
+    return await fetch(url, { mode: "same-origin" });
+  } catch {
+    throw new Error(`${url.href} could not be downloaded; is the server running?`);
+  }
+}
+
+/** Reads a stream of at most `limit` bytes. */
+async function readAll(name: string, stream: ReadableStream<Bytes> | null | undefined, limit: number): Promise<Bytes> {
+  const bytes = new Uint8Array(limit); // the system commits only the pages that are written
+  let size = 0;
+  try {
+    await stream?.pipeTo(
+      new WritableStream({
+        write(chunk) {
+          if (size + chunk.length > limit) throw new Error(`it has over ${limit} bytes`);
+          bytes.set(chunk, size);
+          size += chunk.length;
+          progress();
+        },
+      }),
+    );
+  } catch (error) {
+    throw new Error(`${name} could not be read: ${error instanceof Error ? error.message : String(error)}`, { cause: error });
+  }
+  return size < limit ? bytes.slice(0, size) : bytes;
+}
+
+async function sha256(bytes: Bytes): Promise<string> {
+  const sum = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
+  return Array.from(sum, (b) => b.toString(16).padStart(2, "0")).join("");
+}
+
+const moduleURL = (name: string) => new URL(`${name}.wasm.gz`, location.href);
+
+function unpack(response: Response): Promise<Bytes> {
+  if (!response.ok) throw new Error(`${response.url}: status ${response.status}; on the server, run scripts/web.sh`);
+  return readAll(response.url, response.body?.pipeThrough(new DecompressionStream("gzip")), maxModule);
+}
+
+/** Returns a WebAssembly module from the worker's folder. */
+export async function downloadModule(name: string): Promise<Bytes> {
+  return unpack(await get(moduleURL(name)));
+}
+
+export const isBuiltIn = (hash: string) => Object.values(offered.agents).includes(hash);
+
+/** Returns the agent with a hash, or null if the server hosts none. A built-in one must be there, since every node has it. */
+export async function downloadAgent(hash: string): Promise<Bytes | null> {
+  const response = await get(moduleURL("agents/" + hash));
+  if (response.status === 404 && !isBuiltIn(hash)) return null;
+  const module = await unpack(response);
+  if ((await sha256(module)) !== hash) throw new Error(`${response.url} is damaged: its content has another SHA-256`);
+  return module;
+}
+
+/** A modelstore.File. */
+export interface ModelFile {
+  name: string;
+  size: number;
+  sha256: string;
+}
+
+/** Returns a verified file of a model, from the browser's cache or else from the server. */
+export async function downloadModelFile(file: ModelFile): Promise<Bytes> {
+  const url = new URL("/models/" + file.sha256, location.href);
+  const verified = async (response: Response) => {
+    const bytes = await readAll(file.name, response.body, file.size);
+    if ((await sha256(bytes)) === file.sha256) return bytes;
+    throw new Error(`${file.name} is damaged or is another file; on the server, run: lgos-sim models fetch`);
+  };
+  // The cache is a convenience: no failure of it fails a job.
+  const cache = await caches.open("lgos-models").catch(() => undefined);
+  const kept = await cache?.match(url).then((response) => response && verified(response)).catch(() => undefined);
+  if (kept) return kept;
+  const response = await get(url);
+  if (!response.ok) throw new Error((await response.text()).trim().slice(0, 300) || `${url.href}: status ${response.status}`);
+  const bytes = await verified(response);
+  // The cache shares its quota with the node's disk, which matters more.
+  const { quota = 0, usage = 0 } = await navigator.storage.estimate().catch((): StorageEstimate => ({}));
+  if (bytes.length <= (quota - usage) / 4) await cache?.put(url, new Response(bytes)).catch(() => undefined);
+  return bytes;
+}

@@ -1,0 +1,57 @@
+// A worker of the runner. It starts the Go program in sim/runner/tab, which computes the jobs with the code of the native
+// runner, and gives it the browser's WebAssembly engine, WebGPU and ONNX Runtime Web.
+
+import "go-wasm-exec";
+import { downloadAgent, downloadModelFile, downloadModule, isBuiltIn } from "./download.ts";
+import { openSession, runSession, type Session, type Tensor } from "./onnx.ts";
+import type { Job } from "./protocol.ts";
+import { progress, report } from "./report.ts";
+import { createSandbox, type GoExports } from "./sandbox.ts";
+import { Adapter, type Program } from "./webgpu.ts";
+
+const describe = (error: unknown) => (error instanceof Error ? error.message : String(error));
+const abandon = (why: string) => report({ type: "broken", why });
+
+let exports: GoExports;
+let adapter: Adapter;
+const sandbox = createSandbox(() => exports, abandon);
+const jobs = new ReadableStream<Job>({
+  start(queue) {
+    addEventListener("message", (event: MessageEvent<Job>) => queue.enqueue(event.data));
+  },
+}).getReader();
+
+// Go runs in the callbacks of promises, so that is where its crashes appear.
+addEventListener("unhandledrejection", (event) => abandon(describe(event.reason)));
+
+/** What the Go package sim/runner/internal/worker can call. */
+const lgosJobs = {
+  ...sandbox.functions,
+  describe,
+  abandon,
+  inform: (text: string) => console.info("jobs: " + text),
+  nextJob: async () => (await jobs.read()).value,
+  finish(result: { out: Uint8Array<ArrayBuffer>; work: string; err: string; device: string }) {
+    report({ type: "done", result: { ...result, work: BigInt(result.work) } }, [result.out.buffer]);
+  },
+  module: downloadModule,
+  agent: downloadAgent,
+  isBuiltIn,
+  modelFile: downloadModelFile,
+  openGPU: async () => (adapter = await Adapter.open()).name,
+  runProgram: (program: Program) => adapter.run(program).finally(progress),
+  openSession,
+  runSession: (session: Session, inputs: Tensor[]) => runSession(session, inputs).finally(progress),
+};
+
+async function main(): Promise<void> {
+  Object.assign(globalThis, { lgosJobs });
+  const go = new Go();
+  const imports = { ...go.importObject, sandbox: sandbox.imports };
+  const { instance } = await WebAssembly.instantiate(await downloadModule("runner"), imports);
+  exports = instance.exports as unknown as GoExports;
+  await go.run(instance);
+  throw new Error("the worker crashed, perhaps for lack of memory; the browser's console has the details");
+}
+
+main().catch((error: unknown) => abandon(describe(error)));

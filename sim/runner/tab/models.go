@@ -1,0 +1,85 @@
+//go:build tab
+
+package main
+
+import (
+	"fmt"
+	"syscall/js"
+	"unsafe"
+
+	"github.com/lifegraph-os/lgos-sim/internal/models"
+	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
+	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/worker"
+)
+
+// loaded has the models of this worker, by job.
+var loaded = map[string]func(input []byte) ([]byte, error){}
+
+// infer runs a text job whose input is valid.
+func infer(job string, input []byte) ([]byte, error) {
+	m, _ := modelstore.ForJob(job)
+	out, err := loadModel(m)(input)
+	if err != nil {
+		worker.Abandon(fmt.Errorf("ONNX Runtime: %w", err))
+	}
+	return out, nil
+}
+
+func loadModel(m modelstore.Model) func([]byte) ([]byte, error) {
+	if loaded[m.Job] == nil {
+		files := map[string][]byte{}
+		for _, f := range m.Files {
+			files[f.Path] = worker.Bytes(worker.MustAwait("modelFile", map[string]any{
+				"name": m.Name + "/" + f.Path, "size": f.Size, "sha256": f.SHA256,
+			}))
+		}
+		run, err := models.Open(m.Job, files, newSession)
+		if err != nil {
+			worker.Abandon(fmt.Errorf("%s: %w", m.Name, err))
+		}
+		loaded[m.Job] = run
+	}
+	return loaded[m.Job]
+}
+
+// newSession is the models.Runtime of ONNX Runtime Web. The other side is node/browser/jobs/onnx.ts.
+func newSession(file []byte, inputNames, outputNames []string) (models.Session, error) {
+	session, err := worker.Await("openSession", worker.Array(file), worker.List(inputNames), worker.List(outputNames))
+	if err != nil {
+		return nil, err
+	}
+	return func(inputs ...models.Tensor) ([]models.Tensor, error) {
+		var list []any
+		for _, t := range inputs {
+			kind, data := "float32", bytesOf(t.Floats)
+			if t.Ints != nil {
+				kind, data = "int64", bytesOf(t.Ints)
+			}
+			list = append(list, map[string]any{"type": kind, "shape": worker.List(t.Shape), "data": worker.Array(data)})
+		}
+		results, err := worker.Await("runSession", session, list)
+		if err != nil {
+			return nil, err
+		}
+		outputs := make([]models.Tensor, results.Length())
+		for i := range outputs {
+			outputs[i] = floatTensor(results.Index(i))
+		}
+		return outputs, nil
+	}, nil
+}
+
+func floatTensor(v js.Value) (t models.Tensor) {
+	shape, data := v.Get("shape"), v.Get("data")
+	for i := range shape.Length() {
+		t.Shape = append(t.Shape, int64(shape.Index(i).Int()))
+	}
+	t.Floats = make([]float32, data.Length()/4)
+	js.CopyBytesToGo(bytesOf(t.Floats), data)
+	return t
+}
+
+// bytesOf returns the memory of a slice. WebAssembly is little-endian.
+func bytesOf[T int64 | float32](values []T) []byte {
+	return unsafe.Slice((*byte)(unsafe.Pointer(unsafe.SliceData(values))), len(values)*int(unsafe.Sizeof(T(0))))
+}

@@ -36,8 +36,6 @@ func (s *Server) join(w http.ResponseWriter, r *http.Request) {
 }
 
 func (s *Server) admit(w http.ResponseWriter, r *http.Request) {
-	control := http.NewResponseController(w)
-	control.SetReadDeadline(time.Now().Add(s.config.Limits.Timeout))
 	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxJoinBytes))
 	if _, large := errors.AsType[*http.MaxBytesError](err); large {
 		refuse(w, http.StatusRequestEntityTooLarge, fmt.Sprintf("the body may have at most %d bytes", maxJoinBytes))
@@ -47,7 +45,6 @@ func (s *Server) admit(w http.ResponseWriter, r *http.Request) {
 		refuse(w, http.StatusRequestTimeout, "the body did not arrive")
 		return
 	}
-	control.SetReadDeadline(time.Time{})
 	request, err := parseJoin(body)
 	if err != nil {
 		refuse(w, http.StatusBadRequest, err.Error())

@@ -23,7 +23,7 @@ type Limits struct {
 	Messages, Bytes   Rate // of a signaling connection; one that exceeds either is closed
 
 	Sockets, SocketsPerSource int           // signaling connections, with those in their handshake
-	Timeout                   time.Duration // for a request's header, a join's body and a handshake
+	Timeout                   time.Duration // to send a request, and to complete a handshake
 }
 
 // DefaultLimits leaves room for a beacon that answers all its clients at once, and for many tabs behind one address.

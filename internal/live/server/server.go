@@ -71,7 +71,7 @@ func (s *Server) Handle(pattern string, h http.Handler) { s.mux.Handle(pattern, 
 
 // HTTP returns an HTTP server with limits on slow and large requests.
 func (s *Server) HTTP() *http.Server {
-	return &http.Server{Handler: s, ReadHeaderTimeout: s.config.Limits.Timeout, IdleTimeout: time.Minute, MaxHeaderBytes: maxHeaderBytes}
+	return &http.Server{Handler: s, ReadTimeout: s.config.Limits.Timeout, IdleTimeout: time.Minute, MaxHeaderBytes: maxHeaderBytes}
 }
 
 // Close disconnects the signaling service's clients, which http.Server does not.

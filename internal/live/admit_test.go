@@ -1,0 +1,127 @@
+//go:build !wasm
+
+package live
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"reflect"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/internal/live/native"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+func operations(n *native.Node) int { return len(n.InspectSpace(step.InspectOps)) / len(op.ID{}) }
+
+func expectError(t *testing.T, err error, text string) {
+	t.Helper()
+	if err == nil || !strings.Contains(err.Error(), text) {
+		t.Errorf("got the error %v, want one with %q", err, text)
+	}
+}
+
+func TestJoinIsIdempotent(t *testing.T) {
+	t.Parallel()
+	s, ann := start(t, optionsIn(t.TempDir())), user("ann")
+	var joins sync.WaitGroup
+	for range 4 {
+		joins.Go(func() {
+			if err := ann.present(t, s.URL, s.MemberToken); err != nil {
+				t.Error(err)
+			}
+		})
+	}
+	joins.Wait()
+	if n := operations(s.owner); n != 2 {
+		t.Errorf("four joins left %d operations, want the genesis and one grant", n)
+	}
+	first, err := native.Join(contextOf(t), s.URL, s.AdminToken, ann.identity(), ann.seed("address"))
+	check(t, err)
+	second, err := native.Join(contextOf(t), s.URL, s.MemberToken, ann.identity(), ann.seed("address"))
+	check(t, err)
+	if role := s.owner.Role(ann.identity()); role != op.Admin || !reflect.DeepEqual(first, second) {
+		t.Errorf("the admin link and then the member link gave the role %v and the setups\n%+v\n%+v", role, first, second)
+	}
+	expectError(t, user("bob").present(t, s.URL, s.MemberToken[1:]), "not valid here")
+	if n := operations(s.owner); n != 3 {
+		t.Errorf("the space has %d operations, want 3", n)
+	}
+}
+
+func TestJoinDoesNotUndoRevocation(t *testing.T) {
+	t.Parallel()
+	o := optionsIn(t.TempDir())
+	s, bob, cy := start(t, o), user("bob"), user("cy")
+	admin, removed := user("ann").join(t, s.URL, s.AdminToken), bob.join(t, s.URL, s.MemberToken)
+	check(t, cy.present(t, s.URL, s.AdminToken))
+	check(t, admin.AwaitRole(contextOf(t), cy.identity()))
+	write(t, admin, "revoke", native.Fields{"who": append(bob.who(), cy.who()...)})
+	write(t, admin, "grant", native.Fields{"who": cy.who(), "role": op.Guest})
+	eventually(t, "the removed node knows", func() bool { return removed.Role(bob.identity()) == op.None })
+	_, err := removed.Write(contextOf(t), "create_channel", native.Fields{"name": "mine"})
+	if denial, ok := errors.AsType[*step.Denial](err); !ok || denial.Code != step.DenyRights {
+		t.Errorf("a removed user's write ended with %v", err)
+	}
+	for range 2 {
+		before := operations(s.owner)
+		expectError(t, bob.present(t, s.URL, s.MemberToken), "you were removed")
+		expectError(t, bob.present(t, s.URL, s.AdminToken), "you were removed")
+		check(t, cy.present(t, s.URL, s.AdminToken))
+		if b, c := s.owner.Role(bob.identity()), s.owner.Role(cy.identity()); b != op.None || c != op.Guest || operations(s.owner) != before {
+			t.Errorf("after joining again the roles are %v and %v, want none and guest, and no new operation", b, c)
+		}
+		check(t, s.Close())
+		s = start(t, o)
+	}
+}
+
+// TestGrantLosesToUnseenRevocation has the server lose its store, and with it the revocation.
+func TestGrantLosesToUnseenRevocation(t *testing.T) {
+	t.Parallel()
+	o := optionsIn(t.TempDir())
+	s, bob := start(t, o), user("bob")
+	check(t, bob.present(t, s.URL, s.MemberToken))
+	admin := user("ann").join(t, s.URL, s.AdminToken)
+	write(t, admin, "revoke", native.Fields{"who": bob.who()})
+	check(t, s.Close())
+	check(t, os.Remove(filepath.Join(o.Data, beaconStore)))
+
+	var logged []string
+	o.Log = func(line string) { logged = append(logged, line) }
+	s = start(t, o) // on another port, so the admin's node cannot reach it
+	if len(logged) != 1 || !strings.Contains(logged[0], "beacon.db is missing") {
+		t.Errorf("logged %q", logged)
+	}
+	check(t, bob.present(t, s.URL, s.MemberToken))
+	var export struct {
+		Bundle []byte `cbor:"bundle"`
+	}
+	check(t, admin.Read(contextOf(t), "export_space", nil, &export))
+	check(t, s.owner.Read(contextOf(t), "import_space", native.Fields{"bundle": export.Bundle}, nil))
+	if role := s.owner.Role(bob.identity()); role != op.None || operations(s.owner) != operations(admin)+1 {
+		t.Errorf("with the revocation back, the role is %v among %d operations", role, operations(s.owner))
+	}
+}
+
+func TestNewLinks(t *testing.T) {
+	t.Parallel()
+	o := optionsIn(t.TempDir())
+	old := start(t, o)
+	check(t, user("ann").present(t, old.URL, old.MemberToken))
+	check(t, old.Close())
+	for _, o.NewLinks = range []bool{true, false} {
+		s := start(t, o)
+		expectError(t, user("bob").present(t, s.URL, old.MemberToken), "not valid here")
+		expectError(t, user("bob").present(t, s.URL, old.AdminToken), "not valid here")
+		check(t, user("cy").present(t, s.URL, s.MemberToken))
+		if s.owner.Role(user("ann").identity()) != op.Member {
+			t.Error("a member lost its role")
+		}
+		check(t, s.Close())
+	}
+}

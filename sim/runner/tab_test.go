@@ -17,6 +17,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
@@ -193,6 +194,19 @@ func testTabFailures(b *tab) {
 	b.override(agentPath(hash), serveGzip(assemble()))
 	b.wantFailure(summary, "another SHA-256")
 
+	var starts atomic.Int32
+	b.options["idleSeconds"] = 0
+	b.override("/jobs/worker.js", func(w http.ResponseWriter, r *http.Request) {
+		starts.Add(1)
+		http.ServeFile(w, r, filepath.Join(b.folder, r.URL.Path))
+	})
+	for deadline := time.Now().Add(5 * time.Minute); starts.Load() < 2; b.agree("after a pause", parseJob(nil)) {
+		if time.Now().After(deadline) {
+			b.Fatal("an idle worker does not end")
+		}
+	}
+	delete(b.options, "idleSeconds")
+
 	// A download that never ends stands for any hang. On a busy machine a job may also be stopped before it gets that far.
 	var hung atomic.Bool
 	b.override("/jobs/markup.wasm.gz", func(_ http.ResponseWriter, r *http.Request) {
@@ -277,6 +291,6 @@ func testTabGeneration(b *tab) {
 		if _, _, _, err := b.native.Do(&job); err != nil { // this also downloads the model for the server
 			b.Fatal(err)
 		}
-		b.Logf("%s…%s", prompt, b.agree(prompt, job).Out)
+		b.Logf("%s… %q", prompt, b.agree(prompt, job).Out)
 	}
 }

@@ -50,6 +50,8 @@ the same links. Only this computer can connect, unless --listen or --url says ot
 	fs.StringVar(&o.Name, "name", "", "the `NAME` of a new space (default: "+live.DefaultName+")")
 	fs.BoolVar(&o.NoBeacon, "no-beacon", false, "leave the beacon to the command beacon")
 	fs.BoolVar(&o.NewLinks, "new-links", false, "replace both invitation links; those who have joined stay")
+	fs.BoolVar(&o.Gun, "gun", false, "let GUN clients read and write the space, as one member")
+	fs.StringArrayVar(&o.GunOrigins, "gun-origin", nil, "let pages of this `ORIGIN` use the GUN gateway; may be repeated")
 	return cmd
 }
 
@@ -95,6 +97,10 @@ func printLive(p *printer, s *live.Server, o *live.Options) {
 	}
 	p.row("space   ", fmt.Sprintf("%s, %s in %s", s.Name, state, o.Data))
 	fmt.Fprintf(p, "invite  %s\nadmin   %s\n", s.Link(s.MemberToken), s.Link(s.AdminToken)) // never wrapped
+	if o.Gun {
+		fmt.Fprintf(p, "gun     %s\n", s.GunURL)
+		p.row("warning ", fmt.Sprintf("anyone with that URL reads and writes the space as the member %.8s", s.GunIdentity))
+	}
 	if o.NoBeacon {
 		p.row("beacon  ", "none here: no write becomes durable until `lgos-sim beacon --server "+s.URL+"` runs")
 	}

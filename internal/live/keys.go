@@ -26,11 +26,12 @@ import (
 
 // The files of a data folder. A beacon that runs alone needs only its own two.
 const (
-	serverFile  = "server.json"
-	beaconFile  = "beacon.json"
-	beaconStore = "beacon.db"
-	ownerStore  = "owner.db" // of the node that grants roles when the beacon runs elsewhere
-	lockFile    = "server.lock"
+	serverFile   = "server.json"
+	beaconFile   = "beacon.json"
+	beaconStore  = "beacon.db"
+	ownerStore   = "owner.db" // of the node that grants roles when the beacon runs elsewhere
+	gatewayStore = "gun.db"
+	lockFile     = "server.lock"
 )
 
 const fileFormat = 1
@@ -39,6 +40,7 @@ const fileFormat = 1
 const (
 	beaconAddress step.Addr = setup.Service + 1 + iota
 	ownerAddress
+	gatewayAddress
 	firstAssigned = 16
 )
 
@@ -60,7 +62,7 @@ func openKeys(dir, name string) (k *keys, founded bool, err error) {
 	if err := keyfile.Read(path, k, k.check); !errors.Is(err, fs.ErrNotExist) {
 		return k, false, err
 	}
-	for _, other := range []string{beaconFile, beaconStore, ownerStore} {
+	for _, other := range []string{beaconFile, beaconStore, ownerStore, gatewayStore} {
 		if _, err := os.Lstat(filepath.Join(dir, other)); err == nil {
 			return nil, false, fmt.Errorf("%s is missing, but %s is there: restore it, or choose another --data folder", path, other)
 		}

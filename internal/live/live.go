@@ -26,6 +26,7 @@ import (
 	"github.com/gofrs/flock"
 	"golang.org/x/net/netutil"
 
+	"github.com/lifegraph-os/lgos-sim/internal/live/gun"
 	"github.com/lifegraph-os/lgos-sim/internal/live/native"
 	"github.com/lifegraph-os/lgos-sim/internal/live/server"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -40,6 +41,9 @@ type Options struct {
 	Name     string // of a space that is founded; DefaultName if empty
 	NoBeacon bool   // the beacon runs elsewhere
 	NewLinks bool   // replace the invitation links
+
+	Gun        bool     // serve the GUN gateway
+	GunOrigins []string // whose pages may use it, besides the server's own
 }
 
 // DefaultName is the name of a space that was given none.
@@ -60,6 +64,8 @@ type Server struct {
 	Name                    string // of the space
 	Founded                 bool   // by this start
 	MemberToken, AdminToken string
+	GunURL                  string // with its key; empty without a gateway
+	GunIdentity             op.Key
 
 	options Options
 	keys    *keys
@@ -78,7 +84,7 @@ type Server struct {
 // Start opens the space of a data folder, or founds one, and serves it.
 func Start(o Options) (*Server, error) {
 	s := &Server{
-		options: o, failed: make(chan error, 2), ready: make(chan struct{}), scanned: map[op.ID]bool{}, removed: map[op.Key]bool{},
+		options: o, failed: make(chan error, 3), ready: make(chan struct{}), scanned: map[op.ID]bool{}, removed: map[op.Key]bool{},
 	}
 	if err := s.start(); err != nil {
 		s.Close()
@@ -103,7 +109,13 @@ func (s *Server) start() error {
 	}
 	config.Issuer, config.Admit = s.keys.publicKey("issuer"), s.admit
 	s.serve(config, listener)
-	return s.startOwner()
+	if err := s.startOwner(); err != nil || !s.options.Gun {
+		return err
+	}
+	if err := s.startGateway(); err != nil {
+		return fmt.Errorf("--gun: %w", err)
+	}
+	return nil
 }
 
 func (o *Options) check() (c server.Config, err error) {
@@ -118,6 +130,11 @@ func (o *Options) check() (c server.Config, err error) {
 			return c, fmt.Errorf("--url %w", err)
 		}
 	}
+	origins, err := o.gunOrigins()
+	if err != nil {
+		return c, err
+	}
+	c.Origins = map[string][]string{gun.Path: origins}
 	if o.Assets != "" {
 		c.Assets, err = server.OpenAssets(o.Assets)
 	}

@@ -27,6 +27,8 @@ type Config struct {
 	Public *url.URL // where a reverse proxy offers the server, or nil
 	Issuer op.Key   // of the addresses that may use the signaling service
 
+	Origins map[string][]string // by path: the foreign origins that may use it
+
 	// Admit checks a well-formed request's token and grants its role. A *Refusal goes to the client as it is.
 	Admit func(context.Context, *setup.JoinRequest) (*setup.Admission, error)
 
@@ -108,6 +110,9 @@ func (s *Server) knowsHost(host string) bool {
 // allowsOrigin accepts the server's own page, and programs other than browsers, which name no origin.
 func (s *Server) allowsOrigin(r *http.Request) bool {
 	origin, public := r.Header.Get("Origin"), s.config.Public
+	if slices.ContainsFunc(s.config.Origins[r.URL.Path], func(o string) bool { return strings.EqualFold(o, origin) }) {
+		return true
+	}
 	if public != nil && strings.EqualFold(r.Host, public.Host) && public.Scheme == "https" {
 		return origin == "" || strings.EqualFold(origin, "https://"+public.Host)
 	}

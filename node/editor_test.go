@@ -186,6 +186,14 @@ func TestCharactersNameTextAndGuardEdits(t *testing.T) {
 	w.edit(0, 0, "type", object{"text": "x", "expect": characters(0)})
 	w.edit(0, 1, "type", object{"text": "y", "expect": characters(1)})
 	w.expect("p(xaaa)|p(y)", nil)
+
+	w.create(block("blockquote", paragraph("a"), paragraph("b")))
+	seen = characters(0)
+	w.edit(0, 2, "type", object{"text": "unseen "})
+	if _, denial := w.try(0, "apply_block_op", w.on(0, 0, "delete", object{"expect": seen})); denial == nil {
+		t.Fatal("a container was deleted with text that the client had not seen")
+	}
+	w.edit(0, 0, "delete", object{"expect": characters(0)})
 }
 
 func TestMergeTakesOnlyTheChangesThatItFollows(t *testing.T) {

@@ -26,6 +26,8 @@ export interface Leaf extends Block {
   /** The containers, from the outside in. */
   path: Block[];
   chars: Char[];
+  /** Set on a stored leaf that, in the node's text, does not follow the leaf that is shown before it. */
+  apart?: boolean;
 }
 
 export interface Tree {

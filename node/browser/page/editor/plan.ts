@@ -94,8 +94,20 @@ function addBlocks(base: Leaf[], local: Leaf[], index: number): Request | Rewrit
     const trees = toTrees(batch, depth);
     return request(anchor, { op: "insert", content: contentOf(trees), before: !before }, [...blockKeys(trees), ...charKeys(batch)]);
   }
-  // The place is inside a container, which no request can split.
-  return { rewrite: moved.length > 0 || !following ? moved : [following.key, ...charKeys([following])] };
+  // The place is inside a container, which no request can split, or apart from the container that it should be in.
+  if (moved.length > 0) return { rewrite: moved };
+  const inside = following && sibling(base[(right?.leaf ?? 0) - 1])?.key === sibling(following)?.key ? sibling(following)?.key : undefined;
+  return { rewrite: keysUnder(local, inside ?? parent) };
+}
+
+/** Returns the keys of a block and of all that it contains. */
+function keysUnder(leaves: Leaf[], key: string | undefined): Key[] {
+  const under = leaves.flatMap((leaf) => {
+    const blocks = [...leaf.path, leaf];
+    const depth = blocks.findIndex((block) => block.key === key);
+    return depth < 0 ? [] : [...blocks.slice(depth), ...leaf.chars].map((x) => x.key);
+  });
+  return [...new Set(under)];
 }
 
 function sameKind(a: Leaf, b: Leaf): boolean {
@@ -128,7 +140,8 @@ function removeBlock(base: Leaf[], local: Set<Key>, index: number): Request | Re
   const kept = keptOf(isStray(base[index + 1]) ? [base[index + 1]] : [leaf]);
   if (kept.length > 0) {
     const previous = index > 0 ? base[index - 1] : undefined;
-    const joins = previous && [previous, leaf].every((x) => holdsText(x) && !isStray(x)) && cellOf(previous) === cellOf(leaf);
+    const isPlain = (x: Leaf) => holdsText(x) && !isStray(x);
+    const joins = previous && isPlain(previous) && isPlain(leaf) && !leaf.apart && cellOf(previous) === cellOf(leaf);
     return joins ? request(leaf, { op: "merge" }) : { rewrite: kept };
   }
   if (isStray(leaf)) return request(leaf, { op: "type", at: 0, length: leaf.chars.length });

@@ -8,7 +8,7 @@ export interface DocumentView {
   exists?: boolean;
   document: Uint8Array;
   content: JSONContent;
-  blocks: { block: Uint8Array; type: string; text: string; characters: Uint8Array }[];
+  blocks: { block: Uint8Array; type: string; text: string; characters: Uint8Array; start: number }[];
 }
 
 /** How requests name a block. */
@@ -70,6 +70,7 @@ export function readView(view: DocumentView): Stored {
   const stored: Stored = { leaves: [], addresses: new Map() };
   const documentId = hex(view.document);
   let next = 0;
+  let end = 0; // of the last text block, in the node's text
   const visit = (nodes: JSONContent[], path: Block[]) => {
     for (let i = 0; i < nodes.length; i++) {
       const node = nodes[i];
@@ -81,7 +82,9 @@ export function readView(view: DocumentView): Stored {
       const block = { key: id === documentId ? unmarkedKey : id, type: listed.type, attrs: safeAttrs(node) };
       stored.addresses.set(block.key, address);
       if (holdsText(block)) {
-        stored.leaves.push({ ...block, path, chars: readChars(node, listed.characters) });
+        const chars = readChars(node, listed.characters);
+        stored.leaves.push({ ...block, path, chars, apart: listed.start !== end + 1 });
+        end = listed.start + chars.length;
       } else if (listed.text === "" && node.content?.length) {
         visit(node.content, [...path, block]);
       } else {

@@ -102,6 +102,7 @@ export class DocumentSync {
   private async exchange(): Promise<void> {
     let last = "";
     let repeats = 0;
+    let denial: Denial | undefined;
     for (;;) {
       await this.surface.settled();
       if (this.arrived) this.receive(this.arrived);
@@ -120,13 +121,15 @@ export class DocumentSync {
       const planned = JSON.stringify([step, "block" in step && this.stored?.addresses.get(step.block)?.expect.join()]);
       repeats = planned === last ? repeats + 1 : 0;
       last = planned;
-      if (repeats >= maxRepeats) throw new Error("the node cannot store this change");
-      if ("block" in step) await this.send(step);
+      if (repeats >= maxRepeats) throw denial ?? new Error("the node cannot store this change");
+      if ("block" in step) denial = await this.send(step);
       else this.rename(new Map(step.rewrite.map((key) => [key, typeof key === "number" ? newCharKey() : newBlockKey()])));
     }
   }
 
-  private async send({ block, fields, creates }: Request): Promise<void> {
+  /** Returns a denial that another user's edit may have caused, so that the request is worth planning again. */
+  private async send({ block, fields, creates }: Request): Promise<Denial | undefined> {
+    this.outdated = true;
     try {
       const address = this.stored?.addresses.get(block);
       const { body, durable } = await this.client.write("apply_block_op", { document: this.document, ...address, ...fields });
@@ -139,10 +142,11 @@ export class DocumentSync {
         },
         () => undefined, // the node has stopped, and the page says so
       );
+      return undefined;
     } catch (error) {
-      if (!(error instanceof Denial && error.code === "not-found")) throw error; // else another user's edit came first
+      if (error instanceof Denial && ["not-found", "invalid"].includes(error.code)) return error;
+      throw error;
     }
-    this.outdated = true;
   }
 
   private receive(view: DocumentView): void {

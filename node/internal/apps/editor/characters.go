@@ -16,7 +16,7 @@ const (
 	maxExpectBytes = 16 << 20
 )
 
-// characterRuns names the characters of a block, so that a client can tell equal letters apart. A run is 16 bytes: the
+// characterRuns names the characters of a leaf, so that a client can tell equal letters apart. A run is 16 bytes: the
 // start of the id of the inserting operation, the offset of its first character there, and its length, both big-endian.
 func characterRuns(body *crdt.Text, b *document.Block) []byte {
 	var runs []byte
@@ -36,13 +36,16 @@ func characterRuns(body *crdt.Text, b *document.Block) []byte {
 	return runs
 }
 
-// characters returns the characterRuns of each leaf of a line.
+// characters returns the characterRuns of each block of a line. A container has those of its leaves.
 func (l line) characters(s *kit.Space) map[op.Element][]byte {
 	return kit.Memo(s, "characters", l.id, func() map[op.Element][]byte {
 		leaves, runs := l.snapshot(s).Leaves, map[op.Element][]byte{}
 		s.Graph(l.document).WithText(l.document, document.Body, l.hides(s), func(body *crdt.Text) {
 			for _, leaf := range leaves {
-				runs[leaf.ID] = characterRuns(body, leaf)
+				own := characterRuns(body, leaf)
+				for b := leaf; b.Parent != nil; b = b.Parent {
+					runs[b.ID] = append(runs[b.ID], own...)
+				}
 			}
 		})
 		return runs
@@ -51,7 +54,14 @@ func (l line) characters(s *kit.Space) map[op.Element][]byte {
 
 // checkExpected denies an edit whose positions refer to an earlier state of its block.
 func (e *blockEdit) checkExpected() error {
-	if e.args.Has("expect") && !bytes.Equal(e.args.Bytes("expect"), characterRuns(e.body, e.block)) {
+	if !e.args.Has("expect") {
+		return nil
+	}
+	var runs []byte
+	for _, leaf := range e.leaves() {
+		runs = append(runs, characterRuns(e.body, leaf)...)
+	}
+	if !bytes.Equal(e.args.Bytes("expect"), runs) {
 		return step.DenyNotFound.Errorf("block no longer has the characters in expect; view the document again")
 	}
 	return nil

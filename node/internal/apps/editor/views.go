@@ -70,7 +70,8 @@ func viewDocument(s *kit.Space, a kit.Args) kit.Object {
 	x.Root.Walk(func(b *document.Block) {
 		blocks = append(blocks, kit.Object{"block": b.ID, "type": b.Type, "parent": b.Parent.ID, "text": b.Text, "links": s.Links(b.ID)})
 		if characters != nil {
-			blocks[len(blocks)-1]["characters"] = characters[b.ID]
+			card := blocks[len(blocks)-1]
+			card["characters"], card["start"] = characters[b.ID], b.Start
 		}
 		if b.Type == document.Heading {
 			sections = append(sections, kit.Object{"section": b.ID, "title": b.Text, "level": b.Attrs["level"], "locks": locks(s, b.ID)})

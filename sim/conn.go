@@ -50,7 +50,7 @@ type outbox struct {
 	since    int64 // when retransmission began or last made progress
 	rto      int64
 	retryGen uint32  // generation of the retry timer; a stale timer is ignored
-	peerDead bool    // the peer has crashed, which only a timeout or a reset will reveal
+	peerDead bool    // the peer has crashed, which only a timeout will reveal
 	early    []entry // unreliable packets that arrived before the confirmation
 }
 
@@ -200,7 +200,7 @@ func (w *World) send(id HostID, h *host, s *step.Send, ref uint32, tag uint8) {
 	if c.out != nil {
 		waiting += c.out.bytes
 	}
-	if len(s.Bytes) > step.SendLimit || waiting > 0 && waiting+len(s.Bytes) > step.SendLimit {
+	if len(s.Bytes) > w.maxMessage() || waiting > 0 && waiting+len(s.Bytes) > step.SendLimit {
 		w.payloads.release(ref)
 		w.overflow(id, h, c)
 		return
@@ -213,7 +213,15 @@ func (w *World) send(id HostID, h *host, s *step.Send, ref uint32, tag uint8) {
 	w.creditSent(id, h, c, len(s.Bytes))
 }
 
-// overflow terminates an endpoint whose send buffer is full.
+// maxMessage returns the size above which a message breaks its connection. Under WebRTC it is Chromium's limit.
+func (w *World) maxMessage() int {
+	if w.cfg.WebRTC != nil {
+		return 256 << 10
+	}
+	return step.SendLimit
+}
+
+// overflow terminates an endpoint whose send buffer is full, or that was given too large a message.
 func (w *World) overflow(id HostID, h *host, c *conn) {
 	if c.state == connOpen {
 		w.notifyPeer(id, h, c, step.Closed)

@@ -19,11 +19,10 @@ const (
 	evFlight                    // WebRTC set-up; arg, life: as for evOpen; tag: round trips left; ref (also in evOpen): the relay
 	evAllocate                  // requests a relay circuit; arg, life: as for evOpen
 	evEcho                      // reply to evFlight or evAllocate
-	evProbe                     // keep-alive probe
 
 	// Internal events of a host: its own timers, and failure detection. By default, arg is the connection.
-	evReset          // arg, ref: a connection and boot number of src that no longer exist
-	evPeerDown       // arg, ref: a connection and boot number of src, which is down
+	evReset          // arg, ref: a connection and boot number of src, which gave up waiting for the confirmation
+	evPeerDown       // arg, ref: a connection and boot number of src, whose process has crashed
 	evGone           // the connection has ended; tag: the reason
 	evRetry          // ref: the timer generation
 	evStepDone       // a busy host has finished its step
@@ -62,7 +61,7 @@ const (
 // dispatch handles one queue entry.
 func (w *World) dispatch(e *entry) {
 	w.watchdog.beat()
-	if e.kind&^pastDownlink <= evProbe {
+	if e.kind&^pastDownlink <= evEcho {
 		w.arrive(e)
 		return
 	}
@@ -146,7 +145,7 @@ func (w *World) arrive(e *entry) {
 		w.onOpen(id, h, e)
 		return
 	}
-	if e.kind >= evFlight && e.kind <= evEcho {
+	if e.kind >= evFlight {
 		w.onFlight(id, h, e)
 		return
 	}
@@ -223,32 +222,6 @@ func (w *World) connLost(id HostID, h *host, c *conn, e *entry, reason step.Down
 		e.kind, e.arg, e.tag = evDown, uint32(c.own), uint8(reason)
 		w.offer(id, h, e)
 	}
-}
-
-// peerDown handles an endpoint whose peer's host is down. The endpoint times out after sendTimeout, and sends probes
-// until then, so that it detects a reboot.
-func (w *World) peerDown(id HostID, h *host, c *conn) {
-	o := c.ensureOutbox()
-	if o.peerDead || c.state != connOpen && c.state != connClosing {
-		return
-	}
-	o.peerDead = true
-	if len(o.list) == 0 {
-		o.since, o.rto = int64(w.now), 0
-		w.scheduleRetry(id, h, c)
-	}
-}
-
-// rejectStale handles a packet addressed to a process that has crashed. A host that has rebooted replies with a reset;
-// a host that is down stays silent.
-func (w *World) rejectStale(id HostID, h *host, e *entry) {
-	kind := evPeerDown
-	if h.up {
-		kind = evReset
-	}
-	src := HostID(e.src)
-	w.schedule(id, src, 0, entry{at: int64(w.now + w.net.Latency(id, src)), kind: kind, arg: e.arg, ref: uint32(e.life)})
-	w.countLost(e, netsim.Down, w.crashCause(h))
 }
 
 func (w *World) crashCause(h *host) int {

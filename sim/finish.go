@@ -96,7 +96,7 @@ func (w *World) classifyRun(r *Result) {
 // countInFlight counts the packets that are still in flight.
 func (w *World) countInFlight() {
 	count := func(e *entry) {
-		if e.kind&^pastDownlink <= evProbe {
+		if e.kind&^pastDownlink <= evEcho {
 			p := w.payloads.of(e)
 			w.ledger.Classes[p.class].InFlight.add(len(p.bytes))
 		}

@@ -71,6 +71,7 @@ func (w *World) crash(id HostID, h *host, mode CrashMode, key Key) {
 	h.up, h.busy, h.busyUntil, h.process = false, false, 0, nil
 	for i := range h.conns {
 		if c := &h.conns[i]; c.state != connFree {
+			w.silenceEndpoint(id, h, c)
 			w.dropOutbox(c)
 		}
 	}

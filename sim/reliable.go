@@ -41,11 +41,6 @@ func (w *World) retry(id HostID, h *host, e *entry) (gaveUp bool) {
 		if int64(w.now)-o.since >= sendTimeout {
 			return true
 		}
-		if o.peerDead && len(o.list) == 0 {
-			w.transmit(id, h, c, entry{kind: evProbe, arg: uint32(c.peerConn), life: c.peerLife}, true)
-			w.scheduleRetry(id, h, c)
-			return false
-		}
 		w.flush(id, h, c)
 	}
 	return false
@@ -72,12 +67,9 @@ func (w *World) flush(id HostID, h *host, c *conn) {
 	if sent > 0 {
 		n := copy(o.list, o.list[sent:])
 		o.list = o.list[:n]
-		if !o.peerDead {
-			o.since = int64(w.now)
-		}
-		o.rto = 0
+		o.since, o.rto = int64(w.now), 0
 	}
-	if len(o.list) > 0 || o.peerDead {
+	if len(o.list) > 0 {
 		w.scheduleRetry(id, h, c)
 		return
 	}
@@ -115,20 +107,18 @@ func (w *World) sendReliable(id HostID, h *host, c *conn, p segment) {
 			return
 		}
 		o = c.ensureOutbox()
-		if !o.peerDead {
-			o.since, o.rto = int64(w.now), 0
-			w.scheduleRetry(id, h, c)
-		}
+		o.since, o.rto = int64(w.now), 0
+		w.scheduleRetry(id, h, c)
 	}
 	o.list = append(o.list, p)
 	o.bytes += len(w.payloads.list[p.ref].bytes)
 }
 
 // creditSent accounts for n bytes handed to the uplink. For every SendCredit bytes, it schedules a Drained input for
-// when the uplink has sent them.
+// when the uplink has sent them. A dead peer acknowledges nothing, so its connection gets no credit.
 func (w *World) creditSent(id HostID, h *host, c *conn, n int) {
 	c.credit += uint32(n)
-	for c.credit >= step.SendCredit {
+	for c.credit >= step.SendCredit && !c.peerDead() {
 		c.credit -= step.SendCredit
 		c.draining++
 		w.schedule(id, id, h.life, entry{at: int64(max(w.now, w.net.UplinkFree(id))), kind: evDrained, arg: uint32(c.own)})

@@ -85,7 +85,7 @@ func (n *Node) finishDiskWork(page *step.Loaded, err error) {
 	n.startDiskWork()
 }
 
-// committed returns the result of a commit. One that failed aborts those that the process has already issued.
+// committed returns the result of a commit. One that failed or was aborted aborts those that the process has already issued.
 func (n *Node) committed(work diskWork, err error) *step.Committed {
 	result := &step.Committed{ID: work.commit.ID, Strict: work.commit.Strict}
 	switch {
@@ -93,9 +93,6 @@ func (n *Node) committed(work diskWork, err error) *step.Committed {
 		result.Err = step.Aborted
 	case err != nil:
 		result.Err = step.QuotaExceeded
-		for i := range n.queue {
-			n.queue[i].aborted = true
-		}
 		if !n.full {
 			n.logf("%s has no space left; nothing more becomes durable here until it has", n.options.Store)
 		}
@@ -103,12 +100,17 @@ func (n *Node) committed(work diskWork, err error) *step.Committed {
 	case len(work.commit.Put) > 0:
 		n.full = false
 	}
+	if result.Err != 0 {
+		for i := range n.queue {
+			n.queue[i].aborted = true
+		}
+	}
 	return result
 }
 
 // outOfSpace also compares texts, because bbolt does not wrap the error of growing its file.
 func outOfSpace(err error) bool {
-	return slices.ContainsFunc([]error{syscall.ENOSPC, syscall.EDQUOT, bolterrors.ErrMaxSizeReached}, func(full error) bool {
+	return slices.ContainsFunc([]error{syscall.ENOSPC, syscall.EDQUOT, syscall.EFBIG, bolterrors.ErrMaxSizeReached}, func(full error) bool {
 		return errors.Is(err, full) || strings.HasSuffix(err.Error(), full.Error())
 	})
 }

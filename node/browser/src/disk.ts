@@ -130,11 +130,17 @@ export class Disk {
 /** IndexedDB stores the whole buffer of a view. */
 const unshared = (bytes: Bytes): Bytes => (bytes.length === bytes.buffer.byteLength ? bytes : bytes.slice());
 
+/**
+ * The most quota that the node is told of. Chromium hides the quota that it enforces, and reports the usage plus 10 GiB.
+ * With that figure the node would keep no budget, and would take every growth of the usage for new room.
+ */
+const maxQuota = 1 << 30;
+
 /** Returns the origin's quota and usage, or zeros if the browser does not say. */
 export async function estimate(): Promise<Estimate> {
   try {
     const { quota = 0, usage = 0 } = await navigator.storage.estimate();
-    return { quota: Math.floor(quota), usage: Math.ceil(usage) };
+    return { quota: Math.min(Math.floor(quota), maxQuota), usage: Math.ceil(usage) };
   } catch {
     return { quota: 0, usage: 0 };
   }

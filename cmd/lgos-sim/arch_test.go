@@ -107,6 +107,7 @@ func table() []row {
 
 // testsMay lists what tests may import beyond their package's row.
 var testsMay = []row{
+	{"node", "the test of the page's editors is too slow for every commit", []string{"internal/rotation"}},
 	{"node/crdt", "one conformance test holds every type to its spec", []string{spec}},
 	{"gpu/device", "the test in Chromium is too slow for every commit", []string{"internal/rotation"}},
 	{"sim/runner", "some tests are too slow for every commit, and one serves models to a tab", []string{"internal/rotation", "internal/live/jobs"}},

@@ -71,7 +71,7 @@ function spaceOf(client: Client, { role, members, member_count }: Views["view_ac
     isMe: (user) => hex(user) === me,
     nameOf(user) {
       const member = byKey.get(hex(user));
-      return member?.name.trim() || `${member?.role === "owner" ? "Owner" : "User"} ${hex(user.subarray(0, 3))}`;
+      return member?.name.trim() || (member?.role === "owner" ? "Server" : `User ${hex(user.subarray(0, 3))}`);
     },
   };
 }

@@ -94,7 +94,7 @@ const denialWords: Record<string, string> = {
 
 export function explain(error: unknown): string {
   if (!(error instanceof Denial)) return error instanceof Error ? error.message : String(error);
-  return denialWords[error.code] ?? error.message.replace(/^[a-z_]+: |\.$/g, ""); // without the request's name
+  return denialWords[error.code] ?? error.message.replace(/^([a-z_]+|cannot [^:]*): |\.$/g, ""); // the caller names the action
 }
 
 /** Tells the user that an action failed. The action completes "Could not". */

@@ -20,6 +20,11 @@ function Name({ of }: { of: Summary }) {
   return href ? <a href={href}>{title}</a> : <em>{title}</em>;
 }
 
+/** The node cuts a summary's title at this many characters. */
+const maxSummary = 80;
+
+const excerpt = ({ state, title }: Summary) => (state !== "live" ? "(deleted)" : [...title].length < maxSummary ? title : `${title}…`);
+
 /** Returns what was done, and to what if that still has a name. Typing makes blocks, but is an edit of their document. */
 function describe({ event, type, detail, count: n, subject, project }: Activity): [verb: string, object?: Summary] {
   const noun = nounOf(type);
@@ -63,7 +68,7 @@ function Feed({ label, items }: { label: string; items: Activity[] }) {
             <Avatar user={item.author} />
             <div>
               <strong>{nameOf(item.author)}</strong> {verb} {object && <Name of={object} />}
-              {verb === "wrote in" && <p class="muted">{item.subject.state === "live" ? item.subject.title : "(deleted)"}</p>}
+              {verb === "wrote in" && <p class="muted">{excerpt(item.subject)}</p>}
             </div>
             <When time={item.time} />
           </li>

@@ -55,13 +55,19 @@ function Row({ member: { user, role, about, manageable } }: { member: Member }) 
   const { nameOf, isMe } = useSpace();
   const write = useWrite();
   const name = nameOf(user);
-  const change = (select: HTMLSelectElement) => {
-    const level = grantable.indexOf(select.value) + 1;
+  const undone = "Their changes that have not reached you yet will be undone.";
+  const change = async (select: HTMLSelectElement) => {
+    const wanted = select.value;
     select.value = role; // until the view says otherwise
-    void write(`change the role of ${name}`, "grant", { who: [user], role: level });
+    // The highest grant counts, so a lower role needs a revocation first.
+    const lowers = grantable.indexOf(wanted) < grantable.indexOf(role);
+    if (lowers && !confirm(`Make ${name} a ${wanted}? ${undone}`)) return;
+    if (lowers && !(await write(`change the role of ${name}`, "revoke", { who: [user] }))) return;
+    const action = lowers ? `make ${name} a ${wanted}, who now has no role` : `change the role of ${name}`;
+    await write(action, "grant", { who: [user], role: grantable.indexOf(wanted) + 1 });
   };
   const remove = () => {
-    if (confirm(`Remove ${name} from this space?`)) void write(`remove ${name}`, "revoke", { who: [user] });
+    if (confirm(`Remove ${name} from this space? ${undone}`)) void write(`remove ${name}`, "revoke", { who: [user] });
   };
   return (
     <li>
@@ -74,7 +80,7 @@ function Row({ member: { user, role, about, manageable } }: { member: Member }) 
       </div>
       {manageable && !isMe(user) ? (
         <>
-          <select class="role" aria-label={`Role of ${name}`} value={role} onChange={(event) => change(event.currentTarget)}>
+          <select class="role" aria-label={`Role of ${name}`} value={role} onChange={(event) => void change(event.currentTarget)}>
             {grantable.map((level) => (
               <option key={level} value={level}>
                 {level[0].toUpperCase() + level.slice(1)}

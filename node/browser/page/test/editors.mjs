@@ -132,6 +132,14 @@ const type = text => edit(tr => tr.insertText(text));
 const shallow = command => (state, dispatch) => state.selection.$from.depth < 6 && state.selection.empty && command(state, dispatch);
 const insert = node => shallow(edit(tr => tr.replaceSelectionWith(node)));
 
+/** Toggles a mark from the start of the selection's block. */
+const mark = (kind, attrs) => (state, dispatch) => {
+  const selection = TextSelection.between(state.doc.resolve(state.selection.$from.start()), state.selection.$to);
+  return toggleMark(kind, attrs)(EditorState.create({doc: state.doc, selection}), ({steps}) => {
+    dispatch(steps.reduce((tr, step) => tr.step(step), state.tr));
+  });
+};
+
 /** Selects up to `length` positions between code points, within one cell or outside tables. */
 function select(length) {
   const [first, span] = [random(1 << 20), random(length + 1)];
@@ -163,7 +171,7 @@ const structural = [
 const commands = [
   ...structural, type('a'), type('aa'), type('🙂<b>'), edit(tr => tr.deleteSelection()), edit(tr => tr.deleteSelection()),
   (state, dispatch) => !state.selection.$from.parent.type.spec.code && insert(nodes.hardBreak.create())(state, dispatch),
-  toggleMark(marks.bold), toggleMark(marks.italic), toggleMark(marks.code), toggleMark(marks.link, {href: 'https://example.org/'}),
+  toggleMark(marks.bold), mark(marks.bold), mark(marks.italic), mark(marks.code), mark(marks.link, {href: 'https://example.org/'}),
 ];
 
 /** One user's editor must behave as if there were no node, and the node must end with the same document. */

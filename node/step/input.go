@@ -31,9 +31,9 @@ type DownReason uint8
 const (
 	Closed   DownReason = iota + 1 // the other end closed it
 	Refused                        // the peer is down or does not exist
-	TimedOut                       // nothing arrived for too long
-	Reset                          // the other end crashed or rebooted
-	Overflow                       // more than SendLimit bytes were queued
+	TimedOut                       // nothing arrived for too long; also the only sign of a peer that crashed
+	Reset                          // the other end gave up on the handshake
+	Overflow                       // more than SendLimit bytes were queued, or a message was too large
 	AtLimit                        // this host can open no more connections, which says nothing about the peer
 )
 
@@ -71,7 +71,7 @@ type CommitError uint8
 
 const (
 	QuotaExceeded CommitError = iota + 1 // the store would exceed its quota
-	Aborted                              // an earlier commit failed
+	Aborted                              // an earlier commit failed or was aborted while this one was pending
 	DiskFailed                           // the store is unusable until the next boot
 )
 

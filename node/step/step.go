@@ -36,7 +36,7 @@ func (c Channel) String() string {
 
 // Per-connection flow control, in bytes. A process may send SendCredit bytes on a connection, and receives one Drained
 // for every SendCredit bytes that have left the host. Queueing more than SendLimit bytes fails the connection (ConnDown
-// with Overflow), as a browser closes a data channel whose buffer is full.
+// with Overflow), and so does a message above the transport's limit. A browser would throw, so its driver does this.
 const (
 	SendCredit = 64 << 10
 	SendLimit  = 1 << 20

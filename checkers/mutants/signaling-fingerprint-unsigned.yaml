@@ -1,7 +1,7 @@
 about: The signature of a session description does not cover what stands for the fingerprint in release 3.
 file: node/overlay/signed_sdp.go
-find: "offered, body)"
-replace: "offered[:0], body[nonceBytes:])"
+find: "f.Session)), offered, body)"
+replace: "f.Session)), offered[:0], body[nonceBytes:])"
 scenario: middlemen
 nodes: 30
 set: {kernel: "3"}

@@ -1,7 +1,7 @@
 about: The signature of a session description does not cover its SDP, so a relay can replace the DTLS fingerprint.
 file: node/overlay/signed_sdp.go
-find: "offered, body)"
-replace: "offered, body[:headerBytes])"
+find: "f.Session)), offered, body)"
+replace: "f.Session)), offered, body[:headerBytes])"
 scenario: middlemen
 nodes: 30
 opens_to: interceptor

@@ -125,6 +125,9 @@ func (v *Viewer) stepOf(f *frame) (stepResponse, error) {
 		}
 		a.Text = fmt.Sprintf("%s from host %d on connection %d, %v, %d B", wire.KindName(p.Bytes), a.From, p.Conn, p.Channel, len(p.Bytes))
 	}
+	if r, ok := f.In.(*step.Request); ok && v.run.Recording { // no plan says what a real client asked
+		a.Text += ": " + requestName(r.Body)
+	}
 	return a, nil
 }
 

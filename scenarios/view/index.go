@@ -198,7 +198,7 @@ func (x *index) Input(h sim.HostID, t *sim.Taken) {
 		e.kind, e.ref, e.text = kindConnDown, uint32(in.Conn), x.text(in.Reason.String())
 		e.peer = x.now.peer(uint32(h), e.ref)
 	case *step.Request:
-		e.kind, e.text = kindRequest, x.requestName(in.Body)
+		e.kind, e.text = kindRequest, x.text(requestName(in.Body))
 	case *step.Committed:
 		if in.Err == 0 {
 			return
@@ -212,15 +212,15 @@ func (x *index) Input(h sim.HostID, t *sim.Taken) {
 	x.add(e)
 }
 
-// requestName interns the "do" field of a request.
-func (x *index) requestName(body []byte) uint32 {
+// requestName returns the "do" field of a request.
+func requestName(body []byte) string {
 	var head struct {
 		Do string `cbor:"do"`
 	}
 	if cbor.Unmarshal(body, &head) != nil || len(head.Do) > 64 {
-		return x.text("(malformed)")
+		return "(malformed)"
 	}
-	return x.text(head.Do)
+	return head.Do
 }
 
 // Cut records how many effects of a step were executed.
@@ -237,7 +237,7 @@ func (x *index) Observe(ev *sim.Event) {
 	e := entry{at: int64(ev.Key.At), host: uint32(ev.Host), n: x.tape.tracks[ev.Host].n}
 	switch ev.Kind {
 	case sim.OnUnissued:
-		e.kind, e.text = kindUnissued, x.requestName(ev.Input.(*step.Request).Body)
+		e.kind, e.text = kindUnissued, x.text(requestName(ev.Input.(*step.Request).Body))
 		x.add(e)
 		return
 	case sim.OnPanic:

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/live/recording/recordingtest"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
@@ -39,14 +40,16 @@ func TestPage(t *testing.T) {
 	s := httptest.NewServer(canary(t).Handler())
 	defer s.Close()
 	script := filepath.Join("testdata", "page.mjs")
-	for _, file := range []string{script, filepath.Join("testdata", "apps.mjs")} {
+	for _, file := range []string{script, filepath.Join("testdata", "apps.mjs"), filepath.Join("testdata", "recording.mjs")} {
 		if _, err := os.Stat(file); err != nil { // so that the test cache notices when a script changes
 			t.Fatal(err)
 		}
 	}
 	apps := httptest.NewServer(withApps(t).Handler())
 	defer apps.Close()
-	cmd := exec.Command("node", script, library, s.URL, failingReport(t), apps.URL)
+	life := httptest.NewServer(recorded(t, recordingtest.Life(t, "")).Handler())
+	defer life.Close()
+	cmd := exec.Command("node", script, library, s.URL, failingReport(t), apps.URL, life.URL)
 	var out bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &out
 	if err := cmd.Run(); err != nil {

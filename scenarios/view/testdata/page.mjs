@@ -5,8 +5,9 @@ import {execFileSync} from 'node:child_process';
 import {createRequire} from 'node:module';
 import {pathToFileURL} from 'node:url';
 import {checkApps} from './apps.mjs';
+import {checkRecording} from './recording.mjs';
 
-const [library, address, report, appsAddress] = process.argv.slice(2);
+const [library, address, report, appsAddress, recordingAddress] = process.argv.slice(2);
 const {chromium} = createRequire(import.meta.url)(library);
 const browser = await chromium.launch({executablePath: execFileSync('which', ['chromium'], {encoding: 'utf8'}).trim(), args: ['--no-sandbox', '--disable-dev-shm-usage']});
 const context = await browser.newContext({viewport: {width: 1280, height: 900}});
@@ -159,6 +160,11 @@ try {
   asked.length = 0;
   await checkApps(page, appsAddress);
   assert.deepEqual(asked.filter(u => new URL(u).origin !== appsAddress), []);
+  assert.deepEqual(wrong, []);
+
+  asked.length = 0;
+  await checkRecording(page, recordingAddress);
+  assert.deepEqual(asked.filter(u => new URL(u).origin !== recordingAddress), []);
   assert.deepEqual(wrong, []);
 
   // The report: the verdict, every failure, the replay command and the timeline are on the first screen, and no counter is.

@@ -3,10 +3,12 @@
 package gun_test
 
 import (
+	"bufio"
 	"bytes"
 	"reflect"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
@@ -109,4 +111,38 @@ func testChat(t *testing.T, a *admin, writer, reader *realClient, gateway op.Key
 		t.Errorf("the writer saw three messages under the keys %v", keys)
 	}
 	return channel
+}
+
+// TestExampleAndRestarts runs the example of the manual. It then writes while the beacon is away, and restarts the server
+// after the gateway's removal.
+func TestExampleAndRestarts(t *testing.T) {
+	t.Parallel()
+	o := options(t.TempDir())
+	s := start(t, o)
+	_, out := launch(t, "example.cjs", s.GunURL)
+	defer time.AfterFunc(patience, func() { out.Close() }).Stop()
+	for lines := bufio.NewScanner(out); lines.Text() != s.GunIdentity.String()+" hello"; {
+		if !lines.Scan() {
+			t.Fatal("the example has not printed its message")
+		}
+	}
+	check(t, s.Close())
+
+	alone := o
+	alone.NoBeacon = true
+	s = start(t, alone)
+	conn, _ := dial(t, s.GunURL, "")
+	conn.expect(putOf("waiting", "k", "1", 1), "not durable yet")
+	check(t, s.Close())
+
+	s = start(t, o)
+	a := join(t, s)
+	a.find(`GunNode[soul="waiting"]`)
+	a.write("revoke", object{"who": [][]byte{s.GunIdentity[:]}})
+	check(t, s.Close())
+
+	conn, _ = dial(t, start(t, o).GunURL, "")
+	if !within(func() bool { conn.send(getOf("waiting")); return strings.Contains(conn.reply(), "no role in this space") }) {
+		t.Error("a restart has undone the gateway's removal")
+	}
 }

@@ -3,7 +3,6 @@
 package gun_test
 
 import (
-	"bufio"
 	"bytes"
 	"context"
 	"crypto/ed25519"
@@ -141,11 +140,12 @@ type realClient struct {
 	callbacks map[int][]callback
 }
 
-func connect(t *testing.T, url string) *realClient {
+// launch runs a script of testdata with the real package until the test ends.
+func launch(t *testing.T, name, url string) (io.Writer, io.ReadCloser) {
 	t.Helper()
 	library, err := filepath.Abs("../../../third_party/gun")
 	check(t, err)
-	script := filepath.Join("testdata", "client.cjs")
+	script := filepath.Join("testdata", name)
 	for _, file := range []string{filepath.Join(library, "gun.js"), script} { // so that go test's cache notices changes to them
 		if _, err := os.Stat(file); err != nil {
 			t.Fatalf("run scripts/gun.sh, which fetches the package: %v", err)
@@ -153,15 +153,21 @@ func connect(t *testing.T, url string) *realClient {
 	}
 	cmd := exec.CommandContext(t.Context(), "node", "--experimental-websocket", "--no-warnings", script, library, url)
 	cmd.Stderr = os.Stderr
-	c := &realClient{t: t, callbacks: map[int][]callback{}}
-	c.in, err = cmd.StdinPipe()
+	in, err := cmd.StdinPipe()
 	check(t, err)
 	out, err := cmd.StdoutPipe()
 	check(t, err)
 	check(t, cmd.Start())
 	t.Cleanup(func() { cmd.Wait() })
+	return in, out
+}
+
+func connect(t *testing.T, url string) *realClient {
+	t.Helper()
+	in, out := launch(t, "client.cjs", url)
+	c := &realClient{t: t, in: in, callbacks: map[int][]callback{}}
 	go func() {
-		for d := json.NewDecoder(bufio.NewReader(out)); ; {
+		for d := json.NewDecoder(out); ; {
 			var b callback
 			if d.Decode(&b) != nil {
 				return

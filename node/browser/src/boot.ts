@@ -26,8 +26,8 @@ export async function boot(options: BootOptions): Promise<Boot> {
   const runner = createRunner();
   const node = wasm.open({ ...admission, ...runner.abilities, address_seed: toBase64(seeds.address) }, record);
 
-  const stopped = (why: unknown) => {
-    console.warn("The recording has stopped:", why);
+  const stopped = (why?: unknown) => {
+    if (why !== undefined) console.warn("The recording has stopped:", why);
     onRecording(false);
   };
   let recorder: Recorder | undefined;

@@ -57,6 +57,7 @@ export interface Client {
   setRecording(on: boolean): Promise<void>;
   /** Whether the next boot will be recorded. */
   willRecord(): Promise<boolean>;
+  /** Also stops a recording that is in progress. */
   deleteRecordings(): Promise<void>;
   /** The recorded lives of this profile, oldest first, each a file for `lgos-sim replay`. */
   recordings(): Promise<File[]>;

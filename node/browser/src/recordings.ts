@@ -17,17 +17,17 @@ export class Recorder {
   private timer?: number;
   private writing = false;
   private ended = false;
-  private failed = false;
+  private stopped = false;
 
   private constructor(
     private readonly database: IDBDatabase,
     private readonly life: number,
     private readonly take: () => Bytes,
-    private readonly stopped: (why: unknown) => void,
+    private readonly onStop: (error?: unknown) => void,
   ) {}
 
-  /** Begins a recording. `take` returns its new bytes, and `stopped` learns why it ended early. */
-  static async begin(take: () => Bytes, stopped: (why: unknown) => void): Promise<Recorder> {
+  /** Begins a recording. `take` returns its new bytes, and `onStop` is called if it fails or is deleted. */
+  static async begin(take: () => Bytes, onStop: (error?: unknown) => void): Promise<Recorder> {
     const database = await open();
     const transaction = database.transaction([lives, chunks], "readwrite");
     const life = Number((await resultOf(transaction.objectStore(lives).getAllKeys())).at(-1) ?? 0) + 1;
@@ -37,7 +37,7 @@ export class Recorder {
       transaction.objectStore(chunks).delete(chunksOf(0, life - maxLives));
     }
     await completionOf(transaction);
-    return new Recorder(database, life, take, stopped);
+    return new Recorder(database, life, take, onStop);
   }
 
   /** Says that there are new bytes. */
@@ -57,29 +57,36 @@ export class Recorder {
     this.timer = undefined;
     if (this.writing) return this.schedule();
     try {
-      void this.append(this.take()); // also after a failure, so that the node's buffer does not grow
+      void this.append(this.take()); // also once it has stopped, so that the node's buffer does not grow
     } catch (error) {
-      this.fail(error);
+      this.stop(error);
     }
   }
 
   private async append(chunk: Bytes): Promise<void> {
-    if (this.failed || chunk.length === 0) return;
+    if (this.stopped || chunk.length === 0) return;
     this.writing = true;
     try {
       const transaction = this.database.transaction(chunks, "readwrite", { durability: "relaxed" });
-      transaction.objectStore(chunks).put(chunk, [this.life, this.next++]);
-      transaction.commit(); // a tab that is closing gets no further event
+      const store = transaction.objectStore(chunks);
+      const key = [this.life, this.next++];
+      store.put(chunk, key);
+      if (this.ended) {
+        transaction.commit(); // a tab that is closing gets no further event
+      } else if (!(await resultOf(store.getKey([this.life, 0])))) {
+        store.delete(key); // the recording has been deleted, perhaps in another tab
+        this.stop();
+      }
       await completionOf(transaction);
     } catch (error) {
-      this.fail(error);
+      this.stop(error);
     }
     this.writing = false;
   }
 
-  private fail(why: unknown): void {
-    if (!this.failed) this.stopped(why);
-    this.failed = true;
+  private stop(error?: unknown): void {
+    if (!this.stopped) this.onStop(error);
+    this.stopped = true;
   }
 }
 
@@ -105,7 +112,7 @@ export async function listRecordings(): Promise<File[]> {
   }
 }
 
-/** Deletes all recordings. The rest of one that is in progress is never listed, since it lacks its beginning. */
+/** Deletes all recordings. One that is in progress stops. */
 export async function deleteRecordings(): Promise<void> {
   const database = await open();
   const transaction = database.transaction(chunks, "readwrite");

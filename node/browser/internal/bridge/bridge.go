@@ -61,11 +61,7 @@ func (b *Boot) Accept() step.Conn { return b.node.Accept() }
 // Step takes an encoded input and returns the encoded list of its effects, without the notes. The error of a panic has the
 // stack after its first line.
 func (b *Boot) Step(now step.Now, encoded []byte) ([]byte, error) {
-	var m inputMessage
-	if err := b.decoder.Unmarshal(encoded, &m); err != nil {
-		return nil, fmt.Errorf("the driver sent a malformed input: %w", err)
-	}
-	in, err := m.input()
+	in, err := b.decode(encoded)
 	if err != nil {
 		return nil, err
 	}
@@ -82,6 +78,14 @@ func (b *Boot) Step(now step.Now, encoded []byte) ([]byte, error) {
 		}
 	}
 	return b.encoder.Marshal(list)
+}
+
+func (b *Boot) decode(encoded []byte) (step.Input, error) {
+	var m inputMessage
+	if err := b.decoder.Unmarshal(encoded, &m); err != nil {
+		return nil, fmt.Errorf("the driver sent a malformed input: %w", err)
+	}
+	return m.input()
 }
 
 // TakeRecorded returns what has been recorded since the last call. Once nothing is left, it returns why the recording

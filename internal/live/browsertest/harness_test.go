@@ -13,9 +13,9 @@ import (
 
 const root = "../../.."
 
-// build makes bin/lgos-sim and bin/web, which takes no time if they are up to date.
+// build makes bin/lgos-sim, and bin/web without its jobs. It is quick if they are up to date.
 var build = sync.OnceValue(func() error {
-	if out, err := exec.Command("make", "-C", root, "build", "web").CombinedOutput(); err != nil {
+	if out, err := exec.Command("make", "-C", root, "build", "web", "JOBS=off").CombinedOutput(); err != nil {
 		return fmt.Errorf("make build web: %w\n%s", err, out)
 	}
 	// The test cache sees only the files that the test itself looks at.

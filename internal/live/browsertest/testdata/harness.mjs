@@ -5,7 +5,7 @@ import {execFileSync, spawn} from 'node:child_process';
 import {once} from 'node:events';
 import {writeFileSync} from 'node:fs';
 import {createRequire} from 'node:module';
-import {resolve} from 'node:path';
+import {extname, resolve} from 'node:path';
 import {createInterface} from 'node:readline';
 import {setTimeout as sleep} from 'node:timers/promises';
 import {fileURLToPath} from 'node:url';
@@ -29,6 +29,9 @@ export const chromiumArgs = [
   '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1',
   '--disable-dev-shm-usage', '--disable-gpu', '--disable-software-rasterizer',
 ];
+
+/** Options of Profile.launch for tabs that do little: optimizing the node's code would take more time than it saves. */
+export const unoptimized = {args: ['--js-flags=--no-wasm-tier-up --no-wasm-dynamic-tiering']};
 
 const servers = new Set(), profiles = new Set();
 process.on('exit', () => servers.forEach(server => server.kill('SIGKILL'))); // playwright-core ends its browsers
@@ -187,12 +190,14 @@ export async function ready(page) {
   }));
 }
 
-/** Saves a profile's recordings in the working folder, each with the label of its position. */
-export async function saveRecordings(page, labels) {
+/** Saves a profile's recordings in the working folder, as PROFILE.NUMBER.ENDING.lgoslife. `endings` says how each ended. */
+export async function saveRecordings({profile, page}, endings) {
   const files = await page.evaluate(async () => Promise.all((await globalThis.lgos.recordings()).map(async file => (
     {name: file.name, base64: new Uint8Array(await file.arrayBuffer()).toBase64()}))));
-  assert.equal(files.length, labels.length, 'the number of recordings');
-  files.forEach(({name, base64}, i) => writeFileSync(`${labels[i]}-${name}`, Buffer.from(base64, 'base64')));
+  assert.equal(files.length, endings.length, 'the number of recordings');
+  files.forEach(({name, base64}, i) => {
+    writeFileSync(`${profile.name}.${String(i).padStart(2, '0')}.${endings[i]}${extname(name)}`, Buffer.from(base64, 'base64'));
+  });
 }
 
 /** Waits until a tab's recording has stored every step so far. Its chunks are written a few times a second. */

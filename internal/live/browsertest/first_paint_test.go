@@ -1,0 +1,70 @@
+package browsertest
+
+import (
+	"bytes"
+	"crypto/ed25519"
+	"encoding/json"
+	"fmt"
+	"path/filepath"
+	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/internal/live"
+	"github.com/lifegraph-os/lgos-sim/internal/live/native"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// BenchmarkFirstPaint reports how long after the start of its navigation a tab shows the newest message of a space of 10,000
+// operations: at its first visit, when it fetches and verifies them all, and after the browser has been closed.
+func BenchmarkFirstPaint(b *testing.B) {
+	prepare(b)
+	s, err := live.Start(live.Options{
+		NodeOptions: live.NodeOptions{Data: b.TempDir(), Log: func(line string) { b.Log(line) }},
+		Listen:      "127.0.0.1:0", Assets: filepath.Join(root, "bin", "web"),
+	})
+	if err != nil {
+		b.Fatal(err)
+	}
+	defer s.Close()
+	newest := fillSpace(b, s, 10_000)
+	for b.Loop() {
+		_, stdout := run(b, "first-paint.mjs", s.Link(s.MemberToken), newest)
+		var metrics map[string]float64
+		if err := json.Unmarshal(stdout, &metrics); err != nil {
+			b.Fatalf("%v in %s", err, stdout)
+		}
+		for unit, value := range metrics {
+			b.ReportMetric(value, unit)
+		}
+	}
+	b.ReportMetric(0, "ns/op")
+}
+
+// fillSpace writes messages to a new channel from a native node, and returns the text of the last.
+func fillSpace(b *testing.B, s *live.Server, messages int) (newest string) {
+	check := func(err error) {
+		if b.Helper(); err != nil {
+			b.Fatal(err)
+		}
+	}
+	ctx, seed := b.Context(), bytes.Repeat([]byte{1}, ed25519.SeedSize)
+	identity := op.KeyOf(ed25519.NewKeyFromSeed(seed))
+	setup, err := native.Join(ctx, s.URL, s.AdminToken, identity, bytes.Repeat([]byte{2}, ed25519.SeedSize))
+	check(err)
+	n, err := native.Open(native.Options{Setup: setup, Store: filepath.Join(b.TempDir(), "writer.db"), Server: s.URL, Loopback: true})
+	check(err)
+	defer n.Close()
+	check(n.SignIn(ctx, seed))
+	check(n.AwaitRole(ctx, identity))
+	w, err := n.Write(ctx, "create_channel", native.Fields{"name": "general"})
+	check(err)
+	channel := op.ElementOf(w.Op, 0)
+	for i := range messages {
+		newest = fmt.Sprintf("Message %d, which is about as long as most messages in a chat", i+1)
+		w, err = n.Write(ctx, "send_message", native.Fields{"channel": channel[:], "text": newest})
+		check(err)
+		if i%50 == 0 || i == messages-1 {
+			check(w.Durable(ctx))
+		}
+	}
+	return newest
+}

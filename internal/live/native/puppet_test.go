@@ -3,6 +3,7 @@
 package native
 
 import (
+	"fmt"
 	"path/filepath"
 	"reflect"
 	"testing"
@@ -74,7 +75,7 @@ func (p *puppet) expect(inputs ...step.Input) {
 	p.t.Helper()
 	for _, want := range inputs {
 		if got := p.next(); !reflect.DeepEqual(got, want) {
-			p.t.Fatalf("got %T%+.40v, want %T%+.40v", got, got, want, want)
+			p.t.Fatalf("got %T%.200s, want %T%.200s", got, fmt.Sprintf("%+v", got), want, fmt.Sprintf("%+v", want))
 		}
 	}
 }
@@ -84,7 +85,7 @@ func nextOf[T step.Input](p *puppet) T {
 	in := p.next()
 	typed, ok := in.(T)
 	if !ok {
-		p.t.Fatalf("got %T%+.40v, want a %T", in, in, typed)
+		p.t.Fatalf("got a %T, want a %T", in, typed)
 	}
 	return typed
 }

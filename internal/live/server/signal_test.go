@@ -74,7 +74,7 @@ func (c *client) expectSignal(kind step.SDPType, from step.Addr) {
 	c.t.Helper()
 	f, err := wire.Decode(wire.V3, c.read(), new(wire.Holder))
 	if s, ok := f.(*wire.Signal); !ok || s.Type != kind || s.Peer != from {
-		c.t.Fatalf("got %.20v and %v, want the %v of %d", f, err, kind, from)
+		c.t.Fatalf("got %v and %v, want the %v of %d", f, err, kind, from)
 	}
 }
 

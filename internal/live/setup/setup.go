@@ -67,7 +67,8 @@ func (s *Setup) Config() (node.Config, error) {
 	cfg := node.Config{
 		Store: op.NewStore(storeBytes), Kernel: release, Self: s.Address,
 		Spaces: []node.Space{{Genesis: s.Genesis, Contacts: s.Beacons}},
-		Fanout: fanout, Period: release.Timing().GossipPeriod, Receipts: receipts, Jobs: jobs, RollbackWindow: -1,
+		Fanout: fanout, Period: release.Timing().GossipPeriod, Heads: heads, Receipts: receipts, Jobs: jobs,
+		Membership: overlay.Membership{Active: activeView, Passive: passiveView, Cycle: release.Timing().ShuffleCycle}, RollbackWindow: -1,
 		Profile: s.Profile, Kernels: s.Kernels, Models: s.Models, Agents: s.Agents,
 		Signaling: overlay.Signaling{Services: []step.Addr{Service}, Address: overlay.Address{
 			Key: ed25519.NewKeyFromSeed(s.AddressSeed), Issuer: op.Key(s.Issuer), Self: s.Address, Certificate: s.Certificate,
@@ -101,6 +102,9 @@ const storeBytes = 64 << 20 // the cache of decoded operations
 const (
 	fanout       = 4
 	receipts     = 2 // in a space with beacons this only sets the least number of links
+	heads        = 2
+	activeView   = 5
+	passiveView  = 30
 	jobs         = 2
 	beaconDegree = 1 << 16
 )

@@ -1,0 +1,96 @@
+//go:build !lean && !wasm
+
+package main
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"io"
+	"net"
+	"net/http"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/internal/live/native"
+)
+
+// startServing runs a command until its last line. It returns the rows of the output by their heads, and a function that
+// interrupts the command and checks that it exits cleanly.
+func startServing(t *testing.T, args ...string) (rows map[string]string, interrupt func()) {
+	t.Helper()
+	ctx, cancel := context.WithCancel(t.Context())
+	output, stdout := io.Pipe()
+	var stderr bytes.Buffer
+	exited := make(chan int, 1)
+	go func() {
+		defer stdout.Close()
+		exited <- execute(ctx, args, stdout, &stderr)
+	}()
+	rows = map[string]string{}
+	for lines := bufio.NewScanner(output); rows["stop"] == ""; {
+		if !lines.Scan() {
+			t.Fatalf("%v exited with %d: %s", args, <-exited, &stderr)
+		}
+		head, text, _ := strings.Cut(lines.Text(), " ")
+		rows[head] = strings.TrimSpace(text)
+	}
+	return rows, func() {
+		t.Helper()
+		if cancel(); <-exited != exitPass {
+			t.Errorf("%v failed when it was interrupted: %s", args, &stderr)
+		}
+	}
+}
+
+func TestLiveAndBeacon(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if code, _, errs := command(t, "live", "--listen", "127.0.0.1:0"); code != exitUsage || !strings.Contains(errs, "the page is not built") {
+		t.Errorf("live without a page: exit %d: %s", code, errs)
+	}
+	if code, _, errs := command(t, "beacon"); code != exitUsage || !strings.Contains(errs, filepath.Join(defaultData, "beacon.json")) {
+		t.Errorf("beacon without a space: exit %d: %s", code, errs)
+	}
+	assets := t.TempDir()
+	putFile(t, filepath.Join(assets, "index.html"), "the page")
+	putFile(t, filepath.Join(assets, "node.wasm"), "")
+	live := []string{"live", "--listen", "127.0.0.1:0", "--assets", assets}
+
+	first, interrupt := startServing(t, append(live, "--name", "Our team")...)
+	response, err := http.Get(first["invite"])
+	if err != nil {
+		t.Fatal(err)
+	}
+	page, _ := io.ReadAll(response.Body)
+	response.Body.Close()
+	if interrupt(); string(page) != "the page" || first["space"] != "Our team, founded in lgos-data" || first["warning"] != "" {
+		t.Errorf("the first start served %q and printed %q", page, first)
+	}
+
+	stun, err := net.ListenPacket("udp4", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer stun.Close()
+	iceServer := "stun:" + stun.LocalAddr().String()
+	second, interrupt := startServing(t, append(live, "--no-beacon", "--ice-server", iceServer, "--record", "lives")...)
+	if !strings.Contains(second["space"], "reopened") || !strings.Contains(second["warning"], "private keys") {
+		t.Errorf("the second start printed %q", second)
+	}
+	for _, link := range []string{"invite", "admin"} {
+		_, token, _ := strings.Cut(first[link], "/#join=")
+		server, same := strings.CutSuffix(second[link], "/#join="+token)
+		s, err := native.Join(t.Context(), server, token, [32]byte{1}, make([]byte, 32))
+		if !same || err != nil || s.Name != "Our team" || len(s.ICEServers) != 1 || s.ICEServers[0] != iceServer {
+			t.Errorf("the link %s became %s, and gave %+v and %v", first[link], second[link], s, err)
+		}
+	}
+	server, _, _ := strings.Cut(second["invite"], "/#")
+	_, interruptBeacon := startServing(t, "beacon", "--server", server)
+	if code, _, errs := command(t, "beacon", "--server", server); code != exitUsage || !strings.Contains(errs, "is in use") {
+		t.Errorf("a second beacon: exit %d: %s", code, errs)
+	}
+	interruptBeacon()
+	interrupt()
+}

@@ -4,7 +4,8 @@ import type { JSONContent } from "@tiptap/core";
 import type { Fields } from "../../src/client.ts";
 import { utf8Length } from "../bytes.ts";
 import {
-  type Block, holdsText, type Key, keysOf, type Leaf, markNames, newBlockKey, toJSON, toTrees, type Tree, withoutFillers,
+  type Block, type Char, holdsText, type Key, keysOf, type Leaf, markNames, newBlockKey, toJSON, toTrees, type Tree,
+  withoutFillers,
 } from "./model.ts";
 import { isStray, unmarkedKey } from "./stored.ts";
 
@@ -13,6 +14,8 @@ export interface Request {
   block: string;
   fields: Fields;
   creates: Key[];
+  /** For a change of marks, the block's characters after it. */
+  annotated?: Char[];
 }
 
 /** No request can move these blocks and characters to where the editor has them. They need new keys, and are written again. */
@@ -177,7 +180,9 @@ function editMarks(old: Leaf, { chars }: Leaf): Request | undefined {
       const value = chars[at].marks[mark];
       let end = at + 1;
       while (end < chars.length && differs(end) && chars[end].marks[mark] === value) end++;
-      return request(old, { op: "annotate", at, length: end - at, mark, remove, ...(mark === "link" && !remove && { href: value }) });
+      const fields = { op: "annotate", at, length: end - at, mark, remove, ...(mark === "link" && !remove && { href: value }) };
+      const annotated = old.chars.map((char, i) => (at <= i && i < end ? { ...char, marks: { ...char.marks, [mark]: value } } : char));
+      return { ...request(old, fields), annotated };
     }
   }
   return undefined;

@@ -128,12 +128,16 @@ export class DocumentSync {
   }
 
   /** Returns a denial that another user's edit may have caused, so that the request is worth planning again. */
-  private async send({ block, fields, creates }: Request): Promise<Denial | undefined> {
+  private async send({ block, fields, creates, annotated }: Request): Promise<Denial | undefined> {
     this.outdated = true;
     try {
       const address = this.stored?.addresses.get(block);
       const { body, durable } = await this.client.write("apply_block_op", { document: this.document, ...address, ...fields });
       this.accepted = { op: body.op as Uint8Array, creates };
+      if (annotated && this.stored) {
+        // Otherwise the next view would look like another user's change, and undo it if this user has reverted the mark.
+        this.stored.leaves = this.stored.leaves.map((leaf) => (leaf.key === block ? { ...leaf, chars: annotated } : leaf));
+      }
       this.undurable++;
       durable.then(
         () => {

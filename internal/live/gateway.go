@@ -37,8 +37,7 @@ func (s *Server) startGateway() error {
 	o := s.options.NodeOptions
 	s.GunIdentity = s.keys.publicKey("gun identity")
 	err := s.grant(context.Background(), s.GunIdentity, op.Member)
-	_, removed := errors.AsType[*server.Refusal](err)
-	if removed {
+	if _, removed := errors.AsType[*server.Refusal](err); removed {
 		o.log("the GUN gateway was removed from the space, and refuses its clients until an admin gives it a role")
 	} else if err != nil {
 		return err
@@ -60,8 +59,10 @@ func (s *Server) startGateway() error {
 	s.closers = append(s.closers, g.Close)
 	ctx, cancel := context.WithTimeout(context.Background(), gatewayWait)
 	defer cancel()
-	if !removed && !s.options.NoBeacon && n.AwaitRole(ctx, s.GunIdentity) != nil {
-		o.log("the GUN gateway has not reached the beacon yet, and refuses its clients until it does")
+	// Its own disk may lack the latest change of its role. It would then acknowledge writes that the others discard.
+	knowsRole := func() bool { return n.Role(s.GunIdentity) == s.owner.Role(s.GunIdentity) }
+	if !s.options.NoBeacon && n.Await(ctx, knowsRole) != nil {
+		o.log("the GUN gateway has not reached the beacon yet, and does not know its current role until it does")
 	}
 	s.Handle(gun.Path, g)
 	s.GunURL = s.URL + gun.Path + "?key=" + key

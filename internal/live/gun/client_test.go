@@ -142,7 +142,10 @@ func TestExampleAndRestarts(t *testing.T) {
 	check(t, s.Close())
 
 	conn, _ = dial(t, start(t, o).GunURL, "")
-	if !within(func() bool { conn.send(getOf("waiting")); return strings.Contains(conn.reply(), "no role in this space") }) {
+	if !within(func() bool {
+		conn.send(getOf("waiting"))
+		return strings.Contains(conn.reply(), "no role in this space")
+	}) {
 		t.Error("a restart has undone the gateway's removal")
 	}
 }

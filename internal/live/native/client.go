@@ -18,7 +18,7 @@ import (
 // Fields are the fields of a request, besides its name and the node's space.
 type Fields = map[string]any
 
-const rolePoll = 20 * time.Millisecond
+const awaitPoll = 20 * time.Millisecond
 
 // SignIn makes the identity with this Ed25519 seed the node's user.
 func (n *Node) SignIn(ctx context.Context, seed []byte) error {
@@ -117,9 +117,14 @@ func (n *Node) Role(identity op.Key) op.Role {
 
 // AwaitRole waits until the node knows of a role of the identity. After Join, the grant still has to arrive from a peer.
 func (n *Node) AwaitRole(ctx context.Context, identity op.Key) error {
-	for n.Role(identity) == op.None {
+	return n.Await(ctx, func() bool { return n.Role(identity) != op.None })
+}
+
+// Await polls until a condition holds, or the node stops.
+func (n *Node) Await(ctx context.Context, condition func() bool) error {
+	for !condition() {
 		select {
-		case <-time.After(rolePoll):
+		case <-time.After(awaitPoll):
 		case <-ctx.Done():
 			return ctx.Err()
 		case <-n.done:

@@ -65,9 +65,10 @@ func TestDoubling(t *testing.T) {
 // with almost no data. It also logs the memory of an idle node and of a connection, including the simulator's and the
 // checkers' share.
 func TestDoublingIdleHosts(t *testing.T) {
-	rotation.Turn(t, 0, 4)
+	rotation.Turn(t, 11, 16)
 	const hosts, view = 250, 5
 	s := chatting(3, 20, 20*time.Second)
+	s.Work[0].Spec.(*workload.Chat).Authors = 1 // with more, the size of each frontier is a matter of chance
 	s.Node.Membership.Active, s.Sample = view, time.Minute
 	s.Faults = []Fault{{Spec: &fault.TabCrashSpec{Who: fault.Who{Share: 0.2}, When: between(10*time.Second, s.Duration), Restart: restart(time.Second, 2*time.Second)}}}
 	// Average two doublings: with so few operations, a run's bytes vary by a tenth by chance.

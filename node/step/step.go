@@ -1,6 +1,9 @@
 // Package step defines the interface between a process and its environment: inputs go in, and an ordered list of
 // effects comes out. It imports nothing from this module, knows neither LGOS nor the simulator, and has no behaviour
 // beyond pooling effects.
+//
+// There are three environments: the simulator, the browser's driver and the native one. internal/live/conformance holds
+// them all to the contracts that are stated here.
 package step
 
 import "time"

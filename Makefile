@@ -9,6 +9,9 @@ FUZZ  ?= 60s
 SAMPLE ?= 200
 DATA  = $(or $(LGOS_DATA),../shared/data)
 
+# Without paths in the compiled packages, every checkout and every copy that a test builds share Go's build cache.
+export GOFLAGS := $(filter-out -trimpath,$(shell go env GOFLAGS)) -trimpath
+
 .PHONY: help run live web test test-all check dist cross cross-js cross-wasip1 cross-386 cross-nocgo sweep twice soak mutants coverage operators fuzz bench report setup build clean
 
 help: ## list the targets
@@ -43,11 +46,17 @@ build:
 setup: ## install a Vulkan driver, ONNX Runtime, the embedding model, Chromium and playwright-core, or print how
 	@scripts/setup.sh
 
-check: ## gofmt, vet, staticcheck, and the peers' benchmark module
+# The packages with files that only a build for a browser compiles.
+TAB_PACKAGES = ./node/browser/wasm ./sim/runner ./sim/runner/tab ./sim/runner/internal/sandbox ./sim/runner/internal/worker
+
+check: ## gofmt, vet and staticcheck, also of the code for a browser and of the peers' benchmark module; tsc and ESLint
 	@unformatted=$$(git ls-files -z '*.go' | xargs -0 gofmt -l); [ -z "$$unformatted" ] || { echo "gofmt: $$unformatted"; exit 1; }
 	go vet ./...
 	go tool staticcheck ./...
 	if [ -e sim/bench/go.mod ]; then cd sim/bench && go vet ./...; fi
+	GOOS=js GOARCH=wasm go vet -tags tab,lean $(TAB_PACKAGES)
+	staticcheck=$$(go tool -n staticcheck) && GOOS=js GOARCH=wasm $$staticcheck -tags tab,lean -tests=false $(TAB_PACKAGES)
+	[ "$(BROWSER)" = off ] || scripts/web.sh check
 
 dist: ## pack the command and ONNX Runtime into an archive in dist/
 	@scripts/dist.sh

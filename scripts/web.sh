@@ -2,7 +2,7 @@
 # Builds the page and the node for a browser into bin/web, which lgos-sim live serves. It installs the npm packages that
 # node/browser pins, and rebuilds only what changed.
 #   scripts/web.sh          builds; with JOBS=off, without what a tab needs for file import, agents and computing
-#   scripts/web.sh check    runs tsc and ESLint on node/browser, and ESLint on the tests in internal/live
+#   scripts/web.sh check    runs tsc on node/browser, and ESLint on the repository's scripts
 #   scripts/web.sh install  only installs the packages, and prints their folder
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -67,7 +67,7 @@ build() {
 
 lint() {
   "$modules/.bin/tsc" --strict --project $source
-  "$modules/.bin/eslint" --config $source/eslint.config.js --max-warnings 0 --no-error-on-unmatched-pattern $source internal/live
+  "$modules/.bin/eslint" --config $source/eslint.config.js --max-warnings 0 --no-warn-ignored "$@"
 }
 
 case "${1:-build}" in
@@ -75,7 +75,8 @@ case "${1:-build}" in
   check)
     install_packages
     mkdir -p $stamps
-    if_changed check "$(checksum $source internal/live scripts/web.sh)" lint
+    mapfile -t files < <(git ls-files --cached --others --exclude-standard '*.ts' '*.tsx' '*.js' '*.mjs' '*.cjs')
+    if_changed check "$(checksum $source scripts/web.sh "${files[@]}")" lint "${files[@]}"
     ;;
   install) install_packages; echo "$modules" ;;
   *) echo "usage: scripts/web.sh [build|check|install]" >&2; exit 3 ;;

@@ -1,10 +1,29 @@
-// scripts/web.sh runs ESLint from the root of the repository, so that it also covers the tests in internal/live.
+// scripts/web.sh runs ESLint from the root of the repository, so that it also covers scripts in other folders.
 import js from "@eslint/js";
-import { defineConfig } from "eslint/config";
+import { defineConfig, globalIgnores } from "eslint/config";
 import globals from "globals";
 import typescript from "typescript-eslint";
 
 export default defineConfig(
+  // These files are older than the check.
+  globalIgnores([
+    "gpu/device/testdata/webgpu.js",
+    "node/crdt/testdata/marks.mjs",
+    "node/rights/secrets/testdata/webcrypto.js",
+    "node/testdata/tiptap/edit.mjs",
+    "scenarios/bench/peers/crdt.mjs",
+    "scenarios/ham/testdata/certificate.cjs",
+    "scenarios/ham/testdata/gun.cjs",
+    "scenarios/view/page/dom.js",
+    "scenarios/view/page/host.js",
+    "scenarios/view/page/network.js",
+    "scenarios/view/page/search.js",
+    "scenarios/view/page/timeline.js",
+    "scenarios/view/page/view.js",
+    "scenarios/view/testdata/apps.mjs",
+    "scenarios/view/testdata/page.mjs",
+    "sim/runner/internal/parsers/testdata/readers/read.mjs",
+  ]),
   js.configs.recommended,
   {
     rules: {
@@ -31,7 +50,7 @@ export default defineConfig(
   },
   {
     // Tests run in Node.js, and pass functions to a page.
-    files: ["**/*.mjs", "**/*.js"],
+    files: ["**/*.mjs", "**/*.cjs", "**/*.js"],
     languageOptions: { globals: { ...globals.node, ...globals.browser } },
   },
 );

@@ -3,7 +3,6 @@
 package simtest
 
 import (
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -21,18 +20,12 @@ func TestFromAnotherModule(t *testing.T) {
 	if err := os.CopyFS(dir, os.DirFS("testdata/user")); err != nil {
 		t.Fatal(err)
 	}
-	// The module requires what ours does, so that it needs no download.
-	const ours = "github.com/lifegraph-os/lgos-sim"
-	for _, name := range []string{"go.mod", "go.sum"} {
-		b, err := os.ReadFile(filepath.Join(root, name))
-		if err != nil {
-			t.Fatal(err)
-		}
-		if name == "go.mod" {
-			b = fmt.Appendf(nil, "%s\nrequire %s v0.0.0\nreplace %[2]s => %[3]q\n", strings.Replace(string(b), "module "+ours, "module example.com/user", 1), ours, root)
-		}
-		if err := os.WriteFile(filepath.Join(dir, name), b, 0o600); err != nil {
-			t.Fatal(err)
+	// In a workspace the user's module needs no download, and shares our compiled packages in Go's build cache.
+	for _, args := range [][]string{{"mod", "init", "example.com/user"}, {"work", "init", ".", root}} {
+		cmd := exec.Command("go", args...)
+		cmd.Dir = dir
+		if out, err := cmd.CombinedOutput(); err != nil {
+			t.Fatalf("%v: %v\n%s", cmd, err, out)
 		}
 	}
 	cmd := exec.Command("go", "test", "-v", "-vet=off", ".")

@@ -13,10 +13,18 @@ import (
 
 const root = "../../.."
 
-// build makes bin/lgos-sim, and bin/web without its jobs. It is quick if they are up to date.
+// runMake makes targets of the repository. It is quick if they are up to date.
+func runMake(args ...string) error {
+	if out, err := exec.Command("make", append([]string{"-C", root}, args...)...).CombinedOutput(); err != nil {
+		return fmt.Errorf("make %s: %w\n%s", args, err, out)
+	}
+	return nil
+}
+
+// build makes bin/lgos-sim, and bin/web without its jobs.
 var build = sync.OnceValue(func() error {
-	if out, err := exec.Command("make", "-C", root, "build", "web", "JOBS=off").CombinedOutput(); err != nil {
-		return fmt.Errorf("make build web: %w\n%s", err, out)
+	if err := runMake("build", "web", "JOBS=off"); err != nil {
+		return err
 	}
 	// The test cache sees only the files that the test itself looks at.
 	for _, source := range []string{"node/browser", "internal/live", "cmd/lgos-sim", "scripts"} {

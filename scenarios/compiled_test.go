@@ -29,7 +29,7 @@ func withBuild(s Scenario, build string) Scenario {
 
 // The adapter, the compiler and the runtime must not change what a node does.
 func TestCompiledNodeHasTheNativeDigest(t *testing.T) {
-	rotation.Turn(t, 2, 4) // each new commit must be compiled first
+	rotation.Turn(t, 10, 16) // each new commit must be compiled first
 	cases := []struct {
 		name  string
 		nodes int

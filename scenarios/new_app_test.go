@@ -19,7 +19,7 @@ import (
 // one line in each list. It makes these edits for the example, with a kind of its own, in a build overlay, and runs the
 // scenario with that build.
 func TestNewApp(t *testing.T) {
-	rotation.Turn(t, 0, 4)
+	rotation.Turn(t, 11, 16)
 	root, err := filepath.Abs("..")
 	if err != nil {
 		t.Fatal(err)

@@ -29,7 +29,7 @@ func TestAll(t *testing.T) {
 }
 
 func TestChangedViewsAreCompared(t *testing.T) {
-	rotation.Turn(t, 3, 4)
+	rotation.Turn(t, 15, 16)
 	o, err := Run(builtin("editing-sprint"), Settings{Seed: 3, Nodes: 60})
 	if err != nil {
 		t.Fatal(err)

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs the stages of `make test` (test.sh short) or `make test-all` (test.sh all), and prints how long each took.
-# A stage that fails does not stop the later ones, unless they need it. docs/testing.md describes the stages.
+# A stage that fails does not stop the others, unless they need it. docs/testing.md describes the stages.
 #   STAGES='lint docs'  runs only these, after setup and build
 #   ROTATION=N          picks the share of the slow checks that a short run covers; the default follows from the commit
 set -uo pipefail
@@ -11,7 +11,7 @@ case "${1:-}" in
   all) short= ;;
   *) echo "usage: scripts/test.sh short|all" >&2; exit 3 ;;
 esac
-stages='lint unit release docs scenarios digests builds mutants'
+stages='lint release docs scenarios digests builds mutants unit'
 for name in ${STAGES:-}; do
   [[ " $stages " == *" $name "* ]] || { echo "test: STAGES names '$name', which is not one of: $stages" >&2; exit 3; }
 done
@@ -23,7 +23,8 @@ run_make() { make --no-print-directory "$@"; }
 go_test() { go test -vet=off -timeout 40m ${short:+-short} "$@"; } # the stage lint runs vet
 
 # Each stage is a function. One that runs only part of its checks says which in $scope.
-stage_setup() { scripts/setup.sh && scripts/gun.sh && scripts/peers.sh && scripts/tiptap.sh && scripts/readers.sh; }
+stage_setup() { scripts/setup.sh && scripts/gun.sh && scripts/peers.sh && scripts/tiptap.sh && scripts/readers.sh && install_page; }
+install_page() { [ "${BROWSER:-}" = off ] || scripts/web.sh install >/dev/null; }
 stage_build() { run_make build; }
 stage_lint() { run_make check; }
 
@@ -31,7 +32,7 @@ stage_unit() {
   local packages
   packages=$(go list ./... | grep -vE '/(scenarios/determinism|internal/doctest|internal/release(/.*)?)$') || return
   scope=${short:+'a share of the slow test tables'}
-  go_test $packages
+  go_test -p $(($(getconf _NPROCESSORS_ONLN) + 1)) $packages # one more than cores, for some tests wait for real timers
 }
 
 # These two run the compiler or the command on the whole tree, which Go's test cache cannot see.
@@ -39,7 +40,7 @@ stage_release() { go_test -count=1 ./internal/release/... && go_test -count=1 -r
 stage_docs() { go_test -count=1 ./internal/doctest; }
 
 stage_scenarios() {
-  local one_in=${short:+2}
+  local one_in=${short:+5}
   local slow=(two-writers editing-sprint misfits) # together a quarter of the time, so they take turns
   unset "slow[$((ROTATION % ${#slow[@]}))]"
   scope=${short:+"1 scenario in $one_in, at most 60 nodes each, without ${slow[*]}"}
@@ -53,15 +54,21 @@ stage_digests() {
   SHARE=$ROTATION/${one_in:-1} scripts/each.sh twice 60 --seed 1 --judge
 }
 
-# A short run compares the digest of one other build, and cross-compiles for the target that shares most packages with it.
+# Five of the 16 turns of a short run compare the digest of one other build, and cross-compile for the target that shares most
+# packages with it. The other turns belong to slow tests.
 stage_builds() {
   if [ ! "$short" ]; then
     go_test -count=1 -v ./scenarios/determinism && run_make cross
     return
   fi
   local builds=(js wasip1 386 race unoptimised) targets=(js wasip1 386 nocgo nocgo)
-  local i=$((ROTATION % ${#builds[@]}))
-  scope="1 of ${#builds[@]}: ${builds[i]}"
+  local i=$((ROTATION % 16))
+  if [ "$i" -ge ${#builds[@]} ]; then
+    scope='the native build only'
+    go_test -count=1 -v ./scenarios/determinism -args -build native
+    return
+  fi
+  scope="1 of ${#builds[@]} other builds: ${builds[i]}"
   go_test -count=1 -v ./scenarios/determinism -args -build "${builds[i]}" && run_make "cross-${targets[i]}"
 }
 
@@ -72,21 +79,40 @@ stage_mutants() {
   scripts/mutants.sh "$ROTATION/$one_in" "$ROTATION/$harmless"
 }
 
-summary= failed=0
+temp=$(mktemp -d) || exit
+trap 'rm -rf "$temp"' EXIT
+trap 'exit 130' INT
 
-# stage NAME runs a stage and adds its line to the summary.
+# stage NAME runs a stage, and leaves its line of the summary and its exit code in $temp.
 stage() {
   local started=$SECONDS scope= outcome=pass code=0
   printf '\n== %s\n' "$1"
-  "stage_$1" || { code=$? outcome=FAIL; failed=$code; }
-  summary+=$(printf '%-4s  %-9s %4d s%s' "$outcome" "$1" $((SECONDS - started)) "${scope:+  $scope}")$'\n'
+  echo 1 >"$temp/$1.code" # in case the stage ends its shell
+  "stage_$1" || code=$? outcome=FAIL
+  printf '%-4s  %-9s %4d s%s\n' "$outcome" "$1" $((SECONDS - started)) "${scope:+  $scope}" >"$temp/$1.line"
+  echo "$code" >"$temp/$1.code"
   return "$code"
 }
 
-trap 'exit 130' INT
+# selected_stages NAME... runs those of the stages that STAGES selects.
+selected_stages() {
+  local name
+  for name; do [[ " ${STAGES:-$stages} " != *" $name "* ]] || stage "$name"; done
+}
+
 if stage setup && stage build; then
-  for name in ${STAGES:-$stages}; do stage "$name"; done
+  # lint fills the time in which the other stages use one core. A pipeline, unlike a background job, ends on Ctrl-C.
+  selected_stages lint >"$temp/lint.log" 2>&1 | selected_stages release docs scenarios digests builds mutants
+  cat "$temp/lint.log"
+  selected_stages unit
 fi
-printf '\n== summary (ROTATION=%s)\n%s' "$ROTATION" "$summary"
+
+failed=0
+printf '\n== summary (ROTATION=%s; lint runs beside the stages from release to mutants)\n' "$ROTATION"
+for name in setup build $stages; do
+  [ -f "$temp/$name.code" ] || continue
+  cat "$temp/$name.line"
+  [ "$(<"$temp/$name.code")" = 0 ] || failed=$(<"$temp/$name.code")
+done
 printf '%-4s  %-9s %4d s%s\n' "$([ "$failed" = 0 ] && echo pass || echo FAIL)" total "$SECONDS" "${short:+  make test-all runs the shares that were left out}"
 exit "$failed"

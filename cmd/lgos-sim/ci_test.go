@@ -31,7 +31,7 @@ func planted(t *testing.T, name string) string {
 // TestCIFindsAPlantedBug: a binary with a bug finds it in itself, and leaves everything that CI systems read; what it kept
 // is red there and green without the bug.
 func TestCIFindsAPlantedBug(t *testing.T) {
-	rotation.Turn(t, 1, 4)
+	rotation.Turn(t, 5, 16)
 	binary, dir := planted(t, "wire-push-drops-last"), t.TempDir()
 	out := filepath.Join(dir, "out")
 	cmd := exec.CommandContext(t.Context(), binary, "ci", "calm-day", "--nodes", "12", "--seeds", "1", "--repeat", "0", "--commit", "0123456", "--out", out)

@@ -14,7 +14,7 @@ import (
 
 // TestExplain: a failing run is told in text and as a page; one that passes has nothing to tell, and mistakes are told apart.
 func TestExplain(t *testing.T) {
-	rotation.Turn(t, 1, 4)
+	rotation.Turn(t, 6, 16)
 	dir := filepath.Join(t.TempDir(), "run")
 	run(t, dir, "canary")
 	text := must(t, "explain", dir, "--moments", "2", "--tries", "1")

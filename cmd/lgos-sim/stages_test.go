@@ -21,7 +21,7 @@ func runStages(t *testing.T, mode string, env ...string) (string, int) {
 	const standIn = "#!/usr/bin/env bash\nline=\"${0##*/} $*\"\necho \"$line\"\n[[ $line != *\"${BROKEN:-nothing}\"* ]]\n"
 	root := t.TempDir()
 	files := map[string]string{"scripts/test.sh": string(script), "bin/git": "#!/bin/sh\necho 00000ffabc\n"}
-	for _, name := range []string{"bin/go", "bin/make", "scripts/setup.sh", "scripts/gun.sh", "scripts/peers.sh", "scripts/tiptap.sh", "scripts/readers.sh", "scripts/each.sh", "scripts/mutants.sh"} {
+	for _, name := range []string{"bin/go", "bin/make", "scripts/setup.sh", "scripts/gun.sh", "scripts/peers.sh", "scripts/tiptap.sh", "scripts/readers.sh", "scripts/web.sh", "scripts/each.sh", "scripts/mutants.sh"} {
 		files[name] = standIn
 	}
 	for name, text := range files {
@@ -47,7 +47,7 @@ func TestFailingStageFailsTheRun(t *testing.T) {
 			t.Errorf("%s: exit %d\n%s", mode, code, out)
 		}
 		for broken, stage := range map[string]string{
-			"gun.sh": "setup", "make --no-print-directory build": "build", "check": "lint", "go list": "unit", "internal/release": "release",
+			"gun.sh": "setup", "web.sh install": "setup", "make --no-print-directory build": "build", "check": "lint", "go list": "unit", "internal/release": "release",
 			"internal/doctest": "docs", "each.sh run": "scenarios", "each.sh twice": "digests", "determinism": "builds", "cross": "builds", "mutants.sh": "mutants",
 		} {
 			out, code := runStages(t, mode, "BROKEN="+broken)
@@ -59,14 +59,14 @@ func TestFailingStageFailsTheRun(t *testing.T) {
 	}
 }
 
-// TestRotationReachesEveryBuild checks that five consecutive rotation numbers cover all builds and cross-compilation targets.
+// TestRotationReachesEveryBuild checks that 16 consecutive rotation numbers cover all builds and cross-compilation targets.
 func TestRotationReachesEveryBuild(t *testing.T) {
 	var all string
-	for n := range 5 {
+	for n := range 16 {
 		out, _ := runStages(t, "short", "STAGES=builds", fmt.Sprint("ROTATION=", 70+n))
 		all += out
 	}
-	for _, want := range []string{"-build js", "-build wasip1", "-build 386", "-build race", "-build unoptimised", "cross-js", "cross-wasip1", "cross-386", "cross-nocgo"} {
+	for _, want := range []string{"-build native", "-build js", "-build wasip1", "-build 386", "-build race", "-build unoptimised", "cross-js", "cross-wasip1", "cross-386", "cross-nocgo"} {
 		if strings.Count(all, want+"\n") == 0 {
 			t.Errorf("no run has %s:\n%s", want, all)
 		}

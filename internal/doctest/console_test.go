@@ -23,7 +23,7 @@ func TestCommands(t *testing.T) {
 			checkShownCommands(t, p, binary)
 			dir := t.TempDir()
 			if p.path == "docs/tutorial.md" { // it edits and builds the source
-				rotation.Turn(t, 1, 4)
+				rotation.Turn(t, 14, 16)
 				dir = copyCheckout(t)
 			}
 			runConsoleBlocks(t, p, dir, binary)
@@ -77,8 +77,8 @@ func runConsoleBlocks(t *testing.T, p *page, dir, binary string) {
 	}
 }
 
-// copyCheckout copies the working tree into a new git repository. Its path is the same in every run, because Go's build cache
-// is keyed by folder.
+// copyCheckout copies the working tree into a new git repository. Its path is the same in every run, because without
+// -trimpath Go's build cache is keyed by folder.
 func copyCheckout(t *testing.T) string {
 	id := sha256.Sum256([]byte(checkout(t)))
 	dir := filepath.Join(os.TempDir(), fmt.Sprintf("lgos-sim-tutorial-%x", id[:6]))

@@ -28,7 +28,7 @@ var nodes = flag.Int("nodes", small, "`N` nodes in the runs that are compared; u
 // otherBuilds are compared with the native build. Each needs its own compilation, so make test picks one.
 var otherBuilds = []string{"js", "wasip1", "386", "race", "unoptimised"}
 
-var only = flag.String("build", "", "compare only this `BUILD` with the native one: "+strings.Join(otherBuilds, ", "))
+var only = flag.String("build", "", "compare only this `BUILD` with the native one: "+strings.Join(otherBuilds, ", ")+"; or native, for none")
 
 const (
 	name  = "partition-heal"
@@ -39,12 +39,12 @@ const (
 
 // TestOneDigest runs one scenario with every build and engine, compares the digests, and prints a table.
 func TestOneDigest(t *testing.T) {
-	if *only != "" && !slices.Contains(otherBuilds, *only) {
-		t.Fatalf("-build %s: want one of %s", *only, strings.Join(otherBuilds, ", "))
+	if *only != "" && *only != "native" && !slices.Contains(otherBuilds, *only) {
+		t.Fatalf("-build %s: want native or one of %s", *only, strings.Join(otherBuilds, ", "))
 	}
 	w := newBuilder(t)
 	var table table
-	native := w.build("native", nil)
+	native := w.build("native", nil, "-tags=", "-ldflags=-s -w") // not lean, so it needs no compiling after make build
 	run := func(n int, out string, more ...string) []string {
 		return append([]string{"run", name, "--seed", strconv.Itoa(seed), "--nodes", strconv.Itoa(n), "--device", "cpu", "--out", out}, more...)
 	}

@@ -16,6 +16,7 @@ import (
 // TestPlantedBugs explains mutants that different checkers catch. Each story must be short, name the host and the
 // operation, and mark the step in which the mutated code ran.
 func TestPlantedBugs(t *testing.T) {
+	rotation.Turn(t, 15, 16)
 	for _, c := range rotation.Share(t, 7, []struct {
 		name, checker, wrong string
 		seed                 int

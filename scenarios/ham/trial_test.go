@@ -69,7 +69,7 @@ func broken(t *testing.T, c Candidate, seed uint64, trial *Trial) map[lastwriter
 // them all in those trials, and in every trial shorter than the longest of them. So does GUN's rule if no clock jumps,
 // which shows that clocks are the cause.
 func TestLaws(t *testing.T) {
-	rotation.Turn(t, 3, 4)
+	rotation.Turn(t, 6, 16)
 	gun, ours := Candidates()[0], Candidates()[1]
 	all := lastwriter.Laws()
 	least, why := map[lastwriter.Law]*Trial{}, map[lastwriter.Law]string{}

@@ -16,7 +16,7 @@ import (
 // TestAuto tests real edits of a small package: one that unit tests kill, one that only a scenario kills, one that
 // survives, and that one again with an explanation. Known results are not tested twice.
 func TestAuto(t *testing.T) {
-	rotation.Turn(t, 2, 4)
+	rotation.Turn(t, 12, 16)
 	w, err := newMutantBuilder(t.Context())
 	if err != nil {
 		t.Fatal(err)

@@ -39,7 +39,7 @@ func TestTab(t *testing.T) {
 	if os.Getenv("BROWSER") == "off" {
 		t.Skip("BROWSER=off: jobs are not run in Chromium")
 	}
-	rotation.Turn(t, 0, 4)
+	rotation.Turn(t, 8, 16)
 	folder := buildWeb(t)
 	t.Run("files", func(t *testing.T) { testTabFiles(openTab(t, folder)) })
 	t.Run("agents", func(t *testing.T) { testTabAgents(openTab(t, folder)) })

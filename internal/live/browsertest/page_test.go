@@ -13,7 +13,11 @@ import (
 
 // TestPage has two users type in one paragraph at once, move tasks, import files, change a role and write markup as text.
 func TestPage(t *testing.T) {
-	rotation.Turn(t, 3, 8)
+	rotation.Turn(t, 9, 16)
+	prepare(t)
+	if err := runMake("web"); err != nil { // an import needs the jobs
+		t.Fatal(err)
+	}
 	files := t.TempDir()
 	for name, content := range map[string][]byte{"letter.docx": docxOf(t, "From a DOCX"), "paper.pdf": pdfOf("From a PDF")} {
 		if err := os.WriteFile(filepath.Join(files, name), content, 0o644); err != nil {

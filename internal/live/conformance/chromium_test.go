@@ -18,7 +18,7 @@ func TestChromium(t *testing.T) {
 	if os.Getenv("BROWSER") == "off" {
 		t.Skip("BROWSER=off: the suite does not run in Chromium")
 	}
-	rotation.Turn(t, 1, 4)
+	rotation.Turn(t, 14, 16)
 	t.Parallel()
 	root, err := filepath.Abs("../../..")
 	if err != nil {

@@ -248,7 +248,7 @@ func same(t *testing.T, out string, runs int) {
 
 // TestFleetLosesNothing kills one of three workers while it holds a job. Every run must equal that of a single process.
 func TestFleetLosesNothing(t *testing.T) {
-	rotation.Turn(t, 2, 4)
+	rotation.Turn(t, 12, 16)
 	e, runs := cluster(t), len(alone())
 	o := options(t, runs)
 	o.Crew = crew(t, Options{Link: e.link, AckWait: time.Second, Tries: 9})
@@ -281,7 +281,7 @@ func TestFleetLosesNothing(t *testing.T) {
 // TestFleetDoublesNothing kills a worker after it stores a result and before it acknowledges the job. The run is
 // repeated, and the server keeps one result.
 func TestFleetDoublesNothing(t *testing.T) {
-	rotation.Turn(t, 2, 4)
+	rotation.Turn(t, 12, 16)
 	const runs = 10
 	e := cluster(t)
 	o := options(t, runs)
@@ -320,6 +320,7 @@ func TestFleetDoublesNothing(t *testing.T) {
 // TestFleetCountsOnce checks that a duplicate result counts once, that one with another digest is a finding, and that
 // malformed messages do no harm.
 func TestFleetCountsOnce(t *testing.T) {
+	rotation.Turn(t, 0, 4)
 	const runs = 6
 	e := cluster(t)
 	o := options(t, runs)

@@ -102,7 +102,7 @@ func sweepFindsOne(t *testing.T, o search.SweepOptions, w *Worker) {
 // TestLostResultAck drops the server's acknowledgement of a failing run's result, so that the worker's retry is answered
 // as a duplicate. The coordinator reads the result only after that, and must still get the plan.
 func TestLostResultAck(t *testing.T) {
-	rotation.Turn(t, 0, 4)
+	rotation.Turn(t, 12, 16)
 	t.Parallel()
 	e, o := cluster(t), failingOptions(t)
 	link, cut := cuttingProxy(t, e, `-results","seq":1`)

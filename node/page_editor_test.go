@@ -52,7 +52,7 @@ func TestPagePlansAndMerges(t *testing.T) {
 // TestPageEditorsOnNodes serves three nodes to the page's editors. Their script chooses when users edit, when requests
 // and replies arrive, and when the nodes synchronize.
 func TestPageEditorsOnNodes(t *testing.T) {
-	rotation.Turn(t, 1, 4)
+	rotation.Turn(t, 1, 8)
 	seeds := "30"
 	if testing.Short() {
 		seeds = "3"

@@ -16,7 +16,7 @@ import (
 
 // TestReplicationFigures checks by their metrics that the replication scenarios exercise what they are meant to.
 func TestReplicationFigures(t *testing.T) {
-	rotation.Turn(t, 3, 4)
+	rotation.Turn(t, 3, 8)
 	rivals := builtin("space-migration")
 	rivals.Name, rivals.Faults = "rival-moves", nil
 	for _, to := range [][]string{{"first"}, {"spare", "new"}, {"others"}} {

@@ -27,7 +27,7 @@ func TestLiesAreDelivered(t *testing.T) {
 	unsent := []string{"withheld", "forgotten", "twin's operation", "connection without a greeting", "wrong result", "colluded result",
 		"wrong output of a private task", "ignored job", "silence in a bisection"}
 	protocol3Only := []string{"walk for nothing", "gossip for an unknown space", "quorum request to any peer"}
-	for _, kind := range rotation.Share(t, 4, byzantine.Kinds()) {
+	for _, kind := range rotation.Share(t, 7, byzantine.Kinds()) {
 		t.Run(kind, func(t *testing.T) {
 			t.Parallel()
 			s, found := scenarios.Find(shown[kind])

@@ -50,7 +50,7 @@ func measure(t *testing.T, s Scenario, nodes int) runCounts {
 // TestDoubling checks linear scaling: twice the hosts, operations or virtual time cost at most 2.2 times the events, the
 // bytes on the wire and the live memory at the end.
 func TestDoubling(t *testing.T) {
-	rotation.Turn(t, 2, 4)
+	rotation.Turn(t, 2, 8)
 	for _, kernel := range []uint8{2, 3} {
 		t.Run(fmt.Sprint("kernel ", kernel), func(t *testing.T) {
 			once := measure(t, chatting(kernel, 150, time.Minute), 40)

@@ -42,7 +42,7 @@ func TestChangedViewsAreCompared(t *testing.T) {
 // TestPortable runs the portable scenarios on node release 2, as every second round of ci does.
 func TestPortable(t *testing.T) {
 	portable := slices.DeleteFunc(All(), func(s Scenario) bool { return !Portable(s.Name) })
-	for _, s := range rotation.Share(t, 16, portable) {
+	for _, s := range rotation.Share(t, 31, portable) {
 		t.Run(s.Name, func(t *testing.T) {
 			t.Parallel()
 			o, err := Run(s, Settings{Seed: 3, Nodes: 60, Set: map[string]string{"kernel": "2"}})

@@ -18,6 +18,7 @@ done
 commit=$(git rev-parse HEAD 2>/dev/null) || commit=0
 export ROTATION=${ROTATION:-$((16#${commit:0:7}))}
 [[ $ROTATION =~ ^(0|[1-9][0-9]{0,8})$ ]] || { echo "test: ROTATION=$ROTATION is not a whole number of at most 9 digits" >&2; exit 3; }
+turn=$((ROTATION % 16))
 
 run_make() { make --no-print-directory "$@"; }
 go_test() { go test -vet=off -timeout 40m ${short:+-short} "$@"; } # the stage lint runs vet
@@ -40,7 +41,7 @@ stage_release() { go_test -count=1 ./internal/release/... && go_test -count=1 -r
 stage_docs() { go_test -count=1 ./internal/doctest; }
 
 stage_scenarios() {
-  local one_in=${short:+5}
+  local one_in=${short:+7}
   local slow=(two-writers editing-sprint misfits) # together a quarter of the time, so they take turns
   unset "slow[$((ROTATION % ${#slow[@]}))]"
   scope=${short:+"1 scenario in $one_in, at most 60 nodes each, without ${slow[*]}"}
@@ -49,34 +50,35 @@ stage_scenarios() {
 }
 
 stage_digests() {
-  local one_in=${short:+25}
+  local one_in=${short:+53}
   scope=${short:+"1 scenario in $one_in"}
   SHARE=$ROTATION/${one_in:-1} scripts/each.sh twice 60 --seed 1 --judge
 }
 
-# Five of the 16 turns of a short run compare the digest of one other build, and cross-compile for the target that shares most
-# packages with it. The other turns belong to slow tests.
+# Turns 0 to 4 of a short run compare the digest of one other build. Turns 12 to 15 cross-compile the whole command for one target.
 stage_builds() {
   if [ ! "$short" ]; then
     go_test -count=1 -v ./scenarios/determinism && run_make cross
     return
   fi
-  local builds=(js wasip1 386 race unoptimised) targets=(js wasip1 386 nocgo nocgo)
-  local i=$((ROTATION % 16))
-  if [ "$i" -ge ${#builds[@]} ]; then
-    scope='the native build only'
-    go_test -count=1 -v ./scenarios/determinism -args -build native
-    return
-  fi
-  scope="1 of ${#builds[@]} other builds: ${builds[i]}"
-  go_test -count=1 -v ./scenarios/determinism -args -build "${builds[i]}" && run_make "cross-${targets[i]}"
+  local builds=(js wasip1 386 race unoptimised) targets=([12]=js wasip1 386 nocgo)
+  local build=${builds[turn]:-native} target=${targets[turn]:-}
+  scope="1 of 6 builds: $build${target:+; 1 of 4 targets: $target}"
+  go_test -count=1 -v ./scenarios/determinism -args -build "$build" || return
+  [ -z "$target" ] || run_make "cross-$target"
 }
 
+# Each mutant is a build of its own, so a short run has them only in the turns without other builds.
 stage_mutants() {
-  local one_in=31 harmless=1
-  [ ! "$short" ] || one_in=401 harmless=5
-  scope="1 mutant in $one_in, 1 harmless edit in $harmless"
-  scripts/mutants.sh "$ROTATION/$one_in" "$ROTATION/$harmless"
+  if [ ! "$short" ]; then
+    scope='1 mutant in 31, all harmless edits'
+    scripts/mutants.sh "$ROTATION/31" 0/1
+  elif [ "$turn" -lt 5 ] || [ "$turn" -gt 11 ]; then
+    scope='none in this turn'
+  else
+    scope='1 mutant in 801, 1 harmless edit in 5'
+    scripts/mutants.sh "$ROTATION/801" "$ROTATION/5"
+  fi
 }
 
 temp=$(mktemp -d) || exit

@@ -141,7 +141,7 @@ func (p *pod) terminate() int {
 // TestKubernetesExample runs the example's commands against one server, and applies its pod failure policies to their
 // exit codes.
 func TestKubernetesExample(t *testing.T) {
-	rotation.Turn(t, 1, 4)
+	rotation.Turn(t, 5, 8)
 	jobs, url := kubernetesJobs(t), natsServer(t)
 	sweep, worker := jobs["sweep"], jobs["worker"]
 	if sweep == nil || worker == nil {

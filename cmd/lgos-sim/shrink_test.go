@@ -14,7 +14,7 @@ import (
 // TestShrink: a failing run is cut down from its name, its record and its plan to the same least plan, which replays; a run
 // that passes, and mistakes, are told apart.
 func TestShrink(t *testing.T) {
-	rotation.Turn(t, 2, 4)
+	rotation.Turn(t, 6, 8)
 	dir := filepath.Join(t.TempDir(), "run")
 	run(t, dir, "canary", "--seed", "2")
 	var least []string

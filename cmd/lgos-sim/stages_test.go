@@ -50,7 +50,8 @@ func TestFailingStageFailsTheRun(t *testing.T) {
 			"gun.sh": "setup", "web.sh install": "setup", "make --no-print-directory build": "build", "check": "lint", "go list": "unit", "internal/release": "release",
 			"internal/doctest": "docs", "each.sh run": "scenarios", "each.sh twice": "digests", "determinism": "builds", "cross": "builds", "mutants.sh": "mutants",
 		} {
-			out, code := runStages(t, mode, "BROKEN="+broken)
+			turn := map[string]int{"cross": 12, "mutants.sh": 5}[broken] // in which a short run calls it
+			out, code := runStages(t, mode, "BROKEN="+broken, fmt.Sprint("ROTATION=", turn))
 			failed := failedLine.FindAllStringSubmatch(out, -1)
 			if code == 0 || len(failed) != 2 || failed[0][1] != stage || failed[1][1] != "total" {
 				t.Errorf("%s with %q failing: exit %d, want stage %s to fail\n%s", mode, broken, code, stage, out)

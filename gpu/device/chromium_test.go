@@ -28,7 +28,7 @@ func TestChromiumAgreesWithReference(t *testing.T) {
 	if os.Getenv("BROWSER") == "off" || gpuOff() {
 		t.Skip("BROWSER=off or GPU=off: the kernels are not run in Chromium")
 	}
-	rotation.Turn(t, 2, 4)
+	rotation.Turn(t, 2, 8)
 	cases := shapedInputs(t)
 	r := rand.New(rand.NewPCG(8, 8))
 	for _, k := range gpu.All() {

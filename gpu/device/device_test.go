@@ -285,7 +285,7 @@ func TestAutoUsesAllThatIsThere(t *testing.T) {
 }
 
 func TestBenchHasARowForEveryDevice(t *testing.T) {
-	rotation.Turn(t, 1, 4)
+	rotation.Turn(t, 1, 8)
 	if gpuOff() {
 		t.Skip("switched off by GPU=off")
 	}

@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -16,8 +17,10 @@ import (
 // TestCommands runs the console blocks of each page, and checks the commands that are only shown.
 func TestCommands(t *testing.T) {
 	binary := filepath.Join(t.TempDir(), "lgos-sim")
-	mustRun(t, checkout(t), "go", "build", "-o", binary, "./cmd/lgos-sim")
-	for _, p := range manual(t) {
+	mustRun(t, checkout(t), "go", "build", "-ldflags=-s -w", "-o", binary, "./cmd/lgos-sim")
+	pages := manual(t)
+	share := rotation.Share(t, 3, pages)
+	for _, p := range pages {
 		t.Run(filepath.Base(p.path), func(t *testing.T) {
 			t.Parallel()
 			checkShownCommands(t, p, binary)
@@ -25,6 +28,8 @@ func TestCommands(t *testing.T) {
 			if p.path == "docs/tutorial.md" { // it edits and builds the source
 				rotation.Turn(t, 14, 16)
 				dir = copyCheckout(t)
+			} else if p.path != "README.md" && !slices.Contains(share, p) {
+				t.Skip("-short: its console blocks run for one commit in three, and in make test-all")
 			}
 			runConsoleBlocks(t, p, dir, binary)
 		})

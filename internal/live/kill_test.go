@@ -135,7 +135,7 @@ func writeUntilKilled(t *testing.T, n *native.Node, enough int, p *serverProcess
 
 // TestNodeOutlivesKilledBeacon waits for the node to give up its connection to the dead process.
 func TestNodeOutlivesKilledBeacon(t *testing.T) {
-	rotation.Turn(t, 1, 4)
+	rotation.Turn(t, 5, 8)
 	t.Parallel()
 	data := t.TempDir()
 	p := startProcess(t, data, "127.0.0.1:0")

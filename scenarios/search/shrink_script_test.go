@@ -32,7 +32,7 @@ steps:
 `
 
 func TestShrinkKeepsTheStepsThatMatter(t *testing.T) {
-	rotation.Turn(t, 1, 4)
+	rotation.Turn(t, 5, 8)
 	const needles = `query: 'Message[text~"needle"] | count', equals: 2`
 	for _, c := range []struct {
 		name, more string

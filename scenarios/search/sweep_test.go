@@ -43,7 +43,7 @@ func small(out string, runs int) SweepOptions {
 // TestSweepFinds checks that random scenarios find a bug that needs a crash, and that each finding replays from its
 // plan and from its recipe. Without the bug the same sweep finds nothing.
 func TestSweepFinds(t *testing.T) {
-	rotation.Turn(t, 3, 4)
+	rotation.Turn(t, 3, 8)
 	o := small(t.TempDir(), 12)
 	var finds []SweepRun
 	o.Found = func(r SweepRun) { finds = append(finds, r) }

@@ -1,5 +1,3 @@
-//go:build !tab
-
 package runner
 
 import (
@@ -16,13 +14,13 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/sandbox"
 )
 
-var interpreter = sync.OnceValue(sandbox.NewInterpreter)
+var compiler, interpreter = sync.OnceValue(sandbox.NewEngine), sync.OnceValue(sandbox.NewInterpreter)
 
 // stepOnBoth computes a step with the compiler and with the interpreter, which must give the same bytes.
 func stepOnBoth(t *testing.T, module []byte, s agent.Step) *agent.Outcome {
 	t.Helper()
 	var outcomes []*agent.Outcome
-	for _, e := range []*sandbox.Engine{engine(), interpreter()} {
+	for _, e := range []*sandbox.Engine{compiler(), interpreter()} {
 		p, err := e.Compile(module)
 		if err != nil {
 			outcomes = append(outcomes, sandbox.Refusal(err))

@@ -11,6 +11,7 @@ import (
 	"github.com/pion/ice/v4"
 	"github.com/pion/interceptor"
 	"github.com/pion/logging"
+	"github.com/pion/stun/v3"
 	"github.com/pion/webrtc/v4"
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
@@ -65,7 +66,7 @@ func ICEServers(texts []string) (servers []webrtc.ICEServer, err error) {
 	for _, text := range texts {
 		s, err := setup.ParseICEServer(text)
 		if err == nil {
-			_, err = ice.ParseURL(s.URL)
+			_, err = stun.ParseURI(s.URL)
 		}
 		if err != nil {
 			return nil, fmt.Errorf("ICE server %q: %w", text, err)

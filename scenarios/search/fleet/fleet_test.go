@@ -320,7 +320,7 @@ func TestFleetDoublesNothing(t *testing.T) {
 // TestFleetCountsOnce checks that a duplicate result counts once, that one with another digest is a finding, and that
 // malformed messages do no harm.
 func TestFleetCountsOnce(t *testing.T) {
-	rotation.Turn(t, 0, 4)
+	rotation.Turn(t, 0, 8)
 	const runs = 6
 	e := cluster(t)
 	o := options(t, runs)
@@ -432,7 +432,7 @@ func (l littered) Begin(ctx context.Context, k search.SweepKey, o *search.SweepO
 // TestFleetOutlivesARun checks that a run which always crashes its process is reported as unknown, and affects no other
 // run.
 func TestFleetOutlivesARun(t *testing.T) {
-	rotation.Turn(t, 1, 4)
+	rotation.Turn(t, 1, 8)
 	const runs, deadly = 6, 3
 	o := options(t, runs)
 	var notes []string
@@ -521,7 +521,7 @@ func TestOneLead(t *testing.T) {
 
 // TestBeating checks that a run which outlasts the redelivery timeout is not given to another, idle worker.
 func TestBeating(t *testing.T) {
-	rotation.Turn(t, 2, 4)
+	rotation.Turn(t, 6, 8)
 	t.Parallel()
 	e := cluster(t)
 	o := options(t, 2)

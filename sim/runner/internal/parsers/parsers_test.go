@@ -163,7 +163,7 @@ func TestRefusals(t *testing.T) {
 
 // TestPDFBombEndsAtTheMemoryLimit gives PDFium a page whose content inflates to more than the sandbox has.
 func TestPDFBombEndsAtTheMemoryLimit(t *testing.T) {
-	rotation.Turn(t, 2, 4)
+	rotation.Turn(t, 2, 8)
 	var packed bytes.Buffer
 	z, _ := zlib.NewWriterLevel(&packed, zlib.BestSpeed)
 	for range ingest.MaxMemory >> 20 {
@@ -191,7 +191,7 @@ func TestFuelIsExact(t *testing.T) {
 
 // TestInterpreterAgrees covers the builds that cannot compile: their results and their fuel must be the same.
 func TestInterpreterAgrees(t *testing.T) {
-	rotation.Turn(t, 0, 4)
+	rotation.Turn(t, 4, 8)
 	interpreted := New(sandbox.Profile.NewInterpreter)
 	for _, file := range [][]byte{[]byte(samples.HTML), samples.DOCX(), samples.PDFOf(samples.PlainPage + samples.ListAndTable + samples.Picture)} {
 		if got, want := interpreted.Parse(file).Encode(), sandboxed.Parse(file).Encode(); !bytes.Equal(got, want) {

@@ -142,6 +142,7 @@ func (in *browserInstance) call(name string, args []int32) (float64, error) {
 // hostCall serves the running instance's import with the given index. No host function has more than four parameters. It
 // returns the i32 result, or -1 if the instance must be unwound.
 //
+//lint:ignore U1000 the worker calls it
 //go:wasmexport sandboxHostCall
 func hostCall(index uint32, a, b, c, d uint64) (result int64) {
 	defer func() {

@@ -14,7 +14,8 @@ import (
 )
 
 // BenchmarkFirstPaint reports how long after the start of its navigation a tab shows the newest message of a space of 10,000
-// operations: at its first visit, when it fetches and verifies them all, and after the browser has been closed.
+// operations: at its first visit, when it fetches and verifies them all; at its second, when it verifies and packs them;
+// and at a later one. The browser is closed in between.
 func BenchmarkFirstPaint(b *testing.B) {
 	prepare(b)
 	s, err := live.Start(live.Options{

@@ -24,7 +24,7 @@ import (
 const (
 	comparedTabs     = 5
 	comparedMessages = 999 // with their channel, 1,000 operations
-	messageInterval  = 50 * time.Millisecond
+	messageInterval  = 100 * time.Millisecond
 	settleTime       = 2 * time.Second // after the last request, in which bytes still count
 	byteTolerance    = 0.25
 )

@@ -29,8 +29,7 @@ async function visit(url) {
 }
 
 await test(async () => {
-  const first = await visit(link), again = await visit(new URL(link).origin);
-  console.log(JSON.stringify({
-    'first-visit-ms': first.elapsed, 'first-visit-cpu-ms': first.cpu, 'reopened-ms': again.elapsed, 'reopened-cpu-ms': again.cpu,
-  }));
+  const first = await visit(link), second = await visit(new URL(link).origin), later = await visit(new URL(link).origin);
+  console.log(JSON.stringify(Object.fromEntries(Object.entries({first, second, later}).flatMap(([name, {elapsed, cpu}]) => (
+    [[`${name}-visit-ms`, elapsed], [`${name}-visit-cpu-ms`, cpu]])))));
 });

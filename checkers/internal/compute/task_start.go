@@ -42,7 +42,7 @@ func (c *Checker) recordTriggers(e *sim.Event) {
 	switch e.Kind {
 	case sim.OnCrash:
 		clear(p.accepted)
-	case sim.OnJobDone, sim.OnBoot, sim.OnRequest:
+	case sim.OnJobDone, sim.OnBoot, sim.OnLoaded, sim.OnRequest: // a paged boot ends with a Loaded
 		p.any = true
 	case sim.OnNote:
 		n := e.Effect.(*step.Note)

@@ -156,7 +156,7 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult) 
 		WebRTC:   b.webRTC,
 		Classify: wire.Class, Classes: classes(),
 		Record: set.Record, Tape: set.Tape, Until: set.Until, Progress: set.Progress, Stop: set.Stop, Poison: set.Poison,
-		MaxEvents: set.Limits.MaxEvents, Workers: set.Workers,
+		MaxEvents: set.Limits.MaxEvents, Workers: set.Workers, ConcurrentCheckers: set.ConcurrentCheckers,
 	}
 	if set.NoHashes {
 		b.config.KeepEvents = 0

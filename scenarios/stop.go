@@ -56,6 +56,7 @@ func (b *builder) stopOnFailure() {
 	if b.settings.Enough == "" && most == 0 {
 		return
 	}
+	b.config.ConcurrentCheckers = false
 	b.config.Stop = func() string {
 		for _, c := range b.config.Checkers {
 			if f, ok := c.(earlyFailer); !ok || !f.Failed() {

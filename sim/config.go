@@ -52,6 +52,11 @@ type Config struct {
 	// called one at a time, and so are runners, but concurrently with processes and clients.
 	Workers int
 
+	// ConcurrentCheckers makes the sequential engine call Observe on a second goroutine, some time after each event. The
+	// Result is the same, however the run ends. Observe must then share nothing that changes with processes, clients, Probe,
+	// Stop or Progress. The parallel engine ignores this, since its checkers always run concurrently.
+	ConcurrentCheckers bool
+
 	// HangLimit is the CPU time after which one call to a process or a client fails the run as Hung. A checker or a fault
 	// gets 30 times as long, and compute jobs have no limit. 0 selects DefaultHangLimit, and a negative value turns the
 	// watchdog off. WebAssembly has no watchdog.

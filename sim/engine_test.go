@@ -102,8 +102,8 @@ func (c *extendedChaos) Begin(w *World) {
 	}
 }
 
-// With any number of workers, the parallel engine gives the same result as the sequential one and shows checkers the
-// same events in the same order. This covers windows from a nanosecond to longer than most timers, many simultaneous
+// Concurrent checkers, and the parallel engine with any number of workers, give the same result as the plain sequential
+// engine and show checkers the same events in the same order. This covers windows from a nanosecond to longer than most timers, many simultaneous
 // events, and faults at any time.
 func TestEnginesAgree(t *testing.T) {
 	faults := append([]string{"tear at once", "tear soon", "tear later", "reboot", "hide", "freeze", "fill", "slow"}, allFaults...)
@@ -122,17 +122,18 @@ func TestEnginesAgree(t *testing.T) {
 		}
 		wants := rapid.SampledFrom([]Kinds{^Kinds(0), OnNote | OnCrash}).Draw(t, "wants")
 		keep, luck := rapid.SampledFrom([]int{1000, 0}).Draw(t, "hashes"), rapid.Uint64Range(0, 1).Draw(t, "luck")
-		run := func(workers int) (*Result, []sight) {
+		run := func(workers int, concurrent bool) (*Result, []sight) {
 			c, seen := restlessConfig(t, s), &observationLog{wants: wants}
 			c.Workers, c.Checkers, c.KeepEvents, c.Perturb = workers, []Checker{seen}, keep, Perturb{luck, time.Second / 2}
+			c.ConcurrentCheckers = concurrent
 			c.Catalog.Fault = func(f Window) (Fault, error) { return &extendedChaos{chaos{f}}, nil }
 			for i, seat := range c.Seats {
 				c.Seats[i].New = func(life uint32) Process { return &eagerProcess{restless: seat.New(life).(*restless)} }
 			}
 			return carryOut(t, c), seen.seen
 		}
-		want, wantSeen := run(0)
-		got, seen := run(rapid.IntRange(1, 5).Draw(t, "workers"))
+		want, wantSeen := run(0, false)
+		got, seen := run(rapid.IntRange(0, 5).Draw(t, "workers"), true)
 		for i := range min(len(seen), len(wantSeen)) {
 			if seen[i] != wantSeen[i] {
 				t.Fatalf("event %d is %+v, want %+v", i, seen[i], wantSeen[i])

@@ -232,6 +232,7 @@ func (w *World) handleGlobal(e *entry) {
 			w.scheduleGlobal(entry{at: int64(next), kind: evSecond})
 		}
 	case evSample:
+		w.awaitCheckers()
 		for _, c := range w.cfg.Checkers {
 			w.watchdog.beat()
 			c.Sample(w.now, w)

@@ -79,6 +79,8 @@ func (w *World) hungResult(h hang) *Result {
 	switch {
 	case h.method == "Inspect":
 		host = at.inspecting
+	case h.method == "Observe" && w.pipeline != nil:
+		host, key = w.pipeline.feed.current.Host, w.pipeline.feed.current.Key
 	case at.stepping != 0:
 		host, key = at.stepping, at.stepKey
 	case h.method == "Observe" && w.shard != nil:

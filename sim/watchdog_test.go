@@ -57,10 +57,11 @@ func TestWatchdogNamesTheCallThatHangs(t *testing.T) {
 		{"Observe", 2, time.Millisecond, 4 * time.Millisecond},
 		{"Verdict", 0, time.Second, 4 * time.Millisecond},
 	} {
-		for _, workers := range []int{0, 2} {
-			t.Run(fmt.Sprint(want.method, workers), func(t *testing.T) {
+		for _, engine := range []Config{{}, {ConcurrentCheckers: true}, {Workers: 2}} {
+			t.Run(fmt.Sprint(want.method, engine.Workers, engine.ConcurrentCheckers), func(t *testing.T) {
 				p := trap{want.method, t.Context().Done()}
-				c := secondHostRuns(t, workers, p, p)
+				c := secondHostRuns(t, engine.Workers, p, p)
+				c.ConcurrentCheckers = engine.ConcurrentCheckers
 				c.Checkers, c.Plan.Samples, c.HangLimit = []Checker{p}, []time.Duration{2 * time.Millisecond}, want.limit
 				r := carryOut(t, c)
 				if got := r.Problem; r.Outcome != Fail || got.Code != Hung || got.Host != want.host || got.Subject != "sim.trap."+want.method {

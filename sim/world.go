@@ -22,8 +22,10 @@ type World struct {
 	n     uint32 // counter for the keys of global events
 
 	root  *World    // the World returned by New; the parallel engine makes a copy per shard
-	shard *shard    // nil in the sequential engine, as is log
-	log   *eventLog // buffers events for the checkers
+	shard *shard    // nil in the sequential engine
+	log   *eventLog // buffers events for the checkers; nil if they are called directly
+
+	pipeline *checkerPipeline // nil without Config.ConcurrentCheckers
 
 	downlinks bool   // some downlink has a bandwidth limit
 	cur       Key    // key of the current event
@@ -154,10 +156,13 @@ func (w *World) run() *Result {
 	w.scheduleInitial()
 	if w.shard != nil {
 		w.shard.engine.run()
+	} else if w.cfg.ConcurrentCheckers {
+		defer w.startPipeline()()
 	}
 	for !w.done {
 		w.runSequential()
 	}
+	w.awaitCheckers()
 	return w.finish()
 }
 
@@ -349,7 +354,9 @@ func (w *World) nowAt(h *host) step.Now {
 func (w *World) observe(kind Kinds) {
 	w.ev.Kind = kind
 	if w.log != nil {
-		w.log.addEvent(&w.ev)
+		if w.log.addEvent(&w.ev); w.pipeline != nil && len(w.log.list) == batchEvents {
+			w.log = w.pipeline.submit(w.log)
+		}
 		return
 	}
 	for _, c := range w.observers[bits.TrailingZeros64(uint64(kind))] {

@@ -132,6 +132,7 @@ func exceptions() []exception {
 		{"sim/runner", "*", "devices and sandboxes are outside the world; what they return is checked"},
 		{"sim/bench", "*", "it measures"},
 		{"sim/worker_pool.go", "*", "the workers of the parallel engine: no result depends on which worker runs which task"},
+		{"sim/checker_pipeline.go", "*", "the checkers see the same events in the same order, and no event depends on them"},
 		{"sim/watchdog.go", "*", "it times calls that may never return, and touches no run in which they do"},
 		{"sim/watchdog_other.go", "*", "the clock of the watchdog"},
 		{"node/browser", "*", "it is the environment of a node in a tab"},

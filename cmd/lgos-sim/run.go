@@ -351,6 +351,7 @@ func (f *runFlags) runJob(j job, set scenarios.Settings, m meter, save func(job,
 	defer end()
 	set.Seed, set.Progress, set.Set = j.seed, update, maps.Clone(set.Set)
 	set.Nodes = cmp.Or(j.nodes, set.Nodes)
+	set.ConcurrentCheckers = set.Alone && runtime.GOMAXPROCS(0) > 1 && cmp.Or(set.Nodes, j.scenario.Nodes) > smallRunNodes
 	var err error
 	if set.Record, err = scenarios.ParseHosts("--record", f.record, cmp.Or(set.Nodes, j.scenario.Nodes)); err != nil {
 		return jobResult{err: err}

@@ -27,6 +27,10 @@ type Settings struct {
 	Workers    int        // workers of the parallel engine, see sim.Config.Workers; 0 selects the sequential engine
 	Strategies Strategies // custom broadcast strategies, in addition to the built-in ones; not stored in the plan
 
+	// ConcurrentCheckers uses a second core for the checkers, see sim.Config. It is ignored with Enough or
+	// Limits.MaxWallFailed, which read the checkers during the run.
+	ConcurrentCheckers bool
+
 	Limits   Limits
 	Record   []sim.HostID // hosts whose inputs are recorded, so that each can be replayed alone
 	Tape     sim.Tape     // receives the inputs of all other hosts, see sim.Config.Tape

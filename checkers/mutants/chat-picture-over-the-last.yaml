@@ -1,9 +1,9 @@
 about: A new picture of the same length is written over the old one, equals it, and is not shown.
 file: node/app/chat/view.go
 find: |2-
-  	b := make([]byte, 0, len(cv.shown)+512)
+  	b := make([]byte, 0, size)
 replace: |2-
-  	b := cv.shown[:0] // the rendering before is not needed any more
+  	b := slices.Grow(cv.shown[:0], size+512) // the rendering before is not needed any more
 scenario: households
 set: {kernel: 2}
 caught_by: convergence

@@ -49,10 +49,11 @@ type Scene struct {
 	Role    op.Role
 }
 
-// Chat holds the channel views that one node's clients subscribe to.
+// Chat holds the views of the channels that one node's clients subscribe to or have read recently.
 type Chat struct {
-	mode  cbor.EncMode
-	views []*channelView
+	mode   cbor.EncMode
+	views  []*channelView
+	recent []*recentChannel // most recently read first
 }
 
 // New returns a Chat without subscriptions.

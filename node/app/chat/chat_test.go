@@ -316,7 +316,7 @@ func TestSubscriptions(t *testing.T) {
 }
 
 // TestWatchEqualsRebuilt: in whatever order operations are applied and invalidated, the incrementally maintained view
-// equals the view rendered from scratch, and is shown only when it has changed.
+// equals the view rendered from scratch, and is shown only when it has changed. A read in between equals it too.
 func TestWatchEqualsRebuilt(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		r := newRoom()
@@ -429,6 +429,13 @@ func TestWatchEqualsRebuilt(t *testing.T) {
 			}
 			if rapid.IntRange(0, 5).Draw(t, "late watcher") == 0 {
 				watch(pick(channels))
+			}
+			if rapid.IntRange(0, 3).Draw(t, "read") > 0 { // often, or the changes would outnumber the messages
+				channel, last := pick(channels), rapid.IntRange(0, 3).Draw(t, "last read")
+				got, want := firstReply(chat, s, viewBody(channel, last, false)), Render(g, r, op.Element(channel), last)
+				if !bytes.Equal(got, want) {
+					t.Fatalf("read\n%s\nrebuilt\n%s", diag(got), diag(want))
+				}
 			}
 			if rapid.Bool().Draw(t, "flush") {
 				flush()

@@ -27,7 +27,7 @@ func (c *Chat) View(s *Scene, body []byte, request uint64, out *step.Effects) er
 		last = *r.Last
 	}
 	if r.Subscribe == nil || !*r.Subscribe {
-		out.Reply(request, step.Shown, Render(s.Graph, s.Authors, op.Element(r.Channel), int(last)))
+		out.Reply(request, step.Shown, c.read(s, op.Element(r.Channel), int(last)))
 		return nil
 	}
 	watched := 0
@@ -59,6 +59,7 @@ func (c *Chat) Flush(out *step.Effects) {
 	for _, cv := range c.views {
 		cv.publish(out)
 	}
+	c.collectChanges()
 }
 
 // publish sends the view to its subscribers if it has changed.
@@ -87,8 +88,8 @@ func Render(g *graph.Graph, authors Authors, channel op.Element, last int) []byt
 	return New().newChannelView(g, authors, channel, last).render()
 }
 
-// channelView is the view of one channel, maintained incrementally. It keeps each message encoded and writes the CBOR
-// around them itself, so that rendering is little more than a copy.
+// channelView is the view of one channel, maintained incrementally. It encodes a message when it first shows it, keeps
+// the result and writes the CBOR around the messages itself, so that rendering is little more than a copy.
 type channelView struct {
 	chat     *Chat
 	graph    *graph.Graph
@@ -103,14 +104,15 @@ type channelView struct {
 	shown    []byte // the last rendering
 }
 
-// item is an encoded message, or the encoded title of a thread.
+// item is a message or a thread.
 type item struct {
 	clock    uint64
+	created  *op.Operation
 	id       op.Element
-	thread   op.Element // of a message; zero if none
+	thread   op.Element // of an encoded message; zero if none
 	isThread bool
-	bytes    cbor.RawMessage
-	content  []*item // a thread's messages; valid only during render
+	bytes    cbor.RawMessage // the message, or the thread's title; nil until it is shown
+	content  []*item         // a thread's messages; valid only during render
 }
 
 func (it *item) compare(o *item) int {
@@ -118,19 +120,25 @@ func (it *item) compare(o *item) int {
 }
 
 func (c *Chat) newChannelView(g *graph.Graph, authors Authors, channel op.Element, last int) *channelView {
-	cv := &channelView{chat: c, graph: g, authors: authors, channel: channel, last: last, items: map[op.Element]*item{}}
-	for _, r := range g.Incoming(channel, InChannel) {
+	relations := g.Incoming(channel, InChannel)
+	cv := &channelView{chat: c, graph: g, authors: authors, channel: channel, last: last, items: make(map[op.Element]*item, len(relations))}
+	for _, r := range relations {
 		rel, _ := g.Get(r)
-		cv.refresh(rel.From)
+		if v, ok := g.Get(rel.From); ok && isItem(&v) && cv.items[v.ID] == nil {
+			cv.add(&v)
+		}
 	}
 	return cv
 }
 
 // update refreshes the elements that have changed, and reports whether the view may have. That includes elements that
 // join or leave the channel, because the graph reports both ends of a changed relation.
-func (cv *channelView) update() bool {
+func (cv *channelView) update() bool { return cv.apply(cv.watch.Take()) }
+
+// apply is update for changes that were already taken from the watch.
+func (cv *channelView) apply(changed []op.Element) bool {
 	dirty := false
-	for _, e := range cv.watch.Take() {
+	for _, e := range changed {
 		for _, r := range cv.graph.Incoming(e, Mentions) {
 			rel, _ := cv.graph.Get(r)
 			dirty = cv.refresh(rel.From) || dirty
@@ -150,15 +158,23 @@ func (cv *channelView) refresh(e op.Element) bool {
 		delete(cv.items, e)
 	}
 	v, ok := cv.graph.Get(e)
-	if !ok || v.Deleted || v.Type != Message && v.Type != Thread || !cv.contains(e) {
+	if !ok || !isItem(&v) || !cv.contains(e) {
 		return old != nil
 	}
-	it := cv.newItem(&v)
-	cv.items[e] = it
+	cv.add(&v)
+	return true
+}
+
+// isItem reports whether an element is a live message or thread.
+func isItem(v *graph.View) bool { return !v.Deleted && (v.Type == Message || v.Type == Thread) }
+
+// add inserts the item of an element that has none.
+func (cv *channelView) add(v *graph.View) {
+	it := &item{clock: v.Created.Clock, created: v.Created, id: v.ID, isThread: v.Type == Thread}
+	cv.items[v.ID] = it
 	list := cv.list(it)
 	at, _ := slices.BinarySearchFunc(*list, it, (*item).compare)
 	*list = slices.Insert(*list, at, it)
-	return true
 }
 
 func (cv *channelView) list(it *item) *[]*item {
@@ -178,6 +194,9 @@ func (cv *channelView) contains(e op.Element) bool {
 	return false
 }
 
+// framingBytes bounds the keys, the id and the CBOR heads of a view, and those of each thread.
+const framingBytes = 80
+
 // render encodes the view, with map keys in canonical order.
 func (cv *channelView) render() []byte {
 	if v, ok := cv.graph.Get(cv.channel); ok && v.Deleted {
@@ -188,19 +207,23 @@ func (cv *channelView) render() []byte {
 	if cv.last > 0 && len(messages) > cv.last {
 		messages = messages[len(messages)-cv.last:]
 	}
-	var rest []*item
+	name := cv.register(cv.channel, propName)
+	size := framingBytes + len(name)
+	rest := make([]*item, 0, len(messages))
 	for _, t := range cv.threads {
+		size += framingBytes + len(cv.encoded(t))
 		t.content = t.content[:0]
 	}
 	for _, it := range messages {
+		size += len(cv.encoded(it))
 		if t := cv.items[it.thread]; t != nil && t.isThread {
 			t.content = append(t.content, it)
 		} else {
 			rest = append(rest, it)
 		}
 	}
-	b := make([]byte, 0, len(cv.shown)+512)
-	b = append(appendText(crdt.AppendHead(b, crdt.MajorMap, 4), "name"), cv.register(cv.channel, propName)...)
+	b := make([]byte, 0, size)
+	b = append(appendText(crdt.AppendHead(b, crdt.MajorMap, 4), "name"), name...)
 	b = append(crdt.AppendHead(appendText(b, "channel"), crdt.MajorBytes, uint64(len(cv.channel))), cv.channel[:]...)
 	b = crdt.AppendHead(appendText(b, "threads"), crdt.MajorArray, uint64(len(cv.threads)))
 	for _, t := range cv.threads {
@@ -240,26 +263,34 @@ type reactionCount struct {
 	Count uint64
 }
 
-// newItem encodes a message, or the title of a thread.
-func (cv *channelView) newItem(e *graph.View) *item {
-	if e.Type == Thread {
-		return &item{clock: e.Created.Clock, id: e.ID, isThread: true, bytes: cv.register(e.ID, propTitle)}
+// encoded returns an item's bytes, and encodes them if necessary. The view must be up to date.
+func (cv *channelView) encoded(it *item) cbor.RawMessage {
+	switch {
+	case it.bytes != nil:
+	case it.isThread:
+		it.bytes = cv.register(it.id, propTitle)
+	default:
+		s := Scene{Graph: cv.graph}
+		it.bytes, it.thread = cv.encodeMessage(it), s.target(it.id, InThread)
 	}
-	s := Scene{Graph: cv.graph}
-	author := cv.authors.AuthorOf(e.Created)
+	return it.bytes
+}
+
+func (cv *channelView) encodeMessage(it *item) cbor.RawMessage {
+	author := cv.authors.AuthorOf(it.created)
 	m := messageView{
-		Message: e.ID[:], Author: author[:], Clock: e.Created.Clock, Text: cv.register(e.ID, propText),
+		Message: it.id[:], Author: author[:], Clock: it.clock, Text: cv.register(it.id, propText),
 		Mentions: []cbor.RawMessage{}, Reactions: []reactionCount{},
 	}
-	if v, ok := cv.graph.Register(e.ID, propEdited); ok {
+	if v, ok := cv.graph.Register(it.id, propEdited); ok {
 		m.Edited = bytes.Equal(v, []byte{0xf5})
 	}
-	for _, r := range cv.graph.Outgoing(e.ID, Mentions) {
+	for _, r := range cv.graph.Outgoing(it.id, Mentions) {
 		rel, _ := cv.graph.Get(r)
 		m.Mentions = append(m.Mentions, cv.register(rel.To, propWho))
 	}
 	seen := map[string]bool{}
-	cv.graph.Adders(e.ID, propReactions, func(o *op.Operation, value cbor.RawMessage) bool {
+	cv.graph.Adders(it.id, propReactions, func(o *op.Operation, value cbor.RawMessage) bool {
 		var r reaction
 		who := cv.authors.AuthorOf(o)
 		if cbor.Unmarshal(value, &r) != nil || !bytes.Equal(r.Who, who[:]) || seen[string(r.Who)+r.Emoji] {
@@ -273,7 +304,7 @@ func (cv *channelView) newItem(e *graph.View) *item {
 		m.Reactions[i].Count++
 		return true
 	})
-	return &item{clock: e.Created.Clock, id: e.ID, thread: s.target(e.ID, InThread), bytes: cv.chat.encode(&m)}
+	return cv.chat.encode(&m)
 }
 
 // register returns the value of a register, or CBOR null if it has none.

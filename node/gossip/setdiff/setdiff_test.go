@@ -83,6 +83,37 @@ func TestCachedPrefix(t *testing.T) {
 	})
 }
 
+// countingSet counts the operations that are read.
+type countingSet struct {
+	list
+	reads int
+}
+
+func (s *countingSet) Op(i uint32) *op.Operation {
+	s.reads++
+	return s.list[i]
+}
+
+// TestLargePullsReadTheSetOnce makes pulls of several rounds while a set grows. The cells must equal those of a new
+// sketch, and each operation must be read once for each size of prefix rather than once for each round.
+func TestLargePullsReadTheSetOnce(t *testing.T) {
+	all, _, _ := sets(1, 2000, 0, 0)
+	set, s := &countingSet{list: all}, Sketch{Salt: 7}
+	for n := uint32(200); n <= all.n(); n += 200 {
+		from := 0
+		for _, to := range []int{32, 150, 220, 400, 700} {
+			got, hashed := s.Cells(set, n, from, to)
+			if !slices.Equal(got, all[:n].cells(&Sketch{Salt: 7}, from, to)) || to > cachedCells && hashed != n {
+				t.Fatalf("cells %d to %d of %d operations are wrong, or %d are charged", from, to, n, hashed)
+			}
+			from = to
+		}
+	}
+	if set.reads > 3*len(all) {
+		t.Errorf("%d reads of %d operations", set.reads, len(all))
+	}
+}
+
 // TestCellsPerDifference checks the overhead against the paper's curve, which peaks at 1.72 for 4 differences and falls
 // to 1.35. It also reports what asking in rounds adds when the counts of the two ends give no hint.
 func TestCellsPerDifference(t *testing.T) {

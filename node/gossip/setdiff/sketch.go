@@ -36,39 +36,49 @@ func mix(x uint64) uint64 {
 
 func checksum(short uint64) uint32 { return uint32(mix(^short)) }
 
-// cachedCells is the number of cells that a sketch caches. They take 2 KiB and decode about 80 differences.
+// cachedCells is the number of cells that most pulls need. They take 2 KiB and decode about 80 differences.
 const cachedCells = 128
 
-// Sketch is the infinite sequence of cells of one set under one salt. The first cells are cached on first use and then
-// updated incrementally. Later cells cost a pass over the set.
+// lookahead is how many times the requested cells a long prefix holds. The rounds of a pull ask for more and more cells,
+// and a pass over the set costs only the logarithm of their number for each operation.
+const lookahead = 4
+
+// Sketch is the infinite sequence of cells of one set under one salt. Prefixes of it are computed on first use and then
+// updated incrementally, so the set is read once for each size of prefix, however many pulls there are.
 type Sketch struct {
-	Salt    uint64
-	prefix  []wire.Cell
-	covered uint32 // operations in the prefix
+	Salt  uint64
+	short prefix // cachedCells cells
+	long  prefix // empty until a pull needs more; at most wire.MaxCells, which take 128 KiB
 }
 
-// Cells returns the cells [from, to) of the first n operations, and the number of operations that it had to hash. n
-// must not decrease between calls.
+// prefix is the first cells of the first operations of a set.
+type prefix struct {
+	cells   []wire.Cell
+	covered uint32 // operations
+}
+
+// Cells returns the cells [from, to) of the first n operations, and the number of operations to charge as hashed: the new
+// ones up to cachedCells cells, and all n beyond that. n must not decrease between calls.
 func (s *Sketch) Cells(set Set, n uint32, from, to int) (cells []wire.Cell, hashed uint32) {
+	p, size, hashed := &s.short, cachedCells, n-s.short.covered
 	if to > cachedCells {
-		cells = make([]wire.Cell, to)
-		s.add(cells, set, 0, n)
-		return cells[from:], n
+		p, size, hashed = &s.long, max(to, min(lookahead*to, wire.MaxCells)), n
 	}
-	if s.prefix == nil {
-		s.prefix = make([]wire.Cell, cachedCells)
+	if p.cells == nil || len(p.cells) < to {
+		*p = prefix{cells: make([]wire.Cell, size)}
 	}
-	s.add(s.prefix, set, s.covered, n)
-	hashed, s.covered = n-s.covered, n
-	return slices.Clone(s.prefix[from:to]), hashed
+	p.extend(set, n, s.Salt)
+	return slices.Clone(p.cells[from:to]), hashed
 }
 
-func (s *Sketch) add(cells []wire.Cell, set Set, from, to uint32) {
-	for i := from; i < to; i++ {
-		for w := newCellCursor(Short(s.Salt, &set.Op(i).ID), 1); w.at < len(cells); {
-			w.step(cells)
+// extend adds the operations up to the n-th.
+func (p *prefix) extend(set Set, n uint32, salt uint64) {
+	for i := p.covered; i < n; i++ {
+		for w := newCellCursor(Short(salt, &set.Op(i).ID), 1); w.at < len(p.cells); {
+			w.step(p.cells)
 		}
 	}
+	p.covered = n
 }
 
 // cellCursor iterates over the cells to which one short id maps. It maps to cell i with probability about 1/(1+i/2).

@@ -38,9 +38,8 @@ func IsPack(b []byte) bool { return len(b) > 0 && b[0] == packMark }
 
 // Pack packs at most MaxPack operations. The pack is smallest if parents precede their children.
 func Pack(ops []*Operation) []byte {
-	p := packer{b: append(make([]byte, 0, 200*len(ops)), packMark), dict: make(map[ID]int, 2*len(ops))}
+	p := packer{b: append(make([]byte, 0, packedSize(ops)), packMark), dict: make(map[ID]dictEntry, len(ops)+len(ops)/2)}
 	p.uvarint(uint64(len(ops)))
-	at := make(map[ID]int, len(ops))
 	last, reencoded := &Header{}, []byte(nil)
 	for i, o := range ops {
 		r := reader{b: o.Bytes}
@@ -50,7 +49,7 @@ func Pack(ops []*Operation) []byte {
 		h := &o.Header
 		if reencoded = AppendHeader(reencoded[:0], h); bytes.Equal(header, reencoded) {
 			back := 0
-			if k, ok := at[h.Prev]; ok && ops[k].precedes(h) {
+			if k := int(p.dict[h.Prev].op) - 1; k >= 0 && ops[k].precedes(h) {
 				back = i - k
 			}
 			p.header(h, back, last)
@@ -59,10 +58,19 @@ func Pack(ops []*Operation) []byte {
 			p.blob(header)
 		}
 		p.b = append(p.b, o.Bytes[len(o.Bytes)-ed25519.SignatureSize:]...)
-		p.remember(o.ID)
-		at[o.ID], last = i, &o.Header
+		p.remember(o.ID, i+1)
+		last = &o.Header
 	}
 	return p.b
+}
+
+// packedSize estimates the size of a pack, generously enough that its buffer rarely grows.
+func packedSize(ops []*Operation) int {
+	size := 8 * len(ID{}) // the first ids are not in the dictionary
+	for _, o := range ops {
+		size += len(o.Body) + ed25519.SignatureSize + len(ID{})
+	}
+	return size
 }
 
 // precedes reports whether a header whose prev is o continues o's chain.
@@ -72,25 +80,30 @@ func (o *Operation) precedes(h *Header) bool {
 
 type packer struct {
 	b    []byte
-	dict map[ID]int // ids and keys, with their position in the dictionary
-	n    int        // dictionary length
+	dict map[ID]dictEntry // ids and keys
+	n    int32            // dictionary length
+}
+
+type dictEntry struct {
+	at int32 // position in the dictionary
+	op int32 // position in the pack of the operation with this id, from 1; 0 if there is none
 }
 
 func (p *packer) uvarint(n uint64) { p.b = binary.AppendUvarint(p.b, n) }
 
-func (p *packer) remember(id ID) {
-	p.dict[id] = p.n
+func (p *packer) remember(id ID, op int) {
+	p.dict[id] = dictEntry{p.n, int32(op)}
 	p.n++
 }
 
 func (p *packer) id(id ID) {
-	if at, ok := p.dict[id]; ok {
-		p.uvarint(uint64(p.n - at))
+	if e, ok := p.dict[id]; ok {
+		p.uvarint(uint64(p.n - e.at))
 		return
 	}
 	p.uvarint(0)
 	p.b = append(p.b, id[:]...)
-	p.remember(id)
+	p.remember(id, 0)
 }
 
 // blob writes a body or a raw header.
@@ -143,8 +156,8 @@ func Loose(ops [][]byte) (loose [][]byte, damaged int) {
 			loose = append(loose, b)
 			continue
 		}
-		unpacked, err := Unpack(b)
-		if loose = append(loose, unpacked...); err != nil {
+		content, err := Unpack(b)
+		if loose = append(loose, content...); err != nil {
 			damaged++
 		}
 	}
@@ -162,30 +175,29 @@ func Unpack(b []byte) (ops [][]byte, err error) {
 	if count == 0 || count > MaxPack {
 		return nil, errPack
 	}
-	headers := make([]Header, 0, min(count, uint64(len(b))/ed25519.SignatureSize))
-	var encoded []byte
+	most := min(count, uint64(len(b))/ed25519.SignatureSize)
+	u.done, u.dict = make([]unpacked, 0, most), make([]ID, 0, most+most/2)
+	var body, header []byte // reused, like u.deps: assemble copies them
 	for range count {
-		body := u.blob()
+		body = u.blob(body)
 		h := Header{Format: 1, BodyHash: sha256.Sum256(body)}
-		var header []byte
 		if chain := u.uvarint(); chain == tagRawHeader {
-			header = u.blob()
+			header = u.blob(header)
 			whole := Operation{}
 			whole.decodeHeader(header) // an invalid header is refused later, by Open
 			h = whole.Header
 		} else {
-			u.header(&h, chain-tagChain, headers)
-			encoded = AppendHeader(encoded[:0], &h)
-			header = encoded
+			u.header(&h, chain-tagChain)
+			header = AppendHeader(header[:0], &h)
 		}
 		signature := u.take(ed25519.SignatureSize)
 		if u.failed {
 			return ops, errPack
 		}
 		ops = append(ops, assemble(header, body, signature))
-		u.ids = append(u.ids, sha256.Sum256(header))
-		headers = append(headers, h)
-		u.dict = append(u.dict, u.ids[len(u.ids)-1])
+		id := ID(sha256.Sum256(header))
+		u.done, u.dict = append(u.done, unpacked{id, h.Space, h.Device, h.Incarnation, h.Seq}), append(u.dict, id)
+		u.clock, u.wallMS = h.Clock, h.WallMS
 	}
 	if len(u.b) > 0 {
 		return ops, errPack
@@ -195,10 +207,21 @@ func Unpack(b []byte) (ops [][]byte, err error) {
 
 type unpacker struct {
 	b      []byte
-	budget int  // what remains of maxUnpacked
-	ids    []ID // of the operations unpacked so far
+	budget int // what remains of maxUnpacked
+	done   []unpacked
+	clock  uint64 // of the last of them, as is wallMS
+	wallMS int64
 	dict   []ID
+	deps   []ID // buffer for the current header
 	failed bool
+}
+
+// unpacked is what a later operation of the same chain takes from an earlier one.
+type unpacked struct {
+	id               ID
+	space            SpaceID
+	device           Key
+	incarnation, seq uint64
 }
 
 func (u *unpacker) take(n uint64) []byte {
@@ -236,13 +259,14 @@ func (u *unpacker) id() (id ID) {
 	return id
 }
 
-func (u *unpacker) blob() []byte {
+// blob reads a body or a raw header into a buffer.
+func (u *unpacker) blob(buffer []byte) []byte {
 	size := u.uvarint()
 	if u.budget -= int(min(size, MaxBytes)); size > min(MaxBytes, 12*uint64(len(u.b))) || u.budget < 0 { // three bytes expand to at most 34
 		u.failed = true
 		return nil
 	}
-	blob := make([]byte, size)
+	blob := slices.Grow(buffer[:0], int(size))[:size]
 	for i := 0; i < len(blob) && !u.failed; {
 		blob[i] = u.take(1)[0]
 		if i++; idFollows(blob, i) {
@@ -253,19 +277,14 @@ func (u *unpacker) blob() []byte {
 	return blob
 }
 
-func (u *unpacker) header(h *Header, back uint64, before []Header) {
-	last := Header{}
-	if len(before) > 0 {
-		last = before[len(before)-1]
-	}
+func (u *unpacker) header(h *Header, back uint64) {
 	switch {
-	case back > uint64(len(before)):
+	case back > uint64(len(u.done)):
 		u.failed = true
 		return
 	case back > 0:
-		at := uint64(len(before)) - back
-		prev := &before[at]
-		h.Space, h.Device, h.Incarnation, h.Seq, h.Prev = prev.Space, prev.Device, prev.Incarnation, prev.Seq+1, u.ids[at]
+		prev := &u.done[uint64(len(u.done))-back]
+		h.Space, h.Device, h.Incarnation, h.Seq, h.Prev = prev.space, prev.device, prev.incarnation, prev.seq+1, prev.id
 	default:
 		h.Space, h.Device, h.Incarnation, h.Seq = SpaceID(u.id()), Key(u.id()), u.uvarint(), u.uvarint()
 		if h.Seq > 1 {
@@ -279,10 +298,12 @@ func (u *unpacker) header(h *Header, back uint64, before []Header) {
 		u.failed = true
 		return
 	}
+	u.deps = u.deps[:0]
 	for range n {
-		h.Deps = append(h.Deps, u.id())
+		u.deps = append(u.deps, u.id())
 	}
-	h.Clock = last.Clock + uint64(u.signed())
+	h.Deps = u.deps
+	h.Clock = u.clock + uint64(u.signed())
 	h.Schema = u.uvarint()
-	h.WallMS = last.WallMS + u.signed()
+	h.WallMS = u.wallMS + u.signed()
 }

@@ -164,3 +164,12 @@ func BenchmarkPack(b *testing.B) {
 		}
 	})
 }
+
+// TestUnpackAllocations checks that unpacking allocates little besides each operation's bytes.
+func TestUnpackAllocations(t *testing.T) {
+	ops := testTalk(t, 100, func(int) string { return "hello" })
+	pack := Pack(ops)
+	if n := testing.AllocsPerRun(1, func() { _, _ = Unpack(pack) }); int(n) > len(ops)+30 {
+		t.Errorf("%v allocations for %d operations", n, len(ops))
+	}
+}

@@ -30,6 +30,7 @@ type Store struct {
 	certs   certificates
 	serials uint32
 	parent  *Store // consulted before decoding but never filled; usually nil
+	scratch []byte // see WithScratch; nil while it is in use
 }
 
 type genCache struct {
@@ -172,6 +173,23 @@ func (s *Store) Pack(ops []*Operation) []byte {
 	defer s.mu.Unlock()
 	s.packs.add(h, &cacheEntry{bytes: serials, pack: weakBytes{weak.Make(&pack[0]), len(pack)}})
 	return pack
+}
+
+// WithScratch calls f with a buffer that the nodes of the store share, and returns its result. f may grow the buffer, but
+// must not keep it, return it or put a secret in it. It suits data that is built only to be interned: a buffer for each
+// node would cost the memory that interning saves. Concurrent callers get different buffers.
+func (s *Store) WithScratch(f func(scratch *[]byte) []byte) []byte {
+	s.mu.Lock()
+	scratch := s.scratch
+	s.scratch = nil
+	s.mu.Unlock()
+	result := f(&scratch)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if cap(scratch) > cap(s.scratch) {
+		s.scratch = scratch
+	}
+	return result
 }
 
 // Operations returns the cached operations for checkers, sorted by their bytes. For a refusal only Bytes is set.

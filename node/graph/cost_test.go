@@ -1,8 +1,10 @@
 package graph
 
 import (
+	"bytes"
 	"fmt"
 	"runtime"
+	"slices"
 	"testing"
 
 	"github.com/fxamacker/cbor/v2"
@@ -78,6 +80,83 @@ func TestCost(t *testing.T) {
 		t.Errorf("%d B an operation, want at most 500", each)
 	}
 	runtime.KeepAlive(graphs)
+}
+
+// countingLog counts how often a graph reads an operation.
+type countingLog struct {
+	ownLog
+	reads int
+}
+
+func (l *countingLog) Op(number uint32) *op.Operation {
+	l.reads++
+	return l.ownLog.Op(number)
+}
+
+// TestLateOperationsCostTheSame applies operations that are slightly out of order. The work for each must not grow with
+// the size of the graph.
+func TestLateOperationsCostTheSame(t *testing.T) {
+	reads := func(n int) float64 {
+		ops, log := chat(n), new(countingLog)
+		for batch := range slices.Chunk(ops[1:], 4) {
+			slices.Reverse(batch)
+		}
+		numbering, g := Over(&log.ownLog, all), Over(log, all)
+		for _, s := range ops {
+			numbering.number(s.op)
+			g.Apply(s.op, s.author, false)
+		}
+		return float64(log.reads) / float64(n)
+	}
+	if few, many := reads(200), reads(2000); many > 1.05*few {
+		t.Errorf("an operation costs %.1f reads, and %.1f in a graph of ten times the size", few, many)
+	}
+}
+
+// TestInspectAllocations checks that encoding the index allocates nothing for each element.
+func TestInspectAllocations(t *testing.T) {
+	g := New(all)
+	for _, s := range chat(500) {
+		g.Apply(s.op, s.author, false)
+	}
+	if n := testing.AllocsPerRun(1, func() { g.AppendIndex(nil) }); n > 30 {
+		t.Errorf("%v allocations for the index of %d elements", n, g.visible)
+	}
+}
+
+// TestInspectUsingScratch inspects replicas with equal states through one buffer. All but the first must allocate far less
+// than a state, no result may change when the buffer is reused, and a concealed graph must not write to it.
+func TestInspectUsingScratch(t *testing.T) {
+	ops := chat(500)
+	replica := func() *Graph {
+		g := New(all)
+		for _, s := range ops[:len(ops)-1] {
+			g.Apply(s.op, s.author, false)
+		}
+		g.Inspect()
+		g.Apply(ops[len(ops)-1].op, ops[len(ops)-1].author, false)
+		return g
+	}
+	var scratch []byte
+	first, second, concealed := replica().InspectUsing(&scratch), replica(), replica()
+	want := bytes.Clone(first)
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	got := second.InspectUsing(&scratch)
+	runtime.ReadMemStats(&after)
+	if n := after.TotalAlloc - before.TotalAlloc; n > uint64(len(want)/4) {
+		t.Errorf("%d B allocated for a state of %d B that another replica has", n, len(want))
+	}
+	clear(scratch)
+	concealed.Conceal()
+	for i, state := range [][]byte{first, got, concealed.InspectUsing(&scratch)} {
+		if !bytes.Equal(state, want) {
+			t.Errorf("state %d differs", i)
+		}
+	}
+	if bytes.Count(scratch, []byte{0}) != len(scratch) {
+		t.Error("a concealed graph wrote to the buffer")
+	}
 }
 
 func BenchmarkApply(b *testing.B) {

@@ -14,10 +14,14 @@ import (
 type links struct{ in, out []uint32 }
 
 // links returns an element's relations. An implicit element has only those of its creating operation.
-func (g *Graph) links(e uint32) (l links) {
+func (g *Graph) links(e uint32) links { return g.linksIn(new(links), e) }
+
+// linksIn is like links, but builds the lists of an implicit element in a buffer.
+func (g *Graph) linksIn(l *links, e uint32) links {
 	if b := g.stateOf(e); b != nil {
 		return b.links
 	}
+	l.in, l.out = l.in[:0], l.out[:0]
 	o, made := g.origin(e)
 	id := &made.Element
 	for i := range o.Mutations {
@@ -31,7 +35,7 @@ func (g *Graph) links(e uint32) (l links) {
 			}
 		}
 	}
-	return l
+	return *l
 }
 
 // ByType returns the live elements of a type, in creation order.
@@ -81,7 +85,7 @@ func (g *Graph) ids(elements []uint32) []op.Element {
 
 // AppendIndex appends the result of step.InspectIndex.
 func (g *Graph) AppendIndex(b []byte) []byte {
-	elements := g.byID(g.elements())
+	elements := g.byID(g.elements(), g.visible)
 	b = crdt.AppendHead(slices.Grow(b, elementBytes*len(elements)), crdt.MajorArray, 3)
 	var kinds []symbol
 	for s, list := range g.byType {
@@ -99,23 +103,17 @@ func (g *Graph) AppendIndex(b []byte) []byte {
 }
 
 func (g *Graph) appendLinks(b []byte, elements []elementRef, side func(links) []uint32) []byte {
-	type group struct {
-		end       *op.Element
-		relations []uint32 // all of one type
-	}
-	var groups []group
+	start, groups := len(b), uint64(0)
+	var buffer links
 	for _, p := range elements {
-		for rest := side(g.links(p.element)); len(rest) > 0; {
-			n := 1 + len(g.leading(rest[1:], g.typeOf(rest[0])))
-			groups, rest = append(groups, group{p.id, rest[:n]}), rest[n:]
+		for rest := side(g.linksIn(&buffer, p.element)); len(rest) > 0; groups++ {
+			relation := g.typeOf(rest[0])
+			n := 1 + len(g.leading(rest[1:], relation))
+			b = appendText(appendID(crdt.AppendHead(b, crdt.MajorArray, 3), p.id), relation)
+			b, rest = g.appendList(b, rest[:n]), rest[n:]
 		}
 	}
-	b = crdt.AppendHead(b, crdt.MajorArray, uint64(len(groups)))
-	for _, x := range groups {
-		b = appendText(appendID(crdt.AppendHead(b, crdt.MajorArray, 3), x.end), g.typeOf(x.relations[0]))
-		b = g.appendList(b, x.relations)
-	}
-	return b
+	return slices.Insert(b, start, crdt.AppendHead(nil, crdt.MajorArray, groups)...)
 }
 
 func (g *Graph) appendList(b []byte, list []uint32) []byte {
@@ -190,16 +188,31 @@ func (g *Graph) unlink(e, from, to uint32) {
 	g.notify(to - 1)
 }
 
+// insert adds an element to a sorted list. Elements arrive roughly in creation order, so it gallops back from the end, and
+// the comparisons depend on how late the element is rather than on the length of the list.
 func (g *Graph) insert(list []uint32, e uint32) []uint32 {
 	if n := len(list); n == 0 || g.compare(list[n-1], e) < 0 {
 		return append(list, e)
 	}
-	at, _ := slices.BinarySearchFunc(list, e, g.compare)
-	return slices.Insert(list, at, e)
+	low, high := 0, len(list)-1 // the place is in [low, high]
+	for stride := 1; stride <= high; stride *= 2 {
+		if g.compare(list[high-stride], e) < 0 {
+			low = high - stride + 1
+			break
+		}
+		high -= stride
+	}
+	at, _ := slices.BinarySearchFunc(list[low:high], e, g.compare)
+	return slices.Insert(list, low+at, e)
 }
 
+// remove takes an element out of a list that holds it. It searches from the end, over just the elements that must move.
+// A binary search is not possible, because an element whose creation was invalidated has no place in the order.
 func (g *Graph) remove(list []uint32, e uint32) []uint32 {
-	at := slices.Index(list, e)
+	at := len(list) - 1
+	for list[at] != e {
+		at--
+	}
 	return slices.Delete(list, at, at+1)
 }
 

@@ -98,6 +98,16 @@ func (s *bitset) add(n uint32) bool {
 // remove removes a number that is in the set.
 func (s *bitset) remove(n uint32) { s[n/explicitBase][n%explicitBase/64] &^= 1 << (n % 64) }
 
+// count returns the size of the set.
+func (s *bitset) count() (n int) {
+	for _, words := range s {
+		for _, w := range words {
+			n += bits.OnesCount64(w)
+		}
+	}
+	return n
+}
+
 // all iterates over the numbers, ascending.
 func (s *bitset) all() iter.Seq[uint32] {
 	return func(yield func(uint32) bool) {

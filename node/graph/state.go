@@ -2,6 +2,7 @@ package graph
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/binary"
 	"iter"
 	"slices"
@@ -18,16 +19,23 @@ func (g *Graph) State() []byte { return g.Inspect()[1:] }
 
 // Inspect returns the result of step.InspectState, which must not be modified. Elements that have not changed since the
 // last call are copied rather than encoded again, and if none has changed the same bytes are returned.
-func (g *Graph) Inspect() []byte {
-	old, changed := g.state, g.outdated.all()
-	if old.bytes == nil {
-		changed = g.elements()
+func (g *Graph) Inspect() []byte { return g.InspectUsing(new([]byte)) }
+
+// InspectUsing is like Inspect, but builds the result in a scratch buffer, which it may grow and does not keep. A
+// concealed graph leaves the buffer alone.
+func (g *Graph) InspectUsing(scratch *[]byte) []byte {
+	if g.secret {
+		scratch = new([]byte)
 	}
-	fresh := g.byID(changed)
+	old, changed, count := g.state, g.outdated.all(), g.outdated.count()
+	if old.bytes == nil {
+		changed, count = g.elements(), g.visible
+	}
+	fresh := g.byID(changed, count)
 	if len(fresh) == 0 && old.bytes != nil {
 		return old.bytes
 	}
-	next := encoding{make([]byte, 0, len(old.bytes)+elementBytes*(1+len(fresh))), make([]byte, 0, 4*g.visible)}
+	next := encoding{slices.Grow((*scratch)[:0], len(old.bytes)+elementBytes*(1+len(fresh))), make([]byte, 0, 4*g.visible)}
 	next.bytes = crdt.AppendHead(append(next.bytes, step.InspectLayout), crdt.MajorArray, uint64(g.visible))
 	done := 0 // old elements consumed
 	for _, x := range fresh {
@@ -42,6 +50,7 @@ func (g *Graph) Inspect() []byte {
 		}
 	}
 	next.copy(old, done, old.len())
+	*scratch = next.bytes
 	if !g.secret {
 		next = encoding{op.Intern(next.bytes), op.Intern(next.starts)}
 	}
@@ -87,14 +96,22 @@ func (c *encoding) copy(old encoding, from, to int) {
 type elementRef struct {
 	id      *op.Element
 	element uint32
+	prefix  uint32 // of the id, so that sorting rarely reads the operation that holds it
 }
 
-// byID returns the elements sorted by id.
-func (g *Graph) byID(elements iter.Seq[uint32]) (list []elementRef) {
+// byID returns the elements sorted by id. count estimates their number.
+func (g *Graph) byID(elements iter.Seq[uint32], count int) []elementRef {
+	list := make([]elementRef, 0, count)
 	for e := range elements {
-		list = append(list, elementRef{g.id(e), e})
+		id := g.id(e)
+		list = append(list, elementRef{id, e, binary.BigEndian.Uint32(id[:])})
 	}
-	slices.SortFunc(list, func(a, b elementRef) int { return bytes.Compare(a.id[:], b.id[:]) })
+	slices.SortFunc(list, func(a, b elementRef) int {
+		if a.prefix != b.prefix {
+			return cmp.Compare(a.prefix, b.prefix)
+		}
+		return bytes.Compare(a.id[:], b.id[:])
+	})
 	return list
 }
 

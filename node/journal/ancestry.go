@@ -14,7 +14,8 @@ type ancestry struct {
 }
 
 // Before reports whether entry a is in the causal past of entry b. Consecutive queries with the same b cost one pass
-// over the entries between b and the lowest a. That suits a revocation, which queries each chain of its targets.
+// over the entries between b and the lowest a. That suits a revocation, which queries each chain of its targets. The pass
+// stops at the first ancestor that follows a in an unforked chain, so the age of a matters only if its chain has ended.
 func (l *Log) Before(a, b uint32) bool {
 	p := &l.ancestry
 	if p.of != b {
@@ -23,7 +24,11 @@ func (l *Log) Before(a, b uint32) bool {
 	}
 	for ; p.downTo > a; p.downTo-- { // parents have lower indices
 		if p.downTo == b || p.set.has(p.downTo) {
-			for c := range l.Causes(l.Entries[p.downTo]) {
+			e := l.Entries[p.downTo]
+			if e.Chain == l.Entries[a].Chain && l.chains[e.Chain].fork == 0 {
+				return true
+			}
+			for c := range l.Causes(e) {
 				p.set.set(c)
 			}
 		}

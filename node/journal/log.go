@@ -152,23 +152,27 @@ func (l *Log) pruneHeadCandidates() {
 
 // Inspect returns the result of step.InspectOps: the ids of all admitted operations. It merges new ids into the
 // previous result, and returns the same bytes if there are none. They must not be modified.
-func (l *Log) Inspect() []byte {
+func (l *Log) Inspect() []byte { return l.InspectUsing(new([]byte)) }
+
+// InspectUsing is like Inspect, but builds the result in a scratch buffer, which it may grow and does not keep.
+func (l *Log) InspectUsing(scratch *[]byte) []byte {
 	if len(l.ids) == 1+32*len(l.Entries) {
 		return l.ids
 	}
 	old := l.ids[min(1, len(l.ids)):]
-	var fresh []op.ID
+	fresh := make([]op.ID, 0, len(l.Entries)-len(old)/32)
 	for _, e := range l.Entries[len(old)/32:] {
 		fresh = append(fresh, e.Op.ID)
 	}
 	slices.SortFunc(fresh, op.ID.Compare)
-	l.ids = append(make([]byte, 0, 1+32*len(l.Entries)), step.InspectLayout)
+	ids := append(slices.Grow((*scratch)[:0], 1+32*len(l.Entries)), step.InspectLayout)
 	for i := range fresh {
 		n := sort.Search(len(old)/32, func(k int) bool { return bytes.Compare(old[32*k:32*k+32], fresh[i][:]) > 0 })
-		l.ids = append(append(l.ids, old[:32*n]...), fresh[i][:]...)
+		ids = append(append(ids, old[:32*n]...), fresh[i][:]...)
 		old = old[32*n:]
 	}
-	l.ids = op.Intern(append(l.ids, old...))
+	*scratch = append(ids, old...)
+	l.ids = op.Intern(*scratch)
 	return l.ids
 }
 

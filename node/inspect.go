@@ -71,9 +71,9 @@ func (n *Node) Inspect(query string) []byte {
 	}
 	switch name {
 	case step.InspectOps:
-		return log.Inspect()
+		return n.cfg.Store.WithScratch(log.InspectUsing)
 	case step.InspectState:
-		return n.graphs[log].Inspect()
+		return n.cfg.Store.WithScratch(n.graphs[log].InspectUsing)
 	case step.InspectIndex:
 		return n.graphs[log].AppendIndex(answer)
 	case step.InspectQuery:

@@ -202,11 +202,11 @@ func (t *Text) AppendCBOR(dst []byte) []byte {
 }
 
 func (t *Text) appendText(dst []byte) []byte {
-	n := 0
-	t.each(func(s string) { n += len(s) })
-	dst = slices.Grow(AppendHead(dst, MajorText, uint64(n)), n)
+	var head [9]byte
+	start := len(dst)
+	dst = slices.Grow(dst, len(head)+t.Len())
 	t.each(func(s string) { dst = append(dst, s...) })
-	return dst
+	return slices.Insert(dst, start, AppendHead(head[:0], MajorText, uint64(len(dst)-start))...)
 }
 
 // each passes the visible text to f in pieces.

@@ -89,7 +89,10 @@ func (p *Policy) checkAdmitted(at time.Duration, k model.Replica) {
 	}
 	k.Set.Vetted = true
 	for _, o := range k.Set.Ops {
-		if !p.decided[o.ID] {
+		if p.vetted.Has(o.Number) {
+			continue
+		}
+		if p.vetted.Add(o.Number); !p.decided[o.ID] {
 			p.decided[o.ID] = true
 			p.admitted++
 		}

@@ -6,6 +6,7 @@ import (
 	"math"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
@@ -29,6 +30,7 @@ type Policy struct {
 	refused     map[decode.Key]*refusal // by the hash of the bytes
 	misdirected map[decode.Key]bool     // likewise: refusals that may concern only the frame
 	decided     map[decode.Key]bool     // operations whose admission has been checked
+	vetted      container.Bitset        // those of them that were valid, by number, which saves a lookup for each set
 	undecidable map[decode.Key]bool     // operations that a replica had without their bytes or their parents
 	roleOffset  int                     // the replica at which the next sample's role checks start
 

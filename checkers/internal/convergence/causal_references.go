@@ -80,7 +80,10 @@ func (c *Checker) foreignReference(o *model.Operation) (foreign *decode.Key) {
 		}
 	}
 	if foreign == nil && len(targets) > 0 {
-		foreign = c.past.firstOutside(roots, targets)
+		past := c.closure(o.Space, roots)
+		if i := slices.IndexFunc(targets, func(x *model.Operation) bool { return !past.Has(x.Index) }); i >= 0 {
+			foreign = &targets[i].ID
+		}
 	}
 	return foreign
 }
@@ -104,8 +107,7 @@ func (c *Checker) checkCompleteParents(o *model.Operation) {
 		p.Skip(skipSampled)
 	default:
 		c.count.parentsChecked++
-		ancestors := 0
-		c.past.walk(o.Parents, 0, func(*model.Operation) bool { ancestors++; return false })
+		ancestors := c.closure(o.Space, o.Parents).Count()
 		if p.Check(); ancestors < o.OpsKnown {
 			p.Fail(report.At(o.At, o.Host).Ops(o.ID).Want("%d ancestors", o.OpsKnown).Got("%d", ancestors),
 				"operation %s (%s) of host %d did not follow all operations that the host had applied", o, o.Kind, o.Host)
@@ -113,49 +115,8 @@ func (c *Checker) checkCompleteParents(o *model.Operation) {
 	}
 }
 
-// causalPast walks the ancestors of operations, reusing its buffers.
-type causalPast struct {
-	visited container.Bitset // by Operation.Index, in the last walk
-	stack   []*model.Operation
-}
-
-// firstOutside returns the first of the targets that is not in the causal closure of the roots, or nil. Parents have
-// lower indexes than their children, so the walk stops at the lowest target.
-func (p *causalPast) firstOutside(roots, targets []*model.Operation) *decode.Key {
-	lowest := targets[0].Index
-	for _, x := range targets {
-		lowest = min(lowest, x.Index)
-	}
-	left := len(targets)
-	p.walk(roots, lowest, func(o *model.Operation) (stop bool) {
-		if slices.Contains(targets, o) {
-			left--
-		}
-		return left == 0
-	})
-	if left == 0 {
-		return nil
-	}
-	for _, x := range targets {
-		if !p.visited.Has(x.Index) {
-			return &x.ID
-		}
-	}
-	return nil
-}
-
-// walk visits and marks the causal closure of the roots down to the lowest index, until visit asks it to stop.
-func (p *causalPast) walk(roots []*model.Operation, lowest int, visit func(*model.Operation) (stop bool)) {
-	clear(p.visited)
-	for p.stack = append(p.stack[:0], roots...); len(p.stack) > 0; {
-		o := p.stack[len(p.stack)-1]
-		p.stack = p.stack[:len(p.stack)-1]
-		if o.Index < lowest || p.visited.Has(o.Index) {
-			continue
-		}
-		if p.visited.Add(o.Index); visit(o) {
-			return
-		}
-		p.stack = append(p.stack, o.Parents...)
-	}
+// closure returns the causal closure of some operations of a space. It is valid until the next call.
+func (c *Checker) closure(s *model.Space, roots []*model.Operation) container.Bitset {
+	c.closureBuffer = s.Closure(c.closureBuffer, roots)
+	return c.closureBuffer
 }

@@ -34,9 +34,9 @@ type Checker struct {
 	lastSampleAt  time.Duration
 	rotation      int // which replica comes first at the next sample
 	applied       appliedOps
-	past          causalPast
+	closureBuffer container.Bitset // see closure
 
-	validChecked   map[decode.Key]bool // valid operations whose origin was checked
+	validChecked   container.Bitset    // valid operations whose origin was checked, by number
 	invalidChecked map[decode.Key]bool // invalid ones that were checked
 	latestSaved    map[replicaID]savedOp
 	stability      []stabilityClaim
@@ -76,7 +76,6 @@ func New(h *model.History, catalog *apps.Catalog) *Checker {
 		bootedAt:       map[sim.HostID]time.Duration{},
 		lastAppliedAt:  make([]time.Duration, len(h.Truth.Hosts)+1),
 		applied:        newAppliedOps(),
-		validChecked:   map[decode.Key]bool{},
 		invalidChecked: map[decode.Key]bool{},
 		latestSaved:    map[replicaID]savedOp{},
 		reads:          propertyReads{editCounts: map[model.PropertyRef]int{}, samplers: map[accessClass]*container.Sampler{}},
@@ -176,7 +175,7 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	c.addMetrics(stable)
 	n := &c.count
 	return c.Build(end, report.Counts(c.Checked, "replicas checked", n.statesCompared, "states compared",
-		n.setsFolded, "reference states computed", len(c.validChecked), "operations",
+		n.setsFolded, "reference states computed", c.validChecked.Count(), "operations",
 		n.unknownKindsCompared, "copies of unknown kinds compared", n.indexes+n.subscriptions, "views rebuilt",
 		n.subscriptionSamples, "samples with changed subscriptions"))
 }
@@ -206,7 +205,7 @@ func (c *Checker) addMetrics(stableClaims int) {
 		{"own operations unaware of an earlier one", n.clockExcused},
 		{"sets folded", n.setsFolded},
 		{"operations folded", n.opsFolded},
-		{"operations seen", len(c.validChecked)},
+		{"operations seen", c.validChecked.Count()},
 		{"operations of honest requests", n.requestedOps},
 		{"unknown operations compared", n.unknownKindsCompared},
 	} {

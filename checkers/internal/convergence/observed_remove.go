@@ -88,7 +88,8 @@ func (c *Checker) checkRemoval(o *model.Operation, target model.RemovalTarget, c
 			return
 		}
 	}
-	observed := func(x *model.Operation) bool { return c.past.firstOutside(o.Parents, []*model.Operation{x}) == nil }
+	past := c.closure(o.Space, o.Parents)
+	observed := func(x *model.Operation) bool { return past.Has(x.Index) }
 	applied := func(x *model.Operation) bool { return !log.forbidden[x] || c.ignoresDomainRules(o) }
 	removed := func(x *model.Operation) bool { return applied(x) && observed(x) }
 	skip := ""
@@ -100,7 +101,7 @@ func (c *Checker) checkRemoval(o *model.Operation, target model.RemovalTarget, c
 		case !observed(a.op) || slices.ContainsFunc(log.removedBy[a.id], removed):
 		case c.invalidations.MayBeVoid(a.op, o.At):
 			skip = skipMaybeVoid
-		case !c.CanRead(o.Space.PastOf(o), o.Author, a.op):
+		case !c.CanRead(past, o.Author, a.op):
 			skip = apps.SkipNoKey
 		default:
 			p.Check()

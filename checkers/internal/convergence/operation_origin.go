@@ -36,8 +36,8 @@ func (c *Checker) checkStoredOps(at time.Duration, k model.Replica) {
 	}
 	k.Set.Traced = true
 	for _, o := range k.Set.Ops {
-		if !c.validChecked[o.ID] {
-			c.validChecked[o.ID] = true
+		if !c.validChecked.Has(o.Number) {
+			c.validChecked.Add(o.Number)
 			p.Check()
 			c.checkOrigin(at, k.Host, o)
 		}

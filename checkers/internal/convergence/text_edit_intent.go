@@ -68,9 +68,10 @@ func (c *Checker) baseEdits(o *model.Operation, edits []*model.Operation) (base 
 		return nil, skipUnknownOps
 	}
 	var authz *model.AuthzResult
-	c.past.walk(roots, 0, func(*model.Operation) bool { c.count.textEditWork++; return false })
+	past := c.closure(o.Space, roots)
+	c.count.textEditWork += past.Count()
 	for _, x := range edits {
-		if x == o || !c.past.visited.Has(x.Index) {
+		if x == o || !past.Has(x.Index) {
 			continue
 		}
 		if !x.Honest {
@@ -81,7 +82,7 @@ func (c *Checker) baseEdits(o *model.Operation, edits []*model.Operation) (base 
 			return nil, skipMaybeVoid
 		}
 		if authz == nil && maybeVoid {
-			authz = o.Space.AuthorizeSet(c.past.visited)
+			authz = o.Space.AuthorizeSet(past)
 		}
 		edit := x.ToSpec()
 		edit.Void = maybeVoid && authz.IsVoid(x)

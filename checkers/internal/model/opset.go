@@ -145,11 +145,13 @@ func (b *History) intern(v sim.View, h sim.HostID, s *Space, ids []byte) *OpSet 
 func (b *History) FillSet(v sim.View, h sim.HostID, k *OpSet) {
 	s := k.Space
 	var fresh []*Operation
-	for i := range k.Size() {
+	known := make([]*Operation, k.Size())
+	for i := range known {
 		id := k.ID(i)
 		o := b.Ops[id]
-		if o == nil || o.RefuseReason == step.RefuseMalformed || o.RefuseReason == step.RefuseSignature {
+		if known[i] = o; o == nil || o.RefuseReason == step.RefuseMalformed || o.RefuseReason == step.RefuseSignature {
 			o = b.fetch(v, h, id)
+			known[i] = b.Ops[id]
 		}
 		if o == nil {
 			k.Invalid = append(k.Invalid, InvalidOp{id, nil, "missing", "the host does not show bytes with this id"})
@@ -161,8 +163,8 @@ func (b *History) FillSet(v sim.View, h sim.HostID, k *OpSet) {
 		b.Resolve(o)
 	}
 	var rightsOps container.Bitset
-	for i := range k.Size() {
-		o := b.Ops[k.ID(i)]
+	k.Ops = known[:0] // filtered in place
+	for _, o := range known {
 		switch {
 		case o == nil:
 		case o.RefuseReason != "":

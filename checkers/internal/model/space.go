@@ -27,6 +27,7 @@ type Space struct {
 	seqs         map[ChainSeq]*Operation
 	ForkedSeqs   []*forkedChain
 	Epochs       []*KeyEpoch // of a sealed space, in the order of learning
+	ancestry     ancestry
 }
 
 // ChainSeq is a position in a chain.
@@ -126,21 +127,6 @@ func (s *Space) recordFork(first, o *Operation) {
 	}
 	f.seqs = append(f.seqs, o.Header.Seq)
 	f.siblings = append(f.siblings, []*Operation{first, o})
-}
-
-// PastOf returns the indexes of the operations in an operation's causal past.
-func (s *Space) PastOf(o *Operation) container.Bitset {
-	past := make(container.Bitset, (len(s.Ops)+63)/64)
-	todo := append([]*Operation(nil), o.Parents...)
-	for len(todo) > 0 {
-		c := todo[len(todo)-1]
-		todo = todo[:len(todo)-1]
-		if c.Index >= 0 && !past.Has(c.Index) {
-			past.Add(c.Index)
-			todo = append(todo, c.Parents...)
-		}
-	}
-	return past
 }
 
 // Forks returns the first fork of each chain that is forked within a set of operations.

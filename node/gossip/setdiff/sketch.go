@@ -39,8 +39,9 @@ func checksum(short uint64) uint32 { return uint32(mix(^short)) }
 // cachedCells is the number of cells that most pulls need. They take 2 KiB and decode about 80 differences.
 const cachedCells = 128
 
-// lookahead is how many times the requested cells a long prefix holds. The rounds of a pull ask for more and more cells,
-// and a pass over the set costs only the logarithm of their number for each operation.
+// lookahead is how many times the requested cells a long prefix holds once it has proved too short. The rounds of a pull
+// ask for more and more cells, and a pass over the set costs only the logarithm of their number for each operation. The
+// first long prefix has no spare cells, since a pull that only catches up usually needs one round.
 const lookahead = 4
 
 // Sketch is the infinite sequence of cells of one set under one salt. Prefixes of it are computed on first use and then
@@ -62,7 +63,10 @@ type prefix struct {
 func (s *Sketch) Cells(set Set, n uint32, from, to int) (cells []wire.Cell, hashed uint32) {
 	p, size, hashed := &s.short, cachedCells, n-s.short.covered
 	if to > cachedCells {
-		p, size, hashed = &s.long, max(to, min(lookahead*to, wire.MaxCells)), n
+		p, size, hashed = &s.long, to, n
+		if p.cells != nil {
+			size = max(to, min(lookahead*to, wire.MaxCells))
+		}
 	}
 	if p.cells == nil || len(p.cells) < to {
 		*p = prefix{cells: make([]wire.Cell, size)}

@@ -108,6 +108,7 @@ bench: build ## run every benchmark, beside the peers
 	$(SIM) bench crdt --node --json results/runs/bench-crdt.json --peers third_party/crdt-peers $(foreach f,$(wildcard $(DATA)/seph-blog1.json.gz $(DATA)/friendsforever.json.gz),--trace $f) $(foreach f,$(wildcard $(DATA)/conformance.json.gz),--conformance $f)
 	go test -run - -bench 'Join|Reopen|Words|Values' ./node ./node/graph
 	$(SIM) bench gossip --json results/runs/bench-gossip.json
+	go test -run - -bench BesideLibp2p -benchtime 3x -timeout 1h ./scenarios/bench
 	$(SIM) bench gpu --json results/runs/bench-gpu.json
 	$(SIM) bench tasks --json results/runs/bench-tasks.json --plot results/runs/bench-tasks.svg
 	$(SIM) bench tasks --overhead $(NODES)

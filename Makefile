@@ -53,7 +53,7 @@ check: ## gofmt, vet and staticcheck, also of the code for a browser and of the 
 	@unformatted=$$(git ls-files -z '*.go' | xargs -0 gofmt -l); [ -z "$$unformatted" ] || { echo "gofmt: $$unformatted"; exit 1; }
 	go vet ./...
 	go tool staticcheck ./...
-	if [ -e sim/bench/go.mod ]; then cd sim/bench && go vet ./...; fi
+	[ ! -e sim/bench/go.mod ] || { staticcheck=$$(go tool -n staticcheck) && cd sim/bench && go vet -tags libp2p ./... && $$staticcheck -tags libp2p ./...; }
 	GOOS=js GOARCH=wasm go vet -tags tab,lean $(TAB_PACKAGES)
 	staticcheck=$$(go tool -n staticcheck) && GOOS=js GOARCH=wasm $$staticcheck -tags tab,lean -tests=false $(TAB_PACKAGES)
 	[ "$(BROWSER)" = off ] || scripts/web.sh check

@@ -21,7 +21,7 @@ help: ## list the targets
 run: ## simulate all-at-once at NODES=1000 and leave a report in results/runs/latest
 	@scripts/setup.sh --soft
 	@$(MAKE) --no-print-directory build
-	$(SIM) run all-at-once --nodes $(NODES) --device auto --out results/runs/latest
+	$(SIM) run all-at-once --nodes $(NODES) --workers 2 --device auto --out results/runs/latest
 
 live: build web ## serve the page, signaling and a beacon on loopback, and print an invitation link (ARGS='--gun' adds flags)
 	$(SIM) live $(ARGS)

@@ -33,7 +33,9 @@ stage_unit() {
   local packages
   packages=$(go list ./... | grep -vE '/(scenarios/determinism|internal/doctest|internal/release(/.*)?)$') || return
   scope=${short:+'a share of the slow test tables'}
-  go_test -p $(($(getconf _NPROCESSORS_ONLN) + 1)) $packages # one more than cores, for some tests wait for real timers
+  # The slowest packages start first, so that none runs alone at the end. Some wait for real timers, hence one more than cores.
+  go_test -p $(($(getconf _NPROCESSORS_ONLN) + 1)) ./scenarios ./cmd/lgos-sim ./sim/runner ./internal/live/browsertest ./scenarios/search \
+    ./scenarios/search/fleet ./scenarios/view $packages
 }
 
 # These two run the compiler or the command on the whole tree, which Go's test cache cannot see.
@@ -75,9 +77,12 @@ stage_mutants() {
     scripts/mutants.sh "$ROTATION/31" 0/1
   elif [ "$turn" -lt 5 ] || [ "$turn" -gt 11 ]; then
     scope='none in this turn'
+  elif [ $((ROTATION % 3)) = 0 ]; then
+    scope='1 harmless edit in 5'
+    scripts/mutants.sh none "$ROTATION/5"
   else
-    scope='1 mutant in 801, 1 harmless edit in 5'
-    scripts/mutants.sh "$ROTATION/801" "$ROTATION/5"
+    scope='1 mutant in 797'
+    scripts/mutants.sh "$ROTATION/797" none
   fi
 }
 

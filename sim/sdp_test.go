@@ -26,18 +26,18 @@ func (p *negotiator) Step(now step.Now, in step.Input, out *step.Effects) {
 		return
 	}
 	_, boots := in.(*step.Boot)
-	if _, ticks := in.(*step.Timer); (boots || ticks) && len(p.deeds) > 0 {
-		switch p.deeds[0] {
+	if _, ticks := in.(*step.Timer); (boots || ticks) && len(p.actions) > 0 {
+		switch p.actions[0] {
 		case "offer", "cancel":
 			c := out.Dial(p.peer)
-			if out.List[0].(*step.Dial).Negotiate = true; p.deeds[0] == "cancel" {
+			if out.List[0].(*step.Dial).Negotiate = true; p.actions[0] == "cancel" {
 				out.Close(c)
 			}
 		case "blank":
 			out.Describe(step.Answer, p.peer, 1)
 		case "take", "forged":
 			m := p.mail[p.peer][len(p.mail[p.peer])-1]
-			if p.deeds[0] == "forged" {
+			if p.actions[0] == "forged" {
 				m.SDP = withForgedFingerprint(m.SDP)
 			}
 			out.List = append(out.List, &step.Describe{Type: m.Type, Peer: p.peer, Session: m.Session, SDP: m.SDP})
@@ -77,8 +77,8 @@ func TestNegotiation(t *testing.T) {
 			t.Fatal(err)
 		}
 		mail := new([3][]step.Described)
-		caller := &negotiator{party{peer: 2, deeds: strings.Fields(c.caller)}, mail}
-		callee := &negotiator{party{peer: 1, deeds: strings.Fields(c.callee)}, mail}
+		caller := &negotiator{party{peer: 2, actions: strings.Fields(c.caller)}, mail}
+		callee := &negotiator{party{peer: 1, actions: strings.Fields(c.callee)}, mail}
 		w, err := New(Config{
 			Net: net, WebRTC: &c.cfg, Plan: Plan{Calm: time.Minute, End: time.Minute},
 			Seats: []Seat{{New: func(uint32) Process { return caller }}, {New: func(uint32) Process { return callee }}},

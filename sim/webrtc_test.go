@@ -12,9 +12,9 @@ import (
 
 // party performs one action per second after its boot, and records what happens to its connections.
 type party struct {
-	peer  step.Addr
-	deeds []string
-	told  []string
+	peer    step.Addr
+	actions []string
+	told    []string
 }
 
 func (*party) Inspect(string) []byte { return nil }
@@ -28,10 +28,10 @@ func (p *party) Step(now step.Now, in step.Input, out *step.Effects) {
 	case *step.Packet:
 		p.told = append(p.told, fmt.Sprint("got ", now.Mono))
 	default:
-		if len(p.deeds) == 0 {
+		if len(p.actions) == 0 {
 			return
 		}
-		switch deed := p.deeds[0]; deed {
+		switch action := p.actions[0]; action {
 		case "dial":
 			out.Dial(p.peer)
 		case "call":
@@ -39,13 +39,13 @@ func (p *party) Step(now step.Now, in step.Input, out *step.Effects) {
 		case "rollback":
 			out.Describe(step.Rollback, p.peer, 1)
 		case "1", "2":
-			out.Describe(step.Offer, p.peer, step.Conn(deed[0]-'0'))
+			out.Describe(step.Offer, p.peer, step.Conn(action[0]-'0'))
 		case "send":
 			out.Send(1, step.Reliable, make([]byte, 100))
 		case "close":
 			out.Close(1)
 		}
-		p.deeds = p.deeds[1:]
+		p.actions = p.actions[1:]
 		out.SetTimer(1, time.Second)
 	}
 }
@@ -94,7 +94,7 @@ func TestWebRTC(t *testing.T) {
 			net.SetNAT(1, c.nat)
 			net.SetNAT(2, c.nat)
 			cfg := Config{Net: net, WebRTC: &c.cfg, Workers: workers, Plan: Plan{Calm: time.Minute, End: time.Minute}}
-			parties := []*party{{peer: 2, deeds: strings.Fields(c.caller)}, {peer: 1, deeds: strings.Fields(c.callee)}, {}}
+			parties := []*party{{peer: 2, actions: strings.Fields(c.caller)}, {peer: 1, actions: strings.Fields(c.callee)}, {}}
 			for _, p := range parties {
 				cfg.Seats = append(cfg.Seats, Seat{New: func(uint32) Process { return p }})
 			}

@@ -70,7 +70,7 @@ stage_builds() {
   [ -z "$target" ] || run_make "cross-$target"
 }
 
-# Each mutant is a build of its own, so a short run has them only in the turns without other builds.
+# Each mutant is a build of its own, so a short run has one only in turns 5 to 11, which have no other build.
 stage_mutants() {
   if [ ! "$short" ]; then
     scope='1 mutant in 31, all harmless edits'

@@ -24,6 +24,8 @@ type mutantBuilder struct {
 	env        []string // extra environment for the binaries
 	cgo        bool     // link ONNX Runtime, which takes several times as long
 	limits
+
+	switched map[string]bool // the mutants in switchedBinary
 }
 
 // limits bounds one run, since a mutant may cause endless traffic, an infinite loop or unbounded memory use. The limits
@@ -44,7 +46,7 @@ func newMutantBuilder(ctx context.Context) (*mutantBuilder, error) {
 		return nil, fmt.Errorf("mutants are built from the source: run this within the module")
 	}
 	temp, err := os.MkdirTemp("", "lgos-mutants-")
-	return &mutantBuilder{ctx, filepath.Dir(mod), temp, nil, false, limits{20_000_000, 10 * time.Minute, 16 << 10}}, err
+	return &mutantBuilder{ctx, filepath.Dir(mod), temp, nil, false, limits{20_000_000, 10 * time.Minute, 16 << 10}, nil}, err
 }
 
 // suiting returns a builder whose binaries can run the scenarios of the given mutants.

@@ -64,6 +64,9 @@ func Mutants(dir string, opts Options) (Report, error) {
 		}
 	}
 	if len(r.Red) == 0 {
+		if w.switched, err = w.buildSwitched(list); err != nil && opts.Context.Err() == nil {
+			return r, err
+		}
 		r.Mutants = make([]Fate, len(list))
 		parallel(len(list), opts.Jobs, func(i int) {
 			say(list[i].Name)
@@ -150,21 +153,14 @@ func (w *mutantBuilder) testMutant(m *Mutant) (f Fate) {
 	f = Fate{Name: m.Name, About: m.About, File: m.File, Scenario: m.Scenario, CaughtBy: m.CaughtBy, Predicted: m.Property, Silent: m.Silent}
 	started := time.Now()
 	defer func() { f.Took = results.Seconds(time.Since(started).Round(time.Millisecond)) }()
-	sources, why := m.apply(w.root)
-	if why != "" {
-		f.Status, f.Why = Stale, why
-		return f
-	}
 	binary := filepath.Join(w.temp, m.Name)
-	defer os.Remove(binary)
-	why, err := w.suiting(*m).build(binary, m.Name, sources, Lean)
-	switch {
-	case err != nil:
-		f.Status, f.Why = Undone, err.Error()
-		return f
-	case why != "":
-		f.Status, f.Why = Stale, "it does not compile: "+why
-		return f
+	if w.switched[m.Name] {
+		binary, w = w.switchedBinary(), w.activating(m.Name)
+	} else {
+		defer os.Remove(binary)
+		if f.Status, f.Why = w.buildAlone(binary, m); f.Status != "" {
+			return f
+		}
 	}
 	for seed := 1; seed <= m.seeds() && (f.Status == "" || f.Status == Survived || f.Status == green); seed++ {
 		r := w.run(binary, m.line(seed))
@@ -190,6 +186,22 @@ func (w *mutantBuilder) testMutant(m *Mutant) (f Fate) {
 		f.Status, f.Why = Wrong, fmt.Sprintf("the failure must say %q, but says: %s", m.Says, f.Why)
 	}
 	return f
+}
+
+// buildAlone builds a binary with one mutant. It returns a status only if that fails.
+func (w *mutantBuilder) buildAlone(binary string, m *Mutant) (_ Status, why string) {
+	sources, why := m.apply(w.root)
+	if why != "" {
+		return Stale, why
+	}
+	why, err := w.suiting(*m).build(binary, m.Name, sources, Lean)
+	switch {
+	case err != nil:
+		return Undone, err.Error()
+	case why != "":
+		return Stale, "it does not compile: " + why
+	}
+	return "", ""
 }
 
 // baseline runs the mutants' scenarios on the unmutated binary. It returns the number of runs and those that failed.

@@ -2,14 +2,12 @@ about: The time of connection is recorded only for inbound links, so an outbound
 file: node/overlay/overlay.go
 find: |2-
   		l = &Link{Conn: in.Conn, Peer: in.Peer}
-  		i, _ := o.search(in.Conn)
-  		o.links = slices.Insert(o.links, i, l)
+  		o.addLink(l)
   	}
   	l.up, l.since, l.credit = true, now, step.SendCredit
 replace: |2-
   		l = &Link{Conn: in.Conn, Peer: in.Peer, since: now}
-  		i, _ := o.search(in.Conn)
-  		o.links = slices.Insert(o.links, i, l)
+  		o.addLink(l)
   	}
   	l.up, l.credit = true, step.SendCredit
 scenario: crash-storm

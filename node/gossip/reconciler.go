@@ -32,6 +32,8 @@ type Reconciler struct {
 	periods int
 	now     time.Duration
 	out     *step.Effects
+
+	frontier wire.Frontier // reused by sendFrontier
 }
 
 // spaceSync is the reconciliation state of one space.
@@ -200,15 +202,18 @@ func (s *spaceSync) sendFrontier(p *partner, pulled wire.IDs) {
 		s.g.sendHeads(p.link, s.log, s.out)
 		return
 	}
-	f := wire.Frontier{Space: s.log.ID, Count: uint32(n), Digest: s.log.HeadsDigest(), Pulled: pulled}
+	f := &s.frontier
+	*f = wire.Frontier{Space: s.log.ID, Count: uint32(n), Digest: s.log.HeadsDigest(), Heads: f.Heads[:0], Pulled: pulled}
 	f.Settled = n == s.counts[0] && s.now >= s.grown+syncTimeout
 	if heads := s.log.Heads(); p.agreedCount != n {
-		f.Heads = wire.IDsOf(heads[:min(len(heads), wire.MaxNamed)]...)
+		for _, id := range heads[:min(len(heads), wire.MaxNamed)] {
+			f.Heads = f.Heads.Add(id)
+		}
 	}
 	if pulled != nil {
-		s.send(p, &f)
+		s.send(p, f)
 	} else {
-		s.g.overlay.Send(p.link, step.Unreliable, &f, s.out)
+		s.g.overlay.Send(p.link, step.Unreliable, f, s.out)
 	}
 }
 

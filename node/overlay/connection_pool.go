@@ -104,8 +104,7 @@ func (o *Overlay) linkTo(p step.Addr, out *step.Effects) (link *Link) {
 			return nil
 		}
 		link = &Link{Conn: o.cfg.Dialer.Dial(p, out), Peer: p, dialed: true}
-		i, _ := o.search(link.Conn)
-		o.links = slices.Insert(o.links, i, link)
+		o.addLink(link)
 	}
 	link.lastUsed = o.now
 	return link

@@ -1,7 +1,6 @@
 package overlay
 
 import (
-	"bytes"
 	"slices"
 	"time"
 
@@ -79,7 +78,7 @@ func (o *Overlay) Broadcast(links []*Link, ch step.Channel, f wire.Frame, out *s
 		b := bytesOf[l.Version]
 		if b == nil {
 			out.Scratch = wire.Append(out.Scratch[:0], l.Version, f)
-			b = bytes.Clone(out.Scratch)
+			b = out.Copy(out.Scratch)
 			bytesOf[l.Version] = b
 		}
 		if l.mustFragment(b) {
@@ -101,5 +100,5 @@ func (o *Overlay) sendBytes(l *Link, ch step.Channel, frame []byte, out *step.Ef
 		return
 	}
 	l.credit -= len(frame)
-	out.Send(l.Conn, ch, bytes.Clone(frame))
+	out.Send(l.Conn, ch, out.Copy(frame))
 }

@@ -61,8 +61,9 @@ const maxConnsPerPeer = 2
 // Overlay is a node's set of neighbours.
 type Overlay struct {
 	cfg         Config
-	links       []*Link // sorted by connection number
-	next        int     // the contact to try next
+	links       []*Link     // sorted by connection number
+	conns       []step.Conn // of links: a search that read each link would miss the CPU cache at each
+	next        int         // the contact to try next
 	backoff     time.Duration
 	recentDials []recentDial
 
@@ -100,28 +101,17 @@ func (o *Overlay) Links() []*Link { return o.links }
 
 // Link returns the link of a connection, or nil.
 func (o *Overlay) Link(c step.Conn) *Link {
-	i, ok := o.search(c)
+	i, ok := slices.BinarySearch(o.conns, c)
 	if !ok {
 		return nil
 	}
 	return o.links[i]
 }
 
-// search returns the index of a connection among the links, or where it would be inserted. It runs for every packet, so
-// the binary search is inlined. The last few links are scanned linearly, which lets the CPU fetch them in parallel.
-func (o *Overlay) search(c step.Conn) (at int, found bool) {
-	end := len(o.links)
-	for end-at > 16 {
-		if mid := (at + end) / 2; o.links[mid].Conn < c {
-			at = mid + 1
-		} else {
-			end = mid
-		}
-	}
-	for at < end && o.links[at].Conn < c {
-		at++
-	}
-	return at, at < len(o.links) && o.links[at].Conn == c
+// addLink inserts a link at its place among the links.
+func (o *Overlay) addLink(l *Link) {
+	i, _ := slices.BinarySearch(o.conns, l.Conn)
+	o.links, o.conns = slices.Insert(o.links, i, l), slices.Insert(o.conns, i, l.Conn)
 }
 
 // Maintain dials until every space has enough links. It returns the delay until the next call; 0 means that no timer is
@@ -142,7 +132,7 @@ func (o *Overlay) Maintain(out *step.Effects) time.Duration {
 		}
 		at := (first + i) % len(o.cfg.Contacts)
 		if c := &o.cfg.Contacts[at]; o.hasRoomFor(c) && !o.hasLinkTo(c.Peer) && !o.avoids(c.Peer) && slices.ContainsFunc(c.Spaces, o.needsLinkFor) {
-			o.links = append(o.links, &Link{Conn: o.cfg.Dialer.Dial(c.Peer, out), Peer: c.Peer, dialed: true, expectedSpaces: c.Spaces})
+			o.addLink(&Link{Conn: o.cfg.Dialer.Dial(c.Peer, out), Peer: c.Peer, dialed: true, expectedSpaces: c.Spaces})
 			o.next = at + 1 // if only one slot is free, another contact gets it next time
 		}
 	}
@@ -225,8 +215,7 @@ func (o *Overlay) ConnUp(in *step.ConnUp, now time.Duration, out *step.Effects) 
 			return
 		}
 		l = &Link{Conn: in.Conn, Peer: in.Peer}
-		i, _ := o.search(in.Conn)
-		o.links = slices.Insert(o.links, i, l)
+		o.addLink(l)
 	}
 	l.up, l.since, l.credit = true, now, step.SendCredit
 	l.budget = o.budgetOf(l.Peer)
@@ -304,6 +293,10 @@ func (o *Overlay) Expire(now time.Duration, out *step.Effects) bool {
 		}
 		return expired
 	})
+	o.conns = o.conns[:0]
+	for _, l := range o.links {
+		o.conns = append(o.conns, l.Conn)
+	}
 	return len(o.links) < before
 }
 
@@ -326,12 +319,12 @@ func (o *Overlay) ConnDown(in *step.ConnDown) (open bool) {
 }
 
 func (o *Overlay) drop(c step.Conn) *Link {
-	i, ok := o.search(c)
+	i, ok := slices.BinarySearch(o.conns, c)
 	if !ok {
 		return nil
 	}
 	l := o.links[i]
-	o.links = slices.Delete(o.links, i, i+1)
+	o.links, o.conns = slices.Delete(o.links, i, i+1), slices.Delete(o.conns, i, i+1)
 	l.reassembler.Reset() // other layers may still point to the link
 	if l.budget != nil {
 		o.retain(l.budget)

@@ -1,6 +1,9 @@
 package step
 
-import "time"
+import (
+	"bytes"
+	"time"
+)
 
 // Effect is one of Dial, Describe, Close, Send, SetTimer, Commit, Read, Run, Reply and Note. It is always a pointer,
 // usually into a pool of the Effects that created it, and is valid until the step's effects have been executed.
@@ -126,6 +129,28 @@ type Effects struct {
 	runs    pool[Run]
 	replies pool[Reply]
 	notes   pool[Note]
+	frames  []byte // the unused rest of the block that Copy fills
+}
+
+// Small frames share blocks of memory. A block is freed when the last of its frames is, so it must not be large.
+const (
+	frameBlock     = 4096
+	maxSharedFrame = frameBlock / 8
+)
+
+// Copy returns a copy of a frame, for Send.
+func (e *Effects) Copy(frame []byte) []byte {
+	n := len(frame)
+	if n > maxSharedFrame {
+		return bytes.Clone(frame)
+	}
+	if len(e.frames) < n {
+		e.frames = make([]byte, frameBlock)
+	}
+	kept := e.frames[:n:n]
+	e.frames = e.frames[n:]
+	copy(kept, frame)
+	return kept
 }
 
 // Dial opens a connection and returns its number.

@@ -136,7 +136,7 @@ func (f *runFlags) run(cmd *cobra.Command, args []string) error {
 	if err := f.checkOutputs(jobs, out, flagInputs(cmd)); err != nil {
 		return err
 	}
-	defer f.tuneGC(jobs, set.Limits.MaxMem)()
+	defer tuneGC(f.firstGCPercent(jobs), set.Limits.MaxMem)()
 	set.Stop = interrupted(cmd.Context())
 	every := firstProgress
 	if several {

@@ -207,17 +207,18 @@ func plumtreePaper() Scenario {
 }
 
 // reloadAlone leaves restarted tabs with only their former neighbours to rejoin through. The contacts stay offline for
-// longer than the delivery checker lets a host lag behind.
+// longer than the delivery checker lets a host lag behind. The tabs stay away until their neighbours' connections have
+// timed out, since a neighbour then dials them again.
 // It covers NET-1, VM-6, VM-7.
 func reloadAlone() Scenario {
-	s := base("reload-alone", "Tabs reload while all the contacts of their invitations are offline. They must rejoin through former neighbours.")
+	s := base("reload-alone", "Tabs restart while all the contacts of their invitations are offline. They must rejoin through former neighbours.")
 	s.Nodes, s.Duration, s.Sample = 20, 270*time.Second, 90*time.Second
 	s.Network, s.Node.Contacts = Network{Kind: "fixed", Latency: 40 * time.Millisecond, Jitter: 0.2}, "contacts"
 	s.Groups = []Group{owners(), {Name: "contacts", Count: 3, Role: "member"}, {Name: "reloaders", Count: 2, Role: "member"}, {Name: "people", Role: "member"}}
 	s.Work = []Work{{Spec: &workload.Chat{Groups: []string{"owners", "people"}, Authors: 10, Operations: 60}}}
 	s.Faults = []Fault{
 		{Spec: &fault.OfflineSpec{Who: fault.Who{Groups: []string{"contacts"}}, When: between(20*time.Second, s.Duration)}},
-		{Spec: &fault.TabCrashSpec{Who: fault.Who{Groups: []string{"reloaders"}}, When: between(40*time.Second, 45*time.Second), Restart: restart(time.Second, 2*time.Second)}},
+		{Spec: &fault.TabCrashSpec{Who: fault.Who{Groups: []string{"reloaders"}}, When: between(40*time.Second, 85*time.Second), Restart: restart(35*time.Second, 40*time.Second)}},
 	}
 	return s
 }

@@ -7,6 +7,7 @@ replace: |-
   if r.addTargets(p, links); len(r.targets) < r.cfg.Receipts+r.cfg.Spare && len(p.askedPeers) < len(links) {
 scenario: households
 nodes: 60
+seeds: 10
 set: {kernel: 2}
 caught_by: durability
 silent: [policy, compute]

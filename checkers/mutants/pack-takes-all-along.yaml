@@ -1,9 +1,7 @@
 about: An operation that is written once more, as others come to rest on it, takes the pack along in which it was.
 file: node/journal/disk.go
-find: |2-
-  		case d.packs[e.record/2] > 0:
-replace: |2-
-  		case d.packs[e.record/2] > 1<<20:
+find: "case d.packs[e.record/2] > 0,"
+replace: "case d.packs[e.record/2] > 1<<20,"
 scenario: crash-storm
 caught_by: durability
 silent: [policy, compute]

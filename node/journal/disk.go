@@ -69,6 +69,7 @@ type disk struct {
 	orphans      []*op.Operation // this device's operations found at boot with ancestors missing
 	packs        map[uint32]int  // size in bytes of the pack in each slot
 	minRecords   int             // minPackRecords, except in tests
+	sharedSlots  []uint32        // slots in which concurrent writers left both a pinned and an unpinned record
 	evictedPacks []string        // keys of evicted packs, until a commit that deletes them completes
 	packsDeleted int             // number of evicted packs whose deletion has completed
 	syncing      uint64          // the last commit that Sync issued
@@ -170,7 +171,7 @@ func (d *disk) issue(c commit, deletes []string, strict bool, out *step.Effects)
 		switch e := x.entry; {
 		case e.record <= 1:
 			e.record |= d.nextRecord()
-		case d.packs[e.record/2] > 0: // the pack stays, for its other operations
+		case d.packs[e.record/2] > 0, slices.Contains(d.sharedSlots, e.record/2): // the slot stays, for its other operations
 			e.record = d.nextRecord() | e.record&1
 		case e.record&1 == 1: // it may have been written unpinned
 			deletes = append(deletes, recordKey(x.log.ID, e.record-1))

@@ -44,7 +44,9 @@ func TestFormatsAtRandom(t *testing.T) {
 	if testing.Short() {
 		seeds = 24
 	}
-	for seed := range seeds {
+	const sharedSlotSeed = 497 // two writers leave a record each in one slot
+	for i := range seeds {
+		seed := (sharedSlotSeed + i) % 600
 		r := rand.New(rand.NewPCG(seed, 1))
 		disk, window := map[string][]byte{}, []time.Duration{time.Hour, 3 * time.Second, -1}[seed/3%3]
 		var hosts []*host

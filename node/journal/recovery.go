@@ -58,6 +58,7 @@ func (j *Journal) Early() []*op.Operation { return j.disk.orphans }
 // is done.
 type recovery struct {
 	diskScan
+	previous    uint32            // number of the last record read
 	verified    map[checksum]bool // packs that an earlier boot verified
 	bad         []step.Record     // damaged records
 	quarantined int               // records that earlier boots set aside
@@ -125,6 +126,10 @@ func (j *Journal) Scan(records []step.Record, out *step.Effects) {
 		if op.IsPack(r.Value) {
 			d.packs[number/2] = len(r.Value)
 		}
+		if number == s.previous^1 { // their keys are adjacent
+			d.sharedSlots = append(d.sharedSlots, number/2)
+		}
+		s.previous = number
 		for _, o := range ops {
 			if o.Space == l.ID && o.ID != l.Genesis {
 				s.add(stored{o, l, number})

@@ -126,7 +126,7 @@ func (j *Journal) Scan(records []step.Record, out *step.Effects) {
 		if op.IsPack(r.Value) {
 			d.packs[number/2] = len(r.Value)
 		}
-		if number == s.previous^1 { // their keys are adjacent
+		if number == s.previous^1 { // the two records of a slot have adjacent keys
 			d.sharedSlots = append(d.sharedSlots, number/2)
 		}
 		s.previous = number

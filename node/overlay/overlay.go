@@ -62,7 +62,7 @@ const maxConnsPerPeer = 2
 type Overlay struct {
 	cfg         Config
 	links       []*Link     // sorted by connection number
-	conns       []step.Conn // of links: a search that read each link would miss the CPU cache at each
+	conns       []step.Conn // the links' connection numbers, so that a search need not load the links
 	next        int         // the contact to try next
 	backoff     time.Duration
 	recentDials []recentDial

@@ -2,6 +2,7 @@ package convergence
 
 import (
 	"testing"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
@@ -21,6 +22,14 @@ func TestReactionRemoval(t *testing.T) {
 		"taken back before":    {false, func(_ *checktest.Fixture, deny, take func(sim.HostID)) { take(3); deny(3) }},
 		"taken back elsewhere": {false, func(_ *checktest.Fixture, deny, take func(sim.HostID)) { take(4); deny(3) }},
 		"by another life":      {false, func(s *checktest.Fixture, deny, _ func(sim.HostID)) { deny(3); last(convergenceOf(s).Requests).Life++ }},
+		"behind a removal that the disk refuses later": {false, func(s *checktest.Fixture, deny, _ func(sim.HostID)) {
+			refuseRemoval(s, deny, time.Second)
+			deny(3)
+		}},
+		"after a removal that the disk has refused": {true, func(s *checktest.Fixture, deny, _ func(sim.HostID)) {
+			refuseRemoval(s, deny, 0)
+			deny(3)
+		}},
 		"by another person": {false, func(s *checktest.Fixture, deny, _ func(sim.HostID)) {
 			s.Ask(3, map[string]any{"do": "sign_in"})
 			deny(3)
@@ -55,6 +64,13 @@ func TestReactionRemoval(t *testing.T) {
 			}
 		})
 	}
+}
+
+// refuseRemoval has host 3 deny a removal after a delay, because it could not be saved.
+func refuseRemoval(s *checktest.Fixture, deny func(sim.HostID), delay time.Duration) {
+	deny(3)
+	r := last(convergenceOf(s).Requests)
+	r.DenialCode, r.RepliedAt = step.DenyStorage, r.RepliedAt+delay
 }
 
 func last[T any](all []T) T { return all[len(all)-1] }

@@ -2,6 +2,7 @@ package chat
 
 import (
 	"maps"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
@@ -24,6 +25,7 @@ func (c *oracle) checkReactionRemovals(f *apps.Facts) {
 	}
 	p := c.props.reactionRemoval
 	additions := map[hostReaction]*model.Request{}
+	deniedAt := map[hostReaction]time.Duration{} // the latest denial of a removal, which may have waited for the disk
 	for _, r := range c.Requests {
 		if r.Kind == "sign_in" { // this may be a different client
 			maps.DeleteFunc(additions, func(k hostReaction, _ *model.Request) bool { return k.host == r.Host })
@@ -52,6 +54,8 @@ func (c *oracle) checkReactionRemovals(f *apps.Facts) {
 		switch added := additions[key]; {
 		case added == nil || added.Life != r.Life || r.DenialCode != step.DenyNoChange:
 			p.Check()
+		case deniedAt[key] > r.At:
+			p.Skip("an earlier removal is unanswered")
 		case f.MayLackEffect(c.Ops[added.Op], r.At):
 			p.Skip(apps.SkipMaybeVoid)
 		case len(args.Message) == len(decode.ElementID{}) && f.ByzantineEdit[decode.ElementID(args.Message)]:
@@ -62,5 +66,6 @@ func (c *oracle) checkReactionRemovals(f *apps.Facts) {
 				"host %d denied the removal of reaction %q, which its client had added and nobody had removed: %s",
 				r.Host, args.Emoji, r.DenialReason)
 		}
+		deniedAt[key] = max(deniedAt[key], r.RepliedAt)
 	}
 }

@@ -203,8 +203,34 @@ func TestUnknownQuota(t *testing.T) {
 	if b.ownWrite() || b.garbage == 0 {
 		t.Fatalf("the write fitted a full disk, or evicted nothing (%d bytes)", b.garbage)
 	}
+	if b.garbage > b.used() {
+		t.Fatalf("one write evicted %d bytes, and left %d", b.garbage, b.used())
+	}
 	if b.reclaim(); !b.ownWrite() {
 		t.Fatal("no room for the user after the space has come back")
+	}
+}
+
+// TestQuotaFallsAfterAnEviction lowers a hidden quota between an eviction and the retry, so that one more is needed.
+func TestQuotaFallsAfterAnEviction(t *testing.T) {
+	b := newBrowser(t, 1<<20)
+	b.hidden = true
+	b.hear(40)
+	for range 2 { // the second write is allowed as many evictions as the first
+		if _, err := b.j.Author(b.l.ID, &op.Draft{Kind: op.SendMessage}, 1, 0, &b.out); err != nil {
+			t.Fatal(err)
+		}
+		b.effects()
+		for round := range maxEvictions {
+			_, denied, _ := b.answer(step.QuotaExceeded)
+			if b.effects(); len(denied) > 0 || len(b.asked) != 2 || len(b.asked[0].Delete) == 0 {
+				t.Fatalf("refusal %d: denied %v, commits %v; want an eviction and a retry", round+1, denied, b.asked)
+			}
+			b.answer(0)
+		}
+		if !b.settle() {
+			t.Fatal("the write was not saved")
+		}
 	}
 }
 

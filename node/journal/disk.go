@@ -65,6 +65,7 @@ type disk struct {
 	failing      bool            // the disk was full, and commits in flight will abort, along with any issued now
 	deferred     []*pendingOp    // local operations that wait until failing ends
 	evicts       bool            // unpinned records must be evicted for the deferred operations
+	evictions    int             // rounds of eviction since a local operation was last saved or failed
 	damaged      int             // number of damaged records found at boot
 	orphans      []*op.Operation // this device's operations found at boot with ancestors missing
 	packs        map[uint32]int  // size in bytes of the pack in each slot
@@ -82,7 +83,7 @@ type commit struct {
 	id          uint64
 	entries     []entryWrite
 	local       *pendingOp
-	evicts      bool // it evicts unpinned records
+	lastTry     bool // if it is refused, its local operation fails
 	dropsCaches bool // it deletes all caches
 	hint        bool // it holds only records of WriteHints, or is known through Track
 	moved       []moved
@@ -304,8 +305,11 @@ func (j *Journal) handleCommitted(in *step.Committed, out *step.Effects) (own []
 				d.undoCompaction(&d.inFlight[at+i])
 			}
 		}
-		if in.Err == step.QuotaExceeded && !c.evicts && j.deferLocalWrites(c, at) {
+		if in.Err == step.QuotaExceeded && !c.lastTry && j.deferLocalWrites(c, at) {
 			return nil, nil, nil
+		}
+		if c.lastTry {
+			d.evictions = 0
 		}
 		return nil, j.failCommit(c, at, in.Err == step.Aborted), nil
 	}
@@ -332,6 +336,7 @@ func (j *Journal) handleCommitted(in *step.Committed, out *step.Effects) (own []
 	if !in.Strict {
 		return nil, j.failCommit(c, at, false), strict
 	}
+	d.evictions = 0
 	e := j.admitCommitted(c.local, out)
 	if e == nil {
 		return nil, j.failCommit(c, at, false), strict

@@ -204,6 +204,44 @@ func TestGivesWayToOne(t *testing.T) {
 	}
 }
 
+// TestEvictsAgainWhenTheQuotaFalls refuses a retry after an earlier one has succeeded. That needs another eviction.
+func TestEvictsAgainWhenTheQuotaFalls(t *testing.T) {
+	store := op.NewStore(1 << 20)
+	h, w := newHost(t, store, 100), newWriter(store, 1)
+	for range 20 {
+		h.receive(1, w.next(op.SendMessage, h.l.Entries[0].Op))
+	}
+	h.j.Flush(false, &h.out)
+	h.effects()
+	h.idle()
+	for request := range uint64(3) {
+		if _, err := h.j.Author(h.l.ID, &op.Draft{Kind: op.SendMessage}, request+1, 0, &h.out); err != nil {
+			t.Fatal(err)
+		}
+	}
+	h.effects()
+	for i, want := range []struct {
+		result        step.CommitError
+		evicts        bool
+		saved, denied int
+	}{
+		{result: step.QuotaExceeded},
+		{result: step.Aborted},
+		{result: step.Aborted, evicts: true},
+		{saved: 1},
+		{result: step.QuotaExceeded},
+		{result: step.Aborted, evicts: true},
+		{saved: 1},
+		{saved: 1},
+	} {
+		saved, denied, _ := h.answer(want.result)
+		evicts := slices.Contains(h.effects(), step.NoteEvicted.String())
+		if evicts != want.evicts || len(saved) != want.saved || len(denied) != want.denied {
+			t.Fatalf("result %d: evicts %t, saved %d, denied %d; want %+v", i, evicts, len(saved), len(denied), want)
+		}
+	}
+}
+
 // FuzzRecover boots from arbitrary disks. Recovery must not panic, admit an unverified operation, or leave a damaged
 // record under op/.
 func FuzzRecover(f *testing.F) {

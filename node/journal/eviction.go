@@ -6,6 +6,11 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
+// maxEvictions is how often in a row the journal evicts for the same write before it denies it. Once is not enough, since
+// the quota may fall between an eviction and the retry. Without a limit, a disk that reclaims space late would lose
+// every unpinned record to one write.
+const maxEvictions = 3
+
 // deferLocalWrites sets aside, for a retry, the local operation of a commit that exceeded the quota, and those of the
 // later commits, which will abort. The retry omits other nodes' operations. If the commit had none and no cache is
 // left, the retry also evicts unpinned records. The result reports whether anything was deferred.
@@ -38,10 +43,13 @@ func (j *Journal) retryDeferred(out *step.Effects) (failed []uint64) {
 		if deletes, evicted = j.makeRoom(need, out); !evicted {
 			return d.failDeferred()
 		}
+		d.evictions++
 	}
+	// Without a budget the deletes share the write's commit, so the quota cannot fall between them.
+	lastTry := evicts && (d.evictions >= maxEvictions || !j.budget.enabled)
 	for _, p := range d.deferred {
-		d.issue(commit{local: p, evicts: evicts}, deletes, true, out)
-		deletes = nil
+		d.issue(commit{local: p, lastTry: lastTry}, deletes, true, out)
+		deletes, lastTry = nil, false // if the first one succeeds, the others may evict again
 	}
 	d.deferred = nil
 	return nil
@@ -52,7 +60,7 @@ func (d *disk) failDeferred() (requests []uint64) {
 	for _, p := range d.deferred {
 		requests = p.fail(requests)
 	}
-	d.deferred = nil
+	d.deferred, d.evictions = nil, 0
 	return requests
 }
 

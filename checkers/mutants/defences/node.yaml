@@ -222,7 +222,7 @@
   test: node.TestStories
 - defence: On a full disk, the operations of others make room for a client's write.
   file: node/journal/eviction.go
-  mutants: [journal-nothing-gives-way, journal-insists-behind-the-doomed]
+  mutants: [journal-nothing-gives-way, journal-insists-behind-the-doomed, journal-evicts-only-once]
 - defence: Operations with a receipt are never evicted.
   file: node/journal/eviction.go
   mutants: [journal-evicts-what-others-rest-on, pack-of-others-rest-gives-way]

@@ -211,3 +211,13 @@ func TestUnknownItem(t *testing.T) {
 		t.Errorf("found %v in a set that lacks the operation", got)
 	}
 }
+
+// BenchmarkFirstPull computes the cells for the first pull on a link, which reads the whole set.
+func BenchmarkFirstPull(b *testing.B) {
+	set, _, _ := sets(1, 10_000, 0, 0)
+	s := Sketch{}
+	for b.Loop() {
+		s = Sketch{Salt: s.Salt + 1}
+		set.cells(&s, 0, cachedCells)
+	}
+}

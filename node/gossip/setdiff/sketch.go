@@ -75,14 +75,30 @@ func (s *Sketch) Cells(set Set, n uint32, from, to int) (cells []wire.Cell, hash
 	return slices.Clone(p.cells[from:to]), hashed
 }
 
-// extend adds the operations up to the n-th.
+// batchOps is how many operations extend works on at a time.
+const batchOps = 64
+
+// extend adds the operations up to the n-th. Each step of a cursor waits for the one before, as does each load on the
+// way to an id. Taking turns among a batch of operations lets the processor overlap these waits.
 func (p *prefix) extend(set Set, n uint32, salt uint64) {
-	for i := p.covered; i < n; i++ {
-		for w := newCellCursor(Short(salt, &set.Op(i).ID), 1); w.at < len(p.cells); {
-			w.step(p.cells)
+	var ids [batchOps]*op.ID
+	var cursors [batchOps]cellCursor
+	for p.covered < n {
+		active := int(min(n-p.covered, batchOps))
+		for i := range active {
+			ids[i] = &set.Op(p.covered).ID
+			p.covered++
+		}
+		for i, id := range ids[:active] {
+			cursors[i] = newCellCursor(Short(salt, id), 1)
+		}
+		for active > 0 {
+			for i := range active {
+				cursors[i].step(p.cells)
+			}
+			active = len(slices.DeleteFunc(cursors[:active], func(w cellCursor) bool { return w.at >= len(p.cells) }))
 		}
 	}
-	p.covered = n
 }
 
 // cellCursor iterates over the cells to which one short id maps. It maps to cell i with probability about 1/(1+i/2).

@@ -329,3 +329,23 @@ func TestSomeWriteTwice(t *testing.T) {
 }
 
 func goOn() error { return nil }
+
+// TestFaultOnAnEmptyGroup checks that a fault may also name a group for which the size of the run leaves no host.
+func TestFaultOnAnEmptyGroup(t *testing.T) {
+	const text = `
+duration: 5s
+groups:
+  - {name: ann, count: 1, role: owner}
+  - {name: people, count: 3, role: member}
+  - {name: readers}
+work: [{kind: chat, operations: 5}]
+faults: [{kind: offline, groups: [people, readers], begin: 1s, end: 2s}]
+`
+	s, err := Parse("s.yaml", []byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := Run(s, Settings{Seed: 1, Nodes: 4, Device: "cpu"}); err != nil {
+		t.Fatal(err)
+	}
+}

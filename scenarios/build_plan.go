@@ -22,8 +22,14 @@ func (b *builder) plan(seed sim.Seed, net *netsim.Network) (sim.Plan, error) {
 	}
 	p.Scripts = scripts
 	errs := []error{err}
+	groups := b.layout.groups()
+	for _, g := range s.Groups {
+		if _, hasHosts := groups[g.Name]; !hasHosts {
+			groups[g.Name] = netsim.HostSet{} // a fault may still name it
+		}
+	}
 	for i, f := range s.Faults {
-		windows, err := f.Windows(fault.DrawEnv{Hosts: len(b.layout.hosts), Calm: s.Duration, Groups: b.layout.groups(), Site: net.Site}, seed.Stream(fmt.Sprintf("fault/%d", i)))
+		windows, err := f.Windows(fault.DrawEnv{Hosts: len(b.layout.hosts), Calm: s.Duration, Groups: groups, Site: net.Site}, seed.Stream(fmt.Sprintf("fault/%d", i)))
 		if err != nil {
 			errs = append(errs, fmt.Errorf("faults[%d] (%s): %w", i, f.Kind(), err))
 		}

@@ -16,7 +16,7 @@ const smallRunNodes = 200
 
 const (
 	gcHeadroom   = 1 << 30 // the most garbage between two collections, in bytes, until minGCPercent allows more
-	minGCPercent = 50      // for a large heap, where memory runs out before time does
+	minGCPercent = 40      // for a large heap, where memory runs out before time does
 	gcInterval   = 200 * time.Millisecond
 )
 

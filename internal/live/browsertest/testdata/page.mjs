@@ -79,10 +79,11 @@ async function typeTogether(ann, bob) {
   assert.ok([`p:[${words[0]}${words[1]}]`, `p:[${words[1]}${words[0]}]`].includes(merged), merged);
 
   // Bob's caret, and the text that his input method is composing, outlast Ann's change of the block.
-  await bob.keyboard.press('End');
+  // The block wraps by now, and End and Home alone would stay on the line of the caret.
+  await bob.keyboard.press('Control+End');
   const input = await bob.context().newCDPSession(bob);
   await input.send('Input.imeSetComposition', {text: 'に', selectionStart: 1, selectionEnd: 1});
-  await ann.keyboard.press('Home');
+  await ann.keyboard.press('Control+Home');
   await find(ann, 'button', 'Heading 2').click();
   await ann.keyboard.type('Title ');
   await until("Bob's node has Ann's edit", () => bob.evaluate(async () => {

@@ -182,16 +182,22 @@ func TestOthersCommit(t *testing.T) {
 	}
 }
 
-// TestGivesWayToOne checks that a full disk evicts only as much as a local operation needs, newest first.
-func TestGivesWayToOne(t *testing.T) {
+// hostWithUnpinnedRecords returns a host that has written n operations of another author to its disk.
+func hostWithUnpinnedRecords(t *testing.T, n int) *host {
 	store := op.NewStore(1 << 20)
 	h, w := newHost(t, store, 100), newWriter(store, 1)
-	for range 9 {
+	for range n {
 		h.receive(1, w.next(op.SendMessage, h.l.Entries[0].Op))
 	}
 	h.j.Flush(false, &h.out)
 	h.effects()
 	h.idle()
+	return h
+}
+
+// TestGivesWayToOne checks that a full disk evicts only as much as a local operation needs, newest first.
+func TestGivesWayToOne(t *testing.T) {
+	h := hostWithUnpinnedRecords(t, 9)
 	if _, err := h.j.Author(h.l.ID, &op.Draft{Kind: op.SendMessage}, 1, 0, &h.out); err != nil {
 		t.Fatal(err)
 	}
@@ -206,14 +212,7 @@ func TestGivesWayToOne(t *testing.T) {
 
 // TestEvictsAgainWhenTheQuotaFalls refuses a retry after an earlier one has succeeded. That needs another eviction.
 func TestEvictsAgainWhenTheQuotaFalls(t *testing.T) {
-	store := op.NewStore(1 << 20)
-	h, w := newHost(t, store, 100), newWriter(store, 1)
-	for range 20 {
-		h.receive(1, w.next(op.SendMessage, h.l.Entries[0].Op))
-	}
-	h.j.Flush(false, &h.out)
-	h.effects()
-	h.idle()
+	h := hostWithUnpinnedRecords(t, 20)
 	for request := range uint64(3) {
 		if _, err := h.j.Author(h.l.ID, &op.Draft{Kind: op.SendMessage}, request+1, 0, &h.out); err != nil {
 			t.Fatal(err)

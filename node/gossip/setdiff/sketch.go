@@ -78,8 +78,8 @@ func (s *Sketch) Cells(set Set, n uint32, from, to int) (cells []wire.Cell, hash
 // batchOps is how many operations extend works on at a time.
 const batchOps = 64
 
-// extend adds the operations up to the n-th. Each step of a cursor waits for the one before, as does each load on the
-// way to an id. Taking turns among a batch of operations lets the processor overlap these waits.
+// extend adds the operations up to the n-th. The work on one operation is a chain of dependent loads and arithmetic,
+// so it interleaves a batch of operations to hide their latency.
 func (p *prefix) extend(set Set, n uint32, salt uint64) {
 	var ids [batchOps]*op.ID
 	var cursors [batchOps]cellCursor

@@ -25,7 +25,7 @@ func (c *oracle) checkReactionRemovals(f *apps.Facts) {
 	}
 	p := c.props.reactionRemoval
 	additions := map[hostReaction]*model.Request{}
-	deniedAt := map[hostReaction]time.Duration{} // the latest denial of a removal, which may have waited for the disk
+	deniedAt := map[hostReaction]time.Duration{} // when the last of the earlier removals was denied
 	for _, r := range c.Requests {
 		if r.Kind == "sign_in" { // this may be a different client
 			maps.DeleteFunc(additions, func(k hostReaction, _ *model.Request) bool { return k.host == r.Host })

@@ -11,7 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
-var updateDocs = flag.Bool("update-docs", false, "rewrite the property tables of docs/checkers.md")
+var updateDocs = flag.Bool("update-docs", false, "rewrite the property tables of docs/reference/checkers.md")
 
 // The lines of the page between which the tables stand.
 const (
@@ -19,10 +19,10 @@ const (
 	tablesEnd   = "<!-- End of the generated tables. -->\n"
 )
 
-// TestPropertyTablesAreCurrent compares docs/checkers.md with the declarations. Rewriting ignores what stood between the
+// TestPropertyTablesAreCurrent compares docs/reference/checkers.md with the declarations. Rewriting ignores what stood between the
 // markers, so it also resolves a merge conflict there.
 func TestPropertyTablesAreCurrent(t *testing.T) {
-	const page = "../docs/checkers.md"
+	const page = "../docs/reference/checkers.md"
 	b, err := os.ReadFile(page)
 	if err != nil {
 		t.Fatal(err)

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// runWithModule runs the scenario of docs/agents.md in a new folder, in which write has made its module.
+// runWithModule runs the scenario of docs/lgos/agents.md in a new folder, in which write has made its module.
 func runWithModule(t *testing.T, write func(file string)) (*Outcome, error) {
 	folder := t.TempDir()
 	text, err := os.ReadFile("testdata/agent/count.yaml")

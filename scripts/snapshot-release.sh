@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Writes what the release guard compares with into internal/release/testdata/COMMIT: the commit's Go API, its names, and
 # files that its build writes. The folders of other releases stay. Then embeds its node, unless that is there already.
-# See docs/releases.md.
+# See docs/guide/releases.md.
 set -euo pipefail
 [ $# = 1 ] || { echo "usage: $0 COMMIT" >&2; exit 3; }
 cd "$(dirname "$0")/.."

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs the stages of `make test` (test.sh short) or `make test-all` (test.sh all), and prints how long each took.
-# A stage that fails does not stop the others, unless they need it. docs/testing.md describes the stages.
+# A stage that fails does not stop the others, unless they need it. docs/contributing/testing.md describes the stages.
 #   STAGES='lint docs'  runs only these, after setup and build
 #   ROTATION=N          picks the share of the slow checks that a short run covers; the default follows from the commit
 set -uo pipefail

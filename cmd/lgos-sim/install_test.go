@@ -91,7 +91,7 @@ func TestDistScript(t *testing.T) {
 		root := t.TempDir()
 		writeScripts(t, root, map[string]string{
 			"scripts/dist.sh": string(script), "scripts/setup.sh": fmt.Sprintf("#!/bin/sh\nexit %d", c.setupExit),
-			"scripts/web.sh": "#!/bin/sh\nmkdir bin/web && : >bin/web/index.html", "README.md": "", "docs/install.md": "", "third_party/ort/libonnxruntime.so.1": "",
+			"scripts/web.sh": "#!/bin/sh\nmkdir bin/web && : >bin/web/index.html", "README.md": "", "docs/guide/install.md": "", "third_party/ort/libonnxruntime.so.1": "",
 			"bin/git": "#!/bin/sh\ncase $1 in rev-parse) echo 0123456789abcdef ;; describe) exit 1 ;; esac",
 			"bin/go":  "#!/bin/sh\ncase $2 in *OS) echo linux ;; *ARCH) echo amd64 ;; CGO*) echo 1 ;; *) echo \"$3\" >\"$5/lgos-sim\" ;; esac",
 		})
@@ -100,7 +100,7 @@ func TestDistScript(t *testing.T) {
 		cmd.Dir, cmd.Env = root, append(os.Environ(), "GPU="+c.gpu, "PATH="+filepath.Join(root, "bin")+":"+os.Getenv("PATH"))
 		out, err := cmd.CombinedOutput()
 		for text, want := range map[string]bool{
-			"dist/" + name + ".tar.gz": true, name + "/docs/install.md": true, "scenarios.Commit=0123456789abcdef\n": true,
+			"dist/" + name + ".tar.gz": true, name + "/docs/guide/install.md": true, "scenarios.Commit=0123456789abcdef\n": true,
 			name + "/web/index.html": true, name + "/libonnxruntime.so.1": c.library, "has no ONNX Runtime": !c.library,
 		} {
 			if err != nil || strings.Contains(string(out), text) != want {

@@ -30,7 +30,7 @@ func reportBreaks(t *testing.T, what string, breaks []string) {
 		breaks = append(breaks[:shown:shown], fmt.Sprintf("and %d more", len(breaks)-shown))
 	}
 	if len(breaks) > 0 {
-		t.Errorf("%s (see docs/compatibility.md):\n%s", what, strings.Join(breaks, "\n"))
+		t.Errorf("%s (see docs/reference/compatibility.md):\n%s", what, strings.Join(breaks, "\n"))
 	}
 }
 
@@ -116,7 +116,7 @@ func TestReleaseFiles(t *testing.T) {
 		}
 		contents, err := readStored(copyStored(t, dir))
 		if err != nil {
-			t.Fatalf("files of release %s no longer open (see docs/compatibility.md):\n%v", filepath.Base(dir), err)
+			t.Fatalf("files of release %s no longer open (see docs/reference/compatibility.md):\n%v", filepath.Base(dir), err)
 		}
 		reportBreaks(t, "files of release "+filepath.Base(dir)+" no longer open whole", contents.Breaks(released))
 	})

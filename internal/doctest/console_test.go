@@ -25,7 +25,7 @@ func TestCommands(t *testing.T) {
 			t.Parallel()
 			checkShownCommands(t, p, binary)
 			dir := t.TempDir()
-			if p.path == "docs/tutorial.md" { // it edits and builds the source
+			if p.path == "docs/guide/tutorial.md" { // it edits and builds the source
 				rotation.Turn(t, 14, 16)
 				dir = copyCheckout(t)
 			} else if p.path != "README.md" && !slices.Contains(share, p) {

@@ -3,6 +3,7 @@ package doctest
 import (
 	"bytes"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -53,16 +54,15 @@ func checkout(t *testing.T) string {
 // manual parses the README and every page of docs/.
 func manual(t *testing.T) []*page {
 	t.Helper()
-	files, err := filepath.Glob(filepath.Join(checkout(t), "docs", "*.md"))
-	if err != nil || len(files) == 0 {
-		t.Fatalf("docs/ has no pages: %v", err)
-	}
-	nested, _ := filepath.Glob(filepath.Join(checkout(t), "docs", "*", "*.md"))
-	files = append(files, nested...)
 	pages := []*page{parsePage("README.md", readFromCheckout(t, "README.md"))}
-	for _, f := range files {
-		path := filepath.ToSlash(strings.TrimPrefix(f, checkout(t)+string(filepath.Separator)))
-		pages = append(pages, parsePage(path, readFromCheckout(t, path)))
+	err := fs.WalkDir(os.DirFS(checkout(t)), "docs", func(path string, _ fs.DirEntry, err error) error {
+		if err == nil && strings.HasSuffix(path, ".md") {
+			pages = append(pages, parsePage(path, readFromCheckout(t, path)))
+		}
+		return err
+	})
+	if err != nil || len(pages) == 1 {
+		t.Fatalf("docs/ has no pages: %v", err)
 	}
 	return pages
 }

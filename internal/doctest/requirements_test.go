@@ -19,10 +19,10 @@ var (
 	testName      = regexp.MustCompile(`\bTest[A-Z]\w*`)
 )
 
-// TestRequirements checks docs/requirements.md against the Go code in both directions: every id that a comment or a string
+// TestRequirements checks docs/contributing/requirements.md against the Go code in both directions: every id that a comment or a string
 // cites has a row, and every test that the page names exists.
 func TestRequirements(t *testing.T) {
-	requirements := string(readFromCheckout(t, "docs/requirements.md"))
+	requirements := string(readFromCheckout(t, "docs/contributing/requirements.md"))
 	rows := firstColumn(requirements)
 	cited, tests := 0, map[string]bool{}
 	scanGoFiles(t, func(at token.Position, kind token.Token, text string) {
@@ -30,7 +30,7 @@ func TestRequirements(t *testing.T) {
 		case token.COMMENT, token.STRING:
 			for _, id := range requirementID.FindAllString(text, -1) {
 				if cited++; !slices.Contains(rows, id) {
-					t.Errorf("%s cites %s, which has no row in docs/requirements.md", at, id)
+					t.Errorf("%s cites %s, which has no row in docs/contributing/requirements.md", at, id)
 				}
 			}
 		case token.IDENT:
@@ -44,25 +44,25 @@ func TestRequirements(t *testing.T) {
 	}
 	for _, name := range testName.FindAllString(requirements, -1) {
 		if !tests[name] {
-			t.Errorf("docs/requirements.md names %s, which does not exist", name)
+			t.Errorf("docs/contributing/requirements.md names %s, which does not exist", name)
 		}
 	}
 }
 
 // TestCheckersAreDocumented checks that every checker has a row. The page of workloads, faults and strategies is generated.
 func TestCheckersAreDocumented(t *testing.T) {
-	sections := strings.Split(string(readFromCheckout(t, "docs/checkers.md")), "\n## ")[1:]
+	sections := strings.Split(string(readFromCheckout(t, "docs/reference/checkers.md")), "\n## ")[1:]
 	i := slices.IndexFunc(sections, func(section string) bool {
 		heading, _, _ := strings.Cut(section, "\n")
 		return strings.HasSuffix(heading, "checkers")
 	})
 	if i < 0 {
-		t.Fatal(`docs/checkers.md has no heading that ends in "checkers"`)
+		t.Fatal(`docs/reference/checkers.md has no heading that ends in "checkers"`)
 	}
 	rows := strings.Join(firstColumn(sections[i]), " ")
 	for _, name := range checkers.Names() {
 		if !strings.Contains(rows, "`"+name+"`") {
-			t.Errorf("docs/checkers.md: add `%s` to the table of checkers", name)
+			t.Errorf("docs/reference/checkers.md: add `%s` to the table of checkers", name)
 		}
 	}
 }

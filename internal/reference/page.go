@@ -13,10 +13,10 @@ const pageHead = `# Scenario reference
 
 Everything that a scenario file can name: [keys](#keys), [workloads](#workloads), [faults](#faults),
 [Byzantine strategies](#byzantine-strategies), [requests](#requests) and [metrics](#metrics).
-[Writing scenarios](scenarios.md) shows how they fit together. An empty default means 0, false or nothing.
+[Writing scenarios](../guide/scenarios.md) shows how they fit together. An empty default means 0, false or nothing.
 `
 
-// Page returns docs/reference.md.
+// Page returns docs/reference/reference.md.
 func (all Entries) Page() []byte {
 	var p page
 	p.WriteString(pageHead)

@@ -40,7 +40,7 @@ func TestReleaseAPI(t *testing.T) {
 			return slices.Contains(movingConstants, name)
 		})
 		if len(breaks) > 0 {
-			t.Errorf("Go programs written against release %s no longer work (see docs/compatibility.md):\n%s", filepath.Base(dir), strings.Join(breaks, "\n"))
+			t.Errorf("Go programs written against release %s no longer work (see docs/reference/compatibility.md):\n%s", filepath.Base(dir), strings.Join(breaks, "\n"))
 		}
 	}
 }

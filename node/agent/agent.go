@@ -1,5 +1,5 @@
 // Package agent defines the contract between a node and an agent: a WebAssembly module that acts for a user (NODE-2,
-// TASK-5). Package guest implements the agent's side in Go, and docs/agents.md describes it for other languages.
+// TASK-5). Package guest implements the agent's side in Go, and docs/lgos/agents.md describes it for other languages.
 //
 // An agent runs as a series of steps. A step is a pure job: it maps the module, its arguments and the answers to its
 // earlier host calls to its next host call, its output or a failure. The node answers the call and runs the next step.

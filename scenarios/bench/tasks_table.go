@@ -105,7 +105,7 @@ func (t TasksTable) String() string {
 	}
 	if len(t.Rows) > 0 {
 		b.WriteString("In parentheses: 95 % Clopper-Pearson intervals. They treat results as independent, but one\n" +
-			"conviction undoes many, so give rare cheaters several runs. docs/compute.md has the formulas.\n")
+			"conviction undoes many, so give rare cheaters several runs. docs/lgos/compute.md has the formulas.\n")
 	}
 	b.WriteString(overheadText(t.Overhead))
 	return b.String()

@@ -1,4 +1,4 @@
-# Read and unread, attachments and projects. docs/apps/chat.md describes the requests and the views.
+# Read and unread, attachments and projects. docs/lgos/apps/chat.md describes the requests and the views.
 about: Ann reads a channel while Bob writes behind a partition. His message has an older clock, and still arrives unread.
 duration: 20s
 network: {latency: 40ms}

@@ -1,5 +1,5 @@
 # The defences and recovery paths of the node's root package, journal, rights, op, compute and kernel.
-# docs/testing.md describes the keys.
+# docs/contributing/testing.md describes the keys.
 
 # Requests, frames and retries of the root package
 - defence: A frame that does not decode is dropped.

@@ -1,5 +1,5 @@
 // Carries out the node's Run effects. Only this file and its imports are in the page's bundle: the code that computes is
-// downloaded by a worker, when a job first needs it. See docs/browser-jobs.md.
+// downloaded by a worker, when a job first needs it. See docs/lgos/browser-jobs.md.
 
 import offered from "./abilities.json";
 import { Lane, type Limits } from "./lane.ts";

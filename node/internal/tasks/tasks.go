@@ -3,7 +3,7 @@
 // and a worker can neither read another's result nor tell whether it is being checked.
 //
 // Only two things are operations: a worker's terms, and evidence against a worker. The requester keeps its tasks on its
-// disk and is responsible for all retries. A worker keeps nothing over a restart. docs/compute.md has the protocol.
+// disk and is responsible for all retries. A worker keeps nothing over a restart. docs/lgos/compute.md has the protocol.
 package tasks
 
 import (

@@ -46,7 +46,7 @@ func TestGeneratedFilesAreCurrent(t *testing.T) {
 	for file, want := range map[string][]byte{
 		"internal/reference/entries.json": slices.Concat([]byte("[\n"), bytes.Join(lines, []byte(",\n")), []byte("\n]\n")),
 		"scenarios/scenario.schema.json":  all.Schema(),
-		"docs/reference.md":               all.Page(),
+		"docs/reference/reference.md":     all.Page(),
 	} {
 		path := filepath.Join(root, file)
 		switch got, _ := os.ReadFile(path); { // a missing file is out of date

@@ -1,4 +1,4 @@
-// The example of docs/gun.md: node --experimental-websocket example.cjs PACKAGE URL
+// The example of docs/lgos/gun.md: node --experimental-websocket example.cjs PACKAGE URL
 'use strict'
 const [, , folder, url] = process.argv
 const Gun = require(folder + '/gun.js')

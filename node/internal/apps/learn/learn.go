@@ -1,5 +1,5 @@
 // Package learn is the application for courses: their modules, lessons and assignments, and each learner's progress
-// (APP-LEARN). docs/apps/learn.md describes it.
+// (APP-LEARN). docs/lgos/apps/learn.md describes it.
 package learn
 
 import (

@@ -1,6 +1,6 @@
 // Forecast is the agent that predicts when a goal will be done, and posts that as a hint about the goal.
 //
-// Its arguments are goal, an element id, and today, a day. Its output is the hint's value, which docs/apps/goals.md describes.
+// Its arguments are goal, an element id, and today, a day. Its output is the hint's value, which docs/lgos/apps/goals.md describes.
 package main
 
 import (

@@ -6,30 +6,25 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"strings"
 	"testing"
-
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
 )
 
 // TestCommands runs the console blocks of each page, and checks the commands that are only shown.
 func TestCommands(t *testing.T) {
 	binary := filepath.Join(t.TempDir(), "lgos-sim")
 	mustRun(t, checkout(t), "go", "build", "-ldflags=-s -w", "-o", binary, "./cmd/lgos-sim")
-	pages := manual(t)
-	share := rotation.Share(t, 3, pages)
-	for _, p := range pages {
-		t.Run(filepath.Base(p.path), func(t *testing.T) {
+	for _, p := range manual(t) {
+		t.Run(p.path, func(t *testing.T) {
 			t.Parallel()
 			checkShownCommands(t, p, binary)
 			dir := t.TempDir()
-			if p.path == "docs/guide/tutorial.md" { // it edits and builds the source
-				rotation.Turn(t, 14, 16)
+			if p.path == "docs/guide/tutorial.md" {
+				if testing.Short() {
+					t.Skip("-short: the tutorial edits the source and builds it twice; make test-all runs it")
+				}
 				dir = copyCheckout(t)
-			} else if p.path != "README.md" && !slices.Contains(share, p) {
-				t.Skip("-short: its console blocks run for one commit in three, and in make test-all")
 			}
 			runConsoleBlocks(t, p, dir, binary)
 		})
@@ -66,6 +61,8 @@ func runConsoleBlocks(t *testing.T, p *page, dir, binary string) {
 	if out, err := shell.CombinedOutput(); err != nil {
 		t.Fatalf("%s: %v\n%s", p.path, err, out)
 	}
+	cpu := shell.ProcessState.UserTime() + shell.ProcessState.SystemTime()
+	t.Logf("%d commands took %.1f CPU-seconds", len(commands), cpu.Seconds())
 	for _, c := range commands {
 		result := func(suffix string) string {
 			b, err := os.ReadFile(filepath.Join(scratch, fmt.Sprint(c.line, suffix)))

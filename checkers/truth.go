@@ -44,6 +44,9 @@ const MinimumCut = truth.MinimumCut
 // DescribeRelease names a release as messages do: "this build", "release 2" or the name of a compiled build.
 func DescribeRelease(r Release) string { return truth.Describe(r) }
 
+// ReleaseName returns the name of a released commit, such as v0.1 for 4c0cc62. It returns any other build unchanged.
+func ReleaseName(build string) string { return truth.ReleaseName(build) }
+
 // Cut is a fault that disturbs the traffic between some hosts for a time.
 type Cut = truth.Cut
 

@@ -257,7 +257,7 @@ func (b *builder) addMix(r *results.Record) {
 
 // mixed reports whether any host may run the build of Settings.Against, be it because its group names that build.
 func (b *builder) mixed() bool {
-	same := func(r *release) bool { return r.build == b.mix.release.build && r.Name == b.mix.release.Name }
+	same := func(r *release) bool { return artefactName(r) == artefactName(b.mix.release) }
 	for i := range b.layout.hosts {
 		m := &b.layout.hosts[i]
 		if !m.absent && !spec.Nodeless(m.group) && slices.ContainsFunc(b.pathOf(m), same) {

@@ -18,7 +18,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-const releasedBuild = "4c0cc62"
+const releasedBuild = "v0.1"
 
 // prepareAgainst prepares a built-in scenario.
 func prepareAgainst(t *testing.T, name string, set Settings) *builder {

@@ -20,7 +20,7 @@ func (o *Outcome) Builds(h sim.HostID) (names []string) {
 	return names
 }
 
-// describeBoots lists the builds of a host's boots, as in "4c0cc62 in boots 1-2, this build in boot 3".
+// describeBoots lists the builds of a host's boots, as in "v0.1 in boots 1-2, this build in boot 3".
 func describeBoots(builds []string) string {
 	var parts []string
 	for from, to := 0, 0; from < len(builds); from = to {

@@ -95,7 +95,7 @@ func TestMainCast(t *testing.T) {
 				liars++
 				strategies[strategyOf(g)] = true
 			}
-			if g.Kernel == 1 || g.Build == "4c0cc62" {
+			if g.Kernel == 1 || g.Build == "v0.1" {
 				old++
 			}
 		}

@@ -75,7 +75,7 @@ func TestOldRelaysCarryWhatTheyDoNotKnow(t *testing.T) {
 			t.Errorf("want at least %v %s: %v", least, name, v.Metrics)
 		}
 	}
-	for _, want := range []string{"build 4c0cc62", "operations: compute.terms", "operations: compute.reveal"} {
+	for _, want := range []string{"build v0.1", "operations: compute.terms", "operations: compute.reveal"} {
 		if !slices.ContainsFunc(o.Record.Cast, func(c results.Count) bool { return c.Name == want }) {
 			t.Errorf("the record does not count %q", want)
 		}

@@ -6,7 +6,7 @@ also:
   - {file: checkers/internal/model/operation.go, find: "MaxDeps           = 64", replace: "MaxDeps           = 2"}
 scenario: crash-storm
 nodes: 12
-against: 4c0cc62
+against: v0.1
 not_against: "3"
 caught_by: compatibility
 property: compatibility/same-admission

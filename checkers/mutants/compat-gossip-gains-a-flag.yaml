@@ -8,9 +8,9 @@ also:
     replace: "visit func(b *broadcast, hops uint64)) {\n\tf.Take(1)"
 scenario: calm-day
 nodes: 10
-against: 4c0cc62
+against: v0.1
 not_against: "3"
 caught_by: compatibility
 property: compatibility/decodable-frames
-says: this build cannot decode 4c0cc62's gossip frames
+says: this build cannot decode v0.1's gossip frames
 silent: [no-framing, agreement]

@@ -8,9 +8,9 @@ also:
   - {file: scenarios/workload/negative_requests.go, find: "maxValueBytes      = 4096", replace: "maxValueBytes      = 8192"}
 scenario: clumsy
 nodes: 14
-against: 4c0cc62
+against: v0.1
 not_against: "3"
 caught_by: compatibility
 property: compatibility/same-admission
-says: this build admits graph.edit operations that 4c0cc62 refuses (malformed)
+says: this build admits graph.edit operations that v0.1 refuses (malformed)
 silent: [no-framing, agreement]

@@ -11,7 +11,7 @@ also:
     replace: "\t\tcount, _ := f.Number(0), f.Number(0)\n\t\tl.pull = &outgoingPull{number: number, numOps: count, "
 scenario: partition-heal
 nodes: 10
-against: 4c0cc62
+against: v0.1
 not_against: "3"
 caught_by: compatibility
 property: compatibility/same-frame-meaning

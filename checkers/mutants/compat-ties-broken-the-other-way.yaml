@@ -7,7 +7,7 @@ also:
     find: "bytes.Compare(a.op.ID[:], b.op.ID[:])"
     replace: "bytes.Compare(b.op.ID[:], a.op.ID[:])"
 scenario: checkers/mutants/scenarios/tied-writes.yaml
-against: 4c0cc62
+against: v0.1
 not_against: "3"
 caught_by: compatibility
 property: compatibility/same-state

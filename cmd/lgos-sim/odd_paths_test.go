@@ -62,7 +62,7 @@ func TestOddPathsInCommands(t *testing.T) {
 
 // TestOddPathsOfInputs reads a released history and a folder of mutants under names with special characters.
 func TestOddPathsOfInputs(t *testing.T) {
-	history, err := filepath.Abs("../../internal/release/testdata/4c0cc62/files/sweep/" + search.HistoryName)
+	history, err := filepath.Abs("../../internal/release/testdata/v0.1/files/sweep/" + search.HistoryName)
 	mutant, _ := filepath.Abs("../../checkers/mutants/compute-one-worker-more.yaml")
 	if err != nil {
 		t.Fatal(err)

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/internal/release"
+	"github.com/lifegraph-os/lgos-sim/internal/wasmnode"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
@@ -48,9 +49,10 @@ func TestReleaseReplay(t *testing.T) {
 	forEachRelease(t, func(t *testing.T, dir string) {
 		files := copyStored(t, dir)
 		run := filepath.Join(files, release.RunDir)
+		remedy := "../lgos-sim-" + wasmnode.Released(filepath.Base(dir)).Commit[:7] + "/bin/lgos-sim replay"
 		for _, args := range [][]string{{"replay", run}, {"replay", run, "--host", strconv.Itoa(release.RecordedHost)}} {
 			code, out, errs := command(t, args...)
-			if explained := code == exitFail && strings.Contains(out, "../lgos-sim-"+filepath.Base(dir)+"/bin/lgos-sim replay"); code != exitPass && !explained {
+			if explained := code == exitFail && strings.Contains(out, remedy); code != exitPass && !explained {
 				t.Errorf("%v: exit code %d without the commit that reproduces the record:\n%s%s", args, code, out, errs)
 			}
 		}

@@ -56,7 +56,7 @@ A single run writes its record, plan and report to --out. Several runs write the
 keeps the lines of earlier runs.`,
 		Example: `  lgos-sim run partition-heal --nodes 1000 --seed 7
   lgos-sim run --all --seeds 1..50 --nodes 60 --jobs 2 --junit junit.xml
-  lgos-sim run partition-heal --against 4c0cc62
+  lgos-sim run partition-heal --against v0.1
   lgos-sim run two-writers --set trace=friendsforever.json.gz`,
 		RunE: func(cmd *cobra.Command, args []string) error { return f.run(cmd, args) },
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/internal/wasmnode"
 )
 
@@ -17,7 +18,16 @@ func TestReleaseNodes(t *testing.T) {
 	for _, dir := range dirs {
 		name := filepath.Base(dir)
 		if !slices.ContainsFunc(wasmnode.Releases(), func(b *wasmnode.Build) bool { return b.Name == name }) {
-			t.Errorf("the node of release %s is not embedded; run scripts/snapshot-release.sh %[1]s", name)
+			t.Errorf("the node of release %s is not embedded; run scripts/snapshot-release.sh %[1]s COMMIT", name)
+		}
+	}
+}
+
+// TestReleaseGapsFollowBothNames checks that the checkers know each release by its commit as well as by its name.
+func TestReleaseGapsFollowBothNames(t *testing.T) {
+	for _, b := range wasmnode.Releases() {
+		if got := checkers.ReleaseName(b.Commit[:7]); got != b.Name {
+			t.Errorf("the checkers call commit %.7s %q, want %q: add it to truth.ReleaseName", b.Commit, got, b.Name)
 		}
 	}
 }

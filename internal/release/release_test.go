@@ -65,7 +65,7 @@ func TestKeysOf(t *testing.T) {
 
 // TestPartialReadsAreBreaks damages stored files in ways that their readers accept without an error.
 func TestPartialReadsAreBreaks(t *testing.T) {
-	release := filepath.Join("testdata", "4c0cc62")
+	release := filepath.Join("testdata", "v0.1")
 	released, err := LoadContents(filepath.Join(release, ContentsFile))
 	if err != nil {
 		t.Fatal(err)

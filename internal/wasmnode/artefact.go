@@ -22,7 +22,7 @@ import (
 // MaxModuleBytes limits a module, compressed or not.
 const MaxModuleBytes = 128 << 20
 
-// releaseFiles has NAME.wasm.gz and its manifest NAME.json for each release.
+// releaseFiles has NAME.wasm.gz and its manifest NAME.json for each release, such as v0.1.
 //
 //go:embed releases
 var releaseFiles embed.FS
@@ -37,16 +37,25 @@ var Releases = sync.OnceValue(func() (all []*Build) {
 			panic(fmt.Sprintf("%s: %v", file, err))
 		}
 		stem := strings.TrimSuffix(file, ".json")
-		all = append(all, newBuild(path.Base(stem), m, func() ([]byte, error) { return readRelease(stem+".wasm.gz", m) }))
+		b := newBuild(path.Base(stem), m, func() ([]byte, error) { return readRelease(stem+".wasm.gz", m) })
+		b.embedded = true
+		byCommit := *b
+		byCommit.Name = m.Commit[:7]
+		b.byCommit = &byCommit
+		all = append(all, b)
 	}
 	return all
 })
 
-// released returns the embedded build that a name or at least seven digits of a commit refer to, or nil.
-func released(name string) *Build {
+// Released returns the embedded build that a release's name or at least seven digits of its commit refer to, or nil. A
+// build that is found by its commit is also named by it, so that a record repeats the name that its user wrote.
+func Released(name string) *Build {
 	for _, b := range Releases() {
-		if name == b.Name || len(name) >= 7 && strings.HasPrefix(b.Commit, name) {
+		switch {
+		case name == b.Name:
 			return b
+		case len(name) >= 7 && strings.HasPrefix(b.Commit, name):
+			return b.byCommit
 		}
 	}
 	return nil

@@ -30,6 +30,9 @@ type Build struct {
 	Manifest
 	Name string // a release, an abbreviated commit or an absolute path
 
+	embedded bool
+	byCommit *Build // of a build in Releases: the same module under its abbreviated commit
+
 	read func() ([]byte, error)
 	load func() (*module, error)
 }
@@ -61,7 +64,7 @@ var opened sync.Map
 
 // Open returns the build with a name, which is the first of these that exists:
 //
-//   - a release in Releases
+//   - a release in Releases, by its name or its commit
 //   - a file that ends in .wasm or .wasm.gz
 //   - a folder with the sources, if the name is . or .. or starts with ./, ../ or /
 //   - a revision of the git repository of the current folder
@@ -95,7 +98,7 @@ func find(name string) (*Build, error) {
 	if err != nil {
 		return nil, err
 	}
-	if b := released(commit); b != nil {
+	if b := Released(commit); b != nil {
 		return b, nil
 	}
 	return Compile(commit)

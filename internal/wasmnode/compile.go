@@ -102,7 +102,7 @@ func (s *source) compile(args []string) ([]byte, error) {
 	case errors.Is(err, exec.ErrNotFound):
 		return nil, errors.New("compiling a node needs Go on the PATH; install it, or name a release or a .wasm file")
 	case err != nil:
-		return nil, fmt.Errorf("its node does not compile for wasip1 (revisions before 4c0cc62 may not): %v\n%s", err, bytes.TrimSpace(out))
+		return nil, fmt.Errorf("its node does not compile for wasip1 (revisions before v0.1 may not): %v\n%s", err, bytes.TrimSpace(out))
 	}
 	return os.ReadFile(filepath.Join(folder, "node.wasm"))
 }

@@ -22,7 +22,7 @@ var Notice = func(string) {}
 // Source returns the name by which Open finds the build again, in any folder and after a branch has moved: that of a
 // release, a whole commit hash or an absolute path.
 func (b *Build) Source() string {
-	if b.Commit == "" || released(b.Commit) == b {
+	if b.Commit == "" || b.embedded {
 		return b.Name
 	}
 	return b.Commit
@@ -38,8 +38,10 @@ func (o Options) Open(name string) (*Build, error) {
 		}
 		name = path
 	}
-	b, err := released(name), error(nil)
-	if b == nil {
+	var err error
+	b := Released(name)
+	// A plan from before a commit was released pins the module that was compiled then, perhaps by another version of Go.
+	if b == nil || name == b.Commit && o.SHA256 != "" && o.SHA256 != b.SHA256 {
 		here, _ := os.Getwd()
 		open, _ := opened.LoadOrStore([3]string{name, o.SHA256, here}, sync.OnceValues(func() (*Build, error) { return o.find(name) }))
 		b, err = open.(func() (*Build, error))()
@@ -67,7 +69,11 @@ func (o Options) find(name string) (*Build, error) {
 		}
 		return describeModule(name[:min(len(name), 7)], name, module)
 	}
-	b, err := find(name)
+	open := find
+	if Released(name) != nil { // with another hash than the embedded build
+		open = Compile
+	}
+	b, err := open(name)
 	if err != nil {
 		return nil, err
 	}
@@ -78,7 +84,7 @@ func (o Options) find(name string) (*Build, error) {
 func releaseWithHash(sum string) *Build {
 	for _, b := range Releases() {
 		if b.SHA256 == sum {
-			return b
+			return b.byCommit
 		}
 	}
 	return nil

@@ -16,7 +16,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-const firstRelease = "4c0cc62"
+const firstRelease = "v0.1"
 
 func mustOpen(t *testing.T, name string) *Build {
 	t.Helper()
@@ -41,8 +41,11 @@ func TestReleasesMatchTheirManifests(t *testing.T) {
 		t.Fatal("no release is embedded")
 	}
 	for _, b := range Releases() {
-		if mustOpen(t, b.Name) != b || mustOpen(t, b.Commit) != b {
-			t.Errorf("%s: its name and its commit do not open it", b.Name)
+		short := b.Commit[:7]
+		for name, want := range map[string]string{b.Name: b.Name, short: short, b.Commit: short} {
+			if got := mustOpen(t, name); got.SHA256 != b.SHA256 || got.Name != want || got.Source() != want {
+				t.Errorf("%s opens %s with SHA-256 %.12s, want %s with %.12s", name, got.Source(), got.SHA256, want, b.SHA256)
+			}
 		}
 		d, err := b.describe()
 		if err != nil {
@@ -77,7 +80,7 @@ func TestNodesAreDeterministicAndApart(t *testing.T) {
 func TestPanicNamesTheBuild(t *testing.T) {
 	p := mustOpen(t, firstRelease).New(node.Config{Spaces: []node.Space{{Genesis: []byte("not an operation")}}})
 	defer func() {
-		if text, _ := recover().(string); !strings.HasPrefix(text, "build 4c0cc62: ") || !strings.Contains(text, "malformed") {
+		if text, _ := recover().(string); !strings.HasPrefix(text, "build v0.1: ") || !strings.Contains(text, "malformed") {
 			t.Errorf("the panic is %q, want the build's name and the node's reason", text)
 		}
 	}()

@@ -136,7 +136,7 @@ func TestReadMutant(t *testing.T) {
 	for _, c := range []struct{ name, text, want string }{
 		{"good", good, ""},
 		{"set", good + "set: {gossip: 10s}\nnodes: 20\nseeds: 5\n", ""},
-		{"against a release", good + "also: [{file: a.go, find: a, replace: b}]\nagainst: 4c0cc62\nnot_against: 3\nsays: no\n", ""},
+		{"against a release", good + "also: [{file: a.go, find: a, replace: b}]\nagainst: v0.1\nnot_against: 3\nsays: no\n", ""},
 		{"a bad second edit", good + "also: [{file: a.go, replace: b}]\n", ":8: also: edit 1: find: there is nothing to find"},
 		{"only a control", good + "not_against: 3\n", ":8: not_against: it needs against"},
 		{"unknown field", good + "colour: red\n", `[8:1] unknown field "colour"`},

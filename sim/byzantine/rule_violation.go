@@ -24,7 +24,7 @@ type RuleBreaker struct {
 
 // targets reports whether it attacks the rules that an application has had since a schema.
 func (b *RuleBreaker) targets(app string, since uint64) bool {
-	if app == "chat" && since == 0 { // its later types share the name; 4c0cc62 does not enforce these rules
+	if app == "chat" && since == 0 { // its later types share the name; v0.1 does not enforce these rules
 		return b.App == ""
 	}
 	return app == b.App || b.App == "" && since == 0

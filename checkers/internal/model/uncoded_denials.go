@@ -6,7 +6,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// codeOfFirstRelease returns the code that stands for a denial of 4c0cc62, which sends only a reason, as far as checkers
+// codeOfFirstRelease returns the code that stands for a denial of v0.1, which sends only a reason, as far as checkers
 // tell codes apart. Reading the reason is safe here alone: that build is pinned by its hash, so its wording cannot change.
 func codeOfFirstRelease(reason string) step.DenialCode {
 	refusal, _, _ := strings.Cut(reason, ": ")

@@ -16,6 +16,8 @@ func TestKnownDefectsExcuseOnlyTheirBuildAndProperty(t *testing.T) {
 		known    bool
 	}{
 		"the released build":         {released, "no-stragglers", true},
+		"the same by its name":       {truth.Release{Name: "v0.1", Protocol: 3, Schema: 2, Compiled: true}, "no-stragglers", true},
+		"the next release":           {truth.Release{Name: "v0.2", Protocol: 4, Schema: 4, Compiled: true}, "no-stragglers", false},
 		"another property":           {released, "redial", false},
 		"another revision":           {truth.Release{Name: "1934ced", Protocol: 3, Schema: 2, Compiled: true}, "no-stragglers", false},
 		"this build as release 3":    {truth.Release{Name: "3", Protocol: 3, Schema: 3}, "no-stragglers", false},

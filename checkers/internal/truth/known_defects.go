@@ -18,40 +18,56 @@ const (
 	NoStorageBudget   Gap = "no-storage-budget"
 )
 
+// The names of the releases.
+const (
+	v01 = "v0.1"
+	v02 = "v0.2"
+)
+
+// ReleaseName returns the name of the release that a compiled build is, or else the build's own name.
+func ReleaseName(build string) string {
+	switch build {
+	case "4c0cc62":
+		return v01
+	case "6d147ee":
+		return v02
+	}
+	return build
+}
+
 // KnownGap is one row of ReleaseGaps. It is either a feature that the build never promised, whose checks are skipped or
 // adapted, or a known defect, whose violations are counted and shown but fail nothing.
 type KnownGap struct {
 	Gap
-	Build      string   // the released commit
+	Build      string   // the release that has it
 	What       string   // a sentence without a full stop, whose subject is the node
 	Properties []string // those that a defect may violate; none if no violation is excused
 	Instead    string   // what the build is held to
-	FixedIn    string   // the release
+	FixedIn    string   // the first release without it
 }
 
 // ReleaseGaps returns everything in which the checkers treat a released build differently. A row applies only to that
 // compiled build: never to another revision, nor to this build's node acting as an old release. It takes effect only
 // where a checker asks for it, about the host and the boot whose own doing a violation is.
 func ReleaseGaps() []KnownGap {
-	const first = "4c0cc62"
 	return []KnownGap{
 		{
-			Gap: NoDenialCodes, Build: first, FixedIn: "4",
+			Gap: NoDenialCodes, Build: v01, FixedIn: v02,
 			What:    "denies requests without a code",
 			Instead: "A denial gives a reason, and must be justified like any other.",
 		},
 		{
-			Gap: NoReadOnlyViews, Build: first, FixedIn: "4",
+			Gap: NoReadOnlyViews, Build: v01, FixedIn: v02,
 			What:    "cannot be asked for a view from outside the run",
 			Instead: "Assertions about views skip it. Those about queries, and the views that clients get, are checked.",
 		},
 		{
-			Gap: NoDeletedView, Build: first, FixedIn: "4",
+			Gap: NoDeletedView, Build: v01, FixedIn: v02,
 			What:    "shows a deleted channel with its messages, and does not say that it is deleted",
 			Instead: "Its view equals the reference's view of a channel that is not marked as deleted.",
 		},
 		{
-			Gap: NoDomainRules, Build: first, FixedIn: "4",
+			Gap: NoDomainRules, Build: v01, FixedIn: v02,
 			What: "lets generic graph operations break an application's domain rules",
 			Properties: []string{
 				"policy/permitted-creation", "policy/permitted-change", "policy/permitted-deletion", "convergence/invalid-requests-denied",
@@ -59,30 +75,30 @@ func ReleaseGaps() []KnownGap {
 			Instead: "Its state, views and query results equal the reference without domain rules.",
 		},
 		{
-			Gap: NoFragmentation, Build: first, FixedIn: "4",
+			Gap: NoFragmentation, Build: v01, FixedIn: v02,
 			What:       "sends messages above 64 KiB, which a browser may refuse",
 			Properties: []string{"bounds/message-size"},
 			Instead:    "It has at most 1 MiB unsent on a connection.",
 		},
 		{
-			Gap: NoRememberedPeers, Build: first, FixedIn: "4",
+			Gap: NoRememberedPeers, Build: v01, FixedIn: v02,
 			What:       "forgets its neighbours when it restarts, and stays alone while its invitation's contacts are offline",
 			Properties: []string{"delivery/no-stragglers"},
 			Instead:    "It catches up from every peer that it has met since it booted.",
 		},
 		{
-			Gap: NoStorageBudget, Build: first, FixedIn: "4",
+			Gap: NoStorageBudget, Build: v01, FixedIn: v02,
 			What:       "keeps no reserve for its user's writes, and cannot evict where deleted space comes back late",
 			Properties: []string{"durability/room-for-own-writes", "durability/reserve-for-own-writes"},
 			Instead:    "It makes room on a disk that frees space at once, and never loses what it has confirmed.",
 		},
 		{
-			Gap: SignInPanics, Build: first, FixedIn: "4",
+			Gap: SignInPanics, Build: v01, FixedIn: v02,
 			What:    "panics if another user signs in while a client watches a sealed space",
 			Instead: "A panic ends the run and fails it, so `--against` keeps such clients on new hosts.",
 		},
 		{
-			Gap: LinksSwallowText, Build: first, FixedIn: "4",
+			Gap: LinksSwallowText, Build: v01, FixedIn: v02,
 			What:       "puts typed text inside a link whose last character was deleted",
 			Properties: []string{"convergence/mark-boundaries"},
 			Instead:    "All replicas show the same text and marks.",
@@ -90,16 +106,19 @@ func ReleaseGaps() []KnownGap {
 	}
 }
 
-// GapOf returns the row of ReleaseGaps that gives a release a gap, or nil if it does not have it.
+// GapOf returns the row of ReleaseGaps that gives a release a gap, or nil if it does not have it. The row names the
+// build as r does.
 func GapOf(r Release, g Gap) *KnownGap {
 	if !r.Compiled {
 		return nil
 	}
 	rows := ReleaseGaps()
-	if i := slices.IndexFunc(rows, func(k KnownGap) bool { return k.Gap == g && k.Build == r.Name }); i >= 0 {
-		return &rows[i]
+	i := slices.IndexFunc(rows, func(k KnownGap) bool { return k.Gap == g && k.Build == ReleaseName(r.Name) })
+	if i < 0 {
+		return nil
 	}
-	return nil
+	rows[i].Build = r.Name
+	return &rows[i]
 }
 
 // Has reports whether the release is a released build with a gap.

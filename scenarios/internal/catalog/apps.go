@@ -32,7 +32,7 @@ func appDay(name, about, app string, moves int) Scenario {
 		{Name: "remote", Count: 3, Kernel: 4, Role: "member", Device: "laptop"},
 		{Name: "temps", Count: 2, Kernel: 4, Role: "member"},
 		{Name: "guests", Count: 1, Kernel: 4, Role: "guest"},
-		{Name: "old", Count: 1, Build: "4c0cc62", Role: "member"},
+		{Name: "old", Count: 1, Build: firstRelease, Role: "member"},
 		{Name: "former", Count: 1, Kernel: 3, Then: 4, Role: "member"},
 		byzantineCount("member", 1, &byzantine.RuleBreaker{App: app}),
 	}

@@ -36,7 +36,7 @@ func calmDay() Scenario {
 func allAtOnce() Scenario {
 	s := Scenario{
 		Name: "all-at-once", Nodes: 1000, Duration: 60 * time.Second, Sample: 10 * time.Second,
-		About:   "The main job: partitions, crashes, Byzantine nodes and version skew at once. It has three spaces, twelve Byzantine strategies, two old node releases, of which the real 4c0cc62 is being upgraded, lost disks, bad links and wrong clocks, while users work in all seven applications, tasks run under all five verification strategies and agents summarize threads.",
+		About:   "The main job: partitions, crashes, Byzantine nodes and version skew at once. It has three spaces, twelve Byzantine strategies, three old node releases, among them the real v0.2 and the real v0.1, which is being upgraded, lost disks, bad links and wrong clocks, while users work in all seven applications, tasks run under all five verification strategies and agents summarize threads.",
 		Network: Network{Kind: "regions", Jitter: 0.2, Loss: 0.005},
 		Spaces:  []string{"project", "guild", "town"},
 		Waive:   []Waiver{{Checker: "evidence", Why: "with a single equivocator, faults may hide every fork"}},
@@ -47,7 +47,8 @@ func allAtOnce() Scenario {
 		{Name: "authors", Share: 0.2, Role: "member", Device: "laptop"},
 		{Name: "lenders", Count: 12, Role: "member", Device: "desktop"},
 		{Name: "old", Share: 0.174, Kernel: 1, Role: "member", Device: "phone"},
-		{Name: "deployed", Share: 0.026, Build: deployed, Role: "member"}, // a fifth of the hosts are old or deployed
+		{Name: "deployed", Share: 0.02, Build: firstRelease, Role: "member"},
+		{Name: "recent", Share: 0.006, Build: secondRelease, Role: "member"}, // a fifth of the hosts are old, deployed or recent
 		byzantineShare("equivocators", "member", 0.02, &byzantine.Equivocator{}),
 		byzantineShare("forgers", "", 0.03, &byzantine.Forger{Every: 16}),
 		byzantineShare("trespassers", "", 0.02, &byzantine.Trespasser{Gap: 8 * time.Second}),
@@ -66,7 +67,7 @@ func allAtOnce() Scenario {
 		{Spec: &workload.Graph{Groups: []string{"authors", "lenders"}, Operations: 140}},
 		{Spec: &workload.Chat{Groups: []string{"old"}, Authors: 60, Operations: 100}},
 		{Spec: &workload.Chat{Groups: []string{"equivocators"}, Authors: 20, Operations: 40}},
-		{Spec: &workload.Chat{Groups: []string{"deployed"}, Operations: 40}},
+		{Spec: &workload.Chat{Groups: []string{"deployed", "recent"}, Operations: 40}},
 		{Spec: &workload.Compute{Lenders: []string{"lenders", "lying-workers", "colluders"}, Givers: []string{"authors"}, Tasks: 20, Quorum: 3, Workers: 5, Withdraw: 0.4}},
 		{Spec: &workload.Roles{By: []string{"owners"}, Of: []string{"readers"}, Changes: 12, Revoke: 0.4}},
 		{Spec: &workload.Roles{By: []string{"owners"}, Of: []string{"backdaters"}, Changes: 20, Revoke: 1}},
@@ -76,7 +77,7 @@ func allAtOnce() Scenario {
 		}},
 		{Spec: &workload.Tasks{Requesters: []string{"authors"}, Tasks: 12, Verify: []string{"bisection"}, Steps: 32, Deadline: 40 * time.Second, Optional: true}},
 		{Spec: &workload.Agents{Groups: []string{"authors"}, Operations: 6, Messages: 2, Optional: true}},
-		{Spec: &workload.Apps{Groups: []string{"owners", "authors"}, Apps: sevenApps(), Operations: 100, Users: 10, Optional: true}},
+		{Spec: &workload.Apps{Groups: []string{"owners", "authors", "recent"}, Apps: sevenApps(), Operations: 100, Users: 10, Optional: true}},
 	}
 	s.Faults = []Fault{
 		{Spec: &fault.PartitionSpec{Who: fault.Who{Share: 0.35}, When: between(15*time.Second, 30*time.Second)}},

@@ -9,9 +9,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
-// firstRelease is the released commit whose node writes disk format 1.
-const firstRelease = "4c0cc62"
-
 // migrationBase returns a small network with more groups. All write, most of it in the first ten seconds, so that there are
 // records to migrate afterwards.
 func migrationBase(name, about string, groups ...Group) Scenario {

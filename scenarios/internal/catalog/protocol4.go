@@ -31,7 +31,7 @@ func withLargeFrames(name, about string) Scenario {
 func largeFrames() Scenario {
 	s := withLargeFrames("large-frames", "New and old releases exchange large operations. Their links are slow, and tabs crash. No message on a link of protocol 4 may be above 64 KiB.")
 	s.Faults = append(s.Faults, Fault{Spec: &fault.TabCrashSpec{Who: fault.Who{Groups: []string{"mobile"}}, When: between(4*time.Second, 8*time.Second), Restart: restart(200*time.Millisecond, time.Second)}})
-	return withGroups(s, Group{Name: "old", Count: 3, Build: "4c0cc62", Role: "member", Spaces: s.Spaces[:1]})
+	return withGroups(s, Group{Name: "old", Count: 3, Build: firstRelease, Role: "member", Spaces: s.Spaces[:1]})
 }
 
 // fragmenters covers SEC-2, I16.
@@ -49,5 +49,5 @@ func downgraders() Scenario {
 		outage("standby", 3*time.Second, 11*time.Second),
 		{Spec: &fault.TabCrashSpec{Who: fault.Who{Groups: []string{"upgraders"}}, When: between(5*time.Second, 8*time.Second), Restart: restart(200*time.Millisecond, time.Second)}},
 	}
-	return withGroups(s, Group{Name: "upgraders", Count: 3, Build: "4c0cc62", Then: 4, Role: "member"}, byzantineCount("member", 2, &byzantine.Downgrader{}))
+	return withGroups(s, Group{Name: "upgraders", Count: 3, Build: firstRelease, Then: 4, Role: "member"}, byzantineCount("member", 2, &byzantine.Downgrader{}))
 }

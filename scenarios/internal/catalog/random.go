@@ -84,7 +84,7 @@ func drawProtocols(d Dice, s *Scenario) {
 	case 2:
 		kernel := d.Int("old kernel", 1, 2)
 		if old(kernel); kernel == 2 { // real code, on few hosts: each costs about ten native ones
-			s.Groups[len(s.Groups)-1] = Group{Name: "old", Count: 2, Build: oldestBuild, Role: "member", All: true}
+			s.Groups[len(s.Groups)-1] = Group{Name: "old", Count: 2, Build: firstRelease, Role: "member", All: true}
 			s.Work = append(s.Work, Work{Spec: &workload.Chat{Groups: []string{"old"}, Operations: 10}})
 		}
 	case 3:

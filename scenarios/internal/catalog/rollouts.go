@@ -15,15 +15,12 @@ type publication = spec.Publication
 
 // In the scenarios of this file, launchers install what the developer publishes. They cover VER-2.
 
-// deployed is the real release that a rollout begins with.
-const deployed = "4c0cc62"
-
 // rolloutBase returns a chat among launchers. The group "deployed" begins with the real release. The group "people", which
 // grows with the run, begins with this build's release 3, which costs a tenth.
 func rolloutBase(name, about string, publish ...publication) Scenario {
 	s := base(name, about)
 	s.Nodes = 16
-	s.Groups = []Group{owners(), {Name: "deployed", Count: 4, Build: deployed, Role: "member"}, {Name: "people", Kernel: 3, Role: "member"}}
+	s.Groups = []Group{owners(), {Name: "deployed", Count: 4, Build: firstRelease, Role: "member"}, {Name: "people", Kernel: 3, Role: "member"}}
 	s.Groups[0].Kernel = 3
 	s.Work = []Work{{Spec: &workload.Chat{Groups: []string{"owners", "deployed", "people"}, Operations: 80, Channels: 2}}}
 	s.Rollout = &spec.Rollout{Publish: publish}
@@ -110,7 +107,7 @@ func rotatedKey() Scenario {
 func minimumVersion() Scenario {
 	s := rolloutBase("minimum-version", "Release 4 becomes the minimum after a grace period, with wrong clocks. Hosts that have not restarted by then must tell their users why, and lose nothing. A host without a launcher is refused for good.",
 		publication{At: time.Second, Release: "4"}, publication{At: 4 * time.Second, Minimum: 4, Grace: 8 * time.Second})
-	s.Groups = append(s.Groups, Group{Name: "straggler", Count: 1, Build: deployed, Role: "member"}, Group{Name: "abandoned", Count: 1, Kernel: 3, Role: "member"})
+	s.Groups = append(s.Groups, Group{Name: "straggler", Count: 1, Build: firstRelease, Role: "member"}, Group{Name: "abandoned", Count: 1, Kernel: 3, Role: "member"})
 	s.Rollout.Groups = []string{"owners", "deployed", "people", "straggler"}
 	note := map[string]any{"type": "Note"}
 	s.Steps = []script.Step{
@@ -131,7 +128,7 @@ func updateFromPeers() Scenario {
 	s := rolloutBase("update-from-peers", "The static host is down for all but two hosts. The others must get the manifest and the artefact from their peers, some of which have no launcher.",
 		publication{At: 2 * time.Second, Release: "4"})
 	s.Duration = 40 * time.Second
-	s.Groups = append(s.Groups, Group{Name: "fixed", Count: 2, Build: deployed, Role: "member"})
+	s.Groups = append(s.Groups, Group{Name: "fixed", Count: 2, Build: firstRelease, Role: "member"})
 	s.Rollout.Groups, s.Rollout.Size = []string{"owners", "deployed", "people"}, 100<<10
 	s.Faults = []Fault{badHosting(fault.ServesNothing, 0, 40*time.Second, "deployed", "people"), restarts(33*time.Second, 40*time.Second, 1, s.Rollout.Groups...)}
 	return s

@@ -12,14 +12,13 @@ import (
 // that change their release to find a snapshot of the other one.
 // It covers VER-3, VER-4, I27.
 func concurrentEdits() Scenario {
-	const released = "4c0cc62"
-	s := base("concurrent-edits", "Nodes of 4c0cc62 and release 4 edit the same messages. Through a partition, upgrades and a rollback, release 4 must merge the edits, and each must read the other's.")
+	s := base("concurrent-edits", "Nodes of v0.1 and release 4 edit the same messages. Through a partition, upgrades and a rollback, release 4 must merge the edits, and each must read the other's.")
 	s.Nodes, s.Duration, s.Sample = 15, 30*time.Second, 3*time.Second
 	s.Groups = []Group{
 		owners(), {Name: "people", Kernel: 4, Role: "member"},
-		{Name: "old", Count: 2, Build: released, Role: "member"},
-		{Name: "upgraded", Count: 1, Build: released, Later: []string{"4"}, Role: "admin", Index: true},
-		{Name: "rolled-back", Count: 1, Kernel: 4, Later: []string{released}, Role: "admin", Index: true},
+		{Name: "old", Count: 2, Build: firstRelease, Role: "member"},
+		{Name: "upgraded", Count: 1, Build: firstRelease, Later: []string{"4"}, Role: "admin", Index: true},
+		{Name: "rolled-back", Count: 1, Kernel: 4, Later: []string{firstRelease}, Role: "admin", Index: true},
 		{Name: "remote", Count: 3, Kernel: 4, Role: "member", Index: true},
 		{Name: "searchers", Count: 1, Kernel: 3, Then: 4, Role: "member", Index: true},
 	}

@@ -16,7 +16,7 @@ func oldRelays() Scenario {
 	s := shortBase("old-relays", "New nodes reach each other only through nodes of the real old release. Those must store and forward operation kinds and fields that they do not know.")
 	s.Nodes, s.Waive = 14, nil
 	s.Groups = []Group{
-		{Name: "relays", Count: 3, Build: deployed, Role: "member"},
+		{Name: "relays", Count: 3, Build: firstRelease, Role: "member"},
 		owners(), {Name: "workers", Count: 4, Role: "member", Device: "laptop"}, {Name: "people", Role: "member"},
 		byzantineCount("member", 1, &byzantine.LaterRelease{}),
 	}
@@ -43,8 +43,8 @@ func oldBeacon() Scenario {
 	s := shortOnBeacons("old-beacon", "One of three beacons runs the real old release. Quorum reads and writes must stay linearizable, also while every quorum needs that beacon.")
 	s.Nodes = 14
 	s.Groups = []Group{
-		owners(), {Name: "people", Role: "member"}, {Name: "old-people", Count: 2, Build: deployed, Role: "member"},
-		{Name: "old", Count: 1, Build: deployed, Beacon: true, All: true}, beacons("first", 1), beacons("second", 1),
+		owners(), {Name: "people", Role: "member"}, {Name: "old-people", Count: 2, Build: firstRelease, Role: "member"},
+		{Name: "old", Count: 1, Build: firstRelease, Beacon: true, All: true}, beacons("first", 1), beacons("second", 1),
 	}
 	s.Placements[0].On = []string{"old", "first", "second"}
 	s.Work = []Work{
@@ -62,10 +62,10 @@ func upgradePartition() Scenario {
 	s := shortBase("upgrade-partition", "During a partition one side upgrades from the real old release. Both sides keep writing and changing roles, and must converge once it heals.")
 	s.Nodes, s.Duration = 12, 20*time.Second
 	s.Groups = []Group{
-		{Name: "old-owners", Count: 1, Build: deployed, Role: "owner"},
-		{Name: "old", Count: 4, Build: deployed, Role: "member"},
-		{Name: "owners", Count: 1, Build: deployed, Then: wire.Newest, Role: "owner"},
-		{Name: "upgraders", Count: 4, Build: deployed, Then: wire.Newest, Role: "member"},
+		{Name: "old-owners", Count: 1, Build: firstRelease, Role: "owner"},
+		{Name: "old", Count: 4, Build: firstRelease, Role: "member"},
+		{Name: "owners", Count: 1, Build: firstRelease, Then: wire.Newest, Role: "owner"},
+		{Name: "upgraders", Count: 4, Build: firstRelease, Then: wire.Newest, Role: "member"},
 		{Name: "people", Role: "guest"},
 		byzantineCount("member", 1, &byzantine.LaterRelease{}),
 	}

@@ -7,8 +7,11 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
-// oldestBuild is the first released node, which is embedded.
-const oldestBuild = "4c0cc62"
+// The released nodes, which are embedded.
+const (
+	firstRelease  = "v0.1" // it speaks protocol 3, and writes disk format 1
+	secondRelease = "v0.2" // it speaks protocol 4, and has the seven applications
+)
 
 // oldRelease runs the real code of the released node beside this build's, with clients and workers on both sides.
 // It covers VER-4, I26.
@@ -19,9 +22,9 @@ func oldRelease() Scenario {
 		{Name: "owners", Count: 1, Role: "owner"},
 		{Name: "people", Role: "member", Device: "laptop"},
 		{Name: "guests", Count: 2, Role: "guest"},
-		{Name: "old-owners", Count: 1, Build: oldestBuild, Role: "owner"},
-		{Name: "old", Count: 5, Build: oldestBuild, Role: "member", Device: "laptop"},
-		{Name: "old-guests", Count: 2, Build: oldestBuild, Role: "guest"},
+		{Name: "old-owners", Count: 1, Build: firstRelease, Role: "owner"},
+		{Name: "old", Count: 5, Build: firstRelease, Role: "member", Device: "laptop"},
+		{Name: "old-guests", Count: 2, Build: firstRelease, Role: "guest"},
 	}
 	owners, members := []string{"owners", "old-owners"}, []string{"people", "old"}
 	s.Work = []Work{

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/lifegraph-os/lgos-sim/internal/wasmnode"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
@@ -34,6 +35,9 @@ func ReleaseNumber(build string) (release int, ok bool) {
 func leastRelease(build string) uint8 {
 	if n, ok := ReleaseNumber(build); ok {
 		return uint8(n)
+	}
+	if released := wasmnode.Released(build); released != nil {
+		return released.Protocol
 	}
 	return wire.V3
 }

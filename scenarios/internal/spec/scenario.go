@@ -66,7 +66,7 @@ type Group struct {
 	Share  float64  `yaml:"share,omitempty"`  // fraction of the run's nodes
 	Kernel uint8    `yaml:"kernel,omitempty"` // node release, 1 to 4; 0 means node.kernel
 	Then   uint8    `yaml:"then,omitempty"`   // node release after a restart, on the same disk; 0 means unchanged
-	Build  string   `yaml:"build,omitempty"`  // instead of Kernel: real code to run, as a released commit such as 4c0cc62, a git revision, a source folder or a .wasm file
+	Build  string   `yaml:"build,omitempty"`  // instead of Kernel: real code to run, as a release such as v0.1, a git revision, a source folder or a .wasm file
 	Later  []string `yaml:"later,omitempty"`  // instead of Then: the build or release number of each later boot; the last one stays
 	Spaces []string `yaml:"spaces,omitempty"` // each host replicates one of these spaces, round-robin; empty means the scenario's
 	All    bool     `yaml:"all,omitempty"`    // each host replicates all of Spaces instead

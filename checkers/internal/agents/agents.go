@@ -7,6 +7,7 @@ import (
 	"encoding/binary"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
@@ -18,7 +19,8 @@ import (
 type Checker struct {
 	report.Builder
 	*model.History
-	props properties
+	catalog *apps.Catalog
+	props   properties
 
 	runs      []*run
 	byID      map[model.RequestID]*run // by the run's own id
@@ -53,9 +55,9 @@ type awaited struct {
 }
 
 // New returns the agents checker.
-func New(h *model.History) *Checker {
+func New(h *model.History, catalog *apps.Catalog) *Checker {
 	c := &Checker{
-		Builder: report.Builder{CheckerName: "agents"}, History: h,
+		Builder: report.Builder{CheckerName: "agents"}, History: h, catalog: catalog,
 		byID: map[model.RequestID]*run{}, byRequest: map[model.RequestID]*run{}, byTask: map[decode.Key]*run{},
 		rightsApplied: map[sim.HostID][]*model.Operation{},
 	}

@@ -3,7 +3,6 @@ package agents
 import (
 	"bytes"
 	"maps"
-	"slices"
 	"strings"
 
 	"github.com/fxamacker/cbor/v2"
@@ -14,24 +13,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
-)
-
-// The requests that agents may make, by host call.
-const (
-	queries = "view_chat list_channels find query view_text view_blocks view_set view_values view_map view_tree view_list" +
-		" view_documents view_document get_document_subgraph compare_versions" +
-		" view_inbox view_channel view_chat_participant view_chat_project" +
-		" view_hub view_feed" +
-		" view_goals view_progress view_kanban view_timeline view_dependencies view_load" +
-		" view_courses view_course view_lesson view_gradebook" +
-		" view_rooms view_room view_call view_room_messages"
-
-	proposals = "create_channel create_thread send_message edit_message delete_message add_reaction remove_reaction " +
-		"build_course " +
-		"edit_text mark_text graph_create graph_relate graph_move graph_delete graph_set graph_add graph_remove graph_count " +
-		"graph_meta graph_assign map_put map_remove tree_move tree_remove list_insert list_move list_set list_remove" +
-		" save_room_search" +
-		" post_hint"
 )
 
 // read is a query of an agent, with the number of rights operations that its host had applied.
@@ -49,11 +30,9 @@ func (c *Checker) onRequest(e *sim.Event, r *run, q *model.Request) {
 	}
 	r.served, r.waiting = true, awaited{reply: true}
 	proposes := r.last != nil && r.last.Action == "propose"
-	allowed := queries
-	if proposes {
-		allowed = proposals
-	}
-	if c.props.allowedRequests.Check(); !slices.Contains(strings.Fields(allowed), q.Kind) || q.Watched || proposes && r.ReadOnly {
+	row, _ := c.catalog.Lookup(q.Kind)
+	allowed := row.ForAgents && row.ReadOnly != proposes
+	if c.props.allowedRequests.Check(); !allowed || q.Watched || proposes && r.ReadOnly {
 		c.props.allowedRequests.Fail(on(e, r), "host %d served a request %s that the agent of request %d (run_agent) may not make",
 			r.Host, q.Kind, r.ID)
 	}

@@ -21,6 +21,7 @@ type App struct {
 	Requests map[string]Request           // by the name in the "do" field
 	Rules    map[string]model.VertexRules // its domain rules, by type of vertex
 	Lenses   []model.Lens                 // the changes of its graph format
+	Meanings Meanings                     // of the fields that several requests share; a request's own take precedence
 
 	Projection *Projection // if the application is declared as one
 
@@ -32,6 +33,10 @@ type App struct {
 // Request describes one kind of request.
 type Request struct {
 	model.RequestTraits
+	About     string   // what it does, in sentences for the reference
+	Meanings  Meanings // of its fields, apart from those in App.Meanings
+	ForAgents bool     // an agent may make it: as a query if it is read-only, and otherwise as a proposal
+
 	Schema       Schema       // its fields
 	MinSchema    uint8        // a host whose operation schema is older must deny it; 0 means 1
 	Precondition Precondition // nil if the host's state never forbids it
@@ -42,6 +47,17 @@ type Request struct {
 
 	// Render, for a request that a graph.view task may name, returns its reply in a state, given its valid fields.
 	Render func(g *views.Graph, mode cbor.DecMode, fields []byte) any
+}
+
+// Meanings maps the names of fields to phrases for the reference. A phrase may end in its choices or its default, as
+// scenarios/internal/refgen explains. After a change, run `go generate ./scenarios`.
+type Meanings = map[string]string
+
+// Described returns the request with its About and Meanings, for rows that a function builds.
+func (r Request) Described(about string, meanings Meanings) Request {
+	r.About = about
+	r.Meanings = meanings
+	return r
 }
 
 // Check selects one of the convergence checker's own checks for a request.

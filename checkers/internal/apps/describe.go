@@ -1,6 +1,7 @@
 package apps
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -19,7 +20,8 @@ type RequestInfo struct {
 	Result   string      // the field of the reply that holds the value that it reads; may be empty
 	Fields   []FieldInfo // the required ones first, each by name
 
-	MinSchema uint8 // the schema from which nodes serve it; 0 means all
+	MinSchema uint8  // the schema from which nodes serve it; 0 means all
+	About     string // what it does
 }
 
 // FieldInfo describes one field of a request.
@@ -28,6 +30,7 @@ type FieldInfo struct {
 	Type     FieldType
 	Required bool
 	Check    func(cbor.RawMessage) string // says what is wrong with a value, as in "is not a text", or returns ""
+	About    string                       // its meaning
 }
 
 // FieldType is the type of a request's field, in words.
@@ -53,7 +56,13 @@ func (c *Catalog) Describe() (list []RequestInfo) {
 		for _, name := range slices.Sorted(maps.Keys(app.Requests)) {
 			r := app.Requests[name]
 			fields := append(describeFields(r.Schema.Required, true), describeFields(r.Schema.Optional, false)...)
-			list = append(list, RequestInfo{name, app.Name, r.ReadOnly, r.Remote, r.Reads.Field, fields, r.MinSchema})
+			for i, f := range fields {
+				fields[i].About = cmp.Or(r.Meanings[f.Name], app.Meanings[f.Name])
+			}
+			list = append(list, RequestInfo{
+				Name: name, App: app.Name, About: r.About, Fields: fields,
+				ReadOnly: r.ReadOnly, Remote: r.Remote, Result: r.Reads.Field, MinSchema: r.MinSchema,
+			})
 		}
 	}
 	return list
@@ -61,7 +70,7 @@ func (c *Catalog) Describe() (list []RequestInfo) {
 
 func describeFields(fields Fields, required bool) (list []FieldInfo) {
 	for _, name := range slices.Sorted(maps.Keys(fields)) {
-		list = append(list, FieldInfo{name, typeOf(fields[name]), required, fields[name]})
+		list = append(list, FieldInfo{Name: name, Type: typeOf(fields[name]), Required: required, Check: fields[name]})
 	}
 	return list
 }

@@ -22,12 +22,17 @@ type Projection struct {
 	Writes     map[string]WriteSpec         // by the name of the request, which is also the kind of its operation
 	Views      map[string]ViewSpec
 	Invariants []Invariant
+	Meanings   Meanings // see App
 
 	NewOracle func(Env, *report.Table) Oracle // for further checks; may be nil
 }
 
 // WriteSpec describes a request that signs one operation.
 type WriteSpec struct {
+	About     string // see Request for these three
+	Meanings  Meanings
+	ForAgents bool
+
 	Required, Optional Fields
 	// Names lists the fields that name vertices, with the types that each may have; no type means any. The request must
 	// be denied unless they are live.
@@ -43,8 +48,19 @@ type WriteSpec struct {
 	ByService bool // see Request
 }
 
+// Described returns the write with its About and Meanings, for rows that a function builds.
+func (w WriteSpec) Described(about string, meanings Meanings) WriteSpec {
+	w.About = about
+	w.Meanings = meanings
+	return w
+}
+
 // ViewSpec describes a request that reads. The field "subscribe" and the reply's "role" are added.
 type ViewSpec struct {
+	About     string // see Request for these three
+	Meanings  Meanings
+	ForAgents bool
+
 	Required, Optional Fields
 	Render             func(s *Scene, f Values) Object // for a user who has a role; should be naive
 }
@@ -64,7 +80,7 @@ type Object = map[string]any
 // App returns the application's tables.
 func (p Projection) App() App {
 	app := App{
-		Name: p.Name, Projection: &p, NewOracle: p.NewOracle,
+		Name: p.Name, Projection: &p, NewOracle: p.NewOracle, Meanings: p.Meanings,
 		Kinds: map[string]model.Kind{}, Requests: map[string]Request{}, Rules: map[string]model.VertexRules{},
 	}
 	for _, name := range slices.Sorted(maps.Keys(p.Types)) {
@@ -79,16 +95,21 @@ func (p Projection) App() App {
 		}
 		app.Kinds[name] = model.Kind{Schema: AppSchema, Sealable: true}
 		app.Requests[name] = Request{
+			About: w.About, Meanings: w.Meanings, ForAgents: w.ForAgents,
 			Schema: Schema{w.Required, w.Optional, true}, MinSchema: AppSchema, Writes: w.Says, ByService: w.ByService,
 			Precondition: func(*Facts, *model.Request, *model.RequestArgs) (string, bool) { return "", false }, // see CheckWrite
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(p.Views)) {
+		v := p.Views[name]
 		optional := Fields{"subscribe": Boolean}
-		maps.Copy(optional, p.Views[name].Optional)
+		maps.Copy(optional, v.Optional)
+		meanings := Meanings{"subscribe": "show the view again after every change"}
+		maps.Copy(meanings, v.Meanings)
 		app.Requests[name] = Request{
+			About: v.About, Meanings: meanings, ForAgents: v.ForAgents,
 			RequestTraits: model.RequestTraits{ReadOnly: true, Subscribes: subscribes},
-			Schema:        Schema{p.Views[name].Required, optional, true}, MinSchema: AppSchema, Precondition: withinViewLimit,
+			Schema:        Schema{v.Required, optional, true}, MinSchema: AppSchema, Precondition: withinViewLimit,
 		}
 	}
 	return app

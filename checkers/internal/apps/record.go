@@ -12,7 +12,8 @@ import (
 // deletes it.
 type Record struct {
 	Type               string
-	Required, Optional Fields // its registers, as fields of the request that creates it
+	Required, Optional Fields   // its registers, as fields of the request that creates it
+	Meanings           Meanings // of its registers and ParentField, apart from those in Projection.Meanings
 	Editors            model.Actors
 	Relations          map[string]model.RelationRules
 
@@ -32,8 +33,14 @@ func (r Record) AddTo(p *Projection) {
 		Permissions: model.Permissions{Create: By(model.AnyWriter), Delete: By(deleters), Props: Registers(nil, r.Editors, names...)},
 		Relations:   r.Relations,
 	}
-	p.Writes["create_"+field] = r.creation(names)
+	one := withArticle(field)
+	itself := Meanings{field: "the " + field}
+	updated := maps.Clone(itself)
+	maps.Copy(updated, r.Meanings)
+	delete(updated, r.ParentField)
+	p.Writes["create_"+field] = r.creation(names).Described("Creates "+one+". Needs release 4.", r.Meanings)
 	p.Writes["update_"+field] = WriteSpec{
+		About: "Sets the given registers of " + one + ". " + whoMay(r.Editors), Meanings: updated,
 		Required: Fields{field: ElementID}, Optional: registers, Names: map[string][]string{field: {r.Type}}, Says: Sets(field, names...),
 		Denial: func(s *Scene, f Values) string {
 			if !slices.ContainsFunc(names, f.Has) {
@@ -42,7 +49,29 @@ func (r Record) AddTo(p *Projection) {
 			return s.Forbids(r.Editors, f.Element(field))
 		},
 	}
-	p.Writes["delete_"+field] = Deletion(field, deleters, r.Type)
+	p.Writes["delete_"+field] = Deletion(field, deleters, r.Type).Described("Deletes "+one+". "+whoMay(deleters), itself)
+}
+
+func withArticle(noun string) string {
+	if strings.IndexAny(noun, "aeiou") == 0 {
+		return "an " + noun
+	}
+	return "a " + noun
+}
+
+// whoMay says in a sentence who may change a record.
+func whoMay(who model.Actors) string {
+	switch {
+	case who&model.AnyWriter != 0:
+		return "Any writer may."
+	case who&model.ItsCreator != 0 && who&model.AdminsAndUp != 0:
+		return "Its creator and admins may."
+	case who&model.ItsCreator != 0:
+		return "Its creator may."
+	case who&model.AdminsAndUp != 0:
+		return "Admins may."
+	}
+	return "Owners may."
 }
 
 func (r Record) creation(registers []string) WriteSpec {

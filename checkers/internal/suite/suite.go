@@ -55,7 +55,7 @@ func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
 		{resources.NewBounds(t), index.ProtocolInUse(3)},
 		{signaling.New(t), len(t.Signals.Services) > 0},
 		{rollout.New(t), len(t.Rollout.Manifests) > 0},
-		{agents.New(history), t.Agents != nil},
+		{agents.New(history, catalog), t.Agents != nil},
 		{migration.New(history), migration.Applies(t)},
 	}
 }

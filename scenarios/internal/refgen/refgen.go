@@ -1,5 +1,5 @@
 // Package refgen extracts the entries of package reference from the declarations: the structs of a scenario with their
-// comments, spec.FileDefaults, the checkers' tables of requests with requests.txt, and results/report.terms.txt. Its test
+// comments, spec.FileDefaults, the checkers' tables of requests, and results/report.terms.txt. Its test
 // compares the generated files with them, and `go generate ./scenarios` rewrites those.
 //
 // The comment of a field is a phrase that says its meaning. It may end in

@@ -2,11 +2,8 @@ package refgen
 
 import (
 	"cmp"
-	"embed"
 	"errors"
 	"fmt"
-	"io/fs"
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -16,50 +13,24 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/reference"
 )
 
-//go:embed requests.txt apps/*.txt
-var requestFiles embed.FS
-
-// requestsText returns the lines of requests.txt and of the applications' files.
-func requestsText() (text string) {
-	files, _ := fs.Glob(requestFiles, "apps/*.txt")
-	for _, name := range append(files, "requests.txt") {
-		b, _ := requestFiles.ReadFile(name)
-		text += string(b)
-	}
-	return text
-}
-
-// requests returns the entries of all requests: their fields from the checkers' tables, and their meanings from requests.txt.
+// requests returns the entries of all requests, from their rows in the checkers' tables.
 func requests() (all reference.Entries, _ error) {
-	meanings, unused := map[string]string{}, map[string]bool{}
-	for line := range strings.Lines(requestsText()) {
-		if name, text, ok := strings.Cut(strings.TrimSpace(line), " | "); ok && name[0] != '#' {
-			meanings[name], unused[name] = text, true
-		}
-	}
 	var errs []error
-	meaning := func(names ...string) string {
-		for _, name := range names {
-			if text, ok := meanings[name]; ok {
-				delete(unused, name)
-				return text
-			}
-		}
-		errs = append(errs, fmt.Errorf("%s needs a line in scenarios/internal/refgen/requests.txt, or in its application's file beside that", names[0]))
-		return ""
-	}
 	for _, r := range checkers.Requests() {
-		e := reference.Entry{Topic: reference.Request, Name: r.Name, Group: r.App, About: meaning(r.Name)}
+		if r.About == "" {
+			errs = append(errs, fmt.Errorf("%s needs About in its row in checkers/internal/apps", r.Name))
+		}
+		e := reference.Entry{Topic: reference.Request, Name: r.Name, Group: r.App, About: r.About}
 		for _, f := range r.Fields {
+			if f.About == "" {
+				errs = append(errs, fmt.Errorf("%s needs the field %s in the Meanings of its row in checkers/internal/apps", r.Name, f.Name))
+			}
 			field := reference.Field{Key: f.Name, Type: string(f.Type)}
-			describeField(&field, "", meaning(r.Name+"."+f.Name, "*."+f.Name), nil)
+			describeField(&field, "", f.About, nil)
 			field.Required = f.Required
 			e.Fields = append(e.Fields, field)
 		}
 		all = append(all, e)
-	}
-	for _, name := range slices.Sorted(maps.Keys(unused)) {
-		errs = append(errs, fmt.Errorf("requests.txt describes %s, which does not exist", name))
 	}
 	return all, errors.Join(errs...)
 }

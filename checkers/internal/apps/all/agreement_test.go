@@ -8,6 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/node"
+	"github.com/lifegraph-os/lgos-sim/node/agent"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/testdata/nodetest"
 )
@@ -27,6 +28,22 @@ func TestKindsAgreeWithNode(t *testing.T) {
 func TestRequestsAgreeWithNode(t *testing.T) {
 	n := node.New(node.Config{Store: op.NewStore(1 << 10)})
 	compareNames(t, "request", nodetest.Requests(n), slices.Sorted(maps.Keys(Catalog().Requests)))
+}
+
+func TestRequestsOfAgentsAgreeWithNode(t *testing.T) {
+	var queries, proposals []string
+	for _, app := range Catalog().Apps {
+		for name, r := range app.Requests {
+			switch {
+			case r.ForAgents && r.ReadOnly:
+				queries = append(queries, name)
+			case r.ForAgents:
+				proposals = append(proposals, name)
+			}
+		}
+	}
+	compareNames(t, "the agents' query", agent.Queries(), queries)
+	compareNames(t, "the agents' proposal", agent.Proposals(), proposals)
 }
 
 func compareNames(t *testing.T, what string, inNode, inCheckers []string) {
@@ -53,6 +70,25 @@ func TestRowsAreComplete(t *testing.T) {
 			if r.Subscribes != nil && app.NewOracle == nil && app.Projection == nil {
 				t.Errorf("%s subscribes, but %s has no oracle", name, app.Name)
 			}
+		}
+	}
+}
+
+// TestMeaningsNameFields finds the meanings that outlived their fields. refgen finds the fields that lack one.
+func TestMeaningsNameFields(t *testing.T) {
+	for _, app := range Catalog().Apps {
+		unused := maps.Clone(app.Meanings)
+		for name, r := range app.Requests {
+			has := func(field string) bool { return r.Schema.Required[field] != nil || r.Schema.Optional[field] != nil }
+			for field := range r.Meanings {
+				if !has(field) {
+					t.Errorf("%s has a meaning for %s, which is none of its fields", name, field)
+				}
+			}
+			maps.DeleteFunc(unused, func(field, _ string) bool { return has(field) && r.Meanings[field] == "" })
+		}
+		for field := range unused {
+			t.Errorf("%s has a shared meaning for %s, which none of its requests uses", app.Name, field)
 		}
 	}
 }

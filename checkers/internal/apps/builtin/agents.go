@@ -18,6 +18,17 @@ func Agents() apps.App {
 		Name: "agents",
 		Requests: map[string]apps.Request{
 			"run_agent": {
+				About: "Runs an agent for the user. It shows the `state` running at once, and later done or failed. " +
+					"Needs release 3.",
+				Meanings: apps.Meanings{
+					"agent":     "the name of a built-in agent, or the SHA-256 of a module in hexadecimal",
+					"args":      "the agent's arguments; at most 64 KiB",
+					"deadline":  "milliseconds until the run fails, at most a day; 120000 if absent",
+					"fuel":      "fuel of the run, at most 4,000,000,000; 1,000,000,000 if absent",
+					"offload":   "which jobs workers compute: all (if absent) or inference",
+					"read_only": "whether the agent's proposals are refused",
+					"verify":    "has workers compute the run's jobs, under the strategy quorum, adaptive, spot-check or validator",
+				},
 				RequestTraits: model.RequestTraits{ReadOnly: true},
 				Schema: apps.Schema{
 					Required: apps.Fields{"agent": apps.TextOf(1, 128)},

@@ -28,6 +28,8 @@ func Compute() apps.App {
 		},
 		Requests: map[string]apps.Request{
 			"consent": {
+				About:    "Offers the host's device for other users' compute tasks, or withdraws it.",
+				Meanings: apps.Meanings{"on": "whether the user consents", "max": "most jobs at a time"},
 				Schema: apps.Schema{
 					Required: apps.Fields{"on": apps.Boolean},
 					Optional: apps.Fields{"max": apps.IntRange(0, math.MaxInt64)},
@@ -36,6 +38,14 @@ func Compute() apps.App {
 				Writes: apps.Arguments("on", "max"),
 			},
 			"submit_task": {
+				About: "Submits a compute task to the space's workers.",
+				Meanings: apps.Meanings{
+					"kernel":        "name of the compute kernel",
+					"quorum":        "equal results needed to accept one",
+					"workers":       "workers selected at first",
+					"commit_reveal": "workers commit to their results before any is shown; needs release 3, and from 2 × quorum − 1 to 1,024 workers",
+					"input":         "input of the kernel, in hexadecimal",
+				},
 				Schema: apps.Schema{
 					Required: apps.Fields{"kernel": apps.TextOf(1, model.MaxKernelBytes), "quorum": apps.IntRange(1,
 						model.MaxWorkers), "workers": apps.IntRange(1, model.MaxWorkers)},

@@ -29,6 +29,17 @@ func Graph() apps.App {
 	maps.Copy(requests, graphReads())
 	return apps.App{
 		Name: "graph",
+		Meanings: apps.Meanings{
+			"element": "the element, as $name of the step that created it",
+			"prop":    "name of the property",
+			"value":   "the value",
+			"type":    "type of the relation",
+			"from":    "source of the relation",
+			"key":     "the key",
+			"child":   "the element to move or remove",
+			"behind":  "the item after which it goes; empty means at the front",
+			"item":    "the item",
+		},
 		Kinds: map[string]model.Kind{
 			"graph.edit":     {Schema: 1, Sealable: true},
 			"text.edit":      {Schema: 1, Sealable: true},
@@ -43,11 +54,17 @@ func graphEdits() map[string]apps.Request {
 	anyText, nonEmpty := apps.TextOf(0, model.MaxOperationBytes), apps.TextOf(1, model.MaxOperationBytes)
 	return map[string]apps.Request{
 		"graph_create": {
+			About:        "Creates an element.",
+			Meanings:     apps.Meanings{"type": "type of the new element"},
+			ForAgents:    true,
 			Schema:       apps.Schema{Required: apps.Fields{"type": nonEmpty}},
 			Precondition: elementsLive,
 			Writes:       apps.Mutations(apps.Mutation{model.CreateNode, apps.Field("type")}),
 		},
 		"graph_relate": {
+			About:     "Creates a relation between two elements.",
+			Meanings:  apps.Meanings{"to": "target of the relation"},
+			ForAgents: true,
 			Schema: apps.Schema{
 				Required: apps.Fields{"type": nonEmpty, "from": apps.ElementID, "to": apps.ElementID},
 			},
@@ -57,11 +74,15 @@ func graphEdits() map[string]apps.Request {
 			),
 		},
 		"graph_delete": {
+			About:        "Deletes an element.",
+			ForAgents:    true,
 			Schema:       apps.Schema{Required: apps.Fields{"element": apps.ElementID}},
 			Precondition: elementsLive,
 			Writes:       apps.Mutations(apps.Mutation{model.DeleteElement, apps.Field("element")}),
 		},
 		"graph_set": {
+			About:     "Sets a register, in which the last writer wins.",
+			ForAgents: true,
 			Schema: apps.Schema{
 				Required: apps.Fields{"element": apps.ElementID, "prop": nonEmpty, "value": apps.AnyValue},
 			},
@@ -71,6 +92,8 @@ func graphEdits() map[string]apps.Request {
 			),
 		},
 		"graph_add": {
+			About:     "Adds a value to a set.",
+			ForAgents: true,
 			Schema: apps.Schema{
 				Required: apps.Fields{"element": apps.ElementID, "prop": nonEmpty, "value": apps.AnyValue},
 			},
@@ -80,6 +103,8 @@ func graphEdits() map[string]apps.Request {
 			),
 		},
 		"graph_remove": {
+			About:     "Removes a value from a set, as far as the node has seen it added.",
+			ForAgents: true,
 			Schema: apps.Schema{
 				Required: apps.Fields{"element": apps.ElementID, "prop": nonEmpty, "value": apps.AnyValue},
 			},
@@ -90,6 +115,9 @@ func graphEdits() map[string]apps.Request {
 			),
 		},
 		"graph_count": {
+			About:     "Adds to a counter.",
+			Meanings:  apps.Meanings{"delta": "the amount, which may be negative"},
+			ForAgents: true,
 			Schema: apps.Schema{
 				Required: apps.Fields{"element": apps.ElementID, "prop": nonEmpty},
 				Optional: apps.Fields{"delta": apps.IntRange(math.MinInt64, math.MaxInt64)},
@@ -100,6 +128,8 @@ func graphEdits() map[string]apps.Request {
 			),
 		},
 		"graph_meta": {
+			About:     "Sets one key of an element's metadata.",
+			ForAgents: true,
 			Schema: apps.Schema{
 				Required: apps.Fields{"element": apps.ElementID, "key": nonEmpty, "value": apps.AnyValue},
 			},
@@ -109,6 +139,9 @@ func graphEdits() map[string]apps.Request {
 			),
 		},
 		"graph_move": {
+			About:     "Points an element's first outgoing relation of a type to another element.",
+			Meanings:  apps.Meanings{"to": "the new target"},
+			ForAgents: true,
 			Schema: apps.Schema{
 				Required: apps.Fields{"type": nonEmpty, "from": apps.ElementID, "to": apps.ElementID},
 			},
@@ -118,6 +151,12 @@ func graphEdits() map[string]apps.Request {
 			),
 		},
 		"edit_text": {
+			About: "Inserts and deletes characters of a text.",
+			Meanings: apps.Meanings{
+				"patches": "edits as [position, code points to delete, text to insert]",
+				"version": "the operations to whose text the positions refer; empty means the node's current text",
+			},
+			ForAgents: true,
 			Schema: apps.Schema{
 				Required: apps.Fields{"element": apps.ElementID, "patches": textPatches},
 				Optional: apps.Fields{"prop": anyText, "version": apps.KeyList(0, math.MaxInt)},
@@ -133,6 +172,8 @@ func structureEdits() map[string]apps.Request {
 	anyText, nonEmpty := apps.TextOf(0, model.MaxOperationBytes), apps.TextOf(1, model.MaxOperationBytes)
 	return map[string]apps.Request{
 		"graph_assign": {
+			About:     "Sets a multi-value register, which keeps concurrent values. Needs release 2.",
+			ForAgents: true,
 			Schema: apps.Schema{
 				Required: apps.Fields{"element": apps.ElementID, "prop": nonEmpty, "value": apps.AnyValue},
 			},
@@ -144,6 +185,8 @@ func structureEdits() map[string]apps.Request {
 			),
 		},
 		"map_put": {
+			About:     "Sets an entry of a map. Needs release 2.",
+			ForAgents: true,
 			Schema: apps.Schema{
 				Required: apps.Fields{"element": apps.ElementID, "prop": nonEmpty, "value": apps.AnyValue},
 				Optional: apps.Fields{"key": anyText},
@@ -156,6 +199,8 @@ func structureEdits() map[string]apps.Request {
 			),
 		},
 		"map_remove": {
+			About:     "Removes an entry from a map. Needs release 2.",
+			ForAgents: true,
 			Schema: apps.Schema{
 				Required: apps.Fields{"element": apps.ElementID, "prop": nonEmpty},
 				Optional: apps.Fields{"key": anyText},
@@ -168,6 +213,13 @@ func structureEdits() map[string]apps.Request {
 			),
 		},
 		"tree_move": {
+			About: "Puts an element under a parent in a tree. Needs release 2.",
+			Meanings: apps.Meanings{
+				"element": "root of the tree",
+				"parent":  "the root, or an element in the tree",
+				"value":   "a value that the tree keeps with the child",
+			},
+			ForAgents: true,
 			Schema: apps.Schema{
 				Required: apps.Fields{"element": apps.ElementID, "prop": nonEmpty, "child": apps.ElementID,
 					"parent": apps.ElementID, "value": apps.AnyValue},
@@ -180,6 +232,9 @@ func structureEdits() map[string]apps.Request {
 			),
 		},
 		"tree_remove": {
+			About:     "Removes an element from a tree. Needs release 2.",
+			Meanings:  apps.Meanings{"element": "root of the tree"},
+			ForAgents: true,
 			Schema: apps.Schema{
 				Required: apps.Fields{"element": apps.ElementID, "prop": nonEmpty, "child": apps.ElementID},
 			},
@@ -190,6 +245,8 @@ func structureEdits() map[string]apps.Request {
 			),
 		},
 		"list_insert": {
+			About:     "Inserts an item into a list. Needs release 2.",
+			ForAgents: true,
 			Schema: apps.Schema{
 				Required: apps.Fields{"element": apps.ElementID, "prop": nonEmpty, "value": apps.AnyValue},
 				Optional: apps.Fields{"behind": apps.ElementID},
@@ -203,6 +260,8 @@ func structureEdits() map[string]apps.Request {
 			),
 		},
 		"list_move": {
+			About:     "Moves an item within a list. Needs release 2.",
+			ForAgents: true,
 			Schema: apps.Schema{
 				Required: apps.Fields{"element": apps.ElementID, "prop": nonEmpty, "item": apps.ElementID},
 				Optional: apps.Fields{"behind": apps.ElementID},
@@ -216,6 +275,8 @@ func structureEdits() map[string]apps.Request {
 			),
 		},
 		"list_set": {
+			About:     "Changes the value of an item of a list. Needs release 2.",
+			ForAgents: true,
 			Schema: apps.Schema{
 				Required: apps.Fields{"element": apps.ElementID, "prop": nonEmpty, "item": apps.ElementID,
 					"value": apps.AnyValue},
@@ -228,6 +289,8 @@ func structureEdits() map[string]apps.Request {
 			),
 		},
 		"list_remove": {
+			About:     "Removes an item from a list. Needs release 2.",
+			ForAgents: true,
 			Schema: apps.Schema{
 				Required: apps.Fields{"element": apps.ElementID, "prop": nonEmpty, "item": apps.ElementID},
 			},
@@ -238,6 +301,15 @@ func structureEdits() map[string]apps.Request {
 			),
 		},
 		"mark_text": {
+			About: "Sets or clears a mark on a range of a text. Needs release 2.",
+			Meanings: apps.Meanings{
+				"length": "length of the range",
+				"value":  "value of the mark; null clears it",
+				"at":     "position at which the range starts",
+				"grows":  "text that is typed at the end of the range gets the mark too",
+				"key":    "name of the mark, such as bold",
+			},
+			ForAgents: true,
 			Schema: apps.Schema{
 				Required: apps.Fields{"element": apps.ElementID, "prop": nonEmpty, "value": markValue,
 					"length": apps.IntRange(1, math.MaxInt64)},

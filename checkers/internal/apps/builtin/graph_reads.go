@@ -15,6 +15,7 @@ func graphReads() map[string]apps.Request {
 	anyText := apps.TextOf(0, model.MaxOperationBytes)
 	propertyRead := func(valueType, field string, empty byte) apps.Request {
 		return apps.Request{
+			ForAgents:     true,
 			RequestTraits: model.RequestTraits{ReadOnly: true},
 			Schema: apps.Schema{
 				Required: apps.Fields{"element": apps.ElementID},
@@ -27,16 +28,23 @@ func graphReads() map[string]apps.Request {
 	}
 	return map[string]apps.Request{
 		"find": {
+			About:         "Shows the `elements` of one type.",
+			Meanings:      apps.Meanings{"type": "type of the elements"},
+			ForAgents:     true,
 			RequestTraits: model.RequestTraits{ReadOnly: true},
 			Schema:        apps.Schema{Optional: apps.Fields{"type": anyText}},
 			Check:         apps.CheckListing,
 		},
 		"query": {
+			About:         "Shows the `elements` or the `total` that a graph query gives.",
+			Meanings:      apps.Meanings{"query": "the query"},
+			ForAgents:     true,
 			RequestTraits: model.RequestTraits{ReadOnly: true},
 			Schema:        apps.Schema{Required: apps.Fields{"query": queryText}},
 			Check:         apps.CheckQuery,
 		},
 		"watch_text": {
+			About:         "Subscribes to the operations on a text, in the order in which the node admits them.",
 			RequestTraits: model.RequestTraits{ReadOnly: true},
 			Schema: apps.Schema{
 				Required: apps.Fields{"element": apps.ElementID},
@@ -45,6 +53,11 @@ func graphReads() map[string]apps.Request {
 			Precondition: apps.SubscriptionLimit,
 		},
 		"view_cursors": {
+			About: "Translates between positions in a text and stable cursors. It shows `cursors` and `positions`.",
+			Meanings: apps.Meanings{
+				"cursors":   "cursors to translate into positions",
+				"positions": "positions to translate into cursors",
+			},
 			RequestTraits: model.RequestTraits{ReadOnly: true},
 			Schema: apps.Schema{
 				Required: apps.Fields{"element": apps.ElementID},
@@ -57,13 +70,20 @@ func graphReads() map[string]apps.Request {
 			Precondition: elementsLive,
 			Check:        apps.CheckCursors,
 		},
-		"view_text":   propertyRead("text", "text", 0x60),
-		"view_blocks": propertyRead("text", "blocks", 0x60),
-		"view_set":    propertyRead("set", "values", 0x80),
-		"view_values": propertyRead("values", "values", 0x80),
-		"view_map":    propertyRead("map", "entries", 0xa0),
-		"view_tree":   propertyRead("tree", "branches", 0x80),
-		"view_list":   propertyRead("list", "values", 0x80),
+		"view_text": propertyRead("text", "text", 0x60).Described(
+			"Shows the `text` of a property, and its `marks`.", nil),
+		"view_blocks": propertyRead("text", "blocks", 0x60).Described(
+			"Shows a text as `blocks`, such as paragraphs and headings.", nil),
+		"view_set": propertyRead("set", "values", 0x80).Described(
+			"Shows the `values` of a set.", nil),
+		"view_values": propertyRead("values", "values", 0x80).Described(
+			"Shows the `values` of a multi-value register.", nil),
+		"view_map": propertyRead("map", "entries", 0xa0).Described(
+			"Shows the `entries` of a map.", nil),
+		"view_tree": propertyRead("tree", "branches", 0x80).Described(
+			"Shows the `branches` of a tree, each as [child, parent, value].", nil),
+		"view_list": propertyRead("list", "values", 0x80).Described(
+			"Shows the `items` of a list and their `values`.", nil),
 	}
 }
 

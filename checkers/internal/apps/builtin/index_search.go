@@ -24,6 +24,12 @@ func IndexSearch() apps.App {
 		Name: "index search",
 		Requests: map[string]apps.Request{
 			"search_index": {
+				About: "Shows the `elements` that have all the words, according to an index that a task has built. " +
+					"Needs release 3.",
+				Meanings: apps.Meanings{
+					"index": "the output of a graph.index task",
+					"words": "the words to search for",
+				},
 				RequestTraits: model.RequestTraits{ReadOnly: true},
 				Schema: apps.Schema{
 					Required: apps.Fields{"index": apps.BytesUpTo(maxIndexBytes), "words": apps.TextOf(1, maxSearchBytes)},

@@ -23,13 +23,23 @@ func PrivateTasks() apps.App {
 	anyText := apps.TextOf(0, math.MaxInt)
 	names := apps.ListOf(apps.TextOf(0, model.MaxKernelBytes))
 	return apps.App{
-		Name: "tasks",
+		Name:     "tasks",
+		Meanings: apps.Meanings{"task": "the task's id, from the first reply to run_task"},
 		Kinds: map[string]model.Kind{
 			model.TermsKind:    {Schema: 3},
 			model.EvidenceKind: {Schema: 3},
 		},
 		Requests: map[string]apps.Request{
 			"set_terms": {
+				About: "Publishes the limits within which the host works on other users' tasks. " +
+					"Private tasks need terms and consent.",
+				Meanings: apps.Meanings{
+					"battery":   "least charge in percent while not charging; 0 sets no limit",
+					"hours":     "the second of the UTC day at which work may begin, and the one at which it must end; always if absent",
+					"kinds":     "kinds of job, of kernel, inference, query, index, view and agent; all if absent",
+					"share":     "percent of the time that the device may work, from 1 to 100; all of it if absent",
+					"validator": "whether the host referees instead of working; it counts only for an admin or owner",
+				},
 				Schema: apps.Schema{
 					Optional: apps.Fields{
 						"share": apps.IntRange(1, 100), "hours": hoursOfDay, "battery": apps.IntRange(0, 100),
@@ -42,11 +52,33 @@ func PrivateTasks() apps.App {
 				Writes:       statesTerms,
 			},
 			"power_status": {
+				About: "Reports the state of the device's battery.",
+				Meanings: apps.Meanings{
+					"battery":  "charge in percent",
+					"charging": "whether the battery is charging",
+				},
 				RequestTraits: model.RequestTraits{ReadOnly: true, Spaceless: true},
 				Schema:        apps.Schema{Required: apps.Fields{"battery": apps.IntRange(0, 100), "charging": apps.Boolean}, Strict: true},
 				MinSchema:     3,
 			},
 			"run_task": {
+				About: "Runs a private task on workers that the node draws, and reports its progress.",
+				Meanings: apps.Meanings{
+					"name":      "name of the job, such as a compute kernel or graph.query",
+					"audit":     "results checked, per thousand; 200 if absent, or 1000 under the validator strategy",
+					"compare":   "comparator, if looser than that of the job: exact, tolerance or top-k",
+					"deadline":  "milliseconds until the task fails, at most a day; 120000 if absent",
+					"devices":   "device profiles that may run the task; any if absent",
+					"input":     "input of the job, in hexadecimal; at most 8 MiB",
+					"lease":     "milliseconds that a worker may take without progress, from 100 to 600000; 10000 if absent",
+					"priority":  "from 0 to 9; higher runs first",
+					"quorum":    "agreeing workers that the quorum strategy needs, from 1 to 16; 2 if absent",
+					"referee":   "none makes the adaptive strategy resolve a disagreement by more workers; auto if absent",
+					"retries":   "failed attempts after which the task fails, from 0 to 64; 8 if absent",
+					"steps":     "times that the job is applied to its own output, from 1 to 4096",
+					"tolerance": "greatest absolute difference between outputs that count as equal",
+					"verify":    "verification strategy: quorum (if absent), adaptive, spot-check, validator or bisection",
+				},
 				RequestTraits: followed,
 				Schema: apps.Schema{
 					Required: apps.Fields{"name": apps.TextOf(1, model.MaxKernelBytes)},
@@ -62,8 +94,14 @@ func PrivateTasks() apps.App {
 				MinSchema:    3,
 				Precondition: privateTaskCanRun,
 			},
-			"task_status": {RequestTraits: followed, Schema: namesTask, MinSchema: 3, Precondition: taskIsKnown},
-			"cancel_task": {RequestTraits: local, Schema: namesTask, MinSchema: 3, Precondition: taskIsKnown},
+			"task_status": {
+				About:         "Reports the state of a private task, and its later states.",
+				RequestTraits: followed, Schema: namesTask, MinSchema: 3, Precondition: taskIsKnown,
+			},
+			"cancel_task": {
+				About:         "Cancels a private task.",
+				RequestTraits: local, Schema: namesTask, MinSchema: 3, Precondition: taskIsKnown,
+			},
 		},
 	}
 }

@@ -18,11 +18,20 @@ func Remote() apps.App {
 		},
 		Requests: map[string]apps.Request{
 			"view_quorum": {
+				About:         "Reads the operations on an element from a quorum of beacons. Needs release 3.",
+				Meanings:      apps.Meanings{"element": "the element, as $name of the step that created it"},
 				RequestTraits: model.RequestTraits{ReadOnly: true, Remote: true},
 				Schema:        apps.Schema{Required: apps.Fields{"element": apps.ElementID}},
 				Precondition:  hasBeacons,
 			},
 			"view_across": {
+				About: "Evaluates a view on several spaces, and fetches those that the node does not replicate. " +
+					"Needs release 3.",
+				Meanings: apps.Meanings{
+					"spaces":   "names of the spaces",
+					"view":     "name of a request that reads the graph, whose fields stand beside this one",
+					"priority": "read the beacons' copy of a priority subgraph, where a space has one",
+				},
 				RequestTraits: model.RequestTraits{ReadOnly: true, Remote: true},
 				Schema: apps.Schema{
 					Required: apps.Fields{"spaces": apps.KeyList(1, math.MaxInt), "view": nonEmpty},
@@ -31,6 +40,8 @@ func Remote() apps.App {
 				Precondition: undecided,
 			},
 			"place_space": {
+				About:         "Moves the space to other beacons. Needs release 3.",
+				Meanings:      apps.Meanings{"acks": "write quorum", "beacons": "the beacons, as groups or addresses"},
 				RequestTraits: model.RequestTraits{Remote: true},
 				Schema: apps.Schema{
 					Required: apps.Fields{"beacons": apps.ListOf(apps.IntRange(1, math.MaxUint32)),

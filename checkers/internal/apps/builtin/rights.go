@@ -16,6 +16,12 @@ func Rights() apps.App {
 		"policy": apps.ListOf(apps.AnyValue)}
 	return apps.App{
 		Name: "rights",
+		Meanings: apps.Meanings{
+			"who":    "the users, as groups or host numbers",
+			"until":  "when it expires by the timekeepers, as a virtual time such as 20s or in Unix milliseconds; 0 means never",
+			"epoch":  "the epoch with which it expires; 0 means none",
+			"policy": "rules that limit what may be written, each with `kinds`, `types`, `fields` or `under`",
+		},
 		Kinds: map[string]model.Kind{
 			"space.create":    {Schema: 1},
 			"rights.grant":    {Schema: 1},
@@ -29,6 +35,8 @@ func Rights() apps.App {
 		},
 		Requests: map[string]apps.Request{
 			"grant": {
+				About:    "Gives users a role.",
+				Meanings: apps.Meanings{"role": "guest, member or admin, or 1 to 3"},
 				Schema: apps.Schema{
 					Required: apps.Fields{"who": apps.KeyList(1, math.MaxInt),
 						"role": apps.IntRange(model.RoleGuest, model.RoleAdmin)},
@@ -37,6 +45,8 @@ func Rights() apps.App {
 				Writes: rightsChange,
 			},
 			"delegate": {
+				About:    "Lets users act with the requester's own rights.",
+				Meanings: apps.Meanings{"role": "guest or member, or 1 or 2"},
 				Schema: apps.Schema{
 					Required: apps.Fields{"who": apps.KeyList(1, model.MaxDelegates),
 						"role": apps.IntRange(model.RoleGuest, model.RoleMember)},
@@ -45,16 +55,20 @@ func Rights() apps.App {
 				Writes: rightsChange,
 			},
 			"revoke": {
+				About:  "Takes away users' roles.",
 				Schema: apps.Schema{Required: apps.Fields{"who": apps.KeyList(1, math.MaxInt)}},
 				Writes: rightsChange,
 			},
 			"recall": {
+				About:  "Ends the requester's delegations to users.",
 				Schema: apps.Schema{Required: apps.Fields{"who": apps.KeyList(1, math.MaxInt)}},
 				Writes: rightsChange,
 			},
 			"begin_epoch": {
-				Schema: apps.Schema{Required: apps.Fields{"epoch": apps.IntRange(1, math.MaxInt64)}},
-				Writes: apps.Arguments("epoch"),
+				About:    "Begins an epoch, which ends the grants that expire with it.",
+				Meanings: apps.Meanings{"epoch": "number of the epoch"},
+				Schema:   apps.Schema{Required: apps.Fields{"epoch": apps.IntRange(1, math.MaxInt64)}},
+				Writes:   apps.Arguments("epoch"),
 			},
 		},
 	}

@@ -13,6 +13,8 @@ func Session() apps.App {
 		Requests: map[string]apps.Request{
 			// It names no space, so the convergence checker validates it itself.
 			"sign_in": {
+				About:         "Makes an identity the node's user.",
+				Meanings:      apps.Meanings{"seed": "the user who signs in, as a group of one host or a host number"},
 				RequestTraits: model.RequestTraits{ReadOnly: true},
 				Schema:        apps.Schema{Required: apps.Fields{"seed": apps.BytesOf(32)}},
 			},

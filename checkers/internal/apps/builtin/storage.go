@@ -13,14 +13,19 @@ func Storage() apps.App {
 		Name: "storage",
 		Requests: map[string]apps.Request{
 			"view_storage": {
+				About: "Shows how safely the node stores the space. " +
+					"It counts `operations`, and those that are `unsaved`, `undurable`, `missing` and `stable`.",
 				RequestTraits: model.RequestTraits{ReadOnly: true},
 				Check:         apps.CheckOperationCount,
 			},
 			"export_space": {
+				About:         "Shows all operations of the space as one bundle.",
 				RequestTraits: model.RequestTraits{ReadOnly: true},
 				Check:         apps.CheckExport,
 			},
 			"import_space": {
+				About:         "Admits the operations of an exported bundle. From a damaged one it takes what is intact.",
+				Meanings:      apps.Meanings{"bundle": "what export_space showed"},
 				RequestTraits: model.RequestTraits{ReadOnly: true},
 				Schema:        apps.Schema{Required: apps.Fields{"bundle": apps.BytesUpTo(math.MaxInt)}},
 				Precondition:  importPrecondition,

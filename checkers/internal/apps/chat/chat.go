@@ -24,6 +24,12 @@ const (
 func App() apps.App {
 	return apps.App{
 		Name: "chat",
+		Meanings: apps.Meanings{
+			"channel": "the channel, as $name of the step that created it",
+			"message": "the message, as $name of the step that sent it",
+			"text":    "text of the message",
+			"emoji":   "the reaction",
+		},
 		Kinds: map[string]model.Kind{
 			"create_channel":  {Schema: 1, Sealable: true},
 			"create_thread":   {Schema: 1, Sealable: true},
@@ -35,13 +41,19 @@ func App() apps.App {
 		},
 		Requests: map[string]apps.Request{
 			"create_channel": {
-				Schema: apps.Schema{Required: apps.Fields{"name": apps.TextOf(1, maxName)}, Strict: true},
+				About:     "Creates a channel.",
+				Meanings:  apps.Meanings{"name": "name of the channel"},
+				ForAgents: true,
+				Schema:    apps.Schema{Required: apps.Fields{"name": apps.TextOf(1, maxName)}, Strict: true},
 				Writes: apps.Mutations(
 					apps.Mutation{model.CreateNode, "Channel"},
 					apps.Mutation{model.SetRegister, 0, "name", apps.Field("name")},
 				),
 			},
 			"create_thread": {
+				About:     "Creates a thread in a channel.",
+				Meanings:  apps.Meanings{"title": "title of the thread"},
+				ForAgents: true,
 				Schema: apps.Schema{
 					Required: apps.Fields{"channel": apps.ElementID, "title": apps.TextOf(1, maxName)},
 					Strict:   true,
@@ -54,6 +66,12 @@ func App() apps.App {
 				),
 			},
 			"send_message": {
+				About: "Sends a message to a channel.",
+				Meanings: apps.Meanings{
+					"mentions": "the users that it mentions, as groups or host numbers",
+					"thread":   "a thread of that channel",
+				},
+				ForAgents: true,
 				Schema: apps.Schema{
 					Required: apps.Fields{"channel": apps.ElementID, "text": apps.TextOf(1, maxText)},
 					Optional: apps.Fields{"thread": apps.ElementID, "mentions": apps.KeyList(0, maxMentions)},
@@ -63,6 +81,9 @@ func App() apps.App {
 				Writes:       sentMessage,
 			},
 			"edit_message": {
+				About: "Changes the text of a message. Only its author or an admin may. " +
+					"From node release 4 on, concurrent edits are merged.",
+				ForAgents: true,
 				Schema: apps.Schema{
 					Required: apps.Fields{"message": apps.ElementID, "text": apps.TextOf(1, maxText)},
 					Strict:   true,
@@ -74,11 +95,15 @@ func App() apps.App {
 				),
 			},
 			"delete_message": {
+				About:        "Deletes a message. Only its author or an admin may.",
+				ForAgents:    true,
 				Schema:       apps.Schema{Required: apps.Fields{"message": apps.ElementID}, Strict: true},
 				Precondition: liveAnd(mayChangeMessage),
 				Writes:       apps.Mutations(apps.Mutation{model.DeleteElement, apps.Field("message")}),
 			},
 			"add_reaction": {
+				About:     "Adds the user's reaction to a message. Needs release 2.",
+				ForAgents: true,
 				Schema: apps.Schema{
 					Required: apps.Fields{"message": apps.ElementID, "emoji": apps.TextOf(1, maxEmoji)},
 					Strict:   true,
@@ -91,6 +116,8 @@ func App() apps.App {
 				),
 			},
 			"remove_reaction": {
+				About:     "Removes the user's own reaction from a message. Needs release 2.",
+				ForAgents: true,
 				Schema: apps.Schema{
 					Required: apps.Fields{"message": apps.ElementID, "emoji": apps.TextOf(1, maxEmoji)},
 					Strict:   true,
@@ -103,6 +130,12 @@ func App() apps.App {
 				),
 			},
 			"view_chat": {
+				About: "Shows the `name`, `threads` and `messages` of a channel.",
+				Meanings: apps.Meanings{
+					"last":      "show only this many of the latest messages; 0 means all",
+					"subscribe": "show the channel again after every change",
+				},
+				ForAgents:     true,
 				RequestTraits: model.RequestTraits{ReadOnly: true, Subscribes: subscribes},
 				Schema: apps.Schema{
 					Required: apps.Fields{"channel": apps.ElementID},
@@ -115,6 +148,8 @@ func App() apps.App {
 				},
 			},
 			"list_channels": {
+				About:         "Shows the channels of the space, as `elements`.",
+				ForAgents:     true,
 				RequestTraits: model.RequestTraits{ReadOnly: true},
 				Check:         apps.CheckListing,
 				Render: func(g *views.Graph, _ cbor.DecMode, _ []byte) any {

@@ -26,7 +26,8 @@ func Inbox() apps.App {
 	}
 	file, length := []string{"name", "media_type", "size", "hash"}, apps.IntRange(1, 1000)
 	return apps.Projection{
-		Name: "chat",
+		Name:     "chat",
+		Meanings: apps.Meanings{"channel": "the channel", "message": "the message"},
 		Types: map[string]model.VertexRules{
 			"Attachment":     {Permissions: immutable(apps.By(responsible), file...), Relations: leads("attached_to", "Message")},
 			"ChatReadMarker": {Permissions: immutable(nil, "channel", "thread", "clock", "through")},
@@ -35,6 +36,13 @@ func Inbox() apps.App {
 		},
 		Writes: map[string]apps.WriteSpec{
 			"add_attachment": {
+				About: "Attaches a file to a message, by its hash. Only the message's author may. Needs release 4.",
+				Meanings: apps.Meanings{
+					"hash":       "the SHA-256 of the content",
+					"media_type": "such as image/png",
+					"name":       "the file's name",
+					"size":       "in bytes",
+				},
 				Required: apps.Fields{
 					"message": apps.ElementID, "name": apps.TextOf(1, maxName), "media_type": mediaType,
 					"size": apps.IntRange(0, maxFileSize), "hash": apps.BytesOf(32),
@@ -43,32 +51,73 @@ func Inbox() apps.App {
 				Denial: func(s *apps.Scene, f apps.Values) string { return s.Forbids(model.ItsCreator, f.Element("message")) },
 				Says:   apps.Creates("Attachment", file, apps.Mutation{model.CreateRelation, "attached_to", 0, apps.Field("message")}),
 			},
-			"remove_attachment": apps.Deletion("attachment", responsible, "Attachment"),
+			"remove_attachment": apps.Deletion("attachment", responsible, "Attachment").Described(
+				"Removes an attachment. Its creator and admins may.", apps.Meanings{"attachment": "the attachment"}),
 			"mark_chat_read": {
+				About: "Marks the messages that the node has in a channel as read by the user. " +
+					"Those that arrive later stay unread. Needs release 4.",
+				Meanings: apps.Meanings{
+					"thread":  "mark only this thread",
+					"through": "the last message to mark; by default the latest",
+				},
 				Required: apps.Fields{"channel": apps.ElementID}, Optional: apps.Fields{"thread": apps.ElementID, "through": apps.ElementID},
 				Names:  map[string][]string{"channel": {"Channel"}, "thread": {"Thread"}, "through": {"Message"}},
 				Denial: denyMarkRead, Effect: markedRead,
 			},
 			"mark_chat_unread": {
+				About:    "Makes a message unread for the user again. Needs release 4.",
 				Required: apps.Fields{"message": apps.ElementID}, Names: map[string][]string{"message": {"Message"}},
 				Denial: denyMarkUnread,
 				Says:   apps.Creates("ChatUnreadMark", nil, apps.Mutation{model.CreateRelation, "marks_unread", 0, apps.Field("message")}),
 			},
 			"set_channel_project": {
+				About:    "Names a channel's project. A link from the channel to a goal takes precedence. Needs release 4.",
+				Meanings: apps.Meanings{"name": "the project's name; empty for none"},
 				Required: apps.Fields{"channel": apps.ElementID, "name": apps.TextOf(0, maxName)},
 				Names:    map[string][]string{"channel": {"Channel"}}, Denial: denySetProject,
 				Says: apps.Creates("ChatProject", []string{"name"}, apps.Mutation{model.CreateRelation, "project_of", 0, apps.Field("channel")}),
 			},
 		},
 		Views: map[string]apps.ViewSpec{
-			"view_inbox": {Optional: apps.Fields{"limit": length}, Render: viewInbox},
+			"view_inbox": {
+				About: "Shows the channels by latest message, and the projects, with the user's unread counts. " +
+					"Needs release 4.",
+				Meanings:  apps.Meanings{"limit": "how many channels; 50 by default"},
+				ForAgents: true,
+				Optional:  apps.Fields{"limit": length}, Render: viewInbox,
+			},
 			"view_channel": {
-				Required: apps.Fields{"channel": apps.ElementID}, Render: viewChannel,
+				About: "Shows a channel's threads, participants and latest messages, with attachments, links, hints " +
+					"and what is unread. Needs release 4.",
+				Meanings: apps.Meanings{
+					"last":   "how many messages; 50 by default",
+					"skip":   "how many of the latest messages to leave out",
+					"thread": "list only the messages of this thread",
+				},
+				ForAgents: true,
+				Required:  apps.Fields{"channel": apps.ElementID}, Render: viewChannel,
 				Optional: apps.Fields{"thread": apps.ElementID, "last": length, "skip": apps.IntRange(0, math.MaxInt32)},
 			},
-			"view_chat_participant": {Optional: apps.Fields{"who": apps.Identity, "last": length}, Render: viewParticipant},
+			"view_chat_participant": {
+				About: "Shows the latest messages by a user and those that mention the user, across channels. " +
+					"Needs release 4.",
+				Meanings: apps.Meanings{
+					"last": "how many of each; 50 by default",
+					"who":  "the user; by default the one who is signed in",
+				},
+				ForAgents: true,
+				Optional:  apps.Fields{"who": apps.Identity, "last": length}, Render: viewParticipant,
+			},
 			"view_chat_project": {
-				Optional: apps.Fields{"goal": apps.ElementID, "name": apps.TextOf(1, maxName), "last": length}, Render: viewProject,
+				About: "Shows a project's channels and their latest messages; without goal and name, those in no " +
+					"project. Needs release 4.",
+				Meanings: apps.Meanings{
+					"goal": "the goal that the channels link to",
+					"last": "how many messages; 50 by default",
+					"name": "the project's name, if goal is left out",
+				},
+				ForAgents: true,
+				Optional:  apps.Fields{"goal": apps.ElementID, "name": apps.TextOf(1, maxName), "last": length}, Render: viewProject,
 			},
 		},
 		Invariants: inboxInvariants(),

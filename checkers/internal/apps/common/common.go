@@ -24,18 +24,39 @@ func App() apps.App {
 		},
 		Writes: map[string]apps.WriteSpec{
 			"add_link": {
+				About: "Links two elements of any applications. Needs release 4.",
+				Meanings: apps.Meanings{
+					"from":  "the element that refers to the other",
+					"to":    "the element that it refers to",
+					"label": "what the link means",
+				},
 				Required: apps.Fields{"from": apps.ElementID, "to": apps.ElementID}, Optional: apps.Fields{"label": apps.TextOf(0, 100)},
 				Names: map[string][]string{"from": nil, "to": nil}, Denial: linksToItself, Effect: linked,
 			},
-			"remove_link": apps.Deletion("reference", creatorOrAdmin, "Reference"),
+			"remove_link": apps.Deletion("reference", creatorOrAdmin, "Reference").Described(
+				"Removes a link. Its creator and admins may.", apps.Meanings{"reference": "the link"}),
 			"post_hint": {
-				Required: apps.Fields{"about": apps.ElementID, "kind": apps.TextOf(1, 40), "value": apps.AnyValue},
-				Names:    map[string][]string{"about": nil},
-				Says:     apps.Creates("Hint", []string{"kind", "value"}, apps.Mutation{model.CreateRelation, "about", 0, apps.Field("about")}),
+				About: "Shows an agent's output beside an element. It hides older hints of the same kind. Needs release 4.",
+				Meanings: apps.Meanings{
+					"about": "the element",
+					"kind":  "what the hint is, such as summary",
+					"value": "the value",
+				},
+				ForAgents: true,
+				Required:  apps.Fields{"about": apps.ElementID, "kind": apps.TextOf(1, 40), "value": apps.AnyValue},
+				Names:     map[string][]string{"about": nil},
+				Says:      apps.Creates("Hint", []string{"kind", "value"}, apps.Mutation{model.CreateRelation, "about", 0, apps.Field("about")}),
 			},
-			"dismiss_hint": apps.Deletion("hint", creatorOrAdmin, "Hint"),
+			"dismiss_hint": apps.Deletion("hint", creatorOrAdmin, "Hint").Described(
+				"Removes a hint. Its creator and admins may.", apps.Meanings{"hint": "the hint"}),
 		},
-		Views: map[string]apps.ViewSpec{"view_links": {Required: apps.Fields{"element": apps.ElementID}, Render: viewLinks}},
+		Views: map[string]apps.ViewSpec{
+			"view_links": {
+				About:    "Shows the summary of an element of any application, with its links and hints. Needs release 4.",
+				Meanings: apps.Meanings{"element": "the element, as $name of the step that created it"},
+				Required: apps.Fields{"element": apps.ElementID}, Render: viewLinks,
+			},
+		},
 	}.App()
 }
 

@@ -17,11 +17,52 @@ func App() apps.App {
 	document := apps.Fields{"document": apps.ElementID}
 	return apps.Projection{
 		Name: "editor", Types: types(), Writes: writes(), Invariants: invariants(),
+		Meanings: apps.Meanings{
+			"document":   "the document",
+			"op":         "insert, delete, split, merge, annotate or type",
+			"block":      "the block",
+			"at":         "a position in the block's text, in characters",
+			"length":     "how many characters to mark, or to replace",
+			"text":       "for type: the text to insert",
+			"content":    "for insert: a block, or a doc with several, as a text of ProseMirror JSON",
+			"before":     "for insert: put the content before the block, not after it",
+			"mark":       "for annotate: link, bold, code, italic, strike or underline",
+			"href":       "for annotate: where a link leads",
+			"remove":     "for annotate: remove the mark",
+			"branch":     "the branch",
+			"suggestion": "the suggestion",
+			"comment":    "the comment",
+		},
 		Views: map[string]apps.ViewSpec{
-			"view_documents":        {Optional: apps.Fields{"limit": limit}, Render: viewDocuments},
-			"view_document":         {Required: document, Optional: apps.Fields{"as_of": line, "limit": limit}, Render: viewDocument},
-			"get_document_subgraph": {Required: document, Render: subgraph},
-			"compare_versions":      {Required: document, Optional: apps.Fields{"from": line, "to": line}, Render: comparison},
+			"view_documents": {
+				About:     "Lists the documents, with their sizes and what is open in them. Needs release 4.",
+				Meanings:  apps.Meanings{"limit": "how many of the newest to show; 50 by default"},
+				ForAgents: true,
+				Optional:  apps.Fields{"limit": limit}, Render: viewDocuments,
+			},
+			"view_document": {
+				About: "Shows a document as ProseMirror JSON, with its blocks, sections, comments, proposals and versions.",
+				Meanings: apps.Meanings{
+					"as_of": "a version, a branch or a suggestion, to show instead of the main line",
+					"limit": "how many of the newest comments, suggestions, branches and versions to show; 50 by default",
+				},
+				ForAgents: true,
+				Required:  document, Optional: apps.Fields{"as_of": line, "limit": limit}, Render: viewDocument,
+			},
+			"get_document_subgraph": {
+				About:     "Shows the vertices and relations of a document's main line.",
+				ForAgents: true,
+				Required:  document, Render: subgraph,
+			},
+			"compare_versions": {
+				About: "Lists the blocks that differ between two lines of a document.",
+				Meanings: apps.Meanings{
+					"from": "a version, a branch or a suggestion; the main line by default",
+					"to":   "the line to compare it with; the main line by default",
+				},
+				ForAgents: true,
+				Required:  document, Optional: apps.Fields{"from": line, "to": line}, Render: comparison,
+			},
 		},
 	}.App()
 }
@@ -86,37 +127,86 @@ func writes() map[string]apps.WriteSpec {
 		}
 	}
 	return map[string]apps.WriteSpec{
-		"create_document": {Required: apps.Fields{"title": title}, Optional: apps.Fields{"content": content}, Denial: badDocument, Effect: created},
-		"rename_document": {Required: titled, Names: inDocument, Says: apps.Sets("document", "title")},
-		"delete_document": apps.Deletion("document", creatorOrAdmin, "Document"),
+		"create_document": {
+			About: "Creates a document. Needs release 4.",
+			Meanings: apps.Meanings{
+				"title":   "its title",
+				"content": "its first content, as a text of ProseMirror JSON",
+			},
+			Required: apps.Fields{"title": title},
+			Optional: apps.Fields{"content": content},
+			Denial:   badDocument,
+			Effect:   created,
+		},
+		"rename_document": {
+			About:    "Changes a document's title.",
+			Meanings: apps.Meanings{"title": "the new title"},
+			Required: titled, Names: inDocument, Says: apps.Sets("document", "title"),
+		},
+		"delete_document": apps.Deletion("document", creatorOrAdmin, "Document").Described(
+			"Deletes a document. Its creator and admins may.", nil),
 		"apply_block_op": {
+			About: "Edits a block of a document, in the main line or in a branch.",
+			Meanings: apps.Meanings{
+				"branch": "the open branch to edit instead of the main line",
+				"target": "for annotate: the element that a link leads to, which also gets a Reference from the block",
+			},
 			Required: blockOp, Optional: with(details, apps.Fields{"branch": id, "target": id}),
 			Names: names{"document": {"Document"}, "branch": {"Branch"}, "target": nil}, Denial: badBlockOp, Effect: edited,
 		},
-		"suggest_block_op": {Required: with(blockOp, apps.Fields{"title": title}), Optional: details, Names: inDocument, Denial: badBlockOp, Effect: edited},
+		"suggest_block_op": {
+			About:    "Proposes an edit of a block, which is hidden until it is accepted.",
+			Meanings: apps.Meanings{"title": "what the suggestion is about"},
+			Required: with(blockOp, apps.Fields{"title": title}),
+			Optional: details,
+			Names:    inDocument,
+			Denial:   badBlockOp,
+			Effect:   edited,
+		},
 		"lock_logical_section": {
+			About:    "Shows others that the user works on a section. It prevents no edit.",
+			Meanings: apps.Meanings{"section": "the section"},
 			Required: apps.Fields{"section": id}, Names: names{"section": {"Section"}}, Denial: alreadyLocked,
 			Says: apps.Creates("SectionLock", nil, apps.Mutation{model.CreateRelation, "lock_on", 0, apps.Field("section")}),
 		},
-		"unlock_logical_section": apps.Deletion("lock", creatorOrAdmin, "SectionLock"),
+		"unlock_logical_section": apps.Deletion("lock", creatorOrAdmin, "SectionLock").Described(
+			"Releases a lock. Its holder and admins may.", apps.Meanings{"lock": "the lock"}),
 		"add_comment": {
+			About: "Comments on a range of a block's text. The comment follows that text through edits.",
+			Meanings: apps.Meanings{
+				"at":     "where the range begins, in characters",
+				"length": "its length",
+				"text":   "the comment",
+			},
 			Required: apps.Fields{"document": id, "block": id, "at": position, "length": position, "text": apps.TextOf(1, 2000)},
 			Names:    inDocument, Denial: badComment, Effect: commented,
 		},
 		"resolve_comment": {
+			About:    "Resolves a comment, or opens it again.",
+			Meanings: apps.Meanings{"resolved": "whether it is resolved"},
 			Required: apps.Fields{"comment": id, "resolved": apps.Boolean}, Names: names{"comment": {"Comment"}}, Says: apps.Sets("comment", "resolved"),
 		},
-		"delete_comment":    apps.Deletion("comment", creatorOrAdmin, "Comment"),
-		"accept_suggestion": decision("suggestion", "Suggestion", "accepted"),
-		"reject_suggestion": decision("suggestion", "Suggestion", "rejected"),
-		"create_branch":     attached("Branch", "proposal_for"),
+		"delete_comment": apps.Deletion("comment", creatorOrAdmin, "Comment").Described(
+			"Deletes a comment. Its author and admins may.", nil),
+		"accept_suggestion": decision("suggestion", "Suggestion", "accepted").Described(
+			"Makes an open suggestion part of its document.", nil),
+		"reject_suggestion": decision("suggestion", "Suggestion", "rejected").Described(
+			"Closes an open suggestion without its edit.", nil),
+		"create_branch": attached("Branch", "proposal_for").Described(
+			"Opens a line of edits that are hidden until they are merged.",
+			apps.Meanings{"title": "what the branch is for"}),
 		"review_branch": {
+			About:    "Reviews another user's open branch, replacing the user's earlier review.",
+			Meanings: apps.Meanings{"verdict": "approve or request_changes", "text": "a remark"},
 			Required: apps.Fields{"branch": id, "verdict": apps.OneOf("approve", "request_changes")}, Optional: apps.Fields{"text": apps.TextOf(0, 2000)},
 			Names: names{"branch": {"Branch"}}, Denial: badReview,
 			Says: apps.Creates("Review", []string{"verdict", "text"}, apps.Mutation{model.CreateRelation, "review_of", 0, apps.Field("branch")}),
 		},
-		"merge_branch":  decision("branch", "Branch", "merged"),
-		"reject_branch": decision("branch", "Branch", "rejected"),
-		"save_version":  attached("Version", "version_of"),
+		"merge_branch": decision("branch", "Branch", "merged").Described(
+			"Makes the edits of an approved branch that this node has part of its document.", nil),
+		"reject_branch": decision("branch", "Branch", "rejected").Described(
+			"Closes an open branch without its edits.", nil),
+		"save_version": attached("Version", "version_of").Described(
+			"Names the present state of a document's main line.", apps.Meanings{"title": "the name"}),
 	}
 }

@@ -31,6 +31,13 @@ func App() apps.App {
 	following := apps.Fields{"feed": apps.ElementID, "element": apps.ElementID}
 	return apps.Projection{
 		Name: "hub",
+		Meanings: apps.Meanings{
+			"feed":           "the feed",
+			"name":           "name of the feed",
+			"members":        "the users of a team, as groups or host numbers",
+			"events":         "any of node_created, node_updated, relation_created and agent_event; empty means all",
+			"digest_seconds": "how long after new activity beacons sign a digest; 0 means that this feed asks for none",
+		},
 		Types: map[string]model.VertexRules{
 			"Feed": {
 				Permissions: model.Permissions{
@@ -46,11 +53,14 @@ func App() apps.App {
 		},
 		Writes: map[string]apps.WriteSpec{
 			"create_feed": {
+				About:    "Creates a feed of activity. Needs release 4.",
+				Meanings: apps.Meanings{"scope": "personal, team or guild"},
 				Required: apps.Fields{"name": name, "scope": apps.OneOf("personal", "team", "guild")},
 				Optional: apps.Fields{"members": members, "events": events, "digest_seconds": seconds},
 				Says:     apps.Creates("Feed", slices.Concat(settings, []string{"scope"})),
 			},
 			"configure_feed": {
+				About:    "Changes the settings of a feed. Its creator and admins may.",
 				Required: apps.Fields{"feed": apps.ElementID},
 				Optional: apps.Fields{"name": name, "members": members, "events": events, "digest_seconds": seconds},
 				Names:    map[string][]string{"feed": {"Feed"}}, Says: apps.Sets("feed", settings...),
@@ -61,22 +71,52 @@ func App() apps.App {
 					return s.Forbids(creatorOrAdmin, f.Element("feed"))
 				},
 			},
-			"delete_feed": apps.Deletion("feed", creatorOrAdmin, "Feed"),
+			"delete_feed": apps.Deletion("feed", creatorOrAdmin, "Feed").Described(
+				"Deletes a feed. Its creator and admins may.", nil),
 			"follow_element": {
+				About:    "Adds the activity of an element, and of what is filed under it, to one of the user's feeds.",
+				Meanings: apps.Meanings{"element": "the element, as $name of the step that created it"},
 				Required: following, Names: map[string][]string{"feed": {"Feed"}, "element": nil}, Denial: cannotFollow,
 				Says: apps.Mutations(apps.Mutation{model.CreateRelation, "follows", apps.Field("feed"), apps.Field("element")}),
 			},
-			"unfollow_element":        {Required: following, Names: map[string][]string{"feed": {"Feed"}}, Denial: cannotUnfollow, Effect: unfollowed},
-			"mark_notifications_read": {Optional: apps.Fields{"items": shortList(100, apps.ElementID)}, Denial: nothingToMark, Effect: marked},
+			"unfollow_element": {
+				About:    "Removes a followed element from one of the user's feeds.",
+				Meanings: apps.Meanings{"element": "the element, as $name of the step that created it"},
+				Required: following,
+				Names:    map[string][]string{"feed": {"Feed"}},
+				Denial:   cannotUnfollow,
+				Effect:   unfollowed,
+			},
+			"mark_notifications_read": {
+				About:    "Marks notifications as read.",
+				Meanings: apps.Meanings{"items": "their items; if left out, all"},
+				Optional: apps.Fields{"items": shortList(100, apps.ElementID)}, Denial: nothingToMark, Effect: marked,
+			},
 			digestKind: {
+				About:     "Signs a digest of the space's activity, as beacons do unasked.",
 				ByService: true,
 				Denial:    func(s *apps.Scene, _ apps.Values) string { return activityOf(s).needsNoDigest() },
 				Effect:    func(before, _ *apps.Scene, _ apps.Values, o *model.Operation) string { return misstates(o, before) },
 			},
 		},
 		Views: map[string]apps.ViewSpec{
-			"view_hub":  {Optional: apps.Fields{"limit": limit}, Render: viewHub},
-			"view_feed": {Required: apps.Fields{"feed": apps.ElementID}, Optional: apps.Fields{"limit": limit, "before": apps.ElementID}, Render: viewFeed},
+			"view_hub": {
+				About:     "Shows the space's activity, with the user's feeds and notifications. Needs release 4.",
+				Meanings:  apps.Meanings{"limit": "how many items and notifications to show; 20 if left out"},
+				ForAgents: true,
+				Optional:  apps.Fields{"limit": limit}, Render: viewHub,
+			},
+			"view_feed": {
+				About: "Shows a page of a feed, with its groups, digests and priorities. Needs release 4.",
+				Meanings: apps.Meanings{
+					"before": "the last item of the previous page",
+					"limit":  "how many items to show; 20 if left out",
+				},
+				ForAgents: true,
+				Required:  apps.Fields{"feed": apps.ElementID},
+				Optional:  apps.Fields{"limit": limit, "before": apps.ElementID},
+				Render:    viewFeed,
+			},
 		},
 		Invariants: invariants(),
 		NewOracle:  newBeaconOracle,

@@ -31,6 +31,11 @@ func App() apps.App {
 		Name:  "ingestion",
 		Kinds: map[string]model.Kind{kind: {Schema: apps.AppSchema, Sealable: true}},
 		Requests: map[string]apps.Request{kind: {
+			About: "Parses an HTML, DOCX or PDF file on the host's device, and writes it as a Document. Needs release 4.",
+			Meanings: apps.Meanings{
+				"file": "the file's content; a client may also give it as bytes",
+				"name": "the title of a document whose file has none",
+			},
 			Schema:    apps.Schema{Required: apps.Fields{"file": bytesOrText}, Optional: apps.Fields{"name": apps.TextOf(1, 200)}, Strict: true},
 			MinSchema: apps.AppSchema, Precondition: withinLimit,
 			Writes: func(*apps.Write) (_, skip string) { return "", "compared with the parsed file instead" },

@@ -16,17 +16,44 @@ func App() apps.App {
 	limit := apps.ListLimit()
 	p := apps.Projection{
 		Name: "learn", Writes: writes(), Invariants: invariants(),
+		Meanings: apps.Meanings{
+			"learner":  "identity of the learner, by default the user",
+			"limit":    "most items in each list, 50 by default",
+			"title":    "its title",
+			"position": "its place among its siblings; equal ones are ordered by age",
+		},
 		Types: map[string]model.VertexRules{"ProgressRecord": {
 			Permissions: model.Permissions{Create: apps.By(model.AnyWriter), Props: apps.Registers(nil, model.CreatingOp, "answer", "score", "feedback")},
 			Relations:   map[string]model.RelationRules{"grades": relation(model.CreatingOp, "ProgressRecord")},
 		}},
 		Views: map[string]apps.ViewSpec{
-			"view_courses": {Optional: apps.Fields{"learner": apps.Identity, "limit": limit}, Render: viewCourses},
-			"view_course":  {Required: apps.Fields{"course": apps.ElementID}, Optional: apps.Fields{"learner": apps.Identity}, Render: viewCourse},
-			"view_lesson": {
-				Required: apps.Fields{"lesson": apps.ElementID}, Optional: apps.Fields{"learner": apps.Identity, "limit": limit}, Render: viewLesson,
+			"view_courses": {
+				About:     "Shows the courses, with a learner's standing and next step in each. Needs release 4.",
+				ForAgents: true,
+				Optional:  apps.Fields{"learner": apps.Identity, "limit": limit}, Render: viewCourses,
 			},
-			"view_gradebook": {Required: apps.Fields{"course": apps.ElementID}, Optional: apps.Fields{"limit": limit}, Render: viewGradebook},
+			"view_course": {
+				About:     "Shows the modules and lessons of a course, with a learner's progress.",
+				Meanings:  apps.Meanings{"course": "the course"},
+				ForAgents: true,
+				Required:  apps.Fields{"course": apps.ElementID},
+				Optional:  apps.Fields{"learner": apps.Identity},
+				Render:    viewCourse,
+			},
+			"view_lesson": {
+				About:     "Shows a lesson, with a learner's submissions and grades.",
+				Meanings:  apps.Meanings{"lesson": "the lesson"},
+				ForAgents: true,
+				Required:  apps.Fields{"lesson": apps.ElementID}, Optional: apps.Fields{"learner": apps.Identity, "limit": limit}, Render: viewLesson,
+			},
+			"view_gradebook": {
+				About:     "Shows the standing of all learners in a course, and the submissions that await a grade.",
+				Meanings:  apps.Meanings{"course": "the course"},
+				ForAgents: true,
+				Required:  apps.Fields{"course": apps.ElementID},
+				Optional:  apps.Fields{"limit": limit},
+				Render:    viewGradebook,
+			},
 		},
 	}
 	for _, r := range records() {
@@ -45,16 +72,25 @@ func records() []apps.Record {
 	completion, prerequisite := relation(model.AnyWriter, "ProgressRecord"), relation(model.ItsCreator, "Lesson")
 	prerequisite.Delete = apps.By(model.ItsCreator)
 	return []apps.Record{
-		{Type: "Course", Required: apps.Fields{"title": title}, Optional: apps.Fields{"required": apps.IntRange(1, 100)}},
+		{
+			Type: "Course", Required: apps.Fields{"title": title}, Optional: apps.Fields{"required": apps.IntRange(1, 100)},
+			Meanings: apps.Meanings{"required": "percentage of its required lessons that completes it, 100 by default"},
+		},
 		{
 			Type: "Module", Required: apps.Fields{"title": title}, Optional: apps.Fields{"position": position},
 			ParentField: "course", ParentTypes: []string{"Course"},
+			Meanings:  apps.Meanings{"course": "its course, which the user created"},
 			Relations: map[string]model.RelationRules{"part_of": relation(model.CreatingOp, "Course")},
 		},
 		{
 			Type: "Lesson", Required: apps.Fields{"title": title},
 			Optional:    apps.Fields{"position": position, "minutes": apps.IntRange(0, longestLesson), "optional": apps.Boolean},
 			ParentField: "module", ParentTypes: []string{"Module"},
+			Meanings: apps.Meanings{
+				"module":   "its module, which the user created",
+				"minutes":  "how long it takes",
+				"optional": "the course is complete without it",
+			},
 			Relations: map[string]model.RelationRules{
 				"part_of": relation(model.CreatingOp, "Module"), "prerequisite": prerequisite, "completed_by": completion,
 			},
@@ -62,6 +98,10 @@ func records() []apps.Record {
 		{
 			Type: "Assignment", Required: apps.Fields{"title": title, "pass_mark": apps.IntRange(0, 100)}, Optional: apps.Fields{"position": position},
 			ParentField: "lesson", ParentTypes: []string{"Lesson"},
+			Meanings: apps.Meanings{
+				"lesson":    "its lesson, which the user created",
+				"pass_mark": "lowest score that passes, from 0 to 100",
+			},
 			Relations: map[string]model.RelationRules{"part_of": relation(model.CreatingOp, "Lesson"), "completed_by": completion},
 		},
 	}
@@ -75,15 +115,26 @@ func writes() map[string]apps.WriteSpec {
 	}
 	return map[string]apps.WriteSpec{
 		"build_course": {
-			Required: apps.Fields{"title": apps.TextOf(1, 200), "lessons": validOutline},
-			Optional: apps.Fields{"document": apps.ElementID, "sequential": apps.Boolean},
-			Names:    map[string][]string{"document": {"Document"}}, Denial: lacksSection, Effect: builtAsOutlined,
+			About: "Creates a course with its modules and lessons in one operation.",
+			Meanings: apps.Meanings{
+				"lessons":    "up to 24 maps of module (a title), title, minutes and section",
+				"document":   "the document that it is built from",
+				"sequential": "each lesson requires the one before",
+			},
+			ForAgents: true,
+			Required:  apps.Fields{"title": apps.TextOf(1, 200), "lessons": validOutline},
+			Optional:  apps.Fields{"document": apps.ElementID, "sequential": apps.Boolean},
+			Names:     map[string][]string{"document": {"Document"}}, Denial: lacksSection, Effect: builtAsOutlined,
 		},
 		"add_prerequisite": {
+			About:    "Locks a lesson until another is complete, unless that closes a cycle.",
+			Meanings: apps.Meanings{"lesson": "the lesson that is locked", "requires": "the lesson that unlocks it"},
 			Required: pair, Names: lessons, Denial: refusesPrerequisite,
 			Says: apps.Mutations(apps.Mutation{model.CreateRelation, "prerequisite", apps.Field("lesson"), apps.Field("requires")}),
 		},
 		"remove_prerequisite": {
+			About:    "Removes a prerequisite of a lesson.",
+			Meanings: apps.Meanings{"lesson": "the lesson that is locked", "requires": "the lesson that unlocks it"},
 			Required: pair, Names: lessons,
 			Denial: func(s *apps.Scene, f apps.Values) string {
 				if len(named(s, f)) == 0 {
@@ -96,6 +147,8 @@ func writes() map[string]apps.WriteSpec {
 			},
 		},
 		"complete_lesson": {
+			About:    "Records that the user has studied a lesson.",
+			Meanings: apps.Meanings{"lesson": "the lesson, which must not be locked"},
 			Required: apps.Fields{"lesson": apps.ElementID}, Names: lessons, Says: recorded("lesson"),
 			Denial: func(s *apps.Scene, f apps.Values) string {
 				u := newSchool(s).student(s.User)
@@ -106,6 +159,8 @@ func writes() map[string]apps.WriteSpec {
 			},
 		},
 		"submit_assignment": {
+			About:    "Submits an answer to an assignment.",
+			Meanings: apps.Meanings{"answer": "the text of the answer", "assignment": "the assignment"},
 			Required: apps.Fields{"assignment": apps.ElementID, "answer": apps.TextOf(1, 2000)},
 			Names:    map[string][]string{"assignment": {"Assignment"}}, Says: recorded("assignment", "answer"),
 			Denial: func(s *apps.Scene, f apps.Values) string {
@@ -117,6 +172,12 @@ func writes() map[string]apps.WriteSpec {
 			},
 		},
 		"grade_submission": {
+			About: "Grades a submission. Only its teacher may.",
+			Meanings: apps.Meanings{
+				"score":      "from 0 to 100",
+				"submission": "the submission",
+				"feedback":   "a comment for the learner",
+			},
 			Required: apps.Fields{"submission": apps.ElementID, "score": apps.IntRange(0, 100)}, Optional: apps.Fields{"feedback": apps.TextOf(0, 2000)},
 			Names: map[string][]string{"submission": {"ProgressRecord"}}, Denial: notTheTeacher,
 			Says: apps.Creates("ProgressRecord", []string{"score", "feedback"}, apps.Mutation{model.CreateRelation, "grades", 0, apps.Field("submission")}),

@@ -25,9 +25,14 @@ func Media() apps.App {
 		}
 	}
 	return apps.App{Name: "media", NewOracle: newMediaOracle, Requests: map[string]apps.Request{
-		"fetch_file": request(apps.Fields{"file": apps.ElementID}),
-		"speak":      request(apps.Fields{"call": apps.ElementID, "audio": nonEmptyBytes(500 * frameBytes)}),
-		"listen":     request(apps.Fields{"call": apps.ElementID}),
+		"fetch_file": request(apps.Fields{"file": apps.ElementID}).Described(
+			"Fetches a file in chunks from the devices that hold it, or resumes that.", apps.Meanings{"file": "the file"}),
+		"speak": request(apps.Fields{"call": apps.ElementID, "audio": nonEmptyBytes(500 * frameBytes)}).Described(
+			"Sends audio to a call's other participants, 60 bytes every 20 ms.",
+			apps.Meanings{"audio": "the coded audio, up to ten seconds", "call": "the call"}),
+		"listen": request(apps.Fields{"call": apps.ElementID}).Described(
+			"Shows the audio that arrives in a call, with its loss and jitter, until the user leaves.",
+			apps.Meanings{"call": "the call"}),
 	}}
 }
 

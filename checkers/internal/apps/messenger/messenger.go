@@ -24,11 +24,38 @@ func App() apps.App {
 	last := apps.Fields{"last": apps.IntRange(1, 1000)}
 	return apps.Projection{
 		Name: "messenger", Types: rules(), Writes: writes(), Invariants: invariants(),
+		Meanings: apps.Meanings{
+			"room": "the room",
+			"call": "the call",
+			"file": "the file",
+			"user": "the user's identity",
+		},
 		Views: map[string]apps.ViewSpec{
-			"view_rooms":         {Optional: apps.Fields{"limit": last["last"]}, Render: viewRooms},
-			"view_room":          {Required: apps.Fields{"room": apps.ElementID}, Optional: last, Render: viewRoom},
-			"view_call":          {Required: apps.Fields{"call": apps.ElementID}, Optional: last, Render: viewCall},
-			"view_room_messages": {Optional: last, Render: viewRoomMessages},
+			"view_rooms": {
+				About: "Lists the rooms that the user may know of, the user's devices and the latest search. " +
+					"Needs release 4.",
+				Meanings:  apps.Meanings{"limit": "the most rooms to show; 50 by default"},
+				ForAgents: true,
+				Optional:  apps.Fields{"limit": last["last"]}, Render: viewRooms,
+			},
+			"view_room": {
+				About:     "Shows a room's members, messages, calls and files to those who may read it.",
+				Meanings:  apps.Meanings{"last": "how many of each to show; 50 by default"},
+				ForAgents: true,
+				Required:  apps.Fields{"room": apps.ElementID}, Optional: last, Render: viewRoom,
+			},
+			"view_call": {
+				About:     "Shows a call's participants and its history of joins and leaves.",
+				Meanings:  apps.Meanings{"last": "how many events to show; 50 by default"},
+				ForAgents: true,
+				Required:  apps.Fields{"call": apps.ElementID}, Optional: last, Render: viewCall,
+			},
+			"view_room_messages": {
+				About:     "Shows the latest messages of all rooms of which the user is a member. Needs release 4.",
+				Meanings:  apps.Meanings{"last": "how many to show; 50 by default"},
+				ForAgents: true,
+				Optional:  last, Render: viewRoomMessages,
+			},
 		},
 	}.App()
 }
@@ -81,33 +108,62 @@ func writes() map[string]apps.WriteSpec {
 	}
 	return map[string]apps.WriteSpec{
 		"create_room": {
+			About: "Creates a room whose conversation is one of the user's channels. Needs release 4.",
+			Meanings: apps.Meanings{
+				"channel": "a channel that the user created and that has no room",
+				"kind":    "private, team or guild",
+				"title":   "title of the room",
+			},
 			Required: apps.Fields{"title": title, "kind": apps.OneOf("private", "team", "guild"), "channel": id},
 			Names:    names("channel", "Channel"), Denial: channelUnavailable,
 			Says: apps.Creates("Room", []string{"title", "kind"}, to("talks_in", "channel")),
 		},
 		"rename_room": {
+			About:    "Changes a room's title. Its creator may.",
+			Meanings: apps.Meanings{"title": "the new title"},
 			Required: apps.Fields{"room": id, "title": title}, Names: room, Says: apps.Sets("room", "title"),
 			Denial: func(s *apps.Scene, f apps.Values) string { return s.Forbids(model.ItsCreator, f.Element("room")) },
 		},
-		"delete_room":        apps.Deletion("room", model.ItsCreator, "Room"),
-		"add_room_member":    membership(true),
-		"remove_room_member": membership(false),
-		"register_device":    {Required: apps.Fields{"name": title}, Effect: deviceRegistered},
-		"remove_device":      apps.Deletion("device", model.ItsCreator, "UserDevice"),
+		"delete_room": apps.Deletion("room", model.ItsCreator, "Room").Described(
+			"Deletes a room, but not its channel. Its creator may.", nil),
+		"add_room_member": membership(true).Described(
+			"Adds a member to a room. Who may depends on the kind of room.", nil),
+		"remove_room_member": membership(false).Described(
+			"Removes a member from a room. The room's creator and that member may.", nil),
+		"register_device": {
+			About:    "Adds this node to the user's devices, for calls and files, or renames it. Needs release 4.",
+			Meanings: apps.Meanings{"name": "name of the device"},
+			Required: apps.Fields{"name": title}, Effect: deviceRegistered,
+		},
+		"remove_device": apps.Deletion("device", model.ItsCreator, "UserDevice").Described(
+			"Removes one of the user's devices, which ends its calls and its access to files.",
+			apps.Meanings{"device": "the device"}),
 		"start_call": {
+			About:    "Starts a call in a room. Its members may.",
+			Meanings: apps.Meanings{"title": "title of the call"},
 			Required: apps.Fields{"room": id, "title": title}, Names: room, Denial: notMember,
 			Says: apps.Creates("CallSession", []string{"title"}, to("in_room", "room")),
 		},
 		"join_call": {
+			About:    "Joins a call on this device, in place of any earlier join by the user.",
 			Required: apps.Fields{"call": id}, Names: call, Denial: mayNotJoin, Effect: onOwnDevice,
 			Says: apps.Creates("MediaStream", nil, apps.Mutation{model.SetRegister, 0, "key", apps.Anything{}}, to("in_call", "call"), onDevice),
 		},
-		"leave_call": {Required: apps.Fields{"call": id}, Names: call, Denial: notInCall, Says: apps.Creates("CallLeave", nil, to("in_call", "call"))},
+		"leave_call": {
+			About:    "Leaves a call.",
+			Required: apps.Fields{"call": id},
+			Names:    call,
+			Denial:   notInCall,
+			Says:     apps.Creates("CallLeave", nil, to("in_call", "call")),
+		},
 		"offer_file": {
+			About:    "Announces a file in a room by its hashes, and serves it from this device.",
+			Meanings: apps.Meanings{"data": "the content, up to 2,000,000 bytes", "name": "name of the file"},
 			Required: apps.Fields{"room": id, "name": title, "data": nonEmptyBytes(maxFileBytes)}, Names: room,
 			Denial: notMember, Effect: fileOffered,
 		},
 		"keep_file": {
+			About:    "Announces that this device serves a file that it has fetched.",
 			Required: apps.Fields{"file": id}, Names: names("file", "SharedFile"), Effect: onOwnDevice,
 			Denial: func(s *apps.Scene, f apps.Values) string {
 				r, counts := roomOf(s, f.Element("file"))
@@ -115,16 +171,26 @@ func writes() map[string]apps.WriteSpec {
 			},
 			Says: apps.Creates("FileCopy", nil, to("copy_of", "file"), onDevice),
 		},
-		"withdraw_file": apps.Deletion("file", creatorOrAdmin, "SharedFile"),
+		"withdraw_file": apps.Deletion("file", creatorOrAdmin, "SharedFile").Described(
+			"Withdraws a file. Its creator and admins may.", nil),
 		"create_task_from": {
+			About:    "Creates a task with a link to a message or a call. Needs release 4.",
+			Meanings: apps.Meanings{"source": "the message or the call", "title": "title of the task"},
 			Required: apps.Fields{"source": id, "title": title}, Names: names("source", "Message", "CallSession"), Effect: taskMade,
 			Denial: func(s *apps.Scene, f apps.Values) string {
 				return unless(!concealed(s, f.Element("source")), "its source is in a room that the user may not read")
 			},
 		},
 		"save_room_search": {
-			Required: apps.Fields{"phrase": apps.TextOf(1, 400), "ranking": apps.OneOf("lexical", "semantic"), "hits": hitList},
-			Says:     apps.Creates("RoomSearch", []string{"phrase", "ranking", "hits"}),
+			About: "Saves the hits of a search, which view_rooms shows to this user alone. Needs release 4.",
+			Meanings: apps.Meanings{
+				"hits":    "up to 16 messages, the best first",
+				"phrase":  "what was searched for",
+				"ranking": "lexical or semantic",
+			},
+			ForAgents: true,
+			Required:  apps.Fields{"phrase": apps.TextOf(1, 400), "ranking": apps.OneOf("lexical", "semantic"), "hits": hitList},
+			Says:      apps.Creates("RoomSearch", []string{"phrase", "ranking", "hits"}),
 		},
 	}
 }

@@ -25,13 +25,29 @@ func App() apps.App {
 	limit := apps.IntRange(1, 200)
 	return apps.Projection{
 		Name: "subscription", Types: types(), Writes: writes(), Invariants: invariants(),
+		Meanings: apps.Meanings{"plan": "the plan"},
 		Views: map[string]apps.ViewSpec{
-			"view_access": {Optional: apps.Fields{"limit": limit}, Render: viewAccess},
+			"view_access": {
+				About:    "Shows the space's settings, members, policies, roles, plans and subscriptions. Needs release 4.",
+				Meanings: apps.Meanings{"limit": "the most items in each list; 50 if left out"},
+				Optional: apps.Fields{"limit": limit}, Render: viewAccess,
+			},
 			"view_members": {
+				About: "Shows members with their profiles and the grants that hold. Needs release 4.",
+				Meanings: apps.Meanings{
+					"limit":     "the most members; 50 if left out",
+					"offset":    "how many members to skip",
+					"temporary": "only those whose role rests on grants with an end",
+					"user":      "only this user",
+				},
 				Optional: apps.Fields{"user": apps.Identity, "temporary": apps.Boolean, "offset": apps.IntRange(0, 1<<30), "limit": limit},
 				Render:   viewMembers,
 			},
-			"view_plan": {Required: apps.Fields{"plan": apps.ElementID}, Optional: apps.Fields{"limit": limit}, Render: viewPlan},
+			"view_plan": {
+				About:    "Shows a plan with its subscriptions and sales. Needs release 4.",
+				Meanings: apps.Meanings{"limit": "the most subscriptions; 50 if left out"},
+				Required: apps.Fields{"plan": apps.ElementID}, Optional: apps.Fields{"limit": limit}, Render: viewPlan,
+			},
 		},
 	}.App()
 }
@@ -66,19 +82,54 @@ func writes() map[string]apps.WriteSpec {
 	type names = map[string][]string
 	name, long, price, id := apps.TextOf(1, 100), apps.TextOf(0, 1000), apps.IntRange(0, maxPrice), apps.ElementID
 	return map[string]apps.WriteSpec{
-		"set_profile":     {Required: apps.Fields{"name": name}, Optional: apps.Fields{"about": long}, Effect: profileSet},
-		"delete_profile":  apps.Deletion("profile", creatorOrAdmin, "UserIdentity"),
-		"configure_space": {Required: apps.Fields{"title": name}, Optional: apps.Fields{"description": long}, Denial: unlessAdmin, Effect: configured},
+		"set_profile": {
+			About:    "Creates or changes the user's own profile. Needs release 4.",
+			Meanings: apps.Meanings{"name": "the name that other members see", "about": "a description of the user"},
+			Required: apps.Fields{"name": name}, Optional: apps.Fields{"about": long}, Effect: profileSet,
+		},
+		"delete_profile": apps.Deletion("profile", creatorOrAdmin, "UserIdentity").Described(
+			"Deletes a profile. Its user and admins may.", apps.Meanings{"profile": "the profile"}),
+		"configure_space": {
+			About:    "Sets the space's title and description. Admins may. Needs release 4.",
+			Meanings: apps.Meanings{"title": "title of the space", "description": "what the space is for"},
+			Required: apps.Fields{"title": name},
+			Optional: apps.Fields{"description": long},
+			Denial:   unlessAdmin,
+			Effect:   configured,
+		},
 		"define_policy": {
+			About: "Names a policy, which roles can use. Admins may. Needs release 4.",
+			Meanings: apps.Meanings{
+				"clauses": "rules that limit what may be written, each with `kinds`, `types`, `fields` or `under`",
+				"name":    "name of the policy",
+			},
 			Required: apps.Fields{"name": name, "clauses": checkClauses}, Denial: unlessAdmin, Says: apps.Creates("Policy", []string{"name", "clauses"}),
 		},
-		"delete_policy": apps.Deletion("policy", admins, "Policy"),
+		"delete_policy": apps.Deletion("policy", admins, "Policy").Described(
+			"Deletes a policy. Its roles can no longer be granted, but existing grants hold.",
+			apps.Meanings{"policy": "the policy"}),
 		"define_role": {
+			About: "Names a level of rights with a policy. It grants nothing. Admins may. Needs release 4.",
+			Meanings: apps.Meanings{
+				"level":  "guest, member or admin",
+				"name":   "name of the role",
+				"policy": "the policy that limits a guest or a member",
+			},
 			Required: apps.Fields{"name": name, "level": apps.OneOf("guest", "member", "admin")}, Optional: apps.Fields{"policy": id},
 			Names: names{"policy": {"Policy"}}, Denial: roleDenial, Says: saysRole,
 		},
-		"delete_role": apps.Deletion("role", admins, "Role"),
+		"delete_role": apps.Deletion("role", admins, "Role").Described(
+			"Deletes a named role. Existing grants hold.", apps.Meanings{"role": "the named role"}),
 		"define_plan": {
+			About: "Offers a named role for a price and a period. Admins may. Needs release 4.",
+			Meanings: apps.Meanings{
+				"currency":  "currency of the price",
+				"name":      "name of the plan",
+				"price":     "price of one period, in minor units",
+				"role":      "the named role, which must be below admin",
+				"epochs":    "instead of period_ms: the period in epochs",
+				"period_ms": "the period in milliseconds, in a space with timekeepers",
+			},
 			Required: apps.Fields{"name": name, "role": id, "price": price, "currency": apps.TextOf(1, 10)},
 			Optional: apps.Fields{"period_ms": apps.IntRange(1, maxPeriod), "epochs": apps.IntRange(1, maxEpochs)},
 			Names:    names{"role": {"Role"}}, Denial: planDenial,
@@ -86,14 +137,21 @@ func writes() map[string]apps.WriteSpec {
 				apps.Mutation{model.CreateRelation, "offers", 0, apps.Field("role")}),
 		},
 		"update_plan": {
+			About:    "Changes a plan's name or price. Recorded subscriptions keep theirs.",
+			Meanings: apps.Meanings{"name": "the new name", "price": "the new price"},
 			Required: apps.Fields{"plan": id}, Optional: apps.Fields{"name": name, "price": price},
 			Names: names{"plan": {"Plan"}}, Denial: updateDenial, Says: apps.Sets("plan", "name", "price"),
 		},
-		"retire_plan": apps.Deletion("plan", admins, "Plan"),
+		"retire_plan": apps.Deletion("plan", admins, "Plan").Described(
+			"Deletes a plan. Its subscriptions run out and cannot be renewed.", nil),
 		"record_subscription": {
+			About:    "Records that a user's newest matching grant is a paid period of a plan. Admins may.",
+			Meanings: apps.Meanings{"user": "the subscriber"},
 			Required: apps.Fields{"plan": id, "user": apps.Identity}, Names: names{"plan": {"Plan"}}, Denial: recordDenial, Effect: recorded,
 		},
 		"cancel_subscription": {
+			About:    "Stops the renewals of a subscription. Its holder and admins may.",
+			Meanings: apps.Meanings{"subscription": "the subscription"},
 			Required: apps.Fields{"subscription": id}, Names: names{"subscription": {"Subscription"}}, Denial: cancelDenial, Effect: cancellationCounts,
 		},
 	}

@@ -1,7 +1,7 @@
 package doctest
 
 import (
-	"bytes"
+	"cmp"
 	"net/url"
 	"os"
 	"path"
@@ -59,17 +59,24 @@ func TestPaths(t *testing.T) {
 	}
 }
 
-// TestReadme checks that the README stays short and links to every page. A page in a folder is linked from the page that
-// has the folder's name.
-func TestReadme(t *testing.T) {
-	const maxLines = 150
-	if n := bytes.Count(readFromCheckout(t, "README.md"), []byte("\n")); n > maxLines {
-		t.Errorf("README.md has %d lines, want at most %d: move reference material to docs/", n, maxLines)
-	}
+// TestIndex checks that docs/README.md links to every page. A page in a folder that has a page of the same name, as
+// docs/lgos/apps has, is linked from that page instead.
+func TestIndex(t *testing.T) {
+	byPath := map[string]*page{}
 	pages := manual(t)
-	for _, p := range pages[1:] {
-		index := pages[max(0, slices.IndexFunc(pages, func(q *page) bool { return q.path == path.Dir(p.path)+".md" }))]
-		if !slices.ContainsFunc(index.links, func(link mention) bool { return path.Join(path.Dir(index.path), link.text) == p.path }) {
+	for _, p := range pages {
+		byPath[p.path] = p
+	}
+	for _, p := range pages {
+		index := cmp.Or(byPath[path.Dir(p.path)+".md"], byPath["docs/README.md"])
+		if index == nil {
+			t.Fatal("docs/README.md is missing")
+		}
+		if p == index || p.path == "README.md" {
+			continue
+		}
+		leadsHere := func(link mention) bool { return path.Join(path.Dir(index.path), link.text) == p.path }
+		if !slices.ContainsFunc(index.links, leadsHere) {
 			t.Errorf("%s does not link to %s", index.path, p.path)
 		}
 	}

@@ -1,33 +1,41 @@
 #!/usr/bin/env bash
-# Writes what the release guard compares with into internal/release/testdata/COMMIT: the commit's Go API, its names, and
+# Writes what the release guard compares with into internal/release/testdata/NAME: the commit's Go API, its names, and
 # files that its build writes. The folders of other releases stay. Then embeds its node, unless that is there already.
-# See docs/guide/releases.md.
+# It needs what scripts/setup.sh installs. See docs/guide/releases.md.
 set -euo pipefail
-[ $# = 1 ] || { echo "usage: $0 COMMIT" >&2; exit 3; }
+[[ $# = 2 && $1 =~ ^v[0-9]+(\.[0-9]+)+$ ]] || { echo "usage: $0 NAME COMMIT, with a name such as v0.3" >&2; exit 3; }
 cd "$(dirname "$0")/.."
-commit=$(git rev-parse --verify --quiet --end-of-options "$1^{commit}") ||
-	{ echo "$0: this clone has no commit $1; in a shallow clone, run git fetch --unshallow" >&2; exit 3; }
-out=internal/release/testdata/${commit:0:7}
+name=$1
+commit=$(git rev-parse --verify --quiet --end-of-options "$2^{commit}") ||
+	{ echo "$0: this clone has no commit $2; in a shallow clone, run git fetch --unshallow" >&2; exit 3; }
+out=internal/release/testdata/$name
+export GOFLAGS=-trimpath
 
-# The name is fixed so that Go's build cache serves a second run.
-work=${TMPDIR:-/tmp}/lgos-sim-release-$commit
-mkdir "$work"
+work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-mkdir "$work/source" "$work/new"
-git archive "$commit" | tar -x -C "$work/source"
+source=$work/source files=$work/new/files
+mkdir -p "$files"
+git clone --quiet --shared --no-checkout . "$source" # not an archive: the build stamps its commit into what it writes
+git -C "$source" checkout --quiet --detach "$commit"
 
-go run ./internal/release/api/snapshot "$work/source" >"$work/new/api.go.txt"
-go -C "$work/source" build -buildvcs=false -o "$work/lgos-sim" \
-	-ldflags "-X github.com/lifegraph-os/lgos-sim/scenarios.Commit=$commit" ./cmd/lgos-sim
+go run ./internal/release/api/snapshot "$source" >"$work/new/api.go.txt"
+make -C "$source" --no-print-directory build web JOBS=off
+GOOS=wasip1 GOARCH=wasm go -C "$source" build -buildvcs=false -buildmode=c-shared -ldflags='-s -w' \
+	-o "$work/agent.wasm" ./scenarios/testdata/agent
+gzip -9 --no-name <"$work/agent.wasm" >"$files/agent.wasm.gz"
 
-# Today's guard is compiled against the released source, in place of any guard that the release has.
-rm -rf "$work/source/internal/release" "$work/source"/cmd/lgos-sim/release*_test.go
-mkdir -p "$work/source/internal/release"
-cp internal/release/*.go "$work/source/internal/release"
-rm "$work/source"/internal/release/{migration,embedded}_test.go # they need packages that the first release lacks
-cp cmd/lgos-sim/release_test.go cmd/lgos-sim/release_snapshot_test.go "$work/source/cmd/lgos-sim"
-go -C "$work/source" test -count=1 -vet=off -tags snapshot -run '^TestSnapshotRelease$' ./cmd/lgos-sim \
-	-args -snapshot-out "$work/new" -snapshot-binary "$work/lgos-sim"
+# Today's guard runs on the released source, in place of the guard that the release has.
+scripts=internal/live/browsertest/testdata
+rm -r "$source/internal/release" "$source"/cmd/lgos-sim/release*_test.go
+mkdir "$source/internal/release"
+cp internal/release/*.go "$source/internal/release"
+cp cmd/lgos-sim/release_test.go cmd/lgos-sim/release_snapshot_test.go "$source/cmd/lgos-sim"
+cp internal/live/recording/scan.go "$source/internal/live/recording" # v0.2 lacks it
+cp $scripts/*.mjs "$source/$scripts"
+ln -s "$PWD/third_party" "$source/third_party"
+(cd "$files" && node "$source/$scripts/store-profile.mjs")
+go -C "$source" test -count=1 -vet=off -tags snapshot -run '^TestSnapshotRelease$' ./cmd/lgos-sim \
+	-args -snapshot-out "$work/new" -snapshot-binary "$source/bin/lgos-sim"
 
 rm -rf "$out"
 cp -R "$work/new" "$out"
@@ -37,5 +45,5 @@ if find "$out" -type f | git check-ignore --no-index --stdin; then
 fi
 echo "wrote $out"
 
-node=internal/wasmnode/releases/${commit:0:7}.wasm.gz
+node=internal/wasmnode/releases/$name.wasm.gz
 [ -e "$node" ] || go run -tags lean ./cmd/lgos-sim compile "$commit" --out "$node"

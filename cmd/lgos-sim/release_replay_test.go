@@ -42,7 +42,7 @@ func expectReplay(t *testing.T, args []string, code int, phrases ...string) stri
 	return text
 }
 
-// TestReleaseReplay checks that each release's record, recording and shrunk plan still run. A digest may differ once the
+// TestReleaseReplay checks that each release's records, recordings and shrunk plan still run. A digest may differ once the
 // node has changed; replay must then name the release's commit.
 func TestReleaseReplay(t *testing.T) {
 	stampCommit(t, newerCommit)
@@ -50,7 +50,13 @@ func TestReleaseReplay(t *testing.T) {
 		files := copyStored(t, dir)
 		run := filepath.Join(files, release.RunDir)
 		remedy := "../lgos-sim-" + wasmnode.Released(filepath.Base(dir)).Commit[:7] + "/bin/lgos-sim replay"
-		for _, args := range [][]string{{"replay", run}, {"replay", run, "--host", strconv.Itoa(release.RecordedHost)}} {
+		replays := [][]string{{"replay", run}, {"replay", run, "--host", strconv.Itoa(release.RecordedHost)}}
+		for _, name := range []string{release.MixedDir, release.TabFile} {
+			if release.Has(files, name) {
+				replays = append(replays, []string{"replay", filepath.Join(files, name)})
+			}
+		}
+		for _, args := range replays {
 			code, out, errs := command(t, args...)
 			if explained := code == exitFail && strings.Contains(out, remedy); code != exitPass && !explained {
 				t.Errorf("%v: exit code %d without the commit that reproduces the record:\n%s%s", args, code, out, errs)

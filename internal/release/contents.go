@@ -25,6 +25,13 @@ const longValue = 48
 // Add adds a value and everything that is reachable through its exported fields.
 func (c Contents) Add(path string, v any) { c.add(path, reflect.ValueOf(v)) }
 
+// contentsOf returns the contents of one value.
+func contentsOf(v any) Contents {
+	c := Contents{}
+	c.Add("", v)
+	return c
+}
+
 func (c Contents) add(path string, v reflect.Value) {
 	if !v.IsValid() || v.IsZero() {
 		return

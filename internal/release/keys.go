@@ -12,6 +12,7 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -23,7 +24,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
-// AddCatalog adds the names of scenarios, checkers and outcomes, and the --set keys of each scenario.
+// AddCatalog adds the names of scenarios, checkers, properties and outcomes, the --set keys of each scenario, and the
+// requests with their fields.
 func (n Names) AddCatalog() {
 	for _, s := range scenarios.All() {
 		n.Add("scenarios", s.Name)
@@ -32,6 +34,15 @@ func (n Names) AddCatalog() {
 		}
 	}
 	n.Add("checkers", checkers.Names()...)
+	for _, p := range checkers.Properties() {
+		n.Add("properties", p.ID)
+	}
+	for _, r := range checkers.Requests() {
+		n.Add("requests", r.Name)
+		for _, f := range r.Fields {
+			n.Add("fields of "+r.Name, f.Name)
+		}
+	}
 	for _, o := range results.Outcomes() {
 		n.Add("exit codes of outcomes", fmt.Sprintf("%s=%d", o, o.ExitCode()))
 	}
@@ -48,6 +59,7 @@ func (n Names) AddKeys(dir string) error {
 	for file, v := range map[string]any{
 		"a record": results.Record{}, "a baseline": results.Baselines{},
 		"bench engine": bench.Table{}, "bench gossip": bench.GossipTable{}, "bench crdt": bench.CRDTTable{}, "bench gpu": bench.GPUTable{},
+		"bench tasks": bench.TasksTable{}, "a join request": setup.JoinRequest{}, "an admission": setup.Admission{},
 		"shrink": search.Shrunk{}, "mutants": search.Report{}, "mutants --auto": search.AutoReport{}, "mutants --shrink": search.ShrinkReport{},
 	} {
 		n.Add("JSON keys of "+file, keysOf(reflect.TypeOf(v), "json", "", nil)...)

@@ -3,7 +3,6 @@ package release
 import (
 	"maps"
 	"path/filepath"
-	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -90,8 +89,12 @@ func TestReleaseDisksMigrate(t *testing.T) {
 			if err := changed.save(copied); err != nil {
 				t.Fatal(err)
 			}
-			if got, err := readDisk(copied); err != nil || !reflect.DeepEqual(got, want) {
-				t.Errorf("%s, %s: the node does not read what the release wrote (error: %v)", dir, c.name, err)
+			got, err := readDisk(copied)
+			if err != nil {
+				t.Fatalf("%s, %s: %v", dir, c.name, err)
+			}
+			if breaks := contentsOf(got).Breaks(contentsOf(want)); len(breaks) > 0 {
+				t.Errorf("%s, %s: the node does not read what the release wrote:\n%s", dir, c.name, strings.Join(breaks, "\n"))
 			}
 		}
 	}

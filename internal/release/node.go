@@ -18,6 +18,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/kernel"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // storedDisk is a node's disk, with what the node needs beside it to open its spaces.
@@ -129,7 +130,8 @@ func (inspect inspector) space(id op.SpaceID) (map[string]any, error) {
 	}, nil
 }
 
-// readDisk boots a node on the stored disk. It returns the node's spaces, and the device key that signs its next write.
+// readDisk boots a node on the stored disk. It returns the node's spaces, its applications' views, and the device key that
+// signs its next write.
 func readDisk(dir string) (any, error) {
 	d, err := loadDisk(dir)
 	if err != nil {
@@ -149,6 +151,11 @@ func readDisk(dir string) (any, error) {
 			return nil, err
 		}
 		all[name+" storage"] = fmt.Sprintf("%v damaged, %v missing", storage["damaged"], storage["missing"])
+	}
+	if d.Release >= wire.V4 {
+		if all["views"], err = n.views(); err != nil {
+			return nil, err
+		}
 	}
 	reply, err := n.ask("graph_create", plainSpace, map[string]any{"type": "note"})
 	if err != nil {

@@ -19,13 +19,17 @@ import (
 
 // Stored files, relative to FilesDir.
 const (
-	RunDir       = "run" // record, plan, event hashes and the recorded inputs of RecordedHost
+	RunDir       = "run"   // record, plan, event hashes and the recorded inputs of RecordedHost
+	MixedDir     = "mixed" // record and plan of a failed run with steps, assertions and compiled nodes
 	ShrunkFile   = "shrunk.yaml"
 	SweepDir     = "sweep"
 	KnownFile    = "known-failures.yaml"
 	baselineFile = "baseline.json"
 	diskFile     = "disk.json.gz"
 	spaceSuffix  = ".space"
+	launcherFile = "launcher.json.gz"
+	LiveDir      = "live"         // the data folder of lgos-sim live
+	TabFile      = "tab.lgoslife" // the recording of a tab of that space
 )
 
 // RecordedHost is the host whose inputs RunDir keeps.
@@ -33,23 +37,34 @@ const RecordedHost = 3
 
 // Read opens every stored file in dir with this build's readers. It runs no simulation, so its result does not depend on
 // how nodes behave in a network. Opening may migrate or otherwise change a file: pass a copy.
+//
+// It passes over a file that dir lacks, since an older release had fewer kinds. If the release had it, the values that the
+// release read from it are then missing from the result.
 func Read(dir string) (Contents, error) {
 	c := Contents{}
 	var errs []error
 	for _, r := range []struct {
-		name string
-		read func(dir string) (any, error)
+		name, file string
+		read       func(dir string) (any, error)
 	}{
-		{"record", readRecord},
-		{"plan", readPlan(filepath.Join(RunDir, results.PlanName))},
-		{"shrunk plan", readPlan(ShrunkFile)},
-		{"sweep history", readHistory},
-		{"baseline", readBaseline},
-		{"known failures", readKnown},
-		{"recorded inputs", readRecording},
-		{"exported spaces", readSpaces},
-		{"disk", readDisk},
+		{"record", RunDir, readRecord(RunDir)},
+		{"plan", RunDir, readPlan(filepath.Join(RunDir, results.PlanName))},
+		{"mixed record", MixedDir, readRecord(MixedDir)},
+		{"mixed plan", MixedDir, readPlan(filepath.Join(MixedDir, results.PlanName))},
+		{"shrunk plan", ShrunkFile, readPlan(ShrunkFile)},
+		{"sweep history", SweepDir, readHistory},
+		{"baseline", baselineFile, readBaseline},
+		{"known failures", KnownFile, readKnown},
+		{"recorded inputs", RunDir, readRecording},
+		{"exported spaces", diskFile, readSpaces},
+		{"disk", diskFile, readDisk},
+		{"launcher", launcherFile, readLauncher},
+		{"data folder", LiveDir, readDataFolder},
+		{"tab recording", TabFile, readTabRecording},
 	} {
+		if !Has(dir, r.file) {
+			continue
+		}
 		if v, err := r.read(dir); err != nil {
 			errs = append(errs, fmt.Errorf("%s: %w", r.name, err))
 		} else {
@@ -59,12 +74,20 @@ func Read(dir string) (Contents, error) {
 	return c, errors.Join(errs...)
 }
 
-func readRecord(dir string) (any, error) {
-	r, err := results.Load(filepath.Join(dir, RunDir))
-	if err == nil {
-		r.Schema = 0 // a migration may raise it
+// Has reports whether a release stored a file. dir is its FilesDir.
+func Has(dir, file string) bool {
+	_, err := os.Stat(filepath.Join(dir, file))
+	return !errors.Is(err, os.ErrNotExist)
+}
+
+func readRecord(name string) func(dir string) (any, error) {
+	return func(dir string) (any, error) {
+		r, err := results.Load(filepath.Join(dir, name))
+		if err == nil {
+			r.Schema = 0 // a migration may raise it
+		}
+		return r, err
 	}
-	return r, err
 }
 
 func readBaseline(dir string) (any, error) {
@@ -171,11 +194,14 @@ func readRecording(dir string) (any, error) {
 		return nil, err
 	}
 	var inputs []map[string]any
-	err = play(rec, func(now step.Now, in step.Input) {
-		input := reflect.ValueOf(in).Elem() // Interface copies it: the player may reuse the original
-		inputs = append(inputs, map[string]any{"now": now, input.Type().Name(): input.Interface()})
-	})
+	err = play(rec, func(now step.Now, in step.Input) { inputs = append(inputs, describeInput(now, in)) })
 	return map[string]any{"host": rec.Host, "digest": rec.Digest, "count": rec.Len(), "inputs": inputs}, err
+}
+
+// describeInput returns a copy of an input under the name of its type, since the player may reuse the original.
+func describeInput(now step.Now, in step.Input) map[string]any {
+	input := reflect.ValueOf(in).Elem()
+	return map[string]any{"now": now, input.Type().Name(): input.Interface()}
 }
 
 // listener is a process without effects.

@@ -1,7 +1,7 @@
 // Package release is the release guard: it checks that what a released commit offered still works. Only tests import it.
 //
 // Each release has a folder in testdata, written by scripts/snapshot-release.sh. The script compiles this package against
-// the released source, so the package may use only API that the released commit has.
+// the released source, so the package may use only API that the newest release has.
 package release
 
 import (

@@ -47,7 +47,7 @@ setup: ## install a Vulkan driver, ONNX Runtime, the embedding model, Chromium a
 	@scripts/setup.sh
 
 # The packages with files that only a build for a browser compiles.
-TAB_PACKAGES = ./node/browser/wasm ./sim/runner ./sim/runner/tab ./sim/runner/internal/sandbox ./sim/runner/internal/worker
+TAB_PACKAGES = ./node/browser/wasm ./sim/runner ./sim/runner/tab ./internal/jobs/sandbox ./internal/jobs/worker
 
 check: ## gofmt, vet and staticcheck, also of the code for a browser and of the peers' benchmark module; tsc and ESLint
 	@unformatted=$$(git ls-files -z '*.go' | xargs -0 gofmt -l); [ -z "$$unformatted" ] || { echo "gofmt: $$unformatted"; exit 1; }

@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"sync"
 
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/sandbox"
 	"github.com/lifegraph-os/lgos-sim/node/agent"
 	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/agents"
 	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/hostile"
-	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/sandbox"
 )
 
 // Agents returns the SHA-256 of each agent that has a name: the built-in ones, and those named "hostile/…", which try

@@ -9,9 +9,9 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/sandbox"
 	"github.com/lifegraph-os/lgos-sim/node/agent"
 	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/hostile"
-	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/sandbox"
 )
 
 var compiler, interpreter = sync.OnceValue(sandbox.NewEngine), sync.OnceValue(sandbox.NewInterpreter)

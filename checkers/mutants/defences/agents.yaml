@@ -32,19 +32,19 @@
   file: node/internal/agents/calls.go
   mutants: [agent-inference-on-workers]
 - defence: An agent's instructions and its work on memory cost fuel.
-  file: sim/runner/internal/sandbox/meter.go
+  file: internal/jobs/sandbox/meter.go
   untested: The sandbox is outside the simulation, where an agent that it fails to stop hangs the run or crashes the process.
   test: sim/runner.TestFuelIsExact
 - defence: An agent's memory and call depth are limited.
-  file: sim/runner/internal/sandbox/meter.go
+  file: internal/jobs/sandbox/meter.go
   untested: The sandbox is outside the simulation, where an agent that it fails to stop hangs the run or crashes the process.
   test: sim/runner.TestHostileAgentsAreContained
 - defence: A module may import only the host calls and the WASI stubs.
-  file: sim/runner/internal/sandbox/module.go
+  file: internal/jobs/sandbox/module.go
   untested: The sandbox is outside the simulation, where an agent that it fails to stop hangs the run or crashes the process.
   test: sim/runner.TestHostileAgentsAreContained
 - defence: A module cannot reach the variables that meter it.
-  file: sim/runner/internal/sandbox/meter.go
+  file: internal/jobs/sandbox/meter.go
   untested: The sandbox is outside the simulation, where an agent that it fails to stop hangs the run or crashes the process.
   test: sim/runner.TestMeteringIsOutOfReach
 - defence: A node runs at most 16 agents at once.

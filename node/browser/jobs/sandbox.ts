@@ -1,5 +1,5 @@
 // Runs the instrumented modules of agents and parsers on the browser's engine, one instance at a time. The other side is
-// sim/runner/internal/sandbox/browser_tab.go, which also implements every import of those modules.
+// internal/jobs/sandbox/browser_tab.go, which also implements every import of those modules.
 
 /** The exports of the Go program. */
 export interface GoExports {

@@ -24,7 +24,7 @@ const jobs = new ReadableStream<Job>({
 // Go runs in the callbacks of promises, so that is where its crashes appear.
 addEventListener("unhandledrejection", (event) => abandon(describe(event.reason)));
 
-/** What the Go package sim/runner/internal/worker can call. */
+/** What the Go package internal/jobs/worker can call. */
 const lgosJobs = {
   ...sandbox.functions,
   describe,

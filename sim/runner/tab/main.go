@@ -11,10 +11,10 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/worker"
 	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim/runner"
-	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/worker"
 )
 
 func main() {

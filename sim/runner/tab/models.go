@@ -7,9 +7,9 @@ import (
 	"syscall/js"
 	"unsafe"
 
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/worker"
 	"github.com/lifegraph-os/lgos-sim/internal/models"
 	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
-	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/worker"
 )
 
 // loaded has the models of this worker, by job.

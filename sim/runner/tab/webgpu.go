@@ -7,7 +7,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
-	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/worker"
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/worker"
 )
 
 // webGPU is the browser's adapter. The other side is node/browser/jobs/webgpu.ts.

@@ -12,12 +12,12 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/sandbox"
 	"github.com/lifegraph-os/lgos-sim/node/agent"
 	"github.com/lifegraph-os/lgos-sim/node/agent/guest"
 	"github.com/lifegraph-os/lgos-sim/node/ingest"
 	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/parsers/flow"
 	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/parsers/pdf"
-	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/sandbox"
 )
 
 //go:generate go run ../agents/build guest

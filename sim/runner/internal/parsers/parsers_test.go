@@ -19,11 +19,11 @@ import (
 	"golang.org/x/text/encoding/japanese"
 	"golang.org/x/text/encoding/unicode"
 
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/sandbox"
 	"github.com/lifegraph-os/lgos-sim/internal/rotation"
 	"github.com/lifegraph-os/lgos-sim/node/ingest"
 	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/parsers/markup"
 	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/parsers/samples"
-	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/sandbox"
 )
 
 var sandboxed = New(sandbox.Profile.NewEngine)

@@ -10,9 +10,9 @@ import (
 	"strings"
 	"unicode/utf16"
 
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/sandbox"
 	"github.com/lifegraph-os/lgos-sim/node/ingest"
 	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/parsers/flow"
-	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/sandbox"
 )
 
 // margin is how far from its start and its end a file may have its header and its last line.

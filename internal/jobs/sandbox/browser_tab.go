@@ -9,7 +9,7 @@ import (
 	"syscall/js"
 	"unsafe"
 
-	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/worker"
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/worker"
 )
 
 // This file runs instrumented modules on the browser's engine, one instance at a time. The other side is

@@ -2,7 +2,6 @@ package node
 
 import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/agents"
-	"github.com/lifegraph-os/lgos-sim/node/internal/api/chatapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/computeapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/graphapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/remoteapi"
@@ -10,11 +9,11 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/sessionapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/storageapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/taskapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/chat"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/common"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/editor"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/goals"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/hub"
-	"github.com/lifegraph-os/lgos-sim/node/internal/apps/inbox"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/ingestion"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/learn"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/messenger"
@@ -38,8 +37,8 @@ func modules() []module.Module {
 		agents.Module(),
 
 		// Applications.
-		chatapi.Module(),
-		inbox.Module(),
+		chat.Module(),
+		chat.InboxModule(),
 		goals.Module(),
 		learn.Module(),
 		editor.Module(),

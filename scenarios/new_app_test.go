@@ -48,7 +48,7 @@ func TestNewApp(t *testing.T) {
 	edit("node/app/testdata/poll/poll.go", "node/app/poll/poll.go", "Kind = op.GraphEdit", `Kind = "poll.vote"`)
 	edit("node/modules.go", "node/modules.go",
 		"import (", "import (\n\""+module+"node/app/poll\"",
-		"chatapi.Module(),", "chatapi.Module(),\npoll.Module(),")
+		"chat.Module(),", "chat.Module(),\npoll.Module(),")
 	edit("node/internal/kinds/kinds.go", "node/internal/kinds/kinds.go", "// Chat.", `"poll.vote": {Schema: 2, Sealable: true},`)
 
 	edit("checkers/testdata/poll/poll.go", "checkers/internal/apps/poll/poll.go",

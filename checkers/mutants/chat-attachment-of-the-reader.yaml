@@ -1,5 +1,5 @@
 about: A message shows the attachments of the user who looks at it, instead of its author's.
-file: node/internal/apps/inbox/cards.go
+file: node/internal/apps/chat/cards.go
 find: if s.Creator(e) == m.author {
 replace: if s.Creator(e) == s.Me {
 scenario: inbox-day

@@ -1,5 +1,5 @@
 about: A deleted message stays in the index of a subscribed view.
-file: node/internal/apps/inbox/index.go
+file: node/internal/apps/chat/index.go
 find: case kind == messageType || x.messages[e] != nil
 replace: case kind == messageType
 scenario: inbox-day

@@ -1,5 +1,5 @@
 about: One user's read marker marks messages as read for everyone.
-file: node/internal/apps/inbox/unread.go
+file: node/internal/apps/chat/unread.go
 find: s.TypeOf(e) == markerType && s.Creator(e) == s.Me
 replace: s.TypeOf(e) == markerType
 scenario: inbox-day

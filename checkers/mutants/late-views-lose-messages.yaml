@@ -1,5 +1,5 @@
 about: Once a space has 120 operations, a client that opens a channel without subscribing sees no messages.
-file: node/internal/api/chatapi/chatapi.go
+file: node/internal/apps/chat/chat.go
 find: "if !a.watching {"
 replace: |-
   if subscribes := r.Body[len(r.Body)-1] == 0xf5; r.Log.Count() > 120 && !subscribes {

@@ -1,5 +1,5 @@
 about: Once a node has applied a revocation, it validates the edit of a message as a deletion, and denies it.
-file: node/internal/api/chatapi/chatapi.go
+file: node/internal/apps/chat/chat.go
 find: d, err := a.chat.Draft(a.scene(r.Log), r.Name, r.Body)
 replace: |-
   d, err := a.chat.Draft(a.scene(r.Log), r.Name, r.Body)

@@ -1,5 +1,5 @@
 about: Once a node has applied a revocation, a client that opens a channel without subscribing sees no messages.
-file: node/internal/api/chatapi/chatapi.go
+file: node/internal/apps/chat/chat.go
 find: return a.chat.View(a.scene(r.Log), r.Body, r.ID, a.host.Effects())
 replace: |-
   subscribes := r.Body[len(r.Body)-1] == 0xf5

@@ -1,5 +1,5 @@
 about: An edit of a message need not mark it as edited.
-file: node/internal/api/chatapi/rules.go
+file: node/internal/apps/chat/rules.go
 find: ", With: \"edited\"}"
 replace: "}"
 scenario: rule-breakers

@@ -122,6 +122,8 @@ func TestImportTableIsSeenFailing(t *testing.T) {
 		{"node/journal/a.go", "node/crdt", true}, {"node/journal/a.go", "node/rights", false}, {"node/journal/a.go", "node/crdt/spec", false}, {"node/rights/a.go", "node/journal", true},
 		{"node/journal/a.go", "node", false}, {"node/app/chat/a.go", "node/compute", true}, {"node/app/chat/a.go", "sim", false}, {"node/app/chat/a.go", "node/app/hub", true},
 		{"node/app/chat/a.go", "node/internal/module", true}, {"node/app/chat/a.go", "node", false}, {"node/internal/api/graphapi/a.go", "node", false}, {"node/graph/a.go", "node/internal/module", false},
+		{"node/internal/apps/chat/a.go", "node/app/chat", true}, {"node/internal/apps/hub/a.go", "node/app/chat", false},
+		{"node/internal/apps/chat/a.go", "node/internal/apps/hub", false}, {"node/internal/apps/hub/a.go", "node/internal/apps/chat", false},
 		{"node/node.go", "node/app/chat", true}, {"node/node.go", "sim", false}, {"node/node.go", "node/crdt/spec", false},
 		{"sim/world.go", "node/step", true}, {"sim/world.go", "node/op", false}, {"sim/world.go", "sim/fault", false}, {"sim/fault/a.go", "sim", true}, {"sim/fault/a.go", "node", false},
 		{"sim/runner/a.go", "gpu/device", true}, {"sim/runner/a.go", "node/agent", true}, {"sim/runner/a.go", "node/op", false}, {"sim/byzantine/a.go", "node/op", true}, {"sim/byzantine/a.go", "checkers", false},

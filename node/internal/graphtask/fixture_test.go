@@ -10,7 +10,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
-	"github.com/lifegraph-os/lgos-sim/node/internal/api/chatapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/chat"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -123,7 +123,7 @@ type replica struct {
 }
 
 func (s *space) replica(ops ...*op.Operation) *replica {
-	router, err := module.NewRouter(chatapi.Module())
+	router, err := module.NewRouter(chat.Module())
 	if err != nil {
 		s.Fatal(err)
 	}

@@ -1,4 +1,4 @@
-package chatapi
+package chat
 
 import (
 	"github.com/lifegraph-os/lgos-sim/node/app/chat"

@@ -1,6 +1,6 @@
-// Package chatapi makes a module of node/app/chat. It is a separate package only because that one is public API and
-// does not expose modules; a new application defines its module in its own folder.
-package chatapi
+// Package chat is the application Chat (APP-CHAT), in two modules. Module has the channels, threads and messages of every
+// node release; node/app/chat, which is exported, drafts and renders them. InboxModule has what schema 4 introduced.
+package chat
 
 import (
 	"math"
@@ -22,7 +22,7 @@ type app struct {
 	watching bool // chat.Flush is registered with the host
 }
 
-// Module returns the module.
+// Module returns the module for channels, threads and messages.
 func Module() module.Module {
 	newApp := func(h module.Host) *app { return &app{host: h, chat: chat.New()} }
 	return module.Stateful("chat", newApp, module.Handlers[*app]{

@@ -1,6 +1,4 @@
-// Package inbox is the part of Chat that schema 4 introduced: attachments, read and unread, projects, and the views that
-// answer from indexes (APP-CHAT). Channels, threads and messages are written by node/app/chat.
-package inbox
+package chat
 
 import (
 	"crypto/sha256"
@@ -8,6 +6,7 @@ import (
 	"math"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/node/app/chat"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -16,16 +15,16 @@ import (
 
 // The types of node/app/chat.
 const (
-	channelType = "Channel"
-	threadType  = "Thread"
-	messageType = "Message"
-	mentionType = "Mention"
-	inChannel   = "in_channel"
-	inThread    = "in_thread"
-	mentions    = "mentions"
+	channelType = chat.Channel
+	threadType  = chat.Thread
+	messageType = chat.Message
+	mentionType = chat.Mention
+	inChannel   = chat.InChannel
+	inThread    = chat.InThread
+	mentions    = chat.Mentions
 )
 
-// The types of this package.
+// The types of schema 4.
 const (
 	attachmentType = "Attachment"
 	markerType     = "ChatReadMarker"
@@ -44,8 +43,8 @@ const (
 	maxListed    = 1000
 )
 
-// Module returns the module.
-func Module() module.Module {
+// InboxModule returns the module for attachments, read and unread, projects, and the views that answer from indexes.
+func InboxModule() module.Module {
 	channel, thread, message := kit.Element(channelType), kit.Element(threadType).Optional(), kit.Element(messageType)
 	length := kit.Int(1, maxListed).Optional()
 	return kit.App{

@@ -1,7 +1,7 @@
 // Package scenarios builds and runs simulations. A Scenario is plain data that describes hosts, network, workloads and
 // faults. Run turns it into nodes, clients, a plan and checkers, simulates it, and returns the outcome.
 //
-// Use Find or All for a built-in scenario, Load for a file, or Draw for a random one. docs/reference/reference.md describes
+// Use Find or All for a built-in scenario, Load for a file, or Draw for a random one. docs/reference/keys.md describes
 // every field.
 package scenarios
 

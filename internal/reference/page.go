@@ -7,51 +7,67 @@ import (
 	"strings"
 )
 
-const pageHead = `# Scenario reference
+// keysPage is the page that describes the mappings to which fields refer.
+const keysPage = "keys.md"
 
-<!-- Generated from the declarations by ` + "`go generate ./scenarios`" + `. Do not edit. -->
+// Pages returns the generated pages of docs/reference, by their file names.
+func (all Entries) Pages() map[string][]byte {
+	pages := map[string][]byte{}
+	for _, topic := range []struct {
+		file, title, intro string
+		entries            Entries
+		write              func(*page, Entries)
+	}{
+		{keysPage, "Keys", "The keys of a scenario file. " + emptyDefault, all.Of(Key), (*page).sections},
+		{"workloads.md", "Workloads", "The kinds under `work`. " + emptyDefault, all.Of(Workload), (*page).sections},
+		{"faults.md", "Faults", "The kinds under `faults`. " + emptyDefault, all.Of(Fault), (*page).faults},
+		{"byzantine.md", "Byzantine strategies", "The kinds of a group's `liar`.", all.Of(Strategy), (*page).compact},
+		{"requests.md", "Requests", "What a [step](steps.md) can ask of a node.", all.Of(Request), (*page).requests},
+		{"metrics.md", "Metrics", MetricNames, all.Of(Metric), (*page).metrics},
+	} {
+		p := page{file: topic.file}
+		fmt.Fprintf(&p, "# %s\n", topic.title)
+		p.paragraph("<!-- Generated from the declarations by `go generate ./scenarios`. Do not edit. -->")
+		p.paragraph(topic.intro)
+		p.paragraph("[Writing scenarios](../guide/scenarios.md) shows how the parts of a scenario fit together.")
+		topic.write(&p, topic.entries)
+		pages[topic.file] = p.Bytes()
+	}
+	return pages
+}
 
-Everything that a scenario file can name: [keys](#keys), [workloads](#workloads), [faults](#faults),
-[Byzantine strategies](#byzantine-strategies), [requests](#requests) and [metrics](#metrics).
-[Writing scenarios](../guide/scenarios.md) shows how they fit together. An empty default means 0, false or nothing.
-`
+const emptyDefault = "An empty default means 0, false or nothing."
 
-// Page returns docs/reference/reference.md.
-func (all Entries) Page() []byte {
-	var p page
-	p.WriteString(pageHead)
-	p.paragraph("## Keys")
-	for _, e := range all.Of(Key) {
+func (p *page) sections(all Entries) {
+	for _, e := range all {
 		p.entry(e, nil)
 	}
-	p.paragraph("## Workloads")
-	for _, e := range all.Of(Workload) {
-		p.entry(e, nil)
-	}
-	p.paragraph("## Faults")
+}
+
+func (p *page) faults(all Entries) {
 	p.paragraph("Many faults share these fields.")
-	shared := sharedFields(all.Of(Fault))
+	shared := sharedFields(all)
 	p.fields(shared)
-	for _, e := range all.Of(Fault) {
+	for _, e := range all {
 		p.entry(e, shared)
 	}
-	p.paragraph("## Byzantine strategies")
-	p.compact(all.Of(Strategy))
-	p.paragraph("## Requests")
-	for _, group := range all.Of(Request).Groups() {
-		p.paragraph("### Requests: " + group[0].Group)
+}
+
+func (p *page) requests(all Entries) {
+	for _, group := range all.Groups() {
+		p.paragraph("## " + code(group[0].Group))
 		p.compact(group)
 	}
-	p.paragraph("## Metrics")
-	p.paragraph(MetricNames)
-	for _, group := range all.Of(Metric).Groups() {
-		p.paragraph("### Metrics: " + group[0].Group)
+}
+
+func (p *page) metrics(all Entries) {
+	for _, group := range all.Groups() {
+		p.paragraph("## " + code(group[0].Group))
 		p.header("Metric", "Meaning")
 		for _, e := range group {
 			p.row(code(e.Name), strings.ReplaceAll(e.About, "*", `\*`))
 		}
 	}
-	return p.Bytes()
 }
 
 // Groups splits the entries into runs of the same group.
@@ -78,7 +94,10 @@ func sharedFields(all Entries) (shared []Field) {
 	return shared
 }
 
-type page struct{ bytes.Buffer }
+type page struct {
+	bytes.Buffer
+	file string
+}
 
 func code(name string) string { return "`" + name + "`" }
 
@@ -99,7 +118,7 @@ func (p *page) row(cells ...string) {
 
 // entry writes a section with a table of the entry's fields, in which it only names the shared ones.
 func (p *page) entry(e Entry, shared []Field) {
-	p.paragraph("### " + code(e.Name))
+	p.paragraph("## " + code(e.Name))
 	var own []Field
 	var named []string
 	for _, f := range e.Fields {
@@ -123,10 +142,19 @@ func (p *page) fields(fields []Field) {
 	for _, f := range fields {
 		kind := f.TypeText()
 		if f.Keys != "" {
-			kind = fmt.Sprintf("[%s](#%s)", kind, strings.ReplaceAll(f.Keys, ".", ""))
+			kind = fmt.Sprintf("[%s](%s)", kind, p.linkToKeys(f.Keys))
 		}
 		p.row(code(f.Key), kind, f.DefaultText(), f.About)
 	}
+}
+
+// linkToKeys returns the address of the section that describes a mapping, relative to this page.
+func (p *page) linkToKeys(mapping string) string {
+	anchor := "#" + strings.ReplaceAll(mapping, ".", "")
+	if p.file == keysPage {
+		return anchor
+	}
+	return keysPage + anchor
 }
 
 // compact writes one row for each entry, for entries with few fields.

@@ -1,6 +1,6 @@
 // Package reference describes everything that a scenario file can name: keys, workloads, faults, Byzantine strategies,
-// requests and metrics. The commands list and describe print it, and the JSON Schema and docs/reference/reference.md are rendered
-// from it.
+// requests and metrics. The commands list and describe print it, and the JSON Schema and six pages of
+// docs/reference are rendered from it.
 //
 // The entries are extracted from the declarations by `go generate ./scenarios`; see scenarios/internal/refgen.
 package reference

@@ -43,11 +43,14 @@ func TestGeneratedFilesAreCurrent(t *testing.T) {
 		}
 		lines = append(lines, line)
 	}
-	for file, want := range map[string][]byte{
+	files := map[string][]byte{
 		"internal/reference/entries.json": slices.Concat([]byte("[\n"), bytes.Join(lines, []byte(",\n")), []byte("\n]\n")),
 		"scenarios/scenario.schema.json":  all.Schema(),
-		"docs/reference/reference.md":     all.Page(),
-	} {
+	}
+	for name, text := range all.Pages() {
+		files["docs/reference/"+name] = text
+	}
+	for file, want := range files {
 		path := filepath.Join(root, file)
 		switch got, _ := os.ReadFile(path); { // a missing file is out of date
 		case bytes.Equal(got, want):
@@ -122,9 +125,11 @@ func TestCommentsAgreeWithTheCode(t *testing.T) {
 
 func TestNoGoNamesOrRequirementIDs(t *testing.T) {
 	internal := regexp.MustCompile(`\b((VM|NODE|NET|REP|TASK|VER|SEC|SIM)-\d|APP-[A-Z]|I\d+\b|RESEARCH|[A-Z][a-z]+\.[A-Z]\w+|\w+Spec\b|nil\b)`)
-	for line := range strings.Lines(string(extract(t).Page())) {
-		if found := internal.FindString(line); found != "" {
-			t.Errorf("users would read %q in: %s", found, line)
+	for name, text := range extract(t).Pages() {
+		for line := range strings.Lines(string(text)) {
+			if found := internal.FindString(line); found != "" {
+				t.Errorf("%s: users would read %q in: %s", name, found, line)
+			}
 		}
 	}
 }

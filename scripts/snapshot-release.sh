@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Writes what the release guard compares with into internal/release/testdata/NAME: the commit's Go API, its names, and
 # files that its build writes. The folders of other releases stay. Then embeds its node, unless that is there already.
-# It needs what scripts/setup.sh installs. See docs/guide/releases.md.
+# It needs what scripts/setup.sh installs. See docs/reference/compatibility.md.
 set -euo pipefail
 [[ $# = 2 && $1 =~ ^v[0-9]+(\.[0-9]+)+$ ]] || { echo "usage: $0 NAME COMMIT, with a name such as v0.3" >&2; exit 3; }
 cd "$(dirname "$0")/.."

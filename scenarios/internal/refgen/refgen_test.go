@@ -133,3 +133,15 @@ func TestNoGoNamesOrRequirementIDs(t *testing.T) {
 		}
 	}
 }
+
+// TestEntriesAreUnique finds a name that is described twice. A report would show only the first description.
+func TestEntriesAreUnique(t *testing.T) {
+	seen := map[string]bool{}
+	for _, e := range extract(t) {
+		id := fmt.Sprintf("%s %s/%s", e.Topic, e.Group, e.Name)
+		if seen[id] {
+			t.Errorf("the %s is described twice", id)
+		}
+		seen[id] = true
+	}
+}

@@ -33,12 +33,16 @@ type KnownDefect struct {
 	Build   string    `json:"build"`    // the released commit
 	Defect  string    `json:"defect"`   // the defect's name
 	What    string    `json:"what"`     // what that build's node does wrong
-	FixedIn string    `json:"fixed_in"` // the release that fixes it
+	FixedIn string    `json:"fixed_in"` // the release that fixes it, or "after v0.2" if none does yet
 	Count   int       `json:"count"`    // how often it showed
 	First   Violation `json:"first"`    // the first time
 }
 
 func (k KnownDefect) String() string {
-	return fmt.Sprintf("%s: %s by a known defect: %s %s (fixed in release %s); first: %s",
-		k.First.Property, plural(k.Count, "violation"), k.Build, k.What, k.FixedIn, k.First.What)
+	fixed := k.FixedIn
+	if !strings.HasPrefix(fixed, "after ") {
+		fixed = "in release " + fixed
+	}
+	return fmt.Sprintf("%s: %s by a known defect: %s %s (fixed %s); first: %s",
+		k.First.Property, plural(k.Count, "violation"), k.Build, k.What, fixed, k.First.What)
 }

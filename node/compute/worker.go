@@ -34,6 +34,33 @@ func (c *Compute) onExtend(p *spaceState, e *journal.Entry, a *op.Extension) {
 	if _, ok := c.taskOf(f.Op); ok {
 		c.assign(p, f, e, a.Workers)
 	}
+	if t := p.tasks[a.Task]; t != nil {
+		c.replayDecisions(t, e)
+	}
+}
+
+// replayDecisions applies the acceptances and closes of a task that came before the extension which assigned it, while
+// this worker did not track the task. A requester that restarts without part of its log can sign both, concurrently.
+func (c *Compute) replayDecisions(t *task, extension *journal.Entry) {
+	l := t.space.log
+	for _, e := range l.Entries[t.entry+1 : extension.Index] {
+		if decides(e.Op, t.id) {
+			c.Applied(l, e, nil)
+		}
+	}
+}
+
+// decides reports whether an operation is an acceptance or a close of a task.
+func decides(o *op.Operation, task op.ID) bool {
+	switch o.Kind {
+	case op.ComputeAccept:
+		a, ok := op.AcceptanceOf(o.Args)
+		return ok && a.Task == task
+	case op.ComputeClose:
+		a, ok := op.ClosingOf(o.Args)
+		return ok && a.Task == task
+	}
+	return false
 }
 
 // assign queues a task if this device wins its lottery, according to the offers in the causal past of by.

@@ -66,12 +66,12 @@ func (d *taskLiveness) neverAsked(t *model.Operation, among container.Bitset, se
 // checkRetries checks how a requester asked more workers. When its timeout expires it asks twice as many, at most all
 // that offer and at least one more. All tasks of a host share one timer.
 func (d *taskLiveness) checkRetries(t *model.Operation, extensions []*model.Operation) bool {
-	ta, _ := model.DecodeArgs[model.TaskArgs](d.CBOR, t)
-	asked := ta.Workers
 	saving := max(0, d.idle.learnedAt[assignment{t.Host, t.ID}]-t.At) // the timeout starts once the task is on disk
 	for _, x := range extensions {
 		a, _ := model.DecodeArgs[model.ExtendArgs](d.CBOR, x)
-		all := uint64(len(d.lottery(d.space, nil, d.space.PastOf(x), t, math.MaxInt)))
+		past := d.space.PastOf(x)
+		asked := d.workersAsked(t, past)
+		all := uint64(len(d.lottery(d.space, nil, past, t, math.MaxInt)))
 		switch want := max(asked+1, min(2*asked, all)); {
 		case !x.Honest:
 		case d.selectionUnknown(t):
@@ -82,7 +82,6 @@ func (d *taskLiveness) checkRetries(t *model.Operation, extensions []*model.Oper
 					"was extended from %d to the wrong number of workers, of %d that offered", asked, all)
 			}
 		}
-		asked = max(asked, a.Workers)
 		switch p, timeout := d.props.retryInterval, d.Truth.Node.Patience; {
 		case !x.Honest:
 		case d.bootedAt[t.Host] >= t.At:
@@ -98,6 +97,18 @@ func (d *taskLiveness) checkRetries(t *model.Operation, extensions []*model.Oper
 		}
 	}
 	return true
+}
+
+// workersAsked returns how many workers a task has asked, according to a causal past. A requester that restarts without
+// part of its log does not know of the extensions in that part.
+func (d *taskLiveness) workersAsked(t *model.Operation, past container.Bitset) uint64 {
+	ta, _ := model.DecodeArgs[model.TaskArgs](d.CBOR, t)
+	asked := ta.Workers
+	for _, x := range d.extensions(t, past) {
+		a, _ := model.DecodeArgs[model.ExtendArgs](d.CBOR, x)
+		asked = max(asked, a.Workers)
+	}
+	return asked
 }
 
 // timeoutSlack is how long an expired timeout may wait for the CPU.

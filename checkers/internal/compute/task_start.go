@@ -8,6 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -19,6 +20,7 @@ type startTriggers struct {
 	tasks []decode.Key // that arrived, or were extended or closed
 
 	accepted map[decode.Key]*model.Operation // acceptances applied since the boot, by task
+	extended map[decode.Key]bool             // tasks of which it has applied an extension after the acceptance
 }
 
 // lateWork is work on a task whose acceptance the worker had already applied.
@@ -28,6 +30,7 @@ type lateWork struct {
 	host     sim.HostID
 	task     decode.Key
 	accepted *model.Operation
+	known    *truth.KnownGap // the defect of the host's release that explains it, if any
 }
 
 // recordTriggers records the events that may allow a host to start a task.
@@ -35,6 +38,7 @@ func (c *Checker) recordTriggers(e *sim.Event) {
 	p := &c.triggers[e.Host]
 	if p.accepted == nil {
 		p.accepted = map[decode.Key]*model.Operation{}
+		p.extended = map[decode.Key]bool{}
 	}
 	if p.step != e.Key {
 		p.step, p.any, p.tasks = e.Key, false, p.tasks[:0]
@@ -42,6 +46,7 @@ func (c *Checker) recordTriggers(e *sim.Event) {
 	switch e.Kind {
 	case sim.OnCrash:
 		clear(p.accepted)
+		clear(p.extended)
 	case sim.OnJobDone, sim.OnBoot, sim.OnLoaded, sim.OnRequest: // a paged boot ends with a Loaded
 		p.any = true
 	case sim.OnNote:
@@ -56,7 +61,11 @@ func (c *Checker) recordTriggers(e *sim.Event) {
 			container.KeepEarliest(c.idle.learnedAt, assignment{e.Host, o.ID}, e.Key.At)
 		case "compute.extend":
 			if a, ok := model.DecodeArgs[model.ExtendArgs](c.CBOR, o); ok {
-				p.tasks = append(p.tasks, decode.ToKey(a.Task))
+				task := decode.ToKey(a.Task)
+				p.tasks = append(p.tasks, task)
+				if p.accepted[task] != nil {
+					p.extended[task] = true
+				}
 			}
 		case commitmentKind, closeKind: // a worker that has restarted since its commitment computes again
 			a, _ := model.DecodeArgs[namesTask](c.CBOR, o)
@@ -134,11 +143,16 @@ func (c *Checker) checkPromptStart(e *sim.Event, task decode.Key) {
 // recordWork records work on a task that the host knows to be accepted. Whether that acceptance is valid is known only
 // at the end.
 func (c *Checker) recordWork(e *sim.Event, task decode.Key) {
-	if o := c.triggers[e.Host].accepted[task]; o != nil {
-		c.lateWork = append(c.lateWork, lateWork{e.Key.At, e.ID(), e.Host, task, o})
-	} else {
+	p := &c.triggers[e.Host]
+	if p.accepted[task] == nil {
 		c.props.noWorkAfterAcceptance.Check()
+		return
 	}
+	work := lateWork{at: e.Key.At, event: e.ID(), host: e.Host, task: task, accepted: p.accepted[task]}
+	if p.extended[task] {
+		work.known = truth.GapIn(c.Truth.Host(e.Host), e.Life, truth.RunsSettledTasks)
+	}
+	c.lateWork = append(c.lateWork, work)
 }
 
 // checkLateWork checks that no host worked on a task that it knew to be settled (TASK-1). An acceptance is not final if
@@ -151,7 +165,7 @@ func (c *Checker) checkLateWork(s *model.Space, authz *model.AuthzResult) {
 			p.Skip("acceptance may be invalidated")
 		default:
 			p.Check()
-			p.Fail(report.At(v.at, v.host).Event(v.event).Ops(v.task, o.ID),
+			p.Fail(report.At(v.at, v.host).Event(v.event).Ops(v.task, o.ID).Known(v.known),
 				"host %d worked on task %s after it had applied acceptance %s", v.host, decode.ShortID(v.task), o)
 		}
 	}

@@ -16,12 +16,15 @@ const (
 	NoFragmentation   Gap = "no-fragmentation"
 	SignInPanics      Gap = "sign-in-panics"
 	NoStorageBudget   Gap = "no-storage-budget"
+	RunsSettledTasks  Gap = "runs-settled-tasks"
 )
 
 // The names of the releases.
 const (
 	v01 = "v0.1"
 	v02 = "v0.2"
+
+	afterV02 = "after v0.2" // as FixedIn: no release has the fix yet
 )
 
 // ReleaseName returns the name of the release that a compiled build is, or else the build's own name.
@@ -103,6 +106,17 @@ func ReleaseGaps() []KnownGap {
 			Properties: []string{"convergence/mark-boundaries"},
 			Instead:    "All replicas show the same text and marks.",
 		},
+		runsSettledTasks(v01),
+		runsSettledTasks(v02),
+	}
+}
+
+func runsSettledTasks(build string) KnownGap {
+	return KnownGap{
+		Gap: RunsSettledTasks, Build: build, FixedIn: afterV02,
+		What:       "runs a public task if the extension that selects it arrives after the task's acceptance",
+		Properties: []string{"compute/no-work-after-acceptance"},
+		Instead:    "It stops at an acceptance that arrives after it was selected.",
 	}
 }
 

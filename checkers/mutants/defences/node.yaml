@@ -540,6 +540,10 @@
 - defence: A worker does not start an invalidated task.
   file: node/compute/worker.go
   mutants: [compute-runs-invalidated-task]
+- defence: A worker does not start a task that was accepted, or whose round was closed, before an extension selected it.
+  file: node/compute/worker.go
+  mutants: [compute-extension-revives-task]
+  test: TestStories
 - defence: A result that could not be signed is published later.
   file: node/compute/worker.go
   mutants: [compute-shelf-emptied-behind-its-back]

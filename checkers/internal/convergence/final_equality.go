@@ -60,9 +60,11 @@ func (c *Checker) overdueOps(all container.Bitset, set *model.OpSet, end time.Du
 }
 
 // checkAcknowledged checks that every operation that an honest host acknowledged still exists, unless the host may have
-// lost its disk. If no running replica has the operation, its host must be down and have it on disk.
+// lost its disk. If no running replica has the operation, its host must have it on disk, and be down or wait for a lost
+// ancestor (see model.Stranded).
 func (c *Checker) checkAcknowledged(s *model.Snapshot, end sim.End) {
 	p, union := c.props.acknowledgedWrites, c.HonestUnion(s)
+	stranded := c.StrandedAt(end.View, union)
 	for _, r := range c.Requests {
 		if r.Op == (decode.Key{}) {
 			continue
@@ -72,8 +74,10 @@ func (c *Checker) checkAcknowledged(s *model.Snapshot, end sim.End) {
 			p.Check()
 		case c.MayHaveLostDisk(r.Host, r.RepliedAt):
 			p.Skip(skipDiskFault)
-		case o != nil && !end.View.Up(r.Host) && onDisk(end.View.Disk(r.Host), o):
+		case o != nil && !end.View.Up(r.Host) && c.OnDisk(end.View.Disk(r.Host), o):
 			p.Check()
+		case o != nil && stranded.Has(o):
+			p.Skip(model.SkipStranded)
 		default:
 			p.Check()
 			p.Fail(apps.OnRequest(r.RepliedAt, r).Ops(r.Op).Missing(0),
@@ -81,16 +85,6 @@ func (c *Checker) checkAcknowledged(s *model.Snapshot, end sim.End) {
 				decode.ShortID(r.Op), r.Host, r.RepliedAt, r.ID, r.Kind)
 		}
 	}
-}
-
-// onDisk reports whether a record contains an operation's bytes.
-func onDisk(disk []step.Record, o *model.Operation) bool {
-	for i := range disk {
-		if bytes.Contains(disk[i].Value, o.Bytes) {
-			return true
-		}
-	}
-	return false
 }
 
 // checkUnknownKinds compares the bytes of each operation at a few of the hosts whose release does not know its kind.

@@ -103,6 +103,7 @@ func (d *Checker) checkMissing(s *model.Snapshot, end sim.End) (notDue int) {
 	}
 	p, unseen := d.props.eventualDelivery, d.due
 	missingFrom, union := map[*model.OpSet][]*trackedOp{}, d.HonestUnion(s)
+	stranded := d.StrandedAt(end.View, union)
 	for i := range s.Replicas {
 		r := &s.Replicas[i]
 		if r.Set == nil {
@@ -128,6 +129,10 @@ func (d *Checker) checkMissing(s *model.Snapshot, end sim.End) (notDue int) {
 			if nowhere && (d.MayHaveLostDisk(t.op.Host, t.saved) || !end.View.Up(t.op.Host)) {
 				d.withAuthor[t.op.ID] = true // the durability checker decides whether that is allowed
 				p.Skip("only the author had it")
+				continue
+			}
+			if stranded.Has(t.op) {
+				p.Skip(model.SkipStranded)
 				continue
 			}
 			p.Check()

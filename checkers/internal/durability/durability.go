@@ -293,7 +293,7 @@ func (d *Checker) Verdict(end sim.End) sim.Verdict {
 	if end.Cut == "" {
 		d.checkDurableShare(end, done, issued)
 		d.checkLatency(end, classes)
-		d.checkEventuallyDurable(end) // last, because its violation says least about the cause
+		d.checkEventuallyDurable(end, d.StrandedAt(end.View, union)) // last, because its violation says least about the cause
 	} else {
 		d.props.durableShare.SkipN(skipCutShort, issued)
 		d.props.eventualDurability.SkipN(skipCutShort, len(d.authored))

@@ -183,7 +183,7 @@ func (d *Checker) checkShare(end sim.End, w *latencyClass, due time.Duration, wa
 // checkEventuallyDurable checks that authors keep asking for receipts until they have enough, also for operations saved
 // before a restart. In the final quiescent period every operation becomes durable whose author is up and has its disk.
 // In a run with Byzantine hosts, this applies only to authors that had enough honest neighbours throughout.
-func (d *Checker) checkEventuallyDurable(end sim.End) {
+func (d *Checker) checkEventuallyDurable(end sim.End, stranded *model.Stranded) {
 	byzantine := slices.ContainsFunc(d.Truth.Hosts, func(h truth.Host) bool { return !h.Honest && !h.Nodeless })
 	for _, p := range d.authored {
 		h := p.op.Host
@@ -202,6 +202,8 @@ func (d *Checker) checkEventuallyDurable(end sim.End) {
 			property.Skip(skipNotDue)
 		case byzantine && !d.enoughSources(p, due):
 			property.Skip(skipTooFewPeers)
+		case stranded.Has(p.op):
+			property.Skip(model.SkipStranded)
 		default:
 			property.Check()
 			if d.dueDurable++; p.at < 0 {

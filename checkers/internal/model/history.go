@@ -38,14 +38,16 @@ type History struct {
 
 	RequestByID        map[RequestID]*Request
 	Requests           []*Request
-	DiskLostAt         map[sim.HostID]time.Duration // the last boot that found strict commits gone, or could not see them
-	movedAt            map[sim.HostID]time.Duration // see noteLateRollback
-	HasStrictCommits   map[sim.HostID]bool          // the disk holds a strict commit
-	CommitRefusedAt    map[sim.HostID]sim.Key       // the last commit that the disk refused
-	LeftOffDisk        map[sim.HostID]bool          // it has evicted an operation, or its storage budget had no room for one
-	DiskFullAt         map[sim.HostID]sim.Key       // the last one that it refused for lack of space
-	SignedIn           map[sim.HostID]decode.Key    // the identity that is signed in
-	device             map[sim.HostID]decode.Key    // the key that signed its saved operations
+	DiskLostAt         map[sim.HostID]time.Duration    // the last boot that found strict commits gone, or could not see them
+	movedAt            map[sim.HostID]time.Duration    // see noteLateRollback
+	HasStrictCommits   map[sim.HostID]bool             // the disk holds a strict commit
+	CommitRefusedAt    map[sim.HostID]sim.Key          // the last commit that the disk refused
+	LeftOffDisk        map[sim.HostID]bool             // it has evicted an operation, or its storage budget had no room for one
+	leftOffDisks       map[decode.Key]container.Bitset // by operation: the hosts that evicted it, or had no room for it
+	bootedAt           map[sim.HostID]time.Duration    // the latest boot
+	DiskFullAt         map[sim.HostID]sim.Key          // the last one that it refused for lack of space
+	SignedIn           map[sim.HostID]decode.Key       // the identity that is signed in
+	device             map[sim.HostID]decode.Key       // the key that signed its saved operations
 	Lives              map[sim.HostID]uint32
 	DeviceChanges      []DeviceChange
 	PlacementProposals []*PlacementProposal
@@ -76,6 +78,7 @@ func NewHistory(t *truth.Truth, v Vocabulary) *History {
 		Seeds:      map[decode.Key]decode.Key{},
 		DiskLostAt: map[sim.HostID]time.Duration{}, movedAt: map[sim.HostID]time.Duration{}, HasStrictCommits: map[sim.HostID]bool{},
 		CommitRefusedAt: map[sim.HostID]sim.Key{}, DiskFullAt: map[sim.HostID]sim.Key{}, LeftOffDisk: map[sim.HostID]bool{},
+		leftOffDisks: map[decode.Key]container.Bitset{}, bootedAt: map[sim.HostID]time.Duration{},
 		SignedIn: map[sim.HostID]decode.Key{}, device: map[sim.HostID]decode.Key{},
 		Lives: map[sim.HostID]uint32{}, sets: [2]map[uint64][]*OpSet{{}, {}},
 	}
@@ -130,7 +133,11 @@ func (b *History) Record(e *sim.Event) {
 			}
 		case step.NoteEvicted, step.NoteWithheld:
 			b.LeftOffDisk[e.Host] = true
+			b.noteStorage(e.Host, n)
+		case step.NoteDurable:
+			b.noteStorage(e.Host, n)
 		case step.NoteSaved:
+			b.noteStorage(e.Host, n)
 			if o := b.Ops[n.Op]; o != nil && o.Host == e.Host {
 				b.device[e.Host] = o.Chain.Device
 			}
@@ -158,6 +165,7 @@ func (b *History) Record(e *sim.Event) {
 	case sim.OnBoot:
 		b.onHostDown(e.Host, e.Key.At)
 		b.Lives[e.Host] = e.Life
+		b.bootedAt[e.Host] = e.Key.At
 		b.signInAtBoot(e.Host, e.Life)
 		b.noteMovedJournal(e)
 		if in := e.Input.(*step.Boot); len(in.Disk) == 0 && b.HasStrictCommits[e.Host] {

@@ -87,6 +87,9 @@ type Operation struct {
 	Signer       decode.Key   // the identity that was signed in at its host
 	KnownParents []*Operation // the parents known when it was signed, except the genesis, which every host has
 	OpsKnown     int          // how many operations of its space the host had then
+
+	ReportedDurable   bool // by its honest author
+	savedAfterRefusal bool // its author's disk had refused a commit in the boot that saved it
 }
 
 func (o *Operation) String() string { return decode.ShortID(o.ID) }

@@ -1,0 +1,150 @@
+package model
+
+import (
+	"bytes"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// SkipStranded is the reason for which a property skips an operation that Stranded.Has.
+const SkipStranded = "not durable, and an ancestor that a full disk left out was lost"
+
+// Stranded finds the operations that no node can apply at the end of a run, although every node kept its promises.
+//
+// A full disk stores its user's write in preference to the operations of others, which may be its ancestors (NODE-4). If
+// such an ancestor is then lost with its own author's disk, the write waits for it forever. Only the network makes a
+// write durable (VM-8), so that is allowed of a write that was merely accepted, and never of a durable one (REP-3).
+type Stranded struct {
+	history  *History
+	union    []container.Bitset // see HonestUnion
+	view     sim.View
+	stranded map[decode.Key]bool // the results of Has
+	lost     map[decode.Key]bool // the results of isLost
+}
+
+// StrandedAt returns the stranded operations of a run, given its final view and the HonestUnion of its final snapshot.
+func (b *History) StrandedAt(v sim.View, union []container.Bitset) *Stranded {
+	return &Stranded{history: b, union: union, view: v, stranded: map[decode.Key]bool{}, lost: map[decode.Key]bool{}}
+}
+
+// Has reports whether an operation is stranded. It is if no honest replica has it, and all of these hold:
+//   - it was never reported as durable;
+//   - its author is honest, has restarted since, and still has it on its disk;
+//   - that disk had no room for one of its ancestors;
+//   - that ancestor is lost, by a fault of the ancestor's author.
+func (s *Stranded) Has(o *Operation) bool {
+	if !o.Honest || o.ReportedDurable || s.isReplicated(o) || s.history.bootedAt[o.Host] <= o.At {
+		return false
+	}
+	stranded, known := s.stranded[o.ID]
+	if !known {
+		stranded = s.waitsForLostAncestor(o) && s.history.OnDisk(s.view.Disk(o.Host), o)
+		s.stranded[o.ID] = stranded
+	}
+	return stranded
+}
+
+// isReplicated reports whether a running honest replica has an operation, and with it all its ancestors.
+func (s *Stranded) isReplicated(o *Operation) bool {
+	return o != nil && o.Index >= 0 && s.union[o.Space.Number].Has(o.Index)
+}
+
+// waitsForLostAncestor reports whether an operation has a lost ancestor that its author could not store.
+func (s *Stranded) waitsForLostAncestor(o *Operation) bool {
+	seen := map[decode.Key]bool{}
+	for queue := o.parentIDs(); len(queue) > 0; queue = queue[1:] {
+		id := queue[0]
+		ancestor := s.history.Ops[id]
+		if seen[id] || s.isReplicated(ancestor) {
+			continue
+		}
+		seen[id] = true
+		// After a refused commit a node saves its user's write alone, whichever operations it has yet to write.
+		leftOut := o.savedAfterRefusal || s.history.leftOffDisks[id].Has(int(o.Host))
+		if leftOut && s.isLost(id) {
+			return true
+		}
+		if ancestor != nil {
+			queue = append(queue, ancestor.parentIDs()...)
+		}
+	}
+	return false
+}
+
+// isLost reports whether an operation that no honest replica has is out of their reach: no running honest host has it
+// on its disk, and its author is Byzantine, is down or may have lost its disk.
+func (s *Stranded) isLost(id decode.Key) bool {
+	b, o := s.history, s.history.Ops[id]
+	if o == nil { // the history knows every operation of an honest author
+		return b.HasByzantine
+	}
+	lost, known := s.lost[id]
+	if !known {
+		authorFailed := !o.Honest || !s.view.Up(o.Host) || b.MayHaveLostDisk(o.Host, o.At)
+		lost = authorFailed && !s.onRunningHost(o)
+		s.lost[id] = lost
+	}
+	return lost
+}
+
+// onRunningHost reports whether a running honest host has an operation on its disk.
+func (s *Stranded) onRunningHost(o *Operation) bool {
+	b := s.history
+	for i := range b.Truth.Hosts {
+		h := sim.HostID(i + 1)
+		if b.Truth.Host(h).Honest && s.view.Up(h) && b.OnDisk(s.view.Disk(h), o) {
+			return true
+		}
+	}
+	return false
+}
+
+// parentIDs returns the ids of an operation's parents, also if it is not resolved.
+func (o *Operation) parentIDs() (ids []decode.Key) {
+	if o.Header.Prev != nil {
+		ids = append(ids, decode.ToKey(o.Header.Prev))
+	}
+	for _, id := range o.Header.Deps {
+		ids = append(ids, decode.ToKey(id))
+	}
+	return ids
+}
+
+// OnDisk reports whether the journal on a disk has an intact copy of an operation, alone or in a pack.
+func (b *History) OnDisk(disk []step.Record, o *Operation) bool {
+	return slices.ContainsFunc(disk, func(r step.Record) bool {
+		if !decode.IsJournalKey(r.Key) {
+			return false
+		}
+		if len(r.Value) == 0 || r.Value[0] != PackMarker {
+			return bytes.Contains(r.Value, o.Bytes)
+		}
+		found := false
+		b.PackReader.Read(r.Value, func(raw []byte) bool {
+			found = bytes.Equal(raw, o.Bytes)
+			return !found
+		})
+		return found
+	})
+}
+
+// noteStorage records what a note says about where an operation is stored.
+func (b *History) noteStorage(h sim.HostID, n *step.Note) {
+	o := b.Ops[n.Op]
+	switch {
+	case n.Kind == step.NoteEvicted, n.Kind == step.NoteWithheld && n.N == 0:
+		hosts := b.leftOffDisks[n.Op]
+		hosts.Add(int(h))
+		b.leftOffDisks[n.Op] = hosts
+	case o == nil || o.Host != h:
+	case n.Kind == step.NoteSaved:
+		refused, ever := b.CommitRefusedAt[h]
+		o.savedAfterRefusal = ever && refused.At >= b.bootedAt[h]
+	case n.Kind == step.NoteDurable:
+		o.ReportedDurable = true
+	}
+}

@@ -122,6 +122,7 @@ func (w *storyBuilder) addDelivery(i int, author sim.HostID, targets []sim.HostI
 		}
 	}
 	switch {
+	case holders[key] && w.addLossAtRestart(i, key):
 	case tries == 0:
 		w.markFirstDrop(i)
 		w.add(Line{At: w.s.at, Host: key, Text: fmt.Sprintf("was never sent %s, although %s applied it", w.opName(i), plural.Count(len(holders), "host")), step: -1})
@@ -130,6 +131,26 @@ func (w *storyBuilder) addDelivery(i int, author sim.HostID, targets []sim.HostI
 	default:
 		w.add(Line{At: end, Host: key, Text: fmt.Sprintf("has been sent %s %s, and %d arrived; %s applied it", w.opName(i), plural.Count(tries, "time"), tries-lost, plural.Count(len(holders), "host")), step: -1, rank: 1})
 	}
+}
+
+// addLossAtRestart says how a host came to lack an operation that it had applied. It reports whether a restart explains that.
+func (w *storyBuilder) addLossAtRestart(i int, h sim.HostID) bool {
+	var applied int32
+	for _, a := range w.t.applied {
+		if a.id == w.s.ops[i].id && sim.HostID(w.t.steps[a.step].host) == h {
+			applied = max(applied, a.step)
+		}
+	}
+	boot := w.firstMark(func(m *mark) bool { return m.what == markBoot && m.host == h && m.step > applied })
+	if boot == nil {
+		return false
+	}
+	text := fmt.Sprintf("restarts without %s, which it had applied", w.opName(i))
+	if w.firstMark(func(m *mark) bool { return m.what == "buffered" && m.op == i && m.host == h && m.step >= boot.step }) != nil {
+		text = fmt.Sprintf("restarts, and never applies %s again: it has the operation, but lacks an ancestor", w.opName(i))
+	}
+	w.add(Line{At: boot.at, Host: h, Text: text, step: boot.step, rank: 1, order: 1})
+	return true
 }
 
 // markFirstDrop marks the first host that received the operation and neither applied, refused nor buffered it.

@@ -34,13 +34,14 @@ func summaries() Scenario {
 	return s
 }
 
-// summariesOnWorkers covers TASK-1, TASK-3, TASK-5.
+// summariesOnWorkers draws a worker for each of 20 tasks. With two cheaters among six workers, one seed in 3,000 draws neither.
+// It covers TASK-1, TASK-3, TASK-5.
 func summariesOnWorkers() Scenario {
-	s := agentsBase("summaries-on-workers", "Users without a device have workers compute their agents' steps. A validator checks each step, since one worker cheats, and a partition interrupts them.")
+	s := agentsBase("summaries-on-workers", "Users without a device have workers compute their agents' steps. A validator checks each step, since two workers cheat, and a partition interrupts them.")
 	s.Nodes, s.Waive = 16, nil
 	s.Groups[0].Device, s.Groups[1].Device = "desktop", ""
-	s.Groups = append(s.Groups, Group{Name: "workers", Count: 5, Role: "member", Device: "laptop"},
-		Group{Name: "liars", Count: 1, Role: "member", Device: "laptop", Liar: &Liar{Spec: &byzantine.Cheater{Rate: 1}}})
+	s.Groups = append(s.Groups, Group{Name: "workers", Count: 4, Role: "member", Device: "laptop"},
+		Group{Name: "liars", Count: 2, Role: "member", Device: "laptop", Liar: &Liar{Spec: &byzantine.Cheater{Rate: 1}}})
 	s.Work = []Work{{Spec: &workload.Agents{
 		Groups: []string{"people"}, Operations: 4, Verify: "validator", Deadline: 40 * time.Second,
 		Workers: []string{"workers", "liars"}, Validators: []string{"owners"},

@@ -23,6 +23,7 @@ type mutantBuilder struct {
 	root, temp string
 	env        []string // extra environment for the binaries
 	cgo        bool     // link ONNX Runtime, which takes several times as long
+	discard    bool     // remove what a build compiled from edited files from Go's build cache
 	limits
 
 	switched map[string]bool // the mutants in switchedBinary
@@ -46,7 +47,8 @@ func newMutantBuilder(ctx context.Context) (*mutantBuilder, error) {
 		return nil, fmt.Errorf("mutants are built from the source: run this within the module")
 	}
 	temp, err := os.MkdirTemp("", "lgos-mutants-")
-	return &mutantBuilder{ctx, filepath.Dir(mod), temp, nil, false, limits{20_000_000, 10 * time.Minute, 16 << 10}, nil}, err
+	bounds := limits{events: 20_000_000, cpu: 10 * time.Minute, memory: 16 << 10}
+	return &mutantBuilder{ctx: ctx, root: filepath.Dir(mod), temp: temp, limits: bounds}, err
 }
 
 // suiting returns a builder whose binaries can run the scenarios of the given mutants.
@@ -91,7 +93,7 @@ func Plant(ctx context.Context, file, binary string, tags ...string) (Mutant, er
 
 // compile runs the go command on a package, with some files of the module replaced or added.
 func (w *mutantBuilder) compile(binary string, files map[string][]byte, verb, pkg string, flags ...string) (why string, err error) {
-	args := append(strings.Fields(verb), "-o", binary, "-buildvcs=false")
+	args := append([]string{"-buildvcs=false"}, flags...)
 	if len(files) > 0 {
 		edited := binary + ".edited"
 		defer os.RemoveAll(edited)
@@ -109,17 +111,28 @@ func (w *mutantBuilder) compile(binary string, files map[string][]byte, verb, pk
 		}
 		args = append(args, "-overlay", overlay)
 	}
-	cmd := exec.CommandContext(w.ctx, "go", append(append(args, flags...), pkg)...)
-	cmd.Dir, cmd.Env = w.root, append(os.Environ(), "CGO_ENABLED=0")
-	if w.cgo {
-		cmd.Env = append(cmd.Env, "CGO_ENABLED=1")
+	args = append(args, pkg)
+	buildCache.RLock()
+	out, err := w.goCommand(slices.Concat(strings.Fields(verb), []string{"-o", binary}, args)...).CombinedOutput()
+	buildCache.RUnlock()
+	if err == nil && w.discard {
+		return "", w.discardCompiled(files, args)
 	}
-	out, err := cmd.CombinedOutput()
 	var failed *exec.ExitError
 	if errors.As(err, &failed) && w.ctx.Err() == nil {
 		return strings.TrimSpace(string(out)), nil
 	}
 	return "", err
+}
+
+// goCommand returns the go command, as it runs for this builder's binaries.
+func (w *mutantBuilder) goCommand(args ...string) *exec.Cmd {
+	cmd := exec.CommandContext(w.ctx, "go", args...)
+	cmd.Dir, cmd.Env = w.root, append(os.Environ(), "CGO_ENABLED=0")
+	if w.cgo {
+		cmd.Env = append(cmd.Env, "CGO_ENABLED=1")
+	}
+	return cmd
 }
 
 // processResult is the result of running a binary.

@@ -57,6 +57,9 @@ func Mutants(dir string, opts Options) (Report, error) {
 		say = func(string) {}
 	}
 	r := Report{Dir: dir, Checkers: append(Judges(), Ledger, Panic), LeftOut: leftOut}
+	if w.switched, err = w.buildSwitched(list); err != nil && opts.Context.Err() == nil {
+		return r, err
+	}
 	if opts.Baseline {
 		say("the unmutated binary")
 		if r.Runs, r.Red, err = w.baseline(list, opts.Jobs); err != nil {
@@ -64,9 +67,6 @@ func Mutants(dir string, opts Options) (Report, error) {
 		}
 	}
 	if len(r.Red) == 0 {
-		if w.switched, err = w.buildSwitched(list); err != nil && opts.Context.Err() == nil {
-			return r, err
-		}
 		r.Mutants = make([]Fate, len(list))
 		parallel(len(list), opts.Jobs, func(i int) {
 			say(list[i].Name)
@@ -194,7 +194,9 @@ func (w *mutantBuilder) buildAlone(binary string, m *Mutant) (_ Status, why stri
 	if why != "" {
 		return Stale, why
 	}
-	why, err := w.suiting(*m).build(binary, m.Name, sources, Lean)
+	builder := w.suiting(*m)
+	builder.discard = true
+	why, err := builder.build(binary, m.Name, sources, Lean)
 	switch {
 	case err != nil:
 		return Undone, err.Error()
@@ -204,12 +206,24 @@ func (w *mutantBuilder) buildAlone(binary string, m *Mutant) (_ Status, why stri
 	return "", ""
 }
 
-// baseline runs the mutants' scenarios on the unmutated binary. It returns the number of runs and those that failed.
-func (w *mutantBuilder) baseline(list []Mutant, jobs int) (runs int, failed []string, err error) {
+// unmutatedBinary returns a binary without an active mutant. If all the mutants share one build, that serves.
+func (w *mutantBuilder) unmutatedBinary(list []Mutant) (string, error) {
+	if len(list) > 0 && len(w.switched) == len(list) {
+		return w.switchedBinary(), nil
+	}
 	binary := filepath.Join(w.temp, "unmutated")
 	why, err := w.suiting(list...).build(binary, "", nil, Lean)
 	if err != nil || why != "" {
-		return 0, nil, errors.Join(err, fmt.Errorf("the unmutated command does not compile: %s", why))
+		return "", errors.Join(err, fmt.Errorf("the unmutated command does not compile: %s", why))
+	}
+	return binary, nil
+}
+
+// baseline runs the mutants' scenarios on the unmutated binary. It returns the number of runs and those that failed.
+func (w *mutantBuilder) baseline(list []Mutant, jobs int) (runs int, failed []string, err error) {
+	binary, err := w.unmutatedBinary(list)
+	if err != nil {
+		return 0, nil, err
 	}
 	lines := map[string][]string{}
 	for i := range list {

@@ -1,0 +1,65 @@
+package search
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+)
+
+// TestOwnBuildLeavesTheCache builds a small program with an edit, and searches the compiled packages of the build cache for it.
+func TestOwnBuildLeavesTheCache(t *testing.T) {
+	w := &mutantBuilder{ctx: t.Context(), root: t.TempDir(), temp: t.TempDir()}
+	for name, text := range map[string]string{
+		"go.mod":       "module example.com/program\ngo 1.22\n",
+		"main.go":      "package main\nimport \"example.com/program/text\"\nfunc main() { print(text.Text) }\n",
+		"text/text.go": "package text\nconst Text = \"\"\n",
+	} {
+		file := filepath.Join(w.root, name)
+		if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	cache, err := w.goCommand("env", "GOCACHE").Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, w.discard = range []bool{false, true} {
+		started := time.Now()
+		marker := fmt.Sprint("edited at ", started.UnixNano())
+		edit := map[string][]byte{"text/text.go": fmt.Appendf(nil, "package text\nconst Text = %q\n", marker)}
+		if why, err := w.compile(filepath.Join(w.temp, "program"), edit, "build", "."); why != "" || err != nil {
+			t.Fatal(why, err)
+		}
+		want := 2
+		if w.discard {
+			want = 0
+		}
+		if got := cachedWith(t, strings.TrimSpace(string(cache)), marker, started); got != want {
+			t.Errorf("with discard=%v the cache has %d packages with the edit, want %d", w.discard, got, want)
+		}
+	}
+}
+
+// cachedWith counts the small, recent files of a build cache that contain a marker.
+func cachedWith(t *testing.T, cache, marker string, since time.Time) (n int) {
+	files, err := filepath.Glob(filepath.Join(cache, "*", "*-d"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, file := range files {
+		info, err := os.Stat(file)
+		if err != nil || info.Size() > 1<<20 || info.ModTime().Before(since.Add(-2*time.Second)) {
+			continue
+		}
+		if content, err := os.ReadFile(file); err == nil && strings.Contains(string(content), marker) {
+			n++
+		}
+	}
+	return n
+}

@@ -7,12 +7,13 @@ CHECKS ?= 5000
 HISTORIES ?= 1000000
 FUZZ  ?= 60s
 SAMPLE ?= 200
+SYSTEMS = linux-arm64 darwin-arm64 windows-amd64
 DATA  = $(or $(LGOS_DATA),../shared/data)
 
 # Without paths in the compiled packages, every checkout and every copy that a test builds share Go's build cache.
 export GOFLAGS := $(filter-out -trimpath,$(shell go env GOFLAGS)) -trimpath
 
-.PHONY: help run live web test test-all check dist cross cross-js cross-wasip1 cross-386 cross-nocgo sweep twice soak mutants coverage operators fuzz bench report setup build clean
+.PHONY: help run live web quick test test-all check check-format check-bench dist cross cross-js cross-wasip1 cross-386 cross-nocgo $(SYSTEMS:%=cross-%) sweep twice soak mutants coverage operators fuzz bench report setup build clean
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{ printf "  make %-9s %s\n", $$1, $$2 }'
@@ -20,8 +21,8 @@ help: ## list the targets
 
 run: ## simulate all-at-once at NODES=1000 and leave a report in results/runs/latest
 	@scripts/setup.sh --soft
-	@$(MAKE) --no-print-directory build
-	$(SIM) run all-at-once --nodes $(NODES) --workers 2 --device auto --out results/runs/latest
+	@$(MAKE) --no-print-directory --silent build
+	@$(SIM) run all-at-once --nodes $(NODES) --workers 2 --device auto --out results/runs/latest
 
 live: build web ## serve the page, signaling and a beacon on loopback, and print an invitation link (ARGS='--gun' adds flags)
 	$(SIM) live $(ARGS)
@@ -29,12 +30,15 @@ live: build web ## serve the page, signaling and a beacon on loopback, and print
 web: ## build the page and the node for a browser into bin/web
 	@scripts/web.sh
 
-test test-all mutants: export GOGC ?= 400
+quick test test-all mutants: export GOGC ?= 400
 
-test: ## what CI runs, within 10 minutes: all tests, and a share of the scenarios and slow checks (STAGES='lint unit' picks some)
+quick: ## for use while editing, about 2 minutes: gofmt, eight scenarios, and the unit tests of the node, checkers and engine
+	@scripts/test.sh quick
+
+test: ## what CI runs, the same on every commit, within 15 minutes (STAGES='lint unit' picks some)
 	@scripts/test.sh short
 
-test-all: ## make test with every slow test table, every cross-process digest, every build and more mutants
+test-all: ## make test with the slow tests, every digest, every build, every mutant and the race detector
 	@scripts/test.sh all
 
 # The commit is stamped here too, for go build leaves it out under -buildvcs=false.
@@ -49,25 +53,33 @@ setup: ## install a Vulkan driver, ONNX Runtime, the embedding model, Chromium a
 # The packages with files that only a build for a browser compiles.
 TAB_PACKAGES = ./node/browser/wasm ./sim/runner ./sim/runner/tab ./internal/jobs/sandbox ./internal/jobs/worker
 
-check: ## gofmt, vet and staticcheck, also of the code for a browser and of the peers' benchmark module; tsc and ESLint
+check-format:
 	@unformatted=$$(git ls-files -z '*.go' | xargs -0 gofmt -l); [ -z "$$unformatted" ] || { echo "gofmt: $$unformatted"; exit 1; }
+
+check: check-format ## gofmt, vet and staticcheck, also of the code for a browser; tsc and ESLint
 	go vet ./...
 	go tool staticcheck ./...
-	[ ! -e sim/bench/go.mod ] || { staticcheck=$$(go tool -n staticcheck) && cd sim/bench && go vet -tags libp2p ./... && $$staticcheck -tags libp2p ./...; }
 	GOOS=js GOARCH=wasm go vet -tags tab,lean $(TAB_PACKAGES)
 	staticcheck=$$(go tool -n staticcheck) && GOOS=js GOARCH=wasm $$staticcheck -tags tab,lean -tests=false $(TAB_PACKAGES)
 	[ "$(BROWSER)" = off ] || scripts/web.sh check
 
+# The peers' benchmarks are a module of their own, with large dependencies.
+check-bench:
+	staticcheck=$$(go tool -n staticcheck) && cd sim/bench && go vet -tags libp2p ./... && $$staticcheck -tags libp2p ./...
+
 dist: ## pack the command and ONNX Runtime into an archive in dist/
 	@scripts/dist.sh
 
-cross: cross-js cross-wasip1 cross-386 cross-nocgo ## build for the browser, for WASI, for 32 bits and without cgo
+cross: cross-js cross-wasip1 cross-386 cross-nocgo $(SYSTEMS:%=cross-%) ## build for the browser, WASI, 32 bits, ARM, macOS and Windows, without cgo
 
 cross-js cross-wasip1:
 	GOOS=$(@:cross-%=%) GOARCH=wasm go build -o /dev/null ./cmd/lgos-sim
 
 cross-386:
 	GOARCH=386 go build -o /dev/null ./cmd/lgos-sim
+
+$(SYSTEMS:%=cross-%):
+	GOOS=$(word 2,$(subst -, ,$@)) GOARCH=$(word 3,$(subst -, ,$@)) CGO_ENABLED=0 go build -o /dev/null ./cmd/lgos-sim
 
 cross-nocgo:
 	CGO_ENABLED=0 go build ./...
@@ -86,8 +98,8 @@ soak: build ## every scenario at 60 nodes over SEEDS=1..50, DRAWS=200 generated 
 	LGOS_DRAWS=$(DRAWS) go test ./scenarios -run TestDraw -count=1 -timeout 2h
 	go test -count=1 -timeout 2h $$(git grep -l pgregory.net/rapid -- 'node/*_test.go' | xargs -n 1 dirname | sort -u | sed 's|^|./|') -rapid.checks=$(CHECKS)
 
-mutants: build ## build every mutant; the checker named in its file must catch it (SHARE=n: one in n, a different share each day)
-	scripts/mutants.sh $$(date +%j)/$(or $(SHARE),1)
+mutants: build ## build every mutant; the checker named in its file must catch it (SHARE=n: every n-th)
+	scripts/mutants.sh 0/$(or $(SHARE),1)
 
 coverage: ## what all scenarios reach of the node, function by function; a package under 80 percent fails
 	scripts/coverage.sh 80 --seeds 1..2

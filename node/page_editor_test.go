@@ -11,7 +11,6 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -52,7 +51,6 @@ func TestPagePlansAndMerges(t *testing.T) {
 // TestPageEditorsOnNodes serves three nodes to the page's editors. Their script chooses when users edit, when requests
 // and replies arrive, and when the nodes synchronize.
 func TestPageEditorsOnNodes(t *testing.T) {
-	rotation.Turn(t, 1, 8)
 	seeds := "30"
 	if testing.Short() {
 		seeds = "3"

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/internal/wasmnode"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -130,7 +130,7 @@ func TestBuildNamesStayText(t *testing.T) {
 }
 
 func TestAgainstSaysWhatItCannotMix(t *testing.T) {
-	rotation.Turn(t, 1, 8)
+	slow.Skip(t)
 	s := tinyScenario()
 	s.Topology = "line"
 	if why, err := Unmixable(s, Settings{Seed: 1, Against: releasedBuild}); err != nil || !strings.Contains(why, "fixed topology") {
@@ -139,7 +139,7 @@ func TestAgainstSaysWhatItCannotMix(t *testing.T) {
 }
 
 func TestPlanPinsABuildFile(t *testing.T) {
-	rotation.Turn(t, 2, 8)
+	slow.Skip(t)
 	released, _ := wasmnode.Open(releasedBuild, "")
 	t.Chdir(t.TempDir())
 	if _, err := released.Save("old.wasm"); err != nil {
@@ -181,7 +181,7 @@ func TestPlanPinsABuildFile(t *testing.T) {
 // TestKnownDefectsExcuseNoNewNode runs the released node twice under attack: declared as what it is, and in the place of
 // a new node.
 func TestKnownDefectsExcuseNoNewNode(t *testing.T) {
-	rotation.Turn(t, 3, 8)
+	slow.Skip(t)
 	s, _ := Find("rule-breakers")
 	set := Settings{Seed: 1, Nodes: 16, Against: releasedBuild, AgainstShare: 0.01}
 	o, err := Run(s, set)

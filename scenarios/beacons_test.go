@@ -7,7 +7,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -16,7 +16,7 @@ import (
 
 // TestReplicationFigures checks by their metrics that the replication scenarios exercise what they are meant to.
 func TestReplicationFigures(t *testing.T) {
-	rotation.Turn(t, 3, 8)
+	slow.Skip(t)
 	rivals := builtin("space-migration")
 	rivals.Name, rivals.Faults = "rival-moves", nil
 	for _, to := range [][]string{{"first"}, {"spare", "new"}, {"others"}} {

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -95,7 +95,7 @@ func TestMainCast(t *testing.T) {
 				liars++
 				strategies[strategyOf(g)] = true
 			}
-			if g.Kernel == 1 || g.Build == "v0.1" {
+			if g.Kernel == 1 || g.Build != "" {
 				old++
 			}
 		}
@@ -107,7 +107,7 @@ func TestMainCast(t *testing.T) {
 
 // TestDealt checks that the hosts of a group are spread over the spaces as evenly as possible.
 func TestDealt(t *testing.T) {
-	rotation.Turn(t, 3, 8)
+	slow.Skip(t)
 	for _, s := range All() {
 		for seed := range sim.Seed(5) {
 			c, err := newLayout(&s, 60, seed, goOn)
@@ -156,7 +156,7 @@ func fewer(k, n, m, w int) float64 {
 // beyond a partition. Where a quorum must hold, each space has fewer colluders than the quorum and an honest majority.
 // Where it must fail, it almost surely does.
 func TestLiarsAreDrawn(t *testing.T) {
-	rotation.Turn(t, 0, 8)
+	slow.Skip(t)
 	for _, s := range All() {
 		for _, w := range s.Work {
 			spec, ok := w.Spec.(*workload.Compute)

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
@@ -27,7 +27,7 @@ func TestLiesAreDelivered(t *testing.T) {
 	unsent := []string{"withheld", "forgotten", "twin's operation", "connection without a greeting", "wrong result", "colluded result",
 		"wrong output of a private task", "ignored job", "silence in a bisection"}
 	protocol3Only := []string{"walk for nothing", "gossip for an unknown space", "quorum request to any peer"}
-	for _, kind := range rotation.Share(t, 7, byzantine.Kinds()) {
+	for _, kind := range slow.Cases(t, 7, byzantine.Kinds()) {
 		t.Run(kind, func(t *testing.T) {
 			t.Parallel()
 			s, found := scenarios.Find(shown[kind])
@@ -60,7 +60,7 @@ func TestLiesAreDelivered(t *testing.T) {
 
 // TestStrategyOptions checks that each option that replaces a strategy's actions delivers all those that it declares.
 func TestStrategyOptions(t *testing.T) {
-	for _, name := range rotation.Share(t, 3, []string{"malformed-frames", "request-flood", "placement-hijack", "freeloaders", "commit-reveal"}) {
+	for _, name := range slow.Cases(t, 3, []string{"malformed-frames", "request-flood", "placement-hijack", "freeloaders", "commit-reveal"}) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s, _ := scenarios.Find(name)

@@ -3,12 +3,12 @@ package scenarios
 import (
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 )
 
 // TestCachesAreMet checks that the cache scenarios reach every state of a cache. No checker would notice an unused cache.
 func TestCachesAreMet(t *testing.T) {
-	rotation.Turn(t, 5, 8)
+	slow.Skip(t)
 	for name, words := range map[string][]string{"reopened": {"verified", "state"}, "worn-caches": {"model", "damaged", "stale", "shed"}, "schema-change": {"stale", "state"}} {
 		s, _ := Find(name)
 		o, err := Run(s, Settings{Seed: 1})

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
@@ -18,7 +18,7 @@ func TestFullDiskUnderChromiumQuota(t *testing.T) {
 		}
 	}
 	s.Faults = append(s.Faults, Fault{Spec: &fault.FullDiskSpec{Who: fault.Who{Share: 1}, When: between(0, s.Duration), Room: 1 << 30, Reported: true}})
-	for _, seed := range rotation.Share(t, 5, []uint64{1, 2, 3, 4, 5}) {
+	for _, seed := range slow.Cases(t, 5, []uint64{1, 2, 3, 4, 5}) {
 		o, err := Run(s, Settings{Seed: seed, Nodes: 16, Device: "cpu"})
 		if err != nil {
 			t.Fatal(err)

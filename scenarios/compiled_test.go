@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/internal/wasmnode"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -29,7 +29,7 @@ func withBuild(s Scenario, build string) Scenario {
 
 // The adapter, the compiler and the runtime must not change what a node does.
 func TestCompiledNodeHasTheNativeDigest(t *testing.T) {
-	rotation.Turn(t, 10, 16) // each new commit must be compiled first
+	slow.Skip(t) // each new commit must be compiled first
 	cases := []struct {
 		name  string
 		nodes int
@@ -37,7 +37,7 @@ func TestCompiledNodeHasTheNativeDigest(t *testing.T) {
 		{"partition-heal", 12}, {"crash-storm", 12}, {"full-disk", 12}, {"sealed-day", 16}, {"nat-hell", 20},
 		{"beacon-loss", 16}, {"mixed-kernels", 12}, {"lying-workers", 30}, {"bisection", 0}, {"summaries", 0}, {"paged-boot", 0},
 	}
-	for _, c := range rotation.Share(t, 5, cases) {
+	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
 			set := Settings{Seed: 1, Nodes: c.nodes, Device: "cpu"}
 			native, err := Run(builtin(c.name), set)
@@ -62,9 +62,7 @@ func TestCompiledNodeHasTheNativeDigest(t *testing.T) {
 
 // An embedded build must be the code of its commit. The test needs the repository's history.
 func TestEmbeddedBuildsFollowTheirRecipes(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it compiles each release; make test-all runs it")
-	}
+	slow.Skip(t)
 	for _, embedded := range wasmnode.Releases() {
 		again, err := wasmnode.Compile(embedded.Commit)
 		if err != nil {

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -61,7 +61,7 @@ func TestUpgradeThatNeverHappens(t *testing.T) {
 
 // TestOldRelaysCarryWhatTheyDoNotKnow checks that the scenario does what it is for, and needs its relays fully linked.
 func TestOldRelaysCarryWhatTheyDoNotKnow(t *testing.T) {
-	rotation.Turn(t, 4, 8)
+	slow.Skip(t)
 	s, _ := scenarios.Find("old-relays")
 	o, err := scenarios.Run(s, scenarios.Settings{Seed: 1})
 	if err != nil {

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
@@ -25,7 +25,7 @@ func passes(t *testing.T, s Scenario) *Outcome {
 // TestConnectionsSuffer checks that relay limits and NATs have an effect. They are not faults, so the ledger does not
 // check it.
 func TestConnectionsSuffer(t *testing.T) {
-	rotation.Turn(t, 4, 8)
+	slow.Skip(t)
 	counts := passes(t, builtin("relay-famine")).Result.Ledger.Counts
 	for _, what := range []string{"circuits refused", "circuits out of time", "circuits out of bytes", "dials that found no path"} {
 		if counts[what] == 0 {

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
@@ -19,7 +19,7 @@ import (
 // one line in each list. It makes these edits for the example, with a kind of its own, in a build overlay, and runs the
 // scenario with that build.
 func TestNewApp(t *testing.T) {
-	rotation.Turn(t, 11, 16)
+	slow.Skip(t)
 	root, err := filepath.Abs("..")
 	if err != nil {
 		t.Fatal(err)

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 )
 
 // runWithModule runs the scenario of docs/lgos/agents.md in a new folder, in which write has made its module.
@@ -27,9 +29,7 @@ func runWithModule(t *testing.T, write func(file string)) (*Outcome, error) {
 }
 
 func TestOwnAgent(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds and compiles a Go module")
-	}
+	slow.Skip(t) // it builds and compiles a Go module
 	o, err := runWithModule(t, func(file string) {
 		cmd := exec.Command("go", "build", "-trimpath", "-buildmode=c-shared", "-o", file, "./testdata/agent")
 		cmd.Env = append(os.Environ(), "GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0")

@@ -3,7 +3,7 @@ package scenarios
 import (
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -32,7 +32,7 @@ func TestPagedBootIsHitBetweenPages(t *testing.T) {
 
 // TestWrappedNodeGetsTheWholeDisk wraps nodes in a type that does not forward sim.Pager, as a user's process may.
 func TestWrappedNodeGetsTheWholeDisk(t *testing.T) {
-	rotation.Turn(t, 5, 8)
+	slow.Skip(t)
 	o, err := Run(builtin("paged-boot"), Settings{Seed: 1, Seat: func(_ sim.HostID, s sim.Seat) sim.Seat {
 		inner := s.New
 		s.New = func(life uint32) sim.Process { return struct{ sim.Process }{inner(life)} }

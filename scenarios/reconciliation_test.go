@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -38,7 +38,7 @@ func (p *stalledPulls) Observe(e *sim.Event) {
 // TestHealing checks the cost of reconciliation: at most three periods after the partition ends, apart from the time for
 // which the network still stalls a pull, and 40 B per missing operation.
 func TestHealing(t *testing.T) {
-	rotation.Turn(t, 7, 8)
+	slow.Skip(t)
 	s := builtin("long-partition")
 	for seed := uint64(1); seed <= 3; seed++ {
 		stall := &stalledPulls{healed: s.Faults[0].Spec.(*fault.PartitionSpec).End, sent: map[string]time.Duration{}}

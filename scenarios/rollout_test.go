@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -105,7 +105,7 @@ func TestRolloutScenariosAreNotVacuous(t *testing.T) {
 		"minimum-version":   {"requests denied as outdated": {2, 1e3}, "links refused as outdated": {1, 1e4}, "upgrades": {15, 15}},
 		"update-from-peers": {"artefacts from peers": {12, 12}, "upgrades": {14, 14}},
 	}
-	for _, name := range rotation.Share(t, len(want), slices.Sorted(maps.Keys(want))) {
+	for _, name := range slow.Cases(t, 4, slices.Sorted(maps.Keys(want))) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			o, err := Run(builtin(name), Settings{Seed: 1})

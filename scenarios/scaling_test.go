@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
@@ -50,7 +50,7 @@ func measure(t *testing.T, s Scenario, nodes int) runCounts {
 // TestDoubling checks linear scaling: twice the hosts, operations or virtual time cost at most 2.2 times the events, the
 // bytes on the wire and the live memory at the end.
 func TestDoubling(t *testing.T) {
-	rotation.Turn(t, 2, 8)
+	slow.Skip(t)
 	for _, kernel := range []uint8{2, 3} {
 		t.Run(fmt.Sprint("kernel ", kernel), func(t *testing.T) {
 			once := measure(t, chatting(kernel, 150, time.Minute), 40)
@@ -65,7 +65,7 @@ func TestDoubling(t *testing.T) {
 // with almost no data. It also logs the memory of an idle node and of a connection, including the simulator's and the
 // checkers' share.
 func TestDoublingIdleHosts(t *testing.T) {
-	rotation.Turn(t, 11, 16)
+	slow.Skip(t)
 	const hosts, view = 250, 5
 	s := chatting(3, 20, 20*time.Second)
 	s.Work[0].Spec.(*workload.Chat).Authors = 1 // with more, the size of each frontier is a matter of chance

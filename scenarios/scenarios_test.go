@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 )
 
 // TestAll checks that every scenario round-trips through YAML. make test runs them all and checks their outcomes.
@@ -29,7 +29,7 @@ func TestAll(t *testing.T) {
 }
 
 func TestChangedViewsAreCompared(t *testing.T) {
-	rotation.Turn(t, 15, 16)
+	slow.Skip(t)
 	o, err := Run(builtin("editing-sprint"), Settings{Seed: 3, Nodes: 60})
 	if err != nil {
 		t.Fatal(err)
@@ -42,7 +42,7 @@ func TestChangedViewsAreCompared(t *testing.T) {
 // TestPortable runs the portable scenarios on node release 2, as every second round of ci does.
 func TestPortable(t *testing.T) {
 	portable := slices.DeleteFunc(All(), func(s Scenario) bool { return !Portable(s.Name) })
-	for _, s := range rotation.Share(t, 31, portable) {
+	for _, s := range slow.Cases(t, 31, portable) {
 		t.Run(s.Name, func(t *testing.T) {
 			t.Parallel()
 			o, err := Run(s, Settings{Seed: 3, Nodes: 60, Set: map[string]string{"kernel": "2"}})

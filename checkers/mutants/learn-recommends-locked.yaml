@@ -4,6 +4,7 @@ find: 'if at.state == locked {'
 replace: 'if at.state == complete {'
 scenario: learn-day
 nodes: 16
+seeds: 1
 caught_by: convergence
 property: convergence/learn-next-step
 silent: [policy, agreement, delivery, durability]

@@ -7,6 +7,7 @@ also:
     find: plaintext, _ := aead.Open(nil, body[2*idBytes:headerBytes], body[headerBytes:], nil)
     replace: plaintext := body[headerBytes:max(headerBytes, len(body)-aead.Overhead())]
 scenario: messenger-day
+seeds: 1
 caught_by: convergence
 property: convergence/media-encrypted
 silent: [policy, agreement, delivery, durability]

@@ -4,6 +4,7 @@ find: "\"status\": \"ended\","
 replace: "\"status\": \"active\","
 scenario: subscription-day
 nodes: 21
+seeds: 1
 caught_by: convergence
 property: convergence/access-rights-hold
 silent: [policy, agreement, delivery, durability]

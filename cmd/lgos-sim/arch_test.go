@@ -111,10 +111,10 @@ func table() []row {
 
 // testsMay lists what tests may import beyond their package's row.
 var testsMay = []row{
-	{"node", "the test of the page's editors is too slow for every commit", []string{"internal/rotation"}},
+	{"node", "the test of the page's editors is too slow for every commit", []string{"internal/slow"}},
 	{"node/crdt", "one conformance test holds every type to its spec", []string{spec}},
-	{"gpu/device", "the test in Chromium is too slow for every commit", []string{"internal/rotation"}},
-	{"sim/runner", "some tests are too slow for every commit, and one serves models to a tab", []string{"internal/rotation", "internal/live/jobs"}},
+	{"gpu/device", "the test in Chromium is too slow for every commit", []string{"internal/slow"}},
+	{"sim/runner", "some tests are too slow for every commit, and one serves models to a tab", []string{"internal/slow", "internal/live/jobs"}},
 	{"node/graph", "its state is held to the specs' fold", []string{spec}},
 	{"node/internal/lens", "the laws are tested through a graph", []string{"node/graph"}},
 	{"sim/byzantine", "a falsified output is checked against its compute kernel", []string{"=gpu"}},

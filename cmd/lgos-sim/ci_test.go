@@ -12,7 +12,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search/ci"
@@ -31,7 +31,7 @@ func planted(t *testing.T, name string) string {
 // TestCIFindsAPlantedBug: a binary with a bug finds it in itself, and leaves everything that CI systems read; what it kept
 // is red there and green without the bug.
 func TestCIFindsAPlantedBug(t *testing.T) {
-	rotation.Turn(t, 5, 16)
+	slow.Skip(t)
 	binary, dir := planted(t, "wire-push-drops-last"), t.TempDir()
 	out := filepath.Join(dir, "out")
 	cmd := exec.CommandContext(t.Context(), binary, "ci", "calm-day", "--nodes", "12", "--seeds", "1", "--repeat", "0", "--commit", "0123456", "--out", out)

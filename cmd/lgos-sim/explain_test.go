@@ -7,14 +7,14 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
 // TestExplain: a failing run is told in text and as a page; one that passes has nothing to tell, and mistakes are told apart.
 func TestExplain(t *testing.T) {
-	rotation.Turn(t, 6, 16)
+	slow.Skip(t)
 	dir := filepath.Join(t.TempDir(), "run")
 	run(t, dir, "canary")
 	text := must(t, "explain", dir, "--moments", "2", "--tries", "1")

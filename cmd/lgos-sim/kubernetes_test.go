@@ -17,7 +17,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 )
 
 // kubernetesJob is the part of a Job that decides what runs, and what follows an exit.
@@ -141,7 +141,7 @@ func (p *pod) terminate() int {
 // TestKubernetesExample runs the example's commands against one server, and applies its pod failure policies to their
 // exit codes.
 func TestKubernetesExample(t *testing.T) {
-	rotation.Turn(t, 5, 8)
+	slow.Skip(t)
 	jobs, url := kubernetesJobs(t), natsServer(t)
 	sweep, worker := jobs["sweep"], jobs["worker"]
 	if sweep == nil || worker == nil {

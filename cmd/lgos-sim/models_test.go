@@ -13,6 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/internal/models"
 	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
@@ -89,9 +90,8 @@ func TestEmbeddingsReplayWithoutTheModel(t *testing.T) {
 
 // TestGenerationReplaysWithoutTheModel runs text.generate as public and as private tasks.
 func TestGenerationReplaysWithoutTheModel(t *testing.T) {
-	if needModels(t); testing.Short() {
-		t.Skip("the model has 354 MB; make test-all runs it")
-	}
+	slow.Skip(t) // the model has 354 MB
+	needModels(t)
 	file := filepath.Join(t.TempDir(), "generation.yaml")
 	scenario := fmt.Sprintf(`duration: 16s
 groups:

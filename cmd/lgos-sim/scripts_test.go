@@ -36,7 +36,8 @@ func TestEachScript(t *testing.T) {
 	root := t.TempDir() // the script works beside its own folder
 	for file, text := range map[string]string{
 		"scripts/each.sh": string(b),
-		"bin/lgos-sim":    "#!/usr/bin/env bash\nif [ $1 = list ]; then printf 'a\\ntwo-writers\\nb\\n'; else echo \"$@\"; [ $2 != two-writers ]; fi\n",
+		"bin/lgos-sim":    "#!/usr/bin/env bash\nif [ $1 = list ]; then printf 'a\\ntwo-writers\\nmisfits\\nbb\\n';\n" +
+			"elif [ $1 = describe ]; then echo nodes: $((${#2} * 40)); else echo \"$@\"; [ $2 != two-writers ]; fi\n",
 	} {
 		file = filepath.Join(root, file)
 		if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
@@ -46,18 +47,17 @@ func TestEachScript(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	for args, want := range map[string]string{
-		"0/1 run 60 --seeds 1..2 --out o": "run two-writers:8 a b --nodes 60 --seeds 1..2 --out o\n",
-		"4/2 twice 60":                    "twice a b --nodes 60\n",
-		"4/3 twice 60":                    "twice two-writers --nodes 8 --set limit=1500 --set duration=4m\n",
-		"0/1 twice 60 --seed 1":           "twice a b --nodes 60 --seed 1\ntwice two-writers --nodes 8 --seed 1 --set limit=1500 --set duration=4m\n",
+	const start = " --set limit=1500 --set duration=4m\n"
+	for _, c := range []struct{ small, args, want string }{
+		{"", "run 60 --seeds 1..2 --out o", "run two-writers:8 a misfits bb --nodes 60 --seeds 1..2 --out o\n"},
+		{"", "twice 60 --seed 1", "twice a misfits bb --nodes 60 --seed 1\ntwice two-writers --nodes 8 --seed 1" + start},
+		{"1", "run 60 --out o", " a:40 bb:60 --nodes 60 --out o\nrun two-writers --nodes 8 --out o/two-writers" + start},
 	} {
-		words := strings.Fields(args) // the share, then the arguments
-		each := exec.Command("bash", append([]string{filepath.Join(root, "scripts", "each.sh")}, words[1:]...)...)
-		each.Env = append(os.Environ(), "SHARE="+words[0])
+		each := exec.Command("bash", append([]string{filepath.Join(root, "scripts", "each.sh")}, strings.Fields(c.args)...)...)
+		each.Env = append(os.Environ(), "SMALL="+c.small)
 		out, err := each.CombinedOutput()
-		if string(out) != want || (err != nil) != strings.Contains(want, "twice two-writers") {
-			t.Errorf("each.sh %s: %v\n%swant\n%s", args, err, out, want)
+		if !strings.HasSuffix(string(out), c.want) || (err != nil) != strings.HasSuffix(c.want, start) {
+			t.Errorf("SMALL=%s each.sh %s: %v\n%swant\n%s", c.small, c.args, err, out, c.want)
 		}
 	}
 }

@@ -7,14 +7,14 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
 // TestShrink: a failing run is cut down from its name, its record and its plan to the same least plan, which replays; a run
 // that passes, and mistakes, are told apart.
 func TestShrink(t *testing.T) {
-	rotation.Turn(t, 6, 8)
+	slow.Skip(t)
 	dir := filepath.Join(t.TempDir(), "run")
 	run(t, dir, "canary", "--seed", "2")
 	var least []string

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -20,8 +19,8 @@ func runStages(t *testing.T, mode string, env ...string) (string, int) {
 	}
 	const standIn = "#!/usr/bin/env bash\nline=\"${0##*/} $*\"\necho \"$line\"\n[[ $line != *\"${BROKEN:-nothing}\"* ]]\n"
 	root := t.TempDir()
-	files := map[string]string{"scripts/test.sh": string(script), "bin/git": "#!/bin/sh\necho 00000ffabc\n"}
-	for _, name := range []string{"bin/go", "bin/make", "scripts/setup.sh", "scripts/gun.sh", "scripts/peers.sh", "scripts/tiptap.sh", "scripts/readers.sh", "scripts/web.sh", "scripts/each.sh", "scripts/mutants.sh"} {
+	files := map[string]string{"scripts/test.sh": string(script)}
+	for _, name := range []string{"bin/go", "bin/make", "bin/lgos-sim", "scripts/setup.sh", "scripts/gun.sh", "scripts/peers.sh", "scripts/tiptap.sh", "scripts/readers.sh", "scripts/web.sh", "scripts/each.sh", "scripts/mutants.sh"} {
 		files[name] = standIn
 	}
 	for name, text := range files {
@@ -42,39 +41,53 @@ func runStages(t *testing.T, mode string, env ...string) (string, int) {
 // TestFailingStageFailsTheRun checks that no stage can fail unnoticed, and that the summary names that stage alone.
 func TestFailingStageFailsTheRun(t *testing.T) {
 	failedLine := regexp.MustCompile(`(?m)^FAIL +(\w+) +\d+ s`)
-	for _, mode := range []string{"short", "all"} {
-		if out, code := runStages(t, mode); code != 0 || !strings.Contains(out, "ROTATION=255") || strings.Contains(out, "-short") != (mode == "short") {
-			t.Errorf("%s: exit %d\n%s", mode, code, out)
-		}
-		for broken, stage := range map[string]string{
-			"gun.sh": "setup", "web.sh install": "setup", "make --no-print-directory build": "build", "check": "lint", "go list": "unit", "internal/release": "release",
-			"internal/doctest": "docs", "each.sh run": "scenarios", "each.sh twice": "digests", "determinism": "builds", "cross": "builds", "mutants.sh": "mutants",
-		} {
-			turn := map[string]int{"cross": 12, "mutants.sh": 5}[broken] // in which a short run calls it
-			out, code := runStages(t, mode, "BROKEN="+broken, fmt.Sprint("ROTATION=", turn))
+	for _, c := range []struct{ modes, broken, stage string }{
+		{"quick short all", "gun.sh", "setup"},
+		{"quick short all", "web.sh install", "setup"},
+		{"quick short all", "make --no-print-directory build", "build"},
+		{"quick short all", "directory check", "lint"},
+		{"all", "check-bench", "lint"},
+		{"short all", "internal/release", "release"},
+		{"short all", "internal/doctest", "docs"},
+		{"short all", "agents run ./build -check", "modules"},
+		{"short all", "parsers run ../agents/build -check", "modules"},
+		{"quick", "lgos-sim run", "scenarios"},
+		{"short all", "each.sh run", "scenarios"},
+		{"short", "lgos-sim twice", "digests"},
+		{"all", "each.sh twice", "digests"},
+		{"short all", "determinism", "builds"},
+		{"all", "cross", "builds"},
+		{"short", "mutants.sh listed", "mutants"},
+		{"all", "mutants.sh 0/1", "mutants"},
+		{"all", "-race ./internal/live", "race"},
+		{"all", "-race -run", "race"},
+		{"quick", "./node/...", "unit"},
+		{"short all", "go list", "unit"},
+	} {
+		for _, mode := range strings.Fields(c.modes) {
+			out, code := runStages(t, mode, "BROKEN="+c.broken)
 			failed := failedLine.FindAllStringSubmatch(out, -1)
-			if code == 0 || len(failed) != 2 || failed[0][1] != stage || failed[1][1] != "total" {
-				t.Errorf("%s with %q failing: exit %d, want stage %s to fail\n%s", mode, broken, code, stage, out)
+			if code == 0 || len(failed) != 2 || failed[0][1] != c.stage || failed[1][1] != "total" {
+				t.Errorf("%s with %q failing: exit %d, want stage %s to fail\n%s", mode, c.broken, code, c.stage, out)
 			}
 		}
 	}
 }
 
-// TestRotationReachesEveryBuild checks that 16 consecutive rotation numbers cover all builds and cross-compilation targets.
-func TestRotationReachesEveryBuild(t *testing.T) {
-	var all string
-	for n := range 16 {
-		out, _ := runStages(t, "short", "STAGES=builds", fmt.Sprint("ROTATION=", 70+n))
-		all += out
-	}
-	for _, want := range []string{"-build native", "-build js", "-build wasip1", "-build 386", "-build race", "-build unoptimised", "cross-js", "cross-wasip1", "cross-386", "cross-nocgo"} {
-		if strings.Count(all, want+"\n") == 0 {
-			t.Errorf("no run has %s:\n%s", want, all)
+// TestStagesAreFixed checks that ROTATION, which release v0.2 read, is accepted and changes nothing.
+func TestStagesAreFixed(t *testing.T) {
+	seconds := regexp.MustCompile(` +\d+ s\n`)
+	for _, mode := range []string{"quick", "short", "all"} {
+		plain, code := runStages(t, mode)
+		if code != 0 || strings.Contains(plain, "-short") == (mode == "all") {
+			t.Errorf("%s: exit %d\n%s", mode, code, plain)
+		}
+		rotated, code := runStages(t, mode, "ROTATION=13")
+		if code != 0 || seconds.ReplaceAllString(rotated, "\n") != seconds.ReplaceAllString(plain, "\n") {
+			t.Errorf("%s with ROTATION: exit %d\n%swant\n%s", mode, code, rotated, plain)
 		}
 	}
-	for _, bad := range []string{"STAGES=units", "ROTATION=abc"} {
-		if out, code := runStages(t, "short", bad); code != exitUsage {
-			t.Errorf("%s: exit %d, want %d\n%s", bad, code, exitUsage, out)
-		}
+	if out, code := runStages(t, "short", "STAGES=units"); code != exitUsage {
+		t.Errorf("an unknown stage: exit %d, want %d\n%s", code, exitUsage, out)
 	}
 }

@@ -13,7 +13,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
@@ -59,7 +59,7 @@ func TestSweepCommand(t *testing.T) {
 // TestSweepKilled checks that a killed sweep keeps its finished runs, and that the same command resumes to the same
 // result.
 func TestSweepKilled(t *testing.T) {
-	rotation.Turn(t, 6, 16)
+	slow.Skip(t)
 	file, dir := broken(t), t.TempDir()
 	args := func(out string) []string {
 		return []string{"sweep", file, "--nodes", "12", "--set", "duration=8s", "--seeds", "8", "--jobs", "2", "--repeat", "0", "--out", filepath.Join(dir, out)}

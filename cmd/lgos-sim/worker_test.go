@@ -18,7 +18,7 @@ import (
 
 	"github.com/nats-io/nats-server/v2/server"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
@@ -64,7 +64,7 @@ func asCommand(t *testing.T, args ...string) (c *exec.Cmd, out io.Reader, errs *
 // TestWorkerCommand kills a sweep's coordinator and starts another, while a two-process worker keeps running. The
 // result must equal that of a local sweep, and the worker must exit with the sweep.
 func TestWorkerCommand(t *testing.T) {
-	rotation.Turn(t, 7, 8)
+	slow.Skip(t)
 	t.Setenv("NATS_URL", natsServer(t))
 	file, dir := broken(t), t.TempDir()
 	args := func(out string, more ...string) []string {

@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 )
 
 //go:embed testdata/webgpu.js
@@ -28,7 +28,7 @@ func TestChromiumAgreesWithReference(t *testing.T) {
 	if os.Getenv("BROWSER") == "off" || gpuOff() {
 		t.Skip("BROWSER=off or GPU=off: the kernels are not run in Chromium")
 	}
-	rotation.Turn(t, 2, 8)
+	slow.Skip(t)
 	cases := shapedInputs(t)
 	r := rand.New(rand.NewPCG(8, 8))
 	for _, k := range gpu.All() {

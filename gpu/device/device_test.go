@@ -14,7 +14,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 )
 
 // The test binary is its own GPU worker; LGOS_TEST_WORKER makes it a faulty one.
@@ -285,7 +285,7 @@ func TestAutoUsesAllThatIsThere(t *testing.T) {
 }
 
 func TestBenchHasARowForEveryDevice(t *testing.T) {
-	rotation.Turn(t, 1, 8)
+	slow.Skip(t)
 	if gpuOff() {
 		t.Skip("switched off by GPU=off")
 	}

@@ -9,13 +9,12 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 )
 
 // The worker repeats the job's pass more and more often, until one job outlasts the library's own 5 s wait.
 func TestLongJobIsComplete(t *testing.T) {
-	if testing.Short() {
-		t.Skip("keeps the GPU busy for more than 5 s")
-	}
+	slow.Skip(t) // it keeps the GPU busy for more than 5 s
 	d := needs(t, OpenWebGPU, Options{Env: []string{"LGOS_TEST_WORKER=ever-longer"}})
 	draw := rand.New(rand.NewPCG(5, 5))
 	input := gpu.EncodeMatMul(512, 512, 512, func() float32 { return draw.Float32() + 1 })

@@ -18,7 +18,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/native"
 	"github.com/lifegraph-os/lgos-sim/internal/live/recording"
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -135,7 +135,7 @@ func writeUntilKilled(t *testing.T, n *native.Node, enough int, p *serverProcess
 
 // TestNodeOutlivesKilledBeacon waits for the node to give up its connection to the dead process.
 func TestNodeOutlivesKilledBeacon(t *testing.T) {
-	rotation.Turn(t, 5, 8)
+	slow.Skip(t)
 	t.Parallel()
 	data := t.TempDir()
 	p := startProcess(t, data, "127.0.0.1:0")

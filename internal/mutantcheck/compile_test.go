@@ -17,8 +17,6 @@ import (
 
 	"github.com/goccy/go-yaml"
 	"golang.org/x/tools/go/packages"
-
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
 )
 
 const root = "../.."
@@ -32,27 +30,23 @@ type edit struct {
 	Also    []edit `yaml:"also"` // each must compile on its own
 }
 
-// TestMutantsCompile has one subtest for each package that mutants edit, so that -run can pick one. Under -short, every
-// edit must apply, and those of a share of the packages are type-checked.
+// TestMutantsCompile has one subtest for each package that mutants edit, so that -run can pick one. Every edit must
+// apply and type-check.
 func TestMutantsCompile(t *testing.T) {
 	byFolder := map[string][]edit{}
 	for _, e := range readEdits(t) {
 		byFolder[path.Dir(e.File)] = append(byFolder[path.Dir(e.File)], e)
 	}
 	folders := slices.Sorted(maps.Keys(byFolder))
-	share := rotation.Share(t, 3, folders)
 	for _, folder := range folders {
 		t.Run(strings.ReplaceAll(folder, "/", "."), func(t *testing.T) {
 			t.Parallel()
-			var p *parsed
-			if slices.Contains(share, folder) {
-				p = load(t, folder)
-			}
+			p := load(t, folder)
 			for _, e := range byFolder[folder] {
 				source := string(read(t, filepath.Join(root, e.File)))
 				if n := strings.Count(source, e.Find); n != 1 {
 					t.Errorf("%s: find occurs %d times in %s, want once", e.name, n, e.File)
-				} else if p != nil && path.Ext(e.File) == ".go" {
+				} else if path.Ext(e.File) == ".go" {
 					if err := p.check(path.Base(e.File), strings.Replace(source, e.Find, e.Replace, 1)); err != nil {
 						t.Errorf("%s: %v", e.name, err)
 					}

@@ -7,12 +7,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 func TestEngineMakesRows(t *testing.T) {
-	rotation.Turn(t, 4, 8)
+	slow.Skip(t)
 	table, err := Engine(EngineOptions{Hosts: []int{100}, MinCPU: time.Millisecond, Peers: []Row{{Tool: "other", Workload: "ties", Hosts: 100, Deliveries: 10, CPUSeconds: 1}}})
 	if err != nil {
 		t.Fatal(err)
@@ -113,7 +113,7 @@ func TestFloodHasOneHistory(t *testing.T) {
 }
 
 func TestEngineComparesEngines(t *testing.T) {
-	rotation.Turn(t, 6, 8)
+	slow.Skip(t)
 	table, err := Engine(EngineOptions{Hosts: []int{42}, Workloads: []string{WholeNodes}, Workers: []int{2}})
 	if err != nil {
 		t.Fatal(err)

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/node/gossip"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -100,7 +100,7 @@ func TestEqualDegree(t *testing.T) {
 
 // TestMassFailure checks that a flood first reaches the giant component, and every host once the overlay is repaired.
 func TestMassFailure(t *testing.T) {
-	rotation.Turn(t, 7, 8)
+	slow.Skip(t)
 	if above, below := giantShare(0.75, 3), giantShare(0.45, 3); math.Abs(above-26.0/27) > 1e-6 || below != 0 { // u = (1-p)/p
 		t.Errorf("giant shares of a cubic graph: %v, %v", above, below)
 	}

@@ -25,7 +25,7 @@ import (
 
 var nodes = flag.Int("nodes", small, "`N` nodes in the runs that are compared; under -race and in the browser never more than 60")
 
-// otherBuilds are compared with the native build. Each needs its own compilation, so make test picks one.
+// otherBuilds are compared with the native build. Each needs its own compilation, so make test leaves them to make test-all.
 var otherBuilds = []string{"js", "wasip1", "386", "race", "unoptimised"}
 
 var only = flag.String("build", "", "compare only this `BUILD` with the native one: "+strings.Join(otherBuilds, ", ")+"; or native, for none")

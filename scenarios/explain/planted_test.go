@@ -9,15 +9,15 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
 // TestPlantedBugs explains mutants that different checkers catch. Each story must be short, name the host and the
 // operation, and mark the step in which the mutated code ran.
 func TestPlantedBugs(t *testing.T) {
-	rotation.Turn(t, 15, 16)
-	for _, c := range rotation.Share(t, 7, []struct {
+	slow.Skip(t)
+	for _, c := range []struct {
 		name, checker, wrong string
 		seed                 int
 	}{
@@ -28,7 +28,7 @@ func TestPlantedBugs(t *testing.T) {
 		{"compute-quorum-one-less", "compute", `signs operation [0-9a-f]{12} \(compute.accept\)`, 1},
 		{"crdt-register-tie-by-arrival", "convergence", `receives operation [0-9a-f]{12} \(graph.edit\) from host \d+ .*; applies it`, 2},
 		{"node-panics-on-rubbish", "panic", `goes wrong while handling a packet from (Byzantine )?host \d+`, 1},
-	}) {
+	} {
 		t.Run(c.name, func(t *testing.T) {
 			text := explained(t, c.name, c.seed)
 			if lines := strings.Count(text, "\n"); lines > 30 {

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/lastwriter"
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/sim"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
@@ -69,7 +69,7 @@ func broken(t *testing.T, c Candidate, seed uint64, trial *Trial) map[lastwriter
 // them all in those trials, and in every trial shorter than the longest of them. So does GUN's rule if no clock jumps,
 // which shows that clocks are the cause.
 func TestLaws(t *testing.T) {
-	rotation.Turn(t, 6, 16)
+	slow.Skip(t)
 	gun, ours := Candidates()[0], Candidates()[1]
 	all := lastwriter.Laws()
 	least, why := map[lastwriter.Law]*Trial{}, map[lastwriter.Law]string{}

@@ -9,14 +9,14 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
 // TestAuto tests real edits of a small package: one that unit tests kill, one that only a scenario kills, one that
 // survives, and that one again with an explanation. Known results are not tested twice.
 func TestAuto(t *testing.T) {
-	rotation.Turn(t, 12, 16)
+	slow.Skip(t)
 	w, err := newMutantBuilder(t.Context())
 	if err != nil {
 		t.Fatal(err)

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 )
 
 // TestSchemaIsItsEdits checks that with each switch on, a program prints the same as with that edit alone. With none
@@ -68,7 +68,7 @@ func TestSchemaIsItsEdits(t *testing.T) {
 			}
 		}
 	}
-	switched = rotation.Share(t, 8, switched)
+	switched = slow.Cases(t, 8, switched)
 	parallel(len(switched), 0, func(n int) {
 		i := switched[n]
 		k := x.switches[i]

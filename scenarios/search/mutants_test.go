@@ -262,3 +262,41 @@ func TestReportFitsAndExits(t *testing.T) {
 		}
 	}
 }
+
+// TestMutantsOfEveryCommit checks the list that make test runs: it has a mutant for each checker and each application, and they
+// all fit into the shared build.
+func TestMutantsOfEveryCommit(t *testing.T) {
+	text, err := os.ReadFile(filepath.Join(folder, "every-commit.txt"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var subjects []string
+	for line := range strings.Lines(string(text)) {
+		if strings.HasPrefix(line, "#") {
+			continue
+		}
+		var subject, name string
+		if _, err := fmt.Sscan(line, &subject, &name); err != nil {
+			t.Fatalf("%q: want a checker or an application, and a mutant: %v", line, err)
+		}
+		subjects = append(subjects, subject)
+		m, err := ReadMutant(filepath.Join(folder, name+".yaml"))
+		switch {
+		case err != nil:
+			t.Error(err)
+		case m.variants(root) == nil || new(mutantBuilder).suiting(m).cgo:
+			t.Errorf("%s needs a build of its own", name)
+		case slices.Contains(Judges(), subject):
+			if m.CaughtBy != subject {
+				t.Errorf("%s is caught by %s, not by %s", name, m.CaughtBy, subject)
+			}
+		case !strings.HasPrefix(m.File, "node/internal/apps/"+subject+"/"):
+			t.Errorf("%s edits %s, which is not part of the application %s", name, m.File, subject)
+		}
+	}
+	for _, subject := range append(Judges(), "chat", "hub", "editor", "messenger", "goals", "learn", "subscription", "ingestion") {
+		if !slices.Contains(subjects, subject) {
+			t.Errorf("every-commit.txt has no mutant for %s", subject)
+		}
+	}
+}

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/explain"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
@@ -32,7 +32,7 @@ steps:
 `
 
 func TestShrinkKeepsTheStepsThatMatter(t *testing.T) {
-	rotation.Turn(t, 5, 8)
+	slow.Skip(t)
 	const needles = `query: 'Message[text~"needle"] | count', equals: 2`
 	for _, c := range []struct {
 		name, more string

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -43,7 +43,7 @@ func small(out string, runs int) SweepOptions {
 // TestSweepFinds checks that random scenarios find a bug that needs a crash, and that each finding replays from its
 // plan and from its recipe. Without the bug the same sweep finds nothing.
 func TestSweepFinds(t *testing.T) {
-	rotation.Turn(t, 3, 8)
+	slow.Skip(t)
 	o := small(t.TempDir(), 12)
 	var finds []SweepRun
 	o.Found = func(r SweepRun) { finds = append(finds, r) }
@@ -88,7 +88,7 @@ func TestSweepFinds(t *testing.T) {
 
 // TestSweepIsOne checks that the runs depend neither on parallelism nor on the sweep being stopped and resumed.
 func TestSweepIsOne(t *testing.T) {
-	rotation.Turn(t, 11, 16)
+	slow.Skip(t)
 	const runs = defaultAhead + 8 // so that some are mutants
 	whole, cut := small(t.TempDir(), runs), small(t.TempDir(), 11)
 	whole.Jobs = 3

@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -84,7 +84,7 @@ func ask[T any](t testing.TB, v *Viewer, path string, params ...string) (out T) 
 // TestEveryHostAlone replays each host alone, including interrupted steps and restarts. It must be up at each input,
 // and end with the digest that it had in the run.
 func TestEveryHostAlone(t *testing.T) {
-	rotation.Turn(t, 13, 16)
+	slow.Skip(t)
 	plan := stormy(t)
 	var world *sim.World
 	v, err := Open("stormy", func(set scenarios.Settings) (*scenarios.Outcome, error) {

@@ -5,9 +5,6 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"math"
-	"os"
-	"os/exec"
-	"path/filepath"
 	"reflect"
 	"slices"
 	"strings"
@@ -16,6 +13,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/node/agent"
 	"github.com/lifegraph-os/lgos-sim/node/agent/guest"
 	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/agents"
@@ -144,9 +142,7 @@ func TestSummaryVariants(t *testing.T) {
 }
 
 func TestSearchRanksByCosine(t *testing.T) {
-	if testing.Short() {
-		t.Skip("compiles a second Go module")
-	}
+	slow.Skip(t) // it compiles a second Go module
 	// Each text is embedded in the plane, at an angle that grows with its length.
 	embed := func(_ string, input []byte) (out []byte) {
 		texts, _ := gpu.DecodeMessages(input)
@@ -174,25 +170,10 @@ func TestSearchRanksByCosine(t *testing.T) {
 	}
 }
 
-func TestBuiltInAgentsMatchTheirSources(t *testing.T) {
+func TestBuiltInAgentsHaveTheirHashes(t *testing.T) {
 	for _, name := range agents.Names() {
 		if agents.Hash(name) != sha256.Sum256(agents.Module(name)) {
 			t.Errorf("%s has the wrong hash", name)
-		}
-	}
-	if testing.Short() {
-		return
-	}
-	folder := t.TempDir()
-	cmd := exec.Command("go", "run", "./build", "-o", folder)
-	cmd.Dir = "internal/agents"
-	if out, err := cmd.CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
-	for _, name := range agents.Names() {
-		built, err := os.ReadFile(filepath.Join(folder, name+".wasm.gz"))
-		if hash := agents.Hash(name); err != nil || !bytes.Contains(built[:64], hash[:]) {
-			t.Errorf("%s differs from its sources (%v): run go generate ./sim/runner/internal/agents", name, err)
 		}
 	}
 }

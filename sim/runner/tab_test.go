@@ -24,7 +24,7 @@ import (
 	livejobs "github.com/lifegraph-os/lgos-sim/internal/live/jobs"
 	"github.com/lifegraph-os/lgos-sim/internal/models"
 	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/node/agent"
 	"github.com/lifegraph-os/lgos-sim/node/agent/guest"
 	"github.com/lifegraph-os/lgos-sim/node/ingest"
@@ -39,7 +39,7 @@ func TestTab(t *testing.T) {
 	if os.Getenv("BROWSER") == "off" {
 		t.Skip("BROWSER=off: jobs are not run in Chromium")
 	}
-	rotation.Turn(t, 8, 16)
+	slow.Skip(t)
 	folder := buildWeb(t)
 	t.Run("files", func(t *testing.T) { testTabFiles(openTab(t, folder)) })
 	t.Run("agents", func(t *testing.T) { testTabAgents(openTab(t, folder)) })
@@ -55,9 +55,6 @@ func TestTab(t *testing.T) {
 		t.Run(job, func(t *testing.T) {
 			if why := models.RuledOut(); why != "" {
 				t.Skip(why)
-			}
-			if job == gpu.TextGenerate && testing.Short() {
-				t.Skip("the model has 354 MB; make test-all runs it")
 			}
 			test(openTab(t, folder))
 		})
@@ -97,20 +94,18 @@ func testTabFiles(b *tab) {
 	// The tests of package parsers fail if the data folder is there but has no documents.
 	documents, _ := filepath.Glob(filepath.Join(cmp.Or(os.Getenv("LGOS_DATA"), "../../../shared/data"), "documents", "*.*"))
 	b.Logf("the data folder has %d documents", len(documents))
-	for _, name := range rotation.Share(b, 3, documents) {
+	for _, name := range documents {
 		file, err := os.ReadFile(name)
 		if err != nil {
 			b.Fatal(err)
 		}
 		b.agree(filepath.Base(name), parseJob(file))
 	}
-	if !testing.Short() {
-		var packed bytes.Buffer
-		z, _ := zlib.NewWriterLevel(&packed, zlib.BestSpeed)
-		z.Write(make([]byte, ingest.MaxMemory))
-		z.Close()
-		check("a PDF bomb", samples.FilteredPDF("/Filter/FlateDecode", packed.String()), ingest.OutOfMemory)
-	}
+	var packed bytes.Buffer
+	z, _ := zlib.NewWriterLevel(&packed, zlib.BestSpeed)
+	z.Write(make([]byte, ingest.MaxMemory))
+	z.Close()
+	check("a PDF bomb", samples.FilteredPDF("/Filter/FlateDecode", packed.String()), ingest.OutOfMemory)
 }
 
 func testTabAgents(b *tab) {
@@ -124,7 +119,7 @@ func testTabAgents(b *tab) {
 	b.wantDownloads(fmt.Sprintf("worker.js runner %x", last.Agent))
 	last.Fuel = 1_000_000
 	b.agree("summary with little fuel", stepJob(last))
-	for _, name := range rotation.Share(b, 5, agents.Names()) { // a tab takes their validity on trust
+	for _, name := range agents.Names() { // a tab takes their validity on trust
 		hash := agents.Hash(name)
 		b.agree(name, stepJob(agent.Step{Agent: hash[:], Args: guest.Encode(guest.Map{}), Fuel: agent.DefaultFuel}))
 	}

@@ -7,13 +7,10 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
-
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
 )
 
 // TestPage has two users type in one paragraph at once, move tasks, import files, change a role and write markup as text.
 func TestPage(t *testing.T) {
-	rotation.Turn(t, 9, 16)
 	prepare(t)
 	if err := runMake("web"); err != nil { // an import needs the jobs
 		t.Fatal(err)

@@ -3,7 +3,7 @@ package browsertest
 import (
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 )
 
 // TestThreeProfiles has three browser profiles chat and edit a document through the page. One is killed and reopened, all
@@ -17,7 +17,7 @@ func TestThreeProfiles(t *testing.T) {
 
 // TestTwentyLives ends boots in every way that a tab can end, some in the middle of writes.
 func TestTwentyLives(t *testing.T) {
-	rotation.Turn(t, 7, 16)
+	slow.Skip(t)
 	folder, _ := run(t, "twenty-lives.mjs")
 	if lives, killed := replayAll(t, folder); lives != 20 || killed != 8 {
 		t.Errorf("replayed %d lives, %d of them killed; want 20 and 8", lives, killed)
@@ -26,6 +26,6 @@ func TestTwentyLives(t *testing.T) {
 
 // TestSecondTab checks joining, and that only one tab of a profile writes to its store.
 func TestSecondTab(t *testing.T) {
-	rotation.Turn(t, 14, 16)
+	slow.Skip(t)
 	run(t, "second-tab.mjs")
 }

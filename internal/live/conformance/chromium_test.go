@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -18,7 +18,7 @@ func TestChromium(t *testing.T) {
 	if os.Getenv("BROWSER") == "off" {
 		t.Skip("BROWSER=off: the suite does not run in Chromium")
 	}
-	rotation.Turn(t, 14, 16)
+	slow.Skip(t)
 	t.Parallel()
 	root, err := filepath.Abs("../../..")
 	if err != nil {

@@ -16,7 +16,7 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/native"
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -37,7 +37,7 @@ func TestMain(m *testing.M) {
 func TestNative(t *testing.T) {
 	t.Parallel()
 	cases := slices.DeleteFunc(allCases(), func(c testCase) bool { return c.browserOnly })
-	runCases(t, rotation.Share(t, 4, cases), func(t *testing.T) target { return &nativeTarget{t, t.TempDir()} })
+	runCases(t, slow.Cases(t, 4, cases), func(t *testing.T) target { return &nativeTarget{t, t.TempDir()} })
 }
 
 type nativeTarget struct {

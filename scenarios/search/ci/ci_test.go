@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
@@ -65,7 +65,7 @@ func excuse(checker, expiry string) Known {
 // TestFind checks that a failure is shrunk, explained and reported once, however many runs show it, and that the same
 // commit finds the same.
 func TestFind(t *testing.T) {
-	rotation.Turn(t, 13, 16)
+	slow.Skip(t)
 	var plans []string
 	for _, jobs := range []int{1, 2} {
 		o := options(t, broken(t), calm())
@@ -162,7 +162,7 @@ func TestOtherFailuresUnmasked(t *testing.T) {
 // TestRounds checks that a failure that only other seeds show is found, shrunk and reported, and that the rounds follow
 // from the commit.
 func TestRounds(t *testing.T) {
-	rotation.Turn(t, 13, 16)
+	slow.Skip(t)
 	o := options(t, broken(t), calm())
 	o.Own, o.Runs = false, 4
 	at, err := Seed(commit)

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
@@ -17,7 +17,7 @@ import (
 // TestChanges compares with an earlier build that differs in one rights check. The one scenario that reaches it must be
 // shrunk to that request and explained, without failing the job.
 func TestChanges(t *testing.T) {
-	rotation.Turn(t, 13, 16)
+	slow.Skip(t)
 	binary := filepath.Join(t.TempDir(), "before")
 	if _, err := search.Plant(t.Context(), filepath.Join("..", "..", "..", "checkers", "mutants", "rights-equals-untouchable.yaml"), binary); err != nil {
 		t.Fatal(err)

@@ -23,7 +23,7 @@ import (
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
@@ -248,7 +248,7 @@ func same(t *testing.T, out string, runs int) {
 
 // TestFleetLosesNothing kills one of three workers while it holds a job. Every run must equal that of a single process.
 func TestFleetLosesNothing(t *testing.T) {
-	rotation.Turn(t, 12, 16)
+	slow.Skip(t)
 	e, runs := cluster(t), len(alone())
 	o := options(t, runs)
 	o.Crew = crew(t, Options{Link: e.link, AckWait: time.Second, Tries: 9})
@@ -281,7 +281,7 @@ func TestFleetLosesNothing(t *testing.T) {
 // TestFleetDoublesNothing kills a worker after it stores a result and before it acknowledges the job. The run is
 // repeated, and the server keeps one result.
 func TestFleetDoublesNothing(t *testing.T) {
-	rotation.Turn(t, 12, 16)
+	slow.Skip(t)
 	const runs = 10
 	e := cluster(t)
 	o := options(t, runs)
@@ -320,7 +320,7 @@ func TestFleetDoublesNothing(t *testing.T) {
 // TestFleetCountsOnce checks that a duplicate result counts once, that one with another digest is a finding, and that
 // malformed messages do no harm.
 func TestFleetCountsOnce(t *testing.T) {
-	rotation.Turn(t, 0, 8)
+	slow.Skip(t)
 	const runs = 6
 	e := cluster(t)
 	o := options(t, runs)
@@ -432,7 +432,7 @@ func (l littered) Begin(ctx context.Context, k search.SweepKey, o *search.SweepO
 // TestFleetOutlivesARun checks that a run which always crashes its process is reported as unknown, and affects no other
 // run.
 func TestFleetOutlivesARun(t *testing.T) {
-	rotation.Turn(t, 1, 8)
+	slow.Skip(t)
 	const runs, deadly = 6, 3
 	o := options(t, runs)
 	var notes []string
@@ -521,7 +521,7 @@ func TestOneLead(t *testing.T) {
 
 // TestBeating checks that a run which outlasts the redelivery timeout is not given to another, idle worker.
 func TestBeating(t *testing.T) {
-	rotation.Turn(t, 6, 8)
+	slow.Skip(t)
 	t.Parallel()
 	e := cluster(t)
 	o := options(t, 2)

@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
@@ -102,7 +102,7 @@ func sweepFindsOne(t *testing.T, o search.SweepOptions, w *Worker) {
 // TestLostResultAck drops the server's acknowledgement of a failing run's result, so that the worker's retry is answered
 // as a duplicate. The coordinator reads the result only after that, and must still get the plan.
 func TestLostResultAck(t *testing.T) {
-	rotation.Turn(t, 12, 16)
+	slow.Skip(t)
 	t.Parallel()
 	e, o := cluster(t), failingOptions(t)
 	link, cut := cuttingProxy(t, e, `-results","seq":1`)

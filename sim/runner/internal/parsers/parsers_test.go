@@ -6,9 +6,6 @@ import (
 	"compress/zlib"
 	"crypto/sha256"
 	"fmt"
-	"os"
-	"os/exec"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -20,7 +17,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/sandbox"
-	"github.com/lifegraph-os/lgos-sim/internal/rotation"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/node/ingest"
 	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/parsers/markup"
 	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/parsers/samples"
@@ -163,7 +160,7 @@ func TestRefusals(t *testing.T) {
 
 // TestPDFBombEndsAtTheMemoryLimit gives PDFium a page whose content inflates to more than the sandbox has.
 func TestPDFBombEndsAtTheMemoryLimit(t *testing.T) {
-	rotation.Turn(t, 2, 8)
+	slow.Skip(t)
 	var packed bytes.Buffer
 	z, _ := zlib.NewWriterLevel(&packed, zlib.BestSpeed)
 	for range ingest.MaxMemory >> 20 {
@@ -191,26 +188,12 @@ func TestFuelIsExact(t *testing.T) {
 
 // TestInterpreterAgrees covers the builds that cannot compile: their results and their fuel must be the same.
 func TestInterpreterAgrees(t *testing.T) {
-	rotation.Turn(t, 4, 8)
+	slow.Skip(t)
 	interpreted := New(sandbox.Profile.NewInterpreter)
 	for _, file := range [][]byte{[]byte(samples.HTML), samples.DOCX(), samples.PDFOf(samples.PlainPage + samples.ListAndTable + samples.Picture)} {
 		if got, want := interpreted.Parse(file).Encode(), sandboxed.Parse(file).Encode(); !bytes.Equal(got, want) {
 			t.Errorf("the interpreter gives\n%s\nand the compiler\n%s", got, want)
 		}
-	}
-}
-
-func TestGuestMatchesItsSources(t *testing.T) {
-	if testing.Short() {
-		t.Skip("-short: it builds the module")
-	}
-	folder := t.TempDir()
-	if out, err := exec.Command("go", "run", "../agents/build", "-o", folder, "guest").CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
-	built, err := os.ReadFile(filepath.Join(folder, "guest.wasm.gz"))
-	if hash := sha256.Sum256(unpackGuest()); err != nil || !bytes.Contains(built[:64], hash[:]) {
-		t.Errorf("the module differs from its sources (%v): run go generate ./sim/runner/internal/parsers", err)
 	}
 }
 

@@ -1,5 +1,6 @@
-// Build compiles the built-in agents, reproducibly. Run it in the folder above, with go generate. With -o it writes
-// the files to another folder. The arguments name the agents; without any, it builds those that have a module.
+// Build compiles the built-in agents and the parsers, reproducibly. Run it in their folder, with go generate. The arguments
+// name the modules; without any, it builds those that exist. With -check it writes nothing, and fails if a module differs from
+// its sources.
 package main
 
 import (
@@ -7,8 +8,10 @@ import (
 	"cmp"
 	"compress/gzip"
 	"crypto/sha256"
+	"errors"
 	"flag"
 	"fmt"
+	"io"
 	"log"
 	"os"
 	"os/exec"
@@ -19,34 +22,56 @@ import (
 // toolchain is fixed, because another compiler gives other bytes, and so other digests.
 const toolchain = "go1.26.8"
 
+const suffix = ".wasm.gz"
+
 func main() {
-	folder := flag.String("o", ".", "the folder to write to")
+	log.SetFlags(0)
+	checkOnly := flag.Bool("check", false, "compare the modules with their sources")
 	flag.Parse()
 	names := flag.Args()
 	if len(names) == 0 {
-		modules, _ := filepath.Glob("*.wasm.gz")
+		modules, _ := filepath.Glob("*" + suffix)
 		for _, file := range modules {
-			names = append(names, strings.TrimSuffix(file, ".wasm.gz"))
+			names = append(names, strings.TrimSuffix(file, suffix))
 		}
 	}
+	if len(names) == 0 {
+		log.Fatal("this folder has no modules; name those to build")
+	}
+	action := update
+	if *checkOnly {
+		action = check
+	}
+	var errs []error
 	for _, name := range names {
-		if err := build(name, *folder); err != nil {
-			log.Fatal(err)
-		}
+		errs = append(errs, action(name))
+	}
+	if err := errors.Join(errs...); err != nil {
+		log.Fatal(err)
 	}
 }
 
-func build(name, folder string) error {
+// compile builds the module whose sources are in the folder of that name.
+func compile(name string) ([]byte, error) {
+	folder, err := os.MkdirTemp("", "lgos-module-")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(folder)
 	file := filepath.Join(folder, name+".wasm")
-	defer os.Remove(file)
 	cmd := exec.Command("go", "build", "-buildmode=c-shared", "-trimpath", "-buildvcs=false", "-ldflags=-s -w -buildid=",
 		"-o", file, "./"+name)
 	cmd.Env = append(os.Environ(), "GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0", "GOTOOLCHAIN="+toolchain,
 		"GOFLAGS=-mod=readonly", "GOWASM=", "GOEXPERIMENT=")
 	if out, err := cmd.CombinedOutput(); err != nil {
-		return fmt.Errorf("building the agent %s: %w\n%s", name, err, out)
+		return nil, fmt.Errorf("building the module %s: %w\n%s", name, err, out)
 	}
-	module, err := os.ReadFile(file)
+	return os.ReadFile(file)
+}
+
+// update writes a module's file. The header has the hash, so that reading it needs no decompression.
+func update(name string) error {
+	module, err := compile(name)
 	if err != nil {
 		return err
 	}
@@ -58,7 +83,39 @@ func build(name, folder string) error {
 	sum := sha256.Sum256(module)
 	z.Extra = sum[:]
 	if _, err = z.Write(module); cmp.Or(err, z.Close()) != nil {
-		return fmt.Errorf("compressing the agent %s failed", name)
+		return fmt.Errorf("compressing the module %s failed", name)
 	}
-	return os.WriteFile(file+".gz", packed.Bytes(), 0o644)
+	return os.WriteFile(name+suffix, packed.Bytes(), 0o644)
+}
+
+// check compares a module's file with what its sources compile to.
+func check(name string) error {
+	want, err := compile(name)
+	if err != nil {
+		return err
+	}
+	file, err := filepath.Abs(name + suffix)
+	if err != nil {
+		return err
+	}
+	got, err := unpack(file)
+	if err != nil {
+		return fmt.Errorf("%s: %w", file, err)
+	}
+	if !bytes.Equal(got, want) {
+		return fmt.Errorf("%s differs from its sources: run go generate in its folder", file)
+	}
+	return nil
+}
+
+func unpack(file string) ([]byte, error) {
+	packed, err := os.ReadFile(file)
+	if err != nil {
+		return nil, err
+	}
+	z, err := gzip.NewReader(bytes.NewReader(packed))
+	if err != nil {
+		return nil, err
+	}
+	return io.ReadAll(z)
 }

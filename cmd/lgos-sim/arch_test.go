@@ -85,6 +85,10 @@ func table() []row {
 		{"checkers", "a checker never uses the code that it judges", []string{"checkers", "=sim", "node/step", spec, "=gpu"}},
 		{"scenarios", "everything but the command", []string{"checkers", "gpu", "netsim", "node", spec, "results", "scenarios", "sim", "internal"}},
 		{"internal", "it supports the tools and the project's own tests", []string{"checkers", "gpu", "netsim", "node", spec, "results", "scenarios", "sim", "internal"}},
+		{"internal/live", "real nodes run without the scenarios and the checkers",
+			[]string{"internal/live", "internal/diskimage", "internal/modelstore", "node", "=sim"}},
+		{"internal/diskimage", "internal/live uses it, so it knows only the simulator's disks", []string{"=sim", "node/step"}},
+		{"internal/wasmnode", "it wraps a node of any revision, and knows no harness", []string{"internal/wasmnode", "node"}},
 		{"internal/jobs", "real tabs run it, so it knows the contract of agents and no simulator", []string{"internal/jobs", "=node/agent"}},
 		{"internal/modelstore", "it knows files and hashes alone", []string{"internal/modelstore"}},
 		{"internal/models", "it runs jobs and knows no simulator", []string{"gpu", "internal/modelstore"}},
@@ -111,10 +115,10 @@ func table() []row {
 
 // testsMay lists what tests may import beyond their package's row.
 var testsMay = []row{
-	{"node", "the test of the page's editors is too slow for every commit", []string{"internal/slow"}},
 	{"node/crdt", "one conformance test holds every type to its spec", []string{spec}},
 	{"gpu/device", "the test in Chromium is too slow for every commit", []string{"internal/slow"}},
 	{"sim/runner", "some tests are too slow for every commit, and one serves models to a tab", []string{"internal/slow", "internal/live/jobs"}},
+	{"internal/live", "tests compare real nodes with simulated ones", []string{"internal", "netsim", "results", "scenarios", "sim"}},
 	{"node/graph", "its state is held to the specs' fold", []string{spec}},
 	{"node/internal/lens", "the laws are tested through a graph", []string{"node/graph"}},
 	{"sim/byzantine", "a falsified output is checked against its compute kernel", []string{"=gpu"}},

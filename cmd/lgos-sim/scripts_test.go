@@ -36,7 +36,7 @@ func TestEachScript(t *testing.T) {
 	root := t.TempDir() // the script works beside its own folder
 	for file, text := range map[string]string{
 		"scripts/each.sh": string(b),
-		"bin/lgos-sim":    "#!/usr/bin/env bash\nif [ $1 = list ]; then printf 'a\\ntwo-writers\\nmisfits\\nbb\\n';\n" +
+		"bin/lgos-sim": "#!/usr/bin/env bash\nif [ $1 = list ]; then printf 'a\\ntwo-writers\\nmisfits\\nbb\\n';\n" +
 			"elif [ $1 = describe ]; then echo nodes: $((${#2} * 40)); else echo \"$@\"; [ $2 != two-writers ]; fi\n",
 	} {
 		file = filepath.Join(root, file)

@@ -1,9 +1,8 @@
 package node
 
 import (
-	"github.com/fxamacker/cbor/v2"
-
 	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -14,7 +13,7 @@ import (
 // module, through a host that cannot change the node.
 func (n *Node) inspectView(answer []byte, log *journal.Log, body []byte) []byte {
 	var header requestHeader
-	if cbor.Unmarshal(body, &header) != nil {
+	if codec.Lenient.Decode(body, &header) != nil {
 		return nil
 	}
 	h := &readOnlyHost{n: n}
@@ -62,13 +61,9 @@ func (h *readOnlyHost) SubscribeOps(module.Request, func(*op.Operation) bool, fu
 func (h *readOnlyHost) Show(request uint64, view any) { h.reply(request, step.Shown, view) }
 
 func (h *readOnlyHost) Deny(request uint64, reason error) {
-	h.reply(request, step.Denied, step.Denial{Code: denialCode(reason), Why: denialText(reason)})
+	h.reply(request, step.Denied, step.Denial{Code: denialCode(reason), Why: codec.Explain(reason)})
 }
 
 func (h *readOnlyHost) reply(request uint64, s step.Status, body any) {
-	b, err := h.n.encoder.Marshal(body)
-	if err != nil {
-		panic(err) // as in Node.reply
-	}
-	h.out.Reply(request, s, b)
+	h.out.Reply(request, s, codec.Encode(body))
 }

@@ -8,8 +8,6 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"github.com/fxamacker/cbor/v2"
-
 	"github.com/lifegraph-os/lgos-sim/node/compute"
 	"github.com/lifegraph-os/lgos-sim/node/gossip"
 	"github.com/lifegraph-os/lgos-sim/node/graph"
@@ -147,12 +145,11 @@ type Node struct {
 	moduleTimers  []moduleTimer // by time
 	direct        directState
 	listeners     []func(*step.Effects) // see module.Host.OnChange
-	encoder       cbor.EncMode          // of replies
 }
 
 // New returns a node that has not booted.
 func New(cfg Config) *Node {
-	return &Node{cfg: cfg, routerSlot: module.NewSlot(router), encoder: newEncoder()}
+	return &Node{cfg: cfg, routerSlot: module.NewSlot(router)}
 }
 
 // Step handles one input.

@@ -23,7 +23,7 @@ func (n *Node) bootTasks(in *step.Boot) {
 // newGraphWorker returns what computes queries, indexes and views for others.
 func (n *Node) newGraphWorker(entropy [32]byte) tasks.Local {
 	return graphtask.New(graphtask.Config{
-		Store: n.cfg.Store, Router: module.RouterOf(n), Encoder: n.encoder, Schema: n.cfg.Kernel.Schema, Salt: entropy,
+		Store: n.cfg.Store, Router: module.RouterOf(n), Schema: n.cfg.Kernel.Schema, Salt: entropy,
 		Current: n.asHost().Graph, Charge: func(d time.Duration) { n.out.Cost += d },
 	})
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
@@ -261,8 +262,8 @@ func withField(t *testing.T, frame []byte, field string, value cbor.RawMessage) 
 		t.Fatal("a malformed task frame")
 	}
 	m[field] = value
-	body, err := newEncoder().Marshal(m)
-	if err != nil || len(body) > wire.MaxTaskBody {
+	body := codec.Encode(m)
+	if len(body) > wire.MaxTaskBody {
 		return frame
 	}
 	return wire.Append(nil, wire.V3, &wire.Task{Space: f.(*wire.Task).Space, Body: body})

@@ -4,8 +4,7 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/fxamacker/cbor/v2"
-
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/tasks"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -15,9 +14,8 @@ import (
 
 // requestHeader holds the fields that are decoded from every client request.
 type requestHeader struct {
-	Do    string `cbor:"do"`
-	Space []byte `cbor:"space"`
-	Seed  []byte `cbor:"seed"` // only sign_in reads it, but any request is denied if it is not a byte string
+	codec.Header
+	Seed []byte `cbor:"seed"` // only sign_in reads it, but any request is denied if it is not a byte string
 }
 
 // onRequest serves a client request or denies it. Nothing here waits for another host (VM-9).
@@ -30,7 +28,7 @@ func (n *Node) onRequest(in *step.Request) {
 // route finds the space that a request names, and passes the request to its module.
 func (n *Node) route(in *step.Request) error {
 	var h requestHeader
-	if err := cbor.Unmarshal(in.Body, &h); err != nil {
+	if err := codec.Lenient.Decode(in.Body, &h); err != nil {
 		return fmt.Errorf("malformed request: %w", err)
 	}
 	r := module.Request{ID: in.ID, Name: h.Do, Body: in.Body}
@@ -46,29 +44,28 @@ func (n *Node) route(in *step.Request) error {
 	if route == nil {
 		return step.DenyUnsupported.Errorf("unknown request %q", h.Do)
 	}
+	n.noteIgnored(in.ID, route.Ignored(in.Body))
 	return route.Serve(n.asHost(), &n.instances, r)
+}
+
+// maxIgnoredNotes limits the notes of one request.
+const maxIgnoredNotes = 8
+
+// noteIgnored names the keys of a request that have no effect, since they may be misspelt fields.
+func (n *Node) noteIgnored(request uint64, keys []string) {
+	for _, key := range keys[:min(len(keys), maxIgnoredNotes)] {
+		note := n.out.Note(step.NoteIgnored)
+		note.N = int64(request)
+		note.Text = key
+	}
 }
 
 func (n *Node) show(request uint64, view any) { n.reply(request, step.Shown, view) }
 
-// reply sends a reply as core-deterministic CBOR. Bodies are built by the node and its modules, so one that cannot be
-// encoded is a bug.
+// reply sends a reply as core-deterministic CBOR.
 func (n *Node) reply(request uint64, s step.Status, body any) {
 	if request == replica.Unasked || tasks.Mine(request) {
 		return
 	}
-	b, err := n.encoder.Marshal(body)
-	if err != nil {
-		panic(err)
-	}
-	n.out.Reply(request, s, b)
-}
-
-// newEncoder returns an encoder of core-deterministic CBOR.
-func newEncoder() cbor.EncMode {
-	mode, err := cbor.CoreDetEncOptions().EncMode()
-	if err != nil {
-		panic(err)
-	}
-	return mode
+	n.out.Reply(request, s, codec.Encode(body))
 }

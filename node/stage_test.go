@@ -11,6 +11,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/kernel"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -293,6 +294,8 @@ func (p *peer) note(n *step.Note) {
 		p.say("%s is durable", name)
 	case step.NoteUnknown:
 		p.say("does not know %s: %s", name, n.Text)
+	case step.NoteIgnored:
+		p.say("ignores %q in request %d", n.Text, n.N)
 	case step.NoteApplied:
 		p.say("applies %s", name)
 	default:
@@ -375,11 +378,7 @@ func (g *stage) request(id uint64, do string, fields map[string]any) *step.Reque
 	for k, v := range fields {
 		m[k] = v
 	}
-	b, err := newEncoder().Marshal(m)
-	if err != nil {
-		g.t.Fatal(err)
-	}
-	return &step.Request{ID: id, Body: b}
+	return &step.Request{ID: id, Body: codec.Encode(m)}
 }
 
 func (p *peer) ask(id uint64, do string, fields map[string]any) { p.step(p.g.request(id, do, fields)) }

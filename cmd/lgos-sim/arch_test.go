@@ -67,11 +67,12 @@ func table() []row {
 		{"node/launcher", "it wraps a node of any release, and knows only its handshake and the format of its disk", []string{"node/step", "node/wire", "=node/journal", "node/launcher"}},
 		{"node/browser", "it drives a node that internal/live configures and records", []string{"node/step", "node/browser", "internal/live/setup", "internal/live/recording"}},
 		{"node/internal/timing", "it is below every layer", nil},
+		{"node/internal/codec", "it is below every layer", nil},
 		{"node/internal/kinds", "it is below node/op", nil},
-		{"node/internal/module", "it is below every application", []string{"node/step", "node/op", "node/journal", "node/graph", "node/rights", "node/internal/lens"}},
+		{"node/internal/module", "it is below every application", []string{"node/step", "node/op", "node/journal", "node/graph", "node/rights", "node/internal/lens", "node/internal/codec"}},
 		{"node/internal/apps", "an application reads and writes the graph through the kit, and never uses another application",
 			[]string{"node/step", "node/op", "node/wire", "node/crdt", "node/journal", "node/graph", "node/rights", "node/agent", "node/ingest",
-				"node/internal/module", "node/internal/timing", "node/internal/apps/kit", "node/internal/apps/document"}},
+				"node/internal/module", "node/internal/codec", "node/internal/timing", "node/internal/apps/kit", "node/internal/apps/document"}},
 		{"node/internal/apps/chat", "it is an application whose older half is node/app/chat, and never uses another application",
 			[]string{"node/step", "node/op", "node/journal", "node/graph", "node/app/chat", "node/internal/module", "node/internal/lens",
 				"node/internal/apps/kit", "node/internal/api/graphapi"}},
@@ -102,6 +103,9 @@ func table() []row {
 		}
 		if l == "graph" || l == "app" {
 			r.may = append(r.may, "node/internal/lens")
+		}
+		if l == "compute" || l == "app" {
+			r.may = append(r.may, "node/internal/codec")
 		}
 		if l == "app" {
 			r.may = append(r.may, "node/internal/module")
@@ -181,10 +185,13 @@ var bannedMethods = []struct {
 // them is checked.
 func constants() map[string]string {
 	return map[string]string{
-		"node/step.noteNames":       "names of constants, indexed by them",
-		"node.router":               "all nodes share it; it is immutable",
-		"node/internal/kinds.table": "it is read for every operation that a node applies",
-		"planted.listed":            "what the planted sources use",
+		"node/step.noteNames":             "names of constants, indexed by them",
+		"node.router":                     "all nodes share it; it is immutable",
+		"node/internal/kinds.table":       "it is read for every operation that a node applies",
+		"node/internal/codec.decoders":    "modes are immutable, and built once",
+		"node/internal/codec.encoder":     "likewise",
+		"node/internal/codec.viewEncoder": "likewise",
+		"planted.listed":                  "what the planted sources use",
 	}
 }
 

@@ -12,8 +12,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/fxamacker/cbor/v2"
-
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -134,7 +133,7 @@ func (c *Compute) Request(l *journal.Log, do string, body []byte, request uint64
 	switch do {
 	case "consent":
 		var r consentRequest
-		if err := decode(body, &r); err != nil {
+		if err := codec.AnyCase.Decode(body, &r); err != nil {
 			return err
 		}
 		if r.On == nil {
@@ -147,7 +146,7 @@ func (c *Compute) Request(l *journal.Log, do string, body []byte, request uint64
 		return c.signOffer(c.spaceOf(l), o.Args(), request)
 	case "submit_task":
 		var r taskRequest
-		if err := decode(body, &r); err != nil {
+		if err := codec.AnyCase.Decode(body, &r); err != nil {
 			return err
 		}
 		t, err := r.task()
@@ -288,16 +287,4 @@ func (c *Compute) armTimer(now step.Now, out *step.Effects) {
 	}
 	c.timer, c.timerSet = next, true
 	out.SetTimer(timerID, max(next-now.Mono, 0))
-}
-
-func encodeReply(v any) []byte {
-	mode, err := cbor.CoreDetEncOptions().EncMode()
-	if err != nil {
-		panic(err)
-	}
-	b, err := mode.Marshal(v)
-	if err != nil {
-		panic(err)
-	}
-	return b
 }

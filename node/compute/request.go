@@ -4,23 +4,20 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/fxamacker/cbor/v2"
-
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 // consentRequest and taskRequest are the bodies of client requests.
 type consentRequest struct {
-	Do    string `cbor:"do"`
-	Space []byte `cbor:"space"`
-	On    *bool  `cbor:"on"`
-	Max   uint64 `cbor:"max"`
+	codec.Header
+	On  *bool  `cbor:"on"`
+	Max uint64 `cbor:"max"`
 }
 
 type taskRequest struct {
-	Do      string `cbor:"do"`
-	Space   []byte `cbor:"space"`
+	codec.Header
 	Kernel  string `cbor:"kernel"`
 	Input   []byte `cbor:"input"`
 	Quorum  uint64 `cbor:"quorum"`
@@ -31,14 +28,6 @@ type taskRequest struct {
 
 // Handles reports whether a request is for this layer.
 func Handles(do string) bool { return do == "consent" || do == "submit_task" }
-
-func decode(body []byte, into any) error {
-	mode, err := cbor.DecOptions{DupMapKey: cbor.DupMapKeyEnforcedAPF, ExtraReturnErrors: cbor.ExtraDecErrorUnknownField}.DecMode()
-	if err != nil {
-		panic(err)
-	}
-	return mode.Unmarshal(body, into)
-}
 
 func (r *taskRequest) task() (op.Task, error) {
 	t := op.Task{Kernel: r.Kernel, Input: r.Input, Quorum: r.Quorum, Workers: r.Workers}

@@ -1,6 +1,7 @@
 package compute
 
 import (
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -75,7 +76,7 @@ func (c *Compute) onAccepted(t *task, output []byte, out *step.Effects) {
 	n := out.Note(step.NoteSettled)
 	n.Op, n.Data = t.id, output
 	if t.request != 0 {
-		out.Reply(t.request, step.Shown, encodeReply(map[string]any{"task": t.id[:], "output": output}))
+		out.Reply(t.request, step.Shown, codec.Encode(map[string]any{"task": t.id[:], "output": output}))
 	}
 }
 
@@ -117,5 +118,5 @@ func (t *task) denyNoQuorum(out *step.Effects) {
 			why = "no quorum: too few of the workers that committed revealed the same output"
 		}
 	}
-	out.Reply(t.request, step.Denied, encodeReply(map[string]any{"code": step.DenyNoQuorum, "why": why}))
+	out.Reply(t.request, step.Denied, codec.Encode(map[string]any{"code": step.DenyNoQuorum, "why": why}))
 }

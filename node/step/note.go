@@ -69,6 +69,8 @@ const (
 	NoteWithheld
 	// NoteUpdate: an event of the launcher. Text: an Update… constant.
 	NoteUpdate
+	// NoteIgnored: request N has a key that the node ignores. Text: the key's first 40 characters.
+	NoteIgnored
 
 	noteKinds
 )
@@ -78,7 +80,7 @@ const NoteKinds = int(noteKinds)
 
 var noteNames = [...]string{"none", "authored", "saved", "applied", "refused", "dropped", "blamed", "receipt", "durable", "buffered",
 	"forgotten", "recovered", "synced", "taken", "result", "settled", "consent", "version", "unknown", "lie", "evicted", "cache", "neighbour", "task", "agent",
-	"incompatible", "disk", "withheld", "update"}
+	"incompatible", "disk", "withheld", "update", "ignored"}
 
 func (k NoteKind) String() string {
 	if int(k) < len(noteNames) {

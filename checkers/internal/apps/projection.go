@@ -96,7 +96,8 @@ func (p Projection) App() App {
 		app.Kinds[name] = model.Kind{Schema: AppSchema, Sealable: true}
 		app.Requests[name] = Request{
 			About: w.About, Meanings: w.Meanings, ForAgents: w.ForAgents,
-			Schema: Schema{w.Required, w.Optional, true}, MinSchema: AppSchema, Writes: w.Says, ByService: w.ByService,
+			Schema:    Schema{Required: w.Required, Optional: w.Optional, Strict: true, ExactCase: true},
+			MinSchema: AppSchema, Writes: w.Says, ByService: w.ByService,
 			Precondition: func(*Facts, *model.Request, *model.RequestArgs) (string, bool) { return "", false }, // see CheckWrite
 		}
 	}
@@ -109,7 +110,8 @@ func (p Projection) App() App {
 		app.Requests[name] = Request{
 			About: v.About, Meanings: meanings, ForAgents: v.ForAgents,
 			RequestTraits: model.RequestTraits{ReadOnly: true, Subscribes: subscribes},
-			Schema:        Schema{v.Required, optional, true}, MinSchema: AppSchema, Precondition: withinViewLimit,
+			Schema:        Schema{Required: v.Required, Optional: optional, Strict: true, ExactCase: true},
+			MinSchema:     AppSchema, Precondition: withinViewLimit,
 		}
 	}
 	return app

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/fxamacker/cbor/v2"
 
@@ -17,6 +18,15 @@ import (
 type Schema struct {
 	Required, Optional Fields
 	Strict             bool
+	ExactCase          bool // a field's name in another letter case is another field
+}
+
+// InOtherCase reports whether a request has a field that the node accepts in a letter case that the checkers do not read.
+func (s *Schema) InOtherCase(fields map[string]cbor.RawMessage) bool {
+	return !s.ExactCase && slices.ContainsFunc(slices.Sorted(maps.Keys(fields)), func(name string) bool {
+		lower := strings.ToLower(name)
+		return lower != name && (s.Required[lower] != nil || s.Optional[lower] != nil)
+	})
 }
 
 // Fields maps the names of fields to their validators.

@@ -47,7 +47,8 @@ func (c *Checker) checkRequests(end sim.End) {
 }
 
 // validateRequest says why a request is invalid whatever its host's state, or reports that it is well-formed. It does
-// neither for a request that gives only its kind and space and leaves the rest to the host.
+// neither for a request that gives only its kind and space and leaves the rest to the host, or that spells a field in
+// another letter case.
 func validateRequest(h *model.History, catalog *apps.Catalog, r *model.Request) (why string, wellFormed bool) {
 	if cbor.Wellformed(r.Body) != nil || r.Body[0]>>5 != 5 {
 		return "it is not a map", false
@@ -60,7 +61,7 @@ func validateRequest(h *model.History, catalog *apps.Catalog, r *model.Request) 
 		return apps.BytesOf(32)(fields["seed"]), false
 	}
 	switch row, known := catalog.Lookup(r.Kind); {
-	case row.Spaceless && fields["space"] != nil:
+	case row.Spaceless && fields["space"] != nil, row.Schema.InOtherCase(fields):
 		return "", false
 	case row.Spaceless:
 		delete(fields, "do")

@@ -2,6 +2,10 @@
 # docs/contributing/testing.md describes the keys.
 
 # Requests, frames and retries of the root package
+- defence: A grant with an unknown key is denied.
+  file: node/internal/api/rightsapi/rightsapi.go
+  mutants: [rights-grant-ignores-unknown-keys]
+  test: node.TestKeysOfAllRequests
 - defence: A frame that does not decode is dropped.
   file: node/packet.go
   mutants: [node-panics-on-rubbish]

@@ -10,9 +10,8 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/fxamacker/cbor/v2"
-
 	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -51,27 +50,12 @@ type Scene struct {
 
 // Chat holds the views of the channels that one node's clients subscribe to or have read recently.
 type Chat struct {
-	mode   cbor.EncMode
 	views  []*channelView
 	recent []*recentChannel // most recently read first
 }
 
 // New returns a Chat without subscriptions.
-func New() *Chat {
-	mode, err := cbor.CoreDetEncOptions().EncMode()
-	if err != nil {
-		panic(err)
-	}
-	return &Chat{mode: mode}
-}
-
-func (c *Chat) encode(v any) cbor.RawMessage {
-	b, err := c.mode.Marshal(v)
-	if err != nil {
-		panic(err)
-	}
-	return b
-}
+func New() *Chat { return &Chat{} }
 
 // Draft returns the operation that carries out a request. An error denies the request, and is shown to the user.
 func (c *Chat) Draft(s *Scene, do string, body []byte) (op.Draft, error) {
@@ -154,7 +138,7 @@ func (c *Chat) react(s *Scene, d *op.Draft, r *request) error {
 	if err != nil {
 		return err
 	}
-	m := op.Mutation{Code: op.SetRemove, Element: e, Prop: propReactions, Value: c.encode(&reaction{Emoji: *r.Emoji, Who: s.Me[:]})}
+	m := op.Mutation{Code: op.SetRemove, Element: e, Prop: propReactions, Value: codec.Encode(&reaction{Emoji: *r.Emoji, Who: s.Me[:]})}
 	if d.Kind == op.AddReaction {
 		// Pending removals count. Pending additions do not, because their commit may still fail.
 		removals := slices.DeleteFunc(slices.Clone(s.Pending), func(o *op.Operation) bool { return o.Kind != op.RemoveReaction })
@@ -177,7 +161,7 @@ type reaction struct {
 }
 
 func (c *Chat) set(d *op.Draft, e op.Element, prop string, value any) {
-	d.Add(op.Mutation{Code: op.Register, Element: e, Prop: prop, Value: c.encode(value)})
+	d.Add(op.Mutation{Code: op.Register, Element: e, Prop: prop, Value: codec.Encode(value)})
 }
 
 // live returns the element with the given id, or an error unless it has the given type and is not deleted.

@@ -13,6 +13,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -178,7 +179,7 @@ func TestStory(t *testing.T) {
 
 	// A reaction in another's name does not count.
 	forged := op.Draft{Kind: op.AddReaction}
-	forged.Add(op.Mutation{Code: op.SetAdd, Element: op.Element(two), Prop: propReactions, Value: r.chat.encode(&reaction{Emoji: "👎", Who: ann[:]})})
+	forged.Add(op.Mutation{Code: op.SetAdd, Element: op.Element(two), Prop: propReactions, Value: codec.Encode(&reaction{Emoji: "👎", Who: ann[:]})})
 	r.graph.Apply(r.sign(bob, &forged), bob, false)
 	if diff := cmp.Diff("# garden\n## roses\nwhite ones (edited) 🌹2\n", r.view(t, op.Element(channel))); diff != "" {
 		t.Fatal(diff)
@@ -199,7 +200,7 @@ func TestReactsOnce(t *testing.T) {
 		numbers = append(numbers, int(b))
 	}
 	d := op.Draft{Kind: op.AddReaction}
-	d.Add(op.Mutation{Code: op.SetAdd, Element: message, Prop: propReactions, Value: r.chat.encode([]any{"x", numbers})})
+	d.Add(op.Mutation{Code: op.SetAdd, Element: message, Prop: propReactions, Value: codec.Encode([]any{"x", numbers})})
 	r.graph.Apply(r.sign(ann, &d), ann, false)
 	if diff := cmp.Diff("# n\nt x1\n", r.view(t, channel)); diff != "" {
 		t.Fatal(diff)
@@ -225,7 +226,7 @@ func TestSharedMention(t *testing.T) {
 	r.chat.Flush(&r.out)
 	r.out.Reset()
 	d = op.Draft{Kind: op.GraphEdit}
-	d.Add(op.Mutation{Code: op.Register, Element: rel.To, Prop: propWho, Value: r.chat.encode(ann[:])})
+	d.Add(op.Mutation{Code: op.Register, Element: rel.To, Prop: propWho, Value: codec.Encode(ann[:])})
 	r.graph.Apply(r.sign(ann, &d), ann, false)
 	r.graph.Drain()
 	r.chat.Flush(&r.out)
@@ -250,7 +251,7 @@ func TestStrictRequests(t *testing.T) {
 		{"create_channel", m{"name": strings.Repeat("x", MaxName+1)}, "name is over 256 bytes"},
 		{"create_channel", m{"name": "a", "text": "b"}, "create_channel takes no text"},
 		{"create_channel", m{"name": "a", "colour": "red"}, "unknown field"},
-		{"create_channel", m{"name": 3}, "cbor: "},
+		{"create_channel", m{"name": 3}, "field name cannot take"},
 		{"create_thread", m{"channel": key, "title": "a"}, "channel is not an element id"},
 		{"send_message", m{"channel": e}, "send_message needs text"},
 		{"send_message", m{"channel": e, "text": strings.Repeat("x", MaxText+1)}, "text is over"},

@@ -24,11 +24,11 @@ type recentChannel struct {
 func (c *Chat) read(s *Scene, channel op.Element, last int) []byte {
 	r, known := c.markRead(s.Graph, channel)
 	if !known {
-		return c.newChannelView(s.Graph, s.Authors, channel, last).render()
+		return newChannelView(s.Graph, s.Authors, channel, last).render()
 	}
 	s.Graph.Drain()
 	if r.collectChanges(); r.view == nil {
-		r.view = c.newChannelView(s.Graph, s.Authors, channel, last)
+		r.view = newChannelView(s.Graph, s.Authors, channel, last)
 		r.view.watch = s.Graph.Subscribe(nil, nil)
 	}
 	r.view.apply(r.changed)

@@ -4,8 +4,7 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/fxamacker/cbor/v2"
-
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -17,11 +16,9 @@ const (
 	MaxMentions = 32
 )
 
-// request holds the fields of all chat requests; each request takes some of them and rejects the others. The type's name
-// appears in denials, and so in digests.
+// request holds the fields of all chat requests; each request takes some of them and rejects the others.
 type request struct {
-	Do        string   `cbor:"do"`
-	Space     []byte   `cbor:"space"`
+	codec.Header
 	Name      *string  `cbor:"name"`
 	Title     *string  `cbor:"title"`
 	Text      *string  `cbor:"text"`
@@ -63,12 +60,8 @@ func Handles(do string) bool {
 
 // decode decodes and validates a request. Its errors are shown to the user.
 func decode(do string, body []byte) (*request, error) {
-	mode, err := cbor.DecOptions{DupMapKey: cbor.DupMapKeyEnforcedAPF, ExtraReturnErrors: cbor.ExtraDecErrorUnknownField}.DecMode()
-	if err != nil {
-		panic(err)
-	}
 	r := &request{}
-	if err := mode.Unmarshal(body, r); err != nil {
+	if err := codec.AnyCase.Decode(body, r); err != nil {
 		return nil, fmt.Errorf("%s: %w", do, err)
 	}
 	required, optional := schema(do)

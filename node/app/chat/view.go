@@ -9,6 +9,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
 	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -42,7 +43,7 @@ func (c *Chat) View(s *Scene, body []byte, request uint64, out *step.Effects) er
 		return step.DenyLimit.Errorf("view_chat: too many subscriptions: the limit is %d", maxWatched)
 	}
 	if found == nil {
-		found = c.newChannelView(s.Graph, s.Authors, op.Element(r.Channel), int(last))
+		found = newChannelView(s.Graph, s.Authors, op.Element(r.Channel), int(last))
 		found.watch = s.Graph.Subscribe(nil, nil)
 		c.views = append(c.views, found)
 	} else {
@@ -85,13 +86,12 @@ func (cv *channelView) publish(out *step.Effects) {
 // shown. A channel that this replica has not received has a null name. A deleted channel has a null name, no content
 // and the additional field deleted: true.
 func Render(g *graph.Graph, authors Authors, channel op.Element, last int) []byte {
-	return New().newChannelView(g, authors, channel, last).render()
+	return newChannelView(g, authors, channel, last).render()
 }
 
 // channelView is the view of one channel, maintained incrementally. It encodes a message when it first shows it, keeps
 // the result and writes the CBOR around the messages itself, so that rendering is little more than a copy.
 type channelView struct {
-	chat     *Chat
 	graph    *graph.Graph
 	authors  Authors
 	channel  op.Element
@@ -119,9 +119,9 @@ func (it *item) compare(o *item) int {
 	return cmp.Or(cmp.Compare(it.clock, o.clock), it.id.Compare(o.id))
 }
 
-func (c *Chat) newChannelView(g *graph.Graph, authors Authors, channel op.Element, last int) *channelView {
+func newChannelView(g *graph.Graph, authors Authors, channel op.Element, last int) *channelView {
 	relations := g.Incoming(channel, InChannel)
-	cv := &channelView{chat: c, graph: g, authors: authors, channel: channel, last: last, items: make(map[op.Element]*item, len(relations))}
+	cv := &channelView{graph: g, authors: authors, channel: channel, last: last, items: make(map[op.Element]*item, len(relations))}
 	for _, r := range relations {
 		rel, _ := g.Get(r)
 		if v, ok := g.Get(rel.From); ok && isItem(&v) && cv.items[v.ID] == nil {
@@ -200,7 +200,7 @@ const framingBytes = 80
 // render encodes the view, with map keys in canonical order.
 func (cv *channelView) render() []byte {
 	if v, ok := cv.graph.Get(cv.channel); ok && v.Deleted {
-		cv.shown = cv.chat.encode(map[string]any{"channel": cv.channel[:], "deleted": true, "name": nil, "threads": []any{}, "messages": []any{}})
+		cv.shown = codec.Encode(map[string]any{"channel": cv.channel[:], "deleted": true, "name": nil, "threads": []any{}, "messages": []any{}})
 		return cv.shown
 	}
 	messages := cv.messages
@@ -304,7 +304,7 @@ func (cv *channelView) encodeMessage(it *item) cbor.RawMessage {
 		m.Reactions[i].Count++
 		return true
 	})
-	return cv.chat.encode(&m)
+	return codec.Encode(&m)
 }
 
 // register returns the value of a register, or CBOR null if it has none.

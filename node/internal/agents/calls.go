@@ -9,6 +9,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/agent"
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -39,7 +40,7 @@ func (r *run) refuse(err error) {
 	if !ok {
 		d = &step.Denial{Code: step.DenyInvalid, Why: err.Error()}
 	}
-	r.answer(agent.Denied, encode(d))
+	r.answer(agent.Denied, codec.Encode(d))
 }
 
 // forward passes a query or a proposal to the node's router.
@@ -52,7 +53,7 @@ func (r *run) forward(call []byte, allowed []string) error {
 	if r.host.Role(r.log) == op.None {
 		return step.DenyRights.Errorf("the user has no role in this space")
 	}
-	request := &step.Request{ID: r.current(), Body: encode(fields)}
+	request := &step.Request{ID: r.current(), Body: codec.Encode(fields)}
 	r.onReply = r.onAnswer
 	r.note(step.AgentRequest, request.ID, request.Body)
 	r.host.Serve(request)
@@ -62,16 +63,16 @@ func (r *run) forward(call []byte, allowed []string) error {
 // confine decodes a request, checks that it is allowed, and binds it to the run's space.
 func (r *run) confine(call []byte, allowed []string) (fields map[string]cbor.RawMessage, err error) {
 	var do string
-	if decodeStrictly(call, &fields) != nil || cbor.Unmarshal(fields["do"], &do) != nil {
+	if codec.Tagged.Decode(call, &fields) != nil || cbor.Unmarshal(fields["do"], &do) != nil {
 		return nil, errors.New("a request must be a map with distinct text keys, and with a text at do")
 	}
-	// Handlers match keys without regard to case, so "DO" or "Space" would get past the checks below.
+	// Older handlers match keys without regard to case, so "DO" or "Space" would get past the checks below.
 	for _, key := range slices.Sorted(maps.Keys(fields)) {
 		if strings.Trim(key, "abcdefghijklmnopqrstuvwxyz_") != "" {
 			return nil, errors.New("the keys of a request must be in lower case")
 		}
 	}
-	space := encode(r.log.ID[:])
+	space := codec.Encode(r.log.ID[:])
 	switch {
 	case !slices.Contains(allowed, do):
 		return nil, step.DenyRights.Errorf("an agent may not make the request %.40q with this call", do)
@@ -104,7 +105,7 @@ func (r *run) infer(call []byte) error {
 		Model string `cbor:"model"`
 		Input []byte `cbor:"input"`
 	}
-	if decodeStrictly(call, &c) != nil {
+	if codec.Tagged.Decode(call, &c) != nil {
 		return errors.New("an inference must be a map of model, a text, and input, bytes")
 	}
 	if !r.host.IsModel(c.Model) {

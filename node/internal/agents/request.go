@@ -12,6 +12,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/agent"
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/tasks"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
@@ -24,13 +25,13 @@ import (
 func Module() module.Module {
 	m := module.Stateless("agents", module.Handlers[Host]{"run_agent": runAgent})
 	m.MinProtocol = wire.V3
+	m.Mode = codec.Tagged
 	return m
 }
 
 // options are the fields of run_agent.
 type options struct {
-	Do       string          `cbor:"do"`
-	Space    []byte          `cbor:"space"`
+	codec.Header
 	Agent    string          `cbor:"agent"` // a name, or a SHA-256 in hexadecimal
 	Args     cbor.RawMessage `cbor:"args"`
 	Fuel     uint64          `cbor:"fuel"`
@@ -75,7 +76,10 @@ func hashOf(h Host, name string) ([]byte, error) {
 func runAgent(h Host, request module.Request) error {
 	a := h.Agents()
 	r := &run{Agents: a, request: request.ID, log: request.Log, user: h.Identity()}
-	if err := cmp.Or(decodeStrictly(request.Body, &r.options), r.validate()); err != nil {
+	if err := request.Decode(&r.options); err != nil {
+		return err
+	}
+	if err := r.validate(); err != nil {
 		return request.Wrap(err)
 	}
 	hash, err := hashOf(h, r.Agent)
@@ -96,28 +100,4 @@ func runAgent(h Host, request module.Request) error {
 	h.Show(r.request, map[string]any{"state": "running"})
 	r.nextStep()
 	return nil
-}
-
-// decodeStrictly refuses duplicate and unknown keys, since a misspelt limit must not be taken for no limit.
-func decodeStrictly(body []byte, into any) error {
-	mode, err := cbor.DecOptions{
-		DupMapKey: cbor.DupMapKeyEnforcedAPF, ExtraReturnErrors: cbor.ExtraDecErrorUnknownField,
-		FieldNameMatching: cbor.FieldNameMatchingCaseSensitive,
-	}.DecMode()
-	if err != nil {
-		panic(err)
-	}
-	return mode.Unmarshal(body, into)
-}
-
-func encode(v any) []byte {
-	mode, err := cbor.CoreDetEncOptions().EncMode()
-	if err != nil {
-		panic(err)
-	}
-	b, err := mode.Marshal(v)
-	if err != nil {
-		panic(err)
-	}
-	return b
 }

@@ -127,13 +127,9 @@ func (s *space) replica(ops ...*op.Operation) *replica {
 	if err != nil {
 		s.Fatal(err)
 	}
-	encoder, err := cbor.CoreDetEncOptions().EncMode()
-	if err != nil {
-		s.Fatal(err)
-	}
 	r := &replica{t: s.TB}
 	r.Worker = New(Config{
-		Store: s.store, Router: router, Encoder: encoder, Schema: testSchema,
+		Store: s.store, Router: router, Schema: testSchema,
 		Current: func(*journal.Log) *graph.Graph { return r.graph }, Charge: func(d time.Duration) { r.cost += d },
 	})
 	r.pastState = r.newPastState(&journal.Log{Entries: []*journal.Entry{{Op: s.genesis}}}, testSchema)

@@ -12,9 +12,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/fxamacker/cbor/v2"
-
 	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/tasks"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
@@ -48,11 +47,10 @@ const (
 
 // Config is what a Worker needs from its node.
 type Config struct {
-	Store   *op.Store
-	Router  *module.Router // for the applications' domain rules and views
-	Encoder cbor.EncMode   // core-deterministic
-	Schema  uint64         // of the node's release
-	Salt    [32]byte       // secret; it keys hash tables and does not affect outputs
+	Store  *op.Store
+	Router *module.Router // for the applications' domain rules and views
+	Schema uint64         // of the node's release
+	Salt   [32]byte       // secret; it keys hash tables and does not affect outputs
 
 	Current func(*journal.Log) *graph.Graph // the state of all operations of a log
 	Charge  func(time.Duration)             // adds to the virtual CPU time of the current step
@@ -112,7 +110,7 @@ func (w *Worker) Prepare(log *journal.Log, name string, input []byte) ([]byte, e
 	for i := range version {
 		j.Version[i] = version[i][:]
 	}
-	return w.cfg.Encoder.Marshal(&j.input)
+	return codec.Encode(&j.input), nil
 }
 
 // Do computes a job from the result of Prepare, or from whatever a Byzantine requester sends instead. The output is a
@@ -136,11 +134,11 @@ func (w *Worker) Do(log *journal.Log, name string, input []byte) ([]byte, error)
 		return nil, err
 	}
 	result["version"] = j.Version
-	output, err := w.cfg.Encoder.Marshal(result)
+	output := codec.Encode(result)
 	if w.cfg.Charge(op.HashCost(len(output))); len(output) > w.limits.output {
-		return w.cfg.Encoder.Marshal(map[string]any{"version": j.Version, "too_large": len(output)})
+		return codec.Encode(map[string]any{"version": j.Version, "too_large": len(output)}), nil
 	}
-	return output, err
+	return output, nil
 }
 
 // checkVersion returns an error unless a version is within the limits and the log has all of it.

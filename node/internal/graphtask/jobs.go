@@ -10,6 +10,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -47,8 +48,8 @@ func (w *Worker) decodeJob(log *journal.Log, name string, body []byte) (*job, er
 		body = []byte{emptyMap}
 	}
 	w.cfg.Charge(op.HashCost(len(body)))
-	if err := (module.Request{Name: name + ": the input must be a CBOR map of its fields", Body: body}).DecodeStrict(&j.input); err != nil {
-		return nil, err
+	if err := codec.Strict.Decode(body, &j.input); err != nil {
+		return nil, fmt.Errorf("%s: the input must be a CBOR map of its fields: %w", name, err)
 	}
 	if err := j.checkFields(name); err != nil {
 		return nil, err
@@ -153,8 +154,8 @@ func (w *Worker) planView(log *journal.Log, in *input) (computation, error) {
 		if err != nil {
 			return nil, err
 		}
-		encoded, err := w.cfg.Encoder.Marshal(view)
+		encoded := codec.Encode(view)
 		w.cfg.Charge(costViewKB * time.Duration(1+len(encoded)/1024))
-		return map[string]any{"view": cbor.RawMessage(encoded)}, err
+		return map[string]any{"view": cbor.RawMessage(encoded)}, nil
 	}, err
 }

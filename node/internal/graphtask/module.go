@@ -17,6 +17,7 @@ const costLoadKB = 10 * time.Microsecond
 func Module() module.Module {
 	m := module.Stateless("graph tasks", module.Handlers[module.Host]{"search_index": searchIndex})
 	m.MinProtocol = wire.V3
+	m.Lenient = map[string][]string{"search_index": {"index", "words"}}
 	return m
 }
 

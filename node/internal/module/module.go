@@ -11,6 +11,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/internal/lens"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -22,6 +23,7 @@ type Request struct {
 	Name string       // the body's "do" field
 	Body []byte       // a CBOR map
 	Log  *journal.Log // of the space that the request names; nil if the module is Spaceless
+	Mode codec.Mode   // of Decode; the route sets it
 }
 
 // Handlers maps request names to their handlers, which receive the module's instance of type T. A handler replies
@@ -43,6 +45,12 @@ type Module struct {
 	Rules       []Rule      // an application's domain rules, which every replica enforces
 	Lenses      []lens.Lens // the changes of its graph format since its first schema
 	Views       Views       // those of its requests that a task of the kind "view" may ask for
+
+	// Mode is how its requests are decoded, apart from those in Lenient. A new module leaves it at codec.Strict.
+	Mode codec.Mode
+	// Lenient gives the fields of those requests that were released ignoring other keys, and still do. It takes no new
+	// request, and none in which an ignored key can widen a right or lift a limit.
+	Lenient map[string][]string
 
 	start       func(instance any, h ServiceHost) // nil unless the module has a service
 	newInstance func(Host) any

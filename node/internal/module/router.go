@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/internal/lens"
 )
 
@@ -22,6 +23,8 @@ type Route struct {
 	Module *Module
 	index  int // of the module, in the router and in Instances
 	handle func(any, Request) error
+	mode   codec.Mode
+	fields []string // if mode is codec.Lenient
 }
 
 // Instances holds one node's module instances. The zero value is ready for use.
@@ -41,7 +44,14 @@ func NewRouter(modules ...Module) (*Router, error) {
 			if other := r.routes[name]; other != nil {
 				return nil, fmt.Errorf("modules %s and %s both handle the request %q", other.Module.Name, m.Name, name)
 			}
-			r.routes[name] = &Route{Module: m, index: i, handle: m.handlers[name]}
+			r.routes[name] = &Route{Module: m, index: i, handle: m.handlers[name], mode: m.Mode}
+		}
+		for _, name := range slices.Sorted(maps.Keys(m.Lenient)) {
+			if m.handlers[name] == nil {
+				return nil, fmt.Errorf("module %s lists %q as lenient, but does not handle that request", m.Name, name)
+			}
+			r.routes[name].mode = codec.Lenient
+			r.routes[name].fields = m.Lenient[name]
 		}
 		for k := range m.Lenses {
 			if r.lenses, err = r.lenses.With(&m.Lenses[k]); err != nil {
@@ -78,8 +88,17 @@ func (r *Router) Route(name string, protocol uint8) *Route {
 	return nil
 }
 
+// Ignored returns the keys of a request's body that its handler ignores. There are none unless the request is lenient.
+func (r *Route) Ignored(body []byte) []string {
+	if r.mode != codec.Lenient {
+		return nil
+	}
+	return codec.Ignored(body, r.fields)
+}
+
 // Serve handles a request on one node, and creates the module's instance there if this is its first request.
 func (r *Route) Serve(h Host, instances *Instances, request Request) error {
+	request.Mode = r.mode
 	return r.handle(instances.of(r.Module, r.index, h), request)
 }
 

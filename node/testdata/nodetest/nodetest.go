@@ -3,6 +3,8 @@
 package nodetest
 
 import (
+	"math"
+
 	"github.com/lifegraph-os/lgos-sim/node"
 	"github.com/lifegraph-os/lgos-sim/node/internal/kinds"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
@@ -10,6 +12,12 @@ import (
 
 // Requests returns the sorted names of all requests that a node's router has, whatever the node's protocol version.
 func Requests(n *node.Node) []string { return module.RouterOf(n).Names() }
+
+// LenientFields returns the fields of a request that ignores other keys. ok is false if the request denies them.
+func LenientFields(n *node.Node, request string) (fields []string, ok bool) {
+	fields, ok = module.RouterOf(n).Route(request, math.MaxUint8).Module.Lenient[request]
+	return fields, ok
+}
 
 // Kinds returns the sorted names of all operation kinds. op.SchemaOf and op.Sealable give the rest of each row.
 func Kinds() []string { return kinds.Names() }

@@ -30,6 +30,34 @@ func TestRequestsAgreeWithNode(t *testing.T) {
 	compareNames(t, "request", nodetest.Requests(n), slices.Sorted(maps.Keys(Catalog().Requests)))
 }
 
+// TestUnknownKeysAgreeWithNode checks that both sides let the same requests ignore unknown keys, and know the same fields.
+func TestUnknownKeysAgreeWithNode(t *testing.T) {
+	n := node.New(node.Config{Store: op.NewStore(1 << 10)})
+	catalog := Catalog()
+	for _, r := range catalog.Describe() {
+		row, _ := catalog.Lookup(r.Name)
+		inNode, lenient := nodetest.LenientFields(n, r.Name)
+		if lenient == row.Schema.Strict {
+			t.Errorf("%s ignores unknown keys: %t in the node, %t in the checkers", r.Name, lenient, !row.Schema.Strict)
+		}
+		if !lenient {
+			continue
+		}
+		inCheckers := fieldNames(row)
+		if r.Name == "view_across" { // it also takes the fields of the view that it names
+			for _, view := range []string{"find", "query", "view_cursors"} {
+				inner, _ := catalog.Lookup(view)
+				inCheckers = append(inCheckers, fieldNames(inner)...)
+			}
+		}
+		compareNames(t, "in "+r.Name+" the field", inNode, inCheckers)
+	}
+}
+
+func fieldNames(r apps.Row) []string {
+	return slices.AppendSeq(slices.Collect(maps.Keys(r.Schema.Required)), maps.Keys(r.Schema.Optional))
+}
+
 func TestRequestsOfAgentsAgreeWithNode(t *testing.T) {
 	var queries, proposals []string
 	for _, app := range Catalog().Apps {

@@ -36,7 +36,7 @@ func Agents() apps.App {
 						"args": agentArgs, "read_only": apps.Boolean, "verify": apps.TextOf(0, 16), "offload": apps.TextOf(0, 16),
 						"fuel": apps.IntRange(0, model.MaxAgentFuel), "deadline": apps.IntRange(0, 24*3600*1000),
 					},
-					Strict: true,
+					Strict: true, ExactCase: true,
 				},
 				MinSchema:    3,
 				Precondition: agentCanRun,

@@ -2,8 +2,12 @@ package builtin
 
 import (
 	"bytes"
+	"maps"
 	"math"
 	"slices"
+	"strings"
+
+	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
@@ -13,7 +17,7 @@ import (
 // Rights describes spaces, grants, revocations, delegations and epochs, and the keys of sealed spaces.
 func Rights() apps.App {
 	terms := apps.Fields{"until": apps.IntRange(0, math.MaxInt64), "epoch": apps.IntRange(0, math.MaxInt64),
-		"policy": apps.ListOf(apps.AnyValue)}
+		"policy": apps.ListOf(policyClause)}
 	return apps.App{
 		Name: "rights",
 		Meanings: apps.Meanings{
@@ -41,6 +45,7 @@ func Rights() apps.App {
 					Required: apps.Fields{"who": apps.KeyList(1, math.MaxInt),
 						"role": apps.IntRange(model.RoleGuest, model.RoleAdmin)},
 					Optional: terms,
+					Strict:   true,
 				},
 				Writes: rightsChange,
 			},
@@ -51,6 +56,7 @@ func Rights() apps.App {
 					Required: apps.Fields{"who": apps.KeyList(1, model.MaxDelegates),
 						"role": apps.IntRange(model.RoleGuest, model.RoleMember)},
 					Optional: terms,
+					Strict:   true,
 				},
 				Writes: rightsChange,
 			},
@@ -72,6 +78,21 @@ func Rights() apps.App {
 			},
 		},
 	}
+}
+
+// policyClause accepts a clause of a policy. It must have no unknown key, since a clause without conditions permits
+// everything.
+func policyClause(raw cbor.RawMessage) string {
+	var clause map[string]cbor.RawMessage
+	if cbor.Unmarshal(raw, &clause) != nil {
+		return "is not a map with text keys"
+	}
+	for _, key := range slices.Sorted(maps.Keys(clause)) {
+		if !slices.Contains([]string{"kinds", "types", "fields", "under"}, strings.ToLower(key)) {
+			return "has the unexpected field " + key
+		}
+	}
+	return apps.AnyValue(raw)
 }
 
 // rightsChange expects the identities, the role and the terms of the request.

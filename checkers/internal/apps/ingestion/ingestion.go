@@ -36,7 +36,10 @@ func App() apps.App {
 				"file": "the file's content; a client may also give it as bytes",
 				"name": "the title of a document whose file has none",
 			},
-			Schema:    apps.Schema{Required: apps.Fields{"file": bytesOrText}, Optional: apps.Fields{"name": apps.TextOf(1, 200)}, Strict: true},
+			Schema: apps.Schema{
+				Required: apps.Fields{"file": bytesOrText}, Optional: apps.Fields{"name": apps.TextOf(1, 200)},
+				Strict: true, ExactCase: true,
+			},
 			MinSchema: apps.AppSchema, Precondition: withinLimit,
 			Writes: func(*apps.Write) (_, skip string) { return "", "compared with the parsed file instead" },
 		}},

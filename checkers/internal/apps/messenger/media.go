@@ -19,7 +19,8 @@ import (
 func Media() apps.App {
 	request := func(fields apps.Fields) apps.Request {
 		return apps.Request{
-			RequestTraits: model.RequestTraits{ReadOnly: true}, Schema: apps.Schema{Required: fields, Strict: true}, MinSchema: apps.AppSchema,
+			RequestTraits: model.RequestTraits{ReadOnly: true}, MinSchema: apps.AppSchema,
+			Schema: apps.Schema{Required: fields, Strict: true, ExactCase: true},
 			// Whether they are served depends on keys and files in the host's memory.
 			Precondition: func(*apps.Facts, *model.Request, *model.RequestArgs) (string, bool) { return "", false },
 		}

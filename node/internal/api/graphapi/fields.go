@@ -4,13 +4,14 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// graphFields holds the fields of all graph requests; each request uses some of them. The names of this type and of
-// patch appear in denials, and so in digests.
+// graphFields holds the fields of all graph requests; each request uses some of them.
 type graphFields struct {
+	codec.Header
 	Element []byte          `cbor:"element"`
 	Type    string          `cbor:"type"`
 	From    []byte          `cbor:"from"`
@@ -29,6 +30,46 @@ type graphFields struct {
 	Version [][]byte        `cbor:"version"`
 	Patches []patch         `cbor:"patches"`
 	Query   string          `cbor:"query"`
+}
+
+// lenient returns the fields of the requests that ignore other keys. See module.Module.Lenient.
+func lenient() map[string][]string {
+	return map[string][]string{
+		"edit_text":  {"element", "prop", "patches", "version"},
+		"watch_text": {"element", "prop"},
+
+		"graph_create": {"type"},
+		"graph_relate": {"type", "from", "to"},
+		"graph_move":   {"type", "from", "to"},
+		"graph_delete": {"element"},
+		"graph_set":    {"element", "prop", "value"},
+		"graph_add":    {"element", "prop", "value"},
+		"graph_remove": {"element", "prop", "value"},
+		"graph_count":  {"element", "prop", "delta"},
+		"graph_meta":   {"element", "key", "value"},
+
+		"graph_assign": {"element", "prop", "value"},
+		"map_put":      {"element", "prop", "key", "value"},
+		"map_remove":   {"element", "prop", "key"},
+		"tree_move":    {"element", "prop", "child", "parent", "value"},
+		"tree_remove":  {"element", "prop", "child"},
+		"list_insert":  {"element", "prop", "behind", "value"},
+		"list_move":    {"element", "prop", "item", "behind"},
+		"list_set":     {"element", "prop", "item", "value"},
+		"list_remove":  {"element", "prop", "item"},
+		"mark_text":    {"element", "prop", "key", "value", "at", "length", "grows"},
+
+		"find":         {"type"},
+		"query":        {"query"},
+		"view_text":    {"element", "prop"},
+		"view_blocks":  {"element", "prop"},
+		"view_cursors": {"element", "prop", "positions", "cursors"},
+		"view_set":     {"element", "prop"},
+		"view_values":  {"element", "prop"},
+		"view_map":     {"element", "prop"},
+		"view_tree":    {"element", "prop"},
+		"view_list":    {"element", "prop"},
+	}
 }
 
 // patch replaces Delete code points at Pos with Insert.

@@ -52,7 +52,9 @@ func Module() module.Module {
 		v := views[name]
 		handlers[name] = func(h Host, r module.Request) error { return v.Serve(h, r) }
 	}
-	return module.Stateless("graph", handlers)
+	m := module.Stateless("graph", handlers)
+	m.Lenient = lenient()
+	return m
 }
 
 // Views returns the read-only requests, by name. Each can be evaluated on any graph.

@@ -32,7 +32,7 @@ func viewAcross(h Host, r module.Request, views map[string]graphapi.View) error 
 	if err := r.Decode(&f); err != nil {
 		return err
 	}
-	view, inner := views[f.View], module.Request{Name: f.View, Body: r.Body}
+	view, inner := views[f.View], module.Request{Name: f.View, Body: r.Body, Mode: r.Mode}
 	if view == nil {
 		return fmt.Errorf("view_across: view %q is not query, find, or a view_… of the graph", f.View)
 	}

@@ -44,5 +44,10 @@ func Module() module.Module {
 		"view_across": func(h Host, r module.Request) error { return viewAcross(h, r, views) },
 	})
 	m.MinProtocol = wire.V3
+	m.Lenient = map[string][]string{
+		"view_quorum": {"element"},
+		"place_space": {"beacons", "acks"},
+		"view_across": {"spaces", "view", "priority", "type", "query", "element", "prop", "positions", "cursors"},
+	}
 	return m
 }

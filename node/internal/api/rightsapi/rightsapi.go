@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -21,17 +22,21 @@ type Host interface {
 
 // Module returns the module.
 func Module() module.Module {
-	return module.Stateless("rights", module.Handlers[Host]{
+	m := module.Stateless("rights", module.Handlers[Host]{
 		"grant":       change(grant).serve,
 		"revoke":      change(revoke).serve,
 		"delegate":    change(delegate).serve,
 		"recall":      change(recall).serve,
 		"begin_epoch": change(beginEpoch).serve,
 	})
+	m.Mode = codec.AnyCase // grant and delegate deny unknown keys: a misspelt condition must not be taken for none
+	m.Lenient = map[string][]string{"revoke": {"who"}, "recall": {"who"}, "begin_epoch": {"epoch"}}
+	return m
 }
 
-// rightsFields holds the fields of all rights requests. The type's name appears in denials, and so in digests.
+// rightsFields holds the fields of all rights requests.
 type rightsFields struct {
+	codec.Header
 	Who    [][]byte `cbor:"who"`
 	Role   uint8    `cbor:"role"`
 	Until  uint64   `cbor:"until"` // Unix milliseconds

@@ -19,6 +19,7 @@ type Host interface {
 func Module() module.Module {
 	m := module.Stateless("session", module.Handlers[Host]{"sign_in": signIn})
 	m.Spaceless = true
+	m.Lenient = map[string][]string{"sign_in": {"seed"}}
 	return m
 }
 

@@ -25,11 +25,13 @@ type Host interface {
 
 // Module returns the module.
 func Module() module.Module {
-	return module.Stateless("storage", module.Handlers[Host]{
+	m := module.Stateless("storage", module.Handlers[Host]{
 		"view_storage": viewStorage,
 		"export_space": exportSpace,
 		"import_space": importSpace,
 	})
+	m.Lenient = map[string][]string{"view_storage": {}, "export_space": {}, "import_space": {"bundle"}}
+	return m
 }
 
 // viewStorage shows how safely a space is stored on this node, and what was lost.

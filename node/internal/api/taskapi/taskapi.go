@@ -4,8 +4,7 @@ package taskapi
 import (
 	"errors"
 
-	"github.com/fxamacker/cbor/v2"
-
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/tasks"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -24,6 +23,7 @@ func Module() module.Module {
 		"set_terms": setTerms, "run_task": runTask, "task_status": taskStatus, "cancel_task": cancelTask,
 	})
 	m.MinProtocol = wire.V3
+	m.Mode = codec.AnyCase
 	return m
 }
 
@@ -31,34 +31,20 @@ func Module() module.Module {
 func PowerModule() module.Module {
 	m := module.Stateless("power", module.Handlers[Host]{"power_status": powerStatus})
 	m.MinProtocol, m.Spaceless = wire.V3, true
+	m.Mode = codec.AnyCase
 	return m
-}
-
-// Header holds the fields that the router has read. It is exported so that the decoder fills embedded copies.
-type Header struct {
-	Do    string `cbor:"do"`
-	Space []byte `cbor:"space"`
-}
-
-// decode refuses unknown fields, since a misspelt limit must not be taken for no limit.
-func decode(r module.Request, into any) error {
-	mode, err := cbor.DecOptions{DupMapKey: cbor.DupMapKeyEnforcedAPF, ExtraReturnErrors: cbor.ExtraDecErrorUnknownField}.DecMode()
-	if err != nil {
-		panic(err)
-	}
-	return r.Wrap(mode.Unmarshal(r.Body, into))
 }
 
 func setTerms(h Host, r module.Request) error {
 	var f struct {
-		Header
+		codec.Header
 		Share     *uint32  `cbor:"share"`
 		Hours     []uint32 `cbor:"hours"`
 		Battery   uint32   `cbor:"battery"`
 		Kinds     []string `cbor:"kinds"`
 		Validator bool     `cbor:"validator"`
 	}
-	if err := decode(r, &f); err != nil {
+	if err := r.Decode(&f); err != nil {
 		return err
 	}
 	terms := tasks.Terms{Hours: f.Hours, Battery: f.Battery, Kinds: f.Kinds, Validator: f.Validator}
@@ -72,11 +58,11 @@ func setTerms(h Host, r module.Request) error {
 
 func powerStatus(h Host, r module.Request) error {
 	var f struct {
-		Header
+		codec.Header
 		Battery  *uint32 `cbor:"battery"`
 		Charging *bool   `cbor:"charging"`
 	}
-	if err := decode(r, &f); err != nil {
+	if err := r.Decode(&f); err != nil {
 		return err
 	}
 	if f.Battery == nil || *f.Battery > 100 || f.Charging == nil {
@@ -89,10 +75,10 @@ func powerStatus(h Host, r module.Request) error {
 
 func runTask(h Host, r module.Request) error {
 	var f struct {
-		Header
+		codec.Header
 		tasks.Spec
 	}
-	if err := decode(r, &f); err != nil {
+	if err := r.Decode(&f); err != nil {
 		return err
 	}
 	_, err := h.Tasks().SubmitFor(r.ID, r.Log, f.Spec, watcher(h, r.ID))
@@ -117,10 +103,10 @@ func watcher(h Host, request uint64) func(tasks.Update) {
 
 func taskID(r module.Request) (tasks.ID, error) {
 	var f struct {
-		Header
+		codec.Header
 		Task []byte `cbor:"task"`
 	}
-	if err := decode(r, &f); err != nil {
+	if err := r.Decode(&f); err != nil {
 		return tasks.ID{}, err
 	}
 	if len(f.Task) != len(tasks.ID{}) {

@@ -25,7 +25,7 @@ type app struct {
 // Module returns the module for channels, threads and messages.
 func Module() module.Module {
 	newApp := func(h module.Host) *app { return &app{host: h, chat: chat.New()} }
-	return module.Stateful("chat", newApp, module.Handlers[*app]{
+	m := module.Stateful("chat", newApp, module.Handlers[*app]{
 		"create_channel":  (*app).write,
 		"create_thread":   (*app).write,
 		"send_message":    (*app).write,
@@ -39,6 +39,8 @@ func Module() module.Module {
 		"view_chat":     renderChannel,
 		"list_channels": renderChannelList,
 	})
+	m.Lenient = map[string][]string{"list_channels": {}}
+	return m
 }
 
 func (a *app) write(r module.Request) error {
@@ -67,7 +69,7 @@ func renderChannel(r module.Request, g *graph.Graph) (any, error) {
 		Channel []byte `cbor:"channel"`
 		Last    uint32 `cbor:"last"`
 	}
-	if err := r.DecodeStrict(&f); err != nil {
+	if err := r.Decode(&f); err != nil {
 		return nil, err
 	}
 	channel, err := module.Element("channel", f.Channel)
@@ -79,7 +81,7 @@ func renderChannel(r module.Request, g *graph.Graph) (any, error) {
 
 // renderChannelList returns the reply to list_channels for any state.
 func renderChannelList(r module.Request, g *graph.Graph) (any, error) {
-	if err := r.DecodeStrict(&struct{}{}); err != nil {
+	if err := r.Decode(&struct{}{}); err != nil {
 		return nil, err
 	}
 	return graphapi.ListType(chat.Channel).Eval(r, g)

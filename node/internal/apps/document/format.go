@@ -17,6 +17,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -73,10 +74,10 @@ func CreateBlock(d *op.Draft, nodeType string, attrs Attrs, parent op.Element, t
 	if stored := withoutDefaults(nodeType, attrs); len(stored) > 0 {
 		node["attrs"] = stored
 	}
-	d.Add(op.Mutation{Code: op.Register, Element: e, Prop: NodeProp, Value: encode(node)})
+	d.Add(op.Mutation{Code: op.Register, Element: e, Prop: NodeProp, Value: codec.Encode(node)})
 	d.Add(op.Mutation{Code: op.CreateRelation, Type: BlockOf, From: e, To: parent})
 	if nodeType == Heading {
-		d.Add(op.Mutation{Code: op.Register, Element: e, Prop: Title, Value: encode(AsTitle(title))})
+		d.Add(op.Mutation{Code: op.Register, Element: e, Prop: Title, Value: codec.Encode(AsTitle(title))})
 	}
 	return e
 }
@@ -84,7 +85,7 @@ func CreateBlock(d *op.Draft, nodeType string, attrs Attrs, parent op.Element, t
 // MarkValue returns the value that stores a mark's attributes. If they are too long for it, it adds them to the document's
 // LongMarks and returns their hash.
 func MarkValue(d *op.Draft, document op.Element, m Mark) cbor.RawMessage {
-	value := encode(withoutDefaults(m.Type, m.Attrs))
+	value := codec.Encode(withoutDefaults(m.Type, m.Attrs))
 	if len(value) <= op.MaxMark {
 		return value
 	}
@@ -94,14 +95,5 @@ func MarkValue(d *op.Draft, document op.Element, m Mark) cbor.RawMessage {
 
 func hashValue(value []byte) cbor.RawMessage {
 	sum := sha256.Sum256(value)
-	return encode(sum[:])
-}
-
-func encode(value any) cbor.RawMessage {
-	mode, _ := cbor.CoreDetEncOptions().EncMode() // the options are valid
-	b, err := mode.Marshal(value)
-	if err != nil {
-		panic(err)
-	}
-	return b
+	return codec.Encode(sum[:])
 }

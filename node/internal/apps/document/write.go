@@ -6,6 +6,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -86,7 +87,7 @@ func (w *Writer) Document() op.Element { return w.document }
 func (w *Writer) Fill(d *op.Draft) {
 	if w.title != nil {
 		w.document = d.Add(op.Mutation{Code: op.CreateNode, Type: DocumentType})
-		d.Add(op.Mutation{Code: op.Register, Element: w.document, Prop: Title, Value: encode(*w.title)})
+		d.Add(op.Mutation{Code: op.Register, Element: w.document, Prop: Title, Value: codec.Encode(*w.title)})
 		w.parent, w.title = w.document, nil
 	}
 	b := batch{Writer: w, draft: d, bytes: len(d.Body())}
@@ -199,7 +200,7 @@ func (b *batch) finish() {
 	}
 	if b.inherits {
 		for _, name := range MarkTypes() {
-			mark(name, encode(nil), 0, 2*b.length-1)
+			mark(name, codec.Encode(nil), 0, 2*b.length-1)
 		}
 	}
 	for _, r := range b.marks {

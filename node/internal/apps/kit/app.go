@@ -74,14 +74,13 @@ func (app App) Module() module.Module {
 
 // instance is an application on one node.
 type instance struct {
-	host    module.Host
-	encoder cbor.EncMode
-	caches  map[*journal.Log]*cache // of the spaces that have a subscription
-	states  map[stateKey]any
+	host   module.Host
+	caches map[*journal.Log]*cache // of the spaces that have a subscription
+	states map[stateKey]any
 }
 
 func newInstance(h module.Host) *instance {
-	return &instance{host: h, encoder: newEncoder(), caches: map[*journal.Log]*cache{}}
+	return &instance{host: h, caches: map[*journal.Log]*cache{}}
 }
 
 // Read returns a space as the signed-in user sees it now, for a module that is not declared as an App. It has no cache.
@@ -90,7 +89,7 @@ func Read(h module.Host, log *journal.Log) *Space { return newInstance(h).space(
 // space returns a space as the signed-in user sees it now. The result is valid during the current step.
 func (in *instance) space(log *journal.Log) *Space {
 	h := in.host
-	s := &Space{Me: h.Identity(), Role: h.Role(log), host: h, log: log, graph: h.Graph(log), encoder: in.encoder, cache: in.caches[log]}
+	s := &Space{Me: h.Identity(), Role: h.Role(log), host: h, log: log, graph: h.Graph(log), cache: in.caches[log]}
 	if s.instance = in; s.cache != nil {
 		s.cache.update(s)
 	}
@@ -148,13 +147,3 @@ func (v View) encode(s *Space, a Args) cbor.RawMessage {
 
 // RoleName returns the name by which views show a role.
 func RoleName(r op.Role) string { return [...]string{"none", "guest", "member", "admin", "owner"}[r] }
-
-func newEncoder() cbor.EncMode {
-	options := cbor.CoreDetEncOptions()
-	options.NilContainers = cbor.NilContainerAsEmpty
-	mode, err := options.EncMode()
-	if err != nil {
-		panic(err)
-	}
-	return mode
-}

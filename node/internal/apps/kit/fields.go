@@ -97,7 +97,7 @@ func Value() Field {
 // Parse validates the fields of a request.
 func (fields Fields) Parse(r module.Request) (Args, error) {
 	var given map[string]cbor.RawMessage
-	if err := r.DecodeStrict(&given); err != nil {
+	if err := r.Decode(&given); err != nil {
 		return nil, err
 	}
 	delete(given, "do")

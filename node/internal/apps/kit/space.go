@@ -6,6 +6,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -20,11 +21,10 @@ type Space struct {
 	Me   op.Key
 	Role op.Role
 
-	host    module.Host
-	log     *journal.Log
-	graph   *graph.Graph
-	encoder cbor.EncMode
-	cache   *cache // nil if the space has no subscription
+	host  module.Host
+	log   *journal.Log
+	graph *graph.Graph
+	cache *cache // nil if the space has no subscription
 
 	instance *instance
 }
@@ -183,10 +183,4 @@ func (s *Space) Log() (module.Host, *journal.Log) {
 }
 
 // Encode returns the deterministic CBOR of a value. It panics if there is none.
-func (s *Space) Encode(value any) cbor.RawMessage {
-	b, err := s.encoder.Marshal(value)
-	if err != nil {
-		panic(err)
-	}
-	return b
-}
+func (s *Space) Encode(value any) cbor.RawMessage { return codec.EncodeNilAsEmpty(value) }

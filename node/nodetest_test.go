@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/node"
-	"github.com/lifegraph-os/lgos-sim/node/app/testdata/poll"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/testdata/nodetest"
+	"github.com/lifegraph-os/lgos-sim/node/testdata/poll"
 )
 
 // TestTablesFromOutside checks the access that tests of other packages have to the node's requests and kinds.

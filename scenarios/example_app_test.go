@@ -12,9 +12,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/testdata/checkertest"
 	polltable "github.com/lifegraph-os/lgos-sim/checkers/testdata/poll"
 	"github.com/lifegraph-os/lgos-sim/node"
-	"github.com/lifegraph-os/lgos-sim/node/app/testdata/poll"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/testdata/nodetest"
+	"github.com/lifegraph-os/lgos-sim/node/testdata/poll"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -149,13 +149,13 @@ func TestExampleApp(t *testing.T) {
 			}
 		}
 		if !slices.ContainsFunc(verdicts["convergence"].Properties, func(p sim.PropertyResult) bool {
-			return p.ID == "convergence/poll-tally" && p.Checked >= 5
+			return p.ID == "convergence/poll-views" && p.Checked >= 5
 		}) {
 			t.Error("the oracle did not check the view of every member")
 		}
 	})
-	t.Run("the oracle catches a stale tally", func(t *testing.T) {
-		failsFirst(t, runPoll(t, faulty, true)["convergence"], "convergence/poll-tally")
+	t.Run("the oracle catches a wrong tally", func(t *testing.T) {
+		failsFirst(t, runPoll(t, faulty, true)["convergence"], "convergence/poll-views")
 	})
 	t.Run("the checkers reject an application without a table", func(t *testing.T) {
 		failsFirst(t, runPoll(t, correct, false)["convergence"], "convergence/known-requests")

@@ -15,9 +15,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// TestNewApp proves that an application is a folder in node/app, a folder in the checkers, a workload, a scenario file and
-// one line in each list. It makes these edits for the example, with a kind of its own, in a build overlay, and runs the
-// scenario with that build.
+// TestNewApp proves that an application is a folder in node/internal/apps, a folder in the checkers, a routine, a scenario
+// file and one line in each list. It makes these edits for the example in a build overlay, and runs the scenario with that
+// build.
 func TestNewApp(t *testing.T) {
 	slow.Skip(t)
 	root, err := filepath.Abs("..")
@@ -45,21 +45,20 @@ func TestNewApp(t *testing.T) {
 	}
 
 	const module = "github.com/lifegraph-os/lgos-sim/"
-	edit("node/app/testdata/poll/poll.go", "node/app/poll/poll.go", "Kind = op.GraphEdit", `Kind = "poll.vote"`)
+	edit("node/testdata/poll/poll.go", "node/internal/apps/poll/poll.go")
 	edit("node/modules.go", "node/modules.go",
-		"import (", "import (\n\""+module+"node/app/poll\"",
-		"chat.Module(),", "chat.Module(),\npoll.Module(),")
-	edit("node/internal/kinds/kinds.go", "node/internal/kinds/kinds.go", "// Chat.", `"poll.vote": {Schema: 2, Sealable: true},`)
+		"import (", "import (\n\""+module+"node/internal/apps/poll\"",
+		"chat.Module(),", "chat.Module(),\npoll.App().Module(),")
+	edit("node/internal/kinds/kinds.go", "node/internal/kinds/kinds.go", "// Chat.", `"cast_vote": application(),`)
 
-	edit("checkers/testdata/poll/poll.go", "checkers/internal/apps/poll/poll.go",
-		`Name: "poll",`, `Name: "poll", Kinds: map[string]model.Kind{"poll.vote": {Schema: 2, Sealable: true}},`)
+	edit("checkers/testdata/poll/poll.go", "checkers/internal/apps/poll/poll.go")
 	edit("checkers/internal/apps/all/all.go", "checkers/internal/apps/all/all.go",
 		"import (", "import (\n\""+module+"checkers/internal/apps/poll\"",
 		"chat.App(),", "chat.App(),\npoll.App(),")
 
-	edit("scenarios/testdata/poll/workload.go.txt", "scenarios/workload/poll.go")
-	edit("scenarios/workload/workload.go", "scenarios/workload/workload.go",
-		"return []kind{", "return []kind{\n{\"poll\", func() Spec { return &Poll{} }, newPollClient},")
+	const routines = "scenarios/workload/internal/appuser/"
+	edit("scenarios/testdata/poll/routine.go.txt", routines+"poll.go")
+	edit(routines+"routines.go", routines+"routines.go", "chatRoutine(),", "chatRoutine(),\npollRoutine(),")
 
 	b, err := json.Marshal(map[string]any{"Replace": overlay})
 	if err != nil {
@@ -79,7 +78,7 @@ func TestNewApp(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !slices.ContainsFunc(r.Verdicts[0].Properties, func(p results.Property) bool { return p.ID == "convergence/poll-tally" && p.Checked >= 5 }) {
+	if !slices.ContainsFunc(r.Verdicts[0].Properties, func(p results.Property) bool { return p.ID == "convergence/poll-views" && p.Checked >= 5 }) {
 		t.Error("the application's oracle checked fewer than 5 views")
 	}
 }

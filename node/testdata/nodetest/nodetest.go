@@ -22,6 +22,6 @@ func LenientFields(n *node.Node, request string) (fields []string, ok bool) {
 // Kinds returns the sorted names of all operation kinds. op.SchemaOf and op.Sealable give the rest of each row.
 func Kinds() []string { return kinds.Names() }
 
-// Install adds modules to one node, such as the example in node/app/testdata/poll. Call it on each new node, before
+// Install adds modules to one node, such as the example in node/testdata/poll. Call it on each new node, before
 // the node boots.
 func Install(n *node.Node, extra ...module.Module) error { return module.Install(n, extra...) }

@@ -4,13 +4,14 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
 func catchupTopic() Topic {
 	return Topic{"Offline work and catch-up", []Entry{
 		portable(offline()), portable(longOffline()), portable(longHistory()), newestOnly(longPartition()),
-		newestOnly(lateJoiner()), portable(silence()), portable(households()),
+		newestOnly(lateJoiner()), portable(silence()), portable(households()), newestOnly(stalledLinks()),
 	}}
 }
 
@@ -127,5 +128,20 @@ func households() Scenario {
 		{Spec: &fault.OfflineSpec{Who: fault.Who{Groups: []string{"travellers"}}, When: between(4*time.Second, 40*time.Second)}},
 		{Spec: &fault.TabCrashSpec{Who: fault.Who{Share: 0.4}, When: between(8*time.Second, 45*time.Second), Times: 2, Restart: restart(500*time.Millisecond, 4*time.Second)}},
 	}
+	return s
+}
+
+// stalledLinks reaches the timeouts of node release 2. The hold begins while the first connections open, so some never get a
+// Hello. The stalled nodes then hear of operations only from peers that do not supply them.
+// It covers VM-6, SEC-5.
+func stalledLinks() Scenario {
+	s := base("stalled-links", "Nodes of release 2 hear only from peers that withhold operations. Their other links stall during the handshake. They must time those out, and take turns among silent neighbours.")
+	s.Nodes = 20
+	s.Groups = append(s.Groups, Group{Name: "stalled", Count: 4, Role: "member"}, byzantineShare("liars", "member", 0.25, &byzantine.Withholder{}))
+	for i := range s.Groups {
+		s.Groups[i].Kernel = 2
+	}
+	stalled := fault.Who{Groups: []string{"stalled"}}
+	s.Faults = []Fault{{Spec: &fault.HoldSpec{Who: stalled, To: []string{"owners", "people"}, When: between(200*time.Millisecond, 24*time.Second)}}}
 	return s
 }

@@ -12,7 +12,7 @@ import (
 func natTopic() Topic {
 	return Topic{"NAT, signaling and relays", []Entry{
 		newestOnly(natHell()), newestOnly(signalingDown()), newestOnly(relayFamine()), newestOnly(relayRations()),
-		newestOnly(badRelays()),
+		newestOnly(badRelays()), newestOnly(expiredLeases()), newestOnly(connectionLimit()),
 	}}
 }
 
@@ -84,4 +84,26 @@ func badRelays() Scenario {
 		{Spec: &fault.LossySpec{Who: fault.Who{Groups: []string{"dropping"}}, When: all, Loss: 0.8}},
 	}
 	return withGroups(s, Group{Name: "tampering", Count: 1, Relay: &sim.Relay{}}, Group{Name: "dropping", Count: 1, Relay: &sim.Relay{}})
+}
+
+// expiredLeases holds packets instead of dropping them, so the connections stay open and only the lease can end them.
+func expiredLeases() Scenario {
+	s := shortBase("expired-leases", "Three nodes cannot reach their signaling service for over two minutes. The service must keep them until their leases expire, and they must register again.")
+	s.Nodes, s.Duration, s.Sample = 16, 140*time.Second, 20*time.Second
+	stalled := fault.Who{Groups: []string{"stalled"}}
+	s.Faults = []Fault{{Spec: &fault.HoldSpec{Who: stalled, To: []string{"signaling"}, When: between(5*time.Second, 135*time.Second)}}}
+	return withGroups(s, Group{Name: "stalled", Count: 3, Role: "member"}, Group{Name: "signaling", Count: 1, Signaling: true})
+}
+
+// connectionLimit samples often, because the passive views are compared between two samples.
+func connectionLimit() Scenario {
+	s := shortBase("connection-limit", "Tabs keep restarting, and closed connections fill their peers' browsers. A dial that fails at that limit must not count against the peer.")
+	s.Nodes, s.Duration, s.Sample = 12, 40*time.Second, time.Second
+	s.Network.Connections, s.Network.CollectAfter = 14, 20*time.Second
+	restless := fault.Who{Groups: []string{"restless"}}
+	s.Faults = []Fault{
+		{Spec: &fault.TabCrashSpec{Who: restless, When: between(5*time.Second, 15*time.Second), Restart: restart(time.Second, 0)}},
+		{Spec: &fault.TabCrashSpec{Who: restless, When: between(18*time.Second, 30*time.Second), Restart: restart(time.Second, 0)}},
+	}
+	return withGroups(s, Group{Name: "restless", Count: 6, Role: "member"}, Group{Name: "signaling", Count: 1, Signaling: true})
 }

@@ -39,7 +39,7 @@ func (r *reader) inputWithEstimate() step.Input {
 	}
 	e := step.Estimate{Quota: int64(binary.BigEndian.Uint64(b)), Usage: int64(binary.BigEndian.Uint64(b[8:]))}
 	in := r.input()
-	if at := estimateOf(in); at != nil && e.Quota > 0 && e.Usage >= 0 {
+	if at := estimateOf(in); at != nil && e != (step.Estimate{}) && e.Quota >= 0 && e.Usage >= 0 {
 		*at = e
 	} else {
 		r.bad = true

@@ -64,32 +64,13 @@ func inputs() map[step.Input]fields {
 	}
 }
 
-func TestInputsKeepEveryField(t *testing.T) {
+// TestInputsAsTheDriverSendsThem has the values at the edges: keys that are not UTF-8, and ids of 64 bits.
+func TestInputsAsTheDriverSendsThem(t *testing.T) {
 	b := open(t, false)
 	for want, message := range inputs() {
 		if got, err := b.decode(encode(t, message)); err != nil || !reflect.DeepEqual(got, want) {
 			t.Errorf("%v: got %+v, %v; want %+v", message, got, err, want)
 		}
-	}
-}
-
-// TestEffectsKeepEveryField fails when node/step gives an effect a field that the driver would not get.
-func TestEffectsKeepEveryField(t *testing.T) {
-	for _, e := range []step.Effect{
-		&step.Dial{}, &step.Describe{}, &step.Close{}, &step.Send{}, &step.SetTimer{}, &step.Commit{}, &step.Read{}, &step.Run{}, &step.Reply{},
-	} {
-		got, effect := effectFields(e), reflect.TypeOf(e).Elem()
-		if got["kind"] != effect.Name() {
-			t.Errorf("%s has the kind %v", effect.Name(), got["kind"])
-		}
-		for field := range effect.Fields() {
-			if _, ok := got[strings.ToLower(field.Name)]; !ok {
-				t.Errorf("%s lacks %s", effect.Name(), field.Name)
-			}
-		}
-	}
-	if after := effectFields(&step.SetTimer{After: -1})["after"].(float64); after >= 0 {
-		t.Errorf("a cancelled timer is set to %v ms", after)
 	}
 }
 

@@ -16,6 +16,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/viewkeys"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
@@ -26,6 +27,11 @@ var busyHost = sync.OnceValues(func() (Host, error) {
 	s, _ := scenarios.Find("links-day")
 	s.Nodes, s.Duration, s.Faults, s.Groups = 3, 20*time.Second, nil, s.Groups[:2]
 	s.Work = []scenarios.Work{{Spec: &workload.Apps{Groups: []string{"owners", "people"}, Operations: 400}}}
+	image := `{"type":"image","attrs":{"src":"sha256:` + strings.Repeat("0", 64) + `","alt":"diagram"}}`
+	s.Steps = []scenarios.Step{ // what the users make seldom, or only through an agent
+		{By: "1", Do: "create_document", With: Fields{"title": "plan", "content": `{"type":"doc","content":[` + image + `]}`}},
+		{By: "1", Do: "save_room_search", With: Fields{"phrase": "trip", "ranking": "lexical", "hits": []any{}}},
+	}
 	o, err := scenarios.Run(s, scenarios.Settings{Seed: 1, Device: "cpu"})
 	if err != nil {
 		return Host{}, err
@@ -109,6 +115,32 @@ func TestPages(t *testing.T) {
 				t.Errorf("%v is not shown:\n%s", at, text)
 			}
 		}
+	}
+}
+
+// TestKeysExist builds the page of every element, and fails for a key that the pages read and no view had.
+func TestKeysExist(t *testing.T) {
+	r, err := Open(host(t), "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	keysRead = new(viewkeys.Log)
+	defer func() { keysRead = nil }()
+	var all []Place
+	for _, app := range Names() {
+		all = append(all, Place{App: app})
+	}
+	for _, id := range r.query("*") {
+		all = append(all, Place{Element: id})
+	}
+	for _, at := range all {
+		_, err := r.Page(at)
+		if err != nil {
+			t.Errorf("%v: %v", at, err)
+		}
+	}
+	for _, problem := range keysRead.Problems() {
+		t.Error(problem)
 	}
 }
 

@@ -12,6 +12,8 @@ import (
 	"unicode/utf16"
 
 	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/internal/viewkeys"
 )
 
 // Value is a view, or a part of one. Byzantine authors can write a value of any type, so each getter returns its zero
@@ -117,9 +119,17 @@ func WriteJSON(w io.Writer, value any) error {
 	return err
 }
 
+// keysRead is nil except in the test that looks for misspelt keys.
+var keysRead *viewkeys.Log
+
 func (v Value) get(key string) Value {
-	m, _ := v.v.(map[string]any)
-	return Value{m[key]}
+	m, isMap := v.v.(map[string]any)
+	if !isMap {
+		return Value{}
+	}
+	field, found := m[key]
+	keysRead.Read(key, found)
+	return Value{field}
 }
 
 func (v Value) isNull() bool { return v.v == nil }

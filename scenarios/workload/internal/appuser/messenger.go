@@ -114,7 +114,7 @@ func (u *roomUser) act(s *Session, v View) {
 	case choice == 19 && acquainted:
 		s.Write("add_room_member", Fields{"room": room, "user": other}, nil)
 	case choice == 20 || choice == 21:
-		members, _ := v["members"].([]any)
+		members := get[[]any](v, "members")
 		if member, ok := Pick(s, members); ok {
 			s.Write("remove_room_member", Fields{"room": room, "user": member}, nil)
 		}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/viewkeys"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -150,7 +151,7 @@ func (s *Session) Watch(do string, fields Fields, then func(View)) {
 // Find calls then with a random vertex of one of some types, of any application, if the node has one.
 func (s *Session) Find(then func(element []byte), types ...string) {
 	s.Read("query", Fields{"query": types[s.Rand().IntN(len(types))] + " | first 50"}, func(v View) {
-		if all, _ := v["elements"].([]any); len(all) > 0 {
+		if all := get[[]any](v, "elements"); len(all) > 0 {
 			element, _ := all[s.Rand().IntN(len(all))].([]byte)
 			then(element)
 		}
@@ -198,8 +199,16 @@ func Decode(body []byte) View {
 	return v
 }
 
+// keysRead is nil except in the test that looks for misspelt keys.
+var keysRead *viewkeys.Log
+
+// get reads an entry. Nothing else indexes a View, so that keysRead sees every key.
 func get[T any](v View, key string) T {
-	x, _ := v[key].(T)
+	entry, found := v[key]
+	if v != nil { // an absent map says nothing about its keys
+		keysRead.Read(key, found)
+	}
+	x, _ := entry.(T)
 	return x
 }
 

@@ -4,11 +4,13 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 var updateDocs = flag.Bool("update-docs", false, "rewrite the property tables of docs/reference/checkers.md")
@@ -44,18 +46,41 @@ func TestPropertyTablesAreCurrent(t *testing.T) {
 	}
 }
 
-// propertyTables renders one Markdown table for each checker.
+// propertyTables renders one Markdown table for each checker, or for each of its topics.
 func propertyTables() string {
 	var b strings.Builder
-	checker := ""
+	var last sim.Property
 	for _, p := range checkers.Properties() {
-		if p.Checker() != checker {
-			checker = p.Checker()
-			fmt.Fprintf(&b, "\n### %s\n\n| Property | Class | Statement |\n|---|---|---|\n", checker)
+		if p.Checker() != last.Checker() {
+			fmt.Fprintf(&b, "\n### %s\n", p.Checker())
+		}
+		if !sameTable(p, last) {
+			if p.Topic != "" {
+				fmt.Fprintf(&b, "\n#### %s: %s\n", p.Checker(), p.Topic)
+			}
+			b.WriteString("\n| Property | Class | Statement |\n|---|---|---|\n")
 		}
 		fmt.Fprintf(&b, "| `%s` | %s | %s |\n", p.ID, p.Class, strings.ReplaceAll(p.Statement, "|", `\|`))
+		last = p
 	}
 	return b.String()
+}
+
+func sameTable(a, b sim.Property) bool { return a.Checker() == b.Checker() && a.Topic == b.Topic }
+
+// TestTopics checks what propertyTables relies on: a checker gives a topic to all its properties or to none, and declares
+// those of one topic together.
+func TestTopics(t *testing.T) {
+	all := checkers.Properties()
+	for i := 1; i < len(all); i++ {
+		p, last := all[i], all[i-1]
+		if p.Checker() == last.Checker() && (p.Topic == "") != (last.Topic == "") {
+			t.Errorf("only one of %s and %s has a topic", last.ID, p.ID)
+		}
+		if !sameTable(p, last) && slices.ContainsFunc(all[:i], func(q sim.Property) bool { return sameTable(p, q) }) {
+			t.Errorf("%s is declared apart from the other properties of the topic %q", p.ID, p.Topic)
+		}
+	}
 }
 
 // gapTable renders what released builds lack or get wrong.

@@ -30,6 +30,7 @@ type Property struct {
 	ID        string        `json:"id"`                 // the checker's name, a slash and the property's name
 	Class     PropertyClass `json:"class"`              // safety and liveness are promises to users; conformance is a rule of today's protocol
 	Statement string        `json:"statement"`          // one sentence
+	Topic     string        `json:"topic,omitempty"`    // the part of its checker that it belongs to, such as goals; absent if the checker has no parts
 	Checked   int           `json:"checked"`            // cases that were decided, the violated ones included
 	Violated  int           `json:"violated,omitempty"` // cases in which it did not hold
 	Skipped   []Skip        `json:"skipped,omitempty"`  // cases that were left undecided, by reason

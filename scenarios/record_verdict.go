@@ -30,7 +30,7 @@ func (b *builder) verdict(v sim.Verdict) results.Verdict {
 	}
 	for _, p := range v.Properties {
 		kept := results.Property{
-			ID: p.ID, Class: results.PropertyClass(p.Class), Statement: p.Statement,
+			ID: p.ID, Class: results.PropertyClass(p.Class), Statement: p.Statement, Topic: p.Topic,
 			Checked: p.Checked, Violated: p.Violated, Waived: p.Waived,
 		}
 		for _, s := range p.Skipped {

@@ -38,6 +38,7 @@ type Property struct {
 	ID        string // the checker's name, a slash and the property's name, such as "convergence/read-your-writes"
 	Class     PropertyClass
 	Statement string // one sentence
+	Topic     string // the part of its checker that it belongs to, such as "goals"; empty if the checker has no parts
 }
 
 // Checker returns the name of the checker that declares the property.

@@ -65,7 +65,7 @@ func (p *printer) summary(r *results.Record) {
 		case v.Outcome == results.Vacuous:
 			p.row(head("waived "), "nothing to check: "+v.Waived)
 		default:
-			p.row(head(p.mark(v.Outcome, 7)), cmp.Or(properties[v.Checker], "no violation found")+" ("+plural(v.Checked, "check")+")")
+			p.row(head(p.mark(v.Outcome, 7)), cmp.Or(properties[v.Checker], "no violation found")+" ("+extent(v)+")")
 		}
 	}
 	p.excused(r)
@@ -99,20 +99,55 @@ func (p *printer) excused(r *results.Record) {
 	}
 }
 
-// propertyCounts prints a line for each property that was checked or skipped, and one line for all the others.
+// extent says how much a checker checked. If it has topics, that includes how many of them had a case.
+func extent(v results.Verdict) string {
+	checks := plural(v.Checked, "check")
+	topics := v.Topics()
+	if len(topics) < 2 {
+		return checks
+	}
+	reached := 0
+	for _, t := range topics {
+		if t.Checked() > 0 {
+			reached++
+		}
+	}
+	return fmt.Sprintf("%d of %d topics, %s", reached, len(topics), checks)
+}
+
+// propertyCounts prints a checker's properties by topic, and one line for all topics without a case.
 func (p *printer) propertyCounts(v results.Verdict) {
-	const margin = "          "
+	const margin = "            "
+	var idle []string
+	for _, t := range v.Topics() {
+		switch {
+		case t.Name == "":
+			p.topicCounts(margin, v.Checker, t)
+		case t.Idle():
+			idle = append(idle, t.Name)
+		default:
+			p.row(margin+t.Name+": ", t.Counts())
+			p.topicCounts(margin+"  ", v.Checker, t)
+		}
+	}
+	if len(idle) > 0 {
+		p.row(margin+"topics without cases: ", strings.Join(idle, ", "))
+	}
+}
+
+// topicCounts prints a line for each property that was checked or skipped, and one line for all the others.
+func (p *printer) topicCounts(margin, checker string, t results.Topic) {
 	var unused []string
-	for _, x := range v.Properties {
-		name := strings.TrimPrefix(x.ID, v.Checker+"/")
+	for _, x := range t.Properties {
+		name := strings.TrimPrefix(x.ID, checker+"/")
 		if x.Checked == 0 && len(x.Skipped) == 0 {
 			unused = append(unused, name)
 			continue
 		}
-		p.row(fmt.Sprintf("%s  %-26s ", margin, name), x.Counts())
+		p.row(fmt.Sprintf("%s%-26s ", margin, name), x.Counts())
 	}
 	if len(unused) > 0 {
-		p.row(margin+"  no cases: ", strings.Join(unused, ", "))
+		p.row(margin+"no cases: ", strings.Join(unused, ", "))
 	}
 }
 

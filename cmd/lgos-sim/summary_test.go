@@ -2,6 +2,7 @@ package main
 
 import (
 	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -119,6 +120,43 @@ func TestPropertiesInOutput(t *testing.T) {
 				t.Errorf("verbose %v: want %q in:\n%s", verbose, want, text)
 			}
 		}
+	}
+}
+
+func TestTopicsInOutput(t *testing.T) {
+	r := mainJobRecord()
+	r.Verdicts[0].Properties = []results.Property{
+		{ID: "convergence/goals-views", Topic: "goals", Checked: 1200},
+		{ID: "convergence/chat-views", Topic: "chat", Checked: 3},
+		{ID: "convergence/goals-load", Topic: "goals"},
+		{ID: "convergence/learn-views", Topic: "learn"},
+		{ID: "convergence/hub-views", Topic: "hub"},
+	}
+	for verbose, want := range map[bool]string{
+		false: "same state (2 of 4 topics, 123,456,789 checks)",
+		true: "goals: 1,200 checked, in 1 of 2 properties goals-views 1,200 checked no cases: goals-load " +
+			"chat: 3 checked, in 1 of 1 properties chat-views 3 checked topics without cases: learn, hub",
+	} {
+		text := printed(r, verbose)
+		if !strings.Contains(strings.Join(strings.Fields(text), " "), want) {
+			t.Errorf("verbose %v: want %q in:\n%s", verbose, want, text)
+		}
+	}
+}
+
+// TestTopicsWrapNoLine gives the checkers that have topics more of them than they have.
+func TestTopicsWrapNoLine(t *testing.T) {
+	r := mainJobRecord()
+	want := strings.Count(printed(r, false), "\n")
+	for i := range r.Verdicts {
+		v := &r.Verdicts[i]
+		for topic := range map[string]int{"convergence": 99, "compute": 9}[v.Checker] {
+			v.Properties = append(v.Properties, results.Property{Topic: strconv.Itoa(topic), Checked: 1})
+		}
+	}
+	text := printed(r, false)
+	if got := strings.Count(text, "\n"); got != want || !strings.Contains(text, "(99 of 99 topics, ") {
+		t.Errorf("want %d lines that count topics, got %d:\n%s", want, got, text)
 	}
 }
 

@@ -9,18 +9,21 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// startOracles creates the oracle of each application, which declares its properties in the checker's table.
+// startOracles creates the oracle of each application, which declares its properties in the checker's table,
+// with the application's name as their topic.
 func (c *Checker) startOracles(t *report.Table) {
 	c.oracles = make([]apps.Oracle, len(c.catalog.Apps))
 	c.projections = make([]*apps.ProjectionOracle, len(c.catalog.Apps))
-	shared := apps.DeclareSharedProperties(t)
-	c.roles = newRoleFreshness(t)
+	common := t.Topic("all applications")
+	shared := apps.DeclareSharedProperties(common)
+	c.roles = newRoleFreshness(common)
 	for i := range c.oracles {
+		own := t.Topic(c.catalog.Apps[i].Name)
 		if newOracle := c.catalog.Apps[i].NewOracle; newOracle != nil {
-			c.oracles[i] = newOracle(apps.Env{History: c.History, Shown: c.shown, Removals: &c.count.removals, Metric: c.Metric, CaptureScene: c.captureScene}, t)
+			c.oracles[i] = newOracle(apps.Env{History: c.History, Shown: c.shown, Removals: &c.count.removals, Metric: c.Metric, CaptureScene: c.captureScene}, own)
 		}
 		if p := c.catalog.Apps[i].Projection; p != nil {
-			c.projections[i] = p.NewChecks(c.History, shared, t)
+			c.projections[i] = p.NewChecks(c.History, shared, own)
 			c.oracles[i].Subscriptions = c.projections[i].Views
 		}
 	}

@@ -12,6 +12,12 @@ import (
 
 // Table holds the properties of one checker, and their violations.
 type Table struct {
+	*declared
+	topic string // of the properties that are declared through this value
+}
+
+// declared is what all topics of a table share.
+type declared struct {
 	builder    *Builder
 	properties []*Property
 	violated   []*Property // those that are not waived, in the order of their first violations
@@ -32,7 +38,7 @@ func Declare[T any](b *Builder, declare func(*Table) T) T {
 	if b.table != nil {
 		panic(b.CheckerName + " declares its properties twice")
 	}
-	b.table = &Table{builder: b}
+	b.table = &Table{declared: &declared{builder: b}}
 	properties := declare(b.table)
 	requireDeclared(b.CheckerName, reflect.ValueOf(properties))
 	return properties
@@ -54,6 +60,12 @@ func requireDeclared(path string, v reflect.Value) {
 			requireDeclared(fmt.Sprintf("%s[%d]", path, i), v.Index(i))
 		}
 	}
+}
+
+// Topic returns the same table, for declaring properties under a topic. Reports group a checker's properties by topic.
+// A checker gives a topic to all its properties or to none.
+func (t *Table) Topic(name string) *Table {
+	return &Table{declared: t.declared, topic: name}
 }
 
 // Safety declares a promise to users that something never happens.
@@ -86,7 +98,7 @@ func (t *Table) declare(name string, class sim.PropertyClass, statement string) 
 		panic("property " + id + " is declared twice")
 	}
 	p := &Property{table: t}
-	p.result.Property = sim.Property{ID: id, Class: class, Statement: statement}
+	p.result.Property = sim.Property{ID: id, Class: class, Statement: statement, Topic: t.topic}
 	p.result.Skipped = make([]sim.Skip, 0, usualReasons)
 	t.properties = append(t.properties, p)
 	return p

@@ -141,4 +141,4 @@ if [ ! "$soft" ]; then
     there+=("Chromium and playwright-core $playwright")
   fi
 fi
-[ "$lacking" ] || [ ${#there[@]} = 0 ] || { printf -v list '%s, ' "${there[@]}"; echo "setup: found ${list%, }"; }
+[ "$soft" ] || [ "$lacking" ] || [ ${#there[@]} = 0 ] || { printf -v list '%s, ' "${there[@]}"; echo "setup: found ${list%, }"; }

@@ -37,7 +37,14 @@ var properties = map[string]string{
 	"assertions":      "the scenario's assertions hold",
 }
 
-// summary prints the short form of a run: every problem in full, then one line per remaining checker, one for all faults,
+// supporting lists the checkers of protocol details. Those that pass share one line if a run has over maxCheckerLines checkers.
+var supporting = []string{
+	"agreement", "no-framing", "evidence", "overlay", "eclipse", "conservation", "reconciliation", "bounds", "signaling", "migration",
+}
+
+const maxCheckerLines = 14
+
+// summary prints the short form of a run: every problem in full, then the remaining checkers, one line for all faults,
 // and the outcome.
 func (p *printer) summary(r *results.Record) {
 	grades := r.Grades()
@@ -45,7 +52,7 @@ func (p *printer) summary(r *results.Record) {
 	if run.Outcome != results.Pass {
 		p.row(p.mark(run.Outcome, 8), run.Why)
 	}
-	var failed []string
+	var failed, folded []string
 	for _, i := range worstFirst(r, grades) {
 		v, g := r.Verdicts[i], grades[i]
 		head := func(mark string) string { return fmt.Sprintf("  %s %-15s  ", mark, v.Checker) }
@@ -64,9 +71,14 @@ func (p *printer) summary(r *results.Record) {
 			p.row(head(p.mark(v.Outcome, 7)), g.Why)
 		case v.Outcome == results.Vacuous:
 			p.row(head("waived "), "nothing to check: "+v.Waived)
+		case len(r.Verdicts) > maxCheckerLines && slices.Contains(supporting, v.Checker):
+			folded = append(folded, v.Checker)
 		default:
 			p.row(head(p.mark(v.Outcome, 7)), cmp.Or(properties[v.Checker], "no violation found")+" ("+extent(v)+")")
 		}
+	}
+	if len(folded) > 0 {
+		p.row("  "+p.mark(results.Pass, 8), strings.Join(folded, ", "))
 	}
 	p.excused(r)
 	p.against(r)

@@ -51,6 +51,25 @@ func TestSummaryOfMainJob(t *testing.T) {
 	}
 }
 
+func TestLongSummaryFoldsSupportingCheckers(t *testing.T) {
+	r := mainJobRecord()
+	for _, name := range []string{"compatibility", "rollout", "agents", "migration"} {
+		r.Verdicts = append(r.Verdicts, results.Verdict{Checker: name, Outcome: results.Pass, Checked: 1})
+	}
+	text := printed(r, false)
+	want := "\n  pass    agreement, no-framing, evidence, overlay, conservation, reconciliation, bounds, migration\n"
+	if !strings.Contains(text, want) || strings.Count(text, "\n") != 8+1+5 {
+		t.Errorf("want 14 lines, one of them %q:\n%s", want, text)
+	}
+
+	r.Outcome = results.Fail
+	r.Verdicts[11] = results.Verdict{Checker: "bounds", Outcome: results.Fail, Why: "host 3 has 900 timers"}
+	text = printed(r, false)
+	if !strings.HasPrefix(text, "fail    bounds: host 3") || !strings.Contains(text, "reconciliation, migration\n") {
+		t.Errorf("a failure must keep its own line:\n%s", text)
+	}
+}
+
 func TestEveryCheckerHasAProperty(t *testing.T) {
 	for _, name := range search.Judges() {
 		if n := results.Width(properties[name]); n == 0 || n > 52 {

@@ -65,7 +65,7 @@ stage_scenarios() {
     bin/lgos-sim run $sample --nodes "$sample_nodes" --seed 1 --device cpu --out "$out"
     return
   fi
-  SMALL=1 scripts/each.sh run 60 --seed 1 --device cpu --out "$out" | grep -v '^pass .* digest '
+  SMALL=1 scripts/each.sh run 60 --seed 1 --device cpu --out "$out" | grep -v '^pass .* digest ' && go run ./internal/propertycheck "$out"
 }
 
 stage_digests() {

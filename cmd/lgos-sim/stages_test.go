@@ -53,6 +53,7 @@ func TestFailingStageFailsTheRun(t *testing.T) {
 		{"short all", "parsers run ../agents/build -check", "modules"},
 		{"quick", "lgos-sim run", "scenarios"},
 		{"short all", "each.sh run", "scenarios"},
+		{"short all", "propertycheck", "scenarios"},
 		{"short", "lgos-sim twice", "digests"},
 		{"all", "each.sh twice", "digests"},
 		{"short all", "determinism", "builds"},

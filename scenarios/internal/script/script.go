@@ -32,6 +32,7 @@ type Assertion struct {
 	Eventually time.Duration `yaml:"eventually,omitempty"` // the time after At within which it must hold, on all its hosts at once
 	Groups     []string      `yaml:"groups,omitempty"`     // the groups or host numbers on which it must hold; empty means all honest hosts
 	Space      string        `yaml:"space,omitempty"`      // the space that it reads; empty means the first that its hosts replicate
+	Invariant  bool          `yaml:"invariant,omitempty"`  // it must hold whatever the faults and the size, so it also counts when ci or sweep varies them
 
 	Query  string         `yaml:"query,omitempty"`  // a graph query, in which $name selects the element of a step
 	View   string         `yaml:"view,omitempty"`   // a request that only reads, such as view_chat

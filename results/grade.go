@@ -56,6 +56,9 @@ func (r *Record) Grades() []Grade {
 			run.Outcome, run.Why = Worse(run.Outcome, Vacuous), fmt.Sprintf("expected %q, but no checker of that name ran", e)
 		}
 	}
+	if why := r.StrictError(); why != "" && (run.Outcome == Pass || run.Outcome == Vacuous) {
+		run.Outcome, run.Why = Invalid, why
+	}
 	return append(out, run)
 }
 

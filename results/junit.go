@@ -86,6 +86,9 @@ func SuiteOf(r *Record) Suite {
 		c := Case{Class: "lgos-sim." + r.Scenario, Name: fmt.Sprintf("%s seed %d", g.Name, r.Seed), Outcome: g.Outcome, Why: g.Why, Text: g.Why + "\nreplay: " + r.Command() + "\n"}
 		if g.Name == "run" {
 			c.Took = s.Took
+			for _, w := range r.ScriptWarnings() {
+				c.Text += "warning: " + w + "\n"
+			}
 		}
 		s.Cases = append(s.Cases, c)
 	}

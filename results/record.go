@@ -85,6 +85,7 @@ type Record struct {
 	Remark   string   `json:"remark,omitempty"`   // what why says beyond the verdicts, for people
 	Cut      string   `json:"cut,omitempty"`      // why the run was stopped early, and what it was busiest with
 	Warnings []string `json:"warnings,omitempty"` // notes for the reader that do not affect the outcome
+	Strict   bool     `json:"strict,omitempty"`   // --strict: with a warning about its steps or assertions, the run counts as invalid
 	Digest   string   `json:"digest"`             // SHA-256 over every host's history, in hex
 	Virtual  Seconds  `json:"virtual_s"`          // elapsed virtual time
 	Events   uint64   `json:"events"`             // inputs handled, over all hosts
@@ -258,6 +259,9 @@ func (r *Record) Command() string {
 	}
 	if r.Bound != 0 {
 		fmt.Fprintf(&b, " --max-events %d", r.Bound)
+	}
+	if r.Strict {
+		b.WriteString(" --strict")
 	}
 	for _, s := range r.Settings {
 		if !s.Default {

@@ -15,13 +15,14 @@ import (
 func newCheck() *cobra.Command {
 	var settings scenarios.Settings
 	var set []string
+	var strict bool
 	var against againstFlags
 	cmd := &cobra.Command{
-		Use:   "check NAME|FILE…",
+		Use:   "check NAME|FILE|FOLDER…",
 		Short: "Find the mistakes in scenario files without running them",
 		Long: `Read each scenario and generate its plan, as run does, but simulate nothing. Every mistake and
 warning is printed with its line. The exit code is 3 if any file has a mistake, and otherwise 0.`,
-		Example: `  lgos-sim check scenarios/examples/*.yaml
+		Example: `  lgos-sim check scenarios/examples --strict
   lgos-sim check outage.yaml --nodes 1000 --set duration=5m`,
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			if len(args) == 0 {
@@ -35,9 +36,13 @@ warning is printed with its line. The exit code is 3 if any file has a mistake, 
 			}
 			against.apply(&settings)
 			settings.Stop = interrupted(cmd.Context())
+			args, err = expandFolders(cmd.ErrOrStderr(), args)
+			if err != nil {
+				return err
+			}
 			var result error
 			for _, name := range args {
-				err := checkScenario(cmd.OutOrStdout(), cmd.ErrOrStderr(), name, settings)
+				err := checkScenario(cmd.OutOrStdout(), cmd.ErrOrStderr(), name, settings, strict)
 				if _, stopped := errors.AsType[scenarios.Stopped](err); stopped {
 					return err
 				} else if err != nil {
@@ -52,17 +57,18 @@ warning is printed with its line. The exit code is 3 if any file has a mistake, 
 	fs.Uint64Var(&settings.Seed, "seed", 1, "seed from which the plan is generated")
 	fs.IntVar(&settings.Nodes, "nodes", 0, "number of nodes (default: the scenario's)")
 	fs.StringArrayVar(&set, "set", nil, "override a setting, as `KEY=VALUE`; describe lists the keys")
+	fs.BoolVar(&strict, "strict", false, strictUsage)
 	against.add(fs)
 	return cmd
 }
 
 // checkScenario generates a scenario's plan, and prints its warnings and its size.
-func checkScenario(stdout, stderr io.Writer, name string, settings scenarios.Settings) error {
+func checkScenario(stdout, stderr io.Writer, name string, settings scenarios.Settings, strict bool) error {
 	s, err := findScenario(name)
 	if err != nil {
 		return err
 	}
-	printWarnings(stderr, s)
+	warned := reportWarnings(stderr, name, s, strict)
 	p, err := scenarios.NewPlan(s, settings)
 	if _, located := errors.AsType[yamlfile.Problems](err); located {
 		return err
@@ -73,6 +79,9 @@ func checkScenario(stdout, stderr io.Writer, name string, settings scenarios.Set
 		if why, _ := scenarios.Unmixable(s, settings); why != "" { // the plan was generated, so there is no error
 			return fmt.Errorf("%s: %s", name, why)
 		}
+	}
+	if warned != nil {
+		return warned
 	}
 	_, err = fmt.Fprintf(stdout, "ok      %s: %s, %s, %s, %s virtual\n", name, plural(p.Settings.Nodes, "node"),
 		plural(len(p.Plan.Scripts), "client"), plural(len(p.Plan.Faults), "fault window"), results.Span(results.Seconds(p.Plan.End)))

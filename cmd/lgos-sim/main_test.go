@@ -345,7 +345,7 @@ func TestMistakes(t *testing.T) {
 		{"run calm-day --set duration=999999h --max-wall 1s", "duration: 999999h0m0s is not in"}, {"run calm-day --set sample=1ns", "samples"},
 		{"run calm-day@3 --seeds 1..2", "calm-day@3 already has a seed: remove --seeds"}, {"run calm-day@3:12 canary@4 --seed 1", "remove --seed"},
 		{"run calm-day --jobs -3", "--jobs -3"}, {"mutants . --jobs -3", "--jobs -3"}, {"run " + empty, "the file is empty"}, {"run " + comment, "the file is empty"},
-		{"run " + dir, "is a folder"}, {"run /dev/zero", "not a regular file"}, {"replay /dev/zero", "not a regular file"}, {"replay " + dir, "holds no record.json; give the folder of one run"},
+		{"run " + t.TempDir(), "holds no scenario"}, {"run /dev/zero", "not a regular file"}, {"replay /dev/zero", "not a regular file"}, {"replay " + dir, "holds no record.json; give the folder of one run"},
 		{"mutants . --sample 3", "--sample needs --auto"}, {"mutants --auto node/op --only x", "--only cannot be combined with --auto"}, {"mutants --auto node/op --score 101", "--score 101 is not in 0..100"},
 		{"mutants --auto node/op --sample 0", "--sample 0"}, {"mutants --auto ../x", `package "../x": name a folder within the module`}, {"mutants --auto node/none", "there are no Go files in node/none"},
 		{"mutants --auto node/kernel --explained /nowhere", "/nowhere"}, {"mutants . x", `"x" is one folder too many`}, {"mutants /nowhere", `there is no folder "/nowhere"`}, {"run calm-day --max-wall soon", "--max-wall soon is not a time such as 30s"},

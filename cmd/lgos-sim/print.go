@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 	"time"
 
@@ -21,10 +22,13 @@ type printer struct {
 	io.Writer
 	colour  bool
 	verbose bool // print runs in detail instead of as a summary
+
+	warned map[string]bool // see scriptWarnings
 }
 
 func newPrinter(w io.Writer) *printer {
-	return &printer{Writer: w, colour: isTerminal(w) && os.Getenv("NO_COLOR") == "" && os.Getenv("TERM") != "dumb"}
+	colour := isTerminal(w) && os.Getenv("NO_COLOR") == "" && os.Getenv("TERM") != "dumb"
+	return &printer{Writer: w, colour: colour, warned: map[string]bool{}}
 }
 
 // withVerbose adds -v to a command that prints runs with printerOf.
@@ -119,9 +123,11 @@ func (p *printer) details(r *results.Record) {
 		p.row(fmt.Sprintf("  fault   %-12s %9s  ", s.Kind, fmt.Sprintf("×%d", s.Windows)), text)
 	}
 	p.published(r)
-	for i, w := range r.Warnings {
-		if i == warningsShown && len(r.Warnings) > i+1 {
-			p.row("  warning ", fmt.Sprintf("and %d more, in the record", len(r.Warnings)-i))
+	p.scriptWarnings(r)
+	others := otherWarnings(r)
+	for i, w := range others {
+		if i == warningsShown && len(others) > i+1 {
+			p.row("  warning ", fmt.Sprintf("and %d more, in the record", len(others)-i))
 			break
 		}
 		p.row("  warning ", w)
@@ -135,6 +141,22 @@ func (p *printer) details(r *results.Record) {
 		text = "as expected: " + r.Why
 	}
 	p.row(p.mark(g.Outcome, 8), text)
+}
+
+// scriptWarnings prints in full each warning about steps and assertions that it has not yet printed for this scenario.
+func (p *printer) scriptWarnings(r *results.Record) {
+	for _, w := range r.ScriptWarnings() {
+		key := r.Scenario + " " + w
+		if !p.warned[key] {
+			p.warned[key] = true
+			p.row("  warning ", w)
+		}
+	}
+}
+
+// otherWarnings returns the warnings that are not about steps or assertions.
+func otherWarnings(r *results.Record) []string {
+	return slices.DeleteFunc(slices.Clone(r.Warnings), results.AboutScript)
 }
 
 // published prints this run's metrics beside those of the paper that the scenario reproduces.
@@ -173,6 +195,7 @@ func (p *printer) line(r *results.Record, replay string) {
 	g := r.Grade()
 	fmt.Fprintf(p, "%s %-26s %6s nodes  digest %.12s  %8s  %s\n", p.mark(g.Outcome, 7), r.Name(), results.Integer(r.Nodes), r.Digest, results.Span(r.Cost.Wall), short(float64(r.Events))+" events")
 	p.excused(r)
+	p.scriptWarnings(r)
 	if len(r.Against.Notes) > 0 {
 		p.against(r)
 	}

@@ -108,6 +108,7 @@ func (f *replayFlags) run(cmd *cobra.Command, arg string) error {
 	if err != nil {
 		return err
 	}
+	o.Record.Strict = t.record != nil && t.record.Strict
 	p := printerOf(cmd)
 	p.run(&o.Record, "lgos-sim replay "+shell.Path(arg))
 	if t.record == nil {

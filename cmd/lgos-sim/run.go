@@ -39,17 +39,17 @@ type runFlags struct {
 	maxMem            string
 	record            []string
 	all, poison       bool
-	profile           bool
+	profile, strict   bool
 	against           againstFlags
 }
 
 func newRun() *cobra.Command {
 	f := &runFlags{}
 	cmd := &cobra.Command{
-		Use:   "run NAME|FILE…",
+		Use:   "run NAME|FILE|FOLDER…",
 		Short: "Run scenarios with one seed or many, and save the results",
 		Long: `Run built-in scenarios or scenario files. NAME@SEED sets the seed of one scenario, and NAME:NODES
-its size.
+its size. A folder stands for the .yaml and .yml files in it and in its subfolders.
 
 A single run writes its record, plan and report to --out. Several runs write them to
 --out/NAME-SEED, with a combined report in --out and one line per run in --out/index.txt, which
@@ -77,6 +77,7 @@ keeps the lines of earlier runs.`,
 	fs.StringSliceVar(&f.record, "record", nil, "save the inputs of `HOSTS`, such as 3,7-9, for replay --host")
 	f.against.add(fs)
 	fs.BoolVar(&f.all, "all", false, "run every built-in scenario")
+	fs.BoolVar(&f.strict, "strict", false, strictUsage)
 	fs.BoolVar(&f.poison, "poison", false, "overwrite buffers after use, to find code that retains them")
 	fs.BoolVar(&f.profile, "profile", false, "write cpu.pprof and heap.pprof to --out, for go tool pprof")
 	return cmd
@@ -188,6 +189,10 @@ func (f *runFlags) listJobs(stderr io.Writer, args []string) ([]job, error) {
 	if len(args) == 0 {
 		return nil, fmt.Errorf("no scenario given: give a name, a file or --all; lgos-sim list shows the names")
 	}
+	args, err := expandFolders(stderr, args)
+	if err != nil {
+		return nil, err
+	}
 	for _, arg := range args {
 		seeds := seeds
 		name, nodes := splitNodes(arg)
@@ -199,7 +204,10 @@ func (f *runFlags) listJobs(stderr io.Writer, args []string) ([]job, error) {
 		if err != nil {
 			return nil, err
 		}
-		printWarnings(stderr, s)
+		err = reportWarnings(stderr, name, s, f.strict)
+		if err != nil {
+			return nil, err
+		}
 		j := job{scenario: s, nodes: nodes}
 		if _, listed := scenarios.Find(name); !listed {
 			j.file = name
@@ -364,6 +372,7 @@ func (f *runFlags) runJob(j job, set scenarios.Settings, m meter, save func(job,
 	if err != nil {
 		return jobResult{err: err}
 	}
+	o.Record.Strict = f.strict
 	d = save(j, o)
 	d.hung = o.Record.Problem.Hung()
 	return d

@@ -49,7 +49,7 @@ const maxCheckerLines = 14
 func (p *printer) summary(r *results.Record) {
 	grades := r.Grades()
 	run := grades[len(grades)-1]
-	if run.Outcome != results.Pass {
+	if run.Outcome != results.Pass && run.Why != r.StrictError() { // the conclusion says that
 		p.row(p.mark(run.Outcome, 8), run.Why)
 	}
 	var failed, folded []string
@@ -87,11 +87,12 @@ func (p *printer) summary(r *results.Record) {
 	}
 	p.row("  faults  ", faultSummary(r))
 	p.published(r)
-	switch n := len(r.Warnings); {
-	case n == 1:
-		p.row("  warning ", r.Warnings[0])
-	case n > 1:
-		p.row("  warning ", plural(n, "warning")+"; -v prints them")
+	p.scriptWarnings(r)
+	switch others := otherWarnings(r); {
+	case len(others) == 1:
+		p.row("  warning ", others[0])
+	case len(others) > 1:
+		p.row("  warning ", plural(len(others), "warning")+"; -v prints them")
 	}
 	if r.Cut != "" && run.Why != r.Cut {
 		p.row("  cut     ", r.Cut)
@@ -197,6 +198,8 @@ func conclusion(r *results.Record, failed []string) string {
 		return "the releases are incompatible, which may explain the other failures: " + strings.Join(failed[1:], ", ")
 	case len(failed) > 0:
 		return fmt.Sprintf("%d of %s failed: %s", len(failed), plural(len(r.Verdicts), "checker"), strings.Join(failed, ", "))
+	case outcome == results.Invalid && r.Grade().Why == r.StrictError():
+		return r.StrictError()
 	case outcome == results.Invalid:
 		return "the run did not exercise everything that its scenario describes"
 	case r.Problem.Code == results.Unmixed:

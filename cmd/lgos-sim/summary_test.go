@@ -30,7 +30,9 @@ func mainJobRecord() *results.Record {
 
 func printed(r *results.Record, verbose bool) string {
 	var b strings.Builder
-	(&printer{Writer: &b, verbose: verbose}).run(r, "lgos-sim run all-at-once")
+	p := newPrinter(&b)
+	p.verbose = verbose
+	p.run(r, "lgos-sim run all-at-once")
 	return b.String()
 }
 

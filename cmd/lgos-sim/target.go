@@ -87,6 +87,19 @@ func printWarnings(w io.Writer, s scenarios.Scenario) {
 	}
 }
 
+// strictUsage describes --strict.
+const strictUsage = "treat warnings about a scenario as errors"
+
+// reportWarnings prints the warnings about a scenario's file. With strict, it returns an error if there are any.
+func reportWarnings(w io.Writer, name string, s scenarios.Scenario, strict bool) error {
+	printWarnings(w, s)
+	n := len(scenarios.Warnings(s))
+	if strict && n > 0 {
+		return fmt.Errorf("%s: --strict allows no warning, and the file has %d", name, n)
+	}
+	return nil
+}
+
 // splitNodes splits NAME:NODES. The size is 0 if there is none.
 func splitNodes(arg string) (string, int) {
 	if i := strings.LastIndexByte(arg, ':'); i > 0 {

@@ -59,7 +59,7 @@ func (n *Node) Inspect(query string) []byte {
 		return n.inspectQueues(answer)
 	}
 	var text []byte
-	if (name == step.InspectQuery || name == step.InspectView) && len(raw) > 32 {
+	if (name == step.InspectQuery || name == step.InspectView || name == step.InspectViewAs) && len(raw) > 32 {
 		raw, text = raw[:32], raw[32:]
 	}
 	if len(raw) != 32 {
@@ -79,7 +79,13 @@ func (n *Node) Inspect(query string) []byte {
 	case step.InspectQuery:
 		return inspectQuery(answer, n.graphs[log], string(text))
 	case step.InspectView:
-		return n.inspectView(answer, log, text)
+		return n.inspectView(answer, log, n.keys.Identity(), text)
+	case step.InspectViewAs:
+		const userBytes = len(op.Key{})
+		if len(text) < userBytes {
+			return nil
+		}
+		return n.inspectView(answer, log, op.Key(text[:userBytes]), text[userBytes:])
 	case step.InspectRights:
 		return n.rights.Inspect(log)
 	case step.InspectVoid:

@@ -9,14 +9,14 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// inspectView appends the first reply to a request that only reads. The request is served by a new instance of its
-// module, through a host that cannot change the node.
-func (n *Node) inspectView(answer []byte, log *journal.Log, body []byte) []byte {
+// inspectView appends the first reply to a user's request that only reads. The request is served by a new instance
+// of its module, through a host that cannot change the node.
+func (n *Node) inspectView(answer []byte, log *journal.Log, user op.Key, body []byte) []byte {
 	var header requestHeader
 	if codec.Lenient.Decode(body, &header) != nil {
 		return nil
 	}
-	h := &readOnlyHost{n: n}
+	h := &readOnlyHost{n: n, user: user}
 	route := module.RouterOf(n).Route(header.Do, n.cfg.Kernel.Max)
 	if route == nil || !route.Module.RunsOn(h) {
 		h.Deny(0, errNotAView())
@@ -37,12 +37,13 @@ func errNotAView() error {
 
 // readOnlyHost is a host that collects replies, and refuses to write or to subscribe.
 type readOnlyHost struct {
-	n   *Node
-	out step.Effects
+	n    *Node
+	user op.Key
+	out  step.Effects
 }
 
-func (h *readOnlyHost) Identity() op.Key                    { return host{h.n}.Identity() }
-func (h *readOnlyHost) Role(log *journal.Log) op.Role       { return host{h.n}.Role(log) }
+func (h *readOnlyHost) Identity() op.Key                    { return h.user }
+func (h *readOnlyHost) Role(log *journal.Log) op.Role       { return h.n.rights.Role(log, h.user) }
 func (h *readOnlyHost) Graph(log *journal.Log) *graph.Graph { return host{h.n}.Graph(log) }
 func (h *readOnlyHost) Effects() *step.Effects              { return &h.out }
 func (h *readOnlyHost) OnChange(func(*step.Effects))        {}

@@ -30,6 +30,9 @@ const (
 	// InspectView SPACE REQUEST (their bytes concatenated): the Status, in one byte, and the body of the reply that a
 	// client's request for a view of the graph would get. The request must not subscribe.
 	InspectView = "view"
+	// InspectViewAs SPACE USER REQUEST (their bytes concatenated): InspectView, as the user with that identity key would
+	// get it after signing in. It decrypts nothing for that user.
+	InspectViewAs = "view-as"
 	// InspectRights SPACE: the roles that follow from the effective operations, in core-deterministic CBOR: a map from
 	// identity key (32 bytes) to role (1 guest, 2 member, 3 admin, 4 owner).
 	InspectRights = "rights"

@@ -175,6 +175,7 @@ func (c *Checker) note(e *sim.Event, n *step.Note) {
 	case step.NoteSettled:
 		if t := c.Ops[n.Op]; t != nil && t.Honest {
 			c.settleTimes = append(c.settleTimes, e.Key.At-t.At)
+			c.AddHostTime("time to settle", e.Host, e.Key.At-t.At)
 		}
 	}
 }

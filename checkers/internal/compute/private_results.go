@@ -57,6 +57,7 @@ func (v *privateTasks) onSettled(e *sim.Event, h *taskHost, t *task, n *step.Not
 	}
 	if t.last == nil {
 		v.settleTimes = append(v.settleTimes, s.at-t.at)
+		v.AddHostTime("time to settle", e.Host, s.at-t.at)
 	}
 	t.settlements, t.last, t.supports = append(t.settlements, s), s, nil
 	h.kept += len(s.output) + len(v.inputs[t.job.input])

@@ -104,6 +104,7 @@ func (d *Checker) checkReplies(end sim.End) (replyTimes []time.Duration) {
 			answered.Check()
 			local.Check()
 			replyTimes = append(replyTimes, r.RepliedAt-r.At)
+			d.AddHostTime("time to first reply", r.Host, r.RepliedAt-r.At)
 			if r.due >= 0 && r.RepliedAt > r.due {
 				v := report.At(r.RepliedAt, r.Host).Event(r.Event).Request(r.ID).SlowReply()
 				local.Fail(v.Want("at most %v", max(r.due-r.At, 0)).Got("%v", r.RepliedAt-r.At),

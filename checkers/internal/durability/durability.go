@@ -365,6 +365,7 @@ func (d *Checker) checkRequests() (issued, done int, times []time.Duration) {
 		d.props.durableReply.Check()
 		done++
 		times = append(times, r.DurableAt-r.At)
+		d.AddHostTime("time to durable", r.Host, r.DurableAt-r.At)
 		if p := d.tracked[r.Op]; p == nil || p.at < 0 || p.at > r.DurableAt {
 			d.props.durableReply.Fail(report.At(r.DurableAt, r.Host).Event(r.Event).Request(r.ID).Ops(r.Op),
 				"host %d reported request %d (%s) as durable before its operation %s was", r.Host, r.ID, r.Kind, decode.ShortID(r.Op))

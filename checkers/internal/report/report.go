@@ -23,7 +23,8 @@ type Builder struct {
 	Metrics        []sim.Metric
 	Series         []sim.Series
 	distributions  []Measured
-	table          *Table // set by Declare
+	table          *Table                         // set by Declare
+	hostTimes      map[hostMetric][]time.Duration // nil unless KeepHostTimes was called
 }
 
 // Measured is a full distribution: the observed values, and how many were expected.

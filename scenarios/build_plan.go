@@ -46,6 +46,10 @@ func (b *builder) plan(seed sim.Seed, net *netsim.Network) (sim.Plan, error) {
 	if err := errors.Join(errs...); err != nil {
 		return p, err
 	}
+	err = b.planScript(&p)
+	if err != nil {
+		return p, err
+	}
 	b.truth.Faults, b.truth.Calm = p.Faults, p.Calm
 	p.End = p.Calm + max(minLiveness, b.truth.Liveness())
 	if err := spec.CheckSamples(s, p.End); err != nil {
@@ -70,7 +74,6 @@ func (b *builder) scripts(seed sim.Seed) ([]sim.Script, error) {
 	}
 	s, d := &b.scenario, &drawnScripts{}
 	env := workload.Env{Duration: s.Duration, Groups: b.layout.workloadHosts(), Open: b.data.open, Stop: func() error { return checkStop(&b.settings) }}
-	env.EarlyFault = spec.HasEarlyFault(s)
 	var errs []error
 	for i, w := range s.Work {
 		scripts, err := w.Scripts(&env, seed.Stream(fmt.Sprintf("work/%d", i)))

@@ -11,9 +11,9 @@ import (
 )
 
 type (
-	// Step is a request that one host makes at a fixed time.
+	// Step is a request that one host makes at a fixed time, or a crash, restart, cut or heal.
 	Step = script.Step
-	// Assertion compares a graph query, an application's view or a metric with expected values.
+	// Assertion compares a graph query, an application's view, a step's reply or a metric with expected values.
 	Assertion = script.Assertion
 )
 
@@ -21,6 +21,7 @@ type (
 func (b *builder) scriptEnv() *script.Env {
 	env := spec.ScriptEnv(&b.scenario)
 	env.Wall0 = wall0
+	env.Open = b.data.open
 	for i := range env.Spaces {
 		env.Spaces[i].ID = b.layout.spaces[i].id
 	}
@@ -30,6 +31,11 @@ func (b *builder) scriptEnv() *script.Env {
 			ID: m.host, Group: m.group.Name, Seed: m.seed, Identity: m.identity,
 			Honest: m.group.Liar == nil, HasRole: m.group.Role != "", Absent: m.absent,
 			NoViews: func(life uint32) bool { return b.truth.Hosts[i].Booted(life).Has(checkers.NoReadOnlyViews) },
+		}
+		if b.truth != nil { // the builds are chosen after the steps' scripts
+			h.NeedsSignIn = slices.ContainsFunc(b.truth.Hosts[i].Releases, func(r checkers.Release) bool {
+				return r.Compiled && !r.Has(checkers.NoReadOnlyViews)
+			})
 		}
 		for _, k := range m.spaces {
 			if !spec.Nodeless(m.group) {
@@ -55,6 +61,19 @@ func (b *builder) stepScripts() ([]sim.Script, error) {
 	return script.Scripts(env, s.Steps)
 }
 
+// planScript adds to a plan the clients that assertions need, and the fault windows of steps.
+func (b *builder) planScript(p *sim.Plan) error {
+	s := &b.scenario
+	if len(s.Steps)+len(s.Assert) == 0 {
+		return nil
+	}
+	env := b.scriptEnv()
+	p.Scripts = slices.Concat(p.Scripts, script.Readers(env, p.Scripts, s.Assert))
+	windows, err := script.Windows(env, s.Steps)
+	p.Faults = append(p.Faults, windows...)
+	return err
+}
+
 // addScript prepares the plan's steps and the scenario's assertions, if there are any.
 func (b *builder) addScript() (err error) {
 	plan := &b.config.Plan
@@ -65,19 +84,28 @@ func (b *builder) addScript() (err error) {
 	for _, w := range plan.Faults { // a shrunk plan has windows, but its scenario has no faults
 		env.MetricSources = append(env.MetricSources, w.Kind)
 	}
-	if b.script, err = script.NewRun(env, plan, b.scenario.Assert); err == nil {
-		b.config.Probe = b.script.Probe
+	b.script, err = script.NewRun(env, plan, b.scenario.Assert)
+	if err != nil {
+		return err
 	}
-	return err
+	b.config.Probe = b.script.Probe
+	meter := b.script.NewMeter(b.config.Checkers)
+	if meter != nil {
+		b.config.Checkers = append(b.config.Checkers, meter)
+	}
+	return nil
 }
 
 // addScriptVerdicts adds the verdicts on steps and assertions to a record. They come last, because assertions read the
 // record's metrics.
 func (b *builder) addScriptVerdicts(r *results.Record, res *sim.Result, end sim.View) {
+	r.Verdicts = slices.DeleteFunc(r.Verdicts, func(v results.Verdict) bool { return v.Checker == script.MeterName })
 	if b.script == nil || res.Problem.Code == sim.Hung {
 		return
 	}
-	for _, v := range b.script.Verdicts(r, end) {
+	verdicts := b.script.Verdicts(r, end)
+	r.Warnings = append(r.Warnings, b.script.Warnings(r.Cut != "" || r.Broke != "", end)...)
+	for _, v := range verdicts {
 		if v.Outcome == results.Vacuous {
 			v.Waived = vacuityWaiver(&b.scenario, sim.Verdict{Checker: v.Checker})
 		}

@@ -2,7 +2,6 @@ package scenarios
 
 import (
 	"fmt"
-	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -23,9 +22,9 @@ func (b *builder) unmetClaim(l *sim.Ledger) string {
 	return ""
 }
 
-// inactiveStrategies returns the Byzantine strategies whose nodes never misbehaved. Like a fault without effect, they test
+// inactiveStrategy returns a Byzantine strategy whose nodes never misbehaved, or "". Like a fault without effect, it tests
 // nothing.
-func (b *builder) inactiveStrategies(l *sim.Ledger) (kinds []string) {
+func (b *builder) inactiveStrategy(l *sim.Ledger) string {
 	for i := range b.scenario.Groups {
 		g := &b.scenario.Groups[i]
 		if g.Liar == nil || b.layout.byzantineCounts()[g.Liar.Kind()] == 0 {
@@ -35,11 +34,11 @@ func (b *builder) inactiveStrategies(l *sim.Ledger) (kinds []string) {
 		for _, kind := range g.Liar.Lies() {
 			actions += l.Lie(kind).Told
 		}
-		if actions == 0 && !slices.Contains(kinds, g.Liar.Kind()) {
-			kinds = append(kinds, g.Liar.Kind())
+		if actions == 0 {
+			return g.Liar.Kind()
 		}
 	}
-	return kinds
+	return ""
 }
 
 // Ledger counts of trace workloads; see workload.Concurrent.

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/internal/suggest"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 )
@@ -159,7 +160,7 @@ func (d *dataFiles) recording(name string) (*workload.Recording, error) {
 // withDataFolder returns a scenario that was read from path with an absolute DataFolder, if it needs one. Its files are then
 // found from any working directory, also after it has been passed on as text.
 func withDataFolder(s Scenario, path string) Scenario {
-	names := []string{s.Network.File}
+	names := append(script.Files(s.Steps), s.Network.File)
 	for _, w := range s.Work {
 		if t, ok := w.Spec.(*workload.Trace); ok {
 			names = append(names, t.File)

@@ -183,7 +183,7 @@ work: [{kind: chat, groups: [ann, bob], operations: 20}]
 steps:`, 1)
 	const assertions = `assert:
   - {at: 1s, eventually: 1m, query: 'Message[text="anybody there"] | count', equals: 1}
-  - {at: 1s, eventually: 1m, view: view_chat, with: {channel: $hall, subscribe: true}, contains: anybody there}
+  - {at: 1s, eventually: 1m, view: view_chat, with: {channel: $hall}, contains: anybody there}
   - {query: 'Message[text@"anybody"]', field: text, contains: anybody there}
 `
 	want := passStory(t, text, scenarios.Settings{}).Record
@@ -327,6 +327,27 @@ func TestScriptMistakes(t *testing.T) {
 		{"assert: [{query: Message}]", "needs one of equals"},
 		{"assert: [{query: Message, below: few}]", "not a number"},
 		{"assert: [{query: Message, contains: []}]", "check nothing"},
+		{"assert: [{query: Message, always: 5s, equals: 1}]", "5s..12s"},
+		{"assert: [{query: Message, never: 9s..5s, equals: 1}]", "end after it begins"},
+		{"assert: [{query: Message, at: 1s, sometimes: true, equals: 1}]", "excludes at"},
+		{"assert: [{query: Message, always: 1h..end, equals: 1}]", "after the end of the run"},
+		{"assert: [{query: Message, lacks_text: a}]", "add field"},
+		{"assert: [{query: Message, field: text, matches: '('}]", "missing closing )"},
+		{"assert: [{query: Message, one_of: 1}]", "needs a list"},
+		{"assert: [{step: frist, equals: 1}]", "did you mean $first?"},
+		{"assert: [{view: list_channels, field: 'elements[a=$frist]', equals: 1}]", "did you mean $first?"},
+		{"assert: [{metric: durable share, groups: [bob], above: 0}]", "remove groups, or use one of delivery"},
+		{"{by: bob, do: crsh}", "did you mean crash?"},
+		{"{by: bob, do: restart}", "nothing to restart"},
+		{"{do: heal}", "nothing to heal"},
+		{"{by: bob, do: cut, with: {form: ann}}", "did you mean from?"},
+		{"{by: bob, do: cut, with: {from: bob}}", "no host on the other side"},
+		{"{by: ann, do: run_task, with: {name: prefixsum.u32, input: [1, -2]}}", "-2 is not a number of the type u32"},
+		{"{by: ann, do: run_task, with: {name: matmul.i8, input: {a: [[1, 2]], b: [[1]]}}}", "a has 2 columns"},
+		{"{by: ann, do: run_task, with: {name: histogram.u32, input: [1]}}", "the keys bins, x"},
+		{"{by: ann, do: run_task, with: {name: prefixsum.u32, input: [1], deadline: soon}}", "such as 10s"},
+		{"{by: ann, do: ingest_file, with: {file: {path: story.yml}}}", "did you mean story.yaml?"},
+		{"{by: ann, do: add_room_member, with: {room: $hall, user: bbo}}", "unknown group"},
 		{"assert: [{equals: 1}]", "exactly one of"},
 		{"assert: [{view: send_message, equals: 1}]", "unknown view"},
 		{"assert: [{query: Message, equals: 1, groups: [bbo]}]", "unknown group"},

@@ -18,7 +18,7 @@ steps:
     by: bob
     do: ingest_file
     with: {file: "<title>Field notes</title><h1>Survey</h1><p>The <b>north</b> trail.<h2>Gear</h2><ul><li>Rope<li>Lamp</ul>"}
-  - {at: 5s, by: bob, do: ingest_file, with: {name: cut.html, file: "<h1>Routes</h1><p>See <a href='https://exam"}}
+  - {at: 5s, by: bob, do: ingest_file, with: {name: cut.html, file: "<h1>Routes</h1><p>See <a href='https://exam"}, reply: failed}
 assert:
   - {at: 8s, groups: [ann, bob], query: 'Document | count', equals: 1}
   - {at: end, query: Document, field: title, equals: [Field notes, Field notes]}

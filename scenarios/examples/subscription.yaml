@@ -15,16 +15,16 @@ steps:
   - {by: ann, do: create_channel, with: {name: reviews}, as: reviews}
   - {by: ann, do: define_policy, with: {name: Reviews, clauses: [{kinds: [post_hint], under: $reviews}, {types: [Cancellation, cancels]}]}, as: policy}
   - {by: ann, do: define_role, with: {name: Reviewer, level: member, policy: $policy}, as: reviewer}
-  - {by: ann, do: define_plan, with: {name: Monthly, role: $reviewer, price: 500, currency: EUR, period_ms: 10000}, as: monthly}
+  - {by: ann, do: define_plan, with: {name: Monthly, role: $reviewer, price: 500, currency: EUR, period_ms: 10s}, as: monthly}
   - {by: ann, do: view_plan, with: {plan: $monthly}, as: offer}
   - {at: 8s, by: ann, do: grant, with: {who: bob, role: $offer.plan.grant.role, policy: $offer.plan.grant.policy, until: 18s}}
-  - {by: ann, do: record_subscription, with: {plan: $monthly, user: $bob}}
+  - {by: ann, do: record_subscription, with: {plan: $monthly, user: bob}}
   - {at: 11s, by: bob, do: post_hint, with: {about: $reviews, kind: rating, value: 5}, reply: durable}
   - {by: bob, do: post_hint, with: {about: $monthly, kind: rating, value: 1}, reply: rights}  # outside the policy's subtree
   - {by: ann, do: update_plan, with: {plan: $monthly, price: 700}}
   - {by: ann, do: view_plan, with: {plan: $monthly}, as: sold}
   - {by: ann, do: grant, with: {who: bob, role: member, policy: $sold.subscriptions.0.renew.policy, until: $sold.subscriptions.0.renew.until}}
-  - {by: ann, do: record_subscription, with: {plan: $monthly, user: $bob}, as: second}
+  - {by: ann, do: record_subscription, with: {plan: $monthly, user: bob}, as: second}
   - {at: 20s, by: bob, do: cancel_subscription, with: {subscription: $second}}
   - {by: guest, do: cancel_subscription, with: {subscription: $second}, reply: app-rule}
   - {at: 35s, by: bob, do: post_hint, with: {about: $reviews, kind: rating, value: 4}, reply: rights}

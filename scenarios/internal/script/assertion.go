@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -15,68 +14,56 @@ import (
 type assertion struct {
 	Assertion
 	outcome
-	space       *Space
-	hosts       []*Host
-	from, until time.Duration // when it is checked; endOfRun stands for the end
-	next        time.Duration // its next probe; endOfRun if it needs none
-	decided     bool
-	causes      []*client // the steps that changed its value on their own hosts
+	window
+	space    *Space
+	hosts    []*Host
+	next     time.Duration // its next probe; endOfRun if it needs none
+	decided  bool
+	causes   []*client // the steps that changed its value on their own hosts
+	warnings []warning
+
+	subscription []byte // the request that subscribes to its view, once its names have values
+	wait         wait
+	period       periodState
 }
 
-// An assertion with a deadline is polled at most maxPolls times, and at most every minPoll.
-const (
-	maxPolls = 500
-	minPoll  = 10 * time.Millisecond
-)
-
-// The reasons for which a host is skipped.
-const (
-	skipNoViews   = "its build shows no views"
-	skipDown      = "host down"
-	skipSignedOut = "no user signed in to the sealed space"
-)
-
 func (r *Run) newAssertion(a Assertion, steps []Step, end time.Duration) (*assertion, error) {
-	x := &assertion{Assertion: a, from: endOfRun, until: endOfRun, next: endOfRun}
+	a.Step = strings.TrimPrefix(a.Step, "$")
+	x := &assertion{Assertion: a, next: endOfRun}
 	x.property = results.Property{ID: AssertionsChecker + "/" + a.Name, Class: results.Liveness}
-	if a.Metric == "" {
-		x.from, x.until, _ = windowOf(&a, steps)
-		if x.from > end && x.from != endOfRun {
-			return nil, fmt.Errorf("at: %v is after the end of the run at %v; raise the duration", x.from, end.Round(time.Millisecond))
+	x.window, _ = windowOf(&a, steps)
+	if x.from > end && x.from != endOfRun {
+		key := once
+		if x.isPeriod() {
+			key = x.mode
 		}
-		if x.next = x.from; a.Eventually == 0 && x.from != endOfRun {
-			x.property.Class = results.Safety
-		}
+		return nil, fmt.Errorf("%s: %v is after the end of the run at %v; raise the duration", key, x.from, end.Round(time.Millisecond))
+	}
+	x.next = x.from
+	x.period = newPeriodState()
+	if x.mode == once && x.from != endOfRun || x.mode == always || x.mode == never {
+		x.property.Class = results.Safety
+	}
+	if a.Step != "" {
+		c := r.named(a.Step)
+		x.hosts = []*Host{&r.env.Hosts[c.Host-1]}
+		x.space, _ = r.env.space(c.Space)
+	} else if a.Metric == "" {
 		r.selectHosts(x)
 	}
 	x.property.Statement = x.statement()
 	return x, nil
 }
 
-// selectHosts finds an assertion's space, and those of its hosts that replicate it.
-func (r *Run) selectHosts(a *assertion) {
-	var candidates []*Host
-	for i := range r.env.Hosts {
-		if h := &r.env.Hosts[i]; len(a.Groups) == 0 && h.Honest {
-			candidates = append(candidates, h)
-		}
-	}
-	for _, name := range a.Groups {
-		hosts, _ := r.env.hosts(name)
-		candidates = append(candidates, slices.DeleteFunc(hosts, func(h *Host) bool { return slices.Contains(candidates, h) })...)
-	}
-	for i := range r.env.Spaces {
-		if s := &r.env.Spaces[i]; a.Space == s.Name || a.Space == "" && len(a.hosts) == 0 {
-			a.space = s
-			a.hosts = slices.DeleteFunc(slices.Clone(candidates), func(h *Host) bool { return !slices.Contains(h.Spaces, s.Name) })
-		}
-	}
-	a.hosts = slices.DeleteFunc(a.hosts, func(h *Host) bool { return h.Absent })
-}
-
 // subject describes what the assertion reads.
 func (a *assertion) subject() string {
 	text := a.Query + a.View + a.Metric
+	if a.Step != "" {
+		text = "the reply to the step " + a.Step
+	}
+	if a.Metric != "" && len(a.Groups) > 0 {
+		text += " of " + strings.Join(a.Groups, ", ")
+	}
 	if len(a.With) > 0 {
 		with, _ := normalize(a.With, 0)
 		text += " " + format(with, shortHex)
@@ -90,6 +77,12 @@ func (a *assertion) subject() string {
 // when describes the assertion's time.
 func (a *assertion) when() string {
 	switch {
+	case a.isPeriod() && a.until == endOfRun:
+		return fmt.Sprintf("from %v to the end", a.from)
+	case a.isPeriod():
+		return fmt.Sprintf("from %v to %v", a.from, a.until)
+	case a.afterSteps && a.from > 0:
+		return fmt.Sprintf("within %v after the step at %v took effect", a.Eventually, a.from)
 	case a.Eventually > 0:
 		return fmt.Sprintf("within %v after %v", a.Eventually, a.from)
 	case a.from == endOfRun:
@@ -107,118 +100,72 @@ func (a *assertion) want(c comparison) string {
 	return c.expectation(format(v, shortHex))
 }
 
-func (a *assertion) statement() string {
+// wants words all comparisons, after the mode if that is about a period.
+func (a *assertion) wants() string {
 	var wants []string
 	for _, c := range comparisonsOf(&a.Assertion) {
 		wants = append(wants, a.want(c))
 	}
-	where := ""
-	if a.Metric == "" {
+	if a.isPeriod() {
+		return string(a.mode) + " " + strings.Join(wants, " and ")
+	}
+	return strings.Join(wants, " and ")
+}
+
+func (a *assertion) statement() string {
+	var where string
+	switch {
+	case a.Metric != "":
+	case a.Step != "":
+		where = " " + a.when()
+	case len(a.Groups) > 0:
+		where = " on " + strings.Join(a.Groups, ", ") + " " + a.when()
+	default:
 		where = " on all honest hosts " + a.when()
 	}
-	if len(a.Groups) > 0 {
-		where = " on " + strings.Join(a.Groups, ", ") + " " + a.when()
-	}
-	return fmt.Sprintf("%s%s: expected %s.", a.subject(), where, strings.Join(wants, " and "))
+	return fmt.Sprintf("%s%s: expected %s.", a.subject(), where, a.wants())
 }
 
 // String names the assertion in a sentence.
 func (a *assertion) String() string { return describe("assertion", a.Name, a.Line) }
 
-// mismatch is a comparison that does not hold.
-type mismatch struct {
-	comparison
-	reading
-	gap float64
+// finish ends the checking of an assertion about state, which has seen these hosts.
+func (r *Run) finish(a *assertion, c coverage, v sim.View) {
+	a.decided = true
+	a.next = endOfRun
+	r.account(a, c)
+	if a.Agree != nil && len(c.read) == 1 && a.unchecked == "" {
+		a.unchecked = fmt.Sprintf("%v saw only one host, which cannot disagree; name at least two", a)
+	}
+	i := slices.IndexFunc(a.hosts, func(h *Host) bool { return c.read[h] })
+	if i >= 0 {
+		r.vocabulary.addGraph(v, a.hosts[i].ID, a.space)
+	}
 }
 
-// test returns the first comparison that a host's value does not meet, or nil.
-func (r *Run) test(a *assertion, x reading) *mismatch {
-	for _, c := range comparisonsOf(&a.Assertion) {
-		want, err := normalize(c.want, 0)
-		if err == nil {
-			want, err = r.resolver().expand(want)
-		}
-		if err != nil && x.err == nil {
-			x.err = fmt.Errorf("nothing to compare with: %w", err)
-		}
-		if x.err != nil {
-			return &mismatch{c, x, 0}
-		}
-		got := x.valueFor(c, want)
-		if holds, gap := c.test(got, want); !holds {
-			return &mismatch{c, reading{value: got}, gap}
-		}
+// fail records the violation of an assertion about state.
+func (r *Run) fail(a *assertion, now time.Duration, wrong []mismatch, v sim.View) {
+	first := wrong[0]
+	when := a.when()
+	if a.mode == always || a.mode == never {
+		when = fmt.Sprintf("at %v, in the period %s", now, when)
 	}
-	return nil
-}
-
-// skipReason says why a host cannot be read now, or returns "".
-func (r *Run) skipReason(a *assertion, h *Host, v sim.View) string {
-	switch {
-	case a.space.Sealed && !r.signedIn[h.ID]:
-		return skipSignedOut
-	case !v.Up(h.ID):
-		return skipDown
-	case a.View != "" && h.NoViews != nil && h.NoViews(v.Life(h.ID)):
-		return skipNoViews
-	}
-	return ""
-}
-
-// evaluate checks an assertion about state. Before its deadline it only looks whether it holds everywhere, and waits for
-// hosts that are down.
-func (r *Run) evaluate(a *assertion, now time.Duration, v sim.View) {
-	pending := func(h *Host) bool {
-		why := r.skipReason(a, h, v)
-		return why == skipDown || why == "" && r.test(a, r.read(a, h.ID, v)) != nil
-	}
-	if now < a.until && slices.ContainsFunc(a.hosts, pending) {
-		a.next = now + min(max(a.Eventually/maxPolls, minPoll), a.until-now)
-		return
-	}
-	r.decide(a, now, v)
-}
-
-// decide checks an assertion about state on all its hosts, for the last time.
-func (r *Run) decide(a *assertion, now time.Duration, v sim.View) {
-	a.decided, a.next = true, endOfRun
-	var first *mismatch
-	var failed *Host
-	for _, h := range a.hosts {
-		if why := r.skipReason(a, h, v); why != "" {
-			a.skip(why)
-			continue
-		}
-		a.property.Checked++
-		if m := r.test(a, r.read(a, h.ID, v)); m != nil {
-			if a.property.Violated++; first == nil {
-				first, failed = m, h
-			}
-		}
-	}
-	if a.property.Checked == 0 {
-		a.unchecked = fmt.Sprintf("%v saw no host: none of its hosts replicates the space", a)
-		if len(a.property.Skipped) > 0 {
-			a.unchecked = fmt.Sprintf("%v saw no host %s: %s", a, a.when(), a.property.Skipped[0].Reason)
-		}
-	}
-	if first == nil {
-		return
-	}
-	where := failed.String()
-	if others := a.property.Violated - 1; others > 0 {
-		where += " and " + plural.Count(others, "other host")
-	}
+	a.property.Violated = len(wrong)
 	a.violation = &results.Violation{
-		What: fmt.Sprintf("%v does not hold on %s %s: %s", a, where, a.when(), a.subject()),
-		Want: a.want(first.comparison), Got: format(first.value, r.nameOf), Gap: first.gap,
-		At: results.Seconds(now), Hosts: []int{int(failed.ID)}, Line: a.Line,
+		What: fmt.Sprintf("%v does not hold on %s %s: %s", a, andOthers(first.host, len(wrong)-1), when, a.subject()),
+		Want: a.wants(), Got: format(first.value, r.nameOf) + first.remark, Gap: first.gap,
+		At: results.Seconds(now), Hosts: []int{int(first.host.ID)}, Line: a.Line,
+	}
+	if !a.isPeriod() {
+		a.violation.Want = a.want(first.comparison)
 	}
 	if first.err != nil {
 		a.violation.Got = first.err.Error()
 	}
-	r.addCauses(a, failed, v)
+	r.addCauses(a, first.host, v)
+	if first.other != nil && !slices.Contains(a.violation.Hosts, int(first.other.ID)) {
+		a.violation.Hosts = append(a.violation.Hosts, int(first.other.ID))
+	}
 }
 
 // decideMetric checks an assertion about a metric.
@@ -239,7 +186,7 @@ func (a *assertion) decideMetric(metrics []results.Metric, end results.Seconds) 
 			_, gap := c.test(m.Value, want)
 			a.property.Violated = 1
 			a.violation = &results.Violation{
-				What: fmt.Sprintf("%v does not hold: %s", a, a.Metric), Want: a.want(c), Got: results.Amount(m.Value, m.Unit),
+				What: fmt.Sprintf("%v does not hold: %s", a, a.subject()), Want: a.want(c), Got: results.Amount(m.Value, m.Unit),
 				Gap: gap, At: end, Line: a.Line,
 			}
 		}

@@ -33,7 +33,7 @@ const (
 func (r *Run) watch(c *client, v sim.View) {
 	w := &write{c, map[*assertion]any{}}
 	for _, a := range r.assertions {
-		if a.Metric == "" && !a.decided && a.space.Name == c.Space && v.Up(c.Host) {
+		if a.Metric == "" && a.Step == "" && !a.decided && a.space.Name == c.Space && v.Up(c.Host) {
 			w.before[a] = r.relevantValue(a, c.Host, v)
 		}
 	}
@@ -48,6 +48,8 @@ func (r *Run) settle(w *write, now time.Duration, v sim.View) bool {
 	if len(w.replies) == 0 {
 		return now > w.At+maxWriteWait
 	}
+	space, _ := r.env.space(w.Space)
+	r.vocabulary.addGraph(v, w.Host, space) // the write may be invalidated later
 	for _, a := range r.assertions {
 		if before, ok := w.before[a]; ok && w.operation() != nil && !reflect.DeepEqual(before, r.relevantValue(a, w.Host, v)) {
 			a.causes = append(a.causes, w.client)
@@ -59,7 +61,7 @@ func (r *Run) settle(w *write, now time.Duration, v sim.View) bool {
 // relevantValue returns the part of a host's value that matters to an assertion: for one that only looks for items,
 // which of them are there.
 func (r *Run) relevantValue(a *assertion, h sim.HostID, v sim.View) any {
-	x := r.read(a, h, v)
+	x := r.readFresh(a, h, v)
 	var found []bool
 	for _, c := range comparisonsOf(&a.Assertion) {
 		if !c.isMembership() {
@@ -67,11 +69,21 @@ func (r *Run) relevantValue(a *assertion, h sim.HostID, v sim.View) any {
 		}
 		want, _ := normalize(c.want, 0)
 		for _, item := range asList(want) {
-			item, err := r.resolver().expand(item)
-			found = append(found, err == nil && contains(x.valueFor(c, item), item))
+			item, err := r.resolver().expected(item)
+			found = append(found, err == nil && c.finds(x.valueFor(c, item), item))
 		}
 	}
 	return found
+}
+
+// readFresh is read without subscriptions, which show a write only after its answer.
+func (r *Run) readFresh(a *assertion, h sim.HostID, v sim.View) reading {
+	if a.View == "" {
+		return r.read(a, h, v)
+	}
+	var x reading
+	x.value, x.err = r.readView(a, h, nil, v)
+	return x
 }
 
 // addCauses adds to an assertion's violation the steps that it is about, and their operations: first those that the
@@ -112,7 +124,10 @@ func (r *Run) addCauses(a *assertion, failed *Host, v sim.View) {
 	if len(missing) > 0 {
 		x.Symptom, x.Deadline = results.Missing, x.At
 	}
-	names := append(namesInQuery(a.Query), namesIn(a.With)...)
+	names := slices.Concat(namesInQuery(a.Query), namesIn(a.With), namesInPath(splitPath(a.Field)))
+	if a.Step != "" {
+		names = append(names, a.Step)
+	}
 	for _, c := range comparisonsOf(&a.Assertion) {
 		names = append(names, namesIn(c.want)...)
 	}

@@ -37,7 +37,9 @@ type client struct {
 	scheduled bool
 	request   uint64  // 0 until it is issued
 	life      uint32  // the boot in which it was issued
-	replies   []reply // the first of each status; a result replaces the body of a "running" reply
+	replies   []reply // the first of each status
+	latest    reply   // the latest with the status Shown
+	received  int     // all replies
 }
 
 type reply struct {
@@ -63,24 +65,14 @@ func (c *client) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 	if r.Request != c.request {
 		return
 	}
-	if earlier := c.reply(r.Status); earlier == nil {
-		c.replies = append(c.replies, reply{h.Time(), r.Status, bytes.Clone(r.Body)})
-	} else if earlier.running() {
-		earlier.body = bytes.Clone(r.Body)
+	c.received++
+	received := reply{h.Time(), r.Status, bytes.Clone(r.Body)}
+	if c.reply(r.Status) == nil {
+		c.replies = append(c.replies, received)
 	}
-}
-
-// repliesWhenDone reports whether a request first replies that it is running, and later with its result.
-func repliesWhenDone(request string) bool {
-	return slices.Contains([]string{"run_agent", "ingest_file", "fetch_file"}, request)
-}
-
-// running reports whether a reply only says that long work has begun, so that the next one has its result.
-func (r *reply) running() bool {
-	var body struct {
-		State string `cbor:"state"`
+	if r.Status == step.Shown {
+		c.latest = received
 	}
-	return r.status == step.Shown && decodeCBOR(r.body, &body) == nil && body.State == "running"
 }
 
 // reply returns the first reply with a status, or nil.

@@ -19,6 +19,8 @@ type Env struct {
 	Roles         []string // from role number 1 upward
 	MetricSources []string // the kinds of faults and the added checkers, whose metrics are not known in advance
 	Hosts         []Host   // host h is Hosts[h-1]; nil while a file is validated
+
+	Open func(path string) ([]byte, error) // reads a file that a step names; nil while a file is validated
 }
 
 // Space is one space of the run.
@@ -38,7 +40,8 @@ type Host struct {
 	HasRole        bool
 	Absent         bool // it does not take part
 
-	NoViews func(life uint32) bool // whether the node of a boot answers no views from outside the run; may be nil
+	NeedsSignIn bool                   // it may run another build, whose views are only those of a user who is signed in
+	NoViews     func(life uint32) bool // whether the node of a boot answers no views from outside the run; may be nil
 }
 
 // String names the host in a message.

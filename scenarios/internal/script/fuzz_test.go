@@ -2,6 +2,7 @@ package script
 
 import (
 	"reflect"
+	"slices"
 	"testing"
 	"time"
 	"unicode/utf8"
@@ -45,6 +46,16 @@ assert:
   - {view: view_chat, with: {channel: $hall}, field: messages.count, at_least: 1}
   - {query: Message, equals: 2}
   - {metric: delivery p50, below: 2 KiB}`, []byte{1, 0x81, 0x41, 7})
+	f.Add(`steps:
+  - {at: 1s, by: ann, do: run_task, with: {name: bfs.u32, input: {nodes: 2, edges: [[0, 1]], source: 0, depth: 1}, lease: 1s}, as: t}
+  - {at: 2s, by: rest, do: cut, with: {from: [ann]}}
+  - {at: 3s, do: heal}
+  - {at: 4s, by: ann, do: create_document, with: {title: t, content: [{type: paragraph, content: [{type: text, text: 1}]}]}, as: d}
+assert:
+  - {step: t, field: output, never: 1s..5s, one_of: [[0], 1]}
+  - {view: view_document, with: {document: $d, subscribe: true}, field: 'blocks[text="a]"][by=$ann].x', sometimes: true, matches: ^a}
+  - {eventually: 1s, query: Block, field: text, agree: true, lacks_text: [a, b]}
+  - {metric: delivery p50, groups: [rest], below: 1s}`, []byte{1, 3, 0xa1, 0x61, 'x', 0x80})
 	f.Fuzz(func(t *testing.T, text string, answer []byte) {
 		var file struct {
 			Steps  []Step
@@ -58,20 +69,28 @@ assert:
 		if err != nil {
 			return
 		}
+		_, err = Windows(env, file.Steps)
+		if err != nil {
+			return
+		}
+		requests := slices.DeleteFunc(slices.Clone(file.Steps), func(s Step) bool { return isFault(&s) })
+		scripts = append(scripts, Readers(env, scripts, file.Assert)...)
 		var plan sim.Plan
 		printed, _ := sim.Plan{Scripts: scripts, Calm: env.Duration, End: endOfRun - 1}.MarshalText()
-		if err := plan.UnmarshalText(printed); err != nil || len(StepsOf(&plan)) != len(file.Steps) {
+		if err := plan.UnmarshalText(printed); err != nil || len(StepsOf(&plan)) != len(requests) {
 			t.Fatalf("%v: steps were lost in\n%s", err, printed)
 		}
 		r, err := NewRun(env, &plan, Pin(file.Assert, file.Steps))
 		if err != nil {
 			t.Fatalf("valid in the file, but not in the plan: %v", err)
 		}
+		r.NewMeter(nil)
 		v := answering{answer: answer}
 		for now := time.Duration(0); now < time.Minute; {
 			now = r.Probe(now, v)
 		}
 		r.Verdicts(&results.Record{}, v)
+		r.Warnings(false, v)
 	})
 }
 

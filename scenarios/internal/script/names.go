@@ -20,9 +20,9 @@ const namePattern = `[\pL_][\pL\pN_]*(?:-[\pL\pN_]+)*`
 
 var (
 	validName      = regexp.MustCompile(`^` + namePattern + `$`)
-	wholeReference = regexp.MustCompile(`^\$(` + namePattern + `)((?:\.[\w-]+)*)$`)
+	wholeReference = regexp.MustCompile(`^\$(` + namePattern + `)((?:\.[\w-]+|` + filterPattern + `)*)$`)
 	// queryToken matches a quoted text, which is left alone, or a reference.
-	queryToken = regexp.MustCompile(`"(?:[^"\\]|\\.)*"|\$` + namePattern + `(?:\.\w+)*`)
+	queryToken = regexp.MustCompile(`"(?:[^"\\]|\\.)*"|\$` + namePattern + `(?:(?:` + filterPattern + `)*\.\w+)*`)
 )
 
 // parseReference reports whether a value is a reference. Text that only contains one is not.
@@ -40,7 +40,7 @@ func namesIn(values ...any) (names []string) {
 	v, _ := normalize(values, -1)
 	_, _ = mapLeaves(v, func(leaf any) (any, error) {
 		if r, ok := parseReference(leaf); ok {
-			names = append(names, r.name)
+			names = append(append(names, r.name), namesInPath(r.path)...)
 		}
 		return leaf, nil
 	})
@@ -50,11 +50,15 @@ func namesIn(values ...any) (names []string) {
 // namesInQuery returns the names that a graph query uses.
 func namesInQuery(query string) []string { return namesIn(queryToken.FindAllString(query, -1)) }
 
-// result is what a name stands for: the operation that a step wrote, or else the view that it read.
+// result is what a name stands for: the operation that a step wrote, the view that it read, or both for submit_task.
 type result struct {
 	op   []byte
 	view any
+	late error // why a write that will also get a view has none yet
 }
+
+// noValue is the error for a name whose step has no result, or none yet.
+type noValue struct{ error }
 
 // errNotYetKnown is the error for a value that depends on a view, before the run.
 var errNotYetKnown = errors.New("the value is known only in the run")
@@ -63,6 +67,37 @@ var errNotYetKnown = errors.New("the value is known only in the run")
 type resolver struct {
 	env    *Env
 	lookup func(name string) (result, error)
+
+	// These describe the request whose fields are being converted.
+	request  string
+	kernel   string // the compute kernel that it names
+	verbatim bool   // it is meant to be invalid, so no text is reinterpreted
+}
+
+// userName is an expected value that names a group of one host. It equals that text, and the identity of the host's user.
+type userName struct {
+	name     string
+	identity []byte
+}
+
+// expected converts an expected value as it was written.
+func (r resolver) expected(written any) (any, error) {
+	v, err := normalize(written, 0)
+	if err != nil {
+		return nil, err
+	}
+	v, _ = mapLeaves(v, func(leaf any) (any, error) {
+		name, _ := leaf.(string)
+		if !slices.Contains(r.env.Groups, name) {
+			return leaf, nil
+		}
+		h, err := r.env.host(name)
+		if err != nil {
+			return leaf, nil
+		}
+		return userName{name, h.Identity[:]}, nil
+	})
+	return r.expand(v)
 }
 
 // resolve returns the value of a reference. That of a write is an element that it created, by default the first.
@@ -78,8 +113,10 @@ func (r resolver) resolve(ref reference) (any, error) {
 	switch {
 	case err != nil:
 		return nil, err
-	case res.op == nil:
-		v, err := pick(res.view, ref.path)
+	case res.late != nil && len(ref.path) > 0 && !appliesToList(ref.path[0]):
+		return nil, res.late
+	case res.op == nil || res.view != nil && len(ref.path) > 0 && !appliesToList(ref.path[0]):
+		v, err := r.pick(res.view, ref.path)
 		if err != nil {
 			return nil, fmt.Errorf("$%s has %w", ref.name, err)
 		}

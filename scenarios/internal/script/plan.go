@@ -16,7 +16,7 @@ import (
 // The kinds of this package's client scripts.
 const (
 	StepKind    = "step"    // signs in, and makes one step
-	SessionKind = "session" // only signs in, so that the host can read a sealed space
+	SessionKind = "session" // signs in, so that the host can be read; with arguments, it also subscribes to a view
 )
 
 // Planned is a step as a plan holds it.
@@ -39,6 +39,9 @@ func Scripts(env *Env, steps []Step) (scripts []sim.Script, err error) {
 	var errs []error
 	used := labels{}
 	for i, s := range steps {
+		if isFault(&s) {
+			continue
+		}
 		script, err := scriptOf(env, s, used.next(i, s.Line))
 		if err != nil {
 			errs = append(errs, fmt.Errorf("steps[%d].%w", i, err))

@@ -17,16 +17,37 @@ func ExpectsCode(s Step) bool {
 	})
 }
 
-// Witnesses returns, for each assertion about a view, one of the hosts on which it must hold. If those can be read, no
-// assertion is left without a host.
-func Witnesses(env *Env, assertions []Assertion) (hosts []sim.HostID) {
+// Witnesses returns, for each assertion about a view, one host of each group that it names, or one of all its hosts. If
+// those can be read, no assertion is left unchecked.
+func Witnesses(env *Env, assertions []Assertion) (witnesses []sim.HostID) {
 	r := &Run{env: env}
-	for _, x := range assertions {
-		a := &assertion{Assertion: x}
-		r.selectHosts(a)
-		if x.View != "" && len(a.hosts) > 0 && !slices.ContainsFunc(a.hosts, func(h *Host) bool { return slices.Contains(hosts, h.ID) }) {
-			hosts = append(hosts, a.hosts[len(a.hosts)-1].ID)
+	need := func(hosts []*Host, n int) {
+		for _, h := range hosts {
+			if slices.Contains(witnesses, h.ID) {
+				n--
+			}
+		}
+		for _, h := range slices.Backward(hosts) {
+			if n > 0 && !slices.Contains(witnesses, h.ID) {
+				witnesses = append(witnesses, h.ID)
+				n--
+			}
 		}
 	}
-	return hosts
+	for _, x := range assertions {
+		if x.View == "" {
+			continue
+		}
+		a := &assertion{Assertion: x}
+		r.selectHosts(a)
+		for _, name := range x.Groups {
+			hosts, _ := env.hosts(name)
+			need(slices.DeleteFunc(hosts, func(h *Host) bool { return !slices.Contains(a.hosts, h) }), 1)
+		}
+		need(a.hosts, 1)
+		if x.Agree != nil {
+			need(a.hosts, 2)
+		}
+	}
+	return witnesses
 }

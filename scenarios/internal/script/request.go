@@ -20,6 +20,14 @@ import (
 
 var requests = sync.OnceValue(checkers.Requests)
 
+var requestsByName = sync.OnceValue(func() map[string]checkers.RequestInfo {
+	byName := map[string]checkers.RequestInfo{}
+	for _, r := range requests() {
+		byName[r.Name] = r
+	}
+	return byName
+})
+
 // findRequest returns the request that a name spells, among those that match. It returns their names too.
 func findRequest(name string, match func(*checkers.RequestInfo) bool) (found checkers.RequestInfo, names []string) {
 	for _, r := range requests() {
@@ -36,7 +44,10 @@ func findRequest(name string, match func(*checkers.RequestInfo) bool) (found che
 
 // requestNamed returns a request's description, which is empty if there is no such request.
 func requestNamed(name string) checkers.RequestInfo {
-	r, _ := findRequest(name, func(*checkers.RequestInfo) bool { return true })
+	r, exact := requestsByName()[name]
+	if !exact && name != "" {
+		r, _ = findRequest(name, func(*checkers.RequestInfo) bool { return true })
+	}
 	return r
 }
 
@@ -54,6 +65,9 @@ func fieldsOf(info checkers.RequestInfo, with map[string]any) []checkers.FieldIn
 func (r resolver) fields(info checkers.RequestInfo, with map[string]any, unchecked bool) (map[string]any, []error) {
 	var errs []error
 	var names []string
+	r.request = info.Name
+	r.kernel = kernelOf(with)
+	r.verbatim = r.verbatim || unchecked
 	known, out := fieldsOf(info, with), map[string]any{}
 	for _, f := range known {
 		names = append(names, f.Name)
@@ -112,7 +126,22 @@ func (r resolver) field(f checkers.FieldInfo, written any, unchecked bool) (any,
 func (r resolver) convert(f checkers.FieldInfo, v any) (any, error) {
 	text, isScalar := scalarText(v)
 	_, isReference := parseReference(v)
+	path, isFile := pathIn(v)
+	mapping, isMapping := v.(map[string]any)
+	_, isList := v.([]any)
 	switch {
+	case isFile && takesFile(f):
+		return r.fileContent(f, path)
+	case f.Name == "content" && f.Type == checkers.FieldText:
+		return r.document(v)
+	case f.Name == "input" && f.Type == checkers.FieldBytes && (isMapping || isList):
+		input, err := r.expand(v)
+		if err != nil {
+			return nil, err
+		}
+		return kernelInput(r.kernel, input)
+	case f.Name == "args" && isMapping:
+		return r.agentArguments(mapping)
 	case f.Type == checkers.FieldIDs:
 		return convertItems(v, func(item any) ([]any, error) { return r.ids(f.Name, item) })
 	case f.Type == checkers.FieldIntegers:
@@ -143,6 +172,8 @@ func (r resolver) convert(f checkers.FieldInfo, v any) (any, error) {
 			return b, nil
 		}
 		return nil, fmt.Errorf("%q is not an element; write $name for the result of a step that has as: name", text)
+	case f.Type == checkers.FieldBytes && isUserField(f.Name):
+		return r.identity(text)
 	case f.Type == checkers.FieldBytes:
 		return parseHex(text)
 	}
@@ -207,7 +238,7 @@ func (r resolver) integers(item any) (list []any, err error) {
 	return list, err
 }
 
-// integer converts a whole number, the name of a role, or a virtual time in the field "until".
+// integer converts a whole number, the name of a role, a duration, or a virtual time in the field "until".
 func (r resolver) integer(field, text string) (any, error) {
 	if i, exact, err := quantity.Integer(text); err == nil && exact && i.IsInt64() {
 		return i.Int64(), nil
@@ -221,6 +252,10 @@ func (r resolver) integer(field, text string) (any, error) {
 	case "until":
 		at, err := quantity.Duration(text)
 		return (r.env.Wall0 + at).Milliseconds(), err
+	}
+	unit := timeUnit(r.request, field)
+	if unit != 0 {
+		return wholeUnits(text, unit)
 	}
 	return nil, fmt.Errorf("%q is not a whole number", text)
 }

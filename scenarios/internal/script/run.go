@@ -21,14 +21,28 @@ type Run struct {
 	sessions   map[sim.HostID]*session
 	signedIn   map[sim.HostID]bool // the hosts that have any client
 	assertions []*assertion
+
+	subscribers    []*subscriber           // in the order of the plan
+	subscribersOut int                     // how many of them NewClient has returned
+	calm           time.Duration           // no subscription begins after it
+	versions       map[replica]hostVersion // as of the current probe
+	vocabulary     *vocabulary
+	meter          *Meter // nil unless an assertion is about a group's metric
 }
 
 // NewRun prepares the steps of a plan, and the assertions. An error starts with the path of what is wrong.
 func NewRun(env *Env, plan *sim.Plan, assertions []Assertion) (*Run, error) {
-	r := &Run{env: env, sessions: map[sim.HostID]*session{}, signedIn: map[sim.HostID]bool{}}
+	r := &Run{env: env, sessions: map[sim.HostID]*session{}, signedIn: map[sim.HostID]bool{}, calm: plan.Calm}
 	var steps []Step
 	for _, script := range plan.Scripts {
 		r.signedIn[script.Host] = true
+		if script.Kind == SessionKind && len(script.Args) > 0 {
+			s, err := parseSubscriber(script)
+			if err != nil {
+				return nil, fmt.Errorf("plan: %w", err)
+			}
+			r.subscribers = append(r.subscribers, s)
+		}
 		if script.Kind != StepKind {
 			continue
 		}
@@ -51,6 +65,8 @@ func NewRun(env *Env, plan *sim.Plan, assertions []Assertion) (*Run, error) {
 		}
 		r.assertions = append(r.assertions, x)
 	}
+	r.versions = map[replica]hostVersion{}
+	r.vocabulary = r.newVocabulary()
 	return r, nil
 }
 
@@ -68,6 +84,12 @@ func (r *Run) NewClient(script sim.Script) (sim.Person, error) {
 		s = &session{signIn: signIn}
 		r.sessions[script.Host] = s
 	}
+	if script.Kind == SessionKind && len(script.Args) > 0 {
+		subscriber := r.subscribers[r.subscribersOut]
+		r.subscribersOut++
+		subscriber.session = s
+		return subscriber, nil
+	}
 	if script.Kind == SessionKind {
 		return s, nil
 	}
@@ -79,6 +101,7 @@ func (r *Run) NewClient(script sim.Script) (sim.Person, error) {
 
 // Probe is the function for sim.Config.Probe. It prepares the steps and checks the assertions that are due.
 func (r *Run) Probe(now time.Duration, v sim.View) (next time.Duration) {
+	clear(r.versions)
 	r.writing = slices.DeleteFunc(r.writing, func(w *write) bool { return r.settle(w, now, v) })
 	for ; len(r.due) > 0 && r.due[0].At <= now; r.due = r.due[1:] {
 		r.prepare(r.due[0], v)
@@ -90,9 +113,16 @@ func (r *Run) Probe(now time.Duration, v sim.View) (next time.Duration) {
 	if len(r.writing) > 0 {
 		next = min(next, now+writePoll)
 	}
+	if now < r.calm && r.prepareSubscribers() {
+		next = min(next, now+subscribeRetry)
+	}
 	for _, a := range r.assertions {
-		if a.next <= now {
-			r.evaluate(a, now, v)
+		switch {
+		case a.next > now:
+		case a.isPeriod():
+			r.pollPeriod(a, now, false, v)
+		default:
+			r.pollInstant(a, now, v)
 		}
 		next = min(next, a.next)
 	}
@@ -103,7 +133,9 @@ func (r *Run) Probe(now time.Duration, v sim.View) (next time.Duration) {
 func (r *Run) prepare(c *client, v sim.View) {
 	space, err := r.env.space(c.Space)
 	if err == nil {
-		c.body, err = r.resolver().body(c.Do, space, c.With, c.Unchecked)
+		names := r.resolver()
+		names.verbatim = expectsInvalid(&c.Step)
+		c.body, err = names.body(c.Do, space, c.With, c.Unchecked)
 	}
 	if err != nil {
 		c.blocked = err.Error()
@@ -112,7 +144,7 @@ func (r *Run) prepare(c *client, v sim.View) {
 	}
 }
 
-func (r *Run) resolver() resolver { return resolver{r.env, r.lookup} }
+func (r *Run) resolver() resolver { return resolver{env: r.env, lookup: r.lookup} }
 
 // named returns the step whose result has a name, or nil.
 func (r *Run) named(name string) *client {
@@ -127,20 +159,44 @@ func (r *Run) lookup(name string) (result, error) {
 	if c == nil {
 		return result{}, fmt.Errorf("no step is named $%s", name)
 	}
-	if op := c.operation(); op != nil {
-		return result{op: op}, nil
+	res := result{op: c.operation()}
+	shown := c.reply(step.Shown)
+	var err error
+	switch {
+	case isLongWork(c.Do) && shown != nil:
+		res.view, err = r.latestView(c)
+	case shown != nil && res.op == nil:
+		res.view, err = decodeValue(shown.body)
+	case res.op == nil:
+		return res, c.noValue()
+	case c.Do == submitTask:
+		res.late = c.noValue()
 	}
-	if shown := c.reply(step.Shown); shown != nil {
-		view, err := decodeValue(shown.body)
-		return result{view: resultOf(requestNamed(c.Do), view)}, err
+	res.view = resultOf(requestNamed(c.Do), res.view)
+	return res, err
+}
+
+// latestView returns what a step was shown last. Beside the output of a compute kernel it has that output's numbers.
+func (r *Run) latestView(c *client) (any, error) {
+	view, err := decodeValue(r.finalClient(c).latest.body)
+	fields, _ := view.(map[string]any)
+	output, _ := fields["output"].([]byte)
+	numbers := kernelNumbers(kernelOf(c.With), output)
+	if numbers != nil {
+		fields["numbers"] = numbers
 	}
+	return view, err
+}
+
+// noValue returns the error for a use of the step's name before it has a result.
+func (c *client) noValue() error {
 	why := "has no answer yet"
 	if c.denial() != nil {
 		why = "was denied"
 	} else if c.request == 0 {
 		why = "was not made"
 	}
-	return result{}, fmt.Errorf("$%s has no value, because %v %s", name, &c.Planned, why)
+	return noValue{fmt.Errorf("$%s has no value, because %v %s", c.As, &c.Planned, why)}
 }
 
 // nameOf returns the name that the scenario has for an id, or else its first digits.

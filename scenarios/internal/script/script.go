@@ -12,32 +12,37 @@ import (
 	"time"
 )
 
-// Step is a request that one host makes at a fixed time.
+// Step is a request that one host makes at a fixed time, or a crash, restart, cut or heal.
 type Step struct {
 	At        time.Duration  `yaml:"at"`                  // when it is made; by default 1s after the step before, and the first at 2s
-	By        string         `yaml:"by"`                  // the host that makes it, as a group of one host or a host number; required
-	Do        string         `yaml:"do"`                  // the request's name; required
+	By        string         `yaml:"by"`                  // the host that makes it, as a group of one host or a host number; required, except by heal
+	Do        string         `yaml:"do"`                  // the request's name, or crash, restart, cut or heal; required
 	With      map[string]any `yaml:"with,omitempty"`      // the request's fields; $name stands for the result of an earlier step
 	Space     string         `yaml:"space,omitempty"`     // the space that it is made in; empty means the host's first
 	As        string         `yaml:"as,omitempty"`        // a name for its result, which later steps and assertions use as $name
-	Reply     []string       `yaml:"reply,omitempty"`     // the statuses or denial codes of which one must come, or any; empty means every answer but a denial
+	Reply     []string       `yaml:"reply,omitempty"`     // the statuses or denial codes of which one must come, or failed or any; empty means success
 	Unchecked bool           `yaml:"unchecked,omitempty"` // send the request even if its name or its fields are invalid
 	Line      int            `yaml:"line,omitempty"`      // its line in the scenario's file, which is filled in when the file is read
 }
 
-// Assertion compares a graph query, an application's view or a metric with expected values.
+// Assertion compares a graph query, an application's view, a step's reply or a metric with expected values.
 type Assertion struct {
 	Name       string        `yaml:"name,omitempty"`       // its name in verdicts; empty means line-N
-	At         string        `yaml:"at,omitempty"`         // the time at which it is checked, or end; empty means the end, or with eventually the time of the last step
+	At         string        `yaml:"at,omitempty"`         // the time at which it is checked, or end; empty means the end, or with eventually when the last step has taken effect
 	Eventually time.Duration `yaml:"eventually,omitempty"` // the time after At within which it must hold, on all its hosts at once
-	Groups     []string      `yaml:"groups,omitempty"`     // the groups or host numbers on which it must hold; empty means all honest hosts
+	After      string        `yaml:"after,omitempty"`      // in place of At: eventually begins when the steps up to this time have taken effect
+	Always     string        `yaml:"always,omitempty"`     // the period, as 5s..12s, 5s..end or true, throughout which it must hold on all its hosts
+	Never      string        `yaml:"never,omitempty"`      // the period in which it must not hold on any of its hosts
+	Sometimes  string        `yaml:"sometimes,omitempty"`  // the period in which it must hold at least once, on at least one of its hosts
+	Groups     []string      `yaml:"groups,omitempty"`     // the groups or host numbers on which it must hold, or whose metric it reads; empty means all honest hosts
 	Space      string        `yaml:"space,omitempty"`      // the space that it reads; empty means the first that its hosts replicate
 	Invariant  bool          `yaml:"invariant,omitempty"`  // it must hold whatever the faults and the size, so it also counts when ci or sweep varies them
 
 	Query  string         `yaml:"query,omitempty"`  // a graph query, in which $name selects the element of a step
 	View   string         `yaml:"view,omitempty"`   // a request that only reads, such as view_chat
 	With   map[string]any `yaml:"with,omitempty"`   // the fields of that request
-	Field  string         `yaml:"field,omitempty"`  // the part of the view to compare, such as messages.text, or a property of the query's elements
+	Field  string         `yaml:"field,omitempty"`  // the part of the view or reply to compare, such as messages.text, or a property of the query's elements
+	Step   string         `yaml:"step,omitempty"`   // the name of a step, whose latest reply it reads
 	Metric string         `yaml:"metric,omitempty"` // a metric of the run's record, such as delivery p99
 
 	Equals   any `yaml:"equals,omitempty"`   // the value must equal this
@@ -47,6 +52,13 @@ type Assertion struct {
 	AtMost   any `yaml:"at_most,omitempty"`  // the value must be this or less
 	Contains any `yaml:"contains,omitempty"` // the value must contain this text or item, or each of a list
 	Lacks    any `yaml:"lacks,omitempty"`    // the value must not contain this text or item, nor any of a list
+
+	OneOf        any `yaml:"one_of,omitempty"`        // the value must equal one of this list
+	ContainsText any `yaml:"contains_text,omitempty"` // some text in the value must have this substring, or each of a list
+	LacksText    any `yaml:"lacks_text,omitempty"`    // no text in the value may have this substring, nor any of a list
+	Matches      any `yaml:"matches,omitempty"`       // some text in the value must match this regular expression, or each of a list
+	LacksMatch   any `yaml:"lacks_match,omitempty"`   // no text in the value may match this regular expression, nor any of a list
+	Agree        any `yaml:"agree,omitempty"`         // true: all its hosts must have the same value; false: two must differ
 
 	Line int `yaml:"line,omitempty"` // its line in the scenario's file, which is filled in when the file is read
 }

@@ -10,21 +10,29 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// reading is the value of an assertion's query or view on one host.
+// reading is the value of an assertion's subject on one host.
 type reading struct {
 	value    any
 	elements bool  // the value lists the elements that a query found
 	single   bool  // it lists a property of the only element that a query found
+	numbers  any   // the value is a compute kernel's output, which has these numbers
 	err      error // why there is no value, in words that can follow "got"
 }
 
 // valueFor returns the value to compare with an expected one. Against a number, elements are counted. The
 // property of a single element stands for itself, unless a list of it is expected.
 func (x reading) valueFor(c comparison, want any) any {
+	if c.operator == "one_of" && len(asList(want)) > 0 {
+		want = asList(want)[0]
+	}
+	if x.numbers != nil && meansNumbers(want) {
+		return x.numbers
+	}
 	if _, isNumber := number(want); isNumber && x.elements && !c.isMembership() {
 		return int64(len(asList(x.value)))
 	}
@@ -32,6 +40,15 @@ func (x reading) valueFor(c comparison, want any) any {
 		return asList(x.value)[0]
 	}
 	return x.value
+}
+
+// meansNumbers reports whether an expected value is a list or a number, as opposed to bytes or their text.
+func meansNumbers(want any) bool {
+	switch want.(type) {
+	case []any, int64, float64:
+		return true
+	}
+	return false
 }
 
 // inspect asks a host about a space, and returns the answer without its version byte, or nil.
@@ -45,37 +62,130 @@ func inspect(v sim.View, h sim.HostID, name string, space *Space, argument []byt
 
 var errNoAnswer = errors.New("no answer from the host")
 
-// read evaluates an assertion's query or view on a host that is up.
+// read evaluates an assertion's subject on a host that is up.
 func (r *Run) read(a *assertion, h sim.HostID, v sim.View) (x reading) {
-	if a.Query != "" {
-		x.value, x.err = r.readQuery(a, h, v)
-		list, isList := x.value.([]any)
-		x.elements, x.single = isList && a.Field == "", len(list) == 1 && len(splitPath(a.Field)) == 1
-	} else {
-		x.value, x.err = r.readView(a, h, v)
+	switch {
+	case a.Step != "":
+		return r.readReply(r.named(a.Step), splitPath(a.Field))
+	case a.View != "":
+		x.value, x.err = r.readView(a, h, r.subscribed(a, h, v), v)
+		return x
+	}
+	part, isPart := r.readPartOfReply(a)
+	if isPart {
+		return part
+	}
+	x.value, x.err = r.readQuery(a, h, v)
+	list, isList := x.value.([]any)
+	x.elements = isList && a.Field == ""
+	x.single = len(list) == 1 && len(splitPath(a.Field)) == 1
+	return x
+}
+
+// readReply returns a part of the latest reply to a step: its denial, what it was shown, or the acceptance of its write.
+func (r *Run) readReply(c *client, path []string) (x reading) {
+	denied := r.finalClient(c).reply(step.Denied)
+	var reply any
+	switch {
+	case denied != nil:
+		reply, x.err = decodeValue(denied.body)
+	case c.latest.body != nil:
+		reply, x.err = r.latestView(c)
+	case len(c.replies) > 0:
+		reply, x.err = decodeValue(c.replies[0].body)
+	default:
+		x.err = fmt.Errorf("nothing: %w", c.noValue())
+	}
+	if x.err != nil {
+		return x
+	}
+	x.value, x.err = r.partOf(reply, requestNamed(c.Do), path)
+	if x.err != nil && c.unfinished() {
+		x.err = absence{fmt.Errorf("%w, because %v has not ended", x.err, &c.Planned)}
+	}
+	if slices.Equal(path, []string{"output"}) {
+		x.numbers, _ = r.resolver().pick(reply, []string{"numbers"})
 	}
 	return x
 }
 
-func (r *Run) readView(a *assertion, h sim.HostID, v sim.View) (any, error) {
-	info := requestNamed(a.View)
-	body, err := r.resolver().body(info.Name, a.space, a.With, false)
+// readPartOfReply evaluates a query that is only a name, such as $sum.output, unless that stands for an element.
+func (r *Run) readPartOfReply(a *assertion) (x reading, ok bool) {
+	ref, isReference := parseReference(a.Query)
+	c := r.named(ref.name)
+	if !isReference || c == nil || a.Field != "" || len(ref.path) == 0 || c.latest.body == nil && !isLongWork(c.Do) {
+		return x, false
+	}
+	if slices.Equal(ref.path, []string{"output"}) {
+		return r.readReply(c, ref.path), true
+	}
+	_, isFilter := parseFilter(ref.path[len(ref.path)-1]) // then it is a condition of the query
+	x.value, x.err = r.resolver().resolve(ref)
+	id, _ := x.value.([]byte)
+	return x, !isFilter && x.err == nil && len(id) != elementBytes
+}
+
+// partOf returns the part of a reply at a path, or without a path what the reply is about.
+func (r *Run) partOf(reply any, info checkers.RequestInfo, path []string) (any, error) {
+	r.vocabulary.addFields(reply)
+	if len(path) == 0 {
+		return resultOf(info, reply), nil
+	}
+	return r.resolver().pick(reply, path)
+}
+
+// readView returns a part of the view that the host's user was shown or, if that is nil, would be shown now.
+func (r *Run) readView(a *assertion, h sim.HostID, shown []byte, v sim.View) (any, error) {
+	var err error
+	if shown == nil {
+		shown, err = r.renderView(a, &r.env.Hosts[h-1], v)
+	}
+	if err != nil {
+		return nil, err
+	}
+	view, err := decodeValue(shown)
+	if err != nil {
+		return nil, err
+	}
+	return r.partOf(view, requestNamed(a.View), splitPath(a.Field))
+}
+
+func (r *Run) renderView(a *assertion, h *Host, v sim.View) ([]byte, error) {
+	with, _ := withSubscription(a.With, false)
+	body, err := r.resolver().body(requestNamed(a.View).Name, a.space, with, false)
 	if err != nil {
 		return nil, fmt.Errorf("nothing: %w", err)
 	}
-	answer := inspect(v, h, step.InspectView, a.space, body)
+	var answer []byte
+	if hasUser(v, h.ID) {
+		answer = inspect(v, h.ID, step.InspectView, a.space, body)
+	} else {
+		answer = inspect(v, h.ID, step.InspectViewAs, a.space, slices.Concat(h.Identity[:], body))
+	}
 	if len(answer) == 0 {
 		return nil, errNoAnswer
 	}
-	if step.Status(answer[0]) == step.Denied {
-		var d step.Denial
-		return nil, cmp.Or(decodeCBOR(answer[1:], &d), fmt.Errorf("the denial %s: %s", d.Code, d.Why))
+	if step.Status(answer[0]) != step.Denied {
+		return answer[1:], nil
 	}
-	view, err := decodeValue(answer[1:])
-	if err != nil || a.Field == "" {
-		return resultOf(info, view), err
+	var d step.Denial
+	err = cmp.Or(decodeCBOR(answer[1:], &d), fmt.Errorf("the denial %s: %s", d.Code, d.Why))
+	if slices.Contains([]step.DenialCode{step.DenyNotFound, step.DenyRights, step.DenyAppRule}, d.Code) {
+		return nil, absence{err}
 	}
-	return pick(view, splitPath(a.Field))
+	return nil, err
+}
+
+// hasUser reports whether somebody is signed in on a host.
+func hasUser(v sim.View, h sim.HostID) bool {
+	answer := v.Inspect(h, step.InspectUser)
+	return len(answer) > 1 && slices.Max(answer[1:]) != 0
+}
+
+// viewsAsAnyUser reports whether a host's build can render a view for a user who is not signed in.
+func viewsAsAnyUser(v sim.View, h *Host, space *Space) bool {
+	request, _ := encodeCBOR(map[string]any{"do": "list_channels", "space": space.ID[:]})
+	return inspect(v, h.ID, step.InspectViewAs, space, slices.Concat(h.Identity[:], request)) != nil
 }
 
 func (r *Run) readQuery(a *assertion, h sim.HostID, v sim.View) (any, error) {
@@ -94,33 +204,44 @@ func (r *Run) readQuery(a *assertion, h sim.HostID, v sim.View) (any, error) {
 	elements, isList := found.([]any)
 	path := splitPath(a.Field)
 	if err != nil || !isList || len(path) == 0 {
-		return pickOr(found, path, err)
+		return r.pickOr(found, path, err)
 	}
 	values, err := propertyOf(inspect(v, h, step.InspectState, a.space, nil), elements, path[0])
+	r.vocabulary.addFields(values)
 	if len(values) == 1 && len(path) > 1 {
-		return pickOr(values[0], path[1:], err)
+		return r.pickOr(values[0], path[1:], err)
 	}
-	return pickOr(values, path[1:], err)
+	return r.pickOr(values, path[1:], err)
 }
 
 // pickOr is pick unless there is already an error.
-func pickOr(v any, path []string, err error) (any, error) {
+func (r *Run) pickOr(v any, path []string, err error) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return pick(v, path)
+	return r.resolver().pick(v, path)
+}
+
+// stateElement is an element in a host's canonical state.
+type stateElement struct {
+	_        struct{} `cbor:",toarray"`
+	ID       []byte
+	Type     string
+	From, To []byte // of a relation
+	Deleted  bool
+	Props    map[string]map[string]cbor.RawMessage // by name, then by value type
+	Meta     cbor.RawMessage
+}
+
+func decodeState(state []byte) (elements []stateElement, err error) {
+	err = decodeCBOR(state, &elements)
+	return elements, err
 }
 
 // propertyOf returns a property of each of some elements in a canonical state, or nil where an element lacks it.
 func propertyOf(state []byte, elements []any, property string) ([]any, error) {
-	var all []struct {
-		_                       struct{} `cbor:",toarray"`
-		ID                      []byte
-		Type, From, To, Deleted cbor.RawMessage
-		Props                   map[string]map[string]cbor.RawMessage // by name, then by value type
-		Meta                    cbor.RawMessage
-	}
-	if err := decodeCBOR(state, &all); err != nil {
+	all, err := decodeState(state)
+	if err != nil {
 		return nil, errNoAnswer
 	}
 	byID := map[string]map[string]cbor.RawMessage{}

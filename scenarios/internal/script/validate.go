@@ -3,14 +3,11 @@ package script
 import (
 	"errors"
 	"fmt"
-	"math"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
-	"github.com/lifegraph-os/lgos-sim/internal/quantity"
 	"github.com/lifegraph-os/lgos-sim/internal/suggest"
 	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -19,23 +16,27 @@ import (
 // AnyReply is the expectation of a step whose outcome does not matter, even if it cannot be made.
 const AnyReply = "any"
 
+// failedReply is the expectation of a step whose long work or import begins, and then fails.
+const failedReply = "failed"
+
+// expectsInvalid reports whether a step is meant to be denied as invalid.
+func expectsInvalid(s *Step) bool { return slices.Contains(s.Reply, string(step.DenyInvalid)) }
+
 // Replies returns the values of Step.Reply.
 func Replies() []string {
-	return append([]string{step.Accepted.String(), step.Durable.String(), step.Shown.String(), step.Denied.String(), AnyReply}, denialCodes()...)
+	return append([]string{step.Accepted.String(), step.Durable.String(), step.Shown.String(), step.Denied.String(), AnyReply, failedReply}, denialCodes()...)
 }
 
 func denialCodes() (list []string) {
 	for _, code := range []step.DenialCode{
 		step.DenyInvalid, step.DenyUnsupported, step.DenyNotFound, step.DenyNoChange, step.DenyNotSignedIn, step.DenyRights,
-		step.DenyAppRule, step.DenyLimit, step.DenyStorage, step.DenyDiskFormat, step.DenyNoQuorum, step.DenyOutdated, step.DenyInternal,
+		step.DenyAppRule, step.DenyLimit, step.DenyStorage, step.DenyDiskFormat, step.DenyNoQuorum, step.DenyDeadline,
+		step.DenyCancelled, step.DenyOutdated, step.DenyInternal,
 	} {
 		list = append(list, string(code))
 	}
 	return list
 }
-
-// endOfRun is the time of an assertion that is checked at the end.
-const endOfRun = time.Duration(math.MaxInt64)
 
 // validator collects the mistakes of steps and assertions.
 type validator struct {
@@ -82,7 +83,8 @@ func (v *validator) check(key string, err error) {
 
 // resolver returns one that knows the names of the steps before a time, with stand-ins for their results.
 func (v *validator) resolver(before time.Duration) resolver {
-	return resolver{v.env, func(name string) (result, error) {
+	standIn := slices.Repeat([]byte{1}, keyBytes) // some fields refuse the zero element
+	return resolver{env: v.env, lookup: func(name string) (result, error) {
 		i := slices.IndexFunc(v.steps, func(s Step) bool { return s.As == name })
 		switch {
 		case i < 0:
@@ -95,15 +97,17 @@ func (v *validator) resolver(before time.Duration) resolver {
 			return result{}, errors.New(suggest.Unknown("name", "$"+name, names))
 		case v.steps[i].At >= before:
 			return result{}, fmt.Errorf("$%s is the result of a step at %v; use it after that", name, v.steps[i].At)
-		case requestNamed(v.steps[i].Do).ReadOnly || repliesWhenDone(v.steps[i].Do):
+		case v.steps[i].Do == submitTask:
+			return result{op: standIn, late: errNotYetKnown}, nil
+		case requestNamed(v.steps[i].Do).ReadOnly || isLongWork(v.steps[i].Do):
 			return result{}, errNotYetKnown
 		}
-		return result{op: slices.Repeat([]byte{1}, keyBytes)}, nil // a stand-in; some fields refuse the zero element
+		return result{op: standIn}, nil
 	}}
 }
 
-func (v *validator) checkFields(info checkers.RequestInfo, with map[string]any, unchecked bool, at time.Duration) {
-	_, errs := v.resolver(at).fields(info, with, unchecked)
+func (v *validator) checkFields(info checkers.RequestInfo, with map[string]any, unchecked bool, r resolver) {
+	_, errs := r.fields(info, with, unchecked)
 	for _, err := range errs {
 		v.errs = append(v.errs, fmt.Errorf("%s.%w", v.path, err))
 	}
@@ -121,6 +125,10 @@ func (v *validator) checkStep(i int) {
 	if s.At < 0 || s.At >= v.env.Duration {
 		v.fail("at", "%v is not before the scenario's duration, %v; clients make no requests after that", s.At, v.env.Duration)
 	}
+	if isFault(s) {
+		v.checkFaultStep(s)
+		return
+	}
 	if s.By == "" {
 		v.fail("", "the step needs by: a group of one host, or a host number")
 	} else {
@@ -132,9 +140,11 @@ func (v *validator) checkStep(i int) {
 	case s.Do == "":
 		v.fail("", "the step needs do: a request; the choices are %s", strings.Join(names, ", "))
 	case info.Name == "" && !s.Unchecked:
-		v.fail("do", "%s", suggest.Unknown("request", s.Do, names))
+		v.fail("do", "%s", suggest.Unknown("request", s.Do, append(names, faultSteps()...)))
 	default:
-		v.checkFields(info, s.With, s.Unchecked, s.At)
+		r := v.resolver(s.At)
+		r.verbatim = expectsInvalid(s)
+		v.checkFields(info, s.With, s.Unchecked, r)
 	}
 	for _, reply := range s.Reply {
 		if yamlfile.Match(reply, Replies()) == "" {
@@ -150,120 +160,4 @@ func (v *validator) checkStep(i int) {
 	case slices.ContainsFunc(v.steps[:i], func(o Step) bool { return o.As == s.As }):
 		v.fail("as", "an earlier step is also named %q", s.As)
 	}
-}
-
-var assertionName = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)
-
-func (v *validator) checkAssertion(a *Assertion) {
-	if a.Name != "" && !assertionName.MatchString(a.Name) {
-		v.fail("name", "%q is not lower-case words joined by hyphens", a.Name)
-	}
-	if len(comparisonsOf(a)) == 0 {
-		v.fail("", "the assertion needs one of %s", strings.Join(operators(), ", "))
-	}
-	subjects := slices.DeleteFunc([]string{a.Query, a.View, a.Metric}, func(s string) bool { return s == "" })
-	switch {
-	case len(subjects) != 1:
-		v.fail("", "the assertion needs exactly one of query, view and metric")
-	case a.View == "" && len(a.With) > 0:
-		v.fail("with", "only a view has fields")
-	case a.Metric != "":
-		v.checkMetric(a)
-	default:
-		v.checkState(a)
-	}
-}
-
-func (v *validator) checkMetric(a *Assertion) {
-	v.check("metric", checkMetricName(a.Metric, v.env.MetricSources))
-	if a.At != "" && !isEnd(a.At) || a.Eventually != 0 || len(a.Groups) > 0 || a.Space != "" || a.Field != "" {
-		v.fail("", "a metric is of the whole run: remove at, eventually, groups, space and field")
-	}
-	for _, c := range comparisonsOf(a) {
-		if c.isMembership() {
-			v.fail(c.operator, "a metric is a number; use equals, below, above, at_least or at_most")
-			continue
-		}
-		_, err := parseThreshold(c.want)
-		v.check(c.operator, err)
-	}
-}
-
-func (v *validator) checkState(a *Assertion) {
-	_, deadline, err := windowOf(a, v.steps)
-	if v.check("at", err); err != nil {
-		deadline = endOfRun
-	}
-	if a.Eventually < 0 {
-		v.fail("eventually", "%v is negative", a.Eventually)
-	}
-	for i, name := range a.Groups {
-		_, err := v.env.hosts(name)
-		v.check(fmt.Sprintf("groups[%d]", i), err)
-	}
-	v.checkSpace(a.Space)
-	r := v.resolver(deadline)
-	if a.Query != "" {
-		_, err := r.query(a.Query)
-		v.check("query", err)
-	} else if info, names := findRequest(a.View, isView); info.Name == "" {
-		v.fail("view", "%s", suggest.Unknown("view", a.View, names))
-	} else {
-		v.checkFields(info, a.With, false, deadline)
-	}
-	for _, c := range comparisonsOf(a) {
-		want, err := normalize(c.want, 0)
-		if err == nil {
-			want, err = r.expand(want)
-		}
-		if _, isNumber := number(want); err == nil && c.isOrder() && !isNumber {
-			err = fmt.Errorf("%s is not a number", format(want, shortHex))
-		}
-		if list, isList := want.([]any); err == nil && c.isMembership() && (want == "" || isList && len(list) == 0) {
-			err = errors.New("it is empty, so the assertion would check nothing")
-		}
-		v.check(c.operator, err)
-	}
-}
-
-// watchText is the one request that gets no reply until there is something to show.
-const watchText = "watch_text"
-
-// isView reports whether an assertion can evaluate a request: whether it only reads the host's own graph.
-func isView(r *checkers.RequestInfo) bool {
-	return r.ReadOnly && !r.Remote && !slices.Contains([]string{"session", "storage", "agents", "tasks", "media"}, r.App) && r.Name != watchText
-}
-
-func isEnd(at string) bool { return strings.EqualFold(strings.TrimSpace(at), "end") }
-
-// windowOf returns the first and the last time at which an assertion is checked.
-func windowOf(a *Assertion, steps []Step) (from, until time.Duration, err error) {
-	switch {
-	case isEnd(a.At) && a.Eventually != 0:
-		return 0, 0, errors.New("nothing follows the end; give eventually a time to start from, or remove one of them")
-	case isEnd(a.At) || a.At == "" && a.Eventually == 0:
-		return endOfRun, endOfRun, nil
-	case a.At == "":
-		for _, s := range steps {
-			from = max(from, s.At)
-		}
-	default:
-		if from, err = quantity.Duration(a.At); err != nil || from < 0 {
-			return 0, 0, fmt.Errorf("%q is neither a time, such as 10s, nor end; for a deadline, write eventually: 10s", a.At)
-		}
-	}
-	return from, from + min(max(a.Eventually, 0), endOfRun-from), nil
-}
-
-// Pin returns the assertions with the start of each that defaults to the last step, so that it stays when steps are
-// removed from a plan.
-func Pin(assertions []Assertion, steps []Step) []Assertion {
-	assertions = slices.Clone(assertions)
-	for i := range assertions {
-		if a := &assertions[i]; a.At == "" && a.Eventually != 0 {
-			from, _, _ := windowOf(a, steps)
-			a.At = from.String()
-		}
-	}
-	return assertions
 }

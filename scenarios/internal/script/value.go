@@ -87,6 +87,15 @@ func mapLeaves(v any, f func(any) (any, error)) (_ any, err error) {
 	return f(v)
 }
 
+// leavesOf returns everything in a value that is neither a list nor a mapping.
+func leavesOf(v any) (leaves []any) {
+	_, _ = mapLeaves(v, func(leaf any) (any, error) {
+		leaves = append(leaves, leaf)
+		return nil, nil
+	})
+	return leaves
+}
+
 // asList returns the items of a list. Any other value is a list of one.
 func asList(v any) []any {
 	if list, ok := v.([]any); ok {
@@ -100,6 +109,8 @@ func scalarText(v any) (text string, ok bool) {
 	switch x := v.(type) {
 	case string, bool, int64:
 		return fmt.Sprint(x), true
+	case userName:
+		return x.name, true
 	case float64:
 		return strconv.FormatFloat(x, 'f', -1, 64), true
 	}
@@ -161,52 +172,6 @@ func fieldsFromJSON(text string) (with map[string]any, err error) {
 	v, err := normalize(with, 0)
 	with, _ = v.(map[string]any)
 	return with, err
-}
-
-// pick returns the part of a value at a path of keys and indexes. On a list, "count" gives its length, and any other
-// key is applied to each item.
-func pick(v any, path []string) (any, error) {
-	if len(path) == 0 {
-		return v, nil
-	}
-	key := path[0]
-	switch x := v.(type) {
-	case map[string]any:
-		if item, ok := x[key]; ok {
-			return pick(item, path[1:])
-		}
-		if key == "count" {
-			return pick(int64(len(x)), path[1:])
-		}
-		return nil, fmt.Errorf("no field %q among [%s]", key, strings.Join(slices.Sorted(maps.Keys(x)), ", "))
-	case []any:
-		if key == "count" {
-			return pick(int64(len(x)), path[1:])
-		}
-		if i, err := strconv.Atoi(key); err == nil {
-			if i < 0 || i >= len(x) {
-				return nil, fmt.Errorf("no item %d in a list of %d", i, len(x))
-			}
-			return pick(x[i], path[1:])
-		}
-		list := make([]any, len(x))
-		for i := range x {
-			var err error
-			if list[i], err = pick(x[i], path[:1]); err != nil {
-				return nil, err
-			}
-		}
-		return pick(list, path[1:])
-	}
-	return nil, fmt.Errorf("no field %q in a single value", key)
-}
-
-// splitPath splits a path at its dots.
-func splitPath(path string) []string {
-	if path == "" {
-		return nil
-	}
-	return strings.Split(path, ".")
 }
 
 // maxShown limits the characters of a value in a message.

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
-	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -39,16 +38,25 @@ func (r *Run) Verdicts(record *results.Record, v sim.View) (verdicts []results.V
 	for _, c := range r.clients {
 		steps = append(steps, r.stepOutcome(c, record.Virtual, cut != "", v))
 	}
+	clear(r.versions)
 	metrics := metricsOf(record)
+	end := time.Duration(record.Virtual)
 	for _, a := range r.assertions {
 		switch {
 		case cut != "" && !a.decided:
 			a.skip(skipCut)
+		case a.Metric != "" && len(a.Groups) > 0:
+			hosts, _ := r.env.hostSet(a.Groups)
+			a.decideMetric(r.meter.metricsOf(slices.Collect(hosts.All())), record.Virtual)
 		case a.Metric != "":
 			a.decideMetric(metrics, record.Virtual)
+		case !a.decided && a.isPeriod():
+			r.pollPeriod(a, end, true, v)
+		case !a.decided && a.wait.held != nil:
+			r.decide(a, end, *a.wait.held, v)
 		case !a.decided:
-			r.decide(a, time.Duration(record.Virtual), v)
-		case a.violation != nil && cut == "":
+			r.decide(a, end, r.observe(a, v), v)
+		case a.violation != nil && cut == "" && !a.isPeriod() && a.Agree == nil:
 			r.reviewAtEnd(a, v)
 		}
 		assertions = append(assertions, a.outcome)
@@ -72,56 +80,6 @@ func (r *Run) reviewAtEnd(a *assertion, v sim.View) {
 	if x.Symptom == results.Missing && hasOperation(v, h, x.Ops[0]) {
 		x.Symptom = results.Late
 	}
-}
-
-// stepOutcome compares a step's replies with its expectation.
-func (r *Run) stepOutcome(c *client, end results.Seconds, cut bool, v sim.View) (o outcome) {
-	want := cmp.Or(strings.Join(c.Reply, " or "), "no denial")
-	host := &r.env.Hosts[c.Host-1]
-	o.property = results.Property{
-		ID: StepsChecker + "/" + c.Label, Class: results.Safety,
-		Statement: fmt.Sprintf("%s by %v at %v: expected %s.", c.Request(), host, c.At, want),
-	}
-	denial := c.denial()
-	answered := len(c.replies) > 0 || c.request != 0 && c.Do == watchText
-	met := len(c.Reply) == 0 && answered && denial == nil || slices.ContainsFunc(c.Reply, func(expected string) bool {
-		return expected == AnyReply || denial != nil && expected == string(denial.Code) ||
-			slices.ContainsFunc(c.replies, func(x reply) bool { return x.status.String() == expected })
-	})
-	switch {
-	case !met && cut && denial == nil && c.blocked == "":
-		o.skip(skipCut)
-		return o
-	case met && c.request == 0:
-		o.skip("not made, which reply: any allows")
-		return o
-	}
-	if o.property.Checked = 1; met {
-		return o
-	}
-	x := &results.Violation{Want: want, At: results.Seconds(c.At), Hosts: []int{int(c.Host)}, Request: c.request, Line: c.Line}
-	x.What = fmt.Sprintf("%v, %s by %v at %v, ", &c.Planned, c.Do, host, c.At)
-	switch {
-	case c.request == 0:
-		x.What, x.Got = x.What+"could not be made: "+cmp.Or(c.blocked, "the host was down"), "no request"
-	case denial != nil:
-		x.What, x.Got = x.What+"was denied: "+denial.Why, "the denial "+string(denial.Code)
-		x.At = results.Seconds(c.reply(step.Denied).at)
-	case len(c.replies) > 0:
-		first := c.replies[0]
-		x.What, x.Got, x.At = x.What+"was not answered as expected", first.status.String(), results.Seconds(first.at)
-		if first.status == step.Accepted && (slices.Contains(c.Reply, step.Durable.String()) || slices.Contains(c.Reply, step.Shown.String())) {
-			x.At = end // until then, the expected reply could still have come
-		}
-	default:
-		x.What, x.Got, x.At = x.What+"was never answered", "no reply", end
-	}
-	if c.request != 0 && x.At == end && v.Life(c.Host) != c.life {
-		x.What += "; the host went down after it"
-	}
-	r.addSteps(x, func(other *client) bool { return other == c || precedes(other, c) })
-	o.property.Violated, o.violation = 1, x
-	return o
 }
 
 // maxListed is the number of failures that a verdict's reason spells out.

@@ -25,7 +25,7 @@ func (s Scenario) LeastDurable() float64 {
 	switch {
 	case s.Durable > 0:
 		return s.Durable
-	case len(s.Faults) == 0 && !s.hasByzantine():
+	case !HasFaults(&s) && !s.hasByzantine():
 		return 1
 	}
 	return 0.8

@@ -9,7 +9,7 @@ import (
 
 // ScriptEnv returns what a scenario's steps and assertions can refer to, as far as that is known before a run.
 func ScriptEnv(s *Scenario) *script.Env {
-	env := &script.Env{Duration: s.Duration, Groups: GroupNames(s), Roles: Roles()}
+	env := &script.Env{Duration: s.Duration, Groups: GroupNames(s), Roles: Roles(), MetricSources: script.FaultKinds(s.Steps)}
 	for _, name := range s.Spaces {
 		sealed := slices.ContainsFunc(s.Charters, func(c Charter) bool { return c.Space == name && c.Sealed != "" })
 		env.Spaces = append(env.Spaces, script.Space{Name: name, Sealed: sealed})
@@ -24,6 +24,9 @@ func ScriptEnv(s *Scenario) *script.Env {
 	}
 	return env
 }
+
+// HasFaults reports whether a scenario injects any fault, under faults or as a step.
+func HasFaults(s *Scenario) bool { return len(s.Faults)+len(script.FaultKinds(s.Steps)) > 0 }
 
 // readScript gives the steps and assertions of a file their lines and default times, and validates them.
 func readScript(s *Scenario, doc *yamlfile.Document) error {

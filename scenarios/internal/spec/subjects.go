@@ -1,10 +1,8 @@
 package spec
 
 import (
-	"reflect"
 	"slices"
 
-	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 )
@@ -23,6 +21,8 @@ func MissingSubject(s *Scenario, checker string) string {
 		return "the scenario only reads"
 	case !writes && len(s.Steps) > 0 && checker == "confidentiality":
 		return "the scenario only reads"
+	case checker == "durability" && len(s.Steps) > 0 && s.Nodes <= s.Node.Quorum() && !slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Count == 0 }):
+		return "the scenario has too few hosts for a write to become durable"
 	case checker == "compute" && !has("compute", "submit_task") && !has("tasks", "run_task"):
 		return "the scenario submits no compute tasks"
 	case checker == "compatibility" && startsUniform(s):
@@ -52,20 +52,4 @@ func startsUniform(s *Scenario) bool {
 		}
 	}
 	return len(slices.Compact(first)) < 2
-}
-
-// HasEarlyFault reports whether a fault that can keep a host's writes from others begins with the run, as faults do by default.
-func HasEarlyFault(s *Scenario) bool {
-	kinds := []string{"partition", "one-way-cut", "offline", "hold", "full-disk", "late-tab"}
-	for _, f := range s.Faults {
-		if f.Spec == nil || !slices.Contains(kinds, f.Kind()) {
-			continue
-		}
-		for _, field := range yamlfile.Fields(reflect.ValueOf(f.Spec).Elem()) {
-			if field.Key == "begin" && field.Value.IsZero() {
-				return true
-			}
-		}
-	}
-	return false
 }

@@ -1,0 +1,76 @@
+package script
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// Some requests start long work: a task, an agent's run, an import or a download. Their first reply only says that it
+// has begun, and their step is judged by how it ends.
+
+const (
+	runTask    = "run_task"
+	submitTask = "submit_task"
+	taskStatus = "task_status"
+)
+
+// isLongWork reports whether a request starts or follows long work.
+func isLongWork(request string) bool {
+	return slices.Contains([]string{"run_agent", "ingest_file", "fetch_file", runTask, submitTask, taskStatus}, request)
+}
+
+// progress is what a reply says about long work.
+type progress struct {
+	State  string `cbor:"state"`
+	Why    string `cbor:"why"`
+	Damage string `cbor:"damage"` // of import_space
+	Task   []byte `cbor:"task"`
+}
+
+func (c *client) progress() (p progress) {
+	if isLongWork(c.Do) || c.Do == "import_space" {
+		_ = decodeCBOR(c.latest.body, &p) // a step that was shown nothing has made no progress
+	}
+	return p
+}
+
+// failure returns why the step's work failed without a denial, or "".
+func (c *client) failure() string {
+	p := c.progress()
+	if p.State == "failed" || p.State == "refused" {
+		return cmp.Or(p.Why, p.State)
+	}
+	return p.Damage
+}
+
+// unfinished reports whether the step has begun long work that has not ended.
+func (c *client) unfinished() bool {
+	switch {
+	case !isLongWork(c.Do) || !c.began() || c.denial() != nil:
+		return false
+	case c.Do == submitTask:
+		return c.reply(step.Shown) == nil
+	}
+	return c.progress().State != "done" && c.failure() == ""
+}
+
+// began reports whether the step's first reply was no denial.
+func (c *client) began() bool { return len(c.replies) > 0 && c.replies[0].status != step.Denied }
+
+// finalClient returns the client that saw how a step ended. That is its own, unless a restart cut off the replies about
+// a task and a later step asked for the task's status.
+func (r *Run) finalClient(c *client) *client {
+	if c.Do != runTask && c.Do != taskStatus || !c.unfinished() {
+		return c
+	}
+	task := c.progress().Task
+	for _, other := range r.clients {
+		if other.Do == taskStatus && !other.unfinished() && bytes.Equal(other.progress().Task, task) {
+			return other
+		}
+	}
+	return c
+}

@@ -22,6 +22,14 @@ func (a args) text(name string) string {
 	return ""
 }
 
+// fallbackArgs returns the argument that lets an honest client create what it works on if it finds none; see Env.EarlyFault.
+func (e *Env) fallbackArgs(s Seat) []sim.Arg {
+	if !e.EarlyFault || s.Liar != "" {
+		return nil
+	}
+	return []sim.Arg{{Name: "fallback", Value: "yes"}}
+}
+
 func (a args) key(name string) (k [32]byte, err error) {
 	b, err := hex.DecodeString(a.text(name))
 	if err != nil || len(b) != 32 {

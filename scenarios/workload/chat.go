@@ -101,7 +101,7 @@ func (c *Chat) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 			{Name: "opens", Value: fmt.Sprint(opens)},
 			{Name: "reacts", Value: fmt.Sprint(s.Kernel >= 2 || c.Ahead)},
 			{Name: "watch", Value: watch},
-			{Name: "times", Value: writeTimes(times[i])}}, c.optionalArgs()...)...))
+			{Name: "times", Value: writeTimes(times[i])}}, append(c.optionalArgs(), env.fallbackArgs(s)...)...)...))
 	}
 	return scripts, nil
 }

@@ -93,7 +93,9 @@ func (c *chatClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 			Elements [][]byte `cbor:"elements"`
 		}
 		if cbor.Unmarshal(r.Body, &v) != nil || len(v.Elements) == 0 {
-			if c.waiting > 0 && h.Time() < h.Calm() {
+			if c.fallback && !c.moderates && c.waiting > 0 {
+				c.openOwnChannel(h)
+			} else if c.waiting > 0 && h.Time() < h.Calm() {
 				h.Count("deeds without a channel", int64(c.waiting))
 				c.waiting = 0
 			}
@@ -112,6 +114,10 @@ func (c *chatClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 		}
 		element := append(id[:], 0)
 		switch do {
+		case "create_channel":
+			if c.fallback && c.waiting > 0 {
+				c.ask(h, "list_channels", nil)
+			}
 		case "send_message":
 			c.mine, c.sent = append(c.mine, element), append(c.sent, element)
 			c.seen = append(c.seen, element)
@@ -119,6 +125,13 @@ func (c *chatClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 				c.ask(h, "view_chat", c.watched)
 			}
 		}
+	}
+}
+
+// openOwnChannel creates a channel for the operations that wait, unless such a request is under way.
+func (c *chatClient) openOwnChannel(h *sim.Hands) {
+	if !c.awaits("create_channel") {
+		c.ask(h, "create_channel", map[string]any{"name": fmt.Sprintf("channel of host %d", h.Host()) + c.canary(h)})
 	}
 }
 

@@ -3,6 +3,7 @@ package workload
 import (
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 	"time"
 
@@ -24,6 +25,7 @@ type user struct {
 	delayedBoot uint32        // the boot for which signInAt was set
 	life        uint32
 	canaries    bool
+	fallback    bool              // see Env.EarlyFault
 	asked       map[uint64]string // the name of each pending request
 	enc         cbor.EncMode
 }
@@ -32,7 +34,7 @@ type user struct {
 const signInDelay = 50 * time.Millisecond
 
 func newUser(a args) (user, error) {
-	u := user{asked: map[uint64]string{}, canaries: a.text("canaries") == "yes"}
+	u := user{asked: map[uint64]string{}, canaries: a.text("canaries") == "yes", fallback: a.text("fallback") == "yes"}
 	var err error
 	if u.identity, err = a.key("identity"); err != nil {
 		return u, err
@@ -108,6 +110,11 @@ func (u *user) answered(r *step.Reply) string {
 		delete(u.asked, r.Request)
 	}
 	return do
+}
+
+// awaits reports whether a request of this name is pending.
+func (u *user) awaits(do string) bool {
+	return slices.Contains(slices.Collect(maps.Values(u.asked)), do)
 }
 
 // operationID returns the operation id in an "accepted" or "durable" reply.

@@ -65,10 +65,12 @@ func (e *Edits) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 		}
 		opens := s.Liar == "" && !opened[space]
 		opened[space] = opened[space] || opens
-		scripts = append(scripts, script(s, "edits", space,
-			sim.Arg{Name: "opens", Value: strconv.FormatBool(opens)},
-			sim.Arg{Name: "moderates", Value: strconv.FormatBool(moderates)},
-			sim.Arg{Name: "times", Value: writeTimes(times[i])}))
+		fields := []sim.Arg{
+			{Name: "opens", Value: strconv.FormatBool(opens)},
+			{Name: "moderates", Value: strconv.FormatBool(moderates)},
+			{Name: "times", Value: writeTimes(times[i])},
+		}
+		scripts = append(scripts, script(s, "edits", space, append(fields, env.fallbackArgs(s)...)...))
 	}
 	return scripts, nil
 }
@@ -130,6 +132,8 @@ func (c *editsClient) Wake(_ step.Now, h *sim.Hands) {
 
 func (c *editsClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 	switch do := c.answered(r); {
+	case do == "create_channel" && r.Status == step.Accepted && c.fallback && c.waiting > 0:
+		c.ask(h, "list_channels", nil)
 	case r.Status != step.Shown:
 	case do == "list_channels":
 		var v struct {
@@ -138,6 +142,8 @@ func (c *editsClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 		if cbor.Unmarshal(r.Body, &v) == nil && len(v.Elements) > 0 {
 			c.channel = v.Elements[0]
 			c.ask(h, "view_chat", map[string]any{"channel": c.channel})
+		} else if c.fallback && !c.awaits("create_channel") {
+			c.ask(h, "create_channel", map[string]any{"name": "drafts"})
 		}
 	case do == "view_chat":
 		delete(c.asked, r.Request)

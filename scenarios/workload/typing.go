@@ -122,7 +122,7 @@ func (t *Typing) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 		if t.Canaries {
 			fields = append(fields, sim.Arg{Name: "canaries", Value: "yes"})
 		}
-		scripts = append(scripts, script(s, "typing", spaces[i], fields...))
+		scripts = append(scripts, script(s, "typing", spaces[i], append(fields, env.fallbackArgs(s)...)...))
 	}
 	return scripts, nil
 }
@@ -207,7 +207,7 @@ func (t *typingClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 		for ; t.waiting > 0; t.waiting-- {
 			t.ask(h, "view_text", map[string]any{"element": t.page, "prop": "body"})
 		}
-	case do == "find" && t.opens > 0 && t.opened != h.Life():
+	case do == "find" && (t.opens > 0 || t.fallback) && t.opened != h.Life():
 		t.opened = h.Life()
 		t.ask(h, "graph_create", map[string]any{"type": pageType})
 	}

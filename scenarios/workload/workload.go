@@ -68,6 +68,10 @@ type Env struct {
 	Open     func(file string) ([]byte, error)
 	Stop     func() error // polled; an error ends generation. May be nil
 
+	// EarlyFault says that a fault begins with the run, so that the channel or page which one client creates for all may not
+	// reach the others. A client that finds none then creates its own.
+	EarlyFault bool
+
 	taskInputs map[[32]byte]bool // hashes of the jobs of all tasks workloads so far
 }
 

@@ -1,8 +1,10 @@
 package spec
 
 import (
+	"reflect"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 )
@@ -52,4 +54,20 @@ func startsUniform(s *Scenario) bool {
 		}
 	}
 	return len(slices.Compact(first)) < 2
+}
+
+// HasEarlyFault reports whether a fault that can keep a host's writes from others begins with the run, as faults do by default.
+func HasEarlyFault(s *Scenario) bool {
+	kinds := []string{"partition", "one-way-cut", "offline", "hold", "full-disk", "late-tab"}
+	for _, f := range s.Faults {
+		if f.Spec == nil || !slices.Contains(kinds, f.Kind()) {
+			continue
+		}
+		for _, field := range yamlfile.Fields(reflect.ValueOf(f.Spec).Elem()) {
+			if field.Key == "begin" && field.Value.IsZero() {
+				return true
+			}
+		}
+	}
+	return false
 }

@@ -11,6 +11,7 @@ type Grade struct {
 	Name    string  // the checker, or "run" for the run itself
 	Outcome Outcome // Pass if the result is as expected
 	Why     string
+	Excused bool // it passes only because of ExcuseMinorities
 }
 
 // Grades returns one grade per verdict, and a last one for the run itself, which covers what no checker decided. If the
@@ -20,16 +21,22 @@ func (r *Record) Grades() []Grade {
 	worst := Pass
 	for _, v := range r.Verdicts {
 		g := Grade{Name: v.Checker, Outcome: v.Outcome, Why: v.Why}
+		idle, explained := r.idleVerdict(v.Checker)
+		if explained {
+			g.Why = idle.String()
+		}
 		switch {
 		case r.expects(v.Checker) && v.Outcome == Fail:
 			g.Outcome, g.Why = Pass, "expected to fail, and it did: "+v.Why
 		case r.expects(v.Checker):
-			g.Why = fmt.Sprintf("expected to fail, but says %s: %s", v.Outcome, v.Why)
+			g.Why = fmt.Sprintf("expected to fail, but says %s: %s", v.Outcome, g.Why)
 			if v.Outcome == Pass {
 				g.Outcome = Fail
 			}
 		case v.Outcome == Vacuous && v.Waived != "":
 			g.Outcome, g.Why = Pass, "nothing to check, waived: "+v.Waived
+		case idle.Excused != "":
+			g.Outcome, g.Why, g.Excused = Pass, idle.Excused, true
 		case v.Outcome == Pass && len(v.Excused) > 0:
 			g.Why += "; waived: " + strings.Join(v.Excuses(), "; ")
 		}
@@ -43,7 +50,9 @@ func (r *Record) Grades() []Grade {
 	}
 	run := Grade{Name: "run", Outcome: Pass, Why: r.Why}
 	switch {
-	case r.Outcome == Invalid || r.Outcome == Unknown || r.Problem.Code == Unmixed:
+	case r.Outcome == Invalid:
+		run = r.gradeInvalid()
+	case r.Outcome == Unknown || r.Problem.Code == Unmixed:
 		run.Outcome = r.Outcome
 	case r.Broke != "" || r.Outcome != Pass && Worse(worst, r.Outcome) != worst:
 		run.Outcome = r.Outcome // not from a checker, so no scenario can expect it
@@ -53,12 +62,14 @@ func (r *Record) Grades() []Grade {
 	for _, e := range r.Expect {
 		checker := strings.TrimPrefix(e, "fail ")
 		if !slices.ContainsFunc(r.Verdicts, func(v Verdict) bool { return v.Checker == checker }) {
-			run.Outcome, run.Why = Worse(run.Outcome, Vacuous), fmt.Sprintf("expected %q, but no checker of that name ran", e)
+			run.Outcome, run.Why = Worse(run.Outcome, Vacuous), fmt.Sprintf("expected %q, but no checker of that name ran. "+
+				"Remedy: add what it checks to the scenario, or correct expect", e)
 		}
 	}
 	if why := r.StrictError(); why != "" && (run.Outcome == Pass || run.Outcome == Vacuous) {
 		run.Outcome, run.Why = Invalid, why
 	}
+	run.Excused = run.Excused && run.Outcome == Pass
 	return append(out, run)
 }
 
@@ -70,6 +81,9 @@ func (r *Record) Grade() Grade {
 		return grades[len(grades)-1]
 	}
 	for _, g := range grades {
+		if g.Excused && out.Outcome == Pass {
+			out = g
+		}
 		if Worse(out.Outcome, g.Outcome) != out.Outcome || r.Cut != "" && g.Outcome == Unknown && out.Outcome == Unknown {
 			out = g
 		}

@@ -73,7 +73,7 @@ type Case struct {
 }
 
 // SuiteOf converts a run to a suite, with a case for each checker and one for the run itself. An expected failure is a
-// pass.
+// pass, and what a batch of seeds excuses is skipped.
 func SuiteOf(r *Record) Suite {
 	s := Suite{Name: r.Name(), Took: r.Cost.Wall, Started: r.Started, Properties: []Setting{
 		{Name: "seed", Value: fmt.Sprint(r.Seed)}, {Name: "nodes", Value: fmt.Sprint(r.Nodes)}, {Name: "digest", Value: r.Digest}, {Name: "commit", Value: r.Build.Commit},
@@ -84,6 +84,9 @@ func SuiteOf(r *Record) Suite {
 	}
 	for _, g := range r.Grades() {
 		c := Case{Class: "lgos-sim." + r.Scenario, Name: fmt.Sprintf("%s seed %d", g.Name, r.Seed), Outcome: g.Outcome, Why: g.Why, Text: g.Why + "\nreplay: " + r.Command() + "\n"}
+		if g.Excused {
+			c.Outcome, c.Known = Vacuous, g.Why
+		}
 		if g.Name == "run" {
 			c.Took = s.Took
 			for _, w := range r.ScriptWarnings() {

@@ -82,6 +82,7 @@ type Record struct {
 	Expect   []string `json:"expect,omitempty"`   // the failures that this scenario must show, each "fail CHECKER"
 	Broke    string   `json:"broke,omitempty"`    // the broken invariant, such as a panic in a process; it fails the run whatever the checkers say
 	Problem  Problem  `json:"problem,omitzero"`   // why the run fails or is invalid apart from its checkers, as fields for tools; absent in layout 1
+	Idle     []Idle   `json:"idle,omitempty"`     // what had nothing to do in this run, each with its cause and a remedy
 	Remark   string   `json:"remark,omitempty"`   // what why says beyond the verdicts, for people
 	Cut      string   `json:"cut,omitempty"`      // why the run was stopped early, and what it was busiest with
 	Warnings []string `json:"warnings,omitempty"` // notes for the reader that do not affect the outcome

@@ -27,6 +27,9 @@ func (v *runView) Badge() badge {
 	if v.failedAsExpected() {
 		return expectedBadge
 	}
+	if v.Graded.Excused {
+		return badge{"waived", "○ excused"}
+	}
 	return outcomeBadge(v.Graded.Outcome)
 }
 
@@ -50,6 +53,8 @@ func (v *runView) Summary() string {
 	case v.failedAsExpected():
 		return fmt.Sprintf("This scenario is meant to fail: it tests that %s can detect a violation. "+
 			"The violation was detected, so the run counts as a pass.", theCheckers(failed))
+	case v.Graded.Excused:
+		return "No violation was found. A checker or a fault had nothing to do, but it had in most seeds, so the run is excused."
 	case outcome == Pass && waived > 0:
 		return fmt.Sprintf("%d of %s passed. The others had nothing to check, which this scenario allows.",
 			len(v.Verdicts)-waived, plural(len(v.Verdicts), "checker"))
@@ -110,6 +115,8 @@ func checkerRows(r *Record) (rows []checkerRow) {
 			row.Badge.Text = "✕ did not fail"
 		case d.Outcome == Vacuous && d.Waived != "" && !expected:
 			row.Badge = badge{"waived", "○ nothing to check"}
+		case grades[i].Excused:
+			row.Badge = badge{"waived", "○ excused"}
 		case d.Outcome == Pass && len(d.Excused) > 0:
 			row.Badge = badge{"waived", "✓ pass with a waiver"}
 		case d.Outcome == Pass && len(d.Known) > 0:
@@ -164,7 +171,11 @@ func problems(r *Record, rows []checkerRow) (list []problem) {
 			if len(d.Violations) > 0 {
 				name = d.Violations[0].Property
 			}
-			add(problem{d.Badge, name, strings.TrimPrefix(d.Why, name+": "), d.At, d.Event})
+			why := d.Why
+			if idle, ok := r.idleVerdict(d.Checker); ok {
+				why = idle.String()
+			}
+			add(problem{d.Badge, name, strings.TrimPrefix(why, name+": "), d.At, d.Event})
 		}
 	}
 	return list

@@ -12,6 +12,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/remedy"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
@@ -268,7 +269,7 @@ func (b *builder) mixed() bool {
 }
 
 func (b *builder) unmixedReason() string {
-	return strings.Join(append([]string{"no host runs " + b.mix.release.Name}, b.mix.notes...), "; ")
+	return strings.Join(append([]string{"no host runs " + b.mix.release.Name}, b.mix.notes...), "; ") + ". Remedy: " + remedy.Mix
 }
 
 // Unmixable returns why no host of a run would run the build of Settings.Against, or "" if some would. Such a run is

@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -22,9 +23,9 @@ func (b *builder) unmetClaim(l *sim.Ledger) string {
 	return ""
 }
 
-// inactiveStrategy returns a Byzantine strategy whose nodes never misbehaved, or "". Like a fault without effect, it tests
+// inactiveStrategies returns the Byzantine strategies whose nodes never misbehaved. Like a fault without effect, they test
 // nothing.
-func (b *builder) inactiveStrategy(l *sim.Ledger) string {
+func (b *builder) inactiveStrategies(l *sim.Ledger) (kinds []string) {
 	for i := range b.scenario.Groups {
 		g := &b.scenario.Groups[i]
 		if g.Liar == nil || b.layout.byzantineCounts()[g.Liar.Kind()] == 0 {
@@ -34,11 +35,11 @@ func (b *builder) inactiveStrategy(l *sim.Ledger) string {
 		for _, kind := range g.Liar.Lies() {
 			actions += l.Lie(kind).Told
 		}
-		if actions == 0 {
-			return g.Liar.Kind()
+		if actions == 0 && !slices.Contains(kinds, g.Liar.Kind()) {
+			kinds = append(kinds, g.Liar.Kind())
 		}
 	}
-	return ""
+	return kinds
 }
 
 // Ledger counts of trace workloads; see workload.Concurrent.

@@ -80,11 +80,11 @@ func (b *builder) record(res *sim.Result, m meter) results.Record {
 // outcome returns the run's outcome. It is the simulator's, except that a run that did not exercise what it claims to test
 // is invalid, and that a waived checker may be vacuous.
 func (b *builder) outcome(res *sim.Result, verdicts []results.Verdict) (o results.Outcome, why string, p results.Problem) {
-	if kind := b.inactiveStrategy(res.Ledger); kind != "" && res.Cut == "" && res.Outcome < sim.Invalid {
-		return results.Invalid, "no Byzantine node of strategy " + kind + " misbehaved", results.Problem{Code: "idle-byzantine", Subject: kind}
+	if kinds := b.inactiveStrategies(res.Ledger); len(kinds) > 0 && res.Cut == "" && res.Outcome < sim.Invalid {
+		return results.Invalid, inactiveReason(kinds[0]), results.Problem{Code: "idle-byzantine", Subject: kinds[0]}
 	}
 	if claim := b.unmetClaim(res.Ledger); claim != "" && res.Cut == "" && (res.Outcome == sim.Pass || res.Outcome == sim.Vacuous) {
-		return results.Invalid, "the workload never did what it is meant to test: " + claim, results.Problem{Code: "unmet-workload", Subject: claim}
+		return results.Invalid, unmetReason(claim), results.Problem{Code: "unmet-workload", Subject: claim}
 	}
 	if res.Cut == "" && (res.Outcome == sim.Pass || res.Outcome == sim.Vacuous) && b.tooSequential(res.Ledger) {
 		return results.Invalid, b.concurrencySummary(res.Ledger), results.Problem{Code: "unmet-workload", Subject: "concurrent merges"}

@@ -11,7 +11,7 @@ import (
 func (b *builder) verdict(v sim.Verdict) results.Verdict {
 	out := results.Verdict{
 		Checker: v.Checker, Outcome: results.Outcome(v.Outcome.String()), Checked: v.Checked, Why: v.Why,
-		Waived: vacuityWaiver(&b.scenario, v), At: results.Seconds(v.At), Event: v.Event,
+		Waived: b.waiverOf(v), At: results.Seconds(v.At), Event: v.Event,
 		Violations: violations(v.Violations), Excused: violations(v.Excused),
 	}
 	for _, k := range v.Known {

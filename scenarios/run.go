@@ -95,6 +95,7 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	out := &Outcome{Plan: text, Result: res, World: w, Evidence: evidence(b.config.Checkers), hosts: b.truth.Hosts}
 	out.Record = b.record(res, m)
 	b.addScriptVerdicts(&out.Record, res, w)
+	out.Record.Idle = b.idleParts(res, out.Record.Verdicts)
 	b.addMix(&out.Record)
 	out.Record.Device = deviceOf(kind, dev)
 	if set.Workers > 0 && res.Broke != "" {

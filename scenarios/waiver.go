@@ -23,6 +23,36 @@ func vacuityWaiver(s *Scenario, v sim.Verdict) string {
 	return ""
 }
 
+// waiverOf is vacuityWaiver, and also waives durability in a run that is too small for it, unless the scenario asks for it.
+func (b *builder) waiverOf(v sim.Verdict) string {
+	s := &b.scenario
+	why := vacuityWaiver(s, v)
+	asked := len(s.Steps) == 0 && (s.Durable > 0 || len(s.Placements) > 0)
+	if why == "" && v.Checker == "durability" && v.Outcome == sim.Vacuous && !asked {
+		return b.tooFewReplicas()
+	}
+	return why
+}
+
+// tooFewReplicas says that no space has enough replicas for the receipts of a durable write, or returns "" if one has.
+func (b *builder) tooFewReplicas() string {
+	replicas := make([]int, len(b.layout.spaces))
+	most := 0
+	for _, h := range b.layout.hosts {
+		for _, k := range h.spaces {
+			if !spec.Nodeless(h.group) {
+				replicas[k]++
+				most = max(most, replicas[k])
+			}
+		}
+	}
+	receipts := b.scenario.Node.Quorum()
+	if most > receipts {
+		return ""
+	}
+	return fmt.Sprintf("a write is durable on %d hosts (node.receipts is %d), and no space has over %d", receipts+1, receipts, most)
+}
+
 // waivable is a checker whose conformance properties can be waived.
 type waivable interface{ Waive(id, why string) }
 

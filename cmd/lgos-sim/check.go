@@ -21,7 +21,8 @@ func newCheck() *cobra.Command {
 		Use:   "check NAME|FILE|FOLDER…",
 		Short: "Find the mistakes in scenario files without running them",
 		Long: `Read each scenario and generate its plan, as run does, but simulate nothing. Every mistake and
-warning is printed with its line. The exit code is 3 if any file has a mistake, and otherwise 0.`,
+warning is printed with its line. check also warns if the run is certain to be vacuous or invalid.
+The exit code is 3 if any file has a mistake, or with --strict a warning, and otherwise 0.`,
 		Example: `  lgos-sim check scenarios/examples --strict
   lgos-sim check outage.yaml --nodes 1000 --set duration=5m`,
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
@@ -79,6 +80,16 @@ func checkScenario(stdout, stderr io.Writer, name string, settings scenarios.Set
 		if why, _ := scenarios.Unmixable(s, settings); why != "" { // the plan was generated, so there is no error
 			return fmt.Errorf("%s: %s", name, why)
 		}
+	}
+	foreseen, err := scenarios.Foresee(s, settings)
+	if err != nil {
+		return err
+	}
+	for _, warning := range foreseen {
+		printError(stderr, "warning: "+warning)
+	}
+	if strict && len(foreseen) > 0 {
+		return fmt.Errorf("%s: --strict allows no warning, and the run would not pass", name)
 	}
 	if warned != nil {
 		return warned

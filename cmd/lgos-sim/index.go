@@ -31,7 +31,7 @@ func writeIndex(file string, finished []jobResult) error {
 	for _, d := range finished {
 		if r := d.record; r != nil {
 			name := filepath.Base(d.dir)
-			lines[name] = fmt.Sprintf("%-7s  %-28s  %6d  %.12s  %s", r.Grade().Outcome, r.Name(), r.Nodes, r.Digest, name)
+			lines[name] = fmt.Sprintf("%-7s  %-28s  %6d  %.12s  %s", batchOutcome(r), r.Name(), r.Nodes, r.Digest, name)
 		}
 	}
 	var b strings.Builder

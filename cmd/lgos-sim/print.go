@@ -97,7 +97,7 @@ func (p *printer) details(r *results.Record) {
 	for _, i := range worstFirst(r, grades) {
 		v := r.Verdicts[i]
 		why := v.Why
-		if grades[i].Outcome == results.Pass && v.Outcome != results.Pass {
+		if v.Outcome == results.Vacuous || grades[i].Outcome == results.Pass && v.Outcome != results.Pass {
 			why = grades[i].Why
 		}
 		if v.Event != "" {

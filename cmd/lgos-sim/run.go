@@ -53,7 +53,8 @@ its size. A folder stands for the .yaml and .yml files in it and in its subfolde
 
 A single run writes its record, plan and report to --out. Several runs write them to
 --out/NAME-SEED, with a combined report in --out and one line per run in --out/index.txt, which
-keeps the lines of earlier runs.`,
+keeps the lines of earlier runs. A checker or fault that had nothing to do in fewer than half of a
+scenario's seeds is counted and excused.`,
 		Example: `  lgos-sim run partition-heal --nodes 1000 --seed 7
   lgos-sim run --all --seeds 1..50 --nodes 60 --jobs 2 --junit junit.xml
   lgos-sim run partition-heal --against v0.1
@@ -165,6 +166,9 @@ func (f *runFlags) run(cmd *cobra.Command, args []string) error {
 		}
 	})
 	m.Close()
+	if several {
+		excuseMinorities(p, jobs, finished)
+	}
 	return f.finish(p, finished, out, several)
 }
 

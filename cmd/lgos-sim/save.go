@@ -83,7 +83,6 @@ func (f *runFlags) save(j job, o *scenarios.Outcome, out string, several bool) j
 func (f *runFlags) finish(p *printer, finished []jobResult, out string, several bool) error {
 	var records []*results.Record
 	worst, skipped := results.Pass, 0
-	tally := map[results.Outcome]int{}
 	var firstErr error
 	for _, d := range finished {
 		firstErr = firstError(firstErr, d.err)
@@ -92,9 +91,7 @@ func (f *runFlags) finish(p *printer, finished []jobResult, out string, several 
 		}
 		if d.record != nil {
 			records = append(records, d.record)
-			o := d.record.Grade().Outcome
-			worst = results.Worse(worst, o)
-			tally[o]++
+			worst = results.Worse(worst, d.record.Grade().Outcome)
 		}
 	}
 	if len(records) > 0 {
@@ -104,13 +101,7 @@ func (f *runFlags) finish(p *printer, finished []jobResult, out string, several 
 			firstErr = firstError(firstErr, writeJUnit(f.junit, records))
 		}
 		if several {
-			var parts []string
-			for _, o := range results.Outcomes() {
-				if n := tally[o]; n > 0 {
-					parts = append(parts, fmt.Sprintf("%d %s", n, strings.Replace(string(o), "pass", "as expected", 1)))
-				}
-			}
-			fmt.Fprintf(p, "%s %d runs: %s\n", p.mark(worst, 7), len(records), strings.Join(parts, ", "))
+			fmt.Fprintf(p, "%s %d runs: %s\n", p.mark(worst, 7), len(records), tally(records))
 			index := filepath.Join(out, indexName)
 			firstErr = firstError(firstErr, writeIndex(index, finished))
 			fmt.Fprintln(p, "index   "+index)

@@ -23,8 +23,6 @@ func MissingSubject(s *Scenario, checker string) string {
 		return "the scenario only reads"
 	case !writes && len(s.Steps) > 0 && checker == "confidentiality":
 		return "the scenario only reads"
-	case checker == "durability" && len(s.Steps) > 0 && s.Nodes <= s.Node.Quorum() && !slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Count == 0 }):
-		return "the scenario has too few hosts for a write to become durable"
 	case checker == "compute" && !has("compute", "submit_task") && !has("tasks", "run_task"):
 		return "the scenario submits no compute tasks"
 	case checker == "compatibility" && startsUniform(s):

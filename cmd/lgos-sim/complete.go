@@ -15,7 +15,7 @@ import (
 func addCompletions(root *cobra.Command) {
 	for _, cmd := range root.Commands() {
 		switch _, operands, _ := strings.Cut(cmd.Use, " "); {
-		case strings.Contains(operands, "NAME|FILE…"):
+		case strings.Contains(operands, "NAME|FILE") && strings.Contains(operands, "…"):
 			cmd.ValidArgsFunction = completeScenario("")
 		case strings.HasPrefix(operands, "NAME|FILE"):
 			cmd.ValidArgsFunction = firstOnly(completeScenario(""))

@@ -7,8 +7,10 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
+	"github.com/lifegraph-os/lgos-sim/internal/priority"
 	"github.com/lifegraph-os/lgos-sim/internal/suggest"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
@@ -19,11 +21,12 @@ type coverage struct {
 	scenarios map[string]bool           // those that have a record
 	checkedIn map[string]string         // by property: a scenario in which it had a case
 	skipped   map[string]map[string]int // by property and reason
+	runs      map[string]priority.Entry // by scenario: its last record, with the properties of all
 }
 
 // readCoverage reads every record under a folder, apart from those of the ignored scenarios.
 func readCoverage(folder string, ignored []string) (*coverage, error) {
-	c := &coverage{scenarios: map[string]bool{}, checkedIn: map[string]string{}, skipped: map[string]map[string]int{}}
+	c := &coverage{scenarios: map[string]bool{}, checkedIn: map[string]string{}, skipped: map[string]map[string]int{}, runs: map[string]priority.Entry{}}
 	// The separator makes WalkDir enter a folder that is a symbolic link.
 	err := filepath.WalkDir(folder+string(filepath.Separator), func(path string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() || d.Name() != results.FileName {
@@ -44,10 +47,12 @@ func readCoverage(folder string, ignored []string) (*coverage, error) {
 func (c *coverage) add(r *results.Record) {
 	c.records++
 	c.scenarios[r.Scenario] = true
+	run := priority.Entry{Scenario: r.Scenario, Nodes: r.Nodes, Cost: time.Duration(r.Cost.Wall), Properties: c.runs[r.Scenario].Properties}
 	for _, v := range r.Verdicts {
 		for _, p := range v.Properties {
 			if p.Checked > 0 {
 				c.checkedIn[p.ID] = r.Scenario
+				run.Properties = append(run.Properties, p.ID)
 			}
 			for _, skip := range p.Skipped {
 				if c.skipped[p.ID] == nil {
@@ -57,6 +62,9 @@ func (c *coverage) add(r *results.Record) {
 			}
 		}
 	}
+	slices.Sort(run.Properties)
+	run.Properties = slices.Compact(run.Properties)
+	c.runs[r.Scenario] = run
 }
 
 // idle returns a line for each property that has neither a case nor an exemption, and then the remedy.

@@ -1,9 +1,11 @@
 // Command propertycheck fails if a property of the checkers had no case in any record under a folder. A run calls a checker
 // vacuous only if none of its properties had a case, so one idle property would go unnoticed.
 //
-//	go run ./internal/propertycheck FOLDER
+//	go run ./internal/propertycheck [-update] FOLDER
 //
-// It exits with 1 if a property is idle or an exemption is stale, and with 3 if it cannot read its input.
+// It also checks that the scenarios which ci runs first still cover every property; -update makes their table anew.
+//
+// It exits with 1 if a property is idle, or an exemption or that table is stale, and with 3 if it cannot read its input.
 package main
 
 import (
@@ -15,6 +17,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
+	"github.com/lifegraph-os/lgos-sim/internal/priority"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
@@ -40,10 +43,13 @@ type suite struct {
 	scenarios  []string // the built-in scenarios whose records count
 	ignored    []string // those whose records do not
 	exemptions []byte   // the text of exemptionsFile
+
+	table     []priority.Entry // the order of the scenarios in ci
+	tableFile string           // where -update writes it
 }
 
 func builtIn() suite {
-	s := suite{exemptions: committedExemptions}
+	s := suite{exemptions: committedExemptions, table: priority.BuiltIn(), tableFile: priority.File}
 	for _, p := range checkers.Properties() {
 		s.properties = append(s.properties, p.ID)
 	}
@@ -58,8 +64,12 @@ func builtIn() suite {
 }
 
 func run(args []string, s suite, stdout, stderr io.Writer) int {
+	update := len(args) > 0 && args[0] == "-update"
+	if update {
+		args = args[1:]
+	}
 	if len(args) != 1 || strings.HasPrefix(args[0], "-") {
-		fmt.Fprintln(stderr, "usage: go run ./internal/propertycheck FOLDER, where FOLDER has the records of all scenarios")
+		fmt.Fprintln(stderr, "usage: go run ./internal/propertycheck [-update] FOLDER, where FOLDER has the records of all scenarios")
 		return exitUsage
 	}
 	exemptions, listErr := parseExemptions(s.exemptions)
@@ -70,6 +80,17 @@ func run(args []string, s suite, stdout, stderr io.Writer) int {
 		return exitUsage
 	}
 	problems := append(seen.idle(s, exemptions), seen.stale(s, exemptions)...)
+	if update && len(problems) == 0 {
+		s.table = seen.ordered(s)
+		err = os.WriteFile(s.tableFile, []byte(priority.Format(s.table)), 0o644)
+		if err != nil {
+			fmt.Fprintln(stderr, "propertycheck:", err)
+			return exitUsage
+		}
+	}
+	if len(problems) == 0 {
+		problems = seen.outdated(s)
+	}
 	for _, problem := range problems {
 		fmt.Fprintln(stderr, problem)
 	}

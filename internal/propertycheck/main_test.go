@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/priority"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
@@ -82,6 +83,9 @@ func TestVerdict(t *testing.T) {
 				ignored:    []string{"needs-model"},
 				exemptions: []byte(cmp.Or(c.exemptions, "[]")),
 			}
+			for _, name := range s.scenarios {
+				s.table = append(s.table, priority.Entry{Scenario: name, Properties: s.properties})
+			}
 			expect(t, []string{folder}, s, c.code, c.want)
 		})
 	}
@@ -111,5 +115,23 @@ func TestCommittedExemptions(t *testing.T) {
 	}
 	if !slices.Contains(s.properties, "convergence/goals-views") || !slices.Contains(s.scenarios, "calm-day") {
 		t.Errorf("the suite lacks built-in names: it has %d properties and %d scenarios", len(s.properties), len(s.scenarios))
+	}
+}
+
+// TestTable checks that a table which no longer fits the records fails, and that -update corrects it.
+func TestTable(t *testing.T) {
+	folder := t.TempDir()
+	writeRecord(t, folder, "first", results.Property{ID: "demo/a", Checked: 1})
+	writeRecord(t, folder, "second", results.Property{ID: "demo/b", Checked: 1})
+	s := suite{properties: []string{"demo/a", "demo/b"}, scenarios: []string{"first", "second"}, exemptions: []byte("[]")}
+	expect(t, []string{folder}, s, exitFail, "lacks 2 scenarios")
+	s.table = []priority.Entry{{Scenario: "first", Properties: s.properties}, {Scenario: "second"}, {Scenario: "gone"}}
+	expect(t, []string{folder}, s, exitFail, "demo/b: has a case in second, but in no scenario that ci runs first")
+	expect(t, []string{folder}, s, exitFail, "gone: "+priority.File+" lists it")
+	s.tableFile = filepath.Join(t.TempDir(), "table")
+	expect(t, []string{"-update", folder}, s, 0, "2 of 2 properties")
+	b, err := os.ReadFile(s.tableFile)
+	if err != nil || !strings.HasSuffix(string(b), "first 0 0s\n\tdemo/a\nsecond 0 0s\n\tdemo/b\n") {
+		t.Errorf("%v:\n%s", err, b)
 	}
 }

@@ -1,0 +1,60 @@
+package main
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/internal/plural"
+	"github.com/lifegraph-os/lgos-sim/internal/priority"
+)
+
+const updateAdvice = "Run go run ./internal/propertycheck -update FOLDER at the root of the module, to make " + priority.File + " anew."
+
+// maxUnlisted is the share of the scenarios that the table may lack. ci assumes an average cost for them.
+const maxUnlisted = 0.1
+
+// ordered returns the table in which ci finds the order of the scenarios. It holds only declared properties.
+func (c *coverage) ordered(s suite) []priority.Entry {
+	var entries []priority.Entry
+	for _, name := range slices.Sorted(maps.Keys(c.runs)) {
+		e := c.runs[name]
+		e.Properties = slices.DeleteFunc(slices.Clone(e.Properties), func(id string) bool { return !slices.Contains(s.properties, id) })
+		if slices.Contains(s.scenarios, name) {
+			entries = append(entries, e)
+		}
+	}
+	return priority.Order(entries)
+}
+
+// outdated returns a line for each way in which the table no longer fits the records, and then the remedy: the scenarios
+// that it puts first must cover every property that any scenario does.
+func (c *coverage) outdated(s suite) (lines []string) {
+	covered := map[string]bool{}
+	listed := 0
+	for _, e := range s.table {
+		if !slices.Contains(s.scenarios, e.Scenario) {
+			lines = append(lines, fmt.Sprintf("%s: %s lists it, and there is no such scenario", e.Scenario, priority.File))
+			continue
+		}
+		listed++
+		if len(e.Properties) > 0 {
+			for _, id := range c.runs[e.Scenario].Properties {
+				covered[id] = true
+			}
+		}
+	}
+	for _, id := range s.properties {
+		if c.checkedIn[id] != "" && !covered[id] {
+			lines = append(lines, fmt.Sprintf("%s: has a case in %s, but in no scenario that ci runs first", id, c.checkedIn[id]))
+		}
+	}
+	unlisted := len(s.scenarios) - listed
+	if float64(unlisted) > maxUnlisted*float64(len(s.scenarios)) {
+		lines = append(lines, priority.File+" lacks "+plural.Count(unlisted, "scenario"))
+	}
+	if len(lines) > 0 {
+		lines = append(lines, updateAdvice)
+	}
+	return lines
+}

@@ -21,6 +21,7 @@ type (
 func (b *builder) scriptEnv() *script.Env {
 	env := spec.ScriptEnv(&b.scenario)
 	env.Wall0 = wall0
+	env.StepsMayFail = spec.ChecksOnlyInvariants(b.settings.Set)
 	env.Open = b.data.open
 	for i := range env.Spaces {
 		env.Spaces[i].ID = b.layout.spaces[i].id
@@ -84,7 +85,7 @@ func (b *builder) addScript() (err error) {
 	for _, w := range plan.Faults { // a shrunk plan has windows, but its scenario has no faults
 		env.MetricSources = append(env.MetricSources, w.Kind)
 	}
-	b.script, err = script.NewRun(env, plan, b.scenario.Assert)
+	b.script, err = script.NewRun(env, plan, b.countedAssertions())
 	if err != nil {
 		return err
 	}
@@ -103,10 +104,10 @@ func (b *builder) addScriptVerdicts(r *results.Record, res *sim.Result, end sim.
 	if b.script == nil || res.Problem.Code == sim.Hung {
 		return
 	}
-	verdicts := b.script.Verdicts(r, end)
+	verdicts := b.countedVerdicts(b.script.Verdicts(r, end))
 	r.Warnings = append(r.Warnings, b.script.Warnings(r.Cut != "" || r.Broke != "", end)...)
 	for _, v := range verdicts {
-		if v.Outcome == results.Vacuous {
+		if v.Outcome == results.Vacuous && v.Waived == "" {
 			v.Waived = vacuityWaiver(&b.scenario, sim.Verdict{Checker: v.Checker})
 		}
 		r.Verdicts = append(r.Verdicts, v)

@@ -80,7 +80,7 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	}
 	res := w.Run()
 	if err := compute.Err(); err != nil {
-		return nil, err
+		return nil, noModel{err}
 	}
 	if res.Problem.Code == sim.Hung {
 		b.config.Checkers = nil // the stuck call may still be changing them

@@ -48,6 +48,26 @@ func RuledOut() string {
 	return ""
 }
 
+// Missing returns why this machine cannot run a text job without a download, with the remedy, or "" if it can.
+func Missing(job string) string {
+	why := RuledOut()
+	if why != "" {
+		return why
+	}
+	if device.LoadONNX(device.Options{}) != nil {
+		return "there is no ONNX Runtime; lgos-sim devices shows how to install it"
+	}
+	store, err := modelstore.FromEnvironment("")
+	if err != nil {
+		return err.Error()
+	}
+	source, _ := modelstore.ForJob(job)
+	if store.Check(source) != nil {
+		return fmt.Sprintf("%s is missing or damaged; lgos-sim models fetch %s downloads it", source.Name, job)
+	}
+	return ""
+}
+
 // model is a loaded model. It is safe for concurrent use.
 type model interface {
 	do(input []byte) ([]byte, error)

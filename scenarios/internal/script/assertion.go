@@ -1,6 +1,7 @@
 package script
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -146,6 +147,11 @@ func (r *Run) finish(a *assertion, c coverage, v sim.View) {
 // fail records the violation of an assertion about state.
 func (r *Run) fail(a *assertion, now time.Duration, wrong []mismatch, v sim.View) {
 	first := wrong[0]
+	if r.env.StepsMayFail && errors.As(first.err, new(noValue)) {
+		a.skip("a step that it uses has no result")
+		a.unchecked = fmt.Sprintf("%v was not checked: it got %v", a, first.err)
+		return
+	}
 	when := a.when()
 	if a.mode == always || a.mode == never {
 		when = fmt.Sprintf("at %v, in the period %s", now, when)

@@ -26,6 +26,11 @@ func faultSteps() []string { return []string{crashStep, restartStep, cutStep, he
 // isFault reports whether a step is one of those. With unchecked, any name is sent as a request.
 func isFault(s *Step) bool { return slices.Contains(faultSteps(), s.Do) && !s.Unchecked }
 
+// CountRequests returns how many of the steps are requests, and so have a result.
+func CountRequests(steps []Step) int {
+	return len(slices.DeleteFunc(slices.Clone(steps), func(s Step) bool { return isFault(&s) }))
+}
+
 // faultKind returns the kind of window that a step begins, or "".
 func faultKind(s *Step) string {
 	power, _ := quantity.Bool(fmt.Sprint(s.With["power"]))

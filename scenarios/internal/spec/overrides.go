@@ -39,6 +39,10 @@ func Keys(s Scenario) []KeyDoc {
 func Apply(s Scenario, set map[string]string) (Scenario, error) {
 	s.Work = slices.Clone(s.Work)
 	known := keys(&s)
+	if !hasClaims(&s) { // a folder may mix stories with other scenarios, and a shrunk plan may have lost its assertions
+		set = maps.Clone(set)
+		delete(set, ChecksKey)
+	}
 	for _, name := range slices.Sorted(maps.Keys(set)) {
 		i := slices.IndexFunc(known, func(k key) bool { return k.Name == name })
 		if i < 0 {
@@ -80,6 +84,9 @@ func keys(s *Scenario) []key {
 	add("loss", "fraction of packets that the network drops", s.Network.Loss, setLoss)
 	if s.hasByzantine() {
 		add("liars", "off: run the same workload with every Byzantine node made honest", "on", setByzantine)
+	}
+	if hasClaims(s) {
+		add(ChecksKey, "invariants: only the checkers and the assertions with invariant: true count", checkAll, checkChecks)
 	}
 	add("strategy", "broadcast strategy of node release 3: plumtree, flood or gossipsub", s.Node.strategy(), setStrategy)
 	if UsesBroadcast(s) {

@@ -1,0 +1,50 @@
+package scenarios
+
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/internal/plural"
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
+)
+
+// leftOutWhy ends the sentence about steps or assertions that do not count.
+const leftOutWhy = " left out, because the run checks only invariants"
+
+// countedAssertions returns the assertions that the run checks.
+func (b *builder) countedAssertions() []Assertion {
+	if !spec.ChecksOnlyInvariants(b.settings.Set) {
+		return b.scenario.Assert
+	}
+	return slices.DeleteFunc(script.Named(b.scenario.Assert), func(a Assertion) bool { return !a.Invariant })
+}
+
+// countedVerdicts returns the verdicts on steps and assertions as they count. In a run that checks only invariants,
+// they say what was left out.
+func (b *builder) countedVerdicts(verdicts []results.Verdict) []results.Verdict {
+	if !spec.ChecksOnlyInvariants(b.settings.Set) {
+		return verdicts
+	}
+	waived := func(checker, why string) results.Verdict {
+		return results.Verdict{Checker: checker, Outcome: results.Vacuous, Why: why, Waived: why}
+	}
+	var counted []results.Verdict
+	steps := len(script.StepsOf(&b.config.Plan))
+	if steps > 0 {
+		counted = append(counted, waived(script.StepsChecker, "the results of "+plural.Count(steps, "step")+leftOutWhy))
+	}
+	leftOut := len(b.scenario.Assert) - len(b.countedAssertions())
+	why := plural.Count(leftOut, "assertion") + leftOutWhy
+	i := slices.IndexFunc(verdicts, func(v results.Verdict) bool { return v.Checker == script.AssertionsChecker })
+	switch {
+	case i >= 0:
+		if leftOut > 0 && verdicts[i].Outcome == results.Pass {
+			verdicts[i].Why += "; " + why
+		}
+		counted = append(counted, verdicts[i])
+	case leftOut > 0:
+		counted = append(counted, waived(script.AssertionsChecker, why))
+	}
+	return counted
+}

@@ -1,0 +1,80 @@
+package scenarios
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/internal/models"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+)
+
+// ErrNoModel matches the error of a run that needed a pretrained model which this machine cannot run.
+var ErrNoModel = errors.New("a pretrained model is missing")
+
+// noModel is an error that also matches ErrNoModel.
+type noModel struct{ error }
+
+func (e noModel) Unwrap() []error { return []error{e.error, ErrNoModel} }
+
+// ModelCheck finds the scenarios that need a pretrained model which this machine cannot run. It checks each model once,
+// and downloads nothing. The zero value is ready to use.
+type ModelCheck struct {
+	missing map[string]string // by job
+}
+
+// Missing says what this machine lacks to run the scenario, or returns "". What an agent in a file of its own needs
+// shows only when it runs: see ErrNoModel.
+func (c *ModelCheck) Missing(s Scenario) string {
+	if c.missing == nil {
+		c.missing = map[string]string{}
+	}
+	for _, job := range modelJobs(&s) {
+		_, checked := c.missing[job]
+		if !checked {
+			c.missing[job] = models.Missing(job)
+		}
+		if c.missing[job] != "" {
+			return "a pretrained model is needed, and " + c.missing[job]
+		}
+	}
+	return ""
+}
+
+// modelJobs returns the jobs of pretrained models that a scenario's workloads and steps ask for.
+func modelJobs(s *Scenario) (jobs []string) {
+	for _, w := range s.Work {
+		switch w := w.Spec.(type) {
+		case *workload.Tasks:
+			jobs = append(jobs, w.Kernels...)
+		case *workload.Agents:
+			if len(w.Agents) == 0 && w.File == "" {
+				jobs = append(jobs, agentJob("summary", w.Args))
+			}
+			for _, agent := range w.Agents {
+				jobs = append(jobs, agentJob(agent, w.Args))
+			}
+		}
+	}
+	for _, step := range s.Steps {
+		if script.Exercises([]Step{step}, func(string, bool) bool { return true }) {
+			kernel, _ := step.With["kernel"].(string)
+			agent, _ := step.With["agent"].(string)
+			args, _ := step.With["args"].(map[string]any)
+			jobs = append(jobs, kernel, agentJob(agent, args))
+		}
+	}
+	return slices.DeleteFunc(jobs, func(job string) bool { return job != gpu.TextEmbed && job != gpu.TextGenerate })
+}
+
+// agentJob returns the job of a pretrained model that a built-in agent runs with these arguments, or "".
+func agentJob(agent string, args map[string]any) string {
+	switch {
+	case agent == "search", agent == "roomsearch" && args["semantic"] == true:
+		return gpu.TextEmbed
+	case agent == "summary" && args["generate"] == true:
+		return gpu.TextGenerate
+	}
+	return ""
+}

@@ -5,6 +5,7 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -31,18 +32,24 @@ const ciBudget = 10 * time.Minute
 type ciFlags struct {
 	ci.Options
 	plans, known, annotations, compare string
+	shard                              string
 	against                            againstFlags
 }
 
 func newCI() *cobra.Command {
 	f := &ciFlags{}
 	cmd := &cobra.Command{
-		Use:   "ci [NAME|FILE…]",
+		Use:   "ci [NAME|FILE|FOLDER…]",
 		Short: "Check a commit within a time budget",
 		Long: `ci replays the regression plans and runs every scenario at a small size. It spends half of the
 remaining budget on the scenarios with more seeds, and half on a sweep. All seeds are derived from
 the commit. If you name scenarios, ci runs only those, and sweeps over them instead of generated
 ones. Each distinct failure is shrunk and explained; 30 % of the budget is reserved for that.
+
+In a run whose faults, size, workload or network ci has changed, only the checkers and the
+assertions with invariant: true count. Scenarios that need a pretrained model are left out if it or
+ONNX Runtime is not installed. The scenarios that cover most properties run first, and if the budget
+is too short, ci says which would suffice.
 
 OUT receives ` + ci.JUnitName + `, ` + ci.SummaryName + `, GitLab's ` + ci.QualityName + `, and a folder finds/NAME
 for each failure, with its plan, record and explanation. In GitHub Actions, failures are also
@@ -60,6 +67,7 @@ Exit codes: 0 pass; 1 a failure; 2 interrupted, out of budget before all plans a
 a vacuous or invalid run; 3 usage or setup error.`,
 		Example: `  lgos-sim ci --budget 10m --commit $(git rev-parse HEAD)
   lgos-sim ci --seeds 100 --commit 3c2042c --known known-failures.yaml
+  lgos-sim ci scenarios/ --strict --shard 2/4 --budget 5m --commit 3c2042c
   lgos-sim ci partition-heal mine.yaml --budget 2m --commit 3c2042c`,
 		RunE: func(cmd *cobra.Command, args []string) error { return f.run(cmd, args) },
 	}
@@ -68,7 +76,9 @@ a vacuous or invalid run; 3 usage or setup error.`,
 	fs.DurationVar(&f.Budget, "budget", 0, "total wall-clock time (default: 10m, or no limit with --seeds)")
 	fs.IntVar(&f.Runs, "seeds", 0, "number of sweep runs, and the most for scenarios with more seeds;\n0 leaves it to the budget")
 	fs.IntVarP(&f.Jobs, "jobs", "j", 0, "parallel runs; 0 is one per core")
-	fs.IntVar(&f.Nodes, "nodes", 0, "nodes per run; 0 is at most 60 in scenarios and random in the sweep")
+	fs.IntVar(&f.Nodes, "nodes", 0, "the most nodes of a scenario (default 60), and the nodes of a\ngenerated run (default: random)")
+	fs.StringVar(&f.shard, "shard", "", "do only part `I/N` of the plans, scenarios and --seeds; I is 1 to N")
+	fs.BoolVar(&f.Strict, "strict", false, strictUsage)
 	f.against.add(fs)
 	fs.StringVar(&f.Out, "out", ciDir, "write the results to `FOLDER`")
 	fs.StringVar(&f.plans, "plans", "", "replay the plans in `FOLDER` instead of the built-in regression plans")
@@ -79,57 +89,84 @@ a vacuous or invalid run; 3 usage or setup error.`,
 	return cmd
 }
 
+// run writes and publishes the report however ci ends, as long as --out can take it.
 func (f *ciFlags) run(cmd *cobra.Command, args []string) error {
-	if err := f.options(cmd.ErrOrStderr(), args); err != nil {
-		return err
-	}
-	if os.Getenv("GOGC") == "" {
-		defer debug.SetGCPercent(debug.SetGCPercent(scenarios.GCPercent))
-	}
 	p := newPrinter(cmd.OutOrStdout())
-	dir, err := os.MkdirTemp("", "lgos-sim-before-")
-	if err != nil {
-		return err
-	}
-	defer os.RemoveAll(dir)
-	f.comparing(dir)
-	sweep := func(seed uint64) *sweepFlags {
-		return &sweepFlags{seed: seed, nodes: f.sweepNodes(), against: f.against}
-	}
-	f.Context = cmd.Context()
-	f.Again = func(ctx context.Context, seed uint64, r search.Recipe) (string, error) {
-		return sweep(seed).repeatInSubprocess(ctx, args, r)
-	}
-	f.Line = func(seed uint64, r search.Recipe) string {
-		return "lgos-sim " + shell.Join(sweep(seed).replayArgs(args, r))
-	}
-	f.Phase = func(r *ci.Report, what string) {
-		if len(r.Plans) == 0 && len(r.Scenarios) == 0 {
-			fmt.Fprintf(p, "ci of commit %s · seed %d\n", r.Commit, r.Seed)
+	r, cause := f.test(cmd, p, args)
+	began := r != nil
+	if !began {
+		var err error
+		r, err = ci.Aborted(f.Options, cause)
+		if err != nil {
+			return cause
 		}
-		fmt.Fprintf(p, "  %s…\n", what)
 	}
-	f.Tell = func(find *ci.Find) { io.WriteString(p, find.Text()) }
-	f.Say = func(what string) { p.row("note    ", what) }
-	r, err := ci.Run(f.Options)
+	err := r.Write(f.Out)
+	if err == nil {
+		err = f.publish(p, r)
+	}
 	if err != nil {
-		return err
+		return errors.Join(cause, err)
 	}
-	if err := r.Write(f.Out); err != nil {
-		return err
+	if began {
+		fmt.Fprint(p, r.Text())
 	}
-	if err := f.publish(p, r); err != nil {
-		return err
-	}
-	fmt.Fprint(p, r.Text())
 	fmt.Fprintln(p, "summary "+filepath.Join(f.Out, ci.SummaryName))
 	switch o := r.Outcome(); {
+	case cause != nil:
+		return cause
 	case r.Interrupted:
 		return exit{o.ExitCode(), "interrupted: the results so far are in " + f.Out}
 	case o != results.Pass:
 		return exit{code: o.ExitCode()}
 	}
 	return nil
+}
+
+// test runs ci. It returns an error, a report or both.
+func (f *ciFlags) test(cmd *cobra.Command, p *printer, args []string) (*ci.Report, error) {
+	err := f.options(cmd.ErrOrStderr(), args)
+	if err != nil {
+		return nil, err
+	}
+	if os.Getenv("GOGC") == "" {
+		defer debug.SetGCPercent(debug.SetGCPercent(scenarios.GCPercent))
+	}
+	dir, err := os.MkdirTemp("", "lgos-sim-before-")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(dir)
+	f.comparing(dir)
+	f.Context = cmd.Context()
+	swept := args
+	f.Again = func(ctx context.Context, seed uint64, r search.Recipe) (string, error) {
+		return f.sweep(seed).repeatInSubprocess(ctx, swept, r)
+	}
+	f.Line = func(seed uint64, r search.Recipe) string {
+		return "lgos-sim " + shell.Join(f.sweep(seed).replayArgs(swept, r))
+	}
+	f.Phase = func(r *ci.Report, what string) {
+		if what == "sweep" && f.Own && len(r.SweepArgs) < len(f.Scenarios) {
+			swept = r.SweepArgs // a folder would stand for more
+		}
+		fmt.Fprintf(p, "  %s…\n", what)
+	}
+	f.Tell = func(find *ci.Find) { io.WriteString(p, find.Text()) }
+	f.Say = func(what string) { p.row("note    ", what) }
+	seed, err := ci.Seed(f.Commit)
+	if err != nil {
+		return nil, err
+	}
+	fmt.Fprintf(p, "ci of commit %s · seed %d%s\n", f.Commit, seed, f.shardText())
+	return ci.Run(f.Options)
+}
+
+func (f *ciFlags) shardText() string {
+	if f.shard == "" {
+		return ""
+	}
+	return " · shard " + f.Shard.String()
 }
 
 // comparing says with what the runs are compared, if with anything. That auto finds nothing is said, and no mistake.
@@ -154,16 +191,43 @@ func (f *ciFlags) comparing(dir string) {
 	}
 }
 
-// sweepNodes is the size of what is swept; 0 is a drawn number.
-func (f *ciFlags) sweepNodes() int {
+// sweep returns the flags with which lgos-sim sweep makes the same runs as ci's sweep.
+func (f *ciFlags) sweep(seed uint64) *sweepFlags {
 	if f.Own {
-		return cmp.Or(f.Nodes, ci.SmallNodes)
+		return &sweepFlags{seed: seed, maxNodes: cmp.Or(f.Nodes, ci.SmallNodes), against: f.against, strict: f.Strict}
 	}
-	return f.Nodes
+	return &sweepFlags{seed: seed, nodes: f.Nodes, against: f.against}
+}
+
+// loadSources reads the named scenarios, files and folders, and prints their warnings. The error has the mistakes of all.
+func loadSources(stderr io.Writer, args []string, strict bool) (list []ci.Source, err error) {
+	names, err := expandFolders(stderr, args)
+	if err != nil {
+		return nil, err
+	}
+	var errs []error
+	for _, name := range names {
+		s, err := findScenario(name)
+		if err == nil {
+			err = reportWarnings(stderr, name, s, strict)
+		}
+		errs = append(errs, err)
+		list = append(list, ci.Source{Arg: name, Scenario: s})
+	}
+	return list, errors.Join(errs...)
 }
 
 // options reads what the flags name.
-func (f *ciFlags) options(stderr io.Writer, args []string) error {
+func (f *ciFlags) options(stderr io.Writer, args []string) (err error) {
+	if f.annotations == "auto" && os.Getenv("GITHUB_ACTIONS") == "true" {
+		f.annotations = "github"
+	}
+	if f.shard != "" {
+		f.Shard, err = ci.ParseShard(f.shard)
+		if err != nil {
+			return err
+		}
+	}
 	if f.Commit == "" {
 		if f.Commit = scenarios.Build().Commit; f.Commit == "" {
 			return fmt.Errorf("--commit: this build has no commit of its own: give one, as in --commit $(git rev-parse HEAD)")
@@ -183,24 +247,16 @@ func (f *ciFlags) options(stderr io.Writer, args []string) error {
 			return err
 		}
 	}
-	if f.annotations == "auto" && os.Getenv("GITHUB_ACTIONS") == "true" {
-		f.annotations = "github"
-	}
-	var err error
 	if f.Against.SHA256, err = f.against.pin(); err != nil {
 		return err
 	}
 	f.Against.Build, f.Against.Share = f.against.build, f.against.share
-	for _, name := range args {
-		s, err := findScenario(name)
-		if err != nil {
-			return err
-		}
-		printWarnings(stderr, s)
-		f.Scenarios = append(f.Scenarios, ci.Source{Arg: name, Scenario: s})
+	f.Scenarios, err = loadSources(stderr, args, f.Strict)
+	if err != nil {
+		return err
 	}
 	if f.Own = len(args) > 0; !f.Own {
-		for _, s := range f.against.mixable(stderr, runnable(stderr, scenarios.All()), cmp.Or(f.Nodes, ci.SmallNodes)) {
+		for _, s := range f.against.mixable(stderr, scenarios.All(), cmp.Or(f.Nodes, ci.SmallNodes)) {
 			f.Scenarios = append(f.Scenarios, ci.Source{Arg: s.Name, Scenario: s})
 		}
 	}

@@ -10,8 +10,6 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"github.com/goccy/go-yaml"
-
 	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
@@ -106,73 +104,4 @@ func TestCIMistakes(t *testing.T) {
 			t.Errorf("over %d columns: %s", results.Columns, line)
 		}
 	}
-}
-
-// TestCIExamples: the example workflows are YAML, call ci as it is, and keep the files that it leaves.
-func TestCIExamples(t *testing.T) {
-	dir := filepath.Join("..", "..", "scripts", "ci-examples")
-	if _, err := ci.ReadKnown(filepath.Join(dir, "known-failures.yaml"), nil, nil); err != nil {
-		t.Error(err)
-	}
-	for _, name := range []string{"github-actions.yml", "gitlab-ci.yml"} {
-		b, err := os.ReadFile(filepath.Join(dir, name))
-		if err != nil {
-			t.Fatal(err)
-		}
-		var whole any
-		if err := yaml.Unmarshal(b, &whole); err != nil {
-			t.Errorf("%s: %v", name, err)
-			continue
-		}
-		calls := 0
-		for _, text := range texts(whole) {
-			for line := range strings.Lines(text) {
-				words := strings.Fields(line)
-				if len(words) < 2 || filepath.Base(words[0]) != "lgos-sim" {
-					continue
-				}
-				calls++
-				cmd, rest, err := newRoot().Find(words[1:])
-				if err == nil {
-					err = cmd.ParseFlags(rest)
-				}
-				if err != nil || cmd.Name() != "ci" || len(cmd.Flags().Args()) > 0 {
-					t.Errorf("%s: %s: %v", name, line, err)
-					continue
-				}
-				out, known := cmd.Flag("out").Value.String(), cmd.Flag("known").Value.String()
-				if _, err := os.Stat(filepath.Join("..", "..", known)); err != nil || !cmd.Flag("commit").Changed || !cmd.Flag("budget").Changed {
-					t.Errorf("%s: %s: %v", name, line, err)
-				}
-				for _, file := range regexp.MustCompile(`\S+/[\w-]+\.(xml|json|md)\b`).FindAllString(string(b), -1) {
-					if rest, ok := strings.CutPrefix(file, out+"/"); !ok || rest != ci.JUnitName && rest != ci.QualityName && rest != ci.SummaryName {
-						t.Errorf("%s keeps %s, which ci does not leave", name, file)
-					}
-				}
-				if strings.Count(string(b), out) < 2 {
-					t.Errorf("%s does not keep %s", name, out)
-				}
-			}
-		}
-		if calls != 1 {
-			t.Errorf("%s calls ci %d times", name, calls)
-		}
-	}
-}
-
-// texts are all texts in what YAML holds.
-func texts(v any) (all []string) {
-	switch v := v.(type) {
-	case string:
-		all = append(all, v)
-	case []any:
-		for _, x := range v {
-			all = append(all, texts(x)...)
-		}
-	case map[string]any:
-		for _, x := range v {
-			all = append(all, texts(x)...)
-		}
-	}
-	return all
 }

@@ -33,6 +33,8 @@ type sweepFlags struct {
 	runs            int
 	span            time.Duration
 	jobs, nodes     int
+	maxNodes        int
+	strict          bool
 	set             []string
 	out, only       string
 	fresh, repeat   float64
@@ -45,16 +47,18 @@ type sweepFlags struct {
 func newSweep() *cobra.Command {
 	f := &sweepFlags{}
 	cmd := &cobra.Command{
-		Use:   "sweep [NAME|FILE…]",
+		Use:   "sweep [NAME|FILE|FOLDER…]",
 		Short: "Search for failures with generated and mutated scenarios",
 		Long: `Run one simulation after another, and save the plan of each that fails. Without a name, every
 scenario is generated at random: its faults, Byzantine nodes, workloads, node releases and size.
 With names, those scenarios run in turn with new seeds. A run that shows new behaviour is mutated
-later: its faults, size, workload, network or network seed are changed.
+later: its faults, size, workload, network or network seed are changed. If more than its seeds
+differs from the scenario, only the checkers and the assertions with invariant: true count.
 
 All choices follow from --seed. Replay a finding from its plan, or with sweep --only RECIPE.
 Finished runs are stored in --out/` + search.HistoryName + ` (SQLite), so repeating an interrupted command
-resumes it. A generated run in which a fault had no effect counts as invalid, not as a failure.
+resumes it. A run in which a checker or fault had nothing to do is only counted, unless that is so
+in half of the runs of a scenario as written.
 
 Worker processes do the runs, fed by an embedded NATS JetStream server. With --nats the sweep uses
 an external server, which lgos-sim worker can join from any number of machines. The runs and their
@@ -75,6 +79,8 @@ goal that a generated sweep of 600 runs or more never reached.`,
 	fs.DurationVar(&f.span, "for", 0, "start no new run after this much real time")
 	fs.IntVarP(&f.jobs, "jobs", "j", 0, "local worker processes (default: one per core, or none with --nats)")
 	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes (default: random, or the scenario's)")
+	fs.IntVar(&f.maxNodes, "max-nodes", 0, "run larger scenarios with this many nodes, if they allow it")
+	fs.BoolVar(&f.strict, "strict", false, strictUsage)
 	fs.StringArrayVar(&f.set, "set", nil, "override a setting of the scenarios, as `KEY=VALUE`")
 	f.against.add(fs)
 	fs.StringVar(&f.out, "out", sweepDir, "`FOLDER` for the history and findings")
@@ -95,7 +101,7 @@ func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 	if f.history {
 		return f.printHistory(p)
 	}
-	o, err := f.options(cmd.ErrOrStderr(), args)
+	o, args, err := f.options(cmd.ErrOrStderr(), args)
 	if err != nil {
 		return err
 	}
@@ -122,6 +128,7 @@ func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 		return nil
 	}
 	o.Again = func(ctx context.Context, r search.Recipe) (string, error) { return f.repeatInSubprocess(ctx, args, r) }
+	o.Warn = func(scenario, warning string) { p.row("warning ", scenario+": "+warning) }
 	o.Found = func(r search.SweepRun) { f.printFinding(p, r, args) }
 	lastProgress := time.Now()
 	o.Tick = func(s search.SweepSummary) {
@@ -137,47 +144,88 @@ func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 	return f.finish(p, s, args)
 }
 
-func (f *sweepFlags) options(stderr io.Writer, args []string) (o search.SweepOptions, err error) {
-	switch {
-	case f.runs < 0:
-		return o, fmt.Errorf("--seeds %d: give a count", f.runs)
-	case f.jobs < 0:
-		return o, fmt.Errorf("--jobs %d is negative", f.jobs)
-	case f.ahead < 0:
-		return o, fmt.Errorf("--ahead %d is negative", f.ahead)
-	case f.span < 0:
-		return o, fmt.Errorf("--for %v: give a time such as 10m", f.span)
-	case !(f.fresh >= 0 && f.fresh <= 1) || !(f.repeat >= 0 && f.repeat <= 1):
-		return o, fmt.Errorf("--fresh and --repeat are fractions in 0..1")
-	case f.nodes != 0 && f.nodes < 8:
-		return o, fmt.Errorf("--nodes %d: a sweep needs 8 or more", f.nodes)
+// options also returns the arguments that stand for the scenarios of the sweep.
+func (f *sweepFlags) options(stderr io.Writer, args []string) (o search.SweepOptions, swept []string, err error) {
+	err = f.check(len(args) > 0)
+	if err != nil {
+		return o, nil, err
 	}
 	o = search.SweepOptions{Fresh: f.fresh, Runs: f.runs, For: f.span, Jobs: f.jobs, Ahead: f.ahead, Out: f.out, Repeat: f.repeat}
 	if o.Runs == 0 && o.For == 0 {
 		o.Runs = 200
 	}
-	o.Resume = f.resume
-	o.Swarm = search.Swarm{Seed: f.seed, Nodes: f.nodes}
+	o.Resume, o.Strict = f.resume, f.strict
+	o.Swarm = search.Swarm{Seed: f.seed, Nodes: f.nodes, MaxNodes: f.maxNodes}
 	if o.Against.SHA256, err = f.against.pin(); err != nil {
-		return o, err
+		return o, nil, err
 	}
 	o.Against.Build, o.Against.Share = f.against.build, f.against.share
 	if o.Set, err = parseSet(f.set); err != nil {
-		return o, err
+		return o, nil, err
 	}
-	for _, name := range args {
-		s, err := findScenario(name)
-		if err != nil {
-			return o, err
-		}
-		printWarnings(stderr, s)
-		text, err := s.YAML()
-		if err != nil {
-			return o, err
-		}
-		o.Bases = append(o.Bases, func() (scenarios.Scenario, error) { return scenarios.Parse(name, text) })
+	swept, err = f.addBases(stderr, &o.Swarm, args)
+	return o, swept, err
+}
+
+// check validates the flags.
+func (f *sweepFlags) check(named bool) error {
+	switch {
+	case f.runs < 0:
+		return fmt.Errorf("--seeds %d: give a count", f.runs)
+	case f.jobs < 0:
+		return fmt.Errorf("--jobs %d is negative", f.jobs)
+	case f.ahead < 0:
+		return fmt.Errorf("--ahead %d is negative", f.ahead)
+	case f.span < 0:
+		return fmt.Errorf("--for %v: give a time such as 10m", f.span)
+	case !(f.fresh >= 0 && f.fresh <= 1) || !(f.repeat >= 0 && f.repeat <= 1):
+		return fmt.Errorf("--fresh and --repeat are fractions in 0..1")
+	case f.nodes != 0 && f.nodes < 8 && !named:
+		return fmt.Errorf("--nodes %d: a sweep needs 8 or more", f.nodes)
+	case f.nodes != 0 && f.nodes < 2:
+		return fmt.Errorf("--nodes %d: a run needs 2 or more", f.nodes)
+	case f.maxNodes != 0 && f.maxNodes < 2:
+		return fmt.Errorf("--max-nodes %d: a run needs 2 or more", f.maxNodes)
+	case f.maxNodes != 0 && (f.nodes != 0 || !named):
+		return fmt.Errorf("--max-nodes limits the size of named scenarios: name some, and remove --nodes")
 	}
-	return o, nil
+	return nil
+}
+
+// addBases adds the named scenarios to a swarm, and returns the arguments that stand for them. Of a folder, it leaves out
+// those that need a model that is not installed, unless other machines do the runs or a recipe counts on them.
+func (f *sweepFlags) addBases(stderr io.Writer, w *search.Swarm, args []string) ([]string, error) {
+	sources, err := loadSources(stderr, args, f.strict)
+	if err != nil {
+		return nil, err
+	}
+	note := func(format string, a ...any) { newPrinter(stderr).row("note    ", fmt.Sprintf(format, a...)) }
+	var models scenarios.ModelCheck
+	var kept []string
+	for _, s := range sources {
+		if !slices.Contains(args, s.Arg) && f.link.URL == "" && f.only == "" {
+			why := models.Missing(s.Scenario)
+			if why != "" {
+				note("left out %s: %s", s.Arg, why)
+				continue
+			}
+		}
+		if f.nodes != 0 && w.NodesOf(s.Scenario) != f.nodes {
+			note("%s keeps its %d nodes, because each of its groups has a count", s.Arg, s.Scenario.Nodes)
+		}
+		err := w.AddBase(s.Scenario)
+		if err != nil {
+			return nil, err
+		}
+		kept = append(kept, s.Arg)
+	}
+	switch {
+	case len(kept) == len(sources):
+		return args, nil
+	case len(kept) == 0:
+		return nil, exit{exitNotGreen, "there is nothing to sweep: every scenario was left out"}
+	}
+	return kept, nil
 }
 
 // replayArgs returns the arguments that repeat one run of the sweep.
@@ -186,6 +234,12 @@ func (f *sweepFlags) replayArgs(args []string, r search.Recipe) []string {
 	line = append(line, "--seed", strconv.FormatUint(f.seed, 10))
 	if f.nodes != 0 {
 		line = append(line, "--nodes", strconv.Itoa(f.nodes))
+	}
+	if f.maxNodes != 0 {
+		line = append(line, "--max-nodes", strconv.Itoa(f.maxNodes))
+	}
+	if f.strict {
+		line = append(line, "--strict")
 	}
 	for _, kv := range f.set {
 		line = append(line, "--set", kv)
@@ -200,20 +254,15 @@ func (f *sweepFlags) runOnly(ctx context.Context, p *printer, o *search.SweepOpt
 	if err != nil {
 		return fmt.Errorf("--only: %w", err)
 	}
-	s, set, plain, err := o.Make(r)
+	out, varied, err := o.Only(r, interrupted(ctx))
 	if err != nil {
 		return err
 	}
-	set.Stop = interrupted(ctx)
-	set.Limits.MaxEvents = search.SweepEvents
-	out, err := search.Do(s, set)
-	if err != nil {
-		return err
-	}
-	p.head(fmt.Sprintf("%s seed %d, network seed %d", s.Name, set.Seed, set.Luck), out.Record.Nodes, "cpu")
-	p.run(&out.Record, "lgos-sim "+shell.Join(f.replayArgs(args, r)))
-	g := out.Record.Grade().Outcome
-	if g == results.Pass || !plain && (g == results.Invalid || g == results.Vacuous) {
+	rec := &out.Record
+	p.head(fmt.Sprintf("%s seed %d, network seed %d", rec.Scenario, rec.Seed, rec.Luck), rec.Nodes, "cpu")
+	p.run(rec, "lgos-sim "+shell.Join(f.replayArgs(args, r)))
+	g := rec.Grade().Outcome
+	if g == results.Pass || varied && rec.StrictError() == "" && (g == results.Invalid || g == results.Vacuous) {
 		return nil
 	}
 	return exit{code: g.ExitCode()}
@@ -256,6 +305,7 @@ func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) er
 		why, _, _ := strings.Cut(r.Why, "\n") // a stack trace may follow
 		p.row(fmt.Sprintf("  finding %6s  ", fmt.Sprintf("×%d", s.Sorts[sort])), fmt.Sprintf("%s %s: %s; first: lgos-sim %s", r.Outcome, r.Checker, why, shell.Join(f.replayArgs(args, r.Recipe))))
 	}
+	f.printBases(p, &s, args)
 	p.row(p.mark(worst, 8), fmt.Sprintf("%s runs: %s", results.Integer(uint64(s.Runs)), s.TallyText()))
 	p.row("search  ", fmt.Sprintf("%s behaviour features, %d runs found a new one, %d were mutated; %d repeated in a second process", results.Integer(uint64(s.Features)), s.Corpus, s.Mutants, s.Repeated))
 	if len(args) == 0 {
@@ -284,6 +334,26 @@ func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) er
 		return exit{code: worst.ExitCode()}
 	}
 	return nil
+}
+
+// printBases prints what the runs of named scenarios left out, and which had nothing to test.
+func (f *sweepFlags) printBases(p *printer, s *search.SweepSummary, args []string) {
+	if s.LeftOut.Runs > 0 {
+		p.row("varied  ", s.LeftOut.String())
+	}
+	idle := s.IdleText()
+	if idle != "" {
+		p.row("idle    ", idle)
+	}
+	for i := range s.Bases {
+		problem := s.Bases[i].Problem()
+		if problem == "" {
+			continue
+		}
+		r := s.Bases[i].FirstIdle
+		p.row(p.mark(r.Outcome, 8), fmt.Sprintf("%s, in %s: %s", r.Scenario, problem, results.Attribute(r.Checker, r.Why)))
+		fmt.Fprintln(p, "        replay  lgos-sim "+shell.Join(f.replayArgs(args, r.Recipe)))
+	}
 }
 
 // printHistory prints the stored sweeps of this commit.

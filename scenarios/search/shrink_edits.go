@@ -1,6 +1,7 @@
 package search
 
 import (
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -8,6 +9,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -94,10 +96,8 @@ func withoutGenerators(p *scenarios.PlanFile) *scenarios.PlanFile {
 		_, text := w.Spec.(*workload.Trace)
 		return !text
 	})
-	q.Settings.Set = nil
-	if store, ok := p.Settings.Set["store"]; ok {
-		q.Settings.Set = map[string]string{"store": store}
-	}
+	q.Settings.Set = maps.Clone(p.Settings.Set)
+	maps.DeleteFunc(q.Settings.Set, func(key, _ string) bool { return key != "store" && key != spec.ChecksKey })
 	return &q
 }
 

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"reflect"
@@ -10,6 +11,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
@@ -64,35 +66,55 @@ type Swarm struct {
 	Nodes int                                  // 0 means a random number up to 60, or the scenario's own
 	Set   map[string]string
 
+	// MaxNodes limits the size of Bases, unless Nodes sets it; 0 means no limit. A scenario of a fixed size keeps that
+	// size under both.
+	MaxNodes int
+
 	Against Against
 }
 
-// Make returns the run for a recipe. plain is true for an unmutated base scenario, which must meet all its
-// expectations.
+// Make returns the run for a recipe. plain is true for an unmutated base scenario. If the run differs from its base in
+// more than its seeds, the settings let only the checkers and the invariant assertions count.
 func (w *Swarm) Make(r Recipe) (s scenarios.Scenario, set scenarios.Settings, plain bool, err error) {
+	s, set, _, err = w.make(r)
+	return s, set, w.isPlain(r), err
+}
+
+func (w *Swarm) isPlain(r Recipe) bool { return len(w.Bases) > 0 && len(r) == 1 }
+
+// make is Make, and also says how the run differs from its base.
+func (w *Swarm) make(r Recipe) (s scenarios.Scenario, set scenarios.Settings, v variation, err error) {
 	d := w.streamFor("draw", r[0])
 	set = scenarios.Settings{Seed: d.seed(), Nodes: w.Nodes, Set: w.Set, NoHashes: true}
-	if n := len(w.Bases); n > 0 {
-		if s, err = w.Bases[r[0]%n](); err != nil {
-			return s, set, true, err
-		}
-		if set.Nodes == 0 {
-			set.Nodes = s.Nodes
-		}
-	} else {
+	v.generated = len(w.Bases) == 0
+	if v.generated {
 		s = scenarios.Draw(d)
 		if set.Nodes == 0 {
 			set.Nodes = d.Int("nodes", minHosts, maxHosts)
 		}
+	} else {
+		s, err = w.Bases[r[0]%len(w.Bases)]()
+		if err != nil {
+			return s, set, v, err
+		}
+		set.Nodes = w.NodesOf(s)
+		v.resized = set.Nodes != s.Nodes
 	}
 	for _, n := range r[1:] {
 		d := w.streamFor("mutate", n)
 		for range d.Int("mutations", 1, 3) {
-			w.mutate(d, &s, &set)
+			changed := w.mutate(d, &s, &set)
+			v.mutated = v.mutated || changed
 		}
 	}
+	if v.mutated {
+		relaxDurability(&s, v.generated)
+	}
+	if !v.asWritten() {
+		set.Set = spec.ForVariation(&s, set.Set)
+	}
 	w.Against.Apply(&s, &set)
-	return s, set, len(w.Bases) > 0 && len(r) == 1, nil
+	return s, set, v, nil
 }
 
 func (w *Swarm) streamFor(what string, n int) stream {
@@ -102,13 +124,14 @@ func (w *Swarm) streamFor(what string, n int) stream {
 // seed returns a random seed small enough for any JSON or SQL reader to represent exactly.
 func (d stream) seed() uint64 { return d.Uint64()>>12 + 1 }
 
-// mutate makes one change. A scenario with expected failures gets only new seeds, because other changes could remove
-// the cause of those failures.
-func (w *Swarm) mutate(d stream, s *scenarios.Scenario, set *scenarios.Settings) {
+// mutate makes one change, and reports whether it was to more than a seed. A scenario with expected failures gets only
+// new seeds, because other changes could remove the cause of those failures.
+func (w *Swarm) mutate(d stream, s *scenarios.Scenario, set *scenarios.Settings) (changed bool) {
 	what := d.Int("mutation", 0, 8)
 	if len(s.Expect) > 0 {
 		what = d.Int("chance", 0, 1)
 	}
+	faults := len(s.Faults)
 	switch what {
 	case 0:
 		set.Luck = d.seed()
@@ -116,24 +139,28 @@ func (w *Swarm) mutate(d stream, s *scenarios.Scenario, set *scenarios.Settings)
 		set.Seed = d.seed()
 	case 2, 3:
 		w.addFault(d, s, set.Nodes)
+		return len(s.Faults) > faults
 	case 4:
-		if n := len(s.Faults); n > 0 {
-			i := d.IntN(n)
+		if faults > 0 {
+			i := d.IntN(faults)
 			s.Faults = slices.Delete(slices.Clone(s.Faults), i, i+1)
 		}
+		return faults > 0
 	case 5, 6:
-		if n := len(s.Faults); n > 0 {
-			shiftFault(d, s.Faults[d.IntN(n)].Spec, s.Duration, set.Nodes)
-		}
+		return faults > 0 && shiftFault(d, s.Faults[d.IntN(faults)].Spec, s.Duration, set.Nodes)
 	case 7:
-		if w.Nodes == 0 {
-			set.Nodes = d.Int("nodes", minHosts, maxHosts)
+		nodes := set.Nodes
+		if w.Nodes == 0 && !spec.HasFixedSize(s) {
+			most := min(cmp.Or(w.MaxNodes, maxHosts), maxHosts)
+			set.Nodes = d.Int("nodes", min(minHosts, most), most)
 		}
 		scaleWorkload(d, s)
+		return set.Nodes != nodes || len(s.Work) > 0
 	case 8:
 		s.Network.Jitter, s.Network.Loss = float64(d.IntN(41))/100, float64(d.IntN(3))/100
+		return true
 	}
-	relaxDurability(s)
+	return false
 }
 
 // maxFaults is the number of faults beyond which mutations add none.
@@ -150,11 +177,11 @@ func (w *Swarm) addFault(d stream, s *scenarios.Scenario, hosts int) {
 	s.Faults = append(slices.Clone(s.Faults), f)
 }
 
-// shiftFault moves a fault's window, and may resize it.
-func shiftFault(d stream, f fault.Spec, calm time.Duration, hosts int) {
+// shiftFault moves a fault's window, and may resize it. It reports whether the window changed.
+func shiftFault(d stream, f fault.Spec, calm time.Duration, hosts int) bool {
 	when, ok := reflect.ValueOf(f).Elem().FieldByName("When").Addr().Interface().(*fault.When)
 	if !ok {
-		return
+		return false
 	}
 	was := *when
 	length := when.End - when.Begin
@@ -167,6 +194,7 @@ func shiftFault(d stream, f fault.Spec, calm time.Duration, hosts int) {
 	if !faultFits(f, calm, hosts) {
 		*when = was
 	}
+	return *when != was
 }
 
 // faultFits reports whether windows can be generated for a fault.
@@ -183,9 +211,32 @@ func scaleWorkload(d stream, s *scenarios.Scenario) {
 	workload.Scale(s.Work[d.IntN(len(s.Work))].Spec, func(n int) int { return max(1, n*d.Int("scale", 5, 20)/10) })
 }
 
-// relaxDurability lowers the required share of durable writes, since a mutated scenario may have new faults.
-func relaxDurability(s *scenarios.Scenario) {
-	if s.Durable == 0 && len(s.Faults) > 0 {
-		s.Durable, s.DurableWhy = 0.6, "mutated faults may restart many authors before they get the reply"
+// relaxDurability lowers the required share of durable writes, since a mutated scenario may have new faults. A story
+// with few writes needs no share: one restart of an author can cost it all of them.
+func relaxDurability(s *scenarios.Scenario, generated bool) {
+	const share = 0.6
+	switch {
+	case !spec.HasFaults(s):
+	case !generated && hasFewWrites(s):
+		s.Durable, s.DurableWhy = noShare, "a mutated fault may restart the author of most of the few writes"
+	case s.Durable == 0 || s.Durable > share:
+		s.Durable, s.DurableWhy = share, "mutated faults may restart many authors before they get the reply"
 	}
+}
+
+// fewWrites is the number of requests below which the durability checker, too, takes no share for meaningful.
+const fewWrites = 20
+
+// hasFewWrites reports whether the steps and workloads are known to make fewer than fewWrites requests.
+func hasFewWrites(s *scenarios.Scenario) bool {
+	requests := len(s.Steps)
+	for _, w := range s.Work {
+		size := fewWrites // of a workload that does not say
+		workload.Scale(w.Spec, func(n int) int {
+			size = n
+			return n
+		})
+		requests += size
+	}
+	return requests < fewWrites
 }

@@ -27,6 +27,7 @@ type SweepOptions struct {
 	Ahead  int           // limit on runs started but not yet merged; 0 means 32. It affects which runs are chosen
 	Out    string        // directory for the history and the findings
 	Resume bool          // fail unless there are runs to resume from
+	Strict bool          // a warning about steps or assertions makes a run a finding, unless the run is mutated
 	Limits scenarios.Limits
 	Seat   func(sim.HostID, sim.Seat) sim.Seat // see scenarios.Settings
 
@@ -38,6 +39,8 @@ type SweepOptions struct {
 	Tick  func(s SweepSummary) // called after every run
 	Say   func(what string)    // receives warnings
 	Open  func(SweepKey) error // called with the sweep's key before the first run
+
+	Warn func(scenario, warning string) // receives the warnings about each step and assertion, from the first run with any
 }
 
 // defaultAhead is the default of Ahead. Run n is chosen from the results of runs up to n-Ahead, so up to Ahead runs can
@@ -75,6 +78,8 @@ type sweep struct {
 	inside  time.Duration // worker time spent in runs
 	outside time.Duration // all other worker time, except repeats
 
+	warnedIn map[string]int // by scenario and step or assertion: the first run that warned about it
+
 	spent   time.Duration  // CPU time of the pool's processes
 	digests map[int]string // of the runs already counted
 	workers map[string]bool
@@ -95,9 +100,10 @@ func Sweep(ctx context.Context, o SweepOptions) (SweepSummary, error) {
 		o.Limits.MaxEvents = SweepEvents
 	}
 	w := &sweep{SweepOptions: o, ctx: ctx, began: time.Now(), cpu: scenarios.CPUTime(), done: map[int]*SweepRun{}, corpus: newCorpus(), sorts: map[string]int{},
-		digests: map[int]string{}, workers: map[string]bool{}, data: map[int]*SweepRun{}}
+		digests: map[int]string{}, workers: map[string]bool{}, data: map[int]*SweepRun{}, warnedIn: map[string]int{}}
 	w.changed = sync.NewCond(&w.mu)
 	w.sum = SweepSummary{Key: w.key(), Tally: map[results.Outcome]int{}, Sorts: map[string]int{}, First: map[string]SweepRun{}, Jobs: o.Jobs}
+	w.sum.Bases = make([]BaseTally, len(o.Bases))
 	for range o.Ahead {
 		w.recipes = append(w.recipes, Recipe{len(w.recipes)})
 	}
@@ -250,12 +256,39 @@ func (w *sweep) merge(notify bool) error {
 		r.Fresh = w.corpus.feed(r.Recipe, r.Features)
 		w.recipes = append(w.recipes, w.choose(len(w.recipes)))
 		w.sum.add(r)
+		err := w.addToBase(r)
+		if err != nil {
+			return err
+		}
 		if r.Sort != "" && w.Found != nil && notify {
 			w.Found(*r)
 		}
 		if w.Tick != nil && notify {
 			w.measure()
 			w.Tick(w.sum)
+		}
+	}
+	return nil
+}
+
+// addToBase counts a run for the scenario that it was made from, and passes on its new warnings.
+func (w *sweep) addToBase(r *SweepRun) error {
+	if len(w.Bases) == 0 {
+		return nil
+	}
+	s, set, v, err := w.make(r.Recipe)
+	if err != nil {
+		return err
+	}
+	w.sum.Bases[r.Recipe[0]%len(w.Bases)].add(r, v)
+	w.sum.LeftOut.Add(&s, set)
+	for _, warning := range r.Warnings {
+		subject, _, _ := strings.Cut(warning, ":") // the rest may differ from seed to seed
+		key := r.Scenario + " " + subject
+		first, seen := w.warnedIn[key]
+		if w.Warn != nil && (!seen || first == r.Number) {
+			w.warnedIn[key] = r.Number
+			w.Warn(r.Scenario, warning)
 		}
 	}
 	return nil
@@ -277,12 +310,18 @@ func (w *sweep) key() SweepKey {
 	k := SweepKey{Seed: w.Seed, Build: BuildHash(), Commit: Commit(), Nodes: w.Nodes, Fresh: w.Fresh}
 	for _, base := range w.Bases {
 		if s, err := base(); err == nil {
-			text, _ := s.YAML()
-			k.Names = append(k.Names, fmt.Sprintf("%s/%08x", s.Name, sign(string(text))))
+			text, _ := TextOf(s) // with its lines, which stored findings name
+			k.Names = append(k.Names, fmt.Sprintf("%s/%08x", s.Name, sign(fmt.Sprint(text))))
 		}
 	}
 	if w.Ahead != defaultAhead {
 		k.Names = append(k.Names, fmt.Sprintf("ahead=%d", w.Ahead))
+	}
+	if w.MaxNodes != 0 {
+		k.Names = append(k.Names, fmt.Sprintf("max-nodes=%d", w.MaxNodes))
+	}
+	if w.Strict {
+		k.Names = append(k.Names, "strict")
 	}
 	for _, name := range sorted(w.Set) {
 		k.Names = append(k.Names, name+"="+w.Set[name])

@@ -36,6 +36,8 @@ type SweepRun struct {
 	Dir      string        // folder of the plan and record of a finding
 	Sort     string        // key that groups findings by kind; see sortOf
 
+	Warnings []string // about the steps and assertions; the history does not store them
+
 	Names  []string        // names of the features; released, like Record and Plan, once the history has the run
 	Record *results.Record // only for a finding
 	Plan   []byte
@@ -51,8 +53,16 @@ type SweepRun struct {
 // Inert reports whether a generated run tested less than intended, because a fault or a Byzantine node had no effect.
 func (r *SweepRun) Inert() bool { return r.Outcome == results.Invalid || r.Outcome == results.Vacuous }
 
-// good reports whether the run is not a finding.
-func (r *SweepRun) good(plain bool) bool { return r.Outcome == results.Pass || !plain && r.Inert() }
+// good reports whether the run is not a finding. Idle runs of a scenario as written are judged together, in BaseTally.
+func (r *SweepRun) good(v variation) bool {
+	switch {
+	case !r.Inert():
+		return r.Outcome == results.Pass
+	case v.asWritten():
+		return Idle(r.Record)
+	}
+	return r.Record.StrictError() == ""
+}
 
 // RunOne does one run as a sweep with these options would. inside is the time of the run itself, and away that of
 // repeating it. It returns nil if interrupted. It ignores Out and the sweep's limits.
@@ -67,7 +77,7 @@ func (w *SweepOptions) RunOne(ctx context.Context, n int, r Recipe) (run *SweepR
 		return o, err
 	}
 	entered := clock()
-	s, set, plain, err := w.Make(r)
+	s, set, v, err := w.make(r)
 	if err != nil {
 		return nil, 0, 0, err
 	}
@@ -114,13 +124,16 @@ func (w *SweepOptions) RunOne(ctx context.Context, n int, r Recipe) (run *SweepR
 		run.Outcome, run.Checker, run.Why = results.Fail, Panic, err.Error()
 		run.Sort = groupKey(run.Outcome, Failures(PanicRecord(run.Why))[0])
 		return run, run.Took, away, nil
-	case err != nil && plain:
+	case err != nil && w.isPlain(r):
 		return nil, run.Took, away, err
 	case err != nil: // a mutated scenario that cannot be built
 		run.Outcome, run.Checker, run.Why = results.Invalid, "run", err.Error()
 		return run, run.Took, away, nil
 	}
 	rec := &o.Record
+	if v.heedsWarnings() {
+		rec.Strict, run.Warnings = w.Strict, rec.ScriptWarnings()
+	}
 	g := rec.Grade()
 	run.Outcome, run.Digest, run.Events, run.Virtual = g.Outcome, rec.Digest, rec.Events, time.Duration(rec.Virtual)
 	if run.hung = rec.Problem.Hung(); !run.hung {
@@ -159,12 +172,29 @@ func (w *SweepOptions) RunOne(ctx context.Context, n int, r Recipe) (run *SweepR
 	if ctx.Err() != nil {
 		return nil, run.Took, away, nil
 	}
-	if run.good(plain) {
+	if run.good(v) {
 		run.Record, run.Plan = nil, nil
 	} else {
 		run.Sort = sortOf(run)
 	}
 	return run, run.Took, away, nil
+}
+
+// Only does the run of one recipe, and reports whether it was generated or differs from its scenario in more than its
+// seeds. stop is as in scenarios.Settings.
+func (w *SweepOptions) Only(r Recipe, stop func() string) (o *scenarios.Outcome, varied bool, err error) {
+	s, set, v, err := w.make(r)
+	if err != nil {
+		return nil, false, err
+	}
+	set.Stop = stop
+	set.Limits.MaxEvents = SweepEvents
+	o, err = Do(s, set)
+	if err != nil {
+		return nil, false, err
+	}
+	o.Record.Strict = w.Strict && v.heedsWarnings()
+	return o, !v.asWritten(), nil
 }
 
 // simulatorPanic is a panic outside every simulated process.
@@ -193,15 +223,21 @@ func sortOf(r *SweepRun) string {
 			kind = k
 		}
 	}
+	if kind.Scripted() {
+		return groupKey(r.Outcome, kind) + inScenario + r.Scenario
+	}
 	return groupKey(r.Outcome, kind)
 }
+
+// inScenario precedes the scenario's name in the key of a failed step or assertion: two files can have one on one line.
+const inScenario = " in "
 
 // groupKey encodes an outcome and a kind, as in "fail panic: node/node.go:12". The history and the fleet store it.
 func groupKey(o results.Outcome, k Kind) string { return string(o) + " " + k.String() }
 
 // Kind decodes the kind of the run's failure from Sort. It is available after the record has been released.
 func (r *SweepRun) Kind() Kind {
-	_, kind, _ := strings.Cut(r.Sort, " ")
+	_, kind, _ := strings.Cut(strings.TrimSuffix(r.Sort, inScenario+r.Scenario), " ")
 	if checker, reason, ok := strings.Cut(kind, ": "); ok {
 		return Kind{checker, reason}
 	}

@@ -12,6 +12,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
@@ -66,6 +67,8 @@ type SweepSummary struct {
 	Corpus      int // recipes that produced new features
 	Mutants     int // runs that were mutated
 	Moments     []Moment
+	Bases       []BaseTally // by index of Swarm.Bases
+	LeftOut     LeftOut
 	Jobs        int
 	Wall, CPU   time.Duration
 	Inside      time.Duration // worker thread time in runs
@@ -141,18 +144,38 @@ func (s *SweepSummary) Missing() (names []string, judged bool) {
 	return names, s.Key.drawn() && s.Runs >= EnoughRuns
 }
 
-// Outcome returns the worst outcome of any finding. A missed coverage goal makes the sweep vacuous.
+// Outcome returns the worst outcome of any finding. A missed coverage goal makes the sweep vacuous, and a scenario
+// with too many idle runs gives it their outcome.
 func (s *SweepSummary) Outcome() results.Outcome {
 	worst := results.Pass
 	for _, sort := range slices.Sorted(maps.Keys(s.Sorts)) {
 		o, _, _ := strings.Cut(sort, " ")
 		worst = results.Worse(worst, results.Outcome(o))
 	}
+	for i := range s.Bases {
+		if s.Bases[i].Problem() != "" {
+			worst = results.Worse(worst, s.Bases[i].FirstIdle.Outcome)
+		}
+	}
 	missing, judged := s.Missing()
 	if s.Runs == 0 || judged && len(missing) > 0 || s.Key.drawn() && s.Tally[results.Pass] == 0 {
 		worst = results.Worse(worst, results.Vacuous)
 	}
 	return worst
+}
+
+// IdleText says how many runs of the base scenarios were idle, or returns "" if none was.
+func (s *SweepSummary) IdleText() string {
+	idle, asWritten := 0, 0
+	for i := range s.Bases {
+		idle += s.Bases[i].Idle
+		asWritten += s.Bases[i].IdleAsIs
+	}
+	if idle == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%s in which a checker, fault or workload had nothing to do: %d varied, %d as written",
+		plural.Count(idle, "run"), idle-asWritten, asWritten)
 }
 
 // TallyText formats the outcome counts, best first.

@@ -18,7 +18,7 @@ jobs:
       - name: Build
         run: CGO_ENABLED=0 go build -o bin/lgos-sim ./cmd/lgos-sim
       - name: Simulate
-        run: bin/lgos-sim ci --budget 10m --commit "$GITHUB_SHA" --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
+        run: bin/lgos-sim ci --strict --budget 10m --commit "$GITHUB_SHA" --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
       - name: Upload the results
         if: always()
         uses: actions/upload-artifact@v4

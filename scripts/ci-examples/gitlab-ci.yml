@@ -6,7 +6,7 @@ lgos-sim:
   timeout: 30 minutes
   script:
     - CGO_ENABLED=0 go build -buildvcs=false -o bin/lgos-sim ./cmd/lgos-sim
-    - bin/lgos-sim ci --budget 10m --commit "$CI_COMMIT_SHA" --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
+    - bin/lgos-sim ci --strict --budget 10m --commit "$CI_COMMIT_SHA" --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
   artifacts:
     when: always
     expire_in: 4 weeks

@@ -40,6 +40,9 @@ func (r *Report) Annotations() (list []Annotation) {
 		if a.File != "" {
 			a.Line = 1
 		}
+		if f.where() != "" {
+			a.File, a.Line = f.source, f.line
+		}
 		list = append(list, a)
 	}
 	if r.Untold > 0 {
@@ -53,11 +56,21 @@ func (r *Report) Annotations() (list []Annotation) {
 		}
 		list = append(list, a)
 	}
+	if r.Error != "" {
+		list = append(list, Annotation{Level: "error", Title: "ci did not finish", Text: r.Error})
+	}
+	for _, text := range omittedTexts(r.Omitted) {
+		list = append(list, Annotation{Level: "notice", Title: "scenarios left out", Text: text})
+	}
+	for _, w := range r.warnings() {
+		title := fmt.Sprintf("warning about %s, line %d", w.source.Scenario.Name, w.line())
+		list = append(list, Annotation{Level: "warning", Title: title, File: w.source.file(), Line: w.line(), Text: w.text})
+	}
 	if r.Swept && r.sweepOutcome() != results.Pass {
 		list = append(list, Annotation{Level: "warning", Title: "the sweep covered too little", Text: r.SweepText()})
 	}
 	if len(r.Left) > 0 {
-		list = append(list, Annotation{Level: "warning", Title: "unfinished runs", Text: r.unfinished()})
+		list = append(list, Annotation{Level: "warning", Title: "unfinished runs", Text: strings.TrimSpace(r.unfinished() + "\n" + r.advice())})
 	}
 	return list
 }
@@ -102,6 +115,9 @@ func (r *Report) codeQuality() ([]byte, error) {
 		key := a.Level + "\x00" + a.Title
 		if told := r.allFindings(); i < len(told) {
 			e.Check, key = "lgos-sim/"+told[i].Kind.Checker, told[i].Kind.String()
+			if told[i].key.scenario != "" {
+				key += " in " + told[i].key.scenario
+			}
 		}
 		sum := sha256.Sum256([]byte(key))
 		e.Fingerprint = hex.EncodeToString(sum[:16])

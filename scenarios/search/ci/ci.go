@@ -13,7 +13,9 @@ import (
 	"path/filepath"
 	"regexp"
 	"runtime"
+	"runtime/debug"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -31,7 +33,7 @@ type Options struct {
 	Budget    time.Duration   // total wall-clock time; 0 is unlimited
 	Runs      int             // runs of the sweep, and about as many in rounds of scenarios; 0 leaves only the budget
 	Jobs      int             // parallel runs; 0 is one per core
-	Nodes     int             // nodes per run; 0 is at most 60 for scenarios, and random in the sweep
+	Nodes     int             // the most nodes of a scenario, and those of a generated run; 0 is 60 and a random number
 	Out       string          // output folder
 	Plans     []Plan
 	Scenarios []Source
@@ -39,6 +41,8 @@ type Options struct {
 	Against   search.Against // for the scenarios and the sweep; plans run as they are
 	Known     []Known
 	Today     time.Time // compared with the expiry dates of Known
+	Shard     Shard     // the part of the plans, scenarios and Runs to do
+	Strict    bool      // a warning about a scenario's steps or assertions makes its run invalid
 
 	// For the sweep, as in search.SweepOptions: the share of runs that Again repeats in another process, and the
 	// command line that reproduces a run.
@@ -52,7 +56,7 @@ type Options struct {
 
 	Phase func(*Report, string) // called at the start of each phase
 	Tell  func(*Find)           // called for each finding, once it is shrunk and explained
-	Say   func(string)          // receives the sweep's notices
+	Say   func(string)          // receives notices
 }
 
 // Plan is a regression plan.
@@ -86,6 +90,12 @@ type Report struct {
 	Left        []string // what was not done, and why
 	Interrupted bool
 	Took, CPU   time.Duration
+
+	Shard     Shard
+	Omitted   []Omitted
+	Needed    time.Duration // an estimate of the budget that would suffice; 0 if Budget did
+	Error     string        // why ci ended early, if it did
+	SweepArgs []string      // the Arg of each scenario of the sweep; set before its phase begins, and empty unless Own
 }
 
 // SmallNodes is the default size of scenarios in ci. All built-in ones must pass at this size.
@@ -98,7 +108,11 @@ type runner struct {
 	time    *budget
 	cpu     time.Duration
 	started int // runs started so far
-	seen    map[search.Kind]*Find
+	phase   string
+	chosen  []choice   // the scenarios to run
+	swept   []Source   // those to sweep over, if Own
+	grading sync.Mutex // guards known while runs are in progress
+	seen    map[failureKey]*Find
 	report  Report
 	known   []Fate
 	before  *search.Predecessor
@@ -159,6 +173,8 @@ func Seed(commit string) (uint64, error) {
 }
 
 // Run executes all phases. An error is a problem with the options or the setup; failing runs are in the report.
+// Once the phases have begun, an error comes with the report so far. Out always holds a report that says that ci has
+// not ended, until the caller writes the final one.
 func Run(o Options) (*Report, error) {
 	seed, err := Seed(o.Commit)
 	if err != nil {
@@ -176,21 +192,63 @@ func Run(o Options) (*Report, error) {
 	if err := clearOut(o.Out); err != nil {
 		return nil, err
 	}
-	r := &runner{Options: o, ctx: o.Context, time: newBudget(o.Budget), cpu: scenarios.CPUTime(), seen: map[search.Kind]*Find{}}
-	r.report = Report{Commit: o.Commit, Seed: seed, Budget: o.Budget, Nodes: cmp.Or(o.Nodes, SmallNodes)}
+	r := &runner{Options: o, ctx: o.Context, time: newBudget(o.Budget), cpu: scenarios.CPUTime(), seen: map[failureKey]*Find{}}
+	r.Runs = o.Shard.share(o.Runs)
+	r.report = Report{Commit: o.Commit, Seed: seed, Budget: o.Budget, Nodes: cmp.Or(o.Nodes, SmallNodes), Shard: o.Shard}
 	for i := range o.Known {
 		r.known = append(r.known, Fate{Known: &o.Known[i], Expired: o.Known[i].Expired(o.Today)})
 	}
+	err = r.phases()
+	return r.snapshot(err), err
+}
+
+// phases runs the phases up to the first error. It returns a panic as an error, so that the report is still written.
+func (r *runner) phases() (err error) {
+	defer func() {
+		x := recover()
+		if x != nil {
+			err = fmt.Errorf("ci panicked: %v\n%s", x, debug.Stack())
+		}
+	}()
+	r.choose()
 	for _, step := range []func() error{r.plans, r.scenarios, r.rounds, r.sweep} {
-		if err := step(); err != nil {
-			return nil, err
+		err = step()
+		if err != nil {
+			return err
 		}
 	}
-	p := &r.report
+	return nil
+}
+
+// snapshot returns the report so far, as that of a ci that ends with err.
+func (r *runner) snapshot(err error) *Report {
+	p := r.report
 	p.Known = r.known
 	p.Interrupted = r.ctx.Err() != nil
-	p.Took, p.CPU = time.Since(r.time.began).Round(time.Millisecond), (scenarios.CPUTime() - r.cpu).Round(time.Millisecond)
-	return p, nil
+	p.Took = time.Since(r.time.began).Round(time.Millisecond)
+	p.CPU = (scenarios.CPUTime() - r.cpu).Round(time.Millisecond)
+	if err != nil {
+		p.Error = err.Error()
+	}
+	return &p
+}
+
+// checkpoint writes the report that remains if the process is killed or crashes.
+func (r *runner) checkpoint() {
+	if r.phase == "" {
+		return
+	}
+	err := r.snapshot(fmt.Errorf("ci is still running, or was killed, in the phase %q", r.phase)).Write(r.Out)
+	if err != nil {
+		r.say("the results so far were not written: " + err.Error())
+	}
+}
+
+// Aborted returns the report of a ci that could not start, and clears the output folder for it.
+func Aborted(o Options, cause error) (*Report, error) {
+	seed, _ := Seed(o.Commit) // 0 if the commit is the mistake
+	r := &Report{Commit: o.Commit, Seed: seed, Budget: o.Budget, Nodes: cmp.Or(o.Nodes, SmallNodes), Shard: o.Shard, Error: cause.Error()}
+	return r, clearOut(o.Out)
 }
 
 func (o *Options) check() error {
@@ -203,8 +261,12 @@ func (o *Options) check() error {
 		return fmt.Errorf("--budget or --seeds must bound the sweep")
 	case o.Jobs < 0:
 		return fmt.Errorf("--jobs %d is negative", o.Jobs)
-	case o.Nodes != 0 && o.Nodes < 8:
-		return fmt.Errorf("--nodes %d: scenarios and sweeps need 8 or more", o.Nodes)
+	case o.Nodes != 0 && o.Nodes < 8 && !o.Own:
+		return fmt.Errorf("--nodes %d: the built-in and generated scenarios need 8 or more", o.Nodes)
+	case o.Nodes != 0 && o.Nodes < 2:
+		return fmt.Errorf("--nodes %d: a run needs 2 or more", o.Nodes)
+	case o.Shard != Shard{} && (o.Shard.Index < 1 || o.Shard.Index > o.Shard.Count):
+		return fmt.Errorf("--shard %v: give I/N with I from 1 to N", o.Shard)
 	case o.Out == "":
 		return fmt.Errorf("--out: name a folder")
 	}
@@ -227,15 +289,18 @@ func (r *Report) Outcome() results.Outcome {
 	if r.Swept {
 		worst = results.Worse(worst, r.sweepOutcome())
 	}
-	if r.Interrupted || len(r.Left) > 0 {
+	if r.Interrupted || len(r.Left) > 0 || r.Error != "" {
 		worst = results.Worse(worst, results.Unknown)
 	}
 	return worst
 }
 
 // sweepOutcome returns the sweep's outcome apart from its findings. It is vacuous if the sweep ran nothing useful or
-// missed required coverage.
+// missed required coverage. Named scenarios have already shown that they test something.
 func (r *Report) sweepOutcome() results.Outcome {
+	if len(r.SweepArgs) > 0 && r.Sweep.Runs > 0 {
+		return results.Pass
+	}
 	missing, judged := r.Sweep.Missing()
 	if r.Sweep.Runs == 0 || judged && len(missing) > 0 || r.Sweep.Tally[results.Pass] == 0 && r.Excused == 0 && len(r.Finds) == 0 {
 		return results.Vacuous

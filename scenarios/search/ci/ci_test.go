@@ -135,7 +135,7 @@ func TestShortestFind(t *testing.T) {
 	for _, events := range []uint64{900, 30, 500} {
 		runs = append(runs, Trial{Name: fmt.Sprint(events), Outcome: results.Fail, Kinds: kinds, Record: &results.Record{Events: events}})
 	}
-	r := &runner{time: newBudget(0), seen: map[search.Kind]*Find{}}
+	r := &runner{time: newBudget(0), seen: map[failureKey]*Find{}}
 	if err := r.collectFindings(runs, "a scenario"); err != nil || len(r.report.Finds) != 1 || r.report.Finds[0].Run != "30" || r.report.Finds[0].Times != 3 {
 		t.Errorf("%+v, %v", r.report.Finds, err)
 	}
@@ -147,7 +147,7 @@ func TestOtherFailuresUnmasked(t *testing.T) {
 		{Checker: "policy", Outcome: results.Fail, Why: "host 3 denied request 7"},
 		{Checker: "delivery", Outcome: results.Fail, Why: "host 4 lacks 2 operations", At: 1},
 	}}
-	r := &runner{time: newBudget(0), seen: map[search.Kind]*Find{}}
+	r := &runner{time: newBudget(0), seen: map[failureKey]*Find{}}
 	f, err := r.addFinding(search.Failures(rec), &Find{}, "calm-day", 1, nil, rec)
 	if err != nil {
 		t.Fatal(err)

@@ -57,6 +57,24 @@ type Find struct {
 
 	also       []string         // the messages of Also
 	difference *results.Verdict // for a change of behaviour: where the builds first differ
+	source     string           // for a step or an assertion: the scenario's file
+	line       int              // in source
+	key        failureKey
+}
+
+// failureKey identifies a distinct failure.
+type failureKey struct {
+	kind     search.Kind
+	scenario string // only for a failure that is one of the scenario itself
+}
+
+// keyOf returns the key of a run's failure. A checker's failure has the same cause in any scenario. A step, an
+// assertion, or a run that does not test what it claims, needs a fix in each.
+func keyOf(k search.Kind, o results.Outcome, scenario string) failureKey {
+	if k.Scripted() || o == results.Invalid || o == results.Vacuous {
+		return failureKey{k, scenario}
+	}
+	return failureKey{kind: k}
 }
 
 // collectFindings turns failed runs into findings. It takes the shortest runs first, because they shrink fastest.
@@ -101,18 +119,19 @@ func byRelevance(kinds []search.Kind, rec *results.Record) []search.Kind {
 // of them instead.
 func (r *runner) addFinding(kinds []search.Kind, f *Find, scenario string, seed uint64, plan []byte, rec *results.Record) (*Find, error) {
 	kinds = byRelevance(kinds, rec)
-	i := slices.IndexFunc(kinds, func(k search.Kind) bool { return r.seen[k] == nil })
+	key := func(k search.Kind) failureKey { return keyOf(k, f.Outcome, scenario) }
+	i := slices.IndexFunc(kinds, func(k search.Kind) bool { return r.seen[key(k)] == nil })
 	if i < 0 {
-		r.seen[kinds[0]].Times++
-		return r.seen[kinds[0]], nil
+		r.seen[key(kinds[0])].Times++
+		return r.seen[key(kinds[0])], nil
 	}
 	f.Kind, f.Times, f.CPU = kinds[i], 1, scenarios.CPUTime()-r.cpu
 	for _, k := range kinds {
 		if k != f.Kind {
 			f.Also, f.also = append(f.Also, k), append(f.also, reasonOf(k, rec))
 		}
-		if r.seen[k] == nil {
-			r.seen[k] = f
+		if r.seen[key(k)] == nil {
+			r.seen[key(k)] = f
 		}
 	}
 	if len(r.report.Finds) == maxFinds {
@@ -124,10 +143,13 @@ func (r *runner) addFinding(kinds []search.Kind, f *Find, scenario string, seed 
 			f.Why = v.Why
 		}
 	}
+	r.locate(f, scenario, rec)
+	f.key = key(f.Kind)
 	f.Expired = r.excusedOnce(f.Kind, scenario, seed)
 	f.Name = r.uniqueName(fmt.Sprintf("%s-%s-%d", f.Kind.Checker, scenario, seed))
 	r.report.Finds = append(r.report.Finds, f)
 	err := r.investigate(f, plan, rec)
+	r.checkpoint()
 	if r.Tell != nil && err == nil {
 		r.Tell(f)
 	}
@@ -274,6 +296,9 @@ func (r *runner) explain(f *Find, plan *scenarios.PlanFile, rec *results.Record,
 func (f *Find) Text() string {
 	var b strings.Builder
 	b.WriteString(results.Row(fmt.Sprintf("%-8s", f.label()), f.reason()))
+	if f.where() != "" {
+		fmt.Fprintln(&b, "at      "+f.where())
+	}
 	b.WriteString(results.Row("found   ", f.Found()))
 	for _, why := range f.also {
 		b.WriteString(results.Row("also    ", why))
@@ -291,6 +316,14 @@ func (f *Find) Text() string {
 	fmt.Fprintln(&b, "first   "+f.Line)
 	fmt.Fprintln(&b, "replay  "+f.Replay)
 	return b.String()
+}
+
+// where returns the file and line of a failed step or assertion, or "".
+func (f *Find) where() string {
+	if f.source == "" || f.line == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%s:%d", f.source, f.line)
 }
 
 // reason returns the checker and its message.

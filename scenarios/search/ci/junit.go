@@ -11,6 +11,7 @@ import (
 )
 
 // suites returns a JUnit suite for each plan and scenario, and one each for the rounds, the comparison and the sweep.
+// A scenario that was left out is a skipped case, and an error that ended ci is a case of its own.
 //
 // CI services track a test by its suite, class and name, so none of these depends on the commit. Seeds, replay commands and
 // the earlier build's name go into properties and bodies.
@@ -27,6 +28,10 @@ func (r *Report) suites() (all []results.Suite) {
 		}
 		all = append(all, r.Scenarios[i].suite(name, "lgos-sim."+name))
 	}
+	for _, o := range r.Omitted {
+		c := results.Case{Class: "lgos-sim." + o.Scenario, Name: "run", Outcome: results.Unknown, Why: o.Why, Known: "left out: " + o.Why}
+		all = append(all, results.Suite{Name: o.Scenario, Cases: []results.Case{c}})
+	}
 	if len(r.Rounds) > 0 {
 		all = append(all, r.searchSuite("rounds", roundsPhase, results.Case{Outcome: results.Pass, Why: phaseText(r.Rounds)}))
 	}
@@ -37,11 +42,22 @@ func (r *Report) suites() (all []results.Suite) {
 		}
 		all = append(all, results.Suite{
 			Name: search.Behaviour, Properties: []results.Setting{{Name: "compared-with", Value: c.With}},
-			Cases: []results.Case{{Class: "lgos-sim." + search.Behaviour, Name: "compared with an earlier build", Outcome: results.Pass, Why: why}},
+			Cases: []results.Case{{Class: "lgos-sim." + search.Behaviour, Name: r.Shard.qualify("compared with an earlier build"), Outcome: results.Pass, Why: why}},
 		})
 	}
 	if r.Swept {
 		all = append(all, r.searchSuite("sweep", sweepPhase, results.Case{Took: results.Seconds(r.Sweep.Wall), Outcome: r.sweepOutcome(), Why: r.SweepText()}))
+	}
+	for _, entry := range r.Left {
+		why, ok := strings.CutPrefix(entry, "the sweep: ")
+		if ok && !r.Swept {
+			all = append(all, r.searchSuite("sweep", sweepPhase, results.Case{Outcome: results.Unknown, Why: why}))
+		}
+	}
+	if r.Error != "" {
+		why, _, _ := strings.Cut(r.Error, "\n")
+		c := results.Case{Class: "lgos-sim.ci", Name: r.Shard.qualify("ci"), Outcome: results.Unknown, Why: why, Text: r.Error + "\n"}
+		all = append(all, results.Suite{Name: c.Name, Cases: []results.Case{c}})
 	}
 	return all
 }
@@ -65,6 +81,11 @@ func (run *Trial) suite(name, class string) results.Suite {
 		c := results.Case{Class: class, Name: g.Name, Outcome: g.Outcome, Why: g.Why, Text: g.Why + repeat, Known: run.Known[g.Name]}
 		if g.Name == "run" {
 			c.Took = s.Took
+			if run.Record != nil {
+				for _, w := range run.Record.ScriptWarnings() {
+					c.Text += "warning: " + w + "\n"
+				}
+			}
 			if c.Known == "" && run.Excused() { // a failure that no checker owns
 				c.Known = strings.Join(sortedValues(run.Known), "; ")
 			}
@@ -80,7 +101,7 @@ func (run *Trial) suite(name, class string) results.Suite {
 // searchSuite returns a single case for a phase whose runs differ from commit to commit. The case fails with all that the
 // phase found.
 func (r *Report) searchSuite(name, phase string, c results.Case) results.Suite {
-	c.Class, c.Name, c.Text = "lgos-sim."+name, name, c.Why+"\n"
+	c.Class, c.Name, c.Text = "lgos-sim."+name, r.Shard.qualify(name), c.Why+"\n"
 	finds := slices.DeleteFunc(slices.Clone(r.Finds), func(f *Find) bool { return f.Phase != phase })
 	for _, f := range finds {
 		c.Outcome = results.Worse(c.Outcome, f.Outcome)
@@ -92,5 +113,5 @@ func (r *Report) searchSuite(name, phase string, c results.Case) results.Suite {
 	if len(finds) > 1 {
 		c.Why += "; and " + plural.Count(len(finds)-1, "other failure")
 	}
-	return results.Suite{Name: name, Took: c.Took, Properties: []results.Setting{{Name: "seed", Value: fmt.Sprint(r.Seed)}}, Cases: []results.Case{c}}
+	return results.Suite{Name: c.Name, Took: c.Took, Properties: []results.Setting{{Name: "seed", Value: fmt.Sprint(r.Seed)}}, Cases: []results.Case{c}}
 }

@@ -47,7 +47,7 @@ func (r *Report) Text() string {
 		}
 	}
 	b.WriteString(results.Row("plans   ", phaseText(r.Plans)))
-	b.WriteString(results.Row("runs    ", fmt.Sprintf("%s (each scenario once, at most %d nodes)", phaseText(r.Scenarios), r.Nodes)))
+	b.WriteString(results.Row("runs    ", fmt.Sprintf("%s (each scenario once, %s)", phaseText(r.Scenarios), r.sizeText())))
 	if len(r.Rounds) > 0 {
 		b.WriteString(results.Row("rounds  ", phaseText(r.Rounds)+" (the scenarios with more seeds)"))
 	}
@@ -61,11 +61,32 @@ func (r *Report) Text() string {
 		f := &r.Known[i]
 		b.WriteString(results.Row("known   ", fmt.Sprintf("%s:%d: %s in %s: %s", f.Known.File, f.Known.Line, f.Known.subject(), f.Known.Scenario, f)))
 	}
+	for _, n := range r.notes() {
+		b.WriteString(results.Row(fmt.Sprintf("%-8s", n.label), n.text))
+	}
 	if len(r.Left) > 0 {
 		b.WriteString(results.Row("undone  ", r.unfinished()))
 	}
+	if r.Needed > 0 {
+		b.WriteString(results.Row("budget  ", r.advice()))
+	}
 	b.WriteString(results.Row(fmt.Sprintf("%-8s", r.Outcome()), fmt.Sprintf("%s in %s (%s of CPU)", plural.Count(len(r.Finds)+r.Untold, "distinct failure"), results.Span(results.Seconds(r.Took)), results.Span(results.Seconds(r.CPU)))))
 	return b.String()
+}
+
+// sizeText says how large the scenarios were.
+func (r *Report) sizeText() string {
+	text := fmt.Sprintf("at most %d nodes", r.Nodes)
+	larger := 0
+	for i := range r.Scenarios {
+		if r.Scenarios[i].nodes > r.Nodes {
+			larger++
+		}
+	}
+	if larger > 0 {
+		text += fmt.Sprintf(", except for %d that cannot be that small", larger)
+	}
+	return text
 }
 
 // unfinished sums up Left in one sentence: plans and scenarios are counted, and each reason is given once.

@@ -1,11 +1,11 @@
 package ci
 
 import (
+	"errors"
 	"fmt"
 	"path/filepath"
 	"runtime/debug"
 	"slices"
-	"strings"
 	"sync/atomic"
 	"time"
 
@@ -13,7 +13,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
-	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // Trial is one run of a regression plan or a scenario.
@@ -29,9 +28,17 @@ type Trial struct {
 	Kinds    []search.Kind     // its failures, without the known ones
 	Known    map[string]string // by checker, why its failure does not count
 	Find     *Find
+	Idle     string // how many of the scenario's seeds had nothing to test, if its first had not
 
 	plan       []byte
 	unfinished bool // ci stopped it or never started it; Why says why
+	took       time.Duration
+
+	// Only for a scenario.
+	source  *Source
+	nodes   int
+	leftOut search.LeftOut
+	missing string // the model that it turned out to need, if this machine lacks one
 }
 
 // Excused reports whether the run has failures and all of them are known.
@@ -64,7 +71,7 @@ func (r *runner) plans() error {
 		}
 		runs[i] = Trial{Name: filepath.Base(p.File), Scenario: planName(p.File), Seed: files[i].Settings.Seed, File: p.File, Line: "lgos-sim replay " + shell.Path(p.File), plan: p.Text}
 	}
-	err := r.runAll(runs, 0, func(i int, set scenarios.Settings) (*scenarios.Outcome, error) { return files[i].Run(set) })
+	err := r.runAll(runs, inOrder(len(runs)), func(i int) error { return r.runOne(&runs[i], files[i].Run) })
 	r.report.Plans = runs
 	r.noteUnfinished(runs)
 	if err != nil {
@@ -73,126 +80,34 @@ func (r *runner) plans() error {
 	return r.collectFindings(runs, "a regression plan")
 }
 
-// scenarios runs each scenario once at a small size, with a seed derived from the commit.
-func (r *runner) scenarios() error {
-	r.begin("scenarios")
-	runs, err := r.round(0)
-	r.report.Scenarios = runs
-	r.noteUnfinished(runs)
-	if err != nil {
-		return err
-	}
-	if err := r.collectFindings(runs, "a scenario"); err != nil {
-		return err
-	}
-	return r.compareBuilds(slices.Concat(r.report.Plans, runs), "a scenario")
-}
-
-// roundsPhase is the Phase of findings from rounds.
-const roundsPhase = "a round of scenarios"
-
-// rounds repeats the scenarios with other seeds for half of the remaining search time, because they reach situations
-// that the sweep may not. As in the sweep, only failures count.
-func (r *runner) rounds() error {
-	if r.Own || len(r.Scenarios) == 0 || r.time.over() || r.Runs > 0 && r.Runs < len(r.Scenarios) {
-		return nil // the sweep already runs these scenarios, or there is no room for a round
-	}
-	r.begin("rounds")
-	half := r.time.searchLeft() / 2
-	for n := 1; r.ctx.Err() == nil && (r.Budget == 0 || r.time.searchLeft() > half) && (r.Runs == 0 || n <= r.Runs/len(r.Scenarios)); n++ {
-		runs, err := r.round(n)
-		if err != nil {
-			return err
-		}
-		failed := slices.DeleteFunc(slices.Clone(runs), func(t Trial) bool { return t.Outcome != results.Fail })
-		if err := r.collectFindings(failed, roundsPhase); err != nil {
-			return err
-		}
-		if err := r.compareBuilds(runs, roundsPhase); err != nil {
-			return err
-		}
-		for i := range runs {
-			runs[i].Record, runs[i].plan = nil, nil // hundreds of these would exhaust memory
-		}
-		r.report.Rounds = append(r.report.Rounds, runs...)
-	}
-	return nil
-}
-
-// round runs every scenario once, with seeds derived from the commit and n. Odd rounds use node release 2, which is
-// still in use and exposes bugs in shared code that the newest release masks.
-func (r *runner) round(n int) ([]Trial, error) {
-	runs := make([]Trial, len(r.Scenarios))
-	sets := make([]scenarios.Settings, len(r.Scenarios))
-	for i := range r.Scenarios {
-		s := &r.Scenarios[i].Scenario
-		stream := "ci/" + s.Name
-		if n > 0 {
-			stream += fmt.Sprintf("/%d", n)
-		}
-		sets[i] = scenarios.Settings{Seed: sim.Seed(r.report.Seed).Stream(stream).Uint64()>>12 + 1, Set: shortTrace(s)}
-		if n%2 == 1 && scenarios.Portable(r.Scenarios[i].Arg) {
-			sets[i].Set = map[string]string{"kernel": "2"}
-		}
-		sets[i].Nodes = nodeCount(s, sets[i], r.report.Nodes)
-		runs[i] = Trial{Name: fmt.Sprintf("%s@%d", s.Name, sets[i].Seed), Scenario: s.Name, Seed: sets[i].Seed}
-	}
-	// Each commit starts at another scenario, so that a short budget does not always skip the same ones.
-	first := 0
-	if n := len(runs); n > 0 {
-		first = int(r.report.Seed % uint64(n))
-	}
-	return runs, r.runAll(runs, first, func(i int, set scenarios.Settings) (*scenarios.Outcome, error) {
-		set.Seed, set.Nodes, set.Set = sets[i].Seed, sets[i].Nodes, sets[i].Set
-		s := r.Scenarios[i].Scenario
-		r.Against.Apply(&s, &set)
-		o, err := scenarios.Run(s, set)
-		if err == nil {
-			runs[i].plan = o.Plan
-			runs[i].Line = strings.Replace(o.Record.Command(), "lgos-sim run "+shell.Word(runs[i].Scenario)+" ", "lgos-sim run "+shell.Path(r.Scenarios[i].Arg)+" ", 1)
-		}
-		return o, err
-	})
-}
-
-// nodeCount returns a scenario's number of nodes: at most the limit, unless its groups need more.
-func nodeCount(s *scenarios.Scenario, set scenarios.Settings, most int) int {
-	set.Nodes = min(s.Nodes, most)
-	if _, err := scenarios.NewPlan(*s, set); err != nil {
-		return min(s.Nodes, max(most, SmallNodes))
-	}
-	return set.Nodes
-}
-
-// shortTrace returns the settings that replace a recorded editing trace, which not every machine has, by a short
-// generated one. Other scenarios need none.
-func shortTrace(s *scenarios.Scenario) map[string]string {
-	if slices.ContainsFunc(scenarios.Keys(*s), func(k scenarios.KeyDoc) bool { return k.Name == "trace" }) {
-		return map[string]string{"trace": "generated", "limit": "400", "duration": "2m"}
-	}
-	return nil
-}
-
 func (r *runner) begin(phase string) {
+	r.phase = phase
+	r.checkpoint()
 	if r.Phase != nil {
 		r.Phase(&r.report, phase)
 	}
 }
 
-// runAll executes runs in parallel, starting at index first and wrapping around. An error is a problem in a file.
-func (r *runner) runAll(runs []Trial, first int, do func(i int, set scenarios.Settings) (*scenarios.Outcome, error)) error {
+func (r *runner) say(what string) {
+	if r.Say != nil {
+		r.Say(what)
+	}
+}
+
+// runAll calls do in parallel for each index of order, which fills in that run. An error is a problem in a file; it
+// lists all of them.
+func (r *runner) runAll(runs []Trial, order []int, do func(i int) error) error {
 	errs := make([]error, len(runs))
-	r.parallel(len(runs), func(n int) {
-		i := (n + first) % len(runs)
-		errs[i] = r.runOne(&runs[i], func(set scenarios.Settings) (*scenarios.Outcome, error) { return do(i, set) })
+	r.parallel(len(order), func(n int) {
+		i := order[n]
+		err := do(i)
+		if err != nil {
+			runs[i].Why = err.Error()
+			errs[i] = fmt.Errorf("%s: %w", runs[i].Name, err)
+		}
 	})
 	r.started += len(runs)
-	for i := range runs {
-		if errs[i] != nil {
-			return fmt.Errorf("%s: %w", runs[i].Name, errs[i])
-		}
-	}
-	return nil
+	return errors.Join(errs...)
 }
 
 // noteUnfinished adds the unfinished runs to the report.
@@ -221,6 +136,8 @@ func (r *runner) runOne(run *Trial, do func(scenarios.Settings) (*scenarios.Outc
 		run.Why, run.unfinished = cutBudget, true
 		return nil
 	}
+	began := time.Now()
+	defer func() { run.took = time.Since(began) }()
 	share := r.time.runLimit()
 	ctx, cancel := within(r.ctx, share)
 	defer cancel()
@@ -304,6 +221,8 @@ func (r *runner) grade(run *Trial, cut string) {
 	if g.Outcome != results.Pass && g.Name != "run" {
 		run.Why = results.Attribute(g.Name, g.Why)
 	}
+	r.grading.Lock()
+	defer r.grading.Unlock()
 	run.Kinds, run.Known = r.splitKnown(run.Record, run.Scenario, run.Seed)
 }
 

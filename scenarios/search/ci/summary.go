@@ -14,11 +14,14 @@ const maxStory = 16 << 10
 // Markdown returns the summary that a CI system shows beside the commit.
 func (r *Report) Markdown() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "# lgos-sim: %s\n\n", r.Outcome())
+	fmt.Fprintf(&b, "# %s: %s\n\n", r.Shard.qualify("lgos-sim"), r.Outcome())
 	fmt.Fprintf(&b, "Commit `%s`, seed %d, %s in %s (%s of CPU).\n\n", r.Commit, r.Seed, r.budgetText(), results.Span(results.Seconds(r.Took)), results.Span(results.Seconds(r.CPU)))
+	if r.Error != "" {
+		fmt.Fprintf(&b, "ci did not finish:\n\n```text\n%s\n```\n\n", strings.ReplaceAll(r.Error, "```", "'''"))
+	}
 	b.WriteString("| what | runs |\n|---|---|\n")
 	fmt.Fprintf(&b, "| regression plans | %s |\n", cell(phaseText(r.Plans)))
-	fmt.Fprintf(&b, "| scenarios, at most %d nodes | %s |\n", r.Nodes, cell(phaseText(r.Scenarios)))
+	fmt.Fprintf(&b, "| scenarios, %s | %s |\n", r.sizeText(), cell(phaseText(r.Scenarios)))
 	if len(r.Rounds) > 0 {
 		fmt.Fprintf(&b, "| scenarios with more seeds | %s |\n", cell(phaseText(r.Rounds)))
 	}
@@ -31,6 +34,7 @@ func (r *Report) Markdown() string {
 		fmt.Fprintf(&b, "| behaviour | %s |\n", cell(r.Compared.String()))
 	}
 	r.writeNotPassed(&b)
+	r.writeNotes(&b)
 	for i, f := range r.Finds {
 		f.markdown(&b, fmt.Sprintf("Failure %d: %s", i+1, cell(f.Kind.Checker)))
 	}
@@ -45,6 +49,9 @@ func (r *Report) Markdown() string {
 		for _, f := range r.Known {
 			fmt.Fprintf(&b, "| %s:%d | %s in %s, seeds %s | %s | %s |\n", cell(f.Known.File), f.Known.Line, f.Known.subject(), cell(f.Known.Scenario), f.Known.Seeds, cell(f.Known.Reason), cell(f.String()))
 		}
+	}
+	if r.Needed > 0 {
+		fmt.Fprintf(&b, "\nThe budget was too short: %s.\n", cell(r.advice()))
 	}
 	if len(r.Left) > 0 {
 		fmt.Fprintf(&b, "\n## Unfinished\n\n%s.\n\n<details><summary>Which ones</summary>\n\n", cell(r.unfinished()))
@@ -76,8 +83,20 @@ func (r *Report) writeNotPassed(b *strings.Builder) {
 	}
 }
 
+func (r *Report) writeNotes(b *strings.Builder) {
+	for i, n := range r.notes() {
+		if i == 0 {
+			b.WriteString("\n## Notes\n\n")
+		}
+		fmt.Fprintf(b, "- %s: %s\n", n.label, cell(n.text))
+	}
+}
+
 func (f *Find) markdown(b *strings.Builder, title string) {
 	fmt.Fprintf(b, "\n## %s\n\n%s\n\n", title, cell(f.Why))
+	if f.where() != "" {
+		fmt.Fprintf(b, "- at %s\n", codeSpan(f.where()))
+	}
 	fmt.Fprintf(b, "- found %s\n", cell(f.Found()))
 	for _, why := range f.also {
 		fmt.Fprintf(b, "- also %s\n", cell(why))

@@ -36,7 +36,18 @@ func (r *runner) sweep() error {
 	}
 	if r.time.over() {
 		r.report.Left = append(r.report.Left, "the sweep: "+cutBudget)
+		r.report.Needed = max(r.report.Needed, budgetFor(nil, r.Jobs, r.Budget))
 		return nil
+	}
+	if r.Own && len(r.swept) == 0 {
+		if r.Shard.whole() { // other shards may have scenarios that can run
+			r.report.Left = append(r.report.Left, "the sweep: every scenario was left out")
+		}
+		return nil
+	}
+	swarm, err := r.swarm()
+	if err != nil {
+		return err
 	}
 	r.begin("sweep")
 	dir, err := os.MkdirTemp("", "lgos-ci-")
@@ -48,7 +59,7 @@ func (r *runner) sweep() error {
 	defer cancel()
 	var wrong error
 	o := search.SweepOptions{
-		Swarm: search.Swarm{Seed: r.report.Seed, Nodes: r.Nodes, Against: r.Against}, Fresh: freshShare, Runs: r.Runs, Jobs: r.Jobs, Out: dir, Repeat: r.Repeat,
+		Swarm: swarm, Strict: r.Strict, Fresh: freshShare, Runs: r.Runs, Jobs: r.Jobs, Out: dir, Repeat: r.Repeat,
 		Limits: scenarios.Limits{MaxEvents: search.SweepEvents, MaxWall: r.time.runLimit(), MaxWallFailed: r.time.failedRunLimit()}, Say: r.Say,
 		Found: func(s search.SweepRun) {
 			if err := r.sweepFound(s); err != nil && wrong == nil {
@@ -58,17 +69,7 @@ func (r *runner) sweep() error {
 		},
 	}
 	if r.Again != nil {
-		o.Again = func(ctx context.Context, n search.Recipe) (string, error) { return r.Again(ctx, r.report.Seed, n) }
-	}
-	if r.Own {
-		o.Nodes = r.report.Nodes
-		for _, s := range r.Scenarios {
-			text, err := s.Scenario.YAML()
-			if err != nil {
-				return err
-			}
-			o.Bases = append(o.Bases, func() (scenarios.Scenario, error) { return scenarios.Parse(s.Arg, text) })
-		}
+		o.Again = func(ctx context.Context, n search.Recipe) (string, error) { return r.Again(ctx, swarm.Seed, n) }
 	}
 	type end struct {
 		sum search.SweepSummary
@@ -85,6 +86,9 @@ func (r *runner) sweep() error {
 		select {
 		case e := <-done:
 			r.report.Sweep, r.report.Swept = e.sum, true
+			if e.sum.Runs == 0 && r.time.over() {
+				r.report.Needed = max(r.report.Needed, budgetFor(nil, r.Jobs, r.Budget))
+			}
 			r.countSweepPasses(&e.sum)
 			if wrong != nil {
 				return wrong
@@ -94,7 +98,7 @@ func (r *runner) sweep() error {
 			if r.time.over() {
 				cancel()
 				if r.time.searchLeft() < -grace && !r.time.investigating() {
-					r.report.Left = append(r.report.Left, fmt.Sprintf("the sweep: a run of seed %d had not stopped %v after it was cancelled", r.report.Seed, grace))
+					r.report.Left = append(r.report.Left, fmt.Sprintf("the sweep: a run of seed %d had not stopped %v after it was cancelled", swarm.Seed, grace))
 					return nil // an endless step cannot be stopped, only abandoned
 				}
 			}
@@ -102,11 +106,31 @@ func (r *runner) sweep() error {
 	}
 }
 
+// swarm returns what the sweep draws its runs from. Named scenarios keep their size, up to the limit.
+func (r *runner) swarm() (search.Swarm, error) {
+	w := search.Swarm{Seed: r.report.sweepSeed(), Against: r.Against}
+	if !r.Own {
+		w.Nodes = r.Nodes
+		return w, nil
+	}
+	w.MaxNodes = r.report.Nodes
+	for _, s := range r.swept {
+		err := w.AddBase(s.Scenario)
+		if err != nil {
+			return w, err
+		}
+		r.report.SweepArgs = append(r.report.SweepArgs, s.Arg)
+	}
+	return w, nil
+}
+
+func (r *Report) sweepSeed() uint64 { return r.Shard.seed(r.Seed) }
+
 // sweepFound handles a run of the sweep that did not pass.
 func (r *runner) sweepFound(s search.SweepRun) error {
 	f := &Find{Outcome: s.Outcome, Phase: sweepPhase, Run: fmt.Sprintf("%s@%d", s.Scenario, s.Seed), Why: s.Why, Runs: r.started + s.Number + 1}
 	if r.Line != nil {
-		f.Line = r.Line(r.report.Seed, s.Recipe)
+		f.Line = r.Line(r.report.sweepSeed(), s.Recipe)
 	}
 	kinds := []search.Kind{withOutcome(s.Kind(), s.Outcome)}
 	if s.Dir == "" || s.Checker == "determinism" { // it was not saved because its kind is frequent, or only its repetition differs

@@ -93,7 +93,7 @@ func (s *sweepWorker) idleTooLong() bool { return s.Idle > 0 && time.Since(*s.la
 
 // begin prepares the worker for the sweep.
 func (s *sweepWorker) begin() error {
-	s.sweep = search.SweepOptions{Swarm: s.spec.Draws.swarm(), Limits: s.spec.Limits, Repeat: s.spec.Repeat}
+	s.sweep = search.SweepOptions{Swarm: s.spec.Draws.swarm(), Limits: s.spec.Limits, Repeat: s.spec.Repeat, Strict: s.spec.Strict}
 	if s.Again != nil {
 		s.sweep.Again = func(ctx context.Context, r search.Recipe) (string, error) {
 			return s.Worker.Again(ctx, s.spec.Draws, r)

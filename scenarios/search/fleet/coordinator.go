@@ -122,16 +122,18 @@ func (f *Fleet) claimLeadership(ctx context.Context, o *search.SweepOptions) err
 		return err
 	}
 	s := spec{Build: f.Build(), Session: f.session, Lead: processName(), Draws: Draws{Seed: o.Seed, Nodes: o.Nodes, Set: o.Set, Against: o.Against}, Limits: o.Limits, Repeat: o.Repeat, AckWait: f.AckWait, Tries: f.Tries}
+	s.Draws.MaxNodes, s.Strict = o.MaxNodes, o.Strict
 	for _, base := range o.Bases {
 		b, err := base()
 		if err != nil {
 			return err
 		}
-		text, err := b.YAML()
+		text, err := search.TextOf(b)
 		if err != nil {
 			return err
 		}
-		s.Draws.Scenarios = append(s.Draws.Scenarios, string(text))
+		s.Draws.Scenarios = append(s.Draws.Scenarios, text.YAML)
+		s.Draws.Lines = append(s.Draws.Lines, text.Lines)
 	}
 	old, err := f.kv.Get(ctx, f.id)
 	var revision uint64

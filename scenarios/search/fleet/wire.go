@@ -23,13 +23,19 @@ type Draws struct {
 	Set       map[string]string `json:"set,omitempty"`
 	Scenarios []string          `json:"scenarios,omitempty"` // as YAML; empty means random scenarios
 	Against   search.Against    `json:"against,omitzero"`
+	Lines     []search.Lines    `json:"lines,omitempty"` // by index of Scenarios
+	MaxNodes  int               `json:"max_nodes,omitempty"`
 }
 
 // swarm returns the equivalent search.Swarm.
 func (d *Draws) swarm() search.Swarm {
-	w := search.Swarm{Seed: d.Seed, Nodes: d.Nodes, Set: d.Set, Against: d.Against}
-	for _, text := range d.Scenarios {
-		w.Bases = append(w.Bases, func() (scenarios.Scenario, error) { return scenarios.Parse("scenario of the sweep", []byte(text)) })
+	w := search.Swarm{Seed: d.Seed, Nodes: d.Nodes, Set: d.Set, Against: d.Against, MaxNodes: d.MaxNodes}
+	for i, text := range d.Scenarios {
+		base := search.BaseText{YAML: text}
+		if i < len(d.Lines) {
+			base.Lines = d.Lines[i]
+		}
+		w.Bases = append(w.Bases, base.Parse)
 	}
 	return w
 }
@@ -42,6 +48,7 @@ type spec struct {
 	Draws   Draws            `json:"draws"`
 	Limits  scenarios.Limits `json:"limits"`
 	Repeat  float64          `json:"repeat"`
+	Strict  bool             `json:"strict,omitempty"`
 	AckWait time.Duration    `json:"ack_wait_ns"`
 	Tries   int              `json:"tries"`
 }
@@ -80,6 +87,7 @@ type result struct {
 	Repeated bool            `json:"repeated,omitempty"`
 	Names    []string        `json:"features,omitempty"`
 	Data     []results.File  `json:"data,omitempty"`
+	Warnings []string        `json:"warnings,omitempty"`
 	Find     string          `json:"find,omitempty"` // object store directory with the plan and record
 
 	recipe search.Recipe
@@ -91,7 +99,7 @@ func newResult(session, find string, r *search.SweepRun) *result {
 	return &result{
 		Session: session, Number: r.Number, Recipe: r.Recipe.String(), Worker: r.Worker, Scenario: r.Scenario, Seed: r.Seed, Luck: r.Luck, Nodes: r.Nodes,
 		Outcome: r.Outcome, Checker: r.Checker, Why: r.Why, Sort: r.Sort, Digest: r.Digest, Events: r.Events, Virtual: r.Virtual, Took: r.Took, Bare: r.Bare,
-		Around: r.Around, Spent: r.Spent, Repeated: r.Repeated, Names: r.Names, Data: r.Data, Find: find,
+		Around: r.Around, Spent: r.Spent, Repeated: r.Repeated, Names: r.Names, Data: r.Data, Find: find, Warnings: r.Warnings,
 	}
 }
 
@@ -99,7 +107,7 @@ func (r *result) run() *search.SweepRun {
 	return &search.SweepRun{
 		Number: r.Number, Recipe: r.recipe, Worker: r.Worker, Scenario: r.Scenario, Seed: r.Seed, Luck: r.Luck, Nodes: r.Nodes,
 		Outcome: r.Outcome, Checker: r.Checker, Why: r.Why, Sort: r.Sort, Digest: r.Digest, Events: r.Events, Virtual: r.Virtual, Took: r.Took, Bare: r.Bare,
-		Around: r.Around, Spent: r.Spent, Repeated: r.Repeated, Names: r.Names, Data: r.Data,
+		Around: r.Around, Spent: r.Spent, Repeated: r.Repeated, Names: r.Names, Data: r.Data, Warnings: r.Warnings,
 	}
 }
 

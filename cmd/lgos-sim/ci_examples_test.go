@@ -1,0 +1,123 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/goccy/go-yaml"
+	"github.com/spf13/cobra"
+
+	"github.com/lifegraph-os/lgos-sim/scenarios/search/ci"
+)
+
+// TestCIExamples: the example workflows are YAML, call the commands as they are, and keep the files that those leave.
+func TestCIExamples(t *testing.T) {
+	dir := filepath.Join("..", "..", "scripts", "ci-examples")
+	_, err := ci.ReadKnown(filepath.Join(dir, "known-failures.yaml"), nil, nil)
+	if err != nil {
+		t.Error(err)
+	}
+	wanted := map[string][]string{
+		"github-actions.yml": {"ci"}, "gitlab-ci.yml": {"ci"}, "other-repository.yml": {"check", "ci", "engine", "sweep"},
+	}
+	files, err := filepath.Glob(filepath.Join(dir, "*.yml"))
+	if err != nil || len(files) != len(wanted) {
+		t.Fatalf("the workflows are %q (%v)", files, err)
+	}
+	for _, file := range files {
+		t.Run(filepath.Base(file), func(t *testing.T) {
+			b, err := os.ReadFile(file)
+			if err != nil {
+				t.Fatal(err)
+			}
+			var called []string
+			for _, cmd := range commandsOf(t, b) {
+				called = append(called, cmd.Name())
+				checkExampleCommand(t, cmd, string(b))
+			}
+			slices.Sort(called)
+			if want := wanted[filepath.Base(file)]; !slices.Equal(called, want) {
+				t.Errorf("want calls of %q, got %q", want, called)
+			}
+		})
+	}
+}
+
+// commandsOf returns the calls of lgos-sim in a workflow, with their flags parsed. Every variable has the value 1.
+func commandsOf(t *testing.T, workflow []byte) (list []*cobra.Command) {
+	var whole any
+	err := yaml.Unmarshal(workflow, &whole)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.Lines(strings.Join(texts(whole), "\n")) {
+		words := strings.Fields(os.Expand(strings.ReplaceAll(line, `"`, ""), func(string) string { return "1" }))
+		if len(words) < 2 || filepath.Base(words[0]) != "lgos-sim" {
+			continue
+		}
+		cmd, rest, err := newRoot().Find(words[1:])
+		if err == nil {
+			err = cmd.ParseFlags(rest)
+		}
+		if err != nil {
+			t.Fatalf("%s: %v", line, err)
+		}
+		list = append(list, cmd)
+	}
+	return list
+}
+
+func checkExampleCommand(t *testing.T, cmd *cobra.Command, workflow string) {
+	needed := map[string][]string{
+		"check": {"strict"}, "ci": {"strict", "commit", "budget", "out"}, "sweep": {"strict", "for", "seed", "out"},
+		"engine": {"compare", "fail-slower"},
+	}
+	for _, name := range needed[cmd.Name()] {
+		if !cmd.Flag(name).Changed {
+			t.Errorf("%s lacks --%s", cmd.Name(), name)
+		}
+	}
+	if args := cmd.Flags().Args(); len(args) > 0 && !slices.Equal(args, []string{"scenarios"}) {
+		t.Errorf("%s has the arguments %q", cmd.Name(), args)
+	}
+	if cmd.Flag("out") != nil && !regexp.MustCompile(`(path:|-) `+cmd.Flag("out").Value.String()+`/?\n`).MatchString(workflow) {
+		t.Errorf("the folder of %s is not kept", cmd.Name())
+	}
+	if cmd.Name() != "ci" {
+		return
+	}
+	_, err := os.Stat(filepath.Join("..", "..", cmd.Flag("known").Value.String()))
+	if err == nil && cmd.Flag("shard").Changed {
+		_, err = ci.ParseShard(cmd.Flag("shard").Value.String())
+	}
+	if err != nil {
+		t.Error(err)
+	}
+	for _, file := range regexp.MustCompile(`\S+/[\w-]+\.(xml|json|md)\b`).FindAllString(workflow, -1) {
+		name, ok := strings.CutPrefix(file, cmd.Flag("out").Value.String()+"/")
+		if !ok || !slices.Contains([]string{ci.JUnitName, ci.QualityName, ci.SummaryName}, name) {
+			t.Errorf("it keeps %s, which ci does not leave", file)
+		}
+	}
+}
+
+// texts are all texts in what YAML holds.
+func texts(v any) (all []string) {
+	switch v := v.(type) {
+	case string:
+		all = append(all, v)
+	case []any:
+		for _, x := range v {
+			all = append(all, texts(x)...)
+		}
+	case map[string]any:
+		for _, x := range v {
+			all = append(all, texts(x)...)
+		}
+	}
+	return all
+}

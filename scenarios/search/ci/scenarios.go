@@ -1,0 +1,188 @@
+package ci
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/internal/plural"
+	"github.com/lifegraph-os/lgos-sim/internal/shell"
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
+	"github.com/lifegraph-os/lgos-sim/scenarios/search"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// scenarios runs each scenario once at a small size, with a seed derived from the commit.
+func (r *runner) scenarios() error {
+	r.begin("scenarios")
+	runs, err := r.round(0)
+	runs = r.withoutOmitted(runs)
+	r.report.Scenarios = runs
+	r.noteUnfinished(runs)
+	r.report.Needed = r.sufficientBudget()
+	// A mistake in one file does not hide the failures of the others.
+	err = errors.Join(err, r.collectFindings(runs, "a scenario"))
+	if err != nil {
+		return err
+	}
+	return r.compareBuilds(slices.Concat(r.report.Plans, runs), "a scenario")
+}
+
+// withoutOmitted leaves out, from now on, the scenarios that turned out to need a missing model only when they ran.
+func (r *runner) withoutOmitted(runs []Trial) (rest []Trial) {
+	known := len(r.report.Omitted)
+	all := r.chosen
+	r.chosen = nil
+	for i, c := range all {
+		if runs[i].missing == "" {
+			rest = append(rest, runs[i])
+			r.chosen = append(r.chosen, c)
+			continue
+		}
+		r.omit(c.Scenario.Name, runs[i].missing)
+		r.swept = slices.DeleteFunc(r.swept, func(s Source) bool { return s.Arg == c.Arg })
+	}
+	r.sayOmitted(r.report.Omitted[known:])
+	return rest
+}
+
+// roundsPhase is the Phase of findings from rounds.
+const roundsPhase = "a round of scenarios"
+
+// rounds repeats the scenarios with other seeds for half of the remaining search time, because they reach situations
+// that the sweep may not. As in the sweep, only failures count.
+func (r *runner) rounds() error {
+	if r.Own || len(r.chosen) == 0 || r.time.over() || r.Runs > 0 && r.Runs < len(r.chosen) {
+		return nil // the sweep already runs these scenarios, or there is no room for a round
+	}
+	r.begin("rounds")
+	half := r.time.searchLeft() / 2
+	for n := 1; r.ctx.Err() == nil && (r.Budget == 0 || r.time.searchLeft() > half) && (r.Runs == 0 || n <= r.Runs/len(r.chosen)); n++ {
+		runs, err := r.round(n)
+		if err != nil {
+			return err
+		}
+		failed := slices.DeleteFunc(slices.Clone(runs), func(t Trial) bool { return t.Outcome != results.Fail })
+		if err := r.collectFindings(failed, roundsPhase); err != nil {
+			return err
+		}
+		if err := r.compareBuilds(runs, roundsPhase); err != nil {
+			return err
+		}
+		for i := range runs {
+			runs[i].Record, runs[i].plan = nil, nil // hundreds of these would exhaust memory
+		}
+		r.report.Rounds = append(r.report.Rounds, runs...)
+	}
+	return nil
+}
+
+// round runs every scenario once, with seeds derived from the commit and n. Odd rounds use node release 2, which is
+// still in use and exposes bugs in shared code that the newest release masks.
+func (r *runner) round(n int) ([]Trial, error) {
+	runs := make([]Trial, len(r.chosen))
+	err := r.runAll(runs, runOrder(r.chosen, r.report.Seed), func(i int) (err error) {
+		src := &r.chosen[i].Source
+		stream := "ci/" + src.Scenario.Name
+		if n > 0 {
+			stream += fmt.Sprintf("/%d", n)
+		}
+		set := scenarios.Settings{Seed: r.seedOf(stream), Set: shortTrace(&src.Scenario)}
+		if n%2 == 1 && scenarios.Portable(src.Arg) {
+			set.Set = map[string]string{"kernel": "2"}
+		}
+		set.Nodes = search.NodesWithin(src.Scenario, set, r.report.Nodes)
+		if n > 0 {
+			runs[i], err = r.runScenario(src, set)
+			return err
+		}
+		runs[i], err = r.runUntilTested(src, set, stream)
+		if r.Own && runs[i].idle() && set.Nodes != src.Scenario.Nodes { // the smaller size may be the cause
+			set.Nodes = src.Scenario.Nodes
+			runs[i], err = r.runUntilTested(src, set, stream)
+		}
+		return err
+	})
+	return runs, err
+}
+
+func (r *runner) seedOf(stream string) uint64 {
+	return sim.Seed(r.report.Seed).Stream(stream).Uint64()>>12 + 1
+}
+
+// A scenario counts as idle once its idle seeds lead by idleLead, or are still no minority among maxSeeds. One that is
+// idle with a fifth of its seeds gets there on about one commit in 1,000.
+const (
+	idleLead = 5
+	maxSeeds = 15
+)
+
+// runUntilTested runs a scenario. If a checker or fault has nothing to do, it tries further seeds until the idle ones
+// are a minority. It returns the run that decides.
+func (r *runner) runUntilTested(src *Source, set scenarios.Settings, stream string) (Trial, error) {
+	first, err := r.runScenario(src, set)
+	if err != nil || !first.idle() {
+		return first, err
+	}
+	idle, passed := 1, 0
+	for idle-passed < idleLead && idle+passed < maxSeeds {
+		set.Seed = r.seedOf(fmt.Sprintf("%s/again/%d", stream, idle+passed))
+		run, err := r.runScenario(src, set)
+		first.took += run.took
+		if run.idle() {
+			idle++
+			continue
+		}
+		passed++
+		if err != nil || run.Outcome != results.Pass || passed > idle {
+			run.Idle = fmt.Sprintf("%d of %s did not count: %s", idle, plural.Count(idle+passed, "seed"), first.Why)
+			run.took = first.took
+			return run, err
+		}
+	}
+	first.Idle = fmt.Sprintf("%d of %s had nothing to test", idle, plural.Count(idle+passed, "seed"))
+	return first, nil
+}
+
+// idle reports whether the run did not pass only because a checker or fault had nothing to do, and is no known failure.
+func (run *Trial) idle() bool {
+	return run.Record != nil && !run.unfinished && !run.Excused() && search.Idle(run.Record)
+}
+
+// runScenario runs a scenario with the seed, size and overrides of set.
+func (r *runner) runScenario(src *Source, set scenarios.Settings) (Trial, error) {
+	s := src.Scenario
+	run := Trial{Name: fmt.Sprintf("%s@%d", s.Name, set.Seed), Scenario: s.Name, Seed: set.Seed, source: src, nodes: set.Nodes}
+	if set.Nodes != s.Nodes || set.Set["trace"] != "" {
+		set.Set = spec.ForVariation(&s, set.Set)
+	}
+	run.leftOut.Add(&s, set)
+	err := r.runOne(&run, func(limits scenarios.Settings) (*scenarios.Outcome, error) {
+		limits.Seed, limits.Nodes, limits.Set = set.Seed, set.Nodes, set.Set
+		r.Against.Apply(&s, &limits)
+		o, err := scenarios.Run(s, limits)
+		if err == nil {
+			o.Record.Strict = r.Strict
+			run.plan = o.Plan
+			run.Line = strings.Replace(o.Record.Command(), "lgos-sim run "+shell.Word(s.Name)+" ", "lgos-sim run "+shell.Path(src.Arg)+" ", 1)
+		}
+		return o, err
+	})
+	if errors.Is(err, scenarios.ErrNoModel) {
+		run.missing = err.Error()
+		return run, nil
+	}
+	return run, err
+}
+
+// shortTrace returns the settings that replace a recorded editing trace, which not every machine has, by a short
+// generated one. Other scenarios need none.
+func shortTrace(s *scenarios.Scenario) map[string]string {
+	if slices.ContainsFunc(scenarios.Keys(*s), func(k scenarios.KeyDoc) bool { return k.Name == "trace" }) {
+		return map[string]string{"trace": "generated", "limit": "400", "duration": "2m"}
+	}
+	return nil
+}

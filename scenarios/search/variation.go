@@ -1,0 +1,141 @@
+package search
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/internal/plural"
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
+)
+
+// variation says how a run differs from the scenario as it was written, apart from its seeds.
+type variation struct {
+	generated bool // there is no written scenario
+	resized   bool
+	mutated   bool // in its faults, size, workload or network
+}
+
+// asWritten reports whether only the seeds differ. Every claim of the scenario then counts.
+func (v variation) asWritten() bool { return v == variation{} }
+
+// heedsWarnings reports whether a warning about a step or an assertion points to a mistake in the scenario. A mutation
+// can cause one, by removing what an assertion is about.
+func (v variation) heedsWarnings() bool { return !v.mutated }
+
+// NodesWithin returns a scenario's number of nodes under a limit: the limit or, if the scenario cannot run with so few,
+// 60 or else its own number. A scenario that expects a step or an assertion to fail keeps its own number.
+func NodesWithin(s scenarios.Scenario, set scenarios.Settings, most int) int {
+	if spec.HasFixedSize(&s) || spec.ExpectsFailedClaim(&s) {
+		return s.Nodes
+	}
+	for _, nodes := range []int{most, max(most, maxHosts)} {
+		if s.Nodes <= nodes {
+			break
+		}
+		set.Nodes = nodes
+		_, err := scenarios.NewPlan(s, set)
+		if err == nil {
+			return nodes
+		}
+	}
+	return s.Nodes
+}
+
+// NodesOf returns the number of nodes with which the swarm runs a base scenario, unless a mutation changes it.
+func (w *Swarm) NodesOf(s scenarios.Scenario) int {
+	switch {
+	case w.Nodes != 0 && !spec.HasFixedSize(&s):
+		return w.Nodes
+	case w.MaxNodes != 0:
+		return NodesWithin(s, scenarios.Settings{Seed: 1, Set: w.Set}, w.MaxNodes)
+	}
+	return s.Nodes
+}
+
+// Idle reports whether a run did not pass only because a checker, fault, strategy or workload had nothing to do. That
+// can depend on the seed. A step or an assertion that could not be checked is not such a case.
+func Idle(r *results.Record) bool {
+	o := r.Grade().Outcome
+	if o != results.Vacuous && o != results.Invalid || r.StrictError() != "" {
+		return false
+	}
+	return !slices.ContainsFunc(r.Grades(), func(g results.Grade) bool {
+		return g.Outcome != results.Pass && slices.Contains(script.Checkers(), g.Name)
+	})
+}
+
+// LeftOut counts what runs did not check, because they varied their scenario.
+type LeftOut struct {
+	Runs       int // that left something out
+	Steps      int // the results of steps, over all runs
+	Assertions int // over all runs
+}
+
+// Add counts a run of a scenario with these settings.
+func (l *LeftOut) Add(s *scenarios.Scenario, set scenarios.Settings) {
+	c := spec.VariableClaims(s)
+	if c.IsZero() || !spec.ChecksOnlyInvariants(set.Set) {
+		return
+	}
+	l.Runs++
+	l.Steps += c.Steps
+	l.Assertions += c.Assertions
+}
+
+// What lists what was left out.
+func (l LeftOut) What() string {
+	var parts []string
+	if l.Assertions > 0 {
+		parts = append(parts, plural.Count(l.Assertions, "assertion")+" without invariant: true")
+	}
+	if l.Steps > 0 {
+		parts = append(parts, "the results of "+plural.Count(l.Steps, "step"))
+	}
+	return strings.Join(parts, " and ")
+}
+
+func (l LeftOut) String() string {
+	return fmt.Sprintf("%s with other faults, size, workload or network left out %s", plural.Count(l.Runs, "run"), l.What())
+}
+
+// BaseTally counts the runs of one base scenario.
+type BaseTally struct {
+	Runs      int
+	Idle      int      // the runs that were vacuous or invalid, and no finding; Idle <= Runs
+	AsWritten int      // the runs that differ from the scenario only in their seeds; AsWritten <= Runs
+	IdleAsIs  int      // those of AsWritten that were idle
+	FirstIdle SweepRun // the first idle run as written, or else the first idle run
+}
+
+func (t *BaseTally) add(r *SweepRun, v variation) {
+	t.Runs++
+	if v.asWritten() {
+		t.AsWritten++
+	}
+	if !r.Inert() || r.Sort != "" {
+		return
+	}
+	if t.Idle == 0 || t.IdleAsIs == 0 && v.asWritten() {
+		t.FirstIdle = *r
+	}
+	t.Idle++
+	if v.asWritten() {
+		t.IdleAsIs++
+	}
+}
+
+// Problem says why the runs do not test what the scenario claims, or returns "": at least half of those as written were
+// idle, or all were.
+func (t *BaseTally) Problem() string {
+	switch {
+	case t.AsWritten > 0 && 2*t.IdleAsIs >= t.AsWritten:
+		return fmt.Sprintf("%d of %s as written", t.IdleAsIs, plural.Count(t.AsWritten, "run"))
+	case t.Runs > 0 && t.Idle == t.Runs:
+		return fmt.Sprintf("%d of %s", t.Idle, plural.Count(t.Runs, "run"))
+	}
+	return ""
+}

@@ -6,7 +6,7 @@ import "slices"
 
 // Remedies that do not depend on a kind.
 const (
-	Script   = "give each step and assertion an honest host that is up at its time; run -v shows what was skipped"
+	Script   = "correct the steps or assertions so that each can be checked; run -v shows what was skipped"
 	Workload = "give the workload more operations or a longer duration, shorten the faults, " +
 		"or add a workload that writes what it reads"
 	Trace = "raise the trace's near, or lower its concurrent"
@@ -141,7 +141,8 @@ func strategies() []entry {
 		{names("accomplice"), "as an admin, when others remove a member", "give its group role: admin, and add a roles workload with revoke: 1"},
 		{names("mutineer"), "as one of several admins", "give its group role: admin and at least two hosts, and lengthen duration"},
 		{names("soothsayer"), "as a timekeeper, after some time", "make its group the timekeepers of a charter, and lengthen duration"},
-		{names("overstayer", "poacher"), "under a scoped grant", "add a passes workload that names its group in to"},
+		{names("overstayer"), "when its grant ends", "add a passes workload with epochs: 1 and its group in to"},
+		{names("poacher"), "under a grant with a policy", "add a passes workload with policies: true and its group in to"},
 		{names("interceptor", "divider", "downgrader"), "on the connection offers that it relays",
 			"give its group signaling: true, beside a group of honest signaling services"},
 		{names("laggard"), "as a beacon, on writes and quorum reads", "give its group beacon: true, place a space on it, and add a quorum workload"},

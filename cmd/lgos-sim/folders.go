@@ -15,9 +15,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
-// expandScenarios is expandFolders with its notes on standard error.
-func expandScenarios(args []string) ([]string, error) { return expandFolders(os.Stderr, args) }
-
 // expandFolders replaces each folder among the arguments with the scenario files in it and in its subfolders, sorted. The
 // @SEED or :NODES of a folder applies to each of its files. YAML files that are not scenarios are left out with a note.
 func expandFolders(notes io.Writer, args []string) ([]string, error) {

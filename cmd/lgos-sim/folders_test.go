@@ -1,6 +1,7 @@
 package main
 
 import (
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -63,7 +64,7 @@ func TestFolderErrors(t *testing.T) {
 		"empty/notes.txt": "", "plans/p.yaml": "lgos-sim-plan: 1\n", "same/a/x.yaml": tinyScenario, "same/b/x.yaml": tinyScenario,
 	})
 	for dir, want := range map[string]string{"empty": "holds no scenario", "plans": "holds no scenario", "same": "both named x"} {
-		_, err := expandScenarios([]string{dir})
+		_, err := expandFolders(io.Discard, []string{dir})
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: want an error with %q, got %v", dir, want, err)
 		}

@@ -58,6 +58,7 @@ type Entry struct {
 	Group  string  `json:"group,omitempty"` // the application of a request; the source of a metric
 	About  string  `json:"about"`
 	Fields []Field `json:"fields,omitempty"`
+	Short  string  `json:"short,omitempty"` // the key that a single value in place of the mapping stands for
 }
 
 // The types of fields. The fields of requests have further ones.

@@ -18,6 +18,9 @@ func (all Entries) Schema() []byte {
 		if i := slices.IndexFunc(e.Fields, func(f Field) bool { return f.Key == "do" || f.Key == "view" }); i >= 0 {
 			addRequests(s, e.Fields[i].Key, all.Of(Request))
 		}
+		if i := slices.IndexFunc(e.Fields, func(f Field) bool { return f.Key == e.Short }); i >= 0 {
+			s = object{"anyOf": []object{s, valueSchema(e.Fields[i])}}
+		}
 		definitions[Key+"."+e.Name] = s
 	}
 	for _, e := range all.Of(Request) {

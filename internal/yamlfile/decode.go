@@ -1,11 +1,13 @@
 package yamlfile
 
 import (
+	"cmp"
 	"encoding"
 	"fmt"
 	"reflect"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/goccy/go-yaml/ast"
 	"golang.org/x/text/width"
@@ -93,7 +95,10 @@ func (d decoder) value(n ast.Node, v reflect.Value, path string) {
 		v.Set(reflect.New(v.Type().Elem()))
 		d.value(n, v.Elem(), path)
 	case reflect.Struct:
-		if entries, ok := d.mapping(n, path); ok {
+		_, isScalar := scalarText(n)
+		if key := ShortKey(v); key != "" && isScalar {
+			d.fields([]entry{{key, n, n}}, v, path)
+		} else if entries, ok := d.mapping(n, path); ok {
 			d.fields(entries, v, path)
 		}
 	case reflect.Slice:
@@ -154,6 +159,19 @@ func Match(name string, choices []string) string {
 type Field struct {
 	Key   string
 	Value reflect.Value
+
+	short bool   // tag short: a single value in place of the struct stands for this key
+	names string // tag names: the key of a list that receives the items of this one that are names and not numbers
+}
+
+// ShortKey returns the key of a struct that a single value stands for, or "" if the struct must be a mapping.
+func ShortKey(v reflect.Value) string {
+	for _, f := range Fields(v) {
+		if f.short {
+			return f.Key
+		}
+	}
+	return ""
 }
 
 // Fields returns the keys of a struct in order, including those of inline structs.
@@ -166,9 +184,9 @@ func Fields(v reflect.Value) (fields []Field) {
 		case strings.Contains(options, "inline") && f.Type.Kind() == reflect.Struct:
 			fields = append(fields, Fields(v.Field(i))...)
 		case key == "":
-			fields = append(fields, Field{strings.ToLower(f.Name), v.Field(i)})
+			fields = append(fields, Field{Key: strings.ToLower(f.Name), Value: v.Field(i)})
 		default:
-			fields = append(fields, Field{key, v.Field(i)})
+			fields = append(fields, Field{key, v.Field(i), f.Tag.Get("short") != "", f.Tag.Get("names")})
 		}
 	}
 	return fields
@@ -184,6 +202,7 @@ func (d decoder) fields(entries []entry, v reflect.Value, path string) {
 	for _, e := range entries {
 		given[Match(e.name, keys)] = true
 	}
+	named := map[string][]string{} // by the key that receives them
 	for _, e := range entries {
 		if e.name == "$schema" && path == "" { // how a JSON file names its schema to editors
 			continue
@@ -204,9 +223,47 @@ func (d decoder) fields(entries []entry, v reflect.Value, path string) {
 			d.fail(e.key, at, "it is given twice, first on line %d; remove one", d.lines[at])
 		default:
 			d.lines[at] = line(e.key)
-			d.value(e.value, fields[slices.Index(keys, key)].Value, at)
+			f := fields[slices.Index(keys, key)]
+			value := e.value
+			if f.names != "" {
+				value, named[f.names] = splitNames(value)
+			}
+			d.value(value, f.Value, at)
 		}
 	}
+	for _, f := range fields {
+		if names := named[f.names]; len(names) > 0 {
+			list := fields[slices.Index(keys, f.names)].Value
+			list.Set(reflect.AppendSlice(list, reflect.ValueOf(names)))
+			at := join(path, f.names)
+			d.lines[at] = cmp.Or(d.lines[at], d.lines[join(path, f.Key)])
+		}
+	}
+}
+
+// splitNames takes the items that contain a letter out of a list, or of a text with commas. rest is nil if none is left.
+func splitNames(n ast.Node) (rest ast.Node, names []string) {
+	var numbers []string
+	for _, item := range items(n) {
+		text, ok := scalarText(item)
+		if !ok {
+			return n, nil
+		}
+		for part := range strings.SplitSeq(text, ",") {
+			if strings.ContainsFunc(part, unicode.IsLetter) {
+				names = append(names, strings.TrimSpace(part))
+			} else {
+				numbers = append(numbers, strings.TrimSpace(part))
+			}
+		}
+	}
+	switch {
+	case len(names) == 0:
+		return n, nil
+	case len(numbers) == 0:
+		return nil, names
+	}
+	return &ast.StringNode{BaseNode: &ast.BaseNode{}, Token: n.GetToken(), Value: strings.Join(numbers, ",")}, names
 }
 
 // commaHint explains a key without a value, which is what the rest of an unquoted value with a comma becomes inside braces.

@@ -21,10 +21,10 @@ func crashKinds() []kindDef {
 	}
 }
 
-// Restart is how long a crashed host stays down, sampled from Least to Most.
+// Restart is how long a crashed host stays down, sampled from Least to Most. A single time, such as 2s, stands for Least.
 type Restart struct {
-	Least time.Duration `yaml:"least"`          // shortest downtime
-	Most  time.Duration `yaml:"most,omitempty"` // longest downtime; 0 means Least
+	Least time.Duration `yaml:"least" short:"true"` // shortest downtime
+	Most  time.Duration `yaml:"most,omitempty"`     // longest downtime; 0 means Least
 }
 
 func (s Restart) longest() time.Duration { return max(s.Least, s.Most) }

@@ -33,10 +33,10 @@ type DrawEnv struct {
 
 // Who selects the hosts that a fault affects: a random fraction, hosts by number, whole groups, or whole sites.
 type Who struct {
-	Share  float64        `yaml:"share,omitempty"`  // fraction of the hosts, selected at random
-	Hosts  netsim.HostSet `yaml:"hosts,omitempty"`  // hosts by number, as in 1-5,9
-	Groups []string       `yaml:"groups,omitempty"` // groups whose hosts are all selected
-	Sites  []string       `yaml:"sites,omitempty"`  // sites of the network whose hosts are all selected; the regions are NA, EU, SA, AP, JP and AU
+	Share  float64        `yaml:"share,omitempty"`                // fraction of the hosts, selected at random
+	Hosts  netsim.HostSet `yaml:"hosts,omitempty" names:"groups"` // hosts by number, as in 1-5,9; a name among them is a group
+	Groups []string       `yaml:"groups,omitempty"`               // groups whose hosts are all selected
+	Sites  []string       `yaml:"sites,omitempty"`                // sites of the network whose hosts are all selected; the regions are NA, EU, SA, AP, JP and AU
 }
 
 // selectHosts returns at least one host, or an error.
@@ -66,10 +66,16 @@ func (w Who) selectHosts(env DrawEnv, r *rand.Rand) (netsim.HostSet, error) {
 	return sampleHosts(eligible, max(1, int(w.Share*float64(eligible.Len())+0.5)), r), nil
 }
 
-// hostsInGroups returns the hosts of w.Groups.
+// hostsInGroups returns the hosts of w.Groups, and w.Hosts.
 func (w Who) hostsInGroups(env DrawEnv) (all netsim.HostSet, err error) {
-	if w.Share != 0 || w.Hosts.Len() > 0 {
-		return all, fmt.Errorf("groups: cannot be combined with share or hosts")
+	if w.Share != 0 {
+		return all, fmt.Errorf("groups: cannot be combined with share")
+	}
+	if top := w.Hosts.Max(); int(top) > env.Hosts {
+		return all, fmt.Errorf("hosts: there is no host %d", top)
+	}
+	for h := range w.Hosts.All() {
+		all.Add(h)
 	}
 	for _, name := range w.Groups {
 		hosts, ok := env.Groups[name]

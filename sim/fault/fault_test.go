@@ -187,7 +187,7 @@ func TestSpecErrorsNameTheField(t *testing.T) {
 		{kindLossy, "share: 1\nhosts: 1-3\nbegin: 1s\nend: 2s\nloss: 1\n", "share and hosts are mutually exclusive"},
 		{kindOffline, "groups: [away, lost]\nbegin: 1s\nend: 2s\n", "groups: there is no group \"lost\""},
 		{kindOffline, "groups: [none]\nbegin: 1s\nend: 2s\n", "groups: the groups contain no hosts"},
-		{kindOffline, "groups: [away]\nshare: 0.1\nbegin: 1s\nend: 2s\n", "groups: cannot be combined with share or hosts"},
+		{kindOffline, "groups: [away]\nshare: 0.1\nbegin: 1s\nend: 2s\n", "groups: cannot be combined with share"},
 		{kindLossy, "hosts: 1-41\nbegin: 1s\nend: 2s\nloss: 1\n", "hosts: there is no host 41"},
 		{kindLossy, "share: 1\nbegin: -1s\nend: 2s\nloss: 1\n", "begin: -1s is negative"},
 		{kindLossy, "share: 1\nbegin: 2s\nend: 2s\nloss: 1\n", "end: 2s is not after begin"},

@@ -88,6 +88,7 @@ func (x *extractor) entry(t reflect.Type, topic, name, prefix string) reference.
 		keys[f.Name] = f.key
 	}
 	e := reference.Entry{Topic: topic, Name: name, About: describeType(t.Name(), x.comment(t, ""), keys)}
+	e.Short = yamlfile.ShortKey(reflect.New(t).Elem())
 	for _, f := range fields {
 		field := x.fieldType(f.Type, prefix+f.key)
 		field.Key = f.key

@@ -7,8 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/fxamacker/cbor/v2"
-
+	"github.com/lifegraph-os/lgos-sim/internal/cbortext"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -60,7 +59,7 @@ func LookWithBuilds(out io.Writer, v sim.View, h sim.HostID, builds []string) {
 		}
 		for _, q := range []string{step.InspectRights, step.InspectState} {
 			b := ask(q + " " + id)
-			text, err := cbor.Diagnose(b)
+			text, err := cbortext.Diagnose(b)
 			if err != nil {
 				text = hex.EncodeToString(b)
 			}

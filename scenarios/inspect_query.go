@@ -11,6 +11,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/cbortext"
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -79,7 +80,7 @@ func printElements(out io.Writer, state []byte, ids [][]byte) error {
 			words = append(words, fmt.Sprintf("%x…%02x -> %x…%02x", e.From[:4], e.From[32], e.To[:4], e.To[32]))
 		}
 		say := func(name string, value cbor.RawMessage) error {
-			text, err := cbor.Diagnose(value)
+			text, err := cbortext.Diagnose(value)
 			words = append(words, name+"="+text)
 			return err
 		}

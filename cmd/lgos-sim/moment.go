@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"io"
 	"math"
 	"time"
 
@@ -14,14 +15,14 @@ import (
 // momentFlags are the flags of a command that inspects one host at one time of a run.
 type momentFlags struct {
 	replay    replayFlags
-	inspected uint
+	inspected hostFlag
 	at        time.Duration
 }
 
 // add declares the flags. The verb says what the command does at that time.
 func (f *momentFlags) add(cmd *cobra.Command, hostUsage, verb string) {
 	fs := cmd.Flags()
-	fs.UintVar(&f.inspected, "host", 1, hostUsage)
+	fs.Var(&f.inspected, "host", hostUsage)
 	fs.DurationVar(&f.at, "at", 0, verb+" at this virtual time (default: the end of the run)")
 	fs.StringVar(&f.replay.device, "device", "cpu", "device for compute jobs: cpu, webgpu or auto")
 	fs.IntVar(&f.replay.nodes, "nodes", 0, "number of nodes, if RUN is NAME@SEED")
@@ -29,8 +30,8 @@ func (f *momentFlags) add(cmd *cobra.Command, hostUsage, verb string) {
 	fs.StringArrayVar(&f.replay.set, "set", nil, "change a setting, as `KEY=VALUE`, if RUN is NAME@SEED")
 }
 
-// runToMoment replays a run up to the time.
-func (f *momentFlags) runToMoment(cmd *cobra.Command, run string) (*scenarios.Outcome, error) {
+// runToMoment replays a run up to the time. It first resolves --host, which may print a note.
+func (f *momentFlags) runToMoment(cmd *cobra.Command, run string, notes io.Writer) (*scenarios.Outcome, error) {
 	t, err := findRun(run)
 	if err != nil {
 		return nil, err
@@ -39,8 +40,12 @@ func (f *momentFlags) runToMoment(cmd *cobra.Command, run string) (*scenarios.Ou
 	if err != nil {
 		return nil, err
 	}
-	if n := t.nodes(set); f.inspected < 1 || f.inspected > uint(n) {
-		return nil, fmt.Errorf("--host %d: the run has hosts 1 to %d", f.inspected, n)
+	err = f.inspected.resolve(notes, t, set)
+	if err != nil {
+		return nil, err
+	}
+	if h, n := f.inspected.number, t.nodes(set); cmd.Flags().Changed("host") && (h < 1 || h > uint(n)) {
+		return nil, fmt.Errorf("--host %d: the run has hosts 1 to %d", h, n)
 	}
 	if f.at < 0 {
 		return nil, fmt.Errorf("--at %v: virtual time begins at 0", f.at)

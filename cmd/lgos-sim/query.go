@@ -8,7 +8,7 @@ import (
 )
 
 func newQuery() *cobra.Command {
-	f := &momentFlags{}
+	f := &momentFlags{inspected: hostFlag{number: 1}}
 	cmd := &cobra.Command{
 		Use:   "query RUN QUERY",
 		Short: "Query a host's graph at any time of a run",
@@ -42,17 +42,17 @@ ordered by how often they contain the words, and all others by creation.`,
 			if err := scenarios.CheckQuery(args[1]); err != nil {
 				return err
 			}
-			o, err := f.runToMoment(cmd, args[0])
+			o, err := f.runToMoment(cmd, args[0], cmd.ErrOrStderr())
 			if err != nil {
 				return err
 			}
-			found, err := scenarios.Query(cmd.OutOrStdout(), o.World, sim.HostID(f.inspected), args[1])
+			found, err := scenarios.Query(cmd.OutOrStdout(), o.World, sim.HostID(f.inspected.number), args[1])
 			if err == nil && found == 0 {
 				return exit{exitFail, "nothing matches"}
 			}
 			return err
 		},
 	}
-	f.add(cmd, "the host whose graph is queried", "query")
+	f.add(cmd, "the `HOST` whose graph is queried, a number or a group", "query")
 	return cmd
 }

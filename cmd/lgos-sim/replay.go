@@ -20,7 +20,7 @@ import (
 
 type replayFlags struct {
 	until   string
-	host    uint
+	host    hostFlag
 	device  string
 	nodes   int
 	workers int
@@ -52,7 +52,7 @@ step has its recorded digest, and 1 at the first that does not. --until also tak
 		RunE: func(cmd *cobra.Command, args []string) error { return f.run(cmd, args[0]) },
 	}
 	cmd.Flags().StringVar(&f.until, "until", "", "stop after `EVENT` and print its host's state, heads and queues")
-	cmd.Flags().UintVar(&f.host, "host", 0, "replay only this `HOST`; with --until, print its state")
+	cmd.Flags().Var(&f.host, "host", "replay only this `HOST`, a number or a group; with --until, print its state")
 	cmd.Flags().StringVar(&f.device, "device", "cpu", "device for compute jobs: cpu, webgpu or auto")
 	cmd.Flags().IntVar(&f.workers, "workers", 0, workersUsage)
 	cmd.Flags().IntVar(&f.nodes, "nodes", 0, "number of nodes, if RUN is NAME@SEED")
@@ -77,6 +77,14 @@ func (f *replayFlags) settings(t *target) (scenarios.Settings, error) {
 	return out, firstError(err, checkWorkers(out))
 }
 
+// findHost resolves --host, and checks that the run has that host.
+func (f *replayFlags) findHost(cmd *cobra.Command, t *target, set scenarios.Settings) error {
+	if n := t.nodes(set); f.host.number > uint(n) {
+		return fmt.Errorf("--host %[1]d: there is no host %[1]d; the run has %d", f.host.number, n)
+	}
+	return f.host.resolve(cmd.ErrOrStderr(), t, set)
+}
+
 func (f *replayFlags) run(cmd *cobra.Command, arg string) error {
 	if isRecording(arg) {
 		return f.replayRecording(cmd, arg)
@@ -90,13 +98,14 @@ func (f *replayFlags) run(cmd *cobra.Command, arg string) error {
 		return err
 	}
 	set.Stop = interrupted(cmd.Context())
-	if n := t.nodes(set); int(f.host) > n {
-		return fmt.Errorf("--host %d: there is no host %d; the run has %d", f.host, f.host, n)
+	err = f.findHost(cmd, t, set)
+	if err != nil {
+		return err
 	}
 	switch {
 	case f.until != "":
 		return f.runUntil(cmd, t, set)
-	case f.host != 0:
+	case f.host.number != 0:
 		return f.replayHost(cmd, t, set)
 	}
 	m := newMeter(cmd.OutOrStdout(), 5*time.Second)
@@ -222,7 +231,7 @@ func (f *replayFlags) runUntil(cmd *cobra.Command, t *target, set scenarios.Sett
 	if n := t.nodes(set); int(key.Src) > n {
 		return fmt.Errorf("--until %s: there is no host %d; the run has %d", f.until, key.Src, n)
 	}
-	host := sim.HostID(f.host)
+	host := sim.HostID(f.host.number)
 	tracer := &scenarios.Tracer{Out: cmd.OutOrStdout(), Key: &key, Last: func(e *sim.Event) {
 		if host == 0 {
 			host = e.Host
@@ -279,7 +288,7 @@ func parseEvent(s string) (sim.Key, error) {
 // replayHost replays one host from its recorded inputs. If the record's folder has no recording of the host, it repeats
 // the run to make one.
 func (f *replayFlags) replayHost(cmd *cobra.Command, t *target, set scenarios.Settings) error {
-	host, p := sim.HostID(f.host), printerOf(cmd)
+	host, p := sim.HostID(f.host.number), printerOf(cmd)
 	flags := []string{"--host", strconv.Itoa(int(host))}
 	plan, dir := t.plan, t.dir
 	if _, err := os.Stat(filepath.Join(dir, results.FileName)); err == nil && t.record == nil {

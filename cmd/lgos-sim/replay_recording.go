@@ -48,8 +48,8 @@ func (f *replayFlags) checkForRecording(cmd *cobra.Command) (err error) {
 			}
 		}
 	})
-	if f.host > uint(recording.Host) {
-		return fmt.Errorf("--host %d: a recording holds only host %d", f.host, recording.Host)
+	if f.host.group != "" || f.host.number > uint(recording.Host) {
+		return fmt.Errorf("--host %s: a recording holds only host %d", &f.host, recording.Host)
 	}
 	return err
 }

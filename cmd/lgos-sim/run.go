@@ -75,7 +75,7 @@ scenario's seeds is counted and excused.`,
 	fs.DurationVar(&f.maxWall, "max-wall", 0, "stop a run as unknown after this much real time")
 	fs.Uint64Var(&f.maxEvents, "max-events", 0, "stop a run as unknown after this many events")
 	fs.StringVar(&f.maxMem, "max-mem", "", "stop a run as unknown if the heap exceeds `SIZE`, such as 2GB")
-	fs.StringSliceVar(&f.record, "record", nil, "save the inputs of `HOSTS`, such as 3,7-9, for replay --host")
+	fs.StringSliceVar(&f.record, "record", nil, "save the inputs of `HOSTS`, such as 3,7-9 or a group, for replay --host")
 	f.against.add(fs)
 	fs.BoolVar(&f.all, "all", false, "run every built-in scenario")
 	fs.BoolVar(&f.strict, "strict", false, strictUsage)
@@ -365,7 +365,8 @@ func (f *runFlags) runJob(j job, set scenarios.Settings, m meter, save func(job,
 	set.Nodes = cmp.Or(j.nodes, set.Nodes)
 	set.ConcurrentCheckers = set.Alone && runtime.GOMAXPROCS(0) > 1 && cmp.Or(set.Nodes, j.scenario.Nodes) > smallRunNodes
 	var err error
-	if set.Record, err = scenarios.ParseHosts("--record", f.record, cmp.Or(set.Nodes, j.scenario.Nodes)); err != nil {
+	set.Record, err = (&target{scenario: j.scenario, seed: j.seed}).parseHosts("--record", f.record, set)
+	if err != nil {
 		return jobResult{err: err}
 	}
 	run := scenarios.Run

@@ -4,14 +4,15 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/lifegraph-os/lgos-sim/internal/appview"
+	"github.com/lifegraph-os/lgos-sim/internal/reference"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 type showFlags struct {
@@ -27,7 +28,7 @@ func newShow() *cobra.Command {
 		Use:   "show RUN",
 		Short: "Print a host's applications at any time of a run",
 		Long: `show replays a run up to a given time and prints what the user of one host sees in an application.
-Without --app it prints a line for each. It exits 1 if the host cannot show what was asked for.
+Without --app it prints a line for each. It exits 1 if no host can show what was asked for.
 
 RUN is a run's folder, a plan file, or a scenario and seed as NAME@SEED.
 
@@ -43,10 +44,10 @@ The ids at the start of lines name elements. --element opens one, in whichever a
 	fs.StringVar(&f.app, "app", "", "the application: "+strings.Join(appview.Names(), ", "))
 	fs.StringVar(&f.element, "element", "", "open the element whose `ID` starts with these digits")
 	fs.StringVar(&f.view, "view", "", "print the view with this `NAME`, of --element if it takes one")
-	fs.StringArrayVar(&f.with, "with", nil, "another field of --view, as `KEY=VALUE`: a number, true, false, a text or #ID")
+	fs.StringArrayVar(&f.with, "with", nil, "another field of --view, as `KEY=VALUE`: a number, true, false, a text, #ID or a user's group")
 	fs.StringVar(&f.space, "space", "", "the `NAME` of the space (default: the host's first)")
 	fs.BoolVar(&f.json, "json", false, "print the view as JSON, with ids in hexadecimal")
-	f.add(cmd, "the host whose applications are shown", "show")
+	f.add(cmd, "the `HOST`, a number or a group (default: the first that can show it)", "show")
 	return cmd
 }
 
@@ -85,28 +86,28 @@ func (f *showFlags) show(cmd *cobra.Command, run string) error {
 	if err := f.check(); err != nil {
 		return err
 	}
-	o, err := f.runToMoment(cmd, run)
+	o, err := f.runToMoment(cmd, run, io.Discard) // the heading names the host
 	if err != nil {
 		return err
 	}
-	plan, err := scenarios.ReadPlan("plan", o.Plan)
-	if err != nil {
-		return err
-	}
-	stage, err := plan.Stage()
-	if err != nil {
-		return err
-	}
-	h, moment := sim.HostID(f.inspected), "the end"
+	moment := "the end"
 	if cmd.Flags().Changed("at") {
 		moment = f.at.String()
 	}
-	r, err := appview.Open(appview.NewHost(stage, h, o.World.Up(h), func(q string) []byte { return o.World.Inspect(h, q) }), f.space)
-	if err == nil && f.view != "" {
-		err = f.printView(cmd.OutOrStdout(), r)
-	} else if err == nil {
-		err = f.printApp(cmd.OutOrStdout(), r, moment)
+	shown, err := newShownRun(o)
+	if err != nil {
+		return err
 	}
+	hosts, err := shown.candidates(f.inspected)
+	if err != nil {
+		return err
+	}
+	err = shown.printFirst(cmd.OutOrStdout(), hosts, f.space, func(out io.Writer, r *appview.Replica) error {
+		if f.view != "" {
+			return f.printView(out, r, shown.stage)
+		}
+		return f.printApp(out, r, moment)
+	})
 	if err != nil {
 		return exit{exitFail, err.Error()}
 	}
@@ -148,7 +149,7 @@ func (f *showFlags) printApp(out io.Writer, r *appview.Replica, moment string) e
 	return nil
 }
 
-func (f *showFlags) printView(out io.Writer, r *appview.Replica) error {
+func (f *showFlags) printView(out io.Writer, r *appview.Replica, stage *scenarios.Stage) error {
 	given, fields := f.with, appview.Fields{}
 	if key, err := appview.ElementField(f.view); err == nil && f.element != "" {
 		given = append(given, key+"=#"+strings.TrimPrefix(f.element, "#"))
@@ -156,6 +157,9 @@ func (f *showFlags) printView(out io.Writer, r *appview.Replica) error {
 	for _, field := range given {
 		key, text, _ := strings.Cut(field, "=")
 		value, err := fieldValue(r, text)
+		if name, ok := value.(string); ok && takesBytes(f.view, key) {
+			value, err = userOfGroup(stage, name)
+		}
 		if err != nil {
 			return fmt.Errorf("%s: %w", key, err)
 		}
@@ -187,4 +191,24 @@ func fieldValue(r *appview.Replica, text string) (any, error) {
 		return r.ID(text)
 	}
 	return text, nil
+}
+
+// takesBytes reports whether a field of a view takes bytes, as one for a user does. A text is never valid there.
+func takesBytes(view, key string) bool {
+	return slices.ContainsFunc(reference.All().Of(reference.Request), func(e reference.Entry) bool {
+		isKey := func(f reference.Field) bool { return f.Key == key && f.Type == "bytes" }
+		return e.Name == view && slices.ContainsFunc(e.Fields, isKey)
+	})
+}
+
+// userOfGroup returns the identity of the user of a group's only host.
+func userOfGroup(stage *scenarios.Stage, group string) ([]byte, error) {
+	hosts, err := hostsOfGroup(stage, group)
+	if err != nil {
+		return nil, err
+	}
+	if len(hosts) > 1 {
+		return nil, fmt.Errorf("the group %s has %d users; name a group of one host, or write the user's key as #ID", group, len(hosts))
+	}
+	return stage.Hosts[hosts[0]-1].Identity[:], nil
 }

@@ -53,7 +53,8 @@ RUN is a run's folder, a plan file, or a scenario and seed as NAME@SEED.`,
 				tracer.Out = nil
 				tracer.Last = func(e *sim.Event) { _, writeErr = fmt.Fprintln(out, idname.Line(e, scenarios.TraceLine(e))) }
 			}
-			if tracer.Hosts, err = scenarios.ParseHosts("--host", hosts, t.nodes(set)); err != nil {
+			tracer.Hosts, err = t.parseHosts("--host", hosts, set)
+			if err != nil {
 				return err
 			}
 			if err := tracer.Only(kinds); err != nil {
@@ -85,7 +86,7 @@ RUN is a run's folder, a plan file, or a scenario and seed as NAME@SEED.`,
 		},
 	}
 	fs := cmd.Flags()
-	fs.StringSliceVar(&hosts, "host", nil, "only events of these `HOSTS`, such as 3,7-9")
+	fs.StringSliceVar(&hosts, "host", nil, "only events of these `HOSTS`, such as 3,7-9 or a group")
 	fs.StringSliceVar(&kinds, "kind", nil, "only these `KINDS` of event or note, such as packet,commit,applied")
 	fs.StringVar(&op, "op", "", "only events about the operation whose id starts with `HEX`")
 	fs.DurationVar(&from, "from", 0, "start at this virtual time")

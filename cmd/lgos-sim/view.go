@@ -73,7 +73,7 @@ of a real tab or beacon, a .lgoslife file, whose node is then host 1.`,
 			if bound.Addr().IsUnspecified() {
 				where = fmt.Sprintf("localhost:%d", bound.Port())
 			}
-			p.row("page    ", "http://"+where+"/"+fragment(cmd, at, f.host))
+			p.row("page    ", "http://"+where+"/"+fragment(cmd, at, f.host.number))
 			if !bound.Addr().Unmap().IsLoopback() {
 				p.row("warning ", "anyone who can reach this address can read the run")
 			}
@@ -84,7 +84,7 @@ of a real tab or beacon, a .lgoslife file, whose node is then host 1.`,
 	fs := cmd.Flags()
 	fs.StringVar(&addr, "addr", "127.0.0.1:0", "listen on this `ADDRESS`; port 0 picks a free port")
 	fs.DurationVar(&at, "at", 0, "open the page at this virtual time (default: the first violation)")
-	fs.UintVar(&f.host, "host", 0, "open the page with this host selected")
+	fs.Var(&f.host, "host", "open the page with this `HOST` selected, a number or a group")
 	fs.StringVar(&f.device, "device", "cpu", "device for compute jobs: cpu, webgpu or auto")
 	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes, if RUN is NAME@SEED")
 	f.against.add(fs)
@@ -111,8 +111,9 @@ func (f *replayFlags) viewerOf(cmd *cobra.Command, arg string) (func() (*view.Vi
 	if err != nil {
 		return nil, err
 	}
-	if n := t.nodes(set); int(f.host) > n {
-		return nil, fmt.Errorf("--host %d: there is no host %d; the run has %d", f.host, f.host, n)
+	err = f.findHost(cmd, t, set)
+	if err != nil {
+		return nil, err
 	}
 	return func() (*view.Viewer, error) {
 		set.Stop = interrupted(cmd.Context())

@@ -77,6 +77,9 @@ func (r *Replica) summaryOf(a app) string {
 	return p.Summary
 }
 
+// HasRole reports whether the user has a role in the space. Without one, the applications show nothing.
+func (r *Replica) HasRole() bool { return r.role() != "none" }
+
 func (r *Replica) role() string {
 	return r.view("view_links", "element", make([]byte, elementDigits/2)).text("role")
 }

@@ -32,14 +32,21 @@ type Host struct {
 	inspect func(query string) []byte
 	users   map[[32]byte]int // the run's hosts, by the identities of their users
 	spaces  []scenarios.StageSpace
+	as      []byte // see As; may be nil
 }
 
 // NewHost returns a host of a run. inspect answers the queries of sim.Process.Inspect.
 func NewHost(stage *scenarios.Stage, id sim.HostID, up bool, inspect func(query string) []byte) Host {
-	h := Host{id, up, inspect, map[[32]byte]int{}, stage.Spaces}
+	h := Host{id: id, up: up, inspect: inspect, users: map[[32]byte]int{}, spaces: stage.Spaces}
 	for i, host := range slices.Backward(stage.Hosts) { // a user with several hosts is named after the first
 		h.users[host.Identity] = i + 1
 	}
+	return h
+}
+
+// As returns the host as a user would see it after signing in.
+func (h Host) As(user [32]byte) Host {
+	h.as = user[:]
 	return h
 }
 
@@ -67,7 +74,11 @@ func Open(h Host, space string) (*Replica, error) {
 	case version[1] < firstSchema:
 		return nil, fmt.Errorf("host %d runs an older release (schema %d); the applications need schema %d", h.id, version[1], firstSchema)
 	}
-	if r.user = hex.EncodeToString(r.inspect(step.InspectUser)); strings.Trim(r.user, "0") == "" {
+	r.user = hex.EncodeToString(r.inspect(step.InspectUser))
+	if h.as != nil {
+		r.user = hex.EncodeToString(h.as)
+	}
+	if strings.Trim(r.user, "0") == "" {
 		return nil, fmt.Errorf("nobody is signed in on host %d at that time", h.id)
 	}
 	replicated := slices.Collect(slices.Chunk(r.inspect(step.InspectSpaces), 32))
@@ -112,7 +123,11 @@ func (r *Replica) View(name string, fields Fields) (Value, error) {
 	if err != nil {
 		return Value{}, err
 	}
-	answer := r.inspectSpace(step.InspectView, body)
+	query := step.InspectView
+	if r.host.as != nil {
+		query, body = step.InspectViewAs, slices.Concat(r.host.as, body)
+	}
+	answer := r.inspectSpace(query, body)
 	if len(answer) == 0 {
 		return Value{}, fmt.Errorf("host %d did not answer %s", r.host.id, name)
 	}

@@ -6,22 +6,17 @@ import (
 	"io"
 	"strconv"
 	"strings"
-	"unicode"
 	"unicode/utf8"
 
+	"github.com/lifegraph-os/lgos-sim/internal/cbortext"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
-
-// controlsTerminal reports whether a terminal would act on a character instead of showing it, or reorder the line.
-func controlsTerminal(r rune) bool {
-	return unicode.IsControl(r) || unicode.In(r, unicode.Bidi_Control, unicode.Zl, unicode.Zp)
-}
 
 // escape replaces each character that could control a terminal with its escape sequence in Go.
 func escape(text string) string {
 	var b strings.Builder
 	for _, r := range text {
-		if controlsTerminal(r) {
+		if cbortext.ControlsTerminal(r) {
 			b.WriteString(strings.Trim(strconv.QuoteRuneToASCII(r), "'"))
 		} else {
 			b.WriteRune(r)

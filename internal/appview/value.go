@@ -13,6 +13,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/cbortext"
 	"github.com/lifegraph-os/lgos-sim/internal/viewkeys"
 )
 
@@ -107,7 +108,7 @@ func WriteJSON(w io.Writer, value any) error {
 	}
 	var b strings.Builder
 	for _, r := range string(text) {
-		if r == '\n' || !controlsTerminal(r) {
+		if r == '\n' || !cbortext.ControlsTerminal(r) {
 			b.WriteRune(r)
 			continue
 		}

@@ -39,11 +39,13 @@ func ParseNames(b []byte) (Names, error) {
 	return n, nil
 }
 
-// Breaks lists the names of a release that n lacks. Additions are allowed.
+// Breaks lists the names of a release that n lacks. Additions are allowed, also of alternatives to a flag's type, as
+// in uint|group.
 func (n Names) Breaks(released Names) (breaks []string) {
 	for _, group := range slices.Sorted(maps.Keys(released)) {
 		for _, name := range released[group] {
-			if slices.Contains(n[group], name) {
+			widened := func(s string) bool { return strings.HasPrefix(s, name+"|") }
+			if slices.Contains(n[group], name) || slices.ContainsFunc(n[group], widened) {
 				continue
 			}
 			key, was, _ := strings.Cut(name, "=")

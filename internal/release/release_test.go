@@ -46,6 +46,12 @@ func TestCommandBreaks(t *testing.T) {
 		"flags of tool worker: --help was removed", "flags of tool worker: -h was removed")
 }
 
+func TestAFlagMayGainAnAlternative(t *testing.T) {
+	released := Names{"flags": {"--a=uint", "--b=uint"}}
+	later := Names{"flags": {"--a=uint|group", "--b=uint8|group"}}
+	expectBreaks(t, later.Breaks(released), "flags: --b changed from uint to uint8|group")
+}
+
 func TestKeysOf(t *testing.T) {
 	type When struct{ Begin time.Duration }
 	type file struct {

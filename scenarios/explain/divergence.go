@@ -12,6 +12,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/cbortext"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -225,7 +226,7 @@ func brief(b []byte) string {
 	if len(b) == 0 {
 		return "nothing"
 	}
-	text, err := cbor.Diagnose(b)
+	text, err := cbortext.Diagnose(b)
 	if err != nil {
 		text = hex.EncodeToString(b)
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/cbortext"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -141,12 +142,12 @@ func elements(b []byte) ([]element, int) {
 
 // diagnose formats CBOR in diagnostic notation, and anything else in hexadecimal.
 func diagnose(b []byte) string {
-	text, err := cbor.Diagnose(b[:min(len(b), maxText)])
+	text, err := cbortext.Diagnose(b[:min(len(b), maxText)])
 	if err != nil && len(b) <= maxText {
 		return hex.EncodeToString(b)
 	}
 	if err != nil { // truncation made it invalid CBOR
-		if text, err = cbor.Diagnose(b); err != nil {
+		if text, err = cbortext.Diagnose(b); err != nil {
 			text = hex.EncodeToString(b)
 		}
 	}

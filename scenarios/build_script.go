@@ -105,7 +105,11 @@ func (b *builder) addScriptVerdicts(r *results.Record, res *sim.Result, end sim.
 		return
 	}
 	verdicts := b.countedVerdicts(b.script.Verdicts(r, end))
-	r.Warnings = append(r.Warnings, b.script.Warnings(r.Cut != "" || r.Broke != "", end)...)
+	cut := r.Cut != "" || r.Broke != ""
+	r.Warnings = append(r.Warnings, b.script.Warnings(cut, end)...)
+	if !cut {
+		r.Warnings = append(r.Warnings, b.undrawnCheaterWarning(res.Ledger)...)
+	}
 	for _, v := range verdicts {
 		if v.Outcome == results.Vacuous && v.Waived == "" {
 			v.Waived = vacuityWaiver(&b.scenario, sim.Verdict{Checker: v.Checker})

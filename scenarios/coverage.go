@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -23,9 +24,44 @@ func (b *builder) unmetClaim(l *sim.Ledger) string {
 	return ""
 }
 
-// inactiveStrategies returns the Byzantine strategies whose nodes never misbehaved. Like a fault without effect, they test
+// inactiveStrategies returns the Byzantine strategies that make a run invalid: like a fault without effect, they tested
 // nothing.
-func (b *builder) inactiveStrategies(l *sim.Ledger) (kinds []string) {
+func (b *builder) inactiveStrategies(l *sim.Ledger) []string {
+	kinds := b.idleStrategies(l)
+	if b.stepWithDrawnWorkers() == nil {
+		return kinds
+	}
+	return slices.DeleteFunc(kinds, func(kind string) bool { return kind == cheater })
+}
+
+const cheater = "cheater"
+
+// stepWithDrawnWorkers returns the first step that runs a private task, if the run has no clients but those of steps. The
+// requester's node draws the workers, so such a story cannot say whether a cheater is among them.
+func (b *builder) stepWithDrawnWorkers() *script.Planned {
+	if slices.ContainsFunc(b.config.Plan.Scripts, func(s sim.Script) bool { return !script.Owns(s.Kind) }) {
+		return nil
+	}
+	steps := script.StepsOf(&b.config.Plan)
+	i := slices.IndexFunc(steps, func(s script.Planned) bool { return s.Do == "run_task" })
+	if i < 0 {
+		return nil
+	}
+	return &steps[i]
+}
+
+// undrawnCheaterWarning returns the warning for a story in which no cheater got to cheat, if it is one.
+func (b *builder) undrawnCheaterWarning(l *sim.Ledger) []string {
+	step := b.stepWithDrawnWorkers()
+	if step == nil || !slices.Contains(b.idleStrategies(l), cheater) {
+		return nil
+	}
+	return []string{fmt.Sprintf("%s/%s: no cheater misbehaved, so the run says nothing about cheating; "+
+		"give it consent and terms, and raise the task's quorum until it must be drawn", script.StepsChecker, step.Label)}
+}
+
+// idleStrategies returns the Byzantine strategies whose nodes never misbehaved.
+func (b *builder) idleStrategies(l *sim.Ledger) (kinds []string) {
 	for i := range b.scenario.Groups {
 		g := &b.scenario.Groups[i]
 		if g.Liar == nil || b.layout.byzantineCounts()[g.Liar.Kind()] == 0 {

@@ -71,6 +71,19 @@ func TestTaskEndsAfterRestart(t *testing.T) {
 `+strings.NewReplacer("1s", "6s", "2s", "7s").Replace(workersConsent)+"assert: [{step: sum, field: output, equals: [1, 3]}]", scenarios.Settings{})
 }
 
+func TestStoryWarnsOfCheaterThatWasNotDrawn(t *testing.T) {
+	story := strings.Replace(workerHosts, "steps:", "  - {name: cheat, count: 1, role: member, device: laptop, liar: {kind: cheater, rate: 100%}}\nsteps:", 1) +
+		workersConsent + "  - {at: 9s, by: ann, do: run_task, with: {name: prefixsum.u32, input: [1], quorum: 2}}\n"
+	r := passStory(t, story, scenarios.Settings{}).Record
+	if len(r.Warnings) != 1 || !strings.HasPrefix(r.Warnings[0], "steps/line-14: no cheater misbehaved") {
+		t.Errorf("got the warnings %q", r.Warnings)
+	}
+	r = runStory(t, story+"work: [{kind: chat, operations: 9}]", scenarios.Settings{}).Record
+	if r.Outcome != results.Invalid {
+		t.Errorf("beside a workload: got %s, want invalid", r.Outcome)
+	}
+}
+
 // TestKernelsTakeAndGiveNumbers has results that were worked out on paper.
 func TestKernelsTakeAndGiveNumbers(t *testing.T) {
 	const graph = "nodes: 4, edges: [[0, 1], [1, 2]]"

@@ -120,6 +120,23 @@ func TestCIResizes(t *testing.T) {
 	wantAll(t, must(t, "replay", first[2]), "assertions/line-13:", "same    digest and verdicts as recorded")
 }
 
+// TestStrictSearch: a misspelt type is a warning in ci and in sweep, and with --strict no pass.
+func TestStrictSearch(t *testing.T) {
+	enterProject(t, map[string]string{"typo.yaml": strings.Replace(story, "note | count", "noet | count", 1)})
+	const warning = "assertions/line-11: nothing in the run has the type"
+	for flag, want := range map[string]int{"--strict=false": exitPass, "--strict": exitNotGreen} {
+		code, out := runCI(t, "typo.yaml --seeds 2 --annotations github "+flag)
+		if code != want {
+			t.Errorf("ci %s: exit %d\n%s", flag, code, out)
+		}
+		wantAll(t, out, "warning typo.yaml: "+warning, "file=typo.yaml,line=11::")
+		code, out, _ = command(t, "sweep", "typo.yaml", "--seeds", "3", "--jobs", "1", flag)
+		if code != want || strings.Count(out, warning) != 1 {
+			t.Errorf("sweep %s: exit %d\n%s", flag, code, out)
+		}
+	}
+}
+
 // TestCILeavesOutModels: without a model, its scenarios are skipped, and a ci that has no other is no pass.
 func TestCILeavesOutModels(t *testing.T) {
 	withoutModels(t)

@@ -346,12 +346,12 @@ func (f *sweepFlags) printBases(p *printer, s *search.SweepSummary, args []strin
 		p.row("idle    ", idle)
 	}
 	for i := range s.Bases {
-		problem := s.Bases[i].Problem()
-		if problem == "" {
+		part, runs := s.Bases[i].Problem()
+		if runs == "" {
 			continue
 		}
-		r := s.Bases[i].FirstIdle
-		p.row(p.mark(r.Outcome, 8), fmt.Sprintf("%s, in %s: %s", r.Scenario, problem, results.Attribute(r.Checker, r.Why)))
+		r := part.First
+		p.row(p.mark(r.Outcome, 8), fmt.Sprintf("%s, in %s: %s", r.Scenario, runs, r.Why))
 		fmt.Fprintln(p, "        replay  lgos-sim "+shell.Join(f.replayArgs(args, r.Recipe)))
 	}
 }

@@ -173,6 +173,9 @@ func (w *SweepOptions) RunOne(ctx context.Context, n int, r Recipe) (run *SweepR
 		return nil, run.Took, away, nil
 	}
 	if run.good(v) {
+		if run.Inert() && !v.generated {
+			run.Why = IdleParts(rec)
+		}
 		run.Record, run.Plan = nil, nil
 	} else {
 		run.Sort = sortOf(run)

@@ -153,8 +153,9 @@ func (s *SweepSummary) Outcome() results.Outcome {
 		worst = results.Worse(worst, results.Outcome(o))
 	}
 	for i := range s.Bases {
-		if s.Bases[i].Problem() != "" {
-			worst = results.Worse(worst, s.Bases[i].FirstIdle.Outcome)
+		part, runs := s.Bases[i].Problem()
+		if runs != "" {
+			worst = results.Worse(worst, part.First.Outcome)
 		}
 	}
 	missing, judged := s.Missing()
@@ -168,8 +169,8 @@ func (s *SweepSummary) Outcome() results.Outcome {
 func (s *SweepSummary) IdleText() string {
 	idle, asWritten := 0, 0
 	for i := range s.Bases {
-		idle += s.Bases[i].Idle
-		asWritten += s.Bases[i].IdleAsIs
+		idle += s.Bases[i].All.Idle
+		asWritten += s.Bases[i].AsWritten.Idle
 	}
 	if idle == 0 {
 		return ""

@@ -2,13 +2,10 @@ package search
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
-	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )
 
@@ -56,18 +53,6 @@ func (w *Swarm) NodesOf(s scenarios.Scenario) int {
 	return s.Nodes
 }
 
-// Idle reports whether a run did not pass only because a checker, fault, strategy or workload had nothing to do. That
-// can depend on the seed. A step or an assertion that could not be checked is not such a case.
-func Idle(r *results.Record) bool {
-	o := r.Grade().Outcome
-	if o != results.Vacuous && o != results.Invalid || r.StrictError() != "" {
-		return false
-	}
-	return !slices.ContainsFunc(r.Grades(), func(g results.Grade) bool {
-		return g.Outcome != results.Pass && slices.Contains(script.Checkers(), g.Name)
-	})
-}
-
 // LeftOut counts what runs did not check, because they varied their scenario.
 type LeftOut struct {
 	Runs       int // that left something out
@@ -100,42 +85,4 @@ func (l LeftOut) What() string {
 
 func (l LeftOut) String() string {
 	return fmt.Sprintf("%s with other faults, size, workload or network left out %s", plural.Count(l.Runs, "run"), l.What())
-}
-
-// BaseTally counts the runs of one base scenario.
-type BaseTally struct {
-	Runs      int
-	Idle      int      // the runs that were vacuous or invalid, and no finding; Idle <= Runs
-	AsWritten int      // the runs that differ from the scenario only in their seeds; AsWritten <= Runs
-	IdleAsIs  int      // those of AsWritten that were idle
-	FirstIdle SweepRun // the first idle run as written, or else the first idle run
-}
-
-func (t *BaseTally) add(r *SweepRun, v variation) {
-	t.Runs++
-	if v.asWritten() {
-		t.AsWritten++
-	}
-	if !r.Inert() || r.Sort != "" {
-		return
-	}
-	if t.Idle == 0 || t.IdleAsIs == 0 && v.asWritten() {
-		t.FirstIdle = *r
-	}
-	t.Idle++
-	if v.asWritten() {
-		t.IdleAsIs++
-	}
-}
-
-// Problem says why the runs do not test what the scenario claims, or returns "": at least half of those as written were
-// idle, or all were.
-func (t *BaseTally) Problem() string {
-	switch {
-	case t.AsWritten > 0 && 2*t.IdleAsIs >= t.AsWritten:
-		return fmt.Sprintf("%d of %s as written", t.IdleAsIs, plural.Count(t.AsWritten, "run"))
-	case t.Runs > 0 && t.Idle == t.Runs:
-		return fmt.Sprintf("%d of %s", t.Idle, plural.Count(t.Runs, "run"))
-	}
-	return ""
 }

@@ -120,15 +120,16 @@ func TestBaseSizes(t *testing.T) {
 
 // TestIdleRuns checks when the idle runs of a scenario decide the outcome of a sweep.
 func TestIdleRuns(t *testing.T) {
-	for runs, want := range map[string]results.Outcome{ // p passes and i is idle; capitals are varied
+	for runs, want := range map[string]results.Outcome{ // p passes, and in i and j one of two faults is idle; capitals are varied
 		"ppi": results.Pass, "pi": results.Invalid, "i": results.Invalid, "pIII": results.Pass, "PI": results.Pass,
-		"II": results.Invalid, "iPPP": results.Invalid,
+		"II": results.Invalid, "iPPP": results.Invalid, "ijp": results.Pass, "iijp": results.Invalid,
 	} {
 		s := SweepSummary{Runs: len(runs), Bases: make([]BaseTally, 1)}
 		for _, c := range runs {
 			r := SweepRun{Outcome: results.Pass}
-			if c == 'i' || c == 'I' {
+			if c != 'p' && c != 'P' {
 				r.Outcome = results.Invalid
+				r.Why = "fault " + strings.ToLower(string(c)) + ": no effect"
 			}
 			s.Bases[0].add(&r, variation{mutated: c < 'a'})
 		}

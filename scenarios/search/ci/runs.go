@@ -28,7 +28,7 @@ type Trial struct {
 	Kinds    []search.Kind     // its failures, without the known ones
 	Known    map[string]string // by checker, why its failure does not count
 	Find     *Find
-	Idle     string // how many of the scenario's seeds had nothing to test, if its first had not
+	Idle     string // what had nothing to do in how many of the scenario's seeds, if anything had in its first
 
 	plan       []byte
 	unfinished bool // ci stopped it or never started it; Why says why

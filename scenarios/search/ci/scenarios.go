@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/internal/shell"
@@ -113,38 +114,48 @@ func (r *runner) seedOf(stream string) uint64 {
 	return sim.Seed(r.report.Seed).Stream(stream).Uint64()>>12 + 1
 }
 
-// A scenario counts as idle once its idle seeds lead by idleLead, or are still no minority among maxSeeds. One that is
-// idle with a fifth of its seeds gets there on about one commit in 1,000.
+// A scenario counts as idle once the seeds in which one of its parts is idle lead by idleLead, or if maxSeeds leave that
+// open. A part that is idle with a fifth of the seeds gets there on a few commits in 1,000.
 const (
 	idleLead = 5
 	maxSeeds = 15
 )
 
-// runUntilTested runs a scenario. If a checker or fault has nothing to do, it tries further seeds until the idle ones
-// are a minority. It returns the run that decides.
+// runUntilTested runs a scenario. If a checker or fault has nothing to do, it tries further seeds until each is idle in
+// a minority of them. It returns the run that decides.
 func (r *runner) runUntilTested(src *Source, set scenarios.Settings, stream string) (Trial, error) {
-	first, err := r.runScenario(src, set)
-	if err != nil || !first.idle() {
-		return first, err
-	}
-	idle, passed := 1, 0
-	for idle-passed < idleLead && idle+passed < maxSeeds {
-		set.Seed = r.seedOf(fmt.Sprintf("%s/again/%d", stream, idle+passed))
+	var tally search.IdleTally
+	var runs []Trial
+	var took time.Duration
+	for {
 		run, err := r.runScenario(src, set)
-		first.took += run.took
-		if run.idle() {
-			idle++
-			continue
-		}
-		passed++
-		if err != nil || run.Outcome != results.Pass || passed > idle {
-			run.Idle = fmt.Sprintf("%d of %s did not count: %s", idle, plural.Count(idle+passed, "seed"), first.Why)
-			run.took = first.took
+		took += run.took
+		run.took = took
+		idle := run.idle()
+		if err != nil || !idle && (run.Outcome != results.Pass || len(runs) == 0) {
 			return run, err
 		}
+		counted := search.SweepRun{Number: len(runs)}
+		if idle {
+			counted.Why = search.IdleParts(run.Record)
+		}
+		tally.Add(counted, idle)
+		runs = append(runs, run)
+		passed := slices.IndexFunc(runs, func(t Trial) bool { return t.Outcome == results.Pass })
+		worst := tally.Worst()
+		switch {
+		case tally.Lead() < 0 && passed >= 0:
+			run = runs[passed]
+		case tally.Lead() >= idleLead || len(runs) == maxSeeds:
+			run = runs[worst.First.Number]
+		default:
+			set.Seed = r.seedOf(fmt.Sprintf("%s/again/%d", stream, len(runs)))
+			continue
+		}
+		run.Idle = fmt.Sprintf("in %d of %s, %s", worst.Runs, plural.Count(len(runs), "seed"), worst.First.Why)
+		run.took = took
+		return run, nil
 	}
-	first.Idle = fmt.Sprintf("%d of %s had nothing to test", idle, plural.Count(idle+passed, "seed"))
-	return first, nil
 }
 
 // idle reports whether the run did not pass only because a checker or fault had nothing to do, and is no known failure.

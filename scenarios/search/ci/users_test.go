@@ -200,7 +200,7 @@ func TestIdleSeeds(t *testing.T) {
 		if r.Outcome() != results.Pass {
 			t.Errorf("commit %s:\n%s", o.Commit, r.Text())
 		}
-		if strings.Contains(r.Text(), "seeds did not count") {
+		if strings.Contains(r.Text(), "seeds, fault lossy: ") {
 			retried++
 		}
 	}
@@ -208,7 +208,7 @@ func TestIdleSeeds(t *testing.T) {
 		t.Error("no commit had an idle seed, so this tests nothing")
 	}
 	r := do(t, options(t, sourceOf(t, "always", fmt.Sprintf(rare, "0.00001"))))
-	if r.Outcome() != results.Invalid || len(r.Finds) != 1 || !strings.Contains(r.Text(), "5 of 5 seeds had nothing to test") {
+	if r.Outcome() != results.Invalid || len(r.Finds) != 1 || !strings.Contains(r.Text(), "in 5 of 5 seeds, fault lossy: ") {
 		t.Errorf("%s\n%s", r.Outcome(), r.Text())
 	}
 }

@@ -38,28 +38,28 @@ func (r *runner) sufficientBudget() time.Duration {
 // typicalRun is the time that is assumed of a run of which nothing is known.
 const typicalRun = 2 * time.Second
 
-// expectedTimes returns how long each run takes on this machine. The table's costs are scaled by the speed of the runs
-// that finished. A run without a cost is taken to be an average one, and one that was stopped to have been half done.
+// expectedTimes returns how long each run takes on this machine. The table's costs are scaled by the median speed of the
+// runs that finished: one that had to compile a build says little about the others. A run without a cost is taken to be
+// an average one, and one that was stopped to have been half done.
 func expectedTimes(all []work) []time.Duration {
-	var total, measured, expected time.Duration
+	var total time.Duration
 	finished := 0
+	ratios := []float64{1} // the speed of the table's machine counts as one measurement
 	for _, w := range all {
 		if w.finished {
 			finished++
 			total += w.took
 		}
 		if w.finished && w.cost > 0 {
-			measured += w.took
-			expected += w.cost
+			ratios = append(ratios, float64(w.took)/float64(w.cost))
 		}
 	}
-	average, slowness := typicalRun, 1.0
+	average := typicalRun
 	if finished > 0 {
 		average = total / time.Duration(finished)
 	}
-	if expected > 0 {
-		slowness = float64(measured) / float64(expected)
-	}
+	slices.Sort(ratios)
+	slowness := ratios[len(ratios)/2]
 	times := make([]time.Duration, len(all))
 	for i, w := range all {
 		switch {

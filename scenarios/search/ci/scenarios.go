@@ -95,7 +95,10 @@ func (r *runner) round(n int) ([]Trial, error) {
 		if n%2 == 1 && scenarios.Portable(src.Arg) {
 			set.Set = map[string]string{"kernel": "2"}
 		}
-		set.Nodes = search.NodesWithin(src.Scenario, set, r.report.Nodes)
+		set.Nodes = min(src.Scenario.Nodes, r.report.Nodes)
+		if r.ctx.Err() == nil && !r.time.over() { // otherwise it will not run, and a plan takes time
+			set.Nodes = search.NodesWithin(src.Scenario, set, r.report.Nodes)
+		}
 		if n > 0 {
 			runs[i], err = r.runScenario(src, set)
 			return err

@@ -140,6 +140,10 @@ func TestBudgetEstimate(t *testing.T) {
 	if want := []time.Duration{4 * s, 20 * s, 4 * s, 60 * s}; !slices.Equal(times, want) {
 		t.Errorf("want %v, got %v", want, times)
 	}
+	outlier := expectedTimes([]work{{took: 40 * s, cost: s, finished: true}, {took: s, cost: s, finished: true}, {cost: 10 * s}})
+	if outlier[2] != 10*s {
+		t.Errorf("one slow run makes another take %v", outlier[2])
+	}
 	// With the estimate, every run starts in time and gets as long as it needs.
 	needed := budgetFor(times, 1, 10*s)
 	var spent time.Duration

@@ -1,7 +1,11 @@
 package ci
 
 import (
+	"bytes"
+	"compress/gzip"
+	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -10,6 +14,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
 	"github.com/lifegraph-os/lgos-sim/internal/priority"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -214,5 +219,30 @@ func TestIdleSeeds(t *testing.T) {
 	r := do(t, options(t, sourceOf(t, "always", fmt.Sprintf(rare, "0.00001"))))
 	if r.Outcome() != results.Invalid || len(r.Finds) != 1 || !strings.Contains(r.Text(), "in 5 of 5 seeds, fault lossy: ") {
 		t.Errorf("%s\n%s", r.Outcome(), r.Text())
+	}
+}
+
+// TestModelOfOwnAgent checks that a scenario is also left out if it shows only in its run that it needs a model.
+func TestModelOfOwnAgent(t *testing.T) {
+	t.Setenv(modelstore.FolderVariable, t.TempDir())
+	t.Setenv("HF_HUB_OFFLINE", "1")
+	packed, err := os.ReadFile("../../../sim/runner/internal/agents/search.wasm.gz")
+	if err != nil {
+		t.Fatal(err)
+	}
+	z, err := gzip.NewReader(bytes.NewReader(packed))
+	if err != nil {
+		t.Fatal(err)
+	}
+	module, err := io.ReadAll(z)
+	file := filepath.Join(t.TempDir(), "mine.wasm")
+	err = errors.Join(err, os.WriteFile(file, module, 0o644))
+	if err != nil {
+		t.Fatal(err)
+	}
+	agent := fmt.Sprintf("nodes: 4\nduration: 12s\nwork: [{kind: agents, groups: [people], operations: 1, file: %q, args: {query: trip}}]\n", file)
+	r := do(t, options(t, sourceOf(t, "agent", agent), sourceOf(t, "tiny", tiny)))
+	if r.Outcome() != results.Pass || len(r.Omitted) != 1 || !slices.Equal(r.SweepArgs, []string{"tiny.yaml"}) {
+		t.Errorf("%s, with a sweep of %q\n%s", r.Outcome(), r.SweepArgs, r.Text())
 	}
 }

@@ -40,6 +40,8 @@ type WriteSpec struct {
 	// Denial says why the request must be denied in a state, or returns "" if it must be accepted from a user who may
 	// write. It covers the domain rules too. nil stands for "".
 	Denial func(s *Scene, f Values) string
+	// MayDeny reports whether the request may be denied in a state in which it need not be. nil stands for false.
+	MayDeny func(s *Scene, f Values) bool
 	// Says is what the operation must say whatever the state, and Effect says how its effect differs from the request, or
 	// returns "". At least one of the two is required.
 	Says   Expectation

@@ -102,6 +102,8 @@ func (o *ProjectionOracle) CheckWrite(r *model.Request, s *Scene, signed *model.
 	switch {
 	case signed == nil && why == "" && !deniedByApplication(r):
 		o.Requests.Skip("denied by the node's core")
+	case signed == nil && why == "" && w.MayDeny != nil && w.MayDeny(s, f):
+		o.Requests.Skip("a denial is allowed, but not required")
 	case signed == nil:
 		if o.Requests.Check(); why == "" {
 			o.Requests.Fail(where, "host %d denied request %d (%s), which its state allows: %s", r.Host, r.ID, r.Kind, r.DenialReason)

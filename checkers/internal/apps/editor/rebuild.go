@@ -92,6 +92,13 @@ func rebuild(s *apps.Scene, document, line apps.ID) state {
 	if s.Is(line, "Version") {
 		past = pastOf(s, line)
 	}
+	x := rebuildWithin(s, document, line, past)
+	s.Graph.Rendered[lineKey{document, line}] = x
+	return x
+}
+
+// rebuildWithin returns a line as some operations make it, or as all do if past is nil.
+func rebuildWithin(s *apps.Scene, document, line apps.ID, past map[*model.Operation]bool) state {
 	pending, accepted := map[*model.Operation]bool{}, map[apps.ID]map[*model.Operation]bool{}
 	for _, r := range s.Graph.Incoming(document, "change_to") {
 		proposal, o := s.Graph.Source(r), s.Graph.Creator(r)
@@ -105,9 +112,7 @@ func rebuild(s *apps.Scene, document, line apps.ID) state {
 		o := s.History.Ops[ops[i].ID]
 		ops[i].Void = ops[i].Void || pending[o] || past != nil && !past[o]
 	}
-	x := read(s, document, ops)
-	s.Graph.Rendered[lineKey{document, line}] = x
-	return x
+	return read(s, document, ops)
 }
 
 // read cuts a document's body at its markers. The specs have folded the same operations before, so they give no error.

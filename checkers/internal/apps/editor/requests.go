@@ -242,6 +242,19 @@ func badReview(s *apps.Scene, f apps.Values) string {
 	return notOpen(s, f.Element("branch"))
 }
 
+// mayBeOutdated reports whether a branch has a change that each of its reviews missed, or whether a block of a suggestion's
+// document has been edited since. The checker intent verifies that such a proposal does no harm.
+func mayBeOutdated(s *apps.Scene, proposal apps.ID) bool {
+	if s.Is(proposal, "Branch") {
+		return !slices.ContainsFunc(reviewsOf(s, proposal), func(r apps.Object) bool {
+			seen := pastOf(s, r["review"].(apps.ID))
+			return !slices.ContainsFunc(s.Out(proposal, "change_to", "Document"), func(c apps.ID) bool { return !seen[s.Graph.Creator(c)] })
+		})
+	}
+	document := documentOf(s, proposal)
+	return !slices.Equal(rebuildWithin(s, document, document, pastOf(s, proposal)).cursors, rebuild(s, document, document).cursors)
+}
+
 // decision describes the request that gives a proposal a status. Afterwards the main line must be the proposal's line if
 // that is accepted, and as before otherwise.
 func decision(field, proposalType, status string) apps.WriteSpec {
@@ -253,6 +266,9 @@ func decision(field, proposalType, status string) apps.WriteSpec {
 				return "the branch is not approved"
 			}
 			return notOpen(s, f.Element(field))
+		},
+		MayDeny: func(s *apps.Scene, f apps.Values) bool {
+			return status != "rejected" && mayBeOutdated(s, f.Element(field))
 		},
 		Effect: func(before, after *apps.Scene, f apps.Values, _ *model.Operation) string {
 			line := f.Element(field)

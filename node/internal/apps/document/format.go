@@ -47,12 +47,13 @@ const (
 // Marker returns the marker of a leaf. It has its meaning only in the operation that creates the leaf.
 func Marker(leaf op.Element) string { return string(rune(firstMarker + int(leaf.Index()))) }
 
-func isMarker(r rune) bool { return firstMarker <= r && r < firstMarker+op.MaxMutations }
+// IsMarker reports whether a character is reserved for markers.
+func IsMarker(r rune) bool { return firstMarker <= r && r < firstMarker+op.MaxMutations }
 
 // Plain replaces the characters that are reserved for markers, and invalid UTF-8, with U+FFFD.
 func Plain(text string) string {
 	return strings.Map(func(r rune) rune {
-		if isMarker(r) {
+		if IsMarker(r) {
 			return '\uFFFD'
 		}
 		return r

@@ -55,7 +55,7 @@ func Read(source Source, document op.Element, body *crdt.Text) *Tree {
 		r.addLeaf(leaf, nil)
 	}
 	for i, c := range characters {
-		if isMarker(c) {
+		if IsMarker(c) {
 			cursor := body.Cursor(uint32(i + 1))
 			id := op.ElementOf(op.ID(cursor[:len(op.ID{})]), uint8(c-firstMarker))
 			if v := r.vertex(id); v != nil && t.byID[id] == nil && mayBeLeaf(v.Type) {

@@ -69,8 +69,17 @@ func changeOf(s *kit.Space, relation op.Element) change {
 
 // hides returns the test for the operations that do not count in a line, or nil if all do.
 func (l line) hides(s *kit.Space) func(op.ID) bool {
-	isVersion := s.TypeOf(l.id) == versionType
-	counts := func(id op.ID) bool { return !isVersion || s.InPastOf(id, l.id.Op()) }
+	var asOf op.ID
+	if s.TypeOf(l.id) == versionType {
+		asOf = l.id.Op()
+	}
+	return l.hidesAsOf(s, asOf)
+}
+
+// hidesAsOf is hides for the line as it was in the causal past of an operation, unless that is zero.
+func (l line) hidesAsOf(s *kit.Space, asOf op.ID) func(op.ID) bool {
+	isVersion := !asOf.IsZero()
+	counts := func(id op.ID) bool { return !isVersion || s.InPastOf(id, asOf) }
 	hidden := map[op.ID]bool{}
 	for _, relation := range s.Graph(l.document).Incoming(l.document, changeTo) {
 		if c := changeOf(s, relation); c.proposal != l.id && !slices.ContainsFunc(c.acceptances, counts) {

@@ -54,9 +54,30 @@ func decision(field, proposalType, relation string) kit.Write {
 		if proposalType == branchType && relation == acceptedIn && !approved(s, a.Element(field)) {
 			return errors.New("branch needs an approval by another user, and no standing request for changes")
 		}
+		if relation == acceptedIn {
+			err = checkCurrent(s, doc, a.Element(field))
+		}
 		d.Relate(a.Element(field), relation, doc)
-		return nil
+		return err
 	}}
+}
+
+// checkCurrent denies the acceptance of a proposal that would bring in what nobody has seen.
+func checkCurrent(s *kit.Space, doc, proposal op.Element) error {
+	if s.TypeOf(proposal) == suggestionType {
+		if isOutdated(s, doc, proposal) {
+			return errors.New("suggestion is outdated, because the text that it edits has changed; reject it, and suggest again")
+		}
+		return nil
+	}
+	changes := s.Out(proposal, changeTo, document.DocumentType)
+	sawAll := func(review op.Element) bool {
+		return !slices.ContainsFunc(changes, func(c kit.Edge) bool { return !s.InPastOf(c.Relation.Op(), review.Op()) })
+	}
+	if !slices.ContainsFunc(standingReviews(s, proposal), sawAll) {
+		return errors.New("branch has changed since it was approved; ask for another review")
+	}
+	return nil
 }
 
 func reviewBranch(s *kit.Space, a kit.Args, d *kit.Draft) error {

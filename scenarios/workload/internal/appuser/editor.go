@@ -194,7 +194,7 @@ func editorBranch(s *Session, v View) {
 		change(open.Bytes("branch"))
 	case objection >= 0 && !bytes.Equal(reviews[objection].Bytes("author"), s.Me) && choice > 5:
 		s.Write("reject_branch", f, nil)
-	case len(reviews) > 0 && objection < 0 || choice == 4:
+	case len(reviews) > 0 && objection < 0 && choice < 10 || choice == 4: // otherwise it renews an approval
 		s.Write("merge_branch", f, nil)
 	default:
 		editorCompare(s, v, "to", open.Bytes("branch"), func() {

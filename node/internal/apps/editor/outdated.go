@@ -1,0 +1,71 @@
+package editor
+
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/crdt"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// character identifies a visible character of a document's body.
+type character struct {
+	cursor   crdt.Cursor
+	isMarker bool
+}
+
+// charactersOf returns a document's body without the operations that hide accepts.
+func charactersOf(s *kit.Space, doc op.Element, hide func(op.ID) bool) (all []character) {
+	s.Graph(doc).WithText(doc, document.Body, hide, func(body *crdt.Text) {
+		for _, r := range body.String() {
+			all = append(all, character{body.Cursor(uint32(len(all) + 1)), document.IsMarker(r)})
+		}
+	})
+	return all
+}
+
+// isOutdated reports whether the main line has changed in or next to the range that a suggestion edits. Accepting it
+// would then give a text that its author never saw.
+func isOutdated(s *kit.Space, doc, suggestion op.Element) bool {
+	hiddenThen := mainLine(doc).hidesAsOf(s, suggestion.Op())
+	before := charactersOf(s, doc, hiddenThen)
+	proposed := charactersOf(s, doc, func(id op.ID) bool { return id != suggestion.Op() && hiddenThen(id) })
+	from, common := 0, 0
+	for from < min(len(before), len(proposed)) && before[from] == proposed[from] {
+		from++
+	}
+	for from+common < min(len(before), len(proposed)) && before[len(before)-1-common] == proposed[len(proposed)-1-common] {
+		common++
+	}
+	to := len(before) - common
+	changed := slices.Concat(before[from:to], proposed[from:len(proposed)-common])
+	if len(changed) == 0 { // it only changes marks
+		return false
+	}
+	wholeBlocks := changed[0].isMarker && endsBlock(before, to)
+	if wholeBlocks && from == to { // inserted blocks depend on no text
+		return false
+	}
+	if !wholeBlocks && from > 0 {
+		from--
+	}
+	now := charactersOf(s, doc, mainLine(doc).hides(s))
+	start := 0
+	if from < to {
+		start = slices.Index(now, before[from])
+	}
+	end := start + to - from
+	if start < 0 || end > len(now) || !slices.Equal(now[start:end], before[from:to]) {
+		return true
+	}
+	if endsBlock(before, to) {
+		return !endsBlock(now, end)
+	}
+	return end == len(now) || now[end] != before[to]
+}
+
+// endsBlock reports whether a position is at the end of a leaf.
+func endsBlock(body []character, position int) bool {
+	return position == len(body) || body[position].isMarker
+}

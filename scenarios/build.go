@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"crypto/ed25519"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
@@ -142,6 +143,7 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult) 
 		}
 		plan = &p
 	}
+	b.truth.EditsDocuments = slices.ContainsFunc(plan.Scripts, editsDocuments)
 	b.truth.Faults, b.truth.Calm, b.truth.End = plan.Faults, plan.Calm, plan.End
 	if b.truth.Cuts, b.truth.Reach, err = b.cuts(plan.Faults); err != nil {
 		return nil, err

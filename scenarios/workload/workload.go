@@ -163,6 +163,7 @@ func kinds() []kind {
 		{"agents", func() Spec { return &Agents{} }, newAgentClient},
 		{"edits", func() Spec { return &Edits{} }, newEditsClient},
 		{"apps", func() Spec { return &Apps{} }, newAppsClient},
+		{"coediting", func() Spec { return &Coediting{} }, newCoeditingClient},
 	}
 }
 

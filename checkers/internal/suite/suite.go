@@ -14,6 +14,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/convergence"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/delivery"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/durability"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/intent"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/membership"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/migration"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
@@ -56,6 +57,7 @@ func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
 		{signaling.New(t), len(t.Signals.Services) > 0},
 		{rollout.New(t), len(t.Rollout.Manifests) > 0},
 		{agents.New(history, catalog), t.Agents != nil},
+		{intent.New(t), intent.Applies(t)},
 		{migration.New(history), migration.Applies(t)},
 	}
 }

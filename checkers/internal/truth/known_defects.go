@@ -17,6 +17,7 @@ const (
 	SignInPanics      Gap = "sign-in-panics"
 	NoStorageBudget   Gap = "no-storage-budget"
 	RunsSettledTasks  Gap = "runs-settled-tasks"
+	EditsLoseIntent   Gap = "edits-lose-intent"
 )
 
 // The names of the releases.
@@ -24,7 +25,8 @@ const (
 	v01 = "v0.1"
 	v02 = "v0.2"
 
-	afterV02 = "after v0.2" // as FixedIn: no release has the fix yet
+	afterV02 = "after v0.2"              // as FixedIn: no release has the fix yet
+	notYet   = "after v0.2 only in part" // as FixedIn: this build has some of the defect too
 )
 
 // ReleaseName returns the name of the release that a compiled build is, or else the build's own name.
@@ -108,6 +110,15 @@ func ReleaseGaps() []KnownGap {
 		},
 		runsSettledTasks(v01),
 		runsSettledTasks(v02),
+		{
+			Gap: EditsLoseIntent, Build: v02, FixedIn: notYet,
+			What: "misplaces text when a document's structure changes, and accepts outdated proposals",
+			Properties: []string{
+				"intent/untouched-blocks", "intent/typed-text-in-place", "intent/same-change-once", "intent/rectangular-tables",
+				"intent/cells-under-columns", "intent/approved-only", "intent/rival-suggestions",
+			},
+			Instead: "It neither loses nor repeats text, and shows no deleted text.",
+		},
 	}
 }
 

@@ -26,6 +26,8 @@ type Truth struct {
 	End    time.Duration // of the plan
 	Wall0  time.Duration // what a correct wall clock shows at the start
 
+	EditsDocuments bool // some client may edit the blocks of a document
+
 	Unvetted bool // the anchors of invitations are random; otherwise each has two honest ones
 	Exposed  int  // honest hosts whose anchors in some space are all Byzantine
 

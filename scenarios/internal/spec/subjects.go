@@ -29,6 +29,8 @@ func MissingSubject(s *Scenario, checker string) string {
 		return "all nodes start with one release, and none came to work with another"
 	case checker == "conservation" && onlyOtherBuildsBroadcast(s):
 		return "only nodes of other builds speak protocol 3, and no broadcast passed between them"
+	case checker == "intent" && !has("coediting", ""):
+		return "no user was shown a document that it could follow"
 	case checker == "linearizability" && !has("quorum", "view_quorum"):
 		return "the scenario makes no quorum reads"
 	}

@@ -1,0 +1,198 @@
+package intent
+
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+)
+
+// document is what users have asked of one document.
+type document struct {
+	id    id
+	space decode.Key
+
+	edits    []*edit
+	typedBy  map[rune][]*edit     // once for each time that an edit types the character
+	creators map[decode.Key]*edit // of blocks, by the beginning of their ids
+	shown    map[id]bool          // the blocks that a view has had, or whose text an edit has changed
+	parents  map[id][]id          // every container in which a block has been shown
+	texts    map[id][]rune        // of each block, as it was first shown in the main line
+	tables   map[id]*table
+	firstIn  map[id]*view // the first view of the main line that had each block
+}
+
+func newDocument(e id, space decode.Key) *document {
+	return &document{
+		id: e, space: space, typedBy: map[rune][]*edit{}, creators: map[decode.Key]*edit{},
+		firstIn: map[id]*view{}, shown: map[id]bool{}, parents: map[id][]id{}, texts: map[id][]rune{}, tables: map[id]*table{},
+	}
+}
+
+// edit is a request that changes a document's content, with what it meant as far as that is known.
+type edit struct {
+	*request
+	op       string
+	block    id        // zero for the creation of the document
+	proposal *proposal // nil in the main line
+	typed    []rune
+
+	known       bool   // the block's text was known, and so the following are
+	removed     []rune // by type
+	left, right rune   // beside the typed text or the split; 0 at an end of the block
+	into        id     // the block into which a merge went; zero if that is not known
+
+	seen *view // the main line as its host showed it last; may be nil
+}
+
+// mayCount reports whether an edit may have taken effect in the main line.
+func (e *edit) mayCount() bool { return !e.denied && (e.proposal == nil || e.proposal.mayBeAccepted()) }
+
+func (e *edit) changesText() bool { return e.op == "type" || e.op == "split" || e.op == "merge" }
+
+func (c *Checker) addEdit(r *request) {
+	d, f := r.document, r.fields
+	e := &edit{request: r, op: f.Text("op"), block: f.Element("block"), seen: c.clientOf(r.host).memoryOf(d).last}
+	if e.seen == nil { // its client has the block's id from another
+		e.seen = d.firstIn[e.block]
+	}
+	line := d.id
+	switch {
+	case r.do == "suggest_block_op":
+		e.proposal = &proposal{document: d}
+	case f.Has("branch"):
+		line = f.Element("branch")
+		e.proposal = c.proposals[line]
+	}
+	switch e.op {
+	case "type":
+		e.typed = []rune(f.Text("text"))
+	case "insert":
+		e.typed = textOfContent(f.Text("content"))
+	}
+	var text []rune
+	if r.basis != nil && r.basis.line == line && r.basis.byID[e.block] != nil {
+		text, e.known = r.basis.byID[e.block].text, true
+		before := r.basis.textBefore(e.block)
+		if before != nil && e.op == "merge" {
+			e.into = before.id
+		}
+	} else if !d.mayHaveChanged(e.block, func(other *edit) bool { return other.mayCount() || !other.denied && other.proposal == e.proposal }) {
+		text, e.known = d.texts[e.block]
+	}
+	e.locate(text)
+	if e.changesText() { // a story may name a block that it has never viewed
+		d.shown[e.block] = true
+	}
+	r.edit = e
+	d.add(e)
+}
+
+// locate finds what an edit's positions meant in its block's text.
+func (e *edit) locate(text []rune) {
+	from := e.fields.Int("at")
+	to := from
+	if e.op == "type" {
+		to += e.fields.Int("length")
+	}
+	e.known = e.known && 0 <= from && from <= to && to <= int64(len(text))
+	if !e.known {
+		return
+	}
+	e.removed = text[from:to]
+	if from > 0 {
+		e.left = text[from-1]
+	}
+	if to < int64(len(text)) {
+		e.right = text[to]
+	}
+}
+
+func (d *document) add(e *edit) {
+	d.edits = append(d.edits, e)
+	for _, character := range e.typed {
+		d.typedBy[character] = append(d.typedBy[character], e)
+	}
+}
+
+// typist returns the edit that typed a token, or nil if the character is none.
+func (d *document) typist(character rune) *edit {
+	if len(d.typedBy[character]) != 1 {
+		return nil
+	}
+	return d.typedBy[character][0]
+}
+
+// creator returns the edit that created a block, or nil if its client never learnt of that.
+func (d *document) creator(b id) *edit {
+	if b == d.id { // it stands for the text outside all blocks
+		return nil
+	}
+	return d.creators[decode.Key(b[:len(decode.Key{})])]
+}
+
+// mayHaveChanged reports whether some of the edits may have changed the text with which a block was inserted.
+func (d *document) mayHaveChanged(b id, counts func(*edit) bool) bool {
+	creator := d.creator(b)
+	return creator == nil || creator.op != "insert" || slices.ContainsFunc(d.edits, func(e *edit) bool {
+		return e.changesText() && (e.block == b || e.op == "merge" && (e.into == b || e.into == id{})) && counts(e)
+	})
+}
+
+func (d *document) learnBlocks(v *view) {
+	for _, b := range v.blocks {
+		d.shown[b.id] = true
+		if v.line == d.id && d.firstIn[b.id] == nil {
+			d.firstIn[b.id] = v
+		}
+		if b.parent != d.id && !slices.Contains(d.parents[b.id], b.parent) {
+			d.parents[b.id] = append(d.parents[b.id], b.parent)
+		}
+	}
+}
+
+// families groups the blocks between which splits and merges may have moved text.
+type families struct {
+	next    map[id]id // towards the block that names a family
+	unknown bool      // some split or merge may have joined any two
+}
+
+func (f *families) of(b id) id {
+	for {
+		next, joined := f.next[b]
+		if !joined {
+			return b
+		}
+		b = next
+	}
+}
+
+func (f *families) join(a, b id) {
+	a, b = f.of(a), f.of(b)
+	if a != b {
+		f.next[a] = b
+	}
+}
+
+// families returns those of the blocks that a view or an edit names. It counts proposed edits too, since a later edit of
+// the same branch may name their blocks.
+func (d *document) families() *families {
+	f := &families{next: map[id]id{}}
+	for _, e := range d.edits {
+		switch {
+		case e.denied:
+		case e.op == "merge" && e.into != id{}:
+			f.join(e.block, e.into)
+		case e.op == "merge":
+			f.unknown = f.unknown || e.mayCount()
+		case e.op == "split" && e.acceptedAt == 0:
+			f.unknown = f.unknown || e.mayCount()
+		}
+	}
+	for b := range d.shown {
+		creator := d.creator(b)
+		if creator != nil && creator.op == "split" {
+			f.join(b, creator.block)
+		}
+	}
+	return f
+}

@@ -1,0 +1,36 @@
+package intent
+
+import "github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+
+type properties struct {
+	untouchedBlocks, typedOnce, typedKept, typedInPlace, deletedGone *report.Property
+	sameChangeOnce, rectangularTables, cellsUnderColumns             *report.Property
+	approvedOnly, rivalSuggestions                                   *report.Property
+}
+
+func declareProperties(t *report.Table) properties {
+	return properties{
+		untouchedBlocks: t.Safety("untouched-blocks", "A block that nobody edited, and into which nobody merged, keeps its text."),
+		typedOnce:       t.Safety("typed-once", "A document shows no character more often than its users typed it."),
+		typedKept: t.Safety("typed-text-kept",
+			"Text that a user typed or was shown stays in that user's document, unless somebody deleted it or its block."),
+		typedInPlace: t.Safety("typed-text-in-place",
+			"Typed text is in the block where it was typed, following splits and merges, and between its neighbours."),
+		deletedGone:    t.Safety("deleted-text-gone", "Text that a user deleted is not shown to that user again."),
+		sameChangeOnce: t.Safety("same-change-once", "If two users split a block at the same place, it is split once."),
+		rectangularTables: t.Safety("rectangular-tables",
+			"A table in which users inserted and deleted only whole rows and columns ends rectangular."),
+		cellsUnderColumns: t.Safety("cells-under-columns", "In such a table, cells that were in one column end in one column."),
+		approvedOnly: t.Safety("approved-only",
+			"The main line has no text of a proposal that was not accepted, nor of a branch's change that no approving user saw."),
+		rivalSuggestions: t.Safety("rival-suggestions", "Two suggestions that replace the same text are never shown together."),
+	}
+}
+
+// The reasons for which a case is skipped.
+const (
+	skipRights        = "a change of rights may have invalidated edits"
+	skipUnknownOrigin = "document not made by create_document"
+	skipUnknownMerge  = "a merge or split that no view pins down"
+	skipRagged        = "spanning cells, or users who changed single cells"
+)

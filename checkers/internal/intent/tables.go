@@ -1,0 +1,167 @@
+package intent
+
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// table is what users have seen of one table. A user changes a column with a request for each row, so a table is judged
+// only at the end.
+type table struct {
+	irregular bool   // it was first shown with spanning cells or rows of different lengths
+	columns   [][]id // cells that a user who had changed no cell saw in one column, when their row was new
+	rows      map[id]bool
+}
+
+// learnTables notes the columns of each row that the view is the first to show.
+func (x *inspection) learnTables() {
+	d := x.document
+	for _, b := range x.blocks {
+		if b.kind != "table" {
+			continue
+		}
+		grid := x.grid(b.id)
+		t := d.tables[b.id]
+		if t == nil {
+			t = &table{irregular: !isRectangular(grid), rows: map[id]bool{}}
+			d.tables[b.id] = t
+		}
+		t.irregular = t.irregular || x.spans
+		hasNewRow := false
+		for _, row := range x.children(b.id) {
+			hasNewRow = hasNewRow || !t.rows[row]
+			t.rows[row] = true
+		}
+		if hasNewRow && isRectangular(grid) && !x.showsInsertedCell(grid) {
+			t.addColumns(grid)
+		}
+	}
+}
+
+// showsInsertedCell reports whether a grid has a cell that was not created with its row.
+func (x *inspection) showsInsertedCell(grid [][]id) bool {
+	return slices.ContainsFunc(slices.Concat(grid...), func(cell id) bool {
+		return x.document.creator(cell) != x.document.creator(x.view.byID[cell].parent)
+	})
+}
+
+func (t *table) addColumns(grid [][]id) {
+	for k := range grid[0] {
+		var column []id
+		for _, row := range grid {
+			column = append(column, row[k])
+		}
+		t.columns = append(t.columns, column)
+	}
+}
+
+// checkTables checks the tables of a final view.
+func (x *inspection) checkTables() {
+	for _, b := range x.blocks {
+		t := x.document.tables[b.id]
+		switch {
+		case t == nil || x.rightsChanged[x.document.space]:
+		case t.irregular || !x.document.changedOnlyWholeLines(b.id):
+			x.props.rectangularTables.Skip(skipRagged)
+		default:
+			x.checkTable(t, x.grid(b.id))
+		}
+	}
+}
+
+func (x *inspection) checkTable(t *table, grid [][]id) {
+	var lengths []int
+	position := map[id]int{}
+	for _, row := range grid {
+		lengths = append(lengths, len(row))
+		for k, cell := range row {
+			position[cell] = k + 1
+		}
+	}
+	x.props.rectangularTables.Check()
+	if !isRectangular(grid) {
+		x.fail(x.props.rectangularTables, nil, "shows a table whose rows have %v cells, although its users changed only whole rows and columns", lengths)
+	}
+	for _, column := range t.columns {
+		var positions []int
+		for _, cell := range column {
+			if position[cell] > 0 {
+				positions = append(positions, position[cell])
+			}
+		}
+		x.props.cellsUnderColumns.Check()
+		if len(slices.Compact(slices.Clone(positions))) > 1 {
+			x.fail(x.props.cellsUnderColumns, nil, "shows the cells of one column at the positions %v of their rows", positions)
+		}
+	}
+}
+
+// changedOnlyWholeLines reports whether each user's edits of a table inserted or deleted whole rows and whole columns, as
+// that user last saw the table. It is false if one is in doubt, or deleted content that a cell or a row may need.
+func (d *document) changedOnlyWholeLines(table id) bool {
+	pending := map[sim.HostID]*columnChange{}
+	for _, e := range d.edits {
+		if e.denied || e.op != "insert" && e.op != "delete" || e.block == (id{}) || e.block == table {
+			continue
+		}
+		if d.shown[e.block] && !d.mayContain(table, func(b id) bool { return b == e.block }) {
+			continue
+		}
+		if e.seen == nil || e.seen.byID[e.block] == nil || e.proposal != nil || e.acceptedAt == 0 {
+			return false
+		}
+		b, grid := e.seen.byID[e.block], e.seen.grid(table)
+		isRow := b.parent == table
+		isCell := !isRow && e.seen.byID[b.parent] != nil && e.seen.byID[b.parent].parent == table
+		switch {
+		case isRow && e.op == "insert":
+			row := parseContent(e.fields.Text("content"))
+			if pending[e.host] != nil || row.Type != "tableRow" || !isRectangular(grid) || len(row.Content) != len(grid[0]) {
+				return false
+			}
+		case isCell:
+			if pending[e.host] == nil {
+				pending[e.host] = newColumnChange(e, grid)
+			}
+			if !pending[e.host].take(e) {
+				return false
+			}
+			if len(pending[e.host].cells) == 0 {
+				delete(pending, e.host)
+			}
+		case !isRow && e.op == "delete":
+			return false
+		}
+	}
+	return len(pending) == 0
+}
+
+// columnChange is the insertion or deletion of a column, of which a user has made some of the requests.
+type columnChange struct {
+	op     string
+	before bool
+	cells  []id // that the remaining requests must name
+}
+
+// newColumnChange returns the change that begins with an edit. If the grid is ragged, no edit continues it.
+func newColumnChange(e *edit, grid [][]id) *columnChange {
+	c := &columnChange{op: e.op, before: e.fields.Bool("before")}
+	for _, row := range grid {
+		k := slices.Index(row, e.block)
+		for i := 0; k >= 0 && isRectangular(grid) && i < len(grid); i++ {
+			c.cells = append(c.cells, grid[i][k])
+		}
+	}
+	return c
+}
+
+// take reports whether an edit continues the change.
+func (c *columnChange) take(e *edit) bool {
+	i := slices.Index(c.cells, e.block)
+	if i < 0 || e.op != c.op || e.fields.Bool("before") != c.before {
+		return false
+	}
+	c.cells = slices.Delete(c.cells, i, i+1)
+	return true
+}

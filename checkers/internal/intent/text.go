@@ -1,0 +1,256 @@
+package intent
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// memory is what one host's user has done in a document and seen of it.
+type memory struct {
+	last      *view
+	lastAsked int           // the number of the latest request that was answered with a view
+	seen      map[rune]bool // the characters of all its views
+	own       []*edit       // its accepted edits of the main line
+}
+
+func (user *client) memoryOf(d *document) *memory {
+	if user.memory[d] == nil {
+		user.memory[d] = &memory{seen: map[rune]bool{}}
+	}
+	return user.memory[d]
+}
+
+func (m *memory) addOwn(e *edit) {
+	if e.proposal == nil {
+		m.own = append(m.own, e)
+	}
+}
+
+// inspection is the checking of one view of a main line.
+type inspection struct {
+	*Checker
+	*view
+	host     sim.HostID
+	life     uint32
+	where    report.Violation
+	memory   *memory
+	families *families
+}
+
+func (c *Checker) newInspection(v *view, h sim.HostID, life uint32, where report.Violation) *inspection {
+	v.document.learnBlocks(v)
+	return &inspection{
+		Checker: c, view: v, host: h, life: life, where: where.Space(v.document.space),
+		memory: c.clientOf(h).memoryOf(v.document), families: v.document.families(),
+	}
+}
+
+// check checks the view, which answers the request with a number.
+func (x *inspection) check(asked int) {
+	if x.rightsChanged[x.document.space] {
+		x.props.typedOnce.Skip(skipRights)
+		return
+	}
+	x.Checked++
+	x.checkUntouchedBlocks()
+	x.checkCounts()
+	x.checkPlaces()
+	x.checkOwnEdits(asked)
+	x.checkSplits()
+	x.checkRivals()
+	x.learnTables()
+	x.memory.last = x.view
+	for character := range x.counts {
+		x.memory.seen[character] = true
+	}
+}
+
+// fail records a violation. It is a known defect if the host that shows it has that, or one that made a blamed request.
+func (x *inspection) fail(p *report.Property, blamed []*request, format string, args ...any) {
+	known := truth.GapIn(&x.truth.Hosts[x.host-1], x.life, truth.EditsLoseIntent)
+	for _, r := range blamed {
+		if known == nil && !r.denied {
+			known = truth.GapIn(&x.truth.Hosts[r.host-1], r.life, truth.EditsLoseIntent)
+		}
+	}
+	what := fmt.Sprintf("host %d ", x.host) + fmt.Sprintf(format, args...)
+	x.findings = append(x.findings, finding{p, x.document.space, x.where.Known(known), what})
+}
+
+func (x *inspection) checkUntouchedBlocks() {
+	d := x.document
+	for _, b := range x.blocks {
+		if d.mayHaveChanged(b.id, (*edit).mayCount) {
+			continue
+		}
+		first, shownBefore := d.texts[b.id]
+		if !shownBefore {
+			d.texts[b.id] = b.text
+			continue
+		}
+		x.props.untouchedBlocks.Check()
+		if !slices.Equal(first, b.text) {
+			x.fail(x.props.untouchedBlocks, nil, "shows %.60q in a %s that had %.60q, and that nobody edited", string(b.text), b.kind, string(first))
+		}
+	}
+}
+
+// sortedCharacters returns the distinct characters of the view.
+func (x *inspection) sortedCharacters() []rune { return slices.Sorted(maps.Keys(x.counts)) }
+
+// checkCounts compares how often each character is shown with how often it was typed, and by which edits.
+func (x *inspection) checkCounts() {
+	for _, character := range x.sortedCharacters() {
+		typed, allowed := 0, 0
+		var unapproved *edit
+		for _, e := range x.document.typedBy[character] {
+			if e.denied {
+				continue
+			}
+			typed++
+			if x.isApproved(e, character) {
+				allowed++
+			} else {
+				unapproved = e
+			}
+			if e.proposal != nil {
+				x.props.approvedOnly.Check()
+			}
+		}
+		x.props.typedOnce.Check()
+		text := string(x.places[character].block.text)
+		switch count := x.counts[character]; {
+		case character == '\uFFFD': // it stands for the characters that a node does not store
+		case count > typed:
+			x.fail(x.props.typedOnce, nil, "shows %q %d times, as in %.60q, but users typed it %d times", character, count, text, typed)
+		case count > allowed:
+			x.fail(x.props.approvedOnly, unapproved.proposal.acceptances, "shows %.60q with the text %.60q, which host %d proposed and nobody approved",
+				text, string(unapproved.typed), unapproved.host)
+		}
+	}
+}
+
+// isApproved reports whether the main line may have a character that an edit typed.
+func (x *inspection) isApproved(e *edit, character rune) bool {
+	if e.proposal == nil || !e.proposal.isBranch || !e.mayCount() {
+		return e.mayCount()
+	}
+	return slices.ContainsFunc(e.proposal.approvals, func(review *request) bool {
+		if review.denied || review.number < e.number {
+			return false
+		}
+		sawBranch := review.basis != nil && review.basis.line == e.proposal.id
+		return !sawBranch || review.basis.counts[character] > 0
+	})
+}
+
+// checkPlaces checks the block and the neighbours of each token.
+func (x *inspection) checkPlaces() {
+	for _, token := range x.sortedCharacters() {
+		e, at := x.document.typist(token), x.places[token]
+		if e == nil || e.op != "type" || e.block == x.document.id {
+			continue
+		}
+		if x.families.unknown {
+			x.props.typedInPlace.Skip(skipUnknownMerge)
+			continue
+		}
+		x.props.typedInPlace.Check()
+		text := string(at.block.text)
+		switch {
+		case x.families.of(at.block.id) != x.families.of(e.block):
+			x.fail(x.props.typedInPlace, nil, "shows %q in the %s %.60q, but host %d typed it into another block", token, at.block.kind, text, e.host)
+		case x.follows(e.left, token) || x.follows(token, e.right):
+			x.fail(x.props.typedInPlace, nil, "shows %.60q, but host %d typed %q between %q and %q", text, e.host, token, e.left, e.right)
+		}
+	}
+}
+
+// follows reports whether one token comes after another in the same block.
+func (x *inspection) follows(later, earlier rune) bool {
+	a, b := x.places[later], x.places[earlier]
+	return x.document.typist(later) != nil && x.document.typist(earlier) != nil && a.block != nil && a.block == b.block && a.index > b.index
+}
+
+// checkOwnEdits checks that the user keeps what it typed or was shown, and does not get back what it deleted. A
+// subscription may lag behind the user's other views, so it is held only to what preceded its request.
+func (x *inspection) checkOwnEdits(asked int) {
+	due := map[rune]bool{}
+	if asked >= x.memory.lastAsked {
+		x.memory.lastAsked = asked
+		due = maps.Clone(x.memory.seen)
+	}
+	for _, e := range x.memory.own {
+		if e.acceptedAt >= asked {
+			continue
+		}
+		for _, character := range e.typed {
+			due[character] = true
+		}
+		for _, token := range e.removed {
+			if x.document.typist(token) == nil {
+				continue
+			}
+			x.props.deletedGone.Check()
+			if x.counts[token] > 0 {
+				x.fail(x.props.deletedGone, nil, "shows %.60q, although its user deleted %q", string(x.places[token].block.text), token)
+			}
+		}
+	}
+	for _, token := range slices.Sorted(maps.Keys(due)) {
+		e := x.document.typist(token)
+		if e == nil || isReserved(token) {
+			continue
+		}
+		x.props.typedKept.Check()
+		if x.counts[token] == 0 && !x.mayBeDeleted(token, e) {
+			x.fail(x.props.typedKept, nil, "does not show %q, which host %d typed and nobody deleted", token, e.host)
+		}
+	}
+}
+
+// isReserved reports whether a node may replace a character, which is then one for private use.
+func isReserved(character rune) bool { return character >= 0xF0000 }
+
+// mayBeDeleted reports whether some edit may have deleted a token, or a block that has held it.
+func (x *inspection) mayBeDeleted(token rune, typist *edit) bool {
+	d := x.document
+	var holders []id
+	for b := range d.shown {
+		if typist.op == "type" && b == typist.block || typist.op == "insert" && d.creator(b) == typist {
+			holders = append(holders, x.families.of(b))
+		}
+	}
+	mayHold := func(b id) bool {
+		return x.families.unknown || len(holders) == 0 || slices.Contains(holders, x.families.of(b))
+	}
+	return slices.ContainsFunc(d.edits, func(e *edit) bool {
+		switch {
+		case !e.mayCount():
+			return false
+		case e.op == "type" && e.known:
+			return slices.Contains(e.removed, token)
+		case e.op == "type":
+			return e.fields.Int("length") > 0 && mayHold(e.block)
+		}
+		return e.op == "delete" && (mayHold(e.block) || d.mayContain(e.block, mayHold))
+	})
+}
+
+// mayContain reports whether a container may have a block that matches. Of one that no view has shown, anything is possible.
+func (d *document) mayContain(container id, match func(id) bool) bool {
+	if !d.shown[container] {
+		return true
+	}
+	for b, parents := range d.parents {
+		if slices.Contains(parents, container) && (match(b) || d.mayContain(b, match)) {
+			return true
+		}
+	}
+	return false
+}

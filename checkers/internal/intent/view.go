@@ -1,0 +1,92 @@
+package intent
+
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+)
+
+// view is one line of a document, as a client was shown it.
+type view struct {
+	document *document
+	line     id      // the document, or what as_of named
+	blocks   []block // in reading order, containers too
+	byID     map[id]*block
+	places   map[rune]place // the last occurrence of each character
+	counts   map[rune]int
+	spans    bool // some cell of a table spans several rows or columns
+}
+
+type block struct {
+	id, parent id
+	kind       string
+	text       []rune
+}
+
+// place is where a character is.
+type place struct {
+	block *block
+	index int
+}
+
+// decodeView reads a reply to view_document. It returns nil if that shows no document.
+func decodeView(d *document, line id, body []byte) *view {
+	reply := apps.As[apps.Values](body)
+	if !reply.Bool("exists") {
+		return nil
+	}
+	v := &view{document: d, line: line, byID: map[id]*block{}, places: map[rune]place{}, counts: map[rune]int{}}
+	for _, b := range reply.Maps("blocks") {
+		v.blocks = append(v.blocks, block{b.Element("block"), b.Element("parent"), b.Text("type"), []rune(b.Text("text"))})
+	}
+	for i := range v.blocks {
+		b := &v.blocks[i]
+		v.byID[b.id] = b
+		for k, character := range b.text {
+			v.places[character] = place{b, k}
+			v.counts[character]++
+		}
+	}
+	if slices.ContainsFunc(v.blocks, func(b block) bool { return b.kind == "table" }) {
+		reply.Map("content").Walk(func(node apps.Values) { v.spans = v.spans || node.Int("colspan") > 1 || node.Int("rowspan") > 1 })
+	}
+	return v
+}
+
+func holdsText(kind string) bool {
+	return kind == "paragraph" || kind == "heading" || kind == "codeBlock"
+}
+
+// textBefore returns the last block that holds text before a given one, or nil.
+func (v *view) textBefore(b id) (before *block) {
+	for i := range v.blocks {
+		if v.blocks[i].id == b {
+			return before
+		}
+		if holdsText(v.blocks[i].kind) {
+			before = &v.blocks[i]
+		}
+	}
+	return nil
+}
+
+func (v *view) children(parent id) (list []id) {
+	for _, b := range v.blocks {
+		if b.parent == parent && b.id != parent {
+			list = append(list, b.id)
+		}
+	}
+	return list
+}
+
+// grid returns the cells of a table by row.
+func (v *view) grid(table id) (rows [][]id) {
+	for _, row := range v.children(table) {
+		rows = append(rows, v.children(row))
+	}
+	return rows
+}
+
+func isRectangular(rows [][]id) bool {
+	return !slices.ContainsFunc(rows, func(row []id) bool { return len(row) != len(rows[0]) })
+}

@@ -1,0 +1,25 @@
+package scenarios
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// editsDocuments reports whether a client's script may edit the blocks of a document.
+func editsDocuments(s sim.Script) bool {
+	switch s.Kind {
+	case "coediting":
+		return true
+	case script.StepKind:
+		step, _ := script.ParseStep(s) // a malformed one is reported when its client is made
+		return step.Do == "apply_block_op" || step.Do == "suggest_block_op"
+	case "apps":
+		return !slices.ContainsFunc(s.Args, func(a sim.Arg) bool {
+			return a.Name == "apps" && a.Value != "" && !slices.Contains(strings.Fields(a.Value), "editor")
+		})
+	}
+	return false
+}

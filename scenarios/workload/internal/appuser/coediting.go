@@ -1,0 +1,222 @@
+package appuser
+
+import (
+	"maps"
+	"slices"
+	"unicode/utf8"
+)
+
+// Coeditor is a user who works with others on the few blocks of one document. All that it types are tokens: characters
+// that are unlikely to be typed again, so that the checker intent can follow them. It reads the document just before each
+// edit, which tells that checker what the edit's positions mean.
+type Coeditor struct {
+	Edits []string // its kinds of move, among CoeditorMoves
+
+	created bool // it has asked for the document
+}
+
+func coeditorMoves() map[string]func(*Session, View) {
+	direct := func(edit func(*Session, View) Fields) func(*Session, View) {
+		return func(s *Session, v View) { s.Write("apply_block_op", edit(s, v), nil) }
+	}
+	return map[string]func(*Session, View){
+		"type": direct(typeTokens), "replace": direct(replaceTokens), "split": direct(splitBlock), "merge": direct(mergeBlock),
+		"insert": direct(insertBlock), "delete": direct(deleteBlock), "row": insertRow, "column": insertColumn,
+		"suggest": suggestReplacement, "accept": acceptSuggestion, "branch": workOnBranch,
+	}
+}
+
+// CoeditorMoves returns the names of the kinds of move.
+func CoeditorMoves() []string { return slices.Sorted(maps.Keys(coeditorMoves())) }
+
+// Move makes one move in the oldest document, which the first user creates if it sees none.
+func (u *Coeditor) Move(s *Session) {
+	s.Watch("view_documents", Fields{"limit": 1000}, func(overview View) {
+		documents := overview.Maps("documents")
+		switch {
+		case len(documents) > 0:
+			u.edit(s, documents[0].Bytes("document"))
+		case s.First && !u.created:
+			u.created = true
+			createSharedDocument(s)
+		}
+	})
+}
+
+func (u *Coeditor) edit(s *Session, document []byte) {
+	name, _ := Pick(s, u.Edits)
+	s.Read("view_document", Fields{"document": document}, func(v View) {
+		if v.Bool("exists") {
+			coeditorMoves()[name](s, v)
+		}
+	})
+}
+
+// The tokens are the ideographs of Unicode's extension B.
+const (
+	firstToken = 0x20000
+	tokenCount = 0xA6E0
+)
+
+func tokens(s *Session, n int) string {
+	text := make([]rune, n)
+	for i := range text {
+		text[i] = rune(firstToken + s.Rand().IntN(tokenCount))
+	}
+	return string(text)
+}
+
+func tokenParagraph(s *Session) Fields {
+	return editorNode("paragraph", Fields{"type": "text", "text": tokens(s, 3)})
+}
+
+func tokenCell(s *Session) Fields { return editorNode("tableCell", tokenParagraph(s)) }
+
+func tokenRow(s *Session, cells int) Fields {
+	var content []Fields
+	for range cells {
+		content = append(content, tokenCell(s))
+	}
+	return editorNode("tableRow", content...)
+}
+
+func createSharedDocument(s *Session) {
+	list := editorNode("bulletList", editorNode("listItem", tokenParagraph(s)), editorNode("listItem", tokenParagraph(s)))
+	content := editorNode("doc", tokenParagraph(s), tokenParagraph(s), list, editorNode("table", tokenRow(s, 2), tokenRow(s, 2)))
+	s.Write("create_document", Fields{"title": "Shared", "content": editorJSON(content)}, nil)
+}
+
+func blocksOfType(v View, kind string) []View {
+	return slices.DeleteFunc(v.Maps("blocks"), func(b View) bool { return b.Text("type") != kind })
+}
+
+func childrenOf(v, parent View) []View {
+	return slices.DeleteFunc(v.Maps("blocks"), func(b View) bool { return !slices.Equal(b.Bytes("parent"), parent.Bytes("block")) })
+}
+
+func blockOp(v, block View, op string) Fields {
+	return Fields{"document": v.Bytes("document"), "block": block.Bytes("block"), "op": op}
+}
+
+// pickParagraph prefers the first paragraphs, so that users meet. A document always has one.
+func pickParagraph(s *Session, v View) (block View, length int) {
+	all := blocksOfType(v, "paragraph")
+	block, _ = Pick(s, all[:min(len(all), 1+s.Rand().IntN(8))])
+	return block, utf8.RuneCountInString(block.Text("text"))
+}
+
+func typeTokens(s *Session, v View) Fields {
+	block, length := pickParagraph(s, v)
+	f := blockOp(v, block, "type")
+	f["at"], f["text"] = s.Rand().IntN(length+1), tokens(s, 1+s.Rand().IntN(2))
+	return f
+}
+
+func replaceTokens(s *Session, v View) Fields {
+	block, length := pickParagraph(s, v)
+	f := blockOp(v, block, "type")
+	f["at"], f["length"], f["text"] = s.Rand().IntN(max(min(length, 2), 1)), min(length, 1), tokens(s, 1)
+	return f
+}
+
+func splitBlock(s *Session, v View) Fields {
+	block, length := pickParagraph(s, v)
+	f := blockOp(v, block, "split")
+	f["at"] = length / 2
+	return f
+}
+
+func mergeBlock(s *Session, v View) Fields {
+	block, _ := pickParagraph(s, v)
+	return blockOp(v, block, "merge")
+}
+
+func insertBlock(s *Session, v View) Fields {
+	block, _ := pickParagraph(s, v)
+	f := blockOp(v, block, "insert")
+	f["content"] = editorJSON(tokenParagraph(s))
+	return f
+}
+
+// deleteBlock deletes a paragraph or a list item, and no part of a cell.
+func deleteBlock(s *Session, v View) Fields {
+	top := childrenOf(v, View{"block": v.Bytes("document")})
+	top = slices.DeleteFunc(top, func(b View) bool { return b.Text("type") != "paragraph" })
+	block, ok := Pick(s, append(top[min(len(top), 1):], blocksOfType(v, "listItem")...))
+	if !ok {
+		return typeTokens(s, v)
+	}
+	return blockOp(v, block, "delete")
+}
+
+// maxTableSide limits the rows and the columns of a table.
+const maxTableSide = 5
+
+func insertRow(s *Session, v View) {
+	rows := blocksOfType(v, "tableRow")
+	row, ok := Pick(s, rows)
+	if ok && len(rows) < maxTableSide {
+		f := blockOp(v, row, "insert")
+		f["content"] = editorJSON(tokenRow(s, len(childrenOf(v, row))))
+		s.Write("apply_block_op", f, nil)
+	}
+}
+
+// insertColumn inserts a cell after the first one of each row.
+func insertColumn(s *Session, v View) {
+	for _, row := range blocksOfType(v, "tableRow") {
+		cells := childrenOf(v, row)
+		if len(cells) == 0 || len(cells) >= maxTableSide {
+			return
+		}
+		f := blockOp(v, cells[0], "insert")
+		f["content"] = editorJSON(tokenCell(s))
+		s.Write("apply_block_op", f, nil)
+	}
+}
+
+func suggestReplacement(s *Session, v View) {
+	f := replaceTokens(s, v)
+	f["title"] = "Replace"
+	s.Write("suggest_block_op", f, nil)
+}
+
+func openProposals(v View, key string) []View {
+	return slices.DeleteFunc(v.Maps(key), func(p View) bool { return p.Text("status") != "open" })
+}
+
+// acceptSuggestion accepts the newest open suggestions one after the other, without a look at what they do.
+func acceptSuggestion(s *Session, v View) {
+	var accept func(open []View)
+	accept = func(open []View) {
+		if len(open) > 0 {
+			s.Write("accept_suggestion", Fields{"suggestion": open[0].Bytes("suggestion")}, func([]byte) { accept(open[1:]) })
+		}
+	}
+	open := openProposals(v, "suggestions")
+	slices.Reverse(open)
+	accept(open[:min(len(open), 4)])
+}
+
+// workOnBranch creates, changes, approves or merges the oldest open branch.
+func workOnBranch(s *Session, v View) {
+	open := openProposals(v, "branches")
+	if len(open) == 0 {
+		s.Write("create_branch", Fields{"document": v.Bytes("document"), "title": "Change"}, nil)
+		return
+	}
+	branch := open[0].Bytes("branch")
+	s.Read("view_document", Fields{"document": v.Bytes("document"), "as_of": branch}, func(line View) {
+		switch choice := s.Rand().IntN(3); {
+		case !line.Bool("exists"):
+		case choice == 0 || open[0].Int("changes") == 0:
+			f := typeTokens(s, line)
+			f["branch"] = branch
+			s.Write("apply_block_op", f, nil)
+		case choice == 1 || len(open[0].Maps("reviews")) == 0:
+			s.Write("review_branch", Fields{"branch": branch, "verdict": "approve"}, nil)
+		default:
+			s.Write("merge_branch", Fields{"branch": branch}, nil)
+		}
+	})
+}

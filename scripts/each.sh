@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs an lgos-sim command on every scenario at one size: each.sh run|twice NODES FLAGS.
-# two-writers is designed for few hosts and gets 8; twice replays only the start of its trace.
+# two-writers is designed for few hosts and gets 8; twice replays its generated trace, which is short.
 # With SMALL=1, so does run. It then also uses a scenario's own number of nodes where that is smaller, and fewer for the slowest.
 # run writes each record, plan and report to OUT/SCENARIO-SEED, and a line per run to OUT/index.txt (--out OUT, default
 # results/runs). The script exits with the worst exit code.
@@ -37,5 +37,5 @@ flags=("$@")
 for i in "${!flags[@]}"; do
   [ "${flags[i]}" != --out ] || flags[i + 1]+=/two-writers
 done
-$sim "$command" two-writers --nodes 8 "${flags[@]}" --set limit=1500 --set duration=4m || { code=$?; [ "$code" -gt "$worst" ] && worst=$code; }
+$sim "$command" two-writers --nodes 8 "${flags[@]}" --set trace=generated || { code=$?; [ "$code" -gt "$worst" ] && worst=$code; }
 exit "$worst"

@@ -47,16 +47,16 @@ func TestEachScript(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	const start = " --set limit=1500 --set duration=4m\n"
+	const short = " --set trace=generated\n"
 	for _, c := range []struct{ small, args, want string }{
 		{"", "run 60 --seeds 1..2 --out o", "run two-writers:8 a misfits bb --nodes 60 --seeds 1..2 --out o\n"},
-		{"", "twice 60 --seed 1", "twice a misfits bb --nodes 60 --seed 1\ntwice two-writers --nodes 8 --seed 1" + start},
-		{"1", "run 60 --out o", " a:40 bb:60 --nodes 60 --out o\nrun two-writers --nodes 8 --out o/two-writers" + start},
+		{"", "twice 60 --seed 1", "twice a misfits bb --nodes 60 --seed 1\ntwice two-writers --nodes 8 --seed 1" + short},
+		{"1", "run 60 --out o", " a:40 bb:60 --nodes 60 --out o\nrun two-writers --nodes 8 --out o/two-writers" + short},
 	} {
 		each := exec.Command("bash", append([]string{filepath.Join(root, "scripts", "each.sh")}, strings.Fields(c.args)...)...)
 		each.Env = append(os.Environ(), "SMALL="+c.small)
 		out, err := each.CombinedOutput()
-		if !strings.HasSuffix(string(out), c.want) || (err != nil) != strings.HasSuffix(c.want, start) {
+		if !strings.HasSuffix(string(out), c.want) || (err != nil) != strings.HasSuffix(c.want, short) {
 			t.Errorf("SMALL=%s each.sh %s: %v\n%swant\n%s", c.small, c.args, err, out, c.want)
 		}
 	}

@@ -95,7 +95,7 @@ func (c *inboxStage) expect(want string) {
 		c.t.Errorf("got %s, want %s", got, want)
 	}
 	n, request := c.laptop.node, c.request(0, "view_channel", map[string]any{"channel": c.channel})
-	if rebuilt := n.inspectView(nil, n.journal.Log(c.space), request.Body); !bytes.Equal(rebuilt[1:], c.shown) {
+	if rebuilt := n.inspectView(nil, n.journal.Log(c.space), n.keys.Identity(), request.Body); !bytes.Equal(rebuilt[1:], c.shown) {
 		c.t.Error("the watched view differs from a rebuilt one")
 	}
 }

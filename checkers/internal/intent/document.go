@@ -15,6 +15,7 @@ type document struct {
 	typedBy  map[rune][]*edit     // once for each time that an edit types the character
 	creators map[decode.Key]*edit // of blocks, by the beginning of their ids
 	shown    map[id]bool          // the blocks that a view has had, or whose text an edit has changed
+	blocks   []id                 // the same, in the order in which they became known
 	parents  map[id][]id          // every container in which a block has been shown
 	texts    map[id][]rune        // of each block, as it was first shown in the main line
 	tables   map[id]*table
@@ -81,7 +82,7 @@ func (c *Checker) addEdit(r *request) {
 	}
 	e.locate(text)
 	if e.changesText() { // a story may name a block that it has never viewed
-		d.shown[e.block] = true
+		d.addBlock(e.block)
 	}
 	r.edit = e
 	d.add(e)
@@ -138,9 +139,16 @@ func (d *document) mayHaveChanged(b id, counts func(*edit) bool) bool {
 	})
 }
 
+func (d *document) addBlock(b id) {
+	if !d.shown[b] {
+		d.shown[b] = true
+		d.blocks = append(d.blocks, b)
+	}
+}
+
 func (d *document) learnBlocks(v *view) {
 	for _, b := range v.blocks {
-		d.shown[b.id] = true
+		d.addBlock(b.id)
 		if v.line == d.id && d.firstIn[b.id] == nil {
 			d.firstIn[b.id] = v
 		}
@@ -188,7 +196,7 @@ func (d *document) families() *families {
 			f.unknown = f.unknown || e.mayCount()
 		}
 	}
-	for b := range d.shown {
+	for _, b := range d.blocks {
 		creator := d.creator(b)
 		if creator != nil && creator.op == "split" {
 			f.join(b, creator.block)

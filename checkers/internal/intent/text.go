@@ -65,7 +65,7 @@ func (x *inspection) check(asked int) {
 	x.checkRivals()
 	x.learnTables()
 	x.memory.last = x.view
-	for character := range x.counts {
+	for _, character := range x.sortedCharacters() {
 		x.memory.seen[character] = true
 	}
 }
@@ -221,7 +221,7 @@ func isReserved(character rune) bool { return character >= 0xF0000 }
 func (x *inspection) mayBeDeleted(token rune, typist *edit) bool {
 	d := x.document
 	var holders []id
-	for b := range d.shown {
+	for _, b := range d.blocks {
 		if typist.op == "type" && b == typist.block || typist.op == "insert" && d.creator(b) == typist {
 			holders = append(holders, x.families.of(b))
 		}
@@ -247,8 +247,8 @@ func (d *document) mayContain(container id, match func(id) bool) bool {
 	if !d.shown[container] {
 		return true
 	}
-	for b, parents := range d.parents {
-		if slices.Contains(parents, container) && (match(b) || d.mayContain(b, match)) {
+	for _, b := range d.blocks {
+		if slices.Contains(d.parents[b], container) && (match(b) || d.mayContain(b, match)) {
 			return true
 		}
 	}

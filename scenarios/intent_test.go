@@ -89,6 +89,12 @@ func TestIntent(t *testing.T) {
 			"at: 6s, by: bob, do: view_document, with: {document: $d}",
 			"at: 6s, by: bob, EDIT {block: $v.blocks.0.block, op: split, at: 2}",
 		}, []string{"same-change-once"}, false},
+		{"a merge behind its user's unanswered insertion", `"ab\ncd"`, []string{
+			"at: 4s, by: ann, EDIT {block: $v.blocks.1.block, op: type, text: x}",
+			"at: 6s, by: ann, EDIT {block: $v.blocks.0.block, op: insert, content: ef}",
+			"at: 6s, by: ann, do: view_document, with: {document: $d}",
+			"at: 6s, by: ann, EDIT {block: $v.blocks.1.block, op: merge}",
+		}, nil, true},
 		{"a single cell", prices, []string{"by: ann, EDIT {block: $v.blocks.2.block, op: insert, content: " + tableCell("red") + "}"}, nil, true},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -74,7 +74,7 @@ func (c *Checker) addEdit(r *request) {
 	if r.basis != nil && r.basis.line == line && r.basis.byID[e.block] != nil {
 		text, e.known = r.basis.byID[e.block].text, true
 		before := r.basis.textBefore(e.block)
-		if before != nil && e.op == "merge" {
+		if before != nil && e.op == "merge" && !d.hasUnansweredBlocks(r) {
 			e.into = before.id
 		}
 	} else if !d.mayHaveChanged(e.block, func(other *edit) bool { return other.mayCount() || !other.denied && other.proposal == e.proposal }) {
@@ -86,6 +86,14 @@ func (c *Checker) addEdit(r *request) {
 	}
 	r.edit = e
 	d.add(e)
+}
+
+// hasUnansweredBlocks reports whether a request's host is still working on an edit that adds or removes blocks. No view has
+// those changes yet, but the request comes after them.
+func (d *document) hasUnansweredBlocks(r *request) bool {
+	return slices.ContainsFunc(d.edits, func(e *edit) bool {
+		return e.host == r.host && e.life == r.life && !e.denied && e.acceptedAt == 0 && e.op != "type" && e.op != "annotate"
+	})
 }
 
 // locate finds what an edit's positions meant in its block's text.

@@ -1,4 +1,4 @@
-// Package intent checks that documents show what their users meant (APP-EDITOR). It judges only from clients' requests and
+// Package intent checks that documents show what their users meant (APP-EDITOR). It works only from clients' requests and
 // from the views that they are shown, and knows nothing of how a node stores or merges edits.
 //
 // It follows text by its characters. One that all requests about a document type only once is a token, whose place is

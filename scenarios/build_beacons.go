@@ -25,7 +25,7 @@ func (c *layout) placeBeacons(s *Scenario) error {
 			return fmt.Errorf("groups[%d].beacon: a beacon must have no role, and needs node release 3", i)
 		}
 		if g.Service && (!g.Beacon || g.Keeper || spec.OldestRelease(s, g) < wire.V4) {
-			return fmt.Errorf("groups[%d].service: only full beacons of node release 4 run services: set beacon: true and kernel: 4", i)
+			return fmt.Errorf("groups[%d].service: only full beacons of node release 4 or later run services: set beacon: true, and no older release", i)
 		}
 		if g.Keeper && !g.Beacon {
 			return fmt.Errorf("groups[%d].keeper: only beacons keep a priority subgraph: add beacon: true", i)

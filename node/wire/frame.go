@@ -23,7 +23,8 @@ const (
 	V2     = 2
 	V3     = 3
 	V4     = 4
-	Newest = V4
+	V5     = 5 // has the frames of version 4
+	Newest = V5
 )
 
 // Frame is one of *Hello, *Push, *Heads, *Want, *Summary and *Receipt, one of the frames added in version 3,

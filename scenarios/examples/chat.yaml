@@ -3,10 +3,10 @@ about: Ann reads a channel while Bob writes behind a partition. His message has 
 duration: 20s
 network: {latency: 40ms}
 groups:
-  - {name: ann, count: 1, role: owner, kernel: 4}
-  - {name: bob, count: 1, role: member, kernel: 4}
-  - {name: cat, count: 1, role: member, kernel: 4}
-  - {name: rest, count: 3, role: member, kernel: 4}
+  - {name: ann, count: 1, role: owner}
+  - {name: bob, count: 1, role: member}
+  - {name: cat, count: 1, role: member}
+  - {name: rest, count: 3, role: member}
 faults:
   - {kind: partition, groups: [bob], begin: 5s, end: 11s}
 steps:

@@ -3,9 +3,9 @@ about: Ann splits a paragraph while Bob types into it behind a partition. She th
 duration: 22s
 network: {latency: 40ms}
 groups:
-  - {name: ann, count: 1, role: owner, kernel: 4}
-  - {name: bob, count: 1, role: member, kernel: 4}
-  - {name: rest, count: 3, role: member, kernel: 4}
+  - {name: ann, count: 1, role: owner}
+  - {name: bob, count: 1, role: member}
+  - {name: rest, count: 3, role: member}
 faults:
   - {kind: partition, groups: [bob], begin: 5s, end: 8s}
 steps:

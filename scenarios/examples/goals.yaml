@@ -2,9 +2,9 @@
 about: Ann and Bob plan a launch, and close a cycle across a partition.
 duration: 20s
 groups:
-  - {name: ann, count: 1, role: owner, kernel: 4}
-  - {name: bob, count: 1, role: member, kernel: 4}
-  - {name: rest, count: 3, role: member, kernel: 4}
+  - {name: ann, count: 1, role: owner}
+  - {name: bob, count: 1, role: member}
+  - {name: rest, count: 3, role: member}
 faults:
   - {kind: partition, groups: [bob], begin: 10s, end: 14s}
 steps:

@@ -3,10 +3,10 @@
 about: A beacon signs digests of activity, and a revocation takes one event back.
 duration: 24s
 groups:
-  - {name: ann, count: 1, role: owner, kernel: 4}
-  - {name: bob, count: 1, role: member, kernel: 4}
-  - {name: eve, count: 1, role: member, kernel: 4}
-  - {name: server, count: 1, beacon: true, service: true, kernel: 4}
+  - {name: ann, count: 1, role: owner}
+  - {name: bob, count: 1, role: member}
+  - {name: eve, count: 1, role: member}
+  - {name: server, count: 1, beacon: true, service: true}
 faults:
   - {kind: partition, groups: [ann], begin: 10s, end: 16s}
 steps:

@@ -2,9 +2,9 @@
 about: Ann and Bob ingest the same page on two sides of a partition. Bob's second file is cut short, and writes nothing.
 duration: 15s
 groups:
-  - {name: ann, count: 1, role: owner, kernel: 4, device: laptop}
-  - {name: bob, count: 1, role: member, kernel: 4, device: laptop}
-  - {name: rest, count: 4, role: member, kernel: 4}
+  - {name: ann, count: 1, role: owner, device: laptop}
+  - {name: bob, count: 1, role: member, device: laptop}
+  - {name: rest, count: 4, role: member}
 faults:
   - {kind: partition, groups: [bob], begin: 3s, end: 9s}
 steps:

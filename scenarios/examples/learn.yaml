@@ -2,9 +2,9 @@
 about: Bob fails Ann's quiz, passes it at the second attempt, and completes the course.
 duration: 24s
 groups:
-  - {name: ann, count: 1, role: owner, kernel: 4}
-  - {name: bob, count: 1, role: member, kernel: 4}
-  - {name: rest, count: 3, role: member, kernel: 4}
+  - {name: ann, count: 1, role: owner}
+  - {name: bob, count: 1, role: member}
+  - {name: rest, count: 3, role: member}
 steps:
   - {by: ann, do: create_course, with: {title: Sailing}, as: course}
   - {by: ann, do: create_module, with: {course: $course, title: Basics}, as: basics}

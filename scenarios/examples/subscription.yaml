@@ -3,10 +3,10 @@
 about: Bob subscribes to a plan, renews it once and cancels, and his access ends by the timekeepers.
 duration: 40s
 groups:
-  - {name: ann, count: 1, role: owner, kernel: 4}
-  - {name: bob, count: 1, kernel: 4}
-  - {name: guest, count: 1, role: guest, kernel: 4}
-  - {name: keepers, count: 3, beacon: true, kernel: 4}
+  - {name: ann, count: 1, role: owner}
+  - {name: bob, count: 1}
+  - {name: guest, count: 1, role: guest}
+  - {name: keepers, count: 3, beacon: true}
 spaces: [club]
 charters:
   - {space: club, timekeepers: [keepers]}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
@@ -28,12 +29,12 @@ func appDay(name, about, app string, moves int) Scenario {
 	s, hasAgent := base(name, about), app != "links" && app != "subscription"
 	s.Nodes, s.Duration, s.Sample = 16, 20*time.Second, 4*time.Second
 	s.Groups = []Group{
-		owners(), {Name: "people", Kernel: 4, Role: "member"},
-		{Name: "remote", Count: 3, Kernel: 4, Role: "member", Device: "laptop"},
-		{Name: "temps", Count: 2, Kernel: 4, Role: "member"},
-		{Name: "guests", Count: 1, Kernel: 4, Role: "guest"},
+		owners(), {Name: "people", Kernel: wire.Newest, Role: "member"},
+		{Name: "remote", Count: 3, Kernel: wire.Newest, Role: "member", Device: "laptop"},
+		{Name: "temps", Count: 2, Kernel: wire.Newest, Role: "member"},
+		{Name: "guests", Count: 1, Kernel: wire.Newest, Role: "guest"},
 		{Name: "old", Count: 1, Build: firstRelease, Role: "member"},
-		{Name: "former", Count: 1, Kernel: 3, Then: 4, Role: "member"},
+		{Name: "former", Count: 1, Kernel: 3, Then: wire.Newest, Role: "member"},
 		byzantineCount("member", 1, &byzantine.RuleBreaker{App: app}),
 	}
 	s.Work = []Work{
@@ -66,7 +67,7 @@ func allAppsDay() Scenario {
 	var breakers []string
 	for _, app := range sevenApps() {
 		breakers = append(breakers, app+"-breaker")
-		s.Groups = append(s.Groups, Group{Name: app + "-breaker", Count: 1, Kernel: 4, Role: "member", Liar: &Liar{Spec: &byzantine.RuleBreaker{App: app}}})
+		s.Groups = append(s.Groups, Group{Name: app + "-breaker", Count: 1, Kernel: wire.Newest, Role: "member", Liar: &Liar{Spec: &byzantine.RuleBreaker{App: app}}})
 	}
 	s.Work[0].Spec = &workload.Apps{Groups: []string{"owners", "people", "remote", "temps", "guests"}, Operations: 240, Users: 12, Agents: true}
 	s.Work[1].Spec = &workload.Apps{Groups: breakers, Operations: 21}

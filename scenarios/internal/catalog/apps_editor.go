@@ -3,6 +3,7 @@ package catalog
 import (
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
@@ -17,9 +18,9 @@ func sharedDocument() Scenario {
 	s := base("shared-document", "Users edit the same few blocks under partitions. Each must be shown what was meant.")
 	s.Nodes, s.Duration, s.Sample = 8, 24*time.Second, 6*time.Second
 	s.Groups = []Group{
-		owners(), {Name: "people", Kernel: 4, Role: "member"},
-		{Name: "ann", Count: 1, Kernel: 4, Role: "member"}, {Name: "bob", Count: 1, Kernel: 4, Role: "member"},
-		{Name: "remote", Count: 1, Kernel: 4, Role: "member"},
+		owners(), {Name: "people", Kernel: wire.Newest, Role: "member"},
+		{Name: "ann", Count: 1, Kernel: wire.Newest, Role: "member"}, {Name: "bob", Count: 1, Kernel: wire.Newest, Role: "member"},
+		{Name: "remote", Count: 1, Kernel: wire.Newest, Role: "member"},
 	}
 	remote := fault.Who{Groups: []string{"bob", "remote"}}
 	s.Faults = []Fault{

@@ -91,7 +91,7 @@ func allAtOnce() Scenario {
 		{Spec: &fault.ClockJumpSpec{Who: fault.Who{Share: 0.2}, When: between(5*time.Second, 55*time.Second), Most: 48 * time.Hour, Back: 0.5}},
 		restarts(25*time.Second, 45*time.Second, 1, "deployed"),
 	}
-	s.Rollout = &spec.Rollout{Groups: []string{"deployed"}, Publish: []publication{{At: 10 * time.Second, Release: "4", Percent: 60}}}
+	s.Rollout = &spec.Rollout{Groups: []string{"deployed"}, Publish: []publication{{At: 10 * time.Second, Release: thisBuild, Percent: 60}}}
 	return s
 }
 

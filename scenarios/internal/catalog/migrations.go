@@ -53,18 +53,18 @@ func interruptMigration(group string, at time.Duration) []Fault {
 // It covers VER-2, NODE-4, I27.
 func migrationCrash() Scenario {
 	s := migrationBase("migration-crash", "Nodes of the released code are upgraded. A crash, a power loss and a torn step hit each while it migrates its disk, and the migration must resume and lose nothing.",
-		Group{Name: "upgraded", Count: 4, Role: "member", Build: firstRelease, Later: []string{"4"}})
+		Group{Name: "upgraded", Count: 4, Role: "member", Build: firstRelease, Later: []string{thisBuild}})
 	const upgrade = 16 * time.Second
 	s.Faults = append(interruptMigration("upgraded", upgrade), restartOnce("upgraded", upgrade-50*time.Millisecond, upgrade))
 	requireMetrics(&s, "migrations cut by a crash", "migrations cut by a power loss", "migrations cut by a torn step")
 	return s
 }
 
-// rollback takes nodes to release 4, back to the released code and forward again, while their users write.
+// rollback takes nodes to this build, back to the released code and forward again, while their users write.
 // It covers VER-2, VER-3, I27.
 func rollback() Scenario {
-	s := migrationBase("rollback", "Nodes upgrade and roll back under load. Some go from the released code to release 4, back, and forward again; others begin with release 4 and go back. Each must find its whole journal.",
-		Group{Name: "recalled", Count: 3, Role: "member", Build: firstRelease, Later: []string{"4", firstRelease, "4"}},
+	s := migrationBase("rollback", "Nodes upgrade and roll back under load. Some go from the released code to this build, back, and forward again; others begin with this build and go back. Each must find its whole journal.",
+		Group{Name: "recalled", Count: 3, Role: "member", Build: firstRelease, Later: []string{thisBuild, firstRelease, thisBuild}},
 		Group{Name: "newcomers", Count: 1, Role: "member", Later: []string{firstRelease}})
 	s.Faults = []Fault{
 		restartOnce("recalled", 8*time.Second, 12*time.Second),
@@ -79,9 +79,9 @@ func rollback() Scenario {
 // twoReleasesBehind has nodes miss two releases while they are offline.
 // It covers VER-2, VER-4, VM-7.
 func twoReleasesBehind() Scenario {
-	s := migrationBase("two-releases-behind", "Nodes stay offline for two releases. They keep writing on release 2, while others move through the released code to release 4. They return on release 4, and their old disks and unsent writes must survive.",
-		Group{Name: "travellers", Count: 2, Role: "member", Kernel: 2, Later: []string{"4"}},
-		Group{Name: "regulars", Count: 3, Role: "member", Kernel: 2, Later: []string{firstRelease, "4"}})
+	s := migrationBase("two-releases-behind", "Nodes stay offline for two releases. They keep writing on release 2, while others move through the released code to this build. They return on this build, and their old disks and unsent writes must survive.",
+		Group{Name: "travellers", Count: 2, Role: "member", Kernel: 2, Later: []string{thisBuild}},
+		Group{Name: "regulars", Count: 3, Role: "member", Kernel: 2, Later: []string{firstRelease, thisBuild}})
 	s.Duration, s.Durable = 36*time.Second, 0.6
 	s.DurableWhy = "the travellers write offline, and their tabs restart before they can get the replies"
 	s.Work = append(s.Work, Work{Spec: &workload.Graph{Groups: []string{"travellers"}, Operations: 30, From: 9 * time.Second, Until: 26 * time.Second}})
@@ -100,8 +100,8 @@ func twoReleasesBehind() Scenario {
 // It covers VER-2, VER-3, I27.
 func windowCloses() Scenario {
 	s := migrationBase("window-closes", "The rollback window is 8 s. Wrong clocks must not close it early, and the old records go when it has passed. One node is rolled back too late, which must destroy nothing.",
-		Group{Name: "upgraded", Count: 3, Role: "member", Build: firstRelease, Later: []string{"4"}},
-		Group{Name: "late", Count: 1, Role: "member", Later: []string{firstRelease, "4"}})
+		Group{Name: "upgraded", Count: 3, Role: "member", Build: firstRelease, Later: []string{thisBuild}},
+		Group{Name: "late", Count: 1, Role: "member", Later: []string{firstRelease, thisBuild}})
 	s.Node.RollbackWindow = 8 * time.Second
 	upgraded := fault.Who{Groups: []string{"upgraded"}}
 	s.Faults = []Fault{

@@ -3,6 +3,7 @@ package catalog
 import (
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
@@ -49,5 +50,5 @@ func downgraders() Scenario {
 		outage("standby", 3*time.Second, 11*time.Second),
 		{Spec: &fault.TabCrashSpec{Who: fault.Who{Groups: []string{"upgraders"}}, When: between(5*time.Second, 8*time.Second), Restart: restart(200*time.Millisecond, time.Second)}},
 	}
-	return withGroups(s, Group{Name: "upgraders", Count: 3, Build: firstRelease, Then: 4, Role: "member"}, byzantineCount("member", 2, &byzantine.Downgrader{}))
+	return withGroups(s, Group{Name: "upgraders", Count: 3, Build: firstRelease, Then: wire.Newest, Role: "member"}, byzantineCount("member", 2, &byzantine.Downgrader{}))
 }

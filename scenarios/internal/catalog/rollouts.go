@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
@@ -44,8 +45,8 @@ func everyoneOr(groups []string) fault.Who {
 }
 
 func rollingUpgrade() Scenario {
-	s := rolloutBase("rolling-upgrade", "Release 4 is rolled out in three stages while tabs crash and lose power. Each host must upgrade with its cohort, and lose nothing.",
-		publication{At: 2 * time.Second, Release: "4", Percent: 20}, publication{At: 9 * time.Second, Percent: 50}, publication{At: 16 * time.Second, Percent: 100})
+	s := rolloutBase("rolling-upgrade", "This build is rolled out in three stages while tabs crash and lose power. Each host must upgrade with its cohort, and lose nothing.",
+		publication{At: 2 * time.Second, Release: thisBuild, Percent: 20}, publication{At: 9 * time.Second, Percent: 50}, publication{At: 16 * time.Second, Percent: 100})
 	s.Nodes, s.Groups[1].Count = 30, 8
 	s.Faults = []Fault{
 		restarts(3*time.Second, 21*time.Second, 1),
@@ -57,14 +58,14 @@ func rollingUpgrade() Scenario {
 
 func stuckAtHalf() Scenario {
 	s := rolloutBase("stuck-at-half", "A rollout is halted half-way. Hosts that run the new release keep it, those that have only staged it do not start it, and both work together.",
-		publication{At: 2 * time.Second, Release: "4", Percent: 50}, publication{At: 12 * time.Second, Percent: 100}, publication{At: 17 * time.Second, Halt: true})
+		publication{At: 2 * time.Second, Release: thisBuild, Percent: 50}, publication{At: 12 * time.Second, Percent: 100}, publication{At: 17 * time.Second, Halt: true})
 	s.Faults = []Fault{restarts(6*time.Second, 12*time.Second, 1), restarts(21*time.Second, 30*time.Second, 1)}
 	return s
 }
 
 func withdrawnRelease() Scenario {
-	s := rolloutBase("withdrawn-release", "The developer withdraws release 4 after hosts have run it. The static host replays the old manifest to some. All must return to the deployed release.",
-		publication{At: time.Second, Release: "4"}, publication{At: 12 * time.Second, Withdraw: "4"})
+	s := rolloutBase("withdrawn-release", "The developer withdraws this build after hosts have run it. The static host replays the old manifest to some. All must return to the deployed release.",
+		publication{At: time.Second, Release: thisBuild}, publication{At: 12 * time.Second, Withdraw: thisBuild})
 	s.Faults = []Fault{
 		restarts(5*time.Second, 11*time.Second, 1),
 		badHosting(fault.ServesStaleManifest, 11*time.Second, 28*time.Second, "deployed"),
@@ -75,7 +76,7 @@ func withdrawnRelease() Scenario {
 
 func poisonedArtefact() Scenario {
 	s := rolloutBase("poisoned-artefact", "The static host serves a poisoned artefact and forged manifests. Byzantine peers do the same. Some disks damage the staged artefact. No host may start any of it.",
-		publication{At: 2 * time.Second, Release: "4"})
+		publication{At: 2 * time.Second, Release: thisBuild})
 	s.Groups = append(s.Groups,
 		Group{Name: "poisoners", Count: 2, Role: "member", Liar: &Liar{Spec: &byzantine.Poisoner{}}},
 		Group{Name: "forgers", Count: 1, Role: "member", Liar: &Liar{Spec: &byzantine.Poisoner{Manifests: true}}})
@@ -93,7 +94,7 @@ func poisonedArtefact() Scenario {
 
 func rotatedKey() Scenario {
 	s := rolloutBase("rotated-key", "The signing key is rotated twice, and a thief then signs with the retired one. Hosts that slept through both rotations must catch up, and all must refuse the thief.",
-		publication{At: 3 * time.Second, RotateKey: true}, publication{At: 6 * time.Second, RotateKey: true}, publication{At: 12 * time.Second, Release: "4"})
+		publication{At: 3 * time.Second, RotateKey: true}, publication{At: 6 * time.Second, RotateKey: true}, publication{At: 12 * time.Second, Release: thisBuild})
 	s.Groups = append(s.Groups, Group{Name: "sleepers", Count: 2, Kernel: 3, Role: "member"})
 	s.Faults = []Fault{
 		{Spec: &fault.TabCrashSpec{Who: fault.Who{Groups: []string{"sleepers"}}, When: between(time.Second, 10*time.Second), Restart: restart(8*time.Second, 0)}},
@@ -105,8 +106,8 @@ func rotatedKey() Scenario {
 }
 
 func minimumVersion() Scenario {
-	s := rolloutBase("minimum-version", "Release 4 becomes the minimum after a grace period, with wrong clocks. Hosts that have not restarted by then must tell their users why, and lose nothing. A host without a launcher is refused for good.",
-		publication{At: time.Second, Release: "4"}, publication{At: 4 * time.Second, Minimum: 4, Grace: 8 * time.Second})
+	s := rolloutBase("minimum-version", "This build becomes the minimum after a grace period, with wrong clocks. Hosts that have not restarted by then must tell their users why, and lose nothing. A host without a launcher is refused for good.",
+		publication{At: time.Second, Release: thisBuild}, publication{At: 4 * time.Second, Minimum: wire.Newest, Grace: 8 * time.Second})
 	s.Groups = append(s.Groups, Group{Name: "straggler", Count: 1, Build: firstRelease, Role: "member"}, Group{Name: "abandoned", Count: 1, Kernel: 3, Role: "member"})
 	s.Rollout.Groups = []string{"owners", "deployed", "people", "straggler"}
 	note := map[string]any{"type": "Note"}
@@ -126,7 +127,7 @@ func minimumVersion() Scenario {
 
 func updateFromPeers() Scenario {
 	s := rolloutBase("update-from-peers", "The static host is down for all but two hosts. The others must get the manifest and the artefact from their peers, some of which have no launcher.",
-		publication{At: 2 * time.Second, Release: "4"})
+		publication{At: 2 * time.Second, Release: thisBuild})
 	s.Duration = 40 * time.Second
 	s.Groups = append(s.Groups, Group{Name: "fixed", Count: 2, Build: firstRelease, Role: "member"})
 	s.Rollout.Groups, s.Rollout.Size = []string{"owners", "deployed", "people"}, 100<<10
@@ -141,8 +142,8 @@ func withoutRealBuild(s Scenario) Scenario {
 }
 
 func lateRollback() Scenario {
-	s := withoutRealBuild(rolloutBase("late-rollback", "A rollback comes after some hosts have closed their rollback windows. Those must keep release 4, since release 3 cannot read their disks.",
-		publication{At: time.Second, Release: "4"}, publication{At: 21 * time.Second, Rollback: "3"}))
+	s := withoutRealBuild(rolloutBase("late-rollback", "A rollback comes after some hosts have closed their rollback windows. Those must keep this build, since release 3 cannot read their disks.",
+		publication{At: time.Second, Release: thisBuild}, publication{At: 21 * time.Second, Rollback: "3"}))
 	s.Node.RollbackWindow = 14 * time.Second
 	s.Faults = []Fault{
 		restarts(5*time.Second, 7*time.Second, 1, "owners", "deployed"),
@@ -154,7 +155,7 @@ func lateRollback() Scenario {
 
 func expiredManifest() Scenario {
 	s := withoutRealBuild(rolloutBase("expired-manifest", "After an outage the static host serves a manifest that has expired. No host may download its release until a fresh manifest arrives.",
-		publication{At: time.Second, Release: "4"}))
+		publication{At: time.Second, Release: thisBuild}))
 	s.Rollout.Expiry = 8 * time.Second
 	s.Faults = []Fault{
 		badHosting(fault.ServesNothing, 0, 11*time.Second),

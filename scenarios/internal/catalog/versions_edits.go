@@ -3,24 +3,25 @@ package catalog
 import (
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
-// concurrentEdits has the released code and release 4 edit the same messages. It makes enough operations for the hosts
+// concurrentEdits has the released code and this build edit the same messages. It makes enough operations for the hosts
 // that change their release to find a snapshot of the other one.
 // It covers VER-3, VER-4, I27.
 func concurrentEdits() Scenario {
-	s := base("concurrent-edits", "Nodes of v0.1 and release 4 edit the same messages. Through a partition, upgrades and a rollback, release 4 must merge the edits, and each must read the other's.")
+	s := base("concurrent-edits", "Nodes of v0.1 and this build edit the same messages. Through a partition, upgrades and a rollback, this build must merge the edits, and each must read the other's.")
 	s.Nodes, s.Duration, s.Sample = 15, 30*time.Second, 3*time.Second
 	s.Groups = []Group{
-		owners(), {Name: "people", Kernel: 4, Role: "member"},
+		owners(), {Name: "people", Kernel: wire.Newest, Role: "member"},
 		{Name: "old", Count: 2, Build: firstRelease, Role: "member"},
-		{Name: "upgraded", Count: 1, Build: firstRelease, Later: []string{"4"}, Role: "admin", Index: true},
-		{Name: "rolled-back", Count: 1, Kernel: 4, Later: []string{firstRelease}, Role: "admin", Index: true},
-		{Name: "remote", Count: 3, Kernel: 4, Role: "member", Index: true},
-		{Name: "searchers", Count: 1, Kernel: 3, Then: 4, Role: "member", Index: true},
+		{Name: "upgraded", Count: 1, Build: firstRelease, Later: []string{thisBuild}, Role: "admin", Index: true},
+		{Name: "rolled-back", Count: 1, Kernel: wire.Newest, Later: []string{firstRelease}, Role: "admin", Index: true},
+		{Name: "remote", Count: 3, Kernel: wire.Newest, Role: "member", Index: true},
+		{Name: "searchers", Count: 1, Kernel: 3, Then: wire.Newest, Role: "member", Index: true},
 	}
 	s.Work = []Work{
 		{Spec: &workload.Edits{Groups: []string{"owners", "people", "old", "upgraded", "rolled-back", "remote"}, Operations: 440, Users: 3, Merged: true}},
@@ -35,14 +36,14 @@ func concurrentEdits() Scenario {
 	return s
 }
 
-// withContestedEdits returns a scenario in which some of the edits that release 4 would merge have no effect.
+// withContestedEdits returns a scenario in which some of the edits that this build would merge have no effect.
 func withContestedEdits(name, about string) Scenario {
 	s := base(name, about)
 	s.Nodes, s.Duration, s.Sample = 16, 18*time.Second, 2*time.Second
 	s.Groups = []Group{
-		owners(), {Name: "people", Kernel: 4, Role: "member"},
-		{Name: "moderators", Count: 3, Kernel: 4, Role: "admin"},
-		{Name: "readers", Count: 3, Kernel: 4, Role: "member", Device: "laptop"},
+		owners(), {Name: "people", Kernel: wire.Newest, Role: "member"},
+		{Name: "moderators", Count: 3, Kernel: wire.Newest, Role: "admin"},
+		{Name: "readers", Count: 3, Kernel: wire.Newest, Role: "member", Device: "laptop"},
 		byzantineCount("member", 1, &byzantine.RuleBreaker{}),
 	}
 	s.Work = []Work{

@@ -1,8 +1,10 @@
 package catalog
 
 import (
+	"strconv"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
@@ -12,6 +14,9 @@ const (
 	firstRelease  = "v0.1" // it speaks protocol 3, and writes disk format 1
 	secondRelease = "v0.2" // it speaks protocol 4, and has the seven applications
 )
+
+// thisBuild names the newest node release, where a scenario takes the name of a build.
+var thisBuild = strconv.Itoa(wire.Newest)
 
 // oldRelease runs the real code of the released node beside this build's, with clients and workers on both sides.
 // It covers VER-4, I26.

@@ -8,7 +8,7 @@ import (
 	"unicode"
 	"unicode/utf16"
 
-	"github.com/fxamacker/cbor/v2"
+	"github.com/lifegraph-os/lgos-sim/internal/replycbor"
 )
 
 // escapes matches a surrogate pair, another \u escape, or an escaped backslash, which must not be read as the start of one.
@@ -17,7 +17,7 @@ var escapes = regexp.MustCompile(`\\ud[89ab][0-9a-f]{2}\\ud[c-f][0-9a-f]{2}|\\u[
 // Diagnose returns diagnostic notation in which text is as it was written. Only characters that could control a terminal or
 // reorder the line stay escaped.
 func Diagnose(b []byte) (string, error) {
-	text, err := cbor.Diagnose(b)
+	text, err := replycbor.Diagnose(b)
 	text = strings.ReplaceAll(text, "\x7f", `\u007f`) // the one control character that the library leaves
 	return escapes.ReplaceAllStringFunc(text, unescape), err
 }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/replycbor"
 	"github.com/lifegraph-os/lgos-sim/node"
 	"github.com/lifegraph-os/lgos-sim/node/kernel"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -102,7 +103,7 @@ func (n *loneNode) ask(do, space string, fields map[string]any) (reply map[strin
 	if len(replies) == 0 {
 		return nil, fmt.Errorf("%s: the node did not reply", do)
 	}
-	if err = cbor.Unmarshal(replies[0].Body, &reply); err == nil && replies[0].Status == step.Denied {
+	if err = replycbor.Unmarshal(replies[0].Body, &reply); err == nil && replies[0].Status == step.Denied {
 		err = fmt.Errorf("%s: denied: %v", do, reply["why"])
 	}
 	return reply, err

@@ -6,6 +6,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/replycbor"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -133,7 +134,7 @@ func (g *graphTasks) see(u *user, h *sim.Hands, request string, r *step.Reply) {
 		then(reply.Elements)
 	case request == "search_index" && len(reply.Elements) > 0:
 		h.Count(indexSearched, 1)
-	case cbor.Unmarshal(reply.Output, &output) == nil && output.Version != nil:
+	case replycbor.Unmarshal(reply.Output, &output) == nil && output.Version != nil:
 		if reply.Checked != "none" && len(g.versions) < maxKnownVersions {
 			g.versions = append(g.versions, output.Version)
 		}

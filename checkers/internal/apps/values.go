@@ -11,16 +11,20 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 // Values is a CBOR map with text keys: the fields of a request, or a part of a reply. Each getter returns the zero value
 // for an entry that is absent or has another type.
 type Values map[string]cbor.RawMessage
 
+// replyDecoder has valid options.
+var replyDecoder, _ = cbor.DecOptions{MaxNestedLevels: step.MaxReplyDepth}.DecMode()
+
 // As decodes a value, or returns the zero T.
 func As[T any](raw cbor.RawMessage) (zero T) {
 	var v T
-	if cbor.Unmarshal(raw, &v) != nil {
+	if replyDecoder.Unmarshal(raw, &v) != nil {
 		return zero
 	}
 	return v

@@ -72,7 +72,7 @@ func NewHistory(t *truth.Truth, v Vocabulary) *History {
 	b := &History{
 		Vocabulary: v,
 		Truth:      truth.Index{Truth: t},
-		CBOR:       decode.NewDecMode(decode.MaxDepth+4, 1<<17), WideCBOR: decode.NewDecMode(64, math.MaxInt32),
+		CBOR:       decode.NewDecMode(decode.MaxDepth+4, 1<<17), WideCBOR: decode.NewDecMode(step.MaxReplyDepth, math.MaxInt32),
 		SpaceByID: map[decode.Key]*Space{}, Ops: map[decode.Key]*Operation{}, RequestByID: map[RequestID]*Request{},
 		Identities: map[decode.Key]bool{}, DeviceOwner: map[decode.Key]decode.Key{},
 		Seeds:      map[decode.Key]decode.Key{},

@@ -11,6 +11,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/replycbor"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -37,7 +38,7 @@ func (n *Node) Read(ctx context.Context, name string, fields Fields, result any)
 	if err != nil || result == nil {
 		return err
 	}
-	return cbor.Unmarshal(reply.Body, result)
+	return replycbor.Unmarshal(reply.Body, result)
 }
 
 // Write is an operation that is signed and on the node's own disk.

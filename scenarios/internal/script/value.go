@@ -15,6 +15,8 @@ import (
 	"time"
 
 	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 // A value, here, is nil, a bool, an int64, a float64, a string, a []byte, a []any or a map[string]any.
@@ -131,7 +133,7 @@ func decodeValue(b []byte) (v any, err error) {
 	if err := decodeCBOR(b, &v); err != nil {
 		return nil, err
 	}
-	return normalize(v, -maxDepth) // a view wraps values that may themselves be at the limit
+	return normalize(v, maxDepth-step.MaxReplyDepth) // a reply may be deeper than a value in a file
 }
 
 func encodeCBOR(v any) ([]byte, error) {

@@ -8,8 +8,7 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"github.com/fxamacker/cbor/v2"
-
+	"github.com/lifegraph-os/lgos-sim/internal/replycbor"
 	"github.com/lifegraph-os/lgos-sim/internal/viewkeys"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -193,7 +192,7 @@ type View map[any]any
 // Decode decodes a reply.
 func Decode(body []byte) View {
 	var v map[any]any
-	if cbor.Unmarshal(body, &v) != nil {
+	if replycbor.Unmarshal(body, &v) != nil {
 		return View{}
 	}
 	return v

@@ -11,6 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/remedy"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
@@ -135,10 +136,15 @@ func (b *builder) chooseHosts(seed sim.Seed) error {
 	return nil
 }
 
-// runsDefault reports whether a host runs the scenario's default release in every boot.
+// runsDefault reports whether a host runs the scenario's default release in every boot. Release 4 counts as a default
+// too, since the examples of v0.2 spell it out, and so do the files that were copied from them.
 func (b *builder) runsDefault(m *hostInfo) bool {
 	g := b.scenario.Groups[m.groupIndex]
-	return !spec.HasLauncher(&b.scenario, g) && slices.Equal(spec.Builds(&b.scenario, g), spec.Builds(&b.scenario, Group{}))
+	runsAs := func(other Group) bool {
+		return slices.Equal(spec.Builds(&b.scenario, g), spec.Builds(&b.scenario, other))
+	}
+	formerDefault := spec.Release(&b.scenario, Group{}) > wire.V4 && runsAs(Group{Kernel: wire.V4})
+	return !spec.HasLauncher(&b.scenario, g) && (runsAs(Group{}) || formerDefault)
 }
 
 // portion returns a share of n: at least one and, unless the share is 1, not all of several.
@@ -208,17 +214,18 @@ func (b *builder) needsNewer(scripts []sim.Script) map[sim.HostID]string {
 		if s.Kind != script.StepKind {
 			continue
 		}
-		switch step, _ := script.ParseStep(s); { // it was generated a moment ago
-		case script.MinSchema(step.Do) > r.Schema:
-			lacks(s.Host, "the request "+step.Do)
+		step, _ := script.ParseStep(s) // it was generated a moment ago
+		feature, schema := script.Needs(step.Step)
+		switch {
+		case schema > r.Schema:
+			lacks(s.Host, feature)
 		case script.ExpectsCode(step.Step) && r.Has(checkers.NoDenialCodes):
 			lacks(s.Host, "the denial codes that steps expect")
 		}
 	}
-	if r.Has(checkers.NoReadOnlyViews) {
-		for _, h := range script.Witnesses(b.scriptEnv(), b.scenario.Assert) {
-			lacks(h, "the views that assertions read")
-		}
+	unreadable := func(view string) bool { return lacksView(r.Release, view) }
+	for _, h := range script.Witnesses(b.scriptEnv(), b.scenario.Assert, unreadable) {
+		lacks(h, "the views that assertions read")
 	}
 	return needs
 }

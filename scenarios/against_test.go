@@ -12,6 +12,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/internal/wasmnode"
 	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
@@ -49,7 +50,7 @@ func TestAgainstPutsGroupsAndClientsOnBothSides(t *testing.T) {
 		for _, s := range b.config.Plan.Scripts {
 			clients[side{b.layout.hosts[s.Host-1].group.Name, b.truth.Hosts[s.Host-1].Protocol}] = true
 		}
-		if !clients[side{"people", 2}] || !clients[side{"people", 4}] || c.nodes == 20 && len(clients) != 4 { // of 1,000, no owner writes
+		if !clients[side{"people", 2}] || !clients[side{"people", wire.Newest}] || c.nodes == 20 && len(clients) != 4 { // of 1,000, no owner writes
 			t.Errorf("%d nodes, share %v: want clients of both groups on both releases, got %v", c.nodes, c.share, clients)
 		}
 	}

@@ -189,7 +189,7 @@ func TestNamedHostIsNeverSkippedSilently(t *testing.T) {
 	const hello = "steps:\n  - {by: ann, do: create_channel, with: {name: hall}, as: hall}\n  - {by: ann, do: send_message, with: {channel: $hall, text: hi}}\n"
 	oldBob := strings.Replace(storyHosts, "bob, count: 1,", "bob, count: 1, build: v0.1,", 1)
 	for _, c := range []struct{ story, unchecked, warning string }{
-		{story: oldBob + hello + "assert: [{groups: [ann, bob], " + view + "]", unchecked: "could not read host 5 (bob) at the end: its build shows no views"},
+		{story: oldBob + hello + "assert: [{groups: [ann, bob], " + view + "]", unchecked: "could not read host 5 (bob) at the end: its build does not show the view"},
 		{story: storyHosts + hello + "  - {by: bob, do: crash}\nassert: [{at: 6s, groups: [ann, bob], " + view + "]", unchecked: "host 5 (bob) at 6s: host down"},
 		{story: storyHosts + hello + "  - {by: 3, do: crash}\nassert: [{at: 6s, groups: [rest], " + view + "]", warning: "could not read host 3 (rest) at 6s"},
 		{story: storyHosts + "charters: [{space: project, sealed: shared}]\nwork: [{kind: chat, groups: [ann], operations: 9}]\n" +

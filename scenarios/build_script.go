@@ -17,6 +17,11 @@ type (
 	Assertion = script.Assertion
 )
 
+// lacksView reports whether a release is another build that assertions cannot ask for a view.
+func lacksView(r checkers.Release, view string) bool {
+	return r.Has(checkers.NoReadOnlyViews) || r.Compiled && r.Schema < script.MinSchema(view)
+}
+
 // scriptEnv returns the hosts and spaces to which steps and assertions can refer.
 func (b *builder) scriptEnv() *script.Env {
 	env := spec.ScriptEnv(&b.scenario)
@@ -31,7 +36,8 @@ func (b *builder) scriptEnv() *script.Env {
 		h := script.Host{
 			ID: m.host, Group: m.group.Name, Seed: m.seed, Identity: m.identity,
 			Honest: m.group.Liar == nil, HasRole: m.group.Role != "", Absent: m.absent,
-			NoViews: func(life uint32) bool { return b.truth.Hosts[i].Booted(life).Has(checkers.NoReadOnlyViews) },
+			LacksView: func(life uint32, view string) bool { return lacksView(b.truth.Hosts[i].Booted(life), view) },
+			Schema:    func(life uint32) uint8 { return b.truth.Hosts[i].Booted(life).Schema },
 		}
 		if b.truth != nil { // the builds are chosen after the steps' scripts
 			h.NeedsSignIn = slices.ContainsFunc(b.truth.Hosts[i].Releases, func(r checkers.Release) bool {

@@ -82,7 +82,7 @@ func fragmentName(b []byte) string {
 	return fmt.Sprintf("%s fragment %d/%d", ClassName(Class(b)), f.offset/fragmentPayload+1, (f.total-1)/fragmentPayload+1)
 }
 
-// Reassembler turns the reliable messages of one version 4 link into frames. It holds at most one unfinished frame, and
+// Reassembler turns the reliable messages of one link of version 4 or later into frames. It holds at most one unfinished frame, and
 // only the bytes that have arrived. Its zero value is ready to use.
 type Reassembler struct {
 	parts [][]byte // of the unfinished frame; they alias the messages

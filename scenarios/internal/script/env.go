@@ -41,8 +41,9 @@ type Host struct {
 	HasRole        bool
 	Absent         bool // it does not take part
 
-	NeedsSignIn bool                   // it may run another build, whose views are only those of a user who is signed in
-	NoViews     func(life uint32) bool // whether the node of a boot answers no views from outside the run; may be nil
+	NeedsSignIn bool                                // it may run another build, whose views are only those of a user who is signed in
+	LacksView   func(life uint32, view string) bool // whether a boot runs another build that cannot be asked for the view; may be nil
+	Schema      func(life uint32) uint8             // the highest that the node of a boot knows; may be nil
 }
 
 // String names the host in a message.

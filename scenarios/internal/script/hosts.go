@@ -12,7 +12,7 @@ import (
 type skipReason struct{ why, remedy string }
 
 var (
-	skipNoViews    = &skipReason{"its build shows no views", "assert a query there"}
+	skipNoViews    = &skipReason{"its build does not show the view", "assert a query there"}
 	skipDown       = &skipReason{"host down", "check at another time, or with eventually"}
 	skipSignedOut  = &skipReason{"no user signed in", "give the host a step"}
 	skipOtherSpace = &skipReason{"it does not replicate the space", "write one assertion for each space"}
@@ -52,7 +52,7 @@ func (r *Run) whyUnreadable(a *assertion, h *Host, v sim.View) *skipReason {
 		return skipDown
 	case a.View == "" || r.subscribed(a, h.ID, v) != nil:
 		return nil
-	case h.NoViews != nil && h.NoViews(v.Life(h.ID)):
+	case h.LacksView != nil && h.LacksView(v.Life(h.ID), a.View):
 		return skipNoViews
 	case h.NeedsSignIn && !hasUser(v, h.ID) && !viewsAsAnyUser(v, h, a.space):
 		return skipSignedOut

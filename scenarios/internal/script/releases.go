@@ -1,7 +1,9 @@
 package script
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -10,6 +12,31 @@ import (
 // MinSchema returns the schema from which nodes serve a request.
 func MinSchema(request string) uint8 { return requestNamed(request).MinSchema }
 
+// The values of op that schema 4 has, and the schema that added the others.
+var firstBlockOps = []string{"insert", "delete", "split", "merge", "annotate", "type"}
+
+const laterBlockOpsSchema = 5
+
+// Needs returns the newest feature that a step uses, and the schema from which nodes have it.
+func Needs(s Step) (feature string, schema uint8) {
+	request := requestNamed(s.Do)
+	op, _ := scalarText(s.With["op"])
+	editsBlock := request.Name == "apply_block_op" || request.Name == "suggest_block_op"
+	if editsBlock && !strings.HasPrefix(op, "$") && op != "" && !slices.Contains(firstBlockOps, op) {
+		return "the block operation " + op, laterBlockOpsSchema
+	}
+	return "the request " + s.Do, request.MinSchema
+}
+
+// releaseHint returns a clause for a denied step whose host runs too old a release for it, or "".
+func releaseHint(s Step, h *Host, life uint32) string {
+	feature, schema := Needs(s)
+	if h.Schema == nil || h.Schema(life) >= schema {
+		return ""
+	}
+	return fmt.Sprintf("; %s needs node release %d, and the host runs release %d", feature, schema, h.Schema(life))
+}
+
 // ExpectsCode reports whether a step names the code of a denial among its replies.
 func ExpectsCode(s Step) bool {
 	return slices.ContainsFunc(s.Reply, func(reply string) bool {
@@ -17,9 +44,9 @@ func ExpectsCode(s Step) bool {
 	})
 }
 
-// Witnesses returns, for each assertion about a view, one host of each group that it names, or one of all its hosts. If
-// those can be read, no assertion is left unchecked.
-func Witnesses(env *Env, assertions []Assertion) (witnesses []sim.HostID) {
+// Witnesses returns, for each assertion about a view that another build lacks, one host of each group that it names, or
+// one of all its hosts. If those can be read, no assertion is left unchecked.
+func Witnesses(env *Env, assertions []Assertion, lacks func(view string) bool) (witnesses []sim.HostID) {
 	r := &Run{env: env}
 	need := func(hosts []*Host, n int) {
 		for _, h := range hosts {
@@ -35,7 +62,7 @@ func Witnesses(env *Env, assertions []Assertion) (witnesses []sim.HostID) {
 		}
 	}
 	for _, x := range assertions {
-		if x.View == "" {
+		if x.View == "" || !lacks(x.View) {
 			continue
 		}
 		a := &assertion{Assertion: x}

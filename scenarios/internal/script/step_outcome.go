@@ -80,6 +80,9 @@ func (r *Run) stepOutcome(c *client, end results.Seconds, cut bool, v sim.View) 
 	if c.request != 0 && x.At == end && v.Life(c.Host) != c.life {
 		x.What += "; the host went down after it"
 	}
+	if final.denial() != nil {
+		x.What += releaseHint(c.Step, host, c.life)
+	}
 	r.addSteps(x, func(other *client) bool { return other == c || precedes(other, c) })
 	o.property.Violated = 1
 	o.violation = x

@@ -64,7 +64,7 @@ type Group struct {
 	Name   string   `yaml:"name"`             // the name by which workloads and faults refer to it; required
 	Count  int      `yaml:"count,omitempty"`  // number of hosts
 	Share  float64  `yaml:"share,omitempty"`  // fraction of the run's nodes
-	Kernel uint8    `yaml:"kernel,omitempty"` // node release, 1 to 4; 0 means node.kernel
+	Kernel uint8    `yaml:"kernel,omitempty"` // node release, 1 to 5; 0 means node.kernel
 	Then   uint8    `yaml:"then,omitempty"`   // node release after a restart, on the same disk; 0 means unchanged
 	Build  string   `yaml:"build,omitempty"`  // instead of Kernel: real code to run, as a release such as v0.1, a git revision, a source folder or a .wasm file
 	Later  []string `yaml:"later,omitempty"`  // instead of Then: the build or release number of each later boot; the last one stays
@@ -107,7 +107,7 @@ type Node struct {
 	Contacts   string     `yaml:"contacts,omitempty"`   // the group whose hosts invitations name; empty means all hosts
 	Membership Membership `yaml:"membership,omitempty"` // sizes of the membership views of release 3
 
-	RollbackWindow time.Duration `yaml:"rollback_window,omitempty"` // running time for which release 4 keeps its disk whole for earlier releases; 0 means 168h, or no window if no host runs an earlier release
+	RollbackWindow time.Duration `yaml:"rollback_window,omitempty"` // running time for which release 4 or later keeps its disk whole for releases 1 to 3; 0 means 168h, or no window if no host runs an earlier release
 }
 
 // Membership sizes the HyParView views that node release 3 keeps for each space.

@@ -51,6 +51,7 @@ func (n *Node) asHost() interface {
 
 func (h host) Identity() op.Key                          { return h.n.keys.Identity() }
 func (h host) Role(log *journal.Log) op.Role             { return h.n.rights.Role(log, h.Identity()) }
+func (h host) Schema() uint64                            { return h.n.cfg.Kernel.Schema }
 func (h host) Graph(log *journal.Log) *graph.Graph       { return h.n.graphs[log] }
 func (h host) Pending(log *journal.Log) []*op.Operation  { return h.n.pending(log) }
 func (h host) Author(r module.Request, d op.Draft) error { return h.n.author(r.Log.ID, &d, r.ID) }

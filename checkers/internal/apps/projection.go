@@ -32,6 +32,7 @@ type WriteSpec struct {
 	About     string // see Request for these three
 	Meanings  Meanings
 	ForAgents bool
+	Since     uint8 // the schema that introduced it, if that is later than AppSchema
 
 	Required, Optional Fields
 	// Names lists the fields that name vertices, with the types that each may have; no type means any. The request must
@@ -62,6 +63,7 @@ type ViewSpec struct {
 	About     string // see Request for these three
 	Meanings  Meanings
 	ForAgents bool
+	Since     uint8 // as in WriteSpec
 
 	Required, Optional Fields
 	Render             func(s *Scene, f Values) Object // for a user who has a role; should be naive
@@ -95,11 +97,11 @@ func (p Projection) App() App {
 		if w.Says == nil && w.Effect != nil {
 			w.Says = func(*Write) (_, skip string) { return "", "its effect is checked instead" }
 		}
-		app.Kinds[name] = model.Kind{Schema: AppSchema, Sealable: true}
+		app.Kinds[name] = model.Kind{Schema: max(AppSchema, w.Since), Sealable: true}
 		app.Requests[name] = Request{
 			About: w.About, Meanings: w.Meanings, ForAgents: w.ForAgents,
 			Schema:    Schema{Required: w.Required, Optional: w.Optional, Strict: true, ExactCase: true},
-			MinSchema: AppSchema, Writes: w.Says, ByService: w.ByService,
+			MinSchema: max(AppSchema, w.Since), Writes: w.Says, ByService: w.ByService,
 			Precondition: func(*Facts, *model.Request, *model.RequestArgs) (string, bool) { return "", false }, // see CheckWrite
 		}
 	}
@@ -113,7 +115,7 @@ func (p Projection) App() App {
 			About: v.About, Meanings: meanings, ForAgents: v.ForAgents,
 			RequestTraits: model.RequestTraits{ReadOnly: true, Subscribes: subscribes},
 			Schema:        Schema{Required: v.Required, Optional: optional, Strict: true, ExactCase: true},
-			MinSchema:     AppSchema, Precondition: withinViewLimit,
+			MinSchema:     max(AppSchema, v.Since), Precondition: withinViewLimit,
 		}
 	}
 	return app

@@ -29,6 +29,9 @@ func NewScene(h *model.History, g *views.Graph, user decode.Key) *Scene {
 	return s
 }
 
+// Schema returns the highest schema that the host knows. It is only for the scene of a request.
+func (s *Scene) Schema() uint8 { return s.Graph.State.Schema() }
+
 // RoleOf returns a user's role, or 0.
 func (s *Scene) RoleOf(user decode.Key) int {
 	authz := s.Graph.Set.Authz

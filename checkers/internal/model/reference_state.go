@@ -62,6 +62,9 @@ func (o *Operation) ToSpec() spec.Op {
 	}
 }
 
+// Schema returns the highest schema whose operations the state applies.
+func (s *ReferenceState) Schema() uint8 { return s.schema }
+
 // SpecOps returns the operations that the specs fold for a state, and those among them that take effect.
 func (k *OpSet) SpecOps(s *ReferenceState) (ops []spec.Op, effective []*Operation) {
 	void := map[decode.Key]bool{}

@@ -32,6 +32,8 @@ type Reader interface {
 	Identity() op.Key
 	// Role returns that user's role in a space.
 	Role(*journal.Log) op.Role
+	// Schema returns the highest schema that the node's release knows.
+	Schema() uint64
 	// Graph returns the current state of a space. Modules must not apply operations to it.
 	Graph(*journal.Log) *graph.Graph
 	// Pending returns the node's own operations that are signed but not yet committed. The graph does not reflect them,

@@ -23,6 +23,7 @@ const Schema = 4
 // App declares an application.
 type App struct {
 	Name   string
+	Since  uint8 // the node release that introduced its requests, if that is later than 4
 	Types  []Type
 	Writes map[string]Write // by the name of the request, which is also the kind of its operation
 	Views  map[string]View
@@ -63,7 +64,8 @@ func (app App) Module() module.Module {
 		handlers[name] = v.serve
 	}
 	m := module.Stateful(app.Name, newInstance, handlers)
-	if m.MinProtocol = wire.V4; app.Service != nil {
+	m.MinProtocol = max(wire.V4, app.Since)
+	if app.Service != nil {
 		m = module.WithService(m, func(in *instance, h module.ServiceHost) { app.Service(Service{h, in}) })
 	}
 	for _, t := range app.Types {

@@ -182,5 +182,8 @@ func (s *Space) Log() (module.Host, *journal.Log) {
 	return s.host, s.log
 }
 
+// Schema returns the highest schema that the node's release knows.
+func (s *Space) Schema() uint64 { return s.host.Schema() }
+
 // Encode returns the deterministic CBOR of a value. It panics if there is none.
 func (s *Space) Encode(value any) cbor.RawMessage { return codec.EncodeNilAsEmpty(value) }

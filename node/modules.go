@@ -42,6 +42,7 @@ func modules() []module.Module {
 		goals.Module(),
 		learn.Module(),
 		editor.Module(),
+		editor.HistoryModule(),
 		common.Module(),
 		hub.Module(),
 		subscriptionapp.Module(),

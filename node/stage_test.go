@@ -11,6 +11,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/replycbor"
 	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/kernel"
@@ -239,7 +240,7 @@ func (p *peer) dial(e *step.Dial) {
 
 func (p *peer) reply(r *step.Reply) {
 	var m map[string]any
-	if err := cbor.Unmarshal(r.Body, &m); err != nil {
+	if err := replycbor.Unmarshal(r.Body, &m); err != nil {
 		p.g.t.Fatalf("a reply is no map: %x", r.Body)
 	}
 	text := fmt.Sprint(m)

@@ -16,9 +16,7 @@ type Cursor [36]byte
 // O(log n).
 func (t *Text) Cursor(position uint32) (c Cursor) {
 	if position = min(position, t.visible()); position > 0 {
-		name := t.anchorOf(t.at(position - 1))
-		copy(c[:], name.Op[:])
-		binary.BigEndian.PutUint32(c[32:], name.Offset)
+		return CursorAfter(t.anchorOf(t.at(position - 1)))
 	}
 	return c
 }
@@ -29,7 +27,24 @@ func (t *Text) Position(c Cursor) (uint32, bool) {
 	if c == (Cursor{}) {
 		return 0, true
 	}
-	return t.positionOf(&op.Anchor{Op: op.ID(c[:32]), Offset: binary.BigEndian.Uint32(c[32:])}, true)
+	return t.positionOf(c.anchor(), true)
+}
+
+// Before returns the number of visible characters before the one that a cursor names, or 0 if that has not arrived.
+func (t *Text) Before(c Cursor) uint32 {
+	position, _ := t.positionOf(c.anchor(), false)
+	return position
+}
+
+// CursorAfter returns the cursor that names a character.
+func CursorAfter(a op.Anchor) (c Cursor) {
+	copy(c[:], a.Op[:])
+	binary.BigEndian.PutUint32(c[32:], a.Offset)
+	return c
+}
+
+func (c Cursor) anchor() *op.Anchor {
+	return &op.Anchor{Op: op.ID(c[:32]), Offset: binary.BigEndian.Uint32(c[32:])}
 }
 
 // positionOf returns the position just before or just after a character, or false if it has not arrived.

@@ -2,6 +2,7 @@ package crdt
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
@@ -17,17 +18,80 @@ func (t *Text) Without(hide func(op.ID) bool, use func()) {
 			hidden = append(hidden, i)
 		}
 	}
+	t.without(hidden, hide, use)
+}
+
+// Hiding is like Without for distinct operations. Its cost does not depend on the number of other operations.
+func (t *Text) Hiding(ids []op.ID, use func()) {
+	var hidden []uint32
+	set := make(map[op.ID]bool, len(ids))
+	for k := range ids {
+		set[ids[k]] = true
+		i, found := t.find(&ids[k])
+		if found {
+			hidden = append(hidden, i)
+		}
+	}
+	t.without(hidden, func(id op.ID) bool { return set[id] }, use)
+}
+
+// without hides the operations with some numbers, and the marks of those that hidesMarks accepts.
+func (t *Text) without(hidden []uint32, hidesMarks func(op.ID) bool, use func()) {
 	conceal, reveal := func(r *run) { r.deletions++ }, func(r *run) { r.deletions-- }
 	for _, i := range hidden {
 		t.loaded.unchanged = false
 		t.updateOpRuns(i, conceal, reveal)
 	}
 	marks := t.marks
-	t.marks = slices.DeleteFunc(slices.Clone(marks), func(m writeRef) bool { return hide(m.op.ID) })
+	t.marks = slices.DeleteFunc(slices.Clone(marks), func(m writeRef) bool { return hidesMarks(m.op.ID) })
 	use()
 	t.marks = marks
 	for _, i := range hidden {
 		t.updateOpRuns(i, reveal, conceal)
+	}
+}
+
+// Revealing calls use while the characters before some cursors are visible, whoever deleted them. Those of invalidated
+// operations stay hidden. use must not apply anything.
+func (t *Text) Revealing(cursors []Cursor, use func()) {
+	type revealed struct {
+		char      char
+		deletions uint32
+	}
+	var all []revealed
+	for _, cursor := range cursors {
+		c := t.charOf(cursor.anchor())
+		if c == 0 || t.runs[t.runOf[c]].deletions == 0 {
+			continue
+		}
+		t.loaded.unchanged = false
+		all = append(all, revealed{c, t.runs[t.runOf[c]].deletions})
+		t.updateChars(c, 1, func(r *run) { r.deletions = 0 })
+	}
+	use()
+	for _, x := range all {
+		t.updateChars(x.char, 1, func(r *run) { r.deletions = x.deletions })
+	}
+}
+
+// Slice returns the visible characters from one position up to another. Beside O(log n), it costs their number and
+// that of the hidden runs between them.
+func (t *Text) Slice(from, to int) string {
+	if from >= to {
+		return ""
+	}
+	var b strings.Builder
+	c, n := t.at(uint32(from)), uint32(to-from)
+	for r := t.runOf[c]; ; c = t.runs[r].start {
+		if t.runs[r].hidden() == 0 {
+			took := min(n, uint32(t.runs[r].end()-c)+1)
+			t.read(c, took, func(s string) { b.WriteString(s) })
+			n -= took
+		}
+		if n == 0 {
+			return b.String()
+		}
+		r = t.next(r)
 	}
 }
 

@@ -104,6 +104,9 @@ var table = map[string]Kind{
 	"merge_branch":           application(),
 	"reject_branch":          application(),
 	"save_version":           application(),
+	"undo_edit":              {Schema: 5, Sealable: true},
+	"redo_edit":              {Schema: 5, Sealable: true},
+	"restore_blocks":         {Schema: 5, Sealable: true},
 
 	// Messenger.
 	"create_room":        application(),

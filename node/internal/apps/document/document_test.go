@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
@@ -55,10 +56,16 @@ func (r *replica) write(t testing.TB, content Node) op.Element {
 }
 
 func (r *replica) read(document op.Element) (n Node) {
-	r.WithText(document, Body, nil, func(body *crdt.Text) {
-		n = Read(func(op.Element) *graph.Graph { return r.Graph }, document, body).Root.Node()
+	source := func(op.Element) *graph.Graph { return r.Graph }
+	NewLayout(source, Line{Document: document, Schema: ChangesSchema}).WithTree(source, func(t *Tree, _ *crdt.Text) {
+		n = withoutPlaceholders(t.Root).Node()
 	})
 	return n
+}
+
+func withoutPlaceholders(b *Block) *Block {
+	b.Children = slices.DeleteFunc(b.Children, func(child *Block) bool { return withoutPlaceholders(child).Placeholder })
+	return b
 }
 
 func node(nodeType string, content ...string) string {

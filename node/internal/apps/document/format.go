@@ -9,6 +9,12 @@
 //
 // Each leaf is inserted with a last character that the same operation deletes. This terminator bounds the marks that grow,
 // and separates typing at the end of the leaf from blocks that are inserted after it.
+//
+// That is all in schema 4, which cannot tell a deletion from a merge, nor change a block. In schema 5 an operation also
+// records what its user meant, as Changes. A Layout applies these in the order of the operations' clocks. There a marker
+// and its text are a segment, also after the marker is deleted, and a leaf is a list of segments. Type, parent and position
+// then belong to the layout, and the vertex only has their first values. A node of schema 4 ignores the changes, and still
+// shows all text.
 package document
 
 import (
@@ -27,11 +33,13 @@ const (
 	SectionType  = "Section" // a heading
 	BlockType    = "Block"   // any other node
 
-	Title     = "title"      // a register of a Document or a Section
-	Body      = "body"       // the text of a Document
-	LongMarks = "long_marks" // a set of a Document: the values that are too long for a mark, which has their hash instead
-	NodeProp  = "node"       // a register of a Section or a Block: {type, attrs}
-	BlockOf   = "block_of"   // leads from a Section or a Block to its container, or to the Document
+	Title = "title" // a register of a Document or a Section
+	Body  = "body"  // the text of a Document
+	// LongMarks is a set of a Document: the values that are too long for a mark, which has their hash instead. It also has
+	// the Changes, since schema 4 lets a Document have no other property that only grows.
+	LongMarks = "long_marks"
+	NodeProp  = "node"     // a register of a Section or a Block: {type, attrs}
+	BlockOf   = "block_of" // leads from a Section or a Block to its container, or to the Document
 )
 
 const (
@@ -71,16 +79,31 @@ func CreateBlock(d *op.Draft, nodeType string, attrs Attrs, parent op.Element, t
 		vertexType = SectionType
 	}
 	e := d.Add(op.Mutation{Code: op.CreateNode, Type: vertexType})
-	node := map[string]any{"type": nodeType}
-	if stored := withoutDefaults(nodeType, attrs); len(stored) > 0 {
-		node["attrs"] = stored
-	}
-	d.Add(op.Mutation{Code: op.Register, Element: e, Prop: NodeProp, Value: codec.Encode(node)})
+	d.Add(op.Mutation{Code: op.Register, Element: e, Prop: NodeProp, Value: EncodeNode(nodeType, attrs)})
 	d.Add(op.Mutation{Code: op.CreateRelation, Type: BlockOf, From: e, To: parent})
 	if nodeType == Heading {
 		d.Add(op.Mutation{Code: op.Register, Element: e, Prop: Title, Value: codec.Encode(AsTitle(title))})
 	}
 	return e
+}
+
+// EncodeNode returns the stored form of a block's type and attributes.
+func EncodeNode(nodeType string, attrs Attrs) []byte {
+	node := map[string]any{"type": nodeType}
+	stored := withoutDefaults(nodeType, attrs)
+	if len(stored) > 0 {
+		node["attrs"] = stored
+	}
+	return codec.Encode(node)
+}
+
+// decodeNode reads what EncodeNode wrote. The type is "" if the value is malformed.
+func decodeNode(value []byte) (nodeType string, attrs Attrs) {
+	var node map[string]cbor.RawMessage
+	if cbor.Unmarshal(value, &node) != nil || cbor.Unmarshal(node["type"], &nodeType) != nil {
+		return "", nil
+	}
+	return nodeType, decodeAttrs(nodeType, node["attrs"])
 }
 
 // MarkValue returns the value that stores a mark's attributes. If they are too long for it, it adds them to the document's

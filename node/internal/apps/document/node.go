@@ -40,6 +40,21 @@ func (n Node) characters() string {
 	return n.Text
 }
 
+// HasText reports whether a node or one in it has characters.
+func (n Node) HasText() bool {
+	return n.characters() != "" || slices.ContainsFunc(n.Content, Node.HasText)
+}
+
+// NewBlock returns a block with default attributes.
+func NewBlock(nodeType string, content ...Node) Node {
+	return Node{Type: nodeType, Attrs: decodeAttrs(nodeType, nil), Content: content}
+}
+
+// NewParagraph returns a paragraph with a plain text.
+func NewParagraph(text string) Node {
+	return Node{Type: Paragraph, Content: inline(Paragraph, []span{{text: Plain(text)}})}
+}
+
 // Nesting returns the number of containers on the longest path from a node to a leaf, including the node.
 func (n Node) Nesting() (most int) {
 	if mayBeLeaf(n.Type) && (n.Type != TableRow || len(n.Content) == 0) {

@@ -12,9 +12,17 @@ import (
 const (
 	MaxJSON = 16 << 20 // bytes
 	// MaxNesting is the most containers around a leaf: a list takes two, and a table three. A view of the deepest document
-	// stays within the 32 levels that CBOR decoders accept by default.
-	MaxNesting = 10
+	// stays within 64 levels of CBOR.
+	MaxNesting = 20
 )
+
+// NestingIn returns the most containers that a node of a schema shows around a leaf.
+func NestingIn(schema uint64) int {
+	if schema < ChangesSchema {
+		return 10
+	}
+	return MaxNesting
+}
 
 // ErrLimit is wrapped by the errors for a document that is too large or too deep.
 var ErrLimit = errors.New("beyond the limit")
@@ -35,6 +43,41 @@ func Parse(data []byte) (Node, error) {
 
 // ParseBlock is like Parse, but the root may also be any block.
 func ParseBlock(data []byte) (Node, error) {
+	n, err := decodeJSON(data)
+	if err != nil {
+		return Node{}, err
+	}
+	if n.Type == Doc {
+		return normalize(n, 0)
+	}
+	if !slices.ContainsFunc([]string{Doc, BulletList, Table, TableRow}, func(p string) bool { return MayContain(p, n.Type) }) {
+		return Node{}, fmt.Errorf("the root must be a doc or a block, but is a %.40q", n.Type)
+	}
+	n, err = normalize(n, 1)
+	if err == nil && isEmptyGroup(n) {
+		return Node{}, fmt.Errorf("a %s must have content", n.Type)
+	}
+	return n, err
+}
+
+// ParseChain reads blocks of which each holds only the next, and the last nothing. It returns them without their content.
+func ParseChain(data []byte) (chain []Node, err error) {
+	n, err := decodeJSON(data)
+	for err == nil {
+		if n.Text != "" || len(n.Marks) > 0 || len(n.Content) > 1 || len(chain) == MaxNesting {
+			return nil, fmt.Errorf("a %.40q must have only a type, attributes and at most one container in it", n.Type)
+		}
+		n.Attrs, err = CleanAttrs(n.Type, n.Attrs)
+		chain = append(chain, Node{Type: n.Type, Attrs: n.Attrs})
+		if len(n.Content) == 0 {
+			break
+		}
+		n = n.Content[0]
+	}
+	return chain, err
+}
+
+func decodeJSON(data []byte) (Node, error) {
 	if len(data) > MaxJSON {
 		return Node{}, fmt.Errorf("JSON of %d bytes is %w of %d", len(data), ErrLimit, MaxJSON)
 	}
@@ -48,17 +91,7 @@ func ParseBlock(data []byte) (Node, error) {
 	if len(bytes.TrimSpace(data[decoder.InputOffset():])) > 0 {
 		return Node{}, errors.New("not ProseMirror JSON: more follows the root")
 	}
-	if n.Type == Doc {
-		return normalize(n, 0)
-	}
-	if !slices.ContainsFunc([]string{Doc, BulletList, Table, TableRow}, func(p string) bool { return MayContain(p, n.Type) }) {
-		return Node{}, fmt.Errorf("the root must be a doc or a block, but is a %.40q", n.Type)
-	}
-	n, err := normalize(n, 1)
-	if err == nil && isEmptyGroup(n) {
-		return Node{}, fmt.Errorf("a %s must have content", n.Type)
-	}
-	return n, err
+	return n, nil
 }
 
 // normalize returns the normal form of a block of a known type. The document's depth is 0.

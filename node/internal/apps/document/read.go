@@ -1,80 +1,13 @@
 package document
 
 import (
-	"bytes"
 	"slices"
 
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
-	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
-
-// Block is a block of a document that was read.
-type Block struct {
-	ID       op.Element
-	Type     string
-	Attrs    Attrs
-	Parent   *Block
-	Children []*Block // in the order of their first leaves; none for a leaf
-	Depth    int      // the number of containers around it
-	// Start and End delimit a leaf's text in the body. Its marker, if it has one, is just before Start.
-	Start, End int
-	Text       string
-
-	spans []span
-}
-
-// Tree is a document that was read. Whatever was written to the graph, it is valid in TipTap's schema, and has each
-// character of the body once:
-//   - A leaf whose containers are missing, too deep or not allowed around it is at the top level.
-//   - A marker that names no leaf, or repeats an earlier one, is the character U+FFFD.
-//   - Text before the first marker is a paragraph with the id of the document. So is an empty document.
-//   - Text in a leaf that holds none, such as an image, is shown as a paragraph after it.
-type Tree struct {
-	Root   *Block
-	Leaves []*Block // in the order of the body
-
-	byID map[op.Element]*Block
-}
-
-// Find returns a block that is in the document, or nil.
-func (t *Tree) Find(id op.Element) *Block { return t.byID[id] }
-
-// Source returns the graph, in order to read one element. kit.Space.Graph is one.
-type Source func(op.Element) *graph.Graph
-
-// Read reads a document, given its body.
-func Read(source Source, document op.Element, body *crdt.Text) *Tree {
-	t := &Tree{Root: &Block{ID: document, Type: Doc, Depth: -1}, byID: map[op.Element]*Block{}}
-	r := reader{Tree: t, source: source, containers: map[op.Element]*vertex{}}
-	characters := []rune(body.String())
-	leaf := &Block{ID: document, Type: Paragraph}
-	if len(characters) == 0 {
-		r.addLeaf(leaf, nil)
-	}
-	for i, c := range characters {
-		if IsMarker(c) {
-			cursor := body.Cursor(uint32(i + 1))
-			id := op.ElementOf(op.ID(cursor[:len(op.ID{})]), uint8(c-firstMarker))
-			if v := r.vertex(id); v != nil && t.byID[id] == nil && mayBeLeaf(v.Type) {
-				next := &Block{ID: id, Type: v.Type, Attrs: v.Attrs, Start: i + 1, End: i + 1}
-				if path, ok := r.path(v); ok || v.Type != TableRow {
-					leaf = next
-					r.addLeaf(leaf, path)
-					continue
-				}
-			}
-			characters[i] = '\uFFFD'
-		}
-		if leaf.End = i + 1; i == 0 {
-			r.addLeaf(leaf, nil)
-		}
-	}
-	r.format(characters, body.Marks())
-	return t
-}
 
 // vertex is what the creating operation says of a block.
 type vertex struct {
@@ -82,18 +15,77 @@ type vertex struct {
 	Attrs Attrs
 
 	id, parent op.Element
+	created    *op.Operation
 }
 
+// reader reads a body by its markers and their vertices alone, as schema 4 does.
 type reader struct {
 	*Tree
-	source     Source
-	containers map[op.Element]*vertex
+	source   Source
+	maxDepth int
+	vertices map[op.Element]*vertex
 }
 
-// vertex returns a block's vertex, or nil if it is not visible or not as CreateBlock writes it. It reads the creating
-// operation, since a version may have a section that was deleted later.
+func newReader(source Source, document op.Element, maxDepth int) *reader {
+	return &reader{Tree: newTree(document), source: source, maxDepth: maxDepth, vertices: map[op.Element]*vertex{}}
+}
+
+// scan fills in the tree, without the texts. Containers are in the order of their first leaves.
+func (r *reader) scan(body *crdt.Text) {
+	if body.Len() == 0 {
+		r.addLeaf(r.lead(), nil, 0)
+	}
+	position := 0
+	for _, c := range body.String() {
+		position++
+		if IsMarker(c) && r.addMarked(body.Cursor(uint32(position)), c, position) {
+			continue
+		}
+		if position == 1 {
+			r.addLeaf(r.lead(), nil, 0)
+		}
+		leaf := r.Leaves[len(r.Leaves)-1]
+		leaf.Runs[0].To = position
+		leaf.Segments[0].To = position
+		leaf.Segments[0].End = position
+	}
+}
+
+// lead returns the paragraph for the text before the first marker.
+func (r *reader) lead() *vertex { return &vertex{id: r.Root.ID, Type: Paragraph} }
+
+// addMarked adds the leaf that a marker names, and reports whether there is one.
+func (r *reader) addMarked(cursor crdt.Cursor, marker rune, start int) bool {
+	v := r.vertex(markedBy(cursor, marker))
+	if v == nil || r.byID[v.id] != nil || !mayBeLeaf(v.Type) {
+		return false
+	}
+	path, ok := r.path(v)
+	if !ok && v.Type == TableRow {
+		return false
+	}
+	r.addLeaf(v, path, start)
+	return true
+}
+
+// markedBy returns the id that a marker names.
+func markedBy(cursor crdt.Cursor, marker rune) op.Element {
+	return op.ElementOf(op.ID(cursor[:len(op.ID{})]), uint8(marker-firstMarker))
+}
+
+// vertex returns a block's vertex, or nil if it is not visible or not as CreateBlock writes it.
 func (r *reader) vertex(id op.Element) *vertex {
-	view, visible := r.source(id).Get(id)
+	v, known := r.vertices[id]
+	if !known {
+		v = readVertex(r.source, id)
+		r.vertices[id] = v
+	}
+	return v
+}
+
+// readVertex reads the creating operation, since a version may have a section that was deleted later.
+func readVertex(source Source, id op.Element) *vertex {
+	view, visible := source(id).Get(id)
 	if !visible || view.Relation || view.Type != BlockType && view.Type != SectionType {
 		return nil
 	}
@@ -103,13 +95,11 @@ func (r *reader) vertex(id op.Element) *vertex {
 		m[2].Code != op.CreateRelation || m[2].From != id || m[2].Type != BlockOf {
 		return nil
 	}
-	var node map[string]cbor.RawMessage
-	v := &vertex{id: id, parent: m[2].To}
-	if cbor.Unmarshal(m[1].Value, &node) != nil || cbor.Unmarshal(node["type"], &v.Type) != nil ||
-		(v.Type == Heading) != (view.Type == SectionType) {
+	v := &vertex{id: id, parent: m[2].To, created: view.Created}
+	v.Type, v.Attrs = decodeNode(m[1].Value)
+	if v.Type == "" || (v.Type == Heading) != (view.Type == SectionType) {
 		return nil
 	}
-	v.Attrs = decodeAttrs(v.Type, node["attrs"])
 	return v
 }
 
@@ -123,21 +113,19 @@ func decodeAttrs(of string, stored cbor.RawMessage) Attrs {
 	return attrs
 }
 
-// path returns the containers of a leaf, from the inside out, if they lead to the document as the schema allows.
+// path returns the containers of a block, from the inside out, if they lead to the document as the schema allows.
 func (r *reader) path(v *vertex) (path []*vertex, ok bool) {
 	for v.parent != r.Root.ID {
-		parent, known := r.containers[v.parent]
-		if !known {
-			parent = r.vertex(v.parent)
-			r.containers[v.parent] = parent
-		}
-		if parent == nil || !MayContain(parent.Type, v.Type) || len(path) == MaxNesting {
+		parent := r.vertex(v.parent)
+		if parent == nil || !MayContain(parent.Type, v.Type) || len(path) == r.maxDepth {
 			return nil, false
 		}
-		if b := r.byID[parent.id]; b != nil && len(b.Children) == 0 { // a row with a marker of its own
+		shown := r.byID[parent.id]
+		if shown != nil && len(shown.Children) == 0 { // a row with a marker of its own
 			return nil, false
 		}
-		path, v = append(path, parent), parent
+		path = append(path, parent)
+		v = parent
 	}
 	if !MayContain(Doc, v.Type) {
 		return nil, false
@@ -145,97 +133,15 @@ func (r *reader) path(v *vertex) (path []*vertex, ok bool) {
 	return path, true
 }
 
-func (r *reader) addLeaf(leaf *Block, path []*vertex) {
+func (r *reader) addLeaf(v *vertex, path []*vertex, start int) {
 	parent := r.Root
-	attach := func(b *Block) {
-		b.Parent, b.Depth, r.byID[b.ID] = parent, parent.Depth+1, b
-		parent.Children = append(parent.Children, b)
-	}
-	for _, v := range slices.Backward(path) {
-		if r.byID[v.id] == nil {
-			attach(&Block{ID: v.id, Type: v.Type, Attrs: v.Attrs})
+	for _, c := range slices.Backward(path) {
+		if r.byID[c.id] == nil {
+			r.attach(parent, &Block{ID: c.id, Stored: c.id, Type: c.Type, Attrs: c.Attrs})
 		}
-		parent = r.byID[v.id]
+		parent = r.byID[c.id]
 	}
-	attach(leaf)
-	r.Leaves = append(r.Leaves, leaf)
-}
-
-// format gives each leaf its text and its spans.
-func (r *reader) format(characters []rune, marked []crdt.Marked) {
-	types := MarkTypes()
-	ranges := make([][]crdt.Marked, len(types)) // those of one type are disjoint and ascending
-	for _, m := range marked {
-		if i := slices.Index(types, m.Name); i >= 0 {
-			ranges[i] = append(ranges[i], m)
-		}
-	}
-	values := r.markValues()
-	for _, leaf := range r.Leaves {
-		leaf.Text = string(characters[leaf.Start:leaf.End])
-		for from := leaf.Start; from < leaf.End; {
-			var marks []Mark
-			to := leaf.End
-			for i := range ranges {
-				for len(ranges[i]) > 0 && ranges[i][0].To <= from {
-					ranges[i] = ranges[i][1:]
-				}
-				if len(ranges[i]) == 0 {
-					continue
-				}
-				if m := ranges[i][0]; m.From > from {
-					to = min(to, m.From)
-				} else {
-					to, marks = min(to, m.To), append(marks, Mark{m.Name, decodeAttrs(m.Name, values(m.Value))})
-				}
-			}
-			leaf.spans, from = append(leaf.spans, span{string(characters[from:to]), marks}), to
-		}
-	}
-}
-
-// markValues returns a function that replaces the hash of a long value with that value.
-func (r *reader) markValues() func(cbor.RawMessage) cbor.RawMessage {
-	var long map[string]cbor.RawMessage
-	return func(value cbor.RawMessage) cbor.RawMessage {
-		if !bytes.HasPrefix(value, []byte("\x58\x20")) { // a string of 32 bytes
-			return value
-		}
-		if long == nil {
-			long = map[string]cbor.RawMessage{}
-			for _, v := range r.source(r.Root.ID).Set(r.Root.ID, LongMarks) {
-				long[string(hashValue(v))] = v
-			}
-		}
-		return long[string(value)]
-	}
-}
-
-// Node returns a block and its content as ProseMirror JSON.
-func (b *Block) Node() Node {
-	n := Node{Type: b.Type, Attrs: b.Attrs}
-	if HoldsText(b.Type) {
-		n.Content = inline(b.Type, b.spans)
-	}
-	if b.Type == TableRow && b.Text != "" {
-		n.Content = []Node{{Type: TableCell, Attrs: decodeAttrs(TableCell, nil), Content: []Node{b.strayText()}}}
-	}
-	for _, child := range b.Children {
-		if n.Content = append(n.Content, child.Node()); child.Text != "" && !HoldsText(child.Type) && child.Type != TableRow {
-			n.Content = append(n.Content, child.strayText())
-		}
-	}
-	n.Content = filled(b.Type, n.Content)
-	return n
-}
-
-// strayText returns the paragraph for text that a concurrent edit left in a leaf that holds none.
-func (b *Block) strayText() Node { return Node{Type: Paragraph, Content: inline(Paragraph, b.spans)} }
-
-// Walk calls visit for each descendant of a block, in reading order.
-func (b *Block) Walk(visit func(*Block)) {
-	for _, child := range b.Children {
-		visit(child)
-		child.Walk(visit)
-	}
+	s := &Segment{ID: v.id, From: start, To: start, End: start, Visible: v.id != r.Root.ID, Origin: parent.ID}
+	leaf := &Block{ID: v.id, Stored: v.id, Type: v.Type, Attrs: v.Attrs, Runs: []Run{{start, start, s}}, Segments: []*Segment{s}}
+	r.Leaves = append(r.Leaves, r.attach(parent, leaf))
 }

@@ -59,6 +59,22 @@ func MayContain(parent, child string) bool {
 	return false
 }
 
+// IsList reports whether a type of node has items.
+func IsList(nodeType string) bool { return nodeType == BulletList || nodeType == OrderedList }
+
+// IsCell reports whether a type of node is a cell of a table.
+func IsCell(nodeType string) bool { return nodeType == TableCell || nodeType == TableHeader }
+
+// IsWrapper reports whether a type of node is a container outside the grid of a table. Blocks enter and leave those.
+func IsWrapper(nodeType string) bool {
+	return nodeType == Blockquote || nodeType == ListItem || IsList(nodeType)
+}
+
+// MayBecome reports whether a block of one type may get another, which has the same kind of content.
+func MayBecome(from, to string) bool {
+	return from == to || HoldsText(from) && HoldsText(to) || IsList(from) && IsList(to) || IsCell(from) && IsCell(to)
+}
+
 // mayBeLeaf reports whether a type of node may have a marker.
 func mayBeLeaf(nodeType string) bool {
 	return HoldsText(nodeType) || nodeType == Image || nodeType == HorizontalRule || nodeType == TableRow

@@ -25,16 +25,23 @@ type piece struct {
 	block  *Node // nil for text
 	parent int   // the number of the block's container among the pieces, or -1
 	span
+	site *site // set if it is the first piece of an insertion elsewhere
+}
+
+// site is where content is inserted.
+type site struct {
+	parent      op.Element
+	left, right op.Anchor // the characters between which the next draft inserts
 }
 
 // Writer turns content of any size into a sequence of drafts, each within the limits of an operation. A draft refers to
 // the earlier ones, so each must be signed before the next is made. After any prefix, the document is a valid prefix of
 // the content. The drafts are a function of the content and of the ids of the operations.
 type Writer struct {
-	document, parent op.Element
-	left, right      op.Anchor // the characters between which the next draft inserts
-	inherits         bool      // marks around that place may extend over it
-	title            *string   // of the document that the next draft creates, if it does
+	document op.Element
+	site
+	inherits bool    // marks around that place may extend over it
+	title    *string // of the document that the next draft creates, if it does
 
 	pieces       []piece
 	blocks       []op.Element // by piece, for those that are written
@@ -45,16 +52,28 @@ type Writer struct {
 // the first draft creates the Document.
 func NewWriter(title string, content Node) *Writer {
 	title = AsTitle(title)
-	w := &Writer{left: op.Anchor{Nil: true}, right: op.Anchor{Nil: true}, title: &title}
+	w := &Writer{site: site{left: op.Anchor{Nil: true}, right: op.Anchor{Nil: true}}, title: &title}
 	w.flatten(content.Content, -1)
 	return w
 }
 
-// NewInsertion returns the writer of blocks in a container of a document. The position must be that of a marker, or the end.
-func NewInsertion(document, parent op.Element, body *crdt.Text, position int, blocks []Node) *Writer {
-	w := &Writer{document: document, parent: parent, inherits: true}
-	_, w.left, w.right = body.Gap(position)
-	w.flatten(blocks, -1)
+// Insertion is blocks for a container of a document. The position must be that of a marker, or the end.
+type Insertion struct {
+	Parent   op.Element
+	Position int
+	Blocks   []Node
+}
+
+// NewInsertion returns the writer of insertions, which must fit in one draft. If there are several, no mark may span their
+// positions.
+func NewInsertion(document op.Element, body *crdt.Text, insertions ...Insertion) *Writer {
+	w := &Writer{document: document, inherits: len(insertions) == 1}
+	for _, x := range insertions {
+		at, first := site{parent: x.Parent}, len(w.pieces)
+		_, at.left, at.right = body.Gap(x.Position)
+		w.flatten(x.Blocks, -1)
+		w.pieces[first].site = &at
+	}
 	return w
 }
 
@@ -124,7 +143,8 @@ type batch struct {
 	draft       *op.Draft
 	bytes       int // an upper bound of the draft's size
 	text        strings.Builder
-	length      uint32 // of text, in characters
+	length      uint32        // of text and of the insertions, in characters
+	insertions  []op.TextEdit // at earlier sites
 	terminators []op.TextEdit
 	marks       []markRange
 }
@@ -138,6 +158,10 @@ type markRange struct {
 func (b *batch) add(p piece) {
 	var block op.Element
 	before := len(b.draft.Mutations)
+	if p.site != nil {
+		b.endInsertion()
+		b.site = *p.site
+	}
 	if p.block == nil {
 		b.addText(p.span)
 	} else {
@@ -179,9 +203,18 @@ func (b *batch) write(text string) {
 
 // terminate ends the current leaf, if the draft has written to one.
 func (b *batch) terminate() {
-	if b.length > 0 {
+	if b.text.Len() > 0 {
 		b.terminators = append(b.terminators, op.TextEdit{At: op.Anchor{Offset: b.length}, N: 1})
 		b.write(Terminator)
+	}
+}
+
+// endInsertion ends the text at the current site, if there is any.
+func (b *batch) endInsertion() {
+	b.terminate()
+	if b.text.Len() > 0 {
+		b.insertions = append(b.insertions, op.TextEdit{Insert: true, Left: b.left, Right: b.right, Text: b.text.String()})
+		b.text.Reset()
 	}
 }
 
@@ -190,9 +223,8 @@ func (b *batch) finish() {
 	if b.length == 0 {
 		return
 	}
-	b.terminate()
-	insertion := op.TextEdit{Insert: true, Left: b.left, Right: b.right, Text: b.text.String()}
-	b.draft.Add(op.Mutation{Code: op.Text, Element: b.document, Prop: Body, Edits: slices.Insert(b.terminators, 0, insertion)})
+	b.endInsertion()
+	b.draft.Add(op.Mutation{Code: op.Text, Element: b.document, Prop: Body, Edits: slices.Concat(b.insertions, b.terminators)})
 	b.left = op.Anchor{Offset: b.length - 1}
 	mark := func(name string, value []byte, begin, end uint32) {
 		bounds := op.TextEdit{Left: op.Anchor{Offset: begin}, Right: op.Anchor{Offset: end}}

@@ -3,6 +3,7 @@ package editor
 import (
 	"bytes"
 	"encoding/binary"
+	"iter"
 
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
@@ -22,8 +23,7 @@ func characterRuns(body *crdt.Text, b *document.Block) []byte {
 	var runs []byte
 	var next, length uint32
 	var inserter op.ID
-	for i := b.Start; i < b.End; i++ {
-		cursor := body.Cursor(uint32(i + 1))
+	for cursor := range cursorsOf(body, b.Runs) {
 		id, offset := op.ID(cursor[:len(op.ID{})]), binary.BigEndian.Uint32(cursor[len(op.ID{}):])
 		if id == inserter && offset == next {
 			runs = runs[:len(runs)-4]
@@ -36,12 +36,25 @@ func characterRuns(body *crdt.Text, b *document.Block) []byte {
 	return runs
 }
 
+// cursorsOf iterates over the characters in some runs.
+func cursorsOf(body *crdt.Text, runs []document.Run) iter.Seq[crdt.Cursor] {
+	return func(yield func(crdt.Cursor) bool) {
+		for _, r := range runs {
+			for i := r.From; i < r.To; i++ {
+				if !yield(body.Cursor(uint32(i + 1))) { // a cursor names the character before it
+					return
+				}
+			}
+		}
+	}
+}
+
 // characters returns the characterRuns of each block of a line. A container has those of its leaves.
 func (l line) characters(s *kit.Space) map[op.Element][]byte {
 	return kit.Memo(s, "characters", l.id, func() map[op.Element][]byte {
-		leaves, runs := l.snapshot(s).Leaves, map[op.Element][]byte{}
-		s.Graph(l.document).WithText(l.document, document.Body, l.hides(s), func(body *crdt.Text) {
-			for _, leaf := range leaves {
+		runs := map[op.Element][]byte{}
+		l.layout(s).WithTree(s.Graph, func(tree *document.Tree, body *crdt.Text) {
+			for _, leaf := range tree.Leaves {
 				own := characterRuns(body, leaf)
 				for b := leaf; b.Parent != nil; b = b.Parent {
 					runs[b.ID] = append(runs[b.ID], own...)

@@ -4,6 +4,7 @@ package editor
 
 import (
 	"maps"
+	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
@@ -86,7 +87,8 @@ func writes() map[string]kit.Write {
 	content := kit.Text(1, maxContentBytes).Optional()
 	blockOp := func(more kit.Fields) kit.Fields {
 		maps.Copy(more, kit.Fields{
-			"document": doc, "op": kit.OneOf("insert", "delete", "split", "merge", "annotate", "type"), "block": block,
+			"document": doc, "op": kit.OneOf(slices.Concat(firstOps(), laterOps())...), "block": block,
+			"last": block.Optional(), "to": block.Optional(),
 			"at": position.Optional(), "length": position.Optional(), "text": kit.Text(0, maxContentBytes).Optional(),
 			"content": content, "before": kit.Bool().Optional(),
 			"mark": kit.OneOf(document.MarkTypes()...).Optional(), "href": kit.Text(1, 2048).Optional(), "remove": kit.Bool().Optional(),

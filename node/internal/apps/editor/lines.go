@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
+	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -47,7 +48,7 @@ func documentOf(s *kit.Space, e op.Element) (op.Element, bool) {
 // change is an operation that edits a document on behalf of a proposal.
 type change struct {
 	proposal    op.Element
-	acceptances []op.ID // the operations that accepted it
+	acceptances []op.ID // the operations that accepted it, oldest first
 }
 
 // changeOf returns the change that a relation changeTo declares. A change whose proposal was invalidated stays hidden.
@@ -67,68 +68,137 @@ func changeOf(s *kit.Space, relation op.Element) change {
 	})
 }
 
-// hides returns the test for the operations that do not count in a line, or nil if all do.
-func (l line) hides(s *kit.Space) func(op.ID) bool {
-	var asOf op.ID
+// describe returns the operations that count in a line.
+func (l line) describe(s *kit.Space) document.Line {
 	if s.TypeOf(l.id) == versionType {
-		asOf = l.id.Op()
+		return l.describeAsOf(s, l.id.Op())
 	}
-	return l.hidesAsOf(s, asOf)
+	return l.describeAsOf(s, op.ID{})
 }
 
-// hidesAsOf is hides for the line as it was in the causal past of an operation, unless that is zero.
-func (l line) hidesAsOf(s *kit.Space, asOf op.ID) func(op.ID) bool {
-	isVersion := !asOf.IsZero()
-	counts := func(id op.ID) bool { return !isVersion || s.InPastOf(id, asOf) }
-	hidden := map[op.ID]bool{}
+// describeAsOf is describe for the line as it was in the causal past of an operation, unless that is zero.
+func (l line) describeAsOf(s *kit.Space, asOf op.ID) document.Line {
+	described := document.Line{Document: l.document, Schema: s.Schema()}
+	if !asOf.IsZero() {
+		described.Excludes = func(id op.ID) bool { return !s.InPastOf(id, asOf) }
+	}
+	losers := superseded(s, l.document, described.Excludes)
+	changes, hidden := map[op.ID]change{}, map[op.ID]bool{}
 	for _, relation := range s.Graph(l.document).Incoming(l.document, changeTo) {
-		if c := changeOf(s, relation); c.proposal != l.id && !slices.ContainsFunc(c.acceptances, counts) {
-			hidden[relation.Op()] = true
+		id, c := relation.Op(), changeOf(s, relation)
+		if described.Excludes != nil {
+			c.acceptances = slices.DeleteFunc(slices.Clone(c.acceptances), described.Excludes)
+		}
+		changes[id] = c
+		if c.proposal != l.id && (len(c.acceptances) == 0 || losers[c.proposal]) && !hidden[id] {
+			hidden[id] = true
+			described.Hidden = append(described.Hidden, id)
 		}
 	}
-	if len(hidden) == 0 && !isVersion {
-		return nil
+	described.Saw = func(later, earlier op.ID) bool {
+		c, proposed := changes[earlier]
+		if !proposed || changes[later].proposal == c.proposal {
+			return s.InPastOf(earlier, later)
+		}
+		return slices.ContainsFunc(c.acceptances, func(acceptance op.ID) bool { return s.InPastOf(acceptance, later) })
 	}
-	return func(id op.ID) bool { return hidden[id] || !counts(id) }
+	return described
 }
 
-// open calls use with the line's blocks and its text, which use must not keep.
-func (l line) open(s *kit.Space, use func(*document.Tree, *crdt.Text)) {
-	s.Graph(l.document).WithText(l.document, document.Body, l.hides(s), func(body *crdt.Text) {
-		use(document.Read(s.Graph, l.document, body), body)
-	})
+// layout returns the structure of a line.
+func (l line) layout(s *kit.Space) *document.Layout {
+	return kit.Memo(s, "layout", l.id, func() *document.Layout { return document.NewLayout(s.Graph, l.describe(s)) })
+}
+
+// lastEdited is the layout of the main line that the node's user edited last. Typing leaves it valid, and so costs only as
+// much as its block.
+type lastEdited struct {
+	layout    *document.Layout
+	revisions graph.Revisions
+	checked   int // operations of the log
+}
+
+// layoutToEdit is layout for a request that writes.
+func (l line) layoutToEdit(s *kit.Space) *document.Layout {
+	if l.id != l.document {
+		return l.layout(s)
+	}
+	x := kit.State[lastEdited](s, "last edited")
+	host, log := s.Log()
+	g := host.Graph(log)
+	revised, reset := x.revisions.Take(g)
+	valid := x.layout != nil && x.layout.Document == l.document && !reset && len(revised) == 0
+	for ; valid && x.checked < log.Count(); x.checked++ {
+		o := g.Effective(uint32(x.checked))
+		valid = o == nil || x.layout.Survives(o) && !relates(o, changeTo) && !relates(o, acceptedIn)
+	}
+	if !valid {
+		x.layout = l.layout(s)
+		x.checked = log.Count()
+	}
+	return x.layout
+}
+
+// relates reports whether an operation creates a relation of a type.
+func relates(o *op.Operation, relation string) bool {
+	return slices.ContainsFunc(o.Mutations, func(m op.Mutation) bool { return m.Code == op.CreateRelation && m.Type == relation })
 }
 
 // snapshot is the state of a line.
 type snapshot struct {
 	*document.Tree
-	commented map[op.Element][2]int // the range of the body that each comment is about
+	commented map[op.Element]quotation // by comment
 }
+
+// quotation is the first and the last character that a comment is about. Each is the range of the body that it takes, which is
+// empty if it is hidden.
+type quotation struct{ first, last document.Run }
 
 func (l line) snapshot(s *kit.Space) snapshot {
 	return kit.Memo(s, "snapshot", l.id, func() (x snapshot) {
-		l.open(s, func(tree *document.Tree, body *crdt.Text) {
-			x = snapshot{tree, map[op.Element][2]int{}}
+		l.layout(s).WithTree(s.Graph, func(tree *document.Tree, body *crdt.Text) {
+			x = snapshot{tree, map[op.Element]quotation{}}
 			for _, comment := range s.Sources(l.document, commentOn, commentType) {
-				x.commented[comment] = rangeOf(body, kit.Decode[[]byte](s, comment, "from"), kit.Decode[[]byte](s, comment, "to"))
+				first, known := locate(body, kit.Decode[[]byte](s, comment, "from"))
+				last, alsoKnown := locate(body, kit.Decode[[]byte](s, comment, "to"))
+				if known && alsoKnown {
+					x.commented[comment] = quotation{first, last}
+				}
 			}
 		})
 		return x
 	})
 }
 
-// rangeOf returns the range from one character to another, each of which may be hidden. It is empty if one is unknown.
-func rangeOf(body *crdt.Text, first, last []byte) [2]int {
-	if len(first) != len(crdt.Cursor{}) || len(last) != len(first) {
-		return [2]int{}
+// locate returns the range of the character that a cursor names, and whether that is known.
+func locate(body *crdt.Text, cursor []byte) (document.Run, bool) {
+	if len(cursor) != len(crdt.Cursor{}) {
+		return document.Run{}, false
 	}
-	from, known := body.Position(crdt.Cursor(first))
-	to, alsoKnown := body.Position(crdt.Cursor(last))
-	if !known || !alsoKnown {
-		return [2]int{}
+	to, known := body.Position(crdt.Cursor(cursor))
+	return document.Run{From: int(body.Before(crdt.Cursor(cursor))), To: int(to)}, known
+}
+
+// in returns the part of a leaf's text that is quoted. A leaf that has both ends may consist of distant parts of the body.
+func (q quotation) in(leaf *document.Block) string {
+	var quoted []rune
+	text, offset := []rune(leaf.Text), 0
+	from, to := -1, -1
+	for _, r := range leaf.Runs {
+		if from < 0 && r.From <= q.first.From && q.first.To <= r.To {
+			from = offset + q.first.From - r.From
+		}
+		if to < 0 && r.From <= q.last.From && q.last.To <= r.To {
+			to = offset + q.last.To - r.From
+		}
+		start, end := max(q.first.From, r.From), min(q.last.To, r.To)
+		if start < end {
+			quoted = append(quoted, text[offset+start-r.From:offset+end-r.From]...)
+		}
+		offset += r.To - r.From
 	}
-	if from > 0 && body.Cursor(from) == crdt.Cursor(first) { // it is visible
-		from--
+	if 0 <= from && from <= to {
+		return string(text[from:to])
 	}
-	return [2]int{int(from), int(to)}
+	return string(quoted)
 }

@@ -15,9 +15,9 @@ type character struct {
 	isMarker bool
 }
 
-// charactersOf returns a document's body without the operations that hide accepts.
-func charactersOf(s *kit.Space, doc op.Element, hide func(op.ID) bool) (all []character) {
-	s.Graph(doc).WithText(doc, document.Body, hide, func(body *crdt.Text) {
+// charactersOf returns the body of a line.
+func charactersOf(s *kit.Space, l document.Line) (all []character) {
+	document.ReadHistory(s.Graph, l).WithBody(s.Graph, func(body *crdt.Text) {
 		for _, r := range body.String() {
 			all = append(all, character{body.Cursor(uint32(len(all) + 1)), document.IsMarker(r)})
 		}
@@ -28,9 +28,12 @@ func charactersOf(s *kit.Space, doc op.Element, hide func(op.ID) bool) (all []ch
 // isOutdated reports whether the main line has changed in or next to the range that a suggestion edits. Accepting it
 // would then give a text that its author never saw.
 func isOutdated(s *kit.Space, doc, suggestion op.Element) bool {
-	hiddenThen := mainLine(doc).hidesAsOf(s, suggestion.Op())
-	before := charactersOf(s, doc, hiddenThen)
-	proposed := charactersOf(s, doc, func(id op.ID) bool { return id != suggestion.Op() && hiddenThen(id) })
+	then := mainLine(doc).describeAsOf(s, suggestion.Op())
+	before := charactersOf(s, then)
+	isSuggestion, excluded := func(id op.ID) bool { return id == suggestion.Op() }, then.Excludes
+	then.Hidden = slices.DeleteFunc(then.Hidden, isSuggestion)
+	then.Excludes = func(id op.ID) bool { return !isSuggestion(id) && excluded(id) }
+	proposed := charactersOf(s, then)
 	from, common := 0, 0
 	for from < min(len(before), len(proposed)) && before[from] == proposed[from] {
 		from++
@@ -50,7 +53,7 @@ func isOutdated(s *kit.Space, doc, suggestion op.Element) bool {
 	if !wholeBlocks && from > 0 {
 		from--
 	}
-	now := charactersOf(s, doc, mainLine(doc).hides(s))
+	now := charactersOf(s, mainLine(doc).describe(s))
 	start := 0
 	if from < to {
 		start = slices.Index(now, before[from])

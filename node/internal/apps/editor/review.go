@@ -25,6 +25,10 @@ func status(s *kit.Space, proposal op.Element) string {
 		if s.TypeOf(proposal) == branchType {
 			return "merged"
 		}
+		doc, _ := documentOf(s, proposal)
+		if superseded(s, doc, nil)[proposal] {
+			return "superseded"
+		}
 		return "accepted"
 	case len(s.Out(proposal, rejectedIn, document.DocumentType)) > 0:
 		return "rejected"
@@ -58,6 +62,9 @@ func decision(field, proposalType, relation string) kit.Write {
 			err = checkCurrent(s, doc, a.Element(field))
 		}
 		d.Relate(a.Element(field), relation, doc)
+		if relation == acceptedIn && proposalType == suggestionType && s.Schema() >= document.ChangesSchema {
+			document.Record(&d.Draft, doc, document.Change{Action: document.Accept, To: doc})
+		}
 		return err
 	}}
 }
@@ -65,7 +72,7 @@ func decision(field, proposalType, relation string) kit.Write {
 // checkCurrent denies the acceptance of a proposal that would bring in what nobody has seen.
 func checkCurrent(s *kit.Space, doc, proposal op.Element) error {
 	if s.TypeOf(proposal) == suggestionType {
-		if isOutdated(s, doc, proposal) {
+		if isOutdated(s, doc, proposal) || hasRival(s, doc, proposal) {
 			return errors.New("suggestion is outdated, because the text that it edits has changed; reject it, and suggest again")
 		}
 		return nil
@@ -115,15 +122,15 @@ func approved(s *kit.Space, branch op.Element) bool {
 }
 
 func addComment(s *kit.Space, a kit.Args, d *kit.Draft) error {
-	return edit(s, a, d, mainLine(a.Element("document")), func(e *blockEdit) error {
-		from, length, err := e.nonEmptyRange()
+	return edit(s, a, d, mainLine(a.Element("document")), true, func(e *blockEdit) error {
+		runs, err := e.nonEmptyRange()
 		if err != nil {
 			return err
 		}
 		comment := d.Create(commentType)
 		d.SetGiven(comment, a, "text")
-		d.Set(comment, "from", e.body.Cursor(uint32(from+1))) // a cursor names the character before it
-		d.Set(comment, "to", e.body.Cursor(uint32(from+length)))
+		d.Set(comment, "from", e.body.Cursor(uint32(runs[0].From+1))) // a cursor names the character before it
+		d.Set(comment, "to", e.body.Cursor(uint32(runs[len(runs)-1].To)))
 		d.Relate(comment, commentOn, e.document)
 		return nil
 	})

@@ -2,7 +2,7 @@ package editor
 
 import (
 	"cmp"
-	"reflect"
+	"slices"
 	"strings"
 
 	"github.com/fxamacker/cbor/v2"
@@ -67,14 +67,19 @@ func viewDocument(s *kit.Space, a kit.Args) kit.Object {
 	if a.Bool("characters") {
 		characters = l.characters(s)
 	}
+	starts := startsOf(s, x.Tree)
 	x.Root.Walk(func(b *document.Block) {
-		blocks = append(blocks, kit.Object{"block": b.ID, "type": b.Type, "parent": b.Parent.ID, "text": b.Text, "links": s.Links(b.ID)})
+		card := kit.Object{"block": b.ID, "type": b.Type, "parent": b.Parent.ID, "text": b.Text, "links": s.Links(b.ID)}
 		if characters != nil {
-			card := blocks[len(blocks)-1]
-			card["characters"], card["start"] = characters[b.ID], b.Start
+			card["characters"], card["start"] = characters[b.ID], starts[b]
 		}
+		if b.Placeholder {
+			card["placeholder"] = true
+		}
+		blocks = append(blocks, card)
 		if b.Type == document.Heading {
-			sections = append(sections, kit.Object{"section": b.ID, "title": b.Text, "level": b.Attrs["level"], "locks": locks(s, b.ID)})
+			section, _ := sectionOf(s, b)
+			sections = append(sections, kit.Object{"section": section, "title": b.Text, "level": b.Attrs["level"], "locks": locks(s, section)})
 		}
 	})
 	proposals := func(key, proposalType string) []cbor.RawMessage {
@@ -89,6 +94,19 @@ func viewDocument(s *kit.Space, a kit.Args) kit.Object {
 	view["versions"] = newest(a, s.Sources(doc, versionOf, versionType), func(e op.Element) kit.Object { return header(s, "version", e) })
 	view["links"], view["hints"] = s.Links(doc), s.Hints(doc)
 	return view
+}
+
+// startsOf returns where each leaf's text starts in the order that a merge follows, counting one character between leaves.
+func startsOf(s *kit.Space, t *document.Tree) map[*document.Block]int {
+	starts, position := map[*document.Block]int{}, 1
+	for _, leaf := range t.Leaves {
+		if s.Schema() < document.ChangesSchema {
+			position = leaf.Runs[0].From
+		}
+		starts[leaf] = position
+		position += leaf.Length() + 1
+	}
+	return starts
 }
 
 // locks returns those of a section. The first holds, and the others were taken concurrently.
@@ -106,16 +124,32 @@ func commentCard(s *kit.Space, x snapshot, comment op.Element) kit.Object {
 		"resolved": kit.Decode[bool](s, comment, "resolved"), "block": nil,
 	}
 	var quoted []string
-	about := x.commented[comment]
-	for _, leaf := range x.Leaves {
-		if from, to := max(about[0], leaf.Start), min(about[1], leaf.End); from < to {
-			if quoted = append(quoted, string([]rune(leaf.Text)[from-leaf.Start:to-leaf.Start])); len(quoted) == 1 {
-				card["block"] = leaf.ID
-			}
+	about, known := x.commented[comment]
+	for _, leaf := range x.quotedLeaves(about) {
+		part := about.in(leaf)
+		if !known || part == "" {
+			continue
+		}
+		quoted = append(quoted, part)
+		if len(quoted) == 1 {
+			card["block"] = leaf.ID
 		}
 	}
 	card["quote"] = document.AsTitle(strings.Join(quoted, "\n"))
 	return card
+}
+
+// quotedLeaves returns the leaf that has both ends of a quotation, or else all leaves.
+func (x snapshot) quotedLeaves(q quotation) []*document.Block {
+	for _, leaf := range x.Leaves {
+		has := func(character document.Run) bool {
+			return slices.ContainsFunc(leaf.Runs, func(r document.Run) bool { return r.From <= character.From && character.To <= r.To })
+		}
+		if has(q.first) && has(q.last) {
+			return []*document.Block{leaf}
+		}
+	}
+	return x.Leaves
 }
 
 func proposalCard(s *kit.Space, key string, proposal op.Element) kit.Object {
@@ -148,6 +182,9 @@ func documentSubgraph(s *kit.Space, a kit.Args) kit.Object {
 			relations = append(relations, kit.Object{"from": e, "type": relation, "to": to})
 		}
 		mainLine(doc).snapshot(s).Root.Walk(func(b *document.Block) {
+			if b.Placeholder {
+				return
+			}
 			if b.Type == document.Heading {
 				add(b.ID, document.SectionType, b.Text, document.BlockOf, b.Parent.ID)
 			} else if b.ID != doc {
@@ -163,33 +200,4 @@ func documentSubgraph(s *kit.Space, a kit.Args) kit.Object {
 		}
 	}
 	return kit.Object{"document": doc, "exists": vertices != nil, "vertices": vertices, "relations": relations}
-}
-
-// compareVersions lists the leaves that differ between two lines: the removed ones, and then the others.
-func compareVersions(s *kit.Space, a kit.Args) kit.Object {
-	from, fromExists := lineOf(s, a, "from")
-	to, toExists := lineOf(s, a, "to")
-	var changes []kit.Object
-	note := func(b *document.Block, change, before, after string) {
-		changes = append(changes, kit.Object{"block": b.ID, "type": b.Type, "change": change, "before": before, "after": after})
-	}
-	if fromExists && toExists {
-		before, after := from.snapshot(s), to.snapshot(s)
-		for _, leaf := range before.Leaves {
-			if after.Find(leaf.ID) == nil {
-				note(leaf, "removed", leaf.Text, "")
-			}
-		}
-		for _, leaf := range after.Leaves {
-			switch old := before.Find(leaf.ID); {
-			case old == nil:
-				note(leaf, "added", "", leaf.Text)
-			case old.Text != leaf.Text:
-				note(leaf, "edited", old.Text, leaf.Text)
-			case document.HoldsText(leaf.Type) && !reflect.DeepEqual(old.Node(), leaf.Node()):
-				note(leaf, "formatted", old.Text, leaf.Text)
-			}
-		}
-	}
-	return kit.Object{"document": from.document, "exists": fromExists && toExists, "changes": changes}
 }

@@ -1,0 +1,233 @@
+package document
+
+import (
+	"encoding/binary"
+	"slices"
+	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/node/crdt"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// Layout is the structure of a line: which segments make up which leaves, and where these are. It holds no text and no
+// position, so it stays valid while users type.
+//
+// Leaves and tables are entries of a flow, which is the document or a cell, and rows are entries of a table. An entry never
+// leaves its owner. The order of a flow is the reading order, and wrappers only group neighbours. So a change of wrappers
+// never reorders text, whatever else happens concurrently.
+type Layout struct {
+	*History
+	root     *element
+	segments []*segment // in the order of the body; the first is the text before all markers
+	elements map[op.Element]*element
+	markers  map[op.ID][]*segment // by their operation
+	hidden   []crdt.Cursor        // the markers of segments that are deleted in the body
+}
+
+// element is a block of a layout.
+type element struct {
+	id      op.Element
+	Type    string
+	Attrs   Attrs
+	origin  *element // the container in which it was created
+	parent  *element // it counts only if it is a wrapper, or for a cell or a row
+	alias   *element // an equal block of a concurrent operation, which has replaced it
+	wrapped bool     // the last Nest put it into a container that the same operation created
+	deleted bool     // for a table, a row or a cell
+
+	owner      *element // of an entry; nil until it is placed
+	prev, next *element // in its owner
+	first      *element // of the entries that it owns
+
+	segment   *segment   // the one with a leaf's marker
+	segments  []*segment // of a leaf; none after a merge
+	made      *creation
+	needsText bool // it was split from a block that another user deleted
+	kept      bool
+
+	columns []*column  // of a table
+	cells   []*element // of a row
+	column  *column    // of a cell
+}
+
+// segment is a marker and the text up to the next one.
+type segment struct {
+	cursor  crdt.Cursor
+	index   int
+	created *op.Operation
+	own     *element // the leaf that its marker names
+	leaf    *element // the leaf that has it; nil until it is placed
+	root    *segment // the inserted segment from which splits have led to it
+	twin    *segment // of the same split by another user
+
+	isHidden  bool    // its marker is deleted in the body
+	isGone    bool    // by a node of schema 4, so its text belongs to the segment before
+	deletedBy []op.ID // its text is not shown
+}
+
+// isSplit reports whether its operation inserted a terminator and then the marker.
+func (s *segment) isSplit() bool { return binary.BigEndian.Uint32(s.cursor[len(op.ID{}):]) == 1 }
+
+func (s *segment) isLive() bool { return !s.isGone && s.deletedBy == nil }
+
+func (e *element) hasLiveSegment() bool { return slices.ContainsFunc(e.segments, (*segment).isLive) }
+
+// resolved returns the element that stands for one.
+func (e *element) resolved() *element {
+	for e != nil && e.alias != nil {
+		e = e.alias
+	}
+	return e
+}
+
+// maxOrigins is the most containers through which a block's vertex may lead to the document. Blocks are created in wrappers
+// that have moved, so this is far above MaxNesting.
+const maxOrigins = 1000
+
+// NewLayout applies the changes of a line.
+func NewLayout(source Source, line Line) *Layout {
+	l := &Layout{History: ReadHistory(source, line), elements: map[op.Element]*element{}, markers: map[op.ID][]*segment{}}
+	if line.Schema < ChangesSchema {
+		return l
+	}
+	l.root = &element{id: line.Document, Type: Doc}
+	f := &folder{Layout: l, reader: newReader(source, line.Document, maxOrigins), twins: map[string]*creation{}}
+	l.WithBody(source, func(body *crdt.Text) {
+		for _, marker := range f.namedMarkers() {
+			after, arrived := body.Position(marker)
+			if arrived && after == body.Before(marker) {
+				l.hidden = append(l.hidden, marker)
+			}
+		}
+		body.Revealing(l.hidden, func() { f.findSegments(body) })
+	})
+	f.fold()
+	return l
+}
+
+// namedMarkers returns the markers that begin a segment even if they are deleted: those that changes name, and those of
+// operations that are recorded or undone.
+func (f *folder) namedMarkers() (markers []crdt.Cursor) {
+	type inserted map[op.Element]crdt.Cursor
+	byOp, named := map[op.ID]inserted{}, map[op.Element]bool{}
+	name := func(id op.Element) {
+		v := f.vertex(id)
+		if named[id] || v == nil || !f.counts(id.Op()) {
+			return
+		}
+		named[id] = true
+		if byOp[id.Op()] == nil {
+			byOp[id.Op()] = markersOf(v.created, f.Document)
+		}
+		cursor, isLeaf := byOp[id.Op()][id]
+		if isLeaf {
+			markers = append(markers, cursor)
+		}
+	}
+	nameCreated := func(o *op.Operation) {
+		for i := range o.Mutations {
+			if o.Mutations[i].Code == op.CreateNode {
+				name(o.Mutations[i].Element)
+			}
+		}
+	}
+	for _, r := range f.Recorded {
+		nameCreated(r.Operation)
+		for _, c := range r.Changes {
+			for _, id := range slices.Concat(c.Blocks, c.Seen, []op.Element{c.To}) {
+				name(id)
+			}
+		}
+	}
+	for _, id := range f.undone { // an operation of schema 4 creates a block with its first mutation, if at all
+		v := f.vertex(op.ElementOf(id, 0))
+		if v != nil {
+			nameCreated(v.created)
+		}
+	}
+	return markers
+}
+
+// markersOf returns the first marker that an operation inserts into a document for each id.
+func markersOf(o *op.Operation, document op.Element) map[op.Element]crdt.Cursor {
+	markers := map[op.Element]crdt.Cursor{}
+	for _, e := range EditsOf(o, document) {
+		offset := e.Offset
+		for _, c := range e.Text {
+			cursor := crdt.CursorAfter(op.Anchor{Op: o.ID, Offset: offset})
+			offset++
+			if IsMarker(c) && markers[markedBy(cursor, c)] == (crdt.Cursor{}) {
+				markers[markedBy(cursor, c)] = cursor
+			}
+		}
+	}
+	return markers
+}
+
+// EditsOf returns an operation's edits of a document's body.
+func EditsOf(o *op.Operation, document op.Element) (edits []op.TextEdit) {
+	for i := range o.Mutations {
+		m := &o.Mutations[i]
+		if m.Code == op.Text && m.Element == document && m.Prop == Body {
+			edits = append(edits, m.Edits...)
+		}
+	}
+	return edits
+}
+
+// findSegments lists the segments of a body in which all their markers are visible.
+func (f *folder) findSegments(body *crdt.Text) {
+	f.scan(body)
+	hidden := map[crdt.Cursor]bool{}
+	for _, marker := range f.Layout.hidden {
+		hidden[marker] = true
+	}
+	removed := map[op.Element]bool{} // by a change
+	for _, r := range f.Recorded {
+		for _, c := range r.Changes {
+			for _, id := range c.Blocks {
+				removed[id] = removed[id] || (c.Action == Delete || c.Action == Merge) && !f.IsUndone(r.ID)
+			}
+		}
+	}
+	lead := &element{id: f.Document, Type: Paragraph, origin: f.root, parent: f.root}
+	f.elements[f.Document] = lead
+	f.addSegment(&segment{own: lead})
+	for _, b := range f.Leaves {
+		if b.ID == f.Document {
+			continue
+		}
+		s := &segment{cursor: body.Cursor(uint32(b.Runs[0].From)), own: f.element(b.ID), created: f.vertex(b.ID).created}
+		s.isHidden = hidden[s.cursor]
+		s.isGone = s.isHidden && !removed[b.ID] && !f.IsUndone(b.ID.Op())
+		f.addSegment(s)
+		f.markers[b.ID.Op()] = append(f.markers[b.ID.Op()], s)
+	}
+}
+
+func (l *Layout) addSegment(s *segment) {
+	s.index = len(l.segments)
+	s.root = s
+	s.own.segment = s
+	l.segments = append(l.segments, s)
+}
+
+// Survives reports whether the layout is still that of its line after another operation, provided that this neither makes
+// nor accepts a proposal.
+func (l *Layout) Survives(o *op.Operation) bool {
+	for i := range o.Mutations {
+		m := &o.Mutations[i]
+		if m.Code == op.SetAdd && m.Element == l.Document && isChange(m.Value) ||
+			m.Code == op.CreateNode && (m.Type == BlockType || m.Type == SectionType) {
+			return false
+		}
+	}
+	return !slices.ContainsFunc(EditsOf(o, l.Document), func(e op.TextEdit) bool {
+		if e.Insert {
+			return strings.ContainsFunc(e.Text, IsMarker)
+		}
+		return slices.ContainsFunc(l.markers[e.At.Op], func(s *segment) bool {
+			return binary.BigEndian.Uint32(s.cursor[len(op.ID{}):])-e.At.Offset < e.N
+		})
+	})
+}

@@ -1,0 +1,55 @@
+package editor
+
+import (
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// maxSectionMutations is the size up to which a draft takes changes of Sections. Further headings only change in the text.
+const maxSectionMutations = 200
+
+// sectionOf returns the Section of a leaf, and whether it is live. A leaf that has become a heading, or has come back, has a
+// Section whose block_of leads to it. Without any, the result is the leaf's id.
+func sectionOf(s *kit.Space, b *document.Block) (op.Element, bool) {
+	switch {
+	case s.TypeOf(b.ID) == document.SectionType:
+		return b.ID, true
+	case b.Type != document.Heading || s.Schema() < document.ChangesSchema || s.TypeOf(b.ID) == document.DocumentType:
+		return b.ID, false
+	}
+	sections := s.Sources(b.ID, document.BlockOf, document.SectionType)
+	if len(sections) == 0 {
+		return b.ID, false
+	}
+	return sections[0], true
+}
+
+// provideSection gives a heading a Section with its title, if it lacks one.
+func provideSection(s *kit.Space, d *kit.Draft, b *document.Block) {
+	if b.Type != document.Heading || len(d.Mutations) >= maxSectionMutations || s.TypeOf(b.ID) == document.DocumentType {
+		return
+	}
+	section, live := sectionOf(s, b)
+	if !live {
+		document.CreateBlock(&d.Draft, b.Type, b.Attrs, b.ID, b.Text)
+	} else if s.Text(section, document.Title) != document.AsTitle(b.Text) {
+		d.Set(section, document.Title, document.AsTitle(b.Text))
+	}
+}
+
+// retitle keeps the title of a Section, which links to it show, equal to its heading in the main line.
+func (e *blockEdit) retitle(b *document.Block, text string) {
+	section, live := sectionOf(e.space, b)
+	if e.onMain() && live {
+		e.draft.Set(section, document.Title, document.AsTitle(text))
+	}
+}
+
+// retire deletes the Section of a heading that leaves the main line, so that links to it say so.
+func (e *blockEdit) retire(b *document.Block) {
+	section, live := sectionOf(e.space, b)
+	if e.onMain() && live && len(e.draft.Mutations) < maxSectionMutations {
+		e.draft.Delete(section)
+	}
+}

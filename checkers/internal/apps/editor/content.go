@@ -18,20 +18,19 @@ type given struct {
 
 // content is what the JSON of a request must become.
 type content struct {
-	leaves  []leaf
-	blocks  int
-	invalid bool
+	leaves     []leaf
+	blocks     int
+	maxNesting int
+	invalid    bool
 }
 
 // parseContent reads a doc, or one block, that goes at the end of a path. why says why it must be refused.
-func parseContent(text string, path []block, needsDoc bool) (leaves []leaf, why string) {
-	var root given
-	decoder := json.NewDecoder(strings.NewReader(text))
-	decoder.DisallowUnknownFields()
-	if !json.Valid([]byte(text)) || decoder.Decode(&root) != nil || needsDoc && root.Type != "doc" {
+func parseContent(s *apps.Scene, text string, path []block, needsDoc bool) (leaves []leaf, why string) {
+	root, ok := decodeGiven(text)
+	if !ok || needsDoc && root.Type != "doc" {
 		return nil, "its content is no ProseMirror JSON"
 	}
-	var c content
+	c := content{maxNesting: nestingIn(s)}
 	if root.Type != "doc" {
 		c.add(root, path)
 	} else {
@@ -39,6 +38,37 @@ func parseContent(text string, path []block, needsDoc bool) (leaves []leaf, why 
 			slices.ContainsFunc(root.Content, func(n given) bool { return !allows("doc", n.Type) })
 		c.addAll("doc", root.Content, path)
 	}
+	if c.invalid || len(c.leaves) == 0 || c.weight() > maxWeight {
+		return nil, "its content breaks the schema or a limit"
+	}
+	return c.leaves, ""
+}
+
+func decodeGiven(text string) (root given, ok bool) {
+	decoder := json.NewDecoder(strings.NewReader(text))
+	decoder.DisallowUnknownFields()
+	ok = json.Valid([]byte(text)) && decoder.Decode(&root) == nil
+	return root, ok
+}
+
+// parseChain reads blocks of which each holds only the next.
+func parseChain(text string) (chain []block, ok bool) {
+	for n, ok := decodeGiven(text); ok && len(chain) < 20; n = n.Content[0] {
+		node, valid := typed(n.Type, n.attrs())
+		chain = append(chain, block{kind: n.Type, node: node, token: new(bool)})
+		if !valid || n.Text != "" || len(n.Marks) > 0 || len(n.Content) > 1 {
+			break
+		}
+		if len(n.Content) == 0 {
+			return chain, true
+		}
+	}
+	return nil, false
+}
+
+const maxWeight = 220
+
+func (c *content) weight() int {
 	ranges := 0
 	for _, l := range c.leaves {
 		previous := map[string]bool{}
@@ -53,10 +83,7 @@ func parseContent(text string, path []block, needsDoc bool) (leaves []leaf, why 
 			previous = current
 		}
 	}
-	if c.invalid || len(c.leaves) == 0 || 4*c.blocks+2*ranges > 220 {
-		return nil, "its content breaks the schema or a limit"
-	}
-	return c.leaves, ""
+	return 4*c.blocks + 2*ranges
 }
 
 // attrs converts a node's attributes to CBOR. JSON has one type for integers and other numbers.
@@ -93,7 +120,7 @@ func (c *content) addAll(container string, children []given, path []block) {
 	if empty && allows(container, "paragraph") ||
 		!empty && container == "listItem" && (c.leaves[start].kind != "paragraph" || len(c.leaves[start].path) > len(path)) {
 		c.leaves = slices.Insert(c.leaves, start, paragraph)
-		c.invalid = c.invalid || !allows(containerOf(path), "paragraph") || len(path) > maxNesting
+		c.invalid = c.invalid || !allows(containerOf(path), "paragraph") || len(path) > c.maxNesting
 		c.blocks++
 	}
 }
@@ -107,10 +134,10 @@ func containerOf(path []block) string {
 
 func (c *content) add(n given, path []block) {
 	node, valid := typed(n.Type, n.attrs())
-	if c.invalid = c.invalid || !valid || !allows(containerOf(path), n.Type) || len(path) > maxNesting || n.Text != "" || len(n.Marks) > 0; c.invalid {
+	if c.invalid = c.invalid || !valid || !allows(containerOf(path), n.Type) || len(path) > c.maxNesting || n.Text != "" || len(n.Marks) > 0; c.invalid {
 		return
 	}
-	l, start := leaf{block: block{kind: n.Type, node: node}, path: path}, len(c.leaves)
+	l, start := leaf{block: block{kind: n.Type, node: node, token: new(bool)}, path: path}, len(c.leaves)
 	if isTextBlock(n.Type) {
 		for _, child := range n.Content {
 			l.chars = append(l.chars, c.inline(child)...)

@@ -4,6 +4,7 @@ package editor
 
 import (
 	"maps"
+	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
@@ -19,13 +20,16 @@ func App() apps.App {
 		Name: "editor", Types: types(), Writes: writes(), Invariants: invariants(),
 		Meanings: apps.Meanings{
 			"document":   "the document",
-			"op":         "insert, delete, split, merge, annotate or type",
+			"op":         "insert, delete, split, merge, annotate or type; from release 5 also " + strings.Join(strings.Fields(laterOps), ", "),
 			"block":      "the block",
 			"at":         "a position in the block's text, in characters",
 			"length":     "how many characters to mark, or to replace",
 			"text":       "for type: the text to insert",
-			"content":    "for insert: a block, or a doc with several, as a text of ProseMirror JSON",
-			"before":     "for insert: put the content before the block, not after it",
+			"content":    "as a text of ProseMirror JSON: for insert, a block or a doc with several; for retype, wrap and reparent, the new type or containers; for insert_column, a row with the cells",
+			"last":       "for wrap, indent, outdent and reparent: a later sibling, up to which all blocks change",
+			"to":         "for move: the new sibling; for reparent: the new container",
+			"edits":      "the user's own edits, by the ids of their operations",
+			"before":     "for insert, insert_column and move: before the block, not after it",
 			"mark":       "for annotate: link, bold, code, italic, strike or underline",
 			"href":       "for annotate: where a link leads",
 			"remove":     "for annotate: remove the mark",
@@ -53,6 +57,12 @@ func App() apps.App {
 				About:     "Shows the vertices and relations of a document's main line.",
 				ForAgents: true,
 				Required:  document, Render: subgraph,
+			},
+			"view_deleted_blocks": {
+				About:    "Lists the deletions of blocks, with the text that restore_blocks would bring back. Needs release 5.",
+				Meanings: apps.Meanings{"limit": "how many of the newest to show; 50 by default"},
+				Since:    changesSchema, ForAgents: true,
+				Required: document, Optional: apps.Fields{"limit": limit}, Render: viewDeletedBlocks,
 			},
 			"compare_versions": {
 				About: "Lists the blocks that differ between two lines of a document.",
@@ -115,10 +125,10 @@ func writes() map[string]apps.WriteSpec {
 		maps.Copy(b, a)
 		return b
 	}
-	blockOp := apps.Fields{"document": id, "block": id, "op": apps.OneOf("insert", "delete", "split", "merge", "annotate", "type")}
+	blockOp := apps.Fields{"document": id, "block": id, "op": apps.OneOf(strings.Fields("insert delete split merge annotate type " + laterOps)...)}
 	details := apps.Fields{
 		"at": position, "length": position, "text": apps.TextOf(0, 16<<10), "content": content, "before": apps.Boolean,
-		"mark": apps.OneOf(markNames()...), "href": apps.TextOf(1, 2048), "remove": apps.Boolean,
+		"mark": apps.OneOf(markNames()...), "href": apps.TextOf(1, 2048), "remove": apps.Boolean, "last": id, "to": id,
 	}
 	attached := func(vertexType, relation string) apps.WriteSpec {
 		return apps.WriteSpec{
@@ -162,6 +172,14 @@ func writes() map[string]apps.WriteSpec {
 			Names:    inDocument,
 			Denial:   badBlockOp,
 			Effect:   edited,
+		},
+		"undo_edit": toggling(undo).Described("Takes back edits of the user's own, by default the newest. Needs release 5.", nil),
+		"redo_edit": toggling(redo).Described("Makes undone edits count again, by default those of the last undo. Needs release 5.", nil),
+		"restore_blocks": {
+			About:    "Takes back any user's deletion of blocks. Needs release 5.",
+			Meanings: apps.Meanings{"edit": "the deletion, as view_deleted_blocks names it"},
+			Since:    changesSchema, Required: apps.Fields{"document": id, "edit": apps.BytesOf(32)}, Names: inDocument,
+			Denial: noDeletion, Effect: restored,
 		},
 		"lock_logical_section": {
 			About:    "Shows others that the user works on a section. It prevents no edit.",

@@ -2,6 +2,7 @@ package editor
 
 import (
 	"crypto/sha256"
+	"encoding/binary"
 	"maps"
 	"slices"
 
@@ -17,18 +18,30 @@ type block struct {
 	id   apps.ID // zero for one that a request is expected to create
 	kind string
 	node apps.Object // its type and attributes
+
+	token  *bool   // tells apart the blocks that a request is expected to create
+	column apps.ID // of a cell
 }
 
 // leaf is a block with a marker, or the text before the first marker, which has the document's id.
 type leaf struct {
 	block
-	path  []block // its containers, outermost first
-	chars []char
+	path     []block // its containers, outermost first
+	chars    []char
+	runs     [][2]int // the ranges of the body that it has
+	marker   cursor
+	segments []apps.ID // the markers of its runs
+
+	placeholder bool
 }
+
+// cursor names a character.
+type cursor = [model.CursorBytes]byte
 
 type char struct {
 	value    rune
-	position int                    // in the body
+	position int // in the body
+	inserter *model.Operation
 	marks    map[string]apps.Object // by name
 }
 
@@ -47,15 +60,26 @@ func (l leaf) within(id apps.ID) bool {
 
 // state is one line of a document.
 type state struct {
-	leaves    []leaf
-	cursors   [][model.CursorBytes]byte // after each number of characters
-	positions map[[model.CursorBytes]byte]int
+	leaves  []leaf
+	visible []cursor          // the characters of the body
+	places  map[cursor][2]int // the range of the body that each character takes, which is empty if it is hidden
+	history *history
 }
 
 func newBlock(id apps.ID, kind string, attrs apps.Values) block {
 	node, _ := typed(kind, attrs)
-	return block{id, kind, node}
+	return block{id: id, kind: kind, node: node, token: newToken(id)}
 }
+
+func newToken(id apps.ID) *bool {
+	if id != (apps.ID{}) {
+		return nil
+	}
+	return new(bool)
+}
+
+// is reports whether two blocks are the same one.
+func (b block) is(other block) bool { return b.id == other.id && b.token == other.token }
 
 // pastOf returns the operations in the causal past of the one that created an element.
 func pastOf(s *apps.Scene, e apps.ID) map[*model.Operation]bool {
@@ -99,56 +123,80 @@ func rebuild(s *apps.Scene, document, line apps.ID) state {
 
 // rebuildWithin returns a line as some operations make it, or as all do if past is nil.
 func rebuildWithin(s *apps.Scene, document, line apps.ID, past map[*model.Operation]bool) state {
-	pending, accepted := map[*model.Operation]bool{}, map[apps.ID]map[*model.Operation]bool{}
-	for _, r := range s.Graph.Incoming(document, "change_to") {
-		proposal, o := s.Graph.Source(r), s.Graph.Creator(r)
-		if accepted[proposal] == nil {
-			accepted[proposal] = acceptedBy(s, proposal, past)
-		}
-		pending[o] = pending[o] || proposal != line && !accepted[proposal][o]
-	}
-	ops, _ := s.Graph.Set.SpecOps(s.Graph.State)
-	for i := range ops {
-		o := s.History.Ops[ops[i].ID]
-		ops[i].Void = ops[i].Void || pending[o] || past != nil && !past[o]
-	}
-	return read(s, document, ops)
+	return newHistory(s, document, line, past).read()
 }
 
-// read cuts a document's body at its markers. The specs have folded the same operations before, so they give no error.
-func read(s *apps.Scene, document apps.ID, ops []spec.Op) (x state) {
+// read cuts a document's body at its markers, and in schema 5 applies the recorded changes to the result. The specs have
+// folded the same operations before, so they give no error.
+func (h *history) read() state {
+	s, document := h.scene, h.document
+	ops := h.specOps()
 	text, _ := spec.Text(ops, document, "body")
 	marks, _ := spec.Marks(ops, document, "body")
-	cursors, positions, _ := spec.Cursors(ops, document, "body")
-	x = state{[]leaf{{block: newBlock(document, "paragraph", nil)}}, cursors, positions}
-	for i, value := range []rune(text) {
-		if index := value - 0xF0000; 0 <= index && index < 256 {
-			id := apps.ID(append(slices.Clone(cursors[i+1][:32]), byte(index)))
-			if l, ok := x.leafAt(s, document, id); ok {
+	all, _, _ := spec.Layout(ops, document, "body")
+	values, named, hidden := []rune(text), h.namedMarkers(), map[cursor]bool{}
+	x := state{leaves: []leaf{{block: newBlock(document, "paragraph", nil), runs: [][2]int{{0, 0}}}}, places: map[cursor][2]int{{}: {}}, history: h}
+	position := 0
+	for _, c := range all {
+		at, i := cursorOf(c.Op, c.Offset), len(x.visible)
+		value, isNamed := named[at]
+		x.places[at] = [2]int{position, position}
+		if c.Hidden && !isNamed {
+			continue
+		}
+		position++
+		x.places[at] = [2]int{position - 1, position}
+		hidden[at] = c.Hidden
+		if !c.Hidden {
+			value = values[i]
+			x.visible = append(x.visible, at)
+		}
+		if value>>8 == markerPlane {
+			l, ok := x.leafAt(s, document, markedBy(at, value))
+			if ok {
+				l.marker = at
+				l.runs = [][2]int{{position, position}}
 				x.leaves = append(x.leaves, l)
 				continue
 			}
 			value = '\uFFFD'
 		}
-		c := char{value, i, map[string]apps.Object{}}
+		character := char{value, position - 1, s.History.Ops[c.Op], map[string]apps.Object{}}
 		for _, m := range marks {
 			if m.From <= i && i < m.To && slices.Contains(markNames(), m.Name) {
-				c.marks[m.Name], _ = typed(m.Name, markAttrs(s, document, m.Value))
+				character.marks[m.Name], _ = typed(m.Name, markAttrs(s, document, m.Value))
 			}
 		}
 		last := &x.leaves[len(x.leaves)-1]
-		last.chars = append(last.chars, c)
+		last.chars = append(last.chars, character)
+		last.runs[0][1] = position
+	}
+	if hasChanges(s) {
+		x.leaves = newLayout(h, x, hidden).leaves()
 	}
 	x.leaves = withoutEmptyLead(x.leaves, document)
 	return x
 }
 
+// markerPlane is a marker without its last byte.
+const markerPlane = 0xF00
+
+func markedBy(at cursor, marker rune) apps.ID {
+	return apps.ID(append(slices.Clone(at[:32]), byte(marker)))
+}
+
+func cursorOf(inserter [32]byte, offset uint64) (c cursor) {
+	copy(c[:], inserter[:])
+	binary.BigEndian.PutUint32(c[32:], uint32(offset))
+	return c
+}
+
 // withoutEmptyLead drops the leaf that has the document's id, if it has no text and is not the only one.
 func withoutEmptyLead(leaves []leaf, document apps.ID) []leaf {
-	if len(leaves) > 1 && leaves[0].id == document && len(leaves[0].chars) == 0 {
-		return leaves[1:]
+	if len(leaves) == 1 {
+		return leaves
 	}
-	return leaves
+	return slices.DeleteFunc(slices.Clone(leaves), func(l leaf) bool { return l.id == document && len(l.chars) == 0 })
 }
 
 func markAttrs(s *apps.Scene, document apps.ID, value cbor.RawMessage) apps.Values {
@@ -167,17 +215,26 @@ func (x state) leafAt(s *apps.Scene, document, id apps.ID) (l leaf, ok bool) {
 	if !ok || !isLeaf(b.kind) || slices.ContainsFunc(x.leaves, func(l leaf) bool { return l.within(id) }) {
 		return l, false
 	}
-	path, inner := []block{}, b
-	for ; ok && parent != document; path = slices.Insert(path, 0, inner) {
+	path, ok := x.pathOf(s, document, b, parent)
+	return leaf{block: b, path: path}, ok || b.kind != "tableRow"
+}
+
+// pathOf returns the containers in which a block was created, if they lead to the document as the schema allows.
+func (x state) pathOf(s *apps.Scene, document apps.ID, inner block, parent apps.ID) (path []block, ok bool) {
+	most := nestingIn(s)
+	if hasChanges(s) {
+		most = 1000 // the containers may have moved since
+	}
+	for ok = true; ok && parent != document; path = slices.Insert(path, 0, inner) {
 		child := inner.kind
 		inner, parent, ok = blockOf(s, parent)
-		ok = ok && allows(inner.kind, child) && len(path) < maxNesting &&
+		ok = ok && allows(inner.kind, child) && len(path) < most &&
 			!slices.ContainsFunc(x.leaves, func(l leaf) bool { return l.id == inner.id })
 	}
 	if !ok || !allows("doc", inner.kind) {
-		return leaf{block: b}, b.kind != "tableRow"
+		return nil, false
 	}
-	return leaf{block: b, path: path}, true
+	return path, true
 }
 
 // blockOf returns a block and its container from the three mutations that create it.

@@ -38,6 +38,8 @@ func statusOf(s *apps.Scene, proposal apps.ID) string {
 	switch {
 	case accepted && s.Is(proposal, "Branch"):
 		return "merged"
+	case accepted && superseded(s, documentOf(s, proposal))[proposal]:
+		return "superseded"
 	case accepted:
 		return "accepted"
 	case rejected:
@@ -102,13 +104,18 @@ func viewDocument(s *apps.Scene, f apps.Values) apps.Object {
 	}
 	var blocks, sections []apps.Object
 	walk(x.leaves, 0, e, func(b block, parent apps.ID, text string) {
-		blocks = append(blocks, apps.Object{"block": b.id, "type": b.kind, "parent": parent, "text": text, "links": s.Links(b.id)})
+		card := apps.Object{"block": b.id, "type": b.kind, "parent": parent, "text": text, "links": s.Links(b.id)}
+		if isPlaceholder(b) {
+			card["placeholder"] = true
+		}
+		blocks = append(blocks, card)
 		if b.kind == "heading" {
+			section := sectionOf(s, b.id)
 			var locks []apps.Object
-			for _, lock := range s.Sources(b.id, "lock_on", "SectionLock") {
+			for _, lock := range s.Sources(section, "lock_on", "SectionLock") {
 				locks = append(locks, apps.Object{"lock": lock, "holder": s.Creator(lock)})
 			}
-			sections = append(sections, apps.Object{"section": b.id, "title": text, "level": b.node["attrs"].(apps.Object)["level"], "locks": locks})
+			sections = append(sections, apps.Object{"section": section, "title": text, "level": b.node["attrs"].(apps.Object)["level"], "locks": locks})
 		}
 	})
 	return apps.Object{
@@ -131,22 +138,50 @@ func viewDocument(s *apps.Scene, f apps.Values) apps.Object {
 	}
 }
 
-// quote returns the first block of a comment's range, or nil, and the beginning of the text in that range.
+func isPlaceholder(b block) bool { return isDerived(b.id) && !isWrapper(b.kind) }
+
+// sectionOf returns the Section of a heading: itself, or the oldest that belongs to it.
+func sectionOf(s *apps.Scene, heading apps.ID) apps.ID {
+	sections := s.Sources(heading, "block_of", "Section")
+	if !hasChanges(s) || s.Is(heading, "Section", "Document") || len(sections) == 0 {
+		return heading
+	}
+	return sections[0]
+}
+
+// quote returns the first block of a comment's range, or nil, and the beginning of the text in that range. Within one leaf the
+// range follows that leaf's text, and otherwise the body.
 func (x state) quote(s *apps.Scene, comment apps.ID) (first any, quote string) {
-	var bounds []int
+	var ends [][2]int
 	for _, prop := range []string{"from", "to"} {
-		if cursor := apps.As[[]byte](s.Graph.Register(comment, prop)); len(cursor) == model.CursorBytes {
-			if position, known := x.positions[[model.CursorBytes]byte(cursor)]; known {
-				if prop == "from" && position > 0 && bytes.Equal(x.cursors[position][:], cursor) {
-					position-- // the first character is visible, and is part of the range
-				}
-				bounds = append(bounds, position)
-			}
+		named := apps.As[[]byte](s.Graph.Register(comment, prop))
+		if len(named) != model.CursorBytes {
+			return nil, ""
 		}
+		place, known := x.places[cursor(named)]
+		if !known {
+			return nil, ""
+		}
+		ends = append(ends, place)
+	}
+	leaves := x.leaves
+	for _, l := range x.leaves {
+		from, to := l.offsetOf(ends[0]), l.offsetOf(ends[1])
+		if from < 0 || to < 0 {
+			continue
+		}
+		to += ends[1][1] - ends[1][0]
+		if from < to {
+			return l.id, shortened(leaf{chars: l.chars[from:to]}.text())
+		} else if from == to {
+			return nil, ""
+		}
+		leaves = []leaf{l}
+		break
 	}
 	var parts []string
-	for _, l := range x.leaves {
-		l.chars = slices.DeleteFunc(slices.Clone(l.chars), func(c char) bool { return len(bounds) < 2 || c.position < bounds[0] || c.position >= bounds[1] })
+	for _, l := range leaves {
+		l.chars = slices.DeleteFunc(slices.Clone(l.chars), func(c char) bool { return c.position < ends[0][0] || c.position >= ends[1][1] })
 		if len(l.chars) > 0 {
 			if parts = append(parts, l.text()); first == nil {
 				first = l.id
@@ -154,6 +189,17 @@ func (x state) quote(s *apps.Scene, comment apps.ID) (first any, quote string) {
 		}
 	}
 	return first, shortened(strings.Join(parts, "\n"))
+}
+
+// offsetOf returns where a range of the body starts in a leaf's text, or -1.
+func (l leaf) offsetOf(place [2]int) (offset int) {
+	for _, run := range l.runs {
+		if run[0] <= place[0] && place[1] <= run[1] {
+			return offset + place[0] - run[0]
+		}
+		offset += run[1] - run[0]
+	}
+	return -1
 }
 
 // shortened returns the characters of a text that fit in 200 bytes.
@@ -175,7 +221,7 @@ func subgraph(s *apps.Scene, f apps.Values) apps.Object {
 	if s.Is(e, "Document") {
 		vertices = append(vertices, apps.Object{"vertex": e, "type": "Document", "text": s.Text(e, "title")})
 		walk(rebuild(s, e, e).leaves, 0, e, func(b block, parent apps.ID, text string) {
-			if b.id != e {
+			if b.id != e && !isPlaceholder(b) {
 				add(b.id, b.vertexType(), text, "block_of", parent)
 			}
 		})
@@ -195,6 +241,7 @@ func comparison(s *apps.Scene, f apps.Values) apps.Object {
 	if !hasFrom || !hasTo {
 		from, to = state{}, state{}
 	}
+	from.leaves, to.leaves = withoutPlaceholders(from.leaves), withoutPlaceholders(to.leaves)
 	var changes []apps.Object
 	note := func(l leaf, change string, before, after leaf) {
 		changes = append(changes, apps.Object{"block": l.id, "type": l.kind, "change": change, "before": before.text(), "after": after.text()})
@@ -209,11 +256,25 @@ func comparison(s *apps.Scene, f apps.Values) apps.Object {
 			note(l, "added", leaf{}, l)
 		} else if old := from.leaves[i]; old.text() != l.text() {
 			note(l, "edited", old, l)
-		} else if isTextBlock(l.kind) && !bytes.Equal(apps.EncodeView(inline(old)), apps.EncodeView(inline(l))) {
+		} else if isTextBlock(l.kind) && !bytes.Equal(apps.EncodeView(inline(old)), apps.EncodeView(inline(l))) ||
+			!bytes.Equal(apps.EncodeView(old.node), apps.EncodeView(l.node)) {
 			note(l, "formatted", old, l)
+		} else if hasChanges(s) && (leafBefore(from, to, l.id) != leafBefore(to, from, l.id) ||
+			!slices.EqualFunc(old.path, l.path, func(a, b block) bool { return a.kind == b.kind })) {
+			note(l, "moved", old, l)
 		}
 	}
 	return apps.Object{"document": f.Element("document"), "exists": hasFrom && hasTo, "changes": changes}
+}
+
+// leafBefore returns the leaf before another in a line, among those that a second line has too.
+func leafBefore(x, other state, id apps.ID) (before apps.ID) {
+	for _, l := range x.leaves[:indexOf(x.leaves, id)] {
+		if indexOf(other.leaves, l.id) >= 0 {
+			before = l.id
+		}
+	}
+	return before
 }
 
 // indexOf returns the index of the first leaf that is a block or inside it, or -1.

@@ -11,12 +11,12 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
 
-func newContent(f apps.Values) ([]leaf, string) {
-	return parseContent(cmp.Or(f.Text("content"), `{"type":"doc"}`), nil, true)
+func newContent(s *apps.Scene, f apps.Values) ([]leaf, string) {
+	return parseContent(s, cmp.Or(f.Text("content"), `{"type":"doc"}`), nil, true)
 }
 
-func badDocument(_ *apps.Scene, f apps.Values) string {
-	_, why := newContent(f)
+func badDocument(s *apps.Scene, f apps.Values) string {
+	_, why := newContent(s, f)
 	return why
 }
 
@@ -25,23 +25,28 @@ func created(_, after *apps.Scene, f apps.Values, o *model.Operation) string {
 	if !after.Is(e, "Document") || after.Text(e, "title") != f.Text("title") {
 		return "that creates no document with the title"
 	}
-	want, _ := newContent(f)
+	want, _ := newContent(after, f)
 	return difference(want, rebuild(after, e, e).leaves)
 }
 
 // difference says how a line differs from the expected one, or returns "". An expected block without an id is a new one,
-// and an expected character without a map of marks was typed, and may have any.
+// and an expected character without a map of marks was typed, and may have any. Placeholders do not count.
 func difference(want, got []leaf) string {
+	want, got = withoutPlaceholders(want), withoutPlaceholders(got)
 	if len(want) != len(got) {
 		return fmt.Sprintf("that leaves %d leaf blocks instead of %d", len(got), len(want))
 	}
 	same := func(w, g block) bool {
-		return (w.id == apps.ID{} || w.id == g.id) && bytes.Equal(apps.EncodeView(w.node), apps.EncodeView(g.node))
+		return (w.id == apps.ID{} || isDerived(w.id) || w.id == g.id) && bytes.Equal(apps.EncodeView(w.node), apps.EncodeView(g.node))
 	}
 	for i, w := range want {
 		g := got[i]
 		if !same(w.block, g.block) || !slices.EqualFunc(w.path, g.path, same) || w.text() != g.text() {
 			return fmt.Sprintf("that leaves the %s %.60q at depth %d instead of the %s %.60q at depth %d", g.kind, g.text(), len(g.path), w.kind, w.text(), len(w.path))
+		}
+		if i > 0 && sharedDepth(want[i-1], w) != sharedDepth(got[i-1], g) {
+			return fmt.Sprintf("that leaves the %s %.60q in %d containers of the leaf before it, instead of %d",
+				g.kind, g.text(), sharedDepth(got[i-1], g), sharedDepth(want[i-1], w))
 		}
 		for k, c := range w.chars {
 			if a, b := w.shownMarks(c), g.shownMarks(g.chars[k]); c.marks != nil && !bytes.Equal(apps.EncodeView(a), apps.EncodeView(b)) {
@@ -50,6 +55,18 @@ func difference(want, got []leaf) string {
 		}
 	}
 	return ""
+}
+
+func withoutPlaceholders(leaves []leaf) []leaf {
+	return slices.DeleteFunc(slices.Clone(leaves), func(l leaf) bool { return l.placeholder })
+}
+
+// sharedDepth returns the number of containers that are around both of two leaves.
+func sharedDepth(a, b leaf) (n int) {
+	for n < min(len(a.path), len(b.path)) && a.path[n].is(b.path[n]) {
+		n++
+	}
+	return n
 }
 
 // lineFor returns the line that a block operation starts from.
@@ -64,7 +81,7 @@ func badBlockOp(s *apps.Scene, f apps.Values) string {
 	if branch := f.Element("branch"); f.Has("branch") && (documentOf(s, branch) != f.Element("document") || statusOf(s, branch) != "open") {
 		return "its branch is no open one of the document"
 	}
-	_, why := perform(rebuild(s, f.Element("document"), lineFor(f)).leaves, f)
+	_, why := perform(s, rebuild(s, f.Element("document"), lineFor(f)).leaves, f)
 	return why
 }
 
@@ -72,10 +89,7 @@ func badBlockOp(s *apps.Scene, f apps.Values) string {
 // line as it is.
 func edited(before, after *apps.Scene, f apps.Values, o *model.Operation) string {
 	document, line := f.Element("document"), lineFor(f)
-	want, _ := perform(rebuild(before, document, line).leaves, f)
-	if len(want) == 0 {
-		want = []leaf{{block: newBlock(document, "paragraph", nil)}}
-	}
+	want, _ := perform(before, rebuild(before, document, line).leaves, f)
 	if f.Has("title") {
 		if line = model.ElementOf(o, 0); documentOf(after, line) != document || after.Text(line, "title") != f.Text("title") {
 			return "that creates no suggestion with the title"
@@ -88,11 +102,21 @@ func edited(before, after *apps.Scene, f apps.Values, o *model.Operation) string
 		len(after.Links(f.Element("block"))) <= len(before.Links(f.Element("block"))) {
 		return "that adds no Reference"
 	}
-	return difference(withoutEmptyLead(want, document), rebuild(after, document, line).leaves)
+	got := rebuild(after, document, line).leaves
+	want = withoutPlaceholders(want)
+	if len(want) == 0 && len(got) == 1 && got[0].id == document && len(got[0].chars) == 0 {
+		return ""
+	}
+	return difference(withoutEmptyLead(want, document), got)
 }
 
 // perform returns the leaves after a block operation, or why it must be denied.
-func perform(leaves []leaf, f apps.Values) (_ []leaf, why string) {
+func perform(s *apps.Scene, leaves []leaf, f apps.Values) (_ []leaf, why string) {
+	isLater := among(f.Text("op"), laterOps)
+	if !hasChanges(s) && (isLater || f.Has("last") || f.Has("to")) {
+		return nil, "its schema has no such edit"
+	}
+	f = withCurrentIDs(leaves, f)
 	id, document := f.Element("block"), f.Element("document")
 	i := indexOf(leaves, id)
 	if i < 0 {
@@ -100,16 +124,25 @@ func perform(leaves []leaf, f apps.Values) (_ []leaf, why string) {
 	}
 	leaves = slices.Clone(leaves)
 	l := &leaves[i]
+	if l.placeholder && (l.id == id || l.cell() == id) {
+		why = fillPlaceholder(l, f)
+		if why != "" {
+			return nil, why
+		}
+	}
+	if isLater {
+		return restructured(s, leaves, f)
+	}
 	switch f.Text("op") {
 	case "insert":
-		return inserted(leaves, i, f)
+		return inserted(s, leaves, i, f)
 	case "delete":
 		if id == document && len(l.chars) == 0 {
 			return nil, "the document is empty"
 		}
 		return slices.DeleteFunc(leaves, func(l leaf) bool { return l.within(id) }), ""
 	case "merge":
-		if l.id != id || i == 0 || !isTextBlock(l.kind) || !isTextBlock(leaves[i-1].kind) || l.cell() != leaves[i-1].cell() {
+		if l.id != id || id == document || i == 0 || !isTextBlock(l.kind) || !isTextBlock(leaves[i-1].kind) || l.cell() != leaves[i-1].cell() {
 			return nil, "its block cannot be merged"
 		}
 		leaves[i-1].chars = slices.Concat(leaves[i-1].chars, l.chars)
@@ -129,7 +162,7 @@ func perform(leaves []leaf, f apps.Values) (_ []leaf, why string) {
 	case !isTextBlock(l.kind):
 		return nil, "its block cannot be split"
 	}
-	rest := leaf{block{kind: l.kind, node: l.node}, l.path, l.chars[at:]}
+	rest := leaf{block: block{kind: l.kind, node: l.node}, path: l.path, chars: l.chars[at:]}
 	if l.chars = l.chars[:at]; l.kind == "heading" && len(rest.chars) == 0 {
 		rest.block = newBlock(apps.ID{}, "paragraph", nil)
 	}
@@ -139,7 +172,7 @@ func perform(leaves []leaf, f apps.Values) (_ []leaf, why string) {
 // cell returns the innermost table cell around a leaf, or zero.
 func (l leaf) cell() (id apps.ID) {
 	for _, b := range l.path {
-		if among(b.kind, "tableCell tableHeader") {
+		if isCell(b.kind) {
 			id = b.id
 		}
 	}
@@ -154,7 +187,7 @@ func rangeIn(l leaf, f apps.Values) (at, end int, why string) {
 }
 
 // inserted performs an insertion beside the block whose first leaf is at an index.
-func inserted(leaves []leaf, first int, f apps.Values) ([]leaf, string) {
+func inserted(s *apps.Scene, leaves []leaf, first int, f apps.Values) ([]leaf, string) {
 	id, path, at := f.Element("block"), leaves[first].path, first
 	if depth := slices.IndexFunc(path, func(b block) bool { return b.id == id }); depth >= 0 {
 		path = path[:depth]
@@ -167,7 +200,7 @@ func inserted(leaves []leaf, first int, f apps.Values) ([]leaf, string) {
 			at = i + 1
 		}
 	}
-	content, why := parseContent(f.Text("content"), path, false)
+	content, why := parseContent(s, f.Text("content"), path, false)
 	return slices.Insert(leaves, at, content...), why
 }
 
@@ -195,7 +228,9 @@ func annotate(l *leaf, at, end int, f apps.Values) (why string) {
 
 // commentedText returns the text that a new comment is about, or "".
 func commentedText(s *apps.Scene, f apps.Values) string {
-	for _, l := range rebuild(s, f.Element("document"), f.Element("document")).leaves {
+	leaves := rebuild(s, f.Element("document"), f.Element("document")).leaves
+	f = withCurrentIDs(leaves, f)
+	for _, l := range leaves {
 		if at, end, why := rangeIn(l, f); why == "" {
 			return leaf{chars: l.chars[at:end]}.text()
 		}
@@ -252,7 +287,8 @@ func mayBeOutdated(s *apps.Scene, proposal apps.ID) bool {
 		})
 	}
 	document := documentOf(s, proposal)
-	return !slices.Equal(rebuildWithin(s, document, document, pastOf(s, proposal)).cursors, rebuild(s, document, document).cursors)
+	now := rebuild(s, document, document)
+	return !slices.Equal(rebuildWithin(s, document, document, pastOf(s, proposal)).visible, now.visible) || now.history.hasRival(proposal)
 }
 
 // decision describes the request that gives a proposal a status. Afterwards the main line must be the proposal's line if

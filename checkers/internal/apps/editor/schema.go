@@ -34,10 +34,29 @@ func allows(container, kind string) bool {
 	return container == "tableRow" && among(kind, "tableCell tableHeader")
 }
 
-const (
-	maxNesting = 10
-	null       = "\xf6"
-)
+func isList(kind string) bool    { return among(kind, "bulletList orderedList") }
+func isCell(kind string) bool    { return among(kind, "tableCell tableHeader") }
+func isWrapper(kind string) bool { return isList(kind) || among(kind, "blockquote listItem") }
+
+// mayBecome reports whether a block may change from one type to another.
+func mayBecome(from, to string) bool {
+	return from == to || isTextBlock(from) && isTextBlock(to) || isList(from) && isList(to) || isCell(from) && isCell(to)
+}
+
+// changesSchema is the schema in which operations record what they mean for a document's structure.
+const changesSchema = 5
+
+func hasChanges(s *apps.Scene) bool { return s.Schema() >= changesSchema }
+
+// nestingIn returns the most containers around a leaf.
+func nestingIn(s *apps.Scene) int {
+	if hasChanges(s) {
+		return 20
+	}
+	return 10
+}
+
+const null = "\xf6"
 
 // attribute is the default of an attribute, and the test for its other values. Null is valid for all: it is a value of a
 // text, and means the default otherwise.

@@ -189,13 +189,14 @@ var bannedMethods = []struct {
 // them is checked.
 func constants() map[string]string {
 	return map[string]string{
-		"node/step.noteNames":             "names of constants, indexed by them",
-		"node.router":                     "all nodes share it; it is immutable",
-		"node/internal/kinds.table":       "it is read for every operation that a node applies",
-		"node/internal/codec.decoders":    "modes are immutable, and built once",
-		"node/internal/codec.encoder":     "likewise",
-		"node/internal/codec.viewEncoder": "likewise",
-		"planted.listed":                  "what the planted sources use",
+		"node/step.noteNames":                 "names of constants, indexed by them",
+		"node.router":                         "all nodes share it; it is immutable",
+		"node/internal/kinds.table":           "it is read for every operation that a node applies",
+		"node/internal/codec.decoders":        "modes are immutable, and built once",
+		"node/internal/codec.encoder":         "likewise",
+		"node/internal/codec.viewEncoder":     "likewise",
+		"checkers/internal/apps.replyDecoder": "likewise",
+		"planted.listed":                      "what the planted sources use",
 	}
 }
 

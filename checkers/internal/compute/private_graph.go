@@ -168,12 +168,20 @@ func (v *privateTasks) checkGraphAnswer(a *attempt) {
 			p.Fail(t.violation(r.at, a.peer), "honest host %d signed an output of %s for task %s that does not follow from the pinned version: %s",
 				a.peer, a.job.name, t, how)
 		}
+	case v.mayLackSchema(a):
+		p.Skip("the worker's release lacks the job's schema")
 	case v.mayExceedWork(t.space, v.inputs[a.job.input]):
 		p.Skip("job may exceed the limit on work")
 	default:
 		p.Check()
 		p.Fail(t.violation(a.at, a.peer), "honest host %d declined %s of task %s as failed, although the job has an output", a.peer, a.job.name, t)
 	}
+}
+
+// mayLackSchema reports whether an attempt's worker may run a release that is older than the schema of the job.
+func (v *privateTasks) mayLackSchema(a *attempt) bool {
+	in, _ := v.decodeGraphInput(a.task.space, v.inputs[a.job.input])
+	return slices.ContainsFunc(truth.ReleasesOf(v.Truth.Host(a.peer)), func(r truth.Release) bool { return r.Schema < in.Schema })
 }
 
 // mayExceedWork bounds a job's work generously: each step and each condition of a query, or an index, may take two passes

@@ -3,6 +3,8 @@ package node
 import (
 	"fmt"
 	"maps"
+	"runtime"
+	"slices"
 	"strings"
 	"testing"
 
@@ -329,4 +331,47 @@ func TestOlderNodesLoseNothing(t *testing.T) {
 	w.do(ann, "wrap", "ay", as("blockquote"))
 	w.do(cat, "split", "axy", object{"at": 1})
 	expect("c q(a) y", "a xy c")
+}
+
+func TestBranchWithTextInADeletedBlockCannotBeApproved(t *testing.T) {
+	w := newWriters(t)
+	w.create(paragraph("a"), paragraph("b"))
+	branch := w.write(bob, "create_branch", object{"document": w.document, "title": "b"})
+	w.do(bob, "type", "b", object{"branch": branch, "text": "unseen"})
+	w.do(ann, "delete", "b", nil)
+	w.sync()
+	approval := object{"branch": branch, "verdict": "approve"}
+	if _, denial := w.try(ann, "review_branch", approval); !strings.Contains(fmt.Sprint(denial), "restore those blocks") {
+		t.Fatalf("want a denial that says what to do, got %v", denial)
+	}
+	w.undo(ann)
+	w.write(ann, "review_branch", approval)
+}
+
+// TestTypingCostsItsBlock counts what a keystroke allocates in a short document and in one that is 1,000 times as long.
+func TestTypingCostsItsBlock(t *testing.T) {
+	w := newWriters(t)
+	bytesPerKey := func(insertions int) uint64 {
+		w.create(paragraph("first"), paragraph("second"))
+		filler := w.request(ann, "insert", "first", object{"content": block("doc", slices.Repeat([]string{paragraph("seven more words for the long document")}, 50)...)})
+		key := w.request(ann, "type", "second", object{"text": "x"})
+		for range insertions {
+			w.write(ann, "apply_block_op", filler)
+		}
+		var costs []uint64
+		for range 21 {
+			var before, after runtime.MemStats
+			runtime.ReadMemStats(&before)
+			w.write(ann, "apply_block_op", key)
+			runtime.ReadMemStats(&after)
+			costs = append(costs, after.TotalAlloc-before.TotalAlloc)
+		}
+		slices.Sort(costs)
+		return costs[len(costs)/2]
+	}
+	short, long := bytesPerKey(0), bytesPerKey(40)
+	t.Logf("%d bytes with 2 paragraphs, %d with 2,002", short, long)
+	if long > short*3/2 {
+		t.Errorf("a keystroke allocates %d bytes in the long document, and %d in the short one", long, short)
+	}
 }

@@ -53,6 +53,8 @@ func (l leaf) text() string {
 	return string(runes)
 }
 
+func (l leaf) has(c char) bool { return l.offsetOf([2]int{c.position, c.position + 1}) >= 0 }
+
 // within reports whether a leaf is a block or inside it.
 func (l leaf) within(id apps.ID) bool {
 	return l.id == id || slices.ContainsFunc(l.path, func(b block) bool { return b.id == id })
@@ -60,10 +62,11 @@ func (l leaf) within(id apps.ID) bool {
 
 // state is one line of a document.
 type state struct {
-	leaves  []leaf
-	visible []cursor          // the characters of the body
-	places  map[cursor][2]int // the range of the body that each character takes, which is empty if it is hidden
-	history *history
+	leaves    []leaf
+	visible   []cursor          // the characters of the body
+	places    map[cursor][2]int // the range of the body that each character takes, which is empty if it is hidden
+	history   *history
+	concealed []char // in deleted blocks
 }
 
 func newBlock(id apps.ID, kind string, attrs apps.Values) block {
@@ -172,7 +175,13 @@ func (h *history) read() state {
 		last.runs[0][1] = position
 	}
 	if hasChanges(s) {
-		x.leaves = newLayout(h, x, hidden).leaves()
+		shown := newLayout(h, x, hidden).leaves()
+		for _, l := range x.leaves {
+			x.concealed = append(x.concealed, slices.DeleteFunc(slices.Clone(l.chars), func(c char) bool {
+				return slices.ContainsFunc(shown, func(l leaf) bool { return l.has(c) })
+			})...)
+		}
+		x.leaves = shown
 	}
 	x.leaves = withoutEmptyLead(x.leaves, document)
 	return x

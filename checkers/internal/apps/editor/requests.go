@@ -274,7 +274,16 @@ func badReview(s *apps.Scene, f apps.Values) string {
 	if s.Creator(f.Element("branch")) == s.User {
 		return "the branch is the user's own"
 	}
-	return notOpen(s, f.Element("branch"))
+	branch := f.Element("branch")
+	why := notOpen(s, branch)
+	if why != "" || f.Text("verdict") != "approve" {
+		return why
+	}
+	x := rebuild(s, documentOf(s, branch), branch)
+	if slices.ContainsFunc(x.concealed, func(c char) bool { return x.history.proposals[c.inserter] == branch }) {
+		return "the reviewer cannot see all of the branch's text"
+	}
+	return ""
 }
 
 // mayBeOutdated reports whether a branch has a change that each of its reviews missed, or whether a block of a suggestion's

@@ -68,6 +68,33 @@ func isOutdated(s *kit.Space, doc, suggestion op.Element) bool {
 	return end == len(now) || now[end] != before[to]
 }
 
+// hasConcealedText reports whether a branch has typed into blocks that are deleted. That text would come with the blocks if they
+// were restored after the merge, although no reviewer has seen it.
+func hasConcealedText(s *kit.Space, branch line) (found bool) {
+	changes := map[op.ID]bool{}
+	for _, c := range s.Out(branch.id, changeTo, document.DocumentType) {
+		changes[c.Relation.Op()] = true
+	}
+	branch.layout(s).WithTree(s.Graph, func(t *document.Tree, body *crdt.Text) {
+		characters := []rune(body.String())
+		shown := make([]bool, len(characters))
+		for _, leaf := range t.Leaves {
+			for _, r := range leaf.Runs {
+				for i := r.From; i < r.To; i++ {
+					shown[i] = true
+				}
+			}
+		}
+		for i, c := range characters {
+			if !shown[i] && !document.IsMarker(c) {
+				cursor := body.Cursor(uint32(i + 1))
+				found = found || changes[op.ID(cursor[:len(op.ID{})])]
+			}
+		}
+	})
+	return found
+}
+
 // endsBlock reports whether a position is at the end of a leaf.
 func endsBlock(body []character, position int) bool {
 	return position == len(body) || body[position].isMarker

@@ -88,11 +88,15 @@ func checkCurrent(s *kit.Space, doc, proposal op.Element) error {
 }
 
 func reviewBranch(s *kit.Space, a kit.Args, d *kit.Draft) error {
-	if _, err := openProposal(s, a, "branch"); err != nil {
+	doc, err := openProposal(s, a, "branch")
+	if err != nil {
 		return err
 	}
 	if s.Creator(a.Element("branch")) == s.Me {
 		return errors.New("branch is your own; ask another user to review it")
+	}
+	if a.Text("verdict") == approve && hasConcealedText(s, line{doc, a.Element("branch")}) {
+		return errors.New("branch has text in blocks that were deleted, which you cannot see; restore those blocks, or reject the branch")
 	}
 	review := d.Create(reviewType)
 	d.SetGiven(review, a, "verdict", "text")

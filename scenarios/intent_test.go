@@ -39,63 +39,69 @@ func tableRow(left, right string) string {
 	return "{type: tableRow, content: [" + tableCell(left) + ", " + tableCell(right) + "]}"
 }
 
-// TestIntent has a story for each fault of the editor in v0.2, where it must be a known defect. This build must either
-// avoid the fault, or fail.
+// TestIntent has a story for each fault of the editor in v0.2, where it must be a known defect. This build must
+// avoid the fault.
 func TestIntent(t *testing.T) {
 	prices := "[{type: table, content: [" + tableRow("Rope", "10") + ", " + tableRow("Lamp", "20") + "]}]"
+	const emptyRow = "{type: tableRow, content: [{type: tableCell}, {type: tableCell}]}"
 	for _, c := range []struct {
 		name, content string
 		steps         []string
 		violated      []string
-		fixed         bool
 	}{
 		{"rival suggestions", "Pay 10 euros", []string{
 			"at: 3500ms, by: bob, SUGGEST {block: $v.blocks.0.block, op: type, at: 4, length: 2, text: 25}, as: one",
 			"at: 4s, by: cat, SUGGEST {block: $v.blocks.0.block, op: type, at: 4, length: 2, text: 47}, as: two",
 			"by: ann, do: accept_suggestion, with: {suggestion: $one}",
 			"by: ann, do: accept_suggestion, with: {suggestion: $two}, reply: any",
-		}, []string{"rival-suggestions"}, true},
+		}, []string{"rival-suggestions"}},
 		{"rival suggestions accepted concurrently", "Pay 10 euros", []string{
 			"at: 3500ms, by: bob, SUGGEST {block: $v.blocks.0.block, op: type, at: 4, length: 2, text: 25}, as: one",
 			"at: 4s, by: cat, SUGGEST {block: $v.blocks.0.block, op: type, at: 4, length: 2, text: 47}, as: two",
 			"at: 6s, by: ann, do: accept_suggestion, with: {suggestion: $one}",
 			"by: bob, do: accept_suggestion, with: {suggestion: $two}",
-		}, []string{"rival-suggestions"}, false},
+		}, []string{"rival-suggestions"}},
 		{"suggestion in a deleted block", `"Safety\nDo climb alone"`, []string{
 			"by: cat, SUGGEST {block: $v.blocks.1.block, op: type, at: 2, text: ' not'}, as: one",
 			"by: ann, EDIT {block: $v.blocks.1.block, op: delete}",
 			"by: ann, do: accept_suggestion, with: {suggestion: $one}, reply: any",
-		}, []string{"untouched-blocks"}, true},
+		}, []string{"untouched-blocks"}},
 		{"change after the approval", "Fee", []string{
 			"by: cat, do: create_branch, with: {document: $d, title: fee}, as: b",
 			"by: cat, EDIT {branch: $b, block: $v.blocks.0.block, op: type, at: 3, text: ' 10'}",
 			"by: ann, do: review_branch, with: {branch: $b, verdict: approve}",
 			"by: cat, EDIT {branch: $b, block: $v.blocks.0.block, op: type, at: 6, text: '000'}",
 			"by: cat, do: merge_branch, with: {branch: $b}, reply: any",
-		}, []string{"approved-only"}, true},
+		}, []string{"approved-only"}},
 		{"typing in a deleted row", prices, []string{
 			"at: 6s, by: ann, EDIT {block: $v.blocks.6.block, op: delete}",
 			"at: 6s, by: bob, EDIT {block: $v.blocks.10.block, op: type, length: 2, text: 25}",
-		}, []string{"typed-text-in-place", "untouched-blocks"}, false},
+		}, []string{"typed-text-in-place", "untouched-blocks"}},
 		{"a row and a column", prices, []string{
 			"at: 6s, by: ann, EDIT {block: $v.blocks.2.block, op: insert, content: " + tableCell("red") + "}",
 			"by: ann, EDIT {block: $v.blocks.7.block, op: insert, content: " + tableCell("blue") + "}",
 			"by: bob, EDIT {block: $v.blocks.6.block, op: insert, content: " + tableRow("Tent", "30") + "}",
 			"by: bob, do: view_document, with: {document: $d}, at: 8500ms",
-		}, []string{"cells-under-columns", "rectangular-tables"}, false},
+		}, []string{"cells-under-columns", "rectangular-tables"}},
 		{"the same split", "abcd", []string{
 			"at: 6s, by: ann, do: view_document, with: {document: $d}",
 			"at: 6s, by: ann, EDIT {block: $v.blocks.0.block, op: split, at: 2}",
 			"at: 6s, by: bob, do: view_document, with: {document: $d}",
 			"at: 6s, by: bob, EDIT {block: $v.blocks.0.block, op: split, at: 2}",
-		}, []string{"same-change-once"}, false},
+		}, []string{"same-change-once"}},
+		{"the same row", prices, []string{
+			"at: 6s, by: ann, do: view_document, with: {document: $d}",
+			"at: 6s, by: ann, EDIT {block: $v.blocks.1.block, op: insert, content: " + emptyRow + "}",
+			"at: 6s, by: bob, do: view_document, with: {document: $d}",
+			"at: 6s, by: bob, EDIT {block: $v.blocks.1.block, op: insert, content: " + emptyRow + "}",
+		}, []string{"same-change-once"}},
 		{"a merge behind its user's unanswered insertion", `"ab\ncd"`, []string{
 			"at: 4s, by: ann, EDIT {block: $v.blocks.1.block, op: type, text: x}",
 			"at: 6s, by: ann, EDIT {block: $v.blocks.0.block, op: insert, content: ef}",
 			"at: 6s, by: ann, do: view_document, with: {document: $d}",
 			"at: 6s, by: ann, EDIT {block: $v.blocks.1.block, op: merge}",
-		}, nil, true},
-		{"a single cell", prices, []string{"by: ann, EDIT {block: $v.blocks.2.block, op: insert, content: " + tableCell("red") + "}"}, nil, true},
+		}, nil},
+		{"a single cell", prices, []string{"by: ann, EDIT {block: $v.blocks.2.block, op: insert, content: " + tableCell("red") + "}"}, nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			old, _ := passStory(t, editingStory(", build: v0.2", c.content, c.steps...), scenarios.Settings{}).Record.Verdict("intent")
@@ -108,12 +114,7 @@ func TestIntent(t *testing.T) {
 				t.Errorf("known defects of v0.2: %v, want %v", got, c.violated)
 			}
 
-			r := runStory(t, editingStory("", c.content, c.steps...), scenarios.Settings{}).Record
-			now, _ := r.Verdict("intent")
-			got = intentProperties(now.Violations)
-			if c.fixed && r.Outcome != results.Pass || !c.fixed && !slices.Equal(got, c.violated) {
-				t.Errorf("this build: %s, with violations of %v: %s", r.Outcome, got, r.Why)
-			}
+			passStory(t, editingStory("", c.content, c.steps...), scenarios.Settings{})
 		})
 	}
 }

@@ -1,6 +1,7 @@
 package intent
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
@@ -11,19 +12,25 @@ type document struct {
 	id    id
 	space decode.Key
 
-	edits    []*edit
-	typedBy  map[rune][]*edit     // once for each time that an edit types the character
-	creators map[decode.Key]*edit // of blocks, by the beginning of their ids
-	shown    map[id]bool          // the blocks that a view has had, or whose text an edit has changed
-	blocks   []id                 // the same, in the order in which they became known
-	parents  map[id][]id          // every container in which a block has been shown
-	texts    map[id][]rune        // of each block, as it was first shown in the main line
-	tables   map[id]*table
-	firstIn  map[id]*view // the first view of the main line that had each block
+	edits        []*edit
+	toggles      []*toggle
+	holders      map[rune]id          // the block in which each character was first shown in the main line
+	columns      *families            // cells that were shown in one column
+	typedBy      map[rune][]*edit     // once for each time that an edit types the character
+	creators     map[decode.Key]*edit // of blocks, by the beginning of their ids
+	shown        map[id]bool          // the blocks that a view has had, or whose text an edit has changed
+	blocks       []id                 // the same, in the order in which they became known
+	parents      map[id][]id          // every container in which a block has been shown
+	texts        map[id][]rune        // of each block, as it was first shown in the main line
+	tables       map[id]*table
+	kinds        map[id]string // as each block was last shown
+	placeholders map[id]bool   // the paragraphs that were shown in place of a missing cell's; an edit of one creates a block
+	firstIn      map[id]*view  // the first view of the main line that had each block
 }
 
 func newDocument(e id, space decode.Key) *document {
 	return &document{
+		holders: map[rune]id{}, kinds: map[id]string{}, placeholders: map[id]bool{}, columns: &families{next: map[id]id{}},
 		id: e, space: space, typedBy: map[rune][]*edit{}, creators: map[decode.Key]*edit{},
 		firstIn: map[id]*view{}, shown: map[id]bool{}, parents: map[id][]id{}, texts: map[id][]rune{}, tables: map[id]*table{},
 	}
@@ -50,6 +57,8 @@ func (e *edit) mayCount() bool { return !e.denied && (e.proposal == nil || e.pro
 
 func (e *edit) changesText() bool { return e.op == "type" || e.op == "split" || e.op == "merge" }
 
+func (e *edit) inserts() bool { return e.op == "insert" || e.op == "insert_column" }
+
 func (c *Checker) addEdit(r *request) {
 	d, f := r.document, r.fields
 	e := &edit{request: r, op: f.Text("op"), block: f.Element("block"), seen: c.clientOf(r.host).memoryOf(d).last}
@@ -67,7 +76,7 @@ func (c *Checker) addEdit(r *request) {
 	switch e.op {
 	case "type":
 		e.typed = []rune(f.Text("text"))
-	case "insert":
+	case "insert", "insert_column":
 		e.typed = textOfContent(f.Text("content"))
 	}
 	var text []rune
@@ -142,7 +151,7 @@ func (d *document) creator(b id) *edit {
 // mayHaveChanged reports whether some of the edits may have changed the text with which a block was inserted.
 func (d *document) mayHaveChanged(b id, counts func(*edit) bool) bool {
 	creator := d.creator(b)
-	return creator == nil || creator.op != "insert" || slices.ContainsFunc(d.edits, func(e *edit) bool {
+	return creator == nil || !creator.inserts() || d.mayBeUndone(creator) || slices.ContainsFunc(d.edits, func(e *edit) bool {
 		return e.changesText() && (e.block == b || e.op == "merge" && (e.into == b || e.into == id{})) && counts(e)
 	})
 }
@@ -157,8 +166,16 @@ func (d *document) addBlock(b id) {
 func (d *document) learnBlocks(v *view) {
 	for _, b := range v.blocks {
 		d.addBlock(b.id)
+		d.kinds[b.id] = b.kind
+		d.placeholders[b.id] = b.placeholder && holdsText(b.kind)
 		if v.line == d.id && d.firstIn[b.id] == nil {
 			d.firstIn[b.id] = v
+		}
+		for i := 0; v.line == d.id && i < len(b.text); i++ {
+			d.holders[b.text[i]] = cmp.Or(d.holders[b.text[i]], b.id)
+		}
+		if b.kind == "table" {
+			d.learnColumns(v.grid(b.id))
 		}
 		if b.parent != d.id && !slices.Contains(d.parents[b.id], b.parent) {
 			d.parents[b.id] = append(d.parents[b.id], b.parent)
@@ -200,13 +217,13 @@ func (d *document) families() *families {
 			f.join(e.block, e.into)
 		case e.op == "merge":
 			f.unknown = f.unknown || e.mayCount()
-		case e.op == "split" && e.acceptedAt == 0:
+		case e.acceptedAt == 0 && (e.op == "split" || d.placeholders[e.block]):
 			f.unknown = f.unknown || e.mayCount()
 		}
 	}
 	for _, b := range d.blocks {
 		creator := d.creator(b)
-		if creator != nil && creator.op == "split" {
+		if creator != nil && (creator.op == "split" || d.placeholders[creator.block] && holdsText(d.kinds[b])) {
 			f.join(b, creator.block)
 		}
 	}

@@ -43,6 +43,7 @@ type client struct {
 	open    map[uint64]*request // those that may get further replies
 	current *view               // what it was shown, if the host has had no input since
 	memory  map[*document]*memory
+	user    string // the seed with which it signed in
 }
 
 // finding is a violation. It is reported at the end, unless the loss of rights may explain it.

@@ -17,7 +17,8 @@ type request struct {
 	fields apps.Values
 	host   sim.HostID
 	life   uint32
-	number int // among the requests of all hosts
+	user   string // see client
+	number int    // among the requests of all hosts
 
 	document *document
 	basis    *view // what its host showed just before, and still held when it arrived; may be nil
@@ -40,12 +41,13 @@ func (c *Checker) onRequest(e *sim.Event, in *step.Request) {
 	user := c.clientOf(e.Host)
 	c.requests++
 	fields := apps.As[apps.Values](in.Body)
-	r := &request{do: fields.Text("do"), fields: fields, host: e.Host, life: e.Life, number: c.requests, basis: user.current}
+	r := &request{do: fields.Text("do"), fields: fields, host: e.Host, life: e.Life, user: user.user, number: c.requests, basis: user.current}
 	r.document = c.byID[fields.Element("document")]
 	user.current = nil
 	switch r.do {
 	case "sign_in":
 		user.memory = map[*document]*memory{}
+		user.user = string(fields["seed"])
 		return
 	case "grant", "revoke", "delegate", "recall", "begin_epoch":
 		c.rightsChanged[fields.Identity("space")] = true
@@ -53,6 +55,10 @@ func (c *Checker) onRequest(e *sim.Event, in *step.Request) {
 	case "apply_block_op", "suggest_block_op":
 		if r.document != nil {
 			c.addEdit(r)
+		}
+	case "undo_edit", "redo_edit", "restore_blocks":
+		if r.document != nil {
+			r.document.addToggle(r)
 		}
 	case "accept_suggestion", "merge_branch", "review_branch":
 		c.addDecision(r)

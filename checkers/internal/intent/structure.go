@@ -1,6 +1,12 @@
 package intent
 
-import "slices"
+import (
+	"bytes"
+	"maps"
+	"slices"
+
+	"github.com/fxamacker/cbor/v2"
+)
 
 // checkSplits checks the splits that two users made between the same two tokens. If nothing else touched the blocks that
 // they created, there must not be both.
@@ -17,17 +23,76 @@ func (x *inspection) checkSplits() {
 			continue
 		}
 		other := first[gap{e.left, e.right}]
-		if other == nil {
+		if other == nil || d.hasMerge(x.families, e.block) {
 			first[gap{e.left, e.right}] = e
 			continue
 		}
 		x.props.sameChangeOnce.Check()
 		a, b := created[other], created[e]
 		if a != nil && b != nil && len(a.text)*len(b.text) == 0 && x.counts[e.right] > 0 {
-			x.fail(x.props.sameChangeOnce, nil, "shows an empty block between %q and %q, where hosts %d and %d made the same split",
+			x.fail(x.props.sameChangeOnce, []*request{other.request, e.request}, "shows an empty block between %q and %q, where hosts %d and %d made the same split",
 				e.left, e.right, other.host, e.host)
 		}
 	}
+}
+
+// hasMerge reports whether a user has asked to merge a block that may share text with a given one.
+func (d *document) hasMerge(f *families, b id) bool {
+	return slices.ContainsFunc(d.edits, func(e *edit) bool { return e.op == "merge" && !e.denied && f.of(e.block) == f.of(b) })
+}
+
+// checkRepeatedChanges checks the pairs of users who made the same request about a block, and saw the same blocks around it.
+func (x *inspection) checkRepeatedChanges() {
+	var earlier []*edit
+	for _, e := range x.document.edits {
+		if e.op != "wrap" && !e.inserts() || len(e.typed) > 0 || e.basis == nil || e.proposal != nil || e.acceptedAt == 0 {
+			continue
+		}
+		for _, other := range earlier {
+			if e.repeats(other) {
+				x.checkRepetition(other, e)
+			}
+		}
+		earlier = append(earlier, e)
+	}
+}
+
+func (e *edit) repeats(other *edit) bool {
+	sameValue := func(a, b cbor.RawMessage) bool { return bytes.Equal(a, b) }
+	sawOther := slices.ContainsFunc(e.basis.blocks, func(b block) bool { return e.document.creator(b.id) == other })
+	return e.host != other.host && maps.EqualFunc(e.fields, other.fields, sameValue) && !sawOther &&
+		slices.Equal(e.basis.surroundings(e.block), other.basis.surroundings(e.block))
+}
+
+// checkRepetition checks that the view does not have the blocks of both requests, unless somebody has used them since.
+func (x *inspection) checkRepetition(a, b *edit) {
+	d := x.document
+	isMadeBy := func(e *edit) func(block) bool { return func(b block) bool { return d.creator(b.id) == e } }
+	shown := x.blocks
+	if a.op == "wrap" {
+		shown = nil
+		for around := x.view.byID[a.block]; around != nil && around.id != d.id; around = x.view.byID[around.parent] {
+			shown = append(shown, *around)
+		}
+	}
+	isUsed := a.op != "wrap" && slices.ContainsFunc(d.edits, func(e *edit) bool {
+		return !e.denied && slices.ContainsFunc([]*edit{d.creator(e.block), d.creator(e.into)}, func(c *edit) bool { return c == a || c == b })
+	})
+	if isUsed || d.mayBeUndone(a) || d.mayBeUndone(b) || d.placeholders[a.block] || isCell(d.kinds[a.block]) && a.op == "insert" {
+		return
+	}
+	x.props.sameChangeOnce.Check()
+	if slices.ContainsFunc(shown, isMadeBy(a)) && slices.ContainsFunc(shown, isMadeBy(b)) {
+		x.fail(x.props.sameChangeOnce, []*request{a.request, b.request}, "shows the result of the same %s by hosts %d and %d twice", a.op, a.host, b.host)
+	}
+}
+
+// mayBeSuperseded reports whether an edit is a suggestion that may have lost against another for the same blocks.
+func (x *inspection) mayBeSuperseded(e *edit) bool {
+	return e.do == "suggest_block_op" && slices.ContainsFunc(x.document.edits, func(other *edit) bool {
+		isNear := x.families.unknown || other.op == "delete" || x.families.of(other.block) == x.families.of(e.block)
+		return other != e && other.do == e.do && other.mayCount() && isNear
+	})
 }
 
 // checkRivals checks the accepted suggestions that replace the same token.

@@ -3,15 +3,52 @@ package intent
 import (
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// table is what users have seen of one table. A user changes a column with a request for each row, so a table is judged
+// table is what users have seen of one table. A user changes a column with a request for each row, so columns are checked
 // only at the end.
 type table struct {
 	irregular bool   // it was first shown with spanning cells or rows of different lengths
 	columns   [][]id // cells that a user who had changed no cell saw in one column, when their row was new
 	rows      map[id]bool
+}
+
+// hasColumns reports whether the view comes from a node release in which columns have identities.
+func (x *inspection) hasColumns() bool { return truth.SchemaIn(&x.truth.Hosts[x.host-1], x.life) >= 5 }
+
+// checkRectangles checks the tables of such a release, which are rectangular at all times.
+func (x *inspection) checkRectangles() {
+	for _, b := range x.blocks {
+		switch {
+		case b.kind != "table" || !x.hasColumns():
+		case x.spans:
+			x.props.rectangularTables.Skip(skipRagged)
+		default:
+			x.checkRectangle(x.grid(b.id))
+		}
+	}
+}
+
+func (x *inspection) checkRectangle(grid [][]id) {
+	var lengths []int
+	for _, row := range grid {
+		lengths = append(lengths, len(row))
+	}
+	x.props.rectangularTables.Check()
+	if !isRectangular(grid) && !slices.Contains(lengths, 0) { // a row without cells is covered by those above
+		x.fail(x.props.rectangularTables, nil, "shows a table whose rows have %v cells", lengths)
+	}
+}
+
+// learnColumns notes which cells of a table have been shown one above the other.
+func (d *document) learnColumns(grid [][]id) {
+	for _, row := range grid {
+		for k := range min(len(row), len(grid[0])) {
+			d.columns.join(row[k], grid[0][k])
+		}
+	}
 }
 
 // learnTables notes the columns of each row that the view is the first to show.
@@ -39,10 +76,13 @@ func (x *inspection) learnTables() {
 	}
 }
 
-// showsInsertedCell reports whether a grid has a cell that was not created with its row.
+// showsInsertedCell reports whether a grid has a cell whose column the node may not know: one that was not created with its row,
+// nor with its column.
 func (x *inspection) showsInsertedCell(grid [][]id) bool {
 	return slices.ContainsFunc(slices.Concat(grid...), func(cell id) bool {
-		return x.document.creator(cell) != x.document.creator(x.view.byID[cell].parent)
+		creator := x.document.creator(cell)
+		isKnown := x.hasColumns() && (x.view.byID[cell].placeholder || creator != nil && creator.op != "insert")
+		return !isKnown && creator != x.document.creator(x.view.byID[cell].parent)
 	})
 }
 
@@ -63,7 +103,7 @@ func (x *inspection) checkTables() {
 		switch {
 		case t == nil || x.rightsChanged[x.document.space]:
 		case t.irregular || !x.document.changedOnlyWholeLines(b.id):
-			x.props.rectangularTables.Skip(skipRagged)
+			x.props.cellsUnderColumns.Skip(skipRagged)
 		default:
 			x.checkTable(t, x.grid(b.id))
 		}
@@ -71,17 +111,14 @@ func (x *inspection) checkTables() {
 }
 
 func (x *inspection) checkTable(t *table, grid [][]id) {
-	var lengths []int
 	position := map[id]int{}
 	for _, row := range grid {
-		lengths = append(lengths, len(row))
 		for k, cell := range row {
 			position[cell] = k + 1
 		}
 	}
-	x.props.rectangularTables.Check()
-	if !isRectangular(grid) {
-		x.fail(x.props.rectangularTables, nil, "shows a table whose rows have %v cells, although its users changed only whole rows and columns", lengths)
+	if !x.hasColumns() {
+		x.checkRectangle(grid)
 	}
 	for _, column := range t.columns {
 		var positions []int
@@ -92,7 +129,7 @@ func (x *inspection) checkTable(t *table, grid [][]id) {
 		}
 		x.props.cellsUnderColumns.Check()
 		if len(slices.Compact(slices.Clone(positions))) > 1 {
-			x.fail(x.props.cellsUnderColumns, nil, "shows the cells of one column at the positions %v of their rows", positions)
+			x.fail(x.props.cellsUnderColumns, x.document.changesOfStructure(), "shows the cells of one column at the positions %v of their rows", positions)
 		}
 	}
 }

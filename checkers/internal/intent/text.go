@@ -61,8 +61,11 @@ func (x *inspection) check(asked int) {
 	x.checkCounts()
 	x.checkPlaces()
 	x.checkOwnEdits(asked)
+	x.checkUndone(asked)
 	x.checkSplits()
+	x.checkRepeatedChanges()
 	x.checkRivals()
+	x.checkRectangles()
 	x.learnTables()
 	x.memory.last = x.view
 	for _, character := range x.sortedCharacters() {
@@ -95,7 +98,7 @@ func (x *inspection) checkUntouchedBlocks() {
 		}
 		x.props.untouchedBlocks.Check()
 		if !slices.Equal(first, b.text) {
-			x.fail(x.props.untouchedBlocks, nil, "shows %.60q in a %s that had %.60q, and that nobody edited", string(b.text), b.kind, string(first))
+			x.fail(x.props.untouchedBlocks, d.changesOfStructure(), "shows %.60q in a %s that had %.60q, and that nobody edited", string(b.text), b.kind, string(first))
 		}
 	}
 }
@@ -153,7 +156,7 @@ func (x *inspection) isApproved(e *edit, character rune) bool {
 func (x *inspection) checkPlaces() {
 	for _, token := range x.sortedCharacters() {
 		e, at := x.document.typist(token), x.places[token]
-		if e == nil || e.op != "type" || e.block == x.document.id {
+		if e == nil || x.document.holder(token) == x.document.id {
 			continue
 		}
 		if x.families.unknown {
@@ -163,12 +166,47 @@ func (x *inspection) checkPlaces() {
 		x.props.typedInPlace.Check()
 		text := string(at.block.text)
 		switch {
-		case x.families.of(at.block.id) != x.families.of(e.block):
-			x.fail(x.props.typedInPlace, nil, "shows %q in the %s %.60q, but host %d typed it into another block", token, at.block.kind, text, e.host)
-		case x.follows(e.left, token) || x.follows(token, e.right):
-			x.fail(x.props.typedInPlace, nil, "shows %.60q, but host %d typed %q between %q and %q", text, e.host, token, e.left, e.right)
+		case x.families.of(at.block.id) != x.families.of(x.document.holder(token)):
+			x.fail(x.props.typedInPlace, append(x.document.changesOfStructure(), e.request),
+				"shows %q in the %s %.60q, but host %d typed it into another block", token, at.block.kind, text, e.host)
+		case e.op != "type" || !x.follows(e.left, token) && !x.follows(token, e.right):
+		case x.mayBeReordered(at.block.id):
+			x.props.typedInPlace.Skip(skipReordered)
+		default:
+			x.fail(x.props.typedInPlace, x.document.changesOfStructure(),
+				"shows %.60q, but host %d typed %q between %q and %q", text, e.host, token, e.left, e.right)
 		}
 	}
+}
+
+// holder returns the block into which a token was typed or inserted, or zero if no view has shown that.
+func (d *document) holder(token rune) id {
+	e := d.typist(token)
+	if e.op == "type" {
+		return e.block
+	}
+	return d.holders[token]
+}
+
+// changesOfStructure returns the requests that add or remove blocks.
+func (d *document) changesOfStructure() (requests []*request) {
+	for _, e := range d.edits {
+		if e.block != (id{}) && e.op != "type" && e.op != "annotate" {
+			requests = append(requests, e.request)
+		}
+	}
+	return requests
+}
+
+// mayBeReordered reports whether users may have joined the parts of a block in another order.
+func (x *inspection) mayBeReordered(b id) bool {
+	d := x.document
+	has := func(op string, anywhere bool) bool {
+		return slices.ContainsFunc(d.edits, func(e *edit) bool {
+			return e.op == op && e.mayCount() && (anywhere || x.families.of(e.block) == x.families.of(b))
+		})
+	}
+	return (has("split", false) || has("merge", false)) && (has("move", true) || len(d.toggles) > 0)
 }
 
 // follows reports whether one token comes after another in the same block.
@@ -193,7 +231,7 @@ func (x *inspection) checkOwnEdits(asked int) {
 			due[character] = true
 		}
 		for _, token := range e.removed {
-			if x.document.typist(token) == nil {
+			if x.document.typist(token) == nil || x.document.mayBeUndone(e) {
 				continue
 			}
 			x.props.deletedGone.Check()
@@ -207,9 +245,14 @@ func (x *inspection) checkOwnEdits(asked int) {
 		if e == nil || isReserved(token) {
 			continue
 		}
-		x.props.typedKept.Check()
-		if x.counts[token] == 0 && !x.mayBeDeleted(token, e) {
-			x.fail(x.props.typedKept, nil, "does not show %q, which host %d typed and nobody deleted", token, e.host)
+		p, cause := x.props.typedKept, ""
+		if slices.ContainsFunc(x.document.toggles, (*toggle).undoes) {
+			x.props.typedKept.Check()
+			p, cause = x.props.undoOwnOnly, " or took back"
+		}
+		p.Check()
+		if x.counts[token] == 0 && !x.mayBeDeleted(token) && !x.document.mayBeUndone(e) && !x.mayBeSuperseded(e) {
+			x.fail(p, nil, "does not show %q, which host %d typed and nobody deleted%s", token, e.host, cause)
 		}
 	}
 }
@@ -218,16 +261,11 @@ func (x *inspection) checkOwnEdits(asked int) {
 func isReserved(character rune) bool { return character >= 0xF0000 }
 
 // mayBeDeleted reports whether some edit may have deleted a token, or a block that has held it.
-func (x *inspection) mayBeDeleted(token rune, typist *edit) bool {
+func (x *inspection) mayBeDeleted(token rune) bool {
 	d := x.document
-	var holders []id
-	for _, b := range d.blocks {
-		if typist.op == "type" && b == typist.block || typist.op == "insert" && d.creator(b) == typist {
-			holders = append(holders, x.families.of(b))
-		}
-	}
+	holder := d.holder(token)
 	mayHold := func(b id) bool {
-		return x.families.unknown || len(holders) == 0 || slices.Contains(holders, x.families.of(b))
+		return x.families.unknown || holder == id{} || x.families.of(holder) == x.families.of(b)
 	}
 	return slices.ContainsFunc(d.edits, func(e *edit) bool {
 		switch {
@@ -237,6 +275,10 @@ func (x *inspection) mayBeDeleted(token rune, typist *edit) bool {
 			return slices.Contains(e.removed, token)
 		case e.op == "type":
 			return e.fields.Int("length") > 0 && mayHold(e.block)
+		case e.op == "delete_column":
+			return !d.shown[e.block] || slices.ContainsFunc(d.blocks, func(cell id) bool {
+				return d.columns.of(cell) == d.columns.of(e.block) && d.mayContain(cell, mayHold)
+			})
 		}
 		return e.op == "delete" && (mayHold(e.block) || d.mayContain(e.block, mayHold))
 	})
@@ -247,10 +289,14 @@ func (d *document) mayContain(container id, match func(id) bool) bool {
 	if !d.shown[container] {
 		return true
 	}
-	for _, b := range d.blocks {
-		if slices.Contains(d.parents[b], container) && (match(b) || d.mayContain(b, match)) {
-			return true
+	visited := map[id]bool{} // a list may have been inside an item that is now inside it
+	var isInside func(b id) bool
+	isInside = func(b id) bool {
+		if visited[b] {
+			return false
 		}
+		visited[b] = true
+		return slices.Contains(d.parents[b], container) || slices.ContainsFunc(d.parents[b], isInside)
 	}
-	return false
+	return slices.ContainsFunc(d.blocks, func(b id) bool { return match(b) && isInside(b) })
 }

@@ -18,9 +18,10 @@ type view struct {
 }
 
 type block struct {
-	id, parent id
-	kind       string
-	text       []rune
+	id, parent  id
+	kind        string
+	text        []rune
+	placeholder bool
 }
 
 // place is where a character is.
@@ -37,7 +38,7 @@ func decodeView(d *document, line id, body []byte) *view {
 	}
 	v := &view{document: d, line: line, byID: map[id]*block{}, places: map[rune]place{}, counts: map[rune]int{}}
 	for _, b := range reply.Maps("blocks") {
-		v.blocks = append(v.blocks, block{b.Element("block"), b.Element("parent"), b.Text("type"), []rune(b.Text("text"))})
+		v.blocks = append(v.blocks, block{b.Element("block"), b.Element("parent"), b.Text("type"), []rune(b.Text("text")), b.Bool("placeholder")})
 	}
 	for i := range v.blocks {
 		b := &v.blocks[i]
@@ -57,6 +58,8 @@ func holdsText(kind string) bool {
 	return kind == "paragraph" || kind == "heading" || kind == "codeBlock"
 }
 
+func isCell(kind string) bool { return kind == "tableCell" || kind == "tableHeader" }
+
 // textBefore returns the last block that holds text before a given one, or nil.
 func (v *view) textBefore(b id) (before *block) {
 	for i := range v.blocks {
@@ -68,6 +71,30 @@ func (v *view) textBefore(b id) (before *block) {
 		}
 	}
 	return nil
+}
+
+// surroundings returns a block's parent, and the blocks from the leaf before it to the leaf after it.
+func (v *view) surroundings(b id) []id {
+	from := slices.IndexFunc(v.blocks, func(x block) bool { return x.id == b })
+	if from < 0 {
+		return nil
+	}
+	isLeaf := func(i int) bool { return i+1 == len(v.blocks) || v.blocks[i+1].parent != v.blocks[i].id }
+	around, inside := []id{v.blocks[from].parent}, map[id]bool{b: true}
+	for from > 0 && !isLeaf(from-1) {
+		from--
+	}
+	passed := false
+	for i := max(from-1, 0); i < len(v.blocks); i++ {
+		x := v.blocks[i]
+		around = append(around, x.id)
+		inside[x.id] = inside[x.id] || inside[x.parent]
+		passed = passed || x.id == b
+		if passed && !inside[x.id] && isLeaf(i) {
+			break
+		}
+	}
+	return around
 }
 
 func (v *view) children(parent id) (list []id) {

@@ -25,8 +25,7 @@ const (
 	v01 = "v0.1"
 	v02 = "v0.2"
 
-	afterV02 = "after v0.2"              // as FixedIn: no release has the fix yet
-	notYet   = "after v0.2 only in part" // as FixedIn: this build has some of the defect too
+	afterV02 = "after v0.2" // as FixedIn: no release has the fix yet
 )
 
 // ReleaseName returns the name of the release that a compiled build is, or else the build's own name.
@@ -111,7 +110,7 @@ func ReleaseGaps() []KnownGap {
 		runsSettledTasks(v01),
 		runsSettledTasks(v02),
 		{
-			Gap: EditsLoseIntent, Build: v02, FixedIn: notYet,
+			Gap: EditsLoseIntent, Build: v02, FixedIn: afterV02,
 			What: "misplaces text when a document's structure changes, and accepts outdated proposals",
 			Properties: []string{
 				"intent/untouched-blocks", "intent/typed-text-in-place", "intent/same-change-once", "intent/rectangular-tables",

@@ -1,6 +1,7 @@
 package catalog
 
 import (
+	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -13,7 +14,7 @@ func editorDay() Scenario {
 	return appDay("editor-day", "Users write, review and merge documents together. No block may be orphaned, and no unaccepted edit shown.", "editor", 200)
 }
 
-// sharedDocument covers APP-EDITOR. One user makes all changes of structure, because concurrent ones still misplace text.
+// sharedDocument covers APP-EDITOR.
 func sharedDocument() Scenario {
 	s := base("shared-document", "Users edit the same few blocks under partitions. Each must be shown what was meant.")
 	s.Nodes, s.Duration, s.Sample = 8, 24*time.Second, 6*time.Second
@@ -27,9 +28,9 @@ func sharedDocument() Scenario {
 		{Spec: &fault.PartitionSpec{Who: remote, When: between(7*time.Second, 12*time.Second)}},
 		{Spec: &fault.PartitionSpec{Who: remote, When: between(17*time.Second, 22*time.Second)}},
 	}
-	s.Work = []Work{
-		{Spec: &workload.Coediting{Groups: []string{"owners"}, Users: 1, Operations: 50, Moves: []string{"split", "merge", "insert", "row", "column", "accept", "accept"}}},
-		{Spec: &workload.Coediting{Groups: []string{"people", "remote", "bob"}, Users: 4, Operations: 130, Moves: []string{"type", "replace", "suggest", "branch", "branch"}}},
-	}
+	everybody := []string{"owners", "people", "remote", "bob"}
+	s.Work = []Work{{Spec: &workload.Coediting{Groups: everybody, Users: 5, Operations: 200, Moves: strings.Fields(
+		"type type type replace split merge insert delete row column delete-column retype wrap indent move same same same undo undo restore " +
+			"suggest suggest accept accept branch branch branch")}}}
 	return s
 }

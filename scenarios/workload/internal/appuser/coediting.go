@@ -4,6 +4,8 @@ import (
 	"maps"
 	"slices"
 	"unicode/utf8"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 // Coeditor is a user who works with others on the few blocks of one document. All that it types are tokens: characters
@@ -23,6 +25,8 @@ func coeditorMoves() map[string]func(*Session, View) {
 		"type": direct(typeTokens), "replace": direct(replaceTokens), "split": direct(splitBlock), "merge": direct(mergeBlock),
 		"insert": direct(insertBlock), "delete": direct(deleteBlock), "row": insertRow, "column": insertColumn,
 		"suggest": suggestReplacement, "accept": acceptSuggestion, "branch": workOnBranch,
+		"retype": direct(retypeBlock), "wrap": direct(wrapBlock), "indent": direct(indentItem), "move": direct(moveBlock),
+		"delete-column": direct(deleteColumn), "same": direct(sameChange), "undo": undoEdits, "restore": restoreBlocks,
 	}
 }
 
@@ -46,7 +50,7 @@ func (u *Coeditor) Move(s *Session) {
 func (u *Coeditor) edit(s *Session, document []byte) {
 	name, _ := Pick(s, u.Edits)
 	s.Read("view_document", Fields{"document": document}, func(v View) {
-		if v.Bool("exists") {
+		if len(blocksOfType(v, "paragraph", "heading")) > 0 {
 			coeditorMoves()[name](s, v)
 		}
 	})
@@ -86,8 +90,8 @@ func createSharedDocument(s *Session) {
 	s.Write("create_document", Fields{"title": "Shared", "content": editorJSON(content)}, nil)
 }
 
-func blocksOfType(v View, kind string) []View {
-	return slices.DeleteFunc(v.Maps("blocks"), func(b View) bool { return b.Text("type") != kind })
+func blocksOfType(v View, kinds ...string) []View {
+	return slices.DeleteFunc(v.Maps("blocks"), func(b View) bool { return !slices.Contains(kinds, b.Text("type")) })
 }
 
 func childrenOf(v, parent View) []View {
@@ -98,10 +102,10 @@ func blockOp(v, block View, op string) Fields {
 	return Fields{"document": v.Bytes("document"), "block": block.Bytes("block"), "op": op}
 }
 
-// pickParagraph prefers the first paragraphs, so that users meet. A document always has one.
+// pickParagraph prefers the first blocks that hold text, so that users meet. A document always has one.
 func pickParagraph(s *Session, v View) (block View, length int) {
-	all := blocksOfType(v, "paragraph")
-	block, _ = Pick(s, all[:min(len(all), 1+s.Rand().IntN(8))])
+	all := blocksOfType(v, "paragraph", "heading")
+	block, _ = Pick(s, all[:min(len(all), 1+s.Rand().IntN(16))])
 	return block, utf8.RuneCountInString(block.Text("text"))
 }
 
@@ -138,11 +142,12 @@ func insertBlock(s *Session, v View) Fields {
 	return f
 }
 
-// deleteBlock deletes a paragraph or a list item, and no part of a cell.
+// deleteBlock deletes a paragraph, a list item or a row, and no part of a cell.
 func deleteBlock(s *Session, v View) Fields {
 	top := childrenOf(v, View{"block": v.Bytes("document")})
 	top = slices.DeleteFunc(top, func(b View) bool { return b.Text("type") != "paragraph" })
-	block, ok := Pick(s, append(top[min(len(top), 1):], blocksOfType(v, "listItem")...))
+	rows := blocksOfType(v, "tableRow")
+	block, ok := Pick(s, slices.Concat(top[min(len(top), 1):], blocksOfType(v, "listItem"), rows[min(len(rows), 2):]))
 	if !ok {
 		return typeTokens(s, v)
 	}
@@ -162,8 +167,23 @@ func insertRow(s *Session, v View) {
 	}
 }
 
-// insertColumn inserts a cell after the first one of each row.
+// insertColumn inserts a column after the first. A node that knows no columns gets a request for each row.
 func insertColumn(s *Session, v View) {
+	rows := blocksOfType(v, "tableRow")
+	if len(rows) == 0 || len(childrenOf(v, rows[0])) >= maxTableSide {
+		return
+	}
+	f := blockOp(v, childrenOf(v, rows[0])[0], "insert_column")
+	f["content"] = editorJSON(tokenRow(s, len(rows)))
+	s.Request("apply_block_op", f, func(r *step.Reply) bool {
+		if r.Status == step.Denied && Decode(r.Body).Text("code") == string(step.DenyInvalid) {
+			insertCells(s, v)
+		}
+		return true
+	})
+}
+
+func insertCells(s *Session, v View) {
 	for _, row := range blocksOfType(v, "tableRow") {
 		cells := childrenOf(v, row)
 		if len(cells) == 0 || len(cells) >= maxTableSide {
@@ -175,8 +195,12 @@ func insertColumn(s *Session, v View) {
 	}
 }
 
+// suggestReplacement often proposes to replace the document's first character, so that suggestions have rivals.
 func suggestReplacement(s *Session, v View) {
 	f := replaceTokens(s, v)
+	if s.Rand().IntN(3) > 0 {
+		f["block"], f["at"], f["length"] = editorTextBlocks(v)[0].Bytes("block"), 0, 1
+	}
 	f["title"] = "Replace"
 	s.Write("suggest_block_op", f, nil)
 }

@@ -60,8 +60,12 @@ func (u *editorUser) work(s *Session, v View) {
 		u.assisted = true
 		s.RunAgent("writer", Fields{"document": document, "block": block.Bytes("block")}, func(View) { s.Count(editorAssisted) })
 	}
-	switch choice := s.Rand().IntN(40); {
-	case choice < 15:
+	switch choice := s.Rand().IntN(44); {
+	case choice == 40:
+		restoreBlocks(s, v)
+	case choice == 41:
+		undoEdits(s, v)
+	case choice < 15, choice > 41:
 		s.Write("apply_block_op", editorBlockOp(s, v), nil)
 	case choice < 20:
 		editorSuggest(s, v)
@@ -105,7 +109,9 @@ func editorRange(s *Session, v View) Fields {
 func editorBlockOp(s *Session, v View) Fields {
 	f := editorRange(s, v)
 	block, _ := Pick(s, v.Maps("blocks"))
-	switch choice := s.Rand().IntN(12); {
+	switch choice := s.Rand().IntN(16); {
+	case choice >= 12:
+		return anyRestructuring(s, v)
 	case choice < 3:
 		f["op"], f["text"], f["length"] = "type", " "+editorWords(s, 2)+s.Canary(), f["length"].(int)*(choice/2)
 	case choice < 5:

@@ -1,0 +1,83 @@
+package intent
+
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+)
+
+// toggle is a request that takes edits back, or makes them count again.
+type toggle struct {
+	*request
+	edits []*edit // those that it is about; nil if they may be any of its user's
+}
+
+func (t *toggle) undoes() bool { return t.do == "undo_edit" && !t.denied }
+
+// concerns reports whether the toggle may be about an edit. Only a deletion can be taken back by another user.
+func (t *toggle) concerns(e *edit) bool {
+	if t.do == "restore_blocks" {
+		return !t.denied && (e.op == "delete" || e.op == "delete_column")
+	}
+	isOwn := e.user == t.user && e.do == "apply_block_op" && e.proposal == nil && e.number < t.number
+	return !t.denied && isOwn && (t.edits == nil || slices.Contains(t.edits, e))
+}
+
+func (d *document) addToggle(r *request) {
+	t := &toggle{request: r}
+	for _, named := range apps.As[[]decode.Key](r.fields["edits"]) {
+		t.edits = append(t.edits, d.creators[named])
+	}
+	if slices.Contains(t.edits, nil) {
+		t.edits = nil
+	}
+	if r.do == "undo_edit" && !r.fields.Has("edits") {
+		t.edits = d.newestEdit(r)
+	}
+	d.toggles = append(d.toggles, t)
+}
+
+// newestEdit returns the last edit of a request's user, if that is certain and cannot have been undone.
+func (d *document) newestEdit(r *request) []*edit {
+	var newest *edit
+	for _, e := range d.edits {
+		if e.user != r.user || e.denied || e.do != "apply_block_op" || e.proposal != nil {
+			continue
+		}
+		if e.host != r.host || e.life != r.life || e.acceptedAt == 0 {
+			return nil
+		}
+		newest = e
+	}
+	if newest == nil || d.mayBeUndone(newest) {
+		return nil
+	}
+	return []*edit{newest}
+}
+
+func (d *document) mayBeUndone(e *edit) bool {
+	return slices.ContainsFunc(d.toggles, func(t *toggle) bool { return t.do != "redo_edit" && t.concerns(e) })
+}
+
+// checkUndone checks the undos of the view's user that preceded its request, and that no redo may have followed.
+func (x *inspection) checkUndone(asked int) {
+	d := x.document
+	for _, t := range d.toggles {
+		if !t.undoes() || t.host != x.host || t.life != x.life || t.acceptedAt == 0 || t.acceptedAt >= asked {
+			continue
+		}
+		for _, e := range t.edits {
+			mayRedo := func(other *toggle) bool {
+				return other.do == "redo_edit" && other.concerns(e) && (other.number > t.number || other.host != t.host)
+			}
+			for i := 0; i < len(e.typed) && !slices.ContainsFunc(d.toggles, mayRedo); i++ {
+				token := e.typed[i]
+				x.props.undoneGone.Check()
+				if d.typist(token) != nil && x.counts[token] > 0 {
+					x.fail(x.props.undoneGone, nil, "shows %.60q, although its user undid the typing of %q", string(x.places[token].block.text), token)
+				}
+			}
+		}
+	}
+}

@@ -1,7 +1,7 @@
 about: A block that is inserted after another takes its last character.
-file: node/internal/apps/editor/block_ops.go
-find: "position := leaves[len(leaves)-1].End"
-replace: "position := max(leaves[len(leaves)-1].End-1, leaves[len(leaves)-1].Start)"
+file: node/internal/apps/editor/leaf_ops.go
+find: "return last.Segments[len(last.Segments)-1].End"
+replace: "return max(last.Segments[len(last.Segments)-1].End-1, last.Segments[len(last.Segments)-1].From)"
 scenario: shared-document
 nodes: 8
 caught_by: intent

@@ -1,8 +1,8 @@
-about: An inserted row loses its last cell.
-file: node/internal/apps/editor/block_ops.go
-find: "\tleaves := e.leaves()\n\tposition :="
-replace: "\tif content.Type == document.TableRow && len(content.Content) > 1 {\n\t\tblocks[0].Content = content.Content[:len(content.Content)-1]\n\t}\n\tleaves := e.leaves()\n\tposition :="
-scenario: checkers/mutants/scenarios/new-row.yaml
+about: A row has no placeholder under a column that was added concurrently.
+file: node/internal/apps/document/arrange.go
+find: "} else if padded {"
+replace: "} else if padded && false {"
+scenario: checkers/mutants/scenarios/concurrent-edits.yaml
 caught_by: intent
 property: intent/rectangular-tables
 silent: [policy, agreement, delivery, durability]

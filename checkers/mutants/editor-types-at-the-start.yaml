@@ -1,7 +1,7 @@
 about: Text that replaces nothing is inserted at the start of its block.
-file: node/internal/apps/editor/block_ops.go
-find: "crdt.Patch{Pos: from, Del: length, Insert: typed}"
-replace: "crdt.Patch{Pos: e.block.Start + at*min(length, 1), Del: length, Insert: typed}"
+file: node/internal/apps/editor/text_ops.go
+find: "replacement(e.block.Point(at).From, e.block.Range(at, length), typed)"
+replace: "replacement(e.block.Point(at*min(length, 1)).From, e.block.Range(at, length), typed)"
 scenario: shared-document
 nodes: 8
 caught_by: intent

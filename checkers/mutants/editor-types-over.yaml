@@ -1,7 +1,7 @@
 about: Typing also replaces the next character.
-file: node/internal/apps/editor/block_ops.go
-find: "crdt.Patch{Pos: from, Del: length, Insert: typed}"
-replace: "crdt.Patch{Pos: from, Del: min(length+1, e.block.End-from), Insert: typed}"
+file: node/internal/apps/editor/text_ops.go
+find: "replacement(e.block.Point(at).From, e.block.Range(at, length), typed)"
+replace: "replacement(e.block.Point(at).From, e.block.Range(at, length+1), typed)"
 scenario: shared-document
 nodes: 8
 caught_by: intent

@@ -1,7 +1,7 @@
 about: A version also shows what was written after it.
-file: node/internal/apps/editor/lines.go
-find: 'return hidden[id] || !counts(id)'
-replace: 'return hidden[id]'
+file: node/internal/apps/document/history.go
+find: "return !h.counts(id) || h.IsUndone(id)"
+replace: "return h.hidden[id] || h.IsUndone(id)"
 scenario: editor-day
 caught_by: convergence
 property: convergence/editor-views

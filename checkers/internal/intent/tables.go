@@ -11,8 +11,8 @@ import (
 // only at the end.
 type table struct {
 	irregular bool   // it was first shown with spanning cells or rows of different lengths
-	columns   [][]id // cells that a user who had changed no cell saw in one column, when their row was new
-	rows      map[id]bool
+	columns   [][]id // cells that a user saw in one column
+	cells     map[id]bool
 }
 
 // hasColumns reports whether the view comes from a node release in which columns have identities.
@@ -51,7 +51,7 @@ func (d *document) learnColumns(grid [][]id) {
 	}
 }
 
-// learnTables notes the columns of each row that the view is the first to show.
+// learnTables notes the columns of each table of which the view is the first to show some cell.
 func (x *inspection) learnTables() {
 	d := x.document
 	for _, b := range x.blocks {
@@ -61,16 +61,16 @@ func (x *inspection) learnTables() {
 		grid := x.grid(b.id)
 		t := d.tables[b.id]
 		if t == nil {
-			t = &table{irregular: !isRectangular(grid), rows: map[id]bool{}}
+			t = &table{irregular: !isRectangular(grid), cells: map[id]bool{}}
 			d.tables[b.id] = t
 		}
 		t.irregular = t.irregular || x.spans
-		hasNewRow := false
-		for _, row := range x.children(b.id) {
-			hasNewRow = hasNewRow || !t.rows[row]
-			t.rows[row] = true
+		hasNewCell := false
+		for _, cell := range slices.Concat(grid...) {
+			hasNewCell = hasNewCell || !t.cells[cell]
+			t.cells[cell] = true
 		}
-		if hasNewRow && isRectangular(grid) && !x.showsInsertedCell(grid) {
+		if hasNewCell && isRectangular(grid) && !x.showsInsertedCell(grid) {
 			t.addColumns(grid)
 		}
 	}
@@ -102,7 +102,7 @@ func (x *inspection) checkTables() {
 		t := x.document.tables[b.id]
 		switch {
 		case t == nil || x.rightsChanged[x.document.space]:
-		case t.irregular || !x.document.changedOnlyWholeLines(b.id):
+		case t.irregular || (!x.hasColumns() || x.document.hasInsertedCell()) && !x.document.changedOnlyWholeLines(b.id):
 			x.props.cellsUnderColumns.Skip(skipRagged)
 		default:
 			x.checkTable(t, x.grid(b.id))
@@ -132,6 +132,13 @@ func (x *inspection) checkTable(t *table, grid [][]id) {
 			x.fail(x.props.cellsUnderColumns, x.document.changesOfStructure(), "shows the cells of one column at the positions %v of their rows", positions)
 		}
 	}
+}
+
+// hasInsertedCell reports whether a user has asked to insert a single cell.
+func (d *document) hasInsertedCell() bool {
+	return slices.ContainsFunc(d.edits, func(e *edit) bool {
+		return e.op == "insert" && !e.denied && isCell(parseContent(e.fields.Text("content")).Type)
+	})
 }
 
 // changedOnlyWholeLines reports whether each user's edits of a table inserted or deleted whole rows and whole columns, as

@@ -207,7 +207,14 @@ func TestBlocksKeepTheirIdentity(t *testing.T) {
 		t.Errorf("the block's id: want %s, got %s", id, got)
 	}
 	section := w.view(ann, nil)["sections"].([]any)[0].(object)["section"]
+	if fmt.Sprint(section) != id {
+		t.Errorf("the heading's section: want the block's id %s, got %v", id, section)
+	}
 	w.write(ann, "lock_logical_section", object{"section": section})
+	w.write(ann, "build_course", object{"title": "c", "lessons": []object{{"module": "m", "title": "l", "section": section}}})
+	if locks := w.view(ann, nil)["sections"].([]any)[0].(object)["locks"].([]any); len(locks) != 1 {
+		t.Errorf("want one lock, got %v", locks)
+	}
 	w.do(ann, "merge", "a", nil)
 	w.do(ann, "annotate", "ba", object{"length": 2, "mark": "bold"})
 	w.write(ann, "add_comment", object{"document": w.document, "block": w.named(ann, "ba"), "at": 0, "length": 2, "text": "why?"})
@@ -265,6 +272,14 @@ func TestUndoTakesBackOnlyOwnChanges(t *testing.T) {
 	w.shows("bcxd")
 	w.undo(bob)
 	w.shows("a bcxd")
+}
+
+func TestRestoredHeadingCanBeLocked(t *testing.T) {
+	w := newWriters(t)
+	w.create(block("heading", `{"type":"text","text":"a"}`), paragraph("b"))
+	w.do(ann, "delete", "a", nil)
+	w.undo(ann)
+	w.write(ann, "lock_logical_section", object{"section": w.named(ann, "a")})
 }
 
 func TestTextInADeletedBlockCanBeRecovered(t *testing.T) {

@@ -152,6 +152,21 @@ func (s *Scene) Forbids(who model.Actors, e ID) string {
 	return fmt.Sprintf("this %s may not change %s %.6x", RoleName(s.Role), s.Type(e), e)
 }
 
+// SectionOf returns the live Section that stands for a heading, or else the heading. From schema 5 on, a leaf with text may
+// have one whose block_of leads to it.
+func (s *Scene) SectionOf(heading ID) ID {
+	o, _, _ := s.origin(heading)
+	sections := s.Sources(heading, "block_of", "Section")
+	if s.Schema() < 5 || s.Is(heading, "Section") || s.State(heading) == "missing" || len(sections) == 0 || int(heading[32])+1 >= len(o.Changes()) {
+		return heading
+	}
+	node := As[Values](o.Changes()[heading[32]+1].Value)
+	if !slices.Contains([]string{"paragraph", "heading", "codeBlock"}, node.Text("type")) {
+		return heading
+	}
+	return sections[0]
+}
+
 // AppOf returns the application that shows a type, or "".
 func AppOf(vertexType string) string {
 	for _, line := range []string{

@@ -184,8 +184,7 @@ func writes() map[string]apps.WriteSpec {
 		"lock_logical_section": {
 			About:    "Shows others that the user works on a section. It prevents no edit.",
 			Meanings: apps.Meanings{"section": "the section"},
-			Required: apps.Fields{"section": id}, Names: names{"section": {"Section"}}, Denial: alreadyLocked,
-			Says: apps.Creates("SectionLock", nil, apps.Mutation{model.CreateRelation, "lock_on", 0, apps.Field("section")}),
+			Required: apps.Fields{"section": id}, Denial: badLock, Effect: locked,
 		},
 		"unlock_logical_section": apps.Deletion("lock", creatorOrAdmin, "SectionLock").Described(
 			"Releases a lock. Its holder and admins may.", apps.Meanings{"lock": "the lock"}),

@@ -110,12 +110,11 @@ func viewDocument(s *apps.Scene, f apps.Values) apps.Object {
 		}
 		blocks = append(blocks, card)
 		if b.kind == "heading" {
-			section := sectionOf(s, b.id)
 			var locks []apps.Object
-			for _, lock := range s.Sources(section, "lock_on", "SectionLock") {
+			for _, lock := range s.Sources(s.SectionOf(b.id), "lock_on", "SectionLock") {
 				locks = append(locks, apps.Object{"lock": lock, "holder": s.Creator(lock)})
 			}
-			sections = append(sections, apps.Object{"section": section, "title": text, "level": b.node["attrs"].(apps.Object)["level"], "locks": locks})
+			sections = append(sections, apps.Object{"section": b.id, "title": text, "level": b.node["attrs"].(apps.Object)["level"], "locks": locks})
 		}
 	})
 	return apps.Object{
@@ -139,15 +138,6 @@ func viewDocument(s *apps.Scene, f apps.Values) apps.Object {
 }
 
 func isPlaceholder(b block) bool { return isDerived(b.id) && !isWrapper(b.kind) }
-
-// sectionOf returns the Section of a heading: itself, or the oldest that belongs to it.
-func sectionOf(s *apps.Scene, heading apps.ID) apps.ID {
-	sections := s.Sources(heading, "block_of", "Section")
-	if !hasChanges(s) || s.Is(heading, "Section", "Document") || len(sections) == 0 {
-		return heading
-	}
-	return sections[0]
-}
 
 // quote returns the first block of a comment's range, or nil, and the beginning of the text in that range. Within one leaf the
 // range follows that leaf's text, and otherwise the body.

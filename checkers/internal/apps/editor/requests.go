@@ -256,9 +256,17 @@ func commented(before, after *apps.Scene, f apps.Values, o *model.Operation) str
 	return ""
 }
 
-func alreadyLocked(s *apps.Scene, f apps.Values) string {
-	if len(s.In(f.Element("section"), "lock_on", "SectionLock")) > 0 {
-		return "the section is locked"
+func badLock(s *apps.Scene, f apps.Values) string {
+	section := s.SectionOf(f.Element("section"))
+	if !s.Is(section, "Section") || len(s.In(section, "lock_on", "SectionLock")) > 0 {
+		return "its section is none, or is locked"
+	}
+	return ""
+}
+
+func locked(_, after *apps.Scene, f apps.Values, o *model.Operation) string {
+	if !slices.Equal(after.Sources(after.SectionOf(f.Element("section")), "lock_on", "SectionLock"), []apps.ID{model.ElementOf(o, 0)}) {
+		return "that does not lock the section"
 	}
 	return ""
 }

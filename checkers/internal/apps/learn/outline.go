@@ -40,7 +40,7 @@ func validOutline(raw cbor.RawMessage) string {
 
 func lacksSection(s *apps.Scene, f apps.Values) string {
 	for _, x := range apps.As[[]entry](f["lessons"]) {
-		if len(x.Section) > 0 && !s.Is(apps.ID(x.Section), "Section") {
+		if len(x.Section) > 0 && !s.Is(s.SectionOf(apps.ID(x.Section)), "Section") {
 			return "it names a section that is not live"
 		}
 	}
@@ -64,6 +64,10 @@ func builtAsOutlined(_, after *apps.Scene, f apps.Values, o *model.Operation) st
 			needs = lessons[i-1 : i]
 		}
 		x := entries[i]
+		if len(x.Section) > 0 {
+			section := after.SectionOf(apps.ID(x.Section))
+			x.Section = section[:]
+		}
 		if after.Text(e, "title") != x.Title || after.Int(e, "minutes", 0, longestLesson) != x.Minutes || !linked(e, x.Section) ||
 			after.Text(c.parent(e), "title") != x.Module || i > 0 && (c.parent(e) == c.parent(lessons[i-1])) != (x.Module == entries[i-1].Module) ||
 			!slices.Equal(after.Targets(e, "prerequisite"), needs) {

@@ -89,9 +89,8 @@ func readVertex(source Source, id op.Element) *vertex {
 	if !visible || view.Relation || view.Type != BlockType && view.Type != SectionType {
 		return nil
 	}
-	schema, _ := op.SchemaOf(view.Created.Kind)
 	m := view.Created.Mutations[id.Index():]
-	if schema < 4 || len(m) < 3 || m[1].Code != op.Register || m[1].Element != id || m[1].Prop != NodeProp ||
+	if !isOfFormat(view.Created) || len(m) < 3 || m[1].Code != op.Register || m[1].Element != id || m[1].Prop != NodeProp ||
 		m[2].Code != op.CreateRelation || m[2].From != id || m[2].Type != BlockOf {
 		return nil
 	}
@@ -101,6 +100,12 @@ func readVertex(source Source, id op.Element) *vertex {
 		return nil
 	}
 	return v
+}
+
+// isOfFormat reports whether the format's rules govern what an operation creates. They do not for a generic request.
+func isOfFormat(o *op.Operation) bool {
+	schema, _ := op.SchemaOf(o.Kind)
+	return schema >= 4
 }
 
 // decodeAttrs returns stored attributes in normal form, with defaults for what is invalid.

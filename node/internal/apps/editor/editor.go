@@ -106,7 +106,7 @@ func writes() map[string]kit.Write {
 			Draft: applyBlockOp,
 		},
 
-		"lock_logical_section":   {Fields: kit.Fields{"section": kit.Element(document.SectionType)}, Draft: lockSection},
+		"lock_logical_section":   {Fields: kit.Fields{"section": block}, Draft: lockSection},
 		"unlock_logical_section": kit.Deletion("lock", lockType),
 
 		"add_comment": {

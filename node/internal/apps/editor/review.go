@@ -142,9 +142,13 @@ func addComment(s *kit.Space, a kit.Args, d *kit.Draft) error {
 
 // lockSection takes a soft lock: it informs other users, and prevents no edit. Of concurrent locks the oldest holds.
 func lockSection(s *kit.Space, a kit.Args, d *kit.Draft) error {
-	if len(s.Sources(a.Element("section"), lockOn, lockType)) > 0 {
+	section, live := document.SectionOf(s.Graph, s.Schema(), op.Element(a.Bytes("section")))
+	if !live {
+		return step.DenyNotFound.Errorf("section is no heading, or was deleted")
+	}
+	if len(s.Sources(section, lockOn, lockType)) > 0 {
 		return errors.New("section is locked; its holder or an admin can unlock it")
 	}
-	d.Relate(d.Create(lockType), lockOn, a.Element("section"))
+	d.Relate(d.Create(lockType), lockOn, section)
 	return nil
 }

@@ -9,20 +9,9 @@ import (
 // maxSectionMutations is the size up to which a draft takes changes of Sections. Further headings only change in the text.
 const maxSectionMutations = 200
 
-// sectionOf returns the Section of a leaf, and whether it is live. A leaf that has become a heading, or has come back, has a
-// Section whose block_of leads to it. Without any, the result is the leaf's id.
+// sectionOf returns the Section of a leaf, and whether it has a live one.
 func sectionOf(s *kit.Space, b *document.Block) (op.Element, bool) {
-	switch {
-	case s.TypeOf(b.ID) == document.SectionType:
-		return b.ID, true
-	case b.Type != document.Heading || s.Schema() < document.ChangesSchema || s.TypeOf(b.ID) == document.DocumentType:
-		return b.ID, false
-	}
-	sections := s.Sources(b.ID, document.BlockOf, document.SectionType)
-	if len(sections) == 0 {
-		return b.ID, false
-	}
-	return sections[0], true
+	return document.SectionOf(s.Graph, s.Schema(), b.ID)
 }
 
 // provideSection gives a heading a Section with its title, if it lacks one.

@@ -79,7 +79,7 @@ func viewDocument(s *kit.Space, a kit.Args) kit.Object {
 		blocks = append(blocks, card)
 		if b.Type == document.Heading {
 			section, _ := sectionOf(s, b)
-			sections = append(sections, kit.Object{"section": section, "title": b.Text, "level": b.Attrs["level"], "locks": locks(s, section)})
+			sections = append(sections, kit.Object{"section": b.ID, "title": b.Text, "level": b.Attrs["level"], "locks": locks(s, section)})
 		}
 	})
 	proposals := func(key, proposalType string) []cbor.RawMessage {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -63,10 +64,11 @@ func draftCourse(s *kit.Space, a kit.Args, d *kit.Draft) error {
 		d.Set(e, "minutes", l.Minutes)
 		d.Relate(e, kit.PartOf, unit)
 		if len(l.Section) > 0 {
-			if s.TypeOf(op.Element(l.Section)) != "Section" {
+			section, live := document.SectionOf(s.Graph, s.Schema(), op.Element(l.Section))
+			if !live {
 				return step.DenyNotFound.Errorf("the section of lesson %d is no Section, or was deleted", i+1)
 			}
-			d.Link(e, op.Element(l.Section), "source")
+			d.Link(e, section, "source")
 		}
 		if i > 0 && a.Bool("sequential") {
 			d.Relate(e, prerequisite, previous)

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
-	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -110,49 +109,11 @@ func (l line) layout(s *kit.Space) *document.Layout {
 	return kit.Memo(s, "layout", l.id, func() *document.Layout { return document.NewLayout(s.Graph, l.describe(s)) })
 }
 
-// lastEdited is the layout of the main line that the node's user edited last. Typing leaves it valid, and so costs only as
-// much as its block.
-type lastEdited struct {
-	layout    *document.Layout
-	revisions graph.Revisions
-	checked   int // operations of the log
-}
-
-// layoutToEdit is layout for a request that writes.
-func (l line) layoutToEdit(s *kit.Space) *document.Layout {
-	if l.id != l.document {
-		return l.layout(s)
-	}
-	x := kit.State[lastEdited](s, "last edited")
-	host, log := s.Log()
-	g := host.Graph(log)
-	revised, reset := x.revisions.Take(g)
-	valid := x.layout != nil && x.layout.Document == l.document && !reset && len(revised) == 0
-	for ; valid && x.checked < log.Count(); x.checked++ {
-		o := g.Effective(uint32(x.checked))
-		valid = o == nil || x.layout.Survives(o) && !relates(o, changeTo) && !relates(o, acceptedIn)
-	}
-	if !valid {
-		x.layout = l.layout(s)
-		x.checked = log.Count()
-	}
-	return x.layout
-}
-
-// relates reports whether an operation creates a relation of a type.
-func relates(o *op.Operation, relation string) bool {
-	return slices.ContainsFunc(o.Mutations, func(m op.Mutation) bool { return m.Code == op.CreateRelation && m.Type == relation })
-}
-
 // snapshot is the state of a line.
 type snapshot struct {
 	*document.Tree
 	commented map[op.Element]quotation // by comment
 }
-
-// quotation is the first and the last character that a comment is about. Each is the range of the body that it takes, which is
-// empty if it is hidden.
-type quotation struct{ first, last document.Run }
 
 func (l line) snapshot(s *kit.Space) snapshot {
 	return kit.Memo(s, "snapshot", l.id, func() (x snapshot) {
@@ -168,37 +129,4 @@ func (l line) snapshot(s *kit.Space) snapshot {
 		})
 		return x
 	})
-}
-
-// locate returns the range of the character that a cursor names, and whether that is known.
-func locate(body *crdt.Text, cursor []byte) (document.Run, bool) {
-	if len(cursor) != len(crdt.Cursor{}) {
-		return document.Run{}, false
-	}
-	to, known := body.Position(crdt.Cursor(cursor))
-	return document.Run{From: int(body.Before(crdt.Cursor(cursor))), To: int(to)}, known
-}
-
-// in returns the part of a leaf's text that is quoted. A leaf that has both ends may consist of distant parts of the body.
-func (q quotation) in(leaf *document.Block) string {
-	var quoted []rune
-	text, offset := []rune(leaf.Text), 0
-	from, to := -1, -1
-	for _, r := range leaf.Runs {
-		if from < 0 && r.From <= q.first.From && q.first.To <= r.To {
-			from = offset + q.first.From - r.From
-		}
-		if to < 0 && r.From <= q.last.From && q.last.To <= r.To {
-			to = offset + q.last.To - r.From
-		}
-		start, end := max(q.first.From, r.From), min(q.last.To, r.To)
-		if start < end {
-			quoted = append(quoted, text[offset+start-r.From:offset+end-r.From]...)
-		}
-		offset += r.To - r.From
-	}
-	if 0 <= from && from <= to {
-		return string(text[from:to])
-	}
-	return string(quoted)
 }

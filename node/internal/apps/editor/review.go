@@ -124,31 +124,3 @@ func approved(s *kit.Space, branch op.Element) bool {
 	reviews := standingReviews(s, branch)
 	return len(reviews) > 0 && !slices.ContainsFunc(reviews, func(r op.Element) bool { return verdict(s, r) != approve })
 }
-
-func addComment(s *kit.Space, a kit.Args, d *kit.Draft) error {
-	return edit(s, a, d, mainLine(a.Element("document")), true, func(e *blockEdit) error {
-		runs, err := e.nonEmptyRange()
-		if err != nil {
-			return err
-		}
-		comment := d.Create(commentType)
-		d.SetGiven(comment, a, "text")
-		d.Set(comment, "from", e.body.Cursor(uint32(runs[0].From+1))) // a cursor names the character before it
-		d.Set(comment, "to", e.body.Cursor(uint32(runs[len(runs)-1].To)))
-		d.Relate(comment, commentOn, e.document)
-		return nil
-	})
-}
-
-// lockSection takes a soft lock: it informs other users, and prevents no edit. Of concurrent locks the oldest holds.
-func lockSection(s *kit.Space, a kit.Args, d *kit.Draft) error {
-	section, live := document.SectionOf(s.Graph, s.Schema(), op.Element(a.Bytes("section")))
-	if !live {
-		return step.DenyNotFound.Errorf("section is no heading, or was deleted")
-	}
-	if len(s.Sources(section, lockOn, lockType)) > 0 {
-		return errors.New("section is locked; its holder or an admin can unlock it")
-	}
-	d.Relate(d.Create(lockType), lockOn, section)
-	return nil
-}

@@ -1,9 +1,12 @@
 package editor
 
 import (
+	"errors"
+
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 // maxSectionMutations is the size up to which a draft takes changes of Sections. Further headings only change in the text.
@@ -41,4 +44,17 @@ func (e *blockEdit) retire(b *document.Block) {
 	if e.onMain() && live && len(e.draft.Mutations) < maxSectionMutations {
 		e.draft.Delete(section)
 	}
+}
+
+// lockSection takes a soft lock: it informs other users, and prevents no edit. Of concurrent locks the oldest holds.
+func lockSection(s *kit.Space, a kit.Args, d *kit.Draft) error {
+	section, live := document.SectionOf(s.Graph, s.Schema(), op.Element(a.Bytes("section")))
+	if !live {
+		return step.DenyNotFound.Errorf("section is no heading, or was deleted")
+	}
+	if len(s.Sources(section, lockOn, lockType)) > 0 {
+		return errors.New("section is locked; its holder or an admin can unlock it")
+	}
+	d.Relate(d.Create(lockType), lockOn, section)
+	return nil
 }

@@ -2,7 +2,6 @@ package editor
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"github.com/fxamacker/cbor/v2"
@@ -115,41 +114,6 @@ func locks(s *kit.Space, section op.Element) (all []kit.Object) {
 		all = append(all, kit.Object{"lock": lock, "holder": s.Creator(lock)})
 	}
 	return all
-}
-
-// commentCard shows a comment with what is left of the text that it is about, and the block in which that begins.
-func commentCard(s *kit.Space, x snapshot, comment op.Element) kit.Object {
-	card := kit.Object{
-		"comment": comment, "author": s.Creator(comment), "text": s.Text(comment, "text"),
-		"resolved": kit.Decode[bool](s, comment, "resolved"), "block": nil,
-	}
-	var quoted []string
-	about, known := x.commented[comment]
-	for _, leaf := range x.quotedLeaves(about) {
-		part := about.in(leaf)
-		if !known || part == "" {
-			continue
-		}
-		quoted = append(quoted, part)
-		if len(quoted) == 1 {
-			card["block"] = leaf.ID
-		}
-	}
-	card["quote"] = document.AsTitle(strings.Join(quoted, "\n"))
-	return card
-}
-
-// quotedLeaves returns the leaf that has both ends of a quotation, or else all leaves.
-func (x snapshot) quotedLeaves(q quotation) []*document.Block {
-	for _, leaf := range x.Leaves {
-		has := func(character document.Run) bool {
-			return slices.ContainsFunc(leaf.Runs, func(r document.Run) bool { return r.From <= character.From && character.To <= r.To })
-		}
-		if has(q.first) && has(q.last) {
-			return []*document.Block{leaf}
-		}
-	}
-	return x.Leaves
 }
 
 func proposalCard(s *kit.Space, key string, proposal op.Element) kit.Object {

@@ -1,0 +1,98 @@
+package editor
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/node/crdt"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// quotation is the first and the last character that a comment is about. Each is the range of the body that it takes, which is
+// empty if it is hidden.
+type quotation struct{ first, last document.Run }
+
+// locate returns the range of the character that a cursor names, and whether that is known.
+func locate(body *crdt.Text, cursor []byte) (document.Run, bool) {
+	if len(cursor) != len(crdt.Cursor{}) {
+		return document.Run{}, false
+	}
+	to, known := body.Position(crdt.Cursor(cursor))
+	return document.Run{From: int(body.Before(crdt.Cursor(cursor))), To: int(to)}, known
+}
+
+// in returns the part of a leaf's text that is quoted. A leaf that has both ends may consist of distant parts of the body.
+func (q quotation) in(leaf *document.Block) string {
+	var quoted []rune
+	text, offset := []rune(leaf.Text), 0
+	from, to := -1, -1
+	for _, r := range leaf.Runs {
+		if from < 0 && r.From <= q.first.From && q.first.To <= r.To {
+			from = offset + q.first.From - r.From
+		}
+		if to < 0 && r.From <= q.last.From && q.last.To <= r.To {
+			to = offset + q.last.To - r.From
+		}
+		start, end := max(q.first.From, r.From), min(q.last.To, r.To)
+		if start < end {
+			quoted = append(quoted, text[offset+start-r.From:offset+end-r.From]...)
+		}
+		offset += r.To - r.From
+	}
+	if 0 <= from && from <= to {
+		return string(text[from:to])
+	}
+	return string(quoted)
+}
+
+// commentCard shows a comment with what is left of the text that it is about, and the block in which that begins.
+func commentCard(s *kit.Space, x snapshot, comment op.Element) kit.Object {
+	card := kit.Object{
+		"comment": comment, "author": s.Creator(comment), "text": s.Text(comment, "text"),
+		"resolved": kit.Decode[bool](s, comment, "resolved"), "block": nil,
+	}
+	var quoted []string
+	about, known := x.commented[comment]
+	for _, leaf := range x.quotedLeaves(about) {
+		part := about.in(leaf)
+		if !known || part == "" {
+			continue
+		}
+		quoted = append(quoted, part)
+		if len(quoted) == 1 {
+			card["block"] = leaf.ID
+		}
+	}
+	card["quote"] = document.AsTitle(strings.Join(quoted, "\n"))
+	return card
+}
+
+// quotedLeaves returns the leaf that has both ends of a quotation, or else all leaves.
+func (x snapshot) quotedLeaves(q quotation) []*document.Block {
+	for _, leaf := range x.Leaves {
+		has := func(character document.Run) bool {
+			return slices.ContainsFunc(leaf.Runs, func(r document.Run) bool { return r.From <= character.From && character.To <= r.To })
+		}
+		if has(q.first) && has(q.last) {
+			return []*document.Block{leaf}
+		}
+	}
+	return x.Leaves
+}
+
+func addComment(s *kit.Space, a kit.Args, d *kit.Draft) error {
+	return edit(s, a, d, mainLine(a.Element("document")), true, func(e *blockEdit) error {
+		runs, err := e.nonEmptyRange()
+		if err != nil {
+			return err
+		}
+		comment := d.Create(commentType)
+		d.SetGiven(comment, a, "text")
+		d.Set(comment, "from", e.body.Cursor(uint32(runs[0].From+1))) // a cursor names the character before it
+		d.Set(comment, "to", e.body.Cursor(uint32(runs[len(runs)-1].To)))
+		d.Relate(comment, commentOn, e.document)
+		return nil
+	})
+}

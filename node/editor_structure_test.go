@@ -138,6 +138,8 @@ func TestConcurrentChangesOfStructure(t *testing.T) {
 	wrapAll := do("wrap", "a", object{"last": "c", "content": block("orderedList")})
 	emptyRow := do("insert", "^^Rope", object{"content": block("tableRow", block("tableCell"), block("tableCell"))})
 	column := do("insert_column", "^Rope", nil)
+	twoLines := both(do("insert", "a", as("paragraph")), do("insert", "_", as("paragraph")))
+	quoteEmpty := do("wrap", "_", as("blockquote"))
 	w := newWriters(t)
 	for _, c := range []struct {
 		name          string
@@ -156,6 +158,8 @@ func TestConcurrentChangesOfStructure(t *testing.T) {
 		{"a merge into a split block", []string{paragraph("ab"), paragraph("c")}, do("split", "ab", object{"at": 1}), do("merge", "c", nil), []string{"a bc"}},
 		{"the same split", []string{paragraph("ab")}, do("split", "ab", object{"at": 1}), both(do("split", "ab", object{"at": 1}), types("b", "x")), []string{"a bx"}},
 		{"the same new paragraph", abc, do("split", "a", object{"at": 1}), do("split", "a", object{"at": 1}), []string{"a _ b c"}},
+		{"the same two new paragraphs", abc, twoLines, twoLines, []string{"a _ _ b c"}},
+		{"the same change of a placeholder", []string{block("table", row("a", "b"), row("c"))}, quoteEmpty, quoteEmpty, []string{"t(r(c(a) c(b)) r(c(c) c(q(_))))"}},
 		{"two new paragraphs with text", abc, both(do("split", "c", object{"at": 1}), types("_", "x")), both(do("split", "c", object{"at": 1}), types("_", "y")), []string{"a b c x y", "a b c y x"}},
 		{"typing in a retyped list", bullets, do("retype", "^^a", as("orderedList")), types("b", "x"), []string{"ol(li(a) li(bx) li(c))"}},
 		{"two types", abc, do("retype", "a", as("heading")), do("retype", "a", as("codeBlock")), []string{"h(a) b c", "code(a) b c"}},

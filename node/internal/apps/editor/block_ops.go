@@ -110,6 +110,7 @@ type blockEdit struct {
 	body  *crdt.Text
 	block *document.Block
 
+	history *document.History
 	changes []document.Change
 }
 
@@ -126,6 +127,7 @@ func applyTo(s *kit.Space, a kit.Args, d *kit.Draft, l line) error {
 func edit(s *kit.Space, a kit.Args, d *kit.Draft, l line, onlyText bool, draft func(*blockEdit) error) (err error) {
 	e := &blockEdit{line: l, space: s, args: a, draft: d}
 	layout, id := l.layoutToEdit(s), op.Element(a.Bytes("block"))
+	e.history = layout.History
 	run := func(block *document.Block, body *crdt.Text) {
 		e.block = block
 		e.body = body

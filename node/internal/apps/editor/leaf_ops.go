@@ -19,12 +19,24 @@ func (e *blockEdit) signature(parts ...any) []byte {
 	return sum[:16]
 }
 
-// leafAt returns the id of a leaf by its number, or that of the document beyond either end.
-func (e *blockEdit) leafAt(i int) op.Element {
+// leafAt names a leaf by its number for a signature, or the document beyond either end. An empty leaf is named by the
+// signature of its creation, so that two users who repeat each other's insertions go on making equal ones.
+func (e *blockEdit) leafAt(i int) any {
 	if i < 0 || i >= len(e.tree.Leaves) {
 		return e.document
 	}
-	return e.tree.Leaves[i].ID
+	leaf := e.tree.Leaves[i]
+	if leaf.Text != "" {
+		return leaf.ID
+	}
+	for _, r := range e.history.Recorded {
+		for _, c := range r.Changes {
+			if r.ID == leaf.ID.Op() && c.Action == document.Create && len(c.Data) > 0 {
+				return append(slices.Clip(c.Data), leaf.ID.Index())
+			}
+		}
+	}
+	return leaf.ID
 }
 
 // positionBeside returns where in the body blocks go that are inserted before or after one.
@@ -121,7 +133,8 @@ func (e *blockEdit) insert() error {
 		if before {
 			gap = slices.Index(e.tree.Leaves, leaves[0])
 		}
-		creation.Data = e.signature("insert", e.leafAt(gap-1), e.leafAt(gap), parent.ID, blocks)
+		continues := gap > 0 && e.tree.Leaves[gap-1].Within(parent) // with its depth, this names the parent
+		creation.Data = e.signature("insert", e.leafAt(gap-1), e.leafAt(gap), parent.Depth, continues, blocks)
 	}
 	if b.Type == document.TableRow {
 		e.alignRow(created[0])
@@ -200,7 +213,7 @@ func (e *blockEdit) split() error {
 	}
 	rest := document.CreateBlock(&e.draft.Draft, nodeType, b.Attrs, point.Segment.Origin, string(text[at:]))
 	e.retitle(b, string(text[:at]))
-	var right any = e.leafAt(slices.Index(e.tree.Leaves, b) + 1)
+	right := e.leafAt(slices.Index(e.tree.Leaves, b) + 1)
 	if !atEnd {
 		right = e.body.Cursor(uint32(b.Range(at, 1)[0].To))
 	}

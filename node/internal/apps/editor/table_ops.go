@@ -52,7 +52,11 @@ func (e *blockEdit) fill(placeholder *document.Block, cell document.Node) error 
 		return err
 	}
 	assignment := document.Change{Action: document.Align, Seen: []op.Element{placeholder.Column}, To: e.document}
-	return e.writeCells(assignment, nil, e.cellInsertion(row, slices.Index(row.Children, placeholder), cell))
+	var signature []byte
+	if !cell.HasText() {
+		signature = e.signature("fill", placeholder.ID, cell)
+	}
+	return e.writeCells(assignment, signature, e.cellInsertion(row, slices.Index(row.Children, placeholder), cell))
 }
 
 // insertCell adds a cell beside the block. It takes the place of a placeholder, or else begins a column.

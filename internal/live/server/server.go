@@ -46,9 +46,11 @@ type Server struct {
 	sockets    *quota
 }
 
-// contentPolicy lets the page run its own scripts, WebAssembly and workers, and load nothing from elsewhere.
-const contentPolicy = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self'; style-src 'self'; " +
-	"img-src 'self' data: blob:; font-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
+// contentPolicy lets the page run its own scripts, WebAssembly and workers, and load nothing from elsewhere. Inline
+// styles are allowed because the editor reads those of pasted HTML, in a detached document that inherits the policy.
+const contentPolicy = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self'; " +
+	"style-src 'self' 'unsafe-inline'; img-src 'self' data: blob:; font-src 'self'; connect-src 'self'; base-uri 'none'; " +
+	"form-action 'none'; frame-ancestors 'none'"
 
 // New starts the signaling service. The caller must close the result.
 func New(c Config) *Server {

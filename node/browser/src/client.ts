@@ -34,7 +34,7 @@ export interface Status {
   beacon: boolean;
   /** The other nodes, beacons included, to which a connection is open. */
   peers: number;
-  /** Writes of this boot that are accepted and not yet durable. */
+  /** Writes that are accepted and not known to be durable, those of earlier boots included. */
   pending: number;
   recording: boolean;
 }

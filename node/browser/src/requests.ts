@@ -8,6 +8,9 @@ import { decodeFields, encodeFields } from "./values.ts";
 /** Views whose replies each add to those before. Every other reply replaces the last. */
 const incrementalViews = new Set(["watch_text"]);
 
+/** How often the node is asked about the writes of earlier boots, while some are not durable. */
+const storagePollMs = 500;
+
 interface Pending {
   body: Bytes;
   sent: boolean;
@@ -35,7 +38,10 @@ export class Requests {
   private readonly views = new Map<string, SharedView>();
   private send?: (id: bigint, body: Bytes) => void;
   private refusal?: Denial;
+  /** The accepted writes that await their last reply. */
   private undurable = 0;
+  /** The node's other operations that are not durable. No reply will tell when they are, so the node is polled. */
+  private inherited = 0;
 
   constructor(
     private readonly space: Bytes,
@@ -62,14 +68,14 @@ export class Requests {
       durable.catch(() => {}); // a caller need not wait for it
       let accepted = false;
       const finish = (denial?: Denial) => {
-        if (accepted) this.onUndurable(--this.undurable);
+        if (accepted) this.countUndurable(-1);
         settle(denial);
       };
       const reply = (status: number, bytes: Bytes) => {
         resolve({ body: decodeFields(bytes), durable });
         if (status === ReplyStatus.Accepted && !accepted) {
           accepted = true;
-          this.onUndurable(++this.undurable);
+          this.countUndurable(1);
         }
         if (accepted && status !== ReplyStatus.Durable) return true;
         finish();
@@ -118,11 +124,28 @@ export class Requests {
     const signedIn = this.read("sign_in", { seed: identitySeed });
     for (const [id, request] of waiting) this.transmit(id, request);
     await signedIn;
+    await this.pollStorage(send);
+  }
+
+  private countUndurable(change: number): void {
+    this.undurable += change;
+    this.onUndurable(this.undurable + this.inherited);
+  }
+
+  /** Updates `inherited` now, and again until it is zero or the boot that `send` belongs to has ended. */
+  private async pollStorage(send: Requests["send"]): Promise<void> {
+    if (this.send !== send) return;
+    const { undurable } = await this.read("view_storage");
+    this.inherited = Math.max(0, Number(undurable) - this.undurable);
+    this.countUndurable(0);
+    if (this.inherited === 0) return;
+    setTimeout(() => void this.pollStorage(send).catch(() => {}), storagePollMs); // it fails only if the node stops
   }
 
   /** Says that the node has stopped, and may boot again. */
   detach(): void {
     this.send = undefined;
+    this.inherited = 0;
     const denial = new Denial("interrupted", "The node stopped before it answered. A write may still take effect.");
     for (const [id, request] of this.pending) {
       if (request.restart) {

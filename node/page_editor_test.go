@@ -1,18 +1,29 @@
 package node
 
 import (
-	"bytes"
 	"encoding/json"
+	"flag"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
+
+var (
+	histories    = flag.Int("histories", 6, "how many editing histories TestPageHistories plays on each system")
+	firstHistory = flag.Int("first-history", 1, "the seed of the first of them")
+)
+
+// testPackages has jsdom, Yjs and y-prosemirror.
+const testPackages = "../third_party/tiptap/node_modules"
 
 // pageScript bundles a script of browser/page/test, and returns the command that runs it.
 func pageScript(t *testing.T, name string, args ...string) *exec.Cmd {
@@ -27,18 +38,26 @@ func pageScript(t *testing.T, name string, args ...string) *exec.Cmd {
 		t.Fatalf("scripts/web.sh install: %v", err)
 	}
 	sources, _ := filepath.Glob("browser/page/*/*")
-	for _, source := range sources { // the test cache sees only the files that the test itself looks at
+	nested, _ := filepath.Glob("browser/page/*/*/*")
+	for _, source := range append(sources, nested...) { // the test cache sees only the files that the test itself looks at
 		if _, err := os.Stat(source); err != nil {
 			t.Fatal(err)
 		}
 	}
+	packages := strings.TrimSpace(string(modules))
 	bundle := filepath.Join(t.TempDir(), name)
-	esbuild := filepath.Join(strings.TrimSpace(string(modules)), ".bin", "esbuild")
-	if out, err := exec.Command(esbuild, "browser/page/test/"+name, "--bundle", "--format=esm", "--platform=node",
-		"--outfile="+bundle).CombinedOutput(); err != nil {
-		t.Fatalf("esbuild: %v\n%s", err, out)
+	build := exec.Command(filepath.Join(packages, ".bin", "esbuild"), "browser/page/test/"+name, "--bundle", "--format=esm",
+		"--platform=node", "--outfile="+bundle)
+	for _, part := range []string{"model", "state", "view", "transform"} { // y-prosemirror must use the page's copies
+		build.Args = append(build.Args, "--alias:prosemirror-"+part+"="+filepath.Join(packages, "prosemirror-"+part, "dist", "index.js"))
 	}
-	return exec.CommandContext(t.Context(), "node", append([]string{bundle}, args...)...)
+	build.Env = append(os.Environ(), "NODE_PATH="+testPackages)
+	if out, err := build.CombinedOutput(); err != nil {
+		t.Fatalf("esbuild: %v (scripts/tiptap.sh fetches the packages of the tests)\n%s", err, out)
+	}
+	cmd := exec.CommandContext(t.Context(), "node", append([]string{bundle}, args...)...)
+	cmd.Env = build.Env
+	return cmd
 }
 
 // TestPagePlansAndMerges runs the tests of the pure functions of the page's editor.
@@ -55,9 +74,22 @@ func TestPageEditorsOnNodes(t *testing.T) {
 	if testing.Short() {
 		seeds = "3"
 	}
-	cmd := pageScript(t, "editors.mjs", seeds)
-	var log bytes.Buffer
-	cmd.Stderr = &log
+	serveNodes(t, pageScript(t, "editors.mjs", seeds))
+}
+
+// TestPageHistories plays generated histories in TipTap editors. On real nodes they must violate no property. On Yjs they
+// must violate some, which shows that the checker works.
+func TestPageHistories(t *testing.T) {
+	for _, system := range []string{"lgos", "yjs"} {
+		t.Run(system, func(t *testing.T) {
+			serveNodes(t, pageScript(t, "histories.mjs", system, strconv.Itoa(*firstHistory), strconv.Itoa(*histories)))
+		})
+	}
+}
+
+// serveNodes runs a script, and answers the calls of its nodes.mjs.
+func serveNodes(t *testing.T, cmd *exec.Cmd) {
+	cmd.Stderr = t.Output()
 	in, _ := cmd.StdinPipe() // these fail only after the start
 	out, _ := cmd.StdoutPipe()
 	if err := cmd.Start(); err != nil {
@@ -66,30 +98,74 @@ func TestPageEditorsOnNodes(t *testing.T) {
 	var w *writers
 	for calls, replies := json.NewDecoder(out), json.NewEncoder(in); ; {
 		var call struct {
-			Do     string // "begin", "sync" or a request
+			Do     string // a case below, or a request
 			Who    int
+			Among  []int
 			Fields []byte
 		}
 		if calls.Decode(&call) != nil {
 			break
 		}
 		var reply step.Reply
+		var changed []int
 		switch call.Do {
 		case "begin":
 			w = newWriters(t)
+			w.intercept = isReply
+		case "begin apart":
+			w = newWritersApart(t)
+			w.intercept = isReply
 		case "sync":
 			w.sync()
+		case "share":
+			changed = w.share(call.Among)
 		default:
 			reply = w.firstReply(w.peers[call.Who], call.Do, call.Fields)
 		}
-		if replies.Encode(object{"denied": reply.Status == step.Denied, "body": reply.Body}) != nil {
+		if replies.Encode(object{"denied": reply.Status == step.Denied, "body": reply.Body, "changed": changed}) != nil {
 			break
 		}
 	}
 	if err := cmd.Wait(); err != nil {
-		t.Fatalf("%v\n%s", err, log.Bytes())
+		t.Fatal(err)
 	}
-	t.Logf("%s", log.Bytes())
+}
+
+// isReply keeps replies out of the stage's transcript, which nobody reads here.
+func isReply(_ *peer, e step.Effect) bool {
+	_, ok := e.(*step.Reply)
+	return ok
+}
+
+// newWritersApart returns three members whose nodes never connect, so that only share brings them each other's operations.
+func newWritersApart(t *testing.T) *writers {
+	w := &writers{stage: newStage(t, "ann:owner", "bob:member", "cat:member")}
+	for _, name := range []string{"ann", "bob", "cat"} {
+		p := w.add(name, 5)
+		p.boot()
+		p.signIn(name)
+	}
+	w.tick(time.Second)
+	return w
+}
+
+// share gives each of some nodes the operations of the others, by way of the first. It returns those that got any.
+func (w *writers) share(among []int) (changed []int) {
+	copyTo := func(from, to int) {
+		before := w.peers[to].log().Count()
+		w.peers[to].ask(8, "import_space", object{"bundle": w.peers[from].log().Bundle()})
+		if w.peers[to].log().Count() > before && !slices.Contains(changed, to) {
+			changed = append(changed, to)
+		}
+	}
+	for _, other := range among[1:] {
+		copyTo(other, among[0])
+	}
+	for _, other := range among[1:] {
+		copyTo(among[0], other)
+	}
+	w.tick(50 * time.Millisecond)
+	return changed
 }
 
 // firstReply makes a request, and completes the node's commits until it replies.

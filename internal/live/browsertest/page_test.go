@@ -24,6 +24,10 @@ func TestPage(t *testing.T) {
 	run(t, "page.mjs", files)
 }
 
+// TestEditing has two users change a document's structure at once, undo, make edits that the node refuses, leave and
+// reload with edits that no beacon has, paste styled HTML and restore deleted blocks.
+func TestEditing(t *testing.T) { run(t, "editing.mjs") }
+
 func docxOf(t *testing.T, text string) []byte {
 	var file bytes.Buffer
 	archive := zip.NewWriter(&file)

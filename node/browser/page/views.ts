@@ -39,6 +39,12 @@ export interface DocumentCard {
   words: number;
 }
 
+export interface Deletion {
+  edit: Uint8Array;
+  author: Uint8Array;
+  blocks: { text: string }[];
+}
+
 export interface Goal {
   goal: Uint8Array;
   title: string;
@@ -76,6 +82,7 @@ export interface Views {
   view_inbox: { unread: number; channels: Channel[] };
   view_channel: { found: false } | (Channel & { found: true; participant_count: number; messages: Message[] });
   view_documents: { documents: DocumentCard[] };
+  view_deleted_blocks: { deletions: Deletion[] };
   view_goals: { goals: Goal[]; tasks: number };
   view_kanban: { columns: Column[] };
   view_hub: {

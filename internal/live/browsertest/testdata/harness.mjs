@@ -11,13 +11,13 @@ import {setTimeout as sleep} from 'node:timers/promises';
 import {fileURLToPath} from 'node:url';
 import {watchTransports} from './traffic.mjs';
 
-export {directlyConnected, traffic} from './traffic.mjs';
+export {directlyConnected, setOffline, traffic} from './traffic.mjs';
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url));
 const {chromium} = createRequire(import.meta.url)(root + 'third_party/playwright-core/index.js');
 
 /** For anything to happen, in milliseconds. It allows for a machine that is very busy. */
-export const deadline = 180_000;
+export const deadline = Number(process.env.PAGE_DEADLINE ?? 180_000);
 
 export const chromiumArgs = [
   // WebRTC on loopback, with no ICE server.

@@ -1,4 +1,4 @@
-// Observes a page's peer connections and WebSockets from outside the driver.
+// Observes and delays a page's peer connections and WebSockets from outside the driver.
 
 /** Runs in the page before its scripts. */
 export function watchTransports() {
@@ -7,13 +7,32 @@ export function watchTransports() {
     channels: {sent: 0, received: 0, messagesSent: 0, messagesReceived: 0},
     signaling: {sent: 0, received: 0, messagesSent: 0, messagesReceived: 0},
   };
+  // While the tab is cut off, its messages in both directions wait here. That outlasts a reload.
+  const waiting = [];
+  let cutOff = location.protocol === 'http:' && sessionStorage.cutOff === 'true';
+  seen.cutOff = on => {
+    cutOff = on;
+    sessionStorage.cutOff = on;
+    if (!on) waiting.splice(0).forEach(pass => pass());
+  };
   const count = (transport, counters) => {
-    transport.addEventListener('message', ({data}) => {
+    transport.addEventListener('message', event => {
+      const {data} = event;
+      if (cutOff) {
+        event.stopImmediatePropagation();
+        waiting.push(() => transport.dispatchEvent(new MessageEvent('message', {data})));
+        return;
+      }
       counters.received += data.byteLength;
       counters.messagesReceived++;
     });
     const send = transport.send.bind(transport);
     transport.send = data => {
+      if (cutOff) {
+        const copy = data.slice(0);
+        waiting.push(() => ['open', WebSocket.OPEN].includes(transport.readyState) && transport.send(copy));
+        return;
+      }
       send(data);
       counters.sent += data.byteLength;
       counters.messagesSent++;
@@ -37,6 +56,9 @@ export function watchTransports() {
     }
   };
 }
+
+/** Holds back all messages to and from a page, or lets them pass again. */
+export const setOffline = (page, offline) => page.evaluate(on => globalThis.transports.cutOff(on), offline);
 
 /**
  * Returns what a page has sent and received since it was loaded. `channels` and `signaling` count messages and their bytes.

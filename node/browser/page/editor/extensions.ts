@@ -1,10 +1,10 @@
 // The schema and behaviour of the editor.
-import { Extension, type Extensions } from "@tiptap/core";
+import { type Command, Extension, type Extensions, findParentNodeClosestToPos } from "@tiptap/core";
 import { Image } from "@tiptap/extension-image";
 import { TableKit } from "@tiptap/extension-table";
+import { Selection } from "@tiptap/pm/state";
 import { StarterKit } from "@tiptap/starter-kit";
 import { isSafeLink } from "../links.ts";
-import { trackingPlugin } from "./track.ts";
 
 /** The graph has only an image's hash, so a labelled box stands for it. Nothing is fetched. */
 const ImageBox = Image.extend({
@@ -16,12 +16,60 @@ const ImageBox = Image.extend({
   addInputRules: () => [],
 });
 
+/** Moves the innermost block around the selection that can pass a sibling. Cells stay, so their row moves. */
+const moveBlock =
+  (direction: -1 | 1): Command =>
+  ({ tr }) => {
+    const { $from, to } = tr.selection;
+    for (let depth = $from.sharedDepth(to); depth > 0; depth--) {
+      const parent = $from.node(depth - 1);
+      const index = $from.index(depth - 1);
+      const block = $from.node(depth);
+      const sibling = parent.maybeChild(index + direction);
+      const opensItem = parent.type.name === "listItem" && Math.min(index, index + direction) === 0;
+      if (!sibling || opensItem || parent.type.name === "tableRow") continue;
+      const shift = direction * sibling.nodeSize;
+      tr.delete($from.before(depth), $from.after(depth)).insert($from.before(depth) + shift, block);
+      tr.setSelection(Selection.near(tr.doc.resolve($from.pos + shift))).scrollIntoView();
+      return true;
+    }
+    return false;
+  };
+
+const MoveBlock = Extension.create({
+  name: "moveBlock",
+  addKeyboardShortcuts: () => ({
+    "Alt-Shift-ArrowUp": ({ editor }) => editor.commands.command(moveBlock(-1)),
+    "Alt-Shift-ArrowDown": ({ editor }) => editor.commands.command(moveBlock(1)),
+  }),
+});
+
+/** Delete at the end of a list that ends a cell does nothing, as elsewhere in a cell. TipTap's lists would join cells and rows. */
+const CellBorder = Extension.create({
+  name: "cellBorder",
+  priority: 200,
+  addKeyboardShortcuts() {
+    const endsCell = () => {
+      const { $head, empty } = this.editor.state.selection;
+      const cell = findParentNodeClosestToPos($head, (node) => node.type.spec.isolating === true);
+      return empty && cell !== undefined && $head.end(cell.depth) - $head.pos === $head.depth - cell.depth;
+    };
+    return { Delete: endsCell, "Mod-Delete": endsCell };
+  },
+});
+
 export function extensions(): Extensions {
   return [
     // A trailing paragraph would be written by every reader. Without autolink a link does not grow, as on the node.
-    StarterKit.configure({ trailingNode: false, link: { autolink: false, openOnClick: false, isAllowedUri: isSafeLink } }),
+    // The node undoes edits: ProseMirror's history would also remove what others have typed into them.
+    StarterKit.configure({
+      trailingNode: false,
+      undoRedo: false,
+      link: { autolink: false, openOnClick: false, isAllowedUri: isSafeLink },
+    }),
     TableKit,
     ImageBox,
-    Extension.create({ name: "leaves", addProseMirrorPlugins: () => [trackingPlugin()] }),
+    MoveBlock,
+    CellBorder,
   ];
 }

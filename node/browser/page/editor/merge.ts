@@ -1,46 +1,124 @@
 // Combines the edits that the node does not have yet with the node's new state.
+import { withColumnsAligned } from "./grid.ts";
 import {
-  type Block, type Char, filler, holdsText, type Key, keysOf, type Leaf, markNames, type Marks, newBlockKey, noMarks, sameMarks,
-  withoutFillers,
+  type Block, type Char, holdsText, isTablePart, type Key, keysOf, type Leaf, markNames, type Marks, movedLeaves, newBlockKey,
+  noMarks, sameMarks, sameMarkup, sharedDepth,
 } from "./model.ts";
+
+/** Three versions of a document, without fillers. */
+export interface Versions {
+  base: Leaf[];
+  local: Leaf[];
+  remote: Leaf[];
+  /**
+   * The keys of what the user's own request has created or rearranged since `base`. The node may lack them, but they are not
+   * sent again. Where it has them, their markup and containers are as in `local`, since the request may have been one of several.
+   */
+  sent?: Key[];
+}
+
+/** Returns `remote` with the changes that lead from `base` to `local`. */
+export function merge(versions: Versions): Leaf[] {
+  const { base, local, remote } = versions;
+  const stored = keysOf(remote);
+  const leaves = withStructure(mergeText(versions, stored), versions);
+  return withColumnsAligned(separated(rehomed(leaves, stored)), base, local, remote).map(withoutHiddenMarks);
+}
+
+const withoutHiddenMarks = (leaf: Leaf): Leaf =>
+  leaf.type === "codeBlock" ? { ...leaf, chars: leaf.chars.map((char) => ({ ...char, marks: noMarks })) } : leaf;
 
 /** A leaf stands for its marker. */
 type Token = Leaf | Char;
 
 const isChar = (token: Token): token is Char => typeof token.key === "number";
 
-const tokensOf = (leaves: Leaf[]): Token[] => leaves.flatMap((leaf) => [leaf, ...leaf.chars]);
-
-/**
- * Returns `remote` with the changes that lead from `base` to `local`. `sent` has the keys that the node has accepted since
- * `base`. The result is valid in the editor's schema.
- */
-export function merge(base: Leaf[], local: Leaf[], remote: Leaf[], sent: Key[] = []): Leaf[] {
+/** Merges the leaves, their order and their characters. Each leaf has the markup and the containers of one side. */
+function mergeText({ base, local, remote, sent = [] }: Versions, stored: Set<Key>): Leaf[] {
   const known = keysOf(base);
   for (const key of sent) known.add(key);
-  const baseMarks = new Map<Key, Marks>();
-  for (const leaf of base) for (const char of leaf.chars) baseMarks.set(char.key, char.marks);
-  const remoteKeys = keysOf(remote);
-  const { mine, unsent } = splitLocal(local, remoteKeys, known);
+  const marksBefore = baseMarks(base, local);
+  const { mine, unsent } = splitLocal(local, stored, known);
 
   const merged: Token[] = [];
   const flush = (tokens: Token[] = []) => tokens.splice(0).forEach((token) => merged.push(token));
   let waiting = unsent.get(undefined);
   flush(waiting?.chars);
-  for (const token of tokensOf(remote)) {
+  for (const token of remoteTokens(base, local, reordered(base, local, remote), known)) {
     const own = mine.get(token.key);
-    const isNew = !own && !known.has(token.key);
-    if (own || !isChar(token)) flush(waiting?.early);
-    if (own || (!isChar(token) && !isNew)) flush(waiting?.late);
-    if (isNew) merged.push(token);
+    if (own || (!isChar(token) && !(waiting && goesFirst(token, waiting)))) flush(waiting?.early);
+    if (own) flush(waiting?.late);
+    if (!own) merged.push(token);
+    else if (isChar(own) && isChar(token)) merged.push({ ...token, marks: mergeMarks(marksBefore.get(token.key), own.marks, token.marks) });
+    else merged.push({ ...token, joined: (own as Leaf).joined });
     if (!own) continue;
-    merged.push(isChar(own) && isChar(token) ? { ...token, marks: mergeMarks(baseMarks.get(token.key), own.marks, token.marks) } : token);
     waiting = unsent.get(token.key);
     flush(waiting?.chars);
   }
   flush(waiting?.early);
   flush(waiting?.late);
-  return withFillers(separated(rehomed(toLeaves(merged), remoteKeys)));
+  return fromTokens(merged);
+}
+
+/** Returns the marks of the characters in `base`, except for those that the user has taken out of a code block, which hid them. */
+function baseMarks(base: Leaf[], local: Leaf[]): Map<Key, Marks> {
+  const inCode = keysOf(local.filter((leaf) => leaf.type === "codeBlock"));
+  const marks = new Map<Key, Marks>();
+  for (const leaf of base) {
+    for (const char of leaf.chars) if (leaf.type !== "codeBlock" || inCode.has(char.key)) marks.set(char.key, char.marks);
+  }
+  return marks;
+}
+
+/** Returns `remote` with the leaves that the user has moved behind their new predecessors. */
+function reordered(base: Leaf[], local: Leaf[], remote: Leaf[]): Leaf[] {
+  const moved = movedLeaves(base, local);
+  if (moved.size === 0) return remote;
+  const inBase = keysOf(base);
+  const movedBlocks = keysOf(local.filter((leaf) => moved.has(leaf.key)));
+  for (const key of keysOf(local.filter((leaf) => !moved.has(leaf.key)))) movedBlocks.delete(key);
+  // What others have split off a moved leaf, or added to a moved container, goes along.
+  const goesAlong = (leaf: Leaf) => !inBase.has(leaf.key) && [...leaf.path, ...leaf.chars].some(({ key }) => movedBlocks.has(key));
+  const leaves = [...remote];
+  let previous: Leaf | undefined;
+  for (const leaf of local) {
+    const from = leaves.findIndex(({ key }) => key === leaf.key);
+    if (from < 0) continue;
+    if (moved.has(leaf.key)) {
+      let end = from + 1;
+      while (end < leaves.length && goesAlong(leaves[end])) end++;
+      const run = leaves.splice(from, end - from);
+      let to = leaves.findIndex(({ key }) => key === previous?.key) + 1;
+      while (to > 0 && to < leaves.length && !inBase.has(leaves[to].key)) to++;
+      leaves.splice(to, 0, ...run);
+    }
+    previous = leaf;
+  }
+  return leaves;
+}
+
+/** Returns the tokens of `remote` without those that the user has removed. What others have added to a deleted block goes with it. */
+function remoteTokens(base: Leaf[], local: Leaf[], remote: Leaf[], known: Set<Key>): Token[] {
+  const hosts = new Map<Key, Leaf>(); // of the leaves and the characters that the user has kept or joined
+  for (const leaf of local) for (const key of [leaf.key, leaf.joined ?? leaf.key, ...leaf.chars.map((char) => char.key)]) hosts.set(key, leaf);
+  const kept = keysOf(local);
+  const removed = ({ key }: Block | Char) => known.has(key) && !kept.has(key);
+  const baseChars = new Map(base.map((leaf) => [leaf.key, leaf.chars]));
+  const hostOf = (leaf: Leaf) => [leaf, ...leaf.chars, ...(baseChars.get(leaf.key) ?? [])].map(({ key }) => hosts.get(key)).find(Boolean);
+  const tokens: Token[] = [];
+  let previous: Leaf | undefined;
+  for (const leaf of remote) {
+    const host = hostOf(leaf);
+    const emptied = !known.has(leaf.key) && leaf.chars.length > 0 && leaf.chars.every(removed);
+    if (!host && (removed(leaf) || emptied || leaf.path.some((block) => isTablePart(block) && removed(block)))) continue;
+    // A merge holds only while the leaf before it is the one that the user merged into, or a part of that.
+    const merges = removed(leaf) && (host?.key !== previous?.key ? previous?.chars.some(({ key }) => hosts.get(key) === host) : true);
+    const takenOver = removed(leaf) && host !== undefined && !known.has(host.key);
+    if (!merges && !takenOver) tokens.push(leaf);
+    for (const char of leaf.chars) if (!removed(char)) tokens.push(char);
+    previous = merges && host ? { ...leaf, key: host.key } : leaf;
+  }
+  return tokens;
 }
 
 /** The unsent tokens between two stored ones, by where they go if others have added something there too. */
@@ -51,24 +129,39 @@ interface Unsent {
   early: Token[];
   /** Also after its blocks: these take over the stored text on their right, or lie in a container there. */
   late: Token[];
+  /** The containers of the stored token on the left. */
+  leftPath: Block[];
+}
+
+/** Reports whether another user's new leaf continues a container on the left that the unsent leaves are not in. */
+function goesFirst(leaf: Leaf, { early, leftPath }: Unsent): boolean {
+  return early.length > 0 && sharedDepth(leaf.path, leftPath) > sharedDepth((early[0] as Leaf).path, leftPath);
 }
 
 /** Returns the editor's tokens that the node has, and the unsent ones by their nearest left neighbour among those. */
 function splitLocal(local: Leaf[], stored: Set<Key>, known: Set<Key>) {
   const mine = new Map<Key, Token>();
   const unsent = new Map<Key | undefined, Unsent>();
+  const isStored = ({ key }: Block | Char) => stored.has(key);
+  const isUnsent = ({ key }: Block | Char) => !stored.has(key) && !known.has(key);
+  /** A block that others have deleted is written again for the user's unsent text, which the node could not restore. */
+  const isWanted = (leaf: Leaf) => {
+    if (leaf.chars.some(isStored)) return isUnsent(leaf);
+    if (leaf.chars.length > 0) return leaf.chars.some(isUnsent);
+    return isUnsent(leaf) && leaf.path.every((block) => !isTablePart(block) || isStored(block) || isUnsent(block));
+  };
   let left: Key | undefined;
   let leftPath: Block[] = [];
-  for (const leaf of withoutFillers(local)) {
-    for (const token of tokensOf([leaf])) {
-      if (stored.has(token.key)) {
+  for (const leaf of local) {
+    for (const token of [leaf, ...leaf.chars]) {
+      if (isStored(token)) {
         mine.set(token.key, token);
-        [left, leftPath] = [token.key, leaf.path];
-      } else if (!known.has(token.key)) {
-        const run = unsent.get(left) ?? { chars: [], early: [], late: [] };
+        left = token.key;
+        leftPath = leaf.path;
+      } else if (isChar(token) ? isUnsent(token) : isWanted(leaf)) {
+        const run = unsent.get(left) ?? { chars: [], early: [], late: [], leftPath };
         unsent.set(left, run);
-        const leansRight = () =>
-          leaf.chars.some(({ key }) => stored.has(key)) || leaf.path.some(({ key }, i) => stored.has(key) && leftPath[i]?.key !== key);
+        const leansRight = () => leaf.chars.some(isStored) || leaf.path.some((block, i) => isStored(block) && leftPath[i]?.key !== block.key);
         if (run.late.length > 0 || (!isChar(token) && leansRight())) run.late.push(token);
         else if (run.early.length > 0 || !isChar(token)) run.early.push(token);
         else run.chars.push(token);
@@ -78,7 +171,7 @@ function splitLocal(local: Leaf[], stored: Set<Key>, known: Set<Key>) {
   return { mine, unsent };
 }
 
-/** A character that was just sent has no base: it keeps the marks with which it was typed. */
+/** A character without a base keeps the marks that it has in the editor. */
 function mergeMarks(base: Marks | undefined, local: Marks, remote: Marks): Marks {
   if (!base) return local;
   if (sameMarks(base, local)) return remote;
@@ -87,7 +180,7 @@ function mergeMarks(base: Marks | undefined, local: Marks, remote: Marks): Marks
 }
 
 /** Characters without a block that can hold them get a new paragraph. */
-function toLeaves(tokens: Token[]): Leaf[] {
+function fromTokens(tokens: Token[]): Leaf[] {
   const leaves: Leaf[] = [];
   for (const token of tokens) {
     if (!isChar(token)) {
@@ -99,19 +192,57 @@ function toLeaves(tokens: Token[]): Leaf[] {
       leaf = { key: newBlockKey(), type: "paragraph", path: pathAfter(leaf), chars: [] };
       leaves.push(leaf);
     }
-    leaf.chars.push(leaf.type === "codeBlock" ? { ...token, marks: noMarks } : token);
+    leaf.chars.push(token);
   }
   return leaves;
 }
 
 /** Returns containers in which any block may follow a leaf. */
-const pathAfter = (leaf?: Leaf): Block[] => (leaf && leaf.type !== "tableRow" ? leaf.path : []);
+export const pathAfter = (leaf?: Leaf): Block[] => (leaf && leaf.type !== "tableRow" ? leaf.path : []);
+
+/** A block, and the key of its container. */
+interface Placement {
+  block: Block;
+  parent?: string;
+}
+
+function placementsOf(leaves: Leaf[]): Map<string, Placement> {
+  const placements = new Map<string, Placement>();
+  for (const leaf of leaves) {
+    [...leaf.path, leaf].forEach((block, depth) => placements.set(block.key, { block, parent: leaf.path[depth - 1]?.key }));
+  }
+  return placements;
+}
+
+/** Gives each block the markup and the container that the user chose, and otherwise those that the node has. */
+function withStructure(leaves: Leaf[], { base, local, remote, sent = [] }: Versions): Leaf[] {
+  const [before, mine, theirs] = [base, local, remote].map(placementsOf);
+  for (const key of sent) before.delete(String(key));
+  const choose = (key: string, same: (a: Placement, b: Placement) => boolean) => {
+    const [old, own, other] = [before, mine, theirs].map((placements) => placements.get(key));
+    return own && !(old && other && same(old, own)) ? own : other;
+  };
+  const markupOf = (key: string) => choose(key, (a, b) => sameMarkup(a.block, b.block))?.block;
+  const parentOf = (key: string) => choose(key, (a, b) => a.parent === b.parent)?.parent;
+  return leaves.map((leaf) => {
+    const markup = markupOf(leaf.key);
+    if (!markup) return leaf;
+    const path: Block[] = [];
+    for (let key = parentOf(leaf.key); key !== undefined; key = parentOf(key)) {
+      const container = markupOf(key);
+      if (!container || path.includes(container)) return leaf; // each side has put one container into the other
+      path.unshift(container);
+    }
+    return { ...leaf, type: markup.type, attrs: markup.attrs, path };
+  });
+}
 
 /** An unsent leaf whose containers no longer fit between its stored neighbours joins those of the leaf before it. */
 function rehomed(leaves: Leaf[], stored: Set<Key>): Leaf[] {
   const occupied = new Set(leaves.filter((leaf) => stored.has(leaf.key)).flatMap((leaf) => leaf.path.map(({ key }) => key)));
   const placed: Leaf[] = [];
-  let [previous, next] = [-1, 0];
+  let previous = -1;
+  let next = 0;
   for (const [i, leaf] of leaves.entries()) {
     if (stored.has(leaf.key)) {
       previous = i;
@@ -128,35 +259,17 @@ function rehomed(leaves: Leaf[], stored: Set<Key>): Leaf[] {
   return placed;
 }
 
-/** Where other blocks still interrupt a container, its later part becomes a new container with new blocks. */
+/** Where other blocks still interrupt a container, its later part becomes a new container. */
 function separated(leaves: Leaf[]): Leaf[] {
   const seen = new Set<string>();
   let before: Block[] = [];
   let written: Block[] = [];
   return leaves.map((leaf) => {
-    const path: Block[] = [];
-    let moved = false;
-    let continues = true;
-    for (const [depth, block] of leaf.path.entries()) {
-      continues &&= before[depth]?.key === block.key;
-      if (continues) path.push(written[depth]);
-      else path.push(moved || seen.has(block.key) ? { ...block, key: newBlockKey() } : block);
-      moved = path[depth].key !== block.key;
-      seen.add(block.key);
-    }
-    [before, written] = [leaf.path, path];
-    return { ...leaf, key: moved ? newBlockKey() : leaf.key, path };
+    const shared = sharedDepth(before, leaf.path);
+    const opened = leaf.path.slice(shared).map((block) => (seen.has(block.key) ? { ...block, key: newBlockKey() } : block));
+    for (const block of leaf.path) seen.add(block.key);
+    before = leaf.path;
+    written = [...written.slice(0, shared), ...opened];
+    return { ...leaf, path: written };
   });
-}
-
-function withFillers(leaves: Leaf[]): Leaf[] {
-  const filled: Leaf[] = [];
-  for (const leaf of leaves) {
-    for (const [depth, block] of leaf.path.entries()) {
-      const opens = block.type === "listItem" && filled.at(-1)?.path[depth]?.key !== block.key;
-      if (opens && (leaf.path[depth + 1] ?? leaf).type !== "paragraph") filled.push(filler(leaf.path.slice(0, depth + 1)));
-    }
-    filled.push(leaf);
-  }
-  return filled.length > 0 ? filled : [filler([])];
 }

@@ -1,6 +1,6 @@
 // A document as the node stores it: a sequence of leaf blocks, each a marker and its characters. Every block and character
-// has a key, so that differences are found by identity and never guessed from equal letters. A block's type, attributes
-// and container are fixed: changing one makes another block, which takes over the characters.
+// has a key, so that differences are found by identity and never guessed from equal letters. A block keeps its key when
+// its type, attributes, container or position change.
 import type { JSONContent } from "@tiptap/core";
 
 /** A text for a block, and a number for a character. */
@@ -26,8 +26,10 @@ export interface Leaf extends Block {
   /** The containers, from the outside in. */
   path: Block[];
   chars: Char[];
-  /** Set on a stored leaf that, in the node's text, does not follow the leaf that is shown before it. */
-  apart?: boolean;
+  /** Set on the paragraph of a cell that the node only shows. Its first edit creates both, with other keys. */
+  placeholder?: boolean;
+  /** The key of an empty leaf that the user has joined to this one, which is a merge and no deletion. */
+  joined?: string;
 }
 
 export interface Tree {
@@ -43,6 +45,33 @@ export const markNames = ["link", "bold", "italic", "strike", "underline", "code
 export const noMarks: Marks = {};
 
 export const holdsText = ({ type }: Block): boolean => type === "paragraph" || type === "heading" || type === "codeBlock";
+
+export const isCell = ({ type }: Block): boolean => type === "tableCell" || type === "tableHeader";
+
+export const isTablePart = (block: Block): boolean => block.type === "table" || block.type === "tableRow" || isCell(block);
+
+export const cellOf = (leaf: Leaf): string | undefined => leaf.path.findLast(isCell)?.key;
+
+/** Returns the same text for the types between which a block can change. */
+export function kindOf(block: Block): string {
+  if (holdsText(block)) return "text";
+  if (isCell(block)) return "cell";
+  return block.type === "bulletList" || block.type === "orderedList" ? "list" : block.type;
+}
+
+/** Reports whether two blocks have the same type and attributes. */
+export function sameMarkup(a: Block, b: Block): boolean {
+  if (a.type !== b.type) return false;
+  const same = (name: string) => JSON.stringify(a.attrs?.[name] ?? null) === JSON.stringify(b.attrs?.[name] ?? null);
+  return a.attrs === b.attrs || Object.keys({ ...a.attrs, ...b.attrs }).every(same);
+}
+
+/** Returns the number of containers that two paths have in common. */
+export function sharedDepth(a: Block[] = [], b: Block[] = []): number {
+  let depth = 0;
+  while (depth < a.length && a[depth].key === b[depth]?.key) depth++;
+  return depth;
+}
 
 export const sameMarks = (a: Marks, b: Marks): boolean => a === b || markNames.every((name) => a[name] === b[name]);
 
@@ -61,8 +90,21 @@ export function filler(path: Block[]): Leaf {
   return { key: `filler ${path.at(-1)?.key ?? ""}`, type: "paragraph", path, chars: [] };
 }
 
-export function withoutFillers(leaves: Leaf[]): Leaf[] {
-  return leaves.filter((leaf) => leaf.chars.length > 0 || !leaf.key.startsWith("filler"));
+export const isFiller = (leaf: Leaf): boolean => leaf.key.startsWith("filler");
+
+export const withoutFillers = (leaves: Leaf[]): Leaf[] => leaves.filter((leaf) => !isFiller(leaf));
+
+/** Returns leaves that are valid in the editor's schema. */
+export function withFillers(leaves: Leaf[]): Leaf[] {
+  const filled: Leaf[] = [];
+  for (const leaf of leaves) {
+    for (const [depth, block] of leaf.path.entries()) {
+      const opens = block.type === "listItem" && filled.at(-1)?.path[depth]?.key !== block.key;
+      if (opens && (leaf.path[depth + 1] ?? leaf).type !== "paragraph") filled.push(filler(leaf.path.slice(0, depth + 1)));
+    }
+    filled.push(leaf);
+  }
+  return filled.length > 0 ? filled : [filler([])];
 }
 
 /** Returns the keys of all containers, leaves and characters. */
@@ -78,8 +120,33 @@ export function keysOf(leaves: Leaf[]): Set<Key> {
 
 /** Replaces keys. A block's new key must be a text, and a character's a number. */
 export function rename(leaves: Leaf[], keys: ReadonlyMap<Key, Key>): Leaf[] {
+  if (keys.size === 0) return leaves;
   const renamed = <T extends Block | Char>(x: T): T => (keys.has(x.key) ? { ...x, key: keys.get(x.key) } : x);
-  return leaves.map((leaf) => ({ ...renamed(leaf), path: leaf.path.map(renamed), chars: leaf.chars.map(renamed) }));
+  return leaves.map((leaf) => {
+    const joined = leaf.joined && String(keys.get(leaf.joined) ?? leaf.joined);
+    return { ...renamed(leaf), path: leaf.path.map(renamed), chars: leaf.chars.map(renamed), joined };
+  });
+}
+
+/** Returns the keys of the fewest leaves that must move to put those that `before` and `after` share in the same order. */
+export function movedLeaves(before: Leaf[], after: Leaf[]): Set<string> {
+  interface Chain {
+    key: string;
+    index: number;
+    previous?: Chain;
+  }
+  const indexes = new Map(before.map((leaf, i) => [leaf.key, i]));
+  const moved = new Set<string>();
+  const chains: Chain[] = []; // for each length, the ascending chain that ends lowest
+  for (const { key } of after) {
+    const index = indexes.get(key);
+    if (index === undefined) continue;
+    moved.add(key);
+    const length = chains.findLastIndex((chain) => chain.index < index) + 1;
+    chains[length] = { key, index, previous: chains[length - 1] };
+  }
+  for (let link = chains.at(-1); link; link = link.previous) moved.delete(link.key);
+  return moved;
 }
 
 /** Groups leaves by their containers, of which it leaves out the outermost `depth`. */
@@ -94,6 +161,12 @@ export function toTrees(leaves: Leaf[], depth = 0): Tree[] {
     siblings.push({ block: leaf, chars: leaf.chars, children: [] });
   }
   return roots;
+}
+
+export function toLeaves(trees: Tree[], path: Block[] = []): Leaf[] {
+  return trees.flatMap(({ block, chars, children }) =>
+    children.length > 0 ? toLeaves(children, [...path, block]) : [{ ...block, path, chars }],
+  );
 }
 
 export function toJSON({ block, chars, children }: Tree): JSONContent {

@@ -1,13 +1,13 @@
-// Changes an editor's document to other leaves in small steps, which leaves the selection and the undo history intact.
+// Changes an editor's document to other leaves in small steps, and keeps the selection with its characters.
 import { Fragment, type Node, Slice } from "@tiptap/pm/model";
 import { type EditorState, TextSelection, type Transaction } from "@tiptap/pm/state";
 import { ReplaceStep } from "@tiptap/pm/transform";
-import { type Char, inlineJSON, type Key, type Leaf, sameMarks, toJSON, toTrees, type Tree } from "./model.ts";
+import { type Char, inlineJSON, type Key, type Leaf, sameMarks, sameMarkup, toJSON, toTrees, type Tree } from "./model.ts";
 import { leafNodes, leavesOf, withLeaves } from "./track.ts";
 
-export function patch(state: EditorState, leaves: Leaf[]): Transaction {
+/** `old` has the editor's leaves, with the keys that they have in `leaves`. */
+export function patch(state: EditorState, leaves: Leaf[], old = leavesOf(state)): Transaction {
   const { tr, selection, storedMarks } = state;
-  const old = leavesOf(state);
   patchBlocks(tr, state.doc, 0, toTrees(old), toTrees(leaves));
   if (tr.docChanged && selection instanceof TextSelection) {
     const before = spans(state.doc, old);
@@ -38,11 +38,16 @@ function spans(doc: Node, leaves: Leaf[]): Span[] {
 
 /** A caret stays behind its left neighbour, so that what others type at the same place does not split the user's word. */
 function relocate(pos: number, before: Span[], after: Map<Key, Span>, preferRight: boolean): number | undefined {
-  const left = before.findLast((span) => span.to === pos);
-  const right = before.findLast((span) => span.from === pos);
-  const byLeft = left && after.get(left.key)?.to;
-  const byRight = right && after.get(right.key)?.from;
-  return preferRight ? (byRight ?? byLeft) : (byLeft ?? byRight);
+  const left = before.findLastIndex((span) => span.to <= pos);
+  const isChar = (index: number) => typeof before[index]?.key === "number";
+  const byLeft = (index: number) => after.get(before[index]?.key)?.to;
+  const byRight = (index: number) => (isChar(index) ? after.get(before[index].key)?.from : undefined);
+  let found = preferRight ? (byRight(left + 1) ?? byLeft(left)) : (byLeft(left) ?? byRight(left + 1));
+  // If both neighbours are gone, the nearest that is left of the same leaf will do, and then any on the left.
+  for (let i = left; found === undefined && isChar(i); i--) found = byLeft(i - 1);
+  for (let i = left + 1; found === undefined && isChar(i); i++) found = byRight(i);
+  for (let i = left; found === undefined && i >= 0; i--) found = byLeft(i);
+  return found;
 }
 
 /** Calls `replace` for each run that differs and `keep` for each pair that matches, from right to left. */
@@ -81,13 +86,19 @@ function patchBlocks(tr: Transaction, parent: Node, start: number, old: Tree[], 
     old,
     now,
     (tree) => tree.block.key,
-    (a, b) => a.block.type === b.block.type,
+    (a, b) => sameMarkup(a.block, b.block) && a.children.length > 0 === b.children.length > 0,
     (from, to, trees) => replaceWith(tr, at[from], at[to], trees.map(toJSON)),
     (i, tree) => {
       if (tree.children.length > 0) patchBlocks(tr, parent.child(i), at[i] + 1, old[i].children, tree.children);
-      else patchChars(tr, at[i] + 1, old[i].chars, tree);
+      else patchChars(tr, at[i] + 1, withRawNewlines(parent.child(i), old[i].chars), tree);
     },
   );
+}
+
+/** Joining a code block to a paragraph leaves newlines in its text, where the node has hard breaks. They are made to differ. */
+function withRawNewlines(node: Node, chars: Char[]): Char[] {
+  if (node.type.spec.code || !node.children.some((inline) => inline.text?.includes("\n"))) return chars;
+  return chars.map((char) => (char.text === "\n" ? { ...char, text: "\r" } : char));
 }
 
 const sameChar = (a: Char, b: Char) => a.key === b.key && a.text === b.text && sameMarks(a.marks, b.marks);

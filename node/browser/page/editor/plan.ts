@@ -1,57 +1,119 @@
-// Finds the next request that brings the node's document closer to the editor's. Blocks are added before others are
-// removed, so that an interruption loses no text. Characters keep their identity wherever a request can move them.
+// Finds the next request that brings the node's document closer to the editor's: first the order and the set of the leaves,
+// then their text, then their containers. Blocks are added before others are removed, so that an interruption loses no text.
 import type { JSONContent } from "@tiptap/core";
-import type { Fields } from "../../src/client.ts";
 import { utf8Length } from "../bytes.ts";
+import { columnsOf, gridsOf, matchColumns, reseatCells } from "./grid.ts";
+import { pathAfter } from "./merge.ts";
 import {
-  type Block, type Char, holdsText, type Key, keysOf, type Leaf, markNames, newBlockKey, toJSON, toTrees, type Tree,
-  withoutFillers,
+  type Block, cellOf, holdsText, isCell, isTablePart, type Key, keysOf, type Leaf, markNames, movedLeaves, newBlockKey, sameMarkup,
+  toJSON, toTrees, type Tree,
 } from "./model.ts";
+import { type Request, type Rewrite, rewrite } from "./request.ts";
+import { restructure, retype } from "./restructure.ts";
 import { isStray, unmarkedKey } from "./stored.ts";
-
-/** An `apply_block_op` on a stored block. `creates` has the keys of the new blocks, and then of the new characters. */
-export interface Request {
-  block: string;
-  fields: Fields;
-  creates: Key[];
-  /** For a change of marks, the block's characters after it. */
-  annotated?: Char[];
-}
-
-/** No request can move these blocks and characters to where the editor has them. They need new keys, and are written again. */
-export interface Rewrite {
-  rewrite: Key[];
-}
 
 // The node's limits for one request.
 const maxBytes = 16 << 10;
 const maxWeight = 220;
 const maxTyped = maxBytes / 4;
 
-export function plan(base: Leaf[], shown: Leaf[]): Request | Rewrite | undefined {
-  const local = withoutFillers(shown);
+/** `suspects` has the keys of leaves of which the node has refused one. They are sent one by one, and their text separately. */
+export function plan(base: Leaf[], local: Leaf[], suspects: ReadonlySet<Key> = new Set()): Request | Rewrite | undefined {
+  const reseated = reseatCells(base, local);
+  if (reseated.size > 0) return { rewrite: reseated };
   const stored = new Map(base.map((leaf) => [leaf.key, leaf]));
+  const tableParts = (leaf: Leaf) => leaf.path.filter(isTablePart).map(({ key }) => key).join();
+  const displaced = local.filter((leaf) => tableParts(leaf) !== tableParts(stored.get(leaf.key) ?? leaf));
+  if (displaced.length > 0) return rewrite([...displaced.map((leaf) => leaf.key), ...charKeys(displaced)]);
+
+  const moved = movedLeaves(base, local);
+  if (moved.size > 0) return moveBlock(base, local, moved);
+
   const added = local.findIndex((leaf) => !stored.has(leaf.key));
-  if (added >= 0) return addBlocks(base, local, added);
+  if (added >= 0) return addBlocks(base, local, added, suspects);
 
   const kept = new Set(local.map((leaf) => leaf.key));
   const removed = base.findIndex((leaf) => !kept.has(leaf.key));
-  if (removed >= 0) return removeBlock(base, keysOf(local), removed);
+  if (removed >= 0) return removeBlock(base, local, removed);
 
-  for (const leaf of local) {
-    const old = stored.get(leaf.key) ?? leaf;
-    const step = editText(old, leaf) ?? editMarks(old, leaf);
+  for (const [i, leaf] of local.entries()) {
+    const old = base[i];
+    const step = editText(old, leaf) ?? (sameMarkup(old, leaf) ? editMarks(old, leaf) : { ...retype(old, leaf), creates: realized(old) });
     if (step) return step;
+  }
+  return restructure(base, local);
+}
+
+const charKeys = (leaves: Leaf[]): number[] => leaves.flatMap((leaf) => leaf.chars.map((char) => char.key));
+
+/** Returns the leaf if editing it creates it. */
+const realized = (leaf: Leaf): Leaf[] => (leaf.placeholder ? [leaf] : []);
+
+/** A stored block, and the side of it on which another goes. */
+interface Anchor {
+  block: Block;
+  before: boolean;
+}
+
+/** The places between the stored leaves with these indexes. */
+interface Gaps {
+  left: number;
+  right: number;
+}
+
+/** Returns a place among the children of a stored container, or of the document. */
+function anchorIn(base: Leaf[], { left, right }: Gaps, parent: string | undefined): Anchor | undefined {
+  const child = (leaf?: Leaf) => {
+    const depth = leaf ? leaf.path.findIndex((block) => block.key === parent) + 1 : 0;
+    return parent === undefined || depth > 0 ? (leaf?.path[depth] ?? leaf) : undefined;
+  };
+  for (let gap = left + 1; gap <= right; gap++) {
+    const before = child(base[gap - 1]);
+    const after = child(base[gap]);
+    const block = before ?? after;
+    if (block && before?.key !== after?.key && !isStray(base[gap]) && after?.key !== unmarkedKey) return { block, before: !before };
   }
   return undefined;
 }
 
-const request = (block: Block, fields: Fields, creates: Key[] = []): Request => ({ block: block.key, fields, creates });
+/** Returns any place for a paragraph in a cell, or outside tables. Later requests put it into the right containers. */
+function anchorNear(base: Leaf[], gaps: Gaps, cell: string | undefined): Anchor | undefined {
+  for (const leaf of base.slice(Math.max(gaps.left, 0), gaps.right + 1)) {
+    const inside = leaf.path.findIndex((block) => block.key === cell) + 1;
+    if (cell !== undefined && inside === 0) continue;
+    const table = leaf.path.findIndex((block, depth) => depth >= inside && block.type === "table");
+    const anchor = anchorIn(base, gaps, leaf.path[(table < 0 ? leaf.path.length : table) - 1]?.key);
+    if (anchor) return anchor;
+  }
+  return undefined;
+}
 
-const charKeys = (leaves: Leaf[]): number[] => leaves.flatMap((leaf) => leaf.chars.map((char) => char.key));
+/** Moves the largest block around the first moved leaf that moves as a whole. */
+function moveBlock(base: Leaf[], local: Leaf[], moved: Set<string>): Request | Rewrite {
+  const indexes = new Map(base.map((leaf, i) => [leaf.key, i]));
+  const stays = (leaf: Leaf) => indexes.has(leaf.key) && !moved.has(leaf.key);
+  const index = local.findIndex((leaf) => moved.has(leaf.key));
+  const leaf = local[index];
+  const gaps = {
+    left: indexes.get(local.slice(0, index).findLast(stays)?.key ?? "") ?? -1,
+    right: indexes.get(local.slice(index).find(stays)?.key ?? "") ?? base.length,
+  };
+  const whole = keysOf(base.filter(({ key }) => moved.has(key)));
+  for (const key of keysOf(base.filter(({ key }) => !moved.has(key)))) whole.delete(key);
+  for (const [depth, block] of [...leaf.path, leaf].entries()) {
+    if (!whole.has(block.key)) continue;
+    if (isCell(block)) break;
+    const fitsAnywhere = block.type !== "listItem" && block.type !== "tableRow";
+    const cell = leaf.path.slice(0, depth).findLast(isCell)?.key;
+    const anchor = anchorIn(base, gaps, leaf.path[depth - 1]?.key) ?? (fitsAnywhere ? anchorNear(base, gaps, cell) : undefined);
+    if (!anchor) continue;
+    return { blocks: { block: block.key, to: anchor.block.key }, fields: { op: "move", before: anchor.before }, action: "move this block" };
+  }
+  return rewrite([leaf.key, ...charKeys([leaf])]);
+}
 
 /** Adds the editor's leaf at `index`, which is the first that the node lacks. */
-function addBlocks(base: Leaf[], local: Leaf[], index: number): Request | Rewrite {
+function addBlocks(base: Leaf[], local: Leaf[], index: number, suspects: ReadonlySet<Key>): Request | Rewrite {
   const places = new Map<Key | undefined, { leaf: number; after: number }>();
   base.forEach(({ key, chars }, leaf) => {
     places.set(key, { leaf, after: 0 });
@@ -64,61 +126,78 @@ function addBlocks(base: Leaf[], local: Leaf[], index: number): Request | Rewrit
   const left = places.get((previous?.chars.findLast(isStored) ?? previous)?.key);
   const following = local.find((leaf, i) => i > index && isStored(leaf));
   const run = local.slice(index, following && local.indexOf(following));
-  const moved = charKeys(run).filter((key) => places.has(key));
-  const right = places.get(moved.at(0) ?? following?.key);
+  const taken = charKeys(run).filter((key) => places.has(key));
+  const right = places.get(taken.at(0) ?? following?.key);
 
-  const first = run[0];
   if (left && left.leaf === right?.leaf) {
     const old = base[left.leaf];
-    if (isStray(old)) return { rewrite: moved };
-    // If the editor's block is of another kind, the rest gets a temporary one.
-    return request(old, { op: "split", at: left.after }, [sameKind(old, first) ? first.key : newBlockKey()]);
+    const rest = run.find((leaf) => leaf.chars.some(isStored));
+    if (isStray(old) || !rest || left.after >= right.after || cellOf(rest) !== cellOf(old)) return rewrite(taken);
+    const creates = [{ ...rest, path: [], chars: [] }];
+    return { blocks: { block: old.key }, fields: { op: "split", at: left.after }, action: "split this block", creates };
   }
 
   const containers = new Set(base.flatMap((leaf) => leaf.path.map((block) => block.key)));
-  const parentOf = (leaf: Leaf) => leaf.path.findLast((block) => containers.has(block.key))?.key;
-  const parent = parentOf(first);
-  const depth = first.path.findIndex((block) => block.key === parent) + 1;
-  const sibling = (leaf?: Leaf) => (leaf && leaf.path[depth - 1]?.key === parent ? (leaf.path[depth] ?? leaf) : undefined);
-  for (let gap = (left?.leaf ?? -1) + 1; gap <= (right?.leaf ?? base.length); gap++) {
-    const [before, after] = [sibling(base[gap - 1]), sibling(base[gap])];
-    const anchor = before ?? after;
-    if (!anchor || before?.key === after?.key || isStray(base[gap]) || after?.key === unmarkedKey) continue;
-    const batch: Leaf[] = [];
-    for (const leaf of run) {
-      if (parentOf(leaf) !== parent) break;
-      // A leaf that takes over stored characters starts empty, and their old block is merged into it.
-      const whole = !leaf.chars.some(isStored) && fits(toTrees([...batch, leaf], depth));
-      const empty = { ...leaf, chars: [] };
-      if (whole) batch.push(leaf);
-      else if (batch.length === 0 || (leaf.chars.some(isStored) && fits(toTrees([...batch, empty], depth)))) batch.push(empty);
-      if (!whole) break;
-    }
-    const trees = toTrees(batch, depth);
-    return request(anchor, { op: "insert", content: contentOf(trees), before: !before }, [...blockKeys(trees), ...charKeys(batch)]);
+  const depthOf = (leaf: Leaf) => leaf.path.findLastIndex((block) => containers.has(block.key)) + 1;
+  const first = run[0];
+  const parent = first.path[depthOf(first) - 1] as Block | undefined;
+  const gaps = { left: left?.leaf ?? -1, right: right?.leaf ?? base.length };
+  const exact = anchorIn(base, gaps, parent?.key);
+  const anchor = exact ?? anchorNear(base, gaps, first.path.slice(0, depthOf(first)).findLast(isCell)?.key);
+  if (!anchor || (!exact && parent && !isCell(parent) && isTablePart(parent))) {
+    return rewrite(taken.length > 0 ? taken : [...keysOf(local.filter((leaf) => leaf.path.some(({ key }) => key === parent?.key)))]);
   }
-  // The place is inside a container, which no request can split, or apart from the container that it should be in.
-  if (moved.length > 0) return { rewrite: moved };
-  const inside = following && sibling(base[(right?.leaf ?? 0) - 1])?.key === sibling(following)?.key ? sibling(following)?.key : undefined;
-  return { rewrite: keysUnder(local, inside ?? parent) };
+  const blocks = { block: anchor.block.key };
+
+  const table = first.path[depthOf(first) - 2]?.key;
+  if (parent?.type === "tableRow" && gridsOf(base).has(table) && gridsOf(local).has(table)) {
+    const key = holdsText(first) && cellOf(first) === first.path[depthOf(first)].key ? first.key : newBlockKey();
+    const creates = [{ key, type: "paragraph", path: first.path.slice(0, depthOf(first) + 1), chars: [] }];
+    return { blocks, fields: { op: "insert_column", before: anchor.before }, action: "add the column", creates };
+  }
+
+  const elsewhere = run.findIndex((leaf) => leaf.path[depthOf(leaf) - 1]?.key !== parent?.key);
+  const siblings = elsewhere < 0 ? run : run.slice(0, elsewhere);
+  const depth = depthOf(first) + (!exact && first.path[depthOf(first)]?.type === "listItem" ? 1 : 0);
+  const batch = suspects.has(first.key) ? [{ ...first, chars: [] }] : batchOf(siblings, depth, isStored);
+  const placeholder = base.filter((leaf) => leaf.placeholder && leaf.key === anchor.block.key);
+  return {
+    blocks,
+    fields: { op: "insert", content: contentOf(toTrees(batch, depth)), before: anchor.before },
+    action: "add this block as it is",
+    creates: anchor.before ? [...batch, ...placeholder] : [...placeholder, ...batch],
+    without: (leaves) => simplified(leaves, first.key),
+  };
 }
 
-/** Returns the keys of a block and of all that it contains. */
-function keysUnder(leaves: Leaf[], key: string | undefined): Key[] {
-  const under = leaves.flatMap((leaf) => {
-    const blocks = [...leaf.path, leaf];
-    const depth = blocks.findIndex((block) => block.key === key);
-    return depth < 0 ? [] : [...blocks.slice(depth), ...leaf.chars].map((x) => x.key);
+/** Returns the first leaves that fit in one request. One that takes over stored characters, or is too long, starts empty. */
+function batchOf(leaves: Leaf[], depth: number, isStored: (x: { key: Key }) => boolean): Leaf[] {
+  const batch: Leaf[] = [];
+  for (const leaf of leaves) {
+    const takesOver = leaf.chars.some(isStored);
+    if (!takesOver && fits(toTrees([...batch, leaf], depth))) {
+      batch.push(leaf);
+      continue;
+    }
+    const row = leaf.path.findLast(({ type }) => type === "tableRow");
+    const rowStart = batch.findIndex(({ path }) => path.some(({ key }) => key === row?.key));
+    if (rowStart > 0) return batch.slice(0, rowStart); // a row that comes whole takes one request, and not one for each cell
+    const empty = { ...leaf, chars: [] };
+    if (batch.length === 0 || (takesOver && fits(toTrees([...batch, empty], depth)))) batch.push(empty);
+    break;
+  }
+  return batch;
+}
+
+/** Turns a leaf into a paragraph beside the one before it. If it is one already, or has no text, it is dropped. */
+function simplified(leaves: Leaf[], key: string): Leaf[] {
+  return leaves.flatMap((leaf, i) => {
+    if (leaf.key !== key) return [leaf];
+    const path = pathAfter(leaves[i - 1]);
+    const isSimple = leaf.type === "paragraph" && leaf.path.at(-1)?.key === path.at(-1)?.key;
+    return isSimple || leaf.chars.length === 0 ? [] : [{ key, type: "paragraph", path, chars: leaf.chars }];
   });
-  return [...new Set(under)];
 }
-
-function sameKind(a: Leaf, b: Leaf): boolean {
-  const attrs = (leaf: Leaf) => JSON.stringify(leaf.attrs ?? {}); // no block that holds text has more than one
-  return a.type === b.type && attrs(a) === attrs(b) && a.path.at(-1)?.key === b.path.at(-1)?.key;
-}
-
-const blockKeys = (trees: Tree[]): string[] => trees.flatMap((tree) => [tree.block.key, ...blockKeys(tree.children)]);
 
 /** A doc cannot hold items, rows or cells, so these go one at a time. */
 const contentOf = (trees: Tree[]): string =>
@@ -134,22 +213,28 @@ function fits(trees: Tree[]): boolean {
   return weight({ content: trees.map(toJSON) }) <= maxWeight && utf8Length(contentOf(trees)) <= maxBytes;
 }
 
-const cellOf = (leaf: Leaf) => leaf.path.findLast(({ type }) => type === "tableCell" || type === "tableHeader")?.key;
-
 /** Removes the stored leaf at `index`, which is the first that the editor lacks. */
-function removeBlock(base: Leaf[], local: Set<Key>, index: number): Request | Rewrite {
-  const keptOf = (leaves: Leaf[]) => [...leaves.map((leaf) => leaf.key), ...charKeys(leaves)].filter((key) => local.has(key));
+function removeBlock(base: Leaf[], local: Leaf[], index: number): Request | Rewrite {
+  const inLocal = keysOf(local);
+  const keptOf = (leaves: Leaf[]) => [...leaves.map((leaf) => leaf.key), ...charKeys(leaves)].filter((key) => inLocal.has(key));
+  const on = (block: Block, op: string, action: string): Request => ({ blocks: { block: block.key }, fields: { op }, action });
   const leaf = base[index];
+  const previous = index > 0 ? base[index - 1] : undefined;
   const kept = keptOf(isStray(base[index + 1]) ? [base[index + 1]] : [leaf]);
-  if (kept.length > 0) {
-    const previous = index > 0 ? base[index - 1] : undefined;
-    const isPlain = (x: Leaf) => holdsText(x) && !isStray(x);
-    const joins = previous && isPlain(previous) && isPlain(leaf) && !leaf.apart && cellOf(previous) === cellOf(leaf);
-    return joins ? request(leaf, { op: "merge" }) : { rewrite: kept };
-  }
-  if (isStray(leaf)) return request(leaf, { op: "type", at: 0, length: leaf.chars.length });
-  const whole = leaf.path.find(({ key }, depth) => !local.has(key) && keptOf(base.filter((x) => x.path[depth]?.key === key)).length === 0);
-  return request(whole ?? leaf, { op: "delete" });
+  const isPlain = (x: Leaf) => holdsText(x) && !isStray(x);
+  const joins = previous && isPlain(previous) && isPlain(leaf) && cellOf(previous) === cellOf(leaf);
+  if (joins && (kept.length > 0 || local[index - 1].joined === leaf.key)) return on(leaf, "merge", "join these blocks");
+  if (kept.length > 0) return rewrite(kept);
+  if (isStray(leaf)) return { blocks: { block: leaf.key }, fields: { op: "type", at: 0, length: leaf.chars.length }, action: "delete this text" };
+
+  const isGone = ({ key }: Block, depth: number) => !inLocal.has(key) && keptOf(base.filter((x) => x.path[depth]?.key === key)).length === 0;
+  const depth = leaf.path.findIndex(isGone);
+  const whole = depth < 0 ? leaf : leaf.path[depth];
+  const table = isCell(whole) ? gridsOf(base).get(leaf.path[depth - 2].key) : undefined;
+  const rest = table && gridsOf(local).get(table.block.key);
+  const column = columnsOf(table).get(whole.key) ?? 0;
+  if (table && rest && matchColumns(table, rest)[column] === undefined) return on(whole, "delete_column", "delete the column");
+  return on(whole, "delete", "delete this block");
 }
 
 function editText(old: Leaf, leaf: Leaf): Request | Rewrite | undefined {
@@ -164,9 +249,10 @@ function editText(old: Leaf, leaf: Leaf): Request | Rewrite | undefined {
   const length = leading(charKeys([old]).slice(at), leaf);
   const rest = charKeys([leaf]).slice(at);
   const count = Math.min(leading(rest, old), maxTyped);
-  if (length + count === 0) return { rewrite: rest };
-  const text = leaf.chars.slice(at, at + count).map((char) => char.text).join("");
-  return request(old, { op: "type", at, length, text }, rest.slice(0, count));
+  if (length + count === 0) return rewrite(rest);
+  const chars = leaf.chars.slice(at, at + count);
+  const fields = { op: "type", at, length, text: chars.map((char) => char.text).join("") };
+  return { blocks: { block: old.key }, fields, action: "save this text", creates: [{ ...old, chars }] };
 }
 
 /** Removes marks before it adds any, since the node would only hide them under `code`. */
@@ -181,8 +267,13 @@ function editMarks(old: Leaf, { chars }: Leaf): Request | undefined {
       let end = at + 1;
       while (end < chars.length && differs(end) && chars[end].marks[mark] === value) end++;
       const fields = { op: "annotate", at, length: end - at, mark, remove, ...(mark === "link" && !remove && { href: value }) };
-      const annotated = old.chars.map((char, i) => (at <= i && i < end ? { ...char, marks: { ...char.marks, [mark]: value } } : char));
-      return { ...request(old, fields), annotated };
+      const restored = chars.map((char, i) => (at <= i && i < end ? { ...char, marks: { ...char.marks, [mark]: old.chars[i].marks[mark] } } : char));
+      return {
+        blocks: { block: old.key },
+        fields,
+        action: mark === "link" && !remove ? "add the link" : "format this text",
+        without: (local) => local.map((leaf) => (leaf.key === old.key ? { ...leaf, chars: restored } : leaf)),
+      };
     }
   }
   return undefined;

@@ -8,7 +8,7 @@ export interface DocumentView {
   exists?: boolean;
   document: Uint8Array;
   content: JSONContent;
-  blocks: { block: Uint8Array; type: string; text: string; characters: Uint8Array; start: number }[];
+  blocks: { block: Uint8Array; type: string; text: string; characters: Uint8Array; placeholder?: boolean }[];
 }
 
 /** How requests name a block. */
@@ -70,7 +70,6 @@ export function readView(view: DocumentView): Stored {
   const stored: Stored = { leaves: [], addresses: new Map() };
   const documentId = hex(view.document);
   let next = 0;
-  let end = 0; // of the last text block, in the node's text
   const visit = (nodes: JSONContent[], path: Block[]) => {
     for (let i = 0; i < nodes.length; i++) {
       const node = nodes[i];
@@ -82,9 +81,7 @@ export function readView(view: DocumentView): Stored {
       const block = { key: id === documentId ? unmarkedKey : id, type: listed.type, attrs: safeAttrs(node) };
       stored.addresses.set(block.key, address);
       if (holdsText(block)) {
-        const chars = readChars(node, listed.characters);
-        stored.leaves.push({ ...block, path, chars, apart: listed.start !== end + 1 });
-        end = listed.start + chars.length;
+        stored.leaves.push({ ...block, path, chars: readChars(node, listed.characters), placeholder: listed.placeholder });
       } else if (listed.text === "" && node.content?.length) {
         visit(node.content, [...path, block]);
       } else {
@@ -99,13 +96,9 @@ export function readView(view: DocumentView): Stored {
   return stored;
 }
 
-/** Returns the keys of the blocks, and then of the characters, that an operation created, each in reading order. */
-export function createdBy(stored: Stored, op: Uint8Array): Key[] {
+/** Returns a function that reports whether an operation created a block or a character. */
+export function createdBy(op: Uint8Array): (key: Key) => boolean {
   const prefix = hex(op);
   const first = operationNumber(op);
-  const created: Key[] = [...stored.addresses.keys()].filter((key) => key.startsWith(prefix));
-  for (const leaf of stored.leaves) {
-    for (const { key } of leaf.chars) if (key >= first && key < first + maxOffset) created.push(key);
-  }
-  return created;
+  return (key) => (typeof key === "string" ? key.startsWith(prefix) : key >= first && key < first + maxOffset);
 }

@@ -1,21 +1,37 @@
-// A TipTap editor as the surface of a DocumentSync.
+// A TipTap editor that is bound to a document on the node.
 import { Editor, Extension } from "@tiptap/core";
 import { Plugin, type Transaction } from "@tiptap/pm/state";
 import { isSafeLink } from "../links.ts";
 import { extensions } from "./extensions.ts";
-import type { Surface } from "./sync.ts";
+import type { Direction, History } from "./history.ts";
+import { DocumentSync, type EditorClient, type Listener, type Surface } from "./sync.ts";
+import { trackingPlugin } from "./track.ts";
 
 const composingPollMs = 50;
 
-export function createEditor(element: HTMLElement): { editor: Editor; surface: Surface } {
+export interface BoundEditor {
+  editor: Editor;
+  sync: DocumentSync;
+}
+
+export function createEditor(element: HTMLElement, client: EditorClient, id: Uint8Array, listener: Listener, history?: History): BoundEditor {
   // Plugins repair documents, such as ragged tables. If every reader did that, each repair would call for another.
   let applying: Transaction | undefined;
   const filter = new Plugin({ filterTransaction: (tr) => !applying || tr === applying || !tr.docChanged });
+  const travel = (direction: Direction) => () => {
+    sync.travel(direction);
+    return true;
+  };
+  const binding = Extension.create({
+    name: "binding",
+    addProseMirrorPlugins: () => [trackingPlugin(), filter],
+    addKeyboardShortcuts: () => ({ "Mod-z": travel("undo"), "Shift-Mod-z": travel("redo"), "Mod-y": travel("redo") }),
+  });
   const editor = new Editor({
     element,
     editable: false,
     injectCSS: false,
-    extensions: [...extensions(), Extension.create({ name: "noRepairs", addProseMirrorPlugins: () => [filter] })],
+    extensions: [...extensions(), binding],
     editorProps: {
       attributes: { role: "textbox", "aria-label": "Document text", "aria-multiline": "true", class: "prose" },
       handleClick(_view, _pos, event) {
@@ -23,6 +39,14 @@ export function createEditor(element: HTMLElement): { editor: Editor; surface: S
         if (!href || !isSafeLink(href) || !(event.ctrlKey || event.metaKey)) return false;
         open(href, "_blank", "noopener,noreferrer");
         return true;
+      },
+      handleDOMEvents: {
+        // The browser's own menu.
+        beforeinput(_view, event) {
+          if (event.inputType !== "historyUndo" && event.inputType !== "historyRedo") return false;
+          event.preventDefault();
+          return travel(event.inputType === "historyUndo" ? "undo" : "redo")();
+        },
       },
     },
   });
@@ -43,5 +67,7 @@ export function createEditor(element: HTMLElement): { editor: Editor; surface: S
       if (editor.view.hasFocus()) document.dispatchEvent(new Event("selectionchange"));
     },
   };
-  return { editor, surface };
+  const sync = new DocumentSync(client, id, surface, listener, history);
+  editor.on("transaction", ({ transaction, appendedTransactions }) => sync.observe(transaction, appendedTransactions));
+  return { editor, sync };
 }

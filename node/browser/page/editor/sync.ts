@@ -1,13 +1,16 @@
 // Keeps an editor and the node's document in step. The user's edits show at once. They go to the node one request at a
-// time, each planned from the node's latest state and denied if its block has changed since.
-import type { EditorState, Transaction } from "@tiptap/pm/state";
-import { type Client, Denial } from "../../src/client.ts";
-import { merge } from "./merge.ts";
-import { type Key, newBlockKey, newCharKey, rename } from "./model.ts";
+// time, each planned from the node's latest state and denied if the text that it refers to has changed since.
+import { type EditorState, Selection, type Transaction } from "@tiptap/pm/state";
+import { type Client, Denial, type Fields } from "../../src/client.ts";
+import { type Direction, History } from "./history.ts";
+import { identifyByShape, identifyCreated } from "./identify.ts";
+import { type Key, keysOf, type Leaf, rename, withFillers, withoutFillers } from "./model.ts";
+import { type Edit, Outbox } from "./outbox.ts";
 import { patch } from "./patch.ts";
-import { plan, type Request } from "./plan.ts";
-import { createdBy, type DocumentView, readView, type Stored } from "./stored.ts";
-import { leavesOf, withLeaves } from "./track.ts";
+import { plan } from "./plan.ts";
+import { documentKey, type Request } from "./request.ts";
+import { type Address, createdBy, type DocumentView, readView } from "./stored.ts";
+import { givenLeaves, leavesOf } from "./track.ts";
 
 /** An editor with the tracking plugin. */
 export interface Surface {
@@ -19,30 +22,48 @@ export interface Surface {
 }
 
 export interface SaveState {
-  /** `sent`: all edits are on this tab's disk. `durable`: and on the beacons'. `blocked`: `problem` says why not. */
-  phase: "loading" | "saving" | "sent" | "durable" | "blocked";
+  /** `sent`: all edits are on this tab's disk. `blocked`: the node takes no writes, `problem` says why, and the edits wait. */
+  phase: "loading" | "saving" | "sent" | "blocked";
   problem?: unknown;
 }
 
-/** How often the same request may be planned in a row before it counts as having no effect. */
-const maxRepeats = 3;
+export interface Listener {
+  show(state: SaveState): void;
+  /** Says that one change was taken back, or not made. The action completes "Could not". */
+  refused(action: string, why: unknown): void;
+}
+
+export type EditorClient = Pick<Client, "read" | "write" | "subscribe">;
+
+/** How often the same request may be planned for one edit before it counts as refused. */
+const maxAttempts = 3;
+
+/** The requests that are about a block's present characters. */
+const guarded = new Set(["type", "split", "annotate", "merge", "delete"]);
+
+/** The denials that are about one request, and not about all writes. */
+const refusals = new Set(["not-found", "invalid", "no-change", "app-rule", "limit"]);
 
 export class DocumentSync {
-  private stored?: Stored;
+  private readonly outbox = new Outbox();
+  /** Of the blocks in the outbox's base. There are none until the document has loaded. */
+  private addresses?: Map<string, Address>;
   /** A view that arrived while no request was under way. */
   private arrived?: DocumentView;
   private outdated = false;
-  private accepted?: { op: Uint8Array; creates: Key[] };
+  /** What the next view has to include. */
+  private accepted?: { op: Uint8Array; request: Request } | Direction;
+  private denial?: Denial;
   private running?: Promise<void>;
-  private undurable = 0;
   private problem?: unknown;
   private readonly unsubscribe: () => void;
 
   constructor(
-    private readonly client: Pick<Client, "read" | "write" | "subscribe">,
+    private readonly client: EditorClient,
     private readonly document: Uint8Array,
     private readonly surface: Surface,
-    private readonly show: (state: SaveState) => void,
+    private readonly listener: Listener,
+    private readonly history = new History(),
   ) {
     this.unsubscribe = client.subscribe(
       "view_document",
@@ -60,29 +81,45 @@ export class DocumentSync {
     );
   }
 
-  /** Must be called after each change by the user. */
-  edited(): void {
-    if (this.problem === undefined) this.show({ phase: "saving" });
-    this.start();
+  /** Must be called after each transaction, once those that plugins append are applied too. */
+  observe(tr: Transaction, appended: readonly Transaction[] = []): void {
+    if (givenLeaves(tr)) return;
+    if (![tr, ...appended].some(({ docChanged }) => docChanged)) {
+      if (tr.selectionSet) this.history.endBurst();
+      return;
+    }
+    this.outbox.add(withoutFillers(leavesOf(this.surface.state())), this.history.stepOf(tr));
+    this.retry();
+  }
+
+  /** Undoes or redoes a step, after the edits that were made before. */
+  travel(direction: Direction): void {
+    this.history.endBurst();
+    this.outbox.entries.push(direction);
+    this.retry();
   }
 
   retry(): void {
+    if (this.problem === undefined) this.listener.show({ phase: "saving" });
     this.problem = undefined;
-    this.edited();
+    this.start();
   }
 
   /** Drops the edits that the node does not have. */
   discard(): void {
-    const leaves = this.stored?.leaves ?? [];
-    this.surface.apply(patch(this.surface.state(), merge(leaves, leaves, leaves)));
+    if (this.running) return;
+    this.change(() => this.outbox.entries.splice(0));
     this.retry();
   }
 
-  /** Sends the remaining edits, and stops. Resolves to the reason if some were not saved. */
-  async close(): Promise<unknown> {
+  /** Resolves when no request is under way, to the reason if edits remain unsaved. */
+  async idle(): Promise<unknown> {
+    while (this.running) await this.running;
+    return this.outbox.entries.length > 0 ? this.problem : undefined;
+  }
+
+  close(): void {
     this.unsubscribe();
-    await this.running;
-    return this.problem;
   }
 
   private start(): void {
@@ -100,9 +137,6 @@ export class DocumentSync {
   }
 
   private async exchange(): Promise<void> {
-    let last = "";
-    let repeats = 0;
-    let denial: Denial | undefined;
     for (;;) {
       await this.surface.settled();
       if (this.arrived) this.receive(this.arrived);
@@ -112,76 +146,152 @@ export class DocumentSync {
         await this.surface.settled();
         this.receive(this.arrived);
       }
-      const step = this.problem === undefined && this.stored && plan(this.stored.leaves, leavesOf(this.surface.state()));
-      if (!step) {
-        if (this.outdated) continue;
+      const entry = this.problem === undefined && this.addresses ? this.outbox.entries.at(0) : undefined;
+      if (typeof entry === "string") {
+        await this.sendTravel(entry);
+      } else if (entry) {
+        await this.advance(entry);
+      } else if (!this.outdated) {
         this.running = undefined; // in the same turn as the check, so that no edit is missed
         return;
       }
-      const planned = JSON.stringify([step, "block" in step && this.stored?.addresses.get(step.block)?.expect.join()]);
-      repeats = planned === last ? repeats + 1 : 0;
-      last = planned;
-      if (repeats >= maxRepeats) throw denial ?? new Error("the node cannot store this change");
-      if ("block" in step) denial = await this.send(step);
-      else this.rename(new Map(step.rewrite.map((key) => [key, typeof key === "number" ? newCharKey() : newBlockKey()])));
     }
   }
 
-  /** Returns a denial that another user's edit may have caused, so that the request is worth planning again. */
-  private async send({ block, fields, creates, annotated }: Request): Promise<Denial | undefined> {
+  /** Takes the oldest edit one step further. */
+  private async advance(edit: Edit): Promise<void> {
+    const { outbox } = this;
+    edit.started = true;
+    const next = plan(outbox.base, edit.leaves, edit.suspects);
+    if (!next) {
+      this.change(() => {
+        outbox.rename(identifyByShape(edit.leaves, outbox.base));
+        this.replace(edit, outbox.base);
+        outbox.entries.shift();
+      });
+      return;
+    }
+    if ("rewrite" in next) {
+      if (edit.allowance-- > 0) this.change(() => outbox.rename(next.rewrite));
+      else this.refuse(edit);
+      return;
+    }
+    const fields = this.fieldsOf(next);
+    const signature = JSON.stringify(fields);
+    const attempts = edit.attempts.get(signature) ?? 0;
+    edit.attempts.set(signature, (attempts + 1) % (maxAttempts + 1));
+    if (attempts === maxAttempts) this.refuse(edit, next);
+    else if (!guarded.has(next.fields.op) && edit.allowance-- <= 0) this.refuse(edit);
+    else await this.send(edit, next, fields);
+  }
+
+  private fieldsOf({ blocks, fields }: Request): Fields {
+    const id = (key: string) => (key === documentKey ? this.document : this.addresses?.get(key)?.block);
+    const ids = Object.fromEntries(Object.entries(blocks).map(([name, key]) => [name, id(key)]));
+    const guard = guarded.has(fields.op) && { expect: this.addresses?.get(blocks.block)?.expect };
+    return { document: this.document, ...ids, ...guard, ...fields };
+  }
+
+  /** Another user's edit may be the cause of a denial, so the request is planned again before it counts as refused. */
+  private async send(edit: Edit, request: Request, fields: Fields): Promise<void> {
     this.outdated = true;
+    this.denial = undefined;
     try {
-      const address = this.stored?.addresses.get(block);
-      const { body, durable } = await this.client.write("apply_block_op", { document: this.document, ...address, ...fields });
-      this.accepted = { op: body.op as Uint8Array, creates };
-      if (annotated && this.stored) {
-        // Otherwise the next view would look like another user's change, and undo it if this user has reverted the mark.
-        this.stored.leaves = this.stored.leaves.map((leaf) => (leaf.key === block ? { ...leaf, chars: annotated } : leaf));
-      }
-      this.undurable++;
-      durable.then(
-        () => {
-          this.undurable--;
-          if (!this.running) this.report();
-        },
-        () => undefined, // the node has stopped, and the page says so
-      );
-      return undefined;
+      const op = (await this.client.write("apply_block_op", fields)).body.op as Uint8Array;
+      this.accepted = { op, request };
+      this.history.record(edit.step, op);
     } catch (error) {
-      if (error instanceof Denial && ["not-found", "invalid"].includes(error.code)) return error;
+      if (error instanceof Denial && refusals.has(error.code)) {
+        this.denial = error;
+        return;
+      }
+      edit.attempts.clear();
+      edit.allowance++;
       throw error;
     }
   }
 
-  private receive(view: DocumentView): void {
-    const accepted = this.accepted;
-    this.arrived = this.accepted = undefined;
-    if (!view.exists) {
-      this.stored = undefined;
-      return;
+  private async sendTravel(direction: Direction): Promise<void> {
+    this.outdated = true;
+    this.outbox.entries.shift();
+    try {
+      await this.history.travel(direction, this.client, this.document);
+      this.accepted = direction;
+    } catch (error) {
+      this.listener.refused(direction, error);
     }
-    const remote = readView(view);
-    let sent = accepted?.creates ?? [];
-    // If the counts differ, the node's version of what was sent replaces the editor's.
-    const created = accepted ? createdBy(remote, accepted.op) : [];
-    if (sent.length > 0 && created.length === sent.length && created.every((key, i) => typeof key === typeof sent[i])) {
-      this.rename(new Map(sent.map((key, i) => [key, created[i]])));
-      sent = created;
-    }
-    const state = this.surface.state();
-    const local = this.stored ? leavesOf(state) : [];
-    this.surface.apply(patch(state, merge(this.stored?.leaves ?? [], local, remote.leaves, sent)));
-    this.stored = remote;
   }
 
-  private rename(keys: Map<Key, Key>): void {
+  /** Takes back as little of an edit as the node demands. Later edits keep their text. */
+  private refuse(edit: Edit, request?: Request): void {
+    const inserted = request?.fields.op === "insert" ? (request.creates ?? []) : [];
+    if (inserted.some(({ key }) => !edit.suspects.has(key))) {
+      for (const { key } of inserted) edit.suspects.add(key);
+      return;
+    }
+    this.change(() => this.replace(edit, request?.without?.(edit.leaves) ?? this.outbox.base));
+    if (this.denial?.code === "no-change") return;
+    this.listener.refused(request?.action ?? "save this change", this.denial ?? new Error("the node cannot store it"));
+  }
+
+  /** Makes the oldest edit lead to another document. */
+  private replace(edit: Edit, leaves: Leaf[]): void {
+    const before = edit.leaves;
+    edit.leaves = leaves;
+    this.outbox.rebase(before, leaves, 1);
+  }
+
+  private receive(view: DocumentView): void {
+    const { accepted, outbox } = this;
+    this.arrived = undefined;
+    this.accepted = undefined;
+    if (!view.exists) {
+      this.addresses = undefined;
+      outbox.entries.length = 0;
+      return;
+    }
+    const { leaves: remote, addresses } = readView(view);
+    const before = this.surface.state().doc;
+    this.change(() => {
+      const sent = typeof accepted === "object" ? this.adoptCreated(accepted.request, accepted.op, remote) : [];
+      outbox.rebase(outbox.base, remote, 0, sent);
+      outbox.base = remote;
+      this.addresses = addresses;
+    });
+    if (typeof accepted === "string" && outbox.entries.length === 0) this.showChange(before);
+  }
+
+  /** Gives what a request has created the node's keys, and returns the keys of all that it has created or rearranged. */
+  private adoptCreated({ creates = [], rearranges = [] }: Request, op: Uint8Array, remote: Leaf[]): Key[] {
+    const inRemote = keysOf(remote);
+    const real = keysOf(this.outbox.base.filter((leaf) => !leaf.placeholder));
+    const isNew = (key: Key) => !real.has(key) && !inRemote.has(key);
+    const keys = identifyCreated(creates, isNew, remote, createdBy(op));
+    this.outbox.rename(keys);
+    this.outbox.base = rename(this.outbox.base, keys);
+    const created = creates.flatMap((leaf) => [leaf, ...leaf.chars]).map(({ key }) => key);
+    return [...created.filter(isNew), ...rearranges].map((key) => keys.get(key) ?? key);
+  }
+
+  /** Changes the outbox, and shows the result in the editor. */
+  private change(update: () => void): void {
     const state = this.surface.state();
-    this.surface.apply(withLeaves(state.tr, rename(leavesOf(state), keys)));
+    this.outbox.shown = leavesOf(state);
+    update();
+    this.surface.apply(patch(state, withFillers(this.outbox.newest), this.outbox.shown));
+  }
+
+  /** Puts the caret at the end of what an undo or a redo has changed. */
+  private showChange(before: EditorState["doc"]): void {
+    const { doc, tr } = this.surface.state();
+    const start = doc.content.findDiffStart(before.content);
+    const end = doc.content.findDiffEnd(before.content);
+    if (start === null || end === null || before.textContent === doc.textContent) return;
+    this.surface.apply(tr.setSelection(Selection.near(doc.resolve(Math.max(start, end.a)), -1)).scrollIntoView());
   }
 
   private report(): void {
-    if (this.problem !== undefined) this.show({ phase: "blocked", problem: this.problem });
-    else if (!this.stored) this.show({ phase: "loading" });
-    else this.show({ phase: this.undurable > 0 ? "sent" : "durable" });
+    if (this.problem !== undefined) this.listener.show({ phase: "blocked", problem: this.problem });
+    else this.listener.show({ phase: this.addresses ? "sent" : "loading" });
   }
 }

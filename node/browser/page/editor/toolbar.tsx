@@ -4,11 +4,13 @@ import { useEffect, useReducer } from "preact/hooks";
 import { Icon } from "../icons.tsx";
 import { isSafeLink } from "../links.ts";
 import { report } from "../state.ts";
+import type { Direction } from "./history.ts";
+import type { DocumentSync } from "./sync.ts";
 
 interface Tool {
   label: string;
   face: ComponentChild;
-  run: (chain: ChainedCommands, editor: Editor) => ChainedCommands;
+  run: (chain: ChainedCommands, editor: Editor, sync: DocumentSync) => ChainedCommands;
   /** The arguments of `isActive`, for a tool that toggles. */
   active?: [name: string, attrs?: object];
 }
@@ -29,6 +31,13 @@ const heading = (level: 1 | 2 | 3): Tool => ({
   active: ["heading", { level }],
 });
 
+function travel(direction: Direction): Tool["run"] {
+  return (chain, _editor, sync) => {
+    sync.travel(direction);
+    return chain;
+  };
+}
+
 const groups: Tool[][] = [
   [heading(1), heading(2), heading(3)],
   [
@@ -47,8 +56,8 @@ const groups: Tool[][] = [
     { label: "Insert table", face: <Icon name="table" />, run: (c) => c.insertTable({ rows: 3, cols: 3 }) },
   ],
   [
-    { label: "Undo", face: <Icon name="undo" />, run: (c) => c.undo() },
-    { label: "Redo", face: <Icon name="redo" />, run: (c) => c.redo() },
+    { label: "Undo", face: <Icon name="undo" />, run: travel("undo") },
+    { label: "Redo", face: <Icon name="redo" />, run: travel("redo") },
   ],
 ];
 
@@ -60,7 +69,7 @@ const tableTools: Tool[] = [
   { label: "Delete table", face: <Icon name="trash" />, run: (c) => c.deleteTable() },
 ];
 
-export function Toolbar({ editor, enabled }: { editor: Editor; enabled: boolean }) {
+export function Toolbar({ editor, sync, enabled }: { editor: Editor; sync: DocumentSync; enabled: boolean }) {
   const [, redraw] = useReducer<number, unknown>((n) => n + 1, 0);
   useEffect(() => {
     editor.on("transaction", redraw);
@@ -75,7 +84,7 @@ export function Toolbar({ editor, enabled }: { editor: Editor; enabled: boolean 
       aria-pressed={active && editor.isActive(...active)}
       disabled={!enabled}
       onMouseDown={(event) => event.preventDefault()} // the text keeps the focus
-      onClick={() => run(editor.chain().focus(), editor).run()}
+      onClick={() => run(editor.chain().focus(), editor, sync).run()}
     >
       {face}
     </button>

@@ -2,16 +2,20 @@
 import type { Node } from "@tiptap/pm/model";
 import { type EditorState, Plugin, PluginKey, type Transaction } from "@tiptap/pm/state";
 import { Mapping } from "@tiptap/pm/transform";
-import { type Block, type Char, filler, type Leaf, marksOf, newBlockKey, newCharKey } from "./model.ts";
+import {
+  type Block, cellOf, type Char, filler, holdsText, isCell, isFiller, kindOf, type Leaf, marksOf, newBlockKey, newCharKey,
+} from "./model.ts";
 
 interface Placed {
   node: Node;
   pos: number;
 }
 
+type PlacedLeaf = Placed & { path: Placed[] };
+
 /** Returns the leaves of a ProseMirror document in reading order, each with its containers. */
-export function leafNodes(doc: Node): (Placed & { path: Placed[] })[] {
-  const found: (Placed & { path: Placed[] })[] = [];
+export function leafNodes(doc: Node): PlacedLeaf[] {
+  const found: PlacedLeaf[] = [];
   const visit = (parent: Node, start: number, path: Placed[]) => {
     parent.forEach((node, offset) => {
       const pos = start + offset;
@@ -25,61 +29,196 @@ export function leafNodes(doc: Node): (Placed & { path: Placed[] })[] {
 
 const isContainer = (node: Node) => !node.isTextblock && node.childCount > 0;
 
-function readChars({ node, pos }: Placed, survivors: Map<number, Char>): Char[] {
-  const chars: Char[] = [];
-  let at = pos + 1;
-  node.forEach((inline) => {
-    const marks = marksOf(inline.marks.map((mark) => ({ name: mark.type.name, href: mark.attrs.href as unknown })));
-    for (const text of inline.text ?? "\n") {
-      const old = survivors.get(at);
-      chars.push({ key: old?.text === text ? old.key : newCharKey(), text, marks });
-      at += text.length;
-    }
-  });
-  return chars;
+const kindOfNode = (node: Node) => `${kindOf({ key: "", type: node.type.name })} ${isContainer(node)}`;
+
+/** A block of the document before a transaction. */
+interface Origin extends Placed {
+  block: Block | Leaf;
 }
 
-/** Returns the leaves of `after`, given those of `before`. Whatever the mapping did not carry over gets a new key. */
-function track(before: Node, leaves: Leaf[], after: Node, mapping: Mapping): Leaf[] {
-  const carry = <T>(to: Map<number, T>, pos: number, value: T) => {
-    const result = mapping.mapResult(pos, 1);
-    if (!result.deleted) to.set(result.pos, value);
-  };
-  const oldNodes = leafNodes(before);
-  const oldBlocks = new Map<number, { node: Node; block: Block; parent?: Block }>();
-  oldNodes.forEach((placed, i) => {
-    const blocks = [...leaves[i].path, leaves[i]];
-    [...placed.path, placed].forEach(({ node, pos }, d) => carry(oldBlocks, pos, { node, block: blocks[d], parent: blocks[d - 1] }));
-  });
+/** Finds, for the blocks and characters after a transaction, those that they were before it. */
+class Tracker {
+  /** By their positions before the transaction. */
+  private readonly old = new Map<number, Origin>();
+  /** By their positions after it. */
+  private readonly nodes = new Map<number, Node>();
+  private readonly origins = new Map<number, Origin>();
+  private readonly survivors = new Map<number, Char>();
+  /** The old leaves that have a surviving character, and the position of the first. */
+  private readonly firstSurvivors = new Map<Origin, number>();
+  private readonly placed: PlacedLeaf[];
 
-  const blocks = new Map<number, Block>();
-  const blockAt = ({ node, pos }: Placed, parent?: Block): Block => {
-    const old = oldBlocks.get(pos);
-    const same = old?.node.sameMarkup(node) && isContainer(old.node) === isContainer(node) && old.parent?.key === parent?.key;
-    const block = blocks.get(pos) ?? (old && same ? old.block : { key: newBlockKey(), type: node.type.name, attrs: node.attrs });
-    blocks.set(pos, block);
-    return block;
-  };
+  constructor(
+    private readonly tr: Transaction,
+    leaves: Leaf[],
+  ) {
+    leafNodes(tr.before).forEach((leaf, i) => {
+      leaf.path.forEach((container, depth) => this.old.set(container.pos, { ...container, block: leaves[i].path[depth] }));
+      this.old.set(leaf.pos, { ...leaf, block: leaves[i] });
+    });
+    this.placed = leafNodes(tr.doc);
+    for (const leaf of this.placed) for (const { node, pos } of [...leaf.path, leaf]) this.nodes.set(pos, node);
+    // A mapping without mirrors: text that is deleted and restored is new to the node.
+    const mapping = new Mapping(tr.mapping.maps.slice());
+    this.mapBlocks(mapping);
+    this.mapChars(mapping);
+    this.followText();
+    this.findMoved();
+  }
 
-  // Only the characters of changed leaves are mapped one by one.
-  const newNodes = leafNodes(after);
-  const unchanged = newNodes.map(({ node, pos }) => (oldBlocks.get(pos)?.node === node ? (oldBlocks.get(pos)?.block as Leaf) : undefined));
-  const skipped = new Set(unchanged);
-  const survivors = new Map<number, Char>();
-  oldNodes.forEach(({ pos }, i) => {
-    if (skipped.has(leaves[i])) return;
-    let at = pos + 1;
-    for (const char of leaves[i].chars) {
-      carry(survivors, at, char);
-      at += char.text.length;
+  /** A block is the same if its opening is, or if only its markup was replaced around its content. */
+  private mapBlocks(mapping: Mapping): void {
+    const claim = (pos: number, origin: Origin) => {
+      const node = this.nodes.get(pos);
+      if (node && !this.origins.has(pos) && kindOfNode(node) === kindOfNode(origin.node)) this.origins.set(pos, origin);
+    };
+    const replaced: Origin[] = [];
+    for (const origin of this.old.values()) {
+      const opening = mapping.mapResult(origin.pos, 1);
+      if (opening.deleted) replaced.push(origin);
+      else claim(opening.pos, origin);
     }
-  });
+    for (const origin of replaced) {
+      const start = mapping.mapResult(origin.pos + 1, -1);
+      if (!origin.node.isLeaf && !start.deletedAcross) claim(start.pos - 1, origin);
+      else if (origin.node.isLeaf && this.tr.steps.length === 1) claim(origin.pos, origin); // an image's attributes
+    }
+  }
 
-  return newNodes.map((placed, i) => {
-    const path: Block[] = [];
-    for (const container of placed.path) path.push(blockAt(container, path.at(-1)));
-    return { ...blockAt(placed, path.at(-1)), path, chars: unchanged[i]?.chars ?? readChars(placed, survivors) };
+  /** Only the characters of changed leaves are mapped one by one. */
+  private mapChars(mapping: Mapping): void {
+    const unchanged = new Set([...this.origins].filter(([pos, origin]) => this.nodes.get(pos) === origin.node).map(([, origin]) => origin));
+    for (const origin of this.old.values()) {
+      if (!("chars" in origin.block) || unchanged.has(origin)) continue;
+      let at = origin.pos + 1;
+      for (const char of origin.block.chars) {
+        const result = mapping.mapResult(at, 1);
+        at += char.text.length;
+        if (result.deleted) continue;
+        this.survivors.set(result.pos, char);
+        if (!this.firstSurvivors.has(origin)) this.firstSurvivors.set(origin, result.pos);
+      }
+    }
+  }
+
+  /** After Enter at the start of a block, the new block is the first: the text keeps its leaf and its list item. */
+  private followText(): void {
+    for (const leaf of this.placed) {
+      const origin = this.origins.get(leaf.pos);
+      const first = origin && this.firstSurvivors.get(origin);
+      if (first === undefined || first < leaf.pos + leaf.node.nodeSize) continue;
+      const holder = this.placed.findLast(({ pos }) => pos < first);
+      if (!holder || this.origins.has(holder.pos) || holder.path.length !== leaf.path.length) continue;
+      const targets = [...holder.path, holder];
+      for (const [depth, { pos, node }] of [...leaf.path, leaf].entries()) {
+        const moving = this.origins.get(pos);
+        const target = targets[depth];
+        const opens = leaf.pos - pos === leaf.path.length - depth;
+        if (!moving || !opens || this.origins.has(target.pos) || kindOfNode(node) !== kindOfNode(target.node)) continue;
+        this.origins.delete(pos);
+        this.origins.set(target.pos, moving);
+      }
+    }
+  }
+
+  /** A block that the transaction deletes, and inserts elsewhere, has moved. */
+  private findMoved(): void {
+    const kept = new Set([...this.origins.values(), ...this.firstSurvivors.keys()]);
+    const offsetsIn = (node: Node) => {
+      const offsets = [0];
+      node.descendants((child, offset) => void (child.isBlock && offsets.push(offset + 1)));
+      return offsets;
+    };
+    const gone = [...this.old.values()].filter((origin) => !kept.has(origin));
+    for (const [pos, node] of gone.length > 0 ? this.nodes : []) {
+      if (this.origins.has(pos)) continue;
+      const origin = gone.find((old) => !kept.has(old) && (old.node === node || (node.textContent !== "" && old.node.eq(node))));
+      if (!origin || isCell(origin.block)) continue;
+      const parts = offsetsIn(node).map((offset) => ({ at: pos + offset, old: this.old.get(origin.pos + offset) }));
+      if (parts.some(({ at, old }) => !old || kept.has(old) || this.origins.has(at))) continue;
+      for (const { at, old } of parts) {
+        this.origins.set(at, old as Origin);
+        kept.add(old as Origin);
+      }
+    }
+  }
+
+  leaves(): Leaf[] {
+    const blocks = new Map<number, Block>();
+    const blockAt = ({ node, pos }: Placed): Block => {
+      const origin = this.origins.get(pos);
+      const { type, attrs } = origin?.node.sameMarkup(node) ? origin.block : { type: node.type.name, attrs: node.attrs };
+      const block = blocks.get(pos) ?? { key: origin?.block.key ?? newBlockKey(), type, attrs };
+      blocks.set(pos, block);
+      return block;
+    };
+    return this.placed.map((leaf) => ({ ...blockAt(leaf), path: leaf.path.map(blockAt), chars: this.charsOf(leaf) }));
+  }
+
+  private charsOf({ node, pos }: Placed): Char[] {
+    const origin = this.origins.get(pos);
+    const intact = origin && !this.firstSurvivors.has(origin) && !this.survivors.has(pos + 1) && origin.node.eq(node);
+    if (intact && "chars" in origin.block) return origin.block.chars;
+    const chars: Char[] = [];
+    let at = pos + 1;
+    node.forEach((inline) => {
+      const marks = marksOf(inline.marks.map((mark) => ({ name: mark.type.name, href: mark.attrs.href as unknown })));
+      for (const text of inline.text ?? "\n") {
+        const old = this.survivors.get(at);
+        chars.push({ key: old?.text === text ? old.key : newCharKey(), text, marks });
+        at += text.length;
+      }
+    });
+    return chars;
+  }
+
+  /** Returns the index of the leaf with the caret, or -1. */
+  caretLeaf(): number {
+    const { $head, empty } = this.tr.selection;
+    return empty ? this.placed.findIndex(({ pos }) => pos + 1 === $head.start()) : -1;
+  }
+}
+
+/**
+ * Recognizes the joins that Backspace and Delete make by other means: by deleting an empty leaf, or by copying a leaf's
+ * text. As merges, they keep what others are typing into that leaf. `caret` is an index in `after`.
+ */
+function withJoin(before: Leaf[], after: Leaf[], caret: number): Leaf[] {
+  if (after.length !== before.length - 1 || caret < 0) return after;
+  const index = before.findIndex((leaf, i) => leaf.key !== after[i]?.key);
+  const gone = before[index];
+  const host = after[caret];
+  const othersStay = after.every((leaf, i) => leaf.key === before[i < index ? i : i + 1].key);
+  if (!othersStay || !holdsText(gone) || isFiller(gone) || cellOf(gone) !== cellOf(host)) return after;
+  if (caret === index - 1) {
+    const own = before[caret].chars.length;
+    const copied = host.chars.length === own + gone.chars.length && gone.chars.every((char, i) => char.text === host.chars[own + i].text);
+    if (!copied) return after;
+    const chars = host.chars.map((char, i) => (i < own ? char : { ...char, key: gone.chars[i - own].key }));
+    return after.with(caret, { ...host, chars, joined: gone.key });
+  }
+  // Links to a heading would end with its key, so only a paragraph gives that up.
+  const alike = gone.type === "paragraph" && host.type === "paragraph" && gone.path.at(-1)?.key === host.path.at(-1)?.key;
+  if (caret !== index || gone.chars.length > 0 || !alike) return after;
+  return after.with(caret, { ...host, key: gone.key, joined: host.key });
+}
+
+/** A filler that the user has edited, or that the schema no longer demands, is a new block. */
+function withUsedFillers(leaves: Leaf[]): Leaf[] {
+  return leaves.map((leaf, i) => {
+    if (!isFiller(leaf)) return leaf;
+    const depth = leaf.path.length;
+    const item = leaf.path.at(-1);
+    const inItem = (other?: Leaf) => item?.type === "listItem" && other?.path[depth - 1]?.key === item.key;
+    const next = leaves.at(i + 1);
+    const demanded = !inItem(leaves[i - 1]) && inItem(next) && (next?.path[depth] ?? next)?.type !== "paragraph";
+    return demanded && leaf.chars.length === 0 ? leaf : { ...leaf, key: newBlockKey() };
   });
+}
+
+function track(tr: Transaction, before: Leaf[]): Leaf[] {
+  const tracker = new Tracker(tr, before);
+  return withUsedFillers(withJoin(before, tracker.leaves(), tracker.caretLeaf()));
 }
 
 const pluginKey = new PluginKey<Leaf[]>("leaves");
@@ -90,16 +229,14 @@ export function trackingPlugin(): Plugin<Leaf[]> {
     key: pluginKey,
     state: {
       init: () => [filler([])],
-      apply(tr, leaves) {
-        const given = tr.getMeta(pluginKey) as Leaf[] | undefined;
-        // A mapping without mirrors: text that is deleted and restored is new to the node.
-        return given ?? (tr.docChanged ? track(tr.before, leaves, tr.doc, new Mapping(tr.mapping.maps.slice())) : leaves);
-      },
+      apply: (tr, leaves) => givenLeaves(tr) ?? (tr.docChanged ? track(tr, leaves) : leaves),
     },
   });
 }
 
 export const leavesOf = (state: EditorState): Leaf[] => pluginKey.getState(state) ?? [];
 
-/** States the leaves of a transaction's result, and keeps the transaction out of the user's undo history. */
-export const withLeaves = (tr: Transaction, leaves: Leaf[]): Transaction => tr.setMeta(pluginKey, leaves).setMeta("addToHistory", false);
+/** States the leaves of a transaction's result, which marks it as none of the user's. */
+export const withLeaves = (tr: Transaction, leaves: Leaf[]): Transaction => tr.setMeta(pluginKey, leaves);
+
+export const givenLeaves = (tr: Transaction): Leaf[] | undefined => tr.getMeta(pluginKey) as Leaf[] | undefined;

@@ -1,11 +1,10 @@
-import type { Editor } from "@tiptap/core";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { clip, firstElement, hex } from "../bytes.ts";
-import { createEditor } from "../editor/surface.ts";
-import { DocumentSync, type SaveState } from "../editor/sync.ts";
+import { DeletedBlocks } from "../editor/deleted.tsx";
+import { leaveSession, openSession } from "../editor/sessions.ts";
 import { Toolbar } from "../editor/toolbar.tsx";
 import { Icon } from "../icons.tsx";
-import { explain, report, routeTo, useSpace, useView, useWrite } from "../state.ts";
+import { explain, routeTo, useSpace, useStatus, useView, useWrite } from "../state.ts";
 import type { DocumentCard } from "../views.ts";
 import { count, Creator, Empty, IconButton, maxTitle, Split } from "../widgets.tsx";
 
@@ -50,36 +49,22 @@ function OpenDocument({ card }: { card: DocumentCard }) {
   const { client, canWrite, isAdmin, isMe, nameOf } = useSpace();
   const write = useWrite();
   const place = useRef<HTMLDivElement>(null);
-  const [open, setOpen] = useState<{ editor: Editor; sync: DocumentSync }>();
-  const [save, setSave] = useState<SaveState>({ phase: "loading" });
+  const [{ editor, sync, element, save: shared }] = useState(() => openSession(client, card.document));
+  const [showsDeleted, setShowsDeleted] = useState(false);
+  const save = shared.use();
+  const durable = useStatus(client)?.pending === 0;
+  const phase = save.phase === "sent" && durable ? "durable" : save.phase;
 
   useLayoutEffect(() => {
-    if (!place.current) return;
-    const { editor, surface } = createEditor(place.current);
-    const sync = new DocumentSync(client, card.document, surface, setSave);
-    editor.on("update", () => sync.edited());
-    setOpen({ editor, sync });
-    return () => {
-      void sync.close().then((problem) => {
-        if (problem !== undefined) report(`save your last changes to “${card.title}”`, problem);
-        editor.destroy();
-      });
-    };
+    place.current?.append(element);
+    return () => void leaveSession(card.document, card.title);
   }, []);
 
-  const editable = canWrite && save.phase !== "loading";
+  const editable = canWrite && phase !== "loading";
   useLayoutEffect(() => {
-    open?.editor.view.dom.setAttribute("aria-readonly", String(!editable));
-    open?.editor.setEditable(editable, false);
-  }, [open, editable]);
-
-  const unsaved = save.phase === "saving" || save.phase === "blocked";
-  useEffect(() => {
-    if (!unsaved) return;
-    const warn = (event: Event) => event.preventDefault();
-    addEventListener("beforeunload", warn);
-    return () => removeEventListener("beforeunload", warn);
-  }, [unsaved]);
+    editor.view.dom.setAttribute("aria-readonly", String(!editable));
+    editor.setEditable(editable, false);
+  }, [editable]);
 
   const remove = async () => {
     if (!confirm(`Delete “${card.title}” for everyone?`)) return;
@@ -89,20 +74,24 @@ function OpenDocument({ card }: { card: DocumentCard }) {
     <>
       <div class="pane-header">
         <Title card={card} />
-        <span class={`save ${save.phase}`} role="status" aria-label="Save state" aria-live="off" data-state={save.phase}>
-          {canWrite ? saveWords[save.phase] : "Read only"}
+        <span class={`save ${phase}`} role="status" aria-label="Save state" aria-live="off" data-state={phase}>
+          {canWrite ? saveWords[phase] : "Read only"}
         </span>
+        <button class="icon-button" aria-label="Deleted blocks" title="Deleted blocks" aria-expanded={showsDeleted} onClick={() => setShowsDeleted(!showsDeleted)}>
+          <Icon name="history" />
+        </button>
         {canWrite && (isAdmin || isMe(card.author)) && <IconButton icon="trash" label="Delete document" onClick={() => void remove()} />}
       </div>
-      {open && canWrite && <Toolbar editor={open.editor} enabled={editable} />}
-      {save.phase === "blocked" && (
+      {canWrite && <Toolbar editor={editor} sync={sync} enabled={editable} />}
+      {phase === "blocked" && (
         <div class="notice">
           <span role="alert">Your latest changes are not saved: {explain(save.problem)}.</span>
-          <button onClick={() => open?.sync.retry()}>Try again</button>
-          <button onClick={() => open?.sync.discard()}>Discard them</button>
+          <button onClick={() => sync.retry()}>Try again</button>
+          <button onClick={() => sync.discard()}>Discard them</button>
         </div>
       )}
-      <div class="paper" ref={place} hidden={save.phase === "loading"} />
+      {showsDeleted && <DeletedBlocks document={card.document} />}
+      <div class="paper" ref={place} hidden={phase === "loading"} />
       <p class="pane-footer">{`${count(card.words, "word")} · created by ${nameOf(card.author)}`}</p>
     </>
   );

@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {getSchema} from '@tiptap/core';
-import {setBlockType, splitBlock, toggleMark} from '@tiptap/pm/commands';
-import {history, undo} from '@tiptap/pm/history';
+import {joinBackward, setBlockType, splitBlock, toggleMark} from '@tiptap/pm/commands';
+import {liftListItem, sinkListItem, wrapInList} from '@tiptap/pm/schema-list';
 import {EditorState, TextSelection} from '@tiptap/pm/state';
 import {clip} from '../bytes.ts';
 import {extensions} from '../editor/extensions.ts';
-import {merge} from '../editor/merge.ts';
+import {merge as mergeVersions} from '../editor/merge.ts';
 import {patch} from '../editor/patch.ts';
 import {plan} from '../editor/plan.ts';
 import {leavesOf, trackingPlugin} from '../editor/track.ts';
@@ -18,11 +18,15 @@ const schema = getSchema(extensions());
 /** Characters with consecutive keys. */
 const chars = (text, first, marks = {}) => [...text].map((text, i) => ({key: first + i, text, marks}));
 const paragraph = (key, ...runs) => ({key, type: 'paragraph', path: [], chars: runs.flat()});
+const merge = (base, local, remote) => mergeVersions({base, local, remote});
+const within = (leaf, ...path) => ({...leaf, path: path.map(([type, key]) => ({type, key}))});
+const item = (leaf, list = 'L') => within(leaf, ['bulletList', list], ['listItem', `${leaf.key} item`]);
+const cell = (row, column, ...runs) => within(paragraph(`p${row}${column}`, ...runs), ['table', 'T'], ['tableRow', row], ['tableCell', row + column]);
 const texts = leaves => leaves.map(leaf => leaf.chars.map(char => char.text).join(''));
 
 /** Returns an editor's state with the leaves and a selection. */
 function stateOf(leaves, from, to = from) {
-  const empty = EditorState.create({schema, plugins: [trackingPlugin(), history()]});
+  const empty = EditorState.create({schema, plugins: [trackingPlugin()]});
   const tr = patch(empty, leaves);
   return empty.apply(tr.setSelection(TextSelection.create(tr.doc, from, to)));
 }
@@ -51,13 +55,62 @@ test('positions count code points', () => {
   assert.deepEqual(planned([paragraph('p', chars('🙂🙂x', 1))], 3, 5, type('ж')).fields, {op: 'type', at: 1, length: 1, text: 'ж'});
 });
 
-test('Enter splits, a mark annotates, and a heading starts empty to take over the text', () => {
+test('Enter splits, a mark annotates, and a heading is the same block', () => {
   const base = [paragraph('p', chars('abcd', 1))];
   assert.deepEqual(planned(base, 3, 3, splitBlock).fields, {op: 'split', at: 2});
   assert.deepEqual(planned(base, 2, 4, toggleMark(schema.marks.bold)).fields, {op: 'annotate', at: 1, length: 2, mark: 'bold', remove: false});
-  const [heading] = leavesOf(after(stateOf(base, 2), setBlockType(schema.nodes.heading, {level: 2})));
-  assert.deepEqual(plan(base, [heading]).fields, {op: 'insert', before: true, content: '{"type":"heading","attrs":{"level":2},"content":[]}'});
-  assert.deepEqual(plan([{...heading, chars: []}, ...base], [heading]), {block: 'p', fields: {op: 'merge'}, creates: []});
+  const {blocks, fields} = planned(base, 2, 2, setBlockType(schema.nodes.heading, {level: 2}));
+  assert.deepEqual([blocks, fields], [{block: 'p'}, {op: 'retype', content: '{"type":"heading","attrs":{"level":2}}'}]);
+});
+
+test('Enter at the start leaves the text in its block, and Backspace in an empty block is a merge', () => {
+  const base = [paragraph('p', chars('ab', 1)), paragraph('q')];
+  const {fields} = planned(base, 1, 1, splitBlock);
+  assert.deepEqual([fields.op, fields.before], ['insert', true]);
+  assert.deepEqual(planned(base, 5, 5, joinBackward).fields, {op: 'merge'});
+});
+
+test('a change of a list is one request that names whole blocks', () => {
+  const leaves = ['a', 'b', 'c'].map((key, i) => paragraph(key, chars(key, i)));
+  const {bulletList, listItem} = schema.nodes;
+  const request = (...args) => {
+    const {fields, blocks} = planned(...args);
+    return {op: fields.op, ...blocks};
+  };
+  const list = leaves.map(leaf => item(leaf));
+  assert.deepEqual(request(leaves, 1, 7, wrapInList(bulletList)), {op: 'wrap', block: 'a', last: 'c'});
+  assert.deepEqual(request(list, 8, 13, sinkListItem(listItem)), {op: 'reparent', block: 'b item', last: 'c item', to: 'a item'});
+  assert.deepEqual(request(list, 8, 8, liftListItem(listItem)), {op: 'outdent', block: 'b item'});
+});
+
+test('a block that is dragged elsewhere moves', () => {
+  const base = ['a', 'b', 'c'].map((key, i) => paragraph(key, chars(key, i)));
+  const drag = (state, dispatch) => dispatch(state.tr.delete(0, 3).insert(6, schema.nodeFromJSON(state.doc.firstChild.toJSON())));
+  const {blocks, fields} = planned(base, 1, 1, drag);
+  assert.deepEqual([blocks, fields], [{block: 'a', to: 'c'}, {op: 'move', before: false}]);
+});
+
+test('an unsent change of a list takes in what others have typed and added', () => {
+  const [a, b] = [paragraph('a', chars('a', 1)), paragraph('b', chars('b', 2))];
+  const numbered = leaf => ({...leaf, path: [{type: 'orderedList', key: 'L'}, leaf.path[1]]});
+  const remote = [paragraph('a', chars('ax', 1).with(1, chars('x', 9)[0])), paragraph('new'), b].map(leaf => item(leaf));
+  const merged = merge([a, b].map(leaf => item(leaf)), [a, b].map(leaf => numbered(item(leaf))), remote);
+  assert.deepEqual(merged.map(leaf => leaf.path[0].type), Array(3).fill('orderedList'));
+  assert.deepEqual(texts(merged), ['ax', '', 'b']);
+});
+
+test("an unsent row gets a cell in another user's new column", () => {
+  const base = [cell('r', 'a'), cell('r', 'c')];
+  const local = [...base, cell('s', 'a', chars('A', -1)), cell('s', 'c', chars('C', -2))];
+  assert.deepEqual(texts(merge(base, local, base.toSpliced(1, 0, cell('r', 'b', chars('b', 1))))), ['', 'b', '', 'A', '', 'C']);
+});
+
+test('text in a block that the other side has deleted never joins the block before it', () => {
+  const first = paragraph('p', chars('10', 1));
+  const base = [first, paragraph('q', chars('2', 5))];
+  const typed = [first, paragraph('q', chars('25', 5))];
+  assert.deepEqual(texts(merge(base, typed, [first])), ['10', '5']);
+  assert.deepEqual(texts(merge(base, [first], typed)), ['10']);
 });
 
 test('unsent edits survive a remote split and follow their text', () => {
@@ -85,11 +138,10 @@ test('marks of both sides are combined', () => {
   assert.deepEqual(Object.keys(marks).filter(name => marks[name] !== undefined), ['bold', 'italic']);
 });
 
-test('the caret stays before what others type at it, and undo takes back only the user\'s edit', () => {
+test('the caret stays before what others type at it', () => {
   let state = after(stateOf([paragraph('p', chars('a', 1))], 2), type('a'));
   state = state.apply(patch(state, [paragraph('p', chars('R', 8), leavesOf(state)[0].chars, chars('aS', 20))]));
   assert.equal(state.selection.head, 4);
-  assert.equal(after(state, undo).doc.textContent, 'RaaS');
 });
 
 test('only http, https and mailto are links', () => {

@@ -1,0 +1,60 @@
+// The editors of this tab. One outlasts its section while it has edits that the node lacks, and its history until a reload.
+import { hex } from "../bytes.ts";
+import { explain, report, Shared } from "../state.ts";
+import { History } from "./history.ts";
+import { type BoundEditor, createEditor } from "./surface.ts";
+import type { EditorClient, SaveState } from "./sync.ts";
+
+export interface Session extends BoundEditor {
+  element: HTMLElement;
+  save: Shared<SaveState>;
+}
+
+const sessions = new Map<string, Session>();
+const histories = new Map<string, History>();
+const unsaved = new Set<string>();
+
+const warn = (event: Event) => event.preventDefault();
+
+/** The node's reasons name the fields of a request, which the user does not know. */
+function refused(action: string, why: unknown): void {
+  report(action, explain(why).replace(/^href /, "its address ").replace(/^content(:| (?=would))\s*/, (_, colon) => (colon === ":" ? "" : "it ")));
+}
+
+export function openSession(client: EditorClient, id: Uint8Array): Session {
+  const key = hex(id);
+  const existing = sessions.get(key);
+  if (existing) return existing;
+  const history = histories.get(key) ?? new History();
+  histories.set(key, history);
+  const element = document.createElement("div");
+  const save = new Shared<SaveState>({ phase: "loading" });
+  const show = (state: SaveState) => {
+    if (state.phase === "saving" || state.phase === "blocked") unsaved.add(key);
+    else unsaved.delete(key);
+    if (unsaved.size > 0) addEventListener("beforeunload", warn);
+    else removeEventListener("beforeunload", warn);
+    save.update(() => state);
+  };
+  const session = { ...createEditor(element, client, id, { show, refused }, history), element, save };
+  sessions.set(key, session);
+  return session;
+}
+
+/** Takes a session's editor off the page, and ends it once its edits are saved, unless it is shown again by then. */
+export async function leaveSession(id: Uint8Array, title: string): Promise<void> {
+  const key = hex(id);
+  const session = sessions.get(key);
+  session?.element.remove();
+  const problem = await session?.sync.idle();
+  if (!session || session.element.parentNode || sessions.get(key) !== session) return;
+  if (problem !== undefined) {
+    report(`save your last changes to “${title}”, which wait in that document until you close this tab`, problem);
+    return;
+  }
+  sessions.delete(key);
+  unsaved.delete(key);
+  if (unsaved.size === 0) removeEventListener("beforeunload", warn);
+  session.sync.close();
+  session.editor.destroy();
+}

@@ -1,6 +1,8 @@
 package node
 
 import (
+	"time"
+
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
@@ -45,6 +47,8 @@ type readOnlyHost struct {
 func (h *readOnlyHost) Identity() op.Key                    { return h.user }
 func (h *readOnlyHost) Role(log *journal.Log) op.Role       { return h.n.rights.Role(log, h.user) }
 func (h *readOnlyHost) Schema() uint64                      { return h.n.cfg.Kernel.Schema }
+func (h *readOnlyHost) Wall() time.Duration                 { return h.n.now.Wall }
+func (h *readOnlyHost) RefreshWithin(time.Duration)         {}
 func (h *readOnlyHost) Graph(log *journal.Log) *graph.Graph { return host{h.n}.Graph(log) }
 func (h *readOnlyHost) Effects() *step.Effects              { return &h.out }
 func (h *readOnlyHost) OnChange(func(*step.Effects))        {}

@@ -52,6 +52,7 @@ func (n *Node) asHost() interface {
 func (h host) Identity() op.Key                          { return h.n.keys.Identity() }
 func (h host) Role(log *journal.Log) op.Role             { return h.n.rights.Role(log, h.Identity()) }
 func (h host) Schema() uint64                            { return h.n.cfg.Kernel.Schema }
+func (h host) Wall() time.Duration                       { return h.n.now.Wall }
 func (h host) Graph(log *journal.Log) *graph.Graph       { return h.n.graphs[log] }
 func (h host) Pending(log *journal.Log) []*op.Operation  { return h.n.pending(log) }
 func (h host) Author(r module.Request, d op.Draft) error { return h.n.author(r.Log.ID, &d, r.ID) }
@@ -81,6 +82,10 @@ func (h host) Lenses() lens.Set               { return h.n.lenses() }
 func (h host) SignIn(seed []byte)             { h.n.signIn(seed) }
 func (h host) Rekey(log *journal.Log)         { h.n.rekey(log) }
 func (h host) PersistConsent()                { h.n.consent.Persist(h.n.journal, h.n.compute, h.n.out) }
+
+func (h host) AuthorUnasked(log *journal.Log, d op.Draft) error {
+	return h.n.author(log.ID, &d, replica.Unasked)
+}
 
 func (h host) AuthorAt(version []op.ID, r module.Request, d op.Draft) error {
 	_, err := h.n.sign(version, r.Log.ID, &d, r.ID)

@@ -4,7 +4,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
-	"github.com/lifegraph-os/lgos-sim/node/replica"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
@@ -30,5 +29,5 @@ func (h serviceHost) AuthorUnasked(log *journal.Log, d op.Draft) error {
 	if h.Identity() != h.identity {
 		return step.DenyRights.Errorf("a service must not sign in a user's name")
 	}
-	return h.n.author(log.ID, &d, replica.Unasked)
+	return h.host.AuthorUnasked(log, d)
 }

@@ -142,6 +142,7 @@ type Node struct {
 	routerSlot
 	instances     module.Instances
 	subscriptions []subscription
+	refreshAt     time.Duration // of the last timer that RefreshWithin has set
 	moduleTimers  []moduleTimer // by time
 	direct        directState
 	listeners     []func(*step.Effects) // see module.Host.OnChange

@@ -25,6 +25,7 @@ func (n *Node) lenses() lens.Set { return module.RouterOf(n).Lenses(n.cfg.Kernel
 func (n *Node) emptyGraph(l *journal.Log) *graph.Graph {
 	g := graph.Over(n.decrypted(l), n.cfg.Kernel.Known)
 	g.ReadThrough(n.lenses(), lens.OrderOf(l))
+	g.ReadAs(n.cfg.Kernel.Schema)
 	if n.cfg.Index {
 		g.IndexWords()
 	}

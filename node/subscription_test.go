@@ -179,7 +179,7 @@ func TestForgedAccessElements(t *testing.T) {
 	d.do("ann", "record_subscription", deskFields{"plan": plan, "user": keyOf("bob")})
 	d.expect("the last epoch", "<nil>", "bob", "subscriptions", 0, "renew")
 
-	d.do("ann", "delete_policy", deskFields{"policy": policy})
+	d.forge("ann", op.Mutation{Code: op.Delete, Element: policy}) // as a node of release 4 may
 	d.expect("a deleted policy", "<nil>", "ann", "plans", 0, "grant")
 	d.expect("a grant of a deleted policy", "active", "bob", "subscriptions", 0, "status")
 }

@@ -1,6 +1,8 @@
 package node
 
 import (
+	"time"
+
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -24,6 +26,16 @@ func (n *Node) changed() {
 	if len(n.subscriptions) > 0 || len(n.listeners) > 0 {
 		n.scheduler.Soon(refreshViews, viewDelay, n.out)
 	}
+}
+
+// RefreshWithin implements module.Host.
+func (h host) RefreshWithin(delay time.Duration) {
+	n, at := h.n, h.n.now.Mono+delay
+	if n.now.Mono < n.refreshAt && n.refreshAt <= at {
+		return
+	}
+	n.refreshAt = at
+	h.After(delay, func() { n.scheduler.Soon(refreshViews, viewDelay, n.out) })
 }
 
 func (n *Node) refreshViews() {

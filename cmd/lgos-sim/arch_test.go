@@ -72,10 +72,11 @@ func table() []row {
 		{"node/internal/module", "it is below every application", []string{"node/step", "node/op", "node/journal", "node/graph", "node/rights", "node/internal/lens", "node/internal/codec"}},
 		{"node/internal/apps", "an application reads and writes the graph through the kit, and never uses another application",
 			[]string{"node/step", "node/op", "node/wire", "node/crdt", "node/journal", "node/graph", "node/rights", "node/agent", "node/ingest",
-				"node/internal/module", "node/internal/codec", "node/internal/timing", "node/internal/apps/kit", "node/internal/apps/document"}},
+				"node/internal/module", "node/internal/codec", "node/internal/timing", "node/internal/apps/kit", "node/internal/mention", "node/internal/apps/document"}},
 		{"node/internal/apps/chat", "it is an application whose older half is node/app/chat, and never uses another application",
 			[]string{"node/step", "node/op", "node/journal", "node/graph", "node/app/chat", "node/internal/module", "node/internal/lens",
-				"node/internal/apps/kit", "node/internal/api/graphapi"}},
+				"node/internal/apps/kit", "node/internal/api/graphapi", "node/internal/mention"}},
+		{"node/internal/mention", "it is below Chat and Hub", []string{"node/op", "node/graph", "node/internal/codec"}},
 		{"node/internal/lens", "it is below the graph", []string{"node/op", "node/crdt", "node/journal", "node/internal/lens"}},
 		{spec, "a spec is written apart from what it judges", []string{spec}},
 		{"sim", "the world knows no LGOS", []string{"node/step", "netsim"}},
@@ -109,7 +110,7 @@ func table() []row {
 			r.may = append(r.may, "node/internal/codec")
 		}
 		if l == "app" {
-			r.may = append(r.may, "node/internal/module")
+			r.may = append(r.may, "node/internal/module", "node/internal/mention")
 			modules := append([]string{"node/internal"}, r.may...)
 			rows = append(rows, row{"node/internal", "a module uses the layers, and sees the node only through interfaces", modules})
 		}

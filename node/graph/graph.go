@@ -21,6 +21,7 @@ type Graph struct {
 	authors map[op.Key]*op.Key
 	lenses  lens.Set // see ReadThrough
 	order   lens.Precedes
+	schema  uint64 // see ReadAs
 
 	log             Log
 	applied         bitset // applied operations that have mutations
@@ -79,10 +80,11 @@ func (g *Graph) Clear() {
 	}
 	g.Drain()
 	watches, secret, indexed := g.watches, g.secret, g.fullText != nil
-	lenses, order, clears := g.lenses, g.order, g.clears
+	lenses, order, schema, clears := g.lenses, g.order, g.schema, g.clears
 	*g = *Over(g.log, g.known)
 	g.clears = clears + 1
 	g.ReadThrough(lenses, order)
+	g.ReadAs(schema)
 	if g.watches, g.secret = watches, secret; indexed {
 		g.IndexWords()
 	}

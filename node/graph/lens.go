@@ -2,6 +2,7 @@ package graph
 
 import (
 	"fmt"
+	"iter"
 	"slices"
 
 	"github.com/fxamacker/cbor/v2"
@@ -14,6 +15,28 @@ import (
 // ReadThrough makes an empty graph show its registers through the lenses of a schema: in views, queries, indexes and the
 // canonical state. It is for the node's own packages, like StoredForm.
 func (g *Graph) ReadThrough(lenses lens.Set, order lens.Precedes) { g.lenses, g.order = lenses, order }
+
+// ReadAs sets the schema whose views are rendered from the graph.
+func (g *Graph) ReadAs(schema uint64) { g.schema = schema }
+
+// Schema returns what ReadAs has set, or 0.
+func (g *Graph) Schema() uint64 { return g.schema }
+
+// Writers returns the effective operations that have written a register with a lens, the last writer first. It may return
+// none if only the element's creation has.
+func (g *Graph) Writers(e op.Element, prop string) iter.Seq[*op.Operation] {
+	return func(yield func(*op.Operation) bool) {
+		r, ok := g.value(e, prop, op.Register).(*lensedRegister)
+		if !ok {
+			return
+		}
+		for _, w := range slices.Backward(r.writes) {
+			if !yield(w.Op) {
+				return
+			}
+		}
+	}
+}
 
 // StoredForm returns a draft with the values that it writes through lenses converted to their stored form. The result
 // also depends on the writes whose merged value it replaces.

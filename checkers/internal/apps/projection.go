@@ -9,10 +9,14 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // AppSchema is the schema that introduced the applications that are declared as projections.
 const AppSchema = 4
+
+// PromiseSchema is the schema from which applications keep the invariants that have a Gap.
+const PromiseSchema = 5
 
 // Projection describes an application whose decisions and views are functions of the graph and the user. The convergence
 // checker evaluates these functions on states that it rebuilds from the operations that a host had applied.
@@ -76,6 +80,14 @@ type Invariant struct {
 	Views           []string
 	// Check says how a reply to a user with a role breaks the promise, or returns "". The text follows "host N ".
 	Check func(s *Scene, view string, f Values, got Values) string
+
+	// Writes lists the requests whose acceptance may break the promise. Broken says how one does in a state, or returns "".
+	// The text follows "but". A host that makes the promise must deny such a request.
+	Writes []string
+	Broken func(s *Scene, f Values) string
+
+	// Gap, if set, is the defect of the released builds that break the promise. It is then made from PromiseSchema on.
+	Gap truth.Gap
 }
 
 // Object is an expected view, or a part of one. A nil slice stands for an empty list.

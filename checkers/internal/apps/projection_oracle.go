@@ -67,10 +67,7 @@ func (o *ProjectionOracle) CheckView(at time.Duration, r *model.Request, s *Scen
 		if !slices.Contains(x.Views, r.Kind) {
 			continue
 		}
-		o.invariants[i].Check()
-		if why := x.Check(s, r.Kind, f, got); why != "" {
-			o.invariants[i].Fail(where, "host %d %s (request %d, %s)", r.Host, why, r.ID, r.Kind)
-		}
+		o.checkInvariant(i, r, where, func() string { return x.Check(s, r.Kind, f, got) })
 	}
 	view := Object{"role": role}
 	maps.Copy(view, o.spec.Views[r.Kind].Render(s, f))
@@ -78,6 +75,10 @@ func (o *ProjectionOracle) CheckView(at time.Duration, r *model.Request, s *Scen
 	if bytes.Equal(want, reply) {
 		o.shared.links.CheckN(bytes.Count(reply, []byte("\x67element"))) // the rebuilt view has the right states
 		o.Views.Check()
+		return
+	}
+	if s.timeInDoubt {
+		o.Views.Skip("the host's clock may have passed a deadline")
 		return
 	}
 	got.Walk(func(part Values) {
@@ -99,7 +100,10 @@ func (o *ProjectionOracle) CheckView(at time.Duration, r *model.Request, s *Scen
 func (o *ProjectionOracle) CheckWrite(r *model.Request, s *Scene, signed *model.Operation, after func() (*Scene, string)) {
 	w, f, where := o.spec.Writes[r.Kind], As[Values](r.Body), OnRequest(r.At, r).Space(r.Space)
 	why := w.denial(s, f)
+	breaksPromise := why == "" && o.checkWriteInvariants(r, s, signed != nil)
 	switch {
+	case signed == nil && breaksPromise:
+		o.Requests.Check()
 	case signed == nil && why == "" && !deniedByApplication(r):
 		o.Requests.Skip("denied by the node's core")
 	case signed == nil && why == "" && w.MayDeny != nil && w.MayDeny(s, f):

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
@@ -20,6 +21,17 @@ type Scene struct {
 	Graph   *views.Graph
 	User    decode.Key
 	Role    int // the user's; 0 for none
+
+	// Wall is the host's wall clock when it rendered a view or decided a write, to within WallError.
+	Wall, WallError time.Duration
+	timeInDoubt     bool // Passed was asked about a time within that error
+}
+
+// Passed reports whether the host's clock has reached a time, in Unix milliseconds.
+func (s *Scene) Passed(unixMS int64) bool {
+	now, doubt := s.Wall.Milliseconds(), s.WallError.Milliseconds()
+	s.timeInDoubt = s.timeInDoubt || now-doubt < unixMS && unixMS <= now+doubt
+	return now >= unixMS
 }
 
 // NewScene returns the scene of a user.
@@ -226,11 +238,17 @@ func (s *Scene) Links(e ID) (links []Object) {
 	return links
 }
 
-// Hints returns the newest hint of each kind about an element, newest first.
+// Hints returns the newest hint of each kind about an element, newest first. From schema 5 on, a dismissed hint still hides
+// older ones.
 func (s *Scene) Hints(e ID) (hints []Object) {
-	for _, hint := range s.Sources(e, "about", "Hint") {
-		kind := s.Text(hint, "kind")
-		hints = slices.DeleteFunc(hints, func(older Object) bool { return older["kind"] == kind })
+	for _, hint := range s.HintsEver(e) {
+		kind := s.HintKind(hint)
+		if s.Is(hint) || s.Schema() >= PromiseSchema {
+			hints = slices.DeleteFunc(hints, func(older Object) bool { return older["kind"] == kind })
+		}
+		if !s.Is(hint) {
+			continue
+		}
 		hints = slices.Insert(hints, 0, Object{"hint": hint, "kind": kind, "author": s.Creator(hint), "value": s.Graph.Register(hint, "value")})
 	}
 	return hints

@@ -70,7 +70,9 @@ func (v *privateTasks) graphReference(s *model.Space, name string, input []byte)
 	if past.Fold(state) != nil {
 		return nil, false
 	}
-	fields := v.graphResult(views.NewGraph(v.History, past, state.Want), name, &in)
+	graph := views.NewGraph(v.History, past, state.Want)
+	graph.State = state
+	fields := v.graphResult(graph, name, &in)
 	if fields == nil {
 		return nil, false
 	}

@@ -25,6 +25,7 @@ const (
 type appCase struct {
 	*model.Request
 	at      time.Duration
+	wall    time.Duration // the wall clock of the host at that time
 	user    decode.Key
 	applied appliedSnapshot
 	view    []byte           // nil for a write
@@ -71,6 +72,7 @@ func (c *Checker) offerAppCase(kind string, p *report.Property, x appCase) {
 	if s.offered++; s.offered&(1<<s.halvings-1) != 0 {
 		return
 	}
+	x.wall = x.at + c.wallOffset[x.Host]
 	x.user, x.applied, x.view = c.SignedIn[x.Host], c.applied.snapshot(x.Host, x.Space), bytes.Clone(x.view)
 	if s.kept = append(s.kept, x); len(s.kept) == maxAppCases {
 		s.halvings++
@@ -132,7 +134,9 @@ func (c *Checker) checkAppCase(x *appCase, last **model.OpSet) (skip string) {
 		if skip != "" {
 			return nil, skip
 		}
-		return apps.NewScene(c.History, graph, x.user), ""
+		scene := apps.NewScene(c.History, graph, x.user)
+		scene.Wall = x.wall
+		return scene, ""
 	}
 	scene, skip := sceneAt(x.applied)
 	if skip != "" {

@@ -31,6 +31,7 @@ type Checker struct {
 
 	bootedAt      map[sim.HostID]time.Duration
 	lastAppliedAt []time.Duration // by host
+	wallOffset    []time.Duration // by host: its wall clock minus the simulated time, at its last event
 	lastSampleAt  time.Duration
 	rotation      int // which replica comes first at the next sample
 	applied       appliedOps
@@ -74,6 +75,7 @@ func New(h *model.History, catalog *apps.Catalog) *Checker {
 		Builder:        report.Builder{CheckerName: "convergence"},
 		History:        h,
 		bootedAt:       map[sim.HostID]time.Duration{},
+		wallOffset:     make([]time.Duration, len(h.Truth.Hosts)+1),
 		lastAppliedAt:  make([]time.Duration, len(h.Truth.Hosts)+1),
 		applied:        newAppliedOps(),
 		invalidChecked: map[decode.Key]bool{},
@@ -108,6 +110,9 @@ func (c *Checker) Observe(e *sim.Event) {
 		return
 	}
 	c.Record(e)
+	if e.Now.Wall != 0 {
+		c.wallOffset[e.Host] = e.Now.Wall - e.Key.At
+	}
 	switch e.Kind {
 	case sim.OnCrash:
 		c.onCrash(e)

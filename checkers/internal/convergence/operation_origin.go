@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
@@ -97,7 +98,7 @@ func (c *Checker) traceOrigin(o *model.Operation) (r *model.Request, invented st
 	case "compute.result", "compute.accept", "compute.extend", "compute.commitment", "compute.close", "compute.reveal", model.EvidenceKind:
 		return nil, "" // signed for a task, not for a request
 	}
-	if c.IsPlacementUpkeep(o) || o.KeyShare != nil || o.Kind == model.TimeKind {
+	if c.IsPlacementUpkeep(o) || o.KeyShare != nil || o.Kind == model.TimeKind || o.Kind == apps.StayInCall {
 		return nil, "" // the node's own duties, which other checkers cover
 	}
 	if c.describe(o.Kind).ByService && c.Truth.Host(o.Host).Service && c.RequestOf(o) == nil {

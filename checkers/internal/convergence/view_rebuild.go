@@ -2,6 +2,7 @@ package convergence
 
 import (
 	"bytes"
+	"math"
 	"slices"
 	"time"
 
@@ -111,7 +112,7 @@ func (c *Checker) checkViews(at time.Duration, k model.Replica, subscriptions []
 	for _, r := range subscriptions {
 		c.count.subscriptions++
 		if oracle := c.projectionOf(r); oracle != nil {
-			oracle.CheckView(at, r, apps.NewScene(c.History, graph, c.SignedIn[k.Host]), r.LastView)
+			oracle.CheckView(at, r, c.subscriberScene(at, k.Host, graph), r.LastView)
 			continue
 		}
 		p := c.subscriptionRule(r)
@@ -127,6 +128,17 @@ func (c *Checker) checkViews(at time.Duration, k model.Replica, subscriptions []
 		}
 	}
 	return true
+}
+
+// subscriberScene returns the scene that a host's subscriptions must show at a time. They follow its clock with a delay,
+// and with any delay if that jumps or the tab sleeps.
+func (c *Checker) subscriberScene(at time.Duration, h sim.HostID, graph *views.Graph) *apps.Scene {
+	s := apps.NewScene(c.History, graph, c.SignedIn[h])
+	s.Wall, s.WallError = at+c.wallOffset[h], model.ViewRefreshDelay
+	if c.Truth.HasClockFaults() || c.Truth.Backgrounded(h, 0, at) {
+		s.WallError = math.MaxInt64
+	}
+	return s
 }
 
 // referenceGraph returns the graph of a replica's reference state, or the reason why there is none.

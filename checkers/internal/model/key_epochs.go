@@ -157,7 +157,7 @@ func (b *History) unseal(o *Operation) {
 	}
 	if kind := b.Vocabulary.Kinds[inside.Kind]; kind.Sealable {
 		x.Opened, o.Kind, o.Header.Schema = true, inside.Kind, uint64(kind.Schema)
-		o.RawBody, o.Reading = decode.NumberedFields(plain), nil
+		o.RawBody, o.Args, o.Reading = decode.NumberedFields(plain), inside.Args, nil
 	}
 }
 

@@ -63,7 +63,7 @@ type Operation struct {
 	changes      []Change      // see Changes
 	changesOf    *spec.Reading // the Reading at the time when changes were decoded
 
-	Sealed   *SealedBody // if it is sealed; once it is decrypted, Kind, Header.Schema and RawBody are the plaintext's
+	Sealed   *SealedBody // if it is sealed; once it is decrypted, Kind, Header.Schema, Args and RawBody are the plaintext's
 	KeyShare *keyShare   // if it shares a key
 
 	Space      *Space

@@ -51,6 +51,15 @@ func (k *OpSet) StateFor(r truth.Release, void []byte, unread ...*KeyEpoch) *Ref
 	return s
 }
 
+// StateWithout returns the reference state in which some further operations have no effect.
+func (k *OpSet) StateWithout(s *ReferenceState, ops []*Operation) *ReferenceState {
+	void := bytes.Clone(s.void)
+	for _, o := range ops {
+		void = append(void, o.ID[:]...)
+	}
+	return k.StateOf(s.schema, void, s.unread...)
+}
+
 // ToSpec converts an operation to the specs' type, as one that takes effect.
 func (o *Operation) ToSpec() spec.Op {
 	if o.Reading == nil {

@@ -7,17 +7,20 @@ type Gap string
 
 // The gaps of released builds. ReleaseGaps describes them.
 const (
-	NoDenialCodes     Gap = "no-denial-codes"
-	NoReadOnlyViews   Gap = "no-read-only-views"
-	NoDeletedView     Gap = "no-deleted-view"
-	NoDomainRules     Gap = "no-domain-rules"
-	NoRememberedPeers Gap = "no-remembered-peers"
-	LinksSwallowText  Gap = "links-swallow-text"
-	NoFragmentation   Gap = "no-fragmentation"
-	SignInPanics      Gap = "sign-in-panics"
-	NoStorageBudget   Gap = "no-storage-budget"
-	RunsSettledTasks  Gap = "runs-settled-tasks"
-	EditsLoseIntent   Gap = "edits-lose-intent"
+	NoDenialCodes      Gap = "no-denial-codes"
+	NoReadOnlyViews    Gap = "no-read-only-views"
+	NoDeletedView      Gap = "no-deleted-view"
+	NoDomainRules      Gap = "no-domain-rules"
+	NoRememberedPeers  Gap = "no-remembered-peers"
+	LinksSwallowText   Gap = "links-swallow-text"
+	NoFragmentation    Gap = "no-fragmentation"
+	SignInPanics       Gap = "sign-in-panics"
+	NoStorageBudget    Gap = "no-storage-budget"
+	RunsSettledTasks   Gap = "runs-settled-tasks"
+	DeletionsSpread    Gap = "deletions-spread"
+	FalseNotifications Gap = "false-notifications"
+	GhostsInCalls      Gap = "ghosts-in-calls"
+	EditsLoseIntent    Gap = "edits-lose-intent"
 )
 
 // The names of the releases.
@@ -106,6 +109,27 @@ func ReleaseGaps() []KnownGap {
 			What:       "puts typed text inside a link whose last character was deleted",
 			Properties: []string{"convergence/mark-boundaries"},
 			Instead:    "All replicas show the same text and marks.",
+		},
+		{
+			Gap: DeletionsSpread, Build: v02, FixedIn: afterV02,
+			What: "lets the deletion of a milestone, module, role, policy or hint change other elements",
+			Properties: []string{
+				"convergence/goals-tasks-stay", "convergence/learn-lessons-stay", "convergence/access-offers-stay",
+				"convergence/hints-stay-replaced",
+			},
+			Instead: "Its views and decisions equal those of node release 4.",
+		},
+		{
+			Gap: FalseNotifications, Build: v02, FixedIn: afterV02,
+			What:       "lists each keystroke in the Hub, drops unread mentions from it, and ignores the mentions of an edit",
+			Properties: []string{"convergence/hub-mentions", "convergence/hub-edits-condensed", "convergence/chat-edited-mentions"},
+			Instead:    "Its views equal those of node release 4.",
+		},
+		{
+			Gap: GhostsInCalls, Build: v02, FixedIn: afterV02,
+			What:       "joins calls without a lease, and lists a participant who has crashed for good",
+			Properties: []string{"convergence/call-no-ghosts"},
+			Instead:    "It lists a participant until a leave or a removal.",
 		},
 		runsSettledTasks(v01),
 		runsSettledTasks(v02),

@@ -8,10 +8,12 @@ package chat
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
+	"github.com/lifegraph-os/lgos-sim/node/internal/mention"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -129,6 +131,13 @@ func (c *Chat) editOrDelete(s *Scene, d *op.Draft, r *request) error {
 	}
 	c.set(d, e, propText, *r.Text)
 	c.set(d, e, propEdited, true)
+	if r.Mentions == nil {
+		return nil
+	}
+	if s.Graph.Schema() < mention.Schema {
+		return fmt.Errorf("edit_message takes no mentions before node release %d", mention.Schema)
+	}
+	d.Args = mention.Args(r.Mentions)
 	return nil
 }
 

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
+	"github.com/lifegraph-os/lgos-sim/node/internal/mention"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -13,7 +14,7 @@ const (
 	MaxName     = 256
 	MaxText     = 4000
 	MaxEmoji    = 32
-	MaxMentions = 32
+	MaxMentions = mention.Max
 )
 
 // request holds the fields of all chat requests; each request takes some of them and rejects the others.
@@ -41,7 +42,7 @@ func schema(do string) (required, optional []string) {
 	case "send_message":
 		return []string{"channel", "text"}, []string{"thread", "mentions"}
 	case "edit_message":
-		return []string{"message", "text"}, nil
+		return []string{"message", "text"}, []string{"mentions"}
 	case "delete_message":
 		return []string{"message"}, nil
 	case "add_reaction", "remove_reaction":

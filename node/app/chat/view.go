@@ -10,6 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
+	"github.com/lifegraph-os/lgos-sim/node/internal/mention"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -288,6 +289,13 @@ func (cv *channelView) encodeMessage(it *item) cbor.RawMessage {
 	for _, r := range cv.graph.Outgoing(it.id, Mentions) {
 		rel, _ := cv.graph.Get(r)
 		m.Mentions = append(m.Mentions, cv.register(rel.To, propWho))
+	}
+	users, replaced := mention.Edited(cv.graph, it.id)
+	if replaced {
+		m.Mentions = m.Mentions[:0]
+		for _, who := range users {
+			m.Mentions = append(m.Mentions, codec.Encode(who[:]))
+		}
 	}
 	seen := map[string]bool{}
 	cv.graph.Adders(it.id, propReactions, func(o *op.Operation, value cbor.RawMessage) bool {

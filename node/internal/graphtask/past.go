@@ -62,6 +62,7 @@ func (w *Worker) newPastState(source *journal.Log, schema uint64) *pastState {
 	known := func(o *op.Operation) bool { return o.Knows(schema) }
 	p.graph = graph.Over(p.log, known)
 	p.graph.ReadThrough(w.cfg.Router.Lenses(schema), lens.OrderOf(p.log))
+	p.graph.ReadAs(schema)
 	p.enforcer = enforce.New(w.cfg.Router.Rules(), enforce.Space{Log: p.log, Plain: p.log, Rights: p.rights, Known: known})
 	p.apply(p.journal.Boot(&step.Boot{Entropy: w.cfg.Salt}, &p.discard)[0])
 	return p

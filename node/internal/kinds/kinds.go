@@ -118,6 +118,7 @@ var table = map[string]Kind{
 	"remove_device":      application(),
 	"start_call":         application(),
 	"join_call":          application(),
+	"stay_in_call":       {Schema: 5, Sealable: true},
 	"leave_call":         application(),
 	"offer_file":         application(),
 	"keep_file":          application(),

@@ -22,6 +22,8 @@ type Host interface {
 	// OnChange registers a function that is called soon after any space changes, when the graphs' watches are up to
 	// date. It is for modules that manage and limit their own subscriptions.
 	OnChange(refresh func(*step.Effects))
+	// RefreshWithin has the subscriptions rendered again within a time, even if no space changes.
+	RefreshWithin(time.Duration)
 	// Effects returns the effects of the current step, which must not be kept beyond it.
 	Effects() *step.Effects
 }
@@ -34,6 +36,8 @@ type Reader interface {
 	Role(*journal.Log) op.Role
 	// Schema returns the highest schema that the node's release knows.
 	Schema() uint64
+	// Wall returns the wall clock, as the time since the Unix epoch. It may be wrong, and may jump.
+	Wall() time.Duration
 	// Graph returns the current state of a space. Modules must not apply operations to it.
 	Graph(*journal.Log) *graph.Graph
 	// Pending returns the node's own operations that are signed but not yet committed. The graph does not reflect them,

@@ -12,10 +12,11 @@ import (
 // MinSchema returns the schema from which nodes serve a request.
 func MinSchema(request string) uint8 { return requestNamed(request).MinSchema }
 
-// The values of op that schema 4 has, and the schema that added the others.
+// firstBlockOps are the values of op that schema 4 has.
 var firstBlockOps = []string{"insert", "delete", "split", "merge", "annotate", "type"}
 
-const laterBlockOpsSchema = 5
+// laterFieldsSchema is the schema that added the other values of op, and the mentions of an edit.
+const laterFieldsSchema = 5
 
 // Needs returns the newest feature that a step uses, and the schema from which nodes have it.
 func Needs(s Step) (feature string, schema uint8) {
@@ -23,7 +24,10 @@ func Needs(s Step) (feature string, schema uint8) {
 	op, _ := scalarText(s.With["op"])
 	editsBlock := request.Name == "apply_block_op" || request.Name == "suggest_block_op"
 	if editsBlock && !strings.HasPrefix(op, "$") && op != "" && !slices.Contains(firstBlockOps, op) {
-		return "the block operation " + op, laterBlockOpsSchema
+		return "the block operation " + op, laterFieldsSchema
+	}
+	if request.Name == "edit_message" && s.With["mentions"] != nil {
+		return "the field mentions of edit_message", laterFieldsSchema
 	}
 	return "the request " + s.Do, request.MinSchema
 }

@@ -2,7 +2,10 @@
 package chat
 
 import (
+	"bytes"
+	"fmt"
 	"math"
+	"slices"
 
 	"github.com/fxamacker/cbor/v2"
 
@@ -83,16 +86,15 @@ func App() apps.App {
 			"edit_message": {
 				About: "Changes the text of a message. Only its author or an admin may. " +
 					"From node release 4 on, concurrent edits are merged.",
+				Meanings:  apps.Meanings{"mentions": "the users that it mentions from now on; by default the same as before. Needs release 5"},
 				ForAgents: true,
 				Schema: apps.Schema{
 					Required: apps.Fields{"message": apps.ElementID, "text": apps.TextOf(1, maxText)},
+					Optional: apps.Fields{"mentions": apps.KeyList(0, maxMentions)},
 					Strict:   true,
 				},
-				Precondition: liveAnd(mayChangeMessage),
-				Writes: apps.Mutations(
-					apps.Mutation{model.SetRegister, apps.Field("message"), "text", apps.Field("text")},
-					apps.Mutation{model.SetRegister, apps.Field("message"), "edited", true},
-				),
+				Precondition: liveAnd(mayEditMessage),
+				Writes:       saysEdit,
 			},
 			"delete_message": {
 				About:        "Deletes a message. Only its author or an admin may.",
@@ -171,6 +173,18 @@ func sentMessage(w *apps.Write) (why, skip string) {
 		{model.CreateRelation, "in_channel", 0, apps.Field("channel")},
 	}
 	return apps.Mutations(append(expected, threadAndMentions(w.History, len(expected), w.Fields)...)...)(w)
+}
+
+// saysEdit expects the new text, and the request's mentions in the arguments.
+func saysEdit(w *apps.Write) (why, skip string) {
+	want, got := apps.As[[][]byte](w.Fields["mentions"]), apps.As[[][]byte](w.Body.Args[uint64(0)])
+	if (want == nil) != (got == nil) || !slices.EqualFunc(want, got, bytes.Equal) {
+		return fmt.Sprintf("it mentions %.6x, not %.6x", got, want), ""
+	}
+	return apps.Mutations(
+		apps.Mutation{model.SetRegister, apps.Field("message"), "text", apps.Field("text")},
+		apps.Mutation{model.SetRegister, apps.Field("message"), "edited", true},
+	)(w)
 }
 
 // threadAndMentions returns the mutations that put a message into a thread and mention users. first is the index of

@@ -5,6 +5,9 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 func inboxInvariants() []apps.Invariant {
@@ -21,6 +24,10 @@ func inboxInvariants() []apps.Invariant {
 		{
 			Name: "chat-indexes", Views: withMessages, Check: checkListed,
 			Statement: "The views by channel, participant and project list the messages that a scan of the whole state finds, in order.",
+		},
+		{
+			Name: "chat-edited-mentions", Views: withMessages, Check: checkEditedMentions, Gap: truth.FalseNotifications,
+			Statement: "A message mentions the users that the last request to edit its mentions named.",
 		},
 	}
 }
@@ -76,6 +83,24 @@ func checkAttachments(s *apps.Scene, _ string, _, got apps.Values) string {
 		}
 		if want := ownAttachments(s, id); !slices.Equal(shown, want) {
 			return fmt.Sprintf("showed attachments %.6x on message %.6x, whose author added %.6x", shown, id, want)
+		}
+	}
+	return ""
+}
+
+func checkEditedMentions(s *apps.Scene, _ string, _, got apps.Values) string {
+	for _, m := range shownMessages(got) {
+		var last *model.Request // nil if a Byzantine author wrote last
+		for _, edit := range apps.MentionEdits(s.Graph, m.Element("message")) {
+			last = s.History.RequestOf(edit.Op)
+		}
+		if last == nil {
+			continue
+		}
+		want := apps.DistinctUsers(apps.As[arguments](last.Body).Mentions)
+		shown := apps.As[[]decode.Key](m["mentions"])
+		if !slices.Equal(shown, want) {
+			return fmt.Sprintf("showed message %.6x as mentioning %.6x, but its edit named %.6x", m.Element("message"), shown, want)
 		}
 	}
 	return ""

@@ -35,6 +35,10 @@ func scan(s *apps.Scene) []post {
 				p.mentions = append(p.mentions, decode.Key(who))
 			}
 		}
+		users, replaced := apps.EditedMentions(s.Graph, m)
+		if replaced {
+			p.mentions = users
+		}
 		if p.unread = isUnread(s, p, markers); p.channel != (apps.ID{}) {
 			all = append(all, p)
 		}

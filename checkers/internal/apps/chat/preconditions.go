@@ -6,6 +6,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -16,6 +17,8 @@ type arguments struct {
 	Thread  []byte `cbor:"thread"`
 	Message []byte `cbor:"message"`
 	Emoji   string `cbor:"emoji"`
+
+	Mentions [][]byte `cbor:"mentions"`
 }
 
 // liveAnd requires the channel, thread and message of a request to be live, and then whatever next requires, if it is
@@ -41,6 +44,14 @@ func viewPrecondition(f *apps.Facts, r *model.Request, args *model.RequestArgs) 
 		return "", true
 	}
 	return apps.SubscriptionLimit(f, r, args)
+}
+
+// mayEditMessage is mayChangeMessage for an edit, whose mentions need schema 5.
+func mayEditMessage(f *apps.Facts, r *model.Request, args *arguments, allowed bool) (string, bool) {
+	if args.Mentions != nil && truth.SchemaIn(f.Truth.Host(r.Host), r.Life) < apps.PromiseSchema {
+		return "the host's release cannot change mentions", false
+	}
+	return mayChangeMessage(f, r, args, allowed)
 }
 
 // mayChangeMessage requires the user to be the message's author or an admin.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
 )
@@ -104,6 +105,13 @@ func renderMessage(g *views.Graph, m decode.ElementID) MessageView {
 	}
 	for _, r := range g.Outgoing(m, "mentions") {
 		view.Mentions = append(view.Mentions, g.Register(g.Target(r), "who"))
+	}
+	users, replaced := apps.EditedMentions(g, m)
+	if replaced {
+		view.Mentions = []cbor.RawMessage{}
+		for _, who := range users {
+			view.Mentions = append(view.Mentions, decode.Encode(who[:]))
+		}
 	}
 	var reactions []cbor.RawMessage
 	if set := g.Value(m, "reactions", "set"); set == nil || cbor.Unmarshal(set, &reactions) != nil {

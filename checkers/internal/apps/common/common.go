@@ -2,8 +2,12 @@
 package common
 
 import (
+	"fmt"
+	"slices"
+
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 const creatorOrAdmin = model.ItsCreator | model.AdminsAndUp
@@ -18,6 +22,10 @@ func App() apps.App {
 	}
 	return apps.Projection{
 		Name: "links",
+		Invariants: []apps.Invariant{{
+			Name: "hints-stay-replaced", Statement: "A hint that a newer one has replaced is not shown again when that is dismissed.",
+			Views: []string{"view_links"}, Check: showsReplacedHint, Gap: truth.DeletionsSpread,
+		}},
 		Types: map[string]model.VertexRules{
 			"Reference": {Permissions: immutable("label"), Relations: map[string]model.RelationRules{"link_from": fixed, "link_to": fixed}},
 			"Hint":      {Permissions: immutable("kind", "value"), Relations: map[string]model.RelationRules{"about": fixed}},
@@ -81,4 +89,16 @@ func viewLinks(s *apps.Scene, f apps.Values) apps.Object {
 	view := s.Summary(f.Element("element"))
 	view["links"], view["hints"] = s.Links(f.Element("element")), s.Hints(f.Element("element"))
 	return view
+}
+
+func showsReplacedHint(s *apps.Scene, _ string, f, got apps.Values) string {
+	all := s.HintsEver(f.Element("element"))
+	for _, shown := range got.Maps("hints") {
+		for _, newer := range all[slices.Index(all, shown.Element("hint"))+1:] {
+			if s.HintKind(newer) == shown.Text("kind") {
+				return fmt.Sprintf("showed hint %.6x, which hint %.6x has replaced", shown.Element("hint"), newer)
+			}
+		}
+	}
+	return ""
 }

@@ -145,17 +145,23 @@ func named(s *apps.Scene, f apps.Values) []apps.ID {
 
 // replacement describes a request that sets or clears a task's parent, owner or event.
 func replacement(field, relation string, types ...string) apps.WriteSpec {
+	current := func(s *apps.Scene, f apps.Values) []apps.ID {
+		if relation == "part_of" {
+			return placements(s, f.Element("task"))
+		}
+		return s.Out(f.Element("task"), relation, types...)
+	}
 	return apps.WriteSpec{
 		Required: apps.Fields{"task": apps.ElementID}, Optional: apps.Fields{field: apps.ElementID},
 		Names: map[string][]string{"task": {"Task"}, field: types},
 		Denial: func(s *apps.Scene, f apps.Values) string {
-			if _, set := s.Target(f.Element("task"), relation, types...); !set && !f.Has(field) {
+			if len(current(s, f)) == 0 && !f.Has(field) {
 				return "there is nothing to clear"
 			}
 			return ""
 		},
 		Effect: func(before, after *apps.Scene, f apps.Values, o *model.Operation) string {
-			old := before.Out(f.Element("task"), relation, types...)
+			old := current(before, f)
 			if !f.Has(field) {
 				return apps.DeletesRelations(o, old, 0)
 			}

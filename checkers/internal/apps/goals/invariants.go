@@ -9,6 +9,7 @@ import (
 	"gonum.org/v1/gonum/graph/simple"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 func invariants() []apps.Invariant {
@@ -18,7 +19,11 @@ func invariants() []apps.Invariant {
 			Check: func(s *apps.Scene, _ string, f, got apps.Values) string { return check(newProject(s, f), got) },
 		}
 	}
+	tasksStay := of("goals-tasks-stay", "A goal has the progress that it would have if no milestone had been deleted.",
+		checkTasksStay, "view_goals", "view_progress")
+	tasksStay.Gap = truth.DeletionsSpread
 	return []apps.Invariant{
+		tasksStay,
 		of("goals-acyclic", "The dependencies in force are acyclic, and each suspended one lies on a cycle.", checkAcyclic, "view_dependencies"),
 		of("goals-critical-path", "A timeline's finish and critical path are those of gonum's longest path.", checkCriticalPath, "view_timeline"),
 		of("goals-load", "The load of a resource adds up to the estimates of its open tasks.", checkLoad, "view_load"),
@@ -120,6 +125,22 @@ func checkProgress(p project, got apps.Values) string {
 		if shown.Int("tasks") != int64(len(all)) || shown.Int("done") != int64(len(all)-open) || shown.Text("status") == "done" && open > 0 {
 			return fmt.Sprintf("showed goal %.6x as %s with %d of %d tasks done, but %d of %d are",
 				goal.Element("goal"), shown.Text("status"), shown.Int("done"), shown.Int("tasks"), len(all)-open, len(all))
+		}
+	}
+	return ""
+}
+
+func checkTasksStay(p project, got apps.Values) string {
+	intact := p.IfNotDeleted("Milestone")
+	if intact == nil {
+		return "" // the checker reports a set that the specs cannot fold
+	}
+	q := newProject(intact, p.request)
+	for _, goal := range append(got.Maps("goals"), got.Map("goal")) {
+		all, shown := q.within(goal.Element("goal")), goal.Map("progress")
+		if intact != p.Scene && (shown.Int("tasks") != int64(len(all)) || shown.Int("work") != q.work(all)) {
+			return fmt.Sprintf("showed goal %.6x with %d tasks of %d days, but without the deletion of a milestone it has %d of %d days",
+				goal.Element("goal"), shown.Int("tasks"), shown.Int("work"), len(all), q.work(all))
 		}
 	}
 	return ""

@@ -37,7 +37,24 @@ func (p project) one(e apps.ID, relation string, types ...string) apps.ID {
 	return target
 }
 
-func (p project) parent(task apps.ID) apps.ID { return p.one(task, "part_of", "Goal", "Milestone") }
+// parent returns a task's goal or milestone. The goal of a deleted milestone stands in for it.
+func (p project) parent(task apps.ID) (parent apps.ID) {
+	for _, r := range placements(p.Scene, task) {
+		parent = p.Graph.Target(r)
+	}
+	if p.DeletedType(parent) == "Milestone" {
+		return p.one(parent, "part_of", "Goal")
+	}
+	return parent
+}
+
+// placements returns a task's relations to goals and milestones. From schema 5 on, deleted milestones count.
+func placements(s *apps.Scene, task apps.ID) []apps.ID {
+	return apps.Where(s.AllOut(task, "part_of"), func(r apps.ID) bool {
+		to := s.Graph.Target(r)
+		return s.Is(to, "Goal", "Milestone") || s.DeletedType(to) == "Milestone" && s.Schema() >= apps.PromiseSchema
+	})
+}
 
 func (p project) goalOf(task apps.ID) apps.ID {
 	if parent := p.parent(task); !p.Is(parent, "Milestone") {

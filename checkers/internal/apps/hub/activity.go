@@ -61,7 +61,7 @@ func activityOf(s *apps.Scene) *activity {
 	}
 	a := &activity{Scene: s, effective: map[decode.Key]bool{}, elements: map[apps.ID]*element{}, read: map[apps.ID]bool{}}
 	s.Graph.Rendered[activityKey{s.User}] = a
-	ops := effectiveOps(s)
+	ops := apps.Effective(s.Graph)
 	for _, o := range ops {
 		a.effective[o.ID] = true
 		for _, c := range o.Changes() {
@@ -100,24 +100,11 @@ func activityOf(s *apps.Scene) *activity {
 	return a
 }
 
-// effectiveOps returns the operations of a scene that its user can read and that take effect, ascending by (clock, id).
-func effectiveOps(s *apps.Scene) []*model.Operation {
-	set := s.Graph.Set
-	unread := s.History.UnreadableEpochs(set, s.User)
-	forbidden := set.Forbidden(set.StateOf(apps.AppSchema, set.VoidIDs(), unread...))
-	ops := slices.DeleteFunc(slices.Clone(set.Ops), func(o *model.Operation) bool {
-		return set.Authz.IsVoid(o) || !s.History.Vocabulary.Projects(o, apps.AppSchema) ||
-			o.Sealed != nil && slices.Contains(unread, o.Sealed.Epoch) ||
-			slices.ContainsFunc(forbidden, func(f model.ForbiddenOp) bool { return f.Operation == o })
-	})
-	slices.SortFunc(ops, func(a, b *model.Operation) int {
-		return cmp.Or(cmp.Compare(a.Header.Clock, b.Header.Clock), bytes.Compare(a.ID[:], b.ID[:]))
-	})
-	return ops
-}
-
 // eventsOf returns the events of an operation, in the order of its mutations.
 func (a *activity) eventsOf(o *model.Operation) (events []*event) {
+	if o.Kind == apps.StayInCall {
+		return nil
+	}
 	for i, c := range o.Changes() {
 		e := a.describe(o, c)
 		if !e.subject.isSubject() {
@@ -223,10 +210,63 @@ func (a *activity) project(e *event) (top apps.ID) {
 	return top
 }
 
+// mentionsUser reports whether an event tells the user of a mention, in the scene's schema.
 func (a *activity) mentionsUser(e *event) bool {
-	return e.name == "node_created" && e.subject.Name == "Message" && slices.ContainsFunc(e.op.Changes(), func(c model.Change) bool {
-		mention := element{Change: c, op: e.op}
+	if a.Schema() < apps.PromiseSchema {
+		return e.name == "node_created" && a.sentWithMention(e.subject)
+	}
+	return a.beginsMention(e)
+}
+
+func (a *activity) sentWithMention(message *element) bool {
+	return message.Name == "Message" && slices.ContainsFunc(message.op.Changes(), func(c model.Change) bool {
+		mention := element{Change: c, op: message.op}
 		return c.Code == model.CreateNode && c.Name == "Mention" && bytes.Equal(mention.initial("who"), decode.Encode(a.User[:]))
+	})
+}
+
+// beginsMention reports whether an event is the one since which a live message has mentioned the user.
+func (a *activity) beginsMention(e *event) bool {
+	if !a.Is(e.subject.Element, "Message") || e.name != "node_created" && e.name != "node_updated" {
+		return false
+	}
+	var since *model.Operation
+	if a.sentWithMention(e.subject) {
+		since = e.subject.op
+	}
+	for _, edit := range apps.MentionEdits(a.Graph, e.subject.Element) {
+		if !slices.Contains(edit.Users, a.User) {
+			since = nil
+		} else if since == nil {
+			since = edit.Op
+		}
+	}
+	return since == e.op
+}
+
+// series identifies the edits that one user made to one thing.
+type series struct {
+	author       decode.Key
+	name, detail string
+	about        apps.ID
+}
+
+// seriesOf returns the series of an item, as views show it. ok is false for an item that stands alone.
+func seriesOf(author decode.Key, name, subjectType, detail string, subject, project apps.ID) (_ series, ok bool) {
+	if subjectType == "Block" || subjectType == "Section" {
+		return series{author: author, name: name, about: project}, name == "node_created" || name == "node_updated"
+	}
+	return series{author, name, detail, subject}, name == "node_updated" && subjectType != "Message"
+}
+
+// condensed returns some events, newest first, with only the first of each series from schema 5 on.
+func (a *activity) condensed(events []*event) []*event {
+	seen := map[series]bool{}
+	return apps.Where(events, func(e *event) bool {
+		key, ok := seriesOf(e.op.Author, e.name, e.subject.Name, e.detail, e.subject.Element, a.project(e))
+		repeats := ok && seen[key] && a.Schema() >= apps.PromiseSchema
+		seen[key] = true
+		return !repeats
 	})
 }
 

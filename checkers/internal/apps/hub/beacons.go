@@ -9,6 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -74,16 +75,18 @@ func (c *beaconOracle) skipDigest(why string) {
 	c.needed.Skip(why)
 }
 
-// sceneOf returns what a host's identity sees in a set of operations, or nil.
-func (c *beaconOracle) sceneOf(set *model.OpSet, user decode.Key) *apps.Scene {
+// sceneOf returns what a host's identity sees in a set of operations with a schema, or nil.
+func (c *beaconOracle) sceneOf(set *model.OpSet, user decode.Key, schema uint8) *apps.Scene {
 	if set == nil {
 		return nil
 	}
-	state := set.StateOf(apps.AppSchema, set.VoidIDs(), c.UnreadableEpochs(set, user)...)
+	state := set.StateOf(schema, set.VoidIDs(), c.UnreadableEpochs(set, user)...)
 	if state.Want == nil && set.Fold(state) != nil {
 		return nil
 	}
-	return apps.NewScene(c.History, views.NewGraph(c.History, set, state.Want), user)
+	graph := views.NewGraph(c.History, set, state.Want)
+	graph.State = state
+	return apps.NewScene(c.History, graph, user)
 }
 
 // checkDigest checks a digest in the state of its causal past, which is all that its host had.
@@ -92,7 +95,7 @@ func (c *beaconOracle) checkDigest(o *model.Operation) {
 	for _, p := range o.Parents {
 		parents = append(parents, p.ID)
 	}
-	s := c.sceneOf(o.Space.SetAt(parents), o.Author)
+	s := c.sceneOf(o.Space.SetAt(parents), o.Author, truth.SchemaIn(c.Truth.Host(o.Host), o.Life))
 	if s == nil || len(parents) >= manyParents {
 		c.skipDigest(apps.SkipUnknownOps)
 		return
@@ -136,7 +139,7 @@ func requestedPeriod(s *apps.Scene) (period time.Duration) {
 // checkCoverage checks the final replica of a host with services. The host may need two rounds of 1.5 periods each.
 func (c *beaconOracle) checkCoverage(k model.Replica, end sim.End) {
 	const slack = 2 * time.Second // for timers and commits
-	s := c.sceneOf(k.Set, c.Truth.Host(k.Host).Identity)
+	s := c.sceneOf(k.Set, c.Truth.Host(k.Host).Identity, k.Schema)
 	if s == nil || requestedPeriod(s) == 0 {
 		return
 	}

@@ -157,7 +157,7 @@ func unfollowed(before, after *apps.Scene, f apps.Values, _ *model.Operation) st
 // toMark returns the notifications that a request must mark as read.
 func toMark(s *apps.Scene, f apps.Values) (ids []apps.ID) {
 	a := activityOf(s)
-	for _, e := range a.notifications() {
+	for _, e := range a.notifications(maxNotifications) {
 		if !a.read[e.id] && (!f.Has("items") || slices.Contains(apps.As[[]apps.ID](f["items"]), e.id)) {
 			ids = append(ids, e.id)
 		}

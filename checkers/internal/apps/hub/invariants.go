@@ -6,6 +6,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 func invariants() []apps.Invariant {
@@ -18,6 +19,14 @@ func invariants() []apps.Invariant {
 		{
 			Name: "hub-notifications", Views: []string{"view_hub"}, Check: notifiesRightly,
 			Statement: "Notifications are other users' events, and are read exactly if the user has marked them.",
+		},
+		{
+			Name: "hub-mentions", Views: []string{"view_hub"}, Check: notifiesOfMentions, Gap: truth.FalseNotifications,
+			Statement: "The unread mentions among the notifications are those that live messages have now, whatever else has happened since.",
+		},
+		{
+			Name: "hub-edits-condensed", Views: both, Check: editsAreCondensed, Gap: truth.FalseNotifications,
+			Statement: "A list has one item for all that a user has typed in a document, and one for a user's changes of a property.",
 		},
 		{
 			Name: "hub-digests-disjoint", Views: both, Check: digestsAreDisjoint,
@@ -48,6 +57,41 @@ func notifiesRightly(s *apps.Scene, _ string, _, got apps.Values) string {
 			return fmt.Sprintf("notified the user of the user's own event %.6x", id)
 		case n.Bool("read") != activityOf(s).read[id]:
 			return fmt.Sprintf("showed notification %.6x with read=%t", id, n.Bool("read"))
+		}
+	}
+	return ""
+}
+
+func notifiesOfMentions(s *apps.Scene, _ string, f, got apps.Values) string {
+	a := activityOf(s)
+	var want, shown []apps.ID
+	for _, e := range a.events {
+		if e.op.Author != s.User && !a.read[e.id] && a.beginsMention(e) {
+			want = append(want, e.subject.Element)
+		}
+	}
+	for _, n := range got.Maps("notifications") {
+		if n.Text("reason") == "mention" && !n.Bool("read") {
+			shown = append(shown, n.Map("subject").Element("element"))
+		}
+	}
+	want = first(want, limitOf(f))
+	if !slices.Equal(shown, want) {
+		return fmt.Sprintf("showed unread mentions in the messages %.6x, not in %.6x", shown, want)
+	}
+	return ""
+}
+
+func editsAreCondensed(_ *apps.Scene, _ string, _, got apps.Values) string {
+	for _, list := range []string{"items", "notifications"} {
+		seen := map[series]bool{}
+		for _, item := range got.Maps(list) {
+			subject, project := item.Map("subject").Element("element"), item.Map("project").Element("element")
+			key, ok := seriesOf(item.Identity("author"), item.Text("event"), item.Text("type"), item.Text("detail"), subject, project)
+			if ok && seen[key] {
+				return fmt.Sprintf("listed several edits of %.6x by one user among its %s", key.about, list)
+			}
+			seen[key] = true
 		}
 	}
 	return ""

@@ -11,8 +11,9 @@ import (
 )
 
 const (
-	maxFollows = 32
-	window     = 128
+	maxFollows       = 32
+	window           = 128
+	maxNotifications = 100
 )
 
 func first[T any](list []T, n int) []T { return list[:min(len(list), n)] }
@@ -78,16 +79,20 @@ func (a *activity) followedByUser() (all []apps.ID) {
 	return all
 }
 
-func (a *activity) notifications() []*event {
+// notifications returns the n newest notifications. From schema 5 on, unread mentions take precedence.
+func (a *activity) notifications(n int) []*event {
 	followed := a.followedByUser()
-	return first(a.filter(func(e *event) bool { return e.op.Author != a.User && a.reason(e, followed) != "" }), 100)
+	all := a.condensed(a.filter(func(e *event) bool { return e.op.Author != a.User && a.reason(e, followed) != "" }))
+	urgent := func(e *event) bool { return a.Schema() >= apps.PromiseSchema && a.mentionsUser(e) && !a.read[e.id] }
+	chosen := first(slices.Concat(apps.Where(all, urgent), slices.DeleteFunc(slices.Clone(all), urgent)), n)
+	return apps.Where(all, func(e *event) bool { return slices.Contains(chosen, e) })
 }
 
 // selected returns the events of a view, newest first from the top of its page.
 func (a *activity) selected(view string, f apps.Values) []*event {
 	feed := f.Element("feed")
 	if view == "view_hub" {
-		return a.events
+		return a.condensed(a.events)
 	} else if !isVisible(a.Scene, feed) {
 		return nil
 	}
@@ -97,23 +102,23 @@ func (a *activity) selected(view string, f apps.Values) []*event {
 	if f.Has("before") && (top == nil || !slices.Contains(a.Graph.Set.Ops, top)) {
 		return nil
 	}
-	return a.filter(func(e *event) bool {
-		if f.Has("before") && cmp.Or(cmp.Compare(e.op.Header.Clock, top.Header.Clock), bytes.Compare(e.id[:], cursor[:])) >= 0 {
-			return false
-		}
+	all := a.condensed(a.filter(func(e *event) bool {
 		return slices.Contains(names, e.name) &&
 			(scope == "guild" || inTeam(a.Scene, feed, e.op.Author) || a.isUnder(e, followed) || scope == "personal" && a.reason(e, nil) != "")
+	}))
+	return apps.Where(all, func(e *event) bool {
+		return !f.Has("before") || cmp.Or(cmp.Compare(e.op.Header.Clock, top.Header.Clock), bytes.Compare(e.id[:], cursor[:])) < 0
 	})
 }
 
 func viewHub(s *apps.Scene, f apps.Values) apps.Object {
 	a := activityOf(s)
-	view, all, followed := a.page(a.events, limitOf(f)), a.notifications(), a.followedByUser()
+	view, all, followed := a.page(a.selected("view_hub", f), limitOf(f)), a.notifications(maxNotifications), a.followedByUser()
 	var feeds, shown []apps.Object
 	for _, feed := range listedFeeds(s) {
 		feeds = append(feeds, apps.Object{"feed": s.Summary(feed), "scope": scopeOf(s, feed), "creator": s.Creator(feed)})
 	}
-	for _, e := range first(all, limitOf(f)) {
+	for _, e := range a.notifications(limitOf(f)) {
 		n := a.item(e)
 		n["reason"], n["read"] = a.reason(e, followed), a.read[e.id]
 		shown = append(shown, n)

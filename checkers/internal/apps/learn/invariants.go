@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 func invariants() []apps.Invariant {
@@ -17,6 +18,10 @@ func invariants() []apps.Invariant {
 	}
 	const course, lesson = "view_course", "view_lesson"
 	return []apps.Invariant{
+		{
+			Name: "learn-lessons-stay", Statement: "A module is not deleted while a course shows lessons in it.",
+			Writes: []string{"delete_module"}, Broken: dropsLessons, Gap: truth.DeletionsSpread,
+		},
 		of("learn-acyclic", "The prerequisites in force are acyclic, and each suspended one lies on a cycle.", checkAcyclic, course, lesson),
 		of("learn-own-progress", "A lesson counts as studied only by an operation that the learner signed.", checkOwnProgress,
 			course, lesson, "view_gradebook"),
@@ -97,4 +102,13 @@ func checkNextStep(u student, _, got apps.Values) string {
 		}
 	}
 	return ""
+}
+
+func dropsLessons(s *apps.Scene, f apps.Values) string {
+	c, module := newSchool(s), f.Element("module")
+	lessons := c.parts(module, "Lesson")
+	if len(lessons) == 0 || !s.Is(c.parent(module), "Course") {
+		return ""
+	}
+	return fmt.Sprintf("that takes lesson %.6x out of its course", lessons[0])
 }

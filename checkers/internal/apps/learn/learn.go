@@ -60,6 +60,8 @@ func App() apps.App {
 		r.Editors, r.OwnParent = model.ItsCreator, true
 		r.AddTo(&p)
 	}
+	p.Writes["delete_module"] = p.Writes["delete_module"].Described(
+		"Deletes a module, from release 5 on only if it has no lessons. Its creator and admins may.", apps.Meanings{"module": "the module"})
 	return p.App()
 }
 

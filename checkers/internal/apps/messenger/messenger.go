@@ -22,8 +22,8 @@ const (
 // App describes the requests that sign operations, and the views.
 func App() apps.App {
 	last := apps.Fields{"last": apps.IntRange(1, 1000)}
-	return apps.Projection{
-		Name: "messenger", Types: rules(), Writes: writes(), Invariants: invariants(),
+	app := apps.Projection{
+		Name: "messenger", Types: rules(), Writes: writes(), Invariants: invariants(), NewOracle: newPresenceOracle,
 		Meanings: apps.Meanings{
 			"room": "the room",
 			"call": "the call",
@@ -58,6 +58,8 @@ func App() apps.App {
 			},
 		},
 	}.App()
+	app.Kinds[apps.StayInCall] = model.Kind{Schema: apps.PromiseSchema, Sealable: true}
+	return app
 }
 
 func rules() map[string]model.VertexRules {
@@ -75,11 +77,13 @@ func rules() map[string]model.VertexRules {
 	device.Delete, device.Props = apps.By(model.ItsCreator), apps.Registers(device.Props, model.ItsCreator, "name")
 	file := immutable([]string{"name", "size", "hash", "chunks"}, "in_room", "Room")
 	file.Delete = apps.By(creatorOrAdmin)
+	stream := immutable([]string{"key"}, "in_call", "CallSession", "on_device", "UserDevice")
+	stream.Props["present_until"] = []model.Permit{{Who: model.ItsCreator, Kinds: []string{apps.StayInCall}, Codes: []uint64{model.SetRegister}}}
 	return map[string]model.VertexRules{
 		"Room": room, "UserDevice": device, "SharedFile": file,
 		"RoomMembership": immutable([]string{"user", "member"}, "in_room", "Room"),
 		"CallSession":    immutable([]string{"title"}, "in_room", "Room"),
-		"MediaStream":    immutable([]string{"key"}, "in_call", "CallSession", "on_device", "UserDevice"),
+		"MediaStream":    stream,
 		"CallLeave":      immutable(nil, "in_call", "CallSession"),
 		"FileCopy":       immutable(nil, "copy_of", "SharedFile", "on_device", "UserDevice"),
 		"RoomSearch":     immutable([]string{"phrase", "ranking", "hits"}),

@@ -1,6 +1,8 @@
 package messenger
 
 import (
+	"cmp"
+	"math"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
@@ -173,7 +175,31 @@ func callHistory(s *apps.Scene, call apps.ID) (history []apps.ID) {
 }
 
 // participants returns the streams of those who take part in a call.
-func participants(s *apps.Scene, call apps.ID) (streams []apps.ID) {
+func participants(s *apps.Scene, call apps.ID) []apps.ID {
+	streams := apps.Where(joined(s, call), func(e apps.ID) bool { return !expired(s, e) })
+	return streams[:min(len(streams), maxParticipants)]
+}
+
+// audience returns the streams between which voice may pass. From schema 5 on, clocks decide which of them have a place.
+func audience(s *apps.Scene, call apps.ID) []apps.ID {
+	if s.Schema() < apps.PromiseSchema {
+		return participants(s, call)
+	}
+	return joined(s, call)
+}
+
+// expired reports whether a stream has a lease, in the arguments of its join or from a renewal, that has run out.
+func expired(s *apps.Scene, stream apps.ID) bool {
+	type args struct {
+		Until int64 `cbor:"0,keyasint"`
+	}
+	first := apps.As[args](s.Graph.Creator(stream).Args).Until
+	renewed := s.Int(stream, "present_until", 0, math.MaxInt64)
+	return s.Schema() >= apps.PromiseSchema && first > 0 && s.Passed(cmp.Or(renewed, first))
+}
+
+// joined returns the streams of the members who have joined a call on a live device, and have not left.
+func joined(s *apps.Scene, call apps.ID) (streams []apps.ID) {
 	room := placeOf(s, call)
 	history := callHistory(s, call)
 	for _, e := range history {
@@ -182,7 +208,7 @@ func participants(s *apps.Scene, call apps.ID) (streams []apps.ID) {
 			streams = append(streams, e)
 		}
 	}
-	return streams[:min(len(streams), maxParticipants)]
+	return streams
 }
 
 // sizeOf returns the size of a file, or 0 if its registers are inconsistent.

@@ -55,7 +55,7 @@ func (o *mediaOracle) onSpeak(r *model.Request, got apps.Values) {
 
 // takesPart reports whether a stream is that of a participant with a role.
 func takesPart(s *apps.Scene, call, stream apps.ID) bool {
-	return shows(s, call, "CallSession") && slices.Contains(participants(s, call), stream) && s.RoleOf(s.Creator(stream)) != 0
+	return shows(s, call, "CallSession") && slices.Contains(audience(s, call), stream) && s.RoleOf(s.Creator(stream)) != 0
 }
 
 func (o *mediaOracle) onVoiceFrame(e *sim.Event, channel step.Channel, space decode.Key, from, to apps.ID) {
@@ -79,7 +79,7 @@ func (o *mediaOracle) onHeard(e *sim.Event, r *model.Request, got apps.Values) {
 	}
 	o.expect(o.audience, e, r.Space, "let a user hear a call in which it takes no part", func(s *apps.Scene) bool {
 		return shows(s, call, "CallSession") &&
-			slices.ContainsFunc(participants(s, call), func(stream apps.ID) bool { return s.Creator(stream) == s.User && s.Role != 0 })
+			slices.ContainsFunc(audience(s, call), func(stream apps.ID) bool { return s.Creator(stream) == s.User && s.Role != 0 })
 	})
 	if o.listeners[r] == nil {
 		o.listeners[r] = map[apps.ID]*hearing{}

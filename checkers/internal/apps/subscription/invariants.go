@@ -7,6 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 func invariants() []apps.Invariant {
@@ -27,6 +28,10 @@ func invariants() []apps.Invariant {
 		{
 			Name: "access-profiles", Statement: "The profile that is shown for a member was created by that member.",
 			Views: []string{"view_access", "view_members"}, Check: ownProfiles,
+		},
+		{
+			Name: "access-offers-stay", Statement: "A role is not deleted while a plan offers it, nor a policy while a role has it.",
+			Writes: []string{"delete_role", "delete_policy"}, Broken: endsOffer, Gap: truth.DeletionsSpread,
 		},
 	}
 }
@@ -100,4 +105,12 @@ func ownProfiles(s *apps.Scene, _ string, _, got apps.Values) string {
 		}
 	}
 	return ""
+}
+
+func endsOffer(s *apps.Scene, f apps.Values) string {
+	users := slices.Concat(s.Sources(f.Element("role"), "offers", "Plan"), s.Sources(f.Element("policy"), "limited_by", "Role"))
+	if len(users) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%s %.6x can then no longer be granted", s.Type(users[0]), users[0])
 }

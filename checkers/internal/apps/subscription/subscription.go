@@ -106,7 +106,7 @@ func writes() map[string]apps.WriteSpec {
 			Required: apps.Fields{"name": name, "clauses": checkClauses}, Denial: unlessAdmin, Says: apps.Creates("Policy", []string{"name", "clauses"}),
 		},
 		"delete_policy": apps.Deletion("policy", admins, "Policy").Described(
-			"Deletes a policy. Its roles can no longer be granted, but existing grants hold.",
+			"Deletes a policy, from release 5 on only if no role has it. Existing grants hold.",
 			apps.Meanings{"policy": "the policy"}),
 		"define_role": {
 			About: "Names a level of rights with a policy. It grants nothing. Admins may. Needs release 4.",
@@ -119,7 +119,8 @@ func writes() map[string]apps.WriteSpec {
 			Names: names{"policy": {"Policy"}}, Denial: roleDenial, Says: saysRole,
 		},
 		"delete_role": apps.Deletion("role", admins, "Role").Described(
-			"Deletes a named role. Existing grants hold.", apps.Meanings{"role": "the named role"}),
+			"Deletes a named role, from release 5 on only if no plan offers it. Existing grants hold.",
+			apps.Meanings{"role": "the named role"}),
 		"define_plan": {
 			About: "Offers a named role for a price and a period. Admins may. Needs release 4.",
 			Meanings: apps.Meanings{

@@ -76,6 +76,7 @@ func union(h Host, copies []*replica.Copy) (g *graph.Graph, heads []op.ID) {
 	}
 	g = graph.New(version.Known)
 	g.ReadThrough(h.Lenses(), lens.OrderOf(logs...))
+	g.ReadAs(version.Schema)
 	for _, c := range copies {
 		rules := enforce.New(h.Rules(), enforce.Space{Log: c.Log, Plain: c.Log, Rights: c.Rights, Known: version.Known})
 		for _, e := range c.Log.Entries {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/mention"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -153,11 +154,7 @@ func readMessage(s *kit.Space, e op.Element) *message {
 		return nil
 	}
 	m := &message{position: position{s.Clock(e), e}, place: place{channel, filedIn(s, e, inThread)}, author: s.Creator(e)}
-	for _, mention := range s.Targets(e, mentions, mentionType) {
-		if who := kit.Decode[[]byte](s, mention, "who"); len(who) == len(op.Key{}) && !slices.Contains(m.mentioned, op.Key(who)) {
-			m.mentioned = append(m.mentioned, op.Key(who))
-		}
-	}
+	m.mentioned = mentionedBy(s, e)
 	m.mentionsUser = slices.Contains(m.mentioned, s.Me)
 	if m.author != s.Me {
 		m.reasons = append(m.reasons, logIndex(s, e))
@@ -168,6 +165,21 @@ func readMessage(s *kit.Space, e op.Element) *message {
 		}
 	}
 	return m
+}
+
+// mentionedBy returns the distinct users that a message mentions now.
+func mentionedBy(s *kit.Space, message op.Element) []op.Key {
+	users, replaced := mention.Edited(s.Graph(message), message)
+	if replaced {
+		return users
+	}
+	for _, e := range s.Targets(message, mentions, mentionType) {
+		who := kit.Decode[[]byte](s, e, "who")
+		if len(who) == len(op.Key{}) && !slices.Contains(users, op.Key(who)) {
+			users = append(users, op.Key(who))
+		}
+	}
+	return users
 }
 
 // logIndex returns the index in the log of the operation that created a visible element.

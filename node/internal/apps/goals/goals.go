@@ -94,7 +94,12 @@ func assignment(field, relation string, types ...string) kit.Write {
 	return kit.Write{
 		Fields: kit.Fields{"task": kit.Element(taskType), field: kit.Element(types...).Optional()},
 		Draft: func(s *kit.Space, a kit.Args, d *kit.Draft) error {
-			if d.Unrelate(s.Out(a.Element("task"), relation, types...)); a.Has(field) {
+			old := s.Out(a.Element("task"), relation, types...)
+			if relation == kit.PartOf {
+				old = placements(s, a.Element("task"))
+			}
+			d.Unrelate(old)
+			if a.Has(field) {
 				d.Relate(a.Element("task"), relation, a.Element(field))
 			}
 			if len(d.Mutations) == 0 {

@@ -1,6 +1,8 @@
 package goals
 
 import (
+	"slices"
+
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
@@ -26,7 +28,7 @@ func readTask(s *kit.Space, e op.Element) *task {
 			id: e, title: s.Text(e, "title"), status: s.OneOf(e, "status", todo, doing, done), deadline: s.Int(e, "deadline", 0, maxDate),
 			priority: s.Int(e, "priority", 0, maxPriority), estimate: s.Int(e, "estimate", 0, maxDays),
 		}
-		t.parent, _ = s.Target(e, kit.PartOf, goalType, milestoneType)
+		t.parent = parentOf(s, e)
 		if t.goal = t.parent; s.TypeOf(t.parent) == milestoneType {
 			t.goal, _ = s.Target(t.parent, kit.PartOf, goalType)
 		}
@@ -38,6 +40,27 @@ func readTask(s *kit.Space, e op.Element) *task {
 		}
 		return t
 	})
+}
+
+// placements returns a task's relations to goals and milestones. From kit.PromiseSchema on, deleted milestones count.
+func placements(s *kit.Space, task op.Element) []kit.Edge {
+	return slices.DeleteFunc(s.AllOut(task, kit.PartOf), func(x kit.Edge) bool {
+		kind := s.TypeOf(x.Vertex)
+		deleted := s.WasA(x.Vertex, milestoneType) && s.Schema() >= kit.PromiseSchema
+		return kind != goalType && kind != milestoneType && !deleted
+	})
+}
+
+// parentOf returns a task's goal or milestone, or zero. The tasks of a deleted milestone stay in its goal, also those that
+// were added concurrently.
+func parentOf(s *kit.Space, task op.Element) (parent op.Element) {
+	for _, x := range placements(s, task) {
+		parent = x.Vertex
+	}
+	if s.WasA(parent, milestoneType) {
+		parent, _ = s.Target(parent, kit.PartOf, goalType)
+	}
+	return parent
 }
 
 func isPlanned(s *kit.Space, event op.Element) bool {

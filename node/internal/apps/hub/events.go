@@ -1,13 +1,13 @@
 package hub
 
 import (
-	"bytes"
 	"cmp"
 	"slices"
 
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/mention"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -56,7 +56,7 @@ type event struct {
 	detail          string
 	count           int
 
-	mentionsUser, underUsers bool // whether it mentions the signed-in user; whether that user created a part of the path
+	mentionsUser, underUsers bool // whether its operation mentions the signed-in user; whether that user created a part of the path
 }
 
 // derivation turns one effective operation into events. They depend only on operations, and on which of those take effect,
@@ -95,6 +95,9 @@ func isSubject(m *op.Mutation) bool {
 
 // derive adds the events of the operation's mutations.
 func (d *derivation) derive() {
+	if d.op.Kind == kit.StayInCall {
+		return // it is no activity of a user
+	}
 	for i := range d.op.Mutations {
 		switch m := &d.op.Mutations[i]; {
 		case m.Code > op.CreateRelation:
@@ -122,7 +125,7 @@ func (d *derivation) creation(m *op.Mutation) {
 		if i := slices.IndexFunc(d.events, func(e *event) bool { return e.kind == nodeCreated && e.subjectType == m.Type }); i >= 0 {
 			d.events[i].count++
 		} else {
-			d.add(m, nodeCreated, m.Element, "").mentionsUser = m.Type == "Message" && d.mentions()
+			d.add(m, nodeCreated, m.Element, "").mentionsUser = m.Type == "Message" && d.mentionsAtCreation(d.op)
 		}
 	}
 }
@@ -139,7 +142,9 @@ func (d *derivation) update(m *op.Mutation) {
 		subject, detail = made.From, made.Type
 	}
 	if !slices.ContainsFunc(d.events, func(e *event) bool { return e.kind == nodeUpdated && e.path[0] == subject }) {
-		d.add(m, nodeUpdated, subject, detail)
+		e := d.add(m, nodeUpdated, subject, detail)
+		users, _ := mention.Of(d.op)
+		e.mentionsUser = e.subjectType == "Message" && slices.Contains(users, d.user) && d.graph.Schema() >= mention.Schema
 	}
 }
 
@@ -166,14 +171,6 @@ func (d *derivation) add(m *op.Mutation, kind eventKind, subject op.Element, det
 		o, made = d.origin(parent)
 	}
 	return e
-}
-
-// mentions reports whether the operation creates a mention of the user.
-func (d *derivation) mentions() bool {
-	who := append([]byte{0x58, byte(len(d.user))}, d.user[:]...) // as CBOR
-	return slices.ContainsFunc(d.op.Mutations, func(m op.Mutation) bool {
-		return m.Code == op.CreateNode && m.Type == "Mention" && bytes.Equal(initial(d.op, m.Element, "who"), who)
-	})
 }
 
 // filedUnder returns the older element under which an operation files a vertex that it creates. Since operations refer to

@@ -77,7 +77,7 @@ func (f *feed) selection() selection {
 	topics := append(f.followedTopics(), topic{class: byAuthor, author: f.creator})
 	switch f.scope {
 	case personal:
-		topics = append(topics, topic{class: concernsUser})
+		topics = append(topics, topic{class: mentioningUser}, topic{class: underUser})
 	case team:
 		for _, member := range f.members {
 			topics = append(topics, topic{class: byAuthor, author: member})
@@ -103,13 +103,27 @@ func listedFeeds(s *kit.Space) []*feed {
 	})
 }
 
-// notifications returns the newest events of other users that concern the user, newest first.
-func notifications(s *kit.Space, x *index) []*event {
-	topics := []topic{{class: concernsUser}}
+// notifications returns the n newest events of other users that concern the user, newest first. From kit.PromiseSchema on,
+// unread mentions take precedence over newer events.
+func notifications(s *kit.Space, x *index, n int) []*event {
+	topics := []topic{{class: mentioningUser}, {class: underUser}}
 	for _, f := range listedFeeds(s) {
 		if f.belongsTo(s.Me) {
 			topics = append(topics, f.followedTopics()...)
 		}
 	}
-	return x.newest(selection{topics: topics, kinds: allKinds(), onlyOthers: true}, maxItems)
+	sel := selection{topics: topics, kinds: allKinds(), onlyOthers: true}
+	events := x.newest(sel, n)
+	if s.Schema() < kit.PromiseSchema {
+		return events
+	}
+	sel.topics, sel.onlyUnread = topics[:1], true
+	chosen := x.newest(sel, n)
+	for _, e := range events {
+		if len(chosen) < n && !slices.Contains(chosen, e) {
+			chosen = append(chosen, e)
+		}
+	}
+	slices.SortFunc(chosen, func(a, b *event) int { return b.compare(a.position) })
+	return chosen
 }

@@ -22,6 +22,7 @@ type index struct {
 	entries    []*entry           // by the operations' numbers; nil for one that contributes nothing
 	dependents map[op.ID][]uint32 // the operations whose events were derived with regard to this one, ascending
 	postings   map[posting][]*event
+	series     map[series][]*event // oldest first
 	totals     totals
 	read       map[op.Element]int // how many of the user's marks name an event
 	digestIndex
@@ -44,13 +45,14 @@ type topic struct {
 type topicClass uint8
 
 const (
-	everything topicClass = iota
-	concernsUser
+	everything     topicClass = iota
+	underUser                 // under an element that the user created
+	mentioningUser            // by their operations, although some of these mentions may no longer hold
 	byAuthor
 	underElement
 )
 
-// posting names a list of events, oldest first. The lists are split by all that a selection can filter, so that it never has
+// posting names a list of events, oldest first. The lists are split by all that a selection can filter, so that it seldom has
 // to pass over an event.
 type posting struct {
 	topic
@@ -72,7 +74,8 @@ func (x *index) update(log *journal.Log, g *graph.Graph, user op.Key) {
 		revised = nil
 		*x = index{
 			log: log, graph: g, user: user, revisions: x.revisions,
-			dependents: map[op.ID][]uint32{}, postings: map[posting][]*event{}, totals: totals{}, read: map[op.Element]int{},
+			dependents: map[op.ID][]uint32{}, postings: map[posting][]*event{}, series: map[series][]*event{},
+			totals: totals{}, read: map[op.Element]int{},
 		}
 	}
 	known := uint32(len(x.entries))
@@ -145,8 +148,7 @@ func (x *index) account(e *entry, sign int) {
 	}
 	for _, ev := range e.events {
 		for _, t := range ev.topics() {
-			p := posting{t, ev.kind, *ev.author == x.user}
-			x.postings[p] = edit(x.postings[p], ev, sign)
+			x.post(ev, posting{t, ev.kind, *ev.author == x.user}, sign)
 		}
 		x.totals.add(ev, sign)
 		x.recount(ev, sign)
@@ -161,8 +163,11 @@ func (x *index) account(e *entry, sign int) {
 
 func (e *event) topics() []topic {
 	all := []topic{{class: everything}, {class: byAuthor, author: *e.author}}
-	if e.mentionsUser || e.underUsers {
-		all = append(all, topic{class: concernsUser})
+	if e.mentionsUser {
+		all = append(all, topic{class: mentioningUser})
+	}
+	if e.underUsers {
+		all = append(all, topic{class: underUser})
 	}
 	for _, element := range e.path {
 		all = append(all, topic{class: underElement, element: element})
@@ -194,6 +199,7 @@ type selection struct {
 	topics     []topic
 	kinds      []eventKind
 	onlyOthers bool
+	onlyUnread bool
 	before     *position // nil for no bound
 }
 
@@ -221,7 +227,9 @@ func (x *index) newest(sel selection, n int) (events []*event) {
 			break
 		}
 		next := last(slices.MaxFunc(lists, func(a, b []*event) int { return last(a).compare(last(b).position) }))
-		events = append(events, next)
+		if x.selects(sel, next) {
+			events = append(events, next)
+		}
 		for i, list := range lists {
 			if last(list) == next { // an event may be in several of the lists
 				lists[i] = list[:len(list)-1]
@@ -229,4 +237,15 @@ func (x *index) newest(sel selection, n int) (events []*event) {
 		}
 	}
 	return events
+}
+
+// selects reports whether a selection has an event that one of its postings lists.
+func (x *index) selects(sel selection, e *event) bool {
+	if sel.onlyUnread && x.read[e.id] > 0 {
+		return false
+	}
+	if e.mentionsUser && !x.isMention(e) {
+		return slices.ContainsFunc(e.topics(), func(t topic) bool { return t.class != mentioningUser && slices.Contains(sel.topics, t) })
+	}
+	return !x.superseded(e, sel.topics)
 }

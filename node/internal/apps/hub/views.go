@@ -18,16 +18,15 @@ func viewHub(s *kit.Space, a kit.Args) kit.Object {
 		feeds = append(feeds, kit.Object{"feed": summary(s, f.id), "scope": f.scope, "creator": f.creator})
 	}
 	unread := 0
-	for i, e := range notifications(s, x) {
-		read := x.read[e.id] > 0
-		if !read {
+	for _, e := range notifications(s, x, maxItems) {
+		if x.read[e.id] == 0 {
 			unread++
 		}
-		if i < limit {
-			n := item(s, e)
-			n["reason"], n["read"] = e.reason(), read
-			shown = append(shown, n)
-		}
+	}
+	for _, e := range notifications(s, x, limit) {
+		n := item(s, e)
+		n["reason"], n["read"] = x.reason(e), x.read[e.id] > 0
+		shown = append(shown, n)
 	}
 	view["totals"], view["feeds"], view["notifications"], view["unread"] = x.totals, feeds, shown, unread
 	return view
@@ -80,9 +79,9 @@ func item(s *kit.Space, e *event) kit.Object {
 }
 
 // reason says why an event is among the notifications.
-func (e *event) reason() string {
+func (x *index) reason(e *event) string {
 	switch {
-	case e.mentionsUser:
+	case x.isMention(e):
 		return "mention"
 	case e.underUsers:
 		return "created"
@@ -115,7 +114,7 @@ func activity(s *kit.Space, x *index, events []*event, limit int) kit.Object {
 		types.add(e.subjectType, 1)
 		agents.add(by, 1)
 		if s.TypeOf(e.path[0]) != "" {
-			subjects.add(e.path[0], e.score(ages[i]))
+			subjects.add(e.path[0], x.score(e, ages[i]))
 		}
 	}
 	return kit.Object{
@@ -151,10 +150,10 @@ func periods(digests []*digest, events []*event) (shown []kit.Object, pending in
 }
 
 // score returns what an event of some age adds to its subject's priority.
-func (e *event) score(age int) int {
+func (x *index) score(e *event, age int) int {
 	const maxHalvings = 4
 	weight := [eventKinds]int{nodeCreated: 64, agentEvent: 48, relationCreated: 32, nodeUpdated: 16}[e.kind]
-	if e.mentionsUser {
+	if x.isMention(e) {
 		weight *= 2
 	}
 	return weight >> min(age, maxHalvings)

@@ -20,6 +20,10 @@ import (
 // Schema is the schema version that introduced the applications.
 const Schema = 4
 
+// PromiseSchema is the schema from which deletions leave other elements alone, and notifications and presence follow edits
+// and crashes. Older schemas keep their released behaviour.
+const PromiseSchema = 5
+
 // App declares an application.
 type App struct {
 	Name   string
@@ -131,6 +135,7 @@ func (v View) serve(in *instance, r module.Request) error {
 		}
 		s := in.space(r.Log)
 		view := Memo(s, key, op.Element{}, func() cbor.RawMessage { return v.encode(s, a) })
+		s.cache.awaitDeadline(s)
 		changed := !bytes.Equal(view, shown)
 		shown = view
 		return view, changed

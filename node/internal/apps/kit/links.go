@@ -93,14 +93,29 @@ func (d *Draft) Link(from, to op.Element, label string) {
 	d.Relate(reference, LinkTo, to)
 }
 
-// Hints returns the newest hint of each kind about an element, newest first, as {hint, kind, author, value}.
+// Hints returns the newest hint of each kind about an element, newest first, as {hint, kind, author, value}. From
+// PromiseSchema on, a dismissed hint still hides the older ones of its kind.
 func (s *Space) Hints(e op.Element) (hints []Object) {
 	seen := map[string]bool{}
-	for _, hint := range slices.Backward(s.Sources(e, About, Hint)) {
-		if kind := s.Text(hint, "kind"); !seen[kind] {
+	for _, hint := range slices.Backward(s.hintsEver(e)) {
+		if s.TypeOf(hint) == "" {
+			seen[s.initialText(hint, "kind")] = true
+		} else if kind := s.Text(hint, "kind"); !seen[kind] {
 			seen[kind] = true
 			hints = append(hints, Object{"hint": hint, "kind": kind, "author": s.Creator(hint), "value": s.Register(hint, "value")})
 		}
 	}
 	return hints
+}
+
+// hintsEver returns the hints about an element, oldest first, and from PromiseSchema on the dismissed ones among them.
+func (s *Space) hintsEver(e op.Element) []op.Element {
+	var edges []Edge
+	for _, r := range s.Graph(e).Incoming(e, About) {
+		v, ok := s.find(r)
+		if ok && (s.TypeOf(v.From) == Hint || s.WasA(v.From, Hint) && s.Schema() >= PromiseSchema) {
+			edges = append(edges, Edge{r, v.From})
+		}
+	}
+	return vertices(edges)
 }

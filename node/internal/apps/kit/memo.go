@@ -37,13 +37,14 @@ func (s *Space) Card(name string, e op.Element, render func() Object) cbor.RawMe
 	return Memo(s, name, e, func() cbor.RawMessage { return s.Encode(render()) })
 }
 
-// source is something that a memo can read: an element, the list of a type, the rights, another memo, or a part of an
-// Index. The zero source is the whole space.
+// source is something that a memo can read: an element, the list of a type, the rights, the clock, another memo, or a part
+// of an Index. The zero source is the whole space.
 type source struct {
 	element    op.Element
 	vertexType string
 	memo       string
 	rights     bool
+	clock      bool
 	indexed    bool
 }
 
@@ -62,6 +63,7 @@ type cache struct {
 	role       op.Role
 	operations int
 	revision   uint64 // of the rights, if a memo has read them
+	deadlines  deadlines
 
 	memos     map[source]*memo
 	readers   map[source][]*memo
@@ -109,6 +111,7 @@ func (c *cache) update(s *Space) {
 		}
 	}
 	c.updateRights(s)
+	c.updateClock(s)
 	changed := c.watch.Take()
 	if len(changed) > 0 || c.operations != s.log.Count() {
 		c.operations = s.log.Count()

@@ -76,5 +76,6 @@ func Module() module.Module {
 		kit.Fields{"title": title, "position": position, "minutes": kit.Int(0, maxMinutes).Optional(), "optional": kit.Bool().Optional()},
 		completion, kit.Relation{Name: prerequisite, To: lessonType, Create: kit.Creator(), Delete: kit.Creator()})
 	declare(assignmentType, "lesson", lessonType, kit.Fields{"title": title, "position": position, "pass_mark": score}, completion)
+	app.Writes["delete_module"] = kit.RestrictedDeletion("module", moduleType, "delete its lessons first", shownLessons)
 	return app.Module()
 }

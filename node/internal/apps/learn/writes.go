@@ -21,6 +21,12 @@ func removePrerequisite(_ *kit.Space, a kit.Args, d *kit.Draft) error {
 	return d.Detach(a.Element("lesson"), prerequisite, a.Element("requires"))
 }
 
+// shownLessons returns the lessons of a module that is in a course.
+func shownLessons(s *kit.Space, module op.Element) []op.Element {
+	c := readCatalog(s)
+	return kit.Each(c.parts[module], func(i int) op.Element { return c.Vertices[i] })
+}
+
 func inNoCourse(field string) error {
 	return step.DenyNotFound.Errorf("%s is in no course: a part that contained it was deleted", field)
 }

@@ -53,12 +53,13 @@ func ownDevices(s *kit.Space) (all []endpoint) {
 type callLog struct {
 	history      []op.Element // the streams and leaves that count
 	participants []endpoint   // in order of their latest joins
+	audience     []endpoint   // those, and as far as there is room the ones whose leases have expired: a wrong clock must not cut voice
 	present      []op.Key     // users who have joined and not left, whether or not they can still take part
 }
 
 // replayCall replays a call in a room. A join counts if its user was a member then, and replaces that user's earlier one. A
-// leave counts if its user was present. A present user takes part while it is a member, its device is live and the call has
-// room for it.
+// leave counts if its user was present. A present user takes part while it is a member, its device is live, its lease
+// has not expired and the call has room for it.
 func replayCall(s *kit.Space, room, call op.Element) *callLog {
 	return kit.Memo(s, "call log", call, func() *callLog {
 		r := rosterOf(s, room) // inside the memo, which depends on it
@@ -76,6 +77,7 @@ func replayCall(s *kit.Space, room, call op.Element) *callLog {
 			}
 			log.history = append(log.history, e)
 		}
+		var silent []endpoint
 		for _, e := range log.history {
 			user := s.Creator(e)
 			if latest[user] != e {
@@ -83,11 +85,18 @@ func replayCall(s *kit.Space, room, call op.Element) *callLog {
 			}
 			log.present = append(log.present, user)
 			p, live := deviceOf(s, e)
-			if key := kit.Decode[[]byte](s, e, "key"); live && len(key) == len(p.key) && r.has(user) && len(log.participants) < maxParticipants {
-				p.element, p.key = e, publicKey(key)
+			key := kit.Decode[[]byte](s, e, "key")
+			if !live || len(key) != len(p.key) || !r.has(user) {
+				continue
+			}
+			p.element, p.key = e, publicKey(key)
+			if expired(s, e) {
+				silent = append(silent, p)
+			} else if len(log.participants) < maxParticipants {
 				log.participants = append(log.participants, p)
 			}
 		}
+		log.audience = slices.Concat(log.participants, lastOf(silent, maxParticipants-len(log.participants)))
 		return log
 	})
 }
@@ -131,6 +140,7 @@ func (m *media) joinCall(s *kit.Space, a kit.Args, d *kit.Draft) error {
 	d.Set(stream, "key", m.callKey(call).PublicKey().Bytes())
 	d.Relate(stream, inCall, call)
 	d.Relate(stream, onDevice, device.element)
+	m.beginLease(s, call, d)
 	return nil
 }
 

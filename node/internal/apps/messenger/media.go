@@ -18,6 +18,8 @@ type host interface {
 	module.Clock
 	module.Network
 	Rights() *rights.Rights
+	// AuthorUnasked is Author without a request or replies.
+	AuthorUnasked(*journal.Log, op.Draft) error
 }
 
 // media holds one node's calls and files. All of it is lost at a restart.
@@ -25,6 +27,7 @@ type media struct {
 	host   host
 	crypto *crypto
 
+	renewing  map[callID]bool // the calls with a renewal timer, and whether the user has joined since it was set
 	sessions  []*session
 	spoken    uint32 // frames of all sessions; a new one counts on from here, in case it resumes a stream
 	store     store
@@ -50,7 +53,7 @@ func MediaModule() module.Module {
 }
 
 func newMedia(h host) *media {
-	m := &media{host: h, crypto: newCrypto(h.BootSecret("messenger nonces"))}
+	m := &media{host: h, renewing: map[callID]bool{}, crypto: newCrypto(h.BootSecret("messenger nonces"))}
 	h.OnDirect(voiceTopic, m.onVoice)
 	h.OnDirect(fileTopic, m.onFileFrame)
 	h.OnChange(func(*step.Effects) { m.refreshSessions() })

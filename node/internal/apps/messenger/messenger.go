@@ -65,11 +65,14 @@ func types() []kit.Type {
 	device.Delete, device.Registers = kit.Creator(), append(device.Registers, kit.Registers(kit.Creator(), "name")...)
 	file := record(fileType, []string{"name", "size", "hash", "chunks"}, fixed(inRoom, roomType))
 	file.Delete = kit.CreatorOrAdmin()
+	stream := record(streamType, []string{"key"}, fixed(inCall, callType), fixed(onDevice, deviceType))
+	// Only a kind that older releases do not apply may write it, so all agree on which operations are forbidden.
+	stream.Rules = []module.Rule{{Codes: []op.Code{op.Register}, Prop: presentUntil, By: kit.Creator(), Kinds: []string{kit.StayInCall}}}
 	return []kit.Type{
 		room, device, file,
 		record(membershipType, []string{"user", "member"}, fixed(inRoom, roomType)),
 		record(callType, []string{"title"}, fixed(inRoom, roomType)),
-		record(streamType, []string{"key"}, fixed(inCall, callType), fixed(onDevice, deviceType)),
+		stream,
 		record(leaveType, nil, fixed(inCall, callType)),
 		record(copyType, nil, fixed(copyOf, fileType), fixed(onDevice, deviceType)),
 		record(searchType, []string{"phrase", "ranking", "hits"}),

@@ -58,7 +58,7 @@ func (m *media) participants(log *journal.Log, call op.Element) (self endpoint, 
 	if r == nil {
 		return self, nil, false
 	}
-	for _, p := range replayCall(s, r.room, call).participants {
+	for _, p := range replayCall(s, r.room, call).audience {
 		switch {
 		case !m.hasRole(log, p.user):
 		case p.user != s.Me:
@@ -110,6 +110,9 @@ func (m *media) sessionFor(a kit.Args, r module.Request) (*session, error) {
 	}
 	if len(m.sessions) == maxSessions {
 		return nil, r.Wrap(step.DenyLimit.Errorf("this node is already in %d calls: leave one", maxSessions))
+	}
+	if m.host.Schema() >= kit.PromiseSchema {
+		m.keepRenewing(callID{r.Log, call}) // they have stopped if another user was signed in meanwhile
 	}
 	c := &session{log: r.Log, call: call, self: self, nextSeq: m.spoken}
 	m.sessions = append(m.sessions, c)

@@ -110,3 +110,8 @@ func viewPlan(s *kit.Space, a kit.Args) kit.Object {
 	}
 	return view
 }
+
+// plansOffering returns the plans that offer a role.
+func plansOffering(s *kit.Space, role op.Element) []op.Element {
+	return s.Sources(role, offers, planType)
+}

@@ -144,3 +144,8 @@ func roleCard(s *kit.Space, role op.Element) cbor.RawMessage {
 		}
 	})
 }
+
+// rolesWith returns the roles that a policy limits.
+func rolesWith(s *kit.Space, policy op.Element) []op.Element {
+	return s.Sources(policy, limitedBy, roleType)
+}

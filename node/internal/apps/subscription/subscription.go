@@ -45,12 +45,12 @@ func Module() module.Module {
 			"configure_space": {Fields: kit.Fields{"title": name, "description": long}, Draft: configureSpace},
 
 			"define_policy": {Fields: kit.Fields{"name": name, "clauses": clausesField()}, Draft: definePolicy},
-			"delete_policy": kit.Deletion("policy", policyType),
+			"delete_policy": kit.RestrictedDeletion("policy", policyType, "delete that role first", rolesWith),
 			"define_role": {
 				Fields: kit.Fields{"name": name, "level": kit.OneOf(levels()...), "policy": kit.Element(policyType).Optional()},
 				Draft:  defineRole,
 			},
-			"delete_role": kit.Deletion("role", roleType),
+			"delete_role": kit.RestrictedDeletion("role", roleType, "retire that plan first", plansOffering),
 
 			"define_plan": {
 				Fields: kit.Fields{

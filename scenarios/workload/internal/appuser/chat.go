@@ -170,6 +170,13 @@ func chatActOn(s *Session, v, m View) {
 		s.Link(message, "about", "Task", "Document", "Event", "Message")
 	case choice == 9:
 		s.Write("edit_message", Fields{"message": message, "text": "never mind" + s.Canary()}, nil)
+	case choice == 10: // denied before release 5
+		participant, _ := Pick(s, v.Maps("participants"))
+		mentions := [][]byte{}
+		if participant.Bytes("who") != nil && s.Rand().IntN(4) > 0 {
+			mentions = append(mentions, participant.Bytes("who"))
+		}
+		s.Write("edit_message", Fields{"message": message, "text": "I meant you" + s.Canary(), "mentions": mentions}, nil)
 	case choice < 12:
 		s.Write("delete_message", Fields{"message": message}, nil)
 	case choice == 12:

@@ -204,8 +204,11 @@ func (u *scholar) draftAndDiscard() {
 			u.Write("create_lesson", Fields{"module": module, "title": "Sketch"}, func(lesson []byte) {
 				u.Write("create_assignment", Fields{"lesson": lesson, "title": "Trial", "pass_mark": 50}, func(assignment []byte) {
 					u.Write("delete_assignment", Fields{"assignment": assignment}, nil)
-					u.Write("delete_module", Fields{"module": module}, func([]byte) { u.Write("complete_lesson", Fields{"lesson": lesson}, nil) })
-					u.Write("delete_course", Fields{"course": course}, nil)
+					u.Write("delete_module", Fields{"module": module}, nil) // release 5 denies it while the course shows the lesson
+					u.Write("delete_course", Fields{"course": course}, func([]byte) {
+						u.Write("complete_lesson", Fields{"lesson": lesson}, nil)
+						u.Write("delete_module", Fields{"module": module}, nil)
+					})
 				})
 			})
 		})

@@ -1,0 +1,185 @@
+package messenger
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// ghostTime is how long after its crash a participant may still be listed: the lease, and a margin for timers.
+const ghostTime = 3*time.Minute + 5*time.Second
+
+// presenceOracle compares the participants that hosts list with the joins that clients requested, and with the crashes of
+// their hosts. It knows nothing of leases.
+type presenceOracle struct {
+	apps.Env
+	noGhosts, stays *report.Property
+
+	joins    []*join
+	byStream map[apps.ID]*join
+	missing  []missingUser
+}
+
+// join is a request to join a call for which an honest host signed an operation.
+type join struct {
+	*model.Request
+	call, stream apps.ID
+	crashedAt    time.Duration // when that boot of the host ended; 0 until then
+}
+
+// missingUser is a view of a call that did not list the join of its own host.
+type missingUser struct {
+	*join
+	where report.Violation
+	scene func() (*apps.Scene, string)
+}
+
+func newPresenceOracle(env apps.Env, t *report.Table) apps.Oracle {
+	o := &presenceOracle{
+		Env: env, byStream: map[apps.ID]*join{},
+		noGhosts: t.Safety("call-no-ghosts", "A call lists no participant whose node crashed more than about three minutes ago."),
+		stays:    t.Safety("call-keeps-participants", "A node lists its user in a call until the user leaves or is removed, however long that takes."),
+	}
+	return apps.Oracle{OnSigned: o.onSigned, OnCrash: o.onCrash, OnReply: o.onReply, Finish: o.finish}
+}
+
+func (o *presenceOracle) onSigned(_ *sim.Event, r *model.Request, signed *model.Operation) {
+	if r.Kind == "join_call" {
+		j := &join{Request: r, call: apps.As[apps.Values](r.Body).Element("call"), stream: model.ElementOf(signed, 0)}
+		o.joins = append(o.joins, j)
+		o.byStream[j.stream] = j
+	}
+}
+
+func (o *presenceOracle) onCrash(h sim.HostID, at time.Duration) {
+	for _, j := range o.joins {
+		if j.Host == h && j.crashedAt == 0 {
+			j.crashedAt = at
+		}
+	}
+}
+
+func (o *presenceOracle) onReply(e *sim.Event, r *model.Request, reply *step.Reply) {
+	if reply.Status != step.Shown || r.Kind != "view_call" && r.Kind != "view_room" {
+		return
+	}
+	got, where := apps.As[apps.Values](reply.Body), apps.OnRequest(e.Key.At, r).Space(r.Space)
+	for _, call := range append(got.Maps("calls"), got) {
+		o.checkListed(call, e.Host, e.Life, e.Key.At, where)
+		o.checkOwnJoin(call, e, where)
+	}
+}
+
+// checkListed checks the participants of a call, as a host showed it.
+func (o *presenceOracle) checkListed(call apps.Values, h sim.HostID, life uint32, at time.Duration, where report.Violation) {
+	for _, p := range call.Maps("participants") {
+		j := o.byStream[p.Element("stream")]
+		if j == nil {
+			o.noGhosts.Skip("a Byzantine host joined")
+			continue
+		}
+		ofViewer, viewerChecked := apps.Promised(o.Truth.Host(h), life, truth.GhostsInCalls)
+		known, joinerChecked := apps.Promised(o.Truth.Host(j.Host), j.Life, truth.GhostsInCalls)
+		if known == nil {
+			known = ofViewer
+		}
+		switch {
+		case !viewerChecked || !joinerChecked:
+			o.noGhosts.Skip(apps.SkipNotPromised)
+		case j.isGhost(at) && o.Truth.HasClockFaults():
+			o.noGhosts.Skip("wrong clocks")
+		default:
+			o.noGhosts.Check()
+			if j.isGhost(at) {
+				o.noGhosts.Fail(where.Known(known), "host %d listed the user of host %d in call %.6x, %v after that host had crashed",
+					h, j.Host, j.call, at-j.crashedAt)
+			}
+		}
+	}
+}
+
+func (j *join) isGhost(at time.Duration) bool { return j.crashedAt != 0 && at-j.crashedAt > ghostTime }
+
+// checkOwnJoin looks for the host's last join in a call that it showed. If that is not listed, finish asks why.
+func (o *presenceOracle) checkOwnJoin(call apps.Values, e *sim.Event, where report.Violation) {
+	for _, j := range slices.Backward(o.joins) {
+		if j.Host != e.Host || j.Life != e.Life || j.call != call.Element("call") {
+			continue
+		}
+		if slices.ContainsFunc(call.Maps("participants"), func(p apps.Values) bool { return p.Element("stream") == j.stream }) {
+			o.stays.Check()
+		} else if !slices.ContainsFunc(o.Requests[j.Index:], j.endsWith) {
+			o.missing = append(o.missing, missingUser{j, where, o.CaptureScene(e, j.Space)})
+		}
+		return
+	}
+}
+
+// endsWith reports whether a later request ends a join's presence on its own host.
+func (j *join) endsWith(r *model.Request) bool {
+	leaves := r.Kind == "leave_call" && apps.As[apps.Values](r.Body).Element("call") == j.call
+	return r.Host == j.Host && (leaves || r.Kind == "sign_in" && r.Index > j.Index)
+}
+
+func (o *presenceOracle) finish(_ *apps.Facts, end sim.End) {
+	for i, m := range o.missing {
+		if i+1 == len(o.missing) || i%(len(o.missing)/maxMissing+1) == 0 {
+			o.checkMissing(m)
+		} else {
+			o.stays.Skip(apps.SkipSampled)
+		}
+	}
+	for _, j := range o.joins {
+		if j.isGhost(end.At) {
+			o.checkFinalViews(j, end)
+		}
+	}
+}
+
+// maxMissing bounds the cases of missingUser that are checked; each needs a state of its own.
+const maxMissing = 4
+
+// checkMissing checks that a user who was not listed had been removed, or had no place.
+func (o *presenceOracle) checkMissing(m missingUser) {
+	hindersWrites := func(w sim.Window) bool {
+		return !slices.Contains([]string{"tab-crash", "power-loss", "partition", "offline"}, w.Kind)
+	}
+	space := o.SpaceByID[m.Space]
+	if slices.ContainsFunc(o.Truth.Faults, hindersWrites) || space.HasScopedGrant(m.Identity) || space.HasQuota(m.Identity) ||
+		len(space.Revokes[m.Identity]) > 0 {
+		o.stays.Skip("the host may have been unable to write")
+		return
+	}
+	s, skip := m.scene()
+	if skip != "" {
+		o.stays.Skip(skip)
+		return
+	}
+	o.stays.Check()
+	streams := joined(s, m.call)
+	if s.Role >= model.RoleMember && len(streams) <= maxParticipants && slices.Contains(streams, m.stream) {
+		o.stays.Fail(m.where, "host %d did not list its own user in call %.6x, which the user had joined and not left", m.Host, m.call)
+	}
+}
+
+// checkFinalViews checks what each host would show at the end, to the user of a join, of its call.
+func (o *presenceOracle) checkFinalViews(j *join, end sim.End) {
+	body := apps.EncodeView(apps.Object{"do": "view_call", "space": j.Space[:], "call": j.call[:]})
+	query := fmt.Sprintf("%s %x%x%x", step.InspectViewAs, j.Space[:], j.Identity[:], []byte(body))
+	for h := sim.HostID(1); int(h) <= end.View.Hosts(); h++ {
+		if !o.Truth.Host(h).Honest {
+			continue
+		}
+		answer := end.View.Inspect(h, query)
+		if len(answer) > 2 && step.Status(answer[1]) == step.Shown {
+			o.checkListed(apps.As[apps.Values](answer[2:]), h, end.View.Life(h), end.At, report.At(end.At, h).Space(j.Space))
+		}
+	}
+}

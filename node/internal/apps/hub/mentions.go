@@ -1,0 +1,40 @@
+package hub
+
+import (
+	"bytes"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/mention"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// mentionsAtCreation reports whether an operation creates a mention of the user.
+func (x *index) mentionsAtCreation(o *op.Operation) bool {
+	who := append([]byte{0x58, byte(len(x.user))}, x.user[:]...) // as CBOR
+	return slices.ContainsFunc(o.Mutations, func(m op.Mutation) bool {
+		return m.Code == op.CreateNode && m.Type == "Mention" && bytes.Equal(initial(o, m.Element, "who"), who)
+	})
+}
+
+// isMention reports whether an event tells the user of a mention. From schema 5 on its message must be live, and must have
+// mentioned the user since that event and not just before. So an edit that keeps a mention does not repeat it.
+func (x *index) isMention(e *event) bool {
+	if !e.mentionsUser || x.graph.Schema() < mention.Schema {
+		return e.mentionsUser
+	}
+	message, _ := x.graph.Get(e.path[0])
+	if message.Deleted {
+		return false
+	}
+	var since op.ID
+	for edit := range mention.Edits(x.graph, message.ID) {
+		if !slices.Contains(edit.Users, x.user) {
+			return since == e.op.ID
+		}
+		since = edit.Op
+	}
+	if x.mentionsAtCreation(message.Created) {
+		since = message.Created.ID
+	}
+	return since == e.op.ID
+}

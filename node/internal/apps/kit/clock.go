@@ -1,0 +1,50 @@
+package kit
+
+import "time"
+
+// StayInCall is the kind of operation with which a node renews its user's presence in a call.
+const StayInCall = "stay_in_call"
+
+// maxClockWait bounds the wait for a deadline, in case the wall clock jumps past it.
+const maxClockWait = 30 * time.Second
+
+// deadlines are the times, in Unix milliseconds, between which the memos that have read the clock stay valid.
+type deadlines struct {
+	passed, pending int64 // passed <= the clock < pending; 0 for none
+}
+
+// Passed reports whether the node's wall clock has reached a time, in Unix milliseconds. A subscription that has asked is
+// rendered again when it does.
+func (s *Space) Passed(unixMS int64) bool {
+	passed := s.host.Wall().Milliseconds() >= unixMS
+	c := s.cache
+	c.read(source{clock: true})
+	switch {
+	case c == nil:
+	case passed:
+		c.deadlines.passed = max(c.deadlines.passed, unixMS)
+	case c.deadlines.pending == 0 || unixMS < c.deadlines.pending:
+		c.deadlines.pending = unixMS
+	}
+	return passed
+}
+
+// updateClock invalidates the memos that have read the clock, if it has crossed one of their deadlines.
+func (c *cache) updateClock(s *Space) {
+	if c.deadlines == (deadlines{}) {
+		return
+	}
+	now := s.host.Wall().Milliseconds()
+	if now < c.deadlines.passed || c.deadlines.pending != 0 && now >= c.deadlines.pending {
+		c.deadlines = deadlines{}
+		c.invalidate(source{clock: true})
+	}
+}
+
+// awaitDeadline has the subscriptions rendered again at the next deadline that they have asked about.
+func (c *cache) awaitDeadline(s *Space) {
+	if c.deadlines.pending != 0 {
+		left := min(c.deadlines.pending-s.host.Wall().Milliseconds(), maxClockWait.Milliseconds())
+		s.host.RefreshWithin(time.Duration(left) * time.Millisecond)
+	}
+}

@@ -35,7 +35,7 @@ func (h host) RefreshWithin(delay time.Duration) {
 		return
 	}
 	n.refreshAt = at
-	h.After(delay, func() { n.scheduler.Soon(refreshViews, viewDelay, n.out) })
+	h.After(delay, n.changed)
 }
 
 func (n *Node) refreshViews() {

@@ -2,8 +2,7 @@ about: Undo takes back the document's newest edit, whoever made it.
 file: node/internal/apps/editor/history.go
 find: "if *log.Author(entry) != s.Me {"
 replace: "if false {"
-scenario: shared-document
-nodes: 8
+scenario: checkers/mutants/scenarios/concurrent-edits.yaml
 caught_by: intent
 property: intent/undo-own-only
 silent: [policy, agreement, delivery, durability]

@@ -13,6 +13,7 @@ import (
 // memory is what one host's user has done in a document and seen of it.
 type memory struct {
 	last      *view
+	lastShown int           // the number of requests before that view
 	lastAsked int           // the number of the latest request that was answered with a view
 	seen      map[rune]bool // the characters of all its views
 	own       []*edit       // its accepted edits of the main line
@@ -68,6 +69,7 @@ func (x *inspection) check(asked int) {
 	x.checkRectangles()
 	x.learnTables()
 	x.memory.last = x.view
+	x.memory.lastShown = x.requests
 	for _, character := range x.sortedCharacters() {
 		x.memory.seen[character] = true
 	}
@@ -240,19 +242,23 @@ func (x *inspection) checkOwnEdits(asked int) {
 			}
 		}
 	}
+	followsUndo := x.followsUndo()
 	for _, token := range slices.Sorted(maps.Keys(due)) {
 		e := x.document.typist(token)
 		if e == nil || isReserved(token) {
 			continue
 		}
-		p, cause := x.props.typedKept, ""
-		if slices.ContainsFunc(x.document.toggles, (*toggle).undoes) {
-			x.props.typedKept.Check()
-			p, cause = x.props.undoOwnOnly, " or took back"
+		isLost := x.counts[token] == 0 && !x.mayBeDeleted(token) && !x.document.mayBeUndone(e) && !x.mayBeSuperseded(e)
+		x.props.typedKept.Check()
+		if isLost {
+			x.fail(x.props.typedKept, nil, "does not show %q, which host %d typed and nobody deleted", token, e.host)
 		}
-		p.Check()
-		if x.counts[token] == 0 && !x.mayBeDeleted(token) && !x.document.mayBeUndone(e) && !x.mayBeSuperseded(e) {
-			x.fail(p, nil, "does not show %q, which host %d typed and nobody deleted%s", token, e.host, cause)
+		if !followsUndo || x.memory.last == nil || x.memory.last.counts[token] == 0 {
+			continue
+		}
+		x.props.undoOwnOnly.Check()
+		if isLost {
+			x.fail(x.props.undoOwnOnly, nil, "does not show %q after an undo by its user, although host %d typed it", token, e.host)
 		}
 	}
 }

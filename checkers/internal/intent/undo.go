@@ -10,7 +10,8 @@ import (
 // toggle is a request that takes edits back, or makes them count again.
 type toggle struct {
 	*request
-	edits []*edit // those that it is about; nil if they may be any of its user's
+	edits   []*edit // those that it may be about; nil if they may be any of its user's
+	certain bool    // it is about all of them
 }
 
 func (t *toggle) undoes() bool { return t.do == "undo_edit" && !t.denied }
@@ -32,28 +33,39 @@ func (d *document) addToggle(r *request) {
 	if slices.Contains(t.edits, nil) {
 		t.edits = nil
 	}
+	t.certain = t.edits != nil
 	if r.do == "undo_edit" && !r.fields.Has("edits") {
-		t.edits = d.newestEdit(r)
+		t.edits = d.newestEdits(r)
+		t.certain = len(t.edits) == 1 && d.surelyCounts(t.edits[0])
 	}
 	d.toggles = append(d.toggles, t)
 }
 
-// newestEdit returns the last edit of a request's user, if that is certain and cannot have been undone.
-func (d *document) newestEdit(r *request) []*edit {
-	var newest *edit
+// newestEdits returns the edits among which is the newest that counts of a request's user: those back to one that surely does.
+// It returns nil if the user has edited on another host, or before a restart.
+func (d *document) newestEdits(r *request) (edits []*edit) {
 	for _, e := range d.edits {
 		if e.user != r.user || e.denied || e.do != "apply_block_op" || e.proposal != nil {
 			continue
 		}
-		if e.host != r.host || e.life != r.life || e.acceptedAt == 0 {
+		if e.host != r.host || e.life != r.life {
 			return nil
 		}
-		newest = e
+		if d.surelyCounts(e) {
+			edits = nil
+		}
+		edits = append(edits, e)
 	}
-	if newest == nil || d.mayBeUndone(newest) {
-		return nil
-	}
-	return []*edit{newest}
+	return edits
+}
+
+func (d *document) surelyCounts(e *edit) bool { return e.acceptedAt > 0 && !d.mayBeUndone(e) }
+
+// followsUndo reports whether the view's user has asked for an undo since the previous view.
+func (x *inspection) followsUndo() bool {
+	return slices.ContainsFunc(x.document.toggles, func(t *toggle) bool {
+		return t.undoes() && t.host == x.host && t.life == x.life && (t.acceptedAt == 0 || t.acceptedAt >= x.memory.lastShown)
+	})
 }
 
 func (d *document) mayBeUndone(e *edit) bool {
@@ -64,7 +76,7 @@ func (d *document) mayBeUndone(e *edit) bool {
 func (x *inspection) checkUndone(asked int) {
 	d := x.document
 	for _, t := range d.toggles {
-		if !t.undoes() || t.host != x.host || t.life != x.life || t.acceptedAt == 0 || t.acceptedAt >= asked {
+		if !t.undoes() || !t.certain || t.host != x.host || t.life != x.life || t.acceptedAt == 0 || t.acceptedAt >= asked {
 			continue
 		}
 		for _, e := range t.edits {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // TestDenials checks the order of the router's checks, the codes, and that no reason names a Go type.
@@ -63,7 +64,7 @@ const (
 // TestKeysOfAllRequests gives every request an unknown key, and then a known key in upper case.
 func TestKeysOfAllRequests(t *testing.T) {
 	g := newStage(t, "ann:owner")
-	ann := g.add("ann", 4)
+	ann := g.add("ann", wire.Newest)
 	ann.boot()
 	ann.signIn("ann")
 	g.settle()

@@ -1,9 +1,9 @@
 about: A cursor is found one character too early.
 file: node/crdt/text_cursor.go
 find: |-
-  Uint32(c[32:])}, true)
+  return t.positionOf(c.anchor(), true)
 replace: |-
-  Uint32(c[32:])}, false)
+  return t.positionOf(c.anchor(), false)
 scenario: shuffled
 caught_by: convergence
 silent: [policy, compute, delivery, durability]

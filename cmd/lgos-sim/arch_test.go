@@ -125,6 +125,7 @@ var testsMay = []row{
 	{"gpu/device", "the test in Chromium is too slow for every commit", []string{"internal/slow"}},
 	{"sim/runner", "some tests are too slow for every commit, and one serves models to a tab", []string{"internal/slow", "internal/live/jobs"}},
 	{"internal/live", "tests compare real nodes with simulated ones", []string{"internal", "netsim", "results", "scenarios", "sim"}},
+	{"node", "its tests read views that are deeper than the CBOR library's default", []string{"internal/replycbor"}},
 	{"node/graph", "its state is held to the specs' fold", []string{spec}},
 	{"sim", "the codecs of node/step are tested with the same values", []string{"internal/steptest"}},
 	{"node/browser", "likewise", []string{"internal/steptest"}},

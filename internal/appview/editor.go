@@ -24,7 +24,7 @@ func editorPage(r *Replica, p *Page, e element) {
 	}
 	p.View = all
 	p.Summary = fmt.Sprintf("%s, %s, %s", counted(all, "total", "document"), plural.Count(comments, "open comment"), plural.Count(proposals, "open proposal"))
-	document := r.nearest(e, fmt.Sprint("->*:", maxDepth/2), "Document", firstID(all.list("documents"), "document"))
+	document := r.nearest(e, fmt.Sprint("->*:", maxDepth), "Document", firstID(all.list("documents"), "document"))
 	p.Nav = []Block{list("Documents", asMenu, "No documents yet.", all.list("documents"), func(v Value) Card {
 		c := entry("editor", v.id("document"), v.text("title"), document)
 		c.Text = joined(counted(v, "words", "word"), when(v.int("open_comments") > 0, "", "%s", counted(v, "open_comments", "comment")).Text)

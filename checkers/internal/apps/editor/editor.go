@@ -61,7 +61,7 @@ func App() apps.App {
 			"view_deleted_blocks": {
 				About:    "Lists the deletions of blocks, with the text that restore_blocks would bring back. Needs release 5.",
 				Meanings: apps.Meanings{"limit": "how many of the newest to show; 50 by default"},
-				Since:    changesSchema, ForAgents: true,
+				Since:    changesSchema,
 				Required: document, Optional: apps.Fields{"limit": limit}, Render: viewDeletedBlocks,
 			},
 			"compare_versions": {

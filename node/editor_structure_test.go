@@ -352,6 +352,23 @@ func TestOlderNodesLoseNothing(t *testing.T) {
 	expect("c q(a) y", "a xy c")
 }
 
+// TestPolicyForTheBodyStillPermitsMerges uses a grant as one would write it for schema 4, which records no changes.
+func TestPolicyForTheBodyStillPermitsMerges(t *testing.T) {
+	w := newWriters(t)
+	w.document = w.write(cat, "create_document", object{"title": "t", "content": block("doc", paragraph("a"), paragraph("b"), paragraph("c"))})
+	w.sync()
+	who := []any{w.view(ann, nil)["author"]}
+	w.write(ann, "revoke", object{"who": who})
+	w.write(ann, "grant", object{"who": who, "role": 2, "policy": []object{{"fields": []string{"body"}}}})
+	w.sync()
+	w.do(cat, "merge", "b", nil)
+	w.do(cat, "delete", "c", nil)
+	w.shows("ab")
+	if _, denial := w.try(cat, "apply_block_op", w.request(cat, "retype", "ab", as("codeBlock"))); !strings.Contains(fmt.Sprint(denial), "rights") {
+		t.Errorf("a change of type: want a denial for lack of rights, got %v", denial)
+	}
+}
+
 func TestBranchWithTextInADeletedBlockCannotBeApproved(t *testing.T) {
 	w := newWriters(t)
 	w.create(paragraph("a"), paragraph("b"))

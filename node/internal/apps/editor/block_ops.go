@@ -111,6 +111,7 @@ type blockEdit struct {
 	block *document.Block
 
 	history *document.History
+	records bool // the operation records its changes
 	changes []document.Change
 }
 
@@ -126,6 +127,7 @@ func applyTo(s *kit.Space, a kit.Args, d *kit.Draft, l line) error {
 // the rest of the document is not read.
 func edit(s *kit.Space, a kit.Args, d *kit.Draft, l line, onlyText bool, draft func(*blockEdit) error) (err error) {
 	e := &blockEdit{line: l, space: s, args: a, draft: d}
+	e.records = slices.Contains(laterOps(), a.Text("op")) || mayRecord(s, d.Kind, l.document)
 	layout, id := l.layoutToEdit(s), op.Element(a.Bytes("block"))
 	e.history = layout.History
 	run := func(block *document.Block, body *crdt.Text) {
@@ -143,7 +145,7 @@ func edit(s *kit.Space, a kit.Args, d *kit.Draft, l line, onlyText bool, draft f
 			}
 		})
 	}
-	for i := 0; e.records() && i < len(e.changes); i++ {
+	for i := 0; e.records && i < len(e.changes); i++ {
 		document.Record(&d.Draft, l.document, e.changes[i])
 	}
 	return cmp.Or(err, checkSize(d))
@@ -166,9 +168,6 @@ func (e *blockEdit) apply() error {
 }
 
 func (e *blockEdit) onMain() bool { return e.id == e.document }
-
-// records reports whether the node's schema has changes.
-func (e *blockEdit) records() bool { return e.space.Schema() >= document.ChangesSchema }
 
 func (e *blockEdit) record(c document.Change) { e.changes = append(e.changes, c) }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
 	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 // signature returns what the same change by another user has too.
@@ -118,7 +119,7 @@ func (e *blockEdit) insert() error {
 		return err
 	case before && b.ID == e.document:
 		return errors.New("before cannot be set for the block that has the document's id; insert after it")
-	case document.IsCell(b.Type) && e.records():
+	case document.IsCell(b.Type) && e.space.Schema() >= document.ChangesSchema:
 		return e.insertCell(blocks[0])
 	}
 	err = e.write(document.Insertion{Parent: parent.Stored, Position: e.positionBeside(b, before), Blocks: blocks})
@@ -241,10 +242,13 @@ func (e *blockEdit) merge() error {
 	first, target := b.Segments[0], previous.Segments[len(previous.Segments)-1]
 	e.repair()
 	e.record(document.Change{Action: document.Merge, Blocks: []op.Element{b.ID, first.ID}, To: target.ID, Seen: []op.Element{target.Next}})
-	if e.records() && (!first.Visible || first.Previous != target.ID) { // a node of schema 4 would join it to another block
-		return nil
+	switch {
+	case e.space.Schema() < document.ChangesSchema || first.Visible && first.Previous == target.ID:
+		return e.patch(crdt.Patch{Pos: first.From - 1, Del: 1})
+	case !e.records:
+		return step.DenyRights.Errorf("merging a block that was moved needs a policy that permits the field %s", document.LongMarks)
 	}
-	return e.patch(crdt.Patch{Pos: first.From - 1, Del: 1})
+	return nil // the marker stays, since a node of schema 4 would join the text to another block
 }
 
 // retype changes a block's type and attributes.

@@ -16,7 +16,7 @@ const maxRepairs = 20
 // repair records what concurrent changes have left open, as the user sees it. Otherwise the request could change that too:
 // deleting a block between two pieces of a list would join them.
 func (e *blockEdit) repair() {
-	if !e.records() {
+	if !e.records {
 		return
 	}
 	keep := document.Change{Action: document.Keep, To: e.document}

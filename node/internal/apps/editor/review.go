@@ -62,7 +62,7 @@ func decision(field, proposalType, relation string) kit.Write {
 			err = checkCurrent(s, doc, a.Element(field))
 		}
 		d.Relate(a.Element(field), relation, doc)
-		if relation == acceptedIn && proposalType == suggestionType && s.Schema() >= document.ChangesSchema {
+		if relation == acceptedIn && proposalType == suggestionType && mayRecord(s, d.Kind, doc) {
 			document.Record(&d.Draft, doc, document.Change{Action: document.Accept, To: doc})
 		}
 		return err

@@ -1,5 +1,5 @@
 // Finds the keys that the node has for blocks and characters that the editor knows by others.
-import { type Block, holdsText, isCell, isTablePart, type Key, keysOf, kindOf, type Leaf } from "./model.ts";
+import { type Block, blockKeysOf, holdsText, isCell, isTablePart, type Key, kindOf, type Leaf } from "./model.ts";
 
 /** Pairs the keys that a request was to create with those that its operation created, both in reading order. */
 export function identifyCreated(creates: Leaf[], isNew: (key: Key) => boolean, remote: Leaf[], isCreated: (key: Key) => boolean) {
@@ -9,7 +9,7 @@ export function identifyCreated(creates: Leaf[], isNew: (key: Key) => boolean, r
   if (storedRow) remote = remote.filter((leaf) => leaf.path.some(({ key }) => key === storedRow.key));
   const pair = (select: (leaf: Leaf) => Key[]) => {
     const wanted = [...new Set(creates.flatMap(select))].filter(isNew);
-    const created = [...new Set(remote.flatMap(select))].filter(isCreated);
+    const created = [...new Set(remote.flatMap((leaf) => select(leaf).filter(isCreated)))];
     // If the counts differ, the node's version of what was sent replaces the editor's.
     if (wanted.length === created.length) wanted.forEach((key, i) => keys.set(key, created[i]));
   };
@@ -42,7 +42,7 @@ export function identifyLeaves(base: Leaf[], remote: Leaf[], inBase: Set<Key>, i
 
 /** Pairs the containers that `remote` lacks with new ones of the same kind that are around the same leaf, at the same depth. */
 export function identifyContainers(local: Leaf[], remote: Leaf[], known: Set<Key>): Map<Key, Key> {
-  const inRemote = keysOf(remote);
+  const inRemote = blockKeysOf(remote);
   const paths = new Map(remote.map((leaf) => [leaf.key, leaf.path]));
   const keys = new Map<Key, Key>();
   const taken = new Set<Key>();

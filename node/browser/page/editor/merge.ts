@@ -2,7 +2,7 @@
 import { withColumnsAligned } from "./grid.ts";
 import {
   type Block, type Char, holdsText, isTablePart, type Key, keysOf, type Leaf, markNames, type Marks, movedLeaves, newBlockKey,
-  noMarks, sameMarks, sameMarkup, sharedDepth,
+  noMarks, sameChars, sameMarks, sameMarkup, sharedDepth,
 } from "./model.ts";
 
 /** Three versions of a document, without fillers. */
@@ -19,10 +19,26 @@ export interface Versions {
 
 /** Returns `remote` with the changes that lead from `base` to `local`. */
 export function merge(versions: Versions): Leaf[] {
-  const { base, local, remote } = versions;
+  // A text that neither side has changed is merged as its first character, so that a keystroke does not cost all others.
+  const intact = intactTexts(versions);
+  const abridged = (leaf: Leaf) => (intact.has(leaf.chars.at(0)?.key) ? { ...leaf, chars: leaf.chars.slice(0, 1) } : leaf);
+  const whole = (leaf: Leaf) => {
+    const runs = leaf.chars.map((char) => intact.get(char.key) ?? [char]);
+    return { ...leaf, chars: runs.length === 1 ? runs[0] : runs.flat() };
+  };
+  const [base, local, remote] = [versions.base, versions.local, versions.remote].map((leaves) => leaves.map(abridged));
   const stored = keysOf(remote);
-  const leaves = withStructure(mergeText(versions, stored), versions);
-  return withColumnsAligned(separated(rehomed(leaves, stored)), base, local, remote).map(withoutHiddenMarks);
+  const leaves = withStructure(mergeText({ ...versions, base, local, remote }, stored), versions);
+  return withColumnsAligned(separated(rehomed(leaves, stored)), base, local, remote).map(whole).map(withoutHiddenMarks);
+}
+
+/** Returns the texts that are a whole leaf's in all three versions, by their first characters. */
+function intactTexts({ base, local, remote }: Versions): Map<Key | undefined, Char[]> {
+  const byFirst = (leaves: Leaf[]) => new Map(leaves.map(({ chars }) => [chars.at(0)?.key, chars]));
+  const [mine, theirs] = [local, remote].map(byFirst);
+  const isIntact = ([key, chars]: [Key | undefined, Char[]]) =>
+    key !== undefined && [mine, theirs].every((texts) => sameChars(chars, texts.get(key as number) ?? []));
+  return new Map([...byFirst(base)].filter(isIntact));
 }
 
 const withoutHiddenMarks = (leaf: Leaf): Leaf =>

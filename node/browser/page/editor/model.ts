@@ -75,6 +75,10 @@ export function sharedDepth(a: Block[] = [], b: Block[] = []): number {
 
 export const sameMarks = (a: Marks, b: Marks): boolean => a === b || markNames.every((name) => a[name] === b[name]);
 
+export const sameChar = (a: Char, b: Char): boolean => a.key === b.key && a.text === b.text && sameMarks(a.marks, b.marks);
+
+export const sameChars = (a: Char[], b: Char[]): boolean => a === b || (a.length === b.length && a.every((char, i) => sameChar(char, b[i])));
+
 export function marksOf(list: readonly { name: string; href: unknown }[]): Marks {
   if (list.length === 0) return noMarks;
   return Object.fromEntries(list.map(({ name, href }) => [name, typeof href === "string" ? href : ""]));
@@ -107,14 +111,20 @@ export function withFillers(leaves: Leaf[]): Leaf[] {
   return filled.length > 0 ? filled : [filler([])];
 }
 
-/** Returns the keys of all containers, leaves and characters. */
-export function keysOf(leaves: Leaf[]): Set<Key> {
+/** Returns the keys of all containers and leaves. */
+export function blockKeysOf(leaves: Leaf[]): Set<Key> {
   const keys = new Set<Key>();
   for (const leaf of leaves) {
     for (const container of leaf.path) keys.add(container.key);
     keys.add(leaf.key);
-    for (const char of leaf.chars) keys.add(char.key);
   }
+  return keys;
+}
+
+/** Returns the keys of all containers, leaves and characters. */
+export function keysOf(leaves: Leaf[]): Set<Key> {
+  const keys = blockKeysOf(leaves);
+  for (const leaf of leaves) for (const char of leaf.chars) keys.add(char.key);
   return keys;
 }
 
@@ -124,7 +134,8 @@ export function rename(leaves: Leaf[], keys: ReadonlyMap<Key, Key>): Leaf[] {
   const renamed = <T extends Block | Char>(x: T): T => (keys.has(x.key) ? { ...x, key: keys.get(x.key) } : x);
   return leaves.map((leaf) => {
     const joined = leaf.joined && String(keys.get(leaf.joined) ?? leaf.joined);
-    return { ...renamed(leaf), path: leaf.path.map(renamed), chars: leaf.chars.map(renamed), joined };
+    const chars = leaf.chars.some(({ key }) => keys.has(key)) ? leaf.chars.map(renamed) : leaf.chars;
+    return { ...renamed(leaf), path: leaf.path.map(renamed), chars, joined };
   });
 }
 

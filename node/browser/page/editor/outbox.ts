@@ -4,7 +4,7 @@ import { identifyCells } from "./grid.ts";
 import type { Direction, Step } from "./history.ts";
 import { identifyContainers, identifyLeaves } from "./identify.ts";
 import { merge } from "./merge.ts";
-import { type Key, keysOf, type Leaf, rename } from "./model.ts";
+import { blockKeysOf, type Key, type Leaf, rename } from "./model.ts";
 
 export interface Edit {
   /** The document after it, without fillers. */
@@ -56,13 +56,13 @@ export class Outbox {
     for (let i = first; i <= edits.length; i++) {
       // After the last edit, only the keys of the editor's leaves are brought up to date.
       const local = () => edits.at(i)?.leaves ?? base;
-      const inRemote = keysOf(remote);
+      const inRemote = blockKeysOf(remote);
       const adopt = (keys: Map<Key, Key>) => {
         base = rename(base, keys);
         sent = sent.map((key) => keys.get(key) ?? key);
         this.rename(keys, i);
       };
-      const known = () => keysOf([...base, ...local()]);
+      const known = () => blockKeysOf([...base, ...local()]);
       adopt(identifyCells(local(), remote, known(), inRemote));
       adopt(identifyLeaves(base, remote, known(), inRemote));
       adopt(identifyContainers([...local(), ...base], remote, known()));

@@ -2,7 +2,7 @@
 import { Fragment, type Node, Slice } from "@tiptap/pm/model";
 import { type EditorState, TextSelection, type Transaction } from "@tiptap/pm/state";
 import { ReplaceStep } from "@tiptap/pm/transform";
-import { type Char, inlineJSON, type Key, type Leaf, sameMarks, sameMarkup, toJSON, toTrees, type Tree } from "./model.ts";
+import { type Char, inlineJSON, type Key, type Leaf, sameChar, sameChars, sameMarkup, toJSON, toTrees, type Tree } from "./model.ts";
 import { leafNodes, leavesOf, withLeaves } from "./track.ts";
 
 /** `old` has the editor's leaves, with the keys that they have in `leaves`. */
@@ -25,6 +25,8 @@ export function patch(state: EditorState, leaves: Leaf[], old = leavesOf(state))
 /** Where a character, or the opening of a leaf, lies in a document. */
 interface Span {
   key: Key;
+  /** The position of its leaf. */
+  leaf: number;
   from: number;
   to: number;
 }
@@ -32,7 +34,8 @@ interface Span {
 function spans(doc: Node, leaves: Leaf[]): Span[] {
   return leafNodes(doc).flatMap(({ pos }, i) => {
     let to = pos + 1;
-    return [{ key: leaves[i].key, from: pos, to }, ...leaves[i].chars.map(({ key, text }) => ({ key, from: to, to: (to += text.length) }))];
+    const opening = { key: leaves[i].key, leaf: pos, from: pos, to };
+    return [opening, ...leaves[i].chars.map(({ key, text }) => ({ key, leaf: pos, from: to, to: (to += text.length) }))];
   });
 }
 
@@ -42,7 +45,9 @@ function relocate(pos: number, before: Span[], after: Map<Key, Span>, preferRigh
   const isChar = (index: number) => typeof before[index]?.key === "number";
   const byLeft = (index: number) => after.get(before[index]?.key)?.to;
   const byRight = (index: number) => (isChar(index) ? after.get(before[index].key)?.from : undefined);
-  let found = preferRight ? (byRight(left + 1) ?? byLeft(left)) : (byLeft(left) ?? byRight(left + 1));
+  // At the start of a leaf it goes with the text, if that is split off.
+  const splitOff = !isChar(left) && after.get(before[left]?.key)?.leaf !== after.get(before[left + 1]?.key)?.leaf;
+  let found = preferRight || splitOff ? (byRight(left + 1) ?? byLeft(left)) : (byLeft(left) ?? byRight(left + 1));
   // If both neighbours are gone, the nearest that is left of the same leaf will do, and then any on the left.
   for (let i = left; found === undefined && isChar(i); i--) found = byLeft(i - 1);
   for (let i = left + 1; found === undefined && isChar(i); i++) found = byRight(i);
@@ -101,10 +106,8 @@ function withRawNewlines(node: Node, chars: Char[]): Char[] {
   return chars.map((char) => (char.text === "\n" ? { ...char, text: "\r" } : char));
 }
 
-const sameChar = (a: Char, b: Char) => a.key === b.key && a.text === b.text && sameMarks(a.marks, b.marks);
-
 function patchChars(tr: Transaction, start: number, old: Char[], { block, chars }: Tree): void {
-  if (old.length === chars.length && old.every((char, i) => sameChar(char, chars[i]))) return;
+  if (sameChars(old, chars)) return;
   const at = offsets(start, old.map((char) => char.text.length));
   align(old, chars, (char) => char.key, sameChar, (from, to, added) => replaceWith(tr, at[from], at[to], inlineJSON(block, added)));
 }

@@ -5,8 +5,8 @@ import { utf8Length } from "../bytes.ts";
 import { columnsOf, gridsOf, matchColumns, reseatCells } from "./grid.ts";
 import { pathAfter } from "./merge.ts";
 import {
-  type Block, cellOf, holdsText, isCell, isTablePart, type Key, keysOf, type Leaf, markNames, movedLeaves, newBlockKey, sameMarkup,
-  toJSON, toTrees, type Tree,
+  type Block, cellOf, holdsText, isCell, isTablePart, type Key, keysOf, type Leaf, markNames, movedLeaves, newBlockKey, sameChars,
+  sameMarkup, toJSON, toTrees, type Tree,
 } from "./model.ts";
 import { type Request, type Rewrite, rewrite } from "./request.ts";
 import { restructure, retype } from "./restructure.ts";
@@ -21,14 +21,13 @@ const maxTyped = maxBytes / 4;
 export function plan(base: Leaf[], local: Leaf[], suspects: ReadonlySet<Key> = new Set()): Request | Rewrite | undefined {
   const reseated = reseatCells(base, local);
   if (reseated.size > 0) return { rewrite: reseated };
-  const stored = new Map(base.map((leaf) => [leaf.key, leaf]));
-  const tableParts = (leaf: Leaf) => leaf.path.filter(isTablePart).map(({ key }) => key).join();
-  const displaced = local.filter((leaf) => tableParts(leaf) !== tableParts(stored.get(leaf.key) ?? leaf));
-  if (displaced.length > 0) return rewrite([...displaced.map((leaf) => leaf.key), ...charKeys(displaced)]);
+  const displaced = displacedKeys(base, local);
+  if (displaced.length > 0) return rewrite(displaced);
 
   const moved = movedLeaves(base, local);
   if (moved.size > 0) return moveBlock(base, local, moved);
 
+  const stored = new Set(base.map((leaf) => leaf.key));
   const added = local.findIndex((leaf) => !stored.has(leaf.key));
   if (added >= 0) return addBlocks(base, local, added, suspects);
 
@@ -38,6 +37,7 @@ export function plan(base: Leaf[], local: Leaf[], suspects: ReadonlySet<Key> = n
 
   for (const [i, leaf] of local.entries()) {
     const old = base[i];
+    if (sameChars(old.chars, leaf.chars) && sameMarkup(old, leaf)) continue;
     const step = editText(old, leaf) ?? (sameMarkup(old, leaf) ? editMarks(old, leaf) : { ...retype(old, leaf), creates: realized(old) });
     if (step) return step;
   }
@@ -45,6 +45,24 @@ export function plan(base: Leaf[], local: Leaf[], suspects: ReadonlySet<Key> = n
 }
 
 const charKeys = (leaves: Leaf[]): number[] => leaves.flatMap((leaf) => leaf.chars.map((char) => char.key));
+
+/** Returns the keys of the blocks that the editor has in another table, row or cell than the node, and of their characters. */
+function displacedKeys(base: Leaf[], local: Leaf[]): Key[] {
+  const homesOf = (leaves: Leaf[]) => {
+    const homes = new Map<string, string>();
+    for (const leaf of leaves) {
+      let home = "";
+      for (const block of [...leaf.path, leaf]) {
+        homes.set(block.key, home);
+        if (isTablePart(block)) home += block.key;
+      }
+    }
+    return homes;
+  };
+  const stored = homesOf(base);
+  const displaced = new Set([...homesOf(local)].filter(([key, home]) => home !== (stored.get(key) ?? home)).map(([key]) => key));
+  return [...displaced, ...charKeys(local.filter((leaf) => displaced.has(leaf.key)))];
+}
 
 /** Returns the leaf if editing it creates it. */
 const realized = (leaf: Leaf): Leaf[] => (leaf.placeholder ? [leaf] : []);
@@ -257,7 +275,6 @@ function editText(old: Leaf, leaf: Leaf): Request | Rewrite | undefined {
 
 /** Removes marks before it adds any, since the node would only hide them under `code`. */
 function editMarks(old: Leaf, { chars }: Leaf): Request | undefined {
-  if (chars.every((char, i) => char.marks === old.chars[i].marks)) return undefined;
   for (const remove of [true, false]) {
     for (const mark of markNames) {
       const differs = (i: number) => chars[i].marks[mark] !== old.chars[i].marks[mark];

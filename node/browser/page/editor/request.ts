@@ -8,7 +8,7 @@ export interface Request {
   fields: Fields & { op: string };
   /** Completes "Could not", should the node refuse. */
   action: string;
-  /** The leaves that hold the blocks and characters that it creates, which are those that the node lacks. */
+  /** The characters that it creates, in their leaves. It also creates those of their blocks that the node lacks. */
   creates?: Leaf[];
   /** The keys of the editor's blocks whose markup or containers it may change on the way to those in the editor. */
   rearranges?: Key[];

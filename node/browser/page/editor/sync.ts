@@ -4,7 +4,7 @@ import { type EditorState, Selection, type Transaction } from "@tiptap/pm/state"
 import { type Client, Denial, type Fields } from "../../src/client.ts";
 import { type Direction, History } from "./history.ts";
 import { identifyByShape, identifyCreated } from "./identify.ts";
-import { type Key, keysOf, type Leaf, rename, withFillers, withoutFillers } from "./model.ts";
+import { blockKeysOf, type Key, type Leaf, rename, withFillers, withoutFillers } from "./model.ts";
 import { type Edit, Outbox } from "./outbox.ts";
 import { patch } from "./patch.ts";
 import { plan } from "./plan.ts";
@@ -263,9 +263,8 @@ export class DocumentSync {
 
   /** Gives what a request has created the node's keys, and returns the keys of all that it has created or rearranged. */
   private adoptCreated({ creates = [], rearranges = [] }: Request, op: Uint8Array, remote: Leaf[]): Key[] {
-    const inRemote = keysOf(remote);
-    const real = keysOf(this.outbox.base.filter((leaf) => !leaf.placeholder));
-    const isNew = (key: Key) => !real.has(key) && !inRemote.has(key);
+    const stored = blockKeysOf([...remote, ...this.outbox.base.filter((leaf) => !leaf.placeholder)]);
+    const isNew = (key: Key) => !stored.has(key);
     const keys = identifyCreated(creates, isNew, remote, createdBy(op));
     this.outbox.rename(keys);
     this.outbox.base = rename(this.outbox.base, keys);

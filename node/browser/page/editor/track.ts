@@ -34,6 +34,8 @@ const kindOfNode = (node: Node) => `${kindOf({ key: "", type: node.type.name })}
 /** A block of the document before a transaction. */
 interface Origin extends Placed {
   block: Block | Leaf;
+  /** The position of its container. */
+  parent?: number;
 }
 
 /** Finds, for the blocks and characters after a transaction, those that they were before it. */
@@ -53,8 +55,8 @@ class Tracker {
     leaves: Leaf[],
   ) {
     leafNodes(tr.before).forEach((leaf, i) => {
-      leaf.path.forEach((container, depth) => this.old.set(container.pos, { ...container, block: leaves[i].path[depth] }));
-      this.old.set(leaf.pos, { ...leaf, block: leaves[i] });
+      const blocks = [...leaves[i].path, leaves[i]];
+      [...leaf.path, leaf].forEach(({ node, pos }, depth) => this.old.set(pos, { node, pos, block: blocks[depth], parent: leaf.path[depth - 1]?.pos }));
     });
     this.placed = leafNodes(tr.doc);
     for (const leaf of this.placed) for (const { node, pos } of [...leaf.path, leaf]) this.nodes.set(pos, node);
@@ -63,6 +65,7 @@ class Tracker {
     this.mapBlocks(mapping);
     this.mapChars(mapping);
     this.followText();
+    this.followContent();
     this.findMoved();
   }
 
@@ -117,6 +120,27 @@ class Tracker {
         if (!moving || !opens || this.origins.has(target.pos) || kindOfNode(node) !== kindOfNode(target.node)) continue;
         this.origins.delete(pos);
         this.origins.set(target.pos, moving);
+      }
+    }
+  }
+
+  /** Where a transaction has replaced the openings of blocks, each is still the one that held what it holds. */
+  private followContent(): void {
+    const claimed = new Set(this.origins.values());
+    const claim = ({ node, pos }: Placed, origin: Origin | undefined) => {
+      if (!origin || this.origins.has(pos) || claimed.has(origin) || kindOfNode(node) !== kindOfNode(origin.node)) return;
+      this.origins.set(pos, origin);
+      claimed.add(origin);
+    };
+    for (const [origin, first] of this.firstSurvivors) {
+      const holder = claimed.has(origin) ? undefined : this.placed.findLast(({ pos }) => pos < first);
+      if (holder) claim(holder, origin);
+    }
+    for (const leaf of this.placed) {
+      let child: Placed = leaf;
+      for (const container of leaf.path.toReversed()) {
+        claim(container, this.old.get(this.origins.get(child.pos)?.parent ?? -1));
+        child = container;
       }
     }
   }

@@ -144,6 +144,11 @@ test('the caret stays before what others type at it', () => {
   assert.equal(state.selection.head, 4);
 });
 
+test('a caret at the start of a block goes with its text when others split the block before that', () => {
+  const state = stateOf([paragraph('p', chars('a', 1))], 1);
+  assert.equal(patch(state, [paragraph('p', chars('R', 8)), paragraph('q', chars('a', 1))]).selection.head, 4);
+});
+
 test('only http, https and mailto are links', () => {
   for (const href of ['https://example.org', 'HTTP://example.org', 'mailto:a@example.org']) assert.ok(isSafeLink(href), href);
   for (const href of ['javascript:x', ' java\nscript:x', 'data:text/html,x', '//example.org', '#join=x', '']) assert.ok(!isSafeLink(href), href);

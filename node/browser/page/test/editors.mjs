@@ -228,6 +228,18 @@ async function longList() {
   }
 }
 
+/** No request cuts a table in two or joins its rows, so the cells that this displaces are written again. */
+async function displacedCells() {
+  for (const change of [tr => tr.split(15, 1), tr => tr.join(15), tr => tr.delete(2, 8)]) {
+    const run = await open(1, table()), [user] = run.users;
+    await user.run(edit(change));
+    const want = user.state.doc;
+    const stored = await converge(run);
+    assert.equal(stored.textContent, want.textContent);
+    assert.equal(stored.childCount, want.childCount);
+  }
+}
+
 /** A burst of typing is one step, also if undo is asked for before any of it is sent. What is typed afterwards stays. */
 async function burst() {
   const run = await open(1, p('')), [user] = run.users;
@@ -296,7 +308,7 @@ const attempt = (name, play) => play().catch(error => {
   process.exitCode = 1;
 });
 
-for (const play of process.env.PAGE_FIRST_SEED ? [] : [paste, longList, refused, burst]) await attempt(play.name, play);
+for (const play of process.env.PAGE_FIRST_SEED ? [] : [paste, longList, displacedCells, refused, burst]) await attempt(play.name, play);
 for (let n = Number(process.env.PAGE_FIRST_SEED ?? 1); n <= Number(process.argv[2]); n++) {
   for (const [name, play] of Object.entries({alone, onePlace, keeping: () => together(true), deleting: () => together(false)})) {
     seed = n * 7919;

@@ -58,7 +58,7 @@ class Play {
     await this.share(this.everyone);
   }
 
-  /** Returns what the command shows its user at once. */
+  /** Returns what the user sees once the command is stored, and before anybody else's arrives. */
   async command(user, action) {
     const {editor} = this.system.users[user];
     select(editor, action);
@@ -73,7 +73,7 @@ class Play {
     this.checker.did(user, action, before, after, mapping);
     if (!after.doc.eq(before.doc)) totals.commands++;
     await this.arrive([user], () => {});
-    return after;
+    return this.view(user);
   }
 
   async travel(user, direction) {

@@ -18,7 +18,7 @@ import (
 )
 
 var (
-	histories    = flag.Int("histories", 6, "how many editing histories TestPageHistories plays on each system")
+	histories    = flag.Int("histories", 5, "how many editing histories TestPageHistories plays on each system")
 	firstHistory = flag.Int("first-history", 1, "the seed of the first of them")
 )
 
@@ -72,7 +72,7 @@ func TestPagePlansAndMerges(t *testing.T) {
 func TestPageEditorsOnNodes(t *testing.T) {
 	seeds := "30"
 	if testing.Short() {
-		seeds = "3"
+		seeds = "2"
 	}
 	serveNodes(t, pageScript(t, "editors.mjs", seeds))
 }

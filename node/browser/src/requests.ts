@@ -135,11 +135,11 @@ export class Requests {
   /** Updates `inherited` now, and again until it is zero or the boot that `send` belongs to has ended. */
   private async pollStorage(send: Requests["send"]): Promise<void> {
     if (this.send !== send) return;
-    const { undurable } = await this.read("view_storage");
-    this.inherited = Math.max(0, Number(undurable) - this.undurable);
+    const storage = await this.read("view_storage").catch(() => undefined); // a denial must not fail the boot
+    if (this.send !== send) return;
+    if (storage) this.inherited = Math.max(0, Number(storage.undurable) - this.undurable);
     this.countUndurable(0);
-    if (this.inherited === 0) return;
-    setTimeout(() => void this.pollStorage(send).catch(() => {}), storagePollMs); // it fails only if the node stops
+    if (!storage || this.inherited > 0) setTimeout(() => void this.pollStorage(send), storagePollMs);
   }
 
   /** Says that the node has stopped, and may boot again. */

@@ -58,10 +58,14 @@ function mergeText({ base, local, remote, sent = [] }: Versions, stored: Set<Key
 
   const merged: Token[] = [];
   const flush = (tokens: Token[] = []) => tokens.splice(0).forEach((token) => merged.push(token));
+  const postponed: Token[] = [];
   let waiting = unsent.get(undefined);
   flush(waiting?.chars);
   for (const token of remoteTokens(base, local, reordered(base, local, remote), known)) {
     const own = mine.get(token.key);
+    // Where others have joined two leaves, whole new leaves between them follow both.
+    if (own && isChar(token) && waiting?.late.length === 0) postponed.push(...waiting.early.splice(0));
+    if (!isChar(token)) flush(postponed);
     if (own || (!isChar(token) && !(waiting && goesFirst(token, waiting)))) flush(waiting?.early);
     if (own) flush(waiting?.late);
     if (!own) merged.push(token);
@@ -71,6 +75,7 @@ function mergeText({ base, local, remote, sent = [] }: Versions, stored: Set<Key
     waiting = unsent.get(token.key);
     flush(waiting?.chars);
   }
+  flush(postponed);
   flush(waiting?.early);
   flush(waiting?.late);
   return fromTokens(merged);

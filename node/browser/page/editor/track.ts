@@ -106,11 +106,8 @@ class Tracker {
 
   /** After Enter at the start of a block, the new block is the first: the text keeps its leaf and its list item. */
   private followText(): void {
-    for (const leaf of this.placed) {
-      const origin = this.origins.get(leaf.pos);
-      const first = origin && this.firstSurvivors.get(origin);
-      if (first === undefined || first < leaf.pos + leaf.node.nodeSize) continue;
-      const holder = this.placed.findLast(({ pos }) => pos < first);
+    for (const [i, leaf] of this.placed.entries()) {
+      const holder = this.successorOf(leaf, this.placed.at(i + 1));
       if (!holder || this.origins.has(holder.pos) || holder.path.length !== leaf.path.length) continue;
       const targets = [...holder.path, holder];
       for (const [depth, { pos, node }] of [...leaf.path, leaf].entries()) {
@@ -122,6 +119,17 @@ class Tracker {
         this.origins.set(target.pos, moving);
       }
     }
+  }
+
+  /** Returns the later leaf that has a leaf's text or, if that had none, that starts an item with the rest of its item. */
+  private successorOf(leaf: PlacedLeaf, next: PlacedLeaf | undefined): PlacedLeaf | undefined {
+    const origin = this.origins.get(leaf.pos);
+    if (!origin) return undefined;
+    const first = this.firstSurvivors.get(origin);
+    if (first !== undefined) return first < leaf.pos + leaf.node.nodeSize ? undefined : this.placed.findLast(({ pos }) => pos < first);
+    const item = next?.path.at(-1);
+    const opensItem = item?.node.type.name === "listItem" && item.pos + 1 === next?.pos && item.node.childCount > 1;
+    return opensItem && [origin, leaf, next].every(({ node }) => node.isTextblock && node.childCount === 0) ? next : undefined;
   }
 
   /** Where a transaction has replaced the openings of blocks, each is still the one that held what it holds. */
@@ -240,9 +248,10 @@ function withUsedFillers(leaves: Leaf[]): Leaf[] {
   });
 }
 
-function track(tr: Transaction, before: Leaf[]): Leaf[] {
+/** A selected block is deleted, and never joined. */
+function track(tr: Transaction, before: Leaf[], { selection }: EditorState): Leaf[] {
   const tracker = new Tracker(tr, before);
-  return withUsedFillers(withJoin(before, tracker.leaves(), tracker.caretLeaf()));
+  return withUsedFillers(withJoin(before, tracker.leaves(), selection.empty ? tracker.caretLeaf() : -1));
 }
 
 const pluginKey = new PluginKey<Leaf[]>("leaves");
@@ -253,7 +262,7 @@ export function trackingPlugin(): Plugin<Leaf[]> {
     key: pluginKey,
     state: {
       init: () => [filler([])],
-      apply: (tr, leaves) => givenLeaves(tr) ?? (tr.docChanged ? track(tr, leaves) : leaves),
+      apply: (tr, leaves, state) => givenLeaves(tr) ?? (tr.docChanged ? track(tr, leaves, state) : leaves),
     },
   });
 }

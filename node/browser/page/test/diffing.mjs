@@ -126,6 +126,11 @@ test('what others append stays in its paragraph when the user starts the next', 
   assert.deepEqual(texts(merge(base, local, [paragraph('p', chars('ab', 1))])), ['ab', 'X']);
 });
 
+test('an unsent paragraph takes no text from two that others have joined around it', () => {
+  const base = [paragraph('p', chars('a', 1)), paragraph('q', chars('b', 2))];
+  assert.deepEqual(texts(merge(base, base.toSpliced(1, 0, paragraph('local', chars('X', -1))), [paragraph('p', chars('ab', 1))])), ['ab', 'X']);
+});
+
 test('unsent text in a deleted block is kept', () => {
   const rule = {key: 'r', type: 'horizontalRule', path: [], chars: []};
   const base = [rule, paragraph('p', chars('a', 1))];

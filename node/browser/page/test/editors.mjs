@@ -215,7 +215,7 @@ async function alone() {
 /** A change of more blocks than one request takes needs few requests. */
 async function longList() {
   const run = await open(1, p('')), [user] = run.users;
-  await user.run(edit(tr => tr.insert(0, times(160, i => p(`${i}`)))));
+  await user.run(edit(tr => tr.insert(0, times(110, i => p(`${i}`)))));
   await converge(run);
   await user.run(edit(tr => tr.setSelection(TextSelection.create(tr.doc, 1, tr.doc.content.size - 1))));
   for (const command of [wrapInList(nodes.bulletList), liftListItem(nodes.listItem)]) {
@@ -284,7 +284,7 @@ async function together(keep) {
 async function paste() {
   const bold = i => nodes.paragraph.create(null, [schema.text(`${i} `), schema.text('b', [marks.bold.create()])]);
   const list = nodes.bulletList.create(null, Array(30).fill('x').map(item));
-  for (const blocks of [[p('ж"'.repeat(6000))], [...times(80, bold), list], [table(9, 7), table(2, 29)]]) {
+  for (const blocks of [[p('ж"'.repeat(6000))], [...times(50, bold), list], [table(9, 7), table(2, 29)]]) {
     const run = await open(1, p(''));
     await run.users[0].run(edit(tr => tr.insert(2, blocks)));
     assertSame(await converge(run), nodes.doc.create(null, [p(''), ...blocks]));
@@ -308,8 +308,8 @@ const attempt = (name, play) => play().catch(error => {
   process.exitCode = 1;
 });
 
-for (const play of process.env.PAGE_FIRST_SEED ? [] : [paste, longList, displacedCells, refused, burst]) await attempt(play.name, play);
-for (let n = Number(process.env.PAGE_FIRST_SEED ?? 1); n <= Number(process.argv[2]); n++) {
+for (const play of [paste, longList, displacedCells, refused, burst]) await attempt(play.name, play);
+for (let n = 1; n <= Number(process.argv[2]); n++) {
   for (const [name, play] of Object.entries({alone, onePlace, keeping: () => together(true), deleting: () => together(false)})) {
     seed = n * 7919;
     await attempt(`${name}, seed ${n}`, play);

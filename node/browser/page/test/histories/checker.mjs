@@ -124,7 +124,8 @@ export class Checker {
     for (const block of moves ? [] : before.blocks) {
       const spanned = spans && (block === first || block === last);
       const gone = mapping.mapResult(block.start).deletedAcross || spanned || (neighbour && (block === first || block === neighbour));
-      if (gone && !survives(block)) this.#deletions.push({user, time, view: before, block, line: removes});
+      const tableGone = block.cell && mapping.mapResult(block.cell.table + 1).deletedAcross;
+      if (gone && !survives(block)) this.#deletions.push({user, time, view: before, block, line: tableGone ? 'table' : removes});
     }
     for (const token of before.homes.keys()) if (!after.homes.has(token)) this.#removed(token, user, time);
     this.shown(after);
@@ -158,7 +159,7 @@ export class Checker {
     if (!same(alone.doc, together.doc)) this.violate('same-change-once', `${name}: want ${sketch(alone.doc)}, got ${sketch(together.doc)}`);
   }
 
-  /** Reports whether a token that a deleting user did not see may be in the block, the row or the column that he deleted. */
+  /** Reports whether a token that a deleting user did not see may be in the block, row, column or table that he deleted. */
   #covers({view, block, line}, token) {
     if (view.homes.has(token)) return false;
     const family = this.#familyOf(token);

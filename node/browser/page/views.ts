@@ -82,7 +82,6 @@ export interface Views {
   view_inbox: { unread: number; channels: Channel[] };
   view_channel: { found: false } | (Channel & { found: true; participant_count: number; messages: Message[] });
   view_documents: { documents: DocumentCard[] };
-  view_deleted_blocks: { deletions: Deletion[] };
   view_goals: { goals: Goal[]; tasks: number };
   view_kanban: { columns: Column[] };
   view_hub: {

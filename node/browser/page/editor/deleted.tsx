@@ -1,5 +1,7 @@
+import { useEffect, useState } from "preact/hooks";
+import type { Fields } from "../../src/client.ts";
 import { hex } from "../bytes.ts";
-import { useSpace, useView, useWrite } from "../state.ts";
+import { report, useSpace, useWrite } from "../state.ts";
 import type { Deletion } from "../views.ts";
 import { count } from "../widgets.tsx";
 
@@ -13,9 +15,15 @@ function excerpt({ blocks }: Deletion): string {
 
 /** The newest deletions of a document's blocks, with what others typed into them meanwhile. */
 export function DeletedBlocks({ document }: { document: Uint8Array }) {
-  const { canWrite, nameOf } = useSpace();
+  const { client, canWrite, nameOf } = useSpace();
   const write = useWrite();
-  const deletions = useView("view_deleted_blocks", { document, limit: 50 })?.deletions;
+  const [deletions, setDeletions] = useState<Deletion[]>();
+  // A subscription of its own could not be ended, and would cost every later keystroke. So this follows the editor's.
+  useEffect(() => {
+    const show = (body: Fields) => setDeletions(body.deletions as unknown as Deletion[] | undefined);
+    const load = () => void client.read("view_deleted_blocks", { document, limit: 50 }).then(show, (error) => report("list the deleted blocks", error));
+    return client.subscribe("view_document", { document, characters: true }, load);
+  }, []);
   if (!deletions) return null;
   if (deletions.length === 0) return <p class="deleted muted">No blocks have been deleted from this document.</p>;
   return (

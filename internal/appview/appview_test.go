@@ -29,8 +29,8 @@ var busyHost = sync.OnceValues(func() (Host, error) {
 	s.Work = []scenarios.Work{{Spec: &workload.Apps{Groups: []string{"owners", "people"}, Operations: 400}}}
 	image := `{"type":"image","attrs":{"src":"sha256:` + strings.Repeat("0", 64) + `","alt":"diagram"}}`
 	s.Steps = []scenarios.Step{ // what the users make seldom, or only through an agent
-		{By: "1", Do: "create_document", With: Fields{"title": "plan", "content": `{"type":"doc","content":[` + image + `]}`}},
 		{By: "1", Do: "save_room_search", With: Fields{"phrase": "trip", "ranking": "lexical", "hits": []any{}}},
+		{At: 19900 * time.Millisecond, By: "1", Do: "create_document", With: Fields{"title": "plan", "content": `{"type":"doc","content":[` + image + `]}`}}, // too late to be edited
 	}
 	o, err := scenarios.Run(s, scenarios.Settings{Seed: 1, Device: "cpu"})
 	if err != nil {

@@ -1,6 +1,6 @@
 // Follows the keys of blocks and characters through ProseMirror's transactions.
 import type { Node } from "@tiptap/pm/model";
-import { type EditorState, Plugin, PluginKey, type Transaction } from "@tiptap/pm/state";
+import { type EditorState, Plugin, PluginKey, TextSelection, type Transaction } from "@tiptap/pm/state";
 import { Mapping } from "@tiptap/pm/transform";
 import {
   type Block, cellOf, type Char, filler, holdsText, isCell, isFiller, kindOf, type Leaf, marksOf, newBlockKey, newCharKey,
@@ -251,7 +251,7 @@ function withUsedFillers(leaves: Leaf[]): Leaf[] {
 /** A selected block is deleted, and never joined. */
 function track(tr: Transaction, before: Leaf[], { selection }: EditorState): Leaf[] {
   const tracker = new Tracker(tr, before);
-  return withUsedFillers(withJoin(before, tracker.leaves(), selection.empty ? tracker.caretLeaf() : -1));
+  return withUsedFillers(withJoin(before, tracker.leaves(), selection instanceof TextSelection ? tracker.caretLeaf() : -1));
 }
 
 const pluginKey = new PluginKey<Leaf[]>("leaves");
